@@ -194,12 +194,15 @@ func (s sidedImports) checkViews(t *testing.T) {
 		s.expectView(t, command, string(output(command)), totals, changes)
 	}
 	address := served(t, file) + "compare?select=" + url.QueryEscape(selected)
-	for _, page := range []string{address, address + "&by=" + s.key} {
-		view := pageAt(t, page)
-		s.expectView(t, page, view, totals, changes)
-		if selected := selectedLink.FindAllStringSubmatch(view, -1); !slices.ContainsFunc(selected, func(m []string) bool { return m[1] == s.baseline() }) {
-			t.Errorf("%s marks the links %q, but not the baseline", page, selected)
-		}
+	if len(s.values) > 2 {
+		address += "&notes=yes"
+	}
+	s.expectView(t, address, pageAt(t, address), totals, changes)
+	address += "&by=" + s.key
+	view := pageAt(t, address)
+	s.expectView(t, address, view, totals, changes)
+	if selected := selectedLink.FindAllStringSubmatch(view, -1); !slices.ContainsFunc(selected, func(m []string) bool { return m[1] == s.baseline() }) {
+		t.Errorf("%s marks the links %q, but not the baseline", address, selected)
 	}
 }
 

@@ -3,7 +3,7 @@
 package cli
 
 import (
-	"slices"
+	"strings"
 	"testing"
 
 	"github.com/chromedp/chromedp"
@@ -33,17 +33,20 @@ func TestTheHistoryInABrowser(t *testing.T) {
 	if err := chromedp.Do(ctx, chromedp.Navigate(address)); err != nil {
 		t.Fatal(err)
 	}
-	if listed := evaluated[[]string](ctx, t, `[...document.querySelectorAll(".change")].map(p => p.lastChild.textContent.trim())`); !slices.Equal(listed, sentences) {
-		t.Fatalf("the page lists %q, and the command %q", listed, sentences)
+	if first := evaluated[string](ctx, t, `document.querySelector("#answer p").textContent`); !strings.HasPrefix(first, sentences[0]) {
+		t.Fatalf("the page begins with %q, and the command lists %q", first, sentences)
+	}
+	if top := evaluated[float64](ctx, t, `document.querySelector("#chart").getBoundingClientRect().top / innerHeight`); top > 1 {
+		t.Errorf("the chart is %.1f screens down", top)
 	}
 	inspect("history")
-	followLink(ctx, t, `document.querySelector(".changes > li:nth-child(2) .links a:first-child")`)
+	followLink(ctx, t, `document.querySelector("[aria-label^=Chart].choice a:nth-of-type(2)")`)
 	eventually(t, "the chart of the second change", func() bool {
-		return evaluated[string](ctx, t, `document.readyState === "complete" && document.querySelector("#chart svg") ? document.querySelector("#chart h2").textContent : ""`) == "ZooKeeper's writes rose by 20 %"
+		return evaluated[string](ctx, t, `document.readyState === "complete" && document.querySelector("#chart svg") ? document.querySelector("#chart .chart").ariaLabel : ""`) == "Chart: ZooKeeper's writes rose by 20 %"
 	})
-	followLink(ctx, t, `document.querySelector(".changes > li:first-child .links a:last-child")`)
+	followLink(ctx, t, `document.querySelector("[aria-label^=Compare].choice a")`)
 	eventually(t, "the comparison of the first change", func() bool {
-		return evaluated[bool](ctx, t, `document.readyState === "complete" && /^\+(59|6[0-9])[. ]/.test(document.querySelector("#difference-1 td[data-of=change]")?.textContent)`)
+		return evaluated[bool](ctx, t, `document.readyState === "complete" && [...document.querySelectorAll("#answer td[data-of=change]")].some(td => /^\+(59|6[0-9])[. ]/.test(td.textContent))`)
 	})
 	inspect("history-comparison")
 }

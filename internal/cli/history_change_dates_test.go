@@ -15,6 +15,7 @@ import (
 
 	"github.com/benchctl/benchctl/internal/analysis/historygate"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
+	"github.com/benchctl/benchctl/internal/text/format"
 )
 
 // plantedChanges describes one import of weekly results. An upgrade lets etcd's writes gain 45 % with 64 threads,
@@ -91,7 +92,7 @@ func TestLawEveryViewBeginsWithTheFirstChange(t *testing.T) {
 			}
 			address := served(t, filepath.Join(s.dir, "benchctl.db"))
 			for _, page := range []string{"charts/history", "compare", "files/report.html"} {
-				views[page] = html.UnescapeString(fetchPage(t, address+page+"?select=workload:kv"))
+				views[page] = html.UnescapeString(fetchPage(t, address+page+"?select=workload:kv"+format.If(page == "compare", "&notes=yes")))
 			}
 			claim := regexp.MustCompile(`\w+'s [\w ]+ (rose|fell) by \d+ %`)
 			want := claim.FindString(h.Changes[0].Sentence)

@@ -32,14 +32,14 @@ func expectReferencesDefined(t *testing.T, name, page string) {
 	}
 }
 
-// expectPagesDefineTheirGlyphs checks index.html, and the web UI's first page, full report and download.
+// expectPagesDefineTheirGlyphs checks index.html, and the web UI's first page and its report.
 func expectPagesDefineTheirGlyphs(t *testing.T, file string) {
 	t.Helper()
 	dir := t.TempDir()
 	archiveOutput(t, file, "report", "-o", dir)
 	expectReferencesDefined(t, "index.html", string(fileBytes(t, filepath.Join(dir, "index.html"))))
 	address := served(t, file)
-	for _, path := range []string{"?slides=yes", "compare", "files/report.html"} {
+	for _, path := range []string{"?slides=yes", "files/report.html"} {
 		request, err := http.NewRequestWithContext(t.Context(), http.MethodGet, address+path, nil)
 		orFatal(t, err)
 		response, err := http.DefaultClient.Do(request)

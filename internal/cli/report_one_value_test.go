@@ -108,7 +108,7 @@ func TestLawOneResultHasOneValueInEveryView(t *testing.T) {
 		"compare": string(archiveOutput(t, archive, "compare", "--by", "store")),
 		"history": string(archiveOutput(t, archive, "history")),
 	}
-	response, err := http.Get(strings.TrimSuffix(served(t, archive), "/") + "/compare?select=experiment:1")
+	response, err := http.Get(strings.TrimSuffix(served(t, archive), "/") + "/files/report.html?select=experiment:1")
 	orFatal(t, err)
 	defer response.Body.Close()
 	body, err := io.ReadAll(response.Body)

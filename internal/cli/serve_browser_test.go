@@ -57,8 +57,8 @@ func TestTheFirstPageInABrowser(t *testing.T) {
 	}
 	evaluated[bool](ctx, t, `document.querySelectorAll("[value='12'], [value='5']").forEach(e => e.click()); true`)
 	followLink(ctx, t, `document.querySelector(".buttons button")`)
-	if selected := evaluated[string](ctx, t, `document.querySelector("#select").value`); selected != "experiment:12,5" {
-		t.Errorf("the ticked experiments select %q", selected)
+	if sides := evaluated[string](ctx, t, `document.forms[0].baseline.value + " " + document.forms[0].select.value`); sides != "experiment:5 experiment:12" {
+		t.Errorf("the ticked experiments compare %q", sides)
 	}
 }
 
@@ -122,7 +122,7 @@ func TestTheArchiveInABrowser(t *testing.T) {
 		do(t, chromedp.Navigate(address+"compare"))
 		followLink(ctx, t, `[...document.querySelectorAll(".choice a")].find(a => a.textContent === "threads")`)
 		eventually(t, "a comparison by threads", func() bool {
-			return evaluated[bool](ctx, t, `location.search.includes("by=threads") && !!document.querySelector("#main")?.textContent.includes("Each threads against 2")`)
+			return evaluated[bool](ctx, t, `location.search.includes("by=threads") && document.querySelector("[aria-label=against] [aria-current]")?.textContent === "2"`)
 		})
 	})
 	t.Run("the timeline of a run", func(t *testing.T) {
@@ -160,9 +160,9 @@ func TestTheArchiveInABrowser(t *testing.T) {
 		do(t, chromedp.KeyEvent(" "))
 	})
 	t.Run("without scripts", func(t *testing.T) {
-		do(t, scripts(false), chromedp.Navigate(address+"compare?select=store:memory"))
+		do(t, scripts(false), chromedp.Navigate(address+"experiments/1"))
 		defer do(t, scripts(true))
-		if pictures, tables := evaluated[int](ctx, t, `document.querySelectorAll("figure svg").length`), evaluated[int](ctx, t, `document.querySelectorAll("table").length`); pictures < 2 || tables < 5 {
+		if pictures, tables := evaluated[int](ctx, t, `document.querySelectorAll(".deck svg").length`), evaluated[int](ctx, t, `document.querySelectorAll("#answer table").length`); pictures < 2 || tables < 1 {
 			t.Errorf("%d pictures and %d tables", pictures, tables)
 		}
 		do(t, chromedp.Navigate(address+"runs/1"))

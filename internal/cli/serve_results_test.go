@@ -48,8 +48,8 @@ func TestTheWebUIHasTheDeckOfTheReport(t *testing.T) {
 		}
 		button := fmt.Sprintf("All %d slides as PDF", strings.Count(pages, "/Type /Page\n"))
 		expectOnPage(t, address+"?slides=yes", button, firstSlide, `class="experiments"`)
-		expectOnPage(t, address+"experiments/1", firstSlide, "<table")
-		expectOnPage(t, address+"experiments/2", firstSlide, "<table")
+		expectOnPage(t, address+"experiments/1", "<table", firstSlide)
+		expectOnPage(t, address+"experiments/2", "<table", firstSlide)
 	}
 }
 
@@ -59,11 +59,11 @@ func TestPagesOfOnePlainRun(t *testing.T) {
 	address := served(t, filepath.Join(shellAfter(t, one).dir, "benchctl.db"))
 	expectOnPage(t, address, firstSlide, "create-set-delete on etcd", "per second")
 	expectOnPage(t, address+"runs/1", `id="results"`, `id="timeline"`, `id="operations"`, `id="run"`)
-	expectOnPage(t, address+"experiments/1", firstSlide, "One run", "<table", "ops/s", "p99", "create", "set", "delete")
+	expectOnPage(t, address+"experiments/1", "<table", "ops/s", "p99", "create", "set", "delete", "One run", firstSlide)
 	for _, list := range []string{"runs", "runs?select=", "runs?select=store:etcd", "runs?page=1"} {
 		expectOnPage(t, address+list, `runs/1"`)
 	}
-	if strings.Contains(fetchPage(t, address), "alert invalid") {
+	if strings.Contains(fetchPage(t, address), `class="alert`) {
 		t.Error("a valid run has an alert")
 	}
 }
@@ -71,15 +71,15 @@ func TestPagesOfOnePlainRun(t *testing.T) {
 func TestProblemsPrecedeTheResultsOfAPage(t *testing.T) {
 	t.Parallel()
 	const jumped = "the clock jumped"
-	const alert = "Do not rely on this result"
+	const alert = "Invalid"
 	disturbed := twoStores()
 	disturbed.warnings = []record.Warning{{Code: "clock-jumped", Severity: record.SeverityInvalid, Text: jumped}}
 	failed := twoStores()
 	failed.state = record.Failed
 	s := shellAfter(t, disturbed, failed)
 	address := served(t, filepath.Join(s.dir, "benchctl.db"))
-	expectOnPage(t, address, alert, firstSlide, "node-1 exited", "Invalid result")
-	expectOnPage(t, address+"experiments/1", alert, firstSlide)
+	expectOnPage(t, address, alert, jumped, firstSlide, "node-1 exited", "Invalid result")
+	expectOnPage(t, address+"experiments/1", alert, jumped, "<table", firstSlide)
 	expectOnPage(t, address+"experiments/2", "node-1 exited")
 	expectOnPage(t, address+"runs/1", jumped, `id="results"`)
 	expectOnPage(t, address+"runs/last", "node-1 exited", `id="results"`)

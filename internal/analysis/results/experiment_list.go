@@ -81,20 +81,11 @@ const (
 // if the selection has last:N. Each is judged as a whole, as at the end of its runs. An experiment
 // that cannot be read is listed with its error.
 func List(ctx context.Context, from *archive.Archive, selected *selection.Expression, limit int) (*Listing, error) {
-	ids, err := from.NewestExperiments(ctx)
+	ids, missing, err := SelectExperiments(ctx, from, selected)
 	if err != nil {
 		return nil, err
 	}
-	list := &Listing{}
-	if len(selected.Keys()) > 0 {
-		if ids, list.Missing, err = keepSelected(ctx, from, selected, ids); err != nil {
-			return nil, err
-		}
-	}
-	if len(ids) == 0 {
-		_, _, err := reader.Find(ctx, from, selected) // its error says which terms match nothing
-		return nil, cmp.Or(err, error(&reader.NoRuns{}))
-	}
+	list := &Listing{Missing: missing}
 	list.Total = len(ids)
 	ids = ids[:min(len(ids), cmp.Or(selected.Last(), limit))]
 	slices.Reverse(ids)
@@ -103,6 +94,19 @@ func List(ctx context.Context, from *archive.Archive, selected *selection.Expres
 		return nil, err
 	}
 	return list, nil
+}
+
+// SelectExperiments returns the experiments that have a selected run, the newest first, and the terms that match no run.
+func SelectExperiments(ctx context.Context, from *archive.Archive, selected *selection.Expression) (ids []int64, missing []selection.Missing, err error) {
+	ids, err = from.NewestExperiments(ctx)
+	if err == nil && len(selected.Keys()) > 0 {
+		ids, missing, err = keepSelected(ctx, from, selected, ids)
+	}
+	if err == nil && len(ids) == 0 {
+		_, _, err = reader.Find(ctx, from, selected) // its error says which terms match nothing
+		err = cmp.Or(err, error(&reader.NoRuns{}))
+	}
+	return ids, missing, err
 }
 
 // DescribeAll returns the entries of some experiments, whose subjects name what tells them apart. It fails only if

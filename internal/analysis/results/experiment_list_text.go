@@ -61,9 +61,21 @@ func (e *Listed) Progress() string {
 // Subject says what an experiment compared, such as "lock on etcd and NATS, 1 and 3 nodes, 10 threads".
 // It ends with the labels, the given options, and the parameters that tell it from the others of its list.
 func (e *Listed) Subject() string {
+	title, setup := e.TitleAndSetup()
+	switch {
+	case setup == "":
+		return title
+	case e.title() == "":
+		return title + ", " + setup
+	}
+	return title + ": " + setup
+}
+
+// TitleAndSetup returns the two parts of the subject. An experiment without a name has its workloads and stores as its title.
+func (e *Listed) TitleAndSetup() (title, setup string) {
 	var parts, varied []string
 	if len(e.Stores) > 0 {
-		parts = append(parts, abridge(e.workloadNames())+" on "+abridge(e.storeNames()))
+		parts = append(parts, abridge(e.workloadNames())+" on "+finding.List(e.storeNames()))
 	}
 	if len(e.Setups) > 1 {
 		parts = append(parts, "setups "+abridge(e.Setups))
@@ -96,21 +108,22 @@ func (e *Listed) Subject() string {
 	if len(varied) > 0 {
 		parts = append(parts, "by "+abridge(varied))
 	}
-	subject := strings.Join(append(parts, e.settings.abridged()...), ", ")
-	title := e.Name
-	switch e.Kind {
-	case "benchmark", "import":
-	case "bisection":
-		title = "bisection (" + strings.TrimPrefix(e.Name, "bisect: ") + ")"
-	default:
-		if !strings.HasPrefix(e.Name, e.Kind+"@") {
-			title = strings.TrimSpace(e.Kind + " " + e.Name)
-		}
+	parts = append(parts, e.settings.abridged()...)
+	if e.title() == "" && len(parts) > 0 {
+		return parts[0], strings.Join(parts[1:], ", ")
 	}
-	if title == "" || subject == "" {
-		return title + subject
+	return e.title(), strings.Join(parts, ", ")
+}
+
+// title returns the kind and the name of an experiment, or "" if it has neither.
+func (e *Listed) title() string {
+	switch {
+	case e.Kind == "bisection":
+		return "bisection (" + strings.TrimPrefix(e.Name, "bisect: ") + ")"
+	case e.Kind == "benchmark", e.Kind == "import", strings.HasPrefix(e.Name, e.Kind+"@"):
+		return e.Name
 	}
-	return title + ": " + subject
+	return strings.TrimSpace(e.Kind + " " + e.Name)
 }
 
 // formatSizes formats the sizes before the largest, as the start of a list or of a range.

@@ -5,10 +5,12 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"net/http"
 	"slices"
 	"strings"
 
+	"github.com/benchctl/benchctl/internal/analysis/difference"
 	"github.com/benchctl/benchctl/internal/app/plotting"
 	"github.com/benchctl/benchctl/internal/plan/nextcommand"
 	"github.com/benchctl/benchctl/internal/text/format"
@@ -46,7 +48,7 @@ type chartPage struct {
 // chart shows the filters and one chart. If the path has no kind, it chooses an experiment and a tab.
 func (s *Server) chart(w http.ResponseWriter, r *http.Request) error {
 	name := r.PathValue("kind")
-	_, _, err := chartOf(cmp.Or(name, "answers"), options(r))
+	_, err := kindOf(cmp.Or(name, "answers"))
 	if err != nil {
 		return err
 	}
@@ -69,14 +71,22 @@ func (s *Server) chart(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	err = s.fillChartPage(r, p, name, entries)
-	if errors.As(err, new(*notFound)) || plotting.IsInapplicable(err) {
-		p.Nothing = errorText(err)
-	} else if err != nil {
+	err = p.explain(p.Filters.show(s.fillChartPage(r, p, name, entries)))
+	if err != nil {
 		return err
 	}
+	title.Status = p.Filters.status
 	title.OwnHeading = true
 	return s.page(w, title, part{"chart", p})
+}
+
+// explain puts the reason why there is no chart in its place. It returns any other error.
+func (p *chartPage) explain(err error) error {
+	if errors.As(err, new(*notFound)) || plotting.IsInapplicable(err) {
+		p.Nothing = errorText(err)
+		return nil
+	}
+	return err
 }
 
 // firstExperiment returns the newest comparison of stores that has a result, or else the newest experiment with one.
@@ -105,6 +115,9 @@ func (s *Server) fillChartPage(r *http.Request, p *chartPage, name string, entri
 	o := optionsFor(name, options(r))
 	p.addTabs(name, o.Metric, offer)
 	p.addFields(name, o, offer)
+	if err == nil {
+		_, err = checkOptions(r)
+	}
 	if err != nil {
 		return err
 	}
@@ -179,9 +192,10 @@ func takesMetric(kind, metric string) bool {
 func (p *chartPage) addFields(name string, o plot.Options, offer plotting.Offer) {
 	f := p.Filters
 	f.Home = "/charts"
-	f.Tab = name
+	f.Kept.Set("tab", name)
 	f.Action = "/charts/" + name
 	given := query("", o)
+	maps.Copy(f.Kept, given)
 	for _, flag := range flagsOf(name) {
 		switch {
 		case flag == "metric":
@@ -200,9 +214,9 @@ func (p *chartPage) addFields(name string, o plot.Options, offer plotting.Offer)
 			}
 			f.Lists = append(f.Lists, dropDown(flag, "default", o.Over, axes))
 		case flag == "published", flag == "floor", flag == "brief":
-			f.Fields = append(f.Fields, field{flag, labels[flag], given.Get(flag), []string{"", "yes"}})
+			f.Fields = append(f.Fields, field{Name: flag, Label: labels[flag], Value: given.Get(flag), IsBox: true})
 		case labels[flag] != "":
-			f.Fields = append(f.Fields, field{flag, labels[flag], given.Get(flag), nil})
+			f.Fields = append(f.Fields, field{Name: flag, Label: labels[flag], Value: given.Get(flag)})
 		}
 	}
 }
@@ -227,7 +241,12 @@ func (s *Server) addChart(ctx context.Context, p *chartPage, asked chartRequest)
 		drawn = figure
 		return s.addPictures(p, figure, asked)
 	})
-	if err != nil {
+	switch {
+	case errors.Is(err, plot.ErrBy) && asked.options.By != "" && asked.kind != "history":
+		return inField("by", &badRequest{err.Error()})
+	case errors.Is(err, difference.ErrSides) && asked.options.Versus != "":
+		return inField("vs", &badRequest{err.Error()})
+	case err != nil:
 		return err
 	}
 	if notes.Choice != "" {
@@ -250,6 +269,9 @@ func (s *Server) addChart(ctx context.Context, p *chartPage, asked chartRequest)
 	}
 	return nil
 }
+
+// mostPictures is the number of a chart's pictures that one page shows.
+const mostPictures = 12
 
 // addPictures renders the parts of a chart. If there are several, each has its own downloads.
 func (s *Server) addPictures(p *chartPage, figure chart.Figure, asked chartRequest) error {

@@ -2,7 +2,6 @@ package web
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"maps"
 	"net/http"
@@ -12,15 +11,10 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/difference"
 	"github.com/benchctl/benchctl/internal/app/plotting"
-	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/chart"
-	"github.com/benchctl/benchctl/internal/view/deck"
-	"github.com/benchctl/benchctl/internal/view/page"
 	"github.com/benchctl/benchctl/internal/view/plot"
-	"github.com/benchctl/benchctl/internal/view/tables"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
@@ -28,7 +22,9 @@ import (
 func options(r *http.Request) plot.Options { return readOptions(r.FormValue) }
 
 func readOptions(value func(name string) string) plot.Options {
+	change, _ := strconv.Atoi(value("change")) // see checkOptions
 	return plot.Options{
+		Change:    change,
 		Over:      value("over"),
 		By:        value("by"),
 		Versus:    value("vs"),
@@ -114,8 +110,11 @@ func (s *Server) draw(ctx context.Context, asked chartRequest, write func(chart.
 	return notes, explainNoRuns(err)
 }
 
-// labels are the form labels of the chart options.
+// labels are the labels of the forms' fields.
 var labels = map[string]string{
+	"baseline":  "baseline",
+	"note":      "words of the note",
+	"notes":     "all details (--notes)",
 	"over":      "over",
 	"by":        "by",
 	"vs":        "against",
@@ -126,79 +125,19 @@ var labels = map[string]string{
 	"brief":     "only the main setup",
 }
 
-// metricField returns a drop-down list of all metrics. It adds the requested value if that
-// is not a single metric name.
-func metricField(chosen string) field {
-	f := field{Name: "metric", Label: labels["metric"], Value: chosen, Values: append([]string{""}, comparison.MetricNames()...)}
-	if !slices.Contains(f.Values, chosen) {
-		f.Values = append(f.Values, chosen)
-	}
-	return f
-}
-
-func checkMetrics(list string) error {
-	if _, err := comparison.ParseMetrics(list); err != nil {
-		return badRequestf("%s.", err)
-	}
-	return nil
-}
-
-// otherKinds returns links to the kinds of chart for the same runs. It omits those of a sizing
-// experiment unless `sized` is set.
-func otherKinds(here, selected string, sized bool) choice {
-	c := choice{Name: "Charts"}
-	for _, name := range plot.Names() {
-		if !sized && name != here && slices.ContainsFunc(plot.OfSizing(), func(k plot.Chosen) bool { return k.Name == name }) {
-			continue
-		}
-		c.Links = append(c.Links, chosenLink{page.Link{Name: name, Address: to("/charts/"+name, selected)}, name == here})
-	}
-	return c
-}
-
-// mostPictures is the number of a chart's pictures that one page shows.
-const mostPictures = 12
-
-// sectionsOf builds a section for each picture of a chart. The last one has the warnings. `err` is
-// the error from building the figure; a *badRequest becomes the text of a section.
-func sectionsOf(
-	d *deck.Drawing, figure chart.Figure, err error, l *conclusion.Workload, kind string, o plot.Options, selected string,
-) ([]page.Section, error) {
-	var wrong *badRequest
-	if errors.As(err, &wrong) {
-		return []page.Section{{ID: l.FileName(), Title: "Chart", Text: []string{wrong.text}}}, nil
-	}
+// checkOptions checks the options that a user can type, and returns the criteria among them.
+func checkOptions(r *http.Request) (difference.Criteria, error) {
+	o := options(r)
+	criteria, err := difference.WithMargin(o.Margin)
 	if err != nil {
-		return nil, err
+		return criteria, inField("margin", badRequestf("%s.", err))
 	}
-	var sections []page.Section
-	pictures := figure.Pictures()
-	for i, picture := range pictures[:min(len(pictures), mostPictures)] {
-		section := page.Section{ID: l.FileName(), Title: picture.Title}
-		if i > 0 {
-			section.ID += "-part" + strconv.Itoa(i+1)
-		}
-		switch shown, err := d.Draw(picture, l); {
-		case errors.Is(err, chart.ErrEmpty):
-			section.Text = append([]string{"There is nothing to draw."}, figure.Missing...)
-		case errors.Is(err, chart.ErrSmall):
-			section.Text = []string{err.Error()}
-		case err != nil:
-			return nil, err
-		default:
-			o.Picture = picture.Provenance.Picture
-			shown.Kind, shown.Links = kind, files(kind, query(selected, o))
-			section.Figure = &shown
-			section.Title = shown.Title
-		}
-		sections = append(sections, section)
+	criteria.Metrics, err = comparison.ParseMetrics(o.Metric)
+	if err != nil {
+		return criteria, inField("metric", badRequestf("%s.", err))
 	}
-	last := &sections[len(sections)-1]
-	if more := len(pictures) - len(sections); more > 0 {
-		last.Text = append(last.Text, "The chart has "+format.Count(more, "further part")+": select fewer runs to see them.")
+	if r.FormValue("change") != "" && o.Change < 1 {
+		return criteria, badRequestf("Invalid change %.20q: want its number in the list, from 1.", r.FormValue("change"))
 	}
-	if caveats := slices.Concat(figure.Warnings, figure.Caveats); last.Figure != nil && len(caveats) > 0 {
-		last.Groups = []tables.Group{{Name: "Caveats", Notes: caveats}}
-	}
-	return sections, nil
+	return criteria, nil
 }

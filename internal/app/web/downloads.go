@@ -58,9 +58,6 @@ func (s *Server) file(w http.ResponseWriter, r *http.Request) error {
 		_, err := exchange.Write(r.Context(), s.Archive, ids, exchange.Summaries, exchange.CSV, exchange.Include{}, w, nil)
 		return err
 	}
-	if err := checkBy(r.FormValue("by")); err != nil {
-		return err
-	}
 	c, err := s.read(r, expression, ids)
 	if err != nil {
 		return err
@@ -69,7 +66,7 @@ func (s *Server) file(w http.ResponseWriter, r *http.Request) error {
 		attach(w, name, "application/json")
 		return terminal.WriteJSON(w, c.Comparison)
 	}
-	page, err := s.review(r.Context(), c, false)
+	page, err := s.review(r.Context(), c)
 	if err != nil {
 		return err
 	}
@@ -138,20 +135,15 @@ func writePicture(w http.ResponseWriter, figure chart.Figure, name string, as ch
 
 // drawFile builds the figure of a file, and passes it to `write`.
 func (s *Server) drawFile(r *http.Request, asked chartRequest, write func(chart.Figure) error) error {
-	var figure chart.Figure
 	run, err := strconv.ParseInt(r.FormValue("run"), 10, 64)
-	switch {
-	case err == nil:
-		figure, err = s.figureOfRun(r.Context(), asked, run)
-	case asked.kind == "history":
-		figure, err = s.historyFile(r, asked.expression)
-	default:
+	if err != nil {
 		asked.ids, err = s.find(r.Context(), asked.expression)
 		if err == nil {
 			_, err = s.draw(r.Context(), asked, write)
 		}
 		return err
 	}
+	figure, err := s.figureOfRun(r.Context(), asked, run)
 	if err != nil {
 		return err
 	}

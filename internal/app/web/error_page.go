@@ -32,28 +32,26 @@ func (s *Server) fail(w *trackingWriter, r *http.Request, err error) {
 	if w.begun && !w.page {
 		panic(http.ErrAbortHandler) // so that the browser sees an incomplete download
 	}
-	status, title := http.StatusInternalServerError, "Request failed"
-	var missing *notFound
-	var wrong *badRequest
-	switch {
-	case errors.As(err, &missing), errors.Is(err, archive.ErrNoRun), errors.Is(err, archive.ErrNoExperiment):
-		status, title = http.StatusNotFound, "Not found"
-	case errors.As(err, &wrong):
-		status, title = http.StatusBadRequest, "Invalid request"
-	}
+	status, title := statusOf(err)
 	if !w.begun {
 		w.Header().Del("Content-Disposition")
-		w.Header().Set("Content-Type", "text/html; charset=utf-8")
-		w.WriteHeader(status)
-		_ = s.begin(w, frame{Title: title}) // fails only if the client has disconnected
-		if text := r.FormValue("select"); text != "" && len(text) <= longest {
-			_ = execute(w, "choosing", selectionForm{Action: r.URL.Path, Select: text, Command: s.Commands.Runs(text), Button: "Retry"})
-		}
+		_ = s.begin(w, frame{Title: title, Status: status}) // fails only if the client has disconnected
 	}
 	_ = execute(w, "failed", errorText(err))
 	if w.page {
 		_ = s.end(w)
 	}
+}
+
+// statusOf returns the HTTP status of an error, and the title of its page.
+func statusOf(err error) (status int, title string) {
+	switch {
+	case errors.As(err, new(*notFound)), errors.Is(err, archive.ErrNoRun), errors.Is(err, archive.ErrNoExperiment):
+		return http.StatusNotFound, "Not found"
+	case errors.As(err, new(*badRequest)):
+		return http.StatusBadRequest, "Invalid request"
+	}
+	return http.StatusInternalServerError, "Request failed"
 }
 
 func errorText(err error) string {

@@ -1,10 +1,13 @@
 package web
 
 import (
-	"context"
+	"cmp"
 	"html/template"
+	"maps"
 	"net/http"
+	"net/url"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/benchctl/benchctl/internal/analysis/results"
@@ -15,8 +18,10 @@ import (
 
 // experimentList is a table of experiments, the newest first.
 type experimentList struct {
-	Rows  []listedExperiment
-	Total int // set if the list links to the other experiments
+	Rows   []listedExperiment
+	Total  int        // set if the list links to the other experiments
+	Kept   url.Values // the search and the page, which the button keeps
+	TooFew bool       // the user has asked to compare fewer than two
 }
 
 // listedExperiment is an entry of a list of experiments.
@@ -25,46 +30,99 @@ type listedExperiment struct {
 	Address, CommandLine string
 	Title, Setup         string // the two parts of its subject
 	Lines                []string
+	Ticked               bool
 	Details              string        // the sentences after the finding of a sizing that passed
 	Started, Status      template.HTML // a complete experiment has no status
 }
 
-// experiments lists experiments with their findings, the newest first.
+// experiments lists the experiments that a search finds, with their findings, the newest first.
 func (s *Server) experiments(w http.ResponseWriter, r *http.Request) error {
-	all, err := s.Archive.NewestExperiments(r.Context())
-	if err != nil {
-		return err
+	if hasTwoTicks(r) {
+		return redirect(w, r, comparisonOf(r.Form["experiment"]))
 	}
-	title := frame{Title: "Experiments", Here: "Experiments"}
-	if len(all) == 0 {
-		return s.page(w, title, part{"nothing", "The archive has no experiments yet: start one with `benchctl run`."})
+	form := selectionForm{Action: "/experiments", Select: r.FormValue("select"), Button: "Search", Fields: fieldsOf(r, "note")}
+	parts, err := s.experimentsParts(r)
+	return s.formPage(w, frame{Title: "Experiments", Here: "Experiments"}, form, parts, err)
+}
+
+func (s *Server) experimentsParts(r *http.Request) ([]part, error) {
+	all, err := s.searchExperiments(r)
+	if err != nil || len(all) == 0 {
+		return nil, cmp.Or[error](err, &notFound{"The archive has no experiments yet: start one with `benchctl run`."})
 	}
 	some, pager := paged(r, all, "experiments")
-	list, err := s.describeExperiments(r.Context(), some)
-	if err != nil {
-		return err
-	}
+	list, err := s.describeExperiments(r, some)
 	for i, e := range list.Rows {
 		list.Rows[i].CommandLine = escape.ShellLine(e.Command)
 	}
-	return s.page(w, title, part{"experiments", list}, part{"pager", pager})
+	return []part{{"experiments", list}, {"pager", pager}}, err
 }
 
-func (s *Server) describeExperiments(ctx context.Context, ids []int64) (list experimentList, _ error) {
-	described, err := results.DescribeAll(ctx, s.Archive, ids)
+// searchExperiments returns the experiments that `benchctl experiments` lists for the selection, and whose notes
+// have all requested words.
+func (s *Server) searchExperiments(r *http.Request) ([]int64, error) {
+	expression, err := s.selected(r)
+	if err != nil {
+		return nil, inField("select", err)
+	}
+	words := strings.Fields(strings.ToLower(r.FormValue("note")))
+	if expression.String() == "" && len(words) == 0 {
+		return s.Archive.NewestExperiments(r.Context())
+	}
+	ids, _, err := results.SelectExperiments(r.Context(), s.Archive, expression)
+	if err != nil {
+		return nil, inField("select", explainNoRuns(err))
+	}
+	ids = ids[:min(len(ids), cmp.Or(expression.Last(), len(ids)))]
+	if len(words) == 0 {
+		return ids, nil
+	}
+	experiments, err := s.Archive.Experiments(r.Context(), ids...)
+	matches := map[int64]bool{}
+	for _, e := range experiments {
+		matches[e.ID] = !slices.ContainsFunc(words, func(word string) bool { return !strings.Contains(strings.ToLower(e.Note), word) })
+	}
+	ids = slices.DeleteFunc(ids, func(id int64) bool { return !matches[id] })
+	if err == nil && len(ids) == 0 {
+		err = inField("note", &notFound{"No selected experiment has a note with these words."})
+	}
+	return ids, err
+}
+
+func hasTwoTicks(r *http.Request) bool {
+	return r.FormValue("compare") != "" && len(r.Form["experiment"]) > 1
+}
+
+// comparisonOf returns the address of `compare A B` for two experiments, and that of `compare A B C` for more. The
+// earliest is the baseline.
+func comparisonOf(ticked []string) string {
+	slices.SortFunc(ticked, func(a, b string) int { return cmp.Or(len(a)-len(b), strings.Compare(a, b)) })
+	at := url.Values{"select": {term("experiment", ticked...)}}
+	switch len(ticked) {
+	case 1:
+	case 2:
+		at = url.Values{"baseline": {term("experiment", ticked[0])}, "select": {term("experiment", ticked[1])}}
+	default:
+		at.Set("by", "experiment")
+	}
+	return address(comparePath, at)
+}
+
+func (s *Server) describeExperiments(r *http.Request, ids []int64) (experimentList, error) {
+	list := experimentList{Kept: r.URL.Query(), TooFew: r.FormValue("compare") != ""}
+	maps.DeleteFunc(list.Kept, func(name string, _ []string) bool { return name != "select" && name != "note" && name != "page" })
+	described, err := results.DescribeAll(r.Context(), s.Archive, ids)
 	for _, e := range described {
-		list.Rows = append(list.Rows, entryOf(e))
+		entry := entryOf(e)
+		entry.Ticked = slices.Contains(r.Form["experiment"], strconv.FormatInt(e.ID, 10))
+		list.Rows = append(list.Rows, entry)
 	}
 	return list, err
 }
 
 func entryOf(e results.Listed) listedExperiment {
 	entry := listedExperiment{Listed: &e, Address: experimentAddress(e.ID)}
-	separator := ": "
-	if e.Name == "" && slices.Contains([]string{"", "benchmark", "import"}, e.Kind) { // the subject has no title
-		separator = ", "
-	}
-	entry.Title, entry.Setup, _ = strings.Cut(e.Subject(), separator)
+	entry.Title, entry.Setup = e.TitleAndSetup()
 	entry.Lines = e.Headlines()
 	if e.Kind == "sizing" && e.Verdict == verdict.Pass && len(entry.Lines) > 1 {
 		entry.Details = strings.Join(entry.Lines[1:], " ")

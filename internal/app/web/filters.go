@@ -34,6 +34,9 @@ const (
 // filterParameter names a filter in a URL even if none of its boxes is ticked.
 const filterParameter = "filter"
 
+// keptParameter marks a request whose boxes were ticked for another experiment.
+const keptParameter = "kept"
+
 // option is an entry of a drop-down list, or a box to tick.
 type option struct {
 	Value, Label string
@@ -50,15 +53,16 @@ type filter struct {
 // runs whose values are listed, and a parameter such as store=etcd ticks a box.
 type filters struct {
 	selectionForm
-	Home        string // the page to which the choice of an experiment leads
-	Tab         string // the kind of chart to keep, if it applies to that experiment
-	Experiment  string // empty for all
+	Home        string     // the page to which the choice of an experiment leads
+	Kept        url.Values // the parameters that this choice keeps
+	Experiment  string     // empty for all
 	Experiments []option
 	Lists       []filter // drop-down lists
 	Groups      []filter
 
-	scope string  // selects the runs whose values are listed
-	ids   []int64 // those runs, or nil for all
+	invalid error   // that of the typed selection
+	scope   string  // selects the runs whose values are listed
+	ids     []int64 // those runs, or nil for all
 }
 
 // experimentEntry is an experiment in the drop-down list.
@@ -102,36 +106,49 @@ func (s *Server) experimentEntries(ctx context.Context) ([]*experimentEntry, err
 // readFilters lists the values of the keys, and those of the settings that vary in the chosen experiment. With
 // `overTime`, that experiment stands for all runs of its workloads.
 func (s *Server) readFilters(r *http.Request, entries []*experimentEntry, overTime bool, keys ...string) (*filters, error) {
-	ctx := r.Context()
-	typed, err := s.selected(r)
-	if err != nil {
-		return nil, err
-	}
-	f := &filters{Experiment: r.FormValue("experiment"), scope: typed.String()}
-	f.Select = typed.String()
+	f := &filters{Experiment: r.FormValue("experiment")}
+	f.Select = r.FormValue("select")
 	chosen := f.listExperiments(entries)
 	if chosen == nil && f.Experiment != "" {
 		return nil, &notFound{fmt.Sprintf("The archive has no runs of experiment %.20q.", f.Experiment)}
 	}
 	if chosen != nil {
-		varying, err := s.varyingKeys(ctx, chosen.runs)
+		varying, err := s.varyingKeys(r.Context(), chosen.runs)
 		if err != nil {
 			return nil, err
 		}
 		keys = append(keys, varying...)
 		if overTime {
-			f.scope = withTerm(f.scope, term("workload", chosen.workloads...))
+			f.scope = term("workload", chosen.workloads...)
 		} else {
-			f.scope = withTerm(f.scope, term("experiment", chosen.id))
+			f.scope = term("experiment", chosen.id)
 			f.ids = chosen.runs
 		}
 	}
-	_, f.ids, err = s.findAmong(r, f.ids, f.scope)
-	if err != nil {
-		return nil, err
-	}
+	f.invalid = inField("select", s.narrow(r, f))
+	var err error
 	f.Groups, err = s.readGroups(r, f.ids, keys)
+	f.Kept = f.state()
+	f.Kept.Del("experiment")
+	f.Kept.Set(keptParameter, "yes")
 	return f, err
+}
+
+// narrow limits the filters to the runs of the typed selection. After an error they still list the other runs.
+func (s *Server) narrow(r *http.Request, f *filters) error {
+	typed, err := s.selected(r)
+	if err != nil {
+		return err
+	}
+	scope := withTerm(typed.String(), f.scope)
+	_, ids, err := s.findAmong(r, f.ids, scope)
+	if err != nil {
+		return err
+	}
+	f.Select = typed.String()
+	f.scope = scope
+	f.ids = ids
+	return nil
 }
 
 // listExperiments fills the drop-down list, and returns the chosen experiment or nil.
@@ -197,6 +214,9 @@ func (s *Server) readGroups(r *http.Request, ids []int64, offered []string) ([]f
 	var groups []filter
 	for i, key := range keys {
 		narrowed := slices.Contains(named, key)
+		if r.Form.Has(keptParameter) { // boxes that these runs do not have would leave nothing to show
+			narrowed = slices.ContainsFunc(r.Form[key], func(value string) bool { return seen[i][value] })
+		}
 		if !narrowed && (len(seen[i]) < 2 || len(seen[i]) > mostBoxes) {
 			continue
 		}
@@ -253,6 +273,9 @@ func (f *filters) state() url.Values {
 
 // filtered returns the selection that the filters stand for, and its runs. Without any, the error is a *notFound.
 func (s *Server) filtered(r *http.Request, f *filters) (*selection.Expression, []int64, error) {
+	if f.invalid != nil {
+		return nil, nil, f.invalid
+	}
 	var terms []string
 	for _, group := range f.Groups {
 		ticked := group.ticked()

@@ -43,6 +43,17 @@ func TestFiltersSelectRuns(t *testing.T) {
 	}
 }
 
+func TestATitleListsAllStores(t *testing.T) {
+	rows := "workload,store,threads,op,throughput\n"
+	for _, store := range strings.Fields("a b c d e f g") {
+		rows += "w," + store + ",4,set,5\n"
+	}
+	page := get(shown(t, imported(t, rows), ""), "http://localhost/experiments").Body.String()
+	if !strings.Contains(page, `<td class="what"><p>w on a, b, c, d, e, f and g</p><p class="aside">4 threads</p>`) {
+		t.Errorf("the title is wrong: %s", page)
+	}
+}
+
 func TestChartDownloads(t *testing.T) {
 	h := shown(t, imported(t, filteredRuns), "")
 	for extension, want := range map[string]string{"csv": ",1234.5,,,\n", "pdf": "%PDF", "svg": "<svg", "png": "\x89PNG"} {

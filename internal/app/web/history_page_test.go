@@ -41,10 +41,10 @@ func nights() string {
 }
 
 var (
-	entryPattern  = regexp.MustCompile(`(?s)<p class="change[^"]*">(?:<strong>\w+</strong> )?(.*?)</p>.*?<p class="links">(.*?)</p>`)
+	choicePattern = regexp.MustCompile(`(?s)<div class="choice".*?</div>`)
 	ratioPattern  = regexp.MustCompile(`data-of="change">([−+]?[0-9.]+) %`)
 	changePattern = regexp.MustCompile(`(rose|fell) by \d+ %|recovered`)
-	titlePattern  = regexp.MustCompile(`<h2 id="chart-title"[^>]*>(.*?)</h2>`)
+	titlePattern  = regexp.MustCompile(`aria-label="Chart: (.*?)"`)
 )
 
 func TestHistoryPageListsTheChanges(t *testing.T) {
@@ -75,15 +75,14 @@ func TestHistoryPageListsTheChanges(t *testing.T) {
 		return body
 	}
 	page := &url.URL{Scheme: "http", Host: "localhost", Path: "/charts/history"}
-	entries := entryPattern.FindAllStringSubmatch(visit(page), -1)
-	if len(entries) != 3 || len(want.Changes) != 3 {
-		t.Fatalf("the page lists %d changes, and the history %d", len(entries), len(want.Changes))
+	choices := choicePattern.FindAllString(visit(page), -1)
+	charts := linksOf(t, page, choices[0])
+	comparisons := linksOf(t, page, choices[1])
+	if len(charts) != 3 || len(comparisons) != 3 || len(want.Changes) != 3 {
+		t.Fatalf("the page has %d charts and %d comparisons, and the history %d changes", len(charts), len(comparisons), len(want.Changes))
 	}
 	for i, c := range want.Changes {
-		links := linksOf(t, page, entries[i][2])
-		if sentence := html.UnescapeString(entries[i][1]); sentence != c.Sentence || len(links) != 2 {
-			t.Fatalf("entry %d is %q with %d links, want %q", i+1, sentence, len(links), c.Sentence)
-		}
+		links := []*url.URL{charts[i], comparisons[i]}
 		drawn := visit(links[0])
 		change := changePattern.FindString(c.Sentence)
 		title := titlePattern.FindStringSubmatch(drawn)
@@ -97,12 +96,13 @@ func TestHistoryPageListsTheChanges(t *testing.T) {
 		}
 		compared := visit(links[1])
 		e := c.Effects[0]
-		var percent float64
-		if first := ratioPattern.FindStringSubmatch(html.UnescapeString(compared)); first != nil {
-			percent, _ = strconv.ParseFloat(strings.Replace(first[1], "−", "-", 1), 64) // 0 fails below
+		isTheChange := func(cell []string) bool {
+			percent, _ := strconv.ParseFloat(strings.Replace(cell[1], "−", "-", 1), 64) // 0 is no change
+			return math.Abs((1+percent/100)/(e.After/e.Before)-1) <= 0.02
 		}
-		if math.Abs((1+percent/100)/(e.After/e.Before)-1) > 0.02 {
-			t.Errorf("the comparison of %q starts with the change %v %%", c.Sentence, percent)
+		cells := ratioPattern.FindAllStringSubmatch(html.UnescapeString(compared), -1)
+		if !slices.ContainsFunc(cells, isTheChange) {
+			t.Errorf("the comparison of %q has the changes %q", c.Sentence, cells)
 		}
 		for _, to := range linksOf(t, links[1], compared) {
 			if i == 0 && to.Query().Has("select") {
@@ -115,18 +115,19 @@ func TestHistoryPageListsTheChanges(t *testing.T) {
 func TestHistoryPageRejectsBadParameters(t *testing.T) {
 	h := shown(t, imported(t, nights()), "")
 	for at, want := range map[string]int{
-		"/charts/history?change=x":                          http.StatusBadRequest,
-		"/charts/history?change=0":                          http.StatusBadRequest,
-		"/charts/history?margin=wide":                       http.StatusBadRequest,
-		"/charts/history?metric=p98":                        http.StatusBadRequest,
-		"/charts/history?change=9":                          http.StatusOK, // an old link still shows the list
-		"/files/history.svg?change=9":                       http.StatusBadRequest,
-		"/files/history.svg":                                http.StatusOK, // the workload of the first change
-		"/files/history.svg?select=workload:reads":          http.StatusOK,
-		"/difference?select=run:1":                          http.StatusBadRequest,
-		"/difference?select=run:1&baseline=(((":             http.StatusBadRequest,
-		"/difference?select=run:1&baseline=store:none":      http.StatusNotFound,
-		"/difference?select=op:get&baseline=workload:reads": http.StatusBadRequest,
+		"/charts/history?change=x":                       http.StatusBadRequest,
+		"/difference?select=run:1&baseline=run:2":        http.StatusSeeOther,
+		"/charts/history?change=0":                       http.StatusBadRequest,
+		"/charts/history?margin=wide":                    http.StatusBadRequest,
+		"/charts/history?metric=p98":                     http.StatusBadRequest,
+		"/charts/history?change=9":                       http.StatusOK, // an old link still shows the list
+		"/files/history.svg?change=9":                    http.StatusBadRequest,
+		"/files/history.svg":                             http.StatusOK, // the workload of the first change
+		"/files/history.svg?select=workload:reads":       http.StatusOK,
+		"/compare?select=run:1":                          http.StatusBadRequest,
+		"/compare?select=run:1&baseline=(((":             http.StatusBadRequest,
+		"/compare?select=run:1&baseline=store:none":      http.StatusNotFound,
+		"/compare?select=op:get&baseline=workload:reads": http.StatusBadRequest,
 	} {
 		if w := get(h, "http://localhost"+at); w.Code != want {
 			t.Errorf("%s: %d, want %d: %s", at, w.Code, want, text(w.Body))
@@ -149,7 +150,7 @@ func twoWeeks() string {
 
 func TestPagesSayWhatChanged(t *testing.T) {
 	h := shown(t, imported(t, twoWeeks()), "")
-	for _, path := range []string{"/charts/history", "/compare", "/files/report.html"} {
+	for _, path := range []string{"/charts/history", "/files/report.html"} {
 		body := get(h, "http://localhost"+path).Body.String()
 		_, first, _ := strings.Cut(body, "<section ")
 		first, _, _ = strings.Cut(first, "</section>")

@@ -3,6 +3,9 @@ package web
 import (
 	"cmp"
 	"net/http"
+
+	"github.com/benchctl/benchctl/internal/analysis/difference"
+	"github.com/benchctl/benchctl/internal/app/answering"
 )
 
 // The first page shows this many experiments and slides.
@@ -14,15 +17,18 @@ const (
 // firstPage shows the slides of the archive's report, and the newest experiments. The report reads every
 // run, so a page that cannot list all experiments does not wait for it.
 func (s *Server) firstPage(w http.ResponseWriter, r *http.Request) error {
+	if hasTwoTicks(r) {
+		return redirect(w, r, comparisonOf(r.Form["experiment"]))
+	}
 	all, err := s.Archive.NewestExperiments(r.Context())
 	if err != nil {
 		return err
 	}
 	title := frame{Title: "Results", Here: "Results"}
 	if len(all) == 0 {
-		return s.page(w, title, part{"nothing", "The archive has no runs yet: start one with `benchctl run`."})
+		return s.page(w, title, part{"nothing", noRuns})
 	}
-	list, err := s.describeExperiments(r.Context(), all[:min(len(all), firstExperiments)])
+	list, err := s.describeExperiments(r, all[:min(len(all), firstExperiments)])
 	if err != nil {
 		return err
 	}
@@ -36,8 +42,6 @@ func (s *Server) firstPage(w http.ResponseWriter, r *http.Request) error {
 	if list.Total == 0 || r.URL.Query().Has("slides") {
 		top, err = s.openingOfArchive(r)
 		top.explain(err)
-		top.Violated, err = s.violatedRuns(r, "")
-		top.explain(err)
 	}
 	top.Title = cmp.Or(top.Title, title.Title)
 	title.OwnHeading = true
@@ -49,5 +53,11 @@ func (s *Server) openingOfArchive(r *http.Request) (opening, error) {
 	if err != nil {
 		return opening{}, err
 	}
-	return s.openingOf(r.Context(), c, firstSlides)
+	top, err := s.openingOf(r.Context(), c, firstSlides)
+	top.explain(err)
+	view, err := s.answer(r.Context(), answering.ReportQuery(c.selected, difference.Criteria{}), false)
+	if err == nil {
+		top.Alerts = view.alerts()
+	}
+	return top, err
 }

@@ -31,6 +31,7 @@ type frame struct {
 	Title, Lead string
 	Here        string // the active navigation entry
 	Archive     string
+	Status      int  // 0 means OK
 	OwnHeading  bool // the page writes its h1 itself
 }
 
@@ -62,6 +63,9 @@ func (s *Server) begin(w http.ResponseWriter, f frame) error {
 	}
 	w.Header().Set("Content-Type", "text/html; charset=utf-8")
 	unbuffered(w)
+	if f.Status != 0 {
+		w.WriteHeader(f.Status)
+	}
 	return execute(w, "head", f)
 }
 

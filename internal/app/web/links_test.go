@@ -123,12 +123,14 @@ func TestEveryLink(t *testing.T) {
 
 func TestPagesShowTheScorecard(t *testing.T) {
 	h := shown(t, imported(t, "workload,store,threads,op,throughput\nv,a,1,get,5\nv,b,1,get,6\nw,a,1,set,7\nw,b,1,set,8\n"), "")
-	for _, path := range []string{"/experiments/1", "/compare"} {
+	for path, want := range map[string]string{
+		"/experiments/1":     `<td data-of="b">8[.0]*\b`,
+		"/compare":           `<td data-of="b">8[.0]*\b`,
+		"/files/report.html": `<span class="result">8[.0]*</span>`,
+	} {
 		body := get(h, "http://localhost"+path).Body.String()
-		for _, want := range []string{`class="finding`, `<span class="result">8[.0]*</span>`} {
-			if !regexp.MustCompile(want).MatchString(body) {
-				t.Errorf("%s has no %s:\n%s", path, want, text(strings.NewReader(body)))
-			}
+		if !regexp.MustCompile(want).MatchString(body) {
+			t.Errorf("%s has no %s:\n%s", path, want, text(strings.NewReader(body)))
 		}
 	}
 	if document := get(h, "http://localhost/files/comparison.json").Body.String(); !strings.Contains(document, `"review": {`) {

@@ -34,6 +34,7 @@ func pagerOf(r *http.Request, length int, what string) pager {
 	at := func(n int) string {
 		query := r.URL.Query()
 		query.Del("page")
+		query.Del("compare")
 		query.Del(tokenWord)
 		if n > 1 {
 			query.Set("page", strconv.Itoa(n))

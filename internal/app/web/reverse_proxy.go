@@ -19,6 +19,13 @@ func rootFrom(r *http.Request) string {
 	return cmp.Or(strings.Repeat("../", strings.Count(r.URL.EscapedPath(), "/")-1), "./")
 }
 
+// redirect leads to an address such as /compare. Unlike [http.Redirect], it keeps the location relative.
+func redirect(w http.ResponseWriter, r *http.Request, address string) error {
+	w.Header().Set("Location", rootFrom(r)+address[1:])
+	w.WriteHeader(http.StatusSeeOther)
+	return nil
+}
+
 // relative makes the links in some HTML relative, so that they work under any path prefix
 // of a proxy. Text content is never mistaken for a link, because its quotes are escaped.
 func (a *trackingWriter) relative(html string) string {

@@ -49,6 +49,7 @@ type runsPage struct {
 	Links   []page.Link
 	Table   tables.Named
 	Pager   pager
+	Command string
 }
 
 // runFilters returns the filters of the list of runs, or nil if the archive has no runs. Their values take a scan
@@ -82,8 +83,13 @@ func (s *Server) runs(w http.ResponseWriter, r *http.Request) error {
 	f.Home = "/runs"
 	f.Action = "/runs"
 	expression, chosen, err := s.filtered(r, f)
-	if errors.As(err, new(*notFound)) {
-		return s.page(w, title, part{"run-list", runsPage{Filters: f, Nothing: err.Error()}})
+	if errors.As(err, new(*fieldError)) || errors.As(err, new(*notFound)) {
+		p := runsPage{Filters: f}
+		if f.show(err) != nil {
+			p.Nothing = err.Error()
+		}
+		title.Status = f.status
+		return s.page(w, title, part{"run-list", p})
 	}
 	if err != nil {
 		return err
@@ -98,7 +104,6 @@ func (s *Server) runs(w http.ResponseWriter, r *http.Request) error {
 	}
 	slices.SortFunc(lines, func(a, b record.Line) int { return cmp.Compare(slices.Index(ids, a.ID), slices.Index(ids, b.ID)) })
 	text := expression.String()
-	f.Command = s.Commands.Runs(text)
 	state := f.state()
 	state.Set("experiment", f.Experiment)
 	links := []page.Link{
@@ -106,7 +111,7 @@ func (s *Server) runs(w http.ResponseWriter, r *http.Request) error {
 		{Name: "Compare these runs", Address: to("/compare", text)},
 		{Name: "History", Address: to(historyPath, text)},
 	}
-	return s.page(w, title, part{"run-list", runsPage{Filters: f, Links: links, Table: listed(lines), Pager: pager}})
+	return s.page(w, title, part{"run-list", runsPage{Filters: f, Links: links, Command: s.Commands.Runs(text), Table: listed(lines), Pager: pager}})
 }
 
 // runsOnPage returns the selected runs on the requested page, most recently started first.

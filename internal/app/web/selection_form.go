@@ -1,19 +1,23 @@
 package web
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
 	"net/http"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
 
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/reader"
 	"github.com/benchctl/benchctl/internal/analysis/results"
 	"github.com/benchctl/benchctl/internal/archive"
+	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/text/limits"
 	"github.com/benchctl/benchctl/internal/view/tables"
 	"github.com/benchctl/benchctl/internal/workload/selection"
@@ -71,28 +75,21 @@ func explainNoRuns(err error) error {
 	if none.Of == 0 {
 		return &notFound{noRuns}
 	}
-	var lacking, meant []string
-	for _, m := range none.Missing {
-		lacking = append(lacking, m.Text)
-		if m.Meant != "" {
-			meant = append(meant, m.Meant)
-		}
+	sentences := append([]string{fmt.Sprintf("No run of %d matches %q.", none.Of, none.Selection)}, describeUnmatched(none.Missing)...)
+	return &notFound{strings.Join(sentences, " ")}
+}
+
+// describeUnmatched returns a sentence for each of the first terms that match no run.
+func describeUnmatched(missing []selection.Missing) (sentences []string) {
+	for _, m := range missing {
+		sentences = append(sentences, "No run has "+m.Text+cmp.Or(format.If(m.Meant != "", ": did you mean "+m.Meant+"?"), "."))
 	}
-	text := fmt.Sprintf("No run of %d matches %q.", none.Of, none.Selection)
-	if len(lacking) > 0 {
-		text += fmt.Sprintf(" None has %s", strings.Join(lacking, ", and none "))
-		if len(meant) > 0 {
-			text += fmt.Sprintf(": did you mean %s?", strings.Join(meant, " or "))
-		} else {
-			text += "."
-		}
-	}
-	return &notFound{text}
+	return tables.ShortList(sentences)
 }
 
 // withTerm adds a term to a selection.
 func withTerm(to, term string) string {
-	if strings.Contains(to, "OR") {
+	if term != "" && strings.Contains(to, "OR") {
 		to = "(" + to + ")"
 	}
 	return strings.TrimSpace(to + " " + term)
@@ -115,17 +112,74 @@ func term(key string, values ...string) string {
 
 // selectionForm is the run selection form that several pages share.
 type selectionForm struct {
-	Action  string
-	Select  string
-	Command string
-	Fields  []field
-	Button  string
+	Action string
+	Select string
+	Fields []field
+	Button string
+	Errors map[string]string // by the name of the field
+
+	status int // that of the error, or 0
 }
 
 // field is an additional form field. If it has Values, it is a drop-down list.
 type field struct {
 	Name, Label, Value string
 	Values             []string
+	IsBox              bool
+}
+
+// fieldsOf returns some fields with the values of a request.
+func fieldsOf(r *http.Request, names ...string) (fields []field) {
+	for _, name := range names {
+		f := field{Name: name, Label: labels[name], Value: r.FormValue(name), IsBox: name == "notes"}
+		if name == "metric" {
+			f.Values = append([]string{""}, comparison.MetricNames()...)
+		}
+		if f.Values != nil && !slices.Contains(f.Values, f.Value) {
+			f.Values = append(f.Values, f.Value)
+		}
+		fields = append(fields, f)
+	}
+	return fields
+}
+
+// fieldError is an error in the value of one field.
+type fieldError struct {
+	error
+	name string
+}
+
+func (e *fieldError) Unwrap() error { return e.error }
+
+// inField attributes an error to a field, if the user can correct it there.
+func inField(name string, err error) error {
+	if errors.As(err, new(*badRequest)) || errors.As(err, new(*notFound)) {
+		return &fieldError{err, name}
+	}
+	return err
+}
+
+// show puts an error beside its field. It returns the error if the form has no such field.
+func (f *selectionForm) show(err error) error {
+	wrong, isOfField := errors.AsType[*fieldError](err)
+	if !isOfField || wrong.name != "select" && !slices.ContainsFunc(f.Fields, func(own field) bool { return own.Name == wrong.name }) {
+		return err
+	}
+	f.Errors = map[string]string{wrong.name: errorText(err)}
+	f.status, _ = statusOf(err)
+	return nil
+}
+
+// formPage writes a form, and below it either the parts that answer it, or why there are none.
+func (s *Server) formPage(w http.ResponseWriter, title frame, form selectionForm, parts []part, err error) error {
+	err = form.show(err)
+	if errors.As(err, new(*notFound)) {
+		parts = []part{{"nothing", err.Error()}}
+	} else if err != nil {
+		return err
+	}
+	title.Status = form.status
+	return s.page(w, title, append([]part{{"choosing", form}}, parts...)...)
 }
 
 // Keys returns the help table of selection keys.

@@ -10,8 +10,8 @@ import (
 	"context"
 	"net/http"
 
+	"github.com/benchctl/benchctl/internal/app/answering"
 	"github.com/benchctl/benchctl/internal/archive"
-	"github.com/benchctl/benchctl/internal/text/escape"
 	"github.com/benchctl/benchctl/internal/view/plot"
 )
 
@@ -19,31 +19,12 @@ import (
 type Commands interface {
 	Runs(selection string) string
 	Show(run int64) string
-	Compare(selection, by, versus string) string
+	Answer(Question) string
 	Plot(kind, selection string, options plot.Options) string
-	Report(selection, versus string) string
 	Query(query string) string
 	Check(store string) string
-}
-
-// CommandLiner is an optional interface of [Commands] for the pages that it has no method for.
-type CommandLiner interface {
-	// CommandLine returns the line that runs a subcommand with arguments. It omits empty ones.
-	CommandLine(words ...string) string
-}
-
-// commandLine returns the line that runs a subcommand on the archive.
-func (s *Server) commandLine(words ...string) string {
-	if c, ok := s.Commands.(CommandLiner); ok {
-		return c.CommandLine(words...)
-	}
-	line := "benchctl"
-	for _, word := range words {
-		if word != "" {
-			line += " " + escape.Shell(word)
-		}
-	}
-	return line
+	// AnswerStyle returns the style of an answer on a page, with or without all notes.
+	AnswerStyle(notes bool) answering.Style
 }
 
 // Server serves the web UI.
@@ -51,14 +32,9 @@ type Server struct {
 	Archive  *archive.Archive
 	Program  string // the program name and version recorded in charts
 	Commands Commands
-	// MarginFlag is the flag that passes the equivalence margin in the command lines from
-	// Commands.
-	MarginFlag string
-	// MetricFlag is the flag that adds metrics in those command lines.
-	MetricFlag string
-	Names      []string // accepted host names, in addition to IP addresses
-	Token      string   // the required access token; empty if there is none
-	Cache      string   // the directory for expensive charts; empty disables caching
+	Names    []string // accepted host names, in addition to IP addresses
+	Token    string   // the required access token; empty if there is none
+	Cache    string   // the directory for expensive charts; empty disables caching
 
 	busy chan struct{} // a semaphore that limits concurrent requests
 	live *hub
@@ -78,7 +54,7 @@ func (s *Server) Handler(ctx context.Context) http.Handler {
 		"/runs/{run}":                s.run,
 		"/runs/{run}/throughput.svg": s.sparkline,
 		"/compare":                   s.compare,
-		"/difference":                s.difference,
+		"/difference":                s.redirectDifference,
 		historyPath:                  s.history,
 		"/charts":                    s.chart,
 		"/charts/{kind}":             s.chart,

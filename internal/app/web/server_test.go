@@ -14,9 +14,11 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/benchctl/benchctl/internal/app/answering"
 	"github.com/benchctl/benchctl/internal/app/web"
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
+	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/plot"
 )
 
@@ -25,15 +27,15 @@ type commands struct{}
 
 func (commands) Runs(selection string) string { return "runs " + selection }
 func (commands) Show(run int64) string        { return fmt.Sprint("show ", run) }
-func (commands) Compare(selection, by, versus string) string {
-	return "compare " + selection + by + versus
+func (commands) Answer(q web.Question) string { return fmt.Sprintf("%+v", q) }
+func (commands) AnswerStyle(notes bool) answering.Style {
+	return answering.Style{More: format.If(!notes, "--notes")}
 }
 func (commands) Plot(kind, selection string, _ plot.Options) string {
 	return "plot " + kind + selection
 }
-func (commands) Report(selection, versus string) string { return "report " + selection + versus }
-func (commands) Query(query string) string              { return "sql " + query }
-func (commands) Check(store string) string              { return "check " + store }
+func (commands) Query(query string) string { return "sql " + query }
+func (commands) Check(store string) string { return "check " + store }
 
 // served returns a handler for an archive written by an older benchctl.
 func served(t testing.TB, token string) http.Handler {
@@ -67,7 +69,7 @@ func shown(t testing.TB, file, token string) http.Handler {
 			t.Error(err)
 		}
 	})
-	s := &web.Server{Archive: from, Program: "benchctl", Commands: commands{}, MarginFlag: "--margin", MetricFlag: "--metric", Names: []string{"bench.example"}, Token: token}
+	s := &web.Server{Archive: from, Program: "benchctl", Commands: commands{}, Names: []string{"bench.example"}, Token: token}
 	return s.Handler(t.Context())
 }
 
@@ -186,24 +188,27 @@ func text(page io.Reader) string {
 func TestErrorPages(t *testing.T) {
 	h := served(t, "")
 	for at, want := range map[string]string{
-		"/nothing":                                  "404 There is no such page.",
-		"/runs/77":                                  "404 no run 77",
-		"/runs/x":                                   "404 Invalid run ID",
-		"/runs?select=sotre:x":                      "400 did you mean store",
-		"/compare?select=state:failed":              "200 There is nothing to compare",
-		"/experiments/x":                            "404 Invalid experiment ID",
-		"/experiments/999":                          "404 ",
-		"/runs?select=last+999":                     "400 last:999",
-		"/runs?select=999":                          "400 no experiment 999",
-		"/compare?by=op":                            "400 unknown run key",
-		"/charts?experiment=99":                     "404 no runs of experiment",
-		"/files/review.svg?run=1":                   "400 single run",
-		"/charts/pie":                               "404 Unknown chart",
-		"/files/throughput.gif":                     "400 the chart file name must end in",
-		"/sql?query=attach+'x'+as+y":                "200 query rejected: only read-only access to this archive is allowed",
-		"/sql?query=--+select%0Aattach+'x'+as+y":    "200 query rejected",
-		"/workloads/x":                              "404 There is no such workload",
-		"/runs?select=" + strings.Repeat("x", 5000): "400 longer than",
+		"/nothing":                     "404 There is no such page.",
+		"/runs/77":                     "404 no run 77",
+		"/runs/x":                      "404 Invalid run ID",
+		"/runs?select=sotre:x":         "400 did you mean store",
+		"/compare?select=state:failed": "200 There is nothing to compare",
+		"/experiments/x":               "404 Invalid experiment ID",
+		"/experiments/999":             "404 ",
+		"/runs?select=last+999":        "400 last:999",
+		"/runs?select=999":             "400 no experiment 999",
+		"/compare?baseline=run:1":      "400 Select the runs to compare",
+		"/compare?baseline=run:1&select=run:2&by=store": "400 Clear either",
+		"/experiments?note=nothing":                     "404 has a note with these words",
+		"/compare?by=op":                                "400 unknown run key",
+		"/charts?experiment=99":                         "404 no runs of experiment",
+		"/files/review.svg?run=1":                       "400 single run",
+		"/charts/pie":                                   "404 Unknown chart",
+		"/files/throughput.gif":                         "400 the chart file name must end in",
+		"/sql?query=attach+'x'+as+y":                    "200 query rejected: only read-only access to this archive is allowed",
+		"/sql?query=--+select%0Aattach+'x'+as+y":        "200 query rejected",
+		"/workloads/x":                                  "404 There is no such workload",
+		"/runs?select=" + strings.Repeat("x", 5000):     "400 longer than",
 	} {
 		w := get(h, "http://localhost"+at)
 		code, words, _ := strings.Cut(want, " ")
@@ -271,8 +276,8 @@ func TestURLsKeepMetrics(t *testing.T) {
 }
 
 func TestComparisonURLsKeepMargin(t *testing.T) {
-	h := served(t, "")
-	if w := get(h, "http://127.0.0.1:7070/compare?margin=2%25"); w.Code != 200 || !strings.Contains(w.Body.String(), "--margin 2%") || !strings.Contains(w.Body.String(), "margin=2%25") {
+	h := shown(t, imported(t, twoWeeks()), "")
+	if w := get(h, "http://127.0.0.1:7070/compare?margin=2%25"); w.Code != 200 || !strings.Contains(w.Body.String(), "Margin:2%") || !strings.Contains(w.Body.String(), "margin=2%25") {
 		t.Errorf("%d: %.300s", w.Code, w.Body)
 	}
 	if w := get(h, "http://127.0.0.1:7070/compare?margin=wide"); w.Code != 400 || !strings.Contains(w.Body.String(), "invalid margin") {

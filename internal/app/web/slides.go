@@ -5,13 +5,10 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"maps"
 	"net/http"
 	"slices"
+	"strings"
 
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/model/record"
-	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/chart"
 	"github.com/benchctl/benchctl/internal/view/deck"
 	"github.com/benchctl/benchctl/internal/view/page"
@@ -19,23 +16,23 @@ import (
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
-const deckPath = "/files/slides.pdf"
+const (
+	deckPath   = "/files/slides.pdf"
+	reportPath = "/files/report.html"
+)
 
 // opening is the top of a page of results: its heading, its downloads and its slides.
 type opening struct {
 	Title, Lead string
 	Links       []page.Link
-	PDF         page.Link // empty if there is no deck
-	Violated    page.Link // empty if no run violated a guarantee
-	Alerts      []page.Alert
-	Verdict     []page.Section
+	PDF         page.Link   // empty if there is no deck
+	Alerts      []block     // those of `report`, on the first page
+	Answer      *answerView // nil on the first page
 	Slides      []page.Figure
 	Deferred    bool   // a script loads the slides
 	Nothing     string // why there is no result
 	Failed      string
 	Experiment  *listedExperiment // nil on the first page
-
-	page page.Page
 }
 
 func (s *Server) findSelected(r *http.Request, selected string) (*selection.Expression, []int64, error) {
@@ -57,7 +54,7 @@ func (s *Server) readSelected(r *http.Request, selected string) (compared, error
 }
 
 func (s *Server) deckOf(ctx context.Context, c compared) (page.Page, []chart.Figure, error) {
-	d := deck.Drawing{From: s.Archive, Program: s.Program, Selection: c.selected}
+	d := deck.Drawing{From: s.Archive, Program: s.Program, Selection: c.Selection}
 	return d.Deck(ctx, s.Archive, c.Comparison, c.differences)
 }
 
@@ -85,17 +82,15 @@ func (s *Server) openingOf(ctx context.Context, c compared, most int) (opening, 
 		return opening{}, err
 	}
 	o := opening{
-		Title:  p.Title,
-		Lead:   c.lead(p),
-		Links:  []page.Link{{Name: "Full report", Address: to("/compare", c.selected)}},
-		Alerts: invalidating(p, c.Review),
-		page:   p,
+		Title: p.Title,
+		Lead:  strings.Join(append(c.missing, p.Lead), " "),
+		Links: []page.Link{{Name: "Full report", Address: to(reportPath, c.Selection)}},
 	}
 	if len(slides) == 0 {
 		o.Slides, err = s.drawMainCharts(ctx, c, most)
 		return o, err
 	}
-	o.PDF = page.Link{Name: fmt.Sprintf("All %d slides as PDF", len(slides)), Address: to(deckPath, c.selected)}
+	o.PDF = page.Link{Name: fmt.Sprintf("All %d slides as PDF", len(slides)), Address: to(deckPath, c.Selection)}
 	if len(slides) == 1 {
 		o.PDF.Name = "The slide as PDF"
 	}
@@ -106,38 +101,6 @@ func (s *Server) openingOf(ctx context.Context, c compared, most int) (opening, 
 	}
 	o.Slides, err = drawInline(slides[:min(len(slides), most)])
 	return o, err
-}
-
-// invalidating returns the violations and invalid results with which a report opens.
-func invalidating(p page.Page, r *conclusion.Review) (alerts []page.Alert) {
-	if r != nil {
-		for _, source := range r.Sources {
-			for _, text := range source.Distrust {
-				alerts = append(alerts, page.Alert{Invalid: true, Text: text})
-			}
-		}
-	}
-	for _, section := range p.Opening() {
-		if section.Conclusion != nil {
-			alerts = append(alerts, section.Conclusion.Alerts...)
-		}
-	}
-	return slices.DeleteFunc(alerts, func(a page.Alert) bool { return !a.Invalid })
-}
-
-// violatedRuns links to the selected runs that violated a guarantee. They have failed, so no chart shows them.
-func (s *Server) violatedRuns(r *http.Request, selected string) (page.Link, error) {
-	_, ids, err := s.findSelected(r, selected)
-	if err != nil {
-		return page.Link{}, err
-	}
-	verified, err := s.Archive.Verified(r.Context(), ids...)
-	maps.DeleteFunc(verified, func(_ int64, result record.Result) bool { return result != record.Violated })
-	if err != nil || len(verified) == 0 {
-		return page.Link{}, err
-	}
-	runs := slices.Sorted(maps.Keys(verified))
-	return page.Link{Name: format.Count(len(runs), "run"), Address: runList(runs)}, nil
 }
 
 func drawInline(slides []chart.Figure) (figures []page.Figure, _ error) {
@@ -156,7 +119,7 @@ func drawInline(slides []chart.Figure) (figures []page.Figure, _ error) {
 
 // drawMainCharts adds the timeline if there is only one run.
 func (s *Server) drawMainCharts(ctx context.Context, c compared, most int) (figures []page.Figure, _ error) {
-	d := &deck.Drawing{From: s.Archive, Program: s.Program, Selection: c.selected, Inline: true}
+	d := &deck.Drawing{From: s.Archive, Program: s.Program, Selection: c.Selection, Inline: true}
 	for _, l := range c.Workloads[:min(len(c.Workloads), most)] {
 		kind, options := plot.Fitting(l)
 		chosen := []plot.Chosen{{Kind: kind, Options: options}}

@@ -2,14 +2,11 @@ package cmdenv
 
 import (
 	"fmt"
-	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
 
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
-	"github.com/benchctl/benchctl/internal/analysis/difference"
-	"github.com/benchctl/benchctl/internal/view/tables"
 )
 
 // MetricFlag adds --metric. The flag's help text begins with `verb`.
@@ -43,16 +40,4 @@ func MetricNames() []string {
 		names = append(names, m.Name)
 	}
 	return names
-}
-
-// WarnOfAbsentMetrics warns about requested metrics that are missing from a comparison.
-func (a *App) WarnOfAbsentMetrics(all []*difference.Differences, names []string) {
-	for _, d := range all {
-		for _, name := range names {
-			if !slices.ContainsFunc(d.Tables, func(t difference.Table) bool { return t.Name == name }) {
-				note := fmt.Sprintf("%s: %s is not compared, because each group has at least one run without this metric", d.Ref, name)
-				tables.WriteNotes(a.Stderr, "!", []string{note})
-			}
-		}
-	}
 }

@@ -69,7 +69,7 @@ func StartWebUI(ctx context.Context, a *cmdenv.App, from *archive.Archive, liste
 		return WebUI{}, err
 	}
 	host, _, _ := net.SplitHostPort(listen) // Listen has validated the address
-	s := &web.Server{Archive: from, Program: program(), Commands: commands{a}, MarginFlag: "--margin", MetricFlag: "--metric", Names: namesOf(host)}
+	s := &web.Server{Archive: from, Program: program(), Commands: commands{a}, Names: namesOf(host)}
 	if cache, err := os.UserCacheDir(); err == nil {
 		s.Cache = filepath.Join(cache, "benchctl")
 	}

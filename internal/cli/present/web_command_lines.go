@@ -3,18 +3,19 @@ package present
 import (
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 
+	"github.com/benchctl/benchctl/internal/app/answering"
 	"github.com/benchctl/benchctl/internal/app/web"
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
 	"github.com/benchctl/benchctl/internal/text/escape"
+	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/plot"
 )
 
 // commands builds the command lines that are equivalent to the web UI's pages.
 type commands struct{ *cmdenv.App }
-
-var _ web.CommandLiner = commands{}
 
 func (c commands) line(words ...string) string {
 	line := "benchctl"
@@ -29,9 +30,6 @@ func (c commands) line(words ...string) string {
 	return line
 }
 
-// CommandLine implements [web.CommandLiner].
-func (c commands) CommandLine(words ...string) string { return c.line(words...) }
-
 func (c commands) Runs(selection string) string { return c.line("runs", selection) }
 
 func (c commands) Show(run int64) string { return c.line("show", fmt.Sprint(run)) }
@@ -40,20 +38,33 @@ func (c commands) Query(query string) string { return c.line("sql", query) }
 
 func (c commands) Check(store string) string { return "benchctl plugin check " + escape.Shell(store) }
 
-func (c commands) Compare(selection, by, versus string) string {
-	words := []string{"compare", "--by", by}
-	if versus != "" {
-		words = append(words, "--vs", versus)
-	}
-	return c.line(append(words, selection)...)
-}
-
-func (c commands) Report(selection, versus string) string {
-	words := []string{"report", selection, "-o", "review"}
-	if versus != "" {
-		words = append(words, "--vs", versus)
+func (c commands) Answer(q web.Question) string {
+	words := slices.Concat([]string{q.Command, q.Baseline, q.Selection}, valueFlags(q.Options), []string{format.If(q.Notes, notesFlag)})
+	if q.AsFiles {
+		words = append(words, "-o", "review")
 	}
 	return c.line(words...)
+}
+
+func (c commands) AnswerStyle(notes bool) answering.Style {
+	return answering.Style{More: format.If(!notes, notesFlag)}
+}
+
+// valueFlags returns the flags that have a value.
+func valueFlags(o plot.Options) (words []string) {
+	for _, flag := range []struct{ name, value string }{
+		{"--over", o.Over},
+		{"--by", o.By},
+		{"--vs", o.Versus},
+		{"--margin", o.Margin},
+		{"--metric", o.Metric},
+		{"--change", format.If(o.Change != 0, strconv.Itoa(o.Change))},
+	} {
+		if flag.value != "" {
+			words = append(words, flag.name, flag.value)
+		}
+	}
+	return words
 }
 
 func (c commands) Plot(kind, selection string, o plot.Options) string {
@@ -63,18 +74,7 @@ func (c commands) Plot(kind, selection string, o plot.Options) string {
 	if !slices.ContainsFunc(terms, needsQuotes) {
 		words = append(words[:2], terms...)
 	}
-	valueFlags := []struct{ name, value string }{
-		{"--over", o.Over},
-		{"--by", o.By},
-		{"--vs", o.Versus},
-		{"--margin", o.Margin},
-		{"--metric", o.Metric},
-	}
-	for _, flag := range valueFlags {
-		if flag.value != "" {
-			words = append(words, flag.name, flag.value)
-		}
-	}
+	words = append(words, valueFlags(o)...)
 	if o.Published {
 		words = append(words, "--published")
 	}

@@ -13,12 +13,14 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/difference"
 	"github.com/benchctl/benchctl/internal/analysis/gate"
 	"github.com/benchctl/benchctl/internal/analysis/results"
+	"github.com/benchctl/benchctl/internal/app/answering"
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
 	"github.com/benchctl/benchctl/internal/cli/present"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 	"github.com/benchctl/benchctl/internal/text/escape"
+	"github.com/benchctl/benchctl/internal/view/document"
 	"github.com/benchctl/benchctl/internal/view/tables"
 	"github.com/benchctl/benchctl/internal/view/terminal"
 	"github.com/benchctl/benchctl/internal/workload/selection"
@@ -126,8 +128,10 @@ which an operation was due, and service time from the time at which it started.
 			if err != nil {
 				return err
 			}
-			q := results.Query{Versus: versus, Criteria: criteria, Explain: explain, Require: require}
-			q.OverTime = !explain && len(metrics)+len(require) == 0 // these flags ask about runs
+			q := answering.CompareQuery(criteria, versus)
+			q.Explain = explain
+			q.Require = require
+			q.OverTime = q.OverTime && !explain && len(require) == 0 // these flags ask about runs
 			return compare(cmd.Context(), a, q, sides.Selections, compareFlags{cmp.Or(by, sides.ListKey), baseline, layout, asJSON})
 		},
 	}
@@ -209,16 +213,13 @@ func compare(ctx context.Context, a *cmdenv.App, q results.Query, args []string,
 			return err
 		}
 		args = args[:1]
-	default:
-		q.By = strings.Split(f.by, ",")
 	}
 	if q.Selection, err = cmdenv.Selected(ctx, from, args); err != nil {
 		return err
 	}
-	for _, name := range q.By {
-		if key, known := selection.Lookup(name); !known || key.Of == selection.Operations {
-			return cmdenv.Usagef("--by %s", selection.NoKeyOfRuns(name))
-		}
+	q.By, err = answering.Keys(f.by)
+	if err != nil {
+		return cmdenv.Usagef("--by %s", err)
 	}
 	r, err := results.Of(ctx, from, q)
 	if errors.Is(err, difference.ErrSides) { // another setup of a named store may be the missing side
@@ -228,7 +229,7 @@ func compare(ctx context.Context, a *cmdenv.App, q results.Query, args []string,
 		return a.ExplainNoRuns(ctx, from, cmdenv.AsRequireError(err))
 	}
 	a.WarnOfUnmatched(ctx, from, r.Missing)
-	a.WarnOfAbsentMetrics(r.Differences, q.Criteria.Metrics)
+	tables.WriteNotes(a.Stderr, "!", answering.AbsentMetrics(r.Differences, q.Criteria.Metrics))
 	noteAge(r.Verdict, r.Until)
 	err = printComparison(ctx, a, from, q, r, f)
 	if err != nil {
@@ -267,15 +268,15 @@ func printComparison(ctx context.Context, a *cmdenv.App, from *archive.Archive, 
 	if err != nil {
 		return err
 	}
-	terminal, err := present.TerminalFor(ctx, a, from, q, r, choice)
+	doc, err := present.AnswerStyle(a).Comparison(ctx, answering.Answer{From: from, Query: q, Result: r, Choice: choice})
 	if err != nil {
 		return err
 	}
 	if f.layout == "markdown" {
-		return terminal.MarkdownDifferences(a.Stdout, r.Differences, r.Comparison)
+		return doc.Write(a.Stdout, document.Markdown)
 	}
 	page := a.Page(a.AllNotes || q.Explain || len(q.Criteria.Metrics)+len(q.Criteria.Thresholds) > 0)
-	err = terminal.PrintDifferences(page, r.Differences, r.Comparison)
+	err = doc.Write(page, document.Text)
 	if err != nil || len(q.Require) == 0 {
 		return err
 	}

@@ -4,13 +4,13 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
-	"strings"
 
 	"github.com/spf13/cobra"
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/reader"
+	"github.com/benchctl/benchctl/internal/app/answering"
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
 	"github.com/benchctl/benchctl/internal/model/storename"
@@ -46,7 +46,7 @@ func withSides(
 	if err != nil {
 		return nil, cmdenv.Usagef("--name: %v", err)
 	}
-	sides.Typed = typedOrder(e)
+	sides.Typed = answering.TypedOrder(e)
 	return storename.WithSides(ctx, sides), nil
 }
 
@@ -74,18 +74,4 @@ func runsToName(ctx context.Context, from *archive.Archive, e *selection.Express
 		runs = append(runs, run)
 	}
 	return runs, nil
-}
-
-// typedOrder returns [storename.Sides.Typed].
-func typedOrder(e *selection.Expression) map[string][]func(string) bool {
-	typed := map[string][]func(string) bool{}
-	for _, key := range e.Keys() {
-		if key != "store" && key != "store-version" && !strings.HasPrefix(key, selection.LabelPrefix) {
-			continue // its values may lie on an axis
-		}
-		for _, term := range e.Listed(key) {
-			typed[key] = append(typed[key], func(value string) bool { return term.Match([]string{value}) })
-		}
-	}
-	return typed
 }

@@ -8,8 +8,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/difference"
 	"github.com/benchctl/benchctl/internal/analysis/results"
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
-	"github.com/benchctl/benchctl/internal/text/escape"
-	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/cli/present"
 	"github.com/benchctl/benchctl/internal/view/terminal"
 )
 
@@ -102,17 +101,7 @@ func history(ctx context.Context, a *cmdenv.App, words []string, criteria differ
 	}
 	noteAge(h.Verdict, h.Until)
 	setAcceptCommands(a, h.History, criteria)
-	for _, c := range h.Changes {
-		if c.ExtraMetric != "" {
-			c.AddFlags(" --metric " + c.ExtraMetric)
-		}
-		c.AddFlags(a.ArchiveFlag())
-	}
-	t := terminal.Terminal{More: "--notes"}
-	t.Plot = "benchctl plot history" + format.If(h.Selection != "", " "+escape.Shell(h.Selection)) + a.ArchiveFlag()
-	if a.AllNotes {
-		t.More = ""
-	}
+	t := present.AnswerStyle(a).History(h)
 	switch document := terminal.NewHistory(h.History); {
 	case asJSON:
 		err = terminal.WriteJSON(a.JSON, document)

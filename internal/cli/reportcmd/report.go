@@ -10,6 +10,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/benchctl/benchctl/internal/analysis/results"
+	"github.com/benchctl/benchctl/internal/app/answering"
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
 	"github.com/benchctl/benchctl/internal/cli/present"
@@ -97,16 +98,19 @@ SELECT is a selection, as in ` + "`benchctl runs`" + `. The default is all compl
 			if !asJSON {
 				cmd.SetContext(ctx)
 			}
-			q := results.Query{Selection: expression, Contrast: output != "", Versus: versus, Require: require, OverTime: true}
-			q.Review = true
-			if q.Criteria, err = cmdenv.CriteriaOf(margin); err != nil {
+			criteria, err := cmdenv.CriteriaOf(margin)
+			if err != nil {
 				return err
 			}
-			q.Criteria.Metrics = names
+			criteria.Metrics = names
+			q := answering.ReportQuery(expression, criteria)
+			q.Contrast = output != ""
+			q.Versus = versus
+			q.Require = require
 			if output != "" || asJSON {
 				q.Needs = plot.NeedsOf(plot.All...)
+				q.Needs.Metrics = strings.Join(names, ",")
 			}
-			q.Needs.Metrics = strings.Join(names, ",")
 			r, err := results.Of(cmd.Context(), from, q)
 			if err != nil {
 				return a.ExplainNoRuns(cmd.Context(), from, cmdenv.AsRequireError(err))
@@ -129,9 +133,6 @@ SELECT is a selection, as in ` + "`benchctl runs`" + `. The default is all compl
 			case asJSON:
 				err = terminal.WriteJSON(a.JSON, r.ForJSON())
 			default:
-				if asksForOwnAnswers(r, len(args) > 0, len(require) > 0) {
-					r.Review = nil
-				}
 				err = printReport(cmd.Context(), a, from, q, r, choice, layout)
 			}
 			if err != nil {
@@ -157,33 +158,18 @@ SELECT is a selection, as in ` + "`benchctl runs`" + `. The default is all compl
 	return cmd
 }
 
-// asksForOwnAnswers reports whether a selection's answers say more than its table. That is so if they are about
-// one workload, one store or listed targets, unless a sizing stands beside a comparison.
-func asksForOwnAnswers(r *results.Result, selects, judges bool) bool {
-	if r.Review == nil || !selects {
-		return false
-	}
-	sources := r.Review.Sources
-	if len(sources) == 2 && sources[0].Sizing != sources[1].Sizing && len(r.Review.LeftOut) == 0 {
-		return false
-	}
-	isWhole := r.Review.Listed || len(r.SelectedOf()) == 1
-	return isWhole && (len(r.Workloads) == 1 || len(r.Review.Columns) == 1 || judges)
-}
-
 // printReport prints a comparison as text or as Markdown.
 func printReport(ctx context.Context, a *cmdenv.App, from *archive.Archive, q results.Query, r *results.Result, choice results.Choice, layout string) error {
-	c := r.Comparison
-	terminal, err := present.TerminalFor(ctx, a, from, q, r, choice)
+	doc, err := present.AnswerStyle(a).Report(ctx, answering.Answer{From: from, Query: q, Result: r, Choice: choice})
 	if err != nil {
 		return err
 	}
 	if layout == "markdown" {
-		return terminal.MarkdownDifferences(a.Stdout, nil, c)
+		return doc.Write(a.Stdout, document.Markdown)
 	}
 	page := a.Page(a.AllNotes)
-	if len(c.SelectedOf()) == 1 && c.Review == nil && !a.AllNotes {
+	if len(r.SelectedOf()) == 1 && r.Review == nil && !a.AllNotes {
 		page.DefaultWidth = cmdenv.UsualWidth // as `run` printed it
 	}
-	return terminal.PrintWithTargets(page, c)
+	return doc.Write(page, document.Text)
 }

@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/reader"
 	"github.com/benchctl/benchctl/internal/analysis/results"
+	"github.com/benchctl/benchctl/internal/app/answering"
 	"github.com/benchctl/benchctl/internal/app/plotting"
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
@@ -68,7 +69,7 @@ func printExperiment(ctx context.Context, a *cmdenv.App, from *archive.Archive, 
 	if err != nil {
 		return err
 	}
-	terminal, err := present.TerminalFor(ctx, a, from, results.Query{}, r, choice)
+	terminal, err := present.AnswerStyle(a).Terminal(ctx, answering.Answer{From: from, Result: r, Choice: choice})
 	if err != nil {
 		return err
 	}

@@ -40,15 +40,13 @@ type Drawing struct {
 	Say func(error) string
 	// Link returns the links shown with a chart. It may be nil.
 	Link func(plot.Chosen, *conclusion.Workload) []page.Link
-	// LinkSlide is like Link, for the slides of [Drawing.OverTime] on a page without files.
-	LinkSlide func(chart.Provenance) []page.Link
 
 	onlyDeck   bool                   // see [Drawing.Deck]
 	compared   *conclusion.Comparison // of the page
 	review     *conclusion.Review     // of the page, or nil
 	stores     []string               // of the page, so that each has one colour in all charts
 	values     []chart.Values         // of the previous chart
-	changes    []*deckSlide           // see [Drawing.OverTime]
+	changes    []*deckSlide           // the slides on what changed
 	deck       []chart.Figure         // the pages of the PDF
 	missing    []string               // see [Drawing.MissingSlides]
 	files      []*SlideFile

@@ -23,12 +23,7 @@ import (
 // mostOverTime is the number of tables of experiments that get a slide.
 const mostOverTime = 4
 
-// OverTime returns the sections that say what changed between experiments, with their slides.
-func (d *Drawing) OverTime(ctx context.Context, from *archive.Archive, c *conclusion.Comparison) ([]page.Section, error) {
-	sections, err := d.drawOverTime(ctx, from, c)
-	return sections, d.finish(err)
-}
-
+// drawOverTime returns the sections that say what changed between experiments, with their slides.
 func (d *Drawing) drawOverTime(ctx context.Context, from *archive.Archive, c *conclusion.Comparison) ([]page.Section, error) {
 	sections := page.OverTimeSections(c.OverTime, c.OverTimeHistory)
 	drawn := 0
@@ -142,9 +137,6 @@ func (d *Drawing) addChart(to *page.Section, figure chart.Figure, name string) e
 	}
 	shown.Kind = figure.Provenance.Kind
 	shown.File = name + ".svg"
-	if d.LinkSlide != nil {
-		shown.Links = d.LinkSlide(figure.Provenance)
-	}
 	to.Figure = &shown
 	return nil
 }

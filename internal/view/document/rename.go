@@ -37,8 +37,8 @@ func (r Renamer) block(block Block) Block {
 		b.Full = r.block(b.Full)
 		b.Short = r.block(b.Short)
 		return b
-	case heading:
-		return heading{b.level, r.Text(b.text)}
+	case Title:
+		return Title{b.Level, r.Text(b.Text)}
 	case Headline:
 		return Headline(r.Text(string(b)))
 	case Paragraph:

@@ -10,18 +10,19 @@ import (
 )
 
 // Heading returns a heading of a level from 1 to 6. In a terminal it is an ordinary line.
-func Heading(level int, text string) Block { return heading{level, text} }
+func Heading(level int, text string) Block { return Title{level, text} }
 
-type heading struct {
-	level int
-	text  string
+// Title is a [Heading].
+type Title struct {
+	Level int
+	Text  string
 }
 
-func (h heading) render(f Format) string {
+func (t Title) render(f Format) string {
 	if f == Markdown {
-		return strings.Repeat("#", h.level) + " " + escape.MarkdownBlock(h.text) + "\n"
+		return strings.Repeat("#", t.Level) + " " + escape.MarkdownBlock(t.Text) + "\n"
 	}
-	return line(plain(h.text))
+	return line(plain(t.Text))
 }
 
 // Headline is the heading that states a verdict. It is underlined in a terminal.

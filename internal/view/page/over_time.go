@@ -5,12 +5,10 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/historygate"
 	"github.com/benchctl/benchctl/internal/analysis/overtime"
 	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/text/format"
-	"github.com/benchctl/benchctl/internal/view/document"
 	"github.com/benchctl/benchctl/internal/view/tables"
 	"github.com/benchctl/benchctl/internal/view/terminal"
 )
@@ -67,12 +65,6 @@ func (r Review) addChanges(page *Page) {
 	for i := range opening + len(r.Changes) {
 		page.Sections[i].opens = true
 	}
-}
-
-// SincePrevious returns the sentence that compares a suite's execution with the previous one, or "".
-func SincePrevious(c *conclusion.Comparison) string {
-	sentence, _ := tables.SincePrevious(c).(document.Paragraph)
-	return string(sentence)
 }
 
 // sidesOverTime returns the choices with which the runs of a history were read.

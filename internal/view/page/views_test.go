@@ -174,7 +174,6 @@ func TestLawEveryViewSaysTheSame(t *testing.T) {
 func TestEveryViewMentionsPipelining(t *testing.T) {
 	all, c := gatedRuns{Repeats: 4, Speed: 1, Pipelined: true}.judge(t)
 	views := viewsOf(t, all, c)
-	views["web UI"] = DifferenceSections(all, c, "")[0].Tables[0].Name
 	for name, text := range views {
 		if !strings.Contains(text, "5 requests in flight") {
 			t.Errorf("%s:\n%s", name, text)

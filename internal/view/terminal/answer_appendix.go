@@ -46,7 +46,7 @@ func (b *Builder) appendix(grids []*Grid) (doc document.Document) {
 	if b.targets {
 		doc.Add(tables.TargetsBlock(without(b.Targets, func(r comparison.TargetResult) bool { return b.hasResults(r.Workload) })))
 	}
-	warnings := b.WarningsOfNoSection()
+	warnings := b.warningsOfNoSection()
 	if !b.detailed() || len(grids) == 0 {
 		return append(doc, document.Warnings(tables.ShortList(warnings)...))
 	}
@@ -61,8 +61,8 @@ func (b *Builder) appendix(grids []*Grid) (doc document.Document) {
 	return append(doc, changesDocument(b.Comparison, overTime), document.Notes(without(facts, equalTo("")), warnings))
 }
 
-// WarningsOfNoSection returns the warnings that belong to no section of the answer.
-func (b *Builder) WarningsOfNoSection() []string {
+// warningsOfNoSection returns the warnings that belong to no section of the answer.
+func (b *Builder) warningsOfNoSection() []string {
 	var warnings []string
 	for _, c := range b.Caveats {
 		ofNoSection := c.Workload == "" && c.Runs == 0 || len(b.selected.Workloads) == 0 && b.LeftOut != ""

@@ -26,16 +26,22 @@ func NewHistory(h *historygate.History) History { return History{DocumentVersion
 // PrintHistory prints a history, and says how to see what did not fit the screen. A page
 // without a height gets every item of each list. If More is set, only the first change gets a table.
 func (t Terminal) PrintHistory(w io.Writer, h History) error {
+	page, isPage := w.(document.Page)
+	return tables.WriteText(w, t.HistoryDocument(h, isPage && page.Height() == 0), t.shortenedNotice())
+}
+
+// HistoryDocument returns a history. Its long lists have only their first items, unless `whole` is set.
+func (t Terminal) HistoryDocument(h History, whole bool) document.Document {
 	limit := tables.ShortList
-	if page, isPage := w.(document.Page); isPage && page.Height() == 0 {
+	if whole {
 		limit = slices.Clone
 	}
-	return tables.WriteText(w, h.renamer().Document(h.document(limit, t)), t.shortenedNotice())
+	return h.renamer().Document(h.document(limit, t))
 }
 
 // MarkdownHistory is like [Terminal.PrintHistory], in Markdown.
 func (t Terminal) MarkdownHistory(w io.Writer, h History) error {
-	doc := h.renamer().Document(h.document(tables.ShortList, t))
+	doc := t.HistoryDocument(h, false)
 	if len(h.Series) > 0 { // a job's summary is read in other time zones
 		doc.Add(document.Paragraph("Dates are in " + format.Zones(h.From, h.Until) + "."))
 	}
@@ -58,7 +64,7 @@ func (h History) document(limit func([]string) []string, t Terminal) (doc docume
 		doc.Add(document.Paragraph("If the missing series are no longer measured on purpose, replace REASON and run:"), document.Command(h.RetireCommand))
 	}
 	all := h.OverTime.ByFirstChange()
-	if h.OnlySizings() {
+	if h.onlySizings() {
 		return append(doc, sizingsDocument(all), optionalList(answer.RankFurtherFindings, "Notes:", h.Notes))
 	}
 	list := ChangeList{h.List(nil), h.History, t.detailed()}
@@ -110,7 +116,7 @@ func (y ChangeList) Named() (named []tables.Named) {
 	return named
 }
 
-// OnlySizings reports whether the history has no change, and all its tables are about sizings. They then replace its list of changes.
-func (h History) OnlySizings() bool {
+// onlySizings reports whether the history has no change, and all its tables are about sizings. They then replace its list of changes.
+func (h History) onlySizings() bool {
 	return len(h.Changes) == 0 && len(h.OverTime) > 0 && len(without(h.OverTime, (*overtime.Table).OfSizings)) == 0
 }

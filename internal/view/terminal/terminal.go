@@ -41,12 +41,12 @@ type Terminal struct {
 
 // Print prints the answer. Its sides are the stores, or else the settings that vary.
 func (t Terminal) Print(w io.Writer, c *conclusion.Comparison) error {
-	return t.document(c, nil, false).Write(w, document.Text)
+	return t.Document(c, nil, false).Write(w, document.Text)
 }
 
 // PrintWithTargets is like [Terminal.Print], and adds the table of [tables.PrintTargets].
 func (t Terminal) PrintWithTargets(w io.Writer, c *conclusion.Comparison) error {
-	return t.document(c, nil, true).Write(w, document.Text)
+	return t.Document(c, nil, true).Write(w, document.Text)
 }
 
 // PrintDecided prints the results of an experiment that ran until it was decided, followed by
@@ -61,17 +61,17 @@ func (t Terminal) PrintDecided(w io.Writer, c *conclusion.Comparison, d *Decisio
 
 // PrintDifferences is like [Terminal.Print], for the sides of judged differences.
 func (t Terminal) PrintDifferences(w io.Writer, all []*difference.Differences, c *conclusion.Comparison) error {
-	return t.document(c, all, false).Write(w, document.Text)
+	return t.Document(c, all, false).Write(w, document.Text)
 }
 
 // MarkdownDifferences is like [Terminal.PrintDifferences] but prints Markdown, for example for a pull request. Without
 // differences, it has the sides and the targets of [Terminal.PrintWithTargets].
 func (t Terminal) MarkdownDifferences(w io.Writer, all []*difference.Differences, c *conclusion.Comparison) error {
-	return t.document(c, all, all == nil).Write(w, document.Markdown)
+	return t.Document(c, all, all == nil).Write(w, document.Markdown)
 }
 
-// document returns the answer, or the review that takes its place, and the user's notes on the experiments.
-func (t Terminal) document(c *conclusion.Comparison, asked []*difference.Differences, withTargets bool) (doc document.Document) {
+// Document returns the answer, or the review that takes its place, and the user's notes on the experiments.
+func (t Terminal) Document(c *conclusion.Comparison, asked []*difference.Differences, withTargets bool) (doc document.Document) {
 	c = tables.WithOneVerdict(c)
 	reviewed := c.Review != nil && asked == nil
 	if reviewed {

@@ -1,0 +1,65 @@
+package answering
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/internal/analysis/difference"
+	"github.com/benchctl/benchctl/internal/analysis/results"
+	"github.com/benchctl/benchctl/internal/workload/selection"
+)
+
+// ReportQuery returns the query of `report`.
+func ReportQuery(e *selection.Expression, criteria difference.Criteria) results.Query {
+	q := results.Query{Selection: e, Criteria: criteria, OverTime: true, Review: true}
+	q.Needs.Metrics = strings.Join(criteria.Metrics, ",")
+	return q
+}
+
+// CompareQuery returns the query of `compare`, without its sides.
+func CompareQuery(criteria difference.Criteria, versus string) results.Query {
+	return results.Query{Criteria: criteria, Versus: versus, OverTime: len(criteria.Metrics) == 0} // a metric asks about runs
+}
+
+// Keys splits a list of keys, and rejects those that runs cannot be compared by.
+func Keys(list string) ([]string, error) {
+	if list == "" {
+		return nil, nil
+	}
+	names := strings.Split(list, ",")
+	for _, name := range names {
+		key, known := selection.Lookup(name)
+		if !known || key.Of == selection.Operations {
+			return nil, errors.New(selection.NoKeyOfRuns(name))
+		}
+	}
+	return names, nil
+}
+
+// TypedOrder returns the order in which a selection lists its sides, for storename.Sides.
+func TypedOrder(e *selection.Expression) map[string][]func(string) bool {
+	typed := map[string][]func(string) bool{}
+	for _, key := range e.Keys() {
+		if key != "store" && key != "store-version" && !strings.HasPrefix(key, selection.LabelPrefix) {
+			continue // its values may lie on an axis
+		}
+		for _, term := range e.Listed(key) {
+			typed[key] = append(typed[key], func(value string) bool { return term.Match([]string{value}) })
+		}
+	}
+	return typed
+}
+
+// AbsentMetrics returns a warning for each requested metric that a comparison lacks.
+func AbsentMetrics(all []*difference.Differences, names []string) (warnings []string) {
+	for _, d := range all {
+		for _, name := range names {
+			if !slices.ContainsFunc(d.Tables, func(t difference.Table) bool { return t.Name == name }) {
+				warnings = append(warnings, fmt.Sprintf("%s: %s is not compared, because each group has at least one run without this metric", d.Ref, name))
+			}
+		}
+	}
+	return warnings
+}
