@@ -48,7 +48,7 @@ type chartPage struct {
 // chart shows the filters and one chart. If the path has no kind, it chooses an experiment and a tab.
 func (s *Server) chart(w http.ResponseWriter, r *http.Request) error {
 	name := r.PathValue("kind")
-	_, err := kindOf(cmp.Or(name, "answers"))
+	_, _, err := chartOf(cmp.Or(name, "answers"), options(r))
 	if err != nil {
 		return err
 	}
@@ -116,7 +116,7 @@ func (s *Server) fillChartPage(r *http.Request, p *chartPage, name string, entri
 	p.addTabs(name, o.Metric, offer)
 	p.addFields(name, o, offer)
 	if err == nil {
-		_, err = checkOptions(r)
+		_, err = parseMargin(o.Margin)
 	}
 	if err != nil {
 		return err

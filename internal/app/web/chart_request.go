@@ -128,9 +128,9 @@ var labels = map[string]string{
 // checkOptions checks the options that a user can type, and returns the criteria among them.
 func checkOptions(r *http.Request) (difference.Criteria, error) {
 	o := options(r)
-	criteria, err := difference.WithMargin(o.Margin)
+	criteria, err := parseMargin(o.Margin)
 	if err != nil {
-		return criteria, inField("margin", badRequestf("%s.", err))
+		return criteria, err
 	}
 	criteria.Metrics, err = comparison.ParseMetrics(o.Metric)
 	if err != nil {
@@ -140,4 +140,12 @@ func checkOptions(r *http.Request) (difference.Criteria, error) {
 		return criteria, badRequestf("Invalid change %.20q: want its number in the list, from 1.", r.FormValue("change"))
 	}
 	return criteria, nil
+}
+
+func parseMargin(text string) (difference.Criteria, error) {
+	criteria, err := difference.WithMargin(text)
+	if err != nil {
+		err = inField("margin", badRequestf("%s.", err))
+	}
+	return criteria, err
 }
