@@ -124,7 +124,7 @@ func TestHistoryPageRejectsBadParameters(t *testing.T) {
 		"/files/history.svg?change=9":                    http.StatusBadRequest,
 		"/files/history.svg":                             http.StatusOK, // the workload of the first change
 		"/files/history.svg?select=workload:reads":       http.StatusOK,
-		"/compare?select=run:1":                          http.StatusBadRequest,
+		"/compare?baseline=run:1":                        http.StatusBadRequest,
 		"/compare?select=run:1&baseline=(((":             http.StatusBadRequest,
 		"/compare?select=run:1&baseline=store:none":      http.StatusNotFound,
 		"/compare?select=op:get&baseline=workload:reads": http.StatusBadRequest,

@@ -112,7 +112,7 @@ func TestEveryLink(t *testing.T) {
 					}
 				}
 			}
-			for _, path := range []string{"/runs/N", "/compare", "/files/report.html", "/charts/history", "/charts/verdict", "/experiments", "/experiments/N", "/live", "/sql", "/workloads/N", "/plugins", "/static/style.css", "/static/pages.js"} {
+			for _, path := range []string{"/runs/N", "/compare", "/files/report.html", "/charts/history", "/charts/answers", "/experiments", "/experiments/N", "/live", "/sql", "/workloads/N", "/plugins", "/static/style.css", "/static/pages.js"} {
 				if !seen[path+"?"] {
 					t.Errorf("nothing leads to %s, only to %v", path, slices.Sorted(maps.Keys(seen)))
 				}
