@@ -161,3 +161,18 @@ func (s *limitedSession) Set(ctx context.Context, key, value []byte) error {
 	s.of.serve()
 	return s.Session.Set(ctx, key, value)
 }
+
+// lone is a driver that declares a limit of one node, but leaves it to benchctl to keep to that.
+type lone struct{ *limited }
+
+func newLone() driver.Driver { return lone{newLimited("lone").(*limited)} }
+
+func (d lone) Info() driver.Info {
+	info := d.limited.Info()
+	info.MaxNodes = 1
+	return info
+}
+
+func (d lone) Provision(ctx context.Context, setup driver.Setup, places []driver.Place) ([]driver.Node, error) {
+	return d.limited.Provision(ctx, setup, places[:1])
+}

@@ -76,6 +76,7 @@ func TestMain(m *testing.M) {
 		"benchctl-plugin-planted":   func() { plugin.Serve(buggystore.Driver()) },
 
 		"benchctl-plugin-small": func() { plugin.Serve(newLimited("small")) },
+		"benchctl-plugin-lone":  func() { plugin.Serve(newLone()) },
 
 		"benchctl-plugin-single": func() { plugin.Serve(newSized("single", 1)) },
 		"benchctl-plugin-quorum": func() { plugin.Serve(newSized("quorum", 5)) },

@@ -93,6 +93,9 @@ func (f *facts) askStore(ctx context.Context, s Subject) {
 func (f *facts) planDeployment(ctx context.Context, s Subject, sizingRun experiment.Run) error {
 	var refusal error
 	for _, nodes := range []int{3, 5, 1} {
+		if s.Description.Exceeds(nodes) {
+			continue
+		}
 		for _, reads := range driver.ReadConsistencies {
 			setup, err := s.Deployed(nodes)
 			if err != nil {

@@ -177,8 +177,8 @@ func (j *Job) askPluginSizes(ctx context.Context, runs []experiment.Run, sizes [
 		return nil, err
 	}
 	rejection := func(run experiment.Run, nodes int) (reason string, err error) {
-		if most := description.MaxNodes; most > 0 && nodes > most {
-			return run.Store + " runs on at most " + format.Count(most, "node"), nil
+		if description.Exceeds(nodes) {
+			return run.Store + " runs on at most " + format.Count(description.MaxNodes, "node"), nil
 		}
 		run.Nodes = nodes
 		setup, err := j.Plan.SetupOf(description, run)

@@ -126,7 +126,7 @@ func (f *setupFlags) fitted(ctx context.Context, plugin *launch.Plugin, descript
 	if f.nodesFlag == nil || f.nodesFlag.Changed || len(f.endpoints) > 0 {
 		return f
 	}
-	for tried := *f; tried.nodes <= largestDefault; tried.nodes++ {
+	for tried := *f; tried.nodes <= largestDefault && !description.Exceeds(tried.nodes); tried.nodes++ {
 		setup, err := tried.of(description, experiment.Defaults().Timeout)
 		if err == nil {
 			_, _, err = plugin.Prepare(ctx, setup)

@@ -188,6 +188,9 @@ func checkOne(ctx context.Context, a *cmdenv.App, console *cmdenv.Console, plugi
 	if err != nil {
 		return err
 	}
+	if !setup.External && description.Exceeds(setup.Nodes) {
+		return cmdenv.Usagef("%s runs on at most %s: change --nodes", name, format.Count(description.MaxNodes, "node"))
+	}
 	var cluster *node.Cluster
 	if !setup.External && description.Has(driver.CapabilityProvision) {
 		console.Status("%s: starting %s", name, format.Count(setup.Nodes, "node"))

@@ -85,6 +85,9 @@ func (d Description) Can(op sample.Op) bool { return slices.Contains(d.Ops, op) 
 // Has reports whether the plugin has the capability.
 func (d Description) Has(c driver.Capability) bool { return slices.Contains(d.Capabilities, c) }
 
+// Exceeds reports whether a cluster has more nodes than the driver deploys.
+func (d Description) Exceeds(nodes int) bool { return d.MaxNodes > 0 && nodes > d.MaxNodes }
+
 // Of returns the description without the capabilities listed in g.Lacks, and without the
 // operations that need those capabilities.
 func (d Description) Of(g driver.Guarantees) Description {
