@@ -86,7 +86,6 @@ func TestTheArchiveInABrowser(t *testing.T) {
 				width, height int64
 			}{{"wide", "light", 1280, 800}, {"phone", "dark", 360, 740}} {
 				do(t, chromedp.EmulateViewport(c.width, c.height), media("", c.scheme), chromedp.Navigate(address+page))
-				eventually(t, "the charts", func() bool { return evaluated[bool](ctx, t, `!document.querySelector("[data-course]:empty")`) })
 				keepPicture(ctx, t, name+"-"+c.name)
 				if wide := evaluated[int64](ctx, t, `document.documentElement.scrollWidth`); wide > c.width {
 					t.Errorf("on a %s screen the page is %d wide", c.name, wide)
@@ -123,17 +122,6 @@ func TestTheArchiveInABrowser(t *testing.T) {
 		followLink(ctx, t, `[...document.querySelectorAll(".choice a")].find(a => a.textContent === "threads")`)
 		eventually(t, "a comparison by threads", func() bool {
 			return evaluated[bool](ctx, t, `location.search.includes("by=threads") && document.querySelector("[aria-label=against] [aria-current]")?.textContent === "2"`)
-		})
-	})
-	t.Run("the timeline of a run", func(t *testing.T) {
-		do(t, chromedp.Navigate(address+"runs/1"))
-		eventually(t, "charts in the place of the picture", func() bool {
-			return evaluated[bool](ctx, t, `document.querySelectorAll("#timeline .u-legend").length >= 4 && document.querySelector("#timeline .chart").offsetHeight === 0`)
-		})
-		do(t, chromedp.Focus("#timeline .pictures"), chromedp.KeyEvent(kb.ArrowRight), chromedp.KeyEvent(kb.ArrowRight))
-		eventually(t, "the cursor at one moment of all charts", func() bool {
-			at := evaluated[[]string](ctx, t, `[...document.querySelectorAll("#timeline .u-legend .u-series:first-child .u-value")].map(e => e.textContent)`)
-			return at[0] != "–" && at[0] != "0 s" && len(slices.Compact(at)) == 1
 		})
 	})
 	t.Run("moments", func(t *testing.T) {
@@ -173,7 +161,7 @@ func TestTheArchiveInABrowser(t *testing.T) {
 	t.Run("a run while it happens", func(t *testing.T) {
 		do(t, chromedp.Navigate(address+"live"))
 		const said = `document.querySelector(".said")?.textContent ?? ""`
-		if text := evaluated[string](ctx, t, said); text != "No run in progress." {
+		if text := evaluated[string](ctx, t, said); text != "Experiment 1 has finished." {
 			t.Errorf("the page says %q", text)
 		}
 		s := start(t, file, "run", "latency-at-rate", "--store", "etcd", "--nodes", "1", "--threads", "2", "--param", "rate=200", "--warmup", "100ms", "--duration", "4m30s")
@@ -181,6 +169,11 @@ func TestTheArchiveInABrowser(t *testing.T) {
 			return evaluated[bool](ctx, t, `document.querySelectorAll("#live canvas").length >= 4 && document.querySelectorAll("#live tbody tr").length > 2`)
 		})
 		keepPicture(ctx, t, "serve-live-running")
+		do(t, chromedp.Focus("#live .pictures"), chromedp.KeyEvent(kb.ArrowRight), chromedp.KeyEvent(kb.ArrowRight))
+		eventually(t, "the cursor at one moment of all charts", func() bool {
+			at := evaluated[[]string](ctx, t, `[...document.querySelectorAll("#live .u-legend .u-series:first-child .u-value")].map(e => e.textContent)`)
+			return at[0] != "–" && at[0] != "0 s" && len(slices.Compact(at)) == 1
+		})
 		if text := evaluated[string](ctx, t, said); !strings.Contains(text, "Run 9 is in phase") || !strings.Contains(text, "ops/s after") {
 			t.Errorf("the page says %q", text)
 		}
@@ -192,6 +185,10 @@ func TestTheArchiveInABrowser(t *testing.T) {
 		if err := s.cmd.Process.Signal(os.Interrupt); err != nil || s.wait() != cmdenv.ExitInterrupted {
 			t.Fatal(err, s.stderr.String())
 		}
-		eventually(t, "the end", func() bool { return evaluated[string](ctx, t, said) == "No run in progress." })
+		eventually(t, "the end", func() bool { return evaluated[string](ctx, t, said) == "Experiment 2 was interrupted." })
+		followLink(ctx, t, `document.querySelector("#live > .links a")`)
+		if heading := evaluated[string](ctx, t, `document.querySelector("h1").textContent`); heading != "Experiment 2" {
+			t.Errorf("the link leads to %q", heading)
+		}
 	})
 }

@@ -19,7 +19,7 @@ func served(t testing.TB, file string) string {
 	if err != nil {
 		t.Fatal(err)
 	}
-	shown, err := present.StartWebUI(t.Context(), a, from, "127.0.0.1:0")
+	shown, err := present.StartWebUI(t.Context(), a, from, "127.0.0.1:0", false)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -70,6 +70,7 @@ type Listed struct {
 	names    storename.Names
 	faults   []string
 	settings listedSettings
+	ended    bool // the process that ran the experiment starts no more runs, even if it is alive
 }
 
 const (
@@ -115,7 +116,7 @@ func DescribeAll(ctx context.Context, from *archive.Archive, ids []int64) ([]Lis
 	plans := &planCache{Most: 16}
 	var list []Listed
 	for _, id := range ids {
-		list = append(list, describe(ctx, from, id, plans))
+		list = append(list, describe(ctx, from, Listed{ID: id}, plans))
 		if ctx.Err() != nil {
 			return nil, ctx.Err()
 		}
@@ -126,14 +127,19 @@ func DescribeAll(ctx context.Context, from *archive.Archive, ids []int64) ([]Lis
 
 // Describe returns the entry of one experiment in a [Listing].
 func Describe(ctx context.Context, from *archive.Archive, id int64) Listed {
-	return describe(ctx, from, id, &planCache{})
+	return describe(ctx, from, Listed{ID: id}, &planCache{})
+}
+
+// DescribeEnded is like [Describe], for the process that has run the experiment and is about to exit.
+func DescribeEnded(ctx context.Context, from *archive.Archive, id int64) Listed {
+	return describe(ctx, from, Listed{ID: id, ended: true}, &planCache{})
 }
 
 // planCache holds parsed plans by their document and their runs' workloads. The executions of a command share one.
 type planCache = memo.Table[[2]string, *experiment.Plan]
 
-func describe(ctx context.Context, from *archive.Archive, id int64, plans *planCache) Listed {
-	e := Listed{ID: id, State: stateUnknown}
+func describe(ctx context.Context, from *archive.Archive, e Listed, plans *planCache) Listed {
+	e.State = stateUnknown
 	err := e.read(ctx, from, plans)
 	if err != nil {
 		e.Error = err.Error()
@@ -326,7 +332,7 @@ func (e *Listed) readState(ctx context.Context, from *archive.Archive, r *Result
 	}
 	unstarted := r.Remaining > 0
 	betweenRuns := false
-	if unstarted && count[record.Interrupted] == 0 {
+	if unstarted && !e.ended && count[record.Interrupted] == 0 {
 		var err error
 		if betweenRuns, err = from.InProgress(ctx, e.ID); err != nil {
 			return err

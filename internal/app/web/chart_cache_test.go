@@ -11,7 +11,7 @@ import (
 	"github.com/benchctl/benchctl/internal/view/tables"
 )
 
-// Only the charts of runs with many samples are cached.
+// Only the charts of runs with many samples are cached, and never for the same number in another archive.
 func TestCachesExpensiveCharts(t *testing.T) {
 	dir := t.TempDir()
 	of, err := archive.Open(t.Context(), filepath.Join(dir, "a.db"))
@@ -20,18 +20,18 @@ func TestCachesExpensiveCharts(t *testing.T) {
 	}
 	defer of.Close()
 	s := &Server{Archive: of, Cache: filepath.Join(dir, "cache")}
-	one := drawing{Course: []byte("{}"), Figures: []page.Figure{{Kind: "heatmap", Title: "Latency", Light: []byte("<svg/>"), Values: []tables.Named{{Name: "values"}}}}}
+	one := []page.Figure{{Kind: "heatmap", Title: "Latency", Light: []byte("<svg/>"), Values: []tables.Named{{Name: "values"}}}}
 	drawn := 0
-	draw := func() (drawing, error) {
+	draw := func() ([]page.Figure, error) {
 		drawn++
 		return one, nil
 	}
 	for _, c := range []struct {
 		samples int64
-		id      int64
+		uid     string
 		want    int // the total number of draws so far
-	}{{many, 1, 1}, {many, 1, 1}, {many, 2, 2}, {many - 1, 3, 3}, {many - 1, 3, 4}} {
-		found, err := s.cachedChart(record.Account{Run: record.Run{ID: c.id}, Phases: []record.Phase{{Samples: c.samples}}}, "heatmap", draw)
+	}{{many, "a", 1}, {many, "a", 1}, {many, "b", 2}, {many - 1, "c", 3}, {many - 1, "c", 4}} {
+		found, err := s.cachedChart(record.Account{Run: record.Run{ID: 1, UID: c.uid}, Phases: []record.Phase{{Samples: c.samples}}}, "heatmap", draw)
 		if err != nil || !reflect.DeepEqual(found, one) {
 			t.Errorf("%v, %v", found, err)
 		}

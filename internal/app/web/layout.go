@@ -4,12 +4,16 @@ import (
 	"bytes"
 	"embed"
 	"fmt"
+	"html"
 	"html/template"
 	"io"
 	"net/http"
 	"path/filepath"
+	"regexp"
+	"strings"
 	"time"
 
+	"github.com/benchctl/benchctl/internal/plan/nextcommand"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/chart"
 	"github.com/benchctl/benchctl/internal/view/page"
@@ -57,7 +61,9 @@ func (frame) MorePlaces() []Place {
 
 // begin writes the page header.
 func (s *Server) begin(w http.ResponseWriter, f frame) error {
-	f.Archive = filepath.Base(s.Archive.Path())
+	if s.Archive != nil {
+		f.Archive = filepath.Base(s.Archive.Path())
+	}
 	if out, is := w.(*trackingWriter); is {
 		out.page = true
 	}
@@ -105,12 +111,29 @@ func execute(w io.Writer, name string, of any) error {
 	if err := templates.ExecuteTemplate(&b, name, of); err != nil {
 		return err
 	}
-	html := format.Plain(chart.DeduplicateGlyphs(b.String()))
+	markup := format.Plain(chart.DeduplicateGlyphs(b.String()))
 	if out, is := w.(*trackingWriter); is {
-		html = out.relative(html)
+		markup = completeCommands(out.relative(markup), out.archive)
 	}
-	_, err := io.WriteString(w, html)
+	_, err := io.WriteString(w, markup)
 	return err
+}
+
+// printedCommand matches an element that holds one command, whose words may be spans.
+var printedCommand = regexp.MustCompile(`(<(?:code|pre)[^>]*>)((?:<span>)?benchctl[ <](?:[^<]|</?span>|/span>)*)(</(?:code|pre)>)`)
+
+// completeCommands names the archive in each command of some HTML. Most commands come from packages that do
+// not know the archive, or from the archive itself, which may have moved since.
+func completeCommands(markup, archive string) string {
+	return printedCommand.ReplaceAllStringFunc(markup, func(element string) string {
+		parts := printedCommand.FindStringSubmatch(element)
+		line := html.UnescapeString(strings.NewReplacer("<span>", "", "</span>", "").Replace(parts[2]))
+		line = html.EscapeString(nextcommand.InArchive(line, archive))
+		if strings.HasPrefix(parts[2], "<span>") {
+			line = "<span>" + strings.ReplaceAll(line, " ", "</span> <span>") + "</span>"
+		}
+		return parts[1] + line + parts[3]
+	})
 }
 
 func currentZone() string { return format.Zone(time.Now()) }

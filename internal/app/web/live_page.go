@@ -1,18 +1,15 @@
 package web
 
 import (
-	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
 	"math"
 	"net/http"
-	"slices"
 	"sync"
 	"time"
 
-	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/tables"
 )
@@ -30,17 +27,14 @@ const (
 // hub polls the run in progress on behalf of all viewers, for as long as at least one
 // viewer is connected.
 type hub struct {
-	ctx     context.Context
-	archive *archive.Archive
+	ctx    context.Context
+	server *Server
 
 	mu      sync.Mutex
 	viewers map[chan []byte]bool
 	latest  []byte // nil before the first poll
 	follows bool
-}
-
-func newHub(ctx context.Context, from *archive.Archive) *hub {
-	return &hub{ctx: ctx, archive: from, viewers: map[chan []byte]bool{}}
+	over    bool // the last view has been sent
 }
 
 // errCrowded is returned when the viewer limit is reached.
@@ -71,16 +65,18 @@ func (h *hub) unsubscribe(mine chan []byte) {
 	delete(h.viewers, mine)
 }
 
+func (h *hub) watched() bool {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	return len(h.viewers) > 0
+}
+
 // follow polls until no viewer is left.
 func (h *hub) follow() {
-	f := &follower{archive: h.archive}
+	f := &follower{server: h.server, archive: h.server.Archive}
 	for {
 		began := time.Now()
-		document, err := json.Marshal(f.snapshot(h.ctx))
-		if err != nil {
-			document = []byte(`{"failed":"cannot encode the live view"}`)
-		}
-		if !h.broadcast(document) {
+		if !h.broadcast(f.snapshot(h.ctx)) {
 			return
 		}
 		select {
@@ -91,11 +87,20 @@ func (h *hub) follow() {
 	}
 }
 
-// broadcast sends a view to all viewers, and reports whether there are any viewers.
-func (h *hub) broadcast(document []byte) bool {
+// broadcast sends a view to all viewers, and reports whether any is waiting for more.
+func (h *hub) broadcast(v view) bool {
+	document, err := json.Marshal(v)
+	if err != nil {
+		document = []byte(`{"failed":"cannot encode the live view"}`)
+	}
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	if h.latest = document; len(h.viewers) == 0 {
+	if h.over {
+		return false
+	}
+	h.over = v.Last
+	h.latest = document
+	if len(h.viewers) == 0 {
 		h.latest, h.follows = nil, false
 		return false
 	}
@@ -121,28 +126,36 @@ func (s *Server) events(w http.ResponseWriter, r *http.Request) {
 	w.Header().Set("Cache-Control", "no-store")
 	unbuffered(w)
 	out := http.NewResponseController(w)
-	for {
+	send := func(document []byte) bool {
+		_ = out.SetWriteDeadline(time.Now().Add(give)) // test recorders do not support deadlines
+		_, err := fmt.Fprintf(w, "data: %s\n\n", document)
+		return err == nil && out.Flush() == nil
+	}
+	for r.Context().Err() == nil && s.live.ctx.Err() == nil {
 		select {
 		case <-r.Context().Done():
-			return
 		case <-s.live.ctx.Done():
-			return
 		case document := <-mine:
-			_ = out.SetWriteDeadline(time.Now().Add(give)) // test recorders do not support deadlines
-			if _, err := fmt.Fprintf(w, "data: %s\n\n", document); err != nil || out.Flush() != nil {
+			if !send(document) {
 				return
 			}
 		}
+	}
+	select {
+	case document := <-mine: // the server queues its last view just before it stops
+		send(document)
+	default:
 	}
 }
 
 // watch shows the run in progress. Without JavaScript, the page reloads itself.
 func (s *Server) watch(w http.ResponseWriter, r *http.Request) error {
-	f := &follower{archive: s.Archive}
+	f := &follower{server: s, archive: s.Archive}
 	v := f.snapshot(r.Context())
 	if v.Failed != "" {
 		return errors.New(v.Failed)
 	}
+	v.Exits = s.Exits
 	return s.page(w, frame{Title: "Live", Here: "Live"}, part{"live", v})
 }
 
@@ -155,26 +168,19 @@ func (v view) Recent() tables.Named {
 	return t
 }
 
-// Happened returns the faults and events in chronological order.
-func (v view) Happened() []mark {
-	return slices.SortedStableFunc(slices.Values(slices.Concat(v.Faults, v.Events)), func(a, b mark) int { return cmp.Compare(a.At, b.At) })
-}
-
 // seconds formats a number of seconds.
 func seconds(n int) string { return format.ExactDuration(time.Duration(n) * time.Second) }
 
 // tabulate writes the last columns as rows, the newest first.
 func (v *view) tabulate() {
 	const rows = 8
-	all := v.Load[0]
-	for i := len(all.Ops) - 1; i >= max(0, len(all.Ops)-rows); i-- {
-		row := []string{seconds(i * int(v.Width)), format.Number(all.Ops[i]), format.Number(v.Errors[i]), "–", "–"}
-		for j, of := range []curve{all.P50, all.P99} {
+	for i := len(v.Ops) - 1; i >= max(0, len(v.Ops)-rows); i-- {
+		row := []string{seconds(i * int(v.Width)), format.Number(v.Ops[i]), format.Number(v.Errors[i]), "–", "–"}
+		for j, of := range []curve{v.P50, v.P99} {
 			if !math.IsNaN(of[i]) {
 				row[3+j] = format.Duration(time.Duration(of[i] * float64(time.Millisecond)))
 			}
 		}
 		v.Table = append(v.Table, row)
 	}
-	v.Table = slices.Clip(v.Table)
 }

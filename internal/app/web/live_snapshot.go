@@ -3,6 +3,7 @@ package web
 import (
 	"context"
 	"fmt"
+	"html/template"
 	"math"
 	"slices"
 	"time"
@@ -13,22 +14,26 @@ import (
 	"github.com/benchctl/benchctl/internal/model/stats"
 	"github.com/benchctl/benchctl/internal/plan/design"
 	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/view/page"
 	"github.com/benchctl/benchctl/internal/workload"
 )
 
 // view is the live page's snapshot of a run in progress. It has a limited number of time columns
 // and no raw samples.
 type view struct {
-	Run    int64  `json:"run"` // 0 if no run is in progress
-	Name   string `json:"name"`
-	Said   string `json:"said"` // a one-sentence status
-	Last   int64  `json:"last,omitempty"`
-	Failed string `json:"failed,omitempty"` // the error that prevented the snapshot
+	Run    int64         `json:"run"` // 0 if no run is in progress
+	Name   string        `json:"name"`
+	Said   string        `json:"said"`             // a one-sentence status
+	Link   page.Link     `json:"link"`             // relative to the page
+	Result template.HTML `json:"result"`           // of the experiment that has ended
+	Last   bool          `json:"last,omitempty"`   // the server exits after this view
+	Exits  bool          `json:"-"`                // see [Server]
+	Failed string        `json:"failed,omitempty"` // the error that prevented the snapshot
 
-	timelineData                // its Load field has one entry, for all operations together
-	Heat         heat           `json:"heat"`
-	Table        [][]string     `json:"table"`          // the latest columns as text
-	Ends         *phaseProgress `json:"ends,omitempty"` // nil unless the current phase has a fixed duration
+	timelineData
+	Heat  heat           `json:"heat"`
+	Table [][]string     `json:"table"`          // the latest columns as text
+	Ends  *phaseProgress `json:"ends,omitempty"` // nil unless the current phase has a fixed duration
 }
 
 // phaseProgress is the progress of a phase with a fixed duration.
@@ -49,19 +54,22 @@ type heat struct {
 // the samples estimates latency well enough.
 const (
 	mostColumns  = 240
-	mostListed   = 12 // number of events
 	mostSamples  = 80_000
 	firstSamples = 400_000 // for the first poll, which has to catch up
 )
 
 // follower tracks the run in progress.
 type follower struct {
+	server  *Server
 	archive *archive.Archive
-	run     record.Run
-	now     time.Time
-	place   string                   // describes the run's position in its experiment
-	lasts   map[string]time.Duration // the durations of timed phases
-	chunk   int64                    // the last chunk that was read
+	seen    activity
+	ending  view // of the experiment in `seen`
+
+	run   record.Run
+	now   time.Time
+	place string                   // describes the run's position in its experiment
+	lasts map[string]time.Duration // the durations of timed phases
+	chunk int64                    // the last chunk that was read
 
 	ops, errors []int64 // by second
 	nodes       map[string][]record.NodeSecond
@@ -84,9 +92,7 @@ func (f *follower) next(ctx context.Context) (view, error) {
 		return view{}, err
 	}
 	if id == 0 {
-		last, _, err := f.archive.Newest(ctx)
-		*f = follower{archive: f.archive}
-		return view{Last: last, Said: "No run in progress."}, err
+		return f.idle(ctx)
 	}
 	if id != f.run.ID {
 		if err := f.begin(ctx, id); err != nil {
@@ -115,7 +121,7 @@ func (f *follower) next(ctx context.Context) (view, error) {
 	}
 	f.now = time.Now()
 	v := f.view(phases)
-	v.Events, v.Faults = eventMarks(events, mostListed), faultMarks(faults, phases)
+	v.Events = eventMarks(events, faults)
 	return v, nil
 }
 
@@ -125,7 +131,7 @@ func (f *follower) begin(ctx context.Context, id int64) error {
 	if err != nil {
 		return err
 	}
-	*f = follower{archive: f.archive, run: run, width: 1, nodes: map[string][]record.NodeSecond{}}
+	*f = follower{server: f.server, archive: f.archive, run: run, width: 1, nodes: map[string][]record.NodeSecond{}}
 	if workloads, err := f.archive.Workloads(ctx); err == nil { // on error, the page omits the remaining time
 		f.lasts = durations(run, workloads)
 	}
@@ -258,32 +264,32 @@ func (f *follower) halve() {
 func (f *follower) view(phases []record.Phase) view {
 	nodes, threads := format.Count(f.run.Nodes, "node"), format.Count(f.run.Threads, "thread")
 	v := view{Run: f.run.ID, Name: fmt.Sprintf("%s, %s, %s, %s@%d", f.run.Store, nodes, threads, f.run.Workload, f.run.WorkloadVersion)}
+	v.Link = page.Link{Name: fmt.Sprintf("Details of run %d", v.Run), Address: fmt.Sprintf("./runs/%d", v.Run)}
 	whole := max(len(f.ops)-1, 0)
 	for whole > mostColumns*f.width {
 		f.halve()
 	}
 	columns := whole / f.width
-	all := opTotals{Ops: unknown(columns), P50: unknown(columns), P99: unknown(columns)}
 	v.timelineData = timelineData{
 		Width:  float64(f.width),
-		Load:   []opTotals{all},
+		Ops:    unknown(columns),
 		Errors: unknown(columns),
+		P50:    unknown(columns),
+		P99:    unknown(columns),
+		Nodes:  usedByAll(f.nodes, f.width, columns),
 		Phases: phaseMarks(phases),
-		Faults: []mark{},
-		Events: []mark{},
 	}
 	for i := range columns {
 		ops, errors := int64(0), int64(0)
 		for second := i * f.width; second < (i+1)*f.width; second++ {
 			ops, errors = ops+f.ops[second], errors+f.errors[second]
 		}
-		all.Ops[i], v.Errors[i] = float64(ops)/float64(f.width), float64(errors)/float64(f.width)
+		v.Ops[i], v.Errors[i] = float64(ops)/float64(f.width), float64(errors)/float64(f.width)
 		if i < len(f.latencies) {
-			all.P50[i], all.P99[i] = latencies(&f.latencies[i])
+			v.P50[i], v.P99[i] = latencies(&f.latencies[i])
 		}
 	}
 	v.Heat = f.heat(columns)
-	v.Nodes = usedByAll(f.nodes, time.Duration(f.width)*time.Second, columns)
 	now := "starting up"
 	for i, p := range phases {
 		if p.Begun {
@@ -297,7 +303,7 @@ func (f *follower) view(phases []record.Phase) view {
 		if n := v.Errors[columns-1]; n > 0 {
 			failed = format.Exact(n) + " failures/s"
 		}
-		v.Said = fmt.Sprintf("%s is %s: %s ops/s after %s, %s.", f.place, now, format.Number(all.Ops[columns-1]), seconds(whole), failed)
+		v.Said = fmt.Sprintf("%s is %s: %s ops/s after %s, %s.", f.place, now, format.Number(v.Ops[columns-1]), seconds(whole), failed)
 	}
 	v.tabulate()
 	return v

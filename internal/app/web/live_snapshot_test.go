@@ -19,13 +19,13 @@ func TestColumnsOfALongRun(t *testing.T) {
 		f.take([]sample.Sample{{Intended: second * 1e9, Start: second*1e9 + 1e6, Latency: 2e6}})
 	}
 	v := f.view([]record.Phase{{Name: "load", Begun: true}, {Name: "later"}})
-	if v.Width != 8 || len(v.Load[0].Ops) != 125 || len(v.Heat.Columns) != 125 {
-		t.Fatalf("%d columns of %v s, %d in the heat map", len(v.Load[0].Ops), v.Width, len(v.Heat.Columns))
+	if v.Width != 8 || len(v.Ops) != 125 || len(v.Heat.Columns) != 125 {
+		t.Fatalf("%d columns of %v s, %d in the heat map", len(v.Ops), v.Width, len(v.Heat.Columns))
 	}
-	if got, want := v.Load[0].Ops[124], float64(992+999)/2; got != want || v.Errors[124] != 1 {
+	if got, want := v.Ops[124], float64(992+999)/2; got != want || v.Errors[124] != 1 {
 		t.Errorf("the last column has %v operations and %v failures a second, want %v and 1", got, v.Errors[124], want)
 	}
-	if p50, p99 := v.Load[0].P50[0], v.Load[0].P99[0]; !(p50 > 2.9 && p50 < 3.1) || !math.IsNaN(p99) {
+	if p50, p99 := v.P50[0], v.P99[0]; !(p50 > 2.9 && p50 < 3.1) || !math.IsNaN(p99) {
 		t.Errorf("p50 %v, p99 %v", p50, p99)
 	}
 	if n := v.Nodes[0]; n.CPU[124] != 0.5 || n.Memory[124] != 3 || !math.IsNaN(n.CPU[0]) {

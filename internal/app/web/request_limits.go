@@ -26,7 +26,7 @@ func (s *Server) limited(answer func(http.ResponseWriter, *http.Request) error) 
 			return
 		}
 		_ = http.NewResponseController(w).SetWriteDeadline(time.Now().Add(writeTime)) // test recorders do not support deadlines
-		out := &trackingWriter{ResponseWriter: w, root: rootFrom(r)}
+		out := &trackingWriter{ResponseWriter: w, root: rootFrom(r), archive: s.Archive.Path()}
 		if err := answer(out, r.WithContext(ctx)); err != nil {
 			s.fail(out, r, err)
 		}

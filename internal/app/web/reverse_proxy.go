@@ -9,9 +9,10 @@ import (
 // trackingWriter is a ResponseWriter that tracks whether the response has started.
 type trackingWriter struct {
 	http.ResponseWriter
-	page  bool // the page header has been written
-	begun bool
-	root  string // the relative URL of the home page
+	page    bool // the page header has been written
+	begun   bool
+	root    string // the relative URL of the home page
+	archive string // the path that commands name
 }
 
 // rootFrom returns the URL of the home page, relative to the requested page.

@@ -258,7 +258,6 @@ func (s *Server) sparkline(w http.ResponseWriter, r *http.Request) error {
 		}
 	}
 	w.Header().Set("Content-Type", "image/svg+xml")
-	w.Header().Set("Cache-Control", "max-age=3600") // a finished run does not change
 	fmt.Fprintf(w, `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 %g %g">`, width, height)
 	for i, n := range ops {
 		column := width / float64(len(ops))

@@ -132,54 +132,31 @@ func (s *Server) streamCharts(w http.ResponseWriter, r *http.Request, a record.A
 		if err := flushWithProgress(w, "Drawing: "+name+"…"); err != nil {
 			return err
 		}
-		d, err := s.drawRunChart(r, a, name)
+		figures, err := s.cachedChart(a, name, func() ([]page.Figure, error) { return s.drawRunChart(r, a.ID, name) })
 		if err != nil {
 			return err
 		}
-		if err := execute(w, "sections", figureSections(d.Figures)); err != nil {
+		if err := execute(w, "sections", figureSections(figures)); err != nil {
 			return err
-		}
-		if len(d.Course) > 0 {
-			if err := execute(w, "course", string(d.Course)); err != nil {
-				return err
-			}
 		}
 	}
 	return nil
 }
 
-// drawing is one rendered chart of a run.
-type drawing struct {
-	Figures []page.Figure
-	Course  []byte // a timeline's data as JSON, for course.js; empty for other kinds
-}
-
 // drawRunChart draws one kind of chart for a run, if the run has the data for it.
-func (s *Server) drawRunChart(r *http.Request, a record.Account, name string) (drawing, error) {
-	return s.cachedChart(a, name, func() (drawing, error) {
-		kind, err := kindOf(name)
-		if err != nil {
-			return drawing{}, err
-		}
-		c, err := conclusion.OfRead(reader.SingleRun(r.Context(), s.Archive, a.ID, plot.NeedsOf(kind)))
-		if err != nil || len(c.Workloads) == 0 {
-			return drawing{}, err
-		}
-		l := c.Workloads[0]
-		d := &deck.Drawing{From: s.Archive, Program: s.Program, Inline: true, Link: func(k plot.Chosen, _ *conclusion.Workload) []page.Link {
-			return files(k.Name, url.Values{"run": {strconv.FormatInt(a.ID, 10)}})
-		}}
-		figures, err := d.Kinds(r.Context(), l, "", plot.Chosen{Kind: kind})
-		if err != nil {
-			return drawing{}, err
-		}
-		drawn := drawing{Figures: figures}
-		if name != "timeline" || l.Details.Courses == nil { // Courses is nil if the samples were pruned
-			return drawn, nil
-		}
-		drawn.Course, err = json.Marshal(timelineOf(l.Details.Courses[l.Series[0]], a.Faults))
-		return drawn, err
-	})
+func (s *Server) drawRunChart(r *http.Request, run int64, name string) ([]page.Figure, error) {
+	kind, err := kindOf(name)
+	if err != nil {
+		return nil, err
+	}
+	c, err := conclusion.OfRead(reader.SingleRun(r.Context(), s.Archive, run, plot.NeedsOf(kind)))
+	if err != nil || len(c.Workloads) == 0 {
+		return nil, err
+	}
+	d := &deck.Drawing{From: s.Archive, Program: s.Program, Inline: true, Link: func(k plot.Chosen, _ *conclusion.Workload) []page.Link {
+		return files(k.Name, url.Values{"run": {strconv.FormatInt(run, 10)}})
+	}}
+	return d.Kinds(r.Context(), c.Workloads[0], "", plot.Chosen{Kind: kind})
 }
 
 // figureSections wraps each figure in a section.

@@ -8,7 +8,10 @@ package web
 
 import (
 	"context"
+	"errors"
 	"net/http"
+	"path/filepath"
+	"sync"
 
 	"github.com/benchctl/benchctl/internal/app/answering"
 	"github.com/benchctl/benchctl/internal/archive"
@@ -35,6 +38,7 @@ type Server struct {
 	Names    []string // accepted host names, in addition to IP addresses
 	Token    string   // the required access token; empty if there is none
 	Cache    string   // the directory for expensive charts; empty disables caching
+	Exits    bool     // the server exits at the end of an experiment: see [Server.Finish]
 
 	busy chan struct{} // a semaphore that limits concurrent requests
 	live *hub
@@ -43,7 +47,7 @@ type Server struct {
 // Handler returns the HTTP handler. Its background work stops when ctx is cancelled.
 func (s *Server) Handler(ctx context.Context) http.Handler {
 	s.busy = make(chan struct{}, atOnce)
-	s.live = newHub(ctx, s.Archive)
+	s.live = &hub{ctx: ctx, server: s, viewers: map[chan []byte]bool{}}
 	mux := http.NewServeMux()
 	for pattern, answer := range map[string]func(http.ResponseWriter, *http.Request) error{
 		"/{$}":                       s.firstPage,
@@ -71,5 +75,42 @@ func (s *Server) Handler(ctx context.Context) http.Handler {
 	}
 	mux.HandleFunc("GET /live/events", s.events)
 	mux.HandleFunc("GET /static/{file}", s.static)
+	return s.guarded(mux)
+}
+
+// Await is like [Server.Handler] for an archive that does not exist yet. Each request tries to open it, and
+// until that succeeds, gets a page that goes on to the live page.
+func (s *Server) Await(ctx context.Context, path string, open func() (*archive.Archive, error)) http.Handler {
+	var mu sync.Mutex
+	var pages http.Handler
+	opened := func() (_ http.Handler, err error) {
+		mu.Lock()
+		defer mu.Unlock()
+		if pages == nil {
+			ready := *s
+			ready.Archive, err = open()
+			if err != nil {
+				return nil, err
+			}
+			pages = ready.Handler(ctx)
+		}
+		return pages, nil
+	}
+	mux := http.NewServeMux()
+	mux.HandleFunc("GET /static/{file}", s.static)
+	mux.HandleFunc("/", func(w http.ResponseWriter, r *http.Request) {
+		ready, err := opened()
+		if err == nil {
+			ready.ServeHTTP(w, r)
+			return
+		}
+		why := part{"nothing", noRuns}
+		if !errors.Is(err, archive.ErrMissing) {
+			why = part{"failed", errorText(err)}
+		}
+		out := &trackingWriter{ResponseWriter: w, root: rootFrom(r), archive: path}
+		w.Header().Set("Refresh", "2; url="+out.root+"live")
+		_ = s.page(out, frame{Title: "Waiting for the first run", Archive: filepath.Base(path)}, why) // fails only if the client has disconnected
+	})
 	return s.guarded(mux)
 }

@@ -143,8 +143,14 @@ func (s *Server) plugins(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	title := frame{Title: "Plugins", Here: "Plugins", Lead: "Plugins used by archived runs, with their verification results."}
-	if len(proven) == 0 {
-		return s.page(w, title, part{"nothing", "The archive has no runs yet: start one with `benchctl run`."})
+	runs, err := s.Archive.CountRuns(r.Context())
+	switch {
+	case err != nil:
+		return err
+	case runs == 0:
+		return s.page(w, title, part{"nothing", noRuns})
+	case len(proven) == 0:
+		return s.page(w, title, part{"nothing", "The archive has only imported results, from " + format.Count(runs, "run") + ", and those name no plugin."})
 	}
 	t := tables.Named{Folds: true, Table: tables.Table{Columns: []tables.Column{
 		{Name: "store"}, {Name: "plugin"}, {Name: "sha256"}, {Name: "runs", Right: true}, {Name: "complete", Right: true}, {Name: "failed", Right: true},

@@ -11,6 +11,7 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
+	"sync/atomic"
 	"syscall"
 	"time"
 
@@ -18,6 +19,7 @@ import (
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
 	"github.com/benchctl/benchctl/internal/deploy/prereq"
+	"github.com/benchctl/benchctl/internal/text/escape"
 )
 
 // DefaultAddress is the default address of the web UI. Only this machine can reach it.
@@ -28,6 +30,8 @@ type WebUI struct {
 	Address string // base URL, ending in /
 	token   string // access token for remote clients; may be empty
 	ended   chan error
+	server  *web.Server
+	again   string // the command that serves the archive at the same address
 }
 
 // Page returns the URL of a page, including the access token.
@@ -40,6 +44,13 @@ func (s WebUI) Page(name string) string {
 
 // Wait blocks until the server stops, which happens when its context ends.
 func (s WebUI) Wait() error { return <-s.ended }
+
+// Finish sends an experiment's result to the open live pages, and returns the command that shows it again.
+// It does not wait for them.
+func (s WebUI) Finish(ctx context.Context, experiment int64) (again string) {
+	s.server.Finish(ctx, experiment, s.again)
+	return s.again
+}
 
 // Listen opens the port of the web UI.
 func Listen(ctx context.Context, address string) (net.Listener, error) {
@@ -62,19 +73,23 @@ func Listen(ctx context.Context, address string) (net.Listener, error) {
 	return listener, nil
 }
 
-// StartWebUI starts the web UI for an archive. The server runs until ctx ends.
-func StartWebUI(ctx context.Context, a *cmdenv.App, from *archive.Archive, listen string) (WebUI, error) {
+// StartWebUI starts the web UI for an archive, which is nil if it does not exist yet. The server runs until
+// ctx ends. If `exits` is set, that is at the end of an experiment.
+func StartWebUI(ctx context.Context, a *cmdenv.App, from *archive.Archive, listen string, exits bool) (WebUI, error) {
 	listener, err := Listen(ctx, listen)
 	if err != nil {
 		return WebUI{}, err
 	}
 	host, _, _ := net.SplitHostPort(listen) // Listen has validated the address
-	s := &web.Server{Archive: from, Program: program(), Commands: commands{a}, Names: namesOf(host)}
+	s := &web.Server{Archive: from, Program: program(), Commands: commands{a}, Names: namesOf(host), Exits: exits}
 	if cache, err := os.UserCacheDir(); err == nil {
 		s.Cache = filepath.Join(cache, "benchctl")
 	}
 	at := listener.Addr().(*net.TCPAddr)
-	shown := WebUI{Address: "http://" + at.String() + "/", ended: make(chan error, 1)}
+	shown := WebUI{Address: "http://" + at.String() + "/", ended: make(chan error, 1), server: s, again: "benchctl serve"}
+	if bound := net.JoinHostPort(host, fmt.Sprint(at.Port)); bound != DefaultAddress {
+		shown.again += " --listen " + escape.Shell(bound)
+	}
 	if at.IP.IsUnspecified() {
 		shown.Address = fmt.Sprintf("http://%s/", net.JoinHostPort(advertisedHost(host), fmt.Sprint(at.Port)))
 	}
@@ -82,25 +97,39 @@ func StartWebUI(ctx context.Context, a *cmdenv.App, from *archive.Archive, liste
 		s.Token = rand.Text()
 		shown.token = s.Token
 	}
+	var handler http.Handler
+	var awaited atomic.Pointer[archive.Archive]
+	if from != nil {
+		handler = s.Handler(ctx)
+	} else {
+		handler = s.Await(ctx, a.ArchivePath, func() (*archive.Archive, error) {
+			opened, err := a.ReadArchive(ctx)
+			awaited.Store(opened)
+			return opened, err
+		})
+	}
 	server := &http.Server{
-		Handler: s.Handler(ctx), BaseContext: func(net.Listener) context.Context { return ctx },
+		Handler: handler, BaseContext: func(net.Listener) context.Context { return ctx },
 		ReadHeaderTimeout: 10 * time.Second, IdleTimeout: 2 * time.Minute, MaxHeaderBytes: 64 << 10,
 		ErrorLog: log.New(a.Stderr, "", 0),
 	}
 	served := make(chan error, 1)
 	go func() { served <- server.Serve(listener) }()
 	go func() {
+		var err error
 		select {
-		case err := <-served:
-			shown.ended <- err
+		case err = <-served:
 		case <-ctx.Done():
 			ending, cancel := context.WithTimeout(context.WithoutCancel(ctx), time.Second)
 			defer cancel()
 			if server.Shutdown(ending) != nil {
 				_ = server.Close() // disconnect clients that are too slow
 			}
-			shown.ended <- nil
 		}
+		if opened := awaited.Load(); opened != nil {
+			_ = opened.Close() // read-only, so the error does not matter
+		}
+		shown.ended <- err
 	}()
 	return shown, nil
 }

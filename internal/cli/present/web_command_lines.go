@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/internal/app/answering"
 	"github.com/benchctl/benchctl/internal/app/web"
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
+	"github.com/benchctl/benchctl/internal/plan/nextcommand"
 	"github.com/benchctl/benchctl/internal/text/escape"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/plot"
@@ -24,17 +25,19 @@ func (c commands) line(words ...string) string {
 			line += " " + escape.Shell(word)
 		}
 	}
-	if c.ArchivePath != c.DefaultArchivePath() {
-		line += " --archive " + escape.Shell(c.ArchivePath)
-	}
-	return line
+	return nextcommand.InArchive(line, c.ArchivePath)
 }
 
 func (c commands) Runs(selection string) string { return c.line("runs", selection) }
 
 func (c commands) Show(run int64) string { return c.line("show", fmt.Sprint(run)) }
 
-func (c commands) Query(query string) string { return c.line("sql", query) }
+func (c commands) Query(query string) string {
+	if strings.HasPrefix(query, "-") { // a comment would be taken for a flag
+		query = " " + query
+	}
+	return c.line("sql", query)
+}
 
 func (c commands) Check(store string) string { return "benchctl plugin check " + escape.Shell(store) }
 

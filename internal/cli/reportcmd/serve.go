@@ -1,10 +1,12 @@
 package reportcmd
 
 import (
+	"errors"
 	"fmt"
 
 	"github.com/spf13/cobra"
 
+	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
 	"github.com/benchctl/benchctl/internal/cli/present"
 )
@@ -17,6 +19,7 @@ func Serve(a *cmdenv.App) *cobra.Command {
 		Short: "Serve a web UI for the archive and for runs in progress",
 		Long: `Serve a read-only web UI with the archive's runs, comparisons, charts and SQL
 queries, and a live view of runs in progress, whichever process executes them.
+If there is no archive yet, it waits for the first run.
 
 By default only this machine can connect. If --listen names an address that other
 machines can reach, they need the access token in the printed URL.`,
@@ -25,11 +28,15 @@ machines can reach, they need the access token in the printed URL.`,
 		Args: cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			from, err := a.ReadArchive(cmd.Context())
-			if err != nil {
+			switch {
+			case errors.Is(err, archive.ErrMissing):
+				fmt.Fprintf(a.Stderr, "there is no archive at %s yet: waiting for the first run\n", a.ArchivePath)
+			case err != nil:
 				return err
+			default:
+				defer from.Close()
 			}
-			defer from.Close()
-			shown, err := present.StartWebUI(cmd.Context(), a, from, listen)
+			shown, err := present.StartWebUI(cmd.Context(), a, from, listen, false)
 			if err != nil {
 				return err
 			}

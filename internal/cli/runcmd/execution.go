@@ -25,14 +25,15 @@ type execution struct {
 	flags       *runFlags
 	runner      runner.Runner
 	console     *cmdenv.Console
-	stopServing func()
+	stopServing func(experiment int64) // nil unless the web UI is running
+	experiment  int64                  // the last one that was executed
 
 	began       time.Time        // when the preparation of the current experiment began
 	continuable *experiment.Spec // see continuableSpec
 }
 
 func newExecution(a *cmdenv.App, f *runFlags) *execution {
-	x := &execution{App: a, flags: f, console: cmdenv.NewConsole(a.Stderr), stopServing: func() {}}
+	x := &execution{App: a, flags: f, console: cmdenv.NewConsole(a.Stderr)}
 	x.runner = runner.Runner{
 		Archive: a.ArchivePath, Command: a.Command(), Getenv: a.Getenv, Locked: f.locked, Kube: a.Kube, Log: pluginLogger(a, x.console),
 		Warn:     func(text string) { tables.WriteNotes(x.console, "!", []string{text}) },
@@ -77,7 +78,11 @@ func (x *execution) execute(ctx context.Context, job *runner.Job) error {
 			return err
 		}
 	}
-	defer func() { x.stopServing() }()
+	defer func() {
+		if x.stopServing != nil {
+			x.stopServing(x.experiment)
+		}
+	}()
 	result, err := x.executeRuns(ctx, job)
 	x.console.Clear()
 	if result == nil || errors.Is(err, runner.ErrRejected) && result.Outcome.Complete+result.Outcome.Failed == 0 {
@@ -95,7 +100,11 @@ func (x *execution) executeRuns(ctx context.Context, job *runner.Job) (*runner.R
 		KeysOnCluster.Store(x.console)
 		defer KeysOnCluster.Store(nil)
 	}
-	return job.Execute(ctx)
+	result, err := job.Execute(ctx)
+	if result != nil {
+		x.experiment = result.Outcome.Experiment
+	}
+	return result, err
 }
 
 // conclude finishes a successful experiment, unless another continues it.
@@ -117,11 +126,13 @@ func (x *execution) observe(ctx context.Context, job *runner.Job) (executor.Obse
 	x.ReportUpgrade(into.Changes().From)
 	x.WarnOfLostLog(into)
 	warnOfLookAlikeLabels(ctx, x.App, into, job.Plan.Labels)
-	stop, err := serveDuringRun(ctx, x.App, x.flags.serve)
-	if err != nil {
-		return nil, err
+	if x.flags.serve != "" && x.stopServing == nil { // a continuation keeps the server
+		stop, err := serveDuringRun(ctx, x.App, x.flags.serve)
+		if err != nil {
+			return nil, err
+		}
+		x.stopServing = stop
 	}
-	x.stopServing = stop
 	observer := newProgress(x.console, job.Plan, x.ArchivePath)
 	observer.verbose = x.Verbose
 	observer.showThroughputs(ctx, into)

@@ -86,8 +86,6 @@ func (x *execution) goOn(ctx context.Context, job *runner.Job, earlier *runner.R
 	if err != nil {
 		return errors.Join(err, x.printEarlier(ctx, earlier))
 	}
-	x.stopServing()
-	x.stopServing = func() {}
 	job.Close() // there may be no room for a second set of pods
 
 	fmt.Fprintf(x.Stderr, "going on for at most %s: %s\n", roughly(next.spec.Budget), next.command)

@@ -2,9 +2,12 @@
 package nextcommand
 
 import (
+	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/benchctl/benchctl/internal/text/escape"
 )
 
 // word matches one word of a command line that was quoted for a POSIX shell.
@@ -24,4 +27,21 @@ func withoutFlags(command string, names ...string) string {
 		}
 	}
 	return strings.Join(kept, " ")
+}
+
+// InArchive makes a command line name an archive by its absolute path, instead of any that it names. The
+// line then means the same in any directory and environment. Words after "--" belong to another program.
+func InArchive(command, archive string) string {
+	absolute, err := filepath.Abs(archive)
+	if err == nil {
+		archive = absolute
+	}
+	rest := ""
+	for _, at := range word.FindAllStringIndex(command, -1) {
+		if command[at[0]:at[1]] == "--" {
+			command, rest = command[:at[0]], " "+command[at[0]:]
+			break
+		}
+	}
+	return withoutFlags(command, "archive") + " --archive " + escape.Shell(archive) + rest
 }

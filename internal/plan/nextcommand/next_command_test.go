@@ -57,3 +57,19 @@ func TestWithTargets(t *testing.T) {
 		}
 	}
 }
+
+func TestInArchive(t *testing.T) {
+	t.Chdir("/")
+	for command, want := range map[string]string{
+		"benchctl runs":                                "benchctl runs --archive '/my runs.db'",
+		"benchctl --archive=old.db show 1":             "benchctl show 1 --archive '/my runs.db'",
+		"benchctl run --archive 'a b.db' --store etcd": "benchctl run --store etcd --archive '/my runs.db'",
+		"benchctl sql 'select  1 -- --archive x'":      "benchctl sql 'select  1 -- --archive x' --archive '/my runs.db'",
+		"benchctl bisect -- make --archive  x":         "benchctl bisect --archive '/my runs.db' -- make --archive  x",
+	} {
+		got := InArchive(command, "my runs.db")
+		if got != want || InArchive(got, "my runs.db") != got {
+			t.Errorf("%s becomes\n%s, want\n%s", command, got, want)
+		}
+	}
+}

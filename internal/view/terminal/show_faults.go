@@ -63,11 +63,7 @@ func faultsTable(r record.Account) tables.Table {
 			}
 			return format.Duration(moment - f.Injected)
 		}
-		into := f.Injected
-		if i := slices.IndexFunc(r.Phases, func(p record.Phase) bool { return p.Name == f.Phase }); i >= 0 {
-			into -= r.Phases[i].Started
-		}
-		row := []string{name, strings.Join(f.Nodes, ", "), f.Phase, format.Moment(into), since(f.Lifted), since(f.Undone)}
+		row := []string{name, strings.Join(f.Nodes, ", "), f.Phase, format.Moment(f.Injected), since(f.Lifted), since(f.Undone)}
 		row = append(row, faultImpactCells(f, settings)...)
 		if watched {
 			row = append(row, watches(f.Recovery)...)

@@ -1,4 +1,4 @@
-// Draws the timeline of a run, live or finished, as charts that share a time axis and a cursor.
+// Draws the timeline of a run in progress, as charts that share a time axis and a cursor.
 import uPlot from "./uPlot.esm.js";
 
 const colours = ["#4a86d0", "#d9822b", "#3f9c74", "#b05fc0", "#c9a227", "#8a8f98", "#d0605e"];
@@ -38,24 +38,18 @@ const names = (u, marks, y) => {
     });
 };
 
-// ground shades every other phase and the periods with an active fault. The time until the
-// nodes are ready again gets a paler tint.
-const ground = (u, { phases, faults }) => {
+// ground shades every other phase.
+const ground = (u, { phases }) => {
   const { left, top, width, height } = u.bbox, right = left + width;
-  const shade = ({ at, to }, colour) => {
+  u.ctx.fillStyle = "#8a8f9826";
+  phases.forEach(({ at, to }, i) => {
     const from = Math.max(u.valToPos(at, "x", true), left), until = Math.min(to ? u.valToPos(to, "x", true) : right, right);
-    u.ctx.fillStyle = colour;
-    if (until > from) u.ctx.fillRect(from, top, until - from, height);
-  };
-  phases.forEach((phase, i) => { if (i % 2 === 0) shade(phase, "#8a8f9826"); });
-  faults.forEach(({ at, to, undone }) => {
-    shade({ at, to: undone || to }, red + "38");
-    if (undone) shade({ at: undone, to }, red + "1c");
+    if (i % 2 === 0 && until > from) u.ctx.fillRect(from, top, until - from, height);
   });
 };
 
 // marks labels the phases and faults, and draws a line for each event and fault.
-const marks = (u, { phases, faults, events }) => {
+const marks = (u, { phases, events }) => {
   const { ctx, bbox: { left, top, width, height } } = u, line = 13 * devicePixelRatio;
   const place = ({ at }) => u.valToPos(at, "x", true);
   const rule = (x) => {
@@ -72,14 +66,14 @@ const marks = (u, { phases, faults, events }) => {
   ctx.strokeStyle = ctx.fillStyle = ink();
   ctx.globalAlpha = 0.8;
   names(u, phases, top + 2);
-  names(u, faults, top + 2 + line);
+  names(u, events.filter(({ fault }) => fault), top + 2 + line);
   const nodes = events.filter(({ name }) => name.startsWith("node-")); // session events are only consequences
   names(u, nodes.map((event) => ({ ...event, to: event.at })), top + 2 + 2 * line);
   ctx.strokeStyle = red;
-  ctx.setLineDash([3, 3]);
-  events.forEach((of) => rule(place(of)));
-  ctx.setLineDash([]);
-  faults.forEach((of) => rule(place(of)));
+  events.forEach((event) => {
+    ctx.setLineDash(event.fault ? [] : [3, 3]);
+    rule(place(event));
+  });
   ctx.restore();
 };
 
@@ -161,18 +155,12 @@ export function charted(pictures) {
       observer.disconnect();
       pictures.replaceChildren();
     },
-    // draw draws all charts. The optional more callback adds charts after the load charts.
+    // draw draws all charts. The callback more adds charts after the load charts.
     draw(course, more) {
-      const { load, errors, nodes } = course;
-      const failed = errors.some((rate) => rate > 0) || load.length === 1 && !load[0].op;
-      plot("Throughput, ops/s", course, [
-        ...load.map(({ op, ops }, i) => ({ label: op || "successful", values: ops, colour: i })),
-        ...(failed ? [{ label: "failed", values: errors, colour: colours.length - 1 }] : []),
-      ]);
-      plot("Latency in ms, logarithmic", course, load.flatMap(({ op, p50, p99 }, i) => [
-        { label: `${op} p50`.trim(), values: p50, colour: i, thin: true }, { label: `${op} p99`.trim(), values: p99, colour: i },
-      ]), { unit: " ms", logarithmic: true });
-      more?.();
+      const { ops, errors, p50, p99, nodes } = course;
+      plot("Throughput, ops/s", course, [{ label: "successful", values: ops }, { label: "failed", values: errors, colour: colours.length - 1 }]);
+      plot("Latency in ms, logarithmic", course, [{ label: "p50", values: p50, thin: true }, { label: "p99", values: p99, colour: 0 }], { unit: " ms", logarithmic: true });
+      more();
       if (!nodes.length) return;
       const each = (of) => nodes.map((node) => ({ label: node.name, values: node[of] }));
       plot("CPU cores used", course, each("cpu"));

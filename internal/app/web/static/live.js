@@ -1,21 +1,21 @@
 // Shows the run in progress from a stream of snapshots. Each snapshot is complete, so a missed
-// one does no harm. The stream is closed while the page is hidden.
+// one does no harm. A hidden page closes the stream, unless it would miss the result of a server that exits.
 import { charted } from "./course.js";
 
 export function follow(live) {
-  const said = live.querySelector(".said"), of = live.querySelector(".of"), links = live.querySelector(".links");
-  const pictures = live.querySelector(".pictures"), events = live.querySelector(".events"), table = live.querySelector("tbody");
+  const said = live.querySelector(".said"), of = live.querySelector(".of"), link = live.querySelector(":scope > .links a");
+  const pictures = live.querySelector(".pictures"), events = live.querySelector(".events"), table = live.querySelector(".recent tbody");
   const spoken = live.querySelector(".spoken"); // announced by screen readers, so updated rarely
-  const ends = live.querySelector(".ends");
+  const ends = live.querySelector(".ends"), ending = live.querySelector(".ending");
   const charts = charted(pictures);
-  let run = null, source = null, last = 0;
+  let run = null, source = null, last = 0, shown = {};
 
   // heat draws the latency heat map. Each time column is a string with one digit per bucket.
   const heat = (view) => {
     const { low, columns } = view.heat;
     if (!columns.length) return;
     const rows = Math.max(1, ...columns.map((column) => column.trimEnd().length));
-    charts.plot("Latency heat map, ms", view, [{ label: "p50", values: view.load[0].p50, colour: 1 }], {
+    charts.plot("Latency heat map, ms", view, [{ label: "p50", values: view.p50, colour: 1 }], {
       unit: " ms", logarithmic: true, range: [low, low * 2 ** rows], note: "Stronger colour means more operations.",
       paint: (u) => {
         const x = (column) => Math.round(u.valToPos(column * view.width, "x", true)), y = (row) => Math.round(u.valToPos(low * 2 ** row, "y", true));
@@ -38,7 +38,7 @@ export function follow(live) {
       return;
     }
     said.textContent = view.said;
-    if (view.run !== run || Date.now() - last > 30000) {
+    if (view.run !== run || !view.run && view.said !== shown.said || Date.now() - last > 30000) {
       spoken.textContent = [view.said, view.ends?.said].join(" ");
       last = Date.now();
     }
@@ -49,13 +49,9 @@ export function follow(live) {
       ends.querySelector("span").textContent = said;
       Object.assign(ends.querySelector("progress"), { max: lasts, value: lasted });
     }
-    const number = view.run || view.last;
-    if (number) {
-      const link = document.createElement("a");
-      link.href = new URL("../runs/" + number, import.meta.url);
-      link.textContent = view.run ? `Details of run ${number}` : `Most recent: run ${number}`;
-      links.replaceChildren(link);
-    }
+    Object.assign(link, { href: view.link.Address, textContent: view.link.Name, hidden: !view.link.Name });
+    if (view.result !== shown.result) ending.innerHTML = view.result; // the server's templates have escaped it
+    shown = view;
     if (!view.run) { // keep the charts of the previous run
       run = view.run;
       return;
@@ -74,7 +70,7 @@ export function follow(live) {
       }));
       return row;
     }));
-    events.replaceChildren(...[...view.faults ?? [], ...view.events ?? []].sort((a, b) => a.at - b.at).map(({ name, at }) => {
+    events.replaceChildren(...view.events.map(({ name, at }) => {
       const item = document.createElement("li");
       item.textContent = `${at.toFixed(3)} s: ${name}`;
       return item;
@@ -84,13 +80,13 @@ export function follow(live) {
   };
 
   const open = () => {
-    if (document.hidden) {
+    if (document.hidden && !("exits" in live.dataset)) {
       source?.close();
       source = null;
     } else if (!source) {
       source = new EventSource(new URL("../live/events", import.meta.url));
       source.onmessage = (event) => show(JSON.parse(event.data));
-      source.onerror = () => { said.textContent = "Connection lost. Showing the last data while reconnecting."; };
+      source.onerror = () => { if (!shown.last) said.textContent = "Connection lost. Showing the last data while reconnecting."; };
     }
   };
   document.addEventListener("visibilitychange", open);

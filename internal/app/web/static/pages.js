@@ -92,13 +92,3 @@ addEventListener("keydown", (event) => event.key === "Escape" && closeMenus(null
 
 const live = document.querySelector("#live");
 if (live) import("./live.js").then(({ follow }) => follow(live));
-
-// Replace the static timeline chart with the interactive one.
-const course = document.querySelector("[data-course]");
-if (course) import("./course.js").then(({ charted }) => {
-  const figure = document.querySelector("#timeline figure");
-  figure.prepend(course);
-  document.querySelector("#timeline .in-chart")?.classList.remove("in-chart"); // the interactive chart has no title
-  figure.querySelectorAll(".chart, .series").forEach((part) => part.classList.add("replaced"));
-  charted(course).draw(JSON.parse(course.dataset.course));
-});

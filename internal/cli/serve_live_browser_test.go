@@ -1,0 +1,127 @@
+//go:build !short
+
+package cli
+
+import (
+	"context"
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
+	"syscall"
+	"testing"
+
+	"github.com/chromedp/chromedp"
+
+	"github.com/benchctl/benchctl/internal/cli/cmdenv"
+	"github.com/benchctl/benchctl/internal/deploy/host"
+)
+
+// freeAddress returns an address on the loopback interface that no other test uses.
+func freeAddress(t *testing.T) string {
+	t.Helper()
+	ports, err := host.This.TakePorts(t.Context(), 1)
+	orFatal(t, err)
+	t.Cleanup(func() { host.This.ReleasePorts(ports...) })
+	return fmt.Sprint("127.0.0.1:", ports[0])
+}
+
+// awaitText waits until the page shows a text. The page may navigate meanwhile.
+func awaitText(ctx context.Context, t *testing.T, text string) {
+	t.Helper()
+	eventually(t, text, func() bool {
+		shown, err := chromedp.Run(ctx, chromedp.Evaluate[string](`document.body.innerText`))
+		return err == nil && strings.Contains(shown, text)
+	})
+}
+
+// expectToFit looks at the open page at both widths and in both themes.
+func expectToFit(ctx context.Context, t *testing.T, name string) {
+	t.Helper()
+	for _, width := range []int64{390, 1280} {
+		for _, scheme := range []string{"light", "dark"} {
+			orFatal(t, chromedp.Do(ctx, chromedp.EmulateViewport(width, 800), media("", scheme)))
+			eventually(t, name+" fits the screen", func() bool { return evaluated[int64](ctx, t, `document.documentElement.scrollWidth`) <= width })
+			keepPicture(ctx, t, fmt.Sprint(name, "-", width, "-", scheme))
+		}
+	}
+}
+
+func TestTheTimelineOfARunInABrowser(t *testing.T) {
+	t.Parallel()
+	ctx := browser(t)
+	file := filepath.Join(t.TempDir(), "a.db")
+	s := start(t, file, "run", "read-write", "--store", "small", "--nodes", "3", "--threads", "2", "--repeat", "1", "--warmup", "1s", "--duration", "4s",
+		"--option", "small.capacity=1000", "--option", "small.outage=1s", "--fault", "kill:leader@1s+2s")
+	if s.wait() != 0 {
+		t.Fatal(s.stderr.String())
+	}
+	address := served(t, file)
+	orFatal(t, chromedp.Do(ctx, chromedp.Navigate(address+"runs/1")))
+	expectToFit(ctx, t, "timeline")
+
+	shown := evaluated[[]string](ctx, t, `[...document.querySelectorAll("#timeline :is(svg, canvas)")].filter(e => e.checkVisibility()).map(e => e.ariaLabel)`)
+	download := fetchPage(t, evaluated[string](ctx, t, `document.querySelector("#timeline .links a").href`))
+	if len(shown) != 1 || !strings.HasPrefix(shown[0], headingOf(svgHeading, download)+": ") || !strings.Contains(shown[0], "No write succeeded in the dark band") {
+		t.Errorf("the screen shows %q, and the download is titled %q", shown, headingOf(svgHeading, download))
+	}
+	injected := evaluated[string](ctx, t, `document.querySelector("#faults tbody tr").cells[3].textContent`)
+	event := evaluated[string](ctx, t, `[...document.querySelectorAll("#events tbody tr")].find(r => r.cells[1].textContent === "fault").cells[0].textContent`)
+	if event != injected || !strings.Contains(download, "killed at "+injected) {
+		t.Errorf("the fault is at %s in its table and at %s among the events; the timeline must say the same", injected, event)
+	}
+}
+
+func TestServeWaitsForTheFirstRunInABrowser(t *testing.T) {
+	t.Parallel()
+	ctx := browser(t)
+	file, address := filepath.Join(t.TempDir(), "a.db"), freeAddress(t)
+	server := start(t, file, "serve", "--listen", address)
+	eventually(t, "the server", func() bool { return accepts(address) })
+	orFatal(t, chromedp.Do(ctx, chromedp.Navigate("http://"+address)))
+	awaitText(ctx, t, "Waiting for the first run")
+	if s := start(t, file, "run", "--store", "memory", "--threads", "1", "--duration", "5ms", "--warmup", "5ms"); s.wait() != 0 {
+		t.Fatal(s.stderr.String())
+	}
+	awaitText(ctx, t, "Experiment 1 has finished.")
+	orFatal(t, server.cmd.Process.Signal(os.Interrupt))
+	server.wait()
+}
+
+// The page of `run --serve` keeps the result after the process has exited, even if it is hidden.
+func TestRunServeSendsItsResultInABrowser(t *testing.T) {
+	t.Parallel()
+	ctx := browser(t)
+	for name, c := range map[string]struct {
+		end         func(*started) error
+		code        int
+		said, shown string
+	}{
+		"finished":    {func(*started) error { return nil }, cmdenv.ExitDone, "has finished", "ops/s"},
+		"interrupted": {func(s *started) error { return s.cmd.Process.Signal(os.Interrupt) }, cmdenv.ExitInterrupted, "was interrupted", "--resume 1"},
+		"failed":      {func(s *started) error { return syscall.Kill(s.pidOf("benchctl-plugin-memory"), syscall.SIGKILL) }, cmdenv.ExitPlugin, "has failed", "run 1: "},
+	} {
+		t.Run(name, func(t *testing.T) {
+			file, address := filepath.Join(t.TempDir(), "a.db"), freeAddress(t)
+			duration := "4m"
+			if c.code == cmdenv.ExitDone {
+				duration = "20s"
+			}
+			s := start(t, file, "run", "latency-at-rate", "--store", "memory", "--threads", "1", "--param", "rate=200", "--warmup", "10ms", "--duration", duration, "--serve="+address)
+			eventually(t, "the server", func() bool { return accepts(address) })
+			orFatal(t, chromedp.Do(ctx, chromedp.Navigate("http://"+address+"/live")))
+			eventually(t, "the stream", func() bool { return evaluated[bool](ctx, t, `!!document.querySelector("#live canvas")`) })
+			evaluated[bool](ctx, t, `Object.defineProperty(document, "hidden", {value: true}); document.dispatchEvent(new Event("visibilitychange"))`)
+			orFatal(t, c.end(s))
+			again := "benchctl serve --listen " + address + " --archive " + file
+			if code := s.wait(); code != c.code || !strings.Contains(s.stderr.String(), again) {
+				t.Fatalf("exit code %d\n%s", code, &s.stderr)
+			}
+			awaitText(ctx, t, again)
+			expectToFit(ctx, t, "live-"+name)
+			expectMentions(t, evaluated[string](ctx, t, `document.querySelector(".said").innerText`), "Experiment 1 "+c.said)
+			expectMentions(t, evaluated[string](ctx, t, `document.querySelector(".ending").innerText`), c.shown)
+			expectAccessible(ctx, t)
+		})
+	}
+}
