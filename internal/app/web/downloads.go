@@ -7,6 +7,7 @@ import (
 	"io"
 	"net/http"
 	"net/url"
+	"os"
 	"slices"
 	"strconv"
 	"strings"
@@ -16,6 +17,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/results"
 	"github.com/benchctl/benchctl/internal/app/exchange"
 	"github.com/benchctl/benchctl/internal/app/plotting"
+	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/chart"
 	"github.com/benchctl/benchctl/internal/view/page"
 	"github.com/benchctl/benchctl/internal/view/plot"
@@ -54,9 +56,10 @@ func (s *Server) file(w http.ResponseWriter, r *http.Request) error {
 		if len(ids) == 0 {
 			return explainNoRuns(&reader.NoRuns{})
 		}
-		attach(w, name, "text/csv; charset=utf-8")
-		_, err := exchange.Write(r.Context(), s.Archive, ids, exchange.Summaries, exchange.CSV, exchange.Include{}, w, nil)
-		return err
+		return sendWhole(w, name, func(file io.Writer) error {
+			_, err := exchange.Write(r.Context(), s.Archive, ids, exchange.Summaries, exchange.CSV, exchange.Include{}, file, nil)
+			return err
+		})
 	}
 	c, err := s.read(r, expression, ids)
 	if err != nil {
@@ -105,7 +108,7 @@ func (s *Server) picture(w http.ResponseWriter, r *http.Request, name string) er
 			return err
 		}
 		attach(w, name, "text/csv; charset=utf-8")
-		return writeValues(w, f)
+		return plotting.WriteCSV(w, f)
 	})
 	if errors.Is(err, chart.ErrEmpty) || plotting.IsInapplicable(err) {
 		return &badRequest{err.Error()}
@@ -171,6 +174,45 @@ func (s *Server) figureOfRun(ctx context.Context, asked chartRequest, run int64)
 		return chart.Figure{}, &badRequest{err.Error()}
 	}
 	return plotting.FigureOf(ctx, s.Archive, chosen.Kind, l, chosen.Options)
+}
+
+// largestDownload bounds the temporary file of a download.
+const largestDownload = 1 << 30
+
+// boundedFile fails instead of growing beyond [largestDownload].
+type boundedFile struct {
+	file *os.File
+	size int64
+}
+
+func (f *boundedFile) Write(b []byte) (int, error) {
+	f.size += int64(len(b))
+	if f.size > largestDownload {
+		return 0, badRequestf("The file is larger than %s: write it with the page's command.", format.Size(largestDownload))
+	}
+	return f.file.Write(b)
+}
+
+// sendWhole finishes a CSV file before it sends the first byte. A failure then gets an error page, a slow
+// transfer counts against no limit, and the length reveals a broken one, even behind a proxy.
+func sendWhole(w http.ResponseWriter, name string, write func(io.Writer) error) error {
+	file, err := os.CreateTemp("", "benchctl-download-")
+	if err != nil {
+		return err
+	}
+	defer file.Close()
+	bounded := &boundedFile{file: file}
+	err = errors.Join(os.Remove(file.Name()), write(bounded))
+	if err != nil {
+		return err
+	}
+	if out, is := w.(*trackingWriter); is {
+		out.release()
+	}
+	attach(w, name, "text/csv; charset=utf-8")
+	w.Header().Set("Content-Length", strconv.FormatInt(bounded.size, 10))
+	_, err = io.Copy(w, io.NewSectionReader(file, 0, bounded.size))
+	return err
 }
 
 // attach sets the headers that make the browser download the response.

@@ -56,7 +56,7 @@ func TestATitleListsAllStores(t *testing.T) {
 
 func TestChartDownloads(t *testing.T) {
 	h := shown(t, imported(t, filteredRuns), "")
-	for extension, want := range map[string]string{"csv": ",1234.5,,,\n", "pdf": "%PDF", "svg": "<svg", "png": "\x89PNG"} {
+	for extension, want := range map[string]string{"csv": ",1234.5,,,1/s,", "pdf": "%PDF", "svg": "<svg", "png": "\x89PNG"} {
 		w := get(h, "http://localhost/files/throughput."+extension+"?select=run:1&metric=throughput")
 		if w.Code != http.StatusOK || !strings.Contains(w.Body.String(), want) {
 			t.Errorf("%s: %d %.300q", extension, w.Code, w.Body)

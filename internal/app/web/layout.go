@@ -15,7 +15,6 @@ import (
 
 	"github.com/benchctl/benchctl/internal/plan/nextcommand"
 	"github.com/benchctl/benchctl/internal/text/format"
-	"github.com/benchctl/benchctl/internal/view/chart"
 	"github.com/benchctl/benchctl/internal/view/page"
 )
 
@@ -111,7 +110,7 @@ func execute(w io.Writer, name string, of any) error {
 	if err := templates.ExecuteTemplate(&b, name, of); err != nil {
 		return err
 	}
-	markup := format.Plain(chart.DeduplicateGlyphs(b.String()))
+	markup := format.Plain(b.String())
 	if out, is := w.(*trackingWriter); is {
 		markup = completeCommands(out.relative(markup), out.archive)
 	}

@@ -3,6 +3,7 @@ package web
 import (
 	"context"
 	"net/http"
+	"sync"
 	"time"
 )
 
@@ -10,7 +11,7 @@ import (
 const (
 	atOnce      = 4               // pages computed concurrently
 	pageTimeout = time.Minute     // the timeout for computing a page
-	writeTime   = 2 * time.Minute // the timeout for sending a page
+	writeTime   = 2 * time.Minute // the timeout for sending each piece of a response
 )
 
 // limited applies the concurrency limit and the timeouts to a handler, and renders its errors.
@@ -20,13 +21,12 @@ func (s *Server) limited(answer func(http.ResponseWriter, *http.Request) error) 
 		defer cancel()
 		select {
 		case s.busy <- struct{}{}:
-			defer func() { <-s.busy }()
 		case <-ctx.Done():
 			http.Error(w, "The server is busy: try again.", http.StatusServiceUnavailable)
 			return
 		}
-		_ = http.NewResponseController(w).SetWriteDeadline(time.Now().Add(writeTime)) // test recorders do not support deadlines
-		out := &trackingWriter{ResponseWriter: w, root: rootFrom(r), archive: s.Archive.Path()}
+		out := &trackingWriter{ResponseWriter: w, root: rootFrom(r), archive: s.Archive.Path(), release: sync.OnceFunc(func() { <-s.busy })}
+		defer out.release()
 		if err := answer(out, r.WithContext(ctx)); err != nil {
 			s.fail(out, r, err)
 		}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"net/http"
 	"strings"
+	"time"
 )
 
 // trackingWriter is a ResponseWriter that tracks whether the response has started.
@@ -13,6 +14,7 @@ type trackingWriter struct {
 	begun   bool
 	root    string // the relative URL of the home page
 	archive string // the path that commands name
+	release func() // lets another request be computed
 }
 
 // rootFrom returns the URL of the home page, relative to the requested page.
@@ -41,6 +43,7 @@ func unbuffered(w http.ResponseWriter) { w.Header().Set("X-Accel-Buffering", "no
 
 func (a *trackingWriter) Write(b []byte) (int, error) {
 	a.begun = true
+	_ = http.NewResponseController(a.ResponseWriter).SetWriteDeadline(time.Now().Add(writeTime)) // test recorders do not support deadlines
 	return a.ResponseWriter.Write(b)
 }
 

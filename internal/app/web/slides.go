@@ -1,7 +1,6 @@
 package web
 
 import (
-	"bytes"
 	"context"
 	"errors"
 	"fmt"
@@ -104,15 +103,12 @@ func (s *Server) openingOf(ctx context.Context, c compared, most int) (opening, 
 }
 
 func drawInline(slides []chart.Figure) (figures []page.Figure, _ error) {
-	theme := chart.SlidePreset
-	theme.Live = true
 	for _, slide := range slides {
-		var light, dark bytes.Buffer
-		err := errors.Join(slide.Render(&light, chart.SVG, theme), slide.Render(&dark, chart.SVG, theme.Dark()))
+		light, dark, err := deck.InPage(slide, chart.SlidePreset)
 		if err != nil {
 			return nil, err
 		}
-		figures = append(figures, page.Figure{Light: light.Bytes(), Dark: dark.Bytes()})
+		figures = append(figures, page.Figure{Light: light, Dark: dark})
 	}
 	return figures, nil
 }

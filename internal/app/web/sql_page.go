@@ -3,6 +3,7 @@ package web
 import (
 	"context"
 	"errors"
+	"io"
 	"net/http"
 	"net/url"
 	"strings"
@@ -113,10 +114,8 @@ func (s *Server) rows(w http.ResponseWriter, r *http.Request) error {
 	if !ask {
 		return badRequestf("The query is empty.")
 	}
-	return s.query(r.Context(), query, func(rows *archive.Rows) error {
-		w.Header().Set("Content-Type", "text/csv; charset=utf-8")
-		w.Header().Set("Content-Disposition", `attachment; filename="rows.csv"`)
-		return terminal.WriteRows(w, rows, "csv")
+	return sendWhole(w, "rows.csv", func(file io.Writer) error {
+		return s.query(r.Context(), query, func(rows *archive.Rows) error { return terminal.WriteRows(file, rows, "csv") })
 	})
 }
 

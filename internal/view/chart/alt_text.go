@@ -103,7 +103,7 @@ func (f Figure) values() []string {
 					if len(said) == mostSaid {
 						return nil
 					}
-					text := joined([]string{p.named(), storename.Label(f.Series[p.entry(i)].Name()), p.place(place)}) + ": " + p.Y.Unit.median(e)
+					text := joined([]string{p.named(), storename.Label(f.Series[p.entry(i)].Name()), p.Place(place)}) + ": " + p.Y.Unit.median(e)
 					if e.Known() {
 						text += fmt.Sprintf(" (%s to %s)", p.Y.Unit.measured(e.Low), p.Y.Unit.measured(e.High))
 					}
@@ -121,8 +121,8 @@ func (f Figure) values() []string {
 	return said
 }
 
-// place returns the label of an x position.
-func (p Panel) place(i int) string {
+// Place returns the label of an x position.
+func (p Panel) Place(i int) string {
 	if p.X != nil {
 		return p.X.name(p.X.Places[i])
 	}

@@ -36,6 +36,9 @@ func (a *Axis) equal(b *Axis) bool {
 	return a != nil && b != nil && a.Unit == b.Unit && a.Log == b.Log && a.Low == b.Low && a.High == b.High && slices.Equal(a.Places, b.Places)
 }
 
+// IsQuantity reports whether the positions are values, and not only the places of some names.
+func (a *Axis) IsQuantity() bool { return a.Names == nil || a.Unit != Count }
+
 // label marks an axis of values as logarithmic. One with a tick for each setting shows that by itself.
 func (a *Axis) label(text string) string {
 	if a != nil && a.Log && len(a.Places) == 0 {

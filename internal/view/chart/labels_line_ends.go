@@ -124,7 +124,7 @@ func (p Panel) endOf(m Mark, series int) endLabel {
 func (p Panel) endValues(lines Lines, values []stats.Estimate, last int) (texts []string) {
 	for _, place := range lines.Labelled {
 		if values[place].N > 0 {
-			texts = append(texts, p.place(place)+" "+p.Y.Unit.onSlide(values[place]))
+			texts = append(texts, p.Place(place)+" "+p.Y.Unit.onSlide(values[place]))
 		}
 	}
 	if texts != nil {
@@ -142,7 +142,7 @@ func (p Panel) whereIs(place int) string {
 	if p.X != nil && p.X.Unit == Date {
 		return " on " + dateOf(p.X.Places[place]).Format("Jan 2")
 	}
-	return " at " + p.place(place)
+	return " at " + p.Place(place)
 }
 
 // sharedLabels returns the labels of one tile, and those that only the others have.

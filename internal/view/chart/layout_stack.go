@@ -48,6 +48,10 @@ func (f Figure) stacked(theme Theme) (stack, error) {
 	if f.Table != nil || f.pageSize.X > 0 {
 		zoom = min(zoom, theme.Width/slide.Width)
 	}
+	if theme.narrow {
+		zoom = 1
+		f = f.withoutTrellises()
+	}
 	least := min(zoom, leastZoom)
 	if theme.shrinks {
 		least /= 3
@@ -125,15 +129,46 @@ func (s section) below(theme Theme, heading string) section {
 
 // rowSections returns the pages of a table or of bars.
 func (f Figure) rowSections(theme Theme, room vg.Point) (all []section) {
+	if theme.narrow {
+		return f.narrowRows(theme, room.X)
+	}
 	if !theme.sized { // whatever fits a slide stays in one piece
 		room.Y = max(room.Y, SlidePreset.body(f.frame(SlidePreset)).Y)
 	}
 	size := vg.Point{X: max(room.X, f.pageSize.X), Y: max(room.Y, f.pageSize.Y)}
 	for _, page := range f.slide().Pages(theme.pen(), cmp.Or(f.pageSize, room)) {
-		all = append(all, section{size, page})
+		all = append(all, section{size, page.Draw})
 	}
 	if f.pageSize.X > 0 {
 		return all[min(f.page, len(all)-1):][:1]
+	}
+	return all
+}
+
+// narrowRows lays out the rows that a figure has on its slide anew, and gives them the height that they need.
+func (f Figure) narrowRows(theme Theme, width vg.Length) (all []section) {
+	content := f.slide()
+	if f.pageSize.X > 0 {
+		content = content.Pages(theme.pen(), f.pageSize)[f.page].Content
+	}
+	add := func(part slide.Slide) {
+		for _, page := range part.Pages(theme.pen(), vg.Point{X: width, Y: tallestStack}) {
+			all = append(all, section{vg.Point{X: width, Y: page.Height}, page.Draw})
+		}
+	}
+	if content.Table == nil {
+		add(content)
+		return all
+	}
+	for rows := content.Table.Rows; len(rows) > 0; { // the name of a group has no room beside its rows
+		head := rows[0]
+		group := &slide.Table{Columns: content.Table.Columns}
+		for ; len(rows) > 0 && rows[0].Group == head.Group && rows[0].Load == head.Load; rows = rows[1:] {
+			group.Rows = append(group.Rows, slide.Row{Name: rows[0].Name, Highlighted: head.Highlighted, Cells: rows[0].Cells})
+		}
+		first := len(all)
+		add(slide.Slide{Table: group, Stores: content.Stores})
+		all[first] = all[first].withSubtitle(theme, head.Load).below(theme, head.Group)
 	}
 	return all
 }

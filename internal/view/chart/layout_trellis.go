@@ -1,6 +1,7 @@
 package chart
 
 import (
+	"cmp"
 	"slices"
 
 	"gonum.org/v1/plot/vg"
@@ -39,6 +40,18 @@ func (f Figure) trellisParts() (parts []Figure) {
 		parts = append(parts, part)
 	}
 	return parts
+}
+
+// withoutTrellises leaves the panels to stand by themselves, and moves the texts of the trellises into the frame.
+func (f Figure) withoutTrellises() Figure {
+	for _, t := range f.Trellises {
+		f.Findings = slices.Concat([]string{t.Subtitle}, f.Findings)
+		for _, note := range t.Key {
+			f.Notes = append(slices.Clip(f.Notes), cmp.Or(note.Letter, "Shaded")+": "+note.Text)
+		}
+	}
+	f.Trellises = nil
+	return f
 }
 
 // trellisSections lays out all trellises. The frame has the texts of the first.

@@ -36,6 +36,9 @@ type Bars struct {
 	Runs [][][]float64
 }
 
+// Whiskers is like [Lines.Whiskers].
+func (b Bars) Whiskers() Estimates { return Lines{Estimates: b.Estimates, Ranges: b.Ranges}.Whiskers() }
+
 func (b Bars) alerts() Alerts { return b.Alerts }
 
 func (b Bars) asBars() Bars { return b }
@@ -89,10 +92,7 @@ func (b Bars) only(series []int) Mark {
 
 // span covers the individual values as it covers intervals.
 func (b Bars) span() span {
-	s := b.Estimates.span()
-	if b.Ranges {
-		s = b.ranges().span()
-	}
+	s := b.Whiskers().span()
 	for _, places := range b.Runs {
 		for _, value := range slices.Concat(places...) {
 			s = s.reaching(value)

@@ -27,8 +27,8 @@ type Lines struct {
 	Labelled []int
 }
 
-// whiskers returns the estimates with the intervals that are drawn.
-func (l Lines) whiskers() Estimates {
+// Whiskers returns the estimates with the intervals that are drawn.
+func (l Lines) Whiskers() Estimates {
 	if l.Ranges {
 		return l.ranges()
 	}
@@ -37,7 +37,7 @@ func (l Lines) whiskers() Estimates {
 
 func (l Lines) alerts() Alerts { return l.Alerts }
 
-func (l Lines) span() span { return l.whiskers().span() }
+func (l Lines) span() span { return l.Whiskers().span() }
 
 func (Lines) layer() layer { return over }
 
@@ -73,7 +73,7 @@ func (p Panel) lacksLine(series int) bool {
 }
 
 func (l Lines) draw(a area) {
-	l.Estimates = l.whiskers()
+	l.Estimates = l.Whiskers()
 	banded := make(Flags, len(a.looks))
 	if l.Bands { // all bands lie behind all lines
 		for i, look := range a.looks {

@@ -22,6 +22,7 @@ type Points struct {
 // Point is a data point with an optional label.
 type Point struct {
 	X, Y    float64
+	At      float64 // the quantity that X stands for, unless [Axis.IsQuantity]
 	Label   string
 	Across  stats.Estimate // the interval of X, if any
 	Up      stats.Estimate // the interval of Y, if any

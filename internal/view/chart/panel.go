@@ -52,6 +52,7 @@ func (f Figure) seriesOf(p Panel) []Series {
 // Scale configures a panel's y axis.
 type Scale struct {
 	Unit Unit
+	Of   string // the unit of a [Count], such as 1/s; not drawn
 	Log  bool
 	// Low and High give a range that the axis must cover. If both are 0, the marks
 	// determine the range.

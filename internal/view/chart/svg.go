@@ -52,6 +52,7 @@ type glyph struct {
 }
 
 func newSVG(theme Theme) *svgCanvas {
+	theme.Text = theme.Text || theme.Live
 	return &svgCanvas{Canvas: vgsvg.New(theme.Width, theme.Height), theme: theme, glyphs: map[glyph]string{}, current: part{series: -1}}
 }
 
@@ -104,7 +105,7 @@ func (c *svgCanvas) define(b *bytes.Buffer) {
 	}
 	b.WriteString("<defs>\n")
 	for _, g := range c.order {
-		b.WriteString(Definition(g.id(), c.glyphs[g]))
+		fmt.Fprintf(b, "<path id=\"%s\" d=\"%s\"/>\n", g.id(), c.glyphs[g])
 	}
 	b.WriteString("</defs>")
 }
@@ -141,7 +142,7 @@ func briefer(line []byte) []byte {
 	return short
 }
 
-func (g glyph) id() string { return ID(int(g.index), g.bold) }
+func (g glyph) id() string { return "bc-" + format.If(g.bold, "b") + strconv.Itoa(int(g.index)) }
 
 // outline writes a text as glyph outlines, with the same metrics that the font package uses.
 func (c *svgCanvas) outline(b *bytes.Buffer, t placed) {
@@ -150,9 +151,7 @@ func (c *svgCanvas) outline(b *bytes.Buffer, t placed) {
 	}
 	var buffer sfnt.Buffer
 	units := fixed.Int26_6(t.face.Face.UnitsPerEm())
-	b.WriteString("<g")
-	t.of(b)
-	fmt.Fprintf(b, ` fill="%s" transform="translate(%s %s) scale(%s)">`,
+	fmt.Fprintf(b, `<g fill="%s" transform="translate(%s %s) scale(%s)">`,
 		hex(t.color), places(t.at.X.Points(), 2), places(t.at.Y.Points(), 2), places(t.face.Font.Size.Points()/float64(units), 6))
 	x, before := fixed.Int26_6(0), sfnt.GlyphIndex(0)
 	for i, r := range t.text {

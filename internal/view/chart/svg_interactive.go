@@ -12,6 +12,7 @@ import (
 	"gonum.org/v1/plot/vg/vgsvg"
 
 	"github.com/benchctl/benchctl/internal/model/stats"
+	"github.com/benchctl/benchctl/internal/text/format"
 )
 
 // live is a canvas that tags its output with series and values, for interactive charts.
@@ -50,7 +51,7 @@ func (a area) value(at vg.Point, of look, place int, text string) {
 	}
 	where := []string{joined([]string{a.of.Title, a.of.YLabel}), of.name}
 	if place >= 0 {
-		where = append(where, a.of.place(place))
+		where = append(where, a.of.Place(place))
 	}
 	where = slices.DeleteFunc(where, func(word string) bool { return word == "" })
 	c.value(at, strings.Join(where, " · ")+": "+text)
@@ -63,7 +64,7 @@ func (p Panel) places() []string {
 	}
 	names := make([]string, len(p.X.Places))
 	for i := range names {
-		names[i] = p.place(i)
+		names[i] = p.Place(i)
 	}
 	return names
 }
@@ -188,21 +189,13 @@ func (c *svgCanvas) writeValues(b *bytes.Buffer) {
 // writeLive writes an interactive SVG for embedding in a page.
 func (c *svgCanvas) writeLive(w io.Writer, f Figure) error {
 	var b bytes.Buffer
-	fmt.Fprintf(&b, "<svg xmlns=\"http://www.w3.org/2000/svg\" xmlns:xlink=\"http://www.w3.org/1999/xlink\" "+
-		"role=\"img\" aria-label=\"%s\" viewBox=\"0 0 %s %s\">\n",
-		inXML(strings.TrimPrefix(f.Title+": "+f.Subtitle, ": ")), places(c.theme.Width.Points(), 2), places(c.theme.Height.Points(), 2))
+	fmt.Fprintf(&b, "<svg xmlns=\"http://www.w3.org/2000/svg\"%s role=\"img\" aria-label=\"%s\" viewBox=\"0 0 %s %s\">\n",
+		format.If(c.theme.narrow, ` class="narrow"`), inXML(strings.TrimPrefix(f.Title+": "+f.Subtitle, ": ")),
+		places(c.theme.Width.Points(), 2), places(c.theme.Height.Points(), 2))
 	if err := c.writeParts(&b); err != nil {
 		return err
 	}
-	var texts bytes.Buffer
-	for _, t := range c.texts {
-		if !c.theme.Text {
-			c.outline(&texts, t)
-		}
-	}
-	c.define(&b)
-	c.typed(&texts)
-	b.Write(texts.Bytes())
+	c.typed(&b)
 	c.writeValues(&b)
 	b.WriteString("</svg>\n")
 	_, err := w.Write(b.Bytes())

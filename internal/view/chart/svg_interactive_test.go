@@ -67,34 +67,11 @@ func TestInteractiveSVGTagsSeriesAndValues(t *testing.T) {
 	}
 }
 
-func TestAnyChoiceOfChartsDefinesEachGlyphOnce(t *testing.T) {
+func TestInteractiveSVGNeedsNoOtherPartOfItsPage(t *testing.T) {
 	f := Figure{Title: "Title", Series: []Series{{Words: []string{"etcd"}, Store: "etcd"}}, Panels: []Panel{{Groups: []string{"set"}, Marks: []Mark{Bars{Estimates: Estimates{{estimate(10, 0.1)}}}}}}}
-	var charts []string
-	for _, title := range []string{"Title", "200 per second", "Quiz: 200"} {
-		f.Title = title
-		charts = append(charts, drawnLive(t, f, Page), drawnLive(t, f, Page.Dark()))
-	}
-	reference := regexp.MustCompile(`href="#([^"]+)"`)
-	for chosen := 1; chosen < 1<<len(charts); chosen++ {
-		var markup strings.Builder
-		for i, chart := range charts {
-			if chosen&(1<<i) != 0 {
-				markup.WriteString(chart)
-			}
-		}
-		page := DeduplicateGlyphs(markup.String())
-		used := map[string]bool{}
-		for _, m := range reference.FindAllStringSubmatch(page, -1) {
-			used[m[1]] = true
-		}
-		if len(used) == 0 {
-			t.Fatalf("the charts %06b use no glyph", chosen)
-		}
-		for id := range used {
-			if n := strings.Count(page, `<path id="`+id+`"`); n != 1 {
-				t.Fatalf("the charts %06b define %s %d times", chosen, id, n)
-			}
-		}
+	picture := drawnLive(t, f, Page)
+	if strings.Contains(picture, "href=") || strings.Contains(picture, " id=") || !strings.Contains(picture, `fill="#1a1a1a">Title</text>`) {
+		t.Errorf("the title must be visible text, without definitions or references:\n%s", picture)
 	}
 }
 

@@ -28,17 +28,17 @@ type Theme struct {
 	Text bool
 
 	// Live selects an interactive SVG for embedding in a page. The SVG's elements are
-	// tagged with their series and values. It has no provenance, and it has no inline
-	// styles because a page may forbid them.
+	// tagged with their series and values. It implies Text. It has no provenance, and it has no
+	// inline styles because a page may forbid them.
 	Live bool
 
 	palette palette
 	zoom    vg.Length // the size of a slide's point on the page
 	sized   bool      // the size was set explicitly and must not change
 	shrinks bool      // tiny text is better than an error
+	narrow  bool      // see Phone
 	dark    bool
 	escapes bool // see escaping
-
 }
 
 // Slide is a 16:9 theme that is readable from the back of a room. It grows taller only if the
@@ -53,6 +53,15 @@ var SlidePreset = shrinking(newTheme(slide.Width, slide.Height, 1))
 
 // ColumnPreset fits a column of a document, and grows as tall as needed.
 var ColumnPreset = growing(newTheme(480, 320, documentZoom))
+
+// Phone has one column, and grows as tall as needed. In a column of 358 pixels, its smallest text has 11.
+var Phone = func() Theme {
+	t := growing(newTheme(512, 0, 1))
+	t.narrow = true
+	t.Margin = 4
+	t.Title.Font.Size = 26
+	return t
+}()
 
 // documentZoom gives the footer a size of 8 points.
 const documentZoom = 0.5

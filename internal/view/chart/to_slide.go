@@ -7,6 +7,7 @@ import (
 	"gonum.org/v1/plot/vg"
 	"gonum.org/v1/plot/vg/draw"
 
+	"github.com/benchctl/benchctl/internal/model/stats"
 	"github.com/benchctl/benchctl/internal/view/slide"
 )
 
@@ -26,6 +27,14 @@ type Brief struct {
 	Loads map[int]string
 	// Distrusted lists the cells of Figure.Table that are red, by their row and column.
 	Distrusted [][2]int
+	// Numbers has the values behind the cells of Figure.Table, by their row and column. They are not drawn.
+	Numbers map[[2]int]Number
+}
+
+// Number is a value with its unit.
+type Number struct {
+	Estimate stats.Estimate
+	Scale    Scale
 }
 
 // hasRows reports whether package slide draws the panel.
@@ -131,8 +140,12 @@ func RenderDeck(w io.Writer, title string, figures []Figure) error {
 }
 
 func (t Theme) pen() slide.Pen {
+	most := mostLines
+	if t.narrow {
+		most *= 3
+	}
 	wrap := func(style draw.TextStyle, text string, width vg.Length) []string {
-		return wrapped(style, text, width, mostLines)
+		return wrapped(style, text, width, most)
 	}
 	return slide.Pen{
 		Style: t.Label, Background: t.Background, Dark: t.dark, Wrap: wrap,

@@ -34,6 +34,9 @@ func (f Figure) Footnotes() (notes, details []string) {
 	return s.Notes(), s.Texts(slide.Detail)
 }
 
+// RedLine returns the sentences that are drawn in red.
+func (f Figure) RedLine() []string { return slide.Slide{Facts: f.facts()}.Texts(slide.Warning) }
+
 // FitsFooter reports whether some sentences fit the footer of a slide in a deck.
 func FitsFooter(sentences []string) bool { return slide.FitsFooter(SlidePreset.pen(), sentences) }
 

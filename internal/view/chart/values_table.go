@@ -121,7 +121,7 @@ func (p Point) said(of Panel) string {
 		return of.Rows[row] + " (" + of.X.Unit.measured(p.Across.Low) + " to " + of.X.Unit.measured(p.Across.High) + ")"
 	}
 	text := of.Y.Unit.measured(p.Y)
-	if of.X.Names == nil || of.X.Unit != Count { // otherwise the position is no quantity
+	if of.X.IsQuantity() {
 		text += " at " + of.X.Unit.measured(p.X)
 	}
 	if p.Label != "" {

@@ -162,7 +162,7 @@ func (d *Drawing) withFile(figure chart.Figure, theme chart.Theme) (shown page.F
 		shown.Values = append(shown.Values, valuesTable(values[i]))
 	}
 	if !d.Inline || d.WithSlides {
-		shown.SVG, _, err = renderToFit(figure, theme)
+		shown.SVG, err = renderToFit(figure, theme)
 	}
 	return shown, err
 }
@@ -176,26 +176,31 @@ func describe(figure chart.Figure) page.Figure {
 }
 
 // renderToFit renders a figure, increasing its height if it does not fit.
-func renderToFit(figure chart.Figure, theme chart.Theme) ([]byte, chart.Theme, error) {
+func renderToFit(figure chart.Figure, theme chart.Theme) ([]byte, error) {
 	for {
 		var svg bytes.Buffer
 		err := figure.Render(&svg, chart.SVG, theme)
 		if !errors.Is(err, chart.ErrSmall) || theme.Height > 4*chart.Page.Height {
-			return svg.Bytes(), theme, err
+			return svg.Bytes(), err
 		}
 		theme.Height += chart.Page.Height / 2
 	}
 }
 
-// inPage renders a figure for embedding, in the light and dark themes.
-func inPage(figure chart.Figure, theme chart.Theme) (light, dark []byte, err error) {
-	theme.Live = true
-	if light, theme, err = renderToFit(figure, theme); err != nil {
-		return nil, nil, err
+// InPage renders a figure for embedding, in the light and dark themes. Each has a second picture for narrow screens.
+func InPage(figure chart.Figure, theme chart.Theme) (light, dark []byte, err error) {
+	for _, size := range []chart.Theme{theme, chart.Phone} {
+		size.Live = true
+		for _, on := range []*[]byte{&light, &dark} {
+			svg, err := renderToFit(figure, size)
+			if err != nil {
+				return nil, nil, err
+			}
+			*on = append(*on, svg...)
+			size = size.Dark()
+		}
 	}
-	var onDark bytes.Buffer
-	err = figure.Render(&onDark, chart.SVG, theme.Dark())
-	return light, onDark.Bytes(), err
+	return light, dark, nil
 }
 
 // valuesTable returns the data table shown under a chart.

@@ -102,7 +102,7 @@ func (d *Drawing) publish(s *deckSlide) (links []page.Slide, _ error) {
 		link := page.Slide{Topic: s.name, Workload: p.Provenance.SHA256, PNG: p.FileName(stem + ".png"), SVG: p.FileName(stem + ".svg")}
 		if s.name != decisionName && s.name != featuresName { // the page has these tables itself
 			link.Figure = &shown
-			shown.Light, shown.Dark, err = inPage(p, chart.SlidePreset)
+			shown.Light, shown.Dark, err = InPage(p, chart.SlidePreset)
 		}
 		if err != nil {
 			return nil, err
@@ -130,6 +130,6 @@ func (d *Drawing) drawWhole(figure chart.Figure, theme chart.Theme) (page.Figure
 	if err != nil {
 		return shown, err
 	}
-	shown.Light, shown.Dark, err = inPage(figure, theme)
+	shown.Light, shown.Dark, err = InPage(figure, theme)
 	return shown, err
 }

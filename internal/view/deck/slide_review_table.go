@@ -16,6 +16,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/chart"
+	"github.com/benchctl/benchctl/internal/view/plot"
 	"github.com/benchctl/benchctl/internal/view/slide"
 )
 
@@ -215,7 +216,7 @@ func featuresFigure(r *conclusion.Review) chart.Figure {
 }
 
 func tableFigure(r *conclusion.Review, rows []scorecard.Row) chart.Figure {
-	f := chart.Figure{Table: [][]string{{""}}, Brief: &chart.Brief{Loads: map[int]string{}}}
+	f := chart.Figure{Table: [][]string{{""}}, Brief: &chart.Brief{Loads: map[int]string{}, Numbers: map[[2]int]chart.Number{}}}
 	for _, c := range r.Columns {
 		name := condition.ReviewNames(r).Side(c.Name, c.Version)
 		f.Table[0] = append(f.Table[0], name)
@@ -235,6 +236,7 @@ func tableFigure(r *conclusion.Review, rows []scorecard.Row) chart.Figure {
 			if c.Invalid || c.State == scorecard.Failed {
 				f.Brief.Distrusted = append(f.Brief.Distrusted, [2]int{len(f.Table), len(texts)})
 			}
+			f.Brief.Numbers[[2]int{len(f.Table), len(texts)}] = chart.Number{Estimate: c.Estimate, Scale: plot.LinearScale(row.Unit)}
 			kind := warning.Lookup(c.Caution)
 			mark := ""
 			if kind != nil && kind.Remark != "" {

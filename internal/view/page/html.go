@@ -13,7 +13,6 @@ import (
 
 	"github.com/benchctl/benchctl/internal/text/escape"
 	"github.com/benchctl/benchctl/internal/text/format"
-	"github.com/benchctl/benchctl/internal/view/chart"
 	"github.com/benchctl/benchctl/internal/view/tables"
 	"github.com/benchctl/benchctl/internal/view/terminal"
 )
@@ -140,6 +139,6 @@ func (p Page) WriteHTML(w io.Writer) error {
 	if err := pageTemplate.Execute(&page, p); err != nil {
 		return err
 	}
-	_, err := io.WriteString(w, format.Plain(chart.DeduplicateGlyphs(page.String())))
+	_, err := io.WriteString(w, format.Plain(page.String()))
 	return err
 }

@@ -18,15 +18,15 @@ import (
 
 // scaleOf returns the y axis for a unit. Durations get a logarithmic axis.
 func scaleOf(unit metric.Unit) chart.Scale {
-	switch unit {
-	case metric.Nanoseconds:
-		return chart.Scale{Unit: chart.Time, Log: true}
-	case metric.Bytes:
-		return chart.Scale{Unit: chart.Bytes}
-	case metric.Fraction:
-		return chart.Scale{Unit: chart.Share}
-	}
-	return chart.Scale{}
+	scale := LinearScale(unit)
+	scale.Log = unit == metric.Nanoseconds
+	return scale
+}
+
+// LinearScale returns a linear axis for a unit.
+func LinearScale(unit metric.Unit) chart.Scale {
+	units := map[metric.Unit]chart.Unit{metric.Nanoseconds: chart.Time, metric.Bytes: chart.Bytes, metric.Fraction: chart.Share}
+	return chart.Scale{Unit: units[unit], Of: string(unit)}
 }
 
 // onScale replaces the names of presets with their numbers, unless two values would coincide.

@@ -128,7 +128,7 @@ func distribution(l *conclusion.Workload, s *comparison.Series, of comparison.Pa
 			continue
 		}
 		latency := comparison.Estimate(rows, func(r *comparison.Row) float64 { return float64(max(l.Details.Quantiles[r][i], 1)) })
-		point := chart.Point{X: nines(percent), Y: latency.Value}
+		point := chart.Point{X: nines(percent), At: percent / 100, Y: latency.Value}
 		for _, figure := range labelled {
 			if shortLabel(figure) == "p"+format.Exact(percent) {
 				point.Label = formatNanoseconds(cmp.Or(s.Answer(figure, of).Value, point.Y)) // the tables' value, which no histogram has rounded

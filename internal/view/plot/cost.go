@@ -86,7 +86,7 @@ func usageBars(rows partRows, m comparison.Metric, heading string) (chart.Panel,
 			addBar(&bars, i, value, "", troubles[i][row])
 		}
 	}
-	panel := rows.panel(format.Capitalize(heading), scaleOf(m.Unit).Unit)
+	panel := rows.panel(format.Capitalize(heading), m.Unit)
 	if metric.Of(m.Name).Peak && panel.Y.Unit == chart.Bytes {
 		panel.Y.RangeUnit = 1 << 20
 	}

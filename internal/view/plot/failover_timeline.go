@@ -84,6 +84,7 @@ func (b *briefing) faultStrip(series int, c metric.FaultCourse, figures []worklo
 	s := b.shown.Series[series]
 	name := storename.Label(legend(b.shown)[series].Words[0])
 	p := chart.Panel{Title: name + ": " + b.stateImpact(s, c.Phase, figures), Set: string(b.about), X: axis, Marks: []chart.Mark{outages, faults, line}}
+	p.Y = LinearScale(metric.PerSecond)
 	if len(c.Rates) > 0 {
 		p.Y.To = belowPeak(c.Rates[0], c.Rates)
 	}

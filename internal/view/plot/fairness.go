@@ -25,6 +25,7 @@ func fairness(l *conclusion.Workload, _ Options) (chart.Figure, error) {
 	var shares, slowest []chart.Panel
 	var drawn []comparison.Part
 	var without missing
+	relative := chart.Scale{Of: "ratio"}
 	fair := chart.Rules{Y: []chart.Rule{{At: 1}}}
 	for _, part := range l.Executed() {
 		share, p99 := chart.Points{}, chart.Points{}
@@ -42,7 +43,7 @@ func fairness(l *conclusion.Workload, _ Options) (chart.Figure, error) {
 			continue
 		}
 		drawn = append(drawn, part)
-		shares = append(shares, chart.Panel{YLabel: part.Name + ", share (1 = even split)", X: axis, Marks: []chart.Mark{fair, share}})
+		shares = append(shares, chart.Panel{YLabel: part.Name + ", share (1 = even split)", X: axis, Y: relative, Marks: []chart.Mark{fair, share}})
 		slowest = append(slowest, chart.Panel{YLabel: part.Name + ", p99 latency", X: axis, Y: chart.Scale{Unit: chart.Time}, Marks: []chart.Mark{p99}})
 		addTargets(&slowest[len(slowest)-1], l, workload.FigureP99, part)
 	}
@@ -153,9 +154,9 @@ func threadsOf(l *conclusion.Workload, s *comparison.Series, of comparison.Part,
 	var by byThread
 	for i := range shares {
 		x := start + float64(i)
-		by.share = append(by.share, chart.Point{X: x, Y: stats.Summarize(shares[i]).Value})
+		by.share = append(by.share, chart.Point{X: x, At: float64(i), Y: stats.Summarize(shares[i]).Value})
 		if len(p99s[i]) == len(shares[i]) { // slow runs lack a p99, so a median of the others would be biased
-			by.p99 = append(by.p99, chart.Point{X: x, Y: stats.Summarize(p99s[i]).Value})
+			by.p99 = append(by.p99, chart.Point{X: x, At: float64(i), Y: stats.Summarize(p99s[i]).Value})
 		}
 	}
 	return by

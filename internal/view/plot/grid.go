@@ -223,6 +223,7 @@ func (g plane) sides(keys []string, part comparison.Part) (panels []chart.Panel)
 			var panel chart.Panel
 			name := v.series(s.Rows[0].Run, keys, values).Name()
 			panel, cells = g.panel(storename.Of(g.l.Runs).Series(cmp.Or(name, s.Store)), scaleOf(definitionOf(g.l, g.of).Unit).Unit)
+			panel.Y.Of = string(definitionOf(g.l, g.of).Unit)
 			panels, sides[idOf(values)] = append(panels, panel), cells
 		}
 		column, row := slices.Index(g.columns, value(s, g.x)), slices.Index(g.rows, value(s, g.y))

@@ -93,5 +93,5 @@ func scaleFor(unit metric.Unit, values chart.Estimates) chart.Scale {
 			known = append(known, e.Value)
 		}
 	}
-	return chart.Scale{Unit: scaleOf(unit).Unit, Log: spansWidely(known)}
+	return chart.Scale{Unit: scaleOf(unit).Unit, Of: string(unit), Log: spansWidely(known)}
 }

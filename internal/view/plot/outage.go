@@ -112,7 +112,7 @@ func outage(l *conclusion.Workload, _ Options) (chart.Figure, error) {
 			_, remark := cost.bar(s.Fault(part))
 			return remark
 		})
-		panel := rows.panel(format.Capitalize(cost.name), chart.Time)
+		panel := rows.panel(format.Capitalize(cost.name), metric.Nanoseconds)
 		panel.Marks = []chart.Mark{bars}
 		rows.addTargets(&panel, l, cost.figure)
 		f.Panels = append(f.Panels, panel)

@@ -5,6 +5,7 @@ import (
 
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/view/chart"
 	"github.com/benchctl/benchctl/internal/workload"
 )
@@ -16,8 +17,8 @@ type partRows struct {
 }
 
 // panel returns a panel with the names of the rows.
-func (r partRows) panel(heading string, unit chart.Unit) chart.Panel {
-	p := chart.Panel{YLabel: heading, Y: chart.Scale{Unit: unit}}
+func (r partRows) panel(heading string, unit metric.Unit) chart.Panel {
+	p := chart.Panel{YLabel: heading, Y: LinearScale(unit)}
 	for _, part := range r.parts {
 		if part.Op == comparison.AnyFault && len(r.names) > 1 { // the setups name their faults
 			part.Name = ""

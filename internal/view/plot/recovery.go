@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/archive/published"
+	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/stats"
 	"github.com/benchctl/benchctl/internal/text/format"
@@ -59,7 +60,7 @@ func drawEachFault(f *chart.Figure, l *conclusion.Workload, o Options) {
 		return fault.Outage.Value
 	})
 	for _, span := range spans {
-		panel := rows.panel(format.Capitalize(span.name), chart.Time)
+		panel := rows.panel(format.Capitalize(span.name), metric.Nanoseconds)
 		names := panel.Groups
 		panel.Groups = nil
 		bars := chart.Bars{Estimates: make(chart.Estimates, len(faults)), Remarks: make([][]string, len(faults))}

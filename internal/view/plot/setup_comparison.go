@@ -221,7 +221,7 @@ func (b *briefing) known(of workload.Figure, all []panelValues) (panels []panelV
 func (b *briefing) panel(of workload.Figure, values panelValues, mark chart.Mark) chart.Panel {
 	title, plural := b.nameOperations(of, values.parts)
 	p := chart.Panel{Title: format.Capitalize(title), Set: string(of), Marks: []chart.Mark{mark}}
-	p.Y.Unit = scaleOf(definitionOf(b.l, of).Unit).Unit
+	p.Y = LinearScale(definitionOf(b.l, of).Unit)
 	heading := headingWithoutOperation(b.l, of, values.parts[0])
 	switch {
 	case heading != "":

@@ -258,7 +258,7 @@ func limitPanels(s *sizing.Sizing, layout barLayout) (panels []chart.Panel) {
 // barScale returns a linear axis. It cuts off bars that would squash the target and the other bars.
 func barScale(m sizing.CapacityMeasure, values chart.Estimates) chart.Scale {
 	const aboveTarget, aboveLowest = 3, 1.5
-	scale := chart.Scale{Unit: scaleOf(m.Unit).Unit}
+	scale := LinearScale(m.Unit)
 	var drawn extremes
 	for _, e := range slices.Concat(values...) {
 		if e.N > 0 {

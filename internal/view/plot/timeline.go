@@ -137,7 +137,7 @@ func (t timed) addLoad(to *strips, l *conclusion.Workload) {
 	if len(flows) == 1 && t.readsDuringOutage() {
 		rates = append(rates, curve{name: allWrites.name, points: t.load(allWrites, rate), thin: true})
 	}
-	requests := chart.Panel{YLabel: "Requests per second", Wide: true}
+	requests := chart.Panel{YLabel: "Requests per second", Wide: true, Y: LinearScale(metric.PerSecond)}
 	t.clipCatchUp(&requests, heights(rates))
 	if len(flows) == 1 {
 		rates = append(rates, t.offered(l))
@@ -220,10 +220,12 @@ func (t timed) addUsage(to *strips) {
 	add := func(p chart.Panel, of func(record.NodeSecond) float64) {
 		to.add(p, t.processCurves(t.nodes, t.used(of))...)
 	}
-	add(chart.Panel{YLabel: "CPU cores"}, func(n record.NodeSecond) float64 { return n.CPUSeconds / n.Seconds })
-	add(chart.Panel{YLabel: "Memory, MiB"}, func(n record.NodeSecond) float64 { return float64(n.RSSBytes) / mebi })
+	add(chart.Panel{YLabel: "CPU cores", Y: chart.Scale{Of: "cores"}}, func(n record.NodeSecond) float64 { return n.CPUSeconds / n.Seconds })
+	add(chart.Panel{YLabel: "Memory, MiB", Y: chart.Scale{Of: "MiB"}}, func(n record.NodeSecond) float64 { return float64(n.RSSBytes) / mebi })
 	// A page has room for four strips.
-	add(chart.Panel{YLabel: "Disk writes, MiB/s", Alone: true}, func(n record.NodeSecond) float64 { return written(n) / n.Seconds })
+	add(chart.Panel{YLabel: "Disk writes, MiB/s", Y: chart.Scale{Of: "MiB/s"}, Alone: true}, func(n record.NodeSecond) float64 {
+		return written(n) / n.Seconds
+	})
 }
 
 // processCurves names the lines of some processes. A strip has room for few names, so in a larger

@@ -1,6 +1,7 @@
 package plot
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"math"
@@ -102,12 +103,15 @@ func (s *servers) panel(m record.ServerMetric, end float64) (_ chart.Panel, line
 		p.YLabel = "mean " + p.YLabel
 	case record.Gauge:
 	}
+	p.Y.Of = cmp.Or(m.Unit, "count")
 	switch m.Unit {
 	case "seconds":
 		p.Y.Unit, scale = chart.Time, float64(time.Second)
 	case "bytes":
 		p.YLabel, scale = p.YLabel+", MiB", 1.0/mebi
+		p.Y.Of = "MiB"
 	}
+	p.Y.Of += format.If(m.Kind == record.Counter, "/s")
 	p.YLabel = format.Capitalize(p.YLabel)
 	for _, node := range s.nodes() {
 		lines = append(lines, s.line(node, m, scale, end))

@@ -336,7 +336,7 @@ func intervalCaption(d *difference.Differences, cells []difference.Compared) []s
 // sidesPanel has a row for each result of one metric, and a bar for each side.
 func sidesPanel(d *difference.Differences, cells []difference.Compared) chart.Panel {
 	table := cells[0].Table
-	panel := chart.Panel{YLabel: table.Label(), Set: table.Name, Y: chart.Scale{Unit: scaleOf(table.Unit).Unit}}
+	panel := chart.Panel{YLabel: table.Label(), Set: table.Name, Y: LinearScale(table.Unit)}
 	bars := chart.Bars{Estimates: make(chart.Estimates, len(d.Sides))}
 	leads := make([][]string, len(d.Sides))
 	for i, c := range cells {

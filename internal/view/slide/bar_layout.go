@@ -13,6 +13,7 @@ const (
 	mostAcross   = 3  // panels
 	shortestBars = 110
 	leastPitch   = 22 // from one bar to the next
+	easyPitch    = 30
 	widestPitch  = 140
 	thickestBar  = 88
 	groupHeight  = 54 // of a name above its bars, and the space above that
@@ -43,7 +44,7 @@ type barRow struct {
 }
 
 // barPages arranges panels of bars. The rows that do not fit continue on further pages.
-func barPages(on *sheet, area box, panels []Panel) (bodies []body) {
+func barPages(on *sheet, area box, panels []Panel) (all []Page) {
 	var pages [][]barLayout
 	lengths := map[string]float64{} // by Panel.Scale
 	left := 0.0
@@ -70,9 +71,27 @@ func barPages(on *sheet, area box, panels []Panel) (bodies []body) {
 		}
 	}
 	for _, page := range pages {
-		bodies = append(bodies, func(on *sheet, area box) { drawBars(on, area, page, lengths) })
+		var content Slide
+		height := float64(-lineHeight)
+		for _, y := range page {
+			content.Panels = append(content.Panels, y.content()...)
+			height += y.height(max(y.pitch, easyPitch)) + lineHeight
+		}
+		all = append(all, on.page(content, height, func(on *sheet, area box) { drawBars(on, area, page, lengths) }))
 	}
-	return bodies
+	return all
+}
+
+// content returns the panels with only the rows of a layout.
+func (y barLayout) content() []Panel {
+	panels := slices.Clone(y.panels)
+	for i, p := range y.panels {
+		panels[i].Groups = nil
+		for _, r := range y.rows {
+			panels[i].Groups = append(panels[i].Groups, r.group(p))
+		}
+	}
+	return panels
 }
 
 // chooseLayout returns a layout for as many of the first panels as fit side by side.

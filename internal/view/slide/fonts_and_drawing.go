@@ -66,12 +66,13 @@ func (f face) font() font.Font {
 type sheet struct {
 	Pen
 	canvas   *draw.Canvas
+	stores   []string
 	hues     map[string]Ink
 	measured map[styledText]measuredText
 }
 
 func newSheet(pen Pen, stores []string, c *draw.Canvas) *sheet {
-	return &sheet{Pen: pen, canvas: c, hues: Hues(stores), measured: map[styledText]measuredText{}}
+	return &sheet{Pen: pen, canvas: c, stores: stores, hues: Hues(stores), measured: map[styledText]measuredText{}}
 }
 
 func (s *sheet) colour(of Ink) color.Color { return of.On(s.Dark) }

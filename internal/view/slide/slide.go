@@ -60,8 +60,12 @@ const (
 	lineHeight = 24
 )
 
-// A body draws the part of one page between the conditions and the footer.
-type body func(s *sheet, area box)
+// Page is the part of a table or of bars that stands between the conditions and the footer.
+type Page struct {
+	Content Slide
+	Height  vg.Length // that the content needs
+	Draw    func(draw.Canvas)
+}
 
 // box is a part of a slide.
 type box struct{ left, top, right, bottom float64 }
@@ -80,19 +84,19 @@ func Title(titles ...string) string {
 }
 
 // Pages divides the table or the bars into pages of some size. Each draws on a canvas of at least that size.
-func (s Slide) Pages(pen Pen, size vg.Point) (pages []func(draw.Canvas)) {
+func (s Slide) Pages(pen Pen, size vg.Point) []Page {
+	ruler := newSheet(pen, s.Stores, nil)
 	area := box{right: size.X.Points(), bottom: size.Y.Points()}
-	for _, paint := range s.bodies(newSheet(pen, s.Stores, nil), area) {
-		pages = append(pages, func(c draw.Canvas) {
-			paint(newSheet(pen, s.Stores, &c), box{right: c.Size().X.Points(), bottom: c.Size().Y.Points()})
-		})
-	}
-	return pages
-}
-
-func (s Slide) bodies(ruler *sheet, area box) []body {
 	if s.Table != nil {
 		return s.Table.pages(ruler, area)
 	}
 	return barPages(ruler, area, s.Panels)
+}
+
+// page returns a page that `paint` draws on a sheet like this one.
+func (s *sheet) page(content Slide, height float64, paint func(*sheet, box)) Page {
+	content.Stores = s.stores
+	return Page{content, vg.Length(height), func(c draw.Canvas) {
+		paint(newSheet(s.Pen, s.stores, &c), box{right: c.Size().X.Points(), bottom: c.Size().Y.Points()})
+	}}
 }

@@ -196,12 +196,12 @@ func (y tableLayout) startsGroup(row int) bool {
 }
 
 // pages divides the columns and then the rows that do not fit.
-func (t Table) pages(on *sheet, area box) (bodies []body) {
+func (t Table) pages(on *sheet, area box) []Page {
 	y, fits := t.layOut(on, area.width(), usualType)
 	if fits && y.height() > area.height() {
 		dense, _ := t.layOut(on, area.width(), denseType)
 		if dense.height() <= area.height() {
-			return []body{dense.draw}
+			return dense.page(on)
 		}
 	}
 	if !fits && len(t.Columns) > 1 {
@@ -216,7 +216,7 @@ func (t Table) pages(on *sheet, area box) (bodies []body) {
 		used += y.heightOf(rows+1, false)
 	}
 	if rows == len(t.Rows) {
-		return []body{y.draw}
+		return y.page(on)
 	}
 	groupStart := rows
 	for groupStart > 0 && !y.startsGroup(groupStart+1) {
@@ -226,6 +226,10 @@ func (t Table) pages(on *sheet, area box) (bodies []body) {
 		rows = groupStart
 	}
 	return slices.Concat(Table{t.Columns, t.Rows[:rows]}.pages(on, area), Table{t.Columns, t.Rows[rows:]}.pages(on, area))
+}
+
+func (y tableLayout) page(on *sheet) []Page {
+	return []Page{on.page(Slide{Table: &y.Table}, y.height()+y.padding*float64(len(y.lines)), y.draw)}
 }
 
 func (t Table) withColumns(from, to int) Table {

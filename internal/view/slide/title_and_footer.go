@@ -108,7 +108,7 @@ func (s Slide) warning(pen Pen, room vg.Length) []string {
 	all := s.Texts(Warning)
 	lines := func(texts []string) []string { return pen.Wrap(pen.Warning, strings.Join(texts, " "), room) }
 	shown := min(len(all), 1)
-	for shown < len(all) && len(lines(all[:shown+1])) <= 2*mostLines {
+	for shown < len(all) && len(lines(all[:shown+1])) <= 2*linesAllowed(room) {
 		shown++
 	}
 	if shown < len(all) {

@@ -1,0 +1,98 @@
+//go:build !short
+
+package cli
+
+import (
+	"context"
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	cdpbrowser "github.com/chromedp/cdproto/browser"
+	"github.com/chromedp/cdproto/cdp"
+	"github.com/chromedp/chromedp"
+)
+
+// unreadable is JavaScript that lists the texts of the visible charts that are small, cut off or on top of
+// another, and the values that only a wide screen shows.
+const unreadable = `(() => {
+	const faults = [];
+	const pictures = [...document.querySelectorAll(":is(.light, .dark) > svg")].filter(svg => svg.checkVisibility());
+	for (const svg of pictures) {
+		const frame = svg.getBoundingClientRect(), scale = frame.width / svg.viewBox.baseVal.width, earlier = [];
+		for (const text of svg.querySelectorAll("text")) {
+			const size = text.getAttribute("font-size") * scale, box = text.getBoundingClientRect();
+			const overlaps = b => Math.min(b.right, box.right) - Math.max(b.left, box.left) > 2 && Math.abs(b.bottom - box.bottom) < 0.7 * size;
+			if (size < 11) faults.push(size.toFixed(1) + " pixels high: " + text.textContent);
+			if (box.left < frame.left - 1 || box.right > Math.min(frame.right, innerWidth) + 1 || box.bottom > frame.bottom + 1) faults.push("cut off: " + text.textContent);
+			if (earlier.some(overlaps)) faults.push("on top of another: " + text.textContent);
+			earlier.push(box);
+		}
+		const values = of => of?.querySelectorAll("circle[data-value]").length;
+		if (values(svg) !== values(svg.previousElementSibling)) faults.push("other values than on a wide screen: " + svg.ariaLabel);
+	}
+	return pictures.length ? faults : ["no chart is visible"];
+})()`
+
+func TestSlidesOnAPhone(t *testing.T) {
+	t.Parallel()
+	ctx := browser(t)
+	for _, name := range []string{"both-suites-5", "invented-weeks"} {
+		file := unpackArchive(t, "archives/"+name+".db.gz")
+		dir := t.TempDir()
+		archiveOutput(t, file, "report", "-o", dir)
+		address := served(t, file)
+		for i, page := range []string{"file://" + filepath.Join(dir, "index.html"), address + "?slides=yes", address + "charts"} {
+			for _, scheme := range []string{"light", "dark"} {
+				orFatal(t, chromedp.Do(ctx, chromedp.EmulateViewport(390, 800), media("", scheme), chromedp.Navigate(page)))
+				keepPicture(ctx, t, fmt.Sprint("phone-", name, "-", i, "-", scheme))
+				faults := evaluated[[]string](ctx, t, unreadable)
+				if len(faults) > 0 {
+					t.Errorf("%s, %s: %d faults, such as %q", page, scheme, len(faults), faults[:min(len(faults), 5)])
+				}
+			}
+			orFatal(t, chromedp.Do(ctx, chromedp.EmulateViewport(1280, 800)))
+			if evaluated[bool](ctx, t, `[...document.querySelectorAll(".narrow")].some(svg => svg.checkVisibility())`) {
+				t.Errorf("%s shows a phone's picture on a wide screen", page)
+			}
+		}
+	}
+}
+
+func TestCSVDownloadsByClicking(t *testing.T) {
+	t.Parallel()
+	ctx := browser(t)
+	dir := t.TempDir()
+	address := served(t, bothSuites(t))
+	allowDownloads := chromedp.Func(func(ctx context.Context, t *chromedp.Target) error {
+		_, err := cdp.Call(ctx, t, cdpbrowser.SetDownloadBehavior, cdpbrowser.SetDownloadBehaviorParams{Behavior: "allow", DownloadPath: dir})
+		return err
+	})
+	const link = `document.querySelector('main a[href*=".csv"]')`
+	download := func(page, name string) []map[string]string {
+		orFatal(t, chromedp.Do(ctx, allowDownloads, chromedp.Navigate(address+page)))
+		evaluated[bool](ctx, t, link+`.click(); true`)
+		var content []byte
+		eventually(t, name, func() bool {
+			content, _ = os.ReadFile(filepath.Join(dir, name)) // the file gets its name when it is complete
+			return len(content) > 0
+		})
+		return csvLines(t, string(content))
+	}
+	box := download("charts/boxplot?experiment=1", "boxplot.csv")[0]
+	if box["value"] == "" || box["unit"] != "1/s" || box["whiskers"] != "range" {
+		t.Errorf("the first box is %v", box)
+	}
+	const counting = "sql?query=with recursive n(i) as (select 1 union all select i %2B 1 from n where i < 50000) select "
+	rows := download(counting+"i from n", "rows.csv")
+	if len(rows) != 50_000 {
+		t.Errorf("the file has %d rows", len(rows))
+	}
+	orFatal(t, chromedp.Do(ctx, chromedp.Navigate(address+counting+"iif(i < 50000, i, json('{')) from n")))
+	followLink(ctx, t, link)
+	if shown := evaluated[string](ctx, t, `document.body.innerText`); !strings.Contains(shown, "malformed JSON") {
+		t.Errorf("a query that fails in its last row shows %q", shown)
+	}
+}
