@@ -101,8 +101,10 @@ func (s goSource) stringValue(pkg string, expr ast.Expr) string {
 	case *ast.BasicLit:
 		value, _ := strconv.Unquote(expr.Value)
 		return value
-	case *ast.Ident:
-		return s.stringValue(pkg, s.constants[qualified(pkg, expr)])
+	case *ast.Ident, *ast.SelectorExpr:
+		name := qualified(pkg, expr)
+		owner, _, _ := strings.Cut(name, ".")
+		return s.stringValue(owner, s.constants[name])
 	}
 	return ""
 }

@@ -110,7 +110,7 @@ func (p *fieldsPage) render() string {
 	var b strings.Builder
 	fmt.Fprintf(&b, "# JSON fields\n\n<!-- Generated from the comments of the Go types. Do not edit; run: %s -->\n\n", updateJSONFields)
 	b.WriteString("[JSON output](json.md) says which object each command prints. `[]` marks an array, and `{}` an object that maps names to values.\n")
-	b.WriteString("A field marked `?` is absent if it is unknown, empty or false, and usually if it is 0.\n")
+	b.WriteString("A field marked `?` is absent if it is unknown, empty or false, and usually if it is 0. A `group` is a client group, unless its entry says otherwise.\n")
 	for i := 0; i < len(p.objects); i++ {
 		p.writeObject(&b, p.objects[i])
 	}
@@ -122,8 +122,7 @@ func (p *fieldsPage) writeObject(b *strings.Builder, object string) {
 	if len(fields) == 0 {
 		p.t.Fatalf("%s has no JSON fields", object)
 	}
-	subject, doc, _ := strings.Cut(p.source.types[object].doc, " ")
-	fmt.Fprintf(b, "\n## %s\n\n%s %s\n\n", object, subject, p.prose(p.source.types[object].pkg, object, doc))
+	fmt.Fprintf(b, "\n## %s\n\n%s", object, p.introduction(object))
 	var described []string
 	var plain plainFields
 	for i, field := range fields {
@@ -146,6 +145,16 @@ func (p *fieldsPage) writeObject(b *strings.Builder, object string) {
 		described = append(described, fmt.Sprintf("- %s (%s)%s\n", name, kind, meaning))
 	}
 	b.WriteString(plain.line() + strings.Join(described, ""))
+}
+
+// introduction returns the paragraph that describes an object. A document needs none, because json.md introduces it.
+func (p *fieldsPage) introduction(object string) string {
+	if slices.Contains(jsonDocuments, object) {
+		return ""
+	}
+	declared := p.source.types[object]
+	subject, doc, _ := strings.Cut(declared.doc, " ")
+	return subject + " " + p.prose(declared.pkg, object, doc) + "\n\n"
 }
 
 // plainFields are the fields of an object that have no comment of their own.
@@ -183,7 +192,7 @@ func (p *fieldsPage) meaning(object string, field jsonField) string {
 		null = "absent"
 	}
 	comment := goNil.ReplaceAllString(p.prose(field.pkg, object, field.comment), null)
-	if comment == "" {
+	if comment == "" || field.name == "group" && comment == "the client group" {
 		return ""
 	}
 	if rest, found := strings.CutPrefix(comment, "`"+field.name+"`"); found {
@@ -240,8 +249,8 @@ func (p *fieldsPage) typeName(pkg string, expr ast.Expr) string {
 
 var (
 	goNil  = regexp.MustCompile(`\bnil\b`)
-	goName = regexp.MustCompile(`\b[A-Z]\w+(\.[A-Z]\w+)?`)
-	goLink = regexp.MustCompile(`\[([A-Z][\w.]*)\]`)
+	goName = regexp.MustCompile(`\b([a-z]+\.)?[A-Z]\w+(\.[A-Z]\w+)?`)
+	goLink = regexp.MustCompile(`\[((\w+\.)?[A-Z][\w.]*)\]`)
 	// goOnly matches the remarks that concern only callers in Go.
 	goOnly = regexp.MustCompile(strings.Join([]string{
 		`(^|[;:] )(see|set by) (\w+\.)*[A-Z]\w+(; )?`,

@@ -12,7 +12,7 @@ type TargetResult struct {
 	Workload string      `json:"workload"` // name@version
 	Series   string      `json:"series"`
 	Target   string      `json:"target"`
-	Result   string      `json:"result"` // targetcheck.Pass, Fail or NotJudged
+	Result   string      `json:"result"` // pass, fail or not judged
 	Metric   string      `json:"metric"`
 	Unit     metric.Unit `json:"unit"`
 	Limit    float64     `json:"limit"`

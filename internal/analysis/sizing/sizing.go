@@ -33,7 +33,7 @@ type Sizing struct {
 	FailureRepeats int `json:"-"`
 	// LeastRuns is the number of runs that measure the stated load of a pooled experiment; 0 means two.
 	LeastRuns int `json:"-"`
-	// Recommendation is set by [verdict.OfSizing], once the experiment has ended.
+	// Recommendation is set once the experiment has ended.
 	Recommendation string `json:"recommendation,omitempty"`
 
 	Details []string `json:"details,omitempty"` // what qualifies the results of single candidates
