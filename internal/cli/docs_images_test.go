@@ -42,6 +42,7 @@ var manualImages = []manualImage{
 	{"charts/boxplot.svg", "archives/fsync-matrix.db.gz", "boxplot " + mainOfTwoStores + ""},
 	{"charts/cdf.svg", "archives/compare-stores-1-samples.db.gz", "cdf nodes:3 threads:16"},
 	{"charts/cost.svg", "archives/compare-stores-1-samples.db.gz", "cost nodes:3 threads:16"},
+	{"charts/failover.svg", "archives/leader-kill.db.gz", "failover"},
 	{"charts/fairness.svg", "archives/compare-stores-1-samples.db.gz", "fairness run:4"},
 	{"charts/grid.svg", "archives/fsync-matrix.db.gz", "grid store:etcd,raftembed nodes:3 op:set --vs etcd"},
 	{"charts/heatmap.svg", "archives/compare-stores-1-samples.db.gz", "heatmap run:4"},
