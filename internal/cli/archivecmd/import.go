@@ -60,8 +60,7 @@ docs/format/export.md). If something is missing, the error gives the flags to ad
 FILE, it names a set of results bundled with benchctl: ` + strings.Join(published.Names(), ", ") + `.
 
 Results that are already in the archive are skipped, and stay in the experiment
-that holds them. If other flags store a file's results a second time, a warning
-gives the commands that replace the earlier import.`,
+that holds them.`,
 		Example: `  benchctl import --published zookeeper-vs-etcd
   benchctl import redis.csv --set store=redis --set threads=50
   benchctl import tails.csv --column tail=p99:ms --dry-run

@@ -42,11 +42,10 @@ run the same command again.
 
 The exit code is 0 only if nothing was left behind, so that a script can then
 delete the sources. Killed runs are copied, and a finished copy of a run
-replaces a killed one. A run that is still being written gives exit code 8.
+replaces a killed one.
 
 Experiments that you removed from the target and samples that you pruned are
-restored, unless you add --skip-removed. Removals by benchctl 0.11.0 are not
-recognized.`,
+restored, unless you add --skip-removed.`,
 		Example: `  benchctl archive merge release.db new.db --archive all.db --dry-run
   benchctl archive merge release.db new.db --archive all.db`,
 		Args: cobra.MinimumNArgs(1),

@@ -38,8 +38,7 @@ disk space to the filesystem. At a terminal, say what will be dropped, and ask.
 Summaries, histograms, per-second results of each thread and the evidence for
 verdicts are kept. A limit on a percentile of a sizing experiment can then have
 at most three significant digits, unless the experiment had it in --require or a
-parameter. No other verdict changes. Commands that need the samples report that
-they were dropped.
+parameter. No other verdict changes.
 
 SELECT is a selection, as in ` + "`benchctl runs`" + `. Without SELECT, --older-than alone
 selects the runs. Nothing is deleted if a negated term matches no run.`,

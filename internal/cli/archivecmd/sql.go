@@ -39,10 +39,9 @@ func SQL(a *cmdenv.App) *cobra.Command {
 		Short: "Query the archive with SQL",
 		Long: `Run a read-only SQL query on the archive. .tables and .schema [TABLE] describe it.
 leads and sizings have the conclusions of experiments, results has each run's
-metrics, and samples has a row for every operation, decoded on demand. In addition
-to SQLite's functions, you can use median(x), percentile(x, p), stddev(x) and math
-functions such as sqrt, pow, exp, ln and log. average(x, geometric) combines the
-runs of a series as reports do.
+metrics, and samples has a row for every operation, decoded on demand. Extra
+functions include median(x) and percentile(x, p), and average(x, geometric)
+combines the runs of a series as reports do.
 
 Without QUERY, or if it is -, the query is read from standard input. See also
 docs/format/archive.md.`,

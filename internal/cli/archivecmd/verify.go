@@ -35,12 +35,8 @@ func verifyCommand(a *cmdenv.App) *cobra.Command {
 		Long: `Check the archive's SQLite pages, its foreign keys and all its samples. Also
 check that all results follow from the samples, that no run was modified after
 it ended, and that the latest database transactions were not lost. The command
-lists all corrupt data. Anything that it does not list is intact, except that
-it cannot check the acceptances of history accept, which have no checksum, nor
-the tables leads and sizings, which archive upgrade rebuilds.
-
---repair removes the corrupt runs from the archive. It keeps the original under
-the archive's name plus .damaged, such as benchctl.db.damaged.`,
+lists all corrupt data. It cannot check the acceptances of history accept, which
+have no checksum, nor the tables leads and sizings, which archive upgrade rebuilds.`,
 		Args: cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			line := cmdenv.NewConsole(a.Stderr)

@@ -23,13 +23,16 @@ func ParseMetrics(words []string) ([]string, error) {
 	return names, nil
 }
 
-// MetricsHelp lists the metrics, one per line.
+// MetricsHelp lists the metrics, one per line. Those of the service time share a line, because they mirror those of latency.
 func MetricsHelp() string {
 	var lines []string
 	for _, m := range comparison.Metrics() {
-		lines = append(lines, fmt.Sprintf("  %-13s %s", m.Name, m.Help))
+		if !strings.HasPrefix(m.Name, "service-") {
+			lines = append(lines, fmt.Sprintf("  %-14s %s", m.Name, m.Help))
+		}
 	}
-	lines = append(lines, "  allocations   and other server metrics: see docs/results/metrics.md")
+	lines = append(lines, "  service-p99    and so on: the statistics of latency, for the service time")
+	lines = append(lines, "  allocations    and other server metrics: see docs/results/metrics.md")
 	return strings.Join(lines, "\n")
 }
 

@@ -46,32 +46,24 @@ The first name is the baseline. With --by, name the baseline with --vs, which
 --fail-on requires. Otherwise the baseline is the default of the key, or the value
 that you gave first (see docs/reference/selections.md).
 
-The answer shows what differs between the groups, and then a table: the value of
-each group, its change from the baseline with a confidence interval, and a
+Each group gets its change from the baseline with a confidence interval, and a
 verdict. Stores get a lead, such as "etcd 1.4×", instead of a signed change.
-With too few runs, there is no verdict. --notes adds every workload, metric and
-warning, and the p-values. The verdicts are:
+--notes adds the p-values. The verdicts are:
 
   better, worse  the interval excludes zero; a clear lead has no such word
   equivalent     the interval lies within --margin
   unclear        neither; JSON calls it inconclusive
   may be chance  inconclusive only after the correction for many tests
 
-Within an experiment, each run is compared with the baseline's run of the same
-repeat, which cancels the machine's performance drift. Neither group is called
-better if they differ in a guarantee that the workload uses, or if only one of
-them uses TLS or runs its store inside the load generator's process.
+Neither group is called better if they differ in their transport, or in a
+guarantee that the workload uses.
 
 --fail-on exits with code 6 if a result is significantly worse, and its estimate
 is beyond a threshold, such as p99>+10% or throughput<-5%. To test one operation
-or phase, put its name first: set p99>+10%.
-A threshold on the error rate may be in percentage points, as in
-error-rate>+0.1pp. Every use of --fail-on includes that threshold, unless you set
-another for error-rate. Every selected result is judged, unless a newer experiment
-repeated it under the same conditions. The exit code is 1 if a result is missing
-or invalid, and 7 if a run failed verification. It is also 1 if the newest result
-of a benchmark cannot be compared with the baseline's, or if the baseline has all
-compared runs itself. A new benchmark is named, and counts as inconclusive.
+or phase, put its name first: set p99>+10%. Unless you set another threshold for
+error-rate, error-rate>+0.1pp (percentage points) applies too. The exit code is 1
+if a result cannot be judged, and 7 if a run failed verification (see
+docs/guides/regressions.md).
 
 --metric and --fail-on accept the metrics below. Latency counts from the time at
 which an operation was due, and service time from the time at which it started.

@@ -34,8 +34,6 @@ func Experiments(a *cmdenv.App) *cobra.Command {
 An experiment holds the runs of one benchmark, suite, gate, capacity search,
 bisection step or import. Unless it is complete, the list gives its state:
 failed, interrupted, running, imported, or unknown if it cannot be read.
-Each entry has the endpoints, labels and options that you gave. If experiments
-of one workload differ in a version or a parameter, their entries name it.
 
 SELECT is a selection, as in ` + "`benchctl runs`" + `. An experiment is listed if any of its
 runs matches, and its finding is about all of its runs. The oldest comes first.

@@ -22,11 +22,8 @@ func History(a *cmdenv.App) *cobra.Command {
 		Short: "Say when results changed, by how much, and what else changed then",
 		Long: `List the changes of the selected results, with lasting regressions first. Each has
 its date, its size, the movement of the other stores, and what else changed then.
-The first change gets a table. Without a clear change, the table compares the
-first and the newest results. Sizings get a table of their verdicts.
-
---notes adds the other tables, the confidence intervals, a command that compares
-before and after each change, and a line for each experiment.
+--notes adds a table for every change, the confidence intervals, a command that
+compares before and after each change, and a line for each experiment.
 
 A result is the value of a series in one experiment, as in its report; --fail-on
 always takes the median. A level is the value at which consecutive results stay

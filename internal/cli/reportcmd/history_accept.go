@@ -35,9 +35,7 @@ finds a regression, it prints this command.
 
 The gate also fails if a regularly measured series is missing from the newest
 job, such as last night's benchmarks. With --retire, the gate ignores the
-selected missing series until they are measured again.
-
-The acceptance is stored in the archive, and history lists it with its ID.`,
+selected missing series until they are measured again.`,
 		Example: `  benchctl history accept --fail-on 'p99>+20%' --reason 'fsync is now on'
   benchctl history accept --retire --reason 'we no longer run ZooKeeper'`,
 		Args:        cobra.ArbitraryArgs,

@@ -47,11 +47,9 @@ with, or else the workload that has all named stores and to which KIND applies.
 ` + "`plot all`" + ` draws every chart that applies to the runs into the directory DIR, and
 explains why it skipped the others.
 
-A chart with more than six panels (nine in a history), more than six lines in a
-panel, or more bars than fit a page is split into parts. FILE holds all parts,
-below each other. With --preset slide, it holds only the first, whose text shrinks
-until all its rows fit. Later slides, and parts that FILE cannot hold, get files
-of their own, such as cdf-part2.svg.
+A crowded chart is split into parts, which FILE holds below each other. With
+--preset slide, it holds only the first. Later slides, and parts that FILE cannot
+hold, get files of their own, such as cdf-part2.svg.
 
 Every chart file records the runs that it was drawn from. --from CHART replaces
 KIND and SELECT: it redraws that chart from the same runs in the archive, with any

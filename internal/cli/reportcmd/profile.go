@@ -36,10 +36,8 @@ func Profile(a *cmdenv.App) *cobra.Command {
 that open them. SELECT is a selection, as in ` + "`benchctl runs`" + `.
 
 Each series gets a directory, with one file for each phase and kind of profile.
-A file holds the sum over the nodes and the mean over the repeats. If several
-series have the same store, nodes and threads, the printed commands compare the
-later ones with the first, using pprof's -diff_base. Java Flight Recorder files
-are written unmerged, one for each run, phase and node.`,
+A file holds the sum over the nodes and the mean over the repeats.
+Java Flight Recorder files are written unmerged, one for each run, phase and node.`,
 		Example:     `  benchctl profile store:etcd profile:cpu+heap -o profiles`,
 		Args:        cobra.ArbitraryArgs,
 		Annotations: map[string]string{cmdenv.Selects: "yes"},

@@ -43,7 +43,7 @@ func Report(a *cmdenv.App) *cobra.Command {
 		Long: `Print one table with a row for each question and a column for each store. It has
 the experiments that you list, or else the newest suites and comparisons. If
 SELECT leads to one workload or one store, print the same answer as run and
-compare. --notes adds every workload, metric and warning.
+compare.
 With -o, write a report with slides and an appendix to a directory, as a single
 HTML file and as Markdown.
 

@@ -43,9 +43,7 @@ since:30d.
 For a complete run, "ops/s" is the throughput over all measured phases, and
 "worst p99" is the highest p99 latency of any operation. "ops/s" and "ops" do not
 count the events that watchers received. A dash means unknown. An "invalid" run
-is complete, but has a warning that invalidates its results.
-On a terminal, the list has the newest runs and the columns that fit, unless you
-pass --all. It omits the date, labels, changed options and the workload last.`,
+is complete, but has a warning that invalidates its results.`,
 		Example: `  benchctl runs store:raftembed state:complete
   benchctl runs since:2026-01-01 last:5
   benchctl runs raftembed since:30d`,

@@ -83,8 +83,7 @@ func (f *runFlags) register(cmd *cobra.Command) {
 	flags.StringArrayVar(&f.params, "param", nil, "set a workload parameter, as `KEY=VALUE,...`; each value gets its own runs (repeatable)")
 	flags.StringArrayVar(&f.faults, "fault", nil,
 		"inject a fault in each measured phase, as `ACTION:TARGET@TIME`, "+
-			"such as kill:leader@5s to kill the leader 5 s into the phase and restart it immediately; "+
-			"kill:any@5s+2s keeps one node down for 2 s, and delay=50ms:any@5s+2s also gives the fault's size (repeatable; see docs/guides/failures.md)")
+			"such as kill:leader@5s, which restarts the leader immediately, or pause:any@5s+2s, which lasts 2 s (repeatable; see docs/reference/workloads.md)")
 	flags.IntVar(&f.repeat, "repeat", 0,
 		"run each combination `N` times; most verdicts need at least 4, and those between separate commands often 5 or more "+
 			"(default: a comparison repeats until its headline is decided, and anything else runs once)")
@@ -96,16 +95,15 @@ func (f *runFlags) register(cmd *cobra.Command) {
 		"deploy the compared stores or setups together and measure them in short alternating slices, "+
 			"which cancels most of the machine's noise; a comparison without --repeat does so if it can (see docs/guides/trust.md)")
 	flags.BoolVar(&f.fair, "fair", defaults.Fair,
-		"with several stores, choose the read mode and the options that make them like for like, unless you set those; turn off with --fair=false. "+
-			"If you pass --fair, it also applies to a single store, and chooses the read mode despite a target (see docs/measuring/experiments.md)")
+		"with several stores, choose the read mode and the options that make them like for like, unless you set those; "+
+			"turn off with --fair=false (see docs/measuring/experiments.md)")
 	cmdenv.RequireFlag(flags, &f.require)
 	flags.StringVar(&f.raise, "raise", "", "run the values of the parameter `KEY` in ascending order until one misses a target (see docs/guides/sizing.md)")
 	flags.StringSliceVar(&f.axes, "axis", nil, "in the suite capacity, search only for the limits of these `AXES`: data, keys, clients or kubernetes")
 	cmdenv.AcceptFlag(flags, &f.accept)
 	flags.DurationVar(&f.budget, "budget", 0,
-		"for a gate, repeat each workload only until its results have passed or regressed, and stop after `DURATION` in total; "+
-			"--repeat is then the maximum. For a capacity search, DURATION is the time limit for each store, "+
-			"and for a comparison the total time limit (default: 10m, or what its first verdict needs)")
+		"stop a comparison or a gate after `DURATION` if it is still undecided, and a capacity search after that time for each store "+
+			"(default for a comparison: 10m, or what its first verdict needs)")
 	cmdenv.InconclusiveFlag(flags, &f.strict)
 	flags.Uint64Var(&f.seed, "seed", 0, "use `N` as the random seed for the order of runs and for the operations (default: the workload's seed)")
 	flags.StringArrayVar(&f.options, "option", nil, "set a driver option, as `STORE.KEY=VALUE,...`; each value gets its own runs (repeatable)")
@@ -120,8 +118,8 @@ func (f *runFlags) register(cmd *cobra.Command) {
 			"(default: a published limit that is not on memory, or else a small budget)")
 	flags.StringVar(&f.freeSpace, "free-space", "", "write at most half of `SIZE` to an existing cluster; this never raises the budget (see --storage-limit)")
 	flags.IntVar(&f.connections, "connection-limit", 0,
-		"state that each server of an existing cluster accepts `N` connections, if it does not publish its limit; "+
-			"benchctl uses at most three quarters of N (default: the store's default limit)")
+		"state that each server of an existing cluster accepts `N` connections, if it does not publish its limit "+
+			"(default: the store's default limit)")
 	f.dimensions = registerDimensions(flags)
 	flags.StringSliceVar(&f.hardware, "hardware", nil,
 		"set --disk and --distance together, from the presets with these `NAMES`: local, cloud, slow-cloud, three-zones (see docs/guides/hardware.md)")
@@ -131,8 +129,7 @@ func (f *runFlags) register(cmd *cobra.Command) {
 	flags.StringVar(&f.rate, "rate", "", "short for --param rate=`RATES`, the operations per second in workloads such as latency-at-rate and lock")
 	flags.StringVar(&f.warmup, "warmup", "",
 		"short for --param warmup=`DURATION`; auto warms up until performance is steady, "+
-			"and auto:10s-5m does so for at least 10 s and at most 5 min; a workload without a warm-up gets one for each kind of operation; "+
-			"without this flag, a JVM's cluster is first warmed up at full speed")
+			"and auto:10s-5m sets bounds for that; without this flag, a JVM's cluster is first warmed up at full speed")
 	flags.DurationVar(&f.timeout, "timeout", defaults.Timeout, "count an operation as failed after `DURATION`")
 	flags.DurationVar(&f.ready, "ready-timeout", defaults.ReadyTimeout, "fail the run if a node is not ready after `DURATION`")
 	flags.StringVar(&f.verify, "verify", string(defaults.Verify),

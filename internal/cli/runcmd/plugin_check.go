@@ -50,20 +50,15 @@ func checkCommand(a *cmdenv.App) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "check NAME…",
 		Short: "Run the conformance suite on plugins, against a real store",
-		Long: `Deploy each plugin's store and run the conformance suite against it.
-
-The suite tests every feature that the plugin offers, through the plugin
-protocol: the results and errors of each operation, ephemeral and sequential
-keys, transactions, watches and waits, sessions whose client has died,
-cancellation, and whether reads are as consistent as the plugin declares.
+		Long: `Deploy each plugin's store, and test every feature that the plugin offers with the
+conformance suite.
 
 If a test case fails, the command names the driver's method or field to change,
 prints the operations that prove the failure, draws them in an HTML page, and
 exits with code 1. If the plugin crashes, the command prints the plugin's stack
 trace and exits with code 3.
 If all cases pass, it lists the bundled stores that the plugin can be ranked
-against, with the options that make the comparison fair. It ends with the rows of
-the review that the driver does not fill yet, and the interface or field for each.
+against, and the rows of the review that the driver does not fill yet.
 
 On an existing cluster, a case is skipped if it could fill the storage, or if it
 needs a consent that --allow does not give, as for compaction or watches.`,

@@ -49,8 +49,8 @@ the corresponding list in the file.
 
 To continue an experiment that was interrupted or has failed runs, pass its number
 to --resume. Only the missing runs are executed. With --repeat, the experiment
-is first extended to that many repeats in total. To end an unfinished extension
-early, pass a lower number than the one that it was started with.`,
+is first extended to that many repeats in total. A lower number ends an unfinished
+extension early.`,
 		Example: `  benchctl run
   benchctl run lock etcd zookeeper
   benchctl run --nodes 1,3,5 --threads 1,10,50 --repeat 6

@@ -105,9 +105,8 @@ func suiteRunCommand(a *cmdenv.App) *cobra.Command {
 		Short: "Run a suite and write its report",
 		Long: `Run a suite, print its conclusion, and write its report.
 
-A suite is a built-in experiment file. This command takes the same flags as run,
-and a flag replaces the corresponding setting in the file. With -h after its
-name, a suite shows its question, its parameters and an example.
+A suite is a built-in experiment file, and takes the same flags as run. With -h
+after its name, a suite shows its question, its parameters and an example.
 
 WORKLOAD replaces the workload of compare-stores or sizing. BASELINE and CANDIDATE
 are the binaries that etcd-release compares. Either can be "bundled", the server
