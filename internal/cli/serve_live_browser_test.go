@@ -7,11 +7,13 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"syscall"
 	"testing"
 
 	"github.com/chromedp/chromedp"
+	"github.com/google/go-cmp/cmp"
 
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
 	"github.com/benchctl/benchctl/internal/deploy/host"
@@ -50,20 +52,20 @@ func expectToFit(ctx context.Context, t *testing.T, name string) {
 func TestTheTimelineOfARunInABrowser(t *testing.T) {
 	t.Parallel()
 	ctx := browser(t)
-	file := filepath.Join(t.TempDir(), "a.db")
-	s := start(t, file, "run", "read-write", "--store", "small", "--nodes", "3", "--threads", "2", "--repeat", "1", "--warmup", "1s", "--duration", "4s",
-		"--option", "small.capacity=1000", "--option", "small.outage=1s", "--fault", "kill:leader@1s+2s")
-	if s.wait() != 0 {
-		t.Fatal(s.stderr.String())
-	}
-	address := served(t, file)
-	orFatal(t, chromedp.Do(ctx, chromedp.Navigate(address+"runs/1")))
+	orFatal(t, chromedp.Do(ctx, chromedp.Navigate(served(t, releaseArchive(t, "2ea75c2"))+"runs/7"))) // its leader was killed
 	expectToFit(ctx, t, "timeline")
 
-	shown := evaluated[[]string](ctx, t, `[...document.querySelectorAll("#timeline :is(svg, canvas)")].filter(e => e.checkVisibility()).map(e => e.ariaLabel)`)
+	orFatal(t, chromedp.Do(ctx, media("", "light")))
 	download := fetchPage(t, evaluated[string](ctx, t, `document.querySelector("#timeline .links a").href`))
-	if len(shown) != 1 || !strings.HasPrefix(shown[0], headingOf(svgHeading, download)+": ") || !strings.Contains(shown[0], "No write succeeded in the dark band") {
-		t.Errorf("the screen shows %q, and the download is titled %q", shown, headingOf(svgHeading, download))
+	expectMentions(t, download, "No write succeeded in the dark band")
+	var want []string
+	for _, area := range regexp.MustCompile(`<path d="([^"]+)" style="fill:(#\w+)`).FindAllStringSubmatch(download, -1) {
+		want = append(want, area[1]+area[2])
+	}
+	shown := evaluated[[]string](ctx, t, `[...document.querySelectorAll("#timeline path[fill^='#']")]
+		.filter(e => e.closest("svg").checkVisibility()).map(e => e.getAttribute("d") + e.getAttribute("fill"))`)
+	if diff := cmp.Diff(want, shown); diff != "" || len(shown) < 2 {
+		t.Errorf("the screen shades %d areas, which must be those of the download:\n%s", len(shown), diff)
 	}
 	injected := evaluated[string](ctx, t, `document.querySelector("#faults tbody tr").cells[3].textContent`)
 	event := evaluated[string](ctx, t, `[...document.querySelectorAll("#events tbody tr")].find(r => r.cells[1].textContent === "fault").cells[0].textContent`)
@@ -97,7 +99,7 @@ func TestRunServeSendsItsResultInABrowser(t *testing.T) {
 		code        int
 		said, shown string
 	}{
-		"finished":    {func(*started) error { return nil }, cmdenv.ExitDone, "has finished", "ops/s"},
+		"finished":    {func(*started) error { return nil }, cmdenv.ExitDone, "has finished", "p99"},
 		"interrupted": {func(s *started) error { return s.cmd.Process.Signal(os.Interrupt) }, cmdenv.ExitInterrupted, "was interrupted", "--resume 1"},
 		"failed":      {func(s *started) error { return syscall.Kill(s.pidOf("benchctl-plugin-memory"), syscall.SIGKILL) }, cmdenv.ExitPlugin, "has failed", "run 1: "},
 	} {

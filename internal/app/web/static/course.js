@@ -95,6 +95,8 @@ export function charted(pictures) {
     first.setCursor({ left: first.valToPos(times[next], "x"), top: 1 }, true, true);
   });
 
+  matchMedia("(prefers-color-scheme: dark)").addEventListener("change", () => charts.forEach(({ chart }) => chart.redraw(false, true)));
+
   const size = (box) => ({ width: Math.max(240, box.clientWidth), height });
   const observer = new ResizeObserver((boxes) => boxes.forEach(({ target }) => {
     for (const { box, chart } of charts.values()) if (box === target && chart.width !== size(box).width) chart.setSize(size(box));
