@@ -27,7 +27,7 @@ type Departure struct {
 }
 
 // Departures returns the settings that a store's driver changes unasked, apart from addresses, logs and monitoring.
-// It reports whether they are known, which they are only for a bundled driver.
+// It reports whether they are known, which they are only for a bundled driver whose options can be read.
 func Departures(store string, setup *driver.Setup) (all []Departure, known bool) {
 	add := func(applies bool, key, value string) {
 		if applies {
@@ -40,13 +40,16 @@ func Departures(store string, setup *driver.Setup) (all []Departure, known bool)
 			all = append(all, Departure{Key: key, Value: value + unit, Option: option})
 		}
 	}
+	session, sessionErr := durationOption(setup, driver.OptionSessionTimeout)
+	tick, tickErr := durationOption(setup, "tick-time")
+	if sessionErr != nil || tickErr != nil {
+		return nil, false
+	}
 	switch storename.Driver(store) {
 	case "etcd":
 		addOption("quota", "2", "quota-backend-bytes", " GiB")
 	case "zookeeper":
 		const longestTicks = 20
-		session, _ := time.ParseDuration(setup.Options[driver.OptionSessionTimeout]) // 0 if an old run lacks it
-		tick, _ := time.ParseDuration(setup.Options["tick-time"])
 		addOption("heap", "", "heap", "")
 		add(true, "maxClientCnxns", "0")
 		add(true, "admin.enableServer", "false")
@@ -67,7 +70,6 @@ func Departures(store string, setup *driver.Setup) (all []Departure, known bool)
 		add(true, "dynamic_shared_memory_type", "mmap")
 	case "consul":
 		const usualTTL = 10 * time.Second
-		session, _ := time.ParseDuration(setup.Options[driver.OptionSessionTimeout])
 		addOption("raft-multiplier", "5", "performance.raft_multiplier", "")
 		add(session > 0 && session/2 < usualTTL, "session_ttl_min", (session / 2).String())
 		add(true, "autopilot.cleanup_dead_servers", "false")
@@ -83,6 +85,7 @@ func Departures(store string, setup *driver.Setup) (all []Departure, known bool)
 	case "nats":
 		addOption("sync-interval", "2m", "jetstream.sync_interval", "")
 	case "kine":
+		add(setup.Env["KINE_COMPACT_INTERVAL"] == "", "compact-interval", "0s (since 0.13.17)")
 		add(setup.Options["backend"] != "postgres" && setup.Options["sync"] == "true", "synchronous", "FULL")
 	default:
 		return nil, false
@@ -90,4 +93,12 @@ func Departures(store string, setup *driver.Setup) (all []Departure, known bool)
 	return slices.DeleteFunc(all, func(d Departure) bool { // the user's setting replaces it
 		return setup.Options["config."+d.Key] != "" || setup.Options["flag."+d.Key] != ""
 	}), true
+}
+
+// durationOption returns 0 if a run lacks the option, as an old one may.
+func durationOption(setup *driver.Setup, name string) (time.Duration, error) {
+	if setup.Options[name] == "" {
+		return 0, nil
+	}
+	return time.ParseDuration(setup.Options[name])
 }

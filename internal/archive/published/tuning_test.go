@@ -30,4 +30,8 @@ func TestADepartureIsListedOnlyWhereItApplies(t *testing.T) {
 	if known {
 		t.Error("the settings of another's plugin are known")
 	}
+	_, known = Departures("zookeeper", &driver.Setup{Options: options{"tick-time": "soon"}})
+	if known {
+		t.Error("the settings are known, although they depend on an invalid duration")
+	}
 }
