@@ -1,6 +1,7 @@
 package comparison
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 	"time"
@@ -108,7 +109,8 @@ type PremisedResult struct {
 	Premise
 	Store  string
 	series string
-	part   Part // has no operation for the lost leases of a phase
+	values []string // of the series
+	part   Part     // has no operation for the lost leases of a phase
 }
 
 // unlikeResults returns the results that a reason sets apart from the same result of another store.
@@ -123,7 +125,7 @@ func (l *Workload) unlikeResults(reason string) (unlike []PremisedResult) {
 		if byPart[part] == nil {
 			parts = append(parts, part)
 		}
-		byPart[part] = append(byPart[part], PremisedResult{p, s.Rows[0].Store, s.Name, part})
+		byPart[part] = append(byPart[part], PremisedResult{p, s.Rows[0].Store, s.Name, s.Values, part})
 	}
 	throughput := MetricOf(workload.FigureThroughput)
 	showsLeases := l.Answers.Has(metric.LostLeases) || slices.Contains(l.Requested, metric.LostLeases)
@@ -139,12 +141,30 @@ func (l *Workload) unlikeResults(reason string) (unlike []PremisedResult) {
 	}
 	for _, part := range parts {
 		for _, own := range byPart[part] {
-			if slices.ContainsFunc(byPart[part], func(other PremisedResult) bool { return own.Against(other.Premise) == reason }) {
-				unlike = append(unlike, own)
+			isUnlike := func(other PremisedResult) bool { return own.Against(other.Premise) == reason }
+			if !slices.ContainsFunc(byPart[part], isUnlike) {
+				continue
 			}
+			isOtherSetting := func(other PremisedResult) bool { return other.Store == own.Store && other.Premise != own.Premise }
+			i := slices.IndexFunc(byPart[part], isOtherSetting)
+			if i >= 0 { // the store's name would also cover that side
+				own.Store += " with " + l.nameDifference(own.values, byPart[part][i].values)
+			}
+			unlike = append(unlike, own)
 		}
 	}
 	return unlike
+}
+
+// nameDifference names the values of a series that another lacks.
+func (l *Workload) nameDifference(own, other []string) string {
+	own = slices.Clone(own)
+	for i := range own {
+		if own[i] == other[i] {
+			own[i] = ""
+		}
+	}
+	return cmp.Or(selection.Name(l.Keys, own), "its defaults")
 }
 
 // unequalPremises warns of the results that the session timeouts or the storage of locks set apart.
@@ -178,22 +198,21 @@ func affectedBy(results []PremisedResult) (affects []Affected) {
 	return affects
 }
 
-// listByStore lists a setting of each store, as in "etcd: 5 s; zookeeper: 10 s".
+// listByStore lists the values of a setting with their stores, as in "consul and etcd: 5 s; zookeeper: 10 s".
 func listByStore(results []PremisedResult, describe func(Premise) string) string {
-	var stores []string
-	values := map[string][]string{}
+	var values, texts []string
+	stores := map[string][]string{}
 	for _, r := range results {
-		store := r.Store
-		if values[store] == nil {
-			stores = append(stores, store)
+		value := describe(r.Premise)
+		if stores[value] == nil {
+			values = append(values, value)
 		}
-		if !slices.Contains(values[store], describe(r.Premise)) {
-			values[store] = append(values[store], describe(r.Premise))
+		if !slices.Contains(stores[value], r.Store) {
+			stores[value] = append(stores[value], r.Store)
 		}
 	}
-	var texts []string
-	for _, store := range stores {
-		texts = append(texts, store+": "+strings.Join(values[store], " or "))
+	for _, value := range values {
+		texts = append(texts, strings.Join(stores[value], " and ")+": "+value)
 	}
 	return strings.Join(texts, "; ")
 }

@@ -100,6 +100,34 @@ func TestAPremiseSetsOnlyDifferentStoresApartAndNoGate(t *testing.T) {
 	}
 }
 
+func TestAWarningNamesTheSideOfAStoreThatKeepsItsLocksInBothWays(t *testing.T) {
+	var runs comparisontest.ScoredRuns
+	sides := []struct{ store, locks string }{{"a", "stored"}, {"b", "stored"}, {"c", "stored"}, {"c", "memory"}}
+	for _, side := range sides {
+		runs.Add("w", side.store, 1000, func(r *comparisontest.Record) {
+			r.Op = "lock"
+			r.Notes = []string{warning.NativeNote("lock")}
+			if side.store == "c" {
+				r.Options = map[string]string{"locks": side.locks}
+			}
+		})
+	}
+	measured := comparisontest.Measured(t, runs)
+	for i := range measured.Runs {
+		declared := `{"native_locks":"` + sides[i*len(sides)/len(runs)].locks + `",`
+		measured.Runs[i].Guarantees = append([]byte(declared), measured.Runs[i].Guarantees[1:]...)
+	}
+	c, err := conclusion.OfRead(reader.Of(measured))
+	if err != nil {
+		t.Fatal(err)
+	}
+	caveats := c.Workloads[0].Caveats
+	got := caveats[slices.IndexFunc(caveats, comparison.IsAboutPremise)].Strings["storage"]
+	if got != "a and b: stored like a write; c with locks memory: only in memory" {
+		t.Errorf("got %q", got)
+	}
+}
+
 func TestASubstituteIsMarkedAndStillRanked(t *testing.T) {
 	const (
 		built  = `"features":{"sequential_keys":"by-driver"}`
