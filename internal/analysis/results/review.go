@@ -53,9 +53,11 @@ type reviewPart struct {
 	firstRow, endRow int
 
 	violations, invalid, doubts []string
-	failed                      []int // the columns whose runs all failed
-	distrusted                  []int // the columns whose cells are invalid
-	voided                      []int // the columns whose absolute values are invalid, but whose leads hold
+	unscoped                    []string // further doubts, which do not name the source yet
+
+	failed     []int // the columns whose runs all failed
+	distrusted []int // the columns of the stores that violated a guarantee
+	voided     []int // the columns whose absolute values are invalid, but whose leads hold
 }
 
 // ReviewOf returns the table of one experiment, or nil if it has only one workload.
@@ -77,8 +79,8 @@ func (r *Result) addReview(ctx context.Context, from *archive.Archive, q Query) 
 	if err != nil {
 		return err
 	}
-	b := reviewBuilder{Review: &conclusion.Review{Listed: condition.ReviewListsExperiments(q.Selection)}}
-	chosen, err := choice.choose(ctx, q, b.Listed)
+	listed := condition.ReviewListsExperiments(q.Selection)
+	chosen, err := choice.choose(ctx, q, listed)
 	if err != nil {
 		return err
 	}
@@ -87,12 +89,9 @@ func (r *Result) addReview(ctx context.Context, from *archive.Archive, q Query) 
 		if err != nil {
 			return err
 		}
-		b.addSources(e)
 	}
-	b.sortColumns(storename.SidesFrom(ctx))
-	for _, p := range b.parts {
-		b.addRows(p)
-	}
+	b := reviewBuilder{Review: &conclusion.Review{Listed: listed}}
+	b.addExperiments(chosen, storename.SidesFrom(ctx))
 	if len(b.Rows) == 0 {
 		return nil
 	}
@@ -104,9 +103,6 @@ func (r *Result) addReview(ctx context.Context, from *archive.Archive, q Query) 
 	if !slices.ContainsFunc(chosen, (*reviewedExperiment).leads) && b.countQuestions() < 2 {
 		return nil
 	}
-	b.addDoubts()
-	b.addFinding()
-	b.addFeatures()
 	b.finish()
 	for _, e := range choice.ranked() {
 		if !slices.Contains(b.Experiments, e.Experiment) {
@@ -117,9 +113,20 @@ func (r *Result) addReview(ctx context.Context, from *archive.Archive, q Query) 
 		b.Command = nextcommand.OnArchive(b.Command, from.Path())
 	}
 	r.Review = b.Review
-	chosen = slices.DeleteFunc(chosen, func(e *reviewedExperiment) bool { return slices.Contains(b.LeftOut, e.Experiment) })
-	r.reviewed = chosen
-	return r.judgeChosen(ctx, from, q, chosen)
+	isLeftOut := func(e *reviewedExperiment) bool { return slices.Contains(b.LeftOut, e.Experiment) }
+	r.reviewed = slices.DeleteFunc(chosen, isLeftOut)
+	return r.judgeChosen(ctx, from, q, r.reviewed)
+}
+
+// addExperiments adds the columns of all experiments, and then their rows.
+func (b *reviewBuilder) addExperiments(chosen []*reviewedExperiment, typed storename.Sides) {
+	for _, e := range chosen {
+		b.addSources(e)
+	}
+	b.sortColumns(typed)
+	for _, p := range b.parts {
+		b.addRows(p)
+	}
 }
 
 // addSources adds an experiment's workloads and columns, including the workloads that have no result.
@@ -130,34 +137,45 @@ func (b *reviewBuilder) addSources(e *reviewedExperiment) {
 	}
 	b.Experiments = append(b.Experiments, e.Experiment)
 	var names []string
-	add := func(name string, l *conclusion.Workload) {
-		names = append(names, name)
-		source := &conclusion.ReviewSource{Experiment: e.Experiment, Suite: e.Suite, Started: e.runs[0].StartedAt, Sizing: e.sizing, Workload: l, Name: name}
-		p := &reviewPart{ReviewSource: source, of: e, columns: map[string]int{}}
-		b.Sources = append(b.Sources, source)
-		b.parts = append(b.parts, p)
-		switch {
-		case l == nil:
-		case e.sizing:
-			b.addSizedColumns(p)
-		default:
-			b.addComparedColumns(p)
-		}
-		b.addColumnsWithoutResult(p)
-	}
 	for _, l := range workloads {
-		add(l.Name, l)
+		names = append(names, l.Name)
+		b.addSource(e, l.Name, l)
 	}
 	failed := slices.DeleteFunc(slices.Clone(e.selected), func(run record.Run) bool { return run.State != record.Failed })
 	for _, run := range slices.Concat(failed, e.violated) {
 		if !slices.Contains(names, run.Workload) {
-			add(run.Workload, nil)
+			names = append(names, run.Workload)
+			b.addSource(e, run.Workload, nil)
 		}
 	}
 }
 
+// addSource adds a workload and its columns. The workload is nil if it has no result.
+func (b *reviewBuilder) addSource(e *reviewedExperiment, name string, l *conclusion.Workload) {
+	source := &conclusion.ReviewSource{
+		Experiment: e.Experiment,
+		Suite:      e.Suite,
+		Started:    e.runs[0].StartedAt,
+		Sizing:     e.sizing,
+		Workload:   l,
+		Name:       name,
+	}
+	p := &reviewPart{ReviewSource: source, of: e, columns: map[string]int{}}
+	b.Sources = append(b.Sources, source)
+	b.parts = append(b.parts, p)
+	switch {
+	case l == nil:
+	case e.sizing:
+		b.addSizedColumns(p)
+	default:
+		b.addComparedColumns(p)
+	}
+	b.addColumnsWithoutResult(p)
+}
+
 func (b *reviewBuilder) firstPartOf(e *reviewedExperiment) *reviewPart {
-	return b.parts[slices.IndexFunc(b.parts, func(p *reviewPart) bool { return p.of == e })]
+	first := slices.IndexFunc(b.parts, func(p *reviewPart) bool { return p.of == e })
+	return b.parts[first]
 }
 
 // addColumn adds the column of a store in the version of its runs, unless another source has done so.
@@ -167,7 +185,8 @@ func (b *reviewBuilder) addColumn(p *reviewPart, name string, runs []*comparison
 		versions = append(versions, versionOf(run.Run))
 	}
 	slices.Sort(versions)
-	column := scorecard.Column{Name: name, Store: runs[0].Store, Version: strings.Join(slices.Compact(versions), " or ")}
+	versions = slices.Compact(versions)
+	column := scorecard.Column{Name: name, Store: runs[0].Store, Version: strings.Join(versions, " or ")}
 	if !slices.Contains(b.Columns, column) {
 		b.Columns = append(b.Columns, column)
 		b.runs = append(b.runs, nil)
@@ -237,8 +256,10 @@ func (b *reviewBuilder) addRows(p *reviewPart) {
 			b.Rows[first].Cells[column] = allFailed
 		}
 	}
+	b.markLostNodes(p, b.Rows[first:])
 	b.addViolations(p, first)
-	p.firstRow, p.endRow = first, len(b.Rows)
+	p.firstRow = first
+	p.endRow = len(b.Rows)
 	for i := first; i < len(b.Rows); i++ {
 		b.Rows[i].Experiment = p.Experiment
 		if !p.Sizing && p.Workload != nil {
@@ -258,6 +279,17 @@ func (b *reviewBuilder) addRows(p *reviewPart) {
 		}
 	}
 	b.note(slices.Concat(notes, own)...)
+}
+
+// markLostNodes explains the empty cells of a store whose runs lost a node, because those runs are not compared.
+func (b *reviewBuilder) markLostNodes(p *reviewPart, rows []scorecard.Row) {
+	for _, run := range p.of.selected {
+		column := slices.IndexFunc(b.Columns, func(c scorecard.Column) bool { return c.Store == run.Store })
+		isUnexplained := run.Workload == p.Name && len(b.columnsOf(p, run.Store)) == 0
+		if run.LostNodes > 0 && isUnexplained && column >= 0 && len(rows) > 0 {
+			rows[0].Cells[column] = scorecard.Cell{State: scorecard.Failed, Text: "lost a node"}
+		}
+	}
 }
 
 var allFailed = scorecard.Cell{State: scorecard.Failed, Text: "all runs failed"}
@@ -281,7 +313,8 @@ func (b *reviewBuilder) mergeRows() {
 	}
 	b.Rows = slices.Clone(rows)
 	for i, row := range rows {
-		if slices.ContainsFunc(rows, func(other scorecard.Row) bool { return row.SharesHeading(other) && row.Experiment != other.Experiment }) {
+		isMistakable := func(other scorecard.Row) bool { return row.SharesHeading(other) && row.Experiment != other.Experiment }
+		if slices.ContainsFunc(rows, isMistakable) {
 			b.Rows[i].Conditions = format.JoinNames(row.Conditions, fmt.Sprintf("experiment %d", row.Experiment))
 		}
 	}
@@ -289,7 +322,8 @@ func (b *reviewBuilder) mergeRows() {
 
 func complements(a, b scorecard.Row) bool {
 	isAlike := a.Ref != "" && a.Ref == b.Ref && a.SharesHeading(b) && a.Name == b.Name
-	return isAlike && slices.EqualFunc(a.Cells, b.Cells, func(x, y scorecard.Cell) bool { return x == absent || y == absent })
+	oneIsAbsent := func(x, y scorecard.Cell) bool { return x == absent || y == absent }
+	return isAlike && slices.EqualFunc(a.Cells, b.Cells, oneIsAbsent)
 }
 
 func (b *reviewBuilder) countQuestions() (n int) {
@@ -329,7 +363,7 @@ func (b *reviewBuilder) stores() (stores []string) {
 
 // The levels of [scorecard.Row.Detail].
 const (
-	essential = iota // each question has such a row
+	essential = scorecard.Decisive - 1 + iota // each question has such a row
 	decisive
 	useful
 	secondary
@@ -344,9 +378,10 @@ func (b *reviewBuilder) addRow(detail int, name string, cells map[int]scorecard.
 	known := false
 	for column := range b.Columns {
 		cell := cells[column]
-		known = known || cell.Text != ""
 		if cell.Text == "" {
 			cell = absent
+		} else {
+			known = true
 		}
 		row.Cells = append(row.Cells, cell)
 	}
@@ -383,34 +418,59 @@ func (b *reviewBuilder) sortColumns(typed storename.Sides) {
 	}
 }
 
-// finish sets the title, and the command for the rows that some store lacks.
+// finish adds all that depends on the complete rows.
 func (b *reviewBuilder) finish() {
+	b.markUnsupported()
+	b.addDoubts()
+	b.addFinding()
+	b.addFeatures()
+	b.Title = b.askOfColumns()
+	b.Command = b.commandForOtherRows()
+}
+
+// askOfColumns returns a question such as "etcd or ZooKeeper?", or the name of the only column.
+func (b *reviewBuilder) askOfColumns() string {
 	var names []string
 	for _, c := range b.Columns {
 		names = append(names, condition.ReviewNames(b.Review).Versioned(c.Name, c.Version))
 	}
-	b.Title = names[len(names)-1]
-	if len(names) > 1 {
-		b.Title = strings.Join(names[:len(names)-1], ", ") + " or " + b.Title + "?"
+	last := len(names) - 1
+	if last == 0 {
+		return names[0]
 	}
+	return strings.Join(names[:last], ", ") + " or " + names[last] + "?"
+}
+
+// commandForOtherRows returns the command of a suite whose rows some store lacks, or "".
+func (b *reviewBuilder) commandForOtherRows() string {
 	stores := b.stores()
-	existing := slices.ContainsFunc(slices.Concat(b.runs...), func(r *comparison.Run) bool {
+	needsFlags := func(r *comparison.Run) bool {
 		return r.Setup.External || r.Origin != nil || strings.Contains(r.Store, "/")
-	})
-	if existing {
+	}
+	if slices.ContainsFunc(slices.Concat(b.runs...), needsFlags) {
 		stores = []string{"STORES"}
 	}
-	lacks := func(sizing bool) bool {
-		return slices.ContainsFunc(b.stores(), func(store string) bool {
-			return !slices.ContainsFunc(b.parts, func(p *reviewPart) bool { return p.Sizing == sizing && len(b.columnsOf(p, store)) > 0 })
-		})
-	}
+	isUsersQuestion := func(p *reviewPart) bool { return !p.of.leads() }
 	switch {
 	case b.Unfinished != nil: // resuming may add them
-	case slices.ContainsFunc(b.parts, func(p *reviewPart) bool { return !p.of.leads() }): // the user has chosen the questions
-	case lacks(false):
-		b.Command = nextcommand.Comparison(stores)
-	case lacks(true):
-		b.Command = nextcommand.Sizing(stores)
+		return ""
+	case slices.ContainsFunc(b.parts, isUsersQuestion):
+		return ""
+	case !b.coversAllStores(false):
+		return nextcommand.Comparison(stores)
+	case !b.coversAllStores(true):
+		return nextcommand.Sizing(stores)
 	}
+	return ""
+}
+
+// coversAllStores reports whether every store is in a sizing, or else in a comparison.
+func (b *reviewBuilder) coversAllStores(sizing bool) bool {
+	for _, store := range b.stores() {
+		hasStore := func(p *reviewPart) bool { return p.Sizing == sizing && len(b.columnsOf(p, store)) > 0 }
+		if !slices.ContainsFunc(b.parts, hasStore) {
+			return false
+		}
+	}
+	return true
 }

@@ -10,6 +10,7 @@ import (
 
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/condition"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/scorecard"
 	"github.com/benchctl/benchctl/internal/analysis/verdict"
 	"github.com/benchctl/benchctl/internal/archive"
@@ -20,22 +21,20 @@ import (
 
 // This file carries the violations, doubts and conditions of each source to the review.
 
-// addDoubts collects whatever the experiment's own answer warns of.
+// addDoubts collects whatever the experiment's own answer warns of, once the rows are known.
 func (s questionRows) addDoubts() {
 	p := s.part
+	add := func(text string) { p.unscoped = append(p.unscoped, strings.TrimSuffix(text, ".")+".") }
 	for _, c := range s.summary.Invalid {
-		if c.Code == warning.RunsIncomplete.Code && len(p.of.violated) > 0 {
-			continue // the violation names its store
-		}
-		p.invalid = append(p.invalid, "In "+p.name+", the results are invalid: "+c.Text+".")
-		s.Cause = cmp.Or(s.Cause, c.Code)
-		for name, column := range p.columns {
-			if s.invalidates(c, name) {
-				p.distrusted = append(p.distrusted, column)
-			}
+		switch {
+		case s.isOfViolation(c):
+		case s.inCells[c.String()]:
+			p.invalid = append(p.invalid, "In "+p.name+", the results are invalid: "+c.Text+".")
+			s.Cause = cmp.Or(s.Cause, c.Code)
+		default:
+			add("some results that the table does not show are invalid: " + c.Text)
 		}
 	}
-	add := func(text string) { p.doubts = append(p.doubts, s.within(p, strings.TrimSuffix(text, ".")+".")) }
 	var stated []string // a code can have several caveats
 	for _, c := range p.Workload.Caveats {
 		voided := condition.Voided(p.runs, c)
@@ -91,13 +90,28 @@ func (s questionRows) explainUnlike() string {
 	return ", because their guarantees differ or are unknown"
 }
 
-// invalidates reports whether a warning is about some series of a store, or about none in particular.
-func (s questionRows) invalidates(c comparison.Caveat, store string) bool {
-	return len(c.Affects) == 0 || slices.ContainsFunc(c.Affects, func(a comparison.Affected) bool {
-		all := s.part.Workload.Basis().Series
-		i := slices.IndexFunc(all, func(series *comparison.Series) bool { return series.Name == a.Series })
-		return a.Severity == record.SeverityInvalid && (i < 0 || all[i].Store == store)
-	})
+// isOfViolation reports whether a warning only repeats a violation, which names its store.
+func (s questionRows) isOfViolation(c comparison.Caveat) bool {
+	return c.Code == warning.RunsIncomplete.Code && len(s.part.of.violated) > 0
+}
+
+// qualified adds to a cell the warnings about its own series and part.
+func (s questionRows) qualified(cell scorecard.Cell, series string, part comparison.Part) scorecard.Cell {
+	for _, c := range s.summary.Invalid {
+		applies := len(c.Affects) == 0 || c.SeverityFor("", series, part) == record.SeverityInvalid
+		if applies && !s.isOfViolation(c) {
+			s.inCells[c.String()] = true
+			cell.Invalid = cell.State == scorecard.Measured
+		}
+	}
+	l := s.part.Workload.Basis()
+	cell.Caution = cmp.Or(cell.Caution, unlikeWork(l, series, part))
+	for _, c := range l.Caveats {
+		if c.Code == warning.OperationsFailed.Code && c.SeverityFor("", series, part) == record.SeverityCaution {
+			cell.Caution = cmp.Or(cell.Caution, c.Code)
+		}
+	}
+	return cell
 }
 
 // addViolations adds a row to the first group of a source, whose rows begin at `first`.
@@ -156,6 +170,9 @@ func (b *reviewBuilder) addDoubts() {
 	for _, p := range b.parts {
 		violations = append(violations, p.violations...)
 		invalid = append(invalid, p.invalid...)
+		for _, text := range p.unscoped {
+			doubts = append(doubts, b.withinAll(text))
+		}
 		doubts = append(doubts, p.doubts...)
 		p.Distrust = slices.Concat(p.violations, p.invalid)
 		for i, text := range p.Distrust {
@@ -186,6 +203,17 @@ func (b *reviewBuilder) addDoubts() {
 		b.note(b.Caveat)
 		b.Caveat = ""
 	}
+}
+
+// withinAll limits a doubt to all sources that have it, so that it is said once.
+func (b *reviewBuilder) withinAll(doubt string) string {
+	var names []string
+	for _, p := range b.parts {
+		if slices.Contains(p.unscoped, doubt) {
+			names = append(names, p.name)
+		}
+	}
+	return finding.Within("In "+finding.List(names), doubt, b.properNames())
 }
 
 // addConditions sets the conditions of each source, and begins the notes with them.

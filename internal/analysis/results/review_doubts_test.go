@@ -28,8 +28,8 @@ func TestAnInvalidValueKeepsItsLeadButGetsNoStar(t *testing.T) {
 		b.addComparedColumns(p)
 		b.addRows(p)
 		cell := b.Rows[0].Cells[1]
-		if cell.Invalid != invalid || cell.Best == invalid || cell.Lead == "" || (len(p.doubts) == 1) != invalid {
-			t.Errorf("a background load of %v: got %+v and the doubts %q", load, cell, p.doubts)
+		if cell.Invalid != invalid || cell.Best == invalid || cell.Lead == "" || (len(p.unscoped) == 1) != invalid {
+			t.Errorf("a background load of %v: got %+v and the doubts %q", load, cell, p.unscoped)
 		}
 	}
 }

@@ -138,7 +138,7 @@ func (b *reviewBuilder) addGroups(f finding.LeaderFailures, silence bool, column
 		switch {
 		case line.Remedied:
 			wanted = silence && (line.Recovery != nil || line.Attempted)
-			name = strings.TrimSpace("busy "+line.Label) + " clients with " + line.Remedy
+			name = strings.TrimSpace("busy "+line.Label) + " clients with " + line.Remedy + " recover after"
 			names = &remedied
 		case line.Adapter != "":
 			name = line.Label + " clients"
@@ -172,9 +172,6 @@ func groupCell(line finding.FailoverLine, silence bool) scorecard.Cell {
 		return scorecard.Cell{State: scorecard.NotMeasured, Text: finding.NotMeasured}
 	}
 	text := line.Back().InWords()
-	if line.Label == "" {
-		text = line.Back().StateBack()
-	}
 	switch {
 	case line.Lost() == "":
 	case line.Label == "":

@@ -5,11 +5,13 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/scorecard"
 	"github.com/benchctl/benchctl/internal/analysis/sizing"
+	"github.com/benchctl/benchctl/internal/loadgen/protocol"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/workload"
@@ -43,6 +45,39 @@ func (b *reviewBuilder) addFeatures() {
 		b.addRow(minor, strings.ToLower(p.Name), cells)
 	}
 	b.addRow(minor, "measured client library", libraries)
+}
+
+// markUnsupported tells the stores that cannot run a row's workload from those that were not asked to.
+func (b *reviewBuilder) markUnsupported() {
+	for _, row := range b.Rows {
+		i := slices.IndexFunc(b.parts, func(p *reviewPart) bool { return p.Workload != nil && p.Workload.Ref() == row.Ref })
+		for column, cell := range row.Cells {
+			if i >= 0 && cell == absent && lacksOperation(b.runs[column], b.parts[i].Workload.Parts) {
+				row.Cells[column] = scorecard.Cell{State: scorecard.NotSupported, Text: string(scorecard.NotSupported)}
+			}
+		}
+	}
+}
+
+// lacksOperation reports whether all runs of a store declare that it lacks what some operation needs.
+func lacksOperation(runs []*comparison.Run, parts []comparison.Part) bool {
+	lacks := func(c driver.Capability) bool {
+		mayHave := func(r *comparison.Run) bool {
+			return !slices.Contains(r.Guarantees.Lacks, c) && (r.Capabilities == nil || slices.Contains(r.Capabilities, string(c)))
+		}
+		return len(runs) > 0 && !slices.ContainsFunc(runs, mayHave)
+	}
+	for _, part := range parts {
+		op, err := sample.ParseOp(part.Op)
+		if err != nil || op == sample.OpPut { // a store without put can execute most workloads that have it
+			continue
+		}
+		native := protocol.NativeLockCapability(op)
+		if (native == "" || lacks(native)) && slices.ContainsFunc(op.Needs(), lacks) {
+			return true
+		}
+	}
+	return false
 }
 
 // watchDelayRow names the row of [watchDelay].

@@ -38,6 +38,7 @@ type questionRows struct {
 	claim     finding.Setups
 	variation finding.Variation // empty if no setting varies
 	columns   map[int]int       // by the index of a store in the claim
+	inCells   map[string]bool   // the warnings that invalidate a cell
 }
 
 // setupsOf returns a workload's comparison of setups, which is empty if its answer makes another claim.
@@ -48,10 +49,16 @@ func setupsOf(l *conclusion.Workload) finding.Setups {
 
 // variationOf omits the further points of a workload's own sweep, because only its default value decides.
 func variationOf(l *conclusion.Workload) finding.Variation {
-	variation := *cmp.Or(l.Summarize().Findings.Variation, &finding.Variation{})
-	variation.Variants = slices.DeleteFunc(slices.Clone(variation.Variants), func(variant finding.Setup) bool {
-		return slices.ContainsFunc(l.Basis().Series, func(s *comparison.Series) bool { return s.Rows[0].Once && slices.Contains(variant.Series, s.Name) })
-	})
+	found := l.Summarize().Findings.Variation
+	if found == nil {
+		return finding.Variation{}
+	}
+	isFurtherPoint := func(variant finding.Setup) bool {
+		ranOnce := func(s *comparison.Series) bool { return s.Rows[0].Once && slices.Contains(variant.Series, s.Name) }
+		return slices.ContainsFunc(l.Basis().Series, ranOnce)
+	}
+	variation := *found
+	variation.Variants = slices.DeleteFunc(slices.Clone(found.Variants), isFurtherPoint)
 	return variation
 }
 
@@ -94,8 +101,10 @@ func (b *reviewBuilder) addComparedColumns(p *reviewPart) {
 // mainSeries names the series of each store that has the main size, or else the best size that the store has.
 func mainSeries(l *conclusion.Workload) (names []string) {
 	stores := map[design.Size]int{}
-	for _, g := range selection.GroupBy(comparison.OnePerConfiguration(l.Runs), "store", "nodes", "threads") {
-		stores[design.Size{Nodes: g.Rows[0].Nodes, Threads: g.Rows[0].Threads}]++
+	runs := comparison.OnePerConfiguration(l.Runs)
+	for _, g := range selection.GroupBy(runs, "store", "nodes", "threads") {
+		size := design.Size{Nodes: g.Rows[0].Nodes, Threads: g.Rows[0].Threads}
+		stores[size]++
 	}
 	sizeOf := func(s *comparison.Series) design.Size {
 		size := design.Size{Nodes: s.Rows[0].Nodes, Threads: s.Rows[0].Threads}
@@ -114,32 +123,45 @@ func mainSeries(l *conclusion.Workload) (names []string) {
 	return names
 }
 
-func (b *reviewBuilder) addComparison(p *reviewPart) {
-	l := p.Workload
-	b.group = questionOf(l)
-	if l.SearchVerdict() != nil {
-		b.addCapacities(p)
-		return
+func (b *reviewBuilder) newQuestionRows(p *reviewPart) questionRows {
+	s := questionRows{
+		reviewBuilder: b,
+		part:          p,
+		summary:       p.Workload.Summarize(),
+		claim:         setupsOf(p.Workload),
+		variation:     variationOf(p.Workload),
+		columns:       map[int]int{},
+		inCells:       map[string]bool{},
 	}
-	s := questionRows{reviewBuilder: b, part: p, summary: l.Summarize(), claim: setupsOf(l), variation: variationOf(l)}
 	if s.claim.Stores == nil {
 		s.claim.Stores = s.variation.Stores
 	}
 	if s.claim.Stores == nil {
 		s.claim.Stores = s.storesBySide()
 	}
-	s.columns = map[int]int{}
 	for store, name := range s.claim.Stores {
 		column, known := p.columns[name]
 		if known {
 			s.columns[store] = column
 		}
 	}
-	p.finding = slices.Concat(s.summary.Sentences, []string{s.summary.Brief})[0]
+	return s
+}
+
+func (b *reviewBuilder) addComparison(p *reviewPart) {
+	b.group = questionOf(p.Workload)
+	if p.Workload.SearchVerdict() != nil {
+		b.addCapacities(p)
+		return
+	}
+	s := b.newQuestionRows(p)
+	p.finding = s.summary.Brief
+	if len(s.summary.Sentences) > 0 {
+		p.finding = s.summary.Sentences[0]
+	}
 	if s.mainSettings() != "" && !s.variation.Emulated && s.claim.OpensWithMainSetup() { // a sentence names its hardware itself
 		p.finding = finding.Within("With "+s.mainSettings(), p.finding, b.properNames())
 	}
-	s.addDoubts()
 	s.addTargets()
 	first := len(b.Rows)
 	switch {
@@ -152,10 +174,13 @@ func (b *reviewBuilder) addComparison(p *reviewPart) {
 	if first < len(b.Rows) {
 		b.Rows[first].Detail = essential
 	}
+	s.addDoubts()
 	p.caveat = s.summary.Findings.MainLimit
 	if s.summary.Caveat != nil {
 		p.caveat = s.summary.Caveat.Text + "."
-		b.note(format.If(!b.hasAlike(p), s.summary.Findings.MainLimit))
+	}
+	if s.summary.Caveat != nil && !b.hasAlike(p) {
+		b.note(s.summary.Findings.MainLimit)
 	}
 	b.note(s.summary.Findings.StateMissedGoal())
 }
@@ -174,10 +199,12 @@ func (b *reviewBuilder) addCapacities(p *reviewPart) {
 			setups = append(setups, name)
 			cells[name] = map[int]scorecard.Cell{}
 		}
-		cells[name][column] = measured("none")
+		text := "none"
 		if c.Carries != nil {
-			cells[name][column] = measured(condition.WithUnit(strconv.FormatFloat(*c.Carries, 'f', -1, 64), c.Unit))
+			value := strconv.FormatFloat(*c.Carries, 'f', -1, 64)
+			text = condition.WithUnit(value, c.Unit)
 		}
+		cells[name][column] = measured(text)
 	}
 	for _, name := range setups {
 		b.addRow(essential, name, cells[name])
@@ -229,10 +256,11 @@ func (s questionRows) addTargets() {
 	if len(targets) == 0 {
 		return
 	}
+	name := targets[0]
 	if len(targets) > 1 {
-		targets[0] = format.Count(len(targets), "target")
+		name = format.Count(len(targets), "target")
 	}
-	s.addRow(essential, "meets "+targets[0], cells)
+	s.addRow(essential, "meets "+name, cells)
 	found := targetcheck.Findings(p.Workload.Basis().Workload)
 	if len(found) > 0 {
 		p.finding = found[0]
@@ -248,11 +276,14 @@ func (s questionRows) addFigures() {
 		hasSameSize := func(other *comparison.Series) bool {
 			return other != shown && other.Store == shown.Store && other.Rows[0].Nodes == shown.Rows[0].Nodes && other.Rows[0].Threads == shown.Rows[0].Threads
 		}
-		s.note(format.If(slices.ContainsFunc(l.Series, hasSameSize), "of several settings, the rows show "+shown.Name))
+		if slices.ContainsFunc(l.Series, hasSameSize) {
+			s.note("of several settings, the rows show " + shown.Name)
+		}
 	}
 	m := l.Primary()
-	if !m.Fault && len(l.AnsweringOf(workload.FigureOutage)) > 0 {
-		s.addFigure(comparison.MetricOf(workload.FigureOutage), l.AnsweringOf(workload.FigureOutage))
+	outages := l.AnsweringOf(workload.FigureOutage)
+	if !m.Fault && len(outages) > 0 {
+		s.addFigure(comparison.MetricOf(workload.FigureOutage), outages)
 		if !l.Answers.Declared {
 			return
 		}
@@ -271,8 +302,8 @@ func (s questionRows) addFigure(m comparison.Metric, parts []comparison.Part) {
 		r := finding.SetupResult{Case: s.caseOf(m, part), Estimates: make([]stats.Estimate, len(s.claim.Stores))}
 		for _, series := range s.part.series {
 			cell := scorecard.ResultCell(series, m, part)
-			cell.Caution = unlikeWork(s.part.Workload.Basis(), series.Name, part)
-			cells[s.part.columns[series.Store]] = cell
+			column := s.part.columns[series.Store]
+			cells[column] = s.qualified(cell, series.Name, part)
 		}
 		for store, column := range s.columns {
 			r.Estimates[store] = cells[column].Estimate
@@ -329,7 +360,9 @@ func (s questionRows) addVariants() {
 			variant = s.claim.All[ranked]
 		}
 		s.addSetup(variant, settings, s.claim.OtherSharing[ranked])
-		s.note(format.If(variant.OtherRounds != nil, finding.SameRounds("values of the settings")))
+		if variant.OtherRounds != nil {
+			s.note(finding.SameRounds("values of the settings"))
+		}
 	}
 }
 
@@ -347,14 +380,21 @@ func (s questionRows) addSetup(setup finding.Setup, settings string, shared *fin
 	if s.variation.Variants != nil { // a full slide keeps the user's values instead
 		detail = useful
 	}
-	s.addResults(detail, shared.Setup, format.JoinNames(settings, dimension.DescribeSharing(strconv.Itoa(shared.Connections))))
+	sharing := dimension.DescribeSharing(strconv.Itoa(shared.Connections))
+	s.addResults(detail, shared.Setup, format.JoinNames(settings, sharing))
 }
 
 func (s questionRows) addResults(detail int, setup finding.Setup, settings string) {
 	m := s.summary.Metric
 	for _, r := range setup.Results {
-		name := cmp.Or(r.Name, format.If(len(r.Operations) == 1, r.Operations[0].Name), "ops")
-		name = s.nameFigure(m, name, r.Operations[0].Op) + format.If(r.Combined, ", geometric mean")
+		name := r.Name
+		if name == "" && len(r.Operations) == 1 {
+			name = r.Operations[0].Name
+		}
+		name = s.nameFigure(m, cmp.Or(name, "ops"), r.Operations[0].Op)
+		if r.Combined {
+			name += ", geometric mean"
+		}
 		cells := map[int]scorecard.Cell{}
 		for store, column := range s.columns {
 			if r.Estimates[store].N == 0 {
@@ -362,7 +402,7 @@ func (s questionRows) addResults(detail int, setup finding.Setup, settings strin
 			}
 			cell := scorecard.ValueCell(m, r.Estimates[store])
 			for _, op := range r.Operations {
-				cell.Caution = cmp.Or(cell.Caution, unlikeWork(s.part.Workload.Basis(), setup.Series[store], comparison.Part{Phase: op.Phase, Op: op.Op}))
+				cell = s.qualified(cell, setup.Series[store], comparison.Part{Phase: op.Phase, Op: op.Op})
 			}
 			cells[column] = s.ranked(cell, m, r, store)
 		}
@@ -385,10 +425,15 @@ func (s questionRows) nameFigure(m comparison.Metric, name, op string) string {
 func (s questionRows) addMeasured(detail int, name string, m comparison.Metric, cells map[int]scorecard.Cell) {
 	last := len(s.Rows)
 	s.addRow(detail, name, cells)
-	if last < len(s.Rows) {
-		s.Rows[last].Metric = m.Name
-		s.Rows[last].Unit = m.Unit
-		s.Rows[last].Better = m.Better
+	if last == len(s.Rows) {
+		return
+	}
+	row := &s.Rows[last]
+	row.Metric = m.Name
+	row.Unit = m.Unit
+	row.Better = m.Better
+	if slices.ContainsFunc(row.Cells, func(c scorecard.Cell) bool { return c.Invalid }) {
+		removeRanks(row.Cells)
 	}
 }
 
@@ -402,15 +447,21 @@ func (s questionRows) ranked(cell scorecard.Cell, m comparison.Metric, r finding
 	case c == nil || cell.Estimate.N == 0:
 	case c.Incomparable || r.SetsApart(store):
 		cell.Incomparable = notLikeForLike
-	case len(s.summary.Invalid) > 0 || c.Leader != store || len(c.Rivals) == 0:
+	case c.Leader != store || len(c.Rivals) == 0:
 	case c.Outcome() != finding.Differs:
 		cell.Undecided = c.Outcome() != finding.NotTested
 	default:
 		cell.Best = len(c.Rivals) == len(s.part.columns)-1
 		next := c.Rivals[0]
-		if next.Ratio.Known() {
-			cell.Lead = next.Ratio.Factor() + format.If(!cell.Best, " vs "+storename.Label(s.claim.Stores[next.Side]))
-			s.note(format.If(!next.Ratio.Follows(cell.Estimate.Value, r.Estimates[next.Side].Value, m.Better), finding.UnlikeValues))
+		if !next.Ratio.Known() {
+			break
+		}
+		cell.Lead = next.Ratio.Factor()
+		if !cell.Best {
+			cell.Lead += " vs " + storename.Label(s.claim.Stores[next.Side])
+		}
+		if !next.Ratio.Follows(cell.Estimate.Value, r.Estimates[next.Side].Value, m.Better) {
+			s.note(finding.UnlikeValues)
 		}
 	}
 	return cell

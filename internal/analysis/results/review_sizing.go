@@ -223,8 +223,12 @@ func (b *reviewBuilder) addLoad(l *conclusion.Workload, s *sizing.Sizing, candid
 	} else {
 		addUnprinted("headroom"+size, (*sizing.Candidate).FormatHeadroom)
 	}
-	add(secondary, "busiest node's cores"+size, sizing.NodeCPU.Format)
-	add(useful, "busiest node's memory"+size, func(c *sizing.Candidate) string { return nodeMemory(l, c) })
+	ofCores, ofMemory := secondary, useful
+	if s.HasNodeLimits() { // the user asks whether the nodes fit them
+		ofCores, ofMemory = decisive, decisive
+	}
+	add(ofCores, "busiest node's cores"+size, sizing.NodeCPU.Format)
+	add(ofMemory, "busiest node's memory"+size, func(c *sizing.Candidate) string { return nodeMemory(l, c) })
 	addUnprinted("memory"+cmp.Or(size, " of all nodes"), func(c *sizing.Candidate) string { return finding.FormatMemory(c.Memory) })
 }
 

@@ -135,6 +135,10 @@ func (f feature) describe(runs []*Run) string {
 	}
 	inMemory := func(r *Run) bool { return r.Guarantees.NativeLocks == driver.LocksInMemory }
 	if text == "yes" && f.comesWith(driver.CapabilityNativeLock) && slices.ContainsFunc(runs, inMemory) {
+		isStored := func(r *Run) bool { return r.Guarantees.NativeLocks == driver.LocksStored }
+		if slices.ContainsFunc(runs, isStored) {
+			return "yes, in memory or stored"
+		}
 		text += ", only in memory"
 	}
 	if f.capability == driver.CapabilityWatch && slices.ContainsFunc(runs, func(r *Run) bool { return r.Guarantees.WatchCoalesces }) {

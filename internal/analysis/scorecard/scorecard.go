@@ -2,7 +2,12 @@
 // the rows on the stores' features. Package results chooses the rows.
 package scorecard
 
-import "github.com/benchctl/benchctl/internal/model/metric"
+import (
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/internal/model/metric"
+)
 
 // Scorecard has a row for each question and a column for each store. It has no overall
 // score, because the weight of each row depends on the application.
@@ -36,6 +41,27 @@ type Row struct {
 	Omitted bool `json:"omitted,omitempty"`
 	// Detail orders the rows by how little they decide. The first slide omits the highest levels until the rest fits.
 	Detail int `json:"-"`
+}
+
+// Decisive is the highest [Row.Detail] of the rows that a reader needs in order to choose.
+const Decisive = 1
+
+// WithShortLoads keeps of each comparison's conditions only those that tell it from another with the same question.
+func WithShortLoads(rows []Row) []Row {
+	short := slices.Clone(rows)
+	for i, row := range rows {
+		isCommon := func(condition string) bool {
+			lacksIt := func(other Row) bool {
+				return other.Group == row.Group && !slices.Contains(strings.Split(other.Conditions, ", "), condition)
+			}
+			return !slices.ContainsFunc(rows, lacksIt)
+		}
+		if row.Ref != "" {
+			own := slices.DeleteFunc(strings.Split(row.Conditions, ", "), isCommon)
+			short[i].Conditions = strings.Join(own, ", ")
+		}
+	}
+	return short
 }
 
 // SharesHeading reports whether two rows answer the same question under the same conditions.

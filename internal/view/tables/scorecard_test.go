@@ -8,6 +8,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/scorecard"
 	"github.com/benchctl/benchctl/internal/view/document"
+	"github.com/benchctl/benchctl/internal/view/page"
 	"github.com/benchctl/benchctl/internal/view/tables"
 	"github.com/benchctl/benchctl/internal/view/terminal"
 )
@@ -43,6 +44,43 @@ func TestScorecardForms(t *testing.T) {
 		}
 		if strings.Contains(got, "†") {
 			t.Errorf("the legend explains a mark that no cell has:\n%s", got)
+		}
+	}
+}
+
+type narrowScreen struct{ strings.Builder }
+
+func (*narrowScreen) Width() int { return 110 }
+
+func TestOnePagerOfSingleRunsAndManyStores(t *testing.T) {
+	r := &conclusion.Review{}
+	r.Rows = []scorecard.Row{
+		{Group: "How fast?", Name: "set/s", Conditions: "reads=90"},
+		{Group: "Features", Name: "sequential keys"},
+	}
+	for _, store := range strings.Fields("a b c d e f") {
+		r.Columns = append(r.Columns, scorecard.Column{Name: store, Store: store, Version: "1.0"})
+		r.Rows[0].Cells = append(r.Rows[0].Cells, scorecard.Cell{State: scorecard.Measured, Text: "20"})
+		r.Rows[1].Cells = append(r.Rows[1].Cells, scorecard.Cell{State: scorecard.Declared, Text: "built by the driver"})
+	}
+	r.Rows[0].Cells[1].Caution = "operations-failed"
+	var text narrowScreen
+	err := page.OnePager{Review: r}.WriteText(&text)
+	if err != nil {
+		t.Fatal(err)
+	}
+	got := text.String()
+	for _, want := range []string{"20 ¹", "¹ operations-failed: ", "How fast? (reads=90)", "a 1.0"} {
+		if !strings.Contains(got, want) {
+			t.Errorf("%q is missing from:\n%s", want, got)
+		}
+	}
+	if strings.Contains(got, "★") || strings.Count(got, "¹") != 2 {
+		t.Errorf("unexpected marks in:\n%s", got)
+	}
+	for line := range strings.Lines(got) {
+		if len([]rune(line)) > 110 {
+			t.Errorf("too wide: %s", line)
 		}
 	}
 }
