@@ -74,7 +74,7 @@ func Heading(l *conclusion.Workload) string {
 		withoutUnknownVersions(l.Ref()),
 		all.Phrase(Threads, Connections, Coordination, Mix, Values, Faults),
 		format.If(writesWithFsync(l), "writes with fsync"),
-		all.Phrase(Reads, Emulated, Memory, Members, Origin),
+		all.Phrase(Reads, Emulated, Period, Memory, Members, Origin),
 	)
 	return subject + format.If(rest != "", ": "+rest)
 }

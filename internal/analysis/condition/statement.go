@@ -43,6 +43,7 @@ const (
 	Clients      Kind = "clients"      // Go clients
 	Time         Kind = "time"         // measured 3 s per run
 	Emulated     Kind = "emulation"    // on emulated 1.4 ms disks
+	Period       Kind = "period"       // quota periods of 100 ms
 	Placement    Kind = "placement"    // all nodes and the load shared 2 Xeon cores
 	Machine      Kind = "machine"      // Intel Xeon, 2 cores, 24 GiB of memory
 	Memory       Kind = "memory"       // data in memory
@@ -121,7 +122,8 @@ func Of(l *conclusion.Workload, others ...*comparison.Run) (s Statement) {
 	add(Faults, format.If(!l.AboutSizing(), bound.common(describeFaults)))
 	add(Clients, describeClients(l.Runs))
 	add(Time, format.If(len(l.Series) > 0, describeTime(l)))
-	add(Emulated, describeEmulation(l))
+	add(Emulated, format.JoinNames(hardwareOf(l)...))
+	add(Period, describeQuotaPeriod(l))
 	add(Placement, describePlacement(l))
 	add(Machine, describeMachine(l))
 	add(Memory, describeMemory(l))
@@ -204,7 +206,7 @@ func (s Statement) Footer(stated ...Kind) (sentences []string) {
 		stores = "" // the labels have the bare names
 	}
 	for _, text := range []string{
-		format.Capitalize(s.Phrase(Placement, Memory)),
+		format.Capitalize(s.Phrase(Placement, Period, Memory)),
 		reads,
 		stores,
 		strings.Join(s.Texts(Tuning), "; "),
@@ -236,8 +238,9 @@ func (s Statement) InReview() (all []conclusion.ReviewCondition) {
 		{Kind: Time, Text: s.Phrase(Time)},
 		{Kind: Machine, Text: cmp.Or(s.Phrase(Machine), "an unknown machine")},
 		{Kind: Disk, Text: s.Phrase(Memory, Disk)},
+		{Kind: Emulated, Text: s.Phrase(Emulated, Period)},
 	}
-	for _, f := range append(joined, s.Only(Emulated, Guarantees, Failover, Options, Members)...) {
+	for _, f := range append(joined, s.Only(Guarantees, Failover, Options, Members)...) {
 		if f.Text != "" {
 			all = append(all, conclusion.ReviewCondition{Kind: string(f.Kind), Store: f.Store, Text: f.String()})
 		}

@@ -201,10 +201,7 @@ func hardwareOf(l *conclusion.Workload) (texts []string) {
 	return slices.DeleteFunc(texts, func(text string) bool { return text == "" })
 }
 
-func describeEmulation(l *conclusion.Workload) string {
-	texts := hardwareOf(l)
-	if slices.ContainsFunc(l.Runs, func(r *comparison.Run) bool { return r.Setup.NodeCPU != "" }) {
-		texts = append(texts, "quota periods of "+format.ExactDuration(hardware.QuotaPeriod))
-	}
-	return format.JoinNames(texts...)
+func describeQuotaPeriod(l *conclusion.Workload) string {
+	hasQuota := slices.ContainsFunc(l.Runs, func(r *comparison.Run) bool { return r.Setup.NodeCPU != "" })
+	return format.If(hasQuota, "quota periods of "+format.ExactDuration(hardware.QuotaPeriod))
 }

@@ -92,7 +92,7 @@ func (r *Runs) table(ctx context.Context, name string) (figure chart.Figure, cho
 		}
 		choice = "drew " + finding.List(drawn) + ", as the report does"
 	}
-	figure, err = deck.Table(ctx, result.Review, name)
+	figure = deck.Table(ctx, result.Review, name)
 	figure.Stores = result.Stores()
-	return figure, choice, err
+	return figure, choice, nil
 }

@@ -31,6 +31,7 @@ type Figure struct {
 	Caption  []string // describes the underlying data
 	Missing  []string // the data that could not be shown, and why; always shown
 	Warnings []string // about the drawn results, the most severe first; drawn in red
+	Cautions []string // those Warnings that invalidate nothing, and that a deck has in its small print
 	Caveats  []string // all other caveats, the most important first
 
 	// Wordings has a short sentence for some entries of Missing, Warnings and Caveats, which is drawn in their place.

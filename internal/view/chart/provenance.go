@@ -37,7 +37,7 @@ type Provenance struct {
 type InDeck struct {
 	Number int      `json:"number"`           // from 1
 	Footer []string `json:"footer,omitempty"` // replaces the figure's own
-	Shared string   `json:"shared,omitempty"` // the sentences that the subtitle omits
+	Moved  []string `json:"moved,omitempty"`  // the sentences that the subtitle and the red line omit
 }
 
 // mostRepeated is the number of runs that every picture of a chart lists. More runs also make more pictures, so

@@ -16,9 +16,9 @@ func (f Figure) frame(theme Theme) slide.Frame {
 	if inDeck.Number > 0 {
 		s.Number = format.Integer(inDeck.Number)
 		s.Facts = slices.DeleteFunc(s.Facts, func(fact slide.Fact) bool { return fact.Role > slide.Warning })
-		for i, fact := range s.Facts {
-			if fact.Role == slide.Subject && inDeck.Shared != "" {
-				s.Facts[i].Text = strings.Replace(fact.Text, inDeck.Shared, "", 1)
+		for i := range s.Facts {
+			for _, text := range inDeck.Moved {
+				s.Facts[i].Text = strings.Replace(s.Facts[i].Text, text, "", 1)
 			}
 		}
 		for _, text := range inDeck.Footer {
@@ -28,10 +28,12 @@ func (f Figure) frame(theme Theme) slide.Frame {
 	return s.Frame(theme.pen(), theme.Width)
 }
 
-// Footnotes returns the sentences of the footer, except the conditions. The details are dispensable.
-func (f Figure) Footnotes() (notes, details []string) {
+// Footnotes returns the sentences that a deck has in its small print, except the conditions. It moves the
+// cautions and the end of a long subtitle there. The details are dispensable.
+func (f Figure) Footnotes() (moved, notes, details []string) {
 	s := slide.Slide{Facts: f.facts()}
-	return s.Notes(), s.Texts(slide.Detail)
+	f.Warnings = slices.DeleteFunc(slices.Clone(f.Warnings), func(text string) bool { return !slices.Contains(f.Cautions, text) })
+	return append(f.RedLine(), s.Overflow(SlidePreset.pen())...), s.Notes(), s.Texts(slide.Detail)
 }
 
 // RedLine returns the sentences that are drawn in red.

@@ -154,7 +154,10 @@ func (d *Drawing) Draw(figure chart.Figure, _ *conclusion.Workload) (page.Figure
 
 // withFile returns a figure's texts and values, and the content of its file.
 func (d *Drawing) withFile(figure chart.Figure, theme chart.Theme) (shown page.Figure, err error) {
-	shown = describe(figure)
+	shown = page.Figure{Title: figure.Title, Alt: figure.Title + ": " + figure.Subtitle}
+	if figure.Provenance.Picture > 1 { // all parts have the same title
+		shown.Title += fmt.Sprintf(" (part %d)", figure.Provenance.Picture)
+	}
 	values := figure.Values()
 	repeated := figure.Provenance.Picture > 1 && reflect.DeepEqual(values, d.values) // the pages of bars share their tables
 	d.values = values
@@ -165,14 +168,6 @@ func (d *Drawing) withFile(figure chart.Figure, theme chart.Theme) (shown page.F
 		shown.SVG, err = renderToFit(figure, theme)
 	}
 	return shown, err
-}
-
-func describe(figure chart.Figure) page.Figure {
-	shown := page.Figure{Title: figure.Title, Alt: figure.Title + ": " + figure.Subtitle}
-	if figure.Provenance.Picture > 1 { // all parts have the same title
-		shown.Title += fmt.Sprintf(" (part %d)", figure.Provenance.Picture)
-	}
-	return shown
 }
 
 // renderToFit renders a figure, increasing its height if it does not fit.

@@ -25,13 +25,15 @@ import (
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
-// This file gives each experiment its slide, and a suite its own slides.
+// This file gives each experiment one slide. A deck of only suites has their own slides instead.
 
 // subject holds the runs of one workload that share a slide.
 type subject struct {
 	*conclusion.Workload
 	distrust []string // precedes the slide's warnings
 }
+
+func (s subject) isSuite() bool { return s.AboutSizing() || plot.OfComparisonSuite(s.Workload) }
 
 // listedExperiments returns the experiments that must have a slide: those that the user has listed, in that order,
 // or the only one.
@@ -52,13 +54,14 @@ func (d *Drawing) planExperiments(ctx context.Context, from *archive.Archive) (s
 	if err != nil {
 		return nil, err
 	}
+	onlySuites := !slices.ContainsFunc(subjects, func(s subject) bool { return !s.isSuite() })
 	for _, whole := range subjects {
 		parts, err := d.splitByFault(ctx, from, whole.Workload)
 		if err != nil {
 			return nil, err
 		}
 		for _, l := range parts {
-			own, err := d.planSubject(ctx, subject{l, whole.distrust})
+			own, err := d.planSubject(ctx, subject{l, whole.distrust}, onlySuites)
 			if err != nil {
 				return nil, err
 			}
@@ -173,15 +176,13 @@ func (d *Drawing) readPart(
 	return nil, nil
 }
 
-// planSubject returns the slides of a suite, or else the one slide of any other runs. These have the slides of a
-// comparison on request.
-func (d *Drawing) planSubject(ctx context.Context, s subject) (slides []*deckSlide, _ error) {
-	isSuite := s.AboutSizing() || plot.OfComparisonSuite(s.Workload)
+// planSubject returns the one slide of some runs, and the others that they have on request. That of a suite is its first.
+func (d *Drawing) planSubject(ctx context.Context, s subject, onlySuites bool) (slides []*deckSlide, _ error) {
 	var offered []plot.Slide
 	switch {
 	case s.AboutSizing():
 		offered = sizingSlides()
-	case isSuite || len(d.SlideNames) > 0:
+	case s.isSuite() || len(d.SlideNames) > 0:
 		offered = plot.SlidesOf(s.Workload)
 	}
 	for _, slide := range offered {
@@ -192,10 +193,10 @@ func (d *Drawing) planSubject(ctx context.Context, s subject) (slides []*deckSli
 		if err != nil {
 			return nil, err
 		}
-		planned.onRequest = !isSuite
+		planned.onRequest = !onlySuites && (!s.isSuite() || len(slides) > 0)
 		slides = append(slides, planned)
 	}
-	if isSuite && len(slides) > 0 {
+	if s.isSuite() && len(slides) > 0 {
 		return slides, nil
 	}
 	fitting, err := d.planFitting(ctx, s)

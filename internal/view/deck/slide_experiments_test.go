@@ -37,7 +37,7 @@ func TestLawEveryWorkloadHasASlideOfItsResults(t *testing.T) {
 			weaken(records, random)
 			c := comparisontest.Compare(t, records)
 			drawing := Drawing{From: &comparisontest.Detailed{}, compared: c}
-			slides, err := drawing.planSubject(t.Context(), subject{Workload: c.Workloads[0]})
+			slides, err := drawing.planSubject(t.Context(), subject{Workload: c.Workloads[0]}, false)
 			if err != nil || len(slides) != 1 {
 				t.Fatalf("there are %d slides, want one: %v", len(slides), err)
 			}

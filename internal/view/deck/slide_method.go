@@ -7,8 +7,10 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/condition"
+	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/chart"
 )
@@ -26,6 +28,7 @@ type remark struct {
 	row   string // of the method; empty if a store's row says the same
 	text  string
 	minor bool // the method omits it before any other, and does not count it
+	vital bool // it says that the sides are not like for like, so every slide that has it keeps it
 }
 
 // smallPrint holds the remarks of a deck, each with its slides.
@@ -61,14 +64,18 @@ func layOut(deck []*deckSlide) {
 	for _, s := range deck {
 		inDeck := chart.InDeck{Number: number + 1}
 		for _, r := range own[s] {
-			isShared := method >= 0 && len(p.slides[r]) > 1
+			isShared := method >= 0 && len(p.slides[r]) > 1 && !r.vital
 			if !isShared && !slices.Contains(inDeck.Footer, r.text) && chart.FitsFooter(append(slices.Clone(inDeck.Footer), r.text)) {
 				inDeck.Footer = append(inDeck.Footer, r.text)
-				delete(p.slides, r)
+				p.slides[r] = slices.DeleteFunc(p.slides[r], func(other *deckSlide) bool { return other == s })
 			}
 		}
-		if method >= 0 && len(deck) > 2 {
-			inDeck.Shared = s.stateIdleFailover()
+		moved, _, _ := s.figure.Footnotes()
+		isUnsaid := func(text string) bool { return method < 0 && !slices.Contains(inDeck.Footer, text) }
+		inDeck.Moved = slices.DeleteFunc(moved, isUnsaid)
+		idle := s.stateIdleFailover()
+		if method >= 0 && len(deck) > 2 && idle != "" {
+			inDeck.Moved = append(inDeck.Moved, idle)
 		}
 		s.figure.Provenance.InDeck = inDeck
 		s.pages = s.figure.Pictures()
@@ -88,14 +95,18 @@ func layOut(deck []*deckSlide) {
 
 // fitsOneSlide reports whether a figure has one page with the footer of a deck.
 func fitsOneSlide(f chart.Figure) bool {
-	f.Provenance.InDeck.Number = 1
-	f.Provenance.InDeck.Footer = []string{"Any footer takes the room of two lines."}
+	moved, _, _ := f.Footnotes()
+	f.Provenance.InDeck = chart.InDeck{Number: 1, Footer: []string{"Any footer takes the room of two lines."}, Moved: moved}
 	return len(f.Pictures()) == 1
 }
 
 // footnotes returns the sentences that a slide's footer may have, the most important first.
 func (s *deckSlide) footnotes() (remarks []remark) {
-	notes, details := s.figure.Footnotes()
+	moved, notes, details := s.figure.Footnotes()
+	isUnlike := func(c comparison.Caveat) bool { return warning.KindOf(c.Warning).Prominence == warning.Unlike }
+	for i, text := range moved {
+		remarks = append(remarks, remark{row: notesRow, text: text, vital: i == 0 && s.experiment != 0 && slices.ContainsFunc(s.workloads[0].Caveats, isUnlike)})
+	}
 	if s.experiment == 0 && s.name != decisionName { // the method has the conditions of the others
 		details = slices.Concat(s.figure.Conditions, details)
 	}
@@ -143,7 +154,7 @@ func (p *smallPrint) addConditions(s *deckSlide) {
 			}
 		}
 		p.add(s, remark{row: testBedRow})
-		for _, text := range stated.Texts(condition.Origin, condition.Placement, condition.Memory, condition.Clients) {
+		for _, text := range stated.Texts(condition.Origin, condition.Placement, condition.Period, condition.Memory, condition.Clients) {
 			p.add(s, remark{row: testBedRow, text: text})
 		}
 		for _, f := range stated.Only(condition.Reads) {
@@ -167,7 +178,7 @@ func describeStore(l *conclusion.Workload, stated condition.Statement, store str
 
 // methodFigure builds the last slide. If the notes exceed it, it counts the last ones. If the stores alone do, it has several pages.
 func (p *smallPrint) methodFigure(deck []*deckSlide, provenance chart.Provenance) chart.Figure {
-	remarks := slices.DeleteFunc(slices.Clone(p.remarks), func(r remark) bool { return p.slides[r] == nil || r.row == "" || r.text == "" })
+	remarks := slices.DeleteFunc(slices.Clone(p.remarks), func(r remark) bool { return len(p.slides[r]) == 0 || r.row == "" || r.text == "" })
 	rank := func(r remark) int {
 		switch {
 		case r.row != notesRow:

@@ -8,9 +8,61 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/testing/slidetest"
 	"github.com/benchctl/benchctl/internal/view/chart"
 )
+
+func TestOnlyAnInvalidResultIsRedInADeck(t *testing.T) {
+	const invalid, cold, unlike = "Invalid result.", "Still warming up.", "Not like for like."
+	newSlide := func(warnings ...string) *deckSlide {
+		f := chart.Figure{Title: "Results", Table: [][]string{{"", "etcd"}, {"locks", "1"}}, Warnings: warnings, Cautions: []string{cold, unlike}}
+		f.Wordings = map[string]string{invalid: invalid, cold: cold, unlike: unlike}
+		l := &comparison.Workload{}
+		if slices.Contains(warnings, unlike) {
+			l.Caveats = comparison.NewCaveat(record.Warning{Code: warning.UnequalLockStorage.Code})
+		}
+		return &deckSlide{experiment: 1, figure: f, workloads: []*conclusion.Workload{conclusion.OfWorkload(l)}}
+	}
+	deck := []*deckSlide{newSlide(invalid, cold), newSlide(unlike, cold), newSlide(unlike), {name: methodName}}
+	layOut(deck)
+	for i, want := range []struct{ red, other string }{{red: invalid}, {other: unlike}, {other: unlike}, {other: cold}} {
+		var svg bytes.Buffer
+		err := deck[i].pages[0].Render(&svg, chart.SVG, chart.SlidePreset)
+		if err != nil {
+			t.Fatal(err)
+		}
+		var red, other string
+		for _, text := range slidetest.Texts(t, "slide", svg.Bytes()) {
+			switch {
+			case !slices.ContainsFunc([]string{invalid, cold, unlike}, func(sentence string) bool { return strings.Contains(text.Text, sentence) }):
+			case text.Y < 150: // the red line follows the title
+				red += text.Text
+			default:
+				other += text.Text
+			}
+		}
+		if red != want.red || other != want.other {
+			t.Errorf("slide %d has %q in red and %q below, want %+v", i+1, red, other, want)
+		}
+	}
+}
+
+func TestTheEndOfALongSubtitleMovesToTheFooter(t *testing.T) {
+	const end = "The last sentence has many more words than the rest of the second line can hold."
+	for words, isMoved := range map[int]bool{5: false, 50: true} {
+		f := chart.Figure{Title: "Results", Subtitle: strings.Repeat("load ", words) + "ends. " + end, Table: [][]string{{"", "etcd"}, {"locks", "1"}}}
+		deck := []*deckSlide{{figure: f}}
+		layOut(deck)
+		inDeck := deck[0].pages[0].Provenance.InDeck
+		if slices.Contains(inDeck.Footer, end) != isMoved || slices.Contains(inDeck.Moved, end) != isMoved {
+			t.Errorf("after %d words: %+v", words, inDeck)
+		}
+	}
+}
 
 func TestLawADeckSaysEachNoteOnce(t *testing.T) {
 	for seed := range uint64(20) {

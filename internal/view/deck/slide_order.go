@@ -79,14 +79,8 @@ func (d *Drawing) planDeck(ctx context.Context, from *archive.Archive) ([]*deckS
 	}
 	slides = append(slides, d.changes...)
 	if d.review != nil {
-		decision, err := Table(ctx, d.review, decisionName)
-		if err != nil {
-			return nil, err
-		}
-		features, err := Table(ctx, d.review, featuresName)
-		if err != nil {
-			return nil, err
-		}
+		decision := Table(ctx, d.review, decisionName)
+		features := Table(ctx, d.review, featuresName)
 		slides = slices.Insert(slides, 0, &deckSlide{name: decisionName, figure: d.stampSlide(decision)})
 		slides = append(slides, &deckSlide{name: featuresName, figure: d.stampSlide(features)})
 	}

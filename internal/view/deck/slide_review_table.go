@@ -3,7 +3,6 @@ package deck
 import (
 	"cmp"
 	"context"
-	"fmt"
 	"slices"
 	"strings"
 
@@ -23,18 +22,15 @@ import (
 // This file builds the slides of a review's table.
 
 // Table builds the slide "review", which has a review's results, or the slide "features".
-func Table(ctx context.Context, r *conclusion.Review, name string) (f chart.Figure, _ error) {
-	switch name {
-	case "features":
-		f = featuresFigure(r)
-	case "review":
-		f = resultsFigure(r)
-	default:
-		return f, fmt.Errorf("unknown table %q: want review or features", name)
+func Table(ctx context.Context, r *conclusion.Review, name string) chart.Figure {
+	build := resultsFigure
+	if name == featuresName {
+		build = featuresFigure
 	}
+	f := build(r)
 	f.Provenance = provenanceOf(r, name)
 	f.Provenance.Options = storename.SidesFrom(ctx).Record(f.Provenance.Options)
-	return f, nil
+	return f
 }
 
 // provenanceOf records a table's runs. A table without a complete run cannot be redrawn, and has no kind.
@@ -64,18 +60,24 @@ func provenanceOf(r *conclusion.Review, kind string) (p chart.Provenance) {
 // mostRows is the number of rows that an audience can take in.
 const mostRows = 12
 
-// resultsFigure omits the details until the rest fits one slide. Every question keeps a row.
+// resultsFigure omits the details, then the loads that other slides state, and then further rows, until the rest fits
+// one slide. Every question keeps a row.
 func resultsFigure(r *conclusion.Review) chart.Figure {
 	rows := slices.DeleteFunc(condition.ReviewRows(r), func(row scorecard.Row) bool { return row.Experiment == 0 })
-	all := len(rows)
 	most := mostRows + countAdapters(r) // the user asked for these rows in addition
-	for {
-		f := describedTable(r, rows, all-len(rows))
+	for shortened := false; ; {
+		f := describedTable(r, rows)
 		finest := 0
 		for _, row := range rows {
 			finest = max(finest, row.Detail)
 		}
-		if finest == 0 || len(rows) <= most && len(f.Pictures()) == 1 {
+		fits := len(f.Pictures()) == 1
+		if !fits && !shortened && finest <= scorecard.Decisive {
+			rows = scorecard.WithShortLoads(rows)
+			shortened = true
+			continue
+		}
+		if finest == 0 || len(rows) <= most && fits {
 			return f
 		}
 		last := len(rows) - 1
@@ -109,7 +111,7 @@ func countAdapters(r *conclusion.Review) (count int) {
 }
 
 // describedTable returns the first slide with some rows.
-func describedTable(r *conclusion.Review, rows []scorecard.Row, omitted int) chart.Figure {
+func describedTable(r *conclusion.Review, rows []scorecard.Row) chart.Figure {
 	f := tableFigure(r, rows)
 	title, isFinding := titleOfResults(r, f.Table[0][1:])
 	f.Title = title
@@ -122,14 +124,14 @@ func describedTable(r *conclusion.Review, rows []scorecard.Row, omitted int) cha
 		subtitle = slices.Insert(subtitle, 0, r.Reason, format.If(isFinding && r.Topic != "", r.Finding))
 	}
 	f.Subtitle = strings.Join(strings.Fields(strings.Join(subtitle, " ")), " ")
-	addDoubts(&f, r, omitted)
+	addDoubts(&f, r)
 	f.Conditions = sharedConditions(r).Footer(condition.Mix, condition.Values, condition.Emulated)
 	f.Caption = slices.Concat(r.Doubts, r.Notes)
 	return f
 }
 
 // addDoubts gives the red line to the invalid values, and the footer to the first of the other doubts.
-func addDoubts(f *chart.Figure, r *conclusion.Review, omittedRows int) {
+func addDoubts(f *chart.Figure, r *conclusion.Review) {
 	var distrust []string
 	for _, source := range r.Sources {
 		distrust = append(distrust, source.Distrust...)
@@ -153,14 +155,9 @@ func addDoubts(f *chart.Figure, r *conclusion.Review, omittedRows int) {
 		return strings.Contains(strings.ToLower(note), strings.ToLower(finding.UnlikeValues))
 	}
 	f.Notes = append(f.Notes, format.If(slices.ContainsFunc(r.Notes, explains), finding.UnlikeValues))
-	var more []string
-	if omittedRows > 0 {
-		more = append(more, format.Count(omittedRows, "more row"))
-	}
 	if shown < len(doubts) {
-		more = append(more, format.Count(len(doubts)-shown, "more warning"))
+		f.Notes = append(f.Notes, "The report has "+format.Count(len(doubts)-shown, "more warning"))
 	}
-	f.Notes = append(f.Notes, format.If(more != nil, "The report has "+finding.List(more)))
 	f.Notes = slices.DeleteFunc(f.Notes, func(text string) bool { return text == "" })
 }
 

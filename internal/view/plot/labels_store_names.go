@@ -15,7 +15,7 @@ import (
 func withNames(f chart.Figure, runs []*comparison.Run) chart.Figure {
 	names := storename.Of(runs)
 	renameNote := names.Renamer()
-	for _, texts := range []*[]string{&f.Notes, &f.Caption, &f.Missing, &f.Warnings, &f.Caveats, &f.SlideFooter} {
+	for _, texts := range []*[]string{&f.Notes, &f.Caption, &f.Missing, &f.Warnings, &f.Cautions, &f.Caveats, &f.SlideFooter} {
 		*texts = document.Map(*texts, renameNote)
 	}
 	wordings := map[string]string{}

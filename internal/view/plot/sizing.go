@@ -63,6 +63,7 @@ func sizingSlide(l *conclusion.Workload, title, shows string) chart.Figure {
 	if !s.LikeForLike() && selection.Varies(l.Runs, "promise") {
 		sides := describeUnequal(l)
 		f.Warnings = append(f.Warnings, sides)
+		f.Cautions = append(f.Cautions, sides)
 		setWording(&f, sides, asSentence(sides))
 	}
 	return f
@@ -118,6 +119,7 @@ func noteUnsteady(f *chart.Figure, s *sizing.Sizing, steps func(*sizing.Candidat
 	}
 	if doubtful != nil {
 		f.Warnings = append(f.Warnings, finding.StateUnsteady(doubtful))
+		f.Cautions = append(f.Cautions, finding.StateUnsteady(doubtful))
 	}
 	if passed != nil {
 		f.Caveats = append(f.Caveats, finding.StateUnsteady(passed))

@@ -71,8 +71,11 @@ func addCaveats(f *chart.Figure, l *conclusion.Workload, title claim, caveats []
 			case t.concern == ofInvalid:
 				line = invalidResult + line
 				invalid = appendOnce(invalid, line)
+			case t.concern < ofUnequal:
+				f.Warnings = appendOnce(f.Warnings, line)
 			case t.concern < ofDoubt:
 				f.Warnings = appendOnce(f.Warnings, line)
+				f.Cautions = appendOnce(f.Cautions, line)
 			default:
 				f.Caveats = appendOnce(f.Caveats, line)
 			}

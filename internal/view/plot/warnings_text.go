@@ -42,8 +42,8 @@ func (cl claim) topicOf(c comparison.Caveat, l *conclusion.Workload) topic {
 	if warning.UnequalPremise(c.Code) {
 		t.code = warning.UnequalGuarantees.Code
 	}
-	if warning.KindOf(c.Warning).Prominence == warning.Marked { // each explains its own remark
-		t.code += c.Message
+	if warning.KindOf(c.Warning).Prominence == warning.Marked { // one sentence covers all operations of the same stores
+		t.code += c.Strings["stores"]
 	}
 	return t
 }
@@ -95,6 +95,10 @@ func (t topic) sentence(drawn *conclusion.Workload, caveats []comparison.Caveat)
 		return condition.StateVoided(condition.Voided(drawn.Runs, caveats[0]), message) + "."
 	case kind == warning.RunsIncomplete && t.concern == ofLostRuns:
 		return describeViolations(drawn.SelectedRuns)
+	case kind == warning.NativeLock:
+		return "The recipe for " + rename(worst.Strings["others"]) + " is benchctl's queue of ephemeral sequential keys; the others are native."
+	case kind == warning.BuiltByDriver:
+		return "For " + rename(worst.Strings["stores"]) + ", the driver builds the operations that are not native from other requests."
 	case kind == warning.RunsLostNodes:
 		return "The chart omits " + format.Count(int(worst.Numbers["runs"]), "run") + " that lost a node."
 	case t.code == warning.UnequalGuarantees.Code:

@@ -103,6 +103,17 @@ func FitsFooter(pen Pen, sentences []string) bool {
 	return len(flow(pen, sentences, Width-2*pen.Margin+tolerance)) <= mostLines
 }
 
+// Overflow returns the sentences that would make the subtitle longer than a footer. The first always stays.
+func (s Slide) Overflow(pen Pen) []string {
+	marked := strings.ReplaceAll(strings.Join(s.Texts(Subject), " "), ". ", ".\n")
+	sentences := strings.Split(marked, "\n")
+	kept := len(sentences)
+	for kept > 1 && len(pen.Wrap(pen.Subtitle, strings.Join(sentences[:kept], " "), Width-2*Margin+tolerance)) > mostLines {
+		kept--
+	}
+	return sentences[kept:]
+}
+
 // warning returns the red lines. If there are so many warnings that they would displace the body, it counts the last ones.
 func (s Slide) warning(pen Pen, room vg.Length) []string {
 	all := s.Texts(Warning)
