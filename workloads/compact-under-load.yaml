@@ -3,7 +3,7 @@ version: 1
 summary: A steady rate of requests while a long history is compacted
 source: 'etcd, "Maintenance" (etcd.io/docs/v3.5/op-guide/maintenance), section history compaction'
 description: |
-  Measures how much a large compaction delays the requests that arrive during it.
+  Measures the latency of the requests that arrive during a large compaction.
   Transactions first build a history of threads x history x 50 revisions. The
   compaction starts early in a short measured phase, so that it dominates the tail
   latency. Arrivals are an open loop: run it with about 64 threads.
@@ -57,7 +57,7 @@ phases:
     faults:
       - {do: compact, at: 10%}
 answers:
-  question: How much does a compaction delay requests?
+  question: How long do requests take during a compaction?
   chart: bars
   figures: [p99, p50, max]
   phases: [compacting]

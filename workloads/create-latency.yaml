@@ -33,4 +33,4 @@ answers:
   chart: sweep
   over: threads
   values: [1, 10, 20]
-  figures: [p50, p99, p999]
+  figures: [p50, throughput, p99]

@@ -37,6 +37,6 @@ phases:
     mix: {delete: 1}
     for: $duration
 answers:
-  question: How many creates, sets and deletes does a thread get?
+  question: How fast are creates, sets and deletes?
   chart: bars
   figures: [throughput-per-thread]

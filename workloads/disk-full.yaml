@@ -4,8 +4,8 @@ summary: The leader's disk is temporarily full
 source: 'Ganesan, Alagappan, Arpaci-Dusseau, Arpaci-Dusseau, "Redundancy Does Not Imply Fault Tolerance", FAST 2017, which lets writes of single nodes fail'
 description: |
   Tests whether one full disk stops a cluster whose other nodes have free space. The
-  node's files cannot grow. Stores that preallocate notice late, and others exit
-  immediately. A node that exited is restarted when space is available again.
+  node's files cannot grow. A store notices that only once it has used up the space that it
+  preallocated, so the values are large. A node that exited is restarted when space is available again.
 nodes: 3
 params:
   lasts:
@@ -15,10 +15,10 @@ params:
     default: 50
     help: percentage of reads; the rest are sets
   keys:
-    default: 1000
+    default: 100
     help: number of shared keys
   size:
-    default: 100
+    default: 65536
     help: value size in bytes
   duration:
     default: 20s

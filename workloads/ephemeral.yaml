@@ -3,10 +3,9 @@ version: 2
 summary: Each thread creates and deletes ephemeral keys
 source: the comparison "Zookeeper vs Etcd" (about 2014), which names ephemeral nodes as what distinguishes the stores
 description: |
-  Measures the overhead of tying a key to a session: compare it with the create and
-  delete phases of create-set-delete. etcd attaches the key to a lease, and ZooKeeper
-  uses an ephemeral znode. Each thread has one session, so the number of keys per
-  session grows with the duration.
+  Measures how fast keys that are tied to a session are created and deleted. etcd attaches
+  the key to a lease, and ZooKeeper uses an ephemeral znode. Each thread has one session,
+  so the number of keys per session grows with the duration.
 params:
   size:
     default: 100

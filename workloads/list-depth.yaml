@@ -14,7 +14,7 @@ params:
     help: keys in the tree
   depth:
     default: 1
-    help: directory levels in the key tree
+    help: directory levels (1,000, 100 and 10 keys in a list by default)
   fan-out:
     default: 10
     help: subdirectories per directory
@@ -48,7 +48,7 @@ phases:
     mix: {list: 1}
     for: $duration
 answers:
-  question: How fast is a directory of a given size listed?
+  question: How much faster is a list in a deeper tree with smaller directories?
   chart: sweep
   over: depth
   values: [0, 1, 2]

@@ -8,7 +8,7 @@ description: |
 params:
   listers:
     default: 2
-    help: threads that read all large keys again and again; may be 0
+    help: threads that read all large keys again and again
   keys:
     default: 5000
     help: large keys, of 1,652 bytes each

@@ -3,9 +3,9 @@ version: 2
 summary: A majority of the nodes is killed simultaneously and later restarted
 source: 'etcd, "Failure modes" (etcd.io/docs/v3.5/op-guide/failures), section majority failure'
 description: |
-  Measures how a store behaves without a quorum, and how soon it accepts writes once a
-  majority is back. No write can succeed in between. Whether reads succeed depends on
-  their consistency level (--reads). As in every run, benchctl verifies that
+  Measures how a store behaves without a quorum, and how long it accepts no write. The
+  outage includes the time for which the nodes are down. Whether reads succeed depends
+  on their consistency level (--reads). As in every run, benchctl verifies that
   acknowledged writes survive.
 params:
   down:
@@ -47,7 +47,7 @@ phases:
     faults:
       - {do: kill, to: majority, at: 25%, for: $down}
 answers:
-  question: How soon do writes resume after a lost majority?
+  question: How long do writes stop when a majority is down for a while?
   chart: timeline
   figures: [outage, recovery, throughput, p99]
   phases: [load]

@@ -3,10 +3,11 @@ version: 3
 summary: The largest minority is partitioned from the other nodes; clients can reach all nodes
 source: 'Jepsen (github.com/jepsen-io/jepsen), whose nemesis partition-random-halves cuts the links between two halves of the nodes'
 description: |
-  The cluster splits in two, with clients on both sides. Clients of the minority cannot
-  write, and must detect this and switch to another node. Whether they can read, and how
-  stale the data is, depends on the consistency level (--reads). The nodes run in an
-  emulated network on this machine (docs/guides/hardware.md).
+  The cluster splits in two, with clients on both sides. The leader stays with the
+  majority; partition-leader cuts it off instead. Clients of the minority cannot write,
+  and must detect this and switch to another node. Whether they can read, and how stale
+  the data is, depends on the consistency level (--reads). The nodes run in an emulated
+  network on this machine (docs/guides/hardware.md).
 nodes: 3
 params:
   lasts:
@@ -46,7 +47,7 @@ phases:
     mix: {get: $reads, set: rest}
     for: $duration
     faults:
-      - {do: partition, to: minority, from: nodes, at: 25%, for: $lasts}
+      - {do: partition, to: followers, from: nodes, at: 25%, for: $lasts}
 answers:
   question: What do clients notice when a minority is cut off?
   chart: timeline

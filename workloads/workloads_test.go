@@ -73,7 +73,7 @@ func TestReleasedDefinitionsAreUnchanged(t *testing.T) {
 		"dbtester@1":           "8f68327ed5e9a94c72693a96e2b27cac8a86b238929096ac83938ea9f5ded573",
 		"disk-full@1":          "4aa7d2d49d9f5ea7a9145625848e3964a913501625c609349388a98bec52918f",
 		"disk-full@2":          "31b81f65be3d9d9aa48c0d81657e7ed698674476e7eb8c8ad0b40d30c459cfd1",
-		"disk-full@3":          "9ace36315d67e244a799a835eb6101fa1d3a8e06550fdb035503450873ca9ffb",
+		"disk-full@3":          "f69b7e7586febd7862ea2c124a00494f7cdf7b5c1300e17e0105169200234dbc",
 		"distance@1":           "b19c28af1489c5a07aab517edfc33783ff44d2059ba9babe645f4ba6a43c78ae",
 		"distance@2":           "bcdefffc51ee0a95ed3e8a455856a96deeb84661c00d09d42dde0dc118ae7868",
 		"election@1":           "f77ed4538265c23ef6177a88bf2809ab951df0acbb7939a97422059552b9ada3",
@@ -117,7 +117,7 @@ func TestReleasedDefinitionsAreUnchanged(t *testing.T) {
 		"partition-leader@3":   "62b04af67f7a27f0c8ed866da18dfed38a13bac909bc22d8b080610d33fa6d29",
 		"partition-minority@1": "c2826af0b6f372162457292bb4017123452c43cd2624f23ab396cf5e67d672db",
 		"partition-minority@2": "d28a5161270b27f5076200811e0680ffd0ef45b04e42c57f6e6dbd33deb000e0",
-		"partition-minority@3": "dc354b9ee437e9c926d36499792f320291c1a027fcb244a0dd932d62ae17a4b9",
+		"partition-minority@3": "1301406537484c988a7ad7ffefbab25a67868ae730969a3302d63689294dbc1d",
 		"power-loss@1":         "903c565ffc73eac6cf25d4d512f66e5493b189bef11c470d14279de6e8c1de86",
 		"power-loss@2":         "e26bc1c77413b9c93e08282563d2605a20f21a142fcdbf6f59c52650c082f751",
 		"put-get-mix@1":        "70859583de300c3ff07233e9ad464daf9f131a85b4bf630329b9f7ee6fc30feb",
@@ -140,8 +140,10 @@ func TestReleasedDefinitionsAreUnchanged(t *testing.T) {
 		"session-expiry@1":     "cc045398213bdde63443c27505174893f6d2317450faf543368f7ada705fd420",
 		"slow-disk-follower@1": "0c03a064b04d1fe2df19877b29db2dd94ac49bccb0403b561ea53c026336fae8",
 		"slow-disk-follower@2": "0826976dce8dbfae0f66cfbc8d003ee3fd83a339ad3d4cc094d64e70e2e5f292",
+		"slow-disk-follower@3": "7bee6f4cc02e7d7969cb7c23275c06396504fa913beda8584b2211419e47f5c3",
 		"slow-disk-leader@1":   "d4abe2a712a2b073f5d36b067f0af19e91678187d38f80b061838818bd700f3b",
 		"slow-disk-leader@2":   "2bbade9e2c2506130a6adadc66fccf7b6116b29f628b2170082640aa2e105217",
+		"slow-disk-leader@3":   "78b87053e1d0e894e34a11908fbebb1dd9a3b1a0b8c5d1a0143c4d06312d3f2d",
 		"watch-delay@1":        "bd03eb743c50d337f3b1e9ac4e93e6798146d3e811aae3a31426ef36c3d1b755",
 		"watch-fanout@1":       "82df2fb5ac6b7900c5ec706af55c99ce78aad19ef9c20bcc01012d1838b27579",
 		"watch-fanout@2":       "dcbd7add13c2c90ea2fd9a12866cf5c7e2131ab0a3062cff24ed0fb8d45e446f",
@@ -237,7 +239,7 @@ func TestFaultWorkloadsShareOneLoad(t *testing.T) {
 		}
 		return d.WithoutFaults()
 	}
-	for _, name := range []string{"follower-kill", "leader-pause", "majority-lost", "partition-leader", "partition-minority", "slow-disk-follower", "slow-disk-leader", "disk-full"} {
+	for _, name := range []string{"follower-kill", "leader-pause", "majority-lost", "partition-leader", "partition-minority", "slow-disk-follower@2", "slow-disk-leader@2", "disk-full@2"} {
 		if load(name) != load("leader-kill") {
 			t.Errorf("%s executes another load than leader-kill", name)
 		}

@@ -42,7 +42,7 @@ func (r *Run) NeededLeader(f record.Fault) bool {
 	whom, _, _ := strings.Cut(f.Target, ":")
 	switch load.Target(whom) {
 	case load.ToLeader:
-	case load.ToFollower, load.ToMajority, load.ToAll:
+	case load.ToFollower, load.ToFollowers, load.ToMajority, load.ToAll:
 		return false
 	default:
 		if 2*len(f.Nodes) >= r.Nodes || min(down, outage) < time.Second {

@@ -75,7 +75,7 @@ func whyNotInjectable(r experiment.Run, f load.Fault, plugin protocol.Descriptio
 		return "the cluster is external: remove the endpoints so that benchctl starts the nodes, or remove the fault"
 	case needs.Disk && !r.Here():
 		return "disk faults need nodes on this machine: remove the node hosts or the fault"
-	case setup.External && (f.To == load.ToLeader || f.To == load.ToFollower):
+	case setup.External && f.To.ByRole():
 		return "the leader of an external cluster is unknown: use the target \"any\" or an endpoint number"
 	case needs.Links && !r.Networked():
 		return fmt.Sprintf("benchctl does not control the network of nodes on %s: remove the node hosts or the fault", strings.Join(r.NodeHosts, ", "))
@@ -101,7 +101,7 @@ func whyNotInjectable(r experiment.Run, f load.Fault, plugin protocol.Descriptio
 // whyNotOnNodes returns why a fault cannot be injected into the nodes of a cluster, or "" if it can be.
 // If the leader is unknown, the text ends in `retarget`.
 func whyNotOnNodes(f load.Fault, nodes []driver.Node, plugin protocol.Description, retarget string) string {
-	asks := len(nodes) > 1 && (f.To == load.ToLeader || f.To == load.ToFollower)
+	asks := len(nodes) > 1 && f.To.ByRole()
 	if lacks := lacksLeader(nodes, plugin); asks && lacks != "" {
 		return "the plugin cannot identify the leader (" + lacks + ")" + retarget
 	}

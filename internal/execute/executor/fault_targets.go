@@ -9,7 +9,7 @@ import (
 
 // looksUpLeader reports whether a fault's target among the nodes depends on their roles.
 func looksUpLeader(fault load.Fault, nodes []string) bool {
-	return len(nodes) > 1 && (fault.To == load.ToLeader || fault.To == load.ToFollower)
+	return len(nodes) > 1 && fault.To.ByRole()
 }
 
 // choose picks the target nodes of a fault and marks them as faulty. If no node can be
@@ -31,7 +31,7 @@ func (f *faults) choose(fault load.Fault, names []string, leader string, order [
 		from = []string{names[before%len(names)]}
 	default:
 		for _, i := range order {
-			if fault.To != load.ToFollower || names[i] != leader {
+			if !fault.To.SparesLeader() || names[i] != leader {
 				from = append(from, names[i])
 			}
 		}

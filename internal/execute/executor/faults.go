@@ -242,6 +242,7 @@ func (f *faults) lift(stage load.Stage, fault load.Fault, r record.Fault, end fu
 		return r
 	case err != nil:
 		f.warn(warning.FaultNodesLost.New(warning.String("fault", fault.String()), warning.Detail(err.Error())))
+	case fault.At == 0 && stage.For > 0 && fault.For == stage.For: // it is meant to end with the phase
 	case early:
 		f.warn(warning.FaultCutShort.New(warning.String("fault", fault.String())))
 	case f.coming.Err() != nil && !stage.Failover:

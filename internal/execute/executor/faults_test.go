@@ -111,6 +111,10 @@ func TestFaults(t *testing.T) {
 			want:     "9s to 10.1s kill node-2",
 			warnings: "kill node 2 at 9s for 5s was still active when the phase ended, and was undone early",
 		},
+		"one that fills its phase": {
+			faults: "{do: pause, to: 2, at: 0s, for: 100%}",
+			want:   "0s to 10s pause node-2",
+		},
 		"a pause that lasts longer than its phase": {
 			faults:   "{do: pause, to: 2, at: 9s, for: 5s}",
 			want:     "9s to 10s pause node-2",
@@ -120,6 +124,11 @@ func TestFaults(t *testing.T) {
 			faults:  "{do: kill, to: leader, at: 1s}",
 			happens: func(c *fakeCluster) { c.elect("", 0); c.elect("node-3", 3995*time.Millisecond) },
 			want:    "4s to 4.1s kill node-3",
+		},
+		"a minority of followers": {
+			faults:  "{do: kill, to: 1, at: 1s}, {do: kill, to: 2, at: 2s, for: 5s}, {do: kill, to: followers, at: 3s}",
+			happens: func(c *fakeCluster) { c.elect("node-3", 0) },
+			want:    "1s to 1.1s kill node-1; 2s to 7.1s kill node-2; 3s to 3.1s kill node-1",
 		},
 		"nobody leads": {
 			faults:   "{do: kill, to: leader, at: 1s}",

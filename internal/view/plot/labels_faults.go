@@ -35,13 +35,14 @@ var actionPhrases = map[load.Action]string{
 }
 
 var targetPhrases = map[load.Target]string{
-	load.ToLeader:   "the leader",
-	load.ToFollower: "a follower",
-	load.ToAny:      "a node",
-	load.ToAll:      "all nodes",
-	load.ToMajority: "a majority",
-	load.ToMinority: "a minority",
-	load.ToEach:     "each node in turn",
+	load.ToLeader:    "the leader",
+	load.ToFollower:  "a follower",
+	load.ToFollowers: "a minority of followers",
+	load.ToAny:       "a node",
+	load.ToAll:       "all nodes",
+	load.ToMajority:  "a majority",
+	load.ToMinority:  "a minority",
+	load.ToEach:      "each node in turn",
 }
 
 // describeFault turns ACTION:TARGET into words such as "killing the leader".
@@ -50,6 +51,7 @@ func describeFault(name string) string {
 		return "the fault"
 	}
 	action, target, _ := strings.Cut(name, ":")
+	target, _, _ = strings.Cut(target, ":") // the rest says which links a network fault affects
 	words, known := actionPhrases[load.Action(action)]
 	if !known {
 		return name

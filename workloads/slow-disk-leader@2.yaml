@@ -1,0 +1,55 @@
+name: slow-disk-leader
+version: 2
+summary: The leader's disk is temporarily slow
+source: 'Do, Hao, Leesatapornwongsa, Patana-anake, Gunawi, "Limplock: Understanding the Impact of Limpware on Scale-Out Cloud Systems", SoCC 2013, which slows disks and links of ZooKeeper among others'
+description: |
+  Measures the impact of a slow but working disk on the leader, where it matters most. A
+  write is acknowledged once a majority has it, but some leaders also wait for their own
+  disk. slow-disk-follower injects the same fault into a follower.
+params:
+  by:
+    default: 100ms
+    help: latency added to each fsync
+  lasts:
+    default: 25%
+    help: how long the disk is slow, such as 5s, or a percentage of the duration
+  reads:
+    default: 50
+    help: percentage of reads; the rest are sets
+  keys:
+    default: 1000
+    help: number of shared keys
+  size:
+    default: 100
+    help: value size in bytes
+  duration:
+    default: 20s
+    help: how long the mix is measured; the fault is injected after a quarter of it
+  warmup:
+    default: auto
+    help: how long the mix runs before the measurement
+keys:
+  space: shared
+  choose: uniform
+  count: $keys
+values:
+  size: $size
+phases:
+  - name: fill
+    warmup: true
+    mix: {create: 1}
+    fill: true
+  - name: warm-up
+    warmup: true
+    mix: {get: $reads, set: rest}
+    for: $warmup
+  - name: load
+    mix: {get: $reads, set: rest}
+    for: $duration
+    faults:
+      - {do: slow-disk, by: $by, to: leader, at: 25%, for: $lasts}
+answers:
+  question: Does a slow disk on the leader hold up the writes?
+  chart: timeline
+  figures: [outage, recovery, throughput, p99]
+  phases: [load]
