@@ -53,6 +53,28 @@ type Fault struct {
 // LacksFailover reports whether the outage has no estimate because the store did not fail over. f may be nil.
 func (f *Fault) LacksFailover() bool { return f != nil && f.NoFailover > 0 && f.Outage.N == 0 }
 
+// HasNoOutage reports whether writes went on after each of the faults. f may be nil.
+func (f *Fault) HasNoOutage() bool {
+	return f != nil && f.Outage.N > 0 && f.Silent == 0 && !slices.ContainsFunc(f.All, metric.StoppedWrites)
+}
+
+// Repeated reports whether a run had this fault several times, so that its outage is their median. f may be nil.
+func (f *Fault) Repeated() bool { return f != nil && f.Faults > f.Runs }
+
+// Longest returns the longest outage of all runs. It is empty if one did not end.
+func (f *Fault) Longest() stats.Estimate {
+	var longest time.Duration
+	for _, one := range f.All {
+		longest = max(longest, one.Recovery.Outage)
+	}
+	if f.Silent > 0 || len(f.All) == 0 {
+		return stats.Estimate{}
+	}
+	e := stats.Summarize([]float64{float64(longest)})
+	e.N = f.Runs
+	return e
+}
+
 // FaultName returns a fault's action and target as on the command line, such as kill:leader.
 func FaultName(f record.Fault) string {
 	if f.Target == "" {
@@ -313,7 +335,8 @@ func warnUnrecovered(l *Workload) (caveats []Caveat) {
 				cases = append(cases, Affected{Series: s.Name, Phase: f.Phase, Op: f.Fault})
 			}
 		}
-		if len(cases) == 0 || lack.kind == warning.NotRecovered && l.AboutAnomalies() { // such a workload leaves no time to recover
+		// A workload that asks about something else leaves no time to recover.
+		if len(cases) == 0 || lack.kind == warning.NotRecovered && !l.AboutOutages() && !l.Answers.Has(workload.FigureRecovery) {
 			continue
 		}
 		w := lack.kind.New(warning.Phase(worst.Phase), warning.String("fault", worst.Fault), warning.Int("times", lack.of(worst)),

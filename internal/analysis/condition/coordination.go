@@ -1,6 +1,7 @@
 package condition
 
 import (
+	"maps"
 	"math"
 	"slices"
 	"time"
@@ -75,6 +76,7 @@ func describeCoordination(l *conclusion.Workload, all loads) string {
 	stored := all.count("key", func(l *load.Load, _ load.Phase) int { return l.Keys.Count })
 	listed := all.count("key", listedKeys)
 	return format.JoinNames(
+		describeScale(l),
 		all.count("active thread", activeThreads),
 		all.count("watcher", watchers),
 		all.count("lock", locks),
@@ -82,8 +84,34 @@ func describeCoordination(l *conclusion.Workload, all loads) string {
 		describeLockStorage(l),
 		all.count("live client", func(_ *load.Load, p load.Phase) int { return p.LiveClients }),
 		format.If(listed != "" && !l.AboutSizing(), "lists of about "+listed),
-		format.If(l.Answers.Has(metric.DiskSize), stored),
+		format.If(l.Answers.Has(metric.DiskSize), stored+all.common(describeDataSize)),
+		describeSessionTimeout(l),
 	)
+}
+
+// describeScale states the parameters that size a simulated system, such as the nodes of a Kubernetes cluster.
+func describeScale(l *conclusion.Workload) string {
+	var texts []string
+	for _, name := range slices.Sorted(maps.Keys(l.Runs[0].Params)) {
+		key := selection.ParamPrefix + name
+		n, scaled := l.OnScale(key, l.Runs[0].Params[name])
+		if scaled && !selection.Varies(l.Runs, key) && !l.AboutSizing() && l.Definition.ParamScale(name) != name {
+			texts = append(texts, "a simulated "+name+" of "+format.Exact(n)+" "+l.Definition.ParamScale(name))
+		}
+	}
+	return format.JoinNames(texts...)
+}
+
+func describeDataSize(l *load.Load) string {
+	return format.If(l.Keys.Count > 0, " with "+format.Size(int64(l.Keys.Count)*int64(l.Values.Size)))
+}
+
+// describeSessionTimeout states the timeout that decides the results, if all runs have the same.
+func describeSessionTimeout(l *conclusion.Workload) string {
+	timeoutOf := func(r *comparison.Run) time.Duration { return r.Premise(l.Primary(), l.Parts...).Timeout }
+	timeout := timeoutOf(l.Runs[0])
+	differs := slices.ContainsFunc(l.Runs, func(r *comparison.Run) bool { return timeoutOf(r) != timeout })
+	return format.If(timeout > 0 && !differs, "a session timeout of "+format.ExactDuration(timeout))
 }
 
 func describeHold(l *load.Load) string {

@@ -152,7 +152,7 @@ type Cell struct {
 	AtCeiling bool `json:"at_ceiling,omitempty"`
 	// Widened is set if the interval also allows for a gate's other results and its repeated looks.
 	Widened bool `json:"widened,omitempty"`
-	// NoLead says why neither side leads, whatever the difference is: "timeout", "no failover", "never came back",
+	// NoLead says why neither side leads, whatever the difference is: "timeout", "no failover", "no outage", "never came back",
 	// "mostly failed" or "over 1 % failed".
 	NoLead string `json:"no_lead,omitempty"`
 

@@ -64,17 +64,20 @@ func flawOf(m comparison.Metric, rows []*comparison.Row) finding.Flaw {
 	return ""
 }
 
-// flawOfFault recognizes an outage that is benchctl's timeout, and a recovery that ended with it.
+// flawOfFault recognizes an outage that is benchctl's timeout, a recovery that ended with it, and faults without an outage.
 func flawOfFault(m comparison.Metric, rows []*comparison.Row) finding.Flaw {
 	f := comparison.FaultOf(rows[0].Part(), comparison.RunsOf(rows))
 	if m.Name == string(workload.FigureOutage) && f.OutageIsTimeout || m.Name == string(workload.FigureRecovery) && f.RecoveryIsTimeout() {
 		return finding.Timeout
 	}
+	if m.Definition().Actions == nil && f.HasNoOutage() {
+		return finding.NoOutage
+	}
 	return ""
 }
 
 // decidingFlaw returns the flaw that withholds the lead between a baseline and a side, which differs from it by `effect`. A timeout or a missing
-// failover does so on either side. The other flaws do so only on the side that is ahead, because they can flatter a value but never
+// failover does so on either side, and a missing outage only on both. The other flaws do so only on the side that is ahead, because they can flatter a value but never
 // explain a loss away.
 func decidingFlaw(m comparison.Metric, baseline, side standing, effect float64) finding.Flaw {
 	switch {
@@ -82,6 +85,8 @@ func decidingFlaw(m comparison.Metric, baseline, side standing, effect float64) 
 		return finding.Timeout
 	case baseline.flaw == finding.NotReplaced, side.flaw == finding.NotReplaced:
 		return finding.NotReplaced
+	case (baseline.flaw == finding.NoOutage) != (side.flaw == finding.NoOutage):
+		return ""
 	case effect == 0:
 		return cmp.Or(baseline.flaw, side.flaw)
 	case effect > 0 == (m.Better == metric.Higher):

@@ -121,6 +121,8 @@ func (w writer) stateFinding(f Finding) string {
 	switch {
 	case f.Outcome == Differs:
 		return w.stateLead(f)
+	case f.Outcome == Inconclusive && !f.atCeiling() && flaw(f.Cases...) != "":
+		return "there is no lead" + format.If(!w.plain, " between "+names) + " (" + flawReasons[flaw(f.Cases...)] + ")"
 	case f.Outcome == Inconclusive:
 		return w.obstacle(f) + format.If(!w.plain, " between "+names)
 	case f.Outcome == NotTested && w.plain:
@@ -212,9 +214,6 @@ func (w writer) stateVersions(cases []Case) string {
 func (w writer) obstacle(f Finding) string {
 	if f.atCeiling() {
 		return "the search's ceiling is too low to decide"
-	}
-	if flaw(f.Cases...) != "" {
-		return "there is " + flaw(f.Cases...).NoLead()
 	}
 	var runs []int // of the sides whose ratio has no confidence interval
 	for _, r := range f.Cases {

@@ -30,7 +30,18 @@ const (
 	NotReplaced  Flaw = NoFailoverCell    // the side's value depends on how long benchctl held a fault
 	MostlyFailed Flaw = "mostly failed"   // at least half of the side's requests failed
 	ManyFailed   Flaw = "over 1 % failed" // the side's latency omits many failed requests, and a larger share than its rival's
+	NoOutage     Flaw = "no outage"       // the value is an ordinary pause between writes, because the fault did not stop them
 )
+
+// flawReasons word each flaw for a sentence, which has more room than a cell.
+var flawReasons = map[Flaw]string{
+	Timeout:      "an outage reflects benchctl's timeout",
+	NeverBack:    "a side never came back",
+	NotReplaced:  "a side did not fail over",
+	MostlyFailed: "a side's requests mostly failed",
+	ManyFailed:   "over 1 % failed on the faster side",
+	NoOutage:     "the fault did not stop the writes",
+}
 
 // Ratio says how many times worse a side is than another. A value of 2 means half the
 // throughput, or twice the latency. A value below 1 means that the side is ahead.

@@ -74,7 +74,7 @@ type Summary struct {
 	Unlike      string     // the result of [Summary.Obstacle]
 	Conditions  Conditions // of the primary results
 	MakesFair   bool       // the advised command makes the sides like for like
-	Lengthens   bool       // the advised command measures longer phases
+	Lengthens   bool       // the advised command has longer phases or warm-ups
 }
 
 // Claim is the main finding: [Setups] or [Results].

@@ -54,7 +54,8 @@ func StateTarget(scope string, m metric.Metric, limit float64, orEqual bool) str
 	case metric.PerSecond:
 		value += "/s"
 	}
-	return join(" ", strings.Trim(scope, "*/"), m.Name, sign, value)
+	words := slices.Compact([]string{strings.Trim(scope, "*/"), m.Name, sign, value})
+	return join(" ", words...)
 }
 
 // outcome returns the candidate's worst status, and the targets that have it. A target without a
@@ -151,8 +152,8 @@ var targetVerbs = []struct {
 	{judge.TargetNotJudged, [2]string{"is not judged", "are not judged"}, "against "},
 }
 
-// Sentences says who meets all targets and who does not, and then under which conditions. The first is short.
-func (t Targets) Sentences() (sentences []string) {
+// clauses says who meets all targets and who does not.
+func (t Targets) clauses() (sentences []string) {
 	var last []string
 	for _, v := range targetVerbs {
 		groups := t.groups(v.status)
@@ -168,6 +169,22 @@ func (t Targets) Sentences() (sentences []string) {
 			sentences = append(sentences, "Further setups "+v.verbs[1]+" "+v.before+"targets too.")
 		}
 	}
+	return sentences
+}
+
+// Titles returns the ways to state the finding about all candidates in one line, the most specific first.
+func (t Targets) Titles() []string {
+	if len(t.Candidates) == 0 {
+		return nil
+	}
+	all := strings.ReplaceAll(strings.Join(t.clauses(), " "), ". ", "; ")
+	counted := format.If(t.count(judge.TargetNotJudged) == 0, t.statePlainly()) // a count would read as if the others had missed
+	return nonEmpty(strings.TrimSuffix(all, "."), strings.TrimSuffix(counted, "."))
+}
+
+// Sentences says who meets all targets and who does not, and then under which conditions. The first is short.
+func (t Targets) Sentences() []string {
+	sentences := t.clauses()
 	if len(sentences) == 0 {
 		return nil
 	}

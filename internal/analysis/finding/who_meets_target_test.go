@@ -48,6 +48,18 @@ func TestTargetSentences(t *testing.T) {
 	}
 }
 
+func TestATitleAboutTargetsCoversEveryStore(t *testing.T) {
+	for candidates, want := range map[string][]string{
+		"e/3/8/+ z/3/8/-": {"e meets A; z misses it", "1 of 2 setups meets the target"},
+		"e/3/8/+ z/3/8/?": {"e meets A; z is not judged"},
+	} {
+		got := candidatesOf(candidates).Titles()
+		if !slices.Equal(got, want) {
+			t.Errorf("%s: got %q, want %q", candidates, got, want)
+		}
+	}
+}
+
 func TestAStoreIsNamedOnlyWithItsOwnStatuses(t *testing.T) {
 	random := rand.New(rand.NewPCG(1, 2))
 	verbs := map[string]string{"+": " meet", "-": " miss", "?": " not judged"}

@@ -49,7 +49,7 @@ func (s *Summary) Advice() string {
 	case s.RepeatsNeeded == 0 && s.lacksClusters() && s.Command == "":
 		return "To settle it, run the experiment without reusing clusters."
 	case s.RepeatsNeeded == 0 && s.lacksClusters():
-		return "To settle it, run the experiment without reusing clusters" + format.If(s.Findings.Lengthens, ", and with longer phases") + ":"
+		return "To settle it, run the experiment without reusing clusters" + format.If(s.Findings.Lengthens, ", and with longer runs") + ":"
 	case !s.needsAdvice():
 		return ""
 	case s.RepeatsNeeded > practicalRepeats:

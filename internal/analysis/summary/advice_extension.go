@@ -53,6 +53,6 @@ func (s *Summary) adviceToRepeat() string {
 	if s.extendTo > 0 {
 		return text + "Extending this experiment to about " + format.Count(s.extendTo, "repeat") + " should settle it:"
 	}
-	longer := format.If(s.Findings.Lengthens, "longer phases and ")
+	longer := format.If(s.Findings.Lengthens, "longer runs and ")
 	return text + "A new experiment with " + longer + "about " + format.Count(s.RepeatsNeeded, "repeat") + " in total should settle it:"
 }

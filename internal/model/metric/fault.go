@@ -108,7 +108,8 @@ func Recovery(f record.Fault) (ns float64, over bool) {
 	return float64(back), true
 }
 
-// StoppedWrites reports whether a fault's outage stands out from the usual pauses between writes.
+// StoppedWrites reports whether a fault's outage stands out from the usual pauses between writes, and
+// lasts longer than a usual heartbeat interval.
 func StoppedWrites(f record.Fault) bool {
-	return f.Recovery != nil && f.Recovery.Outage > max(2*f.Recovery.OutageBefore, 50*time.Millisecond)
+	return f.Recovery != nil && f.Recovery.Outage > max(2*f.Recovery.OutageBefore, 100*time.Millisecond)
 }

@@ -13,8 +13,9 @@ type FaultCourse struct {
 	Begin, Width time.Duration // of the first column; one column begins with the fault
 	Rates        []float64     // per second, by column
 	Faults       []time.Duration
-	Outages      []Stretch // of the faults that [StoppedWrites]
-	Waited       bool      // the load was still waiting for replies long after a probe had written
+	Ends         []time.Duration // of the faults that were lifted
+	Outages      []Stretch       // of the faults that [StoppedWrites]
+	Waited       bool            // the load was still waiting for replies long after a probe had written
 }
 
 // Stretch is a range of time.
@@ -43,6 +44,9 @@ func NewFaultCourse(phase record.Phase, faults []record.Fault, acks []time.Durat
 		}
 		until = max(until, f.Injected)
 		c.Faults = append(c.Faults, f.Injected-zero)
+		if f.Lifted > 0 {
+			c.Ends = append(c.Ends, f.Lifted-zero)
+		}
 		if !StoppedWrites(f) {
 			continue
 		}

@@ -75,7 +75,7 @@ var (
 		Remedy:     "To measure the phase, choose a store and a setup that support its faults.",
 	})
 	WatchEventsMissed = define(Kind{
-		Code: "watch-events-missed", Scope: run, Severity: caution, Rank: "missed",
+		Code: "watch-events-missed", Scope: run, Severity: caution, Rank: "missed", Prominence: Essential,
 		Template: "the store reported that watchers missed {missed}",
 		Meaning:  "The store told watchers that it had dropped or compacted changes before it could deliver them.",
 		Effect:   "Watch delays cover only the events that arrived.",

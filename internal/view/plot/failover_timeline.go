@@ -39,6 +39,7 @@ func faultTimeline(b *briefing, f *chart.Figure) error {
 		b.explain(f, figures, nil)
 		return nil
 	}
+	figures = append(figures, leadingPeriods(b.l)...)
 	f.Series = legend(b.shown)
 	axis := &chart.Axis{Unit: chart.Count}
 	var waiting []string
@@ -81,6 +82,9 @@ func (b *briefing) faultStrip(series int, c metric.FaultCourse, figures []worklo
 	for _, at := range c.Faults {
 		faults.X = append(faults.X, chart.Rule{At: at.Seconds()})
 	}
+	if len(c.Faults) == 1 && len(c.Ends) == 1 {
+		faults.X = append(faults.X, chart.Rule{At: c.Ends[0].Seconds(), Label: "fault ends"})
+	}
 	s := b.shown.Series[series]
 	name := storename.Label(legend(b.shown)[series].Words[0])
 	p := chart.Panel{Title: name + ": " + b.stateImpact(s, c.Phase, figures), Set: string(b.about), X: axis, Marks: []chart.Mark{outages, faults, line}}
@@ -98,9 +102,14 @@ func (b *briefing) stateImpact(s *comparison.Series, phase string, figures []wor
 	for _, part := range faults {
 		var values []string
 		for _, of := range figures {
-			e, remark := costOf(of).bar(s.Fault(part))
+			fault := s.Fault(part)
+			e, remark := costOf(of).bar(fault)
 			switch name := metric.Of(of).Label; {
 			case part.Phase != phase || e.N == 0:
+			case of == workload.FigureOutage && fault.HasNoOutage():
+				values = append(values, "no outage")
+			case of == workload.FigureOutage && fault.Repeated() && fault.Silent == 0:
+				values = append(values, "outages of up to "+formatNanoseconds(fault.Longest().Value))
 			case isFinite(e):
 				values = append(values, joinWords(name+" of "+format.If(e.AtLeast, "at least ")+formatNanoseconds(e.Value), remark))
 			default:

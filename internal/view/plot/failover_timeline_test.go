@@ -19,6 +19,8 @@ func TestFailoverShadesTheArchivedOutageAndFallsBackToBars(t *testing.T) {
 		t.Fatalf("an outage of %s is drawn as %s", outage, shownBy(f))
 	}
 	o.agree("the length of the band", bands[0].To-bands[0].From, outage.Seconds(), 0.05)
+	lifted := time.Duration(o.column("select lifted_ns - injected_ns from faults where run_id = 7")[0])
+	o.agree("the end of the fault", marksOfType[chart.Rules](f.Panels[0])[0].X[1].At, lifted.Seconds(), 0.001)
 	var inside, outside float64
 	for _, p := range marksOfType[chart.Curves](f.Panels[0])[0].Series[0] {
 		if p.X < 0 {

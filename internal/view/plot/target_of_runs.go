@@ -33,8 +33,8 @@ func targetsOfRuns(l *conclusion.Workload, _ Options) (chart.Figure, error) {
 	rows := setupRowsOf(l)
 	f.Series = rows.stores
 	found := targetcheck.FindingOf(l.Details.Targets)
-	if sentences := found.Sentences(); sentences != nil && mayConclude(l) {
-		f.Title = slideTitle(l, strings.TrimSuffix(sentences[0], "."), f.Title)
+	if mayConclude(l) {
+		f.Title = slideTitle(l, append(found.Titles(), f.Title)...)
 	}
 	for _, name := range found.Names {
 		results := slices.DeleteFunc(slices.Clone(l.Details.Targets), func(r comparison.TargetResult) bool { return r.Required != name })
@@ -55,7 +55,7 @@ func targetsOfRuns(l *conclusion.Workload, _ Options) (chart.Figure, error) {
 			Title:  name,
 			Groups: rows.names,
 			Y:      barScale(sizing.CapacityMeasure{Unit: results[0].Unit, Limit: &limit}, bars.Estimates),
-			Marks:  []chart.Mark{bars, chart.Target{At: limit, Label: targetLabel + name, Short: "target"}},
+			Marks:  []chart.Mark{bars, chart.Target{At: limit, Label: strings.TrimSpace(targetLabel)}},
 		})
 		for _, r := range results {
 			drawn := slices.ContainsFunc(l.Series, func(s *comparison.Series) bool { return isResultOf(r, s) })

@@ -263,7 +263,7 @@ func (b *Builder) nextSteps(grids []*Grid) (steps []answer.Command) {
 		if len(steps) == 0 && s.Advice() != "" && isUseful && g.Sides != nil && (g.isSummarized() || !ranksAxis(s)) {
 			steps = append(steps, command(s.Advice(), s.Command))
 			if !g.shown.tested && s.LikeForLike() && !s.Findings.MakesFair && !b.detailed() {
-				steps[0].Label = "For a verdict" + format.If(s.Findings.Lengthens, ", with longer phases") + ":"
+				steps[0].Label = "For a verdict" + format.If(s.Findings.Lengthens, ", with longer runs") + ":"
 			}
 		}
 		for _, suggestion := range s.Suggestions {

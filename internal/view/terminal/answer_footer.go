@@ -159,6 +159,10 @@ func (g *Grid) legends(tables []answer.Table) (legends []string) {
 			legend = "the sustained rate is the highest that met " + cmp.Or(g.Bound, "the latency target")
 		case f == workload.FigureOutage:
 			legend = Paragraph(append([]string{"an outage is the longest time without an acknowledged write"}, g.FailureDetection()...)...)
+		case m.Name == longestOutage.Name:
+			legend = "a fault that repeats within a run counts with its median"
+		case m.Name == threadOutage.Name && g.Sides != nil:
+			legend = "the thread outage is that of the thread that waited longest"
 		case f == workload.FigureRecovery && g.detailed:
 			legend = finding.RecoveryLegend
 		case f == workload.FigureMax && g.Compared > len(g.Series):

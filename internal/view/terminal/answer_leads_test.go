@@ -1,6 +1,7 @@
 package terminal
 
 import (
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -57,6 +58,7 @@ func TestALeadNeedsTwoRealValuesThatDiffer(t *testing.T) {
 		r.Failures = []record.Failure{{Status: "timeout", Count: 1}}
 	}
 	staysDown := func(r *comparisontest.Record) { r.Faults[0].Recovery.FirstAck = nil }
+	goesOn := func(r *comparisontest.Record) { r.Faults[0].Recovery.Outage /= 100 }
 	failsMost := func(r *comparisontest.Record) { r.Errors = r.Ops }
 	failsSome := func(r *comparisontest.Record) { r.Errors = r.Ops / 100 }
 	failsOften := func(r *comparisontest.Record) { r.Errors = r.Ops / 10 }
@@ -68,6 +70,8 @@ func TestALeadNeedsTwoRealValuesThatDiffer(t *testing.T) {
 		{"a real outage", "leader-kill", "kill:leader outage", "etcd ", healthy},
 		{"to a timeout", "leader-kill", "kill:leader outage", "none (timeout)", of("etcd", timesOut)},
 		{"against a timeout", "leader-kill", "kill:leader outage", "none (timeout)", of("zookeeper", timesOut)},
+		{"without any outage", "leader-kill", "kill:leader outage", "none (no outage)", goesOn},
+		{"to the only side without an outage", "leader-kill", "kill:leader outage", "ZooKeeper ", of("zookeeper", goesOn)},
 		{"to a side that stays down", "leader-kill", "all throughput", "none (never came back)", of("etcd", staysDown)},
 		{"against a side that stays down", "leader-kill", "all throughput", "etcd ", of("zookeeper", staysDown)},
 		{"to a side that mostly fails", "create-latency", "create p50", "none (mostly failed)", of("etcd", failsMost)},
@@ -91,6 +95,25 @@ func TestALeadNeedsTwoRealValuesThatDiffer(t *testing.T) {
 				t.Errorf("the summary names a leader, or asks for %d repeats: %s", summary.RepeatsNeeded, summary.Headline)
 			}
 		})
+	}
+}
+
+func TestARepeatedFaultShowsItsLongestOutage(t *testing.T) {
+	t.Parallel()
+	for faults, want := range map[int]bool{1: false, 3: true} {
+		compared := twoStores(t, shipped(t, "leader-kill"), func(r *comparisontest.Record) {
+			r.Faults = slices.Repeat(r.Faults[:1], faults)
+			longest := *r.Faults[0].Recovery
+			longest.Outage = 42 * time.Second
+			r.Faults[faults-1].Recovery = &longest
+		})
+		var got bool
+		for _, row := range (Terminal{}).NewBuilder(compared, nil).build().Sections[0].Tables[0].Rows {
+			got = got || row.Metric.Name == longestOutage.Name && row.Cells[0].Value.Value == float64(42*time.Second)
+		}
+		if got != want {
+			t.Errorf("with %d faults in a run, the longest outage has a row: %t", faults, got)
+		}
 	}
 }
 

@@ -32,6 +32,7 @@ var (
 	failedRequests = metric.Metric{Name: "failed", Unit: metric.Count}
 	runCount       = metric.Metric{Name: "runs", Unit: metric.Count}
 	threadOutage   = metric.Metric{Name: "thread outage", Unit: metric.Nanoseconds, Scope: metric.Fault}
+	longestOutage  = metric.Metric{Name: "longest outage", Unit: metric.Nanoseconds, Scope: metric.Fault}
 	usualGap       = metric.Metric{Name: "usual gap", Unit: metric.Nanoseconds, Scope: metric.Fault}
 	timeLost       = metric.Metric{Name: "time lost", Unit: metric.Nanoseconds, Scope: metric.Fault}
 	doneAfter      = metric.Metric{Name: "done after", Unit: metric.Nanoseconds, Scope: metric.Fault}
@@ -238,7 +239,7 @@ func (g *Grid) FaultMetrics() MetricChoice {
 		compared = append(compared, m.Name)
 	}
 	all = append(all, answer.Column{Metric: threadOutage, Need: answer.Usual})
-	if hasMaintenance(g.Workload) {
+	if anyFault(g.Workload, func(f *comparison.Fault) bool { return f.Done.N > 0 }) {
 		all = append(all, answer.Column{Metric: doneAfter, Need: answer.Kept})
 	}
 	for _, m := range []metric.Metric{usualGap, timeLost, leaderChanges, faultCount} {
@@ -246,7 +247,25 @@ func (g *Grid) FaultMetrics() MetricChoice {
 			all = append(all, answer.Column{Metric: m})
 		}
 	}
-	return g.choose(all, compared)
+	choice := g.choose(all, compared)
+	if g.gate == nil && anyFault(g.Workload, (*comparison.Fault).Repeated) {
+		choice.add(longestOutage, g.Sides != nil)
+	}
+	if g.gate == nil && anyFault(g.Workload, (*comparison.Fault).HasNoOutage) { // then only some threads notice the fault
+		choice.add(threadOutage, g.Sides != nil)
+	}
+	return choice
+}
+
+// add makes sure that a table has a metric, either in rows or beside the value.
+func (c *MetricChoice) add(m metric.Metric, inRows bool) {
+	c.beside = without(c.beside, func(other answer.Column) bool { return other.Name == m.Name })
+	if inRows {
+		*c = c.withoutBeside(false)
+		c.rows = append(c.rows, m)
+	} else {
+		c.beside = append(c.beside, answer.Column{Metric: m, Need: answer.Kept})
+	}
 }
 
 // periodsShown returns those of restart, catch-up and stall that are compared, or that lead the result.
@@ -257,9 +276,9 @@ func periodsShown(l *conclusion.Workload) []metric.Metric {
 	})
 }
 
-func hasMaintenance(l *conclusion.Workload) bool {
+func anyFault(l *conclusion.Workload, holds func(*comparison.Fault) bool) bool {
 	return slices.ContainsFunc(l.Series, func(s *comparison.Series) bool {
-		return slices.ContainsFunc(s.Faults, func(f comparison.Fault) bool { return f.Done.N > 0 })
+		return slices.ContainsFunc(s.Faults, func(f comparison.Fault) bool { return holds(&f) })
 	})
 }
 

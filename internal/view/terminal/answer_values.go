@@ -73,6 +73,8 @@ func estimateOf(s *comparison.Series, part comparison.Part, m metric.Metric) sta
 	switch m.Name {
 	case threadOutage.Name:
 		return f.OfThread
+	case longestOutage.Name:
+		return f.Longest()
 	case usualGap.Name:
 		return f.Before
 	case timeLost.Name:
@@ -125,6 +127,8 @@ func (g *Grid) explainValue(v *answer.Value, s *comparison.Series, at position, 
 	case string(workload.FigureOutage):
 		unended = f.Silent > 0
 		v.Remark = format.If(f.OutageIsTimeout, timeoutMark[1:])
+	case longestOutage.Name:
+		unended = f.Silent > 0 && whole
 	case threadOutage.Name:
 		unended = f.Silent > 0 && whole
 		v.Remark = format.If(f.OfThreadIsTimeout && whole, timeoutMark[1:])
