@@ -177,7 +177,7 @@ func figureSections(figures []page.Figure) []page.Section {
 func (s *Server) repeatSection(r *http.Request, a record.Account) page.Section {
 	section := page.Section{ID: "again", Title: "Plan and commands", Code: []string{s.Commands.Show(a.ID)}}
 	if a.Command != "" {
-		section.Text = []string{"The first command prints this page, the second started the run's experiment."}
+		section.Text = []string{"The first command prints this page, the second repeats the run's experiment."}
 		section.Code = append(section.Code, a.Command)
 	}
 	e, err := s.Archive.Experiment(r.Context(), a.Experiment)
