@@ -157,7 +157,7 @@ func (h *History) listValues(s *Series) {
 			case math.IsNaN(v):
 				values = append(values, "unknown")
 			default:
-				values = append(values, l.Format(v))
+				values = append(values, l.Format(v)+format.If(l.WhyInvalid(first+i) != "", " (invalid)"))
 			}
 		}
 		period := h.period(s.Points[first].Time, s.Points[len(s.Points)-1].Time)

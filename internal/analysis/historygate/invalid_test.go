@@ -156,3 +156,16 @@ func TestHistoryDoesNotClaimToIgnoreTheFailuresThatItLists(t *testing.T) {
 		t.Errorf("%s: %s", h.Headline, ignored)
 	}
 }
+
+func TestTheListedValuesMarkInvalidResults(t *testing.T) {
+	for invalid := range 4 {
+		h := comparisontest.Nightly{Nights: 3, Plant: func(night int, r *comparisontest.Record) {
+			if night < invalid {
+				disturbed(r)
+			}
+		}}.History(t)
+		if len(h.Values) == 0 || strings.Count(h.Values[0], "invalid") != invalid {
+			t.Errorf("with %d invalid nights: %q", invalid, h.Values)
+		}
+	}
+}
