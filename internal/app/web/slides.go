@@ -11,7 +11,6 @@ import (
 	"github.com/benchctl/benchctl/internal/view/chart"
 	"github.com/benchctl/benchctl/internal/view/deck"
 	"github.com/benchctl/benchctl/internal/view/page"
-	"github.com/benchctl/benchctl/internal/view/plot"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
@@ -74,7 +73,7 @@ func (s *Server) deck(w http.ResponseWriter, r *http.Request) error {
 	return chart.RenderDeck(w, page.Title, slides)
 }
 
-// openingOf draws at most `most` slides of a comparison. Runs without slides get the main chart of each workload.
+// openingOf draws at most `most` slides of a comparison.
 func (s *Server) openingOf(ctx context.Context, c compared, most int) (opening, error) {
 	p, slides, err := s.deckOf(ctx, c)
 	if err != nil {
@@ -86,8 +85,7 @@ func (s *Server) openingOf(ctx context.Context, c compared, most int) (opening, 
 		Links: []page.Link{{Name: "Full report", Address: to(reportPath, c.Selection)}},
 	}
 	if len(slides) == 0 {
-		o.Slides, err = s.drawMainCharts(ctx, c, most)
-		return o, err
+		return o, nil
 	}
 	o.PDF = page.Link{Name: fmt.Sprintf("All %d slides as PDF", len(slides)), Address: to(deckPath, c.Selection)}
 	if len(slides) == 1 {
@@ -111,26 +109,6 @@ func drawInline(slides []chart.Figure) (figures []page.Figure, _ error) {
 		figures = append(figures, page.Figure{Light: light, Dark: dark})
 	}
 	return figures, nil
-}
-
-// drawMainCharts adds the timeline if there is only one run.
-func (s *Server) drawMainCharts(ctx context.Context, c compared, most int) (figures []page.Figure, _ error) {
-	d := &deck.Drawing{From: s.Archive, Program: s.Program, Selection: c.Selection, Inline: true}
-	for _, l := range c.Workloads[:min(len(c.Workloads), most)] {
-		kind, options := plot.Fitting(l)
-		chosen := []plot.Chosen{{Kind: kind, Options: options}}
-		if c.Compared == 1 && l.Runs[0].Origin == nil {
-			timeline, _ := plot.Find("timeline")
-			chosen = append(chosen, plot.Chosen{Kind: timeline})
-		}
-		drawn, err := d.Kinds(ctx, l, "", chosen...)
-		if err != nil {
-			return nil, err
-		}
-		figures = append(figures, drawn...)
-	}
-	figures = slices.DeleteFunc(figures, func(f page.Figure) bool { return f.Missing != "" })
-	return figures[:min(len(figures), most)], nil
 }
 
 // explain puts the reason why there are no slides in their place, so that the rest of the page still appears.
