@@ -53,7 +53,7 @@ var namesSetup = regexp.MustCompile(`p\d+|\d+ (node|thread|client thread)|(relat
 
 // concludes reports whether a chart's title or findings go beyond naming what it shows.
 func concludes(f chart.Figure) bool {
-	return f.Finding != nil || len(f.Findings) > 0 || statesValue(f.Title) || ranksSteps.MatchString(f.Title)
+	return f.Finding != nil || statesValue(f.Title) || ranksSteps.MatchString(f.Title)
 }
 
 // checkChartsOfSearch is the law of one conclusion for charts: only a search's own charts have a
@@ -66,7 +66,7 @@ func checkChartsOfSearch(t *testing.T, figures map[string]chart.Figure) {
 			continue
 		}
 		if concludes(f) {
-			t.Errorf("plot %s has a second conclusion: %q %q", name, f.Title, f.Findings)
+			t.Errorf("plot %s has a second conclusion: %q", name, f.Title)
 		}
 		if f.Title == "" || !strings.Contains(f.Subtitle, "steps of") {
 			t.Errorf("plot %s does not say what it shows: %q, %q", name, f.Title, f.Subtitle)

@@ -40,7 +40,6 @@ func (f Figure) description() string {
 			add(p.Title+": ", p.Findings...)
 		}
 	}
-	add("", f.Findings...)
 	add("", f.Subtitle)
 	add("", f.Conditions...)
 	add("", f.SlideFooter...)
@@ -82,14 +81,6 @@ func (f Figure) values() []string {
 		for _, entry := range slices.Concat(p.Findings, leads, p.keyedPoints().Key) {
 			said = append(said, joined([]string{p.Title, entry})+".")
 		}
-		if p.labelsRows() {
-			for _, row := range slices.Backward(p.Rows) {
-				if len(said) == mostSaid {
-					return nil
-				}
-				said = append(said, row+".")
-			}
-		}
 		for _, m := range p.Marks {
 			of, ok := m.(interface{ estimates() Estimates })
 			if !ok {
@@ -128,6 +119,3 @@ func (p Panel) Place(i int) string {
 	}
 	return p.Groups[i]
 }
-
-// labelsRows reports whether each row of the panel is one labelled value, as in a forest plot.
-func (p Panel) labelsRows() bool { return len(p.Rows) > 0 && p.X != nil }

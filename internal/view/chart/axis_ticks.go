@@ -146,20 +146,6 @@ func (s scale) round(n int) []float64 {
 	return values
 }
 
-// factors returns about n values within the scale: 1, round factors, and their reciprocals.
-func (s scale) factors(n int) []float64 {
-	reach := max(s.high, 1/s.low)
-	round := scale{low: 1, high: reach, log: reach >= 5}.round(max(2, int(float64(n)*math.Log(reach)/math.Log(s.high/s.low))))
-	values := []float64{1}
-	for _, x := range round {
-		if x > 1+1e-9 {
-			values = append(values, x, 1/x)
-		}
-	}
-	slices.Sort(values)
-	return slices.DeleteFunc(values, func(x float64) bool { return x < s.low || x > s.high })
-}
-
 // spaced returns the ticks. If any two would be less than `room` apart, it returns only
 // the first and the last.
 func (s scale) spaced(height, room vg.Length) []float64 {

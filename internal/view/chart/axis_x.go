@@ -181,9 +181,6 @@ func (a Axis) candidates(s scale) [][]tick {
 		for n := 8; n > 1; n-- {
 			var ticks []tick
 			values := s.round(n)
-			if a.Unit == Factor {
-				values = s.factors(n)
-			}
 			label := a.Unit.roundLabels(values)
 			for _, x := range values {
 				ticks = append(ticks, tick{x, label(x)})

@@ -9,6 +9,7 @@ import (
 	"math"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -109,10 +110,7 @@ func hardCases() map[string]Figure {
 	saturated.Panels[0].Marks = []Mark{Lines{Estimates: saturated.Panels[0].Marks[0].(Lines).Estimates, Flags: flags}}
 	saturated.Notes = []string{"circled: saturated, successful throughput was below 98 % of the offered load"}
 	ringed := bars(six, 3, 0.1)
-	ringed.Panels[0].Marks = []Mark{Bars{Estimates: valued(six, 3, 3, 0.1), Flags: Flags{{true, false, false}, {false, true, false}, {}, {}, {}, {}}}}
-	for i := 2; i < 6; i++ {
-		ringed.Panels[0].Marks[0].(Bars).Flags[i] = make([]bool, 3)
-	}
+	ringed.Panels[0].Marks = []Mark{Bars{Estimates: valued(six, 3, 3, 0.1), Alerts: slices.Repeat(Alerts{{"overloaded", "", ""}}, len(six))}}
 	return map[string]Figure{
 		"one-series-bars": bars(six[:1], 3, 0.1), "six-bars": bars(six, 5, 0.1), "eighteen-bars": bars(eighteen, 8, 0.1), "fourteen-long-bars": bars(long, 5, 0.1),
 		"one-series-lines": lines(six[:1], 3), "six-lines": lines(six, 3), "eighteen-lines": lines(eighteen, 3), "fourteen-long-lines": lines(long, 3),

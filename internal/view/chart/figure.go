@@ -13,14 +13,11 @@ import (
 // its notes and conditions need more. The description embedded in the chart file has all texts in full.
 type Figure struct {
 	Title    string
-	Findings []string // sentences that precede the subtitle
 	Subtitle string
-	// ListFindings has no effect.
-	ListFindings bool
 	// Conditions are sentences of the footer that are always shown, such as the testbed.
 	Conditions []string
 	Series     []Series
-	Panels     []Panel
+	Panels     []Panel // either all or none have rows of bars or boxes
 	// Table is drawn in place of panels. Its first row names the columns, and a row of one cell names a group.
 	Table    [][]string
 	Brief    *Brief   // may be nil
@@ -46,10 +43,9 @@ type Figure struct {
 	// one panel, so that every line has its own colour. Sets of panels then share a picture only if they fit one row.
 	OnePerStore bool
 
-	// Finding, if set, returns the title for a figure with some of the series and panels. `part` has
-	// the words that select these series, if any. [Figure.Pictures] uses it, unless Title has been
-	// replaced and no longer equals the finding of the whole figure.
-	Finding func(shown Figure, part string) string
+	// Finding, if set, returns the title for a figure with some of the series and panels. [Figure.Pictures]
+	// uses it, unless Title has been replaced and no longer equals the finding of the whole figure.
+	Finding func(shown Figure) string
 
 	// Trellises, if set, arrange all panels, and divide the figure into its parts.
 	Trellises []Trellis

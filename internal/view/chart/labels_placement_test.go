@@ -47,12 +47,12 @@ func TestChangeLabelsAvoidLines(t *testing.T) {
 			after := before * (0.6 + random.Float64())
 			values := make([]stats.Estimate, points)
 			for i := range values {
-				values[i] = estimate([]float64{before, after}[min(i/at, 1)]*(1+0.03*random.NormFloat64()), 0.04)
+				values[i] = estimate([]float64{before, after}[min(i/at, 1)]*(1+0.03*random.NormFloat64()), math.Inf(1)) // a history has no whiskers
 			}
 			trends.Estimates = append(trends.Estimates, values)
-			levels = append(levels, []Level{{To: at - 1, Value: before}, {From: at, To: points - 1, Value: after, First: values[at].Value, Label: fmt.Sprintf("+%d0 %%", s+1), Worse: true}})
+			levels = append(levels, []Level{{Place: at, Value: before}, {Place: at, Value: after, Label: fmt.Sprintf("+%d0 %%", s+1)}})
 		}
-		panel := Panel{X: axis, Marks: []Mark{levels, trends, Rules{X: []Rule{{At: axis.Places[at]}, {At: axis.Places[at+1]}}}}}
+		panel := Panel{X: axis, Marks: []Mark{levels, trends}}
 		canvas := &recorder.Canvas{}
 		inside := Figure{Series: series, Panels: []Panel{panel}}.arranged(SlidePreset, vg.Point{X: 1184, Y: 500}).tiles[0].draw(draw.NewCanvas(canvas, 1100, 480), SlidePreset)
 		labels := levels.labels(inside)

@@ -187,9 +187,8 @@ func (a arrangement) tiled(columns int, form labelForm) arrangement {
 			t.ticks = max(t.ticks, a.tiles[j].ticks)
 			t.aside = max(t.aside, a.tiles[j].aside)
 		}
-		label := a.across(t.Panel)
-		if i+columns >= len(a.tiles) || label != a.across(a.Panels[i+columns]) {
-			t.xLabel = wrapped(a.theme.Subtitle, t.X.label(label), t.right-t.left, mostLines)
+		if i+columns >= len(a.tiles) {
+			t.xLabel = wrapped(a.theme.Subtitle, t.X.label(a.XLabel), t.right-t.left, mostLines)
 		}
 		t.wrap(a.theme, len(a.rows) == 1)
 		if i >= columns || len(a.rows) == 1 || a.bars.height() > 0 {

@@ -57,7 +57,6 @@ func randomFigure(random *rand.Rand) Figure {
 func slideTexts(t *testing.T, name string, f Figure) []string {
 	t.Helper()
 	theme := SlidePreset
-	theme.Text = true
 	var svg bytes.Buffer
 	err := f.Render(&svg, SVG, theme)
 	if err != nil {
@@ -157,23 +156,12 @@ func TestAPageGrowsOnlyIfItMust(t *testing.T) {
 
 func TestTheFrameFollowsTheFieldsOfATheme(t *testing.T) {
 	theme := Slide
-	theme.Text = true
 	theme.Margin = 60
 	theme.Title.Font.Size = 30
 	theme.Title.Color = color.RGBA{R: 0xab, A: 0xff}
 	svg := drawnLive(t, storesFigure(1), theme)
-	if !regexp.MustCompile(`x="60" [^>]*font-size="30" [^>]*fill="#ab0000">title<`).MatchString(svg) {
+	if !regexp.MustCompile(`(?s)fill="#ab0000" transform="translate\(60 .*x="60" [^>]*font-size="30" [^>]*>title<`).MatchString(svg) {
 		t.Error(svg)
-	}
-}
-
-func TestBandsAreTranslucentInAPDF(t *testing.T) {
-	f := storesFigure(1)
-	f.Panels = []Panel{{Groups: []string{"a", "b"}, Marks: []Mark{Lines{Estimates: valued(f.Series, 2, 2, 0.1), Bands: true}}}}
-	var pdf strings.Builder
-	err := f.Render(&pdf, PDF, Slide)
-	if err != nil || !strings.Contains(pdf.String(), "/ca 0.1") {
-		t.Errorf("no fill is translucent: %v", err)
 	}
 }
 

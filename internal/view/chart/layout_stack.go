@@ -78,26 +78,20 @@ func (f Figure) sections(theme Theme, room vg.Point) (all []section) {
 	if len(f.Trellises) > 0 {
 		return f.trellisSections(theme, room)
 	}
-	forms := f.byForm()
-	if theme.sized {
-		room.Y = (room.Y+theme.Gap)/vg.Length(len(forms)) - theme.Gap
-	}
+	f = f.withoutEmptyPanels()
 	room.Y = max(room.Y, leastBody)
-	for _, form := range forms {
-		switch {
-		case form.hasRows():
-			all = append(all, form.rowSections(theme, room)...)
-		case f.limited:
-			all = append(all, form.arranged(theme, room).section())
-		case theme.sized || theme.Live:
-			all = append(all, form.multiplied().arranged(theme, room).section())
-		default:
-			parts := form.parts()
-			theme.Grows = theme.Grows || len(parts) > 1
-			for _, part := range parts {
-				all = append(all, part.arranged(theme, room).section().below(theme, part.headingIn(f)))
-			}
-		}
+	switch {
+	case f.hasRows():
+		return f.rowSections(theme, room)
+	case f.limited:
+		return []section{f.arranged(theme, room).section()}
+	case theme.sized || theme.Live:
+		return []section{f.multiplied().arranged(theme, room).section()}
+	}
+	parts := f.parts()
+	theme.Grows = theme.Grows || len(parts) > 1
+	for _, part := range parts {
+		all = append(all, part.arranged(theme, room).section().below(theme, part.headingIn(f)))
 	}
 	return all
 }

@@ -3,6 +3,7 @@ package chart
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"gonum.org/v1/plot/vg"
 	"gonum.org/v1/plot/vg/draw"
@@ -45,7 +46,7 @@ func (f Figure) trellisParts() (parts []Figure) {
 // withoutTrellises leaves the panels to stand by themselves, and moves the texts of the trellises into the frame.
 func (f Figure) withoutTrellises() Figure {
 	for _, t := range f.Trellises {
-		f.Findings = slices.Concat([]string{t.Subtitle}, f.Findings)
+		f.Subtitle = strings.TrimSpace(t.Subtitle + " " + f.Subtitle)
 		for _, note := range t.Key {
 			f.Notes = append(slices.Clip(f.Notes), cmp.Or(note.Letter, "Shaded")+": "+note.Text)
 		}
@@ -279,7 +280,7 @@ func (p Panel) drawLetters(plot draw.Canvas, theme Theme) {
 
 // drawInTrellis draws a panel without a heading. A low panel has y ticks only at its ends.
 func (t tile) drawInTrellis(c draw.Canvas, theme Theme) area {
-	a := area{Canvas: c, theme: theme, unit: t.Y.Unit, looks: t.looks, of: t.Panel, crowded: true}
+	a := area{Canvas: c, theme: theme, unit: t.Y.Unit, looks: t.looks, of: t.Panel}
 	a.y = t.scale(trellisTicks)
 	if t.hasParity() {
 		a.y = t.scale(trellisTicks / 2)

@@ -42,7 +42,6 @@ type area struct {
 	slot   vg.Length                 // the smallest distance between x positions
 
 	headroom vg.Length // the height of the labels above the frame
-	crowded  bool      // the panel is a small part of a [Trellis]
 }
 
 // height returns a value's y coordinate, clamped to the axis.

@@ -2,7 +2,6 @@ package chart
 
 import (
 	"math"
-	"slices"
 
 	"github.com/benchctl/benchctl/internal/model/stats"
 	"github.com/benchctl/benchctl/internal/view/slide"
@@ -13,8 +12,6 @@ import (
 // estimate is an arrow across the panel, and a missing one is labelled as not measured.
 type Bars struct {
 	Estimates
-	// Flags selects bars that are labelled as overloaded.
-	Flags Flags
 	// Alerts follow the values, in red.
 	Alerts Alerts
 	// Ranges makes the whiskers show the range of the repeats instead of the confidence intervals.
@@ -31,9 +28,6 @@ type Bars struct {
 	Leads []string
 	// LeadsTitle names the column of Leads. If Leads is nil, it is the lead of the whole panel, and stands opposite its title.
 	LeadsTitle string
-	// Runs holds the values behind each estimate, by series and then by place. They are drawn
-	// as dots. It may be nil.
-	Runs [][][]float64
 }
 
 // Whiskers is like [Lines.Whiskers].
@@ -61,12 +55,6 @@ func (b Bars) bar(series, place int, unit Unit, on scale) (slide.Bar, string) {
 	if e.Known() && !bar.Open {
 		bar.Low, bar.High = on.share(e.Low), on.share(e.High)
 	}
-	if b.Runs != nil {
-		bar.Runs = on.shares(b.Runs[series][place])
-	}
-	if b.Flags.at(series, place) {
-		bar.Text += ", overloaded"
-	}
 	return bar, joined([]string{tooltip, b.Alerts.at(series, place)})
 }
 
@@ -77,7 +65,6 @@ func (Bars) draw(area) {} // see [rowMark]
 func (b Bars) only(series []int) Mark {
 	return Bars{
 		Estimates:  b.Estimates.only(series),
-		Flags:      chosen(b.Flags, series),
 		Alerts:     chosen(b.Alerts, series),
 		Ranges:     b.Ranges,
 		Unjudged:   chosen(b.Unjudged, series),
@@ -86,20 +73,10 @@ func (b Bars) only(series []int) Mark {
 		Captions:   chosen(b.Captions, series),
 		Leads:      b.Leads,
 		LeadsTitle: b.LeadsTitle,
-		Runs:       chosen(b.Runs, series),
 	}
 }
 
-// span covers the individual values as it covers intervals.
-func (b Bars) span() span {
-	s := b.Whiskers().span()
-	for _, places := range b.Runs {
-		for _, value := range slices.Concat(places...) {
-			s = s.reaching(value)
-		}
-	}
-	return s
-}
+func (b Bars) span() span { return b.Whiskers().span() }
 
 // median formats the value of an estimate.
 func (u Unit) median(e stats.Estimate) string {

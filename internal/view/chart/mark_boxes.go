@@ -8,13 +8,12 @@ import (
 )
 
 // Boxes is a horizontal box plot, indexed by series and then by place. A box spans the first to the
-// third quartile, with a line at the median, whiskers, and outliers as points.
+// third quartile, with a line at the median, and whiskers.
 type Boxes struct{ Boxes [][]Box }
 
 // Box is one box of a box plot. It is not drawn if N is 0.
 type Box struct {
-	Low, Q1, Median, Q3, High float64 // whiskers and quartiles
-	Outside                   []float64
+	Low, Q1, Median, Q3, High float64   // whiskers and quartiles
 	Beside                    []float64 // individual values, drawn as dots
 	N                         int       // number of values
 	Alert                     string    // see [Bars.Alerts]
@@ -28,9 +27,6 @@ func (b Boxes) span() span {
 				continue
 			}
 			s = s.with(box.Low, box.Q1, box.Q3).with(box.Q1, box.Q3, box.High)
-			for _, x := range box.Outside {
-				s = s.with(x, x, x)
-			}
 		}
 	}
 	return s
@@ -41,12 +37,7 @@ func (Boxes) layer() layer { return over }
 func (b Boxes) only(series []int) Mark { return Boxes{chosen(b.Boxes, series)} }
 
 func (b Boxes) has(series int) bool {
-	for _, box := range b.Boxes[series] {
-		if box.N > 0 {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(b.Boxes[series], func(box Box) bool { return box.N > 0 })
 }
 
 func (Boxes) draw(area) {} // see [rowMark]
@@ -69,7 +60,7 @@ func (b Boxes) bar(series, place int, unit Unit, on scale) (slide.Bar, string) {
 		Shape: slide.Box, Length: on.share(box.Median),
 		Low: on.share(box.Low), High: on.share(box.High),
 		Q1: on.share(box.Q1), Q3: on.share(box.Q3),
-		Runs: on.shares(slices.Concat(box.Beside, box.Outside)),
+		Runs: on.shares(box.Beside),
 		Text: unit.onSlide(stats.Estimate{Value: box.Median}),
 	}, box.said(unit)
 }

@@ -13,7 +13,7 @@ import (
 type Cells struct {
 	X, Y   []float64   // ascending column and row edges
 	Counts [][]float64 // by column, then by row; 0 is not drawn
-	Most   float64     // the count for the strongest colour; 0 means the largest count
+	Most   float64     // the count for the strongest colour
 	Of     string      // the colour bar's unit; empty hides the bar
 }
 

@@ -18,8 +18,6 @@ type Curves struct {
 	Series  [][]Point
 	Stepped bool
 	Thin    bool
-	// Apart draws each curve thinner than the one before, so that equal curves do not hide each other.
-	Apart bool
 }
 
 func (c Curves) span() span {
@@ -56,7 +54,7 @@ func (c Curves) draw(a area) {
 	for i, look := range a.looks {
 		a.begin(look)
 		for _, stretch := range c.stretches(a, i) {
-			a.curve(look, c.widthOf(i, width), stretch)
+			a.curve(look, width, stretch)
 		}
 		out := leaving{area: a, style: draw.LineStyle{Color: look.color}}
 		for _, p := range c.Series[i] {
@@ -112,15 +110,6 @@ func (c Curves) strokes(a area) (all []segment) {
 }
 
 func (c Curves) drawLabels(a area) { a.labelPoints(bold(a.theme.Value, a.theme), c.Series) }
-
-// widthOf returns the width of a series' line.
-func (c Curves) widthOf(series int, usual vg.Length) vg.Length {
-	const first, last = 1.4, 0.8
-	if !c.Apart || len(c.Series) == 1 {
-		return usual
-	}
-	return usual * (first - (first-last)*vg.Length(series)/vg.Length(len(c.Series)-1))
-}
 
 // curve draws one unbroken part of a series' curve.
 func (a area) curve(look look, width vg.Length, line []vg.Point) {

@@ -1,22 +1,17 @@
 package chart
 
 import (
-	"image/color"
 	"math"
 	"slices"
 
 	"gonum.org/v1/plot/vg"
 	"gonum.org/v1/plot/vg/draw"
-
-	"github.com/benchctl/benchctl/internal/model/stats"
 )
 
 // Lines connects each series' points at adjacent x positions. A missing value leaves a gap.
 type Lines struct {
 	Estimates
-	Flags  Flags // drawn hollow
-	Bridge bool  // connect points across missing values
-	Bands  bool  // draw the intervals as bands instead of whiskers
+	Flags Flags // drawn hollow
 	// Unjudged selects points that are drawn hollow, because their values decide nothing.
 	Unjudged Flags
 	// Alerts make their points hollow, and stand beside them if there is room.
@@ -60,7 +55,7 @@ func (p Panel) hasHollowPoints() bool {
 // lacksLine reports whether a series of [Lines] has no two adjacent values.
 func (p Panel) lacksLine(series int) bool {
 	l, is := p.end(series).mark.(Lines)
-	if !is || l.Bridge {
+	if !is {
 		return false
 	}
 	values := l.Estimates[series]
@@ -74,24 +69,17 @@ func (p Panel) lacksLine(series int) bool {
 
 func (l Lines) draw(a area) {
 	l.Estimates = l.Whiskers()
-	banded := make(Flags, len(a.looks))
-	if l.Bands { // all bands lie behind all lines
-		for i, look := range a.looks {
-			a.begin(look)
-			banded[i] = a.band(look, l.Estimates[i])
-		}
-	}
 	for _, open := range []bool{true, false} { // an open marker would hide a filled one
 		for i, look := range a.looks {
 			if look.open == open {
-				l.drawSeries(a, i, banded)
+				l.drawSeries(a, i)
 			}
 		}
 	}
 	a.end()
 }
 
-func (l Lines) drawSeries(a area, i int, banded Flags) {
+func (l Lines) drawSeries(a area, i int) {
 	const mostMarked = 30 // a line with more points marks only the special ones
 	look := a.looks[i]
 	a.begin(look)
@@ -112,9 +100,6 @@ func (l Lines) drawSeries(a area, i int, banded Flags) {
 		}
 		alert := l.Alerts.at(i, j)
 		a.value(vg.Point{X: a.at(j), Y: a.height(e.Value)}, look, j, joined([]string{tooltip, alert}))
-		if l.Bands && banded.at(i, j) {
-			e.Low, e.High = math.Inf(-1), math.Inf(1) // no whisker
-		}
 		_, outside := a.off(e.Value)
 		if look.open || l.Flags.at(i, j) || l.Unjudged.at(i, j) || alert != "" {
 			a.point(look.hollowed(), e, a.at(j), markerRadius+1.5)
@@ -133,10 +118,9 @@ func (l look) hollowed() look {
 func (l Lines) stretches(a area, series int) (all [][]vg.Point) {
 	var stretch []vg.Point
 	for j, e := range l.Estimates[series] {
-		switch {
-		case e.N > 0 && !endless(e) && !math.IsNaN(e.Value):
+		if e.N > 0 && !endless(e) && !math.IsNaN(e.Value) {
 			stretch = append(stretch, vg.Point{X: a.at(j), Y: a.beyond(e.Value)})
-		case e.N > 0 || !l.Bridge:
+		} else {
 			all = append(all, stretch)
 			stretch = nil
 		}
@@ -225,32 +209,4 @@ const (
 
 func lineOf(look look, width vg.Length) draw.LineStyle {
 	return draw.LineStyle{Color: look.color, Width: width, Dashes: look.pattern.dashes()}
-}
-
-// band shades the confidence intervals of a series between adjacent x positions. It returns
-// which estimates the band covers.
-func (a area) band(look look, values []stats.Estimate) (covered []bool) {
-	const opacity = 0x28
-	covered = make([]bool, len(values))
-	known := func(e stats.Estimate) bool { return e.N > 0 && e.Known() && !endless(e) }
-	for from := 0; from < len(values); from++ {
-		to := from
-		for to < len(values) && known(values[to]) {
-			to++
-		}
-		if to-from > 1 {
-			var upper, lower []vg.Point
-			for j := from; j < to; j++ {
-				upper = append(upper, vg.Point{X: a.at(j), Y: a.height(values[j].High)})
-				lower = append(lower, vg.Point{X: a.at(j), Y: a.height(values[j].Low)})
-				_, above := a.off(values[j].High)
-				_, below := a.off(values[j].Low)
-				covered[j] = !above && !below // a clipped interval needs its whisker's arrow
-			}
-			slices.Reverse(lower)
-			a.FillPolygon(color.NRGBA{R: look.color.R, G: look.color.G, B: look.color.B, A: opacity}, slices.Concat(upper, lower))
-		}
-		from = to
-	}
-	return covered
 }

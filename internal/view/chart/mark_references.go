@@ -2,7 +2,7 @@ package chart
 
 import "gonum.org/v1/plot/vg"
 
-// References are labelled lines at individual places, such as published results
+// References are labelled lines in individual rows of [Bars], such as published results
 // for an operation. They belong to no series.
 type References []Reference
 
@@ -26,21 +26,7 @@ func (References) layer() layer { return over }
 
 func (r References) only([]int) Mark { return r }
 
-func (r Reference) target(unit Unit) Target {
-	return Target{At: r.At, Label: r.Label + ": " + unit.exact(r.At), Places: []int{r.Place}}
-}
-
-func (r References) draw(a area) {
-	for _, reference := range r {
-		reference.target(a.unit).draw(a)
-	}
-}
-
-func (r References) drawLabels(a area) {
-	for _, reference := range r {
-		reference.target(a.unit).drawLabels(a)
-	}
-}
+func (References) draw(area) {} // see [Panel.limits]
 
 // overlap reports whether two rectangles overlap.
 func overlap(a, b vg.Rectangle) bool {

@@ -12,7 +12,7 @@ type Target struct {
 	At    float64
 	Label string // such as "target p99 < 20 ms"
 	Short string // replaces the label where that would hide values; may be empty
-	// Places limits the line to some categories of the x axis. If it is nil, the line spans the panel.
+	// Places limits the line to some rows of bars or boxes. If it is nil, the line spans the panel.
 	Places []int
 }
 
@@ -32,13 +32,12 @@ func (t Target) only([]int) Mark { return t }
 func (t Target) draw(a area) {
 	line := ruleLine(a.theme)
 	line.Width = 2
+	y := a.height(t.At)
 	direction, outside := a.off(t.At)
-	for _, piece := range t.strokes(a) {
-		if outside { // a line at the edge would pass for the limit
-			a.arrow(line, piece.from.X+markerRadius, piece.from.Y, markerRadius, direction)
-		} else {
-			a.StrokeLine2(line, piece.from.X, piece.from.Y, piece.to.X, piece.to.Y)
-		}
+	if outside { // a line at the edge would pass for the limit
+		a.arrow(line, a.Min.X+markerRadius, y, markerRadius, direction)
+	} else {
+		a.StrokeLine2(line, a.Min.X, y, a.Max.X, y)
 	}
 }
 
@@ -63,16 +62,14 @@ func (t Target) drawLabels(a area) {
 
 // place returns the free rectangle that is nearest to the line, and at most `reach` away.
 func (t Target) place(free *placer, size vg.Point, reach vg.Length) (box vg.Rectangle, found bool) {
+	y := free.height(t.At)
 	for away := vg.Length(3); away < reach; away += labelGap / 2 {
-		for _, piece := range t.strokes(free.area) {
-			for _, bottom := range []vg.Length{piece.from.Y + away, piece.from.Y - away - size.Y} {
-				last := piece.to.X - size.X
-				for left := max(min(piece.from.X, last), free.Min.X); left <= max(last, free.Min.X); left += labelGap {
-					box.Min = vg.Point{X: left, Y: bottom}
-					box.Max = box.Min.Add(size)
-					if bottom >= free.Min.Y && bottom <= free.Max.Y+labelGap/2 && free.isFree(box, free.lines) {
-						return box, true
-					}
+		for _, bottom := range []vg.Length{y + away, y - away - size.Y} {
+			for left := free.Min.X; left <= max(free.Max.X-size.X, free.Min.X); left += labelGap {
+				box.Min = vg.Point{X: left, Y: bottom}
+				box.Max = box.Min.Add(size)
+				if bottom >= free.Min.Y && bottom <= free.Max.Y+labelGap/2 && free.isFree(box, free.lines) {
+					return box, true
 				}
 			}
 		}
@@ -80,17 +77,8 @@ func (t Target) place(free *placer, size vg.Point, reach vg.Length) (box vg.Rect
 	return box, false
 }
 
-// strokes returns the pieces of the line.
-func (t Target) strokes(a area) (all []segment) {
+// strokes returns the line, which labels must avoid.
+func (t Target) strokes(a area) []segment {
 	y := a.height(t.At)
-	between := func(left, right vg.Length) segment {
-		return segment{vg.Point{X: left, Y: y}, vg.Point{X: right, Y: y}, 0.75}
-	}
-	if t.Places == nil {
-		return []segment{between(a.Min.X, a.Max.X)}
-	}
-	for _, place := range t.Places {
-		all = append(all, between(a.at(place)-a.slot/2, a.at(place)+a.slot/2))
-	}
-	return all
+	return []segment{{vg.Point{X: a.Min.X, Y: y}, vg.Point{X: a.Max.X, Y: y}, 0.75}}
 }

@@ -26,7 +26,6 @@ func TestTargetIsLabelledAndIsNoValue(t *testing.T) {
 	}
 	f.Panels[0].Marks = []Mark{Bars{Estimates: Estimates{{{Value: 5, N: 1}, {Value: 30, N: 1}}}}, target}
 	theme := Slide
-	theme.Text = true
 	var svg bytes.Buffer
 	if err := f.Render(&svg, SVG, theme); err != nil {
 		t.Fatal(err)

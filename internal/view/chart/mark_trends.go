@@ -9,7 +9,7 @@ import (
 )
 
 // Trends are lines over many x positions, such as the results of a year. They connect points across
-// missing values. Markers and whiskers are drawn only if they leave the line visible.
+// missing values. Markers are drawn only if they leave the line visible.
 type Trends struct {
 	Estimates
 	Hollow Flags
@@ -30,7 +30,7 @@ const (
 type trend struct {
 	places []int
 	line   []vg.Point
-	radius vg.Length // of the markers; 0 if there are neither markers nor whiskers
+	radius vg.Length // of the markers; 0 if there are none
 }
 
 func (t Trends) trend(a area, series int) (of trend) {
@@ -42,7 +42,7 @@ func (t Trends) trend(a area, series int) (of trend) {
 	if apart := a.Size().X / vg.Length(max(len(of.line), 1)); apart >= leastMarked {
 		of.radius = min(markerRadius, apart*0.36)
 	}
-	if a.crowded && len(of.line) > 1 {
+	if len(of.line) > 1 {
 		of.radius = min(of.radius, markerRadius-2)
 	}
 	return of
@@ -102,18 +102,14 @@ func envelope(line []vg.Point) []vg.Point {
 	return slices.Compact(append(kept, line[len(line)-1]))
 }
 
-// strokes returns the lines, markers and whiskers that labels must avoid.
+// strokes returns the lines and markers that labels must avoid.
 func (t Trends) strokes(a area) (all []segment) {
 	for i := range a.looks {
 		of := t.trend(a, i)
 		for n, at := range of.line {
 			all = append(all, segment{of.line[max(n-1, 0)], at, trendWidth / 2})
-			if of.radius == 0 {
-				continue
-			}
-			all = append(all, segment{at, at, of.radius})
-			if e := t.Estimates[i][of.places[n]]; e.Known() {
-				all = append(all, segment{vg.Point{X: at.X, Y: a.height(e.Low)}, vg.Point{X: at.X, Y: a.height(e.High)}, of.radius})
+			if of.radius > 0 {
+				all = append(all, segment{at, at, of.radius})
 			}
 		}
 	}

@@ -13,7 +13,6 @@ type Panel struct {
 	Title string
 	// Findings stand below the title, each on a line of its own.
 	Findings []string
-	XLabel   string
 	YLabel   string
 	Wide     bool     // twice as wide as others in its row, or taller than other strips
 	Groups   []string // the categories of a categorical x axis

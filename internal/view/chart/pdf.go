@@ -64,10 +64,6 @@ func (c *pdfCanvas) SetLineDash(dashes []vg.Length, offset vg.Length) {
 func (c *pdfCanvas) SetColor(with color.Color) {
 	plain := color.NRGBAModel.Convert(with).(color.NRGBA)
 	r, g, b := int(plain.R), int(plain.G), int(plain.B)
-	opacity := float64(plain.A) / 0xff
-	if current, _ := c.doc.GetAlpha(); current != opacity {
-		c.doc.SetAlpha(opacity, "Normal")
-	}
 	c.doc.SetDrawColor(r, g, b)
 	c.doc.SetFillColor(r, g, b)
 	c.doc.SetTextColor(r, g, b)

@@ -109,43 +109,39 @@ func FuzzReadProvenance(f *testing.F) {
 // as SVG text.
 func TestSVGIsAccessible(t *testing.T) {
 	f := hardCases()["six-bars"]
-	for _, asText := range []bool{false, true} {
-		theme := Slide
-		theme.Text = asText
-		var b bytes.Buffer
-		if err := f.Render(&b, SVG, theme); err != nil {
-			t.Fatal(err)
+	var b bytes.Buffer
+	if err := f.Render(&b, SVG, Slide); err != nil {
+		t.Fatal(err)
+	}
+	var svg struct {
+		Role  string `xml:"role,attr"`
+		Title string `xml:"title"`
+		Desc  string `xml:"desc"`
+		Paths []struct {
+			ID string `xml:"id,attr"`
+		} `xml:"defs>path"`
+	}
+	if err := xml.Unmarshal(b.Bytes(), &svg); err != nil {
+		t.Fatal(err)
+	}
+	if svg.Role != "img" || svg.Title != f.Title || !strings.Contains(svg.Desc, "Series: etcd, 1 node, 10 threads; etcd, 3 nodes, 10 threads;") ||
+		!strings.Contains(svg.Desc, "\nops/s per thread, etcd, 1 node, 10 threads, create: 987 (888 to 1,086).\n") {
+		t.Errorf("%q, %q, %q", svg.Role, svg.Title, svg.Desc)
+	}
+	for _, text := range []string{">Throughput per thread</text>", ">ZooKeeper, 3 nodes, 10 threads</text>", ">create</text>"} {
+		if !strings.Contains(b.String(), text) {
+			t.Errorf("no %s", text)
 		}
-		var svg struct {
-			Role  string `xml:"role,attr"`
-			Title string `xml:"title"`
-			Desc  string `xml:"desc"`
-			Paths []struct {
-				ID string `xml:"id,attr"`
-			} `xml:"defs>path"`
+	}
+	ids := map[string]bool{}
+	for _, p := range svg.Paths {
+		if ids[p.ID] {
+			t.Errorf("glyph %s is defined twice", p.ID)
 		}
-		if err := xml.Unmarshal(b.Bytes(), &svg); err != nil {
-			t.Fatal(err)
-		}
-		if svg.Role != "img" || svg.Title != f.Title || !strings.Contains(svg.Desc, "Series: etcd, 1 node, 10 threads; etcd, 3 nodes, 10 threads;") ||
-			!strings.Contains(svg.Desc, "\nops/s per thread, etcd, 1 node, 10 threads, create: 987 (888 to 1,086).\n") {
-			t.Errorf("%q, %q, %q", svg.Role, svg.Title, svg.Desc)
-		}
-		for _, text := range []string{">Throughput per thread</text>", ">ZooKeeper, 3 nodes, 10 threads</text>", ">create</text>"} {
-			if !strings.Contains(b.String(), text) {
-				t.Errorf("%v: no %s", asText, text)
-			}
-		}
-		ids := map[string]bool{}
-		for _, p := range svg.Paths {
-			if ids[p.ID] {
-				t.Errorf("glyph %s is defined twice", p.ID)
-			}
-			ids[p.ID] = true
-		}
-		if (len(ids) == 0) != asText {
-			t.Errorf("text as text %v, and %d glyphs", asText, len(ids))
-		}
+		ids[p.ID] = true
+	}
+	if len(ids) == 0 {
+		t.Error("no glyph is defined")
 	}
 }
 

@@ -30,14 +30,12 @@ func (f Figure) Pictures() []Figure {
 	if f.statesConditions() {
 		f.stated, _ = f.labels()
 	}
-	var pictures []Figure
-	for _, form := range f.byForm() {
-		if form.hasRows() {
-			pictures = append(pictures, form.pages()...)
-		} else {
-			pictures = append(pictures, form.parts()...)
-		}
+	f = f.withoutEmptyPanels()
+	divide := f.parts
+	if f.hasRows() {
+		divide = f.pages
 	}
+	pictures := divide()
 	switch len(pictures) {
 	case 0:
 		return []Figure{f} // Render reports that it is empty
@@ -49,9 +47,6 @@ func (f Figure) Pictures() []Figure {
 		p := &pictures[i]
 		p.number = fmt.Sprintf("%d of %d", i+1, len(pictures))
 		p.Subtitle = p.partSubtitle()
-		if p.Title != f.Title { // the findings qualify the title of the whole
-			p.Findings = nil
-		}
 		p.Provenance.Picture = i + 1
 		if i > 0 {
 			p.Tables = nil
@@ -65,7 +60,7 @@ func (f Figure) parts() (pictures []Figure) {
 	if len(f.Trellises) > 0 {
 		return f.trellisParts()
 	}
-	titled := f.Finding != nil && f.Finding(f, "") == f.Title
+	titled := f.Finding != nil && f.Finding(f) == f.Title
 	for _, part := range f.withThinnedPanels().bySeries() {
 		part.heading = part.name
 		var divided []Figure
@@ -82,7 +77,7 @@ func (f Figure) parts() (pictures []Figure) {
 			if !titled {
 				continue
 			}
-			title := f.Finding(picture, part.name)
+			title := f.Finding(picture)
 			if len(divided) > 1 && title != f.Title && strings.ContainsFunc(title, unicode.IsDigit) {
 				title += " in this part" // other pictures of the same series have other values
 			}
@@ -171,7 +166,7 @@ type subfigure struct {
 	undivided *Figure
 }
 
-// fitsPanel reports whether all series can share a panel. Each row of a forest plot has its own label.
+// fitsPanel reports whether all series can share a panel.
 func (f Figure) fitsPanel() bool {
 	isCrowded := func(p Panel) bool {
 		drawn := 0
@@ -181,7 +176,7 @@ func (f Figure) fitsPanel() bool {
 		return drawn > mostInPanel
 	}
 	few := (len(f.Series) <= mostInPanel || !slices.ContainsFunc(f.Panels, isCrowded)) && (!f.OnePerStore || !sharesHues(f.Series))
-	return few || len(f.Panels) == 0 || f.Panels[0].labelsRows() || f.ownHues()
+	return few || len(f.Panels) == 0 || f.ownHues()
 }
 
 // bySeries divides a figure that has too many series. Groups of series share a picture as small

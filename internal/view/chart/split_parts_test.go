@@ -119,16 +119,6 @@ func TestPicturesDivideTheLinesOfOneRun(t *testing.T) {
 	}
 }
 
-func TestFactorAxisHasNoLabelBelowOne(t *testing.T) {
-	for _, span := range [][2]float64{{0.35, 1.1}, {0.94, 1.06}, {0.9, 4}, {0.002, 30}, {0.5, 2}} {
-		a := Axis{Unit: Factor, Low: span[0], High: span[1], Log: span[1]/span[0] >= 4}
-		ticks := a.candidates(a.scale())[0]
-		if len(ticks) < 3 || !slices.Contains(ticks, tick{1, "1×"}) || slices.ContainsFunc(ticks, func(t tick) bool { return t.name[0] == '0' || len(t.name) > len("1.05×") }) {
-			t.Errorf("%v: %v", span, ticks)
-		}
-	}
-}
-
 func TestPicturesDoNotFlattenSmallValues(t *testing.T) {
 	for name, panels := range map[string]int{"small multiples": 1, "a picture each": mostPanels} {
 		var f Figure

@@ -52,7 +52,6 @@ type glyph struct {
 }
 
 func newSVG(theme Theme) *svgCanvas {
-	theme.Text = theme.Text || theme.Live
 	return &svgCanvas{Canvas: vgsvg.New(theme.Width, theme.Height), theme: theme, glyphs: map[glyph]string{}, current: part{series: -1}}
 }
 
@@ -77,9 +76,7 @@ func (c *svgCanvas) write(w io.Writer, f Figure) error {
 		return err
 	}
 	for _, t := range c.texts {
-		if !c.theme.Text {
-			c.outline(&texts, t)
-		}
+		c.outline(&texts, t)
 	}
 	c.typed(&texts)
 	attributes, body := taken(drawn.Bytes())
@@ -217,19 +214,15 @@ func (c *svgCanvas) path(g glyph, face font.Face, units fixed.Int26_6) string {
 }
 
 // typed writes all texts as text elements, stretched to their measured width. They are invisible
-// unless Theme.Text is set, or the viewer has to shape them with its own fonts.
+// unless the chart is live, or the viewer has to shape them with its own fonts.
 func (c *svgCanvas) typed(b *bytes.Buffer) {
-	fmt.Fprintf(b, `<g font-family="'Liberation Sans',Arial,Helvetica,sans-serif"`)
-	if !c.theme.Text {
-		b.WriteString(` fill="none"`)
-	}
-	b.WriteString(">\n")
+	b.WriteString(`<g font-family="'Liberation Sans',Arial,Helvetica,sans-serif"` + format.If(!c.theme.Live, ` fill="none"`) + ">\n")
 	for _, t := range c.texts {
 		b.WriteString("<text")
 		t.of(b)
 		fmt.Fprintf(b, ` x="%s" y="%s" font-size="%s" textLength="%s" lengthAdjust="spacingAndGlyphs"`, places(t.at.X.Points(), 2), places(t.at.Y.Points(), 2),
 			places(t.face.Font.Size.Points(), 2), places(textWidth(t.face, t.text).Points(), 2))
-		if c.theme.Text || needsShaping(t.face, t.text) {
+		if c.theme.Live || needsShaping(t.face, t.text) {
 			if t.face.Font.Weight == stdfont.WeightBold {
 				b.WriteString(` font-weight="bold"`)
 			}

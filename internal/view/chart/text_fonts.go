@@ -177,7 +177,6 @@ func (h scriptHandler) Draw(c vg.Canvas, line string, style text.Style, at vg.Po
 
 // escaping returns the theme for a format that must hold every glyph itself.
 func (t Theme) escaping() Theme {
-	t.escapes = true
 	for _, style := range []*text.Style{&t.Title, &t.Subtitle, &t.Panel, &t.Label, &t.Value, &t.Caption, &t.Warning} {
 		if h, ok := style.Handler.(scriptHandler); ok {
 			style.Handler = scriptHandler{h.Handler, true}

@@ -23,12 +23,8 @@ type Theme struct {
 
 	Background, Grid, Axis color.Color
 
-	// Text keeps SVG text as text, for pages that embed the font (Liberation Sans, regular and
-	// bold). Otherwise glyphs are drawn as outlines, which look the same everywhere.
-	Text bool
-
 	// Live selects an interactive SVG for embedding in a page. The SVG's elements are
-	// tagged with their series and values. It implies Text. It has no provenance, and it has no
+	// tagged with their series and values. Its text has no outlines. It has no provenance, and it has no
 	// inline styles because a page may forbid them.
 	Live bool
 
@@ -38,7 +34,6 @@ type Theme struct {
 	shrinks bool      // tiny text is better than an error
 	narrow  bool      // see Phone
 	dark    bool
-	escapes bool // see escaping
 }
 
 // Slide is a 16:9 theme that is readable from the back of a room. It grows taller only if the

@@ -42,19 +42,6 @@ func (p Panel) hasRows() bool { return p.rowMark() != nil }
 
 func (f Figure) hasRows() bool { return f.Table != nil || slices.ContainsFunc(f.Panels, Panel.hasRows) }
 
-// byForm separates the panels of bars from those with two axes, because they cannot share a page.
-func (f Figure) byForm() []Figure {
-	f = f.withRowsApart().withoutEmptyPanels()
-	likeFirst := func(p Panel) bool { return p.hasRows() == f.Panels[0].hasRows() }
-	rest := f
-	rest.Panels = slices.DeleteFunc(slices.Clone(f.Panels), likeFirst)
-	if len(rest.Panels) == 0 || f.Table != nil {
-		return []Figure{f}
-	}
-	f.Panels = slices.DeleteFunc(slices.Clone(f.Panels), func(p Panel) bool { return !likeFirst(p) })
-	return []Figure{f, rest}
-}
-
 // pages divides a table or bars at the size of a slide, so that a page is the same in every theme.
 func (f Figure) pages() []Figure {
 	size := SlidePreset.body(f.frame(SlidePreset))
@@ -78,8 +65,7 @@ func (f Figure) FirstSlide() (first Figure, whole bool) {
 	if len(pictures) == 1 || f.Table != nil || len(f.Trellises) > 0 {
 		return first, len(pictures) == 1
 	}
-	forms := f.byForm()
-	form := forms[0]
+	form := f.withoutEmptyPanels()
 	if form.hasRows() {
 		first.Panels = firstColumns(form.Panels)
 		first.pageSize = vg.Point{}
@@ -102,7 +88,6 @@ func (f Figure) FirstSlide() (first Figure, whole bool) {
 		return pictures[0], false
 	}
 	first.Provenance.Picture = 0 // it is none of the pictures
-	whole = whole && len(forms) == 1
 	if whole {
 		first.number = ""
 	}

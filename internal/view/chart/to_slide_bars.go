@@ -40,31 +40,6 @@ func (p Panel) bars() Bars {
 	return p.rowMark().asBars()
 }
 
-// withRowsApart gives each mark with values its own panel, if it shares one with a [rowMark].
-func (f Figure) withRowsApart() Figure {
-	hasValues := func(m Mark) bool { return !m.span().empty }
-	panels := f.Panels
-	f.Panels = nil
-	for _, p := range panels {
-		marks := p.Marks
-		limits := marks
-		if p.hasRows() {
-			limits = slices.DeleteFunc(slices.Clone(marks), hasValues)
-		}
-		if len(marks)-len(limits) < 2 {
-			f.Panels = append(f.Panels, p)
-			continue
-		}
-		for _, m := range marks {
-			if hasValues(m) {
-				p.Marks = append([]Mark{m}, limits...)
-				f.Panels = append(f.Panels, p)
-			}
-		}
-	}
-	return f
-}
-
 // barPanel converts a panel that has a [rowMark].
 func (f Figure) barPanel(p Panel) slide.Panel {
 	brief := cmp.Or(f.Brief, &Brief{})
@@ -180,7 +155,7 @@ func (b plainBars) span() span {
 	s := b.Bars.span()
 	s.least, s.most = s.low, s.high
 	s.floor = s.above
-	return s.and(Bars{Runs: b.Runs}.span())
+	return s
 }
 
 func (b plainBars) bar(series, place int, unit Unit, on scale) (slide.Bar, string) {
@@ -237,7 +212,7 @@ func (p Panel) limits(place int, on scale) (rules []slide.Rule) {
 		case References:
 			for _, reference := range m {
 				if reference.Place == place {
-					add(reference.At, reference.target(p.Y.Unit).Label)
+					add(reference.At, reference.Label+": "+p.Y.Unit.exact(reference.At))
 				}
 			}
 		}

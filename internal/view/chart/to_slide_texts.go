@@ -66,7 +66,6 @@ func (f Figure) facts() (facts []slide.Fact) {
 	if len(f.Trellises) > 0 {
 		add(slide.Subject, f.Trellises[0].Subtitle)
 	}
-	add(slide.Subject, f.Findings...)
 	add(slide.Subject, f.Subtitle, f.describeScales())
 	for _, text := range f.Warnings {
 		add(slide.Warning, f.wording(text, format.If(!f.quotesInvalidResult(text), "Warning: "+text)))

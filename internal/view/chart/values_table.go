@@ -22,7 +22,7 @@ type tabled interface {
 func (f Figure) Values() []Values {
 	var all []Values
 	for _, p := range f.Panels {
-		title := strings.Trim(p.Title+", "+p.YLabel, ", ")
+		title := p.named()
 		for _, m := range p.Marks {
 			switch m := m.(type) {
 			case Trends:
@@ -36,7 +36,7 @@ func (f Figure) Values() []Values {
 			case Grid:
 				all = append(all, m.table(title, p))
 			case Points:
-				v := Values{Title: title, Columns: []string{"series", f.across(p), p.YLabel}}
+				v := Values{Title: title, Columns: []string{"series", f.XLabel, p.YLabel}}
 				for i, s := range f.seriesOf(p) {
 					for _, at := range m.Series[i] {
 						name := strings.Trim(s.Name()+", "+at.Label, ", ")
@@ -50,19 +50,11 @@ func (f Figure) Values() []Values {
 	return append(all, f.Tables...)
 }
 
-// across returns a panel's x label.
-func (f Figure) across(p Panel) string {
-	if p.XLabel != "" {
-		return p.XLabel
-	}
-	return f.XLabel
-}
-
 // namesOf returns the heading of the series column. For a numeric x axis it also names the axis,
 // because the other headings are bare numbers.
 func (f Figure) namesOf(p Panel) string {
-	if label := f.across(p); label != "" && p.X != nil {
-		return "series; then by " + label
+	if f.XLabel != "" && p.X != nil {
+		return "series; then by " + f.XLabel
 	}
 	return "series"
 }
@@ -70,7 +62,7 @@ func (f Figure) namesOf(p Panel) string {
 // table has a row for each x position, because there are too many for columns. It omits the series
 // that have no value in the panel.
 func (t Trends) table(title string, f Figure, p Panel) Values {
-	v := Values{Title: title, Columns: []string{f.across(p)}}
+	v := Values{Title: title, Columns: []string{f.XLabel}}
 	for _, name := range p.places() {
 		v.Rows = append(v.Rows, []string{name})
 	}
@@ -114,12 +106,6 @@ func (b Box) said(u Unit) string {
 
 // said formats a point in the panel's units.
 func (p Point) said(of Panel) string {
-	if row := int(p.Y); row >= 0 && row < len(of.Rows) {
-		if !known(p.Across) || of.X.Unit == Factor { // the bounds of a factor can differ in direction
-			return of.Rows[row]
-		}
-		return of.Rows[row] + " (" + of.X.Unit.measured(p.Across.Low) + " to " + of.X.Unit.measured(p.Across.High) + ")"
-	}
 	text := of.Y.Unit.measured(p.Y)
 	if of.X.IsQuantity() {
 		text += " at " + of.X.Unit.measured(p.X)

@@ -18,7 +18,6 @@ import (
 // useBriefFooter makes a finished figure a slide. Its subtitle has some kinds of conditions.
 func useBriefFooter(f *chart.Figure, drawn *conclusion.Workload, stated ...condition.Kind) {
 	f.Brief = cmp.Or(f.Brief, &chart.Brief{})
-	f.Findings = nil
 	f.Finding = nil
 	writeFooter(f, drawn, stated...)
 }

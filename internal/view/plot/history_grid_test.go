@@ -25,7 +25,7 @@ func gridLabels(f chart.Figure) (labels []string) {
 		for i, levels := range p.Marks[0].(chart.Levels) {
 			for _, level := range levels {
 				if level.Label != "" {
-					labels = append(labels, fmt.Sprintf("%s, %s, %s: %s at %d", f.Series[i].Store, p.Row, p.Column, level.Label, level.From))
+					labels = append(labels, fmt.Sprintf("%s, %s, %s: %s at %d", f.Series[i].Store, p.Row, p.Column, level.Label, level.Place))
 				}
 			}
 		}
@@ -50,7 +50,6 @@ func TestGridLabelsEveryChangeInItsPanel(t *testing.T) {
 			t.Errorf("%s: %d panels with the key %v have the labels %q, want %q", name, len(first.Panels), first.Trellises[0].Key, got, want)
 		}
 		theme := chart.SlidePreset
-		theme.Text = true
 		var svg bytes.Buffer
 		if err := first.Render(&svg, chart.SVG, theme); err != nil {
 			t.Fatal(err)

@@ -140,10 +140,7 @@ func saidOf(m chart.Mark) string {
 	case chart.Levels:
 		for _, levels := range m {
 			for _, level := range levels {
-				fmt.Fprintf(&b, "  %d..%d at %.4g %s", level.From, level.To, level.Value, level.Label)
-				if level.Worse {
-					b.WriteString(" worse")
-				}
+				fmt.Fprintf(&b, "  %d at %.4g %s", level.Place, level.Value, level.Label)
 			}
 			b.WriteByte('\n')
 		}

@@ -193,7 +193,7 @@ func shownBy(f chart.Figure) string {
 			fmt.Fprintf(&b, "groups: %s\n", strings.Join(p.Groups, ", "))
 		}
 		if p.Rows != nil {
-			fmt.Fprintf(&b, "x label: %s\nrows: %s\n", p.XLabel, strings.Join(p.Rows, "; "))
+			fmt.Fprintf(&b, "rows: %s\n", strings.Join(p.Rows, "; "))
 		}
 		for _, m := range p.Marks {
 			estimates, flags := shownIn(m)
@@ -225,7 +225,7 @@ func shownIn(m chart.Mark) (chart.Estimates, chart.Flags) {
 	case chart.Lines:
 		return m.Estimates, m.Flags
 	case chart.Bars:
-		return m.Estimates, m.Flags
+		return m.Estimates, nil
 	case chart.Trends:
 		return m.Estimates, nil
 	}

@@ -31,7 +31,6 @@ func withNames(f chart.Figure, runs []*comparison.Run) chart.Figure {
 	f.Subtitle = rename(f.Subtitle)
 	f.Conditions = document.Map(f.Conditions, renameNote)
 	f.XLabel = rename(f.XLabel)
-	f.Findings = document.Map(f.Findings, rename)
 	f.Table = document.Map(f.Table, rename.Each)
 	f.Tables = document.Map(f.Tables, func(v chart.Values) chart.Values {
 		v.Title = rename(v.Title)
@@ -52,9 +51,9 @@ func withNames(f chart.Figure, runs []*comparison.Run) chart.Figure {
 	})
 	find := f.Finding
 	if find != nil {
-		f.Finding = func(shown chart.Figure, part string) string { // it identifies the series by their original words
+		f.Finding = func(shown chart.Figure) string { // it identifies the series by their original words
 			shown.Series = renameSeries(shown.Series, func(word string) string { return cmp.Or(original[word], word) })
-			return rename(find(shown, part))
+			return rename(find(shown))
 		}
 	}
 	return f
@@ -76,7 +75,6 @@ func renameSeries(all []chart.Series, rename renamer) []chart.Series {
 func renamePanel(p chart.Panel, rename renamer) chart.Panel {
 	p.Title = rename(p.Title)
 	p.YLabel = rename(p.YLabel)
-	p.XLabel = rename(p.XLabel)
 	p.Rows = rename.Each(p.Rows)
 	p.Groups = rename.Each(p.Groups)
 	p.Marks = document.Map(p.Marks, func(mark chart.Mark) chart.Mark {

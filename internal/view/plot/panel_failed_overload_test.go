@@ -44,7 +44,6 @@ var visible = regexp.MustCompile(`<path d="[^"]*"|<text[^>]*>[^<]*`)
 func marksOf(t *testing.T, f chart.Figure) string {
 	t.Helper()
 	theme := chart.Slide
-	theme.Text = true
 	var svg bytes.Buffer
 	err := chart.Figure{Series: f.Series, Panels: f.Panels, Brief: f.Brief}.Render(&svg, chart.SVG, theme)
 	if err != nil {

@@ -127,7 +127,7 @@ func stateTargets(f *chart.Figure, l *conclusion.Workload, titled bool) {
 	f.Title = strings.TrimSuffix(strings.Join(sentences[:n], " "), ".")
 	rest := sentences[n:]
 	if len(strings.Join(rest, " ")) <= longestRest {
-		f.Findings = slices.Concat(rest, f.Findings)
+		f.Subtitle = joinSentences(f.Subtitle, joinSentences(rest...))
 	} else {
 		f.Caption = slices.Concat(f.Caption, rest)
 	}

@@ -47,8 +47,8 @@ func TestMatrixChartsQualifyTheFindings(t *testing.T) {
 		}
 	}
 	for _, kind := range []string{"threads", "replication", "verdict"} {
-		if f := mustMake(t, kind, all, Options{}); len(f.Findings) > 0 || strings.Contains(f.Title, "×") {
-			t.Errorf("%s of an invalid run: %q, %q", kind, f.Title, f.Findings)
+		if f := mustMake(t, kind, all, Options{}); strings.Contains(f.Title, "×") {
+			t.Errorf("%s of an invalid run: %q", kind, f.Title)
 		}
 		f := mustMake(t, kind, incomplete, Options{})
 		if strings.Count(strings.Join(f.Missing, " "), "no result for etcd") != 1 {

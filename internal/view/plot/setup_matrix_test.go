@@ -173,7 +173,6 @@ func checkLimits(t *testing.T, kind Kind, details sizing.Detailed, l *conclusion
 		}
 		var svg bytes.Buffer
 		theme := chart.SlidePreset
-		theme.Text = true
 		if err := f.Render(&svg, chart.SVG, theme); err != nil {
 			t.Fatalf("%s: %v", file, err)
 		}

@@ -127,7 +127,7 @@ func (setups plantedSetups) ratiosNamed(text string) (ratios []float64) {
 
 // titlesAndLabels returns the texts of a figure and of its pictures. A cell's label follows its position.
 func titlesAndLabels(f chart.Figure) (texts []string) {
-	setup := firstIn(strings.Join(f.Findings, " ")+f.Subtitle, `([^.]*\d (node|thread)s?)`) // the line below the title names it, and a lead is over the runner-up
+	setup := firstIn(f.Subtitle, `([^.]*\d (node|thread)s?)`) // the line below the title names it, and a lead is over the runner-up
 	for _, picture := range append(f.Pictures(), f) {
 		texts = append(texts, joinWords(setup, picture.Title, "over the runner-up"))
 	}

@@ -383,9 +383,9 @@ func (o sqlOracle) checkHistory(f chart.Figure) {
 		for i, levels := range marksOfType[chart.Levels](p)[0] {
 			var before float64
 			for _, level := range levels {
-				nights := between(f.Series[i].Name(), 0, level.From-1)
+				nights := between(f.Series[i].Name(), 0, level.Place-1)
 				if level.Label != "" {
-					nights = between(f.Series[i].Name(), level.From, len(p.X.Places))
+					nights = between(f.Series[i].Name(), level.Place, len(p.X.Places))
 				}
 				after := 1.0 // without outliers, a level is the geometric mean
 				for _, p99 := range nights {

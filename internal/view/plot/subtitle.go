@@ -35,7 +35,7 @@ func describeConditions(f *chart.Figure, drawn *conclusion.Workload, facts []str
 		}
 	}
 	facts = slices.Concat(size, facts, stated.Texts(loadInSubtitle...), sharedLabels(drawn))
-	f.Subtitle = joinSentences(slices.Concat([]string{format.JoinNames(facts...), f.Subtitle}, f.Findings)...)
+	f.Subtitle = joinSentences(format.JoinNames(facts...), f.Subtitle)
 	if f.Provenance.Basis != "" {
 		ids := selection.ValuesOf(drawn.Runs, "experiment")
 		only := "This is only experiment "
@@ -45,7 +45,6 @@ func describeConditions(f *chart.Figure, drawn *conclusion.Workload, facts []str
 		method = slices.Insert(method, 0, only+finding.List(ids)+".")
 	}
 	f.Notes = slices.Concat(method, f.Notes)
-	f.Findings = nil
 	if slices.Contains(selection.ValuesOf(drawn.Runs, "store"), "raftembed") { // the one store that a reader cannot look up
 		f.SlideFooter = append(f.SlideFooter, "raftembed is a minimal store on hashicorp/raft.")
 	}

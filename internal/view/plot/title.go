@@ -42,7 +42,7 @@ func (b *briefing) setTitle(f *chart.Figure) {
 	title := f.Title
 	if title != b.question {
 		ofSlide := succeededSeries(b.slide)
-		f.Finding = func(part chart.Figure, _ string) string {
+		f.Finding = func(part chart.Figure) string {
 			if b.showsClaim(part) && slices.ContainsFunc(part.Series, func(s chart.Series) bool { return ofSlide.include(s.Words) }) {
 				return title
 			}

@@ -41,7 +41,6 @@ func TestAVerdictClaimsOnlyWhatAllRowsShow(t *testing.T) {
 func TestLawRowsOfHardRunsAreLegible(t *testing.T) {
 	testenv.Slow(t)
 	theme := chart.SlidePreset
-	theme.Text = true
 	hard := hardRecords()
 	for _, c := range []struct {
 		kind    string

@@ -17,7 +17,7 @@ type Track struct {
 	Series   chart.Series
 	Values   []stats.Estimate // by place; N is 0 if there is no value
 	Doubtful []bool           // by place; the result is invalid or incomplete
-	Levels   []chart.Level    // they place the labels; From and To are places
+	Levels   []chart.Level    // they place the labels
 	Drifts   []chart.Span
 }
 
@@ -73,13 +73,12 @@ func OfLines(axis *Axis, series chart.Series, lines Group, doubtful map[int64]bo
 
 // addShift labels a step at its first result, and a drift in its middle.
 func (t *Track) addShift(axis *Axis, l *Line, s *history.Shift) {
-	label := chart.Level{From: axis.placeOf(l.Series, s.At), Value: s.After, Label: s.Label()}
+	label := chart.Level{Place: axis.placeOf(l.Series, s.At), Value: s.After, Label: s.Label()}
 	if s.End > 0 {
-		t.Drifts = append(t.Drifts, chart.Span{From: axis.X(label.From), To: axis.X(axis.placeOf(l.Series, s.End))})
-		label = chart.Level{From: axis.placeOf(l.Series, (s.At+s.End)/2), Value: (s.Before + s.After) / 2, Label: "drift " + s.Label()}
+		t.Drifts = append(t.Drifts, chart.Span{From: axis.X(label.Place), To: axis.X(axis.placeOf(l.Series, s.End))})
+		label = chart.Level{Place: axis.placeOf(l.Series, (s.At+s.End)/2), Value: (s.Before + s.After) / 2, Label: "drift " + s.Label()}
 	}
-	label.To = label.From
-	before := chart.Level{From: label.From, To: label.From, Value: s.Before}
+	before := chart.Level{Place: label.Place, Value: s.Before}
 	if i := slices.IndexFunc(l.Ratios, func(ratio float64) bool { return ratio > 0 }); i >= 0 {
 		scale := l.Ratios[i] / l.Values[i]
 		before.Value *= scale
