@@ -242,11 +242,12 @@ func (f LeaderFailures) slowest() (sentence string) {
 	return cmp.Or(sentence, "The clients of "+f.Stores[0].label()+" were not observed in its longest failover.")
 }
 
-const ownClients = "benchctl's clients"
+// OwnClients names benchctl's clients.
+const OwnClients = "benchctl's clients"
 
 // OwnClients names benchctl's clients with the condition under which their figures hold.
 func (f LeaderFailures) OwnClients() string {
-	return ownClients + ", which move to another node after a timeout of " + format.ExactDuration(f.Stores[0].Timeout)
+	return OwnClients + ", which move to another node after a timeout of " + format.ExactDuration(f.Stores[0].Timeout)
 }
 
 // Sessions states the session timeouts behind the counts of lost members, or returns "" if there is no count.

@@ -52,11 +52,10 @@ func (f LeaderFailures) Repeats() string {
 	if counts == nil {
 		return ""
 	}
-	fewest, most := slices.Min(counts), slices.Max(counts)
-	if most == 1 {
+	if slices.Max(counts) == 1 {
 		return "each failure was measured once"
 	}
-	return "each failure is the worst of " + format.If(fewest < most, format.Integer(fewest)+" to ") + format.Integer(most) + " measurements"
+	return "each failure is the worst of " + CountRange(counts) + " measurements"
 }
 
 // LibraryRate returns the recorded rate of the libraries' clients as in " at 200 requests/s", or "".

@@ -121,13 +121,13 @@ func (f LeaderFailures) NameClients() string {
 	if f.HasAdapters() {
 		return "each library's clients"
 	}
-	name := ownClients
+	name := OwnClients
 	for _, s := range f.Stores {
 		if l := s.Library(); l != nil && name != libraryClients {
 			name = l.kind()
 		}
 	}
-	if name == ownClients && slices.ContainsFunc(f.Stores, FailingStore.HasLibrary) {
+	if name == OwnClients && slices.ContainsFunc(f.Stores, FailingStore.HasLibrary) {
 		return libraryClients // their settings are not known
 	}
 	return name
@@ -191,7 +191,7 @@ func (f LeaderFailures) stateOutcome(silence bool, lines []FailoverLine, outcome
 	who := those.NameClients() + " of " + joinFewNames(stores)
 	switch {
 	case lines[0].Library == nil:
-		who = ownClients + " of " + joinFewNames(stores)
+		who = OwnClients + " of " + joinFewNames(stores)
 	case f.HasAdapters():
 		who = joinFewNames(groups)
 	}

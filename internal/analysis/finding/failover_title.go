@@ -9,9 +9,6 @@ import (
 	"github.com/benchctl/benchctl/internal/text/format"
 )
 
-// OwnClients names benchctl's clients.
-const OwnClients = ownClients
-
 // InWords returns a text such as "1.2 s" or "not within 22 s". It rounds such a bound down.
 func (w Wait) InWords() string {
 	if w.AtLeast && !w.NoFailover {

@@ -30,9 +30,9 @@ const (
 
 var number = regexp.MustCompile(`\b\d+([.,]\d+)*`)
 
-// isShort reports whether a text can be a first sentence. The settings in a side's name count as numbers, but
+// IsShort reports whether a text can be a first sentence or a title. The settings in a side's name count as numbers, but
 // a version such as 3.7.4 does not.
-func isShort(text string) bool {
+func IsShort(text string) bool {
 	numbers := slices.DeleteFunc(number.FindAllString(text, -1), func(n string) bool { return strings.Count(n, ".") > 1 })
 	return len(numbers) <= mostNumbers && utf8.RuneCountInString(text) <= mostCharacters
 }
@@ -44,7 +44,7 @@ func (w writer) answer(s scoped, instead string) []string {
 	s.essential = cmp.Or(s.essential, w.Swept)
 	short := w.sentence(join(", ", s.essential, clause))
 	unlike := format.If(w.Incomparable, notLikeForLike)
-	if instead == "" && isShort(short) {
+	if instead == "" && IsShort(short) {
 		return slices.Concat([]string{short + unlike, prefix("Measured ", s.where)}, w.stateRest(s, rest))
 	}
 	first := cmp.Or(instead, join(", ", s.essential, w.statePlainly(s)))

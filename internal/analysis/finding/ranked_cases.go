@@ -71,7 +71,7 @@ func (r Results) stateUnrecovered() string {
 func (r Results) statements(w writer) []Statement {
 	var texts []string
 	for i, q := range r.Opening {
-		texts = append(texts, format.Capitalize(q.clause(i == 0 && !isShort(q.clause(false)))))
+		texts = append(texts, format.Capitalize(q.clause(i == 0 && !IsShort(q.clause(false)))))
 	}
 	switch {
 	case len(r.Cases) == 0:

@@ -8,7 +8,7 @@ func (s *Summary) Provisional() string {
 	if results, ranked := s.Claim.(Results); ranked && len(results.Cases) > 0 && !s.Incomparable {
 		return cmp.Or(s.writer().stateMeasuredLead(scoped{cases: results.Cases, all: results.Cases}), s.Headline())
 	}
-	claim, _ := s.Claim.(Setups)
+	claim := s.Setups()
 	if len(claim.Stores) < 2 {
 		return s.Headline()
 	}

@@ -6,8 +6,7 @@ const topicLimit = "Limit"
 
 // Qualifiers returns the sentences that every view of the headline must show, however little room it has.
 func (s *Summary) Qualifiers() (sentences []string) {
-	m, _ := s.Claim.(Setups)
-	for _, st := range m.qualifiers() {
+	for _, st := range s.Setups().qualifiers() {
 		sentences = append(sentences, st.Text+".")
 	}
 	return sentences

@@ -39,7 +39,7 @@ func (m Setups) headline(w writer) string {
 // ListedHeadline replaces the clause on shared connections by the condition of the answer's first sentence, for a
 // list of experiments. It returns "" if the headline cannot be shortened in this way.
 func (s *Summary) ListedHeadline() string {
-	m, _ := s.Claim.(Setups)
+	m := s.Setups()
 	if len(m.Stores) < 2 || m.Hardware != nil || s.Impact != nil || m.stateDependence() != "" {
 		return ""
 	}

@@ -150,16 +150,13 @@ func (t Titles) OfLatency() []string {
 
 // across returns the leader of all results of some setups, and whether some operation has different leaders in them.
 func (t Titles) across(setups []Setup) (leader string, changes bool) {
-	var all []SetupResult
+	all := resultsOf(setups)
 	leaders := map[string]string{}
-	for _, s := range setups {
-		all = append(all, s.Results...)
-		for _, r := range s.Results {
-			own, _ := t.soleLeader(r)
-			changes = changes || own != "" && leaders[r.Name] != "" && leaders[r.Name] != own
-			if own != "" {
-				leaders[r.Name] = own
-			}
+	for _, r := range all {
+		own, _ := t.soleLeader(r)
+		changes = changes || own != "" && leaders[r.Name] != "" && leaders[r.Name] != own
+		if own != "" {
+			leaders[r.Name] = own
 		}
 	}
 	leader, _ = t.soleLeader(all...)
@@ -228,7 +225,7 @@ func (t Titles) OfNodes(s Scaling) string {
 	if s.SharedCores > 0 {
 		subject = "On " + format.Count(s.SharedCores, "shared core") + ", more nodes"
 	}
-	writes := slices.DeleteFunc(slices.Clone(s.Pairs), func(p Pair) bool { return p.Operation != Writes })
+	writes := s.pairsOf(Writes)
 	switch {
 	case t.Metric.Group != metric.Throughput:
 		return ""

@@ -17,9 +17,6 @@ func (t Titles) Limit(conditions, title string) string {
 	return format.Capitalize(conditions) + ", " + lowerUnlessNamed(title, t.Names)
 }
 
-// FitsSlide reports whether a title has few enough numbers to be read at a glance.
-func FitsSlide(title string) bool { return isShort(title) }
-
 // OfAll returns some titles that hold for each of several setups, the best first.
 func (t Titles) OfAll(setups []Setup) []string {
 	separate := t.onOwnConnections(setups)

@@ -159,6 +159,12 @@ func (s *Summary) Sentences() (sentences []string) {
 	return sentences
 }
 
+// Setups returns the comparison of setups, which is empty if the summary makes another claim.
+func (s *Summary) Setups() Setups {
+	claim, _ := s.Claim.(Setups)
+	return claim
+}
+
 // cases returns the rankings on which the headline rests.
 func (s *Summary) cases() []Case {
 	m, bySetup := s.Claim.(Setups)
@@ -214,8 +220,7 @@ func (s Stopping) Sentence() string {
 
 // names returns the names with which a sentence can begin. They keep their case.
 func (s *Summary) names() []string {
-	m, _ := s.Claim.(Setups)
-	return append(s.StoreNames.Each(m.Stores), s.Sides...)
+	return append(s.StoreNames.Each(s.Setups().Stores), s.Sides...)
 }
 
 // sentence capitalizes a clause, unless it begins with a name.

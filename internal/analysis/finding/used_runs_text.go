@@ -116,9 +116,8 @@ func listOrCount(names []string, noun string) string {
 
 // Reverses reports whether a summary puts another store ahead of one that leads in a second summary.
 func (s *Summary) Reverses(other *Summary) bool {
-	own, isOfStores := s.Claim.(Setups)
-	theirs, _ := other.Claim.(Setups)
-	if !isOfStores || len(own.leaders()) == 0 {
+	own, theirs := s.Setups(), other.Setups()
+	if len(own.leaders()) == 0 {
 		return false
 	}
 	leads := func(store string) bool { return slices.Contains(theirs.leaders(), store) }

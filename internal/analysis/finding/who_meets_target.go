@@ -188,7 +188,7 @@ func (t Targets) Sentences() []string {
 	if len(sentences) == 0 {
 		return nil
 	}
-	if !isShort(sentences[0]) || len(sentences) > 1 && t.count(judge.Passed) == 0 {
+	if !IsShort(sentences[0]) || len(sentences) > 1 && t.count(judge.Passed) == 0 {
 		sentences = slices.Insert(sentences, 0, t.statePlainly())
 	}
 	voters := slices.ContainsFunc(t.Candidates, func(c Candidate) bool { return c.Voters })

@@ -68,9 +68,9 @@ func nonEmpty(texts ...string) []string {
 }
 
 // listable reports whether n names like the given one make a readable list.
-func listable(n int, name string) bool { return n <= 1 || n <= mostNamed && !hasComma(name) }
-
-func hasComma(name string) bool { return strings.ContainsRune(name, ',') }
+func listable(n int, name string) bool {
+	return n <= 1 || n <= mostNamed && !strings.Contains(name, ",")
+}
 
 // nameSides lists a few sides, or counts many.
 func (w writer) nameSides(sides []int) string {

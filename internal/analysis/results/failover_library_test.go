@@ -186,7 +186,7 @@ func TestEachAdapterHasARow(t *testing.T) {
 	brief := plot.OfSizing()[2:]
 	brief[0].Options.Brief = true
 	f := drawSlidesOf(t, compared.Workloads[0], brief)[0]
-	labels := slices.Concat(f.Brief.Labels...)
+	labels := slices.Concat(f.Panels[0].Marks[0].(chart.Bars).Texts...)
 	expectFacts(t, slices.Concat(labels, f.Notes, f.Conditions), facts...)
 	if strings.Contains(strings.Join(labels, " "), "status 3") {
 		t.Errorf("an error stands in place of a bar: %q", labels)
@@ -232,7 +232,7 @@ func TestClientsThatWereFailingBeforeTheFaultAreNotMeasured(t *testing.T) {
 				f := drawSlidesOf(t, compared.Workloads[0], slides)[0]
 				texts := slices.Concat(f.Notes, f.SlideFooter)
 				if brief {
-					texts = slices.Concat(texts, slices.Concat(f.Brief.Labels...))
+					texts = slices.Concat(texts, slices.Concat(f.Panels[0].Marks[0].(chart.Bars).Texts...))
 				}
 				expectFacts(t, texts, "not measured: "+cause)
 				if strings.Contains(f.Title, "first") {

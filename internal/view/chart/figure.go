@@ -150,11 +150,7 @@ func (f Figure) WithoutEmpty() (Figure, []Series) {
 	var kept []int
 	var empty []Series
 	for i, s := range f.Series {
-		has := func(m Mark) bool {
-			of, ok := m.(interface{ has(series int) bool })
-			return ok && of.has(i)
-		}
-		if slices.ContainsFunc(f.Panels, func(p Panel) bool { return slices.ContainsFunc(p.Marks, has) }) {
+		if slices.ContainsFunc(f.Panels, func(p Panel) bool { return p.linesOf(i) > 0 }) {
 			kept = append(kept, i)
 		} else {
 			empty = append(empty, s)

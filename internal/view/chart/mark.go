@@ -59,16 +59,20 @@ func Endless(n int) stats.Estimate {
 
 func endless(e stats.Estimate) bool { return math.IsInf(e.Value, 1) }
 
-// ranges returns the estimates with the range of their repeats in place of their intervals.
+// WithRange returns an estimate with the range of its repeats in place of its interval.
+func WithRange(e stats.Estimate) stats.Estimate {
+	e.Low, e.High = math.Inf(-1), math.Inf(1)
+	if e.Min < e.Max {
+		e.Low, e.High = e.Min, e.Max
+	}
+	return e
+}
+
 func (es Estimates) ranges() Estimates {
 	all := make(Estimates, len(es))
 	for i, values := range es {
 		for _, e := range values {
-			e.Low, e.High = math.Inf(-1), math.Inf(1)
-			if e.Min < e.Max {
-				e.Low, e.High = e.Min, e.Max
-			}
-			all[i] = append(all[i], e)
+			all[i] = append(all[i], WithRange(e))
 		}
 	}
 	return all

@@ -50,7 +50,7 @@ func (b Bars) bar(series, place int, unit Unit, on scale) (slide.Bar, string) {
 	tooltip := unit.estimated(e)
 	if b.Ranges {
 		tooltip = unit.ranged(e)
-		e = Estimates{{e}}.ranges()[0][0]
+		e = WithRange(e)
 	}
 	if e.Known() && !bar.Open {
 		bar.Low, bar.High = on.share(e.Low), on.share(e.High)
@@ -63,17 +63,13 @@ func (Bars) layer() layer { return standing }
 func (Bars) draw(area) {} // see [rowMark]
 
 func (b Bars) only(series []int) Mark {
-	return Bars{
-		Estimates:  b.Estimates.only(series),
-		Alerts:     chosen(b.Alerts, series),
-		Ranges:     b.Ranges,
-		Unjudged:   chosen(b.Unjudged, series),
-		Texts:      chosen(b.Texts, series),
-		Remarks:    chosen(b.Remarks, series),
-		Captions:   chosen(b.Captions, series),
-		Leads:      b.Leads,
-		LeadsTitle: b.LeadsTitle,
-	}
+	b.Estimates = b.Estimates.only(series)
+	b.Alerts = chosen(b.Alerts, series)
+	b.Unjudged = chosen(b.Unjudged, series)
+	b.Texts = chosen(b.Texts, series)
+	b.Remarks = chosen(b.Remarks, series)
+	b.Captions = chosen(b.Captions, series)
+	return b
 }
 
 func (b Bars) span() span { return b.Whiskers().span() }

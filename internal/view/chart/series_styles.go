@@ -115,16 +115,13 @@ func setupsOf(series []Series) (numbers []int) {
 			}
 		}
 	}
-	var setups []string
+	setups := numbering{}
 	for _, s := range series {
 		setup := ""
 		for _, i := range varying {
 			setup += textAt(s.Words, i) + ","
 		}
-		if !slices.Contains(setups, setup) {
-			setups = append(setups, setup)
-		}
-		numbers = append(numbers, slices.Index(setups, setup))
+		numbers = append(numbers, setups.number(setup))
 	}
 	if len(setups) == len(series) { // no setup needs the same style in two colours
 		clear(numbers)

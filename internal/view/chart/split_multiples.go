@@ -21,10 +21,10 @@ func (f Figure) multiplied() Figure {
 
 // multiples makes a small multiple for each value of the words at the given indexes.
 func (f Figure) multiples(by []int) Figure {
-	var titles []string       // one per multiple
-	var members [][]int       // the series of each multiple
-	var left []Series         // the series without these words
-	entry := map[string]int{} // index into `left`, by name
+	var titles []string    // one per multiple
+	var members [][]int    // the series of each multiple
+	var left []Series      // the series without these words
+	entries := numbering{} // of `left`, by name
 	at := make([]int, len(f.Series))
 	for i, s := range f.Series {
 		title, rest := s.split(by)
@@ -34,11 +34,10 @@ func (f Figure) multiples(by []int) Figure {
 			titles, members = append(titles, title), append(members, nil)
 		}
 		members[multiple] = append(members[multiple], i)
-		if _, known := entry[rest.Name()]; !known {
-			entry[rest.Name()] = len(left)
+		at[i] = entries.number(rest.Name())
+		if at[i] == len(left) {
 			left = append(left, rest)
 		}
-		at[i] = entry[rest.Name()]
 	}
 	if f.Columns == 0 && len(f.Panels) > 1 {
 		f.Columns = len(f.Panels) // a row for each multiple
@@ -99,24 +98,19 @@ func (n numbering) number(name string) int {
 
 // apart splits the series names into their common words and the remainder of each.
 func apart(series []Series) (common string, names []string) {
-	var shared []string
 	var constant []int // the words that all series have in common
 	if len(series) > 1 {
 		for i, word := range series[0].Words {
 			if !slices.ContainsFunc(series, func(s Series) bool { return s.Words[i] != word }) {
-				shared = append(shared, word)
 				constant = append(constant, i)
 			}
 		}
 	}
 	for _, s := range series {
-		left := slices.Clone(s.Words)
-		for _, i := range constant {
-			left[i] = ""
-		}
-		names = append(names, storename.Label(joined(left)))
+		common, s = s.split(constant)
+		names = append(names, storename.Label(s.Name()))
 	}
-	return storename.Label(joined(shared)), names
+	return storename.Label(common), names
 }
 
 // labels is like [apart], but labels a figure's only series by its first word.

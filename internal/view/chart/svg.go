@@ -52,7 +52,7 @@ type glyph struct {
 }
 
 func newSVG(theme Theme) *svgCanvas {
-	return &svgCanvas{Canvas: vgsvg.New(theme.Width, theme.Height), theme: theme, glyphs: map[glyph]string{}, current: part{series: -1}}
+	return &svgCanvas{Canvas: vgsvg.New(theme.Width, theme.Height), theme: theme, glyphs: map[glyph]string{}, current: noSeries}
 }
 
 // SetColor sets the colour for subsequent drawing.

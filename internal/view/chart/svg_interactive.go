@@ -15,30 +15,25 @@ import (
 	"github.com/benchctl/benchctl/internal/text/format"
 )
 
-// live is a canvas that tags its output with series and values, for interactive charts.
-type live interface {
-	begin(series int, name string)
-	end()
-	value(at vg.Point, text string)
-}
-
-// live returns the underlying canvas, or nil if the canvas does not implement the [live]
-// interface.
-func (a area) live() live {
-	of, _ := zoomedOf(a.Canvas).Canvas.(live)
-	return of
+// live returns the canvas of an interactive chart, which tags its output with series and values, or else nil.
+func (a area) live() *svgCanvas {
+	c, isSVG := zoomedOf(a.Canvas).Canvas.(*svgCanvas)
+	if !isSVG || !c.theme.Live {
+		return nil
+	}
+	return c
 }
 
 // begin attributes subsequent drawing to a series, until the next call to begin or end.
 func (a area) begin(of look) {
 	if c := a.live(); c != nil {
-		c.begin(of.entry, of.name)
+		c.cut(part{series: of.entry, name: of.name})
 	}
 }
 
 func (a area) end() {
 	if c := a.live(); c != nil {
-		c.end()
+		c.cut(noSeries)
 	}
 }
 
@@ -54,7 +49,9 @@ func (a area) value(at vg.Point, of look, place int, text string) {
 		where = append(where, a.of.Place(place))
 	}
 	where = slices.DeleteFunc(where, func(word string) bool { return word == "" })
-	c.value(at, strings.Join(where, " · ")+": "+text)
+	at = at.Scale(c.theme.zoom)
+	at.Y = c.theme.Height - at.Y
+	c.values = append(c.values, shown{c.current.series, at, strings.Join(where, " · ") + ": " + text})
 }
 
 // places returns the labels of the x positions.
@@ -93,32 +90,13 @@ type part struct {
 	canvas *vgsvg.Canvas
 }
 
+var noSeries = part{series: -1}
+
 // shown is a tooltip and its position.
 type shown struct {
 	series int
 	at     vg.Point
 	text   string
-}
-
-func (c *svgCanvas) begin(series int, name string) {
-	if c.theme.Live {
-		c.cut()
-		c.current.series, c.current.name = series, name
-	}
-}
-
-func (c *svgCanvas) end() {
-	if c.theme.Live {
-		c.cut()
-		c.current = part{series: -1}
-	}
-}
-
-func (c *svgCanvas) value(at vg.Point, text string) {
-	if c.theme.Live {
-		at = at.Scale(c.theme.zoom)
-		c.values = append(c.values, shown{c.current.series, vg.Point{X: at.X, Y: c.theme.Height - at.Y}, text})
-	}
 }
 
 // of writes the data-series attribute if the text belongs to a series.
@@ -129,9 +107,10 @@ func (t placed) of(b *bytes.Buffer) {
 }
 
 // cut ends the current part and starts a new canvas for the next.
-func (c *svgCanvas) cut() {
+func (c *svgCanvas) cut(next part) {
 	c.current.canvas = c.Canvas
 	c.parts = append(c.parts, c.current)
+	c.current = next
 	c.Canvas = vgsvg.New(c.theme.Width, c.theme.Height)
 	c.Canvas.SetColor(c.color)
 }
@@ -141,7 +120,7 @@ var styled = regexp.MustCompile(`style="([^"]*)"`)
 // writeParts writes the drawing, wrapping each series' parts in a tagged group. It replaces
 // inline styles with attributes, because a page's Content Security Policy may forbid styles.
 func (c *svgCanvas) writeParts(b *bytes.Buffer) error {
-	c.end()
+	c.cut(noSeries)
 	for _, p := range c.parts {
 		var drawn bytes.Buffer
 		if _, err := p.canvas.WriteTo(&drawn); err != nil {

@@ -17,8 +17,6 @@ import (
 type Brief struct {
 	// BySeries gives each series a group of bars, instead of each x position.
 	BySeries bool
-	// Labels replaces the values and remarks of a single panel's bars, by series and x position. An empty one omits the bar.
-	Labels [][]string
 	// Captions names the column of [Bars.Captions].
 	Captions string
 	// Highlighted names a group of Figure.Table.

@@ -44,9 +44,6 @@ func (p Panel) bars() Bars {
 func (f Figure) barPanel(p Panel) slide.Panel {
 	brief := cmp.Or(f.Brief, &Brief{})
 	bars := p.bars()
-	if brief.Labels != nil {
-		bars.Texts = brief.Labels
-	}
 	p = f.asDrawn(p)
 	on := p.rowScale()
 	panel := slide.Panel{Title: joined(append([]string{p.heading()}, p.Findings...)), Set: p.Set, Aside: brief.Captions, Lead: bars.LeadsTitle}

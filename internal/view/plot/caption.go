@@ -31,11 +31,8 @@ func figure(title, shows string, l *conclusion.Workload) chart.Figure {
 func sources(l *conclusion.Workload) []string {
 	var all []string
 	for _, r := range l.Runs {
-		if r.Origin == nil {
-			continue
-		}
-		if source := fmt.Sprintf("%s: %s", r.Origin.Kind, r.Origin.Source); !slices.Contains(all, source) {
-			all = append(all, source)
+		if r.Origin != nil {
+			all = appendOnce(all, fmt.Sprintf("%s: %s", r.Origin.Kind, r.Origin.Source))
 		}
 	}
 	return all

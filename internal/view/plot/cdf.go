@@ -59,23 +59,24 @@ func (b *briefing) distributionPanel(series []*comparison.Series, part compariso
 	}
 	panel := b.latencyPanel(part)
 	curves := chart.Curves{Series: make([][]chart.Point, len(series))}
-	var reach, upperHalf extremes
+	reach := math.Inf(-1)
+	var upperHalf []float64
 	for i, s := range series {
 		if s != nil {
 			curves.Series[i] = distribution(b.l, s, part, labelled)
 		}
 		for _, p := range curves.Series[i] {
-			reach.add(p.X)
+			reach = max(reach, p.X)
 			if p.X >= nines(50) {
-				upperHalf.add(p.Y)
+				upperHalf = append(upperHalf, p.Y)
 			}
 		}
 	}
-	if !reach.found {
+	if math.IsInf(reach, -1) {
 		return panel
 	}
-	panel.Y.Log = upperHalf.high > wideRange*upperHalf.low             // the fastest requests would make most scales logarithmic
-	panel.X = &chart.Axis{Low: -0.2, High: max(reach.high, nines(50))} // with room for the labels of the medians
+	panel.Y.Log = spansWidely(upperHalf)                          // the fastest requests would make most scales logarithmic
+	panel.X = &chart.Axis{Low: -0.2, High: max(reach, nines(50))} // with room for the labels of the medians
 	for _, percent := range []float64{50, 90, 99, 99.9, 99.99, 99.999, 99.9999} {
 		if nines(percent) <= panel.X.High+1e-6 {
 			panel.X.Places = append(panel.X.Places, nines(percent))
@@ -132,7 +133,7 @@ func distribution(l *conclusion.Workload, s *comparison.Series, of comparison.Pa
 		for _, figure := range labelled {
 			if shortLabel(figure) == "p"+format.Exact(percent) {
 				point.Label = formatNanoseconds(cmp.Or(s.Answer(figure, of).Value, point.Y)) // the tables' value, which no histogram has rounded
-				point.Up = withRange(latency)
+				point.Up = chart.WithRange(latency)
 			}
 		}
 		points = append(points, point)

@@ -134,8 +134,9 @@ func drawRecoveries(f *chart.Figure, found finding.LeaderFailures, examples []*s
 	for _, line := range found.Lines(false) {
 		f.Series = append(f.Series, chart.Series{Words: []string{nameClients(found, line)}, Store: examples[line.Store].Store})
 	}
-	bars := chart.Bars{Estimates: make(chart.Estimates, len(f.Series)), Captions: make([][]string, len(f.Series))}
-	f.Brief = &chart.Brief{Labels: make([][]string, len(f.Series)), Captions: "sessions lost"}
+	n := len(f.Series)
+	bars := chart.Bars{Estimates: make(chart.Estimates, n), Texts: make([][]string, n), Captions: make([][]string, n)}
+	f.Brief = &chart.Brief{Captions: "sessions lost"}
 	panel := chart.Panel{Y: chart.Scale{Unit: chart.Time}}
 	for _, silence := range []bool{false, true} {
 		failure := found.StateFailure(silence)
@@ -153,7 +154,7 @@ func drawRecoveries(f *chart.Figure, found finding.LeaderFailures, examples []*s
 			}
 			bars.Estimates[i] = append(bars.Estimates[i], back)
 			bars.Captions[i] = append(bars.Captions[i], lost)
-			f.Brief.Labels[i] = append(f.Brief.Labels[i], label)
+			bars.Texts[i] = append(bars.Texts[i], label)
 		}
 	}
 	panel.Marks = []chart.Mark{bars}

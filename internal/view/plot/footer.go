@@ -102,12 +102,9 @@ func (k Kind) averagesIn(f chart.Figure, l *conclusion.Workload) stats.AverageKi
 
 // runsPerSeries formats the number of runs in a series, as in "6 runs" or "4 to 6 runs".
 func runsPerSeries(l *conclusion.Workload) string {
-	least, most := l.Compared, 0
+	var counts []int
 	for _, s := range l.Series {
-		least, most = min(least, s.Runs), max(most, s.Runs)
+		counts = append(counts, s.Runs)
 	}
-	if least < most {
-		return format.Integer(least) + " to " + format.Count(most, "run")
-	}
-	return format.Count(most, "run")
+	return countRange(counts, "run")
 }

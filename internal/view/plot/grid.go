@@ -256,7 +256,7 @@ func (g plane) explainLeads(d *difference.Differences, cells []difference.Compar
 		switch {
 		case c.NoLead != "":
 			notes = append(notes, "some cells have "+finding.Flaw(c.NoLead).NoLead())
-		case !leadOf(c).Follows(drawn(c, 0), drawn(c, c.Side), c.Table.Better):
+		case !c.Ratio().Follows(drawn(c, 0), drawn(c, c.Side), c.Table.Better):
 			notes = append(notes, unlikeBars)
 		}
 	}

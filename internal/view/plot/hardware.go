@@ -20,7 +20,7 @@ func hardwareOf(l *conclusion.Workload) *finding.Hardware {
 	if !slices.Contains(l.Keys, selection.Disk) && !slices.Contains(l.Keys, selection.Fsync) && !slices.Contains(l.Keys, selection.Distance) {
 		return nil
 	}
-	return setupsOf(l.Summarize()).Hardware
+	return l.Summarize().Findings.Setups().Hardware
 }
 
 func withHardware(l *conclusion.Workload) error {

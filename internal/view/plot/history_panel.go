@@ -87,11 +87,5 @@ func (b *historyChart) panel(cell gridCell, unit metric.Unit, tracks ...*timeser
 
 // scaleFor returns a linear axis, unless the values span too wide a range.
 func scaleFor(unit metric.Unit, values chart.Estimates) chart.Scale {
-	var known []float64
-	for _, e := range slices.Concat(values...) {
-		if e.N > 0 {
-			known = append(known, e.Value)
-		}
-	}
-	return chart.Scale{Unit: scaleOf(unit).Unit, Of: string(unit), Log: spansWidely(known)}
+	return chart.Scale{Unit: scaleOf(unit).Unit, Of: string(unit), Log: spansWidely(knownValues(values))}
 }

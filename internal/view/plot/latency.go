@@ -214,9 +214,7 @@ func measuredFrom(l *conclusion.Workload, parts []comparison.Part) string {
 		case open(l, p):
 			k.from = due
 		}
-		if !slices.Contains(kinds, k) {
-			kinds = append(kinds, k)
-		}
+		kinds = appendOnce(kinds, k)
 	}
 	if slices.Contains(kinds, kind{from: due}) { // in a closed loop the intended start is when the request is sent, so one phrase covers both loops
 		kinds = slices.DeleteFunc(kinds, func(k kind) bool { return k.from == answered })

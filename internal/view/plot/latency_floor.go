@@ -37,7 +37,7 @@ func (b *briefing) addFloor(f *chart.Figure, parts []comparison.Part) error {
 	f.Subtitle = joinSentences(f.Subtitle, note)
 	var multiples []string
 	for i, s := range l.Series {
-		runs := runsOf(s.Rows)
+		runs := comparison.RunsOf(s.Rows)
 		own := fsyncOf(runs)
 		if own == 0 || !slices.ContainsFunc(runs, func(r *comparison.Run) bool { return r.Guarantees.Durability == driver.DurableFsync }) {
 			continue
@@ -69,17 +69,4 @@ func fsyncOf(runs []*comparison.Run) time.Duration {
 		}
 	}
 	return time.Duration(stats.Summarize(times).Value)
-}
-
-// runsOf returns the distinct runs of the rows.
-func runsOf(rows []*comparison.Row) []*comparison.Run {
-	var runs []*comparison.Run
-	seen := map[*comparison.Run]bool{}
-	for _, r := range rows {
-		if !seen[r.Run] {
-			seen[r.Run] = true
-			runs = append(runs, r.Run)
-		}
-	}
-	return runs
 }

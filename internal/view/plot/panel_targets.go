@@ -73,16 +73,11 @@ func addLatencyTargets(p *chart.Panel, l *conclusion.Workload, figures ...worklo
 // addTarget draws one target. If it is far above the values, a logarithmic axis keeps those readable.
 func addTarget(p *chart.Panel, limit placedLimit) {
 	const far = 20
-	var values extremes
-	for _, e := range slices.Concat(valuesIn(*p)...) {
-		if e.N > 0 {
-			values.add(e.Value)
-		}
-	}
+	values := knownValues(valuesIn(*p))
 	switch {
 	case limit.Value == 0:
 		p.Y.Log = false
-	case values.low > 0 && limit.Value > far*values.high:
+	case values != nil && slices.Min(values) > 0 && limit.Value > far*slices.Max(values):
 		p.Y.Log = true
 	}
 	p.Marks = append(p.Marks, chart.Target{At: limit.Value, Label: targetLabel + limit.Name, Short: "target", Places: limit.places})

@@ -13,15 +13,6 @@ import (
 	"github.com/benchctl/benchctl/internal/workload"
 )
 
-// withRange replaces the interval of a point by the range of its runs.
-func withRange(e stats.Estimate) stats.Estimate {
-	e.Low, e.High = math.Inf(-1), math.Inf(1)
-	if scatters(e) {
-		e.Low, e.High = e.Min, e.Max
-	}
-	return e
-}
-
 func scatters(e stats.Estimate) bool { return e.Min < e.Max }
 
 const whiskersAreRanges = "whiskers show the runs' range"

@@ -55,7 +55,7 @@ func newBriefing(l *conclusion.Workload, o Options) (*briefing, error) {
 	b.primary = workload.Figure(l.Primary().Name)
 	b.about = b.primary
 	b.Metric = definitionOf(l, b.primary)
-	b.Setups = setupsOf(l.Summary)
+	b.Setups = l.Summary.Findings.Setups()
 	names := storename.Of(l.Runs)
 	for _, store := range b.Stores {
 		b.Names = append(b.Names, names.Side(store, ""))
@@ -256,9 +256,9 @@ func seriesOfSetups(setups []finding.Setup) (names []string) {
 	return slices.DeleteFunc(names, func(name string) bool { return name == "" })
 }
 
-func appendOnce(texts []string, text string) []string {
-	if slices.Contains(texts, text) {
-		return texts
+func appendOnce[T comparable](all []T, one T) []T {
+	if slices.Contains(all, one) {
+		return all
 	}
-	return append(texts, text)
+	return append(all, one)
 }

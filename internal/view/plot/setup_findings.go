@@ -4,16 +4,9 @@ import (
 	"slices"
 
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/summary"
 	"github.com/benchctl/benchctl/internal/view/chart"
 )
-
-// setupsOf returns a summary's comparison of setups, which is empty if it makes another claim.
-func setupsOf(s *summary.Summary) finding.Setups {
-	claim, _ := s.Findings.Claim.(finding.Setups)
-	return claim
-}
 
 // summarized returns a copy of a workload that keeps its summary, which is slow to compute.
 func summarized(l *conclusion.Workload) *conclusion.Workload {
@@ -24,13 +17,13 @@ func summarized(l *conclusion.Workload) *conclusion.Workload {
 
 // hasMatrixFindings reports whether a summary compares the setups of a matrix.
 func hasMatrixFindings(s *summary.Summary) bool {
-	claim := setupsOf(s)
+	claim := s.Findings.Setups()
 	return claim.Hardware != nil || s.Matrix != nil && len(claim.All) > 1
 }
 
 // noteOmissions names the results that are missing.
 func noteOmissions(f *chart.Figure, s *summary.Summary) {
-	if text := setupsOf(s).Omissions(); text != "" && !slices.Contains(f.Missing, text) {
+	if text := s.Findings.Setups().Omissions(); text != "" && !slices.Contains(f.Missing, text) {
 		f.Missing = append(f.Missing, text)
 	}
 }

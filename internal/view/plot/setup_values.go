@@ -47,7 +47,7 @@ func (v panelValues) addTargets(p *chart.Panel, l *conclusion.Workload, of workl
 func newSetupValues(l *conclusion.Workload) *setupValues {
 	l = summarized(l)
 	v := &setupValues{l: l, bySeries: map[string]storeResults{}, aligned: map[string]finding.Aligned{}}
-	v.use(setupsOf(l.Summarize()).All)
+	v.use(l.Summarize().Findings.Setups().All)
 	return v
 }
 
@@ -135,7 +135,7 @@ func (v *setupValues) withRunsDrawn(l *conclusion.Workload) *conclusion.Workload
 		aligned, omits := v.aligned[s.Name]
 		if omits && len(aligned.Runs) > 0 {
 			s.Rows = slices.DeleteFunc(slices.Clone(s.Rows), func(r *comparison.Row) bool { return !slices.Contains(aligned.Runs, r.RunID) })
-			s.Runs = len(runsOf(s.Rows))
+			s.Runs = len(comparison.RunsOf(s.Rows))
 		}
 		for _, row := range s.Rows {
 			kept[row.Run] = true

@@ -169,11 +169,7 @@ func countRange(counts []int, noun string) string {
 	if len(counts) == 0 {
 		return "no " + noun
 	}
-	least, most := slices.Min(counts), slices.Max(counts)
-	if least == most {
-		return format.Count(most, noun)
-	}
-	return format.Integer(least) + " to " + format.Count(most, noun)
+	return finding.CountRange(counts) + " " + noun + format.If(slices.Max(counts) > 1, "s")
 }
 
 func runsOfSteps(steps []sizing.CapacityStep) string {
@@ -203,9 +199,7 @@ func layOutBars(candidates []*sizing.Candidate) barLayout {
 	for _, c := range candidates {
 		single.series = append(single.series, candidateSeries(c))
 		single.candidates = append(single.candidates, []*sizing.Candidate{c})
-		if !slices.Contains(grid.groups, c.Setup) {
-			grid.groups = append(grid.groups, c.Setup)
-		}
+		grid.groups = appendOnce(grid.groups, c.Setup)
 		if !slices.ContainsFunc(grid.series, func(s chart.Series) bool { return s.Store == c.Store }) {
 			grid.series = append(grid.series, chart.Series{Words: []string{c.Store}, Store: c.Store})
 		}
@@ -261,17 +255,12 @@ func limitPanels(s *sizing.Sizing, layout barLayout) (panels []chart.Panel) {
 func barScale(m sizing.CapacityMeasure, values chart.Estimates) chart.Scale {
 	const aboveTarget, aboveLowest = 3, 1.5
 	scale := LinearScale(m.Unit)
-	var drawn extremes
-	for _, e := range slices.Concat(values...) {
-		if e.N > 0 {
-			drawn.add(e.Value)
-		}
-	}
-	if m.Limit == nil || *m.Limit <= 0 {
+	drawn := knownValues(values)
+	if drawn == nil || m.Limit == nil || *m.Limit <= 0 {
 		return scale
 	}
-	top := max(aboveTarget**m.Limit, aboveLowest*drawn.low)
-	if drawn.high > top {
+	top := max(aboveTarget**m.Limit, aboveLowest*slices.Min(drawn))
+	if slices.Max(drawn) > top {
 		scale.To = &top
 	}
 	return scale

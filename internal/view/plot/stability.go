@@ -115,13 +115,8 @@ func addStability(f *chart.Figure, l *conclusion.Workload, phase string, axis *c
 // An average of runs would smooth their stalls away. It returns nil unless every run has a slowest second.
 func medianRun(l *conclusion.Workload, s *comparison.Series, phase string) []metric.Second {
 	var runs [][]metric.Second
-	seen := map[int64]bool{}
-	for _, row := range s.Rows {
-		if seen[row.RunID] {
-			continue
-		}
-		seen[row.RunID] = true
-		seconds := l.Details.PerSecond[row.RunID][phase]
+	for _, r := range comparison.RunsOf(s.Rows) {
+		seconds := l.Details.PerSecond[r.ID][phase]
 		if seconds == nil {
 			return nil
 		}

@@ -13,6 +13,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/text/usererr"
 	"github.com/benchctl/benchctl/internal/view/chart"
+	"github.com/benchctl/benchctl/internal/view/document"
 	"github.com/benchctl/benchctl/internal/workload"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
@@ -219,9 +220,5 @@ func nameOf(key string) string {
 }
 
 func nameAll(keys []string) string {
-	names := make([]string, len(keys))
-	for i, key := range keys {
-		names[i] = nameOf(key)
-	}
-	return strings.Join(names, ", ")
+	return strings.Join(document.Map(keys, nameOf), ", ")
 }

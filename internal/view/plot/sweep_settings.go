@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/chart"
+	"github.com/benchctl/benchctl/internal/view/document"
 	"github.com/benchctl/benchctl/internal/view/slide"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
@@ -27,7 +28,7 @@ func (o Options) axis() string { return format.If(!o.ofSettings(), o.Over) }
 func needsSettingsSlide(l *conclusion.Workload) bool {
 	summary := l.Summarize()
 	v := summary.Findings.Variation
-	claim := setupsOf(summary)
+	claim := summary.Findings.Setups()
 	if v == nil || len(claim.All) == 0 && !OfComparisonSuite(l) && !isPlainSweep(l) {
 		return false
 	}
@@ -88,9 +89,5 @@ func askOfSettings(keys []string) string {
 	if len(keys) == 1 {
 		return slide.Title("What does "+keyPhrase(keys[0])+" change?", general)
 	}
-	var names []string
-	for _, key := range keys {
-		names = append(names, selection.Short(key))
-	}
-	return slide.Title("What do the settings "+finding.List(names)+" change?", general)
+	return slide.Title("What do the settings "+finding.List(document.Map(keys, selection.Short))+" change?", general)
 }

@@ -261,9 +261,7 @@ func (t timed) processCurves(processes []string, lines [][]chart.Point) (curves 
 func nodesOf(c *comparison.Course) []string {
 	var nodes []string
 	for _, n := range c.Nodes {
-		if !slices.Contains(nodes, n.Node) {
-			nodes = append(nodes, n.Node)
-		}
+		nodes = appendOnce(nodes, n.Node)
 	}
 	slices.SortStableFunc(nodes, func(a, b string) int {
 		switch {

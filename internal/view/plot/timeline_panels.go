@@ -35,8 +35,7 @@ func heights(curves []curve) (values []float64) {
 
 // spansWidely reports whether some values need a logarithmic axis.
 func spansWidely(values []float64) bool {
-	const wide = 30
-	return len(values) > 0 && slices.Min(values) > 0 && slices.Max(values) > wide*slices.Min(values)
+	return len(values) > 0 && slices.Min(values) > 0 && slices.Max(values) > wideRange*slices.Min(values)
 }
 
 // strips collects panels that each have only some of a figure's series.

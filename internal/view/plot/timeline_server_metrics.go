@@ -53,9 +53,7 @@ type servers struct {
 func (s *servers) nodes() []string {
 	var nodes []string
 	for _, second := range s.seconds {
-		if !slices.Contains(nodes, second.Node) {
-			nodes = append(nodes, second.Node)
-		}
+		nodes = appendOnce(nodes, second.Node)
 	}
 	slices.Sort(nodes)
 	return nodes
@@ -86,9 +84,7 @@ func (s *servers) named(list string, run int64) ([]record.ServerMetric, error) {
 		if i < 0 {
 			return nil, fmt.Errorf("run %d has no server metric %q%s; choose from %s", run, name, usererr.DidYouMean(name, names), strings.Join(names, ", "))
 		}
-		if !slices.Contains(chosen, known[i]) {
-			chosen = append(chosen, known[i])
-		}
+		chosen = appendOnce(chosen, known[i])
 	}
 	return chosen, nil
 }

@@ -13,6 +13,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/chart"
+	"github.com/benchctl/benchctl/internal/view/document"
 	"github.com/benchctl/benchctl/internal/workload"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
@@ -24,7 +25,7 @@ func (b *briefing) titles(f chart.Figure) []string {
 	titles := slices.Clone(b.claimsOfAll)
 	if b.o.Brief && b.ranksStores && !b.OpensWithMainSetup() { // a slide's setup is not typical
 		limited := limitTitles(b.Titles, describeScope(b.l, b.slide, b.Sharing != nil), b.claims)
-		titles = append(titles, slices.DeleteFunc(limited, func(title string) bool { return !finding.FitsSlide(title) })...)
+		titles = append(titles, slices.DeleteFunc(limited, func(title string) bool { return !finding.IsShort(title) })...)
 	}
 	titles = append(titles, limitTitles(b.Titles, scope, b.claims)...)
 	if !b.ranksStores && b.Sharing != nil && b.Sharing.OnePerThread && describeScope(b.shown, b.slide, true) == b.Sharing.Size.String() {
@@ -67,11 +68,8 @@ func (b *briefing) withOperations(claims []string) []string {
 	return limitTitles(b.Titles, "in "+nounOf(string(b.about))+" of "+finding.List(nouns), claims)
 }
 
-func limitTitles(t finding.Titles, conditions string, titles []string) (limited []string) {
-	for _, title := range titles {
-		limited = append(limited, t.Limit(conditions, title))
-	}
-	return limited
+func limitTitles(t finding.Titles, conditions string, titles []string) []string {
+	return document.Map(titles, func(title string) string { return t.Limit(conditions, title) })
 }
 
 // describeScope tells the series of a title from the other drawn ones, as in "on 3 nodes with 64 threads".

@@ -52,8 +52,8 @@ func tradeoff(b *briefing, f *chart.Figure) error {
 func (b *briefing) pointsOf(over lines, values panelValues) (joined, apart chart.Points) {
 	joined.Joined = len(over.values) > 1
 	joined.Series = each(over, b.shown, func(s *comparison.Series) chart.Point {
-		throughput := withRange(b.source.ofPart(s, workload.FigureThroughput, values.parts[0]))
-		latency := withRange(values.of(s))
+		throughput := chart.WithRange(b.source.ofPart(s, workload.FigureThroughput, values.parts[0]))
+		latency := chart.WithRange(values.of(s))
 		alert := values.alert(s)
 		name := joinWords(format.If(joined.Joined, valueOf(b.l, s, over.key)), alert)
 		return chart.Point{X: throughput.Value, Y: latency.Value, Across: throughput, Up: latency, Flagged: alert != "", Label: name}

@@ -14,6 +14,16 @@ import (
 	"github.com/benchctl/benchctl/internal/workload"
 )
 
+// knownValues returns the values that were measured.
+func knownValues(estimates chart.Estimates) (values []float64) {
+	for _, e := range slices.Concat(estimates...) {
+		if e.N > 0 && !math.IsNaN(e.Value) {
+			values = append(values, e.Value)
+		}
+	}
+	return values
+}
+
 // valuesIn returns a panel's values by series and x position.
 func valuesIn(p chart.Panel) chart.Estimates {
 	for _, m := range p.Marks {
@@ -25,39 +35,16 @@ func valuesIn(p chart.Panel) chart.Estimates {
 		case chart.Trends:
 			return m.Estimates
 		case chart.Points:
-			return coordinates(m, func(p chart.Point) stats.Estimate { return p.Up })
+			all := make(chart.Estimates, len(m.Series))
+			for i, points := range m.Series {
+				for _, p := range points {
+					all[i] = append(all[i], p.Up)
+				}
+			}
+			return all
 		}
 	}
 	return nil
-}
-
-func coordinates(m chart.Points, of func(chart.Point) stats.Estimate) chart.Estimates {
-	all := make(chart.Estimates, len(m.Series))
-	for i, points := range m.Series {
-		for _, p := range points {
-			all[i] = append(all[i], of(p))
-		}
-	}
-	return all
-}
-
-// extremes tracks the lowest and the highest of some values.
-type extremes struct {
-	low, high float64
-	found     bool
-}
-
-func (e *extremes) add(value float64) {
-	if math.IsNaN(value) {
-		return
-	}
-	if !e.found || value < e.low {
-		e.low = value
-	}
-	if !e.found || value > e.high {
-		e.high = value
-	}
-	e.found = true
 }
 
 func formatNanoseconds(x float64) string { return format.Duration(time.Duration(x)) }

@@ -221,12 +221,7 @@ func differsFromBars(c difference.Compared) bool {
 	if c.Absolute != nil {
 		return changeDiffersFromBars(c)
 	}
-	return !leadOf(c).Follows(c.Row.Cells[0].Estimate.Value, c.Estimate.Value, c.Table.Better)
-}
-
-func leadOf(c difference.Compared) finding.Ratio {
-	r := c.Ratio()
-	return finding.Ratio{Value: r.Value, Low: r.Low, High: r.High, Outcome: r.Outcome, Flaw: finding.Flaw(c.NoLead)}
+	return !c.Ratio().Follows(c.Row.Cells[0].Estimate.Value, c.Estimate.Value, c.Table.Better)
 }
 
 // changeDiffersFromBars is like differsFromBars, for a change in percent or in percentage points.

@@ -77,7 +77,7 @@ func verdictOfMatrix(l *conclusion.Workload, s *summary.Summary, brief bool) cha
 
 // setupsOfVerdict returns the setups whose leads are drawn.
 func setupsOfVerdict(s *summary.Summary, brief bool) finding.Setups {
-	setups := setupsOf(s)
+	setups := s.Findings.Setups()
 	if brief {
 		setups.All = mainSetups(setups)
 		setups.Main = 0

@@ -115,12 +115,8 @@ func (k Kind) isUnshown(f chart.Figure, c comparison.Caveat) bool {
 		only := c.Strings["metric"]
 		return k.drawsFaults() || only != "" && !hasPanelOn(f, metric.Of(only).Label)
 	}
-	return isUnshownTail(f, c) || c.Code == warning.OutageIsTimeout.Code && k.noOutages
-}
-
-// isUnshownTail reports whether a caveat is about a percentile that the figure does not show.
-func isUnshownTail(f chart.Figure, c comparison.Caveat) bool {
-	return c.Code == warning.FewTailSamples.Code && !hasPanelOn(f, c.Strings["percentile"])
+	unshownTail := c.Code == warning.FewTailSamples.Code && !hasPanelOn(f, c.Strings["percentile"])
+	return unshownTail || c.Code == warning.OutageIsTimeout.Code && k.noOutages
 }
 
 func hasPanelOn(f chart.Figure, label string) bool {

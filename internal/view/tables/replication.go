@@ -8,15 +8,9 @@ import (
 	"github.com/benchctl/benchctl/internal/text/format"
 )
 
-// SetupsOf returns a summary's comparison of setups, which is empty if it makes another claim.
-func SetupsOf(s *summary.Summary) finding.Setups {
-	claim, _ := s.Findings.Claim.(finding.Setups)
-	return claim
-}
-
 // Replication returns the table of each store's results by cluster size, or none if the size does not vary.
 func Replication(s *summary.Summary) []Named {
-	claim := SetupsOf(s)
+	claim := s.Findings.Setups()
 	r := claim.Replication
 	if r == nil {
 		return nil

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/condition"
 	"github.com/benchctl/benchctl/internal/analysis/difference"
@@ -106,7 +107,7 @@ func (b *Builder) Alerts(grids []*Grid) []answer.Note {
 	violated := b.scope.Violated
 	if len(grids) > 0 {
 		violated = without(violated, func(id int64) bool {
-			return !slices.ContainsFunc(grids, func(g *Grid) bool { return slices.Contains(experimentsOf(g.Runs), id) })
+			return !slices.ContainsFunc(grids, func(g *Grid) bool { return slices.Contains(comparison.ExperimentsOf(g.Runs), id) })
 		})
 	}
 	where := finding.NameExperiments(violated)
@@ -211,7 +212,7 @@ func (b *Builder) finding(g *Grid) (sentences []string) {
 	if g.Concluded.Targets != "" && !slices.Contains(tables.TargetsInVerdict(b.Comparison), g.Concluded.Targets) {
 		sentences = append(sentences, g.Concluded.Targets)
 	}
-	shown := experimentsOf(g.Runs)
+	shown := comparison.ExperimentsOf(g.Runs)
 	judged := without(g.Concluded.Experiments, func(e summary.ExperimentFinding) bool {
 		return !b.detailed() && (e.Verdict == nil || !slices.Contains(shown, e.Experiment))
 	})
@@ -224,7 +225,7 @@ func (b *Builder) finding(g *Grid) (sentences []string) {
 			sentences = append(sentences, st.Text)
 		}
 	}
-	rising := tables.SetupsOf(g.Concluded).StateRising()
+	rising := g.Concluded.Findings.Setups().StateRising()
 	if rising != "" && !g.statesFinding() { // it qualifies the values even without a leader
 		sentences = append(sentences, rising+".")
 	}
@@ -242,8 +243,8 @@ func (b *Builder) tablesOverTime(l *conclusion.Workload) []*overtime.Table {
 		for _, row := range t.Rows {
 			covered = append(covered, row.Experiment)
 		}
-		lacksSome := len(without(experimentsOf(l.Selected().Runs), among(covered))) > 0
-		return t.Workload != l.Ref() || lacksSome || t.Reference == "" && len(experimentsOf(l.Selected().Runs)) <= 2
+		lacksSome := len(without(comparison.ExperimentsOf(l.Selected().Runs), among(covered))) > 0
+		return t.Workload != l.Ref() || lacksSome || t.Reference == "" && len(comparison.ExperimentsOf(l.Selected().Runs)) <= 2
 	})
 }
 
@@ -316,7 +317,7 @@ func ranksAxis(s *summary.Summary) bool {
 
 // WithoutContest returns a summary that names a sweep, instead of ranking its steps.
 func WithoutContest(l *conclusion.Workload, s *summary.Summary) *summary.Summary {
-	if !ranksAxis(s) || len(s.Differences.Workload.Faults) > 0 || tables.SetupsOf(s).All != nil && s.Findings.Decided() {
+	if !ranksAxis(s) || len(s.Differences.Workload.Faults) > 0 || s.Findings.Setups().All != nil && s.Findings.Decided() {
 		return s
 	}
 	found := *s.Findings

@@ -77,7 +77,7 @@ func (g *Grid) noteChange(c difference.Compared, at position, m metric.Metric, s
 		return
 	}
 	if g.asLeads && c.Absolute == nil {
-		g.noteLead(leadOf(c), at, m, 0, side)
+		g.noteLead(c.Ratio(), at, m, 0, side)
 		return
 	}
 	before := g.value(at, 0, m).Value
@@ -89,11 +89,6 @@ func (g *Grid) noteChange(c difference.Compared, at position, m metric.Metric, s
 	drawn, _ := finding.SignedChange(&stats.Difference{Effect: after/before - 1}, absolute)
 	judged, _ := finding.SignedChange(c.Difference, c.Absolute)
 	g.shown.unlikeValues = g.shown.unlikeValues || drawn != judged
-}
-
-func leadOf(c difference.Compared) finding.Ratio {
-	r := c.Ratio()
-	return finding.Ratio{Value: r.Value, Low: r.Low, High: r.High, Outcome: r.Outcome, AtCeiling: c.AtCeiling}
 }
 
 // repeatsLead reports whether a line's throughput follows from that of the first line of its mix, whose shares
@@ -109,7 +104,7 @@ func (g *Grid) changeOfCell(c difference.Compared, m metric.Metric, side int) (c
 	}
 	switch {
 	case g.asLeads && c.Absolute == nil:
-		change = g.lead(leadOf(c), m, 0, side)
+		change = g.lead(c.Ratio(), m, 0, side)
 	case g.asLeads:
 		change = g.leadInPoints(*c.Absolute, m, side)
 		change.Verdict = verdictOnChange(*c.Cell)
@@ -252,7 +247,7 @@ func (g *Grid) ranked(at position, m metric.Metric) *finding.SetupResult {
 	if !g.asLeads || !g.isSummarized() {
 		return nil
 	}
-	claim := tables.SetupsOf(g.Concluded)
+	claim := g.Concluded.Findings.Setups()
 	series := slices.Concat(at.setup.series...)
 	if m.Name != g.Concluded.Metric.Name || len(series) == 0 {
 		return nil
@@ -274,7 +269,7 @@ func (g *Grid) ranked(at position, m metric.Metric) *finding.SetupResult {
 
 // storeOf returns the index that the summary has for a side's store. The side must have runs at the position.
 func (g *Grid) storeOf(at position, side int) int {
-	return slices.Index(tables.SetupsOf(g.Concluded).Stores, at.setup.series[side][0].Store)
+	return slices.Index(g.Concluded.Findings.Setups().Stores, at.setup.series[side][0].Store)
 }
 
 // pair returns the summary's comparison of a side with `base`, which is then the pair's first store.

@@ -63,7 +63,7 @@ func (g *Grid) footer(all []answer.Table, shown *conclusion.Workload) string {
 	var conditions []string
 	if g.statesFinding() && found.MainLimit != "" {
 		limit = ""
-		conditions = []string{tables.SetupsOf(g.Concluded).Sharing.StateLibraries(), found.MainLimit}
+		conditions = []string{g.Concluded.Findings.Setups().Sharing.StateLibraries(), found.MainLimit}
 	}
 	if found.Stopping != nil && !g.statesFinding() {
 		conditions = append(conditions, found.Stopping.Sentence())
@@ -224,12 +224,8 @@ func (g *Grid) describeChecks() string {
 
 // describeSource names the experiments, unless the heading does or they are in two archives.
 func describeSource(l *conclusion.Workload) string {
-	ids := experimentsOf(l.Runs)
+	ids := comparison.ExperimentsOf(l.Runs)
 	return format.If(!condition.NamesExperiments(l) && slices.Max(ids) < runchoice.BaselineOffset, "archived as "+finding.NameExperiments(ids))
-}
-
-func experimentsOf(runs []*comparison.Run) []int64 {
-	return comparison.ExperimentsOf(runs)
 }
 
 // DescribePipelining explains the thread count of a workload whose threads share sessions, or returns "".

@@ -32,13 +32,13 @@ func (b *Builder) omitted(grids []*Grid) (sentences []string) {
 		switch {
 		case i >= 0 && len(b.tablesOverTime(l)) > 0: // the list of changes covers all runs
 			used = append(used, grids[i].Runs...)
-			found.add(l, grids[i].omittedRuns(), experimentsOf(grids[i].Runs))
+			found.add(l, grids[i].omittedRuns(), comparison.ExperimentsOf(grids[i].Runs))
 		case i >= 0:
 			rest := grids[i].omittedRuns()
 			left = append(left, rest...)
 			used = append(used, grids[i].Runs...)
 			unshared += grids[i].unshared
-			found.add(l, rest, experimentsOf(grids[i].Runs))
+			found.add(l, rest, comparison.ExperimentsOf(grids[i].Runs))
 		case l.SearchVerdict() == nil || slices.Contains(b.scope.Hidden, l.Ref()):
 			workloads = append(workloads, l.Ref())
 			named := len(found[missedTarget])
@@ -53,7 +53,7 @@ func (b *Builder) omitted(grids []*Grid) (sentences []string) {
 	}
 	if len(left) > 0 {
 		stores := without(selection.ValuesOf(left, "store"), among(selection.ValuesOf(used, "store")))
-		runs := finding.ExperimentRuns{Experiments: inOwnArchive(experimentsOf(left)), Runs: len(left)}.Besides(inOwnArchive(experimentsOf(used)))
+		runs := finding.ExperimentRuns{Experiments: inOwnArchive(comparison.ExperimentsOf(left)), Runs: len(left)}.Besides(inOwnArchive(comparison.ExperimentsOf(used)))
 		parts = append(parts, runs+format.If(len(stores) > 0, ", including all of "+finding.List(NamesIn(b.selected).Each(stores))))
 	}
 	if unshared > 0 {
@@ -65,7 +65,7 @@ func (b *Builder) omitted(grids []*Grid) (sentences []string) {
 	}
 	parts = without(append(parts, finding.List(workloads)), equalTo(""))
 	if len(grids) > 0 {
-		found[violatedGuarantee] = without(b.scope.Violated, among(experimentsOf(used)))
+		found[violatedGuarantee] = without(b.scope.Violated, among(comparison.ExperimentsOf(used)))
 	}
 	if len(parts) > 0 {
 		sentences = append(sentences, "Not shown: "+strings.Join(parts, "; ")+format.If(!b.detailed(), " ("+b.More+")")+".")

@@ -17,6 +17,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/answer"
+	"github.com/benchctl/benchctl/internal/view/document"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
@@ -73,8 +74,9 @@ func (b *Builder) SubjectOf(l *conclusion.Workload, asked *difference.Difference
 	return s
 }
 
+// basisOf returns the part of a workload that its conclusion rests on. The summary may be nil.
 func basisOf(l *conclusion.Workload, s *summary.Summary) *conclusion.Workload {
-	if s.Differences != nil {
+	if s != nil && s.Differences != nil {
 		return l.Part(s.Differences.Workload)
 	}
 	return l.Basis()
@@ -261,9 +263,5 @@ func permuted[T any](all []T, order []int) (sorted []T) {
 
 // SideKeys returns the display names of the keys that define the sides.
 func SideKeys(d *difference.Differences) string {
-	words := make([]string, len(d.By))
-	for i, key := range d.By {
-		words[i] = selection.Short(key)
-	}
-	return strings.Join(words, ", ")
+	return strings.Join(document.Map(d.By, selection.Short), ", ")
 }

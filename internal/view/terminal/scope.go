@@ -32,7 +32,7 @@ func ScopeOf(ctx context.Context, from *archive.Archive, q results.Query, r *res
 		c := candidateOf(choice, l)
 		if !c.Shown {
 			s.Hidden = append(s.Hidden, l.Ref())
-		} else if c.Basis == l && len(basis(l).Runs) < len(l.Runs) {
+		} else if c.Basis == l && len(basisOf(l, l.Summary).Runs) < len(l.Runs) {
 			s.Whole = append(s.Whole, l.Ref())
 		}
 	}
@@ -50,19 +50,11 @@ func ReadShown(ctx context.Context, from *archive.Archive, r *results.Result, s 
 		if slices.Contains(s.Whole, l.Ref()) {
 			shown = append(shown, l)
 		} else if !slices.Contains(s.Hidden, l.Ref()) {
-			shown = append(shown, basis(l))
+			shown = append(shown, basisOf(l, l.Summary))
 		}
 	}
 	for _, l := range shown {
 		err = cmp.Or(err, condition.Read(ctx, from, l))
 	}
 	return err
-}
-
-// basis returns the part of a workload that its conclusion rests on.
-func basis(l *conclusion.Workload) *conclusion.Workload {
-	if l.Summary != nil && l.Summary.Differences != nil {
-		return l.Part(l.Summary.Differences.Workload)
-	}
-	return l.Basis()
 }

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/internal/analysis/difference"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/document"
@@ -174,10 +175,7 @@ func blocks(at []int) string {
 	for i, n := range at {
 		texts[i] = format.Integer(n)
 	}
-	if last := len(texts) - 1; last > 0 {
-		return fmt.Sprintf("%s and %s blocks", strings.Join(texts[:last], ", "), texts[last])
-	}
-	return format.Count(at[0], "block")
+	return finding.List(texts) + " block" + format.If(at[len(at)-1] > 1, "s")
 }
 
 // DescribeLook summarizes an interim analysis of a pair in one line. Undecided parts show their
