@@ -242,7 +242,8 @@ func (m Measured) loadsOf(rows [][]*Row) ([]*Workload, []repeats) {
 // loadOf aggregates the rows of one workload.
 func (m Measured) loadOf(rows []*Row, failures failureIndex) (*Workload, repeats) {
 	runs := RunsOf(rows)
-	ownRows, watchStart := rows, commonWatchStart(runs)
+	ownRows := rows
+	watchStart := commonWatchStart(runs)
 	rows = alignWatchDelays(rows, watchStart)
 	l := &Workload{
 		Name: runs[0].Workload, Version: runs[0].WorkloadVersion, SHA256: runs[0].WorkloadSHA256, Compared: len(runs), Runs: runs, Rows: rows,

@@ -182,14 +182,18 @@ func CompareCauses(a, b string) int {
 
 // withText returns the event with its text.
 func (e Event) withText(store string) Event {
-	subject, unset := cmp.Or(methodOf(e.Key).subject, selection.Short(e.Key)), "none"
+	subject := cmp.Or(methodOf(e.Key).subject, selection.Short(e.Key))
+	unset := "none"
 	from, to := e.From, e.To
 	switch e.Key {
 	case "store-version":
-		subject, unset = store, "an unknown version"
+		subject = store
+		unset = "an unknown version"
 	case endpointsKey:
-		subject, unset = store, "a cluster that benchctl deployed"
-		from, to = format.If(from != "", "the running cluster at "+from), format.If(to != "", "the running cluster at "+to)
+		subject = store
+		unset = "a cluster that benchctl deployed"
+		from = format.If(from != "", "the running cluster at "+from)
+		to = format.If(to != "", "the running cluster at "+to)
 	case WorkloadKey:
 		subject = "the workload"
 	case HardwareKey:
@@ -207,13 +211,15 @@ func (e Event) withText(store string) Event {
 	case "plugin-version":
 		subject = "the plugin"
 	case MachineKey, KernelKey, "filesystem":
-		subject, unset = "the "+e.Key, "an unknown one"
+		subject = "the " + e.Key
+		unset = "an unknown one"
 		if e.Key == MachineKey && from != "" && to != "" {
 			from, to = "("+from+")", "("+to+")"
 		}
 	}
 	if strings.HasPrefix(e.Key, selection.OptionPrefix) {
-		subject, unset = "the option "+subject, "its default"
+		subject = "the option " + subject
+		unset = "its default"
 	}
 	e.Text = subject + " went from " + cmp.Or(from, unset) + " to " + cmp.Or(to, unset)
 	if e.From == e.To {

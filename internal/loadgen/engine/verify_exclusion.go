@@ -168,9 +168,11 @@ func (x *exclusion) verdict(sessionsExpired, allThreads bool) record.Verdict {
 	case x.checked == 0:
 		v.Detail = "no lock or leadership was acquired"
 	case allThreads:
-		v.Result, v.Detail = record.Held, fmt.Sprintf("none of %d acquisitions overlapped with another", x.checked)
+		v.Result = record.Held
+		v.Detail = fmt.Sprintf("none of %d acquisitions overlapped with another", x.checked)
 	default:
-		v.Result, v.Detail = record.Held, fmt.Sprintf("the first load generator's %d acquisitions did not overlap with each other", x.checked)
+		v.Result = record.Held
+		v.Detail = fmt.Sprintf("the first load generator's %d acquisitions did not overlap with each other", x.checked)
 	}
 	if v.Result == record.Held && x.losses > 0 {
 		v.Detail += fmt.Sprintf(" while both sessions lasted; %d followed an expired session", x.losses)

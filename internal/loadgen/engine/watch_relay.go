@@ -76,11 +76,13 @@ func (x *relay) pass(a protocol.Acknowledgements) ([]byte, error) {
 	if x.missing == 0 {
 		return nil, nil // all load generators, including this one, reported their end in the previous poll
 	}
-	news, some := writes{First: x.own[0].thread}, a.Over
+	news := writes{First: x.own[0].thread}
+	some := a.Over
 	for i, w := range x.own {
 		since := w.acks.since(x.told[i])
 		x.told[i] = since.First + int64(len(since.Times))
-		news.Threads, some = append(news.Threads, since), some || len(since.Times) > 0
+		news.Threads = append(news.Threads, since)
+		some = some || len(since.Times) > 0
 	}
 	if !some {
 		return nil, nil
