@@ -96,15 +96,7 @@ func byGroup(rows []*Row) [][]*Row {
 	if len(rows) > 0 && !slices.ContainsFunc(rows, func(r *Row) bool { return r.Group != "" }) {
 		return [][]*Row{rows}
 	}
-	var groups [][]*Row
-	for _, r := range rows {
-		i := slices.IndexFunc(groups, func(of []*Row) bool { return of[0].Group == r.Group })
-		if i < 0 {
-			i, groups = len(groups), append(groups, nil)
-		}
-		groups[i] = append(groups[i], r)
-	}
-	return groups
+	return selection.Partition(rows, func(r *Row) string { return r.Group })
 }
 
 // groupsOf aggregates the rows of one phase of a series by client group.

@@ -186,19 +186,9 @@ func firstInPlan(u comparison.UserOrder, runs []*comparison.Run) *comparison.Run
 }
 
 // inOrderOfMeasurement groups runs by their experiments. The groups, and the runs of each, begin with the earliest.
-func inOrderOfMeasurement(runs []*comparison.Run) (groups [][]*comparison.Run) {
+func inOrderOfMeasurement(runs []*comparison.Run) [][]*comparison.Run {
 	measured := func(a, b *comparison.Run) int {
 		return cmp.Or(a.StartedAt.Compare(b.StartedAt), cmp.Compare(a.ID, b.ID))
 	}
-	index := map[int64]int{}
-	for _, r := range slices.SortedFunc(slices.Values(runs), measured) {
-		i, known := index[r.Experiment]
-		if !known {
-			i = len(groups)
-			index[r.Experiment] = i
-			groups = append(groups, nil)
-		}
-		groups[i] = append(groups[i], r)
-	}
-	return groups
+	return selection.Partition(slices.SortedFunc(slices.Values(runs), measured), func(r *comparison.Run) int64 { return r.Experiment })
 }

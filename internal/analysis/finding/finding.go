@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/benchctl/benchctl/internal/model/stats"
+	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
 // Case ranks the sides in one row of a table. Sides are indexes in Summary.Sides.
@@ -27,8 +28,7 @@ type Case struct {
 // Rival is a side that does not come first in a case.
 type Rival struct {
 	Side, Runs int
-	Ratio      Ratio // to the leader, unless Indirect is set
-	Indirect   bool  // the ratio is to the best outsider with the same guarantees and transport
+	Ratio      Ratio // to the leader or, for an outsider, to the best one with the same guarantees and transport
 }
 
 // Outcome is [Differs] if the leader is ahead of all its rivals. Otherwise it is the
@@ -59,17 +59,15 @@ func Group(cases []Case) []Finding {
 		outcome Outcome
 		leader  int
 	}
+	kindOf := func(c Case) kind {
+		if c.Outcome() != Differs {
+			return kind{outcome: c.Outcome()}
+		}
+		return kind{Differs, c.Leader}
+	}
 	var all []Finding
-	known := map[kind]int{}
-	for _, r := range cases {
-		k := kind{outcome: r.Outcome()}
-		if k.outcome == Differs {
-			k.leader = r.Leader
-		}
-		if _, is := known[k]; !is {
-			known[k], all = len(all), append(all, Finding{Outcome: k.outcome})
-		}
-		all[known[k]].Cases = append(all[known[k]].Cases, r)
+	for _, alike := range selection.Partition(cases, kindOf) {
+		all = append(all, Finding{alike[0].Outcome(), alike})
 	}
 	order := []Outcome{Differs, Equivalent, Inconclusive, NotTested}
 	slices.SortStableFunc(all, func(a, b Finding) int {

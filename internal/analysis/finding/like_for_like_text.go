@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
 // Conditions says whether ranked sides are like for like.
@@ -89,24 +90,17 @@ func (w writer) stateConditions(c Conditions, cases []Case) string {
 // guarantees that all sides share, and returns "" if there are too many combinations for a
 // sentence.
 func (w writer) listGuarantees(bySide map[int]string) string {
-	var kinds []string
-	sides := map[string][]int{}
-	for _, side := range slices.Sorted(maps.Keys(bySide)) {
-		kind := bySide[side]
-		if sides[kind] == nil {
-			kinds = append(kinds, kind)
-		}
-		sides[kind] = append(sides[kind], side)
-	}
-	if len(kinds) < 2 || len(kinds) > mostNamed {
+	sides := selection.Partition(slices.Sorted(maps.Keys(bySide)), func(side int) string { return bySide[side] })
+	if len(sides) < 2 || len(sides) > mostNamed {
 		return ""
 	}
-	texts := make([]string, len(kinds))
-	for i, kind := range kinds {
+	texts := make([]string, len(sides))
+	for i, alike := range sides {
+		kind := bySide[alike[0]]
 		own := slices.DeleteFunc(strings.Split(kind, ", "), func(part string) bool {
-			return !slices.ContainsFunc(kinds, func(other string) bool { return !slices.Contains(strings.Split(other, ", "), part) })
+			return !slices.ContainsFunc(sides, func(other []int) bool { return !slices.Contains(strings.Split(bySide[other[0]], ", "), part) })
 		})
-		texts[i] = w.nameSides(sides[kind]) + ": " + cmp.Or(strings.Join(own, ", "), kind)
+		texts[i] = w.nameSides(alike) + ": " + cmp.Or(strings.Join(own, ", "), kind)
 	}
 	return " (" + strings.Join(texts, "; ") + ")"
 }

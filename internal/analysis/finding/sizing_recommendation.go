@@ -8,6 +8,7 @@ import (
 
 	"github.com/benchctl/benchctl/internal/analysis/judge"
 	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
 // This file has the recommendation of a sizing experiment.
@@ -58,15 +59,10 @@ func (c SizedCandidate) passed() bool { return c.Status == judge.Passed }
 func (c SizedCandidate) open() bool   { return c.Status == judge.TargetNotJudged }
 
 // byStore groups the candidates that differ only in their size, the smallest first.
-func (s Sizing) byStore() (groups [][]SizedCandidate) {
-	for _, c := range s.Candidates {
-		i := slices.IndexFunc(groups, func(sizes []SizedCandidate) bool { return sizes[0].Store == c.Store })
-		if i < 0 {
-			i = len(groups)
-			groups = append(groups, nil)
-		}
-		groups[i] = append(groups[i], c)
-		slices.SortStableFunc(groups[i], func(a, b SizedCandidate) int { return cmp.Compare(a.Nodes, b.Nodes) })
+func (s Sizing) byStore() [][]SizedCandidate {
+	groups := selection.Partition(s.Candidates, func(c SizedCandidate) string { return c.Store })
+	for _, sizes := range groups {
+		slices.SortStableFunc(sizes, func(a, b SizedCandidate) int { return cmp.Compare(a.Nodes, b.Nodes) })
 	}
 	return groups
 }

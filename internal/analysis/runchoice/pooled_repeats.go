@@ -5,6 +5,8 @@ import (
 	"math"
 	"slices"
 	"strconv"
+
+	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
 // pool is a set of experiments whose runs count as repeats of each other.
@@ -24,23 +26,17 @@ func newerFirst(a, b *Experiment) int {
 
 // byDesign groups the experiments that have the same setups, the newest first. An invalid
 // experiment does not join valid ones, so that repeating it gives a valid conclusion.
-func byDesign(experiments []*Experiment) (designs [][]*Experiment) {
-	known := map[string]int{}
-	for _, e := range slices.SortedFunc(slices.Values(experiments), newerFirst) {
+func byDesign(experiments []*Experiment) [][]*Experiment {
+	for _, e := range experiments {
 		slices.SortFunc(e.Cells, func(a, b *Cell) int { return cmp.Compare(a.Setup, b.Setup) })
+	}
+	return selection.Partition(slices.SortedFunc(slices.Values(experiments), newerFirst), func(e *Experiment) string {
 		design := strconv.AppendBool(nil, e.Invalid)
 		for _, cell := range e.Cells {
 			design = strconv.AppendInt(append(design, ' '), int64(cell.Setup), 10)
 		}
-		i, seen := known[string(design)]
-		if !seen {
-			i = len(designs)
-			known[string(design)] = i
-			designs = append(designs, nil)
-		}
-		designs[i] = append(designs[i], e)
-	}
-	return designs
+		return string(design)
+	})
 }
 
 // addPools forms the pool of the newest experiment of one design. If that has too few repeats, the newest

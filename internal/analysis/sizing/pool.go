@@ -13,6 +13,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/stats"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/workload/ramp"
+	"github.com/benchctl/benchctl/internal/workload/selection"
 	"github.com/benchctl/benchctl/internal/workload/target"
 )
 
@@ -197,20 +198,14 @@ type classInRun struct {
 	step sizingStep
 }
 
-func classesOf(runs []pooledRun) (classes []pooledClass) {
+func classesOf(runs []pooledRun) []pooledClass {
+	var all pooledClass
 	for _, r := range runs {
 		for _, v := range r.tails {
-			i := slices.IndexFunc(classes, func(c pooledClass) bool {
-				return c[0].Where == v.Where && c[0].Tail.Target.String() == v.Tail.Target.String()
-			})
-			if i < 0 {
-				i = len(classes)
-				classes = append(classes, nil)
-			}
-			classes[i] = append(classes[i], classInRun{v, r.step})
+			all = append(all, classInRun{v, r.step})
 		}
 	}
-	return classes
+	return selection.Partition(all, func(c classInRun) [2]string { return [2]string{c.Where, c.Tail.Target.String()} })
 }
 
 func (c pooledClass) blocks() (deployments []search.Tail) {

@@ -296,7 +296,7 @@ func (r Ranking) asCase() finding.Case {
 		if e.Ratio == nil {
 			continue
 		}
-		rival := finding.Rival{Side: e.SideIndex, Runs: e.Estimate.N, Ratio: *e.Ratio, Indirect: e.Versus != first.Side}
+		rival := finding.Rival{Side: e.SideIndex, Runs: e.Estimate.N, Ratio: *e.Ratio}
 		if e.Group == 0 || c.Incomparable {
 			c.Rivals = append(c.Rivals, rival)
 		} else {

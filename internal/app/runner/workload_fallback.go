@@ -13,8 +13,8 @@ import (
 )
 
 // withFallbacks replaces a workload that was named without a version, if some store can run only its
-// [workloads.Fallback]. All stores then get the same load.
-func (r Runner) withFallbacks(ctx context.Context, spec experiment.Spec, plan *experiment.Plan) (_ experiment.Spec, changed bool, err error) {
+// [workloads.Fallback]. All stores then get the same load. It reports whether it has replaced one.
+func (r Runner) withFallbacks(ctx context.Context, spec experiment.Spec, plan *experiment.Plan) (experiment.Spec, bool, error) {
 	for i, w := range spec.Workloads {
 		older, err := workloads.Fallback(w.Definition)
 		if err != nil {

@@ -13,6 +13,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
 // StepScheduler is the Scheduler of a capacity search. Its method Needed lists the runs of each
@@ -98,7 +99,7 @@ func (s *capacityScheduler) update(ctx context.Context, q *queue, done scheduled
 // nextStep chooses among the searches. Each leaves an equal part of its store's budget for every
 // later search, and may use the rest only after those have had their turn.
 func (s *capacityScheduler) nextStep(ctx context.Context, q *queue) (experiment.Run, *capacityStep, error) {
-	budget, searches := s.plan.Capacity.Budget, experiment.GroupBy(q.needed, s.plan.SearchOf)
+	budget, searches := s.plan.Capacity.Budget, selection.Partition(q.needed, s.plan.SearchOf)
 	ofStore := func(searches [][]experiment.Run, store string) (n time.Duration) {
 		for _, runs := range searches {
 			if runs[0].Store == store {
@@ -107,7 +108,7 @@ func (s *capacityScheduler) nextStep(ctx context.Context, q *queue) (experiment.
 		}
 		return n
 	}
-	steps, all := make([]*capacityStep, len(searches)), experiment.GroupBy(s.plan.Runs, s.plan.SearchOf)
+	steps, all := make([]*capacityStep, len(searches)), selection.Partition(s.plan.Runs, s.plan.SearchOf)
 	for i, runs := range searches {
 		run := runs[0]
 		forecast, err := s.steps.Forecast(ctx, q.experiment, run)

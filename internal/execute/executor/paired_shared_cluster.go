@@ -12,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
 // sharedClusterEvent is the kind of event that names the runs on a shared cluster.
@@ -32,7 +33,7 @@ type sharedCluster struct {
 // that cluster. Otherwise the guest deploys its own.
 func (r *round) shareClusters() {
 	launched := slices.DeleteFunc(slices.Clone(r.sides), func(s *side) bool { return s.failure != nil })
-	for _, sides := range experiment.GroupBy(launched, func(s *side) string { return s.run.Cluster() }) {
+	for _, sides := range selection.Partition(launched, func(s *side) string { return s.run.Cluster() }) {
 		c := &sharedCluster{owner: slices.MaxFunc(sides, func(a, b *side) int { return experiment.CompareAsOwner(a.run, b.run) })}
 		if p := c.owner.prepared; !p.deployed() || p.inGenerator() {
 			continue

@@ -13,6 +13,7 @@ import (
 	"github.com/benchctl/benchctl/internal/loadgen/protocol"
 	"github.com/benchctl/benchctl/internal/model/load"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
+	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
 // Limits on the length of a slice. Shorter slices cancel out more of a machine's noise.
@@ -113,7 +114,7 @@ func (c *schedule) measure(ctx context.Context, phase load.Phase) error {
 	shared := &handover{latest: map[*side]*tally{}}
 	var parts []*slicedPhase
 	var tallies []*tally
-	for _, sides := range experiment.GroupBy(c.sides, func(s *side) string { return s.run.MeasureFor.String() }) {
+	for _, sides := range selection.Partition(c.sides, func(s *side) string { return s.run.MeasureFor.String() }) {
 		part := c.newSlicedPhase(phase, sides, shared)
 		parts = append(parts, part)
 		tallies = append(tallies, part.tallies...)
@@ -239,7 +240,7 @@ func (p *slicedPhase) groups() [][]*tally {
 	if !scraped && p.execution.plan.Precision == 0 && !p.execution.plan.StopAtVerdict {
 		return [][]*tally{p.tallies}
 	}
-	return experiment.GroupBy(p.tallies, func(t *tally) string { return fmt.Sprint(t.run.Threads, t.run.SharesConnections, t.run.Latencies()) })
+	return selection.Partition(p.tallies, func(t *tally) string { return fmt.Sprint(t.run.Threads, t.run.SharesConnections, t.run.Latencies()) })
 }
 
 // cycleEnd returns how long each side has been measured after a cycle with several groups.

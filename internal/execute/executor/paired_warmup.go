@@ -11,8 +11,8 @@ import (
 
 	"github.com/benchctl/benchctl/internal/model/load"
 	"github.com/benchctl/benchctl/internal/model/testbed"
-	"github.com/benchctl/benchctl/internal/plan/experiment"
 	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
 // This file overlaps the work of a round that is not measured.
@@ -51,7 +51,7 @@ func (r *round) deployTogether() {
 // warmUp executes a warm-up phase, first for the owners of the clusters and then for their guests.
 func (c *schedule) warmUp(ctx context.Context, phase load.Phase) error {
 	var owners, guests [][]*side
-	for _, sides := range experiment.GroupBy(ownersFirst(c.shuffled()), func(s *side) string { return fmt.Sprint(s.owner().run.Position) }) {
+	for _, sides := range selection.Partition(ownersFirst(c.shuffled()), func(s *side) string { return fmt.Sprint(s.owner().run.Position) }) {
 		owners, guests = append(owners, sides[:1]), append(guests, sides[1:])
 	}
 	// A JIT compiler goes on working after its warm-up, and should finish before the measurement.

@@ -9,6 +9,7 @@ import (
 
 	"github.com/benchctl/benchctl/internal/model/load"
 	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
 // Adapt returns the spec with the defaults of a comparison, and with those changes to its [Default] settings
@@ -135,7 +136,7 @@ func (s Spec) KeepMainSizes(plan *Plan) (_ Spec, changed bool) {
 	}
 	distance := func(r Run) int { return max(r.Nodes-usualNodes, usualNodes-r.Nodes) }
 	var sizes []int
-	for _, runs := range GroupBy(plan.Runs, func(r Run) string { return r.Store + " " + r.Setup }) {
+	for _, runs := range selection.Partition(plan.Runs, func(r Run) string { return r.Store + " " + r.Setup }) {
 		nearest := slices.MinFunc(runs, func(a, b Run) int { return cmp.Or(distance(a)-distance(b), b.Nodes-a.Nodes) })
 		sizes = append(sizes, nearest.Nodes)
 	}

@@ -7,6 +7,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/load"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/plan/design"
+	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
 // This file holds the defaults of a comparison, which are the same for flags, experiment files and suites.
@@ -77,7 +78,7 @@ func (s Spec) validCombinations() []Run {
 // hasRivals reports whether different servers run with the same workload, parameters, threads and nodes.
 func hasRivals(combinations []Run) bool {
 	side := func(r Run) string { return fmt.Sprintf("%q %q %q %q", r.Store, r.Options, r.Env, r.Endpoints) }
-	return slices.ContainsFunc(GroupBy(combinations, Run.ComparisonKey), func(alike []Run) bool { return len(GroupBy(alike, side)) > 1 })
+	return slices.ContainsFunc(selection.Partition(combinations, Run.ComparisonKey), func(alike []Run) bool { return len(selection.Partition(alike, side)) > 1 })
 }
 
 // isPlainComparison reports whether the spec compares deployed stores, and leaves open how often.

@@ -223,9 +223,9 @@ func (p *Plan) Searches() (searches []Search) {
 	for _, axis := range p.Capacity.Axes {
 		runs := slices.DeleteFunc(slices.Clone(p.Runs), func(run Run) bool { return run.Axis != axis.Name })
 		var own []Search
-		for _, group := range GroupBy(runs, p.SearchOf) {
+		for _, group := range selection.Partition(runs, p.SearchOf) {
 			search := Search{Axis: axis}
-			for _, repeats := range GroupBy(group, func(run Run) string { return run.Params[axis.Param] }) {
+			for _, repeats := range selection.Partition(group, func(run Run) string { return run.Params[axis.Param] }) {
 				search.Steps = append(search.Steps, Step{Size: p.SizeOf(repeats[0]), Runs: repeats})
 			}
 			slices.SortStableFunc(search.Steps, func(a, b Step) int { return cmp.Compare(a.Size, b.Size) })

@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/plan/design"
 	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/workload/selection"
 	"github.com/benchctl/benchctl/internal/workload/target"
 )
 
@@ -65,19 +66,6 @@ func CompareAsOwner(a, b Run) int {
 	return cmp.Or(a.Threads-b.Threads, hardware.Compare(b.Latencies(), a.Latencies()), len(b.Options)-len(a.Options))
 }
 
-// GroupBy groups elements by a key, in the order of each key's first element.
-func GroupBy[T any](all []T, key func(T) string) (groups [][]T) {
-	at := map[string]int{}
-	for _, one := range all {
-		id := key(one)
-		if _, known := at[id]; !known {
-			at[id], groups = len(groups), append(groups, nil)
-		}
-		groups[at[id]] = append(groups[at[id]], one)
-	}
-	return groups
-}
-
 // FitRounds divides the paired runs of a new plan into the largest rounds that work, given the
 // runs' footprints and this machine's memory in bytes (0 if unknown). It may reorder the runs of a
 // repeat. It returns a line for each reason why a round is smaller, or has more clusters, than
@@ -88,14 +76,14 @@ func (p *Plan) FitRounds(memory int64, footprint func(Run) Footprint) (fallbacks
 	}
 	f := fitter{plan: p, memory: float64(memory), footprint: footprint}
 	var runs []Run
-	for _, block := range GroupBy(p.Runs, func(r Run) string { return fmt.Sprint(r.Repeat) }) {
+	for _, block := range selection.Partition(p.Runs, func(r Run) string { return fmt.Sprint(r.Repeat) }) {
 		var paired []*Run
 		for i := range block {
 			if p.IsPaired(block[i]) {
 				paired = append(paired, &block[i])
 			}
 		}
-		for _, matrix := range GroupBy(paired, (*Run).loadKey) {
+		for _, matrix := range selection.Partition(paired, (*Run).loadKey) {
 			f.fit(matrix)
 		}
 		runs = append(runs, p.groupPairedSides(block)...)
@@ -152,7 +140,7 @@ func (f *fitter) fallBack(format string, args ...any) string {
 
 // fit sets the span of the runs that have one workload in one repeat, and lets them share clusters.
 func (f *fitter) fit(runs []*Run) {
-	sizes := GroupBy(runs, func(r *Run) string { return fmt.Sprint(r.Nodes) })
+	sizes := selection.Partition(runs, func(r *Run) string { return fmt.Sprint(r.Nodes) })
 	if len(sizes) > 1 {
 		why := f.join(runs, design.SpanMatrix)
 		if why == "" {
@@ -173,8 +161,8 @@ func (f *fitter) fit(runs []*Run) {
 // separate gives each comparison its own round. Only runs that differ in emulated latencies can
 // then share a cluster.
 func (f *fitter) separate(runs []*Run) {
-	for _, round := range GroupBy(runs, (*Run).ComparisonKey) {
-		if len(GroupBy(round, (*Run).Cluster)) < len(round) && f.join(round, "") == "" {
+	for _, round := range selection.Partition(runs, (*Run).ComparisonKey) {
+		if len(selection.Partition(round, (*Run).Cluster)) < len(round) && f.join(round, "") == "" {
 			continue
 		}
 		for _, r := range round {
@@ -195,7 +183,7 @@ func (f *fitter) join(runs []*Run, span design.Span) (why string) {
 	}
 	var unshared []string
 	clusters, memory := 0, 0.0
-	for _, cells := range GroupBy(runs, (*Run).Cluster) {
+	for _, cells := range selection.Partition(runs, (*Run).Cluster) {
 		owner := slices.MaxFunc(cells, func(a, b *Run) int { return CompareAsOwner(*a, *b) })
 		apart := f.unshareable(*owner)
 		if apart != "" && len(cells) > 1 {

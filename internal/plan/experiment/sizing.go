@@ -88,7 +88,7 @@ func (p *Plan) Candidates() (candidates []Candidate) {
 		return nil
 	}
 	var rows []Planned
-	for _, runs := range GroupBy(p.Runs, Run.Combination) {
+	for _, runs := range selection.Partition(p.Runs, Run.Combination) {
 		candidates = append(candidates, Candidate{Runs: runs})
 		rows = append(rows, Masked(runs[:1])[0].Planned(p.Labels))
 	}

@@ -8,6 +8,7 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/internal/model/load"
 	"github.com/benchctl/benchctl/internal/plan/design"
+	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
 // This file plans the runs around the main setup of a comparison: see Spec.OtherSetupsFor,
@@ -21,7 +22,7 @@ const usualNodes = 3
 func (s Spec) withFocus(combinations []Run) []Run {
 	var sharing []Run
 	spared := map[string]bool{} // by combination
-	for _, runs := range GroupBy(pointersTo(combinations), (*Run).loadKey) {
+	for _, runs := range selection.Partition(pointersTo(combinations), (*Run).loadKey) {
 		if !runs[0].Paired || isUnsliceable(*runs[0]) {
 			continue
 		}
@@ -77,8 +78,8 @@ func pointersTo(runs []Run) []*Run {
 // mainSize returns the size of the setup that the headline of some runs will describe.
 func mainSize(runs []*Run) design.Size {
 	var sizes []design.Size
-	for _, own := range GroupBy(runs, (*Run).ComparisonKey) {
-		stores := GroupBy(own, func(r *Run) string { return r.Store })
+	for _, own := range selection.Partition(runs, (*Run).ComparisonKey) {
+		stores := selection.Partition(own, func(r *Run) string { return r.Store })
 		sizes = append(sizes, design.Size{Nodes: own[0].Nodes, Threads: own[0].Threads, Stores: len(stores)})
 	}
 	return slices.MinFunc(sizes, design.MainFirst)

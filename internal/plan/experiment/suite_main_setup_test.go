@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/internal/plan/design"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
+	"github.com/benchctl/benchctl/internal/workload/selection"
 	"github.com/benchctl/benchctl/workloads"
 )
 
@@ -43,7 +44,7 @@ func focusedPlan(t *testing.T, change func(*experiment.Spec)) *experiment.Plan {
 // describeFocus lists each combination of a store with its measured time, its role and its repeats.
 func describeFocus(plan *experiment.Plan, store string) string {
 	var lines []string
-	for _, runs := range experiment.GroupBy(plan.Runs, experiment.Run.Combination) {
+	for _, runs := range selection.Partition(plan.Runs, experiment.Run.Combination) {
 		run := runs[0]
 		if run.Store != store {
 			continue

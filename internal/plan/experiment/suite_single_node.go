@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/benchctl/benchctl/internal/model/load"
+	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
 // This file implements Spec.BriefSingleNode.
@@ -18,8 +19,8 @@ func (s Spec) withBriefSingleNode(combinations []Run) []Run {
 	isSingle := func(r Run) bool { return r.Nodes == 1 }
 	isReplicated := func(r Run) bool { return r.Nodes > 1 }
 	mostThreads := map[string]int{} // by load, if its single nodes are brief
-	for _, runs := range GroupBy(combinations, Run.loadKey) {
-		stores := GroupBy(runs, func(r Run) string { return r.Store })
+	for _, runs := range selection.Partition(combinations, Run.loadKey) {
+		stores := selection.Partition(runs, func(r Run) string { return r.Store })
 		if slices.ContainsFunc(stores, func(own []Run) bool { return !slices.ContainsFunc(own, isReplicated) }) {
 			continue
 		}

@@ -79,21 +79,12 @@ func (p *Plan) Compared() (groups [][]Planned, keys []string) {
 		}
 	}
 	keys = selection.Series(first)
-	at := map[string]int{}
+	var sorted []Planned
 	for _, named := range selection.GroupBy(first, keys...) {
 		slices.SortFunc(named.Rows, func(a, b Planned) int { return cmp.Compare(a.Combination(), b.Combination()) })
-		for _, row := range named.Rows {
-			alike := row.ComparisonKey()
-			i, known := at[alike]
-			if !known {
-				i = len(groups)
-				at[alike] = i
-				groups = append(groups, nil)
-			}
-			groups[i] = append(groups[i], row)
-		}
+		sorted = append(sorted, named.Rows...)
 	}
-	return groups, keys
+	return selection.Partition(sorted, Planned.ComparisonKey), keys
 }
 
 // Sides maps each position in the plan to the position of the same combination in the

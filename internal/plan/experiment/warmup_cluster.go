@@ -12,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/workload"
+	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
 // This file plans the warm-up that a JIT-compiled cluster gets before its workload. It is a load of its own,
@@ -46,7 +47,7 @@ func (p *Plan) AddClusterWarmUps() error {
 		return nil
 	}
 	defaulted := slices.DeleteFunc(pointersTo(p.Runs), func(r *Run) bool { return !r.defaultWarmUp || r.Load.OnlyTakesOver() })
-	for _, runs := range GroupBy(defaulted, (*Run).loadKey) {
+	for _, runs := range selection.Partition(defaulted, (*Run).loadKey) {
 		warmsUp, usesExisting := false, false
 		for _, run := range runs {
 			plugin := p.plugins[storename.Driver(run.Store)]

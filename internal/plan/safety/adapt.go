@@ -8,6 +8,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/stats"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
 // This file lowers an experiment's defaults until the guards of existing clusters accept them. The guards
@@ -100,7 +101,7 @@ func fitConnections(s *experiment.Spec, admitted []Admission) {
 // fitStorage lowers the thread counts and the repeats until the runs fit into every cluster.
 func fitStorage(s *experiment.Spec, admitted []Admission) {
 	threads, repeats, limiting := "", "", ""
-	for _, cluster := range experiment.GroupBy(admitted, Admission.ClusterKey) {
+	for _, cluster := range selection.Partition(admitted, Admission.ClusterKey) {
 		chosen := largestExtent(*s, cluster)
 		if !slices.Equal(chosen.Threads, s.Threads) {
 			s.Threads = chosen.Threads

@@ -3,6 +3,7 @@ package chart
 import (
 	"image/color"
 	"math"
+	"slices"
 
 	"gonum.org/v1/plot/vg"
 	"gonum.org/v1/plot/vg/draw"
@@ -17,19 +18,10 @@ type Cells struct {
 	Of     string      // the colour bar's unit; empty hides the bar
 }
 
-func (c Cells) most() float64 {
-	most := 0.0
-	for _, column := range c.Counts {
-		for _, n := range column {
-			most = max(most, n)
-		}
-	}
-	return most
-}
-
 func (c Cells) span() span {
 	s := nothing
-	if c.most() > 0 {
+	isCounted := func(column []float64) bool { return slices.Max(column) > 0 }
+	if slices.ContainsFunc(c.Counts, isCounted) {
 		for _, y := range c.Y {
 			s = s.with(y, y, y)
 		}
@@ -45,7 +37,6 @@ func (c Cells) only([]int) Mark { return c }
 const heats = 16
 
 func (c Cells) draw(a area) {
-	most := c.colours().high
 	out := leaving{area: a, style: draw.LineStyle{Color: a.theme.Axis}}
 	var alike [heats]vg.Path // one path per colour level
 	for i, column := range c.Counts {
@@ -54,8 +45,8 @@ func (c Cells) draw(a area) {
 			if column[j] <= 0 {
 				continue
 			}
-			heat, first := c.heat(column[j], most), j
-			for j+1 < len(column) && column[j+1] > 0 && c.heat(column[j+1], most) == heat {
+			heat, first := c.heat(column[j]), j
+			for j+1 < len(column) && column[j+1] > 0 && c.heat(column[j+1]) == heat {
 				j++
 			}
 			bottom, top := a.height(c.Y[first]), a.height(c.Y[j+1])
@@ -79,16 +70,12 @@ func (c Cells) draw(a area) {
 }
 
 func (c Cells) colours() colourScale {
-	most := c.Most
-	if most == 0 {
-		most = c.most()
-	}
-	return colourScale{low: 1, high: most, of: c.Of}
+	return colourScale{low: 1, high: c.Most, of: c.Of}
 }
 
 // heat returns the colour level for a count.
-func (c Cells) heat(n, most float64) int {
-	return int(math.Round(min(max(shareOf(n, most), 0), 1) * (heats - 1)))
+func (c Cells) heat(n float64) int {
+	return int(math.Round(min(max(shareOf(n, c.Most), 0), 1) * (heats - 1)))
 }
 
 func addRectangle(to *vg.Path, r vg.Rectangle) {

@@ -3,7 +3,6 @@ package chart
 import (
 	"bytes"
 	"fmt"
-	"image"
 	"image/color"
 	"io"
 	"math"
@@ -23,10 +22,10 @@ import (
 // Windows-1252 text and writes no metadata. pdfCanvas embeds subsets of both font weights, and
 // its text is searchable.
 type pdfCanvas struct {
-	untransformed
-	doc   *fpdf.Fpdf
-	theme Theme
-	known map[stdfont.Weight]bool // the font weights embedded so far
+	vg.Canvas // nil, because a figure is drawn without transforms and images
+	doc       *fpdf.Fpdf
+	theme     Theme
+	known     map[stdfont.Weight]bool // the font weights embedded so far
 }
 
 func newPDF(theme Theme) *pdfCanvas {
@@ -44,9 +43,6 @@ func newPDF(theme Theme) *pdfCanvas {
 	vg.Initialize(c)
 	return c
 }
-
-// Size returns the size of the page.
-func (c *pdfCanvas) Size() (w, h vg.Length) { return c.theme.Width, c.theme.Height }
 
 // SetLineWidth sets the width of lines.
 func (c *pdfCanvas) SetLineWidth(w vg.Length) { c.doc.SetLineWidth(w.Points()) }
@@ -152,15 +148,3 @@ func (c *pdfCanvas) write(w io.Writer, f Figure) error {
 <?xpacket end="r"?>`, provenance))
 	return c.doc.Output(w)
 }
-
-// untransformed implements the canvas methods that figures never use. They all panic.
-type untransformed struct{}
-
-func (untransformed) Rotate(float64)                      { panic(noTransforms) }
-func (untransformed) Translate(vg.Point)                  { panic(noTransforms) }
-func (untransformed) Scale(_, _ float64)                  { panic(noTransforms) }
-func (untransformed) Push()                               { panic(noTransforms) }
-func (untransformed) Pop()                                { panic(noTransforms) }
-func (untransformed) DrawImage(vg.Rectangle, image.Image) { panic(noTransforms) }
-
-const noTransforms = "chart: a figure is drawn without transforms and images"

@@ -265,32 +265,24 @@ func (g plane) explainLeads(d *difference.Differences, cells []difference.Compar
 
 // ratios returns a panel for each side except the baseline, in each setup that the keys define.
 func (g plane) ratios(d *difference.Differences, keys []string, cells []difference.Compared) (panels []chart.Panel) {
-	var setups []string
-	bySetup := map[string][]difference.Compared{}
-	for _, c := range cells {
-		if c.NoLead != "" || !c.Ratio().Known() {
-			continue
-		}
-		setup := ""
+	setupOf := func(c difference.Compared) (setup string) {
 		for i, word := range words(d.Keys, c.Row.Values) {
 			if slices.Contains(keys, d.Keys[i]) {
 				setup = joinWords(setup, word)
 			}
 		}
-		if bySetup[setup] == nil {
-			setups = append(setups, setup)
-		}
-		bySetup[setup] = append(bySetup[setup], c)
+		return setup
 	}
-	for _, setup := range setups {
+	cells = slices.DeleteFunc(slices.Clone(cells), func(c difference.Compared) bool { return c.NoLead != "" || !c.Ratio().Known() })
+	for _, own := range selection.Partition(cells, setupOf) {
 		for _, typed := range inTypedOrder(d, d.Sides) {
 			side := slices.Index(d.Sides, typed)
 			if side == 0 {
 				continue
 			}
-			compared := slices.DeleteFunc(slices.Clone(bySetup[setup]), func(c difference.Compared) bool { return c.Side != side })
+			compared := slices.DeleteFunc(slices.Clone(own), func(c difference.Compared) bool { return c.Side != side })
 			panel := g.leads(d, side, compared)
-			panel.Title = joinWords(setup, panel.Title)
+			panel.Title = joinWords(setupOf(own[0]), panel.Title)
 			panels = append(panels, panel)
 		}
 	}

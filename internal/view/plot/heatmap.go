@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/stats"
 	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/view/chart"
+	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
 // heatmap shows latency over time. Each series, or each of its client groups, has one panel,
@@ -81,14 +82,10 @@ func heatsOf(l *conclusion.Workload) (all []heat) {
 			all = append(all, heat{titles[i], s.Store, c})
 			continue
 		}
-		groups := map[string]*comparison.Course{}
-		for _, p := range c.Parts {
-			if groups[p.Group] == nil {
-				own := *c
-				own.Parts, groups[p.Group] = nil, &own
-				all = append(all, heat{titles[i] + ": " + p.Group, s.Store, &own})
-			}
-			groups[p.Group].Parts = append(groups[p.Group].Parts, p)
+		for _, parts := range selection.Partition(c.Parts, func(p comparison.CoursePart) string { return p.Group }) {
+			own := *c
+			own.Parts = parts
+			all = append(all, heat{titles[i] + ": " + parts[0].Group, s.Store, &own})
 		}
 	}
 	return all

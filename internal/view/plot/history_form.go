@@ -96,7 +96,7 @@ func (b *historyChart) arrange(lines timeseries.Group, by, over string) (parts [
 	if b.oneSetup {
 		b.entry(chart.Series{Words: []string{ratioRow, ""}, Store: lines[0].Series.Store, Hue: chart.Grey})
 	}
-	for _, group := range timeseries.Split(lines, func(l *timeseries.Line) string { return b.cells[l].shows }) {
+	for _, group := range selection.Partition(lines, func(l *timeseries.Line) string { return b.cells[l].shows }) {
 		parts = append(parts, b.divide(group)...)
 	}
 	slices.SortStableFunc(parts, b.trends.MostImportantFirst)
@@ -112,7 +112,7 @@ func (b *historyChart) divide(lines timeseries.Group) []timeseries.Group {
 	}
 	height := min(mostGridPanels/width, mostGridRows)
 	var names []string
-	return timeseries.Split(lines, func(l *timeseries.Line) [3]int {
+	return selection.Partition(lines, func(l *timeseries.Line) [3]int {
 		cell := b.cells[l]
 		name := cell.series.Name()
 		names = appendOnce(names, name)

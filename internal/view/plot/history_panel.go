@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/internal/view/chart"
 	"github.com/benchctl/benchctl/internal/view/timeseries"
 	"github.com/benchctl/benchctl/internal/workload"
+	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
 // ratioRow names the row with the ratio of two stores.
@@ -19,7 +20,7 @@ const ratioRow = "ratio"
 // which stays steady on a noisy machine.
 func (b *historyChart) panelsOf(lines timeseries.Group) []chart.Panel {
 	var tracks []*timeseries.Track
-	for _, pooled := range timeseries.Split(lines, func(l *timeseries.Line) string { return b.cells[l].series.Name() }) {
+	for _, pooled := range selection.Partition(lines, func(l *timeseries.Line) string { return b.cells[l].series.Name() }) {
 		tracks = append(tracks, timeseries.OfLines(b.axis, b.cells[pooled[0]].series, pooled, b.trends.Doubtful))
 	}
 	first := lines[0]

@@ -207,7 +207,7 @@ func (k Kind) build(l *conclusion.Workload, o Options) (chart.Figure, error) {
 		if k.unmarked {
 			noteTroubles(&f, l)
 		}
-		stateTargets(&f, l, k.Name != "timeline" && k.Name != "target")
+		stateTargets(&f, l, k.Name != "target")
 		f.Title = slideTitle(l, f.Title, k.question)
 		basis = noteBasis(&f, l, o)
 		f.Provenance.Basis = basis

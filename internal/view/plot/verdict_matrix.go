@@ -68,7 +68,6 @@ func verdictOfMatrix(l *conclusion.Workload, s *summary.Summary, brief bool) cha
 			title.lead = min(title.lead, leadOfCases(setup.Cases()))
 		}
 	}
-	f, _ = f.WithoutEmpty() // a store that never leads was measured all the same
 	noteOmissions(&f, s)
 	Kind{omits: ofIntervals}.footerOf(&f, l, title)
 	addCaveats(&f, l, title, sideCaveats(s.Differences, s.Metric.Name))

@@ -7,6 +7,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
 // Line returns the short form of a warning, with its severity and its code.
@@ -28,21 +29,14 @@ func (n Note) Remedy() string {
 type Note struct{ Caveats []comparison.Caveat }
 
 // MergeCaveats groups caveats by kind. The most severe note comes first.
-func MergeCaveats(caveats []comparison.Caveat) []Note {
+func MergeCaveats(caveats []comparison.Caveat) (notes []Note) {
 	caveats = slices.Clone(caveats)
 	slices.SortStableFunc(caveats, func(a, b comparison.Caveat) int { return warning.Weight(b.Severity) - warning.Weight(a.Severity) })
-	var notes []Note
-	known := map[string]int{}
-	for _, c := range caveats {
-		kind := c.Code
-		if kind == warning.Unclassified.Code || warning.KindOf(c.Warning).Prominence == warning.Marked {
-			kind += c.Message
-		}
-		if _, is := known[kind]; !is {
-			known[kind] = len(notes)
-			notes = append(notes, Note{})
-		}
-		notes[known[kind]].Caveats = append(notes[known[kind]].Caveats, c)
+	kindOf := func(c comparison.Caveat) string {
+		return c.Code + format.If(c.Code == warning.Unclassified.Code || warning.KindOf(c.Warning).Prominence == warning.Marked, c.Message)
+	}
+	for _, alike := range selection.Partition(caveats, kindOf) {
+		notes = append(notes, Note{alike})
 	}
 	return notes
 }

@@ -180,16 +180,11 @@ func (g *Grid) valuesOf(setup *gridSetup, keys []string) []string {
 }
 
 // byTitle sorts the setups, and groups them by all keys but the last.
-func (g *Grid) byTitle(keys []string) (groups [][]*gridSetup) {
+func (g *Grid) byTitle(keys []string) [][]*gridSetup {
 	outer := keys[:max(0, len(keys)-1)]
 	order := func(a, b *gridSetup) int { return g.Order(keys, g.valuesOf(a, keys), g.valuesOf(b, keys)) }
-	for _, setup := range slices.SortedStableFunc(slices.Values(g.setups), order) {
-		if len(groups) == 0 || !slices.Equal(g.valuesOf(groups[len(groups)-1][0], outer), g.valuesOf(setup, outer)) {
-			groups = append(groups, nil)
-		}
-		groups[len(groups)-1] = append(groups[len(groups)-1], setup)
-	}
-	return groups
+	title := func(setup *gridSetup) string { return strings.Join(g.valuesOf(setup, outer), "\x00") }
+	return selection.Partition(slices.SortedStableFunc(slices.Values(g.setups), order), title)
 }
 
 // hasRow reports whether a result is shown. A `main` metric has a row for each line that the workload asks about.

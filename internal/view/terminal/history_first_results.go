@@ -9,23 +9,18 @@ import (
 	"github.com/benchctl/benchctl/internal/view/answer"
 	"github.com/benchctl/benchctl/internal/view/document"
 	"github.com/benchctl/benchctl/internal/view/tables"
+	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
 // firstResults returns a table for each workload, or nil if any series has more than one result.
 func (h History) firstResults() (doc document.Document) {
-	all := h.Series
-	if slices.ContainsFunc(all, func(s *history.Series) bool { return len(s.Points) != 1 }) {
+	if slices.ContainsFunc(h.Series, func(s *history.Series) bool { return len(s.Points) != 1 }) {
 		return nil
 	}
-	for len(all) > 0 {
-		n := 1
-		for n < len(all) && all[n].Workload == all[0].Workload {
-			n++
-		}
-		table, invalid := firstResultsTable(all[:n])
-		title := document.Paragraph("Results of " + all[0].Workload + " so far:")
+	for _, series := range selection.Partition(h.Series, func(s *history.Series) string { return s.Workload }) {
+		table, invalid := firstResultsTable(series)
+		title := document.Paragraph("Results of " + series[0].Workload + " so far:")
 		doc.Add(document.Warnings(tables.ShortList(invalid)...), optionalTable(answer.RankTable, document.Document{title, table.KeyedBlock(2)}))
-		all = all[n:]
 	}
 	return doc
 }

@@ -15,6 +15,7 @@ import (
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/answer"
 	"github.com/benchctl/benchctl/internal/view/document"
+	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
 // ChangeList prints the list of changes, as far as it concerns some lines of a history.
@@ -131,13 +132,9 @@ func (y ChangeList) tables() (tables []*document.Columns[levelsRow]) {
 		}
 		return append(tables, y.levels(y.Lead.Shifts, title, "before", "after"))
 	}
-	for rest := y.Ends; len(rest) > 0; {
-		l := rest[0].Line
-		own := without(rest, func(s *history.Shift) bool {
-			return s.Line.Series.Workload != l.Series.Workload || s.Line.Metric != l.Metric
-		})
-		tables = append(tables, y.levels(own, format.If(len(own) < len(y.Ends), l.Series.Workload), "first", "newest"))
-		rest = without(rest, among(own))
+	subject := func(s *history.Shift) [2]string { return [2]string{s.Line.Series.Workload, s.Line.Metric.Name} }
+	for _, own := range selection.Partition(y.Ends, subject) {
+		tables = append(tables, y.levels(own, format.If(len(own) < len(y.Ends), own[0].Line.Series.Workload), "first", "newest"))
 	}
 	return tables
 }

@@ -2,6 +2,7 @@ package terminal
 
 import (
 	"bufio"
+	"cmp"
 	"encoding/base64"
 	"encoding/json"
 	"errors"
@@ -138,10 +139,7 @@ func writeCSV(w io.Writer, rows Rows, names []string) error {
 	if err == nil {
 		err = each(rows, len(names), write)
 	}
-	if flushed := out.Flush(); err == nil {
-		err = flushed
-	}
-	return err
+	return cmp.Or(err, out.Flush())
 }
 
 // writeJSON writes an array with one object per row. Each object's members are in column
@@ -263,10 +261,7 @@ func writeTable(w io.Writer, rows Rows, names []string) error {
 	if len(t.Rows) > 0 || widths == nil && err == nil {
 		write()
 	}
-	if flushed := out.Flush(); err == nil {
-		err = flushed
-	}
-	return err
+	return cmp.Or(err, out.Flush())
 }
 
 func numeral(v any) bool {
@@ -301,10 +296,7 @@ func writeMarkdown(w io.Writer, rows Rows, names []string) error {
 	if err == nil && !begun {
 		document.WriteMarkdownHeader(out, columns)
 	}
-	if flushed := out.Flush(); err == nil {
-		err = flushed
-	}
-	return err
+	return cmp.Or(err, out.Flush())
 }
 
 // bytesOf returns the bytes of a binary value: a blob, or SQLite text that is not valid UTF-8.

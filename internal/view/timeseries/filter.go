@@ -8,6 +8,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/history"
 	"github.com/benchctl/benchctl/internal/plan/design"
 	"github.com/benchctl/benchctl/internal/workload"
+	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
 // choose sets the entries and the groups.
@@ -45,7 +46,7 @@ func (t *Trends) choose(l *comparison.Workload, lines Group, f Filter) {
 		t.OtherSetups = len(lines.Where(func(line *Line) bool { return changed(line) && line.Setup != main[0].Setup }).BySetup())
 		lines = main
 	}
-	t.Groups = Split(lines, (*Line).subject)
+	t.Groups = selection.Partition(lines, (*Line).subject)
 	slices.SortStableFunc(t.Groups, t.MostImportantFirst)
 }
 
@@ -55,7 +56,7 @@ func (t *Trends) primaryOrClaimed(l *comparison.Workload, lines Group) (kept Gro
 	first := slices.IndexFunc(metrics, func(of workload.Figure) bool {
 		return slices.ContainsFunc(lines, func(line *Line) bool { return line.Metric.Name == string(of) && line.results > 0 })
 	})
-	for _, g := range Split(lines, (*Line).subject) {
+	for _, g := range selection.Partition(lines, (*Line).subject) {
 		if g[0].Metric.Name == string(metrics[max(first, 0)]) || t.rank(g) != unclaimed {
 			kept = append(kept, g...)
 		}

@@ -7,6 +7,7 @@ import (
 
 	"github.com/benchctl/benchctl/internal/analysis/history"
 	"github.com/benchctl/benchctl/internal/analysis/overtime"
+	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
 // Group is some lines. Those of [Trends.Groups] have one metric and operation, and the same settings.
@@ -17,22 +18,10 @@ func (g Group) Where(keep func(*Line) bool) Group {
 	return slices.DeleteFunc(slices.Clone(g), func(l *Line) bool { return !keep(l) })
 }
 
-// Split divides lines by a key, in the order in which its values first appear.
-func Split[K comparable](g Group, key func(*Line) K) (groups []Group) {
-	index := map[K]int{}
-	for _, line := range g {
-		value := key(line)
-		if _, seen := index[value]; !seen {
-			index[value] = len(groups)
-			groups = append(groups, nil)
-		}
-		groups[index[value]] = append(groups[index[value]], line)
-	}
-	return groups
-}
-
 // BySetup divides lines by their nodes, threads and settings.
-func (g Group) BySetup() []Group { return Split(g, func(l *Line) overtime.Setup { return l.Setup }) }
+func (g Group) BySetup() []Group {
+	return selection.Partition(g, func(l *Line) overtime.Setup { return l.Setup })
+}
 
 // subject is the same for lines that can share a scale.
 type subject struct {

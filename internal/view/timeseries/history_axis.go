@@ -44,7 +44,7 @@ func AxisOf(h *historygate.History, key string, lines Group) *Axis {
 	const mostNamed = 16 // more places get ticks at round dates
 	a := &Axis{history: h, key: key, placeOfRun: map[int64]int{}}
 	var results []result
-	for _, own := range Split(lines, func(l *Line) *history.Series { return l.Series }) {
+	for _, own := range selection.Partition(lines, func(l *Line) *history.Series { return l.Series }) {
 		for _, p := range own[0].Series.Points {
 			results = append(results, result{p, own[0].Series})
 		}

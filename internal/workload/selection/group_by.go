@@ -88,6 +88,20 @@ func GroupBy[R Row](rows []R, keys ...string) []Group[R] {
 	return groups
 }
 
+// Partition divides any items by a key, in the order in which its values first appear.
+func Partition[S ~[]E, E any, K comparable](items S, key func(E) K) (groups []S) {
+	index := map[K]int{}
+	for _, item := range items {
+		value := key(item)
+		if _, seen := index[value]; !seen {
+			index[value] = len(groups)
+			groups = append(groups, nil)
+		}
+		groups[index[value]] = append(groups[index[value]], item)
+	}
+	return groups
+}
+
 // ValuesOf returns the distinct values of a key among the rows, sorted.
 func ValuesOf[R Row](rows []R, key string) []string {
 	seen := map[string]bool{}
