@@ -15,7 +15,6 @@ const (
 	RankFurtherFindings
 	RankNextStep
 	RankTable
-	RankBackground
 )
 
 // Document returns the answer for a terminal or for Markdown. A short terminal reduces the later sections to their

@@ -78,7 +78,7 @@ func (f Figure) values() []string {
 		if leads == nil && p.bars().LeadsTitle != "" {
 			leads = []string{p.bars().LeadsTitle}
 		}
-		for _, entry := range slices.Concat(p.Findings, leads, p.keyedPoints().Key) {
+		for _, entry := range slices.Concat(p.Findings, leads, p.key()) {
 			said = append(said, joined([]string{p.Title, entry})+".")
 		}
 		for _, m := range p.Marks {
@@ -114,8 +114,11 @@ func (f Figure) values() []string {
 
 // Place returns the label of an x position.
 func (p Panel) Place(i int) string {
-	if p.X != nil {
-		return p.X.name(p.X.Places[i])
+	switch {
+	case p.X == nil:
+		return p.Groups[i]
+	case p.X.Names == nil:
+		return p.X.Unit.exact(p.X.Places[i])
 	}
-	return p.Groups[i]
+	return p.X.Names[i]
 }

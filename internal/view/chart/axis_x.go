@@ -13,7 +13,7 @@ type Axis struct {
 	Unit   Unit
 	Log    bool      // requires positive values
 	Places []float64 // the marks' x positions, each with a tick; if empty, ticks are at round values
-	Names  []string  // optional labels for the positions, in ascending order
+	Names  []string  // optional labels for the positions, which must then be in ascending order
 	// Low and High give a range that the axis must cover. If both are 0, Places determines
 	// the range.
 	Low, High float64
@@ -86,9 +86,7 @@ func (a Axis) placing(left, right vg.Length) func(float64) vg.Length {
 
 // distinct returns the distinct positions in ascending order.
 func (a Axis) distinct() []float64 {
-	all := slices.Clone(a.Places)
-	slices.Sort(all)
-	return slices.Compact(all)
+	return slices.Compact(slices.Sorted(slices.Values(a.Places)))
 }
 
 // scale returns a scale that covers all positions and the minimum range.
@@ -124,22 +122,6 @@ func (a Axis) wanted() []tick {
 		}
 	}
 	return ticks
-}
-
-// name returns the label of a position.
-func (a Axis) name(x float64) string {
-	if a.Names == nil {
-		return a.Unit.exact(x)
-	}
-	i, found := slices.BinarySearch(a.Places, x)
-	if found && a.Unit == Date && len(a.Places) == len(a.Names) { // a long history has too many to scan them for each name
-		return a.Names[i]
-	}
-	places := a.Places
-	if len(places) != len(a.Names) || !slices.IsSorted(places) {
-		places = a.distinct()
-	}
-	return a.Names[slices.Index(places, x)]
 }
 
 // named chooses the ticks to label. It labels all positions if they fit. Otherwise it

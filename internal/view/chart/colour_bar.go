@@ -109,13 +109,14 @@ func (b colourBars) draw(area draw.Canvas, y vg.Length, theme Theme) {
 	for i, s := range b.scales {
 		before, after := b.labels(s, area.Size().X)
 		left, middle := area.Min.X+b.at[i].X, y-b.at[i].Y-b.line()/2
-		theme.text(area, b.style, left, middle+size*centre, draw.XLeft, draw.YCenter, before)
+		top := middle + pitch(b.style)/2
+		writeLines(area, b.style, left, top, draw.XLeft, before)
 		left += b.style.Width(before) + barGap*size
 		right := left + barWidth*size
 		for step := range steps { // each step covers the rest of the bar, which avoids hairline gaps
 			from := vg.Point{X: left + (right-left)*vg.Length(step)/steps, Y: middle - size*0.4}
 			fill(area, vg.Rectangle{Min: from, Max: vg.Point{X: right, Y: middle + size*0.4}}, s.colour(theme, float64(step)/(steps-1)))
 		}
-		theme.text(area, b.style, right+barGap*size, middle+size*centre, draw.XLeft, draw.YCenter, after)
+		writeLines(area, b.style, right+barGap*size, top, draw.XLeft, after)
 	}
 }

@@ -55,7 +55,7 @@ func (p Panel) endLabels(theme Theme, looks []look, names []string) (labels []en
 		if p.sides() != nil { // its axis shows a ratio below 1 as the reciprocal
 			label.values = nil
 		}
-		label.name = cmp.Or(textAt(p.keyedPoints().Key, i), names[look.entry], look.name)
+		label.name = cmp.Or(textAt(p.key(), i), names[look.entry], look.name)
 		if label.mark != nil && (label.name != "" && label.name != p.Row || label.values != nil) {
 			labels = append(labels, label)
 		}

@@ -21,8 +21,7 @@ type Grid struct {
 	Alerts Alerts
 	// Unit formats the values. For [Ratio] and [Factor], the colour scale is diverging and centred on 1.
 	Unit Unit
-	// Low and High give a range that the colour scale must cover, so that panels can share
-	// a scale. If both are 0, the values determine the range.
+	// Low and High are the range of the colour scale, which panels may share.
 	Low, High float64
 	Of        string // the colour bar's label; empty hides the bar
 }
@@ -48,16 +47,7 @@ func (g Grid) only([]int) Mark { return g }
 const leastRatio = 1.5
 
 func (g Grid) colours() colourScale {
-	s := colourScale{low: math.Inf(1), high: math.Inf(-1), diverging: g.Unit == Ratio || g.Unit == Factor, unit: g.Unit, of: g.Of}
-	values := slices.Concat(g.Values...)
-	if g.Low != 0 || g.High != 0 {
-		values = append(values, g.Low, g.High)
-	}
-	for _, value := range values {
-		if !math.IsNaN(value) && !math.IsInf(value, 0) && (value > 0 || !s.diverging) {
-			s.low, s.high = min(s.low, value), max(s.high, value)
-		}
-	}
+	s := colourScale{low: g.Low, high: g.High, diverging: g.Unit == Ratio || g.Unit == Factor, unit: g.Unit, of: g.Of}
 	if s.diverging {
 		s.high = max(s.high, 1/s.low, leastRatio)
 		s.low = 1 / s.high

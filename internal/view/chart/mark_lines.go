@@ -46,10 +46,8 @@ func (l Lines) only(series []int) Mark {
 
 // hasHollowPoints reports whether a line of the panel has a flagged or unjudged value, or an alert.
 func (p Panel) hasHollowPoints() bool {
-	return slices.ContainsFunc(p.Marks, func(m Mark) bool {
-		l, _ := m.(Lines)
-		return slices.Contains(slices.Concat(slices.Concat(l.Flags, l.Unjudged)...), true) || joined(slices.Concat(l.Alerts...)) != ""
-	})
+	l, _ := firstMark[Lines](p)
+	return slices.Contains(slices.Concat(slices.Concat(l.Flags, l.Unjudged)...), true) || joined(slices.Concat(l.Alerts...)) != ""
 }
 
 // lacksLine reports whether a series of [Lines] has no two adjacent values.

@@ -25,20 +25,16 @@ func (Parity) draw(a area) {
 
 // sides returns the labels of a panel's [Parity], the upper one first, or nil if it has none.
 func (p Panel) sides() []string {
-	for _, m := range p.Marks {
-		parity, _ := m.(Parity)
-		if parity != (Parity{}) {
-			return []string{"↑ " + parity.Above, "↓ " + parity.Below}
-		}
+	parity, _ := firstMark[Parity](p)
+	if parity == (Parity{}) {
+		return nil
 	}
-	return nil
+	return []string{"↑ " + parity.Above, "↓ " + parity.Below}
 }
 
 func (p Panel) hasParity() bool {
-	return slices.ContainsFunc(p.Marks, func(m Mark) bool {
-		_, is := m.(Parity)
-		return is
-	})
+	_, found := firstMark[Parity](p)
+	return found
 }
 
 // roundRatios holds the possible ticks above and below 1×, the roundest first.

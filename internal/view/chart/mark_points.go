@@ -156,13 +156,8 @@ func (a area) pointAt(look look, of Point, at vg.Point) {
 	}
 }
 
-// keyedPoints returns the panel's points if they have a Key.
-func (p Panel) keyedPoints() Points {
-	for _, m := range p.Marks {
-		points, _ := m.(Points)
-		if points.Key != nil {
-			return points
-		}
-	}
-	return Points{}
+// key returns the [Points.Key] of a panel, if it has one.
+func (p Panel) key() []string {
+	points, _ := firstMark[Points](p)
+	return points.Key
 }

@@ -32,6 +32,17 @@ type Panel struct {
 	series []int // indexes of the figure's series in this panel; nil means all
 }
 
+// firstMark returns a panel's first mark of a type, or else the zero value.
+func firstMark[T any](p Panel) (mark T, found bool) {
+	for _, m := range p.Marks {
+		mark, found = m.(T)
+		if found {
+			break
+		}
+	}
+	return mark, found
+}
+
 // entry returns the index in the figure of the panel's ith series.
 func (p Panel) entry(i int) int {
 	if p.series == nil {
@@ -181,10 +192,9 @@ func (p Panel) scale(ticks int) scale {
 // beyond reports whether any value or interval is clipped by an axis.
 func (p Panel) beyond(s scale) bool {
 	span := p.span()
-	for _, m := range p.Marks {
-		if points, ok := m.(Points); ok && points.wide(p.X.scale()) {
-			return true
-		}
+	points, scattered := firstMark[Points](p)
+	if scattered && points.wide(p.X.scale()) {
+		return true
 	}
 	return span.most > s.high*(1+1e-9) || span.least < s.low-1e-9*math.Abs(s.low)
 }

@@ -153,7 +153,7 @@ func cacheDir() (string, error) {
 	return dir, os.Remove(probe)
 }
 
-// scriptHandler measures and aligns single lines in any script. The canvases draw them.
+// scriptHandler measures single lines in any script. The canvases draw them.
 type scriptHandler struct {
 	text.Handler
 	escapes bool // the output cannot leave characters to the viewer's fonts
@@ -164,15 +164,6 @@ func (h scriptHandler) Box(line string, f font.Font) (width, height, depth vg.Le
 	face := h.Cache().Lookup(f, f.Size)
 	extents := face.Extents()
 	return textWidth(face, line), extents.Ascent, extents.Descent
-}
-
-// Draw implements text.Handler.
-func (h scriptHandler) Draw(c vg.Canvas, line string, style text.Style, at vg.Point) {
-	if face := h.Cache().Lookup(style.Font, style.Font.Size); needsShaping(face, line) {
-		at.X += vg.Length(style.XAlign) * textWidth(face, line)
-		style.XAlign = text.XLeft
-	}
-	h.Handler.Draw(c, line, style, at)
 }
 
 // escaping returns the theme for a format that must hold every glyph itself.

@@ -36,11 +36,6 @@ func written(style draw.TextStyle, text string) string {
 	return b.String()
 }
 
-func (t Theme) text(c draw.Canvas, style draw.TextStyle, x, y vg.Length, xAlign draw.XAlignment, yAlign draw.YAlignment, text string) {
-	style.XAlign, style.YAlign = xAlign, yAlign
-	c.FillText(style, vg.Point{X: x, Y: y}, written(style, text))
-}
-
 // mostLines limits the number of lines in a title or label, so that a text of any length
 // leaves room for the data. The texts that the chart kinds generate need far fewer lines.
 const mostLines = 8
@@ -151,9 +146,6 @@ func bold(style draw.TextStyle, theme Theme) draw.TextStyle {
 	return style
 }
 
-// centre is the upward shift that centres text optically, as a fraction of the font size.
-const centre = 0.09
-
 // pitch returns the distance between lines of text.
 func pitch(style draw.TextStyle) vg.Length { return style.Font.Size * 1.15 }
 
@@ -184,9 +176,6 @@ func writeLines(c draw.Canvas, style draw.TextStyle, x, top vg.Length, align dra
 
 // lineLength returns the width of one line. It is style.Width without the cost of measuring the height.
 func lineLength(style draw.TextStyle, line string) vg.Length {
-	if _, own := style.Handler.(scriptHandler); !own {
-		return style.Width(line)
-	}
 	return widths.Get(textInFont{style.Font, line}, func() vg.Length {
 		return measureText(font.DefaultCache.Lookup(style.Font, style.Font.Size), line)
 	})

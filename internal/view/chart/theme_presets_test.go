@@ -35,7 +35,7 @@ func joinedTexts(all []box) string {
 }
 
 func gridFigure(unit Unit) Figure {
-	grid := Grid{Values: [][]float64{{0.5, 1, 1.04}, {1.43, math.NaN(), 4}}, Unit: unit, Of: "etcd relative to zookeeper"}
+	grid := Grid{Values: [][]float64{{0.5, 1, 1.04}, {1.43, math.NaN(), 4}}, Unit: unit, Low: 0.5, High: 4, Of: "etcd relative to zookeeper"}
 	panel := Panel{YLabel: "value size", Groups: []string{"10", "90"}, Rows: []string{"16 B", "1 KiB", "64 KiB"}, Marks: []Mark{grid}}
 	return Figure{Title: "Throughput", XLabel: "reads", Panels: []Panel{panel}}
 }

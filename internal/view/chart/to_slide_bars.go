@@ -23,13 +23,8 @@ type rowMark interface {
 
 // rowMark returns the mark that gives a panel rows instead of two axes, or nil.
 func (p Panel) rowMark() rowMark {
-	for _, m := range p.Marks {
-		rows, found := m.(rowMark)
-		if found {
-			return rows
-		}
-	}
-	return nil
+	rows, _ := firstMark[rowMark](p)
+	return rows
 }
 
 // bars returns the values of a panel with rows, or else the zero value.

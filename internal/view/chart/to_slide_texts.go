@@ -44,12 +44,12 @@ func FitsFooter(sentences []string) bool { return slide.FitsFooter(SlidePreset.p
 
 // drawsRanges reports whether whiskers show the range of the runs, which the footer must then explain.
 func (f Figure) drawsRanges() bool {
-	isRanged := func(m Mark) bool {
-		bars, _ := m.(Bars)
-		lines, _ := m.(Lines)
+	isRanged := func(p Panel) bool {
+		bars, _ := firstMark[Bars](p)
+		lines, _ := firstMark[Lines](p)
 		return bars.Ranges || lines.Ranges
 	}
-	return !f.Single() && slices.ContainsFunc(f.Panels, func(p Panel) bool { return slices.ContainsFunc(p.Marks, isRanged) })
+	return !f.Single() && slices.ContainsFunc(f.Panels, isRanged)
 }
 
 // facts returns the sentences of the subtitle, the red line and the footer.

@@ -59,14 +59,9 @@ func unitOf(l *conclusion.Workload, key string) (unit workload.Unit) {
 
 // spansMagnitudes reports whether the medians span more than two orders of magnitude, so that a linear
 // scale would flatten the small ones.
-func spansMagnitudes(estimates chart.Estimates) bool {
-	low, high := math.Inf(1), 0.0
-	for _, e := range slices.Concat(estimates...) {
-		if e.N > 0 && !math.IsInf(e.Value, 1) {
-			low, high = min(low, e.Value), max(high, e.Value)
-		}
-	}
-	return low > 0 && high/low > 100
+func spansMagnitudes(medians []float64) bool {
+	medians = slices.DeleteFunc(medians, func(x float64) bool { return math.IsInf(x, 1) })
+	return len(medians) > 0 && slices.Min(medians) > 0 && slices.Max(medians)/slices.Min(medians) > 100
 }
 
 // axisOf returns a numeric axis for values that are all numbers or all durations, and otherwise

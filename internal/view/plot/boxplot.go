@@ -37,19 +37,21 @@ func boxplot(l *conclusion.Workload, o Options) (chart.Figure, error) {
 				box.Alert = troubleOf(s, answered(of, part)...).text()
 				return box
 			})
-			var medians []stats.Estimate
+			var medians []float64
 			for _, box := range slices.Concat(boxes...) {
-				medians = append(medians, stats.Estimate{Value: box.Median, N: box.N})
+				if box.N > 0 {
+					medians = append(medians, box.Median)
+				}
 				if of == figures[0] && box.High > box.Low {
 					spread = max(spread, max(box.High-box.Median, box.Median-box.Low)/box.Median)
 				}
 			}
-			if !anyOf(chart.Estimates{medians}) {
+			if medians == nil {
 				without.add(l, of, part)
 				continue
 			}
 			panel := chart.Panel{Title: part.Name, YLabel: label(l, of), Set: string(of), Groups: setups.names, Y: scaleOf(definitionOf(l, of).Unit)}
-			panel.Y.Log = spansMagnitudes(chart.Estimates{medians})
+			panel.Y.Log = spansMagnitudes(medians)
 			panel.Marks = []chart.Mark{chart.Boxes{Boxes: boxes}}
 			addTargets(&panel, l, of, answered(of, part)...)
 			f.Panels = append(f.Panels, panel)
