@@ -11,8 +11,7 @@
 //   - A file's content and size become durable when it is fsynced or fdatasynced.
 //   - Directory changes (create, link, rename and remove) become durable in order. An
 //     fsync commits them up to the last change that involved the synced file or
-//     directory, and an fdatasync up to the change that created the file. On a Strict
-//     disk only an fsync of a directory commits them, which is all that POSIX requires.
+//     directory, and an fdatasync up to the change that created the file.
 //   - Nothing becomes durable just by waiting, unless the undo data exceeds its limit.
 //   - A failed fsync makes nothing durable. Its pages are still marked clean and stay
 //     lost until they are written again, as on ext4, XFS and btrfs.
@@ -89,11 +88,5 @@ type Cost struct {
 
 // Counters holds a disk's statistics since it was mounted.
 type Counters struct {
-	Fsyncs   int64         // successful fsyncs
-	Fsyncing time.Duration // time that the real disk spent on those fsyncs
-	Writes   int64         // successful writes
-	Written  int64         // bytes written
-	Failed   int64         // requests failed or delayed by a fault
-	Pending  int           // unsynced directory changes
-	Held     int64         // bytes of undo data
+	Failed int64 // requests failed or delayed by a fault
 }

@@ -278,9 +278,6 @@ func TestOrdinaryFileOperations(t *testing.T) {
 		t.Errorf("%d names, %v", len(entries), err)
 	}
 	check(t, os.RemoveAll(filepath.Join(dir, "d")))
-	if c, err := d.Counters(); err != nil || c.Fsyncs != 1 || c.Writes != 2 || c.Written != 8 {
-		t.Errorf("%+v, %v", c, err)
-	}
 }
 
 // Changes that exceed the limits on undo data become durable without an fsync.

@@ -1,8 +1,6 @@
 package disk
 
 import (
-	"time"
-
 	"github.com/hanwen/go-fuse/v2/fs"
 	"github.com/hanwen/go-fuse/v2/fuse"
 	"golang.org/x/sys/unix"
@@ -84,7 +82,7 @@ func (v *volume) FsyncDir(cancel <-chan struct{}, in *fuse.FsyncIn) fuse.Status 
 		return fuse.ToStatus(err)
 	}
 	defer unix.Close(fd)
-	if err := v.timed(fd, in.FsyncFlags); err != nil {
+	if err := syncReal(fd, in.FsyncFlags); err != nil {
 		return fuse.ToStatus(err)
 	}
 	v.journal.reached(upto)
@@ -94,17 +92,10 @@ func (v *volume) FsyncDir(cancel <-chan struct{}, in *fuse.FsyncIn) fuse.Status 
 // dataOnly is the FUSE flag that marks an fsync as an fdatasync.
 const dataOnly = 1
 
-// timed calls fsync or fdatasync on the real disk and records its duration.
-func (v *volume) timed(fd int, flags uint32) error {
-	call := unix.Fsync
+// syncReal calls fsync or fdatasync on the real disk.
+func syncReal(fd int, flags uint32) error {
 	if flags&dataOnly != 0 {
-		call = unix.Fdatasync
+		return unix.Fdatasync(fd)
 	}
-	began := time.Now()
-	if err := call(fd); err != nil {
-		return err
-	}
-	v.fsyncs.Add(1)
-	v.fsyncing.Add(int64(time.Since(began)))
-	return nil
+	return unix.Fsync(fd)
 }

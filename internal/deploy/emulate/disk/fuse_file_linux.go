@@ -66,8 +66,6 @@ func (v *volume) Write(cancel <-chan struct{}, in *fuse.WriteIn, data []byte) (u
 	if err != nil {
 		return 0, fuse.ToStatus(err)
 	}
-	v.writes.Add(1)
-	v.written.Add(int64(written))
 	return uint32(written), fuse.OK
 }
 
@@ -166,17 +164,15 @@ func (v *volume) Fsync(cancel <-chan struct{}, in *fuse.FsyncIn) fuse.Status {
 	if errno != 0 {
 		return fuse.ToStatus(errors.Join(c.leaveOut(), errno))
 	}
-	if err := v.timed(int(c.fd.Load()), in.FsyncFlags); err != nil {
+	if err := syncReal(int(c.fd.Load()), in.FsyncFlags); err != nil {
 		return fuse.ToStatus(errors.Join(c.leaveOut(), err))
 	}
 	if err := c.written(); err != nil {
 		return fuse.ToStatus(err)
 	}
-	switch {
-	case v.strict:
-	case in.FsyncFlags&dataOnly != 0:
+	if in.FsyncFlags&dataOnly != 0 {
 		v.journal.reached(names.made)
-	default:
+	} else {
 		v.journal.reached(names.last)
 	}
 	return fuse.OK

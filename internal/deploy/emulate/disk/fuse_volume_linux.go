@@ -22,7 +22,6 @@ type volume struct {
 	fuse.RawFileSystem // returns ENOSYS for unimplemented operations
 	server             *fuse.Server
 	dev                uint64
-	strict             bool
 	below              int // descriptor of the underlying directory
 
 	power  sync.RWMutex // read-locked for changes, write-locked for power loss
@@ -39,7 +38,7 @@ type volume struct {
 	faults  faults
 	room    room
 
-	fsyncs, fsyncing, writes, written, failed, held atomic.Int64
+	failed, held atomic.Int64
 }
 
 // removedDir holds removed entries until their removal is durable. It is in the
@@ -69,7 +68,6 @@ func mount(o Options) (*volume, error) {
 	v := &volume{
 		RawFileSystem: fuse.NewDefaultRawFileSystem(),
 		dev:           st.Dev,
-		strict:        o.Strict,
 		below:         fd,
 		nodes:         map[uint64]*node{root.id: root},
 		inodes:        map[uint64]*node{root.ino: root},
@@ -93,13 +91,6 @@ func mount(o Options) (*volume, error) {
 
 // String returns the filesystem's name.
 func (v *volume) String() string { return "benchctl" }
-
-func (v *volume) counters() Counters {
-	return Counters{
-		Fsyncs: v.fsyncs.Load(), Fsyncing: time.Duration(v.fsyncing.Load()), Writes: v.writes.Load(), Written: v.written.Load(),
-		Failed: v.failed.Load(), Pending: v.journal.pending(), Held: v.held.Load(),
-	}
-}
 
 // node is a file or directory.
 type node struct {

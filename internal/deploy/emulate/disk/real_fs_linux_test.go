@@ -54,7 +54,7 @@ func TestRealFilesystems(t *testing.T) {
 				if !other {
 					want = r.left
 				}
-				if !r.strict && left[i] != want {
+				if left[i] != want {
 					t.Errorf("%s: after %q %q is left, want %q", r.rule, r.do, left[i], want)
 				}
 			}

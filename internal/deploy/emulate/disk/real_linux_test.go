@@ -32,10 +32,6 @@ func tryRules(kind, dir string) error {
 	}
 	defer run("umount", mounted)
 	for i, r := range rules {
-		if r.strict {
-			fmt.Println()
-			continue
-		}
 		name := strconv.Itoa(i)
 		if err := errors.Join(os.Mkdir(filepath.Join(mounted, name), 0o700), put(filepath.Join(mounted, name), r.before)); err != nil {
 			return err

@@ -58,7 +58,6 @@ var rules = []struct {
 	before string
 	do     string
 	left   string
-	strict bool
 }{
 	// File contents.
 	{rule: "what was written is lost", before: "a=old", do: "write a new", left: "a=old"},
@@ -108,16 +107,12 @@ var rules = []struct {
 	{rule: "a file that moved is in its old directory", before: "d/ e/ d/a=old", do: "rename d/a e/a", left: "d/ d/a=old e/"},
 	{rule: "moved, and the new directory fsynced: it is there alone", before: "d/ e/ d/a=old", do: "rename d/a e/a, fsync e", left: "d/ e/ e/a=old"},
 	{rule: "a symbolic link is lost", before: "a=old", do: "symlink a l", left: "a=old"},
-
-	// Directory changes on a strict disk.
-	{rule: "an fsync of the file does not keep its name", do: "write a new, fsync a", left: "", strict: true},
-	{rule: "an fsync of the directory keeps the file's name", do: "write a new, fsync a, fsync .", left: "a=new", strict: true},
 }
 
 func TestStateAfterPowerLoss(t *testing.T) {
 	disks := make([]Options, len(rules))
 	for i, r := range rules {
-		disks[i] = Options{Folder: filepath.Join(t.TempDir(), "disk"), Strict: r.strict}
+		disks[i] = Options{Folder: filepath.Join(t.TempDir(), "disk")}
 		if err := os.Mkdir(disks[i].Folder, 0o700); err != nil {
 			t.Fatal(err)
 		}

@@ -156,6 +156,6 @@ func (c *control) Counters(o Order, counted *Counters) error {
 	if err != nil {
 		return err
 	}
-	*counted = v.counters()
+	counted.Failed = v.failed.Load()
 	return nil
 }

@@ -19,7 +19,6 @@ const ProcessName = "benchctl-disk"
 // Options configures a disk.
 type Options struct {
 	Folder string // directory to mount the disk over
-	Strict bool   // a directory entry becomes durable only with an fsync of its directory
 }
 
 // Server is a process that serves disks.

@@ -27,9 +27,8 @@ func Between(a, b []int) []Way { return append(Ways(a, b), Ways(b, a)...) }
 // Shape configures traffic shaping for a link direction. Frames are never reordered. The
 // zero value disables shaping.
 type Shape struct {
-	Delay  time.Duration // added to each frame
-	Jitter time.Duration // maximum deviation from Delay, uniformly distributed
-	Loss   float64       // fraction of frames dropped at random, from 0 to 1
+	Delay time.Duration // added to each frame
+	Loss  float64       // fraction of frames dropped at random, from 0 to 1
 	// Rate is the bandwidth in bits per second, counting only the bytes of IP packets. 0
 	// means unlimited. Frames that would queue for more than 100 ms are dropped.
 	Rate float64
@@ -38,8 +37,8 @@ type Shape struct {
 // refuse returns an error if the shape is invalid.
 func (s Shape) refuse() error {
 	switch {
-	case s.Delay < 0 || s.Jitter < 0 || s.Jitter > s.Delay:
-		return fmt.Errorf("invalid delay %v with jitter %v: want 0 <= jitter <= delay", s.Delay, s.Jitter)
+	case s.Delay < 0:
+		return fmt.Errorf("invalid delay %v: want 0 or more", s.Delay)
 	case !(s.Loss >= 0 && s.Loss <= 1):
 		return fmt.Errorf("invalid packet loss %v: want a fraction from 0 to 1", s.Loss)
 	case !(s.Rate >= 0):

@@ -295,7 +295,7 @@ func TestFrameLossPreservesOrder(t *testing.T) {
 	}
 	defer c.Close()
 	const sent = 400
-	must(t, n.Shape(t.Context(), network.Shape{Delay: 2 * time.Millisecond, Jitter: 2 * time.Millisecond, Loss: 0.5}, direction))
+	must(t, n.Shape(t.Context(), network.Shape{Delay: 2 * time.Millisecond, Loss: 0.5}, direction))
 	for i := range sent {
 		say(t, c, fmt.Sprintf("%03d", i))
 	}

@@ -240,7 +240,7 @@ func (s *shaper) hold(p *pipe, frame []byte, sent time.Time) {
 		begin = begin.Add(time.Duration(float64(size.Bytes) * 8 / p.shape.Rate * 1e9))
 		p.free = begin
 	}
-	due := begin.Add(p.shape.Delay + time.Duration((2*rand.Float64()-1)*float64(p.shape.Jitter)))
+	due := begin.Add(p.shape.Delay)
 	if due.Before(p.last) {
 		due = p.last // preserve the order
 	}
