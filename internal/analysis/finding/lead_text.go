@@ -26,37 +26,6 @@ func (r Ratio) ShortInterval() string {
 // NoLead stands in place of a lead that the flaw withholds.
 func (f Flaw) NoLead() string { return "no lead (" + string(f) + ")" }
 
-// FormatLead names the leader with its lead over the runner-up, or else the contenders. Tables and slides
-// both print it. A narrow text has no confidence interval.
-func (c *Case) FormatLead(stores []string, narrow bool) string {
-	if c == nil {
-		return ""
-	}
-	stores = labels(stores)
-	contenders := []string{stores[c.Leader]}
-	for _, r := range c.Rivals {
-		if !r.Ratio.Behind() {
-			contenders = append(contenders, stores[r.Side])
-		}
-	}
-	const narrowWidth = 18 // characters
-	names := strings.Join(contenders, " or ")
-	next := c.Rivals[0].Ratio
-	switch open := len(contenders) > len(c.Rivals); {
-	case c.Outcome() == Differs && next.Known():
-		return contenders[0] + " " + next.Factor() + format.If(!narrow, next.ShortInterval())
-	case open && flaw(*c) != "":
-		return flaw(*c).NoLead()
-	case !open && (!narrow || len(contenders) == 1 || len(names) <= narrowWidth):
-		return names
-	case open && c.Outcome() == Equivalent:
-		return "tied"
-	case !next.Bounded():
-		return "too few runs"
-	}
-	return "no clear lead"
-}
-
 // UnlikeValues explains a lead that is not the ratio of the values beside it, as with many rounds or a missing run.
 const UnlikeValues = "A difference compares single runs, so it need not match the values shown"
 

@@ -19,7 +19,6 @@ type Setups struct {
 	Scalings    []Scaling    // of nodes and then of threads, as far as they vary
 	Replication *Replication // set if the main setup was measured on several cluster sizes
 	Hardware    *Hardware    // set if emulated latencies vary
-	PerThread   bool         // the workload asks for the throughput per thread
 
 	Sharing *Sharing     // set if the main setup was also measured with shared connections
 	Latency *MainLatency // nil unless the latency of several stores was read

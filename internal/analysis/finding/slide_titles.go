@@ -3,6 +3,7 @@ package finding
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/storename"
@@ -258,15 +259,36 @@ func (s Scaling) allAhead(count string, pairs []Pair) bool {
 	return len(pairs) > 0 && !s.Partial && !slices.ContainsFunc(pairs, unclear)
 }
 
-// FormatLead returns the lead in one result, as in "etcd 2.0× (1.8–2.1)".
+// FormatLead names the leader of one result with its lead, as in "etcd 2.0× (1.8–2.1)", or else the contenders.
 func (t Titles) FormatLead(r SetupResult) string {
-	if r.Case != nil && r.Case.Incomparable {
+	c := r.Case
+	if c == nil {
+		return ""
+	}
+	contenders := []string{storename.Label(t.Names[c.Leader])}
+	for _, rival := range c.Rivals {
+		if !rival.Ratio.Behind() {
+			contenders = append(contenders, storename.Label(t.Names[rival.Side]))
+		}
+	}
+	next := c.Rivals[0].Ratio
+	switch {
+	case c.Incomparable:
 		return "not like for like"
-	}
-	if r.Case != nil && r.Case.Outcome() == Inconclusive && r.Case.Rivals[0].Ratio.Bounded() {
+	case c.Outcome() == Inconclusive && next.Bounded():
 		return "no clear lead" // the names of the contenders would not fit
+	case c.Outcome() == Differs && next.Known():
+		return contenders[0] + " " + next.Factor() + next.ShortInterval()
+	case len(contenders) <= len(c.Rivals):
+		return strings.Join(contenders, " or ")
+	case flaw(*c) != "":
+		return flaw(*c).NoLead()
+	case c.Outcome() == Equivalent:
+		return "tied"
+	case !next.Bounded():
+		return "too few runs"
 	}
-	return r.Case.FormatLead(t.Names, false)
+	return "no clear lead"
 }
 
 // AskOfOneStore returns the titles for the results of a store that has no rival, the best first.

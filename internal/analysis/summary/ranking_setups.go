@@ -14,7 +14,6 @@ import (
 	"github.com/benchctl/benchctl/internal/model/stats"
 	"github.com/benchctl/benchctl/internal/plan/design"
 	"github.com/benchctl/benchctl/internal/text/format"
-	"github.com/benchctl/benchctl/internal/workload"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
@@ -205,7 +204,6 @@ func (s *Summary) claimSetups(l *comparison.Workload) (claim finding.Setups, mad
 	}
 	g.judgeStores()
 	claim = finding.Setups{Stores: g.stores, Main: slices.Index(g.setups, g.main)}
-	claim.PerThread = l.Answers.Declared && l.Answers.Has(workload.FigurePerThread)
 	emulated := emulatedKeys(l)
 	for _, row := range g.setups {
 		setup, rankings := g.describe(row, emulated)

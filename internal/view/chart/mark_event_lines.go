@@ -94,9 +94,8 @@ func (s Spans) draw(a area) {
 // active. They belong to no series.
 type Bands []Band
 
-// Band is a range that is tinted between the positions `From` and `To`, and in a paler
-// tint between `To` and `Over`.
-type Band struct{ From, To, Over float64 }
+// Band is one tinted range.
+type Band struct{ From, To float64 }
 
 func (Bands) span() span { return nothing }
 
@@ -106,8 +105,7 @@ func (b Bands) only([]int) Mark { return b }
 
 func (b Bands) draw(a area) {
 	for _, part := range b {
-		from, to, over := a.x(part.From), a.x(part.To), a.x(part.Over)
-		fill(a.Canvas, vg.Rectangle{Min: vg.Point{X: from, Y: a.Min.Y}, Max: vg.Point{X: max(over, from+leastBand), Y: a.Max.Y}}, a.theme.palette.after)
+		from, to := a.x(part.From), a.x(part.To)
 		fill(a.Canvas, vg.Rectangle{Min: vg.Point{X: from, Y: a.Min.Y}, Max: vg.Point{X: max(to, from+leastBand), Y: a.Max.Y}}, a.theme.palette.band)
 	}
 }

@@ -19,14 +19,13 @@ type palette struct {
 	ratios []color.RGBA // from below 1 to above 1, neutral in the middle
 	shade  color.RGBA   // the background of Spans
 	band   color.RGBA   // the background while a fault is active
-	after  color.RGBA   // the background during recovery
 }
 
 var onLight, onDark = newPalette(false), newPalette(true)
 
 func newPalette(dark bool) palette {
 	inks := slide.InksOn(dark)
-	return palette{dark: dark, heat: inks.Heat, ratios: inks.Ratios, shade: inks.Shade, band: inks.Faint, after: inks.Shade}
+	return palette{dark: dark, heat: inks.Heat, ratios: inks.Ratios, shade: inks.Shade, band: inks.Faint}
 }
 
 // look is the visual style of a series.

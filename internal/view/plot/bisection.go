@@ -245,7 +245,8 @@ func (b Bisection) backdrop(places []int) (marks []chart.Mark, rules chart.Rules
 		if r := b.Revisions[b.Bad]; b.is(culprit.Culprit) {
 			label = r.Name
 		}
-		marks, rules.X = append(marks, chart.Bands{{From: from, To: to, Over: to}}), []chart.Rule{{At: from, Label: label}}
+		marks = append(marks, chart.Bands{{From: from, To: to}})
+		rules.X = []chart.Rule{{At: from, Label: label}}
 	}
 	for x, i := range places {
 		if b.Revisions[i].Skipped != "" { // a mark of its own, because Spans shades only every other span

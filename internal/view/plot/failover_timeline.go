@@ -76,7 +76,7 @@ func (b *briefing) faultStrip(series int, c metric.FaultCourse, figures []worklo
 	axis.High = max(axis.High, (c.Begin + time.Duration(len(c.Rates)+1)*c.Width).Seconds())
 	var outages chart.Bands
 	for _, o := range c.Outages {
-		outages = append(outages, chart.Band{From: o.From.Seconds(), To: o.To.Seconds(), Over: o.To.Seconds()})
+		outages = append(outages, chart.Band{From: o.From.Seconds(), To: o.To.Seconds()})
 	}
 	var faults chart.Rules
 	for _, at := range c.Faults {

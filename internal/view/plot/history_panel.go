@@ -78,7 +78,7 @@ func (b *historyChart) panel(cell gridCell, unit metric.Unit, tracks ...*timeser
 		}
 		for _, level := range t.Levels {
 			if level.Label != "" {
-				p.Findings = append(p.Findings, b.names.Series(t.Series.Name())+" "+level.Label+" ("+b.axis.FullName(level.From)+")")
+				p.Findings = append(p.Findings, b.names.Series(t.Series.Name())+" "+level.Label+" ("+b.axis.FullName(level.Place)+")")
 			}
 		}
 	}

@@ -385,8 +385,7 @@ func (t timed) outages() (bands chart.Bands) {
 			length = *f.Recovery.FirstAck
 		}
 		if (length - f.Recovery.Outage).Abs() <= f.Recovery.Outage/10 {
-			end := float64(f.Injected + length)
-			bands = append(bands, chart.Band{From: float64(f.Injected), To: end, Over: end})
+			bands = append(bands, chart.Band{From: float64(f.Injected), To: float64(f.Injected + length)})
 		}
 	}
 	return bands

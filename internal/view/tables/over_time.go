@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/overtime"
 	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/view/answer"
 	"github.com/benchctl/benchctl/internal/view/document"
 )
 
@@ -46,7 +47,8 @@ func Timeline(of *overtime.Table, typed storename.Sides) *document.Columns[int] 
 	for _, op := range of.Operations {
 		for _, side := range typed.Stores(of.Sides) {
 			t.AddNumbers(storename.Label(side)+"\n"+overtime.ValueHeading(of.Metric, op), func(i int) string {
-				return estimateCells(of.Metric.Unit, of.Rows[i].Case(of.Setup, op).Value(side))[0]
+				value, _ := answer.Estimate(of.Metric.Unit, of.Rows[i].Case(of.Setup, op).Value(side))
+				return value
 			})
 		}
 		for _, rival := range typed.Stores(of.Rivals()) {

@@ -8,9 +8,6 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"github.com/benchctl/benchctl/internal/model/metric"
-	"github.com/benchctl/benchctl/internal/model/stats"
-	"github.com/benchctl/benchctl/internal/view/answer"
 	"github.com/benchctl/benchctl/internal/view/document"
 )
 
@@ -151,12 +148,6 @@ func WriteNotes(w io.Writer, sign string, notes []string) {
 // WriteText prints blocks for a terminal.
 func WriteText(w io.Writer, blocks ...document.Block) error {
 	return document.Document(blocks).Write(w, document.Text)
-}
-
-// estimateCells formats an estimate and its interval.
-func estimateCells(u metric.Unit, e stats.Estimate) []string {
-	value, interval := answer.Estimate(u, e)
-	return []string{value, interval}
 }
 
 // NamedDocument returns the tables, each below its name.
