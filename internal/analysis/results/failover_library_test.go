@@ -118,7 +118,7 @@ func TestTheAnswerLeadsWithTheLibrarysClients(t *testing.T) {
 			var printed bytes.Buffer
 			check(t, page.OnePager{Comparison: compared}.WriteText(&printed))
 			f := drawSlidesOf(t, compared.Workloads[0], plot.OfSizing()[2:])[0]
-			slide := slices.Concat([]string{f.Title, f.Subtitle}, f.Findings, f.Notes, f.SlideFooter)
+			slide := slices.Concat([]string{f.Title, f.Subtitle}, f.Notes, f.SlideFooter)
 			for _, p := range f.Panels {
 				slide = append(slide, p.Title+": "+p.Marks[1].(chart.Points).Key[1])
 				slide = append(slide, p.Findings...)

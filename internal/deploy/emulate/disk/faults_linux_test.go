@@ -226,7 +226,7 @@ func TestDiskOverhead(t *testing.T) {
 }
 
 func TestOrdinaryFileOperations(t *testing.T) {
-	_, d, dir := one(t)
+	_, _, dir := one(t)
 	name := filepath.Join(dir, "a")
 	f, err := os.Create(name)
 	check(t, err, f.Truncate(2*page))
