@@ -64,10 +64,6 @@ func (m Setups) title(w writer) string {
 	return text
 }
 
-// Title states the order of the stores in one setup, without confidence intervals or a full stop.
-// The setup must have a ranking.
-func (s Setup) Title(of *Summary) string { return of.writer().withoutIntervals().title(s.scoped()) }
-
 func (s Setup) scoped() scoped {
 	own := scoped{where: s.String(), cases: s.Cases()}
 	for _, r := range s.Results {

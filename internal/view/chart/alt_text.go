@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/internal/model/storename"
+	"github.com/benchctl/benchctl/internal/text/format"
 )
 
 // mostSaid is the maximum number of values in a description, which is read aloud by screen
@@ -79,7 +80,7 @@ func (f Figure) values() []string {
 			leads = []string{p.bars().LeadsTitle}
 		}
 		for _, entry := range slices.Concat(p.Findings, leads, p.key()) {
-			said = append(said, joined([]string{p.Title, entry})+".")
+			said = append(said, format.JoinNames(p.Title, entry)+".")
 		}
 		for _, m := range p.Marks {
 			of, ok := m.(interface{ estimates() Estimates })
@@ -94,15 +95,15 @@ func (f Figure) values() []string {
 					if len(said) == mostSaid {
 						return nil
 					}
-					text := joined([]string{p.named(), storename.Label(f.Series[p.entry(i)].Name()), p.Place(place)}) + ": " + p.Y.Unit.median(e)
+					text := format.JoinNames(p.named(), storename.Label(f.Series[p.entry(i)].Name()), p.Place(place)) + ": " + p.Y.Unit.median(e)
 					if e.Known() {
 						text += fmt.Sprintf(" (%s to %s)", p.Y.Unit.measured(e.Low), p.Y.Unit.measured(e.High))
 					}
 					if marked, is := m.(interface{ alerts() Alerts }); is {
-						text = joined([]string{text, marked.alerts().at(i, place)})
+						text = format.JoinNames(text, marked.alerts().at(i, place))
 					}
 					if bars, _ := m.(Bars); bars.Captions != nil {
-						text = joined([]string{text, bars.Captions[i][place]})
+						text = format.JoinNames(text, bars.Captions[i][place])
 					}
 					said = append(said, text+".")
 				}

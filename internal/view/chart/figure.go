@@ -2,11 +2,11 @@ package chart
 
 import (
 	"slices"
-	"strings"
 
 	"gonum.org/v1/plot/vg"
 
 	"github.com/benchctl/benchctl/internal/model/stats"
+	"github.com/benchctl/benchctl/internal/text/format"
 )
 
 // Figure describes a chart: a title, a subtitle, the warnings, panels, and a footer, which has two lines unless
@@ -83,12 +83,7 @@ type Series struct {
 const Grey = -1
 
 // Name returns the full name of a series.
-func (s Series) Name() string { return joined(s.Words) }
-
-// joined joins the non-empty words with commas.
-func joined(words []string) string {
-	return strings.Join(slices.DeleteFunc(slices.Clone(words), func(w string) bool { return w == "" }), ", ")
-}
+func (s Series) Name() string { return format.JoinNames(s.Words...) }
 
 // Empty reports whether the figure has neither a table nor a value.
 func (f Figure) Empty() bool { return !f.drawable() }

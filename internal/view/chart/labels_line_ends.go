@@ -11,6 +11,7 @@ import (
 	"gonum.org/v1/plot/vg/draw"
 
 	"github.com/benchctl/benchctl/internal/model/stats"
+	"github.com/benchctl/benchctl/internal/text/format"
 )
 
 // labelForm is a way to label the ends of lines. Each needs less room than the one before.
@@ -180,8 +181,8 @@ func layOutLabels(theme Theme, ends []endLabel, form labelForm, width vg.Length)
 		if form >= nameOnly {
 			l.values = nil
 		}
-		if form == valueBeside && len(l.values) > 1 && widest(c.plain, joined(l.values)) <= width {
-			l.values = []string{joined(l.values)}
+		if form == valueBeside && len(l.values) > 1 && widest(c.plain, format.JoinNames(l.values...)) <= width {
+			l.values = []string{format.JoinNames(l.values...)}
 		}
 		l.symbol = needsSymbol(l)
 		room := width - l.symbolWidth()

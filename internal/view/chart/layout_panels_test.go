@@ -113,7 +113,7 @@ func TestALineThatEndsEarlySaysWhere(t *testing.T) {
 	e := estimate(5e6, 0)
 	for want, values := range map[string][]stats.Estimate{"5.00 ms": {e, {}, e}, "5.00 ms at 1×": {e, {}, {}}, "5.00 ms at 2×": {e, e, {}}} {
 		p := Panel{Groups: []string{"1×", "2×", "4×"}, Y: Scale{Unit: Time}, Marks: []Mark{Lines{Estimates: Estimates{values}}}}
-		if got := joined(p.end(0).values); got != want {
+		if got := format.JoinNames(p.end(0).values...); got != want {
 			t.Errorf("got %q, want %q", got, want)
 		}
 	}

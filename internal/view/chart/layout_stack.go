@@ -103,7 +103,7 @@ func (f Figure) headingIn(whole Figure) string {
 	stated := strings.Split(everywhere+", "+f.heading, ", ")
 	words := slices.DeleteFunc(strings.Split(common, ", "), func(word string) bool { return slices.Contains(stated, word) })
 	remark := strings.TrimSpace(strings.TrimPrefix(f.Subtitle, whole.Subtitle))
-	return strings.Trim(joined(append(words, f.heading))+". "+remark, ". ")
+	return strings.Trim(format.JoinNames(append(words, f.heading)...)+". "+remark, ". ")
 }
 
 // below returns the section below a ruled heading, unless that is empty.

@@ -4,6 +4,7 @@ import (
 	"math"
 
 	"github.com/benchctl/benchctl/internal/model/stats"
+	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/slide"
 )
 
@@ -55,7 +56,7 @@ func (b Bars) bar(series, place int, unit Unit, on scale) (slide.Bar, string) {
 	if e.Known() && !bar.Open {
 		bar.Low, bar.High = on.share(e.Low), on.share(e.High)
 	}
-	return bar, joined([]string{tooltip, b.Alerts.at(series, place)})
+	return bar, format.JoinNames(tooltip, b.Alerts.at(series, place))
 }
 
 func (Bars) layer() layer { return standing }

@@ -33,7 +33,7 @@ func TestBarsShowEveryField(t *testing.T) {
 		"missing":     {mark: Bars{Estimates: Estimates{{{}}}}, want: slide.Bar{Text: "not measured"}},
 		"annotated": {
 			mark: Bars{Estimates: one(50), Unjudged: set, Remarks: [][]string{{"r"}}, Captions: [][]string{{"c"}}},
-			want: slide.Bar{Shape: slide.Solid, Length: 0.5, Pale: true, Text: "50.0,  r", Aside: "c"},
+			want: slide.Bar{Shape: slide.Solid, Length: 0.5, Pale: true, Text: "50.0, r", Aside: "c"},
 		},
 		"alert": {
 			mark: Bars{Estimates: one(50), Alerts: Alerts{{"40 % failed"}}},

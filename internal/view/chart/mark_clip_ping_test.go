@@ -55,7 +55,7 @@ func TestClippedMarksEndInArrows(t *testing.T) {
 		"points":    {Points{Series: [][]Point{points}, Joined: true}, 2},
 		"curves":    {Curves{Series: [][]Point{points}}, 2},
 		"steps":     {Curves{Series: [][]Point{points}, Stepped: true}, 2},
-		"cells":     {Cells{X: []float64{0, 1, 2, 3, 4}, Y: []float64{-50, -20, 0, 50, 100, 150}, Counts: [][]float64{{1, 0, 1, 0, 0}, {0, 0, 0, 1, 2}, {1, 1, 0, 0, 0}, {0, 0, 0, 0, 0}}}, 3},
+		"cells":     {Cells{Most: 2, X: []float64{0, 1, 2, 3, 4}, Y: []float64{-50, -20, 0, 50, 100, 150}, Counts: [][]float64{{1, 0, 1, 0, 0}, {0, 0, 0, 1, 2}, {1, 1, 0, 0, 0}, {0, 0, 0, 0, 0}}}, 3},
 		"rules":     {Rules{Y: []Rule{{At: 500}, {At: 50}}}, 1},
 	} {
 		canvas := &recorder.Canvas{}

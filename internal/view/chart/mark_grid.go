@@ -10,6 +10,7 @@ import (
 	"gonum.org/v1/plot/vg/draw"
 
 	"github.com/benchctl/benchctl/internal/model/stats"
+	"github.com/benchctl/benchctl/internal/text/format"
 )
 
 // Grid is a heat map of one value on two categorical axes, [Panel.Groups] and
@@ -124,7 +125,7 @@ func (g Grid) table(title string, p Panel) Values {
 	for row, name := range slices.Backward(p.Rows) {
 		cells := []string{name}
 		for column := range g.Values {
-			cells = append(cells, joined([]string{g.text(column, row), g.Alerts.at(column, row)}))
+			cells = append(cells, format.JoinNames(g.text(column, row), g.Alerts.at(column, row)))
 		}
 		v.Rows = append(v.Rows, cells)
 	}

@@ -6,6 +6,8 @@ import (
 
 	"gonum.org/v1/plot/vg"
 	"gonum.org/v1/plot/vg/draw"
+
+	"github.com/benchctl/benchctl/internal/text/format"
 )
 
 // Lines connects each series' points at adjacent x positions. A missing value leaves a gap.
@@ -47,7 +49,7 @@ func (l Lines) only(series []int) Mark {
 // hasHollowPoints reports whether a line of the panel has a flagged or unjudged value, or an alert.
 func (p Panel) hasHollowPoints() bool {
 	l, _ := firstMark[Lines](p)
-	return slices.Contains(slices.Concat(slices.Concat(l.Flags, l.Unjudged)...), true) || joined(slices.Concat(l.Alerts...)) != ""
+	return slices.Contains(slices.Concat(slices.Concat(l.Flags, l.Unjudged)...), true) || format.JoinNames(slices.Concat(l.Alerts...)...) != ""
 }
 
 // lacksLine reports whether a series of [Lines] has no two adjacent values.
@@ -97,7 +99,7 @@ func (l Lines) drawSeries(a area, i int) {
 			tooltip = a.unit.ranged(e)
 		}
 		alert := l.Alerts.at(i, j)
-		a.value(vg.Point{X: a.at(j), Y: a.height(e.Value)}, look, j, joined([]string{tooltip, alert}))
+		a.value(vg.Point{X: a.at(j), Y: a.height(e.Value)}, look, j, format.JoinNames(tooltip, alert))
 		_, outside := a.off(e.Value)
 		if look.open || l.Flags.at(i, j) || l.Unjudged.at(i, j) || alert != "" {
 			a.point(look.hollowed(), e, a.at(j), markerRadius+1.5)

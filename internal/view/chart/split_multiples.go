@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/internal/model/storename"
+	"github.com/benchctl/benchctl/internal/text/format"
 )
 
 // multiplied splits a figure that has too many series into small multiples, for a page that cannot have parts.
@@ -50,7 +51,7 @@ func (f Figure) multiples(by []int) Figure {
 		}
 		for _, p := range panels {
 			q := p.withSeries(members[m])
-			q.Title = joined([]string{p.Title, title})
+			q.Title = format.JoinNames(p.Title, title)
 			q.series = chosen(at, members[m])
 			f.Panels = append(f.Panels, q)
 		}
@@ -65,7 +66,7 @@ func (s Series) split(by []int) (title string, rest Series) {
 		of[word], left[word] = s.Words[word], ""
 	}
 	s.Words = left
-	return joined(of), s
+	return format.JoinNames(of...), s
 }
 
 // dividing returns the indexes of the words that vary between series, except the store.

@@ -44,7 +44,7 @@ func (a area) value(at vg.Point, of look, place int, text string) {
 	if c == nil {
 		return
 	}
-	where := []string{joined([]string{a.of.Title, a.of.YLabel}), of.name}
+	where := []string{format.JoinNames(a.of.Title, a.of.YLabel), of.name}
 	if place >= 0 {
 		where = append(where, a.of.Place(place))
 	}

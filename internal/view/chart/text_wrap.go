@@ -176,6 +176,9 @@ func writeLines(c draw.Canvas, style draw.TextStyle, x, top vg.Length, align dra
 
 // lineLength returns the width of one line. It is style.Width without the cost of measuring the height.
 func lineLength(style draw.TextStyle, line string) vg.Length {
+	if _, own := style.Handler.(scriptHandler); !own {
+		return style.Width(line)
+	}
 	return widths.Get(textInFont{style.Font, line}, func() vg.Length {
 		return measureText(font.DefaultCache.Lookup(style.Font, style.Font.Size), line)
 	})

@@ -41,7 +41,7 @@ func (f Figure) barPanel(p Panel) slide.Panel {
 	bars := p.bars()
 	p = f.asDrawn(p)
 	on := p.rowScale()
-	panel := slide.Panel{Title: joined(append([]string{p.heading()}, p.Findings...)), Set: p.Set, Aside: brief.Captions, Lead: bars.LeadsTitle}
+	panel := slide.Panel{Title: format.JoinNames(append([]string{p.heading()}, p.Findings...)...), Set: p.Set, Aside: brief.Captions, Lead: bars.LeadsTitle}
 	panel.Scale = fmt.Sprint(p.Y.Unit, on.low, on.high, on.log)
 	if bars.Leads == nil {
 		panel.Change = bars.LeadsTitle
@@ -122,10 +122,10 @@ func (p Panel) slideBar(bars Bars, of look, place int, on scale) (bar slide.Bar)
 		bar.Aside = bars.Captions[of.entry][place]
 	}
 	if bars.Remarks != nil {
-		bar.Text = joined([]string{bar.Text, bars.Remarks[of.entry][place]})
+		bar.Text = format.JoinNames(bar.Text, bars.Remarks[of.entry][place])
 	}
 	bar.Distrusted = bars.Alerts.at(of.entry, place) != ""
-	bar.Text = cmp.Or(joined([]string{bar.Text, bars.Alerts.at(of.entry, place)}), notMeasured)
+	bar.Text = cmp.Or(format.JoinNames(bar.Text, bars.Alerts.at(of.entry, place)), notMeasured)
 	if bars.Texts != nil {
 		bar.Text = bars.Texts[of.entry][place]
 	}

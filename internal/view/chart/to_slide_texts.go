@@ -116,7 +116,7 @@ func (f Figure) sharedWords() string {
 	}
 	common, _ := f.labels()
 	stated := strings.Split(f.stated+", "+storename.Label(f.heading), ", ")
-	words := joined(slices.DeleteFunc(strings.Split(common, ", "), func(word string) bool { return slices.Contains(stated, word) }))
+	words := format.JoinNames(slices.DeleteFunc(strings.Split(common, ", "), func(word string) bool { return slices.Contains(stated, word) })...)
 	if words == "" {
 		return ""
 	}

@@ -64,7 +64,7 @@ func (b *briefing) findChange() (*beforeAndAfter, error) {
 	if b.o.Brief {
 		b.choose(withMainSetup(l, slices.DeleteFunc(slices.Clone(l.Keys), func(key string) bool { return !v.determine(key) })...), l)
 	}
-	rows, _ = rows.filter(func(s *comparison.Series) bool { return slices.Contains(b.shown.Series, s) })
+	rows, _ = rows.divide(func(s *comparison.Series) bool { return slices.Contains(b.shown.Series, s) })
 	return &beforeAndAfter{b, rows, d, setupdiff.Of(d), storename.Of(l.Runs).Name(l.Runs[0].Store)}, nil
 }
 

@@ -28,14 +28,14 @@ func resourceUsage(l *conclusion.Workload, o Options) (chart.Figure, error) {
 	metrics := slices.DeleteFunc(slices.Clone(l.Metrics()), func(m comparison.Metric) bool {
 		return metric.Of(m.Name).Group != metric.Resources || requested != nil && !slices.Contains(requested, workload.Figure(m.Name))
 	})
-	setups, unmeasured := setupRowsOf(l).filter(func(s *comparison.Series) bool {
+	setups, unmeasured := setupRowsOf(l).divide(func(s *comparison.Series) bool {
 		return slices.ContainsFunc(metrics, func(m comparison.Metric) bool {
 			return slices.ContainsFunc(m.Parts(l.Workload), func(p comparison.Part) bool { return m.Estimate(s.InPhase(p.Phase)).N > 0 })
 		})
 	})
-	if unmeasured != nil && setups.names != nil {
-		f.Missing = []string{"not measured in " + format.Count(len(unmeasured), "other setup")}
-		f.Caption = append(f.Caption, "not measured: "+strings.Join(unmeasured, "; "))
+	if unmeasured.names != nil && setups.names != nil {
+		f.Missing = []string{"not measured in " + format.Count(len(unmeasured.names), "other setup")}
+		f.Caption = append(f.Caption, "not measured: "+strings.Join(unmeasured.names, "; "))
 	}
 	f.Series = setups.stores
 	draw := func(m comparison.Metric, heading string, annotate func(*chart.Panel, partRows)) {

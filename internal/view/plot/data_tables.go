@@ -22,13 +22,7 @@ func columnsPerRow(columns, rows int) int { return max((columns+rows-1)/max(rows
 
 // tables returns a timeline's data tables: load and resource usage.
 func (t timed) tables() []chart.Values {
-	var tables []chart.Values
-	for _, table := range []chart.Values{t.loadTable(), t.usedTable()} {
-		if len(table.Rows) > 0 {
-			tables = append(tables, table)
-		}
-	}
-	return tables
+	return slices.DeleteFunc([]chart.Values{t.loadTable(), t.usedTable()}, func(table chart.Values) bool { return len(table.Rows) == 0 })
 }
 
 // loadTable returns a table with a row for each phase, operation and time window.

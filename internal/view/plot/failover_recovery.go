@@ -14,6 +14,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/chart"
+	"github.com/benchctl/benchctl/internal/view/document"
 )
 
 // This file draws the slide on the leader's failures.
@@ -63,9 +64,7 @@ func failoverOfClients(l *conclusion.Workload, brief bool) chart.Figure {
 	if slices.ContainsFunc(found.Stores, func(s finding.FailingStore) bool { return !s.HasLibrary() }) {
 		method = append(method, "Without a library, the times are those of "+found.OwnClients()+".")
 	}
-	for _, caveat := range found.Caveats() {
-		method = append(method, asSentence(caveat))
-	}
+	method = append(method, document.Map(found.Caveats(), asSentence)...)
 	useSizingFooter(&f, l, append(method, found.OtherTimeouts(), format.If(!found.SessionsDiffer(), found.Sessions()))...)
 	if found.HasAdapters() {
 		f.Conditions = condition.Of(l).WithAdapters().Footer(statedBySizing...)

@@ -97,7 +97,6 @@ type Input string
 // The inputs. Counts and throughput are read for all kinds.
 const (
 	Latency Input = "latency" // percentiles of every operation
-	Params  Input = "params"  // descriptions of workload parameters
 	Costs   Input = "costs"   // the servers' resource usage
 	Alike   Input = "alike"   // merge workloads that differ only in their faults
 	Alone   Input = "alone"   // if only one run is selected, include it in any state
@@ -178,7 +177,7 @@ var All = withBriefFlag([]Kind{
 		question: "What do the two parameters change?",
 		Help:     "one metric against two swept parameters, as a grid of coloured\ncells for each store or setup, and their ratio to the baseline",
 		Flags:    []string{"over", "vs", "margin", "metric"},
-		Needs:    []Input{Latency, Params, Costs},
+		Needs:    []Input{Latency, Costs},
 		omits:    ofIntervals,
 		make:     grid,
 	},
@@ -272,7 +271,7 @@ var All = withBriefFlag([]Kind{
 		question: "What do the settings change?",
 		Help:     "the primary metrics against one parameter or setting",
 		Flags:    []string{"over", "metric"},
-		Needs:    []Input{Latency, Costs, Params},
+		Needs:    []Input{Latency, Costs},
 		compare:  sweep,
 	},
 	{

@@ -26,26 +26,26 @@ func withNames(f chart.Figure, runs []*comparison.Run) chart.Figure {
 	if names.OnlySpelling() { // package chart corrects that as it draws
 		return f
 	}
-	rename := renamer(names.ProseRenamer())
-	f.Title = rename(f.Title)
-	f.Subtitle = rename(f.Subtitle)
+	rename := document.Renamer{Text: names.ProseRenamer()}
+	f.Title = rename.Text(f.Title)
+	f.Subtitle = rename.Text(f.Subtitle)
 	f.Conditions = document.Map(f.Conditions, renameNote)
-	f.XLabel = rename(f.XLabel)
+	f.XLabel = rename.Text(f.XLabel)
 	f.Table = document.Map(f.Table, rename.Each)
 	f.Tables = document.Map(f.Tables, func(v chart.Values) chart.Values {
-		v.Title = rename(v.Title)
+		v.Title = rename.Text(v.Title)
 		v.Columns = rename.Each(v.Columns)
 		v.Rows = document.Map(v.Rows, rename.Each)
 		return v
 	})
 	f.Panels = document.Map(f.Panels, func(p chart.Panel) chart.Panel { return renamePanel(p, rename) })
 	f.Trellises = document.Map(f.Trellises, func(t chart.Trellis) chart.Trellis {
-		t.Title = rename(t.Title)
+		t.Title = rename.Text(t.Title)
 		return t
 	})
 	original := map[string]string{}
 	f.Series = renameSeries(f.Series, func(word string) string {
-		name := rename(names.Series(word))
+		name := rename.Text(names.Series(word))
 		original[name] = word
 		return name
 	})
@@ -53,28 +53,22 @@ func withNames(f chart.Figure, runs []*comparison.Run) chart.Figure {
 	if find != nil {
 		f.Finding = func(shown chart.Figure) string { // it identifies the series by their original words
 			shown.Series = renameSeries(shown.Series, func(word string) string { return cmp.Or(original[word], word) })
-			return rename(find(shown))
+			return rename.Text(find(shown))
 		}
 	}
 	return f
 }
 
-// renamer changes the names in a text.
-type renamer func(text string) string
-
-// Each returns renamed copies of some texts.
-func (r renamer) Each(texts []string) []string { return document.Map(texts, r) }
-
-func renameSeries(all []chart.Series, rename renamer) []chart.Series {
+func renameSeries(all []chart.Series, change func(string) string) []chart.Series {
 	return document.Map(all, func(s chart.Series) chart.Series {
-		s.Words = rename.Each(s.Words)
+		s.Words = document.Map(s.Words, change)
 		return s
 	})
 }
 
-func renamePanel(p chart.Panel, rename renamer) chart.Panel {
-	p.Title = rename(p.Title)
-	p.YLabel = rename(p.YLabel)
+func renamePanel(p chart.Panel, rename document.Renamer) chart.Panel {
+	p.Title = rename.Text(p.Title)
+	p.YLabel = rename.Text(p.YLabel)
 	p.Rows = rename.Each(p.Rows)
 	p.Groups = rename.Each(p.Groups)
 	p.Marks = document.Map(p.Marks, func(mark chart.Mark) chart.Mark {
@@ -83,18 +77,18 @@ func renamePanel(p chart.Panel, rename renamer) chart.Panel {
 			m.Leads = rename.Each(m.Leads)
 			m.Texts = document.Map(m.Texts, rename.Each)
 			m.Captions = document.Map(m.Captions, rename.Each)
-			m.LeadsTitle = rename(m.LeadsTitle)
+			m.LeadsTitle = rename.Text(m.LeadsTitle)
 			return m
 		case chart.Points:
 			m.Key = rename.Each(m.Key)
 			return m
 		case chart.Parity:
-			m.Above = rename(m.Above)
-			m.Below = rename(m.Below)
+			m.Above = rename.Text(m.Above)
+			m.Below = rename.Text(m.Below)
 			return m
 		case chart.Rules:
 			m.X = document.Map(m.X, func(rule chart.Rule) chart.Rule {
-				rule.Label = rename(rule.Label)
+				rule.Label = rename.Text(rule.Label)
 				return rule
 			})
 			return m

@@ -46,7 +46,7 @@ func hasValues(f chart.Figure) bool { return len(f.Panels) > 0 && len(f.Series) 
 // needsRunData reports whether Read reads data of each run, which it does for one candidate only.
 func (k Kind) needsRunData() bool {
 	return slices.ContainsFunc(k.Needs, func(i Input) bool {
-		return !slices.Contains([]Input{Latency, Params, Costs, Alike, Alone}, i)
+		return !slices.Contains([]Input{Latency, Costs, Alike, Alone}, i)
 	})
 }
 
@@ -212,7 +212,7 @@ func (k Kind) build(l *conclusion.Workload, o Options) (chart.Figure, error) {
 		basis = noteBasis(&f, l, o)
 		f.Provenance.Basis = basis
 		k.footer(&f, l)
-		describe(&f, l, nil, cmp.Or(asSentence(k.says), k.describeAverages(f, l)))
+		describe(&f, l, cmp.Or(asSentence(k.says), k.describeAverages(f, l)))
 	}
 	f.Title = cmp.Or(f.Title, k.question)
 	f.Provenance = provenance(k.Name, selected, o, selected)

@@ -66,19 +66,29 @@ func setupRowsOf(l *conclusion.Workload) (rows setupRows) {
 
 // startingWith moves the rows of some series to the top.
 func (rows setupRows) startingWith(series []*comparison.Series) setupRows {
-	moved := setupRows{stores: rows.stores, series: make([][]*comparison.Series, len(rows.series))}
-	for _, wanted := range []bool{true, false} {
-		for row, name := range rows.names {
-			if rows.has(row, series) != wanted {
-				continue
-			}
-			moved.names = append(moved.names, name)
-			for i, s := range rows.at(row) {
-				moved.series[i] = append(moved.series[i], s)
-			}
+	first, others := rows.divide(func(s *comparison.Series) bool { return slices.Contains(series, s) })
+	for i := range first.series {
+		first.series[i] = append(first.series[i], others.series[i]...)
+	}
+	first.names = append(first.names, others.names...)
+	return first
+}
+
+// divide returns the rows in which any series has a property, and the others.
+func (rows setupRows) divide(has func(*comparison.Series) bool) (with, without setupRows) {
+	with = setupRows{stores: rows.stores, series: make([][]*comparison.Series, len(rows.series))}
+	without = setupRows{stores: rows.stores, series: slices.Clone(with.series)}
+	for row, name := range rows.names {
+		part := &without
+		if slices.ContainsFunc(rows.at(row), func(s *comparison.Series) bool { return s != nil && has(s) }) {
+			part = &with
+		}
+		part.names = append(part.names, name)
+		for i, s := range rows.at(row) {
+			part.series[i] = append(part.series[i], s)
 		}
 	}
-	return moved
+	return with, without
 }
 
 // at returns each store's series in a row.
@@ -87,11 +97,6 @@ func (rows setupRows) at(row int) (series []*comparison.Series) {
 		series = append(series, own[row])
 	}
 	return series
-}
-
-// has reports whether a row has any of some series.
-func (rows setupRows) has(row int, series []*comparison.Series) bool {
-	return slices.ContainsFunc(rows.at(row), func(s *comparison.Series) bool { return slices.Contains(series, s) })
 }
 
 // nameRow names a setup. Among few keys, separate connections are named too, so that all names have the same parts.

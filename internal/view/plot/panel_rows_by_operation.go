@@ -56,20 +56,3 @@ func explainWhiskers(f *chart.Figure) {
 		f.Notes = append(f.Notes, "whiskers are 95 % confidence intervals")
 	}
 }
-
-// filter returns the rows in which any series has a value, and the names of the others.
-func (r setupRows) filter(hasValue func(*comparison.Series) bool) (kept setupRows, omitted []string) {
-	kept = setupRows{stores: r.stores, series: make([][]*comparison.Series, len(r.series))}
-	valued := inRows(r, hasValue)
-	for row, name := range r.names {
-		if !slices.ContainsFunc(valued, func(own []bool) bool { return own[row] }) {
-			omitted = append(omitted, name)
-			continue
-		}
-		kept.names = append(kept.names, name)
-		for i, own := range r.series {
-			kept.series[i] = append(kept.series[i], own[row])
-		}
-	}
-	return kept, omitted
-}

@@ -174,10 +174,7 @@ func (b *briefing) noteMissing(f *chart.Figure) {
 		claim.All = slices.DeleteFunc(slices.Clone(claim.All), b.hasOtherSettings)
 		claim.Main = slices.IndexFunc(claim.All, func(s finding.Setup) bool { return slices.Equal(s.Series, b.MainSetup().Series) })
 	}
-	text := claim.Omissions()
-	if text != "" {
-		f.Missing = append(f.Missing, text)
-	}
+	noteOmissions(f, claim)
 }
 
 func (b *briefing) hasOtherSettings(s finding.Setup) bool {

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/summary"
 	"github.com/benchctl/benchctl/internal/view/chart"
 )
@@ -22,8 +23,8 @@ func hasMatrixFindings(s *summary.Summary) bool {
 }
 
 // noteOmissions names the results that are missing.
-func noteOmissions(f *chart.Figure, s *summary.Summary) {
-	if text := s.Findings.Setups().Omissions(); text != "" && !slices.Contains(f.Missing, text) {
+func noteOmissions(f *chart.Figure, setups finding.Setups) {
+	if text := setups.Omissions(); text != "" && !slices.Contains(f.Missing, text) {
 		f.Missing = append(f.Missing, text)
 	}
 }

@@ -107,17 +107,15 @@ func withSeries(l *conclusion.Workload, keep func(*comparison.Series) bool) *con
 
 // sweptKeys returns the keys that a chart needs to vary, even if it is narrowed to the main setup.
 func (k Kind) sweptKeys(l *conclusion.Workload, o Options) []string {
-	keys := k.axes(l, o)
-	switch {
-	case k.Name == "grid":
+	if k.Name == "grid" {
 		x, y, _ := gridAxes(l.Runs, o.Over) // the chart itself reports an error
 		return []string{x, y}
-	case len(keys) > 0:
-		return keys
-	case k.Name == "verdict":
+	}
+	keys := k.axes(l, o)
+	if len(keys) == 0 && k.Name == "verdict" {
 		return []string{difference.Contrast(l.Workload)}
 	}
-	return nil
+	return keys
 }
 
 // cellsOfSeries keeps the differences whose baseline is among some series.

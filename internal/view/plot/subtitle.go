@@ -19,13 +19,13 @@ import (
 var loadInSubtitle = []condition.Kind{condition.Connections, condition.Coordination, condition.Mix, condition.Values, condition.Emulated}
 
 // describe finishes a figure that has its warnings. It begins the subtitle with the conditions that all drawn runs
-// share and any further `facts`. The `method` precedes the figure's notes.
-func describe(f *chart.Figure, drawn *conclusion.Workload, facts []string, method ...string) {
+// share. The `method` precedes the figure's notes.
+func describe(f *chart.Figure, drawn *conclusion.Workload, method ...string) {
 	f.Subtitle = joinSentences(describeVariants(*f, drawn), f.Subtitle)
-	describeConditions(f, drawn, facts, method...)
+	describeConditions(f, drawn, nil, method...)
 }
 
-// describeConditions is like describe, for a subtitle that already says how the variants differ.
+// describeConditions is like describe, for a subtitle that already says how the variants differ. It states further `facts`.
 func describeConditions(f *chart.Figure, drawn *conclusion.Workload, facts []string, method ...string) {
 	stated := condition.Of(drawn)
 	var size []string

@@ -33,7 +33,7 @@ func TestConditionsNameVersionOptionsAndHardware(t *testing.T) {
 		t.Fatal(err)
 	}
 	var f chart.Figure
-	describe(&f, l, nil)
+	describe(&f, l)
 	for _, want := range []string{"etcd 3.7.4 with sync=false, no fsync per write", "8 cores"} {
 		if !strings.Contains(strings.Join(f.Conditions, " "), want) {
 			t.Errorf("got %q, want %q", f.Conditions, want)

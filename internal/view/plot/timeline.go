@@ -259,20 +259,15 @@ func (t timed) processCurves(processes []string, lines [][]chart.Point) (curves 
 
 // nodesOf returns a timeline's processes, with the load generators last.
 func nodesOf(c *comparison.Course) []string {
-	var nodes []string
+	var nodes, generators []string
 	for _, n := range c.Nodes {
-		nodes = appendOnce(nodes, n.Node)
-	}
-	slices.SortStableFunc(nodes, func(a, b string) int {
-		switch {
-		case record.IsClient(a) == record.IsClient(b):
-			return 0
-		case record.IsClient(a):
-			return 1
+		if record.IsClient(n.Node) {
+			generators = appendOnce(generators, n.Node)
+		} else {
+			nodes = appendOnce(nodes, n.Node)
 		}
-		return -1
-	})
-	return nodes
+	}
+	return append(nodes, generators...)
 }
 
 // percentile returns a function that computes a column's latency percentile, or NaN if there are

@@ -54,7 +54,7 @@ func (t timed) describe(f *chart.Figure, l *conclusion.Workload) {
 	}
 	Kind{omits: shownByTimeline}.footer(f, l)
 	f.SlideFooter = []string{"The p99 of under 100 requests is their slowest."}
-	describe(f, l, nil,
+	describe(f, l,
 		format.If(len(t.outages()) > 0, "No write succeeded in the dark band."),
 		"Latency is "+measuredFrom(l, l.Parts)+", with a point every "+format.ExactDuration(t.runTimeline.Width)+".")
 	f.Subtitle = fmt.Sprintf("Run %d: %s", run.ID, f.Subtitle)

@@ -91,11 +91,8 @@ func answersOf(l *conclusion.Workload) []workload.Figure { return withAllOperati
 func partsOf(l *conclusion.Workload, of workload.Figure) []comparison.Part {
 	parts := withAllOperations(l).ResultsOf(of)
 	if groupOf(of) == metric.PerThread {
-		executed := map[comparison.Part]bool{}
-		for _, p := range l.Counted() {
-			executed[p] = true
-		}
-		parts = slices.DeleteFunc(parts, func(p comparison.Part) bool { return !executed[p] })
+		counted := l.Counted()
+		parts = slices.DeleteFunc(parts, func(p comparison.Part) bool { return !slices.Contains(counted, p) })
 	}
 	return parts
 }

@@ -274,13 +274,7 @@ func shownCells(d *difference.Differences, requested []string) (groups [][]diffe
 	if len(first) == 0 {
 		first = of(all[0].Table.Name)
 	}
-	for _, c := range first { // client groups can differ in their primary metric
-		if last := len(groups) - 1; last >= 0 && groups[last][0].Table == c.Table {
-			groups[last] = append(groups[last], c)
-		} else {
-			groups = append(groups, []difference.Compared{c})
-		}
-	}
+	groups = selection.Partition(first, func(c difference.Compared) string { return c.Table.Name }) // client groups can differ in their primary metric
 	for _, name := range requested {
 		shown := slices.ContainsFunc(first, func(c difference.Compared) bool { return c.Table.Name == name })
 		if cells := of(name); !shown && len(cells) > 0 {

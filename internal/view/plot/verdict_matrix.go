@@ -68,7 +68,7 @@ func verdictOfMatrix(l *conclusion.Workload, s *summary.Summary, brief bool) cha
 			title.lead = min(title.lead, leadOfCases(setup.Cases()))
 		}
 	}
-	noteOmissions(&f, s)
+	noteOmissions(&f, s.Findings.Setups())
 	Kind{omits: ofIntervals}.footerOf(&f, l, title)
 	addCaveats(&f, l, title, sideCaveats(s.Differences, s.Metric.Name))
 	return f

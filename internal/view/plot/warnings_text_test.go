@@ -144,7 +144,7 @@ func TestOnlyAKnownDateIsShown(t *testing.T) {
 			t.Fatal(err)
 		}
 		f := figure("", "", l)
-		describe(&f, l, nil)
+		describe(&f, l)
 		for _, text := range []string{methodOf(f), f.Caption[0]} {
 			if strings.Contains(text, fmt.Sprint(c.started.Year(), "-")) != c.shown {
 				t.Errorf("%s: got %q", name, text)

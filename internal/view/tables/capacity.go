@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/internal/analysis/sizing"
+	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/document"
 )
 
@@ -39,14 +40,7 @@ func Capacities(all []*sizing.Capacity) (tables []Named) {
 		for _, m := range c.Measures {
 			row := []string{m.Name, m.FormatLimit()}
 			for _, s := range steps {
-				cell := "–"
-				if value, known := s.Worst(m); known {
-					cell = m.Format(value)
-				}
-				if s.Misses(m) {
-					cell = "✗ " + cell
-				}
-				row = append(row, cell)
+				row = append(row, format.If(s.Misses(m), "✗ ")+worstCell(s, m))
 			}
 			t.Rows = append(t.Rows, row)
 		}

@@ -5,6 +5,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/benchctl/benchctl/internal/analysis/difference"
+	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/document"
 )
 
@@ -22,19 +23,10 @@ const (
 	NotProof         = "evidence, not proof"
 )
 
-// explanationHeading returns the title of an explanation. It names the side if there are
-// several.
-func explanationHeading(d *difference.Differences, x difference.Explanation) string {
-	if len(d.Explanations) == 1 {
-		return ExplanationTitle
-	}
-	return ExplanationTitle + " of " + x.Side
-}
-
 // Explanations returns the evidence about each side, if any.
 func Explanations(d *difference.Differences) (doc document.Document) {
 	for _, x := range d.Explanations {
-		title := explanationHeading(d, x)
+		title := ExplanationTitle + format.If(len(d.Explanations) > 1, " of "+x.Side)
 		if len(x.Evidence) == 0 {
 			doc.Add(document.Caption{Title: title, Rest: ": " + x.Note + "."})
 			continue

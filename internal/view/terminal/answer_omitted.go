@@ -53,7 +53,8 @@ func (b *Builder) omitted(grids []*Grid) (sentences []string) {
 	}
 	if len(left) > 0 {
 		stores := without(selection.ValuesOf(left, "store"), among(selection.ValuesOf(used, "store")))
-		runs := finding.ExperimentRuns{Experiments: inOwnArchive(comparison.ExperimentsOf(left)), Runs: len(left)}.Besides(inOwnArchive(comparison.ExperimentsOf(used)))
+		omitted := finding.ExperimentRuns{Experiments: inOwnArchive(comparison.ExperimentsOf(left)), Runs: len(left)}
+		runs := omitted.Besides(inOwnArchive(comparison.ExperimentsOf(used)))
 		parts = append(parts, runs+format.If(len(stores) > 0, ", including all of "+finding.List(NamesIn(b.selected).Each(stores))))
 	}
 	if unshared > 0 {

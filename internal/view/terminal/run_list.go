@@ -107,7 +107,7 @@ func runList(lines iter.Seq[record.Line]) (tables.Table, func(row []string, l re
 		}
 		row = append(row, format.Integer(l.ID), experiment, started, stateCell(l),
 			l.Store, known(l.Nodes, l.Origin), known(l.Threads, l.Origin), ref,
-			throughputCell(l), p99Cell(l), ops, failed, verificationCell(l.Verified), format.Integer(l.Warnings))
+			throughputCell(l), latencyCell(l.WorstP99), ops, failed, verificationCell(l.Verified), format.Integer(l.Warnings))
 		if imported {
 			row = append(row, cmp.Or(string(l.Origin), "measured"))
 		}
@@ -142,11 +142,11 @@ func throughputCell(l record.Line) string {
 	return "–"
 }
 
-func p99Cell(l record.Line) string {
-	if l.WorstP99 <= 0 {
+func latencyCell(d time.Duration) string {
+	if d <= 0 {
 		return "–"
 	}
-	return format.Duration(l.WorstP99)
+	return format.Duration(d)
 }
 
 // settingColumn is a column for a named setting. The cell for a run is `of(line)[key]`.

@@ -45,16 +45,12 @@ func candidateOf(choice results.Choice, l *conclusion.Workload) results.Candidat
 
 // ReadShown reads the conditions of the runs that a scope shows.
 func ReadShown(ctx context.Context, from *archive.Archive, r *results.Result, s answer.Scope) (err error) {
-	var shown []*conclusion.Workload
 	for _, l := range r.Workloads {
 		if slices.Contains(s.Whole, l.Ref()) {
-			shown = append(shown, l)
+			err = cmp.Or(err, condition.Read(ctx, from, l))
 		} else if !slices.Contains(s.Hidden, l.Ref()) {
-			shown = append(shown, basisOf(l, l.Summary))
+			err = cmp.Or(err, condition.Read(ctx, from, basisOf(l, l.Summary)))
 		}
-	}
-	for _, l := range shown {
-		err = cmp.Or(err, condition.Read(ctx, from, l))
 	}
 	return err
 }

@@ -239,12 +239,9 @@ func summaries(r record.Account) tables.Table {
 		rows = r.GroupSummaries
 	}
 	for _, s := range rows {
-		phase, op := s.Phase, s.Op
+		op := s.Op
 		if s.Group != "" {
 			op = s.Group + "/" + op
-		}
-		if s.Warmup {
-			phase += " (warm-up)"
 		}
 		perThread := format.Number(s.ThroughputPerThread)
 		if r.Threads == 0 {
@@ -264,7 +261,7 @@ func summaries(r record.Account) tables.Table {
 		if metric.ErrorsUnknown(&r.Run, &s) {
 			failed = "–"
 		}
-		row := []string{phase, op, known(s.Ops, kindOf(r)), failed, lasted, format.Number(s.Throughput), perThread}
+		row := []string{phaseCell(s.Phase, s.Warmup), op, known(s.Ops, kindOf(r)), failed, lasted, format.Number(s.Throughput), perThread}
 		for _, latency := range []struct {
 			percent float64
 			ns      int64
@@ -282,6 +279,8 @@ func summaries(r record.Account) tables.Table {
 	}
 	return t
 }
+
+func phaseCell(name string, warmup bool) string { return name + format.If(warmup, " (warm-up)") }
 
 // percentile formats a latency percentile, or a dash if there are too few samples to estimate
 // it.
@@ -303,10 +302,7 @@ func failures(r record.Account) tables.Table {
 		{Name: "message"},
 	}}
 	for _, f := range r.Failures {
-		phase := f.Phase
-		if f.Warmup {
-			phase += " (warm-up)"
-		}
+		phase := phaseCell(f.Phase, f.Warmup)
 		t.Rows = append(t.Rows, []string{phase, f.Op, f.Status, format.Integer(f.Count), format.Moment(f.First), cmp.Or(f.Error, "–")})
 	}
 	return t

@@ -115,15 +115,9 @@ func faultImpactCells(f record.Fault, settings comparison.OutageSettings) []stri
 			back = formatObserved(nil)
 		}
 	}
-	latency := func(d time.Duration) string {
-		if d == 0 {
-			return "–"
-		}
-		return format.Duration(d)
-	}
 	return []string{
 		outage, ofThread, formatObserved(r.FirstAck), back, lost,
-		latency(r.P99Before), latency(r.P99During), latency(r.P99After),
+		latencyCell(r.P99Before), latencyCell(r.P99During), latencyCell(r.P99After),
 	}
 }
 

@@ -31,12 +31,8 @@ func interferenceTable(r record.Account) tables.Table {
 	}
 	seconds := func(s float64) string { return format.Duration(time.Duration(s * float64(time.Second))) }
 	for _, p := range r.Phases {
-		name := p.Name
-		if p.Warmup {
-			name += " (warm-up)"
-		}
 		add := func(on string, s *record.Surroundings) {
-			row := []string{name, format.Duration(max(p.Ended-p.Started, 0)), format.Duration(p.Idle)}
+			row := []string{phaseCell(p.Name, p.Warmup), format.Duration(max(p.Ended-p.Started, 0)), format.Duration(p.Idle)}
 			if others {
 				row = slices.Insert(row, 1, on)
 			}
