@@ -86,15 +86,13 @@ const Grey = -1
 func (s Series) Name() string { return format.JoinNames(s.Words...) }
 
 // Empty reports whether the figure has neither a table nor a value.
-func (f Figure) Empty() bool { return !f.drawable() }
-
-func (f Figure) drawable() bool {
-	return f.Table != nil || slices.ContainsFunc(f.Panels, func(p Panel) bool { return !p.span().empty })
+func (f Figure) Empty() bool {
+	return f.Table == nil && !slices.ContainsFunc(f.Panels, func(p Panel) bool { return !p.span().empty })
 }
 
 // withoutEmptyPanels drops the panels that have no value, unless nothing can be drawn at all.
 func (f Figure) withoutEmptyPanels() Figure {
-	if f.drawable() {
+	if !f.Empty() {
 		f.Panels = slices.DeleteFunc(slices.Clone(f.Panels), func(p Panel) bool {
 			return p.span().empty && !Figure{Panels: []Panel{p}}.estimated(endless)
 		})

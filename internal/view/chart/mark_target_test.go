@@ -21,7 +21,7 @@ func TestTargetIsInsideTheAxis(t *testing.T) {
 func TestTargetIsLabelledAndIsNoValue(t *testing.T) {
 	target := Target{At: 20, Label: "target of the test", Places: []int{1}}
 	f := Figure{Series: []Series{{Words: []string{"etcd"}}}, Panels: []Panel{{Groups: []string{"get", "set"}, Marks: []Mark{target}}}}
-	if f.drawable() {
+	if !f.Empty() {
 		t.Error("a figure with only a target is drawable")
 	}
 	f.Panels[0].Marks = []Mark{Bars{Estimates: Estimates{{{Value: 5, N: 1}, {Value: 30, N: 1}}}}, target}

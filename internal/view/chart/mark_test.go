@@ -118,7 +118,7 @@ func TestDistantRuleDoesNotStretchAxis(t *testing.T) {
 		t.Errorf("up to %v", s.high)
 	}
 	f.Panels[0].Marks = []Mark{Rules{Y: []Rule{{1, "floor"}}}}
-	if f.drawable() {
+	if !f.Empty() {
 		t.Error("a rule alone is drawn")
 	}
 }

@@ -40,7 +40,7 @@ var ErrEmpty = errors.New("nothing to draw")
 // beyond the bundled font depends on the installed fonts. If the theme has no fixed size, a figure
 // that has several [Figure.Pictures] is drawn as a tall stack of them.
 func (f Figure) Render(w io.Writer, format Format, theme Theme) error {
-	if !f.drawable() {
+	if f.Empty() {
 		return ErrEmpty
 	}
 	if format != SVG {

@@ -23,7 +23,7 @@ const (
 // Each [Trellis] is one picture. A figure within these limits is returned as the only element. Otherwise the texts and
 // the provenance number the pictures, and the first picture has the figure's Tables.
 func (f Figure) Pictures() []Figure {
-	if f.limited || !f.drawable() {
+	if f.limited || f.Empty() {
 		return []Figure{f}
 	}
 	f.limited = true
@@ -93,7 +93,7 @@ func (f Figure) partSubtitle() string {
 
 // halvedToFit divides the panels of a picture whose texts are too long for a slide.
 func (f Figure) halvedToFit() (pictures []Figure) {
-	if !f.drawable() {
+	if f.Empty() {
 		return nil
 	}
 	if len(f.Panels) == 1 || f.fitsSlide() {

@@ -74,7 +74,7 @@ func (f Figure) FirstSlide() (first Figure, whole bool) {
 	} else {
 		bySeries := form.withThinnedPanels().bySeries()
 		byPanels := bySeries[0].withoutEmptyPanels().byPanels()
-		if !bySeries[0].drawable() || len(byPanels[0]) == len(first.Panels) {
+		if bySeries[0].Empty() || len(byPanels[0]) == len(first.Panels) {
 			return first, false
 		}
 		first.Panels = byPanels[0]

@@ -214,10 +214,7 @@ func (g plane) sides(keys []string, part comparison.Part) (panels []chart.Panel)
 	v := variantsOf(g.l, keys)
 	measuredFirst := func(a, b *comparison.Series) int { return v.index(a.Rows[0].Run) - v.index(b.Rows[0].Run) }
 	for _, s := range slices.SortedStableFunc(slices.Values(g.l.Series), measuredFirst) {
-		var values []string
-		for _, key := range keys {
-			values = append(values, value(s, key))
-		}
+		values := valuesOf(g.l, s, keys)
 		cells, known := sides[idOf(values)]
 		if !known {
 			var panel chart.Panel

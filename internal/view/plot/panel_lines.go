@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/model/dimension"
 	"github.com/benchctl/benchctl/internal/view/chart"
+	"github.com/benchctl/benchctl/internal/view/document"
 	"github.com/benchctl/benchctl/internal/workload"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
@@ -69,11 +70,7 @@ func each[T any](ls lines, l *conclusion.Workload, of func(*comparison.Series) T
 		placeOf[value] = i
 	}
 	for _, s := range l.Series {
-		others := make([]string, len(ls.keys))
-		for i, key := range ls.keys {
-			others[i] = valueOf(l, s, key)
-		}
-		i, hasLine := lineOf[idOf(others)]
+		i, hasLine := lineOf[idOf(valuesOf(l, s, ls.keys))]
 		if place, hasPlace := placeOf[valueOf(l, s, ls.key)]; hasLine && hasPlace {
 			placed[i][place] = of(s)
 		}
@@ -93,6 +90,10 @@ func valueOf(l *conclusion.Workload, s *comparison.Series, key string) string {
 		return s.Values[i]
 	}
 	return s.Rows[0].Value(key)
+}
+
+func valuesOf(l *conclusion.Workload, s *comparison.Series, keys []string) []string {
+	return document.Map(keys, func(key string) string { return valueOf(l, s, key) })
 }
 
 // idOf makes a map key of a list of values.

@@ -24,9 +24,8 @@ func withMainSetup(l *conclusion.Workload, free ...string) *conclusion.Workload 
 	main := mainSeries(l)
 	fixed := slices.DeleteFunc(slices.Clone(l.Keys), func(key string) bool { return slices.Contains(free, key) })
 	return withSeries(l, func(s *comparison.Series) bool {
-		return slices.ContainsFunc(main, func(m *comparison.Series) bool {
-			return !slices.ContainsFunc(fixed, func(key string) bool { return valueOf(l, s, key) != valueOf(l, m, key) })
-		})
+		own := valuesOf(l, s, fixed)
+		return slices.ContainsFunc(main, func(m *comparison.Series) bool { return slices.Equal(own, valuesOf(l, m, fixed)) })
 	})
 }
 

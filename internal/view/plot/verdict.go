@@ -303,8 +303,8 @@ func intervalCaption(d *difference.Differences, cells []difference.Compared) []s
 	}
 	var levels []string
 	for _, c := range cells {
-		if level := format.Confidence(c.Confidence); cmp.Or(c.Absolute, c.Difference).Known() && !slices.Contains(levels, level) {
-			levels = append(levels, level)
+		if cmp.Or(c.Absolute, c.Difference).Known() {
+			levels = appendOnce(levels, format.Confidence(c.Confidence))
 		}
 	}
 	if len(levels) == 0 {

@@ -80,7 +80,7 @@ func runList(lines iter.Seq[record.Line]) (tables.Table, func(row []string, l re
 		{Name: "warnings", Right: true},
 	}}
 	imported := false
-	var dimensions dimensionColumns
+	dimensions := dimensionColumns{seen: map[uintptr]bool{}}
 	for l := range lines {
 		imported = imported || l.Origin != ""
 		dimensions.add(l.Dimensions)
@@ -162,9 +162,6 @@ type dimensionColumns struct {
 }
 
 func (c *dimensionColumns) add(setup map[string]string) {
-	if c.seen == nil {
-		c.seen = map[uintptr]bool{}
-	}
 	if address := reflect.ValueOf(setup).Pointer(); !c.seen[address] {
 		c.seen[address] = true
 		c.setups = append(c.setups, setup)

@@ -244,14 +244,12 @@ func summaries(r record.Account) tables.Table {
 			op = s.Group + "/" + op
 		}
 		perThread := format.Number(s.ThroughputPerThread)
-		if r.Threads == 0 {
+		isWatch := s.Op == sample.OpWatch.String()
+		if r.Threads == 0 || isWatch { // no thread executes watch deliveries
 			perThread = "–"
 		}
-		if s.Op == sample.OpWatch.String() {
-			perThread = "–" // no thread executes watch deliveries
-			if r.Generators > 1 {
-				op += " ± " + format.Duration(off) // the write may have been timed by another load generator's clock
-			}
+		if isWatch && r.Generators > 1 {
+			op += " ± " + format.Duration(off) // the write may have been timed by another load generator's clock
 		}
 		lasted := format.Number(s.Seconds)
 		if s.Seconds == 0 {
