@@ -18,13 +18,12 @@ const csvHeader = "panel,series,at,text,value,low,high,unit,whiskers,n,x,x_low,x
 
 // unitNames lacks [chart.Count], whose scale or axis names its unit.
 var unitNames = map[chart.Unit]string{
-	chart.Time:    "ns",
-	chart.Bytes:   "bytes",
-	chart.Share:   "fraction",
-	chart.Percent: "fraction",
-	chart.Ratio:   "ratio",
-	chart.Factor:  "ratio",
-	chart.Date:    "Unix time",
+	chart.Time:   "ns",
+	chart.Bytes:  "bytes",
+	chart.Share:  "fraction",
+	chart.Ratio:  "ratio",
+	chart.Factor: "ratio",
+	chart.Date:   "Unix time",
 }
 
 // WriteCSV writes a line for each value that a figure draws. Every line ends with the figure's red warnings,
@@ -85,7 +84,7 @@ func (c *csvWriter) addMark(mark chart.Mark) {
 		c.addEstimates(m.Whiskers(), func(i, j int) []string {
 			return []string{
 				element(m.Texts, i, j), element(m.Remarks, i, j), element(m.Alerts, i, j), element(m.Captions, i, j),
-				format.If(element(m.Flags, i, j), "overloaded"), format.If(element(m.Unjudged, i, j), "undecided"),
+				format.If(element(m.Unjudged, i, j), "undecided"),
 			}
 		})
 	case chart.Lines:
@@ -218,7 +217,7 @@ func (c *csvWriter) add(line csvLine) {
 	}
 	x := make([]string, 4)
 	if line.x != nil {
-		x = []string{finite(line.x.Value), finite(line.x.Low), finite(line.x.High), cmp.Or(unitNames[p.X.Unit], p.XLabel, c.figure.XLabel)}
+		x = []string{finite(line.x.Value), finite(line.x.Low), finite(line.x.High), cmp.Or(unitNames[p.X.Unit], c.figure.XLabel)}
 	}
 	cells := slices.Concat(
 		[]string{format.JoinNames(p.Title, p.YLabel), line.series, line.at, format.JoinNames(line.texts...)},

@@ -211,6 +211,6 @@ func (u Unit) parse(text string) (*float64, bool) {
 	if u == Ratio {
 		x++
 	}
-	inPercent := u == Share || u == Percent || u == Ratio
+	inPercent := u == Share || u == Ratio
 	return &x, err == nil && percent == inPercent && !math.IsInf(x, 0) && !math.IsNaN(x)
 }

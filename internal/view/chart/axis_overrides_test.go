@@ -61,7 +61,7 @@ func TestSetAxes(t *testing.T) {
 		t.Errorf("lines over categories: %v", err)
 	}
 	relative := markCases()["levels"]
-	relative.Panels[0].Y.Unit = Percent
+	relative.Panels[0].Y.Unit = Share
 	if err := relative.SetAxes(Axes{Y: "-50%..200000%"}); err != nil || *relative.Panels[0].Y.From != -0.5 {
 		t.Errorf("percentages: %v", err)
 	}

@@ -15,9 +15,8 @@ const (
 	Count Unit = iota
 	Time       // nanoseconds
 	Bytes
-	Share   // a fraction, shown as a percentage
-	Percent // a relative difference, shown as a signed percentage
-	Ratio   // a ratio, shown as a factor such as 1.43×
+	Share // a fraction, shown as a percentage
+	Ratio // a ratio, shown as a factor such as 1.43×
 	// Factor is a ratio that is shown as a factor of at least 1 in both directions: 0.5 is 2×. A
 	// label must give the direction.
 	Factor
@@ -36,8 +35,6 @@ func (u Unit) measured(x float64) string {
 		return format.Size(int64(x))
 	case Share:
 		return format.Number(100*x) + " %"
-	case Percent:
-		return format.Change(x)
 	case Ratio:
 		return format.Number(x) + "×"
 	case Factor:
@@ -55,11 +52,6 @@ func (u Unit) round(x float64) string {
 		return format.Exact(x) + "×"
 	case Factor:
 		return format.Exact(math.Round(max(x, 1/x)*1e6)/1e6) + "×"
-	case Percent:
-		if x > 0 {
-			return "+" + format.Exact(100*x) + " %"
-		}
-		return format.Exact(100*x) + " %"
 	}
 	return u.exact(x)
 }

@@ -42,7 +42,7 @@ func TestWhiskersReachTheLowestAndHighestRun(t *testing.T) {
 	for ranges, want := range map[bool][2]float64{true: {30, 70}, false: {48, 51}} {
 		mark := Lines{Estimates: runs, Ranges: ranges}
 		s := mark.span()
-		drawn := mark.whiskers()[0][0]
+		drawn := mark.Whiskers()[0][0]
 		if [2]float64{s.least, s.most} != want || [2]float64{drawn.Low, drawn.High} != want {
 			t.Errorf("ranges %v: the span is %+v, and the point %+v", ranges, s, drawn)
 		}

@@ -173,9 +173,6 @@ func (p Panel) scale(ticks int) scale {
 	if p.hasParity() && low > 0 {
 		s = parityScale(low, high, p.Y.Log, p.sides() != nil, ticks)
 	}
-	if p.Y.Unit == Percent && low >= -1 && s.low < -1 { // nothing can decrease by more than 100 %
-		s = fixedScale(-1, s.high, p.Y.Log, ticks)
-	}
 	if p.Y.From == nil && p.Y.To == nil {
 		return s.trimmed(high)
 	}
