@@ -23,7 +23,7 @@ func submitWith(ctx context.Context, t *testing.T, name, value string) {
 func expectFields(ctx context.Context, t *testing.T, want map[string]string) {
 	t.Helper()
 	for name, value := range want {
-		script := `[...document.querySelectorAll("[name=` + name + `]:not([type=hidden])")].filter(e => e.type != "checkbox" || e.checked).map(e => e.value).join()`
+		script := `[...document.querySelectorAll(":is(input, select)[name=` + name + `]:not([type=hidden])")].filter(e => e.type != "checkbox" || e.checked).map(e => e.value).join()`
 		if got := evaluated[string](ctx, t, script); got != value {
 			t.Errorf("the field %s has %q, want %q", name, got, value)
 		}

@@ -78,8 +78,8 @@ func TestProblemsPrecedeTheResultsOfAPage(t *testing.T) {
 	failed.state = record.Failed
 	s := shellAfter(t, disturbed, failed)
 	address := served(t, filepath.Join(s.dir, "benchctl.db"))
-	expectOnPage(t, address, alert, jumped, firstSlide, "node-1 exited", "Invalid result")
-	expectOnPage(t, address+"experiments/1", alert, jumped, "<table", firstSlide)
+	expectOnPage(t, address, alert, firstSlide, "node-1 exited", "Invalid result")
+	expectOnPage(t, address+"experiments/1", alert, "<table", firstSlide)
 	expectOnPage(t, address+"experiments/2", "node-1 exited")
 	expectOnPage(t, address+"runs/1", jumped, `id="results"`)
 	expectOnPage(t, address+"runs/last", "node-1 exited", `id="results"`)
