@@ -136,10 +136,11 @@ func TestLawAChartsCSVHasItsFigures(t *testing.T) {
 		"archives/fsync-matrix.db.gz":             {""},
 		"archives/invented-weeks.db.gz":           {""},
 		"archives/notebook.db.gz":                 {""},
-		"compat/5cb01816/archive.db":              {"", "experiment:10"},
+		"compat/5cb01816/archive.db":              {"experiment:6", "experiment:10"},
+		"compat/2ea75c2/archive.db":               {"run:7"},
+		"archives/tryouts.db.gz":                  {""},
 	} {
 		file := unpackArchive(t, name)
-		address := served(t, file)
 		from, err := archive.OpenReadOnly(t.Context(), file)
 		orFatal(t, err)
 		defer from.Close()
@@ -154,8 +155,10 @@ func TestLawAChartsCSVHasItsFigures(t *testing.T) {
 				if isInvalid {
 					invalid++
 				}
+				var text strings.Builder
+				orFatal(t, plotting.WriteCSV(&text, f))
 				written := map[[3]string]bool{}
-				for _, line := range csvLines(t, pageAt(t, address+"files/"+kind+".csv?select="+selected)) {
+				for _, line := range csvLines(t, text.String()) {
 					written[[3]string{line["value"], line["low"], line["high"]}] = true
 					number := line["value"] + line["low"]
 					hasNumbers[kind] = hasNumbers[kind] || number != ""
