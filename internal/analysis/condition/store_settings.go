@@ -95,6 +95,14 @@ func optionsThatDiffer(r *comparison.Run, others []*comparison.Run) (names []str
 			continue
 		}
 		seen[other.Setup] = true
+		mayAdd := false
+		for name := range other.Setup.Options {
+			key := selection.OptionPrefix + name
+			mayAdd = mayAdd || !slices.Contains(names, name) && r.Value(key) != other.Value(key)
+		}
+		if !mayAdd { // comparing all keys takes far longer
+			continue
+		}
 		for _, row := range setupdiff.Between([]*comparison.Run{r}, []*comparison.Run{other}) {
 			name, isOption := strings.CutPrefix(row.Key, selection.OptionPrefix)
 			_, known := other.Setup.Options[name]

@@ -40,6 +40,13 @@ type Runs struct {
 	reviewed *results.Result
 	warned   bool                              // of the named sides that are missing
 	judged   map[string]*conclusion.Comparison // by the key of a candidate
+	choices  map[axisQuestion]results.Choice   // most kinds ask the same
+}
+
+// axisQuestion has the parts of a [results.Question] that depend on the chart.
+type axisQuestion struct {
+	sizing bool
+	along  string
 }
 
 // Notes holds the remarks on a chart.
@@ -217,7 +224,17 @@ func (r *Runs) candidatesFor(ctx context.Context, chosen plot.Chosen) ([]results
 	q.Review = len(r.all.Workloads) > 1 || r.AsInDeck && len(r.all.SelectedOf()) > 1
 	ownKeys := map[string]string{"replication": "nodes", "threads": "threads", "history": comparison.OccasionKey}
 	q.Along = cmp.Or(ownKeys[chosen.Name], chosen.Options.By, chosen.Options.Over)
-	choice, err := (&results.Result{Comparison: r.all}).Choose(ctx, r.From, q)
+	asked := axisQuestion{q.Sizing, q.Along}
+	choice, known := r.choices[asked]
+	if !known {
+		choice, err = (&results.Result{Comparison: r.all}).Choose(ctx, r.From, q)
+	}
+	if r.choices == nil {
+		r.choices = map[axisQuestion]results.Choice{}
+	}
+	if err == nil {
+		r.choices[asked] = choice
+	}
 	if r.Warn != nil && !r.warned {
 		r.Warn(choice.Missing)
 		r.warned = true

@@ -179,7 +179,9 @@ func (s stack) size() vg.Point {
 
 func (s stack) paint(c vg.Canvas) {
 	page := draw.NewCanvas(&zoomed{Canvas: c, by: s.theme.zoom}, s.theme.Width, s.height/s.theme.zoom)
-	fill(page, page.Rectangle, s.theme.Background)
+	if _, filled := c.(shapingCanvas); !filled {
+		fill(page, page.Rectangle, s.theme.Background)
+	}
 	s.frame.Draw(page, func() {
 		body := draw.Crop(page, s.theme.Margin, -s.theme.Margin, 0, -s.frame.Top)
 		for _, part := range s.sections {

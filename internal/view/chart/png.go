@@ -5,11 +5,15 @@ import (
 	"encoding/binary"
 	"hash/crc32"
 	"image"
+	"image/draw"
 	"io"
+	"sync"
 
+	"git.sr.ht/~sbinet/gg"
 	"github.com/klauspost/compress/zlib"
 	"gonum.org/v1/plot/font"
 	"gonum.org/v1/plot/vg"
+	"gonum.org/v1/plot/vg/vgimg"
 )
 
 // pixelsPerPoint is the resolution of a PNG. The help of --size states it too.
@@ -28,6 +32,26 @@ type shapingCanvas struct{ vg.CanvasSizer }
 // FillString draws the outlines of the glyphs, which is faster than the canvas's own resampling of bitmaps.
 func (c shapingCanvas) FillString(face font.Face, at vg.Point, text string) {
 	fillShaped(c, face, at, text)
+}
+
+// spareImages saves a deck from allocating and collecting 15 MB for each slide.
+var spareImages sync.Pool
+
+// rasterized paints a page. It copies the background into the image, which is much quicker than filling a path.
+func (s stack) rasterized(theme Theme) *image.RGBA {
+	pixels := func(l vg.Length) int { return int(l.Dots(float64(theme.DPI)) + 0.5) }
+	bounds := image.Rect(0, 0, pixels(theme.Width), pixels(theme.Height))
+	picture, _ := spareImages.Get().(*image.RGBA)
+	if picture == nil || picture.Rect != bounds {
+		picture = image.NewRGBA(bounds)
+	}
+	context := gg.NewContextForRGBA(picture)
+	context.SetLineCapButt()
+	context.InvertY()
+	canvas := vgimg.NewWith(vgimg.UseImageWithContext(picture, context), vgimg.UseDPI(theme.DPI))
+	draw.Draw(picture, bounds, image.NewUniform(theme.Background), image.Point{}, draw.Src)
+	s.paint(shapingCanvas{canvas})
+	return picture
 }
 
 // writePNG writes an opaque image, with its metadata in text chunks. Package image/png would try five filters on
@@ -69,7 +93,9 @@ func compressPixels(picture *image.RGBA) ([]byte, error) {
 	line[0] = upFilter
 	for y := range picture.Rect.Dy() {
 		row := picture.Pix[y*picture.Stride:][:4*width]
-		for x := range width {
+		clear(line[1:])
+		changed := !bytes.Equal(row, above)
+		for x := 0; changed && x < width; x++ {
 			to, now, before := line[1+3*x:][:3], row[4*x:][:3], above[4*x:][:3]
 			to[0] = now[0] - before[0]
 			to[1] = now[1] - before[1]

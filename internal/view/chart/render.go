@@ -3,13 +3,10 @@ package chart
 import (
 	"errors"
 	"fmt"
-	"image"
 	"io"
 	"path/filepath"
 	"slices"
 	"strings"
-
-	"gonum.org/v1/plot/vg/vgimg"
 
 	"github.com/benchctl/benchctl/internal/text/usererr"
 )
@@ -61,9 +58,9 @@ func (f Figure) Render(w io.Writer, format Format, theme Theme) error {
 		page.paint(canvas)
 		return canvas.write(w, f)
 	case PNG:
-		canvas := vgimg.PngCanvas{Canvas: vgimg.NewWith(vgimg.UseWH(theme.Width, theme.Height), vgimg.UseDPI(theme.DPI))}
-		page.paint(shapingCanvas{canvas})
-		return writePNG(w, canvas.Image().(*image.RGBA), f)
+		picture := page.rasterized(theme)
+		defer spareImages.Put(picture)
+		return writePNG(w, picture, f)
 	case PDF:
 		canvas := newPDF(theme)
 		page.paint(canvas)
