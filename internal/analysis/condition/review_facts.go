@@ -131,3 +131,44 @@ func InTypedOrder(experiments []int64, e *selection.Expression) []int64 {
 	}
 	return slices.SortedStableFunc(slices.Values(experiments), func(a, b int64) int { return place(a) - place(b) })
 }
+
+// ReviewFailures returns the failures of the leader in a review's sizings.
+func ReviewFailures(r *conclusion.Review) (all []finding.LeaderFailures) {
+	for _, source := range r.Sources {
+		if source.Sizing && source.Shown != nil {
+			all = append(all, finding.FailuresOf(source.Workload.NewestSizing().Verdict.Sizing.FailoverExamples()))
+		}
+	}
+	return all
+}
+
+// ReviewAdapters counts the further client libraries that met those failures.
+func ReviewAdapters(r *conclusion.Review) (count int) {
+	for _, failures := range ReviewFailures(r) {
+		for _, line := range failures.Lines(true) {
+			if line.Adapter != "" {
+				count++
+			}
+		}
+	}
+	return count
+}
+
+// OfAllRows returns the versions of the stores, and the conditions that all rows have.
+func OfAllRows(r *conclusion.Review) (shared Statement) {
+	sources := slices.DeleteFunc(slices.Clone(r.Sources), func(s *conclusion.ReviewSource) bool { return s.Shown == nil })
+	var versions Statement
+	for i, source := range sources {
+		own := OfSource(r, source)
+		if i == 0 {
+			shared = own
+		}
+		shared = shared.Without(shared.Without(own))
+		versions = append(versions, own.Only(Version).Without(versions)...)
+	}
+	shared = slices.Concat(versions, shared.Without(versions))
+	if ReviewAdapters(r) > 0 {
+		return shared.WithAdapters()
+	}
+	return shared
+}

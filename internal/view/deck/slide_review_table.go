@@ -64,7 +64,7 @@ const mostRows = 12
 // one slide. Every question keeps a row.
 func resultsFigure(r *conclusion.Review) chart.Figure {
 	rows := slices.DeleteFunc(condition.ReviewRows(r), func(row scorecard.Row) bool { return row.Experiment == 0 })
-	most := mostRows + countAdapters(r) // the user asked for these rows in addition
+	most := mostRows + condition.ReviewAdapters(r) // the user asked for these rows in addition
 	for shortened := false; ; {
 		f := describedTable(r, rows)
 		finest := 0
@@ -89,27 +89,6 @@ func resultsFigure(r *conclusion.Review) chart.Figure {
 	}
 }
 
-// failuresOf returns the failures of the leader in a review's sizings.
-func failuresOf(r *conclusion.Review) (all []finding.LeaderFailures) {
-	for _, source := range r.Sources {
-		if source.Sizing && source.Shown != nil {
-			all = append(all, finding.FailuresOf(source.Workload.NewestSizing().Verdict.Sizing.FailoverExamples()))
-		}
-	}
-	return all
-}
-
-func countAdapters(r *conclusion.Review) (count int) {
-	for _, failures := range failuresOf(r) {
-		for _, line := range failures.Lines(true) {
-			if line.Adapter != "" {
-				count++
-			}
-		}
-	}
-	return count
-}
-
 // describedTable returns the first slide with some rows.
 func describedTable(r *conclusion.Review, rows []scorecard.Row) chart.Figure {
 	f := tableFigure(r, rows)
@@ -125,7 +104,7 @@ func describedTable(r *conclusion.Review, rows []scorecard.Row) chart.Figure {
 	}
 	f.Subtitle = strings.Join(strings.Fields(strings.Join(subtitle, " ")), " ")
 	addDoubts(&f, r)
-	f.Conditions = sharedConditions(r).Footer(condition.Mix, condition.Values, condition.Emulated)
+	f.Conditions = condition.OfAllRows(r).Footer(condition.Mix, condition.Values, condition.Emulated)
 	f.Caption = slices.Concat(r.Doubts, r.Notes)
 	return f
 }
@@ -147,7 +126,7 @@ func addDoubts(f *chart.Figure, r *conclusion.Review) {
 	doubts := slices.DeleteFunc(append(slices.Clone(r.Doubts), r.Caveat), func(text string) bool { return text == "" || slices.Contains(distrust, text) })
 	shown := min(len(doubts), 1)
 	f.Notes = append(f.Notes, doubts[:shown]...)
-	for _, failures := range failuresOf(r) {
+	for _, failures := range condition.ReviewFailures(r) {
 		repeats := failures.Repeats()
 		f.Notes = append(f.Notes, format.If(repeats != "", failures.WithLoopback(format.Capitalize(repeats)+failures.LibraryRate())))
 	}
@@ -159,25 +138,6 @@ func addDoubts(f *chart.Figure, r *conclusion.Review) {
 		f.Notes = append(f.Notes, "The report has "+format.Count(len(doubts)-shown, "more warning"))
 	}
 	f.Notes = slices.DeleteFunc(f.Notes, func(text string) bool { return text == "" })
-}
-
-// sharedConditions returns the versions of the stores, and the conditions that all rows have.
-func sharedConditions(r *conclusion.Review) (shared condition.Statement) {
-	sources := slices.DeleteFunc(slices.Clone(r.Sources), func(s *conclusion.ReviewSource) bool { return s.Shown == nil })
-	var versions condition.Statement
-	for i, source := range sources {
-		own := condition.OfSource(r, source)
-		if i == 0 {
-			shared = own
-		}
-		shared = shared.Without(shared.Without(own))
-		versions = append(versions, own.Only(condition.Version).Without(versions)...)
-	}
-	shared = slices.Concat(versions, shared.Without(versions))
-	if countAdapters(r) > 0 {
-		return shared.WithAdapters()
-	}
-	return shared
 }
 
 // titleOfResults prefers the review's finding. That on one store's speed compares setups, which the table does not.
