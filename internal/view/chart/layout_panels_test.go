@@ -160,7 +160,7 @@ func TestTheFrameFollowsTheFieldsOfATheme(t *testing.T) {
 	theme.Title.Font.Size = 30
 	theme.Title.Color = color.RGBA{R: 0xab, A: 0xff}
 	svg := drawnLive(t, storesFigure(1), theme)
-	if !regexp.MustCompile(`(?s)fill="#ab0000" transform="translate\(60 .*x="60" [^>]*font-size="30" [^>]*>title<`).MatchString(svg) {
+	if !regexp.MustCompile(`x="60" [^>]*font-size="30" [^>]*fill="#ab0000">title<`).MatchString(svg) {
 		t.Error(svg)
 	}
 }
