@@ -209,9 +209,6 @@ func TestReportInABrowser(t *testing.T) {
 			if figures < 8 || strings.Join(shown, "") != strings.Repeat(c.scheme, figures) {
 				t.Errorf("pictures that are shown: %q", shown)
 			}
-			if missing := evaluated[[]string](ctx, t, `[...document.querySelectorAll("svg use")].map(u => u.getAttribute("xlink:href")).filter(h => !document.querySelector(h))`); len(missing) > 0 {
-				t.Errorf("glyphs that are not there: %q", missing[0])
-			}
 			// Verdicts must be visible without horizontal scrolling.
 			if aside := evaluated[int](ctx, t, `[...document.querySelectorAll("td[data-of='verdict']")].filter(e => e.getBoundingClientRect().right > innerWidth).length`); aside > 0 {
 				t.Errorf("%d verdicts are out of sight", aside)

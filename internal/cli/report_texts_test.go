@@ -12,32 +12,23 @@ import (
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
-var (
-	svgReference = regexp.MustCompile(`<use [^>]*href="#([^"]+)"`)
-	elementID    = regexp.MustCompile(` id="([^"]+)"`)
-)
+var visibleText = regexp.MustCompile(`<text [^>]* fill="#`)
 
-func expectReferencesDefined(t *testing.T, name, page string) {
+func expectVisibleTexts(t *testing.T, name, page string) {
 	t.Helper()
-	missing := map[string]bool{}
-	for _, m := range svgReference.FindAllStringSubmatch(page, -1) {
-		missing[m[1]] = true
-	}
-	used := len(missing)
-	for _, m := range elementID.FindAllStringSubmatch(page, -1) {
-		delete(missing, m[1])
-	}
-	if used == 0 || len(missing) > 0 {
-		t.Errorf("%s uses %d glyphs, and lacks the definitions of %d", name, used, len(missing))
+	texts := strings.Count(page, "<text ")
+	visible := len(visibleText.FindAllStringIndex(page, -1))
+	if texts == 0 || visible != texts || strings.Contains(page, "<use ") {
+		t.Errorf("%s shows %d of its charts' %d texts, or depends on definitions", name, visible, texts)
 	}
 }
 
-// expectPagesDefineTheirGlyphs checks index.html, and the web UI's first page and its report.
-func expectPagesDefineTheirGlyphs(t *testing.T, file string) {
+// expectPagesShowTheirTexts checks index.html, and the web UI's first page and its report.
+func expectPagesShowTheirTexts(t *testing.T, file string) {
 	t.Helper()
 	dir := t.TempDir()
 	archiveOutput(t, file, "report", "-o", dir)
-	expectReferencesDefined(t, "index.html", string(fileBytes(t, filepath.Join(dir, "index.html"))))
+	expectVisibleTexts(t, "index.html", string(fileBytes(t, filepath.Join(dir, "index.html"))))
 	address := served(t, file)
 	for _, path := range []string{"?slides=yes", "files/report.html"} {
 		request, err := http.NewRequestWithContext(t.Context(), http.MethodGet, address+path, nil)
@@ -47,11 +38,11 @@ func expectPagesDefineTheirGlyphs(t *testing.T, file string) {
 		page, err := io.ReadAll(response.Body)
 		orFatal(t, err)
 		orFatal(t, response.Body.Close())
-		expectReferencesDefined(t, "/"+path, string(page))
+		expectVisibleTexts(t, "/"+path, string(page))
 	}
 }
 
-func TestPagesOfRecordedArchivesDefineTheirGlyphs(t *testing.T) {
+func TestPagesOfRecordedArchivesShowTheirTexts(t *testing.T) {
 	testenv.Slow(t)
 	testenv.WithoutRace(t)
 	t.Parallel()
@@ -65,14 +56,14 @@ func TestPagesOfRecordedArchivesDefineTheirGlyphs(t *testing.T) {
 			name = strings.TrimPrefix(name, "testdata/")
 			t.Run(name, func(t *testing.T) {
 				t.Parallel()
-				expectPagesDefineTheirGlyphs(t, unpackArchive(t, name))
+				expectPagesShowTheirTexts(t, unpackArchive(t, name))
 			})
 		}
 	}
 }
 
 // The report of these experiments draws charts that it does not show.
-func TestPagesOfTwoDurationsDefineTheirGlyphs(t *testing.T) {
+func TestPagesOfTwoDurationsShowTheirTexts(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	file := filepath.Join(t.TempDir(), "a.db")
@@ -82,5 +73,5 @@ func TestPagesOfTwoDurationsDefineTheirGlyphs(t *testing.T) {
 			t.Fatalf("exit code %d\n%s", code, s.stderr.String())
 		}
 	}
-	expectPagesDefineTheirGlyphs(t, file)
+	expectPagesShowTheirTexts(t, file)
 }
