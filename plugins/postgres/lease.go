@@ -115,18 +115,27 @@ func (s *session) CreateEphemeralSequential(ctx context.Context, prefix, value [
 	return key, err
 }
 
+// currentLease returns the session's lease. It begins a new one if there is none, or if it has expired.
+func (s *session) currentLease() *lease {
+	s.leasing.Lock()
+	defer s.leasing.Unlock()
+	if !s.store.leases.has(s.lease) {
+		added := s.store.leases.add()
+		s.lease = added
+		s.renewals.Go(func() { s.keepAlive(added) })
+	}
+	return s.lease
+}
+
 // insertLeased inserts the lease in the same transaction as the session's first key. The lease is renewed
 // even if the outcome is unknown, because the key may exist.
 func (s *session) insertLeased(ctx context.Context, sql statement, key, value []byte, row rowFunc) error {
 	created := false
+	var used *lease
 	err := s.call(ctx, s.writer, func(c *conn) error {
-		if !s.store.leases.has(s.lease) {
-			added := s.store.leases.add()
-			s.lease = added
-			s.renewals.Go(func() { s.keepAlive(added) })
-		}
-		id := s.numbers[0].of(s.lease.id)
-		if !s.lease.granted.Load() {
+		used = s.owner.currentLease()
+		id := s.numbers[0].of(used.id)
+		if !used.granted.Load() {
 			c.queue(sqlGrant, id, s.numbers[1].of(s.store.setup.Duration(driver.OptionSessionTimeout).Microseconds()))
 		}
 		c.queue(sql, key, value, id)
@@ -136,11 +145,11 @@ func (s *session) insertLeased(ctx context.Context, sql statement, key, value []
 	})
 	if err != nil {
 		if sqlState(err) == foreignKeyViolation {
-			s.store.expire(s.lease)
+			s.store.expire(used)
 		}
 		return err
 	}
-	s.lease.granted.Store(true)
+	used.granted.Store(true)
 	if !created {
 		return driver.ErrExists
 	}

@@ -14,7 +14,10 @@ type session struct {
 	writer, reader pool   // the same pool unless reads go to a standby
 	listener       pool   // for waits; its connection is opened by the first of them
 	release        func() // gives up the session's member
-	lease          *lease // nil until the first ephemeral key
+
+	owner   *session   // the session itself, unless this is a handle on another
+	leasing sync.Mutex // guards lease against the handles
+	lease   *lease     // nil until the first ephemeral key, and in a handle
 
 	value, bound []byte // buffers for a result, and for the end of a key range
 	numbers      [2]bigint
@@ -47,10 +50,23 @@ func (s *store) Session(ctx context.Context, number int) (driver.Session, error)
 		caller.release()
 		return nil, classify(err)
 	}
-	opened := &session{store: s, caller: caller, writer: joined.writer, reader: joined.reader, release: release}
-	opened.listener = poolOf(&conn{store: s, standby: toPrimary})
-	opened.lifetime, opened.leave = context.WithCancel(s.lifetime)
+	opened := s.newSession(s.lifetime, caller, *joined, release)
+	opened.owner = opened
 	return opened, nil
+}
+
+// Share returns a handle whose requests take turns on the session's connections, as those of one process do.
+func (s *session) Share() (driver.Session, error) {
+	handle := s.store.newSession(s.lifetime, newCaller(s.store.setup.Timeout), member{s.writer, s.reader}, func() {})
+	handle.owner = s
+	return handle, nil
+}
+
+func (s *store) newSession(within context.Context, caller *caller, pools member, release func()) *session {
+	opened := &session{store: s, caller: caller, writer: pools.writer, reader: pools.reader, release: release}
+	opened.listener = poolOf(&conn{store: s, standby: toPrimary})
+	opened.lifetime, opened.leave = context.WithCancel(within)
+	return opened
 }
 
 func (s *store) openMember(ctx context.Context, caller *caller, index int) (*member, error) {
