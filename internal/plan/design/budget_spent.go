@@ -9,9 +9,10 @@ import (
 )
 
 const (
-	// longestGap is the most time between two runs that counts towards a budget. A longer gap is the
-	// pause before a resume.
-	longestGap = 10 * time.Second
+	// longestGap is the most time between two runs that counts in full. It covers the start and the warm-up of
+	// their clusters. A longer gap is the pause before a resume, and counts as usualGap.
+	longestGap = 3 * time.Minute
+	usualGap   = 10 * time.Second
 	// budgetMargin allows for repeats that take longer than expected.
 	budgetMargin = 1.3
 )
@@ -29,7 +30,7 @@ func TimeSpent(runs []*record.Run) iter.Seq2[*record.Run, time.Duration] {
 			if i == 0 {
 				until = r.StartedAt
 			} else if r.StartedAt.Sub(until) > longestGap {
-				until = r.StartedAt.Add(-longestGap)
+				until = r.StartedAt.Add(-usualGap)
 			}
 			took := max(r.EndedAt.Sub(until), 0) // the runs of a paired round overlap
 			until = until.Add(took)
@@ -67,7 +68,7 @@ func RepeatTime(runs []*record.Run, size int) time.Duration {
 		}
 	}
 	if len(took) == 1 { // the time between two repeats has not been measured
-		took[slowest] += longestGap
+		took[slowest] += usualGap
 	}
 	measured := max(count[slowest], 1)
 	return took[slowest] * time.Duration(max(size, measured)) / time.Duration(measured)

@@ -16,12 +16,13 @@ func TestRepeatTime(t *testing.T) {
 		size    int
 		seconds float64
 	}{
-		"no runs":              {nil, 2, 0},
-		"only interrupted":     {[]*record.Run{{State: record.Interrupted}}, 2, 0},
-		"one paired round":     {[]*record.Run{run(0, 0, 50), run(0, 1, 50)}, 2, 60},
-		"a larger next repeat": {[]*record.Run{run(0, 0, 50), run(0, 1, 50)}, 4, 120},
-		"the slowest repeat":   {[]*record.Run{run(0, 0, 20), run(1, 22, 60), run(2, 62, 80)}, 1, 40},
-		"a resume":             {[]*record.Run{run(0, 0, 20), run(1, 9000, 9020)}, 1, 30},
+		"no runs":               {nil, 2, 0},
+		"only interrupted":      {[]*record.Run{{State: record.Interrupted}}, 2, 0},
+		"one paired round":      {[]*record.Run{run(0, 0, 50), run(0, 1, 50)}, 2, 60},
+		"a larger next repeat":  {[]*record.Run{run(0, 0, 50), run(0, 1, 50)}, 4, 120},
+		"the slowest repeat":    {[]*record.Run{run(0, 0, 20), run(1, 22, 60), run(2, 62, 80)}, 1, 40},
+		"a warm-up of clusters": {[]*record.Run{run(0, 0, 27), run(1, 82, 109)}, 1, 82},
+		"a resume":              {[]*record.Run{run(0, 0, 20), run(1, 9000, 9020)}, 1, 30},
 	} {
 		if got := RepeatTime(c.runs, c.size).Seconds(); got != c.seconds {
 			t.Errorf("%s: %v s, want %v", name, got, c.seconds)
