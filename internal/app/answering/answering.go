@@ -8,6 +8,7 @@ import (
 
 	"github.com/benchctl/benchctl/internal/analysis/results"
 	"github.com/benchctl/benchctl/internal/archive"
+	"github.com/benchctl/benchctl/internal/plan/nextcommand"
 	"github.com/benchctl/benchctl/internal/text/escape"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/document"
@@ -70,7 +71,7 @@ func (s Style) Comparison(ctx context.Context, a Answer) (document.Document, err
 // History completes the commands of a history's changes, and returns its printer.
 func (s Style) History(h *results.History) terminal.Terminal {
 	for _, c := range h.Changes {
-		c.AddFlags(format.If(c.ExtraMetric != "", " --metric "+c.ExtraMetric) + s.ArchiveFlag)
+		c.AddFlags(nextcommand.MetricFlag(c.ExtraMetric) + s.ArchiveFlag)
 	}
 	plot := "benchctl plot history" + format.If(h.Selection != "", " "+escape.Shell(h.Selection)) + s.ArchiveFlag
 	return terminal.Terminal{More: s.More, Plot: plot}
@@ -106,7 +107,7 @@ func (s Style) plotAdvice(q results.Query, r *results.Result) string {
 	}
 	l := r.Workloads[0]
 	kind, options := plot.Fitting(l)
-	picture := kind.Name + format.If(options.Over != "", " --over "+escape.Shell(options.Over))
+	picture := kind.Name + nextcommand.OverFlag(options.Over)
 	switch {
 	case len(l.Runs) == 1 && len(l.Faults) > 0 && l.Runs[0].PrunedAt.IsZero():
 		picture = "timeline"

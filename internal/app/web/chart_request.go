@@ -114,7 +114,7 @@ func (s *Server) draw(ctx context.Context, asked chartRequest, write func(chart.
 var labels = map[string]string{
 	"baseline":  "baseline",
 	"note":      "words of the note",
-	"notes":     "all details (--notes)",
+	"notes":     "all details",
 	"over":      "over",
 	"by":        "by",
 	"vs":        "against",

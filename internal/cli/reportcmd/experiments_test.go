@@ -23,7 +23,7 @@ func TestExperimentTableFitsTheTerminal(t *testing.T) {
 			t.Errorf("too wide: %s", line)
 		}
 	}
-	for _, fact := range []string{"10/90", "gate nightly", "3 more", "1 to 16 threads"} {
+	for _, fact := range []string{"10/90", "gate nightly", "a, b, c, d, e, f and g", "1 to 16 threads"} {
 		if !strings.Contains(strings.Join(strings.Fields(out.String()), " "), fact) {
 			t.Errorf("%q is missing:\n%s", fact, &out)
 		}

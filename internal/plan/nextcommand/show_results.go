@@ -1,6 +1,11 @@
 package nextcommand
 
-import "strconv"
+import (
+	"strconv"
+
+	"github.com/benchctl/benchctl/internal/text/escape"
+	"github.com/benchctl/benchctl/internal/text/format"
+)
 
 // LookClosely returns the command line that shows all tables and notes of an experiment.
 func LookClosely(experiment int64) string { return Look([]int64{experiment}) + " --notes" }
@@ -12,3 +17,9 @@ func Look(experiments []int64) string {
 	}
 	return "benchctl experiments"
 }
+
+// MetricFlag returns the flag that names a metric, after a space. It returns "" for no metric.
+func MetricFlag(metric string) string { return format.If(metric != "", " --metric "+metric) }
+
+// OverFlag is like [MetricFlag], for the axis of a sweep.
+func OverFlag(key string) string { return format.If(key != "", " --over "+escape.Shell(key)) }
