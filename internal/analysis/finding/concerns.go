@@ -78,7 +78,11 @@ func (w writer) stateUncovered() string {
 func (s *Summary) StateConcerns() string {
 	w := s.writer()
 	w.medians = true
-	text := w.stateConcerns(s.Concerns.Regressions)
+	var regressions []Regression // they qualify a lead, and so need one
+	if !s.Undecided() {
+		regressions = s.Concerns.Regressions
+	}
+	text := w.stateConcerns(regressions)
 	return format.If(text != "", text+".")
 }
 

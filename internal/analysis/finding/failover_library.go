@@ -198,6 +198,17 @@ func (f LeaderFailures) stateOutcome(silence bool, lines []FailoverLine, outcome
 	return "When " + those.StateFailure(silence) + ", " + who + " " + outcome + "."
 }
 
+// StateNeededRemedies names the stores whose default clients came back from a silence only with their library's remedy.
+func (f LeaderFailures) StateNeededRemedies() (text string) {
+	for _, s := range f.Stores {
+		r := s.Silence
+		if r != nil && r.Library != nil && r.Library.Back.AtLeast && r.Remedied != nil && !r.Remedied.Back.AtLeast {
+			text = join(" ", text, "The clients of "+s.label()+" need "+r.Library.RemedyName+".")
+		}
+	}
+	return text
+}
+
 // compareStuckClients gives the figures of both stores after a silence, if the clients of one of two are not back
 // although their store is. Otherwise it returns "".
 func (f LeaderFailures) compareStuckClients() string {

@@ -114,6 +114,8 @@ func (t Titles) withoutSoleLeader(setups []Setup) string {
 	})
 	others := t.stateOtherLeaders(setups, leaders...)
 	switch {
+	case open && t.stateLaggards(all) != "":
+		return t.withOwnConnections(t.stateLaggards(all))
 	case open && t.Sharing == nil:
 		return "No store has a clear lead"
 	case open:
@@ -127,6 +129,19 @@ func (t Titles) withoutSoleLeader(setups []Setup) string {
 		return t.withOwnConnections(leaders[0] + " leads in " + operations[0] + ", and " + leaders[1] + " in " + operations[1] + others)
 	}
 	return ""
+}
+
+// stateLaggards names the stores that are clearly behind in all results, which have no sole leader. It returns "" if there are none.
+func (t Titles) stateLaggards(results []SetupResult) string {
+	var names []string
+	for store, name := range t.Names {
+		isBehind := func(r Rival) bool { return r.Side == store && r.Ratio.Behind() }
+		if len(results) > 0 && every(results, func(r SetupResult) bool { return slices.ContainsFunc(r.Case.Rivals, isBehind) }) {
+			names = append(names, name)
+		}
+	}
+	verb := cmp.Or(format.If(len(names) == 1, " is"), " are")
+	return format.If(names != nil, List(names)+verb+" clearly behind")
 }
 
 // OfLatency returns some titles for the ranked percentile of the main setup, the best first.

@@ -76,7 +76,10 @@ func (a answeringArchive) Workloads(ctx context.Context) ([]record.Workload, err
 }
 
 func (c contest) compare(t *testing.T) *conclusion.Comparison {
-	const scale = 1000 // makes it unlikely that two rounded values are tied
+	scale := 1000.0 // makes it unlikely that two rounded values are tied
+	if metric.Of(c.Metric).Scope == metric.Fault {
+		scale *= 20 // a shorter pause is no outage
+	}
 	a, random := newLawArchive(t, metric.Of(c.Metric), ""), rand.New(rand.NewPCG(c.Seed, 0))
 	for repeat := range c.Repeats {
 		for store, slowdowns := range c.Slowdowns {
@@ -364,6 +367,9 @@ func supports(s *summary.Summary, title string) bool {
 			agrees = c.Outcome() == finding.Differs && sides[c.Leader] == leader[1]+leader[2]
 		case strings.Contains(title, "the same within"):
 			agrees = c.Outcome() == finding.Equivalent
+		case strings.HasSuffix(title, " clearly behind"):
+			named := func(r finding.Rival) bool { return r.Ratio.Behind() && strings.Contains(title, sides[r.Side]) }
+			agrees = c.Outcome() != finding.Differs && slices.ContainsFunc(c.Rivals, named)
 		case title == "No store has a clear lead":
 			agrees = c.Outcome() != finding.Differs
 		}

@@ -187,6 +187,10 @@ func (b *reviewBuilder) addColumn(p *reviewPart, name string, runs []*comparison
 	slices.Sort(versions)
 	versions = slices.Compact(versions)
 	column := scorecard.Column{Name: name, Store: runs[0].Store, Version: strings.Join(versions, " or ")}
+	undeployed := slices.Index(b.Columns, scorecard.Column{Name: name, Store: column.Store})
+	if undeployed >= 0 && len(b.runs[undeployed]) == 0 { // its failed runs did not get as far as a version
+		b.Columns[undeployed] = column
+	}
 	if !slices.Contains(b.Columns, column) {
 		b.Columns = append(b.Columns, column)
 		b.runs = append(b.runs, nil)

@@ -291,7 +291,7 @@ func (s questionRows) addFigures() {
 	parts := l.AnsweringOf(workload.Figure(m.Name))
 	if !m.Fault {
 		isPrimary := l.PrimaryFor(m)
-		parts = slices.DeleteFunc(m.Parts(l.Workload), func(p comparison.Part) bool { return !isPrimary(p) })
+		parts = slices.DeleteFunc(slices.Clone(m.Parts(l.Workload)), func(p comparison.Part) bool { return !isPrimary(p) })
 	}
 	s.addFigure(m, parts)
 }

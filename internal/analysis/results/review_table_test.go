@@ -19,6 +19,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/testing/comparisontest"
+	"github.com/benchctl/benchctl/workloads"
 )
 
 type testRun = comparisontest.Record
@@ -414,6 +415,18 @@ func TestAnUndeployedAttemptJoinsAColumnOfSeveralVersions(t *testing.T) {
 	expectRow(t, r, "result", "all runs failed")
 }
 
+func TestAStoreWhoseFirstAttemptsFailedHasOneColumn(t *testing.T) {
+	var runs comparisontest.ScoredRuns
+	runs.Add("first", "a", 100)
+	runs.Add("first", "b", 100, func(r *testRun) { r.State = record.Failed })
+	runs.Add("second", "a", 100)
+	runs.Add("second", "b", 100, func(r *testRun) { r.StoreVersion = "1" })
+	columns := tableOf(t, runs).Columns
+	if len(columns) != 2 || columns[1].Version != "1" {
+		t.Errorf("got the columns %+v", columns)
+	}
+}
+
 func TestTheFindingCountsTheQuestionsThatEachStoreLeads(t *testing.T) {
 	var runs comparisontest.ScoredRuns
 	for workload, throughput := range map[string]float64{"one": 300, "two": 300, "three": 30, "level": 100} {
@@ -450,5 +463,20 @@ func TestADoubtOfSeveralSourcesIsSaidOnce(t *testing.T) {
 	doubts := tableOf(t, runs).Doubts
 	if len(doubts) != 1 || !strings.Contains(doubts[0], "one (") || !strings.Contains(doubts[0], "two (") {
 		t.Errorf("got %q", doubts)
+	}
+}
+
+func TestLawTheTableLeavesTheResultsAsTheyAre(t *testing.T) {
+	definitions, err := workloads.All()
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, d := range definitions {
+		records := comparisontest.ShippedRecords(t, d, comparisontest.Shape{Stores: []string{"etcd", "zookeeper"}, Repeats: 1}, 1)
+		want := comparisontest.Workload(t, records).Parts
+		got := tableOf(t, records).Sources[0].Workload.Parts
+		if !slices.Equal(got, want) {
+			t.Errorf("%s: the table has turned %v into %v", d.Ref(), want, got)
+		}
 	}
 }

@@ -100,7 +100,11 @@ func describedTable(r *conclusion.Review, rows []scorecard.Row) chart.Figure {
 	subtitle := []string{condition.ReviewLoad(r), condition.StateFailoverOfReview(r)}
 	if r.Recommendation != "" {
 		f.Title = r.Recommended
-		subtitle = slices.Insert(subtitle, 0, r.Reason, format.If(isFinding && r.Topic != "", r.Finding))
+		var remedies string
+		for _, failures := range condition.ReviewFailures(r) {
+			remedies = cmp.Or(remedies, failures.StateNeededRemedies())
+		}
+		subtitle = slices.Insert(subtitle, 0, r.Reason, cmp.Or(remedies, format.If(isFinding && r.Topic != "", r.Finding)))
 	}
 	f.Subtitle = strings.Join(strings.Fields(strings.Join(subtitle, " ")), " ")
 	addDoubts(&f, r)
@@ -109,7 +113,8 @@ func describedTable(r *conclusion.Review, rows []scorecard.Row) chart.Figure {
 	return f
 }
 
-// addDoubts gives the red line to the invalid values, and the footer to the first of the other doubts.
+// addDoubts gives the red line to the invalid values, and the footer to the first of the other doubts. The rest
+// follow the notes, so the method has those that the footer cannot hold.
 func addDoubts(f *chart.Figure, r *conclusion.Review) {
 	var distrust []string
 	for _, source := range r.Sources {
@@ -134,9 +139,7 @@ func addDoubts(f *chart.Figure, r *conclusion.Review) {
 		return strings.Contains(strings.ToLower(note), strings.ToLower(finding.UnlikeValues))
 	}
 	f.Notes = append(f.Notes, format.If(slices.ContainsFunc(r.Notes, explains), finding.UnlikeValues))
-	if shown < len(doubts) {
-		f.Notes = append(f.Notes, "The report has "+format.Count(len(doubts)-shown, "more warning"))
-	}
+	f.Notes = append(f.Notes, doubts[shown:]...)
 	f.Notes = slices.DeleteFunc(f.Notes, func(text string) bool { return text == "" })
 }
 

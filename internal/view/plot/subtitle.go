@@ -10,6 +10,8 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/condition"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/model/hardware"
+	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/chart"
 	"github.com/benchctl/benchctl/internal/workload"
@@ -80,6 +82,17 @@ func joinSentences(texts ...string) (joined string) {
 	return joined
 }
 
+// stateThrottled names the stores whose CPU quota limited them, or returns "".
+func stateThrottled(l *conclusion.Workload) string {
+	var stores []string
+	for _, s := range l.Series {
+		if l.Summary.Limits[s.Name] == string(hardware.Quota) {
+			stores = appendOnce(stores, storename.Of(l.Runs).Name(s.Store))
+		}
+	}
+	return format.If(stores != nil, "The CPU quota limited "+finding.List(stores))
+}
+
 func (b *briefing) describe(f *chart.Figure, k Kind) {
 	drawn := b.source.withRunsDrawn(b.shown)
 	var facts []string
@@ -93,6 +106,7 @@ func (b *briefing) describe(f *chart.Figure, k Kind) {
 	method := []string{k.describeAverages(*f, drawn)}
 	i := slices.IndexFunc(b.leads, func(c finding.Case) bool { return hasInterval(c) && c.Outcome() == finding.Differs })
 	notes := slices.Clone(b.notes)
+	f.Subtitle = joinSentences(stateThrottled(b.shown), f.Subtitle)
 	if i >= 0 {
 		confidence := format.Confidence(b.leads[i].Rivals[0].Ratio.Confidence)
 		paired := slices.Index(notes, ratiosOfRuns)

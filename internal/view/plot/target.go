@@ -107,6 +107,8 @@ func remarkOn(c *sizing.Candidate, m sizing.CapacityMeasure) string {
 		return "misses"
 	case failsOnlyInFailover(c):
 		return "fails in a failover"
+	case len(c.Unusable) > 0:
+		return "no result"
 	}
-	return "fails otherwise"
+	return "fails another check"
 }

@@ -160,6 +160,13 @@ func checkClaim(f chart.Figure) (form string, _ error) {
 		if len(leaders) > 1 {
 			return "several leaders", nil
 		}
+	case strings.HasSuffix(claim, " clearly behind"):
+		for row, sides := range rows {
+			if row.metric == "" && strings.Contains(claim, bestSide(sides)) {
+				return "", fmt.Errorf("%+v has %v", row, sides)
+			}
+		}
+		return "no leader", nil
 	case claim == "no store has a clear lead":
 		for row, sides := range rows {
 			if len(sides) > 1 && leadOfBest(sides) > 1.1 {

@@ -23,16 +23,23 @@ func TestTitleStatesOnlyWhatTheVerdictsShow(t *testing.T) {
 			unequal[i].Durability = "memory"
 		}
 	}
+	third := only(at("10"), func(r testRecord) bool { return r.Store == "etcd" })
+	for i := range third {
+		third[i].Store = "consul"
+		third[i].Run += 1000
+		third[i].Throughput /= 3
+	}
 	for name, c := range map[string]struct {
 		records []testRecord
 		want    string
 	}{
-		"different":   {at("90"), "ZooKeeper leads by 2.00×"},
-		"unequal":     {unequal, "How do etcd and ZooKeeper compare in the read-write workload?"},
-		"equivalent":  {at("10"), "No store has a clear lead"},
-		"noisy":       {at("50"), "No store has a clear lead"},
-		"one repeat":  {only(at("90"), func(r testRecord) bool { return r.Repeat == 0 }), "How do etcd and ZooKeeper compare in the read-write workload?"},
-		"partly sure": {at("50", "90"), "ZooKeeper leads with reads 90"},
+		"a tie above a third": {append(at("10"), third...), "Consul is clearly behind"},
+		"different":           {at("90"), "ZooKeeper leads by 2.00×"},
+		"unequal":             {unequal, "How do etcd and ZooKeeper compare in the read-write workload?"},
+		"equivalent":          {at("10"), "No store has a clear lead"},
+		"noisy":               {at("50"), "No store has a clear lead"},
+		"one repeat":          {only(at("90"), func(r testRecord) bool { return r.Repeat == 0 }), "How do etcd and ZooKeeper compare in the read-write workload?"},
+		"partly sure":         {at("50", "90"), "ZooKeeper leads with reads 90"},
 	} {
 		for _, kind := range []string{"throughput", "answers"} {
 			got := figureOf(t, kind, c.records).Title
