@@ -77,8 +77,8 @@ func flawOfFault(m comparison.Metric, rows []*comparison.Row) finding.Flaw {
 }
 
 // decidingFlaw returns the flaw that withholds the lead between a baseline and a side, which differs from it by `effect`. A timeout or a missing
-// failover does so on either side, and a missing outage only on both. The other flaws do so only on the side that is ahead, because they can flatter a value but never
-// explain a loss away.
+// failover does so on either side, and a missing outage only on both. The other flaws do so only on the side that is ahead,
+// because they can flatter a value but never explain a loss away.
 func decidingFlaw(m comparison.Metric, baseline, side standing, effect float64) finding.Flaw {
 	switch {
 	case baseline.flaw == finding.Timeout, side.flaw == finding.Timeout:

@@ -80,7 +80,8 @@ func (s *Server) compareParts(r *http.Request, asked Question) ([]part, error) {
 	var choices []choice
 	if asked.Baseline == "" {
 		at := query(selected, asked.Options)
-		links = append(links, page.Link{Name: "HTML report", Address: address(reportPath, at)}, page.Link{Name: "JSON", Address: address("/files/comparison.json", at)})
+		links = append(links, page.Link{Name: "HTML report", Address: address(reportPath, at)})
+		links = append(links, page.Link{Name: "JSON", Address: address("/files/comparison.json", at)})
 		choices = choicesOf(view.result, asked)
 	}
 	return []part{{"choices", choices}, {"answer", view}, {"links", links}, {"command-line", s.Commands.Answer(asked)}}, nil

@@ -83,7 +83,8 @@ func choicesOfHistory(h *results.History, selected string, o plot.Options) []cho
 	}
 	o.Change = 0
 	for _, series := range h.Series {
-		link := chosenLink{Link: page.Link{Name: series.Workload, Address: address(historyPath, query(withTerm(selected, term("workload", series.Workload)), o))}}
+		own := withTerm(selected, term("workload", series.Workload))
+		link := chosenLink{Link: page.Link{Name: series.Workload, Address: address(historyPath, query(own, o))}}
 		if !slices.Contains(workloads.Links, link) {
 			workloads.Links = append(workloads.Links, link)
 		}

@@ -79,7 +79,8 @@ func (s *Server) review(ctx context.Context, c compared) (page.Page, error) {
 	o := c.options
 	d := &deck.Drawing{From: s.Archive, Program: s.Program, Selection: c.Selection, By: o.By, Versus: o.Versus, Margin: o.Margin, Metric: o.Metric}
 	again := Question{Command: "report", Selection: c.Selection, Options: plot.Options{Versus: o.Versus, Margin: o.Margin, Metric: o.Metric}, AsFiles: true}
-	p, err := deck.Page(ctx, s.Archive, c.Comparison, c.differences, deck.Asked{Versus: o.Versus, Archive: s.Archive.Path(), Command: s.Commands.Answer(again)}, d)
+	asked := deck.Asked{Versus: o.Versus, Archive: s.Archive.Path(), Command: s.Commands.Answer(again)}
+	p, err := deck.Page(ctx, s.Archive, c.Comparison, c.differences, asked, d)
 	p.Lead = strings.Join(append(c.missing, p.Lead), " ")
 	return p, err
 }

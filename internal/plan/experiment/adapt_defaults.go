@@ -78,7 +78,8 @@ func (s Spec) validCombinations() []Run {
 // hasRivals reports whether different servers run with the same workload, parameters, threads and nodes.
 func hasRivals(combinations []Run) bool {
 	side := func(r Run) string { return fmt.Sprintf("%q %q %q %q", r.Store, r.Options, r.Env, r.Endpoints) }
-	return slices.ContainsFunc(selection.Partition(combinations, Run.ComparisonKey), func(alike []Run) bool { return len(selection.Partition(alike, side)) > 1 })
+	hasSides := func(alike []Run) bool { return len(selection.Partition(alike, side)) > 1 }
+	return slices.ContainsFunc(selection.Partition(combinations, Run.ComparisonKey), hasSides)
 }
 
 // isPlainComparison reports whether the spec compares deployed stores, and leaves open how often.

@@ -105,7 +105,8 @@ func (s *deckSlide) footnotes() (remarks []remark) {
 	moved, notes, details := s.figure.Footnotes()
 	isUnlike := func(c comparison.Caveat) bool { return warning.KindOf(c.Warning).Prominence == warning.Unlike }
 	for i, text := range moved {
-		remarks = append(remarks, remark{row: notesRow, text: text, vital: i == 0 && s.experiment != 0 && slices.ContainsFunc(s.workloads[0].Caveats, isUnlike)})
+		vital := i == 0 && s.experiment != 0 && slices.ContainsFunc(s.workloads[0].Caveats, isUnlike)
+		remarks = append(remarks, remark{row: notesRow, text: text, vital: vital})
 	}
 	if s.experiment == 0 && s.name != decisionName { // the method has the conditions of the others
 		details = slices.Concat(s.figure.Conditions, details)

@@ -104,9 +104,10 @@ func addStability(f *chart.Figure, l *conclusion.Workload, phase string, axis *c
 	}
 	f.Tables = append(f.Tables, table)
 	during := format.If(len(l.Phases) > 1, ", phase "+phase)
-	f.Panels = append(f.Panels, chart.Panel{YLabel: "Requests per second" + during, Wide: true, X: axis, Y: LinearScale(metric.PerSecond), Marks: []chart.Mark{loaded, whole}})
+	scale := LinearScale(metric.PerSecond)
+	f.Panels = append(f.Panels, chart.Panel{YLabel: "Requests per second" + during, Wide: true, X: axis, Y: scale, Marks: []chart.Mark{loaded, whole}})
 	if failures > 0 {
-		f.Panels = append(f.Panels, chart.Panel{YLabel: "Failed requests per second" + during, X: axis, Y: LinearScale(metric.PerSecond), Marks: []chart.Mark{failed}})
+		f.Panels = append(f.Panels, chart.Panel{YLabel: "Failed requests per second" + during, X: axis, Y: scale, Marks: []chart.Mark{failed}})
 	}
 	return drains
 }
