@@ -57,7 +57,7 @@ phases:
     faults:
       - {do: compact, at: 10%}
 answers:
-  question: How long do requests take during a compaction?
-  chart: bars
+  question: How long does a compaction hold up requests?
+  chart: timeline
   figures: [p99, p50, max]
   phases: [compacting]

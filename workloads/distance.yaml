@@ -44,7 +44,7 @@ phases:
     mix: {get: $reads, set: rest}
     for: $duration
 answers:
-  question: How long do reads and writes take at this distance?
+  question: How long do reads and writes take between distant nodes?
   chart: bars
   figures: [p50, p99, throughput]
   phases: [load]

@@ -5,8 +5,8 @@ source: 'Schroeder, Wierman, Harchol-Balter, "Open Versus Closed: A Cautionary T
 description: |
   Measures latency under a load that arrives whether or not the store keeps up, like
   that of many independent users. Latency is measured from the intended start, which
-  avoids coordinated omission. Service time, measured from the actual start, is reported
-  too. Arrivals are a Poisson process; use enough threads that each is idle most of the time.
+  avoids coordinated omission. Arrivals are a Poisson process; use enough threads that
+  each is idle most of the time. `report --metric service-p99` omits the wait for a thread.
 params:
   rate:
     default: 1000

@@ -25,7 +25,7 @@ params:
     help: value size in bytes
   duration:
     default: 5s
-    help: how long the mix is measured with healthy disks, and then with the slow one
+    help: how long the mix is measured
   warmup:
     default: auto
     help: how long the mix runs before the measurement
@@ -44,15 +44,14 @@ phases:
     warmup: true
     mix: {get: $reads, set: rest}
     for: $warmup
-  - name: healthy
-    mix: {get: $reads, set: rest}
-    for: $duration
-  - name: slow
+  - name: load
     mix: {get: $reads, set: rest}
     for: $duration
     faults:
       - {do: slow-disk, by: $by, to: leader, at: 0s, for: $lasts}
 answers:
   question: Does a slow disk on the leader hold up the writes?
-  chart: bars
+  chart: sweep
+  over: by
+  values: [1ms, 100ms]
   figures: [throughput, p99]

@@ -48,6 +48,8 @@ type Fault struct {
 	// timeout rather than the store: see [OutageSettings.IsTimeout].
 	OutageIsTimeout   bool `json:"outage_is_timeout,omitempty"`
 	OfThreadIsTimeout bool `json:"thread_outage_is_timeout,omitempty"`
+
+	recoveredAtTimeout bool // Recovered is as long as the operation timeout
 }
 
 // LacksFailover reports whether the outage has no estimate because the store did not fail over. f may be nil.

@@ -87,6 +87,7 @@ func (f *Fault) addSettings(runs []*Run) {
 	sampled := slices.ContainsFunc(f.All, func(one record.Fault) bool { return !one.Probed() })
 	f.OutageIsTimeout = sampled && f.isTimeout(f.Outage, OutageOf, runs)
 	f.OfThreadIsTimeout = f.isTimeout(f.OfThread, ofThread, runs)
+	f.recoveredAtTimeout = f.isTimeout(f.Recovered, RecoveredOf, runs)
 }
 
 // isTimeout reports whether the median of some outages is a timeout, or lies between a timeout and another outage.
@@ -118,7 +119,7 @@ func middle[T any](all []T, value func(T) float64) []T {
 func (f *Fault) RecoveryIsTimeout() bool {
 	const together = 1.1
 	if len(f.All) > 0 && f.All[0].Held && f.OfThreadIsTimeout && f.Recovered.N > 0 {
-		return f.Recovered.Value > together*f.Outage.Value && f.Recovered.Value <= together*f.OfThread.Value
+		return f.recoveredAtTimeout && f.Recovered.Value > together*f.Outage.Value && f.Recovered.Value <= together*f.OfThread.Value
 	}
 	return f.OutageIsTimeout && f.Recovered.N > 0 && f.Recovered.Value <= together*f.Outage.Value
 }

@@ -40,7 +40,7 @@ var flawReasons = map[Flaw]string{
 	NotReplaced:  "a side did not fail over",
 	MostlyFailed: "a side's requests mostly failed",
 	ManyFailed:   "over 1 % failed on the faster side",
-	NoOutage:     "the fault did not stop the writes",
+	NoOutage:     "the fault never stopped all writes",
 }
 
 // Ratio says how many times worse a side is than another. A value of 2 means half the

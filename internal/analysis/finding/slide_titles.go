@@ -291,7 +291,7 @@ func (t Titles) FormatLead(r SetupResult) string {
 	case c.Incomparable:
 		return "not like for like"
 	case c.Outcome() == Inconclusive && next.Bounded():
-		return "no clear lead" // the names of the contenders would not fit
+		return cmp.Or(format.If(len(contenders) <= len(c.Rivals), "no clear lead among the best"), "no clear lead") // their names would not fit
 	case c.Outcome() == Differs && next.Known():
 		return contenders[0] + " " + next.Factor() + next.ShortInterval()
 	case len(contenders) <= len(c.Rivals):

@@ -41,6 +41,7 @@ type Summary struct {
 	Voters   bool     // some cluster has further members, which do not vote
 	Series   string   // the name of the series, if there is only one
 	Swept    string   // the value of a workload's sweep for which the claim holds, such as "with 10 threads"
+	Turns    []Turn   // the other values, if another store measured best there
 	Runs     int
 	// Verified counts the runs that passed a verification of all their values.
 	Verified int

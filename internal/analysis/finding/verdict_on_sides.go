@@ -5,6 +5,7 @@ import (
 
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
 // This file states the verdict with which the answer about several sides begins.
@@ -51,7 +52,22 @@ func (s *Summary) Verdict() string {
 		qualified.Concerns.Regressions = nil
 	}
 	w := qualified.writer().withoutIntervals()
-	return s.noteMemory(w.qualifyHeadline(w.stateVerdict(main))) + "."
+	return s.noteMemory(w.qualifyHeadline(w.stateVerdict(main))) + "." + s.stateTurns()
+}
+
+// Turn is a value of a sweep at which a store measured best, although it does not at the default value.
+type Turn struct{ Store, At string }
+
+// stateTurns returns a sentence for each store that has turns, after a space.
+func (s *Summary) stateTurns() (text string) {
+	for _, turns := range selection.Partition(s.Turns, func(t Turn) string { return t.Store }) {
+		var values []string
+		for _, t := range turns {
+			values = append(values, t.At)
+		}
+		text += " But in single runs, " + s.StoreNames.Name(turns[0].Store) + " is ahead " + List(values) + "."
+	}
+	return text
 }
 
 // stateMeasuredLead returns the lead as measured if all cases are undecided and have one order, and otherwise "".

@@ -49,7 +49,7 @@ func (s questionRows) addDoubts() {
 		}
 	}
 	if p.Workload.Unfinished != nil {
-		p.doubts = append(p.doubts, fmt.Sprintf("The results are provisional, because experiment %d is unfinished.", p.Experiment))
+		p.doubts = append(p.doubts, fmt.Sprintf("The results of %s are provisional, because experiment %d is unfinished.", p.Name, p.Experiment))
 	}
 	attempts := verdict.CountAttempts(p.of.own.Comparison.Comparison, 0)
 	attempts.Violated = 0

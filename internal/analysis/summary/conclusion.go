@@ -74,10 +74,12 @@ func (s *Summary) claimRanking(l *comparison.Workload, found *finding.Summary) {
 		stated = setups.MainSetup().Cases()
 		s.RepeatsNeeded = setups.RepeatsNeeded()
 		found.Swept = nameSwept(l, slices.DeleteFunc(slices.Clone(s.Setups), func(r Ranking) bool { return !r.Main }))
+		found.Turns = trendTurns(l, s.Setups)
 	} else {
 		all = PlainCases(withoutTrend(l, s.Ranking))
 		stated = PlainCases(withoutTrend(l, s.statedCases(l)))
 		found.Swept = nameSwept(l, withoutTrend(l, s.Ranking))
+		found.Turns = trendTurns(l, s.Ranking)
 		found.Opposed = finding.Opposed(stated)
 		s.RepeatsNeeded = finding.RepeatsNeeded(all)
 		claim := s.ranked(l, stated)

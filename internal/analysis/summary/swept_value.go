@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/workload"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
@@ -46,4 +47,20 @@ func nameSwept(l *comparison.Workload, claimed []Ranking) string {
 		return ""
 	}
 	return "with " + selection.Name([]string{key}, values)
+}
+
+// trendTurns returns the values of a sweep at which another store measured best than at the default value.
+func trendTurns(l *comparison.Workload, all []Ranking) (turns []finding.Turn) {
+	var deciding []string
+	for _, r := range withoutTrend(l, all) {
+		deciding = append(deciding, r.firstRun().Store)
+	}
+	for _, r := range all {
+		turn := finding.Turn{Store: r.firstRun().Store, At: nameSwept(l, []Ranking{r})}
+		isRanked := r.Entries[0].Rank == 1 && len(r.Entries) > 1 && r.Entries[1].Ratio != nil && !r.Entries[1].Ratio.IsEven()
+		if isRanked && turn.At != "" && !slices.Contains(deciding, turn.Store) && !slices.Contains(turns, turn) {
+			turns = append(turns, turn)
+		}
+	}
+	return turns
 }

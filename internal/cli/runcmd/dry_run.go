@@ -19,6 +19,7 @@ import (
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/tables"
 	"github.com/benchctl/benchctl/internal/view/terminal"
+	"github.com/benchctl/benchctl/internal/workload"
 )
 
 // dryRun checks what it can without executing a job, and prints the job's plan.
@@ -190,6 +191,10 @@ func omittedPhases(runs []experiment.Run) (lines []string) {
 // faults are too close to each other or to the start or end of the phase.
 func crowdedPhases(runs []experiment.Run) (phases []string) {
 	for _, run := range runs {
+		answers := run.Definition.Answers()
+		if answers.Question != "" && !answers.Has(workload.FigureRecovery) && run.Params[workload.ParamFaults] == "" {
+			continue // it asks about something else
+		}
 		for _, phase := range run.Load.Phases {
 			crowded := len(phase.Faults) > 0 && phase.UntilRecovered == 0 && !faultsAreSpaced(phase)
 			early := phase.HoldsFault() && phase.Faults[0].At < recovery.Before // the phase leaves time after it

@@ -53,7 +53,7 @@ func NewFaultCourse(phase record.Phase, faults []record.Fault, acks []time.Durat
 		gap := longestGap(f.Injected, acks[before(f.Injected):before(until)], until)
 		outage := Stretch{max(gap.To-f.Recovery.Outage, gap.From), gap.To} // earlier, no write may have been due
 		if f.Probed() && gap.From < f.Injected+f.Recovery.Outage {
-			outage = Stretch{f.Injected, f.Injected + f.Recovery.Outage}
+			outage = Stretch{gap.From, gap.From + f.Recovery.Outage}
 			c.Waited = c.Waited || gap.To-outage.To > 2*c.Width
 		}
 		c.Outages = append(c.Outages, Stretch{outage.From - zero, outage.To - zero})

@@ -50,7 +50,7 @@ func (s Spec) withTrend() Spec {
 }
 
 // asksOnlyWorkloadsQuestion reports whether the workload lists values for an axis that the spec leaves unset, and
-// whether the spec has no other purpose: no list but the stores, and no target, fault, profile or existing cluster.
+// whether the spec has no other purpose: no list but the stores, and no target, added fault, profile or existing cluster.
 func (s Spec) asksOnlyWorkloadsQuestion() bool {
 	if kind := s.Kind(); kind != design.PlainKind && kind != design.HeadlineKind {
 		return false
@@ -61,7 +61,7 @@ func (s Spec) asksOnlyWorkloadsQuestion() bool {
 	s.markDefaultSizes()
 	s.SetNodes([]int{usualNodes})
 	runs := s.validCombinations()
-	if len(runs) == 0 || len(runs) > len(s.Stores) || runs[0].hasOwnGoal() || runs[0].HasFaults() {
+	if len(runs) == 0 || len(runs) > len(s.Stores) || runs[0].hasOwnGoal() || runs[0].Params[workload.ParamFaults] != "" {
 		return false
 	}
 	answers := runs[0].Definition.Answers()

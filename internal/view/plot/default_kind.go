@@ -50,6 +50,8 @@ func declared(l *conclusion.Workload) (kind Kind, over string) {
 	switch form := l.Answers.Chart; {
 	case form == workload.ChartSweep && selection.Differs(l.Runs, declaredAxis(l)) && hardwareOf(l) == nil:
 		name, over = "sweep", declaredAxis(l)
+	case form == workload.ChartBars && l.Answers.Question != "" && hardwareOf(l) != nil: // bars would show only one emulated latency
+		name = "hardware"
 	case form == workload.ChartTimeline && len(l.Faults) > 0:
 		name = "failover"
 	case form == workload.ChartTimeline && !slices.ContainsFunc(l.Runs, isPruned):

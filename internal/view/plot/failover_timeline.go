@@ -107,7 +107,7 @@ func (b *briefing) stateImpact(s *comparison.Series, phase string, figures []wor
 			switch name := metric.Of(of).Label; {
 			case part.Phase != phase || e.N == 0:
 			case of == workload.FigureOutage && fault.HasNoOutage():
-				values = append(values, "no outage")
+				values = append(values, "no outage"+stateThreadWait(fault))
 			case of == workload.FigureOutage && fault.Repeated() && fault.Silent == 0:
 				values = append(values, "outages of up to "+formatNanoseconds(fault.Longest().Value))
 			case isFinite(e):
@@ -121,4 +121,10 @@ func (b *briefing) stateImpact(s *comparison.Series, phase string, figures []wor
 		}
 	}
 	return strings.Join(texts, "; ")
+}
+
+// stateThreadWait returns a clause if single threads waited long, although the others wrote.
+func stateThreadWait(f *comparison.Fault) string {
+	waited := f.OfThread.N > 0 && f.OfThread.Value >= float64(time.Second)
+	return format.If(waited, ", but a thread waited "+formatNanoseconds(f.OfThread.Value)+format.If(f.OfThreadIsTimeout, " ("+clientTimeout+")"))
 }

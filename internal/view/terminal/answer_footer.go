@@ -163,7 +163,7 @@ func (g *Grid) legends(tables []answer.Table) (legends []string) {
 			legend = "a fault that repeats within a run counts with its median"
 		case m.Name == threadOutage.Name && g.Sides != nil:
 			legend = "the thread outage is that of the thread that waited longest"
-		case f == workload.FigureRecovery && g.detailed:
+		case f == workload.FigureRecovery && (g.detailed || anyFault(g.Workload, func(f *comparison.Fault) bool { return f.NotBack > f.Silent })):
 			legend = finding.RecoveryLegend
 		case f == workload.FigureMax && g.Compared > len(g.Series):
 			legend = "the max is the largest of all runs"

@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/difference"
+	"github.com/benchctl/benchctl/internal/analysis/summary"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/testing/comparisontest"
@@ -211,6 +212,31 @@ func TestAThroughputIsShownIfAWarningSaysThatItFellBehind(t *testing.T) {
 		}))
 		if perSecond.MatchString(tables) != isShown {
 			t.Errorf("%v of the operations did not start:\n%s", unstarted, tables)
+		}
+	}
+}
+
+func TestAVerdictNamesTheValuesAtWhichAnotherStoreIsAhead(t *testing.T) {
+	t.Parallel()
+	for factor, want := range map[float64]bool{1: false, 10: true} {
+		d := shipped(t, "barrier")
+		records := comparisontest.ShippedRecords(t, d, comparisontest.Shape{Stores: []string{"etcd", "zookeeper"}, Repeats: 1}, 1)
+		for _, r := range slices.Clone(records) {
+			r.Run += 1000
+			r.Threads = 30
+			if r.Store == "zookeeper" {
+				r.Throughput *= factor
+			}
+			records = append(records, r)
+		}
+		l := comparisontest.Workload(t, records)
+		for _, r := range l.Runs {
+			r.ShowsTrend = r.Threads == 30
+		}
+		verdict := summary.Of(l.Workload).Findings.Verdict()
+		got := strings.Contains(verdict, "But in single runs, ZooKeeper is ahead with 30 threads.")
+		if got != want {
+			t.Errorf("with ZooKeeper's throughput times %v: %s", factor, verdict)
 		}
 	}
 }
