@@ -104,7 +104,7 @@ func describedTable(r *conclusion.Review, rows []scorecard.Row) chart.Figure {
 		for _, failures := range condition.ReviewFailures(r) {
 			remedies = cmp.Or(remedies, failures.StateNeededRemedies())
 		}
-		subtitle = slices.Insert(subtitle, 0, r.Reason, cmp.Or(remedies, format.If(isFinding && r.Topic != "", r.Finding)))
+		subtitle = slices.Insert(subtitle, 0, r.Reason, remedies, format.If(isFinding && r.Topic != "", r.Finding))
 	}
 	f.Subtitle = strings.Join(strings.Fields(strings.Join(subtitle, " ")), " ")
 	addDoubts(&f, r)
