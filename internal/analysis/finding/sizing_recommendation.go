@@ -28,10 +28,13 @@ func (s Sizing) Recommendation() string {
 // Recommended splits the [Sizing.Recommendation] into a title and a sentence. Both are empty if no cluster qualifies.
 func (s Sizing) Recommended() (title, reason string) {
 	chosen := s.recommendedClusters()
-	switch len(chosen) {
-	case 0:
+	oneSize := every(s.Candidates, func(c SizedCandidate) bool { return c.Nodes == s.Candidates[0].Nodes })
+	switch {
+	case len(chosen) == 0:
 		return "", ""
-	case 1:
+	case len(chosen) == 1 && oneSize:
+		return "Recommended: " + chosen[0], "Only it is known to meet " + s.nameTargets() + " and to survive a failed node."
+	case len(chosen) == 1:
 		return "Recommended: " + chosen[0], "It is " + s.reason(1) + "."
 	}
 	return "Recommended: " + strings.Join(chosen, " or "), "They are " + s.reason(len(chosen)) + "."
