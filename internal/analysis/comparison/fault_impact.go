@@ -60,6 +60,11 @@ func (f *Fault) HasNoOutage() bool {
 	return f != nil && f.Outage.N > 0 && f.Silent == 0 && !slices.ContainsFunc(f.All, metric.StoppedWrites)
 }
 
+// LeftThreadsWaiting reports whether a thread waited for over a second, and much longer than the outage lasted.
+func (f *Fault) LeftThreadsWaiting() bool {
+	return f.Outage.N > 0 && f.OfThread.N > 0 && f.OfThread.Value > max(2*f.Outage.Value, float64(time.Second))
+}
+
 // Repeated reports whether a run had this fault several times, so that its outage is their median. f may be nil.
 func (f *Fault) Repeated() bool { return f != nil && f.Faults > f.Runs }
 

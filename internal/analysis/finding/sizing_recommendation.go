@@ -26,14 +26,15 @@ func (s Sizing) Recommendation() string {
 }
 
 // Recommended splits the [Sizing.Recommendation] into a title and a sentence. Both are empty if no cluster qualifies.
+// The sentence is also empty if no other size was measured.
 func (s Sizing) Recommended() (title, reason string) {
 	chosen := s.recommendedClusters()
 	oneSize := every(s.Candidates, func(c SizedCandidate) bool { return c.Nodes == s.Candidates[0].Nodes })
 	switch {
 	case len(chosen) == 0:
 		return "", ""
-	case len(chosen) == 1 && oneSize:
-		return "Recommended: " + chosen[0], "Only it is known to meet " + s.nameTargets() + " and to survive a failed node."
+	case oneSize:
+		return "Recommended: " + strings.Join(chosen, " or "), ""
 	case len(chosen) == 1:
 		return "Recommended: " + chosen[0], "It is " + s.reason(1) + "."
 	}

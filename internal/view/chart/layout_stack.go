@@ -139,7 +139,7 @@ func (f Figure) rowSections(theme Theme, room vg.Point) (all []section) {
 	return all
 }
 
-// narrowRows lays out the rows that a figure has on its slide anew, and gives them the height that they need.
+// narrowRows lays out the rows that a figure has on its slide again, and gives them the height that they need.
 func (f Figure) narrowRows(theme Theme, width vg.Length) (all []section) {
 	content := f.slide()
 	if f.pageSize.X > 0 {

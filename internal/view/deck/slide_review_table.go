@@ -104,7 +104,8 @@ func describedTable(r *conclusion.Review, rows []scorecard.Row) chart.Figure {
 		for _, failures := range condition.ReviewFailures(r) {
 			remedies = cmp.Or(remedies, failures.StateNeededRemedies())
 		}
-		subtitle = slices.Insert(subtitle, 0, r.Reason, remedies, format.If(isFinding && r.Topic != "", r.Finding))
+		meets := format.If(isFinding && r.Topic != "", r.Finding)
+		subtitle = []string{r.Reason, meets, condition.StateFailoverOfReview(r), remedies, condition.ReviewLoad(r)}
 	}
 	f.Subtitle = strings.Join(strings.Fields(strings.Join(subtitle, " ")), " ")
 	addDoubts(&f, r)

@@ -56,7 +56,7 @@ func faultTimeline(b *briefing, f *chart.Figure) error {
 	if faults := b.l.ComparedFaults(); len(faults) == 1 {
 		f.XLabel = "seconds after " + describeFault(faults[0].Op)
 	}
-	f.Subtitle = "The lines show the writes per second, and each outage is shaded."
+	f.Subtitle = "The lines show the writes per second, and the longest gap after a fault is shaded."
 	if waiting != nil {
 		f.Subtitle += " After it, " + finding.List(waiting) + " accepted new writes while the load still waited for older requests."
 	}
@@ -112,6 +112,7 @@ func (b *briefing) stateImpact(s *comparison.Series, phase string, figures []wor
 				values = append(values, "outages of up to "+formatNanoseconds(fault.Longest().Value))
 			case isFinite(e):
 				values = append(values, joinWords(name+" of "+format.If(e.AtLeast, "at least ")+formatNanoseconds(e.Value), remark))
+				values[len(values)-1] += format.If(of == workload.FigureOutage && len(faults) == 1, stateThreadWait(fault))
 			default:
 				values = append(values, "the "+name+" did not end")
 			}
@@ -123,8 +124,8 @@ func (b *briefing) stateImpact(s *comparison.Series, phase string, figures []wor
 	return strings.Join(texts, "; ")
 }
 
-// stateThreadWait returns a clause if single threads waited long, although the others wrote.
+// stateThreadWait returns a clause if single threads waited long, although the store accepted writes.
 func stateThreadWait(f *comparison.Fault) string {
-	waited := f.OfThread.N > 0 && f.OfThread.Value >= float64(time.Second)
-	return format.If(waited, ", but a thread waited "+formatNanoseconds(f.OfThread.Value)+format.If(f.OfThreadIsTimeout, " ("+clientTimeout+")"))
+	text := ", but a thread waited " + formatNanoseconds(f.OfThread.Value) + format.If(f.OfThreadIsTimeout, " ("+clientTimeout+")")
+	return format.If(f.LeftThreadsWaiting(), text)
 }

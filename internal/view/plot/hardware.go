@@ -1,6 +1,7 @@
 package plot
 
 import (
+	"cmp"
 	"errors"
 	"slices"
 
@@ -51,6 +52,7 @@ func overHardware(b *briefing, f *chart.Figure) error {
 	main := b.withSetups(setups...)
 	b.choose(main, main)
 	b.claims = []string{b.OfHardware(setups)}
+	b.question = cmp.Or(format.If(b.o.Metric == "", b.l.Answers.Question), b.question)
 	for _, store := range selection.ValuesOf(main.Runs, "store") {
 		own := make([]*comparison.Series, len(setups))
 		for _, s := range main.Series {

@@ -28,7 +28,7 @@ var actionPhrases = map[load.Action]string{
 	load.Loss:          "packet loss at",
 	load.Bandwidth:     "throttling the links of",
 	load.MoveLeader:    "a leader transfer",
-	load.Compact:       "a compaction",
+	load.Compact:       "starting a compaction",
 	load.Defragment:    "defragmenting",
 	load.Snapshot:      "a snapshot of",
 	load.ReplaceMember: "replacing",

@@ -22,7 +22,8 @@ import (
 var fixedSentences = map[*warning.Kind]string{
 	warning.NotInterleaved:  "The sides were measured separately.",
 	warning.ShortPhase:      "Some phases ran for under 1 s.",
-	warning.RunsIncomplete:  "Some runs are incomplete.",
+	warning.RunsIncomplete:  "Runs that did not complete are left out.",
+	warning.FsyncSlower:     "In some runs, syncs took longer than on the emulated disk.",
 	warning.CleanupFailed:   "Some threads could not leave the queue of a lock.",
 	warning.OutageIsTimeout: "Some outages measure the operation timeout, not the store's recovery.",
 	warning.NoFailover:      "Some outages prove no failover, because the leader came back first.",

@@ -3,6 +3,7 @@ package terminal
 import (
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
@@ -225,11 +226,27 @@ func (b *Builder) finding(g *Grid) (sentences []string) {
 			sentences = append(sentences, st.Text)
 		}
 	}
+	sentences = append(sentences, without([]string{g.stateThreadWaits()}, equalTo(""))...)
 	rising := g.Concluded.Findings.Setups().StateRising()
 	if rising != "" && !g.statesFinding() { // it qualifies the values even without a leader
 		sentences = append(sentences, rising+".")
 	}
 	return append(sentences, (&summary.Summary{Experiments: judged}).OtherFindings()...)
+}
+
+// stateThreadWaits names the longest waits that the outages of a workload's question hide, or returns "".
+func (g *Grid) stateThreadWaits() string {
+	var waits []string
+	for _, s := range g.Series {
+		for _, f := range s.Faults {
+			wait := format.Duration(time.Duration(f.OfThread.Value)) + format.If(f.OfThreadIsTimeout, timeoutMark)
+			if f.LeftThreadsWaiting() && len(g.Series) <= len(g.Names) && len(s.Faults) == 1 {
+				waits = append(waits, wait+" on "+g.stores.Name(s.Store))
+			}
+		}
+	}
+	asked := g.Answers.Question != "" && g.AboutOutages() && g.gate == nil
+	return format.If(asked && waits != nil, "While the store accepted writes, a thread still waited for "+finding.List(waits)+".")
 }
 
 // tablesOverTime returns the tables that replace a workload's own. These need listed experiments, which have a

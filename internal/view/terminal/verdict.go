@@ -19,7 +19,7 @@ func findingsOf(v *verdict.Verdict) (groups []tables.Group) {
 		{Name: "Significantly worse, but possibly within the threshold:", Notes: v.Suspects},
 		{Name: "Significantly worse, but without a threshold:", Notes: tables.ShortList(v.Ungated)},
 		{Name: "Failed operations, which throughput and latency exclude:", Notes: tables.ShortList(v.Failures)},
-		{Name: "Targets that did not pass:", Notes: slices.DeleteFunc(slices.Clone(v.Missed), stated)},
+		{Name: "Targets that were missed, or could not be judged:", Notes: slices.DeleteFunc(slices.Clone(v.Missed), stated)},
 		{Name: "What changed on the servers (evidence, not proof):", Notes: v.Evidence},
 	}
 	if v.Status == verdict.Regression {
