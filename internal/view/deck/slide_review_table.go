@@ -133,6 +133,7 @@ func addDoubts(f *chart.Figure, r *conclusion.Review) {
 	shown := min(len(doubts), 1)
 	f.Notes = append(f.Notes, doubts[:shown]...)
 	for _, failures := range condition.ReviewFailures(r) {
+		f.Notes = append(f.Notes, failures.Remedies())
 		repeats := failures.Repeats()
 		f.Notes = append(f.Notes, format.If(repeats != "", failures.WithLoopback(format.Capitalize(repeats)+failures.LibraryRate())))
 	}
