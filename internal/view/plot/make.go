@@ -162,7 +162,7 @@ func (k Kind) makeOf(whole, l *conclusion.Workload, o Options) (chart.Figure, er
 // build builds the figure of all runs of a workload.
 func (k Kind) build(l *conclusion.Workload, o Options) (chart.Figure, error) {
 	k.noOutages = k.noOutages && o.Metric == "" && !workload.Figure(l.Primary().Name).OfFaults()
-	k.noOutages = k.noOutages || k.Name != "outage" && !outageIsTimeout(l) // only that kind shows the outages of threads
+	k.noOutages = k.noOutages || k.Name == "failover" && !outageIsTimeout(l) // it marks the waits of threads itself
 	if k.Name == "answers" && o.Brief && o.Metric == "" {
 		return k.buildOneSlide(l, o)
 	}
