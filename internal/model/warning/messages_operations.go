@@ -11,7 +11,7 @@ var (
 		Remedy: "Look for an election, a snapshot or a slow disk in the run's timeline and events.",
 	})
 	PhaseOverrun = define(Kind{
-		Code: "phase-overrun", Scope: phase, Severity: caution, Rank: "overrun_ns",
+		Code: "phase-overrun", Scope: phase, Severity: caution, Rank: "overrun_ns", Retired: true,
 		Prominence: Essential,
 		Template:   "the phase took {duration_ns} instead of {planned_ns}, because operations were slow to finish",
 		Meaning:    "A timed phase exceeded its planned duration by more than 25 % and by at least 1 s. Only runs before 0.15.0 have this warning.",

@@ -230,5 +230,5 @@ func describeSource(l *conclusion.Workload) string {
 
 // DescribePipelining explains the thread count of a workload whose threads share sessions, or returns "".
 func DescribePipelining(l *conclusion.Workload) string {
-	return format.If(l.Pipelining != "", "Requests are pipelined: "+l.Pipelining+". Threads count requests in flight, not sessions.")
+	return format.If(l.Pipelining != "", "Threads share sessions: "+l.Pipelining+".")
 }
