@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/difference"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/overtime"
+	"github.com/benchctl/benchctl/internal/analysis/setupdiff"
 	"github.com/benchctl/benchctl/internal/analysis/summary"
 	"github.com/benchctl/benchctl/internal/analysis/verdict"
 	"github.com/benchctl/benchctl/internal/model/metric"
@@ -226,12 +227,25 @@ func (b *Builder) finding(g *Grid) (sentences []string) {
 			sentences = append(sentences, st.Text)
 		}
 	}
-	sentences = append(sentences, without([]string{g.stateThreadWaits()}, equalTo(""))...)
+	sentences = append(sentences, without([]string{g.stateUnequalSizes(), g.stateThreadWaits()}, equalTo(""))...)
 	rising := g.Concluded.Findings.Setups().StateRising()
 	if rising != "" && !g.statesFinding() { // it qualifies the values even without a leader
 		sentences = append(sentences, rising+".")
 	}
 	return append(sentences, (&summary.Summary{Experiments: judged}).OtherFindings()...)
+}
+
+// stateUnequalSizes qualifies a verdict on stores whose clusters differ in size, or returns "".
+func (g *Grid) stateUnequalSizes() string {
+	i := slices.IndexFunc(g.differs, func(r setupdiff.Row) bool { return r.Key == "nodes" })
+	if i < 0 || !g.statesVerdict() || !slices.Equal(g.NamedBy, []string{"store"}) {
+		return ""
+	}
+	var sizes []string
+	for side, nodes := range g.differs[i].Values {
+		sizes = append(sizes, nodes+" for "+g.Names[side])
+	}
+	return "The numbers of nodes differ: " + finding.List(sizes) + "."
 }
 
 // stateThreadWaits names the longest waits that the outages of a workload's question hide, or returns "".

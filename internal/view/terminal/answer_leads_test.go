@@ -240,3 +240,20 @@ func TestAVerdictNamesTheValuesAtWhichAnotherStoreIsAhead(t *testing.T) {
 		}
 	}
 }
+
+func TestAVerdictSaysIfTheClustersDifferInSize(t *testing.T) {
+	t.Parallel()
+	for nodes, want := range map[int]bool{1: true, 3: false} {
+		c := twoStores(t, shipped(t, "put-get-mix"), func(r *comparisontest.Record) {
+			r.Nodes = 3
+			if r.Store == "zookeeper" {
+				r.Nodes = nodes
+			}
+		})
+		sentences := Terminal{}.NewBuilder(c, nil).build().Sections[0].Finding
+		got := slices.Contains(sentences, "The numbers of nodes differ: 3 for etcd and 1 for ZooKeeper.")
+		if got != want {
+			t.Errorf("with %d nodes of ZooKeeper: %q", nodes, sentences)
+		}
+	}
+}
