@@ -197,7 +197,7 @@ func (s *Scope) narrow(m metric.Metric) error {
 	switch {
 	case m.Scope == metric.Fault:
 		if needs = m.FaultPhases(); m.Actions == nil && slices.ContainsFunc(s.Clients, func(c Clients) bool { return len(c.Faults) > 0 }) {
-			needs += " and without `until-recovered`"
+			needs += " and without `until-recovered`; otherwise, use the metric outage"
 		}
 		s.Clients = slices.DeleteFunc(s.Clients, func(c Clients) bool { return !slices.ContainsFunc(c.Faults, m.AppliesTo) })
 	case m.Group == metric.Leases:
@@ -242,6 +242,10 @@ func (t Target) misplaced(name string, all []Clients, finest int) error {
 	}
 	slices.Sort(known)
 	known = slices.Compact(known)
-	return fmt.Errorf("there is no measured phase, group or operation %.40q%s; the workload has %s",
-		name, usererr.DidYouMean(name, known), strings.Join(known, ", "))
+	hint := usererr.DidYouMean(name, known)
+	_, err := sample.ParseOp(name)
+	if err == nil { // it is not misspelled, and a similar name is another operation
+		hint = ""
+	}
+	return fmt.Errorf("there is no measured phase, group or operation %.40q%s; the workload has %s", name, hint, strings.Join(known, ", "))
 }

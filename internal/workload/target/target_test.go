@@ -72,3 +72,16 @@ func TestTargetsAsPeopleTypeThem(t *testing.T) {
 		}
 	}
 }
+
+func TestAnotherOperationIsNoSpellingHint(t *testing.T) {
+	for text, want := range map[string]bool{"set:p99<1s": false, "gets:p99<1s": true} {
+		parsed, err := Parse(text)
+		if err != nil {
+			t.Fatal(err)
+		}
+		_, err = parsed.Resolve([]Clients{{Phase: "load", Ops: []string{"put", "get"}}})
+		if err == nil || strings.Contains(err.Error(), "did you mean get") != want {
+			t.Errorf("%s: %v", text, err)
+		}
+	}
+}
