@@ -54,7 +54,20 @@ func (t timed) isCause(e record.Event) bool {
 		return false // benchctl's own records
 	}
 	routine := subject == "session" || e.Kind == "node-started" || e.Kind == "node-ready"
-	return !routine || !slices.ContainsFunc(t.faults, func(f record.Fault) bool { return f.Injected <= e.At && (f.Undone == 0 || e.At <= f.Undone) })
+	return !routine || !slices.ContainsFunc(t.faults, func(f record.Fault) bool { return isDuring(f, e) })
+}
+
+// repeatsFault reports whether an event only confirms what a fault did to one of its nodes. A node may take a while
+// to do so, and would then seem to have been hit twice.
+func (t timed) repeatsFault(e record.Event) bool {
+	confirms := slices.Contains([]string{"node-killed", "node-stopped", "node-paused", "node-power-lost"}, e.Kind)
+	return confirms && slices.ContainsFunc(t.faults, func(f record.Fault) bool {
+		return participles[f.Action] != "" && slices.Contains(f.Nodes, e.Node) && isDuring(f, e)
+	})
+}
+
+func isDuring(f record.Fault, e record.Event) bool {
+	return f.Injected <= e.At && (f.Undone == 0 || e.At <= f.Undone)
 }
 
 // eventsOf returns the beginning of a fault and, if it was undone, its end.
@@ -79,7 +92,7 @@ func isAboutMetrics(e record.Event) bool {
 // loadEvents returns the events during the load, with nearly simultaneous ones grouped.
 func (t timed) loadEvents() [][]record.Event {
 	end := t.end()
-	during := slices.Clone(t.runTimeline.Events)
+	during := slices.DeleteFunc(slices.Clone(t.runTimeline.Events), t.repeatsFault)
 	for _, f := range t.faults {
 		during = append(during, eventsOf(f)...)
 	}

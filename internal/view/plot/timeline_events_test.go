@@ -29,3 +29,16 @@ func TestSimultaneousEventsAreMerged(t *testing.T) {
 		t.Errorf("said is %s, and %d more; want %s", got, more, want)
 	}
 }
+
+func TestAFaultAndItsNodesEventHaveOneMarker(t *testing.T) {
+	killed := func(at time.Duration, node string) record.Event {
+		return record.Event{At: at, Kind: "node-killed", Node: node}
+	}
+	events := []record.Event{killed(2500*time.Millisecond, "node-2"), killed(3*time.Second, "node-1"), killed(8*time.Second, "node-2")}
+	fault := record.Fault{Action: "kill", Nodes: []string{"node-2"}, Injected: 2 * time.Second, Undone: 5 * time.Second}
+	rules, said, _ := timed{runTimeline: &comparison.Course{Width: time.Second, Columns: 10, Events: events}, faults: []record.Fault{fault}}.events()
+	want := "[{2e+09 node-2 killed} {3e+09 node-1 killed} {5e+09 node-2 back} {8e+09 node-2 killed}]"
+	if got := fmt.Sprint(rules.X); got != want || len(said) != len(rules.X) {
+		t.Errorf("marked are %s, and said is %q; want %s", got, said, want)
+	}
+}
