@@ -62,8 +62,11 @@ func (f Figure) arranged(theme Theme, room vg.Point) arrangement {
 	base.measure()
 	legible, comfortable := vg.Length(legiblePlot), vg.Length(comfortablePlot)
 	if base.strips {
-		legible, comfortable = 48, 80
 		base.theme.Panel.Font.Size = theme.Label.Font.Size
+		legible, comfortable = 48, 80
+		if theme.Live && !theme.sized { // a page scrolls, so its strips need not fit a slide
+			legible, comfortable = comfortablePlot, comfortablePlot
+		}
 	}
 	var tried []arrangement
 	for _, columns := range f.columnCounts(room.X) {

@@ -1,6 +1,7 @@
 package chart
 
 import (
+	"cmp"
 	"image/color"
 	"math"
 	"slices"
@@ -18,6 +19,8 @@ type Curves struct {
 	Series  [][]Point
 	Stepped bool
 	Thin    bool
+	// Tooltips shows the points' values in an interactive chart. Set it if they are measured one by one.
+	Tooltips bool
 }
 
 func (c Curves) span() span {
@@ -69,8 +72,31 @@ func (c Curves) draw(a area) {
 			}
 		}
 		out.end()
+		if c.Tooltips && a.live() != nil {
+			for _, p := range extremes(c.Series[i]) {
+				a.value(a.locate(p), look, -1, p.said(a.of))
+			}
+		}
 	}
 	a.end()
+}
+
+// extremes returns the points that have a value. Of a long curve, it keeps the lowest and the highest of
+// each short stretch, so that a page stays small and every peak has its tooltip.
+func extremes(points []Point) (kept []Point) {
+	const mostStretches = 60
+	points = slices.DeleteFunc(slices.Clone(points), func(p Point) bool { return math.IsNaN(p.Y) || math.IsInf(p.Y, 0) })
+	if len(points) <= 2*mostStretches {
+		return points
+	}
+	byHeight := func(p, q Point) int { return cmp.Compare(p.Y, q.Y) }
+	for stretch := range slices.Chunk(points, (len(points)+mostStretches-1)/mostStretches) {
+		slices.SortStableFunc(stretch, byHeight)
+		pair := []Point{stretch[0], stretch[len(stretch)-1]}
+		slices.SortFunc(pair, func(p, q Point) int { return cmp.Compare(p.X, q.X) })
+		kept = append(kept, pair[:min(len(stretch), 2)]...)
+	}
+	return kept
 }
 
 // stretches returns the unbroken parts of a series' curve.

@@ -5,10 +5,13 @@ import (
 	"encoding/xml"
 	"errors"
 	"io"
+	"math"
 	"regexp"
 	"slices"
 	"strings"
 	"testing"
+
+	"gonum.org/v1/plot/vg"
 )
 
 // drawnLive renders a figure as an interactive SVG.
@@ -39,11 +42,12 @@ func TestInteractiveSVGTagsSeriesAndValues(t *testing.T) {
 		values []string
 		parts  []string // the series that have drawn elements
 	}{
-		"bars":   {Panel{YLabel: "ops/s", Groups: groups, Marks: []Mark{Bars{Estimates: values}}}, []string{"ops/s · etcd, 1 node · create: 10.0 [9.00, 11.0]", "ops/s · ZooKeeper &lt;b&gt;, 3 nodes · create: 20.0 [18.0, 22.0]", "ops/s · ZooKeeper &lt;b&gt;, 3 nodes · set: 30.0 [27.0, 33.0]"}, []string{"0", "1"}},
-		"lines":  {Panel{Title: "all", YLabel: "ops/s", X: axis, Marks: []Mark{Lines{Estimates: values}}}, []string{"all, ops/s · etcd, 1 node · 1: 10.0 [9.00, 11.0]", "all, ops/s · ZooKeeper &lt;b&gt;, 3 nodes · 1: 20.0 [18.0, 22.0]", "all, ops/s · ZooKeeper &lt;b&gt;, 3 nodes · 10: 30.0 [27.0, 33.0]"}, []string{"0", "1"}},
-		"points": {Panel{YLabel: "p99", X: &Axis{High: 50}, Marks: []Mark{Points{Series: points}}}, []string{"p99 · etcd, 1 node: 1 thread, 20.0 at 10.0", "p99 · ZooKeeper &lt;b&gt;, 3 nodes: 50.0 at 40.0"}, []string{"0", "1"}},
-		"curves": {Panel{X: &Axis{High: 50}, Marks: []Mark{Curves{Series: points}}}, nil, []string{"0", "1"}},
-		"boxes":  {Panel{YLabel: "p99", Groups: groups, Marks: []Mark{Boxes{Boxes: boxes}}}, []string{"p99 · etcd, 1 node · create: 3.00, IQR [2.00, 4.00], whiskers [1.00, 5.00]"}, []string{"0"}},
+		"bars":            {Panel{YLabel: "ops/s", Groups: groups, Marks: []Mark{Bars{Estimates: values}}}, []string{"ops/s · etcd, 1 node · create: 10.0 [9.00, 11.0]", "ops/s · ZooKeeper &lt;b&gt;, 3 nodes · create: 20.0 [18.0, 22.0]", "ops/s · ZooKeeper &lt;b&gt;, 3 nodes · set: 30.0 [27.0, 33.0]"}, []string{"0", "1"}},
+		"lines":           {Panel{Title: "all", YLabel: "ops/s", X: axis, Marks: []Mark{Lines{Estimates: values}}}, []string{"all, ops/s · etcd, 1 node · 1: 10.0 [9.00, 11.0]", "all, ops/s · ZooKeeper &lt;b&gt;, 3 nodes · 1: 20.0 [18.0, 22.0]", "all, ops/s · ZooKeeper &lt;b&gt;, 3 nodes · 10: 30.0 [27.0, 33.0]"}, []string{"0", "1"}},
+		"points":          {Panel{YLabel: "p99", X: &Axis{High: 50}, Marks: []Mark{Points{Series: points}}}, []string{"p99 · etcd, 1 node: 1 thread, 20.0 at 10.0", "p99 · ZooKeeper &lt;b&gt;, 3 nodes: 50.0 at 40.0"}, []string{"0", "1"}},
+		"curves":          {Panel{X: &Axis{High: 50}, Marks: []Mark{Curves{Series: points}}}, nil, []string{"0", "1"}},
+		"measured curves": {Panel{YLabel: "p99", X: &Axis{High: 50}, Marks: []Mark{Curves{Series: points, Tooltips: true}}}, []string{"p99 · etcd, 1 node: 1 thread, 20.0 at 10.0", "p99 · ZooKeeper &lt;b&gt;, 3 nodes: 50.0 at 40.0"}, []string{"0", "1"}},
+		"boxes":           {Panel{YLabel: "p99", Groups: groups, Marks: []Mark{Boxes{Boxes: boxes}}}, []string{"p99 · etcd, 1 node · create: 3.00, IQR [2.00, 4.00], whiskers [1.00, 5.00]"}, []string{"0"}},
 	} {
 		picture := drawnLive(t, Figure{Title: "T", Subtitle: "s", Series: series, Panels: []Panel{c.panel}}, Page)
 		if strings.Contains(picture, "style=") || strings.Contains(picture, "<metadata") {
@@ -96,5 +100,33 @@ func TestValuesTable(t *testing.T) {
 	want := []string{"create, ops/s|series; then by threads|1|10", "etcd|10.0 [9.00, 11.0]|–", "memory|–|2,000 [1,800, 2,200]", "p99|series|threads|p99", "etcd, a|5.00|2.00 ms", "own|from", "1 s"}
 	if strings.Join(got, "\n") != strings.Join(want, "\n") {
 		t.Errorf("\n%s\nwant\n%s", strings.Join(got, "\n"), strings.Join(want, "\n"))
+	}
+}
+
+func TestALongCurveKeepsTheTooltipsOfItsPeaks(t *testing.T) {
+	points := make([]Point, 3601)
+	for i := range points {
+		points[i] = Point{X: float64(i), Y: 10}
+	}
+	points[7].Y = 99
+	points[8].Y = math.NaN()
+	points[9].Y = 0
+	kept := extremes(points)
+	if len(kept) > 120 || kept[0] != points[7] || kept[1] != points[9] {
+		t.Errorf("%d points are kept, beginning with %v", len(kept), kept[:2])
+	}
+}
+
+func TestStripsHaveTheirHeightInAPage(t *testing.T) {
+	strip := Panel{YLabel: "p99", X: &Axis{High: 50}, Marks: []Mark{Curves{Series: [][]Point{{{X: 1, Y: 2}, {X: 9, Y: 5}}}}}}
+	f := Figure{Title: "T", Columns: 1, Series: []Series{{Words: []string{"etcd"}}}, Panels: slices.Repeat([]Panel{strip}, 4)}
+	for _, live := range []bool{false, true} {
+		theme := Slide.unzoomed(Slide.zoom)
+		theme.Live = live
+		a := f.arranged(theme, theme.body(f.frame(theme)))
+		height := a.plotAreas(vg.Rectangle{Max: a.size})[3].Size().Y
+		if (height >= comfortablePlot-1) != live {
+			t.Errorf("live is %t, and a strip is %v high", live, height)
+		}
 	}
 }

@@ -33,6 +33,16 @@ var fonts struct {
 	shaper    shaping.HarfbuzzShaper
 }
 
+// WriteFont writes the TrueType file of the bundled font, with which the text of a chart is measured.
+func WriteFont(w io.Writer, bold bool) error {
+	style := Slide.Label
+	if bold {
+		style = Slide.Title
+	}
+	_, err := font.DefaultCache.Lookup(style.Font, style.Font.Size).Face.WriteSourceTo(nil, w)
+	return err
+}
+
 // bundledHas reports whether the bundled font has a glyph for a character.
 func bundledHas(face font.Face, r rune) bool {
 	if r <= '~' {

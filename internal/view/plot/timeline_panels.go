@@ -69,8 +69,8 @@ func (s *strips) seriesOf(c curve) int {
 // finish returns the panels, with one axis and some marks in common.
 func (s *strips) finish(axis *chart.Axis, shared ...chart.Mark) (panels []chart.Panel) {
 	for i, p := range s.panels {
-		thick := chart.Curves{Series: make([][]chart.Point, len(s.series))}
-		thin := chart.Curves{Series: make([][]chart.Point, len(s.series)), Thin: true}
+		thick := chart.Curves{Series: make([][]chart.Point, len(s.series)), Tooltips: true}
+		thin := chart.Curves{Series: make([][]chart.Point, len(s.series)), Thin: true, Tooltips: true}
 		for _, c := range s.curves[i] {
 			if c.thin {
 				thin.Series[s.seriesOf(c)] = c.points
