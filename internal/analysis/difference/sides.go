@@ -110,6 +110,9 @@ func By(c *comparison.Comparison, keys []string, base string) ([]*Differences, e
 	if base != "" && !known[base] && !known[masked] {
 		return nil, fmt.Errorf("%w: no complete run has %s %s; available values: %s%s", ErrSides, by, masked, strings.Join(names, ", "), kills)
 	}
+	if base != "" && len(names) > 1 {
+		return nil, fmt.Errorf("%w: no workload has complete runs of both %s %s and another %s%s", ErrSides, by, masked, by, kills)
+	}
 	return nil, fmt.Errorf("%w: the complete runs of each workload have only one %s: %s%s", ErrSides, by, strings.Join(names, ", "), kills)
 }
 
