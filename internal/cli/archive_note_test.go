@@ -73,6 +73,23 @@ func TestAShortReportHasOnlyTheNewestNotes(t *testing.T) {
 	expectMentions(t, string(index), "remark-1", "remark-4")
 }
 
+func TestAReportOmitsTheNotesOfOmittedExperiments(t *testing.T) {
+	t.Parallel()
+	directory := t.TempDir()
+	file := filepath.Join(directory, "a.db")
+	for i, workload := range []string{"older", "newer"} {
+		csv := filepath.Join(directory, workload+".csv")
+		orFatal(t, os.WriteFile(csv, []byte("workload,store,op,throughput\n"+workload+",a,get,5\n"), 0o600))
+		archiveOutput(t, file, "import", csv)
+		archiveOutput(t, file, "archive", "note", fmt.Sprint(i+1), "remark-"+workload)
+	}
+	short := string(archiveOutput(t, file, "report"))
+	if !strings.Contains(short, "Not shown: older") || strings.Contains(short, "remark-older") || !strings.Contains(short, "remark-newer") {
+		t.Error(short)
+	}
+	expectMentions(t, string(archiveOutput(t, file, "report", "--notes")), "remark-older", "remark-newer")
+}
+
 func TestARejectedNoteChangesNothing(t *testing.T) {
 	t.Parallel()
 	file := filepath.Join(t.TempDir(), "a.db")

@@ -15,11 +15,12 @@ import (
 const leadingNotes = 3
 
 // NotedExperiments returns the newest experiments with a note that an answer uses, and the number of earlier ones.
-func NotedExperiments(c *conclusion.Comparison) (newest []int64, earlier int) {
+// An answer without a review does not use the `omitted` ones.
+func NotedExperiments(c *conclusion.Comparison, omitted ...int64) (newest []int64, earlier int) {
 	if len(c.ExperimentNotes) == 0 {
 		return nil, 0
 	}
-	used := c.Experiments()
+	used := slices.DeleteFunc(c.Experiments(), func(id int64) bool { return slices.Contains(omitted, id) })
 	if c.Review != nil {
 		used = slices.Sorted(slices.Values(c.Review.Experiments))
 	} else if len(c.SelectedOf()) == 1 { // it may have no complete run

@@ -33,6 +33,8 @@ type Builder struct {
 	scope    answer.Scope
 	targets  bool // the targets get their table
 	Rename   document.Renamer
+
+	omittedExperiments []int64 // known once the answer is built
 }
 
 // NewBuilder prepares the answer about a comparison. `asked` has the sides that the user asked to compare, and may be nil.
@@ -75,6 +77,7 @@ func (b *Builder) build() (a answer.Answer) {
 	a.Appendix = b.Rename.Document(b.appendix(grids))
 	a.Omitted = b.omitted(grids)
 	a.Next = b.nextSteps(grids)
+	b.omittedExperiments = b.experimentsBeyond(grids)
 	return a
 }
 
@@ -130,7 +133,7 @@ func (b *Builder) Section(g *Grid) (s answer.Section) {
 	shown := g.shownRuns()
 	s.Heading = condition.Heading(shown)
 	s.Sides, s.Differs = g.differingSettings()
-	unlike := g.addWarnings(&s, shown, b.More)
+	unlike := g.addWarnings(&s, shown, b.askForMore())
 	s.Tables = g.tables(b.namedMetrics())
 	s.Alerts = append(s.Alerts, g.stateUnlike(unlike)...)
 	s.Warnings = without(s.Warnings, g.explainsNoCell)
@@ -157,7 +160,7 @@ func (b *Builder) Section(g *Grid) (s answer.Section) {
 		s = answer.Section{Alerts: s.Alerts, Warnings: s.Warnings, Further: s.Further, Headline: s.Headline}
 		s.Heading = format.If(len(b.Workloads) > 1, g.Ref())
 		s.Appendix = b.Rename.Document(changesDocument(b.Comparison, overTime))
-		s.Footer = Paragraph(g.describeChecks(), "add "+b.More+" to compare the single runs too")
+		s.Footer = Paragraph(g.describeChecks(), b.askForMore()+" to compare the single runs too")
 	}
 	renameNote := func(n answer.Note) answer.Note {
 		n.Text = b.Rename.Note(n.Text)

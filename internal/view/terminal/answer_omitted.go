@@ -83,6 +83,23 @@ func (b *Builder) omitted(grids []*Grid) (sentences []string) {
 	return append(sentences, finding.OmittedSearches(b.OmittedSearches)...)
 }
 
+// experimentsBeyond returns the selected experiments of which the answer shows no run.
+func (b *Builder) experimentsBeyond(grids []*Grid) []int64 {
+	var used []*comparison.Run
+	for _, g := range grids {
+		used = append(used, g.Runs...)
+		if len(b.tablesOverTime(g.Whole)) > 0 {
+			used = append(used, g.omittedRuns()...)
+		}
+	}
+	for _, l := range b.selected.Workloads {
+		if l.SearchVerdict() != nil && !slices.Contains(b.scope.Hidden, l.Ref()) {
+			used = append(used, l.Runs...)
+		}
+	}
+	return without(b.selected.Experiments(), among(comparison.ExperimentsOf(used)))
+}
+
 func among[T comparable](all []T) func(T) bool {
 	return func(one T) bool { return slices.Contains(all, one) }
 }

@@ -109,7 +109,7 @@ func (g *Grid) caveats(shown []*comparison.Series) []comparison.Caveat {
 }
 
 // addWarnings adds the alerts, the warnings that explain a missing result and the main caveat. It names the other
-// warnings, which the option `more` shows, and returns those on sides that are not like for like.
+// warnings, which the advice `more` leads to, and returns those on sides that are not like for like.
 func (g *Grid) addWarnings(s *answer.Section, shown *conclusion.Workload, more string) (unlike []comparison.Caveat) {
 	notes := tables.MergeCaveats(g.caveats(shown.Series))
 	main := g.mainCaveat(notes)
@@ -144,7 +144,7 @@ func (g *Grid) addWarnings(s *answer.Section, shown *conclusion.Workload, more s
 	}
 	if len(further) > 0 {
 		count := format.Count(len(further), format.If(len(s.Warnings) > 0, "more ")+"warning")
-		s.Further = count + ": add " + more + " to see " + finding.List(slices.Compact(further))
+		s.Further = count + ": " + more + " to see " + finding.List(slices.Compact(further))
 	}
 	return unlike
 }

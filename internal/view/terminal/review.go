@@ -101,6 +101,6 @@ func (t Terminal) review(c *conclusion.Comparison) document.Block {
 		commands = append(commands, fmt.Sprintf("`benchctl report %d`", id))
 	}
 	others := len(r.LeftOut) > 0 || len(c.OverTime) > 0
-	details := "details: " + strings.Join(commands, ", ") + format.If(others, ", or add "+t.More+" for all experiments")
+	details := "details: " + strings.Join(commands, ", ") + format.If(others, ", or "+t.askForMore()+" for all experiments")
 	return append(doc, optional(answer.RankNextStep, document.Facts(details)))
 }

@@ -75,7 +75,7 @@ func (t Terminal) sizings(c *conclusion.Comparison, sized []SizedWorkload, rest 
 		v := l.Judged
 		own := searchSection(c, SizingHeading(c, l), v)
 		if t.More != "" && SizingHeading(c, l) == "" {
-			own = BriefSizing(v, "add "+t.More+" to see all steps, clients and conditions")
+			own = BriefSizing(v, t.askForMore()+" to see all steps, clients and conditions")
 		}
 		doc.Add(own, optional(answer.RankFurtherFindings, document.Sentences(OtherExperiments(l.Workload))))
 		if t.More == "" {

@@ -4,30 +4,33 @@ import (
 	"io"
 	"maps"
 	"slices"
+	"strings"
 
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/difference"
+	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/answer"
 	"github.com/benchctl/benchctl/internal/view/document"
 	"github.com/benchctl/benchctl/internal/view/tables"
 )
 
 // experimentNotes returns the leading notes, or all notes in the full output.
-func (t Terminal) experimentNotes(c *conclusion.Comparison) document.Block {
+func (t Terminal) experimentNotes(c *conclusion.Comparison, omitted []int64) document.Block {
 	if t.More == "" {
 		return tables.LiteralLines(tables.NoteLines(c, slices.Sorted(maps.Keys(c.ExperimentNotes))))
 	}
-	newest, earlier := tables.NotedExperiments(c)
+	newest, earlier := tables.NotedExperiments(c, omitted...)
 	lines := tables.NoteLines(c, newest)
 	if earlier > 0 {
-		lines = append(lines, "Add "+t.More+" for the notes on earlier experiments.")
+		lines = append(lines, format.Capitalize(t.askForMore())+" for the notes on earlier experiments.")
 	}
 	return tables.LiteralLines(lines)
 }
 
 // Terminal prints the answer about some runs: the verdict, a section for each workload, and what was omitted.
 type Terminal struct {
-	// More names the option that shows every workload, metric and warning. If it is empty, the answer has them all.
+	// More names the option, or a page's control in quotes, that shows every workload, metric and warning.
+	// If it is empty, the answer has them all.
 	More string
 	// Bars adds bars to the table of a sweep.
 	Bars bool
@@ -77,17 +80,27 @@ func (t Terminal) Document(c *conclusion.Comparison, asked []*difference.Differe
 	if reviewed {
 		doc.Add(t.review(c))
 	}
+	var omitted []int64
 	if !reviewed || t.detailed() || t.Metrics != "" {
 		b := t.NewBuilder(c, asked)
 		b.targets = withTargets
 		doc.Add(b.build().Document(), b.Rename.Document(tables.SincePrevious(c)))
+		omitted = b.omittedExperiments
 	}
-	return append(doc, t.shortenedNotice(), t.experimentNotes(c))
+	return append(doc, t.shortenedNotice(), t.experimentNotes(c, omitted))
+}
+
+// askForMore tells the reader to use [Terminal.More].
+func (t Terminal) askForMore() string {
+	if strings.HasPrefix(t.More, `"`) {
+		return "choose " + t.More
+	}
+	return "add " + t.More
 }
 
 // shortenedNotice tells the reader how to see what a page had no room for.
 func (t Terminal) shortenedNotice() document.Block {
-	return document.IfShortened{Block: document.Paragraph("Shortened to fit the screen: add " + t.More + ", or select fewer runs.")}
+	return document.IfShortened{Block: document.Paragraph("Shortened to fit the screen: " + t.askForMore() + ", or select fewer runs.")}
 }
 
 func optional(rank int, block document.Block) document.Block {
