@@ -64,6 +64,15 @@ func TestTheTimelineOfARunInABrowser(t *testing.T) {
 	}
 	shown := evaluated[[]string](ctx, t, `[...document.querySelectorAll("#timeline path[fill^='#']")]
 		.filter(e => e.closest("svg").checkVisibility()).map(e => e.getAttribute("d") + e.getAttribute("fill"))`)
+	heights := regexp.MustCompile(`[,V][-0-9.e]+`) // the page has taller panels
+	for _, areas := range [][]string{want, shown} {
+		for i := range areas {
+			areas[i] = heights.ReplaceAllString(areas[i], "")
+		}
+	}
+	if evaluated[int64](ctx, t, `document.querySelectorAll("#timeline circle[data-value]").length`) == 0 {
+		t.Error("the timeline has no tooltips")
+	}
 	if diff := cmp.Diff(want, shown); diff != "" || len(shown) < 2 {
 		t.Errorf("the screen shades %d areas, which must be those of the download:\n%s", len(shown), diff)
 	}
@@ -123,6 +132,9 @@ func TestRunServeSendsItsResultInABrowser(t *testing.T) {
 			expectToFit(ctx, t, "live-"+name)
 			expectMentions(t, evaluated[string](ctx, t, `document.querySelector(".said").innerText`), "Experiment 1 "+c.said)
 			expectMentions(t, evaluated[string](ctx, t, `document.querySelector(".ending").innerText`), c.shown)
+			if evaluated[bool](ctx, t, `!!document.querySelector("#live :is(canvas, .recent td.right)")`) {
+				t.Error("the page keeps a snapshot that lacks the end of the run")
+			}
 			expectAccessible(ctx, t)
 		})
 	}

@@ -96,10 +96,15 @@ func (s Style) Terminal(ctx context.Context, a Answer) (terminal.Terminal, error
 	return t, nil
 }
 
+// IsBeforeAndAfter reports whether a result compares one experiment with another, as `plot answers` draws them.
+func IsBeforeAndAfter(q results.Query, r *results.Result) bool {
+	return len(r.Experiments()) == 2 && len(r.Differences) == 1 && q.Other != nil && r.Differences[0].Sides[1].Blocks == 0
+}
+
 // plotAdvice returns the command that draws one experiment, or two that are compared, or else "".
 func (s Style) plotAdvice(q results.Query, r *results.Result) string {
-	ids := r.Experiments()
-	if len(ids) == 2 && len(r.Differences) == 1 && q.Other != nil && r.Differences[0].Sides[1].Blocks == 0 {
+	if IsBeforeAndAfter(q, r) {
+		ids := r.Experiments()
 		return fmt.Sprintf("benchctl plot answers %d,%d%s", ids[0], ids[1], s.ArchiveFlag)
 	}
 	if len(r.SelectedOf()) != 1 || len(r.Workloads) != 1 || len(r.Differences) > 0 {

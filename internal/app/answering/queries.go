@@ -1,13 +1,18 @@
 package answering
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"slices"
 	"strings"
 
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/difference"
 	"github.com/benchctl/benchctl/internal/analysis/results"
+	"github.com/benchctl/benchctl/internal/archive"
+	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/workload"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
@@ -62,4 +67,49 @@ func AbsentMetrics(all []*difference.Differences, names []string) (warnings []st
 		}
 	}
 	return warnings
+}
+
+// ShareWorkload reports whether all of some experiments have complete runs of one version of a workload.
+func ShareWorkload(ctx context.Context, from *archive.Archive, experiments []string) (bool, error) {
+	lacking := map[string][]string{} // the experiments that have not been seen, by workload
+	shared := false
+	err := from.Values(ctx, []string{"experiment", "state", "workload", "workload-version"}, func(_ int64, values []string) {
+		experiment, state := values[0], record.State(values[1])
+		if state != record.Complete || !slices.Contains(experiments, experiment) {
+			return
+		}
+		ref := values[2] + "@" + values[3]
+		if lacking[ref] == nil {
+			lacking[ref] = slices.Clone(experiments)
+		}
+		lacking[ref] = slices.DeleteFunc(lacking[ref], func(other string) bool { return other == experiment })
+		shared = shared || len(lacking[ref]) == 0
+	})
+	return shared, err
+}
+
+// UnmeasuredMetrics is like [AbsentMetrics] for a report.
+func UnmeasuredMetrics(r *results.Result, names []string) (warnings []string) {
+	for _, name := range names {
+		var lacking []string
+		for _, l := range r.Workloads {
+			if !hasValues(l.Workload, name) {
+				lacking = append(lacking, l.Ref())
+			}
+		}
+		if len(lacking) > 0 {
+			warnings = append(warnings, fmt.Sprintf("%s: %s is not shown, because each setup has at least one run without this metric", strings.Join(lacking, ", "), name))
+		}
+	}
+	return warnings
+}
+
+func hasValues(l *comparison.Workload, name string) bool {
+	m, _ := comparison.FindMetric(name) // the name has been parsed
+	for _, part := range m.Parts(l) {
+		if slices.ContainsFunc(l.Series, func(s *comparison.Series) bool { return s.Answer(workload.Figure(name), part).N > 0 }) {
+			return true
+		}
+	}
+	return false
 }

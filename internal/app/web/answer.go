@@ -41,6 +41,11 @@ type block struct {
 	Grouped    *document.GroupedTable
 }
 
+// answerStyle returns the style of an answer, which names the page's control for what it omits.
+func answerStyle(notes bool) answering.Style {
+	return answering.Style{More: format.If(!notes, `"`+labels["notes"]+`"`)}
+}
+
 // answer returns the answer of `compare` if the query has sides, and otherwise that of `report`.
 func (s *Server) answer(ctx context.Context, q results.Query, notes bool) (*answerView, error) {
 	hasSides := q.Other != nil || len(q.By) > 0
@@ -56,13 +61,15 @@ func (s *Server) answer(ctx context.Context, q results.Query, notes bool) (*answ
 		return nil, err
 	}
 	view := &answerView{result: a.Result}
-	view.Warnings = slices.Concat(describeUnmatched(a.Result.Missing), otherBuilds, answering.AbsentMetrics(a.Result.Differences, q.Criteria.Metrics))
-	style := s.Commands.AnswerStyle(notes)
+	style := answerStyle(notes)
 	style.Warn = func(text string) { view.Warnings = append(view.Warnings, text) }
 	build := style.Report
+	absent := answering.UnmeasuredMetrics(a.Result, q.Criteria.Metrics)
 	if hasSides {
 		build = style.Comparison
+		absent = answering.AbsentMetrics(a.Result.Differences, q.Criteria.Metrics)
 	}
+	view.Warnings = slices.Concat(describeUnmatched(a.Result.Missing), otherBuilds, absent)
 	doc, err := build(ctx, a)
 	view.add(document.Warnings(a.Choice.Missing...), doc)
 	if a.Result.Verdict != nil && a.Result.Review == nil && len(a.Result.SelectedOf()) == 1 {

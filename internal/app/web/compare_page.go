@@ -39,7 +39,7 @@ func (s *Server) redirectDifference(w http.ResponseWriter, r *http.Request) erro
 func (s *Server) compare(w http.ResponseWriter, r *http.Request) error {
 	o := options(r)
 	if r.Form.Has("experiment") {
-		return redirect(w, r, comparisonOf(r.Form["experiment"]))
+		return s.redirectTicked(w, r)
 	}
 	asked := Question{Command: "compare", Baseline: r.FormValue("baseline"), Selection: r.FormValue("select"), Notes: r.FormValue("notes") != ""}
 	if asked.Baseline+o.By == "" && o.Versus+o.Margin != "" { // they need sides, and the stores are the default
@@ -72,19 +72,29 @@ func (s *Server) compareParts(r *http.Request, asked Question) ([]part, error) {
 	if asked.Baseline != "" {
 		selected = "(" + asked.Baseline + ") OR (" + selected + ")"
 	}
+	at := query(selected, asked.Options)
 	links := []page.Link{
 		{Name: "Charts", Address: address("/charts", url.Values{"select": {selected}})},
 		{Name: "Run list", Address: to("/runs", selected)},
 		{Name: "CSV", Address: to("/files/runs.csv", selected)},
+		{Name: "HTML report", Address: address(reportPath, at)},
+		{Name: "JSON", Address: address("/files/comparison.json", at)},
 	}
-	var choices []choice
+	parts := []part{{"answer", view}, {"links", links}, {"command-line", s.Commands.Answer(asked)}}
 	if asked.Baseline == "" {
-		at := query(selected, asked.Options)
-		links = append(links, page.Link{Name: "HTML report", Address: address(reportPath, at)})
-		links = append(links, page.Link{Name: "JSON", Address: address("/files/comparison.json", at)})
-		choices = choicesOf(view.result, asked)
+		return slices.Insert(parts, 0, part{"choices", choicesOf(view.result, asked)}), nil
 	}
-	return []part{{"choices", choices}, {"answer", view}, {"links", links}, {"command-line", s.Commands.Answer(asked)}}, nil
+	if !answering.IsBeforeAndAfter(q, view.result) {
+		return parts, nil
+	}
+	drawn := &chartPage{}
+	expression, ids, err := s.findSelected(r, selected)
+	if err == nil {
+		o := optionsFor("answers", plot.Options{Margin: asked.Options.Margin})
+		err = drawn.explain(s.addChart(r.Context(), drawn, chartRequest{"answers", o, expression, ids}))
+	}
+	drawn.Links = nil
+	return append(parts, part{"lone-chart", drawn}), err
 }
 
 // sidesField returns the field that has the last word on the sides.

@@ -12,6 +12,7 @@ import (
 
 	"github.com/benchctl/benchctl/internal/analysis/results"
 	"github.com/benchctl/benchctl/internal/analysis/verdict"
+	"github.com/benchctl/benchctl/internal/app/answering"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/text/escape"
 )
@@ -38,7 +39,7 @@ type listedExperiment struct {
 // experiments lists the experiments that a search finds, with their findings, the newest first.
 func (s *Server) experiments(w http.ResponseWriter, r *http.Request) error {
 	if hasTwoTicks(r) {
-		return redirect(w, r, comparisonOf(r.Form["experiment"]))
+		return s.redirectTicked(w, r)
 	}
 	form := selectionForm{Action: "/experiments", Select: r.FormValue("select"), Button: "Search", Fields: fieldsOf(r, "note")}
 	parts, err := s.experimentsParts(r)
@@ -93,19 +94,22 @@ func hasTwoTicks(r *http.Request) bool {
 	return r.FormValue("compare") != "" && len(r.Form["experiment"]) > 1
 }
 
-// comparisonOf returns the address of `compare A B` for two experiments, and that of `compare A B C` for more. The
-// earliest is the baseline.
-func comparisonOf(ticked []string) string {
+// redirectTicked leads to `compare A B` for two experiments, and to `compare A B C` for more. The earliest is the
+// baseline. Experiments without a common workload have no sides, and get their report.
+func (s *Server) redirectTicked(w http.ResponseWriter, r *http.Request) error {
+	ticked := r.Form["experiment"]
 	slices.SortFunc(ticked, func(a, b string) int { return cmp.Or(len(a)-len(b), strings.Compare(a, b)) })
+	shared, err := answering.ShareWorkload(r.Context(), s.Archive, ticked)
 	at := url.Values{"select": {term("experiment", ticked...)}}
-	switch len(ticked) {
-	case 1:
-	case 2:
+	switch {
+	case err != nil:
+		return err
+	case shared && len(ticked) == 2:
 		at = url.Values{"baseline": {term("experiment", ticked[0])}, "select": {term("experiment", ticked[1])}}
-	default:
+	case shared && len(ticked) > 2:
 		at.Set("by", "experiment")
 	}
-	return address(comparePath, at)
+	return redirect(w, r, address(comparePath, at))
 }
 
 func (s *Server) describeExperiments(r *http.Request, ids []int64) (experimentList, error) {

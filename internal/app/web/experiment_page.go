@@ -49,6 +49,7 @@ func (s *Server) experiment(w http.ResponseWriter, r *http.Request) error {
 	top.Title = fmt.Sprintf("Experiment %d", id)
 	top.Lead = listed.Subject()
 	top.Experiment = &listed
+	top.Resume = s.resumeCommand(*listed.Listed)
 	if top.Answer != nil {
 		listed.Note = "" // the answer ends with it
 	}

@@ -38,7 +38,7 @@ func (s *Server) historyParts(r *http.Request) ([]part, error) {
 	asked := Question{Command: "history", Selection: expression.String(), Notes: r.FormValue("notes") != ""}
 	asked.Options = plot.Options{Margin: o.Margin, Metric: o.Metric}
 	view := &answerView{Warnings: describeUnmatched(h.Missing)}
-	view.add(s.Commands.AnswerStyle(asked.Notes).History(h).HistoryDocument(terminal.NewHistory(h.History), asked.Notes))
+	view.add(answerStyle(asked.Notes).History(h).HistoryDocument(terminal.NewHistory(h.History), asked.Notes))
 	drawn := &chartPage{}
 	err = drawn.explain(s.addChart(r.Context(), drawn, chartRequest{"history", o, expression, ids}))
 	if err != nil {
@@ -56,7 +56,7 @@ func (s *Server) historyParts(r *http.Request) ([]part, error) {
 	view.Blocks = view.Blocks[:len(view.Blocks)-len(rest)]
 	return []part{
 		{"answer", view},
-		{"history-chart", drawn},
+		{"lone-chart", drawn},
 		{"choices", choicesOfHistory(h, asked.Selection, o)},
 		{"answer-rest", rest},
 		{"command-line", s.Commands.Answer(asked)},

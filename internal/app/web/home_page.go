@@ -18,7 +18,10 @@ const (
 // run, so a page that cannot list all experiments does not wait for it.
 func (s *Server) firstPage(w http.ResponseWriter, r *http.Request) error {
 	if hasTwoTicks(r) {
-		return redirect(w, r, comparisonOf(r.Form["experiment"]))
+		return s.redirectTicked(w, r)
+	}
+	if r.FormValue("select") != "" { // the list of runs had this address
+		return redirect(w, r, address("/runs", r.URL.Query()))
 	}
 	all, err := s.Archive.NewestExperiments(r.Context())
 	if err != nil {

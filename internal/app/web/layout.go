@@ -15,6 +15,7 @@ import (
 
 	"github.com/benchctl/benchctl/internal/plan/nextcommand"
 	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/view/chart"
 	"github.com/benchctl/benchctl/internal/view/page"
 )
 
@@ -145,7 +146,7 @@ func timeAs(layout string, at time.Time) template.HTML {
 	return template.HTML(fmt.Sprintf(`<time datetime="%s">%s</time>`, at.UTC().Format(time.RFC3339), shown))
 }
 
-// static serves the style sheets, scripts and icon.
+// static serves the style sheets, scripts, fonts and icon.
 func (s *Server) static(w http.ResponseWriter, r *http.Request) {
 	name := r.PathValue("file")
 	switch name {
@@ -158,6 +159,10 @@ func (s *Server) static(w http.ResponseWriter, r *http.Request) {
 	case "charts.js":
 		w.Header().Set("Content-Type", "text/javascript; charset=utf-8")
 		_, _ = io.WriteString(w, page.Script)
+	case "sans.ttf", "sans-bold.ttf":
+		w.Header().Set("Content-Type", "font/ttf")
+		w.Header().Set("Cache-Control", "max-age=86400")
+		_ = chart.WriteFont(w, name == "sans-bold.ttf")
 	case "uPlot.esm.js":
 		http.ServeFileFS(w, r, static, "static/uplot/"+name)
 	default:

@@ -17,27 +17,28 @@ import (
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
-// imported returns an archive with the results of a CSV file.
-func imported(t *testing.T, csv string) string {
+// imported returns an archive with an experiment for each CSV file.
+func imported(t *testing.T, csvs ...string) string {
 	t.Helper()
-	none := func(string) (record.Workload, bool) { return record.Workload{}, false }
-	importer := exchange.NewImporter(none)
-	err := importer.Add("a.csv", strings.NewReader(csv), exchange.CSV, record.Origin{Kind: record.External, Source: "a.csv"})
-	if err != nil {
-		t.Fatal(err)
-	}
-	runs, _, err := importer.Runs()
-	if err != nil {
-		t.Fatal(err)
-	}
 	file := filepath.Join(t.TempDir(), "a.db")
 	into, err := archive.Open(t.Context(), file)
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer into.Close()
-	if _, err := into.Import(t.Context(), "benchctl import a.csv", runs); err != nil {
-		t.Fatal(err)
+	for _, csv := range csvs {
+		importer := exchange.NewImporter(func(string) (record.Workload, bool) { return record.Workload{}, false })
+		err := importer.Add("a.csv", strings.NewReader(csv), exchange.CSV, record.Origin{Kind: record.External, Source: "a.csv"})
+		if err != nil {
+			t.Fatal(err)
+		}
+		runs, _, err := importer.Runs()
+		if err != nil {
+			t.Fatal(err)
+		}
+		if _, err := into.Import(t.Context(), "benchctl import a.csv", runs); err != nil {
+			t.Fatal(err)
+		}
 	}
 	return file
 }

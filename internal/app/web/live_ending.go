@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/internal/app/answering"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/plan/nextcommand"
+	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/page"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
@@ -59,6 +60,7 @@ func (f *follower) lastActivity(ctx context.Context) (now activity, err error) {
 type ending struct {
 	*results.Listed
 	Answer        *answerView
+	Details       string // the address of the full answer
 	Failed        string // why there is no answer
 	Resume, Again string // command lines
 }
@@ -86,20 +88,24 @@ func (s *Server) ending(ctx context.Context, e results.Listed, again string) (vi
 	if e.State == string(record.Running) {
 		return v, nil
 	}
-	shown := ending{Listed: &e, Again: again}
+	shown := ending{Listed: &e, Details: v.Link.Address + "?notes=yes", Resume: s.resumeCommand(e), Again: again}
 	if e.Complete > 0 {
 		answer, err := s.report(ctx, e.ID)
 		shown.Answer = answer
 		if err != nil {
 			shown.Failed = errorText(err)
 		}
-	} else if known {
-		shown.Resume = nextcommand.Resume(e.ID, s.Archive.Path())
 	}
 	var html strings.Builder
 	err := execute(&html, "ending", shown)
 	v.Result = template.HTML(completeCommands(html.String(), s.Archive.Path()))
 	return v, err
+}
+
+// resumeCommand returns the command that resumes an experiment, unless it has an answer, which would say so.
+func (s *Server) resumeCommand(e results.Listed) string {
+	stopped := e.State == string(record.Interrupted) || e.State == string(record.Failed)
+	return format.If(stopped && e.Complete == 0, nextcommand.Resume(e.ID, s.Archive.Path()))
 }
 
 // report returns the answer of `report N`.

@@ -13,7 +13,6 @@ import (
 	"path/filepath"
 	"sync"
 
-	"github.com/benchctl/benchctl/internal/app/answering"
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/view/plot"
 )
@@ -26,8 +25,6 @@ type Commands interface {
 	Plot(kind, selection string, options plot.Options) string
 	Query(query string) string
 	Check(store string) string
-	// AnswerStyle returns the style of an answer on a page, with or without all notes.
-	AnswerStyle(notes bool) answering.Style
 }
 
 // Server serves the web UI.

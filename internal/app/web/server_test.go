@@ -14,11 +14,11 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/benchctl/benchctl/internal/app/answering"
+	"golang.org/x/image/font/sfnt"
+
 	"github.com/benchctl/benchctl/internal/app/web"
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
-	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/plot"
 )
 
@@ -28,9 +28,6 @@ type commands struct{}
 func (commands) Runs(selection string) string { return "runs " + selection }
 func (commands) Show(run int64) string        { return fmt.Sprint("show ", run) }
 func (commands) Answer(q web.Question) string { return fmt.Sprintf("%+v", q) }
-func (commands) AnswerStyle(notes bool) answering.Style {
-	return answering.Style{More: format.If(!notes, "--notes")}
-}
 func (commands) Plot(kind, selection string, _ plot.Options) string {
 	return "plot " + kind + selection
 }
@@ -297,5 +294,73 @@ func TestStreamsTellAProxyNotToBuffer(t *testing.T) {
 		if response.Header.Get("X-Accel-Buffering") != "no" {
 			t.Errorf("%s: %v", path, response.Header)
 		}
+	}
+}
+
+// severalWorkloads returns an archive whose experiments 1 and 2 have one workload, and 3 has another.
+func severalWorkloads(t *testing.T) http.Handler {
+	t.Helper()
+	const head = "workload,store,op,throughput\n"
+	file := imported(t, head+"w,a,get,50\nw,b,get,60\n", head+"w,a,get,20\nw,b,get,30\n", head+"v,c,set,7\n")
+	return shown(t, file, "")
+}
+
+func TestRedirects(t *testing.T) {
+	h := severalWorkloads(t)
+	for from, want := range map[string]string{
+		"/?select=store:a":                                "./runs?select=store:a",
+		"/compare?experiment=2&experiment=1":              "./compare?baseline=experiment:1&select=experiment:2",
+		"/?compare=yes&experiment=3&experiment=1":         "./compare?select=experiment:1,3",
+		"/compare?experiment=1&experiment=2&experiment=3": "./compare?select=experiment:1,2,3",
+	} {
+		to := get(h, "http://localhost"+from).Header().Get("Location")
+		got, _ := url.QueryUnescape(to)
+		if got != want || get(h, "http://localhost"+to[1:]).Code != http.StatusOK {
+			t.Errorf("%s leads to %s, want a page at %s", from, got, want)
+		}
+	}
+}
+
+func TestPartsOfComparisons(t *testing.T) {
+	h := severalWorkloads(t)
+	for _, c := range []struct{ path, has, lacks string }{
+		{"/compare?baseline=1&select=2", "/files/report.html?select=", "--notes"},
+		{"/compare?baseline=1&select=2", "/files/comparison.json?select=", "--notes"},
+		{"/compare?baseline=1&select=2", "<svg", "--notes"},
+		{"/compare?select=1&metric=cpu,throughput", "cpu is not shown", "throughput is not shown"},
+		{"/compare?select=1&metric=outage", "outage is not shown", "not compared"},
+		{"/compare?select=1&by=store&metric=cpu", "cpu is not compared", "cpu is not shown"},
+		{"/compare?by=store", "all details&#34;", "--notes"},
+		{"/compare?by=store&vs=c", "both store c and another store", "only one store"},
+	} {
+		body := get(h, "http://localhost"+c.path).Body.String()
+		if !strings.Contains(body, c.has) || strings.Contains(body, c.lacks) {
+			t.Errorf("%s must have %q, but not %q: %s", c.path, c.has, c.lacks, text(strings.NewReader(body)))
+		}
+	}
+}
+
+func TestAnExperimentWithoutResultsHasItsResumeCommand(t *testing.T) {
+	h := served(t, "")
+	for id, want := range map[string]bool{"1": false, "2": true, "4": true} { // complete, interrupted and failed
+		if got := strings.Contains(get(h, "http://localhost/experiments/"+id).Body.String(), "To resume, run:"); got != want {
+			t.Errorf("experiment %s has the command: %t, want %t", id, got, want)
+		}
+	}
+}
+
+func TestTheFontsOfChartsAreServed(t *testing.T) {
+	h := served(t, "")
+	fonts := map[string]bool{}
+	for _, name := range regexp.MustCompile(`url\((\S+\.ttf)\)`).FindAllStringSubmatch(get(h, "http://localhost/static/style.css").Body.String(), -1) {
+		file := get(h, "http://localhost/static/"+name[1]).Body
+		_, err := sfnt.Parse(file.Bytes())
+		if err != nil {
+			t.Errorf("%s: %v", name[1], err)
+		}
+		fonts[file.String()] = true
+	}
+	if len(fonts) != 2 {
+		t.Errorf("got %d fonts, want a regular and a bold one", len(fonts))
 	}
 }

@@ -30,6 +30,7 @@ type opening struct {
 	Deferred    bool   // a script loads the slides
 	Nothing     string // why there is no result
 	Failed      string
+	Resume      string            // a command line
 	Experiment  *listedExperiment // nil on the first page
 }
 

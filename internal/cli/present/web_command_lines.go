@@ -6,7 +6,6 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/benchctl/benchctl/internal/app/answering"
 	"github.com/benchctl/benchctl/internal/app/web"
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
 	"github.com/benchctl/benchctl/internal/plan/nextcommand"
@@ -47,10 +46,6 @@ func (c commands) Answer(q web.Question) string {
 		words = append(words, "-o", "review")
 	}
 	return c.line(words...)
-}
-
-func (c commands) AnswerStyle(notes bool) answering.Style {
-	return answering.Style{More: format.If(!notes, notesFlag)}
 }
 
 // valueFlags returns the flags that have a value.

@@ -116,6 +116,7 @@ SELECT is a selection, as in ` + "`benchctl runs`" + `. The default is all compl
 				return a.ExplainNoRuns(cmd.Context(), from, cmdenv.AsRequireError(err))
 			}
 			a.WarnOfUnmatched(cmd.Context(), from, r.Missing)
+			tables.WriteNotes(a.Stderr, "!", answering.UnmeasuredMetrics(r, names))
 			var choice results.Choice
 			if output != "" {
 				choice, err = lead(cmd.Context(), a, from, q, r, a.Stderr, layout)

@@ -52,11 +52,7 @@ export function follow(live) {
     Object.assign(link, { href: view.link.Address, textContent: view.link.Name, hidden: !view.link.Name });
     if (view.result !== shown.result) ending.innerHTML = view.result; // the server's templates have escaped it
     shown = view;
-    if (!view.run) { // keep the charts of the previous run
-      run = view.run;
-      return;
-    }
-    if (view.run !== run) {
+    if (view.run !== run) { // the last snapshot of a run lacks its end, so it must not stay
       charts.clear();
       run = view.run;
     }
@@ -70,12 +66,12 @@ export function follow(live) {
       }));
       return row;
     }));
-    events.replaceChildren(...view.events.map(({ name, at }) => {
+    events.replaceChildren(...(view.events ?? []).map(({ name, at }) => {
       const item = document.createElement("li");
       item.textContent = `${at.toFixed(3)} s: ${name}`;
       return item;
     }));
-    if (!view.errors.length) return;
+    if (!view.errors?.length) return;
     charts.draw(view, () => heat(view));
   };
 
