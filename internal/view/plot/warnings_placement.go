@@ -241,7 +241,6 @@ func (cl claim) concernOf(c comparison.Caveat, l *conclusion.Workload) concern {
 	kind := warning.Lookup(c.Code)
 	own, listed := concernByKind[kind]
 	affected := affectedSeries(cmp.Or(cl.drawn, l), c)
-	included := slices.Contains(cl.included, c.Code)
 	switch {
 	case invalidates(c, l):
 		return ofInvalid
@@ -253,15 +252,22 @@ func (cl claim) concernOf(c comparison.Caveat, l *conclusion.Workload) concern {
 		return ofNothing
 	case own == ofFailures && (affected == nil || cl.ofFaults):
 		return ofDoubt
-	case own == ofWarmUp && included && !slices.ContainsFunc(affected, func(s *comparison.Series) bool { return s.Runs == 1 }):
-		return ofNothing
 	case listed && affected != nil:
 		return own
+	case affected != nil && isInAnswer(c, l):
+		return ofDoubt
 	}
 	w := c.Warning
 	w.Severity = cl.severityOf(c)
+	included := slices.Contains(cl.included, c.Code)
 	if !listed && w.Severity != "" && !included && warning.Threatens(w, cl.lead) {
 		return ofDoubt
 	}
 	return ofNothing
+}
+
+// isInAnswer reports whether the terminal's short answer spells out a caveat.
+func isInAnswer(c comparison.Caveat, l *conclusion.Workload) bool {
+	isMain := l.Summary != nil && l.Summary.Caveat != nil && l.Summary.Caveat.Code == c.Code
+	return isMain || warning.KindOf(c.Warning).Prominence >= warning.Essential
 }
