@@ -148,14 +148,14 @@ func (l Lines) strokes(a area) (all []segment) {
 	return all
 }
 
-// endAlert returns the alert of a series' last point, if there are several lines. It follows the line's name, because
+// endAlert returns the alert of a series' last labelled point, if there are several lines. It follows the line's name, because
 // a label between the ends of other lines would be ambiguous.
 func (l Lines) endAlert(series int) string {
 	if len(l.Estimates) == 1 {
 		return ""
 	}
 	for place, e := range slices.Backward(l.Estimates[series]) {
-		if e.N > 0 && !math.IsNaN(e.Value) {
+		if e.N > 0 && !math.IsNaN(e.Value) && (len(l.Labelled) != 1 || place == l.Labelled[0]) {
 			return l.Alerts.at(series, place)
 		}
 	}
@@ -182,7 +182,7 @@ func (l Lines) drawLabels(a area) {
 				continue
 			}
 			written = ""
-			if j == last && l.endAlert(i) != "" || l.Labelled != nil && alert == l.endAlert(i) {
+			if alert == l.endAlert(i) && (j == last || l.Labelled != nil) {
 				continue
 			}
 			for _, side := range sides {

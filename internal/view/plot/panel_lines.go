@@ -25,6 +25,7 @@ type lines struct {
 	series []selection.Group[*comparison.Run]
 
 	variants variants
+	deciding []int // the position of the only value that decides, if the others merely show a trend
 }
 
 func linesOver(l *conclusion.Workload, key string) lines {
@@ -127,7 +128,24 @@ func (b *briefing) linesOver(f *chart.Figure, key string) lines {
 	for _, line := range over.placed(b.shown) {
 		b.align(line, compared)
 	}
+	deciding := slices.DeleteFunc(slices.Clone(b.shown.Runs), func(r *comparison.Run) bool { return r.ShowsTrend })
+	values := selection.ValuesOf(deciding, key)
+	if len(values) == 1 && len(over.values) > 1 && slices.Contains(over.values, values[0]) {
+		over.deciding = []int{slices.Index(over.values, values[0])}
+		b.claimMainSetup()
+	}
 	return over
+}
+
+// claimMainSetup adds the order of the stores in the main setup, for a chart that has no claim about all its setups.
+func (b *briefing) claimMainSetup() {
+	if len(b.Stores) < 2 {
+		return
+	}
+	scope := describeScope(b.shown, b.withSetups(b.MainSetup()), b.Sharing != nil)
+	b.claimsOfAll = append(b.claimsOfAll, limitTitles(b.Titles, scope, b.OfStores())...)
+	b.claimed = b.MainSetup().Cases()
+	b.ranksStores = true
 }
 
 // variesApartFrom reports whether a key must tell lines apart. A setting that merely follows the cluster size, such as
@@ -158,7 +176,8 @@ func (b *briefing) addLines(f *chart.Figure, over lines, of workload.Figure, pan
 		names[i] = cmp.Or(value, dimension.Unset(over.key, ""))
 	}
 	for _, values := range panels {
-		panel := b.linePanel(of, values, chart.Lines{Estimates: each(over, b.shown, values.of), Alerts: each(over, b.shown, values.alert)})
+		mark := chart.Lines{Estimates: each(over, b.shown, values.of), Alerts: each(over, b.shown, values.alert), Labelled: over.deciding}
+		panel := b.linePanel(of, values, mark)
 		panel.Groups = names
 		panel.X = axisOf(onScale(b.l, over.key, over.values), unitOf(b.l, over.key))
 		f.Panels = append(f.Panels, panel)
