@@ -48,8 +48,7 @@ func verdictFigure(l *conclusion.Workload, o Options) (chart.Figure, error) {
 	}
 	by := keys
 	if o.By == "" && o.Versus == "" {
-		by = nil // the same sides as in a report
-		criteria.FromLeader = true
+		by = nil // the same sides as in an answer
 	}
 	all, err := criteria.Split(&comparison.Comparison{Workloads: []*comparison.Workload{l.Workload}}, by, o.Versus)
 	if err != nil {
@@ -105,6 +104,11 @@ func verdictOfSides(l *conclusion.Workload, d *difference.Differences, o Options
 	showsAll := len(groups[0]) == len(shownCells(d, nil)[0])
 	if showsAll && groups[0][0].Primary && metric.Of(d.Primary).Aggregation == metric.Worst { // anomalies seldom have a ratio
 		claims = []string{decidedHeadline(s)}
+	}
+	ranked := shownCells(s.Differences, nil)
+	if claims == nil && showsAll && ranked != nil && s.Differences.Workload == d.Workload { // the summary compares with the leader, by factors that are not drawn
+		claims = sideTitles(s.Differences, withLeads(s.Differences, ranked[0]))
+		claims = claims[max(len(claims)-1, 0):]
 	}
 	titleVerdict(&f, l, s, claims...)
 	addCaveats(&f, l, claim{lead: leadOfRankings(s), included: s.Findings.OfOneRun}, sideCaveats(d, append(requested, groups[0][0].Table.Name)...))
@@ -292,6 +296,8 @@ func verdictName(c difference.Cell) string {
 	return string(c.Verdict)
 }
 
+const allowsForTests = "the verdicts allow for the number of tests"
+
 // noIntervals starts the note of a verdict without intervals.
 const noIntervals = "no confidence intervals: "
 
@@ -317,7 +323,7 @@ func intervalCaption(d *difference.Differences, cells []difference.Compared) []s
 		return []string{noIntervals + "the request rate is fixed, so throughput is not tested"}
 	}
 	return []string{
-		"the leads have " + strings.Join(levels, " or ") + " confidence intervals, corrected for the number of tests",
+		"the leads have " + strings.Join(levels, " or ") + " confidence intervals; " + allowsForTests,
 		"equivalent means within " + format.Exact(100*d.Margin) + " %",
 	}
 }
@@ -326,13 +332,14 @@ func intervalCaption(d *difference.Differences, cells []difference.Compared) []s
 func sidesPanel(d *difference.Differences, cells []difference.Compared) chart.Panel {
 	table := cells[0].Table
 	panel := chart.Panel{YLabel: table.Label(), Set: table.Name, Y: LinearScale(table.Unit)}
-	bars := chart.Bars{Estimates: make(chart.Estimates, len(d.Sides))}
+	bars := chart.Bars{Estimates: make(chart.Estimates, len(d.Sides)), Unjudged: make(chart.Flags, len(d.Sides))}
 	leads := make([][]string, len(d.Sides))
 	for i, c := range cells {
 		if i == 0 || c.Row != cells[i-1].Row {
 			panel.Groups = append(panel.Groups, resultName(d, c))
 			for side, cell := range c.Row.Cells {
 				bars.Estimates[side] = append(bars.Estimates[side], cell.Estimate)
+				bars.Unjudged[side] = append(bars.Unjudged[side], side > 0 && cell.Verdict == difference.Same)
 				leads[side] = append(leads[side], "")
 			}
 		}
@@ -345,6 +352,7 @@ func sidesPanel(d *difference.Differences, cells []difference.Compared) chart.Pa
 		bars.Captions = nil
 	}
 	bars.Estimates = inTypedOrder(d, bars.Estimates)
+	bars.Unjudged = inTypedOrder(d, bars.Unjudged)
 	bars.Captions = inTypedOrder(d, bars.Captions)
 	bars.LeadsTitle = "lead"
 	panel.Marks = []chart.Mark{bars}

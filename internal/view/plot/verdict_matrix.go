@@ -114,7 +114,7 @@ func addFindingsPanel(f *chart.Figure, heading string, l *conclusion.Workload, r
 			e.Low, e.High = row.Ratio.Low, row.Ratio.High
 			interval = row.Ratio.Interval()
 			bars.LeadsTitle = "confidence interval"
-			f.Notes = appendOnce(f.Notes, "the intervals are corrected for the number of tests")
+			f.Notes = appendOnce(f.Notes, allowsForTests)
 		}
 		i := slices.IndexFunc(f.Series, func(s chart.Series) bool { return s.Store == row.store })
 		bars.Estimates[i][place] = e
