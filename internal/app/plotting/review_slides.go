@@ -82,7 +82,7 @@ func (r *Runs) table(ctx context.Context, name string) (figure chart.Figure, cho
 	}
 	if result.Review == nil {
 		return figure, "", usererr.Usagef(
-			"the %s slide needs several workloads or listed experiments, the suite compare-stores or a sizing",
+			"the %s slide needs several workloads, at least two listed experiments, the suite compare-stores or a sizing",
 			name)
 	}
 	if len(result.Review.LeftOut) > 0 {
