@@ -12,7 +12,7 @@ nodes: 3
 params:
   pause:
     default: failover
-    help: how long the node is suspended; failover means until writes resume, for at most 30s or as in failover:2m. It also takes a time such as 5s, or a percentage of the duration
+    help: how long the node is suspended; failover means until the phase ends, which waits up to 30s for writes to resume, or as in failover:2m. It also takes a time such as 5s, or a percentage of the duration
   reads:
     default: 50
     help: percentage of reads; the rest are sets

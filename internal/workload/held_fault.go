@@ -9,8 +9,8 @@ import (
 	"github.com/benchctl/benchctl/internal/text/input"
 )
 
-// untilFailover stands in place of a fault's duration, and holds the fault until writes resume. The form
-// "failover:2m" also sets the limit.
+// untilFailover stands in place of a fault's duration, and holds the fault until after writes resume. The
+// form "failover:2m" also sets the limit.
 const untilFailover = "failover"
 
 func isHeld(text string) bool {

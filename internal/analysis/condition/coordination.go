@@ -239,7 +239,7 @@ func describeFaults(l *load.Load) string {
 		for _, f := range phase.Faults {
 			size := format.If(f.By != (load.Amount{}), " by "+f.By.String())
 			size += format.If(f.For > 0 && phase.UntilRecovered == 0, " for "+format.Duration(f.For))
-			size += format.If(f.Held, " until writes resume")
+			size += format.If(f.Held, " until the phase ends")
 			sized = sized || size != ""
 			text := string(f.Do) + format.If(f.To != "", ":"+string(f.To)) + size
 			if !slices.Contains(texts, text) {

@@ -196,7 +196,7 @@ func (f Fault) String() string {
 		text += " at " + f.At.String()
 	}
 	if f.Held {
-		text += " until writes resume,"
+		text += " until after writes resume,"
 	}
 	if f.For > 0 {
 		text += " for "

@@ -29,7 +29,7 @@ type Fault struct {
 	// to see throughput recover.
 	EndsPhase bool `json:"ends_phase,omitempty"`
 
-	// Held means that the fault lasted until writes resumed, or else until its limit. Like StoreOutage, it is
+	// Held means that the fault lasted until after writes resumed, or else until its limit. Like StoreOutage, it is
 	// stored as a value of the phase.
 	Held bool `json:"held,omitempty"`
 	// StoreOutage is the time after which the probe of a held fault could write again, or 0 if it never could.

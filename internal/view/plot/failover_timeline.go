@@ -29,6 +29,7 @@ func faultTimeline(b *briefing, f *chart.Figure) error {
 	if slices.ContainsFunc(b.slide.Runs, stopped) {
 		b.claims = append(b.claims, stateOutages(b.slide, "Writes stopped for ", func(f *comparison.Fault) float64 { return f.Outage.Value }))
 	}
+	f.Subtitle = stateUndecided(b.l)
 	if len(b.l.Details.FaultCourses) == 0 {
 		if len(figures) == 1 {
 			figures = append(figures, workload.FigureRecovery)
@@ -56,11 +57,11 @@ func faultTimeline(b *briefing, f *chart.Figure) error {
 	if faults := b.l.ComparedFaults(); len(faults) == 1 {
 		f.XLabel = "seconds after " + describeFault(faults[0].Op)
 	}
-	f.Subtitle = "The lines show the writes per second, and the longest gap after a fault is shaded."
+	f.Subtitle = joinSentences(f.Subtitle, "The lines show the writes per second, and the longest gap after a fault is shaded.")
 	if waiting != nil {
 		f.Subtitle += " After it, " + finding.List(waiting) + " accepted new writes while the load still waited for older requests."
 	}
-	b.notes = append(b.notes, format.If(len(b.shown.Runs) > len(b.shown.Series), "Each line is the run with the median outage."))
+	b.notes = append(b.notes, format.If(len(b.shown.Runs) > len(b.shown.Series), "Each line is the run with the median outage, or the next longer."))
 	b.explain(f, figures, nil)
 	return nil
 }
@@ -88,6 +89,9 @@ func (b *briefing) faultStrip(series int, c metric.FaultCourse, figures []worklo
 	s := b.shown.Series[series]
 	name := storename.Label(legend(b.shown)[series].Words[0])
 	p := chart.Panel{Title: name + ": " + b.stateImpact(s, c.Phase, figures), Set: string(b.about), X: axis, Marks: []chart.Mark{outages, faults, line}}
+	if s.Runs%2 == 0 && len(c.Outages) == 1 { // the median lies between two runs
+		p.Title += " (" + formatNanoseconds(float64(c.Outages[0].To-c.Outages[0].From)) + " shaded in this run)"
+	}
 	p.Y = LinearScale(metric.PerSecond)
 	if len(c.Rates) > 0 {
 		p.Y.To = belowPeak(c.Rates[0], c.Rates)

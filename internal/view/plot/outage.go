@@ -99,7 +99,7 @@ func (c faultCost) bar(f *comparison.Fault) (e stats.Estimate, remark string) {
 
 // outage has a panel for each duration, and a row for each kind of fault and setup.
 func outage(l *conclusion.Workload, _ Options) (chart.Figure, error) {
-	f := figure("", withoutWrites, l)
+	f := figure("", joinSentences(stateUndecided(l), withoutWrites), l)
 	rows := partRows{setupRowsOf(l), l.ComparedFaults()}
 	f.Series = rows.stores
 	for _, cost := range slices.Concat(leadingCosts(l), costsOfFaults) {
@@ -153,4 +153,13 @@ func stateOutages(l *conclusion.Workload, opening string, of func(*comparison.Fa
 		clauses = append(clauses, formatNanoseconds(of(f))+" on "+storename.Label(s.Store))
 	}
 	return opening + strings.Join(clauses, " and ")
+}
+
+// stateUndecided returns the headline of a repeated comparison of faults that has no leader, or "".
+func stateUndecided(l *conclusion.Workload) string {
+	if !l.PrimaryFigure().OfFaults() || len(l.Runs) == len(l.Series) {
+		return ""
+	}
+	found := l.Summarize().Findings
+	return format.If(found.Undecided() && !found.NamesLeader(), asSentence(found.Headline()))
 }

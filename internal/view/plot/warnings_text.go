@@ -152,14 +152,12 @@ func withSubject(l *conclusion.Workload, affected []*comparison.Series, message 
 
 // describeFailures states the highest error rate among the operations of some series, and names only those that had it.
 func describeFailures(l *conclusion.Workload, series []*comparison.Series) string {
-	worst := highestErrorRate(series...)
-	isLower := func(s *comparison.Series) bool { return highestErrorRate(s).text != worst.text }
+	worst := highestErrorRate(l, series...)
+	isLower := func(s *comparison.Series) bool { return highestErrorRate(l, s).text != worst.text }
 	highest := slices.DeleteFunc(slices.Clone(series), isLower)
 	lower := slices.DeleteFunc(slices.Clone(series), func(s *comparison.Series) bool { return !isLower(s) })
-	text := "of the requests to " + nameSeries(l, highest) + ", " + cmp.Or(worst.text, "some failed")
-	if highestErrorRate(highest...).varies {
-		text += " in the worst case"
-	}
+	requests := strings.TrimSpace(highestErrorRate(l, highest...).only + " requests")
+	text := "of the " + requests + " to " + nameSeries(l, highest) + ", " + cmp.Or(worst.text, "some failed")
 	if len(lower) > 0 {
 		text += ", and a smaller share of those to " + nameSeries(l, lower)
 	}
@@ -168,17 +166,21 @@ func describeFailures(l *conclusion.Workload, series []*comparison.Series) strin
 
 // errorRate is the highest share of failed requests among some operations.
 type errorRate struct {
-	text   string // empty if no request failed
-	varies bool   // another operation has a lower share
+	text string // empty if no request failed
+	only string // names the operations that have it, unless all do
 }
 
-func highestErrorRate(series ...*comparison.Series) (highest errorRate) {
+func highestErrorRate(l *conclusion.Workload, series ...*comparison.Series) (highest errorRate) {
 	var worst float64
-	rates := map[string]bool{}
+	byRate := map[string][]string{}
 	for _, s := range series {
 		for _, o := range s.Operations {
 			own, _ := warning.StateFailed(o.Errors, o.Ops+o.Errors)
-			rates[own] = true
+			for _, p := range l.Parts {
+				if p.Phase == o.Phase && p.Group == o.Group && p.Op == o.Op {
+					byRate[own] = appendOnce(byRate[own], p.Name)
+				}
+			}
 			rate := float64(o.Errors) / float64(max(o.Ops+o.Errors, 1))
 			if rate > worst {
 				worst = rate
@@ -186,7 +188,7 @@ func highestErrorRate(series ...*comparison.Series) (highest errorRate) {
 			}
 		}
 	}
-	highest.varies = len(rates) > 1
+	highest.only = format.If(len(byRate) > 1, finding.List(byRate[highest.text]))
 	return highest
 }
 
