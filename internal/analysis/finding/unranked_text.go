@@ -12,7 +12,7 @@ import (
 
 // Quote states results without ranking them: [Medians] or an [Anomaly].
 type Quote interface {
-	// clause has at most two numbers if it is short.
+	// clause omits details if it is short.
 	clause(short bool) string
 }
 
@@ -141,7 +141,8 @@ func (m Medians) format(r Result) string {
 	}
 }
 
-// clause lists a few results, or gives the range of many.
+// clause lists a few results, or gives the range of many. A short one gives the range of a few too, unless that
+// would hide which of them have no value.
 func (m Medians) clause(short bool) string {
 	words := m.Metric.Phrasing()
 	subject := "the " + cmp.Or(m.Quantity, words.Quantity) + " is "
@@ -154,14 +155,16 @@ func (m Medians) clause(short bool) string {
 	if len(measured) == 0 {
 		return subject + words.Missing
 	}
-	if short || !listable(len(m.Results), m.Results[0].Name) {
+	if short { // the quantity may name a target
+		subject = "the " + words.Quantity + " is "
+	}
+	namesMissing := len(without) > 0 && without[0] != ""
+	if short && !namesMissing || !listable(len(m.Results), m.Results[0].Name) {
 		byValue := func(a, b Result) int { return cmp.Compare(a.Value, b.Value) }
 		low := m.format(slices.MinFunc(measured, byValue))
 		high := m.format(slices.MaxFunc(measured, byValue))
-		if short { // the quantity may name a target
-			subject = "the " + words.Quantity + " is "
-		}
-		return subject + format.If(low != high, "between "+low+" and ") + high + format.If(len(without) > 0, ", but "+words.Missing+" in some cases")
+		others := format.If(len(without) > 0, " in some cases, and "+words.Missing+" in the others")
+		return subject + format.If(low != high, "between "+low+" and ") + high + others
 	}
 	var texts []string
 	for _, r := range measured {
