@@ -303,6 +303,9 @@ func (s questionRows) addFigure(m comparison.Metric, parts []comparison.Part) {
 		for _, series := range s.part.series {
 			cell := scorecard.ResultCell(series, m, part)
 			column := s.part.columns[series.Store]
+			if cell.State != scorecard.NotMeasured && (r.Case == nil || cell.Estimate.N == 0) && s.standsAlone(series) {
+				cell.Incomparable = notLikeForLike // no ranking covers the cell
+			}
 			cells[column] = s.qualified(cell, series.Name, part)
 		}
 		for store, column := range s.columns {
@@ -321,6 +324,18 @@ func (s questionRows) addFigure(m comparison.Metric, parts []comparison.Part) {
 		}
 		s.addMeasured(detail, name, m, cells)
 	}
+}
+
+// standsAlone reports whether the rows have other series, none of which is like for like with this one.
+func (s questionRows) standsAlone(series *comparison.Series) bool {
+	var own comparison.Conditions
+	own.Add(series.Rows[0].Run)
+	isAlike := func(other *comparison.Series) bool {
+		var theirs comparison.Conditions
+		theirs.Add(other.Rows[0].Run)
+		return other != series && comparison.Incomparable(own.Differ(theirs)) == ""
+	}
+	return len(s.part.series) > 1 && !slices.ContainsFunc(s.part.series, isAlike)
 }
 
 // caseOf returns the summary's ranking of the rows' series in a part, or nil.
@@ -449,7 +464,8 @@ func (s questionRows) ranked(cell scorecard.Cell, m comparison.Metric, r finding
 		cell.Incomparable = notLikeForLike
 	case c.Leader != store || len(c.Rivals) == 0:
 	case c.Outcome() != finding.Differs:
-		cell.Undecided = c.Outcome() != finding.NotTested
+		withheld := slices.ContainsFunc(c.Rivals, func(r finding.Rival) bool { return r.Ratio.Flaw != "" })
+		cell.Undecided = c.Outcome() != finding.NotTested && !withheld
 	default:
 		cell.Best = len(c.Rivals) == len(s.part.columns)-1
 		next := c.Rivals[0]

@@ -13,6 +13,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/testing/comparisontest"
 	"github.com/benchctl/benchctl/internal/workload/selection"
+	"github.com/benchctl/benchctl/workloads"
 )
 
 func TestEveryRowMarksTheStoresThatAreNotLikeForLike(t *testing.T) {
@@ -93,6 +94,56 @@ func TestRowsOfDifferentStoresMergeOnlyIfTheyWereMeasuredAlike(t *testing.T) {
 		merged := len(c.conditions) == 1
 		if !slices.Equal(conditions, c.conditions) || cells[0].Best == merged || (cells[2].Text == "3") != merged {
 			t.Errorf("%s: got %+v", name, b.Rows)
+		}
+	}
+}
+
+// withOutages returns runs of leader-kill for the stores a and b. A store whose outage is 0 never resumes its writes.
+func withOutages(t *testing.T, outages map[string]time.Duration, inMemory string) []comparisontest.Record {
+	d, err := workloads.Find("leader-kill")
+	if err != nil {
+		t.Fatal(err)
+	}
+	records := comparisontest.ShippedRecords(t, d, comparisontest.Shape{Stores: []string{"a", "b"}, Repeats: 6}, 1)
+	for i := range records {
+		r := &records[i]
+		recovery := r.Faults[0].Recovery
+		recovery.Outage = outages[r.Store] + time.Duration(r.Repeat)*time.Millisecond
+		if outages[r.Store] == 0 {
+			recovery.Outage = time.Minute
+			recovery.FirstAck = nil
+		}
+		if r.Store == inMemory {
+			r.Durability = driver.DurableMemory
+		}
+	}
+	return records
+}
+
+func TestNeitherTheReviewNorSQLRanksPausesThatAreNoOutage(t *testing.T) {
+	for unit, ranked := range map[time.Duration]bool{10 * time.Millisecond: false, time.Second: true} {
+		l, rows, _ := speedViews(t, withOutages(t, map[string]time.Duration{"a": unit, "b": 4 * unit}, ""))
+		first := rows[0].Cells[0]
+		if first.Best != ranked || first.Undecided || (first.Text == "no outage") == ranked {
+			t.Errorf("%v: the cell is %+v", unit, first)
+		}
+		leads := leadRows(resultOf(l, nil))
+		if len(leads) != 1 || (leads[0].Ratio > 0) != ranked || (leads[0].High > 0) != ranked {
+			t.Errorf("%v: the leads are %+v", unit, leads)
+		}
+	}
+}
+
+func TestUnrankedOutagesAreMarkedIfTheyAreNotLikeForLike(t *testing.T) {
+	for inMemory, unlike := range map[string]bool{"": false, "b": true} {
+		l, rows, _ := speedViews(t, withOutages(t, map[string]time.Duration{"a": time.Second, "b": 0}, inMemory))
+		if l.Summarize().LikeForLike() == unlike {
+			t.Errorf("the summary is like for like: %t", unlike)
+		}
+		for _, cell := range rows[0].Cells {
+			if (cell.Incomparable != "") != unlike {
+				t.Errorf("unlike is %t, and a cell is %+v", unlike, cell)
+			}
 		}
 	}
 }

@@ -162,10 +162,10 @@ func leadRows(r *overtime.Result) (rows []archive.DerivedLead) {
 				Ahead: leadSide(c, l.Ahead), Behind: leadSide(c, l.Behind), Outcome: string(l.Ratio.Outcome),
 				Paired: r.Paired, Invalid: r.Invalid != "", Incomparable: l.Incomparable || l.UnequalPremise,
 			}
-			if l.Ratio.Known() {
+			if l.Ratio.Known() && l.Ratio.Flaw == "" {
 				row.Ratio = l.Ratio.Value
 			}
-			if l.Ratio.Bounded() {
+			if l.Ratio.Bounded() && l.Ratio.Flaw == "" {
 				row.Low, row.High = l.Ratio.Low, l.Ratio.High
 				row.Confidence = l.Ratio.Confidence
 			}

@@ -76,6 +76,9 @@ func ResultCell(s *comparison.Series, m comparison.Metric, part comparison.Part)
 		return Cell{State: Failed, Text: "no rate found"}
 	}
 	cell := ValueCell(m, e)
+	if m.Name == string(workload.FigureOutage) && s.Fault(part).HasNoOutage() {
+		cell.Text = string(finding.NoOutage)
+	}
 	if metric.Of(m.Name).Anomaly && e.Value == 0 { // the median would hide a rare anomaly
 		worst := finding.AnomalyCase{Values: m.Values(rows)}.Worst()
 		cell.Text += format.If(worst > 0, " (worst run: "+m.Unit.Format(worst)+")")

@@ -12,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/storename"
+	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/workload"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
@@ -41,6 +42,7 @@ func (s *Summary) conclude(l *comparison.Workload) {
 	} else {
 		found.Claim = s.unranked(l)
 		s.Guarantees = finding.StateGuarantees(selection.ValuesOf(l.Runs, comparison.PromiseKey))
+		s.unlike = s.Differences != nil && slices.ContainsFunc(l.Caveats, isAboutUnlikeSides)
 	}
 	if l.Lead.Figure == "" {
 		_, found.Impact = s.opening(l)
@@ -52,6 +54,10 @@ func (s *Summary) conclude(l *comparison.Workload) {
 	s.Findings = found
 	s.Headline, s.Sentences = found.LeadingHeadline(), found.Sentences()
 	s.Brief = s.Headline + "."
+}
+
+func isAboutUnlikeSides(c comparison.Caveat) bool {
+	return warning.KindOf(c.Warning).Prominence == warning.Unlike && !comparison.IsAboutPremise(c)
 }
 
 // claimRanking makes the ranking the claim, and adds its conditions and the regressions it hides.
