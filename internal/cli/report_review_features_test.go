@@ -79,16 +79,16 @@ func TestTheReviewDescribesTheStoresOfAnOldArchive(t *testing.T) {
 		}
 	}
 	features := map[string]string{
-		"ephemeral keys":               "yes | yes",
-		"sequential keys":              "built by the driver | yes",
-		"watches":                      "yes | yes, may skip changes",
-		"compare-and-set":              "yes | yes",
-		"transactions":                 "yes | yes",
-		"locks":                        "yes | by a client recipe",
-		"strongest read consistency":   "linearizable | sequential",
-		"default read consistency":     "linearizable | sequential",
-		"reads weakened in these runs": "yes, to sequential | no",
-		"measured client library":      "clientv3 3.7.4 | go-zookeeper 1.0.4",
+		"ephemeral keys":                "yes | yes",
+		"sequential keys":               "built by the driver | yes",
+		"watches":                       "yes | yes, may skip changes",
+		"compare-and-set":               "yes | yes",
+		"transactions":                  "yes | yes",
+		"locks":                         "yes | by a client recipe",
+		"strongest reads with failover": "linearizable | sequential",
+		"default reads with failover":   "linearizable | sequential",
+		"reads weakened in these runs":  "yes, to sequential | no",
+		"measured client library":       "clientv3 3.7.4 | go-zookeeper 1.0.4",
 	}
 	expect(reviewOf(t, archive, "experiment:2", "threads:64"), features)
 	whole := reviewOf(t, archive)

@@ -7,10 +7,9 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/internal/archive/published"
 	"github.com/benchctl/benchctl/internal/model/record"
-	"github.com/benchctl/benchctl/internal/text/format"
 )
 
-// This file describes the stores themselves. No cell depends on the order of the runs.
+// This file describes the stores themselves. No cell depends on the order of the runs, or on the modes that they chose.
 
 // feature is a row that tells a store's own features from those that its driver builds.
 type feature struct {
@@ -133,18 +132,33 @@ func (f feature) describe(runs []*Run) string {
 	case driver.ByDriver:
 		text = f.byDriver
 	}
-	inMemory := func(r *Run) bool { return r.Guarantees.NativeLocks == driver.LocksInMemory }
-	if text == "yes" && f.comesWith(driver.CapabilityNativeLock) && slices.ContainsFunc(runs, inMemory) {
-		isStored := func(r *Run) bool { return r.Guarantees.NativeLocks == driver.LocksStored }
-		if slices.ContainsFunc(runs, isStored) {
-			return "yes, in memory or stored"
-		}
-		text += ", only in memory"
+	if text == "yes" && f.comesWith(driver.CapabilityNativeLock) {
+		text += describeLockStorage(runs)
 	}
 	if f.capability == driver.CapabilityWatch && slices.ContainsFunc(runs, func(r *Run) bool { return r.Guarantees.WatchCoalesces }) {
 		text += ", may skip changes"
 	}
 	return text
+}
+
+// describeLockStorage qualifies native locks that are held in memory. It names the stored locks that the driver also
+// offers, because a comparison usually measures those.
+func describeLockStorage(runs []*Run) string {
+	declares := func(storage driver.LockStorage) bool {
+		return slices.ContainsFunc(runs, func(r *Run) bool { return r.Guarantees.NativeLocks == storage })
+	}
+	hasRecipe := func(r *Run) bool {
+		return slices.Contains(r.Capabilities, string(driver.CapabilityEphemeralSequential))
+	}
+	switch {
+	case !declares(driver.LocksInMemory):
+		return ""
+	case declares(driver.LocksStored):
+		return ", in memory or stored"
+	case slices.ContainsFunc(runs, hasRecipe):
+		return ", in memory; stored by a recipe"
+	}
+	return ", in memory"
 }
 
 // supportIn returns the weaker claim if the runs disagree, and "" if none makes a claim.
@@ -164,10 +178,11 @@ func (r *Run) DeclaresReads() bool {
 	return weakness(r.features().StrongestReads) >= 0 && weakness(r.features().DefaultReads) >= 0
 }
 
-// ReadConsistency returns the rows for the strongest and the default reads of the stores. A third
-// row follows if some store was measured with weaker reads than its default.
+// ReadConsistency returns the rows for the strongest and the default reads of the stores. Their names state that
+// drivers declare them for a cluster that can fail over, because a run without failover can have stronger reads.
+// A third row follows if some store was measured with weaker reads than its default.
 func (c *Columns) ReadConsistency() []Property {
-	declare := func(name, without string, reads func(driver.Features) driver.Consistency) []Property {
+	declare := func(name string, reads func(driver.Features) driver.Consistency) []Property {
 		return c.property(name, func(column int) Cell {
 			var all []string
 			for _, consistency := range driver.ReadConsistencies {
@@ -178,16 +193,12 @@ func (c *Columns) ReadConsistency() []Property {
 			if all == nil {
 				return emptyCell(NotMeasured)
 			}
-			// A setup without failover can be linearizable even if its store cannot promise that across a failover.
-			alone := slices.ContainsFunc(c.runs[column], func(r *Run) bool {
-				return r.Guarantees.Reads == driver.Linearizable && weakness(r.features().StrongestReads) > 0
-			})
-			return Cell{State: Declared, Text: format.If(alone, without) + strings.Join(all, " or ") + format.If(alone, " if set up for failover")}
+			return Cell{State: Declared, Text: strings.Join(all, " or ")}
 		})
 	}
 	rows := slices.Concat(
-		declare("Strongest read consistency", "linearizable; ", func(f driver.Features) driver.Consistency { return f.StrongestReads }),
-		declare("Default read consistency", "", func(f driver.Features) driver.Consistency { return f.DefaultReads }),
+		declare("Strongest reads with failover", func(f driver.Features) driver.Consistency { return f.StrongestReads }),
+		declare("Default reads with failover", func(f driver.Features) driver.Consistency { return f.DefaultReads }),
 	)
 	if !slices.ContainsFunc(slices.Concat(c.runs...), (*Run).weakened) {
 		return rows

@@ -56,9 +56,9 @@ func TestFeatureCells(t *testing.T) {
 		"only a native lock":      {[]*Run{runOf("a", g{Features: driver.Features{Locks: driver.BuiltIn}}, "native-lock")}, "Locks", "yes"},
 		"a withheld native lock":  {[]*Run{runOf("a", g{Lacks: []driver.Capability{"native-lock"}}, "put")}, "Locks", "not in this setup"},
 		"one setup coalesces":     {[]*Run{runOf("nats", g{}, "watch"), runOf("nats", g{WatchCoalesces: true}, "watch")}, "Watches", "yes, may skip changes"},
-		"strongest reads":         {[]*Run{runOf("consul", local)}, "Strongest read consistency", "linearizable"},
-		"default reads":           {[]*Run{runOf("consul", local)}, "Default read consistency", "sequential"},
-		"an import":               {[]*Run{imported}, "Default read consistency", ""},
+		"strongest reads":         {[]*Run{runOf("consul", local)}, "Strongest reads with failover", "linearizable"},
+		"default reads":           {[]*Run{runOf("consul", local)}, "Default reads with failover", "sequential"},
+		"an import":               {[]*Run{imported}, "Default reads with failover", ""},
 		"weakened":                {[]*Run{runOf("etcd", local)}, weakened, "yes, to sequential"},
 		"weakened in some runs":   {[]*Run{runOf("etcd", local), runOf("etcd", g{Reads: driver.Linearizable})}, weakened, "partly, to sequential"},
 		"not weakened":            {[]*Run{runOf("zookeeper", local), runOf("nats", local)}, weakened, ""},
@@ -93,21 +93,24 @@ func TestUnknownReadsAreNotCalledUnweakened(t *testing.T) {
 	}
 }
 
-func TestReadsThatDependOnFailoverStateTheirCondition(t *testing.T) {
-	for _, c := range []struct {
-		store                string
-		reads                driver.Consistency
-		strongest, byDefault string
-	}{
-		{"nats", driver.Linearizable, "linearizable; sequential if set up for failover", "stale if set up for failover"},
-		{"nats", driver.Sequential, "sequential", "stale"},
-		{"etcd", driver.Linearizable, "linearizable", "linearizable"},
-	} {
-		runs := []*Run{runOf(c.store, driver.Guarantees{Reads: c.reads})}
-		strongest := textOf(runs, "Strongest read consistency")
-		byDefault := textOf(runs, "Default read consistency")
-		if strongest != c.strongest || byDefault != c.byDefault {
-			t.Errorf("%+v: got %q and %q", c, strongest, byDefault)
+func TestFeaturesDoNotDependOnTheModesOfARun(t *testing.T) {
+	declared := driver.Features{Locks: driver.BuiltIn, StrongestReads: driver.Sequential, DefaultReads: driver.Stale}
+	want := map[string]string{
+		"Locks":                         "yes, in memory; stored by a recipe",
+		"Strongest reads with failover": "sequential",
+		"Default reads with failover":   "stale",
+	}
+	for _, reads := range driver.ReadConsistencies {
+		advisory := driver.Guarantees{Features: declared, Reads: reads, NativeLocks: driver.LocksInMemory}
+		stored := advisory
+		stored.Lacks = []driver.Capability{driver.CapabilityNativeLock}
+		for _, run := range []*Run{runOf("a", advisory, "ephemeral-sequential", "native-lock"), runOf("a", stored, "ephemeral-sequential")} {
+			for row, text := range want {
+				got := textOf([]*Run{run}, row)
+				if got != text {
+					t.Errorf("%s reads, without %v: %s is %q, want %q", reads, run.Guarantees.Lacks, row, got, text)
+				}
+			}
 		}
 	}
 }
