@@ -5,6 +5,7 @@ import (
 	"errors"
 	"maps"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/benchctl/benchctl/internal/model/load"
@@ -113,7 +114,17 @@ func (s *Spec) SetNodes(sizes []int) bool {
 	return true
 }
 
-const fewerSetups = "only the main setups, because each needs a warm-up of its own"
+// noteOmitted names the counts of nodes or threads that are not measured, if there are any.
+func (s *Spec) noteOmitted(counts []int, noun string) {
+	if len(counts) == 0 {
+		return
+	}
+	var texts []string
+	for _, n := range counts {
+		texts = append(texts, format.Count(n, noun))
+	}
+	s.NoteAdaptation("no runs with " + strings.Join(texts, " or ") + ", which would need their own warm-up")
+}
 
 // keepMostThreads keeps the thread count of the headline. A single store keeps two, so that there
 // is something to compare.
@@ -123,8 +134,9 @@ func (s *Spec) keepMostThreads() {
 		kept = 2
 	}
 	if s.Origins.Threads == Default && len(s.Threads) > kept {
-		s.Threads = slices.Sorted(slices.Values(s.Threads))[len(s.Threads)-kept:]
-		s.NoteAdaptation(fewerSetups)
+		all := slices.Sorted(slices.Values(s.Threads))
+		s.Threads = all[len(all)-kept:]
+		s.noteOmitted(all[:len(all)-kept], "thread")
 	}
 }
 
@@ -141,9 +153,16 @@ func (s Spec) KeepMainSizes(plan *Plan) (_ Spec, changed bool) {
 		sizes = append(sizes, nearest.Nodes)
 	}
 	slices.Sort(sizes)
+	var omitted []int
+	for _, r := range plan.Runs {
+		if !slices.Contains(sizes, r.Nodes) {
+			omitted = append(omitted, r.Nodes)
+		}
+	}
+	slices.Sort(omitted)
 	changed = s.SetNodes(slices.Compact(sizes))
 	if changed {
-		s.NoteAdaptation(fewerSetups)
+		s.noteOmitted(slices.Compact(omitted), "node")
 	}
 	return s, changed
 }

@@ -3,6 +3,7 @@ package experiment_test
 import (
 	"reflect"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -106,6 +107,18 @@ func TestDefaultSizesYieldToTheMainSetup(t *testing.T) {
 		spec, _ = spec.KeepMainSizes(plan)
 		if got := spec.Setups[0].Nodes; !slices.Equal(got, want) {
 			t.Errorf("%q: the sizes are %v, want %v", setups, got, want)
+		}
+	}
+}
+
+func TestOnlySizesThatThePlanHadAreCalledOmitted(t *testing.T) {
+	for _, hadSingleNodes := range []bool{true, false} {
+		spec, plan := adapted(t, "stores: [a, b], workloads: [lock]")
+		plan.Runs = slices.DeleteFunc(plan.Runs, func(r experiment.Run) bool { return r.Nodes == 1 && !hadSingleNodes })
+		narrowed, _ := spec.KeepMainSizes(plan)
+		added := strings.Join(narrowed.Adapted[len(spec.Adapted):], "; ")
+		if strings.Contains(added, "1 node") != hadSingleNodes || (added != "") != hadSingleNodes {
+			t.Errorf("with single nodes %t, the spec says %q", hadSingleNodes, added)
 		}
 	}
 }
