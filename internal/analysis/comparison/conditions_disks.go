@@ -85,12 +85,16 @@ func disksOf(runs []*Run) (disks []*diskUse) {
 // names the disks if there are several, and returns "" if no time is known.
 func (l *Workload) Fsyncs() string { return describeFsyncs(l.Runs) }
 
+func medianTime(times []time.Duration) time.Duration {
+	sorted := slices.Sorted(slices.Values(times))
+	n := len(sorted)
+	return (sorted[(n-1)/2] + sorted[n/2]) / 2
+}
+
 func describeFsyncs(runs []*Run) string {
 	var parts []string
 	for _, d := range disksOf(runs) {
-		slices.Sort(d.fsyncs)
-		n := len(d.fsyncs)
-		text := format.Duration((d.fsyncs[(n-1)/2] + d.fsyncs[n/2]) / 2)
+		text := format.Duration(medianTime(d.fsyncs))
 		if d.log != "" {
 			text += " with the log on " + d.log + format.If(d.data != "", " and the data on "+d.data)
 		} else if d.data != "" {

@@ -78,6 +78,18 @@ func TestStoresOnDifferentDisksDifferInTheMount(t *testing.T) {
 	}
 }
 
+func TestNotesAndConditionsGiveOneFsyncTime(t *testing.T) {
+	compared, err := reader.Of(onDisks(t, "/a", "/a"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	l := compared.Workloads[0]
+	notes := strings.Join(compared.Machines, "\n")
+	if l.Fsyncs() != "fsync 1.50 ms" || !strings.Contains(notes, "an fsync takes 1.50 ms") {
+		t.Errorf("got %q and %q", l.Fsyncs(), notes)
+	}
+}
+
 func TestEachDiskHasItsOwnFsyncTime(t *testing.T) {
 	for _, c := range []struct{ mounts, has, lacks []string }{
 		{[]string{"/a", "", "/a"}, []string{"2.00 ms"}, []string{"/a"}},

@@ -106,8 +106,8 @@ func machineNote(e record.Environment) string {
 
 // spread formats the median of some durations, and their range if it is wide.
 func spread(times []time.Duration) string {
-	slices.Sort(times)
-	least, middle, greatest := times[0], times[len(times)/2], times[len(times)-1]
+	least, greatest := slices.Min(times), slices.Max(times)
+	middle := medianTime(times)
 	if greatest < 2*least {
 		return format.Duration(middle)
 	}

@@ -94,3 +94,17 @@ func TestOutageIsTheTimeoutOfALock(t *testing.T) {
 		}
 	}
 }
+
+func TestAnOperationPrecedesTheOneThatEndsIt(t *testing.T) {
+	var records []comparisontest.Record
+	for _, op := range []string{"close-session", "register"} {
+		r := comparisontest.NewRecord("a", 1, 1, "", 100)
+		r.Phase = "p"
+		r.Op = op
+		records = append(records, r)
+	}
+	parts := comparisontest.Workload(t, records).Parts
+	if parts[0].Op != "register" {
+		t.Errorf("got %v", parts)
+	}
+}

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/benchctl/benchctl/internal/model/load"
+	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/stats"
 	"github.com/benchctl/benchctl/internal/workload"
@@ -88,7 +89,7 @@ func partsOf(rows []*Row, phases []string) []Part {
 	of := rowsByPhase(rows)
 	for _, phase := range phases {
 		for _, group := range byGroup(of[phase]) {
-			for _, op := range selection.ValuesOf(group, "op") {
+			for _, op := range endingsLast(selection.ValuesOf(group, "op")) {
 				p := Part{Phase: phase, Group: group[0].Group, Op: op}
 				p.Name = p.Label()
 				parts = append(parts, p)
@@ -96,6 +97,12 @@ func partsOf(rows []*Row, phases []string) []Part {
 		}
 	}
 	return withPhases(parts)
+}
+
+// endingsLast puts an operation that ends another, such as close-session, after the ones that count.
+func endingsLast(ops []string) []string {
+	endings := slices.DeleteFunc(slices.Clone(ops), func(op string) bool { return !metric.OpEnds(op) })
+	return append(slices.DeleteFunc(slices.Clone(ops), metric.OpEnds), endings...)
 }
 
 // withPhases prefixes an operation's name with its phase if the operation occurs in
