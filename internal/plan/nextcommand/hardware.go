@@ -8,9 +8,18 @@ import (
 	"time"
 )
 
+var budgetFlag = flagPattern("--budget")
+
 // OnSlowerDisks returns a command line that runs the same experiment on this disk and on emulated
-// cloud disks, or "" if the command cannot do that.
+// cloud disks, or "" if the command cannot do that. Each disk gets the command's budget.
 func OnSlowerDisks(command string) string {
+	const disks = 3
+	for _, value := range flagValues(budgetFlag, command) {
+		budget, err := time.ParseDuration(value)
+		if err == nil {
+			command = WithBudget(command, disks*budget)
+		}
+	}
 	return withFlag(withoutFlags(command, "hardware", "disk", "fsync"), "--disk 0s,1ms,3ms")
 }
 

@@ -73,3 +73,16 @@ func TestInArchive(t *testing.T) {
 		}
 	}
 }
+
+func TestEachSlowerDiskGetsTheBudget(t *testing.T) {
+	for command, want := range map[string]string{
+		"benchctl run w":              "benchctl run w --disk 0s,1ms,3ms",
+		"benchctl run --budget 80s w": "benchctl run w --budget 4m --disk 0s,1ms,3ms",
+		"benchctl run w --budget=1h":  "benchctl run w --budget 3h --disk 0s,1ms,3ms",
+	} {
+		got := OnSlowerDisks(command)
+		if got != want {
+			t.Errorf("%s: got %q, want %q", command, got, want)
+		}
+	}
+}
