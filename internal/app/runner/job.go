@@ -10,6 +10,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/internal/analysis/results"
+	"github.com/benchctl/benchctl/internal/analysis/sizing"
 	"github.com/benchctl/benchctl/internal/app/exchange"
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/deploy/host"
@@ -122,7 +123,7 @@ func (j *Job) Execute(ctx context.Context) (*Result, error) {
 	if result.Result, readErr = results.OfExperiment(reading, j.archive, result.Outcome.Experiment); readErr == nil && result.Finished {
 		verdict = result.Err()
 	}
-	if err = j.failure(ctx, result.Outcome, errors.Join(err, readErr)); err != nil && errors.Is(verdict, results.ErrTargetMissed) {
+	if err = j.failure(ctx, result, errors.Join(err, readErr)); err != nil && errors.Is(verdict, results.ErrTargetMissed) {
 		return result, err // a failed run also misses the targets
 	}
 	return result, errors.Join(verdict, err)
@@ -213,7 +214,8 @@ func (j *Job) execute(ctx context.Context) (none executor.Outcome, err error) {
 }
 
 // failure returns the error for an experiment that was interrupted or has failed runs.
-func (j *Job) failure(ctx context.Context, outcome executor.Outcome, err error) error {
+func (j *Job) failure(ctx context.Context, result *Result, err error) error {
+	outcome := result.Outcome
 	complete := fmt.Sprintf("%d of %d runs are complete", outcome.Complete, len(j.Plan.Runs))
 	if j.Plan.StopsEarly() {
 		complete = fmt.Sprintf("%d of at most %d runs are complete", outcome.Complete, len(j.Plan.Runs))
@@ -229,7 +231,7 @@ func (j *Job) failure(ctx context.Context, outcome executor.Outcome, err error) 
 		return launcher.AsUsage(err)
 	case j.Plan.Capacity != nil: // a failed run is a failed step, which the verdict reports
 		return nil
-	case j.Plan.Sizing != nil && outcome.Complete > 0: // the verdict names the runs that failed
+	case j.Plan.Sizing != nil && failuresAreResults(result):
 		return nil
 	case outcome.Violated > 0 && !errors.Is(outcome.Failure, experiment.ErrViolated):
 		return fmt.Errorf("%d of %d runs failed (in %d of them, %w); first failure: %w",
@@ -238,6 +240,20 @@ func (j *Job) failure(ctx context.Context, outcome executor.Outcome, err error) 
 		return fmt.Errorf("%d of %d runs failed; first failure: %w", outcome.Failed, needed, outcome.Failure)
 	}
 	return nil
+}
+
+// failuresAreResults reports whether each failed run of a sizing says something about its store: it broke down
+// under the load, reached its memory limit or violated a guarantee. The verdict reports those.
+func failuresAreResults(result *Result) bool {
+	outcome := result.Outcome
+	switch {
+	case outcome.Complete == 0, result.Verdict == nil:
+		return false
+	case outcome.Failed == outcome.OutOfMemory+outcome.Violated:
+		return true
+	}
+	lacksResults := func(c *sizing.Candidate) bool { return len(c.Unusable) > 0 }
+	return !slices.ContainsFunc(result.Verdict.Sizing.Candidates, lacksResults)
 }
 
 // runArchive adapts an archive to the interface that package experiment needs.
