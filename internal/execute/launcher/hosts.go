@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/internal/deploy/host/kube"
 	"github.com/benchctl/benchctl/internal/deploy/host/ssh"
 	"github.com/benchctl/benchctl/internal/deploy/launch"
+	"github.com/benchctl/benchctl/internal/plan/experiment"
 	"github.com/benchctl/benchctl/internal/text/limits"
 	"github.com/benchctl/benchctl/internal/text/usererr"
 	"github.com/benchctl/benchctl/internal/workload/selection"
@@ -26,6 +27,9 @@ type HostName struct {
 
 // ParseHosts parses a host name such as ssh:n1, kube:3 or network.
 func ParseHosts(name string) (h HostName, err error) {
+	if err := experiment.CheckHosts(name); err != nil {
+		return h, err
+	}
 	kind, of, _ := strings.Cut(name, ":")
 	switch kind {
 	case "ssh":
@@ -48,6 +52,9 @@ func ParseHosts(name string) (h HostName, err error) {
 	}
 	if name == selection.OnNetwork {
 		return HostName{Network: true}, nil
+	}
+	if at := strings.LastIndexByte(name, '@'); at >= 0 { // a list is split at the commas of a password too
+		name = "…" + name[at:]
 	}
 	return h, usererr.Usagef("invalid host %q: want ssh:NAME for a host reachable with `ssh NAME`, kube:3 for three pods, or %s for local network namespaces",
 		name, selection.OnNetwork)

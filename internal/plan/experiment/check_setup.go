@@ -48,6 +48,20 @@ func HoldsCredentials(endpoint string) bool {
 	return strings.Count(endpoint, "@") > len(roleInURL.FindAllString(endpoint, 1))
 }
 
+// sshPrefix matches what may precede the user in a host's name.
+var sshPrefix = regexp.MustCompile(`^ssh:(ssh://|//)?`)
+
+// CheckHosts rejects a host whose name holds a password, without repeating it. Names are archived.
+func CheckHosts(names ...string) error {
+	for _, name := range names {
+		user := sshPrefix.ReplaceAllString(name[:strings.LastIndexByte(name, '@')+1], "")
+		if strings.Contains(user, ":") {
+			return usererr.Usagef("a host contains a password, which ssh cannot use: remove it, and log in with a key")
+		}
+	}
+	return nil
+}
+
 // defaultPorts gives the port, by scheme, for URLs that omit it.
 var defaultPorts = map[string]string{"http": "80", "https": "443", "postgres": "5432", "postgresql": "5432"}
 

@@ -72,6 +72,9 @@ func checkNumber(of string, remedy usererr.Remedy, n, most int) error {
 }
 
 func (s Spec) checkSetup(setup Setup) error {
+	if err := CheckHosts(slices.Concat(s.Hosts, setup.NodeHosts)...); err != nil {
+		return err
+	}
 	for _, nodes := range setup.Nodes {
 		if err := checkNumber("nodes", usererr.ChangeNodes, nodes, protocol.MaxNodes); err != nil {
 			return err
