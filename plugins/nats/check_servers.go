@@ -19,39 +19,45 @@ import (
 const batchAPILevel = 2
 
 // reachEach connects to every endpoint, and checks that they are distinct JetStream
-// servers of one cluster.
-func (s *store) reachEach() ([]*session, error) {
-	endpoints := s.setup.Endpoints
-	servers, errs := make([]*session, len(endpoints)), make([]error, len(endpoints))
+// servers of one cluster. It omits the servers of an external cluster that are down, unless all are.
+func (s *store) reachEach() (servers []*session, endpoints []string, err error) {
+	all := s.setup.Endpoints
+	reached, errs := make([]*session, len(all)), make([]error, len(all))
 	var reaching sync.WaitGroup
-	for i, endpoint := range endpoints {
+	for i, endpoint := range all {
 		reaching.Go(func() {
 			var err error
-			if servers[i], err = s.session([]string{endpoint}, controlTimeout); err != nil {
+			if reached[i], err = s.session([]string{endpoint}, controlTimeout); err != nil {
 				errs[i] = fmt.Errorf("%s: %w", endpoint, s.diagnose(err))
 			}
 		})
 	}
 	reaching.Wait()
-	err := cmp.Or(errs...)
+	for i, server := range reached {
+		if errs[i] == nil {
+			servers = append(servers, server)
+			endpoints = append(endpoints, all[i])
+		}
+	}
+	if !s.setup.External || len(servers) == 0 {
+		err = cmp.Or(errs...)
+	}
 	if i := slices.IndexFunc(errs, driver.IsRefused); i >= 0 {
 		err = errs[i]
 	}
 	if err == nil {
 		if err = checkMembers(endpoints, servers); err == nil {
-			return servers, nil
+			return servers, endpoints, nil
 		}
 		err = driver.Refused(err)
 	}
 	closeAll(servers)
-	return nil, err
+	return nil, nil, err
 }
 
 func closeAll(servers []*session) {
 	for _, server := range servers {
-		if server != nil {
-			_ = server.Close() // Close cannot fail
-		}
+		_ = server.Close() // Close cannot fail
 	}
 }
 
@@ -84,7 +90,7 @@ func inspect(ctx context.Context, setup driver.Setup) (layout, error) {
 	if err != nil {
 		return layout{}, err
 	}
-	servers, err := s.reachEach()
+	servers, _, err := s.reachEach()
 	if err != nil {
 		return layout{}, err
 	}

@@ -48,8 +48,8 @@ func newStore(setup driver.Setup) (*store, error) {
 	return s, err
 }
 
-// Open creates any missing streams, and returns once every server accepts writes to them. For
-// an inspection it only checks the streams and the user's permissions.
+// Open creates any missing streams, and returns once every reachable server accepts writes to them.
+// For an inspection it only checks the streams and the user's permissions.
 func (natsDriver) Open(ctx context.Context, setup driver.Setup) (driver.Store, error) {
 	s, err := newStore(setup)
 	if err != nil {
@@ -62,7 +62,7 @@ func (natsDriver) Open(ctx context.Context, setup driver.Setup) (driver.Store, e
 }
 
 func (s *store) checkReady(ctx context.Context) error {
-	servers, err := s.reachEach()
+	servers, endpoints, err := s.reachEach()
 	if err != nil {
 		return err
 	}
@@ -85,7 +85,7 @@ func (s *store) checkReady(ctx context.Context) error {
 			err = driver.Refused(err)
 		}
 		if err != nil {
-			return fmt.Errorf("%s: %w", s.setup.Endpoints[i], err)
+			return fmt.Errorf("%s: %w", endpoints[i], err)
 		}
 	}
 	return nil
