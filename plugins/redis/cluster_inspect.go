@@ -51,7 +51,7 @@ func (n *node) members() ([]driver.Member, error) {
 	for _, field := range slices.Sorted(maps.Keys(n.info)) {
 		if replica := n.info[field]; replicaField.MatchString(field) {
 			members = append(members, driver.Member{
-				Name:      net.JoinHostPort(attribute(replica, "ip"), attribute(replica, "port")),
+				Name:      replicaAddress(replica),
 				NonVoting: attribute(replica, "state") != "online", // it is still copying the data
 			})
 		}
@@ -62,16 +62,34 @@ func (n *node) members() ([]driver.Member, error) {
 	return members, nil
 }
 
-// LostMembers returns the replicas that are still copying the data. A primary forgets a replica that
-// has disconnected, so only the check of its endpoint can find that one.
-func (s *store) LostMembers(ctx context.Context) (lost []string, err error) {
-	members, err := s.Members(ctx)
-	for _, m := range members {
-		if m.NonVoting {
-			lost = append(lost, m.Name)
+// longestLag is how many seconds a replica may go without its acknowledgement, which is due every second.
+// It is the default of min-replicas-max-lag.
+const longestLag = 10
+
+// LostMembers returns the replicas that are silent, or still copying the data. A primary forgets a
+// replica that has disconnected, so only the check of its endpoint can find that one.
+func (s *store) LostMembers(ctx context.Context) ([]string, error) {
+	fields, err := info(ctx, s.shared, "replication")
+	if err != nil {
+		return nil, fmt.Errorf("INFO replication: %w", err)
+	}
+	return (&node{endpoint: s.primary(), info: fields}).lostReplicas()
+}
+
+func (n *node) lostReplicas() (lost []string, err error) {
+	for _, field := range slices.Sorted(maps.Keys(n.info)) {
+		replica := n.info[field]
+		lag, _ := strconv.Atoi(attribute(replica, "lag")) // a hosted server may omit it
+		if replicaField.MatchString(field) && (attribute(replica, "state") != "online" || lag > longestLag) {
+			lost = append(lost, replicaAddress(replica))
 		}
 	}
+	_, err = n.members() // INFO may hide replicas
 	return lost, err
+}
+
+func replicaAddress(field string) string {
+	return net.JoinHostPort(attribute(field, "ip"), attribute(field, "port"))
 }
 
 // ClusterIDs returns the primary's run_id. The endpoints always include the primary.

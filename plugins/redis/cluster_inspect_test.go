@@ -64,6 +64,20 @@ func TestMembersFromInfo(t *testing.T) {
 	}
 }
 
+func TestLostReplicasFromInfo(t *testing.T) {
+	for state, want := range map[string][]string{
+		"state=online,lag=1":      nil,
+		"state=online,lag=10":     nil,
+		"state=online,lag=11":     {"b:2"},
+		"state=wait_bgsave,lag=0": {"b:2"},
+	} {
+		got, err := (&node{info: fields("role:master connected_slaves:1 slave0:ip=b,port=2," + state)}).lostReplicas()
+		if !slices.Equal(got, want) || err != nil {
+			t.Errorf("%s: %v, error %v", state, got, err)
+		}
+	}
+}
+
 func TestKeysThatScanDoesNotShow(t *testing.T) {
 	for _, keyspace := range []string{"db0:keys=3,expires=0", "db0:keys=2 db1:hidden"} {
 		if other, err := otherKeys(fields(keyspace), 2); other || err == nil {
