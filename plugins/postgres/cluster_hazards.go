@@ -12,7 +12,8 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 )
 
-// LostMembers returns the standbys that the primary expects, but that are not connected.
+// LostMembers returns the standbys that the primary expects, but that are not connected. A slot does not
+// tell a standby from an archiver such as pg_receivewal, and in both cases the load's WAL can fill the disk.
 func (s *store) LostMembers(ctx context.Context) (lost []string, err error) {
 	err = visit(ctx, s.setup, s.primary(), func(conn *pgx.Conn) error {
 		primary, err := describeServer(ctx, conn)
@@ -27,7 +28,7 @@ func (s *store) LostMembers(ctx context.Context) (lost []string, err error) {
 		}
 		slots, err := slotNames(ctx, conn, "slot_type = 'physical' AND NOT active AND restart_lsn IS NOT NULL")
 		for _, slot := range slots {
-			lost = append(lost, "the standby of the replication slot "+slot)
+			lost = append(lost, "the standby or WAL archiver for which the inactive slot "+slot+" retains WAL")
 		}
 		return err
 	})

@@ -57,6 +57,9 @@ func dialEndpoint(ctx context.Context, from host.Host, endpoint string) error {
 		return nil // the driver checks the socket
 	}
 	address := endpoint
+	if !strings.Contains(endpoint, "://") { // the last of a URL's several hosts has its path
+		endpoint = "//" + endpoint
+	}
 	if u, err := url.Parse(endpoint); err == nil && u.Host != "" {
 		address = u.Host
 	}
