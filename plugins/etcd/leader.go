@@ -4,6 +4,8 @@ import (
 	"context"
 	"errors"
 
+	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
+
 	"github.com/benchctl/benchctl/core/driver"
 )
 
@@ -27,6 +29,6 @@ func leads(ctx context.Context, setup driver.Setup, endpoint string) bool {
 		return false
 	}
 	defer client.Close()
-	status, err := client.Status(ctx, client.Endpoints()[0])
+	status, err := pb.NewMaintenanceClient(client.ActiveConnection()).Status(ctx, &pb.StatusRequest{}) // client.Status would wait for a dead server
 	return err == nil && status.Leader == status.Header.MemberId
 }

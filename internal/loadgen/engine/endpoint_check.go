@@ -2,9 +2,13 @@ package engine
 
 import (
 	"context"
+	"errors"
 	"fmt"
+	"net"
+	"slices"
 	"strings"
 	"sync"
+	"syscall"
 	"time"
 
 	"github.com/benchctl/benchctl/core/driver"
@@ -51,10 +55,27 @@ func checkEndpoint(ctx context.Context, d driver.Driver, setup driver.Setup, end
 	if checker, ok := d.(driver.EndpointChecker); ok {
 		return checker.CheckEndpoint(ctx, setup, endpoint)
 	}
+	// Open would wait for a server that is down. A refusal proves that only if the store uses TCP.
+	err := dial(ctx, endpoint)
+	if errors.Is(err, syscall.ECONNREFUSED) && slices.ContainsFunc(setup.Endpoints, func(other string) bool { return dial(ctx, other) == nil }) {
+		return err
+	}
 	setup.Endpoints = []string{endpoint}
 	store, err := d.Open(ctx, setup)
 	if err == nil {
 		_ = store.Close() // the store was not used
 	}
 	return err
+}
+
+func dial(ctx context.Context, endpoint string) error {
+	if _, address, ok := strings.Cut(endpoint, "://"); ok {
+		endpoint = address
+	}
+	dialer := net.Dialer{Timeout: answerWithin / 10}
+	conn, err := dialer.DialContext(ctx, "tcp", strings.TrimRight(endpoint, "/"))
+	if err != nil {
+		return err
+	}
+	return conn.Close()
 }
