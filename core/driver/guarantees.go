@@ -49,7 +49,8 @@ type Guarantees struct {
 	Outside     map[string]string `json:"outside,omitempty"`
 
 	// Lacks lists the session capabilities that the driver has but this setup does not
-	// support, for example because the servers are too old.
+	// support, for example because the servers are too old. A refusal quotes the Notes that
+	// begin with "no ", such as "no watches: the user may not subscribe".
 	Lacks []Capability `json:"lacks,omitempty"`
 	// WatchCoalesces means that a watch may miss changes that follow each other closely.
 	// The watch reports the misses that it knows of in WatchEvent.Missed.

@@ -102,8 +102,8 @@ func whyNotInjectable(r experiment.Run, f load.Fault, plugin protocol.Descriptio
 // If the leader is unknown, the text ends in `retarget`.
 func whyNotOnNodes(f load.Fault, nodes []driver.Node, plugin protocol.Description, retarget string) string {
 	asks := len(nodes) > 1 && f.To.ByRole()
-	if lacks := lacksLeader(nodes, plugin); asks && lacks != "" {
-		return "the plugin cannot identify the leader (" + lacks + ")" + retarget
+	if asks && !findsLeader(nodes, plugin) {
+		return "the plugin cannot identify the leader" + retarget
 	}
 	for _, n := range nodes {
 		if lacks := lacksFor(faultHandlers[f.Do].lacks, n, plugin); lacks != "" {

@@ -10,7 +10,6 @@ import (
 	"github.com/benchctl/benchctl/internal/deploy/node"
 	"github.com/benchctl/benchctl/internal/loadgen/protocol"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
-	"github.com/benchctl/benchctl/internal/text/format"
 )
 
 // checkProfile rejects a run that asks for profiles if no driver could provide them. The
@@ -58,7 +57,7 @@ func checkLeader(ctx context.Context, r experiment.Run, plugin protocol.Descript
 	if r.RefuseTarget(why) == nil {
 		return nil
 	}
-	lacks := format.If(!plugin.FindsLeader, "its driver needs LeaderFinder")
+	finds := plugin.FindsLeader
 	if !setup.External && plugin.Has(driver.CapabilityProvision) {
 		described, err := node.Describe(ctx, node.Deployment{
 			Dir: os.TempDir(), Name: "described", Setup: setup, Ports: ports, Provision: nodes.Provision, Inside: nodes,
@@ -66,18 +65,15 @@ func checkLeader(ctx context.Context, r experiment.Run, plugin protocol.Descript
 		if err != nil {
 			return err
 		}
-		lacks = lacksLeader(described, plugin)
+		finds = findsLeader(described, plugin)
 	}
-	if lacks == "" {
+	if finds {
 		return nil
 	}
-	return r.RefuseTarget(why + " (" + lacks + ")")
+	return r.RefuseTarget(why)
 }
 
-// lacksLeader returns what a plugin needs to identify the leader of nodes that benchctl deploys, or "".
-func lacksLeader(nodes []driver.Node, plugin protocol.Description) string {
-	if plugin.FindsLeader || !slices.ContainsFunc(nodes, func(n driver.Node) bool { return n.Leads.Address == "" }) {
-		return ""
-	}
-	return "its driver needs LeaderFinder or Node.Leads"
+// findsLeader reports whether a plugin can identify the leader of nodes that benchctl deploys.
+func findsLeader(nodes []driver.Node, plugin protocol.Description) bool {
+	return plugin.FindsLeader || !slices.ContainsFunc(nodes, func(n driver.Node) bool { return n.Leads.Address == "" })
 }

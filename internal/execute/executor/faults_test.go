@@ -342,7 +342,7 @@ func TestRejectsImpossibleFaults(t *testing.T) {
 		},
 		"who leads is not said": {
 			fault: "{do: kill, to: leader, at: 1s}", nodes: 3, node: mute,
-			want: "cannot inject kill leader at 1s into a with 3 nodes: the plugin cannot identify the leader (its driver needs LeaderFinder or Node.Leads): use the target \"any\" or a node number",
+			want: "cannot inject kill leader at 1s into a with 3 nodes: the plugin cannot identify the leader: use the target \"any\" or a node number",
 		},
 		"the driver finds the leader": {
 			fault: "{do: kill, to: leader, at: 1s}", nodes: 3, node: mute,

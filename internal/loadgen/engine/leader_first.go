@@ -45,7 +45,7 @@ func (e *engine) leaderIndex(ctx context.Context, required bool) (int, error) {
 	case e.Load.Leader > 0:
 		return e.Load.Leader - 1, nil
 	case !finds:
-		return 0, errors.New("the driver is no LeaderFinder, so it cannot identify the leader of this cluster")
+		return 0, errors.New("the driver cannot identify the leader of this cluster")
 	case !required: // dead endpoints must not use up the time for opening the sessions
 		var cancel context.CancelFunc
 		ctx, cancel = context.WithTimeout(ctx, answerWithin)

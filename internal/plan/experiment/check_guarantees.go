@@ -26,7 +26,16 @@ func (r Run) CheckGuarantees(description protocol.Description, g driver.Guarante
 	}
 	reason := fmt.Sprintf("workload %s needs %s, and %s %s", r.Workload, what, r.Where(), lacks[0].But)
 	if len(r.Endpoints) > 0 && len(g.Lacks) > 0 && len(g.Notes) > 0 { // the notes name the missing setting or permission
-		reason += " (" + strings.Join(g.Notes, "; ") + ")"
+		reason += " (" + strings.Join(whyLacking(g), "; ") + ")"
 	}
 	return &Refused{reason}
+}
+
+// whyLacking returns the notes that explain [driver.Guarantees.Lacks], or all notes if the driver marks none.
+func whyLacking(g driver.Guarantees) []string {
+	marked := slices.DeleteFunc(slices.Clone(g.Notes), func(note string) bool { return !strings.HasPrefix(note, "no ") })
+	if len(marked) == 0 {
+		return g.Notes
+	}
+	return marked
 }

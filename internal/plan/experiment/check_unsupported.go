@@ -59,19 +59,19 @@ func Lacking(l *load.Load, plugin protocol.Description, g driver.Guarantees) []L
 	return lacks
 }
 
-// lockInterfaces names the interfaces behind the capabilities of locks and elections.
-var lockInterfaces = map[driver.Capability]string{
-	driver.CapabilityNativeLock:          "Locker",
-	driver.CapabilityNativeElection:      "Elector",
-	driver.CapabilityEphemeralSequential: "EphemeralSequentialCreator",
-	driver.CapabilityAwait:               "Awaiter",
-	driver.CapabilityAbandon:             "Abandoner",
-	driver.CapabilitySilence:             "Silencer",
+// lockFeatures names the capabilities of locks and elections.
+var lockFeatures = map[driver.Capability]string{
+	driver.CapabilityNativeLock:          "native locks",
+	driver.CapabilityNativeElection:      "native elections",
+	driver.CapabilityEphemeralSequential: "ephemeral sequential keys",
+	driver.CapabilityAwait:               "waits",
+	driver.CapabilityAbandon:             "a way to crash a session",
+	driver.CapabilitySilence:             "a way to silence a session",
 }
 
-// interfaceOf names the interface of a capability that a setup lacks.
-func interfaceOf(c driver.Capability, plugin protocol.Description) string {
-	return "driver." + lockInterfaces[c] + format.If(plugin.Has(c), " (unavailable in this setup)")
+// featureOf names a capability that a setup lacks.
+func featureOf(c driver.Capability, plugin protocol.Description) string {
+	return lockFeatures[c] + format.If(plugin.Has(c), " (unavailable in this setup)")
 }
 
 // checkNative is checkOp for a lock or an election whose generic recipe is not supported.
@@ -82,13 +82,13 @@ func checkNative(op sample.Op, l *load.Load, plugin, here protocol.Description) 
 	var missing []string
 	for _, c := range op.Needs() {
 		if !here.Has(c) {
-			missing = append(missing, interfaceOf(c, plugin))
+			missing = append(missing, featureOf(c, plugin))
 		}
 	}
 	recipe := strings.Join(missing, " and ")
 	native := protocol.NativeLockCapability(op)
 	if protocol.NativeLocksThroughout(l, op, []driver.Capability{native}) {
-		return "it needs " + interfaceOf(native, plugin) + ", or " + recipe + " for the generic recipe", false
+		return "it needs " + featureOf(native, plugin) + ", or " + recipe + " for the generic recipe", false
 	}
 	return "a phase without `native: true` uses the generic recipe, which needs " + recipe, false
 }

@@ -125,9 +125,9 @@ func TestATakeoverNeedsAHolderThatCanDie(t *testing.T) {
 		names    string // in the refusal
 	}{
 		"all it needs":  {capabilities{lock, abandon, silence}, load.Features, ""},
-		"no silence":    {capabilities{lock, abandon}, load.Features, "Silencer"},
-		"no crash":      {capabilities{lock}, load.Features, "Abandoner"},
-		"no lock":       {capabilities{abandon, silence}, load.Features, "Locker"},
+		"no silence":    {capabilities{lock, abandon}, load.Features, "a way to silence a session"},
+		"no crash":      {capabilities{lock}, load.Features, "a way to crash a session"},
+		"no lock":       {capabilities{abandon, silence}, load.Features, "native locks"},
 		"an old engine": {capabilities{lock, abandon}, []load.Feature{load.FeatureGroups}, "rebuild"},
 	} {
 		_, err = plan.DriverSetup(protocol.Description{Name: "a", Capabilities: c.has, LoadFeatures: c.features}, plan.Runs[0])
@@ -148,15 +148,15 @@ func TestNativeLocksNeedNoRecipe(t *testing.T) {
 		native []bool // by phase
 		plugin protocol.Description
 		lacks  capabilities
-		names  string // the interfaces and remedies in the refusal
+		names  string // the features and remedies in the refusal
 		note   string // a word of the run's note, if the run is accepted
 	}{
 		"only a native lock":     {sample.OpLock, []bool{true}, locker, nil, "", "native"},
 		"only a native election": {sample.OpElection, []bool{true}, elector, nil, "", "native"},
-		"the other primitive":    {sample.OpLock, []bool{true}, elector, nil, "Locker EphemeralSequentialCreator", ""},
-		"no election":            {sample.OpElection, []bool{true}, locker, nil, "Elector EphemeralSequentialCreator Awaiter", ""},
-		"one phase with recipe":  {sample.OpLock, []bool{true, false}, locker, nil, "EphemeralSequentialCreator Awaiter", ""},
-		"withheld":               {sample.OpLock, []bool{true}, locker, capabilities{lock}, "Locker setup EphemeralSequentialCreator Awaiter", ""},
+		"the other primitive":    {sample.OpLock, []bool{true}, elector, nil, "locks ephemeral", ""},
+		"no election":            {sample.OpElection, []bool{true}, locker, nil, "elections ephemeral waits", ""},
+		"one phase with recipe":  {sample.OpLock, []bool{true, false}, locker, nil, "ephemeral waits", ""},
+		"withheld":               {sample.OpLock, []bool{true}, locker, capabilities{lock}, "locks setup ephemeral waits", ""},
 		"withheld, with recipe":  {sample.OpLock, []bool{true}, both, capabilities{lock}, "", "recipe"},
 		"the recipe is withheld": {sample.OpLock, []bool{true}, both, sample.OpLock.Needs(), "", "native"},
 	} {
@@ -166,13 +166,25 @@ func TestNativeLocksNeedNoRecipe(t *testing.T) {
 		}
 		g := driver.Guarantees{Lacks: c.lacks}
 		lacks := experiment.Lacking(l, c.plugin, g)
-		named := regexp.MustCompile(`Locker|Elector|Ephemeral\w+|Awaiter|setup`).FindAllString(fmt.Sprint(lacks), -1)
+		named := regexp.MustCompile(`locks|elections|ephemeral|waits|setup`).FindAllString(fmt.Sprint(lacks), -1)
 		if strings.Join(named, " ") != c.names || (len(lacks) == 0) != (c.names == "") {
 			t.Errorf("%s: %v, want %q", name, lacks, c.names)
 		}
 		notes := experiment.LockNotes(l, c.plugin.Of(g))
 		if c.note != "" && (len(notes) != 1 || !strings.Contains(notes[0], c.note)) {
 			t.Errorf("%s: the notes are %q, want %q", name, notes, c.note)
+		}
+	}
+}
+
+func TestRefusalQuotesOnlyTheNotesOnWhatIsLacking(t *testing.T) {
+	const fix, other = "no watches: grant them", "writes may be lost"
+	run := experiment.Run{Load: &load.Load{Phases: []load.Phase{{Mix: []load.Share{{Op: sample.OpLock, Weight: 1}}}}}}
+	run.Endpoints = []string{"a:1"}
+	for want, notes := range map[string][]string{fix: {other, fix}, other: {other}} {
+		err := run.CheckGuarantees(protocol.Description{}, driver.Guarantees{Lacks: sample.OpLock.Needs(), Notes: notes})
+		if !strings.HasSuffix(fmt.Sprint(err), " ("+want+")") {
+			t.Errorf("%v, want only the note %q", err, want)
 		}
 	}
 }

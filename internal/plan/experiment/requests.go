@@ -30,9 +30,9 @@ func checkOp(op sample.Op, l *load.Load, plugin, here protocol.Description) (det
 	case here.Can(sent):
 		return "", true
 	case op.TakesOver() && !here.Has(driver.CapabilityAbandon):
-		return "it needs " + interfaceOf(driver.CapabilityAbandon, plugin), false
+		return "it needs " + featureOf(driver.CapabilityAbandon, plugin), false
 	case op == sample.OpSilenceTakeover && !here.Has(driver.CapabilitySilence):
-		return "it needs " + interfaceOf(driver.CapabilitySilence, plugin), false
+		return "it needs " + featureOf(driver.CapabilitySilence, plugin), false
 	case protocol.NativeLockCapability(op) != "":
 		return checkNative(op, l, plugin, here)
 	}
