@@ -94,7 +94,7 @@ func (s *server) checkHealth(ctx context.Context, store driver.Store, setup driv
 	case len(lost) > 0:
 		return "the cluster is missing " + strings.Join(lost, ", ") + harm, true
 	case err != nil && members > len(setup.Endpoints):
-		return fmt.Sprintf("benchctl cannot tell whether all %d members are up (%v), and not every member has an endpoint", members, err), true
+		return fmt.Sprintf("benchctl cannot tell whether all %d members are up (%v), and not every member has an endpoint", members, err), false
 	}
 	return "", err == nil || errors.Is(err, errNotImplemented) && members > 0
 }

@@ -90,7 +90,9 @@ func TestDegradedClusterNeedsConsent(t *testing.T) {
 				c.flags = append(c.flags, "--option", "redis.wait=none")
 			case "zookeeper": // only the leader knows the followers, so it must be among the listed endpoints
 				all = c.leaderFirst()
-				c.run(all[1:], reads).expectRefusal("degraded-cluster")
+				followers := c.run(all[1:], reads)
+				followers.expectRefusal("degraded-cluster")
+				expectMentions(t, followers.stderr.String(), "every member in --endpoints")
 			}
 			listed := all[:test.listed]
 			for _, endpoints := range [][]string{all, listed} {
@@ -109,8 +111,9 @@ func TestDegradedClusterNeedsConsent(t *testing.T) {
 			allowed := c.run(listed, reads, "--allow", "degraded-cluster")
 			allowed.expectComplete(1)
 			expectMentions(t, allowed.stderr.String(), "cluster-degraded")
-			if name == "etcd" {
+			if name == "etcd" || name == "nats" {
 				c.run(all, reads).expectRefusal("degraded-cluster")
+				c.run(all, reads, "--allow", "degraded-cluster").expectComplete(1)
 			}
 		})
 	}
@@ -152,6 +155,10 @@ func TestPostgresHazardsNeedConsent(t *testing.T) {
 	watches := c.workload("mix: {put: 1}, watchers: 1")
 	c.run(at, watches).expectRefusal("watches")
 	c.run(at, watches, "--allow", "watches").expectComplete(1)
+	sizing := start(t, filepath.Join(t.TempDir(), "a.db"),
+		append([]string{"suite", "run", "sizing", "--require", "p99<1s", "--dry-run", "--endpoints", at[0]}, c.flags...)...)
+	sizing.wait()
+	expectMentions(t, sizing.stderr.String(), "membership=off", "--allow watches")
 
 	for _, test := range []struct {
 		setting               string
@@ -192,7 +199,7 @@ func TestPostgresHazardsNeedConsent(t *testing.T) {
 	args := append([]string{"plugin", "check", "postgres", "--case", "create", "--endpoints", at[0]}, c.flags[2:]...)
 	check := start(t, filepath.Join(t.TempDir(), "a.db"), args...)
 	check.wait()
-	expectMentions(t, check.stdout.String(), "logical-replication")
+	expectMentions(t, check.stdout.String(), "--allow logical-replication")
 	if rows := decodedRows(); rows > 0 {
 		t.Errorf("the slot received %d rows without consent", rows)
 	}

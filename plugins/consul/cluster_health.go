@@ -47,7 +47,7 @@ func lostServers(peers []raftPeer, pool []gossipMember) (lost []string, err erro
 		case len(agents) > 0:
 			lost = append(lost, peer.Address)
 		case len(peers) > 1: // a single server is the leader that has just answered
-			err = errors.New("the agent does not list every server, which needs node:read")
+			err = errors.New("the agent does not list every server: grant the token node:read")
 		}
 	}
 	if expected > len(peers) {

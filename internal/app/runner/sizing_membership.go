@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/internal/execute/launcher"
+	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/plan/design"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 )
@@ -35,9 +36,25 @@ func (r Runner) withSharedMembership(ctx context.Context, spec experiment.Spec, 
 	if err != nil || len(helped) == 0 {
 		return spec, false, err
 	}
-	r.warn(fmt.Sprintf("measuring all candidates with %s=%s, because %s cannot run the workload with its ephemeral keys and watchers",
-		membershipParam, membershipOff, strings.Join(helped, " and ")))
+	why := whyRejected(helped, "the workload with its ephemeral keys and watchers")
+	r.warn(fmt.Sprintf("measuring all candidates with %s=%s, because %s", membershipParam, membershipOff, why))
 	return reduced, true, nil
+}
+
+// whyRejected tells the stores that cannot run a workload from those that only lack the user's consent.
+func whyRejected(skips []design.Skip, workload string) string {
+	var unable, causes []string
+	for _, skip := range skips {
+		if skip.Unallowed == "" {
+			unable = append(unable, skip.Store)
+		} else {
+			causes = append(causes, warning.NotAllowed(skip.Unallowed)+" for "+skip.Store)
+		}
+	}
+	if len(unable) > 0 {
+		causes = append(causes, strings.Join(unable, " and ")+" cannot run "+workload)
+	}
+	return strings.Join(causes, ", and ")
 }
 
 // plannedWorkload is the runs of one workload in a plan.
@@ -46,32 +63,38 @@ type plannedWorkload struct {
 	ref  string
 }
 
-// storesHelped returns those of the stores that can execute the reduced workload, but not the full one.
-func (r Runner) storesHelped(ctx context.Context, full, reduced plannedWorkload, stores []string) ([]string, error) {
-	lacking, err := r.storesThatReject(ctx, full, stores)
-	if err != nil || len(lacking) == 0 {
-		return nil, err
+// storesHelped returns the rejections of those stores that can execute the reduced workload, but not the full one.
+func (r Runner) storesHelped(ctx context.Context, full, reduced plannedWorkload, stores []string) (helped []design.Skip, err error) {
+	for _, store := range stores {
+		before, err := r.rejections(ctx, full, store)
+		if err != nil {
+			return nil, err
+		}
+		if len(before) == 0 {
+			continue
+		}
+		after, err := r.rejections(ctx, reduced, store)
+		if err != nil {
+			return nil, err
+		}
+		if len(after) == 0 {
+			helped = append(helped, before...)
+		}
 	}
-	unhelped, err := r.storesThatReject(ctx, reduced, lacking)
-	return slices.DeleteFunc(lacking, func(store string) bool { return slices.Contains(unhelped, store) }), err
+	return helped, nil
 }
 
-// storesThatReject returns those of the stores that cannot execute their runs of a workload.
-func (r Runner) storesThatReject(ctx context.Context, w plannedWorkload, stores []string) (rejecting []string, err error) {
+// rejections returns why a store cannot execute its runs of a workload, or nothing if it can.
+func (r Runner) rejections(ctx context.Context, w plannedWorkload, store string) ([]design.Skip, error) {
 	trial := *w.plan
 	trial.Runs = slices.Clone(w.plan.Runs) // a check changes them
 	probe, err := r.quiet().newJob(&trial, trial.Runs)
 	if err != nil {
 		return nil, err
 	}
-	for _, store := range stores {
-		skips, _, err := probe.unsupported(ctx, store)
-		if err != nil {
-			return nil, launcher.AsUsage(err)
-		}
-		if slices.ContainsFunc(skips, func(s design.Skip) bool { return s.Workload == w.ref }) {
-			rejecting = append(rejecting, store)
-		}
+	skips, _, err := probe.unsupported(ctx, store)
+	if err != nil {
+		return nil, launcher.AsUsage(err)
 	}
-	return rejecting, nil
+	return slices.DeleteFunc(skips, func(s design.Skip) bool { return s.Workload != w.ref }), nil
 }

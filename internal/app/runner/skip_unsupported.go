@@ -78,7 +78,14 @@ func (j *Job) unsupported(ctx context.Context, store string) (skips []design.Ski
 		switch {
 		case launcher.IsRejection(err):
 			reason, _, _ := strings.Cut(usererr.Without(err).Error(), "; it supports ") // the list of supported features is too long for the report
-			skips, cause = append(skips, design.Skip{Store: store, Workload: p.workload, Reason: reason}), err
+			skip := design.Skip{Store: store, Workload: p.workload, Reason: reason}
+			for _, hint := range usererr.HintOf(err) {
+				if hint.Remedy == usererr.AllowHazards {
+					skip.Unallowed = hint.Value
+				}
+			}
+			skips = append(skips, skip)
+			cause = err
 		case err != nil:
 			return nil, nil, err
 		}

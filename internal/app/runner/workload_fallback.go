@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"strings"
 
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 	"github.com/benchctl/benchctl/internal/workload"
@@ -33,7 +32,7 @@ func (r Runner) withFallbacks(ctx context.Context, spec experiment.Spec, plan *e
 			return spec, false, err
 		}
 		if len(helped) > 0 {
-			r.warn(fmt.Sprintf("measuring all stores with %s, because %s cannot run %s", older.Ref(), strings.Join(helped, " and "), w.Definition.Ref()))
+			r.warn(fmt.Sprintf("measuring all stores with %s, because %s", older.Ref(), whyRejected(helped, w.Definition.Ref())))
 			return replaced, true, nil
 		}
 	}

@@ -33,6 +33,7 @@ var Remedies = [usererr.Count]string{
 	usererr.FewerConnections:    "the same rates fit with --param ",
 	usererr.AllowEffects:        "use a cluster without other clients, or pass --allow ",
 	usererr.AllowHazards:        "to run anyway, pass --allow ",
+	usererr.ListMembers:         "list every member in --endpoints, separated by commas",
 	usererr.TrustPlan:           "review the plan, then pass --trust-plan",
 	usererr.NameImage:           "add --kube-image with an image that has a shell, such as debian:stable-slim (see docs/guides/hosts.md)",
 	usererr.OtherStores:         "install one, or name others with --store",

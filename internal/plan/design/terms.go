@@ -148,6 +148,8 @@ type Skip struct {
 	Store    string `json:"store"`
 	Workload string `json:"workload,omitempty"` // name@version; empty means all
 	Reason   string `json:"reason"`
+	// Unallowed lists the effects that lack consent, if they are the reason. It is known only during planning.
+	Unallowed string `json:"-"`
 }
 
 // String says what is skipped, and why.

@@ -92,7 +92,11 @@ func CheckHazards(
 	hazards := cluster.HazardsOf(run.Load.Writes(), watchEffect)
 	if refused, reasons := protocol.Unallowed(hazards, p.Allow); len(refused) > 0 {
 		reason := fmt.Sprintf("workload %s needs your consent on %s, because %s", run.Workload, run.Where(), reasons)
-		return nil, usererr.WithValue(usererr.AllowHazards, JoinEffects(refused), &experiment.Refused{Reason: reason})
+		err := usererr.WithValue(usererr.AllowHazards, JoinEffects(refused), &experiment.Refused{Reason: reason})
+		if slices.Contains(refused, load.Effect(driver.HazardDegradedCluster)) && !cluster.HealthChecked && len(cluster.Members) > len(run.Endpoints) {
+			err = usererr.With(usererr.ListMembers, err)
+		}
+		return nil, err
 	}
 	return hazards, nil
 }

@@ -34,6 +34,7 @@ const (
 	AllowHazards     // likewise
 	GiveStorageLimit // the value names the sizes, and says how to look them up
 	GiveConnectionLimit
+	ListMembers
 	FewerConnections // the value lists the parameters that fit, separated by spaces
 	TrustPlan
 	NameImage
