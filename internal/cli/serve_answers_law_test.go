@@ -52,7 +52,7 @@ func (s servedArchive) disagreement(t *testing.T, path string, command ...string
 	}
 	text, code := output()
 	if text == "" && command[0] == "compare" { // experiments that have no sides get their report
-		command = []string{"report", command[1] + "," + command[2]}
+		command = []string{"report", "experiment:" + command[1] + "," + command[2]}
 		text, code = output()
 	}
 	answer := strings.Join(answerSections.FindAllString(fetchPage(t, s.address+path), -1), "")

@@ -49,6 +49,18 @@ func expectToFit(ctx context.Context, t *testing.T, name string) {
 	}
 }
 
+// bandsIn returns the rectangles among some filled paths, without their heights: a page has taller panels than a file.
+func bandsIn(areas []string) (bands []string) {
+	heights := regexp.MustCompile(`[,V][-0-9.e]+`)
+	for _, area := range areas {
+		path, _, _ := strings.Cut(area, "#")
+		if !strings.ContainsAny(path, "AL") {
+			bands = append(bands, heights.ReplaceAllString(area, ""))
+		}
+	}
+	return bands
+}
+
 func TestTheTimelineOfARunInABrowser(t *testing.T) {
 	t.Parallel()
 	ctx := browser(t)
@@ -64,12 +76,7 @@ func TestTheTimelineOfARunInABrowser(t *testing.T) {
 	}
 	shown := evaluated[[]string](ctx, t, `[...document.querySelectorAll("#timeline path[fill^='#']")]
 		.filter(e => e.closest("svg").checkVisibility()).map(e => e.getAttribute("d") + e.getAttribute("fill"))`)
-	heights := regexp.MustCompile(`[,V][-0-9.e]+`) // the page has taller panels
-	for _, areas := range [][]string{want, shown} {
-		for i := range areas {
-			areas[i] = heights.ReplaceAllString(areas[i], "")
-		}
-	}
+	want, shown = bandsIn(want), bandsIn(shown)
 	if evaluated[int64](ctx, t, `document.querySelectorAll("#timeline circle[data-value]").length`) == 0 {
 		t.Error("the timeline has no tooltips")
 	}
