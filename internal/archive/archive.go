@@ -38,6 +38,8 @@ type Archive struct {
 	open map[*RunWriter]struct{}
 	left []int64 // corrupt runs that reads skip
 
+	checked map[string]tableCheck // by table: see sound
+
 	// The shared rows that this process has stored for its runs: see restoreShared.
 	environments []record.Environment
 	workloads    []record.Workload

@@ -7,6 +7,7 @@ import (
 	"math"
 	"os"
 	"slices"
+	"time"
 
 	"github.com/mattn/go-sqlite3"
 
@@ -205,8 +206,18 @@ func (a *Archive) agreed(ctx context.Context, doing string, runs ...int64) error
 }
 
 // sound runs SQLite's integrity check on a small table and its indexes. It is for tables
-// whose row count cannot be cross-checked.
+// whose row count cannot be cross-checked. A report reads a table hundreds of times, so a
+// check counts until the file or its log changes. A disk can fail at any time, so it also expires.
 func (a *Archive) sound(ctx context.Context, doing, table string) error {
+	const lifetime = time.Minute
+	path := resolveLinks(a.path)
+	now := tableCheck{time.Now(), stampOf(path), stampOf(path + "-wal")}
+	a.mu.Lock()
+	last := a.checked[table]
+	a.mu.Unlock()
+	if last.file == now.file && last.log == now.log && now.at.Sub(last.at) < lifetime {
+		return nil
+	}
 	var found string
 	if err := a.reader.QueryRowContext(ctx, "pragma main.integrity_check("+table+")").Scan(&found); err != nil {
 		var lite sqlite3.Error
@@ -218,7 +229,30 @@ func (a *Archive) sound(ctx context.Context, doing, table string) error {
 	if found != "ok" {
 		return a.disagree(doing, "%s", found)
 	}
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	if a.checked == nil {
+		a.checked = map[string]tableCheck{}
+	}
+	a.checked[table] = now
 	return nil
+}
+
+// tableCheck holds the state of the archive just before a table passed its integrity check.
+type tableCheck struct {
+	at        time.Time
+	file, log fileStamp
+}
+
+// fileStamp changes when a file is written. It is zero for a missing file.
+type fileStamp struct{ size, modified int64 }
+
+func stampOf(path string) fileStamp {
+	info, err := os.Stat(path)
+	if err != nil {
+		return fileStamp{}
+	}
+	return fileStamp{info.Size(), info.ModTime().UnixNano()}
 }
 
 // small is the largest archive size at which checking a whole table causes no noticeable

@@ -309,3 +309,35 @@ func TestEveryCorruptPageIsDetected(t *testing.T) {
 	}
 	t.Logf("of %d flipped bits Verify does not see %d: they are in free space, or in what no seal covers", bits, unseen)
 }
+
+func TestATableIsCheckedAgainAfterAWrite(t *testing.T) {
+	path := eventful(t)
+	other, err := connect(path, "mode=rw", 1)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer other.Close()
+	write := func(statements string) {
+		t.Helper()
+		if _, err := other.Exec(statements); err != nil {
+			t.Fatal(err)
+		}
+	}
+	write("create index mine on events (kind)")
+	a, err := OpenReadOnly(t.Context(), path)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer a.Close()
+	if _, err := a.Events(t.Context(), 1); err != nil {
+		t.Fatal(err)
+	}
+	write(`pragma writable_schema = on;
+		update sqlite_schema set sql = 'create index mine on events (node)' where name = 'mine';
+		pragma schema_version = 9999`)
+	for range 2 { // a failed check must not be remembered as a pass
+		if _, err := a.Events(t.Context(), 1); !errors.Is(err, ErrDamaged) {
+			t.Errorf("an index that contradicts its table gives %v", err)
+		}
+	}
+}
