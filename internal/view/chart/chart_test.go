@@ -83,7 +83,7 @@ func TestMissingValueBreaksLine(t *testing.T) {
 		}
 		canvas := &recorder.Canvas{}
 		a := area{
-			Canvas: draw.NewCanvas(canvas, 100, 100), y: newScale(1, 10, false, 5), theme: Slide, looks: Slide.palette.looks([]Series{{}}),
+			Canvas: draw.NewCanvas(canvas, 100, 100), y: newScale(1, 10, false, 5), theme: Slide, looks: looksOf([]Series{{}}),
 			at: func(place int) vg.Length { return vg.Length(10 * place) },
 		}
 		Lines{Estimates: Estimates{values}}.draw(a)

@@ -1,12 +1,12 @@
 package chart
 
 import (
-	"image/color"
-	"math"
 	"slices"
 
 	"gonum.org/v1/plot/vg"
 	"gonum.org/v1/plot/vg/draw"
+
+	"github.com/benchctl/benchctl/internal/view/slide"
 )
 
 // colourScale maps values to colours. It is logarithmic if all its values are positive.
@@ -26,20 +26,18 @@ func (s colourScale) share(value float64) float64 {
 }
 
 // colour returns the colour at a position on the scale.
-func (s colourScale) colour(theme Theme, share float64) color.RGBA {
+func (s colourScale) colour(share float64) slide.Ink {
 	if s.diverging {
-		return blend(theme.palette.ratios, share)
+		return blend(slide.Inks.Ratios, share)
 	}
-	return theme.heat(share)
+	return blend(slide.Inks.Heat, share)
 }
 
 // blend interpolates between evenly spaced colours, for a fraction between 0 and 1.
-func blend(stops []color.RGBA, share float64) color.RGBA {
+func blend(stops []slide.Ink, share float64) slide.Ink {
 	at := min(max(share, 0), 1) * float64(len(stops)-1)
 	i := min(int(at), len(stops)-2)
-	from, to, part := stops[i], stops[i+1], at-float64(i)
-	mix := func(a, b uint8) uint8 { return uint8(math.Round(float64(a) + (float64(b)-float64(a))*part)) }
-	return color.RGBA{mix(from.R, to.R), mix(from.G, to.G), mix(from.B, to.B), 0xff}
+	return stops[i].Mixed(stops[i+1], at-float64(i))
 }
 
 // colourBars is the legend of a heat map: one bar for each distinct colour scale. It is above
@@ -115,7 +113,7 @@ func (b colourBars) draw(area draw.Canvas, y vg.Length, theme Theme) {
 		right := left + barWidth*size
 		for step := range steps { // each step covers the rest of the bar, which avoids hairline gaps
 			from := vg.Point{X: left + (right-left)*vg.Length(step)/steps, Y: middle - size*0.4}
-			fill(area, vg.Rectangle{Min: from, Max: vg.Point{X: right, Y: middle + size*0.4}}, s.colour(theme, float64(step)/(steps-1)))
+			fill(area, vg.Rectangle{Min: from, Max: vg.Point{X: right, Y: middle + size*0.4}}, s.colour(float64(step)/(steps-1)))
 		}
 		writeLines(area, b.style, right+barGap*size, top, draw.XLeft, after)
 	}

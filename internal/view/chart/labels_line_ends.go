@@ -2,7 +2,6 @@ package chart
 
 import (
 	"cmp"
-	"image/color"
 	"math"
 	"slices"
 	"strings"
@@ -61,7 +60,7 @@ func (p Panel) endLabels(theme Theme, looks []look, names []string) (labels []en
 			labels = append(labels, label)
 		}
 	}
-	grey := look{color: color.RGBAModel.Convert(theme.Axis).(color.RGBA), entry: -1}
+	grey := look{color: theme.Axis, entry: -1}
 	for _, side := range p.sides() { // inside the panel, it would seem to describe the x values at which it stands
 		labels = append(labels, endLabel{look: grey, name: side, at: 1, minor: true})
 	}

@@ -94,7 +94,7 @@ func TestLinesOfOneColourHaveSymbolsAtTheirLabels(t *testing.T) {
 	series := []Series{{Words: []string{"a", "x"}, Store: "a"}, {Words: []string{"a", "y"}, Store: "a"}, {Words: []string{"b", "x"}, Store: "b"}}
 	values := []stats.Estimate{estimate(100, 0.04), estimate(200, 0.04)}
 	p := Panel{Groups: []string{"1", "2"}, Marks: []Mark{Lines{Estimates: Estimates{values, values, values}}}}
-	ends := p.endLabels(Page, Page.palette.looks(series), []string{"a, x", "a, y", "b, x"})
+	ends := p.endLabels(Page, looksOf(series), []string{"a, x", "a, y", "b, x"})
 	for form := range oncePerFigure {
 		labels := layOutLabels(Page, ends, form, widestLabel).labels
 		if !labels[0].symbol || !labels[1].symbol || labels[2].symbol {

@@ -64,7 +64,7 @@ func (f Figure) arranged(theme Theme, room vg.Point) arrangement {
 	if base.strips {
 		base.theme.Panel.Font.Size = theme.Label.Font.Size
 		legible, comfortable = 48, 80
-		if theme.Live && !theme.sized { // a page scrolls, so its strips need not fit a slide
+		if theme.live && !theme.sized { // a page scrolls, so its strips need not fit a slide
 			legible, comfortable = comfortablePlot, comfortablePlot
 		}
 	}
@@ -133,7 +133,7 @@ func (f Figure) columnCounts(width vg.Length) (counts []int) {
 
 // measure makes the tiles, with all that does not depend on their size.
 func (a *arrangement) measure() {
-	looks := a.looks(a.theme)
+	looks := a.looks()
 	flagged := slices.ContainsFunc(a.Panels, Panel.hasHollowPoints) // a hollow marker must have one meaning
 	_, names := a.labels()
 	for i, p := range a.Panels {

@@ -85,7 +85,7 @@ func (f Figure) sections(theme Theme, room vg.Point) (all []section) {
 		return f.rowSections(theme, room)
 	case f.limited:
 		return []section{f.arranged(theme, room).section()}
-	case theme.sized || theme.Live:
+	case theme.sized || theme.live:
 		return []section{f.multiplied().arranged(theme, room).section()}
 	}
 	parts := f.parts()
@@ -178,7 +178,7 @@ func (s stack) size() vg.Point {
 }
 
 func (s stack) paint(c vg.Canvas) {
-	page := draw.NewCanvas(&zoomed{Canvas: c, by: s.theme.zoom}, s.theme.Width, s.height/s.theme.zoom)
+	page := draw.NewCanvas(&zoomed{Canvas: c, by: s.theme.zoom, dark: s.theme.dark}, s.theme.Width, s.height/s.theme.zoom)
 	if _, filled := c.(shapingCanvas); !filled {
 		fill(page, page.Rectangle, s.theme.Background)
 	}

@@ -7,6 +7,8 @@ import (
 
 	"gonum.org/v1/plot/vg"
 	"gonum.org/v1/plot/vg/draw"
+
+	"github.com/benchctl/benchctl/internal/view/slide"
 )
 
 // Trellis arranges the panels of one [Panel.Set] in named rows and columns, and is one part of its figure. The
@@ -142,7 +144,7 @@ func (f Figure) layOutTrellis(theme Theme, room vg.Point) trellisLayout {
 
 // addRows makes the tiles, and measures the texts on either side of them.
 func (l *trellisLayout) addRows(f Figure) {
-	looks := f.looks(l.theme)
+	looks := f.looks()
 	_, names := f.labels()
 	bands := evenChunks(l.Columns, mostTrellisColumns)
 	l.ticks = make([]vg.Length, len(bands[0]))
@@ -201,7 +203,7 @@ func (l trellisLayout) draw(c draw.Canvas) {
 	for _, note := range l.notes {
 		if note.letter == "" {
 			corner := vg.Point{X: c.Min.X + note.left, Y: top - note.top - pitch(letter)}
-			fill(c, vg.Rectangle{Min: corner, Max: corner.Add(vg.Point{X: footnoteIndent - labelGap/2, Y: pitch(letter)})}, l.theme.palette.shade)
+			fill(c, vg.Rectangle{Min: corner, Max: corner.Add(vg.Point{X: footnoteIndent - labelGap/2, Y: pitch(letter)})}, slide.Inks.Shade)
 		}
 		writeLines(c, letter, c.Min.X+note.left, top-note.top, draw.XLeft, note.letter)
 		writeLines(c, l.theme.Value, c.Min.X+note.left+footnoteIndent, top-note.top, draw.XLeft, note.lines...)

@@ -1,12 +1,13 @@
 package chart
 
 import (
-	"image/color"
 	"math"
 	"slices"
 
 	"gonum.org/v1/plot/vg"
 	"gonum.org/v1/plot/vg/draw"
+
+	"github.com/benchctl/benchctl/internal/view/slide"
 )
 
 // Cells is a heat map of counts on a logarithmic colour scale, with a colour bar above the
@@ -63,7 +64,7 @@ func (c Cells) draw(a area) {
 	out.end()
 	for heat, cells := range alike {
 		if len(cells) > 0 {
-			a.SetColor(a.theme.heat(float64(heat) / (heats - 1)))
+			a.SetColor(blend(slide.Inks.Heat, float64(heat)/(heats-1)))
 			a.Fill(cells)
 		}
 	}
@@ -93,6 +94,3 @@ func shareOf(n, most float64) float64 {
 	}
 	return math.Log(max(n, 1)) / math.Log(most)
 }
-
-// heat returns the heat map colour for a fraction between 0 and 1.
-func (t Theme) heat(share float64) color.RGBA { return blend(t.palette.heat, share) }

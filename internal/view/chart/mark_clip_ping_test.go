@@ -62,7 +62,7 @@ func TestClippedMarksEndInArrows(t *testing.T) {
 		frame := vg.Rectangle{Min: vg.Point{X: 100, Y: 100}, Max: vg.Point{X: 500, Y: 300}}
 		x := func(x float64) vg.Length { return frame.Min.X + vg.Length(x)*100 }
 		c.mark.draw(area{
-			Canvas: draw.Canvas{Canvas: canvas, Rectangle: frame}, theme: Slide, looks: Slide.palette.looks([]Series{{}}),
+			Canvas: draw.Canvas{Canvas: canvas, Rectangle: frame}, theme: Slide, looks: looksOf([]Series{{}}),
 			y: scale{low: 0, high: 100}, x: x, at: func(i int) vg.Length { return x(float64(i)) }, across: scale{low: 0, high: 4}, slot: 100, of: Panel{X: &Axis{}},
 		})
 		const arrow = 11 // an arrow's height
@@ -91,7 +91,12 @@ func TestSimplifiedLineKeepsItsShape(t *testing.T) {
 			t.Fatalf("%v is %v off the line", line[i], off)
 		}
 	}
-	if got := string(briefer([]byte("M0,0L640,0L640,5.5L0,5.5L1,6"))); got != "M0,0H640V5.5H0L1,6" {
+	var path vg.Path
+	path.Move(vg.Point{})
+	for _, to := range []vg.Point{{X: 640}, {X: 640, Y: 5.5}, {Y: 5.5}, {X: 1, Y: 6}} {
+		path.Line(to)
+	}
+	if got := string(appendPath(nil, path)); got != "M0,0H640V5.5H0L1,6" {
 		t.Error(got)
 	}
 }

@@ -2,12 +2,13 @@ package chart
 
 import (
 	"cmp"
-	"image/color"
 	"math"
 	"slices"
 
 	"gonum.org/v1/plot/vg"
 	"gonum.org/v1/plot/vg/draw"
+
+	"github.com/benchctl/benchctl/internal/view/slide"
 )
 
 // Curves draws a line without markers for each series on a numeric x axis, such as a
@@ -151,7 +152,7 @@ func (a area) curve(look look, width vg.Length, line []vg.Point) {
 // withFewestDashes returns looks that are dashed only if the panel has another curve of the same colour and weight.
 func (p Panel) withFewestDashes(looks []look) []look {
 	type stroke struct {
-		color color.RGBA
+		color slide.Ink
 		thin  bool
 	}
 	drawn := map[stroke]pattern{}

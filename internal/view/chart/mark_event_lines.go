@@ -6,6 +6,8 @@ import (
 
 	"gonum.org/v1/plot/vg"
 	"gonum.org/v1/plot/vg/draw"
+
+	"github.com/benchctl/benchctl/internal/view/slide"
 )
 
 // Rules are labelled lines across a panel, and belong to no series. Horizontal rules show
@@ -85,7 +87,7 @@ func (s Spans) only([]int) Mark { return s }
 func (s Spans) draw(a area) {
 	for i, part := range s { // Panel.head draws their labels
 		if i%2 == 0 {
-			fill(a.Canvas, vg.Rectangle{Min: vg.Point{X: a.x(part.From), Y: a.Min.Y}, Max: vg.Point{X: a.x(part.To), Y: a.Max.Y}}, a.theme.palette.shade)
+			fill(a.Canvas, vg.Rectangle{Min: vg.Point{X: a.x(part.From), Y: a.Min.Y}, Max: vg.Point{X: a.x(part.To), Y: a.Max.Y}}, slide.Inks.Shade)
 		}
 	}
 }
@@ -106,7 +108,7 @@ func (b Bands) only([]int) Mark { return b }
 func (b Bands) draw(a area) {
 	for _, part := range b {
 		from, to := a.x(part.From), a.x(part.To)
-		fill(a.Canvas, vg.Rectangle{Min: vg.Point{X: from, Y: a.Min.Y}, Max: vg.Point{X: max(to, from+leastBand), Y: a.Max.Y}}, a.theme.palette.band)
+		fill(a.Canvas, vg.Rectangle{Min: vg.Point{X: from, Y: a.Min.Y}, Max: vg.Point{X: max(to, from+leastBand), Y: a.Max.Y}}, slide.Inks.Faint)
 	}
 }
 

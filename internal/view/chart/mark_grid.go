@@ -11,6 +11,8 @@ import (
 
 	"github.com/benchctl/benchctl/internal/model/stats"
 	"github.com/benchctl/benchctl/internal/text/format"
+
+	"github.com/benchctl/benchctl/internal/view/slide"
 )
 
 // Grid is a heat map of one value on two categorical axes, [Panel.Groups] and
@@ -85,7 +87,7 @@ func (g Grid) draw(a area) {
 				}
 				continue
 			}
-			colour := colours.colour(a.theme, colours.share(value))
+			colour := colours.colour(colours.share(value))
 			fill(a.Canvas, cell, colour)
 			text := g.text(i, row)
 			alert := g.Alerts.at(i, row)
@@ -111,12 +113,15 @@ func (a area) writeCell(middle, size vg.Point, ink color.Color, text string) (fi
 }
 
 // inkOn returns black or white, whichever has more contrast with a colour.
-func inkOn(c color.RGBA) color.Color {
+func inkOn(background slide.Ink) (ink slide.Ink) {
 	linear := func(v uint8) float64 { return math.Pow(float64(v)/255, 2.2) }
-	if luminance := 0.2126*linear(c.R) + 0.7152*linear(c.G) + 0.0722*linear(c.B); luminance > 0.18 {
-		return color.Black
+	for i := range ink {
+		c := background.On(i == 1)
+		if 0.2126*linear(c.R)+0.7152*linear(c.G)+0.0722*linear(c.B) <= 0.18 {
+			ink[i] = 0xffffff
+		}
 	}
-	return color.White
+	return ink
 }
 
 // table returns the grid's values, with the top row first.

@@ -6,6 +6,8 @@ import (
 	"testing"
 
 	"github.com/benchctl/benchctl/internal/model/stats"
+
+	"github.com/benchctl/benchctl/internal/view/slide"
 )
 
 // markCases returns figures for the marks that hardCases does not cover.
@@ -124,10 +126,10 @@ func TestDistantRuleDoesNotStretchAxis(t *testing.T) {
 }
 
 func TestHeatColoursAreMonotonic(t *testing.T) {
-	for name, theme := range map[string]Theme{"light": Slide, "dark": Slide.Dark()} {
+	for name, dark := range backgrounds {
 		before := 1.0
 		for share := 0.0; share <= 1; share += 0.05 {
-			c := contrast(theme.heat(share), theme.Background)
+			c := contrast(blend(slide.Inks.Heat, share).On(dark), Slide.Background.On(dark))
 			if c < before {
 				t.Errorf("%s: %.2f is fainter than less", name, share)
 			}

@@ -128,7 +128,7 @@ func (c *pdfCanvas) FillString(face font.Face, at vg.Point, text string) {
 		actual += fmt.Sprintf("%04X", unit)
 	}
 	c.doc.RawWriteStr("/Span <</ActualText <" + actual + ">>> BDC 3 Tr")
-	c.doc.Text(x, y, strings.Repeat(".", max(1, int(textWidth(face, text)/face.Width(".")))))
+	c.doc.Text(x, y, strings.Repeat(".", max(1, int(textWidth(face.Font, text)/face.Width(".")))))
 	c.doc.RawWriteStr("0 Tr EMC")
 }
 

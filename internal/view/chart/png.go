@@ -49,7 +49,7 @@ func (s stack) rasterized(theme Theme) *image.RGBA {
 	context.SetLineCapButt()
 	context.InvertY()
 	canvas := vgimg.NewWith(vgimg.UseImageWithContext(picture, context), vgimg.UseDPI(theme.DPI))
-	draw.Draw(picture, bounds, image.NewUniform(theme.Background), image.Point{}, draw.Src)
+	draw.Draw(picture, bounds, image.NewUniform(theme.Background.On(theme.dark)), image.Point{}, draw.Src)
 	s.paint(shapingCanvas{canvas})
 	return picture
 }

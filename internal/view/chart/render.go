@@ -48,15 +48,12 @@ func (f Figure) Render(w io.Writer, format Format, theme Theme) error {
 		return err
 	}
 	theme.Height = page.height
-	theme.zoom = page.theme.zoom
 	if !theme.sized && format != SVG && theme.Height > tallestStack {
 		return usererr.Errorf(ErrSmall, "a %s file is too small for %d parts: use SVG", strings.ToUpper(string(format)), len(page.sections))
 	}
 	switch format {
 	case SVG:
-		canvas := newSVG(theme)
-		page.paint(canvas)
-		return canvas.write(w, f)
+		return newSVG(page, theme).write(w, f)
 	case PNG:
 		picture := page.rasterized(theme)
 		defer spareImages.Put(picture)

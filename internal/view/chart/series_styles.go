@@ -12,26 +12,10 @@ import (
 	"github.com/benchctl/benchctl/internal/view/slide"
 )
 
-// palette holds the colours of package slide for one background.
-type palette struct {
-	dark   bool
-	heat   []color.RGBA // from low to high counts
-	ratios []color.RGBA // from below 1 to above 1, neutral in the middle
-	shade  color.RGBA   // the background of Spans
-	band   color.RGBA   // the background while a fault is active
-}
-
-var onLight, onDark = newPalette(false), newPalette(true)
-
-func newPalette(dark bool) palette {
-	inks := slide.InksOn(dark)
-	return palette{dark: dark, heat: inks.Heat, ratios: inks.Ratios, shade: inks.Shade, band: inks.Faint}
-}
-
 // look is the visual style of a series.
 type look struct {
 	ink     slide.Ink
-	color   color.RGBA // the ink on the theme's background
+	color   slide.Ink // of lines and labels
 	pattern pattern
 	marker  draw.GlyphDrawer
 	open    bool // the marker is hollow
@@ -66,11 +50,11 @@ func (l look) point(c draw.Canvas, backdrop color.Color, at vg.Point, radius vg.
 const faintestLine = 0.35
 
 // looks returns the styles of the figure's series.
-func (f Figure) looks(theme Theme) []look { return theme.palette.looks(f.Series, f.Stores...) }
+func (f Figure) looks() []look { return looksOf(f.Series, f.Stores...) }
 
-// looks assigns styles to series, which may share a document with further stores. The colour identifies the
+// looksOf assigns styles to series, which may share a document with further stores. The colour identifies the
 // store. The marker and the pattern identify the setup, in the same way for all stores if there are enough.
-func (p palette) looks(series []Series, stores ...string) []look {
+func looksOf(series []Series, stores ...string) []look {
 	stores = slices.Clone(stores)
 	for _, s := range series {
 		stores = append(stores, s.Store)
@@ -92,7 +76,7 @@ func (p palette) looks(series []Series, stores ...string) []look {
 		round := style / patterns
 		looks[i] = look{
 			ink:     ink.Shaded(s.Shade),
-			color:   ink.Shaded(min(s.Shade, faintestLine)).On(p.dark),
+			color:   ink.Shaded(min(s.Shade, faintestLine)),
 			pattern: pattern(style % patterns),
 			marker:  markers[(style+round)%len(markers)],
 			open:    round%2 == 1,

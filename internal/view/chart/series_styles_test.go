@@ -6,6 +6,8 @@ import (
 	"math"
 	"slices"
 	"testing"
+
+	"github.com/benchctl/benchctl/internal/view/slide"
 )
 
 // vision is a linear RGB transform that simulates a type of colour vision. The matrices are from
@@ -131,10 +133,8 @@ func apartFor(a, b color.Color) (least float64, of string) {
 	return least, of
 }
 
-var backgrounds = map[string]struct {
-	Theme
-	palette palette
-}{"light": {Slide, onLight}, "dark": {Slide.Dark(), onDark}}
+// backgrounds says of each background whether it is dark.
+var backgrounds = map[string]bool{"light": false, "dark": true}
 
 // Minimum contrasts and colour differences for every type of vision. A difference of 2.3 is just
 // noticeable between adjacent surfaces. Separate thin lines need several times that.
@@ -150,17 +150,18 @@ const (
 )
 
 func TestColoursContrastWithBackground(t *testing.T) {
-	for name, g := range backgrounds {
+	g := Slide
+	for name, dark := range backgrounds {
 		for _, text := range []color.Color{g.Title.Color, g.Subtitle.Color, g.Label.Color, g.Value.Color, g.Caption.Color, g.Warning.Color} {
-			if got := contrast(text, g.Background); got < leastOfText {
+			if got := contrast(text.(slide.Ink).On(dark), g.Background.On(dark)); got < leastOfText {
 				t.Errorf("%s: text %v has a contrast of %.2f", name, text, got)
 			}
 		}
-		if got := contrast(g.Axis, g.Background); got < leastContrast {
+		if got := contrast(g.Axis.On(dark), g.Background.On(dark)); got < leastContrast {
 			t.Errorf("%s: axes have a contrast of %.2f", name, got)
 		}
-		for _, l := range g.palette.looks(everyHue) {
-			if got := contrast(l.color, g.Background); got < leastContrast {
+		for _, l := range looksOf(everyHue) {
+			if got := contrast(l.color.On(dark), g.Background.On(dark)); got < leastContrast {
 				t.Errorf("%s: %s has a contrast of %.2f", name, l.name, got)
 			}
 		}
@@ -170,16 +171,16 @@ func TestColoursContrastWithBackground(t *testing.T) {
 // everyHue begins with the four stores that must differ by leastStores.
 var everyHue = seriesOf([]string{"etcd", "zookeeper", "raftembed", "memory", "consul", "nats", "kine", "redis", "postgres", "a"})
 
-func (p palette) hues(series []Series, stores ...string) (hues []color.RGBA) {
-	for _, l := range p.looks(series, stores...) {
+func huesOf(series []Series, stores ...string) (hues []slide.Ink) {
+	for _, l := range looksOf(series, stores...) {
 		hues = append(hues, l.color)
 	}
 	return hues
 }
 
 func TestColoursAreColourBlindSafe(t *testing.T) {
-	for name, g := range backgrounds {
-		all := g.palette.looks(everyHue)
+	for name, dark := range backgrounds {
+		all := looksOf(everyHue)
 		closest := math.Inf(1)
 		for i, a := range all {
 			want := float64(leastHues)
@@ -187,7 +188,7 @@ func TestColoursAreColourBlindSafe(t *testing.T) {
 				want = leastStores
 			}
 			for _, b := range all[:i] {
-				d, of := apartFor(a.color, b.color)
+				d, of := apartFor(a.color.On(dark), b.color.On(dark))
 				closest = min(closest, d)
 				if d < want {
 					t.Errorf("%s: %s and %s differ by %.1f for %s", name, a.name, b.name, d, of)
@@ -201,9 +202,9 @@ func TestColoursAreColourBlindSafe(t *testing.T) {
 func TestAStoreHasOneHueInADocument(t *testing.T) {
 	stores := []string{"etcd/new", "etcd/old", "zookeeper", "zookeeper/tuned", "a", "consul/b", "nats"}
 	series := seriesOf(stores)
-	together := onLight.hues(series)
+	together := huesOf(series)
 	for i, hue := range together {
-		alone := Figure{Series: series[i : i+1], Stores: stores}.looks(Slide)[0].color
+		alone := Figure{Series: series[i : i+1], Stores: stores}.looks()[0].color
 		if alone != hue || slices.Contains(together[:i], hue) {
 			t.Errorf("%s has %v alone, and the stores have %v", stores[i], alone, together)
 		}
@@ -212,7 +213,7 @@ func TestAStoreHasOneHueInADocument(t *testing.T) {
 
 func TestASetupHasOneStyleInAllStores(t *testing.T) {
 	series := slices.Delete(seriesOf(three, []string{"1 node", "3 nodes", "5 nodes"}), 3, 4)
-	looks := onLight.looks(series)
+	looks := looksOf(series)
 	for i, a := range looks {
 		for j, b := range looks {
 			same := series[i].Words[1] == series[j].Words[1]
@@ -229,23 +230,23 @@ func TestAStoreHasOneHueInEveryChart(t *testing.T) {
 	for _, store := range stores {
 		all = append(all, Series{Store: store})
 	}
-	together := onLight.hues(append([]Series{{Store: "unheard-of"}}, all...))[1:]
+	together := huesOf(append([]Series{{Store: "unheard-of"}}, all...))[1:]
 	for i, hue := range together {
 		if slices.Contains(together[:i], hue) {
 			t.Errorf("%s has the hue of another store", stores[i])
 		}
-		if alone := onLight.hues(all[i : i+1])[0]; alone != hue {
+		if alone := huesOf(all[i : i+1])[0]; alone != hue {
 			t.Errorf("%s has another hue alone than among others", stores[i])
 		}
 	}
 }
 
 func TestUnknownStoresGetUnusedHues(t *testing.T) {
-	hues := onLight.hues([]Series{{Store: "a"}, {Store: "redis"}, {Store: "b"}, {Store: "a"}})
+	hues := huesOf([]Series{{Store: "a"}, {Store: "redis"}, {Store: "b"}, {Store: "a"}})
 	if hues[0] != hues[3] || hues[0] == hues[1] || hues[0] == hues[2] || hues[1] == hues[2] {
 		t.Error("three stores have not three hues")
 	}
-	if turned := onLight.hues([]Series{{Store: "b"}, {Store: "a"}, {Store: "redis"}}); turned[1] != hues[0] {
+	if turned := huesOf([]Series{{Store: "b"}, {Store: "a"}, {Store: "redis"}}); turned[1] != hues[0] {
 		t.Error("a hue follows from the order")
 	}
 }
@@ -254,7 +255,7 @@ func TestUnknownStoresGetUnusedHues(t *testing.T) {
 // or pattern, and that any two series differ in more than colour.
 func TestSeriesAreDistinguishable(t *testing.T) {
 	stores := []string{"etcd", "memory", "raftembed", "zookeeper"}
-	for name, g := range backgrounds {
+	for name, dark := range backgrounds {
 		words := []string{"a", "b", "c"}
 		of := [][]Series{seriesOf(stores, words[:2], words[:2]), seriesOf(three, words[:2], words), seriesOf(three, words, words[:2])}
 		for setups := 1; setups <= 6; setups++ {
@@ -268,10 +269,10 @@ func TestSeriesAreDistinguishable(t *testing.T) {
 		}
 		for _, series := range of {
 			setups := fmt.Sprintf("%d series, %s", len(series), series[1].Name())
-			looks := g.palette.looks(series)
+			looks := looksOf(series)
 			for i, a := range looks {
 				for j, b := range looks[:i] {
-					apart, of := apartFor(a.color, b.color)
+					apart, of := apartFor(a.color.On(dark), b.color.On(dark))
 					if i-j == 1 && a.pattern == b.pattern && apart < leastNeighbours {
 						t.Errorf("%s, %s: neighbours %d and %d differ by %.1f for %s", name, setups, j, i, apart, of)
 					}
@@ -287,7 +288,7 @@ func TestSeriesAreDistinguishable(t *testing.T) {
 
 func TestStoresAreNotNearlyBlack(t *testing.T) {
 	const leastLightness = 30
-	for _, look := range onLight.looks(everyHue) {
+	for _, look := range looksOf(everyHue) {
 		if got := visions["normal"].seen(look.color).l; got < leastLightness {
 			t.Errorf("%s has a lightness of %.0f", look.name, got)
 		}

@@ -7,7 +7,7 @@ import (
 	"image/color"
 	"io"
 	"math"
-	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -16,25 +16,28 @@ import (
 	"golang.org/x/image/math/fixed"
 	"gonum.org/v1/plot/font"
 	"gonum.org/v1/plot/vg"
-	"gonum.org/v1/plot/vg/vgsvg"
 
+	"github.com/benchctl/benchctl/internal/model/memo"
 	"github.com/benchctl/benchctl/internal/text/format"
 )
 
-// svgCanvas draws paths with vgsvg. It collects text, and writes it as glyph outlines at
+// svgCanvas writes paths as they are drawn. It collects text, and writes it as glyph outlines at
 // the end. Each glyph is defined once, in font units, and then referenced. An invisible
 // copy of the text lies on top, so that the text can be searched and copied.
 type svgCanvas struct {
-	*vgsvg.Canvas
-	theme  Theme
-	color  color.Color
-	texts  []placed
-	glyphs map[glyph]string // outline paths; empty for a blank glyph
-	order  []glyph          // in order of first use
+	vg.Canvas // nil, because a figure is drawn without transforms and images
+	theme     Theme
+	body      bytes.Buffer
+	color     color.Color
+	width     vg.Length
+	dashes    []vg.Length
+	texts     []placed
+	glyphs    []glyph // in order of first use
+	current   part
 
-	parts   []part // the finished parts of an interactive chart
-	current part
-	values  []shown
+	// Only an interactive chart has these.
+	values     []shown
+	darkColors []colorAt
 }
 
 // placed is a text and its position.
@@ -47,18 +50,19 @@ type placed struct {
 }
 
 type glyph struct {
-	bold  bool
-	index sfnt.GlyphIndex
+	weight stdfont.Weight
+	index  sfnt.GlyphIndex
 }
 
-func newSVG(theme Theme) *svgCanvas {
-	return &svgCanvas{Canvas: vgsvg.New(theme.Width, theme.Height), theme: theme, glyphs: map[glyph]string{}, current: noSeries}
-}
-
-// SetColor sets the colour for subsequent drawing.
-func (c *svgCanvas) SetColor(color color.Color) {
-	c.color = color
-	c.Canvas.SetColor(color)
+// newSVG paints a page.
+func newSVG(page stack, theme Theme) *svgCanvas {
+	theme.Height = page.height
+	theme.zoom = page.theme.zoom
+	c := &svgCanvas{theme: theme, current: noSeries}
+	vg.Initialize(c)
+	page.paint(c)
+	c.cut(noSeries)
+	return c
 }
 
 // FillString records text to be written later.
@@ -68,88 +72,55 @@ func (c *svgCanvas) FillString(face font.Face, at vg.Point, text string) {
 
 // write writes the SVG document.
 func (c *svgCanvas) write(w io.Writer, f Figure) error {
-	if c.theme.Live {
-		return c.writeLive(w, f)
-	}
-	var drawn, texts bytes.Buffer
-	if _, err := c.WriteTo(&drawn); err != nil {
-		return err
-	}
-	for _, t := range c.texts {
-		c.outline(&texts, t)
-	}
-	c.typed(&texts)
-	attributes, body := taken(drawn.Bytes())
 	provenance, err := f.Provenance.xml()
 	if err != nil {
 		return err
 	}
-	var b bytes.Buffer
-	fmt.Fprintf(&b, "<?xml version=\"1.0\"?>\n<svg role=\"img\"%s>\n<title>%s</title>\n<desc>%s</desc>\n<metadata>%s</metadata>\n",
-		attributes, inXML(f.Title), inXML(f.description()), provenance)
-	c.define(&b)
-	b.Write(body)
-	b.Write(texts.Bytes())
-	b.WriteString("</svg>\n")
-	_, err = w.Write(b.Bytes())
+	for _, t := range c.texts {
+		c.outline(t)
+	}
+	c.typed()
+	c.body.WriteString("</svg>\n")
+	var head bytes.Buffer
+	fmt.Fprintf(&head, `<?xml version="1.0"?>
+<svg role="img" width="%.5[1]gpt" height="%.5[2]gpt" viewBox="0 0 %.5[1]g %.5[2]g"
+	xmlns="http://www.w3.org/2000/svg"
+	xmlns:xlink="http://www.w3.org/1999/xlink">
+<title>%s</title>
+<desc>%s</desc>
+<metadata>%s</metadata>
+`, c.theme.Width, c.theme.Height, inXML(f.Title), inXML(f.description()), provenance)
+	c.define(&head)
+	_, err = io.Copy(w, io.MultiReader(&head, &c.body))
 	return err
 }
 
 // define writes the definitions of the glyphs in use.
 func (c *svgCanvas) define(b *bytes.Buffer) {
-	if len(c.order) == 0 {
+	if len(c.glyphs) == 0 {
 		return
 	}
 	b.WriteString("<defs>\n")
-	for _, g := range c.order {
-		fmt.Fprintf(b, "<path id=\"%s\" d=\"%s\"/>\n", g.id(), c.glyphs[g])
+	for _, g := range c.glyphs {
+		fmt.Fprintf(b, "<path id=\"%s\" d=\"%s\"/>\n", g.id(), g.path())
 	}
 	b.WriteString("</defs>")
 }
 
-// taken splits vgsvg's output into the root element's attributes and its shortened body.
-func taken(drawn []byte) (attributes, body []byte) {
-	_, picture, _ := bytes.Cut(drawn, []byte("<svg"))
-	attributes, body, _ = bytes.Cut(picture, []byte(">"))
-	body, _, _ = bytes.Cut(body, []byte("</svg>"))
-	return attributes, pathData.ReplaceAllFunc(body, briefer)
+func (g glyph) id() string {
+	return "bc-" + format.If(g.weight == stdfont.WeightBold, "b") + strconv.Itoa(int(g.index))
 }
-
-var pathData = regexp.MustCompile(`[ML][-0-9.e]+,[-0-9.e]+(L[-0-9.e]+,[-0-9.e]+)+`)
-
-// briefer shortens path data by using H and V commands for horizontal and vertical segments,
-// which are the most common.
-func briefer(line []byte) []byte {
-	short := make([]byte, 0, len(line))
-	var x, y []byte
-	for i, point := range bytes.Split(line[1:], []byte("L")) {
-		atX, atY, _ := bytes.Cut(point, []byte(","))
-		switch {
-		case i == 0:
-			short = append(append(short, line[0]), point...)
-		case bytes.Equal(atY, y):
-			short = append(append(short, 'H'), atX...)
-		case bytes.Equal(atX, x):
-			short = append(append(short, 'V'), atY...)
-		default:
-			short = append(append(short, 'L'), point...)
-		}
-		x, y = atX, atY
-	}
-	return short
-}
-
-func (g glyph) id() string { return "bc-" + format.If(g.bold, "b") + strconv.Itoa(int(g.index)) }
 
 // outline writes a text as glyph outlines, with the same metrics that the font package uses.
-func (c *svgCanvas) outline(b *bytes.Buffer, t placed) {
+func (c *svgCanvas) outline(t placed) {
 	if needsShaping(t.face, t.text) {
 		return // typed makes it visible
 	}
+	b := &c.body
 	var buffer sfnt.Buffer
 	units := fixed.Int26_6(t.face.Face.UnitsPerEm())
-	fmt.Fprintf(b, `<g fill="%s" transform="translate(%s %s) scale(%s)">`,
-		hex(t.color), places(t.at.X.Points(), 2), places(t.at.Y.Points(), 2), places(t.face.Font.Size.Points()/float64(units), 6))
+	fmt.Fprintf(b, `<g fill="#%06x" transform="translate(%s %s) scale(%s)">`,
+		rgb(t.color), places(t.at.X.Points(), 2), places(t.at.Y.Points(), 2), places(t.face.Font.Size.Points()/float64(units), 6))
 	x, before := fixed.Int26_6(0), sfnt.GlyphIndex(0)
 	for i, r := range t.text {
 		index, err := t.face.Face.GlyphIndex(&buffer, r)
@@ -159,11 +130,14 @@ func (c *svgCanvas) outline(b *bytes.Buffer, t placed) {
 		if kern, err := t.face.Face.Kern(&buffer, before, index, units, stdfont.HintingNone); i > 0 && err == nil {
 			x += kern
 		}
-		g := glyph{t.face.Font.Weight == stdfont.WeightBold, index}
-		if c.path(g, t.face, units) != "" {
-			fmt.Fprintf(b, `<use xlink:href="#%s"`, g.id())
+		g := glyph{t.face.Font.Weight, index}
+		if g.path() != "" {
+			if !slices.Contains(c.glyphs, g) {
+				c.glyphs = append(c.glyphs, g)
+			}
+			b.WriteString(`<use xlink:href="#` + g.id() + `"`)
 			if x != 0 {
-				fmt.Fprintf(b, ` x="%d"`, x)
+				b.WriteString(` x="` + strconv.Itoa(int(x)) + `"`)
 			}
 			b.WriteString("/>")
 		}
@@ -175,13 +149,17 @@ func (c *svgCanvas) outline(b *bytes.Buffer, t placed) {
 	b.WriteString("</g>\n")
 }
 
-// path returns the outline of a glyph in font units.
-func (c *svgCanvas) path(g glyph, face font.Face, units fixed.Int26_6) string {
-	if path, known := c.glyphs[g]; known {
-		return path
+var glyphPaths memo.Table[glyph, string]
+
+// path returns the outline of a glyph in font units. It is empty for a blank glyph.
+func (g glyph) path() string { return glyphPaths.Get(g, g.loadPath) }
+
+func (g glyph) loadPath() string {
+	face := font.DefaultCache.Lookup(sans(0, g.weight), 0).Face
+	segments, err := face.LoadGlyph(nil, g.index, fixed.Int26_6(face.UnitsPerEm()), nil)
+	if err != nil || len(segments) == 0 {
+		return ""
 	}
-	var buffer sfnt.Buffer
-	segments, err := face.Face.LoadGlyph(&buffer, g.index, units, nil)
 	var b strings.Builder
 	for i, s := range segments {
 		letter, points := "M", 1
@@ -205,28 +183,26 @@ func (c *svgCanvas) path(g glyph, face font.Face, units fixed.Int26_6) string {
 			fmt.Fprintf(&b, "%d %d", p.X, p.Y)
 		}
 	}
-	if b.Len() > 0 && err == nil {
-		b.WriteByte('Z')
-		c.order = append(c.order, g)
-	}
-	c.glyphs[g] = b.String()
-	return c.glyphs[g]
+	return b.String() + "Z"
 }
 
 // typed writes all texts as text elements, stretched to their measured width. They are invisible
 // unless the chart is live, or the viewer has to shape them with its own fonts.
-func (c *svgCanvas) typed(b *bytes.Buffer) {
-	b.WriteString(`<g font-family="'Liberation Sans',Arial,Helvetica,sans-serif"` + format.If(!c.theme.Live, ` fill="none"`) + ">\n")
+func (c *svgCanvas) typed() {
+	b := &c.body
+	b.WriteString(`<g font-family="'Liberation Sans',Arial,Helvetica,sans-serif"` + format.If(!c.theme.live, ` fill="none"`) + ">\n")
 	for _, t := range c.texts {
 		b.WriteString("<text")
 		t.of(b)
 		fmt.Fprintf(b, ` x="%s" y="%s" font-size="%s" textLength="%s" lengthAdjust="spacingAndGlyphs"`, places(t.at.X.Points(), 2), places(t.at.Y.Points(), 2),
-			places(t.face.Font.Size.Points(), 2), places(textWidth(t.face, t.text).Points(), 2))
-		if c.theme.Live || needsShaping(t.face, t.text) {
+			places(t.face.Font.Size.Points(), 2), places(textWidth(t.face.Font, t.text).Points(), 2))
+		if c.theme.live || needsShaping(t.face, t.text) {
 			if t.face.Font.Weight == stdfont.WeightBold {
 				b.WriteString(` font-weight="bold"`)
 			}
-			fmt.Fprintf(b, ` fill="%s"`, hex(t.color))
+			b.WriteString(` fill="`)
+			c.writeColor("#%06x", t.color)
+			b.WriteString(`"`)
 		}
 		parts := phrases(t.text)
 		for i, part := range parts {
@@ -245,9 +221,9 @@ func places(x float64, n int) string {
 	return strconv.FormatFloat(math.Round(x*scale)/scale, 'f', -1, 64)
 }
 
-func hex(c color.Color) string {
+func rgb(c color.Color) uint32 {
 	r, g, b, _ := c.RGBA()
-	return fmt.Sprintf("#%02x%02x%02x", r>>8, g>>8, b>>8)
+	return r>>8<<16 | g>>8<<8 | b>>8
 }
 
 // inXML escapes text for XML.

@@ -3,13 +3,11 @@ package chart
 import (
 	"bytes"
 	"fmt"
-	"io"
-	"regexp"
+	"image/color"
 	"slices"
 	"strings"
 
 	"gonum.org/v1/plot/vg"
-	"gonum.org/v1/plot/vg/vgsvg"
 
 	"github.com/benchctl/benchctl/internal/model/stats"
 	"github.com/benchctl/benchctl/internal/text/format"
@@ -18,7 +16,7 @@ import (
 // live returns the canvas of an interactive chart, which tags its output with series and values, or else nil.
 func (a area) live() *svgCanvas {
 	c, isSVG := zoomedOf(a.Canvas).Canvas.(*svgCanvas)
-	if !isSVG || !c.theme.Live {
+	if !isSVG || !c.theme.live {
 		return nil
 	}
 	return c
@@ -87,7 +85,7 @@ func (u Unit) ranged(e stats.Estimate) string {
 type part struct {
 	series int // negative if there is none
 	name   string
-	canvas *vgsvg.Canvas
+	open   bool // its groups have been written
 }
 
 var noSeries = part{series: -1}
@@ -106,50 +104,26 @@ func (t placed) of(b *bytes.Buffer) {
 	}
 }
 
-// cut ends the current part and starts a new canvas for the next.
+// cut ends the current part, and starts the next.
 func (c *svgCanvas) cut(next part) {
-	c.current.canvas = c.Canvas
-	c.parts = append(c.parts, c.current)
+	if c.current.open {
+		c.body.WriteString("</g>\n" + format.If(c.current.series >= 0, "</g>\n"))
+	}
 	c.current = next
-	c.Canvas = vgsvg.New(c.theme.Width, c.theme.Height)
-	c.Canvas.SetColor(c.color)
 }
 
-var styled = regexp.MustCompile(`style="([^"]*)"`)
-
-// writeParts writes the drawing, wrapping each series' parts in a tagged group. It replaces
-// inline styles with attributes, because a page's Content Security Policy may forbid styles.
-func (c *svgCanvas) writeParts(b *bytes.Buffer) error {
-	c.cut(noSeries)
-	for _, p := range c.parts {
-		var drawn bytes.Buffer
-		if _, err := p.canvas.WriteTo(&drawn); err != nil {
-			return err
-		}
-		_, body := taken(drawn.Bytes())
-		if !bytes.Contains(body, []byte("<path")) {
-			continue
-		}
-		if p.series >= 0 {
-			fmt.Fprintf(b, `<g data-series="%d" data-name="%s">`, p.series, inXML(p.name))
-		}
-		b.Write(styled.ReplaceAllFunc(body, attributes))
-		if p.series >= 0 {
-			b.WriteString("</g>\n")
-		}
-	}
-	return nil
+// colorAt is a colour in the body of an SVG.
+type colorAt struct {
+	offset int
+	text   string
 }
 
-// attributes converts an inline style to presentation attributes.
-func attributes(style []byte) []byte {
-	var b bytes.Buffer
-	for _, rule := range strings.Split(string(styled.FindSubmatch(style)[1]), ";") {
-		if name, value, ok := strings.Cut(rule, ":"); ok {
-			fmt.Fprintf(&b, "%s=\"%s\" ", strings.TrimSpace(name), strings.TrimSpace(value))
-		}
+// writeColor writes a colour in a format of constant length, so that the dark colour can replace it.
+func (c *svgCanvas) writeColor(layout string, with color.Color) {
+	if c.theme.live {
+		c.darkColors = append(c.darkColors, colorAt{c.body.Len(), fmt.Sprintf(layout, rgb(onDark(with)))})
 	}
-	return bytes.TrimRight(b.Bytes(), " ")
+	fmt.Fprintf(&c.body, layout, rgb(with))
 }
 
 // writeValues writes an invisible circle with a tooltip at the position of each value.
@@ -165,18 +139,31 @@ func (c *svgCanvas) writeValues(b *bytes.Buffer) {
 	b.WriteString("</g>\n")
 }
 
-// writeLive writes an interactive SVG for embedding in a page.
-func (c *svgCanvas) writeLive(w io.Writer, f Figure) error {
-	var b bytes.Buffer
-	fmt.Fprintf(&b, "<svg xmlns=\"http://www.w3.org/2000/svg\"%s role=\"img\" aria-label=\"%s\" viewBox=\"0 0 %s %s\">\n",
-		format.If(c.theme.narrow, ` class="narrow"`), inXML(strings.TrimPrefix(f.Title+": "+f.Subtitle, ": ")),
-		places(c.theme.Width.Points(), 2), places(c.theme.Height.Points(), 2))
-	if err := c.writeParts(&b); err != nil {
+// RenderLive appends an interactive SVG for embedding in a page, on a light and on a dark background. Its elements
+// are tagged with their series and values. Its text has no outlines, and it has no provenance.
+func (f Figure) RenderLive(light, dark *bytes.Buffer, theme Theme) error {
+	if f.Empty() {
+		return ErrEmpty
+	}
+	theme.live = true
+	page, err := f.stacked(theme)
+	if err != nil {
 		return err
 	}
-	c.typed(&b)
-	c.writeValues(&b)
-	b.WriteString("</svg>\n")
-	_, err := w.Write(b.Bytes())
-	return err
+	c := newSVG(page, theme)
+	c.typed()
+	c.writeValues(&c.body)
+	c.body.WriteString("</svg>\n")
+	head := fmt.Sprintf("<svg xmlns=\"http://www.w3.org/2000/svg\"%s role=\"img\" aria-label=\"%s\" viewBox=\"0 0 %s %s\">\n",
+		format.If(theme.narrow, ` class="narrow"`), inXML(strings.TrimPrefix(f.Title+": "+f.Subtitle, ": ")),
+		places(theme.Width.Points(), 2), places(page.height.Points(), 2))
+	body := c.body.Bytes()
+	light.WriteString(head)
+	light.Write(body)
+	for _, at := range c.darkColors {
+		copy(body[at.offset:], at.text)
+	}
+	dark.WriteString(head)
+	dark.Write(body)
+	return nil
 }

@@ -17,9 +17,8 @@ import (
 // drawnLive renders a figure as an interactive SVG.
 func drawnLive(t *testing.T, f Figure, theme Theme) string {
 	t.Helper()
-	theme.Live = true
 	var b bytes.Buffer
-	if err := f.Render(&b, SVG, theme); err != nil {
+	if err := f.RenderLive(&b, new(bytes.Buffer), theme); err != nil {
 		t.Fatal(err)
 	}
 	for d := xml.NewDecoder(bytes.NewReader(b.Bytes())); ; {
@@ -122,11 +121,23 @@ func TestStripsHaveTheirHeightInAPage(t *testing.T) {
 	f := Figure{Title: "T", Columns: 1, Series: []Series{{Words: []string{"etcd"}}}, Panels: slices.Repeat([]Panel{strip}, 4)}
 	for _, live := range []bool{false, true} {
 		theme := Slide.unzoomed(Slide.zoom)
-		theme.Live = live
+		theme.live = live
 		a := f.arranged(theme, theme.body(f.frame(theme)))
 		height := a.plotAreas(vg.Rectangle{Max: a.size})[3].Size().Y
 		if (height >= comfortablePlot-1) != live {
 			t.Errorf("live is %t, and a strip is %v high", live, height)
+		}
+	}
+}
+
+func TestTheDarkCopyEqualsAChartDrawnOnDark(t *testing.T) {
+	for name, f := range markCases() {
+		var light, dark bytes.Buffer
+		if err := f.RenderLive(&light, &dark, Slide); err != nil {
+			t.Fatal(err)
+		}
+		if dark.String() != drawnLive(t, f, Slide.Dark()) || dark.String() == light.String() {
+			t.Errorf("%s: the dark copy has other colours than the dark theme", name)
 		}
 	}
 }

@@ -173,7 +173,7 @@ type scriptHandler struct {
 func (h scriptHandler) Box(line string, f font.Font) (width, height, depth vg.Length) {
 	face := h.Cache().Lookup(f, f.Size)
 	extents := face.Extents()
-	return textWidth(face, line), extents.Ascent, extents.Descent
+	return textWidth(face.Font, line), extents.Ascent, extents.Descent
 }
 
 // escaping returns the theme for a format that must hold every glyph itself.

@@ -3,12 +3,15 @@ package chart
 import (
 	"regexp"
 	"slices"
+	"sync"
 	"unicode"
 
 	"github.com/go-text/typesetting/bidi"
 	"github.com/go-text/typesetting/di"
 	"github.com/go-text/typesetting/font/opentype"
 	"github.com/go-text/typesetting/shaping"
+	stdfont "golang.org/x/image/font"
+	"golang.org/x/image/font/sfnt"
 	"golang.org/x/image/math/fixed"
 	classes "golang.org/x/text/unicode/bidi"
 	"golang.org/x/text/width"
@@ -16,6 +19,7 @@ import (
 	"gonum.org/v1/plot/vg"
 
 	"github.com/benchctl/benchctl/internal/model/memo"
+	"github.com/benchctl/benchctl/internal/text/format"
 )
 
 // em is the size at which text is shaped. The results are scaled to the font's size.
@@ -83,6 +87,7 @@ func phrases(text string) []string {
 	start, reversed := 0, false
 	for i, r := range text {
 		switch {
+		case r <= '~' && !reversed:
 		case rightToLeft(r):
 			reversed = true
 		case classOf(r) == classes.L:
@@ -143,8 +148,55 @@ func inPoints(distance fixed.Int26_6, face font.Face) vg.Length {
 }
 
 // textWidth returns the width of a line in any script.
-func textWidth(face font.Face, text string) vg.Length {
-	return widths.Get(textInFont{face.Font, text}, func() vg.Length { return measureText(face, text) })
+func textWidth(in font.Font, text string) vg.Length {
+	if format.Printable(text) < len(text) {
+		return widths.Get(textInFont{in, text}, func() vg.Length { return measureText(font.DefaultCache.Lookup(in, in.Size), text) })
+	}
+	m := regularMetrics
+	if in.Weight == stdfont.WeightBold {
+		m = boldMetrics
+	}
+	return m().width(text, in.Size)
+}
+
+// asciiMetrics measures printable ASCII as [font.Face.Width] does, but without searching the font's tables.
+type asciiMetrics struct {
+	perEm vg.Length
+	steps ['~' + 1]['~' + 1]int16 // the kerning and the advance, by the previous character, or 0, and the character
+}
+
+var (
+	regularMetrics = sync.OnceValue(func() *asciiMetrics { return newASCIIMetrics(stdfont.WeightNormal) })
+	boldMetrics    = sync.OnceValue(func() *asciiMetrics { return newASCIIMetrics(stdfont.WeightBold) })
+)
+
+func newASCIIMetrics(weight stdfont.Weight) *asciiMetrics {
+	face := font.DefaultCache.Lookup(sans(0, weight), 0).Face
+	units := fixed.Int26_6(face.UnitsPerEm())
+	m := &asciiMetrics{perEm: vg.Length(units)}
+	var buffer sfnt.Buffer
+	var glyphs ['~' + 1]sfnt.GlyphIndex
+	for r := ' '; r <= '~'; r++ {
+		glyphs[r], _ = face.GlyphIndex(&buffer, r) // the bundled font has them all
+	}
+	for r := ' '; r <= '~'; r++ {
+		advance, _ := face.GlyphAdvance(&buffer, glyphs[r], units, stdfont.HintingNone)
+		m.steps[0][r] = int16(advance)
+		for before := ' '; before <= '~'; before++ {
+			kern, _ := face.Kern(&buffer, glyphs[before], glyphs[r], units, stdfont.HintingNone) // most pairs have none
+			m.steps[before][r] = int16(kern + advance)
+		}
+	}
+	return m
+}
+
+func (m *asciiMetrics) width(text string, size vg.Length) vg.Length {
+	total, before := 0, byte(0)
+	for i := range len(text) {
+		total += int(m.steps[before][text[i]])
+		before = text[i]
+	}
+	return vg.Length(total) * (size / m.perEm)
 }
 
 type textInFont struct {
@@ -185,7 +237,7 @@ func fillShaped(c vg.Canvas, face font.Face, at vg.Point, text string) {
 
 // pathOf places an outline whose coordinates are multiples of `unit`.
 func pathOf(outline []opentype.Segment, origin vg.Point, unit vg.Length) vg.Path {
-	var path vg.Path
+	path := make(vg.Path, 0, len(outline)+4) // with room for closing some contours
 	for _, s := range outline {
 		point := func(i int) vg.Point {
 			return origin.Add(vg.Point{X: vg.Length(s.Args[i].X) * unit, Y: vg.Length(s.Args[i].Y) * unit})

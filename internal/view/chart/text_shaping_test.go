@@ -95,3 +95,17 @@ func TestGlyphsAreInVisualOrder(t *testing.T) {
 		}
 	}
 }
+
+func TestTheTableOfWidthsAgreesWithTheFont(t *testing.T) {
+	for _, in := range []font.Font{Slide.Title.Font, Page.Caption.Font} {
+		face := font.DefaultCache.Lookup(in, in.Size)
+		for a := ' '; a <= '~'; a++ {
+			for b := ' '; b <= '~'; b++ {
+				text := string([]rune{a, b, a})
+				if got, want := textWidth(in, text), face.Width(text); got != want {
+					t.Fatalf("%q is %v wide, want %v", text, got, want)
+				}
+			}
+		}
+	}
+}

@@ -16,7 +16,10 @@ import (
 // written prepares text for drawing. It joins the text into one line, and escapes control
 // characters. For PNG and PDF, it also escapes the characters that no font has.
 func written(style draw.TextStyle, text string) string {
-	text = strings.Join(strings.Fields(format.Plain(text)), " ")
+	text = strings.TrimSpace(format.Plain(text))
+	if strings.Contains(text, "  ") || strings.ContainsFunc(text, func(r rune) bool { return r != ' ' && unicode.IsSpace(r) }) {
+		text = strings.Join(strings.Fields(text), " ")
+	}
 	if h, _ := style.Handler.(scriptHandler); !h.escapes {
 		return text
 	}
@@ -85,13 +88,14 @@ func wrapped(style draw.TextStyle, text string, width vg.Length, most int) []str
 	var lines []string
 	line, long := "", vg.Length(0)
 	space := lineLength(style, " ")
-	for _, word := range withUnits(style, strings.Fields(written(style, text)), width) {
-		if len(lines) >= most {
-			break // the rest is cut off
-		}
+	text = written(style, text)
+	for at := 0; at < len(text) && len(lines) < most; {
+		word := firstWord(style, text[at:], width)
+		end := at + len(word)
+		at = end + 1
 		more := lineLength(style, word)
 		if line != "" && long+space+more <= width {
-			line, long = line+" "+word, long+space+more
+			line, long = text[end-len(word)-1-len(line):end], long+space+more
 			continue
 		}
 		if line != "" {
@@ -121,18 +125,19 @@ func wrapped(style draw.TextStyle, text string, width vg.Length, most int) []str
 	return lines
 }
 
-// withUnits joins each unit to the number before it if both fit a line, so that no line starts with a unit.
-func withUnits(style draw.TextStyle, words []string, width vg.Length) (joined []string) {
-	for _, word := range words {
-		last := len(joined) - 1
-		isUnit := slices.Contains([]string{"µs", "ms", "s", "%", "node", "nodes", "thread", "threads"}, strings.TrimRight(word, ",.;:)"))
-		if isUnit && last >= 0 && strings.ContainsFunc(joined[last], unicode.IsDigit) && lineLength(style, joined[last]+" "+word) <= width {
-			joined[last] += " " + word
-		} else {
-			joined = append(joined, word)
+// firstWord returns the first word of a text. A number includes its unit if both fit a line, so that no line starts with a unit.
+func firstWord(style draw.TextStyle, text string, width vg.Length) string {
+	word, rest, _ := strings.Cut(text, " ")
+	for rest != "" && strings.ContainsFunc(word, unicode.IsDigit) {
+		next, after, _ := strings.Cut(rest, " ")
+		joined := text[:len(word)+1+len(next)]
+		isUnit := slices.Contains([]string{"µs", "ms", "s", "%", "node", "nodes", "thread", "threads"}, strings.TrimRight(next, ",.;:)"))
+		if !isUnit || lineLength(style, joined) > width {
+			break
 		}
+		word, rest = joined, after
 	}
-	return joined
+	return word
 }
 
 // fitting returns the longest prefix of a word that fits a width, but at least one character.
@@ -179,7 +184,5 @@ func lineLength(style draw.TextStyle, line string) vg.Length {
 	if _, own := style.Handler.(scriptHandler); !own {
 		return style.Width(line)
 	}
-	return widths.Get(textInFont{style.Font, line}, func() vg.Length {
-		return measureText(font.DefaultCache.Lookup(style.Font, style.Font.Size), line)
-	})
+	return textWidth(style.Font, line)
 }

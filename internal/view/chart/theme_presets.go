@@ -1,8 +1,6 @@
 package chart
 
 import (
-	"image/color"
-
 	stdfont "golang.org/x/image/font"
 	"gonum.org/v1/plot"
 	"gonum.org/v1/plot/font"
@@ -21,18 +19,13 @@ type Theme struct {
 
 	Title, Subtitle, Panel, Label, Value, Caption, Warning draw.TextStyle
 
-	Background, Grid, Axis color.Color
+	Background, Grid, Axis slide.Ink
 
-	// Live selects an interactive SVG for embedding in a page. The SVG's elements are
-	// tagged with their series and values. Its text has no outlines. It has no provenance, and it has no
-	// inline styles because a page may forbid them.
-	Live bool
-
-	palette palette
 	zoom    vg.Length // the size of a slide's point on the page
 	sized   bool      // the size was set explicitly and must not change
 	shrinks bool      // tiny text is better than an error
 	narrow  bool      // see Phone
+	live    bool      // see Figure.RenderLive
 	dark    bool
 }
 
@@ -75,8 +68,7 @@ func growing(t Theme) Theme {
 // Dark returns the theme with a dark background.
 func (t Theme) Dark() Theme {
 	t.dark = true
-	t.palette = onDark
-	return t.inked()
+	return t
 }
 
 // Sized returns the theme with a fixed size, to which a figure is scaled as a whole.
@@ -112,36 +104,24 @@ func (t Theme) tick() draw.TextStyle {
 	return t.Value
 }
 
-func (t Theme) inked() Theme {
-	inks := slide.InksOn(t.dark)
-	for _, style := range []*draw.TextStyle{&t.Title, &t.Panel, &t.Label, &t.Value} {
-		style.Color = inks.Black
-	}
-	t.Subtitle.Color = inks.Grey
-	t.Caption.Color = inks.Grey
-	t.Warning.Color = inks.Red
-	t.Background = inks.White
-	t.Grid = inks.Faint
-	t.Axis = inks.Grey
-	return t
-}
-
 func newTheme(width, height, zoom vg.Length) Theme {
-	style := func(size vg.Length, weight stdfont.Weight) draw.TextStyle {
-		return draw.TextStyle{
-			Font:    font.Font{Typeface: "Liberation", Variant: "Sans", Size: size * zoom, Weight: weight},
-			Handler: scriptHandler{Handler: plot.DefaultTextHandler},
-		}
+	style := func(size vg.Length, weight stdfont.Weight, ink slide.Ink) draw.TextStyle {
+		return draw.TextStyle{Color: ink, Font: sans(size*zoom, weight), Handler: scriptHandler{Handler: plot.DefaultTextHandler}}
 	}
+	inks := slide.Inks
 	return Theme{
 		Width: width, Height: height, DPI: 72 * pixelsPerPoint, Margin: slide.Margin * zoom, Gap: 32 * zoom,
-		Title:    style(slide.TitleSize, stdfont.WeightBold),
-		Subtitle: style(slide.TextSize, stdfont.WeightNormal),
-		Panel:    style(slide.HeadingSize, stdfont.WeightBold),
-		Label:    style(slide.TextSize, stdfont.WeightNormal),
-		Value:    style(slide.TickSize, stdfont.WeightNormal),
-		Caption:  style(slide.SmallSize, stdfont.WeightNormal),
-		Warning:  style(slide.TickSize, stdfont.WeightBold),
-		palette:  onLight, zoom: zoom,
-	}.inked()
+		Title:      style(slide.TitleSize, stdfont.WeightBold, inks.Black),
+		Subtitle:   style(slide.TextSize, stdfont.WeightNormal, inks.Grey),
+		Panel:      style(slide.HeadingSize, stdfont.WeightBold, inks.Black),
+		Label:      style(slide.TextSize, stdfont.WeightNormal, inks.Black),
+		Value:      style(slide.TickSize, stdfont.WeightNormal, inks.Black),
+		Caption:    style(slide.SmallSize, stdfont.WeightNormal, inks.Grey),
+		Warning:    style(slide.TickSize, stdfont.WeightBold, inks.Red),
+		Background: inks.White, Grid: inks.Faint, Axis: inks.Grey, zoom: zoom,
+	}
+}
+
+func sans(size vg.Length, weight stdfont.Weight) font.Font {
+	return font.Font{Typeface: "Liberation", Variant: "Sans", Size: size, Weight: weight}
 }

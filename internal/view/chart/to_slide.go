@@ -131,7 +131,7 @@ func (t Theme) pen() slide.Pen {
 		return wrapped(style, text, width, most)
 	}
 	return slide.Pen{
-		Style: t.Label, Background: t.Background, Dark: t.dark, Wrap: wrap,
+		Style: t.Label, Wrap: wrap,
 		Margin: t.Margin, Title: t.Title, Subtitle: t.Subtitle, Warning: t.Warning, Footer: t.Caption,
 	}
 }

@@ -50,7 +50,7 @@ func (f Figure) barPanel(p Panel) slide.Panel {
 	for _, at := range on.ticks {
 		panel.Ticks = append(panel.Ticks, slide.Rule{At: on.share(at), Label: p.Y.Unit.roundLabels(on.ticks)(at)})
 	}
-	looks := f.looks(Theme{})
+	looks := f.looks()
 	if brief.BySeries {
 		for _, look := range looks {
 			panel.Groups = append(panel.Groups, slide.Group{Name: look.name, Ink: look.ink, Limits: p.limits(0, on)})

@@ -1,17 +1,21 @@
 package chart
 
 import (
+	"image/color"
 	"slices"
 
 	"gonum.org/v1/plot/font"
 	"gonum.org/v1/plot/vg"
 	"gonum.org/v1/plot/vg/draw"
+
+	"github.com/benchctl/benchctl/internal/view/slide"
 )
 
 // zoomed is a canvas in the coordinates of a slide. It remembers where its texts are, so that labels can avoid them.
 type zoomed struct {
 	vg.Canvas
 	by    vg.Length
+	dark  bool
 	texts []vg.Rectangle
 }
 
@@ -24,6 +28,22 @@ func zoomedOf(c vg.Canvas) *zoomed {
 		return c
 	}
 	return &zoomed{Canvas: c, by: 1}
+}
+
+func (z *zoomed) SetColor(with color.Color) {
+	if z.dark {
+		with = onDark(with)
+	}
+	z.Canvas.SetColor(with)
+}
+
+// onDark returns the colour that an ink has on a dark background.
+func onDark(c color.Color) color.Color {
+	ink, ok := c.(slide.Ink)
+	if !ok {
+		return c
+	}
+	return ink.On(true)
 }
 
 func (z *zoomed) SetLineWidth(width vg.Length) { z.Canvas.SetLineWidth(width * z.by) }
@@ -57,7 +77,7 @@ func (z *zoomed) FillString(face font.Face, at vg.Point, text string) {
 	}
 	z.texts = append(z.texts, vg.Rectangle{
 		Min: vg.Point{X: at.X, Y: at.Y - descent*face.Font.Size},
-		Max: vg.Point{X: at.X + textWidth(face, text), Y: at.Y + ascent*face.Font.Size},
+		Max: vg.Point{X: at.X + textWidth(face.Font, text), Y: at.Y + ascent*face.Font.Size},
 	})
 	face.Font.Size *= z.by
 	z.Canvas.FillString(face, at.Scale(z.by), text)

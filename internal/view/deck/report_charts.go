@@ -165,18 +165,19 @@ func (d *Drawing) withFile(figure chart.Figure, theme chart.Theme) (shown page.F
 		shown.Values = append(shown.Values, valuesTable(values[i]))
 	}
 	if !d.Inline || d.WithSlides {
-		shown.SVG, err = renderToFit(figure, theme)
+		var svg bytes.Buffer
+		err = growToFit(theme, func(t chart.Theme) error { return figure.Render(&svg, chart.SVG, t) })
+		shown.SVG = svg.Bytes()
 	}
 	return shown, err
 }
 
-// renderToFit renders a figure, increasing its height if it does not fit.
-func renderToFit(figure chart.Figure, theme chart.Theme) ([]byte, error) {
+// growToFit increases a theme's height until a figure can be rendered.
+func growToFit(theme chart.Theme, render func(chart.Theme) error) error {
 	for {
-		var svg bytes.Buffer
-		err := figure.Render(&svg, chart.SVG, theme)
+		err := render(theme)
 		if !errors.Is(err, chart.ErrSmall) || theme.Height > 4*chart.Page.Height {
-			return svg.Bytes(), err
+			return err
 		}
 		theme.Height += chart.Page.Height / 2
 	}
@@ -184,18 +185,14 @@ func renderToFit(figure chart.Figure, theme chart.Theme) ([]byte, error) {
 
 // InPage renders a figure for embedding, in the light and dark themes. Each has a second picture for narrow screens.
 func InPage(figure chart.Figure, theme chart.Theme) (light, dark []byte, err error) {
+	var onLight, onDark bytes.Buffer
 	for _, size := range []chart.Theme{theme, chart.Phone} {
-		size.Live = true
-		for _, on := range []*[]byte{&light, &dark} {
-			svg, err := renderToFit(figure, size)
-			if err != nil {
-				return nil, nil, err
-			}
-			*on = append(*on, svg...)
-			size = size.Dark()
+		err = growToFit(size, func(t chart.Theme) error { return figure.RenderLive(&onLight, &onDark, t) })
+		if err != nil {
+			return nil, nil, err
 		}
 	}
-	return light, dark, nil
+	return onLight.Bytes(), onDark.Bytes(), nil
 }
 
 // valuesTable returns the data table shown under a chart.

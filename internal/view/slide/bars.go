@@ -348,12 +348,12 @@ func (y barPainter) drawBar(bars box, level float64, bar Bar) {
 		if bar.Pale {
 			on.stroke(bar.Ink, 2, nil, outline...)
 		} else {
-			on.canvas.FillPolygon(on.colour(bar.Ink), outline)
+			on.canvas.FillPolygon(bar.Ink, outline)
 		}
 		y.drawWhisker(bars, level, bar, black)
 	case bar.Shape == Box:
 		half = min(half, 16)
-		on.fill(box{y.x(bars, bar.Q1) - 1, level - 0.65*half, y.x(bars, bar.Q3) + 1, level + 0.65*half}, on.colour(bar.Ink))
+		on.fill(box{y.x(bars, bar.Q1) - 1, level - 0.65*half, y.x(bars, bar.Q3) + 1, level + 0.65*half}, bar.Ink)
 		on.stroke(bar.Ink, 2.5, nil, on.at(end, level-half), on.at(end, level+half))
 	case bar.Shape == Dot && bar.Open:
 		y.drawArrow(end, level, dotRadius, bar.Ink)
@@ -388,10 +388,10 @@ func (y barPainter) drawDot(bars box, level, value, radius float64, with Ink, ho
 		y.drawArrow(x, level, math.Copysign(radius, value), with)
 		return
 	}
-	dot := draw.GlyphStyle{Color: y.on.colour(with), Radius: vg.Length(radius), Shape: draw.CircleGlyph{}}
+	dot := draw.GlyphStyle{Color: with, Radius: vg.Length(radius), Shape: draw.CircleGlyph{}}
 	y.on.canvas.DrawGlyphNoClip(dot, y.on.at(x, level))
 	if hollow {
-		dot.Color = y.on.Background
+		dot.Color = white
 		dot.Radius *= 0.6
 		y.on.canvas.DrawGlyphNoClip(dot, y.on.at(x, level))
 	}
@@ -399,5 +399,5 @@ func (y barPainter) drawDot(bars box, level, value, radius float64, with Ink, ho
 
 // drawArrow draws an arrowhead, which points to the left if its size is negative.
 func (y barPainter) drawArrow(x, level, size float64, with Ink) {
-	y.on.canvas.FillPolygon(y.on.colour(with), []vg.Point{y.on.at(x+size, level), y.on.at(x-size, level-size), y.on.at(x-size, level+size)})
+	y.on.canvas.FillPolygon(with, []vg.Point{y.on.at(x+size, level), y.on.at(x-size, level-size), y.on.at(x-size, level+size)})
 }

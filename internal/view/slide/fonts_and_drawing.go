@@ -13,9 +13,7 @@ import (
 
 // Pen has what the file format and the theme decide.
 type Pen struct {
-	Style      draw.TextStyle // only its handler is used
-	Background color.Color
-	Dark       bool
+	Style draw.TextStyle // only its handler is used
 
 	Margin                           vg.Length
 	Title, Subtitle, Warning, Footer draw.TextStyle
@@ -75,14 +73,12 @@ func newSheet(pen Pen, stores []string, c *draw.Canvas) *sheet {
 	return &sheet{Pen: pen, canvas: c, stores: stores, hues: Hues(stores), measured: map[styledText]measuredText{}}
 }
 
-func (s *sheet) colour(of Ink) color.Color { return of.On(s.Dark) }
-
 func (s *sheet) at(x, y float64) vg.Point {
 	return vg.Point{X: s.canvas.Min.X + vg.Length(x), Y: s.canvas.Max.Y - vg.Length(y)}
 }
 
 func (s *sheet) style(f face) draw.TextStyle {
-	return draw.TextStyle{Color: s.colour(f.ink), Font: f.font(), Handler: s.Style.Handler}
+	return draw.TextStyle{Color: f.ink, Font: f.font(), Handler: s.Style.Handler}
 }
 
 // tolerance allows for the rounding of a width that was measured from the same text.
@@ -139,7 +135,7 @@ func (s *sheet) write(f face, x, y float64, text string) {
 		return
 	}
 	style := s.style(f)
-	for _, line := range s.wrap(f, text, unlimited) {
+	for _, line := range s.Wrap(style, text, unlimited) {
 		s.canvas.SetColor(style.Color)
 		s.canvas.FillString(font.DefaultCache.Lookup(style.Font, style.Font.Size), s.at(x, y), line)
 	}
@@ -161,7 +157,7 @@ func (s *sheet) fill(b box, with color.Color) {
 }
 
 func (s *sheet) stroke(with Ink, thickness float64, dashes []float64, points ...vg.Point) {
-	style := draw.LineStyle{Color: s.colour(with), Width: vg.Length(thickness)}
+	style := draw.LineStyle{Color: with, Width: vg.Length(thickness)}
 	for _, dash := range dashes {
 		style.Dashes = append(style.Dashes, vg.Length(dash))
 	}

@@ -9,8 +9,11 @@ import (
 	"github.com/benchctl/benchctl/internal/model/storename"
 )
 
-// Ink is a colour on a light and on a dark background.
+// Ink is a colour on a light and on a dark background. Only the canvas chooses, so one drawing serves for both.
 type Ink [2]uint32
+
+// RGBA implements [color.Color], for a light background.
+func (i Ink) RGBA() (r, g, b, a uint32) { return i.On(false).RGBA() }
 
 // On returns the colour for a background.
 func (i Ink) On(dark bool) color.RGBA {
@@ -22,18 +25,23 @@ func (i Ink) On(dark bool) color.RGBA {
 }
 
 // Shaded mixes the ink with a fraction of the background, or of the text's colour if the fraction is negative.
-func (i Ink) Shaded(fraction float64) (shaded Ink) {
+func (i Ink) Shaded(fraction float64) Ink {
 	other := white
 	if fraction < 0 {
 		other = black
 	}
+	return i.Mixed(other, min(math.Abs(fraction), 1))
+}
+
+// Mixed returns the ink that lies a fraction of the way to another.
+func (i Ink) Mixed(other Ink, fraction float64) (mixed Ink) {
 	for theme := range i {
 		for shift := 0; shift < 24; shift += 8 {
 			from, to := float64(uint8(i[theme]>>shift)), float64(uint8(other[theme]>>shift))
-			shaded[theme] |= uint32(math.Round(from+min(math.Abs(fraction), 1)*(to-from))) << shift
+			mixed[theme] |= uint32(math.Round(from+fraction*(to-from))) << shift
 		}
 	}
-	return shaded
+	return mixed
 }
 
 var (
@@ -43,32 +51,20 @@ var (
 	white = Ink{0xffffff, 0x161a20}
 	faint = Ink{0xdfdfdf, 0x343a44}
 	tint  = Ink{0xeef3fb, 0x222a36}
+	shade = Ink{0xf0f0f0, 0x242a32}
 )
 
 // Inks are the colours of everything but the stores.
-type Inks struct {
-	Black, Grey, Red, White, Faint, Tint color.RGBA
+var Inks = struct {
+	Black, Grey, Red, White, Faint Ink
 
-	Shade  color.RGBA   // the background of a period
-	Heat   []color.RGBA // from low to high values
-	Ratios []color.RGBA // from below 1 to above 1
-}
-
-// InksOn returns the inks for a light or a dark background.
-func InksOn(dark bool) Inks {
-	ramp := func(stops ...Ink) (colours []color.RGBA) {
-		for _, stop := range stops {
-			colours = append(colours, stop.On(dark))
-		}
-		return colours
-	}
-	shade := Ink{0xf0f0f0, 0x242a32}
-	return Inks{
-		Black: black.On(dark), Grey: grey.On(dark), Red: red.On(dark),
-		White: white.On(dark), Faint: faint.On(dark), Tint: tint.On(dark), Shade: shade.On(dark),
-		Heat:   ramp(Ink{0xd6e6f5, 0x24384f}, Ink{0x6fa8dc, 0x2f6fb0}, Ink{0x1f5fa8, 0x7fb8ea}, Ink{0x061a33, 0xeaf5ff}),
-		Ratios: ramp(hues[3], shade, hues[4]),
-	}
+	Shade  Ink   // the background of a period
+	Heat   []Ink // from low to high values
+	Ratios []Ink // from below 1 to above 1
+}{
+	Black: black, Grey: grey, Red: red, White: white, Faint: faint, Shade: shade,
+	Heat:   []Ink{{0xd6e6f5, 0x24384f}, {0x6fa8dc, 0x2f6fb0}, {0x1f5fa8, 0x7fb8ea}, {0x061a33, 0xeaf5ff}},
+	Ratios: []Ink{hues[3], shade, hues[4]},
 }
 
 // hues has no red, which is for results that must not be trusted. A search moved all but the first two until

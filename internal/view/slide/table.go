@@ -81,9 +81,10 @@ func (y tableLayout) loadFace() face { return face{size: TickSize, ink: grey} }
 
 // layOut returns the lowest of a few layouts, and reports whether its cells stay legible.
 func (t Table) layOut(on *sheet, room float64, size tableType) (best tableLayout, fits bool) {
+	natural, longestWord := tableLayout{Table: t, tableType: size}.measureColumns(on)
 	for i, labelShares := range [][2]float64{{1, 2.2}, {2, 1.5}, {2, 2}, {2.7, 1.5}, {3.4, 1.5}, {3.4, 2.2}} {
 		y := tableLayout{Table: t, tableType: size}
-		legible := y.setWidths(on, room, labelShares)
+		legible := y.setWidths(natural, longestWord, room, labelShares)
 		y.wrap(on)
 		if i == 0 || legible && (!fits || y.height() < best.height()) {
 			best = y
@@ -93,11 +94,11 @@ func (t Table) layOut(on *sheet, room float64, size tableType) (best tableLayout
 	return best, fits
 }
 
-// setWidths narrows the widest columns until the table fits. The group and the name may be as wide as several cells.
-func (y *tableLayout) setWidths(on *sheet, room float64, labelShares [2]float64) (fits bool) {
+// measureColumns returns the width that each column needs for its whole texts, and for its longest word.
+func (y tableLayout) measureColumns(on *sheet) (natural, longestWord []float64) {
 	texts := y.texts()
-	natural := make([]float64, len(texts[0]))
-	longestWord := make([]float64, len(natural))
+	natural = make([]float64, len(texts[0]))
+	longestWord = make([]float64, len(natural))
 	for r, row := range texts {
 		for c, text := range row {
 			if text != "" {
@@ -106,6 +107,11 @@ func (y *tableLayout) setWidths(on *sheet, room float64, labelShares [2]float64)
 			}
 		}
 	}
+	return natural, longestWord
+}
+
+// setWidths narrows the widest columns until the table fits. The group and the name may be as wide as several cells.
+func (y *tableLayout) setWidths(natural, longestWord []float64, room float64, labelShares [2]float64) (fits bool) {
 	y.widths = make([]float64, len(natural))
 	total := room + 1
 	for limit := room; total > room && limit >= narrowestCell; limit -= 4 {
@@ -162,8 +168,11 @@ func endsWord(r rune) bool { return r == ' ' || r == '/' || r == '-' }
 func wrapCell(on *sheet, f face, text string, room float64) []string {
 	lines := on.wrap(f, text, room)
 	value, remark, found := strings.Cut(text, " (")
+	if !found || !strings.HasSuffix(text, ")") {
+		return lines
+	}
 	apart := slices.Concat(on.wrap(f, value, room), on.wrap(f, "("+remark, room))
-	if found && strings.HasSuffix(text, ")") && len(apart) == len(lines) {
+	if len(apart) == len(lines) {
 		return apart
 	}
 	return lines
@@ -247,7 +256,7 @@ func (y tableLayout) draw(on *sheet, area box) {
 	for r := range y.lines {
 		tops = append(tops, tops[r]+y.heightOf(r, false)+padding)
 		if r > 0 && y.Rows[r-1].Highlighted {
-			on.fill(box{left: area.left - gap, top: tops[r] - 0.5, right: area.right, bottom: tops[r+1]}, on.colour(tint))
+			on.fill(box{left: area.left - gap, top: tops[r] - 0.5, right: area.right, bottom: tops[r+1]}, tint)
 		}
 	}
 	for r, cells := range y.lines {
