@@ -66,19 +66,22 @@ func resultsFigure(r *conclusion.Review) chart.Figure {
 	rows := slices.DeleteFunc(condition.ReviewRows(r), func(row scorecard.Row) bool { return row.Experiment == 0 })
 	most := mostRows + condition.ReviewAdapters(r) // the user asked for these rows in addition
 	for shortened := false; ; {
-		f := describedTable(r, rows)
 		finest := 0
 		for _, row := range rows {
 			finest = max(finest, row.Detail)
 		}
-		fits := len(f.Pictures()) == 1
-		if !fits && !shortened && finest <= scorecard.Decisive {
-			rows = scorecard.WithShortLoads(rows)
-			shortened = true
-			continue
-		}
-		if finest == 0 || len(rows) <= most && fits {
-			return f
+		mayShorten := !shortened && finest <= scorecard.Decisive
+		if mayShorten || finest == 0 || len(rows) <= most { // otherwise, the slow layout would decide nothing
+			f := describedTable(r, rows)
+			fits := len(f.Pictures()) == 1
+			if !fits && mayShorten {
+				rows = scorecard.WithShortLoads(rows)
+				shortened = true
+				continue
+			}
+			if finest == 0 || len(rows) <= most && fits {
+				return f
+			}
 		}
 		last := len(rows) - 1
 		for rows[last].Detail < finest {
