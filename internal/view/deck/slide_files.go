@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"cmp"
 	"io"
+	"runtime"
 	"slices"
 
 	"golang.org/x/sync/errgroup"
@@ -41,7 +42,7 @@ func (d *Drawing) renderLater(name string, render func(io.Writer) error) {
 	d.files = append(d.files, file)
 	if d.background == nil {
 		d.background = &errgroup.Group{}
-		d.background.SetLimit(mostAtOnce)
+		d.background.SetLimit(min(mostAtOnce, runtime.GOMAXPROCS(0)))
 	}
 	d.background.Go(func() error {
 		var content bytes.Buffer
