@@ -44,9 +44,14 @@ func (s *Set) nestedBy(find rule, text string, form textForm) string {
 	var out strings.Builder
 	copied := 0
 	for from := 0; from < len(text); {
-		match := namePattern.FindStringSubmatchIndex(text[from:])
+		piece := beforeNextComma(text[from:])
+		var match []int
+		if strings.ContainsAny(piece, "=:\f"+spaces) {
+			match = namePattern.FindStringSubmatchIndex(piece)
+		}
 		if match == nil {
-			break
+			from += len(piece)
+			continue
 		}
 		group := 2 + slices.IndexFunc(match[2:], func(at int) bool { return at >= 0 })
 		nameAt, name := from+match[group], text[from+match[group]:from+match[group+1]]
@@ -173,4 +178,11 @@ func (s *Set) addresses(text string) string {
 		copied = match[5]
 	}
 	return out.String() + text[copied:]
+}
+
+// beforeNextComma returns at least one byte. A match of namePattern has a separator and no comma, so the
+// slow search can skip the long lists of numbers in a plugin's report.
+func beforeNextComma(text string) string {
+	before, _, _ := strings.Cut(text[1:], ",")
+	return text[:1+len(before)]
 }
