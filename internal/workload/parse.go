@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/benchctl/benchctl/internal/model/memo"
 	"github.com/benchctl/benchctl/internal/text/yamlfile"
 )
 
@@ -28,8 +29,24 @@ func Parse(file string, source []byte) (*Definition, error) {
 
 // ParseArchived parses the source of an archived definition that has the given hash. If only
 // the YAML parser of earlier releases arrives at that hash, it returns that parser's reading.
-// Otherwise it is the same as Parse, so the caller still has to compare the hash.
+// Otherwise it is the same as Parse, so the caller still has to compare the hash. The result is
+// cached, and must not be modified.
 func ParseArchived(name, source, sha256 string) (*Definition, error) {
+	p := archived.Get([3]string{name, source, sha256}, func() (p parsed) {
+		p.definition, p.err = parseArchived(name, source, sha256)
+		return p
+	})
+	return p.definition, p.err
+}
+
+type parsed struct {
+	definition *Definition
+	err        error
+}
+
+var archived = memo.Table[[3]string, parsed]{Most: 128}
+
+func parseArchived(name, source, sha256 string) (*Definition, error) {
 	d, err := Parse(name, []byte(source))
 	if err == nil && d.SHA256() == sha256 {
 		return d, nil

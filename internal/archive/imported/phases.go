@@ -47,24 +47,12 @@ type layout struct {
 	err   error
 }
 
-// parsed is the outcome of parsing a workload.
-type parsed struct {
-	*workload.Definition
-	err error
-}
-
-var (
-	definitions = memo.Table[[2]string, parsed]{Most: 128} // by hash and source
-	layouts     memo.Table[string, layout]                 // by hash and parameters
-)
+var layouts memo.Table[string, layout] // by hash and parameters
 
 func layoutOf(w record.Workload, params map[string]string) layout {
-	d := definitions.Get([2]string{w.SHA256, w.Source}, func() (p parsed) {
-		p.Definition, p.err = workload.ParseArchived(w.Name, w.Source, w.SHA256)
-		return p
-	})
-	if d.err != nil {
-		return layout{err: d.err}
+	d, err := workload.ParseArchived(w.Name, w.Source, w.SHA256)
+	if err != nil {
+		return layout{err: err}
 	}
 	params = maps.Clone(params)
 	maps.DeleteFunc(params, func(name, _ string) bool { return !d.Takes(name) })
