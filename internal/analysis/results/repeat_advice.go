@@ -30,10 +30,11 @@ func (r *Result) adviseExtensions(ctx context.Context, from *archive.Archive, ex
 		if at < 0 || l.Unfinished != nil || l.Summary.Command == "" || slices.ContainsFunc(runs, fromAnother) {
 			continue
 		}
-		plan, err := ParsePlan(ctx, from, id, experiments[at].Plan)
-		if err != nil || plan.StopsEarly() {
+		state, _ := r.stateOf(ctx, from, experiments[at])
+		if state == nil || state.Plan.StopsEarly() {
 			continue // it cannot be extended, so the advice to start a new experiment stays
 		}
+		plan := state.Plan
 		e := difference.Extension{Resume: nextcommand.Resume(id, from.Path()), Repeats: plannedRepeats(plan, l.Ref()), CouldBePaired: plan.CouldBePaired()}
 		l.AdviseExtension(e)
 	}

@@ -28,6 +28,7 @@ type resultReader struct {
 	environments []record.Environment
 	workloads    []record.Workload
 	hosts        map[int64][]record.Host
+	states       Result // only for its method stateOf
 }
 
 // newResultReader returns a reader of the operations that an expression selects, or of all if it is nil.
@@ -164,7 +165,7 @@ func (r *resultReader) wasStopped(ctx context.Context, id int64) (bool, error) {
 	if err != nil {
 		return false, err
 	}
-	state, err := (&Result{}).stateOf(ctx, r.Archive, e)
+	state, err := r.states.stateOf(ctx, r.Archive, e)
 	return state != nil && state.Remaining > 0, err
 }
 

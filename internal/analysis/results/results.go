@@ -65,6 +65,7 @@ type Result struct {
 	sized      *sizing.Sizing            // the judged candidates of a sizing experiment, until they get a verdict
 	interim    *summary.Summary          // of the first workload, if counting the remaining runs needed it
 	failure    error
+	states     map[int64]*Result // see stateOf; the workloads of a suite share their experiment
 
 	reviewed      []*reviewedExperiment // those of Review
 	omittedStores []string              // the names of the selected stores that are no side

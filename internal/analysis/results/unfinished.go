@@ -94,18 +94,28 @@ func (r *Result) stateOf(ctx context.Context, from *archive.Archive, e record.Ex
 	if e.ID == r.Experiment {
 		return r, nil
 	}
+	if r.states[e.ID] != nil {
+		return r.states[e.ID], nil
+	}
 	if design.CountRuns(e.Plan) == 0 { // an import
 		return nil, nil
 	}
-	plan, err := ParsePlan(ctx, from, e.ID, e.Plan)
+	runs, err := from.RunsOf(ctx, e.ID)
 	if err != nil {
 		return nil, ctx.Err()
 	}
-	state := &Result{Experiment: e.ID, Plan: plan}
-	state.runs, err = from.RunsOf(ctx, e.ID)
+	plan, err := parsePlanOf(ctx, from, e.ID, e.Plan, runs)
+	if err != nil {
+		return nil, ctx.Err()
+	}
+	state := &Result{Experiment: e.ID, Plan: plan, runs: runs}
+	state.Remaining, err = state.countRemaining(ctx, from)
 	if err != nil {
 		return nil, err
 	}
-	state.Remaining, err = state.countRemaining(ctx, from)
-	return state, err
+	if r.states == nil {
+		r.states = map[int64]*Result{}
+	}
+	r.states[e.ID] = state
+	return state, nil
 }

@@ -37,6 +37,7 @@ type Runs struct {
 	Warn       func(absent []string) // receives the notes on selected runs that have no result
 
 	all      *conclusion.Comparison
+	chooser  *results.Result // of all; it reads the state of each experiment once
 	reviewed *results.Result
 	warned   bool                              // of the named sides that are missing
 	judged   map[string]*conclusion.Comparison // by the key of a candidate
@@ -227,7 +228,8 @@ func (r *Runs) candidatesFor(ctx context.Context, chosen plot.Chosen) ([]results
 	asked := axisQuestion{q.Sizing, q.Along}
 	choice, known := r.choices[asked]
 	if !known {
-		choice, err = (&results.Result{Comparison: r.all}).Choose(ctx, r.From, q)
+		r.chooser = cmp.Or(r.chooser, &results.Result{Comparison: r.all})
+		choice, err = r.chooser.Choose(ctx, r.From, q)
 	}
 	if r.choices == nil {
 		r.choices = map[axisQuestion]results.Choice{}
