@@ -48,14 +48,21 @@ func answerStyle(notes bool) answering.Style {
 
 // answer returns the answer of `compare` if the query has sides, and otherwise that of `report`.
 func (s *Server) answer(ctx context.Context, q results.Query, notes bool) (*answerView, error) {
-	hasSides := q.Other != nil || len(q.By) > 0
-	if !hasSides {
+	if !hasSides(q) {
 		ctx = storename.WithSides(ctx, storename.Sides{Typed: answering.TypedOrder(q.Selection)})
 	}
 	a, err := s.resultOf(ctx, q)
 	if err != nil {
 		return nil, err
 	}
+	return s.viewOf(ctx, a, notes)
+}
+
+func hasSides(q results.Query) bool { return q.Other != nil || len(q.By) > 0 }
+
+// viewOf words an answer.
+func (s *Server) viewOf(ctx context.Context, a answering.Answer, notes bool) (*answerView, error) {
+	q := a.Query
 	otherBuilds, err := terminal.OtherBuilds(ctx, s.Archive, q.Selection, q.Other)
 	if err != nil {
 		return nil, err
@@ -65,7 +72,7 @@ func (s *Server) answer(ctx context.Context, q results.Query, notes bool) (*answ
 	style.Warn = func(text string) { view.Warnings = append(view.Warnings, text) }
 	build := style.Report
 	absent := answering.UnmeasuredMetrics(a.Result, q.Criteria.Metrics)
-	if hasSides {
+	if hasSides(q) {
 		build = style.Comparison
 		absent = answering.AbsentMetrics(a.Result.Differences, q.Criteria.Metrics)
 	}

@@ -3,9 +3,6 @@ package web
 import (
 	"cmp"
 	"net/http"
-
-	"github.com/benchctl/benchctl/internal/analysis/difference"
-	"github.com/benchctl/benchctl/internal/app/answering"
 )
 
 // The first page shows this many experiments and slides.
@@ -56,11 +53,11 @@ func (s *Server) openingOfArchive(r *http.Request) (opening, error) {
 	if err != nil {
 		return opening{}, err
 	}
+	view, viewErr := s.viewOf(r.Context(), c.answer, false)
 	top, err := s.openingOf(r.Context(), c, firstSlides)
 	top.explain(err)
-	view, err := s.answer(r.Context(), answering.ReportQuery(c.selected, difference.Criteria{}), false)
-	if err == nil {
+	if viewErr == nil {
 		top.Alerts = view.alerts()
 	}
-	return top, err
+	return top, viewErr
 }

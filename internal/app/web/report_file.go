@@ -22,7 +22,7 @@ type compared struct {
 	differences []*difference.Differences
 	selected    *selection.Expression
 	options     plot.Options
-	missing     []string // see results.Choice
+	answer      answering.Answer
 }
 
 // read compares the selected runs as `report -o` does, or by the requested keys.
@@ -45,7 +45,7 @@ func (s *Server) read(r *http.Request, e *selection.Expression, ids []int64) (co
 	if err != nil {
 		return compared{}, err
 	}
-	return compared{a.Result.Comparison, a.Result.Differences, e, o, a.Choice.Missing}, nil
+	return compared{a.Result.Comparison, a.Result.Differences, e, o, a}, nil
 }
 
 // resultOf computes the result of a query, and arranges it for its answer.
@@ -81,6 +81,6 @@ func (s *Server) review(ctx context.Context, c compared) (page.Page, error) {
 	again := Question{Command: "report", Selection: c.Selection, Options: plot.Options{Versus: o.Versus, Margin: o.Margin, Metric: o.Metric}, AsFiles: true}
 	asked := deck.Asked{Versus: o.Versus, Archive: s.Archive.Path(), Command: s.Commands.Answer(again)}
 	p, err := deck.Page(ctx, s.Archive, c.Comparison, c.differences, asked, d)
-	p.Lead = strings.Join(append(c.missing, p.Lead), " ")
+	p.Lead = strings.Join(append(c.answer.Choice.Missing, p.Lead), " ")
 	return p, err
 }

@@ -82,7 +82,7 @@ func (s *Server) openingOf(ctx context.Context, c compared, most int) (opening, 
 	}
 	o := opening{
 		Title: p.Title,
-		Lead:  strings.Join(append(c.missing, p.Lead), " "),
+		Lead:  strings.Join(append(c.answer.Choice.Missing, p.Lead), " "),
 		Links: []page.Link{{Name: "Full report", Address: to(reportPath, c.Selection)}},
 	}
 	if len(slides) == 0 {
