@@ -26,12 +26,15 @@ func (a *App) WriteOwn(path string, write func(io.Writer) error) (string, error)
 	if err != nil {
 		return "", fmt.Errorf("write %s: %w", path, err)
 	}
-	buffered := Writing(content.Bytes())
-	path, err = a.claim(path, buffered)
+	path, err = a.claim(path, Writing(content.Bytes()))
 	if err != nil {
 		return "", err
 	}
-	return path, Create(path, buffered)
+	err = replace(path, content.Bytes())
+	if err != nil {
+		return path, fmt.Errorf("write %s: %w", path, err)
+	}
+	return path, nil
 }
 
 // StreamOwn is like [App.WriteOwn], but calls write twice instead of buffering the content.

@@ -5,6 +5,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"sync"
 )
 
 // Names names the stores of one answer for its reader. It is the only rule for that:
@@ -44,7 +45,7 @@ type Run[S ~settings] interface {
 // Of returns the names for an answer on some runs.
 func Of[R Run[S], S ~settings](runs []R) (n Names) {
 	n.sides = SidesOf(runs)
-	n.userWords = func() map[string][]subject { return userWords(runs) }
+	n.userWords = sync.OnceValue(func() map[string][]subject { return userWords(runs) })
 	seen := map[[3]string]bool{}
 	for _, r := range runs {
 		id := [3]string{r.Value("store"), r.Value("store-version"), r.Value("endpoints")}

@@ -3,6 +3,7 @@ package storename
 import (
 	"regexp"
 	"strings"
+	"unicode"
 )
 
 // products has the spelling that the makers of a store use.
@@ -18,17 +19,19 @@ var products = map[string]string{
 	"zookeeper": "ZooKeeper",
 }
 
-var (
-	firstWord     = regexp.MustCompile(`^` + word)
-	optionOfStore = regexp.MustCompile(`^` + Pattern + `\.[a-z]`) // such as zookeeper.heap
-)
+var optionOfStore = regexp.MustCompile(`^` + Pattern + `\.[a-z]`) // such as zookeeper.heap
+
+// inWord reports whether a character may be part of a [word].
+func inWord(r rune) bool {
+	return r <= unicode.MaxASCII && (unicode.IsLetter(r) || unicode.IsDigit(r) || r == '_' || r == '-')
+}
 
 // Label returns the name of a store, or of one of its setups, for a title or a label: "ZooKeeper/tuned, 5 nodes".
 // Commands and selections need the name itself.
 func Label(name string) string {
-	driver := firstWord.FindString(name)
+	driver := name[:len(name)-len(strings.TrimLeftFunc(name, inWord))]
 	product, known := products[driver]
-	if !known || optionOfStore.MatchString(name) {
+	if !known || strings.Contains(name, ".") && optionOfStore.MatchString(name) {
 		return name
 	}
 	return product + name[len(driver):]

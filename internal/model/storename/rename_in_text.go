@@ -32,10 +32,6 @@ func (n Names) ProseRenamer() func(text string) string {
 
 // renamer leaves a word between two texts if a subject that has this word `owns` it there.
 func (n Names) renamer(owns func(s subject, before, after string) bool) func(text string) string {
-	var subjects map[string][]subject
-	if n.userWords != nil {
-		subjects = n.userWords()
-	}
 	names := map[string]string{}
 	var releases []string
 	for store, d := range n.stores {
@@ -85,7 +81,7 @@ func (n Names) renamer(owns func(s subject, before, after string) bool) func(tex
 			before, after := text[:at[0]], text[at[0]+len(word):]
 			name := rename(word, after)
 			isUsers := func(s subject) bool { return owns(s, before, after) }
-			if name == word || isEnglish(before, word) || slices.ContainsFunc(subjects[word], isUsers) {
+			if name == word || isEnglish(before, word) || n.userWords != nil && slices.ContainsFunc(n.userWords()[word], isUsers) {
 				continue
 			}
 			b.WriteString(text[done:at[0]] + name)

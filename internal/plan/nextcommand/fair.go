@@ -28,7 +28,7 @@ func OnlySettings(reads string, options map[string]string) string {
 // WithSettings returns a command line that runs the same experiment with [SettingFlags] in place of
 // the flags that they override. It returns "" if the command did not start an experiment.
 func WithSettings(command, reads string, options map[string]string) string {
-	words := word.FindAllString(command, -1)
+	words := wordsOf(command)
 	if !slices.Contains(words, "run") || slices.Contains(words, "--") {
 		return ""
 	}

@@ -29,7 +29,7 @@ func WithNodeCores(command string, n int) string {
 }
 
 func withFlag(command, flag string) string {
-	words := word.FindAllString(command, -1)
+	words := wordsOf(command)
 	other := func(w string) bool { return w == "--" || w == "suite" || strings.HasPrefix(w, "--resume") }
 	if !slices.Contains(words, "run") || slices.ContainsFunc(words, other) {
 		return ""

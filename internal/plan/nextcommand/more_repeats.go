@@ -15,7 +15,7 @@ const OneRepeat = "--repeat 1"
 // WithRepeats returns a command line that runs the same experiment with n repeats. It
 // returns "" if the command did not run an experiment.
 func WithRepeats(command string, n int) string {
-	words := word.FindAllString(command, -1)
+	words := wordsOf(command)
 	if !slices.Contains(words, "run") || slices.Contains(words, "--") { // a flag cannot follow --
 		return ""
 	}
@@ -39,7 +39,7 @@ func Rerun(command string, n int, pace design.Pace, tooShort ...string) (line st
 // onFreshClusters removes --reuse-clusters, with which all runs on a cluster count as one repeat.
 func onFreshClusters(command string) string {
 	reuses := func(w string) bool { return w == "--reuse-clusters" || strings.HasPrefix(w, "--reuse-clusters=") }
-	return strings.Join(slices.DeleteFunc(word.FindAllString(command, -1), reuses), " ")
+	return strings.Join(slices.DeleteFunc(wordsOf(command), reuses), " ")
 }
 
 // WithoutShort removes the flags that set any of the given parameters to one second or
@@ -47,7 +47,7 @@ func onFreshClusters(command string) string {
 // because those durations may exceed the defaults.
 func WithoutShort(command string, params ...string) string {
 	var kept []string
-	words := word.FindAllString(command, -1)
+	words := wordsOf(command)
 	for i := 0; i < len(words); i++ {
 		flag := words[i]
 		last := i

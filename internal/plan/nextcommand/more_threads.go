@@ -28,7 +28,7 @@ func MoreThreads(highest int) []int {
 // WithThreads returns a command line that runs the same experiment with other thread counts. It returns
 // "" if there are none, or if the command did not start an experiment.
 func WithThreads(command string, counts []int) string {
-	words := word.FindAllString(command, -1)
+	words := wordsOf(command)
 	if len(counts) == 0 || !slices.Contains(words, "run") || slices.Contains(words, "--") {
 		return ""
 	}

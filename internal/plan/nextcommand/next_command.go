@@ -8,15 +8,24 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/internal/text/escape"
+	"github.com/benchctl/benchctl/internal/text/format"
 )
 
 // word matches one word of a command line that was quoted for a POSIX shell.
 var word = regexp.MustCompile(`(?:\$'(?:\\.|[^'\\])*'|'[^']*'|"(?:\\.|[^"\\])*"|\\.|[^\s'"\\])+`)
 
+// wordsOf splits a command line, and keeps its quotes. Most have none, and need no slow regular expression.
+func wordsOf(command string) []string {
+	if strings.ContainsAny(command, `'"\`) || format.Printable(command) < len(command) {
+		return word.FindAllString(command, -1)
+	}
+	return strings.Fields(command)
+}
+
 // withoutFlags removes some flags, each of which takes a value.
 func withoutFlags(command string, names ...string) string {
 	var kept []string
-	words := word.FindAllString(command, -1)
+	words := wordsOf(command)
 	for i := 0; i < len(words); i++ {
 		flag, _, joined := strings.Cut(words[i], "=")
 		name, isFlag := strings.CutPrefix(flag, "--")

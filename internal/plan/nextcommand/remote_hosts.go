@@ -12,7 +12,7 @@ import (
 // load on another. The names are placeholders. It omits the flags for emulated hardware, which need
 // local nodes. It returns "" if the command did not start an experiment.
 func OnRemoteHosts(command string, n int) string {
-	words := word.FindAllString(command, -1)
+	words := wordsOf(command)
 	if !slices.Contains(words, "run") || slices.Contains(words, "--") {
 		return ""
 	}

@@ -9,7 +9,7 @@ import (
 // WithTargets returns a command line that runs the same experiment with other targets. It returns "" if the
 // command did not run an experiment.
 func WithTargets(command string, targets []string) string {
-	words := word.FindAllString(command, -1)
+	words := wordsOf(command)
 	if !slices.Contains(words, "run") || slices.Contains(words, "--") {
 		return ""
 	}

@@ -52,7 +52,7 @@ var unquoter = strings.NewReplacer("$'", "", "'", "", `"`, "", `\`, "")
 
 // splitCommand returns the arguments after the program's name, and the parts of the flags that count.
 func splitCommand(command string) (arguments, flags []string) {
-	words := word.FindAllString(command, -1)
+	words := wordsOf(command)
 	for i := range words {
 		words[i] = unquoter.Replace(words[i])
 	}

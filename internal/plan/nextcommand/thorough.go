@@ -8,7 +8,7 @@ import (
 // Thorough returns the command line that runs the thorough form of a suite. It returns "" unless the
 // command runs a quick form with the suite's own duration, because only then would it measure for longer.
 func Thorough(command string) string {
-	words := word.FindAllString(command, -1)
+	words := wordsOf(command)
 	prevents := func(w string) bool {
 		return w == "--" || w == "--duration" || strings.HasPrefix(w, "--thorough") || strings.Contains(w, "duration=")
 	}
