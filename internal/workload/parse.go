@@ -32,19 +32,19 @@ func Parse(file string, source []byte) (*Definition, error) {
 // Otherwise it is the same as Parse, so the caller still has to compare the hash. The result is
 // cached, and must not be modified.
 func ParseArchived(name, source, sha256 string) (*Definition, error) {
-	p := archived.Get([3]string{name, source, sha256}, func() (p parsed) {
+	p := archivedDefinitions.Get([3]string{name, source, sha256}, func() (p parseResult) {
 		p.definition, p.err = parseArchived(name, source, sha256)
 		return p
 	})
 	return p.definition, p.err
 }
 
-type parsed struct {
+type parseResult struct {
 	definition *Definition
 	err        error
 }
 
-var archived = memo.Table[[3]string, parsed]{Most: 128}
+var archivedDefinitions = memo.Table[[3]string, parseResult]{Most: 128}
 
 func parseArchived(name, source, sha256 string) (*Definition, error) {
 	d, err := Parse(name, []byte(source))
