@@ -87,7 +87,6 @@ func phrases(text string) []string {
 	start, reversed := 0, false
 	for i, r := range text {
 		switch {
-		case r <= '~' && !reversed:
 		case rightToLeft(r):
 			reversed = true
 		case classOf(r) == classes.L:
@@ -152,51 +151,42 @@ func textWidth(in font.Font, text string) vg.Length {
 	if format.Printable(text) < len(text) {
 		return widths.Get(textInFont{in, text}, func() vg.Length { return measureText(font.DefaultCache.Lookup(in, in.Size), text) })
 	}
-	m := regularMetrics
-	if in.Weight == stdfont.WeightBold {
-		m = boldMetrics
-	}
-	return m().width(text, in.Size)
-}
-
-// asciiMetrics measures printable ASCII as [font.Face.Width] does, but without searching the font's tables.
-type asciiMetrics struct {
-	perEm vg.Length
-	steps ['~' + 1]['~' + 1]int16 // the kerning and the advance, by the previous character, or 0, and the character
-}
-
-var (
-	regularMetrics = sync.OnceValue(func() *asciiMetrics { return newASCIIMetrics(stdfont.WeightNormal) })
-	boldMetrics    = sync.OnceValue(func() *asciiMetrics { return newASCIIMetrics(stdfont.WeightBold) })
-)
-
-func newASCIIMetrics(weight stdfont.Weight) *asciiMetrics {
-	face := font.DefaultCache.Lookup(sans(0, weight), 0).Face
-	units := fixed.Int26_6(face.UnitsPerEm())
-	m := &asciiMetrics{perEm: vg.Length(units)}
-	var buffer sfnt.Buffer
-	var glyphs ['~' + 1]sfnt.GlyphIndex
-	for r := ' '; r <= '~'; r++ {
-		glyphs[r], _ = face.GlyphIndex(&buffer, r) // the bundled font has them all
-	}
-	for r := ' '; r <= '~'; r++ {
-		advance, _ := face.GlyphAdvance(&buffer, glyphs[r], units, stdfont.HintingNone)
-		m.steps[0][r] = int16(advance)
-		for before := ' '; before <= '~'; before++ {
-			kern, _ := face.Kern(&buffer, glyphs[before], glyphs[r], units, stdfont.HintingNone) // most pairs have none
-			m.steps[before][r] = int16(kern + advance)
-		}
-	}
-	return m
-}
-
-func (m *asciiMetrics) width(text string, size vg.Length) vg.Length {
+	m := asciiMetrics[in.Weight]()
 	total, before := 0, byte(0)
 	for i := range len(text) {
 		total += int(m.steps[before][text[i]])
 		before = text[i]
 	}
-	return vg.Length(total) * (size / m.perEm)
+	return vg.Length(total) * (in.Size / m.perEm)
+}
+
+// metrics measures printable ASCII as [font.Face.Width] does, but without searching the font's tables.
+type metrics struct {
+	perEm vg.Length
+	steps ['~' + 1]['~' + 1]int16 // the kerning and the advance, by the previous character, or 0, and the character
+}
+
+var asciiMetrics = map[stdfont.Weight]func() *metrics{
+	stdfont.WeightNormal: sync.OnceValue(func() *metrics { return newMetrics(stdfont.WeightNormal) }),
+	stdfont.WeightBold:   sync.OnceValue(func() *metrics { return newMetrics(stdfont.WeightBold) }),
+}
+
+func newMetrics(weight stdfont.Weight) *metrics {
+	face := font.DefaultCache.Lookup(sans(0, weight), 0).Face
+	units := fixed.Int26_6(face.UnitsPerEm())
+	m := &metrics{perEm: vg.Length(units)}
+	var buffer sfnt.Buffer
+	for r := ' '; r <= '~'; r++ {
+		index, _ := face.GlyphIndex(&buffer, r) // the bundled font has them all
+		advance, _ := face.GlyphAdvance(&buffer, index, units, stdfont.HintingNone)
+		m.steps[0][r] = int16(advance)
+		for before := ' '; before <= '~'; before++ {
+			previous, _ := face.GlyphIndex(&buffer, before)
+			kern, _ := face.Kern(&buffer, previous, index, units, stdfont.HintingNone) // most pairs have none
+			m.steps[before][r] = int16(kern + advance)
+		}
+	}
+	return m
 }
 
 type textInFont struct {
