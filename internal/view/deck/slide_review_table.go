@@ -102,13 +102,13 @@ func describedTable(r *conclusion.Review, rows []scorecard.Row) chart.Figure {
 	}
 	subtitle := []string{condition.ReviewLoad(r), condition.StateFailoverOfReview(r)}
 	if r.Recommendation != "" {
-		f.Title = r.Recommended
+		f.Title = slide.Title(r.Recommended, "Which setup should we use?")
 		var remedies string
 		for _, failures := range condition.ReviewFailures(r) {
 			remedies = cmp.Or(remedies, failures.StateNeededRemedies())
 		}
 		meets := format.If(isFinding && r.Topic != "", r.Finding)
-		subtitle = []string{r.Reason, meets, condition.StateFailoverOfReview(r), remedies, condition.ReviewLoad(r)}
+		subtitle = []string{format.If(f.Title != r.Recommended, r.Recommended+"."), r.Reason, meets, condition.StateFailoverOfReview(r), remedies, condition.ReviewLoad(r)}
 	}
 	f.Subtitle = strings.Join(strings.Fields(strings.Join(subtitle, " ")), " ")
 	addDoubts(&f, r)

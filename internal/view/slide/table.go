@@ -197,7 +197,15 @@ func (y tableLayout) heightOfCells(row int) float64 {
 	for _, cell := range y.lines[row][1:] {
 		lines = max(lines, len(cell))
 	}
-	return y.line*float64(lines) + y.padding
+	return y.lineOf(row)*float64(lines) + y.padding
+}
+
+// lineOf returns the height of a row's lines. The headings keep their size in a dense table.
+func (y tableLayout) lineOf(row int) float64 {
+	if row == 0 {
+		return lineHeight
+	}
+	return y.line
 }
 
 func (y tableLayout) startsGroup(row int) bool {
@@ -279,7 +287,7 @@ func (y tableLayout) draw(on *sheet, area box) {
 				f = face{size: y.text, bold: true, ink: red}
 			}
 			for i, line := range lines {
-				on.writeAround(f, x, top+y.line*(float64(i)+0.5), line)
+				on.writeAround(f, x, top+y.lineOf(r)*(float64(i)+0.5), line)
 			}
 			x += y.widths[c]
 		}
