@@ -119,5 +119,5 @@ func (s Style) plotAdvice(q results.Query, r *results.Result) string {
 	case options.Over == "threads" && l.Answers.Over != options.Over:
 		picture = "threads"
 	}
-	return fmt.Sprintf("benchctl plot %s %d%s", picture, l.Runs[0].Experiment, s.ArchiveFlag)
+	return fmt.Sprintf("benchctl plot %s %d%s%s", picture, l.Runs[0].Experiment, nextcommand.RequireFlags(q.Require), s.ArchiveFlag)
 }

@@ -13,9 +13,13 @@ func WithTargets(command string, targets []string) string {
 	if !slices.Contains(words, "run") || slices.Contains(words, "--") {
 		return ""
 	}
-	command = withoutFlags(command, "require")
+	return withoutFlags(command, "require") + RequireFlags(targets)
+}
+
+// RequireFlags returns a flag for each target, each after a space.
+func RequireFlags(targets []string) (flags string) {
 	for _, target := range targets {
-		command += " --require " + escape.Shell(target)
+		flags += " --require " + escape.Shell(target)
 	}
-	return command
+	return flags
 }
