@@ -98,7 +98,8 @@ func UnmeasuredMetrics(r *results.Result, names []string) (warnings []string) {
 			}
 		}
 		if len(lacking) > 0 {
-			warnings = append(warnings, fmt.Sprintf("%s: %s is not shown, because each setup has at least one run without this metric", strings.Join(lacking, ", "), name))
+			const text = "%s: %s is not shown, because each setup has at least one run without this metric"
+			warnings = append(warnings, fmt.Sprintf(text, strings.Join(lacking, ", "), name))
 		}
 	}
 	return warnings

@@ -101,7 +101,7 @@ func (b colourBars) height() vg.Length {
 	return b.at[len(b.at)-1].Y + b.line() + labelGap
 }
 
-func (b colourBars) draw(area draw.Canvas, y vg.Length, theme Theme) {
+func (b colourBars) draw(area draw.Canvas, y vg.Length) {
 	const steps = 31
 	size := b.style.Font.Size
 	for i, s := range b.scales {

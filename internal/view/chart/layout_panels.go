@@ -272,7 +272,7 @@ func (a arrangement) dataArea() (total vg.Length) {
 func (a arrangement) section() section { return section{a.size, a.draw} }
 
 func (a arrangement) draw(c draw.Canvas) {
-	a.bars.draw(c, c.Max.Y, a.theme)
+	a.bars.draw(c, c.Max.Y)
 	for i, plot := range a.plotAreas(c.Rectangle) {
 		t := a.tiles[i]
 		bottom, top := plot.Min.Y-labelGap, plot.Max.Y+t.overhang(a.theme)

@@ -108,7 +108,8 @@ func describedTable(r *conclusion.Review, rows []scorecard.Row) chart.Figure {
 			remedies = cmp.Or(remedies, failures.StateNeededRemedies())
 		}
 		meets := format.If(isFinding && r.Topic != "", r.Finding)
-		subtitle = []string{format.If(f.Title != r.Recommended, r.Recommended+"."), r.Reason, meets, condition.StateFailoverOfReview(r), remedies, condition.ReviewLoad(r)}
+		tooLong := format.If(f.Title != r.Recommended, r.Recommended+".")
+		subtitle = []string{tooLong, r.Reason, meets, condition.StateFailoverOfReview(r), remedies, condition.ReviewLoad(r)}
 	}
 	f.Subtitle = strings.Join(strings.Fields(strings.Join(subtitle, " ")), " ")
 	addDoubts(&f, r)

@@ -106,7 +106,8 @@ func verdictOfSides(l *conclusion.Workload, d *difference.Differences, o Options
 		claims = []string{decidedHeadline(s)}
 	}
 	ranked := shownCells(s.Differences, nil)
-	if claims == nil && showsAll && ranked != nil && s.Differences.Workload == d.Workload { // the summary compares with the leader, by factors that are not drawn
+	if claims == nil && showsAll && ranked != nil && s.Differences.Workload == d.Workload {
+		// The summary compares with the leader, by factors that are not drawn.
 		claims = sideTitles(s.Differences, withLeads(s.Differences, ranked[0]))
 		claims = claims[max(len(claims)-1, 0):]
 	}
