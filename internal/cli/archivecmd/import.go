@@ -7,6 +7,7 @@ import (
 	"maps"
 	"os"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -181,7 +182,12 @@ func readImport(ctx context.Context, a *cmdenv.App, files []string, f importFlag
 			input.Quote(source), usererr.DidYouMean(source, names), strings.Join(names, ", "))
 	}
 	archived := map[string]record.Workload{}
+	imported := map[string]int{} // the highest version in earlier imports, by name
 	loads := func(ref string) (record.Workload, bool) {
+		_, err := workloads.Find(ref)
+		if err == nil && imported[ref] > 0 && source == "" { // a new release must not end a series
+			ref = fmt.Sprintf("%s@%d", ref, imported[ref])
+		}
 		if w, ok := archived[ref]; ok {
 			return w, true
 		}
@@ -199,7 +205,7 @@ func readImport(ctx context.Context, a *cmdenv.App, files []string, f importFlag
 	if err := f.applyTo(importer); err != nil {
 		return nil, err
 	}
-	if err := readKnownNames(ctx, a, archived, importer); err != nil {
+	if err := readKnownNames(ctx, a, archived, imported, importer); err != nil {
 		return nil, err
 	}
 	if len(files) == 0 {
@@ -305,9 +311,9 @@ func addImportFile(importer *exchange.Importer, file string, as exchange.Format,
 	return err
 }
 
-// readKnownNames collects the archive's workloads by name@version, and passes the
-// archive's names to the importer. It does nothing if there is no archive yet.
-func readKnownNames(ctx context.Context, a *cmdenv.App, archived map[string]record.Workload, importer *exchange.Importer) error {
+// readKnownNames collects the archive's workloads by name@version and the highest imported versions by name,
+// and passes the archive's names to the importer. It does nothing if there is no archive yet.
+func readKnownNames(ctx context.Context, a *cmdenv.App, archived map[string]record.Workload, imported map[string]int, importer *exchange.Importer) error {
 	from, err := a.ReadArchive(ctx)
 	if errors.Is(err, archive.ErrMissing) {
 		return nil
@@ -322,6 +328,15 @@ func readKnownNames(ctx context.Context, a *cmdenv.App, archived map[string]reco
 	}
 	for _, w := range slices.Backward(all) { // backwards, so that the first workload with a given name and version wins
 		archived[fmt.Sprintf("%s@%d", w.Name, w.Version)] = w
+	}
+	err = from.Values(ctx, []string{"origin", "workload", "workload-version"}, func(_ int64, values []string) {
+		version, _ := strconv.Atoi(values[2]) // the column is an integer
+		if values[0] == string(record.External) {
+			imported[values[1]] = max(imported[values[1]], version)
+		}
+	})
+	if err != nil {
+		return err
 	}
 	return from.Names(ctx, importer.Archived)
 }
