@@ -73,6 +73,10 @@ func (s *Server) compareParts(r *http.Request, asked Question) ([]part, error) {
 		selected = "(" + asked.Baseline + ") OR (" + selected + ")"
 	}
 	at := query(selected, asked.Options)
+	if answering.IsBeforeAndAfter(q, view.result) { // the files have no field for a baseline's selection
+		at.Set("by", "experiment")
+		at.Set("vs", view.result.Differences[0].Sides[0].RunList[0].Value("experiment"))
+	}
 	links := []page.Link{
 		{Name: "Charts", Address: address("/charts", url.Values{"select": {selected}})},
 		{Name: "Run list", Address: to("/runs", selected)},

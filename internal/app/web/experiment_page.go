@@ -50,9 +50,6 @@ func (s *Server) experiment(w http.ResponseWriter, r *http.Request) error {
 	top.Lead = listed.Subject()
 	top.Experiment = &listed
 	top.Resume = s.resumeCommand(*listed.Listed)
-	if top.Answer != nil {
-		listed.Note = "" // the answer ends with it
-	}
 	sections := []page.Section{{ID: "command", Title: "Commands", Code: []string{e.Command, s.Commands.Answer(asked)}}}
 	title := frame{Title: top.Title, Here: "Results", OwnHeading: true}
 	return s.page(w, title, part{"opening", top}, part{"sections", sections})

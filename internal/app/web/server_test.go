@@ -324,8 +324,9 @@ func TestRedirects(t *testing.T) {
 func TestPartsOfComparisons(t *testing.T) {
 	h := severalWorkloads(t)
 	for _, c := range []struct{ path, has, lacks string }{
-		{"/compare?baseline=1&select=2", "/files/report.html?select=", "--notes"},
-		{"/compare?baseline=1&select=2", "/files/comparison.json?select=", "--notes"},
+		{"/compare?baseline=1&select=2", "/files/report.html?by=experiment&amp;select=", "--notes"},
+		{"/compare?baseline=1&select=2", "/files/comparison.json?by=experiment&amp;select=", "--notes"},
+		{"/compare?baseline=2&select=1", "&amp;vs=2", "&amp;vs=1"},
 		{"/compare?baseline=1&select=2", "<svg", "--notes"},
 		{"/compare?select=1&metric=cpu,throughput", "cpu is not shown", "throughput is not shown"},
 		{"/compare?select=1&metric=outage", "outage is not shown", "not compared"},

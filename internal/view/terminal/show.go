@@ -109,7 +109,7 @@ func RunParts(r record.Account) []AccountPart {
 	return slices.DeleteFunc([]AccountPart{
 		{"operations", "Operations", "", summaries(r)},
 		{"failures", "Failures", "Failed operations by cause. They are excluded from throughput and latency.", failures(r)},
-		{"faults", "Faults", "Injected faults and their impact. Times are relative to the start of the load.", faultsTable(r)},
+		{"faults", "Faults", "Injected faults and their impact. An injection is timed from the start of the load, and the rest from it.", faultsTable(r)},
 		{"verified", "Verified", "Checks of the store's guarantees.", verdicts(r)},
 		{"machine", "Host interference", "Background load on the machine during each phase.", interferenceTable(r)},
 		{"hosts", "Hosts", "", hosts(r)},
