@@ -9,6 +9,7 @@ import (
 	"os/signal"
 	"path/filepath"
 	"slices"
+	"strings"
 	"syscall"
 
 	"github.com/benchctl/benchctl/internal/cli/archivecmd"
@@ -90,7 +91,11 @@ func run(ctx context.Context, env cmdenv.Environment) int {
 		err = errors.Join(err, blocked)
 	}
 	if err != nil {
-		fmt.Fprintln(a.Stderr, "benchctl:", cmdenv.Hinted(err))
+		message := fmt.Sprint(cmdenv.Hinted(err))
+		if ctx.Err() != nil {
+			message = strings.ReplaceAll(message, context.Canceled.Error(), "interrupted")
+		}
+		fmt.Fprintln(a.Stderr, "benchctl:", message)
 	}
 	return cmdenv.ExitCode(ctx, err)
 }
