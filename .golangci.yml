@@ -114,7 +114,7 @@ linters:
           deny:
             - {pkg: github.com/benchctl/benchctl, desc: "this package may import only those that its rule allows"}
             - {pkg: testing, desc: "benchctl runs the suite too"}
-          allow: [github.com/benchctl/benchctl/internal/deploy/client$, github.com/benchctl/benchctl/core/driver$, github.com/benchctl/benchctl/internal/model/load$, github.com/benchctl/benchctl/internal/deploy/node$, github.com/benchctl/benchctl/internal/loadgen/protocol$, github.com/benchctl/benchctl/internal/model/record$, github.com/benchctl/benchctl/core/sample$, github.com/benchctl/benchctl/internal/text/usererr$]
+          allow: [github.com/benchctl/benchctl/internal/deploy/client$, github.com/benchctl/benchctl/core/driver$, github.com/benchctl/benchctl/internal/model/load$, github.com/benchctl/benchctl/internal/deploy/node$, github.com/benchctl/benchctl/internal/loadgen/protocol$, github.com/benchctl/benchctl/internal/model/record$, github.com/benchctl/benchctl/internal/model/warning$, github.com/benchctl/benchctl/core/sample$, github.com/benchctl/benchctl/internal/text/usererr$]
         drivertest:
           list-mode: lax
           files: ["**/core/driver/drivertest/*.go", "!$test"]

@@ -7,9 +7,9 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/internal/execute/launcher"
+	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/plan/design"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
-	"github.com/benchctl/benchctl/internal/text/usererr"
 )
 
 // The parameter with which a workload drops its ephemeral keys and watchers, and its value for that.
@@ -48,7 +48,7 @@ func whyRejected(skips []design.Skip, workload string) string {
 		if skip.Unallowed == "" {
 			unable = append(unable, skip.Store)
 		} else {
-			causes = append(causes, usererr.NotAllowed(skip.Unallowed)+" for "+skip.Store)
+			causes = append(causes, warning.NotAllowed(skip.Unallowed)+" for "+skip.Store)
 		}
 	}
 	if len(unable) > 0 {

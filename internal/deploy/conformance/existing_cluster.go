@@ -6,7 +6,7 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/internal/loadgen/protocol"
 	"github.com/benchctl/benchctl/internal/model/load"
-	"github.com/benchctl/benchctl/internal/text/usererr"
+	"github.com/benchctl/benchctl/internal/model/warning"
 )
 
 // The bytes that a case may use on an existing cluster.
@@ -27,14 +27,14 @@ func (t *trial) harm(c testCase, allowed []load.Effect) string {
 		t.failf("%v", err)
 	}
 	if forbidden := cluster.Forbidden(c.effects, allowed); len(forbidden) > 0 {
-		return cluster.WhyShared("the cluster") + ", and " + usererr.NotAllowed(string(forbidden[0]))
+		return cluster.WhyShared("the cluster") + ", and " + warning.NotAllowed(string(forbidden[0]))
 	}
 	watchEffect := ""
 	if c.function == Watch || c.watches {
 		watchEffect = t.claims.description.WatchEffect
 	}
 	if refused, reasons := protocol.Unallowed(cluster.HazardsOf(true, watchEffect), allowed); len(refused) > 0 {
-		return reasons + ", and " + usererr.NotAllowed(string(refused[0]))
+		return reasons + ", and " + warning.NotAllowed(string(refused[0]))
 	}
 	needed := int64(usualSpace)
 	if c.large != nil {

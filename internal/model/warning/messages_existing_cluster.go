@@ -108,3 +108,6 @@ var (
 		Remedy:   "Use the store's own client to remove the objects named in the message.",
 	})
 )
+
+// NotAllowed says that something is omitted for lack of consent, and how to give it. The effects are separated by commas.
+func NotAllowed(effects string) string { return "you have not passed --allow " + effects }

@@ -146,6 +146,3 @@ func (e *hinted) Unwrap() error { return e.error }
 type hidden struct{ error }
 
 func (e *hidden) Unwrap() error { return e.error }
-
-// NotAllowed says that something is omitted for lack of consent, and how to give it. The effects are separated by commas.
-func NotAllowed(effects string) string { return "you have not passed --allow " + effects }
