@@ -122,10 +122,11 @@ func (p Panel) endOf(m Mark, series int) endLabel {
 
 // endValues returns the values that label a line: those that the mark asks for, or else the last.
 func (p Panel) endValues(lines Lines, values []stats.Estimate, last int) (texts []string) {
+	if lines.labelsInside(values) {
+		return nil
+	}
 	for _, place := range lines.Labelled {
-		if values[place].N > 0 && len(lines.Labelled) == 1 {
-			last = place
-		} else if values[place].N > 0 {
+		if values[place].N > 0 && len(lines.Labelled) > 1 {
 			texts = append(texts, p.Place(place)+" "+p.Y.Unit.onSlide(values[place]))
 		}
 	}

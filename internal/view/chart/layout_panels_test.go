@@ -119,6 +119,26 @@ func TestALineThatEndsEarlySaysWhere(t *testing.T) {
 	}
 }
 
+func TestALabelledValueStandsAtItsOwnPoint(t *testing.T) {
+	crossing := Estimates{{estimate(1e6, 0), estimate(3e6, 0), estimate(29e6, 0)}, {estimate(8e6, 0), estimate(9e6, 0), estimate(11e6, 0)}}
+	f := storesFigure(2)
+	f.Panels = []Panel{{X: &Axis{Places: []float64{1, 2, 3}}, Y: Scale{Unit: Time}, Marks: []Mark{Lines{Estimates: crossing, Labelled: []int{1}}}}}
+	canvas := &boxes{}
+	a := f.arranged(SlidePreset, vg.Point{X: 1184, Y: 500}).tiles[0].draw(draw.NewCanvas(canvas, 900, 370), SlidePreset)
+	for i, text := range []string{"3.00 ms", "9.00 ms"} {
+		point := vg.Point{X: a.at(1), Y: a.height(crossing[i][1].Value)}
+		var near []bool
+		for _, label := range canvas.all {
+			if strings.Contains(label.text, text) {
+				near = append(near, segment{point, point, 30}.crosses(label.Rectangle))
+			}
+		}
+		if !slices.Equal(near, []bool{true}) {
+			t.Errorf("%s is not written once, at %v: %v", text, point, canvas.all)
+		}
+	}
+}
+
 func TestStripsShareTheirTicksAndEvents(t *testing.T) {
 	f := storesFigure(1)
 	f.Columns = 1

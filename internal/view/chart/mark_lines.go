@@ -7,6 +7,7 @@ import (
 	"gonum.org/v1/plot/vg"
 	"gonum.org/v1/plot/vg/draw"
 
+	"github.com/benchctl/benchctl/internal/model/stats"
 	"github.com/benchctl/benchctl/internal/text/format"
 )
 
@@ -21,6 +22,7 @@ type Lines struct {
 	// Ranges makes the whiskers show the range of the repeats instead of the confidence intervals.
 	Ranges bool
 	// Labelled lists the x positions whose names and values follow the name of a line. If it is nil, the last value does.
+	// A single position before the end of the axis has its values beside their points instead.
 	Labelled []int
 }
 
@@ -148,22 +150,43 @@ func (l Lines) strokes(a area) (all []segment) {
 	return all
 }
 
-// endAlert returns the alert of a series' last labelled point, if there are several lines. It follows the line's name, because
+// endAlert returns the alert of a series' last point, if there are several lines. It follows the line's name, because
 // a label between the ends of other lines would be ambiguous.
 func (l Lines) endAlert(series int) string {
 	if len(l.Estimates) == 1 {
 		return ""
 	}
 	for place, e := range slices.Backward(l.Estimates[series]) {
-		if e.N > 0 && !math.IsNaN(e.Value) && (len(l.Labelled) != 1 || place == l.Labelled[0]) {
+		if e.N > 0 && !math.IsNaN(e.Value) {
 			return l.Alerts.at(series, place)
 		}
 	}
 	return ""
 }
 
-// drawLabels writes each alert beside its point. Of adjacent points with the same alert, only the first needs it.
+// labelsInside reports whether a series has its only labelled value before the end of the axis.
+func (l Lines) labelsInside(values []stats.Estimate) bool {
+	return len(l.Labelled) == 1 && l.Labelled[0] < len(values)-1 && values[l.Labelled[0]].N > 0 && !math.IsNaN(values[l.Labelled[0]].Value)
+}
+
 func (l Lines) drawLabels(a area) {
+	l.drawAlerts(a)
+	for i, values := range l.Estimates {
+		if !l.labelsInside(values) || a.of.sides() != nil {
+			continue
+		}
+		j := l.Labelled[0]
+		side := vg.Length(1)
+		if slices.ContainsFunc(l.Estimates, func(other []stats.Estimate) bool { return other[j].Value > values[j].Value }) {
+			side = -1
+		}
+		a.placer().label(a.theme.Value, a.looks[i], vg.Point{X: a.at(j), Y: a.height(values[j].Value)}, side, a.unit.onSlide(values[j]))
+	}
+	a.end()
+}
+
+// drawAlerts writes each alert beside its point. Of adjacent points with the same alert, only the first needs it.
+func (l Lines) drawAlerts(a area) {
 	if l.Alerts == nil {
 		return
 	}
@@ -182,7 +205,7 @@ func (l Lines) drawLabels(a area) {
 				continue
 			}
 			written = ""
-			if alert == l.endAlert(i) && (j == last || l.Labelled != nil) {
+			if alert == l.endAlert(i) && (j == last || len(l.Labelled) > 1) {
 				continue
 			}
 			for _, side := range sides {

@@ -54,7 +54,9 @@ func TestADefaultSweepStatesAndLabelsTheValueThatDecides(t *testing.T) {
 		for _, brief := range []bool{false, true} {
 			f := drawKind(t, "sweep", l, Options{Brief: brief})
 			text := visibleText(t, f.Pictures()[0])
-			if !strings.Contains(f.Title, scope+", ZooKeeper leads by 1.3") || !strings.Contains(text, "0 at 16") {
+			labelled := f.Panels[0].Marks[0].(chart.Lines).Labelled
+			if !strings.Contains(f.Title, scope+", ZooKeeper leads by 1.3") || strings.Contains(text, " at 16") ||
+				!slices.Equal(labelled, []int{slices.Index(f.Panels[0].Groups, "16")}) {
 				t.Errorf("over %s: %q", key, text)
 			}
 		}
