@@ -73,6 +73,19 @@ func (w writer) stateConditions(c Conditions, cases []Case) string {
 	default:
 		return "All have the same guarantees: " + c.Guarantees[0]
 	}
+	apart := w.nameOutsiders(cases)
+	if apart != "" {
+		return "The ranking sets " + apart + " apart, because " + reason
+	}
+	return "This is not like for like: " + reason
+}
+
+// Outsiders names the sides that the headline's rankings set apart. It returns "" if the ranked sides are themselves unlike.
+func (s *Summary) Outsiders() string {
+	return format.If(!s.Incomparable, s.writer().nameOutsiders(s.cases()))
+}
+
+func (w writer) nameOutsiders(cases []Case) string {
 	var apart []int
 	for _, one := range cases {
 		for _, outsider := range one.Outsiders {
@@ -80,10 +93,7 @@ func (w writer) stateConditions(c Conditions, cases []Case) string {
 		}
 	}
 	slices.Sort(apart)
-	if len(apart) > 0 {
-		return "The ranking sets " + w.nameSides(slices.Compact(apart)) + " apart, because " + reason
-	}
-	return "This is not like for like: " + reason
+	return w.nameSides(slices.Compact(apart))
 }
 
 // listGuarantees lists, in parentheses, which sides give which guarantees. It omits the

@@ -39,12 +39,13 @@ func briefFinding(l *conclusion.Workload, s *summary.Summary) string {
 	found := s.Findings
 	key := difference.Contrast(l.Workload)
 	byThroughput := found.Metric.Group == metric.Throughput && len(l.Faults) == 0 && len(l.Answering()) <= mostRates
-	unlike := format.If(!s.LikeForLike(), " ("+notLikeForLike+")")
+	rename := storename.Of(l.Runs).ProseRenamer()
+	unlike := format.If(!s.LikeForLike(), " ("+notLikeForLike+format.If(found.Outsiders() != "", ": "+rename(found.Outsiders()))+")")
 	switch {
 	case key == "store" && byThroughput && l.Compared == len(l.Series):
 		return found.Qualify(ratesByStore(l)) + unlike
 	case key != "" && !condition.IsAxis(key):
-		return storename.Of(l.Runs).ProseRenamer()(cmp.Or(found.ListedHeadline(), s.Headline)) + unlike
+		return rename(cmp.Or(found.ListedHeadline(), s.Headline)) + unlike
 	case byThroughput:
 		return found.Qualify(highestRates(l, l.Series))
 	}

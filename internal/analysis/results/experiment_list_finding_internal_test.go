@@ -16,5 +16,10 @@ func TestAListedFindingSaysIfItIsNotLikeForLike(t *testing.T) {
 		if !strings.Contains(brief, "×") || strings.Contains(brief, notLikeForLike) != (durability == driver.DurableMemory) {
 			t.Errorf("with %s: %s", durability, brief)
 		}
+		l, _, _ = speedViews(t, pairedRounds(1, append(setups, comparisontest.Record{Store: "c", Nodes: 3, Threads: 8})))
+		brief = findingOf(l).brief
+		if strings.HasSuffix(brief, notLikeForLike+": b)") != (durability == driver.DurableMemory) {
+			t.Errorf("beside two stores that are alike, with %s: %s", durability, brief)
+		}
 	}
 }
