@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/difference"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
@@ -79,6 +80,17 @@ func anomalyValues(m metric.Metric, rows []*comparison.Row) finding.AnomalyCase 
 	return c
 }
 
+// getsAndWrites reports whether a phase has both kinds of operation, without which no read can be stale.
+func getsAndWrites(rows []*comparison.Row) bool {
+	var gets, writes bool
+	for _, r := range rows {
+		op, err := sample.ParseOp(r.Op)
+		gets = gets || op == sample.OpGet
+		writes = writes || err != nil || op.Writes()
+	}
+	return gets && writes
+}
+
 // anomaly returns the finding about a metric whose worst run counts.
 func (s *Summary) anomaly(l *comparison.Workload, m metric.Metric) finding.Anomaly {
 	a, compared := finding.Anomaly{Metric: m}, comparison.MetricFromRegistry(m)
@@ -92,6 +104,9 @@ func (s *Summary) anomaly(l *comparison.Workload, m metric.Metric) finding.Anoma
 	}
 	for _, of := range s.anomalyCases(l) {
 		c := anomalyValues(m, of.rows)
+		if m.Group == metric.Stale && len(c.Values) == 0 && !getsAndWrites(of.rows) {
+			continue
+		}
 		c.Name, c.Phase = of.name, format.If(len(l.Phases) > 1, of.phase)
 		c.Incomplete = c.Incomplete && (measured[of.phase] || difference.ExpectedIn(compared, of.rows))
 		a.Cases = append(a.Cases, c)

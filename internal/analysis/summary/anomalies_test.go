@@ -73,6 +73,18 @@ func TestHeadlineStatesAnomalies(t *testing.T) {
 	if !strings.Contains(text, "unknown in some runs") {
 		t.Errorf("a run without a count of stale reads is not named in %q", text)
 	}
+	for ops, unknown := range map[string]bool{"get": false, "put": false, "get put": true} {
+		records := anomalyRuns("throughput", stale, []float64{0.02}, []float64{noValue})
+		unchecked := records[1]
+		records = records[:1]
+		for unchecked.Op = range strings.FieldsSeq(ops) {
+			records = append(records, unchecked)
+		}
+		text = comparisontest.Workload(t, records).Summarize().Text()
+		if !strings.Contains(text, "were stale") || strings.Contains(text, "unknown in some runs") != unknown {
+			t.Errorf("with an unchecked run of %s: %q", ops, text)
+		}
+	}
 }
 
 func TestGateOnAnomalies(t *testing.T) {

@@ -20,7 +20,7 @@ func Weight(s record.Severity) int {
 func Compare(a, b record.Warning) int {
 	order := Weight(a.Severity) - Weight(b.Severity)
 	if k := Lookup(a.Code); order == 0 && k != nil && a.Code == b.Code {
-		return cmp.Compare(a.Numbers[k.Rank], b.Numbers[k.Rank])
+		return cmp.Compare(a.Numbers[k.Rank]/max(a.Numbers[k.RankPer], 1), b.Numbers[k.Rank]/max(b.Numbers[k.RankPer], 1))
 	}
 	return order
 }

@@ -23,6 +23,7 @@ type Kind struct {
 	Severity      record.Severity // the default, which Grade may raise
 	Grade         Grade
 	Rank          string // name of the number that ranks warnings of this kind; may be empty
+	RankPer       string // name of a count by which that number is divided; may be empty
 	Prominence    Prominence
 	FollowsFaults bool   // an injected fault explains it
 	Predicate     bool   // the message has no subject, and must follow the name of its store

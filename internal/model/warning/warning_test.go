@@ -88,7 +88,7 @@ func TestProducersMatchTheCatalogue(t *testing.T) {
 			if kind == nil {
 				return true
 			}
-			needed := []string{kind.Rank, kind.Grade.By}
+			needed := []string{kind.Rank, kind.RankPer, kind.Grade.By}
 			for _, m := range placeholder.FindAllStringSubmatch(kind.Template, -1) {
 				needed = append(needed, m[1])
 			}
@@ -155,4 +155,12 @@ func newCall(n ast.Node, kinds map[string]*Kind) (kind *Kind, names []string) {
 		return true
 	})
 	return kinds[member(method.X)], names
+}
+
+func TestTheWorstStaleReadsAreTheLargestShare(t *testing.T) {
+	often := ReadsStale.New(Int("stale", 5), Count("checked", 100, "read"), Duration("age_ns", 1), Int("backward", 0))
+	old := ReadsStale.New(Int("stale", 6), Count("checked", 1000, "read"), Duration("age_ns", 9), Int("backward", 0))
+	if Compare(often, old) <= 0 || Compare(old, often) >= 0 {
+		t.Errorf("%q does not outrank %q", often.Text, old.Text)
+	}
 }
