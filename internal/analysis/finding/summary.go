@@ -75,7 +75,7 @@ type Summary struct {
 	Unlike      string     // the result of [Summary.Obstacle]
 	Conditions  Conditions // of the primary results
 	MakesFair   bool       // the advised command makes the sides like for like
-	Lengthens   bool       // the advised command has longer phases or warm-ups
+	Longer      string     // what the advised command lengthens, such as "a longer warm-up", or ""
 }
 
 // Claim is the main finding: [Setups] or [Results].

@@ -49,7 +49,7 @@ func (s *Summary) Advice() string {
 	case s.RepeatsNeeded == 0 && s.lacksClusters() && s.Command == "":
 		return "To settle it, run the experiment without reusing clusters."
 	case s.RepeatsNeeded == 0 && s.lacksClusters():
-		return "To settle it, run the experiment without reusing clusters" + format.If(s.Findings.Lengthens, ", and with longer runs") + ":"
+		return "To settle it, run the experiment without reusing clusters" + format.If(s.Findings.Longer != "", ", and with "+s.Findings.Longer) + ":"
 	case !s.needsAdvice():
 		return ""
 	case s.RepeatsNeeded > practicalRepeats:
@@ -95,5 +95,5 @@ func (s *Summary) adviseRerun(l *comparison.Workload, command string) {
 	if l.Runs[0].Pace != nil {
 		pace = *l.Runs[0].Pace
 	}
-	s.Command, s.Findings.Lengthens = nextcommand.Rerun(command, repeats, pace, tooShort(l)...)
+	s.Command, s.Findings.Longer = nextcommand.Rerun(command, repeats, pace, tooShort(l)...)
 }

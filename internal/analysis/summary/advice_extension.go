@@ -19,7 +19,7 @@ func (s *Summary) AdviseExtension(l *comparison.Workload, e difference.Extension
 		return
 	}
 	s.couldBePaired = e.CouldBePaired && !l.Answers.Has(metric.SlowestSecond) // paired runs have none
-	if n := max(s.repeatsToExtendTo(), e.Repeats+1); !s.Findings.Lengthens && n <= practicalRepeats {
+	if n := max(s.repeatsToExtendTo(), e.Repeats+1); s.Findings.Longer == "" && n <= practicalRepeats {
 		s.extendTo, s.Command = n, nextcommand.WithRepeats(e.Resume, n)
 	}
 }
@@ -53,6 +53,6 @@ func (s *Summary) adviceToRepeat() string {
 	if s.extendTo > 0 {
 		return text + "Extending this experiment to about " + format.Count(s.extendTo, "repeat") + " should settle it:"
 	}
-	longer := format.If(s.Findings.Lengthens, "longer runs and ")
+	longer := format.If(s.Findings.Longer != "", s.Findings.Longer+" and ")
 	return text + "A new experiment with " + longer + "about " + format.Count(s.RepeatsNeeded, "repeat") + " in total should settle it:"
 }

@@ -17,6 +17,7 @@ type Pace struct {
 	NeedsFlag bool
 	repeat    time.Duration // the duration of the largest repeat
 	runs      int           // in that repeat
+	once      int           // those of them that are not repeated
 	focused   bool          // it may use only half of its budget to refine a decided headline
 }
 
@@ -36,6 +37,7 @@ func (p *Plan) Pace(archived []*record.Run) Pace {
 		NeedsFlag: p.SoftBudget && p.Suite == nil,
 		repeat:    RepeatTime(archived, size),
 		runs:      size,
+		once:      len(slices.DeleteFunc(slices.Clone(p.Runs), func(r Run) bool { return !r.Once })),
 		focused:   p.Gate == nil && slices.ContainsFunc(p.Runs, func(r Run) bool { return r.WarmUpFactor > 0 }),
 	}
 }
@@ -48,7 +50,7 @@ func (p Pace) BudgetFor(repeats int, lengthened bool) time.Duration {
 	}
 	each := p.repeat
 	if lengthened {
-		each += time.Duration(p.runs) * lengthenedBy
+		each += time.Duration(max(p.runs-p.once, 0))*lengthenedBy + time.Duration(p.once)*lengthenedBy/time.Duration(max(repeats, 1))
 	}
 	if p.focused {
 		each *= 2

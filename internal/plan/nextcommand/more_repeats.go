@@ -23,17 +23,22 @@ func WithRepeats(command string, n int) string {
 }
 
 // Rerun returns the command line of a new experiment with n independent repeats, and with a budget that
-// allows them. It lengthens the phases that the parameters `tooShort` have shortened, and reports whether
-// there were any. It returns "" if the command did not run an experiment.
-func Rerun(command string, n int, pace design.Pace, tooShort ...string) (line string, lengthens bool) {
+// allows them. It lengthens the phases that the parameters `tooShort` have shortened, and says what became
+// longer, if anything. It returns "" if the command did not run an experiment.
+func Rerun(command string, n int, pace design.Pace, tooShort ...string) (line, longer string) {
 	command = onFreshClusters(command)
 	line = WithoutShort(command, tooShort...)
-	lengthens = line != command
-	budget := pace.BudgetFor(n, lengthens)
+	if line != command {
+		longer = "longer runs"
+		if line == WithoutShort(command, "warmup") {
+			longer = "a longer warm-up"
+		}
+	}
+	budget := pace.BudgetFor(n, longer != "")
 	if budget > pace.Budget || pace.NeedsFlag {
 		line = WithBudget(line, budget)
 	}
-	return WithRepeats(line, n), lengthens
+	return WithRepeats(line, n), longer
 }
 
 // onFreshClusters removes --reuse-clusters, with which all runs on a cluster count as one repeat.

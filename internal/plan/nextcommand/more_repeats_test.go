@@ -13,19 +13,27 @@ import (
 )
 
 func TestRerun(t *testing.T) {
-	for command, want := range map[string]struct {
-		line      string
-		lengthens bool
-	}{
-		"benchctl run --reuse-clusters --nodes 1":        {"benchctl run --nodes 1 --repeat 6", false},
-		"benchctl run --reuse-clusters=true --warmup 2s": {"benchctl run --warmup 2s --repeat 6", false},
-		"benchctl run --warmup 0s --repeat 2":            {"benchctl run --repeat 6", true},
-		"benchctl import a.csv":                          {"", false},
+	for command, want := range map[string]struct{ line, longer string }{
+		"benchctl run --reuse-clusters --nodes 1":        {"benchctl run --nodes 1 --repeat 6", ""},
+		"benchctl run --reuse-clusters=true --warmup 2s": {"benchctl run --warmup 2s --repeat 6", ""},
+		"benchctl run --warmup 0s --repeat 2":            {"benchctl run --repeat 6", "a longer warm-up"},
+		"benchctl run --warmup 1s --duration 2s":         {"benchctl run --duration 2s --repeat 6", "a longer warm-up"},
+		"benchctl run --warmup 1s --duration 1s":         {"benchctl run --repeat 6", "longer runs"},
+		"benchctl import a.csv":                          {"", ""},
 	} {
-		line, lengthens := Rerun(command, 6, design.Pace{}, "warmup")
-		if line != want.line || lengthens != want.lengthens {
-			t.Errorf("%s: got %q and %t, want %v", command, line, lengthens, want)
+		line, longer := Rerun(command, 6, design.Pace{}, "duration", "warmup")
+		if line != want.line || longer != want.longer {
+			t.Errorf("%s: got %q and %q, want %v", command, line, longer, want)
 		}
+	}
+}
+
+func TestRunsThatAreNotRepeatedAreLengthenedOnce(t *testing.T) {
+	plan := &design.Plan{Runs: []design.Run{{}, {Once: true}, {Once: true}}}
+	plan.Budget = time.Second
+	got, want := plan.Pace(nil).BudgetFor(10, true), design.BudgetFor(12, 30*time.Second)
+	if got != want {
+		t.Errorf("got %v, want %v for 12 runs", got, want)
 	}
 }
 

@@ -298,7 +298,7 @@ func (b *Builder) nextSteps(grids []*Grid) (steps []answer.Command) {
 		if len(steps) == 0 && s.Advice() != "" && isUseful && g.Sides != nil && (g.isSummarized() || !ranksAxis(s)) {
 			steps = append(steps, command(s.Advice(), s.Command))
 			if !g.shown.tested && s.LikeForLike() && !s.Findings.MakesFair && !b.detailed() {
-				steps[0].Label = "For a verdict" + format.If(s.Findings.Lengthens, ", with longer runs") + ":"
+				steps[0].Label = "For a verdict" + format.If(s.Findings.Longer != "", ", with "+s.Findings.Longer) + ":"
 			}
 		}
 		for _, suggestion := range s.Suggestions {
