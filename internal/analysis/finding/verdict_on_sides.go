@@ -22,8 +22,20 @@ func (s *Summary) StatementsAfterVerdict() []Statement {
 
 // LacksRepeats reports whether too few runs are all that keeps the sides from getting a verdict.
 func (s *Summary) LacksRepeats() bool {
-	lacks := func(c Case) bool { return !c.Clusters && c.Rivals[0].Ratio.lacksRepeats() }
-	return len(s.cases()) > 0 && every(s.cases(), lacks)
+	return len(s.cases()) > 0 && every(s.cases(), Case.lacksRepeats)
+}
+
+func (c Case) lacksRepeats() bool { return !c.Clusters && c.Rivals[0].Ratio.lacksRepeats() }
+
+// WhyUndecided says in a few words why the leader has no clear lead.
+func (c Case) WhyUndecided() string {
+	switch {
+	case !c.lacksRepeats():
+		return "not clearly first"
+	case c.Runs == 1:
+		return "one run"
+	}
+	return "too few runs"
 }
 
 // Verdict states only how the sides compare, and the failures and regressions that contradict it. An undecided verdict has the

@@ -148,7 +148,7 @@ func removeRanks(cells []scorecard.Cell) {
 	for i := range cells {
 		cells[i].Best = false
 		cells[i].Lead = ""
-		cells[i].Undecided = false
+		cells[i].Undecided = ""
 	}
 }
 

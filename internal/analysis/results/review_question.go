@@ -465,7 +465,7 @@ func (s questionRows) ranked(cell scorecard.Cell, m comparison.Metric, r finding
 	case c.Leader != store || len(c.Rivals) == 0:
 	case c.Outcome() != finding.Differs:
 		withheld := slices.ContainsFunc(c.Rivals, func(r finding.Rival) bool { return r.Ratio.Flaw != "" })
-		cell.Undecided = c.Outcome() != finding.NotTested && !withheld
+		cell.Undecided = format.If(c.Outcome() != finding.NotTested && !withheld, c.WhyUndecided())
 	default:
 		cell.Best = len(c.Rivals) == len(s.part.columns)-1
 		next := c.Rivals[0]

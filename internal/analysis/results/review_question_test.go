@@ -124,7 +124,7 @@ func TestNeitherTheReviewNorSQLRanksPausesThatAreNoOutage(t *testing.T) {
 	for unit, ranked := range map[time.Duration]bool{10 * time.Millisecond: false, time.Second: true} {
 		l, rows, _ := speedViews(t, withOutages(t, map[string]time.Duration{"a": unit, "b": 4 * unit}, ""))
 		first := rows[0].Cells[0]
-		if first.Best != ranked || first.Undecided || (first.Text == "no outage") == ranked {
+		if first.Best != ranked || first.Undecided != "" || (first.Text == "no outage") == ranked {
 			t.Errorf("%v: the cell is %+v", unit, first)
 		}
 		leads := leadRows(resultOf(l, nil))

@@ -23,8 +23,8 @@ type Cell struct {
 	// Lead is the factor by which the best cell is ahead of the next, such as "1.9×". If the cell
 	// was not ranked against all other stores of its experiment, it is not best, and Lead names the next, as in "1.9× vs etcd".
 	Lead string `json:"lead,omitempty"`
-	// Undecided means that the cell is the first of its row, but has no clear lead.
-	Undecided bool `json:"-"`
+	// Undecided says why the first cell of a row has no clear lead, or is empty.
+	Undecided string `json:"-"`
 	// Incomparable is the reason why the cell cannot be ranked against the largest group
 	// of comparable cells in its row.
 	Incomparable string `json:"incomparable,omitempty"`

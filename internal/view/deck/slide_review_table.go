@@ -236,6 +236,6 @@ func cellText(c scorecard.Cell, mark string) string {
 	if c.Estimate.N > 0 && text == format.Number(c.Estimate.Value) {
 		text = format.Number(format.ThreeDigits(c.Estimate.Value))
 	}
-	standing := cmp.Or(c.Incomparable, c.Lead, format.If(c.Undecided, "not clearly first"))
+	standing := cmp.Or(c.Incomparable, c.Lead, c.Undecided)
 	return text + mark + format.If(standing != "", " ("+standing+")")
 }

@@ -65,8 +65,9 @@ func NextSteps(r *conclusion.Review) (steps []summary.Suggestion) {
 func (s Scorecard) ReviewNotes() (conditions, sentences []string) {
 	conditions, others := condition.ReviewNotes(s.Review)
 	sentences = s.Marks().Legend()
+	rename := s.Names().ProseRenamer()
 	for _, note := range others {
-		sentences = append(sentences, format.Capitalize(note)+".")
+		sentences = append(sentences, rename(format.Capitalize(note)+"."))
 	}
 	return conditions, sentences
 }
