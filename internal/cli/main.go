@@ -91,7 +91,7 @@ func run(ctx context.Context, env cmdenv.Environment) int {
 		err = errors.Join(err, blocked)
 	}
 	if err != nil {
-		message := fmt.Sprint(cmdenv.Hinted(err))
+		message := cmdenv.Hinted(err)
 		if ctx.Err() != nil {
 			message = strings.ReplaceAll(message, context.Canceled.Error(), "interrupted")
 		}
