@@ -245,7 +245,7 @@ func TestDocumentedCommandLines(t *testing.T) {
 var (
 	synopsis       = regexp.MustCompile(`\[[A-Z-]|\b(NAME|FILE|DIR|SELECT|KIND|RUN|QUERY|EXPERIMENT)\b.*[…|\[]|…`)
 	remoteFlags    = regexp.MustCompile(`--endpoints (https://)?a:|--node-hosts (ssh:n1|kube:)`) // hosts that exist only in the docs
-	readersCluster = regexp.MustCompile(`--endpoints ([\w/]+=)?((etcd|zk|db)\.example|https://127\.0\.0\.1):`)
+	readersCluster = regexp.MustCompile(`--endpoints (\S*\.example\b|([\w/]+=)?https://127\.0\.0\.1:)`)
 	checks         = regexp.MustCompile(`benchctl plugin check (.*)`)
 	runs           = regexp.MustCompile(`benchctl run\b`)
 	unjudgedGate   = regexp.MustCompile(`cannot be judged|too few results|cannot pass: not judged: `)

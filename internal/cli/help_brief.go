@@ -112,7 +112,7 @@ var briefHelps = map[string]briefHelp{
 	"benchctl run": {
 		examples: `
   benchctl run put-then-get etcd --nodes 1 --warmup 1s --duration 3s  # in 10 s
-  benchctl run lock etcd nats  # repeats until it has a verdict
+  benchctl run lock etcd zookeeper  # repeats until it has a verdict
   benchctl run read-write --param reads=0,50,100 --plot reads.svg`,
 		flags:    "store nodes threads param option duration repeat paired fault endpoints label plot dry-run",
 		defaults: map[string]string{"store": "raftembed", "nodes": "1,3, if supported", "threads": "10"},

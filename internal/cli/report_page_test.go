@@ -36,9 +36,9 @@ var axe string
 
 // reviewedPage writes the report for a synthetic comparison of three stores and returns its
 // URL. One store has a long name without spaces and an equally long option.
-func reviewedPage(t *testing.T, moreWorkloads ...string) string {
+func reviewedPage(t *testing.T) string {
 	t.Helper()
-	return reportOfStores(t, []string{"etcd", "zookeeper", longName}, moreWorkloads...)
+	return reportOfStores(t, []string{"etcd", "zookeeper", longName})
 }
 
 var longName = strings.Repeat("a-very-long-name-", 6)
@@ -227,7 +227,9 @@ func TestReportInABrowser(t *testing.T) {
 		})
 	}
 	t.Run("several workloads", func(t *testing.T) {
-		do(t, chromedp.EmulateViewport(1280, 800), media("", "light"), chromedp.Navigate(reviewedPage(t, "second")))
+		dir := t.TempDir()
+		deckOf(t, dir, bothSuites(t)) // only an archive has a review
+		do(t, chromedp.EmulateViewport(1280, 800), media("", "light"), chromedp.Navigate("file://"+filepath.Join(dir, "index.html")))
 		if !evaluated[bool](ctx, t, `document.querySelector(".scorecard tbody td").getBoundingClientRect().bottom < innerHeight`) {
 			t.Error("the table does not begin on the first screen")
 		}
