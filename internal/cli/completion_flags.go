@@ -98,6 +98,7 @@ var ownCompletions = map[string]cobra.CompletionFunc{
 	"benchctl plot --format":          completeWords("svg", "png", "pdf"),
 	"benchctl plot --server-metric":   cobra.NoFileCompletions,
 	"benchctl report --output":        completeDirs,
+	"benchctl report --slides":        completeList("slides", completeSlides),
 	"benchctl report --format":        completeWords("text", "markdown"),
 	"benchctl bisect --format":        completeWords("text", "markdown", "json"),
 	"benchctl bisect --metric":        completeWords(cmdenv.MetricNames()...),

@@ -19,6 +19,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/load"
 	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
+	"github.com/benchctl/benchctl/internal/view/deck"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 	"github.com/benchctl/benchctl/workloads"
 )
@@ -54,6 +55,11 @@ func completeWorkloads(_ *cobra.Command, _ []string, begun string) ([]string, co
 		}
 	}
 	return found, cobra.ShellCompDirectiveNoFileComp
+}
+
+func completeSlides(cmd *cobra.Command, args []string, begun string) ([]string, cobra.ShellCompDirective) {
+	ofWorkloads, directive := completeWorkloads(cmd, args, begun)
+	return append(withPrefix(deck.FixedSlideNames(), begun), ofWorkloads...), directive
 }
 
 // params completes name=value for the parameters of the given workload.

@@ -60,8 +60,8 @@ func (d *Drawing) finish(err error) error {
 	return cmp.Or(err, d.background.Wait())
 }
 
-// omitOthers records that the slides with fixed names do not apply, unless they were drawn.
-func (d *Drawing) omitOthers() {
+// FixedSlideNames returns the names of the slides that are not named after a workload.
+func FixedSlideNames() []string {
 	names := []string{decisionName, featuresName, methodName, "stability", "settings"}
 	for _, slide := range slices.Concat(sizingSlides(), plot.Slides()) {
 		names = append(names, slide.Topic)
@@ -69,7 +69,12 @@ func (d *Drawing) omitOthers() {
 	for n := range mostOverTime {
 		names = append(names, nameOverTime(n))
 	}
-	for _, name := range names {
+	return names
+}
+
+// omitOthers records that the slides with fixed names do not apply, unless they were drawn.
+func (d *Drawing) omitOthers() {
+	for _, name := range FixedSlideNames() {
 		stem := "slides/" + name
 		if !slices.ContainsFunc(d.files, func(f *SlideFile) bool { return f.Name == stem+".png" }) {
 			d.files = append(d.files, &SlideFile{Name: stem + ".png"}, &SlideFile{Name: stem + ".svg"})
