@@ -134,7 +134,7 @@ func TestMisbehavingPluginFailsOnlyItsRun(t *testing.T) {
 		"warnings": "plugin misbehaving breaks the protocol: Finished has 20000 warnings, but the limit is 5000: report this to the plugin's author",
 	}
 	dir := t.TempDir()
-	file := "name: faults\nstores: misbehaving\nthreads: 1\nsetups:\n"
+	file := "name: faults\nstores: misbehaving\nthreads: 1\nrepeat: 1\nsetups:\n"
 	for how := range faults {
 		file += fmt.Sprintf("  - {name: %s, nodes: 1, options: {misbehaving.how: %s}}\n", how, how)
 	}
@@ -159,4 +159,24 @@ func TestMisbehavingPluginFailsOnlyItsRun(t *testing.T) {
 	}
 	s.verify()
 	s.noneLeft()
+}
+
+// The misbehaving plugin serves only the service Driver.
+func TestAPluginWithoutPairingIsComparedUnpaired(t *testing.T) {
+	t.Parallel()
+	testenv.Slow(t)
+	const compare = "run create-set-delete --store memory,misbehaving --nodes 1 --threads 1 --duration 20ms --warmup 20ms --budget 1s"
+	const cause = "plugin misbehaving does not support paired runs"
+	s := start(t, filepath.Join(t.TempDir(), "a.db"), strings.Fields(compare)...)
+	if s.wait() != cmdenv.ExitDone {
+		t.Fatal(s.stderr.String())
+	}
+	expectMentions(t, strings.Join(strings.Fields(s.stderr.String()), " "), "unpaired, because "+cause)
+	s.expect("select count(distinct store), min(state = 'complete') from runs", "2,1")
+
+	s = start(t, filepath.Join(t.TempDir(), "a.db"), strings.Fields(compare+" --paired")...)
+	if code := s.wait(); code != cmdenv.ExitUsage {
+		t.Errorf("with --paired: exit code %d, want %d", code, cmdenv.ExitUsage)
+	}
+	expectMentions(t, s.stderr.String(), "cannot run paired: "+cause)
 }

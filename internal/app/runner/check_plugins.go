@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/internal/deploy/launch"
 	"github.com/benchctl/benchctl/internal/execute/executor"
 	"github.com/benchctl/benchctl/internal/loadgen/protocol"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
@@ -42,6 +43,15 @@ func (j *Job) describe(ctx context.Context, run experiment.Run) (protocol.Descri
 	return plugin.Setups.Describe(ctx)
 }
 
+// checkPairing rejects paired runs of a plugin that does not serve them, which the protocol allows.
+func (j *Job) checkPairing(ctx context.Context, plugin executor.Plugin, runs []experiment.Run) error {
+	remote, ok := plugin.Loads.(*launch.Plugin)
+	if ok && slices.ContainsFunc(runs, j.Plan.IsPaired) && remote.LacksPairing(ctx) {
+		return experiment.RefusePairing("plugin " + runs[0].Store + " does not support paired runs")
+	}
+	return nil
+}
+
 func (j *Job) checkPlugin(ctx context.Context, runs []experiment.Run) error {
 	store := runs[0].Store
 	plugin, err := j.launch(ctx, runs[0])
@@ -61,6 +71,10 @@ func (j *Job) checkPlugin(ctx context.Context, runs []experiment.Run) error {
 		return err
 	}
 	if err := j.Plan.ResolveOptions(description); err != nil {
+		return err
+	}
+	err = j.checkPairing(ctx, plugin, runs)
+	if err != nil {
 		return err
 	}
 	j.Plan.NotePlugin(description)

@@ -5,6 +5,10 @@ import (
 	"sync"
 	"time"
 
+	"google.golang.org/grpc/codes"
+	"google.golang.org/grpc/status"
+
+	"github.com/benchctl/benchctl/core/protocol/driverpb"
 	"github.com/benchctl/benchctl/internal/loadgen/protocol"
 )
 
@@ -26,6 +30,14 @@ func (c *Client) Turn(ctx context.Context, turn protocol.Turn) (protocol.TurnRes
 		c.turns.StopAt(c.turns.Elapsed())
 	}
 	return result, nil
+}
+
+// LacksPairing reports whether the plugin does not serve [Client.Turn]. It leaves other errors to the run.
+func (c *Client) LacksPairing(ctx context.Context) bool {
+	ctx, cancel := context.WithTimeout(ctx, c.grace)
+	defer cancel()
+	_, err := c.pairing.Turn(ctx, &driverpb.TurnRequest{Probe: true})
+	return status.Code(err) == codes.Unimplemented
 }
 
 // runClock returns the clock against which a run's time limits are measured.

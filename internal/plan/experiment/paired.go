@@ -96,6 +96,11 @@ type unpairable struct {
 
 func (u *unpairable) Unwrap() error { return u.error }
 
+// RefusePairing returns the rejection of a paired plan that [Spec.Unpair] recognises. The cause is a short clause.
+func RefusePairing(cause string) error {
+	return &unpairable{&Refused{"cannot run paired: " + cause}, cause}
+}
+
 // checkPaired rejects a paired plan whose results would be distorted by time slicing.
 // `narrowed` says why its rounds are smaller than they could otherwise be, or is empty.
 func (p *Plan) checkPaired(narrowed string) error {

@@ -106,7 +106,7 @@ func (f *fitter) checkMemory() error {
 			memory += f.memoryOf(run)
 		}
 		if why := f.whyTooLarge(memory); why != "" && len(round) > 1 {
-			return &unpairable{&Refused{"cannot run paired: " + why}, why}
+			return RefusePairing(why)
 		}
 	}
 	return nil
