@@ -38,7 +38,7 @@ func TestANightlyJobContinuesAfterAnUpgrade(t *testing.T) {
 				if len(h.Series) != 1 || h.Series[0].Results != nights {
 					t.Fatalf("want one series of %d results:\n%s", nights, stdout)
 				}
-				return regexp.MustCompile("the conditions changed [^`]*`([^`]+)`").FindStringSubmatch(stdout)
+				return regexp.MustCompile("the conditions changed [^`]*`([^`]+)`(?:[^`\n]*, and name the workload as `([^`]+)`)?").FindStringSubmatch(stdout)
 			}
 			if advice := adviceAfter(8); advice != nil {
 				t.Errorf("before the upgrade: %s", advice[0])
@@ -52,7 +52,11 @@ func TestANightlyJobContinuesAfterAnUpgrade(t *testing.T) {
 			if advice == nil {
 				t.Fatal("the first night does not say how to continue the series")
 			}
-			s.must(t, "benchctl run "+strings.Replace(c.job, c.redefined, advice[1], 1)+brief)
+			advised := strings.Replace(c.job, c.redefined, advice[1], 1)
+			if advice[2] != "" {
+				advised = strings.Replace(advised, c.workload, advice[2], 1)
+			}
+			s.must(t, "benchctl run "+advised+brief)
 			if advice := adviceAfter(10); advice != nil {
 				t.Errorf("after following the advice: %s", advice[0])
 			}

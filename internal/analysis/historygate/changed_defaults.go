@@ -29,7 +29,7 @@ func (h *History) changedDefaults(last *comparison.Run, newer record.Invocation)
 	if len(flags) == 0 {
 		return "", ""
 	}
-	return "benchctl now " + strings.Join(reasons, " and "), "add `" + strings.Join(flags, " ") + "`"
+	return "benchctl now " + strings.Join(reasons, " and "), "add `" + strings.Join(flags, " ") + "`" + andWorkload(last)
 }
 
 func describeChoice(choice map[string]string) string {

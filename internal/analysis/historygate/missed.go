@@ -70,7 +70,7 @@ func adviceAfter(last *comparison.Run, newer record.Invocation) string {
 	case design.SuiteSuccessor(old.Suite) != "":
 		return fmt.Sprintf("; %s has been removed, so the series cannot continue", old.Suite)
 	case old.Hardware == selection.Fsync && newer.Hardware == selection.Disk:
-		return toContinueSeries + nextcommand.PinHardware(last.Setup.Fsync, last.Setup.Distance)
+		return toContinueSeries + nextcommand.PinHardware(last.Setup.Fsync, last.Setup.Distance) + andWorkload(last)
 	case old.Suite != newer.Suite && old.Suite != "":
 		return toContinueSeries + nextcommand.PinSuite(old.Suite)
 	case old.Suite == "" && isSuperseded(last):

@@ -57,19 +57,27 @@ func (h *History) adviceAt(e history.Event, before, after *comparison.Run) strin
 		reason, pin := h.changedDefaults(before, *after.Invocation)
 		return format.If(pin != "", "That is because "+reason+". "+toContinue+pin)
 	case e.Key == history.HardwareKey && before.Setup.Fsync != "":
-		return toContinue + nextcommand.PinHardware(before.Setup.Fsync, before.Setup.Distance)
+		return toContinue + nextcommand.PinHardware(before.Setup.Fsync, before.Setup.Distance) + andWorkload(before)
 	case e.Key == history.SuiteKey && design.SuiteSuccessor(e.From) != "":
 		return "The earlier version has been removed, so keep the job running until its new results are the reference"
 	case e.Key == history.SuiteKey && e.From != "":
 		return toContinue + nextcommand.PinSuite(e.From)
 	case e.Key == history.WarmUpKey && !before.WarmCluster && !before.ShortWarmUp && before.Params["warmup"] != "":
-		return toContinue + "add " + nextcommand.ParamFlags(map[string]string{"warmup": before.Params["warmup"]})
+		return toContinue + "add " + nextcommand.ParamFlags(map[string]string{"warmup": before.Params["warmup"]}) + andWorkload(before)
 	case history.IsMethod(e.Key):
 		return "Keep the job running until its new results are the reference"
 	case e.Key == history.WorkloadKey && isBuiltIn(before) && isBuiltIn(after):
 		return toContinue + nextcommand.PinWorkload(e.From)
 	}
 	return ""
+}
+
+// andWorkload completes advice that changes a job's command, because a new command runs the newest version of its workload.
+func andWorkload(r *comparison.Run) string {
+	if r.Invocation != nil && r.Invocation.Suite != "" || !isSuperseded(r) {
+		return ""
+	}
+	return ", and " + nextcommand.PinWorkload(fmt.Sprintf("%s@%d", r.Workload, r.WorkloadVersion))
 }
 
 func isBuiltIn(r *comparison.Run) bool {
