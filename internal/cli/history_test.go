@@ -166,7 +166,9 @@ func TestHistoryOfMeasuredRuns(t *testing.T) {
 		s.must(t, "benchctl run read-write --param keys=10 --store memory --nodes 1 --threads 1,2 --duration 100ms --warmup 20ms --label "+
 			escape.Shell(fmt.Sprint("build=", strings.ReplaceAll(awkward, ",", ""), night)))
 	}
-	// The measured values depend on the machine's load, so they are replaced.
+	// The measured values and their warnings depend on the machine's load, so they are replaced.
+	s.change(t, `update runs set warnings = '[]', warning_details = null, client_cpu_seconds = 0, client_stalls = 0;
+		update phases set foreign_cpu_seconds = 0`)
 	s.change(t, `update summaries set seconds = ops / 1000.0, throughput = 1000, throughput_per_thread = 1000.0 / (select threads from runs where id = run_id),
 		p50_ns = iif(run_id > 12, 27000, 17000) + run_id * 37 % 101, p90_ns = 30001, p95_ns = 30001, p99_ns = 30001, p999_ns = 30001, max_ns = 30001 where ops > 0`)
 	c := s.onlyChange(t, "")

@@ -180,15 +180,25 @@ func (c leakCheck) display() {
 		c.run(0, nil, strings.Fields(command)...)
 	}
 	address := served(c.T, c.archive)
-	for _, page := range []string{"", "runs", "experiments", "experiments/1", "experiments/2", "runs/1", "runs/2", "runs/3", "runs/4", "compare", "compare?by=env.PGPASSWORD",
-		"charts", "runs?filter=env.PGPASSWORD", "charts/throughput", "files/report.html", "complete?select=env.PGPASSWORD:", "plugins", "live"} {
+	const bySecret = "compare?by=env.PGPASSWORD" // masked values are all alike, so they form no sides
+	for _, page := range []string{
+		"", "runs", "experiments", "experiments/1", "experiments/2", "runs/1", "runs/2", "runs/3", "runs/4", "compare", "compare?by=experiment", bySecret,
+		"charts", "runs?filter=env.PGPASSWORD", "charts/throughput", "files/report.html", "complete?select=env.PGPASSWORD:", "plugins", "live",
+	} {
+		want := http.StatusOK
+		if page == bySecret {
+			want = http.StatusBadRequest
+		}
 		response, err := http.Get(address + page)
 		if err != nil {
 			c.Fatal(err)
 		}
 		body, err := io.ReadAll(response.Body)
-		if err = errors.Join(err, response.Body.Close()); err != nil || response.StatusCode != http.StatusOK {
-			c.Errorf("page /%s: %s, %v", page, response.Status, err)
+		if err = errors.Join(err, response.Body.Close()); err != nil || response.StatusCode != want {
+			c.Errorf("page /%s: %s, want %d: %v", page, response.Status, want, err)
+		}
+		if page == bySecret && !bytes.Contains(body, []byte("no sides to compare")) {
+			c.Errorf("page /%s is refused for another reason:\n%s", page, body)
 		}
 		c.search("page /"+page, body)
 	}

@@ -39,10 +39,20 @@ func countSharedMemory(t *testing.T) (segments, files int) {
 	return strings.Count(string(table), "\n") - 1, len(entries)
 }
 
+// startForPostgres starts benchctl with a temporary directory that the user postgres can enter.
+func startForPostgres(t *testing.T, command string) *started {
+	t.Helper()
+	s := prepared(t, "", nil, filepath.Join(t.TempDir(), "a.db"), strings.Fields(command)...)
+	orFatal(t, os.Chmod(filepath.Dir(s.temporary), 0o711))
+	orFatal(t, os.Chmod(s.temporary, 0o711))
+	s.begin()
+	return s
+}
+
 // endDuringInitdb sends a signal to a run while initdb runs a server, or later if a busy machine misses that.
 func endDuringInitdb(signal os.Signal) func(t *testing.T, run string) {
 	return func(t *testing.T, run string) {
-		s := start(t, filepath.Join(t.TempDir(), "a.db"), strings.Fields(run+" --duration 1h")...)
+		s := startForPostgres(t, run+" --duration 1h")
 		eventually(t, "initdb runs a server", func() bool {
 			return slices.Contains(slices.Collect(maps.Values(s.processes())), "postgres --single") ||
 				s.is("exists (select 1 from runs where zero_unix_ns is not null)")
@@ -55,7 +65,7 @@ func endDuringInitdb(signal os.Signal) func(t *testing.T, run string) {
 
 func endAtMemoryLimit(t *testing.T, run string) {
 	testenv.Need(t, testenv.Root, func() error { return cgroup.Check(hardware.ParseNodeLimits("0.5", "64MiB")) })
-	s := start(t, filepath.Join(t.TempDir(), "a.db"), strings.Fields(run+" --duration 100ms --node-memory 20Mi,24Mi,28Mi")...)
+	s := startForPostgres(t, run+" --duration 100ms --node-memory 20Mi,24Mi,28Mi")
 	s.wait()
 	if !strings.Contains(s.stderr.String(), "memory limit") {
 		t.Errorf("no node reached its limit:\n%s", &s.stderr)

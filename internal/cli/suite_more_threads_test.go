@@ -75,6 +75,28 @@ func (*modelledHost) Start(context.Context, host.Command) (host.Process, error) 
 	return succeededProcess{}, nil
 }
 
+// The hosts are surveyors whose network lets every connection through.
+var _ host.Surveyor = (*modelledHost)(nil)
+
+// Interfaces returns those of this machine, because the hosts have its loopback address.
+func (*modelledHost) Interfaces(ctx context.Context) ([]host.Interface, error) {
+	here, _ := host.AsSurveyor(host.This)
+	return here.Interfaces(ctx)
+}
+
+func (*modelledHost) SetAddress(context.Context, string) error    { return errors.ErrUnsupported }
+func (*modelledHost) Reach(context.Context, host.Listeners) error { return nil }
+func (*modelledHost) ReleasePorts(...int)                         {}
+
+// Listen returns no ports, so that this machine dials none.
+func (*modelledHost) Listen(_ context.Context, address string) (host.Listeners, error) {
+	return host.Listeners{Address: address}, nil
+}
+
+func (*modelledHost) SearchPaths(_ context.Context, fallback map[string]string) (map[string]string, error) {
+	return fallback, nil
+}
+
 type succeededProcess struct{ host.Process }
 
 func (succeededProcess) How() string { return "exit status 0" }
