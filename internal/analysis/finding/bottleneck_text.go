@@ -68,7 +68,7 @@ func (m Setups) StateRising() string {
 		claim = "was probably not at its limit"
 	}
 	step := m.Rising[0]
-	return fmt.Sprintf("%s: throughput still rose %s from %s to %s",
+	return fmt.Sprintf("%s. Throughput still rose %s from %s to %s",
 		join(" ", List(stores), claim, operations), formatFactors(ratiosOfPairs(m.Rising)...), step.Behind, Threads.Name(step.Ahead))
 }
 

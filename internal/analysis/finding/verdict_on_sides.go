@@ -1,6 +1,7 @@
 package finding
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/benchctl/benchctl/internal/model/metric"
@@ -64,7 +65,12 @@ func (s *Summary) Verdict() string {
 		qualified.Concerns.Regressions = nil
 	}
 	w := qualified.writer().withoutIntervals()
-	return s.noteMemory(w.qualifyHeadline(w.stateVerdict(main))) + "." + s.stateTurns()
+	conditions := ""
+	if main.where != "" && main.where != s.Swept && !s.LacksRepeats() && !IsShort(w.title(main)) {
+		conditions = " Measured " + main.where + "."
+		main.where = cmp.Or(main.essential, s.Swept)
+	}
+	return s.noteMemory(w.qualifyHeadline(w.stateVerdict(main))) + "." + conditions + s.stateTurns()
 }
 
 // Turn is a value of a sweep at which a store measured best, although it does not at the default value.
