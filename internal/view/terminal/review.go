@@ -39,7 +39,9 @@ func ReviewDocument(r *conclusion.Review) document.Document {
 		Full:  document.Paragraph(strings.Join(others, " ")),
 		Short: document.Sentences(s.Marks().Legend()),
 	}
-	doc := document.Document{document.Paragraph(condition.ReviewLoad(r)), table, document.Facts(conditions...), notes}
+	// On a short screen, the table matters more than the details of its conditions.
+	details := optional(answer.RankFurtherFindings, document.Facts(conditions...))
+	doc := document.Document{document.Paragraph(condition.ReviewLoad(r)), table, details, notes}
 	for _, next := range tables.NextSteps(s.Review) {
 		doc.Add(document.Compact{document.Paragraph(next.Text), document.Command(escape.ShellLine(next.Command))})
 	}
