@@ -314,7 +314,7 @@ func (s questionRows) addFigure(m comparison.Metric, parts []comparison.Part) {
 		for store, column := range s.columns {
 			cells[column] = s.ranked(cells[column], m, r, store)
 		}
-		name := s.nameFigure(m, part.Name, part.Op)
+		name := s.nameFigure(m, summary.RowName(s.part.Workload.Basis().Workload, part), part.Op)
 		if (m.Fault || m.Phase) && len(parts) == 1 { // the conditions name the fault
 			name = metric.Of(m.Name).Heading
 		}

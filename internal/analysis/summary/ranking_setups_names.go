@@ -3,6 +3,7 @@ package summary
 import (
 	"slices"
 
+	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/targetcheck"
@@ -22,6 +23,19 @@ func splitsWritesAndReads(l *comparison.Workload, units []resultUnit) bool {
 		return false
 	}
 	return only(units[0], finding.Writes) && only(units[1], finding.Reads)
+}
+
+// RowName names a part in a table. The two parts of a workload that only writes and reads are named for that.
+func RowName(l *comparison.Workload, part comparison.Part) string {
+	kinds := map[string]string{sample.OpPut.String(): finding.Writes, sample.OpGet.String(): finding.Reads}
+	switch {
+	case len(l.Parts) != 2 || !slices.Contains(l.Parts, part):
+	case slices.Equal(l.Phases, []string{finding.Writes, finding.Reads}):
+		return part.Phase
+	case kinds[l.Parts[0].Name] != "" && kinds[l.Parts[1].Name] != "":
+		return kinds[part.Op]
+	}
+	return part.Name
 }
 
 // labelWritesAndReads gives the two results of such a workload their names for people.

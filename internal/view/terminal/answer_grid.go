@@ -4,13 +4,12 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/difference"
-	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/gate"
 	"github.com/benchctl/benchctl/internal/analysis/setupdiff"
+	"github.com/benchctl/benchctl/internal/analysis/summary"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/text/format"
@@ -221,8 +220,6 @@ func linesOf(l *conclusion.Workload, gated bool) (lines []comparison.Part) {
 	for _, part := range summed {
 		operations[totalOf(part)]++
 	}
-	kinds := map[string]string{sample.OpPut.String(): finding.Writes, sample.OpGet.String(): finding.Reads}
-	byKind := len(l.Parts) == 2 && kinds[l.Parts[0].Name] != "" && kinds[l.Parts[1].Name] != ""
 	for _, part := range l.Parts {
 		total := totalOf(part)
 		if operations[total] > 1 {
@@ -230,11 +227,7 @@ func linesOf(l *conclusion.Workload, gated bool) (lines []comparison.Part) {
 			total.Name = format.If(len(l.Phases) > 1, part.Phase+" ") + format.If(part.Group != "", part.Group+" ") + "all"
 			lines = append(lines, total)
 		}
-		if len(l.Parts) == 2 && slices.Equal(l.Phases, []string{finding.Writes, finding.Reads}) {
-			part.Name = part.Phase
-		} else if byKind {
-			part.Name = kinds[part.Op]
-		}
+		part.Name = summary.RowName(l.Workload, part)
 		lines = append(lines, part)
 	}
 	return lines
