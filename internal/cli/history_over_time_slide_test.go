@@ -24,9 +24,11 @@ func TestReportOfSeveralExperimentsHasTheSlideOverTime(t *testing.T) {
 		return content
 	}
 	archiveOutput(t, file, "report", "experiment:6,7", "nodes:3", "threads:64", "-o", dir)
-	_, first, _ := strings.Cut(string(read("report.md")), "\n## ")
-	first, _, _ = strings.Cut(first, "\n## ")
-	expectMentions(t, first, "What changed", "alpha 1.1", "slides/over-time.svg")
+	opening, _, found := strings.Cut(string(read("report.md")), "\n# Appendix\n")
+	if !found {
+		t.Fatalf("the report has no appendix:\n%s", opening)
+	}
+	expectMentions(t, opening, "What changed", "alpha 1.1", "slides/over-time.svg")
 
 	slide := filepath.Join(dir, "slides", "over-time.svg")
 	archiveOutput(t, file, "plot", "--from", slide, "-o", filepath.Join(dir, "again.svg"))

@@ -148,14 +148,15 @@ func placesWith[T any](values [][]T, counts func(place int, value T) bool) map[i
 	return places
 }
 
-// The numbers of setups are those in the files of 0.10.0.
+// The numbers of setups are those in the files of 0.10.0. If the hardware varies, "answers" is the chart "hardware", and
+// needs a metric to draw the bars of every setup.
 func TestLawAFileHoldsEverySetup(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	for archive, setups := range map[string]map[string]int{
 		"archives/both-suites-5.db.gz": {"answers": 14, "boxplot": 14, "cdf": 14, "cost": 6, "latency": 12,
 			"replication": 8, "sweep": 12, "threads": 12, "throughput": 14, "tradeoff": 12},
-		"archives/fsync-matrix.db.gz": {"answers": 36, "boxplot": 36, "cdf": 36, "hardware": 9, "latency": 12,
+		"archives/fsync-matrix.db.gz": {"answers": 9, "boxplot": 36, "cdf": 36, "hardware": 9, "latency": 12,
 			"replication": 12, "threads": 12, "throughput": 36},
 	} {
 		t.Run(archive, func(t *testing.T) {
@@ -164,6 +165,11 @@ func TestLawAFileHoldsEverySetup(t *testing.T) {
 			dir := t.TempDir()
 			archiveOutput(t, file, "plot", "all", "experiment:1", "-o", dir)
 			figures := drawnCharts(t, file, "experiment:1", plot.All...)
+			answers, _ := plot.Find("answers")
+			bars := countSetups(drawnChartsOfMetric(t, file, "experiment:1", "throughput", answers)["answers"])
+			if bars < setups["throughput"] {
+				t.Errorf("answers has bars for %d setups, want %d", bars, setups["throughput"])
+			}
 			for kind, want := range setups {
 				got := countSetups(figures[kind])
 				if got < want {

@@ -19,6 +19,11 @@ import (
 // the arguments of `plot`.
 func drawnCharts(t *testing.T, file, selection string, some ...plot.Kind) map[string]chart.Figure {
 	t.Helper()
+	return drawnChartsOfMetric(t, file, selection, "", some...)
+}
+
+func drawnChartsOfMetric(t *testing.T, file, selection, metric string, some ...plot.Kind) map[string]chart.Figure {
+	t.Helper()
 	ctx := t.Context()
 	a := &cmdenv.App{ArchivePath: file, Stderr: cmdenv.NewText(io.Discard)}
 	from, err := a.ReadArchive(ctx)
@@ -30,7 +35,7 @@ func drawnCharts(t *testing.T, file, selection string, some ...plot.Kind) map[st
 	figures := map[string]chart.Figure{}
 	for _, k := range some {
 		for name, brief := range map[string]bool{k.Name: false, k.Name + " --brief": true} {
-			_, err = runs.Draw(ctx, plot.Chosen{Kind: k, Options: plot.Options{Brief: brief}}, func(f chart.Figure) error {
+			_, err = runs.Draw(ctx, plot.Chosen{Kind: k, Options: plot.Options{Brief: brief, Metric: metric}}, func(f chart.Figure) error {
 				figures[name] = f
 				return nil
 			})

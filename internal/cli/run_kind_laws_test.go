@@ -206,7 +206,7 @@ func (m measuredExample) checkOneConclusion() {
 	for name, text := range views {
 		for i, headline := range want.headlines() {
 			inFull := want.Verdict == nil && states(text, want.Workloads[i].Summary.Sentences[0])
-			if want.Verdict != nil && want.Verdict.Sizing != nil && name == "run" { // it has the verdict's longer form instead
+			if want.Verdict != nil && want.Verdict.Sizing != nil && (name == "run" || name == "the page") { // they have the verdict's longer form instead
 				inFull = len(want.Verdict.Findings) > 0 && states(text, want.Verdict.Findings[0])
 			}
 			if want.Review != nil && name == "report" { // it begins with the review's shorter form

@@ -11,12 +11,14 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/internal/archive"
+	"github.com/benchctl/benchctl/internal/testing/slidetest"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 var (
 	chartCommand  = regexp.MustCompile(`class="command">benchctl (plot .*?)</pre>`)
 	chartDownload = regexp.MustCompile(`class="button" href="[./]*(files/[^"]*)">SVG</a>`)
+	chartTick     = regexp.MustCompile(`^[\d,.]+( \S+)?$`)
 	chartTabs     = regexp.MustCompile(`(?s)<nav class="tabs".*?</nav>`)
 	chartTab      = regexp.MustCompile(`href="[./]*(charts/([a-z-]+)[^"]*)"`)
 )
@@ -98,9 +100,13 @@ func expectSameChart(t *testing.T, file, address, path string) {
 	// The page lays out each part by itself.
 	orFatal(t, os.WriteFile(written, []byte(pageAt(t, strings.Replace(download, "picture=all", "picture=1", 1))), 0o600))
 	shown := html.UnescapeString(page)
-	for _, text := range textsOfChart(t, written) {
-		if !strings.Contains(shown, text) {
-			t.Errorf("%s lacks %q of its file", path, text)
+	first, err := os.ReadFile(written)
+	orFatal(t, err)
+	for _, text := range slidetest.Texts(t, written, first) {
+		// A timeline has taller panels in a page, so the ticks at their left can differ.
+		isOwnTick := strings.HasPrefix(path, "charts/timeline") && text.X+text.Length < 160 && chartTick.MatchString(text.Text)
+		if !isOwnTick && !strings.Contains(shown, text.Text) {
+			t.Errorf("%s lacks %q of its file", path, text.Text)
 		}
 	}
 	if strings.Count(pageAt(t, strings.Replace(download, ".svg", ".csv", 1)), "\n") < 2 {
