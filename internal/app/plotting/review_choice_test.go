@@ -26,10 +26,10 @@ func TestTheReviewAndASizingAnswerOnlyIfTheyAreChosen(t *testing.T) {
 		page     bool
 		reviewed []int64
 	}{
-		"no selection":                   {"", false, []int64{9, 10}},
+		"no selection":                   {"", false, []int64{10, 9}},
 		"listed suites":                  {"experiment:8,10", false, []int64{8, 10}},
 		"the stores of the suite":        {"store:etcd,nats", false, []int64{9}},
-		"a page keeps the sizing":        {"store:etcd,nats", true, []int64{9, 10}},
+		"a page keeps the sizing":        {"store:etcd,nats", true, []int64{10, 9}},
 		"another experiment is chosen":   {"store:etcd,raftembed", false, nil},
 		"only the sizing has both sides": {"store:etcd,zookeeper", false, nil},
 	} {

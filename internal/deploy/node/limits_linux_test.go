@@ -152,7 +152,8 @@ func TestNoCgroupOutlivesItsController(t *testing.T) {
 		systemdRun := testenv.NeedProgram(t, testenv.Root, "systemd-run")
 		controller = exec.Command(systemdRun, "--scope", "-p", "Delegate=yes", os.Args[0])
 	}
-	controller.Env = append(os.Environ(), "NODE_TEST_CONTROLLER="+t.TempDir(), "NODE_TEST_CPU=0.5", "NODE_TEST_MEMORY=64MiB")
+	dir := t.TempDir()
+	controller.Env = append(os.Environ(), "NODE_TEST_CONTROLLER="+dir, "NODE_TEST_CPU=0.5", "NODE_TEST_MEMORY=64MiB")
 	output, _ := controller.StdoutPipe()
 	if err := controller.Start(); err != nil {
 		t.Fatal(err)
@@ -170,6 +171,10 @@ func TestNoCgroupOutlivesItsController(t *testing.T) {
 	}
 	controller.Process.Kill()
 	eventually(t, "the cgroups are removed", func() bool { return len(cgroupsOf(owner)) == 0 })
+	eventually(t, "the node's last command has run", func() bool { // it writes beside the directory, which is removed next
+		said, _ := os.ReadFile(dir + ".finally")
+		return len(said) > 0
+	})
 }
 
 func TestNodesOfAnotherProgramCannotBeLimited(t *testing.T) {
