@@ -3,6 +3,7 @@ package comparison
 import (
 	"context"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -32,7 +33,9 @@ func (m *Measured) ReadVerified(ctx context.Context, from Source, ids []int64) (
 	if err != nil {
 		return err
 	}
-	m.Violations, err = s.Violations(ctx, ids...)
+	if slices.Contains(slices.Collect(maps.Values(m.Verified)), record.Violated) { // most archives are spared another scan
+		m.Violations, err = s.Violations(ctx, ids...)
+	}
 	return err
 }
 
