@@ -77,14 +77,20 @@ func (s *store) LostMembers(ctx context.Context) ([]string, error) {
 }
 
 func (n *node) lostReplicas() (lost []string, err error) {
+	_, err = n.members() // INFO may hide replicas
 	for _, field := range slices.Sorted(maps.Keys(n.info)) {
+		if !replicaField.MatchString(field) {
+			continue
+		}
 		replica := n.info[field]
-		lag, _ := strconv.Atoi(attribute(replica, "lag")) // a hosted server may omit it
-		if replicaField.MatchString(field) && (attribute(replica, "state") != "online" || lag > longestLag) {
+		lag, unreadable := strconv.Atoi(attribute(replica, "lag"))
+		switch {
+		case attribute(replica, "state") != "online", lag > longestLag:
 			lost = append(lost, replicaAddress(replica))
+		case unreadable != nil:
+			err = fmt.Errorf("INFO does not give the lag of the replica %s", replicaAddress(replica))
 		}
 	}
-	_, err = n.members() // INFO may hide replicas
 	return lost, err
 }
 

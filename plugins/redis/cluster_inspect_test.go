@@ -78,6 +78,13 @@ func TestLostReplicasFromInfo(t *testing.T) {
 	}
 }
 
+func TestAReplicaWithoutALagIsOfUnknownHealth(t *testing.T) {
+	primary := &node{info: fields("role:master connected_slaves:1 slave0:ip=b,port=2,state=online")}
+	if lost, err := primary.lostReplicas(); len(lost) > 0 || err == nil {
+		t.Errorf("%v, error %v", lost, err)
+	}
+}
+
 func TestKeysThatScanDoesNotShow(t *testing.T) {
 	for _, keyspace := range []string{"db0:keys=3,expires=0", "db0:keys=2 db1:hidden"} {
 		if other, err := otherKeys(fields(keyspace), 2); other || err == nil {
