@@ -142,7 +142,9 @@ func (b *Builder) Section(g *Grid) (s answer.Section) {
 	if !g.statesFinding() { // which has them
 		facts = without(StateConcerns(g.Concluded), among(s.Finding))
 	}
-	facts = append(facts, format.If(g.Sides != nil && !g.compares, "The sides have no setup in common, so nothing is compared."))
+	if g.Sides != nil && !g.compares {
+		facts = append(facts, "No side has a setup in common with the baseline, "+g.Names[0]+", so the table shows no changes.")
+	}
 	for _, text := range without(append(facts, condition.StateFailover(shown.Runs)), equalTo("")) {
 		s.Alerts = append(s.Alerts, answer.Note{Text: text})
 	}

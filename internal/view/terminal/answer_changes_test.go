@@ -93,6 +93,33 @@ func TestTableOfChanges(t *testing.T) {
 	}
 }
 
+func TestABaselineWithoutASharedSetupIsNamed(t *testing.T) {
+	for _, threads := range []int{2, 4} {
+		var records []comparisontest.Record
+		for i, build := range []string{"old", "middle", "young"} {
+			records = append(records, comparisontest.Record{
+				Run: int64(i + 1), Experiment: int64(i + 1), Store: "a", Nodes: 1, Threads: 4, Phase: "set", Op: "set", Ops: 10_000,
+				Labels: map[string]string{"build": build}, Throughput: 1000,
+			})
+		}
+		sweep := records[0]
+		sweep.Run = 4
+		sweep.Threads = 8
+		records = append(records, sweep)
+		records[0].Threads = threads
+		c := comparisontest.Compare(t, records)
+		all, err := difference.Criteria{}.Split(c.Comparison, []string{"label.build"}, "old")
+		if err != nil {
+			t.Fatal(err)
+		}
+		c.Summarize(all, nil)
+		text := viewtest.Printed(t, func(w io.Writer) error { return Terminal{}.PrintDifferences(w, all, c) })
+		if strings.Contains(text, "in common with the baseline, old,") != (threads != 4) {
+			t.Errorf("the baseline has %d and 8 threads, and the others 4:\n%s", threads, text)
+		}
+	}
+}
+
 func TestASweepOfAnOptionHasTheTableOfChanges(t *testing.T) {
 	var records []comparisontest.Record
 	for repeat := range 6 {
