@@ -74,7 +74,8 @@ func ShareWorkload(ctx context.Context, from *archive.Archive, experiments []str
 	lacking := map[string][]string{} // the experiments that have not been seen, by workload
 	shared := false
 	err := from.Values(ctx, []string{"experiment", "state", "workload", "workload-version"}, func(_ int64, values []string) {
-		experiment, state := values[0], record.State(values[1])
+		experiment := values[0]
+		state := record.State(values[1])
 		if state != record.Complete || !slices.Contains(experiments, experiment) {
 			return
 		}

@@ -57,7 +57,8 @@ func checkEndpoint(ctx context.Context, d driver.Driver, setup driver.Setup, end
 	}
 	// Open would wait for a server that is down. A refusal proves that only if the store uses TCP.
 	err := dial(ctx, endpoint)
-	if errors.Is(err, syscall.ECONNREFUSED) && slices.ContainsFunc(setup.Endpoints, func(other string) bool { return dial(ctx, other) == nil }) {
+	acceptsTCP := func(other string) bool { return dial(ctx, other) == nil }
+	if errors.Is(err, syscall.ECONNREFUSED) && slices.ContainsFunc(setup.Endpoints, acceptsTCP) {
 		return err
 	}
 	setup.Endpoints = []string{endpoint}

@@ -93,7 +93,8 @@ func CheckHazards(
 	if refused, reasons := protocol.Unallowed(hazards, p.Allow); len(refused) > 0 {
 		reason := fmt.Sprintf("workload %s needs your consent on %s, because %s", run.Workload, run.Where(), reasons)
 		err := usererr.WithValue(usererr.AllowHazards, JoinEffects(refused), &experiment.Refused{Reason: reason})
-		if slices.Contains(refused, load.Effect(driver.HazardDegradedCluster)) && !cluster.HealthChecked && len(cluster.Members) > len(run.Endpoints) {
+		unseenMembers := !cluster.HealthChecked && len(cluster.Members) > len(run.Endpoints)
+		if unseenMembers && slices.Contains(refused, load.Effect(driver.HazardDegradedCluster)) {
 			err = usererr.With(usererr.ListMembers, err)
 		}
 		return nil, err

@@ -85,7 +85,8 @@ func (c *svgCanvas) Stroke(path vg.Path) {
 	if c.width <= 0 {
 		return
 	}
-	colon, semicolon := c.colon(), ";"
+	colon := c.colon()
+	semicolon := ";"
 	if c.theme.live {
 		semicolon = `" `
 	}

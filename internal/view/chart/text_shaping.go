@@ -152,7 +152,8 @@ func textWidth(in font.Font, text string) vg.Length {
 		return widths.Get(textInFont{in, text}, func() vg.Length { return measureText(font.DefaultCache.Lookup(in, in.Size), text) })
 	}
 	m := asciiMetrics[in.Weight]()
-	total, before := 0, byte(0)
+	var total int
+	var before byte
 	for i := range len(text) {
 		total += int(m.steps[before][text[i]])
 		before = text[i]
