@@ -1,6 +1,7 @@
 package nats
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"slices"
@@ -50,7 +51,9 @@ func lostReplicas(streams []*jetstream.StreamInfo) (lost []string, err error) {
 		}
 		for _, replica := range info.Cluster.Replicas {
 			err = nil
-			if replica.Offline || replica.Active > silentAfter {
+			// A new leader has no time for a replica that has not answered it, such as the lost leader.
+			silent := cmp.Or(replica.Active, time.Since(info.Created))
+			if replica.Offline || silent > silentAfter {
 				lost = append(lost, replica.Name)
 			}
 		}
