@@ -217,7 +217,9 @@ func TestMembersBehindOneAddress(t *testing.T) {
 	t.Parallel()
 	c := startUsersEtcd(t, 3, 30_000_000)
 	small := c.workload(100, "mix: {create: 1}, ops: 5")
-	s := c.run(0, c.behindNginx(), small, "--threads", "2")
+	address := c.behindNginx() // passes only gRPC, so the members' health is unknown
+	c.run(cmdenv.ExitUsage, address, small, "--threads", "2").expectRefusal("degraded-cluster")
+	s := c.run(0, address, small, "--threads", "2", "--allow", "degraded-cluster")
 	s.expect("select nodes from runs", "3")
 	s.expectWarning("members-without-endpoint", true)
 
