@@ -28,11 +28,11 @@ func (r *Run) hasOwnCPU() bool {
 	return r.Setup.NodeCores > 0 || r.Setup.NodeCPU != "" && r.Warned(warning.QuotasExceedCores.Code).Code == ""
 }
 
-// KilledForMemory reports whether a node was killed at its memory limit.
-func (r *Run) KilledForMemory() bool { return KilledForMemory(r.Run) }
+// RanOutOfMemory reports whether a node was killed at its memory limit, or thrashed there until the run failed.
+func (r *Run) RanOutOfMemory() bool { return RanOutOfMemory(r.Run) }
 
-// KilledForMemory reports whether a node of an archived run was killed for lack of memory.
-func KilledForMemory(r *record.Run) bool {
+// RanOutOfMemory reports whether a node of an archived run ran out of memory.
+func RanOutOfMemory(r *record.Run) bool {
 	return slices.ContainsFunc(r.WarningDetails, func(w record.Warning) bool { return w.Code == warning.NodeOutOfMemory.Code })
 }
 

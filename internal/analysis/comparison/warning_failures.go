@@ -141,7 +141,7 @@ func (m *Measured) incomplete(runs []*Run) []Caveat {
 		if run.State == record.Interrupted && run.Verified != record.Violated && run.LostNodes == 0 && wasRepeated(run) {
 			continue
 		}
-		explained := run.KilledForMemory() && run.Verified != record.Violated // see WarnMemoryKills
+		explained := run.RanOutOfMemory() && run.Verified != record.Violated // see WarnMemoryKills
 		if run.State != record.Complete && !m.compares(run) && !explained {
 			counts[run.State]++
 			n++
@@ -180,16 +180,16 @@ func (m *Measured) warnLostNodes(runs []*Run) []Caveat {
 	return NewCaveat(warning.RunsLostNodes.New(warning.Count("runs", lost, "run")))
 }
 
-// WarnMemoryKills names each store and memory limit at which a node was killed, the highest limit first.
+// WarnMemoryKills names each store and limit at which a node ran out of memory, the highest limit first.
 func WarnMemoryKills(runs []*Run) []Caveat {
-	if !slices.ContainsFunc(runs, (*Run).KilledForMemory) {
+	if !slices.ContainsFunc(runs, (*Run).RanOutOfMemory) {
 		return nil
 	}
 	var kills []string
 	for _, store := range selection.GroupBy(runs, "store") {
 		var limits []string
 		for _, g := range slices.Backward(selection.GroupBy(store.Rows, dimension.NodeMemory.Key)) {
-			survived := slices.DeleteFunc(slices.Clone(g.Rows), (*Run).KilledForMemory)
+			survived := slices.DeleteFunc(slices.Clone(g.Rows), (*Run).RanOutOfMemory)
 			killed := len(g.Rows) - len(survived)
 			if killed > 0 {
 				limits = append(limits, fmt.Sprintf("%s (%d of %s)", g.Values[0], killed, format.Count(len(g.Rows), "run")))

@@ -124,7 +124,7 @@ func read(ctx context.Context, m *comparison.Measured, from comparison.Source, n
 }
 
 // Experiment compares the runs of an experiment. If a run was retried after a resume, only its
-// last attempt counts, and those in which a node was killed at its memory limit.
+// last attempt counts, and those in which a node ran out of memory.
 func Experiment(ctx context.Context, from comparison.Source, id int64, needs difference.Needs) (*comparison.Comparison, error) {
 	runs, err := from.RunsOf(ctx, id)
 	if err != nil {

@@ -113,7 +113,7 @@ func TestUsesLastAttemptOfResumedRuns(t *testing.T) {
 	}
 }
 
-func TestResumeKeepsAttemptsKilledForMemory(t *testing.T) {
+func TestResumeKeepsAttemptsRanOutOfMemory(t *testing.T) {
 	s := &comparisontest.Source{Measured: comparisontest.Measured(t, []comparisontest.Record{comparisontest.NewRecord("a", 1, 1, "set", 1), comparisontest.NewRecord("a", 1, 1, "set", 2), comparisontest.NewRecord("a", 1, 1, "set", 3)})}
 	for i := range s.Measured.Runs {
 		run := &s.Measured.Runs[i]

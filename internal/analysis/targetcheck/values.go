@@ -102,7 +102,7 @@ func (r *Run) values(t target.Target, despiteInvalid bool) (values []Value) {
 	switch {
 	case r.Verified == record.Violated:
 		return []Value{{missing: "verification failed"}}
-	case r.FilledDataDir(), r.KilledForMemory():
+	case r.FilledDataDir(), r.RanOutOfMemory():
 		return []Value{{missing: r.Warned(warning.DataDirFull.Code, warning.NodeOutOfMemory.Code).Message}}
 	case r.State != record.Interrupted && r.unended(t.Metric, scope) != nil: // nodes that never came back also void the run
 		return r.unended(t.Metric, scope)

@@ -150,7 +150,7 @@ type Attempts struct {
 	Lost     int // lost a node, and not repeated since
 	Violated int // failed verification, even if repeated since
 	Repeated int // failed or lost a node, and were repeated
-	// OutOfMemory counts those of Missing in which a node was killed at its memory limit, even if repeated since.
+	// OutOfMemory counts those of Missing in which a node ran out of memory, even if repeated since.
 	OutOfMemory int
 
 	memoryKills string // names their limits
@@ -175,7 +175,7 @@ func CountAttempts(c *comparison.Comparison, planned int) (a Attempts) {
 		switch {
 		case r.Verified == record.Violated:
 			a.Violated++
-		case r.KilledForMemory():
+		case r.RanOutOfMemory():
 			a.Missing++
 			a.OutOfMemory++
 		case r.Usable(), r.Skipped(), r.State != record.Failed && r.State != record.Complete:

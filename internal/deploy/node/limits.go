@@ -2,6 +2,7 @@ package node
 
 import (
 	"cmp"
+	"context"
 	"errors"
 	"fmt"
 	"slices"
@@ -15,7 +16,7 @@ import (
 	"github.com/benchctl/benchctl/internal/text/usererr"
 )
 
-// ErrOutOfMemory matches errors about a node that was killed for its memory limit while it started.
+// ErrOutOfMemory matches errors about a node that was killed at its memory limit, or thrashed there.
 var ErrOutOfMemory = errors.New("out of memory")
 
 // memoryKillsEvery is how often a node with a memory limit is checked for a killed process.
@@ -142,7 +143,7 @@ func (m *member) describeMemoryKill() string {
 	return "killed for exceeding its memory limit of " + format.ExactSize(float64(m.limited.Limits.Memory))
 }
 
-// blameMemory replaces the error of a start if one of the nodes was killed for memory. Another
+// blameMemory replaces the error of a start if one of the nodes ran out of memory. Another
 // node's timeout, for example, is then only a consequence.
 func blameMemory(failure error, nodes ...*member) error {
 	for _, m := range nodes {
@@ -151,5 +152,28 @@ func blameMemory(failure error, nodes ...*member) error {
 			return usererr.Errorf(ErrOutOfMemory, "node %s was %s while it started", m.Name, m.describeMemoryKill())
 		}
 	}
+	if cause := thrashing(nodes); cause != "" && !errors.Is(failure, context.Canceled) {
+		return usererr.Errorf(ErrOutOfMemory, "%s while it started", cause)
+	}
 	return failure
+}
+
+// BlameThrashing adds the cause to a failure if a node has thrashed. Thrashing alone fails nothing, because
+// a store can serve more data than fits in its memory. The cluster may be closed.
+func (c *Cluster) BlameThrashing(failure error) error {
+	cause := thrashing(c.nodes)
+	if failure == nil || cause == "" || errors.Is(failure, ErrOutOfMemory) {
+		return failure
+	}
+	return usererr.Errorf(ErrOutOfMemory, "%s: %w", cause, failure)
+}
+
+// thrashing describes the first node that has thrashed, or returns "".
+func thrashing(nodes []*member) string {
+	for _, m := range nodes {
+		if m.limited.Thrashed() {
+			return fmt.Sprintf("node %s thrashed at its memory limit of %s", m.Name, format.ExactSize(float64(m.limited.Limits.Memory)))
+		}
+	}
+	return ""
 }

@@ -78,7 +78,7 @@ type Outcome struct {
 	Failed     int
 	Violated   int // failed runs whose error is ErrViolated
 	Spared     int // skipped because their comparisons were already decided, or the budget had ended
-	// OutOfMemory counts the failed runs in which a node was killed at its memory limit. Like a violation, that is a result.
+	// OutOfMemory counts the failed runs in which a node ran out of memory. Like a violation, that is a result.
 	OutOfMemory int
 	// Failure is the first failed run's error.
 	Failure error

@@ -59,7 +59,7 @@ func (r *running) failOnMemoryKill(e node.Event) {
 	}
 }
 
-// reachedMemoryLimit reports whether a failure is that of a node that was killed at its memory limit.
+// reachedMemoryLimit reports whether a failure is that of a node that ran out of memory.
 func reachedMemoryLimit(failure error) bool { return errors.Is(failure, node.ErrOutOfMemory) }
 
 // memoryKillOr returns the failure of a node that was killed at its memory limit, which explains any other
@@ -71,6 +71,15 @@ func (r *running) memoryKillOr(failure error) error {
 		return r.exited
 	}
 	return failure
+}
+
+// blameThrashing adds the cause to any failure but a violated guarantee, if a node has thrashed at its memory limit.
+func (r *running) blameThrashing(failure error) error {
+	cluster, deployed := r.deployment.cluster.(*node.Cluster)
+	if !deployed || errors.Is(failure, experiment.ErrViolated) {
+		return failure
+	}
+	return cluster.BlameThrashing(failure)
 }
 
 // killedForMemory reports whether a node of the side's cluster was killed at its memory limit.

@@ -385,6 +385,9 @@ func (r *running) end(ctx context.Context, began time.Time, failure error) (runO
 // finish archives the outcome of a run whose deployment has been released.
 func (r *running) finish(ctx context.Context, began time.Time, failure error, interrupted bool) (runOutcome, error) {
 	failure = r.memoryKillOr(failure)
+	if !interrupted {
+		failure = r.blameThrashing(failure)
+	}
 	end := r.outcomeAfterBreak(failure)
 	r.journal.begin(began, r.writer) // no-op if the load has begun
 	if reachedMemoryLimit(failure) {

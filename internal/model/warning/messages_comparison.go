@@ -95,7 +95,7 @@ var (
 	RunsOutOfMemory = define(Kind{
 		Code: "runs-out-of-memory", Scope: run, Severity: caution,
 		Prominence: Essential,
-		Template:   "a node was killed at its memory limit: {kills}",
+		Template:   "a node ran out of memory: {kills}",
 		Meaning:    "Some selected runs have the warning node-out-of-memory.",
 		Effect:     "Those runs have no results. The limit is too low for this store and load, even if other runs with it completed.",
 		Remedy:     "Give the nodes more memory.",

@@ -12,8 +12,8 @@ var (
 	})
 	NodeOutOfMemory = define(Kind{
 		Code: "node-out-of-memory", Scope: run, Severity: invalid,
-		Template: "a node was killed at its memory limit of {limit}",
-		Meaning:  "The kernel killed a process of a node, because the node needed more memory than its limit allows.",
+		Template: "a node ran out of memory at its limit of {limit}",
+		Meaning:  "The kernel killed a process of a node, or the run failed after a node had thrashed: it reread ten times its limit from evicted files.",
 		Effect:   "The run fails, and no gate or target passes, even after a repeat. The experiment goes on with its next run.",
 		Remedy:   "Give the nodes more memory, or lower the store's own use of it, such as its heap.",
 	})

@@ -226,6 +226,23 @@ func TestV2Limits(t *testing.T) {
 	}
 }
 
+func TestThrashing(t *testing.T) {
+	s, _ := fake(t, v2)
+	g := &Group{Limits: both}
+	must(t, g.create(s, "a", 1))
+	pages := both.Memory / int64(os.Getpagesize())
+	for _, rereads := range []int64{0, 10, 11} {
+		must(t, write(g.dirs[0], "memory.stat", fmt.Sprintf("anon 1\nworkingset_refault_file %d\n", rereads*pages)))
+		if got := g.Thrashed(); got != (rereads > 10) || g.OutOfMemory() {
+			t.Errorf("after rereading %d times the limit, thrashed is %t, and killed %t", rereads, got, g.OutOfMemory())
+		}
+	}
+	must(t, os.RemoveAll(g.dirs[0]))
+	if !g.Thrashed() {
+		t.Error("the thrashing is forgotten with the cgroup")
+	}
+}
+
 func TestOnlyAbandonedGroupsAreSwept(t *testing.T) {
 	dir := t.TempDir()
 	owner := sweepAndLock(dir)

@@ -22,7 +22,8 @@ type oomCounter struct {
 	notified int64 // the cgroup's notifications, less its parent's
 	// The counts at the last Reset.
 	oldKills, oldOOMs int64
-	killed            bool // outlasts the cgroup
+	killed            bool  // outlasts the cgroup
+	refaults          int64 // the evicted pages of files that were read again; outlasts the cgroup
 }
 
 func newOOMCounter(p parent, dir string) (*oomCounter, error) {
@@ -83,6 +84,7 @@ func (c *oomCounter) close() {
 	}
 	c.mu.Lock()
 	defer c.mu.Unlock()
+	c.countRefaults()
 	for _, descriptor := range c.eventfds {
 		syscall.Close(descriptor)
 	}
@@ -102,6 +104,26 @@ func (g *Group) OutOfMemory() bool {
 		c.killed = true
 	}
 	return c.killed
+}
+
+// Thrashed reports whether the cgroup has reread ten times its memory limit in evicted pages of files. The kernel
+// kills nothing while it can evict such pages, even those of the running program, so the processes only crawl.
+func (g *Group) Thrashed() bool {
+	if g == nil || g.oom == nil {
+		return false
+	}
+	c := g.oom
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.countRefaults()
+	return c.refaults*int64(os.Getpagesize()) > 10*g.Limits.Memory
+}
+
+// countRefaults needs c.mu.
+func (c *oomCounter) countRefaults() {
+	if n, found := counter(read(c.dir, "memory.stat"), "workingset_refault_file"); found {
+		c.refaults = n
+	}
 }
 
 // Reset forgets the earlier memory kills, before a node is restarted.
