@@ -13,11 +13,12 @@ import (
 
 // receive is the part of the [begin] script that receives the agent. It offers to continue the longest
 // earlier upload, which it copies because a host that shares the home directory may still be writing
-// it. It acknowledges each part, so head never finds more input than it should read. The status of the
+// it. Such a host removes the copy when it has finished, so the copy may be missing at any time.
+// The script acknowledges each part, so head never finds more input than it should read. The status of the
 // pipeline is that of cat, which fails if the disk does, but not if the connection ends.
 const receive = `unpack=cat; command -v gzip >/dev/null && unpack="gzip -d"; : >"$part"; ` +
 	`for old in "$agent".*; do [ $(wc -c <"$old") -gt $(wc -c <"$part") ] && cat "$old" >"$part"; done 2>/dev/null; ` +
-	`say send $(wc -c <"$part") $(sha256sum <"$part") $unpack; ` +
+	`say send $(cat "$part" 2>/dev/null | wc -c) $(cat "$part" 2>/dev/null | sha256sum) $unpack; ` +
 	`read -r from || exit; [ "$from" -gt 0 ] || : >"$part"; ` +
 	`while read -r n || exit; [ "$n" -gt 0 ]; do head -c "$n" | $unpack | cat >>"$part" || { rm -f "$part"; exit 1; }; say got; done; ` +
 	`{ is "$part" && chmod 700 "$part" && mv "$part" "$agent" || is "$agent"; } 2>/dev/null || ` +

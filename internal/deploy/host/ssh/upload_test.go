@@ -72,6 +72,34 @@ func TestUploadOfTheAgent(t *testing.T) {
 	}
 }
 
+// A host that shares the home directory removes all partial uploads as soon as its own is complete.
+func TestAnUploadSurvivesTheRemovalOfItsPart(t *testing.T) {
+	wc, err := exec.LookPath("wc")
+	if err != nil {
+		t.Fatal(err)
+	}
+	dir := t.TempDir()
+	t.Setenv("PATH", dir+":"+os.Getenv("PATH"))
+	t.Setenv("XDG_CACHE_HOME", dir)
+	for name, script := range map[string]string{
+		"ssh": `for command; do [ "$command" = -G ] && exit; done; exec /bin/sh -c "$command"`,
+		"wc":  `rm -f "$XDG_CACHE_HOME"/benchctl/*/benchctl-agent.*; exec ` + wc + ` "$@"`,
+	} {
+		err = os.WriteFile(filepath.Join(dir, name), []byte("#!/bin/sh\n"+script+"\n"), 0o700)
+		if err != nil {
+			t.Fatal(err)
+		}
+	}
+	h, err := ssh.Connect(t.Context(), ssh.Target{Destination: "n1"}, itself(t))
+	if err != nil {
+		t.Fatal(err)
+	}
+	err = h.Close()
+	if err != nil {
+		t.Error(err)
+	}
+}
+
 func fileSize(t *testing.T, path string) int64 {
 	t.Helper()
 	info, err := os.Stat(path)
