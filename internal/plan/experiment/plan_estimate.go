@@ -64,6 +64,7 @@ const (
 	typicalPerGuest  = 600 * time.Millisecond  // launching the plugin, and verification
 	typicalRecovery  = 2 * time.Second         // for a killed node to become ready again
 	typicalWarmUp    = 10 * time.Second        // of a store whose driver declares none
+	typicalSettling  = 20 * time.Second        // of a workload after the warm-up of its cluster
 	typicalDecision  = time.Second             // from the minimum of a brief warm-up until it ends
 	typicalLatency   = 500 * time.Microsecond  // of an operation on an idle store
 	typicalOpsPerSec = 2500                    // of a closed loop that warms up a cluster
@@ -134,6 +135,7 @@ func (p *Plan) Estimates(runs []Run) []RunEstimate {
 		e.Typical = max(e.Typical+estimateReadBacks(run), p.archivedOverhead(run))
 		e.Longest = e.Typical
 		if fresh && run.WarmsUpCluster() {
+			run.Load = run.withSettling()
 			e.Typical += estimateClusterWarmUp(run, plugin)
 			e.Longest += clusterWarmUpMost
 		}
@@ -263,7 +265,7 @@ func (p *Plan) estimateWarmUp(run Run, phase load.Phase, fresh bool) time.Durati
 	plugin := p.plugins[storename.Driver(run.Store)]
 	if run.WarmsUpCluster() {
 		plugin.MinWarmUp = driver.WarmUp{}
-		plugin.TypicalWarmUp = 0
+		plugin.TypicalWarmUp = typicalSettling
 	}
 	if phase.Auto.Brief {
 		return min(phase.Auto.Least+typicalDecision, phase.For)

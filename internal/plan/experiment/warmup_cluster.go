@@ -40,7 +40,7 @@ const (
 )
 
 // AddClusterWarmUps gives each deployed cluster of a new plan the warm-up that its driver asks for, unless the
-// user chose a warm-up. All stores then get a short warm-up of the workload, so that they are treated alike.
+// user chose a warm-up. All stores then get a short warm-up of the workload, which [Run.settling] may extend.
 // It must follow [Plan.NotePlugin]. The version of a suite fixes its warm-ups.
 func (p *Plan) AddClusterWarmUps() error {
 	if p.Suite != nil {
@@ -113,6 +113,33 @@ func (r Run) bind() (*load.Load, map[string]string, error) {
 		}
 	}
 	return l, params, nil
+}
+
+// withSettling returns the load for a cluster that has had only its own warm-up. When the workload begins,
+// ZooKeeper's throughput falls by half, and needs some 20 s to return. A short warm-up would end in that dip.
+func (r Run) withSettling() *load.Load {
+	settling := *r.Load
+	settling.Phases = slices.Clone(r.Load.Phases)
+	for i, phase := range r.Load.Phases {
+		settling.Phases[i] = r.settling(phase)
+	}
+	return &settling
+}
+
+// settling gives the first automatic warm-up the driver's minimum time, and the full test for a steady state.
+// A maximum that the workload states takes precedence.
+func (r Run) settling(phase load.Phase) load.Phase {
+	if phase.Auto == nil || followsWarmUp(r.Load, phase) {
+		return phase
+	}
+	least := r.ClusterWarmUp.Time
+	if phase.Auto.Brief {
+		phase.For = max(phase.For, least+shortWarmUpMostAtRate)
+	}
+	if phase.For > least {
+		phase.Auto = &load.Auto{Least: max(phase.Auto.Least, least), Ops: phase.Auto.Ops}
+	}
+	return phase
 }
 
 // ClusterWarmUpLoad returns the load that warms up the run's cluster, and its threads. Its last phase has every kind

@@ -169,6 +169,41 @@ func checkWarmUpsResume(t *testing.T, plan *experiment.Plan, d *workload.Definit
 	}
 }
 
+func TestTheFirstWarmUpAfterThatOfAClusterOutlastsTheDip(t *testing.T) {
+	const later = "- {name: w2, warmup: true, mix: {get: 1}, for: auto}\n- {name: read, mix: {get: 1}, for: 1s}\n"
+	for name, c := range map[string]struct {
+		warmUp      string
+		least, most time.Duration
+	}{
+		"a closed loop":       {"for: auto", 15 * time.Second, load.WarmUpMost},
+		"an open loop":        {"for: auto, rate: 5", 15 * time.Second, 21 * time.Second},
+		"wide stated bounds":  {"for: auto:9s-1m", 15 * time.Second, time.Minute},
+		"a long stated start": {"for: auto:20s-1m", 20 * time.Second, time.Minute},
+		"a short stated end":  {"for: auto:1s-5s", time.Second, 5 * time.Second},
+	} {
+		t.Run(name, func(t *testing.T) {
+			phases := "- {name: w, warmup: true, mix: {put: 1}, " + c.warmUp + "}\n- {name: load, mix: {put: 1}, for: 1s}\n" + later
+			plan := warmedPlan(t, ownWorkload(t, phases), func(*experiment.Spec) {})
+			jvm, other := runOn(plan, "jvm"), runOn(plan, "go")
+			fitted := jvm.FitWarmUps(describedAs("jvm", jvmWarmUp), true).Phases
+			if *fitted[0].Auto != (load.Auto{Least: c.least}) || fitted[0].For != c.most {
+				t.Errorf("the first warm-up is %+v for at most %v", fitted[0].Auto, fitted[0].For)
+			}
+			if !reflect.DeepEqual(fitted[1:], jvm.Load.Phases[1:]) {
+				t.Errorf("the later phases became %+v", fitted[1:])
+			}
+			for kind, l := range map[string]*load.Load{
+				"a reused cluster":      jvm.FitWarmUps(describedAs("jvm", jvmWarmUp), false),
+				"a store without a JVM": other.FitWarmUps(describedAs("go", driver.WarmUp{}), true),
+			} {
+				if !reflect.DeepEqual(l.Phases, other.Load.Phases) {
+					t.Errorf("%s has the phases %+v", kind, l.Phases)
+				}
+			}
+		})
+	}
+}
+
 func TestALightLoadWarmsUpOnlyForSeconds(t *testing.T) {
 	plan := warmedPlan(t, ownWorkload(t, "- {name: load, mix: {create: 1}, for: 1s, rate: 5}\n"), func(*experiment.Spec) {})
 	for _, run := range plan.Runs {
@@ -185,7 +220,7 @@ func TestTheEstimateOfAClusterWarmUpIgnoresTheWorkloadsPace(t *testing.T) {
 		return plan.Estimate([]experiment.Run{runOn(plan, "jvm")}) - plan.Estimate([]experiment.Run{runOn(plan, "go")})
 	}
 	full, light := estimate(""), estimate(", rate: 5")
-	if full != light || full < jvmWarmUp.Time || full > 2*jvmWarmUp.Time {
+	if full != light || full < 2*jvmWarmUp.Time || full > 3*jvmWarmUp.Time {
 		t.Errorf("the warm-up takes %v at full speed, and %v with a light load", full, light)
 	}
 }

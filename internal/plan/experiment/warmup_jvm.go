@@ -44,8 +44,11 @@ func (r Run) focusedWarmUp(phase load.Phase, least driver.WarmUp) *load.Auto {
 // FitWarmUps returns the run's load with the minimums that its automatic warm-ups need. `cold` means that the
 // cluster is deployed, and has not executed the workload yet.
 func (r Run) FitWarmUps(plugin protocol.Description, cold bool) *load.Load {
+	if cold && r.WarmsUpCluster() {
+		return r.withSettling()
+	}
 	var least driver.WarmUp
-	if cold && !r.WarmsUpCluster() {
+	if cold {
 		least = plugin.MinWarmUp
 	}
 	if r.WarmUpFactor > 0 {

@@ -324,7 +324,7 @@ func (r Review) planNotes() (notes []string) {
 			case run.WarmsUpCluster():
 				add("A JVM's cluster was first warmed up at full speed, with the workload's kinds of request on other keys.")
 			case run.ShortWarmUp:
-				add("An automatic warm-up of the workload ended at its minimum, unless throughput was clearly still changing.")
+				add("For a store without a JVM, an automatic warm-up ended at its minimum, unless throughput was clearly still changing.")
 			case run.WarmUpFactor > 0:
 				add("An automatic warm-up ended at the store's minimum, which is long only for a JVM, unless throughput was clearly still changing.")
 			case run.BriefWarmUp:
