@@ -1,8 +1,8 @@
 # The tools that make generated code and check the source, pinned.
-BUF              = github.com/bufbuild/buf/cmd/buf@v1.75.0
+BUF              = github.com/bufbuild/buf/cmd/buf@v1.76.0
 PROTOC_GEN_GO    = google.golang.org/protobuf/cmd/protoc-gen-go@v1.36.12
 PROTOC_GEN_GRPC  = google.golang.org/grpc/cmd/protoc-gen-go-grpc@v1.6.2
-GOLANGCI_LINT    = github.com/golangci/golangci-lint/v2/cmd/golangci-lint@v2.15.0
+GOLANGCI_LINT    = github.com/golangci/golangci-lint/v2/cmd/golangci-lint@v2.16.0
 
 # Debug information takes a tenth of a first build. All targets omit it, so that they share their compiled
 # packages. SQLite keeps -O2, because -O1 slows queries down.

@@ -63,10 +63,7 @@ func (a *Archive) Import(ctx context.Context, command string, runs []External) (
 			return nil, fmt.Errorf("%s: %w", doing, err)
 		}
 	}
-	uid, err := newUID()
-	if err != nil {
-		return nil, fmt.Errorf("%s: %w", doing, err)
-	}
+	uid := newUID()
 	experiment := archivedExperiment{
 		Experiment: record.Experiment{
 			UID:       uid,

@@ -6,8 +6,7 @@ import (
 	"fmt"
 	"slices"
 	"time"
-
-	"github.com/google/uuid"
+	"uuid"
 
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/text/secret"
@@ -43,12 +42,10 @@ func (a *Archive) Environment(ctx context.Context, e record.Environment) (id int
 // BeginExperiment records the start of an experiment and returns its id.
 func (a *Archive) BeginExperiment(ctx context.Context, e record.Experiment) (int64, error) {
 	_, identity, err := self(ctx)
-	if err == nil {
-		e.UID, err = newUID()
-	}
 	if err != nil {
 		return 0, fmt.Errorf("begin the experiment: %w", err)
 	}
+	e.UID = newUID()
 	e.ID, e.CreatedAt = 0, time.Now()
 	newMasker(secret.Input).experiment(&e)
 	err = a.commitDurably(ctx, "begin the experiment", func(tx *sql.Tx) (err error) {
@@ -60,10 +57,7 @@ func (a *Archive) BeginExperiment(ctx context.Context, e record.Experiment) (int
 
 // newUID returns an identifier that is unique across archives: a version 7 UUID, which
 // sorts by time.
-func newUID() (string, error) {
-	uid, err := uuid.NewV7()
-	return uid.String(), err
-}
+func newUID() string { return uuid.NewV7().String() }
 
 // BeginRun records the start of a run with the given phases. The run's experiment,
 // workload and environment must already be in the archive.
@@ -72,12 +66,10 @@ func (a *Archive) BeginRun(ctx context.Context, r record.Run, phases []record.Ph
 		return nil, err
 	}
 	_, identity, err := self(ctx)
-	if err == nil {
-		r.UID, err = newUID()
-	}
 	if err != nil {
 		return nil, fmt.Errorf("begin run: %w", err)
 	}
+	r.UID = newUID()
 	r.ID, r.State, r.StartedAt = 0, record.Running, time.Now()
 	newMasker(secret.Input).run(&r)
 	err = a.commitDurably(ctx, "begin run", func(tx *sql.Tx) (err error) {

@@ -97,7 +97,7 @@ func checkSchemes(setup driver.Setup) error {
 		} else if !slices.Contains([]string{"nats", "tls", "ws", "wss"}, scheme) {
 			return fmt.Errorf("an endpoint has the scheme %s: write host:port, optionally after nats://, tls://, ws:// or wss://", scheme)
 		}
-		if at := strings.LastIndex(address, "@"); at >= 0 && strings.Contains(address[:at], ":") {
+		if user, _, found := strings.CutLast(address, "@"); found && strings.Contains(user, ":") {
 			return errors.New("an endpoint contains a password: write host:port, and use the option nats.credentials")
 		}
 	}

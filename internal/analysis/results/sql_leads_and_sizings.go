@@ -134,12 +134,12 @@ func (r *resultReader) addRows(ctx context.Context, e *archive.DerivedExperiment
 }
 
 func sourceOf(r *overtime.Result) archive.DerivedSource {
-	at := strings.LastIndexByte(r.Workload, '@')
-	version, _ := strconv.Atoi(r.Workload[at+1:]) // a result's workload always ends with its version
+	name, number, _ := strings.CutLast(r.Workload, "@")
+	version, _ := strconv.Atoi(number) // a result's workload always ends with its version
 	settings := maps.Clone(r.Settings)
 	maps.DeleteFunc(settings, func(key, value string) bool { return key == "workload" || value == "" })
 	return archive.DerivedSource{
-		Experiment: r.Experiment, Started: r.Started, Workload: r.Workload[:at], WorkloadVersion: version,
+		Experiment: r.Experiment, Started: r.Started, Workload: name, WorkloadVersion: version,
 		SharedSettings: settings, Incomplete: r.Incomplete,
 	}
 }

@@ -6,8 +6,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-
-	"github.com/google/uuid"
+	"uuid"
 )
 
 // identify passes each run to `take` with its UID, and forgets the run. The UID is derived from the run's content and
@@ -109,7 +108,12 @@ func (c *collector) forgetRows() {
 
 // uidOf returns the UID of the nth run with the given JSON encoding.
 func uidOf(content []byte, nth int) string {
-	return uuid.NewHash(sha256.New(), uuid.Nil, fmt.Appendf(content, " %d", nth), 8).String()
+	namespace := uuid.Nil()
+	digest := sha256.Sum256(fmt.Appendf(namespace[:], "%s %d", content, nth))
+	uid := uuid.UUID(digest[:16])
+	uid[6] = uid[6]&0x0f | 0x80 // version 8
+	uid[8] = uid[8]&0x3f | 0x80 // the variant of RFC 9562
+	return uid.String()
 }
 
 // earlierUIDs returns the UIDs that a run had in the releases in which the name of its

@@ -234,11 +234,11 @@ func readImport(ctx context.Context, a *cmdenv.App, files []string, f importFlag
 
 func (f importFlags) applyTo(importer *exchange.Importer) error {
 	for _, column := range f.columns {
-		i := strings.LastIndex(column, "=") // a heading may contain the sign
-		if i < 0 {
+		heading, meaning, found := strings.CutLast(column, "=") // a heading may contain the sign
+		if !found {
 			return cmdenv.Usagef("--column %s: write HEADING=MEANING, such as tail=p99:ms", input.Quote(column))
 		}
-		if err := importer.NameColumn(column[:i], column[i+1:]); err != nil {
+		if err := importer.NameColumn(heading, meaning); err != nil {
 			return cmdenv.Usagef("--column %s: %w", input.Quote(column), err)
 		}
 	}

@@ -53,8 +53,8 @@ func ParseHosts(name string) (h HostName, err error) {
 	if name == selection.OnNetwork {
 		return HostName{Network: true}, nil
 	}
-	if at := strings.LastIndexByte(name, '@'); at >= 0 { // a list is split at the commas of a password too
-		name = "…" + name[at:]
+	if _, host, found := strings.CutLast(name, "@"); found { // a list is split at the commas of a password too
+		name = "…@" + host
 	}
 	return h, usererr.Usagef("invalid host %q: want ssh:NAME for a host reachable with `ssh NAME`, kube:3 for three pods, or %s for local network namespaces",
 		name, selection.OnNetwork)

@@ -9,8 +9,8 @@ import (
 	"math/rand/v2"
 	"strings"
 	"time"
+	"uuid"
 
-	"github.com/google/uuid"
 	_ "github.com/mattn/go-sqlite3" // the driver "sqlite3"
 )
 
@@ -69,7 +69,7 @@ func plan(ctx context.Context, tx *sql.Tx, rng *rand.Rand, originals []original,
 		load := e % len(loads)
 		experiment := int64(len(loads) + e + 1)
 		began := time.Now().Add(-time.Duration(count-e) * interval * time.Hour).UTC()
-		uid := uuid.Must(uuid.NewV7()).String()
+		uid := uuid.NewV7().String()
 		if _, err := tx.ExecContext(ctx, "insert into begun values (?, ?, ?, ?)", experiment, uid, load, stamp(began)); err != nil {
 			return err
 		}
@@ -88,7 +88,7 @@ func plan(ctx context.Context, tx *sql.Tx, rng *rand.Rand, originals []original,
 			}
 			// Each machine has a different speed, and each run has random noise.
 			faster := (1 + 0.1*float64(e*machines/count)) * math.Exp(0.04*rng.NormFloat64())
-			uid := uuid.Must(uuid.NewV7()).String()
+			uid := uuid.NewV7().String()
 			original := combinations[position%len(combinations)].id
 			machine := 1 + e*machines/count
 			recent := made > runs-recentRuns
