@@ -72,8 +72,8 @@ func imports(t *testing.T, roots ...string) map[string][]string {
 		}
 		var own []string
 		for _, imported := range p.Imports {
-			if strings.HasPrefix(imported, module) {
-				own = append(own, strings.TrimPrefix(imported, module))
+			if after, ok := strings.CutPrefix(imported, module); ok {
+				own = append(own, after)
 			}
 		}
 		found[strings.TrimPrefix(filepath.ToSlash(dir), "../")] = own
@@ -153,7 +153,7 @@ func TestWhatIsNotLinked(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		for _, path := range strings.Fields(string(out)) {
+		for path := range strings.FieldsSeq(string(out)) {
 			for _, bad := range never {
 				if path == bad || strings.HasPrefix(path, bad+"/") {
 					t.Errorf("%s links %s", of, path)

@@ -72,8 +72,7 @@ func explain(path, doing string, err error) error {
 	if errors.Is(err, context.Canceled) || errors.Is(err, context.DeadlineExceeded) {
 		return fmt.Errorf("%s: %w", doing, err)
 	}
-	var row *unreadable
-	if errors.As(err, &row) {
+	if row, ok := errors.AsType[*unreadable](err); ok {
 		return damaged(path, doing, row)
 	}
 	var lite sqlite3.Error

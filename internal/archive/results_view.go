@@ -37,7 +37,7 @@ var resultsView = sync.OnceValue(func() string {
 		}
 		conditions = append(conditions, fmt.Sprintf("coalesce(' %s:' || nullif(nullif(%s, ''), '%s'), '')", d.Key, value, d.Default))
 	}
-	for _, name := range strings.Fields("throughput ops errors seconds mean_ns p50_ns p90_ns p95_ns p99_ns p999_ns max_ns hdr") {
+	for name := range strings.FieldsSeq("throughput ops errors seconds mean_ns p50_ns p90_ns p95_ns p99_ns p999_ns max_ns hdr") {
 		value := fmt.Sprintf("iif(g.run_id is null, s.%[1]s, g.%[1]s)", name)
 		switch name { // an import stores zeros for the counts that it lacks
 		case "ops":

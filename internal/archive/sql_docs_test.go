@@ -114,7 +114,7 @@ func TestDocsListEveryColumn(t *testing.T) {
 		}
 		found := false
 		for _, cell := range row.FindAllStringSubmatch(sections[table], -1) {
-			for _, name := range strings.Split(cell[1], ", ") {
+			for name := range strings.SplitSeq(cell[1], ", ") {
 				found = found || name == column
 			}
 		}

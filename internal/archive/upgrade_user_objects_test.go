@@ -3,6 +3,7 @@ package archive
 import (
 	"errors"
 	"fmt"
+	"maps"
 	"strings"
 	"testing"
 
@@ -73,9 +74,7 @@ func TestUpgradeKeepsViewsAndTriggersWorking(t *testing.T) {
 		"own column": "select origin from notes join runs on runs.id = run",
 		"nested":     "select fsync_ns from all_runs join environments e on e.id = environment",
 	}
-	for name, query := range schema3Queries {
-		views[name] = query
-	}
+	maps.Copy(views, schema3Queries)
 	statements := `
 		create table notes (run, origin);
 		insert into notes values (1, 'mine');

@@ -206,8 +206,8 @@ func populate(v reflect.Value, outer []reflect.Type) {
 	case v.Type() == reflect.TypeFor[time.Time]() && v.CanSet():
 		v.Set(reflect.ValueOf(time.Unix(1, 0)))
 	case kind == reflect.Struct:
-		for i := range v.NumField() {
-			populate(v.Field(i), outer)
+		for _, field := range v.Fields() {
+			populate(field, outer)
 		}
 	case !v.CanSet():
 	case v.Type() == reflect.TypeFor[json.RawMessage]():

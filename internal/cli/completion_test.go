@@ -145,7 +145,7 @@ func TestCompletionOffersExistingValues(t *testing.T) {
 	} {
 		words := strings.Split(line, " ")
 		found, _ := completed(t, archive, words...)
-		for _, word := range strings.Fields(want) {
+		for word := range strings.FieldsSeq(want) {
 			if !slices.Contains(found, word) {
 				t.Errorf("%s: %q lacks %s", line, found, word)
 			}

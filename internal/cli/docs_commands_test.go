@@ -34,7 +34,7 @@ func commandLines(at, text string) []documented {
 	var found []documented
 	var open string // a command that continues on the next line
 	fenced := false
-	for _, line := range strings.Split(text, "\n") {
+	for line := range strings.SplitSeq(text, "\n") {
 		code := strings.TrimSpace(line)
 		if strings.HasPrefix(code, "```") {
 			fenced = !fenced
@@ -107,8 +107,7 @@ func (s shell) run(line string) (stdout, stderr string, code int, err error) {
 	var out, log bytes.Buffer
 	cmd.Stdout, cmd.Stderr = &out, &log
 	err = cmd.Run()
-	var exit *exec.ExitError
-	if errors.As(err, &exit) {
+	if exit, ok := errors.AsType[*exec.ExitError](err); ok {
 		return out.String(), log.String(), exit.ExitCode(), nil
 	}
 	return out.String(), log.String(), 0, err

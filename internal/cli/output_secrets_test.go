@@ -229,7 +229,7 @@ func (c leakCheck) age() {
 	}
 	defer db.Close()
 	statements := `update runs set seal = null; update experiments set plan = replace(plan, '{"version":8', '{"version":1');`
-	for _, column := range strings.Fields("experiments.plan experiments.command runs.setup runs.guarantees runs.labels runs.error runs.warnings runs.warning_details events.detail failures.error") {
+	for column := range strings.FieldsSeq("experiments.plan experiments.command runs.setup runs.guarantees runs.labels runs.error runs.warnings runs.warning_details events.detail failures.error") {
 		table, name, _ := strings.Cut(column, ".")
 		statements += fmt.Sprintf("update %s set %s = replace(%[2]s, '%s', '%s');", table, name, secret.Mask, marked)
 	}

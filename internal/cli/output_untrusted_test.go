@@ -61,7 +61,7 @@ func (d steeringDriver) Open(ctx context.Context, setup driver.Setup) (driver.St
 
 // steered returns the lines that contain terminal control characters.
 func steered(text string) (lines []string) {
-	for _, line := range strings.Split(text, "\n") {
+	for line := range strings.SplitSeq(text, "\n") {
 		if strings.ContainsFunc(line, func(r rune) bool { return r != '\t' && (unicode.IsControl(r) || unicode.Is(unicode.Cf, r)) }) {
 			lines = append(lines, fmt.Sprintf("%q", line))
 		}

@@ -66,7 +66,7 @@ func TestServersDoNotInheritEnvironment(t *testing.T) {
 				if err != nil {
 					t.Fatal(err)
 				}
-				for _, variable := range strings.Split(strings.TrimRight(string(environment), "\x00"), "\x00") {
+				for variable := range strings.SplitSeq(strings.TrimRight(string(environment), "\x00"), "\x00") {
 					if variable, _, _ := strings.Cut(variable, "="); !slices.Contains(allowed, variable) {
 						t.Errorf("%s has %s", name, variable)
 					}

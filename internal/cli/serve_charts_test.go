@@ -43,7 +43,7 @@ func TestLawThePrintedCommandDrawsThePagesChart(t *testing.T) {
 				offered[tab[2]] = true
 				expectSameChart(t, file, address, html.UnescapeString(tab[1]))
 			}
-			for _, kind := range strings.Fields(c.with + " " + c.without) {
+			for kind := range strings.FieldsSeq(c.with + " " + c.without) {
 				if offered[kind] != slices.Contains(strings.Fields(c.with), kind) {
 					t.Errorf("the tabs are wrong about %s: %v", kind, offered)
 				}

@@ -207,8 +207,7 @@ func TestParseErrors(t *testing.T) {
 			if got := strings.Join(slices.Sorted(strings.SplitSeq(fmt.Sprint(err), "\n")), "\n"); got != want {
 				t.Errorf("got  %v\nwant %s", got, want)
 			}
-			var typed *Error
-			if !errors.As(err, &typed) {
+			if _, ok := errors.AsType[*Error](err); !ok {
 				t.Errorf("the error is a %T", err)
 			}
 		})

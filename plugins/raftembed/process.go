@@ -24,7 +24,7 @@ func formatPeers(peers []raftstore.Peer) string {
 
 func parsePeers(text string) ([]raftstore.Peer, error) {
 	var peers []raftstore.Peer
-	for _, part := range strings.Split(text, ",") {
+	for part := range strings.SplitSeq(text, ",") {
 		name, addresses, ok := strings.Cut(part, "=")
 		raft, client, ok2 := strings.Cut(addresses, "/")
 		if !ok || !ok2 || name == "" || raft == "" || client == "" {

@@ -13,7 +13,7 @@ import (
 // fields parses INFO fields that are separated by spaces.
 func fields(text string) map[string]string {
 	parsed := map[string]string{}
-	for _, line := range strings.Fields(text) {
+	for line := range strings.FieldsSeq(text) {
 		field, value, _ := strings.Cut(line, ":")
 		parsed[field] = value
 	}

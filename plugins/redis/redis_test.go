@@ -197,7 +197,7 @@ func TestGuarantees(t *testing.T) {
 		{1, "binary=/nowhere/redis", "give the path of the redis server binary"},
 	} {
 		given := map[string]string{}
-		for _, option := range strings.Split(p.options, ",") {
+		for option := range strings.SplitSeq(p.options, ",") {
 			if key, value, ok := strings.Cut(option, "="); ok {
 				given[key] = value
 			}

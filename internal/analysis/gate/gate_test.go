@@ -100,7 +100,7 @@ func TestGateControlsFalseAlarmsOverAllWorkloads(t *testing.T) {
 	noise, alarms := rand.New(rand.NewPCG(1, 2)), 0
 	for range gates {
 		var records []comparisontest.Record
-		for _, name := range strings.Split("abcdefghijkl", "") {
+		for name := range strings.SplitSeq("abcdefghijkl", "") {
 			records = append(records, comparisontest.Blocks(8, 1, func(r *comparisontest.Record) {
 				r.Workload = name
 				r.Throughput *= math.Exp(0.2 * noise.NormFloat64())

@@ -2,6 +2,7 @@ package overtime_test
 
 import (
 	"fmt"
+	"maps"
 	"math"
 	"math/rand/v2"
 	"slices"
@@ -142,9 +143,7 @@ func TestLawHistoriesWithoutAChangeRarelyHaveAMark(t *testing.T) {
 		"noisy runs of one row": {noise{run: 0.1}, 1, 1, 3},
 		"single runs":           {noise{store: 0.04, run: 0.04}, 1, 1, 1},
 	}
-	for name, s := range steadyShapes {
-		shapes[name] = s
-	}
+	maps.Copy(shapes, steadyShapes)
 	for name, s := range shapes {
 		random := rand.New(rand.NewPCG(96, 1))
 		marked := 0

@@ -35,8 +35,7 @@ func AgainstArchive(ctx context.Context, k difference.Criteria, baseline, from c
 		for n := range both[i].Corrupt {
 			both[i].Corrupt[n].Archive = archive.Name
 		}
-		var none *NoRuns
-		if errors.As(err, &none) {
+		if none, ok := errors.AsType[*NoRuns](err); ok {
 			none.In = archive.Name
 			return nil, nil, none
 		}

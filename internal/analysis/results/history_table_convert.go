@@ -1,6 +1,7 @@
 package results
 
 import (
+	"maps"
 	"math"
 	"slices"
 	"strconv"
@@ -129,9 +130,7 @@ func subjectOf(side string, r *comparison.Run, environments []record.Environment
 	s.Conditions[dimension.SharingKey] = r.Value(dimension.SharingKey) // it has a value even if the driver lacks the option
 	local := r.Value(history.MachineKey) == r.Value("controller")
 	if i := slices.IndexFunc(environments, func(e record.Environment) bool { return e.ID == r.Environment }); local && i >= 0 {
-		for key, value := range history.HostOf(environments[i]).Conditions() {
-			s.Conditions[key] = value
-		}
+		maps.Copy(s.Conditions, history.HostOf(environments[i]).Conditions())
 	}
 	return s
 }

@@ -93,8 +93,7 @@ func Lay(ctx context.Context, from *archive.Archive, ids []int64, of Of, dir str
 
 // cause strips the path from an error, since that path names a temporary file.
 func cause(err error) error {
-	var of *fs.PathError
-	if errors.As(err, &of) {
+	if of, ok := errors.AsType[*fs.PathError](err); ok {
 		return of.Err
 	}
 	return err

@@ -45,7 +45,7 @@ func TestFiltersSelectRuns(t *testing.T) {
 
 func TestATitleListsAllStores(t *testing.T) {
 	rows := "workload,store,threads,op,throughput\n"
-	for _, store := range strings.Fields("a b c d e f g") {
+	for store := range strings.FieldsSeq("a b c d e f g") {
 		rows += "w," + store + ",4,set,5\n"
 	}
 	page := get(shown(t, imported(t, rows), ""), "http://localhost/experiments").Body.String()

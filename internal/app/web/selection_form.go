@@ -45,8 +45,7 @@ func (s *Server) parseSelection(r *http.Request, text string) (*selection.Expres
 		return nil, err
 	}
 	expression, err := selection.Parse(expanded.Text)
-	var unknown *selection.UnknownKey
-	if errors.As(err, &unknown) {
+	if unknown, ok := errors.AsType[*selection.UnknownKey](err); ok {
 		if keys, err := s.Archive.GivenKeys(r.Context()); err == nil { // on error, omit the spelling suggestion
 			unknown.Meant(keys)
 		}

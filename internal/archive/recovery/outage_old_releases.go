@@ -2,6 +2,7 @@ package recovery
 
 import (
 	"math"
+	"slices"
 
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/internal/model/record"
@@ -62,8 +63,7 @@ func (s *window) noteDue(write *sample.Sample) {
 // that ended in that step or later. An extra step at the end stands for all later windows.
 func spreadDue(windows []*window) {
 	earliest := int64(noneDue)
-	for n := len(windows) - 1; n >= 0; n-- {
-		s := windows[n]
+	for _, s := range slices.Backward(windows) {
 		s.due = append(s.due, noneDue)
 		for i := len(s.due) - 1; i >= 0; i-- {
 			earliest = min(earliest, s.due[i])

@@ -134,12 +134,10 @@ func overwrite(path string, write func(io.Writer) error) error {
 // unwrapped strips the path from an error, since that path may name a temporary file or
 // the target of a link.
 func unwrapped(err error) error {
-	var of *fs.PathError
-	if errors.As(err, &of) {
+	if of, ok := errors.AsType[*fs.PathError](err); ok {
 		return of.Err
 	}
-	var between *os.LinkError
-	if errors.As(err, &between) {
+	if between, ok := errors.AsType[*os.LinkError](err); ok {
 		return between.Err
 	}
 	return err

@@ -24,8 +24,7 @@ import (
 func Selected(ctx context.Context, from *archive.Archive, words []string) (*selection.Expression, error) {
 	text := strings.Join(words, " ")
 	expression, err := selection.Parse(text)
-	var unknown *selection.UnknownKey
-	if errors.As(err, &unknown) {
+	if unknown, ok := errors.AsType[*selection.UnknownKey](err); ok {
 		if keys, err := from.GivenKeys(ctx); err == nil { // otherwise report the error without a suggestion
 			unknown.Meant(keys)
 			if _, isMetric := metric.Find(unknown.Key); isMetric && len(unknown.Near) == 0 {

@@ -19,8 +19,7 @@ func violationf(format string, args ...any) error {
 // blame converts a protocol violation into an ErrPlugin, and returns other errors
 // unchanged.
 func (c *Client) blame(err error) error {
-	var broken *violationError
-	if errors.As(err, &broken) {
+	if broken, ok := errors.AsType[*violationError](err); ok {
 		return Failf(nil, "plugin %s breaks the protocol: %s: report this to the plugin's author", c.store, broken.text)
 	}
 	return err

@@ -138,8 +138,8 @@ func shortest(accesses []access) (part []access, starts []any) {
 	} else {
 		starts = starts[:1]
 	}
-	for i := len(part) - 1; i >= 0; i-- {
-		idle := part[i].maybe || part[i].op().Effect() == sample.EffectNone
+	for i, p := range slices.Backward(part) {
+		idle := p.maybe || p.op().Effect() == sample.EffectNone
 		if less := slices.Delete(slices.Clone(part), i, i+1); idle && wrong(less) {
 			part = less
 		}

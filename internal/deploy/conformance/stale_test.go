@@ -70,8 +70,8 @@ func (s *lateSession) GetVersion(ctx context.Context, key []byte) ([]byte, int64
 		return nil, 0, ctx.Err()
 	}
 	past := s.past()
-	for i := len(past) - 1; i >= 0; i-- {
-		if c := past[i]; c.key == string(key) && !c.deleted {
+	for _, c := range slices.Backward(past) {
+		if c.key == string(key) && !c.deleted {
 			return c.value, c.version, nil
 		} else if c.key == string(key) {
 			break

@@ -120,7 +120,7 @@ func shared(group uint32) bool {
 			continue
 		}
 		listed = true
-		for _, member := range strings.Split(fields[3], ",") {
+		for member := range strings.SplitSeq(fields[3], ",") {
 			if member != "" && !slices.Contains(trusted, member) {
 				return true
 			}
@@ -137,7 +137,7 @@ func shared(group uint32) bool {
 // accounts reads a colon-separated file such as /etc/passwd.
 func accounts(path string) (lines [][]string) {
 	text, _ := os.ReadFile(path) // treat an unreadable file as empty
-	for _, line := range strings.Split(string(text), "\n") {
+	for line := range strings.SplitSeq(string(text), "\n") {
 		lines = append(lines, strings.Split(line, ":"))
 	}
 	return lines

@@ -124,7 +124,7 @@ func TestPluginEnvironment(t *testing.T) {
 		"HOME": true, "JAVA_HOME": true, "PATH": true, "TMPDIR": true, "TZ": true, "PWD": true, // PWD is set by the shell
 		"PLUGIN_MAX_PORT": true, "PLUGIN_PROTOCOL_VERSIONS": true, "PLUGIN_CLIENT_CERT": true, "PLUGIN_UNIX_SOCKET_DIR": true,
 	}
-	for _, variable := range strings.Split(strings.TrimRight(string(content), "\x00"), "\x00") {
+	for variable := range strings.SplitSeq(strings.TrimRight(string(content), "\x00"), "\x00") {
 		name, value, _ := strings.Cut(variable, "=")
 		wanted, listed := want[name]
 		if listed && wanted != value || !listed && !mayBe[name] {

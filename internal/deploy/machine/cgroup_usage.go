@@ -36,7 +36,7 @@ func (s system) groupUsage(path string) (u Usage, ok bool) {
 		traffic = read("blkio.throttle.io_service_bytes_recursive", "blkio")
 		traffic = strings.NewReplacer("Read ", "rbytes=", "Write ", "wbytes=").Replace(traffic)
 	}
-	for _, field := range strings.Fields(traffic) {
+	for field := range strings.FieldsSeq(traffic) {
 		if text, is := strings.CutPrefix(field, "rbytes="); is {
 			bytes, _ := number(text)
 			u.ReadBytes += int64(bytes)

@@ -188,9 +188,7 @@ func TestBackgroundLoadExcludesOwnAndKernelCPU(t *testing.T) {
 	for name, c := range cases {
 		before := made(t, machineOf(c.allowed, "0 0 0 0 0 0 0 0", "0 0 0 0 0 0 0 0", earlier)).activity(70, 0)
 		files := machineOf(c.allowed, c.first, c.second, c.processes)
-		for file, text := range c.files {
-			files[file] = text
-		}
+		maps.Copy(files, c.files)
 		got := before.Until(made(t, files).activity(70, 10*time.Second))
 		if (got == nil) != (c.want == nil) {
 			t.Errorf("%s: %+v, want %+v", name, got, c.want)

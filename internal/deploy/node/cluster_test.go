@@ -36,7 +36,7 @@ func TestMain(m *testing.M) {
 }
 
 func serve(address string) {
-	for _, needed := range strings.Fields(os.Getenv("NODE_TEST_NEEDS")) {
+	for needed := range strings.FieldsSeq(os.Getenv("NODE_TEST_NEEDS")) {
 		conn, err := net.Dial("tcp", needed)
 		if err != nil {
 			os.Stderr.WriteString("lacks what it needs: " + err.Error() + "\n")

@@ -109,7 +109,7 @@ func idsIn(c *Cluster) []int {
 }
 
 func numbers(text string) (all []int) {
-	for _, field := range strings.Fields(text) {
+	for field := range strings.FieldsSeq(text) {
 		n, _ := strconv.Atoi(field)
 		all = append(all, n)
 	}

@@ -72,7 +72,7 @@ func (p entry) leadsOwnGroup() bool {
 // children returns the IDs of a visible process's children, including the hidden ones.
 func (p entry) children() (ids []int) {
 	for _, thread := range p.threads() {
-		for _, field := range strings.Fields(string(readFile(p.id, "task/"+thread+"/children"))) {
+		for field := range strings.FieldsSeq(string(readFile(p.id, "task/"+thread+"/children"))) {
 			id, err := strconv.Atoi(field)
 			if err == nil {
 				ids = append(ids, id)

@@ -189,8 +189,7 @@ func TestUnsupportedOperationEndsExperiment(t *testing.T) {
 	w := newWorld(t)
 	w.description.Ops = nil
 	_, err := w.Execute(t.Context(), plantest.Plan(t, plantest.Repeated(2)))
-	var refused *experiment.Refused
-	if !errors.As(err, &refused) {
+	if _, ok := errors.AsType[*experiment.Refused](err); !ok {
 		t.Errorf("error %v", err)
 	}
 	expect(t, "calls", w.asked("launch", "prepare", "begin run", "close"), "launch a, close plugin a")

@@ -23,8 +23,8 @@ func fill(v reflect.Value, n *int64, within ...reflect.Type) {
 	*n++
 	switch v.Kind() {
 	case reflect.Struct:
-		for i := range v.NumField() {
-			fill(v.Field(i), n, append(within, v.Type())...)
+		for _, field := range v.Fields() {
+			fill(field, n, append(within, v.Type())...)
 		}
 	case reflect.Pointer:
 		v.Set(reflect.New(v.Type().Elem()))

@@ -2,6 +2,7 @@ package stats
 
 import (
 	"math"
+	"slices"
 	"testing"
 )
 
@@ -132,11 +133,8 @@ func (m simulatedMachine) verdicts(n *noise, ops int, factor float64) []Decision
 func (m simulatedMachine) rate(trials, ops int, factor float64, decision Decision) float64 {
 	n, count := newNoise(41), 0
 	for range trials {
-		for _, got := range m.verdicts(n, ops, factor) {
-			if got == decision {
-				count++
-				break
-			}
+		if slices.Contains(m.verdicts(n, ops, factor), decision) {
+			count++
 		}
 	}
 	return float64(count) / float64(trials)

@@ -2,6 +2,7 @@ package stats
 
 import (
 	"math"
+	"slices"
 
 	moremath "github.com/aclements/go-moremath/stats"
 )
@@ -24,9 +25,9 @@ func Settle(series []float64) Settling {
 	levels := newLevels(series)
 	levels.dependence = 1 // do not correct for autocorrelation, because a warm-up trend looks like autocorrelation
 	changes := levels.find(1 - Confidence)
-	for i := len(changes) - 1; i >= 0; i-- {
-		if last := changes[len(changes)-1].After; math.Abs(changes[i].Before-last) > alike*math.Abs(last) {
-			s.From = changes[i].At
+	for _, change := range slices.Backward(changes) {
+		if last := changes[len(changes)-1].After; math.Abs(change.Before-last) > alike*math.Abs(last) {
+			s.From = change.At
 			break
 		}
 	}

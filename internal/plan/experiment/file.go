@@ -340,8 +340,7 @@ func (p *reading) param(definition *workload.Definition, param, value yamlfile.E
 
 // message returns the text of err without its position in the workload file.
 func message(err error) string {
-	var mistake *workload.Error
-	if errors.As(err, &mistake) {
+	if mistake, ok := errors.AsType[*workload.Error](err); ok {
 		return mistake.Msg
 	}
 	return err.Error()

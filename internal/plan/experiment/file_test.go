@@ -207,8 +207,7 @@ func TestParseFileErrors(t *testing.T) {
 			if err == nil || err.Error() != c.want {
 				t.Errorf("got  %v\nwant %s", err, c.want)
 			}
-			var typed *workload.Error
-			if !errors.As(err, &typed) {
+			if _, ok := errors.AsType[*workload.Error](err); !ok {
 				t.Errorf("the error is a %T", err)
 			}
 		})

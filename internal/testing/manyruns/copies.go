@@ -109,7 +109,7 @@ func stamp(t time.Time) string { return t.UTC().Format("2006-01-02T15:04:05.000Z
 func multiply(ctx context.Context, tx *sql.Tx) error {
 	inTime := func(columns string) map[string]string { // scales durations by the machine's speed
 		others := map[string]string{"run_id": "c.id"}
-		for _, name := range strings.Fields(columns) {
+		for name := range strings.FieldsSeq(columns) {
 			others[name] = fmt.Sprintf("cast(t.%s / c.faster as integer)", name)
 		}
 		return others
@@ -120,7 +120,7 @@ func multiply(ctx context.Context, tx *sql.Tx) error {
 	summaries["throughput"] = "t.throughput * c.faster"
 	summaries["throughput_per_thread"] = "t.throughput_per_thread * c.faster"
 	run := map[string]string{}
-	for _, name := range strings.Fields("id uid experiment position repeat state error warnings started_at ended_at zero_unix_ns environment") {
+	for name := range strings.FieldsSeq("id uid experiment position repeat state error warnings started_at ended_at zero_unix_ns environment") {
 		run[name] = "c." + name
 	}
 	run["seal"] = "null" // the original's seal does not match a copy

@@ -12,7 +12,7 @@ import (
 )
 
 func TestOrdinaryLabelsAreKept(t *testing.T) {
-	for _, label := range strings.Fields(`auth=rbac auth=webhook auth=SCRAM-SHA-256 pass=cold pass=run2 pass=120 secrets=1000 secrets=10k
+	for label := range strings.FieldsSeq(`auth=rbac auth=webhook auth=SCRAM-SHA-256 pass=cold pass=run2 pass=120 secrets=1000 secrets=10k
 		encrypt=aescbc encrypt=aes256gcm encrypt=chacha20-poly1305 authorization=Node+RBAC client-auth=strict token-bucket=large token=128
 		password-hash=bcrypt secret-backend=vault tokens-per-node=256 password=none`) {
 		name, value, _ := strings.Cut(label, "=")

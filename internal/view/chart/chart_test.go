@@ -202,7 +202,7 @@ func TestTickLabelsDoNotOverlap(t *testing.T) {
 	}
 	for _, c := range cases {
 		a := Axis{}
-		for _, text := range strings.Fields(c.values) {
+		for text := range strings.FieldsSeq(c.values) {
 			x, err := strconv.ParseFloat(text, 64)
 			if err != nil {
 				d, err := time.ParseDuration(text)

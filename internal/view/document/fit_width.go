@@ -217,7 +217,7 @@ var units = []string{"%", "pp", "ns", "µs", "ms", "s", "B", "KiB", "MiB", "GiB"
 // command can be copied.
 func words(line string) (all []string) {
 	const longestQuote = 74
-	for _, word := range strings.Fields(line) {
+	for word := range strings.FieldsSeq(line) {
 		last := len(all) - 1
 		quoted := last >= 0 && strings.Count(all[last], "`") == 1 && len(all[last]+word) < longestQuote
 		if quoted || last >= 0 && (all[last] == "±" || slices.Contains(units, strings.TrimRight(word, ".,;:)]"))) {

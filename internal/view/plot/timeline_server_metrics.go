@@ -79,7 +79,7 @@ func (s *servers) named(list string, run int64) ([]record.ServerMetric, error) {
 			known, names = append(known, m), append(names, m.Name)
 		}
 	}
-	for _, name := range strings.Split(list, ",") {
+	for name := range strings.SplitSeq(list, ",") {
 		i := slices.Index(names, name)
 		if i < 0 {
 			return nil, fmt.Errorf("run %d has no server metric %q%s; choose from %s", run, name, usererr.DidYouMean(name, names), strings.Join(names, ", "))

@@ -137,7 +137,7 @@ func TestASubtitleStatesAParameterOnce(t *testing.T) {
 		all := pairedMatrix(func(r *testRecord) {
 			r.Definition = definition
 			r.Params = map[string]string{"audience": "2", "keys": "2", "size": "2"}
-			for _, name := range strings.Fields(varied) {
+			for name := range strings.FieldsSeq(varied) {
 				if r.Threads > 1 {
 					r.Params[name] = "5"
 				}

@@ -68,7 +68,7 @@ func TestOnePagerOfSingleRunsAndManyStores(t *testing.T) {
 		{Group: "How fast?", Name: "set/s", Conditions: "reads=90"},
 		{Group: "Features", Name: "sequential keys"},
 	}
-	for _, store := range strings.Fields("a b c d e f") {
+	for store := range strings.FieldsSeq("a b c d e f") {
 		r.Columns = append(r.Columns, scorecard.Column{Name: store, Store: store, Version: "1.0"})
 		r.Rows[0].Cells = append(r.Rows[0].Cells, scorecard.Cell{State: scorecard.Measured, Text: "20"})
 		r.Rows[1].Cells = append(r.Rows[1].Cells, scorecard.Cell{State: scorecard.Declared, Text: "built by the driver"})

@@ -3,6 +3,7 @@ package disk
 import (
 	"bytes"
 	"errors"
+	"maps"
 	"sync"
 	"sync/atomic"
 	"syscall"
@@ -168,9 +169,7 @@ func (c *content) leaveOut() error {
 		}
 		c.held.Add(int64(len(c.lost[at])))
 	}
-	for at, old := range c.pages {
-		c.lost[at] = old
-	}
+	maps.Copy(c.lost, c.pages)
 	c.size, c.pages = length, nil
 	return nil
 }

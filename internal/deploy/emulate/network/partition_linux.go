@@ -2,6 +2,7 @@ package network
 
 import (
 	"encoding/binary"
+	"maps"
 
 	"github.com/google/nftables"
 	"github.com/google/nftables/binaryutil"
@@ -106,9 +107,7 @@ func (f *filter) stop(stopped map[Way]bool) error {
 	if err := f.kernel.Flush(); err != nil {
 		return err
 	}
-	for w, stop := range stopped {
-		f.isStopped[w] = stop
-	}
+	maps.Copy(f.isStopped, stopped)
 	return nil
 }
 
