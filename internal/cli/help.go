@@ -52,6 +52,22 @@ func flagGroups(cmd *cobra.Command) []flagGroup {
 	return append(groups, rest)
 }
 
+// A plainValue hides that a value is a switch, after whose name pflag would print "[=true|false]".
+type plainValue struct{ pflag.Value }
+
+// flagUsages lists flags with their descriptions, in the order of the set.
+func flagUsages(flags *pflag.FlagSet) string {
+	var listed pflag.FlagSet
+	flags.VisitAll(func(flag *pflag.Flag) {
+		shown := *flag
+		if flag.Value.Type() == "bool" {
+			shown.Value = plainValue{flag.Value}
+		}
+		listed.AddFlag(&shown)
+	})
+	return listed.FlagUsagesWrapped(helpWidth)
+}
+
 // printUsage is like cobra's usage function, but groups flags and wraps their descriptions.
 func printUsage(cmd *cobra.Command) error {
 	var b strings.Builder
@@ -72,7 +88,7 @@ func printUsage(cmd *cobra.Command) error {
 	}
 	for _, group := range append(flagGroups(cmd), flagGroup{"Global flags", cmd.InheritedFlags()}) {
 		if group.flags.HasAvailableFlags() {
-			fmt.Fprintf(&b, "\n%s:\n%s", group.title, group.flags.FlagUsagesWrapped(helpWidth))
+			fmt.Fprintf(&b, "\n%s:\n%s", group.title, flagUsages(group.flags))
 		}
 	}
 	if cmd.HasAvailableSubCommands() {

@@ -111,7 +111,7 @@ func overview(root *cobra.Command) string {
 	for _, group := range commandGroups {
 		fmt.Fprintf(&b, "  %-24s %s\n", group.title, strings.ReplaceAll(group.commands, " ", ", "))
 	}
-	fmt.Fprintf(&b, "\nGlobal flags:\n%s", root.PersistentFlags().FlagUsages())
+	fmt.Fprintf(&b, "\nGlobal flags:\n%s", flagUsages(root.PersistentFlags()))
 	b.WriteString("\nMore: benchctl COMMAND -h, benchctl help commands, benchctl help exit-codes\n")
 	return b.String()
 }

@@ -245,7 +245,7 @@ func TestRejectsInvalidResponses(t *testing.T) {
 		"an unknown operation":  {document(`{"ops": ["fly"]}`), describe, `plugin bad: its description cannot be read: unknown operation "fly"`},
 		"a document of 5 MB":    {document(strings.Repeat(" ", 5<<20)), prepare, "plugin bad: its guarantees of 5242880 bytes is too large: the limit is 4194304"},
 		"a message of 65 MB":    {failing(codes.ResourceExhausted, "received message larger than max"), prepare, "plugin bad sent a message of more than 64 MiB when it was asked to prepare the setup: report this to the plugin's author"},
-		"a number for a text":   {document(`{"reads": 3}`), prepare, "plugin bad: its guarantees cannot be read: json: cannot unmarshal number into Go struct field .plain.reads of type driver.Consistency"},
+		"a number for a text":   {document(`{"reads": 3}`), prepare, "plugin bad: its guarantees cannot be read: json: cannot unmarshal number into Go struct field .reads of type driver.Consistency"},
 		"a node too few":        {document(`[{"name": "a"}]`), provision, "plugin bad provisioned 1 nodes instead of 2"},
 		"two nodes of one name": {document(`[{"name": "a"}, {"name": "a"}]`), provision, `plugin bad provisions a node called "a": node names must be short and unique`},
 		"a node without a name": {document(`[{}, {"name": "a"}]`), provision, `plugin bad provisions a node called "": node names must be short and unique`},
