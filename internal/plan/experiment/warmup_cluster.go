@@ -37,6 +37,7 @@ const (
 	shortWarmUpLeast = 2 * time.Second
 	// shortWarmUpMostAtRate ends an open loop, whose few requests may never show that there is no trend.
 	shortWarmUpMostAtRate = 6 * time.Second
+	settlingMostAtRate    = time.Minute // replaces it in [Run.settling]
 )
 
 // AddClusterWarmUps gives each deployed cluster of a new plan the warm-up that its driver asks for, unless the
@@ -134,7 +135,7 @@ func (r Run) settling(phase load.Phase) load.Phase {
 	}
 	least := r.ClusterWarmUp.Time
 	if phase.Auto.Brief {
-		phase.For = max(phase.For, least+shortWarmUpMostAtRate)
+		phase.For = max(phase.For, settlingMostAtRate)
 	}
 	if phase.For > least {
 		phase.Auto = &load.Auto{Least: max(phase.Auto.Least, least), Ops: phase.Auto.Ops}

@@ -176,7 +176,7 @@ func TestTheFirstWarmUpAfterThatOfAClusterOutlastsTheDip(t *testing.T) {
 		least, most time.Duration
 	}{
 		"a closed loop":       {"for: auto", 15 * time.Second, load.WarmUpMost},
-		"an open loop":        {"for: auto, rate: 5", 15 * time.Second, 21 * time.Second},
+		"an open loop":        {"for: auto, rate: 5", 15 * time.Second, time.Minute},
 		"wide stated bounds":  {"for: auto:9s-1m", 15 * time.Second, time.Minute},
 		"a long stated start": {"for: auto:20s-1m", 20 * time.Second, time.Minute},
 		"a short stated end":  {"for: auto:1s-5s", time.Second, 5 * time.Second},
