@@ -53,7 +53,8 @@ func nightsShell(t *testing.T, name string) shell {
 	return s
 }
 
-// steadyNights puts the experiments on consecutive days of one idle machine, with a steady throughput.
+// steadyNights puts the experiments on consecutive days of one idle machine, with a steady throughput. The
+// jobs' baseline must be a fixed build, so the bundled etcd keeps the version that the first night had.
 func (s shell) steadyNights(t *testing.T, jobs int) {
 	t.Helper()
 	day := func(column, experiment string) string {
@@ -62,6 +63,7 @@ func (s shell) steadyNights(t *testing.T, jobs int) {
 	s.change(t, `update experiments set `+day("created_at", "id")+`;
 		update runs set `+day("started_at", "experiment")+`, `+day("ended_at", "experiment")+`,
 			environment = (select environment from runs where id = 1), warnings = '[]', warning_details = null, client_cpu_seconds = 0, client_stalls = 0;
+		update runs set store_version = (select store_version from runs where store = 'etcd' order by id limit 1) where store = 'etcd';
 		update phases set foreign_cpu_seconds = 0;
 		update summaries set throughput = 1000 + run_id % 7, throughput_per_thread = (1000 + run_id % 7) / 2.0, seconds = ops / (1000.0 + run_id % 7) where ops > 0`)
 }
@@ -126,6 +128,18 @@ func TestTheNightlyJobsOfEveryReleaseAreJudged(t *testing.T) {
 			}
 		})
 	}
+}
+
+func TestAGateNeedsANewReferenceWhenItsBaselineIsUpgraded(t *testing.T) {
+	testenv.Slow(t)
+	t.Parallel()
+	const job = "label.setup:baseline,candidate"
+	s := nightsShell(t, "0.14.0")
+	s.steadyNights(t, 2)
+	s.expectGate(t, job, verdict.Pass)
+	s.change(t, `update runs set store_version = 'etcd 3.7.99' where store = 'etcd' and experiment > 14`)
+	h := s.expectGate(t, job, verdict.NotJudged)
+	expectMentions(t, strings.Join(h.Verdict.Obstacles, "\n"), "with this baseline: 1 of 8")
 }
 
 func TestAHistoryContinuesAcrossARemovedSuite(t *testing.T) {
