@@ -12,13 +12,14 @@ import (
 	"github.com/benchctl/benchctl/plugins/etcd"
 )
 
-// The ceiling meets the latency target in its try. The store then freezes during the measured phase.
+// The ceiling meets the latency target in its try, since reads do not wait for the disk. The store then freezes
+// during the measured phase.
 func TestSearchStepsDownAfterAFreeze(t *testing.T) {
 	testenv.Quiet(t)
 	cluster := drivertest.Deploy(t, etcd.Driver(), driver.Setup{Nodes: 1})
 	s := start(t, filepath.Join(t.TempDir(), "a.db"), "run", "find-max-rate", "--store", "etcd", "--endpoints", cluster.Endpoints()[0],
 		"--warmup", "0s", "--duration", "3s", "--param", "keys=10", "--param", "from=50", "--param", "to=100", "--param", "tries=2",
-		"--param", "bound=p90 < 300ms", "--require", "rate>=100")
+		"--param", "reads=100", "--param", "bound=p90 < 300ms", "--require", "rate>=100")
 	eventually(t, "the tries have ended", func() bool { return s.is("exists (select 1 from events where kind = 'search-ended')") })
 	orFatal(t, cluster.PauseNode("node-1"))
 	time.Sleep(1500 * time.Millisecond) // the length of the freeze

@@ -42,6 +42,9 @@ func startExisting(t *testing.T, d driver.Driver, nodes int) *existingServer {
 	e.admin = e.connect(0, "app")
 	e.exec(`SET synchronous_commit = remote_apply; CREATE ROLE bench LOGIN PASSWORD $$` + benchPassword + `$$;
 		GRANT CREATE ON DATABASE app TO bench; CREATE SCHEMA benchctl; CREATE TABLE benchctl.keys AS SELECT '/benchctl/1/a' AS key`)
+	// The commit has waited only for a majority.
+	rig := sessionRig{Deployment: deployed, t: t, admin: e.admin}
+	rig.await(fmt.Sprintf("count(*) = %d FROM pg_stat_replication WHERE replay_lsn >= '%s'", nodes-1, e.text("pg_current_wal_lsn()")))
 	return e
 }
 
