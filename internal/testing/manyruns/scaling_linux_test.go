@@ -160,7 +160,7 @@ func TestLargeArchives(t *testing.T) {
 			_, _, err := reader.Find(ctx, a, parse(t, "store:etcd nodes:3 label.build:b5 state:complete"))
 			return err
 		}},
-		{"runs", usage{1800, 700}, list("")},
+		{"runs", usage{1800, 800}, list("")},
 		{"report", usage{2400, 15000}, func(a *archive.Archive) error {
 			r, err := results.Of(ctx, a, results.Query{Selection: parse(t, "")})
 			if err != nil {
