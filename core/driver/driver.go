@@ -78,7 +78,7 @@ import (
 
 // SDKVersion is the version of the SDK that a plugin was built with. The SDK is this
 // package, core/plugin and core/driver/drivertest.
-const SDKVersion = "0.15.0"
+const SDKVersion = "0.16.0"
 
 // A Driver implements one kind of store. It lives as long as the plugin's process.
 //

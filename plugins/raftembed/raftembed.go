@@ -35,7 +35,7 @@ func (*raftembed) Info() driver.Info {
 	return driver.Info{
 		Name:         "raftembed",
 		Version:      version,
-		StoreVersion: "raftembed " + version + " (hashicorp/raft 1.8.0)",
+		StoreVersion: "raftembed " + version + " (hashicorp/raft 1.7.3)",
 		Summary:      "a key-value store on hashicorp/raft, embedded or as processes",
 		Options: []driver.Option{
 			{
