@@ -167,30 +167,9 @@ func (want releaseReadings) check(t *testing.T, file string) {
 			if len(got.Runs) != 1 {
 				t.Fatalf("show printed %d runs, want 1", len(got.Runs))
 			}
-			expectSuperset(t, "", got.Runs[0], withLocksCountedOnce(t, wantRun))
+			expectSuperset(t, "", got.Runs[0], wantRun)
 		})
 	}
-}
-
-// withLocksCountedOnce exempts node-cpu in a run of locks, which 0.14.0 also divided by the unlocks.
-func withLocksCountedOnce(t *testing.T, run map[string]any) map[string]any {
-	values, _ := run["phase_values"].([]any)
-	if run["workload"] != "lock" || values == nil {
-		return run
-	}
-	values = slices.Clone(values)
-	for i, v := range values {
-		value := maps.Clone(v.(map[string]any))
-		if value["name"] == "node-cpu" {
-			stored, err := value["value"].(json.Number).Float64()
-			orFatal(t, err)
-			value["value"] = json.Number(fmt.Sprint(2 * stored))
-		}
-		values[i] = value
-	}
-	run = maps.Clone(run)
-	run["phase_values"] = values
-	return run
 }
 
 // archiveOutput runs a command on an archive in this process and returns its standard output.

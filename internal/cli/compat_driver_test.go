@@ -15,6 +15,7 @@ func TestCompatDriverSource(t *testing.T) {
 	s := expectWorkingPlugin(t, string(releaseFile(t, newestRelease, "driver/main.go")))
 	expectWorkingRange(t, s)
 	s.must(t, "benchctl run lock --store minimal --nodes 1 --threads 2 --duration 50ms --warmup 20ms")
+	s.must(t, "benchctl run lock-takeover --store minimal --nodes 1 --param holders=2 --param session-timeout=1s")
 }
 
 func TestCompatLibraryProgram(t *testing.T) {

@@ -42,6 +42,8 @@ func TestCompatRepeatedImportAddsNoRun(t *testing.T) {
 		{release: "d5495f57", table: "next.csv", flags: "--set workload=nightly --set nodes=3", experiment: 9, runs: 1},
 		{release: "d5495f57", table: "builds.csv", experiment: 10, runs: 8},
 		{release: "787fbf97", table: "nights.csv", flags: "--set workload=nightly", experiment: 11, runs: 7},
+		{release: "1b3ea99c", table: "unknown.csv", flags: "--set workload=nightly", experiment: 10, runs: 3},
+		{release: "1b3ea99c", table: "stated.csv", flags: "--set workload=nightly --set failures=excluded", experiment: 11, runs: 3},
 	} {
 		t.Run(c.release+"/"+c.table, func(t *testing.T) {
 			t.Parallel()

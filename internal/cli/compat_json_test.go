@@ -144,6 +144,18 @@ func TestCompatJSONCommands(t *testing.T) {
 		"report experiment:5 --archive 787fbf97.db",
 		"report 9,10 --archive 787fbf97.db",
 		"compare --by node-cpu experiment:2 --archive 787fbf97.db",
+		"experiments --archive 1b3ea99c.db",
+		"show 33 --archive 1b3ea99c.db",
+		"show 40 --archive 1b3ea99c.db",
+		"show 44 --archive 1b3ea99c.db",
+		"report experiment:1 --archive 1b3ea99c.db",
+		"report experiment:4 --archive 1b3ea99c.db",
+		"report experiment:6 --archive 1b3ea99c.db",
+		"report experiment:8 --archive 1b3ea99c.db",
+		"report experiment:9 --archive 1b3ea99c.db",
+		"compare etcd raftembed experiment:1 --archive 1b3ea99c.db",
+		"history workload:nightly --archive 1b3ea99c.db",
+		"run put-get-mix --store memory --option memory.delay=100us,1ms --dry-run",
 	} {
 		documents[line] = []byte(s.must(t, "benchctl "+line+" --json"))
 	}
@@ -266,14 +278,6 @@ func jsonMembers(t *testing.T, document []byte) []string {
 	return slices.Compact(members)
 }
 
-// removedMembers matches the members of the newest release that the changelog lists as removed.
-var removedMembers = regexp.MustCompile(`\.(over_time\[\]\.moves|matrix\.(findings|rounds|stores))\b|^\.unsupported\[|` +
-	`^\.scorecard\.|(^|\.review)\.(swept|caveats\[\])|\.cells\[\]\.(tied|inconclusive|runs)\b`)
-
-// omittedMembers matches the optional members that remain in their types, but that some commands of the newest
-// release printed: the interval of a maximum, the note on the moves of a history, and the mark of an unprinted row.
-var omittedMembers = regexp.MustCompile(`\.(latency\.max_ns\.(geometric|median|low|high)|over_time\[\]\.notes|review\.rows\[\]\.omitted)\b`)
-
 // expectReleasedMembers compares documents with the newest release's baseline file of that name.
 func expectReleasedMembers(t *testing.T, name string, documents map[string][]byte) {
 	t.Helper()
@@ -289,8 +293,7 @@ func expectReleasedMembers(t *testing.T, name string, documents map[string][]byt
 		have := jsonMembers(t, document)
 		for line := range strings.Lines(string(section.Data)) {
 			member := strings.TrimSpace(line)
-			omitted := name == "json-commands.txtar" && omittedMembers.MatchString(member)
-			if !slices.Contains(have, member) && !removedMembers.MatchString(member) && !omitted {
+			if !slices.Contains(have, member) {
 				t.Errorf("%s: JSON member %q of release %s was removed or changed type", section.Name, member, newestRelease)
 			}
 		}

@@ -17,6 +17,7 @@ func TestCompatInterruptedPlansResume(t *testing.T) {
 		"9202f77": {"6", "3"}, "2ea75c2": {"7", "3"}, "e1024905": {"9", "4"}, "fe603a43": {"15", "6"}, "2021348d": {"21", "4"},
 		"c8679020": {"8", "4"}, "67b6055a": {"10", "8"}, "ebc548c9": {"10", "6"}, "5cb01816": {"7", "9"},
 		"edc2a411": {"5", "6"}, "3ae56f03": {"6", "6"}, "cc0754ce": {"13", "6"}, "d5495f57": {"11", "6"}, "787fbf97": {"14", "6"},
+		"1b3ea99c": {"12", "6"},
 	}
 	for _, release := range releases {
 		t.Run(release, func(t *testing.T) {
@@ -48,7 +49,11 @@ func TestCompatInterruptedPlansResume(t *testing.T) {
 			if code := s.wait(); code != 0 {
 				t.Fatalf("exit code %d\n%s", code, &s.stderr)
 			}
-			s.expect("select count(distinct position) from runs where state = 'complete' and experiment = "+want.experiment, want.planned)
+			query := "select count(distinct position) from runs where state = 'complete' and experiment = " + want.experiment
+			if release == "1b3ea99c" {
+				query += " and position < 6" // this experiment repeats until it is decided, which takes at least three rounds
+			}
+			s.expect(query, want.planned)
 		})
 	}
 }

@@ -37,6 +37,7 @@ var releases = []string{
 	"cc0754ce", // 0.12.0
 	"d5495f57", // 0.13.0
 	"787fbf97", // 0.14.0
+	"1b3ea99c", // 0.15.0
 }
 
 // newestRelease is the release whose documented commands, JSON members, routes and programs must keep working.
