@@ -28,6 +28,7 @@ type Archive struct {
 	tidy    bool  // readers may have created -wal and -shm files
 	tell    func(locked bool)
 	alive   io.Closer // a lock that tells processes in other containers that this process is alive
+	writing io.Closer // a lock that tells other processes that the log has a writer
 	lost    string
 	watched *watchedFile // nil until WatchFile
 
@@ -83,8 +84,10 @@ func openWriter(ctx context.Context, path string) (*Archive, error) {
 	if err := checkWritable(path); err != nil {
 		return nil, err
 	}
-	// Check the write-ahead log first, because the next write destroys the evidence of
-	// lost transactions.
+	if err := checkLog(ctx, path); err != nil {
+		return nil, err
+	}
+	// The next write destroys the evidence of lost transactions.
 	log, err := readLog(path)
 	if err != nil {
 		return nil, explain(path, "open", err)
@@ -107,11 +110,12 @@ func openWriter(ctx context.Context, path string) (*Archive, error) {
 		reader:  reader,
 		schema:  Schema,
 		changes: Changes{From: from},
+		writing: markWriter(resolveLinks(path)),
 		lost:    log.lostSome(),
 		open:    map[*RunWriter]struct{}{},
 	}
 	if me, _, err := self(ctx); err == nil { // BeginRun reports the error
-		a.alive = me.holdLock(filepath.Dir(path))
+		a.alive = holdLock(filepath.Dir(path), me.key())
 	}
 	a.noticeRemoval()
 	return a, nil
@@ -121,31 +125,39 @@ func openWriter(ctx context.Context, path string) (*Archive, error) {
 // neither migrates the schema nor finishes orphaned runs. Queries on an older schema see
 // the tables as they are in the current schema.
 func OpenReadOnly(ctx context.Context, path string) (*Archive, error) {
-	if err := registerTables(); err != nil {
-		return nil, err
-	}
 	if err := checkFile(path); errors.Is(err, os.ErrNotExist) {
 		return nil, missing(path, "")
 	} else if err != nil {
 		return nil, err
 	}
-	alone := !beside(path, "-wal")
-	connectPool := connectReaders
-	if isGuest(resolveLinks(path)) {
-		connectPool = connectGuests
+	if err := checkLog(ctx, path); err != nil {
+		return nil, err
 	}
-	reader, err := connectPool(path)
+	a, err := openReader(ctx, path, connectAsAllowed)
 	if err != nil {
-		return nil, unopened(path, err)
+		return nil, err
 	}
-	a := &Archive{path: path, reader: reader, tidy: alone}
-	if log, err := os.Stat(path + "-wal"); err == nil && log.Size() <= small { // scanning a large log takes too long
+	if stampOf(resolveLinks(path)+"-wal").size <= small { // scanning a large log takes too long
 		found, err := readLog(path)
 		if err != nil {
 			return nil, errors.Join(unopened(path, err), a.Close())
 		}
 		a.lost = found.lostSome()
 	}
+	return a, nil
+}
+
+// openReader opens an archive for reading without checking its log.
+func openReader(ctx context.Context, path string, connectPool func(path string) (*sql.DB, error)) (*Archive, error) {
+	if err := registerTables(); err != nil {
+		return nil, err
+	}
+	alone := !beside(path, "-wal")
+	reader, err := connectPool(path)
+	if err != nil {
+		return nil, unopened(path, err)
+	}
+	a := &Archive{path: path, reader: reader, tidy: alone}
 	version, err := identify(ctx, path, reader)
 	if err == nil && version == 0 {
 		err = missing(path, ", only an empty file")
@@ -201,10 +213,12 @@ func (a *Archive) Close() error {
 	if (a.tidy || a.writer != nil) && !moved { // the writer may have written nothing
 		tidy(a.path)
 	}
-	if a.alive != nil {
-		errs = append(errs, a.alive.Close())
-		a.alive = nil
+	for _, lock := range []io.Closer{a.alive, a.writing} {
+		if lock != nil {
+			errs = append(errs, lock.Close())
+		}
 	}
+	a.alive, a.writing = nil, nil
 	return errors.Join(errs...)
 }
 
@@ -223,6 +237,8 @@ func (a *Archive) checkpoint() {
 			target = frames
 		}
 		if busy == 0 && moved >= target {
+			// An empty log spares later commands checkLog. If the log is in use, it stays.
+			_, _ = a.writer.Exec("pragma busy_timeout = 0; pragma wal_checkpoint(truncate)")
 			return
 		}
 	}

@@ -12,6 +12,7 @@ import (
 
 	"github.com/mattn/go-sqlite3"
 
+	"github.com/benchctl/benchctl/internal/archive/sqlitefile"
 	"github.com/benchctl/benchctl/internal/deploy/tempdir"
 	"github.com/benchctl/benchctl/internal/text/usererr"
 )
@@ -77,6 +78,9 @@ func (a *Archive) vacant(path string, replace bool) error {
 	}
 	if same(path, a.path) {
 		return &archiveError{text: fmt.Sprintf("%s is the archive itself: name another file", path), kinds: []error{ErrExists}}
+	}
+	if err := sqlitefile.CheckName(path); err != nil {
+		return &archiveError{text: fmt.Sprintf("back up to %s: %v", path, err), kinds: []error{ErrExists}}
 	}
 	for _, suffix := range []string{"-wal", "-journal"} {
 		if beside(path, suffix) {

@@ -51,10 +51,11 @@ func (b logDamage) lostSome() string {
 // readLog checks the write-ahead log of the archive at path. Another process may be
 // writing the log, so it reports corruption only if two consecutive scans agree.
 func readLog(path string) (logDamage, error) {
-	before, err := scanLog(path + "-wal")
+	name := resolveLinks(path) + "-wal"
+	before, err := scanLog(name)
 	for before != (logDamage{}) && err == nil {
 		var again logDamage
-		if again, err = scanLog(path + "-wal"); again == before {
+		if again, err = scanLog(name); again == before {
 			return again, err
 		}
 		before = again

@@ -12,7 +12,7 @@
 // # Map of the files
 //
 // The file and its rows:
-//   - archive.go, open*.go and errors.go: opening the file, and the errors.
+//   - archive.go, open*.go and errors.go: opening the file, checking its log, and the errors.
 //   - schema*.go and upgrade*.go: schema versions, reading an older one, and migrating it.
 //   - table*.go: the mapping between columns and the fields of records.
 //   - write*.go: transactions, and recording, resuming and finishing experiments and runs.

@@ -41,6 +41,14 @@ func connectReaders(path string) (*sql.DB, error) {
 	return connectWith(readerDriver(), path, "mode=ro", readers)
 }
 
+// connectAsAllowed opens read-only connections, as a guest if necessary.
+func connectAsAllowed(path string) (*sql.DB, error) {
+	if isGuest(resolveLinks(path)) {
+		return connectGuests(path)
+	}
+	return connectReaders(path)
+}
+
 // connectGuests is like connectReaders, but creates no side files.
 func connectGuests(path string) (*sql.DB, error) {
 	absolute, err := filepath.Abs(resolveLinks(path))
@@ -103,7 +111,7 @@ func newPool(c driver.Connector, connections int) *sql.DB {
 // Errors are ignored because the files are harmless.
 func tidy(path string) {
 	waiting, err := os.Stat(path + "-wal")
-	if err != nil || waiting.Size() > 0 || !writable(path) || !writable(filepath.Dir(path)) {
+	if err != nil || waiting.Size() > 0 || hasHotJournal(resolveLinks(path)) || !writable(path) || !writable(filepath.Dir(path)) {
 		return
 	}
 	db, err := connect(path, "mode=rw", 1)

@@ -8,6 +8,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
+	"github.com/benchctl/benchctl/internal/archive/sqlitefile"
 	"github.com/benchctl/benchctl/internal/text/usererr"
 )
 
@@ -26,6 +27,9 @@ func checkWritable(path string) error {
 	}
 	switch err := checkFile(path); {
 	case errors.Is(err, os.ErrNotExist):
+		if err := sqlitefile.CheckName(path); err != nil {
+			return archiveErrorf(ErrNotArchive, "create archive %s: %v", path, err)
+		}
 		return nil
 	case err != nil:
 		return err

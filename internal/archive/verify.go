@@ -57,14 +57,27 @@ func (v Verification) Err(path string) error {
 //
 // If progress is not nil, it receives the number of chunks checked and the total.
 func (a *Archive) Verify(ctx context.Context, progress func(done, total int64)) (Verification, error) {
-	v := &verifier{archive: a, progress: progress, digests: map[string]uint64{}}
-	if progress == nil {
-		v.progress = func(int64, int64) {}
+	v := a.newVerifier(progress)
+	if err := v.damage(0, v.log()); err != nil {
+		return v.Verification, err
 	}
+	return v.contents(ctx)
+}
+
+func (a *Archive) newVerifier(progress func(done, total int64)) *verifier {
+	if progress == nil {
+		progress = func(int64, int64) {}
+	}
+	return &verifier{archive: a, progress: progress, digests: map[string]uint64{}}
+}
+
+// contents checks everything but the log.
+func (v *verifier) contents(ctx context.Context) (Verification, error) {
+	a := v.archive
 	a.noticeRemoval()
 	ranges := a.removedRanges.Load()
 	steps := []func(context.Context) error{
-		v.log, v.definitions, v.pages, v.references, v.states, v.runs, v.others, v.removals, v.gaps,
+		v.definitions, v.pages, v.references, v.states, v.runs, v.others, v.removals, v.gaps,
 	}
 	for _, step := range steps {
 		if err := v.damage(0, step(ctx)); err != nil {
@@ -110,7 +123,7 @@ func (v *verifier) damage(runID int64, err error) error {
 }
 
 // log checks the write-ahead log.
-func (v *verifier) log(context.Context) error {
+func (v *verifier) log() error {
 	found, err := readLog(v.archive.path)
 	if found.last {
 		v.note("%s", found)

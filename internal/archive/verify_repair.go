@@ -28,20 +28,24 @@ type Repaired struct {
 // Repair saves a copy of the archive at path and then removes the corrupt runs, so that
 // the archive passes Verify. A run is kept with a warning if its only problem is a
 // modified shared row, such as its environment. Tables and views that users added remain
-// only in the copy.
+// only in the copy. If the archive has a stale log, it keeps the intact runs of both readings.
 func Repair(ctx context.Context, path string, progress func(done, total int64)) (Repaired, error) {
 	var done Repaired
-	if err := idle(ctx, path); err != nil {
+	rebuild := done.rebuild
+	err := idle(ctx, path)
+	if errors.Is(err, ErrStaleLog) && checkWritable(resolveLinks(path)) == nil {
+		rebuild = done.joinReadings
+	} else if err != nil {
 		return done, err
 	}
-	var err error
 	if done.Kept, err = keep(path); err != nil {
 		return done, fmt.Errorf("save a copy of archive %s before repair: %w", path, err)
 	}
-	if err := done.rebuild(ctx, path, progress); err != nil {
+	err = rebuild(ctx, path, progress)
+	if err != nil && !errors.Is(err, errLogRemains) {
 		return done, errors.Join(fmt.Errorf("repair archive %s (no data was removed): %w", path, err), remove(done.Kept))
 	}
-	return done, nil
+	return done, err
 }
 
 // idle returns an error if a run is in progress, since the repair would lose it.
@@ -60,25 +64,35 @@ func idle(ctx context.Context, path string) error {
 	}))
 }
 
-// keep copies an archive and its write-ahead log to an unused name.
+// keep copies an archive and its logs to an unused name.
 func keep(path string) (kept string, err error) {
 	for n := 1; ; n++ {
 		kept = path + ".damaged"
 		if n > 1 {
 			kept = fmt.Sprintf("%s.%d", kept, n)
 		}
-		err := copyFile(path, kept)
-		if errors.Is(err, os.ErrExist) {
+		if slices.ContainsFunc(fileSuffixes, func(suffix string) bool { return beside(kept, suffix) }) {
 			continue
 		}
-		if err == nil && beside(path, "-wal") {
-			err = copyFile(path+"-wal", kept+"-wal")
-		}
-		if err != nil {
+		err := copyWithLogs(resolveLinks(path), kept)
+		if err != nil && !errors.Is(err, os.ErrExist) { // which is another repair's copy
 			err = errors.Join(err, remove(kept))
 		}
 		return kept, err
 	}
+}
+
+// fileSuffixes end the names of a database and its side files.
+var fileSuffixes = []string{"", "-wal", "-journal", "-shm"}
+
+func copyWithLogs(from, to string) error {
+	err := copyFile(from, to)
+	for _, suffix := range []string{"-wal", "-journal"} {
+		if err == nil && beside(from, suffix) {
+			err = copyFile(from+suffix, to+suffix)
+		}
+	}
+	return err
 }
 
 func copyFile(from, to string) error {
@@ -99,10 +113,12 @@ func copyFile(from, to string) error {
 	return errors.Join(err, out.Sync(), out.Close())
 }
 
-// remove deletes a database and its -wal and -shm files.
-func remove(path string) error {
+// remove deletes a database and its side files.
+func remove(path string) error { return removeFiles(path, fileSuffixes) }
+
+func removeFiles(path string, suffixes []string) error {
 	var errs []error
-	for _, suffix := range []string{"", "-wal", "-shm"} {
+	for _, suffix := range suffixes {
 		if err := os.Remove(path + suffix); !errors.Is(err, os.ErrNotExist) {
 			errs = append(errs, err)
 		}
@@ -135,19 +151,10 @@ func (done *Repaired) rebuild(ctx context.Context, path string, progress func(do
 	if err := done.copySound(ctx, from, made, found.Problems); err != nil {
 		return err
 	}
-	into, err := OpenReadOnly(ctx, made)
+	done.Runs, err = countIntact(ctx, made, progress)
 	if err != nil {
 		return err
 	}
-	defer into.Close()
-	left, err := into.Verify(ctx, progress)
-	if err == nil {
-		err = left.Err(made)
-	}
-	if err != nil {
-		return err
-	}
-	done.Runs = left.Runs
 	switch now, err := from.version(ctx); {
 	case err != nil:
 		return err
@@ -155,6 +162,20 @@ func (done *Repaired) rebuild(ctx context.Context, path string, progress func(do
 		return archiveErrorf(ErrBusy, "another program wrote to the archive during the repair: close that program and try again")
 	}
 	return explain(path, "repair", overwrite(ctx, from, made))
+}
+
+// countIntact returns the number of an archive's runs, and an error if it does not pass Verify.
+func countIntact(ctx context.Context, path string, progress func(done, total int64)) (int64, error) {
+	a, err := OpenReadOnly(ctx, path)
+	if err != nil {
+		return 0, err
+	}
+	defer a.Close()
+	found, err := a.Verify(ctx, progress)
+	if err != nil {
+		return 0, err
+	}
+	return found.Runs, found.Err(path)
 }
 
 // version returns a number that changes whenever another connection writes to the archive.

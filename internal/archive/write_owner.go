@@ -26,6 +26,9 @@ type owner struct {
 	Started int64  `json:"started"` // process start time, in an OS-specific unit
 }
 
+// key names the lock that shows that o is alive. All releases must use the same key.
+func (o owner) key() string { return fmt.Sprintf("%s %d %d", o.Boot, o.PID, o.Started) }
+
 // self returns this process's identity and its JSON encoding.
 func self(ctx context.Context) (me owner, document string, err error) {
 	boot, err := bootIdentity(ctx)
@@ -61,7 +64,7 @@ func (o owner) gone(ctx context.Context, directory string) (bool, error) {
 		return false, fmt.Errorf("read the boot ID: %w", err)
 	}
 	if o.Boot != boot {
-		return !o.holdsLock(directory), nil
+		return !isLocked(directory, o.key()), nil
 	}
 	started, alive, err := processStart(ctx, o.PID)
 	return err == nil && (!alive || started != o.Started), err

@@ -38,16 +38,16 @@ func TestARunInAnotherContainerIsLeftAlone(t *testing.T) {
 func TestOwnerLockIsReleasedOnExit(t *testing.T) {
 	directory := t.TempDir()
 	isImported := owner{Boot: "elsewhere", PID: 1, Started: 2}
-	lock := isImported.holdLock(directory)
+	lock := holdLock(directory, isImported.key())
 	if lock == nil {
 		t.Fatal("no lock was taken")
 	}
 	another := isImported
 	another.PID++
-	if !isImported.holdsLock(directory) || another.holdsLock(directory) {
+	if !isLocked(directory, isImported.key()) || isLocked(directory, another.key()) {
 		t.Error("the lock is not that of one process")
 	}
-	if err := lock.Close(); err != nil || isImported.holdsLock(directory) {
+	if err := lock.Close(); err != nil || isLocked(directory, isImported.key()) {
 		t.Error("the lock is still there", err)
 	}
 }

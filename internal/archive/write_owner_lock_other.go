@@ -4,8 +4,8 @@ package archive
 
 import "io"
 
-// The owner lock is needed only on Linux, where containers can share a directory.
+// Only Linux has these locks, and containers that share a directory.
 
-func (o owner) holdLock(string) io.Closer { return nil }
+func holdLock(string, string) io.Closer { return nil }
 
-func (o owner) holdsLock(string) bool { return false }
+func isLocked(string, string) bool { return false }

@@ -3,7 +3,6 @@ package cli
 import (
 	"bytes"
 	"fmt"
-	"os"
 	"path/filepath"
 	"strings"
 	"time"
@@ -61,7 +60,7 @@ func manualPage(of *cobra.Command) ([]byte, error) {
 
 // writeManual writes the man pages of a command and all its subcommands.
 func writeManual(a *cmdenv.App, of *cobra.Command, directory string) error {
-	if err := os.MkdirAll(directory, 0o755); err != nil {
+	if err := cmdenv.MakeOutputDir(directory); err != nil {
 		return fmt.Errorf("create the man page directory: %w", err)
 	}
 	text, err := manualPage(of)

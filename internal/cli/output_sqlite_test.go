@@ -11,8 +11,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/benchctl/benchctl/internal/archive/sqlitefile"
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
-	"github.com/benchctl/benchctl/internal/cli/outputfile"
 )
 
 func fileBytes(t *testing.T, path string) []byte {
@@ -54,7 +54,7 @@ func TestNoWriterReplacesAnSQLiteFile(t *testing.T) {
 	orFatal(t, err)
 	defer descriptor.Close()
 	refused := []string{fmt.Sprint("/dev/fd/", descriptor.Fd())}
-	for name := range strings.FieldsSeq("open.db open.db-wal open.db-shm idle.db idle.db-wal idle.db-shm idle.db-journal " +
+	for name := range strings.FieldsSeq("open.db open.db-wal open.db-shm idle.db idle.db-wal idle.db-shm idle.db-journal new.db-wal " +
 		"link link-to-link dangling b/up hard hard-log hard-index") {
 		refused = append(refused, at(name))
 	}
@@ -72,11 +72,11 @@ func TestNoWriterReplacesAnSQLiteFile(t *testing.T) {
 			before, _ := os.ReadFile(path) // some do not exist
 			err := write(path)
 			after, _ := os.ReadFile(path)
-			if !errors.Is(err, outputfile.ErrSQLite) || !bytes.Equal(before, after) {
+			if !errors.Is(err, sqlitefile.ErrSQLite) || !bytes.Equal(before, after) {
 				t.Errorf("%s %s: %v; it had %d bytes, and has %d", name, path, err, len(before), len(after))
 			}
 		}
-		for file, old := range map[string]string{"text.db": "SQLite", "empty.db": "", "raft-wal": "old", "text.db-journal": "old"} {
+		for file, old := range map[string]string{"text.db": "SQLite", "empty.db": "", "raft-wal": "old", "raft": "old"} {
 			orFatal(t, os.WriteFile(at(file), []byte(old), 0o600))
 			if err := write(at(file)); err != nil {
 				t.Errorf("%s %s: %v", name, file, err)
@@ -111,6 +111,12 @@ func TestNoCommandReplacesAnArchive(t *testing.T) {
 		{"suite run choose-a-store --report DIR/copy.db", "copy.db", cmdenv.ExitUsage},
 		{"plot all -o DIR/copy.db-journal/", "copy.db", cmdenv.ExitUsage},
 		{"report -o DIR/copy.db-journal", "copy.db", cmdenv.ExitUsage},
+		{"archive backup DIR/copy.db-wal", "copy.db", cmdenv.ExitFailed},
+		{"archive backup --replace DIR/benchctl.db-shm", "benchctl.db", cmdenv.ExitFailed},
+		{"archive backup DIR/copy.svg-journal experiment:1", "copy.svg", cmdenv.ExitFailed},
+		{"man -o DIR/copy.db-wal", "copy.db", cmdenv.ExitUsage},
+		{"man -o DIR/copy.db-wal/man1", "copy.db", cmdenv.ExitUsage},
+		{"profile -o DIR/copy.db-shm", "copy.db", cmdenv.ExitUsage},
 		{"report -o DIR/review", "review/index.html", cmdenv.ExitFailed},
 	} {
 		args := append(strings.Fields(c.command), "--archive", source)

@@ -46,11 +46,14 @@ have no checksum, nor the tables leads and sizings, which archive upgrade rebuil
 			}
 			found, err := verified(cmd.Context(), a, progress)
 			line.Clear()
-			if err != nil {
+			damaged := found.Err(a.ArchivePath)
+			if errors.Is(err, archive.ErrStaleLog) {
+				damaged = err
+				found = archive.Verification{Notes: []string{}, Problems: []archive.Problem{{Text: archive.ErrStaleLog.Error()}}}
+			} else if err != nil {
 				return err
 			}
 			var repaired *archive.Repaired
-			damaged := found.Err(a.ArchivePath)
 			if repair && damaged != nil {
 				done, err := archive.Repair(cmd.Context(), a.ArchivePath, progress)
 				line.Clear()

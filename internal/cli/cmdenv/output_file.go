@@ -12,7 +12,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/benchctl/benchctl/internal/cli/outputfile"
+	"github.com/benchctl/benchctl/internal/archive/sqlitefile"
 )
 
 // Create writes a file atomically: an existing file is unchanged until the new content is
@@ -147,21 +147,30 @@ func unwrapped(err error) error {
 // through it, so that none replaces an archive.
 func outputTarget(path string) (target string, plain bool, _ error) {
 	target, plain = plainFile(path)
-	err := outputfile.CheckNotSQLite(target)
+	err := sqlitefile.CheckNotSQLite(target)
 	if err != nil {
 		return "", false, &UsageError{err}
 	}
 	return target, plain, nil
 }
 
-// checkOutputTarget applies [outputTarget] to a flag's file or directory before any work is done. A directory
+// CheckOutputTarget applies [outputTarget] to a flag's file or directory before any work is done. A directory
 // with the name of a side file would keep SQLite from opening the database.
-func checkOutputTarget(flag, path string) error {
+func CheckOutputTarget(flag, path string) error {
 	_, _, err := outputTarget(strings.TrimRight(path, "/"))
 	if err != nil {
 		return fmt.Errorf("%s %s: %w", flag, path, err)
 	}
 	return nil
+}
+
+// MakeOutputDir creates a directory for output files, with its parents.
+func MakeOutputDir(dir string) error {
+	err := CheckOutputTarget("directory", dir)
+	if err != nil {
+		return err
+	}
+	return os.MkdirAll(dir, 0o755)
 }
 
 // plainFile resolves symbolic links and reports whether the target is a regular file or
@@ -194,7 +203,7 @@ func CheckWritable(flag, file string) error {
 	if file == "" {
 		return nil
 	}
-	if err := checkOutputTarget(flag, file); err != nil {
+	if err := CheckOutputTarget(flag, file); err != nil {
 		return err
 	}
 	if _, plain := plainFile(file); !plain {

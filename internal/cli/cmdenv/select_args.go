@@ -47,5 +47,5 @@ func CheckOutput(flag, name string) error {
 	if AsTerm.MatchString(name) && !strings.ContainsAny(name, `/\`) {
 		return Usagef("%s %s looks like a part of SELECT: write ./%s for a file name, or NOT key:value to exclude runs", flag, name, name)
 	}
-	return checkOutputTarget(flag, name)
+	return CheckOutputTarget(flag, name)
 }

@@ -15,6 +15,8 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+
+	"github.com/benchctl/benchctl/internal/archive/sqlitefile"
 )
 
 // state says whose a file is.
@@ -27,7 +29,7 @@ const (
 )
 
 func stateOf(path string) state {
-	if CheckNotSQLite(path) != nil { // a database may hold the text by which a report is recognized
+	if sqlitefile.CheckNotSQLite(path) != nil { // a database may hold the text by which a report is recognized
 		return foreign
 	}
 	sum, ok := checksumOfFile(path)

@@ -58,7 +58,7 @@ func TestOwnFilesAreReplacedAndRemoved(t *testing.T) {
 func TestADatabaseIsNotRecognizedAsAReport(t *testing.T) {
 	const report = "The first command writes this page from the archive"
 	path := filepath.Join(t.TempDir(), "index.html")
-	for content, want := range map[string]bool{report: true, databaseMagic + report: false} {
+	for content, want := range map[string]bool{report: true, "SQLite format 3\x00" + report: false} {
 		must(t, os.WriteFile(path, []byte(content), 0o600))
 		if Owns(path) != want {
 			t.Errorf("benchctl owns %q: %v, want %v", content, !want, want)

@@ -3,7 +3,6 @@ package present
 import (
 	"context"
 	"fmt"
-	"os"
 	"path/filepath"
 	"strings"
 
@@ -54,7 +53,7 @@ func WriteReport(ctx context.Context, a *cmdenv.App, from *archive.Archive, o Re
 		return err
 	}
 	page.Lead = strings.Join(append(o.Missing, page.Lead), " ")
-	if err := os.MkdirAll(dir, 0o755); err != nil {
+	if err := cmdenv.MakeOutputDir(dir); err != nil {
 		return fmt.Errorf("create the report directory: %w", err)
 	}
 	out := reportDirectory{app: a, dir: dir}

@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -69,7 +68,7 @@ func plotAll(a *cmdenv.App, cmd *cobra.Command, selection string, f *plotFlags) 
 	if err != nil {
 		return err
 	}
-	err = os.MkdirAll(dir, 0o755)
+	err = cmdenv.MakeOutputDir(dir)
 	if err != nil {
 		return fmt.Errorf("create the chart directory: %w", err)
 	}

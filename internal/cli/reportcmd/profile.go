@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"io"
 	"maps"
-	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -44,6 +43,9 @@ Java Flight Recorder files are written unmerged, one for each run, phase and nod
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if dir == "" {
 				return cmdenv.Usagef("name the output directory with -o DIR")
+			}
+			if err := cmdenv.CheckOutputTarget("-o", dir); err != nil {
+				return err
 			}
 			ctx := cmd.Context()
 			from, err := a.ReadArchive(ctx)
@@ -100,7 +102,7 @@ func (w profileFiles) workload(ctx context.Context, from *archive.Archive, l *co
 			continue
 		}
 		dir := w.path(filepath.Join(w.dir, format.FileName(l.Name)), shortName(l, s), "")
-		if err := os.MkdirAll(dir, 0o777); err != nil {
+		if err := cmdenv.MakeOutputDir(dir); err != nil {
 			return err
 		}
 		fmt.Fprintf(w.Stdout, "# %s: %s\n", l.Ref(), s.Name)

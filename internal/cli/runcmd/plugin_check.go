@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -328,7 +327,7 @@ func drawFailure(a *cmdenv.App, r *conformance.Result, file string) error {
 	if err != nil || page == nil {
 		return err
 	}
-	err = os.MkdirAll(filepath.Dir(file), 0o755)
+	err = cmdenv.MakeOutputDir(filepath.Dir(file))
 	if err != nil {
 		return err
 	}

@@ -60,7 +60,7 @@ func install(ctx context.Context, a *cmdenv.App, what, sum string) (PluginDocume
 	if directory == "" {
 		return none, cmdenv.Usagef("there is no directory to install into: set HOME, or XDG_DATA_HOME, to an absolute path")
 	}
-	if err := os.MkdirAll(directory, 0o755); err != nil {
+	if err := cmdenv.MakeOutputDir(directory); err != nil {
 		return none, err
 	}
 	staging, err := os.MkdirTemp(directory, ".installing-*")

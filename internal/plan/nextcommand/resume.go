@@ -19,6 +19,9 @@ func Resume(experiment int64, archive string) string {
 // Verify returns the command line that checks an archive.
 func Verify(archive string) string { return OnArchive("benchctl archive verify", archive) }
 
+// Repair returns the command that repairs an archive.
+func Repair(archive string) string { return OnArchive("benchctl archive verify --repair", archive) }
+
 // OnArchive names an archive in a command line, unless it is certain to be the default.
 func OnArchive(command, archive string) string {
 	if archive != "benchctl.db" || os.Getenv("BENCHCTL_ARCHIVE") != "" {

@@ -1,10 +1,12 @@
-package outputfile
+// Package sqlitefile recognizes SQLite databases and their side files, so that no output replaces one.
+package sqlitefile
 
 import (
 	"errors"
 	"fmt"
 	"io"
 	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 )
@@ -25,21 +27,44 @@ var sideMagics = []string{
 	"\xd9\xd5\x05\xf9\x20\xa1\x63\xd7", // a rollback journal
 }
 
-// CheckNotSQLite returns an error if path is an SQLite database or one of its side files, or cannot be read to
-// rule that out. A side file need not exist, because SQLite would take a new file of that name for its own.
-func CheckNotSQLite(path string) error {
+// databaseExtensions mark a name as that of a database, even before the database is created.
+var databaseExtensions = []string{".db", ".sqlite", ".sqlite3"}
+
+// CheckName returns an error if path, or a directory that it would create, has the name of a database's side
+// file. SQLite would take a new file of that name for its own and delete it, and fails if it is a directory.
+func CheckName(path string) error {
+	path = strings.TrimRight(path, "/")
 	for _, suffix := range sideSuffixes {
 		database, isSide := strings.CutSuffix(path, suffix)
 		if !isSide {
 			continue
 		}
-		header, err := readHeader(database)
-		if err != nil {
-			return err
+		isDatabase := slices.Contains(databaseExtensions, filepath.Ext(database))
+		if !isDatabase {
+			header, err := readHeader(database)
+			if err != nil {
+				return err
+			}
+			isDatabase = header == databaseMagic
 		}
-		if header == databaseMagic {
-			return fmt.Errorf("it belongs to the database %s, and %w", database, ErrSQLite)
+		if isDatabase {
+			return fmt.Errorf("that name belongs to the database %s, and %w", database, ErrSQLite)
 		}
+	}
+	parent, _ := filepath.Split(path)
+	_, err := os.Stat(parent)
+	if parent != "" && errors.Is(err, os.ErrNotExist) {
+		return CheckName(parent)
+	}
+	return nil
+}
+
+// CheckNotSQLite returns an error if path is an SQLite database or one of its side files, or cannot be read to
+// rule that out. A side file need not exist.
+func CheckNotSQLite(path string) error {
+	err := CheckName(path)
+	if err != nil {
+		return err
 	}
 	header, err := readHeader(path)
 	switch {
