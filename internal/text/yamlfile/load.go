@@ -31,28 +31,36 @@ func (f *File) decode(source []byte) {
 var versionDirective = regexp.MustCompile(`^((?:[ \t]*(?:#.*)?\n)*%YAML[ \t]+)1\.2`)
 
 // root returns the file's only document.
-func (f *File) root() (root Node) {
-	depth := loaderlimits.DepthFunc(func(depth int, _ *yaml.DepthContext) error { return limits.YAMLDepth.Check(int64(depth)) })
-	loader, err := yaml.NewLoader(strings.NewReader(versionDirective.ReplaceAllString(f.Text, "${1}1.1")), yaml.WithPlugin(loaderlimits.New(depth)))
-	for err == nil {
-		var document yaml.Node
-		if err = load(loader, &document); err != nil || IsEmpty(document.Content[0]) {
-			continue
-		}
-		if root != nil {
-			_, noun, _ := strings.Cut(f.Holds, " ")
-			f.Fail(f.At(document.Content[0]), "a file holds one %s: move this YAML document to a separate file", noun)
-		}
-		root = document.Content[0]
-	}
-	if !errors.Is(err, io.EOF) {
+func (f *File) root() Node {
+	roots, err := parse(f.Text)
+	switch {
+	case err != nil:
 		f.failSyntax(err)
-	}
-	if root == nil {
+	case len(roots) == 0:
 		f.Fail(Place{1, 1}, "the file is empty: %s begins with %s", f.Holds, f.Begins)
+	case len(roots) > 1:
+		_, noun, _ := strings.Cut(f.Holds, " ")
+		f.Fail(f.At(roots[1]), "a file holds one %s: move this YAML document to a separate file", noun)
 	}
-	f.checkTree(root, 1, &size{})
-	return root
+	f.checkTree(roots[0], 1, &size{})
+	return roots[0]
+}
+
+// parse returns the first two documents of a text that are not empty.
+func parse(text string) (roots []Node, err error) {
+	depth := loaderlimits.DepthFunc(func(depth int, _ *yaml.DepthContext) error { return limits.YAMLDepth.Check(int64(depth)) })
+	loader, err := yaml.NewLoader(strings.NewReader(versionDirective.ReplaceAllString(text, "${1}1.1")), yaml.WithPlugin(loaderlimits.New(depth)))
+	for err == nil && len(roots) < 2 {
+		var document yaml.Node
+		err = load(loader, &document)
+		if err == nil && !IsEmpty(document.Content[0]) {
+			roots = append(roots, document.Content[0])
+		}
+	}
+	if errors.Is(err, io.EOF) {
+		return roots, nil
+	}
+	return roots, err
 }
 
 // load reads the next document, and turns a panic of the parser into an error.
