@@ -208,7 +208,7 @@ func (c *Cluster) StartNode(ctx context.Context, name string) error {
 	}
 	err = c.start(ctx, m)
 	if err != nil {
-		return blameMemory(err, m)
+		return blameMemory(ctx, err, m)
 	}
 	return nil
 }

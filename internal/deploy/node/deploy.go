@@ -63,9 +63,11 @@ func Deploy(ctx context.Context, d Deployment) (*Cluster, error) {
 	within := cmp.Or(d.Within, ReadyWithin)
 	ctx, cancel := context.WithTimeoutCause(ctx, within, fmt.Errorf("timed out after %v", within))
 	defer cancel()
+	ctx, stop := c.untilThrashing(ctx)
+	defer stop()
 	err = d.form(ctx, c)
 	if err != nil {
-		err = blameMemory(err, c.nodes...)
+		err = blameMemory(ctx, err, c.nodes...)
 		return c, errors.Join(err, c.Close(d.Keep))
 	}
 	return c, nil

@@ -143,16 +143,33 @@ func (m *member) describeMemoryKill() string {
 	return "killed for exceeding its memory limit of " + format.ExactSize(float64(m.limited.Limits.Memory))
 }
 
+// untilThrashing returns a context that ends when a node thrashes. A new node has no data yet, so its program
+// alone does not fit, and the kernel would let it crawl until the timeout instead of killing it.
+func (c *Cluster) untilThrashing(ctx context.Context) (context.Context, context.CancelFunc) {
+	ctx, cancel := context.WithCancelCause(ctx)
+	go func() {
+		for thrashing(c.nodes) == "" {
+			select {
+			case <-ctx.Done():
+				return
+			case <-time.After(memoryKillsEvery):
+			}
+		}
+		cancel(ErrOutOfMemory)
+	}()
+	return ctx, func() { cancel(nil) }
+}
+
 // blameMemory replaces the error of a start if one of the nodes ran out of memory. Another
 // node's timeout, for example, is then only a consequence.
-func blameMemory(failure error, nodes ...*member) error {
+func blameMemory(ctx context.Context, failure error, nodes ...*member) error {
 	for _, m := range nodes {
 		if m.limited.OutOfMemory() {
 			m.watchers.Wait() // they report the exit
 			return usererr.Errorf(ErrOutOfMemory, "node %s was %s while it started", m.Name, m.describeMemoryKill())
 		}
 	}
-	if cause := thrashing(nodes); cause != "" && !errors.Is(failure, context.Canceled) {
+	if cause := thrashing(nodes); cause != "" && !errors.Is(context.Cause(ctx), context.Canceled) {
 		return usererr.Errorf(ErrOutOfMemory, "%s while it started", cause)
 	}
 	return failure
