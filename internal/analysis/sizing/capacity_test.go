@@ -130,7 +130,7 @@ func TestAFullDataDirectoryIsNotTheStoresFailure(t *testing.T) {
 		archived := &record.Run{State: record.Failed, LostNodes: 1}
 		warning.Add(archived, warning.NodeExited.New(warning.Node("node-1"), warning.Phase("load")))
 		if full {
-			warning.Add(archived, warning.DataDirFull.New(warning.Detail("/data had 0 B left")))
+			warning.Add(archived, warning.DataDirFull.New(warning.String("part", "data"), warning.Detail("/data had 0 B left")))
 		}
 		r := &targetcheck.Run{Run: &comparison.Run{Run: archived, Setup: &driver.Setup{}, Guarantees: &driver.Guarantees{}}, Account: &record.Account{}}
 		if _, blamed := fatalPhase(r, []record.Phase{{Name: "load"}}); blamed == full {

@@ -14,7 +14,7 @@ import (
 	"github.com/benchctl/benchctl/internal/text/usererr"
 )
 
-// This file keeps a data directory that fills up from counting against the store.
+// This file keeps a data or log directory that fills up from counting against the store.
 
 // spaceWatcher is a Cluster that can watch the file systems of its nodes: see node.Cluster.WatchSpace.
 type spaceWatcher interface {
@@ -44,20 +44,22 @@ func mayBeLackOfSpace(f record.Failure, faulty bool) bool {
 func (r *running) checkSpace(ctx context.Context, space spaceWatch, s *sink, failure error) error {
 	troubled := failure != nil && ctx.Err() == nil || s.troubled || len(r.losses.Warnings()) > 0
 	for _, low := range space.stop() {
+		part := "data"
+		remedy := usererr.FreeDataDir
+		if low.OfLog {
+			part = "log"
+			remedy = usererr.OtherLogDir
+		}
 		switch {
 		case low.Exhausted(), troubled && low.Scarce():
-			w := warning.DataDirFull.New(warning.Detail(low.String()))
+			w := warning.DataDirFull.New(warning.String("part", part), warning.Detail(low.String()))
 			r.warn(w)
-			remedy := usererr.FreeDataDir
-			if low.OfLog {
-				remedy = usererr.OtherLogDir
-			}
 			if failure == nil {
 				return usererr.With(remedy, errors.New(w.Message))
 			}
 			return usererr.With(remedy, fmt.Errorf("%s; %w", w.Message, failure))
 		case troubled && low.Err != nil && r.execution.contact.confirm() == nil:
-			r.warn(warning.DataDirUnknown.New(warning.Detail(low.String())))
+			r.warn(warning.DataDirUnknown.New(warning.String("part", part), warning.Detail(low.String())))
 		}
 	}
 	return failure

@@ -13,7 +13,7 @@ var (
 	NodeOutOfMemory = define(Kind{
 		Code: "node-out-of-memory", Scope: run, Severity: invalid,
 		Template: "a node ran out of memory at its limit of {limit}",
-		Meaning:  "The kernel killed a process of a node, or the run failed after a node had thrashed: it reread ten times its limit from evicted files.",
+		Meaning:  "The kernel killed a node's process, or a node thrashed at its start or in a failed run: it reread ten times its limit from evicted files.",
 		Effect:   "The run fails, and no gate or target passes, even after a repeat. The experiment goes on with its next run.",
 		Remedy:   "Give the nodes more memory, or lower the store's own use of it, such as its heap.",
 	})
@@ -26,14 +26,14 @@ var (
 	})
 	DataDirFull = define(Kind{
 		Code: "data-dir-full", Scope: run, Severity: invalid,
-		Template: "the data directory filled up: {detail}",
+		Template: "the {part} directory filled up: {detail}",
 		Meaning:  "The file system of the nodes' data or logs had no space or inodes left, or had few left in a run in which a node or a request failed.",
 		Effect:   "The run fails, and counts neither for nor against the store. A resumed experiment repeats it.",
-		Remedy:   "Free some space or choose another data directory, and resume the experiment.",
+		Remedy:   "Free some space or choose another directory, and resume the experiment.",
 	})
 	DataDirUnknown = define(Kind{
 		Code: "data-dir-unknown", Scope: run, Severity: caution,
-		Template: "a full data directory cannot be ruled out as the cause of the failures: {detail}",
+		Template: "a full {part} directory cannot be ruled out as the cause of the failures: {detail}",
 		Meaning:  "A node or a request failed, and the free space of the nodes' file system could not be read.",
 		Effect:   "The failures count against the store, although their cause may be the host.",
 		Remedy:   "Check the free space on the host, and use an agent of this release.",
