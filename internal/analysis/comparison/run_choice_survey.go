@@ -125,6 +125,12 @@ func (m *mixture) surveyExperiments() *Survey {
 			found.Runs[r.Run].cell.Invalid = true
 		}
 	}
+	for r, surveyed := range found.Runs {
+		cell := surveyed.cell
+		if i, known := slices.BinarySearch(cell.Builds, r.PluginSHA256); !known {
+			cell.Builds = slices.Insert(cell.Builds, i, r.PluginSHA256)
+		}
+	}
 	found.Runs = nil
 	stopped := map[int64]bool{}
 	for _, r := range l.SelectedRuns {

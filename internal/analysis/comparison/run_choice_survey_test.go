@@ -78,6 +78,39 @@ func TestBasisOfAConclusion(t *testing.T) {
 	}
 }
 
+func TestBuildsOfAPluginAreNotPooled(t *testing.T) {
+	single := comparisontest.SimplePlan("ab", 1)
+	rebuild := func(r *comparisontest.Record) {
+		if r.Store == "a" {
+			r.Plugin = "fedcba9876543210"
+		}
+	}
+	rebuilt := single.With(rebuild)
+	resumed := comparisontest.SimplePlan("ab", 2).With(func(r *comparisontest.Record) {
+		if r.Repeat == 1 {
+			rebuild(r)
+		}
+	})
+	for name, c := range map[string]struct {
+		plans []comparisontest.Plan
+		want  []int64
+	}{
+		"one build":                    {[]comparisontest.Plan{rebuilt, rebuilt}, []int64{1, 2}},
+		"the newer counts":             {[]comparisontest.Plan{single, rebuilt}, []int64{2}},
+		"however often the older ran":  {[]comparisontest.Plan{single, single, single, single, single, single, rebuilt}, []int64{7}},
+		"its repeats are pooled":       {[]comparisontest.Plan{single, rebuilt, rebuilt}, []int64{2, 3}},
+		"a resumed experiment is kept": {[]comparisontest.Plan{resumed}, []int64{1}},
+		"but adds no repeats":          {[]comparisontest.Plan{resumed, rebuilt}, []int64{2}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			l := comparisontest.Workload(t, comparisontest.InOrder(c.plans...))
+			if got := comparisontest.ExperimentsIn(l.Basis()); !slices.Equal(got, c.want) || len(l.Series) != 2 {
+				t.Errorf("the basis has the experiments %v, want %v; there are %d series", got, c.want, len(l.Series))
+			}
+		})
+	}
+}
+
 func TestBasisNamesWhatItLeavesOut(t *testing.T) {
 	line := comparisontest.Workload(t, comparisontest.InOrder(comparisontest.MatrixPlan("ab"), comparisontest.SimplePlan("zed", 1))).Summarize().Basis
 	for _, fact := range []string{"40 runs of experiment 1", "2026-01-0", "3 runs of experiment 2", "d, e and z", "report experiment:2"} {

@@ -21,6 +21,8 @@ type member struct {
 func (m member) setup() int    { return m.setups[m.index] }
 func (m member) total() *total { return &m.totals[m.index] }
 
+func (m member) newestCell() *Cell { return m.experiments[0].Cells[m.index] }
+
 func choiceOf(pools ...*pool) (choice Choice) {
 	for _, p := range pools {
 		for i := range p.setups {
@@ -34,7 +36,7 @@ func choiceOf(pools ...*pool) (choice Choice) {
 func (c Choice) Key() string {
 	members := make([]string, len(c))
 	for i, m := range c {
-		members[i] = fmt.Sprint(m.experiments[0].Cells[m.index].Runs[0], len(m.experiments))
+		members[i] = fmt.Sprint(m.newestCell().Runs[0], len(m.experiments))
 	}
 	slices.Sort(members)
 	return strings.Join(members, ",")

@@ -55,7 +55,8 @@ func (c *Candidates) addPools(experiments []*Experiment) {
 			change.EndsPool = wanted
 			c.changes = append(c.changes, change)
 		}
-		changed := contradicts || wanted && !listed && c.changedSince(older[0], experiments[0], p.runs())
+		rebuilt := wanted && !slices.EqualFunc(older[0].Cells, experiments[0].Cells, sameBuilds)
+		changed := contradicts || rebuilt || wanted && !listed && c.changedSince(older[0], experiments[0], p.runs())
 		if changed {
 			p.inherits = !c.request.Listed && !slices.ContainsFunc(older, (*Experiment).standsAlone) && poolOf(older).weight.repeated
 		}
@@ -73,6 +74,8 @@ func (c *Candidates) addPools(experiments []*Experiment) {
 		c.repeats = append(c.repeats, poolOf(experiments[i:i+1]))
 	}
 }
+
+func sameBuilds(a, b *Cell) bool { return slices.Equal(a.Builds, b.Builds) }
 
 // currentSessions keeps the steady sessions of each import that follow the last listed change within that import.
 func (c *Candidates) currentSessions(experiments []*Experiment) (kept []*Experiment) {
@@ -214,7 +217,7 @@ func (c *Candidates) dropSuperseded() {
 
 // canPool reports whether another pool's runs of the same setup count as repeats.
 func (m member) canPool(other member) bool {
-	return m.weight.valid == other.weight.valid && !m.total().contradicts(other.total(), changeLevel)
+	return m.weight.valid == other.weight.valid && sameBuilds(m.newestCell(), other.newestCell()) && !m.total().contradicts(other.total(), changeLevel)
 }
 
 // firstOfEach removes the members whose setup an earlier pool of a choice has measured too. Those of

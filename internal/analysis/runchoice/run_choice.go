@@ -44,6 +44,9 @@ type Cell struct {
 	Results []Moments
 	Invalid bool // a result is invalid, even if only because most of its requests failed
 	Once    bool // see design.Run.Once
+	// Builds has the sorted hashes of the runs' plugins. A gate leaves it empty, because every upgrade
+	// of benchctl changes them, and that must not change an exit code.
+	Builds []string
 }
 
 // Request says what a selection asks for.

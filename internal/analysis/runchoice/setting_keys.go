@@ -21,7 +21,7 @@ type Setups struct {
 	Values [][]string // for each setup and key
 }
 
-// IsSetting reports whether runs that differ in a key have different designs. A rebuilt plugin makes no difference.
+// IsSetting reports whether runs that differ in a key have different designs. A rebuilt plugin only ends a pool.
 func IsSetting(name string) bool {
 	key, known := selection.Lookup(name)
 	return known && key.Role != selection.Single && name != "plugin"

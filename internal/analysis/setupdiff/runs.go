@@ -19,18 +19,12 @@ const (
 
 // Of returns what differs between the sides of a comparison. It omits the keys that distinguish the rows of its tables.
 func Of(d *difference.Differences) []Row {
-	runOf := map[string]*comparison.Run{}
-	for _, s := range d.Workload.Series {
-		if len(s.Rows) > 0 {
-			runOf[s.Name] = s.Rows[0].Run
-		}
-	}
 	sides := make([][]*comparison.Run, len(d.Sides))
 	for _, c := range d.Compared() {
 		for _, side := range []int{0, c.Side} {
-			for _, name := range d.SeriesOf(c.Row, side) {
-				if runOf[name] != nil && !slices.Contains(sides[side], runOf[name]) {
-					sides[side] = append(sides[side], runOf[name])
+			for _, row := range c.RowsOf(side) {
+				if !slices.Contains(sides[side], row.Configured()) {
+					sides[side] = append(sides[side], row.Configured())
 				}
 			}
 		}

@@ -40,6 +40,7 @@ func TestOf(t *testing.T) {
 			r.Store = "zookeeper"
 			r.Endpoints = []string{"http://me:hunter2@a:1", "http://me:hunter3@b:1"}
 		}, []string{"store: etcd | ZooKeeper", "endpoints: none | http://me:(secret)@a:1,http://me:(secret)@b:1"}},
+		{"the plugin's build", func(r *record) { r.Plugin = "fedcba9876543210" }, []string{"plugin binary: unknown | fedcba987654"}},
 		{"the machine", func(r *record) { r.Machine = "EPYC" }, []string{"machine: 1 | 2"}},
 		{"another store has its own version and options", func(r *record) {
 			r.Store = "zookeeper"
