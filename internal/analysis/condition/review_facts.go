@@ -99,7 +99,7 @@ func LoadOfSource(source *conclusion.ReviewSource) []string {
 	}
 	if source.Sizing {
 		s := source.Workload.NewestSizing().Verdict.Sizing
-		return append([]string{finding.StateLoad(s.Writes, s.Reads)}, hardwareOf(source.Shown)...)
+		return slices.Concat([]string{finding.StateLoad(s.Writes, s.Reads)}, valuesAndReads(source.Shown), hardwareOf(source.Shown))
 	}
 	main := source.Shown.Copy()
 	main.Runs = nil
@@ -111,7 +111,18 @@ func LoadOfSource(source *conclusion.ReviewSource) []string {
 	if !main.Grouped() { // the rates of several groups fill a line by themselves
 		load = append(load, stated.Texts(Mix)...)
 	}
-	return slices.Concat([]string{source.Name}, load, stated.Texts(Faults), hardwareOf(main))
+	return slices.Concat([]string{source.Name}, load, valuesAndReads(main), stated.Texts(Faults), hardwareOf(main))
+}
+
+// valuesAndReads states the size of the values, and the read mode if all runs have the same.
+func valuesAndReads(l *conclusion.Workload) (texts []string) {
+	if size := describeValues(l); size != "" {
+		texts = append(texts, size)
+	}
+	if mode := ReadMode(l.Runs); mode != "" && hasReads(l) {
+		texts = append(texts, mode+"reads")
+	}
+	return texts
 }
 
 // ReviewLoad returns the sentence on the load and the limits that all rows share, or "".

@@ -27,6 +27,7 @@ const (
 	Options      Kind = "options"      // ZooKeeper with heap=512m: the Settings, and the defaults that can decide a result
 	Members      Kind = "members"      // ZooKeeper: 3 voters and 2 observers
 	Guarantees   Kind = "guarantees"   // writes acknowledged after fsync on a majority, sequential reads
+	Writes       Kind = "writes"       // writes are acknowledged before replication
 	Failover     Kind = "failover"     // PostgreSQL does not fail over by itself
 	Tuning       Kind = "tuning"       // Consul's election timeout is tuned to 1 s from its default of 5 s
 	Reads        Kind = "reads"        // local reads can be stale
@@ -56,6 +57,7 @@ type Fact struct {
 	// Store and Name identify the store for a program and for a reader. They are empty if the fact holds for all.
 	Store, Name string
 	Text        string
+	Weakens     bool // it states a weakened guarantee, such as writes without fsync
 }
 
 func (f Fact) String() string {
@@ -82,10 +84,12 @@ func Of(l *conclusion.Workload, others ...*comparison.Run) (s Statement) {
 	}
 	names := storename.Of(slices.Concat(l.Runs, others))
 	stores := groupByStore(l.Runs)
-	add := func(kind Kind, text string) { s = append(s, Fact{Kind: kind, Text: text}) }
+	add := func(kind Kind, text string) {
+		s = append(s, Fact{Kind: kind, Text: text, Weakens: weakens(kind, l.Runs)})
+	}
 	addEach := func(kind Kind, describe func([]*comparison.Run) string) {
 		for _, g := range stores {
-			s = append(s, Fact{kind, g.Values[0], names.Name(g.Values[0]), describe(g.Rows)})
+			s = append(s, Fact{kind, g.Values[0], names.Name(g.Values[0]), describe(g.Rows), weakens(kind, g.Rows)})
 		}
 	}
 	addOnceIfEqual := func(kind Kind, describe func([]*comparison.Run) string) {
@@ -101,6 +105,7 @@ func Of(l *conclusion.Workload, others ...*comparison.Run) (s Statement) {
 	addEach(Options, func(runs []*comparison.Run) string { return describeSettings(runs, decidingOptions(l, runs, others)) })
 	addEach(Members, describeMembers)
 	addOnceIfEqual(Guarantees, describeGuarantees)
+	addEach(Writes, describeWeakWrites)
 	s = append(s, failoverFacts(names, l.Runs)...)
 	if len(l.Faults) > 0 || l.AboutSizing() {
 		addEach(Tuning, describeTuning)
@@ -193,10 +198,6 @@ func (s Statement) Footer(stated ...Kind) (sentences []string) {
 		sentences = append(sentences, format.Capitalize(text)+".")
 	}
 	load := s.LoadBeyond(stated...)
-	reads := strings.Join(s.Only(Reads).merged().Texts(Reads), "; ")
-	if len(s.Only(Reads)) == 1 && s.Only(Reads)[0].Store == "" {
-		reads = format.Capitalize(reads)
-	}
 	stores := strings.Join(s.Texts(Version, Settings, Members, Clients), "; ")
 	if s.Only(Settings, Members) == nil && s.Only(Version) != nil && s.Only(Clients) != nil {
 		stores = finding.List(s.Texts(Version)) + " ran with " + s.Phrase(Clients)
@@ -207,7 +208,8 @@ func (s Statement) Footer(stated ...Kind) (sentences []string) {
 	}
 	for _, text := range []string{
 		format.Capitalize(s.Phrase(Placement, Period, Memory)),
-		reads,
+		s.opening(Reads),
+		s.opening(Writes),
 		stores,
 		strings.Join(s.Texts(Tuning), "; "),
 		format.If(len(load) > 0, "Workload: "+strings.Join(load, ", ")),

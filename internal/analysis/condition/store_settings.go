@@ -146,9 +146,7 @@ func describeSettings(runs []*comparison.Run, options []string, omittedKeys ...s
 		settings = append(settings, "the serial collector (Java's choice for small nodes)")
 	}
 	// Some stores skip the fsync by default, which no option would reveal.
-	mayFsync := slices.ContainsFunc(runs, func(r *comparison.Run) bool {
-		return r.Guarantees.Durability != driver.DurableMemory && r.Guarantees.Durability != driver.DurableInterval
-	})
+	mayFsync := slices.ContainsFunc(runs, func(r *comparison.Run) bool { return !skipsFsync(r) })
 	return format.JoinNames(append(settings, format.If(!mayFsync, "no fsync per write"))...)
 }
 

@@ -6,11 +6,12 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
 // Interference hits the sides of a paired run alike. A comparison therefore only cautions of it, although the runs' own values are invalid.
 
-// Voided returns the paired runs whose absolute values are invalid because of a caveat that leaves their ratios valid.
+// Voided returns the paired runs whose absolute values are invalid because of a caveat that leaves the ratios within their round valid.
 func Voided(runs []*comparison.Run, c comparison.Caveat) []*comparison.Run {
 	if c.Severity == record.SeverityInvalid {
 		return nil
@@ -19,10 +20,29 @@ func Voided(runs []*comparison.Run, c comparison.Caveat) []*comparison.Run {
 	return slices.DeleteFunc(slices.Clone(runs), func(r *comparison.Run) bool { return !r.Setup.Paired || !slices.ContainsFunc(r.WarningDetails, voids) })
 }
 
-// VoidedOpening begins the text of [StateVoided].
-const VoidedOpening = "The absolute values of "
+// StateVoided says that the values of the [Voided] runs among those shown are invalid, without a full stop.
+func StateVoided(shown []*comparison.Run, c comparison.Caveat, cause string) string {
+	text := "The absolute values of " + format.Count(len(Voided(shown, c)), "run") + " are invalid"
+	switch {
+	case ArePaired(shown):
+		text += ", but ratios between paired runs still hold"
+	case selection.Varies(shown, "experiment"):
+		text += ", and so are ratios between experiments"
+	}
+	return text + ": " + cause
+}
 
-// StateVoided says that the values of some [Voided] runs are invalid, without a full stop.
-func StateVoided(runs []*comparison.Run, cause string) string {
-	return VoidedOpening + format.Count(len(runs), "run") + " are invalid, but ratios between paired runs still hold: " + cause
+// ArePaired reports whether some runs belong to one experiment, in which two of their series took turns. Series with
+// other nodes or threads may have been in separate rounds.
+func ArePaired(runs []*comparison.Run) bool {
+	if selection.Varies(runs, "experiment") {
+		return false
+	}
+	for _, round := range selection.GroupBy(runs, selection.Paired, "nodes", "threads") {
+		first := round.Rows[0]
+		if first.Setup.Paired && slices.ContainsFunc(round.Rows, func(r *comparison.Run) bool { return r.Series != first.Series }) {
+			return true
+		}
+	}
+	return false
 }

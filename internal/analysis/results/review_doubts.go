@@ -43,7 +43,7 @@ func (s questionRows) addDoubts() {
 		}
 		stated = append(stated, c.Code)
 		s.Cause = cmp.Or(s.Cause, c.Code)
-		add(condition.StateVoided(voided, c.Message))
+		add(condition.StateVoided(p.runs, c, c.Message))
 		for _, r := range voided {
 			p.voided = append(p.voided, s.columnsOf(p, r.Store)...)
 		}

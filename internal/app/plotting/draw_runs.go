@@ -32,6 +32,7 @@ type Runs struct {
 	Needs      difference.Needs
 	File       string                // the chart that recorded the runs, if any
 	LeftOut    []string              // the stores that this chart names as left out
+	Violations string                // of the chart that recorded the runs
 	InDeck     chart.InDeck          // of the chart that recorded the runs
 	AsInDeck   bool                  // the review's experiment comes first, even if only one workload is selected
 	Warn       func(absent []string) // receives the notes on selected runs that have no result
@@ -178,6 +179,8 @@ func (r *Runs) figure(ctx context.Context, chosen plot.Chosen, l *conclusion.Wor
 	if !isOfSizing(chosen.Kind) || len(l.Sizings()) == 0 { // the footer of a sizing names them
 		plot.LeftOutNote(&figure, r.all.Comparison)
 	}
+	figure.Provenance.Violations = r.Violations
+	plot.WarnOfLaterViolations(&figure, r.all.SelectedRuns)
 	err = r.addDistrust(ctx, &figure, l)
 	return figure, err
 }

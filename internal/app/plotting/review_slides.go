@@ -94,5 +94,9 @@ func (r *Runs) table(ctx context.Context, name string) (figure chart.Figure, cho
 	}
 	figure = deck.Table(ctx, result.Review, name)
 	figure.Stores = result.Stores()
+	if name == "review" {
+		figure.Provenance.Violations = r.Violations
+		plot.WarnOfLaterViolations(&figure, result.SelectedRuns)
+	}
 	return figure, choice, nil
 }

@@ -209,7 +209,7 @@ func SelectChartRuns(
 	if err != nil {
 		return nil, err
 	}
-	r := &plotting.Runs{From: from, Expression: expression, Needs: needs, File: file, LeftOut: of.LeftOut, InDeck: of.InDeck}
+	r := &plotting.Runs{From: from, Expression: expression, Needs: needs, File: file, LeftOut: of.LeftOut, Violations: of.Violations, InDeck: of.InDeck}
 	if file == "" {
 		r.Warn = func(absent []string) { tables.WriteNotes(a.Stderr, "!", absent) }
 		var unmatched []selection.Missing

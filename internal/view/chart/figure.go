@@ -16,6 +16,8 @@ type Figure struct {
 	Subtitle string
 	// Conditions are sentences of the footer that are always shown, such as the testbed.
 	Conditions []string
+	// Essentials restates the Conditions that even a deck never moves to its method, such as a weakened guarantee.
+	Essentials []string
 	Series     []Series
 	Panels     []Panel // either all or none have rows of bars or boxes
 	// Table is drawn in place of panels. Its first row names the columns, and a row of one cell names a group.

@@ -29,6 +29,8 @@ type Provenance struct {
 	Basis     string            `json:"basis,omitempty"`    // says which selected runs the chart omits
 	LeftOut   []string          `json:"left_out,omitempty"` // the names of the stores that only those runs have
 	InDeck    InDeck            `json:"in_deck,omitzero"`   // set for a slide of a deck
+	// Violations says which guarantees were violated in later experiments that the chart omits.
+	Violations string `json:"violations,omitempty"`
 	// RunsSHA256 replaces Runs in the file of a later picture, if they are many. The first picture lists them.
 	RunsSHA256 string `json:"runs_sha256,omitempty"`
 }

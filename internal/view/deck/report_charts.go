@@ -133,7 +133,11 @@ func (d *Drawing) makeChart(l *conclusion.Workload, chosen plot.Chosen) (chart.F
 	if l.SearchVerdict() == nil && condition.ReviewJudges(d.review, l.RequiredTargets()) && chosen.Fits(l.WithoutTargets()) == nil {
 		l = l.WithoutTargets()
 	}
-	return chosen.Make(l, chosen.Options)
+	figure, err := chosen.Make(l, chosen.Options)
+	if err == nil && d.compared != nil {
+		plot.WarnOfLaterViolations(&figure, d.compared.SelectedRuns)
+	}
+	return figure, err
 }
 
 // stamp completes a figure's provenance, which is the information needed to draw the

@@ -239,6 +239,7 @@ func (d *Drawing) planChart(ctx context.Context, s subject, slide plot.Slide) (*
 	if !s.AboutSizing() {
 		plot.LeftOutNote(&figure, d.compared.Comparison)
 	}
+	plot.WarnOfLaterViolations(&figure, d.compared.SelectedRuns)
 	figure.Warnings = slices.Concat(s.distrust, figure.Warnings)
 	figure = d.stampSlide(figure)
 	basis := s.Basis()

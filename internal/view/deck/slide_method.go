@@ -47,8 +47,8 @@ func (p *smallPrint) add(s *deckSlide, r remark) {
 	}
 }
 
-// layOut sets the pages of each slide. A footer has what concerns only its own slide, as far as it fits, and the
-// method has the rest.
+// layOut sets the pages of each slide. A footer has its slide's essential conditions, and then what concerns only
+// that slide, as far as it fits. The method has the rest.
 func layOut(deck []*deckSlide) {
 	method := slices.IndexFunc(deck, func(s *deckSlide) bool { return s.name == methodName })
 	p := smallPrint{slides: map[remark][]*deckSlide{}}
@@ -62,10 +62,11 @@ func layOut(deck []*deckSlide) {
 	}
 	number := 0
 	for _, s := range deck {
-		inDeck := chart.InDeck{Number: number + 1}
+		inDeck := chart.InDeck{Number: number + 1, Footer: s.essentials(s == deck[0])}
 		for _, r := range own[s] {
-			isShared := method >= 0 && len(p.slides[r]) > 1 && !r.vital
-			if !isShared && !slices.Contains(inDeck.Footer, r.text) && chart.FitsFooter(append(slices.Clone(inDeck.Footer), r.text)) {
+			isShared := method >= 0 && len(p.slides[r]) > 1
+			belongs := r.vital || !isShared && chart.FitsFooter(append(slices.Clone(inDeck.Footer), r.text))
+			if belongs && !slices.Contains(inDeck.Footer, r.text) {
 				inDeck.Footer = append(inDeck.Footer, r.text)
 				p.slides[r] = slices.DeleteFunc(p.slides[r], func(other *deckSlide) bool { return other == s })
 			}
@@ -96,8 +97,23 @@ func layOut(deck []*deckSlide) {
 // fitsOneSlide reports whether a figure has one page with the footer of a deck.
 func fitsOneSlide(f chart.Figure) bool {
 	moved, _, _ := f.Footnotes()
-	f.Provenance.InDeck = chart.InDeck{Number: 1, Footer: []string{"Any footer takes the room of two lines."}, Moved: moved}
+	f.Provenance.InDeck = chart.InDeck{Number: 1, Footer: f.Essentials, Moved: moved}
+	if len(f.Essentials) == 0 {
+		f.Provenance.InDeck.Footer = []string{"Any footer takes the room of two lines."}
+	}
 	return len(f.Pictures()) == 1
+}
+
+// essentials returns the sentences that a slide's footer must have. The first slide of a deck also states the read mode and the value size.
+func (s *deckSlide) essentials(isFirst bool) []string {
+	if !isFirst || s.experiment == 0 {
+		return slices.Clone(s.figure.Essentials)
+	}
+	further := []condition.Kind{condition.Reads}
+	if s.workloads[0].AboutSizing() { // other charts have it in their subtitle
+		further = append(further, condition.Values)
+	}
+	return condition.Of(s.workloads[0]).Essential(further...).Sentences()
 }
 
 // footnotes returns the sentences that a slide's footer may have, the most important first.
@@ -113,7 +129,7 @@ func (s *deckSlide) footnotes() (remarks []remark) {
 	}
 	for _, l := range s.workloads {
 		stated := condition.Of(l)
-		for _, text := range stated.Texts(condition.Settings, condition.Members, condition.Tuning) {
+		for _, text := range stated.Without(stated.Essential()).Texts(condition.Settings, condition.Members, condition.Tuning) {
 			remarks = append(remarks, remark{text: text + "."})
 		}
 		load := stated.Texts(condition.Load)
@@ -169,7 +185,7 @@ func (p *smallPrint) addConditions(s *deckSlide) {
 // describeStore returns the settings of a store, and what a reader must know about it.
 func describeStore(l *conclusion.Workload, stated condition.Statement, store string) []string {
 	texts := condition.Departures(l, store)
-	for _, f := range stated.Only(condition.Settings, condition.Members, condition.Reads, condition.Failover) {
+	for _, f := range stated.Only(condition.Settings, condition.Members, condition.Writes, condition.Reads, condition.Failover) {
 		if f.Store == store {
 			texts = append(texts, f.Text)
 		}

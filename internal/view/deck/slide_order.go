@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/internal/text/usererr"
 	"github.com/benchctl/benchctl/internal/view/chart"
 	"github.com/benchctl/benchctl/internal/view/page"
+	"github.com/benchctl/benchctl/internal/view/plot"
 )
 
 // This file has the rule of a deck: the decision, the experiments, what changed over time, the features and the method.
@@ -80,6 +81,7 @@ func (d *Drawing) planDeck(ctx context.Context, from *archive.Archive) ([]*deckS
 	slides = append(slides, d.changes...)
 	if d.review != nil {
 		decision := Table(ctx, d.review, decisionName)
+		plot.WarnOfLaterViolations(&decision, d.compared.SelectedRuns)
 		features := Table(ctx, d.review, featuresName)
 		slides = slices.Insert(slides, 0, &deckSlide{name: decisionName, figure: d.stampSlide(decision)})
 		slides = append(slides, &deckSlide{name: featuresName, figure: d.stampSlide(features)})

@@ -113,7 +113,9 @@ func describedTable(r *conclusion.Review, rows []scorecard.Row) chart.Figure {
 	}
 	f.Subtitle = strings.Join(strings.Fields(strings.Join(subtitle, " ")), " ")
 	addDoubts(&f, r)
-	f.Conditions = condition.OfAllRows(r).Footer(condition.Mix, condition.Values, condition.Emulated)
+	f.Essentials = condition.WeakenedInReview(r)
+	shared := condition.OfAllRows(r)
+	f.Conditions = slices.Concat(f.Essentials, shared.Without(shared.Essential()).Footer(condition.Mix, condition.Values, condition.Emulated))
 	f.Caption = slices.Concat(r.Doubts, r.Notes)
 	return f
 }

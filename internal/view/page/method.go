@@ -122,7 +122,7 @@ func (r Review) measured() map[int64]bool {
 
 // order describes the order in which the experiments' runs were executed.
 func (r Review) order(of map[int64]bool) string {
-	const drawn = "Each repeat executes every combination once, in a seeded random order, so that performance drift affects all combinations equally."
+	const drawn = "Each repeat executes every combination once, in a seeded random order, so that drift affects those of one experiment equally."
 	var seeds []string
 	for _, e := range r.Experiments {
 		if !of[e.ID] {

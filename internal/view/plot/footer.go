@@ -29,7 +29,9 @@ func writeFooter(f *chart.Figure, drawn *conclusion.Workload, stated ...conditio
 			f.Subtitle = strings.TrimSpace(asSentence(f.Subtitle) + " " + text)
 		}
 	}
-	f.Conditions = condition.Of(drawn).Footer(stated...)
+	conditions := condition.Of(drawn)
+	f.Conditions = conditions.Footer(stated...)
+	f.Essentials = conditions.Essential().Sentences()
 	dates := condition.Dates(drawn)
 	if dates != "" {
 		f.SlideFooter = append(f.SlideFooter, "The runs are from "+dates+".")

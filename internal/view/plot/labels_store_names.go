@@ -30,6 +30,7 @@ func withNames(f chart.Figure, runs []*comparison.Run) chart.Figure {
 	f.Title = rename.Text(f.Title)
 	f.Subtitle = rename.Text(f.Subtitle)
 	f.Conditions = document.Map(f.Conditions, renameNote)
+	f.Essentials = document.Map(f.Essentials, renameNote)
 	f.XLabel = rename.Text(f.XLabel)
 	f.Table = document.Map(f.Table, rename.Each)
 	f.Tables = document.Map(f.Tables, func(v chart.Values) chart.Values {

@@ -6,12 +6,14 @@ import (
 
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/view/chart"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
-// This file names the selected stores that a chart lacks, so that its leader does not pass for the best of all.
+// This file names the selected stores that a chart lacks, so that its leader does not pass for the best of all,
+// and the violations that it lacks, so that a store does not pass for safe.
 
 // LeftOutNote adds a sentence to the subtitle of a figure with several stores, if further selected stores ran its workload.
 // The provenance records these, because a chart is redrawn from its own runs alone.
@@ -24,17 +26,57 @@ func LeftOutNote(f *chart.Figure, selected *comparison.Comparison) {
 	}
 }
 
+// WarnOfLaterViolations adds a red line if the figure omits a later experiment in which a store violated a guarantee.
+// The provenance records it too.
+func WarnOfLaterViolations(f *chart.Figure, selected []*comparison.Run) {
+	if f.Provenance.Violations == "" {
+		f.Provenance.Violations = describeLaterViolations(f.Provenance.Runs, selected)
+	}
+	if text := f.Provenance.Violations; text != "" {
+		f.Warnings = slices.Concat([]string{text}, f.Warnings)
+		setWording(f, text, text)
+	}
+}
+
+func describeLaterViolations(uids []string, selected []*comparison.Run) string {
+	drawn := runsWith(uids, selected)
+	if len(drawn) == 0 {
+		return ""
+	}
+	shown := comparison.ExperimentsOf(drawn)
+	measured := slices.DeleteFunc(slices.Clone(drawn), func(r *comparison.Run) bool { return r.Origin != nil })
+	if len(measured) > 0 { // a published result may be years old
+		drawn = measured
+	}
+	first := slices.MinFunc(drawn, func(a, b *comparison.Run) int { return a.StartedAt.Compare(b.StartedAt) })
+	var later []*comparison.Run
+	for _, r := range selected {
+		if r.Verified == record.Violated && !r.StartedAt.Before(first.StartedAt) && !slices.Contains(shown, r.Experiment) {
+			later = append(later, r)
+		}
+	}
+	if later == nil {
+		return ""
+	}
+	return "This leaves out " + finding.NameExperiments(comparison.ExperimentsOf(later)) + ", in which " + describeViolations(later)
+}
+
+// runsWith returns the runs that have one of some UIDs.
+func runsWith(uids []string, all []*comparison.Run) []*comparison.Run {
+	wanted := map[string]bool{}
+	for _, uid := range uids {
+		wanted[uid] = true
+	}
+	return slices.DeleteFunc(slices.Clone(all), func(r *comparison.Run) bool { return !wanted[r.UID] })
+}
+
 // lacking names the stores that ran the workload of some runs, but are not among them.
 func lacking(uids []string, selected *comparison.Comparison) []string {
-	isDrawn := map[string]bool{}
-	for _, uid := range uids {
-		isDrawn[uid] = true
-	}
 	var all []*comparison.Run
 	for _, l := range selected.Workloads {
 		all = append(all, l.Selected().Runs...)
 	}
-	drawn := slices.DeleteFunc(slices.Clone(all), func(r *comparison.Run) bool { return !isDrawn[r.UID] })
+	drawn := runsWith(uids, all)
 	stores := selection.ValuesOf(drawn, "store")
 	if len(stores) < 2 {
 		return nil

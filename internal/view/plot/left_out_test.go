@@ -6,9 +6,28 @@ import (
 	"testing"
 
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
+	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/testing/comparisontest"
 	"github.com/benchctl/benchctl/internal/view/chart"
 )
+
+func TestAChartWarnsOfTheLaterViolationsThatItOmits(t *testing.T) {
+	plan := comparisontest.SimplePlan("a", 1)
+	violating := plan.With(func(r *comparisontest.Record) { r.Verified = record.Violated })
+	runs := comparisontest.Compare(t, comparisontest.InOrder(plan, violating, plan)).SelectedRuns
+	for _, r := range runs {
+		r.UID = r.Value("experiment")
+	}
+	for drawn, want := range map[string]bool{"1": true, "1 3": true, "1 2": false, "2": false, "3": false, "": false} {
+		f := chart.Figure{Provenance: chart.Provenance{Runs: strings.Fields(drawn)}}
+		WarnOfLaterViolations(&f, runs)
+		redrawn := chart.Figure{Provenance: f.Provenance}
+		WarnOfLaterViolations(&redrawn, nil)
+		if (len(f.RedLine()) > 0) != want || !slices.Equal(f.RedLine(), redrawn.RedLine()) {
+			t.Errorf("a chart of the experiments %q has the red line %q, and is redrawn with %q", drawn, f.RedLine(), redrawn.RedLine())
+		}
+	}
+}
 
 func TestAComparisonNamesTheStoresThatItLacks(t *testing.T) {
 	var records []comparisontest.Record

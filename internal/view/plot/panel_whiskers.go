@@ -57,7 +57,7 @@ func explainMarks(f *chart.Figure, l *conclusion.Workload) {
 // noteOverlap explains a clear lead between whiskers that overlap. Drift between the rounds widens the
 // ranges, but it affects both stores of a round alike.
 func (b *briefing) noteOverlap() {
-	if len(b.leads)+len(b.claims) == 0 || slices.Contains(b.notes, unlikeBars) || condition.HasImports(b.shown.Runs) {
+	if len(b.leads)+len(b.claims) == 0 || slices.Contains(b.notes, unlikeBars) || !condition.ArePaired(b.shown.Runs) {
 		return
 	}
 	for _, s := range b.shown.Series {

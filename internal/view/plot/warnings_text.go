@@ -93,7 +93,7 @@ func (t topic) sentence(drawn *conclusion.Workload, caveats []comparison.Caveat)
 	case t.concern == ofInvalid:
 		return "Invalid result of " + who + ": " + message + "."
 	case t.concern == ofVoided:
-		return condition.StateVoided(condition.Voided(drawn.Runs, caveats[0]), message) + "."
+		return condition.StateVoided(drawn.Runs, caveats[0], message) + "."
 	case kind == warning.RunsIncomplete && t.concern == ofLostRuns:
 		return describeViolations(drawn.SelectedRuns)
 	case kind == warning.NativeLock:

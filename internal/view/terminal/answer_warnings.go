@@ -199,12 +199,11 @@ func (g *Grid) mainCaveat(notes []tables.Note) string {
 // stateAlert returns the sentence of a warning that must precede the table, or "". It also reports whether values are invalid.
 func stateAlert(n tables.Note, runs []*comparison.Run) (text string, invalid bool) {
 	worst := n.Caveats[0]
-	voided := condition.Voided(runs, worst)
 	switch {
 	case worst.Severity == record.SeverityInvalid:
 		return "Invalid result, for reference only: " + n.Line() + "." + n.Remedy(), true
-	case len(voided) > 0:
-		return condition.StateVoided(voided, worst.Message) + " [" + worst.Code + "].", true
+	case len(condition.Voided(runs, worst)) > 0:
+		return condition.StateVoided(runs, worst, worst.Message) + " [" + worst.Code + "].", true
 	case warning.KindOf(worst.Warning).Prominence == warning.NotAsAsked:
 		return "Not measured as asked: " + n.Line() + ".", false
 	}
