@@ -182,7 +182,7 @@ func (a *Archive) EnvironmentOf(ctx context.Context, id int64) (record.Environme
 	return found[0], nil
 }
 
-// Workloads returns all archived workloads, ordered by name and version.
+// Workloads returns all archived workloads, ordered by name and version. Each has the text with which it was first archived.
 func (a *Archive) Workloads(ctx context.Context) ([]record.Workload, error) {
 	const doing = "read workloads"
 	found, err := read(ctx, a, doing, workloadTable, "order by name, version, sha256", nil)

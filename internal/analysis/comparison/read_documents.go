@@ -21,8 +21,13 @@ type ParsedPlan struct {
 
 var (
 	parsedPlans     = memo.Table[[sha256.Size]byte, ParsedPlan]{Most: 128}
-	parsedWorkloads = memo.Table[[3]string, *workload.Definition]{Most: 128}
+	parsedWorkloads = memo.Table[workloadKey, *workload.Definition]{Most: 128}
 )
+
+type workloadKey struct {
+	name, source, sha256 string
+	usersText            bool
+}
 
 // ParsePlan decodes an archived plan. The result is cached, and must not be modified.
 func ParsePlan(document []byte) ParsedPlan {
@@ -38,16 +43,16 @@ func ParsePlan(document []byte) ParsedPlan {
 	})
 }
 
-// ParseWorkload returns nil if the workload cannot be parsed. An archive keeps the first text of a
-// hash, so a built-in workload has today's question and chart.
+// ParseWorkload returns nil if the workload cannot be parsed. A built-in workload has today's question and chart,
+// unless the user has edited its text.
 func ParseWorkload(w record.Workload) *workload.Definition {
-	return parsedWorkloads.Get([3]string{w.Name, w.Source, w.SHA256}, func() *workload.Definition {
+	return parsedWorkloads.Get(workloadKey{w.Name, w.Source, w.SHA256, w.UsersText}, func() *workload.Definition {
 		d, err := workload.ParseArchived(w.Name, w.Source, w.SHA256)
 		if err != nil {
 			return nil
 		}
 		builtIn, err := workloads.Find(d.Ref())
-		if err != nil || builtIn.SHA256() != w.SHA256 {
+		if err != nil || builtIn.SHA256() != w.SHA256 || w.UsersText {
 			return d
 		}
 		return d.AskingAs(builtIn)

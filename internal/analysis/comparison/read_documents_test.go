@@ -35,3 +35,18 @@ func TestAnArchivedWorkloadHasTheBuiltInQuestionOfItsHash(t *testing.T) {
 		}
 	}
 }
+
+func TestAnEditedCopyOfABuiltInWorkloadHasItsOwnQuestion(t *testing.T) {
+	builtIn, err := workloads.Find("lock@2")
+	if err != nil {
+		t.Fatal(err)
+	}
+	source, _, _ := strings.Cut(string(builtIn.Text()), "\nanswers:")
+	source += "\nanswers: {question: Mine}\n"
+	for usersText, want := range map[bool]string{true: "Mine", false: builtIn.Answers().Question} {
+		d := comparison.ParseWorkload(record.Workload{Name: "lock", Source: source, SHA256: builtIn.SHA256(), UsersText: usersText})
+		if got := d.Answers().Question; got != want {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}

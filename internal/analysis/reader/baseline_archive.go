@@ -211,7 +211,8 @@ func with(m comparison.Measured, more comparison.Measured) comparison.Measured {
 	m.Violations = joined(m.Violations, more.Violations)
 	m.RemoteHosts = joined(m.RemoteHosts, more.RemoteHosts)
 	m.Renamings = joined(m.Renamings, more.Renamings)
-	m.Environments, m.Definitions = joined(m.Environments, more.Environments), joined(m.Definitions, more.Definitions)
+	m.Environments = joined(m.Environments, more.Environments)
+	m.Definitions = joined(more.Definitions, m.Definitions) // of two texts of one workload, that of m counts
 	return m
 }
 

@@ -190,7 +190,7 @@ func complete(ctx context.Context, m *comparison.Measured, from comparison.Sourc
 	if err != nil {
 		return err
 	}
-	workloads, err := from.Workloads(ctx)
+	workloads, err := readWorkloads(ctx, m, from)
 	if err != nil {
 		return err
 	}

@@ -24,7 +24,7 @@ func ParsePlan(ctx context.Context, from *archive.Archive, id int64, archived []
 }
 
 func parsePlanOf(ctx context.Context, from *archive.Archive, id int64, archived []byte, runs []record.Run) (*experiment.Plan, error) {
-	definitions, err := from.Workloads(ctx)
+	definitions, err := from.WorkloadsAsRun(ctx, id)
 	if err != nil {
 		return nil, err
 	}

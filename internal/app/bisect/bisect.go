@@ -80,7 +80,7 @@ func Prepare(ctx context.Context, r runner.Runner, request Request) (_ *Bisectio
 	if err != nil {
 		return nil, launcher.AsUsage(err)
 	}
-	document, err := b.round.Document()
+	document, err := b.round.DocumentWithoutTexts()
 	if err != nil {
 		return nil, err
 	}

@@ -33,12 +33,12 @@ func (s *Server) definitions(r *http.Request) ([]definition, error) {
 	for _, d := range shipped {
 		by[d.SHA256()] = &definition{Definition: d, sha256: d.SHA256()}
 	}
-	archived, err := s.Archive.Workloads(r.Context())
+	archived, err := s.Archive.WorkloadsAsRun(r.Context())
 	if err != nil {
 		return nil, err
 	}
 	for _, w := range archived {
-		if by[w.SHA256] != nil {
+		if by[w.SHA256] != nil && !w.UsersText {
 			continue
 		}
 		// A workload without a definition that this release can parse is listed by its name.

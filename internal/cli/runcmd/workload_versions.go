@@ -26,7 +26,7 @@ func archivedWorkloads(ctx context.Context, a *cmdenv.App) *catalog.Archived {
 			return nil, err
 		}
 		defer from.Close()
-		return from.Workloads(ctx)
+		return from.WorkloadsAsRun(ctx)
 	})
 }
 

@@ -58,6 +58,8 @@ type Workload struct {
 	SHA256     string          `json:"sha256"`     // hex digest of the canonical form; identifies the workload
 	Definition json.RawMessage `json:"definition"` // the canonical form
 	Source     string          `json:"source"`     // the original text
+	// UsersText is set if Source is known to be the user's own text, even if a built-in workload has the same hash.
+	UsersText bool `json:"-"`
 }
 
 // Experiment is a set of runs that were planned together.

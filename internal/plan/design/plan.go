@@ -9,6 +9,7 @@ import (
 	"errors"
 
 	"github.com/benchctl/benchctl/internal/model/dimension"
+	"github.com/benchctl/benchctl/internal/model/record"
 )
 
 // FirstVersion is the lowest version of the plan format. Later versions only add fields.
@@ -33,6 +34,8 @@ type Plan struct {
 	Version int `json:"version"`
 	Terms
 	Runs []Run `json:"runs"`
+	// WorkloadTexts is empty in the plans of 0.15.0 and earlier.
+	WorkloadTexts record.WorkloadTexts `json:"workload_texts,omitempty"`
 	// Secrets distinguishes the masked values of a setting. By variable, it lists the number of
 	// each run's value.
 	Secrets map[string][]int `json:"secret_numbers,omitempty"`

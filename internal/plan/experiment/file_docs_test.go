@@ -69,7 +69,7 @@ func TestThePlanInTheDocs(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	document, err := plan.Document()
+	document, err := plan.DocumentWithoutTexts()
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -1,6 +1,7 @@
 package experiment
 
 import (
+	"bytes"
 	"errors"
 	"fmt"
 	"maps"
@@ -10,12 +11,14 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/internal/loadgen/adapter"
+	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/plan/design"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/text/secret"
 	"github.com/benchctl/benchctl/internal/text/usererr"
 	"github.com/benchctl/benchctl/internal/workload"
+	"github.com/benchctl/benchctl/workloads"
 )
 
 var profileKinds = []string{string(driver.ProfileCPU), string(driver.ProfileHeap), string(driver.ProfileMutex), string(driver.ProfileBlock)}
@@ -41,10 +44,23 @@ func ParseProfile(names []string) (kinds []driver.ProfileKind, err error) {
 }
 
 // Document returns the plan as JSON for the archive. It contains everything needed to
-// execute the runs except the workload definitions and the secrets.
+// execute the runs except the secrets.
 func (p *Plan) Document() ([]byte, error) {
+	texts := record.WorkloadTexts{}
+	for _, d := range p.Definitions() {
+		shipped, err := workloads.Find(d.Ref())
+		isBuiltIn := err == nil && bytes.Equal(shipped.Text(), d.Text())
+		texts[d.SHA256()] = record.WorkloadText{Text: string(d.Text()), BuiltIn: isBuiltIn}
+	}
+	return p.encode(texts)
+}
+
+// DocumentWithoutTexts is like [Plan.Document], but stays the same if a workload is only reworded.
+func (p *Plan) DocumentWithoutTexts() ([]byte, error) { return p.encode(nil) }
+
+func (p *Plan) encode(texts record.WorkloadTexts) ([]byte, error) {
 	cache := &secret.Cache{Set: secret.Input}
-	document := &design.Plan{Version: design.LatestVersion(), Terms: p.Terms, Unshuffled: p.unshuffledPositions()}
+	document := &design.Plan{Version: design.LatestVersion(), Terms: p.Terms, WorkloadTexts: texts, Unshuffled: p.unshuffledPositions()}
 	for _, run := range p.Runs {
 		document.Runs = append(document.Runs, run.Canonical())
 	}

@@ -127,7 +127,9 @@ func (d *Drawing) drawSource(ctx context.Context, source *conclusion.ReviewSourc
 // workloads that are not built in.
 func filesOf(ctx context.Context, from *archive.Archive, c *conclusion.Comparison, experiments []record.Experiment) ([]page.File, error) {
 	var files []page.File
+	var ids []int64
 	for _, e := range experiments {
+		ids = append(ids, e.ID)
 		plan, err := design.Decode(e.Plan)
 		if err != nil || plan.Source == "" {
 			continue // an old plan, or one that came only from flags
@@ -136,15 +138,15 @@ func filesOf(ctx context.Context, from *archive.Archive, c *conclusion.Compariso
 			files = append(files, page.File{Name: "The experiment file " + plan.Name, Text: plan.Source})
 		}
 	}
-	archived, err := from.Workloads(ctx)
+	archived, err := from.WorkloadsAsRun(ctx, ids...)
 	if err != nil {
 		return nil, err
 	}
 	for _, l := range c.Workloads {
-		if shipped, err := workloads.Find(fmt.Sprintf("%s@%d", l.Name, l.Version)); err == nil && shipped.SHA256() == l.SHA256 {
-			continue
-		}
-		if i := slices.IndexFunc(archived, func(w record.Workload) bool { return w.SHA256 == l.SHA256 }); i >= 0 {
+		shipped, err := workloads.Find(fmt.Sprintf("%s@%d", l.Name, l.Version))
+		isShipped := err == nil && shipped.SHA256() == l.SHA256
+		i := slices.IndexFunc(archived, func(w record.Workload) bool { return w.SHA256 == l.SHA256 })
+		if i >= 0 && (!isShipped || archived[i].UsersText) {
 			files = append(files, page.File{Name: "The workload " + l.Ref(), Text: archived[i].Source})
 		}
 	}
