@@ -223,6 +223,11 @@ func emptyRun(ctx context.Context, tx *sql.Tx, run int64) error {
 			return err
 		}
 	}
+	return outdateDerived(ctx, tx, run)
+}
+
+// outdateDerived has the leads and sizings of a run's experiment derived again.
+func outdateDerived(ctx context.Context, tx *sql.Tx, run int64) error {
 	_, err := tx.ExecContext(ctx, "delete from derivations where experiment = (select experiment from runs where id = ?)", run)
 	return err
 }

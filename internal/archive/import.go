@@ -28,6 +28,8 @@ type External struct {
 	// Aliases lists other UIDs under which an archive may have the run. Like the fields below, it is not encoded,
 	// because the encoding determines the UID.
 	Aliases []string `json:"-"`
+	// Recognized is set if one of the aliases is a run that is known to have fewer values.
+	Recognized bool `json:"-"`
 	// Spellings holds a parameter's number as the file wrote it and in its plain form, such as 0.50 and 0.5, if they differ.
 	Spellings map[string][2]string `json:"-"`
 	// Undated is set if the file states no time, so that the run has the time of the import.
@@ -51,7 +53,8 @@ func setCacheSize(ctx context.Context, tx *sql.Tx, kiB int) error {
 
 // Import atomically stores external runs as one experiment and returns their ids. It skips
 // a run if the archive already has the run's UID, a UID in External.Copied or External.Aliases,
-// or the same bundled published result. `command` is the command line of the import.
+// or the same bundled published result. If the archived run lacks something that the skipped one states, Import adds that,
+// or returns ErrImportedOtherwise. `command` is the command line of the import.
 func (a *Archive) Import(ctx context.Context, command string, runs []External) (ids []int64, err error) {
 	const doing = "import runs"
 	_, identity, err := self(ctx)
@@ -120,6 +123,15 @@ func (a *Archive) Import(ctx context.Context, command string, runs []External) (
 			}
 			ids = append(ids, added...)
 		}
+		for batch := range slices.Chunk(runs, importBatch) {
+			if len(ids) == len(runs) { // none was skipped
+				break
+			}
+			err = cmp.Or(amendArchived(ctx, tx, batch), cancelled())
+			if err != nil {
+				return err
+			}
+		}
 		return nil
 	})
 	if err != nil {
@@ -144,11 +156,7 @@ func withoutKnown(ctx context.Context, tx *sql.Tx, runs []External, results resu
 // holdersOf returns the experiment of each UID under which an archive has one of the runs.
 func holdersOf(ctx context.Context, from queryer, runs []External) (map[string]int64, error) {
 	holders := map[string]int64{}
-	var uids []string
-	for _, r := range runs {
-		uids = append(uids, r.uids()...)
-	}
-	list, err := json.Marshal(uids)
+	list, err := json.Marshal(allUIDs(runs))
 	if err != nil {
 		return holders, err
 	}
@@ -161,6 +169,13 @@ func holdersOf(ctx context.Context, from queryer, runs []External) (map[string]i
 
 // uids returns the UIDs under which an archive may have the run.
 func (r External) uids() []string { return append([]string{r.UID, r.Copied}, r.Aliases...) }
+
+func allUIDs(runs []External) (uids []string) {
+	for i := range runs {
+		uids = append(uids, runs[i].uids()...)
+	}
+	return uids
+}
 
 // ExperimentsHolding returns the experiments that hold the runs that Import would skip, in ascending order.
 func (a *Archive) ExperimentsHolding(ctx context.Context, runs []External) ([]int64, error) {

@@ -53,7 +53,7 @@ func TestBatchesSkipAndSealLikeSingleRuns(t *testing.T) {
 	for i := range 2 * distinct {
 		r := importable(fmt.Sprint(i % 3))
 		r.UID = fmt.Sprint((i + 1) / 2 % distinct) // repeats within a batch, and across batches
-		r.Environment.Cores = i % 5
+		r.Environment.Cores = 1 + i%5
 		r.Summaries[0].Throughput += float64(i)
 		runs = append(runs, r)
 	}
@@ -93,5 +93,23 @@ func TestMergeSkipsUnreadableImports(t *testing.T) {
 		if figures, err := into.Figures(t.Context(), true); err != nil || len(figures) != 1 {
 			t.Errorf("%s: read %v, %v", change, figures, err)
 		}
+	}
+}
+
+func TestAnAmendmentDoesNotSealAModifiedRun(t *testing.T) {
+	a := openAt(t, filepath.Join(t.TempDir(), "a.db"))
+	r := importable("run")
+	_, err := a.Import(t.Context(), "import", []External{r})
+	err = errors.Join(err, a.commit(t.Context(), "modify", func(tx *sql.Tx) error {
+		_, err := tx.Exec("update summaries set throughput = 6")
+		return err
+	}))
+	if err != nil {
+		t.Fatal(err)
+	}
+	r.Labels = map[string]string{SourceVersionLabel: "2"}
+	_, err = a.Import(t.Context(), "import", []External{r})
+	if !errors.Is(err, ErrDamaged) {
+		t.Errorf("got %v, want a corrupt archive", err)
 	}
 }

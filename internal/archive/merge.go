@@ -184,16 +184,18 @@ func (m *merger) compare(ctx context.Context, here *index, tx *sql.Tx) (err erro
 	if err != nil && !errors.Is(m.theirs(err), ErrDamaged) {
 		return m.theirs(err)
 	}
+	for _, r := range readings {
+		r.stated.failuresKnown = r.stated.failuresKnown && m.from.schema >= unknownFailuresSchema
+	}
 	isImported := func(run int64) bool {
 		_, found := here.findImport(imports[run])
 		return found
 	}
 	reread := here.readings.match(readings, func(r *reading) bool { return isImported(r.id) })
-	optional := countOptional(readings)
-	for id, uids := range imports { // an alias can be the UID of a reading with fewer values
-		own, found := here.findImport(uids)
-		if found && own < optional[id] {
-			reread[id] = addsValues
+	for _, r := range readings {
+		own, found := here.findImport(imports[r.id])
+		if found && !slices.ContainsFunc(own, func(other *reading) bool { return !r.addsTo(other) }) {
+			reread[r.id] = addsValues
 		}
 	}
 	isDuplicate := func(r *archivedRun) bool {
@@ -266,8 +268,9 @@ func (m *merger) compare(ctx context.Context, here *index, tx *sql.Tx) (err erro
 	if err != nil {
 		return m.theirs(err)
 	}
+	byID := readingsByID(readings)
 	for _, id := range m.lacking {
-		here.addImport(imports[id], optional[id])
+		here.addImport(imports[id], byID[id])
 	}
 	for _, r := range readings {
 		if _, isCopied := slices.BinarySearch(m.lacking, r.id); isCopied {

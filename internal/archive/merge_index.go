@@ -15,7 +15,7 @@ type index struct {
 	workloads    map[string]int64              // by SHA-256; workloads have no ids
 	environments map[archivedEnvironment]int64 // ids, by all other fields
 	results      resultSet
-	imports      map[string]int // the number of optional values, by the UIDs and aliases of imported runs
+	imports      map[string][]*reading // by the UIDs and aliases of imported runs; empty for a run without results
 	readings     readings
 	extensions   map[string]string // by the experiment's uid
 	removals     removalTimes
@@ -35,7 +35,7 @@ func newIndex() *index {
 		workloads:    map[string]int64{},
 		environments: map[archivedEnvironment]int64{},
 		results:      resultSet{},
-		imports:      map[string]int{},
+		imports:      map[string][]*reading{},
 		readings:     readings{},
 		extensions:   map[string]string{},
 		removals:     removalTimes{},
@@ -52,9 +52,9 @@ func (x *index) read(ctx context.Context, from queryer) error {
 	if errors.Is(explain("", "read", readingsErr), ErrDamaged) { // a corrupt result must not prevent a merge
 		readingsErr = nil
 	}
-	optional := countOptional(readings)
+	byID := readingsByID(readings)
 	for id, uids := range imports {
-		x.addImport(uids, optional[id])
+		x.addImport(uids, byID[id])
 	}
 	for _, r := range readings {
 		x.readings.add(r)
@@ -75,18 +75,23 @@ func (x *index) read(ctx context.Context, from queryer) error {
 	)
 }
 
-func (x *index) addImport(uids []string, optional int) {
+// addImport takes a nil reading for a run without results.
+func (x *index) addImport(uids []string, r *reading) {
 	for _, uid := range uids {
-		x.imports[uid] = max(x.imports[uid], optional)
+		known := x.imports[uid]
+		if r != nil {
+			known = append(known, r)
+		}
+		x.imports[uid] = known
 	}
 }
 
-// findImport returns the number of optional values of an imported run that has one of the UIDs.
-func (x *index) findImport(uids []string) (optional int, found bool) {
+// findImport returns the readings of the imported runs that have one of the UIDs.
+func (x *index) findImport(uids []string) (all []*reading, found bool) {
 	for _, uid := range uids {
-		n, known := x.imports[uid]
-		optional = max(optional, n)
+		own, known := x.imports[uid]
+		all = append(all, own...)
 		found = found || known
 	}
-	return optional, found
+	return all, found
 }

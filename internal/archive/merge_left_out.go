@@ -30,7 +30,7 @@ const (
 	whyRunning     = "it is still running: merge again when it has ended"
 	whyVanished    = "it disappeared during the merge: merge again"
 	whyDiverged    = "its experiment was extended differently in the destination, which keeps its own plan"
-	whyFewerValues = "the destination imported the same row of the same file, but lacks some of its values: " +
+	whyFewerValues = "the destination imported the same row of the same file, but lacks some of its values, such as its failures: " +
 		"to keep those values, merge the source and then the destination into a new archive"
 	whyDifferent = "the destination has a different copy of this run, which was kept: " +
 		"to use the source's copy instead, merge the source and then the destination into a new archive"

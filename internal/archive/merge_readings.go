@@ -24,6 +24,12 @@ type reading struct {
 	required [sha256.Size]byte // a digest of the setup and the rates
 	optional []string          // the values that a release may have omitted, sorted
 	times    []int64           // the run's time, and 0 if that may be the time of its import
+	stated   statements
+}
+
+// addsTo reports whether a reading has a value or a statement that another reading of the same rows lacks.
+func (r *reading) addsTo(other *reading) bool {
+	return len(r.optional) > len(other.optional) || len(r.stated.missingFrom(other.stated)) > 0
 }
 
 // readings indexes imported runs by what all their readings share.
@@ -72,7 +78,7 @@ func (x readings) match(source []*reading, isPresent func(*reading) bool) map[in
 			if i >= 0 {
 				taken[candidates[i].uid] = true
 				matched[r.id] = addsNothing
-				if r.extends(candidates[i]) {
+				if r.addsTo(candidates[i]) {
 					matched[r.id] = addsValues
 				}
 				break
@@ -91,14 +97,16 @@ func (r *reading) extends(other *reading) bool {
 	return len(r.optional) > len(other.optional) && !slices.ContainsFunc(other.optional, lacks)
 }
 
-// countOptional returns the number of optional values of each run, by id.
-func countOptional(all []*reading) map[int64]int {
-	counts := map[int64]int{}
+func readingsByID(all []*reading) map[int64]*reading {
+	byID := map[int64]*reading{}
 	for _, r := range all {
-		counts[r.id] = len(r.optional)
+		byID[r.id] = r
 	}
-	return counts
+	return byID
 }
+
+// unknownFailuresSchema is the first schema whose releases tell unknown failures from none. Earlier imports stored 0 for both.
+const unknownFailuresSchema = 26
 
 // readReadings returns the imported runs that have results, in the order of their ids.
 func readReadings(ctx context.Context, from queryer) ([]*reading, error) {
@@ -168,7 +176,12 @@ func readReadings(ctx context.Context, from queryer) ([]*reading, error) {
 	for _, r := range all {
 		slices.Sort(r.optional)
 	}
-	return all, nil
+	byID := readingsByID(all)
+	return all, eachStatedRun(ctx, from, "true", nil, func(run *statedRun) {
+		if r := byID[run.ID]; r != nil {
+			r.stated = run.statements()
+		}
+	})
 }
 
 func (r *reading) require(value string) { r.required = sha256.Sum256(append(r.required[:], value...)) }

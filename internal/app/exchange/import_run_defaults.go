@@ -34,8 +34,9 @@ func (c *collector) appendRuns(all []archive.External, origin record.Origin) ([]
 		first := warned.Get(warningsKey{p.common, p.errorsUnknown, c.isMix(r)}, func() *record.Run {
 			run := r.Run
 			addImportWarnings(&run, origin, r.threadsUnknown)
+			warning.Remove(&run, warning.ErrorsUnknown.New()) // an export has its text, even if the user now states the failures
 			if p.errorsUnknown {
-				restoreWarning(&run, warning.ErrorsUnknown.New())
+				warning.Add(&run, warning.ErrorsUnknown.New())
 			}
 			mix := warning.ImportedMix.New()
 			if c.isMix(r) || slices.Contains(run.Warnings, mix.Text) { // an export has the phase, and only the warning's text
@@ -57,7 +58,7 @@ func (c *collector) appendRuns(all []archive.External, origin record.Origin) ([]
 			if r.Labels == nil {
 				r.Labels = map[string]string{}
 			}
-			r.Labels["source-version"] = r.unknownVersion
+			r.Labels[archive.SourceVersionLabel] = r.unknownVersion
 		}
 		if r.StartedAt.IsZero() {
 			r.StartedAt = cmp.Or(r.date, c.now)

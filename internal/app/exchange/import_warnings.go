@@ -51,7 +51,7 @@ func (r *importedRun) markInvalid(summaries []int) {
 
 // restoreWarning adds a warning of which an exported run may already have the text, but not the code.
 func restoreWarning(r *record.Run, w record.Warning) {
-	r.Warnings = slices.DeleteFunc(slices.Clone(r.Warnings), func(text string) bool { return text == w.Text })
+	warning.Remove(r, w)
 	warning.Add(r, w)
 }
 

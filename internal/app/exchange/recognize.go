@@ -46,6 +46,7 @@ func (im Reimport) Recognize(ctx context.Context, from *archive.Archive) ([]int6
 		}
 		if match != nil {
 			r.Aliases = append(r.Aliases, match.uid)
+			r.Recognized = true
 			holder = match.experiment
 		}
 		if r.State == record.Failed {

@@ -92,6 +92,10 @@ that holds them.`,
 			if err != nil {
 				return err
 			}
+			amended, err := into.CountAmendments(cmd.Context(), runs)
+			if err != nil {
+				return err
+			}
 			overlap, err := findOverlap(cmd.Context(), a, into.Archive, args, runs)
 			if err != nil {
 				return err
@@ -115,6 +119,7 @@ that holds them.`,
 				Runs:    append([]int64{}, ids...),
 				Known:   len(runs) - len(ids),
 				KnownIn: append([]int64{}, holders...),
+				Amended: amended,
 				Invalid: invalid,
 			}
 			if asJSON {
@@ -153,6 +158,7 @@ type Imported struct {
 	Runs    []int64 `json:"runs"`     // ids of the new runs
 	Known   int     `json:"known"`    // number of runs that were already in the archive
 	KnownIn []int64 `json:"known_in"` // the experiments that hold those runs
+	Amended int     `json:"amended"`  // number of those runs to which the import added their failures, a mark as invalid or a workload version
 	Invalid int     `json:"invalid"`  // number of invalid results in the new runs
 }
 
@@ -160,6 +166,9 @@ func (i Imported) String() string {
 	known := ""
 	if i.Known > 0 {
 		known = fmt.Sprintf("; %s already in the archive", format.Count(i.Known, "run"))
+	}
+	if i.Amended > 0 {
+		known += fmt.Sprintf("; added what this import states to %d of them", i.Amended)
 	}
 	if len(i.KnownIn) > 0 {
 		known += "\nthe skipped runs stay in " + nameNumbers("experiment", i.KnownIn) + ", so repeat this import if you remove them"

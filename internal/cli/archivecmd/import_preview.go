@@ -22,6 +22,7 @@ type ImportPreview struct {
 	Archive string              `json:"archive"`
 	Read    int                 `json:"read"`     // number of runs in the files
 	KnownIn []int64             `json:"known_in"` // the experiments that already hold some of them
+	Amended int                 `json:"amended"`  // number of archived runs to which the import would add a statement
 	Rows    []map[string]string `json:"rows"`     // the first rows, as printed
 	Invalid int                 `json:"invalid"`  // number of invalid results in the files
 }
@@ -40,6 +41,10 @@ func previewImport(ctx context.Context, a *cmdenv.App, files []string, runs []ar
 			return err
 		}
 		preview.KnownIn = append(preview.KnownIn, holders...)
+		preview.Amended, err = from.CountAmendments(ctx, runs)
+		if err != nil {
+			return err
+		}
 		overlap, err := findOverlap(ctx, a, from, files, runs)
 		if err != nil {
 			return err
@@ -70,6 +75,9 @@ func previewImport(ctx context.Context, a *cmdenv.App, files []string, runs []ar
 		format.Count(total, "result"), format.Count(len(runs), "run"), invalidClause(preview.Invalid)+skippedClause(runs))
 	if len(preview.KnownIn) > 0 {
 		fmt.Fprintln(a.Stdout, "an import would skip the runs that are already in", nameNumbers("experiment", preview.KnownIn))
+	}
+	if preview.Amended > 0 {
+		fmt.Fprintf(a.Stdout, "it would add what it states to %d of them\n", preview.Amended)
 	}
 	return nil
 }

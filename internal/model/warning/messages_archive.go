@@ -47,7 +47,7 @@ var (
 		Template:   "the number of failed requests is not known",
 		Meaning:    "An imported row counts its requests, but does not say how many failed.",
 		Effect:     "The run's results without failed requests have no error rate, so no target or threshold on it is judged.",
-		Remedy:     "Remove the import, and repeat it with a column or a value for `errors`.",
+		Remedy:     "If no request failed, repeat the import with `errors` set to 0. Otherwise remove it, and repeat it with a column for `errors`.",
 	})
 	ResultSkipped = define(Kind{
 		Code: "result-skipped", Scope: run, Severity: note,

@@ -181,6 +181,14 @@ func Add(r *record.Run, warnings ...record.Warning) {
 	}
 }
 
+// Remove deletes a warning from a run, with or without its details. Like [Add], it does not modify the old slices.
+func Remove(r *record.Run, w record.Warning) {
+	r.Warnings = slices.Clone(r.Warnings)
+	r.Warnings = slices.DeleteFunc(r.Warnings, func(text string) bool { return text == w.Text })
+	r.WarningDetails = slices.Clone(r.WarningDetails)
+	r.WarningDetails = slices.DeleteFunc(r.WarningDetails, func(own record.Warning) bool { return own.Text == w.Text })
+}
+
 // IsIn reports whether a run has a warning of this kind.
 func (k *Kind) IsIn(r *record.Run) bool {
 	return slices.ContainsFunc(r.WarningDetails, func(w record.Warning) bool { return w.Code == k.Code })
