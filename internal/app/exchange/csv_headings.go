@@ -42,7 +42,7 @@ const (
 	latencyWords = `(?:latency|lat|responsetime|time|line|percentile|pct|in)*`
 	timeUnit     = `(?:[nuμm]?s|[nuμm]?secs?|(?:nano|micro|milli)?seconds?|nanos|micros|millis)`
 	requestNoun  = `(?:ops?|operations?|reqs?|requests?|queries|txns?|tx|transactions|commands)`
-	rateUnit     = `([km]?)(?:[rqt]ps|` + requestNoun + `?(?:1?/|per)(` + timeUnit + `|min|minute|h|hour))`
+	rateUnit     = `([km]?)(?:[rqt]ps|` + requestNoun + `?(?:1?/|per)(` + timeUnit + `|min|minute|h|hr|hour))`
 )
 
 var (

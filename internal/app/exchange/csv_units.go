@@ -71,7 +71,7 @@ func nanoseconds(key string) float64 {
 	switch key {
 	case "min", "minute", "minutes":
 		return 60e9
-	case "h", "hour", "hours":
+	case "h", "hr", "hour", "hours":
 		return 3600e9
 	}
 	switch {

@@ -16,7 +16,7 @@ import (
 // readCSV reads a table with one result in each row.
 func (c *collector) readCSV(text []byte) error {
 	if len(bytes.TrimSpace(text)) == 0 {
-		return nil
+		return inFile(c.file, errors.New("the file is empty"))
 	}
 	header := c.headerOf(text)
 	if header.known == 0 {
@@ -51,6 +51,9 @@ func (c *collector) readTable(header csvHeader) error {
 	c.table, c.commaSeparated = t, header.body.separator == ','
 	if err := t.survey(); err != nil {
 		return err
+	}
+	if len(t.rows) == 0 {
+		return at(c.file, header.body.line, errors.New("the table has no rows below this header"))
 	}
 	if err := t.resolveColumns(); err != nil {
 		return at(c.file, header.body.line, err)

@@ -22,12 +22,13 @@ type csvTable struct {
 	width  int // the number of columns, up to the last one that has a heading
 	rows   []packedRow
 
-	columns  []csvColumn // those of the file, followed by those that the user gave a value
-	byName   map[string]*csvColumn
-	allExact bool // every column that is read has an exact heading
-	missing  IncompleteError
-	skipped  skippedRows
-	isMix    bool // a total shows that the operations ran concurrently
+	columns     []csvColumn // those of the file, followed by those that the user gave a value
+	unitColumns []unitColumn
+	byName      map[string]*csvColumn
+	allExact    bool // every column that is read has an exact heading
+	missing     IncompleteError
+	skipped     skippedRows
+	isMix       bool // a total shows that the operations ran concurrently
 
 	scales      map[string]float64 // the factors for the current row's numbers, by column
 	assumedUnit map[string]bool    // the columns that took the setting latency_unit
@@ -89,6 +90,10 @@ func (t *csvTable) takeRow(written []string) error {
 		if err != nil || kind != failedRow {
 			return err
 		}
+	}
+	err := t.applyUnits(values)
+	if err != nil && kind == resultRow { // a row without a rate may lack its unit too
+		return err
 	}
 	for i := range t.columns {
 		if t.columns[i].name == "" {

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"unicode"
 
 	"github.com/benchctl/benchctl/internal/plan/nextcommand"
 	"github.com/benchctl/benchctl/internal/text/escape"
@@ -25,17 +24,18 @@ const (
 
 // csvColumn describes how to read one column of the file.
 type csvColumn struct {
-	described        // the name is empty if the column is ignored
-	key       string // KEY, if the title is label.KEY or param.KEY; the column's name is then "labels" or "params"
-	title     string // as written in the header
-	source    columnSource
-	unit      string
-	value     string // from the user, for the rows that have none
-	omitted   bool   // the column is ignored, and may differ between repeats
-	keepsText bool
-	skipped   string            // why the column is ignored, if its heading is understood
-	spellings map[string]string // of a parameter's numbers, where they change
-	plain     map[string]string // the plain spelling of each number that has another, whether it changes or not
+	described         // the name is empty if the column is ignored
+	key        string // KEY, if the title is label.KEY or param.KEY; the column's name is then "labels" or "params"
+	title      string // as written in the header
+	source     columnSource
+	unit       string
+	value      string // from the user, for the rows that have none
+	omitted    bool   // the column is ignored, and may differ between repeats
+	keepsText  bool
+	givesUnits bool              // see unitColumn
+	skipped    string            // why the column is ignored, if its heading is understood
+	spellings  map[string]string // of a parameter's numbers, where they change
+	plain      map[string]string // the plain spelling of each number that has another, whether it changes or not
 }
 
 // columnOf returns what a heading means on its own.
@@ -127,6 +127,7 @@ func (t *csvTable) resolveColumns() error {
 			c.skip("")
 		}
 	}
+	t.findUnitColumns()
 	if !t.options.ignoresOthers() {
 		t.askAboutMisspellings()
 	}
@@ -161,6 +162,10 @@ func (t *csvTable) columnFor(title string) csvColumn {
 	if named {
 		c.title = title
 		return c
+	}
+	isScore := func(other string) bool { return headerKey(other) == "score" }
+	if headerKey(title) == "samples" && slices.ContainsFunc(t.header.cells, isScore) {
+		return csvColumn{title: title, omitted: true, skipped: "the samples of a score are iterations, not requests"}
 	}
 	return columnOf(title)
 }
@@ -215,7 +220,7 @@ func (c csvColumn) hasSuitableUnit() bool {
 
 // paramName turns a heading into the name of a parameter.
 func paramName(title string) string {
-	words := strings.FieldsFunc(strings.ToLower(title), func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) })
+	words := strings.FieldsFunc(strings.ToLower(title), func(r rune) bool { return !isAlphanumeric(r) })
 	return cmp.Or(strings.Join(words, "_"), "other")
 }
 
@@ -230,11 +235,11 @@ func (t *csvTable) askAboutMisspellings() {
 	}
 	slices.Sort(absent)
 	for _, c := range t.columns {
-		if c.name != "" || c.title == "" || c.source == byUser {
+		if c.name != "" || c.title == "" || c.source == byUser || c.givesUnits {
 			continue
 		}
 		own := columnOf(c.title)
-		isWord := own.name != "" || own.omitted || slices.Contains([]string{"note", "notes", "status"}, headerKey(c.title))
+		isWord := own.name != "" || own.omitted || slices.Contains([]string{"note", "notes", "score", "status"}, headerKey(c.title))
 		meant := usererr.NearestWord(strings.ToLower(c.title), absent)
 		if meant != "" && !isWord && !t.has(meant) {
 			// Without its unit, the suggested name cannot turn milliseconds into nanoseconds.
@@ -259,6 +264,9 @@ func (t *csvTable) askForRequired() {
 
 // describe returns a heading with its meaning and its unit.
 func (t *csvTable) describe(c csvColumn) string {
+	if c.givesUnits && c.name == "" {
+		return input.Quote(c.title) + " as units"
+	}
 	text := input.Quote(c.title) + " as " + c.meaning()
 	if c.unit != "" && (c.name != "throughput" || input.Fold(c.unit) != input.Fold(c.title)) {
 		return text + " in " + c.unit
@@ -273,7 +281,7 @@ func (t *csvTable) describeHeadings() (all []string) {
 	for _, c := range t.columns[:t.width] {
 		switch {
 		case c.title == "":
-		case c.name == "":
+		case c.name == "" && !c.givesUnits:
 			all = append(all, input.Quote(c.title)+" (not read)")
 		default:
 			all = append(all, t.describe(c))
@@ -293,7 +301,7 @@ func (t *csvTable) report() {
 	for i, c := range t.columns[:t.width] {
 		derived := exported && slices.ContainsFunc(variantColumns, func(d described) bool { return d.name == c.title })
 		switch {
-		case c.name != "" && c.source != exactly && c.title != c.meaning(), t.assumedUnit[c.name], c.source == byUser && c.unit != "":
+		case c.name != "" && c.source != exactly && c.title != c.meaning(), t.assumedUnit[c.name], c.source == byUser && c.unit != "", c.givesUnits:
 			read = append(read, t.describe(c))
 		case c.name != "", c.source == byUser, derived:
 		case c.title == "":

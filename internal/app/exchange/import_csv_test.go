@@ -7,6 +7,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"github.com/benchctl/benchctl/internal/app/exchange"
 	"github.com/benchctl/benchctl/internal/testing/lawtest"
 )
 
@@ -41,4 +42,11 @@ func TestStandardCSVIsReadAsWritten(t *testing.T) {
 			t.Fatalf("got %v (error: %v)", runs, err)
 		}
 	})
+}
+
+func TestAFenceIsNoFailedRun(t *testing.T) {
+	runs, _, err := readTable(exchange.NewImporter(shipped), "```csv\nop,rps\nget,5\n```\n", "store=s")
+	if err != nil || len(runs) != 1 {
+		t.Errorf("got %d runs, %v", len(runs), err)
+	}
 }

@@ -197,7 +197,7 @@ const basic = "store,op,throughput"
 
 // rejected lists invalid files as name, content and expected error prefix.
 var rejected = [][3]string{
-	{"empty", "", "a.csv has no results in csv format"},
+	{"empty", "", "a.csv: the file is empty"},
 	{"one-word", strings.Repeat("x", 5000), `a.csv: found no header row; the file begins with "xxx`},
 	{"misspelled-column", "store,opps\netcd,1\n", `a.csv:1: unknown column "opps" (did you mean ops?): `},
 	{"column-twice", "store,op,OP\netcd,set,get\n", `a.csv:1: column "OP" appears twice`},

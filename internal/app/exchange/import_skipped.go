@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"unicode"
 
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/text/input"
@@ -73,7 +74,7 @@ func (t *csvTable) kindOf(row []string) rowKind {
 			return totalRow
 		}
 	}
-	named := hasStore && hasOp
+	named := hasStore && hasOp && strings.ContainsFunc(strings.Join(row, ""), isAlphanumeric) // a rule or a Markdown fence names nothing
 	switch {
 	case labelled && !named, !hasStore && !hasOp && !hasSetup && t.has("store") && t.hasResult(row):
 		return totalRow
@@ -84,6 +85,8 @@ func (t *csvTable) kindOf(row []string) rowKind {
 	}
 	return failedRow
 }
+
+func isAlphanumeric(r rune) bool { return unicode.IsLetter(r) || unicode.IsDigit(r) }
 
 // skipRow records the line of a row without a result. It rejects a row of units that would change the meaning of other rows.
 func (t *csvTable) skipRow(kind rowKind, row []string) error {

@@ -34,8 +34,12 @@ func Decode(data []byte) ([]byte, error) {
 	// The decoder writes U+FFFD for invalid UTF-16, but valid UTF-8 may contain that character.
 	isUTF8 := utf8.Valid(data)
 	at := bytes.IndexFunc(text, func(r rune) bool { return r == 0 || r == utf8.RuneError && !isUTF8 })
-	if at >= 0 {
-		return nil, &EncodingError{Line: 1 + bytes.Count(text[:at], []byte("\n")), Cause: "this is not UTF-8 text; save the file as UTF-8"}
+	if at < 0 {
+		return text, nil
 	}
-	return text, nil
+	cause := "this is not UTF-8 text; save the file as UTF-8"
+	if text[at] == 0 {
+		cause = "this is not UTF-8 text, because it has a NUL byte; remove that, or save the file as UTF-8"
+	}
+	return nil, &EncodingError{Line: 1 + bytes.Count(text[:at], []byte("\n")), Cause: cause}
 }
