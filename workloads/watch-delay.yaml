@@ -1,11 +1,10 @@
 name: watch-delay
-version: 1
-summary: Sets at a fixed rate under watchers, after a warm-up at full speed
+version: 2
+summary: Sets at a fixed rate under watchers
 source: benchctl; the measured phase is that of watch-fanout
 description: |
-  Measures the time from a write's intended start to its watch event. Unlike
-  watch-fanout, it warms up in a closed loop, so that a JIT-compiled server executes
-  enough writes to reach steady state. The watchers join one second before the measurement.
+  Measures the time from a write's intended start to its watch event, with one number of
+  watchers. The same watchers follow the same rate of writes during the warm-up.
 params:
   watchers:
     default: 10
@@ -21,7 +20,7 @@ params:
     help: how long the changes are measured
   warmup:
     default: auto
-    help: how long keys are set at full speed before the watchers join
+    help: how long the watchers follow the changes before the measurement
 keys:
   space: shared
   choose: uniform
@@ -36,13 +35,9 @@ phases:
   - name: warm-up
     warmup: true
     mix: {set: 1}
-    for: $warmup
-  - name: join
-    warmup: true
-    mix: {set: 1}
     rate: $rate
     watchers: $watchers
-    for: 1s
+    for: $warmup
   - name: change
     mix: {set: 1}
     rate: $rate

@@ -144,6 +144,7 @@ func TestReleasedDefinitionsAreUnchanged(t *testing.T) {
 		"slow-disk-leader@1":   "d4abe2a712a2b073f5d36b067f0af19e91678187d38f80b061838818bd700f3b",
 		"slow-disk-leader@2":   "2bbade9e2c2506130a6adadc66fccf7b6116b29f628b2170082640aa2e105217",
 		"slow-disk-leader@3":   "6bbc988cfc66097de6d49da6bedf962d2c99d391b80081a4451c596df19bab25",
+		"watch-delay@2":        "3ef040f7faa7ada33cd663a7dda93d55cd6617d4f32a0d9ae3e440faedfd8c44",
 		"watch-delay@1":        "bd03eb743c50d337f3b1e9ac4e93e6798146d3e811aae3a31426ef36c3d1b755",
 		"watch-fanout@1":       "82df2fb5ac6b7900c5ec706af55c99ce78aad19ef9c20bcc01012d1838b27579",
 		"watch-fanout@2":       "dcbd7add13c2c90ea2fd9a12866cf5c7e2131ab0a3062cff24ed0fb8d45e446f",

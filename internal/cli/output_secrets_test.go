@@ -228,7 +228,7 @@ func (c leakCheck) age() {
 		c.Fatal(err)
 	}
 	defer db.Close()
-	statements := `update runs set seal = null; update experiments set plan = replace(plan, '{"version":8', '{"version":1');`
+	statements := `update runs set seal = null; update experiments set plan = replace(plan, '{"version":9', '{"version":1');`
 	for column := range strings.FieldsSeq("experiments.plan experiments.command runs.setup runs.guarantees runs.labels runs.error runs.warnings runs.warning_details events.detail failures.error") {
 		table, name, _ := strings.Cut(column, ".")
 		statements += fmt.Sprintf("update %s set %s = replace(%[2]s, '%s', '%s');", table, name, secret.Mask, marked)

@@ -97,6 +97,15 @@ func (f Figure) OfPhase() bool {
 // Has reports whether f is one of the primary metrics.
 func (a Answers) Has(f Figure) bool { return slices.Contains(a.Figures, f) }
 
+// Leading returns the primary metric that shows first whether a store is still improving. An open loop
+// fixes the throughput, so that is its first latency, if it has any.
+func (a Answers) Leading(openLoop bool) Figure {
+	if i := slices.IndexFunc(a.Figures, Figure.OfLatency); openLoop && i >= 0 {
+		return a.Figures[i]
+	}
+	return a.Figures[0]
+}
+
 // Of reports whether the primary metrics apply to an operation in a phase.
 func (a Answers) Of(phase, op string) bool {
 	return (len(a.Phases) == 0 || slices.Contains(a.Phases, phase)) &&

@@ -67,6 +67,7 @@ func TestANewMethodIsNoChangeOfTheStore(t *testing.T) {
 		key       string // of the method that changes, if any
 	}{
 		"the cluster's warm-up":     {"zookeeper", "set", nil, warmingUp(comparison.RunDesign{WarmCluster: true, ShortWarmUp: true}), history.WarmUpKey},
+		"full speed":                {"zookeeper", "set", nil, warmingUp(comparison.RunDesign{WarmCluster: true, DefaultWarmUp: true}), history.WarmUpKey},
 		"a short warm-up":           {"etcd", "set", nil, warmingUp(comparison.RunDesign{ShortWarmUp: true}), history.WarmUpKey},
 		"an unchanged warm-up":      {"etcd", "set", nil, warmingUp(comparison.RunDesign{}), ""},
 		"watch delay":               {"etcd", "watch", nil, countingWatches, history.WatchStartKey},

@@ -22,9 +22,10 @@ type RunDesign struct {
 	MeasureFor time.Duration `json:"-"`
 	Once       bool          `json:"-"`
 	ShowsTrend bool          `json:"-"`
-	// WarmCluster and ShortWarmUp say which of benchctl's own warm-ups the run had: see design.Run.ClusterWarmUp.
-	WarmCluster bool `json:"-"`
-	ShortWarmUp bool `json:"-"`
+	// WarmCluster, ShortWarmUp and DefaultWarmUp say which of benchctl's own warm-ups the run had: see design.Run.ClusterWarmUp.
+	WarmCluster   bool `json:"-"`
+	ShortWarmUp   bool `json:"-"`
+	DefaultWarmUp bool `json:"-"`
 	// SkippedOn lists the stores on which the plan skips the run's workload, because they cannot run it.
 	SkippedOn []string `json:"-"`
 	// Unreached is the planned repeats of the unfinished extension that added the run, or 0.

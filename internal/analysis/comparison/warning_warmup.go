@@ -32,6 +32,8 @@ func (r *Run) warmUp() string {
 	switch {
 	case r.Origin != nil:
 		return ""
+	case r.WarmCluster && r.DefaultWarmUp:
+		return "one at full speed on the measured sessions"
 	case r.WarmCluster:
 		return "one of the whole cluster"
 	case r.ShortWarmUp:

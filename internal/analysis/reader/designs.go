@@ -152,6 +152,7 @@ func (d designReader) read(archived record.Design) error {
 		of.ShowsTrend = plan.Runs[r.Position].ShowsTrend()
 		of.WarmCluster = plan.Runs[r.Position].WarmsUpCluster()
 		of.ShortWarmUp = plan.Runs[r.Position].ShortWarmUp
+		of.DefaultWarmUp = plan.Runs[r.Position].DefaultWarmUp
 		for _, skip := range plan.Skipped {
 			if skip.Workload == plan.Runs[r.Position].Workload {
 				of.SkippedOn = append(of.SkippedOn, skip.Store)

@@ -59,7 +59,7 @@ func (s *Scheduler) furtherRuns(pending []experiment.Run, archived []record.Run,
 }
 
 func isFocused(plan *experiment.Plan) bool {
-	return slices.ContainsFunc(plan.Runs, func(run experiment.Run) bool { return run.WarmUpFactor > 0 })
+	return slices.ContainsFunc(plan.Runs, experiment.Run.IsFocused)
 }
 
 // summarize returns the conclusion that the experiment would have if it ended now, or nil.

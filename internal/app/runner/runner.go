@@ -170,7 +170,7 @@ func (r Runner) prepareJob(ctx context.Context, spec experiment.Spec, plan *expe
 		return nil, err
 	}
 	if err = j.checkRuns(ctx); err == nil {
-		err = plan.AddClusterWarmUps()
+		err = plan.AddWarmUps()
 	}
 	if err == nil {
 		err = j.fitRounds()

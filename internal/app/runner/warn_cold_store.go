@@ -9,14 +9,10 @@ import (
 )
 
 // warnOfColdStore warns once if a comparison or a sizing will measure a JIT-compiled store before it is warm.
-// That takes a warm-up that the user or a suite chose.
+// That takes a warm-up that the user chose, or a workload that measures the size on disk.
 func (j *Job) warnOfColdStore() {
 	if !j.Plan.NeedsWarmStores() {
 		return
-	}
-	advice := "leave the warm-up unset, and benchctl warms up the cluster at full speed"
-	if j.Plan.Suite != nil {
-		advice = "`benchctl run` warms up the cluster at full speed"
 	}
 	for _, run := range j.Plan.Runs {
 		least := j.minWarmUps[run.Store]
@@ -26,6 +22,10 @@ func (j *Job) warnOfColdStore() {
 		phase, _ := experiment.FirstColdPhase(run.Load, run.Threads, least)
 		if phase == "" {
 			continue
+		}
+		advice := "leave the warm-up unset, and benchctl warms up the cluster at full speed"
+		if j.Plan.MeasuresDiskSize(run) {
+			advice = "that warm-up would count towards its size on disk"
 		}
 		j.runner.warn(fmt.Sprintf("%s will be measured cold in phase %s, because it needs a warm-up of %s and %s: %s",
 			run.Store, phase, format.ExactDuration(least.Time), format.Count(int(least.Ops), "operation"), advice))

@@ -7,6 +7,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/internal/loadgen/protocol"
+	"github.com/benchctl/benchctl/internal/model/load"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 	"github.com/benchctl/benchctl/internal/workload"
 )
@@ -27,6 +28,7 @@ func TestColdStoreWarning(t *testing.T) {
 		"no JIT compiler":  {writes, "go,c", "0s", ""},
 		"too short":        {writes, both, "1s", "phase writes"},
 		"too slow":         {light, both, "auto", "phase writes"},
+		"the size on disk": {writes + "answers: {figures: [disk-size]}", both, "", "size on disk"},
 		"slow, by default": {light, both, "", ""},
 		"own, only writes": {"- {name: w, warmup: true, mix: {set: 1}, for: auto}\n" + writes + reads, both, "", ""},
 	} {
@@ -46,8 +48,13 @@ func TestColdStoreWarning(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			j.Plan.NotePlugin(protocol.Description{Name: "jvm", MinWarmUp: j.minWarmUps["jvm"], Capabilities: []driver.Capability{driver.CapabilityProvision}})
-			err = j.Plan.AddClusterWarmUps()
+			j.Plan.NotePlugin(protocol.Description{
+				Name:         "jvm",
+				MinWarmUp:    j.minWarmUps["jvm"],
+				Capabilities: []driver.Capability{driver.CapabilityProvision},
+				LoadFeatures: load.Features,
+			})
+			err = j.Plan.AddWarmUps()
 			if err != nil {
 				t.Fatal(err)
 			}

@@ -82,6 +82,9 @@ func (s Suite) Spec(form string) (experiment.Spec, error) {
 	spec.Suite = &design.Suite{Ref: s.Ref(), Form: form, SHA256: fmt.Sprintf("%x", sha256.Sum256(source))}
 	spec.Fair = spec.FairAlways // a released version keeps its runs, so only its file can turn fair settings on
 	spec.MarkAsDefaults()
+	for i := range spec.Workloads {
+		spec.Workloads[i].SuiteWarmUp = true
+	}
 	spec.Labels["suite"], spec.Labels["form"] = s.Ref(), form
 	return spec, nil
 }

@@ -256,7 +256,7 @@ func describeStoppingRule(plan *experiment.Plan) string {
 	if strings.Contains(rule, "REPEATS") && repeats <= fewest {
 		rule = "it stops after " + format.Count(repeats, "repeat") + ", or when its budget of BUDGET ends"
 	}
-	focused := slices.ContainsFunc(plan.Runs, func(run experiment.Run) bool { return run.WarmUpFactor > 0 })
+	focused := slices.ContainsFunc(plan.Runs, experiment.Run.IsFocused)
 	if focused && plan.Precision > 0 && strings.Contains(rule, "GOAL") {
 		rule = strings.ReplaceAll(rule, "GOAL", design.DescribeGoal(0)) + "\n" + design.DescribeRefinement(plan.Precision, plan.Budget)
 	}

@@ -55,6 +55,9 @@ func (f *runFlags) applyParams(all []experiment.Workload, given func(flag string
 				return !takes(all[i]) && slices.ContainsFunc(all, takes)
 			})
 		}
+		if _, chosen := own["warmup"]; chosen {
+			all[i].SuiteWarmUp = false
+		}
 		if err := checkParams(all[i].Definition, own); err != nil {
 			return err
 		}

@@ -41,7 +41,7 @@ func (f *faults) reportOver(stage load.Stage) {
 
 // allowEnd lets the load generators end a phase once their threads have recovered.
 func (f *faults) allowEnd(stage load.Stage) {
-	index := slices.IndexFunc(f.run.Load.Stages(), func(s load.Stage) bool { return s.Of == stage.Of })
+	index := slices.IndexFunc(f.run.Load.Stages(), func(s load.Stage) bool { return s.Name == stage.Name })
 	for _, l := range f.loaders {
 		if l, ok := l.(recoveryLoader); ok && f.coming.Err() == nil {
 			_ = l.FaultsOver(f.coming, index) // the run reports a plugin that fails, and the phase has a limit

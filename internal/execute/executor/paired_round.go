@@ -170,7 +170,7 @@ func (r *round) load(ctx context.Context) bool {
 			s.shared.admitGuests()
 		}
 	}
-	r.took.deployment = time.Since(r.began) - r.took.warmUp
+	r.took.deployment = time.Since(r.began)
 	err := ctx.Err()
 	if err == nil {
 		err = newSchedule(r).run(ctx)

@@ -20,9 +20,10 @@ import (
 // pairedWorld is a world whose plugins take turns. Each turn is a call such as "turn a slice 50ms".
 type pairedWorld struct {
 	*world
-	latency map[string]time.Duration // by store; default 1 ms
-	keysFor map[string]int           // slices after which a store runs out of keys
-	warmUp  time.Duration            // that passes on a run's clock
+	latency   map[string]time.Duration // by store; default 1 ms
+	keysFor   map[string]int           // slices after which a store runs out of keys
+	warmUp    time.Duration            // that passes on a run's clock
+	fullSpeed string                   // the store whose runs have that stage
 }
 
 func newPairedWorld(t *testing.T) *pairedWorld {
@@ -45,6 +46,15 @@ type turnTaker struct {
 	over          chan error
 }
 
+// turns returns the names of a run's steps.
+func (p *turnTaker) turns(slice time.Duration) []string {
+	steps := []string{"open", "warm", "verify", "slice " + slice.String(), "verify", "close"}
+	if p.store == p.paired.fullSpeed {
+		return slices.Insert(steps, 1, "full speed", "verify")
+	}
+	return steps
+}
+
 func (p *turnTaker) Run(ctx context.Context, r protocol.RunRequest, sink protocol.Sink) error {
 	select {
 	case err := <-p.over:
@@ -58,7 +68,7 @@ func (p *turnTaker) Run(ctx context.Context, r protocol.RunRequest, sink protoco
 }
 
 func (p *turnTaker) Turn(ctx context.Context, turn protocol.Turn) (protocol.TurnResult, error) {
-	step := []string{"open", "warm", "verify", "slice " + turn.Slice.String(), "verify", "close"}[p.steps]
+	step := p.turns(turn.Slice)[p.steps]
 	if err := p.call(ctx, "turn %s %s", p.store, step); err != nil || step == "close" {
 		p.over <- err
 		return protocol.TurnResult{Finished: true}, nil

@@ -62,8 +62,16 @@ func (c *schedule) run(ctx context.Context) error {
 		return err
 	}
 	for _, stage := range c.sides[0].run.Load.Stages() {
-		var err error
+		if stage.FullSpeed {
+			continue
+		}
 		began := time.Now()
+		err := c.fullSpeedBefore(ctx, stage)
+		c.took.warmUp += time.Since(began)
+		if err != nil {
+			return err
+		}
+		began = time.Now()
 		if stage.Warmup {
 			err = c.warmUp(ctx, stage.Phase)
 			c.took.warmUp += time.Since(began)

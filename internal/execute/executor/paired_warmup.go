@@ -48,6 +48,25 @@ func (r *round) deployTogether() {
 	_ = starting.Wait() // each failure is its side's
 }
 
+// fullSpeedBefore executes the warm-up at full speed on each side that has one directly before a stage.
+func (c *schedule) fullSpeedBefore(ctx context.Context, next load.Stage) error {
+	var sides []*side
+	var clusters [][]*side
+	for _, s := range c.sides {
+		stages := s.run.Load.Stages()
+		i := slices.IndexFunc(stages, func(own load.Stage) bool { return own.FullSpeed })
+		if i >= 0 && stages[i+1].Name == next.Name {
+			sides = append(sides, s)
+			clusters = append(clusters, []*side{s})
+		}
+	}
+	err := c.together(ctx, load.Phase{Name: load.FullSpeedStage}, clusters, c.clustersAtFullSpeed())
+	if err != nil {
+		return err
+	}
+	return c.step(ctx, load.FullSpeedStage, sides) // each stage has a second turn, for its verification
+}
+
 // warmUp executes a warm-up phase, first for the owners of the clusters and then for their guests.
 func (c *schedule) warmUp(ctx context.Context, phase load.Phase) error {
 	var owners, guests [][]*side

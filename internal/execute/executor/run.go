@@ -195,9 +195,6 @@ func (r *running) load(ctx context.Context, p prepared) error {
 	if err := r.pinGenerator(ctx); err != nil {
 		return err
 	}
-	if err := r.warmUpCluster(ctx, p); err != nil {
-		return r.checkSpace(ctx, space, &sink{}, err)
-	}
 	r.keys = safety.KeyPrefix(p.setup, r.writer.ID())
 	request := r.request(p)
 	nodes, err := r.placeClients(ctx, p, &request)

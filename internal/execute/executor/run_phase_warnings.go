@@ -40,7 +40,7 @@ func (s *sink) succeeded(p load.Stage, samples int64) {
 	for _, f := range s.failed {
 		failed += f.Count
 	}
-	if samples > failed || p.Try > 0 {
+	if samples > failed || p.Try > 0 || p.FullSpeed {
 		return
 	}
 	if p.Warmup {

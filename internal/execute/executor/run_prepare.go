@@ -102,7 +102,9 @@ func (e *execution) prepare(ctx context.Context, run experiment.Run, d *deployme
 	}
 	p.warn(run.SettingWarnings(p.guarantees)...)
 	p.warnIfCold(e.plan, d)
-	p.fitWarmUp(d)
+	if err := p.fitWarmUp(d); err != nil {
+		return p, err
+	}
 	p.noteServers()
 	p.guarantees.PutRequest = experiment.PutRequest(run.Load, p.description.Of(p.guarantees))
 	p.guarantees.Notes = append(p.guarantees.Notes, experiment.LockNotes(run.Load, p.description.Of(p.guarantees))...)

@@ -1,25 +1,22 @@
 package executor
 
 import (
-	"context"
 	"fmt"
 	"slices"
-	"time"
 
 	"github.com/benchctl/benchctl/core/driver"
-	"github.com/benchctl/benchctl/internal/deploy/node"
-	"github.com/benchctl/benchctl/internal/execute/warmup"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 )
 
-// fitWarmUp adapts the automatic warm-up of a prepared run to its plugin and its cluster. An external
-// cluster is assumed to be warm.
-func (p *prepared) fitWarmUp(d *deployment) {
-	if p.run.Load.WarmsUpUntilSteady() {
-		p.run.Load = p.run.FitWarmUps(p.description, p.deployed() && d.firstWarmUp(p.run.Workload))
+// fitWarmUp adapts the warm-up of a prepared run to its plugin and its cluster. An external cluster is assumed to be warm.
+func (p *prepared) fitWarmUp(d *deployment) error {
+	if !p.run.Load.WarmsUpUntilSteady() && !p.run.WarmsUpCluster() {
+		return nil
 	}
+	p.run.Load = p.run.FitWarmUps(p.description.Of(p.guarantees), p.deployed() && d.firstWarmUp(p.run.Workload))
+	return p.run.CheckFeatures(p.description)
 }
 
 // firstWarmUp notes a warm-up, and reports whether the cluster has had none with that name.
@@ -29,42 +26,6 @@ func (d *deployment) firstWarmUp(name string) bool {
 		d.warmUps = append(d.warmUps, name)
 	}
 	return first
-}
-
-// warmUpCluster executes the planned warm-up of the run's cluster, unless that has had the same requests before.
-func (r *running) warmUpCluster(ctx context.Context, p prepared) error {
-	if !r.run.WarmsUpCluster() || !p.deployed() || r.side.isGuest() {
-		return nil
-	}
-	l, threads := r.run.ClusterWarmUpLoad(p.description.Of(p.guarantees))
-	if !r.deployment.firstWarmUp(fmt.Sprintf("%d", l.Ops())) {
-		return nil
-	}
-	warming, stop := context.WithCancel(ctx)
-	defer stop()
-	r.mu.Lock()
-	r.stop = stop
-	r.mu.Unlock()
-	r.losses.SetLoading(true)
-	r.liftQuota(true)
-	observer, began := r.execution.executor.Observer, time.Now()
-	events, err := warmup.Run(warming, r.deployment.generator().Loads, r.request(p), l, threads, observer.Doing)
-	r.liftQuota(false)
-	if warming.Err() != nil && ctx.Err() == nil {
-		err = fmt.Errorf("all nodes exited during the warm-up: `benchctl show %d` prints their logs", r.writer.ID())
-	}
-	if r.side != nil {
-		r.side.round.took.warmUp += time.Since(began)
-	}
-	for _, e := range events {
-		r.side.keepsIncident(e)
-		r.journal.add(node.Event{At: time.Now(), Kind: node.EventKind(e.Kind), Detail: e.Detail})
-		showDetail(observer, fmt.Sprintf("%s: %s: %s", r.run, e.Kind, e.Detail))
-		if e.Kind == record.WarmUpNotSteady {
-			r.warn(warning.WarmUpNotSteady.New(warning.Detail(e.Detail)))
-		}
-	}
-	return r.losses.Explain(err, p.guarantees.Heap)
 }
 
 // warnIfCold warns if a run measures a JIT-compiled store without the warm-up that its driver asks for. On a
@@ -87,6 +48,8 @@ func (s *sink) warmedUp(i driver.Incident) {
 		s.side.warm.Store(true)
 	}
 	switch i.Kind {
+	case record.ClusterWarmUp:
+		showDetail(s.observer, fmt.Sprintf("%s: at full speed: %s", s.run, i.Detail))
 	case record.WarmUpSteady:
 		showDetail(s.observer, fmt.Sprintf("%s: steady %s", s.run, i.Detail))
 	case record.WarmUpNoRise:

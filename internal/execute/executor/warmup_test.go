@@ -36,7 +36,9 @@ func TestFitWarmUp(t *testing.T) {
 		{"external", run, &deployment{}, true, asked},
 	} {
 		p := prepared{run: c.run, description: description, setup: driver.Setup{External: c.external}}
-		p.fitWarmUp(c.on)
+		if err := p.fitWarmUp(c.on); err != nil {
+			t.Fatal(err)
+		}
 		if got := *p.run.Load.Phases[0].Auto; got != c.want || len(p.warnings) > 0 {
 			t.Errorf("%s: %+v with warnings %v, want %+v", c.name, got, p.warnings, c.want)
 		}

@@ -31,6 +31,7 @@ type Plan struct {
 type engine struct {
 	Plan
 	outbox      *Outbox
+	atFullSpeed bool          // the engine executes load.Load.FullSpeed for the engine of the run
 	own         protocol.Part // the threads that this load generator runs
 	workers     []*worker     // one per thread in own
 	acks        []*acks       // by thread, for the whole run; set only in a phase with watchers

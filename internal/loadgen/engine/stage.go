@@ -64,7 +64,12 @@ func (e *engine) stages(ctx context.Context) (total int64, err error) {
 				return total, err
 			}
 		}
-		ended, err := e.phase(ctx, i, stage, phase, encoder)
+		var ended ending
+		if stage.FullSpeed {
+			ended, err = e.fullSpeedStage(ctx, i)
+		} else {
+			ended, err = e.phase(ctx, i, stage, phase, encoder)
+		}
 		encoder.observe, encoder.looked = nil, nil
 		if err != nil {
 			return total, err

@@ -182,7 +182,7 @@ func (x *exclusion) verdict(sessionsExpired, allThreads bool) record.Verdict {
 
 // verifyExclusion sends the mutual exclusion verdict for the phase that has just ended.
 func (e *engine) verifyExclusion(index int) error {
-	if len(e.workers) == 0 || e.workers[0].meeting.exclusion == nil {
+	if len(e.workers) == 0 || e.workers[0].meeting == nil || e.workers[0].meeting.exclusion == nil {
 		return nil
 	}
 	return e.outbox.Put(protocol.Verdict(index, e.workers[0].meeting.exclusion.verdict(e.incidents.expired(), len(e.workers) == e.Threads)))

@@ -34,8 +34,11 @@ type warmUp struct {
 	open   bool          // all threads are in an open loop
 	slow   bool          // the rate is too low to reach the minimum operation count within the maximum duration
 
-	windows   []window
-	speeds    []float64 // speeds of the completed windows
+	windows []window
+	speeds  []float64 // speeds of the completed windows
+	// percentileSpeeds has the reciprocal of the latency percentile in each of them: see load.Auto.Percent.
+	percentileSpeeds []float64
+
 	succeeded int64
 	failed    int64
 	slope     slope
@@ -46,7 +49,8 @@ type warmUp struct {
 // window sums up the operations that ended in one interval.
 type window struct {
 	ops, latency int64
-	delay        int64 // sum of the times from the intended to the actual start
+	delay        int64   // sum of the times from the intended to the actual start
+	latencies    []int64 // from the intended start, of the samples that count towards the percentile
 }
 
 // watchWarmUp makes the encoder monitor an automatic warm-up that has just begun. The
@@ -91,22 +95,27 @@ func (w *warmUp) observe(samples []sample.Sample) {
 		if s.Op != sample.OpWatch { // a watch sample starts when its write has ended
 			w.windows[at].delay += s.Start - s.Intended
 		}
+		if w.covers(s) {
+			w.windows[at].latencies = append(w.windows[at].latencies, s.End()-s.Intended)
+		}
 	}
 }
 
 // advance evaluates each window that is complete at the given run time.
 func (w *warmUp) advance(until time.Duration) {
 	for !w.levelled && w.judged()+w.width <= until-w.began {
-		speed := 0.0
+		completed := new(window)
 		if at := len(w.speeds); at < len(w.windows) {
-			speed = float64(w.windows[at].ops) / float64(max(w.windows[at].latency, 1))
+			completed = &w.windows[at]
 		}
-		w.speeds = append(w.speeds, speed)
-		w.slope = latestSlope(w.examined())
+		w.speeds = append(w.speeds, float64(completed.ops)/float64(max(completed.latency, 1)))
+		w.percentileSpeeds = append(w.percentileSpeeds, completed.percentileSpeed(w.Percent))
+		w.slope = latestSlope(w.examined(w.speeds))
 		if w.judged() < w.Least {
 			continue
 		}
-		w.levelled = w.succeeded > 0 && w.ops() >= w.Ops && (w.slope.levelled() || w.Brief && w.slope.trendless())
+		steady := w.slope.levelled() || w.Brief && w.slope.trendless()
+		w.levelled = w.succeeded > 0 && w.ops() >= w.Ops && steady && !w.latencyFalls()
 		hopeless := w.succeeded == 0 && w.failed > 0 || w.slow && w.slope.levelled()
 		if w.levelled || hopeless {
 			w.end()
@@ -145,6 +154,8 @@ func (w *warmUp) outcome(at time.Duration) driver.Incident {
 		why = fmt.Sprintf("the server needs %s to warm up, but received only %s", format.Count(int(w.Ops), "operation"), format.Integer(w.ops()))
 	case w.judged() < w.Least:
 		why = "the minimum warm-up time is " + format.ExactDuration(w.Least)
+	case w.latencyFalls():
+		why = "latency was still falling"
 	case w.open && !w.sustained():
 		why = "the store did not keep up with the offered rate"
 	case w.open && !w.slope.significant():

@@ -15,6 +15,8 @@ const (
 	primingThreads  = 16              // threads that send priming requests; enough to reach every node of a typical cluster
 	primingInterval = 32              // a thread's operations between two priming requests
 	primingRequests = 128             // per thread
+
+	primingCleanupPause = 250 * time.Millisecond
 )
 
 // priming adds a few unmeasured requests to the start of a warm-up. They are the kinds of
@@ -42,7 +44,7 @@ func (e *engine) newPriming(phase load.Phase, thread int) priming {
 	}
 	return priming{
 		left:     primingRequests,
-		verified: e.Verify != load.VerifyNone,
+		verified: e.Verify != load.VerifyNone || e.atFullSpeed,
 		writes:   slices.ContainsFunc(e.Load.Ops(), sample.Op.Writes),
 		absent:   []byte(e.KeyPrefix + "/absent"),
 	}
@@ -77,5 +79,31 @@ func (w *worker) sendPriming(ctx context.Context) {
 		}
 	case turn == 3 && p.verified:
 		_, _ = w.session.Get(ctx, key)
+	}
+}
+
+// primeCleanups lets the servers meet what happens around a phase while they still compile: a session opens, adds keys
+// to a new directory and closes, and its keys are removed. It repeats that until `done` is closed, and ignores the responses.
+func (e *engine) primeCleanups(ctx context.Context, done <-chan struct{}) {
+	prefix := e.KeyPrefix + "/cleanup/"
+	value := []byte("priming")
+	for number := 0; ; number++ {
+		session, err := e.store.Session(ctx, number)
+		if err != nil {
+			return
+		}
+		_ = session.Create(ctx, []byte(prefix+"plain"), value)
+		if slices.Contains(e.offeredBy(session), driver.CapabilityCreateEphemeral) {
+			_ = session.(driver.EphemeralCreator).CreateEphemeral(ctx, []byte(prefix+"ephemeral"), value)
+		}
+		_ = session.Close()
+		if cleaner, ok := e.store.(driver.Cleaner); ok {
+			_ = cleaner.Clean(ctx, []byte(prefix))
+		}
+		select {
+		case <-done:
+			return
+		case <-time.After(primingCleanupPause):
+		}
 	}
 }

@@ -79,12 +79,12 @@ func (s slope) significant() bool {
 func (s slope) trendless() bool { return s.err <= steadyErr && !s.significant() }
 
 // examined returns the speeds that can show a trend. A brief warm-up forgets its start sooner.
-func (w *warmUp) examined() []float64 {
+func (w *warmUp) examined(speeds []float64) []float64 {
 	if !w.Brief {
-		return w.speeds
+		return speeds
 	}
-	n := max(len(w.speeds)/steadyForgets, steadyFewest)
-	return w.speeds[max(len(w.speeds)-n, 0):]
+	n := max(len(speeds)/steadyForgets, steadyFewest)
+	return speeds[max(len(speeds)-n, 0):]
 }
 
 // sustained reports whether an open loop has achieved its rate. That requires few failed

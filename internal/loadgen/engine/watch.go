@@ -35,6 +35,7 @@ type watcher struct {
 	samples  *ring
 
 	events       <-chan driver.WatchEvent
+	watching     context.Context // ends with the watch; nil unless the watch is established
 	cancel       context.CancelFunc
 	over         chan struct{} // closed when no more events are wanted
 	told, missed atomic.Int64
@@ -60,10 +61,14 @@ type stamp struct {
 	write  int64
 }
 
-// watch establishes the watch. It is called before the threads of a phase start.
+// watch establishes the watch, unless a warm-up has left it in place. It is called before the threads of a phase start.
 func (w *watcher) watch(ctx context.Context, hasFaults bool) error {
 	keyPrefix := w.audience.keyPrefix
-	ctx, w.cancel = context.WithCancel(ctx)
+	established := w.watching != nil
+	if !established {
+		w.watching, w.cancel = context.WithCancel(ctx)
+	}
+	ctx = w.watching
 	w.told.Store(0)
 	w.missed.Store(0)
 	w.broke.Store(false)
@@ -74,12 +79,23 @@ func (w *watcher) watch(ctx context.Context, hasFaults bool) error {
 	if keys := w.audience.Keys.Count; keys*len(w.engine.watchers) <= watchLastKeys {
 		w.last = make(map[string]stamp, keys)
 	}
+	if established {
+		return nil
+	}
 	var err error
 	if w.events, err = w.able.watcher.Watch(ctx, keyPrefix); err != nil {
-		w.cancel()
+		w.end()
 		return fmt.Errorf("watcher %d: watch %s: %w", w.number, keyPrefix, err)
 	}
 	return nil
+}
+
+// end cancels the watch, if it is established.
+func (w *watcher) end() {
+	if w.watching != nil {
+		w.cancel()
+		w.watching = nil
+	}
 }
 
 // follow receives events until w.over is closed, and then records those still pending.
@@ -202,15 +218,18 @@ func (e *engine) setWatches(ctx context.Context, phase load.Phase) error {
 	var group errgroup.Group
 	group.SetLimit(openAtOnce)
 	watchers := e.watchersOf(phase)
+	for _, w := range e.watchers {
+		if !w.takesPartIn(phase) { // its watch may have been handed over to a stage that was skipped
+			w.end()
+		}
+	}
 	for _, w := range watchers {
 		group.Go(func() error { return w.watch(ctx, phase.Faulty) })
 	}
 	err := group.Wait()
 	if err != nil {
 		for _, w := range watchers {
-			if w.cancel != nil {
-				w.cancel()
-			}
+			w.end()
 		}
 	}
 	return err
@@ -237,8 +256,21 @@ func (e *engine) startWatching(phase load.Phase) *watching {
 // cancel ends the watches.
 func (on *watching) cancel() {
 	for _, w := range on.watchers {
-		w.cancel()
+		w.end()
 	}
+}
+
+// handOver takes the watches that the next stage can continue out of the group, so that they are not cancelled. Those
+// have received exactly the changes of this phase. On any other, a late event would be counted in the wrong phase.
+func (on *watching) handOver(next load.Phase) {
+	continued := map[*watcher]bool{}
+	for _, watchers := range byAudience(on.engine.watchersOf(next)) {
+		all := on.changes(watchers[0].audience)
+		for _, w := range watchers {
+			continued[w] = all.Doubtful == 0 && !w.broke.Load() && w.told.Load()+w.missed.Load() == all.Acknowledged
+		}
+	}
+	on.watchers = slices.DeleteFunc(on.watchers, func(w *watcher) bool { return continued[w] })
 }
 
 // stop waits for events in flight after the threads of a phase have finished, and records
@@ -250,7 +282,9 @@ func (on *watching) stop(ctx context.Context, ended time.Duration) {
 		case <-ctx.Done():
 		}
 	}
-	on.await(ctx, on.watchers)
+	if !on.engine.atFullSpeed { // its events are not verified
+		on.await(ctx, on.watchers)
+	}
 	for _, w := range on.watchers {
 		close(w.over)
 	}

@@ -43,9 +43,16 @@ func (e *engine) audiences() []*audience {
 }
 
 // watchersOf returns the local watchers that take part in a phase.
-func (e *engine) watchersOf(phase load.Phase) []*watcher {
-	return slices.DeleteFunc(slices.Clone(e.watchers), func(w *watcher) bool {
-		own, _ := phase.Of(w.audience.Name)
-		return w.number >= w.audience.FirstWatcher+own.Watchers
-	})
+func (e *engine) watchersOf(phase load.Phase) (watchers []*watcher) {
+	for _, w := range e.watchers {
+		if w.takesPartIn(phase) {
+			watchers = append(watchers, w)
+		}
+	}
+	return watchers
+}
+
+func (w *watcher) takesPartIn(phase load.Phase) bool {
+	own, _ := phase.Of(w.audience.Name)
+	return w.number < w.audience.FirstWatcher+own.Watchers
 }

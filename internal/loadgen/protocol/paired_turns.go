@@ -8,7 +8,7 @@ import (
 )
 
 // Turn lets the load generator of a paired run take its next step. The steps are: open the
-// store; for each phase, execute it and then verify it; close the store. A measured phase
+// store; for each stage, execute it and then verify it; close the store. A measured phase
 // is divided into time slices, and each slice takes one turn. The fields of Turn apply
 // only to turns that execute a slice.
 type Turn struct {

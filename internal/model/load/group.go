@@ -152,7 +152,7 @@ func (l *Load) Of(g Group) *Load {
 	if len(l.Groups) == 0 {
 		return l
 	}
-	own := &Load{Name: l.Name, Version: l.Version, Keys: g.Keys, Values: g.Values}
+	own := &Load{Name: l.Name, Version: l.Version, Keys: g.Keys, Values: g.Values, FullSpeed: l.FullSpeed}
 	for _, phase := range l.Phases {
 		phase, _ = phase.Of(g.Name)
 		own.Phases = append(own.Phases, phase)

@@ -42,6 +42,9 @@ type Load struct {
 	// SessionTimeout, if set, is the default of the option session-timeout for deployed servers. Plugins ignore it.
 	SessionTimeout time.Duration `json:"session_timeout_ns,omitempty"`
 
+	// FullSpeed, if set, is executed after the fills. benchctl sets it for a fresh JIT-compiled cluster.
+	FullSpeed *FullSpeed `json:"full_speed,omitempty"`
+
 	// ClimbLimits apply to the phases with [Phase.Climbs]. benchctl derives them from the targets.
 	ClimbLimits []ClimbLimit `json:"climb_limits,omitempty"`
 }
@@ -128,6 +131,9 @@ func (l *Load) Validate() error {
 	}
 	if broken := l.SessionsBreach(); broken != nil {
 		return broken
+	}
+	if l.FullSpeed != nil {
+		return l.FullSpeed.validate()
 	}
 	return nil
 }

@@ -34,6 +34,8 @@ const (
 	// FeatureStrictRateSearch means that a rate search counts a timeout as too slow for its target,
 	// and judges an operation that ends another, such as an unlock, apart from the others.
 	FeatureStrictRateSearch Feature = "strict-rate-search"
+	// FeatureFullSpeed is [Load.FullSpeed].
+	FeatureFullSpeed Feature = "full-speed"
 )
 
 // Features lists the features that this version implements.
@@ -55,6 +57,7 @@ var Features = []Feature{
 	FeatureTakeover,
 	FeatureAutoThreads,
 	FeatureStrictRateSearch,
+	FeatureFullSpeed,
 }
 
 // Features returns the features that the load uses. It omits FeatureFailover, FeaturePools and
@@ -101,6 +104,9 @@ func (l *Load) Features() (used []Feature) {
 	}
 	if slices.ContainsFunc(l.Phases, Phase.Searches) {
 		used = append(used, FeatureStrictRateSearch)
+	}
+	if l.FullSpeed != nil {
+		used = append(used, FeatureFullSpeed)
 	}
 	return used
 }

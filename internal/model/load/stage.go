@@ -2,11 +2,13 @@ package load
 
 import "fmt"
 
-// Stage is the unit of execution and archiving: a phase, or one step of a rate search.
+// Stage is the unit of execution and archiving: a phase, one step of a rate search, or the warm-up at full speed.
 type Stage struct {
 	Phase
 	Of  int // the phase's position in the load
 	Try int // step of a rate search, from 1; 0 for the phase itself
+	// FullSpeed marks the stage that executes [Load.FullSpeed]. It has no mix, and Of is the phase that follows.
+	FullSpeed bool
 }
 
 // Stages returns the stages of a run in order. A rate search has one warm-up stage per
@@ -24,5 +26,5 @@ func (l *Load) Stages() []Stage {
 		}
 		stages = append(stages, Stage{Phase: phase, Of: i})
 	}
-	return stages
+	return l.withFullSpeed(stages)
 }

@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"slices"
 	"time"
+
+	"github.com/benchctl/benchctl/core/sample"
 )
 
 // Default minimum and maximum duration of an automatic warm-up.
@@ -24,6 +26,10 @@ type Auto struct {
 	Ops   int64         `json:"ops,omitempty"` // successful operations of all threads together
 	// Brief ends the warm-up at its minimums, unless performance is clearly still changing.
 	Brief bool `json:"brief,omitempty"`
+	// Percent, unless it is 0, also continues the warm-up while that percentile of the latency is clearly falling.
+	Percent float64 `json:"percent,omitempty"`
+	// Op is the operation whose latency counts for Percent. 0 means all but watch.
+	Op sample.Op `json:"op,omitempty"`
 }
 
 func (p Phase) validateAuto() *Breach {
@@ -34,6 +40,7 @@ func (p Phase) validateAuto() *Breach {
 	return cmp.Or(
 		rule(p.Warmup, "for", "`for: auto` is allowed only with `warmup: true`: give a measured phase a fixed duration"),
 		rule(p.For > 0 && p.Auto.Least > 0 && p.Auto.Ops >= 0, "for", "an automatic warm-up needs a minimum and a maximum above 0"),
+		rule(p.Auto.Percent >= 0 && p.Auto.Percent <= 100, "for", "an automatic warm-up needs a percentile from 0 to 100"),
 		rule(p.RateTo == 0 && p.ActiveTo == 0, "for", "a ramp or a rate search never reaches steady state: give the phase a fixed duration instead of auto"),
 		rule(!numbered, "for",
 			"an automatic warm-up cannot delete the sequential keys that it creates, so stores would start with different amounts of data: "+
@@ -48,11 +55,20 @@ func (l *Load) WarmsUpUntilSteady() bool {
 
 // WithMinimumWarmUp returns a copy whose automatic warm-ups have at least these minimums.
 func (l *Load) WithMinimumWarmUp(least time.Duration, ops int64) *Load {
+	return l.WithAutoWarmUps(func(p *Phase) {
+		p.Auto.Least = max(p.Auto.Least, least)
+		p.Auto.Ops = max(p.Auto.Ops, ops)
+	})
+}
+
+// WithAutoWarmUps returns a copy in which each automatic warm-up has been changed, in the order of the phases.
+func (l *Load) WithAutoWarmUps(change func(*Phase)) *Load {
 	changed := *l
 	changed.Phases = slices.Clone(l.Phases)
 	for i, p := range l.Phases {
 		if p.Auto != nil {
-			changed.Phases[i].Auto = &Auto{Least: max(p.Auto.Least, least), Ops: max(p.Auto.Ops, ops), Brief: p.Auto.Brief}
+			changed.Phases[i].Auto = new(*p.Auto)
+			change(&changed.Phases[i])
 		}
 	}
 	return &changed

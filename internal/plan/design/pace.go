@@ -38,7 +38,7 @@ func (p *Plan) Pace(archived []*record.Run) Pace {
 		repeat:    RepeatTime(archived, size),
 		runs:      size,
 		once:      len(slices.DeleteFunc(slices.Clone(p.Runs), func(r Run) bool { return !r.Once })),
-		focused:   p.Gate == nil && slices.ContainsFunc(p.Runs, func(r Run) bool { return r.WarmUpFactor > 0 }),
+		focused:   p.Gate == nil && slices.ContainsFunc(p.Runs, Run.IsFocused),
 	}
 }
 

@@ -15,13 +15,13 @@ import (
 // FirstVersion is the lowest version of the plan format. Later versions only add fields.
 const FirstVersion = 1
 
-// clusterWarmUpVersion is the first version that has [Run.ClusterWarmUp].
-const clusterWarmUpVersion = 8
+// defaultWarmUpVersion is the first version that has [Run.DefaultWarmUp].
+const defaultWarmUpVersion = 9
 
 // LatestVersion returns the version with which plans are written. A new dimension raises it, so
 // that an older benchctl refuses to resume a plan that it would execute wrongly.
 func LatestVersion() int {
-	latest := clusterWarmUpVersion
+	latest := defaultWarmUpVersion
 	for _, d := range dimension.All {
 		latest = max(latest, d.PlanVersion)
 	}

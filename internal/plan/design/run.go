@@ -53,10 +53,13 @@ type Run struct {
 	// combination were complete at each extension so far: see experiment.Plan.Extend.
 	EarlierLooks []int `json:"earlier_looks,omitempty"`
 
-	// WarmUpFactor, unless it is 0, makes the automatic warm-ups brief, and multiplies the driver's minimum of
-	// operations in the first.
+	// Focused means that the plan spends its time on its main setup. That makes the automatic warm-ups brief.
+	Focused bool `json:"focused,omitempty"`
+	// WarmUpFactor stands for Focused in plans before version 9. It also multiplies the driver's minimum of operations.
 	WarmUpFactor int `json:"warm_up_factor,omitempty"`
-	// ClusterWarmUp, unless it is zero, is the least warm-up that the run's cluster gets before the workload.
+	// DefaultWarmUp means that the user has not chosen the warm-up. Plans before version 9 do not record that.
+	DefaultWarmUp bool `json:"default_warm_up,omitempty"`
+	// ClusterWarmUp, unless it is zero, is the least warm-up at full speed that the run's cluster gets.
 	ClusterWarmUp driver.WarmUp `json:"cluster_warm_up,omitzero"`
 	// ShortWarmUp makes each automatic warm-up with the default bounds short, and adds such a warm-up to a workload without any.
 	ShortWarmUp bool `json:"short_warm_up,omitempty"`
@@ -74,6 +77,9 @@ type Run struct {
 
 // WarmsUpCluster reports whether the run has a [Run.ClusterWarmUp].
 func (r Run) WarmsUpCluster() bool { return r.ClusterWarmUp != driver.WarmUp{} }
+
+// IsFocused reports [Run.Focused] for a plan of any version.
+func (r Run) IsFocused() bool { return r.Focused || r.WarmUpFactor > 0 }
 
 // ShowsTrend reports whether the run is the only one at another value of a workload's sweep. Unlike a brief single
 // node, it has another load than the repeated runs, so it cannot borrow their noise for a verdict.

@@ -111,8 +111,8 @@ type Spec struct {
 	// of the other setups last at most this long, and the main setup's reads half as long as its writes. Brief single
 	// nodes run in one repeat, and only JIT-compiled servers get a long warm-up.
 	OtherSetupsFor time.Duration
-	// OtherSizesFor, unless it is 0, replaces OtherSetupsFor for the other cluster sizes with the main setup's threads,
-	// and warms them up as fully. These sizes also run with one thread if Threads has it. Larger clusters get
+	// OtherSizesFor, unless it is 0, replaces OtherSetupsFor for the other cluster sizes with the main setup's threads.
+	// These sizes also run with one thread if Threads has it. Larger clusters get
 	// the other thread counts only if the user chose them. Single nodes run in every repeat if two sizes are larger.
 	OtherSizesFor time.Duration
 	// ShareConnections asks the caller to list the stores whose threads can share connections in SharingStores.
@@ -173,6 +173,8 @@ type Workload struct {
 	Params     map[string][]string
 	// Unversioned means that the user gave only the workload's name, without a version.
 	Unversioned bool
+	// SuiteWarmUp means that the parameter warmup is a suite's, and not the user's.
+	SuiteWarmUp bool
 	// Axis is set by [Spec.Raise].
 	Axis *design.Axis
 
@@ -349,7 +351,7 @@ func (b batch) expand(add func(Run)) {
 					run.Threads = cmp.Or(b.ownThreads(load.Load), threads)
 					run.Workload, run.Params, run.Definition, run.Load = load.Workload, load.Params, load.Definition, load.Load
 					run.Axis = load.Axis
-					run.defaultWarmUp = load.defaultWarmUp
+					run.DefaultWarmUp = load.DefaultWarmUp
 					add(run.onNetwork())
 				}
 			}

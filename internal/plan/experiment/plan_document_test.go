@@ -95,7 +95,7 @@ func TestPlansThatCannotBeResumed(t *testing.T) {
 	}
 	cases := map[string]struct{ old, new, want string }{
 		"no JSON":      {`{"version"`, `{version`, "read the plan: invalid character 'v'"},
-		"newer":        {`"version":8`, `"version":9`, "unsupported version 9 (this benchctl supports version 8): upgrade benchctl"},
+		"newer":        {`"version":9`, `"version":10`, "unsupported version 10 (this benchctl supports version 9): upgrade benchctl"},
 		"no runs":      {`"runs":[`, `"runs":[],"more":[`, "the runs or the timeout are missing"},
 		"no timeout":   {`"timeout_ns":5000000000`, `"timeout_ns":0`, "the runs or the timeout are missing"},
 		"no margin":    {`"timeout_ns"`, `"until_decided":1.5,"timeout_ns"`, "until_decided has the invalid margin 1.5"},

@@ -64,7 +64,6 @@ const (
 	typicalPerGuest  = 600 * time.Millisecond  // launching the plugin, and verification
 	typicalRecovery  = 2 * time.Second         // for a killed node to become ready again
 	typicalWarmUp    = 10 * time.Second        // of a store whose driver declares none
-	typicalSettling  = 20 * time.Second        // of a workload after the warm-up of its cluster
 	typicalDecision  = time.Second             // from the minimum of a brief warm-up until it ends
 	typicalLatency   = 500 * time.Microsecond  // of an operation on an idle store
 	typicalOpsPerSec = 2500                    // of a closed loop that warms up a cluster
@@ -134,10 +133,10 @@ func (p *Plan) Estimates(runs []Run) []RunEstimate {
 		}
 		e.Typical = max(e.Typical+estimateReadBacks(run), p.archivedOverhead(run))
 		e.Longest = e.Typical
-		if fresh && run.WarmsUpCluster() {
-			run.Load = run.withSettling()
-			e.Typical += estimateClusterWarmUp(run, plugin)
-			e.Longest += clusterWarmUpMost
+		run.Load = run.FitWarmUps(plugin, fresh)
+		if fullSpeed := run.Load.FullSpeed; fullSpeed != nil {
+			e.Typical += estimateFullSpeed(run.Nodes, fullSpeed)
+			e.Longest += fullSpeed.Phase().For
 		}
 		for _, phase := range run.PlannedLoad().Phases {
 			took, archived := p.archivedDuration(run, phase)
@@ -260,44 +259,30 @@ func (p *Plan) estimatePhase(run Run, phase load.Phase, fresh bool) time.Duratio
 	return phase.For
 }
 
-// estimateWarmUp estimates an automatic warm-up from what the driver declares.
+// estimateWarmUp estimates an automatic warm-up of [Run.FitWarmUps] from what the driver declares.
 func (p *Plan) estimateWarmUp(run Run, phase load.Phase, fresh bool) time.Duration {
 	plugin := p.plugins[storename.Driver(run.Store)]
-	if run.WarmsUpCluster() {
-		plugin.MinWarmUp = driver.WarmUp{}
-		plugin.TypicalWarmUp = typicalSettling
-	}
-	if phase.Auto.Brief {
-		return min(phase.Auto.Least+typicalDecision, phase.For)
-	}
-	if run.WarmUpFactor > 0 && fresh {
-		auto := run.focusedWarmUp(phase, plugin.MinWarmUp)
-		return min(max(auto.Least+typicalDecision, timeFor(float64(auto.Ops), typicalWarmUpRate(run, phase))), phase.For)
-	}
-	least, typical := phase.Auto.Least, typicalWarmUp
-	later := followsWarmUp(run.Load, phase)
-	fresh = fresh && (!later || !run.BriefWarmUp) // see withBriefWarmUp
-	if fresh {
-		least = max(least, plugin.MinWarmUp.Time)
-	}
-	if fresh && !later || plugin.MinWarmUp == (driver.WarmUp{}) { // a JIT-compiled server is slow only at first
+	typical := typicalWarmUp
+	slowAtFirst := plugin.MinWarmUp != driver.WarmUp{}
+	switch {
+	case phase.Auto.Brief:
+		typical = phase.Auto.Least + typicalDecision
+	case !slowAtFirst || fresh && !followsWarmUp(run.Load, phase):
 		typical = cmp.Or(plugin.TypicalWarmUp, typical)
 	}
-	if run.BriefWarmUp {
-		typical = 0
-	}
-	if fresh {
-		least = max(least, timeFor(float64(plugin.MinWarmUp.Ops), cmp.Or(run.Load.Offered(phase, run.Threads), closedLoopRate(run, phase))))
-	}
-	return min(max(least, typical), phase.For)
+	rate := cmp.Or(run.Load.Offered(phase, run.Threads), closedLoopRate(run, phase))
+	return min(max(phase.Auto.Least, typical, timeFor(float64(phase.Auto.Ops), rate)), phase.For)
 }
 
-// estimateClusterWarmUp estimates the warm-up of a fresh cluster, which does not depend on the workload's pace.
-func estimateClusterWarmUp(run Run, plugin protocol.Description) time.Duration {
-	run.Load, run.Threads = run.ClusterWarmUpLoad(plugin)
-	run.WarmUpFactor = warmUpFactor(run.Threads, run.Nodes)
-	phase := run.Load.Phases[len(run.Load.Phases)-1]
-	return min(max(phase.Auto.Least, timeFor(float64(phase.Auto.Ops), typicalWarmUpRate(run, phase)))+typicalDecision, phase.For)
+// estimateFullSpeed estimates the warm-up of a fresh cluster, which does not depend on the workload's pace.
+func estimateFullSpeed(nodes int, f *load.FullSpeed) time.Duration {
+	const ofOneNode = 3 // times typicalOpsPerSec
+	rate := float64(typicalOpsPerSec)
+	if nodes == 1 {
+		rate *= ofOneNode
+	}
+	phase := f.Phase()
+	return min(max(phase.Auto.Least, timeFor(float64(phase.Auto.Ops), rate))+typicalDecision, phase.For)
 }
 
 // closedLoopRate returns the typical operations per second of a closed loop. They are fewer if the
@@ -315,18 +300,6 @@ func closedLoopRate(run Run, phase load.Phase) float64 {
 		rate = min(rate, float64(run.Threads)/pause.Seconds())
 	}
 	return rate
-}
-
-// typicalWarmUpRate returns the operations per second of a closed loop that warms up a JIT-compiled store.
-func typicalWarmUpRate(run Run, phase load.Phase) float64 {
-	const ofOneNode, ofMostThreads = 3, 1.5 // times typicalOpsPerSec
-	switch {
-	case run.Nodes == 1 || followsWarmUp(run.Load, phase):
-		return ofOneNode * typicalOpsPerSec
-	case run.WarmUpFactor > run.Nodes:
-		return ofMostThreads * typicalOpsPerSec
-	}
-	return typicalOpsPerSec
 }
 
 // followsWarmUp reports whether an automatic warm-up is not the first of its load.

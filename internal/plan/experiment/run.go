@@ -26,16 +26,19 @@ func (r Run) HasFaults() bool {
 	return slices.ContainsFunc(r.Load.Phases, func(phase load.Phase) bool { return len(phase.Faults) > 0 })
 }
 
-// checkLanguage rejects a plugin whose engine lacks a feature that the workload needs. It precedes
+// CheckFeatures rejects a plugin whose engine lacks a feature that the workload needs. It precedes
 // the checks of operations and capabilities, which would blame the store.
-func (r Run) checkLanguage(plugin protocol.Description) error {
+func (r Run) CheckFeatures(plugin protocol.Description) error {
 	for _, feature := range r.Load.Features() {
 		if !slices.Contains(plugin.LoadFeatures, feature) {
-			return &Refused{fmt.Sprintf("workload %s needs the feature `%s`, which %s lacks: rebuild it with the current SDK",
-				r.Workload, feature, plugin.EngineName())}
+			return r.lacksFeature(plugin, feature)
 		}
 	}
 	return nil
+}
+
+func (r Run) lacksFeature(plugin protocol.Description, feature load.Feature) error {
+	return &Refused{fmt.Sprintf("workload %s needs the feature `%s`, which %s lacks: rebuild it with the current SDK", r.Workload, feature, plugin.EngineName())}
 }
 
 // Run is a planned run together with its workload.
@@ -44,8 +47,6 @@ type Run struct {
 
 	repeats int // of the combination; known only while a plan is built
 	listed  int // the combination's index before shuffling; known only in a new plan
-
-	defaultWarmUp bool // the user did not set the parameter warmup; known only in a new plan
 
 	Name       string               `json:"-"` // see [Run.String]
 	Definition *workload.Definition `json:"-"`
@@ -152,7 +153,7 @@ func (w Workload) bind() ([]Run, error) {
 			return nil, err
 		}
 		runs[i] = Run{Run: design.Run{Workload: w.Definition.Ref(), Params: params}, Definition: w.Definition, Load: load}
-		runs[i].defaultWarmUp = choice[paramWarmUp] == ""
+		runs[i].DefaultWarmUp = choice[paramWarmUp] == "" || w.SuiteWarmUp && load.WarmsUpUntilSteady()
 		if w.Axis != nil {
 			runs[i].Axis = w.Axis.Name
 		}
@@ -185,7 +186,7 @@ func (p *Plan) Workloads() []string {
 // DriverSetup returns the setup to send to a run's plugin, with option defaults filled in.
 // It fails if the plugin cannot execute the run.
 func (p *Plan) DriverSetup(description protocol.Description, run Run) (driver.Setup, error) {
-	if err := run.checkLanguage(description); err != nil {
+	if err := run.CheckFeatures(description); err != nil {
 		return driver.Setup{}, err
 	}
 	for _, op := range run.Load.Ops() {

@@ -91,12 +91,10 @@ func (s Spec) focus(run *Run, main design.Size, comparesSizes bool) {
 	canBorrow := s.Budget > 0 && len(s.Stores) > 1
 	run.Once = run.BriefWarmUp && !inMain && !comparesSizes && canBorrow && s.Origins.Repeat != Fixed
 	limit := s.OtherSetupsFor
-	warmedAs := run.Nodes
 	if s.OtherSizesFor > 0 && !inMain && run.Threads == main.Threads {
 		limit = s.OtherSizesFor
-		warmedAs = max(run.Nodes, usualNodes)
 	}
-	run.WarmUpFactor = warmUpFactor(run.Threads, warmedAs)
+	run.Focused = true
 	if s.Origins.Duration == Fixed {
 		return
 	}

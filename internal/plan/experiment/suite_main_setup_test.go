@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/internal/model/load"
 	"github.com/benchctl/benchctl/internal/plan/design"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 	"github.com/benchctl/benchctl/internal/workload/selection"
@@ -105,23 +106,22 @@ func TestFocusedPlans(t *testing.T) {
 }
 
 func TestOnlyAJITCompiledStoreWarmsUpForLong(t *testing.T) {
-	jvm := driver.WarmUp{Time: 15 * time.Second, Ops: 50_000}
 	for name, c := range map[string]struct {
-		least   driver.WarmUp
-		threads int
-		want    string
+		least  driver.WarmUp
+		factor int
+		want   load.Auto
 	}{
-		"no minimum":   {driver.WarmUp{}, 64, "{2s 0 true} {2s 0 true}"},
-		"many threads": {jvm, 64, "{15s 200000 true} {10s 50000 true}"},
-		"few threads":  {jvm, 4, "{15s 50000 true} {10s 50000 true}"},
+		"no minimum":       {driver.WarmUp{}, 0, load.Auto{Least: 2 * time.Second, Brief: true}},
+		"a minimum":        {jvmWarmUp, 0, load.Auto{Least: 15 * time.Second, Ops: 50_000}},
+		"an archived plan": {jvmWarmUp, 4, load.Auto{Least: 15 * time.Second, Ops: 200_000}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			plan := focusedPlan(t, func(s *experiment.Spec) { s.Threads = []int{c.threads} })
-			owner := plan.Runs[slices.IndexFunc(plan.Runs, func(r experiment.Run) bool { return !r.Guest })]
-			phases := owner.WithFocusedWarmUps(c.least).Phases
-			got := fmt.Sprint(*phases[1].Auto, *phases[3].Auto)
-			if got != c.want {
-				t.Errorf("the warm-ups are %s, want %s", got, c.want)
+			plan := focusedPlan(t, func(*experiment.Spec) {})
+			owner := plan.Runs[slices.IndexFunc(plan.Runs, func(r experiment.Run) bool { return !r.Guest && !r.BriefWarmUp })]
+			owner.WarmUpFactor = c.factor
+			phases := owner.FitWarmUps(describedAs("a", c.least), true).Phases
+			if *phases[1].Auto != c.want || *phases[3].Auto != c.want {
+				t.Errorf("the warm-ups are %+v and %+v, want %+v", phases[1].Auto, phases[3].Auto, c.want)
 			}
 		})
 	}
@@ -150,11 +150,6 @@ func TestOtherSizes(t *testing.T) {
 			got := describeFocus(plan, "b")
 			if got != c.want {
 				t.Errorf("got  %s\nwant %s", got, c.want)
-			}
-			for _, run := range plan.Runs {
-				if !run.Guest && run.WarmUpFactor != 4 {
-					t.Errorf("%s has the warm-up factor %d, want that of the main setup", run, run.WarmUpFactor)
-				}
 			}
 		})
 	}

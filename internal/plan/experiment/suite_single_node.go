@@ -3,7 +3,6 @@ package experiment
 import (
 	"slices"
 
-	"github.com/benchctl/benchctl/internal/model/load"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
@@ -38,22 +37,4 @@ func (s Spec) withBriefSingleNode(combinations []Run) []Run {
 		}
 	}
 	return kept
-}
-
-// WithBriefWarmUp returns a copy of a load whose automatic warm-ups are brief. Only the first keeps the
-// store's minimums, and the others get those of the `planned` load.
-func WithBriefWarmUp(l, planned *load.Load) *load.Load {
-	brief := *l
-	brief.Phases = slices.Clone(l.Phases)
-	for i, phase := range l.Phases {
-		if phase.Auto != nil {
-			auto := *phase.Auto
-			if followsWarmUp(l, phase) {
-				auto = *planned.Phases[i].Auto
-			}
-			auto.Brief = true
-			brief.Phases[i].Auto = &auto
-		}
-	}
-	return &brief
 }

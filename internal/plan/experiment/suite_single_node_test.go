@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/internal/model/load"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 	"github.com/benchctl/benchctl/workloads"
@@ -20,7 +21,9 @@ func TestOnlyTheFirstBriefWarmUpKeepsTheStoresMinimum(t *testing.T) {
 		t.Fatal(err)
 	}
 	var got []load.Auto
-	for _, phase := range experiment.WithBriefWarmUp(planned.WithMinimumWarmUp(time.Minute, 100), planned).Phases {
+	run := experiment.Run{Load: planned}
+	run.BriefWarmUp = true
+	for _, phase := range run.FitWarmUps(describedAs("jvm", driver.WarmUp{Time: time.Minute, Ops: 100}), true).Phases {
 		if phase.Auto != nil {
 			got = append(got, *phase.Auto)
 		}

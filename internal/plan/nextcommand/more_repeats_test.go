@@ -48,7 +48,7 @@ func TestLawMoreRepeatsNeverGetASmallerBudget(t *testing.T) {
 		case "gate":
 			plan.Gate = &design.Gate{Budget: budget}
 		case "focused":
-			plan.Runs[0].WarmUpFactor = 1
+			plan.Runs[0].Focused = true
 			usable = 0.5
 			fallthrough
 		default:

@@ -312,7 +312,7 @@ func (r Review) planNotes() (notes []string) {
 		}
 		if plan.Kind() == design.HeadlineKind {
 			goal := design.DescribeGoal(plan.Precision)
-			if plan.Precision > 0 && slices.ContainsFunc(plan.Runs, func(run design.Run) bool { return run.WarmUpFactor > 0 }) {
+			if plan.Precision > 0 && slices.ContainsFunc(plan.Runs, design.Run.IsFocused) {
 				goal = design.DescribeGoal(0) + "; " + design.DescribeRefinement(plan.Precision, plan.Budget)
 			}
 			add(fmt.Sprintf("After %d repeats, an experiment with a budget may stop once its headline is %s. The rows share their estimate of the noise. "+
@@ -325,7 +325,7 @@ func (r Review) planNotes() (notes []string) {
 				add("A JVM's cluster was first warmed up at full speed, with the workload's kinds of request on other keys.")
 			case run.ShortWarmUp:
 				add("For a store without a JVM, an automatic warm-up ended at its minimum, unless throughput was clearly still changing.")
-			case run.WarmUpFactor > 0:
+			case run.IsFocused():
 				add("An automatic warm-up ended at the store's minimum, which is long only for a JVM, unless throughput was clearly still changing.")
 			case run.BriefWarmUp:
 				add("An automatic warm-up of a single node ended at the store's minimum, unless throughput was clearly still changing.")

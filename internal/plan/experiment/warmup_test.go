@@ -19,7 +19,13 @@ import (
 var jvmWarmUp = driver.WarmUp{Time: 15 * time.Second, Ops: 50_000}
 
 func describedAs(name string, least driver.WarmUp) protocol.Description {
-	return protocol.Description{Name: name, MinWarmUp: least, Ops: sample.Ops(), Capabilities: []driver.Capability{driver.CapabilityProvision}}
+	return protocol.Description{
+		Name:         name,
+		MinWarmUp:    least,
+		Ops:          sample.Ops(),
+		Capabilities: []driver.Capability{driver.CapabilityProvision},
+		LoadFeatures: load.Features,
+	}
 }
 
 // warmedPlan plans a workload on three nodes of the stores "go" and "jvm".
@@ -36,7 +42,7 @@ func warmedPlan(t *testing.T, d *workload.Definition, change func(*experiment.Sp
 	}
 	plan.NotePlugin(describedAs("go", driver.WarmUp{}))
 	plan.NotePlugin(describedAs("jvm", jvmWarmUp))
-	err = plan.AddClusterWarmUps()
+	err = plan.AddWarmUps()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -69,6 +75,13 @@ func TestWhichRunsWarmUpTheirCluster(t *testing.T) {
 			s.Setups[0].Endpoints = map[string][]string{store: {"127.0.0.1:1", "127.0.0.1:2", "127.0.0.1:3"}}
 		}
 	}
+	suite := func(warmUp string, own bool) func(*experiment.Spec) {
+		return func(s *experiment.Spec) {
+			given(warmUp)(s)
+			s.Suite = &design.Suite{Ref: "s@1"}
+			s.Workloads[0].SuiteWarmUp = own
+		}
+	}
 	unchanged := func(*experiment.Spec) {}
 	short, full := &load.Auto{Least: 2 * time.Second, Brief: true}, &load.Auto{Least: load.WarmUpLeast}
 	for name, c := range map[string]struct {
@@ -77,16 +90,20 @@ func TestWhichRunsWarmUpTheirCluster(t *testing.T) {
 		cluster bool
 		first   *load.Auto // of the workload's first phase, on all stores
 	}{
-		"no warm-up":           {measured, unchanged, true, short},
-		"an automatic one":     {own("auto"), unchanged, true, short},
-		"stated bounds":        {own("auto:9s-1m"), unchanged, true, &load.Auto{Least: 9 * time.Second}},
-		"a fixed one":          {own("1s"), unchanged, true, nil},
-		"the user's":           {measured, given("auto"), false, full},
-		"turned off":           {measured, given("0s"), false, nil},
-		"a suite":              {own("auto"), func(s *experiment.Spec) { s.Suite = &design.Suite{Ref: "s@1"} }, false, full},
-		"no JIT compiler":      {own("auto"), func(s *experiment.Spec) { s.Stores = []string{"go"} }, false, full},
-		"an existing JVM":      {measured, existing("jvm"), false, nil},
-		"an existing opponent": {measured, existing("go"), true, nil},
+		"no warm-up":            {measured, unchanged, true, short},
+		"an automatic one":      {own("auto"), unchanged, true, short},
+		"stated bounds":         {own("auto:9s-1m"), unchanged, true, &load.Auto{Least: 9 * time.Second}},
+		"a fixed one":           {own("1s"), unchanged, true, nil},
+		"the user's":            {measured, given("auto"), false, full},
+		"turned off":            {measured, given("0s"), false, nil},
+		"a suite's":             {measured, suite("auto", true), true, full},
+		"a suite's, turned off": {measured, suite("0s", true), false, nil},
+		"the user's in a suite": {measured, suite("auto", false), false, full},
+		"the size on disk":      {measured + "answers: {figures: [p99, disk-size]}\n", unchanged, false, nil},
+		"a target on that size": {measured, func(s *experiment.Spec) { s.Require = []string{"disk-size<1GB"} }, false, nil},
+		"no JIT compiler":       {own("auto"), func(s *experiment.Spec) { s.Stores = []string{"go"} }, false, full},
+		"an existing JVM":       {measured, existing("jvm"), false, nil},
+		"an existing opponent":  {measured, existing("go"), true, nil},
 	} {
 		t.Run(name, func(t *testing.T) {
 			for _, run := range warmedPlan(t, ownWorkload(t, c.phases), c.change).Runs {
@@ -111,18 +128,19 @@ func TestEveryWorkloadHasASmallAndFastClusterWarmUp(t *testing.T) {
 		t.Run(d.Ref(), func(t *testing.T) {
 			plan := warmedPlan(t, d, func(*experiment.Spec) {})
 			run := runOn(plan, "jvm")
-			if run.Load.OnlyTakesOver() {
+			if run.Load.OnlyTakesOver() || plan.MeasuresDiskSize(run) {
 				if run.WarmsUpCluster() {
-					t.Error("a warm-up precedes a wait for timeouts")
+					t.Error("full speed precedes a wait for timeouts, or counts as data")
 				}
 				return
 			}
-			l, threads := run.ClusterWarmUpLoad(describedAs("jvm", jvmWarmUp))
-			err := l.Validate()
+			fitted := run.FitWarmUps(describedAs("jvm", jvmWarmUp), true)
+			l, threads := fitted.FullSpeed.Load, fitted.FullSpeed.Threads
+			err := fitted.Validate()
 			if err != nil {
 				t.Fatal(err)
 			}
-			if l.Values.Largest() > 100 || l.Watchers() > 2 || l.Keys.Count > 128 || threads < 16 || threads > 64 {
+			if l.Values.Largest() > 100 || l.Watchers() > run.Nodes || l.Keys.Count > 128 || threads < 16 || threads > 64 {
 				t.Errorf("%d threads execute %+v", threads, l)
 			}
 			if (l.Watchers() > 0) != (run.Load.Watchers() > 0) {
@@ -169,24 +187,25 @@ func checkWarmUpsResume(t *testing.T, plan *experiment.Plan, d *workload.Definit
 	}
 }
 
-func TestTheFirstWarmUpAfterThatOfAClusterOutlastsTheDip(t *testing.T) {
+func TestTheWarmUpGoesOnAtTheWorkloadsPaceAfterFullSpeed(t *testing.T) {
 	const later = "- {name: w2, warmup: true, mix: {get: 1}, for: auto}\n- {name: read, mix: {get: 1}, for: 1s}\n"
+	const s = time.Second
 	for name, c := range map[string]struct {
 		warmUp      string
 		least, most time.Duration
 	}{
-		"a closed loop":       {"for: auto", 15 * time.Second, load.WarmUpMost},
-		"an open loop":        {"for: auto, rate: 5", 15 * time.Second, time.Minute},
-		"wide stated bounds":  {"for: auto:9s-1m", 15 * time.Second, time.Minute},
-		"a long stated start": {"for: auto:20s-1m", 20 * time.Second, time.Minute},
-		"a short stated end":  {"for: auto:1s-5s", time.Second, 5 * time.Second},
+		"a closed loop":       {"for: auto", 4 * s, load.WarmUpMost},
+		"an open loop":        {"for: auto, rate: 5", 4 * s, 15 * s},
+		"wide stated bounds":  {"for: auto:9s-1m", 9 * s, time.Minute},
+		"a long stated start": {"for: auto:20s-1m, rate: 5", 20 * s, 20 * s},
+		"a short stated end":  {"for: auto:1s-3s, rate: 5", 3 * s, 3 * s},
 	} {
 		t.Run(name, func(t *testing.T) {
 			phases := "- {name: w, warmup: true, mix: {put: 1}, " + c.warmUp + "}\n- {name: load, mix: {put: 1}, for: 1s}\n" + later
 			plan := warmedPlan(t, ownWorkload(t, phases), func(*experiment.Spec) {})
 			jvm, other := runOn(plan, "jvm"), runOn(plan, "go")
 			fitted := jvm.FitWarmUps(describedAs("jvm", jvmWarmUp), true).Phases
-			if *fitted[0].Auto != (load.Auto{Least: c.least}) || fitted[0].For != c.most {
+			if *fitted[0].Auto != (load.Auto{Least: c.least, Brief: true}) || fitted[0].For != c.most {
 				t.Errorf("the first warm-up is %+v for at most %v", fitted[0].Auto, fitted[0].For)
 			}
 			if !reflect.DeepEqual(fitted[1:], jvm.Load.Phases[1:]) {
@@ -196,11 +215,29 @@ func TestTheFirstWarmUpAfterThatOfAClusterOutlastsTheDip(t *testing.T) {
 				"a reused cluster":      jvm.FitWarmUps(describedAs("jvm", jvmWarmUp), false),
 				"a store without a JVM": other.FitWarmUps(describedAs("go", driver.WarmUp{}), true),
 			} {
-				if !reflect.DeepEqual(l.Phases, other.Load.Phases) {
-					t.Errorf("%s has the phases %+v", kind, l.Phases)
+				if !reflect.DeepEqual(l, other.Load) {
+					t.Errorf("%s has the load %+v", kind, l)
 				}
 			}
 		})
+	}
+}
+
+func TestADefaultWarmUpWatchesTheFirstMetric(t *testing.T) {
+	for ref, want := range map[string]load.Auto{
+		"put-get-mix@1":     {},
+		"watch-delay@2":     {Percent: 99, Op: sample.OpWatch},
+		"cache-directory@3": {Percent: 99},
+	} {
+		d, err := workloads.Find(ref)
+		if err != nil {
+			t.Fatal(err)
+		}
+		run := runOn(warmedPlan(t, d, func(*experiment.Spec) {}), "go")
+		got := run.FitWarmUps(describedAs("go", driver.WarmUp{}), true).Phases[1].Auto
+		if got.Percent != want.Percent || got.Op != want.Op {
+			t.Errorf("%s has the warm-up %+v, want %+v", ref, got, want)
+		}
 	}
 }
 
@@ -220,7 +257,7 @@ func TestTheEstimateOfAClusterWarmUpIgnoresTheWorkloadsPace(t *testing.T) {
 		return plan.Estimate([]experiment.Run{runOn(plan, "jvm")}) - plan.Estimate([]experiment.Run{runOn(plan, "go")})
 	}
 	full, light := estimate(""), estimate(", rate: 5")
-	if full != light || full < 2*jvmWarmUp.Time || full > 3*jvmWarmUp.Time {
+	if full != light || full < jvmWarmUp.Time || full > 3*jvmWarmUp.Time {
 		t.Errorf("the warm-up takes %v at full speed, and %v with a light load", full, light)
 	}
 }

@@ -1,0 +1,50 @@
+package engine
+
+import (
+	"testing"
+	"time"
+
+	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/internal/model/load"
+)
+
+// The writes are steady from the start, and so is the service time of the events. Only the events' tail changes.
+func TestAWarmUpWaitsUntilItsPercentileStopsFalling(t *testing.T) {
+	const settled = 10 * time.Second
+	falling := func(at time.Duration) time.Duration { return 10*time.Millisecond + max(settled-at, 0)/100 }
+	rising := func(at time.Duration) time.Duration { return 10*time.Millisecond + at/100 }
+	for name, c := range map[string]struct {
+		percent float64
+		op      sample.Op
+		tail    func(time.Duration) time.Duration
+		waits   bool
+	}{
+		"the tail falls":         {99, sample.OpWatch, falling, true},
+		"the tail rises":         {99, sample.OpWatch, rising, false},
+		"the median is asked":    {50, sample.OpWatch, falling, false},
+		"the writes are asked":   {99, 0, falling, false},
+		"no percentile is asked": {0, 0, falling, false},
+	} {
+		t.Run(name, func(t *testing.T) {
+			ended := false
+			auto := load.Auto{Least: load.WarmUpLeast, Brief: true, Percent: c.percent, Op: c.op}
+			w := &warmUp{Auto: auto, width: steadyWindow, weight: 1, end: func() { ended = true }}
+			var at time.Duration
+			for ; !ended && at < load.WarmUpMost; at += steadyWindow {
+				samples := []sample.Sample{{Op: sample.OpSet, Intended: int64(at), Start: int64(at), Latency: 1e6}}
+				for i := range 20 {
+					delay := time.Millisecond
+					if i == 0 {
+						delay = c.tail(at)
+					}
+					samples = append(samples, sample.Sample{Op: sample.OpWatch, Intended: int64(at), Start: int64(at + delay), Latency: 1e5})
+				}
+				w.observe(samples)
+				w.advance(at + steadyWindow)
+			}
+			if !ended || (at > settled) != c.waits {
+				t.Errorf("the warm-up ended after %v", at)
+			}
+		})
+	}
+}
