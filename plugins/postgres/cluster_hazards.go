@@ -15,17 +15,14 @@ import (
 // LostMembers returns the standbys that the primary expects, but that are not connected. A slot does not
 // tell a standby from an archiver such as pg_receivewal, and in both cases the load's WAL can fill the disk.
 func (s *store) LostMembers(ctx context.Context) (lost []string, err error) {
+	found, err := survey(ctx, s.setup)
+	if err != nil {
+		return nil, err
+	}
+	for _, name := range found.absentStandbys() {
+		lost = append(lost, "the synchronous standby "+name)
+	}
 	err = visit(ctx, s.setup, s.primary(), func(conn *pgx.Conn) error {
-		primary, err := describeServer(ctx, conn)
-		if err != nil {
-			return err
-		}
-		present := append([]string{"*", primary.name}, primary.senders...) // all servers may share one list
-		for _, listed := range standbyEntries(primary.settings[standbyNames]) {
-			if !slices.ContainsFunc(present, func(name string) bool { return strings.EqualFold(listed, name) }) {
-				lost = append(lost, "the synchronous standby "+listed)
-			}
-		}
 		slots, err := slotNames(ctx, conn, "slot_type = 'physical' AND NOT active AND restart_lsn IS NOT NULL")
 		for _, slot := range slots {
 			lost = append(lost, "the standby or WAL archiver for which the inactive slot "+slot+" retains WAL")
@@ -33,6 +30,36 @@ func (s *store) LostMembers(ctx context.Context) (lost []string, err error) {
 		return err
 	})
 	return lost, err
+}
+
+// absentStandbys returns the entries of synchronous_standby_names that are neither connected nor the primary itself.
+// All servers may share one list.
+func (t topology) absentStandbys() (absent []string) {
+	present := append([]string{"*", t.primary.name}, t.primary.senders...)
+	entries := standbyEntries(t.primary.settings[standbyNames])
+	for _, listed := range entries {
+		if !containsName(present, listed) {
+			absent = append(absent, listed)
+		}
+	}
+	if len(absent) == 1 && !containsName(entries, t.primary.name) && t.namesInstance(absent[0]) {
+		return nil
+	}
+	return absent
+}
+
+// namesInstance reports whether the servers share a cluster_name, and are named with it and a number, as in CloudNativePG.
+// The primary then does not know its own name, so it is the one listed instance that is not connected.
+func (t topology) namesInstance(name string) bool {
+	cluster := t.primary.settings[clusterName]
+	instance := regexp.MustCompile(`(?i)^` + regexp.QuoteMeta(cluster) + `[-_]?\d+$`)
+	hasOwnName := func(standby serverState) bool { return standby.settings[clusterName] != cluster }
+	return cluster != "" && instance.MatchString(name) &&
+		slices.ContainsFunc(t.primary.senders, instance.MatchString) && !slices.ContainsFunc(t.standbys, hasOwnName)
+}
+
+func containsName(names []string, name string) bool {
+	return slices.ContainsFunc(names, func(other string) bool { return strings.EqualFold(other, name) })
 }
 
 func slotNames(ctx context.Context, conn *pgx.Conn, condition string) (names []string, err error) {

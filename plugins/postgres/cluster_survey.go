@@ -18,6 +18,8 @@ import (
 // surveyTimeout keeps a dead endpoint from using up the time for an inspection.
 const surveyTimeout = 5 * time.Second
 
+const clusterName = "cluster_name"
+
 // serverState is what an existing server shows to the run's role.
 type serverState struct {
 	endpoint string
@@ -42,7 +44,7 @@ func describeServer(ctx context.Context, conn *pgx.Conn) (s serverState, err err
 			array_agg(coalesce(r.application_name, '')),
 			coalesce(nullif(current_setting('cluster_name'), ''), 'walreceiver')
 		FROM pg_stat_replication r JOIN pg_stat_activity a USING (pid)`,
-		[]string{"fsync", synchronousCommit, standbyNames, fullPageWrites, walWriterDelay},
+		[]string{"fsync", synchronousCommit, standbyNames, fullPageWrites, walWriterDelay, clusterName},
 	).Scan(&s.standby, &s.settings, &s.confirming, &s.replaying, &s.hidden, &s.senders, &s.name)
 	if err != nil {
 		return s, fmt.Errorf("read the server's settings: %w", err)

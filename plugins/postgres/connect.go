@@ -81,7 +81,11 @@ func connConfig(setup driver.Setup, endpoint string) (*pgx.ConnConfig, error) {
 	config.Database = cmp.Or(setup.Option(databaseOption.Name), initialName)
 	config.User, config.Password = role, password
 	config.ChannelBinding = cmp.Or(parameters["channel_binding"], config.ChannelBinding)
-	return config, configureTLS(config, setup)
+	err = configureTLS(config, setup)
+	if mode := parameters["sslmode"]; mode == "require" || mode == "verify-ca" {
+		ignoreHostName(config.TLSConfig, setup)
+	}
+	return config, err
 }
 
 // explainLogin names the options that can fix a failed login, and marks the failure as final.

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"crypto/tls"
+	"crypto/x509"
 	"errors"
 	"fmt"
 	"slices"
@@ -60,6 +61,26 @@ func configureTLS(config *pgx.ConnConfig, setup driver.Setup) error {
 	}
 	config.TLSConfig.ServerName = cmp.Or(config.TLSConfig.ServerName, config.Host)
 	return err
+}
+
+// ignoreHostName makes a configuration with a CA verify only the server's chain, as libpq does for the modes `require` and
+// `verify-ca`. It keeps the check of a name that the user gave, and of any certificate that the system's CAs vouch for.
+func ignoreHostName(config *tls.Config, setup driver.Setup) {
+	if config == nil || config.RootCAs == nil || config.InsecureSkipVerify || setup.Option("tls-server-name") != "" {
+		return
+	}
+	config.InsecureSkipVerify = true // VerifyConnection replaces the default verification
+	config.VerifyConnection = func(state tls.ConnectionState) error {
+		intermediates := x509.NewCertPool()
+		for _, certificate := range state.PeerCertificates[1:] {
+			intermediates.AddCert(certificate)
+		}
+		_, err := state.PeerCertificates[0].Verify(x509.VerifyOptions{Roots: config.RootCAs, Intermediates: intermediates})
+		if err != nil {
+			return &tls.CertificateVerificationError{UnverifiedCertificates: state.PeerCertificates, Err: err}
+		}
+		return nil
+	}
 }
 
 // withoutTLS returns the configuration for a server that offers no TLS. It never sends a clear password.

@@ -2,8 +2,10 @@ package postgres
 
 import (
 	"context"
+	"crypto/tls"
 	"errors"
 	"fmt"
+	"net/http/httptest"
 	"os"
 	"path/filepath"
 	"strings"
@@ -144,6 +146,49 @@ func TestDeployedServersHaveNoTLS(t *testing.T) {
 		err := checkTLS(driver.Setup{Options: map[string]string{"tls": value}})
 		if (err == nil) != accepted {
 			t.Errorf("tls=%s: %v", value, err)
+		}
+	}
+}
+
+func TestSSLModesCheckWhatPsqlChecks(t *testing.T) {
+	files, others := drivertest.NewCertificates(t), drivertest.NewCertificates(t)
+	certificate, err := tls.LoadX509KeyPair(files.Certificate, files.Key)
+	if err != nil {
+		t.Fatal(err)
+	}
+	server := httptest.NewUnstartedServer(nil)
+	server.TLS = &tls.Config{Certificates: []tls.Certificate{certificate}}
+	server.StartTLS()
+	defer server.Close()
+	for _, c := range []struct {
+		url, option, value string
+		accepted           bool
+	}{
+		{url: "other?sslmode=verify-ca&sslrootcert=" + files.CA, accepted: true},
+		{url: "other?sslmode=require&sslrootcert=" + files.CA, accepted: true},
+		{url: "other?sslmode=require", option: "tls-ca", value: files.CA, accepted: true},
+		{url: "localhost?sslmode=verify-full&sslrootcert=" + files.CA, accepted: true},
+		{url: "other?sslmode=verify-full&sslrootcert=" + files.CA},
+		{url: "other", option: "tls-ca", value: files.CA},
+		{url: "localhost?sslmode=verify-ca&sslrootcert=" + others.CA},
+		{url: "localhost?sslmode=require&sslrootcert=" + others.CA},
+		{url: "localhost?sslmode=verify-ca"},
+		{url: "localhost?sslmode=verify-ca&sslrootcert=" + files.CA, option: "tls-server-name", value: "other"},
+	} {
+		setup, err := withURLOptions(driver.Setup{External: true, Endpoints: []string{c.url}, Options: map[string]string{c.option: c.value}})
+		if err != nil {
+			t.Fatal(err)
+		}
+		config, err := connConfig(setup, c.url)
+		if err != nil {
+			t.Fatal(err)
+		}
+		conn, err := tls.Dial("tcp", server.Listener.Addr().String(), config.TLSConfig)
+		if err == nil {
+			conn.Close()
+		}
+		if _, rejected := errors.AsType[*tls.CertificateVerificationError](err); (err == nil) != c.accepted || rejected == c.accepted {
+			t.Errorf("%+v: %v", c, err)
 		}
 	}
 }
