@@ -87,7 +87,8 @@ type AccessChecker interface {
 }
 
 // A ConnectionLimiter is a store whose servers limit their connections. benchctl rejects a plan
-// that would leave too few of them to other clients.
+// that would leave too few of them to other clients. If the store cannot read how many are in use,
+// it must report a refused connection as the incident [SessionRefused].
 type ConnectionLimiter interface {
 	// ConnectionLimit returns the limit that the servers publish, or else their default.
 	ConnectionLimit(ctx context.Context) (ConnectionLimit, error)

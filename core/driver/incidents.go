@@ -43,4 +43,7 @@ const (
 	SessionResumed IncidentKind = "session-resumed" // the session has reconnected
 	SessionExpired IncidentKind = "session-expired" // the store expired the session; a new session replaces it
 	SessionAdded   IncidentKind = "session-added"   // the session reached a limit of the store, so the driver opened an extra session
+	// SessionRefused means that the server's connection limit, which Detail names, refused a connection.
+	// On an existing cluster it ends the experiment, because other clients cannot connect either.
+	SessionRefused IncidentKind = "session-refused"
 )

@@ -36,7 +36,7 @@ func ExternalOptions(store string) []Option {
 		{
 			Name: optionCredentials,
 			Type: Path,
-			Help: "file with user:password on one line; if unset, the credentials are read from $" + CredentialsVariable(store),
+			Help: "file with user:password, or the store's token, on one line; if unset, the credentials are read from $" + CredentialsVariable(store),
 		},
 	}
 }
@@ -100,27 +100,46 @@ func (s Setup) TLS() (*tls.Config, error) {
 // Credentials returns the user and password for a store, empty if there are
 // none.
 func (s Setup) Credentials(store string) (user, password string, err error) {
-	text, source := os.Getenv(CredentialsVariable(store)), "$"+CredentialsVariable(store)
-	if file := s.Option(optionCredentials); file != "" {
-		if !s.External {
-			return "", "", fmt.Errorf("%s applies only to existing clusters: omit it", optionCredentials)
-		}
-		content, err := readFile(file)
-		if err != nil {
-			return "", "", fmt.Errorf("read %s: %w", optionCredentials, err)
-		}
-		if text, source = strings.TrimSpace(string(content)), file; strings.ContainsAny(text, "\r\n") {
-			return "", "", errors.New(source + " must contain user:password on one line, and nothing else")
-		}
-	}
-	if text == "" || !s.External {
-		return "", "", nil
+	text, source, err := s.readCredentials(store)
+	if text == "" {
+		return "", "", err
 	}
 	user, password, ok := strings.Cut(text, ":")
-	if !ok || user == "" {
-		return "", "", errors.New(source + " must contain user:password")
+	if !ok || user == "" || source == s.Option(optionCredentials) && strings.ContainsAny(text, "\r\n") {
+		return "", "", errors.New(source + " must contain user:password on one line, and nothing else")
 	}
 	return user, password, nil
+}
+
+// Token is like [Setup.Credentials], for a store without users. It ignores a user before the token.
+func (s Setup) Token(store string) (string, error) {
+	text, source, err := s.readCredentials(store)
+	if text == "" {
+		return "", err
+	}
+	words := strings.Fields(text[strings.Index(text, ":")+1:])
+	if len(words) != 1 || strings.ContainsAny(strings.TrimSpace(text), "\r\n") {
+		return "", errors.New(source + " must contain a token, and nothing else")
+	}
+	return words[0], nil
+}
+
+// readCredentials returns the text of the credentials, and the file or variable that holds it.
+func (s Setup) readCredentials(store string) (text, source string, err error) {
+	file := s.Option(optionCredentials)
+	switch {
+	case !s.External && file != "":
+		return "", "", fmt.Errorf("%s applies only to existing clusters: omit it", optionCredentials)
+	case !s.External:
+		return "", "", nil
+	case file == "":
+		return os.Getenv(CredentialsVariable(store)), "$" + CredentialsVariable(store), nil
+	}
+	content, err := readFile(file)
+	if err != nil {
+		return "", "", fmt.Errorf("read %s: %w", optionCredentials, err)
+	}
+	return strings.TrimSpace(string(content)), file, nil
 }
 
 // longest is the maximum size of a certificate or credentials file, in bytes.

@@ -6,17 +6,16 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"io"
 	"net/http"
 	"regexp"
 	"slices"
 	"strings"
 	"sync"
-	"syscall"
 	"time"
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/plugins/internal/clustertls"
+	"github.com/benchctl/benchctl/plugins/internal/connlimit"
 )
 
 // readyTimeout is how long an agent has to respond before the next one is tried.
@@ -25,7 +24,8 @@ const readyTimeout = 3 * time.Second
 // errConnectionClosed reports a connection that was closed without a response, which is
 // how most non-HTTP servers react to an HTTP request. A proxy in front of a stopped agent
 // does the same, so the error is final only if every endpoint returns it.
-var errConnectionClosed = errors.New("the server closed the connection without an HTTP response: use the HTTP port of a Consul agent")
+var errConnectionClosed = errors.New("the server closed the connection without an HTTP response: " +
+	"use the HTTP port of a Consul agent, and check that it has not reached " + limitSetting)
 
 // probePath returns the URL path of a key that is below the root and is never written. The
 // key cannot collide with workload keys, because they contain no tilde.
@@ -55,13 +55,15 @@ func (s *store) checkEndpoint(ctx context.Context, number int) error {
 		err = classed.Err
 	}
 	switch text := fmt.Sprint(err); {
+	case a.overLimit():
+		err = fmt.Errorf("the agent has reached its limit %s", limitSetting)
 	case a.status == http.StatusForbidden:
 		err = driver.Refused(fmt.Errorf("%w: see the option consul.credentials", err))
 	case strings.Contains(text, "x509:"), strings.Contains(text, "tls: "), strings.Contains(text, "HTTPS server"):
 		err = driver.Refused(fmt.Errorf("%w: %s", err, clustertls.Advice(name, text)))
 	case strings.Contains(text, "malformed HTTP"), err == nil && a.index == 0, a.status != 0 && classed != nil && classed.Class == driver.Other:
 		err = driver.Refused(errors.New("the server does not speak Consul's HTTP API: use the HTTP port of a Consul agent"))
-	case errors.Is(err, io.ErrUnexpectedEOF), errors.Is(err, syscall.ECONNRESET):
+	case connlimit.HungUp(err):
 		err = errConnectionClosed
 	case err == nil:
 		return nil
@@ -87,7 +89,7 @@ func (s *store) unusable(errs []error) error {
 func (s *store) only(number int) *store {
 	setup := s.setup
 	setup.Endpoints = setup.Endpoints[number : number+1]
-	return &store{setup: setup, tls: s.tls, token: s.token, reads: s.reads}
+	return &store{setup: setup, tls: s.tls, token: s.token, reads: s.reads, agents: s.agents}
 }
 
 // inspect adjusts the guarantees to an external cluster, or rejects the cluster. It does

@@ -16,6 +16,7 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/driver/drivertest"
 	"github.com/benchctl/benchctl/internal/deploy/host"
+	"github.com/benchctl/benchctl/plugins/internal/connlimit"
 )
 
 func openStore(t *testing.T, setup driver.Setup) *store {
@@ -134,7 +135,7 @@ func fakeAgent(t *testing.T, status int, body string) *store {
 	t.Helper()
 	agent := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { http.Error(w, body, status) }))
 	t.Cleanup(agent.Close)
-	return &store{setup: driver.Setup{Endpoints: []string{agent.URL}, Timeout: time.Minute}}
+	return &store{setup: driver.Setup{Endpoints: []string{agent.URL}, Timeout: time.Minute}, agents: new(connlimit.Servers)}
 }
 
 func TestMembersAreUnknownOrRight(t *testing.T) {

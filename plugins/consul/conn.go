@@ -12,6 +12,7 @@ import (
 	"strconv"
 	"strings"
 	"sync"
+	"time"
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/plugins/internal/rawsocket"
@@ -27,6 +28,8 @@ type connection struct {
 
 	host    string // address of the current agent
 	lost    bool   // the previous connection failed
+	unused  bool   // the agent has not responded on this connection yet
+	dialled time.Time
 	request []byte
 	reader  *bufio.Reader
 	body    bytes.Buffer
@@ -69,6 +72,13 @@ func (c *connection) send(ctx context.Context, method, path string, body []byte)
 	}
 	a := reply{status: response.StatusCode, body: c.body.Bytes()}
 	a.index, _ = strconv.ParseUint(response.Header.Get("X-Consul-Index"), 10, 64) // 0 if the header is absent
+	switch {
+	case a.overLimit():
+		c.store.Tell(driver.SessionRefused, c.host, limitSetting)
+	case c.unused:
+		c.store.agents.Answered(c.host)
+	}
+	c.unused = false
 	return a, a.statusError()
 }
 
@@ -122,6 +132,7 @@ func (c *connection) connect(ctx context.Context) error {
 		var conn net.Conn
 		var host string
 		if conn, host, err = c.store.dial(ctx, endpoint); err != nil {
+			c.store.checkRefusal(host, err) // with TLS, the handshake fails
 			c.number++
 			if ctx.Err() != nil { // stop here, or the loop would cycle back to the endpoint that just failed
 				break
@@ -132,6 +143,8 @@ func (c *connection) connect(ctx context.Context) error {
 		c.conn, c.broken = conn, false
 		c.mu.Unlock()
 		c.host, c.reader = host, bufio.NewReader(conn)
+		c.unused = true
+		c.dialled = time.Now()
 		if c.lost && c.notifies {
 			c.store.Tell(driver.SessionResumed, host, "")
 		}
@@ -143,6 +156,12 @@ func (c *connection) connect(ctx context.Context) error {
 
 // fail closes a failed connection and selects the next endpoint.
 func (c *connection) fail(err error) error {
+	switch {
+	case !c.unused:
+		c.store.agents.Failed(c.host, err)
+	case time.Since(c.dialled) < readyTimeout: // later, a proxy may have closed it as idle
+		c.store.checkRefusal(c.host, err)
+	}
 	if c.notifies {
 		c.store.Tell(driver.SessionLost, c.host, "")
 	}

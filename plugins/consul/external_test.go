@@ -53,7 +53,7 @@ func TestTLSAndACLs(t *testing.T) {
 	deployed := drivertest.Deploy(t, protected(files), driver.Setup{})
 	secret := filepath.Join(t.TempDir(), "credentials")
 	with := func(certificates drivertest.Certificates, token string) driver.Setup {
-		if err := os.WriteFile(secret, []byte("token:"+token), 0o600); err != nil {
+		if err := os.WriteFile(secret, []byte(token), 0o600); err != nil {
 			t.Fatal(err)
 		}
 		setup := deployed.Setup
@@ -128,5 +128,22 @@ func TestDevModeIsNotDurable(t *testing.T) {
 	setup.External = true
 	if g, err := Driver().Guarantees(t.Context(), setup); err != nil || g.Durability != driver.DurableMemory {
 		t.Errorf("guarantees = %+v, %v; want memory durability", g, err)
+	}
+}
+
+func TestTokenForms(t *testing.T) {
+	for text, accepted := range map[string]bool{
+		token:                     true,
+		token + "\r\n":            true,
+		"token:" + token:          true,
+		"token:":                  false,
+		"Bearer " + token:         false,
+		token + "\nAccessorID: 1": false,
+	} {
+		t.Setenv(driver.CredentialsVariable(name), text)
+		s, err := newStore(driver.Setup{External: true})
+		if (err == nil) != accepted || accepted && s.token != "X-Consul-Token: "+token+"\r\n" || strings.Contains(fmt.Sprint(err), token) {
+			t.Errorf("%q: %v", text, err)
+		}
 	}
 }

@@ -42,10 +42,11 @@ func (consul) Guarantees(ctx context.Context, setup driver.Setup) (driver.Guaran
 		WatchCoalesces: true, LargestValue: valueWithin(largestRequest), LargestTransaction: maxSteps / 2,
 		Features: features,
 	}
+	_, invalidAccess := newStore(setup)
 	err := cmp.Or(
 		checkSchemes(setup),
 		setup.CheckEndpoints(8500),
-		setup.CheckExternal(name),
+		invalidAccess,
 		serverConfig.Check(setup),
 		setup.CheckQuorum(name),
 		setup.CheckReads(name, driver.Linearizable, driver.Sequential, driver.Stale),

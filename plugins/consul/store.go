@@ -4,9 +4,11 @@ import (
 	"context"
 	"crypto/tls"
 	"net/http"
+	"sync"
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/plugins/internal/clusterversion"
+	"github.com/benchctl/benchctl/plugins/internal/connlimit"
 )
 
 // store holds the client settings for one cluster.
@@ -17,6 +19,9 @@ type store struct {
 	token string // complete HTTP header line, or empty
 	reads string // query parameter for the read consistency
 	first int    // index of the endpoint that was ready when the store was opened
+
+	agents  *connlimit.Servers
+	greeted sync.Map // the set of session numbers: see greet
 }
 
 // modes maps each read consistency to Consul's query parameter.
@@ -27,12 +32,12 @@ var modes = map[driver.Consistency]string{
 }
 
 func newStore(setup driver.Setup) (*store, error) {
-	s := &store{setup: setup, reads: modes[setup.Reads]}
+	s := &store{setup: setup, reads: modes[setup.Reads], agents: new(connlimit.Servers)}
 	var err error
 	if s.tls, err = setup.TLS(); err != nil {
 		return nil, err
 	}
-	_, token, err := setup.Credentials(name)
+	token, err := setup.Token(name)
 	if token != "" {
 		s.token = "X-Consul-Token: " + token + "\r\n"
 	}
@@ -78,6 +83,7 @@ func (s *store) Session(ctx context.Context, number int) (driver.Session, error)
 	if err := opened.connection.connect(ctx); err != nil {
 		return nil, err
 	}
+	s.greet(ctx, &opened.connection, number)
 	return opened, nil
 }
 

@@ -28,6 +28,8 @@ type link struct {
 
 	mu       sync.Mutex
 	socket   net.Conn        // the most recently dialled socket
+	dials    int             // so far; the first ones follow the order of the servers
+	address  string          // of `socket`
 	dialErr  error           // result of the last dial
 	failures int             // dials that failed since the connection was lost
 	settled  chan struct{}   // this channel is open only while operations should wait for a reconnect
@@ -46,9 +48,10 @@ func (l *link) Dial(network, address string) (net.Conn, error) {
 	socket, err := net.DialTimeout(network, address, l.timeout)
 	l.mu.Lock()
 	defer l.mu.Unlock()
+	l.dials++
 	if l.dialErr = err; err == nil {
 		socket = rawsocket.Wrap(socket) // the library adds TLS on top
-		l.socket = socket
+		l.socket, l.address = socket, address
 	} else if l.failures++; l.failures >= l.endpoints {
 		l.settle() // no server is up, so operations fail immediately
 	}
@@ -76,6 +79,12 @@ func (l *link) locked(change func()) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	change()
+}
+
+func (l *link) latestAddress() string {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return l.address
 }
 
 // leave closes a socket, unless the library has already replaced it.
@@ -141,9 +150,11 @@ func (s *store) connect(servers []string, timeout time.Duration) (*nats.Conn, *l
 	options.DisconnectedErrCB = func(_ *nats.Conn, err error) {
 		if err != nil { // nil means that the driver closed the connection
 			l.locked(l.unsettle)
+			s.servers.Failed(l.latestAddress(), err)
 			s.Tell(driver.SessionLost, at, "")
 		}
 	}
+	options.ReconnectErrCB = func(_ *nats.Conn, err error) { s.checkRefusal(l.latestAddress(), err) }
 	options.ReconnectedCB = func(c *nats.Conn) {
 		l.locked(l.settle)
 		connected(c)
@@ -154,6 +165,7 @@ func (s *store) connect(servers []string, timeout time.Duration) (*nats.Conn, *l
 	options.AsyncErrorCB = func(*nats.Conn, *nats.Subscription, error) {}
 	options.ClosedCB = func(*nats.Conn) { l.locked(l.settle) }
 	conn, err := options.Connect()
+	s.checkAttempts(servers, l, err)
 	if errors.Is(err, nats.ErrNoServers) && l.dialErr != nil { // the library drops the cause
 		err = fmt.Errorf("%w: %w", err, l.dialErr)
 	}

@@ -14,6 +14,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/plugins/internal/clusterversion"
+	"github.com/benchctl/benchctl/plugins/internal/connlimit"
 	"github.com/benchctl/benchctl/plugins/internal/sharedconn"
 )
 
@@ -28,6 +29,7 @@ type store struct {
 	tls            *tls.Config
 	user, password string
 	connections    sharedconn.Pool[*session]
+	servers        connlimit.Servers
 
 	layout  layout   // set by Open
 	version string   // set by Open

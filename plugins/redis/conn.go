@@ -48,6 +48,7 @@ type conn struct {
 	net.Conn
 	address string
 	of      *link
+	used    bool // the server has responded
 }
 
 // connect opens a link with one connection. ctx limits this call, and also later dials
@@ -124,6 +125,9 @@ func (l *link) dial(context.Context, string, *net.Dialer, *tls.Config) (net.Conn
 		address = l.next(within, address)
 	}
 	raw, err := rawsocket.Dial(within, address, l.store.setup.Timeout, l.store.tls)
+	if l.store.servers.Refused(address, err) { // with TLS, a full server sends no error
+		l.store.Tell(driver.SessionRefused, address, limitSetting)
+	}
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	l.address, l.dialled = address, true
@@ -134,7 +138,7 @@ func (l *link) dial(context.Context, string, *net.Dialer, *tls.Config) (net.Conn
 		raw.Close()
 		return nil, err
 	}
-	opened := &conn{raw, address, l}
+	opened := &conn{Conn: raw, address: address, of: l}
 	l.open[opened] = true
 	if l.lost {
 		l.lost = false

@@ -12,6 +12,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/plugins/internal/clusterversion"
+	"github.com/benchctl/benchctl/plugins/internal/connlimit"
 	"github.com/benchctl/benchctl/plugins/internal/sharedconn"
 )
 
@@ -26,6 +27,7 @@ type store struct {
 	counters       string // prefix of the sequence counters
 
 	connections sharedconn.Pool[links]
+	servers     connlimit.Servers
 
 	version  string
 	shared   *link           // connection to the primary, for keep-alives, subscriptions and cleaning

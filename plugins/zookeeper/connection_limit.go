@@ -5,14 +5,18 @@ import (
 	"strconv"
 
 	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/plugins/internal/connlimit"
 )
 
-const defaultMaxClientCnxns = 60
+const (
+	limitSetting          = "maxClientCnxns"
+	defaultMaxClientCnxns = 60
+)
 
 // ConnectionLimit returns the lowest maxClientCnxns of the endpoints. It assumes the default for
 // an endpoint that does not allow the command conf.
 func (s *store) ConnectionLimit(ctx context.Context) (driver.ConnectionLimit, error) {
-	limit := driver.ConnectionLimit{Setting: "maxClientCnxns", PerAddress: true}
+	limit := driver.ConnectionLimit{Setting: limitSetting, PerAddress: true}
 	answered := false
 	for _, endpoint := range s.setup.Endpoints {
 		resp, err := s.ask(ctx, endpoint, "conf")
@@ -35,4 +39,27 @@ func (s *store) ConnectionLimit(ctx context.Context) (driver.ConnectionLimit, er
 		limit.Max, limit.Assumed = defaultMaxClientCnxns, true
 	}
 	return limit, nil
+}
+
+// checkRefusal reports a new connection that an existing server has closed because of its limit. A server also closes
+// that of a client that has seen newer data, but it then answers srvr.
+func (s *session) checkRefusal(address string, err error) {
+	if !s.store.setup.External || !s.store.servers.Refused(address, err) {
+		return
+	}
+	ctx, cancel := context.WithTimeout(s.life, minAttempt)
+	defer cancel()
+	status, err := srvr(ctx, address, s.store.tls)
+	if status == "" && connlimit.HungUp(err) {
+		s.store.Tell(driver.SessionRefused, address, limitSetting)
+	}
+}
+
+// noteDropped notes the end of an established connection, unless the session has asked for it.
+func (s *session) noteDropped(address string, err error) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if !s.closed {
+		s.store.servers.Failed(address, err)
+	}
 }

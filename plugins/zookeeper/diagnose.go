@@ -10,10 +10,10 @@ import (
 	"slices"
 	"strings"
 	"sync"
-	"syscall"
 	"time"
 
 	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/plugins/internal/connlimit"
 	"github.com/benchctl/benchctl/plugins/internal/rawsocket"
 )
 
@@ -40,7 +40,7 @@ func (s *store) status(ctx context.Context, endpoint string) (string, error) {
 		return resp, nil
 	case resp != "" && !strings.HasPrefix(resp, "\x15\x03"): // a TLS alert
 		return "", otherProtocol(resp)
-	case err != nil && !ended(err) && !errors.As(err, new(tls.RecordHeaderError)):
+	case err != nil && !connlimit.HungUp(err) && !errors.As(err, new(tls.RecordHeaderError)):
 		return "", err
 	case s.tls != nil:
 		if resp, _ = srvr(ctx, endpoint, nil); fromZooKeeper(resp) {
@@ -148,7 +148,7 @@ func (s *session) noSession() error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	switch {
-	case s.hungUp || ended(s.dialed):
+	case s.hungUp || connlimit.HungUp(s.dialed):
 		return fmt.Errorf("the server closes connections before a session is open: it has no leader, or %s", s.connectionLimit())
 	case s.dialed != nil:
 		return s.dialed
@@ -161,12 +161,7 @@ func (s *session) noSession() error {
 func (s *session) readEnded(err error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if !s.reached && ended(err) {
+	if !s.reached && connlimit.HungUp(err) {
 		s.hungUp = true
 	}
-}
-
-// ended reports whether an error means that the server has closed the connection.
-func ended(err error) bool {
-	return errors.Is(err, io.EOF) || errors.Is(err, syscall.ECONNRESET) || errors.Is(err, syscall.EPIPE)
 }

@@ -122,6 +122,7 @@ func (s *session) dial(_, address string, _ time.Duration) (net.Conn, error) {
 	if timedOut(err) {
 		s.suspect(address)
 	}
+	s.checkRefusal(address, err) // with TLS, the handshake fails
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.dialed = explainTLS(err)
@@ -134,7 +135,11 @@ func (s *session) dial(_, address string, _ time.Duration) (net.Conn, error) {
 	}
 	s.socket, s.server = newConnection(conn, deadline, &s.granted), address
 	s.socket.ended = func(err error) {
-		s.online.Store(false)
+		if s.online.Swap(false) {
+			s.noteDropped(address, err)
+		} else {
+			s.checkRefusal(address, err)
+		}
 		s.readEnded(err)
 		if timedOut(err) {
 			s.suspect(address)

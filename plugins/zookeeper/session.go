@@ -158,6 +158,7 @@ func (s *session) stateChanged(state zk.State) {
 	}
 	switch state {
 	case zk.StateHasSession:
+		s.store.servers.Answered(s.server)
 		s.online.Store(true)
 		s.wakeWaiters()
 		if !s.reached {

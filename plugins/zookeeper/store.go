@@ -15,6 +15,7 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/plugins/internal/clustertls"
 	"github.com/benchctl/benchctl/plugins/internal/clusterversion"
+	"github.com/benchctl/benchctl/plugins/internal/connlimit"
 	"github.com/benchctl/benchctl/plugins/internal/sharedconn"
 )
 
@@ -29,6 +30,7 @@ type store struct {
 	acl            []zk.ACL // ACL of the znodes that sessions create
 	adminPort      int
 	connections    sharedconn.Pool[*session]
+	servers        connlimit.Servers
 	silent         sync.Map // the set of endpoints that sessions skip: see suspect
 	// transactionLimit is the maximum total size of the paths in one transaction, in
 	// bytes.

@@ -112,7 +112,7 @@ func (i *inspector) inspect(event *driverpb.RunEvent) error {
 	switch {
 	case i.finished:
 		return violationf("%s arrived after Finished", nameOf(event))
-	case started == nil && !i.started && event.GetLiveClients() == nil:
+	case started == nil && !i.started && event.GetLiveClients() == nil && event.GetIncident().GetKind() != string(driver.SessionRefused):
 		return violationf("%s arrived before Started", nameOf(event))
 	case event.GetChunk() == nil:
 		if i.notes++; i.notes > mostNotes+notesOfPhase*int64(len(i.stages))+notesASecond*int64(i.now().Seconds()) {
@@ -331,7 +331,7 @@ func (i *inspector) progress(e *driverpb.Progress) error {
 var kinds = regexp.MustCompile(`^(session|search|space|warm-up|history|version|fill)-[a-z-]{1,40}$`)
 
 func (i *inspector) incident(e *driverpb.Incident) error {
-	if i.incidents++; i.incidents > int64(mostIncidents+2*len(i.stages)+2) {
+	if i.incidents++; i.incidents > int64(mostIncidents+2*len(i.stages)+3) {
 		return violationf("more than %d incidents arrived", mostIncidents)
 	}
 	if !kinds.MatchString(e.Kind) {

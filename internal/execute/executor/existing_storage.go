@@ -70,6 +70,9 @@ func (r *running) executeWithinStorage(ctx context.Context, p prepared, request 
 	case err != nil && (s.used.AtBudget || s.stopped):
 		err = safety.GuardStop{Err: a.SuggestLimit(err)}
 	}
+	if err != nil && s.refused {
+		err = safety.GuardStop{Err: err}
+	}
 	if p.cluster.WriteCost.History {
 		r.execution.spent.Add(a, s.used.Bytes)
 	}
@@ -82,6 +85,7 @@ type storageSink struct {
 	used    protocol.StorageUse // by all load generators
 	reports int
 	stopped bool // by the plugin's guard
+	refused bool // a connection, by a server's limit
 
 	announced *sync.Map // see execution.announced
 }
@@ -90,6 +94,10 @@ var _ protocol.StorageSink = (*storageSink)(nil)
 
 // Incident notes a stop by the guard, and archives the incident.
 func (s *storageSink) Incident(at time.Duration, i driver.Incident) error {
+	if i.Kind == driver.SessionRefused { // it may precede the run start, and the run's error reports it
+		s.refused = true
+		return nil
+	}
 	s.stopped = s.stopped || i.Kind == protocol.SpaceStop
 	return s.sink.Incident(at, i)
 }

@@ -1,6 +1,7 @@
 package engine
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"slices"
@@ -21,6 +22,20 @@ const incidentsKept = 1000
 // endpointsKept limits the number of endpoints for which lost connections are counted.
 const endpointsKept = 100
 
+// handleIncident records a driver's incident. It stops a run on an existing cluster at the first refused connection,
+// even before the run start, because the run's sessions would otherwise keep other clients out.
+func (e *engine) handleIncident(incident driver.Incident) {
+	if incident.Kind != driver.SessionRefused || !e.Setup.External {
+		e.incidents.tell(incident)
+		return
+	}
+	e.incidents.refusal.Do(func() {
+		_ = e.outbox.Put(protocol.Incident(0, incident)) // the run's error has the same facts
+		e.cancel(fmt.Errorf("stopped the run because %s refused a connection at its limit (%s), which other clients share: "+
+			"use fewer threads, watchers or clients", cmp.Or(incident.Node, "a server"), protocol.Line(incident.Detail)))
+	})
+}
+
 // incidents counts the session incidents of a run and forwards them to the outbox.
 type incidents struct {
 	mu     sync.Mutex
@@ -30,6 +45,8 @@ type incidents struct {
 	counts map[driver.IncidentKind]int
 	lost   map[string]int // lost connections by endpoint
 	total  int
+
+	refusal sync.Once // see handleIncident
 }
 
 func (i *incidents) begin(zero time.Time, outbox *Outbox) {
@@ -80,6 +97,7 @@ func (i *incidents) warnings() []record.Warning {
 	i.mu.Lock()
 	defer i.mu.Unlock()
 	i.outbox = nil
+	i.refusal.Do(func() {}) // no event may follow the run's last
 	var warnings []record.Warning
 	if n := i.counts[driver.SessionExpired]; n > 0 {
 		warnings = append(warnings, warning.SessionsExpired.New(warning.Count("times", n, "time")))

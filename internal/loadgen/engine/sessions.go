@@ -41,7 +41,7 @@ func (e *engine) open(ctx context.Context) (driver.Store, error) {
 		}
 	}
 	if n, ok := store.(driver.Notifier); ok {
-		n.Notify(e.incidents.tell)
+		n.Notify(e.handleIncident)
 	}
 	if d, ok := store.(Distant); ok {
 		d.OnFault(e.cancel)

@@ -28,9 +28,9 @@ func describeConnectionLimit(limit driver.ConnectionLimit) string {
 	}
 	text := fmt.Sprintf("at most %s of %s (%s)", format.Integer(quota.UsableConnections(limit)), format.Integer(limit.Max), setting)
 	if limit.InUse > 0 {
-		text += ", of which " + format.Integer(limit.InUse) + " are in use"
+		return text + ", of which " + format.Integer(limit.InUse) + " are in use"
 	}
-	return text
+	return text + ", of which an unknown number are in use"
 }
 
 func (a Admission) checkConnections() error {

@@ -15,8 +15,8 @@ import (
 	"github.com/benchctl/benchctl/internal/text/usererr"
 )
 
-// ErrGuard matches the failure of a run that the storage guard has stopped.
-var ErrGuard = errors.New("stopped by the storage guard")
+// ErrGuard matches the failure of a run that was stopped to protect a cluster's storage or connections.
+var ErrGuard = errors.New("stopped to protect the cluster")
 
 // GuardStop is a run's failure that matches errGuard.
 type GuardStop struct{ Err error }
