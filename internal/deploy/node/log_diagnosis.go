@@ -27,24 +27,28 @@ const (
 type cause struct {
 	name    string
 	pattern *regexp.Regexp // matches a line of the log
-	remedy  []usererr.Remedy
+
+	ofSpace   bool // more disk space would help
+	ofSetting bool // the error matches ErrRefused
 }
 
 var progressLevels = []string{"trace", "debug", "debu", "dbg", "info", "inf"}
 
 var causes = []cause{
-	{"the disk is full", regexp.MustCompile(`(?i)no space left on device|database or disk is full`), []usererr.Remedy{usererr.FreeDataDir}},
-	{"the disk quota is exceeded", regexp.MustCompile(`(?i)disk quota exceeded`), []usererr.Remedy{usererr.FreeDataDir}},
-	{"the filesystem is read-only", regexp.MustCompile(`(?i)read-only file system`), nil},
-	{"a port is in use", regexp.MustCompile(`(?i)address (already )?in use`), nil},
-	{"the server does not know a flag", regexp.MustCompile(`(?i)flag provided but not defined|unknown (shorthand )?flag|unrecognized (VM )?option`), nil},
-	{"the server rejects a flag's value", regexp.MustCompile(`(?i)invalid (boolean )?value ".*" for (flag )?-|invalid argument ".*" for ".*" flag`), nil},
-	{"the server rejects a setting",
-		regexp.MustCompile(`(?i)invalid config key|unknown field "|bad directive or wrong number of arguments|unrecognized configuration parameter`), nil},
-	{"the server is out of memory",
-		regexp.MustCompile(`(?i)cannot allocate memory|out of memory|java\.lang\.OutOfMemoryError|could not reserve enough space`), nil},
-	{"the limit on open files is reached", regexp.MustCompile(`(?i)too many open files`), nil},
-	{"a permission is missing", regexp.MustCompile(`(?i)permission denied`), nil},
+	{name: "the disk is full", pattern: regexp.MustCompile(`(?i)no space left on device|database or disk is full`), ofSpace: true},
+	{name: "the disk quota is exceeded", pattern: regexp.MustCompile(`(?i)disk quota exceeded`), ofSpace: true},
+	{name: "the filesystem is read-only", pattern: regexp.MustCompile(`(?i)read-only file system`)},
+	{name: "a port is in use", pattern: regexp.MustCompile(`(?i)address (already )?in use`)},
+	{name: "the server does not know a flag", ofSetting: true,
+		pattern: regexp.MustCompile(`(?i)flag provided but not defined|unknown (shorthand )?flag|unrecognized (VM )?option`)},
+	{name: "the server rejects a flag's value", ofSetting: true,
+		pattern: regexp.MustCompile(`(?i)invalid (boolean )?value ".*" for (flag )?-|invalid argument ".*" for ".*" flag`)},
+	{name: "the server rejects a setting", ofSetting: true,
+		pattern: regexp.MustCompile(`(?i)invalid config key|unknown field "|bad directive or wrong number of arguments|unrecognized configuration parameter`)},
+	{name: "the server is out of memory",
+		pattern: regexp.MustCompile(`(?i)cannot allocate memory|out of memory|java\.lang\.OutOfMemoryError|could not reserve enough space`)},
+	{name: "the limit on open files is reached", pattern: regexp.MustCompile(`(?i)too many open files`)},
+	{name: "a permission is missing", pattern: regexp.MustCompile(`(?i)permission denied`)},
 }
 
 var (
@@ -156,8 +160,11 @@ func explainLog(text string, failure error) (explained bool, _ error) {
 	lines := messagesOf(text)
 	if found, line := findCause(lines, !errors.Is(failure, ErrNotReady)); found != nil {
 		failure = fmt.Errorf("%s: %w; its log says: %s", found.name, failure, excerpt(line, found.pattern))
-		for _, remedy := range found.remedy {
-			failure = usererr.With(remedy, failure)
+		if found.ofSpace {
+			failure = usererr.With(usererr.FreeDataDir, failure)
+		}
+		if found.ofSetting {
+			failure = usererr.Errorf(ErrRefused, "%w", failure)
 		}
 		return true, failure
 	}

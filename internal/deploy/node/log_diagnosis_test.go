@@ -63,5 +63,8 @@ func TestCauseInALog(t *testing.T) {
 			explained && (strings.Contains(text, "\n") || len(text) > 1000) || strings.Contains(text, "main.go") {
 			t.Errorf("%s: %v, %s", name, explained, text)
 		}
+		if refused := errors.Is(err, ErrRefused); (c.cause == flag || c.cause == setting) && !refused || (c.cause == full || c.cause == port) && refused {
+			t.Errorf("%s: refused is %t", name, refused)
+		}
 	}
 }

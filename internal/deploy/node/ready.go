@@ -1,6 +1,7 @@
 package node
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -15,6 +16,9 @@ const readyEvery = 20 * time.Millisecond
 
 // ErrNotReady matches errors about a node that did not become ready in time.
 var ErrNotReady = errors.New("not ready")
+
+// ErrRefused matches errors about a server that exited instead of starting, unless the machine is known to be the cause.
+var ErrRefused = errors.New("refused to start")
 
 // awaitReady polls until a node's process is ready. p is nil for a node in the plugin's
 // process.
@@ -39,12 +43,16 @@ func (c *Cluster) awaitReady(ctx context.Context, m *member, p *nodeProcess, rea
 		}
 		select {
 		case <-ended:
-			if first := m.first(); first != nil && first != p {
-				_, err = c.withLog(m, first, fmt.Errorf("%s was stopped before it was ready because its process %s exited (%s)", who, first.name, first.How()))
-			} else {
-				_, err = c.withLog(m, p, fmt.Errorf("%s exited before it was ready (%s)", who, p.How()))
+			first := cmp.Or(m.first(), p)
+			err = fmt.Errorf("%s exited before it was ready (%s)", who, p.How())
+			if first != p {
+				err = fmt.Errorf("%s was stopped before it was ready because its process %s exited (%s)", who, first.name, first.How())
 			}
-			return err
+			explained, err := c.withLog(m, first, err)
+			if explained {
+				return err
+			}
+			return usererr.Errorf(ErrRefused, "%w", err)
 		case <-ctx.Done():
 			explained, err := c.withLog(m, p, usererr.Errorf(ErrNotReady, "%s was not ready in time (%w; last attempt: %w)", who, context.Cause(ctx), last))
 			if explained {

@@ -197,7 +197,7 @@ func (k *deployments) Start(ctx context.Context, d *deployment, name string, p p
 		Wrap:       wrap,
 		FindLeader: findLeader,
 	})
-	return err
+	return p.blameSettings(err)
 }
 
 // release closes a deployment after a run, or keeps it for reuse. A deployment is never

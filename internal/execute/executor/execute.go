@@ -86,7 +86,7 @@ type Outcome struct {
 
 // Execute executes a plan as a new experiment. If a plugin or store fails, the run is
 // archived as failed and the next run starts. The experiment stops early only if the
-// archive fails, a plugin cannot execute the plan, the storage guard stops a run, or ctx is done.
+// archive fails, a plugin cannot execute the plan, a server refuses a setting, the storage guard stops a run, or ctx is done.
 //
 // A run that loses a remote host is void: it is archived as interrupted, and repeated. If the host
 // does not return, or is lost again and again, the experiment stops with [host.ErrLost].
@@ -148,6 +148,9 @@ func (e *execution) executeQueue(ctx context.Context, s scheduler, q *queue, out
 		if err := e.guardStopIn(next.ends); err != nil && len(q.pending) > 0 {
 			return fmt.Errorf("the remaining runs were not started, to protect the cluster: %w", err)
 		}
+		if err := e.refusalIn(next); err != nil && len(q.needed) > 0 {
+			return err
+		}
 		if err := s.update(ctx, q, next); err != nil {
 			return err
 		}
@@ -161,6 +164,21 @@ func (e *execution) guardStopIn(ends []runOutcome) error {
 	for _, end := range ends {
 		if e.plan.Capacity == nil && errors.Is(end.failure, safety.ErrGuard) {
 			return end.failure
+		}
+	}
+	return nil
+}
+
+// refusalIn returns the failure of a run whose settings were refused, as they would be in every repeat. If a run
+// with the same settings has completed, the failure has another cause.
+func (e *execution) refusalIn(done scheduledRound) error {
+	for i, end := range done.ends {
+		run := done.runs[i]
+		switch {
+		case end.state == record.Complete:
+			e.accepted[run.Deployment()] = true
+		case errors.Is(end.failure, errSettingRefused) && !e.accepted[run.Deployment()]:
+			return fmt.Errorf("the remaining runs were not started, because %s cannot run with its settings: %w", run.Store, end.failure)
 		}
 	}
 	return nil
@@ -202,9 +220,10 @@ type execution struct {
 	machines       map[string]record.Environment // remote hosts, by name
 	writesAccurate bool                          // the kernel accurately counts the bytes written to the data directory
 	deployments    *deployments
-	deploysHere    bool          // Executor.Deploy is the default, which is safe for concurrent use
-	networkCost    *network.Cost // nil until measured
-	announced      sync.Map      // the lines that announce has shown
+	deploysHere    bool            // Executor.Deploy is the default, which is safe for concurrent use
+	networkCost    *network.Cost   // nil until measured
+	announced      sync.Map        // the lines that announce has shown
+	accepted       map[string]bool // the deployments that have completed a run
 	spent          safety.Spending
 	allowances     sync.Map // by safety.Admission.ClusterKey: see admitResources
 
@@ -235,7 +254,7 @@ func (x *Executor) execution(plan *experiment.Plan, earlier experiment.Earlier) 
 	}
 	return &execution{
 		executor: &here, plan: plan, earlier: earlier, deploysHere: x.Deploy == nil, dataDir: DataHere(plan), machines: map[string]record.Environment{},
-		reached: map[string]host.Host{},
+		reached: map[string]host.Host{}, accepted: map[string]bool{},
 		deployments: &deployments{
 			launcher: here.Launcher, hosts: here.Hosts, deploy: here.Deploy, network: here.Network, terms: plan.Terms, kept: map[string]*deployment{},
 			mostNodes: plan.MostPinnedNodes(),

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -17,6 +18,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/storeoption"
 	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/text/secret"
+	"github.com/benchctl/benchctl/internal/text/usererr"
 )
 
 // guaranteesWriter is a RunWriter that can correct the guarantees with which its run began.
@@ -84,6 +86,25 @@ func (p *prepared) weaken(found driver.Guarantees, note string) {
 	p.guarantees.Notes = append(p.guarantees.Notes, note)
 }
 
+// errSettingRefused matches the failure of a run whose servers ignored the user's settings, or did not start with them.
+var errSettingRefused = errors.New("a setting was refused")
+
+// blameSettings marks a server's refusal to start, if the user gave it settings. Another program is no setting: the
+// other versions in a sweep or a bisection still have results.
+func (p prepared) blameSettings(failure error) error {
+	settings := len(p.run.Env)
+	for name, value := range p.run.Options {
+		isProgram := slices.ContainsFunc(p.description.Options, func(o driver.Option) bool { return o.Name == name && o.Type == driver.Program })
+		if value != "" && !isProgram {
+			settings++
+		}
+	}
+	if settings == 0 || !errors.Is(failure, node.ErrRefused) {
+		return failure
+	}
+	return usererr.Errorf(errSettingRefused, "%w", failure)
+}
+
 // checkSettingsApplied rejects the user's settings that the servers did not apply, because these would label a result of other values.
 func checkSettingsApplied(p prepared, servers driver.ServerState) error {
 	var ignored []string
@@ -100,7 +121,8 @@ func checkSettingsApplied(p prepared, servers driver.ServerState) error {
 	if len(ignored) == 0 {
 		return nil
 	}
-	return fmt.Errorf("%s; choose a value that the server accepts, or raise the system's limit that caps it", strings.Join(ignored, "; "))
+	const advice = "choose a value that the server accepts, or raise the system's limit that caps it"
+	return usererr.Errorf(errSettingRefused, "%s; %s", strings.Join(ignored, "; "), advice)
 }
 
 // settingWarnings names the settings that the servers warned about.
