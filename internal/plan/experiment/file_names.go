@@ -16,7 +16,7 @@ var (
 func (p *reading) name(e yamlfile.Entry) string {
 	name := p.NameOf(e)
 	if !titlePattern.MatchString(name) || strings.Contains(name, "..") { // in a selection, 1..2 is a range
-		p.Report(p.At(e.Value), "invalid name %q: want letters and digits, joined by any of - _ . +", name)
+		p.Report(p.At(e.Value), "invalid name %q: want ASCII letters and digits, joined by any of - _ . +", name)
 	}
 	return name
 }
