@@ -136,7 +136,8 @@ func (w *warmUp) outcome(at time.Duration) driver.Incident {
 		measure = "speed (1 / service time)"
 	}
 	span := time.Duration(w.slope.windows) * w.width
-	why := fmt.Sprintf("%s changed by %+.0f %% ± %.0f over the last %s", measure, 100*w.slope.gain, 100*w.slope.err, format.Duration(span))
+	change, err := relativeChange(w.speeds[len(w.speeds)-w.slope.windows:])
+	why := fmt.Sprintf("%s changed by %+.0f %% ± %.0f over the last %s", measure, 100*change, 100*err, format.Duration(span))
 	kind := driver.IncidentKind(record.WarmUpNotSteady)
 	switch {
 	case w.levelled && !w.slope.levelled():

@@ -41,23 +41,37 @@ type slope struct {
 	windows int
 }
 
-// latestSlope fits a line to the end of a series. It skips windows without operations,
-// whose speed is 0.
+// latestSlope fits a line to the end of a series.
 func latestSlope(speeds []float64) slope {
 	n := min(max(len(speeds)-len(speeds)/steadyForgets, steadyShort), steadyLong, len(speeds))
+	s, mean := fitLine(speeds[len(speeds)-n:], func(speed float64) float64 { return speed })
+	return slope{gain: s.gain / mean, err: s.err / mean, noise: s.noise / mean, windows: n}
+}
+
+// relativeChange returns the trend of a series as a fraction of its starting speed, and the standard error. It fits the
+// logarithms, so the change is always above -1. A slope's gain is not, because it is relative to the mean.
+func relativeChange(speeds []float64) (change, err float64) {
+	s, _ := fitLine(speeds, math.Log)
+	ratio := math.Exp(s.gain)
+	return ratio - 1, ratio * s.err
+}
+
+// fitLine fits a line to the scaled speeds, and returns it in their unit. It skips windows without operations, whose speed is 0.
+func fitLine(speeds []float64, scale func(float64) float64) (_ slope, mean float64) {
 	var count, sumX, sumY, sumXX, sumXY, sumYY float64
-	for i, y := range speeds[len(speeds)-n:] {
-		if x := float64(i) / float64(n); y > 0 {
+	for i, speed := range speeds {
+		if speed > 0 {
+			x, y := float64(i)/float64(len(speeds)), scale(speed)
 			count, sumX, sumY = count+1, sumX+x, sumY+y
 			sumXX, sumXY, sumYY = sumXX+x*x, sumXY+x*y, sumYY+y*y
 		}
 	}
 	if count < steadyPoints {
-		return slope{err: math.Inf(1), windows: n}
+		return slope{err: math.Inf(1)}, 1
 	}
 	xx, xy, yy := sumXX-sumX*sumX/count, sumXY-sumX*sumY/count, sumYY-sumY*sumY/count
-	residual, mean := max(yy-xy*xy/xx, 0)/(count-2), sumY/count
-	return slope{gain: xy / xx / mean, err: math.Sqrt(residual/xx) / mean, noise: math.Sqrt(residual) / mean, windows: n}
+	residual := max(yy-xy*xy/xx, 0) / (count - 2)
+	return slope{gain: xy / xx, err: math.Sqrt(residual / xx), noise: math.Sqrt(residual)}, sumY / count
 }
 
 // levelled reports whether the series has stopped improving.

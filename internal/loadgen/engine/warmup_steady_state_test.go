@@ -1,6 +1,7 @@
 package engine
 
 import (
+	"fmt"
 	"math"
 	"math/rand/v2"
 	"slices"
@@ -136,12 +137,33 @@ func TestWarmUpOutcome(t *testing.T) {
 		{load.Auto{Least: 4 * time.Second, Ops: 40}, flat, record.WarmUpSteady, "throughput changed by", 10 * time.Second},
 		{load.Auto{Least: 4 * time.Second, Ops: 1000}, flat, record.WarmUpNotSteady, "needs 1,000 operations to warm up, but received only 360", load.WarmUpMost},
 		{load.Auto{Least: time.Hour}, flat, record.WarmUpNotSteady, "the minimum warm-up time is", load.WarmUpMost},
-		{load.Auto{Least: 4 * time.Second}, func(at float64) float64 { return 1000 * math.Pow(1.02, at) }, record.WarmUpNotSteady, "throughput changed by +30 %", load.WarmUpMost},
+		{load.Auto{Least: 4 * time.Second}, func(at float64) float64 { return 1000 * math.Pow(1.02, at) }, record.WarmUpNotSteady, "throughput changed by +35 %", load.WarmUpMost},
 	} {
 		w, at := simulate(1, c.auto, c.curve, 0, 0)
 		if got := w.outcome(at); at != c.ends || string(got.Kind) != c.kind || !strings.Contains(got.Detail, c.detail) {
 			t.Errorf("%+v ended at %v with %+v, want %v, %s and %q", c.auto, at, got, c.ends, c.kind, c.detail)
 		}
+	}
+}
+
+func TestAChangeOfSpeedIsRelativeToItsStart(t *testing.T) {
+	for _, ratio := range []float64{0.02, 0.15, 0.9, 1, 3} {
+		speeds := make([]float64, steadyShort)
+		for i := range speeds {
+			speeds[i] = 1e-6 * math.Pow(ratio, float64(i)/steadyShort)
+		}
+		speeds[5] = 0 // a window without operations
+		if change, _ := relativeChange(speeds); math.Abs(change-(ratio-1)) > 1e-6 {
+			t.Errorf("a speed that is multiplied by %v changes by %v", ratio, change)
+		}
+	}
+	collapse := func(at float64) float64 { return 2000 / (1 + 20*math.Floor(at/80)) }
+	w, at := simulate(1, load.Auto{Least: time.Hour}, collapse, 0.1, 0)
+	w.Least = 0
+	var percent float64
+	_, rest, _ := strings.Cut(w.outcome(at).Detail, "changed by ")
+	if _, err := fmt.Sscan(rest, &percent); err != nil || w.slope.gain > -1 || percent <= -100 || percent > -90 {
+		t.Errorf("a fall by 95 %% with the gain %v is reported as %q", w.slope.gain, rest)
 	}
 }
 
