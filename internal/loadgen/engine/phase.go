@@ -144,6 +144,9 @@ func (e *engine) phase(ctx context.Context, index int, stage load.Stage, phase l
 	}
 	if phase.Watchers > 0 && len(e.hung) == 0 && ctx.Err() == nil {
 		e.received = watching.received()
+		if !stage.Warmup {
+			e.missed += e.received.Missed
+		}
 		if next := e.Load.Stages()[index+1:]; stage.Warmup && !phase.Faulty && len(next) > 0 {
 			watching.handOver(next[0].Phase)
 		}

@@ -86,7 +86,6 @@ func (on *watching) received() *received {
 			violate("watcher %d did not receive the last change of %s", w.number, key)
 		}
 	}
-	on.engine.missed += h.Missed
 	return h
 }
 

@@ -114,7 +114,7 @@ func (w *warmUp) advance(until time.Duration) {
 		if w.judged() < w.Least {
 			continue
 		}
-		steady := w.slope.levelled() || w.Brief && w.slope.trendless()
+		steady := w.slope.levelled() || w.Brief && w.showsNoTrend()
 		w.levelled = w.succeeded > 0 && w.ops() >= w.Ops && steady && !w.latencyFalls()
 		hopeless := w.succeeded == 0 && w.failed > 0 || w.slow && w.slope.levelled()
 		if w.levelled || hopeless {

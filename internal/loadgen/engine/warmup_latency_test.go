@@ -1,6 +1,7 @@
 package engine
 
 import (
+	"math"
 	"testing"
 	"time"
 
@@ -44,6 +45,32 @@ func TestAWarmUpWaitsUntilItsPercentileStopsFalling(t *testing.T) {
 			}
 			if !ended || (at > settled) != c.waits {
 				t.Errorf("the warm-up ended after %v", at)
+			}
+		})
+	}
+}
+
+func TestABriefOpenLoopOutwaitsNoiseButNotATrend(t *testing.T) {
+	const patience = steadyPatience * load.WarmUpLeast
+	for name, c := range map[string]struct {
+		growth float64 // of the speed in each second
+		ends   bool
+	}{
+		"no trend":     {1, true},
+		"a steep rise": {2, false},
+	} {
+		t.Run(name, func(t *testing.T) {
+			ended := false
+			w := &warmUp{Auto: load.Auto{Least: load.WarmUpLeast, Brief: true}, open: true, width: steadyWindow, weight: 1, end: func() { ended = true }}
+			var at time.Duration
+			for ; !ended && at < patience+time.Second; at += steadyWindow {
+				noise := []float64{1, 3}[at/steadyWindow%2]
+				latency := 5e7 * noise / math.Pow(c.growth, at.Seconds())
+				w.observe([]sample.Sample{{Op: sample.OpSet, Intended: int64(at), Start: int64(at), Latency: int64(latency)}})
+				w.advance(at + steadyWindow)
+			}
+			if ended != c.ends || at < patience {
+				t.Errorf("after %v, the warm-up has ended: %v", at, ended)
 			}
 		})
 	}

@@ -24,6 +24,7 @@ const (
 	steadyPoints = 8    // minimum number of windows for fitting a line
 
 	steadyShortfall = 0.05 // the fraction of its rate that an open loop may miss
+	steadyPatience  = 3    // multiples of its minimum for which a brief open loop waits for precise data
 
 	steadyWindow  = 250 * time.Millisecond
 	steadyFewest  = 16 // windows in a warm-up's minimum duration, unless they would be too short or too long
@@ -91,6 +92,13 @@ func (s slope) significant() bool {
 // trendless reports whether the series is precise enough to show a steep trend, and has none. Unlike
 // [slope.levelled], it does not rule out a slow climb.
 func (s slope) trendless() bool { return s.err <= steadyErr && !s.significant() }
+
+// showsNoTrend reports whether a brief warm-up may end. The few requests of an open loop may never be
+// precise enough for that, so after some time it is enough that the store keeps up and has no clear trend.
+func (w *warmUp) showsNoTrend() bool {
+	outwaited := w.open && w.judged() >= steadyPatience*w.Least && w.sustained()
+	return w.slope.trendless() || outwaited && !w.slope.significant()
+}
 
 // examined returns the speeds that can show a trend. A brief warm-up forgets its start sooner.
 func (w *warmUp) examined(speeds []float64) []float64 {

@@ -29,8 +29,8 @@ const (
 
 // Bounds of the first automatic warm-up after full speed. The servers' compilers finish their work meanwhile.
 const (
-	minSettling       = 4 * time.Second
-	maxSettlingAtRate = 15 * time.Second
+	minSettling = 4 * time.Second
+	maxSettling = time.Minute
 )
 
 // AddWarmUps gives each deployed cluster of a new plan the warm-up at full speed that its driver asks for, unless
@@ -155,8 +155,8 @@ func (r Run) settle(phase *load.Phase) {
 	if followsWarmUp(r.Load, *phase) {
 		return
 	}
-	if r.Load.Offered(*phase, r.Threads) > 0 && (short || phase.For > maxSettlingAtRate) {
-		phase.For = max(maxSettlingAtRate, phase.Auto.Least)
+	if short {
+		phase.For = max(phase.For, maxSettling)
 	}
 	phase.Auto.Least = max(phase.Auto.Least, min(minSettling, phase.For))
 }

@@ -195,9 +195,9 @@ func TestTheWarmUpGoesOnAtTheWorkloadsPaceAfterFullSpeed(t *testing.T) {
 		least, most time.Duration
 	}{
 		"a closed loop":       {"for: auto", 4 * s, load.WarmUpMost},
-		"an open loop":        {"for: auto, rate: 5", 4 * s, 15 * s},
+		"an open loop":        {"for: auto, rate: 5", 4 * s, time.Minute},
 		"wide stated bounds":  {"for: auto:9s-1m", 9 * s, time.Minute},
-		"a long stated start": {"for: auto:20s-1m, rate: 5", 20 * s, 20 * s},
+		"a long stated start": {"for: auto:20s-1m, rate: 5", 20 * s, time.Minute},
 		"a short stated end":  {"for: auto:1s-3s, rate: 5", 3 * s, 3 * s},
 	} {
 		t.Run(name, func(t *testing.T) {
