@@ -54,7 +54,6 @@ func TestHintsNameFlags(t *testing.T) {
 		"few blocks":        {unplanned(func(s *experiment.Spec) { s.UntilDecided = 0.05 }), "want 6 (the minimum for a verdict) to 200; change --repeat"},
 		"no thread":         {unplanned(func(s *experiment.Spec) { s.Threads = []int{0} }), "invalid number of threads 0: want at least 1; change --threads"},
 		"no node":           {unplanned(func(s *experiment.Spec) { s.Setups[0].Nodes = []int{0} }), "invalid number of nodes 0: want at least 1; change --nodes"},
-		"unequal endpoints": {unplanned(func(s *experiment.Spec) { s.Setups[0].Endpoints = map[string][]string{"a": {"x", "y"}} }), "so the number of nodes must be 2; change --nodes"},
 		"another's option":  {unplanned(func(s *experiment.Spec) { s.Setups[0].Options = map[string]map[string][]string{"b": nil} }), "uses only a; remove that --option, or add the store to --store"},
 		"a changed plugin":  {changed, "restore that binary, or pass --allow-changed-plugin to continue with a warning on each new run"},
 		"a value":           {usererr.WithValue(usererr.RaiseWorkloadVersion, "4", errors.New("changed")), "changed; choose another archive with --archive, or raise the workload's version to 4"},

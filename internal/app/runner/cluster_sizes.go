@@ -51,6 +51,11 @@ func (r Runner) withSupportedSizes(ctx context.Context, spec experiment.Spec, pl
 	if err != nil || !slices.ContainsFunc(stores, func(s storeSizes) bool { return s.reason != "" }) {
 		return spec, false, launcher.AsUsage(err)
 	}
+	// An existing cluster cannot shrink with the deployed stores, so those that support its size must keep it.
+	existing := slices.IndexFunc(plan.Runs, func(run experiment.Run) bool { return usesExistingCluster(run) && slices.Contains(sizes, run.Nodes) })
+	if existing >= 0 && len(stores) > 1 && len(spec.Setups) == 1 {
+		stores = append(stores, storeSizes{store: plan.Runs[existing].Store, accepted: sizes})
+	}
 	var all []int
 	for _, s := range stores {
 		all = append(all, s.accepted...)

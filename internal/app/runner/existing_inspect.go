@@ -11,9 +11,47 @@ import (
 	"github.com/benchctl/benchctl/internal/loadgen/protocol"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 	"github.com/benchctl/benchctl/internal/plan/safety"
+	"github.com/benchctl/benchctl/internal/text/usererr"
 )
 
 func usesExistingCluster(run experiment.Run) bool { return len(run.Endpoints) > 0 }
+
+// prepareWithClusterSizes asks the existing clusters of a spec for their sizes, and prepares the spec that has them.
+func (r Runner) prepareWithClusterSizes(ctx context.Context, spec experiment.Spec, plan *experiment.Plan) (*Job, error) {
+	probe, err := r.quiet().newJob(plan, plan.Runs)
+	if err != nil {
+		return nil, err
+	}
+	spec, err = spec.WithClusterSizes(func(store string, endpoints []string) int {
+		i := slices.IndexFunc(plan.Runs, func(run experiment.Run) bool { return run.Store == store && slices.Equal(run.Endpoints, endpoints) })
+		if i < 0 { // the store is excluded
+			return 0
+		}
+		return probe.askClusterSize(ctx, plan.Runs[i])
+	})
+	if err != nil {
+		return nil, usererr.MarkUsage(err)
+	}
+	return r.Prepare(ctx, spec)
+}
+
+// askClusterSize returns 0 on any failure, which the checks of the runs then report.
+func (j *Job) askClusterSize(ctx context.Context, run experiment.Run) int {
+	plugin, err := j.launch(ctx, run)
+	if err != nil {
+		return 0
+	}
+	defer func() { _ = plugin.Close() }() // no run used the plugin, so the error does not matter
+	description, err := plugin.Setups.Describe(ctx)
+	if err != nil {
+		return 0
+	}
+	setup, err := j.Plan.SetupOf(description, run)
+	if err != nil {
+		return 0
+	}
+	return j.tryInspect(ctx, plugin, setup).Voters()
+}
 
 // prepareForExisting inspects the existing clusters of a spec that adapts its defaults, and prepares the spec that
 // suits them.

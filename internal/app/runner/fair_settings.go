@@ -119,6 +119,7 @@ func withOneLoad(runs []experiment.Run) (kept []experiment.Run) {
 }
 
 func plannedRun(run experiment.Run, d declaration) difference.PlannedRun {
+	d.setup.Nodes = run.Nodes // of an existing cluster, the driver counts only the endpoints
 	return difference.PlannedRun{
 		DeclaredSetup: comparison.DeclaredSetup{Setup: d.setup, Guarantees: d.guarantees},
 		Store:         run.Store,

@@ -113,6 +113,9 @@ func (r Runner) Prepare(ctx context.Context, spec experiment.Spec) (*Job, error)
 	if err != nil {
 		return nil, err
 	}
+	if spec.LacksClusterSizes() {
+		return r.prepareWithClusterSizes(ctx, spec, plan)
+	}
 	spec, replaced, err := r.withFallbacks(ctx, spec, plan)
 	if err != nil {
 		return nil, err

@@ -94,6 +94,7 @@ func (f *runFlags) applyEndpoints(spec *experiment.Spec, fromFile bool, given fu
 	spec.Setups[0].Endpoints = byStore
 	if !given("nodes") {
 		spec.Setups[0].Nodes = []int{largest}
+		spec.Setups[0].DefaultNodes = true
 	}
 	return nil
 }

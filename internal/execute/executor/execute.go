@@ -158,7 +158,7 @@ func (e *execution) executeQueue(ctx context.Context, s scheduler, q *queue, out
 	return nil
 }
 
-// guardStopIn returns the failure of a run that the storage guard has stopped. In a capacity
+// guardStopIn returns the failure of a run that was stopped to protect its cluster. In a capacity
 // search, that only ends one search.
 func (e *execution) guardStopIn(ends []runOutcome) error {
 	for _, end := range ends {

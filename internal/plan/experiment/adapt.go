@@ -166,9 +166,3 @@ func (s Spec) KeepMainSizes(plan *Plan) (_ Spec, changed bool) {
 	}
 	return s, changed
 }
-
-// allowsOtherSizes reports whether existing clusters may differ from the sizes in the setup, which
-// then apply only to the deployed stores.
-func (s Spec) allowsOtherSizes() bool {
-	return s.Adapts() && (s.Origins.Nodes == Default || !s.usesOnlyExistingClusters())
-}

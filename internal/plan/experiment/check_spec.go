@@ -11,7 +11,6 @@ import (
 	"github.com/benchctl/benchctl/internal/model/dimension"
 	"github.com/benchctl/benchctl/internal/model/stats"
 	"github.com/benchctl/benchctl/internal/model/storename"
-	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/text/limits"
 	"github.com/benchctl/benchctl/internal/text/usererr"
 	"github.com/benchctl/benchctl/internal/workload/selection"
@@ -89,11 +88,6 @@ func (s Spec) checkSetup(setup Setup) error {
 	for store, endpoints := range setup.Endpoints {
 		if err := CheckEndpoints(store, endpoints); err != nil {
 			return err
-		}
-		if !s.allowsOtherSizes() && !slices.Equal(setup.Nodes, []int{len(endpoints)}) {
-			invalid := usererr.Errorf(ErrEndpoints, "store %s has %s, so the number of nodes must be %d",
-				store, format.Count(len(endpoints), "endpoint"), len(endpoints))
-			return usererr.With(usererr.ChangeNodes, invalid)
 		}
 	}
 	if err := setup.checkDimensions(); err != nil {

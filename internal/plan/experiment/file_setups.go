@@ -7,7 +7,6 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/internal/model/dimension"
-	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/text/input"
 	"github.com/benchctl/benchctl/internal/text/limits"
 	"github.com/benchctl/benchctl/internal/text/yamlfile"
@@ -49,23 +48,21 @@ func (p *reading) setup(node yamlfile.Node) Setup {
 		setup.NoServerMetrics = !p.Boolean(e)
 		p.ScrapeUnderLoad = p.ScrapeUnderLoad || !setup.NoServerMetrics
 	})
-	before := p.Errors()
 	nodes, given := fields["nodes"]
 	if given {
 		setup.Nodes = list(p, nodes, p.upTo(limits.Nodes))
 	}
 	p.Field(fields, "endpoints", func(e yamlfile.Entry) {
 		setup.Endpoints = map[string][]string{}
+		largest := 1
 		for _, store := range p.Entries(e.Value, "endpoints") {
 			p.ofExperiment(store.At, store.Name)
 			urls := list(p, store, p.value)
 			setup.Endpoints[store.Name] = urls
-			if !given {
-				setup.Nodes, given = []int{len(urls)}, true
-			}
-			if p.Errors() == before && (len(setup.Nodes) != 1 || setup.Nodes[0] != len(urls)) {
-				p.Fail(store.At, "store %s has %s, so the number of nodes must be %d", store.Name, format.Count(len(urls), "endpoint"), len(urls))
-			}
+			largest = max(largest, len(urls))
+		}
+		if !given {
+			setup.Nodes = []int{largest}
 		}
 		if len(setup.Endpoints) == 0 {
 			p.Fail(p.At(e.Value), "endpoints is empty: name a store and its endpoints, or omit the field to deploy the stores")

@@ -67,7 +67,7 @@ func TestParseFileReadsAllFields(t *testing.T) {
 		{Name: "durable", Nodes: []int{1, 3}, Reads: []driver.Consistency{driver.Linearizable, driver.Sequential}},
 		{Name: "loose", Nodes: []int{3}, Options: map[string]map[string][]string{
 			"raftembed": {"sync": {"false"}}, "etcd": {"heartbeat": {"50ms", "100ms"}}}},
-		{Nodes: []int{3}, Endpoints: map[string][]string{
+		{Nodes: []int{3}, DefaultNodes: true, Endpoints: map[string][]string{
 			"etcd": {"10.0.0.1:2379", "10.0.0.2:2379", "10.0.0.3:2379"}}},
 	}
 	if diff := cmp.Diff(wantSetups, got.Setups); diff != "" {
@@ -157,8 +157,6 @@ var mistakes = map[string]struct{ old, new, want string }{
 	"bad variable":          {"    nodes: 3", "    env: {1A: x}\n    nodes: 3", `x.yaml:14:11: "1A" is not a valid environment variable name: use letters, digits and _, and do not start with a digit`},
 	"variable of ours":      {"    nodes: 3", "    env: {PLUGIN_MIN_PORT: 1}\n    nodes: 3", "x.yaml:14:11: the environment variable PLUGIN_MIN_PORT is reserved for communication between benchctl and its plugins"},
 	"endpoints of another":  {"      etcd: [", "      consul: [", "x.yaml:19:7: store consul is not in this experiment, which has etcd, raftembed"},
-	"nodes and endpoints":   {"  - endpoints:", "  - nodes: [1, 3]\n    endpoints:", "x.yaml:20:7: store etcd has 3 endpoints, so the number of nodes must be 3"},
-	"unequal endpoints":     {"workloads:", "      raftembed: [\"10.0.0.4:1\"]\nworkloads:", "x.yaml:20:7: store raftembed has 1 endpoint, so the number of nodes must be 1"},
 	"unknown workload":      {"create-set-delete@1", "create-set-delete@3", "x.yaml:21:5: no workload \"create-set-delete@3\" is shipped: `benchctl workload list` shows those that are; a file's name ends in .yaml"},
 	"workload of no name":   {"workload: read-write", "wrokload: read-write", `x.yaml:22:5: a workload has no field "wrokload" (did you mean workload?); it can have workload, params, threads, nodes, reads, repeat, paired, fail_on, raise`},
 	"only parameters":       {"- workload: read-write\n    params", "- params", "x.yaml:22:5: the field \"workload\" is missing: give a workload name such as read-write, or a file path"},

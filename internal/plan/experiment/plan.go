@@ -165,6 +165,8 @@ type Setup struct {
 	// adapters, and the absolute paths of programs. Package runner moves the option `libraries` here,
 	// because it is neither a sweep nor a setting of the store.
 	Libraries map[string][]string
+	// ClusterSizes holds the size of each existing cluster, by store. Package runner sets it.
+	ClusterSizes map[string]int
 }
 
 // Workload is a workload definition together with the parameter values to sweep.
@@ -273,7 +275,7 @@ func newPlan(spec Spec) (*Plan, error) {
 var (
 	ErrNoStore   = errors.New("no store")
 	ErrNumber    = errors.New("number out of range") // repeats, threads or nodes
-	ErrEndpoints = errors.New("want one endpoint per node")
+	ErrEndpoints = errors.New("unusable endpoints")
 	ErrOption    = errors.New("option for a store that is not in the experiment")
 	ErrHosts     = errors.New("unusable load generator hosts")
 )
@@ -367,7 +369,7 @@ func (s Spec) deployed(store string) []Run {
 			for _, reads := range setup.readModes() {
 				for _, options := range products(setup.Options[store]) {
 					run := Run{Run: design.Run{
-						Store: store, Setup: setup.Name, Nodes: cmp.Or(len(setup.Endpoints[store]), nodes), Reads: reads,
+						Store: store, Setup: setup.Name, Nodes: cmp.Or(setup.clusterSize(store), nodes), Reads: reads,
 						Options: options, Env: setup.Env, Endpoints: setup.Endpoints[store],
 						NoServerMetrics: setup.NoServerMetrics,
 						Libraries:       setup.Libraries[store],

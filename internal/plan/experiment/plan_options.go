@@ -52,7 +52,7 @@ func (r Run) SettingWarnings(g driver.Guarantees) (warnings []record.Warning) {
 
 // optionsFor returns a plugin's options with the defaults for a run.
 func (r Run) optionsFor(declared []driver.Option) []driver.Option {
-	options := driver.OptionsOn(r.Nodes, declared)
+	options := driver.OptionsOn(r.driverNodes(), declared)
 	if len(r.Endpoints) > 0 { // an existing cluster has its own limits
 		return options
 	}

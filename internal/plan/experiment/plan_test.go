@@ -94,8 +94,6 @@ func TestRejectsInvalidSpecs(t *testing.T) {
 		"many repeats":  {func(s *experiment.Spec) { s.Repeat = 1 << 40 }, "repeats 1099511627776: want at most 100000"},
 		"other option":  {func(s *experiment.Spec) { s.Setups[0].Options = map[string]map[string][]string{"c": {}} }, "store c, but the experiment uses only a, b"},
 		"bad parameter": {func(s *experiment.Spec) { s.Workloads[0].Params["size"] = []string{"x"} }, `"x" is not an integer`},
-		"nodes with URLs": {func(s *experiment.Spec) { s.Setups[0].Endpoints = map[string][]string{"a": {"x:1"}} },
-			"store a has 1 endpoint, so the number of nodes must be 1"},
 		"password in a URL": {func(s *experiment.Spec) { s.Setups[0].Endpoints = map[string][]string{"a": {"http://me:secret@x:1"}} },
 			"an endpoint of a contains a user name or password"},
 		"label of a setup": {func(s *experiment.Spec) { s.Setups[0].Name, s.Labels = "durable", map[string]string{"setup": "x"} },

@@ -209,14 +209,14 @@ func (p *Plan) SetupOf(description protocol.Description, run Run) (driver.Setup,
 		hosts = p.Hosts
 	}
 	setup := driver.Setup{
-		Nodes:     run.Nodes,
+		Nodes:     run.driverNodes(),
 		Options:   options,
 		Env:       run.Env,
 		Endpoints: run.Endpoints,
 		External:  len(run.Endpoints) > 0,
 		KeyPrefix: p.KeyPrefix,
 		Hosts:     hosts,
-		ByRole:    run.Nodes > 1,
+		ByRole:    run.driverNodes() > 1,
 		Paired:    p.IsPaired(run),
 		Profile:   p.Profile,
 		Timeout:   p.Timeout,

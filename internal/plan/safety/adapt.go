@@ -48,30 +48,22 @@ func extents(s experiment.Spec) (preferred, lastResorts []extent) {
 	return preferred, lastResorts
 }
 
-// AdaptToExisting fits the [experiment.Default] settings to the size, the connection limit and the storage budget
+// AdaptToExisting fits the [experiment.Default] settings to the connection limit and the storage budget
 // of existing clusters. `admitted` has an admission for each run of one repeat on these clusters.
 func AdaptToExisting(s experiment.Spec, admitted []Admission) experiment.Spec {
 	if !s.Adapts() || len(admitted) == 0 {
 		return s
 	}
-	adoptSizes(&s, admitted)
+	for _, a := range admitted {
+		nodes := cmp.Or(a.Cluster.Voters(), a.Run.Nodes)
+		s.NoteAdaptation(fmt.Sprintf("the running %s (%s) with its own settings", a.Run.Store, format.Count(nodes, "node")))
+	}
 	if s.Origins.Threads == experiment.Default { // one thread count stands for all
 		admitted = slices.DeleteFunc(slices.Clone(admitted), func(a Admission) bool { return a.Run.Threads != slices.Max(s.Threads) })
 		fitConnections(&s, admitted)
 	}
 	fitStorage(&s, admitted)
 	return s
-}
-
-// adoptSizes deploys the other stores with as many nodes as the largest existing cluster has.
-func adoptSizes(s *experiment.Spec, admitted []Admission) {
-	largest := 0
-	for _, a := range admitted {
-		nodes := cmp.Or(a.Cluster.Voters(), a.Run.Nodes)
-		largest = max(largest, nodes)
-		s.NoteAdaptation(fmt.Sprintf("the running %s (%s) with its own settings", a.Run.Store, format.Count(nodes, "node")))
-	}
-	s.SetNodes([]int{largest})
 }
 
 // fitConnections halves the highest thread count until every cluster has enough connections for it.
