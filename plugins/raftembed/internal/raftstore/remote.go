@@ -89,7 +89,8 @@ func (r *remote) connect(ctx context.Context, deadline time.Time) error {
 			return nil
 		}
 		r.index++ // also after a timeout: a partitioned node does not refuse connections
-		if ctx.Err() != nil {
+		// A dial can time out before ctx does. Further dials would fail at once, and lead back to the same node.
+		if ctx.Err() != nil || !time.Now().Before(deadline) {
 			return err
 		}
 		if tries%len(r.endpoints) == 0 {
