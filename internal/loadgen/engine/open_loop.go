@@ -18,7 +18,8 @@ type phaseLoop struct {
 	stays        bool          // the thread waits for the deadline, so that a low rate does not shorten the phase
 	begins, ends time.Duration // the thread's active period, relative to the phase start
 	arrivals     *load.Arrivals
-	unstarted    int64 // arrivals that were due and were not started
+	token        turnToken // nil unless the thread is in a pool during a failover
+	unstarted    int64     // arrivals that were due and were not started
 }
 
 // newLoop returns a thread's schedule for the load's phase with the given index.
@@ -91,18 +92,8 @@ func (w *worker) through(ctx context.Context, l *phaseLoop) {
 // which avoids coordinated omission.
 func (w *worker) runOpen(ctx context.Context, l *phaseLoop) {
 	for n := int64(0); n != l.ops || l.ops == 0; n++ {
-		arrival, ok := l.arrivals.Next()
-		if !ok {
-			w.backlog.next(l.deadline)
-			return
-		}
-		intended := l.began + arrival
-		w.backlog.next(intended)
-		if l.deadline > 0 && time.Since(w.zero) >= l.deadline {
-			l.abandon(1, n)
-			return
-		}
-		if !w.sleepUntil(ctx, intended, l.bounds) || l.stop.Load() {
+		intended, ok := w.takeArrival(ctx, l, n)
+		if !ok || l.stop.Load() {
 			return
 		}
 		op, ok := w.next(l.bounds)
@@ -118,6 +109,32 @@ func (w *worker) runOpen(ctx context.Context, l *phaseLoop) {
 			time.Sleep(unavailablePause)
 		}
 	}
+}
+
+// takeArrival waits until the thread's next operation is due, and returns its intended start. It
+// returns false if the phase ends first. The thread has executed `done` operations.
+func (w *worker) takeArrival(ctx context.Context, l *phaseLoop, done int64) (time.Duration, bool) {
+	if l.token != nil {
+		return w.takeInTurn(ctx, l, done)
+	}
+	intended, ok := w.claimArrival(l, done)
+	return intended, ok && w.sleepUntil(ctx, intended, l.bounds)
+}
+
+// claimArrival is like takeArrival, but does not wait.
+func (w *worker) claimArrival(l *phaseLoop, done int64) (time.Duration, bool) {
+	arrival, ok := l.arrivals.Next()
+	if !ok {
+		w.backlog.next(l.deadline)
+		return 0, false
+	}
+	intended := l.began + arrival
+	w.backlog.next(intended)
+	if l.deadline > 0 && time.Since(w.zero) >= l.deadline {
+		l.abandon(1, done)
+		return 0, false
+	}
+	return intended, true
 }
 
 // abandon counts the arrivals that the deadline has cut off. The thread has executed `done`

@@ -18,9 +18,14 @@ func (e *engine) shareSchedules(index int, phase load.Phase, loops []*phaseLoop)
 			continue
 		}
 		schedule := load.NewSchedule(own, e.Seed^uint64(number)<<32, index, first-m.First, local, m.Threads)
+		var token turnToken
+		if phase.Failover && phase.UntilRecovered > 0 {
+			token = newTurnToken()
+		}
 		for i, l := range loops[first-e.own.First:][:local] {
 			l.arrivals = schedule.Arrivals()
-			l.pooled = true
+			l.token = token
+			l.pooled = token == nil
 			l.stays = i == 0
 		}
 	}

@@ -134,7 +134,7 @@ type bounds struct {
 	deadline time.Duration // since the run start; 0 means none
 	fill     bool
 	meets    bool // the threads wait for each other in every operation
-	pooled   bool // the threads share their arrivals
+	pooled   bool // the threads share their arrivals, and each sleeps until the one that it has claimed
 	think    time.Duration
 	quantum  time.Duration // wake-up times are rounded up to a multiple of this
 	stop     *atomic.Bool  // set when the phase ends for all threads
@@ -267,25 +267,44 @@ func (w *worker) record(ctx context.Context, op sample.Op, intended, start, end 
 // naps is the longest that a thread sleeps before it checks whether the phase has ended.
 const naps = 50 * time.Millisecond
 
-// sleepUntil sleeps until a time relative to the run start. It returns false if the phase
-// ends first.
+// wakeReason is why a thread has stopped sleeping.
+type wakeReason int
+
+const (
+	timeReached wakeReason = iota
+	phaseEnded
+	checkNeeded // see checkIdleSessions
+)
+
+// sleepUntil sleeps until a time relative to the run start, and checks the session meanwhile if
+// it is asked to. It returns false if the phase ends first.
 func (w *worker) sleepUntil(ctx context.Context, at time.Duration, b bounds) bool {
+	for {
+		reason := w.sleep(ctx, at, b)
+		if reason != checkNeeded {
+			return reason == timeReached
+		}
+		w.checkSession(ctx, b)
+	}
+}
+
+// sleep is like sleepUntil, but leaves the check of the session to its caller.
+func (w *worker) sleep(ctx context.Context, at time.Duration, b bounds) wakeReason {
 	for {
 		left := at - time.Since(w.zero)
 		if left <= 0 {
-			return true
+			return timeReached
 		}
 		if b.stop.Load() || ctx.Err() != nil {
-			return false
+			return phaseEnded
 		}
 		if w.mustCheckSession() {
-			w.checkSession(ctx, b)
-			continue
+			return checkNeeded
 		}
 		if b.deadline > 0 && at >= b.deadline {
 			left = min(left, b.deadline-time.Since(w.zero))
 			if left <= 0 {
-				return false
+				return phaseEnded
 			}
 		}
 		if !b.pooled { // see wakeWhenStopped

@@ -25,7 +25,7 @@ type backlog struct {
 	waiting    bool         // the latest write got no answer, so it counts as unfinished
 
 	heard     time.Duration // start of the latest operation that got an answer; only the thread uses it
-	unchecked atomic.Bool   // see checkIdleSessions
+	unchecked chan struct{} // see checkIdleSessions
 }
 
 // next notes the intended start of the thread's next operation.
@@ -65,6 +65,7 @@ func newBacklog(phase load.Phase, group string, l *phaseLoop) *backlog {
 	}
 	own, _ := phase.Of(group)
 	b := &backlog{writes: l.active && slices.ContainsFunc(own.Mix, func(s load.Share) bool { return s.Op.Writes() })}
+	b.unchecked = make(chan struct{}, 1)
 	b.background = phase.Failover && own.Background
 	if !l.active {
 		b.due.Store(math.MaxInt64)
