@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/internal/analysis/judge"
 	"github.com/benchctl/benchctl/internal/analysis/targetcheck"
 	"github.com/benchctl/benchctl/internal/archive/evidence"
@@ -117,7 +118,7 @@ func clientImpact(r *targetcheck.Run, f record.Fault, o targetcheck.Outage, limi
 	}
 	clients := r.Counted.Failovers[index]
 	impact := &targetcheck.ClientImpact{
-		Back:    min(max(lastDisturbed(clients), lastOverdue(clients, r.Setup.Timeout), o.Duration), clients.Observed),
+		Back:    min(max(lastDisturbed(clients), lastOverdue(r, f.Phase, clients), o.Duration), clients.Observed),
 		AtLeast: o.AtLeast || clients.Disrupted > clients.Observed-load.FailoverStall,
 		Timeout: r.Setup.Timeout,
 		Failed:  clients.Failed,
@@ -155,12 +156,28 @@ func lastDisturbed(clients evidence.Failover) (last time.Duration) {
 }
 
 // lastOverdue returns the time until which some request hung, less one timeout. A lock may wait for many timeouts,
-// and the time at which it was due would hide that.
-func lastOverdue(clients evidence.Failover, timeout time.Duration) time.Duration {
-	if timeout <= 0 {
+// and the time at which it was due would hide that. A single request ends that late only if it has waited in the
+// load generator, where an application's would have timed out.
+func lastOverdue(r *targetcheck.Run, phase string, clients evidence.Failover) time.Duration {
+	if r.Setup.Timeout <= 0 || hasOnlySingleRequests(r.Account.Summaries, phase) {
 		return 0
 	}
-	return clients.Disrupted - timeout
+	return clients.Disrupted - r.Setup.Timeout
+}
+
+// hasOnlySingleRequests reports whether a phase is known to have no recipes, such as locks.
+func hasOnlySingleRequests(summaries []record.Summary, phase string) (known bool) {
+	for _, s := range summaries {
+		if s.Phase != phase {
+			continue
+		}
+		op, err := sample.ParseOp(s.Op)
+		if err != nil || op.Recipe() {
+			return false
+		}
+		known = true
+	}
+	return known
 }
 
 func servedShares(first time.Duration, timeline []evidence.Outcomes, limit time.Duration) (shares []targetcheck.ServedShare) {

@@ -13,11 +13,19 @@ import (
 
 func TestClientsAreNotBackWhileALockHangs(t *testing.T) {
 	const timeout, outage = 5 * time.Second, time.Second
-	for name, c := range map[string]struct{ ended, back time.Duration }{
-		"a request times out": {timeout, outage},
-		"a lock hangs":        {40 * time.Second, 35 * time.Second},
+	for name, c := range map[string]struct {
+		ops         []string
+		ended, back time.Duration
+	}{
+		"a request times out":              {[]string{"get", "lock"}, timeout, outage},
+		"a lock hangs":                     {[]string{"get", "lock"}, 40 * time.Second, 35 * time.Second},
+		"an unknown operation hangs":       {nil, 40 * time.Second, 35 * time.Second},
+		"a request waits in the generator": {[]string{"get", "set", "watch"}, 20 * time.Second, outage},
 	} {
 		r := &targetcheck.Run{Run: &comparison.Run{Run: &record.Run{}, Setup: &driver.Setup{Timeout: timeout}}, Account: &record.Account{}}
+		for _, op := range c.ops {
+			r.Account.Summaries = append(r.Account.Summaries, record.Summary{Op: op})
+		}
 		r.Counted = &evidence.Run{Failovers: []evidence.Failover{{Observed: time.Minute, Disrupted: c.ended}}}
 		got := clientImpact(r, record.Fault{}, targetcheck.Outage{Duration: outage}, time.Second)
 		if got.Back != c.back || got.AtLeast {
