@@ -19,6 +19,7 @@ import (
 type inspector struct {
 	client  *Client
 	sink    protocol.Sink
+	load    *load.Load
 	stages  []load.Stage
 	threads int                  // threads of all load generators
 	own     protocol.Part        // threads of this load generator
@@ -86,7 +87,8 @@ func (c *Client) newInspector(r protocol.RunRequest, sink protocol.Sink, stopped
 	asked := time.Now()
 	watcher, watchers := r.Watchers()
 	return &inspector{
-		client: c, sink: sink, stages: r.Load.Stages(), threads: r.Threads, own: r.Own(), watcher: watcher, timeout: r.Setup.Timeout, opening: r.StartTimeout,
+		client: c, sink: sink, load: r.Load, stages: r.Load.Stages(), threads: r.Threads, own: r.Own(), watcher: watcher,
+		timeout: r.Setup.Timeout, opening: r.StartTimeout,
 		now: func() time.Duration { return time.Since(asked) + tolerance }, stopped: stopped, paired: r.Setup.Paired,
 		sessionTimeout: r.Setup.Duration(driver.OptionSessionTimeout),
 		phase:          inspected{threads: make([]track, r.Own().Threads+watchers), decoder: sample.NewDecoder()},

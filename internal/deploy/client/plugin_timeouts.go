@@ -65,7 +65,7 @@ func (i *inspector) overdue(waited time.Duration) string {
 	}
 	p, stage := &i.phase, i.stages[i.next]
 	p.waited += waited
-	late := longest(stage.Phase, i.timeout) + i.client.grace
+	late := longest(stage.Phase, i.timeout) + i.load.QueuedHolds(stage.Phase, i.threads) + i.client.grace
 	if stage.TakesOver() {
 		late += load.LatestDeath(i.sessionTimeout) + load.TakeoverLimit(i.sessionTimeout)
 	}
@@ -93,10 +93,10 @@ func (i *inspector) overdue(waited time.Duration) string {
 }
 
 // longest returns the maximum duration of an operation in a phase, if each of its requests
-// ends within the timeout.
+// ends within the timeout. It excludes the holds of locks.
 func longest(p load.Phase, timeout time.Duration) time.Duration {
 	if slices.ContainsFunc(p.Mix, func(s load.Share) bool { return s.Op.Recipe() }) {
-		return 2*protocol.RecipeTimeouts*timeout + p.LongestHold() // at a barrier, another round may follow
+		return 2 * protocol.RecipeTimeouts * timeout // at a barrier, another round may follow
 	}
 	return requests * timeout
 }

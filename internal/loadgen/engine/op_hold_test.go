@@ -76,6 +76,8 @@ func TestHold(t *testing.T) {
 	}{
 		"a lock":      {sample.OpLock, 1, 1, time.Second, []time.Duration{ms, ms}, hold + 2*ms, true},
 		"a waiter":    {sample.OpLock, 2, 1, time.Minute, []time.Duration{ms, ms, ms, hold + 2*ms}, 2*hold + 3*ms, true},
+		"a queue":     {sample.OpLock, 3, 1, time.Second, []time.Duration{ms, ms, ms, ms, hold + 2*ms, 2*hold + 3*ms}, 3*hold + 4*ms, true},
+		"candidates":  {sample.OpElection, 3, 1, time.Second, []time.Duration{ms, ms, ms}, 3*hold + 4*ms, true},
 		"two holders": {sample.OpLock, 2, 2, time.Minute, []time.Duration{ms, ms, ms, ms}, hold + 2*ms, false},
 		"a hand-over": {sample.OpElection, 2, 1, time.Minute, []time.Duration{ms, ms}, 2*hold + 3*ms, true},
 	} {

@@ -6,7 +6,6 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/sample"
-	"github.com/benchctl/benchctl/internal/loadgen/protocol"
 )
 
 // errOverdue is the error of an operation that the driver reported as successful after the timeout.
@@ -23,7 +22,7 @@ func (w *worker) overdue(op sample.Op, took time.Duration) bool {
 	case sample.OpCrashTakeover, sample.OpSilenceTakeover:
 		return false // they end at their own limit
 	case sample.OpLock, sample.OpElection, sample.OpBarrierEnter, sample.OpBarrierLeave, sample.OpExpire, sample.OpOpenSession, sample.OpRegister:
-		return took > protocol.RecipeTimeouts*limit // these wait for other threads, or send several requests
+		return took > w.recipeTimeout(op) // these wait for other threads, or send several requests
 	}
 	return true
 }

@@ -24,6 +24,8 @@ type meeting struct {
 	ending    atomic.Bool  // the phase must end early
 	rounds    sync.Map     // by prefix, the *barrierRound of each barrier that is in progress or broken
 
+	holds time.Duration // see load.Load.QueuedHolds
+
 	nativeLock, nativeElection bool       // use the store's native implementation
 	exclusion                  *exclusion // nil if mutual exclusion is not verified
 }
@@ -32,6 +34,7 @@ func (e *engine) newMeeting(phase load.Phase) *meeting {
 	offered := e.offeredBy(e.Driver.Info().Session)
 	m := &meeting{
 		threads:        e.Threads,
+		holds:          e.Load.QueuedHolds(phase, e.Threads),
 		nativeLock:     protocol.UsesNativeLock(phase, sample.OpLock, offered),
 		nativeElection: protocol.UsesNativeLock(phase, sample.OpElection, offered),
 	}
@@ -59,10 +62,19 @@ var recipes = [sample.OpLimit]func(r *recipe, ctx context.Context, key []byte){
 // compose executes a recipe, and returns the end time and status of its last sample.
 func (w *worker) compose(ctx context.Context, op sample.Op, intended, start time.Duration) (end time.Duration, status sample.Status, ok bool) {
 	r := &recipe{worker: w, run: ctx, intended: intended, start: start}
-	within, cancel := context.WithTimeout(ctx, protocol.RecipeTimeouts*w.setup.Timeout+w.phase.HoldFor)
+	within, cancel := context.WithTimeout(ctx, w.recipeTimeout(op))
 	defer cancel()
 	recipes[op](r, within, bytes.Clone(w.operations.Key()))
 	return r.end, r.status, !r.cut
+}
+
+// recipeTimeout returns the time limit of a recipe. A wait that the threads' holds explain is no fault of the store.
+func (w *worker) recipeTimeout(op sample.Op) time.Duration {
+	limit := protocol.RecipeTimeouts * w.setup.Timeout
+	if op.Locks() {
+		limit += w.meeting.holds
+	}
+	return limit
 }
 
 // recipe is the state of a multi-request operation in progress.

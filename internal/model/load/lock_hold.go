@@ -23,3 +23,15 @@ func (p Phase) LongestHold() time.Duration {
 	}
 	return longest
 }
+
+// QueuedHolds returns how long the holds of a phase can keep a waiter from its lock or leadership: one hold of
+// every thread, because all of them may be ahead in the queue.
+func (l *Load) QueuedHolds(phase Phase, threads int) time.Duration {
+	const limit = 100 * 365 * 24 * time.Hour // leaves room to add timeouts without an overflow
+	var holds float64
+	for _, group := range l.Members(threads) {
+		own, _ := phase.Of(group.Name)
+		holds += float64(group.Threads) * float64(own.HoldFor)
+	}
+	return time.Duration(min(holds, float64(limit)))
+}
