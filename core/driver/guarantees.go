@@ -67,6 +67,9 @@ type Guarantees struct {
 	// driver has neither, or if you do not know. Locks and elections of stores that differ in it are not
 	// like for like. Gates, targets, histories and sizings ignore it.
 	NativeLocks LockStorage `json:"native_locks,omitempty"`
+	// LockTimer is the period of a timer that a waiter of a [Locker] or an [Elector] must await, so that a thread gets about
+	// one contended lock in each period on any machine. Results at that limit give no ratio. Gates ignore it.
+	LockTimer time.Duration `json:"lock_timer_ns,omitempty"`
 
 	// NoFailover means that no node takes over by itself if the leader or primary fails. Results then say so, and
 	// a sizing credits the setup with no spare node. Leave it false if that is unknown, as for an existing cluster
@@ -196,6 +199,8 @@ func (g Guarantees) Check() error {
 			"interval durability requires a window, and other kinds of durability must not have one", g.Durability, g.Window)
 	case g.NativeLocks != "" && g.NativeLocks != LocksStored && g.NativeLocks != LocksInMemory:
 		return fmt.Errorf("invalid native_locks %q: want %s or %s", g.NativeLocks, LocksStored, LocksInMemory)
+	case g.LockTimer < 0:
+		return fmt.Errorf("invalid lock_timer_ns %d: want a positive period, or none", g.LockTimer)
 	case g.NoFailover && (g.FailureDetection != "" || g.FailureTimeout != 0):
 		return errors.New("no_failover contradicts failure_detection and failure_timeout_ns, which say how soon a leader is replaced")
 	}

@@ -40,6 +40,7 @@ func TestRejectsInvalidGuarantees(t *testing.T) {
 		`held_by ""`:              func(g *Guarantees) { g.HeldBy = "" },
 		`read consistency "good"`: func(g *Guarantees) { g.Reads = "good" },
 		"requires a window":       func(g *Guarantees) { g.Window = 0 },
+		"invalid lock_timer_ns":   func(g *Guarantees) { g.LockTimer = -1 },
 		"invalid native_locks":    func(g *Guarantees) { g.NativeLocks = "disk" },
 		"no_failover contradicts": func(g *Guarantees) {
 			g.NoFailover = true

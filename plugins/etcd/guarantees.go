@@ -62,6 +62,7 @@ func (etcd) Guarantees(ctx context.Context, setup driver.Setup) (driver.Guarante
 	g.ClientLibrary = libraryName()
 	g.Features = features
 	g.NativeLocks = driver.LocksStored
+	g.LockTimer = watchResyncPeriod
 	err = cmp.Or(sharedconn.Declare(&g, setup, name), clientlibrary.CheckSetting(setup, name, optionKeepAlive, shortestKeepAlive))
 	if err != nil {
 		return g, err

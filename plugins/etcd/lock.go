@@ -18,6 +18,9 @@ import (
 // lease of their own. Each contender writes one key, named after the contender's lease.
 // The keys' create revisions order the queue and serve as fencing tokens.
 
+// watchResyncPeriod is how often etcd serves the watches that start at a past revision, as that of every waiter does.
+const watchResyncPeriod = 100 * time.Millisecond
+
 var errLeaseExpired = driver.Classed(driver.Unavailable, errors.New("the lease expired while the session waited for the lock"))
 
 // Lock corresponds to Mutex.Lock.

@@ -23,6 +23,7 @@ type OutageSettings struct {
 	timeout  time.Duration // the operation timeout
 	timedOut []string      // the phases in which operations timed out
 	waited   []string      // those in which a recipe, such as a lock, timed out
+	holds    time.Duration // what the holds of locks add to the timeout of those recipes
 }
 
 // OutageSettingsOf returns the settings of an archived run. They are empty if its documents
@@ -52,7 +53,13 @@ func (r *Run) noteTimeout(f record.Failure) {
 
 // OutageSettings returns the settings and timeouts that can explain the length of the run's outages.
 func (r *Run) OutageSettings() OutageSettings {
-	return OutageSettings{r.Guarantees.FailureDetection, r.Setup.Timeout, r.TimedOut, r.recipeTimedOut}
+	s := OutageSettings{FailureDetection: r.Guarantees.FailureDetection, timeout: r.Setup.Timeout, timedOut: r.TimedOut, waited: r.recipeTimedOut}
+	for _, name := range r.recipeTimedOut {
+		if l, phase, known := r.boundPhase(name); known {
+			s.holds = max(s.holds, l.QueuedHolds(phase, r.Threads))
+		}
+	}
+	return s
 }
 
 // IsTimeout reports whether an outage reflects a timeout of benchctl rather than the store:
@@ -66,7 +73,7 @@ func (s OutageSettings) IsTimeout(phase string, outage time.Duration) bool {
 func (s OutageSettings) isRecipeTimeout(phase string, outage time.Duration) bool {
 	limit := load.RecipeTimeoutMultiple * s.timeout
 	near := func(limits time.Duration) bool {
-		return outage >= limits-limit/50 && outage <= limits+limit/5
+		return outage >= limits-limit/50 && outage <= limits+limit/5+s.holds*(limits/limit)
 	}
 	return s.timeout > 0 && slices.Contains(s.waited, phase) && (near(limit) || near(2*limit))
 }

@@ -9,7 +9,6 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/archive/published"
-	"github.com/benchctl/benchctl/internal/model/load"
 	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
@@ -114,18 +113,11 @@ func (r *Run) lockSupport(op sample.Op, part Part) driver.Support {
 
 // lockSupportIn asks the workload's definition, for a run that used both kinds of locks.
 func (r *Run) lockSupportIn(part Part) driver.Support {
-	if r.ComparedIn == nil || r.ComparedIn.Definition == nil {
-		return ""
-	}
-	bound, _, err := r.ComparedIn.Definition.Bind(r.Params)
-	if err != nil {
-		return ""
-	}
-	i := slices.IndexFunc(bound.Phases, func(p load.Phase) bool { return p.Name == part.Phase })
+	_, phase, known := r.boundPhase(part.Phase)
 	switch {
-	case i < 0:
+	case !known:
 		return ""
-	case bound.Phases[i].Native:
+	case phase.Native:
 		return driver.BuiltIn
 	}
 	return driver.ByDriver

@@ -60,6 +60,8 @@ func flawOf(m comparison.Metric, rows []*comparison.Row) finding.Flaw {
 		return finding.NeverBack
 	case failed > 0 && failed >= succeeded:
 		return finding.MostlyFailed
+	case comparison.LimitingTimer(m, rows) > 0:
+		return finding.AtTimer
 	}
 	return ""
 }
@@ -76,7 +78,7 @@ func flawOfFault(m comparison.Metric, rows []*comparison.Row) finding.Flaw {
 	return ""
 }
 
-// decidingFlaw returns the flaw that withholds the lead between a baseline and a side, which differs from it by `effect`. A timeout or a missing
+// decidingFlaw returns the flaw that withholds the lead between a baseline and a side, which differs from it by `effect`. A timeout, a timer or a missing
 // failover does so on either side, and a missing outage only on both. The other flaws do so only on the side that is ahead,
 // because they can flatter a value but never explain a loss away.
 func decidingFlaw(m comparison.Metric, baseline, side standing, effect float64) finding.Flaw {
@@ -85,6 +87,8 @@ func decidingFlaw(m comparison.Metric, baseline, side standing, effect float64) 
 		return finding.Timeout
 	case baseline.flaw == finding.NotReplaced, side.flaw == finding.NotReplaced:
 		return finding.NotReplaced
+	case baseline.flaw == finding.AtTimer, side.flaw == finding.AtTimer:
+		return finding.AtTimer
 	case (baseline.flaw == finding.NoOutage) != (side.flaw == finding.NoOutage):
 		return ""
 	case effect == 0:

@@ -23,6 +23,8 @@ type Case struct {
 	// Incomparable is set if no two sides are like for like. All other sides are then rivals.
 	Incomparable bool
 	Incomplete   bool // some side has no value
+	// Turns has the rate of every ranked side, the best first, if a timer limits one of them.
+	Turns []TurnRate
 }
 
 // Rival is a side that does not come first in a case.
@@ -58,12 +60,13 @@ func Group(cases []Case) []Finding {
 	type kind struct {
 		outcome Outcome
 		leader  int
+		atTimer bool
 	}
 	kindOf := func(c Case) kind {
 		if c.Outcome() != Differs {
-			return kind{outcome: c.Outcome()}
+			return kind{outcome: c.Outcome(), atTimer: c.AtTimer()}
 		}
-		return kind{Differs, c.Leader}
+		return kind{outcome: Differs, leader: c.Leader}
 	}
 	var all []Finding
 	for _, alike := range selection.Partition(cases, kindOf) {

@@ -44,7 +44,7 @@ func (w writer) answer(s scoped, instead string) []string {
 	s.essential = cmp.Or(s.essential, w.Swept)
 	short := w.sentence(join(", ", s.essential, clause))
 	unlike := format.If(w.Incomparable, notLikeForLike)
-	if instead == "" && IsShort(short) {
+	if instead == "" && (IsShort(short) || every(s.cases, Case.AtTimer)) { // rates need their cause, which has a third number
 		return slices.Concat([]string{short + unlike, prefix("Measured ", s.where)}, w.stateRest(s, rest))
 	}
 	first := cmp.Or(instead, join(", ", s.essential, w.statePlainly(s)))
@@ -121,6 +121,8 @@ func (w writer) stateFinding(f Finding) string {
 	switch {
 	case f.Outcome == Differs:
 		return w.stateLead(f)
+	case f.Cases[0].AtTimer():
+		return w.stateTimer(f)
 	case f.Outcome == Inconclusive && !f.atCeiling() && flaw(f.Cases...) != "":
 		return "there is no lead" + format.If(!w.plain, " between "+names) + " (" + flawReasons[flaw(f.Cases...)] + ")"
 	case f.Outcome == Inconclusive:

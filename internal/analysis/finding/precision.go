@@ -47,6 +47,6 @@ func (s *Summary) Precise(fraction float64) bool {
 		return true
 	}
 	return !slices.ContainsFunc(claim.MainPairs(), func(p Pair) bool {
-		return p.Ratio.Known() && p.Ratio.High > (1+fraction)*p.Ratio.Value
+		return p.Ratio.Flaw != AtTimer && p.Ratio.Known() && p.Ratio.High > (1+fraction)*p.Ratio.Value
 	})
 }

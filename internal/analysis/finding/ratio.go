@@ -31,6 +31,7 @@ const (
 	MostlyFailed Flaw = "mostly failed"   // at least half of the side's requests failed
 	ManyFailed   Flaw = "over 1 % failed" // the side's latency omits many failed requests, and a larger share than its rival's
 	NoOutage     Flaw = "no outage"       // the value is an ordinary pause between writes, because the fault did not stop them
+	AtTimer      Flaw = "lock timer"      // the value is set by a timer that the side's driver declares
 )
 
 // flawReasons word each flaw for a sentence, which has more room than a cell.
@@ -41,6 +42,7 @@ var flawReasons = map[Flaw]string{
 	MostlyFailed: "a side's requests mostly failed",
 	ManyFailed:   "over 1 % failed on the faster side",
 	NoOutage:     "the fault never stopped all writes",
+	AtTimer:      "a timer limits a side's locks",
 }
 
 // Ratio says how many times worse a side is than another. A value of 2 means half the

@@ -87,6 +87,26 @@ func (s Scaling) extremes(of *Summary, pairs []Pair) (least, most Pair) {
 // clause gives the metric at the higher count relative to the lower, as a range over the stores. Writes
 // and reads have a range each.
 func (s Scaling) clause(w writer) string {
+	var limited, others []Pair
+	for _, p := range s.Pairs {
+		if p.atTimer() {
+			limited = append(limited, p)
+		} else {
+			others = append(others, p)
+		}
+	}
+	switch {
+	case limited == nil:
+		return s.stateGains(w)
+	case others == nil:
+		return join(", ", s.Where, s.stateTimer(w, limited))
+	}
+	s.Pairs = others
+	s.Partial = true
+	return s.stateGains(w) + "; " + s.stateTimer(w, limited)
+}
+
+func (s Scaling) stateGains(w writer) string {
 	var text string
 	writes := s.pairsOf(Writes)
 	reads := s.pairsOf(Reads)

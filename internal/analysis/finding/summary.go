@@ -183,7 +183,7 @@ func (s *Summary) Decided() bool {
 }
 
 // Undecided reports whether the claim is that the best side could not be determined.
-func (s *Summary) Undecided() bool { return s.Claim != nil && s.Claim.undecided(s) }
+func (s *Summary) Undecided() bool { return s.Claim != nil && s.Claim.undecided(s) && !s.AtTimer() }
 
 // NamesLeader reports whether some side clearly leads one of the cases on which the headline rests.
 func (s *Summary) NamesLeader() bool {

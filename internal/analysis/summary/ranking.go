@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/difference"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/model/stats"
+	"github.com/benchctl/benchctl/internal/workload"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
@@ -303,7 +304,19 @@ func (r Ranking) asCase() finding.Case {
 			c.Outsiders = append(c.Outsiders, rival)
 		}
 	}
+	if slices.ContainsFunc(c.Rivals, func(r finding.Rival) bool { return r.Ratio.Flaw == finding.AtTimer }) {
+		c.Turns = append(c.Turns, r.turnRate(c.Leader))
+		for _, rival := range c.Rivals {
+			c.Turns = append(c.Turns, r.turnRate(rival.Side))
+		}
+	}
 	return c
+}
+
+func (r Ranking) turnRate(side int) finding.TurnRate {
+	rows := r.Row.Samples[side].Rows
+	timer := comparison.LimitingTimer(comparison.MetricOf(workload.FigureThroughput), rows)
+	return finding.TurnRate{Side: side, PerSecond: comparison.LockRate(rows), Timer: timer}
 }
 
 // PlainCases converts rankings to the cases of package finding.

@@ -2,6 +2,7 @@ package published
 
 import (
 	"slices"
+	"time"
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/sample"
@@ -16,6 +17,15 @@ func NativeLocks(r *record.Run, g *driver.Guarantees) driver.LockStorage {
 		return driver.LocksStored
 	}
 	return g.NativeLocks
+}
+
+// LockTimer returns the period of the timer that limits the native locks of a run's store, or 0. Up to release
+// 0.15.0, the driver for etcd could not declare it.
+func LockTimer(r *record.Run, g *driver.Guarantees) time.Duration {
+	if g.LockTimer == 0 && r.Origin == nil && storename.Driver(r.Store) == "etcd" {
+		return 100 * time.Millisecond
+	}
+	return g.LockTimer
 }
 
 // FeatureOf returns the plural name of the feature that an operation measures, and who provides it. Both are

@@ -32,6 +32,9 @@ func (b *briefing) setTitle(f *chart.Figure) {
 		b.claimsOfAll = nil
 	}
 	f.Title = slideTitle(b.l, append(b.titles(*f), b.question)...)
+	if b.mayClaim() && b.showsClaim(*f) {
+		f.Subtitle = joinSentences(b.l.Summary.Findings.StateTimer(), f.Subtitle)
+	}
 	if b.claimsOfAll != nil {
 		f.Subtitle = joinSentences(f.Subtitle, finding.StateDoubts(b.drawnSetups()))
 	}

@@ -171,6 +171,8 @@ func sideSeries(l *conclusion.Workload, d *difference.Differences, cells []diffe
 func titleVerdict(f *chart.Figure, l *conclusion.Workload, s *summary.Summary, claims ...string) {
 	if len(s.Invalid) > 0 {
 		claims = nil
+	} else if mayConclude(l) {
+		f.Subtitle = joinSentences(s.Findings.StateTimer(), f.Subtitle)
 	}
 	if !mayConclude(l) {
 		claims = []string{l.Verdict.Headline}
