@@ -73,6 +73,7 @@ func runBisection(ctx context.Context, a *cmdenv.App, f *bisectFlags, request bi
 	x.runner.Observe = func(ctx context.Context, job *runner.Job) (executor.Observer, error) {
 		_, err := x.observe(ctx, job)
 		p := newProgress(x.console, job.Plan, a.ArchivePath)
+		p.count.earlier = len(job.Plan.Runs) - len(job.Earlier.Missing(job.Plan))
 		p.verbose = a.Verbose
 		return stepProgress{p, shown}, err
 	}

@@ -134,6 +134,7 @@ func (x *execution) observe(ctx context.Context, job *runner.Job) (executor.Obse
 		x.stopServing = stop
 	}
 	observer := newProgress(x.console, job.Plan, x.ArchivePath)
+	observer.count.earlier = len(job.Plan.Runs) - len(job.Earlier.Missing(job.Plan))
 	observer.verbose = x.Verbose
 	observer.showThroughputs(ctx, into)
 	into.OnLock(observer.locked)

@@ -29,6 +29,7 @@ type progress struct {
 	readRun func(id int64) (*comparison.Comparison, error) // nil if throughputs are not shown
 
 	mu       sync.Mutex
+	count    runCount
 	timeLeft timeLeft
 	bar      progressBar
 	name     string    // of the current run, in parentheses; empty for a round
@@ -87,6 +88,7 @@ func (p *progress) ExperimentStarted(id int64, runs []experiment.Run) {
 func (p *progress) RunStarted(run experiment.Run) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
+	p.count.start(run)
 	p.timeLeft.start(time.Now(), run)
 	p.name = ""
 	if run.String() != "" {
@@ -97,6 +99,7 @@ func (p *progress) RunStarted(run experiment.Run) {
 func (p *progress) RoundStarted(runs []experiment.Run) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
+	p.count.start(runs...)
 	p.timeLeft.start(time.Now(), runs...)
 	p.name = ""
 }
@@ -136,6 +139,13 @@ func (p *progress) Progress(phase load.Phase, _ time.Duration, ops, failed int64
 	}
 	if failed > 0 {
 		activity += ", " + format.Integer(failed) + " failed"
+		var faults []string
+		for _, f := range phase.Faults {
+			faults = append(faults, describeFault(record.Fault{Phase: phase.Name, Action: string(f.Do), Target: f.Whom()}))
+		}
+		if faults != nil {
+			activity += " with " + describeInjected(faults)
+		}
 	}
 	p.Status("%s%s", activity, p.name)
 }
@@ -181,6 +191,7 @@ func (p *progress) RunEnded(run experiment.Run, id int64, state record.State, to
 	defer p.mu.Unlock()
 	now := time.Now()
 	left := ""
+	p.count.ended++
 	last := p.timeLeft.end(now, state == record.Complete)
 	if last {
 		p.Status("")
@@ -200,7 +211,7 @@ func (p *progress) RunEnded(run experiment.Run, id int64, state record.State, to
 
 // describeEnd returns a run's progress line. That of a run without a valid result says where to look it up.
 func (p *progress) describeEnd(run experiment.Run, id int64, state record.State, took time.Duration) string {
-	title := fmt.Sprintf("run %d of %s%d", run.Position+1, atMost(p.plan), len(p.plan.Runs))
+	title := fmt.Sprintf("run %d of %s%d", p.count.number(), atMost(p.plan), p.count.total(p.plan))
 	full := fmt.Sprintf("%s (archived as %d): %s: %s in %s", title, id, run, state, format.Duration(took))
 	if state != record.Complete || p.readRun == nil {
 		return full

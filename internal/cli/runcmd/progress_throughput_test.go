@@ -74,3 +74,19 @@ func TestOnlyAValidRunPrintsItsThroughput(t *testing.T) {
 		}
 	}
 }
+
+func TestFailuresAreCountedApartInPhasesWithAFault(t *testing.T) {
+	run := runWithPhases(record.SeverityNote, 3, "load", "load_silence", "storm")
+	run.Workloads[0].Rows[0].Run.Faults = []record.Fault{
+		{Phase: "load_silence", Action: "pause", Target: "leader"},
+		{Phase: "storm", Action: "kill", Target: "follower"},
+		{Phase: "storm", Action: "kill", Target: "follower"},
+		{Phase: "harmless", Action: "defragment"},
+	}
+	got := describeFailures(run)
+	for part, want := range map[string]int{"3 requests": 1, "6 requests": 1, "silence": 1, "kill:follower": 1, "defragment": 0} {
+		if strings.Count(got, part) != want {
+			t.Errorf("%q should have %q %d times", got, part, want)
+		}
+	}
+}
