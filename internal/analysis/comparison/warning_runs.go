@@ -22,18 +22,24 @@ func RunCaveats(runs []*Run, of ...*Workload) []Caveat {
 	known := map[string]*warningGroup{}
 	for _, load := range selection.GroupBy(runs, WorkloadHashKey) {
 		ref, keys := seriesKeys(load.Rows, of)
+		otherKeys := slices.Clone(keys)
+		otherKeys = slices.DeleteFunc(otherKeys, func(key string) bool { return key == "threads" })
 		for _, run := range load.Rows {
 			if len(run.Warnings) == 0 {
 				continue
 			}
 			series := run.name(keys)
+			label := series
+			if run.Grouped() { // its threads only follow from the parameters
+				label = run.name(otherKeys)
+			}
 			for _, w := range warning.Join(run.Warnings, run.WarningDetails) {
 				id := warning.Group(w)
 				if known[id] == nil {
 					known[id] = &warningGroup{runs: map[*Run]bool{}, affects: map[Affected]int{}, seen: map[string]bool{}}
 					groups = append(groups, known[id])
 				}
-				known[id].add(run, Affected{Workload: ref, Series: series, Phase: run.MeasuredPhase(w.Phase)}, run.asListed(w))
+				known[id].add(run, label, Affected{Workload: ref, Series: series, Phase: run.MeasuredPhase(w.Phase)}, run.asListed(w))
 			}
 		}
 	}
@@ -123,8 +129,8 @@ type warningGroup struct {
 	runs       map[*Run]bool
 }
 
-func (g *warningGroup) add(run *Run, at Affected, w record.Warning) {
-	place, first := warning.Place(at.Series, w), len(g.runs) == 0
+func (g *warningGroup) add(run *Run, label string, at Affected, w record.Warning) {
+	place, first := warning.Place(label, w), len(g.runs) == 0
 	g.differ = g.differ || !first && w.Message != g.worst.Message
 	if first || warning.Compare(w, g.worst) > 0 {
 		g.worst, g.worstPlace = w, place

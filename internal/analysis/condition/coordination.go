@@ -71,10 +71,32 @@ func (all loads) count(noun string, in func(*load.Load, load.Phase) int) string 
 	})
 }
 
+// haveClients reports whether the runs are described by their clients, instead of their threads.
+func (all loads) haveClients(runs []*comparison.Run) bool {
+	for _, r := range runs {
+		if !slices.ContainsFunc(all, func(l *load.Load) bool { return l.DescribingClients(r.Threads) > 0 }) {
+			return false
+		}
+	}
+	return true
+}
+
+// describeThreads states the threads, or the clients from whose rates they follow.
+func describeThreads(l *conclusion.Workload, all loads) string {
+	if all.haveClients(l.Runs) {
+		return all.count("client", func(l *load.Load, _ load.Phase) int { return l.Clients })
+	}
+	return countOf(l.Runs, "threads")
+}
+
 // describeCoordination states what the measured phases have besides their threads.
 func describeCoordination(l *conclusion.Workload, all loads) string {
 	stored := all.count("key", func(l *load.Load, _ load.Phase) int { return l.Keys.Count })
 	listed := all.count("key", listedKeys)
+	live := all.count("live client", func(_ *load.Load, p load.Phase) int { return p.LiveClients })
+	if all.haveClients(l.Runs) { // they would read as further clients
+		live = all.count("ephemeral key", func(_ *load.Load, p load.Phase) int { return p.LiveClients })
+	}
 	return format.JoinNames(
 		describeScale(l),
 		all.count("active thread", activeThreads),
@@ -82,7 +104,7 @@ func describeCoordination(l *conclusion.Workload, all loads) string {
 		all.count("lock", locks),
 		all.common(describeHold),
 		describeLockStorage(l),
-		all.count("live client", func(_ *load.Load, p load.Phase) int { return p.LiveClients }),
+		live,
 		format.If(listed != "" && !l.AboutSizing(), "lists of about "+listed),
 		format.If(l.Answers.Has(metric.DiskSize), stored+all.common(describeDataSize)),
 		describeSessionTimeout(l),

@@ -19,6 +19,7 @@ func TestTheHeadingHasTheNumbersThatDefineALoad(t *testing.T) {
 		"read-freshness":    {has: "readers with 6 threads, writers at 100/s", lacks: "rate="},
 		"kubernetes":        {has: "a simulated cluster of 50 nodes"},
 		"dbtester":          {lacks: "simulated"},
+		"cache-directory":   {has: "50 clients", lacks: "thread"},
 		"data-size":         {has: "10,000 keys with 95.4 MiB, rate=200/s, values of 10,000 B"}, // its parameter `size` is that of all values
 		"slow-disk-leader":  {has: "slow-disk:leader by 100ms for 5.00 s"},
 		"put-then-get":      {has: "put-then-get@1, 10 threads, values of 100 B, writes with fsync"},

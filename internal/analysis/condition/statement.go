@@ -37,7 +37,7 @@ const (
 	Mix          Kind = "mix"          // 90 % reads
 	Values       Kind = "values"       // values of 100 B
 	Nodes        Kind = "nodes"        // 3 nodes
-	Threads      Kind = "threads"      // 64 threads
+	Threads      Kind = "threads"      // 64 threads, or 40 clients if the threads follow from their rates
 	Connections  Kind = "connections"  // 3 shared connections
 	Coordination Kind = "coordination" // 10 watchers, 1 lock
 	Faults       Kind = "faults"       // with kill:leader for 5.00 s
@@ -121,7 +121,7 @@ func Of(l *conclusion.Workload, others ...*comparison.Run) (s Statement) {
 	add(Mix, describeMix(l, bound))
 	add(Values, describeValues(l))
 	add(Nodes, describeNodes(l.Runs))
-	add(Threads, countOf(l.Runs, "threads"))
+	add(Threads, describeThreads(l, bound))
 	add(Connections, commonSharing(l.Runs))
 	add(Coordination, describeCoordination(l, bound))
 	add(Faults, format.If(!l.AboutSizing(), bound.common(describeFaults)))

@@ -69,6 +69,8 @@ type Listed struct {
 
 	names    storename.Names
 	faults   []string
+	clients  []int // of the planned runs that are described by their clients
+	threaded bool  // some planned run is described by its threads
 	settings listedSettings
 	ended    bool // the process that ran the experiment starts no more runs, even if it is alive
 }
@@ -257,6 +259,7 @@ func (e *Listed) describePlan(plan *experiment.Plan) {
 	for _, r := range plan.Runs {
 		if plan.Capacity == nil { // a search plans sizes that it never reaches
 			e.addConfiguration(r.Definition.Name, r.Store, "", r.Nodes, r.Threads)
+			e.addClients(r)
 		}
 		if _, seen := firstOf[r.Store]; !seen {
 			firstOf[r.Store] = r
@@ -288,6 +291,14 @@ func (e *Listed) addDimensions(setup map[string]string) {
 func (e *Listed) addConfiguration(workload, store, setup string, nodes, threads int) {
 	e.Workloads, e.Stores, e.Setups = insertSorted(e.Workloads, workload), insertSorted(e.Stores, store), insertSorted(e.Setups, setup)
 	e.Nodes, e.Threads = insertSorted(e.Nodes, nodes), insertSorted(e.Threads, threads)
+}
+
+func (e *Listed) addClients(r experiment.Run) {
+	if r.Load == nil || r.Load.DescribingClients(r.Threads) == 0 {
+		e.threaded = true
+		return
+	}
+	e.clients = insertSorted(e.clients, r.Load.Clients)
 }
 
 func (e *Listed) addVaried(prefix string, a, b map[string]string) {

@@ -81,13 +81,13 @@ func (e *Listed) TitleAndSetup() (title, setup string) {
 		parts = append(parts, "setups "+abridge(e.Setups))
 	}
 	threads := e.Threads
-	if e.Kind == "sizing" { // its threads only sustain the rate
+	if e.Kind == "sizing" || e.clients != nil && !e.threaded { // the threads only sustain the rate
 		threads = nil
 	}
 	for _, sizes := range []struct {
 		values []int
 		noun   string
-	}{{e.Nodes, "node"}, {threads, "thread"}} {
+	}{{e.Nodes, "node"}, {threads, "thread"}, {e.clients, "client"}} {
 		if n := len(sizes.values); n > 0 {
 			parts = append(parts, formatSizes(sizes.values[:n-1])+format.Count(sizes.values[n-1], sizes.noun))
 		}

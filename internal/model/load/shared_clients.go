@@ -27,6 +27,15 @@ func (l *Load) ClientThreads(threads int) (numbers []int) {
 	return numbers
 }
 
+// DescribingClients returns the clients by which a run with the given threads is described, because those threads
+// only follow from its rates. It returns 0 if the threads describe the run.
+func (l *Load) DescribingClients(threads int) int {
+	if !l.Pooled() || l.Pool > 0 && l.Pool != threads {
+		return 0
+	}
+	return l.Clients
+}
+
 // ClientsWatch reports whether the watchers use the sessions of [Load.Clients]. A watcher renews a
 // watch that a fault has ended, which a serial session cannot do during a thread's request.
 func (l *Load) ClientsWatch() bool {

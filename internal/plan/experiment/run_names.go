@@ -1,8 +1,10 @@
 package experiment
 
 import (
+	"strconv"
 	"strings"
 
+	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
@@ -19,10 +21,18 @@ func (p *Plan) name() {
 	keys := selection.Series(rows)
 	values := make([]string, len(keys))
 	for i, row := range rows {
+		clients := row.Load.DescribingClients(row.Threads)
 		for k, key := range keys {
 			values[k] = row.Value(key)
+			repeatsClients := key == selection.ParamPrefix+"clients" && values[k] == strconv.Itoa(clients)
+			if clients > 0 && (key == "threads" || repeatsClients) {
+				values[k] = ""
+			}
 		}
 		p.Runs[i].Name = selection.Name(keys, values)
+		if clients > 0 {
+			p.Runs[i].Name += ", " + format.Count(clients, "client")
+		}
 	}
 }
 
