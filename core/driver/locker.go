@@ -8,6 +8,10 @@ const (
 	CapabilityNativeElection = Capability("native-election")
 )
 
+// OptionLockDelay names the option for how long the store withholds a native lock after its holder's session has
+// expired. A driver has it only if the store has such a delay. The takeover of a lock waits that much longer.
+const OptionLockDelay = "lock-delay"
+
 // LockStorage is where a store keeps its native locks: see Guarantees.NativeLocks.
 type LockStorage string
 
@@ -41,6 +45,14 @@ type Locker interface {
 	// ErrTimeout or ErrUnavailable. It must then remove whatever the failed call may have left
 	// in the store, and never another session's entry.
 	Unlock(ctx context.Context, prefix []byte) error
+}
+
+// An UnorderedLocker is a Locker whose locks and elections are not first come, first served. Its rivals
+// can overtake a waiter for as long as a phase lasts, so benchctl does not count that wait as a timeout.
+type UnorderedLocker interface {
+	Locker
+	// Unordered is a marker, and is never called.
+	Unordered()
 }
 
 // An Elector is a session that elects a leader as the store's own client library does.

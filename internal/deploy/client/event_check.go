@@ -31,7 +31,7 @@ type inspector struct {
 	paired  bool
 	puts    *putLabeler // nil unless the puts of the load were replaced
 
-	sessionTimeout time.Duration // 0 if the driver has none
+	sessionTimeout, lockDelay time.Duration // 0 if the driver has none
 
 	started, finished bool
 	next              int   // index of the current phase or, between phases, of the upcoming phase
@@ -91,6 +91,7 @@ func (c *Client) newInspector(r protocol.RunRequest, sink protocol.Sink, stopped
 		timeout: r.Setup.Timeout, opening: r.StartTimeout,
 		now: func() time.Duration { return time.Since(asked) + tolerance }, stopped: stopped, paired: r.Setup.Paired,
 		sessionTimeout: r.Setup.Duration(driver.OptionSessionTimeout),
+		lockDelay:      r.Setup.Duration(driver.OptionLockDelay),
 		phase:          inspected{threads: make([]track, r.Own().Threads+watchers), decoder: sample.NewDecoder()},
 	}
 }

@@ -67,7 +67,7 @@ func (i *inspector) overdue(waited time.Duration) string {
 	p.waited += waited
 	late := longest(stage.Phase, i.timeout) + i.load.QueuedHolds(stage.Phase, i.threads) + i.client.grace
 	if stage.TakesOver() {
-		late += load.LatestDeath(i.sessionTimeout) + load.TakeoverLimit(i.sessionTimeout)
+		late += load.LatestDeath(i.sessionTimeout) + load.TakeoverLimit(i.sessionTimeout, i.lockDelay)
 	}
 	// Every slice lasts until its operations have ended, so the slices add up to more than
 	// the planned duration.

@@ -22,7 +22,7 @@ func (w *worker) overdue(op sample.Op, took time.Duration) bool {
 	case sample.OpCrashTakeover, sample.OpSilenceTakeover:
 		return false // they end at their own limit
 	case sample.OpLock, sample.OpElection, sample.OpBarrierEnter, sample.OpBarrierLeave, sample.OpExpire, sample.OpOpenSession, sample.OpRegister:
-		return took > w.recipeTimeout(op) // these wait for other threads, or send several requests
+		return took > w.recipeTimeout(op, w.meeting.overtaking) // these wait for other threads, or send several requests
 	}
 	return true
 }

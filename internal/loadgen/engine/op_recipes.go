@@ -25,6 +25,8 @@ type meeting struct {
 	rounds    sync.Map     // by prefix, the *barrierRound of each barrier that is in progress or broken
 
 	holds time.Duration // see load.Load.QueuedHolds
+	// If the lock is unordered, rivals can overtake a waiter for the phase's duration, and so until a time since the run start.
+	overtaking, overtakingEnds time.Duration
 
 	nativeLock, nativeElection bool       // use the store's native implementation
 	exclusion                  *exclusion // nil if mutual exclusion is not verified
@@ -37,6 +39,10 @@ func (e *engine) newMeeting(phase load.Phase) *meeting {
 		holds:          e.Load.QueuedHolds(phase, e.Threads),
 		nativeLock:     protocol.UsesNativeLock(phase, sample.OpLock, offered),
 		nativeElection: protocol.UsesNativeLock(phase, sample.OpElection, offered),
+	}
+	if _, unordered := e.Driver.Info().Session.(driver.UnorderedLocker); unordered && (m.nativeLock || m.nativeElection) {
+		m.overtaking = phase.For
+		m.overtakingEnds = time.Since(e.zero) + phase.For
 	}
 	if (phase.Native || phase.LongestHold() > 0) && !phase.Warmup && e.Verify != load.VerifyNone && e.own.First == 0 {
 		m.exclusion = newExclusion()
@@ -62,17 +68,17 @@ var recipes = [sample.OpLimit]func(r *recipe, ctx context.Context, key []byte){
 // compose executes a recipe, and returns the end time and status of its last sample.
 func (w *worker) compose(ctx context.Context, op sample.Op, intended, start time.Duration) (end time.Duration, status sample.Status, ok bool) {
 	r := &recipe{worker: w, run: ctx, intended: intended, start: start}
-	within, cancel := context.WithTimeout(ctx, w.recipeTimeout(op))
+	within, cancel := context.WithTimeout(ctx, w.recipeTimeout(op, max(0, w.meeting.overtakingEnds-start)))
 	defer cancel()
 	recipes[op](r, within, bytes.Clone(w.operations.Key()))
 	return r.end, r.status, !r.cut
 }
 
-// recipeTimeout returns the time limit of a recipe. A wait that the threads' holds explain is no fault of the store.
-func (w *worker) recipeTimeout(op sample.Op) time.Duration {
+// recipeTimeout returns the time limit of a recipe. A wait that the threads' holds or their overtaking explain is no fault of the store.
+func (w *worker) recipeTimeout(op sample.Op, overtaking time.Duration) time.Duration {
 	limit := protocol.RecipeTimeouts * w.setup.Timeout
 	if op.Locks() {
-		limit += w.meeting.holds
+		limit += w.meeting.holds + overtaking
 	}
 	return limit
 }

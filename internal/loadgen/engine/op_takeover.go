@@ -61,7 +61,7 @@ func (r *recipe) takeOver(op sample.Op, lock []byte, kill func(driver.Session) (
 		return
 	}
 
-	limit := load.TakeoverLimit(sessionTimeout)
+	limit := load.TakeoverLimit(sessionTimeout, r.setup.Duration(driver.OptionLockDelay))
 	waiting, stopWaiting := context.WithCancel(r.run)
 	defer stopWaiting()
 	giveUp := time.AfterFunc(math.MaxInt64, stopWaiting)
@@ -143,7 +143,7 @@ func beforeLimit(err error) error {
 // warnOfKeptLocks reports the takeovers that reached their limit. They are a result and no malfunction, so
 // it returns their operations as bits of worker.worked.
 func (e *engine) warnOfKeptLocks(phase string, failed failures) (ops uint64) {
-	limit := load.TakeoverLimit(e.Setup.Duration(driver.OptionSessionTimeout))
+	limit := load.TakeoverLimit(e.Setup.Duration(driver.OptionSessionTimeout), e.Setup.Duration(driver.OptionLockDelay))
 	for _, f := range failed {
 		if f.op.TakesOver() && f.status == sample.Timeout {
 			ops |= 1 << f.op

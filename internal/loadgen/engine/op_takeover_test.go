@@ -18,8 +18,9 @@ import (
 // connectionLocks is a driver whose locks end with their connection, as PostgreSQL's advisory locks do.
 type connectionLocks struct {
 	driver.Driver
-	refusal  error // if set, the result of every Lock
-	porous   bool  // its locks exclude nobody
+	refusal  error         // if set, the result of every Lock
+	porous   bool          // its locks exclude nobody
+	delay    time.Duration // the lock delay
 	locks    sync.Map
 	silenced atomic.Int64 // connections that are silent and open
 }
@@ -28,6 +29,7 @@ func (d *connectionLocks) Info() driver.Info {
 	info := d.Driver.Info()
 	info.Session = (*lockConnection)(nil)
 	info.Options = append(info.Options, driver.Option{Name: driver.OptionSessionTimeout, Type: driver.Duration, Default: "1s", Help: "unused"})
+	info.Options = append(info.Options, driver.Option{Name: driver.OptionLockDelay, Type: driver.Duration, Default: "0s", Help: "unused"})
 	return info
 }
 
@@ -79,7 +81,10 @@ func (c *lockConnection) Unlock(context.Context, []byte) error {
 	return nil
 }
 
-func (c *lockConnection) Abandon() error { return c.Unlock(context.Background(), nil) }
+func (c *lockConnection) Abandon() error {
+	time.AfterFunc(c.of.delay, func() { <-c.held })
+	return nil
+}
 
 func (c *lockConnection) Silence() (func(), error) {
 	c.of.silenced.Add(1)
@@ -96,6 +101,7 @@ func TestTakeovers(t *testing.T) {
 		exclusion record.Result
 	}{
 		"a crash":                      {sample.OpCrashTakeover, &connectionLocks{}, "1s", sample.OK, record.Held},
+		"a lock delay":                 {sample.OpCrashTakeover, &connectionLocks{delay: 200 * time.Millisecond}, "20ms", sample.OK, record.Held},
 		"a silence":                    {sample.OpSilenceTakeover, &connectionLocks{}, "20ms", sample.Timeout, record.Held},
 		"a request that times out":     {sample.OpSilenceTakeover, &connectionLocks{refusal: driver.ErrTimeout}, "20ms", sample.Unavailable, record.Undecided},
 		"a lock that does not exclude": {sample.OpCrashTakeover, &connectionLocks{porous: true}, "3s", sample.Other, record.Violated},
@@ -106,7 +112,7 @@ func TestTakeovers(t *testing.T) {
 			w := phases(1, c.op)
 			w.Phases[0].Native = true
 			request := verifiedRun(t, w, threads)
-			request.Setup.Options = map[string]string{driver.OptionSessionTimeout: c.timeout}
+			request.Setup.Options = map[string]string{driver.OptionSessionTimeout: c.timeout, driver.OptionLockDelay: c.of.delay.String()}
 			var s sink
 			err := drivertest.Serve(t, c.of).Run(t.Context(), request, &s)
 			if err != nil {

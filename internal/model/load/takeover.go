@@ -26,7 +26,14 @@ func (l *Load) OnlyTakesOver() bool {
 }
 
 // TakeoverLimit returns how long a thread waits for the lock of a dead holder.
-func TakeoverLimit(sessionTimeout time.Duration) time.Duration { return 3 * sessionTimeout }
+func TakeoverLimit(sessionTimeout, lockDelay time.Duration) time.Duration {
+	const pollInterval = 5 * time.Second // nothing notifies a waiter of the end of a lock delay
+	limit := 3 * sessionTimeout
+	if lockDelay > 0 {
+		limit += lockDelay + pollInterval
+	}
+	return limit
+}
 
 // HolderLife is the schedule of a lock's holder.
 type HolderLife struct {

@@ -44,7 +44,7 @@ var (
 	NotTakenOver = define(Kind{
 		Code: "not-taken-over", Scope: operation, Severity: note, Rank: "waiters",
 		Template: "in {ops}, {waiters} did not get the lock within {limit_ns}",
-		Meaning:  "The store left the lock with a dead holder for three session timeouts, after which benchctl stopped waiting.",
+		Meaning:  "The store left the lock with a dead holder for three session timeouts and any lock delay, after which benchctl stopped waiting.",
 		Effect:   "These takeovers count as timeouts. Their time is unknown, but longer than the limit.",
 		Remedy:   "To wait longer, raise the session timeout. If the lock ends with its connection, see the server's TCP keep-alive settings.",
 	})

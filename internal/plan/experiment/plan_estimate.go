@@ -177,23 +177,29 @@ func dependsOnSpeed(run Run, phase load.Phase) bool {
 	return phase.For == 0 && phase.Auto == nil && run.Load.Offered(phase, run.Threads) == 0
 }
 
-// expiryTime returns how long a thread waits for sessions to expire in a phase that ends after a count.
-func (p *Plan) expiryTime(run Run, phase load.Phase) (longest time.Duration) {
-	text := run.Options[driver.OptionSessionTimeout]
+// durationOption returns a run's value of an option, or 0 if its driver lacks the option.
+func (p *Plan) durationOption(run Run, name string) time.Duration {
+	text := run.Options[name]
 	for _, option := range run.optionsFor(p.plugins[storename.Driver(run.Store)].Options) {
-		if option.Name == driver.OptionSessionTimeout {
+		if option.Name == name {
 			text = cmp.Or(text, option.Default)
 		}
 	}
-	timeout, err := time.ParseDuration(text)
-	if err != nil || phase.For > 0 {
+	value, _ := time.ParseDuration(text) // the plugin rejects an invalid value
+	return value
+}
+
+// expiryTime returns how long a thread waits for sessions to expire in a phase that ends after a count.
+func (p *Plan) expiryTime(run Run, phase load.Phase) (longest time.Duration) {
+	timeout := p.durationOption(run, driver.OptionSessionTimeout)
+	if timeout == 0 || phase.For > 0 {
 		return 0
 	}
 	for _, own := range phase.Each() {
 		for _, share := range own.Mix {
 			each := timeout
 			if share.Op.TakesOver() {
-				each += load.LatestDeath(timeout)
+				each += load.LatestDeath(timeout) + p.durationOption(run, driver.OptionLockDelay)
 			}
 			if share.Op.Expires() {
 				longest = max(longest, timeFor(share.Weight*float64(phase.OpsOf(0, run.Threads))*each.Seconds(), 1))

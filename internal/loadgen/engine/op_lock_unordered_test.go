@@ -1,0 +1,100 @@
+package engine_test
+
+import (
+	"context"
+	"sync/atomic"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/internal/loadgen/engine"
+	"github.com/benchctl/benchctl/internal/loadgen/protocol"
+	"github.com/benchctl/benchctl/internal/model/load"
+	"github.com/benchctl/benchctl/plugins/memory"
+)
+
+// slowLocks is a driver whose Lock returns after a fixed wait.
+type slowLocks struct {
+	driver.Driver
+	driver.Store
+	declared driver.Session
+	wait     time.Duration
+	waited   atomic.Int64 // by the first Lock
+}
+
+func (d *slowLocks) Info() driver.Info {
+	info := d.Driver.Info()
+	info.Session = d.declared
+	return info
+}
+
+func (d *slowLocks) Open(ctx context.Context, setup driver.Setup) (_ driver.Store, err error) {
+	d.Store, err = d.Driver.Open(ctx, setup)
+	return d, err
+}
+
+func (d *slowLocks) Session(ctx context.Context, number int) (driver.Session, error) {
+	session, err := d.Store.Session(ctx, number)
+	return slowLocker{session, d}, err
+}
+
+type slowLocker struct {
+	driver.Session
+	of *slowLocks
+}
+
+func (s slowLocker) Lock(ctx context.Context, _ []byte) (int64, error) {
+	began := time.Now()
+	select {
+	case <-time.After(s.of.wait):
+	case <-ctx.Done():
+	}
+	s.of.waited.CompareAndSwap(0, int64(time.Since(began)))
+	return 0, ctx.Err()
+}
+
+func (slowLocker) Unlock(context.Context, []byte) error { return nil }
+
+type unorderedLocker struct{ slowLocker }
+
+func (unorderedLocker) Unordered() {}
+
+func TestAnOvertakenWaiterDoesNotTimeOut(t *testing.T) {
+	const limit, length = protocol.RecipeTimeouts * time.Second, time.Minute
+	for name, c := range map[string]struct {
+		declared     driver.Session
+		wait, waited time.Duration
+		succeeds     bool
+	}{
+		"a queue":           {slowLocker{}, length, limit, false},
+		"an unordered lock": {unorderedLocker{}, length, length, true},
+		"a lock that hangs": {unorderedLocker{}, time.Hour, length + limit, false},
+	} {
+		t.Run(name, func(t *testing.T) {
+			l := phases(0, sample.OpLock)
+			l.Keys = load.Keys{Space: load.SpaceShared, Choose: load.ChooseUniform, Count: 1}
+			l.Phases[0].Native = true
+			l.Phases[0].For = length
+			request := protocol.RunRequest{
+				Setup: driver.Setup{Nodes: 1, Timeout: time.Second}, Load: l, Threads: 1, Seed: 1, KeyPrefix: "/test", StartTimeout: time.Minute,
+			}
+			d := &slowLocks{Driver: memory.Driver(), declared: c.declared, wait: c.wait}
+			outbox := engine.NewOutbox(t.TempDir(), engine.OutboxMemory)
+			synctest.Test(t, func(t *testing.T) {
+				err := engine.Run(t.Context(), engine.Plan{RunRequest: request, Driver: d}, outbox)
+				if err != nil && c.succeeds {
+					t.Fatal(err)
+				}
+			})
+			outbox.Close()
+			if waited := time.Duration(d.waited.Load()); waited != c.waited {
+				t.Errorf("waited %v, want %v", waited, c.waited)
+			}
+			if c.succeeds {
+				readLastPhase(t, outbox) // rejects any failure
+			}
+		})
+	}
+}
