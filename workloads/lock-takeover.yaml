@@ -1,12 +1,13 @@
 name: lock-takeover
-version: 1
+version: 2
 summary: The holders of locks crash or go silent, and the next waiters take over
 source: 'Burrows, "The Chubby lock service for loosely-coupled distributed systems", OSDI 2006, section 2.8, on sessions and keep-alives'
 description: |
   Measures how long a lock stays with a dead holder, which is also how long a service is
   without a leader. Each holder has its own lock and one waiter, and fails at a random
   time between two keep-alives. A crash closes its connections. After a silence they stay
-  open, and nothing arrives on them. The waiter gives up after three session timeouts.
+  open, and nothing arrives on them. The waiter gives up after three session timeouts,
+  and also waits out a lock delay, such as Consul's 15 s.
 
   It uses the store's native lock if the driver has one, and otherwise the generic recipe.
   Compared with other stores, PostgreSQL uses stored locks. To see its advisory locks

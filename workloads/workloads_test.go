@@ -107,6 +107,7 @@ func TestReleasedDefinitionsAreUnchanged(t *testing.T) {
 		"list-interference@2":  "5b0d548a799db00762b9035d75e84cfa7eddcf7a0c2bdebda1d749e3f2683308",
 		"live-clients@1":       "cc34a84424d13393aa9386bcd109258d4a3af116f3e2a60ca4605a34074e5562",
 		"lock-takeover@1":      "8e7393147f1960ca08d1762e5ef678b9b5311fef21d6c8135c61add27e488cce",
+		"lock-takeover@2":      "317794830ba1489d67cff621f381311a0ff50e4af2d0259cec73c95d3903e076",
 		"lock@1":               "ecd8b8cde8709862128de9858e06a948a6f5ea7fe80c2fcb988604e3ddec18ae",
 		"lock@2":               "8d821f7334ee18b4a772c9734f8aa11f2206d7cc778667060dbcfc53592d0efb",
 		"lock@3":               "66116e35b580eabc3101af9bc6d37a6a9a26bff44d8201e052f1f6a5dc305277",

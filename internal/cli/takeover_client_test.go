@@ -22,15 +22,13 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/driver/drivertest"
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
+	"github.com/benchctl/benchctl/internal/model/load"
 	"github.com/benchctl/benchctl/plugins/consul"
 	"github.com/benchctl/benchctl/plugins/postgres"
 )
 
-// These are the session timeout and the limit of lock-takeover.
-const (
-	takeoverSeconds = 5
-	takeoverLimit   = 3 * takeoverSeconds * time.Second
-)
+// takeoverSeconds is the session timeout of lock-takeover.
+const takeoverSeconds = 5
 
 // lockClient is a program that shares no code with a store's driver. It prints a line when it is
 // about to take a lock and another when it has the lock, and keeps that until its input ends.
@@ -70,7 +68,7 @@ print("locked")
 sys.stdin.read()
 `
 
-// consulLock uses Consul's own locks through its HTTP API. As in the driver, the session has no lock
+// consulLock uses Consul's own locks through its HTTP API. The session has the default lock
 // delay, and half the timeout as its TTL, because Consul doubles that.
 const consulLock = `
 import json, sys, threading, time, urllib.request
@@ -80,7 +78,7 @@ def call(method, path, body=None):
     with opener.open(urllib.request.Request(url, json.dumps(body).encode() if body else None, method=method)) as response:
         return json.load(response)
 ttl = int(sys.argv[3]) / 2
-session = call("PUT", "session/create", {"TTL": f"{ttl}s", "LockDelay": "0s", "NodeChecks": []})["ID"]
+session = call("PUT", "session/create", {"TTL": f"{ttl}s", "NodeChecks": []})["ID"]
 def renew():
     while True:
         time.sleep(ttl / 2)
@@ -92,6 +90,8 @@ while not call("PUT", key + "?acquire=" + session):
     entry = call("GET", key)[0]
     if entry.get("Session"):
         call("GET", key + "?index=" + str(entry["ModifyIndex"]))
+    else:
+        time.sleep(1)
 print("locked")
 sys.stdin.read()
 `
@@ -189,7 +189,7 @@ func (c lockClient) takeOver(t *testing.T, setup driver.Setup, signal syscall.Si
 				defer mu.Unlock()
 				count++
 				sum += locked.Sub(died)
-			case <-time.After(takeoverLimit):
+			case <-time.After(load.TakeoverLimit(takeoverSeconds*time.Second, setup.Duration(driver.OptionLockDelay))):
 			}
 		})
 	}

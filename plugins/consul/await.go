@@ -9,13 +9,13 @@ import (
 
 // AwaitPresent waits until a key exists.
 func (s *session) AwaitPresent(ctx context.Context, key []byte) error {
-	return s.await(ctx, key, func(entries []entry) bool { return len(entries) > 0 })
+	return s.await(ctx, s.queryOf(key), func(entries []entry) bool { return len(entries) > 0 })
 }
 
 // AwaitAbsent waits until a key is deleted, even if it is then created again.
 func (s *session) AwaitAbsent(ctx context.Context, key []byte) error {
 	var first uint64
-	return s.await(ctx, key, func(entries []entry) bool {
+	return s.await(ctx, s.queryOf(key), func(entries []entry) bool {
 		if len(entries) > 0 && first == 0 {
 			first = entries[0].CreateIndex
 		}
@@ -23,10 +23,13 @@ func (s *session) AwaitAbsent(ctx context.Context, key []byte) error {
 	})
 }
 
-func (s *session) await(ctx context.Context, key []byte, seen func([]entry) bool) error {
+func (s *session) queryOf(key []byte) *blockingQuery {
+	return &blockingQuery{connection: &s.waits, path: "/v1/kv" + string(key) + "?" + s.store.reads}
+}
+
+func (s *session) await(ctx context.Context, v *blockingQuery, seen func([]entry) bool) error {
 	waiting, cancel := s.sessionContext(ctx)
 	defer cancel()
-	v := blockingQuery{connection: &s.waits, path: "/v1/kv" + string(key) + "?" + s.store.reads}
 	for waiting.Err() == nil {
 		entries, err := v.next(waiting)
 		switch {
@@ -37,7 +40,7 @@ func (s *session) await(ctx context.Context, key []byte, seen func([]entry) bool
 			return err
 		default:
 			v.index = 0
-			pause(waiting)
+			pause(waiting, driver.ReconnectPause)
 		}
 	}
 	if ctx.Err() != nil {

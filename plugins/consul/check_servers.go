@@ -144,12 +144,13 @@ var ttlRange = regexp.MustCompile(`must be between \[([^=]+)=`)
 // error shows whether the token may create sessions and what the minimum TTL is. This
 // check does not need the agent:read permission.
 func (s *store) checkSessions(ctx context.Context, g *driver.Guarantees) error {
-	l := connection{store: s}
+	l := s.newConnection()
 	defer l.close()
 	a, err := l.sendContext(ctx, http.MethodPut, "/v1/session/create", fmt.Appendf(nil, `{"TTL": %q}`, 2*maxTTL))
 	if a.status == http.StatusForbidden {
-		g.Lacks = append(g.Lacks, driver.CapabilityCreateEphemeral, driver.CapabilityEphemeralSequential, driver.CapabilityAbandon)
-		g.Notes = append(g.Notes, "no ephemeral keys: the token does not have session:write")
+		g.Lacks = append(g.Lacks, driver.CapabilityCreateEphemeral, driver.CapabilityEphemeralSequential, driver.CapabilityAbandon,
+			driver.CapabilityNativeLock, driver.CapabilityNativeElection)
+		g.Notes = append(g.Notes, "no ephemeral keys or locks: the token does not have session:write")
 		return nil
 	}
 	if a.status == 0 {

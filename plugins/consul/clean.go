@@ -18,7 +18,7 @@ const cleanRequestTimeout = time.Minute
 // creation was interrupted.
 func (s *store) Clean(ctx context.Context, prefix []byte) error {
 	timeout := max(s.setup.Timeout, cleanRequestTimeout)
-	c := connection{store: s, number: s.first}
+	c := s.newConnection()
 	defer c.close()
 	send := func(method, path string) error {
 		ctx, cancel := context.WithTimeout(ctx, timeout)

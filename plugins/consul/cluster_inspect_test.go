@@ -104,7 +104,7 @@ func TestInspectionThroughAClientAgent(t *testing.T) {
 		}
 	}
 
-	c := connection{store: s}
+	c := s.newConnection()
 	defer c.close()
 	send := func(method, path, body string) []byte {
 		t.Helper()

@@ -23,9 +23,10 @@ import (
 // goroutines and a connection pool, and retries some requests.
 type connection struct {
 	store    *store
-	number   int  // index of the endpoint to dial next, modulo the number of endpoints
+	route    *route
 	notifies bool // whether losing and restoring the connection are reported as incidents
 
+	visit   *visit // the one during which the connection was opened
 	host    string // address of the current agent
 	lost    bool   // the previous connection failed
 	unused  bool   // the agent has not responded on this connection yet
@@ -38,6 +39,14 @@ type connection struct {
 	conn   net.Conn // nil if not connected
 	broken bool     // another goroutine has closed conn
 }
+
+// newConnection returns a connection that belongs to no session. It dials on first use.
+func (s *store) newConnection() *connection {
+	return &connection{store: s, route: newRoute(s.setup.Endpoints, s.first)}
+}
+
+// errNotNeeded is the cause with which a request is cancelled through no fault of its agent.
+var errNotNeeded = errors.New("the response is no longer needed")
 
 // reply is an agent's HTTP response.
 type reply struct {
@@ -56,16 +65,16 @@ func (c *connection) send(ctx context.Context, method, path string, body []byte)
 	c.request = append(c.request, body...)
 	_, err := c.conn.Write(c.request)
 	if err != nil {
-		return reply{}, c.fail(err)
+		return reply{}, c.fail(ctx, err)
 	}
 	response, err := http.ReadResponse(c.reader, nil)
 	if err != nil {
-		return reply{}, c.fail(err)
+		return reply{}, c.fail(ctx, err)
 	}
 	defer response.Body.Close()
 	c.body.Reset()
 	if _, err := c.body.ReadFrom(response.Body); err != nil {
-		return reply{}, c.fail(err)
+		return reply{}, c.fail(ctx, err)
 	}
 	if response.Close {
 		c.close()
@@ -108,32 +117,45 @@ func hasStatus(err error, status int) bool {
 
 // sendContext is like send, but aborts the request if ctx is cancelled.
 func (c *connection) sendContext(ctx context.Context, method, path string, body []byte) (reply, error) {
-	defer context.AfterFunc(ctx, func() { c.abort(false) })()
+	aborted := make(chan struct{})
+	stop := context.AfterFunc(ctx, func() {
+		c.abort(false)
+		close(aborted)
+	})
 	a, err := c.send(ctx, method, path, body)
+	if !stop() {
+		<-aborted // otherwise the abort could hit the next request
+	}
 	if err != nil && ctx.Err() != nil {
 		return a, ctx.Err()
 	}
 	return a, err
 }
 
-// connect does nothing if the connection is open. Otherwise it tries each endpoint in
-// turn.
+// connect does nothing if the connection is open, and its session has not left the endpoint. Otherwise it
+// tries each endpoint in turn.
 func (c *connection) connect(ctx context.Context) error {
 	c.mu.Lock()
 	connected := c.conn != nil && !c.broken
 	c.mu.Unlock()
-	if connected {
+	if connected && c.visit == c.route.current.Load() {
 		return ctx.Err()
+	}
+	if connected {
+		c.lose()
 	}
 	c.close()
 	var err error
-	for range c.store.setup.Endpoints {
-		endpoint := c.store.setup.Endpoints[c.number%len(c.store.setup.Endpoints)]
+	for range c.route.endpoints {
+		c.visit = c.route.current.Load()
+		endpoint := c.route.endpoints[c.visit.index]
 		var conn net.Conn
 		var host string
 		if conn, host, err = c.store.dial(ctx, endpoint); err != nil {
 			c.store.checkRefusal(host, err) // with TLS, the handshake fails
-			c.number++
+			if !errors.Is(context.Cause(ctx), errNotNeeded) {
+				c.route.leave(c.visit)
+			}
 			if ctx.Err() != nil { // stop here, or the loop would cycle back to the endpoint that just failed
 				break
 			}
@@ -154,21 +176,32 @@ func (c *connection) connect(ctx context.Context) error {
 	return driver.Classed(driver.Unavailable, err)
 }
 
-// fail closes a failed connection and selects the next endpoint.
-func (c *connection) fail(err error) error {
+// fail closes a failed connection, and moves its session to the next endpoint.
+func (c *connection) fail(ctx context.Context, err error) error {
+	if errors.Is(context.Cause(ctx), errNotNeeded) {
+		if c.visit.ctx.Err() != nil {
+			c.lose()
+		}
+		c.close()
+		return driver.Classed(driver.Unavailable, err)
+	}
 	switch {
 	case !c.unused:
 		c.store.agents.Failed(c.host, err)
 	case time.Since(c.dialled) < readyTimeout: // later, a proxy may have closed it as idle
 		c.store.checkRefusal(c.host, err)
 	}
+	c.lose()
+	c.route.leave(c.visit)
+	return driver.Classed(driver.Unavailable, err)
+}
+
+func (c *connection) lose() {
 	if c.notifies {
 		c.store.Tell(driver.SessionLost, c.host, "")
 	}
 	c.close()
 	c.lost = true
-	c.number++
-	return driver.Classed(driver.Unavailable, err)
 }
 
 // abort makes the request in flight fail. Another goroutine may call it.
@@ -188,6 +221,27 @@ func (c *connection) close() {
 		c.conn.Close()
 		c.conn = nil
 	}
+}
+
+// poll sends a request that can be repeated, with a time limit. If ctx ends or the session leaves the endpoint, it
+// returns immediately and does not blame the agent.
+func (c *connection) poll(ctx context.Context, limit time.Duration, method, path string) (reply, error) {
+	needed, cancel := context.WithCancelCause(context.WithoutCancel(ctx))
+	defer cancel(nil)
+	giveUp := func() { cancel(errNotNeeded) }
+	defer context.AfterFunc(ctx, giveUp)()
+	defer context.AfterFunc(c.route.current.Load().ctx, giveUp)()
+	within, stop := context.WithTimeout(needed, limit)
+	defer stop()
+	a, err := c.sendContext(within, method, path, nil)
+	switch {
+	case err == nil:
+	case ctx.Err() != nil:
+		err = ctx.Err()
+	case within.Err() != nil:
+		err = driver.Classed(driver.Unavailable, err)
+	}
+	return a, err
 }
 
 // dial connects to an endpoint of the form host:port, optionally prefixed with http:// or

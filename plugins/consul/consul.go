@@ -4,7 +4,7 @@ import "github.com/benchctl/benchctl/core/driver"
 
 const (
 	name          = "consul"
-	driverVersion = "0.1.0"
+	driverVersion = "0.2.0"
 
 	optionMultiplier = "raft-multiplier"
 )
@@ -32,6 +32,12 @@ func (consul) Info() driver.Info {
 				Type:    driver.Duration,
 				Default: "20s",
 				Help:    "ephemeral keys expire this long after their client's last renewal; the Consul session TTL is half of this",
+			},
+			{
+				Name:    driver.OptionLockDelay,
+				Type:    driver.Duration,
+				Default: "15s",
+				Help:    "Consul withholds a lock for this long after its holder's session has expired; 0s to 1m",
 			},
 			{Name: serverConfig.Option, Type: driver.String, Help: "any other setting of the deployed agents, such as config.limits.rpc_rate=1000"},
 		}, driver.ExternalOptions(name)...),

@@ -183,6 +183,8 @@ func TestGuarantees(t *testing.T) {
 		{3, driver.Stale, nil, "writes acknowledged after fsync on a majority, stale reads"},
 		{2, driver.Linearizable, nil, "consul runs on 1, 3, 5 or 7 nodes, not 2"},
 		{1, driver.Linearizable, map[string]string{"session-timeout": "1s"}, "consul.session-timeout should be at least 2s and at most 48h0m0s"},
+		{1, driver.Linearizable, map[string]string{"lock-delay": "61s"}, "consul.lock-delay"},
+		{1, driver.Linearizable, map[string]string{"lock-delay": "-1s"}, "consul.lock-delay"},
 		{1, driver.Linearizable, map[string]string{"raft-multiplier": "11"}, "consul.raft-multiplier should be at least 1 and at most 10"},
 		{1, driver.Linearizable, map[string]string{"binary": "/nowhere/consul"}, "give the path of the consul server binary"},
 	} {

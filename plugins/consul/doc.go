@@ -7,7 +7,7 @@
 //   - The default of session_ttl_min would rule out short sessions.
 //   - The default of retry_interval, 30 s, would delay the start.
 //
-// Ephemeral keys are locked by a Consul session without health checks, so that they survive the
+// Locks and ephemeral keys belong to Consul sessions without health checks, so that they survive the
 // failure of a node. Consul expires a session after twice its TTL, so the TTL is half of the
 // session timeout.
 package consul

@@ -11,14 +11,16 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 )
 
-// lease is the Consul session that owns a driver session's ephemeral keys. It is created
-// on first use.
+// lease is a Consul session, which is created on first use.
 type lease struct {
-	session *session
+	session   *session
+	behavior  string // what becomes of its keys when it ends: "delete" or "release"
+	lockDelay time.Duration
 
 	mu       sync.Mutex
 	id       string // empty if no Consul session exists
 	renewing sync.WaitGroup
+	stop     context.CancelFunc // ends the renewals
 }
 
 // ttl returns the TTL to request. Consul expires a session after twice its TTL.
@@ -52,7 +54,8 @@ func (l *lease) acquire(ctx context.Context, key []byte) (string, error) {
 	s := l.session
 	run, _ := s.store.setup.RunPrefix(string(key)) // empty on a deployed cluster
 	// Without node checks, the Consul session outlives the agent that created it.
-	request := fmt.Appendf(nil, `{"Name": %q, "TTL": %q, "Behavior": "delete", "LockDelay": "0s", "NodeChecks": []}`, run, ttl(s.store.setup))
+	request := fmt.Appendf(nil, `{"Name": %q, "TTL": %q, "Behavior": %q, "LockDelay": %q, "NodeChecks": []}`,
+		run, ttl(s.store.setup), l.behavior, l.lockDelay)
 	a, err := s.send(ctx, http.MethodPut, "/v1/session/create", request)
 	if err != nil {
 		return "", err
@@ -62,52 +65,58 @@ func (l *lease) acquire(ctx context.Context, key []byte) (string, error) {
 		return "", err
 	}
 	l.id = created.ID
-	renewals := connection{store: s.store, number: s.connection.number}
-	l.renewing.Go(func() { l.keep(created.ID, &renewals) })
+	var renewing context.Context
+	renewing, l.stop = context.WithCancel(s.lifetime)
+	l.renewing.Go(func() { l.keep(renewing, created.ID) })
 	return created.ID, nil
 }
 
-// keep renews the lease until the session ends or the lease expires. Renewals use a
-// separate connection, so that they do not delay operations.
-func (l *lease) keep(id string, renewals *connection) {
+// keep renews the lease until ctx ends. Renewals use a separate connection, so that they do not delay operations.
+func (l *lease) keep(ctx context.Context, id string) {
 	s := l.session
-	defer renewals.close()
 	every := ttl(s.store.setup) / 2
-	next := time.NewTimer(every)
-	defer next.Stop()
-	for {
-		select {
-		case <-s.lifetime.Done():
-			return
-		case <-next.C:
-		}
+	pause(ctx, every)
+	for ctx.Err() == nil {
+		s.renewal.Lock()
 		// If a node does not respond, enough time must remain to renew on another node.
-		ctx, cancel := context.WithTimeout(s.lifetime, every)
-		a, err := renewals.sendContext(ctx, http.MethodPut, "/v1/session/renew/"+id, nil)
-		cancel()
-		if err == nil {
-			next.Reset(every)
-		} else {
-			next.Reset(driver.ReconnectPause)
-		}
-		if err == nil && a.status == http.StatusNotFound {
-			l.mu.Lock()
-			l.id = ""
-			l.mu.Unlock()
-			s.store.Tell(driver.SessionExpired, renewals.host, "")
+		a, err := s.renewals.poll(ctx, every, http.MethodPut, "/v1/session/renew/"+id)
+		host := s.renewals.host
+		s.renewal.Unlock()
+		switch {
+		case err != nil:
+			pause(ctx, driver.ReconnectPause)
+		case a.status == http.StatusNotFound:
+			l.expire(id, host)
 			return
+		default:
+			pause(ctx, every)
 		}
 	}
 }
 
-// destroy destroys the lease, which deletes its keys.
-func (l *lease) destroy() error {
+// expire reports, once, that an agent no longer knows the Consul session.
+func (l *lease) expire(id, host string) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if l.id == id {
+		l.id = ""
+		l.stop()
+		l.session.store.Tell(driver.SessionExpired, host, "")
+	}
+}
+
+// destroy ends the Consul session. The next use of the lease creates another.
+func (l *lease) destroy(ctx context.Context) error {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if l.id == "" {
 		return nil
 	}
-	_, err := l.session.send(context.Background(), http.MethodPut, "/v1/session/destroy/"+l.id, nil)
+	_, err := l.session.send(ctx, http.MethodPut, "/v1/session/destroy/"+l.id, nil)
+	if err == nil {
+		l.id = ""
+		l.stop()
+	}
 	return err
 }
 

@@ -29,7 +29,7 @@ func leastPrivilege(t *testing.T, admin driver.Setup) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	l := connection{store: s}
+	l := s.newConnection()
 	defer l.close()
 	send := func(method, path, body string) []byte {
 		t.Helper()

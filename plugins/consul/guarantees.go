@@ -29,7 +29,7 @@ var features = driver.Features{
 	Watches:        driver.BuiltIn,  // blocking queries
 	CompareAndSet:  driver.BuiltIn,
 	Transactions:   driver.BuiltIn,
-	Locks:          driver.BuiltIn, // acquire and release, although the workloads use benchctl's recipe
+	Locks:          driver.BuiltIn, // acquire and release
 	Sessions:       driver.ByDriver,
 	StrongestReads: driver.Linearizable,
 	DefaultReads:   driver.Sequential, // the leader answers without a quorum check
@@ -40,7 +40,7 @@ func (consul) Guarantees(ctx context.Context, setup driver.Setup) (driver.Guaran
 		Durability: driver.DurableFsync, HeldBy: driver.Majority, Reads: setup.Reads, Connections: 1,
 		LeaseConnections: 1, WatchConnections: 1,
 		WatchCoalesces: true, LargestValue: valueWithin(largestRequest), LargestTransaction: maxSteps / 2,
-		Features: features,
+		Features: features, NativeLocks: driver.LocksStored,
 	}
 	_, invalidAccess := newStore(setup)
 	err := cmp.Or(
@@ -58,6 +58,8 @@ func (consul) Guarantees(ctx context.Context, setup driver.Setup) (driver.Guaran
 	switch timeout := setup.Duration(driver.OptionSessionTimeout); {
 	case timeout < least, timeout > 2*maxTTL:
 		return g, fmt.Errorf("consul.session-timeout should be at least %v and at most %v", least, 2*maxTTL)
+	case setup.Duration(driver.OptionLockDelay) < 0, setup.Duration(driver.OptionLockDelay) > maxLockDelay:
+		return g, fmt.Errorf("consul.lock-delay should be at least 0s and at most %v", maxLockDelay)
 	case setup.Int(optionMultiplier) < 1 || setup.Int(optionMultiplier) > 10:
 		return g, errors.New("consul.raft-multiplier should be at least 1 and at most 10")
 	}

@@ -2,6 +2,7 @@ package consul
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"encoding/json"
 	"math/rand/v2"
@@ -12,14 +13,20 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 )
 
-// session is one connection to an agent. Waits and lease renewals each open another
-// connection when needed.
+// session is one connection to an agent. Waits for keys and lease renewals each open another
+// connection to that agent when needed.
 type session struct {
 	store      *store
 	connection connection
 	guard      *driver.Guard
 	waits      connection
-	lease      lease
+	renewals   connection
+	renewal    sync.Mutex // guards renewals, which the leases share
+
+	// Ephemeral keys have their own lease, because a lock delay would prevent creating a key again.
+	lease, lockLease lease
+	claims           map[string]string // by prefix, the Consul session that holds a lock or may hold it
+	lockInDoubt      bool              // a write to a lock got no answer
 
 	sequences map[string]uint64 // last known version of each prefix's sequence counter
 
@@ -29,14 +36,18 @@ type session struct {
 }
 
 func newSession(s *store, number int) *session {
+	shared := newRoute(s.setup.Endpoints, number)
 	opened := &session{
 		store:      s,
-		connection: connection{store: s, number: number, notifies: true},
-		waits:      connection{store: s, number: number},
+		connection: connection{store: s, route: shared, notifies: true},
+		waits:      connection{store: s, route: shared},
+		renewals:   connection{store: s, route: shared},
+		claims:     map[string]string{},
 		sequences:  map[string]uint64{},
 	}
 	opened.guard = driver.NewGuard(s.setup.Timeout, opened.connection.abort)
-	opened.lease.session = opened
+	opened.lease = lease{session: opened, behavior: "delete"}
+	opened.lockLease = lease{session: opened, behavior: "release", lockDelay: s.setup.Duration(driver.OptionLockDelay)}
 	opened.lifetime, opened.leave = context.WithCancel(context.Background())
 	return opened
 }
@@ -149,12 +160,15 @@ func (s *session) SetAll(ctx context.Context, keys, values [][]byte) error {
 	return err
 }
 
-// Close ends the session and deletes its ephemeral keys.
+// Close ends the session, releases its locks and deletes its ephemeral keys.
 func (s *session) Close() error {
-	return s.disconnect(s.lease.destroy)
+	ctx := context.Background()
+	return s.disconnect(func() error {
+		return cmp.Or(s.unlockAll(ctx), s.lockLease.destroy(ctx), s.lease.destroy(ctx))
+	})
 }
 
-// Abandon ends the session and leaves its ephemeral keys to expire.
+// Abandon ends the session and leaves its locks and ephemeral keys to expire.
 func (s *session) Abandon() error {
 	return s.disconnect(func() error { return nil })
 }
@@ -164,6 +178,8 @@ func (s *session) disconnect(releaseLease func() error) error {
 	s.closing.Do(func() {
 		s.leave()
 		s.lease.renewing.Wait()
+		s.lockLease.renewing.Wait()
+		s.renewals.close()
 		err = releaseLease()
 		s.guard.Release()
 		s.connection.close()

@@ -58,7 +58,7 @@ func (consul) Open(ctx context.Context, setup driver.Setup) (driver.Store, error
 
 // once sends a single request over a new connection.
 func (s *store) once(ctx context.Context, method, path string) (reply, error) {
-	l := connection{store: s, number: s.first}
+	l := s.newConnection()
 	defer l.close()
 	return l.sendContext(ctx, method, path, nil)
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"net/http"
 	"slices"
@@ -19,6 +20,7 @@ const watchBuffer = 1024
 type entry struct {
 	Key                      string
 	Value                    []byte
+	Session                  string // the Consul session that holds the key
 	CreateIndex, ModifyIndex uint64
 }
 
@@ -32,18 +34,21 @@ type blockingQuery struct {
 // next blocks until something has changed since the previous call, and returns all current
 // entries. It may also return without a change, because the query has a time limit. That
 // limit distinguishes an unresponsive agent from an idle agent.
-func (v *blockingQuery) next(ctx context.Context) (entries []entry, err error) {
-	timeout := v.connection.store.setup.Timeout
-	wait := max(timeout, time.Second)
-	within, cancel := context.WithTimeout(ctx, wait+wait/16+timeout) // Consul adds up to wait/16 of jitter
-	defer cancel()
-	a, err := v.connection.sendContext(within, http.MethodGet, fmt.Sprintf("%s&wait=%dms&index=%d", v.path, wait.Milliseconds(), v.index), nil)
-	if err != nil && within.Err() != nil && ctx.Err() == nil {
-		return nil, driver.Classed(driver.Unavailable, err)
+func (v *blockingQuery) next(ctx context.Context) ([]entry, error) {
+	limit := v.connection.store.setup.Timeout
+	wait := max(limit, time.Second)
+	if v.index > 0 { // otherwise the query does not block
+		limit += wait + wait/16 // Consul adds up to wait/16 of jitter
 	}
+	a, err := v.connection.poll(ctx, limit, http.MethodGet, fmt.Sprintf("%s&wait=%dms&index=%d", v.path, wait.Milliseconds(), v.index))
 	if err != nil {
 		return nil, err
 	}
+	return v.decode(a)
+}
+
+// decode returns the entries of a response, and notes its index.
+func (v *blockingQuery) decode(a reply) (entries []entry, err error) {
 	if a.index < v.index { // the index went backwards, as after a restore, so start over
 		a.index = 0
 	}
@@ -58,10 +63,11 @@ func (v *blockingQuery) next(ctx context.Context) (entries []entry, err error) {
 // queries the leader, whatever the read consistency, so that results never go back in
 // time.
 func (s *session) Watch(ctx context.Context, prefix []byte) (<-chan driver.WatchEvent, error) {
-	v := blockingQuery{connection: &connection{store: s.store, number: s.connection.number}, path: "/v1/kv" + string(prefix) + "?recurse"}
-	opening, cancel := context.WithTimeout(ctx, s.store.setup.Timeout)
-	defer cancel()
-	entries, err := v.next(opening)
+	v := blockingQuery{connection: &connection{store: s.store, route: s.connection.route}, path: "/v1/kv" + string(prefix) + "?recurse"}
+	entries, err := v.next(ctx)
+	if errors.Is(err, context.DeadlineExceeded) {
+		err = driver.ErrTimeout
+	}
 	if err != nil {
 		v.connection.close()
 		return nil, err
@@ -76,7 +82,7 @@ func (s *session) Watch(ctx context.Context, prefix []byte) (<-chan driver.Watch
 		for ctx.Err() == nil {
 			entries, err := v.next(ctx)
 			if err != nil {
-				pause(ctx)
+				pause(ctx, driver.ReconnectPause)
 				continue
 			}
 			var changed []driver.WatchEvent
@@ -123,9 +129,9 @@ func changes(known map[string]entry, entries []entry) (now map[string]entry, cha
 	return now, append(deleted, changed...)
 }
 
-func pause(ctx context.Context) {
+func pause(ctx context.Context, length time.Duration) {
 	select {
 	case <-ctx.Done():
-	case <-time.After(driver.ReconnectPause):
+	case <-time.After(length):
 	}
 }

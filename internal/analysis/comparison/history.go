@@ -50,6 +50,23 @@ func (r *Run) postgresDriver() string {
 	return "those of 0.15.0"
 }
 
+// consulLock returns the run's value of history.ConsulLockKey. On other stores, the user's workload or
+// option chooses the lock.
+func (r *Run) consulLock() string {
+	if storename.Driver(r.Store) != "consul" {
+		return ""
+	}
+	for _, op := range []sample.Op{sample.OpLock, sample.OpElection} {
+		switch {
+		case slices.Contains(r.Guarantees.Notes, warning.NativeNote(op.String())):
+			return "the native lock"
+		case slices.Contains(r.Guarantees.Notes, warning.RecipeNote(op.String())):
+			return "the generic recipe"
+		}
+	}
+	return ""
+}
+
 // memoryScope returns the run's value of history.MemoryScopeKey.
 func (r *Run) memoryScope() string {
 	switch {

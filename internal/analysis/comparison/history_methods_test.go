@@ -47,6 +47,17 @@ func revisingTheDriver(_ *comparison.Measured, r *record.Run, _ *record.Summary,
 	}
 }
 
+func takingNativeLocks(primitive string) release {
+	return func(m *comparison.Measured, r *record.Run, s *record.Summary, upgraded bool) {
+		revisingTheDriver(m, r, s, upgraded)
+		note := warning.RecipeNote(primitive)
+		if upgraded {
+			note = warning.NativeNote(primitive)
+		}
+		r.Guarantees = withField(r.Guarantees, `"notes":["`+note+`"]`)
+	}
+}
+
 func limitingMemory(_ *comparison.Measured, r *record.Run, _ *record.Summary, upgraded bool) {
 	r.Setup = withField(r.Setup, `"node_memory":"64MiB"`)
 	if upgraded {
@@ -78,6 +89,9 @@ func TestANewMethodIsNoChangeOfTheStore(t *testing.T) {
 		"PostgreSQL's settings":     {"postgres", "set", configured, revisingTheDriver, history.PostgresKey},
 		"PostgreSQL's writes":       {"postgres", "set", nil, revisingTheDriver, ""},
 		"another store's lists":     {"etcd", "list", nil, revisingTheDriver, ""},
+		"Consul's locks":            {"consul", "lock", nil, takingNativeLocks("lock"), history.ConsulLockKey},
+		"Consul's elections":        {"consul", "election", nil, takingNativeLocks("election"), history.ConsulLockKey},
+		"Consul's writes":           {"consul", "set", nil, revisingTheDriver, ""},
 		"a memory limit":            {"etcd", "set", nil, limitingMemory, history.MemoryScopeKey},
 	} {
 		// measure returns the nights from `first` on, with an upgrade in one of them.

@@ -75,6 +75,8 @@ func (r *Run) Value(key string) string {
 		return r.memoryScope()
 	case history.PostgresKey:
 		return r.postgresDriver()
+	case history.ConsulLockKey:
+		return r.consulLock()
 	case history.PlacementKey:
 		return r.placement()
 	case selection.Paired:

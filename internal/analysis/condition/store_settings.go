@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
@@ -48,11 +49,15 @@ func separately(values []string) string {
 	return finding.List(values) + format.If(len(values) > 1, " in separate runs")
 }
 
-// givenOptions returns the names of the options that a plan set, or that differ from those of the other runs.
+// givenOptions returns the names of the options that a plan set, or that differ from those of the other runs. It adds
+// the lock delay of a takeover, whose time the session timeout would not explain.
 func givenOptions(l *conclusion.Workload, runs, others []*comparison.Run) []string {
 	names := slices.DeleteFunc(optionsThatDiffer(runs[0], others), func(name string) bool {
 		return name == sessionTimeout // no session expires while speeds are measured
 	})
+	if runs[0].Setup.Option(driver.OptionLockDelay) != "" && slices.ContainsFunc(l.Parts, takesOver) {
+		names = append(names, driver.OptionLockDelay)
+	}
 	seen := map[*driver.Setup]bool{}
 	for _, r := range runs {
 		if !seen[r.Setup] {
@@ -63,6 +68,11 @@ func givenOptions(l *conclusion.Workload, runs, others []*comparison.Run) []stri
 	return slices.DeleteFunc(names, func(name string) bool {
 		return name == driver.OptionConnections && selection.Varies(runs, dimension.SharingKey) // it names the rows
 	})
+}
+
+func takesOver(part comparison.Part) bool {
+	op, err := sample.ParseOp(part.Op)
+	return err == nil && op.TakesOver()
 }
 
 // changedOptions omits the given options that the version or the workload's parameter already states.

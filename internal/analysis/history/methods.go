@@ -12,6 +12,7 @@ const (
 	WatchStartKey  = "watch-start"     // the time from which a watch delay counts
 	MemoryScopeKey = "memory-scope"    // what a node's memory limit covers
 	PostgresKey    = "postgres-driver" // how the driver lists keys, renews leases and configures sessions
+	ConsulLockKey  = "consul-lock"     // whether locks and elections are native
 )
 
 type method struct {
@@ -26,6 +27,7 @@ var methods = []method{
 	{WatchStartKey, "the start of a watch delay", "other watch delay"},
 	{MemoryScopeKey, "the scope of a node's memory limit", "other memory limit"},
 	{PostgresKey, "benchctl's lists, leases and session settings for PostgreSQL", "revised driver"},
+	{ConsulLockKey, "benchctl's lock for Consul", "other lock"},
 }
 
 // methodOf returns the zero method for any other key.
