@@ -92,8 +92,12 @@ func TestAnOvertakenWaiterDoesNotTimeOut(t *testing.T) {
 			if waited := time.Duration(d.waited.Load()); waited != c.waited {
 				t.Errorf("waited %v, want %v", waited, c.waited)
 			}
-			if c.succeeds {
-				readLastPhase(t, outbox) // rejects any failure
+			failed := false
+			for event, _ := outbox.Take(); event != nil; event, _ = outbox.Take() {
+				failed = failed || event.GetFailure() != nil
+			}
+			if failed == c.succeeds {
+				t.Errorf("failed: %t", failed)
 			}
 		})
 	}
