@@ -1,6 +1,6 @@
 name: election
-version: 2
-summary: All threads campaign in one election; each winner resigns immediately
+version: 3
+summary: All threads campaign in one election; each winner leads for a term
 source: the recipe for leader election of the ZooKeeper documentation, "ZooKeeper Recipes and Solutions"
 description: |
   Measures leadership handover, from when a leader starts to resign until its successor
@@ -8,9 +8,15 @@ description: |
   there is no handover, so only the campaign is measured. It uses the store's native
   election if the driver has one. Otherwise it uses the generic recipe, as version 1
   does for all stores. The output says which.
+
+  The term lets the candidates settle before the leader resigns, as they do in a service.
+  Without one, etcd's handover measures a timer of 100 ms in its server.
 params:
+  term:
+    default: 120ms
+    help: how long each winner leads before it resigns
   duration:
-    default: 5s
+    default: 15s
     help: how long elections are measured
   warmup:
     default: auto
@@ -25,13 +31,15 @@ phases:
     warmup: true
     mix: {election: 1}
     native: true
+    hold: $term
     for: $warmup
   - name: hand-over
     mix: {election: 1}
     native: true
+    hold: $term
     for: $duration
 answers:
   question: How fast does leadership pass to the next candidate?
   chart: bars
-  figures: [throughput, p50, p99]
+  figures: [p50, p90]
   ops: [election]

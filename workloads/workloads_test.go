@@ -78,6 +78,7 @@ func TestReleasedDefinitionsAreUnchanged(t *testing.T) {
 		"distance@2":           "bcdefffc51ee0a95ed3e8a455856a96deeb84661c00d09d42dde0dc118ae7868",
 		"election@1":           "f77ed4538265c23ef6177a88bf2809ab951df0acbb7939a97422059552b9ada3",
 		"election@2":           "33a9e9014ad6a0008eeaa48bc27f189d7892c494c7f0d54eb27fca00ef300f12",
+		"election@3":           "cfd2974aac15d678a6dd6031e49e3500f24365fc0e10eb626e61f9d912b87078",
 		"ephemeral@1":          "46f2992f574ecbe8f4ec6fd6e37a1105833bac2246de549582a2c49a6e805ae7",
 		"ephemeral@2":          "047b1d7c27f3b80274826604c549835264b01310d26d3c994d30cb7295922883",
 		"etcd-check-perf@1":    "432729f0643ec22646f04a0925dd82c9b9da6f37384e7173d72d84c1b7dd9e42",
@@ -213,7 +214,7 @@ func TestUnits(t *testing.T) {
 		"value-size": workload.UnitBytes, "max-wait": workload.UnitDuration, "restart": workload.UnitNone, "catch-up": workload.UnitNone, "stall": workload.UnitNone,
 		"history": workload.UnitNone, "load": workload.UnitNone, "depth": workload.UnitNone, "fan-out": workload.UnitNone,
 		"sessions": workload.UnitNone, "membership": workload.UnitNone, "changes": workload.UnitRate, "max-threads": workload.UnitNone,
-		"session-timeout": workload.UnitDuration, "holders": workload.UnitNone,
+		"session-timeout": workload.UnitDuration, "term": workload.UnitDuration, "holders": workload.UnitNone,
 	}
 	definitions, err := All()
 	if err != nil {
