@@ -43,6 +43,9 @@ func (s *Silenced) Add(conn net.Conn) {
 func (s *Silenced) Result(abandoned error) (disconnect func(), err error) {
 	disconnect = func() {
 		for _, socket := range s.sockets {
+			if tcp, ok := socket.(*net.TCPConn); ok {
+				allowReset(tcp)
+			}
 			socket.Close()
 		}
 	}

@@ -2,12 +2,18 @@
 
 package rawsocket
 
-import "net"
+import (
+	"errors"
+	"net"
+)
 
 // Wrap returns conn unchanged.
 func Wrap(conn net.Conn) net.Conn { return conn }
 
 func unwrap(conn net.Conn) net.Conn { return conn }
 
-// dropIncoming does nothing, so the kernel goes on answering the server's TCP keep-alives, as for a frozen process.
-func dropIncoming(*net.TCPConn) error { return nil }
+func dropIncoming(*net.TCPConn) error {
+	return errors.New("only a load generator on Linux can drop the server's packets")
+}
+
+func allowReset(*net.TCPConn) {}
