@@ -38,6 +38,7 @@ type Suite struct {
 var shipped = []Suite{
 	{Name: "capacity", Version: 1},
 	{Name: "choose-a-store", Version: 3},
+	{Name: "choose-a-store", Version: 4},
 	{Name: "compare-stores", Version: 5, TakesWorkload: true, MixedWorkload: "put-get-mix@1"},
 	{Name: "etcd-release", Version: 3, Binaries: []string{"BASELINE", "CANDIDATE"}},
 	{Name: "etcd-release", Version: 4, Binaries: []string{"BASELINE", "CANDIDATE"}, WithoutDiskFaults: 3},

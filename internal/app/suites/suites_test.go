@@ -22,6 +22,8 @@ func TestReleasedSuitesAreUnchanged(t *testing.T) {
 		"etcd-release@3.thorough":   "2797440081cd052359a92cf80e6f9b3d8e8b3aa8ae3386b09500159abbf2e38d",
 		"choose-a-store@3.quick":    "71aad6355b5ff2d2fac5df2ec6c442820e960199f0e306388404cb3131477775",
 		"choose-a-store@3.thorough": "f1be2bd6b1c82012922430c6db70ea3f68c9272ea0bfdf90f125916fb1568865",
+		"choose-a-store@4.quick":    "acb8bb7a5c4589b96b2b041a23a1750805b79a4d5f1639957b678d9fa0dac25e",
+		"choose-a-store@4.thorough": "fb5695f50266391e41108f32ea10f585e57002e497803a12b184460b9d02c9fa",
 		"etcd-release@4.quick":      "f1315ef1672eab00cd29390b2975ea1a381c52630e020672c45af7e24d83918c",
 		"etcd-release@4.thorough":   "7584b0e7496631f4de710fe4ae9c60edb01ad1c35409fef11ed6b778956e3664",
 		"sizing@5.quick":            "b6cf790c12707bbab7ccc2d86873eea7bc5bef69a358ed3910d9c35c42c332bb",
