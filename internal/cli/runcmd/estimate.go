@@ -141,7 +141,7 @@ func describeLeastTime(plan *experiment.Plan, needed []experiment.Run) string {
 	allowed := simulateBudget(plan, plan.Runs, false)
 	switch {
 	case len(firstRepeats(allowed, fewest)) < len(required):
-		enough := design.BudgetFor(fewest, slowestRepeat(plan, required))
+		enough := design.BudgetFor(least.Typical)
 		return text + ", and will probably stop before that: use --budget " + format.ExactDuration(enough)
 	case plan.SoftBudget && least.Typical > plan.Budget:
 		return text + ", and exceeds its default budget for that first verdict"
@@ -149,15 +149,6 @@ func describeLeastTime(plan *experiment.Plan, needed []experiment.Run) string {
 		return text + ", and up to " + roughly(plan.Estimate(allowed)) + " if it goes on"
 	}
 	return ""
-}
-
-func slowestRepeat(plan *experiment.Plan, runs []experiment.Run) (slowest time.Duration) {
-	takes := map[int]time.Duration{}
-	for i, e := range plan.Estimates(runs) {
-		takes[runs[i].Repeat] += e.Typical
-		slowest = max(slowest, takes[runs[i].Repeat])
-	}
-	return slowest
 }
 
 // describeWarmUps says which automatic warm-ups will probably reach their maximum, and how long the

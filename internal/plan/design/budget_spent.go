@@ -41,41 +41,22 @@ func TimeSpent(runs []*record.Run) iter.Seq2[*record.Run, time.Duration] {
 	}
 }
 
-// RepeatSize returns the number of runs in the largest repeat of a plan.
-func RepeatSize[R any](runs []R, repeat func(R) int) (largest int) {
-	count := map[int]int{}
-	for _, r := range runs {
-		count[repeat(r)]++
-		largest = max(largest, count[repeat(r)])
-	}
-	return largest
-}
-
-// RepeatTime predicts the duration of a repeat with `size` runs from the slowest repeat of an experiment,
-// which may have had fewer.
-func RepeatTime(runs []*record.Run, size int) time.Duration {
-	if len(runs) == 0 {
-		return 0
-	}
-	took := map[int]time.Duration{}
-	count := map[int]int{}
-	slowest := runs[0].Repeat
-	for r, spent := range TimeSpent(runs) {
-		took[r.Repeat] += spent
-		count[r.Repeat]++
-		if took[r.Repeat] > took[slowest] {
-			slowest = r.Repeat
+// Superseded returns the runs of an experiment whose position has a later attempt. They have taken time from the
+// budget, but say nothing about the length of another repeat.
+func Superseded(runs []*record.Run) map[*record.Run]bool {
+	latest := map[int]*record.Run{}
+	superseded := map[*record.Run]bool{}
+	for r := range TimeSpent(runs) {
+		if earlier := latest[r.Position]; earlier != nil {
+			superseded[earlier] = true
 		}
+		latest[r.Position] = r
 	}
-	if len(took) == 1 { // the time between two repeats has not been measured
-		took[slowest] += usualGap
-	}
-	measured := max(count[slowest], 1)
-	return took[slowest] * time.Duration(max(size, measured)) / time.Duration(measured)
+	return superseded
 }
 
-// BudgetFor returns a budget, in whole minutes, that allows a number of repeats.
-func BudgetFor(repeats int, each time.Duration) time.Duration {
-	needed := time.Duration(budgetMargin * float64(repeats) * float64(each))
+// BudgetFor returns a budget, in whole minutes, for runs that are expected to take some time.
+func BudgetFor(expected time.Duration) time.Duration {
+	needed := time.Duration(budgetMargin * float64(expected))
 	return needed.Truncate(time.Minute) + time.Minute
 }

@@ -18,6 +18,9 @@ const FirstVersion = 1
 // defaultWarmUpVersion is the first version that has [Run.DefaultWarmUp].
 const defaultWarmUpVersion = 9
 
+// recurringRunsVersion is the first version for which [Plan.ForecastsWholeRepeats] is false.
+const recurringRunsVersion = 9
+
 // LatestVersion returns the version with which plans are written. A new dimension raises it, so
 // that an older benchctl refuses to resume a plan that it would execute wrongly.
 func LatestVersion() int {
@@ -46,6 +49,10 @@ type Plan struct {
 	// are cancelled, but stay in the plan because the statistics depend on them.
 	End int `json:"end,omitempty"`
 }
+
+// ForecastsWholeRepeats reports whether the plan's budget expects a repeat to take as long as all runs of the slowest
+// one, even those that do not recur. A plan keeps its rule, or an experiment that has ended would have runs left.
+func (p *Plan) ForecastsWholeRepeats() bool { return p.Version < recurringRunsVersion }
 
 // ErrBareRuns is returned for a plan of archive schema 1, which is only an array of runs.
 var ErrBareRuns = errors.New("the plan is a bare array of runs")

@@ -74,8 +74,8 @@ type budgetStep struct {
 
 func budgetStepOf(r Run) budgetStep { return budgetStep{r.Repeat, r.Round()} }
 
-// timeSpent returns how long the archived runs have taken in total, and how long each step has.
-// Interrupted runs do not count.
+// timeSpent returns how long the archived runs have taken in total. For each step in which a run has ended, it
+// also returns the time that another repeat would need again. Interrupted runs do not count.
 func timeSpent(p *Plan, archived []record.Run) (total time.Duration, steps map[budgetStep]time.Duration) {
 	var planned []*record.Run
 	for i, r := range archived {
@@ -84,8 +84,13 @@ func timeSpent(p *Plan, archived []record.Run) (total time.Duration, steps map[b
 		}
 	}
 	steps = map[budgetStep]time.Duration{}
+	superseded := design.Superseded(planned)
 	for r, took := range design.TimeSpent(planned) {
 		total += took
+		recurs := !p.Runs[r.Position].Once && !superseded[r]
+		if !recurs && !p.wholeRepeats {
+			took = 0
+		}
 		steps[budgetStepOf(p.Runs[r.Position])] += took
 	}
 	return total, steps
@@ -123,6 +128,7 @@ func WithinBudget(p *Plan, pending []Run, archived []record.Run, undecided func(
 //
 // A repeat in which a run has ended is always completed. Another begins only if it fits into the
 // budget even when it takes as long as the slowest so far, or if the budget is soft and the first verdict needs it.
+// Runs that are not repeated, and attempts that were replaced, spend the budget but make no repeat slower.
 // Unless the experiment stops at its verdict, or is paired and has reached its precision, a decided headline still
 // gets the repeats that the confidence interval of a median needs, as far as they fit into half of the budget.
 func HeadlineRuns(p *Plan, pending []Run, archived []record.Run, decided bool) []Run {

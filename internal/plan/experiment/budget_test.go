@@ -1,12 +1,14 @@
 package experiment_test
 
 import (
+	"encoding/json"
 	"slices"
 	"strings"
 	"testing"
 	"time"
 
 	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/plan/design"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 	"github.com/benchctl/benchctl/workloads"
 )
@@ -147,6 +149,72 @@ func TestHeadlineRuns(t *testing.T) {
 				t.Errorf("got %d runs, want the next %d", len(got), c.want)
 			}
 		})
+	}
+}
+
+// spendBudget executes an undecided experiment in virtual time, in which each run takes a minute. The first repeat
+// is executed `attempts` times.
+func spendBudget(plan *experiment.Plan, attempts int) (repeats int, spent time.Duration) {
+	var archived []record.Run
+	for pending := plan.Runs; len(experiment.HeadlineRuns(plan, pending, archived, false)) > 0; repeats++ {
+		size := slices.IndexFunc(pending, func(r experiment.Run) bool { return r.Repeat > repeats })
+		if size < 0 {
+			size = len(pending)
+		}
+		for _, run := range slices.Repeat(pending[:size], attempts) {
+			began := time.Unix(0, 0).Add(spent)
+			archived = append(archived, record.Run{Position: run.Position, State: record.Complete, StartedAt: began, EndedAt: began.Add(time.Minute)})
+			spent += time.Minute
+		}
+		pending = pending[size:]
+		attempts = 1
+	}
+	return repeats, spent
+}
+
+func TestLawAnUndecidedSweepUsesItsBudget(t *testing.T) {
+	_, plan := plainRun(t, "workloads: [lock], setups: [{nodes: 3}]", nil)
+	const repeat = 2 * time.Minute
+	single := time.Duration(countOnce(plan.Runs)) * time.Minute
+	if single == 0 {
+		t.Fatal("the plan has no single runs")
+	}
+	plan.SoftBudget = false
+	for attempts := 1; attempts <= 2; attempts++ {
+		for want := 2; want <= 10; want++ {
+			plan.Budget = single + time.Duration(want+attempts-1)*repeat + repeat/2
+			if repeats, spent := spendBudget(plan, attempts); repeats != want {
+				t.Errorf("%d attempts, a budget of %v: %d repeats in %v, want %d", attempts, plan.Budget, repeats, spent, want)
+			}
+		}
+	}
+}
+
+func TestAnEarlierPlanStillEndsWhereItDid(t *testing.T) {
+	_, plan := plainRun(t, "workloads: [lock], setups: [{nodes: 3}]", nil)
+	plan.SoftBudget = false
+	plan.Budget = time.Duration(countOnce(plan.Runs)+7) * time.Minute
+	document, err := json.Marshal(plan)
+	if err != nil {
+		t.Fatal(err)
+	}
+	archived, err := design.Decode(document)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for version, want := range map[int]int{8: 2, design.LatestVersion(): 3} {
+		archived.Version = version
+		document, err = archived.Encode()
+		if err != nil {
+			t.Fatal(err)
+		}
+		read, err := experiment.ParsePlan(document, workloads.Find)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if repeats, _ := spendBudget(read, 1); repeats != want {
+			t.Errorf("version %d: %d repeats, want %d", version, repeats, want)
+		}
 	}
 }
 

@@ -203,7 +203,8 @@ type Plan struct {
 	shortages  []string                        // see Spec.withSizingPhases
 	Clusters   ExistingClusters                `json:"-"` // see Admit
 
-	mayUnpair bool // a new plan is paired only by default
+	mayUnpair    bool // a new plan is paired only by default
+	wholeRepeats bool // see design.Plan.ForecastsWholeRepeats
 }
 
 // NewPlan expands a spec into runs. Each repeat executes every combination once, in an

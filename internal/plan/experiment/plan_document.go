@@ -92,7 +92,7 @@ func ParsePlan(document []byte, archived func(ref string) (*workload.Definition,
 		return nil, fmt.Errorf("read the plan: unsupported version %d (this benchctl supports version %d): upgrade benchctl",
 			read.Version, design.LatestVersion())
 	}
-	plan := &Plan{Terms: read.Terms, secrets: read.Secrets, unshuffled: read.Unshuffled}
+	plan := &Plan{Terms: read.Terms, secrets: read.Secrets, unshuffled: read.Unshuffled, wholeRepeats: read.ForecastsWholeRepeats()}
 	for _, run := range read.Runs {
 		plan.Runs = append(plan.Runs, Run{Run: run.Canonical()})
 	}

@@ -31,7 +31,7 @@ func TestRerun(t *testing.T) {
 func TestRunsThatAreNotRepeatedAreLengthenedOnce(t *testing.T) {
 	plan := &design.Plan{Runs: []design.Run{{}, {Once: true}, {Once: true}}}
 	plan.Budget = time.Second
-	got, want := plan.Pace(nil).BudgetFor(10, true), design.BudgetFor(12, 30*time.Second)
+	got, want := plan.Pace(nil).BudgetFor(10, true), design.BudgetFor(12*30*time.Second)
 	if got != want {
 		t.Errorf("got %v, want %v for 12 runs", got, want)
 	}
