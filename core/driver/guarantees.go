@@ -63,6 +63,10 @@ type Guarantees struct {
 	// most that a workload can use.
 	LargestTransaction int `json:"largest_transaction,omitempty"`
 
+	// SessionTimeout is the timeout that the servers grant, if it differs from [OptionSessionTimeout]. Fair
+	// settings and comparisons then use it instead of the option.
+	SessionTimeout time.Duration `json:"session_timeout_ns,omitempty"`
+
 	// NativeLocks says where the store keeps the locks of a [Locker] or an [Elector]. Leave it empty if the
 	// driver has neither, or if you do not know. Locks and elections of stores that differ in it are not
 	// like for like. Gates, targets, histories and sizings ignore it.
@@ -201,6 +205,8 @@ func (g Guarantees) Check() error {
 		return fmt.Errorf("invalid native_locks %q: want %s or %s", g.NativeLocks, LocksStored, LocksInMemory)
 	case g.LockTimer < 0:
 		return fmt.Errorf("invalid lock_timer_ns %d: want a positive period, or none", g.LockTimer)
+	case g.SessionTimeout < 0:
+		return fmt.Errorf("invalid session timeout %v: want a positive duration", g.SessionTimeout)
 	case g.NoFailover && (g.FailureDetection != "" || g.FailureTimeout != 0):
 		return errors.New("no_failover contradicts failure_detection and failure_timeout_ns, which say how soon a leader is replaced")
 	}

@@ -96,6 +96,10 @@ func (etcd) Guarantees(ctx context.Context, setup driver.Setup) (driver.Guarante
 	}
 	g.LargestValue = max(1, intSetting(setup, "max-request-bytes", defaultRequestBytes)-requestOverhead)
 	g.LargestTransaction = intSetting(setup, "max-txn-ops", limits.transaction)
+	granted := time.Duration(max(limits.lease, leaseSeconds(setup))) * time.Second
+	if granted != setup.Duration(driver.OptionSessionTimeout) {
+		g.SessionTimeout = granted
+	}
 	if limits.lease > leaseSeconds(setup) {
 		g.Notes = append(g.Notes, fmt.Sprintf("the servers grant no lease shorter than %ds, so ephemeral keys outlive etcd.session-timeout", limits.lease))
 	}

@@ -44,14 +44,8 @@ func (s *store) inspect(ctx context.Context, g *driver.Guarantees) (alone bool, 
 	if err := checkMembers(members); err != nil {
 		return false, err
 	}
-	asked := s.setup.Duration(driver.OptionSessionTimeout)
-	if i := slices.IndexFunc(members, func(m member) bool { return m.sessionID != 0 && m.granted != asked }); i >= 0 {
-		clamped := fmt.Sprintf("%s grants a session timeout of %v instead of %v (minSessionTimeout, maxSessionTimeout)",
-			members[i].endpoint, members[i].granted, asked)
-		if asked != defaultSessionTimeout { // otherwise the archive would record a timeout that did not apply
-			return false, fmt.Errorf("%s: set zookeeper.session-timeout=%v", clamped, members[i].granted)
-		}
-		g.Notes = append(g.Notes, clamped)
+	if err := declareGrantedTimeout(g, members, s.setup.Duration(driver.OptionSessionTimeout)); err != nil {
+		return false, err
 	}
 	observers := 0
 	for _, m := range members {
@@ -87,6 +81,24 @@ func (s *store) inspect(ctx context.Context, g *driver.Guarantees) (alone bool, 
 		g.Notes = append(g.Notes, fmt.Sprintf("cannot determine whether the servers fsync their logs: %v", err))
 	}
 	return alone, nil
+}
+
+// declareGrantedTimeout records that all servers replace the default session timeout with the same one. It rejects
+// servers that disagree, or that replace the user's timeout.
+func declareGrantedTimeout(g *driver.Guarantees, members []member, asked time.Duration) error {
+	i := slices.IndexFunc(members, func(m member) bool { return m.sessionID != 0 && m.granted != asked })
+	if i < 0 {
+		return nil
+	}
+	granted := members[i].granted
+	clamped := fmt.Sprintf("%s grants a session timeout of %v instead of %v (minSessionTimeout, maxSessionTimeout)", members[i].endpoint, granted, asked)
+	disagree := slices.ContainsFunc(members, func(m member) bool { return m.sessionID != 0 && m.granted != granted })
+	if disagree || asked != defaultSessionTimeout {
+		return fmt.Errorf("%s: set zookeeper.session-timeout=%v", clamped, granted)
+	}
+	g.SessionTimeout = granted
+	g.Notes = append(g.Notes, clamped)
+	return nil
 }
 
 // members queries the role of every endpoint, and opens a trial session on each.

@@ -62,13 +62,18 @@ func (r *Run) Premise(m Metric, parts ...Part) (p Premise) {
 		}
 	}
 	if expires {
-		p.Timeout = r.Setup.Duration(driver.OptionSessionTimeout)
+		p.Timeout = r.SessionTimeout()
 	}
 	if p == (Premise{}) || r.OfSizing() {
 		return Premise{}
 	}
 	p.Driver = storename.Driver(r.Store)
 	return p
+}
+
+// SessionTimeout returns the timeout that the servers granted, or 0 if the store has none.
+func (r *Run) SessionTimeout() time.Duration {
+	return cmp.Or(r.Guarantees.SessionTimeout, r.Setup.Duration(driver.OptionSessionTimeout))
 }
 
 // PremiseOf returns the premise of one side's result. A row without an operation is a total.

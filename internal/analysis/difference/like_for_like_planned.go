@@ -99,7 +99,7 @@ func ForeseePremises(planned []PlannedRun) (obstacles []string, outsiders int) {
 
 // Premise returns the premise of all measured operations.
 func (p PlannedRun) Premise() (own comparison.Premise) {
-	r := comparison.Run{Run: &record.Run{Params: p.Params}}
+	r := comparison.Run{Run: &record.Run{Params: p.Params}, Setup: &p.Setup, Guarantees: &p.Guarantees}
 	if r.OfSizing() {
 		return comparison.Premise{}
 	}
@@ -121,7 +121,7 @@ func (p PlannedRun) Premise() (own comparison.Premise) {
 				}
 			}
 			if expires {
-				own.Timeout = p.Setup.Duration(driver.OptionSessionTimeout)
+				own.Timeout = r.SessionTimeout()
 			}
 		}
 	}

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/internal/analysis/judge"
 	"github.com/benchctl/benchctl/internal/analysis/targetcheck"
@@ -77,7 +76,7 @@ func (j sizingJudge) noteFailover(c *Candidate, s sizingStep, run CapacityRun, t
 		o.PacketsDropped = f.Detail == ramp.PacketsDropped
 		_, limited := s.PhaseValue(f.Phase, metric.SendBuffer)
 		o.Loopback = s.role.Silent && s.OnLoopback() && !limited
-		o.SessionTimeout = cmp.Or(library.SessionTimeout, s.Setup.Duration(driver.OptionSessionTimeout))
+		o.SessionTimeout = cmp.Or(library.SessionTimeout, s.SessionTimeout())
 		c.Outages = append(c.Outages, o)
 	}
 }

@@ -5,6 +5,7 @@ package runner
 import (
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -214,6 +215,8 @@ func TestChosenOptions(t *testing.T) {
 		"the longest timeout":          {"etcd, zookeeper, consul", "session-expiry@1", "{}", "etcd.session-timeout=20s zookeeper.session-timeout=20s"},
 		"the user's timeout":           {"etcd, zookeeper", "session-expiry@1", "{options: {etcd.session-timeout: 6s}}", "zookeeper.session-timeout=6s"},
 		"a refused timeout":            {"etcd, zookeeper", "session-expiry@1", "{options: {etcd.session-timeout: 2s}}", ""},
+		"the granted timeout":          {"etcd, zookeeper", "session-expiry@1", "{options: {etcd.election: 10s}}", "zookeeper.session-timeout=15s"},
+		"a rounded timeout":            {"etcd, redis", "session-expiry@1", "{options: {etcd.session-timeout: 2500ms}}", "redis.session-timeout=3s"},
 		"no result of a timeout":       {"etcd, zookeeper", "lock@2", "{}", ""},
 		"stored locks":                 {"etcd, postgres", "lock@2", "{}", "postgres.locks=stored"},
 		"the user's locks":             {"etcd, postgres", "lock@2", "{options: {postgres.locks: advisory}}", ""},
@@ -251,6 +254,43 @@ func TestChosenOptions(t *testing.T) {
 		slices.Sort(changes)
 		if got := strings.Join(changes, " "); got != c.want {
 			t.Errorf("%s: chose %q, want %q", name, got, c.want)
+		}
+	}
+}
+
+func TestAGrantedTimeoutThatAnotherStoreLacksIsRejected(t *testing.T) {
+	ctx, _ := withBundledDrivers(t.Context())
+	for name, c := range map[string]struct {
+		fields, options string
+		rejected        bool
+	}{
+		"equal as asked":         {"workloads: [session-expiry@1]", "redis.session-timeout: 5s", true},
+		"equal as granted":       {"workloads: [session-expiry@1]", "redis.session-timeout: 15s", false},
+		"one value of a sweep":   {"workloads: [session-expiry@1]", "redis.session-timeout: [5s, 15s]", false},
+		"the workload's timeout": {"workloads: [lock-takeover@1]", "", true},
+		"no result of a timeout": {"workloads: [read-write@2]", "", false},
+		"a target":               {"workloads: [session-expiry@1], require: [p99<60s]", "", false},
+	} {
+		source := fmt.Sprintf("{name: x, repeat: 1, stores: [etcd, redis], %s, setups: [{nodes: 1, options: {etcd.election: 10s, %s}}]}", c.fields, c.options)
+		spec, err := experiment.ParseFile("x.yaml", []byte(source), workloads.Find)
+		if err != nil {
+			t.Fatalf("%s: %v", name, err)
+		}
+		plan, planned := declareSpec(ctx, t, spec)
+		if plan == nil {
+			t.Fatalf("%s: the stores cannot run it", name)
+		}
+		job, err := Runner{}.newJob(plan, plan.Runs)
+		if err != nil {
+			t.Fatal(err)
+		}
+		job.declared = map[string]declaration{}
+		for i, run := range combinationsOf(plan) {
+			job.declared[run.Deployment()] = declaration{setup: planned[i].Setup, guarantees: planned[i].Guarantees}
+		}
+		err = job.checkGrantedTimeouts(ctx)
+		if errors.Is(err, ErrRejected) != c.rejected {
+			t.Errorf("%s: got %v, want rejected=%t", name, err, c.rejected)
 		}
 	}
 }

@@ -184,6 +184,9 @@ func (r Runner) prepareJob(ctx context.Context, spec experiment.Spec, plan *expe
 	if err == nil {
 		err = j.checkGate()
 	}
+	if err == nil && spec.ChoosesSettings() {
+		err = j.checkGrantedTimeouts(ctx)
+	}
 	if err == nil {
 		err = j.checkServerMetrics(ctx)
 	}

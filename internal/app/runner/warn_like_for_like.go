@@ -21,11 +21,7 @@ func (j *Job) warnOfUnlikeSides(ctx context.Context, fair bool) {
 		return
 	}
 	runs := combinationsOf(j.Plan)
-	var planned []difference.PlannedRun
-	for _, run := range runs {
-		planned = append(planned, plannedRun(run, j.declared[run.Deployment()]))
-	}
-	foreseen := foresee(planned)
+	foreseen := foresee(j.plannedRuns(runs))
 	if len(foreseen.unlike) == 0 {
 		return
 	}
