@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"fmt"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -15,9 +16,10 @@ import (
 
 // waitsAfterFailover returns each thread's longest time without the lock, from the store's recovery to the end of the
 // phase. The first wait alone would miss a queue that stops after one round. The probe tells when the store was back.
+// Its parameter is the expression that identifies a thread.
 const waitsAfterFailover = `
 	with back as (select cast(injected_ns + value as integer) at from faults join phase_values v on v.name = 'store-outage'),
-	locks as (select thread, status, start_ns + latency_ns at from samples where run_id = 1 and not warmup and op = 'lock'),
+	locks as (select %s thread, status, start_ns + latency_ns at from samples where run_id = 1 and not warmup and op = 'lock'),
 	moments as (
 		select thread, locks.at from locks, back where status = 'ok' and locks.at > back.at
 		union select thread, back.at from locks, back
@@ -43,9 +45,13 @@ func TestLocksSurviveALeaderKill(t *testing.T) {
 			const command = "run lock --nodes 3 --threads 16 --repeat 1 --warmup 500ms --duration 2s --fault kill:leader@1s+failover"
 			s := start(t, filepath.Join(t.TempDir(), "a.db"), strings.Fields(command+" --store "+store+" "+c.flags)...)
 			s.ends("lock", cmdenv.ExitDone)
-			waits := s.rows(waitsAfterFailover)
-			if len(waits) != threads {
-				t.Fatalf("%d of %d threads have a wait:\n%s", len(waits), threads, &s.stderr)
+			waiter, waiters := "thread", threads
+			if _, unordered := c.driver.Info().Session.(driver.UnorderedLocker); unordered {
+				waiter, waiters = "0", 1 // any thread may be overtaken, but the lock must keep changing hands
+			}
+			waits := s.rows(fmt.Sprintf(waitsAfterFailover, waiter))
+			if len(waits) != waiters {
+				t.Fatalf("%d of %d threads have a wait:\n%s", len(waits), waiters, &s.stderr)
 			}
 			for _, row := range waits {
 				if wait := time.Duration(row[1]); wait > limit {
