@@ -52,6 +52,25 @@ func CountUnsettled(runs []*Run) (n int) {
 	return n
 }
 
+// StillImproves reports whether a side's phase had no steady state, although benchctl chose its warm-up. One run shows that if a
+// longer warm-up did not help. Otherwise it takes half of them, because the noise of a machine can deceive a single check.
+func StillImproves(rows []*Row) bool {
+	improving := 0
+	for _, r := range rows {
+		i := slices.IndexFunc(r.WarningDetails, func(w record.Warning) bool { return w.Code == warning.StillImproving.Code && w.Phase == r.Phase })
+		if i < 0 {
+			continue
+		}
+		switch r.WarningDetails[i].Strings["after"] {
+		case warning.AfterLongerWarmUp:
+			return true
+		case warning.AfterDefaultWarmUp:
+			improving++
+		}
+	}
+	return improving > 0 && 2*improving >= len(rows)
+}
+
 // laterRise says in how many runs throughput rose while it was measured. Their warm-ups may have
 // been announced as steady.
 func laterRise(runs []*Run) string {

@@ -153,7 +153,7 @@ type Cell struct {
 	// Widened is set if the interval also allows for a gate's other results and its repeated looks.
 	Widened bool `json:"widened,omitempty"`
 	// NoLead says why neither side leads, whatever the difference is: "timeout", "no failover", "no outage", "never came back",
-	// "mostly failed", "over 1 % failed" or "lock timer".
+	// "still improving", "mostly failed", "over 1 % failed" or "lock timer".
 	NoLead string `json:"no_lead,omitempty"`
 
 	values    *[2][]stats.Value     // the values of the baseline and of this side

@@ -62,6 +62,8 @@ func flawOf(m comparison.Metric, rows []*comparison.Row) finding.Flaw {
 		return finding.MostlyFailed
 	case comparison.LimitingTimer(m, rows) > 0:
 		return finding.AtTimer
+	case comparison.StillImproves(rows):
+		return finding.StillImproving
 	}
 	return ""
 }
@@ -78,8 +80,8 @@ func flawOfFault(m comparison.Metric, rows []*comparison.Row) finding.Flaw {
 	return ""
 }
 
-// decidingFlaw returns the flaw that withholds the lead between a baseline and a side, which differs from it by `effect`. A timeout, a timer or a missing
-// failover does so on either side, and a missing outage only on both. The other flaws do so only on the side that is ahead,
+// decidingFlaw returns the flaw that withholds the lead between a baseline and a side, which differs from it by `effect`. A timeout, a timer, a missing
+// failover or a missing steady state does so on either side, and a missing outage only on both. The other flaws do so only on the side that is ahead,
 // because they can flatter a value but never explain a loss away.
 func decidingFlaw(m comparison.Metric, baseline, side standing, effect float64) finding.Flaw {
 	switch {
@@ -89,6 +91,8 @@ func decidingFlaw(m comparison.Metric, baseline, side standing, effect float64) 
 		return finding.NotReplaced
 	case baseline.flaw == finding.AtTimer, side.flaw == finding.AtTimer:
 		return finding.AtTimer
+	case baseline.flaw == finding.StillImproving, side.flaw == finding.StillImproving:
+		return finding.StillImproving
 	case (baseline.flaw == finding.NoOutage) != (side.flaw == finding.NoOutage):
 		return ""
 	case effect == 0:

@@ -25,24 +25,26 @@ type Flaw string
 
 // The flaws.
 const (
-	Timeout      Flaw = "timeout"         // the value is benchctl's own timeout
-	NeverBack    Flaw = "never came back" // the side acknowledged no write after a fault
-	NotReplaced  Flaw = NoFailoverCell    // the side's value depends on how long benchctl held a fault
-	MostlyFailed Flaw = "mostly failed"   // at least half of the side's requests failed
-	ManyFailed   Flaw = "over 1 % failed" // the side's latency omits many failed requests, and a larger share than its rival's
-	NoOutage     Flaw = "no outage"       // the value is an ordinary pause between writes, because the fault did not stop them
-	AtTimer      Flaw = "lock timer"      // the value is set by a timer that the side's driver declares
+	Timeout        Flaw = "timeout"         // the value is benchctl's own timeout
+	NeverBack      Flaw = "never came back" // the side acknowledged no write after a fault
+	NotReplaced    Flaw = NoFailoverCell    // the side's value depends on how long benchctl held a fault
+	MostlyFailed   Flaw = "mostly failed"   // at least half of the side's requests failed
+	ManyFailed     Flaw = "over 1 % failed" // the side's latency omits many failed requests, and a larger share than its rival's
+	NoOutage       Flaw = "no outage"       // the value is an ordinary pause between writes, because the fault did not stop them
+	AtTimer        Flaw = "lock timer"      // the value is set by a timer that the side's driver declares
+	StillImproving Flaw = "still improving" // the side had not reached steady state, although benchctl chose its warm-up
 )
 
 // flawReasons word each flaw for a sentence, which has more room than a cell.
 var flawReasons = map[Flaw]string{
-	Timeout:      "an outage reflects benchctl's timeout",
-	NeverBack:    "a side never came back",
-	NotReplaced:  "a side did not fail over",
-	MostlyFailed: "a side's requests mostly failed",
-	ManyFailed:   "over 1 % failed on the faster side",
-	NoOutage:     "the fault never stopped all writes",
-	AtTimer:      "a timer limits a side's locks",
+	Timeout:        "an outage reflects benchctl's timeout",
+	NeverBack:      "a side never came back",
+	NotReplaced:    "a side did not fail over",
+	MostlyFailed:   "a side's requests mostly failed",
+	ManyFailed:     "over 1 % failed on the faster side",
+	NoOutage:       "the fault never stopped all writes",
+	AtTimer:        "a timer limits a side's locks",
+	StillImproving: "a side was still improving",
 }
 
 // Ratio says how many times worse a side is than another. A value of 2 means half the

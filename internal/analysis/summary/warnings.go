@@ -50,7 +50,7 @@ func (s *Summary) threatensHeadline(l *comparison.Workload, c comparison.Caveat)
 // concernsOneRun reports whether a caution is about a single run, or about at most one unsteady run in each of
 // some series. nil stands for all series.
 func concernsOneRun(l *comparison.Workload, c comparison.Caveat, series []string) bool {
-	if c.Code != warning.NotSteady.Code && c.Code != warning.ThroughputRising.Code {
+	if c.Code != warning.NotSteady.Code && c.Code != warning.ThroughputRising.Code && c.Code != warning.StillImproving.Code {
 		return c.Runs == 1 && c.Severity == record.SeverityCaution
 	}
 	most := 0

@@ -43,6 +43,7 @@ var remedyFlags = map[*warning.Kind][]string{
 	warning.RateNotReached:        {"--threads"},
 	warning.RoundAbandoned:        {"--resume"},
 	warning.RunsIncomplete:        {"--resume"},
+	warning.StillImproving:        {"--warmup 2m"},
 	warning.ThroughputRising:      {"--warmup 30s"},
 	warning.WarmUpNotSteady:       {"--warmup auto:4s-5m"},
 }

@@ -91,6 +91,7 @@ type Outcome struct {
 // A run that loses a remote host is void: it is archived as interrupted, and repeated. If the host
 // does not return, or is lost again and again, the experiment stops with [host.ErrLost].
 // A run whose rate search does not confirm its rate is void too, and is repeated at a lower rate.
+// So is, once and with a longer warm-up, a round in which a measured phase was still improving.
 func (x *Executor) Execute(ctx context.Context, plan *experiment.Plan) (Outcome, error) {
 	return x.execute(ctx, plan, experiment.Earlier{})
 }
@@ -187,7 +188,7 @@ func (e *execution) refusalIn(done scheduledRound) error {
 // executeTogether executes one round of a paired plan, or a single run otherwise.
 func (e *execution) executeTogether(ctx context.Context, experiment int64, r scheduledRound) ([]runOutcome, error) {
 	if e.plan.IsPaired(r.runs[0]) {
-		return e.executeRound(ctx, experiment, r.runs)
+		return e.executeRound(ctx, experiment, r)
 	}
 	end, err := e.executeRun(ctx, experiment, r)
 	return []runOutcome{end}, err

@@ -20,6 +20,7 @@ import (
 	"github.com/benchctl/benchctl/internal/loadgen/protocol"
 	"github.com/benchctl/benchctl/internal/model/load"
 	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 	"github.com/benchctl/benchctl/internal/text/format"
 )
@@ -446,6 +447,7 @@ type fakeRun struct {
 	client   record.Client
 	offered  record.Offered // the latest
 	warnings []string
+	added    []record.Warning // after the run began
 	state    record.State
 	failure  string
 }
@@ -525,6 +527,13 @@ func (r *fakeRun) Client(c record.Client) error { return r.put("client", func() 
 
 func (r *fakeRun) Warn(texts ...string) error {
 	return r.put("warning", func() { r.warnings = append(r.warnings, texts...) })
+}
+
+func (r *fakeRun) AddWarnings(warnings ...record.Warning) error {
+	return r.put("warning", func() {
+		r.warnings = append(r.warnings, warning.Texts(warnings)...)
+		r.added = append(r.added, warnings...)
+	})
 }
 
 func (r *fakeRun) Finish(ctx context.Context, state record.State, failure string) error {

@@ -86,7 +86,8 @@ type turnStart struct {
 
 // executeRound launches, executes and archives the runs of a round, and returns their
 // outcomes. An error is fatal to the whole experiment.
-func (e *execution) executeRound(ctx context.Context, experiment int64, runs []experiment.Run) ([]runOutcome, error) {
+func (e *execution) executeRound(ctx context.Context, experiment int64, scheduled scheduledRound) ([]runOutcome, error) {
+	runs := scheduled.runs
 	observer := e.executor.Observer
 	if o, ok := observer.(RoundObserver); ok {
 		o.RoundStarted(runs)
@@ -99,7 +100,7 @@ func (e *execution) executeRound(ctx context.Context, experiment int64, runs []e
 	loading, abort := context.WithCancel(ctx)
 	defer abort()
 	r := &round{execution: e, abort: abort, began: began}
-	err := r.begin(ctx, experiment, runs)
+	err := r.begin(ctx, experiment, runs, scheduled.longer)
 	measured := err == nil && r.load(loading)
 	for _, s := range r.sides {
 		s.clean(ctx, s.prepared, s.failure)
@@ -107,6 +108,7 @@ func (e *execution) executeRound(ctx context.Context, experiment int64, runs []e
 	for _, s := range r.sides {
 		s.failure = cmp.Or(s.failure, e.deployments.release(s.deployment, s.run, true))
 	}
+	r.checkTrends()
 	interrupted := ctx.Err() != nil
 	var ends []runOutcome
 	for _, s := range r.sides {
@@ -125,8 +127,21 @@ func (e *execution) executeRound(ctx context.Context, experiment int64, runs []e
 	return ends, err
 }
 
+// checkTrends voids all sides if one was still improving, unless a side has failed.
+func (r *round) checkTrends() {
+	var runs []*running
+	for _, s := range r.sides {
+		s.repeatable = s.repeatable && s.failure == nil && !s.killedForMemory()
+		runs = append(runs, s.running)
+	}
+	early := checkTrends(runs)
+	for _, run := range runs {
+		run.early = early
+	}
+}
+
 // begin launches the plugins and archives the start of each run.
-func (r *round) begin(ctx context.Context, e int64, runs []experiment.Run) (err error) {
+func (r *round) begin(ctx context.Context, e int64, runs []experiment.Run, longer longerWarmUps) (err error) {
 	networks := map[string]*links{}
 	for _, run := range runs {
 		if run.Guest {
@@ -136,7 +151,7 @@ func (r *round) begin(ctx context.Context, e int64, runs []experiment.Run) (err 
 	r.execution.deployments.networks = networks
 	defer func() { r.execution.deployments.networks = nil }()
 	for i, name := range sideNames(r.execution.plan, runs) {
-		s := &side{running: &running{execution: r.execution, run: runs[i]}, round: r, name: name, waiting: make(chan struct{})}
+		s := &side{running: &running{execution: r.execution, run: runs[i], longer: longer}, round: r, name: name, waiting: make(chan struct{})}
 		s.side = s
 		if s.prepared, s.failure, err = s.begin(ctx, e); err != nil {
 			return err

@@ -20,15 +20,19 @@ import (
 // pairedWorld is a world whose plugins take turns. Each turn is a call such as "turn a slice 50ms".
 type pairedWorld struct {
 	*world
-	latency   map[string]time.Duration // by store; default 1 ms
-	keysFor   map[string]int           // slices after which a store runs out of keys
-	warmUp    time.Duration            // that passes on a run's clock
-	fullSpeed string                   // the store whose runs have that stage
+	latency   map[string]time.Duration    // by store; default 1 ms
+	keysFor   map[string]int              // slices after which a store runs out of keys
+	warmUp    time.Duration               // that passes on a run's clock
+	fullSpeed string                      // the store whose runs have that stage
+	loadOf    func(store string) loadFunc // reports a run after its last turn
 }
+
+type loadFunc = func(context.Context, protocol.RunRequest, protocol.Sink) error
 
 func newPairedWorld(t *testing.T) *pairedWorld {
 	w := &pairedWorld{world: newWorld(t), latency: map[string]time.Duration{}, keysFor: map[string]int{}}
 	w.Launcher = w
+	w.loadOf = func(string) loadFunc { return steady }
 	return w
 }
 
@@ -61,7 +65,7 @@ func (p *turnTaker) Run(ctx context.Context, r protocol.RunRequest, sink protoco
 		if err != nil {
 			return err
 		}
-		return steady(ctx, r, sink)
+		return p.paired.loadOf(p.store)(ctx, r, sink)
 	case <-ctx.Done():
 		return ctx.Err()
 	}

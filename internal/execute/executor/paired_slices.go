@@ -9,7 +9,6 @@ import (
 	"sync"
 	"time"
 
-	"github.com/benchctl/benchctl/internal/execute/monitor"
 	"github.com/benchctl/benchctl/internal/loadgen/protocol"
 	"github.com/benchctl/benchctl/internal/model/load"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
@@ -143,9 +142,6 @@ func (c *schedule) measure(ctx context.Context, phase load.Phase) error {
 	for _, t := range tallies {
 		if !t.withdrawn() {
 			t.archive(phase)
-		}
-		if !t.withdrawn() && t.stillWarming(tallies) {
-			_ = archiveRise(t.writer, t.run, phase.Name, t.clock.Elapsed()) // see RunWriter
 		}
 	}
 	return nil
@@ -362,16 +358,4 @@ func (c *schedule) show(phase load.Phase, tallies []*tally) {
 	c.shown = time.Now()
 	c.updates++
 	sideObserver{t.side}.showRate(phase.Name, t.ops, t.took)
-}
-
-// stillWarming reports whether a side's throughput rose by more than the machine's speed did. The sides
-// with the same threads on other clusters show that speed, if they are known to be warm.
-func (t *tally) stillWarming(all []*tally) bool {
-	var warm []*monitor.Trend
-	for _, other := range all {
-		if other.owner() != t.owner() && other.run.Threads == t.run.Threads && other.owner().warm.Load() && !other.withdrawn() {
-			warm = append(warm, &other.trend)
-		}
-	}
-	return t.trend.Rising(t.took, t.ops, warm...)
 }

@@ -22,7 +22,6 @@ type tally struct {
 	slices int
 	ops    int64
 	took   time.Duration
-	trend  monitor.Trend
 
 	// Totals from the end of each of this side's slices until the next slice on its cluster:
 	idle     time.Duration
@@ -65,9 +64,6 @@ func (t *tally) slice(ctx context.Context, phase string, turn protocol.Turn) err
 	// The first and the last turn also include the scrapes at the boundaries of the phase.
 	if measured, known := t.used.elapsed(phase, result.At); known {
 		t.took = min(t.took, measured)
-	}
-	if turn.Slice > 0 {
-		t.trend.Add(t.took, t.ops)
 	}
 	return nil
 }
@@ -129,7 +125,6 @@ func (t *tally) archive(phase load.Phase) {
 	}
 	_ = t.writer.Event(record.Event{At: t.clock.Elapsed(), Kind: SlicesEvent, Detail: detail}) // see RunWriter
 	t.warn(inPhase(phase.Name, t.warnings(t.cores()))...)
-	archiveHalves(t.writer, &t.trend, phase.Name, t.took, t.ops)
 }
 
 func (t *tally) meanSlice() time.Duration { return t.took / time.Duration(max(t.slices, 1)) }

@@ -56,12 +56,21 @@ func (c ceilings) apply(l *load.Load) *load.Load {
 }
 
 // executeUntilConfirmed executes a round, and repeats it until each of its searches has confirmed a rate or found none.
+// It also repeats a round that was measured too early: see [checkTrends].
 func (e *execution) executeUntilConfirmed(ctx context.Context, q *queue, r *scheduledRound, outcome *Outcome) error {
 	r.ceilings = ceilings{}
-	for step := firstStepDown; ; step = min(2*step, largestStepDown) {
+	step := firstStepDown
+	for {
 		err := e.executeInContact(ctx, q, r, outcome)
 		if err != nil {
 			return err
+		}
+		early, void := errors.AsType[*earlyMeasurement](r.ends[0].failure) // it voids every side
+		if void && ctx.Err() == nil {
+			r.longer = early.longer
+			e.executor.Observer.Left(fmt.Sprintf("repeating with a longer warm-up: %v", early))
+			e.executor.Observer.Looked(q.needed)
+			continue
 		}
 		missed, void := errors.AsType[*unconfirmedRate](r.ends[0].failure) // a search is never paired
 		if !void || ctx.Err() != nil {
@@ -72,6 +81,7 @@ func (e *execution) executeUntilConfirmed(ctx context.Context, q *queue, r *sche
 			return fmt.Errorf("%s: the plugin searched above `rate-to`: %w", r.runs[0], missed)
 		}
 		r.ceilings[missed.phase.Name] = (1 - step) * missed.rate
+		step = min(2*step, largestStepDown)
 		e.executor.Observer.Left(fmt.Sprintf("the run is void and will be repeated at a lower rate: %v", missed))
 		e.executor.Observer.Looked(q.needed)
 	}

@@ -103,6 +103,10 @@ type running struct {
 	evicted        bool // see checkEvictions
 	ceilings       ceilings
 	unconfirmed    *unconfirmedRate // nil unless that makes the run void
+	longer         longerWarmUps    // nil unless the run is repeated with a longer warm-up
+	measured       []measuredPhase
+	repeatable     bool              // see mayRepeat
+	early          *earlyMeasurement // nil unless that makes the run void
 
 	mu     sync.Mutex
 	stop   context.CancelFunc // stops the load; nil before the load begins
@@ -117,7 +121,7 @@ func (e *execution) executeRun(ctx context.Context, experiment int64, round sche
 	observer := e.executor.Observer
 	observer.RunStarted(run)
 	began := time.Now()
-	r := &running{execution: e, run: run, step: round.step, ceilings: round.ceilings}
+	r := &running{execution: e, run: run, step: round.step, ceilings: round.ceilings, longer: round.longer}
 	p, failure, err := r.begin(ctx, experiment)
 	if err != nil {
 		return runOutcome{}, err
@@ -129,6 +133,7 @@ func (e *execution) executeRun(ctx context.Context, experiment int64, round sche
 		}
 		failure = execute(ctx, p)
 		r.clean(ctx, p, failure)
+		r.early = checkTrends([]*running{r})
 	}
 	end, err := r.end(ctx, began, failure)
 	observer.RunEnded(r.run, r.writer.ID(), end.state, time.Since(began), end.failure)
@@ -236,7 +241,7 @@ func (r *running) load(ctx context.Context, p prepared) error {
 		side:         r.side,
 		faults:       injector,
 		metrics:      metrics,
-		stages:       r.run.Load.Stages(),
+		stages:       r.run.Load.WithLongerWarmUps(r.longer[r.run.Position]).Stages(),
 		offered:      map[int]float64{},
 		writer:       r.writer,
 		observer:     x.Observer,
@@ -293,6 +298,8 @@ func (r *running) load(ctx context.Context, p prepared) error {
 		r.unconfirmed = s.unconfirmed
 	}
 	r.checkEvictions(ctx, p)
+	r.measured = s.measured
+	r.repeatable = r.mayRepeat(p, s)
 	r.warn(metrics.contradictions(p, injector)...)
 	var sliced *monitor.SlicedCPU
 	if r.side != nil {
@@ -360,9 +367,10 @@ func (r *running) nodesLost(ctx context.Context, failure error) {
 
 // request builds the run request for the plugin.
 func (r *running) request(p prepared) protocol.RunRequest {
+	l := r.execution.plan.WithClimbLimits(r.run).WithThreads(r.run.Threads)
 	return protocol.RunRequest{
 		Setup:        p.setup,
-		Load:         r.ceilings.apply(r.execution.plan.WithClimbLimits(r.run).WithThreads(r.run.Threads)),
+		Load:         r.ceilings.apply(l).WithLongerWarmUps(r.longer[r.run.Position]),
 		Threads:      r.run.Threads,
 		Seed:         r.run.Seed,
 		KeyPrefix:    r.keys,
@@ -375,7 +383,8 @@ func (r *running) request(p prepared) protocol.RunRequest {
 // end releases the deployment and archives the outcome of the run.
 func (r *running) end(ctx context.Context, began time.Time, failure error) (runOutcome, error) {
 	stopped := r.step != nil && r.step.stopped
-	released := r.execution.deployments.release(r.deployment, r.run, failure != nil || r.unconfirmed != nil || stopped || ctx.Err() != nil)
+	void := r.unconfirmed != nil || r.early != nil
+	released := r.execution.deployments.release(r.deployment, r.run, failure != nil || void || stopped || ctx.Err() != nil)
 	return r.finish(ctx, began, cmp.Or(failure, released), stopped || ctx.Err() != nil)
 }
 
@@ -398,6 +407,9 @@ func (r *running) finish(ctx context.Context, began time.Time, failure error, in
 		end = runOutcome{record.Failed, secret.Input.Error(failure)}
 	case r.unconfirmed != nil:
 		end = runOutcome{record.Interrupted, r.unconfirmed}
+	case r.early != nil:
+		r.warn(warning.WarmUpRepeated.New(warning.Detail(r.early.cause)))
+		end = runOutcome{record.Interrupted, r.early}
 	default:
 		end.state = record.Complete
 	}

@@ -6,23 +6,13 @@ import (
 	"slices"
 	"strings"
 	"syscall"
-	"time"
 
-	"github.com/benchctl/benchctl/internal/execute/monitor"
 	"github.com/benchctl/benchctl/internal/loadgen/protocol"
 	"github.com/benchctl/benchctl/internal/model/load"
-	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/warning"
-	"github.com/benchctl/benchctl/internal/plan/experiment"
 	"github.com/benchctl/benchctl/internal/text/format"
 )
-
-// archiveRise records that a run's throughput rose during a measured phase.
-func archiveRise(w RunWriter, run experiment.Run, phase string, at time.Duration) error {
-	warnOfRun(w, run, warning.ThroughputRising.New(warning.Phase(phase)))
-	return w.Event(record.Event{At: at, Kind: record.StillWarming, Detail: "throughput rose during phase " + phase})
-}
 
 // succeeded checks that at least one operation of a phase succeeded. If no operation of a
 // measured phase succeeded, there is no result and the run fails. Steps of a rate search
@@ -80,13 +70,5 @@ func (s *sink) warnOfUnstarted(p load.Stage, samples, unstarted int64) {
 	if unstarted > 0 && !p.Warmup {
 		s.warn(warning.RateNotReached.New(warning.Phase(p.Name), warning.Int("unstarted", unstarted), warning.Count("arrivals", unstarted+samples, "operation"),
 			warning.Fraction(float64(unstarted)/float64(unstarted+samples))))
-	}
-}
-
-// archiveHalves records how much faster the second half of a phase was than the first.
-func archiveHalves(w RunWriter, t *monitor.Trend, phase string, ended time.Duration, ops int64) {
-	rise, known := t.Rise(ended, ops)
-	if known {
-		writePhaseValue(w, record.PhaseValue{Phase: phase, Name: metric.ThroughputRise, Value: rise})
 	}
 }

@@ -3,7 +3,6 @@ package executor
 import (
 	"context"
 	"fmt"
-	"slices"
 	"time"
 
 	"github.com/benchctl/benchctl/core/driver"
@@ -43,7 +42,9 @@ type sink struct {
 	remoteInterference *monitor.RemoteInterference
 	sampling           monitor.Sampling
 	profiling          *monitor.Profiling
-	trend              monitor.Trend // throughput of the current phase
+	trend              *monitor.Trend // of the current phase; nil in a warm-up
+	measured           []measuredPhase
+	warmUp             pastWarmUp
 	slowest            monitor.SlowestSeconds
 	count              monitor.OpCount
 	decoder            *sample.Decoder
@@ -51,11 +52,13 @@ type sink struct {
 	leases             leases
 	readers            readerPlacement
 	begun              int              // the latest phase that has started
+	began              time.Duration    // the start of the latest phase
 	ended              time.Duration    // the end of the latest phase
 	violations         []error          // violated guarantees
 	evicted            func() bool      // whether the servers have evicted keys; may be nil
 	unverified         []error          // checks that could not be made
 	troubled           bool             // a request failed, and no fault explains it
+	measuredFailure    bool             // a request failed in a measured phase without faults
 	failed             []record.Failure // failures in the current phase
 	empty              []error          // measured phases in which no operation succeeded
 	offered            map[int]float64  // the rates of the stages so far
@@ -98,7 +101,7 @@ func (s *sink) PhaseStarted(phase int, at time.Duration) error {
 	s.observer.PhaseStarted(s.stages[phase].Phase)
 	s.sampling.Phase(s.stages[phase].Warmup)
 	s.profiling.Begin(s.stages[phase])
-	s.trend.Start(at)
+	s.beginTrend(s.stages[phase], at)
 	s.count = monitor.OpCount{}
 	s.slowest.Begin(s.stages[phase].Phase, at, s.side != nil)
 	s.leases.begin(phase, s.stages[phase].Phase, at)
@@ -160,6 +163,9 @@ func (s *sink) countChunk(header sample.Header, data []byte) {
 	}
 	s.nodeCPU.counted(s.count.Succeeded())
 	s.slowest.Chunk(header.Thread, s.decoded)
+	if s.trend != nil {
+		s.trend.Add(s.decoded)
+	}
 }
 
 // PhaseEnded archives the end of a phase. It returns once the cluster has recovered from
@@ -190,8 +196,9 @@ func (s *sink) PhaseEnded(phase int, at time.Duration, samples, unstarted int64)
 			return err
 		}
 	}
+	warnings = append(warnings, more...)
 	if !p.Warmup {
-		s.warn(inPhase(p.Name, append(warnings, more...))...)
+		s.warn(inPhase(p.Name, warnings)...)
 	}
 	s.warnOfUnstarted(p, samples-s.count.Ends(), unstarted)
 	s.succeeded(p, samples)
@@ -200,25 +207,14 @@ func (s *sink) PhaseEnded(phase int, at time.Duration, samples, unstarted int64)
 	if s.disk != nil {
 		s.disk(p, at)
 	}
-	// With a rate, ramp, fault or takeover, throughput is expected to change.
-	closed := !p.Faulty && !p.TakesOver() && !slices.ContainsFunc(p.Each(), func(own load.Phase) bool { return own.Rate > 0 || own.Active > 0 })
-	// The schedule of a paired round checks its sides together.
-	watched := !p.Warmup && closed && s.side == nil
-	if watched {
-		archiveHalves(s.writer, &s.trend, p.Name, at, samples)
-	}
-	if watched && s.trend.Rising(at, samples) {
-		err := archiveRise(s.writer, s.run, p.Name, at)
-		if err != nil {
-			return err
-		}
-	}
+	s.endTrend(p, at, warnings)
 	return s.writer.PhaseEnded(phase, at, samples, unstarted)
 }
 
 // Failure archives a group of failed operations.
 func (s *sink) Failure(phase int, f record.Failure) error {
 	s.failed = append(s.failed, f)
+	s.measuredFailure = s.measuredFailure || !s.stages[phase].Warmup && !s.stages[phase].Faulty
 	s.troubled = s.troubled || mayBeLackOfSpace(f, s.stages[phase].Faulty)
 	return s.writer.Failure(phase, f)
 }
@@ -228,7 +224,6 @@ func (s *sink) Progress(phase int, at time.Duration, ops, failures int64) {
 	if s.remoteStart != nil {
 		s.remoteStart.Observe(at, time.Now())
 	}
-	s.trend.Add(at, ops)
 	s.observer.Progress(s.stages[phase].Phase, at, s.count.WithoutEnds(ops), failures)
 }
 

@@ -27,6 +27,7 @@ func paced(phase int, unstarted int64, rates ...int64) func(context.Context, pro
 		each := r.Load.Stages()[phase].For / time.Duration(max(len(rates), 1))
 		for _, rate := range rates {
 			time.Sleep(each)
+			err = errors.Join(err, sendEvenly(sink, phase, at, each, int(rate), 0))
 			at, ops = at+each, ops+rate
 			sink.Progress(phase, at, ops, 0)
 		}

@@ -28,7 +28,8 @@ type scheduledRound struct {
 	ends []runOutcome  // set once the runs have been executed
 	// wasted is the time spent on void attempts and on reconnecting, which no budget pays for.
 	wasted   time.Duration
-	ceilings ceilings // see executeUntilConfirmed
+	ceilings ceilings      // see executeUntilConfirmed
+	longer   longerWarmUps // likewise
 }
 
 // queue holds the runs that an execution has yet to attempt.

@@ -9,33 +9,6 @@ import (
 	"github.com/benchctl/benchctl/internal/model/warning"
 )
 
-func TestDetectsRisingThroughput(t *testing.T) {
-	const ms = time.Millisecond
-	cases := map[string]struct {
-		rates  []int64 // operations in each quarter of a second
-		rising bool
-	}{
-		"steady":      {[]int64{10, 10, 10, 10, 10, 10, 10, 10, 10, 10, 10, 10}, false},
-		"warming up":  {[]int64{5, 6, 7, 8, 9, 10, 11, 12, 12, 12, 12, 12}, true},
-		"a late jump": {[]int64{10, 10, 10, 10, 10, 10, 10, 10, 10, 10, 11, 14}, false},
-		"slowing":     {[]int64{12, 12, 12, 10, 10, 10, 8, 8, 8, 6, 6, 6}, false},
-		"too short":   {[]int64{1, 2, 3, 4, 5}, false},
-		"stalled":     {[]int64{0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0}, false},
-	}
-	for name, c := range cases {
-		var tr Trend
-		tr.Start(3000 * ms)
-		at, ops := 3000*ms, int64(0)
-		for _, n := range c.rates {
-			at, ops = at+250*ms, ops+n
-			tr.Add(at, ops)
-		}
-		if got := tr.Rising(at, ops); got != c.rising {
-			t.Errorf("%s: rising is %v", name, got)
-		}
-	}
-}
-
 func TestWarnsAboutCPUSaturation(t *testing.T) {
 	cases := map[string]struct {
 		client, nodes, inSlices float64

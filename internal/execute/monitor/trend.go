@@ -1,59 +1,122 @@
 package monitor
 
 import (
+	"math"
 	"slices"
 	"time"
 
+	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/internal/model/stats"
 )
 
 const (
 	trendLeast  = 2 * time.Second        // shorter phases are not checked for a trend
-	trendStep   = 200 * time.Millisecond // minimum step; progress arrives every 250 ms
 	halvesLeast = time.Second            // the halves of shorter phases are not compared
+	trendStep   = 250 * time.Millisecond // the shortest step in which a rise is sought
 	trendSteps  = 120                    // maximum number of steps in a phase
+	trendTick   = 10 * time.Millisecond  // the resolution of the operation counts
+	maxTicks    = int(24 * time.Hour / trendTick)
 )
 
-// Trend tracks the throughput of a phase over time.
+// Trend follows the successful operations of one phase over time. A paired side's clock runs only
+// in its own slices, so the trends of sides that alternate cover the same periods.
 type Trend struct {
-	began  time.Duration
-	points []point
+	// Disturbed means that other work took CPU time from the phase, so that the speed of the machine may have changed.
+	Disturbed bool
+
+	latency    Latency
+	began      time.Duration
+	planned    time.Duration // 0 unless the phase is timed
+	took       time.Duration
+	ticks      []int32 // the operations that ended in each
+	histograms [trendWindows]stats.Histogram
 }
 
-type point struct {
-	at  time.Duration
-	ops int64 // cumulative
+// Latency is the percentile that a trend follows. The zero value is none.
+type Latency struct {
+	Percent float64
+	Ops     []sample.Op // empty means all that a total counts
 }
 
-// Start starts a phase, and forgets the one before.
-func (t *Trend) Start(at time.Duration) { t.began, t.points = at, t.points[:0] }
-
-// Add notes the number of operations that the phase has completed so far.
-func (t *Trend) Add(at time.Duration, ops int64) { t.points = append(t.points, point{at, ops}) }
-
-// Rising reports whether the phase began clearly below its final throughput, which means
-// that the store had not warmed up. `warm` has the trends of warm stores over the same time. A rise
-// that they share is the machine's, and does not count.
-func (t *Trend) Rising(ended time.Duration, ops int64, warm ...*Trend) bool {
-	if ended-t.began < trendLeast {
-		return false
-	}
-	return stats.Settle(t.rates(ended, ops)).Rising() && stats.Settle(t.rates(ended, ops, warm...)).Rising()
+// NewTrend starts a phase.
+func NewTrend(began, planned time.Duration, latency Latency) *Trend {
+	return &Trend{latency: latency, began: began, planned: planned}
 }
 
-// rates returns the operations per second in consecutive steps, divided by the relative speed of any
-// other trends. A partial last step is dropped, because its rate would be too noisy.
-func (t *Trend) rates(ended time.Duration, ops int64, others ...*Trend) []float64 {
-	step := max(trendStep, (ended-t.began)/trendSteps)
-	var rates []float64
-	last := point{at: t.began}
-	for _, p := range append(t.points, point{ended, ops}) {
-		if took := p.at - last.at; took >= step {
-			rates = append(rates, float64(p.ops-last.ops)/took.Seconds()/relativeSpeed(others, last.at, p.at))
-			last = p
+// Add counts samples, which may arrive in any order. A latency belongs to the time at which its operation was due.
+func (t *Trend) Add(samples []sample.Sample) {
+	for i := range samples {
+		s := &samples[i]
+		if s.Status != sample.OK {
+			continue
+		}
+		counts := s.Op.InTotal()
+		tick := int((time.Duration(s.End()) - t.began) / trendTick)
+		if counts && tick >= 0 && tick < maxTicks {
+			for len(t.ticks) <= tick {
+				t.ticks = append(t.ticks, 0)
+			}
+			t.ticks[tick]++
+		}
+		due := time.Duration(s.Intended) - t.began
+		covered := slices.Contains(t.latency.Ops, s.Op) || counts && len(t.latency.Ops) == 0
+		if t.latency.Percent > 0 && covered && due >= 0 && due < t.planned {
+			t.histograms[due*trendWindows/t.planned].Add(s.End() - s.Intended)
 		}
 	}
+}
+
+// End ends the phase.
+func (t *Trend) End(at time.Duration) { t.took = at - t.began }
+
+// Rise returns the fraction by which the second half of the phase had more throughput than the first.
+func (t *Trend) Rise() (rise float64, known bool) {
+	if t.took < halvesLeast {
+		return 0, false
+	}
+	halves := t.rates(2)
+	if slices.Min(halves) == 0 {
+		return 0, false
+	}
+	return halves[1]/halves[0] - 1, true
+}
+
+// Rising reports whether the phase began below its final throughput. That is a hint, which the noise of a machine can
+// give too: see [Trend.Improvement]. `warm` has the trends of warm stores over the same time. A rise that they share does not count.
+func (t *Trend) Rising(warm ...*Trend) bool {
+	if t.took < trendLeast {
+		return false
+	}
+	steps := min(int(t.took/trendStep), trendSteps)
+	rates := t.rates(steps)
+	if !stats.Settle(rates).Rising() {
+		return false
+	}
+	step := t.took / time.Duration(steps)
+	for i := range rates {
+		rates[i] /= relativeSpeed(warm, time.Duration(i)*step, time.Duration(i+1)*step)
+	}
+	return stats.Settle(rates).Rising()
+}
+
+// rates returns the operations per second in n equal parts of the phase.
+func (t *Trend) rates(n int) []float64 {
+	step := t.took / time.Duration(n)
+	rates := make([]float64, n)
+	for i := range rates {
+		rates[i] = t.rate(time.Duration(i)*step, time.Duration(i+1)*step)
+	}
 	return rates
+}
+
+// rate returns the operations per second in the ticks between two offsets from the start of the phase.
+func (t *Trend) rate(from, to time.Duration) float64 {
+	first, end := int(from/trendTick), int(min(to, t.took)/trendTick)
+	ops := 0.0
+	for i := first; i < min(end, len(t.ticks)); i++ {
+		ops += float64(t.ticks[i])
+	}
+	return ops / math.Max(float64(end-first), 1) / trendTick.Seconds()
 }
 
 // relativeSpeed returns the median throughput of some trends within an interval, each as a multiple of its
@@ -61,46 +124,14 @@ func (t *Trend) rates(ended time.Duration, ops int64, others ...*Trend) []float6
 func relativeSpeed(trends []*Trend, from, to time.Duration) float64 {
 	var speeds []float64
 	for _, t := range trends {
-		if len(t.points) == 0 {
-			continue
-		}
-		last := t.points[len(t.points)-1]
-		until := min(to, last.at)
-		ops := t.opsAt(until) - t.opsAt(from)
-		if ops > 0 {
-			average := float64(last.ops) / (last.at - t.began).Seconds()
-			speeds = append(speeds, ops/(until-from).Seconds()/average)
+		if rate := t.rate(from, to); rate > 0 {
+			speeds = append(speeds, rate/t.rate(0, t.took))
 		}
 	}
 	if len(speeds) == 0 {
 		return 1
 	}
-	return stats.Summarize(speeds).Value
+	return median(speeds)
 }
 
-// opsAt interpolates the cumulative operations of a trend that has points.
-func (t *Trend) opsAt(at time.Duration) float64 {
-	next := slices.IndexFunc(t.points, func(p point) bool { return p.at > at })
-	if next < 0 {
-		return float64(t.points[len(t.points)-1].ops)
-	}
-	before := point{at: t.began}
-	if next > 0 {
-		before = t.points[next-1]
-	}
-	after := t.points[next]
-	return float64(before.ops) + float64(after.ops-before.ops)*float64(at-before.at)/float64(after.at-before.at)
-}
-
-// Rise returns the fraction by which the second half of a phase was faster than the first.
-func (t *Trend) Rise(ended time.Duration, ops int64) (rise float64, known bool) {
-	if ended-t.began < halvesLeast || len(t.points) < 2 {
-		return 0, false
-	}
-	first := t.opsAt(t.began + (ended-t.began)/2)
-	second := float64(ops) - first
-	if first > 0 && second > 0 {
-		return second/first - 1, true
-	}
-	return 0, false
-}
+func median(values []float64) float64 { return stats.Summarize(values).Value }

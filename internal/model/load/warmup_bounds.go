@@ -61,6 +61,15 @@ func (l *Load) WithMinimumWarmUp(least time.Duration, ops int64) *Load {
 	})
 }
 
+// WithLongerWarmUps returns a copy in which the named automatic warm-ups last at least the given times. Their
+// maximums leave time to find a steady state.
+func (l *Load) WithLongerWarmUps(least map[string]time.Duration) *Load {
+	return l.WithAutoWarmUps(func(p *Phase) {
+		p.Auto.Least = max(p.Auto.Least, least[p.Name])
+		p.For = max(p.For, least[p.Name]*3/2)
+	})
+}
+
 // WithAutoWarmUps returns a copy in which each automatic warm-up has been changed, in the order of the phases.
 func (l *Load) WithAutoWarmUps(change func(*Phase)) *Load {
 	changed := *l

@@ -6,7 +6,7 @@ const (
 	WarmUpNoRise    = "warm-up-no-rise"    // an automatic warm-up found no rise, but performance varied too much to be called steady
 	WarmUpNotSteady = "warm-up-not-steady" // an automatic warm-up ended before steady state, usually at its maximum duration
 	ClusterWarmUp   = "warm-up-cluster"    // the cluster was warmed up at full speed
-	StillWarming    = "still-warming"      // throughput rose during a measured phase
+	StillWarming    = "still-warming"      // throughput rose or latency fell during a measured phase
 )
 
 // EndsWarmUp reports whether an event of this kind is the outcome of an automatic warm-up.

@@ -1,5 +1,11 @@
 package warning
 
+// The values of `after` in [StillImproving]. It has none if the user chose the warm-up.
+const (
+	AfterDefaultWarmUp = "the default warm-up"
+	AfterLongerWarmUp  = "a longer warm-up"
+)
+
 // Warnings about the warm-up and steady state.
 var (
 	WarmUpNotSteady = define(Kind{
@@ -24,6 +30,23 @@ var (
 			"In a paired run, a rise does not count if other clusters share it after a successful automatic warm-up, because the machine then became faster.",
 		Effect: "Throughput is below its steady-state value.",
 		Remedy: "Lengthen the warm-up.",
+	})
+	StillImproving = define(Kind{
+		Code: "still-improving", Scope: phase, Severity: caution,
+		Template: "the store was still improving[ after {after}]: {change} by a factor of {factor} during the measurement",
+		Meaning: "Throughput or the workload's first latency was at least 1.5 times better in the last quarter of a phase than in the first, " +
+			"and noise does not explain that. In a paired run, a gain that the other clusters shared does not count. " +
+			"In another run, it takes a factor of 3 if other processes or the hypervisor disturbed the phase.",
+		Effect: "The store looks slower than it is. Unless you chose the warm-up, the phase gives no lead if this happened after a longer warm-up, " +
+			"or in at least half of a side's runs.",
+		Remedy: "Lengthen the warm-up.",
+	})
+	WarmUpRepeated = define(Kind{
+		Code: "warmup-repeated", Scope: run, Severity: invalid,
+		Template: "the run is void, because its round needed a longer warm-up: {detail}",
+		Meaning:  "A run of the round has the warning still-improving, and you had not chosen the warm-up.",
+		Effect:   "The run is archived as interrupted, and counts in no result. benchctl repeats the round once with a longer warm-up.",
+		Remedy:   "Resume the experiment if it stopped before the repeat.",
 	})
 	FixedWarmUp = define(Kind{
 		Code: "fixed-warmup", Scope: run, Severity: note, Retired: true,
@@ -53,7 +76,7 @@ var (
 	NotSteady = define(Kind{
 		Code: "not-steady", Scope: run, Severity: caution,
 		Template: "not at steady state, so results and verdicts may change with a longer warm-up: {series}",
-		Meaning:  "Some runs of these series have the warning warmup-not-steady or throughput-rising.",
+		Meaning:  "Some runs of these series have the warning warmup-not-steady, throughput-rising or still-improving.",
 		Effect:   "A store that is still warming up looks slower than it is at steady state.",
 		Remedy:   "Lengthen the warm-up.",
 	})

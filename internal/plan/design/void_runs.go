@@ -7,10 +7,11 @@ import (
 	"github.com/benchctl/benchctl/internal/model/warning"
 )
 
-// isVoid reports whether a run was interrupted by the loss of a host, or because its search did not confirm a rate.
+// isVoid reports whether a run was interrupted by the loss of a host, because its search did not confirm a rate,
+// or because its round needed a longer warm-up.
 func isVoid(r *record.Run) bool {
 	voids := func(w record.Warning) bool {
-		return w.Code == warning.HostLost.Code || w.Code == warning.TargetMissedAgain.Code
+		return w.Code == warning.HostLost.Code || w.Code == warning.TargetMissedAgain.Code || w.Code == warning.WarmUpRepeated.Code
 	}
 	return r.State == record.Interrupted && slices.ContainsFunc(r.WarningDetails, voids)
 }

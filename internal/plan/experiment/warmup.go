@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/internal/loadgen/protocol"
 	"github.com/benchctl/benchctl/internal/model/load"
 	"github.com/benchctl/benchctl/internal/model/metric"
@@ -172,4 +173,20 @@ func (r Run) awaitLatency(phase *load.Phase) {
 	if len(answers.Ops) == 1 {
 		phase.Auto.Op = answers.Ops[0]
 	}
+}
+
+// WatchedLatency returns the percentile that shows whether a measured phase is still improving, and the operations that
+// it covers. The percentile is 0 if throughput shows that. Any rate hides a gain in throughput, so the median then stands in.
+func (r Run) WatchedLatency(phase load.Phase) (percent float64, ops []sample.Op) {
+	const median, highest = 50, 99 // a higher percentile of a short window is its maximum
+	paced := slices.ContainsFunc(phase.Each(), func(own load.Phase) bool { return own.Rate > 0 })
+	answers := r.Definition.Answers()
+	first := metric.Of(answers.Leading(paced))
+	switch {
+	case first.Group == metric.Latency && first.Percent > 0:
+		return min(first.Percent, highest), answers.Ops
+	case paced:
+		return median, answers.Ops
+	}
+	return 0, nil
 }

@@ -227,6 +227,7 @@ var concernByKind = map[*warning.Kind]concern{
 	warning.RateNotReached:          ofOverload,
 	warning.ColdStore:               ofWarmUp,
 	warning.NotSteady:               ofWarmUp,
+	warning.StillImproving:          ofWarmUp,
 	warning.StoreClimbing:           ofWarmUp,
 	warning.ThroughputRising:        ofWarmUp,
 	warning.WarmUpNotSteady:         ofWarmUp,
