@@ -166,6 +166,7 @@ func TestEveryFieldIsStored(t *testing.T) {
 		}
 	}, "fsync_ns") // used only by schemas 1 to 4
 	kept(t, workloadTable, "order by sha256 desc", func(w *record.Workload) {
+		w.UsersText = false // it follows from the plans
 		if w.Definition == nil {
 			w.Definition = json.RawMessage("{}")
 		}

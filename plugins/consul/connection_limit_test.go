@@ -44,6 +44,7 @@ func TestOnlyTheLimitIsARefusal(t *testing.T) {
 			var connections [2]connection
 			for i := range connections {
 				connections[i].store = s
+				connections[i].route = newRoute(s.setup.Endpoints, 0)
 				defer connections[i].close()
 			}
 			for _, r := range c.requests {

@@ -129,8 +129,11 @@ func (r *running) checkTrend(p measuredPhase, round []*running) (w record.Warnin
 	}
 	switch {
 	case improving:
-		after := warning.String("after", r.kindOfWarmUp(p))
-		w = warning.StillImproving.New(warning.Phase(p.Name), after, warning.String("change", change), warning.Float("factor", found.Factor))
+		w = warning.StillImproving.New(
+			warning.Phase(p.Name),
+			warning.String("after", r.kindOfWarmUp(p)),
+			warning.String("change", change),
+			warning.Float("factor", found.Factor))
 	case p.closed && p.trend.Rising(warm...):
 		w = warning.ThroughputRising.New(warning.Phase(p.Name))
 	default:

@@ -48,7 +48,7 @@ func TestRegisterHoldsOneKeyInEachSession(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			store := &registry{refusal: c.refusal}
 			l := &load.Load{Phases: []load.Phase{{Mix: []load.Share{{Op: sample.OpRegister, Weight: 1}}}}}
-			w := &worker{store: store, samples: newRing(1), zero: time.Now(), operations: load.NewGenerator(l, 1, 0, 1, "/b")}
+			w := &worker{store: store, meeting: new(meeting), samples: newRing(1), zero: time.Now(), operations: load.NewGenerator(l, 1, 0, 1, "/b")}
 			w.operations.StartPhase(0)
 			for range 2 {
 				op, _ := w.operations.Next()

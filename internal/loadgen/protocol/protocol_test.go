@@ -27,6 +27,9 @@ func fill(v reflect.Value, n *int64, within ...reflect.Type) {
 			fill(field, n, append(within, v.Type())...)
 		}
 	case reflect.Pointer:
+		if slices.Contains(within, v.Type().Elem()) {
+			return
+		}
 		v.Set(reflect.New(v.Type().Elem()))
 		fill(v.Elem(), n, within...)
 	case reflect.Slice:

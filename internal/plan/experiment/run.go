@@ -38,7 +38,8 @@ func (r Run) CheckFeatures(plugin protocol.Description) error {
 }
 
 func (r Run) lacksFeature(plugin protocol.Description, feature load.Feature) error {
-	return &Refused{fmt.Sprintf("workload %s needs the feature `%s`, which %s lacks: rebuild it with the current SDK", r.Workload, feature, plugin.EngineName())}
+	return &Refused{fmt.Sprintf("workload %s needs the feature `%s`, which %s lacks: rebuild it with the current SDK",
+		r.Workload, feature, plugin.EngineName())}
 }
 
 // Run is a planned run together with its workload.

@@ -136,6 +136,9 @@ func (s *session) Unlock(ctx context.Context, prefix []byte) error {
 	return errors.ErrUnsupported
 }
 
+// UnorderedLocker: mark locks and elections that are not first come, first served.
+func (s *session) Unordered() {}
+
 // Elector: elect a leader as the store's own client library does.
 func (s *session) Campaign(ctx context.Context, prefix []byte) (token int64, err error) {
 	return 0, errors.ErrUnsupported
