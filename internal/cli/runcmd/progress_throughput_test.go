@@ -77,7 +77,7 @@ func TestOnlyAValidRunPrintsItsThroughput(t *testing.T) {
 
 func TestFailuresAreCountedApartInPhasesWithAFault(t *testing.T) {
 	run := runWithPhases(record.SeverityNote, 3, "load", "load_silence", "storm")
-	run.Workloads[0].Rows[0].Run.Faults = []record.Fault{
+	run.Workloads[0].Rows[0].Faults = []record.Fault{
 		{Phase: "load_silence", Action: "pause", Target: "leader"},
 		{Phase: "storm", Action: "kill", Target: "follower"},
 		{Phase: "storm", Action: "kill", Target: "follower"},
