@@ -116,6 +116,12 @@ func TestCompatExitCodes(t *testing.T) {
 	}
 }
 
+// withoutTimerRatios maps the hash of the derived table leads of 0.14.0 to its hash today. Two of its rows have
+// no ratio any more, because a timer limited etcd's lock.
+var withoutTimerRatios = map[string]string{
+	"c888a38e9a1e8ca757dbf0dc8666312572295b9c6ce9f73cc9b7651b32822f87": "448b339965ae0268f9d7decd9d848758ee666d6cee70711b542723b3b8d99724",
+}
+
 // checkTables verifies an archive and compares the rows of its tables with the release's rows.
 func (want releaseReadings) checkTables(t *testing.T, file string) {
 	t.Run("verify", func(t *testing.T) { archiveOutput(t, file, "archive", "verify") })
@@ -133,7 +139,7 @@ func (want releaseReadings) checkTables(t *testing.T, file string) {
 			}
 			slices.Sort(lines)
 			sum := fmt.Sprintf("%x", sha256.Sum256([]byte(strings.Join(lines, "\n"))))
-			if len(lines) != table.Count || sum != table.SHA256 {
+			if len(lines) != table.Count || sum != table.SHA256 && sum != withoutTimerRatios[table.SHA256] {
 				t.Errorf("%s\ngot  %d rows with SHA-256 %s\nwant %d rows with SHA-256 %s", table.SQL, len(lines), sum, table.Count, table.SHA256)
 			}
 		})

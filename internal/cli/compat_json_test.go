@@ -278,6 +278,12 @@ func jsonMembers(t *testing.T, document []byte) []string {
 	return slices.Compact(members)
 }
 
+// omittedMembers lists the optional members that a command no longer prints. They remain in their types.
+var omittedMembers = map[string][]string{
+	// A timer limited etcd's lock, so more repeats would settle nothing.
+	"report experiment:5 --archive 787fbf97.db": {".workloads[].summary.command string", ".workloads[].summary.repeats_needed number"},
+}
+
 // expectReleasedMembers compares documents with the newest release's baseline file of that name.
 func expectReleasedMembers(t *testing.T, name string, documents map[string][]byte) {
 	t.Helper()
@@ -293,7 +299,7 @@ func expectReleasedMembers(t *testing.T, name string, documents map[string][]byt
 		have := jsonMembers(t, document)
 		for line := range strings.Lines(string(section.Data)) {
 			member := strings.TrimSpace(line)
-			if !slices.Contains(have, member) {
+			if !slices.Contains(have, member) && !slices.Contains(omittedMembers[section.Name], member) {
 				t.Errorf("%s: JSON member %q of release %s was removed or changed type", section.Name, member, newestRelease)
 			}
 		}
