@@ -70,7 +70,7 @@ var describedTypes = map[string]string{
 	"stats.Estimate":   "[estimate](json.md#estimates)",
 	"stats.Difference": "[difference](json.md#estimates)",
 	"finding.Ratio":    "[ratio](json.md#estimates)",
-	"overtime.Answer":  "[tables](json.md#what-changed)",
+	"history.Tables":   "[tables](json.md#what-changed)",
 	"metric.Unit":      "string",
 	"sample.Op":        "string",
 	"workload.Figure":  "string",

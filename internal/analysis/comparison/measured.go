@@ -2,7 +2,6 @@ package comparison
 
 import (
 	"github.com/benchctl/benchctl/internal/analysis/history"
-	"github.com/benchctl/benchctl/internal/analysis/overtime"
 	"github.com/benchctl/benchctl/internal/analysis/runchoice"
 	"github.com/benchctl/benchctl/internal/archive/imported"
 	"github.com/benchctl/benchctl/internal/model/record"
@@ -62,7 +61,7 @@ type Measured struct {
 	leaderChanges map[int64]record.ServerReadings
 	// Unaggregated omits series, estimates and caveats. A history forms its own series.
 	Unaggregated bool
-	OverTime     overtime.Answer // proposes dates to a history
+	OverTime     history.Tables // proposes dates to a history
 	Requested    runchoice.Request
 	UserOrder    UserOrder
 	Gated        bool // the thresholds of a query apply

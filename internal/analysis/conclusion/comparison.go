@@ -10,8 +10,8 @@ import (
 
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/difference"
+	"github.com/benchctl/benchctl/internal/analysis/history"
 	"github.com/benchctl/benchctl/internal/analysis/historygate"
-	"github.com/benchctl/benchctl/internal/analysis/overtime"
 	"github.com/benchctl/benchctl/internal/analysis/summary"
 	"github.com/benchctl/benchctl/internal/analysis/verdict"
 	"github.com/benchctl/benchctl/internal/model/record"
@@ -30,7 +30,7 @@ type Comparison struct {
 	// Review is set for a report, if the runs answer several questions, or include the comparison suite or a sizing.
 	Review *Review `json:"review,omitempty"`
 	// OverTime says what changed between experiments.
-	OverTime overtime.Answer `json:"over_time,omitempty"`
+	OverTime history.Tables `json:"over_time,omitempty"`
 	// OverTimeOfSuite is set if the user asked about one execution of a suite, which OverTime only puts into context.
 	// Its tables then end with that execution.
 	OverTimeOfSuite bool `json:"-"`

@@ -85,13 +85,13 @@ func (r Run) HasFairOption(key string) bool {
 
 // era is the setups of one configuration under one definition, in time order.
 type era struct {
-	setups      []*Setup
+	setups      []*SetupRuns
 	group       int // the index of the configuration
 	predecessor *era
 	successors  []*era
 }
 
-func (e *era) first() *Setup { return e.setups[0] }
+func (e *era) first() *SetupRuns { return e.setups[0] }
 
 // oldest returns the era with which the series began.
 func (e *era) oldest() *era {
@@ -102,7 +102,7 @@ func (e *era) oldest() *era {
 }
 
 // configurationsOf groups setups by some keys, and joins the groups that an upgrade separated.
-func configurationsOf(setups []*Setup, keys []string) (all [][]*Setup) {
+func configurationsOf(setups []*SetupRuns, keys []string) (all [][]*SetupRuns) {
 	groups := selection.GroupBy(setups, keys...)
 	eras := erasOf(groups)
 	if slices.ContainsFunc(eras, func(e *era) bool { return e.first().definition() != setups[0].definition() }) {
@@ -118,7 +118,7 @@ func configurationsOf(setups []*Setup, keys []string) (all [][]*Setup) {
 			continued[place{e.oldest().group, e.first().definition()}] = true
 		}
 	}
-	joined := map[int][]*Setup{}
+	joined := map[int][]*SetupRuns{}
 	for _, e := range eras {
 		group := e.oldest().group
 		if e.predecessor == nil && continued[place{group, e.first().definition()}] {
@@ -133,7 +133,7 @@ func configurationsOf(setups []*Setup, keys []string) (all [][]*Setup) {
 	return all
 }
 
-func erasOf(groups []selection.Group[*Setup]) (all []*era) {
+func erasOf(groups []selection.Group[*SetupRuns]) (all []*era) {
 	for i, g := range groups {
 		eras := map[definition]*era{}
 		for _, s := range g.Rows {
@@ -152,7 +152,7 @@ func erasOf(groups []selection.Group[*Setup]) (all []*era) {
 // succession is a pair of eras that may belong to one job.
 type succession struct {
 	old, next *era
-	last      *Setup // of the old era, before the next began
+	last      *SetupRuns // of the old era, before the next began
 	distance  int
 }
 
@@ -171,7 +171,7 @@ func link(eras []*era, keys []string) {
 				continue
 			}
 			last := old.setups[before-1]
-			if !slices.ContainsFunc(next.setups, func(s *Setup) bool { return s.Invocation.Command == last.Invocation.Command }) {
+			if !slices.ContainsFunc(next.setups, func(s *SetupRuns) bool { return s.Invocation.Command == last.Invocation.Command }) {
 				distance += len(keys) + 1
 			}
 			candidates = append(candidates, succession{old, next, last, distance})
@@ -196,7 +196,7 @@ func (e *era) leadsTo(d definition) bool {
 
 // upgradesBetween returns the events by which an upgrade changed the conditions of a series. `keys`
 // are the keys that vary in the series.
-func upgradesBetween(a, b *Setup, keys []string, at int) (events []Event) {
+func upgradesBetween(a, b *SetupRuns, keys []string, at int) (events []Event) {
 	var hardware, configuration, options bool
 	for _, key := range keys {
 		switch {
@@ -226,7 +226,7 @@ func upgradesBetween(a, b *Setup, keys []string, at int) (events []Event) {
 	return events
 }
 
-func (s *Setup) emulatedStorage() string {
+func (s *SetupRuns) emulatedStorage() string {
 	if disk := s.Value(selection.Disk); disk != "" {
 		return selection.Disk + " " + disk
 	}

@@ -93,7 +93,7 @@ func KindOf(key string) EventKind {
 
 // Value returns the setup's value of a key. Unlike a run, it describes the machine's hardware
 // instead of numbering it, and tells workloads with the same version number apart.
-func (s *Setup) Value(key string) string {
+func (s *SetupRuns) Value(key string) string {
 	switch key {
 	case MachineKey:
 		return s.Host.hardware
@@ -106,7 +106,7 @@ func (s *Setup) Value(key string) string {
 }
 
 // displayValue returns the setup's value of a key, for a reader.
-func (s *Setup) displayValue(key string) string {
+func (s *SetupRuns) displayValue(key string) string {
 	switch key {
 	case WorkloadKey:
 		return s.WorkloadRef
@@ -147,7 +147,7 @@ func HostOfTestbed(b *testbed.Bed) *Host {
 
 // eventsBetween returns the differences between two setups in some keys. `at` is the point of the
 // second setup. Unlike [DifferingKeys], it keeps a difference that follows from another, because a history lists every event.
-func eventsBetween(a, b *Setup, keys []string, at int) (events []Event) {
+func eventsBetween(a, b *SetupRuns, keys []string, at int) (events []Event) {
 	events = upgradesBetween(a, b, keys, at)
 	newSuite := slices.ContainsFunc(events, func(e Event) bool { return e.Key == SuiteKey })
 	for _, key := range keys {

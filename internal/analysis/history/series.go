@@ -15,9 +15,9 @@ import (
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
-// Setup is the runs of one occasion that agree in every key. A history works on setups,
+// SetupRuns is the runs of one occasion that agree in every key. A history works on setups,
 // because there are several times fewer of them than runs.
-type Setup struct {
+type SetupRuns struct {
 	Run         // the first run
 	Runs        []Run
 	Time        time.Time // the start of the occasion
@@ -35,18 +35,18 @@ type Run struct {
 }
 
 // CompareTimes orders setups by their occasion.
-func CompareTimes(a, b *Setup) int {
+func CompareTimes(a, b *SetupRuns) int {
 	return cmp.Or(a.Time.Compare(b.Time), cmp.Compare(a.Experiment, b.Experiment))
 }
 
 // sameOccasion reports whether two setups were measured together.
-func (s *Setup) sameOccasion(other *Setup) bool {
+func (s *SetupRuns) sameOccasion(other *SetupRuns) bool {
 	return s.Time.Equal(other.Time) && (s.Origin != nil || s.Experiment == other.Experiment)
 }
 
 // SeriesOf divides the setups of the versions of one workload into series. The setups must be in
 // time order. `grouped` says whether the workload has client groups.
-func SeriesOf(setups []*Setup, grouped bool) (all []*Series) {
+func SeriesOf(setups []*SetupRuns, grouped bool) (all []*Series) {
 	fixed, changing := classifyKeys(setups, grouped)
 	settings := slices.DeleteFunc(varying(setups, fixed), func(key string) bool { return key == "store" || key == "nodes" || key == "threads" })
 	for _, group := range configurationsOf(setups, fixed) {
@@ -72,7 +72,7 @@ func SeriesOf(setups []*Setup, grouped bool) (all []*Series) {
 }
 
 // nameSide sets Side and Setup. `settings` are the further keys that tell the workload's series apart.
-func (s *Series) nameSide(newest *Setup, settings []string) {
+func (s *Series) nameSide(newest *SetupRuns, settings []string) {
 	s.Side = storename.Label(s.Store)
 	size := cmp.Or(newest.Value("nodes"), "?") + " × " + cmp.Or(newest.Value("threads"), "?")
 	s.Setup = size
@@ -90,7 +90,7 @@ func (s *Series) nameSide(newest *Setup, settings []string) {
 }
 
 // countOf returns a setup's nodes or threads, as in "1 node", or "" if they are unknown.
-func countOf(s *Setup, key string) string {
+func countOf(s *SetupRuns, key string) string {
 	switch s.Value(key) {
 	case "":
 		return ""
@@ -102,8 +102,8 @@ func countOf(s *Setup, key string) string {
 
 // classifyKeys returns the keys that always separate series, and the other keys that vary. A change
 // of the latter is an event, unless their values were measured side by side.
-func classifyKeys(setups []*Setup, grouped bool) (fixed, changing []string) {
-	var versions []selection.Group[*Setup]
+func classifyKeys(setups []*SetupRuns, grouped bool) (fixed, changing []string) {
+	var versions []selection.Group[*SetupRuns]
 	for _, name := range append(selection.KeysOf(setups), KernelKey, PlacementKey, WarmUpKey) {
 		key, known := selection.Lookup(name)
 		switch {
@@ -113,9 +113,9 @@ func classifyKeys(setups []*Setup, grouped bool) (fixed, changing []string) {
 		case key.Role == selection.Single, name == hardware.MountKey, !selection.Varies(setups, name):
 		case strings.HasPrefix(name, selection.ParamPrefix): // it may come and go with a version
 			if versions == nil {
-				versions = selection.GroupBy(setups, "workload-version") // see Setup.Value
+				versions = selection.GroupBy(setups, "workload-version") // see SetupRuns.Value
 			}
-			if slices.ContainsFunc(versions, func(g selection.Group[*Setup]) bool { return selection.Varies(g.Rows, name) }) {
+			if slices.ContainsFunc(versions, func(g selection.Group[*SetupRuns]) bool { return selection.Varies(g.Rows, name) }) {
 				fixed = append(fixed, name)
 			}
 		case KindOf(name) == "":
@@ -127,13 +127,13 @@ func classifyKeys(setups []*Setup, grouped bool) (fixed, changing []string) {
 	return fixed, changing
 }
 
-func varying(setups []*Setup, keys []string) []string {
+func varying(setups []*SetupRuns, keys []string) []string {
 	return slices.DeleteFunc(slices.Clone(keys), func(key string) bool { return !selection.Varies(setups, key) })
 }
 
 // setupLane is setups in time order that may form one series.
 type setupLane struct {
-	setups      []*Setup
+	setups      []*SetupRuns
 	keys, names []string // the keys by which the lane was separated from others, and its values in words
 }
 
@@ -162,7 +162,7 @@ const setupLabel = selection.LabelPrefix + selection.SetupLabel
 
 // sideBySide counts the values of a key, and reports whether they were measured concurrently: on
 // one occasion, or in turns that are too short to be levels. An occasional rollback is not a turn.
-func sideBySide(setups []*Setup, key string) (values int, concurrent bool) {
+func sideBySide(setups []*SetupRuns, key string) (values int, concurrent bool) {
 	const fewestTurns = 3
 	previous, length := setups[0].Value(key), 1
 	seen := map[string]bool{previous: true}
@@ -185,9 +185,9 @@ func sideBySide(setups []*Setup, key string) (values int, concurrent bool) {
 
 // lanesBy splits setups by the values of a key. A version or a build continues the lane of an
 // earlier one that is no longer measured, preferably the lane with the most similar value.
-func lanesBy(setups []*Setup, key string) (lanes [][]*Setup) {
+func lanesBy(setups []*SetupRuns, key string) (lanes [][]*SetupRuns) {
 	groups := selection.GroupBy(setups, key)
-	slices.SortStableFunc(groups, func(a, b selection.Group[*Setup]) int { return a.Rows[0].Time.Compare(b.Rows[0].Time) })
+	slices.SortStableFunc(groups, func(a, b selection.Group[*SetupRuns]) int { return a.Rows[0].Time.Compare(b.Rows[0].Time) })
 	kind := KindOf(key)
 	succeeds := key != setupLabel && (kind == EventVersion || kind == EventLabel || kind == EventPlugin || kind == EventKernel)
 	for i, g := range groups {
@@ -213,7 +213,7 @@ func lanesBy(setups []*Setup, key string) (lanes [][]*Setup) {
 
 // hasCloserSuccessor reports whether a value shares more than n bytes with a value that first
 // appears together with next[0].
-func hasCloserSuccessor(value string, n int, next []selection.Group[*Setup]) bool {
+func hasCloserSuccessor(value string, n int, next []selection.Group[*SetupRuns]) bool {
 	for _, g := range next[1:] {
 		if !g.Rows[0].sameOccasion(next[0].Rows[0]) {
 			break
@@ -233,7 +233,7 @@ func commonPrefix(a, b string) (n int) {
 }
 
 // laneName names a lane by its values of a key.
-func laneName(setups []*Setup, key string) string {
+func laneName(setups []*SetupRuns, key string) string {
 	first, last := setups[0].displayValue(key), setups[len(setups)-1].displayValue(key)
 	switch {
 	case KindOf(key) == "": // the series' name has the value
@@ -249,7 +249,7 @@ func laneName(setups []*Setup, key string) string {
 }
 
 // addPoints sets the points and events of a series. `keys` are the keys that vary among the setups.
-func (s *Series) addPoints(setups []*Setup, keys []string) {
+func (s *Series) addPoints(setups []*SetupRuns, keys []string) {
 	// If all runs were imported from one session, each timestamp is a point.
 	sessions := false
 	for i := 1; i < len(setups) && !sessions; i++ {

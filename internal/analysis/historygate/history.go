@@ -3,7 +3,6 @@ package historygate
 import (
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/history"
-	"github.com/benchctl/benchctl/internal/analysis/overtime"
 	"github.com/benchctl/benchctl/internal/analysis/verdict"
 )
 
@@ -11,7 +10,7 @@ import (
 type History struct {
 	history.History
 	// OverTime says what changed between experiments. It is set by package results unless thresholds apply.
-	OverTime overtime.Answer `json:"over_time,omitempty"`
+	OverTime history.Tables `json:"over_time,omitempty"`
 	// Verdict is set if thresholds apply.
 	Verdict *verdict.Verdict `json:"verdict,omitempty"`
 	// Attempts counts the newest runs that keep the verdict from being a pass, and Unaccepted names
@@ -41,7 +40,7 @@ type MeasuredLine struct {
 
 	rows        [][]*comparison.Row // by point
 	baseline    *MeasuredLine       // nil unless the ratios to it are analyzed
-	invalidRuns map[int64]string    // see overtime.Result
+	invalidRuns map[int64]string    // see history.Result
 }
 
 // LinesOf returns the lines of one of the history's series.

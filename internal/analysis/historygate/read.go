@@ -8,7 +8,6 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/difference"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/history"
-	"github.com/benchctl/benchctl/internal/analysis/overtime"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/workload/selection"
@@ -84,7 +83,7 @@ func OfMeasured(k difference.Criteria, m comparison.Measured, selected string) (
 
 // Marked returns the history that [reader.History] would, without a verdict, for a comparison
 // that was read with the criteria's Needs. A chart needs the comparison's caveats too.
-func Marked(k difference.Criteria, c *comparison.Comparison, overTime overtime.Answer, omittedSearches []int64) *History {
+func Marked(k difference.Criteria, c *comparison.Comparison, overTime history.Tables, omittedSearches []int64) *History {
 	h := markedHistory(k, c, overTime)
 	h.Notes = append(h.Notes, finding.OmittedSearches(omittedSearches)...)
 	for _, caveat := range c.Caveats {
@@ -96,7 +95,7 @@ func Marked(k difference.Criteria, c *comparison.Comparison, overTime overtime.A
 }
 
 // markedHistory searches all selected runs, and adds the changes that the tables over time propose.
-func markedHistory(k difference.Criteria, c *comparison.Comparison, overTime overtime.Answer) *History {
+func markedHistory(k difference.Criteria, c *comparison.Comparison, overTime history.Tables) *History {
 	var loads []*comparison.Workload
 	for _, l := range c.Workloads {
 		loads = append(loads, l.Selected())
@@ -108,5 +107,5 @@ func markedHistory(k difference.Criteria, c *comparison.Comparison, overTime ove
 
 // OverTimeSource is a Source that proposes dates to a history, from its tables of the selected experiments.
 type OverTimeSource interface {
-	OverTime() overtime.Answer
+	OverTime() history.Tables
 }

@@ -54,7 +54,7 @@ func (h *History) addSeries(loads []*comparison.Workload) {
 }
 
 // historySetupsOf groups the runs of workloads into setups, in time order.
-func historySetupsOf(loads []*comparison.Workload) (all []*history.Setup) {
+func historySetupsOf(loads []*comparison.Workload) (all []*history.SetupRuns) {
 	type occasion struct{ experiment, started int64 }
 	type deployed struct {
 		occasion
@@ -72,7 +72,7 @@ func historySetupsOf(loads []*comparison.Workload) (all []*history.Setup) {
 		}
 		return occasion{experiment: r.Experiment}
 	}
-	began, known := map[occasion]time.Time{}, map[deployed][]*history.Setup{}
+	began, known := map[occasion]time.Time{}, map[deployed][]*history.SetupRuns{}
 	for _, l := range loads {
 		ref := l.Ref()
 		for _, r := range l.Runs {
@@ -81,11 +81,11 @@ func historySetupsOf(loads []*comparison.Workload) (all []*history.Setup) {
 				r.Nodes, r.Threads, r.Generators, r.Machine, r.Filesystem, r.Setup, r.Guarantees,
 			}
 			run, similar := r.InHistory(), known[id]
-			if i := slices.IndexFunc(similar, func(s *history.Setup) bool { return maps.Equal(s.Labels, r.Labels) && maps.Equal(s.Params, r.Params) }); i >= 0 {
+			if i := slices.IndexFunc(similar, func(s *history.SetupRuns) bool { return maps.Equal(s.Labels, r.Labels) && maps.Equal(s.Params, r.Params) }); i >= 0 {
 				similar[i].Runs = append(similar[i].Runs, run)
 				continue
 			}
-			all = append(all, &history.Setup{Run: run, Runs: []history.Run{run}, WorkloadRef: ref, Host: r.Host})
+			all = append(all, &history.SetupRuns{Run: run, Runs: []history.Run{run}, WorkloadRef: ref, Host: r.Host})
 			known[id] = append(similar, all[len(all)-1])
 			if first, seen := began[id.occasion]; !seen || r.StartedAt.Before(first) {
 				began[id.occasion] = r.StartedAt

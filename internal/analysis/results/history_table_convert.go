@@ -12,7 +12,6 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/difference"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/history"
-	"github.com/benchctl/benchctl/internal/analysis/overtime"
 	"github.com/benchctl/benchctl/internal/analysis/sizing"
 	"github.com/benchctl/benchctl/internal/analysis/summary"
 	"github.com/benchctl/benchctl/internal/analysis/targetcheck"
@@ -31,15 +30,15 @@ import (
 
 // resultBuilder converts a workload whose runs belong to one experiment.
 type resultBuilder struct {
-	*overtime.Result
+	*history.Result
 	workload *conclusion.Workload
 	summary  *summary.Summary
 	figure   workload.Figure
 	sideKey  string
-	setups   map[string]overtime.Setup // by the name of a series
+	setups   map[string]history.Setup // by the name of a series
 }
 
-func resultOf(l *conclusion.Workload, environments []record.Environment) *overtime.Result {
+func resultOf(l *conclusion.Workload, environments []record.Environment) *history.Result {
 	s := l.Summarize()
 	b := resultBuilder{Result: newResult(l), workload: l, summary: s, figure: workload.Figure(s.Metric.Name), sideKey: "store"}
 	b.Metric = metric.Of(s.Metric.Name)
@@ -91,8 +90,8 @@ func (b *resultBuilder) ignorePremises() {
 }
 
 // newResult returns a result with the settings that all runs of a workload share.
-func newResult(l *conclusion.Workload) *overtime.Result {
-	r := &overtime.Result{Workload: l.Name + "@" + strconv.Itoa(l.Version), Settings: map[string]string{}}
+func newResult(l *conclusion.Workload) *history.Result {
+	r := &history.Result{Workload: l.Name + "@" + strconv.Itoa(l.Version), Settings: map[string]string{}}
 	for _, run := range l.Runs {
 		r.Runs = append(r.Runs, run.ID)
 	}
@@ -118,15 +117,15 @@ func isCondition(key string) bool {
 	return history.KindOf(key) != ""
 }
 
-func subjectOf(side string, r *comparison.Run, environments []record.Environment) overtime.Subject {
-	s := overtime.Subject{Side: side, Store: r.Store, Conditions: r.InHistory().Methods(), RunID: r.ID}
+func subjectOf(side string, r *comparison.Run, environments []record.Environment) history.Subject {
+	s := history.Subject{Side: side, Store: r.Store, Conditions: r.InHistory().Methods(), RunID: r.ID}
 	s.Version = versionOf(r.Run)
 	for _, key := range selection.KeysOf([]*comparison.Run{r}) {
 		if isCondition(key) {
 			s.Conditions[key] = r.Value(key)
 		}
 	}
-	s.Conditions[overtime.VersionKey] = s.Version
+	s.Conditions[history.VersionKey] = s.Version
 	s.Conditions[dimension.SharingKey] = r.Value(dimension.SharingKey) // it has a value even if the driver lacks the option
 	local := r.Value(history.MachineKey) == r.Value("controller")
 	if i := slices.IndexFunc(environments, func(e record.Environment) bool { return e.ID == r.Environment }); local && i >= 0 {
@@ -155,14 +154,14 @@ func (b *resultBuilder) findSetups() {
 	}
 	isShared := func(key string) bool { return variesWithin(key, b.sideKey) || !selection.Varies(runs, key) }
 	settings := slices.DeleteFunc(slices.Clone(b.workload.Keys), func(key string) bool { return !variesWithin(key, b.sideKey, "nodes", "threads") })
-	b.setups = map[string]overtime.Setup{}
+	b.setups = map[string]history.Setup{}
 	for i, r := range runs {
 		var values []string
 		for _, key := range settings {
 			value := r.Value(key)
 			values = append(values, format.If(key != dimension.SharingKey || value != dimension.NoSharing, value))
 		}
-		setup := overtime.Setup{Settings: selection.Name(settings, values)}
+		setup := history.Setup{Settings: selection.Name(settings, values)}
 		if slices.Equal(settings, []string{dimension.SharingKey}) && values[0] != "" {
 			setup.Settings = dimension.DescribeSharing(values[0])
 		}
@@ -176,8 +175,8 @@ func (b *resultBuilder) findSetups() {
 	}
 }
 
-func (b *resultBuilder) operationOf(p comparison.Part) overtime.Operation {
-	op := overtime.Operation{Phase: p.Phase, Group: p.Group, Op: p.Op, Name: p.Name}
+func (b *resultBuilder) operationOf(p comparison.Part) history.Operation {
+	op := history.Operation{Phase: p.Phase, Group: p.Group, Op: p.Op, Name: p.Name}
 	if b.figure.OfPhase() {
 		op.Op = ""
 	}
@@ -185,9 +184,9 @@ func (b *resultBuilder) operationOf(p comparison.Part) overtime.Operation {
 }
 
 // caseOf returns the case of a series and a part, or nil.
-func (b *resultBuilder) caseOf(series string, p comparison.Part) *overtime.Case {
+func (b *resultBuilder) caseOf(series string, p comparison.Part) *history.Case {
 	setup, known := b.setups[series]
-	i := slices.IndexFunc(b.Cases, func(c overtime.Case) bool { return c.Setup == setup && c.Is(b.operationOf(p)) })
+	i := slices.IndexFunc(b.Cases, func(c history.Case) bool { return c.Setup == setup && c.Is(b.operationOf(p)) })
 	if i < 0 || !known {
 		return nil
 	}
@@ -206,10 +205,10 @@ func (b *resultBuilder) addValues(environments []record.Environment) {
 				continue
 			}
 			if b.caseOf(s.Name, p) == nil {
-				b.Cases = append(b.Cases, overtime.Case{Setup: b.setups[s.Name], Operation: b.operationOf(p), Once: run.Once})
+				b.Cases = append(b.Cases, history.Case{Setup: b.setups[s.Name], Operation: b.operationOf(p), Once: run.Once})
 			}
 			c := b.caseOf(s.Name, p)
-			value := overtime.Value{Subject: subject, Estimate: estimate, Runs: valuesOfRuns(s, b.figure, p)}
+			value := history.Value{Subject: subject, Estimate: estimate, Runs: valuesOfRuns(s, b.figure, p)}
 			for _, op := range b.operationsOf(p) {
 				p99 := s.Answer(workload.FigureP99, op)
 				if p99.N > 0 && p99.Value > value.P99.Value {
@@ -256,7 +255,7 @@ func (b *resultBuilder) addRankings() {
 	for i, side := range d.Sides {
 		names[d.Label(i)] = side.Name
 	}
-	frequencies := map[*overtime.Case]float64{}
+	frequencies := map[*history.Case]float64{}
 	for _, r := range b.summary.Ranking {
 		c := b.caseOf(b.seriesOf(r), comparison.Part{Phase: r.Phase, Group: r.Group, Op: r.Op})
 		if c == nil || r.Metric != "" || r.Entries[0].Estimate.Value < frequencies[c] {
@@ -285,13 +284,13 @@ func (b *resultBuilder) seriesOf(r summary.Ranking) string {
 	return ""
 }
 
-func leadOf(versus, side string, r finding.Ratio, incomparable bool) overtime.Lead {
+func leadOf(versus, side string, r finding.Ratio, incomparable bool) history.Lead {
 	ratio := finding.Ratio{Value: r.Value, Low: r.Low, High: r.High, Confidence: r.Confidence, Outcome: r.Outcome}
 	ratio.Flaw = r.Flaw
 	if ratio.Value < 1 {
-		return overtime.Lead{Ahead: side, Behind: versus, Ratio: ratio.Inverse(), Incomparable: incomparable}
+		return history.Lead{Ahead: side, Behind: versus, Ratio: ratio.Inverse(), Incomparable: incomparable}
 	}
-	return overtime.Lead{Ahead: versus, Behind: side, Ratio: ratio, Incomparable: incomparable}
+	return history.Lead{Ahead: versus, Behind: side, Ratio: ratio, Incomparable: incomparable}
 }
 
 // addSetupsClaim replaces the leads and names with those of the table of setups, if the answer has that table.
@@ -300,7 +299,7 @@ func (b *resultBuilder) addSetupsClaim() {
 	if !bySetup {
 		return
 	}
-	var main overtime.Setup
+	var main history.Setup
 	for i, setup := range claim.All {
 		series := slices.Max(setup.Series) // any but ""
 		if i == claim.Main {
@@ -317,16 +316,16 @@ func (b *resultBuilder) addSetupsClaim() {
 			}
 			c.Leads = nil
 			for _, p := range r.Pairs {
-				c.Leads = append(c.Leads, overtime.Lead{Ahead: p.Ahead, Behind: p.Behind, Ratio: p.Ratio, Incomparable: p.Incomparable != ""})
+				c.Leads = append(c.Leads, history.Lead{Ahead: p.Ahead, Behind: p.Behind, Ratio: p.Ratio, Incomparable: p.Incomparable != ""})
 			}
 		}
 	}
-	others := slices.DeleteFunc(slices.Clone(b.Cases), func(c overtime.Case) bool { return c.Setup == main })
-	b.Cases = append(slices.DeleteFunc(b.Cases, func(c overtime.Case) bool { return c.Setup != main }), others...)
+	others := slices.DeleteFunc(slices.Clone(b.Cases), func(c history.Case) bool { return c.Setup == main })
+	b.Cases = append(slices.DeleteFunc(b.Cases, func(c history.Case) bool { return c.Setup != main }), others...)
 }
 
 // resultOfSizing returns the candidates of a judged sizing that have one of some runs.
-func resultOfSizing(judged *Result, selected []int64, environments []record.Environment) *overtime.Result {
+func resultOfSizing(judged *Result, selected []int64, environments []record.Environment) *history.Result {
 	l := judged.Workloads[0]
 	s := judged.Verdict.Sizing
 	result := newResult(l)
@@ -342,16 +341,16 @@ func resultOfSizing(judged *Result, selected []int64, environments []record.Envi
 		candidate.Targets = strings.Join(judged.Verdict.Required, ", ")
 		if i >= 0 {
 			candidate.Subject = subjectOf(c.Name(), l.Runs[i], environments)
-			candidate.Conditions[overtime.TargetKey] = strings.Join(judged.Plan.Require, ", ")
+			candidate.Conditions[history.TargetKey] = strings.Join(judged.Plan.Require, ", ")
 		}
 		result.Candidates = append(result.Candidates, candidate)
 	}
 	return result
 }
 
-func candidateOf(s *sizing.Sizing, c *sizing.Candidate) overtime.Candidate {
-	candidate := overtime.Candidate{
-		Subject:  overtime.Subject{Side: c.Name(), Store: c.Store},
+func candidateOf(s *sizing.Sizing, c *sizing.Candidate) history.Candidate {
+	candidate := history.Candidate{
+		Subject:  history.Subject{Side: c.Name(), Store: c.Store},
 		Nodes:    c.Nodes,
 		Result:   string(c.Result),
 		Headroom: c.Headroom,
@@ -359,7 +358,7 @@ func candidateOf(s *sizing.Sizing, c *sizing.Candidate) overtime.Candidate {
 		Crash:    outageOf(c.WorstOutage(sizing.LeaderCrash)),
 		Silence:  outageOf(c.WorstOutage(sizing.LeaderSilence)),
 		Failures: finding.FailuresOf([]*sizing.Candidate{c}).Stores[0],
-		Cells:    overtime.CandidateCells{Value: "–", Headroom: c.FormatHeadroom(), Failover: c.FormatOutages()},
+		Cells:    history.CandidateCells{Value: "–", Headroom: c.FormatHeadroom(), Failover: c.FormatOutages()},
 	}
 	candidate.Clients = libraryOutageOf(candidate.Failures)
 	runs := c.Stated().Runs
@@ -378,17 +377,17 @@ func candidateOf(s *sizing.Sizing, c *sizing.Candidate) overtime.Candidate {
 	return candidate
 }
 
-func libraryOutageOf(failures finding.FailingStore) *overtime.Outage {
+func libraryOutageOf(failures finding.FailingStore) *history.Outage {
 	back, known := failures.LibraryBack()
 	if !known {
 		return nil
 	}
-	return &overtime.Outage{Duration: back.Time, AtLeast: back.AtLeast}
+	return &history.Outage{Duration: back.Time, AtLeast: back.AtLeast}
 }
 
-func outageOf(o *targetcheck.Outage) *overtime.Outage {
+func outageOf(o *targetcheck.Outage) *history.Outage {
 	if o == nil {
 		return nil
 	}
-	return &overtime.Outage{Duration: o.Duration, AtLeast: o.AtLeast}
+	return &history.Outage{Duration: o.Duration, AtLeast: o.AtLeast}
 }

@@ -14,7 +14,6 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/difference"
 	"github.com/benchctl/benchctl/internal/analysis/history"
 	"github.com/benchctl/benchctl/internal/analysis/historygate"
-	"github.com/benchctl/benchctl/internal/analysis/overtime"
 	"github.com/benchctl/benchctl/internal/analysis/reader"
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/model/record"
@@ -78,7 +77,7 @@ func occasionsOf(ctx context.Context, from *archive.Archive, ids []int64) ([]*oc
 
 // tablesOverTime lines up the results of the experiments of some runs, whose ids must be sorted, or of all
 // runs. It returns nil unless two of them measured the same thing.
-func tablesOverTime(ctx context.Context, from *archive.Archive, ids []int64, e *selection.Expression) ([]*overtime.Table, error) {
+func tablesOverTime(ctx context.Context, from *archive.Archive, ids []int64, e *selection.Expression) ([]*history.Table, error) {
 	occasions, err := occasionsOf(ctx, from, ids)
 	if err != nil {
 		return nil, err
@@ -86,7 +85,7 @@ func tablesOverTime(ctx context.Context, from *archive.Archive, ids []int64, e *
 	return tablesOf(ctx, from, occasions, e)
 }
 
-func tablesOf(ctx context.Context, from *archive.Archive, occasions []*occasion, e *selection.Expression) ([]*overtime.Table, error) {
+func tablesOf(ctx context.Context, from *archive.Archive, occasions []*occasion, e *selection.Expression) ([]*history.Table, error) {
 	type kind struct {
 		workload string
 		search   bool
@@ -99,7 +98,7 @@ func tablesOf(ctx context.Context, from *archive.Archive, occasions []*occasion,
 	}
 	reader := newResultReader(from, e)
 	read := map[kind]int{}
-	var all []*overtime.Result
+	var all []*history.Result
 	var unread []string
 	for _, o := range occasions {
 		most := mostResults
@@ -126,7 +125,7 @@ func tablesOf(ctx context.Context, from *archive.Archive, occasions []*occasion,
 	if err != nil {
 		return nil, err
 	}
-	tables := overtime.Tables(all)
+	tables := history.TablesOf(all)
 	for _, t := range tables {
 		t.Notes = append(t.Notes, unread...)
 		if n := total[kind{t.Workload, t.OfSizings()}]; n > mostResults || t.OfSizings() && n > mostSizings {
@@ -162,14 +161,14 @@ func (r *Result) addExecutions(ctx context.Context, from *archive.Archive, id in
 	if err != nil {
 		return err
 	}
-	r.OverTime = slices.DeleteFunc(tables, func(t *overtime.Table) bool { return t.Newest().Experiment != id })
+	r.OverTime = slices.DeleteFunc(tables, func(t *history.Table) bool { return t.Newest().Experiment != id })
 	r.OverTimeOfSuite = true
 	return r.addHistory(ctx, from, slices.Sorted(slices.Values(ids)), nil, difference.Criteria{})
 }
 
 // addHistory sets OverTimeHistory. It reads the runs again only if the result has others.
 func (r *Result) addHistory(ctx context.Context, from *archive.Archive, ids []int64, e *selection.Expression, k difference.Criteria) error {
-	if !slices.ContainsFunc(r.OverTime, func(t *overtime.Table) bool { return !t.OfSizings() }) {
+	if !slices.ContainsFunc(r.OverTime, func(t *history.Table) bool { return !t.OfSizings() }) {
 		return nil
 	}
 	c := r.Comparison

@@ -10,7 +10,7 @@ import (
 
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/difference"
-	"github.com/benchctl/benchctl/internal/analysis/overtime"
+	"github.com/benchctl/benchctl/internal/analysis/history"
 	"github.com/benchctl/benchctl/internal/analysis/reader"
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/model/record"
@@ -75,7 +75,7 @@ func (r *resultReader) RemoteHosts(ctx context.Context) (_ map[int64][]record.Ho
 func (*resultReader) Invocations(context.Context) ([]record.Invocation, error) { return nil, nil }
 
 // read returns a result for each workload of an occasion. A capacity search has none.
-func (r *resultReader) read(ctx context.Context, o *occasion) (all []*overtime.Result, err error) {
+func (r *resultReader) read(ctx context.Context, o *occasion) (all []*history.Result, err error) {
 	var ids []int64
 	for _, own := range o.runs {
 		ids = append(ids, own...)
@@ -99,7 +99,7 @@ func (r *resultReader) read(ctx context.Context, o *occasion) (all []*overtime.R
 		return nil, err
 	}
 	for workload, runs := range o.runs {
-		result := &overtime.Result{Workload: workload}
+		result := &history.Result{Workload: workload}
 		for _, l := range c.Workloads {
 			if l.Name+"@"+strconv.Itoa(l.Version) == workload {
 				result = resultOf(l, environments)
@@ -120,8 +120,8 @@ func (r *resultReader) read(ctx context.Context, o *occasion) (all []*overtime.R
 }
 
 // addImpliedOptions gives older results the defaults of the options that their drivers gained later.
-func (r *resultReader) addImpliedOptions(ctx context.Context, all []*overtime.Result) error {
-	subjects := map[int64][]overtime.Subject{}
+func (r *resultReader) addImpliedOptions(ctx context.Context, all []*history.Result) error {
+	subjects := map[int64][]history.Subject{}
 	for _, result := range all {
 		for _, c := range result.Cases {
 			for _, v := range c.Values {
@@ -153,10 +153,10 @@ func (r *resultReader) addImpliedOptions(ctx context.Context, all []*overtime.Re
 
 // hasUnevenRounds reports whether a result may be that of an experiment that was stopped between two runs.
 // It saves reading the plans of the others.
-func hasUnevenRounds(result *overtime.Result) bool {
+func hasUnevenRounds(result *history.Result) bool {
 	rounds := result.Cases[0].Values[0].Estimate.N
-	return rounds < design.FewestRounds(result.Paired) || slices.ContainsFunc(result.Cases, func(c overtime.Case) bool {
-		return slices.ContainsFunc(c.Values, func(v overtime.Value) bool { return v.Estimate.N != rounds })
+	return rounds < design.FewestRounds(result.Paired) || slices.ContainsFunc(result.Cases, func(c history.Case) bool {
+		return slices.ContainsFunc(c.Values, func(v history.Value) bool { return v.Estimate.N != rounds })
 	})
 }
 
@@ -191,7 +191,7 @@ func (s *attemptsSource) lacksResult(ids []int64) bool {
 	})
 }
 
-func (r *resultReader) readSizing(ctx context.Context, o *occasion, ids []int64, environments []record.Environment) ([]*overtime.Result, error) {
+func (r *resultReader) readSizing(ctx context.Context, o *occasion, ids []int64, environments []record.Environment) ([]*history.Result, error) {
 	e, err := r.Experiment(ctx, o.experiment)
 	if err != nil {
 		return nil, err
@@ -207,5 +207,5 @@ func (r *resultReader) readSizing(ctx context.Context, o *occasion, ids []int64,
 	result := resultOfSizing(judged, ids, environments)
 	result.Experiment = o.experiment
 	result.Started = o.started
-	return []*overtime.Result{result}, nil
+	return []*history.Result{result}, nil
 }

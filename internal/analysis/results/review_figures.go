@@ -8,7 +8,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
-	"github.com/benchctl/benchctl/internal/analysis/overtime"
+	"github.com/benchctl/benchctl/internal/analysis/history"
 	"github.com/benchctl/benchctl/internal/analysis/scorecard"
 	"github.com/benchctl/benchctl/internal/analysis/summary"
 	"github.com/benchctl/benchctl/internal/model/dimension"
@@ -190,7 +190,7 @@ func (s questionRows) nameFigure(m comparison.Metric, name, op string) string {
 	afterAck := comparison.IsWatchDelivery(op) && m.Unit == metric.Nanoseconds && s.part.Workload.WatchStart == comparison.FromAcknowledgement
 	answers := s.part.Workload.Answers
 	asksPerThread := m.Unit == metric.PerSecond && answers.Declared && answers.Has(workload.FigurePerThread) && !answers.Has(workload.FigureThroughput)
-	name = overtime.ValueHeading(metric.Of(m.Name), overtime.Operation{Name: name})
+	name = history.ValueHeading(metric.Of(m.Name), history.Operation{Name: name})
 	return name + format.If(afterAck, ", after the ack") + format.If(asksPerThread, " of all threads")
 }
 

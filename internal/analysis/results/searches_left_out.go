@@ -11,7 +11,6 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/difference"
 	"github.com/benchctl/benchctl/internal/analysis/history"
 	"github.com/benchctl/benchctl/internal/analysis/historygate"
-	"github.com/benchctl/benchctl/internal/analysis/overtime"
 	"github.com/benchctl/benchctl/internal/analysis/reader"
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/model/record"
@@ -31,13 +30,13 @@ type withoutSearches struct {
 	stores  []string // their runs are hidden too
 
 	oneImport bool // it has no command to compare with others
-	overTime  overtime.Answer
+	overTime  history.Tables
 }
 
 var _ historygate.OverTimeSource = (*withoutSearches)(nil)
 
 // OverTime returns the tables whose marks a history of the runs gets.
-func (a *withoutSearches) OverTime() overtime.Answer { return a.overTime }
+func (a *withoutSearches) OverTime() history.Tables { return a.overTime }
 
 // Invocations is like [archive.Archive.Invocations].
 func (a *withoutSearches) Invocations(ctx context.Context) ([]record.Invocation, error) {

@@ -12,7 +12,7 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/internal/analysis/finding"
-	"github.com/benchctl/benchctl/internal/analysis/overtime"
+	"github.com/benchctl/benchctl/internal/analysis/history"
 	"github.com/benchctl/benchctl/internal/analysis/sizing"
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/plan/design"
@@ -124,7 +124,7 @@ func (r *resultReader) addRows(ctx context.Context, e *archive.DerivedExperiment
 		if err != nil {
 			return err
 		}
-		slices.SortFunc(all, func(a, b *overtime.Result) int { return strings.Compare(a.Workload, b.Workload) })
+		slices.SortFunc(all, func(a, b *history.Result) int { return strings.Compare(a.Workload, b.Workload) })
 		for _, result := range all {
 			e.Leads = append(e.Leads, leadRows(result)...)
 			e.Sizings = append(e.Sizings, sizingRows(result)...)
@@ -133,7 +133,7 @@ func (r *resultReader) addRows(ctx context.Context, e *archive.DerivedExperiment
 	return nil
 }
 
-func sourceOf(r *overtime.Result) archive.DerivedSource {
+func sourceOf(r *history.Result) archive.DerivedSource {
 	name, number, _ := strings.CutLast(r.Workload, "@")
 	version, _ := strconv.Atoi(number) // a result's workload always ends with its version
 	settings := maps.Clone(r.Settings)
@@ -144,13 +144,13 @@ func sourceOf(r *overtime.Result) archive.DerivedSource {
 	}
 }
 
-func leadRows(r *overtime.Result) (rows []archive.DerivedLead) {
-	cases := slices.DeleteFunc(slices.Clone(r.Cases), func(c overtime.Case) bool { return len(c.Leads) == 0 })
+func leadRows(r *history.Result) (rows []archive.DerivedLead) {
+	cases := slices.DeleteFunc(slices.Clone(r.Cases), func(c history.Case) bool { return len(c.Leads) == 0 })
 	if len(cases) == 0 {
 		return nil
 	}
 	source := sourceOf(r)
-	main := slices.MinFunc(cases, func(a, b overtime.Case) int {
+	main := slices.MinFunc(cases, func(a, b history.Case) int {
 		return design.MainFirst(design.Size{Nodes: a.Nodes, Threads: a.Threads, Once: a.Once}, design.Size{Nodes: b.Nodes, Threads: b.Threads, Once: b.Once})
 	})
 	for _, c := range cases {
@@ -175,8 +175,8 @@ func leadRows(r *overtime.Result) (rows []archive.DerivedLead) {
 	return rows
 }
 
-func leadSide(c overtime.Case, name string) archive.DerivedSide {
-	i := slices.IndexFunc(c.Values, func(v overtime.Value) bool { return v.Side == name })
+func leadSide(c history.Case, name string) archive.DerivedSide {
+	i := slices.IndexFunc(c.Values, func(v history.Value) bool { return v.Side == name })
 	if i < 0 {
 		return archive.DerivedSide{Name: name}
 	}
@@ -190,7 +190,7 @@ func finiteOrNil(value *float64) *float64 {
 	return value
 }
 
-func sizingRows(r *overtime.Result) (rows []archive.DerivedSizing) {
+func sizingRows(r *history.Result) (rows []archive.DerivedSizing) {
 	for _, c := range r.Candidates {
 		row := archive.DerivedSizing{
 			DerivedSource: sourceOf(r), Candidate: c.Side, Store: c.Store, Version: c.Version, Nodes: c.Nodes,
@@ -237,7 +237,7 @@ func libraryRows(store finding.FailingStore, silence bool) (rows []archive.Deriv
 	return rows
 }
 
-func outageColumns(o *overtime.Outage, r *finding.Recovery) (columns archive.DerivedOutage) {
+func outageColumns(o *history.Outage, r *finding.Recovery) (columns archive.DerivedOutage) {
 	if o != nil {
 		columns.Duration = &o.Duration
 		columns.AtLeast = &o.AtLeast

@@ -7,7 +7,7 @@
 //
 // Tables cover every current series, and not only the basis. Thresholds have a stricter rule: see
 // [ForGate]. Absolute targets, exports and histories also use the runs that a newer experiment has
-// superseded. Package overtime compares the experiments with each other.
+// superseded. Package history compares the experiments with each other.
 package runchoice
 
 import (

@@ -5,8 +5,8 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/benchctl/benchctl/internal/analysis/history"
 	"github.com/benchctl/benchctl/internal/analysis/historygate"
-	"github.com/benchctl/benchctl/internal/analysis/overtime"
 	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/tables"
@@ -15,7 +15,7 @@ import (
 
 // OverTimeSections returns a section for each table of an answer, in the same order. It has the
 // sentences, the table and the notes, but no slide. `h` is the history that describes the tables, or nil.
-func OverTimeSections(a overtime.Answer, h *historygate.History) (sections []Section) {
+func OverTimeSections(a history.Tables, h *historygate.History) (sections []Section) {
 	const mostInFull, mostRows = 2, 24
 	all := a.ByFirstChange()
 	for i, t := range all {

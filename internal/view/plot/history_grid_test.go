@@ -13,7 +13,6 @@ import (
 
 	"github.com/benchctl/benchctl/internal/analysis/history"
 	"github.com/benchctl/benchctl/internal/analysis/historygate"
-	"github.com/benchctl/benchctl/internal/analysis/overtime"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/testing/comparisontest"
 	"github.com/benchctl/benchctl/internal/view/chart"
@@ -259,8 +258,8 @@ func TestOnlyDoubtfulResultsAreHollow(t *testing.T) {
 		}
 	}}.records())
 	h := historygate.Of(c.Comparison, 0)
-	h.OverTime = overtime.Answer([]*overtime.Table{{Rows: []overtime.Row{
-		{Result: &overtime.Result{Runs: []int64{10, 11, 12}, Incomplete: true, Failures: "37 % of set operations failed"}},
+	h.OverTime = history.Tables([]*history.Table{{Rows: []history.Row{
+		{Result: &history.Result{Runs: []int64{10, 11, 12}, Incomplete: true, Failures: "37 % of set operations failed"}},
 	}}})
 	f, err := History(c, h, Options{})
 	if err != nil {

@@ -7,7 +7,7 @@ import (
 
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
-	"github.com/benchctl/benchctl/internal/analysis/overtime"
+	"github.com/benchctl/benchctl/internal/analysis/history"
 	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/answer"
@@ -15,9 +15,9 @@ import (
 )
 
 // OpeningOverTime omits the tables of experiments that merely have too few repeats, because the conclusion pools those.
-func OpeningOverTime(c *conclusion.Comparison) []*overtime.Table {
-	return slices.DeleteFunc(c.OverTime.ByFirstChange(), func(t *overtime.Table) bool {
-		flawed := slices.ContainsFunc(t.Rows, func(row overtime.Row) bool { return row.Invalid != "" || row.Incomplete })
+func OpeningOverTime(c *conclusion.Comparison) []*history.Table {
+	return slices.DeleteFunc(c.OverTime.ByFirstChange(), func(t *history.Table) bool {
+		flawed := slices.ContainsFunc(t.Rows, func(row history.Row) bool { return row.Invalid != "" || row.Incomplete })
 		return c.OverTimeOfSuite || !t.Tested() && !flawed && !t.Changed() || t.List != nil && t.List.Period == ""
 	})
 }
@@ -29,24 +29,24 @@ func SincePrevious(c *conclusion.Comparison) document.Block {
 		return nil
 	}
 	tables := c.OverTime.ByFirstChange()
-	t := tables[max(0, slices.IndexFunc(tables, func(t *overtime.Table) bool { return t.NewestChange() >= 0 }))]
+	t := tables[max(0, slices.IndexFunc(tables, func(t *history.Table) bool { return t.NewestChange() >= 0 }))]
 	return document.Paragraph(format.If(len(tables) > 1 && !t.Changed(), t.Workload+": ") + t.SincePrevious)
 }
 
 // OverTimeCaption explains the lines and the dates of a [Timeline].
-func OverTimeCaption(t *overtime.Table) string {
+func OverTimeCaption(t *history.Table) string {
 	text := strings.TrimSpace("Each line has one experiment's own results of " + t.Title() + " " + t.Setup.String())
 	return text + format.If(t.Reference != "", ", with confidence intervals") + ". Dates are in " + format.Zones(t.Rows[0].Started, t.Newest().Started)
 }
 
 // Timeline has a line for each experiment.
-func Timeline(of *overtime.Table, typed storename.Sides) *document.Columns[int] {
+func Timeline(of *history.Table, typed storename.Sides) *document.Columns[int] {
 	t := document.ColumnsOf(of.AllRows())
 	t.AddNumbers("date", of.ShortDate)
 	t.AddNumbers("exp", func(i int) string { return format.Integer(of.Rows[i].Experiment) })
 	for _, op := range of.Operations {
 		for _, side := range typed.Stores(of.Sides) {
-			t.AddNumbers(storename.Label(side)+"\n"+overtime.ValueHeading(of.Metric, op), func(i int) string {
+			t.AddNumbers(storename.Label(side)+"\n"+history.ValueHeading(of.Metric, op), func(i int) string {
 				value, _ := answer.Estimate(of.Metric.Unit, of.Rows[i].Case(of.Setup, op).Value(side))
 				return value
 			})
@@ -60,7 +60,7 @@ func Timeline(of *overtime.Table, typed storename.Sides) *document.Columns[int] 
 	return t
 }
 
-func leadBetween(c overtime.Case, side, rival string) string {
+func leadBetween(c history.Case, side, rival string) string {
 	r := c.Lead(side, rival)
 	if r.Flaw != "" {
 		return r.Flaw.NoLead()
@@ -82,7 +82,7 @@ func leadBetween(c overtime.Case, side, rival string) string {
 	return text + r.ShortInterval() + format.If(r.Outcome != finding.Differs, ", unclear")
 }
 
-func remarksOn(row overtime.Row) string {
+func remarksOn(row history.Row) string {
 	return format.JoinNames(
 		format.If(row.Invalid != "", "invalid"),
 		format.If(row.Incomplete, "incomplete"),
@@ -92,7 +92,7 @@ func remarksOn(row overtime.Row) string {
 }
 
 // SizingsOverTime has a line for each candidate of each sizing.
-func SizingsOverTime(t *overtime.Table) Table {
+func SizingsOverTime(t *history.Table) Table {
 	measure := t.Newest().Candidates
 	name := "value"
 	if len(measure) > 0 {
@@ -104,7 +104,7 @@ func SizingsOverTime(t *overtime.Table) Table {
 	for _, side := range t.Sides {
 		label := storename.Label(side)
 		for i, row := range t.Rows {
-			at := slices.IndexFunc(row.Candidates, func(c overtime.Candidate) bool { return c.Side == side })
+			at := slices.IndexFunc(row.Candidates, func(c history.Candidate) bool { return c.Side == side })
 			if at < 0 {
 				continue
 			}

@@ -10,7 +10,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/condition"
 	"github.com/benchctl/benchctl/internal/analysis/difference"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
-	"github.com/benchctl/benchctl/internal/analysis/overtime"
+	"github.com/benchctl/benchctl/internal/analysis/history"
 	"github.com/benchctl/benchctl/internal/analysis/setupdiff"
 	"github.com/benchctl/benchctl/internal/analysis/summary"
 	"github.com/benchctl/benchctl/internal/analysis/verdict"
@@ -270,11 +270,11 @@ func (g *Grid) stateThreadWaits() string {
 
 // tablesOverTime returns the tables that replace a workload's own. These need listed experiments, which have a
 // control store or number more than two.
-func (b *Builder) tablesOverTime(l *conclusion.Workload) []*overtime.Table {
+func (b *Builder) tablesOverTime(l *conclusion.Workload) []*history.Table {
 	if !b.scope.Listed || b.detailed() || b.Metrics != "" {
 		return nil
 	}
-	return without(tables.OpeningOverTime(b.Comparison), func(t *overtime.Table) bool {
+	return without(tables.OpeningOverTime(b.Comparison), func(t *history.Table) bool {
 		var covered []int64
 		for _, row := range t.Rows {
 			covered = append(covered, row.Experiment)
@@ -324,8 +324,8 @@ func (g *Grid) isWorthDrawing() bool {
 // This file prints the tables that say what changed between experiments.
 
 // changesDocument returns the list of changes for some tables of a comparison.
-func changesDocument(c *conclusion.Comparison, tables []*overtime.Table) (doc document.Document) {
-	measured := without(tables, (*overtime.Table).OfSizings)
+func changesDocument(c *conclusion.Comparison, tables []*history.Table) (doc document.Document) {
+	measured := without(tables, (*history.Table).OfSizings)
 	if len(measured) > 0 {
 		list := ChangesIn(c.OverTimeHistory, measured...)
 		doc.Add(document.Paragraph(list.Headline+"."), list.document())
@@ -335,8 +335,8 @@ func changesDocument(c *conclusion.Comparison, tables []*overtime.Table) (doc do
 }
 
 // sizingsDocument returns the sentences and the verdicts of those tables that have sizings.
-func sizingsDocument(all []*overtime.Table) (doc document.Document) {
-	for _, t := range without(all, func(t *overtime.Table) bool { return !t.OfSizings() }) {
+func sizingsDocument(all []*history.Table) (doc document.Document) {
+	for _, t := range without(all, func(t *history.Table) bool { return !t.OfSizings() }) {
 		sentences := document.Sentences(slices.Clone(t.Sentences))
 		sentences[0] = format.If(len(all) > 1, t.Title()+": ") + sentences[0]
 		table := document.Compact{tables.SizingsOverTime(t).KeyedBlock(2), document.Paragraph(tables.OverTimeCaption(t) + ".")}

@@ -6,7 +6,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/difference"
-	"github.com/benchctl/benchctl/internal/analysis/overtime"
+	"github.com/benchctl/benchctl/internal/analysis/history"
 	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/document"
@@ -57,7 +57,7 @@ func (b *Builder) appendix(grids []*Grid) (doc document.Document) {
 		}
 	}
 	facts := slices.Concat([]string{format.If(compared != nil, tables.DescribeTests(compared))}, GuaranteesOf(b.Comparison), b.Verified, b.Machines)
-	overTime := without(tables.OpeningOverTime(b.Comparison), (*overtime.Table).OfSizings)
+	overTime := without(tables.OpeningOverTime(b.Comparison), (*history.Table).OfSizings)
 	return append(doc, changesDocument(b.Comparison, overTime), document.Notes(without(facts, equalTo("")), warnings))
 }
 

@@ -9,7 +9,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
-	"github.com/benchctl/benchctl/internal/analysis/overtime"
+	"github.com/benchctl/benchctl/internal/analysis/history"
 	"github.com/benchctl/benchctl/internal/analysis/runchoice"
 	"github.com/benchctl/benchctl/internal/analysis/targetcheck"
 	"github.com/benchctl/benchctl/internal/analysis/verdict"
@@ -179,7 +179,7 @@ func (d doubts) add(l *conclusion.Workload, omitted []*comparison.Run, shown []i
 
 // changedOverTime reports whether a grid's workload has a listed change that the answer does not show.
 func (b *Builder) changedOverTime(g *Grid) bool {
-	changed := func(t *overtime.Table) bool { return t.Workload == g.Whole.Ref() && t.Changed() }
+	changed := func(t *history.Table) bool { return t.Workload == g.Whole.Ref() && t.Changed() }
 	pools := func(s *comparison.Series) bool { return g.hasCells[s] <= 1 && selection.Varies(s.Rows, "experiment") }
 	splitsExperiments := len(g.Runs) == len(g.Whole.Selected().Runs) && !slices.ContainsFunc(g.Series, pools)
 	if b.detailed() || splitsExperiments || len(b.tablesOverTime(g.Whole)) > 0 {

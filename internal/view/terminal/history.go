@@ -4,8 +4,8 @@ import (
 	"io"
 	"slices"
 
+	"github.com/benchctl/benchctl/internal/analysis/history"
 	"github.com/benchctl/benchctl/internal/analysis/historygate"
-	"github.com/benchctl/benchctl/internal/analysis/overtime"
 	"github.com/benchctl/benchctl/internal/analysis/summary"
 	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/text/format"
@@ -82,7 +82,7 @@ func (h History) document(limit func([]string) []string, t Terminal) (doc docume
 	} else if t.detailed() || len(list.Entries)+len(list.Ends) == 0 {
 		doc.Add(optionalList(answer.RankTable, "Results so far:", limit(h.Values)))
 	}
-	measured := without(all, (*overtime.Table).OfSizings)
+	measured := without(all, (*history.Table).OfSizings)
 	for i := 0; t.detailed() && i < len(measured); i++ {
 		doc.Add(columnsBlock(tables.Timeline(measured[i], storename.Sides{})), document.Paragraph(tables.OverTimeCaption(measured[i])+"."))
 	}
@@ -118,5 +118,5 @@ func (y ChangeList) Named() (named []tables.Named) {
 
 // onlySizings reports whether the history has no change, and all its tables are about sizings. They then replace its list of changes.
 func (h History) onlySizings() bool {
-	return len(h.Changes) == 0 && len(h.OverTime) > 0 && len(without(h.OverTime, (*overtime.Table).OfSizings)) == 0
+	return len(h.Changes) == 0 && len(h.OverTime) > 0 && len(without(h.OverTime, (*history.Table).OfSizings)) == 0
 }

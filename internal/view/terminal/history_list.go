@@ -10,7 +10,6 @@ import (
 
 	"github.com/benchctl/benchctl/internal/analysis/history"
 	"github.com/benchctl/benchctl/internal/analysis/historygate"
-	"github.com/benchctl/benchctl/internal/analysis/overtime"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/answer"
@@ -26,10 +25,10 @@ type ChangeList struct {
 }
 
 // ChangesIn returns the list for some tables. The history is nil if all tables are about sizings.
-func ChangesIn(h *historygate.History, tables ...*overtime.Table) ChangeList {
+func ChangesIn(h *historygate.History, tables ...*history.Table) ChangeList {
 	h = cmp.Or(h, &historygate.History{})
 	inTables := func(l *history.Line) bool {
-		return slices.ContainsFunc(tables, func(t *overtime.Table) bool { return t.List != nil && slices.Contains(t.List.Lines, l) })
+		return slices.ContainsFunc(tables, func(t *history.Table) bool { return t.List != nil && slices.Contains(t.List.Lines, l) })
 	}
 	return ChangeList{List: h.List(inTables), of: h}
 }
@@ -167,7 +166,7 @@ func (y ChangeList) levels(shifts []*history.Shift, title, before, after string)
 	ofChange := shifts[0].Change != nil
 	values := heading
 	if ofChange { // it has one operation
-		values = overtime.ValueHeading(metric.Of(m.Name), overtime.Operation{Name: rows[0].Operation()})
+		values = history.ValueHeading(metric.Of(m.Name), history.Operation{Name: rows[0].Operation()})
 	} else {
 		t.AddText("op", levelsRow.Operation)
 	}
@@ -214,7 +213,7 @@ type levelsRow struct {
 }
 
 // Notes returns the doubts about the changes, the outliers, and the limits of some tables.
-func (y ChangeList) Notes(tables ...*overtime.Table) (notes []string) {
+func (y ChangeList) Notes(tables ...*history.Table) (notes []string) {
 	for i, e := range y.Entries {
 		own := without(append([]string{format.If(i > 0, e.Claims[0].Typical.Doubt())}, e.Notes...), equalTo(""))
 		notes = append(notes, format.If(len(own) > 0, fmt.Sprintf("Change %d: %s.", e.Number, strings.Join(own, "; "))))

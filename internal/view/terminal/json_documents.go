@@ -7,7 +7,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/difference"
-	"github.com/benchctl/benchctl/internal/analysis/overtime"
+	"github.com/benchctl/benchctl/internal/analysis/history"
 	"github.com/benchctl/benchctl/internal/analysis/summary"
 	"github.com/benchctl/benchctl/internal/analysis/verdict"
 	"github.com/benchctl/benchctl/internal/model/record"
@@ -31,7 +31,7 @@ type Document struct {
 
 	Summary []*summary.Summary `json:"summary,omitempty"` // one per workload; set by run
 
-	OverTime overtime.Answer `json:"over_time,omitempty"` // set by run, for a suite that has run before
+	OverTime history.Tables `json:"over_time,omitempty"` // set by run, for a suite that has run before
 }
 
 // WriteJSON prints a document.

@@ -7,7 +7,7 @@ import (
 
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/condition"
-	"github.com/benchctl/benchctl/internal/analysis/overtime"
+	"github.com/benchctl/benchctl/internal/analysis/history"
 	"github.com/benchctl/benchctl/internal/analysis/summary"
 	"github.com/benchctl/benchctl/internal/analysis/verdict"
 	"github.com/benchctl/benchctl/internal/text/escape"
@@ -68,7 +68,7 @@ func LeadsReview(v *verdict.Verdict, r *conclusion.Review) bool {
 }
 
 // EndsInReview reports whether the newest result of a table over time is one of a review's.
-func EndsInReview(t *overtime.Table, r *conclusion.Review) bool {
+func EndsInReview(t *history.Table, r *conclusion.Review) bool {
 	return slices.Contains(r.Experiments, t.Newest().Experiment)
 }
 

@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/overtime"
+	"github.com/benchctl/benchctl/internal/analysis/history"
 	"github.com/benchctl/benchctl/internal/analysis/verdict"
 	"github.com/benchctl/benchctl/internal/view/answer"
 	"github.com/benchctl/benchctl/internal/view/document"
@@ -43,7 +43,7 @@ func DivideWorkloads(c *conclusion.Comparison) (d Division) {
 // setSearchesAside returns the answers of the sizings and the capacity searches, and leaves the other workloads to
 // the builder. A sizing whose sides the user compares has no answer of its own.
 func (b *Builder) setSearchesAside() (doc document.Document) {
-	ofOthers := func(t *overtime.Table) bool { return !t.OfSizings() || slices.Contains(b.scope.Hidden, t.Workload) }
+	ofOthers := func(t *history.Table) bool { return !t.OfSizings() || slices.Contains(b.scope.Hidden, t.Workload) }
 	doc.Add(sizingsDocument(without(tables.OpeningOverTime(b.Comparison), ofOthers)))
 	d := DivideWorkloads(b.Comparison)
 	if b.asked == nil && len(d.Sized) > 0 {

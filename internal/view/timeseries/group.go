@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"github.com/benchctl/benchctl/internal/analysis/history"
-	"github.com/benchctl/benchctl/internal/analysis/overtime"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
@@ -20,7 +19,7 @@ func (g Group) Where(keep func(*Line) bool) Group {
 
 // BySetup divides lines by their nodes, threads and settings.
 func (g Group) BySetup() []Group {
-	return selection.Partition(g, func(l *Line) overtime.Setup { return l.Setup })
+	return selection.Partition(g, func(l *Line) history.Setup { return l.Setup })
 }
 
 // subject is the same for lines that can share a scale.

@@ -6,7 +6,6 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/history"
 	"github.com/benchctl/benchctl/internal/analysis/historygate"
-	"github.com/benchctl/benchctl/internal/analysis/overtime"
 	"github.com/benchctl/benchctl/internal/model/dimension"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/workload/selection"
@@ -14,7 +13,7 @@ import (
 
 // Identity tells a series from the others of its store.
 type Identity struct {
-	overtime.Setup
+	history.Setup
 	Variant string // the version, option or label that was measured side by side with another
 }
 

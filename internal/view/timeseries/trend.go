@@ -8,7 +8,6 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/history"
 	"github.com/benchctl/benchctl/internal/analysis/historygate"
-	"github.com/benchctl/benchctl/internal/analysis/overtime"
 )
 
 // This file chooses and groups the lines of a history for a chart. It neither finds nor words a change.
@@ -68,7 +67,7 @@ func TrendsOf(l *comparison.Workload, h *historygate.History, f Filter) *Trends 
 	return t
 }
 
-func (t *Trends) addDoubts(tables []*overtime.Table, selected map[int64]bool) {
+func (t *Trends) addDoubts(tables []*history.Table, selected map[int64]bool) {
 	for _, table := range tables {
 		if slices.ContainsFunc(table.Newest().Runs, func(id int64) bool { return selected[id] }) {
 			t.Failures = cmp.Or(t.Failures, table.Newest().Failures)

@@ -1,4 +1,4 @@
-package overtime_test
+package history_test
 
 import (
 	"fmt"
@@ -11,14 +11,13 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/internal/analysis/history"
-	"github.com/benchctl/benchctl/internal/analysis/overtime"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/stats"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 // markedAt returns the experiments that have a marked change, the oldest first.
-func markedAt(table *overtime.Table) (experiments []int64) {
+func markedAt(table *history.Table) (experiments []int64) {
 	for _, o := range slices.Backward(table.Comparisons()) {
 		if o.Marked() {
 			experiments = append(experiments, table.Rows[o.After].Experiment)
@@ -67,7 +66,7 @@ func TestWhatChanged(t *testing.T) {
 		"a drift":                  {drift, []int64{6}, "rose"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			table := overtime.Tables(resultsOf(c.weeks, noNoise))[0]
+			table := history.TablesOf(resultsOf(c.weeks, noNoise))[0]
 			if !slices.Equal(markedAt(table), c.marked) || !strings.Contains(table.MainMark(), c.says) {
 				t.Errorf("the marks are in %v, want %v and %q:\n%s", markedAt(table), c.marked, c.says, table.MainMark())
 			}
@@ -87,8 +86,8 @@ type shape struct {
 }
 
 // execution returns a result in which alpha's throughput and p99 are multiplied by two factors.
-func (s shape) execution(random *rand.Rand, number int, speed, p99 float64) *overtime.Result {
-	r := &overtime.Result{Experiment: int64(number), Workload: "kv@1", Metric: metric.Of("throughput"), Paired: true}
+func (s shape) execution(random *rand.Rand, number int, speed, p99 float64) *history.Result {
+	r := &history.Result{Experiment: int64(number), Workload: "kv@1", Metric: metric.Of("throughput"), Paired: true}
 	r.Started = time.Date(2026, 3, 2+7*number, 10, 0, 0, 0, time.UTC)
 	measure := func(level float64) (stats.Estimate, []float64) {
 		level *= math.Exp(s.row * random.NormFloat64())
@@ -102,13 +101,13 @@ func (s shape) execution(random *rand.Rand, number int, speed, p99 float64) *ove
 	}
 	for i := range 2 * s.setups {
 		op := []string{"writes", "reads"}[i%2]
-		r.Cases = append(r.Cases, overtime.Case{Setup: overtime.Setup{Nodes: 3, Threads: 1 << (i / 2)}, Operation: overtime.Operation{Phase: op, Name: op}})
+		r.Cases = append(r.Cases, history.Case{Setup: history.Setup{Nodes: 3, Threads: 1 << (i / 2)}, Operation: history.Operation{Phase: op, Name: op}})
 	}
 	for _, store := range storeNames[:s.stores] {
 		level := math.Exp(s.store * random.NormFloat64())
 		version := fmt.Sprint(speed * p99)
 		for i := range r.Cases {
-			v := overtime.Value{Subject: overtime.Subject{Side: store, Store: store, Version: version, Conditions: map[string]string{overtime.VersionKey: version}}}
+			v := history.Value{Subject: history.Subject{Side: store, Store: store, Version: version, Conditions: map[string]string{history.VersionKey: version}}}
 			v.Estimate, v.Runs = measure(1000 * level * speed)
 			v.P99, v.P99Runs = measure(1e7 / level * p99)
 			r.Cases[i].Values = append(r.Cases[i].Values, v)
@@ -118,7 +117,7 @@ func (s shape) execution(random *rand.Rand, number int, speed, p99 float64) *ove
 	return r
 }
 
-func (s shape) unchanged(random *rand.Rand, length int) (results []*overtime.Result) {
+func (s shape) unchanged(random *rand.Rand, length int) (results []*history.Result) {
 	for i := range length {
 		results = append(results, s.execution(random, i+1, 1, 1))
 	}
@@ -148,7 +147,7 @@ func TestLawHistoriesWithoutAChangeRarelyHaveAMark(t *testing.T) {
 		random := rand.New(rand.NewPCG(96, 1))
 		marked := 0
 		for i := range histories {
-			if overtime.Tables(s.unchanged(random, 2+i%19))[0].Marked() {
+			if history.TablesOf(s.unchanged(random, 2+i%19))[0].Marked() {
 				marked++
 			}
 		}
@@ -167,7 +166,7 @@ func TestLawTwoExperimentsRevealAChange(t *testing.T) {
 			random := rand.New(rand.NewPCG(96, 2))
 			found := 0.0
 			for range histories {
-				o := overtime.Tables(append(s.unchanged(random, 1), s.execution(random, 2, c.speed, c.p99)))[0].Comparisons()[0]
+				o := history.TablesOf(append(s.unchanged(random, 1), s.execution(random, 2, c.speed, c.p99)))[0].Comparisons()[0]
 				line, m := o.Main()
 				if line != nil && o.Side == "alpha" && (m == 1) == (c.p99 > 1) {
 					found++
@@ -192,7 +191,7 @@ func TestLawLaterResultsWithdrawNoChange(t *testing.T) {
 		var earlier []string
 		for range 10 {
 			results = append(results, s.execution(random, len(results)+1, speed, p99))
-			table := overtime.Tables(results)[0]
+			table := history.TablesOf(results)[0]
 			var marked []string
 			for _, o := range table.Comparisons() {
 				if !o.Marked() {
@@ -224,7 +223,7 @@ func TestANewMachineAllowsMoreNoise(t *testing.T) {
 				v.Conditions[history.MachineKey] = "another"
 			}
 		}
-		table := overtime.Tables(append(s.unchanged(random, 1), moved))[0]
+		table := history.TablesOf(append(s.unchanged(random, 1), moved))[0]
 		if table.Marked() != c.marked {
 			t.Errorf("%+v: %s", c, table.MainMark())
 		}

@@ -1,4 +1,4 @@
-package overtime
+package history
 
 import (
 	"math"
@@ -42,7 +42,7 @@ func (t *Table) strengthOfStep(before, after period) (strength float64) {
 	}
 	for _, o := range before.step {
 		for m := range t.Metrics {
-			lines := slices.DeleteFunc(slices.Clone(o.Lines), func(l Line) bool { return !l.Cells[m].differs })
+			lines := slices.DeleteFunc(slices.Clone(o.Lines), func(l ComparedRow) bool { return !l.Cells[m].differs })
 			if len(lines) == 0 {
 				continue
 			}
@@ -58,7 +58,7 @@ func (t *Table) strengthOfStep(before, after period) (strength float64) {
 }
 
 // strengthAgainst divides the difference between two levels of a contrast by the largest one that noise explains.
-func (t *Table) strengthAgainst(c contrast, o *OldAndNew, lines []Line, before, after []int) float64 {
+func (t *Table) strengthAgainst(c contrast, o *OldAndNew, lines []ComparedRow, before, after []int) float64 {
 	points := t.alongStep(c, o, lines)
 	levelOf := func(rows []int) (values []float64) {
 		for _, p := range points {
@@ -94,11 +94,11 @@ func (t *Table) strengthAgainst(c contrast, o *OldAndNew, lines []Line, before, 
 
 // alongStep returns the mean of a contrast over some lines, in each row that has them all. Each line counts in the
 // direction of its step.
-func (t *Table) alongStep(c contrast, o *OldAndNew, lines []Line) (points []point) {
+func (t *Table) alongStep(c contrast, o *OldAndNew, lines []ComparedRow) (points []point) {
 	all := t.observe(c)
 	conditions := t.conditionsOf(c.side, c.control)
 	for i, row := range all {
-		if slices.ContainsFunc(lines, func(l Line) bool { return !row[l.index].known }) {
+		if slices.ContainsFunc(lines, func(l ComparedRow) bool { return !row[l.index].known }) {
 			continue
 		}
 		p := point{row: i, conditions: conditions[i]}

@@ -1,4 +1,4 @@
-package overtime
+package history
 
 import (
 	"fmt"
@@ -13,7 +13,7 @@ func (t *Table) Marked() bool { return len(t.comparisons) > 0 && t.comparisons[0
 
 func (o *OldAndNew) Marked() bool { return o.marked() }
 
-func (o *OldAndNew) Main() (*Line, int) { return o.main() }
+func (o *OldAndNew) Main() (*ComparedRow, int) { return o.main() }
 
 // MainMark summarizes the newest comparison's most important mark.
 func (t *Table) MainMark() string {

@@ -1,15 +1,13 @@
-package overtime
+package history
 
 import (
 	"fmt"
 	"slices"
 	"strings"
-
-	"github.com/benchctl/benchctl/internal/analysis/history"
 )
 
-// Change is a recorded difference between two experiments.
-type Change struct {
+// Recorded is a known difference between two experiments.
+type Recorded struct {
 	Store string `json:"store,omitempty"` // empty if it concerns all sides, as the machine does
 	Key   string `json:"key"`             // a selection key, "kernel" or TargetKey
 	From  string `json:"from"`            // empty if unset
@@ -76,7 +74,7 @@ func (t *Table) findChanges() {
 		for _, side := range t.Sides {
 			row.Changed = addChanges(row.Changed, changesBetween(before[side].Subject, now[side])...)
 		}
-		slices.SortStableFunc(row.Changed, func(a, b Change) int { return history.CompareCauses(a.Key, b.Key) })
+		slices.SortStableFunc(row.Changed, func(a, b Recorded) int { return CompareCauses(a.Key, b.Key) })
 	}
 }
 
@@ -88,8 +86,8 @@ func (t *Table) conditionsOf(sides ...string) []string {
 	differing := map[string]string{} // from the first row
 	for i, row := range t.Rows {
 		for _, c := range row.Changed {
-			kind := history.KindOf(c.Key)
-			if kind == history.EventLabel || kind == history.EventPlugin || c.side != "" && !slices.Contains(sides, c.side) {
+			kind := KindOf(c.Key)
+			if kind == EventLabel || kind == EventPlugin || c.side != "" && !slices.Contains(sides, c.side) {
 				continue
 			}
 			key := c.side + " " + c.Key
@@ -110,31 +108,31 @@ func (t *Table) conditionsOf(sides ...string) []string {
 }
 
 // addChanges appends the changes that a list lacks.
-func addChanges(list []Change, more ...Change) []Change {
+func addChanges(list []Recorded, more ...Recorded) []Recorded {
 	for _, c := range more {
-		if !slices.ContainsFunc(list, func(other Change) bool { return other.Text == c.Text }) {
+		if !slices.ContainsFunc(list, func(other Recorded) bool { return other.Text == c.Text }) {
 			list = append(list, c)
 		}
 	}
 	return list
 }
 
-func changesBetween(before, now Subject) (changes []Change) {
+func changesBetween(before, now Subject) (changes []Recorded) {
 	if before.Conditions == nil {
 		return nil
 	}
-	for _, key := range history.DifferingKeys(before.Conditions, now.Conditions) {
+	for _, key := range DifferingKeys(before.Conditions, now.Conditions) {
 		changes = append(changes, newChange(now, key, before.Conditions[key], now.Conditions[key]))
 	}
 	return changes
 }
 
-func newChange(of Subject, key, from, to string) Change {
-	c := Change{Key: key, From: from, To: to}
-	c.Text = history.DescribeEvent(key, of.Store, from, to)
-	c.Label = history.Event{Key: key, From: from, To: to}.Label(of.Store)
-	switch history.KindOf(key) {
-	case history.EventVersion, history.EventSetup, history.EventPlugin:
+func newChange(of Subject, key, from, to string) Recorded {
+	c := Recorded{Key: key, From: from, To: to}
+	c.Text = DescribeEvent(key, of.Store, from, to)
+	c.Label = Event{Key: key, From: from, To: to}.Label(of.Store)
+	switch KindOf(key) {
+	case EventVersion, EventSetup, EventPlugin:
 		c.Store = of.Store
 		c.side = of.Side
 	}
@@ -172,13 +170,13 @@ func (r Row) Marker() string {
 
 // Of returns the row without the changes and versions of other stores.
 func (r Row) Of(store string) Row {
-	r.Changed = slices.DeleteFunc(slices.Clone(r.Changed), func(c Change) bool { return c.Store != "" && c.Store != store })
+	r.Changed = slices.DeleteFunc(slices.Clone(r.Changed), func(c Recorded) bool { return c.Store != "" && c.Store != store })
 	r.Joined = slices.DeleteFunc(slices.Clone(r.Joined), func(s Subject) bool { return s.Store != store })
 	return r
 }
 
 // changedIn returns the changes of the rows after one row, up to and including another.
-func (t *Table) changedIn(after, upTo int) (changes []Change) {
+func (t *Table) changedIn(after, upTo int) (changes []Recorded) {
 	for _, row := range t.Rows[after+1 : upTo+1] {
 		changes = addChanges(changes, row.Changed...)
 	}

@@ -1,4 +1,4 @@
-package overtime_test
+package history_test
 
 import (
 	"cmp"
@@ -11,7 +11,6 @@ import (
 	"testing"
 
 	"github.com/benchctl/benchctl/internal/analysis/history"
-	"github.com/benchctl/benchctl/internal/analysis/overtime"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/stats"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
@@ -26,11 +25,11 @@ func (r measuredRun) Value(key string) string { return r[key] }
 func (measuredRun) Given() selection.Given    { return selection.Given{} }
 
 // analyze lists the changes in the writes of some results, with the marks of the newest 100, as package results does.
-func analyze(results []*overtime.Result) (*history.History, overtime.Answer) {
-	var setups []*history.Setup
-	values := []*overtime.Value{nil} // by run
+func analyze(results []*history.Result) (*history.History, history.Tables) {
+	var setups []*history.SetupRuns
+	values := []*history.Value{nil} // by run
 	for _, r := range results {
-		r.Cases = slices.DeleteFunc(r.Cases, func(c overtime.Case) bool { return c.Name != "writes" })
+		r.Cases = slices.DeleteFunc(r.Cases, func(c history.Case) bool { return c.Name != "writes" })
 		for _, c := range r.Cases {
 			for i := range c.Values {
 				v := &c.Values[i]
@@ -43,11 +42,11 @@ func analyze(results []*overtime.Result) (*history.History, overtime.Answer) {
 					Row: keys,
 					Run: &record.Run{ID: v.RunID, Experiment: r.Experiment, Store: v.Store, StoreVersion: v.Version},
 				}
-				setups = append(setups, &history.Setup{Run: run, Runs: []history.Run{run}, Time: r.Started, Host: &history.Host{}})
+				setups = append(setups, &history.SetupRuns{Run: run, Runs: []history.Run{run}, Time: r.Started, Host: &history.Host{}})
 			}
 		}
 	}
-	answer := overtime.Answer(overtime.Tables(results[max(0, len(results)-100):]))
+	answer := history.Tables(history.TablesOf(results[max(0, len(results)-100):]))
 	h := &history.History{From: results[0].Started, Until: results[len(results)-1].Started, Margin: stats.DefaultMargin}
 	h.Series = history.SeriesOf(setups, false)
 	h.Marks = answer.Marks()
@@ -91,7 +90,7 @@ var stories = []story{
 }
 
 // tell returns single runs with 3 % noise. Nothing is recorded.
-func (s story) tell(random *rand.Rand, n, setups int) (results []*overtime.Result, at int) {
+func (s story) tell(random *rand.Rand, n, setups int) (results []*history.Result, at int) {
 	results = shape{noise{run: 0.03}, 2, setups, 1}.unchanged(random, n)
 	at = 3*n/10 + random.IntN(4*n/10)
 	for i, r := range results {

@@ -1,4 +1,4 @@
-package overtime
+package history
 
 import (
 	"cmp"
@@ -13,7 +13,7 @@ import (
 // This file computes the values of a comparison's cells, which are the levels on both sides of a step.
 
 // cellOf returns a cell without its mark, and the controls that have its metric, or else the empty one.
-func (t *Table) cellOf(o *OldAndNew, line Line, metric int) (cell Cell, controls []string) {
+func (t *Table) cellOf(o *OldAndNew, line ComparedRow, metric int) (cell Cell, controls []string) {
 	before, after := t.meansOf(o, line, o.Side, metric)
 	cell = Cell{Metric: t.Metrics[metric].Name, Before: before.value(), After: after.value()}
 	if before.usable() && after.usable() {
@@ -35,7 +35,7 @@ func (t *Table) cellOf(o *OldAndNew, line Line, metric int) (cell Cell, controls
 }
 
 // meansOf returns a side's values in the two levels of a comparison.
-func (t *Table) meansOf(o *OldAndNew, line Line, side string, metric int) (before, after series) {
+func (t *Table) meansOf(o *OldAndNew, line ComparedRow, side string, metric int) (before, after series) {
 	return t.meanOf(o.OldLevel, line, side, metric), t.meanOf(o.NewLevel, line, side, metric)
 }
 
@@ -44,7 +44,7 @@ func logRatio(before, after series) float64 {
 }
 
 // meanOf returns the geometric mean of a side's usable values in some rows. A single value is returned as it is.
-func (t *Table) meanOf(rows []int, line Line, side string, metric int) (mean series) {
+func (t *Table) meanOf(rows []int, line ComparedRow, side string, metric int) (mean series) {
 	var values []float64
 	for _, row := range rows {
 		s := t.Rows[row].Case(line.Setup, line.Operation).series(side, metric)

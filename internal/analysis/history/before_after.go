@@ -1,10 +1,9 @@
-package overtime
+package history
 
 import (
 	"cmp"
 	"slices"
 
-	"github.com/benchctl/benchctl/internal/analysis/history"
 	"github.com/benchctl/benchctl/internal/model/metric"
 )
 
@@ -16,18 +15,18 @@ type OldAndNew struct {
 	Before   int      `json:"before_index"` // of an experiment
 	After    int      `json:"after_index"`
 	// OldLevel and NewLevel hold the indexes of the experiments whose geometric means are in the cells.
-	OldLevel []int    `json:"before_indexes"`
-	NewLevel []int    `json:"after_indexes"`
-	Changed  []Change `json:"changed,omitempty"` // what was recorded between Before and After
-	Sentence string   `json:"sentence"`
-	Lines    []Line   `json:"rows"`
+	OldLevel []int         `json:"before_indexes"`
+	NewLevel []int         `json:"after_indexes"`
+	Changed  []Recorded    `json:"changed,omitempty"` // what was recorded between Before and After
+	Sentence string        `json:"sentence"`
+	Lines    []ComparedRow `json:"rows"`
 
-	marks  []*history.Mark
+	marks  []*Mark
 	tested bool // some cell has enough runs to tell a change from noise
 }
 
-// Line is one setup and operation, with a cell for each of the table's metrics.
-type Line struct {
+// ComparedRow is one setup and operation, with a cell for each of the table's metrics.
+type ComparedRow struct {
 	Setup
 	Operation
 	Cells []Cell `json:"cells"`
@@ -176,7 +175,7 @@ func (t *Table) compareSide(side string, level []int, after int) (shown *OldAndN
 
 func (o *OldAndNew) keepDifferencesOf(other *OldAndNew) {
 	for _, line := range o.Lines {
-		i := slices.IndexFunc(other.Lines, func(l Line) bool { return l.Setup == line.Setup && l.Is(line.Operation) })
+		i := slices.IndexFunc(other.Lines, func(l ComparedRow) bool { return l.Setup == line.Setup && l.Is(line.Operation) })
 		for m := range line.Cells {
 			line.Cells[m].differs = line.Cells[m].differs && i >= 0 && other.Lines[i].Cells[m].differs
 		}
@@ -203,7 +202,7 @@ func (t *Table) compareAgainst(side string, controls []string, before []int, aft
 		if old.Value(side).N == 0 || now.Value(side).N == 0 {
 			continue
 		}
-		line := Line{Setup: place.Setup, Operation: place.Operation, index: k}
+		line := ComparedRow{Setup: place.Setup, Operation: place.Operation, index: k}
 		for m := range t.Metrics {
 			cell, known := t.cellOf(o, line, m)
 			agrees := func(control string) bool { return !exceeds(contrast{side, control, m}, k) }
@@ -216,7 +215,7 @@ func (t *Table) compareAgainst(side string, controls []string, before []int, aft
 }
 
 func (t *Table) changesMachine(before, after int) bool {
-	machineOf := func(row int) string { return t.Rows[row].Cases[0].Values[0].Conditions[history.MachineKey] }
+	machineOf := func(row int) string { return t.Rows[row].Cases[0].Values[0].Conditions[MachineKey] }
 	return machineOf(before) != machineOf(after)
 }
 

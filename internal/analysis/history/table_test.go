@@ -1,4 +1,4 @@
-package overtime_test
+package history_test
 
 import (
 	"encoding/json"
@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/internal/analysis/finding"
-	"github.com/benchctl/benchctl/internal/analysis/overtime"
+	"github.com/benchctl/benchctl/internal/analysis/history"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/stats"
 )
@@ -36,8 +36,8 @@ var (
 )
 
 // result returns the result of a week. `noise` gives the error of each ratio, as a logarithm.
-func (w week) result(number int, noise func(setup int) float64) *overtime.Result {
-	r := &overtime.Result{Experiment: int64(number), Workload: "kv@1", Metric: metric.Of("throughput"), Paired: true}
+func (w week) result(number int, noise func(setup int) float64) *history.Result {
+	r := &history.Result{Experiment: int64(number), Workload: "kv@1", Metric: metric.Of("throughput"), Paired: true}
 	r.Started = time.Date(2026, 3, 2+7*number, 10, 0, 0, 0, time.UTC)
 	if w.invalid {
 		r.Invalid = "interference"
@@ -55,7 +55,7 @@ func (w week) result(number int, noise func(setup int) float64) *overtime.Result
 			if w.slowDisk && op == "writes" {
 				w.machine /= 2
 			}
-			c := overtime.Case{Setup: overtime.Setup{Nodes: 3, Threads: threads}, Operation: overtime.Operation{Phase: op, Name: op}}
+			c := history.Case{Setup: history.Setup{Nodes: 3, Threads: threads}, Operation: history.Operation{Phase: op, Name: op}}
 			w.addStore(&c, "alpha", w.version, w.alpha*math.Exp(noise(i)))
 			if !w.alone {
 				w.addStore(&c, "beta", "5.0", 2)
@@ -69,11 +69,11 @@ func (w week) result(number int, noise func(setup int) float64) *overtime.Result
 	return r
 }
 
-func (w week) addStore(c *overtime.Case, store, version string, speed float64) {
+func (w week) addStore(c *history.Case, store, version string, speed float64) {
 	value := 1000 * speed * w.machine
 	estimate := stats.Estimate{Value: value, Low: value / 1.05, High: value * 1.05, N: 4}
 	for _, other := range c.Values {
-		lead := overtime.Lead{Ahead: store, Behind: other.Side}
+		lead := history.Lead{Ahead: store, Behind: other.Side}
 		ratio := value / other.Estimate.Value
 		if ratio < 1 {
 			ratio = 1 / ratio
@@ -90,11 +90,11 @@ func (w week) addStore(c *overtime.Case, store, version string, speed float64) {
 		estimate.N = 1
 		runs = []float64{value}
 	}
-	subject := overtime.Subject{Side: store, Store: store, Version: version, Conditions: map[string]string{overtime.VersionKey: version}}
-	c.Values = append(c.Values, overtime.Value{Subject: subject, Estimate: estimate, Runs: runs})
+	subject := history.Subject{Side: store, Store: store, Version: version, Conditions: map[string]string{history.VersionKey: version}}
+	c.Values = append(c.Values, history.Value{Subject: subject, Estimate: estimate, Runs: runs})
 }
 
-func resultsOf(weeks []week, noise func(int) float64) (all []*overtime.Result) {
+func resultsOf(weeks []week, noise func(int) float64) (all []*history.Result) {
 	for i, w := range weeks {
 		all = append(all, w.result(i+1, noise))
 	}
@@ -109,7 +109,7 @@ func TestLawOrderDoesNotMatter(t *testing.T) {
 	random := rand.New(rand.NewPCG(3, 3))
 	results := resultsOf([]week{usual, slow, both, upgraded, reversed, usual}, func(int) float64 { return 0.02 * random.NormFloat64() })
 	encode := func() string {
-		text, err := json.Marshal(overtime.Answer(overtime.Tables(results)))
+		text, err := json.Marshal(history.Tables(history.TablesOf(results)))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -135,7 +135,7 @@ func TestLawEveryUpgradeAndFailureIsShown(t *testing.T) {
 				*flag = sometimes()
 			}
 		}
-		table := overtime.Tables(resultsOf(weeks, func(int) float64 { return 0.02 * random.NormFloat64() }))[0]
+		table := history.TablesOf(resultsOf(weeks, func(int) float64 { return 0.02 * random.NormFloat64() }))[0]
 		for i, row := range table.Rows[1:] {
 			upgraded := weeks[i].version != weeks[i+1].version
 			if len(row.Changed) > 0 != upgraded {
@@ -153,7 +153,7 @@ func TestAnUpgradeIsNamedInEverySetup(t *testing.T) {
 	newest.fewerThreads = true
 	results := resultsOf([]week{usual, usual, usual, newest}, noNoise)
 	results[3].Incomplete = true
-	table := overtime.Tables(results)[0]
+	table := history.TablesOf(results)[0]
 	text := table.MainMark()
 	if table.Setup.Threads != 64 || table.Newest().Marker() != "alpha 1.1" || !strings.Contains(text, "when alpha went from 1.0 to 1.1") {
 		t.Errorf("the table is %s, with the marker %q: %s", table.Setup, table.Newest().Marker(), text)
@@ -165,26 +165,26 @@ func TestOtherSettingsGetAnotherTable(t *testing.T) {
 	for i, r := range results {
 		r.Settings = map[string]string{"param.size": []string{"1KB", "4KB", "1KB", "4KB", "9KB"}[i]}
 	}
-	tables := overtime.Tables(results)
+	tables := history.TablesOf(results)
 	if len(tables) != 2 || tables[0].Settings != "size 4KB" || tables[1].Settings != "size 1KB" {
 		t.Fatalf("got %d tables: %+v", len(tables), tables)
 	}
 }
 
 func TestSizingsOverTime(t *testing.T) {
-	sizing := func(id int64, version, meets string, headroom float64) *overtime.Result {
-		c := overtime.Candidate{Headroom: &headroom, MissedAt: new(2 * headroom), Cells: overtime.CandidateCells{Meets: meets}}
-		c.Subject = overtime.Subject{Side: "etcd (3 nodes)", Store: "etcd", Version: version, Conditions: map[string]string{overtime.VersionKey: version}}
-		return &overtime.Result{Experiment: id, Started: time.Unix(id*1e6, 0), Workload: "w@1", Candidates: []overtime.Candidate{c}}
+	sizing := func(id int64, version, meets string, headroom float64) *history.Result {
+		c := history.Candidate{Headroom: &headroom, MissedAt: new(2 * headroom), Cells: history.CandidateCells{Meets: meets}}
+		c.Subject = history.Subject{Side: "etcd (3 nodes)", Store: "etcd", Version: version, Conditions: map[string]string{history.VersionKey: version}}
+		return &history.Result{Experiment: id, Started: time.Unix(id*1e6, 0), Workload: "w@1", Candidates: []history.Candidate{c}}
 	}
 	unfinished := sizing(2, "1", "unknown", 1)
 	unfinished.Incomplete = true
 	recovering := sizing(2, "2", "yes", 2)
-	recovering.Candidates[0].Clients = &overtime.Outage{Duration: 11 * time.Second}
+	recovering.Candidates[0].Clients = &history.Outage{Duration: 11 * time.Second}
 	first := sizing(1, "1", "yes", 2)
-	first.Candidates[0].Clients = &overtime.Outage{Duration: 19 * time.Second, AtLeast: true}
+	first.Candidates[0].Clients = &history.Outage{Duration: 19 * time.Second, AtLeast: true}
 	for name, c := range map[string]struct {
-		newest *overtime.Result
+		newest *history.Result
 		want   string
 	}{
 		"the same":      {sizing(2, "1", "yes", 2), "no verdict changed."},
@@ -194,7 +194,7 @@ func TestSizingsOverTime(t *testing.T) {
 		"more headroom": {sizing(2, "2", "yes", 4), "the headroom of etcd (3 nodes)"},
 		"unfinished":    {unfinished, "cannot be compared"},
 	} {
-		got := overtime.Tables([]*overtime.Result{first, c.newest})[0].SincePrevious
+		got := history.TablesOf([]*history.Result{first, c.newest})[0].SincePrevious
 		if !strings.Contains(got, c.want) {
 			t.Errorf("%s: %q lacks %q", name, got, c.want)
 		}

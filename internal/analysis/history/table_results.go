@@ -1,9 +1,4 @@
-// Package overtime lines up the results of experiments, and says what changed between them.
-//
-// Inside an experiment, runs are compared, which is the job of package comparison. Across experiments,
-// only their results are compared. A [Result] is a plain value, so this package never sees a run.
-// [Tables] arranges results, and proposes dates to the list of changes in package history, which every view prints.
-package overtime
+package history
 
 import (
 	"encoding/json"

@@ -1,27 +1,26 @@
-package overtime
+package history
 
 import (
 	"slices"
 
 	"github.com/benchctl/benchctl/internal/analysis/finding"
-	"github.com/benchctl/benchctl/internal/analysis/history"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/storename"
 )
 
 // describe takes the sentences from the list of changes.
-func (t *Table) describe(h *history.History) {
+func (t *Table) describe(h *History) {
 	runs := map[int64]bool{}
 	for _, row := range t.Rows {
 		for _, id := range row.Runs {
 			runs[id] = true
 		}
 	}
-	series := map[*history.Series]bool{}
+	series := map[*Series]bool{}
 	for _, s := range h.Series {
-		series[s] = slices.ContainsFunc(s.Points, func(p history.Point) bool { return runs[p.Runs[0].ID] })
+		series[s] = slices.ContainsFunc(s.Points, func(p Point) bool { return runs[p.Runs[0].ID] })
 	}
-	t.List = h.List(func(l *history.Line) bool { return series[l.Series] })
+	t.List = h.List(func(l *Line) bool { return series[l.Series] })
 	t.Headline = t.List.Headline
 	t.Sentences = []string{t.Headline + "."}
 	for _, e := range t.List.Entries[min(1, len(t.List.Entries)):] {
@@ -49,17 +48,17 @@ func (t *Table) NewestChange() int {
 	if !t.Changed() {
 		return -1
 	}
-	return slices.IndexFunc(t.List.Entries, func(e history.Entry) bool { return !e.Time.Before(t.Newest().Started) })
+	return slices.IndexFunc(t.List.Entries, func(e Entry) bool { return !e.Time.Before(t.Newest().Started) })
 }
 
-func stateCause(changes []Change) string {
+func stateCause(changes []Recorded) string {
 	if len(changes) == 0 {
 		return ", when nothing recorded changed"
 	}
 	return ", when " + listChanges(changes)
 }
 
-func listChanges(changes []Change) string {
+func listChanges(changes []Recorded) string {
 	const most = 2
 	var texts []string
 	for _, c := range changes[:min(len(changes), most)] {

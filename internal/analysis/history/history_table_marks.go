@@ -1,11 +1,10 @@
-package overtime
+package history
 
 import (
 	"cmp"
 	"math"
 	"slices"
 
-	"github.com/benchctl/benchctl/internal/analysis/history"
 	"github.com/benchctl/benchctl/internal/model/metric"
 )
 
@@ -95,13 +94,13 @@ func (t *Table) markLevels(o *OldAndNew, before, after []int) {
 }
 
 // markOf converts a marked cell. `rows` are those between the adjacent steps.
-func (t *Table) markOf(o *OldAndNew, line Line, cell Cell, rows []int) *history.Mark {
+func (t *Table) markOf(o *OldAndNew, line ComparedRow, cell Cell, rows []int) *Mark {
 	runIn := func(row int) int64 {
 		own := Result{Cases: []Case{t.Rows[row].Case(line.Setup, line.Operation)}}
 		return own.Subject(o.Side).RunID
 	}
-	m := &history.Mark{
-		Earlier: runIn(o.Before), Run: runIn(o.After), Metric: cell.Metric, Part: history.Part(line.Operation),
+	m := &Mark{
+		Earlier: runIn(o.Before), Run: runIn(o.After), Metric: cell.Metric, Part: Part(line.Operation),
 		Size: cell.shift(), Worse: cell.loss, Relative: cell.relative,
 	}
 	for row := rows[0]; row < len(t.Rows); row++ {
@@ -143,7 +142,7 @@ func withoutMirrors(marked []*OldAndNew) (kept []*OldAndNew) {
 func (o *OldAndNew) marked() bool { return len(o.marks) > 0 }
 
 // main returns the line and the metric of the largest marked loss, or else of the largest marked gain, or a nil line.
-func (o *OldAndNew) main() (line *Line, metric int) {
+func (o *OldAndNew) main() (line *ComparedRow, metric int) {
 	for i := range o.Lines {
 		for m, cell := range o.Lines[i].Cells {
 			if cell.Marked && (line == nil || compareMarks(cell, line.Cells[metric]) < 0) {

@@ -1,4 +1,4 @@
-package overtime_test
+package history_test
 
 import (
 	"fmt"
@@ -9,7 +9,6 @@ import (
 	"testing"
 
 	"github.com/benchctl/benchctl/internal/analysis/history"
-	"github.com/benchctl/benchctl/internal/analysis/overtime"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
@@ -30,14 +29,14 @@ func (e effect) factors(op string) []float64 {
 }
 
 // plant applies an effect to each store of some results.
-func plant(results []*overtime.Result, effects ...effect) {
+func plant(results []*history.Result, effects ...effect) {
 	for _, r := range results {
 		for _, c := range r.Cases {
 			for i, e := range effects {
 				v := &c.Values[i]
 				factors := e.factors(c.Name)
 				v.Version += e.version
-				v.Conditions[overtime.VersionKey] = v.Version
+				v.Conditions[history.VersionKey] = v.Version
 				v.Estimate.Value *= factors[0]
 				v.P99.Value *= factors[1]
 				for run := range v.Runs {
@@ -103,15 +102,15 @@ func forEachStep(visit func(name string, step plantedStep, machine effect)) {
 	}
 }
 
-func (p plantedStep) table(random *rand.Rand, n noise, machine effect, before, after int) *overtime.Table {
+func (p plantedStep) table(random *rand.Rand, n noise, machine effect, before, after int) *history.Table {
 	results := shape{n, len(p.effects), 2, 4}.unchanged(random, before+after)
 	plant(results[before:], p.effects...)
 	plant(results[before:], slices.Repeat([]effect{machine}, len(p.effects))...)
-	return overtime.Tables(results)[0]
+	return history.TablesOf(results)[0]
 }
 
 // check returns an error unless a table marks the sides that moved, and only in cells that moved.
-func (p plantedStep) check(table *overtime.Table) error {
+func (p plantedStep) check(table *history.Table) error {
 	var sides []string
 	for _, o := range table.Comparisons() {
 		if o.Marked() {
@@ -153,7 +152,7 @@ func TestSidesThatHalveTogetherAreBothMarked(t *testing.T) {
 		{[]effect{upgradedBy(0.5), movedBy(0.5), movedBy(1)}, []string{"gamma"}},
 	} {
 		table := plantedStep{effects: c.effects}.table(rand.New(rand.NewPCG(7, 2)), noise{run: 0.015}, movedBy(1), 1, 1)
-		wrong := func(o *overtime.OldAndNew) bool { return !slices.Equal(o.Controls, c.controls) }
+		wrong := func(o *history.OldAndNew) bool { return !slices.Equal(o.Controls, c.controls) }
 		if len(markedAt(table)) != 2 || slices.ContainsFunc(table.Comparisons(), wrong) {
 			t.Errorf("%+v: %q", c, table.MainMark())
 		}
@@ -165,7 +164,7 @@ func TestCellsCompareTheLevels(t *testing.T) {
 	for i, factor := range []float64{1.03, 1 / 1.03, 2 * 1.03, 2 / 1.03, 1, 1} {
 		plant(results[i:i+1], movedBy(factor))
 	}
-	table := overtime.Tables(results)[0]
+	table := history.TablesOf(results)[0]
 	var got []string
 	for _, o := range table.Comparisons() {
 		cell := o.Lines[0].Cells[0]
@@ -219,7 +218,7 @@ func TestLawLevelsShowWhatMovedOnAnUnsteadyMachine(t *testing.T) {
 				machine := movedBy(math.Exp(0.1 * random.NormFloat64()))
 				plant(results[i:i+1], slices.Repeat([]effect{machine}, len(step.effects))...)
 			}
-			err := step.check(overtime.Tables(results)[0])
+			err := step.check(history.TablesOf(results)[0])
 			if err != nil {
 				faults = append(faults, err)
 			}
@@ -243,7 +242,7 @@ func TestLawNightlyBuildsOfAllSidesRarelyHaveAMark(t *testing.T) {
 			night.version = fmt.Sprint(i)
 			plant(results[i:i+1], night, night)
 		}
-		if overtime.Tables(results)[0].Marked() {
+		if history.TablesOf(results)[0].Marked() {
 			marked++
 		}
 	}

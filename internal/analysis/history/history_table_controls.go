@@ -1,15 +1,13 @@
-package overtime
+package history
 
 import (
 	"math"
 	"slices"
-
-	"github.com/benchctl/benchctl/internal/analysis/history"
 )
 
 // changesSide ignores a rebuilt plugin, which every upgrade of benchctl brings to all sides.
-func changesSide(changes []Change, side string) bool {
-	return slices.ContainsFunc(changes, func(c Change) bool { return c.side == side && history.KindOf(c.Key) != history.EventPlugin })
+func changesSide(changes []Recorded, side string) bool {
+	return slices.ContainsFunc(changes, func(c Recorded) bool { return c.side == side && KindOf(c.Key) != EventPlugin })
 }
 
 // compare tests a side against the unchanged sides. If there is none, a side that was changed is tested by itself,
@@ -34,7 +32,7 @@ func (t *Table) compare(side string, before []int, after int) *OldAndNew {
 
 // machineNoise returns the largest difference between a side's two levels that the scatter of its own results
 // around the step explains, as a logarithm. It is 0 if these are too few.
-func (t *Table) machineNoise(o *OldAndNew, line Line, metric int) float64 {
+func (t *Table) machineNoise(o *OldAndNew, line ComparedRow, metric int) float64 {
 	const later = 10   // results
 	const farthest = 4 // standard errors
 	variance := t.scatter(contrast{side: o.Side, metric: metric}, []int{line.index}, o.After+later, false)
@@ -57,7 +55,7 @@ func (c Cell) moved(wasChanged bool) bool {
 
 // leftControls reports whether a changed side rose relative to each of several unchanged sides, or fell relative to
 // each. A single control may have moved by itself, but the movement that several share is the machine's.
-func (t *Table) leftControls(o *OldAndNew, line Line, metric int) bool {
+func (t *Table) leftControls(o *OldAndNew, line ComparedRow, metric int) bool {
 	own := logRatio(t.meansOf(o, line, o.Side, metric))
 	var gaps []float64
 	for _, control := range o.Controls {

@@ -1,18 +1,16 @@
-package overtime
+package history
 
 import (
 	"maps"
 	"math"
 	"slices"
-
-	"github.com/benchctl/benchctl/internal/analysis/history"
 )
 
-// Answer is the tables that say what changed between experiments.
-type Answer []*Table
+// Tables say what changed between experiments.
+type Tables []*Table
 
 // Marks returns the dates that the tables propose.
-func (a Answer) Marks() (marks []*history.Mark) {
+func (a Tables) Marks() (marks []*Mark) {
 	for _, t := range a {
 		for _, o := range slices.Backward(t.comparisons) {
 			marks = append(marks, o.marks...)
@@ -22,7 +20,7 @@ func (a Answer) Marks() (marks []*history.Mark) {
 }
 
 // InvalidRuns returns the [Result.InvalidRuns] of all tables.
-func (a Answer) InvalidRuns() map[int64]string {
+func (a Tables) InvalidRuns() map[int64]string {
 	all := map[int64]string{}
 	for _, t := range a {
 		for _, row := range t.Rows {
@@ -33,7 +31,7 @@ func (a Answer) InvalidRuns() map[int64]string {
 }
 
 // Describe words the tables with the changes of the history that was given their marks.
-func (a Answer) Describe(h *history.History) {
+func (a Tables) Describe(h *History) {
 	for _, t := range a {
 		if !t.OfSizings() {
 			t.describe(h)
@@ -42,7 +40,7 @@ func (a Answer) Describe(h *history.History) {
 }
 
 // ByFirstChange returns a copy that has the tables in the order of their first changes.
-func (a Answer) ByFirstChange() []*Table {
+func (a Tables) ByFirstChange() []*Table {
 	first := func(t *Table) int {
 		if !t.Changed() {
 			return math.MaxInt

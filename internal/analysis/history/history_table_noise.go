@@ -1,4 +1,4 @@
-package overtime
+package history
 
 import (
 	"math"

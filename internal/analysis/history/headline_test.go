@@ -1,4 +1,4 @@
-package overtime_test
+package history_test
 
 import (
 	"math"
@@ -11,12 +11,11 @@ import (
 	"testing"
 
 	"github.com/benchctl/benchctl/internal/analysis/history"
-	"github.com/benchctl/benchctl/internal/analysis/overtime"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 // scaled returns steady results of two stores, in which alpha's throughput is multiplied by a factor.
-func scaled(random *rand.Rand, n noise, length, setups int, factor func(result, setup int) float64) []*overtime.Result {
+func scaled(random *rand.Rand, n noise, length, setups int, factor func(result, setup int) float64) []*history.Result {
 	results := shape{n, 2, setups, 4}.unchanged(random, length)
 	for i, r := range results {
 		for k, c := range r.Cases {
@@ -26,14 +25,14 @@ func scaled(random *rand.Rand, n noise, length, setups int, factor func(result, 
 	return results
 }
 
-func scale(v *overtime.Value, factor float64) {
+func scale(v *history.Value, factor float64) {
 	v.Estimate.Value *= factor
 	for run := range v.Runs {
 		v.Runs[run] *= factor
 	}
 }
 
-func withLevels(length int, levels ...float64) []*overtime.Result {
+func withLevels(length int, levels ...float64) []*history.Result {
 	level := func(i, _ int) float64 { return levels[i/length] }
 	return scaled(rand.New(rand.NewPCG(8, 1)), noise{run: 0.002}, length*len(levels), 1, level)
 }
@@ -76,7 +75,7 @@ func TestLawTheHeadlinesSizeCoversItsSetups(t *testing.T) {
 
 func TestTheHeadlineHasTheTotalOfOneDirection(t *testing.T) {
 	for name, c := range map[string]struct {
-		results []*overtime.Result
+		results []*history.Result
 		want    float64
 	}{
 		"five weekly losses":          {withLevels(1, 1, 0.9, 0.81, 0.729, 0.656, 0.59), 41},

@@ -1,4 +1,4 @@
-package overtime
+package history
 
 import (
 	"cmp"
@@ -10,7 +10,6 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/internal/analysis/finding"
-	"github.com/benchctl/benchctl/internal/analysis/history"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/plan/design"
 	"github.com/benchctl/benchctl/internal/text/format"
@@ -25,10 +24,10 @@ type Table struct {
 	Headline  string   `json:"headline"`
 	Sentences []string `json:"sentences"`
 	// SincePrevious ends the answer of the newest experiment.
-	SincePrevious string        `json:"since_previous"`
-	Notes         []string      `json:"notes,omitempty"`
-	Limits        []string      `json:"-"` // the notes that views print
-	List          *history.List `json:"-"` // the changes of its series; nil for sizings
+	SincePrevious string   `json:"since_previous"`
+	Notes         []string `json:"notes,omitempty"`
+	Limits        []string `json:"-"` // the notes that views print
+	List          *List    `json:"-"` // the changes of its series; nil for sizings
 
 	Metric     metric.Metric `json:"-"`
 	MetricName string        `json:"metric,omitempty"`
@@ -49,15 +48,15 @@ type Table struct {
 // Row is the result of one experiment, and what was different from the one before it.
 type Row struct {
 	*Result
-	Changed []Change `json:"changed,omitempty"`
+	Changed []Recorded `json:"changed,omitempty"`
 	// Joined holds the sides that no earlier row has.
 	Joined []Subject `json:"-"`
 }
 
-// Tables lines up results. Those with the same workload, metric and settings form a table if they
+// TablesOf lines up results. Those with the same workload, metric and settings form a table if they
 // measured a side in the same setup. The table with the newest result comes first, and the order of the
 // results does not matter.
-func Tables(results []*Result) (tables []*Table) {
+func TablesOf(results []*Result) (tables []*Table) {
 	results = slices.SortedFunc(slices.Values(results), olderFirst)
 	for _, group := range groupsOf(results) {
 		if len(group) < 2 {
