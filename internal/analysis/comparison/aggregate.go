@@ -146,6 +146,7 @@ func Aggregate(m Measured) (*Comparison, error) {
 		}
 		load := loads[i]
 		load.SelectedRuns = g.Rows
+		distrustViolators(g.Rows)
 		load.named = m.Requested.Named
 		load.UserOrder = m.UserOrder
 		if load.united == "" && load.mixesExperiments() {

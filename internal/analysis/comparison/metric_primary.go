@@ -105,15 +105,24 @@ func (r *Run) FixedRate(phase, group string) float64 {
 	return 0
 }
 
+// rates holds the requests per second of all operations.
+type rates struct{ succeeded, failed float64 }
+
 // noteThroughput adds up the operations of a fixed-rate phase or group, whether selected or not.
 func (r *Run) noteThroughput(s *record.Summary) {
 	if r.FixedRate(s.Phase, s.Group) == 0 || !metric.OpInTotal(s.Op) {
 		return
 	}
 	if r.achieved == nil {
-		r.achieved = map[Part]float64{}
+		r.achieved = map[Part]rates{}
 	}
-	r.achieved[Part{Phase: s.Phase, Group: s.Group}] += s.Throughput
+	of := Part{Phase: s.Phase, Group: s.Group}
+	sum := r.achieved[of]
+	sum.succeeded += s.Throughput
+	if s.Seconds > 0 {
+		sum.failed += float64(s.Errors) / s.Seconds
+	}
+	r.achieved[of] = sum
 }
 
 // KeptRate reports whether the phase or client group of a part ran at a fixed rate, and achieved it.
@@ -131,7 +140,7 @@ func (s *Series) MissedRate(of Part) (achieved float64, missed bool) {
 		if r.Group != of.Group || rate == 0 {
 			continue
 		}
-		own := r.achieved[Part{Phase: of.Phase, Group: of.Group}]
+		own := r.achieved[Part{Phase: of.Phase, Group: of.Group}].succeeded
 		byChance := slack(rate, r.Seconds)
 		isBehind := own+byChance < enoughOfRate*rate
 		if r.fellBehind() { // the warning may be about another client group of the phase
@@ -160,7 +169,7 @@ func AchievedRate(rows []*Row) bool {
 		if rate == 0 {
 			return false
 		}
-		achieved := r.achieved[Part{Phase: r.Phase, Group: r.Group}]
+		achieved := r.achieved[Part{Phase: r.Phase, Group: r.Group}].succeeded
 		if r.Group != "" {
 			achieved += slack(rate, r.Seconds)
 		}

@@ -49,7 +49,8 @@ type Run struct {
 	WatchStart    WatchStart       `json:"-"` // as measured; a comparison may use another: see Workload.WatchStart
 	listsOrLeases bool             // some operation lists keys or needs a lease
 	HasGroups     bool             `json:"-"` // the rows have client groups
-	achieved      map[Part]float64 // throughput of all operations, by fixed-rate phase or client group
+	achieved      map[Part]rates   // by fixed-rate phase or client group
+	distrusted    bool             // see distrustViolators
 	controller    int64            // the number of the machine that ran benchctl
 	rejected      bool             // see Comparison.RestoreSeverities
 	Copied        bool             `json:"-"` // see difference.CopiedRuns

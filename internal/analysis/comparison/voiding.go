@@ -59,12 +59,17 @@ func (r *Run) VoidingFaultImpact(phase string) []record.Warning {
 	return slices.DeleteFunc(r.Voiding(Part{Phase: phase}), func(w record.Warning) bool { return w.Code == warning.OperationsFailed.Code })
 }
 
-// VoidingOf is like [Run.Voiding], for one metric.
+// VoidingOf is like [Run.Voiding], for one metric that a gate or a target judges.
 func (r *Run) VoidingOf(m Metric, part Part) []record.Warning {
-	if m.Fault || metric.Of(m.Name).Anomaly && r.HasFaultsIn(part.Phase) {
-		return append(r.VoidingFaultImpact(part.Phase), r.Untested(m.Name, part.Phase)...)
+	return append(r.voidingValue(m, part), r.Untested(m.Name, part.Phase)...)
+}
+
+// voidingValue omits the warnings of [Run.Untested], which leave a value valid as far as it was tested.
+func (r *Run) voidingValue(m Metric, part Part) []record.Warning {
+	if m.Fault || r.HasFaultsIn(part.Phase) && metric.Of(m.Name).Anomaly {
+		return r.VoidingFaultImpact(part.Phase)
 	}
-	return append(r.Servers.WithoutHarmless(m.Name, r.Voiding(part)), r.Untested(m.Name, part.Phase)...)
+	return r.Servers.WithoutHarmless(m.Name, r.Voiding(part))
 }
 
 // Untested returns the warnings that a phase did not test a metric in full. They keep that metric

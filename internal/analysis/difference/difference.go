@@ -10,7 +10,6 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/model/metric"
-	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/stats"
 	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/text/format"
@@ -123,6 +122,7 @@ func (d *Differences) SeriesOf(row *Cells, side int) []string {
 // Cell is one side's result in a row, with its difference from the baseline.
 type Cell struct {
 	Estimate   stats.Estimate    `json:"estimate"`
+	Marks      comparison.Marks  `json:"-"`                    // of the estimate; see also PairMarks
 	Difference *stats.Difference `json:"difference,omitempty"` // nil for the baseline, or if either side has no value
 	// Absolute is the same difference in the metric's own unit. It is set only for metrics
 	// that are fractions, because their baseline is often zero, which makes the relative
@@ -308,7 +308,7 @@ func (c *Cells) Fill(m comparison.Metric, sides []SideRows) bool {
 			c.Samples[side].largest = estimate.Value
 		}
 		c.Samples[side].standing = standingOf(m, own.Rows)
-		cell := Cell{Estimate: c.Samples[side].ceiling.Bound(m, estimate), Ran: len(own.Rows) > 0, some: some}
+		cell := Cell{Estimate: c.Samples[side].ceiling.Bound(m, estimate), Marks: comparison.MarksOf(m, own.Rows), Ran: len(own.Rows) > 0, some: some}
 		if side > 0 && len(c.Samples[0].Values) > 0 && len(values) > 0 {
 			cell.Between(m.Unit, c.Samples[0], c.Samples[side])
 		}
@@ -374,21 +374,6 @@ func (s *Side) InRole(role string) string {
 		role += " (" + s.Name + ")"
 	}
 	return role + " is " + s.StoreVersion()
-}
-
-// InvalidWarnings returns the warnings that void the difference, and separately those that would
-// if the runs were not paired.
-func (c Compared) InvalidWarnings() (invalid, sharedLoad []record.Warning) {
-	for _, r := range c.Runs() {
-		for _, w := range r.VoidingOf(c.Table.Metric, c.Row.Part()) {
-			if r.InComparison(w).Severity == record.SeverityInvalid {
-				invalid = append(invalid, w)
-			} else {
-				sharedLoad = append(sharedLoad, w)
-			}
-		}
-	}
-	return invalid, sharedLoad
 }
 
 // Runs returns the runs of the baseline and of the cell's side.

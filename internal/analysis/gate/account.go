@@ -49,6 +49,7 @@ type runPart struct {
 func (g *Gate) SelectedOf(l *comparison.Workload, current map[int64]*comparison.Run, unpaired func() *UnpairedResults) (all []judge.Selected) {
 	conditions := conditionsOf(l.Runs)
 	ends := difference.EndsOfExperiments(l.Runs)
+	paired := slices.ContainsFunc(g.Tests, hasPairedSides)
 	listed := map[judge.Selected]bool{}
 	for _, m := range l.Metrics() {
 		tests := slices.DeleteFunc(slices.Clone(g.Tests), func(t difference.ThresholdTest) bool {
@@ -76,7 +77,7 @@ func (g *Gate) SelectedOf(l *comparison.Workload, current map[int64]*comparison.
 					if _, known := described[s]; !known {
 						described[s] = unpaired().describe(run, part)
 					}
-					s.Obstacle, s.Excused = excuse(described[s], m, part, run)
+					s.Obstacle, s.Excused = excuse(described[s], paired, m, part, run)
 				} else {
 					s.Obstacle, s.Excused = judge.Excuse(judge.Uncompared{Vanished: true})
 				}

@@ -13,11 +13,11 @@ import (
 
 var measuredOnce = judge.Uncompared{PlannedOnce: true}
 
-// excuse is [judge.Excuse] for a result of some runs.
-func excuse(facts judge.Uncompared, m comparison.Metric, part comparison.Part, runs ...*comparison.Run) (_ judge.Obstacle, excused bool) {
+// excuse is [judge.Excuse] for a result of some runs. `paired` says whether the gate's sides took turns.
+func excuse(facts judge.Uncompared, paired bool, m comparison.Metric, part comparison.Part, runs ...*comparison.Run) (_ judge.Obstacle, excused bool) {
 	for _, r := range runs {
 		for _, w := range r.VoidingOf(m, part) {
-			if r.InComparison(w).Severity == record.SeverityInvalid {
+			if !paired || r.InComparison(w).Severity == record.SeverityInvalid {
 				facts.Invalid = append(facts.Invalid, w)
 			}
 		}
@@ -25,10 +25,17 @@ func excuse(facts judge.Uncompared, m comparison.Metric, part comparison.Part, r
 	return judge.Excuse(facts)
 }
 
+// hasPairedSides reports whether some side shares blocks with its baseline.
+func hasPairedSides(t difference.ThresholdTest) bool {
+	return slices.ContainsFunc(t.Of, func(d *difference.Differences) bool {
+		return slices.ContainsFunc(d.Sides, func(s *difference.Side) bool { return s.Blocks > 0 })
+	})
+}
+
 // uncomparedResult accounts for a cell that has nothing to be compared with.
 func uncomparedResult(c difference.Compared, m comparison.Metric, why judge.Uncompared) judge.Selected {
 	s := judge.Selected{Name: c.Of.Workload.Name + ", " + c.Where()}
-	s.Obstacle, s.Excused = excuse(why, m, c.Row.Part(), c.Runs()...)
+	s.Obstacle, s.Excused = excuse(why, c.Of.Sides[c.Side].Blocks > 0, m, c.Row.Part(), c.Runs()...)
 	return s
 }
 

@@ -8,6 +8,8 @@ import (
 
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/difference"
+	"github.com/benchctl/benchctl/internal/analysis/gate"
 	"github.com/benchctl/benchctl/internal/analysis/reader"
 	"github.com/benchctl/benchctl/internal/analysis/verdict"
 	"github.com/benchctl/benchctl/internal/model/record"
@@ -92,5 +94,59 @@ func markSkipped(m *comparison.Measured, workload, store string) {
 		if r.Workload == workload {
 			m.Designs[r.ID] = comparison.RunDesign{SkippedOn: []string{store}}
 		}
+	}
+}
+
+// Both experiments have paired runs, but no run of one took turns with a run of the other.
+func TestOnlySidesThatShareBlocksShareTheirBackgroundLoad(t *testing.T) {
+	load := record.Warning{Code: warning.BackgroundLoad.Code, Severity: record.SeverityInvalid, Text: "busy", Message: "busy"}
+	for name, c := range map[string]struct {
+		apart, loaded, omitsPhase bool
+		want                      verdict.Status
+	}{
+		"together, quiet":              {want: verdict.Pass},
+		"together, busy":               {loaded: true, want: verdict.Pass},
+		"apart, quiet":                 {apart: true, want: verdict.Pass},
+		"apart, busy":                  {apart: true, loaded: true, want: verdict.NotJudged},
+		"together, busy only in a gap": {loaded: true, omitsPhase: true, want: verdict.Inconclusive},
+		"apart, quiet in a gap":        {apart: true, omitsPhase: true, want: verdict.Inconclusive},
+		"apart, busy only in a gap":    {apart: true, loaded: true, omitsPhase: true, want: verdict.NotJudged},
+	} {
+		t.Run(name, func(t *testing.T) {
+			var extra []comparisontest.Record
+			all := comparisontest.Blocks(12, 3, func(r *comparisontest.Record) {
+				r.Paired = true
+				if r.Store != "etcd" && c.apart {
+					r.Experiment = 2
+				}
+				w := load
+				if c.omitsPhase {
+					w.Phase = "extra"
+				}
+				switch {
+				case r.Store == "etcd" && c.loaded:
+					r.Warnings, r.WarningDetails = []string{w.Text}, []record.Warning{w}
+				case r.Store != "etcd" && c.omitsPhase:
+					r.Warnings, r.WarningDetails = []string{"omitted"}, []record.Warning{{Code: warning.PhaseOmitted.Code, Phase: "extra", Text: "omitted"}}
+				}
+				if r.Store == "etcd" && c.omitsPhase {
+					extra = append(extra, *r)
+					extra[len(extra)-1].Phase = "extra"
+				}
+			})
+			compared, err := conclusion.OfRead(reader.Of(comparisontest.Measured(t, slices.Concat(all, extra))))
+			if err != nil {
+				t.Fatal(err)
+			}
+			k := difference.Criteria{Thresholds: comparisontest.Thresholds(t, "throughput<-10%")}
+			sides, err := k.Split(compared.Comparison, []string{"store"}, "etcd")
+			if err != nil {
+				t.Fatal(err)
+			}
+			v := verdict.Judgement{Comparison: compared.Comparison, Differences: sides, Gate: gate.Of(k, sides)}.Verdict()
+			if v.Status != c.want {
+				t.Errorf("%s %q, want %s", v, v.Obstacles, c.want)
+			}
+		})
 	}
 }

@@ -1,0 +1,45 @@
+package difference
+
+import (
+	"slices"
+
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
+	"github.com/benchctl/benchctl/internal/model/record"
+)
+
+// PairMarks returns the marks of a judged cell's difference from its baseline. Those of its value are in Marks.
+func (c Cell) PairMarks() (marks comparison.Marks) {
+	if c.Incomparable() != "" {
+		marks = marks.With(comparison.Unlike)
+	}
+	if c.Verdict == TooFew {
+		marks = marks.With(comparison.TooFewRuns)
+	}
+	return marks
+}
+
+// InvalidWarnings returns the warnings that void the difference, and separately those that would
+// if the runs were not paired.
+func (c Compared) InvalidWarnings() (invalid, sharedLoad []record.Warning) {
+	paired := c.sharesBlocks()
+	for _, r := range c.Runs() {
+		for _, w := range r.VoidingOf(c.Table.Metric, c.Row.Part()) {
+			if paired && r.InComparison(w).Severity != record.SeverityInvalid {
+				sharedLoad = append(sharedLoad, w)
+			} else {
+				invalid = append(invalid, w)
+			}
+		}
+	}
+	return invalid, sharedLoad
+}
+
+// sharesBlocks reports whether the cell's side took turns with the baseline. Runs that were paired only
+// with others, as in two experiments, had their own background load.
+func (c Compared) sharesBlocks() bool {
+	blocks := map[Block]bool{}
+	for _, r := range c.RowsOf(0) {
+		blocks[BlockOf(r.Run)] = true
+	}
+	return slices.ContainsFunc(c.RowsOf(c.Side), func(r *comparison.Row) bool { return blocks[BlockOf(r.Run)] })
+}
