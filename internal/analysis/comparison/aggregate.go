@@ -311,12 +311,10 @@ func (m Measured) loadOf(rows []*Row, failures failureIndex) (*Workload, repeats
 	l.addFaults()
 	distinct := OnePerConfiguration(runs)
 	counted := repeatsOf(l)
-	fewRepeats := counted.warnings(l)
 	mixture := warnPooledExperiments(l)
 	l.Interval = counted.name()
-	l.FewRepeats = CaveatLines(fewRepeats)
 	l.computed = slices.Concat(
-		fewRepeats,
+		counted.warnings(l),
 		warnNoRateFound(l),
 		ceilingWarnings(l),
 		warnUnrecovered(l),

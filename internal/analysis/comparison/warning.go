@@ -30,20 +30,53 @@ type Affected struct {
 // String returns the caveat as it is printed, with its severity and code.
 func (c Caveat) String() string { return warning.Line(c.Warning) }
 
-// SeverityFor returns the caveat's severity for one result, or "" if the caveat does not
-// affect that result. An empty Op in the part stands for all operations of the phase
-// together.
-func (c Caveat) SeverityFor(workload, series string, part Part) record.Severity {
-	matches := func(field, value string) bool { return field == "" || value == "" || field == value }
-	var worst record.Severity
+// Covers reports whether a part is among the affected results. An empty Op in the part stands for all operations
+// of the phase together.
+func (a Affected) Covers(part Part) bool {
+	return matchesField(a.Phase, part.Phase) && matchesField(a.Group, part.Group) && matchesField(a.Op, part.Op)
+}
+
+func matchesField(field, value string) bool { return field == "" || value == "" || field == value }
+
+// SeverityFor returns the caveat's severity for one result, or "" if the caveat does not affect that result.
+func (c Caveat) SeverityFor(workload, series string, part Part) (worst record.Severity) {
 	for _, a := range c.Affects {
-		inSeries := matches(a.Workload, workload) && matches(a.Series, series)
-		inPart := matches(a.Phase, part.Phase) && matches(a.Group, part.Group) && matches(a.Op, part.Op)
-		if inSeries && inPart && warning.Weight(a.Severity) > warning.Weight(worst) {
+		inSeries := matchesField(a.Workload, workload) && matchesField(a.Series, series)
+		if inSeries && a.Covers(part) && warning.Weight(a.Severity) > warning.Weight(worst) {
 			worst = a.Severity
 		}
 	}
 	return worst
+}
+
+// Narrow restates a caveat for a view that shows only some results of the workload. It returns false if the caveat
+// affects none of them. A group of run warnings takes the numbers of the worst that is shown.
+func (l *Workload) Narrow(c Caveat, isShown func(Affected) bool) (_ Caveat, affects bool) {
+	if !slices.ContainsFunc(c.Affects, func(a Affected) bool { return !isShown(a) }) {
+		return c, true
+	}
+	var shown []Affected
+	for _, a := range c.Affects {
+		if isShown(a) {
+			shown = append(shown, a)
+		}
+	}
+	if shown == nil {
+		return c, false
+	}
+	if c.Runs > 0 {
+		id := warning.Group(c.Warning)
+		isOwn := func(w record.Warning, at Affected) bool {
+			at.Severity = w.Severity
+			return w.Code == c.Code && warning.Group(w) == id && isShown(at)
+		}
+		for _, g := range groupWarnings(l.Runs, []*Workload{l}, isOwn) {
+			c = g.caveat(len(l.Runs))
+		}
+	}
+	c.Affects = shown
+	c.Severity = slices.MaxFunc(shown, func(a, b Affected) int { return warning.Weight(a.Severity) - warning.Weight(b.Severity) }).Severity
+	return c, true
 }
 
 // NewCaveat wraps a computed warning. An affected result that has no severity inherits the

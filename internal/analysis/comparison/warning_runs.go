@@ -18,7 +18,19 @@ const groupsShown = 12
 // number of runs, both descending. `of` lists the workloads that the runs belong to, if
 // any.
 func RunCaveats(runs []*Run, of ...*Workload) []Caveat {
-	var groups []*warningGroup
+	groups := groupWarnings(runs, of, func(record.Warning, Affected) bool { return true })
+	caveats := make([]Caveat, len(groups))
+	for i, g := range groups {
+		caveats[i] = g.caveat(len(runs))
+	}
+	slices.SortStableFunc(caveats, func(a, b Caveat) int {
+		return cmp.Or(warning.Weight(b.Severity)-warning.Weight(a.Severity), b.Runs-a.Runs)
+	})
+	return caveats
+}
+
+// groupWarnings groups those warnings of the runs that `keep` accepts.
+func groupWarnings(runs []*Run, of []*Workload, keep func(record.Warning, Affected) bool) (groups []*warningGroup) {
 	known := map[string]*warningGroup{}
 	for _, load := range selection.GroupBy(runs, WorkloadHashKey) {
 		ref, keys := seriesKeys(load.Rows, of)
@@ -34,23 +46,23 @@ func RunCaveats(runs []*Run, of ...*Workload) []Caveat {
 				label = run.name(otherKeys)
 			}
 			for _, w := range warning.Join(run.Warnings, run.WarningDetails) {
+				at := Affected{Workload: ref, Series: series}
+				if w.Scope != record.ScopeNode { // otherwise the node is also missing from the later phases
+					at.Phase = run.MeasuredPhase(w.Phase)
+				}
+				if !keep(run.asListed(w), at) {
+					continue
+				}
 				id := warning.Group(w)
 				if known[id] == nil {
 					known[id] = &warningGroup{runs: map[*Run]bool{}, affects: map[Affected]int{}, seen: map[string]bool{}}
 					groups = append(groups, known[id])
 				}
-				known[id].add(run, label, Affected{Workload: ref, Series: series, Phase: run.MeasuredPhase(w.Phase)}, run.asListed(w))
+				known[id].add(run, label, at, run.asListed(w))
 			}
 		}
 	}
-	caveats := make([]Caveat, len(groups))
-	for i, g := range groups {
-		caveats[i] = g.caveat(len(runs))
-	}
-	slices.SortStableFunc(caveats, func(a, b Caveat) int {
-		return cmp.Or(warning.Weight(b.Severity)-warning.Weight(a.Severity), b.Runs-a.Runs)
-	})
-	return caveats
+	return groups
 }
 
 // runWarningLines formats the first groups of run warnings, followed by the number of
@@ -139,9 +151,6 @@ func (g *warningGroup) add(run *Run, label string, at Affected, w record.Warning
 		g.seen[place], g.places = true, append(g.places, place)
 	}
 	g.runs[run] = true
-	if w.Scope == record.ScopeNode { // the node is also missing from the later phases
-		at.Phase = ""
-	}
 	if len(w.Ops) == 0 {
 		g.affect(at, w.Severity)
 	}

@@ -37,7 +37,6 @@ type Workload struct {
 	Warnings    []string         `json:"warnings,omitempty"`     // computed from the results
 	RunWarnings []string         `json:"run_warnings,omitempty"` // recorded with the runs
 	Caveats     []Caveat         `json:"caveats,omitempty"`      // Warnings and RunWarnings in structured form, the most severe first
-	FewRepeats  []string         `json:"-"`                      // the Warnings about too few repeats
 	LeftOut     []string         `json:"-"`                      // the warnings about excluded runs
 	Runs        []*Run           `json:"-"`                      // the compared runs
 	Rows        []*Row           `json:"-"`

@@ -53,6 +53,8 @@ type ReviewSource struct {
 	Conditions []ReviewCondition `json:"conditions,omitempty"`
 	// Distrust holds the review's Doubts that name a violation or an invalid result of this source.
 	Distrust []string `json:"-"`
+	// OnCharts holds those of Distrust that the source's charts lack. They state an invalid comparison themselves.
+	OnCharts []string `json:"-"`
 	// Workload has only the selected runs of this experiment. It is nil if none of them is complete.
 	Workload *Workload `json:"-"`
 	// Shown has only the runs behind the rows, and the series whose measured time is stated. It is nil without rows.

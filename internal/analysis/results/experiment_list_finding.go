@@ -40,7 +40,7 @@ func briefFinding(l *conclusion.Workload, s *summary.Summary) string {
 	key := difference.Contrast(l.Workload)
 	byThroughput := found.Metric.Group == metric.Throughput && len(l.Faults) == 0 && len(l.Answering()) <= mostRates
 	rename := storename.Of(l.Runs).ProseRenamer()
-	unlike := format.If(!s.LikeForLike(), " ("+notLikeForLike+format.If(found.Outsiders() != "", ": "+rename(found.Outsiders()))+")")
+	unlike := format.If(!s.LikeForLike(), " ("+comparison.Unlike.String()+format.If(found.Outsiders() != "", ": "+rename(found.Outsiders()))+")")
 	switch {
 	case key == "store" && byThroughput && l.Compared == len(l.Series):
 		return found.Qualify(ratesByStore(l)) + unlike

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/testing/comparisontest"
 )
 
@@ -13,12 +14,12 @@ func TestAListedFindingSaysIfItIsNotLikeForLike(t *testing.T) {
 		setups := []comparisontest.Record{{Store: "a", Nodes: 3, Threads: 8}, {Store: "b", Nodes: 3, Threads: 8, Durability: durability}}
 		l, _, _ := speedViews(t, pairedRounds(1, setups))
 		brief := findingOf(l).brief
-		if !strings.Contains(brief, "×") || strings.Contains(brief, notLikeForLike) != (durability == driver.DurableMemory) {
+		if !strings.Contains(brief, "×") || strings.Contains(brief, comparison.Unlike.String()) != (durability == driver.DurableMemory) {
 			t.Errorf("with %s: %s", durability, brief)
 		}
 		l, _, _ = speedViews(t, pairedRounds(1, append(setups, comparisontest.Record{Store: "c", Nodes: 3, Threads: 8})))
 		brief = findingOf(l).brief
-		if strings.HasSuffix(brief, notLikeForLike+": b)") != (durability == driver.DurableMemory) {
+		if strings.HasSuffix(brief, comparison.Unlike.String()+": b)") != (durability == driver.DurableMemory) {
 			t.Errorf("beside two stores that are alike, with %s: %s", durability, brief)
 		}
 	}

@@ -41,6 +41,7 @@ type reviewPart struct {
 	columns map[string]int       // by the name of a store with its settings
 	runs    []*comparison.Run    // behind the rows
 	series  []*comparison.Series // of a comparison's main setup
+	inCells []cellResult
 	finding string
 	judged  bool                      // the finding says who meets a target
 	decides string                    // the question of the rows behind the finding
@@ -57,7 +58,6 @@ type reviewPart struct {
 
 	failed     []int // the columns whose runs all failed
 	distrusted []int // the columns of the stores that violated a guarantee
-	voided     []int // the columns whose absolute values are invalid, but whose leads hold
 }
 
 // ReviewOf returns the table of one experiment, or nil if it has only one workload.
@@ -272,9 +272,6 @@ func (b *reviewBuilder) addRows(p *reviewPart) {
 		markInvalid(b.Rows[i].Cells, p.distrusted)
 	}
 	p.finding = b.stateFinding(p, b.Rows[first:])
-	for _, row := range b.Rows[first:] {
-		markVoided(row.Cells, p.voided)
-	}
 	own := b.Notes
 	b.Notes = nil
 	for i, text := range own {

@@ -26,9 +26,12 @@ func (s questionRows) addDoubts() {
 	p := s.part
 	add := func(text string) { p.unscoped = append(p.unscoped, strings.TrimSuffix(text, ".")+".") }
 	for _, c := range s.summary.Invalid {
+		isInvalid := func(r cellResult) bool {
+			return len(c.Affects) == 0 || c.SeverityFor("", r.series, r.part) == record.SeverityInvalid
+		}
 		switch {
-		case s.isOfViolation(c):
-		case s.inCells[c.String()]:
+		case c.Code == warning.RunsIncomplete.Code && len(p.of.violated) > 0: // it only repeats the violation, which names its store
+		case slices.ContainsFunc(p.inCells, isInvalid):
 			p.invalid = append(p.invalid, "In "+p.name+", the results are invalid: "+c.Text+".")
 			s.Cause = cmp.Or(s.Cause, c.Code)
 		default:
@@ -37,16 +40,12 @@ func (s questionRows) addDoubts() {
 	}
 	var stated []string // a code can have several caveats
 	for _, c := range p.Workload.Caveats {
-		voided := condition.Voided(p.runs, c)
-		if len(voided) == 0 || slices.Contains(stated, c.Code) {
+		if len(condition.Voided(p.runs, c)) == 0 || slices.Contains(stated, c.Code) {
 			continue
 		}
 		stated = append(stated, c.Code)
 		s.Cause = cmp.Or(s.Cause, c.Code)
 		add(condition.StateVoided(p.runs, c, c.Message))
-		for _, r := range voided {
-			p.voided = append(p.voided, s.columnsOf(p, r.Store)...)
-		}
 	}
 	if p.Workload.Unfinished != nil {
 		p.doubts = append(p.doubts, fmt.Sprintf("The results of %s are provisional, because experiment %d is unfinished.", p.Name, p.Experiment))
@@ -90,25 +89,20 @@ func (s questionRows) explainUnlike() string {
 	return ", because their guarantees differ or are unknown"
 }
 
-// isOfViolation reports whether a warning only repeats a violation, which names its store.
-func (s questionRows) isOfViolation(c comparison.Caveat) bool {
-	return c.Code == warning.RunsIncomplete.Code && len(s.part.of.violated) > 0
+// cellResult identifies a result that a cell shows.
+type cellResult struct {
+	series string
+	part   comparison.Part
 }
 
-// qualified adds to a cell the warnings about its own series and part.
-func (s questionRows) qualified(cell scorecard.Cell, series string, part comparison.Part) scorecard.Cell {
-	for _, c := range s.summary.Invalid {
-		applies := len(c.Affects) == 0 || c.SeverityFor("", series, part) == record.SeverityInvalid
-		if applies && !s.isOfViolation(c) {
-			s.inCells[c.String()] = true
-			cell.Invalid = cell.State == scorecard.Measured
-		}
-	}
+// qualified adds to a cell the marks of its own series and part, and the warning that it did other work than the rest.
+func (s questionRows) qualified(cell scorecard.Cell, series string, m comparison.Metric, part comparison.Part) scorecard.Cell {
 	l := s.part.Workload.Basis()
+	s.part.inCells = append(s.part.inCells, cellResult{series, part})
 	cell.Caution = cmp.Or(cell.Caution, unlikeWork(l, series, part))
-	for _, c := range l.Caveats {
-		if c.Code == warning.OperationsFailed.Code && c.SeverityFor("", series, part) == record.SeverityCaution {
-			cell.Caution = cmp.Or(cell.Caution, c.Code)
+	for _, own := range l.Series {
+		if own.Name == series {
+			cell = cell.Marked(own.Marks(m, part))
 		}
 	}
 	return cell
@@ -138,10 +132,12 @@ func (b *reviewBuilder) addViolations(p *reviewPart, first int) {
 
 // markInvalid marks the cells of the stores that cannot be trusted. No cell of that row is then called better.
 func markInvalid(cells []scorecard.Cell, distrusted []int) {
-	if len(distrusted) > 0 {
+	for _, column := range distrusted {
 		removeRanks(cells)
+		if cells[column].State == scorecard.Measured {
+			cells[column] = cells[column].With(comparison.Invalid)
+		}
 	}
-	markVoided(cells, distrusted)
 }
 
 func removeRanks(cells []scorecard.Cell) {
@@ -149,16 +145,6 @@ func removeRanks(cells []scorecard.Cell) {
 		cells[i].Best = false
 		cells[i].Lead = ""
 		cells[i].Undecided = ""
-	}
-}
-
-// markVoided marks the cells whose absolute values are invalid. They keep their leads, which hold, but get no star.
-func markVoided(cells []scorecard.Cell, voided []int) {
-	for _, column := range voided {
-		if column < len(cells) && cells[column].State == scorecard.Measured {
-			cells[column].Invalid = true
-			cells[column].Best = false
-		}
 	}
 }
 
@@ -177,6 +163,10 @@ func (b *reviewBuilder) addDoubts() {
 		p.Distrust = slices.Concat(p.violations, p.invalid)
 		for i, text := range p.Distrust {
 			p.Distrust[i] = rename(text)
+		}
+		p.OnCharts = p.Distrust
+		if !p.Sizing {
+			p.OnCharts = p.Distrust[:len(p.violations)]
 		}
 		if p.Workload != nil {
 			b.Unfinished = cmp.Or(b.Unfinished, p.Workload.Unfinished)

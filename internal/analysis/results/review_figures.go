@@ -61,9 +61,9 @@ func (s questionRows) addFigure(m comparison.Metric, parts []comparison.Part) {
 			cell := scorecard.ResultCell(series, m, part)
 			column := s.part.columns[series.Store]
 			if cell.State != scorecard.NotMeasured && (r.Case == nil || cell.Estimate.N == 0) && s.standsAlone(series) {
-				cell.Incomparable = notLikeForLike // no ranking covers the cell
+				cell = cell.With(comparison.Unlike) // no ranking covers the cell
 			}
-			cells[column] = s.qualified(cell, series.Name, part)
+			cells[column] = s.qualified(cell, series.Name, m, part)
 		}
 		for store, column := range s.columns {
 			r.Estimates[store] = cells[column].Estimate
@@ -174,7 +174,7 @@ func (s questionRows) addResults(detail int, setup finding.Setup, settings strin
 			}
 			cell := scorecard.ValueCell(m, r.Estimates[store])
 			for _, op := range r.Operations {
-				cell = s.qualified(cell, setup.Series[store], comparison.Part{Phase: op.Phase, Op: op.Op})
+				cell = s.qualified(cell, setup.Series[store], m, comparison.Part{Phase: op.Phase, Op: op.Op})
 			}
 			cells[column] = s.ranked(cell, m, r, store)
 		}
@@ -204,12 +204,10 @@ func (s questionRows) addMeasured(detail int, name string, m comparison.Metric, 
 	row.Metric = m.Name
 	row.Unit = m.Unit
 	row.Better = m.Better
-	if slices.ContainsFunc(row.Cells, func(c scorecard.Cell) bool { return c.Invalid }) {
+	if slices.ContainsFunc(row.Cells, func(c scorecard.Cell) bool { return c.Invalid && c.Marks.VoidsLead }) {
 		removeRanks(row.Cells)
 	}
 }
-
-const notLikeForLike = "not like for like"
 
 // ranked adds to a store's cell its lead, or the reason why it has no rank. It is the best only if its rivals are all
 // other stores of the experiment.
@@ -218,19 +216,20 @@ func (s questionRows) ranked(cell scorecard.Cell, m comparison.Metric, r finding
 	switch {
 	case c == nil || cell.Estimate.N == 0:
 	case c.Incomparable || r.SetsApart(store):
-		cell.Incomparable = notLikeForLike
+		cell = cell.With(comparison.Unlike)
 	case c.Leader != store || len(c.Rivals) == 0:
 	case c.Outcome() != finding.Differs:
 		withheld := slices.ContainsFunc(c.Rivals, func(r finding.Rival) bool { return r.Ratio.Flaw != "" })
 		cell.Undecided = format.If(c.Outcome() != finding.NotTested && !withheld, c.WhyUndecided())
 	default:
-		cell.Best = len(c.Rivals) == len(s.part.columns)-1
+		leadsAll := len(c.Rivals) == len(s.part.columns)-1
+		cell.Best = leadsAll && !cell.Invalid
 		next := c.Rivals[0]
 		if !next.Ratio.Known() {
 			break
 		}
 		cell.Lead = next.Ratio.Factor()
-		if !cell.Best {
+		if !leadsAll {
 			cell.Lead += " vs " + storename.Label(s.claim.Stores[next.Side])
 		}
 		if !next.Ratio.Follows(cell.Estimate.Value, r.Estimates[next.Side].Value, m.Better) {

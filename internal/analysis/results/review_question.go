@@ -28,7 +28,6 @@ type questionRows struct {
 	claim     finding.Setups
 	variation finding.Variation // empty if no setting varies
 	columns   map[int]int       // by the index of a store in the claim
-	inCells   map[string]bool   // the warnings that invalidate a cell
 }
 
 // setupsOf returns a workload's comparison of setups, which is empty if its answer makes another claim.
@@ -121,7 +120,6 @@ func (b *reviewBuilder) newQuestionRows(p *reviewPart) questionRows {
 		claim:         setupsOf(p.Workload),
 		variation:     variationOf(p.Workload),
 		columns:       map[int]int{},
-		inCells:       map[string]bool{},
 	}
 	if s.claim.Stores == nil {
 		s.claim.Stores = s.variation.Stores

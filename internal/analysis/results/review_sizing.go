@@ -106,7 +106,9 @@ func (b *reviewBuilder) addSizing(p *reviewPart) {
 			if cell.State != scorecard.Measured {
 				continue
 			}
-			cell.Incomparable = format.If(!s.LikeForLike() && len(candidates) > 1, notLikeForLike)
+			if !s.LikeForLike() && len(candidates) > 1 {
+				*cell = cell.With(comparison.Unlike)
+			}
 			if strings.HasPrefix(row.Name, watchDelayRow) {
 				cell.Caution = unlikeWatches(p.Workload, b.Columns[column].Store)
 			}

@@ -217,7 +217,7 @@ func TestScorecardCells(t *testing.T) {
 		"a tie":             {[3]float64{100, 300, 300}, unchanged, unchanged, "set/s", "number | not clearly first | number"},
 		"too few repeats":   {[3]float64{100, 300, 200}, func(r *testRun) { r.Warmup = r.Repeat > 0 }, unchanged, "set/s", "number | one run | number"},
 		"no runs":           {[3]float64{100, 300, 0}, unchanged, unchanged, "set/s", "number | best | –"},
-		"weaker durability": {[3]float64{100, 300, 900}, unchanged, func(r *testRun) { r.Durability = driver.DurableMemory }, "set/s", "number | ahead | " + notLikeForLike},
+		"weaker durability": {[3]float64{100, 300, 900}, unchanged, func(r *testRun) { r.Durability = driver.DurableMemory }, "set/s", "number | ahead | " + comparison.Unlike.String()},
 		"unused guarantee":  {[3]float64{100, 300, 900}, unchanged, func(r *testRun) { r.Promised = driver.Stale }, "set/s", "number | number | best"},
 		"mostly errors":     {[3]float64{100, 300, 900}, unchanged, func(r *testRun) { r.Errors = 9000 }, "set/s", "number | number | invalid"},
 		"failed runs":       {[3]float64{100, 300, 900}, unchanged, violate, "set/s", "number | number | all runs failed"},

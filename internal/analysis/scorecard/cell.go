@@ -25,12 +25,29 @@ type Cell struct {
 	Lead string `json:"lead,omitempty"`
 	// Undecided says why the first cell of a row has no clear lead, or is empty.
 	Undecided string `json:"-"`
+	// Marks is what the views show. [Cell.Marked] keeps the next three fields in step with it.
+	Marks comparison.Marks `json:"-"`
 	// Incomparable is the reason why the cell cannot be ranked against the largest group
 	// of comparable cells in its row.
 	Incomparable string `json:"incomparable,omitempty"`
 	Invalid      bool   `json:"invalid,omitempty"` // a warning says not to use the number
 	Caution      string `json:"caution,omitempty"` // the code of the warning that this store did other work than the rest
 }
+
+// Marked returns the cell with further marks. An invalid value is never the best.
+func (c Cell) Marked(marks comparison.Marks) Cell {
+	c.Marks = c.Marks.Join(marks)
+	c.Invalid = c.State == Measured && c.Marks.Has(comparison.Invalid)
+	c.Best = c.Best && !c.Invalid
+	c.Incomparable = format.If(c.Marks.Has(comparison.Unlike), comparison.Unlike.String())
+	if c.Caution == "" && c.Marks.Has(comparison.Failing) && !c.Marks.VoidsLead {
+		c.Caution = warning.OperationsFailed.Code
+	}
+	return c
+}
+
+// With is like Marked, for one mark.
+func (c Cell) With(m comparison.Mark) Cell { return c.Marked(comparison.Marks{}.With(m)) }
 
 // State says what is known about a cell.
 type State string
@@ -54,7 +71,7 @@ func ValueCell(m comparison.Metric, e stats.Estimate) Cell {
 
 // ResultCell returns a metric for a part of a series, or says why it has no value.
 func ResultCell(s *comparison.Series, m comparison.Metric, part comparison.Part) Cell {
-	rows := rowsOf(s, m, part)
+	rows := s.RowsOf(m, part)
 	if len(rows) == 0 {
 		return emptyCell(NotMeasured)
 	}
@@ -84,19 +101,6 @@ func ResultCell(s *comparison.Series, m comparison.Metric, part comparison.Part)
 		cell.Text += format.If(worst > 0, " (worst run: "+m.Unit.Format(worst)+")")
 	}
 	return cell
-}
-
-// rowsOf returns the rows from which a metric is computed for a part of a series.
-func rowsOf(s *comparison.Series, m comparison.Metric, part comparison.Part) []*comparison.Row {
-	switch {
-	case m.Fault:
-		return comparison.FaultRowsOf(s.Rows, part)
-	case m.Phase:
-		return s.InPhase(part.Phase)
-	case s.Operation(part) == nil:
-		return nil
-	}
-	return s.Operation(part).Rows
 }
 
 // whyNoValue explains why a complete run has no value of a metric.

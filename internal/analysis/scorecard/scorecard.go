@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/model/metric"
 )
 
@@ -67,4 +68,15 @@ func WithShortLoads(rows []Row) []Row {
 // SharesHeading reports whether two rows answer the same question under the same conditions.
 func (r Row) SharesHeading(other Row) bool {
 	return r.Group == other.Group && r.Conditions == other.Conditions
+}
+
+// Marks returns the marks that all measured cells have.
+func (r Row) Marks() comparison.Marks {
+	var marks []comparison.Marks
+	for _, c := range r.Cells {
+		if c.State == Measured {
+			marks = append(marks, c.Marks)
+		}
+	}
+	return comparison.MarksOfRow(marks)
 }

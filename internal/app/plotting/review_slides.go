@@ -47,7 +47,7 @@ func (r *Runs) addDistrust(ctx context.Context, figure *chart.Figure, l *conclus
 	if err != nil {
 		return err
 	}
-	if !violated[experiment] && !hasInvalidResult(*figure, l) {
+	if !violated[experiment] && !hasUnjudgedCandidate(l) {
 		return nil
 	}
 	result, err := r.readReview(ctx)
@@ -56,22 +56,15 @@ func (r *Runs) addDistrust(ctx context.Context, figure *chart.Figure, l *conclus
 	}
 	for _, source := range result.Review.Sources {
 		if source.Experiment == experiment && source.Workload != nil && source.Workload.SHA256 == l.SHA256 {
-			figure.Warnings = slices.Concat(source.Distrust, figure.Warnings)
+			figure.Warnings = slices.Concat(source.OnCharts, figure.Warnings)
 		}
 	}
 	return nil
 }
 
-func hasInvalidResult(figure chart.Figure, l *conclusion.Workload) bool {
-	if !l.AboutSizing() {
-		return len(figure.Warnings) > 0 && len(l.Summarize().Invalid) > 0
-	}
-	for _, c := range l.NewestSizing().Verdict.Sizing.Candidates {
-		if c.Stated().Result == sizing.StepNotJudged {
-			return true
-		}
-	}
-	return false
+func hasUnjudgedCandidate(l *conclusion.Workload) bool {
+	isUnjudged := func(c *sizing.Candidate) bool { return c.Stated().Result == sizing.StepNotJudged }
+	return l.AboutSizing() && slices.ContainsFunc(l.NewestSizing().Verdict.Sizing.Candidates, isUnjudged)
 }
 
 // table builds a slide of the review's table.

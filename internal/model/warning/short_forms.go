@@ -7,9 +7,6 @@ import (
 
 // This file has the rules and the short words by which a result is marked where it is shown.
 
-// DidNotKeepUp is the short form of [RateNotReached].
-const DidNotKeepUp = "did not keep up"
-
 // FellBehind reports whether a warning says that a phase fell behind its rate by more than the last few arrivals.
 func FellBehind(w record.Warning, phase string) bool {
 	return w.Code == RateNotReached.Code && w.Phase == phase && w.Numbers["fraction"] >= RateNotReached.Grade.Caution

@@ -95,6 +95,7 @@ type Row struct {
 	Op     string
 	Metric metric.Metric
 	Cells  []Cell // one for each side
+	Marks  string // the symbols that hold for all cells
 }
 
 // Cell is the result of one side in a row.
@@ -103,7 +104,7 @@ type Cell struct {
 	Value  Value
 	Beside []Value // empty, or one for each of [Table.Beside]
 	Change Change
-	Marks  string
+	Marks  string // the symbols and footnotes of this cell alone
 }
 
 // Value is a measurement. The zero value is blank, and one that applies but has no runs is unknown.

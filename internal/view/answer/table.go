@@ -162,7 +162,7 @@ func (t Table) withKeptAsRows() Table {
 		for i, column := range t.Beside {
 			own := r
 			own.Metric = column.Metric
-			own.Cells = document.Map(r.Cells, func(c Cell) Cell { return Cell{Ran: c.Ran, Value: c.beside(i)} })
+			own.Cells = document.Map(r.Cells, func(c Cell) Cell { return Cell{Ran: c.Ran, Value: c.beside(i), Marks: c.Marks} })
 			if column.Need == Kept {
 				add(own)
 			}
@@ -231,6 +231,7 @@ func (y layout) columns() *document.Columns[line] {
 	if !y.titled {
 		y.addNames(t)
 	}
+	t.AddText(format.If(y.flat, "marks"), func(l line) string { return l.Marks })
 	hasBeside := false
 	for i := range y.Beside {
 		hasBeside = hasBeside || y.shows(i)

@@ -47,12 +47,19 @@ func (f Figure) Pictures() []Figure {
 		p := &pictures[i]
 		p.number = fmt.Sprintf("%d of %d", i+1, len(pictures))
 		p.Subtitle = p.partSubtitle()
+		p.Warnings = slices.DeleteFunc(slices.Clone(p.Warnings), p.isElsewhere)
+		p.Caveats = slices.DeleteFunc(slices.Clone(p.Caveats), p.isElsewhere)
 		p.Provenance.Picture = i + 1
 		if i > 0 {
 			p.Tables = nil
 		}
 	}
 	return pictures
+}
+
+// isElsewhere reports whether a warning affects none of a picture's panels.
+func (f Figure) isElsewhere(warning string) bool {
+	return len(f.Panels) > 0 && !slices.ContainsFunc(f.Panels, func(p Panel) bool { return !slices.Contains(p.Unaffected, warning) })
 }
 
 // parts divides a figure with two axes. The parts have their own titles if the figure has a Finding.

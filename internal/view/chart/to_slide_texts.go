@@ -68,7 +68,7 @@ func (f Figure) facts() (facts []slide.Fact) {
 	}
 	add(slide.Subject, f.Subtitle, f.describeScales())
 	for _, text := range f.Warnings {
-		add(slide.Warning, f.wording(text, format.If(!f.quotesInvalidResult(text), "Warning: "+text)))
+		add(slide.Warning, f.wording(text, "Warning: "+text))
 	}
 	for _, text := range f.Caveats {
 		add(slide.Note, f.wording(text, ""))
@@ -86,15 +86,6 @@ func (f Figure) facts() (facts []slide.Fact) {
 	}
 	add(slide.Condition, f.Conditions...)
 	return facts
-}
-
-// quotesInvalidResult reports whether a text, such as a review's doubt, repeats an invalid result that has its own sentence.
-func (f Figure) quotesInvalidResult(text string) bool {
-	return slices.ContainsFunc(f.Warnings, func(line string) bool {
-		cause, invalid := strings.CutPrefix(line, "Invalid result: ")
-		cause, _, _ = strings.Cut(cause, " [invalid: ")
-		return invalid && f.Wordings[line] != "" && strings.Contains(text, ": "+cause)
-	})
 }
 
 // wording returns the sentence that is drawn for a text.

@@ -89,7 +89,7 @@ func (d *Drawing) readSubjects(ctx context.Context, from *archive.Archive) (subj
 	}
 	if experiments == nil && d.review != nil {
 		for _, source := range sources {
-			subjects = append(subjects, subject{source.Workload, source.Distrust})
+			subjects = append(subjects, subject{source.Workload, source.OnCharts})
 		}
 		return subjects, nil
 	}
@@ -103,7 +103,7 @@ func (d *Drawing) readSubjects(ctx context.Context, from *archive.Archive) (subj
 		for _, l := range d.compared.Workloads {
 			i := slices.IndexFunc(sources, func(s *conclusion.ReviewSource) bool { return s.Experiment == id && s.Workload.SHA256 == l.SHA256 })
 			if i >= 0 {
-				subjects = append(subjects, subject{sources[i].Workload, sources[i].Distrust})
+				subjects = append(subjects, subject{sources[i].Workload, sources[i].OnCharts})
 				continue
 			}
 			own, err := d.readPart(ctx, from, l, isOwn)

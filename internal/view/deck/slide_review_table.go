@@ -197,10 +197,9 @@ func tableFigure(r *conclusion.Review, rows []scorecard.Row) chart.Figure {
 			f.Brief.Loads[len(f.Table)] = row.Conditions
 			f.Table = append(f.Table, []string{row.Group})
 		}
-		unlike := incomparableRow(row)
-		texts := []string{row.Name + format.If(unlike != "", " ("+unlike+")")}
+		texts := []string{withRemark(row.Name, row.Marks().String())}
 		for _, c := range row.Cells {
-			c.Incomparable = format.If(unlike == "", c.Incomparable)
+			c.Marks = c.Marks.Without(row.Marks())
 			if c.Invalid || c.State == scorecard.Failed {
 				f.Brief.Distrusted = append(f.Brief.Distrusted, [2]int{len(f.Table), len(texts)})
 			}
@@ -221,23 +220,13 @@ func tableFigure(r *conclusion.Review, rows []scorecard.Row) chart.Figure {
 	return f
 }
 
-// incomparableRow returns the mark of a row in which no value is comparable, or "". A slide says it once, after the row's name.
-func incomparableRow(row scorecard.Row) (mark string) {
-	for _, c := range row.Cells {
-		if c.State == scorecard.Measured && c.Incomparable == "" {
-			return ""
-		}
-		mark = cmp.Or(mark, c.Incomparable)
-	}
-	return mark
-}
-
 // cellText rounds a count to three digits, and adds the mark of a footnote and the cell's standing.
 func cellText(c scorecard.Cell, mark string) string {
 	text := c.Text
 	if c.Estimate.N > 0 && text == format.Number(c.Estimate.Value) {
 		text = format.Number(format.ThreeDigits(c.Estimate.Value))
 	}
-	standing := cmp.Or(c.Incomparable, c.Lead, c.Undecided)
-	return text + mark + format.If(standing != "", " ("+standing+")")
+	return withRemark(text+mark, format.JoinNames(cmp.Or(c.Lead, c.Undecided), c.Marks.String()))
 }
+
+func withRemark(text, remark string) string { return text + format.If(remark != "", " ("+remark+")") }

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/scorecard"
 	"github.com/benchctl/benchctl/internal/model/warning"
@@ -14,7 +15,7 @@ func TestTheSlideHasTheMarksOfEveryRow(t *testing.T) {
 	plain := scorecard.Cell{State: scorecard.Measured, Text: "1"}
 	absent := scorecard.Cell{State: scorecard.NotMeasured, Text: "–"}
 	unlike := plain
-	unlike.Incomparable = "not like for like"
+	unlike = unlike.With(comparison.Unlike)
 	built := plain
 	built.Lead = "2×"
 	built.Caution = warning.BuiltByDriver.Code

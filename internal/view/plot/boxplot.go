@@ -34,7 +34,7 @@ func boxplot(l *conclusion.Workload, o Options) (chart.Figure, error) {
 		for _, part := range partsOf(l, of) {
 			boxes := inRows(setups, func(s *comparison.Series) chart.Box {
 				box := boxOf(repeats(of, part, s.Rows))
-				box.Alert = troubleOf(s, answered(of, part)...).text()
+				box.Alert = alertOf(marksOf(s, of, answered(of, part)...))
 				return box
 			})
 			var medians []float64
@@ -51,6 +51,7 @@ func boxplot(l *conclusion.Workload, o Options) (chart.Figure, error) {
 				continue
 			}
 			panel := chart.Panel{Title: part.Name, YLabel: label(l, of), Set: string(of), Groups: setups.names, Y: scaleOf(definitionOf(l, of).Unit)}
+			panel.Results = resultsOf(of, answered(of, part)...)
 			panel.Y.Log = spansMagnitudes(medians)
 			panel.Marks = []chart.Mark{chart.Boxes{Boxes: boxes}}
 			addTargets(&panel, l, of, answered(of, part)...)

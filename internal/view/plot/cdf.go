@@ -57,7 +57,7 @@ func (b *briefing) distributionPanel(series []*comparison.Series, part compariso
 	if len(series) <= fewCurves {
 		labelled = []workload.Figure{workload.FigureP50, b.tail()}
 	}
-	panel := b.latencyPanel(part)
+	panel := b.latencyPanel(part, labelled)
 	curves := chart.Curves{Series: make([][]chart.Point, len(series))}
 	reach := math.Inf(-1)
 	var upperHalf []float64
@@ -138,7 +138,7 @@ func distribution(l *conclusion.Workload, s *comparison.Series, of comparison.Pa
 		}
 		points = append(points, point)
 	}
-	alert := troubleOf(s, of).text()
+	alert := alertOf(marksOf(s, labelled[0], of))
 	if alert != "" && len(points) > 0 {
 		last := &points[len(points)-1]
 		last.Label = joinWords(last.Label, alert)

@@ -78,12 +78,10 @@ func resourceUsage(l *conclusion.Workload, o Options) (chart.Figure, error) {
 // usageBars returns a panel with a metric of each phase, or false if no run has a value.
 func usageBars(rows partRows, m comparison.Metric, heading string) (chart.Panel, bool) {
 	var bars chart.Bars
-	troubles := inPartRows(rows, func(s *comparison.Series, p comparison.Part) trouble {
-		return troubleOf(s, comparison.Part{Phase: p.Phase})
-	})
+	marks := inPartRows(rows, func(s *comparison.Series, p comparison.Part) comparison.Marks { return s.Marks(m, p) })
 	for i, own := range inPartRows(rows, func(s *comparison.Series, p comparison.Part) stats.Estimate { return m.Estimate(s.InPhase(p.Phase)) }) {
 		for row, value := range own {
-			addBar(&bars, i, value, "", troubles[i][row])
+			addBar(&bars, i, value, "", marks[i][row])
 		}
 	}
 	panel := rows.panel(format.Capitalize(heading), m.Unit)

@@ -45,6 +45,7 @@ func fairness(l *conclusion.Workload, _ Options) (chart.Figure, error) {
 		drawn = append(drawn, part)
 		shares = append(shares, chart.Panel{YLabel: part.Name + ", share (1 = even split)", X: axis, Y: relative, Marks: []chart.Mark{fair, share}})
 		slowest = append(slowest, chart.Panel{YLabel: part.Name + ", p99 latency", X: axis, Y: chart.Scale{Unit: chart.Time}, Marks: []chart.Mark{p99}})
+		slowest[len(slowest)-1].Results = resultsOf(workload.FigureP99, part)
 		addTargets(&slowest[len(slowest)-1], l, workload.FigureP99, part)
 	}
 	chart.Align(shares)

@@ -70,6 +70,7 @@ func grid(l *conclusion.Workload, o Options) (chart.Figure, error) {
 		slices.SortStableFunc(row, func(a, b chart.Panel) int { return min(cellsIn(b), 2) - min(cellsIn(a), 2) }) // lone cells come last
 		for i := range row {
 			row[i].Set = part.Name
+			row[i].Results = resultsOf(of, answered(of, part)...)
 			if len(parts) > 1 {
 				row[i].Title = part.Name + ": " + row[i].Title
 			}
@@ -226,7 +227,7 @@ func (g plane) sides(keys []string, part comparison.Part) (panels []chart.Panel)
 		column, row := slices.Index(g.columns, value(s, g.x)), slices.Index(g.rows, value(s, g.y))
 		if e := answer(s, g.of, part); e.N > 0 && column >= 0 && row >= 0 {
 			cells.Values[column][row] = e.Value
-			cells.Alerts[column][row] = troubleOf(s, answered(g.of, part)...).text()
+			cells.Alerts[column][row] = alertOf(marksOf(s, g.of, answered(g.of, part)...))
 		}
 	}
 	return panels

@@ -12,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/reader"
 	"github.com/benchctl/benchctl/internal/analysis/sizing"
 	"github.com/benchctl/benchctl/internal/analysis/targetcheck"
+	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/view/chart"
 )
 
@@ -22,10 +23,10 @@ type Kind struct {
 	Flags []string // in addition to the flags that all kinds take
 	Needs []Input
 
-	question string                              // the title if the figure has no claim that fits one line
-	says     string                              // explains the values in the footer; empty for averages
-	omits    func(*conclusion.Workload) []string // returns warnings that do not apply to this kind
-	fits     func(*conclusion.Workload) error    // rejects unsuitable workloads; nil accepts all
+	question string                                             // the title if the figure has no claim that fits one line
+	says     string                                             // explains the values in the footer; empty for averages
+	omits    func(*conclusion.Workload, comparison.Caveat) bool // reports whether a warning does not apply to this kind
+	fits     func(*conclusion.Workload) error                   // rejects unsuitable workloads; nil accepts all
 	make     maker
 
 	// compare replaces make in the kinds that share their code with the slides on a comparison.
@@ -36,7 +37,7 @@ type Kind struct {
 	ofAnswers bool // the kind shows the workload's `answers`, unless Options.Metric replaces them
 	described bool // make writes the subtitle and the footer itself
 	ofSizing  bool // the kind shows the verdict of the newest sizing experiment among the runs
-	unmarked  bool // no mark stands for one result, so a note names the results with failures or a missed rate
+	unmarked  bool // no mark stands for one result, so a note names the marked results
 	noOutages bool // the kind shows no outage, unless Options.Metric names one
 }
 
@@ -129,7 +130,7 @@ var All = withBriefFlag([]Kind{
 		Flags:     []string{"metric"},
 		Needs:     []Input{Latency},
 		ofAnswers: true,
-		omits:     ofIntervals,
+		omits:     isOfIntervals,
 		says:      "boxes show the quartiles and the median, and whiskers the minimum and maximum",
 		make:      boxplot,
 	},
@@ -168,7 +169,7 @@ var All = withBriefFlag([]Kind{
 		question:  "Do all threads get an even share?",
 		Help:      "each thread's fraction of the operations and its p99 latency,\nwith Jain's fairness index",
 		Needs:     []Input{Threads},
-		omits:     ofIntervals,
+		omits:     isOfIntervals,
 		fits:      severalThreads,
 		make:      fairness,
 	},
@@ -178,7 +179,7 @@ var All = withBriefFlag([]Kind{
 		Help:     "one metric against two swept parameters, as a grid of coloured\ncells for each store or setup, and their ratio to the baseline",
 		Flags:    []string{"over", "vs", "margin", "metric"},
 		Needs:    []Input{Latency, Costs},
-		omits:    ofIntervals,
+		omits:    isOfIntervals,
 		make:     grid,
 	},
 	{
@@ -205,7 +206,7 @@ var All = withBriefFlag([]Kind{
 		question: "How does the latency change during a run?",
 		Help:     "latency over time, as counts of operations by end time and latency",
 		Needs:    []Input{Moments},
-		omits:    unrelatedToCourse,
+		omits:    isUnrelatedToCourse,
 		says:     "a panel counts the successful requests of all its runs",
 		make:     heatmap,
 	},
@@ -242,7 +243,7 @@ var All = withBriefFlag([]Kind{
 		Help:     "the outage and recovery time of each fault, as bars or a distribution",
 		Flags:    []string{"published"},
 		Needs:    []Input{Alike},
-		omits:    ofIntervals,
+		omits:    isOfIntervals,
 		fits:     withFaults,
 		make:     recovery,
 	},
@@ -261,7 +262,7 @@ var All = withBriefFlag([]Kind{
 		question: "How steady is the throughput?",
 		Help:     "the throughput of each series over time, with its slowest second",
 		Needs:    []Input{Latency, perSecond},
-		omits:    unrelatedToCourse,
+		omits:    isUnrelatedToCourse,
 		says:     "each line is one run, with a marker on its slowest second",
 		fits:     withSeconds,
 		make:     stability,
@@ -283,7 +284,7 @@ var All = withBriefFlag([]Kind{
 			question: "Which setups meet the targets?",
 			says:     "each bar is the worst value of its runs",
 			Needs:    []Input{targetResults},
-			omits:    ofIntervals,
+			omits:    isOfIntervals,
 			fits:     withTargets,
 			make:     targetsOfRuns,
 		},
@@ -336,7 +337,7 @@ var All = withBriefFlag([]Kind{
 		Help:     "each group's lead over the baseline in the primary metric,\nwith its confidence interval and verdict",
 		Flags:    []string{"by", "vs", "margin", "metric"},
 		Needs:    []Input{Latency, Costs},
-		omits:    ofIntervals,
+		omits:    isOfIntervals,
 		make:     verdictFigure,
 	},
 })
@@ -348,9 +349,11 @@ func withBriefFlag(all []Kind) []Kind {
 	return all
 }
 
-// ofIntervals returns the warnings about too few repeats, which do not apply to charts without
+// isOfIntervals recognizes the warning about too few repeats, which does not apply to charts without
 // confidence intervals of averages.
-func ofIntervals(l *conclusion.Workload) []string { return l.FewRepeats }
+func isOfIntervals(_ *conclusion.Workload, c comparison.Caveat) bool {
+	return c.Code == warning.FewRepeats.Code
+}
 
 // Names returns the names of all kinds.
 func Names() []string {

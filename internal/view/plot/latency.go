@@ -121,9 +121,13 @@ func (b *briefing) needsMedian(tail workload.Figure, parts []comparison.Part) bo
 }
 
 // latencyPanel returns a panel for several percentiles of one operation.
-func (b *briefing) latencyPanel(part comparison.Part) chart.Panel {
+func (b *briefing) latencyPanel(part comparison.Part, figures []workload.Figure) chart.Panel {
 	name, _ := b.nameOperations("", []comparison.Part{part})
-	return chart.Panel{Title: "Latency of " + name, Set: string(b.about), Y: chart.Scale{Unit: chart.Time}}
+	p := chart.Panel{Title: "Latency of " + name, Set: string(b.about), Y: chart.Scale{Unit: chart.Time}}
+	for _, of := range figures {
+		p.Results = append(p.Results, resultsOf(of, part)...)
+	}
+	return p
 }
 
 // addPercentileBars adds a row for each setup and percentile.
@@ -132,7 +136,7 @@ func (b *briefing) addPercentileBars(f *chart.Figure, rows setupRows, parts []co
 	f.Subtitle = joinSentences(f.Subtitle, "shorter is better")
 	figures = slices.DeleteFunc(slices.Clone(figures), func(of workload.Figure) bool { return len(b.known(of, b.source.separately(of, parts))) == 0 })
 	for _, part := range parts {
-		panel := b.latencyPanel(part)
+		panel := b.latencyPanel(part, figures)
 		var bars chart.Bars
 		before := len(b.leads)
 		for row, setup := range rows.names {
@@ -162,7 +166,7 @@ func (b *briefing) addPercentileBars(f *chart.Figure, rows setupRows, parts []co
 func (b *briefing) addPercentileLines(f *chart.Figure, parts []comparison.Part) (drawn []comparison.Part) {
 	f.Series = legend(b.shown)
 	for _, part := range parts {
-		panel := b.latencyPanel(part)
+		panel := b.latencyPanel(part, percentiles)
 		n := len(b.shown.Series)
 		mark := chart.Lines{Estimates: make(chart.Estimates, n), Alerts: make(chart.Alerts, n), Ranges: true, Labelled: []int{}}
 		for _, of := range percentiles {

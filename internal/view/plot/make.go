@@ -205,7 +205,7 @@ func (k Kind) build(l *conclusion.Workload, o Options) (chart.Figure, error) {
 			f.Missing = append(f.Missing, emptySeriesNotes(l, all, empty)...)
 		}
 		if k.unmarked {
-			noteTroubles(&f, l)
+			noteMarks(&f, l)
 		}
 		stateTargets(&f, l, k.Name != "target")
 		f.Title = slideTitle(l, f.Title, k.question)

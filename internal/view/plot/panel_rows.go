@@ -164,9 +164,9 @@ func (b *briefing) addRow(bars *chart.Bars, rows setupRows, row int, values pane
 		case values.isSparse(s):
 			remark = tooFewSamples
 		case store >= 0 && result.SetsApart(store):
-			remark = "not like for like"
+			remark = comparison.Unlike.String()
 		}
-		addBar(bars, i, value, joinWords(values.remark(s), remark, nameSubstitute(b.l, s, values.parts)), values.trouble(s))
+		addBar(bars, i, value, joinWords(values.remark(s), remark, nameSubstitute(b.l, s, values.parts)), values.marks(s))
 	}
 	bars.Leads = append(bars.Leads, b.lead(ranked, values, drawn, better))
 }

@@ -17,7 +17,7 @@ func scatters(e stats.Estimate) bool { return e.Min < e.Max }
 
 const whiskersAreRanges = "whiskers show the runs' range"
 
-// explainMarks names the whiskers of a figure, and the troubles of its lines and points, whose labels may find no room.
+// explainMarks names the whiskers of a figure, and the marks of its lines and points, whose labels may find no room.
 func explainMarks(f *chart.Figure, l *conclusion.Workload) {
 	var ranged []stats.Estimate
 	hollow, ringed := false, false
@@ -45,12 +45,12 @@ func explainMarks(f *chart.Figure, l *conclusion.Workload) {
 	if slices.ContainsFunc(ranged, scatters) {
 		f.Notes = append(f.Notes, whiskersAreRanges)
 	}
-	_, troubles := summarizeTroubles(l)
+	_, marks := summarizeMarks(f, l)
 	if hollow {
-		f.Notes = append(f.Notes, "hollow points: "+troubles)
+		f.Notes = append(f.Notes, "hollow points: "+marks)
 	}
 	if ringed {
-		f.Notes = append(f.Notes, "ringed points: "+troubles)
+		f.Notes = append(f.Notes, "ringed points: "+marks)
 	}
 }
 
@@ -92,7 +92,7 @@ func explainCells(f *chart.Figure, l *conclusion.Workload, of workload.Figure) {
 	}
 	marked := func(p chart.Panel) bool { return cmp.Or(slices.Concat(p.Marks[0].(chart.Grid).Alerts...)...) != "" }
 	if slices.ContainsFunc(f.Panels, marked) {
-		_, troubles := summarizeTroubles(l)
-		f.Notes = append(f.Notes, "cells with *: "+troubles)
+		_, marks := summarizeMarks(f, l)
+		f.Notes = append(f.Notes, "cells with *: "+marks)
 	}
 }

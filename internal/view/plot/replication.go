@@ -91,7 +91,7 @@ func (b *briefing) addSizes(f *chart.Figure, over lines, of workload.Figure, pan
 		for i, line := range over.placed(b.shown) {
 			for size, s := range line {
 				remark := format.If(values.isSparse(s), tooFewSamples)
-				addBar(&bars, i, estimates[i][size], joinWords(remark, nameSubstitute(b.l, s, values.parts)), values.trouble(s))
+				addBar(&bars, i, estimates[i][size], joinWords(remark, nameSubstitute(b.l, s, values.parts)), values.marks(s))
 			}
 		}
 		panel := b.panel(of, values, bars)

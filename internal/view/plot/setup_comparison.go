@@ -7,9 +7,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
-	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/storename"
-	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/text/usererr"
 	"github.com/benchctl/benchctl/internal/view/chart"
@@ -142,8 +140,7 @@ func (b *briefing) warn(f *chart.Figure, k Kind) {
 		title.series = append(title.series, s.Name)
 	}
 	addCaveats(f, b.l, title, slices.DeleteFunc(slices.Clone(b.shown.Caveats), func(c comparison.Caveat) bool {
-		counted := c.Code == warning.FewRepeats.Code && c.Severity == record.SeverityNote || slices.Contains(b.l.FewRepeats, c.String())
-		return counted || k.isUnshown(*f, c) || b.labelled != "" && c.Code == b.labelled
+		return isOfIntervals(b.l, c) || k.isUnshown(*f, c) || b.labelled != "" && c.Code == b.labelled
 	}))
 	if !mayConclude(b.l) && b.l.Verdict.Headline != "" {
 		f.Warnings = slices.Insert(f.Warnings, 0, b.l.Verdict.Lines()[0])
@@ -217,7 +214,7 @@ func (b *briefing) known(of workload.Figure, all []panelValues) (panels []panelV
 // panel returns a panel with one mark, and with the targets on its metric.
 func (b *briefing) panel(of workload.Figure, values panelValues, mark chart.Mark) chart.Panel {
 	title, plural := b.nameOperations(of, values.parts)
-	p := chart.Panel{Title: format.Capitalize(title), Set: string(of), Marks: []chart.Mark{mark}}
+	p := chart.Panel{Title: format.Capitalize(title), Set: string(of), Results: resultsOf(of, values.parts...), Marks: []chart.Mark{mark}}
 	p.Y = LinearScale(definitionOf(b.l, of).Unit)
 	heading := headingWithoutOperation(b.l, of, values.parts[0])
 	switch {

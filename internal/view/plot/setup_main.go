@@ -96,11 +96,12 @@ func withSeries(l *conclusion.Workload, keep func(*comparison.Series) bool) *con
 			kept[row.Run] = true
 		}
 	}
-	narrowed := withCaveatsOf(summarized(l), series)
+	narrowed := summarized(l).Copy()
 	narrowed.Series = series
 	narrowed.Runs = slices.DeleteFunc(slices.Clone(l.Runs), func(r *comparison.Run) bool { return !kept[r] })
 	narrowed.Rows = slices.DeleteFunc(slices.Clone(l.Rows), func(r *comparison.Row) bool { return !kept[r.Run] })
 	narrowed.Compared = len(narrowed.Runs)
+	narrowed.Caveats = caveatsOfSeries(l, narrowed)
 	return narrowed
 }
 

@@ -77,7 +77,7 @@ func capacitySweep(l *conclusion.Workload, searches []*sizing.Capacity) chart.Fi
 	if len(f.Panels) > mostPanels {
 		f.Columns = mostCapacityPanels / 2
 	}
-	Kind{omits: unrelatedToSteps}.footerOf(&f, l, claim{lead: 1}) // its targets must hold in every run
+	Kind{omits: isUnrelatedToSteps}.footerOf(&f, l, claim{lead: 1}) // its targets must hold in every run
 	f.Notes = append(f.Notes, "Each point is the worst of a step's runs, and a hollow one missed its target.")
 	writeFooter(&f, l)
 	return f
@@ -103,16 +103,10 @@ func stateCapacities(searches []*sizing.Capacity) string {
 	return subject + " carries at least " + first.Size(least) + " " + first.Noun
 }
 
-// unrelatedToSteps returns the warnings that do not concern the values of a capacity search: notes,
+// isUnrelatedToSteps recognizes the warnings that do not concern the values of a capacity search: notes,
 // the overload that it causes on purpose, and those about intervals, outages and percentiles that it does not show.
-func unrelatedToSteps(l *conclusion.Workload) []string {
-	lines := slices.Clone(l.FewRepeats)
-	for _, c := range l.Caveats {
-		if c.Severity == record.SeverityNote || c.Code == warning.OutageIsTimeout.Code || c.Code == warning.RateNotReached.Code {
-			lines = append(lines, c.String())
-		}
-	}
-	return lines
+func isUnrelatedToSteps(l *conclusion.Workload, c comparison.Caveat) bool {
+	return isOfIntervals(l, c) || c.Severity == record.SeverityNote || c.Code == warning.OutageIsTimeout.Code || c.Code == warning.RateNotReached.Code
 }
 
 // shownMeasures returns the measures that missed a target, followed by the primary ones. If there

@@ -52,10 +52,11 @@ func targetsOfRuns(l *conclusion.Workload, _ Options) (chart.Figure, error) {
 		}
 		limit := results[0].Limit
 		f.Panels = append(f.Panels, chart.Panel{
-			Title:  name,
-			Groups: rows.names,
-			Y:      barScale(sizing.CapacityMeasure{Unit: results[0].Unit, Limit: &limit}, bars.Estimates),
-			Marks:  []chart.Mark{bars, chart.Target{At: limit, Label: strings.TrimSpace(targetLabel)}},
+			Title:   name,
+			Results: resultsOf(workload.Figure(results[0].Metric), comparison.Part{}),
+			Groups:  rows.names,
+			Y:       barScale(sizing.CapacityMeasure{Unit: results[0].Unit, Limit: &limit}, bars.Estimates),
+			Marks:   []chart.Mark{bars, chart.Target{At: limit, Label: strings.TrimSpace(targetLabel)}},
 		})
 		for _, r := range results {
 			drawn := slices.ContainsFunc(l.Series, func(s *comparison.Series) bool { return isResultOf(r, s) })

@@ -52,7 +52,7 @@ func (t timed) describe(f *chart.Figure, l *conclusion.Workload) {
 	if len(t.faults) > 0 && total.Errors > 0 {
 		f.Subtitle += " " + format.Count(int(total.Errors), "request") + " failed."
 	}
-	Kind{omits: shownByTimeline}.footer(f, l)
+	Kind{omits: isShownByTimeline}.footer(f, l)
 	f.SlideFooter = []string{"The p99 of under 100 requests is their slowest."}
 	describe(f, l,
 		format.If(len(t.outages()) > 0, "No write succeeded in the dark band."),
@@ -112,27 +112,15 @@ func outageIsTimeout(l *conclusion.Workload) bool {
 	})
 }
 
-// unrelatedToCourse returns the warnings about values that no chart of a run's course has: confidence
+// isUnrelatedToCourse recognizes the warnings about values that no chart of a run's course has: confidence
 // intervals, and the outages of single threads.
-func unrelatedToCourse(l *conclusion.Workload) []string {
-	lines := slices.Clone(l.FewRepeats)
-	for _, c := range l.Caveats {
-		if c.Code == warning.OutageIsTimeout.Code && !outageIsTimeout(l) {
-			lines = append(lines, c.String())
-		}
-	}
-	return lines
+func isUnrelatedToCourse(l *conclusion.Workload, c comparison.Caveat) bool {
+	return isOfIntervals(l, c) || c.Code == warning.OutageIsTimeout.Code && !outageIsTimeout(l)
 }
 
-// shownByTimeline adds the warnings about the requests that a fault made fail, which are a timeline's result.
-func shownByTimeline(l *conclusion.Workload) []string {
-	lines := unrelatedToCourse(l)
-	for _, c := range l.Caveats {
-		if c.Code == warning.OperationsFailed.Code && len(l.Runs[0].Faults) > 0 && !invalidates(c, l) {
-			lines = append(lines, c.String())
-		}
-	}
-	return lines
+// isShownByTimeline adds the warnings about the requests that a fault made fail, which are a timeline's result.
+func isShownByTimeline(l *conclusion.Workload, c comparison.Caveat) bool {
+	return isUnrelatedToCourse(l, c) || c.Code == warning.OperationsFailed.Code && len(l.Runs[0].Faults) > 0
 }
 
 // mayStateValues reports whether a title may repeat the measured values.

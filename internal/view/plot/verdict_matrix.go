@@ -69,7 +69,7 @@ func verdictOfMatrix(l *conclusion.Workload, s *summary.Summary, brief bool) cha
 		}
 	}
 	noteOmissions(&f, s.Findings.Setups())
-	Kind{omits: ofIntervals}.footerOf(&f, l, title)
+	Kind{omits: isOfIntervals}.footerOf(&f, l, title)
 	addCaveats(&f, l, title, sideCaveats(s.Differences, s.Metric.Name))
 	return f
 }

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"math"
 	"slices"
-	"strings"
 
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
@@ -25,34 +24,28 @@ func (k Kind) footer(f *chart.Figure, l *conclusion.Workload) {
 // footerOf is like footer, for a title that makes the given claim.
 func (k Kind) footerOf(f *chart.Figure, l *conclusion.Workload, title claim) {
 	title.ofFaults = k.drawsFaults()
-	var omitted []string
-	if k.omits != nil {
-		omitted = k.omits(l)
-	}
-	for _, c := range l.Caveats {
-		if k.isUnshown(*f, c) {
-			omitted = append(omitted, c.String())
-		}
-	}
-	isOmitted := func(line string) bool { return slices.Contains(omitted, line) }
 	addCaveats(f, l, title, slices.DeleteFunc(slices.Clone(l.Caveats), func(c comparison.Caveat) bool {
-		return isOmitted(c.String()) && !invalidates(c, l)
+		return (k.omits != nil && k.omits(l, c) || k.isUnshown(*f, c)) && !invalidates(c, l)
 	}))
-	f.Warnings = slices.DeleteFunc(f.Warnings, isOmitted)
-	f.Caveats = slices.DeleteFunc(f.Caveats, isOmitted)
 }
 
 func (k Kind) drawsFaults() bool {
 	return k.Name == "outage" || k.Name == "recovery" || k.Name == "failover"
 }
 
-// addCaveats adds the caveats that a figure does not have yet, the most serious first. Those on one topic share a sentence.
+// addCaveats adds the caveats about a figure's results that it does not have yet, the most serious first. Those on one topic share a sentence.
 func addCaveats(f *chart.Figure, l *conclusion.Workload, title claim, caveats []comparison.Caveat) {
+	title.drawn = cmp.Or(title.drawn, l).Copy()
+	title.drawn.Parts = drawnParts(f.Panels, l)
 	var topics []topic
 	byTopic := map[topic][]comparison.Caveat{}
 	for _, c := range caveats {
+		affects := true
+		if !withholdsTitle(c, l) {
+			c, affects = title.drawn.Narrow(c, func(a comparison.Affected) bool { return showsResult(f.Panels, l, a) })
+		}
 		line := c.String()
-		if slices.Contains(f.Warnings, line) || slices.Contains(f.Warnings, invalidResult+line) || slices.Contains(f.Caveats, line) {
+		if !affects || slices.Contains(f.Warnings, line) || slices.Contains(f.Warnings, invalidResult+line) || slices.Contains(f.Caveats, line) {
 			continue
 		}
 		t := title.topicOf(c, l)
@@ -64,7 +57,7 @@ func addCaveats(f *chart.Figure, l *conclusion.Workload, title claim, caveats []
 	slices.SortStableFunc(topics, func(a, b topic) int { return cmp.Compare(a.concern, b.concern) })
 	var invalid []string
 	for _, t := range topics {
-		sentence := t.sentence(cmp.Or(title.drawn, l), byTopic[t])
+		sentence := t.sentence(title.drawn, byTopic[t])
 		for _, c := range byTopic[t] {
 			line := c.String()
 			switch {
@@ -80,6 +73,12 @@ func addCaveats(f *chart.Figure, l *conclusion.Workload, title claim, caveats []
 				f.Caveats = appendOnce(f.Caveats, line)
 			}
 			setWording(f, line, sentence)
+			for i := range f.Panels {
+				isInPanel := func(a comparison.Affected) bool { return showsResult(f.Panels[i:i+1], l, a) }
+				if len(c.Affects) > 0 && !slices.ContainsFunc(c.Affects, isInPanel) && !withholdsTitle(c, l) {
+					f.Panels[i].Unaffected = append(f.Panels[i].Unaffected, line)
+				}
+			}
 		}
 	}
 	f.Warnings = slices.Concat(invalid, f.Warnings)
@@ -102,6 +101,11 @@ func invalidates(c comparison.Caveat, l *conclusion.Workload) bool {
 	return c.Severity == record.SeverityInvalid && slices.ContainsFunc(l.Series, func(s *comparison.Series) bool { return invalidatesSeries(c, l, s) })
 }
 
+// withholdsTitle reports whether a caveat is the reason why no chart of the workload states a finding.
+func withholdsTitle(c comparison.Caveat, l *conclusion.Workload) bool {
+	return c.Severity == record.SeverityInvalid && slices.ContainsFunc(l.Summarize().Invalid, func(other comparison.Caveat) bool { return other.Code == c.Code })
+}
+
 func invalidatesSeries(c comparison.Caveat, l *conclusion.Workload, s *comparison.Series) bool {
 	return slices.ContainsFunc(l.Parts, func(p comparison.Part) bool { return c.SeverityFor(l.Ref(), s.Name, p) == record.SeverityInvalid })
 }
@@ -113,16 +117,10 @@ func (k Kind) isUnshown(f chart.Figure, c comparison.Caveat) bool {
 	}
 	if warning.UnequalPremise(c.Code) {
 		only := c.Strings["metric"]
-		return k.drawsFaults() || only != "" && !hasPanelOn(f, metric.Of(only).Label)
+		return k.drawsFaults() || only != "" && !showsMetric(f, func(m metric.Metric) bool { return m.Name == only })
 	}
-	unshownTail := c.Code == warning.FewTailSamples.Code && !hasPanelOn(f, c.Strings["percentile"])
+	unshownTail := c.Code == warning.FewTailSamples.Code && !showsMetric(f, func(m metric.Metric) bool { return m.Short == c.Strings["percentile"] })
 	return unshownTail || c.Code == warning.OutageIsTimeout.Code && k.noOutages
-}
-
-func hasPanelOn(f chart.Figure, label string) bool {
-	return slices.ContainsFunc(f.Panels, func(p chart.Panel) bool {
-		return strings.Contains(strings.ToLower(p.Title+p.YLabel+strings.Join(p.Groups, " ")), label)
-	})
 }
 
 // nameSubstitute returns the words that say what a series' value measures instead of a native operation, or "".
@@ -241,13 +239,13 @@ var concernByKind = map[*warning.Kind]concern{
 func (cl claim) concernOf(c comparison.Caveat, l *conclusion.Workload) concern {
 	kind := warning.Lookup(c.Code)
 	own, listed := concernByKind[kind]
-	affected := affectedSeries(cmp.Or(cl.drawn, l), c)
+	affected := affectedSeries(cl.drawn, c)
 	switch {
 	case invalidates(c, l):
 		return ofInvalid
 	case c.Severity == record.SeverityInvalid && len(c.Affects) == 0:
 		return ofLostRuns
-	case len(condition.Voided(cmp.Or(cl.drawn, l).Runs, c)) > 0:
+	case len(condition.Voided(cl.drawn.Runs, c)) > 0:
 		return ofVoided
 	case kind == warning.NotInterleaved && condition.OfOneImport(l.Runs):
 		return ofNothing

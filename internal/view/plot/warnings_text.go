@@ -13,6 +13,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/workload"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
@@ -77,7 +78,7 @@ func (t topic) sentence(drawn *conclusion.Workload, caveats []comparison.Caveat)
 	kind := warning.Lookup(worst.Code)
 	affected := affectedSeries(drawn, caveats...)
 	if kind == warning.OperationsFailed && affected == nil { // failures during a fault are only a note, however many
-		affected = failingSeries(drawn)
+		affected = slices.DeleteFunc(slices.Clone(drawn.Series), func(s *comparison.Series) bool { return !highestErrorRate(drawn.Parts, s).serious })
 	}
 	if t.concern == ofInvalid { // the same warning may be only a caution for other series
 		affected = slices.DeleteFunc(affected, func(s *comparison.Series) bool {
@@ -104,12 +105,12 @@ func (t topic) sentence(drawn *conclusion.Workload, caveats []comparison.Caveat)
 		return "The chart omits " + format.Count(int(worst.Numbers["runs"]), "run") + " that lost a node."
 	case t.code == warning.UnequalGuarantees.Code:
 		return "Not like for like: " + describeObstacles(drawn, caveats) + "."
-	case kind == warning.OperationsFailed && affected == nil:
+	case kind == warning.OperationsFailed && len(affected) == 0:
 		return "Some requests failed."
 	case kind == warning.OperationsFailed:
 		return format.Capitalize(describeFailures(drawn, affected))
 	case t.concern == ofOverload:
-		return who + " " + warning.DidNotKeepUp + " with the rate."
+		return who + " " + comparison.Overloaded.String() + " with the rate."
 	case t.concern == ofWarmUp && slices.ContainsFunc(caveats, func(c comparison.Caveat) bool { return c.Code == warning.ColdStore.Code }):
 		return "Measured cold, or while still warming up: " + who + "."
 	case t.concern == ofWarmUp:
@@ -152,11 +153,11 @@ func withSubject(l *conclusion.Workload, affected []*comparison.Series, message 
 
 // describeFailures states the highest error rate among the operations of some series, and names only those that had it.
 func describeFailures(l *conclusion.Workload, series []*comparison.Series) string {
-	worst := highestErrorRate(l, series...)
-	isLower := func(s *comparison.Series) bool { return highestErrorRate(l, s).text != worst.text }
+	worst := highestErrorRate(l.Parts, series...)
+	isLower := func(s *comparison.Series) bool { return highestErrorRate(l.Parts, s).text != worst.text }
 	highest := slices.DeleteFunc(slices.Clone(series), isLower)
 	lower := slices.DeleteFunc(slices.Clone(series), func(s *comparison.Series) bool { return !isLower(s) })
-	requests := strings.TrimSpace(highestErrorRate(l, highest...).only + " requests")
+	requests := strings.TrimSpace(highestErrorRate(l.Parts, highest...).only + " requests")
 	text := "of the " + requests + " to " + nameSeries(l, highest) + ", " + cmp.Or(worst.text, "some failed")
 	if len(lower) > 0 {
 		text += ", and a smaller share of those to " + nameSeries(l, lower)
@@ -166,29 +167,33 @@ func describeFailures(l *conclusion.Workload, series []*comparison.Series) strin
 
 // errorRate is the highest share of failed requests among some operations.
 type errorRate struct {
-	text string // empty if no request failed
-	only string // names the operations that have it, unless all do
+	text    string // empty if no request failed
+	only    string // names the operations that have it, unless all do
+	serious bool
+	varies  bool // requests also failed at a lower rate
 }
 
-func highestErrorRate(l *conclusion.Workload, series ...*comparison.Series) (highest errorRate) {
+func highestErrorRate(parts []comparison.Part, series ...*comparison.Series) (highest errorRate) {
 	var worst float64
 	byRate := map[string][]string{}
 	for _, s := range series {
-		for _, o := range s.Operations {
-			own, _ := warning.StateFailed(o.Errors, o.Ops+o.Errors)
-			for _, p := range l.Parts {
-				if p.Phase == o.Phase && p.Group == o.Group && p.Op == o.Op {
-					byRate[own] = appendOnce(byRate[own], p.Name)
-				}
+		for _, p := range parts {
+			marks := marksOf(s, workload.FigureThroughput, p)
+			if marks.Total == 0 {
+				continue
 			}
-			rate := float64(o.Errors) / float64(max(o.Ops+o.Errors, 1))
+			own, serious := warning.StateFailed(marks.Failed, marks.Total)
+			byRate[own] = appendOnce(byRate[own], p.Name)
+			rate := float64(marks.Failed) / float64(marks.Total)
 			if rate > worst {
 				worst = rate
-				highest.text = own
+				highest = errorRate{text: own, serious: serious}
 			}
 		}
 	}
 	highest.only = format.If(len(byRate) > 1, finding.List(byRate[highest.text]))
+	delete(byRate, "")
+	highest.varies = len(byRate) > 1
 	return highest
 }
 

@@ -1,69 +1,84 @@
 package tables
 
 import (
-	"fmt"
 	"slices"
 	"strconv"
 	"strings"
 
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/scorecard"
 	"github.com/benchctl/benchctl/internal/model/warning"
 )
 
-// scoreMarks are the symbols that follow a cell's text. They carry the meaning in every
+// ScoreMark is a symbol that follows a cell's text or a row's name. It carries the meaning in every
 // format, so that nothing depends on colour.
-var scoreMarks = []scoreMark{
-	{"★", "best", "clearly better than the other values in its row",
-		func(c scorecard.Cell) bool { return c.Best }},
-	{"†", "not comparable", "guarantees, transport, session timeouts or lock storage differ, so it is ranked separately",
-		func(c scorecard.Cell) bool { return c.Incomparable != "" }},
-	{"!", "invalid", "do not use this number",
-		func(c scorecard.Cell) bool { return c.Invalid }},
-	{"✗", "failed", "the runs, their verification or the recovery failed",
-		func(c scorecard.Cell) bool { return c.State == scorecard.Failed }},
-}
+type ScoreMark struct{ Symbol, Name, legend string }
 
-type scoreMark struct {
-	Symbol, Name, Meaning string
-	applies               func(scorecard.Cell) bool
-}
+var (
+	bestMark   = ScoreMark{"★", "best", "★ best: clearly better than the other values in its row"}
+	failedMark = ScoreMark{"✗", "failed", "✗ failed: the runs, their verification or the recovery failed"}
+)
 
-// cells returns the cells of all rows.
-func (s Scorecard) cells() (all []scorecard.Cell) {
-	for _, r := range s.Rows {
-		all = append(all, r.Cells...)
+// CellMarks lists the marks of a cell or a row of a scorecard.
+type CellMarks []ScoreMark
+
+func scoreMarksOf(marks comparison.Marks) (l CellMarks) {
+	for _, m := range marks.List() {
+		l = append(l, ScoreMark{m.Symbol(), m.String(), m.Legend()})
 	}
-	return all
+	return l
 }
 
-// Marks returns the marks that occur in the scorecard.
-func (s Scorecard) Marks() CellMarks {
-	cells := s.cells()
-	marks := slices.DeleteFunc(slices.Clone(scoreMarks), func(m scoreMark) bool { return !slices.ContainsFunc(cells, m.applies) })
-	var codes []string
-	for _, c := range cells {
-		code := c.Caution
-		kind := warning.Lookup(code)
-		if kind != nil && !slices.Contains(codes, code) {
-			codes = append(codes, code)
-			effect := strings.ToLower(kind.Effect[:1]) + strings.TrimSuffix(kind.Effect[1:], ".")
-			symbol := Superscript.Replace(strconv.Itoa(len(codes)))
-			marks = append(marks, scoreMark{symbol, code, effect, func(c scorecard.Cell) bool { return c.Caution == code }})
+// MarksOfRow returns the marks that follow a row's name.
+func MarksOfRow(r scorecard.Row) CellMarks { return scoreMarksOf(r.Marks()) }
+
+// MarksOfCell returns the marks of a cell, except those of its row.
+func (s Scorecard) MarksOfCell(r scorecard.Row, c scorecard.Cell) (l CellMarks) {
+	if c.Best {
+		l = append(l, bestMark)
+	}
+	l = append(l, scoreMarksOf(c.Marks.Without(r.Marks()))...)
+	if c.State == scorecard.Failed {
+		l = append(l, failedMark)
+	}
+	if warning.UnlikeWork(c.Caution) {
+		symbol := Superscript.Replace(strconv.Itoa(1 + slices.Index(s.unlikeWork(), c.Caution)))
+		effect := warning.Lookup(c.Caution).Effect
+		l = append(l, ScoreMark{symbol, c.Caution, symbol + " " + c.Caution + ": " + strings.ToLower(effect[:1]) + strings.TrimSuffix(effect[1:], ".")})
+	}
+	return l
+}
+
+// unlikeWork returns the codes of the warnings that some cell did other work than the rest.
+func (s Scorecard) unlikeWork() (codes []string) {
+	for _, r := range s.Rows {
+		for _, c := range r.Cells {
+			if warning.UnlikeWork(c.Caution) && !slices.Contains(codes, c.Caution) {
+				codes = append(codes, c.Caution)
+			}
 		}
 	}
-	return marks
+	return codes
+}
+
+// Legend explains the marks that occur in the scorecard.
+func (s Scorecard) Legend() (entries []string) {
+	for _, r := range s.Rows {
+		marks := MarksOfRow(r)
+		for _, c := range r.Cells {
+			marks = append(marks, s.MarksOfCell(r, c)...)
+		}
+		for _, m := range marks {
+			if !slices.Contains(entries, m.legend+".") {
+				entries = append(entries, m.legend+".")
+			}
+		}
+	}
+	return entries
 }
 
 // Superscript turns digits into superscripts.
 var Superscript = strings.NewReplacer("0", "⁰", "1", "¹", "2", "²", "3", "³", "4", "⁴", "5", "⁵", "6", "⁶", "7", "⁷", "8", "⁸", "9", "⁹")
-
-// CellMarks lists marks that qualify the cells of a scorecard.
-type CellMarks []scoreMark
-
-// Of returns the marks of a cell.
-func (l CellMarks) Of(c scorecard.Cell) CellMarks {
-	return slices.DeleteFunc(slices.Clone(l), func(m scoreMark) bool { return !m.applies(c) })
-}
 
 // Symbols returns the symbols, each after a space.
 func (l CellMarks) Symbols() (symbols string) {
@@ -71,12 +86,4 @@ func (l CellMarks) Symbols() (symbols string) {
 		symbols += " " + m.Symbol
 	}
 	return symbols
-}
-
-// Legend explains the marks.
-func (l CellMarks) Legend() (entries []string) {
-	for _, m := range l {
-		entries = append(entries, fmt.Sprintf("%s %s: %s.", m.Symbol, m.Name, m.Meaning))
-	}
-	return entries
 }

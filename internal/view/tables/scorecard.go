@@ -64,7 +64,7 @@ func NextSteps(r *conclusion.Review) (steps []summary.Suggestion) {
 // ReviewNotes returns the conditions of the rows, and then the legend and the other notes as sentences.
 func (s Scorecard) ReviewNotes() (conditions, sentences []string) {
 	conditions, others := condition.ReviewNotes(s.Review)
-	sentences = s.Marks().Legend()
+	sentences = s.Legend()
 	rename := s.Names().ProseRenamer()
 	for _, note := range others {
 		sentences = append(sentences, rename(format.Capitalize(note)+"."))
@@ -105,11 +105,12 @@ type (
 	}
 	scoreRowView struct {
 		Name  string
+		Marks CellMarks
 		Cells []scoreCellView
 	}
 	scoreCellView struct {
 		Column, Text, Lead, Class string
-		Marks                     []scoreMark
+		Marks                     CellMarks
 	}
 )
 
@@ -118,19 +119,18 @@ func (s Scorecard) HTML() (template.HTML, error) {
 	names := s.Names()
 	rename := names.ProseRenamer()
 	var groups []scoreGroupView
-	marks := s.Marks()
 	for i, r := range s.Rows {
 		if s.Starts(i) {
 			groups = append(groups, scoreGroupView{Name: rename(r.Group), Load: r.Conditions})
 		}
-		row := scoreRowView{Name: r.Name}
+		row := scoreRowView{Name: r.Name, Marks: MarksOfRow(r)}
 		for column, c := range r.Cells {
 			row.Cells = append(row.Cells, scoreCellView{
 				Column: names.Side(s.Columns[column].Name, s.Columns[column].Version),
 				Text:   c.Text,
 				Lead:   rename(c.Lead),
 				Class:  scoreClass(c),
-				Marks:  marks.Of(c),
+				Marks:  s.MarksOfCell(r, c),
 			})
 		}
 		group := &groups[len(groups)-1]

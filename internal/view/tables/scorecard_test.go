@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/scorecard"
 	"github.com/benchctl/benchctl/internal/view/document"
@@ -22,7 +23,7 @@ func TestScorecardForms(t *testing.T) {
 			{Group: "How fast?", Name: "set/s", Conditions: "4 threads", Cells: []scorecard.Cell{
 				{State: measured, Text: "20", Best: true, Lead: "2×"}, {State: measured, Text: "10"}}},
 			{Group: "How fast?", Name: "lock/s", Conditions: "8 threads", Cells: []scorecard.Cell{
-				{State: measured, Text: "5", Invalid: true}, {State: measured, Text: "6", Caution: "native-lock"}}},
+				scorecard.Cell{State: measured, Text: "5"}.With(comparison.Invalid), {State: measured, Text: "6", Caution: "native-lock"}}},
 		},
 	}}
 	var markdown, text strings.Builder
@@ -33,11 +34,11 @@ func TestScorecardForms(t *testing.T) {
 		t.Fatal(err)
 	}
 	for got, wants := range map[string][]string{
-		markdown.String(): {"| set/s | 20 ★ 2× | 10 |\n| **How fast? (8 threads)** | | |\n| lock/s | 5 ! | 6 ¹ |\n", `\|`},
-		text.String():     {"How fast? (4 threads)\n  set/s   20 ★ 2×  10\nHow fast? (8 threads)\n  lock/s  5 !      6 ¹\n"},
+		markdown.String(): {"| set/s | 20 ★ 2× | 10 |\n| **How fast? (8 threads)** | | |\n| lock/s | 5 ⊘ | 6 ¹ |\n", `\|`},
+		text.String():     {"How fast? (4 threads)\n  set/s   20 ★ 2×  10\nHow fast? (8 threads)\n  lock/s  5 ⊘      6 ¹\n"},
 		string(html):      {`20</span>&nbsp;<span role="img" aria-label="best"`, `How fast? <small>8 threads</small>`, `<th scope="col">&lt;b&gt;|</th>`},
 	} {
-		for _, want := range append(wants, "3 nodes", "★ best", "! invalid", "¹ native-lock") {
+		for _, want := range append(wants, "3 nodes", "★ best", "⊘ invalid", "¹ native-lock") {
 			if !strings.Contains(got, want) {
 				t.Errorf("%q is missing from:\n%s", want, got)
 			}
@@ -73,19 +74,19 @@ func TestOnePagerOfSingleRunsAndManyStores(t *testing.T) {
 		r.Rows[0].Cells = append(r.Rows[0].Cells, scorecard.Cell{State: scorecard.Measured, Text: "20"})
 		r.Rows[1].Cells = append(r.Rows[1].Cells, scorecard.Cell{State: scorecard.Declared, Text: "built by the driver"})
 	}
-	r.Rows[0].Cells[1].Caution = "operations-failed"
+	r.Rows[0].Cells[1] = r.Rows[0].Cells[1].With(comparison.Failing)
 	var text narrowScreen
 	err := page.OnePager{Review: r}.WriteText(&text)
 	if err != nil {
 		t.Fatal(err)
 	}
 	got := text.String()
-	for _, want := range []string{"20 ¹", "¹ operations-failed: ", "How fast? (reads=90)", "a 1.0"} {
+	for _, want := range []string{"20 §", "§ failing: ", "How fast? (reads=90)", "a 1.0"} {
 		if !strings.Contains(got, want) {
 			t.Errorf("%q is missing from:\n%s", want, got)
 		}
 	}
-	if strings.Contains(got, "★") || strings.Count(got, "¹") != 2 {
+	if strings.Contains(got, "★") || strings.Count(got, "§") != 2 {
 		t.Errorf("unexpected marks in:\n%s", got)
 	}
 	for line := range strings.Lines(got) {

@@ -27,6 +27,7 @@ import (
 
 // shownValues collects what the footer must explain about the cells of a grid's tables.
 type shownValues struct {
+	marks            comparison.Marks
 	levels           []float64 // of the changes' intervals
 	tested, untested bool
 	mayBeChance      bool
@@ -126,6 +127,9 @@ func (g *Grid) describeChanges(all []answer.Table) (sentences []string) {
 	}
 	if s.equivalent {
 		sentences = append(sentences, "equivalent means within "+tables.Margin(g.Sides.Margin))
+	}
+	for _, m := range s.marks.List() {
+		sentences = append(sentences, m.Legend())
 	}
 	inVerdict := g.printsVerdict && g.statesVerdict() && g.Concluded.Findings.LacksRepeats()
 	return append(sentences,

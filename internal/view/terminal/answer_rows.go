@@ -254,7 +254,7 @@ func (g *Grid) appendRow(rows []answer.Row, keys []string, at position, m metric
 	}
 	filled := false
 	for side := range g.Names {
-		cell := answer.Cell{Value: g.value(at, side, m), Change: g.change(at, side, m), Marks: g.marks(at, side)}
+		cell := answer.Cell{Value: g.value(at, side, m), Change: g.change(at, side, m)}
 		cell.Ran = len(at.setup.series[side]) > 0 || cell.Value.N > 0
 		for _, column := range beside {
 			cell.Beside = append(cell.Beside, g.value(at, side, column.Metric))
@@ -265,5 +265,6 @@ func (g *Grid) appendRow(rows []answer.Row, keys []string, at position, m metric
 	if !filled {
 		return rows
 	}
+	g.addMarks(&row, at)
 	return append(rows, row)
 }

@@ -36,7 +36,7 @@ func (g *Grid) value(at position, side int, m metric.Metric) answer.Value {
 		v.Estimate = judged.Row.Cells[side].Estimate
 	case len(series) == 0:
 	case m.Name == failedRequests.Name:
-		v.Instead = formatFailed(at, side, own)
+		v.Instead = g.formatFailed(at, side)
 	case m.Name == runCount.Name:
 		v.Instead = format.Integer(series[0].Runs)
 	case f == workload.FigureOffered:
@@ -89,16 +89,55 @@ func estimateOf(s *comparison.Series, part comparison.Part, m metric.Metric) sta
 	return s.Answer(workload.Figure(m.Name), part)
 }
 
-// formatFailed counts the failed requests of a side, or returns "" if it lacks the line. `own` may be nil.
-func formatFailed(at position, side int, own *comparison.Series) string {
-	var rows []*comparison.Row
-	judged := at.setup.judged[keyOf(metric.Of(workload.FigureThroughput), at.Part)]
-	if judged.Row != nil {
-		rows = judged.RowsOf(side)
-	} else if own != nil && own.Operation(at.Part) != nil {
-		rows = own.Operation(at.Part).Rows
-	}
+// formatFailed counts the failed requests of a side, or returns "" if it lacks the line.
+func (g *Grid) formatFailed(at position, side int) string {
+	rows := g.rowsAt(at, side, comparison.MetricOf(workload.FigureThroughput))
 	return format.If(len(rows) > 0, format.Integer(countFailed(rows)))
+}
+
+// rowsAt returns the rows behind a side's value. A comparison of experiments can split a series between the sides.
+func (g *Grid) rowsAt(at position, side int, m comparison.Metric) (rows []*comparison.Row) {
+	judged := at.setup.judged[keyOf(metric.Of(workload.FigureThroughput), at.Part)]
+	if judged.Row != nil && !m.Fault && !m.Phase {
+		return judged.RowsOf(side)
+	}
+	parts := []comparison.Part{at.Part}
+	if at.Part == meanLine {
+		parts = g.Answering()
+	}
+	for _, s := range at.setup.series[side] {
+		for _, part := range parts {
+			rows = append(rows, s.RowsOf(m, part)...)
+		}
+		if g.hasCells[s] > 1 {
+			rows = without(rows, func(r *comparison.Row) bool { return !slices.Contains(g.Sides.Sides[side].RunList, r.Run) })
+		}
+	}
+	return rows
+}
+
+// addMarks gives a row the marks that all its sides have, and each cell its other marks and its footnotes.
+func (g *Grid) addMarks(row *answer.Row, at position) {
+	m := comparison.MetricFromRegistry(row.Metric)
+	judged := at.setup.judged[keyOf(row.Metric, at.Part)].Row
+	marks := make([]comparison.Marks, len(row.Cells))
+	var measured []comparison.Marks
+	for side, c := range row.Cells {
+		if judged != nil {
+			marks[side] = judged.Cells[side].Marks
+		} else {
+			marks[side] = comparison.MarksOf(m, g.rowsAt(at, side, m))
+		}
+		if c.Ran {
+			measured = append(measured, marks[side])
+		}
+		g.shown.marks = g.shown.marks.Join(marks[side])
+	}
+	shared := comparison.MarksOfRow(measured)
+	row.Marks = shared.Symbols()
+	for side := range row.Cells {
+		row.Cells[side].Marks = marks[side].Without(shared).Symbols() + g.footnotes(at, side, m)
+	}
 }
 
 func divideByThreads(total stats.Estimate, s *comparison.Series) stats.Estimate {

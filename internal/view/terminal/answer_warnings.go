@@ -9,13 +9,11 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/condition"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
-	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/answer"
 	"github.com/benchctl/benchctl/internal/view/tables"
-	"github.com/benchctl/benchctl/internal/workload"
 )
 
 // This file decides which warnings a section shows, and which cells they mark.
@@ -35,8 +33,8 @@ func (f footnote) affects(series string, part comparison.Part) bool {
 	return f.bySeries[series].SeverityFor("", series, part) == f.worst.Severity || f.bySeries[""].SeverityFor("", series, part) == f.worst.Severity
 }
 
-func (g *Grid) marks(at position, side int) (marks string) {
-	judged := at.setup.judged[keyOf(metric.Of(workload.FigureThroughput), at.Part)]
+// footnotes returns the numbers of the warnings that affect a cell.
+func (g *Grid) footnotes(at position, side int, m comparison.Metric) (marks string) {
 	for i, f := range g.notes {
 		hasWarning := func(r *comparison.Row) bool {
 			return slices.ContainsFunc(warning.OfRun(r.Run.Run), func(w record.Warning) bool {
@@ -44,7 +42,7 @@ func (g *Grid) marks(at position, side int) (marks string) {
 			})
 		}
 		affected := func(s *comparison.Series) bool {
-			onOtherSide := g.hasCells[s] > 1 && f.worst.Runs > 0 && judged.Row != nil && !slices.ContainsFunc(judged.RowsOf(side), hasWarning)
+			onOtherSide := g.hasCells[s] > 1 && f.worst.Runs > 0 && !slices.ContainsFunc(g.rowsAt(at, side, m), hasWarning)
 			return f.affects(s.Name, at.Part) && !onOtherSide
 		}
 		if slices.ContainsFunc(at.setup.series[side], affected) {
@@ -62,8 +60,12 @@ func (g *Grid) explainsNoCell(n answer.Note) bool {
 	})
 }
 
-// mark gives a warning the next mark. A mark on every cell would tell the reader nothing, unless they are invalid.
-func (g *Grid) mark(n tables.Note, shown []*comparison.Series, invalid bool) string {
+// mark gives a warning the next number, unless its cells have a [comparison.Mark] for it. A number on every cell
+// would tell the reader nothing.
+func (g *Grid) mark(n tables.Note, shown []*comparison.Series) string {
+	if code := n.Caveats[0].Code; code == warning.OperationsFailed.Code || code == warning.RateNotReached.Code {
+		return ""
+	}
 	const mostMarks = 9
 	f := footnote{mark: tables.Superscript.Replace(strconv.Itoa(len(g.notes) + 1)), worst: n.Caveats[0], bySeries: map[string]comparison.Caveat{}}
 	for _, caveat := range n.Caveats {
@@ -82,30 +84,40 @@ func (g *Grid) mark(n tables.Note, shown []*comparison.Series, invalid bool) str
 			spared = spared || !f.affects(s.Name, part) || g.hasCells[s] > 1 && 0 < f.worst.Runs && f.worst.Runs < s.Runs
 		}
 	}
-	if !affected || !spared && !invalid || len(g.notes) == mostMarks {
+	if !affected || !spared || len(g.notes) == mostMarks {
 		return ""
 	}
 	g.notes = append(g.notes, f)
 	return f.mark
 }
 
-// caveats returns the warnings about the shown series, except those that the rest of a short section makes needless.
-func (g *Grid) caveats(shown []*comparison.Series) []comparison.Caveat {
+// caveats returns the warnings about the shown results, except those that the rest of a short section makes needless.
+func (g *Grid) caveats(shown []*comparison.Series) (caveats []comparison.Caveat) {
 	all := g.Caveats
 	if g.Sides != nil {
 		all = g.Sides.Caveats
 	}
-	isShown := map[string]bool{"": true}
+	if g.detailed {
+		return all
+	}
+	hasRow := map[string]bool{"": true}
 	for _, s := range shown {
-		isShown[s.Name] = true
+		hasRow[s.Name] = true
+	}
+	isShown := func(a comparison.Affected) bool {
+		inPhase := a.Phase == "" || slices.Contains(g.Phases, a.Phase)
+		return inPhase && (hasRow[a.Series] || a.Severity == record.SeverityInvalid)
 	}
 	onlyFaults := len(g.Faults) > 0 && g.Concluded.Findings.Concerns.Failures == nil
-	return without(all, func(c comparison.Caveat) bool {
+	for _, c := range all {
+		c, affects := g.Narrow(c, isShown)
 		kind := warning.KindOf(c.Warning)
-		elsewhere := len(c.Affects) > 0 && !slices.ContainsFunc(c.Affects, func(a comparison.Affected) bool { return isShown[a.Series] })
-		needless := elsewhere || kind.Prominence == warning.Stated || kind.FollowsFaults && onlyFaults
-		return needless && c.Severity != record.SeverityInvalid && !g.detailed
-	})
+		needless := kind.Prominence == warning.Stated || kind.FollowsFaults && onlyFaults
+		if affects && (!needless || c.Severity == record.SeverityInvalid) {
+			caveats = append(caveats, c)
+		}
+	}
+	return caveats
 }
 
 // addWarnings adds the alerts, the warnings that explain a missing result and the main caveat. It names the other
@@ -124,16 +136,18 @@ func (g *Grid) addWarnings(s *answer.Section, shown *conclusion.Workload, more s
 		prominence := warning.KindOf(worst.Warning).Prominence
 		alert, invalid := stateAlert(n, shown.Runs)
 		switch {
+		case invalid:
+			s.Alerts = append(s.Alerts, answer.Note{Text: alert, Invalid: worst.Severity == record.SeverityInvalid})
 		case alert != "":
-			s.Alerts = append(s.Alerts, answer.Note{Mark: g.mark(n, shown.Series, invalid), Text: alert, Invalid: worst.Severity == record.SeverityInvalid})
+			s.Alerts = append(s.Alerts, answer.Note{Mark: g.mark(n, shown.Series), Text: alert})
 		case prominence == warning.Unlike:
 			unlike = append(unlike, worst)
 		case prominence == warning.Marked:
-			s.Warnings = append(s.Warnings, answer.Note{Mark: g.mark(n, shown.Series, false), Text: worst.String()})
+			s.Warnings = append(s.Warnings, answer.Note{Mark: g.mark(n, shown.Series), Text: worst.String()})
 			continue
 		case g.detailed:
 		case prominence == warning.Essential || worst.Code == main:
-			s.Warnings = append(s.Warnings, answer.Note{Mark: g.mark(n, shown.Series, false), Text: n.Line()})
+			s.Warnings = append(s.Warnings, answer.Note{Mark: g.mark(n, shown.Series), Text: n.Line()})
 			main = format.If(worst.Code != main, main) // unrelated warnings can share a code
 		case worst.Severity != record.SeverityNote:
 			further = append(further, worst.Code)

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/testing/comparisontest"
@@ -44,10 +45,9 @@ func TestAWarningThatChangesTheMeaningOfValuesIsAnAlert(t *testing.T) {
 			if !regexp.MustCompile(c.alerts).MatchString(alerts) {
 				t.Errorf("the alerts %q do not match %s", alerts, c.alerts)
 			}
-			for _, cell := range rowsOfAnswer(a)[0].Cells {
-				if (cell.Marks != "") != c.marked {
-					t.Errorf("a value has the marks %q", cell.Marks)
-				}
+			row := rowsOfAnswer(a)[0]
+			if (row.Marks == comparison.Invalid.Symbol()) != c.marked || row.Cells[0].Marks+row.Cells[1].Marks != "" {
+				t.Errorf("the row has the marks %q, and the cells %+v", row.Marks, row.Cells)
 			}
 		})
 	}

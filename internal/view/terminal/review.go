@@ -24,11 +24,10 @@ func ReviewDocument(r *conclusion.Review) document.Document {
 	for _, c := range s.Columns {
 		grouped.Columns = append(grouped.Columns, s.Names().Versioned(c.Name, c.Version))
 	}
-	marks := s.Marks()
 	for _, row := range s.Rows {
-		line := document.GroupedRow{Group: row.Group + format.If(row.Conditions != "", " ("+row.Conditions+")"), Name: row.Name}
+		line := document.GroupedRow{Group: row.Group + format.If(row.Conditions != "", " ("+row.Conditions+")"), Name: row.Name + tables.MarksOfRow(row).Symbols()}
 		for _, c := range row.Cells {
-			line.Cells = append(line.Cells, strings.TrimSpace(c.Text+marks.Of(c).Symbols()+" "+c.Lead))
+			line.Cells = append(line.Cells, strings.TrimSpace(c.Text+s.MarksOfCell(row, c).Symbols()+" "+c.Lead))
 		}
 		grouped.Rows = append(grouped.Rows, line)
 	}
@@ -37,7 +36,7 @@ func ReviewDocument(r *conclusion.Review) document.Document {
 	notes := document.Optional{
 		Rank:  answer.RankFurtherFindings,
 		Full:  document.Paragraph(strings.Join(others, " ")),
-		Short: document.Sentences(s.Marks().Legend()),
+		Short: document.Sentences(s.Legend()),
 	}
 	// On a short screen, the table matters more than the details of its conditions.
 	details := optional(answer.RankFurtherFindings, document.Facts(conditions...))

@@ -41,8 +41,8 @@ func TestTerminalShowsTheMostSevereNotes(t *testing.T) {
 	}
 	for _, text := range []string{report.String(), compare.String()} {
 		for _, want := range []string{
-			`(?s)^¹ Invalid result.*other processes used.*as fast as a`,
-			` 1,982 ¹ `,
+			`(?s)^Invalid result.*other processes used.*as fast as a`,
+			` 1,982 ⊘ `,
 			` 1,006  `,
 			`\n\n! remark [^…\n]{1,170}\n· 5 more warnings: add MORE`,
 		} {

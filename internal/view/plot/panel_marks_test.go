@@ -40,8 +40,8 @@ func scatter(r *testRecord) float64 {
 
 var visible = regexp.MustCompile(`<path d="[^"]*"|<text[^>]*>[^<]*`)
 
-// marksOf returns the shapes and texts of a figure's panels and notes, without the title and the warnings.
-func marksOf(t *testing.T, f chart.Figure) string {
+// shapesOf returns the shapes and texts of a figure's panels and notes, without the title and the warnings.
+func shapesOf(t *testing.T, f chart.Figure) string {
 	t.Helper()
 	theme := chart.Slide
 	var svg bytes.Buffer
@@ -95,7 +95,7 @@ func TestLawAChartChangesIfOneSetupScattersFailsOrFallsBehind(t *testing.T) {
 	}{
 		{"scatter", scatter, ""},
 		{"fail", func(r *testRecord) float64 { r.Errors = 2 * r.Ops / 3; return 1 }, "40 % failed"},
-		{"fall behind", func(r *testRecord) float64 { missRate(r, 0.3); return 1 }, warning.DidNotKeepUp},
+		{"fall behind", func(r *testRecord) float64 { missRate(r, 0.3); return 1 }, comparison.Overloaded.String()},
 	}
 	// These kinds draw faults, a sizing, the course of one run, or several experiments.
 	others := []string{"failover", "headroom", "history", "outage", "recovery", "stability", "target", "timeline"}
@@ -111,12 +111,12 @@ func TestLawAChartChangesIfOneSetupScattersFailsOrFallsBehind(t *testing.T) {
 				return r.Store == setup.Store && r.Nodes == setup.Nodes && r.Threads == setup.Threads
 			}
 			o := Options{Brief: brief}
-			before := marksOf(t, drawChanged(t, name, o, chosen, func(*testRecord) float64 { return 1 }))
+			before := shapesOf(t, drawChanged(t, name, o, chosen, func(*testRecord) float64 { return 1 }))
 			for _, c := range changes {
 				if name == "fairness" && c.name == "scatter" { // it draws each thread's share, which does not change
 					continue
 				}
-				after := marksOf(t, drawChanged(t, name, o, chosen, c.change))
+				after := shapesOf(t, drawChanged(t, name, o, chosen, c.change))
 				of := fmt.Sprintf("%s, brief %v: the runs of %s, %d nodes, %d threads %s", name, brief, setup.Store, setup.Nodes, setup.Threads, c.name)
 				if after == before {
 					t.Errorf("%s, but the chart is the same", of)
@@ -151,7 +151,7 @@ func TestOnlyTheTroubledPointIsMarked(t *testing.T) {
 		"fell behind":      {func(r *testRecord) { missRate(r, 0.01) }, "did not keep up"},
 		"a few failures":   {func(r *testRecord) { r.Errors = 1 }, "6 failed"},
 		"many failures":    {func(r *testRecord) { r.Errors = 500 }, "20 % failed"},
-		"nearly all":       {func(r *testRecord) { r.Errors = 1e7 }, "over 99 % failed"},
+		"nearly all":       {func(r *testRecord) { r.Errors = 1e7 }, "invalid, over 99 % failed"},
 		"both":             {func(r *testRecord) { r.Errors = 500; missRate(r, 0.5) }, "20 % failed, did not keep up"},
 		"an old archive":   {func(r *testRecord) { r.Offered.Rate *= 2; r.Warnings = []string{"a text"} }, "did not keep up"},
 		"an old warning":   {func(r *testRecord) { r.Warnings = []string{"a text"} }, ""},
@@ -190,22 +190,10 @@ func TestOnlyAnOpenLoopCanFallBehind(t *testing.T) {
 			r.Offered.Rate *= 2
 			r.Warnings = []string{"a text"}
 		}))
-		behind := slices.ContainsFunc(l.Series, func(s *comparison.Series) bool { return troubleOf(s, l.Parts...).behind })
+		behind := slices.ContainsFunc(l.Series, func(s *comparison.Series) bool { return s.Marks(l.Primary(), l.Parts...).Has(comparison.Overloaded) })
 		if behind != (kind == "open") {
 			t.Errorf("%s: behind is %v", kind, behind)
 		}
-	}
-}
-
-func TestAFaultIsNoOverload(t *testing.T) {
-	l := comparisontest.Workload(t, edited(recordsOf("open", 500, 2000, "set"), func(r *testRecord) { r.Errors = 500; missRate(r, 0.5) }))
-	s := l.Series[0]
-	for _, r := range s.Rows {
-		r.Faults = []record.Fault{{Phase: r.Phase}}
-	}
-	got := troubleOf(s, l.Parts...).text()
-	if got != "20 % failed" {
-		t.Errorf("the mark is %q", got)
 	}
 }
 

@@ -1,0 +1,95 @@
+package plot
+
+import (
+	"slices"
+
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/model/dimension"
+	"github.com/benchctl/benchctl/internal/model/metric"
+	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/model/warning"
+	"github.com/benchctl/benchctl/internal/view/chart"
+	"github.com/benchctl/benchctl/internal/workload"
+	"github.com/benchctl/benchctl/internal/workload/selection"
+)
+
+// This file finds the warnings that belong to the drawn results.
+
+// resultsOf describes a panel that shows a metric of some parts.
+func resultsOf(of workload.Figure, parts ...comparison.Part) (results []chart.Result) {
+	for _, p := range parts {
+		if of.OfFaults() || metric.Of(of).Scope == metric.Phase {
+			p = comparison.Part{Phase: p.Phase}
+		}
+		results = append(results, chart.Result{Metric: string(of), Phase: p.Phase, Group: p.Group, Op: p.Op})
+	}
+	return results
+}
+
+// showsResult reports whether some panels have any of the affected results. One that lists none has all selected phases.
+func showsResult(panels []chart.Panel, l *conclusion.Workload, a comparison.Affected) bool {
+	if !slices.ContainsFunc(l.Parts, func(p comparison.Part) bool { return p.Op == a.Op }) { // a fault affects its whole phase
+		a.Op = ""
+	}
+	isSelected := a.Phase == "" || slices.Contains(l.Phases, a.Phase)
+	covers := func(r chart.Result) bool { return a.Covers(comparison.Part{Phase: r.Phase, Group: r.Group, Op: r.Op}) }
+	shows := func(p chart.Panel) bool { return p.Results == nil || slices.ContainsFunc(p.Results, covers) }
+	return isSelected && (len(panels) == 0 || slices.ContainsFunc(panels, shows))
+}
+
+// drawnParts returns the operations that some panels show.
+func drawnParts(panels []chart.Panel, l *conclusion.Workload) (parts []comparison.Part) {
+	for _, p := range l.Parts {
+		if showsResult(panels, l, comparison.Affected{Phase: p.Phase, Group: p.Group, Op: p.Op}) {
+			parts = append(parts, p)
+		}
+	}
+	return parts
+}
+
+func showsMetric(f chart.Figure, matches func(metric.Metric) bool) bool {
+	return slices.ContainsFunc(f.Panels, func(p chart.Panel) bool {
+		return slices.ContainsFunc(p.Results, func(r chart.Result) bool { return matches(metric.Of(r.Metric)) })
+	})
+}
+
+// caveatsOfSeries returns the caveats of a workload that are about the series of a narrower one. A caveat that
+// invalidates any result stays, because it is the reason why no slide states a finding.
+func caveatsOfSeries(l, narrowed *conclusion.Workload) (caveats []comparison.Caveat) {
+	isShown := func(a comparison.Affected) bool {
+		return a.Series == "" || slices.ContainsFunc(narrowed.Series, func(s *comparison.Series) bool { return s.Name == a.Series })
+	}
+	for _, c := range l.Caveats {
+		affects := true
+		if !invalidates(c, l) {
+			c, affects = narrowed.Narrow(c, isShown)
+			affects = affects && hasDifference(c, narrowed.Rows)
+		}
+		ofValues := c.Code == warning.FewRepeats.Code && c.Severity == record.SeverityNote // the ratios have their intervals
+		if affects && !ofValues {
+			caveats = append(caveats, c)
+		}
+	}
+	return caveats
+}
+
+// hasDifference is false if a caveat warns of a difference that the shown rows do not have.
+func hasDifference(c comparison.Caveat, shown []*comparison.Row) bool {
+	differIn := func(has func(*comparison.Row) bool) bool {
+		return slices.ContainsFunc(shown, func(r *comparison.Row) bool { return has(r) != has(shown[0]) })
+	}
+	switch c.Code {
+	case warning.MixedTLS.Code:
+		return differIn(func(r *comparison.Row) bool { return dimension.Encrypted(r.Setup, r.Guarantees) })
+	case warning.DifferentTransports.Code:
+		return differIn(func(r *comparison.Row) bool { return dimension.InProcess(r.Guarantees) })
+	case warning.UnequalSessionTimeouts.Code, warning.UnequalLockStorage.Code:
+		return selection.Varies(shown, "store")
+	case warning.UnequalEffects.Code:
+		return selection.Varies(shown, selection.Without)
+	case warning.UnequalGuarantees.Code:
+		return selection.Varies(shown, "promise") || slices.ContainsFunc(shown, func(r *comparison.Row) bool { return !r.Guarantees.Known() })
+	}
+	return true
+}
