@@ -50,6 +50,20 @@ func describeIPCOverhead(times []time.Duration) string {
 // UnequalGuarantees is the result of difference.Cell.Incomparable for sides whose guarantees differ.
 const UnequalGuarantees = "unequal guarantees"
 
+// HasDifference is false if a caveat of a wider selection warns of a difference that the workload's runs do not have.
+func (l *Workload) HasDifference(c Caveat) bool {
+	check := map[string]func([]*Run) []Caveat{
+		warning.UnequalGuarantees.Code:   unequal,
+		warning.DifferentTransports.Code: mixedTransports,
+		warning.MixedTLS.Code:            mixedTLS,
+		warning.UnequalEffects.Code:      unequalEffects,
+	}[c.Code]
+	if check != nil {
+		return check(OnePerConfiguration(l.Runs)) != nil
+	}
+	return !IsAboutPremise(c) || selection.Varies(l.Runs, "store")
+}
+
 // unequal warns of series whose guarantees differ. Unknown guarantees count as equal only within one store.
 func unequal(runs []*Run) []Caveat {
 	promises := selection.GroupBy(runs, PromiseKey)

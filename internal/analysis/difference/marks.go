@@ -18,6 +18,15 @@ func (c Cell) PairMarks() (marks comparison.Marks) {
 	return marks
 }
 
+// HasTooFewRuns reports whether a result of a series is in a pair that has the mark [comparison.TooFewRuns].
+func (d *Differences) HasTooFewRuns(series string, m comparison.Metric, part comparison.Part) bool {
+	return slices.ContainsFunc(d.Compared(), func(c Compared) bool {
+		isOwn := c.Table.Name == m.Name && c.Row.Part() == part.Key()
+		inSeries := func(r *comparison.Run) bool { return r.Series == series }
+		return isOwn && c.PairMarks().Has(comparison.TooFewRuns) && slices.ContainsFunc(c.Runs(), inSeries)
+	})
+}
+
 // InvalidWarnings returns the warnings that void the difference, and separately those that would
 // if the runs were not paired.
 func (c Compared) InvalidWarnings() (invalid, sharedLoad []record.Warning) {

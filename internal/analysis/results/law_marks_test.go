@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/results"
@@ -31,8 +32,8 @@ var (
 // shownMarks holds symbols by operation and store.
 type shownMarks [2][2]string
 
-// drawMarked returns a comparison whose results have random marks.
-func drawMarked(t *testing.T, seed uint64) (c *conclusion.Comparison, want shownMarks) {
+// drawMarked returns a comparison whose results have random marks. A change omits a record by clearing its run.
+func drawMarked(t *testing.T, seed uint64, changes ...func(*comparisontest.Record)) (c *conclusion.Comparison, want shownMarks) {
 	const definition = "name: w\nversion: 1\nsummary: s\nsource: s\nanswers: {figures: [p99]}\nkeys: {space: shared, count: 10}\nvalues: {size: 1}\n" +
 		"phases: [{name: get, mix: {get: 1}, for: 1s, rate: 5000}, {name: set, mix: {set: 1}, for: 1s, rate: 5000}]"
 	random := rand.New(rand.NewPCG(seed, 0))
@@ -70,11 +71,14 @@ func drawMarked(t *testing.T, seed uint64) (c *conclusion.Comparison, want shown
 				for _, w := range warnings {
 					r.Warnings = append(r.Warnings, w.Text)
 				}
+				for _, change := range changes {
+					change(&r)
+				}
 				all = append(all, r)
 			}
 		}
 	}
-	c = comparisontest.Compare(t, all)
+	c = comparisontest.Compare(t, slices.DeleteFunc(all, func(r comparisontest.Record) bool { return r.Run == 0 }))
 	c.Summarize(nil, nil)
 	return c, want
 }
@@ -105,11 +109,11 @@ func marksInTerminal(c *conclusion.Comparison) (shown shownMarks) {
 func marksOnPage(c *conclusion.Comparison) (shown shownMarks) {
 	table := page.SummarySection(c).Conclusion.Ranking
 	for _, row := range table.Rows {
-		op := slices.Index(markedOps, row[0])
+		op := slices.Index(markedOps, strings.Fields(row[0])[0])
 		for store, name := range markedStores {
 			var texts []string
 			for i, column := range table.Columns {
-				if column.Name == "marks" || strings.HasPrefix(strings.ToLower(column.Name), name) {
+				if i == 0 || strings.HasPrefix(strings.ToLower(column.Name), name) {
 					texts = append(texts, row[i])
 				}
 			}
@@ -186,5 +190,61 @@ func TestLawAChartHasOnlyTheWarningsOfItsPhases(t *testing.T) {
 				}
 			}
 		}
+	}
+}
+
+func TestLawAPairHasOneSetOfMarksInAllViews(t *testing.T) {
+	for seed := range uint64(8) {
+		unlike, few := seed&1 != 0, seed&2 != 0
+		c, _ := drawMarked(t, seed, func(r *comparisontest.Record) {
+			r.Ops, r.Errors = 5000, 0 // failures would withhold the lead
+			if unlike && r.Store == "etcd" {
+				r.Durability = driver.DurableMemory
+			}
+			if few && r.Repeat > 0 {
+				r.Run = 0
+			}
+		})
+		b := terminal.Terminal{More: "--all"}.NewBuilder(c, nil)
+		g := b.GridOf(b.SubjectOf(c.Workloads[0], nil))
+		for _, cell := range g.Sides.Compared() {
+			marks := cell.PairMarks()
+			if cell.Primary && (marks.Has(comparison.Unlike) != unlike || marks.Has(comparison.TooFewRuns) != few) {
+				t.Errorf("seed %d: the table has %v", seed, marks.List())
+			}
+		}
+		section := b.Section(g)
+		for _, row := range section.Tables[0].Rows {
+			change := row.Cells[1].Change
+			if row.Metric.Name == "p99" && (change.Unlike != unlike || change.Tested == few) {
+				t.Errorf("seed %d: the terminal has %+v", seed, change)
+			}
+		}
+		for _, row := range results.ReviewOfWorkload(c).Rows {
+			marks := row.Marks()
+			if marks.Has(comparison.Unlike) != unlike || marks.Has(comparison.TooFewRuns) != few {
+				t.Errorf("seed %d: the review's row has %v", seed, marks.List())
+			}
+		}
+		warnings := strings.Join(drawAnswers(t, c.Workloads[0]).Warnings, " ")
+		if strings.Contains(warnings, warning.UnequalGuarantees.Code) != unlike {
+			t.Errorf("seed %d: the chart has %q", seed, warnings)
+		}
+	}
+}
+
+// One store carries half of the rate, which the decision slide must not hide.
+func TestTheReviewsSlideMarksAnOverloadedStore(t *testing.T) {
+	c, _ := drawMarked(t, 0, func(r *comparisontest.Record) {
+		r.Ops, r.Errors, r.Throughput = 5000, 0, 5000
+		r.Warnings, r.WarningDetails = nil, nil
+		if r.Store == "etcd" {
+			r.Ops, r.Throughput = 2500, 2500
+		}
+	})
+	_, onSlide := marksInReview(t, results.ReviewOfWorkload(c))
+	behind := comparison.Overloaded.Symbol()
+	if onSlide != (shownMarks{{behind, ""}, {behind, ""}}) {
+		t.Errorf("the slide has %q", onSlide)
 	}
 }

@@ -105,6 +105,9 @@ func (s questionRows) qualified(cell scorecard.Cell, series string, m comparison
 			cell = cell.Marked(own.Marks(m, part))
 		}
 	}
+	if s.ranksStores() && s.summary.Differences.HasTooFewRuns(series, m, part) {
+		cell = cell.With(comparison.TooFewRuns)
+	}
 	return cell
 }
 

@@ -218,6 +218,7 @@ func (s questionRows) ranked(cell scorecard.Cell, m comparison.Metric, r finding
 	case c.Incomparable || r.SetsApart(store):
 		cell = cell.With(comparison.Unlike)
 	case c.Leader != store || len(c.Rivals) == 0:
+	case c.Outcome() != finding.Differs && cell.Marks.Has(comparison.TooFewRuns): // the mark says why
 	case c.Outcome() != finding.Differs:
 		withheld := slices.ContainsFunc(c.Rivals, func(r finding.Rival) bool { return r.Ratio.Flaw != "" })
 		cell.Undecided = format.If(c.Outcome() != finding.NotTested && !withheld, c.WhyUndecided())

@@ -116,7 +116,9 @@ func (y layout) text() document.Table {
 	if y.soleMetric() != "" && !y.wrapped {
 		name = func(r Row) string { return r.Op }
 	}
-	return y.columns().Text(func(l line) string { return format.JoinNames(l.Title, format.If(y.titled, name(*l.Row))) })
+	return y.columns().Text(func(l line) string {
+		return format.JoinNames(l.Title, format.If(y.titled, words(name(*l.Row), l.Marks)))
+	})
 }
 
 func (t Table) withKeysAsTitles() Table {
@@ -231,7 +233,6 @@ func (y layout) columns() *document.Columns[line] {
 	if !y.titled {
 		y.addNames(t)
 	}
-	t.AddText(format.If(y.flat, "marks"), func(l line) string { return l.Marks })
 	hasBeside := false
 	for i := range y.Beside {
 		hasBeside = hasBeside || y.shows(i)
@@ -256,14 +257,22 @@ func (y layout) columns() *document.Columns[line] {
 	return t
 }
 
-// addNames adds the columns that say what a row is about. A terminal omits a name that the line above has.
+// addNames adds the columns that say what a row is about. A terminal omits a name that the line above has. The
+// row's marks follow the last of these columns.
 func (y layout) addNames(t *document.Columns[line]) {
 	addKey := func(i int) {
-		add := t.AddNumbers
-		if slices.ContainsFunc(y.Rows, func(r Row) bool { return strings.IndexAny(r.Setup[i], "0123456789–") != 0 }) {
-			add = t.AddText
+		heading := strings.Replace(y.Keys[i], " ", "\n", 1)
+		cell := func(l line) (value, marks string) {
+			if !y.flat && l.previous == l.Row {
+				return "", ""
+			}
+			return l.Setup[i], format.If(i == len(y.Keys)-1, l.Marks)
 		}
-		add(strings.Replace(y.Keys[i], " ", "\n", 1), func(l line) string { return format.If(y.flat || l.previous != l.Row, l.Setup[i]) })
+		if slices.ContainsFunc(y.Rows, func(r Row) bool { return strings.IndexAny(r.Setup[i], "0123456789–") != 0 }) {
+			t.AddText(heading, func(l line) string { return words(cell(l)) })
+		} else {
+			t.AddValues(heading, cell)
+		}
 	}
 	for i := 0; y.flat && i < len(y.Keys)-1; i++ {
 		addKey(i)
@@ -276,7 +285,8 @@ func (y layout) addNames(t *document.Columns[line]) {
 	}
 	t.AddText(heading, func(l line) string {
 		repeats := l.previous != nil && l.previous.Title == l.Title && name(*l.previous) == name(*l.Row)
-		return format.If(y.flat || !repeats, name(*l.Row))
+		marks := format.If(len(y.Keys) == 0 && (y.flat || l.previous != l.Row), l.Marks)
+		return words(format.If(y.flat || !repeats, name(*l.Row)), marks)
 	})
 	if len(y.Keys) > 0 {
 		addKey(len(y.Keys) - 1)

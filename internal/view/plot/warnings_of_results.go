@@ -5,13 +5,11 @@ import (
 
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/model/dimension"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/view/chart"
 	"github.com/benchctl/benchctl/internal/workload"
-	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
 // This file finds the warnings that belong to the drawn results.
@@ -64,7 +62,7 @@ func caveatsOfSeries(l, narrowed *conclusion.Workload) (caveats []comparison.Cav
 		affects := true
 		if !invalidates(c, l) {
 			c, affects = narrowed.Narrow(c, isShown)
-			affects = affects && hasDifference(c, narrowed.Rows)
+			affects = affects && narrowed.HasDifference(c)
 		}
 		ofValues := c.Code == warning.FewRepeats.Code && c.Severity == record.SeverityNote // the ratios have their intervals
 		if affects && !ofValues {
@@ -72,24 +70,4 @@ func caveatsOfSeries(l, narrowed *conclusion.Workload) (caveats []comparison.Cav
 		}
 	}
 	return caveats
-}
-
-// hasDifference is false if a caveat warns of a difference that the shown rows do not have.
-func hasDifference(c comparison.Caveat, shown []*comparison.Row) bool {
-	differIn := func(has func(*comparison.Row) bool) bool {
-		return slices.ContainsFunc(shown, func(r *comparison.Row) bool { return has(r) != has(shown[0]) })
-	}
-	switch c.Code {
-	case warning.MixedTLS.Code:
-		return differIn(func(r *comparison.Row) bool { return dimension.Encrypted(r.Setup, r.Guarantees) })
-	case warning.DifferentTransports.Code:
-		return differIn(func(r *comparison.Row) bool { return dimension.InProcess(r.Guarantees) })
-	case warning.UnequalSessionTimeouts.Code, warning.UnequalLockStorage.Code:
-		return selection.Varies(shown, "store")
-	case warning.UnequalEffects.Code:
-		return selection.Varies(shown, selection.Without)
-	case warning.UnequalGuarantees.Code:
-		return selection.Varies(shown, "promise") || slices.ContainsFunc(shown, func(r *comparison.Row) bool { return !r.Guarantees.Known() })
-	}
-	return true
 }
