@@ -16,7 +16,7 @@ func TestCompareMentionsFewRunsOnceAndSetsMarksApart(t *testing.T) {
 	once.warnings = []record.Warning{{Code: "clock-jumped", Severity: record.SeverityInvalid, Message: "clock jumped"}}
 	s := shellAfter(t, once)
 	text := s.unwrapped(t, "compare etcd redis")
-	expectMentions(t, text, "Too few runs for a verdict", " ¹")
+	expectMentions(t, text, "is not judged", " ¹")
 	if strings.Contains(text, "few-repeats") || regexp.MustCompile(`\S¹`).MatchString(text) {
 		t.Errorf("want one mention of the few runs, and a space before each mark: %s", text)
 	}

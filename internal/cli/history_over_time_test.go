@@ -105,7 +105,7 @@ func TestReadingCommandsSayWhatChanged(t *testing.T) {
 	} {
 		out := string(archiveOutput(t, archive, strings.Fields(command)...))
 		expectMentions(t, out, facts...)
-		for _, fault := range []string{"too much noise", "Too few runs", "Too few results", "as fast as beta"} {
+		for _, fault := range []string{"runs vary too much", "too few runs", "Too few results", "as fast as beta"} {
 			if strings.Contains(out, fault) {
 				t.Errorf("%s says %q:\n%s", command, fault, out)
 			}

@@ -240,7 +240,7 @@ func TestUsedArchive(t *testing.T) {
 				t.Errorf("%s lacks %q:\n%.3000s", source, fact, text)
 			}
 		}
-		if strings.Contains(text, "no clear lead") {
+		if strings.Contains(text, "inconclusive") {
 			t.Errorf("%s finds no leader", source)
 		}
 	}

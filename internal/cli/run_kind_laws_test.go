@@ -173,7 +173,7 @@ func (g gateDir) experimentPage() string {
 // ranksSteps matches a conclusion that compares the stores over all steps of a search.
 var ranksSteps = regexp.MustCompile(`Invalid result|[Tt]oo few runs|lead in ops|as fast as|should settle it`)
 
-var undecided = regexp.MustCompile(`[Tt]oo few runs|no clear lead|unclear|may be chance`)
+var undecided = regexp.MustCompile(`[Tt]oo few runs|inconclusive`)
 
 // states reports whether a text has a sentence. A tie names the baseline first, and that may differ.
 func states(text, sentence string) bool {

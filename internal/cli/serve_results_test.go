@@ -127,7 +127,7 @@ func TestARunningServerForgetsARemovedExperiment(t *testing.T) {
 func TestAListHasOneShortFindingOfAComparison(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
-	const finding = "<p>With separate connections, ZooKeeper writes and reads 1.9× as fast as etcd</p>"
+	const finding = "<p>With separate connections, ZooKeeper is 1.9× as fast as etcd</p>"
 	expectOnPage(t, served(t, bothSuites(t))+"experiments", finding)
 }
 

@@ -151,7 +151,7 @@ func TestAMissedPrecisionIsStated(t *testing.T) {
 	for flags, want := range map[string]string{
 		"--repeat 3":   `The main ratios are known to ±[2-9]\d %\..* To sharpen the main ratios: (...sh )?benchctl suite run .* --seed 1 (\\ )?--repeat 12`,
 		"--budget 45s": `The main ratios are known to ±\d\d %\..* To sharpen the main ratios: (...sh )?benchctl suite run .* --budget \dm (\\ )?--repeat 12`,
-		"--budget 1s":  `Too few runs for a verdict\.|The main ratios have no usable confidence interval\.`,
+		"--budget 1s":  `because there are too few runs\.|The main ratios have no usable confidence interval\.`,
 	} {
 		t.Run(flags, func(t *testing.T) {
 			l := newRoundsLab(t)

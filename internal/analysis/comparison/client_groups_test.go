@@ -71,7 +71,8 @@ func TestGroupsAreJudgedSeparately(t *testing.T) {
 	c := groupedRuns(t, groupedSide{"a", 2, 1, 6, 100}, groupedSide{"b", 2, 2, 2, 400})
 	l := c.Workloads[0]
 	got := strings.Join(l.Summarize().Sentences, " ")
-	want := "For leases, a has 2.00× lower p99 latency than b; for pods, b has 3.00× lower p99 latency than a. Measured on 1 node with 10 threads. For lists, b is 4.00× as fast as a."
+	want := "The lead depends on the client group. For leases, a has 2.00× lower p99 latency than b. Measured on 1 node. " +
+		"For pods, b has 3.00× lower p99 latency than a. For lists, b is 4.00× as fast as a."
 	if got != want {
 		t.Errorf("got  %s\nwant %s", got, want)
 	}
@@ -118,7 +119,7 @@ func TestGroupSizeIsNoConfounder(t *testing.T) {
 	if slices.Contains(c.Workloads[0].Keys, "threads") || len(d.Keys) > 0 || strings.Contains(strings.Join(d.Warnings, " "), "threads") {
 		t.Errorf("keys %v and %v, warnings %q", c.Workloads[0].Keys, d.Keys, d.Warnings)
 	}
-	if want := "For leases and pods, a with listers 0 has 5.00× lower p99 latency than a with listers 2"; s.Headline != want {
+	if want := "a with listers 0 has 5.00× lower p99 latency than a with listers 2"; s.Headline != want {
 		t.Errorf("got  %s\nwant %s", s.Headline, want)
 	}
 }

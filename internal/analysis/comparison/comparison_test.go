@@ -249,7 +249,7 @@ func TestVerifiedCountsRuns(t *testing.T) {
 		t.Errorf("%q", got)
 	}
 	records[0].Verified, records[1].Verified = record.Held, record.Undecided
-	want := []string{"verification passed in 1 of 3 runs; verification was undecided in 1 of 3 runs; nothing was verified in 1 of 3 runs"}
+	want := []string{"verification passed in 1 of 3 runs; verification was inconclusive in 1 of 3 runs; nothing was verified in 1 of 3 runs"}
 	if diff := cmp.Diff(want, comparisontest.Compare(t, records).Verified); diff != "" {
 		t.Error(diff)
 	}

@@ -95,7 +95,7 @@ func verified(runs []*Run) []string {
 		{counts[record.Violated], "verification failed"},
 		{counts[record.Held], "verification passed"},
 		{sampled, "a check of a sample (" + format.Coverage(coverage.Checked, coverage.Of) + ") found no violation"},
-		{counts[record.Undecided], "verification was undecided"},
+		{counts[record.Undecided], "verification was inconclusive"},
 		{counts[""], "nothing was verified"},
 	} {
 		if outcome.runs > 0 {

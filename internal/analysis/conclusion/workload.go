@@ -2,6 +2,7 @@ package conclusion
 
 import (
 	"iter"
+	"slices"
 	"sync"
 
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
@@ -113,6 +114,28 @@ func (l *Workload) SummaryOf(d *difference.Differences) *summary.Summary {
 		return s
 	}
 	return summary.OfDifferences(d)
+}
+
+// DefaultSides returns the judged table for the sides that some keys define, or nil if there is only one side.
+// `s` is the summary that it is shown with, whose own table it is if that has the same sides.
+func (l *Workload) DefaultSides(keys []string, s *summary.Summary) *difference.Differences {
+	if d := s.Differences; d != nil && d.Default && d.Workload == l.Workload && slices.Equal(d.By, keys) {
+		return d
+	}
+	return difference.Compare(l.Workload, keys, s.Margin)
+}
+
+// Sides returns the judged table for the sides and the margin that the user asked for: see [difference.Criteria.Split].
+func (l *Workload) Sides(keys []string, baseline, margin string) (*difference.Differences, error) {
+	criteria, err := difference.WithMargin(margin)
+	if err != nil {
+		return nil, err
+	}
+	all, err := criteria.Split(&comparison.Comparison{Workloads: []*comparison.Workload{l.Workload}}, keys, baseline)
+	if err != nil {
+		return nil, err
+	}
+	return all[0], nil
 }
 
 // AdviseExtension applies [summary.Summary.AdviseExtension] to the workload's summary, and to those that replace it.

@@ -233,8 +233,8 @@ func (x *CaseIndex) sidesOf(all []Cases, row int, part comparison.Part, byPhase 
 	return sides
 }
 
-// AddTables compares the sides in each metric.
-func (d *Differences) AddTables(metrics []comparison.Metric) {
+// addTables compares the sides in each metric.
+func (d *Differences) addTables(metrics []comparison.Metric) {
 	type table struct {
 		Table
 		parts   []comparison.Part
@@ -258,7 +258,7 @@ func (d *Differences) AddTables(metrics []comparison.Metric) {
 					continue
 				}
 				c := &Cells{Values: append([]string{}, values...), Phase: part.Phase, Group: part.Group, Op: part.Op, Name: part.Name}
-				if c.Fill(t.Metric, sides) {
+				if c.fill(t.Metric, sides) {
 					t.Rows = append(t.Rows, c)
 				}
 				if part.Op == "" && t.Name == string(workload.FigureThroughput) {

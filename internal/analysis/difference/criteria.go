@@ -31,8 +31,6 @@ type Criteria struct {
 	Targets []string
 	// Nightly makes a history choose its runs as a gate does, even without thresholds.
 	Nightly bool
-	// FromLeader makes the leading store the baseline of the default sides, as in a ranking.
-	FromLeader bool
 }
 
 // WithMargin returns the criteria for a margin such as "5%". Empty text selects the
@@ -72,7 +70,7 @@ func (k Criteria) Split(c *comparison.Comparison, keys []string, base string) (a
 		}
 	}
 	if len(keys) == 0 {
-		all, err = contrasts(c, base, k.FromLeader)
+		all, err = contrasts(c, base)
 	} else {
 		all, err = By(c, keys, base)
 	}
@@ -80,42 +78,67 @@ func (k Criteria) Split(c *comparison.Comparison, keys []string, base string) (a
 	return all, err
 }
 
-// Judge sets the interval and the verdict of every difference, and returns the number of tests.
+// Judge sets the interval and the verdict of every difference. Nothing else tests a pair of sides.
 //
 // The results that have a threshold are one family of tests, the primary metric of each
 // workload is another, and its other metrics are a third. Secondary metrics therefore cannot
-// make the primary metric or a threshold less sensitive.
-func (k Criteria) Judge(all []*Differences) (tests int) {
-	for _, d := range all {
+// make the primary metric or a threshold less sensitive. Stores that are compared setup by setup
+// have families of their own in the rows that decide between them.
+func (k Criteria) Judge(all []*Differences) {
+	open := make([][]Compared, len(all))
+	for i, d := range all {
 		d.Margin = cmp.Or(k.Margin, d.plannedMargin(), stats.DefaultMargin)
-		d.askedMargin, d.Gated = k.Margin, len(k.Thresholds) > 0
+		d.askedMargin = k.Margin
+		d.Gated = len(k.Thresholds) > 0
 		if d.Gated || len(k.ByWorkload[d.Ref]) > 0 {
 			d.ignorePremises()
+			open[i] = d.Compared()
+		} else {
+			open[i] = d.judgeStores()
 		}
-		ShareNoiseInTables(d.Compared())
+		ShareNoiseInTables(open[i])
 	}
-	thresholds, gated := k.Tests(all), map[*Cell]bool{}
+	k.judgeThresholds(all)
+	for i, d := range all {
+		judgeUngated(slices.DeleteFunc(open[i], func(c Compared) bool { return c.hasThreshold }))
+		d.judgeRankedPairs()
+	}
+}
+
+// judgeStores compares all pairs of sides unless there are too many, judges those that decide between
+// stores, and returns the others.
+func (d *Differences) judgeStores() (open []Compared) {
+	for i := 0; i < len(d.Tables) && len(d.Sides) <= maxPairedSides; i++ {
+		for _, row := range d.Tables[i].AllRows() {
+			row.addEveryPair(&d.Tables[i])
+		}
+	}
+	judged := map[*Cell]bool{}
+	for _, c := range d.judgeBySetup() {
+		judged[c.Cell] = true
+	}
+	return slices.DeleteFunc(d.AllPairs(), func(c Compared) bool { return judged[c.Cell] })
+}
+
+func (k Criteria) judgeThresholds(all []*Differences) {
+	thresholds := k.Tests(all)
 	level := GateLevel(thresholds)
+	judged := map[*Cell]bool{}
 	for _, t := range thresholds {
 		for _, c := range t.Cells {
 			c.Table.LimitedBy(t.Threshold)
-			if t.Threshold.Implied || gated[c.Cell] {
+			if t.Threshold.Implied || judged[c.Cell] {
 				continue
 			}
-			gated[c.Cell] = true
+			judged[c.Cell] = true
 			c.hasThreshold = true
 			c.Adjusted = math.NaN()
 			tested := c.ConcludeGated(t.Threshold, t.LevelOf(c, level))
 			if c.Difference.Enough {
 				c.Adjusted = min(1, c.Difference.P*comparison.Significance/tested)
-				tests++
 			}
 		}
 	}
-	for _, d := range all {
-		tests += JudgeUngated(slices.DeleteFunc(d.Compared(), func(c Compared) bool { return gated[c.Cell] }))
-	}
-	return tests
 }
 
 // Unaccepted returns the differing aspects that the user has not accepted.

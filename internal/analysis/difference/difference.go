@@ -40,7 +40,10 @@ type Differences struct {
 	EverySide []*Side        `json:"-"` // of all workloads, compared or not; see noteAbsent
 	GapCells  []gapCell      `json:"-"` // one for each of Gaps
 
-	PrimaryOnly bool       `json:"-"` // see JudgePrimary
+	// BySetup is set if the stores, or the sizes of the only store, are compared setup by setup.
+	BySetup *SetupGrid `json:"-"`
+
+	Default     bool       `json:"-"` // nobody asked for these sides: see [Compare]
 	Split       split      `json:"-"`
 	Gated       bool       `json:"-"` // Judge was given thresholds
 	askedMargin float64    // the margin that Judge was given, or 0
@@ -69,6 +72,8 @@ func (d *Differences) Label(side int) string { return cmp.Or(d.Sides[side].label
 type Table struct {
 	comparison.Metric
 	Rows []*Cells `json:"rows"`
+	// FurtherRows compare the sides in setups that the baseline lacks, or sum up other rows.
+	FurtherRows []*Cells `json:"-"`
 }
 
 // Cells is a table row: one result, measured on several sides.
@@ -83,7 +88,9 @@ type Cells struct {
 	partly  bool      // only some runs of a side have a value
 	Samples []Sampled `json:"-"` // one per side
 
-	repeatsOp bool
+	repeatsOp    bool
+	pairs        map[sidePair]*Cell // those without the baseline
+	hasEveryPair bool
 }
 
 // RepeatsOperation reports whether the row is a total that counts a single operation, as that of locks and
@@ -164,6 +171,8 @@ type Cell struct {
 	standings    [2]standing // of the baseline and of this side
 	largest      [2]float64  // see Sampled.largest
 	hasThreshold bool
+	needsMargin  bool // a lead counts only if it exceeds the margin
+	withinMargin bool // only that margin withholds the lead
 
 	UnknownGuarantees bool `json:"-"` // of either side, which is enough to stop a gate
 
@@ -174,7 +183,7 @@ type Cell struct {
 
 	untilHeadline bool         // the adaptive experiment is not a gate
 	ratios        *roundRatios // nil unless such an experiment has enough rounds for a verdict
-	onlyRound     *roundRatios // set if it planned a side for one round: see LendNoise
+	onlyRound     *roundRatios // set if it planned a side for one round: see lendNoise
 }
 
 // MarshalJSON adds the adjusted p-value if it is known.
@@ -205,12 +214,7 @@ const (
 // compareSides compares the sides of a workload. `asked` lists the keys that are meant to differ
 // between the sides.
 func compareSides(l *comparison.Workload, sides []*Side, asked []string) *Differences {
-	return compareSidesIn(l, l.Metrics(), sides, asked)
-}
-
-// compareSidesIn is like compareSides, for the given metrics.
-func compareSidesIn(l *comparison.Workload, metrics []comparison.Metric, sides []*Side, asked []string) *Differences {
-	d := tabulate(l, metrics, sides, asked)
+	d := tabulate(l, l.Metrics(), sides, asked)
 	own := l.Attribute(comparison.RankCaveats(
 		d.oneSided(),
 		d.warnPartlyMissing(),
@@ -251,7 +255,7 @@ func tabulate(l *comparison.Workload, metrics []comparison.Metric, sides []*Side
 	if l.GatedResults != nil {
 		d.pairResults()
 	}
-	d.AddTables(metrics)
+	d.addTables(metrics)
 	return d
 }
 
@@ -288,8 +292,8 @@ func varyingKeys(sides []*Side, asked []string) []string {
 	return keys
 }
 
-// Fill computes the cells of a row, and reports whether anything was measured.
-func (c *Cells) Fill(m comparison.Metric, sides []SideRows) bool {
+// fill computes the cells of a row, and reports whether anything was measured.
+func (c *Cells) fill(m comparison.Metric, sides []SideRows) bool {
 	c.Samples, c.Cells = make([]Sampled, len(sides)), make([]Cell, 0, len(sides))
 	measured := false
 	for side, own := range sides {
@@ -310,15 +314,15 @@ func (c *Cells) Fill(m comparison.Metric, sides []SideRows) bool {
 		c.Samples[side].standing = standingOf(m, own.Rows)
 		cell := Cell{Estimate: c.Samples[side].ceiling.Bound(m, estimate), Marks: comparison.MarksOf(m, own.Rows), Ran: len(own.Rows) > 0, some: some}
 		if side > 0 && len(c.Samples[0].Values) > 0 && len(values) > 0 {
-			cell.Between(m.Unit, c.Samples[0], c.Samples[side])
+			cell.between(m.Unit, c.Samples[0], c.Samples[side])
 		}
 		c.Cells = append(c.Cells, cell)
 	}
 	return measured
 }
 
-// Between sets the cell to the difference of a side from a baseline. Both must have values.
-func (c *Cell) Between(unit metric.Unit, baseline, side Sampled) {
+// between sets the cell to the difference of a side from a baseline. Both must have values.
+func (c *Cell) between(unit metric.Unit, baseline, side Sampled) {
 	values, merged := independentValues(baseline, side)
 	c.Difference, c.values, c.Merged = &stats.Difference{}, &values, merged
 	c.largest = [2]float64{baseline.largest, side.largest}
@@ -376,8 +380,10 @@ func (s *Side) InRole(role string) string {
 	return role + " is " + s.StoreVersion()
 }
 
-// Runs returns the runs of the baseline and of the cell's side.
-func (c Compared) Runs() []*comparison.Run { return slices.Concat(c.RunsOf(0), c.RunsOf(c.Side)) }
+// Runs returns the runs of both sides.
+func (c Compared) Runs() []*comparison.Run {
+	return slices.Concat(c.RunsOf(c.Versus), c.RunsOf(c.Side))
+}
 
 // RunsOf returns the runs behind one side's value in the cell's row.
 func (c Compared) RunsOf(side int) []*comparison.Run { return comparison.RunsOf(c.RowsOf(side)) }

@@ -59,7 +59,7 @@ func (d *Differences) noteGaps(m comparison.Metric, row *Cells) {
 		default:
 			reason = cmp.Or(comparison.WhyUntested(m.Name, row.Samples[0].Rows), WhyUnstated(m, row.Samples[0].Rows), whyMissingOn(m, d.Sides[0].Name))
 		}
-		d.Gaps = append(d.Gaps, Gap{m.Name, row.Values, row.Phase, row.Group, row.Op, name, reason, d.rowName(row)})
+		d.Gaps = append(d.Gaps, Gap{m.Name, row.Values, row.Phase, row.Group, row.Op, name, reason, d.RowName(row)})
 		d.GapCells = append(d.GapCells, gapCell{m.Name, row, side})
 	}
 }
@@ -144,8 +144,8 @@ func whyMissingOn(m comparison.Metric, side string) string {
 	return fmt.Sprintf("some runs of %s have no %s (too few successful operations, or not recorded)", side, m.Name)
 }
 
-// rowName names the series and the operation or phase of a row.
-func (d *Differences) rowName(row *Cells) string {
+// RowName names the series and the operation or phase of a row.
+func (d *Differences) RowName(row *Cells) string {
 	if series := selection.Name(d.Keys, row.Values); series != "" {
 		return series + ", " + row.Name
 	}

@@ -11,8 +11,19 @@ import (
 	"github.com/benchctl/benchctl/internal/workload"
 )
 
-// Ratio returns how many times worse the cell's side is than the baseline.
+// Ratio returns how many times worse the cell's side is than the other.
 func (c Compared) Ratio() finding.Ratio { return RatioOf(c.Cell, c.Table.Metric) }
+
+// StateOutcome returns the word for the cell's verdict, or says why it has none.
+func (c Compared) StateOutcome() string {
+	if unknown := c.Ratio().Unknown(); unknown.Word != "" {
+		return unknown.String()
+	}
+	if c.Outcome == finding.Differs {
+		return string(c.Verdict)
+	}
+	return string(c.Outcome)
+}
 
 // Lead is like [Cell.Change], in the form of [comparison.Metric.Lead]. A difference of fractions stays in
 // percentage points.
@@ -26,7 +37,7 @@ func (c Compared) Lead() (effect, interval string) {
 	if c.Of.HasLongNames() {
 		return c.lead(c.Table.Metric, "candidate", "baseline")
 	}
-	return c.lead(c.Table.Metric, c.Of.Label(c.Side), c.Of.Label(0))
+	return c.lead(c.Table.Metric, c.Of.Label(c.Side), c.Of.Label(c.Versus))
 }
 
 // HasLongNames reports whether tables call the two sides "baseline" and "candidate", because their
@@ -67,6 +78,9 @@ func RatioOf(c *Cell, m comparison.Metric) finding.Ratio {
 		Repeats:    c.RepeatsNeeded,
 		AtCeiling:  c.AtCeiling,
 		Flaw:       finding.Flaw(c.NoLead),
+		TooFew:     c.Verdict == TooFew,
+		Clusters:   c.Merged,
+		Small:      c.withinMargin,
 	}
 	if r.Flaw != "" {
 		r.Low, r.High = 0, math.Inf(1)

@@ -6,7 +6,6 @@ import (
 
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/runchoice"
-	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
@@ -39,8 +38,7 @@ func (d *Differences) JudgedOnBasis() *Differences {
 	}
 	q, _ := d.question()
 	l := d.Workload.BasisFor(q)
-	isRanked := len(q.By) == 0 && (d.By[0] != "store" || d.Sides[0].Name == leadingStore(d.Workload))
-	if l == d.Workload && (isRanked || slices.Equal(q.By, d.By) && d.Sides[0].label != "") {
+	if l == d.Workload && (len(q.By) == 0 || slices.Equal(q.By, d.By) && d.Sides[0].label != "") {
 		return d
 	}
 	by := q.By
@@ -49,15 +47,12 @@ func (d *Differences) JudgedOnBasis() *Differences {
 	}
 	sides := namesBy(by, l).sides(l)
 	if len(q.By) == 0 {
-		sides = SidesBy(l, by[0], true)
+		sides = sidesBy(l, by[0])
 	} else {
 		moveSideOfRunToFront(sides, by, d.Sides[0].RunList[0])
 	}
 	if len(sides) < 2 {
 		return d
-	}
-	if d.PrimaryOnly {
-		return JudgePrimary(l, sides, by, d.askedMargin)
 	}
 	judged := compareSides(l, sides, by)
 	Criteria{Margin: d.askedMargin}.Judge([]*Differences{judged})
@@ -102,20 +97,6 @@ func valuesOf(r *comparison.Run, keys []string) map[string]string {
 		values[key] = r.Value(key)
 	}
 	return values
-}
-
-// JudgePrimary compares sides in only the metrics that a summary needs. The primary metric
-// is a separate family of tests, so its verdicts are the same as in a full comparison.
-func JudgePrimary(l *comparison.Workload, sides []*Side, by []string, margin float64) *Differences {
-	primaries := l.Primaries()
-	d := compareSidesIn(l, slices.DeleteFunc(l.Metrics(), func(m comparison.Metric) bool {
-		return !m.Fault && !slices.ContainsFunc(primaries, func(p comparison.Metric) bool { return p.Name == m.Name })
-	}), sides, by)
-	d.PrimaryOnly = true
-	// Resource usage is not compared, and may not have been read.
-	d.Caveats = slices.DeleteFunc(d.Caveats, func(c comparison.Caveat) bool { return c.Code == warning.UsageUnknown.Code })
-	Criteria{Margin: margin}.Judge([]*Differences{d})
-	return d
 }
 
 // Table returns the table of a metric, or nil.

@@ -1,13 +1,12 @@
 package difference
 
 import (
-	"cmp"
 	"fmt"
-	"math"
 	"slices"
 	"strings"
 
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
+	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
@@ -62,7 +61,7 @@ func VaryingKeysByKind(l *comparison.Workload) (of [byThreads + 1][]string) {
 
 // contrasts splits each workload into sides by its [Contrast] key, with the side named `base`
 // as the baseline. It skips workloads in which nothing varies.
-func contrasts(c *comparison.Comparison, base string, fromLeader bool) ([]*Differences, error) {
+func contrasts(c *comparison.Comparison, base string) ([]*Differences, error) {
 	var all []*Differences
 	var names []string
 	found := base == ""
@@ -71,7 +70,7 @@ func contrasts(c *comparison.Comparison, base string, fromLeader bool) ([]*Diffe
 		if key == "" {
 			continue
 		}
-		sides := SidesBy(l, key, fromLeader)
+		sides := sidesBy(l, key)
 		for _, s := range sides {
 			names = append(names, s.Name)
 		}
@@ -88,52 +87,33 @@ func contrasts(c *comparison.Comparison, base string, fromLeader bool) ([]*Diffe
 	return all, nil
 }
 
-// SidesBy splits the workload into sides by one of its keys, with the baseline first. See [Criteria.FromLeader].
-func SidesBy(l *comparison.Workload, key string, fromLeader bool) []*Side {
+// sidesBy splits the workload into sides by one of its keys, with the baseline first.
+func sidesBy(l *comparison.Workload, key string) []*Side {
 	keys := []string{key}
 	sides := namesBy(keys, l).sides(l)
-	if fromLeader && key == "store" {
-		moveToFront(sides, leadingStore(l))
-	} else {
-		moveBaselineToFront(sides, keys, l.Basis())
-	}
+	moveBaselineToFront(sides, keys, l.Basis())
 	return sides
 }
 
-// leadingStore returns the store that most often has the best median in the primary
-// metric. Only the stores with the most results are candidates, because a result that the
-// baseline lacks is not compared. The geometric mean breaks a tie, so that names do not.
-func leadingStore(l *comparison.Workload) string {
-	type result struct {
-		settings string
-		part     comparison.Part
+// Compare judges the sides that some keys define, for an answer that has not asked for sides. It returns nil if there
+// is only one. A margin of 0 selects the default.
+func Compare(l *comparison.Workload, keys []string, margin float64) *Differences {
+	if len(keys) == 0 {
+		return nil
 	}
-	type best struct {
-		store string
-		value float64
+	sides := namesBy(keys, l).sides(l)
+	if len(sides) < 2 {
+		return nil
 	}
-	m, f := l.Primary(), l.PrimaryFigure()
-	parts := l.AnsweringOf(f)
-	bests, results, wins := map[result]best{}, map[string]int{}, map[string]int{}
-	logs := map[string]float64{}
-	for _, s := range l.Series {
-		settings := fmt.Sprintf("%q", s.Values[1:])
-		for _, part := range parts {
-			e := s.Answer(f, part)
-			if e.N == 0 {
-				continue
-			}
-			results[s.Store]++
-			logs[s.Store] += math.Log(e.Value)
-			if b, known := bests[result{settings, part}]; !known || m.Order(e.Value, b.value) < 0 {
-				bests[result{settings, part}] = best{s.Store, e.Value}
-			}
-		}
-	}
-	for _, b := range bests {
-		wins[b.store]++
-	}
-	return slices.MaxFunc(l.Series, func(a, b *comparison.Series) int {
-		return cmp.Or(results[a.Store]-results[b.Store], wins[a.Store]-wins[b.Store], m.Order(logs[b.Store], logs[a.Store]))
-	}).Store
+	moveBaselineToFront(sides, keys, l.Basis(keys...))
+	return judgeByDefault(l, sides, keys, margin)
+}
+
+func judgeByDefault(l *comparison.Workload, sides []*Side, by []string, margin float64) *Differences {
+	d := compareSides(l, sides, by)
+	d.Default = true
+	// Resource usage was not asked for, and may not have been read.
+	d.Caveats = slices.DeleteFunc(d.Caveats, func(c comparison.Caveat) bool { return c.Code == warning.UsageUnknown.Code })
+	Criteria{Margin: margin}.Judge([]*Differences{d})
+	return d
 }

@@ -55,7 +55,7 @@ func TestUnjudgedCellsDoNotHideDifferences(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	judged := difference.Criteria{}.Judge(all)
+	difference.Criteria{}.Judge(all)
 	few := 0
 	for _, row := range all[0].Tables[0].Rows {
 		cell := row.Cells[1]
@@ -68,7 +68,7 @@ func TestUnjudgedCellsDoNotHideDifferences(t *testing.T) {
 			t.Errorf("set: %s, p %g", cell.Verdict, cell.Adjusted)
 		}
 	}
-	if few != 4 || judged == 0 {
-		t.Errorf("%d of too few repeats, %d judged", few, judged)
+	if few != 4 {
+		t.Errorf("%d results have too few repeats, want 4", few)
 	}
 }

@@ -99,8 +99,8 @@ func (r *roundRatios) freedom() int {
 	return len(r.logs) - 2
 }
 
-// ShareNoise lets cells share their noise. They must compare the same two sides in one metric.
-func ShareNoise(cells []Compared) {
+// shareNoise lets cells share their noise. They must compare the same two sides in one metric.
+func shareNoise(cells []Compared) {
 	groups := map[string][]*roundRatios{}
 	for _, c := range cells {
 		if c.ratios != nil && c.onlyRound == nil {
@@ -117,12 +117,12 @@ func ShareNoise(cells []Compared) {
 			group[i].estimate = estimate
 		}
 	}
-	LendNoise(cells, cells)
+	lendNoise(cells, cells)
 }
 
-// LendNoise gives an interval to the borrowers that were planned for one round. They get the noise of the
+// lendNoise gives an interval to the borrowers that were planned for one round. They get the noise of the
 // lenders whose phases were as short. Failing those, they get that of the longer ones, scaled up.
-func LendNoise(lenders, borrowers []Compared) {
+func lendNoise(lenders, borrowers []Compared) {
 	for _, c := range borrowers {
 		if c.onlyRound == nil {
 			continue
@@ -149,41 +149,41 @@ func LendNoise(lenders, borrowers []Compared) {
 	}
 }
 
-// ShareNoiseInTables applies [ShareNoise] to each side of each table.
+// ShareNoiseInTables applies shareNoise to each pair of sides in each table.
 func ShareNoiseInTables(cells []Compared) {
 	type column struct {
 		table *Table
-		side  int
+		sides sidePair
 	}
 	columns := map[column][]Compared{}
 	for _, c := range cells {
-		at := column{c.Table, c.Side}
+		at := column{c.Table, c.sides()}
 		columns[at] = append(columns[at], c)
 	}
 	for _, own := range columns {
-		ShareNoise(own)
+		shareNoise(own)
 	}
 }
 
-// HasRoundRatios reports whether a cell is judged by its ratios in each round, and can therefore share its noise.
-func HasRoundRatios(c Compared) bool { return c.ratios != nil }
+// hasRoundRatios reports whether a cell is judged by its ratios in each round, and can therefore share its noise.
+func hasRoundRatios(c Compared) bool { return c.ratios != nil }
 
-// JudgeLeaders judges a table so that the probability of a false leader anywhere is at most
+// judgeLeaders judges a table so that the probability of a false leader anywhere is at most
 // [comparison.Significance]. Only the main setup can stop the experiment, so only it pays for the interim analyses.
 // Each of its results that differs passes its part of the rate on to the other setups.
-func JudgeLeaders(main, others []Compared) (tests int) {
-	tests = judgeTogether(main, headlineShare*comparison.Significance/float64(MostLooks(main)), stats.Hochberg)
+func judgeLeaders(main, others []Compared) {
+	judgeTogether(main, headlineShare*comparison.Significance/float64(maxLooks(main)), stats.Hochberg)
 	share := 1 - headlineShare
 	for _, c := range main {
 		if c.Outcome == finding.Differs {
 			share += headlineShare / float64(len(main))
 		}
 	}
-	return tests + judgeTogether(others, share*comparison.Significance, stats.Hochberg)
+	judgeTogether(others, share*comparison.Significance, stats.Hochberg)
 }
 
-// MostLooks returns the largest number of looks that any of the cells with round ratios allows for, and at least 1.
-func MostLooks(cells []Compared) int {
+// maxLooks returns the largest number of looks that any of the cells with round ratios allows for, and at least 1.
+func maxLooks(cells []Compared) int {
 	looks := 1
 	for _, c := range cells {
 		if c.ratios != nil {
@@ -214,7 +214,8 @@ func splitMain(cells []Compared) (main, others []Compared) {
 
 // judgeTogether judges a family of cells at an error rate, with a method that adjusts their p-values.
 // A cell without the ratios of its rounds gets its usual test, and an equal part of the rate.
-func judgeTogether(cells []Compared, rate float64, adjust func([]float64) []float64) (tests int) {
+func judgeTogether(cells []Compared, rate float64, adjust func([]float64) []float64) {
+	tests := 0
 	ps := make([]float64, len(cells))
 	for i, c := range cells {
 		switch {
@@ -239,7 +240,6 @@ func judgeTogether(cells []Compared, rate float64, adjust func([]float64) []floa
 		c.Adjusted = math.NaN()
 		c.conclude(strictest)
 	}
-	return tests
 }
 
 // concludeModerated sets the cell's interval, and the verdict that follows from its adjusted p-value.

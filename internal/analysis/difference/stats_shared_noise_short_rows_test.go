@@ -106,10 +106,10 @@ func TestTheHeadlineHasBothKindsOfConnections(t *testing.T) {
 		mentions []string
 		omits    []string
 	}{
-		"a smaller lead":       {focusedRecords(steadyRounds(1.3)), []string{"With separate connections, b writes", "64 connections", "With 3 shared connections, b writes"}, nil},
-		"the opposite order":   {focusedRecords(steadyRounds(0.5)), []string{"The lead depends", "64 connections, b writes", "With 3 shared connections, a writes"}, []string{"every setup"}},
-		"no lead":              {focusedRecords(steadyRounds(1)), []string{"With separate connections, b writes", "With 3 shared connections, b and a are within"}, []string{"every setup"}},
-		"a store cannot share": {slices.DeleteFunc(focusedRecords(steadyRounds(1.3)), unplanned), []string{"b writes"}, []string{"connection", "no result"}},
+		"a smaller lead":       {focusedRecords(steadyRounds(1.3)), []string{"With separate connections, b is", "64 connections", "With 3 shared connections, b is"}, nil},
+		"the opposite order":   {focusedRecords(steadyRounds(0.5)), []string{"The lead depends", "64 connections, b is", "With 3 shared connections, a is"}, []string{"every setup"}},
+		"no lead":              {focusedRecords(steadyRounds(1)), []string{"With separate connections, b is", "With 3 shared connections, a and b are within"}, []string{"every setup"}},
+		"a store cannot share": {slices.DeleteFunc(focusedRecords(steadyRounds(1.3)), unplanned), []string{"b is"}, []string{"connection", "no result"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := focusedSummary(t, c.records, 6)
@@ -119,7 +119,7 @@ func TestTheHeadlineHasBothKindsOfConnections(t *testing.T) {
 			if slices.ContainsFunc(c.mentions, lacks) || slices.ContainsFunc(c.omits, has) {
 				t.Errorf("want %q and not %q in: %s", c.mentions, c.omits, text)
 			}
-			if s.Undecided() || !s.Findings.Precise(0.1) || s.Matrix == nil || len(s.Matrix.Cells) != comparisontest.SuiteRows {
+			if s.Findings.Undecided() || !s.Findings.Precise(0.1) || s.Matrix == nil || len(s.Matrix.Cells) != comparisontest.SuiteRows {
 				t.Errorf("the headline is undecided or imprecise, or the matrix is %+v", s.Matrix)
 			}
 		})
@@ -141,7 +141,7 @@ func TestRowsOfOneRoundAreDecided(t *testing.T) {
 			t.Errorf("row %d: %+v", row, lead)
 		}
 	}
-	replication := s.Findings.Claim.(finding.Setups).Scalings[0].Pairs
+	replication := s.Findings.BySetup.Scalings[0].Pairs
 	undecided := func(p finding.Pair) bool { return p.Ahead != "1" || !p.Ratio.Behind() }
 	if len(replication) != 4 || slices.ContainsFunc(replication, undecided) {
 		t.Errorf("replication: %+v", replication)
@@ -187,7 +187,7 @@ func executeFocusedSuite(t *testing.T, logs []focusedRound) []finding.Ratio {
 	t.Helper()
 	for rounds := 3; ; rounds++ {
 		s := focusedSummary(t, focusedRecords(logs[:rounds]), len(logs))
-		if rounds == len(logs) || !s.Undecided() && s.Findings.Precise(0.1) {
+		if rounds == len(logs) || !s.Findings.Undecided() && s.Findings.Precise(0.1) {
 			return leadsOf(s)
 		}
 	}

@@ -25,7 +25,7 @@ const mainRow = 8
 
 // leadsOf returns b's lead in each row.
 func leadsOf(s *summary.Summary) (leads []finding.Ratio) {
-	for _, setup := range s.Findings.Claim.(finding.Setups).All {
+	for _, setup := range s.Findings.BySetup.All {
 		for _, result := range setup.Results {
 			lead := result.Pairs[0].Ratio
 			if result.Pairs[0].Ahead == "a" {
@@ -84,7 +84,7 @@ func TestTooFewRoundsNameNoLeader(t *testing.T) {
 		"three unpaired repeats": unpaired,
 	} {
 		s := comparisontest.SuiteWorkload(t, records, 6).Summarize()
-		if !s.Undecided() || s.Findings.Precise(0.1) || slices.ContainsFunc(leadsOf(s), finding.Ratio.Bounded) {
+		if !s.Findings.Undecided() || s.Findings.Precise(0.1) || slices.ContainsFunc(leadsOf(s), finding.Ratio.Bounded) {
 			t.Errorf("%s: %+v", name, leadsOf(s))
 		}
 	}
@@ -149,7 +149,7 @@ func executeSuite(t *testing.T, logs [][comparisontest.SuiteRows]float64) []find
 	t.Helper()
 	for rounds := 3; ; rounds++ {
 		s := comparisontest.SuiteWorkload(t, comparisontest.SuiteRecords(logs[:rounds]), len(logs)).Summarize()
-		if rounds == len(logs) || !s.Undecided() && s.Findings.Precise(0.1) {
+		if rounds == len(logs) || !s.Findings.Undecided() && s.Findings.Precise(0.1) {
 			return leadsOf(s)
 		}
 	}

@@ -69,13 +69,15 @@ func (d Deciding) respectCeilings(look *Look, l *comparison.Workload, m comparis
 	}
 }
 
-// Compared is a cell that has a difference from the baseline, with its position in the tables.
+// Compared is a cell that compares two sides, with its position in the tables.
 type Compared struct {
 	*Cell
 	Of    *Differences
 	Table *Table
 	Row   *Cells
 	Side  int
+	// Versus is the side that Side is compared with. It is 0 for the baseline.
+	Versus int
 }
 
 // Compared returns all cells that have a difference from the baseline.
@@ -89,7 +91,7 @@ func (d *Differences) Compared() []Compared {
 		for _, row := range d.Tables[i].Rows {
 			for side := range row.Cells {
 				if cell := &row.Cells[side]; cell.Difference != nil {
-					all = append(all, Compared{cell, d, &d.Tables[i], row, side})
+					all = append(all, Compared{Cell: cell, Of: d, Table: &d.Tables[i], Row: row, Side: side})
 				}
 			}
 		}
@@ -106,16 +108,16 @@ func (c Cell) TooFew() string {
 	return fmt.Sprintf("too few %s: %d of %d needed", noun, min(c.Difference.A, c.Difference.B), c.Difference.Needed)
 }
 
-// JudgeUngated judges cells of one workload that have no threshold. They must have shared their noise.
-func JudgeUngated(cells []Compared) (tests int) {
+// judgeUngated judges cells of one workload that have no threshold. They must have shared their noise.
+func judgeUngated(cells []Compared) {
 	var primary, others []Compared
 	for _, c := range cells {
 		switch {
 		case c.sequential != nil: // its level is already corrected
 			c.Adjusted = math.NaN()
-			if c.conclude(comparison.Significance); c.Difference.Enough {
+			c.conclude(comparison.Significance)
+			if c.Difference.Enough {
 				c.Adjusted = min(1, c.Difference.P*comparison.Significance/(1-c.Confidence))
-				tests++
 			}
 		case c.fixed:
 			c.leaveUntested()
@@ -125,11 +127,12 @@ func JudgeUngated(cells []Compared) (tests int) {
 			others = append(others, c)
 		}
 	}
-	tests += JudgeFamily(others, comparison.Significance)
-	if slices.ContainsFunc(primary, HasRoundRatios) {
-		return tests + JudgeLeaders(splitMain(primary))
+	judgeFamily(others, comparison.Significance)
+	if slices.ContainsFunc(primary, hasRoundRatios) {
+		judgeLeaders(splitMain(primary))
+		return
 	}
-	return tests + JudgeFamily(primary, comparison.Significance)
+	judgeFamily(primary, comparison.Significance)
 }
 
 // leaveUntested keeps the measured effect and drops the result of the statistical test.
@@ -138,13 +141,15 @@ func (c *Cell) leaveUntested() {
 	c.Outcome, c.Verdict, c.Adjusted, c.Confidence, c.RepeatsNeeded = finding.NotTested, Same, math.NaN(), 0, 0
 }
 
-// JudgeFamily computes the intervals of all cells at one significance level, and derives
+// judgeFamily computes the intervals of all cells at one significance level, and derives
 // each verdict from the cell's interval. Cells with too few repeats even for a single test
 // do not count towards the correction. `rate` is the family's false discovery rate.
-func JudgeFamily(cells []Compared, rate float64) (tests int) {
-	if slices.ContainsFunc(cells, HasRoundRatios) {
-		return judgeTogether(cells, rate, stats.Adjust)
+func judgeFamily(cells []Compared, rate float64) {
+	if slices.ContainsFunc(cells, hasRoundRatios) {
+		judgeTogether(cells, rate, stats.Adjust)
+		return
 	}
+	tests := 0
 	scale := rate / comparison.Significance
 	ps := make([]float64, len(cells))
 	for i, c := range cells {
@@ -169,7 +174,6 @@ func JudgeFamily(cells []Compared, rate float64) (tests int) {
 			c.Adjusted = min(1, c.Difference.P*comparison.Significance/(1-c.Confidence))
 		}
 	}
-	return tests
 }
 
 // conclude computes the interval at a significance level, and the verdict that follows.
@@ -222,6 +226,7 @@ func (c Compared) setVerdict(decision stats.Decision, repeats func() int) {
 	}
 	c.respectCeilings()
 	c.withholdLead()
+	c.respectMargin()
 }
 
 // BeyondMargin reports whether the whole interval of a significant difference lies beyond the

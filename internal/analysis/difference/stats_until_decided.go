@@ -49,6 +49,8 @@ type Look struct {
 	NoData     string            `json:"no_data,omitempty"`    // the reason why a side has runs but no value
 	// NoLead is like [Cell.NoLead]. The decision then only ends the repeats.
 	NoLead string `json:"no_lead,omitempty"`
+
+	RepeatsNeeded int `json:"-"` // like [Cell.RepeatsNeeded]
 }
 
 // Decision is the outcome of an interim analysis.
@@ -188,14 +190,18 @@ func valuesInBlocks(m comparison.Metric, bySide map[int][]*comparison.Row) (valu
 // at sets the result of the interim analyses of two sides.
 func (k *Look) at(a, b []inBlock, d Deciding) {
 	difference, decision, blocks := analyze(a, b, d.Looks, d.Margin)
-	if k.Blocks = blocks; len(d.Looks.At) > 0 && blocks >= d.Looks.At[0] {
-		k.Difference = &difference
+	k.Blocks = blocks
+	if len(d.Looks.At) == 0 || blocks < d.Looks.At[0] {
+		return
 	}
+	k.Difference = &difference
 	switch decision {
 	case stats.Different:
 		k.Decision = DecidedDifferent
 	case stats.Equal:
 		k.Decision = DecidedEqual
+	default:
+		k.RepeatsNeeded = difference.RepeatsToDecide(d.Margin)
 	}
 }
 

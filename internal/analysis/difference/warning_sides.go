@@ -37,9 +37,15 @@ func (d *Differences) oneSided() []comparison.Caveat {
 			}
 			return !compared[place(row)]
 		})
-		if len(compared) > 0 {
-			d.Tables[i].Rows = rows
+		if len(compared) == 0 {
+			continue
 		}
+		for _, row := range d.Tables[i].Rows {
+			if !compared[place(row)] && len(slices.Concat(row.Groups(d.Tables[i].Metric)...)) > 1 {
+				d.Tables[i].FurtherRows = append(d.Tables[i].FurtherRows, row)
+			}
+		}
+		d.Tables[i].Rows = rows
 	}
 	if len(d.Keys) == 0 || len(alone) == 0 {
 		return nil

@@ -52,25 +52,14 @@ func (r Regression) opposes(other Regression) bool {
 	return r.Worse == other.Better && r.Better == other.Worse && r.Covered == other.Covered
 }
 
-// qualifyHeadline adds the concerns to a headline.
-func (w writer) qualifyHeadline(headline string) string {
-	regressions := w.Concerns.Regressions
-	if Opposed(w.cases()) { // the two leaders take both ratios
-		regressions = nil
+// uncoveredRegressions returns the regressions that the sentences about the cases do not state.
+func (s *Summary) uncoveredRegressions() (all []Regression) {
+	for _, r := range s.Concerns.Regressions {
+		if !r.Covered || s.BySetup.All != nil {
+			all = append(all, r)
+		}
 	}
-	return headline + prefix(", but ", w.describeConcerns(regressions, false))
-}
-
-// forHeadline returns a writer that leaves room for the ratio of a regression.
-func (w writer) forHeadline() writer {
-	w.terse = len(w.Concerns.Regressions) > 0 && !Opposed(w.cases())
-	return w
-}
-
-// stateUncovered returns the sentence that follows the main finding of a claim that covers all
-// cases, or "".
-func (w writer) stateUncovered() string {
-	return w.stateConcerns(slices.DeleteFunc(slices.Clone(w.Concerns.Regressions), func(r Regression) bool { return r.Covered }))
+	return all
 }
 
 // StateConcerns returns a sentence on the concerns, or "". It has medians in place of confidence

@@ -10,14 +10,15 @@ import (
 
 // Case ranks the sides in one row of a table. Sides are indexes in Summary.Sides.
 type Case struct {
-	Name   string   // such as an operation, a phase or a fault
-	Group  string   // the client group
-	Values []string // one for each of Summary.Keys
-	Metric string   // set if the case is not ranked by Summary.Metric
+	Name   string // such as an operation, a phase or a fault
+	Group  string // the client group
+	Metric string // set if the case is not ranked by Summary.Metric
+	// Place names the case on each of Summary.Axes. It is set for the cases that sentences describe.
+	Place      Place
+	Combined   bool // the case covers all operations
+	ShowsTrend bool // the case is a value of a sweep that ran only once
 
 	Leader    int     // the side that comes first
-	Runs      int     // of the leader
-	Clusters  bool    // the runs of one cluster count as one
 	Rivals    []Rival // the sides that are ranked against the leader, the best first
 	Outsiders []Rival // the sides that have other guarantees or another transport
 	// Incomparable is set if no two sides are like for like. All other sides are then rivals.
@@ -29,8 +30,8 @@ type Case struct {
 
 // Rival is a side that does not come first in a case.
 type Rival struct {
-	Side, Runs int
-	Ratio      Ratio // to the leader or, for an outsider, to the best one with the same guarantees and transport
+	Side  int
+	Ratio Ratio // to the leader or, for an outsider, to the best one with the same guarantees and transport
 }
 
 // Outcome is [Differs] if the leader is ahead of all its rivals. Otherwise it is the
@@ -47,6 +48,22 @@ func (c Case) Outcome() Outcome {
 	}
 	return outcome
 }
+
+// ledBy reports whether a side is clearly ahead of all its rivals.
+func (c Case) ledBy(side int) bool { return c.Leader == side && c.Outcome() == Differs }
+
+// putsBehind reports whether a side is clearly behind the leader.
+func (c Case) putsBehind(side int) bool {
+	return slices.ContainsFunc(c.Rivals, func(r Rival) bool { return r.Side == side && r.Ratio.Behind() })
+}
+
+// isAheadUntested reports whether the leader measured better, in too few runs for a test.
+func (c Case) isAheadUntested() bool {
+	return !c.Incomparable && c.Unknown().Reason == TooFewRuns && !c.Rivals[0].Ratio.IsEven()
+}
+
+// overlaps reports whether two cases have an operation in common.
+func (c Case) overlaps(other Case) bool { return c.Name == other.Name || c.Combined || other.Combined }
 
 // Finding is a set of cases that have the same outcome and, if it is [Differs], the same leader.
 type Finding struct {
@@ -98,19 +115,6 @@ func Opposed(cases []Case) bool {
 	return len(findings) > 1 && findings[1].Outcome == Differs
 }
 
-// leads returns the ratio to the closest rival in each case.
-func (f Finding) leads() (ratios []Ratio) {
-	for _, c := range f.Cases {
-		ratios = append(ratios, c.Rivals[0].Ratio)
-	}
-	return ratios
-}
-
-// setsApart reports whether some side is not ranked against the leader, and may be better.
-func (f Finding) setsApart() bool {
-	return slices.ContainsFunc(f.Cases, func(c Case) bool { return c.Incomplete || len(c.Outsiders) > 0 })
-}
-
 // contenders returns the sides that come first, or are not behind, in some case of the finding.
 func (f Finding) contenders() []int {
 	var sides []int
@@ -124,12 +128,6 @@ func (f Finding) contenders() []int {
 	}
 	slices.Sort(sides)
 	return slices.Compact(sides)
-}
-
-// atCeiling reports whether the ceiling of a rate search keeps the finding from being decided.
-func (f Finding) atCeiling() bool {
-	capped := func(r Rival) bool { return r.Ratio.Undecided() && r.Ratio.AtCeiling }
-	return slices.ContainsFunc(f.Cases, func(c Case) bool { return slices.ContainsFunc(c.Rivals, capped) })
 }
 
 // flaw returns the first flaw that withholds a lead in some of the cases, or "".

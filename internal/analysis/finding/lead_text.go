@@ -23,9 +23,6 @@ func (r Ratio) ShortInterval() string {
 	return format.If(r.Interval() != "" && !r.TooWide(), " ("+strings.Replace(r.Interval(), " to ", "–", 1)+")")
 }
 
-// NoLead stands in place of a lead that the flaw withholds.
-func (f Flaw) NoLead() string { return "no lead (" + string(f) + ")" }
-
 // UnlikeValues explains a lead that is not the ratio of the values beside it, as with many rounds or a missing run.
 const UnlikeValues = "A difference compares single runs, so it need not match the values shown"
 

@@ -82,7 +82,7 @@ func (w writer) stateConditions(c Conditions, cases []Case) string {
 
 // Outsiders names the sides that the headline's rankings set apart. It returns "" if the ranked sides are themselves unlike.
 func (s *Summary) Outsiders() string {
-	return format.If(!s.Incomparable, s.writer().nameOutsiders(s.cases()))
+	return format.If(!s.Incomparable, s.writer().nameOutsiders(s.Cases))
 }
 
 func (w writer) nameOutsiders(cases []Case) string {

@@ -26,7 +26,7 @@ func (s *Summary) AtTimer() bool {
 		return slices.ContainsFunc(m.MainPairs(), Pair.atTimer)
 	}
 	undecided := func(c Case) bool { return c.Outcome() == Inconclusive && !c.AtTimer() }
-	return slices.ContainsFunc(s.cases(), Case.AtTimer) && !slices.ContainsFunc(s.cases(), undecided)
+	return slices.ContainsFunc(s.Cases, Case.AtTimer) && !slices.ContainsFunc(s.Cases, undecided)
 }
 
 // StateTimer returns the headline as a sentence if it is about a timer, and otherwise "".
@@ -54,7 +54,7 @@ func (w writer) stateTimer(f Finding) string {
 		}
 	}
 	cause := "a " + format.ExactDuration(period) + " timer limits " + w.nameSides(limited)
-	if w.plain || len(f.Cases) > 1 {
+	if len(f.Cases) > 1 {
 		return cause
 	}
 	return List(rates) + ", but " + cause

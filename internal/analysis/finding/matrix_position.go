@@ -1,7 +1,7 @@
 package finding
 
 import (
-	"strings"
+	"strconv"
 
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/workload/selection"
@@ -53,15 +53,13 @@ func (dim Dimension) Place(values ...string) string {
 	return [...]string{"for ", "on ", "with "}[dim] + List(names)
 }
 
-// describe is like [Position.String], but can call the nodes voters.
-func (p Position) describe(voters bool) string { return NameVoters(p.String(), voters) }
-
-// NameVoters rewords the node count in a text, if it counts only the voters among the members.
-func NameVoters(text string, voters bool) string {
-	if voters {
-		return strings.Replace(text, " node", " voter", 1)
+// Describe is like [Position.String], but can call the nodes voters, if a cluster has further members.
+func (p Position) Describe(voters bool) string {
+	nodes, err := strconv.Atoi(p[Nodes])
+	if !voters || err != nil {
+		return p.String()
 	}
-	return text
+	return join(" ", Position{Stores: p[Stores]}.String(), "on "+format.Count(nodes, "voter"), Position{Threads: p[Threads]}.String())
 }
 
 // String returns a phrase such as "on 3 nodes with 16 threads".

@@ -42,11 +42,10 @@ func (s *Summary) StateMissedGoal() string {
 // Precise reports whether the confidence intervals of the headline's ratios are within a fraction of
 // them. It is true if that fraction is 0, or if the claim has no main setup.
 func (s *Summary) Precise(fraction float64) bool {
-	claim, bySetup := s.Claim.(Setups)
-	if !bySetup || fraction == 0 {
+	if s.BySetup.All == nil || fraction == 0 {
 		return true
 	}
-	return !slices.ContainsFunc(claim.MainPairs(), func(p Pair) bool {
+	return !slices.ContainsFunc(s.BySetup.MainPairs(), func(p Pair) bool {
 		return p.Ratio.Flaw != AtTimer && p.Ratio.Known() && p.Ratio.High > (1+fraction)*p.Ratio.Value
 	})
 }

@@ -35,18 +35,6 @@ const (
 	StillImproving Flaw = "still improving" // the side had not reached steady state, although benchctl chose its warm-up
 )
 
-// flawReasons word each flaw for a sentence, which has more room than a cell.
-var flawReasons = map[Flaw]string{
-	Timeout:        "an outage reflects benchctl's timeout",
-	NeverBack:      "a side never came back",
-	NotReplaced:    "a side did not fail over",
-	MostlyFailed:   "a side's requests mostly failed",
-	ManyFailed:     "over 1 % failed on the faster side",
-	NoOutage:       "the fault never stopped all writes",
-	AtTimer:        "a timer limits a side's locks",
-	StillImproving: "a side was still improving",
-}
-
 // Ratio says how many times worse a side is than another. A value of 2 means half the
 // throughput, or twice the latency. A value below 1 means that the side is ahead.
 type Ratio struct {
@@ -59,6 +47,9 @@ type Ratio struct {
 
 	Repeats   int  `json:"-"` // the estimated repeats that would decide an inconclusive ratio
 	AtCeiling bool `json:"-"` // a rate search ended at its ceiling
+	TooFew    bool `json:"-"` // there are too few repeats for a test
+	Clusters  bool `json:"-"` // the runs of one cluster count as one
+	Small     bool `json:"-"` // the difference is significant, but no lead because it is within the margin
 	Flaw      Flaw `json:"-"` // if set, the ratio is inconclusive and must not be shown
 }
 
@@ -113,9 +104,4 @@ func byValue(a, b Ratio) int { return cmp.Compare(a.Value, b.Value) }
 // allKnown reports whether there are ratios, and all of them are numbers.
 func allKnown(ratios []Ratio) bool {
 	return len(ratios) > 0 && !slices.ContainsFunc(ratios, func(r Ratio) bool { return !r.Known() })
-}
-
-// lacksRepeats reports whether there are too few repeats for a confidence interval.
-func (r Ratio) lacksRepeats() bool {
-	return !r.AtCeiling && r.Flaw == "" && !r.Bounded() && r.Outcome == Inconclusive
 }

@@ -77,23 +77,9 @@ func formatFactors(ratios ...Ratio) string {
 	return atLeast(ratios...) + least + " to " + most
 }
 
-// factors is like formatFactors, but a terse writer gives only the lower end of a range.
-func (w writer) factors(ratios ...Ratio) string {
-	least := slices.MinFunc(ratios, byValue)
-	if text := formatFactors(ratios...); !w.terse || text == formatFactors(least) {
-		return text
-	}
-	return "at least " + least.Factor()
-}
-
 // atLeast returns the words that precede the ratios if a higher ceiling could widen the lead.
 func atLeast(ratios ...Ratio) string {
 	return format.If(slices.ContainsFunc(ratios, func(r Ratio) bool { return r.AtCeiling && r.Outcome == Differs }), "at least ")
-}
-
-// compareWith formats a comparison such as "1.38× as fast as b (95 % CI 1.13 to 1.68)".
-func (w writer) compareWith(other string, ratios ...Ratio) string {
-	return fmt.Sprintf("%s %s %s%s", w.factors(ratios...), w.words.Than, other, format.If(len(ratios) == 1, w.formatInterval(ratios[0])))
 }
 
 // formatInterval formats a ratio's confidence interval in parentheses, or returns "".

@@ -27,14 +27,15 @@ func TestAScalingNamesItsOperations(t *testing.T) {
 		pairs, peaks []Pair
 		want         string
 	}{
-		"writes and reads":   {all, nil, "40–50 % of the throughput of one node for writes and 80–120 % for reads"},
-		"reads of one store": {all[:3], nil, "80 % for reads on a"},
-		"only writes":        {all[:1], nil, "one node for writes"},
-		"one result":         {[]Pair{pair("a", "", 2)}, nil, "one node for set"},
+		"writes and reads":   {all, nil, "0.40× (a writes) to 1.20× (b reads) the throughput of 1 node for set"},
+		"reads of one store": {all[:3], nil, "0.40× (writes) to 0.80× (reads) the throughput of 1 node for set"},
+		"only writes":        {all[:1], nil, "1 node for writes"},
+		"one result":         {[]Pair{pair("a", "", 2)}, nil, "1 node for set"},
 		"two peaks":          {all, []Pair{peak, otherPeak}, "; a and b peak at 2 nodes for reads"},
 	} {
 		s := Scaling{Dimension: Nodes, Fewer: "1", More: "3", Pairs: c.pairs, Peaks: c.peaks, Setups: []Setup{{Subject: "set"}}}
-		got := s.Title(&Summary{Metric: metric.Of("throughput")})
+		found := &Summary{Metric: metric.Of("throughput")}
+		got := s.clause(found.writer()) + s.statePeaks(found.StoreNames)
 		if !strings.HasSuffix(got, c.want) {
 			t.Errorf("%s: %q does not end in %q", name, got, c.want)
 		}
@@ -54,7 +55,7 @@ func TestLawRoundingNeverReversesARange(t *testing.T) {
 			ratio := Ratio{Value: gain, Low: gain / width, High: gain * width, Outcome: Differs}
 			s.Pairs = append(s.Pairs, Pair{Ahead: "3", Behind: "1", At: Position{Stores: store}, Ratio: ratio})
 		}
-		for _, text := range []string{s.formatRange(w), s.formatShortRange(w, s.Pairs), formatFactors(ratiosOfPairs(s.Pairs)...), s.Pairs[0].Ratio.Interval()} {
+		for _, text := range []string{s.formatRange(w), formatFactors(ratiosOfPairs(s.Pairs)...), s.Pairs[0].Ratio.Interval()} {
 			previous := 0.0
 			for _, end := range number.FindAllString(text, -1) {
 				value, err := strconv.ParseFloat(end, 64)

@@ -7,8 +7,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/storename"
 )
 
-// Setups is the claim that compares the stores in each setup separately. It leads with the main
-// setup, and never averages over setups.
+// Setups compares the stores in each setup separately. An answer leads with the main setup, and never averages over setups.
 type Setups struct {
 	// Stores has the same order as Summary.Sides, unless there is only one store.
 	Stores      []string
@@ -94,7 +93,7 @@ func (s Setup) SplitsWritesAndReads() bool {
 }
 
 // String returns a phrase such as "on 3 nodes with 16 threads, on this disk".
-func (s Setup) String() string { return join(", ", s.Size.describe(s.Voters), s.Settings, s.Shared) }
+func (s Setup) String() string { return join(", ", s.Size.Describe(s.Voters), s.Settings, s.Shared) }
 
 // Cases returns the rankings of the setup's results.
 func (s Setup) Cases() (cases []Case) {
@@ -111,34 +110,7 @@ func (m Setups) MainSetup() Setup { return m.All[m.Main] }
 
 // ledBy reports whether a store is clearly ahead of all its rivals.
 func (r SetupResult) ledBy(store int) bool {
-	return r.Case != nil && r.Case.Outcome() == Differs && r.Case.Leader == store
-}
-
-// shows reports whether one store is clearly ahead of another that it is ranked against.
-func (r SetupResult) shows(order Pair) bool {
-	return slices.ContainsFunc(r.Pairs, func(p Pair) bool {
-		return p.Matches(order) && p.Ratio.Behind() && (p.Incomparable == "" || r.Case.Incomparable)
-	})
-}
-
-// anywhere reports whether some result of some setup has a property.
-func (m Setups) anywhere(has func(SetupResult) bool) bool {
-	return slices.ContainsFunc(m.All, func(s Setup) bool { return slices.ContainsFunc(s.Results, has) })
-}
-
-// Reversals returns the orders of two stores that hold in one result and are reversed in another.
-func (m Setups) Reversals() (orders []Pair) {
-	shown := func(ahead, behind string) bool {
-		return m.anywhere(func(r SetupResult) bool { return r.shows(Pair{Ahead: ahead, Behind: behind}) })
-	}
-	for _, a := range m.Stores {
-		for _, b := range m.Stores {
-			if a != b && shown(a, b) && shown(b, a) {
-				orders = append(orders, Pair{Ahead: a, Behind: b})
-			}
-		}
-	}
-	return orders
+	return r.Case != nil && r.Case.ledBy(store)
 }
 
 // MainPairs returns the pairs on which the headline rests.
@@ -169,12 +141,30 @@ func (m Setups) RepeatsNeeded() int {
 	return RepeatsNeeded([]Case{counts})
 }
 
-func (m Setups) undecided(*Summary) bool {
-	if len(m.Stores) == 1 {
-		return !slices.ContainsFunc(m.MainPairs(), func(p Pair) bool { return !p.Ratio.Undecided() })
+// SetsApart reports whether a store is not ranked, because it is not like for like with those that are.
+func (r SetupResult) SetsApart(store int) bool {
+	return r.Case != nil && slices.ContainsFunc(r.Case.Outsiders, func(o Rival) bool { return o.Side == store })
+}
+
+// overlaps reports whether two results have an operation in common.
+func (r SetupResult) overlaps(other SetupResult) bool {
+	return r.Name == other.Name || r.Name == "" || other.Name == ""
+}
+
+// Conditions returns the phrase for [Summary.Where]. It names the connections if others were measured too.
+func (m Setups) Conditions() (where, essential string) {
+	main := m.MainSetup()
+	size := main.Size.Describe(main.Voters)
+	if m.Sharing.compares() {
+		size = join(" and ", size, m.Sharing.NameOwnConnections())
+		essential = "with separate connections"
 	}
-	if m.MainSetup().SplitsWritesAndReads() {
-		return slices.ContainsFunc(m.MainSetup().Cases(), func(c Case) bool { return c.Outcome() == Inconclusive })
+	return join(", ", size, main.Settings, main.Shared, prefix("for ", main.Subject)), essential
+}
+
+func ratiosOfPairs(pairs []Pair) (ratios []Ratio) {
+	for _, p := range pairs {
+		ratios = append(ratios, p.Ratio)
 	}
-	return leadersFirst(Group(m.MainSetup().Cases()))[0].Outcome == Inconclusive
+	return ratios
 }

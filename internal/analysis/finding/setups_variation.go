@@ -21,9 +21,6 @@ func SameRounds(compared string) string {
 	return "only the rounds that measured all " + compared + " are compared"
 }
 
-// OpensWithMainSetup reports whether the first sentence is about the main setup alone.
-func (m Setups) OpensWithMainSetup() bool { return m.stateDependence() == "" }
-
 // Rounds lets a chart compare setups about which the summary has no finding.
 type Rounds interface {
 	// Align narrows some series to the rounds that measured all of them. It returns those that lose a run, by name.

@@ -1,7 +1,6 @@
 package finding
 
 import (
-	"slices"
 	"strconv"
 
 	"github.com/benchctl/benchctl/internal/model/dimension"
@@ -35,33 +34,9 @@ func (s *Sharing) NameOwnConnections() string {
 	return format.Count(threads, "connection")
 }
 
-// scoped returns the cases with shared connections, and names only how they differ from the main setup.
-func (s *Sharing) scoped() scoped {
-	own := s.Setup.scoped()
-	own.where = "with " + dimension.DescribeSharing(strconv.Itoa(s.Connections))
-	return own
-}
-
-// shrinks reports whether a lead of the main setup is clearly smaller with shared connections.
-func (s *Sharing) shrinks(main Setup) bool {
-	for _, own := range main.Results {
-		for _, shared := range s.Results {
-			for _, lead := range own.Pairs {
-				smaller := func(p Pair) bool {
-					return p.Matches(lead) && p.Ratio.High < lead.Ratio.Low || p.Mirrors(lead) && p.Ratio.Inverse().High < lead.Ratio.Low
-				}
-				if own.overlaps(shared) && lead.Ratio.Behind() && slices.ContainsFunc(shared.Pairs, smaller) {
-					return true
-				}
-			}
-		}
-	}
-	return false
-}
-
-// isSharing reports whether a setup is the one that the headline states as [Setups.Sharing].
-func (m Setups) isSharing(s *Setup) bool {
-	return m.Sharing != nil && m.Hardware == nil && s.Size == m.Sharing.Size && s.Settings == m.Sharing.Settings
+// describe names how the setup differs from the main one.
+func (s *Sharing) describe() string {
+	return "with " + dimension.DescribeSharing(strconv.Itoa(s.Connections))
 }
 
 // expects reports whether a store should have a result in the setup.

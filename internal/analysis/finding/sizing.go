@@ -79,9 +79,9 @@ func (s Sizing) Headline() string {
 	case open == 0:
 		text = "Only " + who + meets + targets + at
 	case open == 1:
-		text = who + meets + targets + at + "; " + others + " is undecided"
+		text = who + meets + targets + at + "; " + others + " is inconclusive or not judged"
 	default:
-		text = who + meets + targets + at + "; " + format.Count(open, "candidate") + " are undecided"
+		text = who + meets + targets + at + "; " + format.Count(open, "candidate") + " are inconclusive or not judged"
 	}
 	return text + "."
 }

@@ -3,7 +3,6 @@ package finding
 import (
 	"cmp"
 	"slices"
-	"strings"
 
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/storename"
@@ -89,7 +88,7 @@ func (t Titles) contrastSharing(leader string, leads []Ratio) string {
 	case lost > 0:
 		return format.If(kept == 0, ", but the order changes on shared connections")
 	case kept == 0:
-		return ", but has no clear lead on shared connections"
+		return ", but not clearly on shared connections"
 	}
 	return ", but by much less on shared connections"
 }
@@ -117,9 +116,9 @@ func (t Titles) withoutSoleLeader(setups []Setup) string {
 	case open && t.stateLaggards(all) != "":
 		return t.withOwnConnections(t.stateLaggards(all))
 	case open && t.Sharing == nil:
-		return "No store has a clear lead"
+		return format.Capitalize(stateOpen(all))
 	case open:
-		return t.withOwnConnections("no store has a clear lead")
+		return t.withOwnConnections(stateOpen(all))
 	case len(leaders) == 1:
 		by := format.If(haveEqualScope(all), ", by "+formatFactors(leads...))
 		return t.withOwnConnections(leaders[0] + " leads in " + operations[0] + cmp.Or(others, t.stateFurtherLeads(setups, leaders[0], operations[0]), by))
@@ -129,6 +128,14 @@ func (t Titles) withoutSoleLeader(setups []Setup) string {
 		return t.withOwnConnections(leaders[0] + " leads in " + operations[0] + ", and " + leaders[1] + " in " + operations[1] + others)
 	}
 	return ""
+}
+
+// stateOpen states some results of which none has a clear leader.
+func stateOpen(results []SetupResult) string {
+	if every(results, func(r SetupResult) bool { return r.Case.Outcome() == Equivalent }) {
+		return "the stores are equivalent"
+	}
+	return "the lead is " + InconclusiveWord
 }
 
 // stateLaggards names the stores that are clearly behind in all results, which have no sole leader. It returns "" if there are none.
@@ -274,36 +281,26 @@ func (s Scaling) allAhead(count string, pairs []Pair) bool {
 	return len(pairs) > 0 && !s.Partial && !slices.ContainsFunc(pairs, unclear)
 }
 
-// FormatLead names the leader of one result with its lead, as in "etcd 2.0× (1.8–2.1)", or else the contenders.
+// FormatLead names the leader of one result with its lead, as in "etcd 2.0× (1.8–2.1)", or else its outcome.
 func (t Titles) FormatLead(r SetupResult) string {
 	c := r.Case
 	if c == nil {
 		return ""
 	}
-	contenders := []string{storename.Label(t.Names[c.Leader])}
-	for _, rival := range c.Rivals {
-		if !rival.Ratio.Behind() {
-			contenders = append(contenders, storename.Label(t.Names[rival.Side]))
-		}
-	}
 	next := c.Rivals[0].Ratio
 	switch {
 	case c.Incomparable:
 		return "not like for like"
-	case c.Outcome() == Inconclusive && next.Bounded():
-		return cmp.Or(format.If(len(contenders) <= len(c.Rivals), "no clear lead among the best"), "no clear lead") // their names would not fit
 	case c.Outcome() == Differs && next.Known():
-		return contenders[0] + " " + next.Factor() + next.ShortInterval()
-	case len(contenders) <= len(c.Rivals):
-		return strings.Join(contenders, " or ")
-	case flaw(*c) != "":
-		return flaw(*c).NoLead()
-	case c.Outcome() == Equivalent:
-		return "tied"
-	case !next.Bounded():
-		return "too few runs"
+		return storename.Label(t.Names[c.Leader]) + " " + next.Factor() + next.ShortInterval()
+	case c.Outcome() == Differs:
+		return storename.Label(t.Names[c.Leader])
+	case c.Outcome() == Inconclusive:
+		return c.Unknown().String()
+	case c.Outcome() == NotTested:
+		return "fixed rate"
 	}
-	return "no clear lead"
+	return string(Equivalent)
 }
 
 // AskOfOneStore returns the titles for the results of a store that has no rival, the best first.

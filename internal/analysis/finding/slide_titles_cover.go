@@ -59,14 +59,20 @@ func countSetups(led []SetupResult, all []Setup) string {
 
 // StateDoubts says which clear leads of some setups are in doubt and why, or returns "".
 func StateDoubts(setups []Setup) string {
-	doubted := slices.DeleteFunc(Setups{All: setups}.places(), func(p place) bool { return p.result.Doubt == "" || !p.result.hasClearLead() })
-	if len(doubted) == 0 {
+	var places, doubts []string
+	for _, s := range setups {
+		for _, r := range s.Results {
+			if r.Doubt != "" && r.hasClearLead() {
+				places = append(places, join(" ", prefix("in ", r.Name), s.Size.Describe(s.Voters), s.Settings))
+				doubts = append(doubts, r.Doubt)
+			}
+		}
+	}
+	switch len(doubts) {
+	case 0:
 		return ""
+	case 1:
+		return "The lead " + places[0] + " is in doubt: " + doubts[0] + "."
 	}
-	first := doubted[0]
-	where := join(" ", prefix("in ", first.result.Name), first.setup.Size.describe(first.setup.Voters), first.setup.Settings)
-	if len(doubted) == 1 {
-		return "The lead " + where + " is in doubt: " + first.result.Doubt + "."
-	}
-	return format.Count(len(doubted), "lead") + " are in doubt, such as that " + where + ": " + first.result.Doubt + "."
+	return format.Count(len(doubts), "lead") + " are in doubt, such as that " + places[0] + ": " + doubts[0] + "."
 }

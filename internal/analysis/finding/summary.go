@@ -1,13 +1,13 @@
 // Package finding holds findings as typed values, and writes their sentences.
 //
-// A [Summary] makes one [Claim] about a workload, and lists the concerns that the claim would hide.
+// A [Summary] holds the answer about a workload, and lists the concerns that it would hide.
 // Code that needs to know what was found inspects these values, never the text. The words for a
 // metric come from the registry: see [metric.Phrases].
 //
 // # Map of the files
 //
 //   - summary.go, finding.go, ratio*, matrix_position.go: the types of findings
-//   - first_sentence.go, verdict_on_sides.go, ranked_cases.go, lead_text.go, unranked_text.go: stating a ranking, or results without one
+//   - headline.go, statements.go, unknown.go, lead_text.go, unranked_text.go: stating a ranking, or results without one
 //   - setups*, shared_connections.go, scaling.go, replication.go, hardware_text.go: stores compared setup by setup
 //   - concerns.go, shortfalls.go, anomaly_text.go, like_for_like_text.go, bottleneck_text.go, memory_text.go, precision.go: what qualifies a claim
 //   - used_runs_text.go, left_out_text.go: the runs that a conclusion uses and omits
@@ -34,25 +34,15 @@ type Summary struct {
 	Sides  []string      // the name of each side, as the subject of a sentence
 	// StoreNames names the stores of the summary's runs.
 	StoreNames storename.Names
-	// Versions has the version of each side, if the sides are versions of one store.
-	Versions []string
-	Keys     []string // the keys that distinguish the cases
-	Size     Position // the node and thread counts that all runs share
-	Voters   bool     // some cluster has further members, which do not vote
-	Series   string   // the name of the series, if there is only one
-	Swept    string   // the value of a workload's sweep for which the claim holds, such as "with 10 threads"
-	Turns    []Turn   // the other values, if another store measured best there
-	Runs     int
+	Series     string // the name of the series, if there is only one
+	Runs       int
 	// Verified counts the runs that passed a verification of all their values.
 	Verified int
 	// RunsInMemory counts the runs whose nodes kept their data on a filesystem in memory.
 	RunsInMemory int
 	// Incomparable is set if some case has no two sides with the same guarantees and transport.
 	Incomparable bool
-	// Opposed is set if two sides clearly differ in opposite directions, in different setups or
-	// operations. No sentence then blames noise or calls the sides equal.
-	Opposed bool
-	// HasHistory is that of the summary's [Basis].
+	// HasHistory means that the selected results changed over time.
 	HasHistory bool
 
 	Variation *Variation // nil unless a setting varies within a store
@@ -60,7 +50,20 @@ type Summary struct {
 	// SharedCores counts the cores of the one machine that ran all nodes. It is 0 if there were several, or it is unknown.
 	SharedCores int
 
-	Claim    Claim
+	// Opening quotes the values that the workload asks for, if that is no ranking.
+	Opening     []Quote
+	LostNoWrite bool // the faults lost no acknowledged write
+	// Cases are the rankings that the headline states, and Elsewhere are those of the other setups, apart from [Setups.Sharing].
+	Cases, Elsewhere []Case
+	Axes             []Axis
+	Where            string // the conditions of the Cases, such as "on 3 nodes with 64 threads"
+	Essential        string // a condition that even the first sentence must name, or ""
+	BySetup          Setups // empty unless the results are arranged by setup
+	Omitted          []Omission
+	Unrecovered      []string // the setups whose outage did not end, and which therefore have no rank
+	NoFailover       bool     // the outages of all of them lasted for as long as their faults were held
+	NotRanked        string   // why sides have no cases, as a clause
+
 	Concerns Concerns
 	Absent   []Anomaly // those that the workload looked for, and did not find
 	Stopping *Stopping
@@ -78,40 +81,13 @@ type Summary struct {
 	Longer      string     // what the advised command lengthens, such as "a longer warm-up", or ""
 }
 
-// Claim is the main finding: [Setups] or [Results].
-type Claim interface {
-	// headline states the claim briefly, with the concerns that contradict it and without a full stop.
-	headline(writer) string
-	// statements states the claim in full, with the summary's concerns and without full stops. The first is
-	// short, and others may be empty.
-	statements(writer) []Statement
-	undecided(*Summary) bool
-}
-
-// Statement is a finding in one sentence, which has one claim and at most two ratios.
-type Statement struct {
-	Topic string // empty unless the claim is [Setups]
-	Text  string
-}
-
-// withTopic turns sentences into statements.
-func withTopic(topic string, sentences ...string) (all []Statement) {
-	for _, text := range sentences {
-		all = append(all, Statement{topic, text})
-	}
-	return all
-}
-
 // writer puts the findings of a summary into words.
 type writer struct {
 	*Summary
-	words metric.Phrases
-	bare  bool // omit confidence intervals
-	terse bool // give one ratio in place of a range, because the sentence has another ratio
-	plain bool // give neither ratios nor rivals
-
-	medians      bool // give the medians behind a regression
-	rankingFirst bool // see [Summary.StatementsAfterVerdict]
+	words   metric.Phrases
+	bare    bool // omit confidence intervals
+	terse   bool // give one ratio in place of a range, because the line has another ratio
+	medians bool // give the medians behind a regression
 }
 
 func (s *Summary) writer() writer { return writer{Summary: s, words: s.Metric.Phrasing()} }
@@ -121,87 +97,65 @@ func (w writer) withoutIntervals() writer {
 	return w
 }
 
-// Headline states the claim and its concerns without confidence intervals or a full stop.
-func (s *Summary) Headline() string {
-	return s.noteMemory(s.Claim.headline(s.writer().withoutIntervals()))
+// Setups returns BySetup.
+func (s *Summary) Setups() Setups { return s.BySetup }
+
+// MainFinding returns the finding with which the ranking begins. There must be cases.
+func (s *Summary) MainFinding() Finding { return s.findings(s.Cases)[0] }
+
+// Decided reports whether the answer orders the sides, or shows that the best are tied.
+func (s *Summary) Decided() bool { return len(s.Cases)+len(s.BySetup.All) > 0 && !s.Undecided() }
+
+// Undecided reports whether more repeats are needed to tell which side is best.
+func (s *Summary) Undecided() bool {
+	if s.AtTimer() {
+		return false
+	}
+	if len(s.BySetup.Stores) == 1 {
+		return every(s.BySetup.MainPairs(), func(p Pair) bool { return p.Ratio.Undecided() })
+	}
+	findings := Group(s.Cases)
+	switch {
+	case len(s.Cases) == 0:
+		return false
+	case s.BySetup.All != nil && s.BySetup.MainSetup().SplitsWritesAndReads():
+		return slices.ContainsFunc(findings, func(f Finding) bool { return f.Outcome == Inconclusive })
+	case s.BySetup.All != nil:
+		findings = leadersFirst(findings)
+	case s.Cases[0].Group != "" || Opposed(s.Cases): // most cases would hide opposite leads
+		findings = s.latencyFirst(s.Cases)
+	}
+	return findings[0].Outcome == Inconclusive
 }
 
-// Statements states all findings in full. It returns nil if there is no claim.
-func (s *Summary) Statements() []Statement { return s.writer().statements() }
+// NamesLeader reports whether some side clearly leads one of the cases on which the headline rests.
+func (s *Summary) NamesLeader() bool {
+	return slices.ContainsFunc(s.Cases, func(c Case) bool { return c.Outcome() == Differs })
+}
 
-func (w writer) statements() []Statement {
-	s := w.Summary
-	if s.Claim == nil {
-		return nil
-	}
-	all := s.Claim.statements(w.withoutIntervals())
-	all = append(all, Statement{Topic: "Precision", Text: s.StateMissedGoal()})
-	all = slices.DeleteFunc(all, func(st Statement) bool { return st.Text == "" })
-	if len(all) > 0 {
-		all[0].Text = s.noteMemory(all[0].Text)
-	}
-	for _, a := range s.Absent {
-		all = append(all, Statement{Text: format.Capitalize(a.clause(false))})
-	}
-	if s.Stopping != nil {
-		all = append(all, Statement{Text: s.Stopping.Sentence()})
-	}
-	for i := range all {
-		all[i].Text += "."
+// LacksRepeats reports whether too few runs are all that keeps the sides from getting a verdict.
+func (s *Summary) LacksRepeats() bool {
+	return len(s.Cases) > 0 && every(s.Cases, func(c Case) bool { return c.Unknown().Reason == TooFewRuns })
+}
+
+// latencyFirst groups the cases that are ranked by latency, and then those of throughput.
+func (s *Summary) latencyFirst(cases []Case) (all []Finding) {
+	for _, additive := range []bool{false, true} {
+		own := selectCases(cases, func(c Case) bool { return s.metricOf(c).Additive == additive })
+		all = append(all, leadersFirst(Group(own))...)
 	}
 	return all
 }
 
-// Sentences returns the texts of the statements.
-func (s *Summary) Sentences() (sentences []string) {
-	for _, st := range s.Statements() {
-		sentences = append(sentences, st.Text)
+// metricOf returns the metric by which a case is ranked.
+func (s *Summary) metricOf(c Case) metric.Metric {
+	if c.Metric != "" {
+		return metric.Of(c.Metric)
 	}
-	return sentences
-}
-
-// Setups returns the comparison of setups, which is empty if the summary makes another claim.
-func (s *Summary) Setups() Setups {
-	claim, _ := s.Claim.(Setups)
-	return claim
-}
-
-// cases returns the rankings on which the headline rests.
-func (s *Summary) cases() []Case {
-	m, bySetup := s.Claim.(Setups)
-	if bySetup {
-		return m.MainSetup().Cases()
-	}
-	results, _ := s.Claim.(Results)
-	return results.Cases
-}
-
-// Decided reports whether the claim orders the sides, or shows that the best are tied.
-func (s *Summary) Decided() bool {
-	_, bySetup := s.Claim.(Setups)
-	return (bySetup || len(s.cases()) > 0) && !s.Undecided()
-}
-
-// Undecided reports whether the claim is that the best side could not be determined.
-func (s *Summary) Undecided() bool { return s.Claim != nil && s.Claim.undecided(s) && !s.AtTimer() }
-
-// NamesLeader reports whether some side clearly leads one of the cases on which the headline rests.
-func (s *Summary) NamesLeader() bool {
-	return slices.ContainsFunc(s.cases(), func(c Case) bool { return c.Outcome() == Differs })
+	return s.Metric
 }
 
 const notLikeForLike = " (not like for like)"
-
-// Title completes the summary's headline for a chart, where it stands alone.
-func (s *Summary) Title(headline string) string {
-	switch {
-	case s.Undecided() && !s.NamesLeader(): // such a headline does not name the metric
-		return format.Capitalize(s.Metric.Phrasing().ChartNoun) + ": " + lowerUnlessNamed(headline, s.names())
-	case s.Incomparable:
-		return headline + notLikeForLike
-	}
-	return headline
-}
 
 // Stopping describes the sequential test from which a claim comes.
 type Stopping struct {
@@ -221,7 +175,7 @@ func (s Stopping) Sentence() string {
 
 // names returns the names with which a sentence can begin. They keep their case.
 func (s *Summary) names() []string {
-	return append(s.StoreNames.Each(s.Setups().Stores), s.Sides...)
+	return append(s.StoreNames.Each(s.BySetup.Stores), s.Sides...)
 }
 
 // sentence capitalizes a clause, unless it begins with a name.

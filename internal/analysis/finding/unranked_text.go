@@ -8,6 +8,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/stats"
 	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
 // Quote states results without ranking them: [Medians] or an [Anomaly].
@@ -29,20 +30,6 @@ type Outage struct {
 	Outages Medians
 }
 
-// LeadingHeadline is [Summary.Headline], preceded by the impact of the faults if the headline ranks by
-// another metric.
-func (s *Summary) LeadingHeadline() string {
-	switch {
-	case s.Impact == nil || len(s.cases()) == 0:
-		return s.Headline()
-	case len(s.Impact.Periods) > 0:
-		return joinQuotes(s.Impact.Periods) + "; " + s.Headline()
-	case s.Metric.Scope != metric.Fault:
-		return s.Impact.Outages.clause(false) + "; " + s.Headline()
-	}
-	return s.Headline()
-}
-
 // OutageClause precedes the length of an outage.
 const OutageClause = "no write was accepted for"
 
@@ -55,8 +42,7 @@ func (s *Summary) Unranked(primary Medians) string {
 		}
 		return outages.clause(false)
 	}
-	claim, _ := s.Claim.(Results)
-	return cmp.Or(joinQuotes(claim.Opening), primary.clause(true))
+	return cmp.Or(joinQuotes(s.Opening), primary.clause(true))
 }
 
 // Qualify adds the anomalies and failures to a statement of results that ranks nothing.
@@ -101,9 +87,11 @@ type Medians struct {
 
 // Result is a median that a sentence may quote.
 type Result struct {
-	Name string // distinguishes it from the other results
+	Name  string // distinguishes it from the other results
+	Store string // the store or the side, for a reader
 	stats.Estimate
 	NoFailover bool // it has no value because the store did not fail over
+	Timeout    bool // the value is benchctl's own timeout
 }
 
 const didNotFailOver = "did not fail over"
@@ -136,9 +124,32 @@ func (m Medians) format(r Result) string {
 		return zero
 	case unit == metric.PerSecond:
 		return format.If(r.AtLeast, "at least ") + unit.Format(r.Value) + "/s"
+	case r.Timeout:
+		return unit.Format(r.Value) + " (" + string(Timeout) + ")"
 	default:
 		return unit.Format(r.Value)
 	}
+}
+
+// formatRanges gives the range of some results, for each of a few stores.
+func (m Medians) formatRanges(measured []Result) string {
+	groups := selection.Partition(measured, func(r Result) string { return r.Store })
+	if len(groups) > mostNamed {
+		groups = [][]Result{measured}
+	}
+	byValue := func(a, b Result) int { return cmp.Compare(a.Value, b.Value) }
+	var texts []string
+	for _, own := range groups {
+		text := m.format(slices.MaxFunc(own, byValue))
+		if low := m.format(slices.MinFunc(own, byValue)); low != text {
+			text = low + " to " + text
+		}
+		if len(groups) > 1 {
+			text += " for " + own[0].Store
+		}
+		texts = append(texts, text)
+	}
+	return List(texts)
 }
 
 // clause lists a few results, or gives the range of many. A short one gives the range of a few too, unless that
@@ -160,11 +171,8 @@ func (m Medians) clause(short bool) string {
 	}
 	namesMissing := len(without) > 0 && without[0] != ""
 	if short && !namesMissing || !listable(len(m.Results), m.Results[0].Name) {
-		byValue := func(a, b Result) int { return cmp.Compare(a.Value, b.Value) }
-		low := m.format(slices.MinFunc(measured, byValue))
-		high := m.format(slices.MaxFunc(measured, byValue))
 		others := format.If(len(without) > 0, " in some cases, and "+words.Missing+" in the others")
-		return subject + format.If(low != high, "between "+low+" and ") + high + others
+		return subject + m.formatRanges(measured) + others
 	}
 	var texts []string
 	for _, r := range measured {

@@ -122,8 +122,8 @@ func describeSetups(some, all []Candidate) string {
 		return ""
 	}
 	for _, dim := range []Dimension{Nodes, Threads} {
-		values := exclusiveValues(some, all, func(c Candidate) string { return c.Size[dim] })
-		if values != nil {
+		values, rest := exclusiveValues(some, all, func(c Candidate) string { return c.Size[dim] })
+		if len(rest) == 0 {
 			return dim.Place(values...)
 		}
 	}
@@ -135,7 +135,7 @@ func describeSetups(some, all []Candidate) string {
 		for dim, value := range sharedSize(all) {
 			c.Size[dim] = format.If(value == "", c.Size[dim])
 		}
-		names = append(names, join(" ", c.Size.describe(c.Voters), prefix("with ", c.Settings)))
+		names = append(names, join(" ", c.Size.Describe(c.Voters), prefix("with ", c.Settings)))
 	}
 	return cmp.Or(List(nonEmpty(names...)), "in some setups")
 }
@@ -192,7 +192,7 @@ func (t Targets) Sentences() []string {
 		sentences = slices.Insert(sentences, 0, t.statePlainly())
 	}
 	voters := slices.ContainsFunc(t.Candidates, func(c Candidate) bool { return c.Voters })
-	conditions := join(", ", sharedSize(t.Candidates).describe(voters), t.Shared, format.If(t.InMemory, "with data in memory"))
+	conditions := join(", ", sharedSize(t.Candidates).Describe(voters), t.Shared, format.If(t.InMemory, "with data in memory"))
 	return nonEmpty(append(sentences, format.If(conditions != "", "Measured "+conditions+"."))...)
 }
 

@@ -2,9 +2,11 @@ package finding
 
 import (
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 	"unicode"
+	"unicode/utf8"
 
 	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/text/format"
@@ -101,4 +103,19 @@ func MergeSubjects(texts, subjects []string) (merged []string) {
 		merged[i] = List(about[text]) + text
 	}
 	return merged
+}
+
+// The limits of a title.
+const (
+	maxCharacters = 100
+	maxNumbers    = 2
+)
+
+var number = regexp.MustCompile(`\b\d+([.,]\d+)*`)
+
+// IsShort reports whether a text can be a title. The settings in a side's name count as numbers, but
+// a version such as 3.7.4 does not.
+func IsShort(text string) bool {
+	numbers := slices.DeleteFunc(number.FindAllString(text, -1), func(n string) bool { return strings.Count(n, ".") > 1 })
+	return len(numbers) <= maxNumbers && utf8.RuneCountInString(text) <= maxCharacters
 }

@@ -45,20 +45,18 @@ func briefFinding(l *conclusion.Workload, s *summary.Summary) string {
 	case key == "store" && byThroughput && l.Compared == len(l.Series):
 		return found.Qualify(ratesByStore(l)) + unlike
 	case key != "" && !condition.IsAxis(key):
-		return rename(cmp.Or(found.ListedHeadline(), s.Headline)) + unlike
+		return rename(s.Headline) + unlike
 	case byThroughput:
 		return found.Qualify(highestRates(l, l.Series))
 	}
 	primary := finding.Medians{Metric: found.Metric}
 	figure := workload.Figure(found.Metric.Name)
-	timedOut := false
 	for _, series := range l.Series {
-		timedOut = timedOut || slices.ContainsFunc(series.Faults, func(f comparison.Fault) bool { return f.OutageIsTimeout })
 		for _, part := range l.ResultsOf(figure) {
 			primary.Results = append(primary.Results, finding.Result{Estimate: series.Answer(figure, part)})
 		}
 	}
-	return found.Qualify(found.Unranked(primary) + format.If(timedOut, " (set by benchctl's timeout)"))
+	return found.Qualify(found.Unranked(primary))
 }
 
 // mostRates is the number of operations whose throughput a list names.

@@ -295,7 +295,8 @@ func leadOf(versus, side string, r finding.Ratio, incomparable bool) history.Lea
 
 // addSetupsClaim replaces the leads and names with those of the table of setups, if the answer has that table.
 func (b *resultBuilder) addSetupsClaim() {
-	claim, bySetup := b.summary.Findings.Claim.(finding.Setups)
+	claim := b.summary.Findings.BySetup
+	bySetup := claim.All != nil
 	if !bySetup {
 		return
 	}

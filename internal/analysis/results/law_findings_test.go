@@ -126,17 +126,14 @@ func (c contest) summarize(t *testing.T) *summary.Summary {
 // digest lists the claim of a summary, with the stores' numbers in place of their names.
 func (c contest) digest(s *summary.Summary) []string {
 	found := s.Findings
-	lines := []string{fmt.Sprintf("%T, undecided: %t", found.Claim, found.Undecided())}
-	rankings := s.Ranking
-	switch claim := found.Claim.(type) {
-	case finding.Results:
-		for _, quote := range claim.Opening {
-			anomaly, is := quote.(finding.Anomaly)
-			if is {
-				return append(lines, fmt.Sprint(anomaly.Cases[0].Worst()))
-			}
+	lines := []string{fmt.Sprintf("%d setups, undecided: %t", len(found.BySetup.All), found.Undecided())}
+	for _, quote := range found.Opening {
+		if anomaly, is := quote.(finding.Anomaly); is {
+			return append(lines, fmt.Sprint(anomaly.Cases[0].Worst()))
 		}
-	case finding.Setups:
+	}
+	rankings := s.Ranking
+	if s.Setups != nil {
 		rankings = s.Setups
 	}
 	for _, r := range rankings {
@@ -305,8 +302,8 @@ func sentencesOfTheAnswer(s *finding.Summary) (sentences []string) {
 	if s.Metric.Aggregation == metric.Worst {
 		return s.Sentences()[:1]
 	}
-	for _, st := range s.StatementsAfterVerdict() {
-		if s.Decided() && st.Topic != finding.Threads.Topic() {
+	for _, st := range s.Statements() {
+		if st.Topic != finding.Threads.Topic() && (s.Decided() || st.Topic != finding.TopicConditions && st.Topic != finding.TopicValues) {
 			sentences = append(sentences, st.Text)
 		}
 	}
@@ -344,19 +341,14 @@ func supports(s *summary.Summary, title string) bool {
 	if len(s.Invalid) > 0 {
 		return false
 	}
-	if strings.Contains(strings.ToLower(title), strings.ToLower(s.Headline)) {
+	if strings.Contains(strings.ToLower(title), strings.ToLower(s.Findings.Title())) {
 		return true
 	}
 	found := s.Findings
-	var cases []finding.Case
-	var sides []string
-	switch claim := found.Claim.(type) {
-	case finding.Setups:
-		cases = casesOfTitle(claim, title)
-		sides = claim.Stores
-	case finding.Results:
-		cases = claim.Cases
-		sides = found.Sides
+	cases := found.Cases
+	sides := found.Sides
+	if found.BySetup.All != nil {
+		cases = casesOfTitle(found.BySetup, title)
 	}
 	leader := claimedLeader.FindStringSubmatch(title)
 	var factors []string
@@ -370,7 +362,9 @@ func supports(s *summary.Summary, title string) bool {
 		case strings.HasSuffix(title, " clearly behind"):
 			named := func(r finding.Rival) bool { return r.Ratio.Behind() && strings.Contains(title, sides[r.Side]) }
 			agrees = c.Outcome() != finding.Differs && slices.ContainsFunc(c.Rivals, named)
-		case title == "No store has a clear lead":
+		case title == "The stores are equivalent":
+			agrees = c.Outcome() == finding.Equivalent
+		case title == "The lead is inconclusive":
 			agrees = c.Outcome() != finding.Differs
 		}
 		if !agrees {
@@ -380,20 +374,4 @@ func supports(s *summary.Summary, title string) bool {
 	}
 	unknown := func(factor string) bool { return !slices.Contains(factors, factor) }
 	return len(cases) > 0 && !slices.ContainsFunc(claimedFactor.FindAllString(title, -1), unknown)
-}
-
-// Generated contests seldom have these ties.
-func TestLawTiesAreBrokenByResults(t *testing.T) {
-	for name, c := range map[string]contest{
-		"equally many wins": {Metric: "rate", Slowdowns: [][]float64{{2, 1}, {1, 1.1}}, Repeats: 8, Noise: 0.02},
-		"equal departures":  {Metric: "throughput", Slowdowns: [][]float64{{3, 1.5}, {1, 1}}, Repeats: 8, Noise: 0.02},
-	} {
-		for seed := range uint64(8) {
-			c.Names, c.Seed = storeNames, seed
-			s := c.summarize(t)
-			if got := s.Differences.Label(0); got != "s1" {
-				t.Errorf("%s: the baseline is %s, want s1", name, got)
-			}
-		}
-	}
 }

@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 	"testing"
 
@@ -20,11 +19,10 @@ import (
 // These laws read the findings as a person would, and check them against the table below them.
 
 var (
-	anyRatio = regexp.MustCompile(`[0-9]×|reach [0-9.]+ %`)
+	anyRatio = regexp.MustCompile(`[0-9]×`)
 	// statedPair matches "s0 is 2.0× as fast as s1", also with other verbs, a range or a lower bound.
-	statedPair     = regexp.MustCompile(`(s\d) (?:is|has|sustains|resumes writes) (?:at least )?([0-9.,]+×)(?: to [0-9.,]+×)? [^×,;:]*?(s\d|runner-up|,|;|$)`)
-	statedGain     = regexp.MustCompile(`2 threads give ([0-9.,]+×)`)
-	statedFraction = regexp.MustCompile(`2 threads reach ([0-9.]+) %`)
+	statedPair = regexp.MustCompile(`(s\d) (?:is|has|sustains|resumes writes) (?:at least )?([0-9.,]+×)(?: to [0-9.,]+×)? [^×,;:]*?(s\d|runner-up|,|;|$)`)
+	statedGain = regexp.MustCompile(`2 threads give ([0-9.,]+×)`)
 )
 
 // tableRatio is a row of the table below the findings.
@@ -41,7 +39,7 @@ func tableOf(c *conclusion.Comparison) (ratios []tableRatio, text string) {
 		ratios = append(ratios, tableRatio{ahead, behind, r.Factor(), r.Value, r.Behind()})
 	}
 	rankings := s.Ranking
-	if claim, bySetup := s.Findings.Claim.(finding.Setups); bySetup {
+	if claim := s.Findings.BySetup; claim.All != nil {
 		rankings = slices.DeleteFunc(slices.Clone(s.Setups), func(r summary.Ranking) bool { return !r.Main })
 		for _, scaling := range claim.Scalings {
 			for _, p := range scaling.Pairs {
@@ -103,10 +101,6 @@ func checkClaims(text string, ratios []tableRatio, table string) (claims int, er
 	// The finding on threads gives the range of the measured ratios, significant or not.
 	for _, m := range statedGain.FindAllStringSubmatch(text, -1) {
 		expect("2 threads", "1 thread", false, func(r tableRatio) bool { return r.factor == m[1] })
-	}
-	for _, m := range statedFraction.FindAllStringSubmatch(text, -1) {
-		percent, _ := strconv.ParseFloat(m[1], 64) // a malformed number is 0, which no ratio supports
-		expect("1 thread", "2 threads", false, func(r tableRatio) bool { return percent-0.51 < 100/r.value && 100/r.value < percent+0.51 })
 	}
 	return claims, err
 }

@@ -234,7 +234,6 @@ func (q Query) narrowedTo(experiments ...*reviewedExperiment) Query {
 	for _, e := range experiments {
 		runs = append(runs, e.selected...)
 	}
-	q.Criteria.FromLeader = true
 	return Query{
 		Selection: q.Selection,
 		IDs:       idsOfRuns(runs),

@@ -32,7 +32,7 @@ type questionRows struct {
 
 // setupsOf returns a workload's comparison of setups, which is empty if its answer makes another claim.
 func setupsOf(l *conclusion.Workload) finding.Setups {
-	claim, _ := l.Summarize().Findings.Claim.(finding.Setups)
+	claim := l.Summarize().Findings.BySetup
 	return claim
 }
 
@@ -147,7 +147,7 @@ func (b *reviewBuilder) addComparison(p *reviewPart) {
 	if len(s.summary.Sentences) > 0 {
 		p.finding = s.summary.Sentences[0]
 	}
-	if s.mainSettings() != "" && !s.variation.Emulated && s.claim.OpensWithMainSetup() { // a sentence names its hardware itself
+	if s.mainSettings() != "" && !s.variation.Emulated && s.summary.Findings.StateDependence() == "" { // a sentence names its hardware itself
 		p.finding = finding.Within("With "+s.mainSettings(), p.finding, b.properNames())
 	}
 	s.addTargets()

@@ -103,7 +103,7 @@ func TestAStarNeedsAWinOverEveryRival(t *testing.T) {
 	runs.Add("w", "b", 900)
 	runs.Add("w", "c", 0, func(r *testRun) { r.Throughput = []float64{400, 1500, 500, 1400, 600, 1100}[r.Repeat] })
 	runs.Add("w", "d", 100)
-	expectRow(t, tableOf(t, runs), "set/s", "not clearly first | number | number | number")
+	expectRow(t, tableOf(t, runs), "set/s", "inconclusive | number | number | number")
 }
 
 // Stores a and c are equal, so every star is false.
@@ -214,8 +214,8 @@ func TestScorecardCells(t *testing.T) {
 		row, want  string
 	}{
 		"a winner":          {[3]float64{100, 300, 200}, unchanged, unchanged, "set/s", "number | best | number"},
-		"a tie":             {[3]float64{100, 300, 300}, unchanged, unchanged, "set/s", "number | not clearly first | number"},
-		"too few repeats":   {[3]float64{100, 300, 200}, func(r *testRun) { r.Warmup = r.Repeat > 0 }, unchanged, "set/s", "number | one run | number"},
+		"a tie":             {[3]float64{100, 300, 300}, unchanged, unchanged, "set/s", "number | equivalent | number"},
+		"too few repeats":   {[3]float64{100, 300, 200}, func(r *testRun) { r.Warmup = r.Repeat > 0 }, unchanged, "set/s", "number | too few runs | number"},
 		"no runs":           {[3]float64{100, 300, 0}, unchanged, unchanged, "set/s", "number | best | –"},
 		"weaker durability": {[3]float64{100, 300, 900}, unchanged, func(r *testRun) { r.Durability = driver.DurableMemory }, "set/s", "number | ahead | " + comparison.Unlike.String()},
 		"unused guarantee":  {[3]float64{100, 300, 900}, unchanged, func(r *testRun) { r.Promised = driver.Stale }, "set/s", "number | number | best"},

@@ -36,7 +36,7 @@ func (s *Scheduler) headlineRuns(ctx context.Context, id int64, pending []experi
 	previous := s.needed
 	s.needed = s.furtherRuns(pending, archived, summary)
 	if s.Note != nil && summary != nil && len(previous) > 0 && len(s.needed) > 0 {
-		s.Note(fmt.Sprintf("provisional, after %s: %s", format.Count(previous[0].Repeat+1, "repeat"), summary.Provisional()))
+		s.Note(fmt.Sprintf("provisional, after %s: %s", format.Count(previous[0].Repeat+1, "repeat"), summary.Findings.Provisional()))
 	}
 	return s.needed, nil
 }
@@ -44,7 +44,7 @@ func (s *Scheduler) headlineRuns(ctx context.Context, id int64, pending []experi
 // furtherRuns applies the stopping rule. A plan that focuses on its main setup is meant to be quick, so
 // it spends only the first half of its budget on the precision of a decided headline.
 func (s *Scheduler) furtherRuns(pending []experiment.Run, archived []record.Run, summary *summary.Summary) []experiment.Run {
-	decided := summary != nil && !summary.Undecided()
+	decided := summary != nil && !summary.Findings.Undecided()
 	settled := decided && summary.Findings.Precise(s.plan.Precision)
 	if settled || !decided || !isFocused(s.plan) {
 		return experiment.HeadlineRuns(s.plan, pending, archived, settled)

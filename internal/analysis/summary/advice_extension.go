@@ -30,10 +30,7 @@ func (s *Summary) repeatsToExtendTo() int {
 	if s.Differences == nil {
 		return n
 	}
-	var primary []difference.Compared
-	for _, t := range s.mainTests {
-		primary = append(primary, t.Compared)
-	}
+	primary := slices.Clone(s.mainTests)
 	if primary == nil {
 		primary = slices.DeleteFunc(s.Differences.Compared(), func(c difference.Compared) bool { return !c.Primary })
 	}

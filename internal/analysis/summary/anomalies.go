@@ -120,7 +120,10 @@ func (s *Summary) anomaly(l *comparison.Workload, m metric.Metric) finding.Anoma
 func (s *Summary) addAnomalies(l *comparison.Workload, found *finding.Summary) {
 	var claimed string
 	if found.Metric.Aggregation == metric.Worst {
-		found.Claim = finding.Results{Opening: []finding.Quote{s.anomaly(l, found.Metric)}}
+		found.Opening = []finding.Quote{s.anomaly(l, found.Metric)}
+		found.Cases = nil
+		found.Omitted = nil
+		found.NotRanked = ""
 		claimed = found.Metric.Name
 		s.RepeatsNeeded = 0
 	}

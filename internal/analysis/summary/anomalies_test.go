@@ -57,7 +57,7 @@ func TestHeadlineStatesAnomalies(t *testing.T) {
 		"none":             {anomalyRuns("throughput", leases, eightOf(0), eightOf(0)), "3.00×", "lease"},
 		"in one run":       {anomalyRuns("throughput", leases, eightOf(0), eightOf(0, 0.25)), "up to 25.0 %", "stale"},
 		"one without":      {anomalyRuns("throughput", leases, eightOf(1, noValue)), "100 %", "stale"},
-		"primary":          {anomalyRuns(leases, leases, eightOf(0), eightOf(1)), "100 %", "s0"},
+		"primary":          {anomalyRuns(leases, leases, eightOf(0), eightOf(1)), "100 %", "lost on s0"},
 		"18 series":        {anomalyRuns(leases, leases, slices.Repeat([][]float64{{0.5}}, 18)...), "17 other", "×"},
 		"never measured":   {anomalyRuns(leases, leases, eightOf(noValue)), "not be measured", "was lost"},
 		"one not measured": {anomalyRuns(leases, leases, eightOf(0), eightOf(noValue)), "unknown in some runs on s1", "s0"},

@@ -11,10 +11,10 @@ import (
 )
 
 // generatorLeads returns the results for [finding.Setups.GeneratorLeads].
-func (g *setupGrid) generatorLeads(main finding.Setup) (all []finding.Pair) {
+func (g setupGrid) generatorLeads(main finding.Setup) (all []finding.Pair) {
 	for _, r := range main.Results {
 		for _, p := range r.Pairs {
-			if p.Ahead != g.stores[r.Case.Leader] || !p.Ratio.Behind() {
+			if p.Ahead != g.Stores[r.Case.Leader] || !p.Ratio.Behind() {
 				continue
 			}
 			factor, explains := g.generatorExplains(p, r.Operations)
@@ -27,9 +27,9 @@ func (g *setupGrid) generatorLeads(main finding.Setup) (all []finding.Pair) {
 }
 
 // generatorExplains applies [hardware.GeneratorExplains] to each operation of a lead, and returns the lowest factor.
-func (g *setupGrid) generatorExplains(lead finding.Pair, operations []finding.Operation) (lowest float64, explains bool) {
+func (g setupGrid) generatorExplains(lead finding.Pair, operations []finding.Operation) (lowest float64, explains bool) {
 	usage := func(store, phase string) hardware.Usage {
-		return comparison.CPUUsageOf(comparison.Totals(g.main.series[slices.Index(g.stores, store)].InPhase(phase)))
+		return comparison.CPUUsageOf(comparison.Totals(g.Main.Series[slices.Index(g.Stores, store)].InPhase(phase)))
 	}
 	lowest = math.Inf(1)
 	for _, op := range operations {
@@ -44,24 +44,22 @@ func (g *setupGrid) generatorExplains(lead finding.Pair, operations []finding.Op
 
 // rising returns the results for [finding.Setups.Rising]. It needs no test, because a few repeats may
 // give no confidence interval.
-func (g *setupGrid) rising() (all []finding.Pair) {
-	line := g.alongside("threads")
-	at := slices.Index(line, g.main)
+func (g setupGrid) rising() (all []finding.Pair) {
+	line := g.Alongside(g.Main, "threads")
+	at := slices.Index(line, g.Main)
 	if at < 1 {
 		return nil
 	}
 	fewer := line[at-1]
-	separate := *g
-	separate.uncombined = true
-	for store, name := range g.stores {
+	for store, name := range g.Stores {
 		var own []finding.Pair
-		results := separate.compare([]*comparison.Series{fewer.series[store], g.main.series[store]})
+		results := g.Tabulate([]*comparison.Series{fewer.Series[store], g.Main.Series[store]}, true)
 		for _, r := range results {
-			values := r.estimates()
+			values := r.Estimates()
 			gain := finding.Ratio{Value: values[1].Value / values[0].Value}
 			limits, _ := comparison.LimitsOf(r.Samples[1].Rows)
 			if gain.Known() && hardware.StillRises(gain.Value, limits) {
-				p := finding.Pair{Ahead: g.main.run.Value("threads"), Behind: fewer.run.Value("threads"), Ratio: gain, Operation: r.label}
+				p := finding.Pair{Ahead: g.Main.Run.Value("threads"), Behind: fewer.Run.Value("threads"), Ratio: gain, Operation: r.Label}
 				p.At[finding.Stores] = name
 				own = append(own, p)
 			}

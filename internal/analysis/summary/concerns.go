@@ -4,15 +4,16 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/difference"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/text/format"
 )
 
-// regression is a result in which a side is significantly worse than another. Either of them
-// may be the baseline, because the default baseline is just the side that measured best.
+// detailLevel is the significance level of the regressions in a matrix whose sides are not shown to differ.
+const detailLevel = 0.01
+
+// regression is a result in which a side is significantly worse than another. Either of them may be the baseline.
 type regression struct {
 	difference.Compared
 	worse, better int           // sides
@@ -22,21 +23,25 @@ type regression struct {
 
 // hiddenRegressions returns the regressions that the headline's finding does not imply, the most
 // important first.
-func (s *Summary) hiddenRegressions(d *difference.Differences, claim finding.Claim, main finding.Finding) (hidden []finding.Regression) {
+func (s *Summary) hiddenRegressions(d *difference.Differences, claim finding.Setups, main finding.Finding) (hidden []finding.Regression) {
 	var all []regression
-	for _, c := range d.Compared() {
-		r := regression{c, c.Side, 0, difference.RatioOf(c.Cell, c.Table.Metric), !c.Primary && slices.Contains(d.Workload.Requested, c.Table.Name)}
+	for _, c := range d.AllPairs() {
+		if c.Versus > 0 && d.By[0] != "store" { // only stores have no natural baseline
+			continue
+		}
+		r := regression{c, c.Side, c.Versus, c.Ratio(), !c.Primary && slices.Contains(d.Workload.Requested, c.Table.Name)}
 		// A requested result is stated even if the sides are unlike, which the summary says too.
 		unlike := r.requested && c.Verdict == difference.Different && c.Table.Better != "" && c.ReservedBy == "" && r.ratio.Known()
 		if c.Verdict == difference.Better || unlike && r.ratio.Value < 1 {
-			r.worse, r.better, r.ratio = 0, c.Side, r.ratio.Inverse()
+			r.worse, r.better = c.Versus, c.Side
+			r.ratio = r.ratio.Inverse()
 		}
 		if (c.Verdict == difference.Worse || c.Verdict == difference.Better || unlike) && s.hides(r, claim, main) {
 			all = append(all, r)
 		}
 	}
 	weight := func(r regression) int {
-		return slices.Index([]bool{r.requested && r.Verdict == difference.Worse, r.requested, r.Verdict == difference.Worse, true}, true)
+		return slices.Index([]bool{r.requested && r.isLoss(), r.requested, r.isLoss(), true}, true)
 	}
 	slices.SortStableFunc(all, func(a, b regression) int { return cmp.Or(weight(a)-weight(b), cmp.Compare(b.ratio.Low, a.ratio.Low)) })
 	for _, r := range all {
@@ -53,6 +58,11 @@ func (s *Summary) hiddenRegressions(d *difference.Differences, claim finding.Cla
 	return hidden
 }
 
+// isLoss reports whether a side is worse than a baseline that the user knows as one.
+func (r regression) isLoss() bool {
+	return r.Verdict == difference.Worse && (r.Of.By[0] != "store" || !r.Of.Default)
+}
+
 // medians formats the results of the worse and the better side, or returns "" unless both are exact.
 func (r regression) medians() string {
 	worse := r.Row.Cells[r.worse].Estimate
@@ -65,8 +75,7 @@ func (r regression) medians() string {
 }
 
 // nameIn names the result. It describes the main setup of a matrix in the headline's words.
-func (r regression) nameIn(claim finding.Claim) string {
-	m, _ := claim.(finding.Setups)
+func (r regression) nameIn(m finding.Setups) string {
 	if r.requested || len(m.Stores) < 2 || len(m.All) < 2 || m.MainSetup().Settings != "" {
 		return r.Result()
 	}
@@ -76,17 +85,17 @@ func (r regression) nameIn(claim finding.Claim) string {
 
 // hides reports whether a claim needs to be qualified by a regression. Unless the claim compares
 // setups, its headline states the finding `main`.
-func (s *Summary) hides(r regression, claim finding.Claim, main finding.Finding) bool {
+func (s *Summary) hides(r regression, claim finding.Setups, main finding.Finding) bool {
 	behind, news := main.LeadOver(r.worse), true
-	if m, is := claim.(finding.Setups); is {
-		behind, news = r.relateTo(m)
+	if claim.All != nil {
+		behind, news = r.relateTo(claim)
 	}
 	switch {
 	case !news, metric.Of(r.Table.Name).Anomaly && !r.ratio.Known(): // anomalies have their own clause
 		return false
 	case r.Row.Op == "" && !r.Table.Phase: // a total repeats its operations
 		return false
-	case r.requested && (behind == 0 || r.Verdict == difference.Worse):
+	case r.requested && (behind == 0 || r.isLoss()):
 		return true
 	case !r.BeyondMargin():
 		return false
@@ -122,18 +131,4 @@ func (r regression) relateTo(m finding.Setups) (behind float64, news bool) {
 	ranked := r.Primary && (!r.Table.Definition().Additive || !r.Of.Workload.Mixed())
 	// Several setups have hundreds of results, so chance findings need a stricter level.
 	return behind, main && !ranked && (differ || len(m.All) == 1 || r.Adjusted <= detailLevel)
-}
-
-// withAllMetrics returns judged differences in every metric that was read, so that a summary is
-// the same with and without the tables.
-func withAllMetrics(d *difference.Differences) *difference.Differences {
-	l := d.Workload
-	more := len(l.Requested) > 0 || l.Runs[0].Costs != nil || slices.ContainsFunc(l.Rows, func(r *comparison.Row) bool { return r.P50NS > 0 || r.P99NS > 0 })
-	if !d.PrimaryOnly || !more {
-		return d
-	}
-	all := &difference.Differences{Workload: l, Ref: d.Ref, By: d.By, Sides: d.Sides, Primary: d.Primary, Keys: d.Keys, Index: d.Index}
-	all.AddTables(l.Metrics())
-	difference.Criteria{Margin: d.Margin}.Judge([]*difference.Differences{all})
-	return all
 }

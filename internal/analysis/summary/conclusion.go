@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"slices"
 	"strconv"
-	"strings"
 
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/difference"
@@ -13,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/model/warning"
+	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/workload"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
@@ -21,10 +21,9 @@ import (
 
 // conclude determines the summary's findings, and sets its texts.
 func (s *Summary) conclude(l *comparison.Workload) {
-	found := &finding.Summary{Metric: s.Metric.Definition(), Margin: s.Margin, Keys: s.Keys, Size: l.SharedSize(), Runs: l.Compared}
+	found := &finding.Summary{Metric: s.Metric.Definition(), Margin: s.Margin, Runs: l.Compared, LostNoWrite: l.LostNoWrite()}
 	found.StoreNames = storename.Of(l.Runs)
 	for _, r := range l.Runs {
-		found.Voters = found.Voters || r.HasNonVoters()
 		if r.Verified == record.Held && !r.IsSampled() {
 			found.Verified++
 		}
@@ -32,27 +31,39 @@ func (s *Summary) conclude(l *comparison.Workload) {
 			found.RunsInMemory++
 		}
 	}
-	if len(l.Series) == 1 {
+	if len(l.Series) == 1 && len(s.Ranking) == 0 {
 		found.Series = found.StoreNames.Series(l.Series[0].Name)
+		if l.Runs[0].HasNonVoters() {
+			found.Series = found.StoreNames.Name(l.Series[0].Store) + " " + l.SharedSize().Describe(true)
+		}
 	}
+	if len(l.Series) > 1 || len(s.Ranking) > 0 {
+		size := l.SharedSize()
+		if l.Grouped() { // its threads follow from its clients
+			size[finding.Threads] = ""
+		}
+		found.Where = size.Describe(slices.ContainsFunc(l.Runs, (*comparison.Run).HasNonVoters))
+	}
+	found.Opening, found.Impact = s.opening(l)
 	if len(s.Ranking) > 0 {
 		s.claimRanking(l, found)
 		s.notePairing(l)
 		found.Concerns.FaultFailures = faultFailures(l, s.Differences)
 	} else {
-		found.Claim = s.unranked(l)
+		s.quoteUnranked(l, found)
 		s.Guarantees = finding.StateGuarantees(selection.ValuesOf(l.Runs, comparison.PromiseKey))
 		s.unlike = s.Differences != nil && slices.ContainsFunc(l.Caveats, isAboutUnlikeSides)
 	}
-	if l.Lead.Figure == "" {
-		_, found.Impact = s.opening(l)
+	if l.Lead.Figure != "" {
+		found.Impact = nil
 	}
 	found.Concerns.Failures = unexpectedFailures(l, s.Differences)
 	found.Concerns.KeptLocks = keptLocks(l)
 	found.Concerns.MissedRates = missedRates(l)
 	s.addAnomalies(l, found)
 	s.Findings = found
-	s.Headline, s.Sentences = found.LeadingHeadline(), found.Sentences()
+	s.Headline = found.Headline()
+	s.Sentences = found.Sentences()
 	s.Brief = s.Headline + "."
 }
 
@@ -60,78 +71,65 @@ func isAboutUnlikeSides(c comparison.Caveat) bool {
 	return warning.KindOf(c.Warning).Prominence == warning.Unlike && !comparison.IsAboutPremise(c)
 }
 
-// claimRanking makes the ranking the claim, and adds its conditions and the regressions it hides.
+// claimRanking sets the cases that the headline states, their conditions and the regressions that they hide.
 func (s *Summary) claimRanking(l *comparison.Workload, found *finding.Summary) {
-	d, all := s.Differences, PlainCases(s.Ranking)
-	found.Sides, found.Versions = nameSides(d)
-	found.Incomparable = slices.ContainsFunc(all, func(c finding.Case) bool { return c.Incomparable })
+	d := s.Differences
+	places := newPlacer(d)
+	found.Axes = places.axes
+	found.Sides = nameSides(d)
+	found.Incomparable = slices.ContainsFunc(s.Ranking, func(r Ranking) bool { return r.Entries[0].Rank == 0 })
 	found.Stopping = d.Stopping()
-
-	var stated []finding.Case
 	var main finding.Finding
-	setups, bySetup := s.claimSetups(l)
-	allMetrics := withAllMetrics(d)
-	if bySetup {
-		setups.StoreNames = found.StoreNames
-		setups.Latency = rankLatency(allMetrics, setups.MainSetup())
-		found.Claim = setups
-		s.NotAtLimit = setups.RisingStores()
-		found.Opposed = len(setups.Reversals()) > 0
-		stated = setups.MainSetup().Cases()
-		s.RepeatsNeeded = setups.RepeatsNeeded()
-		found.Swept = nameSwept(l, slices.DeleteFunc(slices.Clone(s.Setups), func(r Ranking) bool { return !r.Main }))
-		found.Turns = trendTurns(l, s.Setups)
-	} else {
-		all = PlainCases(withoutTrend(l, s.Ranking))
-		stated = PlainCases(withoutTrend(l, s.statedCases(l)))
-		found.Swept = nameSwept(l, withoutTrend(l, s.Ranking))
-		found.Turns = trendTurns(l, s.Ranking)
-		found.Opposed = finding.Opposed(stated)
-		s.RepeatsNeeded = finding.RepeatsNeeded(all)
-		claim := s.ranked(l, stated)
-		if all[0].Group != "" {
-			claim.Cases = all
-		}
-		found.Claim = claim
-		main = claim.Main(found)
+	if !s.claimSetups(l, found, places) {
+		s.claimCases(l, found, places)
+		main = found.MainFinding()
 	}
-	found.Concerns.Regressions = s.hiddenRegressions(allMetrics, found.Claim, main)
+	found.Concerns.Regressions = s.hiddenRegressions(d, found.BySetup, main)
 	found.Conditions = primaryConditions(d, s.Ranking)
 	found.Unlike = found.Obstacle(found.Conditions)
-	s.Guarantees = found.StateConditions(found.Conditions, stated)
+	s.Guarantees = found.StateConditions(found.Conditions, found.Cases)
 	s.unlike = found.Unlike != ""
 }
 
-// ranked returns the claim that goes case by case.
-func (s *Summary) ranked(l *comparison.Workload, cases []finding.Case) finding.Results {
-	claim := finding.Results{Cases: cases}
-	claim.Opening, _ = s.opening(l)
+// claimCases lets the headline state every ranking, apart from those that only show the trend of a sweep.
+func (s *Summary) claimCases(l *comparison.Workload, found *finding.Summary, places placer) {
+	deciding, _ := splitTrend(s.Ranking)
+	stated, trend := splitTrend(s.statedCases(l))
+	if l.Grouped() {
+		stated = deciding
+	}
+	for _, r := range stated {
+		found.Cases = append(found.Cases, places.caseOf(r))
+	}
+	for _, r := range trend {
+		found.Elsewhere = append(found.Elsewhere, places.caseOf(r))
+	}
+	found.Essential = nameSwept(l, deciding)
+	found.Where = format.JoinNames(found.Where, found.Essential)
+	s.RepeatsNeeded = finding.RepeatsNeeded(PlainCases(deciding))
 	if s.Metric.Fault {
 		outages := s.medians(l, workload.FigureOutage)
-		claim.Unrecovered = outages.Unmeasured()
-		claim.NoFailover = outages.LacksFailovers()
+		found.Unrecovered = outages.Unmeasured()
+		found.NoFailover = outages.LacksFailovers()
 	} else {
-		claim.Omitted = s.primaryGaps(l)
+		found.Omitted = s.primaryGaps(l)
 	}
-	return claim
 }
 
-// unranked returns the claim of a summary that ranks nothing.
-func (s *Summary) unranked(l *comparison.Workload) (claim finding.Results) {
-	claim.Opening, _ = s.opening(l)
-	if claim.Opening == nil {
-		claim.Opening = []finding.Quote{s.medians(l, workload.Figure(s.Metric.Name))}
+// quoteUnranked sets the answer of a summary that ranks nothing.
+func (s *Summary) quoteUnranked(l *comparison.Workload, found *finding.Summary) {
+	if found.Opening == nil {
+		found.Opening = []finding.Quote{s.medians(l, workload.Figure(s.Metric.Name))}
 	}
 	switch {
 	case s.Differences == nil:
 	case l.LostNodes():
-		claim.Unranked = "some runs lost a node"
+		found.NotRanked = "some runs lost a node"
 	case s.Differences.BetweenLoads():
-		claim.Unranked = "the series have different offered loads"
+		found.NotRanked = "the series have different offered loads"
 	default:
-		claim.Unranked = "no two setups have a comparable " + s.Metric.Noun()
+		found.NotRanked = "no two setups have a comparable " + s.Metric.Noun()
 	}
-	return claim
 }
 
 // notePairing records whether all sides were measured in alternating slices, and adds the note on that.
@@ -145,8 +143,8 @@ func (s *Summary) notePairing(l *comparison.Workload) {
 	s.Notes = append(s.Notes, note)
 }
 
-// nameSides returns the subject of each side. It also returns their versions if they are named by nothing else.
-func nameSides(d *difference.Differences) (subjects, versions []string) {
+// nameSides returns the subject of each side.
+func nameSides(d *difference.Differences) (subjects []string) {
 	byVersion := slices.Equal(d.By, []string{"store-version"})
 	storeOf := func(side int, r *comparison.Run) string {
 		if byVersion { // each version counts as a store
@@ -160,7 +158,6 @@ func nameSides(d *difference.Differences) (subjects, versions []string) {
 			names.Add(storeOf(i, r), r.StoreVersion, r.Setup.External)
 		}
 	}
-	products := map[string]bool{}
 	for i, side := range d.Sides {
 		store := storeOf(i, side.RunList[0])
 		release := names.Release(store)
@@ -170,26 +167,32 @@ func nameSides(d *difference.Differences) (subjects, versions []string) {
 		}
 		if release != "" && (byVersion || slices.Equal(d.By, []string{"store"})) {
 			subject = names.Name(store)
-			versions = append(versions, release)
-			products[strings.TrimSuffix(subject, release)] = true
 		}
 		subjects = append(subjects, subject)
 	}
-	if len(versions) < len(subjects) || len(products) > 1 {
-		return subjects, nil
-	}
-	return subjects, versions
+	return subjects
 }
 
 // primaryGaps returns the results that could not be compared in their primary metric.
 func (s *Summary) primaryGaps(l *comparison.Workload) (gaps []finding.Omission) {
 	for _, m := range l.Primaries() {
 		primary := l.PrimaryFor(m)
+		gaps = append(gaps, gapsOfBaseline(s.Differences, m.Name)...)
 		for _, g := range s.Differences.Gaps {
 			part := comparison.Part{Phase: g.Phase, Group: g.Group, Op: g.Op}
 			if g.Metric == m.Name && primary(part) && !keepsLocks(l, part) {
 				gaps = append(gaps, finding.Omission{Name: g.Name, Reason: g.Reason})
 			}
+		}
+	}
+	return gaps
+}
+
+// gapsOfBaseline returns the primary results of a metric that only other sides have, which are no gaps for a gate.
+func gapsOfBaseline(d *difference.Differences, metric string) (gaps []finding.Omission) {
+	for _, row := range cmp.Or(d.Table(metric), &difference.Table{}).AllRows() {
+		if row.IsPrimary() && !row.Cells[0].Ran {
+			gaps = append(gaps, finding.Omission{Name: d.RowName(row), Reason: "no complete run of " + d.Sides[0].Name + " measured it"})
 		}
 	}
 	return gaps
@@ -227,9 +230,9 @@ func (s *Summary) statedCases(l *comparison.Workload) []Ranking {
 // rankTotal ranks the sides in the row that adds up the phase of an operation, if there is such a row.
 func rankTotal(d *difference.Differences, op Ranking) []Ranking {
 	t := d.Table(d.Primary)
-	return rankRows(d, t, slices.DeleteFunc(slices.Clone(t.Rows), func(row *difference.Cells) bool {
-		return row.Op != "" || row.Phase != op.Phase || row.Group != op.Group || !slices.Equal(row.Values, op.Values)
-	}))
+	return rankRows(d, t, func(row *difference.Cells) bool {
+		return row.Op == "" && row.Phase == op.Phase && row.Group == op.Group && slices.Equal(row.Values, op.Values)
+	})
 }
 
 // MostFrequent returns the throughput ranking of the most frequent operation of a mixed phase.

@@ -79,7 +79,7 @@ func (s *Summary) addExperiments(previous *Summary) {
 		s.Experiments = previous.Experiments
 		return
 	}
-	if s.of == nil || s.asked != nil && !s.asked.PrimaryOnly && !s.asked.HasBasis() {
+	if s.of == nil || s.asked != nil && !s.asked.Default && !s.asked.HasBasis() {
 		return
 	}
 	m, chosen := cmp.Or(s.of.Source, s.of.Experiments), s.of.Choice
@@ -101,7 +101,7 @@ func experimentFinding(l *comparison.Workload) ExperimentFinding {
 		Experiment: l.Runs[0].Experiment,
 		Started:    l.From,
 		Runs:       len(l.Runs),
-		Headline:   s.Findings.Title(s.Headline),
+		Headline:   s.Findings.Marked(s.Headline),
 		Sentences:  s.Sentences,
 		Invalid:    len(s.Invalid) > 0,
 		Findings:   s.Findings,

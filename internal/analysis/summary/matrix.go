@@ -126,7 +126,7 @@ func matrix(l *comparison.Workload, d *difference.Differences) *Matrix {
 	}
 	for _, store := range selection.GroupBy(runs, "store") {
 		for _, key := range l.Keys {
-			if !slices.Contains(keys, key) && !slices.Contains(followsNodes, key) && selection.Varies(store.Rows, key) {
+			if !slices.Contains(keys, key) && !slices.Contains(difference.FollowsNodes, key) && selection.Varies(store.Rows, key) {
 				return nil
 			}
 		}

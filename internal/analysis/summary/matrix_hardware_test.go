@@ -20,25 +20,24 @@ import (
 )
 
 func hardwareOf(s *summary.Summary) *finding.Hardware {
-	m, _ := s.Findings.Claim.(finding.Setups)
+	m := s.Findings.BySetup
 	return m.Hardware
 }
 
 func TestWhetherTheWinnerDependsOnTheHardware(t *testing.T) {
 	for want, stores := range map[string][]comparisontest.WaitingStore{
-		"s0 leads on this disk; with emulated 1 ms and 3 ms fsyncs, s1 does":                                               {{Base: 0.3, Syncs: 5}, {Base: 0.9, Syncs: 1}, {Base: 2, Syncs: 3}},
-		"s0 leads on this disk and with emulated 1 ms and 3 ms fsyncs":                                                     {{Base: 0.3, Syncs: 1}, {Base: 0.9, Syncs: 2}},
-		"s0 leads on this disk; with emulated 3 ms fsyncs, s1 does":                                                        {{Base: 1, Syncs: 3}, {Base: 3, Syncs: 1}},
-		"on this disk, s1 and s0 are within 5 % of each other in throughput; with emulated 1 ms and 3 ms fsyncs, s1 leads": {{Base: 1, Syncs: 3}, {Base: 1, Syncs: 1}},
+		"The lead depends on the hardware":                                 {{Base: 0.3, Syncs: 5}, {Base: 0.9, Syncs: 1}, {Base: 2, Syncs: 3}},
+		"s0 leads in every setup":                                          {{Base: 0.3, Syncs: 1}, {Base: 0.9, Syncs: 2}},
+		"s1 leads with emulated 3 ms fsyncs":                               {{Base: 1, Syncs: 3}, {Base: 3, Syncs: 1}},
+		"s1 leads with emulated 1 ms fsyncs and with emulated 3 ms fsyncs": {{Base: 1, Syncs: 3}, {Base: 1, Syncs: 1}},
 	} {
 		records := comparisontest.OverDisks(rand.New(rand.NewPCG(1, 2)), 0.003, []int{1}, stores...)
 		s := summarizeMatrix(t, records)
-		want = "On 1 node with 4 threads, " + want
-		if s.Headline != want || s.Sentences[2] != want+"." {
+		if !slices.Contains(s.Sentences, want+".") || strings.Contains(s.Headline, "depends on the hardware") != (stores[1].Base == 3 || len(stores) == 3) {
 			t.Errorf("got %q, want %q", s.Headline, want)
 		}
 		for _, sentence := range s.Sentences[1:] { // the second has the conditions of the first
-			if !strings.Contains(sentence, "this disk") && !strings.Contains(sentence, "emulated") {
+			if strings.Contains(sentence, "×") && !strings.Contains(sentence, "this disk") && !strings.Contains(sentence, "emulated") {
 				t.Errorf("%q does not name its disk", sentence)
 			}
 		}
@@ -65,9 +64,10 @@ func TestALeaderIsNamedOnceDespiteAnException(t *testing.T) {
 				r.Throughput *= map[string]float64{"1ms": 3.1, "3ms": 4.4}[fsync]
 			}
 		})
-		const want = "On 3 nodes with 4 threads, s0 leads on this disk; with emulated 1 ms and 3 ms fsyncs, s1 does"
+		other := map[string]string{"1ms": "3 ms", "3ms": "1 ms"}[fsync]
+		want := "s1 leads with emulated " + other + " fsyncs, and with emulated " + fsync[:1] + " ms fsyncs on 3 nodes"
 		s := summarizeMatrix(t, reversed)
-		if s.Headline != want || !strings.Contains(s.Text(), "s0 leads on 1 node with emulated "+fsync[:1]+" ms") {
+		if !strings.Contains(s.Headline, "depends") || !strings.Contains(s.Headline, want) {
 			t.Errorf("with an exception at %s: got %q and %q", fsync, s.Headline, s.Text())
 		}
 	}
@@ -79,7 +79,7 @@ func TestEqualStoresDoNotDependOnTheHardware(t *testing.T) {
 	for name, stores := range map[string][]comparisontest.WaitingStore{"equal": {{Base: 1, Syncs: 2}, {Base: 1, Syncs: 2}}, "equal on fast disks": {{Base: 1, Syncs: 1}, {Base: 1, Syncs: 2}}} {
 		found := 0
 		for seed := range uint64(trials) {
-			if hardwareOf(comparisontest.Workload(t, comparisontest.OverDisks(rand.New(rand.NewPCG(seed, 3)), 0.05, []int{1, 3}, stores...)).Summarize()).Depends() {
+			if comparisontest.Workload(t, comparisontest.OverDisks(rand.New(rand.NewPCG(seed, 3)), 0.05, []int{1, 3}, stores...)).Summarize().Findings.StateDependence() != "" {
 				found++
 			}
 		}
@@ -96,7 +96,7 @@ func TestTheHardwareFindingOmitsUnlikeConditions(t *testing.T) {
 		"a cell lacks a disk":  slices.DeleteFunc(slices.Clone(records), func(r comparisontest.Record) bool { return r.Store == "s1" && r.Nodes == 3 && r.Fsync == "3ms" }),
 		"one disk is real":     comparisontest.Changed(records, func(r *comparisontest.Record) { r.Fsync = strings.TrimPrefix(r.Fsync, "0s") }),
 	} {
-		if s := summarizeMatrix(t, records); strings.Contains(s.Headline, "3 ms") || s.Matrix != nil {
+		if s := summarizeMatrix(t, records); s.Matrix != nil || hardwareOf(s) != nil && len(hardwareOf(s).Conditions) > 2 {
 			t.Errorf("%s: %s", name, s.Headline)
 		}
 	}
@@ -167,7 +167,7 @@ func TestTheTwoModelsOfADisk(t *testing.T) {
 		r.Fsync = ""
 	})
 	s := summarizeMatrix(t, modelled)
-	if want := strings.ReplaceAll(summarizeMatrix(t, fixed).Headline, "fsyncs", "disks"); s.Headline != want || !hardwareOf(s).Depends() {
+	if want := strings.ReplaceAll(summarizeMatrix(t, fixed).Headline, "fsyncs", "disks"); s.Headline != want || !strings.Contains(s.Findings.StateDependence(), "hardware") {
 		t.Errorf("got %q, want %q", s.Headline, want)
 	}
 	// s1 waits for one of fio's syncs.

@@ -112,7 +112,7 @@ func TestMatrixHeadlineIgnoresAReversalBehindTheLeader(t *testing.T) {
 		return typical(store, nodes, threads)
 	})
 	s := summarizeMatrix(t, records)
-	if strings.Contains(s.Headline, "1 thread") || !strings.Contains(s.Text(), "s1 is ahead of s0") || len(s.Headline) > 80 {
+	if strings.Contains(s.Headline, "1 thread") || s.Findings.StateDependence() != "" || len(s.Headline) > 80 {
 		t.Errorf("%q, with %q", s.Headline, s.Text())
 	}
 	if !strings.HasPrefix(s.Sentences[0], "s2 is ") {
@@ -124,7 +124,7 @@ func TestMatrixNamesSharedCores(t *testing.T) {
 	local := matrixOf(rand.New(rand.NewPCG(1, 2)), 2, 0.01, typical)
 	external := comparisontest.Changed(local, func(r *comparisontest.Record) { r.Endpoints = []string{"a:1", "b:1", "c:1"}[:r.Nodes] })
 	for shared, records := range map[bool][]comparisontest.Record{true: local, false: external} {
-		if got := summarizeMatrix(t, records).Text(); !strings.Contains(got, "33 %") || strings.Contains(got, "2 shared cores") != shared {
+		if got := summarizeMatrix(t, records).Text(); !strings.Contains(got, "0.33×") || strings.Contains(got, "2 shared cores") != shared {
 			t.Errorf("shared: %t, but the finding is %q", shared, got)
 		}
 	}
@@ -206,7 +206,7 @@ func TestMatrixSafeguards(t *testing.T) {
 			return s.RepeatsNeeded == 6 && s.Setups[5].Entries[2].Rank == 1
 		}},
 		"one store": {without(func(r comparisontest.Record) bool { return r.Store != "s0" }), func(s *summary.Summary) bool {
-			return len(s.Sentences) == 3 && strings.Contains(s.Headline, "16 threads")
+			return len(s.Sentences) == 2 && strings.Contains(s.Headline, "16 threads")
 		}},
 		"unequal guarantees": {comparisontest.Changed(base, func(r *comparisontest.Record) {
 			if r.Store == "s2" && r.Nodes == 3 {
@@ -220,14 +220,14 @@ func TestMatrixSafeguards(t *testing.T) {
 				r.Errors = 100
 			}
 		}), func(s *summary.Summary) bool {
-			return strings.Contains(s.Headline, "failed") && strings.Contains(s.Sentences[2], "failed")
+			return strings.Contains(s.Headline, "failed") && strings.Contains(s.Text(), "failed")
 		}},
 		"one operation is reversed": {comparisontest.Changed(base, func(r *comparisontest.Record) {
 			if r.Store == "s2" && r.Op == "delete" {
 				r.Throughput /= 3
 			}
 		}), func(s *summary.Summary) bool {
-			return strings.Contains(s.Headline, "delete") && strings.Contains(s.Sentences[1], "delete")
+			return strings.Contains(s.Headline, "delete") && strings.Contains(s.Text(), "For delete, s1")
 		}},
 		"equal throughput hides no latency": {comparisontest.Changed(matrixOf(rand.New(rand.NewPCG(1, 2)), 2, 0.03, func(_, _, _ int) float64 { return 1 }), func(r *comparisontest.Record) {
 			if r.Store == "s1" {

@@ -46,6 +46,10 @@ func (s *Summary) opening(l *comparison.Workload) (quotes []finding.Quote, impac
 		rates := s.medians(l, workload.FigureRate)
 		rates.Quantity = "highest rate that meets " + cmp.Or(l.Bound, "the latency target")
 		quotes = append(quotes, rates)
+	case len(l.Faults) > 0 && l.Lead.Figure == "" && !l.AboutAnomalies() && !l.Grouped():
+		values := s.medians(l, workload.Figure(s.Metric.Name))
+		values.Quantity = values.Metric.Phrasing().Quantity + " under the faults"
+		quotes = append(quotes, values)
 	}
 	return quotes, impact
 }
@@ -81,9 +85,15 @@ func (s *Summary) results(l *comparison.Workload, f workload.Figure) []finding.R
 		name := names.Series(shortName(series))
 		for _, part := range parts {
 			if e := series.Answer(f, part); e.N > 0 || f.OfFaults() && series.Fault(part) != nil {
-				partName := format.If(len(parts) > 1 || !f.OfPhase() && !f.OfFaults(), part.Name)
-				noFailover := f.OfFaults() && series.Fault(part).LacksFailover()
-				all = append(all, finding.Result{Name: format.JoinNames(name, partName), Estimate: e, NoFailover: noFailover})
+				r := finding.Result{Name: name, Store: names.Name(series.Store), Estimate: e}
+				if len(parts) > 1 || !f.OfPhase() && !f.OfFaults() {
+					r.Name = format.JoinNames(name, part.Name)
+				}
+				if fault := series.Fault(part); fault != nil && f.OfFaults() {
+					r.NoFailover = fault.LacksFailover()
+					r.Timeout = f == workload.FigureOutage && fault.OutageIsTimeout || f == workload.FigureRecovery && fault.RecoveryIsTimeout()
+				}
+				all = append(all, r)
 			}
 		}
 	}
@@ -135,7 +145,7 @@ func (s *Summary) resultsOfSides(f workload.Figure) []finding.Result {
 		for side, cell := range row.Cells {
 			if cell.Ran {
 				name := format.JoinNames(names.Series(s.Differences.Label(side)), settings, format.If(several, row.Name))
-				all = append(all, finding.Result{Name: name, Estimate: cell.Estimate})
+				all = append(all, finding.Result{Name: name, Store: names.Series(s.Differences.Label(side)), Estimate: cell.Estimate})
 			}
 		}
 	}

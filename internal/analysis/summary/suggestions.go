@@ -8,7 +8,6 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
-	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/model/hardware"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/storename"
@@ -32,7 +31,7 @@ func (s *Summary) suggest(l *comparison.Workload, command string) {
 		}
 	}
 	found := s.Findings
-	if claim, _ := found.Claim.(finding.Setups); len(claim.Rising) > 0 && len(s.Invalid) == 0 {
+	if claim := found.BySetup; len(claim.Rising) > 0 && len(s.Invalid) == 0 {
 		highest, _ := strconv.Atoi(claim.Rising[0].Ahead) // a thread count
 		found.MoreThreads = nextcommand.WithThreads(command, nextcommand.MoreThreads(highest))
 		add("To go on with more threads:", found.MoreThreads)

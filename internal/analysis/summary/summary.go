@@ -106,7 +106,7 @@ type Summary struct {
 	asked  *difference.Differences // over all selected runs; nil for a default summary
 	unlike bool                    // some sides differ in guarantees, transport or premise
 
-	mainTests []pairTest // behind the headline, if it describes the main setup
+	mainTests []difference.Compared // behind the headline, if it describes the main setup
 
 	unfinished    *Unfinished
 	extendTo      int // the repeats to which Command extends the experiment, or 0
@@ -187,7 +187,7 @@ func Of(l *comparison.Workload) *Summary {
 	if key == "" {
 		return summary(l, nil)
 	}
-	return OfDifferences(difference.JudgePrimary(l, difference.SidesBy(l, key, true), []string{key}, 0))
+	return OfDifferences(difference.Compare(l, []string{key}, 0))
 }
 
 // OfDifferences computes the summary of judged differences, from the runs of their [comparison.Workload.Basis].
@@ -205,12 +205,7 @@ func summarize(d *difference.Differences) *Summary {
 	if (len(s.Ranking) == 0 || variesOwnSettings(d)) && len(setup) > 0 && slices.Equal(d.By, []string{"store"}) {
 		// The stores have no setup in common, for example because one store's option is
 		// swept.
-		by := append([]string{"store"}, setup...)
-		var sides []*difference.Side
-		for _, g := range selection.GroupBy(l.Runs, by...) {
-			sides = append(sides, &difference.Side{Name: selection.Name(by, g.Values), RunList: g.Rows})
-		}
-		return summary(l, difference.JudgePrimary(l, sides, by, d.Margin))
+		return summary(l, difference.Compare(l, append([]string{"store"}, setup...), d.Margin))
 	}
 	return s
 }

@@ -63,17 +63,17 @@ func TestSummarySentences(t *testing.T) {
 	}{
 		"two stores": {sweep{2, 6, one, set, 1e-4, growing, 0}, "s1 is 2.00× as fast as s0. Measured on 1 node with 1 thread. Both" + same},
 		"eight stores": {sweep{8, 6, []int{1, 3}, []string{"set", "delete"}, 1e-4, growing, 0},
-			"s7 is 1.14× as fast as the runner-up (s6). Measured on 3 nodes with 1 thread. " +
-				"With 1 thread, 3 nodes give 1.00× the throughput of one node, on 2 shared cores. All" + same},
+			"s7 is 1.14× as fast as the runner-up (s6). Measured on 3 nodes with 1 thread. s7 leads in every setup. " +
+				"With 1 thread, 3 nodes give 1.00× the throughput of 1 node, on 2 shared cores. All" + same},
 		"tied at one setting": {sweep{2, 6, []int{1, 3}, set, 1e-4, func(store, nodes int) float64 { return 1 + float64(store*(nodes-1))/5 }, 0},
 			"s1 is 1.40× as fast as s0. Measured on 3 nodes with 1 thread. " +
-				"With 1 thread, 3 nodes give 1.00× (s0) to 1.40× (s1) the throughput of one node, on 2 shared cores. Both" + same},
+				"With 1 thread, 3 nodes give 1.00× (s0) to 1.40× (s1) the throughput of 1 node, on 2 shared cores. Both" + same},
 		"one repeat": {sweep{2, 1, one, set, 0, growing, 0},
-			"Too few runs (1 each) to decide between s1 and s0. Measured on 1 node with 1 thread. As measured, s1 is 2.0× as fast as s0. Both" + same},
+			"The lead in throughput is not judged, because there are too few runs. As measured, s1 is 2.0× as fast as s0. Measured on 1 node with 1 thread. Both" + same},
 		"weaker guarantees": {sweep{3, 6, one, set, 1e-4, growing, 1}, "s1 is 2.00× as fast as s0. Measured on 1 node with 1 thread. The ranking sets s2 apart, because " +
-			"the guarantees differ (s2: writes acknowledged in memory of a majority; s0 and s1: writes acknowledged after fsync on a majority)."},
+			"the guarantees differ (s0 and s1: writes acknowledged after fsync on a majority; s2: writes acknowledged in memory of a majority)."},
 		"only nodes vary": {sweep{1, 6, []int{1, 3}, set, 1e-4, func(_, nodes int) float64 { return 3 / float64(nodes) }, 0},
-			"s0 with 1 node is fastest. With 1 thread, s0 with 1 node is 3.00× as fast as s0 with 3 nodes. Both" + same},
+			"s0 with 1 node is 3.00× as fast as s0 with 3 nodes. Measured with 1 thread. Both" + same},
 		"one series": {sweep{1, 6, one, set, 0, growing, 0},
 			"The total throughput is 1,000/s. Measured in 6 runs for s0, 1 node, 1 thread. Guarantees: writes acknowledged after fsync on a majority."},
 	} {
@@ -116,7 +116,7 @@ func TestSummaryAgreesWithTables(t *testing.T) {
 		}
 		checkRankings(t, summary.Differences, summary)
 		leaders, factors, undecided := readMainSetup(summary)
-		open := strings.Contains(text, " to decide") || strings.Contains(text, "no clear lead")
+		open := strings.Contains(text, "is not judged, because") || strings.Contains(text, "is inconclusive, because")
 		if open != undecided || undecided != (summary.RepeatsNeeded > 0) {
 			t.Fatalf("undecided: %t, but %d repeats are needed and the text is %s", undecided, summary.RepeatsNeeded, text)
 		}

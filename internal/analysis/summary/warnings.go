@@ -17,7 +17,7 @@ import (
 
 // headlineSeries returns the names of the series on which such a headline rests, or nil for another headline.
 func (s *Summary) headlineSeries() []string {
-	claim, _ := s.Findings.Claim.(finding.Setups)
+	claim := s.Findings.BySetup
 	if len(claim.Stores) < 2 {
 		return nil
 	}
@@ -34,7 +34,7 @@ func (s *Summary) threatensHeadline(l *comparison.Workload, c comparison.Caveat)
 		return true
 	}
 	lead := math.Inf(1)
-	for _, p := range s.Findings.Claim.(finding.Setups).MainSetup().Results {
+	for _, p := range s.Findings.BySetup.MainSetup().Results {
 		for _, pair := range p.Pairs {
 			lead = min(lead, pair.Ratio.Low)
 		}

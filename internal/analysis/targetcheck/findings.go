@@ -30,11 +30,6 @@ func AxesOf(keys []string, r *comparison.Run) finding.Axes {
 	}
 }
 
-// WithoutKeys returns a copy of the keys without the omitted ones.
-func WithoutKeys(keys []string, omitted ...string) []string {
-	return slices.DeleteFunc(slices.Clone(keys), func(key string) bool { return slices.Contains(omitted, key) })
-}
-
 // SizeOf omits a count of zero, which stands for an unknown count.
 func SizeOf(nodes, threads int) finding.Position {
 	return finding.Position{finding.Nodes: format.If(nodes > 0, strconv.Itoa(nodes)), finding.Threads: format.If(threads > 0, strconv.Itoa(threads))}
@@ -42,7 +37,7 @@ func SizeOf(nodes, threads int) finding.Position {
 
 // SharedEmulation names the emulated latencies of a run that are not among the keys that vary.
 func SharedEmulation(r *comparison.Run, varying []string) string {
-	keys := slices.DeleteFunc(WithoutKeys(LatencyKeys, varying...), func(key string) bool { return r.Value(key) == "" || r.Value(key) == "0s" })
+	keys := slices.DeleteFunc(difference.WithoutKeys(LatencyKeys, varying...), func(key string) bool { return r.Value(key) == "" || r.Value(key) == "0s" })
 	if len(keys) == 0 {
 		return ""
 	}
@@ -229,12 +224,12 @@ func distinguishingSettings(runs []*comparison.Run) []string {
 	count := func(keys []string) int {
 		return len(selection.GroupBy(runs, slices.Concat(finding.MatrixKeys[:], keys)...))
 	}
-	keys := WithoutKeys(selection.Series(runs), finding.MatrixKeys[:]...)
+	keys := difference.WithoutKeys(selection.Series(runs), finding.MatrixKeys[:]...)
 	all := count(keys)
-	candidates := WithoutKeys(keys, name)
+	candidates := difference.WithoutKeys(keys, name)
 	slices.Reverse(candidates)
 	for _, key := range append(candidates, name) {
-		if fewer := WithoutKeys(keys, key); count(fewer) == all {
+		if fewer := difference.WithoutKeys(keys, key); count(fewer) == all {
 			keys = fewer
 		}
 	}

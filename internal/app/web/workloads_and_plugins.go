@@ -154,7 +154,7 @@ func (s *Server) plugins(w http.ResponseWriter, r *http.Request) error {
 	}
 	t := tables.Named{Folds: true, Table: tables.Table{Columns: []tables.Column{
 		{Name: "store"}, {Name: "plugin"}, {Name: "sha256"}, {Name: "runs", Right: true}, {Name: "complete", Right: true}, {Name: "failed", Right: true},
-		{Name: "checks passed", Right: true}, {Name: "violated", Right: true}, {Name: "undecided", Right: true}, {Name: "last run"},
+		{Name: "checks passed", Right: true}, {Name: "violated", Right: true}, {Name: "inconclusive", Right: true}, {Name: "last run"},
 	}}}
 	var stores []string
 	for _, p := range proven {

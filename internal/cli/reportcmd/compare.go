@@ -52,8 +52,8 @@ verdict. Stores get a lead, such as "etcd 1.4×", instead of a signed change.
 
   better, worse  the interval excludes zero; a clear lead has no such word
   equivalent     the interval lies within --margin
-  unclear        neither; JSON calls it inconclusive
-  may be chance  inconclusive only after the correction for many tests
+  inconclusive   neither, or not after the correction for many tests
+  not judged     there are too few runs, or a value cannot give a lead
 
 Neither group is called better if they differ in their transport, or in a
 guarantee that the workload uses.

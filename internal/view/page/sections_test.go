@@ -61,7 +61,7 @@ func TestReportStartsWithConclusion(t *testing.T) {
 		"invalid": {comparisontest.Changed(viewtest.Measured(10, viewtest.Side{Store: "a", Factor: 1, Durability: driver.DurableFsync, Nodes: one}, viewtest.Side{Store: "b", Factor: 2, Durability: driver.DurableFsync, Nodes: one}), busy),
 			[]string{"Invalid result", "as fast as a", "> **Do not rely on this result:**", "other processes used 1.74 of 2 cores", "Stop the other processes", "| set ⊘ |"}},
 		"inconclusive": {viewtest.Measured(3, viewtest.Side{Store: "a", Factor: 1, Durability: driver.DurableFsync, Nodes: one}, viewtest.Side{Store: "b", Factor: 2, Durability: driver.DurableFsync, Nodes: one}),
-			[]string{"Too few runs (3 each) to decide", "As measured, b is ", "\nbenchctl run --store a,b --repeat 6\n", "Too few runs for a verdict", "| b 1.9× |"}},
+			[]string{"is not judged, because there are too few runs", "As measured, b is ", "\nbenchctl run --store a,b --repeat 6\n", "too few runs, and are not judged", "| b 1.9× |"}},
 		"a series is missing": {viewtest.Measured(10, viewtest.Side{Store: "a", Factor: 1, Durability: driver.DurableFsync, Nodes: []int{1, 3}}, viewtest.Side{Store: "b", Factor: 2, Durability: driver.DurableFsync, Nodes: one}),
 			[]string{"as fast as a", "no result for b on 3 nodes"}},
 		"in-process": {comparisontest.Changed(viewtest.Measured(10, viewtest.Side{Store: "a", Factor: 1, Durability: driver.DurableFsync, Nodes: one}, viewtest.Side{Store: "b", Factor: 2, Durability: driver.DurableFsync, Nodes: one}), func(r *comparisontest.Record) {

@@ -119,7 +119,7 @@ func conclusionOf(s *summary.Summary, said []string) *Conclusion {
 	if len(s.Invalid) > 0 {
 		c.Findings[0].Text = asInvalid(c.Findings[0].Text)
 	}
-	if claim, _ := s.Findings.Claim.(finding.Setups); len(claim.All) > 1 && len(s.Ranking) > 0 {
+	if claim := s.Findings.BySetup; len(claim.All) > 1 && len(s.Ranking) > 0 {
 		c.addTopics(s)
 	}
 	c.Findings[0].Text = withFailover(c.Findings[0].Text, s)
@@ -221,7 +221,7 @@ func (c *Conclusion) addTopics(s *summary.Summary) {
 	c.Findings = nil
 	for _, st := range s.Findings.Statements() {
 		last := len(c.Findings) - 1
-		if last >= 0 && (st.Topic == "" || st.Topic == c.Findings[last].Topic) {
+		if last >= 0 && (st.Topic == "" || st.Topic == finding.TopicConditions || st.Topic == c.Findings[last].Topic) {
 			c.Findings[last].Text += " " + st.Text
 		} else {
 			c.Findings = append(c.Findings, Finding{Topic: st.Topic, Text: st.Text})

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strings"
 
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
@@ -122,13 +121,10 @@ func (b *briefing) claimStores(f *chart.Figure, ranked bool) {
 	if len(b.shown.Series) > len(b.slide.Series) {
 		b.claimsOfAll = titlesOfAll(b.Titles, b.shown, b.drawnSetups())
 	}
-	if found.Versions != nil && b.Hardware == nil && b.OpensWithMainSetup() && slices.ContainsFunc(b.claimed, hasInterval) {
-		b.claims = slices.Insert(b.claims, 0, strings.TrimSuffix(b.l.Summary.Sentences[0], "."))
-	}
 	if b.o.Brief || targetcheck.Findings(b.l.Workload) == nil { // otherwise the title is about the targets
 		f.Subtitle = found.StateConcerns()
 	}
-	b.notes = append(b.notes, format.If(len(b.Reversals()) > 0, "The order of the stores depends on the setup or the operation."))
+	b.notes = append(b.notes, asSentence(found.StateDependence()))
 	b.notes = append(b.notes, found.Qualifiers()...)
 	main := b.MainSetup().Results[0]
 	if b.about != b.primary && main.Combined && main.Case != nil && main.Case.Outcome() == finding.Differs { // no panel has this lead
@@ -143,7 +139,7 @@ func decidedHeadline(s *summary.Summary) string {
 	if len(s.Ranking) == 0 || found.Undecided() || leadOfRankings(s) <= 1 {
 		return ""
 	}
-	return found.Title(found.Headline())
+	return found.Title()
 }
 
 // noteWorstRun names the worst run that a bar of zero hides, if the metric's worst run counts.

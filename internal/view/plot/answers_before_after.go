@@ -43,19 +43,10 @@ func (b *briefing) findChange() (*beforeAndAfter, error) {
 	if len(rows.stores) != 2 {
 		return nil, nil
 	}
-	criteria, err := difference.WithMargin(b.o.Margin)
-	if err != nil {
+	d, err := l.Sides(v.keys, "", b.o.Margin)
+	if err != nil || len(d.Compared()) == 0 {
 		return nil, err
 	}
-	c := &comparison.Comparison{Workloads: []*comparison.Workload{l.Workload}}
-	all, err := criteria.Split(c, v.keys, "")
-	if err != nil {
-		return nil, err
-	}
-	if len(all[0].Compared()) == 0 {
-		return nil, nil
-	}
-	d := all[0]
 	if v.index(d.Sides[0].Members()[0]) > 0 { // the baseline has the first bar
 		slices.Reverse(rows.stores)
 		slices.Reverse(rows.series)

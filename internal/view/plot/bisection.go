@@ -191,7 +191,7 @@ func (b Bisection) points(places []int) (series []chart.Series, points [][]chart
 		state culprit.State
 		name  string
 		hue   int
-	}{{culprit.LikeGood, "like good", 1}, {culprit.LikeBad, "like bad", 2}, {culprit.Between, "in between", 3}, {culprit.Unknown, "undecided", chart.Grey}}
+	}{{culprit.LikeGood, "like good", 1}, {culprit.LikeBad, "like bad", 2}, {culprit.Between, "in between", 3}, {culprit.Unknown, "inconclusive", chart.Grey}}
 	byState := make([][]chart.Point, len(states))
 	for x, i := range places {
 		r, entry := b.Revisions[i], len(states)-1

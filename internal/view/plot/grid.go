@@ -129,10 +129,7 @@ func gridAxes(runs []*comparison.Run, over string) (x, y string, err error) {
 
 // gridSides compares the sides that the keys define. It returns nil if there is only one side.
 func gridSides(l *conclusion.Workload, keys []string, o Options) (*difference.Differences, error) {
-	criteria, err := difference.WithMargin(o.Margin)
 	switch {
-	case err != nil:
-		return nil, err
 	case len(keys) == 0 && o.Versus != "":
 		return nil, usererr.Errorf(ErrBy, "cannot compare with %s: the selected runs differ only along the grid's axes", o.Versus)
 	case len(keys) == 0:
@@ -145,14 +142,11 @@ func gridSides(l *conclusion.Workload, keys []string, o Options) (*difference.Di
 	if len(keys) == 0 {
 		return nil, nil
 	}
-	all, err := criteria.Split(&comparison.Comparison{Workloads: []*comparison.Workload{l.Workload}}, keys, o.Versus)
+	d, err := l.Sides(keys, o.Versus, o.Margin)
 	if errors.Is(err, difference.ErrSides) && o.Versus == "" {
 		return nil, nil // the stores have no setup in common
 	}
-	if err != nil {
-		return nil, err
-	}
-	return all[0], nil
+	return d, err
 }
 
 // sideKeys returns the keys whose values are compared in otherwise equal setups: the store and the keys that only follow

@@ -132,7 +132,7 @@ func TestTheLatencySlideNamesAWinnerOrNone(t *testing.T) {
 		`^What is`: withTail(0),
 	} {
 		f := slidesOf(t, comparisontest.Workload(t, records))["latency"]
-		if !regexp.MustCompile(want).MatchString(f.Title) || strings.Contains(ratiosOf(f), "no clear lead") != (want == `^What is`) {
+		if !regexp.MustCompile(want).MatchString(f.Title) || strings.Contains(ratiosOf(f), "inconclusive") != (want == `^What is`) {
 			t.Errorf("got %q with %q, want %s", f.Title, ratiosOf(f), want)
 		}
 	}
@@ -361,7 +361,7 @@ func TestALeadThatOmitsAStoreSaysSoAtItsBar(t *testing.T) {
 		}
 	}
 	first := l.Summarize().Sentences[0]
-	if !strings.Contains(first, "no clear lead") {
+	if !strings.Contains(first, "inconclusive") {
 		t.Errorf("the first sentence is %q", first)
 	}
 }

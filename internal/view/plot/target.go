@@ -89,7 +89,7 @@ func explainPaleBars(s *sizing.Sizing) string {
 	case len(pale) == 1 && pale[0].Result == sizing.StepTooClose: // the bar alone may look far from the target
 		return "The hollow bar is too close to call: " + pale[0].Stated().Cause + "."
 	case slices.ContainsFunc(pale, func(c *sizing.Candidate) bool { return !c.MachineLimited || !isUnjudged(c.Stated()) }):
-		return "A hollow bar is undecided."
+		return "A hollow bar is inconclusive or not judged."
 	}
 	return "A hollow bar is not judged: " + finding.NameTestbed(s.Remote()) + " was the limit."
 }

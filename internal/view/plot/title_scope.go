@@ -23,7 +23,7 @@ import (
 func (b *briefing) titles(f chart.Figure) []string {
 	scope := describeScope(b.shown, b.slide, b.ranksStores && b.Sharing != nil)
 	titles := slices.Clone(b.claimsOfAll)
-	if b.o.Brief && b.ranksStores && !b.OpensWithMainSetup() { // a slide's setup is not typical
+	if b.o.Brief && b.ranksStores && b.l.Summary.Findings.StateDependence() != "" { // a slide's setup is not typical
 		limited := limitTitles(b.Titles, describeScope(b.l, b.slide, b.Sharing != nil), b.claims)
 		titles = append(titles, slices.DeleteFunc(limited, func(title string) bool { return !finding.IsShort(title) })...)
 	}

@@ -36,8 +36,8 @@ func TestTitleStatesOnlyWhatTheVerdictsShow(t *testing.T) {
 		"a tie above a third": {append(at("10"), third...), "Consul is clearly behind"},
 		"different":           {at("90"), "ZooKeeper leads by 2.00×"},
 		"unequal":             {unequal, "How do etcd and ZooKeeper compare in the read-write workload?"},
-		"equivalent":          {at("10"), "No store has a clear lead"},
-		"noisy":               {at("50"), "No store has a clear lead"},
+		"equivalent":          {at("10"), "The stores are equivalent"},
+		"noisy":               {at("50"), "The lead is inconclusive"},
 		"one repeat":          {only(at("90"), func(r testRecord) bool { return r.Repeat == 0 }), "How do etcd and ZooKeeper compare in the read-write workload?"},
 		"partly sure":         {at("50", "90"), "ZooKeeper leads with reads 90"},
 	} {

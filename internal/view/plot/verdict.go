@@ -43,25 +43,21 @@ func verdictFigure(l *conclusion.Workload, o Options) (chart.Figure, error) {
 			return chart.Figure{}, usererr.With(usererr.ChangeBy, usererr.Errorf(ErrBy, "cannot compare: %s", selection.NoKeyOfRuns(name)))
 		}
 	}
-	criteria, err := difference.WithMargin(o.Margin)
-	if err != nil {
-		return chart.Figure{}, err
-	}
 	by := keys
 	if o.By == "" && o.Versus == "" {
 		by = nil // the same sides as in an answer
 	}
-	all, err := criteria.Split(&comparison.Comparison{Workloads: []*comparison.Workload{l.Workload}}, by, o.Versus)
+	d, err := l.Sides(by, o.Versus, o.Margin)
 	if err != nil {
 		return chart.Figure{}, err
 	}
 	if o.By == "" && o.Versus == "" && o.Metric == "" {
-		s := summary.OfDifferences(all[0])
+		s := l.SummaryOf(d)
 		if hasMatrixFindings(s) && hasFactors(setupsOfVerdict(s, o.Brief)) {
 			return verdictOfMatrix(l, s, o.Brief), nil
 		}
 	}
-	return verdictOfSides(l, all[0], o)
+	return verdictOfSides(l, d, o)
 }
 
 const verdictQuestion = "How large are the differences?"
@@ -100,17 +96,14 @@ func verdictOfSides(l *conclusion.Workload, d *difference.Differences, o Options
 		g := gaps[0]
 		f.Missing = append(f.Missing, fmt.Sprintf("%s not compared, such as %s of %s: %s", format.Count(len(gaps), "result"), g.Metric, g.Name, g.Reason))
 	}
-	s := summary.OfDifferences(d)
+	s := l.SummaryOf(d)
 	claims := sideTitles(d, withLeads(d, groups[0]))
 	showsAll := len(groups[0]) == len(shownCells(d, nil)[0])
 	if showsAll && groups[0][0].Primary && metric.Of(d.Primary).Aggregation == metric.Worst { // anomalies seldom have a ratio
 		claims = []string{decidedHeadline(s)}
 	}
-	ranked := shownCells(s.Differences, nil)
-	if claims == nil && showsAll && ranked != nil && s.Differences.Workload == d.Workload {
-		// The summary compares with the leader, by factors that are not drawn.
-		claims = sideTitles(s.Differences, withLeads(s.Differences, ranked[0]))
-		claims = claims[max(len(claims)-1, 0):]
+	if claims == nil && showsAll && s.Differences.Workload == d.Workload {
+		claims = titleOfLeader(s)
 	}
 	titleVerdict(&f, l, s, claims...)
 	addCaveats(&f, l, claim{lead: leadOfRankings(s), included: s.Findings.OfOneRun}, sideCaveats(d, append(requested, groups[0][0].Table.Name)...))
@@ -184,6 +177,31 @@ func titleVerdict(f *chart.Figure, l *conclusion.Workload, s *summary.Summary, c
 	}
 }
 
+// stateLeader names the side that leads in a metric, and reports whether a factor can follow.
+func stateLeader(name, metric string) (title string, hasRoom bool) {
+	if strings.ContainsAny(name, "0123456789") { // as in "3 nodes", which needs another verb
+		return format.Capitalize(nounOf(metric)) + " is better with " + name, false
+	}
+	return name + " leads in " + nounOf(metric), true
+}
+
+// titleOfLeader names a side that is clearly ahead of all others in every ranking. It has no factor, because a chart
+// draws only the ratios to the baseline.
+func titleOfLeader(s *summary.Summary) []string {
+	d := s.Differences
+	if len(s.Ranking) == 0 || slices.ContainsFunc(d.Gaps, func(g difference.Gap) bool { return g.Metric == d.Primary }) {
+		return nil
+	}
+	cases := summary.PlainCases(s.Ranking)
+	for _, c := range cases {
+		if c.Leader != cases[0].Leader || c.Outcome() != finding.Differs || c.Incomparable || c.Metric != "" || len(c.Rivals) < len(d.Sides)-1 {
+			return nil
+		}
+	}
+	title, _ := stateLeader(storename.Label(d.Label(cases[0].Leader)), d.Primary)
+	return []string{title}
+}
+
 // sideTitles returns the claims that hold for all cells of a metric, the best first.
 func sideTitles(d *difference.Differences, cells []difference.Compared) []string {
 	table := cells[0].Table
@@ -203,12 +221,8 @@ func sideTitles(d *difference.Differences, cells []difference.Compared) []string
 		}
 		leads = append(leads, lead)
 	}
-	name := storename.Label(d.Label(leader))
-	title := name + " leads in " + nounOf(table.Name)
-	if strings.ContainsAny(name, "0123456789") { // as in "3 nodes", which needs another verb and leaves no room for numbers
-		return []string{format.Capitalize(nounOf(table.Name)) + " is better with " + name}
-	}
-	if cells[0].Absolute != nil { // the test is in percentage points, so it supports no factor
+	title, hasRoom := stateLeader(storename.Label(d.Label(leader)), table.Name)
+	if !hasRoom || cells[0].Absolute != nil { // a test in percentage points supports no factor
 		return []string{title}
 	}
 	return []string{title + ", by " + formatLeadRange(leads), title}
@@ -290,14 +304,6 @@ func shownCells(d *difference.Differences, requested []string) (groups [][]diffe
 		}
 	}
 	return groups
-}
-
-// verdictName returns the more specific of a cell's verdict and its outcome.
-func verdictName(c difference.Cell) string {
-	if c.Verdict == difference.Same {
-		return string(c.Outcome)
-	}
-	return string(c.Verdict)
 }
 
 const allowsForTests = "the verdicts allow for the number of tests"
@@ -387,7 +393,7 @@ func stateCell(c difference.Compared) string {
 	case c.Absolute == nil && isDecided(c):
 		return text
 	}
-	return joinWords(text, verdictName(*c.Cell))
+	return joinWords(text, c.StateOutcome())
 }
 
 // leadsTable lists the differences of a panel.
@@ -400,7 +406,7 @@ func leadsTable(d *difference.Differences, cells []difference.Compared) chart.Va
 	for _, c := range cells {
 		effect, interval := c.Lead()
 		name := joinWords(storename.Label(d.Label(c.Side)), resultName(d, c))
-		table.Rows = append(table.Rows, []string{name, verdictName(*c.Cell), effect, cmp.Or(interval, "–")})
+		table.Rows = append(table.Rows, []string{name, c.StateOutcome(), effect, cmp.Or(interval, "–")})
 	}
 	return table
 }

@@ -21,10 +21,10 @@ func thresholdsTable(checked []difference.Checked) document.Block {
 		case len(c.Exceeded) > 0:
 			result = "exceeded"
 			if c.Unjudged != "" {
-				why += "; cannot be judged: " + c.Unjudged
+				why += "; not judged: " + c.Unjudged
 			}
 		case c.Unjudged != "":
-			result = "cannot be judged"
+			result = "not judged"
 			why = c.Unjudged
 		case len(c.Unsure) > 0:
 			result = "not significantly exceeded"

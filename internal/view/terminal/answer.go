@@ -139,8 +139,8 @@ func (b *Builder) Section(g *Grid) (s answer.Section) {
 	s.Warnings = without(s.Warnings, g.explainsNoCell)
 	s.Finding = b.finding(g)
 	var facts []string
-	if !g.statesFinding() { // which has them
-		facts = without(StateConcerns(g.Concluded), among(s.Finding))
+	if !g.statesVerdict() { // which has them
+		facts = StateConcerns(g.Concluded)
 	}
 	if g.Sides != nil && !g.compares {
 		facts = append(facts, "No side has a setup in common with the baseline, "+g.Names[0]+", so the table shows no changes.")
@@ -223,20 +223,18 @@ func (b *Builder) finding(g *Grid) (sentences []string) {
 	judged := without(g.Concluded.Experiments, func(e summary.ExperimentFinding) bool {
 		return !b.detailed() && (e.Verdict == nil || !slices.Contains(shown, e.Experiment))
 	})
-	if g.statesVerdict() && !g.statesFinding() {
-		sentences = append(sentences, without([]string{g.Concluded.Findings.Verdict()}, equalTo(""))...)
-	}
-	for _, st := range g.Concluded.Findings.StatementsAfterVerdict() {
+	found := g.Concluded.Findings
+	for _, st := range found.Statements() {
 		isScaling := st.Topic == finding.Nodes.Topic() || st.Topic == finding.Threads.Topic()
-		if g.statesFinding() && !isScaling {
+		repeats := st.Topic == finding.TopicValues || st.Topic == finding.TopicConditions && len(g.setups) == 1 // the table or the heading
+		if g.statesVerdict() && !isScaling && (!repeats || g.statesFinding()) {
 			sentences = append(sentences, st.Text)
 		}
 	}
-	sentences = append(sentences, without([]string{g.stateUnequalSizes(), g.stateThreadWaits()}, equalTo(""))...)
-	rising := g.Concluded.Findings.Setups().StateRising()
-	if rising != "" && !g.statesFinding() { // it qualifies the values even without a leader
-		sentences = append(sentences, rising+".")
+	if !g.statesVerdict() { // they qualify the values even without a leader
+		sentences = append(sentences, found.Qualifiers()...)
 	}
+	sentences = append(sentences, without([]string{g.stateUnequalSizes(), g.stateThreadWaits()}, equalTo(""))...)
 	return append(sentences, (&summary.Summary{Experiments: judged}).OtherFindings()...)
 }
 

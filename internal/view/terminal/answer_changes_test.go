@@ -66,7 +66,7 @@ func TestTableOfChanges(t *testing.T) {
 		"worse": {build: laterBuild{0.5, 2, 2}, unwanted: `p50`,
 			want: []string{`^a with build old is 2.0× as fast`, `old\W+young`, `set/s\W+1,105\W+55\d\W+−50 % \(−\d+ to −\d+\)\W+worse`, `set p99.*\+100 % \(\+\d+ to \+\d+\)\W+worse`}},
 		"better":               {build: laterBuild{2, 0.5, 0.5}, unwanted: `p50|worse`, want: []string{`set/s.*\+100 %.*better`, `set p99.*−50 %.*better`}},
-		"noise":                {build: laterBuild{1.02, 1, 1}, unwanted: `p50|better`, want: []string{`set/s.*\+2\.0 %.*unclear`}},
+		"noise":                {build: laterBuild{1.02, 1, 1}, unwanted: `p50|better`, want: []string{`set/s.*\+2\.0 %.*inconclusive`}},
 		"named":                {build: laterBuild{0.5, 2, 2}, metric: "p50", unwanted: `Also`, want: []string{`set p50.*worse`}},
 		"alone":                {build: laterBuild{1, 2, 1}, unwanted: `Also`, want: []string{`set p50.*worse`}},
 		"against the main row": {build: laterBuild{2, 2, 1}, unwanted: `Also`, want: []string{`set p50.*worse`}},
@@ -132,7 +132,7 @@ func TestASweepOfAnOptionHasTheTableOfChanges(t *testing.T) {
 	}
 	_, screen := printScreen(t, records, 80)
 	want := regexp.MustCompile(`(?s)batch +value +change\nset/s +1 .*\n +10 +2,005 +\+100 % [^\n]*better\n.*set p99 .* 100 +3.00 ms +\+200 % [^\n]*worse\n`)
-	verdict := regexp.MustCompile(`(?s)^a with batch 100 is 1.50× as fast .* but\s+p99\s+latency.* worse`)
+	verdict := regexp.MustCompile(`(?s)^a with batch 100 is 1.50× as fast .*But\s+p99\s+latency.* worse`)
 	if !want.MatchString(screen) || !verdict.MatchString(screen) {
 		t.Errorf("no match for %s in:\n%s", want, screen)
 	}
@@ -153,9 +153,9 @@ func TestSignedChange(t *testing.T) {
 	}
 }
 
-func TestAnUndecidedChangeMayBeChanceIfItsIntervalExcludesZero(t *testing.T) {
+func TestAnInconclusiveChangeSaysWhyItsIntervalExcludesZero(t *testing.T) {
 	for _, key := range []string{"store", "label.build"} {
-		for want, speed := range map[string]float64{mayBeChance: 1.35, unclear: 1} {
+		for want, speed := range map[string]float64{"inconclusive (many tests)": 1.35, "inconclusive": 1} {
 			records := viewtest.Measured(6, viewtest.Side{Store: "a", Factor: 1, Durability: driver.DurableFsync, Nodes: []int{1}}, viewtest.Side{Store: "b", Factor: speed, Durability: driver.DurableFsync, Nodes: []int{1}})
 			c := comparisontest.Compare(t, comparisontest.Changed(records, func(r *comparisontest.Record) {
 				r.P50 = time.Duration(1e9 / r.Throughput)
@@ -175,7 +175,7 @@ func TestAnUndecidedChangeMayBeChanceIfItsIntervalExcludesZero(t *testing.T) {
 			}
 			a := Terminal{More: "--notes", Metrics: "p50"}.NewBuilder(c, all).build()
 			got := without(rowsOfAnswer(a), func(r answer.Row) bool { return r.Metric.Name != "p50" })[0].Cells[1].Change
-			if got.Verdict != want || strings.Contains(a.Sections[0].Footer, "number of tests") != (want == mayBeChance) {
+			if got.Verdict != want || strings.Contains(a.Sections[0].Footer, "number of tests") != (speed > 1) {
 				t.Errorf("by %s: %+v with the footer %q, want %s", key, got, a.Sections[0].Footer, want)
 			}
 		}

@@ -153,7 +153,7 @@ func TestTheHeadlineBeginsWithTheMetricThatFitsTheFault(t *testing.T) {
 				records[i].Faults = []record.Fault{f}
 			}
 			headline := comparisontest.Workload(t, records).Summarize().Headline
-			if !regexp.MustCompile("^([^;]*: )?" + c.want).MatchString(headline) {
+			if !regexp.MustCompile("(?i)^([^;]*: )?" + c.want).MatchString(headline) {
 				t.Errorf("%+v: %s", c.fault, headline)
 			}
 		}

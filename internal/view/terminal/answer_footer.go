@@ -30,7 +30,7 @@ type shownValues struct {
 	marks            comparison.Marks
 	levels           []float64 // of the changes' intervals
 	tested, untested bool
-	mayBeChance      bool
+	corrected        bool // only the correction for many tests withholds some verdict
 	equivalent       bool
 	unlike           bool
 	widened          bool     // some interval is a gate's, and wider than its level
@@ -39,14 +39,15 @@ type shownValues struct {
 	alsoWorse        []string // the metrics that are worse in a result without a row
 }
 
-func (s *shownValues) addChange(c answer.Change, level float64) {
-	if c.Interval != "" && level > 0 {
-		s.levels = append(s.levels, level)
+func (s *shownValues) addChange(c answer.Change, cell difference.Compared) {
+	if c.Interval != "" && cell.Confidence > 0 {
+		s.levels = append(s.levels, cell.Confidence)
+		s.widened = s.widened || cell.Widened
 	}
 	s.tested = s.tested || c.Tested
-	s.untested = s.untested || !c.Tested && (c.Verdict == "" || c.Verdict == "not judged")
-	s.mayBeChance = s.mayBeChance || c.Verdict == mayBeChance
-	s.equivalent = s.equivalent || c.Verdict == string(finding.Equivalent)
+	s.untested = s.untested || cell.Verdict == difference.TooFew && c.Limit == ""
+	s.corrected = s.corrected || cell.Ratio().Unknown().Reason == finding.ManyTests
+	s.equivalent = s.equivalent || cell.Outcome == finding.Equivalent && c.Limit == ""
 	s.unlike = s.unlike || c.Unlike
 }
 
@@ -66,7 +67,7 @@ func (g *Grid) footer(all []answer.Table, shown *conclusion.Workload) string {
 		limit = ""
 		conditions = []string{g.Concluded.Findings.Setups().Sharing.StateLibraries(), found.MainLimit}
 	}
-	if found.Stopping != nil && !g.statesFinding() {
+	if found.Stopping != nil && !g.statesVerdict() {
 		conditions = append(conditions, found.Stopping.Sentence())
 	}
 	apart := g.Sides != nil && slices.ContainsFunc(g.Sides.Sides[1:], func(side *difference.Side) bool { return side.Blocks == 0 })
@@ -120,9 +121,9 @@ func (g *Grid) describeChanges(all []answer.Table) (sentences []string) {
 	if len(s.levels) > 0 && hasInterval {
 		levels := slices.Compact([]string{format.Confidence(slices.Min(s.levels)), format.Confidence(slices.Max(s.levels))})
 		widened := format.If(s.widened, ", which the gate widens in the rows with a limit")
-		corrected := format.If(s.mayBeChance, "; the verdicts also allow for the number of tests")
+		corrected := format.If(s.corrected, "; the verdicts also allow for the number of tests")
 		sentences = append(sentences, "parentheses hold "+strings.Join(levels, " to ")+" intervals"+widened+corrected)
-	} else if s.mayBeChance {
+	} else if s.corrected {
 		sentences = append(sentences, "the verdicts allow for the number of tests")
 	}
 	if s.equivalent {
@@ -132,10 +133,17 @@ func (g *Grid) describeChanges(all []answer.Table) (sentences []string) {
 		sentences = append(sentences, m.Legend())
 	}
 	inVerdict := g.printsVerdict && g.statesVerdict() && g.Concluded.Findings.LacksRepeats()
-	return append(sentences,
-		format.If(s.untested && !inVerdict, finding.TooFewRuns+format.If(s.tested, " where there is "+cmp.Or(format.If(hasInterval, "no interval"), "none"))),
-		format.If(s.unlikeValues, finding.UnlikeValues),
-	)
+	switch {
+	case !s.untested || inVerdict:
+	case s.tested:
+		sentences = append(sentences, "a change without an interval has "+finding.TooFewRuns+", and is "+finding.NotJudgedWord)
+	default:
+		sentences = append(sentences, "the changes have "+finding.TooFewRuns+", and are "+finding.NotJudgedWord)
+	}
+	if s.unlikeValues {
+		sentences = append(sentences, finding.UnlikeValues)
+	}
+	return sentences
 }
 
 // legends explains the cells and headings that do not explain themselves.
@@ -212,7 +220,7 @@ func (g *Grid) describeChecks() string {
 	if complete && g.Concluded.Findings.Verified == len(g.Runs) && g.Concluded.Findings.Runs == len(g.Runs) {
 		checks = "verification passed"
 	}
-	if g.LostNoWrite() {
+	if g.LostNoWrite() && !(g.printsVerdict && g.statesVerdict()) {
 		checks = finding.NoLostWrite
 	}
 	switch {

@@ -108,7 +108,7 @@ func (s *gridSetup) sidesThatRan() (sides []int) {
 func (g *Grid) addJudged() {
 	var rows []difference.Compared
 	for i := range g.Sides.Tables {
-		for _, row := range g.Sides.Tables[i].Rows {
+		for _, row := range g.Sides.Tables[i].AllRows() {
 			rows = append(rows, difference.Compared{Of: g.Sides, Table: &g.Sides.Tables[i], Row: row})
 		}
 	}
@@ -125,7 +125,7 @@ func (g *Grid) addJudged() {
 		series[s.Name] = s
 	}
 	setups := map[string][]*gridSetup{}
-	hasLine := map[comparison.Part]bool{}
+	hasLine := map[comparison.Part]bool{meanLine.Key(): true}
 	for _, line := range slices.Concat(g.lines, g.faults) {
 		hasLine[comparison.Part{Phase: line.Phase, Group: line.Group, Op: line.Op}] = true
 	}

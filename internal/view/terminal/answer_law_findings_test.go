@@ -123,7 +123,7 @@ func TestLawAHeadlineHasTheRatiosOfItsSetup(t *testing.T) {
 	forSeeds(lawSeeds, func(random *rand.Rand) {
 		m := interacting(random, 2+random.IntN(3), random.IntN(2) == 0)
 		s, _ := printScreen(t, m.records(random), 0)
-		if !strings.HasPrefix(strings.ToLower(s.Headline), mainSize.String()) {
+		if !strings.Contains(strings.ToLower(s.Headline), mainSize.String()) {
 			t.Fatalf("%q does not name the main setup", s.Headline)
 		}
 		var truths []float64
@@ -160,7 +160,7 @@ func TestLawOppositeLeadsAreNeitherNoiseNorEquality(t *testing.T) {
 		}}
 		s, screen := printScreen(t, m.records(random), 0)
 		findings, _, _ := strings.Cut(screen, "ops/s")
-		if text := s.Headline + findings; strings.Contains(text, "noise") || strings.Contains(text, "within 5") {
+		if !strings.HasPrefix(s.Headline, "The lead depends on") || !strings.HasPrefix(findings, "The lead depends on") {
 			t.Fatalf("with opposite leads of %.2f:\n%s", lead, screen)
 		}
 		for _, store := range plantedStores[:2] {

@@ -188,7 +188,7 @@ func changeAgrees(c answer.Change, cell difference.Cell) bool {
 	case cell.Outcome == finding.Differs:
 		return verdict == string(cell.Verdict)
 	case cell.Outcome == finding.Inconclusive:
-		return verdict == unclear || verdict == mayBeChance
+		return strings.HasPrefix(verdict, finding.InconclusiveWord)
 	}
 	return verdict == string(cell.Outcome)
 }

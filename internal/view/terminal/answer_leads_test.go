@@ -69,13 +69,13 @@ func TestALeadNeedsTwoRealValuesThatDiffer(t *testing.T) {
 		change                    func(*comparisontest.Record)
 	}{
 		{"a real outage", "leader-kill", "kill:leader outage", "etcd ", healthy},
-		{"to a timeout", "leader-kill", "kill:leader outage", "none (timeout)", of("etcd", timesOut)},
-		{"against a timeout", "leader-kill", "kill:leader outage", "none (timeout)", of("zookeeper", timesOut)},
-		{"without any outage", "leader-kill", "kill:leader outage", "none (no outage)", goesOn},
+		{"to a timeout", "leader-kill", "kill:leader outage", "not judged (timeout)", of("etcd", timesOut)},
+		{"against a timeout", "leader-kill", "kill:leader outage", "not judged (timeout)", of("zookeeper", timesOut)},
+		{"without any outage", "leader-kill", "kill:leader outage", "not judged (no outage)", goesOn},
 		{"to the only side without an outage", "leader-kill", "kill:leader outage", "ZooKeeper ", of("zookeeper", goesOn)},
-		{"to a side that stays down", "leader-kill", "all throughput", "none (never came back)", of("etcd", staysDown)},
+		{"to a side that stays down", "leader-kill", "all throughput", "not judged (never came back)", of("etcd", staysDown)},
 		{"against a side that stays down", "leader-kill", "all throughput", "etcd ", of("zookeeper", staysDown)},
-		{"to a side that mostly fails", "create-latency", "create p50", "none (mostly failed)", of("etcd", failsMost)},
+		{"to a side that mostly fails", "create-latency", "create p50", "not judged (mostly failed)", of("etcd", failsMost)},
 		{"against a side that mostly fails", "create-latency", "create p50", "etcd ", of("zookeeper", failsMost)},
 		{"in throughput to a side that often fails", "sequence", "create-sequential throughput", "etcd ", of("etcd", failsOften)},
 		{"to a side that rarely fails", "create-latency", "create p50", "etcd ", of("etcd", failsSome)},
@@ -92,7 +92,7 @@ func TestALeadNeedsTwoRealValuesThatDiffer(t *testing.T) {
 			}
 			summary := compared.Workloads[0].Summarize()
 			isPrimary := strings.HasSuffix(c.row, " "+summary.Metric.Name)
-			if isPrimary && strings.HasPrefix(c.want, "none (") && (summary.Ranking[0].Entries[1].Ratio.Behind() || summary.RepeatsNeeded > 0) {
+			if isPrimary && strings.HasPrefix(c.want, "not judged (") && (summary.Ranking[0].Entries[1].Ratio.Behind() || summary.RepeatsNeeded > 0) {
 				t.Errorf("the summary names a leader, or asks for %d repeats: %s", summary.RepeatsNeeded, summary.Headline)
 			}
 		})
@@ -232,9 +232,10 @@ func TestAVerdictNamesTheValuesAtWhichAnotherStoreIsAhead(t *testing.T) {
 		l := comparisontest.Workload(t, records)
 		for _, r := range l.Runs {
 			r.ShowsTrend = r.Threads == 30
+			r.Once = r.ShowsTrend
 		}
-		verdict := summary.Of(l.Workload).Findings.Verdict()
-		got := strings.Contains(verdict, "But in single runs, ZooKeeper is ahead with 30 threads.")
+		verdict := summary.Of(l.Workload).Text()
+		got := strings.Contains(verdict, "ZooKeeper is ahead in single runs with 30 threads.")
 		if got != want {
 			t.Errorf("with ZooKeeper's throughput times %v: %s", factor, verdict)
 		}

@@ -126,7 +126,7 @@ const (
 	regressed         = "regressed"
 	hadInvalid        = "had invalid results"
 	missedTarget      = "missed a target"
-	wasNotJudged      = "got no clear verdict"
+	wasNotJudged      = "was inconclusive or not judged"
 	hadOtherLeader    = "ran later and had another leader"
 	hadFailures       = "had failed requests"
 )

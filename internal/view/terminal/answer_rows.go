@@ -192,7 +192,7 @@ func (g *Grid) hasRow(at position, m metric.Metric, isMain bool, main []metric.M
 	row := at.setup.judged[keyOf(m, at.Part)].Row
 	switch {
 	case at.Part == meanLine:
-		return g.statesFinding() && g.ranked(at, m) != nil
+		return g.statesFinding() && row != nil
 	case isMain && (g.detailed || m.Scope == metric.Fault || g.isAskedAbout(at)):
 		return true
 	case row == nil || m.Scope == metric.Phase && !at.opensPhase:

@@ -14,7 +14,6 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/verdict"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/storename"
-	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/answer"
 	"github.com/benchctl/benchctl/internal/view/document"
@@ -56,17 +55,16 @@ func (b *Builder) SubjectOf(l *conclusion.Workload, asked *difference.Difference
 		s.Sides = asked
 	case whole:
 		s.Workload = l
-		s.Sides = splitBy(l, defaultSides(l), s.Concluded.Margin)
+		s.Sides = l.DefaultSides(defaultSides(l), s.Concluded)
 	case bySettings:
-		s.Workload = l.Part(used.Workload)
-		s.Sides = splitBy(s.Workload, used.By, used.Margin)
+		s.Sides = used
 	case asked != nil && len(used.Workload.Runs) == len(l.Runs):
 		s.Sides = asked
 	case asked != nil:
 		s.Sides = used
 	default:
 		s.Workload = basisOf(l, s.Concluded)
-		s.Sides = splitBy(s.Workload, defaultSides(s.Workload), s.Concluded.Margin)
+		s.Sides = s.DefaultSides(defaultSides(s.Workload), s.Concluded)
 	}
 	if s.Sides != nil {
 		s.Workload = l.Part(s.Sides.Workload)
@@ -132,20 +130,6 @@ func defaultSides(l *conclusion.Workload) []string {
 		}
 	}
 	return settings
-}
-
-// splitBy judges the sides that some keys define. It returns nil if there is only one.
-func splitBy(l *conclusion.Workload, keys []string, margin float64) *difference.Differences {
-	if len(keys) == 0 {
-		return nil
-	}
-	all, err := difference.Criteria{Margin: margin}.Split(&comparison.Comparison{Workloads: []*comparison.Workload{l.Workload}}, keys, "")
-	if err != nil {
-		return nil
-	}
-	// Resource usage was not asked for, and may not have been read.
-	all[0].Caveats = without(all[0].Caveats, func(c comparison.Caveat) bool { return c.Code == warning.UsageUnknown.Code })
-	return all[0]
 }
 
 // valuesOfSides returns each side's value of a key, or nil if a side has several.

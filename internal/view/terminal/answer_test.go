@@ -82,7 +82,7 @@ func TestAPlainRunGetsAShortAnswer(t *testing.T) {
 		"sweep":          {plainPlan{1, 1, 4, 2, 1, false}, 16, `\n +4 +4,000 +█{6} .* 8.00 ms\n`},
 		"repeated sweep": {plainPlan{1, 1, 4, 2, 6, false}, 16, `\n +4 +4,00\d █{6} +± `},
 		"two axes":       {plainPlan{1, 2, 4, 3, 1, false}, 34, `(?s)\n3 nodes:\n.* 8 +8,000 `},
-		"two stores":     {plainPlan{2, 2, 1, 3, 1, false}, 19, `(?s)^Too few runs for a verdict.*\ncreate +1 +1,000 [^\n]* 2,000 [^\n]* ZooKeeper 2.0×\n`},
+		"two stores":     {plainPlan{2, 2, 1, 3, 1, false}, 19, `(?s)^The lead in throughput is not judged.*\ncreate +1 +1,000 [^\n]* 2,000 [^\n]* ZooKeeper 2.0×\n`},
 		"fault":          {plainPlan{1, 1, 1, 2, 1, true}, 15, `outage.*\nkill:leader +1.60 s`},
 	} {
 		screen := printPlain(t, c.plan.records())

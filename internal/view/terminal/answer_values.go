@@ -28,9 +28,7 @@ func (g *Grid) value(at position, side int, m metric.Metric) answer.Value {
 	if len(series) == 1 && g.hasCells[series[0]] <= 1 {
 		own = series[0]
 	}
-	switch ranked := g.ranked(at, m); {
-	case ranked != nil && at.Op == "" && len(series) > 0:
-		v = answer.Value{Estimate: ranked.Estimates[g.storeOf(at, side)], Applies: true}
+	switch {
 	case !v.Applies:
 	case judged.Row != nil:
 		v.Estimate = judged.Row.Cells[side].Estimate
@@ -58,7 +56,7 @@ func (g *Grid) value(at position, side int, m metric.Metric) answer.Value {
 func appliesAt(at position, m metric.Metric) bool {
 	switch f := workload.Figure(m.Name); {
 	case at.Part == meanLine:
-		return false
+		return f == workload.FigureThroughput
 	case f == workload.FigureOffered:
 		return at.opensGroup
 	case m.Scope == metric.Phase:

@@ -60,9 +60,9 @@ func TestTheVerdictOnEachKindOfComparison(t *testing.T) {
 		begins, has    string
 	}{
 		{"a lead", "lock", 6, nil, "etcd is 2.0", ""},
-		{"a lead after a fault", "leader-kill", 6, nil, "etcd resumes writes 2.0", "The outage after killing the leader is"},
-		{"a quick look", "lock", 1, nil, "Too few runs for a verdict. As measured, etcd is 2.0", ""},
-		{"noise", "sequence", 6, noisy, "There is no clear lead", "CI"},
+		{"a lead after a fault", "leader-kill", 6, nil, "The outage after killing the leader is", "etcd resumes writes 2.0"},
+		{"a quick look", "lock", 1, nil, "The lead in throughput is not judged, because there are too few runs. As measured, etcd is 2.0", ""},
+		{"noise", "sequence", 6, noisy, "The lead in throughput is inconclusive", "CI"},
 		{"two builds", "lock", 6, asVersions, "etcd/e is 2.0", ""},
 	} {
 		t.Run(c.name, func(t *testing.T) {
@@ -72,7 +72,7 @@ func TestTheVerdictOnEachKindOfComparison(t *testing.T) {
 				c.change(&records[i])
 			}
 			screen, opening := screenAt80(t, comparisontest.Compare(t, records))
-			if !strings.HasPrefix(opening, c.begins) || !strings.Contains(opening, c.has) || strings.Count(screen, "Too few runs") > 1 {
+			if !strings.HasPrefix(opening, c.begins) || !strings.Contains(opening, c.has) || strings.Count(screen, "too few runs") > 1 {
 				t.Errorf("want an answer that begins with %q and has %q, got:\n%s", c.begins, c.has, screen)
 			}
 		})
@@ -162,7 +162,7 @@ func TestLawManyFailuresGetNoLeadInLatencyOverFewer(t *testing.T) {
 				lead := leadsOf(Terminal{More: "--notes"}.NewBuilder(compared, nil).build().Sections[0])["create p50"]
 				_, opening := screenAt80(t, compared)
 				for _, text := range []string{lead, opening, summary.Headline, string(asJSON)} {
-					claim, _, _ := strings.Cut(text, ", but ") // another metric may still have a ratio
+					claim, _, _ := strings.Cut(strings.ReplaceAll(text, ". But ", ", but "), ", but ") // another metric may still have a ratio
 					if strings.Contains(claim, string(finding.ManyFailed)) != isWithheld || isWithheld && strings.Contains(claim, "×") {
 						t.Errorf("%s is ahead with %d failures against %d: %s", ahead, own, others, text)
 					}

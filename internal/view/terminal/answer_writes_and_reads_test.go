@@ -8,7 +8,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/warning"
@@ -48,17 +47,17 @@ func TestAHeadlineStatesWritesAndReads(t *testing.T) {
 		want          []string
 		undecided     bool
 	}{
-		"one leader":   {2, 1.5, []string{"ZooKeeper writes 2.00× and reads 1.50× as fast as etcd"}, false},
-		"equal ratios": {1.5, 1.5, []string{"ZooKeeper writes and reads 1.50× as fast as etcd"}, false},
+		"one leader":   {2, 1.5, []string{"ZooKeeper is 1.50× to 2.00× as fast as etcd"}, false},
+		"equal ratios": {1.5, 1.5, []string{"ZooKeeper is 1.50× as fast as etcd"}, false},
 		"two leaders":  {0.5, 3, []string{"for writes, etcd is 2.00×", "for reads, ZooKeeper is 3.00×"}, false},
-		"tied writes":  {1, 2, []string{"for writes, there is a tie", "for reads, ZooKeeper is 2.00×"}, false},
-		"close reads":  {2, 1.0499, []string{"for writes, ZooKeeper is 2.00×", "for reads, there is no clear lead"}, true},
+		"tied writes":  {1, 2, []string{"for writes, etcd and ZooKeeper are within 5 %", "for reads, ZooKeeper is 2.00×"}, false},
+		"close reads":  {2, 1.0499, []string{"for writes, ZooKeeper is 2.00×", "for reads, the lead in throughput is inconclusive"}, true},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s, _ := printScreen(t, writesAndReads(rand.New(rand.NewPCG(1, 2)), 2, c.writes, c.reads, 0.0002), 0)
 			lacks := func(text string) bool { return !strings.Contains(s.Headline, text) }
-			if slices.ContainsFunc(c.want, lacks) || s.Undecided() != c.undecided {
-				t.Errorf("%q, undecided: %v; want %q, %v", s.Headline, s.Undecided(), c.want, c.undecided)
+			if slices.ContainsFunc(c.want, lacks) || s.Findings.Undecided() != c.undecided {
+				t.Errorf("%q, undecided: %v; want %q, %v", s.Headline, s.Findings.Undecided(), c.want, c.undecided)
 			}
 		})
 	}
@@ -68,13 +67,13 @@ func TestLawWritesAndReadsCanBeCheckedInTheTable(t *testing.T) {
 	forSeeds(lawSeeds, func(random *rand.Rand) {
 		lead := func() float64 { return math.Exp2(2*random.Float64() - 1) }
 		s, screen := printScreen(t, writesAndReads(random, 2+random.IntN(2), lead(), lead(), 0.05), screenColumns)
-		if strings.Contains(s.Sentences[0], finding.Writes) != strings.Contains(s.Sentences[0], finding.Reads) {
-			t.Errorf("%q names only one operation", s.Sentences[0])
+		if claims, _, _ := strings.Cut(s.Text(), "Measured"); strings.Contains(claims, "or writes") != strings.Contains(claims, "or reads") {
+			t.Errorf("%q names only one operation", claims)
 		}
 		if !strings.Contains(screen, "ops/s") {
 			t.Errorf("the result has no table:\n%s", screen)
 		}
-		claim, _ := s.Findings.Claim.(finding.Setups)
+		claim := s.Findings.BySetup
 		for _, r := range claim.MainSetup().Results {
 			value := func(store string) float64 { return r.Estimates[slices.Index(claim.Stores, store)].Value }
 			for _, p := range r.Pairs {

@@ -68,7 +68,7 @@ func TestConclusionLeadsWithOutageOrRate(t *testing.T) {
 			recovered := 3 * outage
 			r.Faults = []record.Fault{{Phase: "set", Action: "kill", Target: "leader", Recovery: &record.Recovery{Outage: outage, FirstAck: &outage, Recovered: &recovered}}}
 		},
-		"The highest rate that meets the latency target is 2,000/s for b and 1,000/s for a.\nOn 1 node with 10 threads, b sustains 2.00× the rate of a": func(r *comparisontest.Record) {
+		"The highest rate that meets the latency target is 2,000/s for b and 1,000/s for a.\nb sustains 2.00× the rate of a": func(r *comparisontest.Record) {
 			r.Phase, r.Definition = "search", string(search)
 			r.Params = map[string]string{"unknown": "1"} // leaves the target unnamed
 			r.Offered = record.Offered{Rate: map[string]float64{"a": 1000, "b": 2000}[r.Store], Bound: record.BoundKept}

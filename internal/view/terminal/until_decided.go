@@ -3,7 +3,6 @@ package terminal
 import (
 	"fmt"
 	"io"
-	"math"
 	"slices"
 	"strings"
 
@@ -61,7 +60,7 @@ func (d *Decisions) Foretell(w io.Writer) {
 	if len(names) == 1 {
 		are = "is"
 	}
-	fmt.Fprintf(w, "The experiment ends when %s%s %s decided with a margin of %s; interim analyses follow %s. Only setups in an undecided pair keep running.\n",
+	fmt.Fprintf(w, "The experiment ends when %s%s %s decided with a margin of %s; interim analyses follow %s. Only setups in an inconclusive pair keep running.\n",
 		format.Count(len(names), "pair"), of, are, tables.Margin(d.Margin), blocks(d.Looks))
 	for _, name := range names {
 		fmt.Fprintf(w, "  %s\n", name)
@@ -86,7 +85,7 @@ func (d *Decisions) Print(w io.Writer) error {
 	}}
 	for i, pair := range d.Pairs {
 		if len(pair.Parts) == 0 {
-			t.Rows = append(t.Rows, []string{names[i], "", "", "–", "", "0", string(difference.Undecided)})
+			t.Rows = append(t.Rows, []string{names[i], "", "", "–", "", "0", finding.NotJudgedWord})
 		}
 		for _, look := range pair.Parts {
 			t.Rows = append(t.Rows, append([]string{names[i], look.Name, look.Metric}, d.decision(pair, look)...))
@@ -115,7 +114,7 @@ func (d *Decisions) notes() []string {
 		notes[0] += "; allowing for repeated testing, fewer than 5 % of experiments have a wrong decision"
 	}
 	if undecided > 0 {
-		notes = append(notes, fmt.Sprintf("%s undecided: %s", format.Integer(undecided), d.adviceToDecide()))
+		notes = append(notes, fmt.Sprintf("%s without a verdict: %s", format.Count(undecided, "result"), d.adviceToDecide()))
 	}
 	return notes
 }
@@ -129,25 +128,19 @@ func (d *Decisions) caveats(names []string) []string {
 		}
 		for _, look := range pair.Parts {
 			if look.NoData != "" {
-				caveats = append(caveats, fmt.Sprintf("%s: %s cannot be decided: %s", names[i], look.Name, look.NoData))
+				caveats = append(caveats, fmt.Sprintf("%s: %s is not judged: %s", names[i], look.Name, look.NoData))
 			}
 		}
 	}
 	return caveats
 }
 
-// adviceToDecide estimates how many blocks the undecided results need for their intervals to
-// exclude zero or fit within the margin. It assumes that the effects stay the same, and
-// that quadrupling the number of blocks halves the width of an interval.
+// adviceToDecide says how many blocks the undecided results need.
 func (d *Decisions) adviceToDecide() string {
 	blocks := 0
 	for _, pair := range d.Pairs {
 		for _, look := range pair.Parts {
-			if of := look.Difference; look.Decision == difference.Undecided && of != nil && of.Known() {
-				absEffect := math.Abs(of.Effect)
-				narrower := (of.High - of.Low) / 2 / max(absEffect, d.Margin-absEffect)
-				blocks = max(blocks, int(math.Ceil(float64(of.A)*narrower*narrower)))
-			}
+			blocks = max(blocks, look.RepeatsNeeded)
 		}
 	}
 	if blocks == 0 {
@@ -159,11 +152,14 @@ func (d *Decisions) adviceToDecide() string {
 // decision formats a part's difference, block count and decision.
 func (d *Decisions) decision(pair difference.Decided, look difference.Look) []string {
 	if look.Difference == nil {
-		return []string{"–", "", format.Integer(look.Blocks), string(look.Decision)}
+		return []string{"–", "", format.Integer(look.Blocks), finding.NotJudgedWord}
 	}
 	said := string(look.Decision)
-	if look.Decision == difference.DecidedEqual {
+	switch look.Decision {
+	case difference.DecidedEqual:
 		said = "equal within " + tables.Margin(d.Margin)
+	case difference.Undecided:
+		said = finding.InconclusiveWord
 	}
 	effect, interval := pair.Lead(look)
 	return []string{effect, interval, format.Integer(look.Difference.A), said}
@@ -208,7 +204,7 @@ func DescribeLook(name string, pair difference.Decided) string {
 	case len(open) == 0:
 		return fmt.Sprintf("%s is decided %s: %s", name, after, strings.Join(decided, ", "))
 	case len(decided) == 0:
-		return fmt.Sprintf("%s is undecided %s: %s", name, after, strings.Join(open, ", "))
+		return fmt.Sprintf("%s is inconclusive %s: %s", name, after, strings.Join(open, ", "))
 	}
-	return fmt.Sprintf("%s is undecided %s: %s; decided: %s", name, after, strings.Join(open, ", "), strings.Join(decided, ", "))
+	return fmt.Sprintf("%s is inconclusive %s: %s; decided: %s", name, after, strings.Join(open, ", "), strings.Join(decided, ", "))
 }

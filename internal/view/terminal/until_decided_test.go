@@ -19,7 +19,7 @@ func decisions(change ...func([]difference.Decided)) *Decisions {
 		}},
 		{A: "etcd", B: "zookeeper", Both: "3 nodes, 1 thread", Parts: []difference.Look{
 			{Metric: "throughput", Name: "create", Blocks: 14, Decision: difference.DecidedEqual, Difference: of(10, 0, -0.04, 0.04)},
-			{Metric: "throughput", Name: "set", Blocks: 14, Decision: difference.Undecided, Difference: of(13, 0.03, -0.01, 0.07)},
+			{Metric: "throughput", Name: "set", Blocks: 14, Decision: difference.Undecided, Difference: of(13, 0.03, -0.01, 0.07), RepeatsNeeded: 24},
 			{Metric: "throughput", Name: "delete", Blocks: 3, Decision: difference.Undecided},
 		}},
 		{A: "raftembed", B: "zookeeper", Both: "3 nodes, 1 thread"},
@@ -43,12 +43,12 @@ pair                                 metric      difference                     
 raftembed against etcd       create  throughput  etcd is 1.2× as fast        1.2 to 1.3         8  different
 raftembed against etcd       set     throughput  raftembed is 1.01× as fast  0.98 to 1.04      13  equal within 5 %
 ZooKeeper against etcd       create  throughput  etcd is 1.00× as fast       0.96 to 1.04      10  equal within 5 %
-ZooKeeper against etcd       set     throughput  ZooKeeper is 1.03× as fast  0.99 to 1.07      13  undecided
-ZooKeeper against etcd       delete  throughput  –                                              3  undecided
-ZooKeeper against raftembed                      –                                              0  undecided
+ZooKeeper against etcd       set     throughput  ZooKeeper is 1.03× as fast  0.99 to 1.07      13  inconclusive
+ZooKeeper against etcd       delete  throughput  –                                              3  not judged
+ZooKeeper against raftembed                      –                                              0  not judged
 
 · interim analyses after 8, 10 and 13 blocks; allowing for repeated testing, fewer than 5 % of experiments have a wrong decision
-· 3 undecided: use a wider margin or more repeats (about 24 at the current variance)
+· 3 results without a verdict: use a wider margin or more repeats (about 24 at the current variance)
 `
 	if got := b.String(); got != want {
 		t.Errorf("got\n%s\nwant\n%s", got, want)
@@ -59,7 +59,7 @@ func TestOmitsErrorRateIfNothingIsDecided(t *testing.T) {
 	d := decisions()
 	d.Pairs, d.Looks = d.Pairs[2:], []int{6}
 	var b strings.Builder
-	if err := d.Print(&b); err != nil || !strings.HasSuffix(b.String(), "\n· interim analyses after 6 blocks\n· 1 undecided: there were too few blocks for an interim analysis\n") {
+	if err := d.Print(&b); err != nil || !strings.HasSuffix(b.String(), "\n· interim analyses after 6 blocks\n· 1 result without a verdict: there were too few blocks for an interim analysis\n") {
 		t.Errorf("%v\n%s", err, b.String())
 	}
 }
@@ -72,7 +72,7 @@ func TestInterimAnalysisSummary(t *testing.T) {
 	}
 	want := []string{
 		"raftembed against etcd (3 nodes, 1 thread) is decided after 13 blocks: create (etcd is 1.2× as fast), set equal",
-		"ZooKeeper against etcd (3 nodes, 1 thread) is undecided after 13 blocks: set (ZooKeeper is 1.03× as fast, CI 0.99 to 1.07), delete; decided: create equal",
+		"ZooKeeper against etcd (3 nodes, 1 thread) is inconclusive after 13 blocks: set (ZooKeeper is 1.03× as fast, CI 0.99 to 1.07), delete; decided: create equal",
 	}
 	for i, want := range want {
 		if got := DescribeLook(names[i], d.Pairs[i]); got != want {
@@ -80,7 +80,7 @@ func TestInterimAnalysisSummary(t *testing.T) {
 		}
 	}
 	d.Pairs[1].Parts = d.Pairs[1].Parts[1:]
-	if got, want := DescribeLook(names[1], d.Pairs[1]), "ZooKeeper against etcd (3 nodes, 1 thread) is undecided after 13 blocks: set (ZooKeeper is 1.03× as fast, CI 0.99 to 1.07), delete"; got != want {
+	if got, want := DescribeLook(names[1], d.Pairs[1]), "ZooKeeper against etcd (3 nodes, 1 thread) is inconclusive after 13 blocks: set (ZooKeeper is 1.03× as fast, CI 0.99 to 1.07), delete"; got != want {
 		t.Errorf("got  %s\nwant %s", got, want)
 	}
 }
@@ -91,11 +91,11 @@ func TestForetellPrintsStoppingRule(t *testing.T) {
 		want   string
 	}{
 		"alike": {func([]difference.Decided) {}, "The experiment ends when 2 pairs of 3 nodes, 1 thread are decided with a margin of 5 %; interim analyses follow 8, 10 and 13 blocks. " +
-			"Only setups in an undecided pair keep running.\n  ZooKeeper against etcd\n  ZooKeeper against raftembed\n"},
+			"Only setups in an inconclusive pair keep running.\n  ZooKeeper against etcd\n  ZooKeeper against raftembed\n"},
 		"apart": {func(p []difference.Decided) { p[2].Both = "1 node" }, "The experiment ends when 2 pairs are decided with a margin of 5 %; interim analyses follow 8, 10 and 13 blocks. " +
-			"Only setups in an undecided pair keep running.\n  ZooKeeper against etcd (3 nodes, 1 thread)\n  ZooKeeper against raftembed (1 node)\n"},
+			"Only setups in an inconclusive pair keep running.\n  ZooKeeper against etcd (3 nodes, 1 thread)\n  ZooKeeper against raftembed (1 node)\n"},
 		"one": {func(p []difference.Decided) { p[1].Decided = true }, "The experiment ends when 1 pair of 3 nodes, 1 thread is decided with a margin of 5 %; interim analyses follow 8, 10 and 13 blocks. " +
-			"Only setups in an undecided pair keep running.\n  ZooKeeper against raftembed\n"},
+			"Only setups in an inconclusive pair keep running.\n  ZooKeeper against raftembed\n"},
 		"none": {func(p []difference.Decided) { p[1].Decided, p[2].Decided = true, true }, ""},
 	}
 	for name, c := range cases {

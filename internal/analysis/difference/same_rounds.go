@@ -1,18 +1,17 @@
-package summary
+package difference
 
 import (
 	"slices"
 
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
-	"github.com/benchctl/benchctl/internal/analysis/difference"
 )
 
-// inSameRounds narrows some series to the rounds that measured all of them, because the machine's speed drifts
+// InSameRounds narrows some series to the rounds that measured all of them, because the machine's speed drifts
 // between rounds. A series may be nil, and becomes nil if no round is left. Imports and series of different
 // experiments have no rounds to share, and stay as they are.
-func inSameRounds(l *comparison.Workload, all []*comparison.Series) []*comparison.Series {
+func InSameRounds(l *comparison.Workload, all []*comparison.Series) []*comparison.Series {
 	measured := 0
-	inRound := map[difference.Block]int{}
+	inRound := map[Block]int{}
 	inExperiment := map[int64]int{}
 	for _, s := range all {
 		if s == nil || s.Rows[0].ShowsTrend { // the default of a sweep keeps the value of the headline
@@ -22,8 +21,8 @@ func inSameRounds(l *comparison.Workload, all []*comparison.Series) []*compariso
 			if r.Origin != nil {
 				return all
 			}
-			if inRound[difference.BlockOf(r.Run)] == measured {
-				inRound[difference.BlockOf(r.Run)]++
+			if inRound[BlockOf(r.Run)] == measured {
+				inRound[BlockOf(r.Run)]++
 			}
 			if inExperiment[r.Experiment] == measured {
 				inExperiment[r.Experiment]++
@@ -34,7 +33,7 @@ func inSameRounds(l *comparison.Workload, all []*comparison.Series) []*compariso
 	narrowed := slices.Clone(all)
 	for i, s := range all {
 		if s != nil && !s.Rows[0].ShowsTrend && slices.ContainsFunc(s.Rows, func(r *comparison.Row) bool { return inExperiment[r.Experiment] == measured }) {
-			narrowed[i] = withoutRows(l, s, func(r *comparison.Row) bool { return inRound[difference.BlockOf(r.Run)] < measured })
+			narrowed[i] = withoutRows(l, s, func(r *comparison.Row) bool { return inRound[BlockOf(r.Run)] < measured })
 		}
 	}
 	return narrowed
@@ -52,34 +51,4 @@ func withoutRows(l *comparison.Workload, s *comparison.Series, omitted func(*com
 	narrowed := &comparison.Series{Name: s.Name, Store: s.Store, Values: s.Values, Runs: len(comparison.RunsOf(rows)), Rows: rows}
 	narrowed.Summarize(l.Phases, slices.ContainsFunc(s.Operations, func(o comparison.Operation) bool { return o.Latency != nil }))
 	return narrowed
-}
-
-// alignRounds narrows each store's series in some setups to the same rounds. The setups that it returns have no results.
-func alignRounds(l *comparison.Workload, rows []*setupRow) (aligned []*setupRow) {
-	for _, row := range rows {
-		aligned = append(aligned, &setupRow{run: row.run})
-	}
-	for store := range rows[0].series {
-		var own []*comparison.Series
-		for _, row := range rows {
-			own = append(own, row.series[store])
-		}
-		for i, s := range inSameRounds(l, own) {
-			aligned[i].series = append(aligned[i].series, s)
-			aligned[i].otherRounds = append(aligned[i].otherRounds, omittedRuns(own[i], s)...)
-		}
-	}
-	return aligned
-}
-
-func omittedRuns(whole, narrowed *comparison.Series) (ids []int64) {
-	if whole == narrowed {
-		return nil
-	}
-	for _, run := range comparison.RunsOf(whole.Rows) {
-		if narrowed == nil || !slices.ContainsFunc(narrowed.Rows, func(r *comparison.Row) bool { return r.Run == run }) {
-			ids = append(ids, run.ID)
-		}
-	}
-	return ids
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/difference"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/targetcheck"
 	"github.com/benchctl/benchctl/internal/model/dimension"
@@ -30,22 +31,25 @@ type variants struct {
 
 // addVariation adds the results under each value of the varied settings, if there are any.
 func (s *Summary) addVariation(l *comparison.Workload) {
-	if len(l.Faults) > 0 || l.Grouped() || len(l.Series) < 2 || len(l.RankedParts()) > mostUnits {
+	if len(l.Faults) > 0 || l.Grouped() || len(l.Series) < 2 || len(l.RankedParts()) > difference.MaxUnits {
 		return
 	}
 	found := s.Findings
-	claim, _ := found.Claim.(finding.Setups)
+	claim := found.BySetup
 	v := chooseVariants(l, claim)
-	if len(v.keys) == 0 || v.onlyAddsSharing() || len(v.runs) > mostSetups*len(v.stores) {
+	if len(v.keys) == 0 || v.onlyAddsSharing() || len(v.runs) > difference.MaxSetups*len(v.stores) {
 		return
 	}
 	described := &finding.Variation{Keys: v.keys, Stores: v.stores, Labels: map[string]string{}}
-	described.Emulated = len(targetcheck.WithoutKeys(v.keys, emulatedKeys(l)...)) == 0
+	described.Emulated = len(difference.WithoutKeys(v.keys, emulatedKeys(l)...)) == 0
 	for _, r := range v.runs {
 		described.Labels[v.series[r].Name] = v.name(r, selection.Short)
 	}
-	for _, row := range alignRounds(l, v.rows()) {
-		described.Variants = append(described.Variants, v.describe(row, s.Metric))
+	rows, otherRounds := alignRounds(l, v.rows())
+	for i, row := range rows {
+		variant := v.describe(row, s.Metric)
+		variant.OtherRounds = otherRounds[i]
+		described.Variants = append(described.Variants, variant)
 	}
 	found.Variation = described
 }
@@ -66,7 +70,7 @@ func chooseVariants(l *comparison.Workload, claim finding.Setups) *variants {
 	if v.stores == nil {
 		v.stores = selection.ValuesOf(all, "store")
 	}
-	settings := varyingInAStore(all, distinguishing(all, l.Keys, slices.Concat(followsNodes, []string{selection.OptionPrefix + "binary"})))
+	settings := varyingInAStore(all, difference.Distinguishing(all, l.Keys, slices.Concat(difference.FollowsNodes, []string{selection.OptionPrefix + "binary"})))
 	rank := func(r *comparison.Run) design.Size {
 		size := design.Size{Nodes: r.Nodes, Threads: r.Threads, Once: r.Once}
 		if len(claim.All) > 0 && claim.MainSetup().Size.Contains(targetcheck.SizeOf(r.Nodes, r.Threads)) {
@@ -111,21 +115,21 @@ func (v *variants) keysOf(store string) []string {
 }
 
 // rows returns a setup for each combination. A store that lacks a setting stands beside that setting's first value.
-func (v *variants) rows() (rows []*setupRow) {
+func (v *variants) rows() (rows []*difference.Setup) {
 	keys := map[string][]string{}
 	for _, store := range v.stores {
 		keys[store] = v.keysOf(store)
 	}
 	mostKeysFirst := func(a, b *comparison.Run) int { return cmp.Compare(len(keys[b.Store]), len(keys[a.Store])) }
 	for _, r := range slices.SortedStableFunc(slices.Values(v.runs), mostKeysFirst) {
-		i := slices.IndexFunc(rows, func(row *setupRow) bool {
-			return !slices.ContainsFunc(keys[r.Store], func(key string) bool { return row.run.Value(key) != r.Value(key) })
+		i := slices.IndexFunc(rows, func(row *difference.Setup) bool {
+			return !slices.ContainsFunc(keys[r.Store], func(key string) bool { return row.Run.Value(key) != r.Value(key) })
 		})
 		if i < 0 {
 			i = len(rows)
-			rows = append(rows, &setupRow{run: r, series: make([]*comparison.Series, len(v.stores))})
+			rows = append(rows, &difference.Setup{Run: r, Series: make([]*comparison.Series, len(v.stores))})
 		}
-		rows[i].series[slices.Index(v.stores, r.Store)] = v.series[r]
+		rows[i].Series[slices.Index(v.stores, r.Store)] = v.series[r]
 	}
 	return rows
 }
@@ -160,37 +164,37 @@ func (v *variants) qualify(key string) string {
 	return format.If(len(stores) == 1 && len(v.stores) > 1, stores[0]+".") + selection.Short(key)
 }
 
-func (v *variants) describe(row *setupRow, m comparison.Metric) finding.Setup {
-	setup := finding.Setup{Settings: v.name(row.run, v.qualify), Series: row.seriesNames(), OtherRounds: row.otherRounds}
-	setup.Shared = targetcheck.SharedEmulation(row.run, v.l.Keys)
-	setup.Size = targetcheck.SizeOf(row.run.Nodes, row.run.Threads)
-	setup.Voters = row.hasNonVoters()
+func (v *variants) describe(row *difference.Setup, m comparison.Metric) finding.Setup {
+	setup := finding.Setup{Settings: v.name(row.Run, v.qualify), Series: seriesNames(row)}
+	setup.Shared = targetcheck.SharedEmulation(row.Run, v.l.Keys)
+	setup.Size = targetcheck.SizeOf(row.Run.Nodes, row.Run.Threads)
+	setup.Voters = hasNonVoters(row)
 	for dim, key := range finding.MatrixKeys {
 		if selection.Varies(v.runs, key) {
 			setup.Size[dim] = ""
 		}
 	}
-	units := resultUnits(v.l, m)
+	units := difference.UnitsOf(v.l, m)
 	for i, unit := range units {
-		if splitsWritesAndReads(v.l, units) {
+		if difference.SplitsWritesAndReads(v.l, units) {
 			unit[0].Name = []string{finding.Writes, finding.Reads}[i]
 		}
 		result := finding.SetupResult{Operations: unit}
 		result.Name = format.If(len(units) > 1, cmp.Or(format.If(len(unit) == 1, unit[0].Name), unit[0].Phase))
-		for _, s := range row.series {
-			result.Estimates = append(result.Estimates, unit.estimateIn(s, workload.Figure(m.Name)))
+		for _, s := range row.Series {
+			result.Estimates = append(result.Estimates, estimateIn(s, unit, workload.Figure(m.Name)))
 		}
 		setup.Results = append(setup.Results, result)
 	}
 	return setup
 }
 
-func (u resultUnit) estimateIn(s *comparison.Series, f workload.Figure) stats.Estimate {
+func estimateIn(s *comparison.Series, u difference.Unit, f workload.Figure) stats.Estimate {
 	switch {
 	case s == nil:
 		return stats.Estimate{}
 	case f == workload.FigureThroughput: // without the phase's background load
-		return comparison.MetricOf(f).Estimate(u.rowsIn(s))
+		return comparison.MetricOf(f).Estimate(u.RowsIn(s))
 	}
 	return s.Answer(f, comparison.Part{Phase: u[0].Phase, Op: u[0].Op})
 }
@@ -204,7 +208,7 @@ func (a roundAligner) Align(names []string) map[string]finding.Aligned {
 		return nil
 	}
 	aligned := map[string]finding.Aligned{}
-	for i, s := range inSameRounds(a.l, whole) {
+	for i, s := range difference.InSameRounds(a.l, whole) {
 		if s == whole[i] {
 			continue
 		}

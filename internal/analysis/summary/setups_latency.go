@@ -8,8 +8,8 @@ import (
 	"github.com/benchctl/benchctl/internal/workload"
 )
 
-// rankLatency ranks the stores of a setup by their p99 latency, or else by their p50. It uses the
-// cells of the tables, so that the two cannot disagree. It returns nil if there is nothing to rank.
+// rankLatency ranks the stores of a setup by their p99 latency, or else by their p50. It returns nil
+// if there is nothing to rank.
 func rankLatency(d *difference.Differences, of finding.Setup) *finding.MainLatency {
 	if len(of.Series) < 2 {
 		return nil
@@ -33,15 +33,14 @@ func rankLatency(d *difference.Differences, of finding.Setup) *finding.MainLaten
 // resultsIn ranks the stores of a setup in each of its operations, by the metric of a judged table.
 func resultsIn(d *difference.Differences, t *difference.Table, setup finding.Setup) (results []finding.SetupResult) {
 	inSetup := func(series string) bool { return slices.Contains(setup.Series, series) }
-	rows := slices.DeleteFunc(slices.Clone(t.Rows), func(row *difference.Cells) bool {
+	rankings := rankRows(d, t, func(row *difference.Cells) bool {
 		for side := range row.Cells {
 			if slices.ContainsFunc(d.SeriesOf(row, side), inSetup) {
-				return false
+				return true
 			}
 		}
-		return true
+		return false
 	})
-	rankings := rankRows(d, t, rows)
 	for _, primary := range setup.Results {
 		for _, op := range primary.Operations {
 			result := finding.SetupResult{Name: op.Name, Operations: []finding.Operation{op}}
@@ -50,10 +49,9 @@ func resultsIn(d *difference.Differences, t *difference.Table, setup finding.Set
 			}
 			i := slices.IndexFunc(rankings, func(r Ranking) bool { return r.Phase == op.Phase && r.Op == op.Op })
 			if i >= 0 {
-				result.Estimates = (&unitResult{Cells: rankings[i].Row}).estimates()
+				result.Estimates = rankings[i].Row.Estimates()
 				result.Case = new(rankings[i].asCase())
 				result.Case.Name = result.Name
-				result.Case.Incomplete = slices.ContainsFunc(rankings[i].Row.Cells, func(c difference.Cell) bool { return c.Estimate.N == 0 })
 			}
 			results = append(results, result)
 		}

@@ -1,0 +1,98 @@
+package finding
+
+// The two words for a result that is not known. They are those of a gate.
+const (
+	InconclusiveWord = "inconclusive" // it was tested, and the test decided nothing
+	NotJudgedWord    = "not judged"   // it could not be tested, or its values cannot give a lead
+)
+
+// The reasons for an [Unknown], apart from a [Flaw].
+const (
+	TooFewRuns     = "too few runs"
+	tooFewClusters = "too few clusters"
+	atCeiling      = "search at its ceiling"
+	ManyTests      = "many tests"
+	belowMargin    = "within the margin"
+	noisy          = ""
+)
+
+// explanations word each reason for a sentence, which has more room than a cell.
+var explanations = map[string]string{
+	TooFewRuns:             "there are too few runs",
+	tooFewClusters:         "there are too few clusters",
+	atCeiling:              "the search's ceiling is too low",
+	ManyTests:              "one of so many tests can differ by chance",
+	belowMargin:            "the difference may be within the margin",
+	noisy:                  "the runs vary too much",
+	string(Timeout):        "an outage reflects benchctl's timeout",
+	string(NeverBack):      "a side never came back",
+	string(NotReplaced):    "a side did not fail over",
+	string(MostlyFailed):   "a side's requests mostly failed",
+	string(ManyFailed):     "over 1 % failed on the faster side",
+	string(NoOutage):       "the fault never stopped all writes",
+	string(AtTimer):        "a timer limits a side's locks",
+	string(StillImproving): "a side was still improving",
+}
+
+// Unknown says why a comparison has no verdict. The zero value means that it has one.
+type Unknown struct {
+	Word   string
+	Reason string // empty if the confidence interval includes equality, and so shows the reason
+}
+
+// String returns the text of a cell, such as "not judged (too few runs)".
+func (u Unknown) String() string {
+	if u.Reason == "" {
+		return u.Word
+	}
+	return u.Word + " (" + u.Reason + ")"
+}
+
+// Unknown returns why the ratio has no verdict. Every view words that with it.
+func (r Ratio) Unknown() Unknown {
+	switch {
+	case r.Flaw != "":
+		return Unknown{NotJudgedWord, string(r.Flaw)}
+	case r.Outcome != Inconclusive:
+		return Unknown{}
+	case r.AtCeiling:
+		return Unknown{NotJudgedWord, atCeiling}
+	case r.TooFew && r.Clusters:
+		return Unknown{NotJudgedWord, tooFewClusters}
+	case r.TooFew:
+		return Unknown{NotJudgedWord, TooFewRuns}
+	case r.Small:
+		return Unknown{InconclusiveWord, belowMargin}
+	case r.Low > 1 || r.High < 1:
+		return Unknown{InconclusiveWord, ManyTests}
+	}
+	return Unknown{InconclusiveWord, noisy}
+}
+
+// NoLead stands in place of a lead that the flaw withholds.
+func (f Flaw) NoLead() string { return Ratio{Flaw: f}.Unknown().String() }
+
+// Unknown returns why the case has no clear leader. A rival that was not judged decides before one that is inconclusive.
+func (c Case) Unknown() (u Unknown) {
+	for _, rival := range c.Rivals {
+		own := rival.Ratio.Unknown()
+		if u.Word == "" || own.Word == NotJudgedWord && u.Word != NotJudgedWord {
+			u = own
+		}
+	}
+	if u.Word == "" && c.Outcome() == Inconclusive { // the order of several sides is circular
+		u.Word = InconclusiveWord
+	}
+	return u
+}
+
+// WhyUndecided says in a few words why the side that comes first has no clear lead.
+func (c Case) WhyUndecided() string {
+	switch unknown := c.Unknown(); {
+	case unknown.Word == "":
+		return string(c.Outcome())
+	case unknown.Word == NotJudgedWord:
+		return unknown.Reason
+	}
+	return InconclusiveWord
+}

@@ -1,0 +1,94 @@
+package summary
+
+import (
+	"slices"
+
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/difference"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/model/dimension"
+	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/workload/selection"
+)
+
+// This file finds the setups whose threads share connections.
+
+// measuresBothWays reports whether the stores were measured with shared connections, and without them.
+func (g setupGrid) measuresBothWays() bool {
+	return slices.Contains(g.Settings, dimension.SharingKey) && slices.ContainsFunc(g.Workload.Runs, (*comparison.Run).SharesConnections)
+}
+
+// commonSharing names the connections if all runs of several stores shared the same number.
+func (g setupGrid) commonSharing() string {
+	runs := g.Workload.Runs
+	common := len(g.Stores) > 1 && runs[0].SharesConnections() && !selection.Varies(runs, dimension.SharingKey)
+	return format.If(common, "with "+dimension.DescribeSharing(runs[0].Value(dimension.SharingKey)))
+}
+
+// namedSettings returns the settings that are named by their keys and values.
+func (g setupGrid) namedSettings() []string {
+	if g.measuresBothWays() {
+		return difference.WithoutKeys(g.Settings, dimension.SharingKey)
+	}
+	return g.Settings
+}
+
+// unplanned reports for each store whether it has no run with shared connections, not even a failed one.
+func (g setupGrid) unplanned(row *difference.Setup) []bool {
+	lacks := make([]bool, len(g.Stores))
+	for i, store := range g.Stores {
+		shares := func(r *comparison.Run) bool {
+			return r.Store == store && r.Value(dimension.SharingKey) != dimension.NoSharing
+		}
+		lacks[i] = row.Series[i] == nil && !slices.ContainsFunc(g.Workload.SelectedRuns, shares)
+	}
+	return lacks
+}
+
+// sharing returns a setup's counterpart with shared connections, or nil unless there is exactly one.
+func (g setupGrid) sharing(of *difference.Setup, described []finding.Setup) *finding.Sharing {
+	both := g.Alongside(of, dimension.SharingKey)
+	if !g.measuresBothWays() || len(both) != 2 || both[0] != of || of.Run.SharesConnections() {
+		return nil
+	}
+	s := &finding.Sharing{Setup: described[slices.Index(g.Setups, both[1])], OnePerThread: true}
+	for _, series := range of.Series {
+		if series == nil {
+			continue
+		}
+		declared := series.Rows[0].Guarantees
+		s.OnePerThread = s.OnePerThread && declared.Connections == 1
+		if declared.ClientLibrary != "" && !slices.Contains(s.Libraries, declared.ClientLibrary) {
+			s.Libraries = append(s.Libraries, declared.ClientLibrary)
+		}
+	}
+	slices.Sort(s.Libraries)
+	return s
+}
+
+// otherSharing returns the results on shared connections of the other setups of the main size.
+func (g setupGrid) otherSharing(described []finding.Setup) map[int]*finding.Sharing {
+	all := map[int]*finding.Sharing{}
+	for _, row := range g.Alongside(g.Main, g.namedSettings()...) {
+		if row != g.Main {
+			all[slices.Index(g.Setups, row)] = g.sharing(row, described)
+		}
+	}
+	return all
+}
+
+// withoutSharing returns the workload without its series on shared connections, if it also has others.
+// A single store keeps them if it has several, because the connections are then what is compared.
+func withoutSharing(l *comparison.Workload) *comparison.Workload {
+	own := *l
+	own.Runs = slices.DeleteFunc(slices.Clone(l.Runs), (*comparison.Run).SharesConnections)
+	if len(own.Runs) == 0 || len(own.Runs) == len(l.Runs) {
+		return l
+	}
+	own.Series = slices.DeleteFunc(slices.Clone(l.Series), func(s *comparison.Series) bool { return s.Rows[0].SharesConnections() })
+	if len(l.Series)-len(own.Series) > 1 && !selection.Varies(l.Runs, "store") {
+		return l
+	}
+	own.Rows = slices.DeleteFunc(slices.Clone(l.Rows), (*comparison.Row).SharesConnections)
+	return &own
+}
