@@ -2,6 +2,7 @@ package executor
 
 import (
 	"context"
+	"errors"
 	"slices"
 	"testing"
 	"time"
@@ -60,6 +61,21 @@ func TestAnEngineWithoutFullSpeedMeasuresNoColdCluster(t *testing.T) {
 		t.Errorf("%+v, %v", outcome, err)
 	}
 	expect(t, "calls", w.asked("load"), "")
+}
+
+func TestAFailureAtFullSpeedFailsItsRun(t *testing.T) {
+	w := newWorld(t)
+	w.description.LoadFeatures = load.Features
+	w.load = func(ctx context.Context, r protocol.RunRequest, sink protocol.Sink) error {
+		if r.Load.FullSpeed != nil {
+			return errors.New("warm up at full speed: the connection broke")
+		}
+		return steady(ctx, r, sink)
+	}
+	outcome, err := w.Execute(t.Context(), withFullSpeed(plantest.Plan(t, plantest.Repeated(1))))
+	if outcome.Complete != 0 || outcome.Failed != 1 {
+		t.Errorf("%+v, %v", outcome, err)
+	}
 }
 
 func TestPairedSidesAreAllWarmBeforeTheFirstSlice(t *testing.T) {

@@ -81,10 +81,10 @@ func (w *warmUp) observe(samples []sample.Sample) {
 		s := &samples[i]
 		switch {
 		case s.Op == sample.OpWatch:
-		case s.Status == sample.OK:
-			w.succeeded++
-		default:
+		case s.Status != sample.OK:
 			w.failed++
+		case !s.Op.Ends(): // a server's compiler counts each kind of request apart, so an unlock adds nothing to its lock
+			w.succeeded++
 		}
 		at := int(max(time.Duration(s.End())-w.began, 0) / w.width)
 		for at >= len(w.windows) {

@@ -75,3 +75,11 @@ func TestABriefOpenLoopOutwaitsNoiseButNotATrend(t *testing.T) {
 		})
 	}
 }
+
+func TestAnUnlockDoesNotCountTowardsTheMinimumOfAWarmUp(t *testing.T) {
+	w := &warmUp{width: steadyWindow, weight: 1}
+	w.observe([]sample.Sample{{Op: sample.OpLock}, {Op: sample.OpUnlock}, {Op: sample.OpSet}, {Op: sample.OpUnlock, Status: sample.OK + 1}})
+	if w.ops() != 2 || w.failed != 1 {
+		t.Errorf("%d operations count and %d failed, want 2 and 1", w.ops(), w.failed)
+	}
+}

@@ -22,6 +22,8 @@ const (
 	maxFullSpeedTransaction = 4 // keys
 	// fullSpeedKeysPerThread lets some requests for a lock wait, and most succeed at once.
 	fullSpeedKeysPerThread = 2
+	// fullSpeedThreadsPerKey makes nearly all requests for a lock wait, while several locks still change hands at a time.
+	fullSpeedThreadsPerKey = 4
 )
 
 // fullSpeed returns every kind of request that the workload measures, in a closed loop. Each node gets at most
@@ -42,7 +44,11 @@ func (r Run) fullSpeed(plugin protocol.Description) *load.FullSpeed {
 	}
 	var ops []sample.Op
 	size := 0
+	keys := fullSpeedKeysPerThread * threads
 	for _, m := range r.Load.Members(r.Threads) {
+		if m.Keys.Space == load.SpaceShared { // a server compiles its code for waiters only if requests wait
+			keys = min(keys, max(m.Keys.Count, threads/fullSpeedThreadsPerKey))
+		}
 		size = max(size, min(m.Values.Largest(), maxFullSpeedValueSize))
 		for _, p := range measured {
 			own, _ := p.Of(m.Name)
@@ -66,7 +72,7 @@ func (r Run) fullSpeed(plugin protocol.Description) *load.FullSpeed {
 		Load: &load.Load{
 			Name:    r.Load.Name,
 			Version: r.Load.Version,
-			Keys:    load.Keys{Space: load.SpaceShared, Choose: load.ChooseUniform, Count: fullSpeedKeysPerThread * threads},
+			Keys:    load.Keys{Space: load.SpaceShared, Choose: load.ChooseUniform, Count: keys},
 			Values:  load.Values{Size: size},
 			Phases:  []load.Phase{fill, phase},
 		},

@@ -143,6 +143,9 @@ func TestEveryWorkloadHasASmallAndFastClusterWarmUp(t *testing.T) {
 			if l.Values.Largest() > 100 || l.Watchers() > run.Nodes || l.Keys.Count > 128 || threads < 16 || threads > 64 {
 				t.Errorf("%d threads execute %+v", threads, l)
 			}
+			if contended := run.Load.Keys.Space == load.SpaceShared && run.Load.Keys.Count == 1; contended && l.Keys.Count >= threads {
+				t.Errorf("%d threads warm up on %d keys for one contended key", threads, l.Keys.Count)
+			}
 			if (l.Watchers() > 0) != (run.Load.Watchers() > 0) {
 				t.Errorf("%d watchers warm up for %d", l.Watchers(), run.Load.Watchers())
 			}
