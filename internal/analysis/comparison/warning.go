@@ -15,6 +15,8 @@ type Caveat struct {
 	Workload string     `json:"workload,omitempty"` // name@version; empty if it is not about one workload
 	Runs     int        `json:"runs,omitempty"`     // the number of runs in a group; 0 for a computed caveat
 	Affects  []Affected `json:"affects,omitempty"`  // empty if it is about no particular result
+
+	among int // the number of runs that a group was counted among
 }
 
 // Affected names results that a caveat applies to. An empty field matches everything.
@@ -52,7 +54,8 @@ func (c Caveat) SeverityFor(workload, series string, part Part) (worst record.Se
 // Narrow restates a caveat for a view that shows only some results of the workload. It returns false if the caveat
 // affects none of them. A group of run warnings takes the numbers of the worst that is shown.
 func (l *Workload) Narrow(c Caveat, isShown func(Affected) bool) (_ Caveat, affects bool) {
-	if !slices.ContainsFunc(c.Affects, func(a Affected) bool { return !isShown(a) }) {
+	isWhole := c.among <= len(l.Runs) && !slices.ContainsFunc(c.Affects, func(a Affected) bool { return !isShown(a) })
+	if isWhole {
 		return c, true
 	}
 	var shown []Affected

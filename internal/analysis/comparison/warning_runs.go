@@ -172,7 +172,7 @@ func (g *warningGroup) affect(at Affected, severity record.Severity) {
 
 // caveat describes the group. `all` is the number of runs that are compared.
 func (g *warningGroup) caveat(all int) Caveat {
-	c := Caveat{Warning: g.worst, Runs: len(g.runs), Affects: g.affected}
+	c := Caveat{Warning: g.worst, Runs: len(g.runs), Affects: g.affected, among: all}
 	if first := g.affected[0].Workload; !slices.ContainsFunc(g.affected, func(a Affected) bool { return a.Workload != first }) {
 		c.Workload = first
 	}

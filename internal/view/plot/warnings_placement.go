@@ -24,9 +24,18 @@ func (k Kind) footer(f *chart.Figure, l *conclusion.Workload) {
 // footerOf is like footer, for a title that makes the given claim.
 func (k Kind) footerOf(f *chart.Figure, l *conclusion.Workload, title claim) {
 	title.ofFaults = k.drawsFaults()
-	addCaveats(f, l, title, slices.DeleteFunc(slices.Clone(l.Caveats), func(c comparison.Caveat) bool {
-		return (k.omits != nil && k.omits(l, c) || k.isUnshown(*f, c)) && !invalidates(c, l)
-	}))
+	var kept []comparison.Caveat
+	for _, c := range l.Caveats {
+		isOmitted := k.omits != nil && k.omits(l, c) || k.isUnshown(*f, c)
+		if !isOmitted || invalidates(c, l) {
+			kept = append(kept, c)
+			continue
+		}
+		isAdded := func(line string) bool { return line == c.String() } // with the caveats of its sides
+		f.Warnings = slices.DeleteFunc(f.Warnings, isAdded)
+		f.Caveats = slices.DeleteFunc(f.Caveats, isAdded)
+	}
+	addCaveats(f, l, title, kept)
 }
 
 func (k Kind) drawsFaults() bool {
