@@ -20,7 +20,7 @@ func (c Cell) PairMarks() (marks comparison.Marks) {
 
 // HasTooFewRuns reports whether a result of a series is in a pair that has the mark [comparison.TooFewRuns].
 func (d *Differences) HasTooFewRuns(series string, m comparison.Metric, part comparison.Part) bool {
-	return slices.ContainsFunc(d.Compared(), func(c Compared) bool {
+	return slices.ContainsFunc(d.AllPairs(), func(c Compared) bool {
 		isOwn := c.Table.Name == m.Name && c.Row.Part() == part.Key()
 		inSeries := func(r *comparison.Run) bool { return r.Series == series }
 		return isOwn && c.PairMarks().Has(comparison.TooFewRuns) && slices.ContainsFunc(c.Runs(), inSeries)
@@ -47,7 +47,7 @@ func (c Compared) InvalidWarnings() (invalid, sharedLoad []record.Warning) {
 // with others, as in two experiments, had their own background load.
 func (c Compared) sharesBlocks() bool {
 	blocks := map[Block]bool{}
-	for _, r := range c.RowsOf(0) {
+	for _, r := range c.RowsOf(c.Versus) {
 		blocks[BlockOf(r.Run)] = true
 	}
 	return slices.ContainsFunc(c.RowsOf(c.Side), func(r *comparison.Row) bool { return blocks[BlockOf(r.Run)] })
