@@ -11,6 +11,7 @@ import (
 
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/history"
+	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
@@ -248,7 +249,7 @@ func (m Measured) loadOf(rows []*Row, failures failureIndex) (*Workload, repeats
 	rows = alignWatchDelays(rows, watchStart)
 	l := &Workload{
 		Name: runs[0].Workload, Version: runs[0].WorkloadVersion, SHA256: runs[0].WorkloadSHA256, Compared: len(runs), Runs: runs, Rows: rows,
-		Phases: phases(rows), Requested: m.Metrics, OwnRows: ownRows, WatchStart: watchStart,
+		Phases: phases(rows), Requested: m.Metrics, OwnRows: ownRows, WatchStart: watchStart, Names: storename.Of(runs),
 	}
 	l.From, l.Until = span(runs)
 	l.Parts = partsOf(rows, l.Phases)
@@ -282,7 +283,7 @@ func (m Measured) loadOf(rows []*Row, failures failureIndex) (*Workload, repeats
 		for _, run := range g.Rows {
 			run.GroupIndex, run.ComparedIn, run.Series = i, l, name
 		}
-		l.Series = append(l.Series, &Series{Name: name, Store: g.Values[0], Values: g.Values, Runs: len(g.Rows)})
+		l.Series = append(l.Series, &Series{Name: name, Label: Label(l.Names, l.Keys, g.Values), Store: g.Values[0], Values: g.Values, Runs: len(g.Rows)})
 	}
 	counts := make([]int, len(l.Series))
 	for _, r := range rows {
@@ -321,11 +322,11 @@ func (m Measured) loadOf(rows []*Row, failures failureIndex) (*Workload, repeats
 		timeoutOutages(l),
 		warnOfNoFailover(l),
 		failed(l, failures),
-		unequal(distinct),
-		mixedTransports(distinct),
-		mixedTLS(distinct),
+		unequal(l.Names, distinct),
+		mixedTransports(l.Names, distinct),
+		mixedTLS(l.Names, distinct),
 		unequalPremises(l),
-		unequalEffects(distinct),
+		unequalEffects(l.Names, distinct),
 		unlikeWork(l),
 		mixture,
 		drift(l),

@@ -26,7 +26,7 @@ func (l *Workload) PutRequests() string {
 	var parts []string
 	for _, store := range slices.Sorted(maps.Keys(byStore)) {
 		slices.Sort(byStore[store])
-		parts = append(parts, strings.Join(byStore[store], " or ")+" to "+store)
+		parts = append(parts, strings.Join(byStore[store], " or ")+" to "+l.Names.Name(store))
 	}
 	last := len(parts) - 1
 	if last < 1 {

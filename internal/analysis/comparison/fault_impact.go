@@ -337,7 +337,7 @@ func warnUnrecovered(l *Workload) (caveats []Caveat) {
 					continue
 				}
 				if len(cases) == 0 || lack.of(f)*worst.Faults > lack.of(worst)*f.Faults {
-					worst, name = f, s.Name
+					worst, name = f, s.Label
 				}
 				cases = append(cases, Affected{Series: s.Name, Phase: f.Phase, Op: f.Fault})
 			}

@@ -12,7 +12,6 @@ import (
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/plan/nextcommand"
-	"github.com/benchctl/benchctl/internal/text/format"
 )
 
 // removingActions take a node out of its cluster until benchctl brings it back.
@@ -56,7 +55,7 @@ func (r *Run) NeededLeader(f record.Fault) bool {
 // warnOfNoFailover warns of the outages that ended only once the leader was back.
 func warnOfNoFailover(l *Workload) []Caveat {
 	var affects []Affected
-	var cases []string
+	var cases []mention
 	var longest time.Duration
 	var flags string
 	for _, s := range l.Series {
@@ -67,7 +66,7 @@ func warnOfNoFailover(l *Workload) []Caveat {
 			// The operation timeout explains an outage only if the store had the time to notice the fault.
 			tooShort := f.All[0].Lifted-f.All[0].Injected < 2*judge.DetectionTime(f.FailureDetection)
 			if (tooShort || !f.OutageIsTimeout) && slices.ContainsFunc(RunsOf(s.Rows), needed) {
-				cases = append(cases, s.Name+", "+f.Fault)
+				cases = append(cases, s.mention().before(", "+f.Fault))
 				affects = append(affects, Affected{Series: s.Name, Phase: f.Phase, Op: f.Fault})
 				r := s.Rows[0].Run
 				down := judge.DownTime(f.FailureDetection, f.All)
@@ -81,5 +80,5 @@ func warnOfNoFailover(l *Workload) []Caveat {
 	if len(cases) == 0 || l.AboutAnomalies() {
 		return nil
 	}
-	return NewCaveat(warning.NoFailover.New(warning.String("outages", format.JoinFew(cases, "; ")), warning.String("flags", flags).If(flags != "")), affects...)
+	return NewCaveat(warning.NoFailover.New(joinFewMentions(cases).as("outages"), warning.String("flags", flags).If(flags != "")), affects...)
 }

@@ -152,7 +152,7 @@ func (l *Workload) FailureDetection() []string {
 	var stores []string
 	for _, store := range selection.GroupBy(l.Runs, "store") {
 		if setting := failureDetection(store.Rows); setting != "" {
-			stores = append(stores, store.Values[0]+": "+setting)
+			stores = append(stores, l.Names.Name(store.Values[0])+": "+setting)
 		}
 	}
 	if len(stores) == 0 {
@@ -165,7 +165,7 @@ func (l *Workload) FailureDetection() []string {
 // store.
 func timeoutOutages(l *Workload) []Caveat {
 	var affects []Affected
-	var cases []string
+	var cases []mention
 	for _, s := range l.Series {
 		for _, f := range s.Faults {
 			name, outage := "outage", f.Outage
@@ -176,14 +176,14 @@ func timeoutOutages(l *Workload) []Caveat {
 			default:
 				continue
 			}
-			cases = append(cases, fmt.Sprintf("%s, %s (%s, %s)", s.Name, f.Fault, name, format.Duration(time.Duration(outage.Value))))
+			cases = append(cases, s.mention().before(fmt.Sprintf(", %s (%s, %s)", f.Fault, name, format.Duration(time.Duration(outage.Value)))))
 			affects = append(affects, Affected{Series: s.Name, Phase: f.Phase, Op: f.Fault})
 		}
 	}
 	if len(cases) == 0 {
 		return nil
 	}
-	w := warning.OutageIsTimeout.New(warning.String("outages", format.JoinFew(cases, "; ")))
+	w := warning.OutageIsTimeout.New(joinFewMentions(cases).as("outages"))
 	if l.AboutAnomalies() {
 		w.Severity = record.SeverityNote
 	}

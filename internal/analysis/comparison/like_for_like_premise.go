@@ -3,7 +3,6 @@ package comparison
 import (
 	"cmp"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/benchctl/benchctl/core/driver"
@@ -113,6 +112,7 @@ func IsAboutPremise(c Caveat) bool { return warning.UnequalPremise(c.Code) }
 type PremisedResult struct {
 	Premise
 	Store  string
+	label  string // replaces Store in the message
 	series string
 	values []string // of the series
 	part   Part     // has no operation for the lost leases of a phase
@@ -130,7 +130,7 @@ func (l *Workload) unlikeResults(reason string) (unlike []PremisedResult) {
 		if byPart[part] == nil {
 			parts = append(parts, part)
 		}
-		byPart[part] = append(byPart[part], PremisedResult{p, s.Rows[0].Store, s.Name, s.Values, part})
+		byPart[part] = append(byPart[part], PremisedResult{p, s.Store, l.Names.Name(s.Store), s.Name, s.Values, part})
 	}
 	throughput := MetricOf(workload.FigureThroughput)
 	showsLeases := l.Answers.Has(metric.LostLeases) || slices.Contains(l.Requested, metric.LostLeases)
@@ -153,7 +153,9 @@ func (l *Workload) unlikeResults(reason string) (unlike []PremisedResult) {
 			isOtherSetting := func(other PremisedResult) bool { return other.Store == own.Store && other.Premise != own.Premise }
 			i := slices.IndexFunc(byPart[part], isOtherSetting)
 			if i >= 0 { // the store's name would also cover that side
-				own.Store += " with " + l.nameDifference(own.values, byPart[part][i].values)
+				difference := l.nameDifference(own.values, byPart[part][i].values).after(" with ")
+				own.Store += difference.name
+				own.label += difference.label
 			}
 			unlike = append(unlike, own)
 		}
@@ -162,14 +164,15 @@ func (l *Workload) unlikeResults(reason string) (unlike []PremisedResult) {
 }
 
 // nameDifference names the values of a series that another lacks.
-func (l *Workload) nameDifference(own, other []string) string {
+func (l *Workload) nameDifference(own, other []string) mention {
 	own = slices.Clone(own)
 	for i := range own {
 		if own[i] == other[i] {
 			own[i] = ""
 		}
 	}
-	return cmp.Or(selection.Name(l.Keys, own), "its defaults")
+	const unset = "its defaults"
+	return mention{cmp.Or(selection.Name(l.Keys, own), unset), cmp.Or(Label(l.Names, l.Keys, own), unset)}
 }
 
 // unequalPremises warns of the results that the session timeouts or the storage of locks set apart.
@@ -185,13 +188,13 @@ func WarnOfPremises(timed, locked []PremisedResult) (caveats []Caveat) {
 	if len(timed) > 0 {
 		timeouts := listByStore(timed, func(p Premise) string { return format.ExactDuration(p.Timeout) })
 		onlyLeases := !slices.ContainsFunc(timed, func(r PremisedResult) bool { return r.part.Op != "" })
-		w := warning.UnequalSessionTimeouts.New(warning.String("timeouts", timeouts), warning.String("metric", format.If(onlyLeases, metric.LostLeases)))
+		w := warning.UnequalSessionTimeouts.New(timeouts.as("timeouts"), warning.String("metric", format.If(onlyLeases, metric.LostLeases)))
 		caveats = NewCaveat(w, affectedBy(timed)...)
 	}
 	if len(locked) > 0 {
 		words := map[driver.LockStorage]string{driver.LocksStored: "stored like a write", driver.LocksInMemory: "only in memory"}
 		storage := listByStore(locked, func(p Premise) string { return words[p.Locks] })
-		caveats = append(caveats, NewCaveat(warning.UnequalLockStorage.New(warning.String("storage", storage)), affectedBy(locked)...)...)
+		caveats = append(caveats, NewCaveat(warning.UnequalLockStorage.New(storage.as("storage")), affectedBy(locked)...)...)
 	}
 	return caveats
 }
@@ -203,21 +206,18 @@ func affectedBy(results []PremisedResult) (affects []Affected) {
 	return affects
 }
 
-// listByStore lists the values of a setting with their stores, as in "consul and etcd: 5 s; zookeeper: 10 s".
-func listByStore(results []PremisedResult, describe func(Premise) string) string {
-	var values, texts []string
-	stores := map[string][]string{}
-	for _, r := range results {
-		value := describe(r.Premise)
-		if stores[value] == nil {
-			values = append(values, value)
+// listByStore lists the values of a setting with their stores, as in "Consul and etcd: 5 s; ZooKeeper: 10 s".
+func listByStore(results []PremisedResult, describe func(Premise) string) mention {
+	var lists []mention
+	for _, alike := range selection.Partition(results, func(r PremisedResult) string { return describe(r.Premise) }) {
+		var stores []mention
+		for _, r := range alike {
+			store := mention{r.Store, cmp.Or(r.label, storename.Label(r.Store))}
+			if !slices.Contains(stores, store) {
+				stores = append(stores, store)
+			}
 		}
-		if !slices.Contains(stores[value], r.Store) {
-			stores[value] = append(stores[value], r.Store)
-		}
+		lists = append(lists, joinMentions(stores, " and ").before(": "+describe(alike[0].Premise)))
 	}
-	for _, value := range values {
-		texts = append(texts, strings.Join(stores[value], " and ")+": "+value)
-	}
-	return strings.Join(texts, "; ")
+	return joinMentions(lists, "; ")
 }

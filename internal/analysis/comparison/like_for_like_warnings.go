@@ -8,6 +8,7 @@ import (
 
 	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/model/warning"
+	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
@@ -23,16 +24,15 @@ func DescribeGuarantees(runs []*Run) []string {
 		}
 	}
 	var lines []string
+	names := storename.Of(runs)
 	for _, store := range selection.GroupBy(OnePerConfiguration(runs), "store") {
 		kinds := map[string][]*Run{}
 		for _, r := range store.Rows {
 			kinds[r.declared] = append(kinds[r.declared], r)
 		}
 		for _, kind := range slices.Sorted(maps.Keys(kinds)) {
-			line := store.Values[0]
-			if which := distinction(kinds[kind], store.Rows, declared); which != "" {
-				line += ", " + which
-			}
+			which, _ := distinction(names, kinds[kind], store.Rows, declared)
+			line := format.JoinNames(names.Name(store.Values[0]), which.label)
 			lines = append(lines, line+": "+kind+describeIPCOverhead(overheads[[2]string{store.Values[0], kind}]))
 		}
 	}
@@ -52,20 +52,20 @@ const UnequalGuarantees = "unequal guarantees"
 
 // HasDifference is false if a caveat of a wider selection warns of a difference that the workload's runs do not have.
 func (l *Workload) HasDifference(c Caveat) bool {
-	check := map[string]func([]*Run) []Caveat{
+	check := map[string]func(storename.Names, []*Run) []Caveat{
 		warning.UnequalGuarantees.Code:   unequal,
 		warning.DifferentTransports.Code: mixedTransports,
 		warning.MixedTLS.Code:            mixedTLS,
 		warning.UnequalEffects.Code:      unequalEffects,
 	}[c.Code]
 	if check != nil {
-		return check(OnePerConfiguration(l.Runs)) != nil
+		return check(l.Names, OnePerConfiguration(l.Runs)) != nil
 	}
 	return !IsAboutPremise(c) || selection.Varies(l.Runs, "store")
 }
 
 // unequal warns of series whose guarantees differ. Unknown guarantees count as equal only within one store.
-func unequal(runs []*Run) []Caveat {
+func unequal(names storename.Names, runs []*Run) []Caveat {
 	promises := selection.GroupBy(runs, PromiseKey)
 	unknown := slices.ContainsFunc(runs, func(r *Run) bool { return !r.known })
 	isOtherStore := func(r *Run) bool { return storename.Driver(r.Store) != storename.Driver(runs[0].Store) }
@@ -76,59 +76,61 @@ func unequal(runs []*Run) []Caveat {
 	for _, store := range selection.GroupBy(runs, "store") {
 		whole[store.Values[0]] = store.Rows
 	}
-	var kinds []string
+	var kinds []mention
 	for _, g := range promises {
-		var names []string
+		var sides []mention
 		for _, store := range selection.GroupBy(g.Rows, "store") {
-			name := store.Values[0]
-			if which := distinction(store.Rows, whole[name], func(r *Run) string { return r.Promise }); strings.HasPrefix(which, "without ") {
-				name += " " + which
-			} else if which != "" {
-				name += " with " + which
+			side := mentionStore(names, store.Values[0])
+			which, unset := distinction(names, store.Rows, whole[store.Values[0]], func(r *Run) string { return r.Promise })
+			if unset {
+				side = joinMentions([]mention{side, which}, " ")
+			} else if which.name != "" {
+				side = joinMentions([]mention{side, which}, " with ")
 			}
-			names = append(names, name)
+			sides = append(sides, side)
 		}
-		kinds = append(kinds, strings.Join(names, ", ")+": "+g.Rows[0].Promise)
+		kinds = append(kinds, joinMentions(sides, ", ").before(": "+g.Rows[0].Promise))
 	}
+	guarantees := joinMentions(kinds, "; ")
 	if unknown {
-		kinds = append(kinds, "unknown guarantees count as unequal")
+		guarantees = guarantees.before("; unknown guarantees count as unequal")
 	}
-	return NewCaveat(warning.UnequalGuarantees.New(warning.String("guarantees", strings.Join(kinds, "; "))), Everything)
+	return NewCaveat(warning.UnequalGuarantees.New(guarantees.as("guarantees")), Everything)
 }
 
 // mixedTransports warns if in-process stores are compared with stores reached over
 // sockets. A socket round trip adds latency regardless of the store.
-func mixedTransports(runs []*Run) []Caveat {
+func mixedTransports(names storename.Names, runs []*Run) []Caveat {
 	called := slices.DeleteFunc(slices.Clone(runs), func(r *Run) bool { return !r.InProcess() })
 	if len(called) == 0 || len(called) == len(runs) {
 		return nil
 	}
-	return NewCaveat(warning.DifferentTransports.New(warning.String("stores", strings.Join(selection.ValuesOf(called, "store"), ", "))), Everything)
+	return NewCaveat(warning.DifferentTransports.New(mentionStores(names, called).as("stores")), Everything)
 }
 
 // mixedTLS warns if only some of the runs over sockets use TLS.
-func mixedTLS(runs []*Run) []Caveat {
+func mixedTLS(names storename.Names, runs []*Run) []Caveat {
 	if !slices.ContainsFunc(runs, (*Run).Encrypted) || !slices.ContainsFunc(runs, func(r *Run) bool { return !r.Encrypted() && !r.InProcess() }) {
 		return nil
 	}
 	encrypted := slices.DeleteFunc(slices.Clone(runs), func(r *Run) bool { return !r.Encrypted() })
-	return NewCaveat(warning.MixedTLS.New(warning.String("stores", strings.Join(selection.ValuesOf(encrypted, "store"), ", "))), Everything)
+	return NewCaveat(warning.MixedTLS.New(mentionStores(names, encrypted).as("stores")), Everything)
 }
 
 // unequalEffects warns if only some of the runs omitted an effect of their workload.
-func unequalEffects(runs []*Run) []Caveat {
+func unequalEffects(names storename.Names, runs []*Run) []Caveat {
 	if !selection.Varies(runs, selection.Without) {
 		return nil
 	}
 	reduced := slices.DeleteFunc(slices.Clone(runs), func(r *Run) bool { return len(r.Setup.Without) == 0 })
-	values := func(key string) string { return strings.Join(selection.ValuesOf(reduced, key), ", ") }
-	return NewCaveat(warning.UnequalEffects.New(warning.String("stores", values("store")), warning.String("effects", values(selection.Without))), Everything)
+	effects := strings.Join(selection.ValuesOf(reduced, selection.Without), ", ")
+	return NewCaveat(warning.UnequalEffects.New(mentionStores(names, reduced).as("stores"), warning.String("effects", effects)), Everything)
 }
 
 // distinction names the setting that separates the runs in `some` from the store's runs
 // that have other guarantees. The setting is the origin, the node count, an option or a
-// label. It returns "" if all runs have the same guarantees.
-func distinction(some, all []*Run, promise func(*Run) string) string {
+// label. It is empty if all runs have the same guarantees, and `unset` if the runs lack the setting.
+func distinction(names storename.Names, some, all []*Run, promise func(*Run) string) (setting mention, unset bool) {
 	some, all = OnePerConfiguration(some), OnePerConfiguration(all)
 	var others []*Run
 	for _, r := range all {
@@ -137,11 +139,11 @@ func distinction(some, all []*Run, promise func(*Run) string) string {
 		}
 	}
 	if len(others) == 0 {
-		return ""
+		return setting, false
 	}
 	from, otherOrigins := selection.ValuesOf(some, selection.Origin), selection.ValuesOf(others, selection.Origin)
 	if !slices.ContainsFunc(from, func(v string) bool { return slices.Contains(otherOrigins, v) }) {
-		return strings.Join(from, " or ") + " results"
+		return setting.before(strings.Join(from, " or ") + " results"), false
 	}
 	for _, key := range selection.Series(all) {
 		isSetting := strings.HasPrefix(key, selection.OptionPrefix) || strings.HasPrefix(key, selection.EnvPrefix)
@@ -151,14 +153,18 @@ func distinction(some, all []*Run, promise func(*Run) string) string {
 			continue
 		}
 		if len(values) == 1 && values[0] == "" {
-			return "without " + selection.Short(key)
+			return setting.before("without " + selection.Short(key)), true
 		}
 		if key != "nodes" {
-			return selection.Short(key) + " " + strings.Join(values, " or ")
+			setting = setting.before(selection.Short(key) + " " + strings.Join(values, " or "))
+			if len(values) == 1 {
+				setting.label = LabelOfValue(names, key, values[0])
+			}
+			return setting, false
 		}
-		return nodes(values)
+		return setting.before(nodes(values)), false
 	}
-	return nodes(selection.ValuesOf(some, "nodes"))
+	return setting.before(nodes(selection.ValuesOf(some, "nodes"))), false
 }
 
 // nodes formats node counts, such as "1 node" or "3 or 5 nodes".

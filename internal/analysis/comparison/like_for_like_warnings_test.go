@@ -36,15 +36,15 @@ func TestGuaranteeLinesNameTheDistinguishingKey(t *testing.T) {
 		"etcd, 3 or 5 nodes: writes acknowledged after fsync on a majority, linearizable reads, 1 connection per thread; a note; more than one node",
 		"raftembed, sync true: writes acknowledged after fsync on a majority, linearizable reads, 1 connection per thread",
 		"raftembed, sync false: writes acknowledged in memory of a majority, linearizable reads, 1 connection per thread",
-		"zookeeper, 1 node: writes acknowledged after fsync on a majority, linearizable reads, 1 connection per thread",
-		"zookeeper, 3 or 5 nodes: writes acknowledged after fsync on a majority, sequential reads, 1 connection per thread",
+		"ZooKeeper, 1 node: writes acknowledged after fsync on a majority, linearizable reads, 1 connection per thread",
+		"ZooKeeper, 3 or 5 nodes: writes acknowledged after fsync on a majority, sequential reads, 1 connection per thread",
 	}
 	if diff := cmp.Diff(want, comparisontest.Compare(t, records).Guarantees); diff != "" {
 		t.Error(diff)
 	}
 	want = []string{"unequal guarantees: " +
-		"etcd, raftembed with sync true, zookeeper with 1 node: writes acknowledged after fsync on a majority, linearizable reads; " +
-		"zookeeper with 3 or 5 nodes: writes acknowledged after fsync on a majority, sequential reads; " +
+		"etcd, raftembed with sync true, ZooKeeper with 1 node: writes acknowledged after fsync on a majority, linearizable reads; " +
+		"ZooKeeper with 3 or 5 nodes: writes acknowledged after fsync on a majority, sequential reads; " +
 		"raftembed with sync false: writes acknowledged in memory of a majority, linearizable reads"}
 	if diff := cmp.Diff(want, unequal(t, records)); diff != "" {
 		t.Error(diff)
@@ -57,7 +57,7 @@ func TestGuaranteeLinesNameTheDistinguishingKey(t *testing.T) {
 		t.Errorf("of a single series: %q", got)
 	}
 	unknown = append(unknown, promising("zookeeper", 1, driver.NotKnown, "linearizable", nil))
-	want = []string{"unequal guarantees: etcd, zookeeper: writes acknowledged on a majority (fsync not known), linearizable reads; unknown guarantees count as unequal"}
+	want = []string{"unequal guarantees: etcd, ZooKeeper: writes acknowledged on a majority (fsync not known), linearizable reads; unknown guarantees count as unequal"}
 	if diff := cmp.Diff(want, unequal(t, unknown)); diff != "" {
 		t.Error(diff)
 	}

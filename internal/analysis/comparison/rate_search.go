@@ -37,7 +37,7 @@ func warnNoRateFound(l *Workload) (caveats []Caveat) {
 		for _, p := range s.Phases {
 			if missed := p.Searches - p.Found; missed > 0 {
 				w := warning.SearchWithoutRate.New(warning.Phase(p.Name), warning.Int("missed", missed), warning.Count("runs", p.Searches, "run"))
-				caveats = append(caveats, NewCaveat(warning.Named(s.Name, w), Affected{Series: s.Name, Phase: p.Name})...)
+				caveats = append(caveats, NewCaveat(warning.Named(s.Label, w), Affected{Series: s.Name, Phase: p.Name})...)
 			}
 		}
 	}

@@ -5,7 +5,6 @@ import (
 
 	"github.com/benchctl/benchctl/internal/model/stats"
 	"github.com/benchctl/benchctl/internal/model/warning"
-	"github.com/benchctl/benchctl/internal/text/format"
 )
 
 // Runs on one cluster have the same leader, data and process history, so they are not
@@ -78,17 +77,17 @@ func (m Metric) ReusingRuns(rows []*Row) (runs []*Run) {
 
 // reusedClusters notes the series whose medians have fewer repeats than runs.
 func reusedClusters(l *Workload) []Caveat {
-	var names []string
+	var names []mention
 	var affects []Affected
 	for _, s := range l.Series {
 		if slices.ContainsFunc(s.Rows, onReusedCluster) && countRepeats(s.Rows) < s.Runs {
-			names, affects = append(names, s.Name), append(affects, Affected{Series: s.Name})
+			names, affects = append(names, s.mention()), append(affects, Affected{Series: s.Name})
 		}
 	}
 	if len(names) == 0 {
 		return nil
 	}
-	return NewCaveat(warning.ReusedClusters.New(warning.String("series", format.JoinFew(names, "; "))), affects...)
+	return NewCaveat(warning.ReusedClusters.New(joinFewMentions(names).as("series")), affects...)
 }
 
 // Repeats groups the indexes of the operation's rows by independent repeat. A repeat is one

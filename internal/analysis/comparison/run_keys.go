@@ -12,7 +12,6 @@ import (
 	"github.com/benchctl/benchctl/internal/model/dimension"
 	"github.com/benchctl/benchctl/internal/model/hardware"
 	"github.com/benchctl/benchctl/internal/model/record"
-	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/workload/selection"
@@ -114,11 +113,6 @@ func (r *Run) Value(key string) string {
 			return selection.Measured
 		}
 		return string(r.Origin.Kind)
-	case storename.SourceKey:
-		if r.Origin == nil {
-			return ""
-		}
-		return r.Origin.Source
 	case "state":
 		return string(r.State)
 	case "lost":

@@ -13,6 +13,7 @@ import (
 // Series is a group of runs that differ only in when they ran.
 type Series struct {
 	Name       string      `json:"name"`
+	Label      string      `json:"-"` // the name for a reader
 	Store      string      `json:"store"`
 	Values     []string    `json:"values"` // one for each of Workload.Keys
 	Runs       int         `json:"runs"`

@@ -23,6 +23,7 @@ type TargetResult struct {
 	Met      int         `json:"met"`              // the number of runs that met the target
 	Reason   string      `json:"reason,omitempty"` // why a run has no value, or was not judged
 
+	Label    string  `json:"-"` // the Series for a reader
 	Remedy   string  `json:"-"` // if the target was not judged
 	Judged   *[]*Run `json:"-"` // a pointer, which keeps the type comparable
 	Required string  `json:"-"` // the target in words, if the user required it rather than the workload

@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/dimension"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/workload/selection"
@@ -67,7 +68,7 @@ func failed(l *Workload, why failureIndex) []Caveat {
 			w.Severity = record.SeverityCaution
 		}
 		at := Affected{Series: f.series.Name, Phase: f.op.Phase, Group: f.op.Group, Op: f.op.Op, Severity: w.Severity}
-		caveats, affects = append(caveats, NewCaveat(warning.Named(f.series.Name, w), at)...), append(affects, at)
+		caveats, affects = append(caveats, NewCaveat(warning.Named(f.series.Label, w), at)...), append(affects, at)
 	}
 	if len(all) > few {
 		return NewCaveat(caveats[worst].Warning, affects...)
@@ -136,7 +137,8 @@ func (m *Measured) incomplete(runs []*Run) []Caveat {
 		return run.Position >= 0 && slices.ContainsFunc(byExperiment[run.Experiment], repeats)
 	}
 	counts := map[record.State]int{}
-	n, broken, first := 0, 0, ""
+	var n, broken int
+	var first mention
 	for _, run := range runs {
 		if run.State == record.Interrupted && run.Verified != record.Violated && run.LostNodes == 0 && wasRepeated(run) {
 			continue
@@ -149,7 +151,7 @@ func (m *Measured) incomplete(runs []*Run) []Caveat {
 				continue
 			}
 			if broken++; broken == 1 {
-				first = fmt.Sprintf("run %d of %s", run.ID, run.Store)
+				first = mentionStore(storename.Of(runs), run.Store).after(fmt.Sprintf("run %d of ", run.ID))
 			}
 		}
 	}
@@ -163,7 +165,7 @@ func (m *Measured) incomplete(runs []*Run) []Caveat {
 		}
 	}
 	return NewCaveat(warning.RunsIncomplete.New(warning.Count("runs", len(runs), "selected run"), warning.String("states", strings.Join(states, ", ")),
-		warning.Int("violations", broken), warning.String("first", first)))
+		warning.Int("violations", broken), first.as("first")))
 }
 
 // warnLostNodes warns of complete runs that are excluded because they lost a node.
@@ -185,7 +187,7 @@ func WarnMemoryKills(runs []*Run) []Caveat {
 	if !slices.ContainsFunc(runs, (*Run).RanOutOfMemory) {
 		return nil
 	}
-	var kills []string
+	var kills []mention
 	for _, store := range selection.GroupBy(runs, "store") {
 		var limits []string
 		for _, g := range slices.Backward(selection.GroupBy(store.Rows, dimension.NodeMemory.Key)) {
@@ -196,10 +198,10 @@ func WarnMemoryKills(runs []*Run) []Caveat {
 			}
 		}
 		if limits != nil {
-			kills = append(kills, store.Values[0]+" at "+finding.List(limits))
+			kills = append(kills, mentionStore(storename.Of(runs), store.Values[0]).before(" at "+finding.List(limits)))
 		}
 	}
-	return NewCaveat(warning.RunsOutOfMemory.New(warning.String("kills", strings.Join(kills, "; "))))
+	return NewCaveat(warning.RunsOutOfMemory.New(joinMentions(kills, "; ").as("kills")))
 }
 
 // MemoryKills returns the message of WarnMemoryKills for the selected runs, or "".

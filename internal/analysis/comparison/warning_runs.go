@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/workload/selection"
@@ -32,6 +33,7 @@ func RunCaveats(runs []*Run, of ...*Workload) []Caveat {
 // groupWarnings groups those warnings of the runs that `keep` accepts.
 func groupWarnings(runs []*Run, of []*Workload, keep func(record.Warning, Affected) bool) (groups []*warningGroup) {
 	known := map[string]*warningGroup{}
+	names := storename.Of(runs)
 	for _, load := range selection.GroupBy(runs, WorkloadHashKey) {
 		ref, keys := seriesKeys(load.Rows, of)
 		otherKeys := slices.Clone(keys)
@@ -40,10 +42,10 @@ func groupWarnings(runs []*Run, of []*Workload, keep func(record.Warning, Affect
 			if len(run.Warnings) == 0 {
 				continue
 			}
-			series := run.name(keys)
-			label := series
+			series := selection.Name(keys, run.values(keys))
+			label := run.Label(names, keys)
 			if run.Grouped() { // its threads only follow from the parameters
-				label = run.name(otherKeys)
+				label = run.Label(names, otherKeys)
 			}
 			for _, w := range warning.Join(run.Warnings, run.WarningDetails) {
 				at := Affected{Workload: ref, Series: series}
@@ -61,6 +63,9 @@ func groupWarnings(runs []*Run, of []*Workload, keep func(record.Warning, Affect
 				known[id].add(run, label, at, run.asListed(w))
 			}
 		}
+	}
+	for _, g := range groups {
+		g.worst = WithNames(g.worst, names)
 	}
 	return groups
 }
@@ -194,13 +199,12 @@ func (g *warningGroup) caveat(all int) Caveat {
 	return c
 }
 
-// name names the run by the values of keys.
-func (r *Run) name(keys []string) string {
+func (r *Run) values(keys []string) []string {
 	values := make([]string, len(keys))
 	for i, key := range keys {
 		values[i] = r.Value(key)
 	}
-	return selection.Name(keys, values)
+	return values
 }
 
 // asListed returns a warning of the run with the severity that all views show.

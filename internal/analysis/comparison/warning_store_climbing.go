@@ -38,7 +38,7 @@ func warnClimbing(l *Workload) (caveats []Caveat) {
 				}
 			}
 			w := warning.StoreClimbing.New(
-				warning.String("store", cluster.Values[0]+" on "+format.Count(cluster.Rows[0].Nodes, "node")),
+				mentionStore(l.Names, cluster.Values[0]).before(" on "+format.Count(cluster.Rows[0].Nodes, "node")).as("store"),
 				warning.Fraction(rise),
 				warning.String("during", phase))
 			caveats = append(caveats, NewCaveat(w, affects...)...)

@@ -3,12 +3,12 @@ package comparison
 import (
 	"slices"
 	"strconv"
-	"strings"
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/archive/published"
+	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
@@ -19,7 +19,7 @@ func unlikeWork(l *Workload) []Caveat {
 	reads := func(op string) bool { return UsageOf(op)&UsesReads != 0 }
 	var caveats []Caveat
 	if stores, affects := l.onlySome(driver.NoteSyncedReads, reads); len(affects) > 0 {
-		caveats = NewCaveat(warning.SyncedReads.New(warning.String("stores", stores)), affects...)
+		caveats = NewCaveat(warning.SyncedReads.New(stores.as("stores")), affects...)
 	}
 	return append(caveats, substitutes(l)...)
 }
@@ -65,11 +65,11 @@ func substitutes(l *Workload) (caveats []Caveat) {
 	}
 	for _, feature := range features {
 		p := provisions[feature]
-		built := listStores(p.built, p.native, "some")
-		w := warning.BuiltByDriver.New(warning.String("feature", feature), warning.String("stores", built))
+		built := listStores(l.Names, p.built, p.native, "some")
+		w := warning.BuiltByDriver.New(warning.String("feature", feature), built.as("stores"))
 		if p.locks {
-			native := listStores(p.native, p.built, "other")
-			w = warning.NativeLock.New(warning.String("primitive", feature), warning.String("stores", native), warning.String("others", built))
+			native := listStores(l.Names, p.native, p.built, "other")
+			w = warning.NativeLock.New(warning.String("primitive", feature), native.as("stores"), built.as("others"))
 		}
 		caveats = append(caveats, NewCaveat(w, p.affects...)...)
 	}
@@ -77,14 +77,16 @@ func substitutes(l *Workload) (caveats []Caveat) {
 }
 
 // listStores lists distinct stores. A store that is also among the others is listed as, for example, "some setups of a".
-func listStores(stores, others []string, determiner string) string {
-	names := slices.Compact(slices.Sorted(slices.Values(stores)))
-	for i, store := range names {
+func listStores(names storename.Names, stores, others []string, determiner string) mention {
+	var all []mention
+	for _, store := range slices.Compact(slices.Sorted(slices.Values(stores))) {
+		m := mentionStore(names, store)
 		if slices.Contains(others, store) {
-			names[i] = determiner + " setups of " + store
+			m = m.after(determiner + " setups of ")
 		}
+		all = append(all, m)
 	}
-	return finding.List(names)
+	return listMentions(all, finding.List)
 }
 
 // featureOf names the feature that an operation measures, and says who provided it in the run.
@@ -125,11 +127,11 @@ func (r *Run) lockSupportIn(part Part) driver.Support {
 
 // onlySome returns the stores whose runs have a note in their guarantees, and their results
 // for the matching operations. It returns no results if all runs have the note, or none.
-func (l *Workload) onlySome(note string, matches func(op string) bool) (stores string, affects []Affected) {
+func (l *Workload) onlySome(note string, matches func(op string) bool) (stores mention, affects []Affected) {
 	lacks := func(r *Run) bool { return !slices.Contains(r.Guarantees.Notes, note) }
 	noted := slices.ContainsFunc(l.Runs, func(r *Run) bool { return !lacks(r) })
 	if !noted || !slices.ContainsFunc(l.Runs, lacks) {
-		return "", nil
+		return stores, nil
 	}
 	for _, s := range l.Series {
 		for _, o := range s.Operations {
@@ -138,17 +140,18 @@ func (l *Workload) onlySome(note string, matches func(op string) bool) (stores s
 			}
 		}
 	}
-	var names []string
+	var names []mention
 	for _, store := range selection.GroupBy(l.Runs, "store") {
-		name := store.Values[0]
+		name := mentionStore(l.Names, store.Values[0])
 		own := slices.DeleteFunc(slices.Clone(store.Rows), lacks)
 		if len(own) == 0 {
 			continue
 		}
-		if which := distinction(own, store.Rows, func(r *Run) string { return strconv.FormatBool(lacks(r)) }); which != "" {
-			name += " (" + which + ")"
+		which, _ := distinction(l.Names, own, store.Rows, func(r *Run) string { return strconv.FormatBool(lacks(r)) })
+		if which.name != "" {
+			name = joinMentions([]mention{name, which}, " (").before(")")
 		}
 		names = append(names, name)
 	}
-	return strings.Join(names, ", "), affects
+	return joinMentions(names, ", "), affects
 }

@@ -88,16 +88,16 @@ func unsettled(l *Workload) []Caveat {
 	if CountUnsettled(l.Runs) == 0 {
 		return nil
 	}
-	var series []string
+	var series []mention
 	var affects []Affected
 	for _, g := range selection.GroupBy(l.Runs, l.Keys...) {
 		if n := CountUnsettled(g.Rows); n > 0 {
-			seriesName := selection.Name(l.Keys, g.Values)
-			series = append(series, fmt.Sprintf("%s (%s of %s%s)", seriesName, format.Integer(n), format.Count(len(g.Rows), "run"), laterRise(g.Rows)))
-			affects = append(affects, Affected{Series: seriesName})
+			own := mention{selection.Name(l.Keys, g.Values), Label(l.Names, l.Keys, g.Values)}
+			series = append(series, own.before(fmt.Sprintf(" (%s of %s%s)", format.Integer(n), format.Count(len(g.Rows), "run"), laterRise(g.Rows))))
+			affects = append(affects, Affected{Series: own.name})
 		}
 	}
-	return NewCaveat(warning.NotSteady.New(warning.String("series", format.JoinFew(series, "; "))), affects...)
+	return NewCaveat(warning.NotSteady.New(joinFewMentions(series).as("series")), affects...)
 }
 
 // warnCold warns of each JIT-compiled store that was measured cold in an experiment of its own. Its runs have
@@ -124,7 +124,7 @@ func warnCold(l *Workload) (caveats []Caveat) {
 			}
 		}
 		if affects != nil {
-			caveats = append(caveats, NewCaveat(experiment.ColdStartWarning(store.Values[0], least), affects...)...)
+			caveats = append(caveats, NewCaveat(WithNames(experiment.ColdStartWarning(store.Values[0], least), l.Names), affects...)...)
 		}
 	}
 	return caveats

@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/runchoice"
 	"github.com/benchctl/benchctl/internal/model/metric"
+	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/workload"
 	"github.com/benchctl/benchctl/internal/workload/selection"
@@ -48,6 +49,9 @@ type Workload struct {
 	Pipelining string `json:"pipelining,omitempty"`
 
 	Details Details `json:"-"` // filled in by Detail
+
+	// Names names the stores for a reader. A copy with fewer runs keeps them.
+	Names storename.Names `json:"-"`
 
 	computed      []Caveat    // Warnings in structured form
 	SelectedRuns  []*Run      `json:"-"` // all selected runs, complete or not
@@ -123,6 +127,17 @@ func (l *Workload) Ref() string {
 		return fmt.Sprintf("%s@%d (sha256 %.8s…)", l.Name, l.Version, l.SHA256)
 	}
 	return fmt.Sprintf("%s@%d", l.Name, l.Version)
+}
+
+// ShortRef is like Ref, but omits the version 0 of an import that has none.
+func (l *Workload) ShortRef() string {
+	switch {
+	case l.Version > 0 || l.united != "":
+		return l.Ref()
+	case l.namesake:
+		return fmt.Sprintf("%s (sha256 %.8s…)", l.Name, l.SHA256)
+	}
+	return l.Name
 }
 
 // FileName returns a name for the workload that is unique in the comparison and safe to use in a

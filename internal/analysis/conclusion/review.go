@@ -26,6 +26,8 @@ type Review struct {
 	Doubts []string `json:"doubts,omitempty"`
 	// Caveat is the condition that changes the meaning of a comparison most, unless there are Doubts.
 	Caveat string `json:"caveat,omitempty"`
+	// UnlikeValues means that some lead is not the ratio of the values beside it.
+	UnlikeValues bool `json:"-"`
 	// Notes begins with one note for each of the Sources, which has the conditions that the others do not share.
 	// The shared conditions, the clients and their settings follow.
 	Notes       []string        `json:"notes,omitempty"`

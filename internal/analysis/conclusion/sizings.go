@@ -88,7 +88,7 @@ func (l *Workload) OmittedFromSizing() string {
 	if len(omitted) == 0 {
 		return ""
 	}
-	return finding.OmittedStores(omitted, v.Experiment)
+	return finding.OmittedStores(l.Selected().Names.Each(omitted), v.Experiment)
 }
 
 // SplitSizing returns the workloads that are [Workload.AboutSizing], and the comparison of the others.

@@ -13,7 +13,6 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/model/load"
 	"github.com/benchctl/benchctl/internal/model/metric"
-	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
@@ -86,18 +85,18 @@ func describeThreads(l *conclusion.Workload, all loads) string {
 	if all.haveClients(l.Runs) {
 		return all.count("client", func(l *load.Load, _ load.Phase) int { return l.Clients })
 	}
-	return countOf(l.Runs, "threads")
+	return countOf(l.Runs, "threads", "thread")
 }
 
 // describeCoordination states what the measured phases have besides their threads.
-func describeCoordination(l *conclusion.Workload, all loads) string {
+func describeCoordination(l *conclusion.Workload, all loads) []string {
 	stored := all.count("key", func(l *load.Load, _ load.Phase) int { return l.Keys.Count })
 	listed := all.count("key", listedKeys)
 	live := all.count("live client", func(_ *load.Load, p load.Phase) int { return p.LiveClients })
 	if all.haveClients(l.Runs) { // they would read as further clients
 		live = all.count("ephemeral key", func(_ *load.Load, p load.Phase) int { return p.LiveClients })
 	}
-	return format.JoinNames(
+	return []string{
 		describeScale(l),
 		all.count("active thread", activeThreads),
 		all.count("watcher", watchers),
@@ -108,7 +107,7 @@ func describeCoordination(l *conclusion.Workload, all loads) string {
 		format.If(listed != "" && !l.AboutSizing(), "lists of about "+listed),
 		format.If(l.Answers.Has(metric.DiskSize), stored+all.common(describeDataSize)),
 		describeSessionTimeout(l),
-	)
+	}
 }
 
 // describeScale states the parameters that size a simulated system, such as the nodes of a Kubernetes cluster.
@@ -171,7 +170,7 @@ func describeLockStorage(l *conclusion.Workload) string {
 		switch {
 		case slices.ContainsFunc(others, func(r *comparison.Run) bool { return slices.Contains(values, r.Value(key)) }):
 		case key == "store":
-			return text + " on " + finding.List(storename.Of(l.Runs).Each(values))
+			return text + " on " + finding.List(l.Names.Each(values))
 		case len(values) == 1:
 			return text + " with " + selection.Short(key) + "=" + values[0]
 		}

@@ -2,7 +2,6 @@ package condition
 
 import (
 	"slices"
-	"strings"
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/sample"
@@ -58,8 +57,8 @@ func Heading(l *conclusion.Workload) string {
 		if f.Kind == Origin && slices.ContainsFunc(l.Runs, func(r *comparison.Run) bool { return r.Origin == nil }) {
 			all[i].Text = "partly " + f.Text
 		}
-		if f.Kind == Mix && describeShare(l, "rate") != "" && offersInTotal(l, rate) {
-			all[i].Text = strings.Replace(f.Text, describeShare(l, "rate"), rate+" requests/s", 1)
+		if f.Kind == Mix && f.Text == describeShare(l, "rate") && offersInTotal(l, rate) {
+			all[i].Text = rate + " requests/s"
 		}
 	}
 	varied := map[Kind]bool{
@@ -71,7 +70,7 @@ func Heading(l *conclusion.Workload) string {
 	all = slices.DeleteFunc(all, func(f Fact) bool { return varied[f.Kind] })
 	subject := finding.List(all.Texts(Version, Settings)) + format.If(all.Only(Nodes) != nil, " on "+all.Phrase(Nodes))
 	rest := format.JoinNames(
-		withoutUnknownVersions(l.Ref()),
+		l.ShortRef(),
 		all.Phrase(Threads, Connections, Coordination, Mix, Values, Faults),
 		format.If(writesWithFsync(l), "writes with fsync"),
 		all.Phrase(Reads, Emulated, Period, Memory, Members, Origin),

@@ -25,13 +25,14 @@ var methodParams = []string{"warmup", "max-threads"}
 func describeWorkloads(runs []*comparison.Run) string {
 	var refs []string
 	for _, g := range selection.GroupBy(runs, "workload", "workload-version") {
-		refs = append(refs, strings.Join(g.Values, "@"))
+		ref := strings.Join(g.Values, "@")
+		if g.Rows[0].WorkloadVersion == 0 { // an import without a version
+			ref = g.Values[0]
+		}
+		refs = append(refs, ref)
 	}
-	return withoutUnknownVersions(finding.List(refs))
+	return finding.List(refs)
 }
-
-// withoutUnknownVersions shortens references to workloads. An import without a version has the version 0.
-func withoutUnknownVersions(refs string) string { return strings.ReplaceAll(refs, "@0", "") }
 
 // describeParams returns a clause on the changed parameters that have no fact of their own, or "".
 func describeParams(l *conclusion.Workload) string {
@@ -66,7 +67,7 @@ func defaultsOf(definition *workload.Definition) map[string]string {
 
 // describeMix states the parameters that set the mix or the rate. The client groups stand for their rates, and the
 // writes of the mix for a parameter of that name, which may be the share of each of several operations.
-func describeMix(l *conclusion.Workload, bound loads) string {
+func describeMix(l *conclusion.Workload, bound loads) []string {
 	groups := format.If(!l.AboutSizing(), bound.common(describeGroups))
 	texts := []string{groups}
 	for _, name := range slices.Sorted(maps.Keys(l.Runs[0].Params)) {
@@ -79,7 +80,7 @@ func describeMix(l *conclusion.Workload, bound loads) string {
 		}
 		texts = append(texts, text)
 	}
-	return format.JoinNames(texts...)
+	return texts
 }
 
 // describeShare states a parameter that sets the mix or the rate of all runs, even if it has its default. It
@@ -144,19 +145,20 @@ func definedSize(definition *workload.Definition, runs []*comparison.Run) string
 	}))
 }
 
-// countOf formats the values of the key "nodes" or "threads", such as "3 nodes" or "1 to 5 nodes". It returns
+// countOf formats the values of the key "nodes" or "threads" with a noun, such as "3 nodes" or "1 to 5 voters". It returns
 // "" if no run has a value, as with some imported results.
-func countOf(runs []*comparison.Run, key string) string {
+func countOf(runs []*comparison.Run, key, noun string) string {
 	values := slices.DeleteFunc(selection.ValuesOf(runs, key), func(v string) bool { return v == "" })
 	switch n := len(values); {
 	case n == 0:
 		return ""
 	case n == 1:
-		return selection.Name([]string{key}, values)
+		count, _ := strconv.Atoi(values[0]) // these keys have whole numbers
+		return format.Count(count, noun)
 	case n > 2:
-		return values[0] + " to " + values[n-1] + " " + key
+		return values[0] + " to " + values[n-1] + " " + noun + "s"
 	}
-	return strings.Join(values, " or ") + " " + key
+	return strings.Join(values, " or ") + " " + noun + "s"
 }
 
 // WithUnit adds the unit to a parameter's value, if that is a bare number.

@@ -3,7 +3,6 @@ package condition
 import (
 	"cmp"
 	"slices"
-	"strings"
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/sample"
@@ -51,9 +50,9 @@ func describeReads(runs []*comparison.Run) string {
 
 // ReadMode returns an adjective such as "local " if it is known to hold for the reads of all runs.
 func ReadMode(runs []*comparison.Run) string {
-	modes := distinct(runs, func(r *comparison.Run) string { return readModeOf(r) + " " })
-	if len(modes) != 1 || readModeOf(runs[0]) == driver.NotKnown {
+	modes := distinct(runs, func(r *comparison.Run) string { return cmp.Or(readModeOf(r), driver.NotKnown) })
+	if len(modes) != 1 || modes[0] == driver.NotKnown {
 		return ""
 	}
-	return strings.TrimLeft(modes[0], " ")
+	return modes[0] + " "
 }

@@ -39,7 +39,7 @@ const (
 	Nodes        Kind = "nodes"        // 3 nodes
 	Threads      Kind = "threads"      // 64 threads, or 40 clients if the threads follow from their rates
 	Connections  Kind = "connections"  // 3 shared connections
-	Coordination Kind = "coordination" // 10 watchers, 1 lock
+	Coordination Kind = "coordination" // 10 watchers
 	Faults       Kind = "faults"       // with kill:leader for 5.00 s
 	Clients      Kind = "clients"      // Go clients
 	Time         Kind = "time"         // measured 3 s per run
@@ -118,12 +118,16 @@ func Of(l *conclusion.Workload, others ...*comparison.Run) (s Statement) {
 	add(LoadName, l.Name+params)
 	s = append(s, originFacts(l.Runs)...)
 	bound := loadsOf(l)
-	add(Mix, describeMix(l, bound))
+	for _, text := range describeMix(l, bound) {
+		add(Mix, text)
+	}
 	add(Values, describeValues(l))
 	add(Nodes, describeNodes(l.Runs))
 	add(Threads, describeThreads(l, bound))
 	add(Connections, commonSharing(l.Runs))
-	add(Coordination, describeCoordination(l, bound))
+	for _, text := range describeCoordination(l, bound) {
+		add(Coordination, text)
+	}
 	add(Faults, format.If(!l.AboutSizing(), bound.common(describeFaults)))
 	add(Clients, describeClients(l.Runs))
 	add(Time, format.If(len(l.Series) > 0, describeTime(l)))

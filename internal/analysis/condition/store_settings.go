@@ -184,7 +184,7 @@ func describeSetting(runs []*comparison.Run, key string) string {
 		case byStore:
 			text += " for " + finding.List(storename.Of(runs).Each(selection.ValuesOf(g.Rows, "store")))
 		case byNodes:
-			text += " on " + countOf(g.Rows, "nodes")
+			text += " on " + countOf(g.Rows, "nodes", "node")
 		}
 		texts = append(texts, text)
 	}
@@ -211,11 +211,10 @@ func describeMembers(runs []*comparison.Run) string {
 }
 
 func describeNodes(runs []*comparison.Run) string {
-	text := countOf(runs, "nodes")
 	if describeMembers(runs) != "" {
-		return strings.Replace(text, "node", "voter", 1)
+		return countOf(runs, "nodes", "voter")
 	}
-	return text
+	return countOf(runs, "nodes", "node")
 }
 
 // describeClients returns "" unless the language of all clients is known.
@@ -234,21 +233,14 @@ func commonSharing(runs []*comparison.Run) string {
 	return format.If(shared && !selection.Varies(runs, dimension.SharingKey), dimension.DescribeSharing(count))
 }
 
-// NameSeries names a series by its keys, except the omitted ones.
-func NameSeries(l *conclusion.Workload, s *comparison.Series, omitted ...string) string {
-	return storename.Of(l.Runs).Side(cmp.Or(NameSetup(l.Keys, s.Values, omitted...), s.Store), "")
-}
-
-// NameSetup words the values of some keys, except the omitted ones.
-func NameSetup(keys, values []string, omitted ...string) string {
+// NameSetup words the values of some keys.
+func NameSetup(names storename.Names, keys, values []string) string {
 	var words []string
 	for i, key := range keys {
-		switch {
-		case slices.Contains(omitted, key):
-		case key == dimension.SharingKey:
+		if key == dimension.SharingKey {
 			words = append(words, format.If(values[i] != dimension.NoSharing, dimension.DescribeSharing(values[i])))
-		default:
-			words = append(words, selection.Name(keys[i:i+1], values[i:i+1]))
+		} else {
+			words = append(words, comparison.LabelOfValue(names, key, values[i]))
 		}
 	}
 	return format.JoinNames(words...)

@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/stats"
+	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/workload"
@@ -58,15 +59,37 @@ type Side struct {
 	// Unsettled counts the runs that were not measured at steady state.
 	Unsettled int               `json:"unsettled_runs,omitempty"`
 	RunList   []*comparison.Run `json:"-"`
-	label     string            // see Differences.Label
+	label     string            // see Differences.Name
 }
 
 // Members returns the side's runs.
 func (s *Side) Members() []*comparison.Run { return slices.Clone(s.RunList) }
 
-// Label returns a side's name for use in a sentence, such as "3 nodes" for a side whose
+// Name returns a side's name for use in a sentence, such as "3 nodes" for a side whose
 // Name is "3".
-func (d *Differences) Label(side int) string { return cmp.Or(d.Sides[side].label, d.Sides[side].Name) }
+func (d *Differences) Name(side int) string { return cmp.Or(d.Sides[side].label, d.Sides[side].Name) }
+
+// Label is the [Differences.Name] of a side for a reader.
+func (d *Differences) Label(side int) string {
+	s := d.Sides[side]
+	if len(d.By) == 1 && s.label != "" && d.Workload.Names.Given(d.By[0], s.Name) != "" {
+		return d.Workload.Names.Given(d.By[0], s.Name)
+	}
+	return s.spell(d.Workload.Names, d.Name(side))
+}
+
+// ShortLabel is like [Differences.Label], but omits the keys.
+func (d *Differences) ShortLabel(side int) string {
+	return d.Sides[side].spell(d.Workload.Names, d.Sides[side].Name)
+}
+
+// spell names the store with which one of the side's names begins. Other values are the user's.
+func (s *Side) spell(names storename.Names, name string) string {
+	if len(s.RunList) == 0 || strings.HasPrefix(name, s.RunList[0].Store) {
+		return names.Series(name)
+	}
+	return name
+}
 
 // Table compares all sides in one metric.
 type Table struct {
@@ -222,9 +245,9 @@ func compareSides(l *comparison.Workload, sides []*Side, asked []string) *Differ
 		d.uncorrectedStopping(),
 		d.extendedAfterVerdict(),
 		d.warnEarlyEnd(),
-		warnConfounders(sides, d.Keys, asked),
-		warnNotInterleaved(sides),
-		warnUnknownUsage(sides),
+		warnConfounders(d.Workload.Names, sides, d.Keys, asked),
+		warnNotInterleaved(d.Workload.Names, sides),
+		warnUnknownUsage(d.Workload.Names, sides),
 	))
 	d.Warnings, d.Caveats = comparison.CaveatLines(own), comparison.RankCaveats(own, l.Caveats)
 	if !slices.ContainsFunc(d.Compared(), func(c Compared) bool { return c.Unequal }) {

@@ -101,7 +101,7 @@ func TestDifferenceIsPairedByBlock(t *testing.T) {
 	if difference := all[0].Tables[0].Rows[0].Cells[1].Difference; difference.Paired {
 		t.Errorf("%+v", difference)
 	}
-	want := "etcd and zookeeper were not run in the same repeats, so the difference includes any drift of the machine [caution: not-interleaved]"
+	want := "etcd and ZooKeeper were not run in the same repeats, so the difference includes any drift of the machine [caution: not-interleaved]"
 	if !slices.Contains(all[0].Warnings, want) {
 		t.Errorf("%q", all[0].Warnings)
 	}
@@ -145,11 +145,11 @@ func TestWarnsOfUnknownResourceUsage(t *testing.T) {
 			r.Cost = record.Cost{}
 		}
 	}), "store")
-	if want := []string{"the resource usage of zookeeper is unknown: the servers have no process of their own [note: usage-unknown]"}; !slices.Equal(embedded[0].Warnings, want) {
+	if want := []string{"the resource usage of ZooKeeper is unknown: the servers have no process of their own [note: usage-unknown]"}; !slices.Equal(embedded[0].Warnings, want) {
 		t.Errorf("%q", embedded[0].Warnings)
 	}
 	unwritten := comparisontest.DifferencesBy(t, comparisontest.Blocks(6, 1, func(r *comparisontest.Record) { r.Cost.WrittenBytes = nil }), "store")
-	if want := []string{"the disk write volume of etcd and zookeeper is unknown: the system does not count writes to the data directory reliably [note: usage-unknown]"}; !slices.Equal(unwritten[0].Warnings, want) {
+	if want := []string{"the disk write volume of etcd and ZooKeeper is unknown: the system does not count writes to the data directory reliably [note: usage-unknown]"}; !slices.Equal(unwritten[0].Warnings, want) {
 		t.Errorf("%q", unwritten[0].Warnings)
 	}
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/warning"
+	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
@@ -55,11 +56,11 @@ func (d *Differences) noteGaps(m comparison.Metric, row *Cells) {
 				continue
 			}
 		case cell.Estimate.N == 0:
-			reason = cmp.Or(comparison.WhyUntested(m.Name, row.Samples[side].Rows), WhyUnstated(m, row.Samples[side].Rows), whyMissingOn(m, name))
+			reason = cmp.Or(comparison.WhyUntested(m.Name, row.Samples[side].Rows), WhyUnstated(m, row.Samples[side].Rows), whyMissingOn(m, d.ShortLabel(side)))
 		default:
-			reason = cmp.Or(comparison.WhyUntested(m.Name, row.Samples[0].Rows), WhyUnstated(m, row.Samples[0].Rows), whyMissingOn(m, d.Sides[0].Name))
+			reason = cmp.Or(comparison.WhyUntested(m.Name, row.Samples[0].Rows), WhyUnstated(m, row.Samples[0].Rows), whyMissingOn(m, d.ShortLabel(0)))
 		}
-		d.Gaps = append(d.Gaps, Gap{m.Name, row.Values, row.Phase, row.Group, row.Op, name, reason, d.RowName(row)})
+		d.Gaps = append(d.Gaps, Gap{m.Name, row.Values, row.Phase, row.Group, row.Op, name, reason, d.RowLabel(row)})
 		d.GapCells = append(d.GapCells, gapCell{m.Name, row, side})
 	}
 }
@@ -124,7 +125,7 @@ func (d *Differences) whyNoServerValue(m comparison.Metric, row *Cells, side int
 	case why == "" || why == metric.NothingToMeasure && ofBaseline != "":
 		why, side = ofBaseline, 0
 	}
-	return fmt.Sprintf("some runs of %s have no %s (%s)", d.Sides[side].Name, m.Name, why)
+	return fmt.Sprintf("some runs of %s have no %s (%s)", d.ShortLabel(side), m.Name, why)
 }
 
 // whyMissingOn explains why a side has runs, but no value of the metric.
@@ -146,10 +147,12 @@ func whyMissingOn(m comparison.Metric, side string) string {
 
 // RowName names the series and the operation or phase of a row.
 func (d *Differences) RowName(row *Cells) string {
-	if series := selection.Name(d.Keys, row.Values); series != "" {
-		return series + ", " + row.Name
-	}
-	return row.Name
+	return format.JoinNames(selection.Name(d.Keys, row.Values), row.Name)
+}
+
+// RowLabel is the [Differences.RowName] for a reader.
+func (d *Differences) RowLabel(row *Cells) string {
+	return format.JoinNames(comparison.Label(d.Workload.Names, d.Keys, row.Values), row.Name)
 }
 
 // noteAbsent finds the workloads that the baseline ran and another side did not. These
@@ -174,6 +177,7 @@ func noteAbsent(c *comparison.Comparison, all []*Differences, sidesOf func(*comp
 			continue
 		}
 		pair, names := []*Side{sides[0]}, []string(nil)
+		var labels []string
 		seen := map[string]bool{}
 		for _, s := range sides {
 			seen[s.Name] = true
@@ -181,6 +185,7 @@ func noteAbsent(c *comparison.Comparison, all []*Differences, sidesOf func(*comp
 		for _, name := range slices.Concat(others, attempted(l, by)) {
 			if !seen[name] {
 				pair, names, seen[name] = append(pair, &Side{Name: name}), append(names, name), true
+				labels = append(labels, pair[len(pair)-1].spell(c.Names(), name))
 			}
 		}
 		if len(names) == 0 {
@@ -189,7 +194,8 @@ func noteAbsent(c *comparison.Comparison, all []*Differences, sidesOf func(*comp
 		first.Absent = append(first.Absent, tabulate(l, l.Metrics(), pair, first.By))
 		if len(sides) > 1 || len(l.LeftOut) == 0 { // otherwise comparison.Comparison.lacks has reported it
 			c.NoteSkipped(warning.WorkloadNotCompared.New(
-				warning.String("workload", l.Ref()), warning.String("sides", strings.Join(names, ", ")), warning.String("reason", "no complete run")))
+				warning.String("workload", l.Ref()), warning.String("sides", strings.Join(names, ", ")).As(strings.Join(labels, ", ")),
+				warning.String("reason", "no complete run")))
 		}
 	}
 }

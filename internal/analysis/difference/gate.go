@@ -13,7 +13,7 @@ import (
 
 // Result names the metric and the operation or phase of a cell.
 func (c Compared) Result() string {
-	return c.Table.Noun() + format.If(!c.Table.Phase || len(c.Table.Rows) > 1, " of "+c.Of.RowName(c.Row))
+	return c.Table.Noun() + format.If(!c.Table.Phase || len(c.Table.Rows) > 1, " of "+c.Of.RowLabel(c.Row))
 }
 
 // Subject names the result of a cell, and its side if there are several.

@@ -44,7 +44,7 @@ func (c Compared) Lead() (effect, interval string) {
 // names are too long to repeat.
 func (d *Differences) HasLongNames() bool {
 	const longest = 30
-	return len(d.Sides) == 2 && max(len(d.Label(0)), len(d.Label(1))) > longest
+	return len(d.Sides) == 2 && max(len(d.Name(0)), len(d.Name(1))) > longest
 }
 
 // Lead is like [Compared.Lead], for a part of the pair. The part must have a difference.

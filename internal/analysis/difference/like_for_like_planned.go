@@ -220,10 +220,10 @@ const ReadModeKey = "reads"
 func (d *Differences) Subject(side int, names storename.Names) string {
 	key, s := d.By, d.Sides[side]
 	if slices.Equal(key, []string{"workload"}) {
-		return d.Label(side)
+		return d.Name(side)
 	}
 	if s.label == "" || len(key) != 1 || key[0] == "store" || selection.Varies(s.RunList, "store") {
-		return names.Side(d.Label(side), "")
+		return names.Side(d.Name(side), "")
 	}
 	given := names.Given(key[0], s.Name)
 	if given != "" || key[0] == SetupKey {

@@ -106,5 +106,5 @@ func UnreadResults(t comparison.Threshold, d *Differences) (gaps []string) {
 
 // Where names a cell's row and the two sides that it compares.
 func (c Compared) Where() string {
-	return fmt.Sprintf("%s, %s against %s", c.Of.RowName(c.Row), c.Of.Sides[c.Side].Name, c.Of.Sides[0].Name)
+	return fmt.Sprintf("%s, %s against %s", c.Of.RowLabel(c.Row), c.Of.ShortLabel(c.Side), c.Of.ShortLabel(0))
 }

@@ -76,7 +76,7 @@ func (d *Differences) warnPartlyMissing() []comparison.Caveat {
 
 // warnConfounders warns of confounders: keys that differ between the sides, other than those being
 // compared.
-func warnConfounders(sides []*Side, keys, asked []string) []comparison.Caveat {
+func warnConfounders(names storename.Names, sides []*Side, keys, asked []string) []comparison.Caveat {
 	var warnings []comparison.Caveat
 	byFault := slices.Contains(asked, selection.Fault)
 	baseline, baselineValues := comparison.OnePerConfiguration(sides[0].RunList), map[string][]string{}
@@ -116,8 +116,8 @@ func warnConfounders(sides []*Side, keys, asked []string) []comparison.Caveat {
 		}
 		if len(of) > 0 {
 			w := warning.Confounded.New(
-				warning.String("baseline", sides[0].shownName()),
-				warning.String("side", other.shownName()),
+				sides[0].as("baseline", names),
+				other.as("side", names),
 				warning.String("differences", strings.Join(of, ", ")),
 			)
 			warnings = append(warnings, comparison.NewCaveat(w, comparison.Everything)...)
@@ -132,11 +132,11 @@ func listed(values []string, quoted bool) string {
 }
 
 // warnNotInterleaved warns of sides that were not measured in the same blocks.
-func warnNotInterleaved(sides []*Side) []comparison.Caveat {
+func warnNotInterleaved(names storename.Names, sides []*Side) []comparison.Caveat {
 	var warnings []comparison.Caveat
 	for _, other := range sides[1:] {
 		if other.Blocks == 0 {
-			w := warning.NotInterleaved.New(warning.String("baseline", sides[0].shownName()), warning.String("side", other.shownName()))
+			w := warning.NotInterleaved.New(sides[0].as("baseline", names), other.as("side", names))
 			warnings = append(warnings, comparison.NewCaveat(w, comparison.Everything)...)
 		}
 	}
@@ -161,14 +161,14 @@ func versionsToPin(c *comparison.Comparison, side func(run int64) int) (hints []
 	return hints
 }
 
-// shownName returns the user's name for a side, or else its value. A view could not tell a value such as "before" from English.
-func (s *Side) shownName() string {
+// as returns the side's name as a value of a warning.
+func (s *Side) as(value string, names storename.Names) warning.Value {
 	for _, r := range storename.SidesOf(s.RunList).Renames {
 		if r.Value == s.Name && s.RunList[0].Value(r.Key) == r.Value {
-			return r.Name
+			return warning.String(value, r.Name)
 		}
 	}
-	return s.Name
+	return warning.String(value, s.Name).As(s.spell(names, s.Name))
 }
 
 // RestoreSeverities brings the warnings up to date after [comparison.Comparison.RestoreSeverities] has changed some.

@@ -7,6 +7,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/model/warning"
 )
 
@@ -19,11 +20,13 @@ const (
 )
 
 // warnUnknownUsage warns of the sides whose resource usage is unknown.
-func warnUnknownUsage(sides []*Side) []comparison.Caveat {
+func warnUnknownUsage(names storename.Names, sides []*Side) []comparison.Caveat {
 	unknown := map[string][]string{} // side names, by reason
+	labels := map[string][]string{}
 	for _, s := range sides {
 		if why := s.whyNoUsage(); why != "" {
 			unknown[why] = append(unknown[why], s.Name)
+			labels[why] = append(labels[why], s.spell(names, s.Name))
 		}
 	}
 	var warnings []comparison.Caveat
@@ -34,7 +37,7 @@ func warnUnknownUsage(sides []*Side) []comparison.Caveat {
 		}
 		w := warning.UsageUnknown.New(
 			warning.String("usage", usage),
-			warning.String("sides", finding.List(slices.Sorted(slices.Values(unknown[why])))),
+			warning.String("sides", finding.List(slices.Sorted(slices.Values(unknown[why])))).As(finding.List(labels[why])),
 			warning.String("reason", why),
 		)
 		warnings = append(warnings, comparison.NewCaveat(w)...)

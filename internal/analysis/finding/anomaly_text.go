@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"github.com/benchctl/benchctl/internal/model/metric"
-	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/text/format"
 )
 
@@ -49,7 +48,7 @@ func (c AnomalyCase) formatExtent(m metric.Metric) string {
 }
 
 func (c AnomalyCase) location() string {
-	return prefix(" on ", storename.Label(c.Name)) + prefix(" in phase ", c.Phase)
+	return prefix(" on ", c.Name) + prefix(" in phase ", c.Phase)
 }
 
 // clause describes the worst case, and says if some result is unknown.

@@ -7,7 +7,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/text/format"
 )
 
@@ -97,7 +96,7 @@ type Recovery struct {
 // FailingStore is a store with its failovers. One that was not measured is nil.
 type FailingStore struct {
 	Name           string
-	Shown          string        // the name for a reader, if the caller knows more than its spelling
+	Label          string        // the name for a reader
 	Setting        string        // that governs the wait for a silent leader, such as "election timeout 1s"
 	Detection      time.Duration // the length of that setting, or 0 if the driver did not declare it
 	Option         string        // that changes it, such as "etcd.election=1s"
@@ -106,8 +105,6 @@ type FailingStore struct {
 	Survives       bool          // a failed node
 	Crash, Silence *Recovery
 }
-
-func (s FailingStore) label() string { return cmp.Or(s.Shown, storename.Label(s.Name)) }
 
 // After returns the failover after a silence, or else after a crash.
 func (s FailingStore) After(silence bool) *Recovery {
@@ -222,7 +219,7 @@ func (f LeaderFailures) Headline() string {
 			return other.Name != s.Name && (!s.Crash.beats(other.Crash) || !s.Silence.beats(other.Silence))
 		}
 		if !slices.ContainsFunc(f.Stores, rival) {
-			return "With " + f.NameClients() + ", " + s.label() + " recovers first, in both failures of the leader."
+			return "With " + f.NameClients() + ", " + s.Label + " recovers first, in both failures of the leader."
 		}
 	}
 	return "When the leader fails, no store is clearly ahead in every respect."
@@ -239,7 +236,7 @@ func (f LeaderFailures) slowest() (sentence string) {
 			}
 		}
 	}
-	return cmp.Or(sentence, "The clients of "+f.Stores[0].label()+" were not observed in its longest failover.")
+	return cmp.Or(sentence, "The clients of "+f.Stores[0].Label+" were not observed in its longest failover.")
 }
 
 // OwnClients names benchctl's clients.
@@ -276,7 +273,7 @@ func (f LeaderFailures) sessionTimeouts() (each, timeouts []string) {
 		if counted >= 0 {
 			timeout := s.recoveries()[counted].sessionTimeout()
 			timeouts = append(timeouts, timeout)
-			each = append(each, s.label()+" "+timeout)
+			each = append(each, s.Label+" "+timeout)
 		}
 	}
 	return each, slices.Compact(timeouts)

@@ -23,8 +23,8 @@ func TestAClaimNamesItsLibrary(t *testing.T) {
 	} {
 		c.adapted.Adapter = "node"
 		f := LeaderFailures{Stores: []FailingStore{
-			{Name: "alpha", Silence: &Recovery{Library: &c.own, Remedied: &quick, Adapters: []*Library{&c.adapted}}},
-			{Name: "beta", Silence: &Recovery{Library: &slow}},
+			{Name: "alpha", Label: "alpha", Silence: &Recovery{Library: &c.own, Remedied: &quick, Adapters: []*Library{&c.adapted}}},
+			{Name: "beta", Label: "beta", Silence: &Recovery{Library: &slow}},
 		}}
 		title := cmp.Or(f.SlideTitles(true)...)
 		if !strings.Contains(title, c.title) || (title == "") != (c.title == "") {

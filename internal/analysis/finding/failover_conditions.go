@@ -31,7 +31,7 @@ func stateSettings(stores []FailingStore) string {
 	var settings []string
 	for _, s := range stores {
 		if s.Setting != "" {
-			settings = append(settings, s.label()+"'s "+s.Setting+prefix(" with the option ", s.Option))
+			settings = append(settings, s.Label+"'s "+s.Setting+prefix(" with the option ", s.Option))
 		}
 	}
 	return format.If(settings != nil, "The wait for a silent leader is set by "+List(settings)+".")

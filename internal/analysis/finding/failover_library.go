@@ -139,7 +139,7 @@ func (f LeaderFailures) Libraries() string {
 	var each []string
 	for _, s := range f.Stores {
 		if l := s.Library(); l != nil {
-			each = append(each, s.label()+": "+l.Describe())
+			each = append(each, s.Label+": "+l.Describe())
 		}
 	}
 	name := f.NameClients()
@@ -185,7 +185,7 @@ func (f LeaderFailures) stateOutcome(silence bool, lines []FailoverLine, outcome
 	var stores, groups []string
 	for _, line := range lines {
 		those.Stores = append(those.Stores, f.Stores[line.Store])
-		stores = append(stores, f.Stores[line.Store].label())
+		stores = append(stores, f.Stores[line.Store].Label)
 		groups = append(groups, f.nameGroup(line))
 	}
 	who := those.NameClients() + " of " + joinFewNames(stores)
@@ -203,7 +203,7 @@ func (f LeaderFailures) StateNeededRemedies() (text string) {
 	for _, s := range f.Stores {
 		r := s.Silence
 		if r != nil && r.Library != nil && r.Library.Back.AtLeast && r.Remedied != nil && !r.Remedied.Back.AtLeast {
-			text = join(" ", text, "The clients of "+s.label()+" need "+r.Library.RemedyName+".")
+			text = join(" ", text, "The clients of "+s.Label+" need "+r.Library.RemedyName+".")
 		}
 	}
 	return text
@@ -219,11 +219,11 @@ func (f LeaderFailures) compareStuckClients() string {
 		case r == nil || r.Library == nil || r.Store.AtLeast || f.HasAdapters():
 			return ""
 		case r.Library.Back.AtLeast && r.Remedied != nil:
-			stuck = append(stuck, s.label()+" are "+r.Library.Back.StateBack()+" ("+r.Remedied.Back.String()+" if busy and with "+r.Library.RemedyName+")")
+			stuck = append(stuck, s.Label+" are "+r.Library.Back.StateBack()+" ("+r.Remedied.Back.String()+" if busy and with "+r.Library.RemedyName+")")
 		case r.Library.Back.AtLeast:
-			stuck = append(stuck, s.label()+" are "+r.Library.Back.StateBack())
+			stuck = append(stuck, s.Label+" are "+r.Library.Back.StateBack())
 		default:
-			back = append(back, s.label()+" are "+r.Library.Back.StateBack())
+			back = append(back, s.Label+" are "+r.Library.Back.StateBack())
 		}
 	}
 	if len(stuck) != 1 || len(back) != 1 {
@@ -241,7 +241,7 @@ func (f LeaderFailures) stuckWorkload() string {
 		for _, s := range f.Stores {
 			r := s.After(silence)
 			if r != nil && r.Clients.AtLeast && !r.Store.AtLeast && r.hasOtherClients() {
-				stores = append(stores, s.label())
+				stores = append(stores, s.Label)
 				waits = append(waits, r.Clients)
 			}
 		}
@@ -269,10 +269,10 @@ func (f LeaderFailures) Remedies() string {
 		case l == nil || l.Remedy == "":
 		case remedied != nil:
 			condition := cmp.Or(format.If(remedied.Caveat != l.Caveat, remedied.Caveat), "clients that only watch may wait longer")
-			sentences = append(sentences, "For "+s.label()+", "+l.RemedyName+" means "+l.Remedy+"; "+condition+".")
+			sentences = append(sentences, "For "+s.Label+", "+l.RemedyName+" means "+l.Remedy+"; "+condition+".")
 		case slices.ContainsFunc(s.recoveries(), (*Recovery).harmedOwnLibrary):
 			clients := format.Capitalize(format.If(f.HasAdapters(), driverLanguage+" ") + "clients of ")
-			sentences = append(sentences, clients+s.label()+" may recover sooner with "+l.Remedy+" (not measured).")
+			sentences = append(sentences, clients+s.Label+" may recover sooner with "+l.Remedy+" (not measured).")
 		}
 	}
 	return strings.Join(slices.Compact(sentences), " ") // the sizes of one store follow each other
@@ -287,10 +287,10 @@ func (f LeaderFailures) Caveats() []string {
 	var frozen, accepting, caveats []string
 	for _, s := range f.Stores {
 		if s.froze() {
-			frozen = append(frozen, s.label())
+			frozen = append(frozen, s.Label)
 		}
 		if s.froze() && s.Silence.LeaderAccepted {
-			accepting = append(accepting, s.label())
+			accepting = append(accepting, s.Label)
 		}
 		l := s.Library()
 		if l != nil && !slices.Contains(caveats, l.Caveat) {

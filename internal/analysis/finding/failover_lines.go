@@ -115,7 +115,7 @@ func (l FailoverLine) stuck() bool { return l.Back().AtLeast }
 
 // nameGroup returns words such as "etcd's clients" or "ZooKeeper's kazoo clients".
 func (f LeaderFailures) nameGroup(l FailoverLine) string {
-	return f.Stores[l.Store].label() + "'s" + prefix(" ", l.Label) + " clients"
+	return f.Stores[l.Store].Label + "'s" + prefix(" ", l.Label) + " clients"
 }
 
 // hasRemedy reports whether the store has a line for clients with a remedy. Only a measured library names it.

@@ -22,9 +22,9 @@ func TestAFailoverHeadlineNeedsALeadInEveryFigure(t *testing.T) {
 		"reads that stop":       func(s *FailingStore) { s.Crash.WithoutReads = new(time.Second) },
 		"lost members":          func(s *FailingStore) { s.Silence.MembersLost = new(1) },
 	} {
-		alpha := FailingStore{Name: "alpha", Crash: recovery(1), Silence: recovery(1)}
+		alpha := FailingStore{Name: "alpha", Label: "alpha", Crash: recovery(1), Silence: recovery(1)}
 		reverse(&alpha)
-		got := LeaderFailures{Stores: []FailingStore{{Name: "beta", Crash: recovery(5), Silence: recovery(5)}, alpha}}.Headline()
+		got := LeaderFailures{Stores: []FailingStore{{Name: "beta", Label: "beta", Crash: recovery(5), Silence: recovery(5)}, alpha}}.Headline()
 		if strings.Contains(got, "beta") || strings.Contains(got, "alpha") != (name == "") {
 			t.Errorf("%q: %s", name, got)
 		}
@@ -35,7 +35,7 @@ func TestAFailoverHeadlineNeedsALeadInEveryFigure(t *testing.T) {
 func withLibrary(name string, store time.Duration, l *Library) FailingStore {
 	wait := Wait{Time: store * time.Second}
 	r := &Recovery{Store: wait, Clients: wait, Members: 50, MembersLost: new(0), SessionTimeout: 10 * time.Second, Library: l}
-	return FailingStore{Name: name, Crash: r, Silence: r}
+	return FailingStore{Name: name, Label: name, Crash: r, Silence: r}
 }
 
 func backIn(seconds time.Duration, lost int) *Library {

@@ -5,7 +5,6 @@ import (
 	"strconv"
 	"time"
 
-	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/text/format"
 )
 
@@ -41,7 +40,7 @@ func (f LeaderFailures) SlideTitles(likeForLike bool) []string {
 	for _, s := range f.Stores {
 		rival := func(other FailingStore) bool { return other.Name != s.Name && !s.Silence.beats(other.Silence) }
 		if len(f.Stores) > 1 && likeForLike && f.Comparable(true) && !slices.ContainsFunc(f.Stores, rival) {
-			return []string{after + storename.Label(s.Name) + "'s clients recover first"}
+			return []string{after + s.Label + "'s clients recover first"}
 		}
 	}
 	return nil

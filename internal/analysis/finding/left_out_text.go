@@ -21,5 +21,5 @@ func OmittedSearches(experiments []int64) []string {
 
 // OmittedStores returns a sentence on the selected stores that a sizing experiment lacks.
 func OmittedStores(stores []string, experiment int64) string {
-	return fmt.Sprintf("Left out: %s, which experiment %d did not measure.", strings.Join(labels(stores), ", "), experiment)
+	return fmt.Sprintf("Left out: %s, which experiment %d did not measure.", strings.Join(stores, ", "), experiment)
 }

@@ -88,7 +88,7 @@ func (s Sizing) Headline() string {
 
 // Within limits a sentence to a scope, such as "In the sizing". The sentence may begin with one of the stores, which keep their case.
 func Within(scope, sentence string, stores []string) string {
-	return scope + ", " + lowerUnlessNamed(sentence, slices.Concat(stores, labels(stores)))
+	return scope + ", " + lowerUnlessNamed(sentence, stores)
 }
 
 func (s Sizing) nameTargets() string {
@@ -102,7 +102,7 @@ func (s Sizing) nameTargets() string {
 func (s Sizing) Limited() []string {
 	who, n := s.name(func(c SizedCandidate) bool { return c.MachineLimited && c.Headroom < 1 })
 	testbed := format.Capitalize(NameTestbed(s.Remote))
-	return nonEmpty(format.If(n > 0, testbed+" is the limit for "+strings.Replace(who, allCandidates, "all candidates", 1)+"."))
+	return nonEmpty(format.If(n > 0, testbed+" is the limit for "+who+"."))
 }
 
 // NameTestbed names the machines of an experiment.

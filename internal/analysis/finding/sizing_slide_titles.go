@@ -7,8 +7,6 @@ func StateUnsteady(names []string) string {
 	return "the warm-up of " + joinFewNames(names) + " was not steady"
 }
 
-const allCandidates = "All candidates"
-
 // name names and counts some candidates.
 func (s Sizing) name(wanted func(SizedCandidate) bool) (who string, n int) {
 	var names []string
@@ -18,7 +16,7 @@ func (s Sizing) name(wanted func(SizedCandidate) bool) (who string, n int) {
 		}
 	}
 	if len(names) > 1 && len(names) == len(s.Candidates) {
-		return allCandidates, len(names)
+		return "all candidates", len(names)
 	}
 	return joinFewNames(names), len(names)
 }

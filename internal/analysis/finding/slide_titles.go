@@ -292,9 +292,9 @@ func (t Titles) FormatLead(r SetupResult) string {
 	case c.Incomparable:
 		return "not like for like"
 	case c.Outcome() == Differs && next.Known():
-		return storename.Label(t.Names[c.Leader]) + " " + next.Factor() + next.ShortInterval()
+		return t.Names[c.Leader] + " " + next.Factor() + next.ShortInterval()
 	case c.Outcome() == Differs:
-		return storename.Label(t.Names[c.Leader])
+		return t.Names[c.Leader]
 	case c.Outcome() == Inconclusive:
 		return c.Unknown().String()
 	case c.Outcome() == NotTested:
@@ -309,13 +309,13 @@ func AskOfOneStore(store string) []string {
 }
 
 // WhoMeets says which of some stores or clusters meet their target. `open` counts those that were not judged.
-func WhoMeets(noun string, met []string, missed, open int) string {
-	meet := " meet" + format.If(len(met) == 1, "s") + " the target"
+func WhoMeets(noun, targets string, met []string, missed, open int) string {
+	meet := " meet" + format.If(len(met) == 1, "s") + " " + targets
 	switch all := len(met) + missed + open; {
 	case len(met) == 0 && open == 0:
-		return "No " + noun + " meets the target"
+		return "No " + noun + " meets " + targets
 	case len(met) == 0:
-		return "No " + noun + " is known to meet the target"
+		return "No " + noun + " is known to meet " + targets
 	case len(met) == all && all == 2:
 		return "Both " + noun + "s" + meet
 	case len(met) == all && all > 2:

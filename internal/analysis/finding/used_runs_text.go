@@ -6,7 +6,6 @@ import (
 	"strconv"
 	"time"
 
-	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/plan/nextcommand"
 	"github.com/benchctl/benchctl/internal/text/format"
 )
@@ -78,7 +77,7 @@ func (b Basis) describeChanges() string {
 	c := b.Changes[0]
 	more := format.If(len(b.Changes) > 1, ", after "+format.Count(len(b.Changes)-1, "earlier change"))
 	return fmt.Sprintf("The results changed between experiments %d and %d (%s: %s %s)%s, so these are not pooled.",
-		c.Before, c.After, storename.Label(c.Series), c.Result, format.Change(c.Ratio-1), more)
+		c.Before, c.After, c.Series, c.Result, format.Change(c.Ratio-1), more)
 }
 
 func (b Basis) describeRuns() string {
@@ -102,7 +101,7 @@ func (b Basis) DescribeUsed() string {
 	if until := format.LocalTime(b.Until).Format(time.DateOnly); until != when {
 		when += " to " + until
 	}
-	rebuilt := format.If(len(b.Rebuilt) > 0, ", with several plugin builds for "+List(labels(b.Rebuilt)))
+	rebuilt := format.If(len(b.Rebuilt) > 0, ", with several plugin builds for "+List(b.Rebuilt))
 	return fmt.Sprintf("Based on %s (%s)%s.", b.Used, when, rebuilt)
 }
 
@@ -111,7 +110,7 @@ func listOrCount(names []string, noun string) string {
 	if len(names) > most {
 		return format.Count(len(names), noun)
 	}
-	return List(labels(names))
+	return List(names)
 }
 
 // Reverses reports whether a summary puts another store ahead of one that leads in a second summary.

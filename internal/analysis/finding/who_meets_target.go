@@ -23,7 +23,7 @@ type Targets struct {
 
 // Candidate is one store in one setup.
 type Candidate struct {
-	Store    string
+	Store    string // for a reader
 	Size     Position
 	Voters   bool                    // the cluster has further members, which do not vote
 	Settings string                  // the other settings that tell a store's setups apart, such as "size 1KB"
@@ -153,7 +153,7 @@ var targetVerbs = []struct {
 }
 
 // clauses says who meets all targets and who does not.
-func (t Targets) clauses() (sentences []string) {
+func (t Targets) clauses() (clauses []string) {
 	var last []string
 	for _, v := range targetVerbs {
 		groups := t.groups(v.status)
@@ -163,13 +163,13 @@ func (t Targets) clauses() (sentences []string) {
 				targets = format.If(v.before == "", cmp.Or(format.If(len(last) == 1, "it"), "them"))
 			}
 			last = g.targets
-			sentences = append(sentences, join(" ", joinFewNames(labels(g.stores)), v.verbs[min(len(g.stores)-1, 1)], targets, g.where)+".")
+			clauses = append(clauses, join(" ", joinFewNames(g.stores), v.verbs[min(len(g.stores)-1, 1)], targets, g.where))
 		}
 		if len(groups) > mostClauses {
-			sentences = append(sentences, "Further setups "+v.verbs[1]+" "+v.before+"targets too.")
+			clauses = append(clauses, "Further setups "+v.verbs[1]+" "+v.before+"targets too")
 		}
 	}
-	return sentences
+	return clauses
 }
 
 // Titles returns the ways to state the finding about all candidates in one line, the most specific first.
@@ -177,19 +177,21 @@ func (t Targets) Titles() []string {
 	if len(t.Candidates) == 0 {
 		return nil
 	}
-	all := strings.ReplaceAll(strings.Join(t.clauses(), " "), ". ", "; ")
 	counted := format.If(t.count(judge.TargetNotJudged) == 0, t.statePlainly()) // a count would read as if the others had missed
-	return nonEmpty(strings.TrimSuffix(all, "."), strings.TrimSuffix(counted, "."))
+	return nonEmpty(strings.Join(t.clauses(), "; "), counted)
 }
 
 // Sentences says who meets all targets and who does not, and then under which conditions. The first is short.
 func (t Targets) Sentences() []string {
-	sentences := t.clauses()
+	var sentences []string
+	for _, clause := range t.clauses() {
+		sentences = append(sentences, clause+".")
+	}
 	if len(sentences) == 0 {
 		return nil
 	}
 	if !IsShort(sentences[0]) || len(sentences) > 1 && t.count(judge.Passed) == 0 {
-		sentences = slices.Insert(sentences, 0, t.statePlainly())
+		sentences = slices.Insert(sentences, 0, t.statePlainly()+".")
 	}
 	voters := slices.ContainsFunc(t.Candidates, func(c Candidate) bool { return c.Voters })
 	conditions := join(", ", sharedSize(t.Candidates).Describe(voters), t.Shared, format.If(t.InMemory, "with data in memory"))
@@ -207,7 +209,7 @@ func (t Targets) count(status judge.Status) (n int) {
 }
 
 func (t Targets) statePlainly() string {
-	targets := " the target" + format.If(len(t.Names) > 1, "s") + "."
+	targets := " the target" + format.If(len(t.Names) > 1, "s")
 	switch passed := t.count(judge.Passed); {
 	case passed == len(t.Candidates):
 		return "Every setup meets" + targets

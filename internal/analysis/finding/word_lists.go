@@ -8,7 +8,6 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/text/format"
 )
 
@@ -20,6 +19,14 @@ const mostNamed = 3
 func List(words []string) string {
 	if last := len(words) - 1; last > 0 {
 		return strings.Join(words[:last], ", ") + " and " + words[last]
+	}
+	return strings.Join(words, "")
+}
+
+// ListAlternatives joins words as in "a, b or c".
+func ListAlternatives(words []string) string {
+	if last := len(words) - 1; last > 0 {
+		return strings.Join(words[:last], ", ") + " or " + words[last]
 	}
 	return strings.Join(words, "")
 }
@@ -43,14 +50,6 @@ func lowerUnlessNamed(text string, names []string) string {
 		return text
 	}
 	return strings.ToLower(text[:1]) + text[1:]
-}
-
-// labels spells the names of stores, or of their setups, for a sentence.
-func labels(names []string) (spelled []string) {
-	for _, name := range names {
-		spelled = append(spelled, storename.Label(name))
-	}
-	return spelled
 }
 
 func every[T any](all []T, holds func(T) bool) bool {
@@ -84,25 +83,6 @@ func (w writer) nameSides(sides []int) string {
 		names[i] = w.Sides[side]
 	}
 	return List(names)
-}
-
-// MergeSubjects says each warning once. It joins the texts "SUBJECT: WARNING" that differ only in one of the subjects.
-func MergeSubjects(texts, subjects []string) (merged []string) {
-	about := map[string][]string{}
-	for _, text := range texts {
-		i := slices.IndexFunc(subjects, func(subject string) bool { return strings.HasPrefix(text, subject+": ") })
-		if i >= 0 {
-			text = strings.TrimPrefix(text, subjects[i])
-			about[text] = append(about[text], subjects[i])
-		}
-		if !slices.Contains(merged, text) {
-			merged = append(merged, text)
-		}
-	}
-	for i, text := range merged {
-		merged[i] = List(about[text]) + text
-	}
-	return merged
 }
 
 // The limits of a title.

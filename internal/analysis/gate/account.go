@@ -84,7 +84,7 @@ func (g *Gate) SelectedOf(l *comparison.Workload, current map[int64]*comparison.
 				if !listed[s] {
 					listed[s] = true
 					s.Name = fmt.Sprintf("%s of %s [%s] in experiment %d",
-						cmp.Or(part.Label(), part.Phase), l.Name, r.Series, r.Experiment%runchoice.BaselineOffset)
+						cmp.Or(part.Label(), part.Phase), l.Name, r.Label(l.Names, l.Keys), r.Experiment%runchoice.BaselineOffset)
 					all = append(all, s)
 				}
 			}

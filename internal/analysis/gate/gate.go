@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"math"
 	"slices"
-	"strings"
 
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/difference"
@@ -207,7 +206,7 @@ func (g *Gate) addChecked(t difference.ThresholdTest, checked difference.Checked
 	checked.Unjudged = format.JoinFew(unjudged, "; ")
 	g.Checked = append(g.Checked, checked)
 	if checked.Unjudged != "" {
-		g.Unjudged = append(g.Unjudged, strings.TrimPrefix(fmt.Sprintf("%s, %s: %s", t.Ref, t.Threshold, checked.Unjudged), ", "))
+		g.Unjudged = append(g.Unjudged, format.JoinNames(t.Ref, t.Threshold.String())+": "+checked.Unjudged)
 	}
 }
 
@@ -246,7 +245,7 @@ func evidence(k difference.Criteria, t difference.ThresholdTest, c difference.Co
 		e.Pooled = []judge.Pooled{PoolErrors(t.Threshold, m, SumOf(m, c.RowsOf(0)), SumOf(m, c.RowsOf(c.Side)))}
 	}
 	if n := c.CountWithoutRow(c.Side); n > 0 && c.CountWithoutRow(0) == 0 { // otherwise the operation is just rare
-		e.Missing = "it was not measured in " + format.Count(n, "run") + " of " + c.Of.Sides[c.Side].Name
+		e.Missing = "it was not measured in " + format.Count(n, "run") + " of " + c.Of.ShortLabel(c.Side)
 	}
 	if c.Verdict == difference.TooFew {
 		e.TooFew = c.TooFew()

@@ -211,13 +211,13 @@ func upgradesBetween(a, b *SetupRuns, keys []string, at int) (events []Event) {
 	}
 	if hardware {
 		e := Event{At: at, Kind: EventMachine, Key: HardwareKey, From: a.emulatedStorage(), To: b.emulatedStorage()}
-		events = append(events, e.withText(b.Store))
+		events = append(events, e.withText(b.storeLabel))
 	}
 	old, now := a.definition(), b.definition()
 	newVersion := old.suiteName() == now.suiteName() && (options || old.workload != now.workload)
 	if old.suite != now.suite && (configuration || newVersion) {
 		e := Event{At: at, Kind: EventWorkload, Key: SuiteKey, From: old.suite, To: now.suite}
-		events = append(events, e.withText(b.Store))
+		events = append(events, e.withText(b.storeLabel))
 	}
 	for _, e := range MethodChanges(a.Runs, b.Runs) {
 		e.At = at

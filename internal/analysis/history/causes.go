@@ -159,7 +159,7 @@ func eventsBetween(a, b *SetupRuns, keys []string, at int) (events []Event) {
 			if a.HasFairOption(key) || b.HasFairOption(key) { // benchctl has changed what the command measures
 				e.Kind = EventWorkload
 			}
-			events = append(events, e.withText(b.Store))
+			events = append(events, e.withText(b.storeLabel))
 		}
 	}
 	return events
@@ -229,11 +229,13 @@ func (e Event) withText(store string) Event {
 }
 
 // Label names the new value for a table or a chart, as in "etcd 3.6.4".
-func (e Event) Label(store string) string {
-	store = storename.Label(store)
+func (e Event) Label(names storename.Names, store string) string {
+	name := names.Name(store)
 	switch {
+	case e.Key == "store-version" && e.To == "":
+		return name + " of unknown version"
 	case e.Key == "store-version":
-		return store + " " + cmp.Or(storename.Version(strings.ToLower(store), e.To), "of unknown version")
+		return names.Versioned(store, e.To)
 	case e.Key == MachineKey:
 		return "other machine"
 	case IsMethod(e.Key):
@@ -241,7 +243,7 @@ func (e Event) Label(store string) string {
 	case e.Key == "plugin":
 		return "rebuilt plugin"
 	case e.Key == "promised":
-		return store + " " + e.To + " reads"
+		return name + " " + e.To + " reads"
 	case e.Key == endpointsKey && e.From == "":
 		return store + " on a running cluster"
 	case e.Key == endpointsKey && e.To == "":
@@ -287,7 +289,7 @@ func (s *Series) CausesIn(first, last int) (causes []Event) {
 	for _, e := range s.eventsIn(first, last) {
 		if i := slices.IndexFunc(causes, func(c Event) bool { return c.Key == e.Key }); i >= 0 {
 			causes[i].To = e.To
-			causes[i] = causes[i].withText(s.Store)
+			causes[i] = causes[i].withText(s.Names.Name(s.Store))
 		} else {
 			causes = append(causes, e)
 		}

@@ -11,7 +11,6 @@ import (
 	"github.com/benchctl/benchctl/internal/model/dimension"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/stats"
-	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/text/format"
 )
 
@@ -131,7 +130,7 @@ func (h *History) describeViolations() string {
 	if len(h.Violated) == 0 {
 		return ""
 	}
-	stores := distinct(h.Violated, func(r Run) string { return storename.Label(r.Store) })
+	stores := namesOf(h.Violated).Each(distinct(h.Violated, func(r Run) string { return r.Store }))
 	newest := slices.MaxFunc(h.Violated, func(a, b Run) int { return a.StartedAt.Compare(b.StartedAt) })
 	count := format.If(len(h.Violated) > 1, " in "+format.Count(len(h.Violated), "run")+", last")
 	return fmt.Sprintf("%s violated a guarantee%s in run %d on %s", finding.List(stores), count, newest.ID, h.Date(newest.StartedAt))
@@ -336,7 +335,7 @@ func (h *History) noteGaps() {
 	for _, l := range h.lines() {
 		last := len(l.Values) - 1
 		if math.IsNaN(l.Values[last]) && l.Current && l.Segments.Known(0, last) > 0 && !slices.Contains(l.ignored, last) {
-			unknown = append(unknown, fmt.Sprintf("%s in [%s]", h.Subject(l), l.Series.Name))
+			unknown = append(unknown, fmt.Sprintf("%s in [%s]", h.Subject(l), l.Series.Label))
 		}
 	}
 	if len(unknown) > 0 {
@@ -426,5 +425,5 @@ func (h *History) describeRecurring(l *Line) string {
 		return ""
 	}
 	return fmt.Sprintf("%s was about %s instead of %s in %d of the newest %d results of [%s], last on %s", h.Subject(l),
-		l.Format(median(bad)), l.Format(median(good)), len(bad), n, l.Series.Name, h.Date(l.Series.Points[points[last]].Time))
+		l.Format(median(bad)), l.Format(median(good)), len(bad), n, l.Series.Label, h.Date(l.Series.Points[points[last]].Time))
 }

@@ -18,6 +18,7 @@ import (
 
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/stats"
+	"github.com/benchctl/benchctl/internal/model/storename"
 )
 
 // History is series over time, and their changes. The caller sets the selection, the period, the margin, the series and the
@@ -89,10 +90,12 @@ type Series struct {
 	BaselineName string       `json:"baseline,omitempty"`
 	Acceptances  []Acceptance `json:"acceptances,omitempty"` // in the order of their points
 
-	Side, Setup string  `json:"-"` // for people: the store or its named setup, and the rest of the name
-	Points      []Point `json:"-"` // in time order
-	Events      []Event `json:"-"` // in time order
-	Lines       []*Line `json:"-"`
+	Names       storename.Names `json:"-"` // of the stores of its workload
+	Label       string          `json:"-"` // the Name for a reader
+	Side, Setup string          `json:"-"` // for people: the store or its named setup, and the rest of the name
+	Points      []Point         `json:"-"` // in time order
+	Events      []Event         `json:"-"` // in time order
+	Lines       []*Line         `json:"-"`
 
 	Keys       []string `json:"-"` // the keys whose values separate series, and change within one only by an upgrade
 	Concurrent []string `json:"-"` // the event keys whose values were measured side by side

@@ -9,7 +9,6 @@ import (
 
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/model/metric"
-	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/text/format"
 )
 
@@ -190,9 +189,8 @@ func nameEvents(events []Event) string {
 	}
 	var texts []string
 	for _, e := range events {
-		text := storename.Label(e.Text)
-		if (!e.Routine || e.Breaks() || events[0].Routine) && !isImplied(e.Key, valuesOf) && !slices.Contains(texts, text) {
-			texts = append(texts, text)
+		if (!e.Routine || e.Breaks() || events[0].Routine) && !isImplied(e.Key, valuesOf) && !slices.Contains(texts, e.Text) {
+			texts = append(texts, e.Text)
 		}
 	}
 	if len(texts) > most {

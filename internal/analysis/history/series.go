@@ -23,6 +23,8 @@ type SetupRuns struct {
 	Time        time.Time // the start of the occasion
 	WorkloadRef string
 	Host        *Host
+
+	storeLabel string // set by SeriesOf
 }
 
 // Run is an archived run with its values of the selection keys.
@@ -47,6 +49,14 @@ func (s *SetupRuns) sameOccasion(other *SetupRuns) bool {
 // SeriesOf divides the setups of the versions of one workload into series. The setups must be in
 // time order. `grouped` says whether the workload has client groups.
 func SeriesOf(setups []*SetupRuns, grouped bool) (all []*Series) {
+	var runs []Run
+	for _, s := range setups {
+		runs = append(runs, s.Run)
+	}
+	names := namesOf(runs)
+	for _, s := range setups {
+		s.storeLabel = names.Name(s.Store)
+	}
 	fixed, changing := classifyKeys(setups, grouped)
 	settings := slices.DeleteFunc(varying(setups, fixed), func(key string) bool { return key == "store" || key == "nodes" || key == "threads" })
 	for _, group := range configurationsOf(setups, fixed) {
@@ -61,6 +71,8 @@ func SeriesOf(setups []*SetupRuns, grouped bool) (all []*Series) {
 				Name:     format.JoinNames(append([]string{selection.Name(fixed, values)}, lane.names...)...),
 				Workload: newest.Workload, Store: newest.Store, Keys: fixed, Concurrent: lane.keys, Lanes: lane.names,
 			}
+			s.Names = names
+			s.Label = format.JoinNames(append([]string{selection.Name(fixed, names.Values(fixed, values))}, lane.names...)...)
 			s.nameSide(newest, settings)
 			s.addPoints(lane.setups, varying(lane.setups, keys))
 			s.Nodes, s.Threads = lane.setups[0].Nodes, lane.setups[0].Threads
@@ -71,22 +83,30 @@ func SeriesOf(setups []*SetupRuns, grouped bool) (all []*Series) {
 	return all
 }
 
+func namesOf(runs []Run) storename.Names {
+	var rows []selection.Row
+	for _, r := range runs {
+		rows = append(rows, r.Row)
+	}
+	return storename.Of(rows)
+}
+
 // nameSide sets Side and Setup. `settings` are the further keys that tell the workload's series apart.
 func (s *Series) nameSide(newest *SetupRuns, settings []string) {
-	s.Side = storename.Label(s.Store)
-	size := cmp.Or(newest.Value("nodes"), "?") + " × " + cmp.Or(newest.Value("threads"), "?")
-	s.Setup = size
+	s.Side = newest.storeLabel
+	var rest string
 	for _, key := range settings {
-		s.Setup = format.JoinNames(s.Setup, selection.Name([]string{key}, []string{newest.Value(key)}))
+		rest = format.JoinNames(rest, selection.Name([]string{key}, []string{newest.Value(key)}))
 	}
 	for i, key := range s.Concurrent {
 		if key == setupLabel {
 			s.Side = strings.TrimSpace(s.Side + " " + newest.Value(key))
 		} else if key != dimension.SharingKey || newest.Value(key) != dimension.NoSharing {
-			s.Setup = format.JoinNames(s.Setup, s.Lanes[i])
+			rest = format.JoinNames(rest, s.Lanes[i])
 		}
 	}
-	s.setupInWords = format.JoinNames(countOf(newest, "nodes"), countOf(newest, "threads"), strings.TrimPrefix(s.Setup[len(size):], ", "))
+	s.Setup = format.JoinNames(cmp.Or(newest.Value("nodes"), "?")+" × "+cmp.Or(newest.Value("threads"), "?"), rest)
+	s.setupInWords = format.JoinNames(countOf(newest, "nodes"), countOf(newest, "threads"), rest)
 }
 
 // countOf returns a setup's nodes or threads, as in "1 node", or "" if they are unknown.

@@ -38,6 +38,18 @@ func (t *Table) findSides() {
 	slices.Sort(t.Sides)
 }
 
+// Label returns the name of one of the Sides for a reader.
+func (t *Table) Label(side string) string {
+	for _, row := range t.Rows {
+		for _, s := range row.Joined {
+			if s.Side == side {
+				return s.Label()
+			}
+		}
+	}
+	return side
+}
+
 // measured is a side in one row.
 type measured struct {
 	Subject
@@ -129,17 +141,18 @@ func changesBetween(before, now Subject) (changes []Recorded) {
 
 func newChange(of Subject, key, from, to string) Recorded {
 	c := Recorded{Key: key, From: from, To: to}
-	c.Text = DescribeEvent(key, of.Store, from, to)
-	c.Label = Event{Key: key, From: from, To: to}.Label(of.Store)
+	store := of.Names.Name(of.Store)
+	c.Text = DescribeEvent(key, store, from, to)
+	c.Label = Event{Key: key, From: from, To: to}.Label(of.Names, of.Store)
 	switch KindOf(key) {
 	case EventVersion, EventSetup, EventPlugin:
 		c.Store = of.Store
 		c.side = of.Side
 	}
 	if key == "plugin" {
-		c.Text = "the plugin of " + of.Store + " was rebuilt"
-	} else if c.Store != "" && !strings.HasPrefix(c.Text, of.Store+" ") {
-		c.Text += " for " + of.Store
+		c.Text = "the plugin of " + store + " was rebuilt"
+	} else if c.Store != "" && key != VersionKey && key != endpointsKey { // their subject is the store
+		c.Text += " for " + store
 	}
 	if c.Store != "" && !strings.HasPrefix(of.Side, of.Store) { // a named setup
 		c.Text += " in " + of.Side
@@ -153,7 +166,7 @@ func (r Row) Marker() string {
 	var labels []string
 	for _, s := range r.Joined {
 		if s.Version != "" {
-			labels = append(labels, s.Store+" "+s.Version)
+			labels = append(labels, s.Names.Versioned(s.Store, s.Version))
 		}
 	}
 	for _, c := range r.Changed {

@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/stats"
+	"github.com/benchctl/benchctl/internal/model/storename"
 )
 
 // Result is what one experiment found about one workload. An import has a result for each of its sessions.
@@ -95,7 +96,11 @@ type Subject struct {
 	// Conditions holds the version, the options, the labels and the machine, by selection key.
 	Conditions map[string]string `json:"-"`
 	RunID      int64             `json:"-"` // the source of the conditions, or 0
+	Names      storename.Names   `json:"-"` // of its experiment
 }
+
+// Label returns the side's name for a reader.
+func (s Subject) Label() string { return s.Names.Series(s.Side) }
 
 // Lead is the ratio of two sides, as the experiment's own answer gives it.
 type Lead struct {

@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"github.com/benchctl/benchctl/internal/analysis/finding"
-	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/text/format"
 )
 
@@ -31,7 +30,7 @@ func (o *Outage) stateBack() string {
 
 func (c candidateChange) String() string {
 	if c.ofVerdict() {
-		return fmt.Sprintf("the verdict on %s went from %q to %q", storename.Label(c.after.Side), c.before.Cells.Meets, c.after.Cells.Meets)
+		return fmt.Sprintf("the verdict on %s went from %q to %q", c.after.Label(), c.before.Cells.Meets, c.after.Cells.Meets)
 	}
 	if c.ofClients() {
 		kind := "library"
@@ -40,9 +39,9 @@ func (c candidateChange) String() string {
 			kind = "Go"
 		}
 		return both.WithLoopback(fmt.Sprintf("the %s clients of %s went from %q to %q in a failover",
-			kind, storename.Label(c.after.Side), c.before.Clients.stateBack(), c.after.Clients.stateBack()))
+			kind, c.after.Label(), c.before.Clients.stateBack(), c.after.Clients.stateBack()))
 	}
-	return fmt.Sprintf("the headroom of %s went from %s to %s", storename.Label(c.after.Side), c.before.Cells.Headroom, c.after.Cells.Headroom)
+	return fmt.Sprintf("the headroom of %s went from %s to %s", c.after.Label(), c.before.Cells.Headroom, c.after.Cells.Headroom)
 }
 
 // outgrows reports whether one candidate passed a load at which another failed.

@@ -5,7 +5,6 @@ import (
 
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/model/metric"
-	"github.com/benchctl/benchctl/internal/model/storename"
 )
 
 // describe takes the sentences from the list of changes.
@@ -62,7 +61,7 @@ func listChanges(changes []Recorded) string {
 	const most = 2
 	var texts []string
 	for _, c := range changes[:min(len(changes), most)] {
-		texts = append(texts, storename.Label(c.Text))
+		texts = append(texts, c.Text)
 	}
 	if len(changes) > most {
 		texts = append(texts, "more changed")

@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/history"
 	"github.com/benchctl/benchctl/internal/analysis/judge"
 	"github.com/benchctl/benchctl/internal/model/stats"
+	"github.com/benchctl/benchctl/internal/model/storename"
 )
 
 // selectedOfNewest returns the results of the newest selected experiment. The thread counts that a suite
@@ -35,7 +36,7 @@ func (g *historyGate) selectedOfNewest() (all []judge.Selected) {
 	}
 	for r := range runs {
 		s := judge.Selected{
-			Name:    fmt.Sprintf("%s in experiment %d", cmp.Or(names[r], r.Workload+" ["+r.Store+"]"), r.Experiment),
+			Name:    fmt.Sprintf("%s in experiment %d", cmp.Or(names[r], r.Workload+" ["+storename.Of(g.selected).Name(r.Store)+"]"), r.Experiment),
 			Judged:  decided[r.ID] && (someJudged || r.ComparedIn == nil),
 			Excused: someJudged,
 		}

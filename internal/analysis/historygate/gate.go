@@ -102,7 +102,7 @@ func dependsOnResults(s *history.Series) bool {
 	return invocation != nil && invocation.Continues
 }
 
-func (h *History) nameOf(s *history.Series) string { return s.Workload + " [" + s.Name + "]" }
+func (h *History) nameOf(s *history.Series) string { return s.Workload + " [" + s.Label + "]" }
 
 // newestRuns returns the runs of the newest point of each current series, and the runs without a
 // result that no later point makes up for.
@@ -308,7 +308,7 @@ func (g *historyGate) attempts(newest *comparison.Comparison, corrupt []comparis
 }
 
 func (h *History) resultOf(l *MeasuredLine) string {
-	return h.Subject(l.Line) + format.If(len(h.Series) > 1, " in ["+l.Series.Name+"]")
+	return h.Subject(l.Line) + format.If(len(h.Series) > 1, " in ["+l.Series.Label+"]")
 }
 
 // describe compares a gated result with its reference level.

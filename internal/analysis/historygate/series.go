@@ -24,7 +24,7 @@ func (h *History) analyze(loads []*comparison.Workload, margin float64) {
 			h.Omitted++
 		}
 		if r.Verified == record.Violated {
-			h.Violated = append(h.Violated, history.Run{Run: r.Run})
+			h.Violated = append(h.Violated, history.Run{Row: r, Run: r.Run})
 		}
 	}
 	gated := slices.ContainsFunc(loads, func(l *comparison.Workload) bool { return l.InHistoryGate })
@@ -81,7 +81,9 @@ func historySetupsOf(loads []*comparison.Workload) (all []*history.SetupRuns) {
 				r.Nodes, r.Threads, r.Generators, r.Machine, r.Filesystem, r.Setup, r.Guarantees,
 			}
 			run, similar := r.InHistory(), known[id]
-			if i := slices.IndexFunc(similar, func(s *history.SetupRuns) bool { return maps.Equal(s.Labels, r.Labels) && maps.Equal(s.Params, r.Params) }); i >= 0 {
+			if i := slices.IndexFunc(similar, func(s *history.SetupRuns) bool {
+				return maps.Equal(s.Labels, r.Labels) && maps.Equal(s.Params, r.Params)
+			}); i >= 0 {
 				similar[i].Runs = append(similar[i].Runs, run)
 				continue
 			}

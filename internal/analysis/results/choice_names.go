@@ -9,7 +9,6 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/runchoice"
-	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
@@ -30,11 +29,12 @@ type namedSides struct {
 	runchoice.Request
 	keys   []string
 	values map[string][]string
+	stores map[string]string // their names for a reader
 }
 
 // sidesNamedBy returns the selected values of the named keys, without those of some stores.
 func sidesNamedBy(request runchoice.Request, workloads []*conclusion.Workload, except []string) namedSides {
-	n := namedSides{Request: request, values: map[string][]string{}}
+	n := namedSides{Request: request, values: map[string][]string{}, stores: map[string]string{}}
 	for _, key := range slices.Compact(slices.Sorted(slices.Values(request.Named))) {
 		if key != "store" && key != "store-version" && !strings.HasPrefix(key, selection.LabelPrefix) {
 			continue
@@ -43,6 +43,9 @@ func sidesNamedBy(request runchoice.Request, workloads []*conclusion.Workload, e
 		for _, l := range workloads {
 			runs := slices.DeleteFunc(slices.Clone(l.Selected().Runs), func(r *comparison.Run) bool { return slices.Contains(except, r.Store) })
 			values = append(values, selection.ValuesOf(runs, key)...)
+			for _, store := range selection.ValuesOf(runs, "store") {
+				n.stores[store] = l.Names.Name(store)
+			}
 		}
 		slices.Sort(values)
 		n.keys = append(n.keys, key)
@@ -62,7 +65,7 @@ func (n namedSides) lacking(runs []*comparison.Run) (names []string) {
 			switch {
 			case slices.Contains(has, value):
 			case key == "store":
-				names = append(names, storename.Label(value))
+				names = append(names, n.stores[value])
 			default:
 				names = append(names, selection.Name([]string{key}, []string{value}))
 			}

@@ -39,13 +39,12 @@ func briefFinding(l *conclusion.Workload, s *summary.Summary) string {
 	found := s.Findings
 	key := difference.Contrast(l.Workload)
 	byThroughput := found.Metric.Group == metric.Throughput && len(l.Faults) == 0 && len(l.Answering()) <= mostRates
-	rename := storename.Of(l.Runs).ProseRenamer()
-	unlike := format.If(!s.LikeForLike(), " ("+comparison.Unlike.String()+format.If(found.Outsiders() != "", ": "+rename(found.Outsiders()))+")")
+	unlike := format.If(!s.LikeForLike(), " ("+comparison.Unlike.String()+format.If(found.Outsiders() != "", ": "+found.Outsiders())+")")
 	switch {
 	case key == "store" && byThroughput && l.Compared == len(l.Series):
 		return found.Qualify(ratesByStore(l)) + unlike
 	case key != "" && !condition.IsAxis(key):
-		return rename(s.Headline) + unlike
+		return s.Headline + unlike
 	case byThroughput:
 		return found.Qualify(highestRates(l, l.Series))
 	}
@@ -87,12 +86,11 @@ func highestRates(l *conclusion.Workload, series []*comparison.Series) string {
 // ratesByStore states the highest throughput of each store. That of a mix is its total, because the mix fixes the shares.
 func ratesByStore(l *conclusion.Workload) string {
 	var texts, totals []string
-	names := storename.Of(l.Runs)
 	stores := selection.ValuesOf(l.Runs, "store")
 	isMix := l.Mixed() && len(l.Counted()) > 1 && len(l.Answering()) == len(l.Parts) && len(l.Executed()) == len(l.Parts)
 	for _, store := range stores {
 		own := slices.DeleteFunc(slices.Clone(l.Series), func(s *comparison.Series) bool { return s.Store != store })
-		texts = append(texts, names.Name(store)+": "+highestRates(l, own))
+		texts = append(texts, l.Names.Name(store)+": "+highestRates(l, own))
 		var values []float64
 		for _, s := range own {
 			total := s.Load(comparison.Part{Phase: l.Phases[0]}).Throughput
@@ -101,7 +99,7 @@ func ratesByStore(l *conclusion.Workload) string {
 			}
 		}
 		if len(values) > 0 {
-			totals = append(totals, names.Name(store)+format.If(len(own) > 1, " up to")+" "+format.Number(slices.Max(values)))
+			totals = append(totals, l.Names.Name(store)+format.If(len(own) > 1, " up to")+" "+format.Number(slices.Max(values)))
 		}
 	}
 	if isMix && len(totals) == len(stores) {

@@ -202,7 +202,7 @@ func (e *Listed) storeNames() (names []string) {
 	for _, store := range e.Stores {
 		name := e.names.Name(store)
 		versions := e.settings.storeVersions[store]
-		if len(versions) == 1 && !strings.HasSuffix(name, versions[0]) {
+		if len(versions) == 1 && e.names.Release(store) == "" {
 			name += " " + versions[0]
 		}
 		names = append(names, name)

@@ -117,8 +117,8 @@ func isCondition(key string) bool {
 	return history.KindOf(key) != ""
 }
 
-func subjectOf(side string, r *comparison.Run, environments []record.Environment) history.Subject {
-	s := history.Subject{Side: side, Store: r.Store, Conditions: r.InHistory().Methods(), RunID: r.ID}
+func subjectOf(names storename.Names, side string, r *comparison.Run, environments []record.Environment) history.Subject {
+	s := history.Subject{Side: side, Store: r.Store, Conditions: r.InHistory().Methods(), RunID: r.ID, Names: names}
 	s.Version = versionOf(r.Run)
 	for _, key := range selection.KeysOf([]*comparison.Run{r}) {
 		if isCondition(key) {
@@ -198,7 +198,7 @@ func (b *resultBuilder) addValues(environments []record.Environment) {
 	parts := b.workload.ResultsOf(b.figure)
 	for _, s := range b.workload.Series {
 		run := s.Rows[0].Run
-		subject := subjectOf(run.Value(b.sideKey), run, environments)
+		subject := subjectOf(b.workload.Names, run.Value(b.sideKey), run, environments)
 		for _, p := range parts[:min(len(parts), mostParts)] {
 			estimate := s.Answer(b.figure, p)
 			if estimate.N == 0 {
@@ -253,7 +253,7 @@ func (b *resultBuilder) addRankings() {
 	d := b.summary.Differences
 	names := map[string]string{}
 	for i, side := range d.Sides {
-		names[d.Label(i)] = side.Name
+		names[d.Name(i)] = side.Name
 	}
 	frequencies := map[*history.Case]float64{}
 	for _, r := range b.summary.Ranking {
@@ -341,7 +341,7 @@ func resultOfSizing(judged *Result, selected []int64, environments []record.Envi
 		candidate := candidateOf(s, c)
 		candidate.Targets = strings.Join(judged.Verdict.Required, ", ")
 		if i >= 0 {
-			candidate.Subject = subjectOf(c.Name(), l.Runs[i], environments)
+			candidate.Subject = subjectOf(c.Names, c.Name(), l.Runs[i], environments)
 			candidate.Conditions[history.TargetKey] = strings.Join(judged.Plan.Require, ", ")
 		}
 		result.Candidates = append(result.Candidates, candidate)
@@ -351,7 +351,7 @@ func resultOfSizing(judged *Result, selected []int64, environments []record.Envi
 
 func candidateOf(s *sizing.Sizing, c *sizing.Candidate) history.Candidate {
 	candidate := history.Candidate{
-		Subject:  history.Subject{Side: c.Name(), Store: c.Store},
+		Subject:  history.Subject{Side: c.Name(), Store: c.Store, Names: c.Names},
 		Nodes:    c.Nodes,
 		Result:   string(c.Result),
 		Headroom: c.Headroom,

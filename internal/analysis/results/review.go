@@ -17,7 +17,6 @@ import (
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/plan/nextcommand"
-	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
@@ -316,7 +315,7 @@ func (b *reviewBuilder) mergeRows() {
 	for i, row := range rows {
 		isMistakable := func(other scorecard.Row) bool { return row.SharesHeading(other) && row.Experiment != other.Experiment }
 		if slices.ContainsFunc(rows, isMistakable) {
-			b.Rows[i].Conditions = format.JoinNames(row.Conditions, fmt.Sprintf("experiment %d", row.Experiment))
+			b.Rows[i].SetConditions(append(slices.Clone(row.Facts), fmt.Sprintf("experiment %d", row.Experiment)))
 		}
 	}
 }
@@ -435,11 +434,10 @@ func (b *reviewBuilder) askOfColumns() string {
 	for _, c := range b.Columns {
 		names = append(names, condition.ReviewNames(b.Review).Versioned(c.Name, c.Version))
 	}
-	last := len(names) - 1
-	if last == 0 {
+	if len(names) == 1 {
 		return names[0]
 	}
-	return strings.Join(names[:last], ", ") + " or " + names[last] + "?"
+	return finding.ListAlternatives(names) + "?"
 }
 
 // commandForOtherRows returns the command of a suite whose rows some store lacks, or "".

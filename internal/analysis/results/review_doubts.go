@@ -154,8 +154,6 @@ func removeRanks(cells []scorecard.Cell) {
 // addDoubts sets the doubts and the caveat.
 func (b *reviewBuilder) addDoubts() {
 	var violations, invalid, doubts []string
-	names := condition.ReviewNames(b.Review)
-	rename := names.Renamer()
 	for _, p := range b.parts {
 		violations = append(violations, p.violations...)
 		invalid = append(invalid, p.invalid...)
@@ -164,9 +162,6 @@ func (b *reviewBuilder) addDoubts() {
 		}
 		doubts = append(doubts, p.doubts...)
 		p.Distrust = slices.Concat(p.violations, p.invalid)
-		for i, text := range p.Distrust {
-			p.Distrust[i] = rename(text)
-		}
 		p.OnCharts = p.Distrust
 		if !p.Sizing {
 			p.OnCharts = p.Distrust[:len(p.violations)]
@@ -188,9 +183,6 @@ func (b *reviewBuilder) addDoubts() {
 		if !slices.Contains(b.Doubts, doubt) {
 			b.Doubts = append(b.Doubts, doubt)
 		}
-	}
-	for i, doubt := range b.Doubts {
-		b.Doubts[i] = rename(doubt)
 	}
 	if len(b.Doubts) > 0 {
 		b.note(b.Caveat)
@@ -247,7 +239,7 @@ func (b *reviewBuilder) stateLoads() {
 	for _, p := range b.parts {
 		own := slices.DeleteFunc(slices.Clone(loads[p]), func(text string) bool { return !isOwn(text) })
 		for i := p.firstRow; i < p.endRow && b.Rows[i].Group == b.Rows[p.firstRow].Group; i++ {
-			b.Rows[i].Conditions = format.JoinNames(own...)
+			b.Rows[i].SetConditions(own)
 		}
 	}
 }

@@ -5,11 +5,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/benchctl/benchctl/internal/analysis/condition"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/scorecard"
 	"github.com/benchctl/benchctl/internal/analysis/sizing"
-	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/text/format"
 )
 
@@ -20,14 +18,10 @@ func (b *reviewBuilder) addFailures(s *sizing.Sizing, columns map[string]int) []
 	if len(examples.Stores) == 0 {
 		return nil
 	}
-	names := condition.ReviewNames(b.Review)
-	for i, c := range s.FailoverExamples() {
-		examples.Stores[i].Shown = names.Name(c.Store) + strings.TrimPrefix(examples.Stores[i].Name, c.Store)
-	}
 	for _, silence := range []bool{false, true} {
 		b.addFailure(examples, silence, s.LikeForLike() && examples.Comparable(silence), columns)
 	}
-	b.note(describeFailureSizes(s, names), describeFailureLoad(s, examples), examples.OtherTimeouts())
+	b.note(describeFailureSizes(s), describeFailureLoad(s, examples), examples.OtherTimeouts())
 	b.note(examples.Remedies(), format.If(examples.SessionsDiffer(), examples.Sessions()))
 	b.note(examples.Caveats()...)
 	if examples.HasAdapters() {
@@ -38,14 +32,14 @@ func (b *reviewBuilder) addFailures(s *sizing.Sizing, columns map[string]int) []
 }
 
 // describeFailureSizes names the clusters behind the rows on failures, unless they have the size that the rows on the load name.
-func describeFailureSizes(s *sizing.Sizing, stores storename.Names) string {
+func describeFailureSizes(s *sizing.Sizing) string {
 	examples := s.FailoverExamples()
 	var names []string
 	differ := false
 	for _, c := range examples {
 		own := slices.DeleteFunc(slices.Clone(s.Candidates), func(other *sizing.Candidate) bool { return failuresOf(other).Name != failuresOf(c).Name })
 		differ = differ || c.Nodes != examples[0].Nodes || c != slices.MinFunc(own, compareCandidates)
-		names = append(names, stores.Name(c.Store)+strings.TrimPrefix(c.Name(), c.Store))
+		names = append(names, c.Label())
 	}
 	return format.If(differ, "the failures are those of "+finding.List(names))
 }

@@ -13,7 +13,7 @@ import (
 func silentFor(name string, outage, timeout time.Duration) finding.FailingStore {
 	wait := finding.Wait{Time: outage}
 	r := finding.Recovery{Store: wait, Library: &finding.Library{Back: wait}}
-	return finding.FailingStore{Name: name, Detection: timeout, Crash: new(r), Silence: new(r)}
+	return finding.FailingStore{Name: name, Label: name, Detection: timeout, Crash: new(r), Silence: new(r)}
 }
 
 func failureRows(f finding.LeaderFailures, silence bool, columns int) []scorecard.Row {

@@ -7,6 +7,7 @@ import (
 
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/condition"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/history"
 	"github.com/benchctl/benchctl/internal/analysis/scorecard"
@@ -14,7 +15,6 @@ import (
 	"github.com/benchctl/benchctl/internal/model/dimension"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/stats"
-	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/workload"
@@ -231,9 +231,10 @@ func (s questionRows) ranked(cell scorecard.Cell, m comparison.Metric, r finding
 		}
 		cell.Lead = next.Ratio.Factor()
 		if !leadsAll {
-			cell.Lead += " vs " + storename.Label(s.claim.Stores[next.Side])
+			cell.Lead += " vs " + condition.ReviewNames(s.Review).Name(s.claim.Stores[next.Side])
 		}
 		if !next.Ratio.Follows(cell.Estimate.Value, r.Estimates[next.Side].Value, m.Better) {
+			s.UnlikeValues = true
 			s.note(finding.UnlikeValues)
 		}
 	}

@@ -42,16 +42,14 @@ func (b *reviewBuilder) addFinding() {
 		b.Finding = speakers[i].finding
 		b.Topic = speakers[i].decides
 	}
-	rename := condition.ReviewNames(b.Review).ProseRenamer()
-	b.Finding = rename(b.Finding)
 	violated := slices.ContainsFunc(b.parts, func(p *reviewPart) bool { return len(p.violations) > 0 })
 	if i < 0 || violated || speakers[i].recommending == nil {
 		return
 	}
 	title, reason := speakers[i].recommending.Finding().Recommended()
-	b.Recommended = rename(title)
+	b.Recommended = title
 	b.Reason = reason
-	b.Recommendation = rename(format.If(title != "", speakers[i].recommending.Recommendation))
+	b.Recommendation = format.If(title != "", speakers[i].recommending.Recommendation)
 }
 
 // countLeads says in how many questions each store is the best in every ranked row.
@@ -100,7 +98,7 @@ func (b *reviewBuilder) stateFinding(p *reviewPart, rows []scorecard.Row) string
 			missed++
 		}
 	}
-	text := finding.WhoMeets("store", met, missed, len(b.Columns)-len(met)-missed)
+	text := finding.WhoMeets("store", "the target", met, missed, len(b.Columns)-len(met)-missed)
 	p.decides = questionOfLoad
 	if len(met) < len(b.Columns) {
 		return text + "."

@@ -3,18 +3,20 @@ package results
 import (
 	"cmp"
 	"maps"
-	"regexp"
 	"slices"
-	"strings"
 
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/condition"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/analysis/judge"
 	"github.com/benchctl/benchctl/internal/analysis/scorecard"
 	"github.com/benchctl/benchctl/internal/analysis/sizing"
 	"github.com/benchctl/benchctl/internal/analysis/verdict"
 	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
 // This file adds the rows of a sizing to a review.
@@ -41,19 +43,24 @@ func (b *reviewBuilder) addSizedColumns(p *reviewPart) {
 	}
 }
 
-// selectedVerdict returns the verdict on the candidates that have a selected run.
-func (p *reviewPart) selectedVerdict() *verdict.Verdict {
+// selectedVerdict returns the verdict on the candidates that have a selected run, with the review's names.
+func (p *reviewPart) selectedVerdict(names storename.Names) *verdict.Verdict {
 	narrowed := *p.Workload.Sizings()[0].Sizing
 	if len(p.of.selected) < len(p.of.runs) {
 		narrowed.Candidates = slices.DeleteFunc(slices.Clone(narrowed.Candidates), func(c *sizing.Candidate) bool {
 			return !slices.ContainsFunc(p.of.selected, func(r record.Run) bool { return slices.Contains(c.Positions, r.Position) })
 		})
 	}
+	narrowed.Candidates = slices.Clone(narrowed.Candidates)
+	for i, c := range narrowed.Candidates {
+		narrowed.Candidates[i] = new(*c)
+		narrowed.Candidates[i].Names = names
+	}
 	return verdict.OfSizing(&narrowed, len(p.of.violated))
 }
 
 func (b *reviewBuilder) addSizing(p *reviewPart) {
-	v := p.selectedVerdict()
+	v := p.selectedVerdict(condition.ReviewNames(b.Review))
 	s := v.Sizing
 	p.Status = v.Status
 	p.finding = v.Headline
@@ -71,11 +78,7 @@ func (b *reviewBuilder) addSizing(p *reviewPart) {
 		return
 	}
 	stated := verdict.Attempts{Violated: len(p.of.violated)}.Obstacles()
-	var names []string
-	for _, c := range s.Candidates {
-		names = append(names, c.Name())
-	}
-	for _, doubt := range finding.MergeSubjects(slices.Concat(v.Doubts(), s.OutageDoubts()), names) {
+	for _, doubt := range sizing.StateDoubts(slices.Concat(v.Doubts(), s.OutageDoubts())) {
 		if !slices.Contains(stated, doubt) {
 			p.doubts = append(p.doubts, "In "+p.name+", "+doubt+".")
 		}
@@ -109,44 +112,39 @@ func (b *reviewBuilder) addSizing(p *reviewPart) {
 			if !s.LikeForLike() && len(candidates) > 1 {
 				*cell = cell.With(comparison.Unlike)
 			}
-			if strings.HasPrefix(row.Name, watchDelayRow) {
-				cell.Caution = unlikeWatches(p.Workload, b.Columns[column].Store)
-			}
 		}
 	}
 }
 
-// describeUnjudged names the candidates whose results were invalid at the stated load. Those whose causes differ only
-// in their numbers share a sentence, which has the numbers of the first.
+// describeUnjudged names the candidates whose results were invalid at the stated load. Those with the same remedy
+// share a sentence, which has the cause of the first.
 func (p *reviewPart) describeUnjudged(candidates []*sizing.Candidate) (texts []string) {
-	var causes []string // the first of each kind
-	names := map[string][]string{}
-	kindOf := func(cause string) string { return numbers.ReplaceAllString(cause, "") }
-	for _, c := range candidates {
-		step := c.Stated()
-		if step.Result != sizing.StepNotJudged {
-			continue
+	unjudged := slices.DeleteFunc(slices.Clone(candidates), func(c *sizing.Candidate) bool { return c.Stated().Result != sizing.StepNotJudged })
+	kindOf := func(c *sizing.Candidate) string { return cmp.Or(obstacleOf(c).Remedy, obstacleOf(c).Reason) }
+	for _, alike := range selection.Partition(unjudged, kindOf) {
+		var labels []string
+		for _, c := range alike {
+			labels = append(labels, c.Label())
 		}
-		cause := step.Cause
-		for _, run := range step.Runs {
-			cause = cmp.Or(cause, format.If(run.Result == sizing.StepNotJudged, run.Cause))
+		text := "In " + p.name + ", " + finding.List(labels) + " could not be judged, because the results are invalid"
+		cause := obstacleOf(alike[0]).Reason
+		if slices.ContainsFunc(alike, func(c *sizing.Candidate) bool { return obstacleOf(c).Reason != cause }) {
+			text += ". For " + labels[0]
 		}
-		kind := kindOf(cause)
-		if names[kind] == nil {
-			causes = append(causes, cause)
-		}
-		names[kind] = append(names[kind], c.Name())
-	}
-	for _, cause := range causes {
-		own := names[kindOf(cause)]
-		example := format.If(len(own) > 1 && numbers.MatchString(cause), ". For "+own[0])
-		text := "In " + p.name + ", " + finding.List(own) + " could not be judged, because the results are invalid"
-		texts = append(texts, text+example+format.If(cause != "", ": "+cause)+".")
+		texts = append(texts, text+format.If(cause != "", ": "+cause)+".")
 	}
 	return texts
 }
 
-var numbers = regexp.MustCompile(`\b\d[\d.,]*`)
+// obstacleOf says why a candidate was not judged at the stated load.
+func obstacleOf(c *sizing.Candidate) judge.Obstacle {
+	for _, run := range c.Stated().Deciding() {
+		if run.Result == sizing.StepNotJudged {
+			return judge.Obstacle{Reason: cmp.Or(c.Stated().Cause, run.Cause), Remedy: run.Advice}
+		}
+	}
+	return judge.Obstacle{Reason: c.Stated().Cause}
+}
 
 func failuresOf(c *sizing.Candidate) finding.FailingStore {
 	return finding.FailuresOf([]*sizing.Candidate{c}).Stores[0]
@@ -209,7 +207,13 @@ func (b *reviewBuilder) addLoad(l *conclusion.Workload, s *sizing.Sizing, candid
 	}
 	add(decisive, candidateOf(s, s.Candidates[0]).Measure+size, func(c *sizing.Candidate) string { return candidateOf(s, c).Cells.Value })
 	afterAck := format.If(l.Selected().WatchStart == comparison.FromAcknowledgement, ", after the ack")
-	add(secondary, watchDelayRow+size+afterAck, func(c *sizing.Candidate) string { return watchDelay(l, c) })
+	delays := map[int]scorecard.Cell{}
+	for column, c := range shown {
+		cell := measured(watchDelay(l, c))
+		cell.Caution = unlikeWatches(l, c.Store)
+		delays[column] = cell
+	}
+	b.addRow(secondary, watchDelayRow+size+afterAck, delays)
 	addUnprinted := func(name string, text func(*sizing.Candidate) string) {
 		first := len(b.Rows)
 		add(minor, name, text)

@@ -442,9 +442,9 @@ func TestTheFindingCountsTheQuestionsThatEachStoreLeads(t *testing.T) {
 func TestShortLoadsStillTellRowsApart(t *testing.T) {
 	var got []string
 	for _, row := range scorecard.WithShortLoads([]scorecard.Row{
-		{Group: "one", Ref: "w@1", Conditions: "3 nodes, 4 threads"},
-		{Group: "two", Ref: "w@1", Conditions: "3 nodes"},
-		{Group: "two", Ref: "w@1", Conditions: "3 nodes, with kill:leader"},
+		{Group: "one", Ref: "w@1", Facts: []string{"3 nodes", "4 threads"}},
+		{Group: "two", Ref: "w@1", Facts: []string{"3 nodes"}},
+		{Group: "two", Ref: "w@1", Facts: []string{"3 nodes", "with kill:leader"}},
 		{Group: "a sizing", Conditions: "200 writes per second"},
 	}) {
 		got = append(got, row.Conditions)

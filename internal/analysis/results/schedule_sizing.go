@@ -67,7 +67,7 @@ func (s *Scheduler) noteMachineLimits(judged *sizing.Sizing) {
 	for _, c := range judged.Candidates {
 		if s.Note != nil && c.Stated().MachineLimited() && !slices.Contains(s.limited, c.Name()) {
 			s.limited = append(s.limited, c.Name())
-			s.Note(finding.NameTestbed(judged.Remote()) + "'s cores cannot carry " + c.Name() + " at this load; a verdict on it needs other hosts")
+			s.Note(finding.NameTestbed(judged.Remote()) + "'s cores cannot carry " + c.Label() + " at this load; a verdict on it needs other hosts")
 		}
 	}
 }

@@ -14,7 +14,6 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/reader"
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/model/record"
-	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
@@ -100,6 +99,7 @@ func (r *Result) compareOutsideSearches(ctx context.Context, from *archive.Archi
 		own.stores = storesWithout(q.By[0], r.Workloads)
 	}
 	if len(own.stores) > 0 {
+		names := c.Names()
 		all, c, err = q.compare(ctx, own, baseline)
 		if err != nil && !errors.Is(err, difference.ErrSides) {
 			return err
@@ -108,7 +108,7 @@ func (r *Result) compareOutsideSearches(ctx context.Context, from *archive.Archi
 			r.Differences = all
 			r.Comparison = conclusion.Of(c)
 			for _, store := range own.stores {
-				r.omittedStores = append(r.omittedStores, storename.Label(store))
+				r.omittedStores = append(r.omittedStores, names.Name(store))
 			}
 		}
 	}

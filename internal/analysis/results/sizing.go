@@ -58,7 +58,7 @@ func (r *Result) sizing(ctx context.Context, from *archive.Archive) (*sizing.Siz
 		if !r.again.selects(planned.Runs) {
 			continue
 		}
-		c := &sizing.Candidate{Store: planned.Runs[0].Store, Setup: planned.Setup, Nodes: planned.Runs[0].Nodes}
+		c := &sizing.Candidate{Store: planned.Runs[0].Store, Setup: planned.Setup, Settings: planned.Settings, Nodes: planned.Runs[0].Nodes}
 		c.Positions = r.again.positions(planned.Runs)
 		c.Adapters = planned.Runs[0].Libraries
 		for _, multiple := range ramp.Normalize(r.Plan.Sizing) {

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/internal/analysis/judge"
+	"github.com/benchctl/benchctl/internal/analysis/sizing"
 	"github.com/benchctl/benchctl/internal/analysis/verdict"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/view/plot"
@@ -102,5 +103,5 @@ func TestSizingDoesNotPoolAResizedHost(t *testing.T) {
 	if v.Status != verdict.NotJudged {
 		t.Errorf("the verdict is %q", v.Lines())
 	}
-	expectFacts(t, v.Doubts(), judge.ChangedHosts().Reason)
+	expectFacts(t, sizing.StateDoubts(v.Doubts()), judge.ChangedHosts().Reason)
 }

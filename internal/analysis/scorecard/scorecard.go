@@ -42,6 +42,14 @@ type Row struct {
 	Omitted bool `json:"omitted,omitempty"`
 	// Detail orders the rows by how little they decide. The first slide omits the highest levels until the rest fits.
 	Detail int `json:"-"`
+	// Facts holds the parts of Conditions.
+	Facts []string `json:"-"`
+}
+
+// SetConditions sets Facts and Conditions.
+func (r *Row) SetConditions(facts []string) {
+	r.Facts = facts
+	r.Conditions = strings.Join(facts, ", ")
 }
 
 // Decisive is the highest [Row.Detail] of the rows that a reader needs in order to choose.
@@ -53,13 +61,12 @@ func WithShortLoads(rows []Row) []Row {
 	for i, row := range rows {
 		isCommon := func(condition string) bool {
 			lacksIt := func(other Row) bool {
-				return other.Group == row.Group && !slices.Contains(strings.Split(other.Conditions, ", "), condition)
+				return other.Group == row.Group && !slices.Contains(other.Facts, condition)
 			}
 			return !slices.ContainsFunc(rows, lacksIt)
 		}
 		if row.Ref != "" {
-			own := slices.DeleteFunc(strings.Split(row.Conditions, ", "), isCommon)
-			short[i].Conditions = strings.Join(own, ", ")
+			short[i].SetConditions(slices.DeleteFunc(slices.Clone(row.Facts), isCommon))
 		}
 	}
 	return short

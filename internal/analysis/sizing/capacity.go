@@ -15,6 +15,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/targetcheck"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/workload"
@@ -24,14 +25,15 @@ import (
 
 // Capacity is the result of raising one parameter in steps, for one store and setup.
 type Capacity struct {
-	Axis     string        `json:"axis"`
-	Workload string        `json:"workload"` // name@version
-	Store    string        `json:"store"`
-	Setup    string        `json:"setup"` // such as "3 nodes"
-	Param    string        `json:"param"`
-	Unit     workload.Unit `json:"unit,omitempty"` // of the steps' sizes
-	Noun     string        `json:"noun,omitempty"` // follows a size in a sentence
-	Where    string        `json:"-"`              // begins the sentence
+	Axis     string          `json:"axis"`
+	Workload string          `json:"workload"` // name@version
+	Store    string          `json:"store"`
+	Setup    string          `json:"setup"` // such as "3 nodes"
+	Param    string          `json:"param"`
+	Unit     workload.Unit   `json:"unit,omitempty"` // of the steps' sizes
+	Noun     string          `json:"noun,omitempty"` // follows a size in a sentence
+	Where    string          `json:"-"`              // begins the sentence
+	Names    storename.Names `json:"-"`              // of the stores of all searches
 
 	// Carries is the size of the largest step that passed, or nil.
 	Carries  *float64          `json:"carries"`
@@ -196,7 +198,9 @@ func JudgeCapacities(ctx context.Context, c *comparison.Comparison, from targetc
 			byPosition[r.Position] = r
 		}
 	}
+	names := storename.Of(c.SelectedRuns)
 	for _, search := range all {
+		search.Names = names
 		var omitted []record.Warning
 		var first *targetcheck.Run
 		for i := range search.Steps {

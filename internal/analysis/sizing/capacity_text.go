@@ -13,14 +13,13 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/targetcheck"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/record"
-	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/workload"
 	"github.com/benchctl/benchctl/internal/workload/target"
 )
 
-// Name names the store and its setup.
-func (c *Capacity) Name() string { return c.Store + " (" + c.Setup + ")" }
+// Label names the store and its setup for a reader.
+func (c *Capacity) Label() string { return c.Names.Name(c.Store) + " (" + c.Setup + ")" }
 
 // Size formats the size of a step.
 func (c *Capacity) Size(size float64) string {
@@ -63,12 +62,11 @@ func measureName(t target.Target, r *targetcheck.Run) string {
 	if name == "achieved" {
 		name = "achieved rate"
 	}
-	scope, _, scoped := strings.Cut(t.String(), ":")
-	scope = strings.TrimSuffix(strings.TrimSuffix(scope, "/*"), "/*")
+	scope := strings.TrimSuffix(strings.TrimSuffix(t.ScopeText(), "/*"), "/*")
 	severalPhases := slices.ContainsFunc(r.Clients, func(c target.Clients) bool { return c.Phase != r.Clients[0].Phase })
 	switch {
-	case !scoped || t.Metric.Scope == metric.Fault && !slices.ContainsFunc(r.Own, func(other target.Target) bool {
-		return other.Metric.Name == t.Metric.Name && !strings.HasPrefix(other.String(), scope+":")
+	case scope == "" || t.Metric.Scope == metric.Fault && !slices.ContainsFunc(r.Own, func(other target.Target) bool {
+		return other.Metric.Name == t.Metric.Name && other.ScopeText() != scope
 	}):
 		return name
 	case severalPhases && slices.ContainsFunc(r.Clients, func(c target.Clients) bool { return c.Phase == scope }):
@@ -101,9 +99,9 @@ func otherMisses(n int) string {
 // describe sets the conclusion of a search whose steps are judged.
 func (c *Capacity) describe(omitted []record.Warning) {
 	best := c.Search().Best()
-	c.Sentence = fmt.Sprintf("%s, %s passed no step", c.Where, storename.Label(c.Name()))
+	c.Sentence = fmt.Sprintf("%s, %s passed no step", c.Where, c.Label())
 	if c.Steps[0].count(StepFail) == 0 {
-		c.Sentence = fmt.Sprintf("%s, the capacity of %s is unknown", c.Where, storename.Label(c.Name()))
+		c.Sentence = fmt.Sprintf("%s, the capacity of %s is unknown", c.Where, c.Label())
 	}
 	if best >= 0 {
 		step := c.Steps[best]
@@ -112,7 +110,7 @@ func (c *Capacity) describe(omitted []record.Warning) {
 		if c.Noun != "" {
 			amount = c.Size(step.Size) + " " + c.Noun
 		}
-		c.Sentence = fmt.Sprintf("%s, %s carries at least %s", c.Where, storename.Label(c.Name()), amount)
+		c.Sentence = fmt.Sprintf("%s, %s carries at least %s", c.Where, c.Label(), amount)
 		if step.count(StepPass) < 2 {
 			c.Sentence += " (one run, not confirmed)"
 		}

@@ -7,6 +7,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/targetcheck"
 	"github.com/benchctl/benchctl/internal/model/metric"
+	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
 // This file has the measures and the sentences of a sizing experiment's charts.
@@ -48,7 +49,7 @@ func (s *Sizing) Failovers() []string {
 	}
 	var stores []finding.Failover
 	for _, store := range slices.Sorted(maps.Keys(byStore)) {
-		stores = append(stores, finding.Failover{Store: store, Outages: (&Candidate{Outages: byStore[store]}).FormatOutages()})
+		stores = append(stores, finding.Failover{Store: s.Candidates[0].Names.Name(store), Outages: (&Candidate{Outages: byStore[store]}).FormatOutages()})
 	}
 	sentences := []string{finding.StateFailovers(stores, all.FormatOutages(), s.Pooled)}
 	if !alike {
@@ -65,11 +66,35 @@ func (s *Sizing) Failovers() []string {
 // LikeForLike reports whether the candidates have the same guarantees. Guarantees has the details.
 func (s *Sizing) LikeForLike() bool { return !s.unlike }
 
+// Doubt is a reason not to rely on the result of a candidate, or of all if that is nil.
+type Doubt struct {
+	Candidate *Candidate
+	Text      string
+}
+
+// StateDoubts says each doubt once, after the candidates that it concerns.
+func StateDoubts(doubts []Doubt) (texts []string) {
+	for _, alike := range selection.Partition(doubts, func(d Doubt) string { return d.Text }) {
+		var labels []string
+		for _, d := range alike {
+			if d.Candidate != nil {
+				labels = append(labels, d.Candidate.Label())
+			}
+		}
+		text := alike[0].Text
+		if labels != nil {
+			text = finding.List(labels) + ": " + text
+		}
+		texts = append(texts, text)
+	}
+	return texts
+}
+
 // OutageDoubts returns the reasons for which an outage may not be the store's failover time.
-func (s *Sizing) OutageDoubts() (doubts []string) {
+func (s *Sizing) OutageDoubts() (doubts []Doubt) {
 	for _, c := range s.Candidates {
 		for _, doubt := range c.outageDoubts() {
-			doubts = append(doubts, c.Name()+": "+doubt)
+			doubts = append(doubts, Doubt{c, doubt})
 		}
 	}
 	return doubts

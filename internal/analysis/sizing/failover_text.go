@@ -9,7 +9,6 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/targetcheck"
 	"github.com/benchctl/benchctl/internal/loadgen/failover"
 	"github.com/benchctl/benchctl/internal/model/record"
-	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/text/format"
 )
@@ -22,10 +21,9 @@ func DescribeFailure(f targetcheck.LeaderFailure) string {
 // Failovers names the embedded field of a [Candidate] that has its findings about failures of the leader.
 type Failovers = finding.Failing
 
-// storeAndSettings names a candidate without its size.
-func (c *Candidate) storeAndSettings() string {
-	_, settings, _ := strings.Cut(c.Setup, ", ")
-	return c.Store + format.If(settings != "", " ("+settings+")")
+// withSettings names a candidate without its size, given a name of its store.
+func (c *Candidate) withSettings(store string) string {
+	return store + format.If(c.Settings != "", " ("+c.Settings+")")
 }
 
 // FailoverExamples returns, for each store and its settings, the smallest cluster whose clients were
@@ -33,7 +31,7 @@ func (c *Candidate) storeAndSettings() string {
 // overload this machine.
 func (s *Sizing) FailoverExamples() (examples []*Candidate) {
 	for _, c := range s.Candidates {
-		i := slices.IndexFunc(examples, func(other *Candidate) bool { return other.storeAndSettings() == c.storeAndSettings() })
+		i := slices.IndexFunc(examples, func(other *Candidate) bool { return other.Store == c.Store && other.Settings == c.Settings })
 		switch {
 		case !slices.ContainsFunc(c.Outages, func(o targetcheck.Outage) bool { return o.Clients != nil }):
 		case i < 0:
@@ -56,7 +54,7 @@ func (s *Sizing) FailoverFinding() (found finding.LeaderFailures) {
 // StateNoFailover returns a sentence for each store that does not fail over by itself.
 func (s *Sizing) StateNoFailover() (sentences []string) {
 	for _, c := range s.Candidates {
-		sentence := finding.StateNoFailover(storename.Label(c.Store)) + "."
+		sentence := finding.StateNoFailover(c.StoreLabel()) + "."
 		if c.noFailover && !slices.Contains(sentences, sentence) {
 			sentences = append(sentences, sentence)
 		}
@@ -66,7 +64,8 @@ func (s *Sizing) StateNoFailover() (sentences []string) {
 
 // Failures returns how the candidate recovered from a crashed and from a silent leader.
 func (c *Candidate) Failures() finding.FailingStore {
-	store := finding.FailingStore{Name: c.storeAndSettings(), Crash: c.recovery(LeaderCrash), Silence: c.recovery(LeaderSilence)}
+	store := finding.FailingStore{Name: c.withSettings(c.Store), Crash: c.recovery(LeaderCrash), Silence: c.recovery(LeaderSilence)}
+	store.Label = c.withSettings(c.StoreLabel())
 	store.Survives = c.survivesFailure()
 	if store.Crash == nil && store.Silence == nil {
 		return store

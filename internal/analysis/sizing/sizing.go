@@ -12,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/search"
 	"github.com/benchctl/benchctl/internal/analysis/targetcheck"
 	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/workload"
 	"github.com/benchctl/benchctl/internal/workload/ramp"
 	"github.com/benchctl/benchctl/internal/workload/target"
@@ -92,8 +93,10 @@ type Candidate struct {
 	NodeCores  *float64 `json:"node_cpu_cores,omitempty"`
 	NodeMemory *float64 `json:"node_memory_bytes,omitempty"`
 
-	Positions []int    `json:"-"` // of its runs in the plan
-	Adapters  []string `json:"-"` // that the plan adds to its failovers
+	Names     storename.Names `json:"-"` // of the stores of all candidates
+	Settings  string          `json:"-"` // the Setup without its size
+	Positions []int           `json:"-"` // of its runs in the plan
+	Adapters  []string        `json:"-"` // that the plan adds to its failovers
 
 	Failovers // set by [verdict.OfSizing]
 
@@ -110,8 +113,14 @@ type Candidate struct {
 	Unusable         map[int]string `json:"-"` // by position, why a failed run says nothing about the store
 }
 
-// Name names the store and its setup.
+// Name identifies the store and its setup.
 func (c *Candidate) Name() string { return c.Store + " (" + c.Setup + ")" }
+
+// StoreLabel names the store for a reader.
+func (c *Candidate) StoreLabel() string { return c.Names.Name(c.Store) }
+
+// Label is the Name for a reader.
+func (c *Candidate) Label() string { return c.StoreLabel() + " (" + c.Setup + ")" }
 
 // Stated returns the step at the stated load.
 func (c *Candidate) Stated() CapacityStep { return *c.step(ramp.Stated) }
@@ -139,7 +148,9 @@ func Judge(ctx context.Context, c *comparison.Comparison, from targetcheck.Sourc
 	}
 	j := sizingJudge{Sizing: s, from: from, given: given, measures: &Capacity{}}
 	s.targets = map[string]target.Target{}
+	names := storename.Of(c.SelectedRuns)
 	for _, candidate := range s.Candidates {
+		candidate.Names = names
 		owns := func(r *comparison.Run) bool { return slices.Contains(candidate.Positions, r.Position) }
 		candidate.Violated = slices.ContainsFunc(c.SelectedRuns, func(r *comparison.Run) bool { return owns(r) && r.Verified == record.Violated })
 		own := slices.DeleteFunc(slices.Clone(runs), func(r *targetcheck.Run) bool {

@@ -15,7 +15,6 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/targetcheck"
 	"github.com/benchctl/benchctl/internal/model/dimension"
 	"github.com/benchctl/benchctl/internal/model/record"
-	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/workload"
 	"github.com/benchctl/benchctl/internal/workload/ramp"
@@ -36,10 +35,10 @@ func (s *Sizing) Finding() finding.Sizing {
 	found := finding.Sizing{Targets: len(s.Measures), Writes: s.Writes, Reads: s.Reads, Remote: s.Remote()}
 	for _, c := range s.Candidates {
 		found.Candidates = append(found.Candidates, finding.SizedCandidate{
-			Store:          storename.Label(c.storeAndSettings()),
+			Store:          c.withSettings(c.StoreLabel()),
 			Nodes:          c.Nodes,
 			Survives:       c.survivesFailure(),
-			Name:           storename.Label(c.Name()),
+			Name:           c.Label(),
 			Status:         c.status(),
 			Headroom:       orZero(c.Headroom),
 			MachineLimited: c.MachineLimited,
@@ -73,8 +72,7 @@ func (s *Sizing) targetStatuses() (found finding.Targets) {
 		if c.Result == StepNotRun || len(s.Measures) == 0 {
 			continue
 		}
-		_, settings, _ := strings.Cut(c.Setup, ", ")
-		named := finding.Candidate{Store: c.Store, Settings: settings, Statuses: map[string]judge.Status{}}
+		named := finding.Candidate{Store: c.StoreLabel(), Settings: c.Settings, Statuses: map[string]judge.Status{}}
 		named.Size[finding.Nodes] = strconv.Itoa(c.Nodes)
 		deciding := CapacityStep{Runs: slices.Concat(c.Stated().Deciding(), c.Failover)}
 		specific := slices.ContainsFunc(s.Measures, deciding.Misses)
@@ -167,7 +165,7 @@ func (s *Sizing) noteOmitted(w record.Warning) {
 
 // details returns what the table of candidates cannot show.
 func (c *Candidate) details() (details []string) {
-	add := func(detail string) { details = append(details, storename.Label(c.Name())+": "+detail+".") }
+	add := func(detail string) { details = append(details, c.Label()+": "+detail+".") }
 	stated := c.Stated()
 	switch {
 	case c.Violated:
@@ -194,7 +192,7 @@ func (c *Candidate) details() (details []string) {
 	}
 	for _, r := range c.Runs {
 		if w := r.WarmUpWarning(); w.Code != "" && stated.Result != StepPass {
-			add(w.Message)
+			add(comparison.WithNames(w, c.Names).Message)
 			break
 		}
 	}

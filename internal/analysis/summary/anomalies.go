@@ -53,7 +53,7 @@ func (s *Summary) anomalyCases(l *comparison.Workload) (cases []anomalyCase) {
 		for _, phase := range l.Phases {
 			first := len(cases)
 			for _, r := range series.InPhase(phase) {
-				who := shortName(series)
+				who := l.Names.Series(shortName(series))
 				if bySide {
 					if at, sided := d.Index.Places[r.Run]; sided {
 						who = format.JoinNames(d.Label(int(at.Side)), who)

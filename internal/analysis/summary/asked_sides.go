@@ -25,7 +25,7 @@ func (s *Summary) nameSidesAsAsked() {
 	for i, side := range s.Differences.Sides {
 		for _, asked := range s.asked.Sides {
 			if slices.ContainsFunc(asked.RunList, func(r *comparison.Run) bool { return r.ID == side.RunList[0].ID }) {
-				names[s.Differences.Label(i)] = asked.Name
+				names[s.Differences.Name(i)] = asked.Name
 			}
 		}
 	}

@@ -192,7 +192,7 @@ func (s *Summary) primaryGaps(l *comparison.Workload) (gaps []finding.Omission) 
 func gapsOfBaseline(d *difference.Differences, metric string) (gaps []finding.Omission) {
 	for _, row := range cmp.Or(d.Table(metric), &difference.Table{}).AllRows() {
 		if row.IsPrimary() && !row.Cells[0].Ran {
-			gaps = append(gaps, finding.Omission{Name: d.RowName(row), Reason: "no complete run of " + d.Sides[0].Name + " measured it"})
+			gaps = append(gaps, finding.Omission{Name: d.RowLabel(row), Reason: "no complete run of " + d.ShortLabel(0) + " measured it"})
 		}
 	}
 	return gaps

@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/verdict"
+	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
@@ -131,7 +132,7 @@ func describeBasis(l *comparison.Workload) finding.Basis {
 			return selection.Varies(series.Rows, comparison.PluginKey)
 		}
 		if slices.ContainsFunc(selection.GroupBy(store.Rows, l.Keys...), wasRebuilt) {
-			b.Rebuilt = append(b.Rebuilt, store.Values[0])
+			b.Rebuilt = append(b.Rebuilt, l.Names.Name(store.Values[0]))
 		}
 	}
 	if l.Source == nil {
@@ -142,7 +143,7 @@ func describeBasis(l *comparison.Workload) finding.Basis {
 			continue
 		}
 		result := l.Source.Survey().Metric.Noun() + " of " + cmp.Or(comparison.Part{Group: c.Group, Op: c.Op}.Label(), c.Phase)
-		b.Changes = append(b.Changes, finding.Contradiction{Before: c.Before, After: c.After, Series: c.Series, Result: result, Ratio: c.Ratio})
+		b.Changes = append(b.Changes, finding.Contradiction{Before: c.Before, After: c.After, Series: l.Names.Series(c.Series), Result: result, Ratio: c.Ratio})
 	}
 	used := make(map[int64]bool, len(l.Runs))
 	for _, r := range l.Runs {
@@ -156,6 +157,6 @@ func describeBasis(l *comparison.Workload) finding.Basis {
 	})
 	b.HasHistory = l.Source.Survey().Changed
 	stores := l.Stores()
-	b.Stores = slices.DeleteFunc(all.Stores(), func(store string) bool { return slices.Contains(stores, store) })
+	b.Stores = storename.Of(all.Runs).Each(slices.DeleteFunc(all.Stores(), func(store string) bool { return slices.Contains(stores, store) }))
 	return b
 }

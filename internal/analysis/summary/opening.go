@@ -144,8 +144,8 @@ func (s *Summary) resultsOfSides(f workload.Figure) []finding.Result {
 		settings := selection.Name(s.Keys, names.Values(s.Keys, row.Values))
 		for side, cell := range row.Cells {
 			if cell.Ran {
-				name := format.JoinNames(names.Series(s.Differences.Label(side)), settings, format.If(several, row.Name))
-				all = append(all, finding.Result{Name: name, Store: names.Series(s.Differences.Label(side)), Estimate: cell.Estimate})
+				name := format.JoinNames(names.Series(s.Differences.Name(side)), settings, format.If(several, row.Name))
+				all = append(all, finding.Result{Name: name, Store: names.Series(s.Differences.Name(side)), Estimate: cell.Estimate})
 			}
 		}
 	}

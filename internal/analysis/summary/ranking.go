@@ -79,7 +79,7 @@ func rankRows(d *difference.Differences, t *difference.Table, wanted func(*diffe
 		for side, cell := range row.Cells {
 			if cell.Ran && cell.Estimate.N == 0 {
 				group++
-				r.Entries = append(r.Entries, Entry{Side: d.Label(side), Group: group, SideIndex: side})
+				r.Entries = append(r.Entries, Entry{Side: d.Name(side), Group: group, SideIndex: side})
 			}
 		}
 		all = append(all, r)
@@ -96,7 +96,7 @@ func rank(d *difference.Differences, m comparison.Metric, row *difference.Cells)
 		// is certainly behind. The sides that the best has not beaten therefore come first.
 		var contenders, beaten []Entry
 		for _, side := range sides {
-			e := Entry{Side: d.Label(side), Group: group, Estimate: row.Cells[side].Estimate, SideIndex: side}
+			e := Entry{Side: d.Name(side), Group: group, Estimate: row.Cells[side].Estimate, SideIndex: side}
 			if side != sides[0] && row.Ratio(m, sides[0], side).Behind() {
 				beaten = append(beaten, e)
 			} else {

@@ -43,9 +43,8 @@ func describeFailures(l *comparison.Workload, of verdict.OperationFailures) find
 	if of.Shared {
 		f.On = of.Side
 	} else if len(l.Series) > 1 {
-		f.On = shortNames(l)(of.Series)
+		f.On = l.Names.Series(shortNames(l)(of.Series))
 	}
-	f.On = storename.Of(l.Runs).Series(f.On)
 	return f
 }
 

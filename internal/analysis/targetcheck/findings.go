@@ -12,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/difference"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/judge"
+	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/workload"
 	"github.com/benchctl/benchctl/internal/workload/selection"
@@ -190,14 +191,11 @@ func FindingOf(results []comparison.TargetResult) (found finding.Targets) {
 		return found
 	}
 	settings := distinguishingSettings(runs)
+	names := storename.Of(runs)
 	for _, run := range runs {
-		c := finding.Candidate{Store: run.Store, Size: SizeOf(run.Nodes, run.Threads), Voters: run.HasNonVoters(), Statuses: map[string]judge.Status{}}
+		c := finding.Candidate{Store: names.Name(run.Store), Size: SizeOf(run.Nodes, run.Threads), Voters: run.HasNonVoters(), Statuses: map[string]judge.Status{}}
 		if len(settings) > 0 {
-			values := make([]string, len(settings))
-			for i, key := range settings {
-				values[i] = run.Value(key)
-			}
-			c.Settings = cmp.Or(selection.Name(settings, values), "the default settings")
+			c.Settings = cmp.Or(run.Label(names, settings), "the default settings")
 		}
 		for _, r := range results {
 			if r.JudgedRuns()[0] == run {

@@ -12,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/judge"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 	"github.com/benchctl/benchctl/internal/workload/target"
@@ -92,8 +93,10 @@ func Judge(ctx context.Context, c *comparison.Comparison, from Source, require [
 		}
 		all = append(all, runs...)
 		keys := selection.Series(runs)
+		names := storename.Of(load.Rows)
 		for _, series := range selection.GroupBy(runs, keys...) {
 			named := comparison.TargetResult{Workload: load.Values[0] + "@" + load.Values[1], Series: selection.Name(keys, series.Values)}
+			named.Label = comparison.Label(names, keys, series.Values)
 			var judged []string
 			targets := slices.Concat(series.Rows[0].Own, given)
 			for _, t := range targets {

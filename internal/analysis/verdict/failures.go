@@ -12,7 +12,7 @@ import (
 type OperationFailures struct {
 	difference.FailureCount
 	Series   *comparison.Series
-	Side     string // empty without sides
+	Side     string // its label; empty without sides
 	Shared   bool   // other sides have runs of the series too, as in two archives
 	Op       string
 	Expected bool // a fault was injected in the phase
@@ -34,7 +34,7 @@ func Failures(l *comparison.Workload, d *difference.Differences) (all []Operatio
 	if d != nil && d.Index != nil {
 		sideOf = func(r *comparison.Run) string {
 			if at, sided := d.Index.Places[r]; sided {
-				return d.Sides[at.Side].Name
+				return d.Label(int(at.Side))
 			}
 			return ""
 		}

@@ -18,23 +18,28 @@ import (
 
 // Doubts returns the reasons for which the verdict of a sizing experiment could change, or could
 // mislead. Overloaded steps and failures during the failover are expected, and are not among them.
-func (v *Verdict) Doubts() []string {
-	doubts := slices.Clone(v.Obstacles)
+func (v *Verdict) Doubts() (doubts []sizing.Doubt) {
+	add := func(c *sizing.Candidate, text string) {
+		doubts = append(doubts, sizing.Doubt{Candidate: c, Text: text})
+	}
+	for _, obstacle := range v.Obstacles {
+		add(nil, obstacle)
+	}
 	if v.Sizing.LoadTooFar() {
-		doubts = append(doubts, v.Sizing.DistanceCause()+"; "+judge.RemedyForDistance)
+		add(nil, v.Sizing.DistanceCause()+"; "+judge.RemedyForDistance)
 	}
 	if !v.Sizing.LikeForLike() {
-		doubts = append(doubts, "not like for like: the candidates differ in their guarantees")
+		add(nil, "not like for like: the candidates differ in their guarantees")
 	}
 	for _, c := range v.Sizing.Candidates {
 		if c.ChangedHosts() {
-			doubts = append(doubts, c.Name()+": "+judge.ChangedHosts().Reason)
+			add(c, judge.ChangedHosts().Reason)
 		}
 		if len(c.Unusable) > 0 {
-			doubts = append(doubts, c.Name()+": "+format.Count(len(c.Unusable), "run")+" gave no result")
+			add(c, format.Count(len(c.Unusable), "run")+" gave no result")
 		}
 		if c.Result == sizing.StepPass && len(c.Stated().Runs) == 1 {
-			doubts = append(doubts, c.Name()+": "+finding.RestsOnOneRun)
+			add(c, finding.RestsOnOneRun)
 		}
 	}
 	return doubts

@@ -38,7 +38,7 @@ func resolveSideNames[R selection.Row](runs []R, recorded []storename.Rename, ar
 		if err != nil {
 			return nil, err
 		}
-		rename.Name = storename.Label(strings.TrimSpace(name)) // a chart spells a leading product in this way
+		rename.Name = strings.TrimSpace(name)
 		renames = slices.DeleteFunc(renames, func(r storename.Rename) bool { return r.Side() == rename.Side() })
 		renames = append(renames, rename)
 	}

@@ -5,7 +5,6 @@ import (
 	"regexp"
 	"slices"
 	"strings"
-	"sync"
 )
 
 // Names names the stores of one answer for its reader. It is the only rule for that:
@@ -17,13 +16,12 @@ import (
 //     version is only one of their differences.
 //  4. A store does not take a product's name that a store of another driver has too.
 //
-// A name that the user chose for the answer overrides all of these: see package display.
+// A name that the user chose for the answer overrides all of these: see [Sides].
 //
 // The zero value knows no versions, and only corrects the spelling.
 type Names struct {
-	stores    map[string]*deployed
-	sides     Sides
-	userWords func() map[string][]subject // nil without runs; only the renamers need them
+	stores map[string]*deployed
+	sides  Sides
 }
 
 // deployed is what the runs of one store report.
@@ -33,19 +31,12 @@ type deployed struct {
 	existing bool
 }
 
-// settings is the underlying type of selection.Given. The archive uses this package, and must not link that one.
-type settings = struct{ Params, Options, Env, Labels map[string]string }
-
-// Run has the values of the selection keys, and the user's settings.
-type Run[S ~settings] interface {
-	Value(key string) string
-	Given() S
-}
+// Run has the values of the selection keys.
+type Run interface{ Value(key string) string }
 
 // Of returns the names for an answer on some runs.
-func Of[R Run[S], S ~settings](runs []R) (n Names) {
+func Of[R Run](runs []R) (n Names) {
 	n.sides = SidesOf(runs)
-	n.userWords = sync.OnceValue(func() map[string][]subject { return userWords(runs) })
 	seen := map[[3]string]bool{}
 	for _, r := range runs {
 		id := [3]string{r.Value("store"), r.Value("store-version"), r.Value("endpoints")}
@@ -197,7 +188,7 @@ var leadingStore = regexp.MustCompile(`^(` + Pattern + `)(?:$|,|: | \()`)
 // "zookeeper (5 nodes)". A name such as "config redis" begins with no store, and stays as it is.
 func (n Names) Series(name string) string {
 	parts := leadingStore.FindStringSubmatch(name)
-	if parts == nil || n.inGivenName(name, 0, len(parts[1])) {
+	if parts == nil {
 		return name
 	}
 	return n.Name(parts[1]) + name[len(parts[1]):]
@@ -246,14 +237,4 @@ func (n Names) Versioned(side, reported string) string {
 		name += " " + release
 	}
 	return name + side[len(store):]
-}
-
-// OnlySpelling reports whether every name equals its [Label].
-func (n Names) OnlySpelling() bool {
-	for store := range n.stores {
-		if n.Name(store) != Label(store) {
-			return false
-		}
-	}
-	return len(n.sides.Renames) == 0
 }

@@ -60,7 +60,7 @@ func TestNames(t *testing.T) {
 		for _, s := range c.sides {
 			names.Add(s.store, s.reported, c.existing)
 		}
-		rename := names.Renamer()
+		rename := names.InArchivedText
 		for _, want := range c.sides {
 			got := side{want.store, want.reported, names.Side(want.store, want.reported), names.Versioned(want.store, want.reported)}
 			if got != want || rename(got.name) != got.name || rename(got.versioned) != got.versioned {
@@ -94,22 +94,22 @@ func TestNoTwoStoresShareAName(t *testing.T) {
 	}
 }
 
-func TestRenamerLeavesEnglishWords(t *testing.T) {
+func TestArchivedTextKeepsEnglishWords(t *testing.T) {
 	var names storename.Names
 	names.Add("old", "PostgreSQL 16.1", false)
-	got := names.Renamer()("The old leader of old, 3 nodes was too old, and etcd is 2× as fast as old.")
+	got := names.InArchivedText("The old leader of old, 3 nodes was too old, and etcd is 2× as fast as old.")
 	const want = "The old leader of PostgreSQL, 3 nodes was too old, and etcd is 2× as fast as PostgreSQL."
 	if got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }
 
-func TestRenamer(t *testing.T) {
+func TestNamesInArchivedText(t *testing.T) {
 	var names storename.Names
 	names.Add("etcd", "etcd 3.7.4", false)
 	names.Add("etcd/old", "etcd 3.4.23", false)
 	names.Add("redis", "Valkey 8.0.1", false)
-	rename := names.Renamer()
+	rename := names.InArchivedText
 	const literals = "`benchctl run etcd` --store etcd/old store:redis etcd/old.binary=/bin/etcd etcd's fio test, etcd 3.5.0"
 	for text, want := range map[string]string{
 		"etcd 1.24× (etcd/old), unlike Redis's and redis.": "etcd 3.7.4 1.24× (etcd 3.4.23), unlike Valkey's and Valkey.",

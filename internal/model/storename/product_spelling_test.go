@@ -37,13 +37,13 @@ func TestVersion(t *testing.T) {
 	}
 }
 
-func TestRenamerSpellsWithoutRuns(t *testing.T) {
+func TestArchivedTextIsSpelledWithoutRuns(t *testing.T) {
 	const literals = "run `benchctl stores redis` or --store nats on nats://a with zookeeper.heap, redis=1, store:redis and \"a redis b\""
 	for text, want := range map[string]string{
 		"consul, etcd and redis/b differ (zookeeper: fsync), unlike nats.": "Consul, etcd and Redis/b differ (ZooKeeper: fsync), unlike NATS.",
 		literals: literals,
 	} {
-		got := storename.Names{}.Renamer()(text)
+		got := storename.Names{}.InArchivedText(text)
 		if got != want {
 			t.Errorf("got %q, want %q", got, want)
 		}

@@ -25,6 +25,12 @@ func (v Value) If(shown bool) Value {
 	return v
 }
 
+// As returns v with another text in the message. The stored value stays.
+func (v Value) As(text string) Value {
+	v.text = text
+	return v
+}
+
 func number(name string, x float64, text string) Value {
 	return Value{name, text, func(w *record.Warning) {
 		if math.IsNaN(x) || math.IsInf(x, 0) { // JSON cannot represent NaN or infinity

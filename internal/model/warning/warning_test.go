@@ -134,6 +134,12 @@ func member(n ast.Node) string {
 	return ""
 }
 
+// isMention reports whether a function is the method with which package comparison makes a value of some names.
+func isMention(n ast.Node) bool {
+	s, ok := n.(*ast.SelectorExpr)
+	return ok && s.Sel.Name == "as"
+}
+
 // newCall returns the kind of a call warning.X.New(…) and the names of its values.
 func newCall(n ast.Node, kinds map[string]*Kind) (kind *Kind, names []string) {
 	call, ok := n.(*ast.CallExpr)
@@ -145,7 +151,7 @@ func newCall(n ast.Node, kinds map[string]*Kind) (kind *Kind, names []string) {
 		return nil, nil
 	}
 	ast.Inspect(call, func(n ast.Node) bool {
-		if value, ok := n.(*ast.CallExpr); ok && member(value.Fun) != "" {
+		if value, ok := n.(*ast.CallExpr); ok && len(value.Args) > 0 && (member(value.Fun) != "" || isMention(value.Fun)) {
 			name := strings.ToLower(member(value.Fun)) // Fraction fills {fraction}
 			if literal, ok := value.Args[0].(*ast.BasicLit); ok {
 				name = strings.Trim(literal.Value, `"`)

@@ -282,7 +282,7 @@ func nameSetup(row Planned, rows []Planned, except string) string {
 	rivals := slices.DeleteFunc(slices.Clone(rows), func(other Planned) bool { return other.Store != row.Store })
 	var keys, values []string
 	for _, key := range selection.Series(rivals) {
-		if key == "nodes" || key != except && selection.Differs(rivals, key) {
+		if key != except && (key == "nodes" || selection.Differs(rivals, key)) {
 			keys = append(keys, key)
 			values = append(values, row.Value(key))
 		}

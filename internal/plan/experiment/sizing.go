@@ -78,8 +78,9 @@ func (s Spec) checkSizing() error {
 
 // Candidate is one store and setup of a sizing experiment.
 type Candidate struct {
-	Setup string // its size, and the settings that distinguish it from others of its store
-	Runs  []Run  // in the order of their repeats
+	Setup    string // its size, and the settings that distinguish it from others of its store
+	Settings string // the same without its size
+	Runs     []Run  // in the order of their repeats
 }
 
 // Candidates returns the candidates of a sizing experiment, ordered by store and setup.
@@ -94,6 +95,7 @@ func (p *Plan) Candidates() (candidates []Candidate) {
 	}
 	for i, row := range rows {
 		candidates[i].Setup = nameSetup(row, rows, "")
+		candidates[i].Settings = nameSetup(row, rows, "nodes")
 	}
 	keys := selection.Series(rows)
 	values := func(c Candidate) (values []string) {

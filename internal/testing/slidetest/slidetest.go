@@ -28,7 +28,7 @@ func (t Text) overlaps(other Text) bool {
 var (
 	notANumber = regexp.MustCompile(`\bp\d+(\.\d+)?\b|\d+\.\d+\.\d+|[A-Za-z][\w/-]*\d[\w/-]*`) // percentiles, versions and names
 	number     = regexp.MustCompile(`\d[\d,.]*`)
-	jargon     = regexp.MustCompile(`(?i)no clear leader|\bmembers\b|nats-server|NaN|\bInf\b|…`)
+	jargon     = regexp.MustCompile(`(?i)no clear leader|\bmembers\b|nats-server|NaN|\bInf\b|…(?:$|[^)])`) // "…)" ends a hash
 )
 
 // Texts returns the lines of text in an SVG, and fails the test if there are none.

@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/text/format"
 )
 
@@ -55,7 +54,7 @@ func (f Figure) description() string {
 		}
 	}
 	for _, s := range f.Series {
-		names = append(names, storename.Label(s.Name()))
+		names = append(names, s.Name())
 	}
 	add("Panels: ", panels...)
 	add("Series: ", names...)
@@ -95,7 +94,7 @@ func (f Figure) values() []string {
 					if len(said) == mostSaid {
 						return nil
 					}
-					text := format.JoinNames(p.named(), storename.Label(f.Series[p.entry(i)].Name()), p.Place(place)) + ": " + p.Y.Unit.median(e)
+					text := format.JoinNames(p.named(), f.Series[p.entry(i)].Name(), p.Place(place)) + ": " + p.Y.Unit.median(e)
 					if e.Known() {
 						text += fmt.Sprintf(" (%s to %s)", p.Y.Unit.measured(e.Low), p.Y.Unit.measured(e.High))
 					}

@@ -103,12 +103,12 @@ func TestLabelsOmitCommonWords(t *testing.T) {
 		common, names string
 	}{
 		"one":     {words("etcd|1 node|10 threads"), "", "etcd, 1 node, 10 threads"},
-		"some":    {words("etcd|1 node|10 threads", "zookeeper|1 node|10 threads"), "1 node, 10 threads", "etcd; ZooKeeper"},
+		"some":    {words("etcd|1 node|10 threads", "ZooKeeper|1 node|10 threads"), "1 node, 10 threads", "etcd; ZooKeeper"},
 		"options": {words("etcd|1 node|sync on", "etcd|1 node|"), "etcd, 1 node", "sync on; "},
 		"none":    {words("a|b", "b|a"), "", "a, b; b, a"},
 	} {
 		common, names := apart(c.series)
-		if common != c.common || strings.Join(names, "; ") != c.names {
+		if strings.Join(common, ", ") != c.common || strings.Join(names, "; ") != c.names {
 			t.Errorf("%s: %q and %q", name, common, names)
 		}
 	}

@@ -18,6 +18,7 @@ import (
 	"gonum.org/v1/plot/vg/recorder"
 
 	"github.com/benchctl/benchctl/internal/model/stats"
+	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
@@ -30,7 +31,7 @@ func estimate(value, share float64) stats.Estimate {
 func seriesOf(stores []string, words ...[]string) []Series {
 	all := []Series{}
 	for _, store := range stores {
-		all = append(all, Series{Words: []string{store}, Store: store})
+		all = append(all, Series{Words: []string{storename.Label(store)}, Store: store})
 	}
 	for _, more := range words {
 		var longer []Series

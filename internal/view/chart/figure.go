@@ -61,12 +61,13 @@ type Figure struct {
 
 	Provenance Provenance
 
-	limited  bool     // the figure is a result of Pictures, and must stay within its limits
-	number   string   // such as "2 of 3"
-	heading  string   // the words that select the series of a part
-	stated   string   // the words that all series of the whole figure share, if its texts state them
-	page     int      // of a table or of bars, from 0
-	pageSize vg.Point // at which the pages were divided; zero if there is only one
+	limited   bool     // the figure is a result of Pictures, and must stay within its limits
+	number    string   // such as "2 of 3"
+	heading   []string // the words that select the series of a part
+	stated    []string // the words that all series of the whole figure share, if its texts state them
+	unaligned bool     // the panels of a part have their own scales
+	page      int      // of a table or of bars, from 0
+	pageSize  vg.Point // at which the pages were divided; zero if there is only one
 }
 
 // Series is one line of each panel, or one bar of each group.
@@ -79,6 +80,8 @@ type Series struct {
 	Hue   int    // a hue index (from 1) or [Grey] overrides the store's colour; 0 keeps it
 	// Shade tells variants of a store apart. It moves the colour towards the background (up to 1) or the text (down to -1).
 	Shade float64
+	// Titled marks the series that the title compares. If the figure has several pictures, the first has them.
+	Titled bool
 }
 
 // Grey is the Hue for a series that is shown only for context.

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"math"
 	"slices"
-	"strings"
 
 	"gonum.org/v1/plot/vg"
 	"gonum.org/v1/plot/vg/draw"
@@ -100,10 +99,15 @@ func (f Figure) sections(theme Theme, room vg.Point) (all []section) {
 func (f Figure) headingIn(whole Figure) string {
 	everywhere, _ := whole.labels()
 	common, _ := f.labels()
-	stated := strings.Split(everywhere+", "+f.heading, ", ")
-	words := slices.DeleteFunc(strings.Split(common, ", "), func(word string) bool { return slices.Contains(stated, word) })
-	remark := strings.TrimSpace(strings.TrimPrefix(f.Subtitle, whole.Subtitle))
-	return strings.Trim(format.JoinNames(append(words, f.heading)...)+". "+remark, ". ")
+	words := slices.DeleteFunc(common, func(word string) bool { return slices.Contains(everywhere, word) || slices.Contains(f.heading, word) })
+	heading := format.JoinNames(append(words, f.heading...)...)
+	switch {
+	case !f.unaligned:
+		return heading
+	case heading == "":
+		return scalesDiffer
+	}
+	return heading + ". " + scalesDiffer
 }
 
 // below returns the section below a ruled heading, unless that is empty.

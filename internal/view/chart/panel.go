@@ -22,6 +22,8 @@ type Panel struct {
 	// on the y value i. If Rows is set, Y is ignored.
 	Rows  []string
 	Marks []Mark
+	// HasTarget means that one of the Marks is a required target.
+	HasTarget bool
 	// [Figure.Pictures] keeps adjacent panels of the same Set together, and gives a panel that is
 	// Alone its own picture.
 	Set   string

@@ -8,7 +8,6 @@ import (
 	"gonum.org/v1/plot/vg"
 	"gonum.org/v1/plot/vg/draw"
 
-	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/view/slide"
 )
 
@@ -81,7 +80,7 @@ func looksOf(series []Series, stores ...string) []look {
 			marker:  markers[(style+round)%len(markers)],
 			open:    round%2 == 1,
 			entry:   i,
-			name:    storename.Label(s.Name()),
+			name:    s.Name(),
 		}
 	}
 	return looks

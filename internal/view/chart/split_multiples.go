@@ -2,9 +2,7 @@ package chart
 
 import (
 	"slices"
-	"strings"
 
-	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/text/format"
 )
 
@@ -28,7 +26,8 @@ func (f Figure) multiples(by []int) Figure {
 	entries := numbering{} // of `left`, by name
 	at := make([]int, len(f.Series))
 	for i, s := range f.Series {
-		title, rest := s.split(by)
+		words, rest := s.split(by)
+		title := format.JoinNames(words...)
 		multiple := slices.Index(titles, title)
 		if multiple < 0 {
 			multiple = len(titles)
@@ -60,13 +59,15 @@ func (f Figure) multiples(by []int) Figure {
 }
 
 // split separates a series name into the words at the given indexes and the rest.
-func (s Series) split(by []int) (title string, rest Series) {
-	of, left := make([]string, len(s.Words)), slices.Clone(s.Words)
-	for _, word := range by {
-		of[word], left[word] = s.Words[word], ""
+func (s Series) split(by []int) (words []string, rest Series) {
+	s.Words = slices.Clone(s.Words)
+	for i, word := range s.Words {
+		if slices.Contains(by, i) && word != "" {
+			words = append(words, word)
+			s.Words[i] = ""
+		}
 	}
-	s.Words = left
-	return format.JoinNames(of...), s
+	return words, s
 }
 
 // dividing returns the indexes of the words that vary between series, except the store.
@@ -77,12 +78,20 @@ func dividing(series []Series) []int {
 	}
 	for i, word := range series[0].Words {
 		differs := func(s Series) bool { return s.Words[i] != word }
-		other := func(s Series) bool { return s.Words[i] != s.Store }
-		if slices.ContainsFunc(series, differs) && slices.ContainsFunc(series, other) {
+		if slices.ContainsFunc(series, differs) && (i > 0 || !beginWithStore(series)) {
 			words = append(words, i)
 		}
 	}
 	return words
+}
+
+// beginWithStore reports whether the series of each store have the same first word.
+func beginWithStore(series []Series) bool {
+	first := map[string]string{}
+	for _, s := range series {
+		first[s.Store] = s.Words[0]
+	}
+	return !slices.ContainsFunc(series, func(s Series) bool { return s.Words[0] != first[s.Store] })
 }
 
 // numbering numbers names from 0, in the order in which they first appear.
@@ -98,7 +107,7 @@ func (n numbering) number(name string) int {
 }
 
 // apart splits the series names into their common words and the remainder of each.
-func apart(series []Series) (common string, names []string) {
+func apart(series []Series) (common, names []string) {
 	var constant []int // the words that all series have in common
 	if len(series) > 1 {
 		for i, word := range series[0].Words {
@@ -109,16 +118,19 @@ func apart(series []Series) (common string, names []string) {
 	}
 	for _, s := range series {
 		common, s = s.split(constant)
-		names = append(names, storename.Label(s.Name()))
+		names = append(names, s.Name())
 	}
-	return storename.Label(common), names
+	return common, names
 }
 
 // labels is like [apart], but labels a figure's only series by its first word.
-func (f Figure) labels() (common string, names []string) {
+func (f Figure) labels() (common, names []string) {
 	if len(f.Series) != 1 {
 		return apart(f.Series)
 	}
-	name, rest, _ := strings.Cut(storename.Label(f.Series[0].Name()), ", ")
-	return rest, []string{name}
+	words := slices.DeleteFunc(slices.Clone(f.Series[0].Words), func(word string) bool { return word == "" })
+	if len(words) == 0 {
+		return nil, []string{""}
+	}
+	return words[1:], words[:1]
 }

@@ -4,9 +4,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"unicode"
 
-	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/slide"
 )
@@ -84,18 +82,14 @@ func (f Figure) parts() (pictures []Figure) {
 			if !titled {
 				continue
 			}
-			title := f.Finding(picture)
-			if len(divided) > 1 && title != f.Title && strings.ContainsFunc(title, unicode.IsDigit) {
-				title += " in this part" // other pictures of the same series have other values
-			}
-			pictures[len(pictures)-1].Title = slide.Title(title, f.Title)
+			pictures[len(pictures)-1].Title = slide.Title(f.Finding(picture), f.Title)
 		}
 	}
 	return pictures
 }
 
 func (f Figure) partSubtitle() string {
-	return strings.TrimSpace(format.If(f.heading != "", "This part: "+withFullStop(f.heading)) + " " + f.Subtitle)
+	return strings.TrimSpace(format.If(len(f.heading) > 0, "This part: "+withFullStop(format.JoinNames(f.heading...))) + " " + f.Subtitle)
 }
 
 // halvedToFit divides the panels of a picture whose texts are too long for a slide.
@@ -168,7 +162,7 @@ func (p Panel) linesOf(series int) (n int) {
 // subfigure is a figure with some of another figure's series.
 type subfigure struct {
 	Figure
-	name string // the words that select the series, if any
+	name []string // the words that select the series, if any
 	// undivided is the figure before it was split into small multiples, if it was.
 	undivided *Figure
 }
@@ -196,8 +190,7 @@ func (f Figure) bySeries() []subfigure {
 	by, groups, cut := groupSeries(f.Series, compared)
 	if len(compared) > 1 { // the first picture has the setup that the title names
 		isTitled := func(group []int) bool {
-			name, _ := f.Series[group[0]].split(by)
-			return !slices.ContainsFunc(strings.Split(name, ", "), func(word string) bool { return !strings.Contains(" "+f.Title, " "+word) })
+			return slices.ContainsFunc(chosen(f.Series, group), func(s Series) bool { return s.Titled })
 		}
 		titled := slices.DeleteFunc(slices.Clone(groups), func(group []int) bool { return !isTitled(group) })
 		groups = slices.Concat(titled, slices.DeleteFunc(groups, isTitled))
@@ -225,19 +218,10 @@ func (f Figure) bySeries() []subfigure {
 	return parts
 }
 
-// titledStores returns the stores that the title names.
+// titledStores returns the stores that the title compares.
 func (f Figure) titledStores() (stores []string) {
-	spaced := strings.NewReplacer(",", " ", ";", " ", ":", " ", "(", " ", ")", " ", "'", " ").Replace
-	inTitle := func(name string) bool {
-		return name != "" && strings.Contains(" "+spaced(f.Title)+" ", " "+spaced(name)+" ")
-	}
 	for _, s := range f.Series {
-		// A title names a version of a store by its driver.
-		names := []string{s.Store, storename.Label(s.Store), storename.Label(storename.Driver(s.Store))}
-		if len(s.Words) > 0 { // the product that its servers report
-			names = append(names, s.Words[0])
-		}
-		if slices.ContainsFunc(names, inTitle) && !slices.Contains(stores, s.Store) {
+		if s.Titled && !slices.Contains(stores, s.Store) {
 			stores = append(stores, s.Store)
 		}
 	}
@@ -261,7 +245,7 @@ func (f *Figure) rescale() {
 }
 
 // commonWords returns those of the words at the given indexes that all series share.
-func (f Figure) commonWords(indexes []int) string {
+func (f Figure) commonWords(indexes []int) []string {
 	common, _ := f.Series[0].split(slices.DeleteFunc(slices.Clone(indexes), func(word int) bool {
 		return slices.ContainsFunc(f.Series, func(s Series) bool { return s.Words[word] != f.Series[0].Words[word] })
 	}))
@@ -310,8 +294,11 @@ func (f *Figure) unflatten() {
 			f.Panels[i].Y.Low, f.Panels[i].Y.High = 0, 0
 		}
 	}
-	f.Subtitle = strings.TrimSpace(f.Subtitle + " The scales differ.")
+	f.unaligned = true
+	f.Subtitle = strings.TrimSpace(f.Subtitle + " " + scalesDiffer + ".")
 }
+
+const scalesDiffer = "The scales differ"
 
 // withSeries returns the figure with only the given series. The axes keep their ranges.
 func (f Figure) withSeries(series []int) Figure {
@@ -356,7 +343,7 @@ func groupSeries(series []Series, compared []string) (by []int, groups [][]int, 
 		names := numbering{}
 		for i, s := range series {
 			name, _ := s.split(candidate)
-			n := names.number(name)
+			n := names.number(format.JoinNames(name...))
 			if n == len(named) {
 				named = append(named, nil)
 			}

@@ -31,7 +31,7 @@ func drawnLive(t *testing.T, f Figure, theme Theme) string {
 }
 
 func TestInteractiveSVGTagsSeriesAndValues(t *testing.T) {
-	series := []Series{{Words: []string{"etcd", "1 node"}, Store: "etcd"}, {Words: []string{"zookeeper <b>", "3 nodes"}, Store: "zookeeper"}}
+	series := []Series{{Words: []string{"etcd", "1 node"}, Store: "etcd"}, {Words: []string{"ZooKeeper <b>", "3 nodes"}, Store: "zookeeper"}}
 	values := Estimates{{estimate(10, 0.1), {}}, {estimate(20, 0.1), estimate(30, 0.1)}}
 	points := [][]Point{{{X: 10, Y: 20, Label: "1 thread"}}, {{X: 40, Y: 50}}}
 	boxes := [][]Box{{{Low: 1, Q1: 2, Median: 3, Q3: 4, High: 5, N: 6}, {}}, {{}, {}}}

@@ -4,7 +4,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/slide"
 )
@@ -106,8 +105,8 @@ func (f Figure) sharedWords() string {
 		return ""
 	}
 	common, _ := f.labels()
-	stated := strings.Split(f.stated+", "+storename.Label(f.heading), ", ")
-	words := format.JoinNames(slices.DeleteFunc(strings.Split(common, ", "), func(word string) bool { return slices.Contains(stated, word) })...)
+	stated := slices.Concat(f.stated, f.heading)
+	words := format.JoinNames(slices.DeleteFunc(common, func(word string) bool { return slices.Contains(stated, word) })...)
 	if words == "" {
 		return ""
 	}

@@ -143,10 +143,7 @@ func addDoubts(f *chart.Figure, r *conclusion.Review) {
 		repeats := failures.Repeats()
 		f.Notes = append(f.Notes, format.If(repeats != "", failures.WithLoopback(format.Capitalize(repeats)+failures.LibraryRate())))
 	}
-	explains := func(note string) bool {
-		return strings.Contains(strings.ToLower(note), strings.ToLower(finding.UnlikeValues))
-	}
-	f.Notes = append(f.Notes, format.If(slices.ContainsFunc(r.Notes, explains), finding.UnlikeValues))
+	f.Notes = append(f.Notes, format.If(r.UnlikeValues, finding.UnlikeValues))
 	f.Notes = append(f.Notes, doubts[shown:]...)
 	f.Notes = slices.DeleteFunc(f.Notes, func(text string) bool { return text == "" })
 }
@@ -155,8 +152,7 @@ func addDoubts(f *chart.Figure, r *conclusion.Review) {
 func titleOfResults(r *conclusion.Review, columns []string) (title string, isFinding bool) {
 	claim := strings.TrimSuffix(r.Finding, ".")
 	if len(columns) > 1 {
-		last := len(columns) - 1
-		title = slide.Title(claim, strings.Join(columns[:last], ", ")+" or "+columns[last]+"?", "How do the stores compare?")
+		title = slide.Title(claim, finding.ListAlternatives(columns)+"?", "How do the stores compare?")
 		return title, title == claim
 	}
 	judged := slices.ContainsFunc(r.Sources, func(s *conclusion.ReviewSource) bool {
@@ -190,7 +186,6 @@ func tableFigure(r *conclusion.Review, rows []scorecard.Row) chart.Figure {
 		f.Table[0] = append(f.Table[0], name)
 		f.Series = append(f.Series, chart.Series{Words: []string{name}, Store: c.Store})
 	}
-	rename := condition.ReviewNames(r).ProseRenamer()
 	var remarks []string // on the substitutes for native operations
 	for i, row := range rows {
 		if row.Experiment != 0 && (i == 0 || !row.SharesHeading(rows[i-1])) {
@@ -213,7 +208,7 @@ func tableFigure(r *conclusion.Review, rows []scorecard.Row) chart.Figure {
 				}
 				mark = strings.Repeat("*", 1+slices.Index(remarks, kind.Remark))
 			}
-			texts = append(texts, rename(cellText(c, mark)))
+			texts = append(texts, cellText(c, mark))
 		}
 		f.Table = append(f.Table, texts)
 	}

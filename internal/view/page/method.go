@@ -239,7 +239,7 @@ func (r Review) failures() Section {
 				}
 				if o.Errors > 0 {
 					percent := 100 * float64(o.Errors) / float64(of)
-					t.Rows = append(t.Rows, []string{s.Name, part.Name, format.Integer(o.Errors), format.Integer(of), format.Number(percent) + " %"})
+					t.Rows = append(t.Rows, []string{s.Label, part.Name, format.Integer(o.Errors), format.Integer(of), format.Number(percent) + " %"})
 				}
 			}
 		}
@@ -308,7 +308,7 @@ func (r Review) planNotes() (notes []string) {
 			adapted = slices.Concat(plan.Suite.Adapted, adapted)
 		}
 		if len(adapted) > 0 {
-			add(fmt.Sprintf("Experiment %d adapted %s: %s.", e.ID, subject, strings.Join(adapted, "; ")))
+			add(fmt.Sprintf("Experiment %d adapted %s: %s.", e.ID, subject, r.Names().InArchivedText(strings.Join(adapted, "; "))))
 		}
 		if plan.Kind() == design.HeadlineKind {
 			goal := design.DescribeGoal(plan.Precision)

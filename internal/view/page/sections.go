@@ -74,7 +74,6 @@ func New(r Review) (page Page, err error) {
 	if err == nil && r.Review != nil {
 		r.addReview(&page)
 	}
-	page.renameStores(r.Comparison)
 	page.addExperimentNotes(r.Comparison)
 	return page, err
 }
@@ -95,7 +94,7 @@ func (r Review) page() (Page, error) {
 	rule := "The guarantees of each setup. " +
 		"Neither of two setups is called better if they differ in a guarantee that the workload uses, or if only one of them is called in-process or uses TLS."
 	page.add(Section{Title: "Guarantees", Text: []string{rule},
-		Groups: []tables.Group{{Notes: slices.Concat(terminal.GuaranteesOf(r.Comparison), r.Verified)}}})
+		Groups: []tables.Group{{Notes: slices.Concat(r.Guarantees, r.Verified)}}})
 	page.add(Section{Title: "Limits and warnings", Groups: r.limits()})
 	page.add(r.failures())
 	page.add(Section{Title: "Method", Groups: []tables.Group{{Notes: r.method()}}})
@@ -108,7 +107,7 @@ func (r Review) page() (Page, error) {
 }
 
 func (r Review) environmentSection() Section {
-	stores := setupsTable(terminal.NamesIn(r.Comparison), r.Setups)
+	stores := setupsTable(r.Names(), r.Setups)
 	return Section{Title: "Environment", Tables: []tables.Named{{Name: "Stores", Table: stores}}, Groups: []tables.Group{{Name: "Machines", Notes: r.Machines}}}
 }
 
@@ -121,12 +120,12 @@ func (r Review) title() string {
 		names = append(names, l.Name)
 	}
 	if names = slices.Compact(names); len(names) > 2 {
-		return fmt.Sprintf("%s in %s", strings.Join(terminal.NamesIn(r.Comparison).Each(r.Stores()), ", "), format.Count(len(r.Workloads), "workload"))
+		return fmt.Sprintf("%s in %s", strings.Join(r.Names().Each(r.Stores()), ", "), format.Count(len(r.Workloads), "workload"))
 	}
 	if len(r.Workloads) == 1 && isMix(r.Workloads[0]) && r.Workloads[0].SoleOperation() != "" {
-		return fmt.Sprintf("%s: %s", strings.Join(terminal.NamesIn(r.Comparison).Each(r.Stores()), ", "), onlyOperation(r.Workloads[0].SoleOperation()))
+		return fmt.Sprintf("%s: %s", strings.Join(r.Names().Each(r.Stores()), ", "), onlyOperation(r.Workloads[0].SoleOperation()))
 	}
-	return fmt.Sprintf("%s: %s", strings.Join(names, ", "), strings.Join(terminal.NamesIn(r.Comparison).Each(r.Stores()), ", "))
+	return fmt.Sprintf("%s: %s", strings.Join(names, ", "), strings.Join(r.Names().Each(r.Stores()), ", "))
 }
 
 // isMix reports whether a parameter of the workload sets the fraction of an operation, so that its name

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strings"
 
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/text/format"
@@ -31,9 +30,14 @@ func (r Review) pageWithSizing(sized []terminal.SizedWorkload, rest *conclusion.
 		page.Sections = append(page.Sections, answer...)
 		v := l.Judged
 		table := tables.SizingSteps(v.Sizing)
+		title := "All steps"
+		heading := terminal.SizingHeading(r.Comparison, l)
+		if heading != "" {
+			title += ": " + heading
+		}
 		steps = append(steps, Section{
 			ID:        fmt.Sprintf("steps-%d", v.Experiment),
-			Title:     strings.TrimSuffix("All steps: "+terminal.SizingHeading(r.Comparison, l), ": "),
+			Title:     title,
 			Text:      []string{tables.DescribeSizingSteps(v.Sizing)},
 			Tables:    []tables.Named{{Table: table}},
 			Collapsed: format.If(r.Review != nil, "Show "+format.Count(len(table.Rows), "step")),
@@ -55,7 +59,7 @@ func (r Review) pageWithSizing(sized []terminal.SizedWorkload, rest *conclusion.
 		page.Sections = append(page.Sections, following.Sections...)
 		return page, err
 	}
-	method := slices.Concat([]string{terminal.SizingRunsNote, r.where()}, terminal.GuaranteesOf(r.Comparison), r.Verified)
+	method := slices.Concat([]string{terminal.SizingRunsNote, r.where()}, r.Guarantees, r.Verified)
 	page.add(Section{Title: "Method", Groups: []tables.Group{{Notes: method}}})
 	warnings := slices.Concat(r.Absent, r.RunWarnings)
 	if len(warnings) > 0 {

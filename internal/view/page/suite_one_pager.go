@@ -87,12 +87,12 @@ func (p OnePager) WriteText(w io.Writer) error {
 	if v != nil && v.Sizing != nil {
 		doc = document.Document{terminal.BriefSizing(v, "`"+nextcommand.LookClosely(v.Experiment)+"` shows all steps, clients and conditions")}
 	}
-	return terminal.RenamerOf(p.Comparison).Document(doc, tables.SincePrevious(p.Comparison)).Write(w, document.Text)
+	return document.Document{doc, tables.SincePrevious(p.Comparison)}.Write(w, document.Text)
 }
 
 // WriteMarkdown prints the report as Markdown, for example for a pull request.
 func (p OnePager) WriteMarkdown(w io.Writer) error {
-	return terminal.RenamerOf(p.Comparison).Document(p.document()).Write(w, document.Markdown)
+	return p.document().Write(w, document.Markdown)
 }
 
 func (p OnePager) document() (doc document.Document) {

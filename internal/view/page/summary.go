@@ -64,10 +64,6 @@ func (a Alert) Label() string {
 // workload. Call SummarySection after [conclusion.Comparison.Summarize],
 // and render the section with the "sections" template.
 func SummarySection(c *conclusion.Comparison) Section {
-	return summarySection(c).renamed(terminal.RenamerOf(c))
-}
-
-func summarySection(c *conclusion.Comparison) Section {
 	s := Section{ID: "summary", Title: "Summary"}
 	if len(c.Workloads) == 1 {
 		return s.withAnswer(c, c.Workloads[0], tables.TargetsInVerdict(c))
@@ -204,7 +200,7 @@ func (s Section) withAnswer(c *conclusion.Comparison, l *conclusion.Workload, sa
 	own := b.Section(g)
 	stated := append(terminal.StateConcerns(summary), withFailover("", summary))
 	for _, n := range slices.Concat(b.Alerts([]*terminal.Grid{g}), own.Alerts, own.Warnings) {
-		if !slices.Contains(b.Rename.Each(stated), n.Text) {
+		if !slices.Contains(stated, n.Text) {
 			s.Conclusion.Alerts = append(s.Conclusion.Alerts, Alert{Invalid: n.Invalid, Text: strings.TrimSuffix(n.String(), ".") + "."})
 		}
 	}

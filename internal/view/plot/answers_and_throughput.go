@@ -12,7 +12,6 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/summary"
 	"github.com/benchctl/benchctl/internal/analysis/targetcheck"
 	"github.com/benchctl/benchctl/internal/model/metric"
-	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/text/usererr"
 	"github.com/benchctl/benchctl/internal/view/chart"
@@ -79,7 +78,7 @@ func answers(b *briefing, f *chart.Figure) error {
 
 // askOfStores returns the title of bars that claim nothing, and answer no question of the workload. It names the stores and the workload, as far as they fit.
 func askOfStores(l *conclusion.Workload) string {
-	stores := storename.Of(l.Runs).Each(storename.SidesOf(l.Runs).Stores(selection.ValuesOf(l.Runs, "store")))
+	stores := l.Names.Each(l.Names.Sorted(selection.ValuesOf(l.Runs, "store")))
 	named := "How do " + finding.List(stores) + " compare"
 	counted := "How do " + format.Count(len(stores), "store") + " compare"
 	if len(stores) == 1 {
@@ -154,7 +153,7 @@ func noteWorstRun(f *chart.Figure, l *conclusion.Workload, of workload.Figure, p
 		for _, p := range parts {
 			values := m.Values(s.InPhase(p.Phase))
 			if len(values) > 0 && slices.Max(values) > worst && answer(s, of, p).Value == 0 {
-				worst, where = slices.Max(values), s.Name+", phase "+p.Phase
+				worst, where = slices.Max(values), s.Label+", phase "+p.Phase
 			}
 		}
 	}

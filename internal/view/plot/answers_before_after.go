@@ -14,9 +14,9 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/targetcheck"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/stats"
-	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/chart"
+	"github.com/benchctl/benchctl/internal/view/slide"
 	"github.com/benchctl/benchctl/internal/workload"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
@@ -56,7 +56,7 @@ func (b *briefing) findChange() (*beforeAndAfter, error) {
 		b.choose(withMainSetup(l, slices.DeleteFunc(slices.Clone(l.Keys), func(key string) bool { return !v.determine(key) })...), l)
 	}
 	rows, _ = rows.divide(func(s *comparison.Series) bool { return slices.Contains(b.shown.Series, s) })
-	return &beforeAndAfter{b, rows, d, setupdiff.Of(d), storename.Of(l.Runs).Name(l.Runs[0].Store)}, nil
+	return &beforeAndAfter{b, rows, d, setupdiff.Of(d), l.Names.Name(l.Runs[0].Store)}, nil
 }
 
 // isBeforeAndAfter reports whether the runs are of two variants of one store, and the throughput and the p99 can
@@ -197,7 +197,7 @@ func (c *beforeAndAfter) claim() {
 		}
 		questions = append(questions, "What changed for "+c.store+" with "+cause+"?")
 	}
-	c.question = slideTitle(c.l, append(questions, c.question)...)
+	c.question = slide.Title(append(questions, c.question)...)
 }
 
 // describeEffects returns a clause for each direction in which the title's metric clearly changed. It names the setups, unless all agree.

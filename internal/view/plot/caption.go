@@ -6,10 +6,8 @@ import (
 
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/condition"
-	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/chart"
-	"github.com/benchctl/benchctl/internal/view/document"
 )
 
 // figure returns a figure with the caption that all kinds share. The title is a claim, or "" for the kind's
@@ -23,7 +21,7 @@ func figure(title, shows string, l *conclusion.Workload) chart.Figure {
 	return chart.Figure{
 		Title:    title,
 		Subtitle: shows,
-		Caption:  slices.Concat([]string{data}, sources(l), document.Map(l.Guarantees, storename.Of(l.Runs).Series), l.Verified),
+		Caption:  slices.Concat([]string{data}, sources(l), l.Guarantees, l.Verified),
 	}
 }
 

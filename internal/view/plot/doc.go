@@ -17,7 +17,7 @@
 //   - values*.go and missing_values.go: the drawn values, and the notes on absent ones.
 //   - panel*.go: rows of bars, lines, whiskers, targets, and the marks for failed requests and overload.
 //   - axis_scales.go: choosing linear or logarithmic axes.
-//   - labels*.go: the names of series, metrics, axes, stores and variants.
+//   - labels*.go: the names of series, metrics, axes and variants.
 //   - title*.go, subtitle.go, footer.go and caption.go: the texts around the panels.
 //   - warnings*.go: choosing, placing and wording the warnings.
 //   - data_tables.go: the tables behind a timeline and a heatmap.

@@ -37,7 +37,7 @@ func failover(l *conclusion.Workload, o Options) (chart.Figure, error) {
 			measured = append(measured, c)
 			counts = append(counts, len(c.Outages))
 		} else if c.Nodes > 1 {
-			omitted = append(omitted, c.Name())
+			omitted = append(omitted, c.Label())
 		}
 	}
 	f := sizingSlide(l, "How long do writes stop when the leader fails?", "Time without an acknowledged write, at "+finding.StateLoad(s.Writes, s.Reads))
@@ -45,7 +45,7 @@ func failover(l *conclusion.Workload, o Options) (chart.Figure, error) {
 	for _, note := range l.FailureDetection() {
 		method = append(method, format.Capitalize(note)+". A hung leader may take that long to replace.")
 	}
-	f.Warnings = slices.Concat(s.OutageDoubts(), f.Warnings)
+	f.Warnings = slices.Concat(sizing.StateDoubts(s.OutageDoubts()), f.Warnings)
 	if len(omitted) > 0 {
 		f.Missing = append(f.Missing, "no failover was measured for "+strings.Join(omitted, ", "))
 	}

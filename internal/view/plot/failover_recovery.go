@@ -11,10 +11,10 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/sizing"
 	"github.com/benchctl/benchctl/internal/analysis/targetcheck"
 	"github.com/benchctl/benchctl/internal/model/stats"
-	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/chart"
 	"github.com/benchctl/benchctl/internal/view/document"
+	"github.com/benchctl/benchctl/internal/view/slide"
 )
 
 // This file draws the slide on the leader's failures.
@@ -36,14 +36,14 @@ func failoverOfClients(l *conclusion.Workload, brief bool) chart.Figure {
 	}
 	title := failoverQuestion
 	if len(s.OutageDoubts()) == 0 && isUsable(l) {
-		title = slideTitle(l, append(found.SlideTitles(s.LikeForLike()), title)...)
+		title = slide.Title(append(found.SlideTitles(s.LikeForLike()), title)...)
 	}
 	shows := "Time"
 	if !brief {
 		shows = describeServed(examples) + ", and the time"
 	}
 	f := sizingSlide(l, title, shows+" until "+describeClients(found, brief)+" are served again, on "+finding.List(sizes))
-	f.Warnings = slices.Concat(f.Warnings, s.OutageDoubts())
+	f.Warnings = slices.Concat(f.Warnings, sizing.StateDoubts(s.OutageDoubts()))
 	f.Caption = slices.Concat(f.Caption, s.Failovers(), s.FailoverNotes(), unmeasured)
 	if brief {
 		drawRecoveries(&f, found, examples)
@@ -52,7 +52,7 @@ func failoverOfClients(l *conclusion.Workload, brief bool) chart.Figure {
 	}
 	for _, c := range s.Candidates {
 		if !slices.ContainsFunc(examples, func(e *sizing.Candidate) bool { return e.Store == c.Store }) {
-			f.Missing = appendOnce(f.Missing, "no failover was measured for "+storename.Label(c.Store))
+			f.Missing = appendOnce(f.Missing, "no failover was measured for "+c.StoreLabel())
 		}
 	}
 	repeats := found.Repeats() + found.LibraryRate()
@@ -99,7 +99,7 @@ func mixesClients(found finding.LeaderFailures) bool {
 
 // nameClients tells the groups of clients apart.
 func nameClients(found finding.LeaderFailures, line finding.FailoverLine) string {
-	name := storename.Label(found.Stores[line.Store].Name)
+	name := found.Stores[line.Store].Label
 	if line.Label != "" {
 		name += ", " + line.Label
 	}

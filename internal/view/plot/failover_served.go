@@ -7,7 +7,6 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/sizing"
 	"github.com/benchctl/benchctl/internal/analysis/targetcheck"
-	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/chart"
 )
@@ -21,7 +20,7 @@ func drawServed(f *chart.Figure, found finding.LeaderFailures, examples []*sizin
 	}
 	f.Series = []chart.Series{{Words: []string{"", "crash"}, Hue: chart.Grey}}
 	for i, s := range found.Stores {
-		f.Series = append(f.Series, chart.Series{Words: []string{s.Name, silence}, Store: examples[i].Store})
+		f.Series = append(f.Series, chart.Series{Words: []string{s.Label, silence}, Store: examples[i].Store})
 	}
 	axis := &chart.Axis{Unit: chart.Count, Low: -1, High: 1}
 	silences := found.Lines(true)
@@ -50,7 +49,7 @@ func drawServed(f *chart.Figure, found finding.LeaderFailures, examples []*sizin
 	}
 	f.Subtitle = joinSentences(f.Subtitle, describeSilence(found))
 	f.XLabel = "seconds after the leader fails"
-	f.Notes = append(f.Notes, "a dot marks the labelled time")
+	addNotes(f, "a dot marks the labelled time")
 }
 
 // describeServed names the quantity on the y axes.
@@ -70,7 +69,7 @@ func describeSilence(found finding.LeaderFailures) string {
 	var times []string
 	for _, s := range found.Stores {
 		if s.Silence != nil && !s.Silence.Store.NoFailover {
-			times = append(times, storename.Label(s.Name)+" "+s.Silence.Store.InWords())
+			times = append(times, s.Label+" "+s.Silence.Store.InWords())
 		}
 	}
 	if times == nil {

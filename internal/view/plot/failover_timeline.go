@@ -9,7 +9,6 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/model/metric"
-	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/chart"
 	"github.com/benchctl/benchctl/internal/workload"
@@ -48,7 +47,7 @@ func faultTimeline(b *briefing, f *chart.Figure) error {
 		for _, course := range b.l.Details.FaultCourses[s] {
 			f.Panels = append(f.Panels, b.faultStrip(i, course, figures, axis))
 			if course.Waited {
-				waiting = appendOnce(waiting, storename.Of(b.l.Runs).Name(s.Store))
+				waiting = appendOnce(waiting, b.l.Names.Name(s.Store))
 			}
 		}
 		f.Columns = max(f.Columns, len(b.l.Details.FaultCourses[s]))
@@ -87,7 +86,7 @@ func (b *briefing) faultStrip(series int, c metric.FaultCourse, figures []worklo
 		faults.X = append(faults.X, chart.Rule{At: c.Ends[0].Seconds(), Label: "fault ends"})
 	}
 	s := b.shown.Series[series]
-	name := storename.Label(legend(b.shown)[series].Words[0])
+	name := legend(b.shown)[series].Words[0]
 	p := chart.Panel{Title: name + ": " + b.stateImpact(s, c.Phase, figures), Set: string(b.about), X: axis, Marks: []chart.Mark{outages, faults, line}}
 	if s.Runs%2 == 0 && len(c.Outages) == 1 { // the median lies between two runs
 		p.Title += " (" + formatNanoseconds(float64(c.Outages[0].To-c.Outages[0].From)) + " shaded in this run)"

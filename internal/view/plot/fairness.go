@@ -61,9 +61,9 @@ func fairness(l *conclusion.Workload, _ Options) (chart.Figure, error) {
 	f.Series, f.XLabel, f.Missing = legend(l), "client thread number", without.lines()
 	f.Panels, f.Columns = arrangeInRows(shares, slowest)
 	stateJain(&f, l, drawn)
-	f.Notes = append(f.Notes, "latency is "+measuredFrom(l, drawn))
+	addNotes(&f, "latency is "+measuredFrom(l, drawn))
 	if alone > 0 {
-		f.Notes = append(f.Notes, format.Count(alone, "setup")+" with one thread omitted: nothing to compare")
+		addNotes(&f, format.Count(alone, "setup")+" with one thread omitted: nothing to compare")
 	}
 	return f, nil
 }
@@ -197,7 +197,7 @@ func stateJain(f *chart.Figure, l *conclusion.Workload, parts []comparison.Part)
 	}
 	var all []index
 	for _, s := range l.Series {
-		least := index{s.Name, 2}
+		least := index{s.Label, 2}
 		for _, p := range parts {
 			var values []float64
 			for _, totals := range totalsOf(l, s, p) {

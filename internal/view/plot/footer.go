@@ -12,7 +12,6 @@ import (
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/chart"
 	"github.com/benchctl/benchctl/internal/view/document"
-	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
 // useBriefFooter makes a finished figure a slide. Its subtitle has some kinds of conditions.
@@ -45,17 +44,12 @@ func writeFooter(f *chart.Figure, drawn *conclusion.Workload, stated ...conditio
 	}
 	isEmpty := func(text string) bool { return text == "" }
 	f.SlideFooter = slices.DeleteFunc(f.SlideFooter, isEmpty)
-	stores := selection.ValuesOf(drawn.Runs, "store")
-	f.Notes = slices.DeleteFunc(document.Map(f.Notes, func(note string) string { return noteAsSentence(note, stores) }), isEmpty)
+	f.Notes = slices.DeleteFunc(f.Notes, isEmpty)
 }
 
-// noteAsSentence is like asSentence, but a store's name keeps its case.
-func noteAsSentence(note string, stores []string) string {
-	first, _, _ := strings.Cut(note, " ")
-	if slices.Contains(stores, strings.TrimRight(first, ",:")) && note != "" {
-		return strings.Trim(note, ",. ") + "."
-	}
-	return asSentence(note)
+// addNotes adds a sentence to the footer for each clause. No clause may begin with a store's name, which keeps its case.
+func addNotes(f *chart.Figure, clauses ...string) {
+	f.Notes = append(f.Notes, document.Map(clauses, asSentence)...)
 }
 
 func setWording(f *chart.Figure, text, sentence string) {

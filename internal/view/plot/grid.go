@@ -14,7 +14,6 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/model/dimension"
 	"github.com/benchctl/benchctl/internal/model/metric"
-	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/text/usererr"
 	"github.com/benchctl/benchctl/internal/view/chart"
@@ -79,8 +78,8 @@ func grid(l *conclusion.Workload, o Options) (chart.Figure, error) {
 	}
 	f.Missing = without.lines()
 	if d != nil {
-		f.Notes = []string{"a lead in parentheses is inconclusive, and ≈ means equivalent within " + format.Exact(100*d.Margin) + " %"}
-		f.Notes = append(f.Notes, slices.Compact(slices.Sorted(slices.Values(notes)))...)
+		addNotes(&f, "a lead in parentheses is inconclusive, and ≈ means equivalent within "+format.Exact(100*d.Margin)+" %")
+		addNotes(&f, slices.Compact(slices.Sorted(slices.Values(notes)))...)
 		addCaveats(&f, l, describesValues, sideCaveats(d, string(of)))
 	}
 	explainCells(&f, drawn, of)
@@ -189,7 +188,7 @@ func (g plane) panel(title string, unit chart.Unit) (chart.Panel, chart.Grid) {
 	}
 	var rows []string
 	for _, value := range g.rows {
-		rows = append(rows, selection.Name([]string{g.y}, []string{value}))
+		rows = append(rows, comparison.LabelOfValue(g.l.Names, g.y, value))
 	}
 	return chart.Panel{Title: title, Groups: g.names(g.x, g.columns), Rows: rows, Marks: []chart.Mark{cells}}, cells
 }
@@ -214,7 +213,7 @@ func (g plane) sides(keys []string, part comparison.Part) (panels []chart.Panel)
 		if !known {
 			var panel chart.Panel
 			name := v.series(s.Rows[0].Run, keys, values).Name()
-			panel, cells = g.panel(storename.Of(g.l.Runs).Series(cmp.Or(name, s.Store)), scaleOf(definitionOf(g.l, g.of).Unit).Unit)
+			panel, cells = g.panel(cmp.Or(name, g.l.Names.Name(s.Store)), scaleOf(definitionOf(g.l, g.of).Unit).Unit)
 			panel.Y.Of = string(definitionOf(g.l, g.of).Unit)
 			panels, sides[idOf(values)] = append(panels, panel), cells
 		}
@@ -258,7 +257,7 @@ func (g plane) explainLeads(d *difference.Differences, cells []difference.Compar
 // ratios returns a panel for each side except the baseline, in each setup that the keys define.
 func (g plane) ratios(d *difference.Differences, keys []string, cells []difference.Compared) (panels []chart.Panel) {
 	setupOf := func(c difference.Compared) (setup string) {
-		for i, word := range words(d.Keys, c.Row.Values) {
+		for i, word := range words(g.l.Names, d.Keys, c.Row.Values) {
 			if slices.Contains(keys, d.Keys[i]) {
 				setup = joinWords(setup, word)
 			}
@@ -292,8 +291,7 @@ func (g plane) leads(d *difference.Differences, side int, compared []difference.
 	if overall < 0 {
 		ahead, behind = behind, ahead
 	}
-	names := storename.Of(g.l.Runs)
-	panel, cells := g.panel("lead of "+names.Series(ahead)+" over "+names.Series(behind), chart.Factor)
+	panel, cells := g.panel("lead of "+ahead+" over "+behind, chart.Factor)
 	for _, c := range compared {
 		column, row := place(d, c.Row, g.x, g.columns), place(d, c.Row, g.y, g.rows)
 		if column < 0 || row < 0 {

@@ -60,7 +60,7 @@ func overHardware(b *briefing, f *chart.Figure) error {
 				own[conditionOf(h, s)] = s
 			}
 		}
-		rows.stores = append(rows.stores, chart.Series{Words: []string{store}, Store: store})
+		rows.stores = append(rows.stores, chart.Series{Words: []string{b.l.Names.Name(store)}, Store: store})
 		rows.series = append(rows.series, own)
 	}
 	b.explain(f, []workload.Figure{of}, b.l.Answering())

@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/stats"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/chart"
+	"github.com/benchctl/benchctl/internal/view/slide"
 	"github.com/benchctl/benchctl/internal/workload/ramp"
 )
 
@@ -69,7 +70,7 @@ func headroomTitle(l *conclusion.Workload, drawn []sizing.CapacityMeasure) strin
 	if len(l.Verdict.Sizing.Candidates) == 1 {
 		subject = "The cluster"
 	}
-	return slideTitle(l, subject+" still meets "+targets+" at "+finding.StateMultiple(least), question)
+	return slide.Title(subject+" still meets "+targets+" at "+finding.StateMultiple(least), question)
 }
 
 // drawnSteps returns the steps of a candidate up to the first from the stated load on that did not pass,

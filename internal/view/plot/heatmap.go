@@ -8,7 +8,6 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/model/stats"
-	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/view/chart"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
@@ -51,7 +50,7 @@ func heatmap(l *conclusion.Workload, _ Options) (chart.Figure, error) {
 		f.Columns = 2
 	}
 	chart.Align(f.Panels)
-	f.Notes = []string{"latency is " + measuredFrom(l, l.Parts)}
+	addNotes(&f, "latency is "+measuredFrom(l, l.Parts))
 	if len(l.Phases) > 1 {
 		f.Subtitle = "gaps between phases are not outages"
 	}
@@ -103,7 +102,7 @@ func distinctNames(series []chart.Series) (names []string) {
 	}
 	for _, s := range series {
 		s.Words = slices.DeleteFunc(slices.Clone(s.Words), func(word string) bool { return slices.Contains(shared, word) })
-		names = append(names, storename.Label(s.Name()))
+		names = append(names, s.Name())
 	}
 	return names
 }

@@ -43,7 +43,7 @@ func History(c *conclusion.Comparison, h *historygate.History, o Options) (chart
 	l := joinVersions(versions)
 	f, err := buildOrdinary(l, l, func(l *conclusion.Workload) (chart.Figure, error) { return drawGrid(l, h, o) })
 	f.Provenance = provenance("history", l, o, all...) // the other workloads affect the significance level
-	return withNames(f, l.Runs), err
+	return f, err
 }
 
 // historyOfWorkload draws a workload for a caller that has no history.

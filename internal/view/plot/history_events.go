@@ -22,7 +22,7 @@ type marker struct {
 func (b *historyChart) letter(lines timeseries.Group, claims []history.Claim) (marks []chart.Mark, key []chart.Footnote) {
 	for _, c := range claims {
 		if c.Typical.End > 0 {
-			key = append(key, chart.Footnote{Text: b.rename(c.Clause) + ", " + c.When + "."})
+			key = append(key, chart.Footnote{Text: c.Clause + ", " + c.When + "."})
 		}
 	}
 	lettered, notches := b.chooseMarkers(b.markersOf(timeseries.EventsOf(b.axis, lines, claims, b.load.Details.Notes)))
@@ -34,7 +34,7 @@ func (b *historyChart) letter(lines timeseries.Group, claims []history.Claim) (m
 			return e.Key != timeseries.AcceptanceKey && e.Rank < timeseries.RankRoutine
 		}) {
 			rule = chart.Rule{At: (b.axis.X(max(m.place-1, 0)) + b.axis.X(m.place)) / 2, Label: string(letter)}
-			key = append(key, chart.Footnote{Letter: rule.Label, Text: b.axis.FullName(m.place) + ": " + m.describe(b.rename) + "."})
+			key = append(key, chart.Footnote{Letter: rule.Label, Text: b.axis.FullName(m.place) + ": " + m.describe() + "."})
 			letter++
 		}
 		rules.X = append(rules.X, rule)
@@ -92,19 +92,19 @@ func (b *historyChart) chooseMarkers(ranked []marker) (lettered []marker, notche
 }
 
 // describe words a marker's changes, its rare events or else its routine events, and its notes.
-func (m marker) describe(rename func(string) string) string {
+func (m marker) describe() string {
 	const most = 3
 	var changes, recorded, routine, notes []string
 	for _, e := range m.events {
 		switch {
 		case e.Key == timeseries.ChangeKey:
-			changes = appendOnce(changes, rename(e.Text))
+			changes = appendOnce(changes, e.Text)
 		case e.Rank == timeseries.RankNote:
 			notes = appendOnce(notes, e.Text)
 		case e.Rank == timeseries.RankRoutine:
-			routine = appendOnce(routine, rename(e.Text))
+			routine = appendOnce(routine, e.Text)
 		default:
-			recorded = appendOnce(recorded, rename(e.Text))
+			recorded = appendOnce(recorded, e.Text)
 		}
 	}
 	if recorded == nil {

@@ -37,7 +37,7 @@ func (b *historyChart) describe(h *historygate.History, drawn timeseries.Group) 
 	l := caveatsOfLines(b.load, drawn)
 	others := format.If(b.trends.OtherSetups > 0, "results also changed in "+format.Count(b.trends.OtherSetups, "other setup"))
 	b.Subtitle = joinSentences(b.Subtitle, others, b.trends.Failures)
-	violation := b.rename(h.Violation)
+	violation := h.Violation
 	b.Subtitle = strings.TrimSpace(format.If(violation != "", violation+". ") + b.Subtitle) // a store's name keeps its case
 	Kind{}.footerOf(&b.Figure, l, describesValues)
 	labelled := slices.ContainsFunc(drawn, func(l *timeseries.Line) bool { return len(l.Listed) > 0 })
@@ -106,7 +106,7 @@ func (b *historyChart) omissions(h *historygate.History, drawn timeseries.Group)
 	for _, s := range b.load.Series {
 		store := s.Rows[0].Store
 		if len(drawn) > 0 && !slices.ContainsFunc(drawn, func(l *timeseries.Line) bool { return l.Series.Store == store }) {
-			omitted = appendOnce(omitted, b.names.Series(store))
+			omitted = appendOnce(omitted, b.names.Name(store))
 		}
 	}
 	for _, g := range b.trends.Groups {

@@ -78,7 +78,7 @@ func (b *historyChart) arrange(lines timeseries.Group, by, over string) (parts [
 	b.cells = map[*timeseries.Line]gridCell{}
 	for _, l := range lines {
 		cell := gridCell{shows: format.JoinNames(b.measureOf(l), l.Settings), row: nameCount(l.Nodes, "node"), column: nameCount(l.Threads, "thread")}
-		cell.series = chart.Series{Words: []string{l.Series.Store, l.Variant}, Store: l.Series.Store}
+		cell.series = chart.Series{Words: []string{b.names.Name(l.Series.Store), l.Variant}, Store: l.Series.Store}
 		switch {
 		case b.oneSetup:
 			cell.shows = format.If(l.String() != "", "the chart shows the results "+l.String())
@@ -86,7 +86,7 @@ func (b *historyChart) arrange(lines timeseries.Group, by, over string) (parts [
 			cell.column = format.Capitalize(b.measureOf(l))
 		case isByThreads(by) && over != "threads":
 			b.oneScale = true
-			cell.column = b.names.Series(cell.series.Name())
+			cell.column = cell.series.Name()
 			cell.series.Words = []string{cmp.Or(nameCount(l.Threads, "thread"), "unknown threads")}
 			cell.series.Store = cell.series.Words[0] // each thread count has a colour
 		}

@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/chart"
+	"github.com/benchctl/benchctl/internal/view/slide"
 	"github.com/benchctl/benchctl/internal/view/timeseries"
 )
 
@@ -24,12 +25,10 @@ const (
 // historyChart builds every chart over time. The options only choose its lines and their cells.
 type historyChart struct {
 	chart.Figure
-	load   *conclusion.Workload
-	trends *timeseries.Trends
-	axis   *timeseries.Axis
-	names  storename.Names
-	rename func(string) string
-
+	load     *conclusion.Workload
+	trends   *timeseries.Trends
+	axis     *timeseries.Axis
+	names    storename.Names
 	cells    map[*timeseries.Line]gridCell
 	oneSetup bool
 	oneScale bool // the columns are stores, which a reader compares
@@ -49,8 +48,6 @@ func drawGrid(l *conclusion.Workload, h *historygate.History, o Options) (chart.
 	}
 	b := &historyChart{Figure: figure(historyQuestion, "", l), load: l, trends: timeseries.TrendsOf(l.Workload, h, filter)}
 	b.names = storename.Of(l.Runs)
-	rename := b.names.ProseRenamer()
-	b.rename = func(text string) string { return strings.ReplaceAll(rename(text), "…)", ")") } // a hash would look like a cut text
 	lines := slices.Concat(b.trends.Groups...)
 	if len(lines) == 0 {
 		b.Missing = b.omissions(h, lines)
@@ -123,19 +120,19 @@ func (b *historyChart) stateFinding(part timeseries.Group, claims []history.Clai
 		if !b.oneChange {
 			c = c.Headline()
 		}
-		title = slideTitle(b.load, c.Title, c.Clause, c.What, historyQuestion)
+		title = slide.Title(c.Title, c.Clause, c.What, historyQuestion)
 		detail = format.If(c.Typical.End == 0, "That was ") + format.If(c.Typical.End > 0, "That happened ") + c.Detail
-		if title != b.rename(c.Title) || c.Typical.Undone > 0 { // the date must not pass for that of the recovery
+		if title != c.Title || c.Typical.Undone > 0 { // the date must not pass for that of the recovery
 			detail = c.Sentence
 		}
 	case len(list.Lines) == 0 || !part.HasHistory():
-		return slideTitle(b.load, topic, historyQuestion), b.rename(asSentence(list.Ignored))
+		return slide.Title(topic, historyQuestion), asSentence(list.Ignored)
 	case len(b.Trellises) > 0 || b.changed:
-		title = slideTitle(b.load, topic+": "+strings.ToLower(list.Title[:1])+list.Title[1:], topic, historyQuestion)
+		title = slide.Title(topic+": "+strings.ToLower(list.Title[:1])+list.Title[1:], topic, historyQuestion)
 		detail = list.Detail
 	default:
-		title = slideTitle(b.load, list.Title, historyQuestion)
+		title = slide.Title(list.Title, historyQuestion)
 		detail = list.Detail
 	}
-	return title, b.rename(strings.TrimSpace(format.If(detail != "", detail+". ") + joinSentences(list.Ignored, list.Unusual)))
+	return title, strings.TrimSpace(format.If(detail != "", detail+". ") + joinSentences(list.Ignored, list.Unusual))
 }

@@ -38,7 +38,7 @@ func (b *historyChart) panelsOf(lines timeseries.Group) []chart.Panel {
 		return []chart.Panel{p}
 	}
 	cell.row = ratioRow
-	parity := chart.Parity{Above: b.names.Series(tracks[0].Series.Store) + " higher", Below: b.names.Series(tracks[1].Series.Store) + " higher"}
+	parity := chart.Parity{Above: b.names.Name(tracks[0].Series.Store) + " higher", Below: b.names.Name(tracks[1].Series.Store) + " higher"}
 	return []chart.Panel{p, asRatios(b.panel(cell, first.Metric.Unit, ratio), parity)}
 }
 
@@ -78,7 +78,7 @@ func (b *historyChart) panel(cell gridCell, unit metric.Unit, tracks ...*timeser
 		}
 		for _, level := range t.Levels {
 			if level.Label != "" {
-				p.Findings = append(p.Findings, b.names.Series(t.Series.Name())+" "+level.Label+" ("+b.axis.FullName(level.Place)+")")
+				p.Findings = append(p.Findings, t.Series.Name()+" "+level.Label+" ("+b.axis.FullName(level.Place)+")")
 			}
 		}
 	}

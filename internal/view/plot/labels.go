@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/model/dimension"
 	"github.com/benchctl/benchctl/internal/model/metric"
+	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/chart"
 	"github.com/benchctl/benchctl/internal/workload"
@@ -28,13 +29,13 @@ func legend(l *conclusion.Workload) []chart.Series {
 }
 
 // words returns the components of a series name, one for each key.
-func words(keys, values []string) []string {
+func words(names storename.Names, keys, values []string) []string {
 	words := make([]string, len(keys))
 	for i := range keys {
 		if keys[i] == dimension.SharingKey && values[i] != dimension.NoSharing {
 			words[i] = dimension.DescribeSharing(values[i])
 		} else if !dimension.OmitsSharing(keys, values, i) {
-			words[i] = selection.Name(keys[i:i+1], values[i:i+1])
+			words[i] = comparison.LabelOfValue(names, keys[i], values[i])
 		}
 	}
 	return words
@@ -66,11 +67,6 @@ func keyLabel(l *conclusion.Workload, key string) string {
 // nounOf names a metric within a sentence.
 func nounOf(name string) string { return metric.Of(name).Phrasing().ChartNoun }
 
-func setupLabel(s finding.Setup) string {
-	size := selection.Name([]string{"nodes", "threads"}, []string{s.Size[finding.Nodes], s.Size[finding.Threads]})
-	return joinWords(size, strings.TrimPrefix(s.Settings, "with "))
-}
-
 // joinWords joins the non-empty words with commas.
 func joinWords(words ...string) string { return chart.Series{Words: words}.Name() }
 
@@ -78,6 +74,14 @@ func joinWords(words ...string) string { return chart.Series{Words: words}.Name(
 // them as the workload does if one has no such noun, for example because other panels have writes too. A part
 // without an operation stands for its phase.
 func (b *briefing) nameOperations(of workload.Figure, parts []comparison.Part) (title string, plural bool) {
+	names, plural := b.listOperations(of, parts, b.pluralOf)
+	return finding.List(names), plural
+}
+
+// listOperations returns the words of nameOperations, and reports whether they are nouns from `nounOf`.
+func (b *briefing) listOperations(
+	of workload.Figure, parts []comparison.Part, nounOf func(workload.Figure, comparison.Part, []comparison.Part) string,
+) (words []string, areNouns bool) {
 	all := b.l.Parts
 	if of == b.primary && len(b.source.bySeries) > 0 { // these results omit the operations that are only background load
 		all = withAllOperations(b.l).Answering()
@@ -91,23 +95,23 @@ func (b *briefing) nameOperations(of workload.Figure, parts []comparison.Part) (
 		}
 		if slices.ContainsFunc(parts, covers) {
 			names = append(names, p.Name)
-			nouns = append(nouns, b.pluralOf(of, p, all))
+			nouns = append(nouns, nounOf(of, p, all))
 		}
 	}
 	const mostNamed = 3
 	switch {
 	case len(names) == 0:
-		return parts[0].Name, false
+		return []string{parts[0].Name}, false
 	case len(parts) == 1 && parts[0].Group != "":
-		return parts[0].Name, false
+		return []string{parts[0].Name}, false
 	case len(names) > mostNamed && isThroughput(of) && len(b.l.Phases) == 1:
-		return "requests", true
+		return []string{"requests"}, true
 	case len(names) > mostNamed && len(parts) == 1:
-		return parts[0].Name, false
+		return []string{parts[0].Name}, false
 	case slices.Contains(nouns, ""):
-		return finding.List(names), false
+		return names, false
 	}
-	return finding.List(nouns), true
+	return nouns, true
 }
 
 // pluralOf returns the noun that tells an operation from all others, or "".
@@ -121,4 +125,15 @@ func (b *briefing) pluralOf(of workload.Figure, p comparison.Part, all []compari
 		return ""
 	}
 	return format.If(access == finding.Reads, condition.ReadMode(b.shown.Runs)) + access
+}
+
+// singularOf is like pluralOf, for a metric that is no throughput.
+func (b *briefing) singularOf(of workload.Figure, p comparison.Part, all []comparison.Part) string {
+	switch {
+	case b.pluralOf(of, p, all) == "":
+		return ""
+	case finding.AccessOf(p.Op) == finding.Writes:
+		return finding.AWrite
+	}
+	return condition.ReadMode(b.shown.Runs) + finding.ARead
 }

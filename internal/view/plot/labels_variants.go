@@ -23,6 +23,7 @@ const (
 
 // variants are the versions, options and labels in which a store was measured under the same load.
 type variants struct {
+	names    storename.Names
 	keys     []string // the fewest that tell them apart
 	implied  []string // the keys that follow from those, which the subtitle states in place of the names
 	all      []runGroup
@@ -33,6 +34,7 @@ type runGroup = selection.Group[*comparison.Run]
 
 // variantsOf finds the variants among some keys. Each store's are in the typed order, or else in that of their measurement.
 func variantsOf(l *conclusion.Workload, keys []string) (v variants) {
+	v.names = l.Names
 	count := func(keys ...string) int { return len(selection.GroupBy(l.Runs, append([]string{"store"}, keys...)...)) }
 	isLoad := func(key string) bool {
 		return condition.IsAxis(key) || key == dimension.SharingKey || !slices.Contains(keys, key)
@@ -136,12 +138,10 @@ func shadeAt(i, n int) float64 {
 
 // series returns the legend entry of a run, which has some values of some keys.
 func (v variants) series(r *comparison.Run, keys, values []string) chart.Series {
-	names := words(keys, values)
+	names := words(v.names, keys, values)
 	for i, key := range keys {
-		given := storename.SidesOf([]*comparison.Run{r}).Name(key, values[i])
 		switch {
-		case given != "" && key != "store":
-			names[i] = given
+		case v.names.Given(key, values[i]) != "":
 		case slices.Contains(v.implied, key):
 			names[i] = ""
 		case slices.Contains(v.keys, key):
@@ -182,7 +182,7 @@ func describeVariants(f chart.Figure, l *conclusion.Workload) string {
 	var clauses []string
 	shaded := func(s chart.Series) bool { return s.Shade != 0 }
 	if !selection.Varies(l.Runs, "store") && slices.ContainsFunc(f.Series, shaded) {
-		clauses = append(clauses, "all runs are of "+storename.Of(l.Runs).Name(l.Runs[0].Store))
+		clauses = append(clauses, "all runs are of "+l.Names.Name(l.Runs[0].Store))
 	}
 	for _, store := range selection.ValuesOf(l.Runs, "store") {
 		clauses = append(clauses, v.describeUnnamed(l, store)...)
@@ -209,7 +209,7 @@ func (v variants) describeUnnamed(l *conclusion.Workload, store string) (clauses
 		}
 	}
 	for _, runs := range sides {
-		settings := selection.Name(keys, selection.GroupBy(runs, keys...)[0].Values)
+		settings := comparison.Label(l.Names, keys, selection.GroupBy(runs, keys...)[0].Values)
 		if settings != "" {
 			clauses = append(clauses, "“"+v.series(runs[0], v.keys, v.all[v.index(runs[0])].Values).Name()+"” has "+settings)
 		}

@@ -13,6 +13,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/text/usererr"
 	"github.com/benchctl/benchctl/internal/view/chart"
+	"github.com/benchctl/benchctl/internal/view/slide"
 	"github.com/benchctl/benchctl/internal/workload"
 )
 
@@ -67,7 +68,7 @@ func (b *briefing) askOfLatency(parts []comparison.Part) {
 		nouns = appendOnce(nouns, cmp.Or(metric.OpPlural(p.Op), finding.AccessOf(p.Op), p.Op))
 	}
 	if len(nouns) > 0 {
-		b.question = slideTitle(b.l, "What is the latency of "+finding.List(nouns)+"?", b.question)
+		b.question = slide.Title("What is the latency of "+finding.List(nouns)+"?", b.question)
 	}
 }
 

@@ -53,9 +53,9 @@ func (b *briefing) addFloor(f *chart.Figure, parts []comparison.Part) error {
 		}
 	}
 	if len(multiples) > 0 {
-		f.Notes = append(f.Notes, "p50 as a multiple of the fsync time: "+strings.Join(multiples, "; "))
+		addNotes(f, "p50 as a multiple of the fsync time: "+strings.Join(multiples, "; "))
 	} else {
-		f.Notes = append(f.Notes, "no series guarantees that acknowledged writes are on disk, so none has to wait for an fsync")
+		addNotes(f, "no series guarantees that acknowledged writes are on disk, so none has to wait for an fsync")
 	}
 	return nil
 }

@@ -15,6 +15,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/text/usererr"
 	"github.com/benchctl/benchctl/internal/view/chart"
+	"github.com/benchctl/benchctl/internal/view/slide"
 	"github.com/benchctl/benchctl/internal/workload"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
@@ -148,15 +149,14 @@ func (k Kind) makeOf(whole, l *conclusion.Workload, o Options) (chart.Figure, er
 		f := capacitySweep(l, searches)
 		f.Provenance = provenance(k.Name, l, o, l)
 		f.Provenance.Basis = cmp.Or(o.Basis, l.Summarize().Basis)
-		return withNames(f, l.Runs), nil
+		return f, nil
 	}
 	if k.ofSizing || k.Name == "timeline" { // a timeline only counts the operations of one run
 		f, err := k.build(l, o)
 		warnOfViolations(&f, l)
-		return withNames(f, l.Runs), err
+		return f, err
 	}
-	f, err := buildOrdinary(whole, l, func(l *conclusion.Workload) (chart.Figure, error) { return k.build(l, o) })
-	return withNames(f, l.Runs), err
+	return buildOrdinary(whole, l, func(l *conclusion.Workload) (chart.Figure, error) { return k.build(l, o) })
 }
 
 // build builds the figure of all runs of a workload.
@@ -208,7 +208,7 @@ func (k Kind) build(l *conclusion.Workload, o Options) (chart.Figure, error) {
 			noteMarks(&f, l)
 		}
 		stateTargets(&f, l, k.Name != "target")
-		f.Title = slideTitle(l, f.Title, k.question)
+		f.Title = slide.Title(f.Title, k.question)
 		basis = noteBasis(&f, l, o)
 		f.Provenance.Basis = basis
 		k.footer(&f, l)

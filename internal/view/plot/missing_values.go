@@ -145,7 +145,7 @@ func succeededSeries(l *conclusion.Workload) wordIndex {
 	index := wordIndex{}
 	for _, s := range l.Series {
 		if anySucceeded(s) {
-			name := append(words(l.Keys, s.Values), "")
+			name := append(words(l.Names, l.Keys, s.Values), "")
 			for _, word := range name {
 				index[word] = append(index[word], name)
 			}

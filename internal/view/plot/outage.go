@@ -11,7 +11,6 @@ import (
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/stats"
-	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/text/usererr"
 	"github.com/benchctl/benchctl/internal/view/chart"
@@ -124,7 +123,7 @@ func outage(l *conclusion.Workload, _ Options) (chart.Figure, error) {
 	}
 	explainEndless(&f, "an arrow means no recovery in at least half of the runs")
 	explainWhiskers(&f)
-	f.Notes = append(f.Notes, l.FailureDetection()...)
+	addNotes(&f, l.FailureDetection()...)
 	return f, nil
 }
 
@@ -132,7 +131,7 @@ func outage(l *conclusion.Workload, _ Options) (chart.Figure, error) {
 func explainEndless(f *chart.Figure, note string) {
 	endless := func(e stats.Estimate) bool { return math.IsInf(e.Value, 1) }
 	if slices.ContainsFunc(f.Estimates(), endless) {
-		f.Notes = append(f.Notes, note)
+		addNotes(f, note)
 	}
 	if len(slices.DeleteFunc(f.Estimates(), endless)) == 0 {
 		f.Missing = append(f.Missing, "the outage did not finish in most runs")
@@ -150,7 +149,7 @@ func stateOutages(l *conclusion.Workload, opening string, of func(*comparison.Fa
 		if f == nil || f.Runs < 2 || f.Outage.N == 0 || f.Silent > 0 || f.OutageIsTimeout || math.IsInf(of(f), 0) {
 			return ""
 		}
-		clauses = append(clauses, formatNanoseconds(of(f))+" on "+storename.Label(s.Store))
+		clauses = append(clauses, formatNanoseconds(of(f))+" on "+l.Names.Name(s.Store))
 	}
 	return opening + strings.Join(clauses, " and ")
 }

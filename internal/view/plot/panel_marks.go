@@ -59,9 +59,9 @@ func noteMarks(f *chart.Figure, l *conclusion.Workload) {
 	names, marks := summarizeMarks(f, l)
 	switch {
 	case len(names) > 1:
-		f.Notes = append(f.Notes, "in "+format.Count(len(names), "setup")+": "+marks)
+		addNotes(f, "in "+format.Count(len(names), "setup")+": "+marks)
 	case len(names) == 1:
-		f.Notes = append(f.Notes, "for "+names[0]+": "+marks)
+		addNotes(f, "for "+names[0]+": "+marks)
 	}
 }
 
@@ -71,7 +71,7 @@ func summarizeMarks(f *chart.Figure, l *conclusion.Workload) (names []string, te
 	for _, s := range l.Series {
 		marks := marksOf(s, workload.FigureThroughput, drawnParts(f.Panels, l)...)
 		if alertOf(marks) != "" {
-			names = append(names, s.Name)
+			names = append(names, s.Label)
 		}
 		all = all.Join(marks)
 	}

@@ -220,7 +220,7 @@ func TestAPairedLeadIsPrintedBesideOverlappingWhiskers(t *testing.T) {
 		})
 		f := figureOf(t, "throughput", all)
 		texts := strings.Join(textsOf(t, "throughput", f), " ")
-		if !strings.Contains(f.Panels[0].Marks[0].(chart.Bars).Leads[0], "1.31×") || strings.Contains(texts, ratiosOfRuns) != drifts {
+		if !strings.Contains(f.Panels[0].Marks[0].(chart.Bars).Leads[0], "1.31×") || strings.Contains(texts, leadsCompareRuns) != drifts {
 			t.Errorf("with drift %v: %q", drifts, texts)
 		}
 	}

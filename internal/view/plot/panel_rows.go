@@ -8,6 +8,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/model/dimension"
 	"github.com/benchctl/benchctl/internal/model/stats"
+	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/view/chart"
 	"github.com/benchctl/benchctl/internal/workload"
 	"github.com/benchctl/benchctl/internal/workload/selection"
@@ -49,7 +50,7 @@ func setupRowsOf(l *conclusion.Workload) (rows setupRows) {
 	slices.SortStableFunc(setups, func(a, b selection.Group[*comparison.Run]) int { return l.Order(keys, a.Values, b.Values) })
 	rowOf := map[*comparison.Run]int{}
 	for i, setup := range setups {
-		rows.names = append(rows.names, nameRow(keys, setup.Values))
+		rows.names = append(rows.names, nameRow(l.Names, keys, setup.Values))
 		for _, r := range setup.Rows {
 			rowOf[r] = i
 		}
@@ -100,8 +101,8 @@ func (rows setupRows) at(row int) (series []*comparison.Series) {
 }
 
 // nameRow names a setup. Among few keys, separate connections are named too, so that all names have the same parts.
-func nameRow(keys, values []string) string {
-	names := words(keys, values)
+func nameRow(stores storename.Names, keys, values []string) string {
+	names := words(stores, keys, values)
 	for i, key := range keys {
 		if values[i] == "" {
 			names[i] = selection.Name([]string{key}, []string{dimension.Unset(key, "")})
@@ -236,7 +237,10 @@ func (b *briefing) lead(results []finding.SetupResult, values panelValues, drawn
 
 const overAllPhases = " over all phases"
 
-const unlikeBars = finding.UnlikeValues
+var unlikeBars = asSentence(finding.UnlikeValues)
 
 // ratiosOfRuns explains a clear lead between whiskers that overlap.
-const ratiosOfRuns = "Leads compare paired runs"
+const (
+	leadsCompareRuns = "Leads compare paired runs"
+	ratiosOfRuns     = leadsCompareRuns + "."
+)

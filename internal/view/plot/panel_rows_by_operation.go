@@ -53,6 +53,6 @@ func (r partRows) addTargets(p *chart.Panel, l *conclusion.Workload, of workload
 // explainWhiskers adds a note to a figure of bars without leads.
 func explainWhiskers(f *chart.Figure) {
 	if f.Intervals() {
-		f.Notes = append(f.Notes, "whiskers are 95 % confidence intervals")
+		addNotes(f, "whiskers are 95 % confidence intervals")
 	}
 }

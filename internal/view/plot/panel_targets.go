@@ -8,6 +8,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/targetcheck"
 	"github.com/benchctl/benchctl/internal/view/chart"
+	"github.com/benchctl/benchctl/internal/view/slide"
 	"github.com/benchctl/benchctl/internal/workload"
 )
 
@@ -80,6 +81,7 @@ func addTarget(p *chart.Panel, limit placedLimit) {
 	case values != nil && slices.Min(values) > 0 && limit.Value > far*slices.Max(values):
 		p.Y.Log = true
 	}
+	p.HasTarget = true
 	p.Marks = append(p.Marks, chart.Target{At: limit.Value, Label: targetLabel + limit.Name, Short: "target", Places: limit.places})
 }
 
@@ -91,17 +93,12 @@ func addVerticalTargets(p *chart.Panel, l *conclusion.Workload, of workload.Figu
 			continue
 		}
 		p.X.Low, p.X.High = min(p.X.Low, limit.Value/margin), max(p.X.High, limit.Value*margin)
+		p.HasTarget = true
 		p.Marks = append(p.Marks, chart.Rules{X: []chart.Rule{{At: limit.Value, Label: targetLabel + limit.Name}}})
 	}
 }
 
-func hasTarget(p chart.Panel) bool {
-	return slices.ContainsFunc(p.Marks, func(m chart.Mark) bool {
-		rules, _ := m.(chart.Rules)
-		horizontal, _ := m.(chart.Target)
-		return strings.HasPrefix(horizontal.Label, targetLabel) || len(rules.X) > 0 && strings.HasPrefix(rules.X[0].Label, targetLabel)
-	})
-}
+func hasTarget(p chart.Panel) bool { return p.HasTarget }
 
 // stateTargets explains the target lines of a figure. If `titled` is set, it also makes the finding
 // about the targets the title, if [mayConclude].
@@ -116,7 +113,7 @@ func stateTargets(f *chart.Figure, l *conclusion.Workload, titled bool) {
 		return
 	}
 	n := 1
-	if slideTitle(l, sentences[0], "") == "" {
+	if slide.Title(sentences[0], "") == "" {
 		n = 0
 	}
 	f.Title = strings.TrimSuffix(strings.Join(sentences[:n], " "), ".")

@@ -43,14 +43,14 @@ func explainMarks(f *chart.Figure, l *conclusion.Workload) {
 		}
 	}
 	if slices.ContainsFunc(ranged, scatters) {
-		f.Notes = append(f.Notes, whiskersAreRanges)
+		addNotes(f, whiskersAreRanges)
 	}
 	_, marks := summarizeMarks(f, l)
 	if hollow {
-		f.Notes = append(f.Notes, "hollow points: "+marks)
+		addNotes(f, "hollow points: "+marks)
 	}
 	if ringed {
-		f.Notes = append(f.Notes, "ringed points: "+marks)
+		addNotes(f, "ringed points: "+marks)
 	}
 }
 
@@ -88,11 +88,11 @@ func explainCells(f *chart.Figure, l *conclusion.Workload, of workload.Figure) {
 		}
 	}
 	if spread >= leastSpread {
-		f.Notes = append(f.Notes, "runs differ from their cell by up to "+format.Share(spread))
+		addNotes(f, "runs differ from their cell by up to "+format.Share(spread))
 	}
 	marked := func(p chart.Panel) bool { return cmp.Or(slices.Concat(p.Marks[0].(chart.Grid).Alerts...)...) != "" }
 	if slices.ContainsFunc(f.Panels, marked) {
 		_, marks := summarizeMarks(f, l)
-		f.Notes = append(f.Notes, "cells with *: "+marks)
+		addNotes(f, "cells with *: "+marks)
 	}
 }

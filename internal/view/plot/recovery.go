@@ -37,7 +37,7 @@ func recovery(l *conclusion.Workload, o Options) (chart.Figure, error) {
 	} else {
 		drawEachFault(&f, l, o)
 	}
-	f.Notes = append(f.Notes, l.FailureDetection()...)
+	addNotes(&f, l.FailureDetection()...)
 	if o.Published {
 		return ofOthers(f, l)
 	}
@@ -48,7 +48,7 @@ func recovery(l *conclusion.Workload, o Options) (chart.Figure, error) {
 func drawEachFault(f *chart.Figure, l *conclusion.Workload, o Options) {
 	rows := partRows{setupRowsOf(l), l.ComparedFaults()}
 	f.Series = rows.stores
-	f.Notes = append(f.Notes, "each bar is one fault")
+	addNotes(f, "each bar is one fault")
 	faults := inPartRows(rows, func(s *comparison.Series, part comparison.Part) []record.Fault {
 		return cmp.Or(s.Fault(part), &comparison.Fault{}).All
 	})
@@ -112,7 +112,7 @@ func drawDistributions(f *chart.Figure, l *conclusion.Workload, o Options) {
 	f.Series = legend(l)
 	f.XLabel = "share of the faults, from the shortest"
 	f.Columns = len(spans)
-	f.Notes = append(f.Notes, "each step is one fault")
+	addNotes(f, "each step is one fault")
 	axis := &chart.Axis{Unit: chart.Share, High: 1, Places: []float64{0, 0.5, 1}, Names: []string{"0 %", "50 %", "100 %"}}
 	for _, part := range l.ComparedFaults() {
 		for _, span := range spans {
@@ -125,10 +125,10 @@ func drawDistributions(f *chart.Figure, l *conclusion.Workload, o Options) {
 					curves.Series = append(curves.Series, separatePoints(times))
 				}
 				if len(times) > 0 && len(times) < fewestDistributed {
-					f.Notes = appendOnce(f.Notes, "a point without a line is one fault")
+					f.Notes = appendOnce(f.Notes, "A point without a line is one fault.")
 				}
 				if slices.Contains(times, math.Inf(1)) {
-					f.Notes = appendOnce(f.Notes, "a line ends early, or is absent, if the other faults had no recovery")
+					f.Notes = appendOnce(f.Notes, "A line ends early, or is absent, if the other faults had no recovery.")
 				}
 			}
 			if len(slices.Concat(curves.Series...)) == 0 {
@@ -213,7 +213,7 @@ func ofOthers(f chart.Figure, l *conclusion.Workload) (chart.Figure, error) {
 	if !slices.ContainsFunc(l.Faults, killsLeaders) {
 		return f, usererr.Errorf(ErrPublished, "no published result is comparable with these runs: results exist only for kill:leader")
 	}
-	f.Notes = append(f.Notes, "dashed: published leader election times, which end before the first write succeeds")
+	addNotes(&f, "dashed: published leader election times, which end before the first write succeeds")
 	for _, e := range published.Elections {
 		f.Caption = append(f.Caption, fmt.Sprintf("dashed, %s %s: published in %s: %s", e.Label, format.Duration(e.Took), e.Source, e.Lacks))
 	}

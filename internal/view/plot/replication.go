@@ -3,7 +3,6 @@ package plot
 import (
 	"errors"
 	"slices"
-	"strings"
 
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
@@ -97,11 +96,8 @@ func (b *briefing) addSizes(f *chart.Figure, over lines, of workload.Figure, pan
 		panel := b.panel(of, values, bars)
 		panel.Groups = document.Map(over.values, finding.Nodes.Name)
 		if of == metric.NodeCPU && len(b.requested) == 0 {
-			name, plural := b.nameOperations(of, values.parts)
-			if plural {
-				name = strings.NewReplacer(finding.Writes, finding.AWrite, finding.Reads, finding.ARead).Replace(name)
-			}
-			panel.Title = "CPU time per " + strings.Replace(name, " and ", " or ", 1)
+			names, _ := b.listOperations(of, values.parts, b.singularOf)
+			panel.Title = "CPU time per " + finding.ListAlternatives(names)
 			panel.YLabel = ""
 		}
 		f.Panels = append(f.Panels, panel)

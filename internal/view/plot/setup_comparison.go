@@ -7,7 +7,6 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
-	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/text/usererr"
 	"github.com/benchctl/benchctl/internal/view/chart"
@@ -54,10 +53,7 @@ func newBriefing(l *conclusion.Workload, o Options) (*briefing, error) {
 	b.about = b.primary
 	b.Metric = definitionOf(l, b.primary)
 	b.Setups = l.Summary.Findings.Setups()
-	names := storename.Of(l.Runs)
-	for _, store := range b.Stores {
-		b.Names = append(b.Names, names.Side(store, ""))
-	}
+	b.Names = l.Names.Each(b.Stores)
 	return b, nil
 }
 
@@ -153,7 +149,7 @@ func (b *briefing) noteMissing(f *chart.Figure) {
 	var failed []string
 	for _, s := range b.shown.Series {
 		if !anySucceeded(s) {
-			failed = append(failed, s.Name)
+			failed = append(failed, s.Label)
 		}
 	}
 	if len(failed) > 0 && len(failed) < len(b.shown.Series) { // if all series failed, the warnings already say so

@@ -8,7 +8,6 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/difference"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
-	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/plan/design"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/chart"
@@ -64,7 +63,7 @@ func ofMainSize(build maker) maker {
 			if c.Nodes == nodes {
 				sizing.Candidates = append(sizing.Candidates, c)
 			} else {
-				omitted = append(omitted, storename.Label(c.Name()))
+				omitted = append(omitted, c.Label())
 			}
 		}
 		if omitted == nil || sizing.Candidates == nil {

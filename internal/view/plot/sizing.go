@@ -16,7 +16,6 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/verdict"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/stats"
-	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/chart"
 	"github.com/benchctl/benchctl/internal/workload/selection"
@@ -46,19 +45,18 @@ func sizingSlide(l *conclusion.Workload, title, shows string) chart.Figure {
 	s := l.Verdict.Sizing
 	f := figure(title, strings.TrimSpace(asSentence(shows)+" "+asSentence(s.BriefLoad())), l)
 	f.Caption = s.Conditions
-	f.Warnings = l.Verdict.Doubts()
-	var once, names []string
-	for _, c := range s.Candidates {
-		doubt := c.Name() + ": " + finding.RestsOnOneRun
-		if slices.Contains(f.Warnings, doubt) { // that is no reason for red
-			once = append(once, c.Name())
-			f.Warnings = slices.DeleteFunc(f.Warnings, func(text string) bool { return text == doubt })
+	var doubts []sizing.Doubt
+	var once []string
+	for _, doubt := range l.Verdict.Doubts() {
+		if doubt.Text == finding.RestsOnOneRun { // that is no reason for red
+			once = append(once, doubt.Candidate.Label())
+		} else {
+			doubts = append(doubts, doubt)
 		}
-		names = append(names, c.Name())
 	}
-	f.Warnings = finding.MergeSubjects(f.Warnings, names)
+	f.Warnings = sizing.StateDoubts(doubts)
 	if once != nil {
-		f.Notes = append(f.Notes, "for "+finding.List(once)+", "+finding.RestsOnOneRun)
+		addNotes(&f, "for "+finding.List(once)+", "+finding.RestsOnOneRun)
 	}
 	if !s.LikeForLike() && selection.Varies(l.Runs, "promise") {
 		sides := describeUnequal(l)
@@ -112,9 +110,9 @@ func noteUnsteady(f *chart.Figure, s *sizing.Sizing, steps func(*sizing.Candidat
 		switch {
 		case !c.Unsteady():
 		case slices.ContainsFunc(steps(c), isMissed), slices.ContainsFunc(steps(c), isUnjudged) && (!c.MachineLimited || c.Headroom == nil):
-			doubtful = append(doubtful, storename.Label(c.Name()))
+			doubtful = append(doubtful, c.Label())
 		default:
-			passed = append(passed, storename.Label(c.Name()))
+			passed = append(passed, c.Label())
 		}
 	}
 	if doubtful != nil {
@@ -181,7 +179,7 @@ func runsOfSteps(steps []sizing.CapacityStep) string {
 }
 
 func candidateSeries(c *sizing.Candidate) chart.Series {
-	return chart.Series{Words: []string{c.Store, c.Setup}, Store: c.Store}
+	return chart.Series{Words: []string{c.StoreLabel(), c.Setup}, Store: c.Store}
 }
 
 // barLayout places the bars of some candidates.
@@ -201,7 +199,7 @@ func layOutBars(candidates []*sizing.Candidate) barLayout {
 		single.candidates = append(single.candidates, []*sizing.Candidate{c})
 		grid.groups = appendOnce(grid.groups, c.Setup)
 		if !slices.ContainsFunc(grid.series, func(s chart.Series) bool { return s.Store == c.Store }) {
-			grid.series = append(grid.series, chart.Series{Words: []string{c.Store}, Store: c.Store})
+			grid.series = append(grid.series, chart.Series{Words: []string{c.StoreLabel()}, Store: c.Store})
 		}
 	}
 	if len(grid.series)*len(grid.groups) != len(candidates) {
@@ -328,7 +326,7 @@ func missingValues(s *sizing.Sizing, steps func(*sizing.Candidate) []sizing.Capa
 			cause = "at " + multiples[0] + ", " + cause
 		}
 		if len(multiples) > 0 {
-			notes = append(notes, fmt.Sprintf("%s has no %s at %s; %s", storename.Label(c.Name()), m.Name, finding.List(multiples), cause))
+			notes = append(notes, fmt.Sprintf("%s has no %s at %s; %s", c.Label(), m.Name, finding.List(multiples), cause))
 		}
 	}
 	return notes

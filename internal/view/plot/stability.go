@@ -57,12 +57,12 @@ func stability(l *conclusion.Workload, _ Options) (chart.Figure, error) {
 	}
 	switch {
 	case len(l.Runs) > len(l.Series):
-		f.Notes = []string{"by that second, it is the median of " + runsPerSeries(l)}
+		addNotes(&f, "by that second, it is the median of "+runsPerSeries(l))
 	case len(phases) == 1 && len(empty) == 0 && mayStateValues(l):
-		f.Title = stateSlowest(f)
+		f.Title = stateSlowest(f, l.Names)
 	}
 	if drains {
-		f.Notes = append(f.Notes, "where it is thin, some threads had finished")
+		addNotes(&f, "where it is thin, some threads had finished")
 	}
 	return f, nil
 }
@@ -96,7 +96,7 @@ func addStability(f *chart.Figure, l *conclusion.Workload, phase string, axis *c
 		slowest := format.Integer(seconds[at].Ops)
 		// The result of several runs is their average, which a value of the drawn run would seem to contradict.
 		loaded.Series[i][at].Label = "slowest" + format.If(s.Runs == 1, ": "+slowest)
-		table.Rows = append(table.Rows, []string{s.Name, slowest, format.ExactDuration(time.Duration(at) * time.Second)})
+		table.Rows = append(table.Rows, []string{s.Label, slowest, format.ExactDuration(time.Duration(at) * time.Second)})
 	}
 	if len(table.Rows) == 0 {
 		f.Missing = append(f.Missing, "phase "+phase+" has no slowest second")
@@ -133,7 +133,7 @@ func medianRun(l *conclusion.Workload, s *comparison.Series, phase string) []met
 }
 
 // stateSlowest states the marked points of the first panel, if it has one or two stores.
-func stateSlowest(f chart.Figure) string {
+func stateSlowest(f chart.Figure, names storename.Names) string {
 	if len(f.Panels) == 0 || len(f.Series) > 2 || len(f.Series) == 2 && f.Series[0].Store == f.Series[1].Store {
 		return ""
 	}
@@ -144,7 +144,7 @@ func stateSlowest(f chart.Figure) string {
 		if i == 0 {
 			amount = "served " + format.Count(int(slowest.Y), "request")
 		}
-		values = append(values, storename.Label(f.Series[i].Store)+" "+amount)
+		values = append(values, names.Name(f.Series[i].Store)+" "+amount)
 	}
 	return "In its slowest second, " + finding.List(values)
 }

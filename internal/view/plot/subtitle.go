@@ -2,7 +2,6 @@ package plot
 
 import (
 	"cmp"
-	"maps"
 	"slices"
 	"strings"
 
@@ -10,8 +9,9 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/condition"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/analysis/targetcheck"
+	"github.com/benchctl/benchctl/internal/model/dimension"
 	"github.com/benchctl/benchctl/internal/model/hardware"
-	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/chart"
 	"github.com/benchctl/benchctl/internal/workload"
@@ -58,7 +58,7 @@ func describeConditions(f *chart.Figure, drawn *conclusion.Workload, facts []str
 func sharedLabels(l *conclusion.Workload) (texts []string) {
 	for i, key := range l.Keys {
 		if len(l.Series) > 0 && (key == selection.Fault || strings.HasPrefix(key, selection.LabelPrefix)) && !selection.Varies(l.Runs, key) {
-			texts = append(texts, words(l.Keys, l.Series[0].Values)[i])
+			texts = append(texts, words(l.Names, l.Keys, l.Series[0].Values)[i])
 		}
 	}
 	return texts
@@ -87,7 +87,7 @@ func stateThrottled(l *conclusion.Workload) string {
 	var stores []string
 	for _, s := range l.Series {
 		if l.Summary.Limits[s.Name] == string(hardware.Quota) {
-			stores = appendOnce(stores, storename.Of(l.Runs).Name(s.Store))
+			stores = appendOnce(stores, l.Names.Name(s.Store))
 		}
 	}
 	return format.If(stores != nil, "The CPU quota limited "+finding.List(stores))
@@ -111,7 +111,7 @@ func (b *briefing) describe(f *chart.Figure, k Kind) {
 		confidence := format.Confidence(b.leads[i].Rivals[0].Ratio.Confidence)
 		paired := slices.Index(notes, ratiosOfRuns)
 		if paired >= 0 {
-			notes[paired] += ", with " + confidence + " intervals"
+			notes[paired] = leadsCompareRuns + ", with " + confidence + " intervals."
 		} else {
 			method[0] += " The leads have " + confidence + " confidence intervals."
 		}
@@ -123,52 +123,40 @@ func (b *briefing) describe(f *chart.Figure, k Kind) {
 	}
 }
 
-// unstatedSettings returns the settings of the main setup, except the parameters that the subtitle's conditions state.
+// unstatedSettings names the drawn runs' values of the settings that vary in other runs, unless the conditions state them.
 func (b *briefing) unstatedSettings(drawn *conclusion.Workload) string {
-	settings := b.MainSetup().Settings
-	var named, unstated []string
+	stated := slices.Concat(finding.MatrixKeys[:], targetcheck.LatencyKeys, []string{dimension.SharingKey, selection.Fault})
+	var keys, emulated []string
 	for _, key := range b.l.Keys {
-		name := selection.Name([]string{key}, []string{drawn.Runs[0].Value(key)})
-		if !slices.Contains(strings.Split(strings.TrimPrefix(settings, "with "), ", "), name) {
-			continue
+		isShared := !selection.Varies(drawn.Runs, key) && variesInAStore(b.l.Runs, key)
+		if isShared && !slices.Contains(stated, key) && !strings.HasPrefix(key, selection.LabelPrefix) && !b.statesParam(key) {
+			keys = append(keys, key)
 		}
-		named = append(named, name)
-		if !statesParam(drawn, key, selection.ValuesOf(b.l.Runs, key)) {
-			unstated = append(unstated, name)
+		if isShared && slices.Contains(targetcheck.LatencyKeys, key) {
+			emulated = append(emulated, key)
 		}
 	}
-	with := func(names []string) string {
-		return format.If(format.JoinNames(names...) != "", "with "+format.JoinNames(names...))
+	run := drawn.Runs[0]
+	settings := format.If(keys != nil, "with "+cmp.Or(run.Label(b.l.Names, keys), "the default settings"))
+	if emulated == nil {
+		return settings
 	}
-	return strings.TrimPrefix(strings.Replace(settings, with(named), with(unstated), 1), ", ")
+	return format.JoinNames(settings, targetcheck.AxesOf(emulated, run).Name(run.Latencies()))
 }
 
-// statesParam reports whether a key is a parameter, and one of its `values` would change a condition in the subtitle.
-// A parameter may have any name, so only its effect shows which condition states it.
-func statesParam(drawn *conclusion.Workload, key string, values []string) bool {
-	name, isParam := strings.CutPrefix(key, selection.ParamPrefix)
-	conditions := func(l *conclusion.Workload) []string {
-		return strings.Split(condition.Of(l).Phrase(loadInSubtitle...), ", ")
+// statesParam reports whether a key is a parameter that the conditions in the subtitle state. A parameter may have any
+// name, so only a series with another value shows whether it changes them.
+func (b *briefing) statesParam(key string) bool {
+	conditionsOf := func(own *comparison.Series) condition.Statement {
+		return condition.Of(withSeries(b.l, func(s *comparison.Series) bool { return s == own })).Only(loadInSubtitle...)
 	}
-	return isParam && slices.ContainsFunc(values, func(value string) bool {
-		others := conditions(withParam(drawn, name, value))
-		return value != "" && slices.ContainsFunc(conditions(drawn), func(text string) bool { return text != "" && !slices.Contains(others, text) })
-	})
-}
-
-// withParam returns a copy of a workload whose runs have another value of a parameter.
-func withParam(l *conclusion.Workload, name, value string) *conclusion.Workload {
-	changed := l.Copy()
-	changed.Runs = nil
-	for _, r := range l.Runs {
-		run := *r
-		run.Run = new(*r.Run)
-		run.Params = map[string]string{}
-		maps.Copy(run.Params, r.Params)
-		run.Params[name] = value
-		changed.Runs = append(changed.Runs, &run)
+	drawn := b.shown.Series[0]
+	others := slices.DeleteFunc(slices.Clone(b.l.Keys), func(other string) bool { return other == key })
+	changesThem := func(s *comparison.Series) bool {
+		differsOnlyInKey := s != drawn && slices.Equal(valuesOf(b.l, s, others), valuesOf(b.l, drawn, others))
+		return differsOnlyInKey && len(conditionsOf(drawn).Without(conditionsOf(s))) > 0
 	}
-	return changed
+	return strings.HasPrefix(key, selection.ParamPrefix) && slices.ContainsFunc(b.l.Series, changesThem)
 }
 
 // explain adds the definitions that the headings of some metrics need.

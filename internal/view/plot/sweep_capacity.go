@@ -11,10 +11,10 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/sizing"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/stats"
-	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/chart"
+	"github.com/benchctl/benchctl/internal/view/slide"
 	"github.com/benchctl/benchctl/internal/workload"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
@@ -44,14 +44,14 @@ func searchesOf(l *conclusion.Workload, over string) (searches []*sizing.Capacit
 func capacitySweep(l *conclusion.Workload, searches []*sizing.Capacity) chart.Figure {
 	const mostStated = 3
 	first := searches[0]
-	f := figure(slideTitle(l, format.If(isUsable(l), stateCapacities(searches)), "How much does a cluster carry?"), "", l)
+	f := figure(slide.Title(format.If(isUsable(l), stateCapacities(searches)), "How much does a cluster carry?"), "", l)
 	f.XLabel = cmp.Or(first.Noun, keyLabel(l, selection.ParamPrefix+first.Param))
 	if first.Unit == workload.UnitBytes {
 		f.XLabel = "size " + f.XLabel
 	}
 	var sizes []float64
 	for _, c := range searches {
-		f.Series = append(f.Series, chart.Series{Words: []string{c.Store, c.Setup}, Store: c.Store})
+		f.Series = append(f.Series, chart.Series{Words: []string{c.Names.Name(c.Store), c.Setup}, Store: c.Store})
 		f.Caption = append(f.Caption, c.Sentence)
 		if len(searches) <= mostStated {
 			f.Subtitle = joinSentences(f.Subtitle, c.Sentence)
@@ -95,7 +95,7 @@ func stateCapacities(searches []*sizing.Capacity) string {
 	first := searches[0]
 	subject := "Every cluster"
 	if len(searches) == 1 {
-		subject = storename.Label(first.Store)
+		subject = first.Names.Name(first.Store)
 	}
 	if first.Noun == "" {
 		return subject + " carries at least " + first.Param + "=" + first.Size(least)

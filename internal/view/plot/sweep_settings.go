@@ -7,7 +7,6 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/model/metric"
-	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/chart"
@@ -49,7 +48,7 @@ func (b *briefing) drawSettings(f *chart.Figure, v *finding.Variation) {
 	b.choose(b.withVariants(v), b.l)
 	b.question = askOfSettings(v.Keys)
 	rows := setupRows{names: []string{""}}
-	for _, store := range storename.SidesOf(b.l.Runs).Stores(v.Stores) {
+	for _, store := range b.l.Names.Sorted(v.Stores) {
 		var own []*comparison.Series
 		for _, variant := range v.Variants {
 			for _, s := range b.shown.Series {
@@ -60,7 +59,7 @@ func (b *briefing) drawSettings(f *chart.Figure, v *finding.Variation) {
 		}
 		typed := func(x, y *comparison.Series) int { return compareTyped(v.Keys, x.Rows[0].Run, y.Rows[0].Run) }
 		for _, s := range slices.SortedStableFunc(slices.Values(own), typed) {
-			name := format.JoinNames(store, v.Labels[s.Name])
+			name := format.JoinNames(b.l.Names.Name(store), v.Labels[s.Name])
 			rows.series = append(rows.series, []*comparison.Series{s})
 			rows.stores = append(rows.stores, chart.Series{Words: []string{name}, Store: store, Shade: shadeAt(slices.Index(own, s), len(own))})
 		}

@@ -2,15 +2,14 @@ package plot
 
 import (
 	"slices"
-	"strings"
 
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/sizing"
 	"github.com/benchctl/benchctl/internal/model/stats"
-	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/chart"
+	"github.com/benchctl/benchctl/internal/view/slide"
 )
 
 // againstTarget draws each candidate's worst value at the stated load as a bar.
@@ -70,15 +69,15 @@ func targetTitle(l *conclusion.Workload, drawn []sizing.CapacityMeasure) string 
 		failed := c.Result == sizing.StepFail || c.Result == sizing.StepMixed
 		switch {
 		case c.Result == sizing.StepPass, !drawsAll && failsOnlyInFailover(c):
-			met = append(met, storename.Label(c.Name()))
+			met = append(met, c.Label())
 		case failed && (drawsAll || slices.ContainsFunc(drawn, c.Stated().Misses)):
 			missed++
 		default:
 			open++
 		}
 	}
-	claim := strings.TrimSuffix(finding.WhoMeets("cluster", met, missed, open), allTargets) + targets
-	return slideTitle(l, format.If(isUsable(l), claim), "Which cluster meets "+targets+"?")
+	claim := finding.WhoMeets("cluster", targets, met, missed, open)
+	return slide.Title(format.If(isUsable(l), claim), "Which cluster meets "+targets+"?")
 }
 
 func explainPaleBars(s *sizing.Sizing) string {

@@ -11,9 +11,9 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/sizing"
 	"github.com/benchctl/benchctl/internal/analysis/targetcheck"
 	"github.com/benchctl/benchctl/internal/model/stats"
-	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/chart"
+	"github.com/benchctl/benchctl/internal/view/slide"
 	"github.com/benchctl/benchctl/internal/workload"
 )
 
@@ -34,7 +34,7 @@ func targetsOfRuns(l *conclusion.Workload, _ Options) (chart.Figure, error) {
 	f.Series = rows.stores
 	found := targetcheck.FindingOf(l.Details.Targets)
 	if mayConclude(l) {
-		f.Title = slideTitle(l, append(found.Titles(), f.Title)...)
+		f.Title = slide.Title(append(found.Titles(), f.Title)...)
 	}
 	for _, name := range found.Names {
 		results := slices.DeleteFunc(slices.Clone(l.Details.Targets), func(r comparison.TargetResult) bool { return r.Required != name })
@@ -61,7 +61,7 @@ func targetsOfRuns(l *conclusion.Workload, _ Options) (chart.Figure, error) {
 		for _, r := range results {
 			drawn := slices.ContainsFunc(l.Series, func(s *comparison.Series) bool { return isResultOf(r, s) })
 			if !drawn || r.Result == targetcheck.Fail && r.Reason != "" { // no bar explains this result
-				text := "for " + storename.Label(r.Series) + " (" + resultWords[r.Result] + ")"
+				text := "for " + r.Label + " (" + resultWords[r.Result] + ")"
 				f.Missing = appendOnce(f.Missing, text+format.If(r.Reason != "", ": "+r.Reason))
 			}
 		}

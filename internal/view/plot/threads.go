@@ -10,7 +10,6 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/difference"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/summary"
-	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/text/usererr"
@@ -119,7 +118,7 @@ func (b *briefing) chooseLines(f *chart.Figure, slide, full *conclusion.Workload
 		drawn := selection.ValuesOf(full.Runs, k)
 		for _, value := range selection.ValuesOf(b.l.Runs, k) {
 			if !slices.Contains(drawn, value) {
-				omitted = append(omitted, nameRow([]string{k}, []string{value}))
+				omitted = append(omitted, nameRow(b.l.Names, []string{k}, []string{value}))
 			}
 		}
 	}
@@ -164,7 +163,7 @@ func (b *briefing) withDoubts(setups []finding.Setup) []finding.Setup {
 
 // stateDoubt returns the message of a caveat about one setup, with the stores that it concerns.
 func stateDoubt(setup *conclusion.Workload, c comparison.Caveat) string {
-	message := storename.Of(setup.Runs).Renamer()(cmp.Or(c.Message, c.Text))
+	message := cmp.Or(c.Message, c.Text)
 	affected := affectedSeries(setup, c)
 	switch {
 	case warning.KindOf(c.Warning).Predicate:

@@ -42,7 +42,7 @@ func (b *briefing) addPublished(f *chart.Figure, rows setupRows) error {
 				drawn = true
 			}
 		}
-		f.Notes = append(f.Notes, fmt.Sprintf("dashed: published in %s: %d threads; %s", set.Source, threads, set.Lacks))
+		addNotes(f, fmt.Sprintf("dashed: published in %s: %d threads; %s", set.Source, threads, set.Lacks))
 	}
 	f.Subtitle = joinSentences(f.Subtitle, "the dashed lines are published results")
 	if !drawn {

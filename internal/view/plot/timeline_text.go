@@ -12,10 +12,10 @@ import (
 	"github.com/benchctl/benchctl/internal/model/load"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/record"
-	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/chart"
+	"github.com/benchctl/benchctl/internal/view/slide"
 )
 
 // describe writes the texts of a timeline.
@@ -30,7 +30,7 @@ func (t timed) describe(f *chart.Figure, l *conclusion.Workload) {
 		sum := summed(p.Columns)
 		completed += sum.Latency.N()
 	}
-	store := storename.Label(run.Store)
+	store := l.Names.Name(run.Store)
 	failed := cmp.Or(format.If(total.Errors > 0, format.Integer(total.Errors)), "none")
 	claims := t.stateOutage(l, store)
 	if len(t.faults) == 0 {
@@ -40,7 +40,7 @@ func (t timed) describe(f *chart.Figure, l *conclusion.Workload) {
 		f.Warnings = append(f.Warnings, fmt.Sprintf("run %d is not complete (%s)", run.ID, run.State))
 	}
 	if run.State == record.Complete && mayStateValues(l) {
-		f.Title = slideTitle(l, append(claims, "")...)
+		f.Title = slide.Title(append(claims, "")...)
 	}
 	f.Title = cmp.Or(f.Title, "What happened to "+store+" during the run?")
 	back, recovered := t.recoveryTime()

@@ -31,7 +31,7 @@ func (b *briefing) setTitle(f *chart.Figure) {
 		b.claims = nil
 		b.claimsOfAll = nil
 	}
-	f.Title = slideTitle(b.l, append(b.titles(*f), b.question)...)
+	f.Title = slide.Title(append(b.titles(*f), b.question)...)
 	if b.mayClaim() && b.showsClaim(*f) {
 		f.Subtitle = joinSentences(b.l.Summary.Findings.StateTimer(), f.Subtitle)
 	}
@@ -45,6 +45,9 @@ func (b *briefing) setTitle(f *chart.Figure) {
 	title := f.Title
 	if title != b.question {
 		ofSlide := succeededSeries(b.slide)
+		for i, s := range f.Series {
+			f.Series[i].Titled = b.ranksStores && ofSlide.include(s.Words)
+		}
 		f.Finding = func(part chart.Figure) string {
 			if b.showsClaim(part) && slices.ContainsFunc(part.Series, func(s chart.Series) bool { return ofSlide.include(s.Words) }) {
 				return title

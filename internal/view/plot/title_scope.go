@@ -93,7 +93,7 @@ func describeScope(drawn, titled *conclusion.Workload, withoutConnections bool) 
 		case dim >= 0 && len(values) == 1 && value != "":
 			size[dim] = value
 		default:
-			settings = append(settings, cmp.Or(nameRow([]string{key}, []string{value}), "the default "+selection.Short(key)))
+			settings = append(settings, cmp.Or(nameRow(drawn.Names, []string{key}, []string{value}), "the default "+selection.Short(key)))
 		}
 	}
 	if len(settings) == 0 {

@@ -132,7 +132,7 @@ func TestASubtitleStatesAParameterOnce(t *testing.T) {
 		"audience":      "1 thread, 2 watchers, values of 2 B.",
 		"size":          "1 thread, 2 watchers, values of 2 B.",
 		"keys":          "1 thread, with keys 2, 2 watchers, values of 2 B.",
-		"audience keys": "1 thread, with keys 2, 2 watchers, values of 2 B.",
+		"audience keys": "1 thread, with audience 2, keys 2, 2 watchers, values of 2 B.",
 	} {
 		all := pairedMatrix(func(r *testRecord) {
 			r.Definition = definition

@@ -15,11 +15,11 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/summary"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/stats"
-	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/text/usererr"
 	"github.com/benchctl/benchctl/internal/view/chart"
+	"github.com/benchctl/benchctl/internal/view/slide"
 	"github.com/benchctl/benchctl/internal/workload"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
@@ -76,7 +76,7 @@ func verdictOfSides(l *conclusion.Workload, d *difference.Differences, o Options
 		return chart.Figure{}, usererr.Errorf(ErrBy, "no two groups have a measurement in common: the runs also differ in %s; "+
 			"compare by that as well, or narrow the selection", strings.Join(d.Keys, ", "))
 	}
-	f := figure("", "compared with "+storename.Label(d.Label(0)), l)
+	f := figure("", "compared with "+d.Label(0), l)
 	for side := range d.Sides {
 		f.Series = append(f.Series, sideSeries(l, d, groups[0], side))
 	}
@@ -87,7 +87,7 @@ func verdictOfSides(l *conclusion.Workload, d *difference.Differences, o Options
 		f.Tables = append(f.Tables, leadsTable(d, withLeads(d, cells)))
 		leading = append(leading, withLeads(d, cells)...)
 	}
-	f.Notes = intervalCaption(d, leading)
+	addNotes(&f, intervalCaption(d, leading)...)
 	if slices.ContainsFunc(leading, differsFromBars) {
 		f.Notes = append(f.Notes, unlikeBars)
 	}
@@ -171,7 +171,7 @@ func titleVerdict(f *chart.Figure, l *conclusion.Workload, s *summary.Summary, c
 	if !mayConclude(l) {
 		claims = []string{l.Verdict.Headline}
 	}
-	f.Title = slideTitle(l, append(claims, verdictQuestion)...)
+	f.Title = slide.Title(append(claims, verdictQuestion)...)
 	if !mayConclude(l) && f.Title == verdictQuestion && l.Verdict.Headline != "" {
 		f.Warnings = append(f.Warnings, l.Verdict.Headline)
 	}
@@ -198,7 +198,7 @@ func titleOfLeader(s *summary.Summary) []string {
 			return nil
 		}
 	}
-	title, _ := stateLeader(storename.Label(d.Label(cases[0].Leader)), d.Primary)
+	title, _ := stateLeader(d.Label(cases[0].Leader), d.Primary)
 	return []string{title}
 }
 
@@ -221,7 +221,7 @@ func sideTitles(d *difference.Differences, cells []difference.Compared) []string
 		}
 		leads = append(leads, lead)
 	}
-	title, hasRoom := stateLeader(storename.Label(d.Label(leader)), table.Name)
+	title, hasRoom := stateLeader(d.Label(leader), table.Name)
 	if !hasRoom || cells[0].Absolute != nil { // a test in percentage points supports no factor
 		return []string{title}
 	}
@@ -376,7 +376,7 @@ func resultName(d *difference.Differences, c difference.Compared) string {
 	if name == "all" {
 		name = "all operations"
 	}
-	return joinWords(storename.Label(selection.Name(d.Keys, c.Row.Values)), name)
+	return joinWords(comparison.Label(d.Workload.Names, d.Keys, c.Row.Values), name)
 }
 
 // stateCell gives a lead with its interval, and its verdict unless the lead already names the better side.
@@ -405,7 +405,7 @@ func leadsTable(d *difference.Differences, cells []difference.Compared) chart.Va
 	}
 	for _, c := range cells {
 		effect, interval := c.Lead()
-		name := joinWords(storename.Label(d.Label(c.Side)), resultName(d, c))
+		name := joinWords(d.Label(c.Side), resultName(d, c))
 		table.Rows = append(table.Rows, []string{name, c.StateOutcome(), effect, cmp.Or(interval, "–")})
 	}
 	return table

@@ -11,7 +11,6 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/summary"
 	"github.com/benchctl/benchctl/internal/model/stats"
-	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/chart"
 	"github.com/benchctl/benchctl/internal/workload"
@@ -21,8 +20,9 @@ import (
 // findingRow is one lead of a matrix.
 type findingRow struct {
 	finding.Pair
-	setup, store string
-	over         string // says what is compared
+	setup         finding.Setup
+	result, store string
+	over          string // says what is compared
 }
 
 // verdictOfMatrix draws the leads behind the findings of a matrix: those between stores, and then those
@@ -32,7 +32,7 @@ func verdictOfMatrix(l *conclusion.Workload, s *summary.Summary, brief bool) cha
 	titles := finding.Titles{Setups: setups, Metric: definitionOf(l, workload.Figure(s.Metric.Name))}
 	f := figure("", "", l)
 	for _, store := range setups.Stores {
-		f.Series = append(f.Series, chart.Series{Words: []string{store}, Store: store})
+		f.Series = append(f.Series, chart.Series{Words: []string{l.Names.Name(store)}, Store: store})
 		titles.Names = append(titles.Names, setups.StoreNames.Name(store))
 	}
 	heading := "Lead in " + nounOf(s.Metric.Name)
@@ -89,7 +89,7 @@ func setupsOfVerdict(s *summary.Summary, brief bool) finding.Setups {
 func addFindingsPanel(f *chart.Figure, heading string, l *conclusion.Workload, rows []findingRow) {
 	for _, row := range rows {
 		if !row.hasFactor() {
-			f.Missing = append(f.Missing, joinWords(row.setup, storename.Of(l.Runs).Name(row.store)+" "+row.over)+": "+row.Ratio.Flaw.NoLead())
+			f.Missing = append(f.Missing, joinWords(row.label(l), l.Names.Name(row.store)+" "+row.over)+": "+row.Ratio.Flaw.NoLead())
 		}
 	}
 	rows = slices.DeleteFunc(rows, func(row findingRow) bool { return !row.hasFactor() })
@@ -97,10 +97,6 @@ func addFindingsPanel(f *chart.Figure, heading string, l *conclusion.Workload, r
 		return
 	}
 	panel := chart.Panel{YLabel: heading, Y: chart.Scale{Unit: chart.Ratio}}
-	stated := "" // by the subtitle
-	if !selection.Varies(l.Runs, "nodes") {
-		stated = format.Count(l.Runs[0].Nodes, "node") + ", "
-	}
 	var bars chart.Bars
 	for range f.Series {
 		bars.Estimates = append(bars.Estimates, make([]stats.Estimate, len(rows)))
@@ -114,17 +110,24 @@ func addFindingsPanel(f *chart.Figure, heading string, l *conclusion.Workload, r
 			e.Low, e.High = row.Ratio.Low, row.Ratio.High
 			interval = row.Ratio.Interval()
 			bars.LeadsTitle = "confidence interval"
-			f.Notes = appendOnce(f.Notes, allowsForTests)
+			f.Notes = appendOnce(f.Notes, asSentence(allowsForTests))
 		}
 		i := slices.IndexFunc(f.Series, func(s chart.Series) bool { return s.Store == row.store })
 		bars.Estimates[i][place] = e
 		bars.Texts[i][place] = row.Ratio.Factor() + " " + row.over
 		bars.Unjudged[i][place] = row.doubt() != ""
 		bars.Leads = append(bars.Leads, joinWords(interval, row.doubt()))
-		panel.Groups = append(panel.Groups, strings.TrimPrefix(row.setup, stated))
+		panel.Groups = append(panel.Groups, row.label(l))
 	}
 	panel.Marks = []chart.Mark{bars, chart.Rules{Y: []chart.Rule{{At: 1, Label: "equal"}}}}
 	f.Panels = append(f.Panels, panel)
+}
+
+// label omits a node count that all runs share, because the subtitle states it.
+func (r findingRow) label(l *conclusion.Workload) string {
+	nodes := format.If(selection.Varies(l.Runs, "nodes"), r.setup.Size[finding.Nodes])
+	size := selection.Name([]string{"nodes", "threads"}, []string{nodes, r.setup.Size[finding.Threads]})
+	return joinWords(size, strings.TrimPrefix(r.setup.Settings, "with "), r.result)
 }
 
 func (r findingRow) hasFactor() bool { return r.Ratio.Flaw == "" }
@@ -171,7 +174,7 @@ func storeFindings(claim finding.Setups) (rows []findingRow) {
 				wanted := finding.Pair{Ahead: claim.Stores[r.Case.Leader], Behind: claim.Stores[rival.Side]}
 				for _, p := range r.Pairs {
 					if (p.Matches(wanted) || p.Mirrors(wanted)) && p.Ratio.Known() {
-						rows = append(rows, findingRow{p, joinWords(setupLabel(setup), r.Name), p.Ahead, "over " + claim.StoreNames.Name(p.Behind)})
+						rows = append(rows, findingRow{p, setup, r.Name, p.Ahead, "over " + claim.StoreNames.Name(p.Behind)})
 					}
 				}
 			}
@@ -186,7 +189,7 @@ func scalingFindings(setups finding.Setups, scaling finding.Scaling) (rows []fin
 	shared.Size[scaling.Dimension] = ""
 	for _, p := range scaling.Pairs {
 		over := "for " + scaling.Dimension.Name(p.Ahead) + " over " + scaling.Dimension.Name(p.Behind)
-		rows = append(rows, findingRow{p, joinWords(setupLabel(shared), p.Operation), cmp.Or(p.At[finding.Stores], setups.Stores[0]), over})
+		rows = append(rows, findingRow{p, shared, p.Operation, cmp.Or(p.At[finding.Stores], setups.Stores[0]), over})
 	}
 	return rows
 }

@@ -86,8 +86,7 @@ func (t topic) sentence(drawn *conclusion.Workload, caveats []comparison.Caveat)
 		})
 	}
 	who := nameSeries(drawn, affected)
-	rename := storename.Of(drawn.Runs).Renamer()
-	message := rename(cmp.Or(worst.Message, worst.Text))
+	message := cmp.Or(worst.Message, worst.Text)
 	switch {
 	case t.concern == ofInvalid && kind == warning.OperationsFailed && len(affected) > 0:
 		return invalidResult + describeFailures(drawn, affected)
@@ -98,9 +97,9 @@ func (t topic) sentence(drawn *conclusion.Workload, caveats []comparison.Caveat)
 	case kind == warning.RunsIncomplete && t.concern == ofLostRuns:
 		return describeViolations(drawn.SelectedRuns)
 	case kind == warning.NativeLock:
-		return "The recipe for " + rename(worst.Strings["others"]) + " is benchctl's queue of ephemeral sequential keys; the others are native."
+		return "The recipe for " + who + " is benchctl's queue of ephemeral sequential keys; the others are native."
 	case kind == warning.BuiltByDriver:
-		return "For " + rename(worst.Strings["stores"]) + ", the driver builds the operations that are not native from other requests."
+		return "For " + who + ", the driver builds the operations that are not native from other requests."
 	case kind == warning.RunsLostNodes:
 		return "The chart omits " + format.Count(int(worst.Numbers["runs"]), "run") + " that lost a node."
 	case t.code == warning.UnequalGuarantees.Code:
@@ -202,7 +201,7 @@ func describeObstacles(l *conclusion.Workload, caveats []comparison.Caveat) stri
 	var premises, guarantees []string
 	for _, c := range caveats {
 		if warning.UnequalPremise(c.Code) {
-			premises = append(premises, storename.Of(l.Runs).Renamer()(c.Message))
+			premises = append(premises, c.Message)
 		} else {
 			guarantees = []string{describeUnequal(l)}
 		}
@@ -264,14 +263,13 @@ func nameSeries(l *conclusion.Workload, some []*comparison.Series) string {
 	}
 	setupOf := func(s *comparison.Series, keys []string) string {
 		var texts []string
-		for i, word := range words(l.Keys, s.Values) {
+		for i, word := range words(l.Names, l.Keys, s.Values) {
 			if slices.Contains(keys, l.Keys[i]) {
 				texts = append(texts, cmp.Or(word, "the default "+selection.Short(l.Keys[i])))
 			}
 		}
 		return joinWords(texts...)
 	}
-	names := storename.Of(l.Runs)
 	for _, keys := range append(choices, varying) {
 		var stores []string
 		setups := map[string][]string{}
@@ -285,7 +283,7 @@ func nameSeries(l *conclusion.Workload, some []*comparison.Series) string {
 		var texts []string
 		named := 0
 		for _, store := range stores {
-			text := names.Name(store)
+			text := l.Names.Name(store)
 			if keys != nil {
 				text += " with " + strings.Join(setups[store], " or ")
 			}
@@ -298,7 +296,7 @@ func nameSeries(l *conclusion.Workload, some []*comparison.Series) string {
 	}
 	var stores []string
 	for _, s := range some {
-		stores = appendOnce(stores, names.Name(s.Store))
+		stores = appendOnce(stores, l.Names.Name(s.Store))
 	}
 	if len(stores) > mostStores { // every part of the chart would repeat the list
 		stores = []string{format.Count(len(stores), "store")}

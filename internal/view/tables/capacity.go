@@ -44,7 +44,7 @@ func Capacities(all []*sizing.Capacity) (tables []Named) {
 			}
 			t.Rows = append(t.Rows, row)
 		}
-		tables = append(tables, Named{Name: c.Name() + ", " + c.Workload, Table: t})
+		tables = append(tables, Named{Name: c.Label() + ", " + c.Workload, Table: t})
 	}
 	return tables
 }

@@ -9,8 +9,6 @@ import (
 	"github.com/benchctl/benchctl/internal/view/document"
 )
 
-// The notes on experiments are the user's own words, so they are added after the stores have been renamed.
-
 // leadingNotes is the number of notes in a short answer and below a page's title. A history may have hundreds.
 const leadingNotes = 3
 

@@ -46,21 +46,22 @@ func Timeline(of *history.Table, typed storename.Sides) *document.Columns[int] {
 	t.AddNumbers("exp", func(i int) string { return format.Integer(of.Rows[i].Experiment) })
 	for _, op := range of.Operations {
 		for _, side := range typed.Stores(of.Sides) {
-			t.AddNumbers(storename.Label(side)+"\n"+history.ValueHeading(of.Metric, op), func(i int) string {
+			t.AddNumbers(of.Label(side)+"\n"+history.ValueHeading(of.Metric, op), func(i int) string {
 				value, _ := answer.Estimate(of.Metric.Unit, of.Rows[i].Case(of.Setup, op).Value(side))
 				return value
 			})
 		}
 		for _, rival := range typed.Stores(of.Rivals()) {
-			pair := format.If(len(of.Sides) > 2, " of "+storename.Label(of.Reference)+" or "+storename.Label(rival))
-			t.AddText("lead"+pair+"\nin "+op.Name, func(i int) string { return leadBetween(of.Rows[i].Case(of.Setup, op), of.Reference, rival) })
+			pair := format.If(len(of.Sides) > 2, " of "+of.Label(of.Reference)+" or "+of.Label(rival))
+			t.AddText("lead"+pair+"\nin "+op.Name, func(i int) string { return leadBetween(of, of.Rows[i].Case(of.Setup, op), rival) })
 		}
 	}
 	t.AddText("changed", func(i int) string { return remarksOn(of.Rows[i]) })
 	return t
 }
 
-func leadBetween(c history.Case, side, rival string) string {
+func leadBetween(of *history.Table, c history.Case, rival string) string {
+	side := of.Reference
 	r := c.Lead(side, rival)
 	if r.Flaw != "" {
 		return r.Flaw.NoLead()
@@ -72,7 +73,7 @@ func leadBetween(c history.Case, side, rival string) string {
 		r = r.Inverse()
 		side = rival
 	}
-	text := storename.Label(side) + " " + r.Factor()
+	text := of.Label(side) + " " + r.Factor()
 	switch {
 	case !r.Bounded():
 		return text + " (too few runs)"
@@ -102,7 +103,7 @@ func SizingsOverTime(t *history.Table) Table {
 		{"candidate", false}, {"date", true}, {"exp", true}, {"meets", false}, {name, true}, {"headroom", true}, {"failover", true}, {"changed", false},
 	}}
 	for _, side := range t.Sides {
-		label := storename.Label(side)
+		label := t.Label(side)
 		for i, row := range t.Rows {
 			at := slices.IndexFunc(row.Candidates, func(c history.Candidate) bool { return c.Side == side })
 			if at < 0 {

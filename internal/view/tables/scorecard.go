@@ -65,9 +65,8 @@ func NextSteps(r *conclusion.Review) (steps []summary.Suggestion) {
 func (s Scorecard) ReviewNotes() (conditions, sentences []string) {
 	conditions, others := condition.ReviewNotes(s.Review)
 	sentences = s.Legend()
-	rename := s.Names().ProseRenamer()
 	for _, note := range others {
-		sentences = append(sentences, rename(format.Capitalize(note)+"."))
+		sentences = append(sentences, format.Capitalize(note)+".")
 	}
 	return conditions, sentences
 }
@@ -117,18 +116,17 @@ type (
 // HTML returns the scorecard as a fragment of a page, without a heading.
 func (s Scorecard) HTML() (template.HTML, error) {
 	names := s.Names()
-	rename := names.ProseRenamer()
 	var groups []scoreGroupView
 	for i, r := range s.Rows {
 		if s.Starts(i) {
-			groups = append(groups, scoreGroupView{Name: rename(r.Group), Load: r.Conditions})
+			groups = append(groups, scoreGroupView{Name: r.Group, Load: r.Conditions})
 		}
 		row := scoreRowView{Name: r.Name, Marks: MarksOfRow(r)}
 		for column, c := range r.Cells {
 			row.Cells = append(row.Cells, scoreCellView{
 				Column: names.Side(s.Columns[column].Name, s.Columns[column].Version),
 				Text:   c.Text,
-				Lead:   rename(c.Lead),
+				Lead:   c.Lead,
 				Class:  scoreClass(c),
 				Marks:  s.MarksOfCell(r, c),
 			})
@@ -141,7 +139,7 @@ func (s Scorecard) HTML() (template.HTML, error) {
 	for _, text := range conditions {
 		notes = append(notes, text+".")
 	}
-	notes = document.Map(append(notes, strings.Join(others, " ")), rename)
+	notes = append(notes, strings.Join(others, " "))
 	for _, next := range NextSteps(s.Review) {
 		notes = append(notes, next.Text+" "+next.Command)
 	}

@@ -49,16 +49,6 @@ func TestScorecardForms(t *testing.T) {
 	}
 }
 
-func TestTheNotesOfAReviewNameItsStores(t *testing.T) {
-	r := &conclusion.Review{}
-	r.Columns = []scorecard.Column{{Name: "redis", Store: "redis"}, {Name: "consul", Store: "consul"}}
-	r.Notes = append(r.Notes, "in w, redis and consul differ")
-	_, notes := tables.ScorecardOf(r).ReviewNotes()
-	if !strings.Contains(strings.Join(notes, " "), "Redis and Consul") {
-		t.Errorf("got %q", notes)
-	}
-}
-
 type narrowScreen struct{ strings.Builder }
 
 func (*narrowScreen) Width() int { return 110 }

@@ -25,8 +25,8 @@ const (
 
 // Explanations returns the evidence about each side, if any.
 func Explanations(d *difference.Differences) (doc document.Document) {
-	for _, x := range d.Explanations {
-		title := ExplanationTitle + format.If(len(d.Explanations) > 1, " of "+x.Side)
+	for i, x := range d.Explanations {
+		title := ExplanationTitle + format.If(len(d.Explanations) > 1, " of "+d.Label(i+1))
 		if len(x.Evidence) == 0 {
 			doc.Add(document.Caption{Title: title, Rest: ": " + x.Note + "."})
 			continue

@@ -9,7 +9,6 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/sizing"
 	"github.com/benchctl/benchctl/internal/model/metric"
-	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/document"
 )
@@ -109,7 +108,7 @@ func CandidatesWith(s *sizing.Sizing, withFailover bool) Table {
 			shown = append(shown, m)
 		}
 	}
-	onlySizes := !slices.ContainsFunc(s.Candidates, func(c *sizing.Candidate) bool { return strings.Contains(c.Setup, ",") })
+	onlySizes := !slices.ContainsFunc(s.Candidates, func(c *sizing.Candidate) bool { return c.Settings != "" })
 	withHeadroom := slices.ContainsFunc(s.Candidates, tellsHeadroom)
 	t := Table{Columns: []Column{{"store", false}, {"setup", false}, {"meets", false}}}
 	if onlySizes {
@@ -126,7 +125,7 @@ func CandidatesWith(s *sizing.Sizing, withFailover bool) Table {
 	}
 	t.Columns = append(t.Columns, Column{"spare", true}, Column{"cores", true}, Column{"memory", true})
 	for _, c := range s.Candidates {
-		row := []string{storename.Label(c.Store), c.Setup, meetsCell(c)}
+		row := []string{c.StoreLabel(), c.Setup, meetsCell(c)}
 		if onlySizes {
 			row[1] = format.Integer(c.Nodes)
 		}
@@ -189,7 +188,7 @@ func SizingSteps(s *sizing.Sizing) Table {
 				results = []string{string(step.Result) + " in " + format.Count(len(step.Runs), "run")}
 				cause = step.Cause
 			}
-			row := []string{storename.Label(c.Name()), format.Exact(step.Size) + "×", strings.Join(results, ", ")}
+			row := []string{c.Label(), format.Exact(step.Size) + "×", strings.Join(results, ", ")}
 			for _, m := range measures {
 				row = append(row, format.If(step.Misses(m), "✗ ")+worstCell(step, m))
 			}

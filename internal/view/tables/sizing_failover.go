@@ -9,7 +9,6 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/sizing"
 	"github.com/benchctl/benchctl/internal/analysis/targetcheck"
-	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/document"
 )
@@ -60,11 +59,11 @@ func Failovers(s *sizing.Sizing, candidates []*sizing.Candidate, full bool) (tab
 				continue
 			}
 			c := candidates[line.Store]
-			name := c.Name()
+			name := c.Label()
 			if sameSetup {
-				name = c.Store
+				name = c.StoreLabel()
 			}
-			name = nameFailure(failure, r) + ", " + storename.Label(name)
+			name = nameFailure(failure, r) + ", " + name
 			switch {
 			case !line.First():
 				libraries.Rows = append(libraries.Rows, groupRow(line))

@@ -27,14 +27,6 @@ type Group struct {
 	Notes []string
 }
 
-// Renamed returns a copy in which the name, the headings and the cells call the stores by their display names.
-func (t Named) Renamed(rename document.Renamer) Named {
-	t.Name = rename.Text(t.Name)
-	t.Columns = document.Map(t.Columns, func(c Column) Column { return Column{rename.Text(c.Name), c.Right} })
-	t.Rows = document.Map(t.Rows, rename.Each)
-	return t
-}
-
 // Table is rows of text under named columns.
 type Table struct {
 	Columns []Column

@@ -12,7 +12,6 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/targetcheck"
 	"github.com/benchctl/benchctl/internal/analysis/verdict"
 	"github.com/benchctl/benchctl/internal/model/metric"
-	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/answer"
 	"github.com/benchctl/benchctl/internal/view/document"
@@ -26,7 +25,7 @@ func Targets(results []comparison.TargetResult) (t Table, reasons []string) {
 	several := slices.ContainsFunc(results, func(r comparison.TargetResult) bool { return r.Workload != results[0].Workload })
 	t.Columns = []Column{{"series", false}, {"target", false}, {"result", false}, {"measured", true}, {"in", false}, {"runs met", true}}
 	for _, r := range results {
-		series, result, measured := storename.Label(r.Series), r.Result, "–"
+		series, result, measured := r.Label, r.Result, "–"
 		if several {
 			series = r.Workload + " " + series
 		}
@@ -100,8 +99,7 @@ func TargetsInVerdict(c *conclusion.Comparison) (said []string) {
 	}
 	for _, l := range c.Workloads {
 		own := l.Summarize().Targets
-		same := func(text string) bool { return strings.HasPrefix(own, strings.TrimPrefix(text, l.Ref()+": ")) }
-		if v.Experiment == 0 || slices.ContainsFunc(v.Findings, same) {
+		if v.Experiment == 0 || slices.Contains(v.Findings, own) || slices.Contains(v.Findings, l.Ref()+": "+own) {
 			said = append(said, own)
 		}
 	}

@@ -10,10 +10,10 @@ import (
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
-// Line returns the short form of a warning, with its severity and its code.
+// Line returns a warning on one line, with its severity and its code.
 func (n Note) Line() string {
 	worst := n.Caveats[0].Warning
-	worst.Text = shortened(n.Text(false))
+	worst.Text = strings.Join(strings.Fields(n.Text(false)), " ")
 	return warning.Line(worst)
 }
 
@@ -72,29 +72,6 @@ func (n Note) Text(nameWorkload bool) string {
 	}
 	if len(similar) > 0 {
 		text += " (and " + format.Count(len(similar), "similar warning") + ")"
-	}
-	return text
-}
-
-// shortened returns text as one line. It drops whole clauses from the end of a long text,
-// but never cuts the first clause or a parenthesis.
-func shortened(text string) string {
-	text = strings.Join(strings.Fields(text), " ")
-	const longestNote = 130
-	var end, depth, n int
-	for i, r := range text {
-		n++
-		if n > longestNote && end > 0 {
-			return text[:end]
-		}
-		switch {
-		case r == '(':
-			depth++
-		case r == ')':
-			depth--
-		case r == ';' && depth == 0:
-			end = i
-		}
 	}
 	return text
 }

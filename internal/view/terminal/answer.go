@@ -28,18 +28,16 @@ type Builder struct {
 	Terminal
 	*conclusion.Comparison // has the workloads that get a section
 
-	selected *conclusion.Comparison    // has all workloads
-	asked    []*difference.Differences // nil unless the user chose the sides
-	scope    answer.Scope
-	targets  bool // the targets get their table
-	Rename   document.Renamer
-
+	selected           *conclusion.Comparison    // has all workloads
+	asked              []*difference.Differences // nil unless the user chose the sides
+	scope              answer.Scope
+	targets            bool    // the targets get their table
 	omittedExperiments []int64 // known once the answer is built
 }
 
 // NewBuilder prepares the answer about a comparison. `asked` has the sides that the user asked to compare, and may be nil.
 func (t Terminal) NewBuilder(c *conclusion.Comparison, asked []*difference.Differences) *Builder {
-	b := &Builder{Terminal: t, selected: c, asked: asked, scope: t.Scope, Rename: RenamerOf(c)}
+	b := &Builder{Terminal: t, selected: c, asked: asked, scope: t.Scope}
 	if b.detailed() {
 		b.scope.Hidden = nil
 	}
@@ -72,9 +70,9 @@ func (b *Builder) build() (a answer.Answer) {
 		grids = append(grids, g)
 		a.Sections = append(a.Sections, b.Section(g))
 	}
-	a.Verdict = b.Rename.Document(searches, b.verdict(grids))
+	a.Verdict = document.Document{searches, b.verdict(grids)}
 	a.Alerts = b.Alerts(grids)
-	a.Appendix = b.Rename.Document(b.appendix(grids))
+	a.Appendix = b.appendix(grids)
 	a.Omitted = b.omitted(grids)
 	a.Next = b.nextSteps(grids)
 	b.omittedExperiments = b.experimentsBeyond(grids)
@@ -154,26 +152,22 @@ func (b *Builder) Section(g *Grid) (s answer.Section) {
 	}
 	s.Footer = g.footer(s.Tables, shown)
 	ofTables := *g // the appendix adds to g.shown
-	s.FooterOf = func(tables []answer.Table) string { return b.Rename.Note(ofTables.footer(tables, shown)) }
+	s.FooterOf = func(tables []answer.Table) string { return ofTables.footer(tables, shown) }
 	s.Headline = g.Ref() + ": " + strings.TrimSpace(g.Concluded.Targets+" "+WithoutContest(g.Workload, g.Concluded).Brief)
-	s.Appendix = b.Rename.Document(b.otherTables(g))
+	s.Appendix = b.otherTables(g)
 	overTime := b.tablesOverTime(g.Whole)
 	if len(overTime) > 0 {
 		s = answer.Section{Alerts: s.Alerts, Warnings: s.Warnings, Further: s.Further, Headline: s.Headline}
 		s.Heading = format.If(len(b.Workloads) > 1, g.Ref())
-		s.Appendix = b.Rename.Document(changesDocument(b.Comparison, overTime))
+		s.Appendix = changesDocument(b.Comparison, overTime)
 		s.Footer = Paragraph(g.describeChecks(), b.askForMore()+" to compare the single runs too")
 	}
-	renameNote := func(n answer.Note) answer.Note {
-		n.Text = b.Rename.Note(n.Text)
+	withoutIdleMark := func(n answer.Note) answer.Note {
 		n.Mark = format.If(len(s.Tables) > 0, n.Mark)
 		return n
 	}
-	s.Alerts = document.Map(s.Alerts, renameNote)
-	s.Warnings = document.Map(s.Warnings, renameNote)
-	s.Finding = b.Rename.Each(s.Finding)
-	s.Footer = b.Rename.Note(s.Footer)
-	s.Headline = b.Rename.Text(s.Headline)
+	s.Alerts = document.Map(s.Alerts, withoutIdleMark)
+	s.Warnings = document.Map(s.Warnings, withoutIdleMark)
 	return s
 }
 
@@ -258,7 +252,7 @@ func (g *Grid) stateThreadWaits() string {
 		for _, f := range s.Faults {
 			wait := format.Duration(time.Duration(f.OfThread.Value)) + format.If(f.OfThreadIsTimeout, timeoutMark)
 			if f.LeftThreadsWaiting() && len(g.Series) <= len(g.Names) && len(s.Faults) == 1 {
-				waits = append(waits, wait+" on "+g.stores.Name(s.Store))
+				waits = append(waits, wait+" on "+g.Workload.Names.Name(s.Store))
 			}
 		}
 	}
@@ -286,7 +280,7 @@ func (b *Builder) tablesOverTime(l *conclusion.Workload) []*history.Table {
 func (b *Builder) nextSteps(grids []*Grid) (steps []answer.Command) {
 	var further []answer.Command
 	command := func(text, line string) answer.Command {
-		return answer.Command{Label: b.Rename.Text(text), Line: escape.ShellLine(line)}
+		return answer.Command{Label: text, Line: escape.ShellLine(line)}
 	}
 	// The advice with the most repeats also settles the other workloads of its experiment.
 	for _, g := range slices.SortedStableFunc(slices.Values(grids), func(x, y *Grid) int { return y.Concluded.RepeatsNeeded - x.Concluded.RepeatsNeeded }) {

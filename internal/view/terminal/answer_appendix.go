@@ -56,7 +56,7 @@ func (b *Builder) appendix(grids []*Grid) (doc document.Document) {
 			compared = append(compared, g.Sides)
 		}
 	}
-	facts := slices.Concat([]string{format.If(compared != nil, tables.DescribeTests(compared))}, GuaranteesOf(b.Comparison), b.Verified, b.Machines)
+	facts := slices.Concat([]string{format.If(compared != nil, tables.DescribeTests(compared))}, b.Guarantees, b.Verified, b.Machines)
 	overTime := without(tables.OpeningOverTime(b.Comparison), (*history.Table).OfSizings)
 	return append(doc, changesDocument(b.Comparison, overTime), document.Notes(without(facts, equalTo("")), warnings))
 }

@@ -11,7 +11,6 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/setupdiff"
 	"github.com/benchctl/benchctl/internal/analysis/summary"
 	"github.com/benchctl/benchctl/internal/model/metric"
-	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
@@ -33,8 +32,7 @@ type Grid struct {
 	differs  []setupdiff.Row
 	NamedBy  []string // the keys whose values are the names
 	Names    []string // of the sides
-	stores   storename.Names
-	compares bool // the sides have a setup in common
+	compares bool     // the sides have a setup in common
 	asLeads  bool
 	metrics  []comparison.Metric // those that the sides were compared in
 	gated    map[*difference.Cells][]gate.Result
@@ -62,7 +60,7 @@ func keyOf(m metric.Metric, line comparison.Part) resultKey {
 
 // newGrid arranges a subject. Unless `all` is set, it omits a setup that only one side has, if that side has another.
 func newGrid(s Subject, all bool) *Grid {
-	g := &Grid{Subject: s, stores: storename.Of(s.Runs), lines: linesOf(s.Workload, s.gate != nil), faults: s.Faults, hasCells: map[*comparison.Series]int{}}
+	g := &Grid{Subject: s, lines: linesOf(s.Workload, s.gate != nil), faults: s.Faults, hasCells: map[*comparison.Series]int{}}
 	d := s.Sides
 	if d == nil {
 		g.Names = []string{""}

@@ -55,7 +55,7 @@ func (b *Builder) omitted(grids []*Grid) (sentences []string) {
 		stores := without(selection.ValuesOf(left, "store"), among(selection.ValuesOf(used, "store")))
 		omitted := finding.ExperimentRuns{Experiments: inOwnArchive(comparison.ExperimentsOf(left)), Runs: len(left)}
 		runs := omitted.Besides(inOwnArchive(comparison.ExperimentsOf(used)))
-		parts = append(parts, runs+format.If(len(stores) > 0, ", including all of "+finding.List(NamesIn(b.selected).Each(stores))))
+		parts = append(parts, runs+format.If(len(stores) > 0, ", including all of "+finding.List(b.selected.Names().Each(stores))))
 	}
 	if unshared > 0 {
 		parts = append(parts, format.Count(unshared, "setup")+" that only one side has")

@@ -241,13 +241,14 @@ func (g *Grid) changesAlike(setup *gridSetup, side int, verdict difference.Verdi
 
 // appendRow adds a row, unless no side has anything to show in it.
 func (g *Grid) appendRow(rows []answer.Row, keys []string, at position, m metric.Metric, beside []answer.Column) []answer.Row {
-	values := g.stores.Values(keys, g.valuesOf(at.setup, keys))
+	names := g.Workload.Names
+	values := g.valuesOf(at.setup, keys)
 	row := answer.Row{Setup: make([]string, len(values)), Op: at.Name, Metric: m}
-	for i, value := range values {
+	for i, value := range names.Values(keys, values) {
 		row.Setup[i] = cmp.Or(value, dimension.Unset(keys[i], "–"))
 	}
 	if len(keys) > 1 {
-		row.Title = cmp.Or(condition.NameSetup(keys[:len(keys)-1], values), "default settings")
+		row.Title = cmp.Or(condition.NameSetup(names, keys[:len(keys)-1], values), "default settings")
 	}
 	if m.Scope == metric.Phase && !slices.ContainsFunc(beside, func(c answer.Column) bool { return c.Scope != metric.Phase }) {
 		row.Op = format.If(len(g.Phases) > 1, at.Phase)

@@ -164,7 +164,7 @@ func nameSides(d *difference.Differences, differs []setupdiff.Row) (keys, names 
 			candidates = append(candidates, []string{r.Key})
 		}
 	}
-	stores := storename.Of(d.Workload.Runs)
+	stores := d.Workload.Names
 	for _, keys := range candidates {
 		names = make([]string, len(d.Sides))
 		for _, key := range keys {

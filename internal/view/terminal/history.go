@@ -36,7 +36,7 @@ func (t Terminal) HistoryDocument(h History, whole bool) document.Document {
 	if whole {
 		limit = slices.Clone
 	}
-	return h.renamer().Document(h.document(limit, t))
+	return h.document(limit, t)
 }
 
 // MarkdownHistory is like [Terminal.PrintHistory], in Markdown.

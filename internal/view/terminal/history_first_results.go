@@ -38,7 +38,7 @@ func firstResultsTable(series []*history.Series) (t tables.Table, invalid []stri
 			}
 			row := rowOf[l.Part.Name]
 			if row == nil {
-				row = map[string]string{"series": s.Name, "op": l.Part.Name}
+				row = map[string]string{"series": s.Label, "op": l.Part.Name}
 				rowOf[l.Part.Name] = row
 				rows = append(rows, row)
 			}
@@ -53,7 +53,7 @@ func firstResultsTable(series []*history.Series) (t tables.Table, invalid []stri
 			why := l.WhyInvalid(0)
 			if why != "" {
 				row["op"] = l.Part.Name + " (invalid)"
-				invalid = append(invalid, "invalid result of "+s.Name+": "+why)
+				invalid = append(invalid, "invalid result of "+s.Label+": "+why)
 			}
 		}
 	}

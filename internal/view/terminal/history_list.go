@@ -98,7 +98,7 @@ func (y ChangeList) overview() *document.Columns[numberedClaim] {
 		s := e.Claims[0].Typical
 		first := numberedClaim{Claim: e.Claims[0], number: strconv.Itoa(e.Number), since: y.dateOf(e.Claims[0])}
 		if len(e.Events) > 0 {
-			first.recorded = e.Events[0].Label(s.Line.Series.Store)
+			first.recorded = e.Events[0].Label(s.Line.Series.Names, s.Line.Series.Store)
 		}
 		rows = append(rows, first)
 		since := first.since

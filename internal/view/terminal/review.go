@@ -84,7 +84,6 @@ func (t Terminal) review(c *conclusion.Comparison) document.Block {
 		document.Warnings(doubts...),
 	}
 	doc := document.Document{document.Headline(r.Title), opening, ReviewDocument(r), document.Paragraph(StateLeftOut(r))}
-	doc = RenamerOfReview(r).Document(doc...)
 	if t.More == "" {
 		return doc
 	}
@@ -92,7 +91,7 @@ func (t Terminal) review(c *conclusion.Comparison) document.Block {
 		doc.Add(tables.SuggestionsDocument([]summary.Suggestion{{Text: r.Unfinished.Advice(), Command: r.Unfinished.Command}}))
 	}
 	if LeadsReview(c.Verdict, r) {
-		doc = append(RenamerOf(c).Document(VerdictWithNotes(c.Verdict)), doc...)
+		doc = append(document.Document{VerdictWithNotes(c.Verdict)}, doc...)
 	}
 	for _, table := range tables.OpeningOverTime(c) {
 		doc.Add(optional(answer.RankFurtherFindings, document.Paragraph(format.If(table.Changed() && EndsInReview(table, r), table.Headline+"."))))

@@ -86,7 +86,7 @@ func (t Terminal) searches(c *conclusion.Comparison, searched []*conclusion.Work
 	if len(searched) < len(c.Workloads) {
 		doc.Add(document.Heading(2, "Other workloads"))
 	} else if t.More == "" {
-		doc.Add(document.Notes(slices.Concat(GuaranteesOf(c), c.Verified, c.Machines), slices.Concat(c.Absent, c.RunWarnings)))
+		doc.Add(document.Notes(slices.Concat(c.Guarantees, c.Verified, c.Machines), slices.Concat(c.Absent, c.RunWarnings)))
 	}
 	return doc
 }

@@ -85,7 +85,7 @@ func (t Terminal) sizings(c *conclusion.Comparison, sized []SizedWorkload, rest 
 	}
 	if len(rest.Workloads) == 0 {
 		if t.More == "" {
-			notes := document.Notes(slices.Concat(GuaranteesOf(c), c.Verified, c.Machines), slices.Concat(c.Absent, c.RunWarnings))
+			notes := document.Notes(slices.Concat(c.Guarantees, c.Verified, c.Machines), slices.Concat(c.Absent, c.RunWarnings))
 			doc.Add(document.Paragraph(SizingWarningsNote), notes)
 		}
 		return doc

@@ -84,7 +84,7 @@ func (t Terminal) Document(c *conclusion.Comparison, asked []*difference.Differe
 	if !reviewed || t.detailed() || t.Metrics != "" {
 		b := t.NewBuilder(c, asked)
 		b.targets = withTargets
-		doc.Add(b.build().Document(), b.Rename.Document(tables.SincePrevious(c)))
+		doc.Add(b.build().Document(), tables.SincePrevious(c))
 		omitted = b.omittedExperiments
 	}
 	return append(doc, t.shortenedNotice(), t.experimentNotes(c, omitted))

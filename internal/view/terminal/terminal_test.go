@@ -44,7 +44,7 @@ func TestTerminalShowsTheMostSevereNotes(t *testing.T) {
 			`(?s)^Invalid result.*other processes used.*as fast as a`,
 			` 1,982 ⊘ `,
 			` 1,006  `,
-			`\n\n! remark [^…\n]{1,170}\n· 5 more warnings: add MORE`,
+			`\n\n! remark [^…\n]+\n· 5 more warnings: add MORE`,
 		} {
 			if !regexp.MustCompile(want).MatchString(text) {
 				t.Errorf("no match for %s in:\n%s", want, text)

@@ -33,7 +33,7 @@ func (t *Trends) choose(l *comparison.Workload, lines Group, f Filter) {
 		lines = t.primaryOrClaimed(l, lines)
 	}
 	for _, line := range lines.Where(func(line *Line) bool { return line.results == 0 }) {
-		t.Valueless = append(t.Valueless, line.Subject+" in ["+line.Series.Name+"]")
+		t.Valueless = append(t.Valueless, line.Subject+" in ["+line.Series.Label+"]")
 	}
 	lines = lines.Where(func(line *Line) bool { return line.results > 0 })
 	if len(lines) > 0 && f.Over == "" {

@@ -68,9 +68,9 @@ func recordedEvents(axis *Axis, series *history.Series) (events []Event) {
 			rank = RankMajor
 		}
 		if e.Key == "plugin" { // its values are hashes
-			e.Text = "the plugin of " + series.Store + " was rebuilt"
+			e.Text = "the plugin of " + series.Names.Name(series.Store) + " was rebuilt"
 		} else if e.Kind == history.EventSetup && e.Key != "endpoints" || e.Kind == history.EventPlugin {
-			e.Text += " for " + series.Store
+			e.Text += " for " + series.Names.Name(series.Store)
 		}
 		occurrences[e.Text]++
 		events = append(events, Event{axis.placeOf(series, e.At), e.Key, e.Text, rank, occurrences[e.Text]})
