@@ -82,13 +82,14 @@ func TestLawEveryViewBeginsWithTheFirstChange(t *testing.T) {
 			if len(h.Changes) != 2 || !h.Changes[0].Time.Equal(weekStart(p.loss)) || !h.Changes[1].Time.Equal(weekStart(p.upgrade)) || h.Unconfirmed != nil {
 				t.Fatalf("want the loss and then the upgrade: %+v", h)
 			}
+			expectDatesOfTables(t, s.must(t, "benchctl history --json workload:kv"), h)
 			views := map[string]string{}
 			for _, command := range []string{"history", "history --notes", "history --format markdown", "experiments", "report 1", "report --notes"} {
 				views[command] = s.unwrapped(t, command+" workload:kv")
 			}
 			for _, command := range []string{"plot history", "plot history --brief"} {
 				s.must(t, "benchctl "+command+" -o chart.svg")
-				views[command] = textsOfChart(t, filepath.Join(s.dir, "chart.svg"))[0]
+				views[command] = strings.Join(textsOfChart(t, filepath.Join(s.dir, "chart.svg")), " ")
 			}
 			address := served(t, filepath.Join(s.dir, "benchctl.db"))
 			for _, page := range []string{"charts/history", "compare", "files/report.html"} {
@@ -101,12 +102,50 @@ func TestLawEveryViewBeginsWithTheFirstChange(t *testing.T) {
 				if got != want || got == "" {
 					t.Errorf("%s begins with %q, want %q:\n%.1000s", view, got, want, text)
 				}
+				for _, stated := range statedDate.FindAllStringSubmatch(text, -1) {
+					week := map[string]int{"etcd": p.upgrade, "ZooKeeper": p.loss}[stated[1]]
+					if stated[2] != weekStart(week).Format("2 Jan") {
+						t.Errorf("%s has %q, but that change was in week %d", view, stated[0], week)
+					}
+				}
+				if !strings.Contains(text, weekStart(p.loss).Format("2 Jan")) && view != "experiments" {
+					t.Errorf("%s lacks the date of the first change:\n%.1000s", view, text)
+				}
 			}
 		})
 	}
 }
 
-// The tables have no median, so only the search can state its change.
+var statedDate = regexp.MustCompile(`(etcd|ZooKeeper)'s [\w ]+ (?:rose|fell) by [^']{1,80}? on (\d+ \w{3})`)
+
+// expectDatesOfTables checks that each marked comparison in `over_time` has the date of the change whose sentence it has.
+func expectDatesOfTables(t *testing.T, document string, h historygate.History) {
+	t.Helper()
+	var answer struct {
+		OverTime []struct {
+			Experiments []struct{ Started time.Time }
+			Comparisons []struct {
+				After    int `json:"after_index"`
+				Sentence string
+			}
+		} `json:"over_time"`
+	}
+	orFatal(t, json.Unmarshal([]byte(document), &answer))
+	table := answer.OverTime[0]
+	for _, c := range h.Changes {
+		var dates []time.Time
+		for _, compared := range table.Comparisons {
+			if compared.Sentence == c.Sentence+"." {
+				dates = append(dates, table.Experiments[compared.After].Started)
+			}
+		}
+		if c.Time.After(table.Experiments[0].Started) && (len(dates) != 1 || !dates[0].Equal(c.Time)) {
+			t.Errorf("the change of %v has the dates %v in over_time", c.Time, dates)
+		}
+	}
+}
+
+// The median is not tested against controls, so only the search can state its change.
 func TestHistoryListsAChangeThatNoTableHas(t *testing.T) {
 	t.Parallel()
 	s := historyShell(t)

@@ -61,7 +61,7 @@ type Measured struct {
 	leaderChanges map[int64]record.ServerReadings
 	// Unaggregated omits series, estimates and caveats. A history forms its own series.
 	Unaggregated bool
-	OverTime     history.Tables // proposes dates to a history
+	OverTime     history.Tables // the tables that a history describes
 	Requested    runchoice.Request
 	UserOrder    UserOrder
 	Gated        bool // the thresholds of a query apply

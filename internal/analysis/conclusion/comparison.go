@@ -121,11 +121,11 @@ func (c *Comparison) Summarize(judged []*difference.Differences, experiments []r
 	}
 }
 
-// MarkedHistory returns the history of the selected runs with the changes that OverTime proposes, and without a verdict.
+// History returns the history of the selected runs with the tables of OverTime, and without a verdict.
 // The comparison must have been read with the criteria's Needs.
-func (c *Comparison) MarkedHistory(k difference.Criteria) *historygate.History {
+func (c *Comparison) History(k difference.Criteria) *historygate.History {
 	if h := c.OverTimeHistory; h != nil && h.Margin == cmp.Or(k.Margin, stats.DefaultMargin) {
 		return h
 	}
-	return historygate.Marked(k, c.Comparison, c.OverTime, c.OmittedSearches)
+	return historygate.OfComparison(k, c.Comparison, c.OverTime, c.OmittedSearches)
 }

@@ -258,7 +258,7 @@ func (e Effect) undone() bool {
 func (s *Shift) size() float64 {
 	const largest = 5
 	if s.leftOthers() {
-		return math.Abs(s.mark.Size)
+		return math.Abs(s.controlled.size)
 	}
 	if s.Line.Metric.Unit == metric.Fraction {
 		return math.Log1p(100 * math.Abs(s.Effect))

@@ -303,7 +303,7 @@ func (s *Shift) Label() string {
 	case s.Recovers != nil:
 		return "recovered"
 	case s.leftOthers():
-		return s.Signed() + " (others " + FormatChange((1+s.Effect)/math.Exp(s.mark.Size)-1) + ")"
+		return s.Signed() + " (others " + FormatChange((1+s.Effect)/math.Exp(s.controlled.size)-1) + ")"
 	}
 	return s.Signed()
 }

@@ -17,8 +17,8 @@ type driftRule struct {
 
 var (
 	usualDrift = driftRule{shortest: 12, better: 1}
-	// A mark dates a drift to the result at which it first exceeds the noise. A clear one needs fewer results to refute that date.
-	markedDrift = driftRule{shortest: stats.FewestForChanges - 1, better: 3}
+	// The test against controls takes a drift for steps. A clear one needs fewer results to refute their dates.
+	shortDrift = driftRule{shortest: stats.FewestForChanges - 1, better: 3}
 )
 
 // trend holds the cumulative sums of the logarithms of a line's known values, so that a model can
@@ -184,22 +184,6 @@ func (l *Line) findDrifts(rule driftRule) {
 			}
 		}
 	}
-}
-
-// withoutMarkedDrifts finds the drifts of the lines that have marks, and returns the shifts that these do not explain.
-func (h *History) withoutMarkedDrifts(shifts []*Shift) []*Shift {
-	marked := map[*Line]bool{}
-	for _, m := range h.Marks {
-		if m.Shift != nil {
-			marked[m.Shift.Line] = true
-		}
-	}
-	for l := range marked {
-		if l.drifts == nil && !slices.ContainsFunc(l.Shifts, (*Shift).leftOthers) {
-			l.findDrifts(markedDrift)
-		}
-	}
-	return slices.DeleteFunc(shifts, func(s *Shift) bool { return s.Line.driftsAt(s.At) })
 }
 
 func (s *Shift) rose() bool { return s.After > s.Before }

@@ -8,6 +8,10 @@
 // A level is the typical value of at least four consecutive results. A gradual change is attributed
 // to no event, and can hide a small step: with 3 % noise, one of 8 % often disappears in it.
 //
+// Changes come from a search of each line, and from a test against the other stores, which needs fewer results.
+// Both add shifts to the same lines, so every view of a change has one date. [Tables] line up the experiments'
+// own results, and take their changes from a History.
+//
 // A gate tests every series every night, so it needs stronger evidence than the list of changes.
 package history
 
@@ -22,7 +26,7 @@ import (
 )
 
 // History is series over time, and their changes. The caller sets the selection, the period, the margin, the series and the
-// fields from Omitted to Marks. [History.Analyze] sets the others.
+// fields from Omitted to SearchOnly. [History.Analyze] sets the others.
 type History struct {
 	Selection string    `json:"selection,omitempty"` // the expression that selected the runs
 	Headline  string    `json:"headline"`
@@ -43,9 +47,9 @@ type History struct {
 	Notes  []string  `json:"notes,omitempty"`
 	Series []*Series `json:"series"` // those of a workload are adjacent
 
-	Omitted  int     `json:"-"` // number of selected runs without a result
-	Violated []Run   `json:"-"` // the selected runs that failed verification
-	Marks    []*Mark `json:"-"` // a gate has none
+	Omitted    int   `json:"-"` // number of selected runs without a result
+	Violated   []Run `json:"-"` // the selected runs that failed verification
+	SearchOnly bool  `json:"-"` // omit the test against controls, as a gate does
 
 	Recent    []Effect `json:"-"` // one for each of Unconfirmed
 	Violation string   `json:"-"` // names the Violated runs
@@ -59,7 +63,13 @@ type History struct {
 func (h *History) Analyze() {
 	h.Changes = []*Change{}
 	found := h.detect()
-	h.group(h.withoutMarkedDrifts(append(found, h.addMarks()...)))
+	if !h.SearchOnly {
+		found = append(found, h.testAgainstControls()...)
+	}
+	for _, l := range h.lines() {
+		l.findOutliers()
+	}
+	h.group(slices.DeleteFunc(found, func(s *Shift) bool { return s.Line.driftsAt(s.At) }))
 	h.describe()
 	h.Notes = append(h.Alerts(), h.Notes...)
 }
@@ -140,6 +150,11 @@ type Part struct {
 	Name  string `json:"name"`            // prefixed with its phase if it occurs in several
 }
 
+func (p Part) overlaps(other Part) bool {
+	agree := func(a, b string) bool { return a == b || a == "" || b == "" }
+	return p.Phase == other.Phase && agree(p.Group, other.Group) && agree(p.Op, other.Op)
+}
+
 // Line is one metric of one part of a series.
 type Line struct {
 	Series   *Series
@@ -157,6 +172,8 @@ type Line struct {
 	Fixed    bool      // the line is the baseline of another, so its changes are the machine's
 	// WhyInvalid returns why the value at a point must not be used, or "".
 	WhyInvalid func(point int) string
+	// Runs returns the values of a point's runs, in the order of their rounds. Only lines that have it are tested against controls.
+	Runs func(point int) []float64
 
 	// Analyze sets the remaining fields.
 	Searched bool     // the line has enough values to find a change
@@ -167,6 +184,10 @@ type Line struct {
 	drifts   []*Shift
 	outliers []*Shift
 	ignored  []int // the points that History.IgnoreInvalid hid
+
+	peers      []*Line     // the same metric, part and setup of all sides, including the line itself
+	usable     map[int]int // the points with a valid, positive value, by occasion
+	lastTested int         // the newest point that the test against controls compared with an earlier one, or 0
 }
 
 // Change is a set of shifts that have the same cause, or that happened together without a

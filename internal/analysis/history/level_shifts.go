@@ -29,11 +29,21 @@ type Shift struct {
 
 	earliest, latest int // the points at which the new level may have begun
 	Step             stats.Step
-	undoer           *Shift      // the shift at Undone
-	steps            []*Shift    // those that a total adds up
-	mark             *Mark       // nil if the search found the shift
-	skipped          []time.Time // see Mark.Disturbed
+	undoer           *Shift   // the shift at Undone
+	steps            []*Shift // those that a total adds up
+	found            finder
+	controlled       controlled  // set if only the test against controls found the shift
+	skipped          []time.Time // of the results that its levels omit; see stepTest.levelsOf
 }
+
+// finder says what found a shift.
+type finder int
+
+const (
+	bySearch finder = iota
+	byBoth
+	byControls
+)
 
 // FewestInLevel is the number of results that make a level.
 const FewestInLevel = stats.FewestForChanges / 2
@@ -51,11 +61,7 @@ func (h *History) detect() (shifts []*Shift) {
 		l.Segments = found[i]
 		l.findShifts(h.level)
 		l.findDrifts(usualDrift)
-		for _, s := range l.Shifts {
-			if !l.driftsAt(s.At) {
-				shifts = append(shifts, s)
-			}
-		}
+		shifts = append(shifts, l.Shifts...)
 	}
 	return shifts
 }
@@ -152,7 +158,7 @@ func (s *Shift) compare(from, until int) {
 		}
 	}
 	if s.leftOthers() {
-		s.Worse = s.mark.Worse
+		s.Worse = s.fellBehind()
 	}
 }
 
@@ -178,7 +184,7 @@ func (s *Shift) Exceeds(margin float64) bool {
 	if s.Line.Metric.Unit == metric.Fraction {
 		margin = s.Line.Metric.AbsoluteMargin
 	}
-	return math.Abs(s.Effect) >= margin || s.leftOthers() && math.Abs(math.Expm1(s.mark.Size)) >= margin
+	return math.Abs(s.Effect) >= margin || s.leftOthers() && math.Abs(math.Expm1(s.controlled.size)) >= margin
 }
 
 // canMoveTo reports whether both levels would keep a value if the shift were at another point.
@@ -267,7 +273,7 @@ func (s *Shift) undoneBy(next *Shift, margin float64) bool {
 	if !s.rose() {
 		left = -left
 	}
-	if s.mark != nil || next.mark != nil { // their levels can be too short for more precision
+	if s.found == byControls || next.found == byControls { // their levels can be too short for more precision
 		left /= 2
 	}
 	return !s.leftOthers() && next.rose() != s.rose() && left <= max(margin*math.Abs(s.Before), math.Abs(s.After-s.Before)/10)

@@ -1,71 +1,15 @@
 package history_test
 
 import (
-	"cmp"
-	"maps"
 	"math/rand/v2"
 	"regexp"
-	"slices"
-	"strconv"
 	"strings"
 	"testing"
 
 	"github.com/benchctl/benchctl/internal/analysis/history"
-	"github.com/benchctl/benchctl/internal/model/record"
-	"github.com/benchctl/benchctl/internal/model/stats"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/internal/text/format"
-	"github.com/benchctl/benchctl/internal/workload/selection"
 )
-
-// measuredRun holds the selection keys of an invented run.
-type measuredRun map[string]string
-
-func (r measuredRun) Value(key string) string { return r[key] }
-func (measuredRun) Given() selection.Given    { return selection.Given{} }
-
-// analyze lists the changes in the writes of some results, with the marks of the newest 100, as package results does.
-func analyze(results []*history.Result) (*history.History, history.Tables) {
-	var setups []*history.SetupRuns
-	values := []*history.Value{nil} // by run
-	for _, r := range results {
-		r.Cases = slices.DeleteFunc(r.Cases, func(c history.Case) bool { return c.Name != "writes" })
-		for _, c := range r.Cases {
-			for i := range c.Values {
-				v := &c.Values[i]
-				v.RunID = int64(len(values))
-				values = append(values, v)
-				r.Runs = append(r.Runs, v.RunID)
-				keys := measuredRun{"store": v.Store, "nodes": "3", "threads": strconv.Itoa(c.Threads)}
-				maps.Copy(keys, v.Conditions)
-				run := history.Run{
-					Row: keys,
-					Run: &record.Run{ID: v.RunID, Experiment: r.Experiment, Store: v.Store, StoreVersion: v.Version},
-				}
-				setups = append(setups, &history.SetupRuns{Run: run, Runs: []history.Run{run}, Time: r.Started, Host: &history.Host{}})
-			}
-		}
-	}
-	answer := history.Tables(history.TablesOf(results[max(0, len(results)-100):]))
-	h := &history.History{From: results[0].Started, Until: results[len(results)-1].Started, Margin: stats.DefaultMargin}
-	h.Series = history.SeriesOf(setups, false)
-	h.Marks = answer.Marks()
-	for _, s := range h.Series {
-		for i, m := range answer.ByFirstChange()[0].Metrics {
-			l := &history.Line{Series: s, Primary: true, Part: history.Part{Phase: "writes", Op: "put"}, WhyInvalid: func(int) string { return "" }}
-			l.Metric = history.Metric{Name: m.Name, Unit: m.Unit, Better: m.Better}
-			for _, p := range s.Points {
-				v := values[p.Runs[0].ID]
-				l.Values = append(l.Values, []float64{v.Estimate.Value, v.P99.Value}[i])
-			}
-			l.Measured = l.Values
-			s.Lines = append(s.Lines, l)
-		}
-	}
-	h.Analyze()
-	answer.Describe(h)
-	return h, answer
-}
 
 // story plants a change in `n` results, around the result `at`.
 type story struct {
@@ -90,7 +34,7 @@ var stories = []story{
 }
 
 // tell returns single runs with 3 % noise. Nothing is recorded.
-func (s story) tell(random *rand.Rand, n, setups int) (results []*history.Result, at int) {
+func (s story) tell(random *rand.Rand, n, setups int) (results []result, at int) {
 	results = shape{noise{run: 0.03}, 2, setups, 1}.unchanged(random, n)
 	at = 3*n/10 + random.IntN(4*n/10)
 	for i, r := range results {
@@ -139,39 +83,6 @@ func TestLawUnchangedHistoriesRarelyListAChange(t *testing.T) {
 	if 20*listing >= histories {
 		t.Error("want fewer than 5 %")
 	}
-}
-
-func TestLawEveryMarkIsAccountedFor(t *testing.T) {
-	random := rand.New(rand.NewPCG(2, 1))
-	listed := 0
-	for i := range 60 {
-		s := stories[i%len(stories)]
-		results, _ := s.tell(random, 7+random.IntN(20), 2)
-		h, _ := analyze(results)
-		for _, m := range h.Marks {
-			if m.Shift != nil && m.Shift.Change != nil {
-				listed++
-			} else if !isExcluded(h, m) {
-				t.Errorf("%s in %d results: %+v is not listed: %s", s.name, len(results), m, h.Headline)
-			}
-		}
-	}
-	if listed == 0 {
-		t.Error("no mark was listed")
-	}
-}
-
-// isExcluded reports whether a mark lies in a drift, next to an outlier, or below the margin.
-func isExcluded(h *history.History, m *history.Mark) bool {
-	hasRun := func(p history.Point) bool { return p.Runs[0].ID == m.Run }
-	list := h.List(func(l *history.Line) bool {
-		return l.Metric.Name == m.Metric && slices.ContainsFunc(l.Series.Points, hasRun)
-	})
-	l := list.Lines[0]
-	at := slices.IndexFunc(l.Series.Points, hasRun)
-	drifts := slices.ContainsFunc(l.Shifts, func(s *history.Shift) bool { return s.End > 0 && s.From < at && at < s.Until })
-	unusual := slices.ContainsFunc(list.Outliers, func(s *history.Shift) bool { return s.At == at || s.At == at-1 })
-	return drifts || unusual || !cmp.Or(m.Shift, l.Between(0, at, len(l.Values))).Exceeds(h.Margin)
 }
 
 func TestTheListOfAFewWeeks(t *testing.T) {

@@ -35,14 +35,14 @@ type Table struct {
 	Operations []Operation   `json:"operations,omitempty"` // the first few of that setup
 	Sides      []string      `json:"sides"`                // in alphabetical order
 	// Reference is the side whose lead over each of the others is followed. It is empty if there is no lead.
-	Reference string          `json:"reference,omitempty"`
-	Rows      []Row           `json:"experiments"` // in time order
-	Metrics   []metric.Metric `json:"-"`           // the primary metric, and the p99
+	Reference string `json:"reference,omitempty"`
+	Rows      []Row  `json:"experiments"` // in time order
 
-	comparisons []*OldAndNew // those with a mark, the newest first, or else that of the last two experiments
-	cases       []Case       // one for each setup and operation
-	observed    map[contrast]observations
-	lastTested  int // the newest row that was tested for a change, or 0
+	// Describe sets these, by the ID of a run.
+	rowOf    map[int64]int
+	seriesOf map[int64]*Series
+
+	lastTested int // the newest row that was tested for a change, or 0
 }
 
 // Row is the result of one experiment, and what was different from the one before it.
@@ -150,7 +150,6 @@ func newTable(results []*Result) *Table {
 		return t
 	}
 	t.chooseReference()
-	t.findComparisons()
 	t.addNotes()
 	return t
 }

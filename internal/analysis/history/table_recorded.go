@@ -1,7 +1,6 @@
 package history
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 )
@@ -14,8 +13,6 @@ type Recorded struct {
 	To    string `json:"to"`
 	Text  string `json:"text"` // a clause, such as "etcd went from 3.5.21 to 3.6.4"
 	Label string `json:"-"`    // for a table or a chart, such as "etcd 3.6.4"
-
-	side string
 }
 
 // The keys of conditions that have a meaning of their own.
@@ -90,35 +87,6 @@ func (t *Table) findChanges() {
 	}
 }
 
-// conditionsOf returns a text for each row. Two are equal unless the machine differs, or a version or an
-// option of one of some sides.
-func (t *Table) conditionsOf(sides ...string) []string {
-	texts := make([]string, len(t.Rows))
-	first := map[string]string{}
-	differing := map[string]string{} // from the first row
-	for i, row := range t.Rows {
-		for _, c := range row.Changed {
-			kind := KindOf(c.Key)
-			if kind == EventLabel || kind == EventPlugin || c.side != "" && !slices.Contains(sides, c.side) {
-				continue
-			}
-			key := c.side + " " + c.Key
-			_, seen := first[key]
-			if !seen {
-				first[key] = c.From
-			}
-			differing[key] = c.To
-			if c.To == first[key] {
-				delete(differing, key)
-			}
-		}
-		if len(differing) > 0 {
-			texts[i] = fmt.Sprint(differing)
-		}
-	}
-	return texts
-}
-
 // addChanges appends the changes that a list lacks.
 func addChanges(list []Recorded, more ...Recorded) []Recorded {
 	for _, c := range more {
@@ -147,7 +115,6 @@ func newChange(of Subject, key, from, to string) Recorded {
 	switch KindOf(key) {
 	case EventVersion, EventSetup, EventPlugin:
 		c.Store = of.Store
-		c.side = of.Side
 	}
 	if key == "plugin" {
 		c.Text = "the plugin of " + store + " was rebuilt"

@@ -2,7 +2,6 @@ package history
 
 import (
 	"encoding/json"
-	"math"
 	"slices"
 	"time"
 
@@ -69,23 +68,6 @@ type Value struct {
 	Subject
 	Estimate stats.Estimate `json:"estimate"`
 	P99      stats.Estimate `json:"p99,omitzero"` // of the slowest operation, if the case has several
-	// Runs and P99Runs hold the positive values of the single runs, in the order of their rounds.
-	Runs, P99Runs []float64 `json:"-"`
-}
-
-// series is one metric of a [Value].
-type series struct {
-	Estimate stats.Estimate
-	Runs     []float64
-}
-
-func (s series) usable() bool { return s.value() != nil && s.Estimate.Value > 0 && !s.Estimate.AtLeast }
-
-func (s series) value() *float64 {
-	if s.Estimate.N == 0 || math.IsInf(s.Estimate.Value, 0) || math.IsNaN(s.Estimate.Value) {
-		return nil
-	}
-	return &s.Estimate.Value
 }
 
 // Subject is a side or a candidate, as it was measured.
@@ -172,34 +154,13 @@ func (r *Result) Case(setup Setup, op Operation) Case {
 }
 
 // Value returns the estimate of a side. Its N is 0 if the side has none.
-func (c Case) Value(side string) stats.Estimate { return c.Estimate(side, 0) }
-
-// Estimate is like [Case.Value], for one of [Table.Metrics].
-func (c Case) Estimate(side string, metric int) stats.Estimate {
-	return c.series(side, metric).Estimate
-}
-
-func (c Case) series(side string, metric int) series {
-	i := slices.IndexFunc(c.Values, func(v Value) bool { return v.Side == side })
-	switch {
-	case i < 0:
-		return series{}
-	case metric == 0:
-		return series{c.Values[i].Estimate, c.Values[i].Runs}
-	}
-	return series{c.Values[i].P99, c.Values[i].P99Runs}
-}
-
-// Subject returns a side as it was measured. It is empty if the result has no value of that side.
-func (r *Result) Subject(side string) Subject {
-	for _, c := range r.Cases {
-		for _, v := range c.Values {
-			if v.Side == side {
-				return v.Subject
-			}
+func (c Case) Value(side string) stats.Estimate {
+	for _, v := range c.Values {
+		if v.Side == side {
+			return v.Estimate
 		}
 	}
-	return Subject{}
+	return stats.Estimate{}
 }
 
 // Lead returns how many times better one side is than another. The ratio is not known if the case has none.

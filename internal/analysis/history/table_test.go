@@ -36,8 +36,8 @@ var (
 )
 
 // result returns the result of a week. `noise` gives the error of each ratio, as a logarithm.
-func (w week) result(number int, noise func(setup int) float64) *history.Result {
-	r := &history.Result{Experiment: int64(number), Workload: "kv@1", Metric: metric.Of("throughput"), Paired: true}
+func (w week) result(number int, noise func(setup int) float64) result {
+	r := result{&history.Result{Experiment: int64(number), Workload: "kv@1", Metric: metric.Of("throughput"), Paired: true}, map[place][]float64{}}
 	r.Started = time.Date(2026, 3, 2+7*number, 10, 0, 0, 0, time.UTC)
 	if w.invalid {
 		r.Invalid = "interference"
@@ -56,12 +56,12 @@ func (w week) result(number int, noise func(setup int) float64) *history.Result 
 				w.machine /= 2
 			}
 			c := history.Case{Setup: history.Setup{Nodes: 3, Threads: threads}, Operation: history.Operation{Phase: op, Name: op}}
-			w.addStore(&c, "alpha", w.version, w.alpha*math.Exp(noise(i)))
+			w.addStore(r, &c, "alpha", w.version, w.alpha*math.Exp(noise(i)))
 			if !w.alone {
-				w.addStore(&c, "beta", "5.0", 2)
+				w.addStore(r, &c, "beta", "5.0", 2)
 			}
 			if w.gamma {
-				w.addStore(&c, "gamma", "9", 2)
+				w.addStore(r, &c, "gamma", "9", 2)
 			}
 			r.Cases = append(r.Cases, c)
 		}
@@ -69,7 +69,7 @@ func (w week) result(number int, noise func(setup int) float64) *history.Result 
 	return r
 }
 
-func (w week) addStore(c *history.Case, store, version string, speed float64) {
+func (w week) addStore(r result, c *history.Case, store, version string, speed float64) {
 	value := 1000 * speed * w.machine
 	estimate := stats.Estimate{Value: value, Low: value / 1.05, High: value * 1.05, N: 4}
 	for _, other := range c.Values {
@@ -85,16 +85,17 @@ func (w week) addStore(c *history.Case, store, version string, speed float64) {
 		}
 		c.Leads = append(c.Leads, lead)
 	}
-	runs := []float64{value / 1.02, value * 1.02, value / 1.01, value * 1.01}
+	runs := []float64{1 / 1.02, 1.02, 1 / 1.01, 1.01}
 	if w.rough {
 		estimate.N = 1
-		runs = []float64{value}
+		runs = []float64{1}
 	}
+	r.runs[place{store, c.Name, "throughput", c.Threads}] = runs
 	subject := history.Subject{Side: store, Store: store, Version: version, Conditions: map[string]string{history.VersionKey: version}}
-	c.Values = append(c.Values, history.Value{Subject: subject, Estimate: estimate, Runs: runs})
+	c.Values = append(c.Values, history.Value{Subject: subject, Estimate: estimate})
 }
 
-func resultsOf(weeks []week, noise func(int) float64) (all []*history.Result) {
+func resultsOf(weeks []week, noise func(int) float64) (all []result) {
 	for i, w := range weeks {
 		all = append(all, w.result(i+1, noise))
 	}
@@ -109,7 +110,7 @@ func TestLawOrderDoesNotMatter(t *testing.T) {
 	random := rand.New(rand.NewPCG(3, 3))
 	results := resultsOf([]week{usual, slow, both, upgraded, reversed, usual}, func(int) float64 { return 0.02 * random.NormFloat64() })
 	encode := func() string {
-		text, err := json.Marshal(history.Tables(history.TablesOf(results)))
+		text, err := json.Marshal(tablesOf(results))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -135,7 +136,7 @@ func TestLawEveryUpgradeAndFailureIsShown(t *testing.T) {
 				*flag = sometimes()
 			}
 		}
-		table := history.TablesOf(resultsOf(weeks, func(int) float64 { return 0.02 * random.NormFloat64() }))[0]
+		table := tablesOf(resultsOf(weeks, func(int) float64 { return 0.02 * random.NormFloat64() }))[0]
 		for i, row := range table.Rows[1:] {
 			upgraded := weeks[i].version != weeks[i+1].version
 			if len(row.Changed) > 0 != upgraded {
@@ -153,8 +154,9 @@ func TestAnUpgradeIsNamedInEverySetup(t *testing.T) {
 	newest.fewerThreads = true
 	results := resultsOf([]week{usual, usual, usual, newest}, noNoise)
 	results[3].Incomplete = true
-	table := history.TablesOf(results)[0]
-	text := table.MainMark()
+	h, tables := analyze(results)
+	table := tables[0]
+	text := h.Headline
 	if table.Setup.Threads != 64 || table.Newest().Marker() != "alpha 1.1" || !strings.Contains(text, "when alpha went from 1.0 to 1.1") {
 		t.Errorf("the table is %s, with the marker %q: %s", table.Setup, table.Newest().Marker(), text)
 	}
@@ -165,7 +167,7 @@ func TestOtherSettingsGetAnotherTable(t *testing.T) {
 	for i, r := range results {
 		r.Settings = map[string]string{"param.size": []string{"1KB", "4KB", "1KB", "4KB", "9KB"}[i]}
 	}
-	tables := history.TablesOf(results)
+	tables := tablesOf(results)
 	if len(tables) != 2 || tables[0].Settings != "size 4KB" || tables[1].Settings != "size 1KB" {
 		t.Fatalf("got %d tables: %+v", len(tables), tables)
 	}

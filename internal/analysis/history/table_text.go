@@ -9,17 +9,30 @@ import (
 
 // describe takes the sentences from the list of changes.
 func (t *Table) describe(h *History) {
-	runs := map[int64]bool{}
-	for _, row := range t.Rows {
+	t.rowOf = map[int64]int{}
+	for i, row := range t.Rows {
 		for _, id := range row.Runs {
-			runs[id] = true
+			t.rowOf[id] = i
 		}
 	}
-	series := map[*Series]bool{}
+	t.seriesOf = map[int64]*Series{}
+	covered := map[*Series]bool{}
 	for _, s := range h.Series {
-		series[s] = slices.ContainsFunc(s.Points, func(p Point) bool { return runs[p.Runs[0].ID] })
+		for _, p := range s.Points {
+			for _, r := range p.Runs {
+				if _, has := t.rowOf[r.ID]; has {
+					t.seriesOf[r.ID] = s
+					covered[s] = true
+				}
+			}
+		}
 	}
-	t.List = h.List(func(l *Line) bool { return series[l.Series] })
+	t.List = h.List(func(l *Line) bool { return covered[l.Series] })
+	for _, l := range t.List.Lines {
+		if l.lastTested > 0 {
+			t.lastTested = max(t.lastTested, t.rowOf[l.Series.Points[l.lastTested].Runs[0].ID])
+		}
+	}
 	t.Headline = t.List.Headline
 	t.Sentences = []string{t.Headline + "."}
 	for _, e := range t.List.Entries[min(1, len(t.List.Entries)):] {
@@ -31,14 +44,6 @@ func (t *Table) describe(h *History) {
 	}
 	if t.Tested() && t.lastTested < len(t.Rows)-1 {
 		t.SincePrevious = "This result is not compared with earlier ones, because it is invalid, has too few runs, or has no control on a new machine."
-	}
-	for _, o := range t.comparisons {
-		o.Sentence = t.Sentences[0]
-		for _, m := range o.marks {
-			if m.Shift != nil && m.Shift.Change != nil {
-				o.Sentence = m.Shift.Change.Sentence + "."
-			}
-		}
 	}
 }
 

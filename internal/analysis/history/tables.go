@@ -9,16 +9,6 @@ import (
 // Tables say what changed between experiments.
 type Tables []*Table
 
-// Marks returns the dates that the tables propose.
-func (a Tables) Marks() (marks []*Mark) {
-	for _, t := range a {
-		for _, o := range slices.Backward(t.comparisons) {
-			marks = append(marks, o.marks...)
-		}
-	}
-	return marks
-}
-
 // InvalidRuns returns the [Result.InvalidRuns] of all tables.
 func (a Tables) InvalidRuns() map[int64]string {
 	all := map[int64]string{}
@@ -30,7 +20,7 @@ func (a Tables) InvalidRuns() map[int64]string {
 	return all
 }
 
-// Describe words the tables with the changes of the history that was given their marks.
+// Describe gives the tables the changes of a history that has their runs.
 func (a Tables) Describe(h *History) {
 	for _, t := range a {
 		if !t.OfSizings() {

@@ -62,9 +62,7 @@ func FirstRunAt(p history.Point) *comparison.Run { return p.Runs[0].Row.(*compar
 // fraction; 0 means stats.DefaultMargin. If nothing changed, fewer than 5 % of histories list a
 // change, however many series and metrics they have.
 func Of(c *comparison.Comparison, margin float64) *History {
-	h := &History{History: history.History{Selection: c.Selection, From: c.From, Until: c.Until}, selected: c.SelectedRuns}
-	h.analyze(c.Workloads, margin)
-	return h
+	return withTables(c, margin, nil)
 }
 
 // OfWorkload is like [Of], for one workload.
@@ -79,7 +77,9 @@ func (h *History) LevelChanges() comparison.LevelChanges {
 	return comparison.LevelChanges{Listed: len(h.Changes) > 0, Periods: h.Periods()}
 }
 
-// ChangesIn finds the changes of level in a workload's results, without a margin.
+// ChangesIn finds the changes of level in a workload's results, without a margin. Gates choose their runs by it, so it only searches.
 func ChangesIn(l *comparison.Workload) comparison.LevelChanges {
-	return OfWorkload(l, 0).LevelChanges()
+	h := &History{History: history.History{From: l.From, Until: l.Until, SearchOnly: true}, selected: l.SelectedRuns}
+	h.analyze([]*comparison.Workload{l}, 0)
+	return h.LevelChanges()
 }

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/internal/analysis/difference"
+	"github.com/benchctl/benchctl/internal/analysis/history"
 	"github.com/benchctl/benchctl/internal/analysis/verdict"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/testing/comparisontest"
@@ -54,7 +55,7 @@ func TestHistoryFindsPlantedChanges(t *testing.T) {
 			r.StoreVersion = strconv.FormatBool(n >= 11)
 		}},
 		"the last result":          {plant: slowNights(23, 24, nil), unconfirmed: 1},
-		"the last two results":     {plant: onEtcd(slowNights(22, 24, upgraded)), unconfirmed: 1},
+		"the last two results":     {plant: onEtcd(slowNights(22, 24, upgraded)), want: []string{"night 22 p99×6 store-version: regression"}},
 		"upgrade and move at once": {plant: slowNights(12, 24, func(r *comparisontest.Record) { moved(r); upgraded(r) }), want: []string{"night 12 p99×18 machine store-version: conditions"}},
 		"new workload version": {
 			plant: slowNights(12, 24, func(r *comparisontest.Record) { r.WorkloadSHA256 = "w2" }),
@@ -102,7 +103,8 @@ func TestHistoryFindsPlantedChanges(t *testing.T) {
 			for _, change := range h.Changes {
 				got = append(got, comparisontest.DescribeChange(change))
 				e := change.Effects[0]
-				if size := max(e.After/e.Before, e.Before/e.After); math.Abs(size-1.6) > 0.05 || *e.Low >= *e.Effect || *e.High <= *e.Effect {
+				isRecent := e.Typical.Until-e.Typical.At < history.FewestInLevel
+				if size := max(e.After/e.Before, e.Before/e.After); math.Abs(size-1.6) > 0.05 || !isRecent && (*e.Low >= *e.Effect || *e.High <= *e.Effect) {
 					t.Errorf("size %v: %s", size, e.Text)
 				}
 			}

@@ -67,6 +67,9 @@ func (h *History) addLines(series []*history.Series, loads []*comparison.Workloa
 			l.Measured = l.Averages
 			l.Current = len(l.rows[len(l.rows)-1]) > 0
 			l.WhyInvalid = l.whyInvalid
+			if subject.controlled {
+				l.Runs = func(point int) []float64 { return l.Measure.Values(l.rows[point]) }
+			}
 			s.Lines = append(s.Lines, l.Line)
 			h.lines[s] = append(h.lines[s], l)
 		}
@@ -75,9 +78,10 @@ func (h *History) addLines(series []*history.Series, loads []*comparison.Workloa
 
 // lineSubject is what the lines of different series have in common.
 type lineSubject struct {
-	metric  comparison.Metric
-	part    comparison.Part // for a per-phase metric, only Phase and Name are set
-	primary bool            // one of the workload's primary metrics
+	metric     comparison.Metric
+	part       comparison.Part // for a per-phase metric, only Phase and Name are set
+	primary    bool            // one of the workload's primary metrics
+	controlled bool            // it is tested against controls
 }
 
 // lineOf returns a line without values.
@@ -116,11 +120,12 @@ func historySubjects(loads []*comparison.Workload, failing bool) (all []lineSubj
 		}
 		for _, m := range of {
 			answer := slices.ContainsFunc(l.Answers.Figures, func(f workload.Figure) bool { return comparison.MetricOf(f).Name == m.Name })
+			controlled := m.Name == l.Primary().Name || m.Name == string(workload.FigureP99)
 			covers := l.CoversPart(m)
 			for _, part := range m.Parts(l) {
 				if id := (subject{m.Name, part.Key()}); !seen[id] {
 					seen[id] = true
-					all = append(all, lineSubject{metric: m, part: part, primary: answer && covers(part)})
+					all = append(all, lineSubject{metric: m, part: part, primary: answer && covers(part), controlled: controlled && covers(part)})
 				}
 			}
 		}

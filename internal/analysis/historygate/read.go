@@ -59,7 +59,7 @@ func OfMeasured(k difference.Criteria, m comparison.Measured, selected string) (
 		l.Thresholds = k.Thresholds
 		l.InHistoryGate = k.Nightly || len(k.Thresholds) > 0
 	}
-	h := markedHistory(k, c, m.OverTime)
+	h := withTables(c, k.Margin, m.OverTime)
 	if len(c.SelectedRuns) > 0 {
 		h.Notes = append(h.Notes, comparison.CaveatMessages(c.SelectedRuns[0].Servers.Caveats())...)
 	}
@@ -81,10 +81,10 @@ func OfMeasured(k difference.Criteria, m comparison.Measured, selected string) (
 	return h, nil
 }
 
-// Marked returns the history that [reader.History] would, without a verdict, for a comparison
+// OfComparison returns the history that [reader.History] would, without a verdict, for a comparison
 // that was read with the criteria's Needs. A chart needs the comparison's caveats too.
-func Marked(k difference.Criteria, c *comparison.Comparison, overTime history.Tables, omittedSearches []int64) *History {
-	h := markedHistory(k, c, overTime)
+func OfComparison(k difference.Criteria, c *comparison.Comparison, overTime history.Tables, omittedSearches []int64) *History {
+	h := withTables(c, k.Margin, overTime)
 	h.Notes = append(h.Notes, finding.OmittedSearches(omittedSearches)...)
 	for _, caveat := range c.Caveats {
 		if caveat.Code == warning.RunCorrupt.Code {
@@ -94,18 +94,18 @@ func Marked(k difference.Criteria, c *comparison.Comparison, overTime history.Ta
 	return h
 }
 
-// markedHistory searches all selected runs, and adds the changes that the tables over time propose.
-func markedHistory(k difference.Criteria, c *comparison.Comparison, overTime history.Tables) *History {
+// withTables finds the changes of all selected runs, and gives them to the tables. It ignores the results that these know to be invalid.
+func withTables(c *comparison.Comparison, margin float64, overTime history.Tables) *History {
 	var loads []*comparison.Workload
 	for _, l := range c.Workloads {
 		loads = append(loads, l.Selected())
 	}
 	h := &History{History: history.History{Selection: c.Selection, From: c.From, Until: c.Until}, OverTime: overTime, selected: c.SelectedRuns}
-	h.analyze(loads, k.Margin)
+	h.analyze(loads, margin)
 	return h
 }
 
-// OverTimeSource is a Source that proposes dates to a history, from its tables of the selected experiments.
+// OverTimeSource is a Source that has the tables of the selected experiments.
 type OverTimeSource interface {
 	OverTime() history.Tables
 }

@@ -16,7 +16,6 @@ import (
 // analyze divides the workloads' results into series and lines, and lets package history find their changes.
 func (h *History) analyze(loads []*comparison.Workload, margin float64) {
 	h.Margin = cmp.Or(margin, stats.DefaultMargin)
-	h.Marks = h.OverTime.Marks()
 	h.Series = []*history.Series{}
 	h.lines = map[*history.Series][]*MeasuredLine{}
 	for _, r := range h.selected {
@@ -39,6 +38,7 @@ func (h *History) analyze(loads []*comparison.Workload, margin float64) {
 	if !gated {
 		h.IgnoreInvalid()
 	}
+	h.SearchOnly = h.SearchOnly || gated
 	h.Analyze()
 	h.placeAcceptances()
 	h.OverTime.Describe(&h.History)

@@ -11,7 +11,7 @@ import (
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
-// HistorySource is a Source that also finds the changes which only a comparison of the stores with each other shows.
+// HistorySource is a Source that also finds the changes of some runs, as `history` lists them.
 type HistorySource interface {
 	History(ctx context.Context, ids []int64, e *selection.Expression) (*historygate.History, error)
 }

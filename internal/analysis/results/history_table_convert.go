@@ -2,7 +2,6 @@ package results
 
 import (
 	"maps"
-	"math"
 	"slices"
 	"strconv"
 	"strings"
@@ -208,12 +207,11 @@ func (b *resultBuilder) addValues(environments []record.Environment) {
 				b.Cases = append(b.Cases, history.Case{Setup: b.setups[s.Name], Operation: b.operationOf(p), Once: run.Once})
 			}
 			c := b.caseOf(s.Name, p)
-			value := history.Value{Subject: subject, Estimate: estimate, Runs: valuesOfRuns(s, b.figure, p)}
+			value := history.Value{Subject: subject, Estimate: estimate}
 			for _, op := range b.operationsOf(p) {
 				p99 := s.Answer(workload.FigureP99, op)
 				if p99.N > 0 && p99.Value > value.P99.Value {
 					value.P99 = p99
-					value.P99Runs = valuesOfRuns(s, workload.FigureP99, op)
 				}
 			}
 			c.Values = append(c.Values, value)
@@ -229,22 +227,6 @@ func (b *resultBuilder) operationsOf(p comparison.Part) []comparison.Part {
 	return slices.DeleteFunc(b.workload.Counted(), func(op comparison.Part) bool {
 		return op.Phase != p.Phase || p.Group != "" && op.Group != p.Group
 	})
-}
-
-// valuesOfRuns returns a metric of one operation in each run, or nil unless all are positive.
-func valuesOfRuns(s *comparison.Series, f workload.Figure, p comparison.Part) (values []float64) {
-	m, known := comparison.FindMetric(string(f))
-	op := s.Operation(p)
-	if !known || op == nil {
-		return nil
-	}
-	for _, v := range m.Values(op.Rows) {
-		if v <= 0 || math.IsInf(v, 0) || math.IsNaN(v) {
-			return nil
-		}
-		values = append(values, v)
-	}
-	return values
 }
 
 // addRankings takes the leads from the rankings. The operations of a mixed phase share a case, which

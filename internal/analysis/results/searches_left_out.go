@@ -34,7 +34,7 @@ type withoutSearches struct {
 
 var _ historygate.OverTimeSource = (*withoutSearches)(nil)
 
-// OverTime returns the tables whose marks a history of the runs gets.
+// OverTime returns the tables that a history of the runs describes.
 func (a *withoutSearches) OverTime() history.Tables { return a.overTime }
 
 // Invocations is like [archive.Archive.Invocations].

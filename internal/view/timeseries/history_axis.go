@@ -33,26 +33,18 @@ type Place struct {
 	First time.Time
 }
 
-// result is a point of a series.
-type result struct {
-	history.Point
-	series *history.Series
-}
-
 // AxisOf has a place for each time at which some lines have a result or, if there is a key, for each of its values.
 func AxisOf(h *historygate.History, key string, lines Group) *Axis {
 	const mostNamed = 16 // more places get ticks at round dates
 	a := &Axis{history: h, key: key, placeOfRun: map[int64]int{}}
-	var results []result
+	var series []*history.Series
 	for _, own := range selection.Partition(lines, func(l *Line) *history.Series { return l.Series }) {
-		for _, p := range own[0].Series.Points {
-			results = append(results, result{p, own[0].Series})
-		}
+		series = append(series, own[0].Series)
 	}
 	if key == "" {
-		a.addTimes(results)
+		a.addTimes(series)
 	} else {
-		a.addValues(results)
+		a.addValues(series)
 	}
 	few := len(a.Places) <= mostNamed
 	a.toScale = a.timed() && a.spreadOut() && (!few || !a.hidesPoints())
@@ -67,31 +59,29 @@ func AxisOf(h *historygate.History, key string, lines Group) *Axis {
 	return a
 }
 
-// addTimes gives one place to the results of an experiment, and to those of different series in a session of an import.
-func (a *Axis) addTimes(results []result) {
-	slices.SortFunc(results, func(p, q result) int { return cmp.Or(p.Time.Compare(q.Time), cmp.Compare(p.Runs[0].ID, q.Runs[0].ID)) })
-	placed := map[*history.Series]bool{} // at the newest place
-	for i, r := range results {
-		imported := r.Runs[0].Origin != nil
-		a.imported = a.imported || imported
-		previous := results[max(i-1, 0)].Time
-		inSession := imported && !placed[r.series] && !history.StartsSession(previous, r.Time)
-		if i == 0 || !r.Time.Equal(previous) && !inSession {
-			a.Places = append(a.Places, Place{First: r.Time})
-			clear(placed)
-		}
-		placed[r.series] = true
-		for _, run := range r.Runs {
-			a.placeOfRun[run.ID] = len(a.Places) - 1
+// addTimes gives one place to each occasion.
+func (a *Axis) addTimes(series []*history.Series) {
+	occasions, starts := history.OccasionsOf(series)
+	for _, start := range starts {
+		a.Places = append(a.Places, Place{First: start})
+	}
+	for _, s := range series {
+		for i, p := range s.Points {
+			a.imported = a.imported || p.Runs[0].Origin != nil
+			for _, run := range p.Runs {
+				a.placeOfRun[run.ID] = occasions[s][i]
+			}
 		}
 	}
 }
 
 // addValues orders the values of the key by when they were first measured.
-func (a *Axis) addValues(results []result) {
+func (a *Axis) addValues(series []*history.Series) {
 	var runs []history.Run
-	for _, r := range results {
-		runs = append(runs, r.Runs...)
+	for _, s := range series {
+		for _, p := range s.Points {
+			runs = append(runs, p.Runs...)
+		}
 	}
 	slices.SortStableFunc(runs, func(p, q history.Run) int { return p.StartedAt.Compare(q.StartedAt) })
 	index := map[string]int{}

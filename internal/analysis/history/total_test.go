@@ -15,24 +15,17 @@ import (
 )
 
 // scaled returns steady results of two stores, in which alpha's throughput is multiplied by a factor.
-func scaled(random *rand.Rand, n noise, length, setups int, factor func(result, setup int) float64) []*history.Result {
+func scaled(random *rand.Rand, n noise, length, setups int, factor func(result, setup int) float64) []result {
 	results := shape{n, 2, setups, 4}.unchanged(random, length)
 	for i, r := range results {
 		for k, c := range r.Cases {
-			scale(&c.Values[0], factor(i, k/2))
+			c.Values[0].Estimate.Value *= factor(i, k/2)
 		}
 	}
 	return results
 }
 
-func scale(v *history.Value, factor float64) {
-	v.Estimate.Value *= factor
-	for run := range v.Runs {
-		v.Runs[run] *= factor
-	}
-}
-
-func withLevels(length int, levels ...float64) []*history.Result {
+func withLevels(length int, levels ...float64) []result {
 	level := func(i, _ int) float64 { return levels[i/length] }
 	return scaled(rand.New(rand.NewPCG(8, 1)), noise{run: 0.002}, length*len(levels), 1, level)
 }
@@ -75,7 +68,7 @@ func TestLawTheHeadlinesSizeCoversItsSetups(t *testing.T) {
 
 func TestTheHeadlineHasTheTotalOfOneDirection(t *testing.T) {
 	for name, c := range map[string]struct {
-		results []*history.Result
+		results []result
 		want    float64
 	}{
 		"five weekly losses":          {withLevels(1, 1, 0.9, 0.81, 0.729, 0.656, 0.59), 41},
@@ -199,7 +192,7 @@ func TestLawATotalNamesOnlyTheCauseOfAllItsSteps(t *testing.T) {
 						c.Values[0].Conditions = map[string]string{"store-version": c.Values[0].Version}
 					}
 					if shared[step] {
-						scale(&c.Values[1], factor)
+						c.Values[1].Estimate.Value *= factor
 					}
 				}
 			}
