@@ -60,6 +60,7 @@ type Side struct {
 	Unsettled int               `json:"unsettled_runs,omitempty"`
 	RunList   []*comparison.Run `json:"-"`
 	label     string            // see Differences.Name
+	ofStore   bool              // its Name begins with a store, and not with a value of the user's
 }
 
 // Members returns the side's runs.
@@ -83,9 +84,9 @@ func (d *Differences) ShortLabel(side int) string {
 	return d.Sides[side].spell(d.Workload.Names, d.Sides[side].Name)
 }
 
-// spell names the store with which one of the side's names begins. Other values are the user's.
+// spell names the store with which one of the side's names begins.
 func (s *Side) spell(names storename.Names, name string) string {
-	if len(s.RunList) == 0 || strings.HasPrefix(name, s.RunList[0].Store) {
+	if s.ofStore {
 		return names.Series(name)
 	}
 	return name

@@ -184,7 +184,7 @@ func noteAbsent(c *comparison.Comparison, all []*Differences, sidesOf func(*comp
 		}
 		for _, name := range slices.Concat(others, attempted(l, by)) {
 			if !seen[name] {
-				pair, names, seen[name] = append(pair, &Side{Name: name}), append(names, name), true
+				pair, names, seen[name] = append(pair, &Side{Name: name, ofStore: by.beginWithStore()}), append(names, name), true
 				labels = append(labels, pair[len(pair)-1].spell(c.Names(), name))
 			}
 		}

@@ -172,10 +172,12 @@ func (n sideNames) sides(l *comparison.Workload) []*Side {
 	var sides []*Side
 	for _, g := range selection.GroupBy(l.Runs, n.keys...) {
 		words := n.words(g.Values)
-		sides = append(sides, &Side{Name: strings.Join(words, ","), RunList: g.Rows, label: selection.Name(n.keys, words)})
+		sides = append(sides, &Side{Name: strings.Join(words, ","), RunList: g.Rows, label: selection.Name(n.keys, words), ofStore: n.beginWithStore()})
 	}
 	return sides
 }
+
+func (n sideNames) beginWithStore() bool { return len(n.keys) > 0 && n.keys[0] == "store" }
 
 func (n sideNames) words(values []string) []string {
 	return ValueNames(values, n.ambiguous[strings.Join(ValueNames(values, false), ",")])
