@@ -197,11 +197,10 @@ func (t *stepTest) deviation(m *meanRatio, at int) float64 {
 	return math.Sqrt(variance)
 }
 
-// strength divides a step by the largest one that noise explains. The step must exceed the noise of its adjacent results.
+// strength divides a step by the largest one that noise explains. The step must exceed the noise of single results.
 // A store can also be faster in all runs of an experiment, so the step's levels must exceed the scatter of all results.
 // That limit is lower for an upgrade, whose date was not found by searching.
 func (t *stepTest) strength(m *meanRatio, s step, upgraded bool) float64 {
-	largest := m.limit * t.deviation(m, s.at)
 	assumed, limit := t.deploymentVariance(), t.anyDate
 	if upgraded && t.rare {
 		assumed, limit = square(sharedVariation), t.knownDate
@@ -211,8 +210,13 @@ func (t *stepTest) strength(m *meanRatio, s step, upgraded bool) float64 {
 		return 0
 	}
 	variance := (assumedDegrees*assumed + degrees*scatter) / (assumedDegrees + degrees)
-	largest = max(largest, limit*math.Sqrt(variance/float64(s.at-s.from)+variance/float64(s.until-s.at)))
-	return math.Abs(m.size(s)) / largest
+	ofLevels := math.Abs(m.size(s)) / limit / math.Sqrt(variance/float64(s.at-s.from)+variance/float64(s.until-s.at))
+	// A step that once exceeded the noise of the runs keeps doing so while its level grows.
+	greatest := math.Abs(m.size(s))
+	for until := s.at + 1; until < min(s.until, s.at+fewestForScatter); until++ {
+		greatest = max(greatest, m.size(step{s.from, s.at, until})*math.Copysign(1, m.size(s)))
+	}
+	return min(ofLevels, greatest/m.limit/t.deviation(m, s.at))
 }
 
 // steps begins with a level for each result, and joins the two levels with the weakest step until all steps exceed the noise.
