@@ -71,8 +71,8 @@ func TestGroupsAreJudgedSeparately(t *testing.T) {
 	c := groupedRuns(t, groupedSide{"a", 2, 1, 6, 100}, groupedSide{"b", 2, 2, 2, 400})
 	l := c.Workloads[0]
 	got := strings.Join(l.Summarize().Sentences, " ")
-	want := "The lead depends on the client group. For leases, a has 2.00× lower p99 latency than b. Measured on 1 node. " +
-		"For pods, b has 3.00× lower p99 latency than a. For lists, b is 4.00× as fast as a."
+	want := "The lead depends on the client group. For leases, a has 2.00× lower p99 latency than b. " +
+		"For pods, b has 3.00× lower p99 latency than a. For lists, b is 4.00× as fast as a. Measured on 1 node."
 	if got != want {
 		t.Errorf("got  %s\nwant %s", got, want)
 	}

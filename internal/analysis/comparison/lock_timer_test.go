@@ -82,9 +82,9 @@ func TestATimerWithholdsOnlyTheLeadThatItSets(t *testing.T) {
 			if found.Undecided() || !found.Precise(0.05) {
 				t.Error("the experiment would go on repeating")
 			}
-			for _, turn := range found.Setups().MainSetup().Cases()[0].Turns {
+			for _, turn := range found.BySetup.MainSetup().Cases()[0].Turns {
 				want := rival.rate
-				isEtcd := found.Setups().Stores[turn.Side] == "etcd"
+				isEtcd := found.BySetup.Stores[turn.Side] == "etcd"
 				if isEtcd {
 					want = c.rate
 				}

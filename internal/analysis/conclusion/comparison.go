@@ -122,10 +122,10 @@ func (c *Comparison) Summarize(judged []*difference.Differences, experiments []r
 }
 
 // History returns the history of the selected runs with the tables of OverTime, and without a verdict.
-// The comparison must have been read with the criteria's Needs.
-func (c *Comparison) History(k difference.Criteria) *historygate.History {
-	if h := c.OverTimeHistory; h != nil && h.Margin == cmp.Or(k.Margin, stats.DefaultMargin) {
+// A margin of 0 selects the default.
+func (c *Comparison) History(margin float64) *historygate.History {
+	if h := c.OverTimeHistory; h != nil && h.Margin == cmp.Or(margin, stats.DefaultMargin) {
 		return h
 	}
-	return historygate.OfComparison(k, c.Comparison, c.OverTime, c.OmittedSearches)
+	return historygate.OfComparison(margin, c.Comparison, c.OverTime, c.OmittedSearches)
 }

@@ -7,6 +7,7 @@ import (
 
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/difference"
+	"github.com/benchctl/benchctl/internal/analysis/historygate"
 	"github.com/benchctl/benchctl/internal/analysis/summary"
 	"github.com/benchctl/benchctl/internal/analysis/verdict"
 )
@@ -136,6 +137,15 @@ func (l *Workload) Sides(keys []string, baseline, margin string) (*difference.Di
 		return nil, err
 	}
 	return all[0], nil
+}
+
+// History returns the changes of the workload's results that exceed a margin, such as "5%".
+func (l *Workload) History(margin string) (*historygate.History, error) {
+	criteria, err := difference.WithMargin(margin)
+	if err != nil {
+		return nil, err
+	}
+	return historygate.OfWorkload(l.Workload, criteria.Margin), nil
 }
 
 // AdviseExtension applies [summary.Summary.AdviseExtension] to the workload's summary, and to those that replace it.

@@ -22,7 +22,7 @@ func (p Pair) atTimer() bool { return p.Ratio.Flaw == AtTimer }
 
 // AtTimer reports whether timers are all that keeps the headline from a lead. More repeats would not change that.
 func (s *Summary) AtTimer() bool {
-	if m := s.Setups(); len(m.Stores) == 1 {
+	if m := s.BySetup; len(m.Stores) == 1 {
 		return slices.ContainsFunc(m.MainPairs(), Pair.atTimer)
 	}
 	undecided := func(c Case) bool { return c.Outcome() == Inconclusive && !c.AtTimer() }
@@ -62,7 +62,7 @@ func (w writer) stateTimer(f Finding) string {
 
 // stateTimer gives the values at each count, for the stores of pairs that a timer limits.
 func (s Scaling) stateTimer(w writer, pairs []Pair) (text string) {
-	all := w.Setups().Stores
+	all := w.BySetup.Stores
 	for store, name := range all {
 		if len(all) > 1 && !slices.Contains(storesOf(pairs), name) {
 			continue

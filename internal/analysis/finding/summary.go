@@ -97,9 +97,6 @@ func (w writer) withoutIntervals() writer {
 	return w
 }
 
-// Setups returns BySetup.
-func (s *Summary) Setups() Setups { return s.BySetup }
-
 // MainFinding returns the finding with which the ranking begins. There must be cases.
 func (s *Summary) MainFinding() Finding { return s.findings(s.Cases)[0] }
 

@@ -83,8 +83,8 @@ func OfMeasured(k difference.Criteria, m comparison.Measured, selected string) (
 
 // OfComparison returns the history that [reader.History] would, without a verdict, for a comparison
 // that was read with the criteria's Needs. A chart needs the comparison's caveats too.
-func OfComparison(k difference.Criteria, c *comparison.Comparison, overTime history.Tables, omittedSearches []int64) *History {
-	h := withTables(c, k.Margin, overTime)
+func OfComparison(margin float64, c *comparison.Comparison, overTime history.Tables, omittedSearches []int64) *History {
+	h := withTables(c, margin, overTime)
 	h.Notes = append(h.Notes, finding.OmittedSearches(omittedSearches)...)
 	for _, caveat := range c.Caveats {
 		if caveat.Code == warning.RunCorrupt.Code {

@@ -33,7 +33,7 @@ func (a withHistories) History(ctx context.Context, ids []int64, e *selection.Ex
 	if err != nil {
 		return nil, err
 	}
-	return historygate.OfComparison(difference.Criteria{}, c, tables, nil), nil
+	return historygate.OfComparison(0, c, tables, nil), nil
 }
 
 // ForChart is like [reader.Again], and pools the same runs as [Of].

@@ -266,9 +266,7 @@ func (b *resultBuilder) seriesOf(r summary.Ranking) string {
 	return ""
 }
 
-func leadOf(versus, side string, r finding.Ratio, incomparable bool) history.Lead {
-	ratio := finding.Ratio{Value: r.Value, Low: r.Low, High: r.High, Confidence: r.Confidence, Outcome: r.Outcome}
-	ratio.Flaw = r.Flaw
+func leadOf(versus, side string, ratio finding.Ratio, incomparable bool) history.Lead {
 	if ratio.Value < 1 {
 		return history.Lead{Ahead: side, Behind: versus, Ratio: ratio.Inverse(), Incomparable: incomparable}
 	}

@@ -181,7 +181,7 @@ func (r *Result) addHistory(ctx context.Context, from *archive.Archive, ids []in
 	if err != nil {
 		return err
 	}
-	r.OverTimeHistory = historygate.OfComparison(k, c.Comparison, r.OverTime, c.OmittedSearches)
+	r.OverTimeHistory = historygate.OfComparison(k.Margin, c.Comparison, r.OverTime, c.OmittedSearches)
 	return nil
 }
 

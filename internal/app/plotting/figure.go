@@ -76,7 +76,7 @@ func historyFigure(ctx context.Context, from *archive.Archive, c *conclusion.Com
 			return chart.Figure{}, err
 		}
 	}
-	figure, err := plot.History(c, c.History(criteria), chosen.Options)
+	figure, err := plot.History(c, c.History(criteria.Margin), chosen.Options)
 	if err != nil {
 		return figure, usererr.MarkUsage(err)
 	}

@@ -128,7 +128,7 @@ func (d *Drawing) Kinds(ctx context.Context, l *conclusion.Workload, suffix stri
 // makeChart builds a chart of a page. Its title leaves it to the review to say who meets the targets of a sizing.
 func (d *Drawing) makeChart(l *conclusion.Workload, chosen plot.Chosen) (chart.Figure, error) {
 	if chosen.Name == "history" && d.compared != nil {
-		return plot.History(withWorkload(d.compared, l.Name), d.compared.History(difference.Criteria{}), chosen.Options)
+		return plot.History(withWorkload(d.compared, l.Name), d.compared.History(0), chosen.Options)
 	}
 	if l.SearchVerdict() == nil && condition.ReviewJudges(d.review, l.RequiredTargets()) && chosen.Fits(l.WithoutTargets()) == nil {
 		l = l.WithoutTargets()

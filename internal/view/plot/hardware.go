@@ -21,7 +21,7 @@ func hardwareOf(l *conclusion.Workload) *finding.Hardware {
 	if !slices.Contains(l.Keys, selection.Disk) && !slices.Contains(l.Keys, selection.Fsync) && !slices.Contains(l.Keys, selection.Distance) {
 		return nil
 	}
-	return l.Summarize().Findings.Setups().Hardware
+	return l.Summarize().Findings.BySetup.Hardware
 }
 
 func withHardware(l *conclusion.Workload) error {

@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/difference"
 	"github.com/benchctl/benchctl/internal/analysis/historygate"
 	"github.com/benchctl/benchctl/internal/text/usererr"
 	"github.com/benchctl/benchctl/internal/view/chart"
@@ -48,11 +47,11 @@ func History(c *conclusion.Comparison, h *historygate.History, o Options) (chart
 
 // historyOfWorkload draws a workload for a caller that has no history.
 func historyOfWorkload(l *conclusion.Workload, o Options) (chart.Figure, error) {
-	criteria, err := difference.WithMargin(o.Margin)
+	h, err := l.History(o.Margin)
 	if err != nil {
 		return chart.Figure{}, err
 	}
-	return drawGrid(l, historygate.OfWorkload(l.Workload, criteria.Margin), o)
+	return drawGrid(l, h, o)
 }
 
 // workloadToDraw returns the name of one of a comparison's workloads, or "" if the history prefers none.

@@ -52,7 +52,7 @@ func newBriefing(l *conclusion.Workload, o Options) (*briefing, error) {
 	b.primary = workload.Figure(l.Primary().Name)
 	b.about = b.primary
 	b.Metric = definitionOf(l, b.primary)
-	b.Setups = l.Summary.Findings.Setups()
+	b.Setups = l.Summary.Findings.BySetup
 	b.Names = l.Names.Each(b.Stores)
 	return b, nil
 }

@@ -18,7 +18,7 @@ func summarized(l *conclusion.Workload) *conclusion.Workload {
 
 // hasMatrixFindings reports whether a summary compares the setups of a matrix.
 func hasMatrixFindings(s *summary.Summary) bool {
-	claim := s.Findings.Setups()
+	claim := s.Findings.BySetup
 	return claim.Hardware != nil || s.Matrix != nil && len(claim.All) > 1
 }
 

@@ -30,7 +30,7 @@ func withMainSetup(l *conclusion.Workload, free ...string) *conclusion.Workload 
 
 // mainSeries returns the series of the main setup. If the summary compares no setups, these are all series of the main size.
 func mainSeries(l *conclusion.Workload) []*comparison.Series {
-	compared := l.Summarize().Findings.Setups()
+	compared := l.Summarize().Findings.BySetup
 	if len(compared.All) > 0 {
 		return slices.DeleteFunc(slices.Clone(l.Series), func(s *comparison.Series) bool { return !slices.Contains(compared.MainSetup().Series, s.Name) })
 	}

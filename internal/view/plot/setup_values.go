@@ -47,7 +47,7 @@ func (v panelValues) addTargets(p *chart.Panel, l *conclusion.Workload, of workl
 func newSetupValues(l *conclusion.Workload) *setupValues {
 	l = summarized(l)
 	v := &setupValues{l: l, bySeries: map[string]storeResults{}, aligned: map[string]finding.Aligned{}}
-	v.use(l.Summarize().Findings.Setups().All)
+	v.use(l.Summarize().Findings.BySetup.All)
 	return v
 }
 

@@ -27,7 +27,7 @@ func (o Options) axis() string { return format.If(!o.ofSettings(), o.Over) }
 func needsSettingsSlide(l *conclusion.Workload) bool {
 	summary := l.Summarize()
 	v := summary.Findings.Variation
-	claim := summary.Findings.Setups()
+	claim := summary.Findings.BySetup
 	if v == nil || len(claim.All) == 0 && !OfComparisonSuite(l) && !isPlainSweep(l) {
 		return false
 	}

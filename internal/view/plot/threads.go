@@ -136,7 +136,7 @@ func withoutLonePoints(l *conclusion.Workload, key string) *conclusion.Workload 
 	}
 	isLone := func(s *comparison.Series) bool { return lone[s.Rows[0].Run] }
 	connected := withSeries(l, func(s *comparison.Series) bool { return !isLone(s) })
-	stores := l.Summarize().Findings.Setups().Stores
+	stores := l.Summarize().Findings.BySetup.Stores
 	if len(stores) == 0 || slices.ContainsFunc(mainSeries(l), isLone) || len(selection.ValuesOf(connected.Runs, "store")) < len(stores) {
 		return l
 	}

@@ -68,7 +68,7 @@ func verdictOfMatrix(l *conclusion.Workload, s *summary.Summary, brief bool) cha
 			title.lead = min(title.lead, leadOfCases(setup.Cases()))
 		}
 	}
-	noteOmissions(&f, s.Findings.Setups())
+	noteOmissions(&f, s.Findings.BySetup)
 	Kind{omits: isOfIntervals}.footerOf(&f, l, title)
 	addCaveats(&f, l, title, sideCaveats(s.Differences, s.Metric.Name))
 	return f
@@ -76,7 +76,7 @@ func verdictOfMatrix(l *conclusion.Workload, s *summary.Summary, brief bool) cha
 
 // setupsOfVerdict returns the setups whose leads are drawn.
 func setupsOfVerdict(s *summary.Summary, brief bool) finding.Setups {
-	setups := s.Findings.Setups()
+	setups := s.Findings.BySetup
 	if brief {
 		setups.All = mainSetups(setups)
 		setups.Main = 0

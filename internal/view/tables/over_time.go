@@ -73,14 +73,10 @@ func leadBetween(of *history.Table, c history.Case, rival string) string {
 		r = r.Inverse()
 		side = rival
 	}
-	text := of.Label(side) + " " + r.Factor()
-	switch {
-	case !r.Bounded():
-		return text + " (too few runs)"
-	case r.Outcome == finding.Equivalent:
-		return "tied"
+	if r.Outcome == finding.Equivalent {
+		return string(r.Outcome)
 	}
-	return text + r.ShortInterval() + format.If(r.Outcome != finding.Differs, ", unclear")
+	return format.JoinNames(of.Label(side)+" "+r.Factor()+r.ShortInterval(), r.Unknown().String())
 }
 
 func remarksOn(row history.Row) string {

@@ -10,7 +10,7 @@ import (
 
 // Replication returns the table of each store's results by cluster size, or none if the size does not vary.
 func Replication(s *summary.Summary) []Named {
-	claim := s.Findings.Setups()
+	claim := s.Findings.BySetup
 	r := claim.Replication
 	if r == nil {
 		return nil

@@ -345,7 +345,7 @@ func ranksAxis(s *summary.Summary) bool {
 
 // WithoutContest returns a summary that names a sweep, instead of ranking its steps.
 func WithoutContest(l *conclusion.Workload, s *summary.Summary) *summary.Summary {
-	if !ranksAxis(s) || len(s.Differences.Workload.Faults) > 0 || s.Findings.Setups().All != nil && s.Findings.Decided() {
+	if !ranksAxis(s) || len(s.Differences.Workload.Faults) > 0 || s.Findings.BySetup.All != nil && s.Findings.Decided() {
 		return s
 	}
 	found := *s.Findings

@@ -87,8 +87,8 @@ func (g *Grid) changeOfCell(c difference.Compared, m metric.Metric) (change answ
 		effect, interval := finding.SignedChange(c.Difference, c.Absolute)
 		change = answer.Change{Effect: cmp.Or(effect, tables.UnknownCell), Interval: interval}
 	}
-	change.Tested = c.Verdict != difference.TooFew
-	change.Unlike = c.Unequal || c.OtherTransport || c.SetBy != ""
+	change.Tested = !c.PairMarks().Has(comparison.TooFewRuns)
+	change.Unlike = c.PairMarks().Has(comparison.Unlike) && c.ReservedBy == "" // whose verdict names its own reason
 	switch {
 	case c.ReservedBy != "":
 		change.Verdict = "set by " + c.ReservedBy

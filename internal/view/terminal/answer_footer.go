@@ -65,7 +65,7 @@ func (g *Grid) footer(all []answer.Table, shown *conclusion.Workload) string {
 	var conditions []string
 	if g.statesFinding() && found.MainLimit != "" {
 		limit = ""
-		conditions = []string{g.Concluded.Findings.Setups().Sharing.StateLibraries(), found.MainLimit}
+		conditions = []string{g.Concluded.Findings.BySetup.Sharing.StateLibraries(), found.MainLimit}
 	}
 	if found.Stopping != nil && !g.statesVerdict() {
 		conditions = append(conditions, found.Stopping.Sentence())
