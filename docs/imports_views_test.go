@@ -15,7 +15,7 @@ import (
 var viewsMayUse = map[string][]string{
 	"stats":       {"AverageKindsOf", "Carries", "Counted", "Quartiles", "Summarize"},
 	"difference":  {"Contrast", "SideOrder"},
-	"summary":     {"RowName"},
+	"summary":     {"PlainCases", "RowName"},
 	"gate":        {},
 	"judge":       {},
 	"historygate": {"FirstRunAt", "RunsAt"},

@@ -96,7 +96,7 @@ func TestThreeRoundsOfAnArchiveGiveLeadsWithoutACaution(t *testing.T) {
 	archive := unpackArchive(t, "archives/compare-stores-2.db.gz")
 	runs, _ := queryRows(t, archive, "select group_concat(id) from runs where repeat < 3")[0][0].(string)
 	screen := strings.Join(strings.Fields(screenOf(t, archive, "report", "run:"+runs)), " ")
-	expectMentions(t, screen, "Geometric means of 3 runs", "95 % intervals", "ZooKeeper is 1.8× to", "shared 2 cores")
+	expectMentions(t, screen, "Geometric means of 3 runs", "95 % intervals", "ZooKeeper is 1.6× to 1.8×", "shared 2 cores")
 	if strings.Contains(screen, "Too few") || strings.Contains(screen, "±") {
 		t.Errorf("the leads have intervals, but the screen is:\n%s", screen)
 	}

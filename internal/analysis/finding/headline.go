@@ -1,6 +1,7 @@
 package finding
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -250,30 +251,39 @@ func (s *Summary) allCases() []Case {
 // in another. Otherwise it returns "".
 func (s *Summary) StateDependence() string {
 	all := s.allCases()
+	var nouns []string
+	opposed := false
 	for side := range s.Sides {
-		led := selectCases(all, func(c Case) bool { return c.ledBy(side) })
 		beaten := map[int]bool{}
-		for _, c := range led {
+		for _, c := range selectCases(all, func(c Case) bool { return c.ledBy(side) }) {
 			for _, rival := range c.Rivals {
 				beaten[rival.Side] = true
 			}
 		}
 		lost := selectCases(all, func(c Case) bool { return c.putsBehind(side) && beaten[c.Leader] })
-		if len(lost) == 0 {
-			continue
-		}
-		for i, axis := range s.Axes {
-			own := map[string]bool{}
-			for _, c := range led {
-				own[c.Place[i]] = true
-			}
-			if !slices.ContainsFunc(lost, func(c Case) bool { return own[c.Place[i]] }) {
-				return "the lead depends on " + axis.Noun
-			}
-		}
-		return "the lead depends on the setup"
+		opposed = opposed || len(lost) > 0
+		nouns = append(nouns, s.decidingAxes(selectCases(s.Cases, func(c Case) bool { return c.ledBy(side) }), lost)...)
 	}
-	return ""
+	if !opposed {
+		return ""
+	}
+	slices.Sort(nouns)
+	return "the lead depends on " + cmp.Or(List(slices.Compact(nouns)), "the setup")
+}
+
+// decidingAxes names each axis on which alone a case that a side leads differs from one that it loses. The operations
+// of one client group are not those of another, so the group alone then counts.
+func (s *Summary) decidingAxes(led, lost []Case) (nouns []string) {
+	for _, a := range led {
+		for _, b := range lost {
+			axes := a.Place.differingAxes(b.Place)
+			decides := len(axes) == 1 || len(axes) == 2 && s.Axes[axes[0]] == GroupAxis
+			if decides && !slices.Contains(nouns, s.Axes[axes[0]].Noun) {
+				nouns = append(nouns, s.Axes[axes[0]].Noun)
+			}
+		}
+	}
+	return nouns
 }
 
 // stateElsewhere names the leaders of other setups that do not lead the same result of the main setup.

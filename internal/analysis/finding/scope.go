@@ -16,8 +16,11 @@ type Axis struct {
 	Preposition string // precedes the values, unless they have their own
 }
 
-// OperationAxis tells apart the operations, phases or faults of a setup.
-var OperationAxis = Axis{Noun: "the operation", Preposition: "for"}
+// The last two axes tell apart the results of a setup: its client groups, and their operations, phases or faults.
+var (
+	GroupAxis     = Axis{Noun: "the client group", Preposition: "for"}
+	OperationAxis = Axis{Noun: "the operation", Preposition: "for"}
+)
 
 func (a Axis) name(values ...string) string {
 	if len(nonEmpty(values...)) == 0 {
@@ -26,8 +29,18 @@ func (a Axis) name(values ...string) string {
 	return join(" ", a.Preposition, List(values))
 }
 
-// Place has the value of a result on each axis.
+// Place has the value of a result on each axis. An empty value covers all, as a mean over the operations does.
 type Place []string
+
+// differingAxes returns the axes on which two places have different values.
+func (p Place) differingAxes(other Place) (axes []int) {
+	for i, value := range p {
+		if value != other[i] && value != "" && other[i] != "" {
+			axes = append(axes, i)
+		}
+	}
+	return axes
+}
 
 func placesOf(cases []Case) (places []Place) {
 	for _, c := range cases {
@@ -37,7 +50,8 @@ func placesOf(cases []Case) (places []Place) {
 }
 
 // describePlaces names some of all places. It begins with the values of one axis that only they have. It names the
-// rest by the values that they share, if no other place has those, and otherwise counts them. It returns "" for all places.
+// rest by the values that they share, if no other place has those. Otherwise it names those next to the first of all
+// places, and counts the others. It returns "" for all places.
 func describePlaces(axes []Axis, some, all []Place) string {
 	if len(some) == len(all) {
 		return ""
@@ -54,20 +68,43 @@ func describePlaces(axes []Axis, some, all []Place) string {
 	if len(rest) == 0 {
 		return phrase
 	}
-	var words []string
-	for i, axis := range axes {
-		differs := func(p Place) bool { return p[i] != rest[0][i] }
-		if !slices.ContainsFunc(rest, differs) && slices.ContainsFunc(all, differs) {
-			words = append(words, axis.name(rest[0][i]))
+	if countSharing(rest, some) == countSharing(rest, all) {
+		return join(", and ", phrase, cmp.Or(nameShared(axes, rest, all, -1), "with the default settings"))
+	}
+	for i := 0; phrase == "" && i < len(axes); i++ {
+		var line, others []Place
+		for _, p := range some {
+			if slices.Equal(p.differingAxes(all[0]), []int{i}) {
+				line = append(line, p)
+			} else {
+				others = append(others, p)
+			}
+		}
+		values, _ := exclusiveValues(line, line, func(p Place) string { return p[i] })
+		if len(values) > 0 {
+			phrase = join(" ", nameShared(axes, line, all, i), axes[i].name(values...))
+			rest = others
 		}
 	}
-	switch {
-	case countSharing(rest, some) == countSharing(rest, all):
-		return join(", and ", phrase, cmp.Or(join(" ", words...), "with the default settings"))
-	case phrase != "":
-		return phrase + ", and in " + format.Count(len(rest), "more case")
+	if phrase == "" {
+		return fmt.Sprintf("in %s of %s", format.Integer(len(some)), format.Count(len(all), "case"))
 	}
-	return fmt.Sprintf("in %s of %s", format.Integer(len(some)), format.Count(len(all), "case"))
+	if len(rest) > 0 {
+		phrase += ", and in " + format.Count(len(rest), "more case")
+	}
+	return phrase
+}
+
+// nameShared names the values that some places share, apart from those that all have, and from one axis.
+func nameShared(axes []Axis, some, all []Place, except int) string {
+	var words []string
+	for i, axis := range axes {
+		differs := func(p Place) bool { return p[i] != some[0][i] }
+		if i != except && !slices.ContainsFunc(some, differs) && slices.ContainsFunc(all, differs) {
+			words = append(words, axis.name(some[0][i]))
+		}
+	}
+	return join(" ", words...)
 }
 
 // countSharing counts the places among all that have every value that the models share.
@@ -76,7 +113,7 @@ func countSharing(models, all []Place) int {
 	for i, value := range models[0] {
 		differs := func(p Place) bool { return p[i] != value }
 		if !slices.ContainsFunc(models, differs) {
-			matching = slices.DeleteFunc(matching, differs)
+			matching = slices.DeleteFunc(matching, func(p Place) bool { return differs(p) && p[i] != "" && value != "" })
 		}
 	}
 	return len(matching)
@@ -94,7 +131,7 @@ func exclusiveValues[T any](some, all []T, property func(T) string) (values []st
 	}
 	for _, one := range some {
 		switch value := property(one); {
-		case others[value] > 0 || value == "":
+		case others[value] > 0 || others[""] > 0 || value == "":
 			rest = append(rest, one)
 		case len(values) == mostNamed && !slices.Contains(values, value):
 			return nil, some

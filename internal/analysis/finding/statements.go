@@ -20,7 +20,7 @@ const (
 	topicOrder      = "Other setups"
 	topicLimit      = "Limit"
 	topicConcerns   = "Caution"
-	topicOmitted    = "Missing"
+	TopicOmitted    = "Missing"
 	topicPrecision  = "Precision"
 )
 
@@ -50,7 +50,7 @@ func (s *Summary) Statements() []Statement {
 	add(topicLimit, s.BySetup.qualifiers()...)
 	add(topicConcerns, s.stateUnrecovered(), w.stateConcerns(s.uncoveredRegressions()))
 	add(topicConcerns, s.Concerns.stateShortfalls()...)
-	add(topicOmitted, prefix("nothing is ranked, because ", s.NotRanked), s.stateGaps(), s.BySetup.stateOmissions())
+	add(TopicOmitted, prefix("nothing is ranked, because ", s.NotRanked), s.stateGaps(), s.BySetup.stateOmissions())
 	if len(s.Cases) > 0 {
 		addScalings()
 	}

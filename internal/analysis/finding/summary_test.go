@@ -44,7 +44,7 @@ func TestAnAnswerClaimsNoMoreThanAllSetupsShow(t *testing.T) {
 		"only elsewhere":       {both("64", alpha, 1), both("1", beta, 2), InconclusiveWord, "beta leads with 1"},
 		"nowhere":              {both("64", alpha, 1), both("1", alpha, 1), InconclusiveWord, ""},
 		"by operation":         {opposed("64"), opposed("1"), "depends on the operation", ""},
-		"in one of four cases": {both("64", beta, 2), opposed("1"), "depends on the setup", "alpha leads with 1 for writes"},
+		"in one of four cases": {both("64", beta, 2), opposed("1"), "depends on threads", "alpha leads with 1 for writes"},
 		"in single runs":       {both("64", beta, 2)[:1], []Case{trend}, "beta is 2.0×", "alpha is ahead in single runs with 1"},
 	} {
 		s := summaryOf(c.main, c.other)

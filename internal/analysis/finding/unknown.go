@@ -21,7 +21,7 @@ var explanations = map[string]string{
 	TooFewRuns:             "there are too few runs",
 	tooFewClusters:         "there are too few clusters",
 	atCeiling:              "the search's ceiling is too low",
-	ManyTests:              "one of so many tests can differ by chance",
+	ManyTests:              "so many tests could show it by chance",
 	belowMargin:            "the difference may be within the margin",
 	noisy:                  "the runs vary too much",
 	string(Timeout):        "an outage reflects benchctl's timeout",

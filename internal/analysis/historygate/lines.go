@@ -118,9 +118,10 @@ func historySubjects(loads []*comparison.Workload, failing bool) (all []lineSubj
 		if m, _ := comparison.FindMetric(metric.ErrorRate); failing {
 			of = append(of, m)
 		}
+		sized := slices.ContainsFunc(l.Runs, (*comparison.Run).OfSizing) // its steps overload the controls on purpose
 		for _, m := range of {
 			answer := slices.ContainsFunc(l.Answers.Figures, func(f workload.Figure) bool { return comparison.MetricOf(f).Name == m.Name })
-			controlled := m.Name == l.Primary().Name || m.Name == string(workload.FigureP99)
+			controlled := !sized && (m.Name == l.Primary().Name || m.Name == string(workload.FigureP99))
 			covers := l.CoversPart(m)
 			for _, part := range m.Parts(l) {
 				if id := (subject{m.Name, part.Key()}); !seen[id] {

@@ -302,8 +302,9 @@ func sentencesOfTheAnswer(s *finding.Summary) (sentences []string) {
 	if s.Metric.Aggregation == metric.Worst {
 		return s.Sentences()[:1]
 	}
+	inTable := []string{finding.TopicConditions, finding.TopicValues, finding.TopicOmitted}
 	for _, st := range s.Statements() {
-		if st.Topic != finding.Threads.Topic() && (s.Decided() || st.Topic != finding.TopicConditions && st.Topic != finding.TopicValues) {
+		if st.Topic != finding.Threads.Topic() && (s.Decided() || !slices.Contains(inTable, st.Topic)) {
 			sentences = append(sentences, st.Text)
 		}
 	}

@@ -72,6 +72,8 @@ func describeCell(c scorecard.Cell) string {
 		return "invalid"
 	case c.Best:
 		return "best"
+	case c.Marks.Has(comparison.TooFewRuns):
+		return "too few runs"
 	case c.Undecided != "":
 		return c.Undecided
 	case c.Lead != "":
@@ -215,7 +217,7 @@ func TestScorecardCells(t *testing.T) {
 	}{
 		"a winner":          {[3]float64{100, 300, 200}, unchanged, unchanged, "set/s", "number | best | number"},
 		"a tie":             {[3]float64{100, 300, 300}, unchanged, unchanged, "set/s", "number | equivalent | number"},
-		"too few repeats":   {[3]float64{100, 300, 200}, func(r *testRun) { r.Warmup = r.Repeat > 0 }, unchanged, "set/s", "number | too few runs | number"},
+		"too few repeats":   {[3]float64{100, 300, 200}, func(r *testRun) { r.Warmup = r.Repeat > 0 }, unchanged, "set/s", "too few runs | too few runs | too few runs"},
 		"no runs":           {[3]float64{100, 300, 0}, unchanged, unchanged, "set/s", "number | best | –"},
 		"weaker durability": {[3]float64{100, 300, 900}, unchanged, func(r *testRun) { r.Durability = driver.DurableMemory }, "set/s", "number | ahead | " + comparison.Unlike.String()},
 		"unused guarantee":  {[3]float64{100, 300, 900}, unchanged, func(r *testRun) { r.Promised = driver.Stale }, "set/s", "number | number | best"},

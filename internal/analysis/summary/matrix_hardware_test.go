@@ -50,7 +50,7 @@ func TestWhetherTheWinnerDependsOnTheHardware(t *testing.T) {
 			}
 		}
 		distant := comparisontest.Changed(records, func(r *comparisontest.Record) { r.Fsync, r.Distance = "", r.Fsync })
-		if got := summarizeMatrix(t, distant).Headline; got != strings.NewReplacer("disk", "network", "fsyncs", "round trips").Replace(want) {
+		if got := summarizeMatrix(t, distant).Headline; got != strings.NewReplacer("this disk", "this network", "fsyncs", "round trips").Replace(s.Headline) {
 			t.Errorf("over distances: %q", got)
 		}
 	}

@@ -37,7 +37,7 @@ func newPlacer(d *difference.Differences) (p placer) {
 	for _, key := range difference.WithoutKeys(d.Keys, emulated...) {
 		add(axisOf(key), func(r Ranking) string { return nameValue(names, key, r.firstRun()) })
 	}
-	add(finding.Axis{Noun: "the client group", Preposition: "for"}, func(r Ranking) string { return r.Group })
+	add(finding.GroupAxis, func(r Ranking) string { return r.Group })
 	add(finding.OperationAxis, func(r Ranking) string { return r.Name })
 	return p
 }

@@ -68,7 +68,10 @@ func (s *Summary) claimSetups(l *comparison.Workload, found *finding.Summary, pl
 			}
 			ranking.Name = r.Label
 			c := places.caseOf(ranking)
-			c.Combined = r.Combined
+			if r.Combined {
+				c.Combined = true
+				c.Place[slices.Index(found.Axes, finding.OperationAxis)] = ""
+			}
 			described.Results[i].Case = &c
 			described.Results[i].Pairs = namePairs(r, g.Stores)
 		}

@@ -80,6 +80,10 @@ func (s *Server) review(ctx context.Context, c compared) (page.Page, error) {
 	d := &deck.Drawing{From: s.Archive, Program: s.Program, Selection: c.Selection, By: o.By, Versus: o.Versus, Margin: o.Margin, Metric: o.Metric}
 	again := Question{Command: "report", Selection: c.Selection, Options: plot.Options{Versus: o.Versus, Margin: o.Margin, Metric: o.Metric}, AsFiles: true}
 	asked := deck.Asked{Versus: o.Versus, Archive: s.Archive.Path(), Command: s.Commands.Answer(again)}
+	err := difference.Explain(ctx, c.differences, s.Archive, nil)
+	if err != nil {
+		return page.Page{}, err
+	}
 	p, err := deck.Page(ctx, s.Archive, c.Comparison, c.differences, asked, d)
 	p.Lead = strings.Join(append(c.answer.Choice.Missing, p.Lead), " ")
 	return p, err

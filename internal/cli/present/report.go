@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/difference"
 	"github.com/benchctl/benchctl/internal/analysis/results"
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
@@ -48,6 +49,9 @@ func WriteReport(ctx context.Context, a *cmdenv.App, from *archive.Archive, o Re
 		again += " --name " + escape.Shell(rename.Side()+"="+rename.Name)
 	}
 	asked := deck.Asked{Title: o.Title, Versus: q.Versus, Archive: a.ArchivePath, Command: again}
+	if err := difference.Explain(ctx, r.Differences, from, nil); err != nil {
+		return err
+	}
 	page, err := deck.Page(ctx, from, c, r.Differences, asked, drawing)
 	if err != nil {
 		return err

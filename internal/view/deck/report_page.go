@@ -27,7 +27,7 @@ type Asked struct {
 	Command string // the command line that produces the report
 }
 
-// Page builds the report for a comparison and the differences between its groups.
+// Page builds the report for a comparison and the differences between its groups, with their explanations if they have any.
 func Page(
 	ctx context.Context, from *archive.Archive, c *conclusion.Comparison, differences []*difference.Differences, asked Asked, d *Drawing,
 ) (page.Page, error) {
@@ -54,9 +54,6 @@ func (d *Drawing) page(
 	}
 	files, err := filesOf(ctx, from, c, experiments)
 	if err != nil {
-		return page.Page{}, err
-	}
-	if err := difference.Explain(ctx, differences, from, nil); err != nil {
 		return page.Page{}, err
 	}
 	d.compared = c

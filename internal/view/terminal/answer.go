@@ -220,8 +220,9 @@ func (b *Builder) finding(g *Grid) (sentences []string) {
 	found := g.Concluded.Findings
 	for _, st := range found.Statements() {
 		isScaling := st.Topic == finding.Nodes.Topic() || st.Topic == finding.Threads.Topic()
-		repeats := st.Topic == finding.TopicValues || st.Topic == finding.TopicConditions && len(g.setups) == 1 // the table or the heading
-		if g.statesVerdict() && !isScaling && (!repeats || g.statesFinding()) {
+		inTable := st.Topic == finding.TopicValues || st.Topic == finding.TopicOmitted
+		inHeading := st.Topic == finding.TopicConditions && len(g.setups) == 1
+		if g.statesVerdict() && !isScaling && (!inTable && !inHeading || g.statesFinding()) {
 			sentences = append(sentences, st.Text)
 		}
 	}
