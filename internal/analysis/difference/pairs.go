@@ -3,6 +3,7 @@ package difference
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"math"
 	"slices"
 
@@ -46,11 +47,14 @@ func (c *Cells) Ratio(m comparison.Metric, versus, side int) finding.Ratio {
 
 // Pairs returns the pairs of a row that were compared.
 func (d *Differences) Pairs(t *Table, row *Cells) (all []Compared) {
-	for side := range row.Cells {
-		for versus := range side {
-			if cell := row.Pair(versus, side); cell != nil {
-				all = append(all, Compared{Cell: cell, Of: d, Table: t, Row: row, Side: side, Versus: versus})
-			}
+	pairs := slices.Collect(maps.Keys(row.pairs))
+	for side := 1; side < len(row.Cells); side++ {
+		pairs = append(pairs, sidePair{0, side})
+	}
+	slices.SortFunc(pairs, func(a, b sidePair) int { return cmp.Or(a.side-b.side, a.versus-b.versus) })
+	for _, p := range pairs {
+		if cell := row.Pair(p.versus, p.side); cell != nil {
+			all = append(all, Compared{Cell: cell, Of: d, Table: t, Row: row, Side: p.side, Versus: p.versus})
 		}
 	}
 	return all

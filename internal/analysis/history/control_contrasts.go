@@ -49,11 +49,7 @@ func contrastsOf(all []*Series) (contrasts []*contrast) {
 		}
 	}
 	var pairs []pair
-	type place struct {
-		subject
-		setup string
-	}
-	for _, peers := range selection.Partition(lines, func(l *Line) place { return place{l.subject(), l.Series.Setup} }) {
+	for _, peers := range groupsOfPeers(lines) {
 		for _, l := range peers {
 			l.peers = peers
 			for _, control := range peers {
@@ -73,6 +69,24 @@ func contrastsOf(all []*Series) (contrasts []*contrast) {
 		}
 	}
 	return contrasts
+}
+
+// maxPeers limits the lines that are each other's controls, because every pair of them is tested.
+const maxPeers = 20
+
+// groupsOfPeers groups the lines by their metric, operation and setup, and divides a larger group than maxPeers evenly.
+func groupsOfPeers(lines []*Line) (groups [][]*Line) {
+	type place struct {
+		subject
+		setup string
+	}
+	for _, peers := range selection.Partition(lines, func(l *Line) place { return place{l.subject(), l.Series.Setup} }) {
+		n := (len(peers) + maxPeers - 1) / maxPeers
+		for i := range n {
+			groups = append(groups, peers[i*len(peers)/n:(i+1)*len(peers)/n])
+		}
+	}
+	return groups
 }
 
 // findUsablePoints omits the repeats within a session of an import, which have points of their own if it is the only session.

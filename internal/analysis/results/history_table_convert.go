@@ -153,6 +153,8 @@ func (b *resultBuilder) findSetups() {
 	}
 	isShared := func(key string) bool { return variesWithin(key, b.sideKey) || !selection.Varies(runs, key) }
 	settings := slices.DeleteFunc(slices.Clone(b.workload.Keys), func(key string) bool { return !variesWithin(key, b.sideKey, "nodes", "threads") })
+	hasNodes := isShared("nodes")
+	hasThreads := isShared("threads") && !b.workload.Grouped()
 	b.setups = map[string]history.Setup{}
 	for i, r := range runs {
 		var values []string
@@ -164,10 +166,10 @@ func (b *resultBuilder) findSetups() {
 		if slices.Equal(settings, []string{dimension.SharingKey}) && values[0] != "" {
 			setup.Settings = dimension.DescribeSharing(values[0])
 		}
-		if isShared("nodes") {
+		if hasNodes {
 			setup.Nodes = r.Nodes
 		}
-		if isShared("threads") && !b.workload.Grouped() {
+		if hasThreads {
 			setup.Threads = r.Threads
 		}
 		b.setups[b.workload.Series[i].Name] = setup

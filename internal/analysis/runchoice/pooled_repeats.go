@@ -185,7 +185,8 @@ func (c *Candidates) slots(p *pool) []string {
 }
 
 func (c *Candidates) comparesStores(p *pool) bool {
-	return len(c.setups.distinct(choiceOf(p), c.setups.indexes(storeKey))) > 1
+	store := c.setups.indexes(storeKey)
+	return slices.ContainsFunc(p.setups, func(setup int) bool { return c.setups.distance(setup, p.setups[0], store) > 0 })
 }
 
 // dropSuperseded sets the pools, without those whose setups were all measured again by better or equal experiments.
