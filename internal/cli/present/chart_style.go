@@ -36,7 +36,7 @@ func JudgedWorkload(ctx context.Context, from *archive.Archive, c *conclusion.Co
 
 // PresetFlag adds the flag that selects a preset.
 func PresetFlag(flags *pflag.FlagSet, preset *string) {
-	flags.StringVar(preset, "preset", "", "size the chart and its text for `USE`: slide (16:9, 1280x720) or column (of a document)")
+	flags.StringVar(preset, "preset", "", "size the chart and its text for `USE`: slide (16:9, 1280x720) or column (85 mm or wider)")
 }
 
 // WithPreset returns the named preset, or the theme if the name is empty.

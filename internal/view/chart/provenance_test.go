@@ -117,9 +117,6 @@ func TestSVGIsAccessible(t *testing.T) {
 		Role  string `xml:"role,attr"`
 		Title string `xml:"title"`
 		Desc  string `xml:"desc"`
-		Paths []struct {
-			ID string `xml:"id,attr"`
-		} `xml:"defs>path"`
 	}
 	if err := xml.Unmarshal(b.Bytes(), &svg); err != nil {
 		t.Fatal(err)
@@ -132,16 +129,6 @@ func TestSVGIsAccessible(t *testing.T) {
 		if !strings.Contains(b.String(), text) {
 			t.Errorf("no %s", text)
 		}
-	}
-	ids := map[string]bool{}
-	for _, p := range svg.Paths {
-		if ids[p.ID] {
-			t.Errorf("glyph %s is defined twice", p.ID)
-		}
-		ids[p.ID] = true
-	}
-	if len(ids) == 0 {
-		t.Error("no glyph is defined")
 	}
 }
 

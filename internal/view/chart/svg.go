@@ -7,23 +7,18 @@ import (
 	"image/color"
 	"io"
 	"math"
-	"slices"
 	"strconv"
 	"strings"
 
 	stdfont "golang.org/x/image/font"
-	"golang.org/x/image/font/sfnt"
-	"golang.org/x/image/math/fixed"
 	"gonum.org/v1/plot/font"
 	"gonum.org/v1/plot/vg"
 
-	"github.com/benchctl/benchctl/internal/model/memo"
 	"github.com/benchctl/benchctl/internal/text/format"
 )
 
-// svgCanvas writes paths as they are drawn. It collects text, and writes it as glyph outlines at
-// the end. Each glyph is defined once, in font units, and then referenced. An invisible
-// copy of the text lies on top, so that the text can be searched and copied.
+// svgCanvas writes paths as they are drawn, and the texts at the end. It uses only elements that the sanitisers
+// of wikis keep, which excludes <use>.
 type svgCanvas struct {
 	vg.Canvas  // nil, because a figure is drawn without transforms and images
 	theme      Theme
@@ -32,7 +27,6 @@ type svgCanvas struct {
 	width      vg.Length
 	dashes     []vg.Length
 	texts      []placed
-	glyphs     []glyph // in order of first use
 	current    part
 	values     []shown   // of an interactive chart
 	darkColors []colorAt // of an interactive chart
@@ -45,11 +39,6 @@ type placed struct {
 	text   string
 	color  color.Color
 	series int // negative if it belongs to no series
-}
-
-type glyph struct {
-	weight stdfont.Weight
-	index  sfnt.GlyphIndex
 }
 
 // newSVG paints a page.
@@ -184,131 +173,34 @@ func (c *svgCanvas) write(w io.Writer, f Figure) error {
 	if err != nil {
 		return err
 	}
-	for _, t := range c.texts {
-		c.outline(t)
-	}
 	c.typed()
 	c.body.WriteString("</svg>\n")
 	var head bytes.Buffer
 	fmt.Fprintf(&head, `<?xml version="1.0"?>
-<svg role="img" width="%.5[1]gpt" height="%.5[2]gpt" viewBox="0 0 %.5[1]g %.5[2]g"
-	xmlns="http://www.w3.org/2000/svg"
-	xmlns:xlink="http://www.w3.org/1999/xlink">
+<svg role="img" width="%.5[1]gpt" height="%.5[2]gpt" viewBox="0 0 %.5[1]g %.5[2]g" xmlns="http://www.w3.org/2000/svg">
 <title>%s</title>
 <desc>%s</desc>
 <metadata>%s</metadata>
 `, c.theme.Width, c.theme.Height, inXML(f.Title), inXML(f.description()), provenance)
-	c.define(&head)
 	_, err = io.Copy(w, io.MultiReader(&head, &c.body))
 	return err
 }
 
-// define writes the definitions of the glyphs in use.
-func (c *svgCanvas) define(b *bytes.Buffer) {
-	b.WriteString("<defs>\n")
-	for _, g := range c.glyphs {
-		fmt.Fprintf(b, "<path id=\"%s\" d=\"%s\"/>\n", g.id(), g.path())
-	}
-	b.WriteString("</defs>")
-}
-
-func (g glyph) id() string {
-	return "bc-" + format.If(g.weight == stdfont.WeightBold, "b") + strconv.Itoa(int(g.index))
-}
-
-// outline writes a text as glyph outlines, with the same metrics that the font package uses.
-func (c *svgCanvas) outline(t placed) {
-	if needsShaping(t.face, t.text) {
-		return // typed makes it visible
-	}
-	b := &c.body
-	var buffer sfnt.Buffer
-	units := fixed.Int26_6(t.face.Face.UnitsPerEm())
-	fmt.Fprintf(b, `<g fill="#%06x" transform="translate(%s %s) scale(%s)">`,
-		rgb(t.color), places(t.at.X.Points(), 2), places(t.at.Y.Points(), 2), places(t.face.Font.Size.Points()/float64(units), 6))
-	x, before := fixed.Int26_6(0), sfnt.GlyphIndex(0)
-	for i, r := range t.text {
-		index, err := t.face.Face.GlyphIndex(&buffer, r)
-		if err != nil {
-			continue
-		}
-		if kern, err := t.face.Face.Kern(&buffer, before, index, units, stdfont.HintingNone); i > 0 && err == nil {
-			x += kern
-		}
-		g := glyph{t.face.Font.Weight, index}
-		if g.path() != "" {
-			if !slices.Contains(c.glyphs, g) {
-				c.glyphs = append(c.glyphs, g)
-			}
-			b.WriteString(`<use xlink:href="#` + g.id() + `"`)
-			if x != 0 {
-				b.WriteString(` x="` + strconv.Itoa(int(x)) + `"`)
-			}
-			b.WriteString("/>")
-		}
-		if advance, err := t.face.Face.GlyphAdvance(&buffer, index, units, stdfont.HintingNone); err == nil {
-			x += advance
-		}
-		before = index
-	}
-	b.WriteString("</g>\n")
-}
-
-var glyphPaths memo.Table[glyph, string]
-
-// path returns the outline of a glyph in font units. It is empty for a blank glyph.
-func (g glyph) path() string { return glyphPaths.Get(g, g.loadPath) }
-
-func (g glyph) loadPath() string {
-	face := font.DefaultCache.Lookup(sans(0, g.weight), 0).Face
-	segments, err := face.LoadGlyph(nil, g.index, fixed.Int26_6(face.UnitsPerEm()), nil)
-	if err != nil || len(segments) == 0 {
-		return ""
-	}
-	var b strings.Builder
-	for i, s := range segments {
-		letter, points := "M", 1
-		switch s.Op {
-		case sfnt.SegmentOpMoveTo:
-			if i > 0 {
-				b.WriteByte('Z')
-			}
-		case sfnt.SegmentOpLineTo:
-			letter = "L"
-		case sfnt.SegmentOpQuadTo:
-			letter, points = "Q", 2
-		case sfnt.SegmentOpCubeTo:
-			letter, points = "C", 3
-		}
-		b.WriteString(letter)
-		for j, p := range s.Args[:points] {
-			if j > 0 {
-				b.WriteByte(' ')
-			}
-			fmt.Fprintf(&b, "%d %d", p.X, p.Y)
-		}
-	}
-	return b.String() + "Z"
-}
-
-// typed writes all texts as text elements, stretched to their measured width. They are invisible
-// unless the chart is live, or the viewer has to shape them with its own fonts.
+// typed writes all texts. Each is stretched to its measured width, because the viewer may have another font.
 func (c *svgCanvas) typed() {
 	b := &c.body
-	b.WriteString(`<g font-family="'Liberation Sans',Arial,Helvetica,sans-serif"` + format.If(!c.theme.live, ` fill="none"`) + ">\n")
+	b.WriteString(`<g font-family="'Liberation Sans',Arial,Helvetica,sans-serif">` + "\n")
 	for _, t := range c.texts {
 		b.WriteString("<text")
 		t.of(b)
 		fmt.Fprintf(b, ` x="%s" y="%s" font-size="%s" textLength="%s" lengthAdjust="spacingAndGlyphs"`, places(t.at.X.Points(), 2), places(t.at.Y.Points(), 2),
 			places(t.face.Font.Size.Points(), 2), places(textWidth(t.face.Font, t.text).Points(), 2))
-		if c.theme.live || needsShaping(t.face, t.text) {
-			if t.face.Font.Weight == stdfont.WeightBold {
-				b.WriteString(` font-weight="bold"`)
-			}
-			b.WriteString(` fill="`)
-			c.writeColor("#%06x", t.color)
-			b.WriteString(`"`)
+		if t.face.Font.Weight == stdfont.WeightBold {
+			b.WriteString(` font-weight="bold"`)
 		}
+		b.WriteString(` fill="`)
+		c.writeColor("#%06x", t.color)
+		b.WriteString(`"`)
 		parts := phrases(t.text)
 		for i, part := range parts {
 			parts[i] = inXML(part)

@@ -140,7 +140,7 @@ func (c *svgCanvas) writeValues(b *bytes.Buffer) {
 }
 
 // RenderLive appends an interactive SVG for embedding in a page, on a light and on a dark background. Its elements
-// are tagged with their series and values. Its text has no outlines, and it has no provenance.
+// are tagged with their series and values. It has no provenance.
 func (f Figure) RenderLive(light, dark *bytes.Buffer, theme Theme) error {
 	if f.Empty() {
 		return ErrEmpty

@@ -37,7 +37,7 @@ func TestEveryScriptIsDrawn(t *testing.T) {
 	}
 	var visible []string
 	for _, text := range parsed.Texts {
-		if text.Fill != "" {
+		if text.Fill != "" && slices.Contains(names, text.Text) {
 			visible = append(visible, text.Text)
 		}
 	}

@@ -39,8 +39,8 @@ var Page = growing(newTheme(640, 400, documentZoom))
 // SlidePreset fills a 16:9 slide exactly. If the figure does not fit, its text shrinks.
 var SlidePreset = shrinking(newTheme(slide.Width, slide.Height, 1))
 
-// ColumnPreset fits a column of a document, and grows as tall as needed.
-var ColumnPreset = growing(newTheme(480, 320, documentZoom))
+// ColumnPreset fits a column of a document. In one of 85 mm, its smallest text has 7.5 points.
+var ColumnPreset = Phone
 
 // Phone has one column, and grows as tall as needed. In a column of 358 pixels, its smallest text has 11.
 var Phone = func() Theme {
@@ -76,6 +76,7 @@ func (t Theme) Sized(width, height float64) Theme {
 	t.Width, t.Height = vg.Length(width), vg.Length(height)
 	t.Grows = false
 	t.shrinks = false
+	t.narrow = false
 	t.sized = true
 	return t
 }

@@ -93,8 +93,9 @@ func figureOf(t *testing.T, kind string, records []testRecord) chart.Figure {
 	return f
 }
 
-// TestGolden compares each kind's data, and a few rendered charts, with golden files.
-func TestGolden(t *testing.T) {
+// everyKind returns at least one figure of each kind.
+func everyKind(t *testing.T) map[string]chart.Figure {
+	t.Helper()
 	figures := map[string]chart.Figure{"sweep": sweepOfReads(t), "sweep-answers": sweepOfRates(t), "answers": figureOf(t, "answers", searched())}
 	figures["throughput"] = mustMake(t, "throughput", records(), Options{Metric: "throughput-per-thread"})
 	figures["threads"] = figureOf(t, "threads", records())
@@ -111,7 +112,12 @@ func TestGolden(t *testing.T) {
 			t.Errorf("the kind %s has no golden figure", kind)
 		}
 	}
-	for name, f := range figures {
+	return figures
+}
+
+// TestGolden compares each kind's data, and a few rendered charts, with golden files.
+func TestGolden(t *testing.T) {
+	for name, f := range everyKind(t) {
 		t.Run(name, func(t *testing.T) {
 			golden(t, name+".txt", []byte(shownBy(f)))
 			keepPictures(t, name, f)
