@@ -173,8 +173,7 @@ type labelColumn struct {
 func layOutLabels(theme Theme, ends []endLabel, form labelForm, width vg.Length) labelColumn {
 	c := labelColumn{plain: theme.Value}
 	const ample = 220
-	needsSymbol := func(l endLabel) bool { return l.needsSymbol(ends) }
-	if form == valueBelow && (width >= widestLabel || width >= ample && !slices.ContainsFunc(ends, needsSymbol)) {
+	if form == valueBelow && width >= ample {
 		c.plain = theme.Label
 	}
 	c.strong = bold(c.plain, theme)
@@ -186,7 +185,7 @@ func layOutLabels(theme Theme, ends []endLabel, form labelForm, width vg.Length)
 		if form == valueBeside && len(l.values) > 1 && widest(c.plain, format.JoinNames(l.values...)) <= width {
 			l.values = []string{format.JoinNames(l.values...)}
 		}
-		l.symbol = needsSymbol(l)
+		l.symbol = l.needsSymbol(ends)
 		room := width - l.symbolWidth()
 		style := c.styleOf(l)
 		l.lines = wrapName(style, l.name, room)
@@ -224,14 +223,9 @@ func wrapName(style draw.TextStyle, name string, width vg.Length) (lines []strin
 	return lines
 }
 
-// needsSymbol reports whether another line has the colour of a label. The place of a label identifies no line, because labels push each other aside.
+// needsSymbol reports whether a label's line has company. The place of a label identifies no line, because labels push each other aside.
 func (l endLabel) needsSymbol(all []endLabel) bool {
-	_, unmarked := l.mark.(Curves)
-	return l.mark != nil && slices.ContainsFunc(all, func(other endLabel) bool {
-		alike := other.mark != nil && other.look.entry != l.look.entry && other.look.color == l.look.color
-		helps := !unmarked || other.look.pattern != l.look.pattern && other.minor == l.minor
-		return alike && helps
-	})
+	return l.mark != nil && slices.ContainsFunc(all, func(other endLabel) bool { return other.mark != nil && other.look.entry != l.look.entry })
 }
 
 func (l endLabel) symbolWidth() vg.Length {

@@ -89,16 +89,3 @@ func strokedPoints(canvas *recorder.Canvas, inside area) (all []vg.Point) {
 	}
 	return all
 }
-
-func TestLinesOfOneColourHaveSymbolsAtTheirLabels(t *testing.T) {
-	series := []Series{{Words: []string{"a", "x"}, Store: "a"}, {Words: []string{"a", "y"}, Store: "a"}, {Words: []string{"b", "x"}, Store: "b"}}
-	values := []stats.Estimate{estimate(100, 0.04), estimate(200, 0.04)}
-	p := Panel{Groups: []string{"1", "2"}, Marks: []Mark{Lines{Estimates: Estimates{values, values, values}}}}
-	ends := p.endLabels(Page, looksOf(series), []string{"a, x", "a, y", "b, x"})
-	for form := range oncePerFigure {
-		labels := layOutLabels(Page, ends, form, widestLabel).labels
-		if !labels[0].symbol || !labels[1].symbol || labels[2].symbol {
-			t.Errorf("form %d: %+v", form, labels)
-		}
-	}
-}

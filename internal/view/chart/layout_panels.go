@@ -142,10 +142,7 @@ func (a *arrangement) measure() {
 			t.looks = chosen(looks, p.series)
 		}
 		for j, look := range t.looks {
-			t.looks[j].open = !flagged && (look.open || look.pattern != solid && p.lacksLine(j))
-		}
-		if a.ownHues() {
-			t.looks = p.withFewestDashes(t.looks)
+			t.looks[j].open = look.open && !flagged
 		}
 		t.weight = 1
 		if a.strips && p.Wide {

@@ -7,8 +7,6 @@ import (
 
 	"gonum.org/v1/plot/vg"
 	"gonum.org/v1/plot/vg/draw"
-
-	"github.com/benchctl/benchctl/internal/view/slide"
 )
 
 // Curves draws a line without markers for each series on a numeric x axis, such as a
@@ -147,23 +145,4 @@ func (a area) curve(look look, width vg.Length, line []vg.Point) {
 		return
 	}
 	a.stroke(lineOf(look, width), line)
-}
-
-// withFewestDashes returns looks that are dashed only if the panel has another curve of the same colour and weight.
-func (p Panel) withFewestDashes(looks []look) []look {
-	type stroke struct {
-		color slide.Ink
-		thin  bool
-	}
-	drawn := map[stroke]pattern{}
-	looks = slices.Clone(looks)
-	for i := range looks {
-		end := p.end(i)
-		if _, is := end.mark.(Curves); is {
-			like := stroke{looks[i].color, end.minor}
-			looks[i].pattern = drawn[like] % patterns
-			drawn[like]++
-		}
-	}
-	return looks
 }

@@ -54,21 +54,6 @@ func (p Panel) hasHollowPoints() bool {
 	return slices.Contains(slices.Concat(slices.Concat(l.Flags, l.Unjudged)...), true) || format.JoinNames(slices.Concat(l.Alerts...)...) != ""
 }
 
-// lacksLine reports whether a series of [Lines] has no two adjacent values.
-func (p Panel) lacksLine(series int) bool {
-	l, is := p.end(series).mark.(Lines)
-	if !is {
-		return false
-	}
-	values := l.Estimates[series]
-	for i := 1; i < len(values); i++ {
-		if values[i-1].N > 0 && values[i].N > 0 {
-			return false
-		}
-	}
-	return true
-}
-
 func (l Lines) draw(a area) {
 	l.Estimates = l.Whiskers()
 	for _, open := range []bool{true, false} { // an open marker would hide a filled one

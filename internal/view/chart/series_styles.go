@@ -4,6 +4,7 @@ import (
 	"image/color"
 	"math"
 	"slices"
+	"strconv"
 
 	"gonum.org/v1/plot/vg"
 	"gonum.org/v1/plot/vg/draw"
@@ -22,15 +23,18 @@ type look struct {
 	name    string
 }
 
-// pattern is a line's dash pattern.
+// pattern numbers the dash patterns, which all differ. The first is a solid line.
 type pattern int
 
-const solid pattern = 0
+var plainDashes = [][]vg.Length{nil, {9, 5}, {3, 4}, {12, 4, 3, 4}, {18, 6}, {3, 3, 3, 10}}
 
-const patterns = 6
-
+// dashes follows the plain patterns with a dash of three lengths, and ever more dots.
 func (p pattern) dashes() []vg.Length {
-	return [patterns][]vg.Length{nil, {9, 5}, {3, 4}, {12, 4, 3, 4}, {18, 6}, {3, 3, 3, 10}}[p]
+	n := int(p) - len(plainDashes)
+	if n < 0 {
+		return plainDashes[p]
+	}
+	return append([]vg.Length{vg.Length(6 + 6*(n%3)), 4}, slices.Repeat([]vg.Length{3, 4}, 2+n/3)...)
 }
 
 var markers = []draw.GlyphDrawer{
@@ -48,37 +52,31 @@ func (l look) point(c draw.Canvas, backdrop color.Color, at vg.Point, radius vg.
 // faintestLine is the highest [Series.Shade] at which a line and its label are easy to read.
 const faintestLine = 0.35
 
-// looks returns the styles of the figure's series.
-func (f Figure) looks() []look { return looksOf(f.Series, f.Stores...) }
-
-// looksOf assigns styles to series, which may share a document with further stores. The colour identifies the
-// store. The marker and the pattern identify the setup, in the same way for all stores if there are enough.
-func looksOf(series []Series, stores ...string) []look {
-	stores = slices.Clone(stores)
-	for _, s := range series {
-		stores = append(stores, s.Store)
-	}
-	hues := slide.Hues(stores)
-	setups := setupsOf(series)
-	taken := map[slide.Ink][]int{}
-	looks := make([]look, len(series))
-	for i, s := range series {
+// looks returns the styles of the figure's series. The colour identifies the store. Series that share a key also differ
+// in their dashes and markers, for readers who cannot tell the colours apart.
+func (f Figure) looks() []look {
+	hues := slide.Hues(f.allStores())
+	unused := map[string]int{} // the first such style, by key
+	looks := make([]look, len(f.Series))
+	for i, keys := range f.keysOfSeries() {
+		style := 0
+		for _, key := range keys {
+			style = max(style, unused[key])
+		}
+		for _, key := range keys {
+			unused[key] = style + 1
+		}
+		s := f.Series[i]
 		ink := hues[s.Store]
 		if s.Hue != 0 {
 			ink = slide.Hue(s.Hue)
 		}
-		style := setups[i] % patterns
-		for slices.Contains(taken[ink], style) {
-			style++
-		}
-		taken[ink] = append(taken[ink], style)
-		round := style / patterns
 		looks[i] = look{
 			ink:     ink.Shaded(s.Shade),
 			color:   ink.Shaded(min(s.Shade, faintestLine)),
-			pattern: pattern(style % patterns),
-			marker:  markers[(style+round)%len(markers)],
-			open:    round%2 == 1,
+			pattern: pattern(style),
+			marker:  markers[style%len(markers)],
+			open:    style/len(markers)%2 == 1,
 			entry:   i,
 			name:    s.Name(),
 		}
@@ -86,29 +84,23 @@ func looksOf(series []Series, stores ...string) []look {
 	return looks
 }
 
-// setupsOf numbers series by the words that differ within a colour.
-func setupsOf(series []Series) (numbers []int) {
-	var varying []int
-	for _, s := range series {
-		first := series[slices.IndexFunc(series, func(o Series) bool { return o.Store == s.Store && o.Hue == s.Hue })]
-		for i, word := range s.Words {
-			if word != textAt(first.Words, i) && !slices.Contains(varying, i) {
-				varying = append(varying, i)
+// keysOfSeries returns the keys that name each series. All panels may share one, except that each row of a
+// trellis has its own, and so has each panel of a run's operations or nodes.
+func (f Figure) keysOfSeries() [][]string {
+	keys := make([][]string, len(f.Series))
+	ofRun := f.ownHues()
+	for n, p := range f.Panels {
+		key := p.Row
+		if ofRun {
+			key = strconv.Itoa(n)
+		}
+		for i := range f.seriesOf(p) {
+			if p.linesOf(i) > 0 {
+				keys[p.entry(i)] = append(keys[p.entry(i)], key)
 			}
 		}
 	}
-	setups := numbering{}
-	for _, s := range series {
-		setup := ""
-		for _, i := range varying {
-			setup += textAt(s.Words, i) + ","
-		}
-		numbers = append(numbers, setups.number(setup))
-	}
-	if len(setups) == len(series) { // no setup needs the same style in two colours
-		clear(numbers)
-	}
-	return numbers
+	return keys
 }
 
 // diamond is a filled square rotated by 45 degrees.

@@ -1,12 +1,16 @@
 package chart
 
 import (
-	"fmt"
+	"bytes"
+	"encoding/xml"
 	"image/color"
 	"math"
 	"slices"
 	"testing"
 
+	"gonum.org/v1/plot/vg/draw"
+
+	"github.com/benchctl/benchctl/internal/model/stats"
 	"github.com/benchctl/benchctl/internal/view/slide"
 )
 
@@ -143,10 +147,6 @@ const (
 	leastOfText   = 4.5
 	leastStores   = 12 // between stores with dedicated hues, when each store has one series
 	leastHues     = 10 // between all hues
-
-	leastNeighbours = 10 // between consecutive series
-	leastAlike      = 8  // between series with the same marker and pattern, in crowded charts
-	leastAny        = 4  // between any two series, which then also differ in marker or pattern
 )
 
 func TestColoursContrastWithBackground(t *testing.T) {
@@ -170,6 +170,10 @@ func TestColoursContrastWithBackground(t *testing.T) {
 
 // everyHue begins with the four stores that must differ by leastStores.
 var everyHue = seriesOf([]string{"etcd", "zookeeper", "raftembed", "memory", "consul", "nats", "kine", "redis", "postgres", "a"})
+
+func looksOf(series []Series, stores ...string) []look {
+	return Figure{Series: series, Stores: stores}.looks()
+}
 
 func huesOf(series []Series, stores ...string) (hues []slide.Ink) {
 	for _, l := range looksOf(series, stores...) {
@@ -211,19 +215,6 @@ func TestAStoreHasOneHueInADocument(t *testing.T) {
 	}
 }
 
-func TestASetupHasOneStyleInAllStores(t *testing.T) {
-	series := slices.Delete(seriesOf(three, []string{"1 node", "3 nodes", "5 nodes"}), 3, 4)
-	looks := looksOf(series)
-	for i, a := range looks {
-		for j, b := range looks {
-			same := series[i].Words[1] == series[j].Words[1]
-			if (a.pattern == b.pattern) != same || (a.marker == b.marker) != same || (a.color == b.color) != (series[i].Store == series[j].Store) {
-				t.Errorf("%+v and %+v", a, b)
-			}
-		}
-	}
-}
-
 func TestAStoreHasOneHueInEveryChart(t *testing.T) {
 	stores := []string{"consul", "etcd", "kine", "memory", "nats", "postgres", "raftembed", "redis", "zookeeper"}
 	var all []Series
@@ -251,38 +242,77 @@ func TestUnknownStoresGetUnusedHues(t *testing.T) {
 	}
 }
 
-// TestSeriesAreDistinguishable checks, for typical charts, that adjacent series differ in colour
-// or pattern, and that any two series differ in more than colour.
-func TestSeriesAreDistinguishable(t *testing.T) {
-	stores := []string{"etcd", "memory", "raftembed", "zookeeper"}
-	for name, dark := range backgrounds {
-		words := []string{"a", "b", "c"}
-		of := [][]Series{seriesOf(stores, words[:2], words[:2]), seriesOf(three, words[:2], words), seriesOf(three, words, words[:2])}
-		for setups := 1; setups <= 6; setups++ {
-			var series []Series
-			for _, store := range stores {
-				for range setups {
-					series = append(series, Series{Store: store})
-				}
-			}
-			of = append(of, series)
-		}
-		for _, series := range of {
-			setups := fmt.Sprintf("%d series, %s", len(series), series[1].Name())
-			looks := looksOf(series)
-			for i, a := range looks {
-				for j, b := range looks[:i] {
-					apart, of := apartFor(a.color.On(dark), b.color.On(dark))
-					if i-j == 1 && a.pattern == b.pattern && apart < leastNeighbours {
-						t.Errorf("%s, %s: neighbours %d and %d differ by %.1f for %s", name, setups, j, i, apart, of)
-					}
-					same := a.marker == b.marker && a.open == b.open && a.pattern == b.pattern
-					if same && apart < leastAlike || apart < leastAny && a.pattern == b.pattern {
-						t.Errorf("%s, %s: series %d and %d are marked alike and differ by %.1f for %s", name, setups, j, i, apart, of)
-					}
-				}
+// drawnDashes returns the dashes of each series' strokes, in its panels and in the key.
+func drawnDashes(t *testing.T, f Figure) map[int][]string {
+	t.Helper()
+	var light, dark bytes.Buffer
+	if err := f.RenderLive(&light, &dark, Slide); err != nil {
+		t.Fatal(err)
+	}
+	var svg struct {
+		Groups []struct {
+			Series int `xml:"data-series,attr"`
+			Paths  []struct {
+				Stroke string `xml:"stroke,attr"`
+				Dashes string `xml:"stroke-dasharray,attr"`
+			} `xml:"g>path"`
+		} `xml:"g"`
+	}
+	if err := xml.Unmarshal(light.Bytes(), &svg); err != nil {
+		t.Fatal(err)
+	}
+	dashes := map[int][]string{}
+	for _, g := range svg.Groups {
+		for _, path := range g.Paths {
+			if path.Stroke != "" {
+				dashes[g.Series] = append(dashes[g.Series], path.Dashes)
 			}
 		}
+	}
+	return dashes
+}
+
+func TestLawLinesDifferWithoutColourAndTheKeyShowsHow(t *testing.T) {
+	for n := 2; n <= 20; n++ {
+		var values Estimates
+		var points [][]Point
+		for i := range n {
+			e := WithRange(stats.Estimate{Value: float64(1 + i), N: 1})
+			values = append(values, []stats.Estimate{e, e})
+			points = append(points, []Point{{X: 1, Y: e.Value}, {X: 2, Y: e.Value}})
+		}
+		for _, mark := range []Mark{Lines{Estimates: values}, Trends{Estimates: values}, Curves{Series: points}, Points{Series: points, Joined: true}} {
+			f := storesFigure(n)
+			f.Panels = []Panel{{Row: "row", Column: "column", X: &Axis{Places: []float64{1, 2}}, Marks: []Mark{mark}}}
+			ofRun := f
+			ofRun.Series = slices.Clone(f.Series)
+			ofRun.Series[0].Hue = 1
+			trellis := f
+			trellis.Trellises = []Trellis{{Rows: []string{"row"}, Columns: []string{"column"}}}
+			for name, f := range map[string]Figure{"stores": f, "a run": ofRun, "a trellis": trellis} {
+				distinct := map[string]bool{}
+				for series, dashes := range drawnDashes(t, f) {
+					if len(dashes) != 2 || dashes[0] != dashes[1] {
+						t.Fatalf("%s, %d of %T: the line and the key of series %d have the dashes %q", name, n, mark, series, dashes)
+					}
+					distinct[dashes[0]] = true
+				}
+				if len(distinct) != n {
+					t.Errorf("%s: %d of %T have %d kinds of dashes", name, n, mark, len(distinct))
+				}
+			}
+		}
+	}
+}
+
+func TestTheLinesOfAPanelHaveTheirOwnMarkers(t *testing.T) {
+	f := hardCases()["six-lines"]
+	distinct := map[draw.GlyphDrawer]bool{}
+	for _, l := range f.looks() {
+		distinct[l.marker] = true
+	}
+	if len(distinct) != mostInPanel {
+		t.Errorf("%d lines have %d markers", len(f.Series), len(distinct))
 	}
 }
 
