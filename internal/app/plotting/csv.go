@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	"github.com/benchctl/benchctl/internal/model/stats"
 	"github.com/benchctl/benchctl/internal/text/escape"
@@ -14,7 +15,7 @@ import (
 	"github.com/benchctl/benchctl/internal/view/chart"
 )
 
-const csvHeader = "panel,series,at,text,value,low,high,unit,whiskers,n,x,x_low,x_high,x_unit,warning\n"
+const csvHeader = "panel,series,at,text,value,low,high,unit,whiskers,n,x,x_low,x_high,x_unit,warning"
 
 // unitNames lacks [chart.Count], whose scale or axis names its unit.
 var unitNames = map[chart.Unit]string{
@@ -26,10 +27,14 @@ var unitNames = map[chart.Unit]string{
 	chart.Date:   "Unix time",
 }
 
-// WriteCSV writes a line for each value that a figure draws. Every line ends with the figure's red warnings,
+// WriteCSV writes a line for each value that a figure draws. Every line has the figure's red warnings,
 // so that sorting or filtering cannot separate a value from them.
 func WriteCSV(w io.Writer, f chart.Figure) error {
 	out := &csvWriter{figure: f, warning: strings.Join(f.RedLine(), " "), text: []byte(csvHeader)}
+	if len(f.Trellises) > 0 { // a chart over time
+		out.text = append(out.text, ",time,experiments"...)
+	}
+	out.text = append(out.text, '\n')
 	out.addTable()
 	for _, p := range f.Panels {
 		out.panel = p
@@ -55,6 +60,7 @@ type csvLine struct {
 	y          stats.Estimate
 	x          *stats.Estimate // nil on an axis of categories
 	whiskers   string          // empty for those of an estimate
+	origin     []string        // the further cells of a chart over time
 }
 
 func exactly(x float64) stats.Estimate {
@@ -92,7 +98,7 @@ func (c *csvWriter) addMark(mark chart.Mark) {
 			return []string{element(m.Alerts, i, j), format.If(element(m.Flags, i, j), "misses"), format.If(element(m.Unjudged, i, j), "undecided")}
 		})
 	case chart.Trends:
-		c.addEstimates(m.Estimates, func(i, j int) []string { return []string{format.If(element(m.Hollow, i, j), "invalid or incomplete")} })
+		c.addTrends(m)
 	case chart.Boxes:
 		c.addBoxes(m)
 	case chart.Points:
@@ -114,6 +120,31 @@ func (c *csvWriter) addEstimates(all chart.Estimates, texts func(series, place i
 			}
 		}
 	}
+}
+
+func (c *csvWriter) addTrends(m chart.Trends) {
+	for i, estimates := range m.Estimates {
+		for j, e := range estimates {
+			if e.N > 0 {
+				line := c.placed(i, j, e, format.If(element(m.Hollow, i, j), "invalid or incomplete"))
+				line.origin = originOf(m.Runs[i][j])
+				c.add(line)
+			}
+		}
+	}
+}
+
+// originOf returns the start of the first of some runs, and the numbers of their experiments.
+func originOf(runs []chart.Run) []string {
+	runs = slices.SortedFunc(slices.Values(runs), func(a, b chart.Run) int { return a.Start.Compare(b.Start) })
+	var experiments []string
+	for _, r := range runs {
+		number := strconv.FormatInt(r.Experiment, 10)
+		if !slices.Contains(experiments, number) {
+			experiments = append(experiments, number)
+		}
+	}
+	return []string{runs[0].Start.UTC().Format(time.RFC3339), strings.Join(experiments, " ")}
 }
 
 func (c *csvWriter) addBoxes(m chart.Boxes) {
@@ -223,11 +254,13 @@ func (c *csvWriter) add(line csvLine) {
 		[]string{format.JoinNames(p.Title, p.YLabel), line.series, line.at, format.JoinNames(line.texts...)},
 		[]string{value, low, high, cmp.Or(unitNames[p.Y.Unit], p.Y.Of), line.whiskers, format.If(y.N > 0, strconv.Itoa(y.N))},
 		x,
+		[]string{c.warning},
+		line.origin,
 	)
 	for _, cell := range cells {
 		c.text = append(escape.AppendCSV(c.text, cell), ',')
 	}
-	c.text = append(escape.AppendCSV(c.text, c.warning), '\n')
+	c.text[len(c.text)-1] = '\n'
 }
 
 // finite formats a number, or returns "" if it is unknown.

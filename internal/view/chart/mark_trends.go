@@ -3,6 +3,7 @@ package chart
 import (
 	"math"
 	"slices"
+	"time"
 
 	"gonum.org/v1/plot/vg"
 	"gonum.org/v1/plot/vg/draw"
@@ -13,12 +14,19 @@ import (
 type Trends struct {
 	Estimates
 	Hollow Flags
+	Runs   [][][]Run // behind each value, by series and then by x position; not drawn, and may be nil
+}
+
+// Run says when, and in which experiment, a value was measured.
+type Run struct {
+	Start      time.Time
+	Experiment int64
 }
 
 func (Trends) layer() layer { return over }
 
 func (t Trends) only(series []int) Mark {
-	return Trends{t.Estimates.only(series), chosen(t.Hollow, series)}
+	return Trends{t.Estimates.only(series), chosen(t.Hollow, series), chosen(t.Runs, series)}
 }
 
 const (

@@ -64,6 +64,7 @@ func (b *historyChart) panel(cell gridCell, unit metric.Unit, tracks ...*timeser
 	lines := chart.Trends{
 		Estimates: slices.Repeat(chart.Estimates{make([]stats.Estimate, len(b.axis.Places))}, len(b.Series)),
 		Hollow:    slices.Repeat(chart.Flags{make([]bool, len(b.axis.Places))}, len(b.Series)),
+		Runs:      make([][][]chart.Run, len(b.Series)),
 	}
 	p := chart.Panel{Row: cell.row, Column: cell.column, X: b.axis.Drawn, Marks: []chart.Mark{levels, lines}}
 	p.Title = format.JoinNames(format.If(!b.oneSetup, cell.shows), cell.row, cell.column)
@@ -72,6 +73,7 @@ func (b *historyChart) panel(cell gridCell, unit metric.Unit, tracks ...*timeser
 		levels[i] = t.Levels
 		lines.Estimates[i] = t.Values
 		lines.Hollow[i] = t.Doubtful
+		lines.Runs[i] = t.Runs
 		b.hollow = b.hollow || slices.Contains(t.Doubtful, true)
 		for _, drift := range t.Drifts {
 			p.Marks = append(p.Marks, chart.Spans{drift})

@@ -17,12 +17,13 @@ type Track struct {
 	Series   chart.Series
 	Values   []stats.Estimate // by place; N is 0 if there is no value
 	Doubtful []bool           // by place; the result is invalid or incomplete
+	Runs     [][]chart.Run    // by place
 	Levels   []chart.Level    // they place the labels
 	Drifts   []chart.Span
 }
 
 func newTrack(series chart.Series, places int) *Track {
-	return &Track{Series: series, Values: make([]stats.Estimate, places), Doubtful: make([]bool, places)}
+	return &Track{Series: series, Values: make([]stats.Estimate, places), Doubtful: make([]bool, places), Runs: make([][]chart.Run, places)}
 }
 
 // set leaves it to the scatter of the points to show the noise, which includes the machine's drift.
@@ -44,6 +45,7 @@ func OfLines(axis *Axis, series chart.Series, lines Group, doubtful map[int64]bo
 			for _, r := range l.Rows(i) {
 				place := axis.placeOfRun[r.ID]
 				t.Doubtful[place] = t.Doubtful[place] || invalid || doubtful[r.ID]
+				t.Runs[place] = append(t.Runs[place], chart.Run{Start: r.StartedAt, Experiment: r.Experiment})
 				if l.Ratios == nil {
 					rows[place] = append(rows[place], r)
 				} else if l.Ratios[i] > 0 {
@@ -96,6 +98,7 @@ func RatioOf(series chart.Series, a, b *Track) *Track {
 			e.Value /= other.Value
 			t.set(place, e)
 			t.Doubtful[place] = a.Doubtful[place] || b.Doubtful[place]
+			t.Runs[place] = slices.Concat(a.Runs[place], b.Runs[place])
 			shared++
 		}
 	}
