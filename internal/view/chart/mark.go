@@ -96,8 +96,17 @@ func chosen[T any](of []T, at []int) []T {
 // estimates exposes the estimates of marks that embed Estimates.
 func (es Estimates) estimates() Estimates { return es }
 
-// drawn returns all estimates in one slice.
-func (es Estimates) drawn() []stats.Estimate { return slices.Concat(es...) }
+// drawn returns the estimates that have a value.
+func (es Estimates) drawn() (all []stats.Estimate) {
+	for _, values := range es {
+		for _, e := range values {
+			if e.N > 0 {
+				all = append(all, e)
+			}
+		}
+	}
+	return all
+}
 
 // has reports whether a series has any estimate.
 func (es Estimates) has(series int) bool {

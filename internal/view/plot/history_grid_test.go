@@ -271,3 +271,23 @@ func TestOnlyDoubtfulResultsAreHollow(t *testing.T) {
 		t.Errorf("the hollow points are %v, and the subtitle is %q", hollow, f.Subtitle)
 	}
 }
+
+func TestAChangeAmongManyStoresIsFoundAgainstItsControls(t *testing.T) {
+	const stores, slowed = 45, "store44"
+	var records []testRecord
+	for _, r := range (planted{points: 2}).records() { // too few for the search for change points
+		for store := range stores {
+			own := r
+			own.Run = int64(len(records) + 1)
+			own.Store = fmt.Sprint("store", store)
+			if own.Store == slowed && own.Experiment == 2 {
+				slower(&own, 2)
+			}
+			records = append(records, own)
+		}
+	}
+	h, _ := drawnHistory(t, records, Options{})
+	if len(h.Changes) != 1 || slices.ContainsFunc(h.Changes[0].Shifts, func(s *history.Shift) bool { return s.Line.Series.Store != slowed }) {
+		t.Errorf("want one change, of %s: %s", slowed, h.Headline)
+	}
+}

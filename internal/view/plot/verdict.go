@@ -77,8 +77,13 @@ func verdictOfSides(l *conclusion.Workload, d *difference.Differences, o Options
 			"compare by that as well, or narrow the selection", strings.Join(d.Keys, ", "))
 	}
 	f := figure("", "compared with "+d.Label(0), l)
+	byName := map[string]chart.Series{}
+	for i, s := range legend(l) {
+		byName[l.Series[i].Name] = s
+	}
+	rows := selection.Partition(groups[0], func(c difference.Compared) *difference.Cells { return c.Row })
 	for side := range d.Sides {
-		f.Series = append(f.Series, sideSeries(l, d, groups[0], side))
+		f.Series = append(f.Series, sideSeries(byName, d, rows, side))
 	}
 	f.Series = inTypedOrder(d, f.Series)
 	var leading []difference.Compared
@@ -138,15 +143,13 @@ func inTypedOrder[T any](d *difference.Differences, bySide []T) (sorted []T) {
 }
 
 // sideSeries gives a side the colour of its store, or one of its own if it has several stores.
-func sideSeries(l *conclusion.Workload, d *difference.Differences, cells []difference.Compared, side int) chart.Series {
-	var names []string
-	for _, c := range cells {
-		names = append(names, d.SeriesOf(c.Row, side)...)
-	}
+func sideSeries(byName map[string]chart.Series, d *difference.Differences, rows [][]difference.Compared, side int) chart.Series {
 	var own []chart.Series
-	for i, s := range legend(l) {
-		if slices.Contains(names, l.Series[i].Name) {
-			own = append(own, s)
+	for _, cells := range rows {
+		for _, name := range d.SeriesOf(cells[0].Row, side) {
+			if s, drawn := byName[name]; drawn {
+				own = append(own, s)
+			}
 		}
 	}
 	series := chart.Series{Words: []string{d.Label(side)}}
