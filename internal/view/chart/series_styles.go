@@ -85,13 +85,13 @@ func (f Figure) looks() []look {
 }
 
 // keysOfSeries returns the keys that name each series. All panels may share one, except that each row of a
-// trellis has its own, and so has each panel of a run's operations or nodes.
+// trellis has its own, and so has each strip, and each panel of a run's operations or nodes.
 func (f Figure) keysOfSeries() [][]string {
 	keys := make([][]string, len(f.Series))
-	ofRun := f.ownHues()
+	keyPerPanel := f.Columns == 1 || f.ownHues()
 	for n, p := range f.Panels {
 		key := p.Row
-		if ofRun {
+		if keyPerPanel {
 			key = strconv.Itoa(n)
 		}
 		for i := range f.seriesOf(p) {
