@@ -34,11 +34,7 @@ func deckOf(t *testing.T, dir, archive string, args ...string) map[string][]stri
 	for _, file := range files {
 		svg, err := os.ReadFile(file)
 		orFatal(t, err)
-		check := slidetest.Check
-		if bytes.Contains(svg, []byte("in_deck")) {
-			check = slidetest.CheckInDeck
-		}
-		deck[strings.TrimSuffix(filepath.Base(file), ".svg")] = check(t, filepath.Base(file), svg)
+		deck[strings.TrimSuffix(filepath.Base(file), ".svg")] = slidetest.Check(t, filepath.Base(file), svg)
 	}
 	return deck
 }
@@ -170,14 +166,14 @@ func TestTheFailoverSlideBlamesNoStoreForATimeThatItsRivalExceeds(t *testing.T) 
 	}
 }
 
-func TestACaveatOfSeveralSlidesIsOnlyOnTheMethod(t *testing.T) {
+func TestACaveatStaysOnItsSlide(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	for _, selection := range []string{"6", "9,10"} {
 		deck := deckOf(t, t.TempDir(), releaseArchive(t, "5cb01816"), selection)
-		expectMentions(t, strings.Join(deck["method"], " "), "Some phases ran for under 1 s")
-		if slidetest.Contains(deck["stores"], "ran for under 1 s") {
-			t.Errorf("%s: the slide repeats the caveat: %q", selection, deck["stores"])
+		expectMentions(t, strings.Join(deck["stores"], " "), "Some phases ran for under 1 s")
+		if slidetest.Contains(deck["method"], "ran for under 1 s") {
+			t.Errorf("%s: the method repeats the caveat: %q", selection, deck["method"])
 		}
 	}
 }

@@ -196,8 +196,10 @@ func (s Statement) LoadBeyond(stated ...Kind) []string {
 	return s.Texts(slices.DeleteFunc([]Kind{Load, Mix, Values, Emulated}, func(kind Kind) bool { return slices.Contains(stated, kind) })...)
 }
 
-// Footer returns the sentences that a slide never omits. Its subtitle states some kinds of facts about the load.
+// Footer returns the sentences of a chart's footer. Its marks have the [Statement.Essential] facts, and its subtitle
+// states some kinds of facts about the load.
 func (s Statement) Footer(stated ...Kind) (sentences []string) {
+	s = s.Without(s.Essential())
 	for _, text := range s.Texts(Origin) {
 		sentences = append(sentences, format.Capitalize(text)+".")
 	}
@@ -211,9 +213,8 @@ func (s Statement) Footer(stated ...Kind) (sentences []string) {
 		stores = "" // the labels have the bare names
 	}
 	for _, text := range []string{
-		format.Capitalize(s.Phrase(Placement, Period, Memory)),
+		format.Capitalize(s.Phrase(Placement, Period)),
 		s.opening(Reads),
-		s.opening(Writes),
 		stores,
 		strings.Join(s.Texts(Tuning), "; "),
 		format.If(len(load) > 0, "Workload: "+strings.Join(load, ", ")),

@@ -15,6 +15,7 @@ type Text struct {
 	Y      float64 `xml:"y,attr"` // of the baseline, from the top
 	Size   float64 `xml:"font-size,attr"`
 	Length float64 `xml:"textLength,attr"`
+	Fill   string  `xml:"fill,attr"`
 	Text   string  `xml:",chardata"`
 }
 
@@ -44,26 +45,21 @@ func Texts(t testing.TB, name string, svg []byte) []Text {
 	return document.Texts
 }
 
-// mostSmallPrint limits the lines of small print on a slide. Only very long names and the steps of a sizing need more than four.
-const mostSmallPrint = 6
+// The limits of the small print, in lines. Only very long names and the failover of a sizing need more than four.
+const (
+	maxFooter     = 2
+	maxSmallPrint = 6 // the footer and the marks
+)
+
+// footerFill is the colour that tells the footer from the marks above it.
+const footerFill = "#595959"
 
 // Check fails the test unless an SVG in the slide preset keeps the rules of a slide. It returns the texts, of which the first is the title.
-func Check(t testing.TB, name string, svg []byte) []string {
-	t.Helper()
-	return check(t, name, svg, mostSmallPrint)
-}
-
-// CheckInDeck is like [Check] for a slide of a deck, whose footer has at most two lines.
-func CheckInDeck(t testing.TB, name string, svg []byte) []string {
-	t.Helper()
-	return check(t, name, svg, 2)
-}
-
-func check(t testing.TB, name string, svg []byte, mostFooter int) (texts []string) {
+func Check(t testing.TB, name string, svg []byte) (texts []string) {
 	t.Helper()
 	const width, height, margin, titleSize, footerSize = 1280, 720, 48, 32, 16
 	all := Texts(t, name, svg)
-	footer := 0
+	footer, smallPrint := 0, 0
 	for i, text := range all {
 		texts = append(texts, text.Text)
 		switch {
@@ -81,14 +77,17 @@ func check(t testing.TB, name string, svg []byte, mostFooter int) (texts []strin
 			t.Errorf("%s: %+v overlaps %+v", name, text, all[other])
 		}
 		if text.Size == footerSize && text.X <= margin+1 {
-			footer++
+			smallPrint++
+			if text.Fill == footerFill {
+				footer++
+			}
 			if slices.ContainsFunc(all, func(other Text) bool { return other.Size > footerSize && other.Y > text.Y }) {
 				t.Errorf("%s has small print above the data: %+v", name, text)
 			}
 		}
 	}
-	if footer > mostFooter {
-		t.Errorf("%s has a footer of %d lines", name, footer)
+	if footer > maxFooter || smallPrint > maxSmallPrint {
+		t.Errorf("%s has a footer of %d lines, and %d lines of marks", name, footer, smallPrint-footer)
 	}
 	claim := titledSetup.ReplaceAllString(texts[0], "")
 	if len(number.FindAllString(notANumber.ReplaceAllString(claim, ""), -1)) > 2 {

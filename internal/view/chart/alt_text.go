@@ -41,8 +41,7 @@ func (f Figure) description() string {
 		}
 	}
 	add("", f.Subtitle)
-	add("", f.Conditions...)
-	add("", f.SlideFooter...)
+	add("", strings.Join(sentences(slices.Concat(f.Essentials, f.Conditions, f.SlideFooter), nil), " "))
 	for _, row := range f.Table {
 		add("", strings.Trim(strings.Join(row, ", "), ", "))
 	}
@@ -59,7 +58,7 @@ func (f Figure) description() string {
 	add("Panels: ", panels...)
 	add("Series: ", names...)
 	said = append(said, f.values()...)
-	add("", f.Notes...)
+	add("", strings.Join(sentences(f.Notes, nil), " "))
 	add("", f.Caption...)
 	add("", f.Missing...)
 	add("Warnings: ", f.Warnings...)

@@ -19,7 +19,8 @@
 //   - series_styles.go and colour_bar.go: shades, dashes, markers and colour scales. Package slide has the colours.
 //   - split*.go: dividing a large figure into parts or small multiples.
 //   - layout*.go: arranging panels and pictures on a page.
-//   - to_slide*.go: handing bars, tables, titles and footers to package slide, which draws them.
+//   - frame*.go: the words and marks around any drawing.
+//   - to_slide*.go: handing bars and tables to package slide, which draws them.
 //   - theme_presets.go and zoom_canvas.go: page sizes, text styles and scaling.
 //   - text*.go: fonts, shaping and line breaks.
 //   - render.go, svg*.go, png.go and pdf.go: the file formats.

@@ -66,7 +66,7 @@ func hardCases() map[string]Figure {
 	ops := []string{"create", "set", "delete"}
 	caption := []string{"create-set-delete@1 · 108 runs · 2026-01-02 to 2026-01-07 (UTC)", "etcd: a write is on the disk of a majority when it is acknowledged; reads are linearizable; one connection for each thread"}
 	base := func(series []Series, panels ...Panel) Figure {
-		return Figure{Title: "Throughput per thread", Subtitle: "successful operations per second and thread; median of the runs, whiskers show the 95 % interval", Series: series, Panels: panels, Caption: caption}
+		return Figure{Title: "Throughput per thread", Subtitle: "successful operations per second and thread; median of the runs, whiskers show the 95 % interval", Series: series, Panels: panels, SlideFooter: caption}
 	}
 	bars := func(series []Series, ratio, share float64) Figure {
 		return base(series, Panel{YLabel: "ops/s per thread", Groups: ops, Marks: []Mark{Bars{Estimates: valued(series, 3, ratio, share)}}})

@@ -9,37 +9,37 @@ import (
 	"github.com/benchctl/benchctl/internal/text/format"
 )
 
-// Figure describes a chart: a title, a subtitle, the warnings, panels, and a footer, which has two lines unless
-// its notes and conditions need more. The description embedded in the chart file has all texts in full.
+// Figure describes a chart. Its picture has words, a drawing, and marks that stay even [Figure.WithWords] of
+// an author. The description embedded in the chart file has all texts in full.
 type Figure struct {
-	Title    string
-	Subtitle string
-	// Conditions are sentences of the footer that are always shown, such as the testbed.
-	Conditions []string
-	// Essentials restates the Conditions that even a deck never moves to its method, such as a weakened guarantee.
-	Essentials []string
-	Series     []Series
-	Panels     []Panel // either all or none have rows of bars or boxes
-	// Table is drawn in place of panels. Its first row names the columns, and a row of one cell names a group.
-	Table    [][]string
-	Brief    *Brief   // may be nil
-	Tables   []Values // condensed tables for marks that have too many values to list
-	Columns  int      // panels per row, if they fit; 0 means automatic
-	XLabel   string   // shared by all panels
-	Notes    []string // explanations of the marks; always shown
-	Caption  []string // describes the underlying data
-	Missing  []string // the data that could not be shown, and why; always shown
-	Warnings []string // about the drawn results, the most severe first; drawn in red
-	Cautions []string // those Warnings that invalidate nothing, and that a deck has in its small print
-	Caveats  []string // all other caveats, the most important first
+	// The words. The footer has at most two lines, and omits the sentences that do not fit.
+	Title       string
+	Subtitle    string
+	Conditions  []string // sentences of the footer, such as the test bed
+	SlideFooter []string // further sentences of the footer, the most important first
 
-	// Wordings has a short sentence for some entries of Missing, Warnings and Caveats, which is drawn in their place.
-	// Several entries may share one, and an empty one is not drawn. A caveat that has a sentence is always shown, in grey.
+	// The marks.
+	Warnings      []string // about the drawn results, the most severe first; drawn in red
+	Cautions      []string // those Warnings that invalidate nothing, and that a deck has below the drawing
+	Caveats       []string // all other caveats, the most important first; drawn only if they have a wording
+	Essentials    []string // the weakened guarantees
+	SubtitleMarks []string // those that Subtitle states, such as emulated hardware; drawn only if other words replace it
+	Notes         []string // how to read the values
+	Missing       []string // the data that could not be shown, and why
+
+	// Wordings has a short sentence for some Warnings, Caveats, Essentials and Missing, which is drawn in their place.
+	// Several entries may share one, and an empty one is not drawn.
 	Wordings map[string]string
 
-	// SlideFooter holds further sentences of the footer, the most important first. Those that do not fit are
-	// omitted. If it is empty in a figure without a Provenance, Caveats and Caption take its place.
-	SlideFooter []string
+	Series []Series
+	Panels []Panel // either all or none have rows of bars or boxes
+	// Table is drawn in place of panels. Its first row names the columns, and a row of one cell names a group.
+	Table   [][]string
+	Brief   *Brief   // may be nil
+	Tables  []Values // condensed tables for marks that have too many values to list
+	Columns int      // panels per row, if they fit; 0 means automatic
+	XLabel  string   // shared by all panels
+	Caption []string // describes the underlying data
 
 	// OnePerStore asks [Figure.Pictures] to separate the series of a store even if all would fit
 	// one panel, so that every line has its own colour. Sets of panels then share a picture only if they fit one row.
@@ -60,6 +60,8 @@ type Figure struct {
 	Placeholder bool
 
 	Provenance Provenance
+
+	words *Words // replace the figure's own, unless nil
 
 	limited   bool     // the figure is a result of Pictures, and must stay within its limits
 	number    string   // such as "2 of 3"

@@ -137,7 +137,7 @@ func (a *arrangement) measure() {
 	flagged := slices.ContainsFunc(a.Panels, Panel.hasHollowPoints) // a hollow marker must have one meaning
 	_, names := a.labels()
 	for i, p := range a.Panels {
-		t := tile{Panel: p, looks: slices.Clone(looks), ticks: p.ticksWidth(a.theme), bare: a.strips && i < len(a.Panels)-1}
+		t := tile{Panel: p, looks: slices.Clone(looks), ticks: p.ticksWidth(a.theme, mostTicks), bare: a.strips && i < len(a.Panels)-1}
 		if p.series != nil {
 			t.looks = chosen(looks, p.series)
 		}

@@ -165,7 +165,7 @@ func TestAPageGrowsOnlyIfItMust(t *testing.T) {
 		f := storesFigure(2)
 		f.Panels = slices.Repeat(f.Panels, panels)
 		f.Columns = 1
-		for _, theme := range []Theme{Slide, Page, ColumnPreset} {
+		for _, theme := range []Theme{Slide, Page} {
 			page, err := f.stacked(theme)
 			if err != nil || (page.height > theme.Height) != grows {
 				t.Errorf("%d panels have a height of %v instead of %v: %v", panels, page.height, theme.Height, err)
@@ -185,7 +185,7 @@ func TestTheFrameFollowsTheFieldsOfATheme(t *testing.T) {
 	}
 }
 
-func TestTheFrameShowsWholeWarningsAndAllNotesAndConditions(t *testing.T) {
+func TestTheFrameShowsWholeWarningsAndAllNotes(t *testing.T) {
 	f := storesFigure(2)
 	f.Warnings = []string{"busy; and slow", "second warning", "third warning"}
 	f.Caveats = []string{"slow [caution: drift]", "apart [caution: not-interleaved]"}
@@ -198,7 +198,7 @@ func TestTheFrameShowsWholeWarningsAndAllNotesAndConditions(t *testing.T) {
 	}
 	text := strings.Join(slideTexts(t, "frame", f), " ")
 	for part, want := range map[string]int{
-		"busy; and slow.": 1, "Short.": 1, "separately": 1, "missing.": 1, "marker": 10, "Condition": 10, "filler": 0, "drift": 0, "more warning": 0,
+		"busy; and slow.": 1, "Short.": 1, "separately": 1, "Missing.": 1, "marker": 10, "Condition": 10, "filler": 0, "drift": 0, "more warning": 0,
 	} {
 		if strings.Count(text, part) != want {
 			t.Errorf("want %q %d times in %q", part, want, text)

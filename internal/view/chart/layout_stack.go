@@ -23,18 +23,36 @@ const (
 	narrowestPage = 900
 )
 
-// stack is the layout of one file: sections below each other, between one title and one footer.
+// stack is the layout of one file: one frame around the drawings of its parts.
 type stack struct {
-	theme    Theme // in the coordinates of a slide
-	frame    slide.Frame
-	sections []section
-	height   vg.Length // of the file
+	theme               Theme // in the coordinates of a slide
+	head, drawing, foot section
+	parts               int
+	height              vg.Length // of the file
 }
 
-// section is the body of one picture, or the heading above it.
+// section is anything that is laid out and can be drawn: panels, rows or text.
 type section struct {
 	size vg.Point
 	draw func(draw.Canvas)
+}
+
+func space(height vg.Length) section { return section{vg.Point{Y: height}, func(draw.Canvas) {}} }
+
+// column puts sections below each other.
+func column(parts ...section) (all section) {
+	for _, part := range parts {
+		all.size.X = max(all.size.X, part.size.X)
+		all.size.Y += part.size.Y
+	}
+	all.draw = func(c draw.Canvas) {
+		for _, part := range parts {
+			c.Min.Y = c.Max.Y - part.size.Y
+			part.draw(c)
+			c.Max.Y = c.Min.Y
+		}
+	}
+	return all
 }
 
 // stacked lays out a figure. The page grows if it may. Otherwise all of the figure is scaled down until it fits.
@@ -49,18 +67,24 @@ func (f Figure) stacked(theme Theme) (stack, error) {
 	}
 	if theme.narrow {
 		zoom = 1
-		f = f.withoutTrellises()
 	}
 	least := min(zoom, leastZoom)
 	if theme.shrinks {
 		least /= 3
 	}
+	frame := f.frame()
 	for ; zoom >= least && zoom > 0; zoom *= 0.9 {
 		s := stack{theme: theme.unzoomed(zoom), height: theme.Height}
-		s.frame = f.frame(s.theme)
-		room := s.theme.body(s.frame)
-		s.sections = f.sections(s.theme, room)
-		excess := s.size().Sub(room)
+		var room vg.Point
+		s.head, s.foot, room = frame.layOut(s.theme)
+		parts := f.sections(s.theme, room)
+		s.parts = len(parts)
+		var spaced []section
+		for _, part := range parts {
+			spaced = append(spaced, part, space(s.theme.Gap))
+		}
+		s.drawing = column(spaced...)
+		excess := s.drawing.size.Sub(room).Sub(vg.Point{Y: s.theme.Gap})
 		const rounding = 0.01
 		if excess.X > rounding || theme.sized && excess.Y > rounding {
 			continue
@@ -70,6 +94,12 @@ func (f Figure) stacked(theme Theme) (stack, error) {
 	}
 	return stack{}, usererr.With(usererr.LargerChart, usererr.Errorf(ErrSmall, "a chart of %g by %g points is too small for %s and %d series",
 		theme.Width, theme.Height, format.Count(len(f.Panels), "panel"), len(f.Series)))
+}
+
+// roomOnSlide returns the size that the frame leaves for the drawing on a slide.
+func (f Figure) roomOnSlide() vg.Point {
+	_, _, room := f.frame().layOut(SlidePreset)
+	return room
 }
 
 // sections lays out the bodies of a figure's pictures. Each fills the room, or exceeds it.
@@ -90,7 +120,7 @@ func (f Figure) sections(theme Theme, room vg.Point) (all []section) {
 	parts := f.parts()
 	theme.Grows = theme.Grows || len(parts) > 1
 	for _, part := range parts {
-		all = append(all, part.arranged(theme, room).section().below(theme, part.headingIn(f)))
+		all = append(all, column(theme.heading(part.headingIn(f), ""), part.arranged(theme, room).section()))
 	}
 	return all
 }
@@ -110,19 +140,19 @@ func (f Figure) headingIn(whole Figure) string {
 	return heading + ". " + scalesDiffer
 }
 
-// below returns the section below a ruled heading, unless that is empty.
-func (s section) below(theme Theme, heading string) section {
-	lines := wrapped(theme.Panel, heading, s.size.X, mostLines)
-	if lines == nil {
-		return s
+// heading returns the ruled title of a later part, and its subtitle. Either may be empty.
+func (t Theme) heading(title, subtitle string) section {
+	var parts []section
+	if title != "" {
+		rule := func(c draw.Canvas) {
+			c.StrokeLine2(draw.LineStyle{Color: t.Axis, Width: gridWidth}, c.Min.X, c.Min.Y, c.Max.X, c.Min.Y)
+		}
+		parts = append(parts, t.paragraph(t.Panel, 0, title), section{vg.Point{Y: 10}, rule}, space(labelGap/2))
 	}
-	height := heightOf(theme.Panel, lines) + labelGap
-	return section{s.size.Add(vg.Point{Y: height}), func(c draw.Canvas) {
-		y := writeLines(c, theme.Panel, c.Min.X, c.Max.Y, draw.XLeft, lines...) - labelGap/2
-		c.StrokeLine2(draw.LineStyle{Color: theme.Axis, Width: gridWidth}, c.Min.X, y, c.Max.X, y)
-		c.Max.Y -= height
-		s.draw(c)
-	}}
+	if subtitle != "" {
+		parts = append(parts, t.paragraph(t.Subtitle, 2, subtitle), space(labelGap))
+	}
+	return column(parts...)
 }
 
 // rowSections returns the pages of a table or of bars.
@@ -131,7 +161,7 @@ func (f Figure) rowSections(theme Theme, room vg.Point) (all []section) {
 		return f.narrowRows(theme, room.X)
 	}
 	if !theme.sized { // whatever fits a slide stays in one piece
-		room.Y = max(room.Y, SlidePreset.body(f.frame(SlidePreset)).Y)
+		room.Y = max(room.Y, f.roomOnSlide().Y)
 	}
 	size := vg.Point{X: max(room.X, f.pageSize.X), Y: max(room.Y, f.pageSize.Y)}
 	for _, page := range f.slide().Pages(theme.pen(), cmp.Or(f.pageSize, room)) {
@@ -166,19 +196,9 @@ func (f Figure) narrowRows(theme Theme, width vg.Length) (all []section) {
 		}
 		first := len(all)
 		add(slide.Slide{Table: group, Stores: content.Stores})
-		all[first] = all[first].withSubtitle(theme, head.Load).below(theme, head.Group)
+		all[first] = column(theme.heading(head.Group, head.Load), all[first])
 	}
 	return all
-}
-
-// size returns the room that the sections need.
-func (s stack) size() vg.Point {
-	total := vg.Point{Y: -s.theme.Gap}
-	for _, part := range s.sections {
-		total.X = max(total.X, part.size.X)
-		total.Y += part.size.Y + s.theme.Gap
-	}
-	return total
 }
 
 func (s stack) paint(c vg.Canvas) {
@@ -186,12 +206,8 @@ func (s stack) paint(c vg.Canvas) {
 	if _, filled := c.(shapingCanvas); !filled {
 		fill(page, page.Rectangle, s.theme.Background)
 	}
-	s.frame.Draw(page, func() {
-		body := draw.Crop(page, s.theme.Margin, -s.theme.Margin, 0, -s.frame.Top)
-		for _, part := range s.sections {
-			body.Min.Y = body.Max.Y - part.size.Y
-			part.draw(body)
-			body.Max.Y = body.Min.Y - s.theme.Gap
-		}
-	})
+	page = draw.Crop(page, s.theme.Margin, -s.theme.Margin, 0, 0)
+	column(s.head, s.drawing).draw(page)
+	page.Max.Y = page.Min.Y + s.foot.size.Y
+	s.foot.draw(page)
 }

@@ -1,9 +1,7 @@
 package chart
 
 import (
-	"cmp"
 	"slices"
-	"strings"
 
 	"gonum.org/v1/plot/vg"
 	"gonum.org/v1/plot/vg/draw"
@@ -16,6 +14,7 @@ import (
 type Trellis struct {
 	Set             string
 	Title, Subtitle string
+	Shows           string   // the part of Subtitle that names the values and their scales
 	Rows, Columns   []string // the values of [Panel.Row] and [Panel.Column]
 	Key             []Footnote
 }
@@ -45,16 +44,12 @@ func (f Figure) trellisParts() (parts []Figure) {
 	return parts
 }
 
-// withoutTrellises leaves the panels to stand by themselves, and moves the texts of the trellises into the frame.
-func (f Figure) withoutTrellises() Figure {
-	for _, t := range f.Trellises {
-		f.Subtitle = strings.TrimSpace(t.Subtitle + " " + f.Subtitle)
-		for _, note := range t.Key {
-			f.Notes = append(slices.Clip(f.Notes), cmp.Or(note.Letter, "Shaded")+": "+note.Text)
-		}
+// firstTrellis returns the trellis whose texts the frame has, or the zero value.
+func (f Figure) firstTrellis() Trellis {
+	if len(f.Trellises) == 0 {
+		return Trellis{}
 	}
-	f.Trellises = nil
-	return f
+	return f.Trellises[0]
 }
 
 // trellisSections lays out all trellises. The frame has the texts of the first.
@@ -63,24 +58,26 @@ func (f Figure) trellisSections(theme Theme, room vg.Point) (all []section) {
 		room.Y = (room.Y+theme.Gap)/vg.Length(len(f.Trellises)) - theme.Gap
 	}
 	for i, part := range f.trellisParts() {
-		l := part.layOutTrellis(theme, room)
-		s := section{l.size, l.draw}
+		t := part.firstTrellis()
+		key := t.keySection(theme, room.X)
+		s := column(part.trellisPanels(theme, room.Sub(vg.Point{Y: key.size.Y})), key)
 		if i > 0 {
-			s = s.withSubtitle(theme, l.Subtitle).below(theme, l.Title)
+			s = column(theme.heading(t.Title, t.Subtitle), s)
 		}
 		all = append(all, s)
 	}
 	return all
 }
 
-func (s section) withSubtitle(theme Theme, text string) section {
-	lines := wrapped(theme.Subtitle, text, s.size.X, mostLines)
-	height := heightOf(theme.Subtitle, lines) + labelGap
-	return section{s.size.Add(vg.Point{Y: height}), func(c draw.Canvas) {
-		writeLines(c, theme.Subtitle, c.Min.X, c.Max.Y, draw.XLeft, lines...)
-		c.Max.Y -= height
-		s.draw(c)
-	}}
+// trellisPanels lays out the panels of a figure's only trellis. A narrow page has no room for its columns.
+func (f Figure) trellisPanels(theme Theme, room vg.Point) section {
+	if theme.narrow {
+		f.Trellises = nil
+		room.Y = leastBody
+		return f.withoutEmptyPanels().arranged(theme, room).section()
+	}
+	l := f.layOutTrellis(theme, room)
+	return section{l.size, l.draw}
 }
 
 // trellisLayout is the geometry of a trellis.
@@ -89,12 +86,11 @@ type trellisLayout struct {
 	theme Theme
 	size  vg.Point
 	rows  []trellisRow
-	notes []placedFootnote
 
 	names, labels vg.Length   // the widths of the rows' names and of the lines' names
 	ticks         []vg.Length // the width of each column's y ticks
 	plot          vg.Point    // the size of every plot area
-	head, key     vg.Length   // the heights of the columns' headings and of the footnotes
+	head          vg.Length   // the height of the columns' headings
 }
 
 type trellisRow struct {
@@ -105,16 +101,9 @@ type trellisRow struct {
 	first   bool // the headings are above it
 }
 
-type placedFootnote struct {
-	letter    string
-	lines     []string
-	left, top vg.Length // from the top left corner of the key
-}
-
 func (f Figure) layOutTrellis(theme Theme, room vg.Point) trellisLayout {
 	l := trellisLayout{Trellis: f.Trellises[0], theme: theme, size: room}
 	l.addRows(f)
-	l.placeFootnotes()
 	l.head = pitch(theme.Panel) + labelGap
 	if len(l.Key) > 0 {
 		l.head += labelGap
@@ -128,7 +117,7 @@ func (f Figure) layOutTrellis(theme Theme, room vg.Point) trellisLayout {
 	if !theme.sized {
 		least += trellisGap
 	}
-	fixed := l.key + tickGap + pitch(theme.Label) - trellisGap
+	fixed := tickGap + pitch(theme.Label) - trellisGap
 	for _, row := range l.rows {
 		least = max(least, row.labels.height-trellisGap+labelGap/2)
 		fixed += trellisGap
@@ -158,7 +147,7 @@ func (l *trellisLayout) addRows(f Figure) {
 					continue
 				}
 				p := f.Panels[at]
-				last = tile{Panel: p, looks: looks, ends: p.endLabels(l.theme, looks, names), ticks: p.ticksWidth(l.theme) + labelGap}
+				last = tile{Panel: p, looks: looks, ends: p.endLabels(l.theme, looks, names), ticks: p.ticksWidth(l.theme, trellisTicks) + labelGap}
 				row.tiles[j] = last
 				l.ticks[j] = max(l.ticks[j], last.ticks)
 			}
@@ -170,23 +159,35 @@ func (l *trellisLayout) addRows(f Figure) {
 	}
 }
 
-// placeFootnotes lets short footnotes share a line.
-func (l *trellisLayout) placeFootnotes() {
-	style := l.theme.Value
-	var left, top vg.Length
-	for _, note := range l.Key {
-		lines := wrapped(style, note.Text, l.size.X-footnoteIndent, mostLines)
-		width := footnoteIndent + widest(style, lines...)
-		if left+width > l.size.X {
-			left, top = 0, l.key
+// keySection lays out the key. Short footnotes share a line.
+func (t Trellis) keySection(theme Theme, width vg.Length) section {
+	var texts [][]string
+	var corners []vg.Point // from the top left corner of the key
+	var height vg.Length
+	next := vg.Point{X: width}
+	for _, note := range t.Key {
+		lines := theme.wrap(theme.Value, note.Text, width-footnoteIndent)
+		length := footnoteIndent + widest(theme.Value, lines...)
+		if next.X+length > width {
+			next = vg.Point{Y: max(height, labelGap)}
 		}
-		l.notes = append(l.notes, placedFootnote{note.Letter, lines, left, top})
-		left += width + footnoteGap
-		l.key = max(l.key, top+heightOf(style, lines)+2)
+		texts = append(texts, lines)
+		corners = append(corners, next)
+		next.X += length + footnoteGap
+		height = max(height, next.Y+heightOf(theme.Value, lines)+2)
 	}
-	if l.key > 0 {
-		l.key += labelGap
-	}
+	return section{vg.Point{X: width, Y: height}, func(c draw.Canvas) {
+		letter := bold(theme.Value, theme)
+		for i, note := range t.Key {
+			left, top := c.Min.X+corners[i].X, c.Max.Y-corners[i].Y
+			if note.Letter == "" {
+				swatch := vg.Rectangle{Min: vg.Point{X: left, Y: top - pitch(letter)}, Max: vg.Point{X: left + footnoteIndent - labelGap/2, Y: top}}
+				fill(c, swatch, slide.Inks.Shade)
+			}
+			writeLines(c, letter, left, top, draw.XLeft, note.Letter)
+			writeLines(c, theme.Value, left+footnoteIndent, top, draw.XLeft, texts[i]...)
+		}
+	}}
 }
 
 func (l trellisLayout) draw(c draw.Canvas) {
@@ -197,16 +198,6 @@ func (l trellisLayout) draw(c draw.Canvas) {
 		}
 		l.drawRow(c, i, top)
 		top -= l.plot.Y + trellisGap
-	}
-	top = c.Max.Y - l.size.Y + l.key - labelGap
-	letter := bold(l.theme.Value, l.theme)
-	for _, note := range l.notes {
-		if note.letter == "" {
-			corner := vg.Point{X: c.Min.X + note.left, Y: top - note.top - pitch(letter)}
-			fill(c, vg.Rectangle{Min: corner, Max: corner.Add(vg.Point{X: footnoteIndent - labelGap/2, Y: pitch(letter)})}, slide.Inks.Shade)
-		}
-		writeLines(c, letter, c.Min.X+note.left, top-note.top, draw.XLeft, note.letter)
-		writeLines(c, l.theme.Value, c.Min.X+note.left+footnoteIndent, top-note.top, draw.XLeft, note.lines...)
 	}
 }
 

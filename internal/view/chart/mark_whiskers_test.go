@@ -82,7 +82,7 @@ func TestPlotAreasKeepTheirShareOfThePicture(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			room := page.theme.body(page.frame)
+			_, _, room := f.frame().layOut(page.theme)
 			share := f.arranged(page.theme, room).dataArea() / (page.theme.Width * page.theme.Height)
 			least := vg.Length(leastData)
 			switch {

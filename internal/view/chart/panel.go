@@ -93,8 +93,8 @@ func (p Panel) heading() string {
 }
 
 // ticksWidth returns the width of the y tick labels, at any height of the panel.
-func (p Panel) ticksWidth(theme Theme) (width vg.Length) {
-	for ticks := 2; ticks <= mostTicks; ticks++ {
+func (p Panel) ticksWidth(theme Theme, maxTicks int) (width vg.Length) {
+	for ticks := 2; ticks <= maxTicks; ticks++ {
 		y := p.scale(ticks)
 		for _, at := range y.ticks {
 			width = max(width, widest(theme.Value, p.tick(y, at)))

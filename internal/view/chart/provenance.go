@@ -39,7 +39,6 @@ type Provenance struct {
 type InDeck struct {
 	Number int      `json:"number"`           // from 1
 	Footer []string `json:"footer,omitempty"` // replaces the figure's own
-	Moved  []string `json:"moved,omitempty"`  // the sentences that the subtitle and the red line omit
 }
 
 // mostRepeated is the number of runs that every picture of a chart lists. More runs also make more pictures, so

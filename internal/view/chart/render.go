@@ -49,7 +49,7 @@ func (f Figure) Render(w io.Writer, format Format, theme Theme) error {
 	}
 	theme.Height = page.height
 	if !theme.sized && format != SVG && theme.Height > tallestStack {
-		return usererr.Errorf(ErrSmall, "a %s file is too small for %d parts: use SVG", strings.ToUpper(string(format)), len(page.sections))
+		return usererr.Errorf(ErrSmall, "a %s file is too small for %d parts: use SVG", strings.ToUpper(string(format)), page.parts)
 	}
 	switch format {
 	case SVG:

@@ -109,7 +109,7 @@ func (f Figure) halvedToFit() (pictures []Figure) {
 
 func (f Figure) fitsSlide() bool {
 	f.Subtitle = f.partSubtitle()
-	room := SlidePreset.body(f.frame(SlidePreset))
+	room := f.roomOnSlide()
 	a := f.arranged(SlidePreset, room)
 	return a.size.Y <= max(room.Y, leastBody) && a.dataArea() >= leastDataShare*slide.Width*slide.Height
 }

@@ -122,7 +122,8 @@ func TestStripsHaveTheirHeightInAPage(t *testing.T) {
 	for _, live := range []bool{false, true} {
 		theme := Slide.unzoomed(Slide.zoom)
 		theme.live = live
-		a := f.arranged(theme, theme.body(f.frame(theme)))
+		_, _, room := f.frame().layOut(theme)
+		a := f.arranged(theme, room)
 		height := a.plotAreas(vg.Rectangle{Max: a.size})[3].Size().Y
 		if (height >= comfortablePlot-1) != live {
 			t.Errorf("live is %t, and a strip is %v high", live, height)

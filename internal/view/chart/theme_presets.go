@@ -94,11 +94,6 @@ func (t Theme) unzoomed(zoom vg.Length) Theme {
 	return t
 }
 
-// body returns the size that a frame leaves.
-func (t Theme) body(f slide.Frame) vg.Point {
-	return vg.Point{X: t.Width - 2*t.Margin, Y: t.Height - f.Top - f.Bottom}
-}
-
 // tick returns the style of the values along a y axis.
 func (t Theme) tick() draw.TextStyle {
 	t.Value.Color = t.Subtitle.Color

@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"gonum.org/v1/plot/vg"
-	"gonum.org/v1/plot/vg/draw"
 
 	"github.com/benchctl/benchctl/internal/model/stats"
 	"github.com/benchctl/benchctl/internal/view/slide"
@@ -42,7 +41,7 @@ func (f Figure) hasRows() bool { return f.Table != nil || slices.ContainsFunc(f.
 
 // pages divides a table or bars at the size of a slide, so that a page is the same in every theme.
 func (f Figure) pages() []Figure {
-	size := SlidePreset.body(f.frame(SlidePreset))
+	size := f.roomOnSlide()
 	size.Y = max(size.Y, leastBody)
 	pages := slices.Repeat([]Figure{f}, len(f.slide().Pages(SlidePreset.pen(), size)))
 	if len(pages) < 2 {
@@ -122,19 +121,7 @@ func RenderDeck(w io.Writer, title string, figures []Figure) error {
 	return canvas.write(w, Figure{Title: title, Provenance: Provenance{Program: figures[0].Provenance.Program}})
 }
 
-func (t Theme) pen() slide.Pen {
-	most := mostLines
-	if t.narrow {
-		most *= 3
-	}
-	wrap := func(style draw.TextStyle, text string, width vg.Length) []string {
-		return wrapped(style, text, width, most)
-	}
-	return slide.Pen{
-		Style: t.Label, Wrap: wrap,
-		Margin: t.Margin, Title: t.Title, Subtitle: t.Subtitle, Warning: t.Warning, Footer: t.Caption,
-	}
-}
+func (t Theme) pen() slide.Pen { return slide.Pen{Handler: t.Label.Handler, Wrap: t.wrap} }
 
 func (f Figure) slide() (s slide.Slide) {
 	s.Stores = f.allStores()

@@ -7,10 +7,8 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/condition"
-	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/chart"
 )
@@ -25,10 +23,8 @@ const (
 
 // remark is a sentence of the small print.
 type remark struct {
-	row   string // of the method; empty if a store's row says the same
-	text  string
-	minor bool // the method omits it before any other, and does not count it
-	vital bool // it says that the sides are not like for like, so every slide that has it keeps it
+	row  string // of the method; empty if a store's row says the same
+	text string
 }
 
 // smallPrint holds the remarks of a deck, each with its slides.
@@ -47,8 +43,8 @@ func (p *smallPrint) add(s *deckSlide, r remark) {
 	}
 }
 
-// layOut sets the pages of each slide. A footer has its slide's essential conditions, and then what concerns only
-// that slide, as far as it fits. The method has the rest.
+// layOut sets the pages of each slide. A slide keeps its marks. Its footer has what concerns only that slide, as far
+// as it fits, and the method has the rest.
 func layOut(deck []*deckSlide) {
 	method := slices.IndexFunc(deck, func(s *deckSlide) bool { return s.name == methodName })
 	p := smallPrint{slides: map[remark][]*deckSlide{}}
@@ -62,23 +58,19 @@ func layOut(deck []*deckSlide) {
 	}
 	number := 0
 	for _, s := range deck {
-		inDeck := chart.InDeck{Number: number + 1, Footer: s.essentials(s == deck[0])}
+		inDeck := &s.figure.Provenance.InDeck
+		*inDeck = chart.InDeck{Number: number + 1}
+		if s == deck[0] {
+			inDeck.Footer = s.opening()
+		}
 		for _, r := range own[s] {
 			isShared := method >= 0 && len(p.slides[r]) > 1
-			belongs := r.vital || !isShared && chart.FitsFooter(append(slices.Clone(inDeck.Footer), r.text))
-			if belongs && !slices.Contains(inDeck.Footer, r.text) {
-				inDeck.Footer = append(inDeck.Footer, r.text)
+			footer := append(slices.Clone(inDeck.Footer), r.text)
+			if !isShared && !slices.Contains(inDeck.Footer, r.text) && s.figure.FitsFooter(footer) {
+				inDeck.Footer = footer
 				p.slides[r] = slices.DeleteFunc(p.slides[r], func(other *deckSlide) bool { return other == s })
 			}
 		}
-		moved, _, _ := s.figure.Footnotes()
-		isUnsaid := func(text string) bool { return method < 0 && !slices.Contains(inDeck.Footer, text) }
-		inDeck.Moved = slices.DeleteFunc(moved, isUnsaid)
-		idle := s.stateIdleFailover()
-		if method >= 0 && len(deck) > 2 && idle != "" {
-			inDeck.Moved = append(inDeck.Moved, idle)
-		}
-		s.figure.Provenance.InDeck = inDeck
 		s.pages = s.figure.Pictures()
 		for i := range s.pages {
 			number++
@@ -96,34 +88,26 @@ func layOut(deck []*deckSlide) {
 
 // fitsOneSlide reports whether a figure has one page with the footer of a deck.
 func fitsOneSlide(f chart.Figure) bool {
-	moved, _, _ := f.Footnotes()
-	f.Provenance.InDeck = chart.InDeck{Number: 1, Footer: f.Essentials, Moved: moved}
-	if len(f.Essentials) == 0 {
-		f.Provenance.InDeck.Footer = []string{"Any footer takes the room of two lines."}
-	}
+	f.Provenance.InDeck = chart.InDeck{Number: 1, Footer: []string{"This stands for a footer of one line."}}
 	return len(f.Pictures()) == 1
 }
 
-// essentials returns the sentences that a slide's footer must have. The first slide of a deck also states the read mode and the value size.
-func (s *deckSlide) essentials(isFirst bool) []string {
-	if !isFirst || s.experiment == 0 {
-		return slices.Clone(s.figure.Essentials)
+// opening returns the read mode and the value size, which the first slide of a deck states.
+func (s *deckSlide) opening() []string {
+	if s.experiment == 0 {
+		return nil
 	}
 	further := []condition.Kind{condition.Reads}
 	if s.workloads[0].AboutSizing() { // other charts have it in their subtitle
 		further = append(further, condition.Values)
 	}
-	return condition.Of(s.workloads[0]).Essential(further...).Sentences()
+	stated := condition.Of(s.workloads[0])
+	return stated.Essential(further...).Without(stated.Essential()).Sentences()
 }
 
 // footnotes returns the sentences that a slide's footer may have, the most important first.
 func (s *deckSlide) footnotes() (remarks []remark) {
-	moved, notes, details := s.figure.Footnotes()
-	isUnlike := func(c comparison.Caveat) bool { return warning.KindOf(c.Warning).Prominence == warning.Unlike }
-	for i, text := range moved {
-		vital := i == 0 && s.experiment != 0 && slices.ContainsFunc(s.workloads[0].Caveats, isUnlike)
-		remarks = append(remarks, remark{row: notesRow, text: text, vital: vital})
-	}
+	details := slices.Clone(s.figure.SlideFooter)
 	if s.experiment == 0 && s.name != decisionName { // the method has the conditions of the others
 		details = slices.Concat(s.figure.Conditions, details)
 	}
@@ -140,21 +124,12 @@ func (s *deckSlide) footnotes() (remarks []remark) {
 			details = slices.Insert(details, 0, "Workload: "+strings.Join(load, ", ")+".")
 		}
 	}
-	for _, text := range notes {
-		remarks = append(remarks, remark{row: notesRow, text: text})
-	}
 	for _, text := range details {
-		remarks = append(remarks, remark{row: notesRow, text: text, minor: true})
+		if text != "" {
+			remarks = append(remarks, remark{row: notesRow, text: text})
+		}
 	}
 	return remarks
-}
-
-// stateIdleFailover returns the subtitle's sentence on stores that do not fail over, unless the slide shows a fault.
-func (s *deckSlide) stateIdleFailover() string {
-	if s.experiment == 0 || len(s.workloads[0].Faults) > 0 && !s.workloads[0].AboutSizing() || s.figure.Provenance.Kind == "failover" {
-		return ""
-	}
-	return condition.StateFailover(s.workloads[0].Runs)
 }
 
 // addConditions adds the stores and the test bed of a slide.
@@ -202,8 +177,6 @@ func (p *smallPrint) methodFigure(deck []*deckSlide, provenance chart.Provenance
 			return 0
 		case p.nameSlides(r) == "":
 			return 1
-		case r.minor:
-			return 2 * len(deck)
 		}
 		return 2*len(deck) - len(p.slides[r])
 	}
@@ -212,7 +185,7 @@ func (p *smallPrint) methodFigure(deck []*deckSlide, provenance chart.Provenance
 	f.Subtitle = "A store's row names each setting that is not its server's default."
 	f.Table = p.table(nil)
 	paged := !fitsOneSlide(f)
-	for omitted := 0; ; {
+	for omitted := 1; ; omitted++ {
 		f.Table = p.table(remarks)
 		if paged || len(remarks) == 0 || fitsOneSlide(f) {
 			return f
@@ -220,10 +193,7 @@ func (p *smallPrint) methodFigure(deck []*deckSlide, provenance chart.Provenance
 		last := remarks[len(remarks)-1]
 		remarks = remarks[:len(remarks)-1]
 		f.Caption = slices.Insert(f.Caption, 0, strings.TrimSpace(p.nameSlides(last)+" "+last.text))
-		if !last.minor {
-			omitted++
-			f.Provenance.InDeck.Footer = []string{"The report has " + format.Count(omitted, "more note") + "."}
-		}
+		f.Provenance.InDeck.Footer = []string{"The report has " + format.Count(omitted, "more note") + "."}
 	}
 }
 

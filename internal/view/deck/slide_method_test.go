@@ -8,10 +8,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/benchctl/benchctl/internal/analysis/comparison"
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/model/record"
-	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/testing/slidetest"
 	"github.com/benchctl/benchctl/internal/view/chart"
 )
@@ -21,15 +17,11 @@ func TestOnlyAnInvalidResultIsRedInADeck(t *testing.T) {
 	newSlide := func(warnings ...string) *deckSlide {
 		f := chart.Figure{Title: "Results", Table: [][]string{{"", "etcd"}, {"locks", "1"}}, Warnings: warnings, Cautions: []string{cold, unlike}}
 		f.Wordings = map[string]string{invalid: invalid, cold: cold, unlike: unlike}
-		l := &comparison.Workload{}
-		if slices.Contains(warnings, unlike) {
-			l.Caveats = comparison.NewCaveat(record.Warning{Code: warning.UnequalLockStorage.Code})
-		}
-		return &deckSlide{experiment: 1, figure: f, workloads: []*conclusion.Workload{conclusion.OfWorkload(l)}}
+		return &deckSlide{figure: f}
 	}
 	deck := []*deckSlide{newSlide(invalid, cold), newSlide(unlike, cold), newSlide(unlike), {name: methodName}}
 	layOut(deck)
-	for i, want := range []struct{ red, other string }{{red: invalid}, {other: unlike}, {other: unlike}, {other: cold}} {
+	for i, want := range []struct{ red, other string }{{invalid, cold}, {other: unlike + " " + cold}, {other: unlike}, {}} {
 		var svg bytes.Buffer
 		err := deck[i].pages[0].Render(&svg, chart.SVG, chart.SlidePreset)
 		if err != nil {
@@ -51,19 +43,6 @@ func TestOnlyAnInvalidResultIsRedInADeck(t *testing.T) {
 	}
 }
 
-func TestTheEndOfALongSubtitleMovesToTheFooter(t *testing.T) {
-	const end = "The last sentence has many more words than the rest of the second line can hold."
-	for words, isMoved := range map[int]bool{5: false, 50: true} {
-		f := chart.Figure{Title: "Results", Subtitle: strings.Repeat("load ", words) + "ends. " + end, Table: [][]string{{"", "etcd"}, {"locks", "1"}}}
-		deck := []*deckSlide{{figure: f}}
-		layOut(deck)
-		inDeck := deck[0].pages[0].Provenance.InDeck
-		if slices.Contains(inDeck.Footer, end) != isMoved || slices.Contains(inDeck.Moved, end) != isMoved {
-			t.Errorf("after %d words: %+v", words, inDeck)
-		}
-	}
-}
-
 func TestLawADeckSaysEachNoteOnce(t *testing.T) {
 	for seed := range uint64(20) {
 		random := rand.New(rand.NewPCG(seed, 0))
@@ -75,8 +54,8 @@ func TestLawADeckSaysEachNoteOnce(t *testing.T) {
 		uses := map[string]int{}
 		for range 1 + random.IntN(6) {
 			f := chart.Figure{Title: "Results", Table: [][]string{{"", "etcd"}, {"locks", "1"}}}
-			f.Notes = slices.DeleteFunc(slices.Clone(notes), func(string) bool { return random.IntN(4) > 0 })
-			for _, note := range f.Notes {
+			f.SlideFooter = slices.DeleteFunc(slices.Clone(notes), func(string) bool { return random.IntN(4) > 0 })
+			for _, note := range f.SlideFooter {
 				uses[note]++
 			}
 			deck = append(deck, &deckSlide{figure: f})
@@ -90,7 +69,7 @@ func TestLawADeckSaysEachNoteOnce(t *testing.T) {
 			if err != nil || len(s.pages) != 1 {
 				t.Fatalf("seed %d: a slide has %d pages: %v", seed, len(s.pages), err)
 			}
-			texts = append(texts, strings.Join(slidetest.CheckInDeck(t, fmt.Sprint("seed ", seed), svg.Bytes()), " "))
+			texts = append(texts, strings.Join(slidetest.Check(t, fmt.Sprint("seed ", seed), svg.Bytes()), " "))
 		}
 		method := texts[len(texts)-1]
 		omitted := 0

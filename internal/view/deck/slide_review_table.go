@@ -115,13 +115,14 @@ func describedTable(r *conclusion.Review, rows []scorecard.Row) chart.Figure {
 	addDoubts(&f, r)
 	f.Essentials = condition.WeakenedInReview(r)
 	shared := condition.OfAllRows(r)
-	f.Conditions = slices.Concat(f.Essentials, shared.Without(shared.Essential()).Footer(condition.Mix, condition.Values, condition.Emulated))
+	f.Conditions = shared.Footer(condition.Mix, condition.Values, condition.Emulated)
+	f.SubtitleMarks = []string{condition.StateFailoverOfReview(r), format.Capitalize(shared.Phrase(condition.Emulated))}
 	f.Caption = slices.Concat(r.Doubts, r.Notes)
 	return f
 }
 
-// addDoubts gives the red line to the invalid values, and the footer to the first of the other doubts. The rest
-// follow the notes, so the method has those that the footer cannot hold.
+// addDoubts gives the red line to the invalid values, and a mark to the first of the other doubts. It counts the
+// rest, because the cells have their own marks.
 func addDoubts(f *chart.Figure, r *conclusion.Review) {
 	var distrust []string
 	for _, source := range r.Sources {
@@ -136,15 +137,18 @@ func addDoubts(f *chart.Figure, r *conclusion.Review) {
 		f.Warnings = []string{"the red values are invalid (" + r.Cause + ")"}
 	}
 	doubts := slices.DeleteFunc(append(slices.Clone(r.Doubts), r.Caveat), func(text string) bool { return text == "" || slices.Contains(distrust, text) })
-	shown := min(len(doubts), 1)
-	f.Notes = append(f.Notes, doubts[:shown]...)
+	if len(doubts) > 0 {
+		f.Notes = append(f.Notes, doubts[0])
+	}
+	if len(doubts) > 1 {
+		f.Notes = append(f.Notes, "The report has "+format.Count(len(doubts)-1, "more doubt")+".")
+	}
 	for _, failures := range condition.ReviewFailures(r) {
-		f.Notes = append(f.Notes, failures.Remedies())
+		f.SlideFooter = append(f.SlideFooter, failures.Remedies())
 		repeats := failures.Repeats()
 		f.Notes = append(f.Notes, format.If(repeats != "", failures.WithLoopback(format.Capitalize(repeats)+failures.LibraryRate())))
 	}
 	f.Notes = append(f.Notes, format.If(r.UnlikeValues, finding.UnlikeValues))
-	f.Notes = append(f.Notes, doubts[shown:]...)
 	f.Notes = slices.DeleteFunc(f.Notes, func(text string) bool { return text == "" })
 }
 
@@ -175,7 +179,8 @@ func featuresFigure(r *conclusion.Review) chart.Figure {
 		stores = append(stores, condition.ReviewNames(r).Versioned(c.Name, c.Version))
 	}
 	f.Conditions = []string{"This applies to " + finding.List(stores) + "."}
-	f.Subtitle = strings.TrimSpace(f.Subtitle + " " + condition.StateFailoverOfReview(r))
+	f.SubtitleMarks = []string{f.Subtitle, condition.StateFailoverOfReview(r)}
+	f.Subtitle = strings.TrimSpace(strings.Join(f.SubtitleMarks, " "))
 	return f
 }
 

@@ -86,9 +86,6 @@ func (b Bisection) Figure() (chart.Figure, error) {
 		corrected := !slices.ContainsFunc(measured, func(p chart.Point) bool { return p.Y <= 0 })
 		method = "Whiskers are 95 % confidence intervals." + format.If(corrected, " The ends' runs correct the values for drift.")
 	}
-	for _, text := range f.Missing {
-		setWording(&f, text, asSentence(text))
-	}
 	f.Notes = []string{method}
 	return f, nil
 }

@@ -26,21 +26,22 @@ func writeFooter(f *chart.Figure, drawn *conclusion.Workload, stated ...conditio
 	for _, text := range []string{condition.StateOrigin(drawn.Runs), condition.StateFailover(drawn.Runs)} {
 		if text != "" { // it may begin with a store's name, which keeps its case
 			f.Subtitle = strings.TrimSpace(asSentence(f.Subtitle) + " " + text)
+			f.SubtitleMarks = append(f.SubtitleMarks, text)
 		}
 	}
 	conditions := condition.Of(drawn)
 	f.Conditions = conditions.Footer(stated...)
 	f.Essentials = conditions.Essential().Sentences()
+	for _, text := range conditions.Essential().Only(condition.Reads).Sentences() {
+		const longest = 60 // each store may have its own way of reading
+		if len(text) > longest {
+			setWording(f, text, "Some reads can be stale.")
+		}
+	}
+	f.SubtitleMarks = append(f.SubtitleMarks, asSentence(conditions.Phrase(condition.Emulated)))
 	dates := condition.Dates(drawn)
 	if dates != "" {
 		f.SlideFooter = append(f.SlideFooter, "The runs are from "+dates+".")
-	}
-	for _, text := range f.Missing {
-		const longest = 200 // a longer list would displace the values
-		setWording(f, text, asSentence(text))
-		if len(text) > longest {
-			setWording(f, text, "Many results are missing; the file's description lists them.")
-		}
 	}
 	isEmpty := func(text string) bool { return text == "" }
 	f.SlideFooter = slices.DeleteFunc(f.SlideFooter, isEmpty)

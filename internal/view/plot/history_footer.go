@@ -39,6 +39,7 @@ func (b *historyChart) describe(h *historygate.History, drawn timeseries.Group) 
 	b.Subtitle = joinSentences(b.Subtitle, others, b.trends.Failures)
 	violation := h.Violation
 	b.Subtitle = strings.TrimSpace(format.If(violation != "", violation+". ") + b.Subtitle) // a store's name keeps its case
+	b.SubtitleMarks = []string{violation, asSentence(b.trends.Failures)}
 	Kind{}.footerOf(&b.Figure, l, describesValues)
 	labelled := slices.ContainsFunc(drawn, func(l *timeseries.Line) bool { return len(l.Listed) > 0 })
 	b.Notes = []string{
@@ -47,12 +48,18 @@ func (b *historyChart) describe(h *historygate.History, drawn timeseries.Group) 
 		format.If(b.hollow, "A hollow point is invalid or incomplete."),
 		format.If(len(b.notched) > 0, "Ticks at the top mark another "+strings.Join(b.notched, " or ")+"."),
 	}
-	point := "one run"
-	if !b.Single() {
-		point = b.axis.Meaning(stats.AverageKindsOf(b.Estimates()...))
+	b.SlideFooter = []string{"Times are in " + format.Zones(l.From, l.Until) + "."}
+	if b.Single() {
+		b.Notes = append(b.Notes, "Each point is one run.")
+	} else {
+		b.SlideFooter = slices.Insert(b.SlideFooter, 0, "Each point is "+b.axis.Meaning(stats.AverageKindsOf(b.Estimates()...))+".")
 	}
-	b.SlideFooter = []string{"Each point is " + point + ".", "Times are in " + format.Zones(l.From, l.Until) + "."}
 	b.Missing = b.omissions(h, drawn)
+	if len(h.Notes) > len(h.Alerts())+1 { // they are about all series, and would fill the slide
+		for _, note := range h.Notes {
+			setWording(&b.Figure, note, "See `benchctl history` for its notes"+format.If(h.Omitted > 0, " and the omitted runs"))
+		}
+	}
 	useBriefFooter(&b.Figure, l)
 	if !slices.ContainsFunc(h.Series, func(s *history.Series) bool { return s.Workload != l.Name }) { // or the doubts may be about another
 		b.addDoubts(h.Unconfirmed, "too recent to tell from an outlier: ", "Some of the newest results differ, but may be outliers; see `benchctl history`.")
@@ -65,7 +72,8 @@ func (b *historyChart) addDoubts(doubts []string, heading, short string) {
 	if len(doubts) > 0 {
 		text := heading + format.JoinFew(doubts, "; ")
 		b.Missing = append(b.Missing, text)
-		setWording(&b.Figure, text, short)
+		setWording(&b.Figure, text, "")
+		b.Notes = append(b.Notes, short) // a count of omissions must not hide it
 	}
 }
 

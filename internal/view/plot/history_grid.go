@@ -105,8 +105,8 @@ func (b *historyChart) addPart(part timeseries.Group) {
 	}
 	var detail string
 	t.Title, detail = b.stateFinding(part, claims)
-	shows := joinSentences(b.cells[part[0]].shows, format.If(len(t.Columns) > 1 && !b.oneSetup && !b.oneScale, "each column has its own scale"))
-	t.Subtitle = strings.TrimSpace(detail + " " + shows)
+	t.Shows = joinSentences(b.cells[part[0]].shows, format.If(len(t.Columns) > 1 && !b.oneSetup && !b.oneScale, "each column has its own scale"))
+	t.Subtitle = strings.TrimSpace(detail + " " + t.Shows)
 	b.Trellises = append(b.Trellises, t)
 }
 

@@ -22,7 +22,9 @@ func LeftOutNote(f *chart.Figure, selected *comparison.Comparison) {
 		f.Provenance.LeftOut = lacking(f.Provenance.Runs, selected)
 	}
 	if len(f.Provenance.LeftOut) > 0 {
-		f.Subtitle = strings.TrimSpace(f.Subtitle + " This leaves out " + finding.List(f.Provenance.LeftOut) + ", which only other runs measured.")
+		text := "This leaves out " + finding.List(f.Provenance.LeftOut) + ", which only other runs measured."
+		f.Subtitle = strings.TrimSpace(f.Subtitle + " " + text)
+		f.SubtitleMarks = append(f.SubtitleMarks, text)
 	}
 }
 

@@ -268,12 +268,12 @@ func TestASlideStatesTheConditionsThatChangeItsMeaning(t *testing.T) {
 	for name, want := range map[string]string{
 		"two stores":     "Geometric means of 4 runs",
 		"missing setups": "no result",
-		"in memory":      "data in memory",
+		"in memory":      "Data in memory",
 	} {
 		for topic, f := range slidesOf(t, comparisontest.Workload(t, cases[name])) {
-			texts := textsOf(t, name, f)
-			if !slidetest.Contains(texts[len(texts)-2:], want) {
-				t.Errorf("%s, %s: the footer %q lacks %q", name, topic, texts[len(texts)-2:], want)
+			marks := drawnMarks(t, f.Pictures()[0], chart.SlidePreset)
+			if !strings.Contains(marks, strings.ReplaceAll(want, " ", "")) {
+				t.Errorf("%s, %s: the marks %q lack %q", name, topic, marks, want)
 			}
 		}
 	}

@@ -34,9 +34,10 @@ func TestConditionsNameVersionOptionsAndHardware(t *testing.T) {
 	}
 	var f chart.Figure
 	describe(&f, l)
-	for _, want := range []string{"etcd 3.7.4 with sync=false, no fsync per write", "8 cores"} {
-		if !strings.Contains(strings.Join(f.Conditions, " "), want) {
-			t.Errorf("got %q, want %q", f.Conditions, want)
+	got := strings.Join(append(f.Essentials, f.Conditions...), " ")
+	for _, want := range []string{"etcd 3.7.4", "etcd with sync=false, no fsync per write", "8 cores"} {
+		if strings.Count(got, want) != 1 {
+			t.Errorf("got %q, want %q once", got, want)
 		}
 	}
 }

@@ -17,17 +17,20 @@ import (
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
-// This file words the caveats that a chart shows. warnings_placement.go decides which are red and which go into the footer.
+// This file words the caveats that a chart shows. warnings_placement.go decides which are red and which stand below the drawing.
 
 // fixedSentences words the caveats that need none of their values on a chart.
 var fixedSentences = map[*warning.Kind]string{
-	warning.NotInterleaved:  "The sides were measured separately.",
-	warning.ShortPhase:      "Some phases ran for under 1 s.",
-	warning.RunsIncomplete:  "Runs that did not complete are left out.",
-	warning.FsyncSlower:     "In some runs, syncs took longer than on the emulated disk.",
-	warning.CleanupFailed:   "Some threads could not leave the queue of a lock.",
-	warning.OutageIsTimeout: "Some outages measure the operation timeout, not the store's recovery.",
-	warning.NoFailover:      "Some outages prove no failover, because the leader came back first.",
+	warning.NotInterleaved:    "The sides were measured separately.",
+	warning.ShortPhase:        "Some phases ran for under 1 s.",
+	warning.RunsIncomplete:    "Runs that did not complete are left out.",
+	warning.FsyncSlower:       "In some runs, syncs took longer than on the emulated disk.",
+	warning.CleanupFailed:     "Some threads could not leave the queue of a lock.",
+	warning.OutageIsTimeout:   "Some outages measure the operation timeout, not the store's recovery.",
+	warning.NotRecovered:      "Throughput did not recover after some faults.",
+	warning.PhaseOverrun:      "Some phases overran their time.",
+	warning.LeasesNotMeasured: "Lost leases were not measured.",
+	warning.NoFailover:        "Some outages prove no failover, because the leader came back first.",
 }
 
 // topic identifies the caveats that share a sentence.
@@ -97,9 +100,9 @@ func (t topic) sentence(drawn *conclusion.Workload, caveats []comparison.Caveat)
 	case kind == warning.RunsIncomplete && t.concern == ofLostRuns:
 		return describeViolations(drawn.SelectedRuns)
 	case kind == warning.NativeLock:
-		return "The recipe for " + who + " is benchctl's queue of ephemeral sequential keys; the others are native."
+		return "The recipe for " + who + " is not native."
 	case kind == warning.BuiltByDriver:
-		return "For " + who + ", the driver builds the operations that are not native from other requests."
+		return "The driver builds some operations for " + who + "."
 	case kind == warning.RunsLostNodes:
 		return "The chart omits " + format.Count(int(worst.Numbers["runs"]), "run") + " that lost a node."
 	case t.code == warning.UnequalGuarantees.Code:
@@ -111,7 +114,7 @@ func (t topic) sentence(drawn *conclusion.Workload, caveats []comparison.Caveat)
 	case t.concern == ofOverload:
 		return who + " " + comparison.Overloaded.String() + " with the rate."
 	case t.concern == ofWarmUp && slices.ContainsFunc(caveats, func(c comparison.Caveat) bool { return c.Code == warning.ColdStore.Code }):
-		return "Measured cold, or while still warming up: " + who + "."
+		return "Cold or still warming up: " + who + "."
 	case t.concern == ofWarmUp:
 		return "Still warming up: " + who + "."
 	case fixedSentences[kind] != "":
@@ -209,7 +212,7 @@ func describeObstacles(l *conclusion.Workload, caveats []comparison.Caveat) stri
 	return strings.Join(append(premises, guarantees...), "; ")
 }
 
-// describeUnequal names every side with the part of its guarantees in which the sides differ.
+// describeUnequal names every side with the part of its guarantees in which the sides differ, if a line can hold that.
 func describeUnequal(l *conclusion.Workload) string {
 	writes, reads := map[string]bool{}, map[string]bool{}
 	var promises []string
@@ -244,7 +247,12 @@ func describeUnequal(l *conclusion.Workload) string {
 		}
 		sides = append(sides, text+" for "+nameSeries(l, own))
 	}
-	return strings.Join(sides, "; ")
+	const longest = 160
+	text := strings.Join(sides, "; ")
+	if len(text) > longest {
+		return "the guarantees differ"
+	}
+	return text
 }
 
 // nameSeries names some series of a workload by as few keys as set them apart from the others, or else counts them.

@@ -200,7 +200,7 @@ func TestTheRedLineNamesEveryAffectedSetup(t *testing.T) {
 			if r.Store == "zookeeper" {
 				warn(r, warning.ColdStore.New())
 			}
-		}, "Measured cold, or while still warming up: ZooKeeper.", ""},
+		}, "Cold or still warming up: ZooKeeper.", ""},
 	} {
 		all := edited(only(records(), func(r testRecord) bool { return r.Nodes == 3 }), func(r *testRecord) {
 			r.Durability = driver.DurableFsync

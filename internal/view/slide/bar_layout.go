@@ -254,7 +254,8 @@ func (y *barLayout) measureRows(on *sheet, rows []barRow, room float64) {
 			rows[i].bars = max(rows[i].bars, len(g.Bars))
 			rows[i].lines = max(rows[i].lines, len(rows[i].name), len(name), len(lead))
 			for _, bar := range g.Bars {
-				y.pitch = max(y.pitch, float64(leastPitch*max(len(y.label(on, bar)), len(y.value(on, bar)), len(y.aside(on, bar)))))
+				lines := max(len(y.label(on, bar)), len(y.value(on, bar)), len(y.aside(on, bar)))
+				y.pitch = max(y.pitch, float64(lineHeight*lines-4)) // the last line needs no leading
 			}
 		}
 	}

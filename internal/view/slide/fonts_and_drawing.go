@@ -7,17 +7,14 @@ import (
 	stdfont "golang.org/x/image/font"
 	"gonum.org/v1/plot"
 	"gonum.org/v1/plot/font"
+	"gonum.org/v1/plot/text"
 	"gonum.org/v1/plot/vg"
 	"gonum.org/v1/plot/vg/draw"
 )
 
 // Pen has what the file format and the theme decide.
 type Pen struct {
-	Style draw.TextStyle // only its handler is used
-
-	Margin                           vg.Length
-	Title, Subtitle, Warning, Footer draw.TextStyle
-
+	Handler text.Handler
 	// Wrap breaks a text into lines that the file format can draw.
 	Wrap func(style draw.TextStyle, text string, width vg.Length) []string
 }
@@ -78,7 +75,7 @@ func (s *sheet) at(x, y float64) vg.Point {
 }
 
 func (s *sheet) style(f face) draw.TextStyle {
-	return draw.TextStyle{Color: f.ink, Font: f.font(), Handler: s.Style.Handler}
+	return draw.TextStyle{Color: f.ink, Font: f.font(), Handler: s.Handler}
 }
 
 // tolerance allows for the rounding of a width that was measured from the same text.

@@ -1,6 +1,5 @@
-// Package slide lays out the frame of every chart: a title, its conditions and a footer. It also draws
-// tables and horizontal bars. All charts have the same margins and font sizes, so whatever does not fit
-// continues on a further page.
+// Package slide draws tables and horizontal bars, and has the colours and sizes of all charts. Its text never
+// shrinks, so whatever does not fit continues on a further page. Package chart puts a frame around each.
 //
 // The package knows no units. A value arrives as a text, and as a fraction of its scale.
 package slide
@@ -10,35 +9,12 @@ import (
 	"gonum.org/v1/plot/vg/draw"
 )
 
-// Slide is the content of a slide. It has a table, panels, or only the frame.
+// Slide is a drawing with rows: a table or panels of bars.
 type Slide struct {
-	Title  string
-	Number string   // such as "2 of 3"
-	Facts  []Fact   // in the order in which they are read
 	Stores []string // all that need a colour
 	Table  *Table
 	Panels []Panel
-
-	KeepDetails bool // the footer grows for the details too
 }
-
-// Fact is a whole sentence in the frame of a slide.
-type Fact struct {
-	Role Role
-	Text string
-}
-
-// Role decides where a fact is drawn, and what happens if there is no room.
-type Role int
-
-// The roles. The footer grows for its notes and conditions, so none is lost.
-const (
-	Subject   Role = iota // in the subtitle
-	Warning               // in the red line
-	Note                  // in the footer: how to read the values
-	Detail                // after the notes, if there is room
-	Condition             // at the end of the footer: the origin, the test bed and the settings
-)
 
 // Panel is a column of a slide, with groups of bars.
 type Panel struct {
@@ -60,7 +36,7 @@ const (
 	lineHeight = 24
 )
 
-// Page is the part of a table or of bars that stands between the conditions and the footer.
+// Page is the part of a table or of bars that fits inside a frame.
 type Page struct {
 	Content Slide
 	Height  vg.Length // that the content needs
