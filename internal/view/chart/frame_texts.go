@@ -72,11 +72,10 @@ func (f Figure) marks() marks {
 		notes = append(notes, "An arrow points beyond the axis")
 	}
 	missing := f.word(f.Missing, format.Capitalize)
-	named := fit(SlidePreset.Caption, missingLines, missing, nil)
-	if len(named) < len(missing) {
-		named = append(named, "The file's description lists all that is not drawn.")
+	if linesOf(SlidePreset.Caption, missing) > missingLines {
+		missing = append(fit(SlidePreset.Caption, 1, missing, nil), "The file's description lists all that is not drawn.")
 	}
-	return marks{red, sentences(append(notes, named...), red)}
+	return marks{red, sentences(append(notes, missing...), red)}
 }
 
 // RedLine returns the sentences of all warnings.

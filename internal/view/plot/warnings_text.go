@@ -21,16 +21,23 @@ import (
 
 // fixedSentences words the caveats that need none of their values on a chart.
 var fixedSentences = map[*warning.Kind]string{
-	warning.NotInterleaved:    "The sides were measured separately.",
-	warning.ShortPhase:        "Some phases ran for under 1 s.",
-	warning.RunsIncomplete:    "Runs that did not complete are left out.",
-	warning.FsyncSlower:       "In some runs, syncs took longer than on the emulated disk.",
-	warning.CleanupFailed:     "Some threads could not leave the queue of a lock.",
-	warning.OutageIsTimeout:   "Some outages measure the operation timeout, not the store's recovery.",
-	warning.NotRecovered:      "Throughput did not recover after some faults.",
-	warning.PhaseOverrun:      "Some phases overran their time.",
-	warning.LeasesNotMeasured: "Lost leases were not measured.",
-	warning.NoFailover:        "Some outages prove no failover, because the leader came back first.",
+	warning.NotInterleaved:  "The sides were measured separately.",
+	warning.ShortPhase:      "Some phases ran for under 1 s.",
+	warning.RunsIncomplete:  "Runs that did not complete are left out.",
+	warning.FsyncSlower:     "In some runs, syncs took longer than on the emulated disk.",
+	warning.CleanupFailed:   "Some threads could not leave the queue of a lock.",
+	warning.OutageIsTimeout: "Some outages measure the operation timeout, not the store's recovery.",
+	warning.NoFailover:      "Some outages prove no failover, because the leader came back first.",
+}
+
+// briefMessages replaces the long messages of some doubts. Unlike a fixed sentence, each follows the names of its series.
+var briefMessages = map[*warning.Kind]string{
+	warning.ConnectionsLost:   "sessions lost their connection",
+	warning.FaultLateRecovery: "nodes recovered only after the phase",
+	warning.GeneratorLimit:    "the load generator was the limit",
+	warning.LeasesNotMeasured: "lost leases were not measured",
+	warning.NotRecovered:      "throughput did not recover after some faults",
+	warning.PhaseOverrun:      "a phase overran its time",
 }
 
 // topic identifies the caveats that share a sentence.
@@ -90,6 +97,9 @@ func (t topic) sentence(drawn *conclusion.Workload, caveats []comparison.Caveat)
 	}
 	who := nameSeries(drawn, affected)
 	message := cmp.Or(worst.Message, worst.Text)
+	if t.concern == ofDoubt {
+		message = cmp.Or(briefMessages[kind], message)
+	}
 	switch {
 	case t.concern == ofInvalid && kind == warning.OperationsFailed && len(affected) > 0:
 		return invalidResult + describeFailures(drawn, affected)
