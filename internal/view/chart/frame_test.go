@@ -183,3 +183,12 @@ func TestAPartWithoutWordsStillNamesItsSeries(t *testing.T) {
 		expectCount(t, picture.number, joinedTexts(drawnTexts(t, picture.number, picture, SlidePreset)), 1, fmt.Sprintf("<size%d>", i))
 	}
 }
+
+func TestARecordedFooterRepeatsNothing(t *testing.T) {
+	f := numberedBars(2, 1, 2)
+	f.Panels[1].Y.High = 1000
+	f.Notes = []string{"<note>"}
+	repeated := []string{f.Subtitle, f.describeScales(), "<note>."}
+	f.Provenance.InDeck = InDeck{Number: 1, Footer: append(repeated, "<own>.")}
+	expectCount(t, "slide", joinedTexts(drawnTexts(t, "slide", f, SlidePreset)), 1, f.Provenance.InDeck.Footer...)
+}

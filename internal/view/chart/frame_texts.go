@@ -40,7 +40,7 @@ func (f Figure) frame() frame {
 		return all
 	}
 	subtitle := strings.Join([]string{f.sharedWords(), f.firstTrellis().Subtitle, f.Subtitle, f.describeScales()}, " ")
-	all.Words = Words{Title: f.Title, Subtitle: subtitle, Footer: f.footer(all.marks)}
+	all.Words = Words{Title: f.Title, Subtitle: subtitle, Footer: f.footer(subtitle, all.marks)}
 	return all
 }
 
@@ -119,10 +119,10 @@ func limitWarnings(style draw.TextStyle, all []string) []string {
 }
 
 // footer returns the conditions that fit, after the details for which there is still room.
-func (f Figure) footer(kept marks) []string {
+func (f Figure) footer(subtitle string, kept marks) []string {
 	said := slices.Concat(kept.red, kept.notes, f.Essentials)
 	if f.inDeck() {
-		isInSubtitle := func(text string) bool { return strings.Contains(f.Subtitle, text) }
+		isInSubtitle := func(text string) bool { return strings.Contains(subtitle, text) }
 		return slices.DeleteFunc(sentences(f.Provenance.InDeck.Footer, said), isInSubtitle)
 	}
 	conditions := fit(SlidePreset.Caption, footerLines, sentences(f.Conditions, said), nil)
