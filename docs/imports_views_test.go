@@ -14,8 +14,8 @@ import (
 // only those, so a new function is forbidden until somebody has looked at it.
 var viewsMayUse = map[string][]string{
 	"stats":       {"AverageKindsOf", "Carries", "Counted", "Quartiles", "Summarize"},
-	"difference":  {"Contrast", "SideOrder"},
 	"summary":     {"PlainCases", "RowName"},
+	"difference":  {"Contrast", "InSameRounds", "SideOrder"},
 	"gate":        {},
 	"judge":       {},
 	"historygate": {"FirstRunAt", "RunsAt"},

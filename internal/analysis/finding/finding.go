@@ -57,6 +57,11 @@ func (c Case) putsBehind(side int) bool {
 	return slices.ContainsFunc(c.Rivals, func(r Rival) bool { return r.Side == side && r.Ratio.Behind() })
 }
 
+// SetsApart reports whether a side is not ranked, because it is not like for like with those that are.
+func (c Case) SetsApart(side int) bool {
+	return slices.ContainsFunc(c.Outsiders, func(o Rival) bool { return o.Side == side })
+}
+
 // isAheadUntested reports whether the leader measured better, in too few runs for a test.
 func (c Case) isAheadUntested() bool {
 	return !c.Incomparable && c.Unknown().Reason == TooFewRuns && !c.Rivals[0].Ratio.IsEven()

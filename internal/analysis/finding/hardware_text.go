@@ -5,22 +5,10 @@ import (
 	"github.com/benchctl/benchctl/internal/text/format"
 )
 
-// Hardware holds the main setup under each emulated latency.
-type Hardware struct {
-	Axes
-	Conditions []Condition // at least two, the lowest latencies first
-}
-
 // Axes says which of the emulated latencies vary.
 type Axes struct {
 	Disk, Network bool
 	InMemory      bool // there is no real disk under the emulated one
-}
-
-// Condition is the main setup under one combination of latencies.
-type Condition struct {
-	hardware.Latencies
-	Setup Setup
 }
 
 // Name names one condition, as in "on this disk" or "with emulated 3 ms fsyncs".

@@ -16,26 +16,13 @@ import (
 //  3. It gives the outcome of the main cases: a lead, an equivalence, or why the lead is not known.
 
 // Headline states the answer in one line, with its conditions and concerns, and without confidence intervals or a full stop.
-func (s *Summary) Headline() string { return s.headline(true) }
-
-// Title is the headline for a chart, which draws the values itself.
-func (s *Summary) Title() string { return s.Marked(s.headline(false)) }
-
-// Marked adds to a headline that stands alone that its sides are not like for like, if so.
-func (s *Summary) Marked(headline string) string {
-	if s.Incomparable {
-		return headline + notLikeForLike
-	}
-	return headline
-}
-
-func (s *Summary) headline(withValues bool) string {
+func (s *Summary) Headline() string {
 	w := s.writer().withoutIntervals()
 	regressions := s.uncoveredRegressions()
 	var clauses []string
 	switch {
 	case len(s.Cases) > 0:
-		if withValues && len(s.Opening) > 0 {
+		if len(s.Opening) > 0 {
 			clauses = append(clauses, s.Opening[0].clause(false))
 		}
 		stated := w.statedFindings()
@@ -63,6 +50,14 @@ func (s *Summary) headline(withValues bool) string {
 		return s.noteMemory(s.Series + ": " + text)
 	}
 	return s.noteMemory(w.sentence(text))
+}
+
+// Marked adds to a headline that stands alone that its sides are not like for like, if so.
+func (s *Summary) Marked(headline string) string {
+	if s.Incomparable {
+		return headline + notLikeForLike
+	}
+	return headline
 }
 
 // answer returns the sentences of the headline's rule. The first is short, and the conditions follow.
@@ -199,12 +194,9 @@ func (w writer) stateLead(cases []Case) string {
 	}
 	first := cases[0]
 	leader := w.Sides[first.Leader]
-	setsApart := slices.ContainsFunc(cases, func(c Case) bool { return c.Incomplete || len(c.Outsiders) > 0 })
-	if !allKnown(leads) && setsApart {
-		return leader + " leads the sides that it can be compared with"
-	}
+	setsApart := slices.ContainsFunc(cases, Case.omitsASide)
 	if !allKnown(leads) {
-		return leader + " " + w.words.Leads
+		return w.stateLeader(cases)
 	}
 	rival := w.Sides[first.Rivals[0].Side]
 	switch sameRival := every(cases, func(c Case) bool { return c.Rivals[0].Side == first.Rivals[0].Side }); {
@@ -225,6 +217,17 @@ func (w writer) stateLead(cases []Case) string {
 	}
 	return text
 }
+
+// stateLeader names the common leader of some cases, without a factor.
+func (w writer) stateLeader(cases []Case) string {
+	leader := w.Sides[cases[0].Leader]
+	if slices.ContainsFunc(cases, Case.omitsASide) {
+		return leader + " leads the sides that it can be compared with"
+	}
+	return leader + " " + w.words.Leads
+}
+
+func (c Case) omitsASide() bool { return c.Incomplete || len(c.Outsiders) > 0 }
 
 // stateMeasuredLead gives the lead whatever its outcome. It returns "" unless one side measured best in all
 // cases, by a ratio that may be shown.

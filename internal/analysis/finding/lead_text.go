@@ -7,12 +7,24 @@ import (
 	"github.com/benchctl/benchctl/internal/text/format"
 )
 
-// This file states the ratios that a slide shows as the evidence for its title.
+// This file states the leads that a chart prints beside its values.
 
-// MainLatency compares the latency of the stores in the main setup.
-type MainLatency struct {
-	Metric metric.Metric
-	Setup  Setup // a result without a case may lack its estimates
+// StateLead names the leader of a case with its lead, as in "etcd 2.0× (1.8–2.1)", or else gives the outcome.
+func (c Case) StateLead(leader string) string {
+	next := c.Rivals[0].Ratio
+	switch {
+	case c.Incomparable:
+		return "not like for like"
+	case c.Outcome() == Differs && next.Known():
+		return join(" ", leader, next.Factor()+next.ShortInterval())
+	case c.Outcome() == Differs:
+		return leader
+	case c.Outcome() == Inconclusive:
+		return c.Unknown().String()
+	case c.Outcome() == NotTested:
+		return "fixed rate"
+	}
+	return string(Equivalent)
 }
 
 // HasInterval reports whether the ratio has a confidence interval that is worth showing.

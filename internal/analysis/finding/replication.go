@@ -72,47 +72,6 @@ func (r SizeResults) Stores() (n int) {
 	return n
 }
 
-// spreads reports whether the largest cluster lowers the cost by a clear margin for every store, and whether it
-// does so for none. A result from one run varies by about a tenth, so the cases in between count for neither.
-func (r SizeResults) spreads() (all, none bool) {
-	const clearlyLess, hardlyLess = 0.7, 0.85
-	all = true
-	none = true
-	for _, values := range r.Values {
-		smallest := values[0]
-		largest := values[len(values)-1]
-		known := smallest.N > 0 && largest.N > 0
-		all = all && known && largest.Value < clearlyLess*smallest.Value
-		none = none && known && largest.Value > hardlyLess*smallest.Value
-	}
-	return all, none
-}
-
-// Title states what the costs show for every store, or else asks the question.
-func (r *Replication) Title() string {
-	var readsSpread, writesStay bool
-	for _, result := range r.Results {
-		all, none := result.spreads()
-		switch {
-		case result.Metric.Name != metric.NodeCPU:
-		case result.Operation == ARead:
-			readsSpread = all
-		case result.Operation == AWrite:
-			writesStay = none
-		}
-	}
-	switch {
-	case readsSpread && writesStay:
-		return "More nodes spread the work of reads, but not of writes"
-	case readsSpread:
-		return "More nodes spread the work of reads"
-	}
-	return ReplicationQuestion
-}
-
-// ReplicationQuestion is the title that claims nothing.
-const ReplicationQuestion = "What do more nodes cost?"
-
 // Explanation says how to read the costs. It has no full stop.
 func (r *Replication) Explanation() string {
 	return "CPU time is a cost and predicts no throughput, because a disk or the network can be the limit first"

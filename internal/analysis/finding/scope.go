@@ -22,6 +22,9 @@ var (
 	OperationAxis = Axis{Noun: "the operation", Preposition: "for"}
 )
 
+// ConnectionsAxis tells apart the setups whose threads share connections.
+var ConnectionsAxis = Axis{Noun: "the connections", Preposition: "with"}
+
 func (a Axis) name(values ...string) string {
 	if len(nonEmpty(values...)) == 0 {
 		return ""

@@ -1,8 +1,6 @@
 package finding
 
 import (
-	"slices"
-
 	"github.com/benchctl/benchctl/internal/model/stats"
 	"github.com/benchctl/benchctl/internal/model/storename"
 )
@@ -17,10 +15,8 @@ type Setups struct {
 	Planned     Position     // the size of the main setup in the plan, if that size lacks the results for a comparison
 	Scalings    []Scaling    // of nodes and then of threads, as far as they vary
 	Replication *Replication // set if the main setup was measured on several cluster sizes
-	Hardware    *Hardware    // set if emulated latencies vary
 
-	Sharing *Sharing     // set if the main setup was also measured with shared connections
-	Latency *MainLatency // nil unless the latency of several stores was read
+	Sharing *Sharing // set if the main setup was also measured with shared connections
 	// OtherSharing has the Sharing of the setups of the main size that have other settings, by their index in All.
 	OtherSharing map[int]*Sharing
 
@@ -57,7 +53,6 @@ type SetupResult struct {
 	Estimates  []stats.Estimate // each store's primary metric
 	Case       *Case            // nil unless two stores have a value
 	Pairs      []Pair
-	Doubt      string // a disturbance that could change the Case, which no title may then claim
 }
 
 // Operation identifies an operation of a phase.
@@ -71,12 +66,6 @@ type Pair struct {
 	At            Position // the values of the other dimensions, if the context does not give them
 	Operation     string   // set if the operations were compared separately
 }
-
-// Matches reports whether two pairs have the same values in the same order.
-func (p Pair) Matches(other Pair) bool { return p.Ahead == other.Ahead && p.Behind == other.Behind }
-
-// Mirrors reports whether two pairs have the same values in the opposite order.
-func (p Pair) Mirrors(other Pair) bool { return p.Ahead == other.Behind && p.Behind == other.Ahead }
 
 // MostPaired is the largest number of sides of which a table shows every pair.
 const MostPaired = 4
@@ -108,11 +97,6 @@ func (s Setup) Cases() (cases []Case) {
 // MainSetup returns the setup that the headline describes.
 func (m Setups) MainSetup() Setup { return m.All[m.Main] }
 
-// ledBy reports whether a store is clearly ahead of all its rivals.
-func (r SetupResult) ledBy(store int) bool {
-	return r.Case != nil && r.Case.ledBy(store)
-}
-
 // MainPairs returns the pairs on which the headline rests.
 func (m Setups) MainPairs() (pairs []Pair) {
 	for _, r := range m.MainSetup().Results {
@@ -139,16 +123,6 @@ func (m Setups) RepeatsNeeded() int {
 		counts.Rivals = append(counts.Rivals, Rival{Ratio: p.Ratio})
 	}
 	return RepeatsNeeded([]Case{counts})
-}
-
-// SetsApart reports whether a store is not ranked, because it is not like for like with those that are.
-func (r SetupResult) SetsApart(store int) bool {
-	return r.Case != nil && slices.ContainsFunc(r.Case.Outsiders, func(o Rival) bool { return o.Side == store })
-}
-
-// overlaps reports whether two results have an operation in common.
-func (r SetupResult) overlaps(other SetupResult) bool {
-	return r.Name == other.Name || r.Name == "" || other.Name == ""
 }
 
 // Conditions returns the phrase for [Summary.Where]. It names the connections if others were measured too.

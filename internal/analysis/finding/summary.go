@@ -7,13 +7,12 @@
 // # Map of the files
 //
 //   - summary.go, finding.go, ratio*, matrix_position.go: the types of findings
-//   - headline.go, statements.go, unknown.go, lead_text.go, unranked_text.go: stating a ranking, or results without one
+//   - headline.go, title.go, statements.go, unknown.go, lead_text.go, unranked_text.go: stating a ranking, or results without one
 //   - setups*, shared_connections.go, scaling.go, replication.go, hardware_text.go: stores compared setup by setup
 //   - concerns.go, shortfalls.go, anomaly_text.go, like_for_like_text.go, bottleneck_text.go, memory_text.go, precision.go: what qualifies a claim
 //   - used_runs_text.go, left_out_text.go: the runs that a conclusion uses and omits
 //   - verdict_headline.go, who_meets_target.go: the sentences on gates and targets
 //   - sizing*, failover*: the answer of a sizing, and its failures of the leader
-//   - slide_titles*: the titles of slides
 //   - signed_change.go, word_lists.go, writes_or_reads.go: small parts of sentences
 package finding
 
@@ -46,7 +45,6 @@ type Summary struct {
 	HasHistory bool
 
 	Variation *Variation // nil unless a setting varies within a store
-	Rounds    Rounds
 	// SharedCores counts the cores of the one machine that ran all nodes. It is 0 if there were several, or it is unknown.
 	SharedCores int
 

@@ -190,7 +190,7 @@ func (t Targets) Sentences() []string {
 	if len(sentences) == 0 {
 		return nil
 	}
-	if !IsShort(sentences[0]) || len(sentences) > 1 && t.count(judge.Passed) == 0 {
+	if !isShort(sentences[0]) || len(sentences) > 1 && t.count(judge.Passed) == 0 {
 		sentences = slices.Insert(sentences, 0, t.statePlainly()+".")
 	}
 	voters := slices.ContainsFunc(t.Candidates, func(c Candidate) bool { return c.Voters })
@@ -229,4 +229,22 @@ func (t Targets) name(targets []string) string {
 		return fmt.Sprintf("all %d targets", len(targets))
 	}
 	return fmt.Sprintf("%s and %d other targets", targets[0], len(targets)-1)
+}
+
+// WhoMeets says which of some stores or clusters meet their target. `open` counts those that were not judged.
+func WhoMeets(noun, targets string, met []string, missed, open int) string {
+	meet := " meet" + format.If(len(met) == 1, "s") + " " + targets
+	switch all := len(met) + missed + open; {
+	case len(met) == 0 && open == 0:
+		return "No " + noun + " meets " + targets
+	case len(met) == 0:
+		return "No " + noun + " is known to meet " + targets
+	case len(met) == all && all == 2:
+		return "Both " + noun + "s" + meet
+	case len(met) == all && all > 2:
+		return "All " + format.Count(all, noun) + meet
+	case len(met) > 2:
+		return format.Integer(len(met)) + " of " + format.Count(all, noun) + meet
+	}
+	return format.If(missed > 0 && open == 0, "Only ") + List(met) + meet
 }

@@ -85,7 +85,7 @@ func (w writer) nameSides(sides []int) string {
 	return List(names)
 }
 
-// The limits of a title.
+// The limits of a short sentence.
 const (
 	maxCharacters = 100
 	maxNumbers    = 2
@@ -93,9 +93,9 @@ const (
 
 var number = regexp.MustCompile(`\b\d+([.,]\d+)*`)
 
-// IsShort reports whether a text can be a title. The settings in a side's name count as numbers, but
+// isShort reports whether a text can open an answer. The settings in a side's name count as numbers, but
 // a version such as 3.7.4 does not.
-func IsShort(text string) bool {
+func isShort(text string) bool {
 	numbers := slices.DeleteFunc(number.FindAllString(text, -1), func(n string) bool { return strings.Count(n, ".") > 1 })
 	return len(numbers) <= maxNumbers && utf8.RuneCountInString(text) <= maxCharacters
 }

@@ -9,6 +9,7 @@ import (
 	"math/rand/v2"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -316,63 +317,34 @@ var titledCharts = []string{"answers", "verdict"}
 func isQuestion(title string) bool { return strings.HasSuffix(title, "?") }
 
 var (
-	claimedLeader = regexp.MustCompile(`(s\d) leads|better with (s\d)`)
+	claimedLeader = regexp.MustCompile(`(s\d) (?:is|has|leads|sustains|resumes) `)
 	claimedFactor = regexp.MustCompile(`[\d.]+×`)
 )
 
-var claimedThreads = regexp.MustCompile(`^s\d leads with (\d+) threads?$`)
-
-// casesOfTitle returns the cases of the setups that a title names, or else those of the main setup.
-func casesOfTitle(claim finding.Setups, title string) (cases []finding.Case) {
-	named := claimedThreads.FindStringSubmatch(title)
-	everywhere := strings.Contains(title, "in every setup")
-	if named == nil && !everywhere {
-		return claim.MainSetup().Cases()
-	}
-	for _, s := range claim.All {
-		if everywhere || s.Size[finding.Threads] == named[1] {
-			cases = append(cases, s.Cases()...)
-		}
-	}
-	return cases
-}
-
-// supports reports whether a summary is valid, and has the leader and the factors of a title.
+// supports reports whether a summary is valid, and has cases with the outcome, the leader and the factors of a title.
 func supports(s *summary.Summary, title string) bool {
+	found := s.Findings
 	if len(s.Invalid) > 0 {
 		return false
 	}
-	if strings.Contains(strings.ToLower(title), strings.ToLower(s.Findings.Title())) {
+	if title == found.Marked(s.Headline) {
 		return true
 	}
-	found := s.Findings
-	cases := found.Cases
-	sides := found.Sides
-	if found.BySetup.All != nil {
-		cases = casesOfTitle(found.BySetup, title)
+	if strings.HasPrefix(title, "The lead depends on") {
+		return found.StateDependence() != ""
 	}
 	leader := claimedLeader.FindStringSubmatch(title)
-	var factors []string
-	for _, c := range cases {
-		agrees := false
+	var leads []finding.Ratio
+	for _, r := range s.Results(s.Metric.Name) {
 		switch {
-		case leader != nil:
-			agrees = c.Outcome() == finding.Differs && sides[c.Leader] == leader[1]+leader[2]
-		case strings.Contains(title, "the same within"):
-			agrees = c.Outcome() == finding.Equivalent
-		case strings.HasSuffix(title, " clearly behind"):
-			named := func(r finding.Rival) bool { return r.Ratio.Behind() && strings.Contains(title, sides[r.Side]) }
-			agrees = c.Outcome() != finding.Differs && slices.ContainsFunc(c.Rivals, named)
-		case title == "The stores are equivalent":
-			agrees = c.Outcome() == finding.Equivalent
-		case title == "The lead is inconclusive":
-			agrees = c.Outcome() != finding.Differs
+		case len(r.Rivals) == 0 || r.Incomparable:
+		case leader == nil && r.Outcome() == finding.Equivalent, leader != nil && r.Outcome() == finding.Differs && found.Sides[r.Leader] == leader[1]:
+			leads = append(leads, r.Rivals[0].Ratio)
 		}
-		if !agrees {
-			return false
-		}
-		factors = append(factors, c.Rivals[0].Ratio.Factor())
 	}
-	unknown := func(factor string) bool { return !slices.Contains(factors, factor) }
-	return len(cases) > 0 && !slices.ContainsFunc(claimedFactor.FindAllString(title, -1), unknown)
+	unknown := func(factor string) bool {
+		value, _ := strconv.ParseFloat(strings.TrimSuffix(factor, "×"), 64)
+		return !slices.ContainsFunc(leads, func(r finding.Ratio) bool { return math.Abs(r.Value/value-1) < 0.05 })
+	}
+	return len(leads) > 0 && !slices.ContainsFunc(claimedFactor.FindAllString(title, -1), unknown)
 }

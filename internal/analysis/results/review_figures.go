@@ -215,7 +215,7 @@ func (s questionRows) ranked(cell scorecard.Cell, m comparison.Metric, r finding
 	c := r.Case
 	switch {
 	case c == nil || cell.Estimate.N == 0:
-	case c.Incomparable || r.SetsApart(store):
+	case c.Incomparable || c.SetsApart(store):
 		cell = cell.With(comparison.Unlike)
 	case c.Leader != store || len(c.Rivals) == 0:
 	case c.Outcome() != finding.Differs && cell.Marks.Has(comparison.TooFewRuns): // the mark says why

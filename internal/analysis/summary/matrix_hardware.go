@@ -32,6 +32,27 @@ func emulatedKeys(l *comparison.Workload) (keys []string) {
 	return keys
 }
 
+// OverHardware returns the main setup under each emulated latency at which it has the same stores, the lowest first.
+// It returns no setup unless there are several.
+func (s *Summary) OverHardware() (axes finding.Axes, setups []*difference.Setup) {
+	if s.Findings.BySetup.All == nil {
+		return axes, nil
+	}
+	g := s.Differences.BySetup
+	emulated := emulatedKeys(s.Differences.Workload)
+	for _, setup := range g.Alongside(g.Main, emulated...) {
+		sameStores := slices.EqualFunc(setup.Series, g.Main.Series, func(a, b *comparison.Series) bool { return (a == nil) == (b == nil) })
+		if sameStores && len(difference.PairsOf(setup.Results)) > 0 {
+			setups = append(setups, setup)
+		}
+	}
+	if len(setups) < 2 {
+		return axes, nil
+	}
+	slices.SortStableFunc(setups, func(a, b *difference.Setup) int { return hardware.Compare(a.Run.Latencies(), b.Run.Latencies()) })
+	return targetcheck.AxesOf(emulated, g.Main.Run), setups
+}
+
 // byCondition splits the series, runs and rows of a workload by their emulated latencies, the lowest
 // first. The parts share everything else with the workload.
 func byCondition(l *comparison.Workload) (parts []*comparison.Workload) {

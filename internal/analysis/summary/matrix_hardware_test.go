@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/reader"
 	"github.com/benchctl/benchctl/internal/analysis/summary"
 	"github.com/benchctl/benchctl/internal/model/metric"
@@ -19,9 +18,9 @@ import (
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
-func hardwareOf(s *summary.Summary) *finding.Hardware {
-	m := s.Findings.BySetup
-	return m.Hardware
+func countHardware(s *summary.Summary) int {
+	_, setups := s.OverHardware()
+	return len(setups)
 }
 
 func TestWhetherTheWinnerDependsOnTheHardware(t *testing.T) {
@@ -96,7 +95,7 @@ func TestTheHardwareFindingOmitsUnlikeConditions(t *testing.T) {
 		"a cell lacks a disk":  slices.DeleteFunc(slices.Clone(records), func(r comparisontest.Record) bool { return r.Store == "s1" && r.Nodes == 3 && r.Fsync == "3ms" }),
 		"one disk is real":     comparisontest.Changed(records, func(r *comparisontest.Record) { r.Fsync = strings.TrimPrefix(r.Fsync, "0s") }),
 	} {
-		if s := summarizeMatrix(t, records); s.Matrix != nil || hardwareOf(s) != nil && len(hardwareOf(s).Conditions) > 2 {
+		if s := summarizeMatrix(t, records); s.Matrix != nil || countHardware(s) > 2 {
 			t.Errorf("%s: %s", name, s.Headline)
 		}
 	}
@@ -178,7 +177,7 @@ func TestTheTwoModelsOfADisk(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if l := both.Workloads[0]; len(l.Series) != 12 || hardwareOf(l.Summarize()) != nil {
+	if l := both.Workloads[0]; len(l.Series) != 12 || countHardware(l.Summarize()) > 0 {
 		t.Errorf("the models are mixed in %d series: %s", len(l.Series), l.Summarize().Headline)
 	}
 }

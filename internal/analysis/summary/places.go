@@ -51,7 +51,7 @@ func axisOf(key string) finding.Axis {
 	case "threads":
 		return finding.Axis{Noun: "the number of threads", Preposition: "with"}
 	case dimension.SharingKey:
-		return finding.Axis{Noun: "the connections", Preposition: "with"}
+		return finding.ConnectionsAxis
 	}
 	return finding.Axis{Noun: selection.Short(key), Preposition: "with"}
 }

@@ -11,7 +11,6 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/targetcheck"
 	"github.com/benchctl/benchctl/internal/model/dimension"
-	"github.com/benchctl/benchctl/internal/model/hardware"
 	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/workload/selection"
@@ -101,11 +100,9 @@ func (s *Summary) claimSetups(l *comparison.Workload, found *finding.Summary, pl
 		claim.Rising = g.rising()
 		claim.GeneratorLeads = g.generatorLeads(claim.MainSetup())
 	}
-	claim.Hardware = g.overHardware(claim.All)
 	if len(claim.MainPairs()) == 0 {
 		return false
 	}
-	claim.Latency = rankLatency(d, claim.MainSetup())
 	found.BySetup = claim
 	found.Cases = claim.MainSetup().Cases()
 	for i, setup := range claim.All {
@@ -214,24 +211,6 @@ func nameSettings(r *comparison.Run, keys []string) string {
 		values[i] = r.Value(key)
 	}
 	return selection.Name(keys, values)
-}
-
-// overHardware returns the main setup under each emulated latency at which it has the same stores,
-// or nil if there is only one.
-func (g setupGrid) overHardware(described []finding.Setup) *finding.Hardware {
-	emulated := emulatedKeys(g.Workload)
-	h := &finding.Hardware{Axes: targetcheck.AxesOf(emulated, g.Main.Run)}
-	for _, row := range g.Alongside(g.Main, emulated...) {
-		sameStores := slices.EqualFunc(row.Series, g.Main.Series, func(a, b *comparison.Series) bool { return (a == nil) == (b == nil) })
-		if sameStores && len(difference.PairsOf(row.Results)) > 0 {
-			h.Conditions = append(h.Conditions, finding.Condition{Latencies: row.Run.Latencies(), Setup: described[slices.Index(g.Setups, row)]})
-		}
-	}
-	if len(h.Conditions) < 2 {
-		return nil
-	}
-	slices.SortStableFunc(h.Conditions, func(a, b finding.Condition) int { return hardware.Compare(a.Latencies, b.Latencies) })
-	return h
 }
 
 // RowName names a part in a table. The two parts of a workload that only writes and reads are named for that.

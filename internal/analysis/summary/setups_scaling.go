@@ -30,13 +30,11 @@ func (g setupGrid) scaling(dim finding.Dimension, main finding.Setup) (s finding
 		main.Shared = "" // the finding about the stores has said it
 	}
 	s = finding.Scaling{Dimension: dim, Fewer: fewer.Run.Value(key), More: more.Run.Value(key), Where: main.String()}
-	line, otherRounds := alignRounds(g.Workload, line)
+	line, _ = alignRounds(g.Workload, line)
 	separately := !g.agreesAlong(line, fewer, more)
-	for i, row := range line {
+	for _, row := range line {
 		row.Results = g.Tabulate(row.Series, separately)
-		setup := g.describe(row)
-		setup.OtherRounds = otherRounds[i]
-		s.Setups = append(s.Setups, setup)
+		s.Setups = append(s.Setups, g.describe(row))
 	}
 	measured, saturated := 0, 0
 	for store := range g.Stores {

@@ -40,11 +40,8 @@ func (s *Summary) addVariation(l *comparison.Workload) {
 	if len(v.keys) == 0 || v.onlyAddsSharing() || len(v.runs) > difference.MaxSetups*len(v.stores) {
 		return
 	}
-	described := &finding.Variation{Keys: v.keys, Stores: v.stores, Labels: map[string]string{}}
+	described := &finding.Variation{Keys: v.keys, Stores: v.stores}
 	described.Emulated = len(difference.WithoutKeys(v.keys, emulatedKeys(l)...)) == 0
-	for _, r := range v.runs {
-		described.Labels[v.series[r].Name] = v.name(r, selection.Short)
-	}
 	rows, otherRounds := alignRounds(l, v.rows())
 	for i, row := range rows {
 		variant := v.describe(row, s.Metric)
@@ -135,7 +132,7 @@ func (v *variants) rows() (rows []*difference.Setup) {
 }
 
 // name lists the values that a run has for the varied settings.
-func (v *variants) name(r *comparison.Run, nameKey func(string) string) string {
+func (v *variants) name(r *comparison.Run) string {
 	var words, emulated []string
 	for _, key := range v.keysOf(r.Store) {
 		value := r.Value(key)
@@ -147,9 +144,9 @@ func (v *variants) name(r *comparison.Run, nameKey func(string) string) string {
 		case key == dimension.SharingKey && r.SharesConnections():
 			words = append(words, dimension.DescribeSharing(value))
 		case value == "":
-			words = append(words, nameKey(key)+" unset")
+			words = append(words, v.qualify(key)+" unset")
 		default:
-			words = append(words, nameKey(key)+"="+secret.Value(selection.Short(key), value))
+			words = append(words, v.qualify(key)+"="+secret.Value(selection.Short(key), value))
 		}
 	}
 	if emulated != nil {
@@ -165,7 +162,7 @@ func (v *variants) qualify(key string) string {
 }
 
 func (v *variants) describe(row *difference.Setup, m comparison.Metric) finding.Setup {
-	setup := finding.Setup{Settings: v.name(row.Run, v.qualify), Series: seriesNames(row)}
+	setup := finding.Setup{Settings: v.name(row.Run), Series: seriesNames(row)}
 	setup.Shared = targetcheck.SharedEmulation(row.Run, v.l.Keys)
 	setup.Size = targetcheck.SizeOf(row.Run.Nodes, row.Run.Threads)
 	setup.Voters = hasNonVoters(row)
@@ -197,29 +194,4 @@ func estimateIn(s *comparison.Series, u difference.Unit, f workload.Figure) stat
 		return comparison.MetricOf(f).Estimate(u.RowsIn(s))
 	}
 	return s.Answer(f, comparison.Part{Phase: u[0].Phase, Op: u[0].Op})
-}
-
-// roundAligner implements [finding.Rounds].
-type roundAligner struct{ l *comparison.Workload }
-
-func (a roundAligner) Align(names []string) map[string]finding.Aligned {
-	whole := slices.DeleteFunc(slices.Clone(a.l.Series), func(s *comparison.Series) bool { return !slices.Contains(names, s.Name) })
-	if len(whole) < len(names) || len(a.l.Faults) > 0 || a.l.Grouped() { // an operation identifies no fault or client group
-		return nil
-	}
-	aligned := map[string]finding.Aligned{}
-	for i, s := range difference.InSameRounds(a.l, whole) {
-		if s == whole[i] {
-			continue
-		}
-		s = cmp.Or(s, &comparison.Series{})
-		own := finding.Aligned{Value: func(name string, of finding.Operation) stats.Estimate {
-			return s.Answer(workload.Figure(name), comparison.Part{Phase: of.Phase, Op: of.Op})
-		}}
-		for _, row := range s.Rows {
-			own.Runs = append(own.Runs, row.RunID)
-		}
-		aligned[whole[i].Name] = own
-	}
-	return aligned
 }

@@ -232,7 +232,6 @@ func summary(l *comparison.Workload, d *difference.Differences) *Summary {
 	s.conclude(l)
 	s.addVariation(l)
 	s.Findings.HasHistory = basis.HasHistory
-	s.Findings.Rounds = roundAligner{l}
 	s.Findings.SharedCores = comparison.SharedCores(l.Runs)
 	s.addLimits(l)
 	s.addMainLimit(l)

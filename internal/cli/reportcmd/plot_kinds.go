@@ -15,7 +15,7 @@ import (
 )
 
 // mainKinds lists the kinds that the help shows first.
-var mainKinds = []string{"throughput", "threads", "replication", "latency", "history", "timeline"}
+var mainKinds = []string{"answers", "throughput", "latency", "threads", "replication", "failover", "history"}
 
 // kindsHelp lists the kinds of charts.
 func kindsHelp() string {

@@ -102,4 +102,4 @@ func Contains(texts []string, part string) bool {
 }
 
 // titledSetup matches the words with which a title names its setup. Their counts are no results.
-var titledSetup = regexp.MustCompile(` in (at least )?\d+ of \d+ setups|^(On \d+ nodes?|With \d+ threads?)[^,]*, `)
+var titledSetup = regexp.MustCompile(` in (at least )?\d+ of \d+ setups|^(On|With|For|In) .*, `)

@@ -162,7 +162,7 @@ func titleOfResults(r *conclusion.Review, columns []string) (title string, isFin
 	judged := slices.ContainsFunc(r.Sources, func(s *conclusion.ReviewSource) bool {
 		return s.Sizing || s.Status != "" || len(s.Distrust) > 0
 	})
-	title = slide.Title(slices.Insert(finding.AskOfOneStore(columns[0]), 0, format.If(judged, claim))...)
+	title = slide.Title(format.If(judged, claim), "How does "+storename.Label(columns[0])+" perform?", "How does the store perform?")
 	return title, title == claim
 }
 

@@ -55,7 +55,7 @@ func TestADefaultSweepStatesAndLabelsTheValueThatDecides(t *testing.T) {
 			f := drawKind(t, "sweep", l, Options{Brief: brief})
 			text := visibleText(t, f.Pictures()[0])
 			labelled := f.Panels[0].Marks[0].(chart.Lines).Labelled
-			if !strings.Contains(f.Title, scope+", ZooKeeper leads by 1.3") || strings.Contains(text, " at 16") ||
+			if !strings.Contains(f.Title, scope+", ZooKeeper is fastest") || strings.Contains(text, " at 16") ||
 				!slices.Equal(labelled, []int{slices.Index(f.Panels[0].Groups, "16")}) {
 				t.Errorf("over %s: %q", key, text)
 			}

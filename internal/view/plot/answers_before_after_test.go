@@ -36,25 +36,25 @@ func TestBeforeAndAfter(t *testing.T) {
 		records                 []testRecord
 		title, subtitle, change string
 	}{
-		"an option": {changedEtcd(0.5, option), "With batch=1, etcd served 50 % fewer requests", "flag.batch went from its default to 1", "−50 % ("},
+		"an option": {changedEtcd(0.5, option), "etcd with flag.batch none is 2.00× as fast as etcd with flag.batch 1", "flag.batch went from its default to 1", "−50 % ("},
 		"a downgrade, whose name sorts first": {
 			changedEtcd(1.5, func(r *testRecord) { r.StoreVersion = "etcd 3.5.17" }),
-			"With version 3.5.17, etcd served 50 % more requests", "etcd went from 3.6.4 to 3.5.17", "+50 % (",
+			"etcd 3.5.17 is 1.50× as fast as etcd 3.6.4", "etcd went from 3.6.4 to 3.5.17", "+50 % (",
 		},
 		"only the p99": {
 			changedEtcd(1, func(r *testRecord) {
 				option(r)
 				r.P99 *= 2
 			}),
-			"With batch=1, etcd's p99 latency rose by 100 %", "flag.batch", "0.0 % (",
+			"What changed for etcd with flag.batch 1?", "flag.batch", "0.0 % (",
 		},
-		"no effect": {changedEtcd(1, option), "What changed for etcd with batch=1?", "flag.batch", "0.0 % ("},
+		"no effect": {changedEtcd(1, option), "What changed for etcd with flag.batch 1?", "flag.batch", "0.0 % ("},
 		"an option that turns off the fsync": {
 			changedEtcd(2, func(r *testRecord) {
 				option(r)
 				r.Durability = "memory"
 			}),
-			"With batch=1 and durability=memory, etcd served 100 % more requests", "durability went from fsync to memory", "+100 % (",
+			"What changed for etcd with flag.batch 1?", "durability went from fsync to memory", "+100 % (",
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -108,16 +108,17 @@ func upgradedEtcd(factors ...float64) (all []testRecord) {
 
 func TestBeforeAndAfterInSeveralSetups(t *testing.T) {
 	changes := map[float64]string{0.5: "−50 % (", 1: "0.0 % (", 1.5: "+50 % (", 2: "+100 % ("}
-	for ending, factors := range map[string][]float64{
-		"50 % to 100 % more requests":         {1.5, 2},
-		"50 % fewer requests with 2 threads":  {1, 0.5},
-		"50 % more requests in 2 of 3 setups": {1.5, 1, 1.5},
-		"depending on the setup":              slices.Repeat([]float64{0.5, 1.5, 2}, 3),
-		"?":                                   {1, 1},
+	for opening, factors := range map[string][]float64{
+		"etcd 3.7 is 1.50× to 2.00×":                     {1.5, 2},
+		"With 2 threads, etcd 3.6.4 is 2.00×":            {1, 0.5},
+		"With 1 thread and 3 threads, etcd 3.7 is 1.50×": {1.5, 1, 1.5},
+		"The lead depends on the number of threads":      slices.Repeat([]float64{0.5, 1.5, 2}, 3),
+		"etcd 3.6.4 and etcd 3.7 are within 5 %":         {1, 1},
 	} {
 		t.Run(fmt.Sprint(factors), func(t *testing.T) {
 			f := mustMake(t, "answers", upgradedEtcd(factors...), Options{})
-			if !strings.HasSuffix(f.Title, ending) || len(f.Panels) != 4 || f.Panels[3].Set != "p99" {
+			hasTail := f.Panels[len(f.Panels)-1].Set == "p99" // many setups leave no room for it
+			if !strings.HasPrefix(f.Title, opening) || hasTail != (len(factors) < 9) || hasTail == strings.Contains(strings.Join(f.Missing, " "), "p99") {
 				t.Fatalf("the chart %q has %d panels", f.Title, len(f.Panels))
 			}
 			leads := f.Panels[0].Marks[0].(chart.Bars).Leads
@@ -130,7 +131,7 @@ func TestBeforeAndAfterInSeveralSetups(t *testing.T) {
 	}
 }
 
-func TestBeforeAndAfterNamesTheOnlySetupThatItCompares(t *testing.T) {
+func TestBeforeAndAfterClaimsOnlyTheSetupThatItCompares(t *testing.T) {
 	lacking := slices.DeleteFunc(upgradedEtcd(0.5, 1.5), func(r testRecord) bool { return r.Threads == 1 && r.Experiment == 2 })
 	for i := range lacking {
 		lacking[i].Experiment = 1
@@ -139,7 +140,7 @@ func TestBeforeAndAfterNamesTheOnlySetupThatItCompares(t *testing.T) {
 		"a slide":        mustMake(t, "answers", upgradedEtcd(0.5, 1.5), Options{Brief: true}),
 		"a missing side": mustMake(t, "answers", lacking, Options{}),
 	} {
-		if !strings.HasSuffix(f.Title, "50 % more requests with 2 threads") {
+		if !strings.HasPrefix(f.Title, "With 2 threads, ") && !strings.HasSuffix(f.Title, "?") {
 			t.Errorf("%s has the title %q", name, f.Title)
 		}
 	}

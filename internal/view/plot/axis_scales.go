@@ -185,3 +185,15 @@ func suitOneScale(panels []chart.Panel) bool {
 	}
 	return longest > 0 && (panels[0].Y.Unit == chart.Share || shortest >= leastUsed*longest)
 }
+
+// throughputAxis starts at 0, or is logarithmic if the values span a wide range.
+func throughputAxis(series [][]chart.Point) *chart.Axis {
+	low, high := math.Inf(1), 0.0
+	for _, p := range slices.Concat(series...) {
+		low, high = min(low, p.X), max(high, p.X, p.Across.Max)
+	}
+	if low > 0 && high > wideRange*low {
+		return &chart.Axis{Log: true, Low: low / 1.5, High: high * 1.5}
+	}
+	return &chart.Axis{Low: 0, High: max(high*1.08, 1)}
+}

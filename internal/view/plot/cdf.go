@@ -14,13 +14,17 @@ import (
 	"github.com/benchctl/benchctl/internal/workload"
 )
 
-// cdf shows the latency of successful operations by percentile. The tail is stretched, as in HdrHistogram's plots.
+func cdfForm(l *conclusion.Workload, _ Options) (form, error) {
+	return percentilesForm(l, l.Parts, (*builder).distributions), nil
+}
+
+// distributions draws the latency of successful operations by percentile. The tail is stretched, as in HdrHistogram's plots.
 // Each setup has its own panels, and the main setup comes first.
-func cdf(b *briefing, f *chart.Figure) error {
-	b.claimLatency()
-	b.explain(f, percentiles, b.l.Parts)
-	b.askOfLatency(b.l.Parts)
-	rows := setupRowsOf(b.shown).startingWith(b.slide.Series)
+func (b *builder) distributions() {
+	f := &b.f
+	parts, _ := b.ownParts(workload.FigureP50)
+	b.without = missing{} // a curve ends where its samples do
+	rows := b.table.startingWith(b.brief.Series)
 	if len(rows.stores) == 1 { // its setups are compared instead
 		rows = setupRows{stores: legend(b.shown), names: []string{""}, series: slices.Collect(slices.Chunk(b.shown.Series, 1))}
 	}
@@ -29,7 +33,7 @@ func cdf(b *briefing, f *chart.Figure) error {
 	f.OnePerStore = len(rows.names) > 1
 	var drawn []comparison.Part
 	for row, name := range rows.names {
-		for _, part := range b.l.Parts {
+		for _, part := range parts {
 			panel := b.distributionPanel(rows.at(row), part)
 			if panel.X == nil {
 				continue
@@ -42,20 +46,19 @@ func cdf(b *briefing, f *chart.Figure) error {
 			f.Panels = append(f.Panels, panel)
 		}
 	}
-	for _, part := range b.l.Parts {
+	for _, part := range parts {
 		if !slices.Contains(drawn, part) {
 			b.without.latency(b.shown, "distribution of "+part.Name, part)
 		}
 	}
-	return nil
 }
 
 // distributionPanel draws some series, of which any may be nil. The panel has no x axis if none has a distribution.
-func (b *briefing) distributionPanel(series []*comparison.Series, part comparison.Part) chart.Panel {
+func (b *builder) distributionPanel(series []*comparison.Series, part comparison.Part) chart.Panel {
 	const fewCurves = 2 // more have no room for labels at their medians
 	labelled := []workload.Figure{b.about}
 	if len(series) <= fewCurves {
-		labelled = []workload.Figure{workload.FigureP50, b.tail()}
+		labelled = []workload.Figure{workload.FigureP50, workload.FigureP99}
 	}
 	panel := b.latencyPanel(part, labelled)
 	curves := chart.Curves{Series: make([][]chart.Point, len(series))}

@@ -21,9 +21,6 @@ func resourceUsage(l *conclusion.Workload, o Options) (chart.Figure, error) {
 	if err != nil {
 		return chart.Figure{}, err
 	}
-	if slices.ContainsFunc(requested, func(of workload.Figure) bool { return groupOf(of) != metric.Resources }) {
-		return barsOfMetrics(l, o)
-	}
 	f := figure("", "", l)
 	metrics := slices.DeleteFunc(slices.Clone(l.Metrics()), func(m comparison.Metric) bool {
 		return metric.Of(m.Name).Group != metric.Resources || requested != nil && !slices.Contains(requested, workload.Figure(m.Name))

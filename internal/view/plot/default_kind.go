@@ -6,6 +6,7 @@ import (
 
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/targetcheck"
 	"github.com/benchctl/benchctl/internal/model/dimension"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/workload"
@@ -28,7 +29,7 @@ func Fitting(l *conclusion.Workload) (Kind, Options) {
 		name, over = "sweep", selection.ParamPrefix+searches[0].Param
 	case kind.Name != "":
 		name = kind.Name
-	case hardwareOf(l) != nil:
+	case variesHardware(l):
 		name = "hardware"
 	case len(swept) == 1:
 		name, over = "sweep", swept[0]
@@ -48,9 +49,9 @@ func Fitting(l *conclusion.Workload) (Kind, Options) {
 func declared(l *conclusion.Workload) (kind Kind, over string) {
 	var name string
 	switch form := l.Answers.Chart; {
-	case form == workload.ChartSweep && selection.Differs(l.Runs, declaredAxis(l)) && hardwareOf(l) == nil:
+	case form == workload.ChartSweep && selection.Differs(l.Runs, declaredAxis(l)) && !variesHardware(l):
 		name, over = "sweep", declaredAxis(l)
-	case form == workload.ChartBars && l.Answers.Question != "" && hardwareOf(l) != nil: // bars would show only one emulated latency
+	case form == workload.ChartBars && l.Answers.Question != "" && variesHardware(l): // bars would show only one emulated latency
 		name = "hardware"
 	case form == workload.ChartTimeline && len(l.Faults) > 0:
 		name = "failover"
@@ -81,17 +82,31 @@ func sweptAxes(l *conclusion.Workload) []string {
 }
 
 // For returns the chart to draw of a workload. The kind "answers" has the form that the workload declares,
-// unless the user asks for certain bars, or for the change between two variants of a store.
+// unless the user asks for certain bars, or for the change between two variants of a store, or the form would omit a setup.
 func (c Chosen) For(l *conclusion.Workload) Chosen {
 	if c.Name != "answers" || c.Bars || c.Options.Metric != "" || c.Options.Published || l.AboutSizing() || isBeforeAndAfter(l.Basis()) {
 		return c
 	}
-	kind, over := declared(l.Basis())
-	if kind.Name != "" {
+	l = l.Basis()
+	kind, over := declared(l)
+	if kind.Name == "hardware" && !c.Options.Brief && len(withMainSetup(l, targetcheck.LatencyKeys...).Series) < len(l.Series) {
+		kind, over = sweepOfHardware(l)
+	}
+	if kind.Name != "" && (c.Options.Brief || len(withoutLonePoints(l, over).Series) == len(l.Series)) {
 		c.Kind = kind
 		c.Options.Over = over
 	}
 	return c
+}
+
+// sweepOfHardware returns the sweep over the only emulated latency that varies. The kind has no name if several do.
+func sweepOfHardware(l *conclusion.Workload) (kind Kind, over string) {
+	keys := slices.DeleteFunc(slices.Clone(targetcheck.LatencyKeys), func(key string) bool { return !selection.Differs(l.Runs, key) })
+	if len(keys) != 1 {
+		return Kind{}, ""
+	}
+	kind, _ = Find("sweep")
+	return kind, keys[0]
 }
 
 // onlyPerThread reports whether throughput per thread is the only primary metric.

@@ -1,12 +1,12 @@
 package plot
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 	"time"
 
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/text/format"
@@ -14,38 +14,42 @@ import (
 	"github.com/benchctl/benchctl/internal/workload"
 )
 
-// faultTimeline draws each series' writes after the faults of each phase, on one time axis. Without samples, it draws bars.
-func faultTimeline(b *briefing, f *chart.Figure) error {
-	b.choose(withMainSetup(b.l), b.l)
-	b.question = cmp.Or(format.If(b.l.Answers.Chart == workload.ChartTimeline, b.l.Answers.Question), b.question)
-	b.about = workload.FigureOutage
-	if b.primary.OfFaults() {
-		b.about = b.primary
-		b.claims = []string{format.If(len(b.slide.Series) == len(b.l.Series), decidedHeadline(b.l.Summary))}
+// faultsForm has each series' writes after the faults of each phase, on one time axis. Without samples, it has bars.
+func faultsForm(l *conclusion.Workload, o Options) (form, error) {
+	f := form{metrics: []workload.Figure{workload.FigureOutage}, whole: true, mark: (*builder).faultStrips, subtitle: stateUndecided(l)}
+	if primary := primaryOf(l); primary[0].OfFaults() {
+		f.metrics = slices.Compact(append(primary, workload.FigureOutage))
+		f.ranks = primaryOf(l)
 	}
-	figures := slices.Compact([]workload.Figure{b.about, workload.FigureOutage})
-	stopped := func(r *comparison.Run) bool { return slices.ContainsFunc(r.Faults, metric.StoppedWrites) }
-	if slices.ContainsFunc(b.slide.Runs, stopped) {
-		b.claims = append(b.claims, stateOutages(b.slide, "Writes stopped for ", func(f *comparison.Fault) float64 { return f.Outage.Value }))
+	shown := l
+	if o.Brief {
+		shown = withMainSetup(l)
 	}
-	f.Subtitle = stateUndecided(b.l)
-	if len(b.l.Details.FaultCourses) == 0 {
-		if len(figures) == 1 {
-			figures = append(figures, workload.FigureRecovery)
-		}
-		for _, of := range figures {
-			b.addBars(f, setupRowsOf(b.shown), of)
-		}
-		b.explain(f, figures, nil)
-		return nil
+	if slices.ContainsFunc(shown.Runs, func(r *comparison.Run) bool { return slices.ContainsFunc(r.Faults, metric.StoppedWrites) }) {
+		f.questions = []string{stateOutages(shown, "Writes stopped for ", func(f *comparison.Fault) float64 { return f.Outage.Value })}
 	}
-	figures = append(figures, leadingPeriods(b.l)...)
+	f.questions = append(f.questions, format.If(l.Answers.Chart == workload.ChartTimeline, l.Answers.Question))
+	if len(l.Details.FaultCourses) > 0 {
+		f.metrics = append(f.metrics, leadingPeriods(l)...)
+		return f, nil
+	}
+	f.mark = (*builder).bars
+	if len(f.metrics) == 1 {
+		f.metrics = append(f.metrics, workload.FigureRecovery)
+	}
+	return f, nil
+}
+
+// faultStrips draws a panel for each series and phase, whose heading has the results.
+func (b *builder) faultStrips() {
+	f := &b.f
+	b.without = missing{}
 	f.Series = legend(b.shown)
 	axis := &chart.Axis{Unit: chart.Count}
 	var waiting []string
 	for i, s := range b.shown.Series {
 		for _, course := range b.l.Details.FaultCourses[s] {
-			f.Panels = append(f.Panels, b.faultStrip(i, course, figures, axis))
+			f.Panels = append(f.Panels, b.faultStrip(i, course, axis))
 			if course.Waited {
 				waiting = appendOnce(waiting, b.l.Names.Name(s.Store))
 			}
@@ -60,13 +64,11 @@ func faultTimeline(b *briefing, f *chart.Figure) error {
 	if waiting != nil {
 		f.Subtitle += " After it, " + finding.List(waiting) + " accepted new writes while the load still waited for older requests."
 	}
-	b.notes = append(b.notes, format.If(len(b.shown.Runs) > len(b.shown.Series), "Each line is the run with the median outage, or the next longer."))
-	b.explain(f, figures, nil)
-	return nil
+	b.note(format.If(len(b.shown.Runs) > len(b.shown.Series), "Each line is the run with the median outage, or the next longer."))
 }
 
 // faultStrip draws one phase of a series, and extends the axis to it.
-func (b *briefing) faultStrip(series int, c metric.FaultCourse, figures []workload.Figure, axis *chart.Axis) chart.Panel {
+func (b *builder) faultStrip(series int, c metric.FaultCourse, axis *chart.Axis) chart.Panel {
 	line := chart.Curves{Series: make([][]chart.Point, len(b.shown.Series))}
 	for i, rate := range c.Rates {
 		middle := c.Begin + time.Duration(i)*c.Width + c.Width/2
@@ -86,8 +88,8 @@ func (b *briefing) faultStrip(series int, c metric.FaultCourse, figures []worklo
 		faults.X = append(faults.X, chart.Rule{At: c.Ends[0].Seconds(), Label: "fault ends"})
 	}
 	s := b.shown.Series[series]
-	name := legend(b.shown)[series].Words[0]
-	p := chart.Panel{Title: name + ": " + b.stateImpact(s, c.Phase, figures), Set: string(b.about), X: axis, Marks: []chart.Mark{outages, faults, line}}
+	name := b.f.Series[series].Words[0]
+	p := chart.Panel{Title: name + ": " + b.stateImpact(s, c.Phase), Set: string(b.metrics[0]), X: axis, Marks: []chart.Mark{outages, faults, line}}
 	if s.Runs%2 == 0 && len(c.Outages) == 1 { // the median lies between two runs
 		p.Title += " (" + formatNanoseconds(float64(c.Outages[0].To-c.Outages[0].From)) + " shaded in this run)"
 	}
@@ -99,12 +101,12 @@ func (b *briefing) faultStrip(series int, c metric.FaultCourse, figures []worklo
 }
 
 // stateImpact gives a series' results for each kind of fault in a phase.
-func (b *briefing) stateImpact(s *comparison.Series, phase string, figures []workload.Figure) string {
+func (b *builder) stateImpact(s *comparison.Series, phase string) string {
 	var texts []string
 	faults := b.l.ComparedFaults()
 	for _, part := range faults {
 		var values []string
-		for _, of := range figures {
+		for _, of := range b.metrics {
 			fault := s.Fault(part)
 			e, remark := costOf(of).bar(fault)
 			switch name := metric.Of(of).Label; {

@@ -9,7 +9,6 @@ import (
 
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/model/stats"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/text/usererr"
@@ -79,7 +78,8 @@ func stateShares(panels []chart.Panel) string {
 	if all == nil {
 		return ""
 	}
-	return format.Capitalize(finding.StateShares(slices.Min(all), slices.Max(all)))
+	low, high := format.Share(slices.Min(all)), format.Share(slices.Max(all))
+	return "Threads get " + format.If(low != high, low+" to ") + high + " of an even share of the operations"
 }
 
 // severalThreads rejects a workload whose runs all have one thread.

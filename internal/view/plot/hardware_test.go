@@ -26,7 +26,7 @@ func TestHardwareChart(t *testing.T) {
 	l := comparisontest.Workload(t, onTwoDisks())
 	kind, options := Fitting(l)
 	f, err := kind.Make(l, options)
-	if err != nil || f.Title != "The hardware decides which store leads" || ForPage(l)[0].Name != "threads" {
+	if err != nil || f.Title != "The lead depends on the hardware" || ForPage(l)[0].Name != "threads" {
 		t.Fatal(f.Title, err)
 	}
 	if len(f.Series) != 3 || !slices.Equal(f.Panels[0].X.Names, []string{"this disk", "3 ms"}) {

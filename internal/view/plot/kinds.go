@@ -8,7 +8,6 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/condition"
 	"github.com/benchctl/benchctl/internal/analysis/difference"
-	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/reader"
 	"github.com/benchctl/benchctl/internal/analysis/sizing"
 	"github.com/benchctl/benchctl/internal/analysis/targetcheck"
@@ -29,8 +28,8 @@ type Kind struct {
 	fits     func(*conclusion.Workload) error                   // rejects unsuitable workloads; nil accepts all
 	make     maker
 
-	// compare replaces make in the kinds that share their code with the slides on a comparison.
-	compare func(*briefing, *chart.Figure) error
+	// form replaces make in the kinds that the [builder] draws.
+	form func(*conclusion.Workload, Options) (form, error)
 
 	ordinary *Kind // replaces a kind that is ofSizing for the runs of other experiments
 
@@ -121,18 +120,16 @@ var All = withBriefFlag([]Kind{
 		Help:     "the workload's own chart: bars of its primary metrics, a sweep,\na timeline or its targets",
 		Flags:    []string{"published", "metric"},
 		Needs:    []Input{Latency, Costs},
-		compare:  answers,
+		form:     answersForm,
 	},
 	{
-		Name:      "boxplot",
-		question:  "How much do repeated runs differ?",
-		Help:      "the repeats of each series, as a box plot with one point per repeat",
-		Flags:     []string{"metric"},
-		Needs:     []Input{Latency},
-		ofAnswers: true,
-		omits:     isOfIntervals,
-		says:      "boxes show the quartiles and the median, and whiskers the minimum and maximum",
-		make:      boxplot,
+		Name:     "boxplot",
+		question: "How much do repeated runs differ?",
+		Help:     "the repeats of each series, as a box plot with one point per repeat",
+		Flags:    []string{"metric"},
+		Needs:    []Input{Latency},
+		says:     "boxes show the quartiles and the median, and whiskers the minimum and maximum",
+		form:     boxplotForm,
 	},
 	{
 		Name:      "cdf",
@@ -140,7 +137,7 @@ var All = withBriefFlag([]Kind{
 		question:  "How long does a request take?",
 		Help:      "the latency distribution of each operation, with its tail",
 		Needs:     []Input{Latency, Costs, Quantiles},
-		compare:   cdf,
+		form:      cdfForm,
 	},
 	{
 		Name:      "cost",
@@ -156,7 +153,7 @@ var All = withBriefFlag([]Kind{
 		question:  "What happens when the leader fails?",
 		Help:      "each store's writes after a fault, on one time axis; for a sizing\nexperiment, the requests served in time when the leader failed",
 		Needs:     []Input{Latency},
-		ordinary:  &Kind{question: "How long does a fault stop the writes?", Needs: []Input{faultCourses}, fits: withFaults, compare: faultTimeline},
+		ordinary:  &Kind{question: "How long does a fault stop the writes?", Needs: []Input{faultCourses}, fits: withFaults, form: faultsForm},
 		ofSizing:  true,
 		described: true,
 		fits:      withFailover,
@@ -189,7 +186,7 @@ var All = withBriefFlag([]Kind{
 		Flags:    []string{"metric"},
 		Needs:    []Input{Latency, Costs},
 		fits:     withHardware,
-		compare:  overHardware,
+		form:     hardwareForm,
 	},
 	{
 		Name:      "headroom",
@@ -227,7 +224,7 @@ var All = withBriefFlag([]Kind{
 		Help:      "latency percentiles of each operation",
 		Flags:     []string{"floor", "metric"},
 		Needs:     []Input{Latency, Costs},
-		compare:   latency,
+		form:      latencyForm,
 	},
 	{
 		Name:     "outage",
@@ -250,11 +247,11 @@ var All = withBriefFlag([]Kind{
 	{
 		Name:      "replication",
 		noOutages: true,
-		question:  finding.ReplicationQuestion,
+		question:  "What do more nodes cost?",
 		Help:      "the speed of each cluster size or, on shared cores, its cost",
 		Flags:     []string{"metric"},
 		Needs:     []Input{Latency, Costs},
-		compare:   replication,
+		form:      replicationForm,
 	},
 	{
 		Name:     "stability",
@@ -273,7 +270,7 @@ var All = withBriefFlag([]Kind{
 		Help:     "the primary metrics against one parameter or setting",
 		Flags:    []string{"over", "metric"},
 		Needs:    []Input{Latency, Costs},
-		compare:  sweep,
+		form:     sweepForm,
 	},
 	{
 		Name:     "target",
@@ -300,7 +297,7 @@ var All = withBriefFlag([]Kind{
 		Help:      "throughput against the number of threads",
 		Flags:     []string{"metric"},
 		Needs:     []Input{Latency, Costs},
-		compare:   threads,
+		form:      threadsForm,
 	},
 	{
 		Name:      "throughput",
@@ -309,7 +306,7 @@ var All = withBriefFlag([]Kind{
 		Help:      "the stores' throughput in each setup, as bars with leads",
 		Flags:     []string{"published", "metric"},
 		Needs:     []Input{Latency, Costs},
-		compare:   answers,
+		form:      answersForm,
 	},
 	{
 		Name:      "timeline",
@@ -328,7 +325,7 @@ var All = withBriefFlag([]Kind{
 		Help:      "latency against throughput, with one point per load level",
 		Flags:     []string{"over", "metric"},
 		Needs:     []Input{Latency, Costs},
-		compare:   tradeoff,
+		form:      tradeoffForm,
 	},
 	{
 		Name:     "verdict",

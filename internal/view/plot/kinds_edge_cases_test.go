@@ -261,7 +261,7 @@ func TestHistoryOverLabelIsChronological(t *testing.T) {
 // medians.
 func TestVerdictChartMatchesComparison(t *testing.T) {
 	f := mustMake(t, "verdict", costed(), Options{By: "nodes", Versus: "1"})
-	if f.Title != "Throughput is better with 1 node" || len(f.Series) != 2 || f.Series[1].Name() != "3 nodes" || len(f.Panels) != 1 || len(f.Panels[0].Groups) != 6 {
+	if !strings.HasPrefix(f.Title, "1 node is ") || len(f.Series) != 2 || f.Series[1].Name() != "3 nodes" || len(f.Panels) != 1 || len(f.Panels[0].Groups) != 6 {
 		t.Fatalf("%q: %v, %v", f.Title, f.Series, f.Panels)
 	}
 	bars := f.Panels[0].Marks[0].(chart.Bars)

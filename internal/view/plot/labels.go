@@ -73,49 +73,36 @@ func joinWords(words ...string) string { return chart.Series{Words: words}.Name(
 // nameOperations names the operations of a panel, as in "writes", "local reads" or, for a rate, "locks". It lists
 // them as the workload does if one has no such noun, for example because other panels have writes too. A part
 // without an operation stands for its phase.
-func (b *briefing) nameOperations(of workload.Figure, parts []comparison.Part) (title string, plural bool) {
-	names, plural := b.listOperations(of, parts, b.pluralOf)
-	return finding.List(names), plural
-}
-
-// listOperations returns the words of nameOperations, and reports whether they are nouns from `nounOf`.
-func (b *briefing) listOperations(
-	of workload.Figure, parts []comparison.Part, nounOf func(workload.Figure, comparison.Part, []comparison.Part) string,
-) (words []string, areNouns bool) {
+func (b *builder) nameOperations(of workload.Figure, own comparison.Part) (title string, plural bool) {
 	all := b.l.Parts
-	if of == b.primary && len(b.source.bySeries) > 0 { // these results omit the operations that are only background load
+	if string(of) == b.l.Primary().Name && setupsOf(b.l) != nil { // these results omit the operations that are only background load
 		all = withAllOperations(b.l).Answering()
 	}
 	counted := b.l.Counted()
+	ofPhase := own.Op == "" || metric.Of(of).Scope == metric.Phase
 	var names, nouns []string
 	for _, p := range all {
-		covers := func(own comparison.Part) bool {
-			ofPhase := own.Op == "" || metric.Of(of).Scope == metric.Phase
-			return own.Phase == p.Phase && (own.Group == "" || own.Group == p.Group) && (own.Op == p.Op && !ofPhase || ofPhase && slices.Contains(counted, p))
-		}
-		if slices.ContainsFunc(parts, covers) {
+		if own.Phase == p.Phase && (own.Group == "" || own.Group == p.Group) && (own.Op == p.Op && !ofPhase || ofPhase && slices.Contains(counted, p)) {
 			names = append(names, p.Name)
-			nouns = append(nouns, nounOf(of, p, all))
+			nouns = append(nouns, b.pluralOf(of, p, all))
 		}
 	}
 	const mostNamed = 3
 	switch {
-	case len(names) == 0:
-		return []string{parts[0].Name}, false
-	case len(parts) == 1 && parts[0].Group != "":
-		return []string{parts[0].Name}, false
+	case len(names) == 0 || own.Group != "":
+		return own.Name, false
 	case len(names) > mostNamed && isThroughput(of) && len(b.l.Phases) == 1:
-		return []string{"requests"}, true
-	case len(names) > mostNamed && len(parts) == 1:
-		return []string{parts[0].Name}, false
+		return "requests", true
+	case len(names) > mostNamed:
+		return own.Name, false
 	case slices.Contains(nouns, ""):
-		return names, false
+		return finding.List(names), false
 	}
-	return nouns, true
+	return finding.List(nouns), true
 }
 
 // pluralOf returns the noun that tells an operation from all others, or "".
-func (b *briefing) pluralOf(of workload.Figure, p comparison.Part, all []comparison.Part) string {
+func (b *builder) pluralOf(of workload.Figure, p comparison.Part, all []comparison.Part) string {
 	access := finding.AccessOf(p.Op)
 	alike := func(other comparison.Part) bool { return other != p && finding.SharesAccess(p.Op, other.Op) }
 	switch {
@@ -125,15 +112,4 @@ func (b *briefing) pluralOf(of workload.Figure, p comparison.Part, all []compari
 		return ""
 	}
 	return format.If(access == finding.Reads, condition.ReadMode(b.shown.Runs)) + access
-}
-
-// singularOf is like pluralOf, for a metric that is no throughput.
-func (b *briefing) singularOf(of workload.Figure, p comparison.Part, all []comparison.Part) string {
-	switch {
-	case b.pluralOf(of, p, all) == "":
-		return ""
-	case finding.AccessOf(p.Op) == finding.Writes:
-		return finding.AWrite
-	}
-	return condition.ReadMode(b.shown.Runs) + finding.ARead
 }

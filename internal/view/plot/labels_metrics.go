@@ -32,11 +32,3 @@ func label(l *conclusion.Workload, of workload.Figure) string {
 	}
 	return definitionOf(l, of).Label
 }
-
-// quantityOf names a metric in a title.
-func quantityOf(l *conclusion.Workload, of workload.Figure) string {
-	if of == workload.FigurePerThread {
-		return "throughput per thread"
-	}
-	return definitionOf(l, of).Phrasing().ChartNoun
-}

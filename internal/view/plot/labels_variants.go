@@ -216,3 +216,7 @@ func (v variants) describeUnnamed(l *conclusion.Workload, store string) (clauses
 	}
 	return clauses
 }
+
+func variesInAStore(runs []*comparison.Run, key string) bool {
+	return len(selection.GroupBy(runs, "store", key)) > len(selection.GroupBy(runs, "store"))
+}

@@ -23,7 +23,9 @@ var ErrFloor = errors.New("floor")
 // series' median latency as a multiple of that time. If a store acknowledges a write only
 // once a majority of nodes have it on disk, the write takes at least one fsync. With
 // several nodes the write also takes a round trip, which is not measured.
-func (b *briefing) addFloor(f *chart.Figure, parts []comparison.Part) error {
+func (b *builder) addFloor() error {
+	f := &b.f
+	_, parts := b.drawn()
 	l := b.shown
 	fsync := fsyncOf(l.Runs)
 	if fsync == 0 {

@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/runchoice"
 	"github.com/benchctl/benchctl/internal/analysis/targetcheck"
+	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/text/usererr"
@@ -160,23 +161,41 @@ func (k Kind) makeOf(whole, l *conclusion.Workload, o Options) (chart.Figure, er
 }
 
 // build builds the figure of all runs of a workload.
-func (k Kind) build(l *conclusion.Workload, o Options) (chart.Figure, error) {
+func (k Kind) build(l *conclusion.Workload, o Options) (f chart.Figure, err error) {
 	k.noOutages = k.noOutages && o.Metric == "" && !workload.Figure(l.Primary().Name).OfFaults()
 	k.noOutages = k.noOutages || k.Name == "failover" && !outageIsTimeout(l) // it marks the waits of threads itself
-	if k.Name == "answers" && o.Brief && o.Metric == "" {
-		return k.buildOneSlide(l, o)
+	if k.Name == "throughput" && o.Metric == "" {
+		o.Metric = string(defaultThroughput(l, o)) // the provenance records the choice
 	}
-	if k.compare != nil {
-		return k.buildComparison(l, o)
+	requested, _ := requestedMetrics(l, o.Metric) // the chart itself reports an error
+	if k.Name == "cost" && slices.ContainsFunc(requested, func(of workload.Figure) bool { return groupOf(of) != metric.Resources }) {
+		k.form = answersForm
 	}
+	if k.form != nil {
+		f, err = k.drawForm(summarized(l), o)
+	} else {
+		f, err = k.drawOwn(l, o)
+	}
+	if err != nil {
+		return f, err
+	}
+	basis := f.Provenance.Basis
+	f.Title = cmp.Or(f.Title, k.question)
+	f.Provenance = provenance(k.Name, l, o, l)
+	f.Provenance.Basis = basis
+	return f, nil
+}
+
+// drawOwn builds the figure of a kind that makes its panels itself.
+func (k Kind) drawOwn(l *conclusion.Workload, o Options) (f chart.Figure, err error) {
 	selected := l
 	if o.Brief && !k.ofSizing && k.Name != "history" && k.Name != "target" { // those choose their setups themselves
 		l = withMainSetup(l, k.sweptKeys(l, o)...)
 	}
 	if k.ofAnswers {
-		var err error
-		if l, err = withMetrics(l, o.Metric); err != nil {
-			return chart.Figure{}, err
+		l, err = withMetrics(l, o.Metric)
+		if err != nil {
+			return f, err
 		}
 	}
 	judged := l
@@ -184,40 +203,43 @@ func (k Kind) build(l *conclusion.Workload, o Options) (chart.Figure, error) {
 		judged = selected
 		o.drawn = l
 	}
-	f, err := k.make(judged, o)
+	f, err = k.make(judged, o)
 	if err != nil {
 		return f, err
 	}
-	basis := f.Provenance.Basis
 	if k.ofSizing {
-		basis = cmp.Or(o.Basis, l.OmittedFromSizing())
+		f.Provenance.Basis = cmp.Or(o.Basis, l.OmittedFromSizing())
 	}
-	if basis != "" {
-		f.Notes = append(f.Notes, asSentence(basis))
+	if f.Provenance.Basis != "" {
+		f.Notes = append(f.Notes, asSentence(f.Provenance.Basis))
 	}
-	if !k.described {
-		all := f.Series
-		if slices.ContainsFunc(l.Series, func(s *comparison.Series) bool { return !anySucceeded(s) }) {
-			all = legend(l) // a figure's series may stand for several setups
-		}
-		var empty []chart.Series
-		if f, empty = f.WithoutEmpty(); len(f.Series) > 0 { // otherwise f.Missing already covers all series
-			f.Missing = append(f.Missing, emptySeriesNotes(l, all, empty)...)
-		}
-		if k.unmarked {
-			noteMarks(&f, l)
-		}
-		stateTargets(&f, l, k.Name != "target")
-		f.Title = slide.Title(f.Title, k.question)
-		basis = noteBasis(&f, l, o)
-		f.Provenance.Basis = basis
-		k.footer(&f, l)
-		describe(&f, l, cmp.Or(asSentence(k.says), k.describeAverages(f, l)))
+	if k.described {
+		return f, nil
 	}
-	f.Title = cmp.Or(f.Title, k.question)
-	f.Provenance = provenance(k.Name, selected, o, selected)
-	f.Provenance.Basis = basis
+	all := f.Series
+	if slices.ContainsFunc(l.Series, func(s *comparison.Series) bool { return !anySucceeded(s) }) {
+		all = legend(l) // a figure's series may stand for several setups
+	}
+	f, empty := f.WithoutEmpty()
+	if len(f.Series) > 0 { // otherwise f.Missing already covers all series
+		f.Missing = append(f.Missing, emptySeriesNotes(l, all, empty)...)
+	}
+	if k.unmarked {
+		noteMarks(&f, l)
+	}
+	stateTargets(&f, l, k.Name != "target")
+	f.Title = slide.Title(f.Title, k.question)
+	f.Subtitle = joinSentences(describeVariants(f, l), f.Subtitle)
+	k.finish(&f, l, o, claimOf(f))
 	return f, nil
+}
+
+// finish adds the warnings and the conditions to a figure that has its panels and its title.
+func (k Kind) finish(f *chart.Figure, l *conclusion.Workload, o Options, title claim, facts ...string) {
+	drawn := cmp.Or(title.drawn, l)
+	f.Provenance.Basis = noteBasis(f, l, o)
+	k.footerOf(f, l, title)
+	describeConditions(f, drawn, facts, cmp.Or(asSentence(k.says), k.describeAverages(*f, drawn)))
 }
 
 // provenance describes a chart of the workload l that was computed from the runs of some workloads.

@@ -60,7 +60,7 @@ const tooFewSamples = "too few samples"
 
 // isSparse reports whether a series, which may be nil, lacks a value because it has too few samples.
 func (v panelValues) isSparse(s *comparison.Series) bool {
-	return v.figure.OfLatency() && s != nil && v.of(s).N == 0 && !slices.ContainsFunc(v.parts, func(p comparison.Part) bool { return !hasSamples(s, p) })
+	return v.figure.OfLatency() && s != nil && v.of(s).N == 0 && hasSamples(s, v.part)
 }
 
 // latency records that no series has the named latency result for a part.

@@ -38,8 +38,6 @@ type Options struct {
 	servers *servers             // set by Read
 	inDeck  bool                 // the chart is one of the [Slides]
 	drawn   *conclusion.Workload // the series that a brief verdict or grid shows
-
-	fewerMetrics int // the number of metrics that the brief chart of the `answers` has no room for
 }
 
 // given returns the options that are set, by name.

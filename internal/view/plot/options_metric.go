@@ -7,7 +7,6 @@ import (
 
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/view/chart"
 	"github.com/benchctl/benchctl/internal/workload"
 )
 
@@ -69,20 +68,4 @@ func oneMetric(l *conclusion.Workload, list string) (workload.Figure, error) {
 		return workload.Figure(l.Primary().Name), nil
 	}
 	return figures[0], nil
-}
-
-// barsOfMetrics draws the panels that the kind "answers" has for the requested metrics.
-func barsOfMetrics(l *conclusion.Workload, o Options) (chart.Figure, error) {
-	b, err := newBriefing(l, o)
-	if err != nil {
-		return chart.Figure{}, err
-	}
-	b.choose(b.l, b.l)
-	f := figure("", legendOf(b.requested), l)
-	for _, of := range b.requested {
-		b.addBars(&f, setupRowsOf(l), of)
-	}
-	explainMarks(&f, l)
-	f.Missing = b.without.lines()
-	return f, nil
 }

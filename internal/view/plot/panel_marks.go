@@ -1,12 +1,14 @@
 package plot
 
 import (
+	"fmt"
 	"math"
 	"slices"
 	"strings"
 
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/stats"
 	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/text/format"
@@ -15,6 +17,14 @@ import (
 )
 
 // This file adds to a drawn value what its average hides: its marks, and a timeout.
+
+// panelValues supplies the values of one metric in one part.
+type panelValues struct {
+	figure workload.Figure
+	part   comparison.Part
+	of     func(*comparison.Series) stats.Estimate
+	marked bool // an earlier row has the marks of the same requests
+}
 
 // marksOf returns the marks of a metric in some parts of a series, which may be nil.
 func marksOf(s *comparison.Series, of workload.Figure, parts ...comparison.Part) comparison.Marks {
@@ -31,7 +41,7 @@ func (v panelValues) marks(s *comparison.Series) comparison.Marks {
 	if v.marked {
 		return comparison.Marks{}
 	}
-	return marksOf(s, v.figure, v.parts...)
+	return marksOf(s, v.figure, v.part)
 }
 
 func (v panelValues) alert(s *comparison.Series) string { return alertOf(v.marks(s)) }
@@ -102,8 +112,8 @@ func (v panelValues) remark(s *comparison.Series) (text string) {
 	switch {
 	case s == nil:
 	case v.figure.OfFaults():
-		_, text = costOf(v.figure).bar(s.Fault(v.parts[0]))
-	case v.figure.OfLatency() && isTimeout(s, v.parts[0].Phase, v.of(s)):
+		_, text = costOf(v.figure).bar(s.Fault(v.part))
+	case v.figure.OfLatency() && isTimeout(s, v.part.Phase, v.of(s)):
 		text = clientTimeout
 	}
 	return text
@@ -122,4 +132,26 @@ func stateTimeout(l *conclusion.Workload, figures []workload.Figure, parts []com
 		}
 	}
 	return format.If(timeouts != nil, "Latencies near "+strings.Join(timeouts, " or ")+" reflect benchctl's operation timeout.")
+}
+
+// noteWorstRun names the worst run that a bar of zero hides, if the metric's worst run counts.
+func noteWorstRun(f *chart.Figure, l *conclusion.Workload, of workload.Figure) {
+	definition := metric.Of(of)
+	m, known := comparison.FindMetric(definition.Name)
+	if !known || definition.Aggregation != metric.Worst {
+		return
+	}
+	worst, where := 0.0, ""
+	for _, s := range l.Series {
+		for _, p := range partsOf(l, of) {
+			values := m.Values(s.InPhase(p.Phase))
+			if len(values) > 0 && slices.Max(values) > worst && answer(s, of, p).Value == 0 {
+				worst, where = slices.Max(values), s.Label+", phase "+p.Phase
+			}
+		}
+	}
+	if worst > 0 {
+		note := fmt.Sprintf("A median of zero hides a run with %s %s (%s)", definition.Unit.Format(worst), definition.Label, where)
+		f.Subtitle = joinSentences(f.Subtitle, note)
+	}
 }

@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/condition"
 	"github.com/benchctl/benchctl/internal/model/stats"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/chart"
@@ -51,25 +50,6 @@ func explainMarks(f *chart.Figure, l *conclusion.Workload) {
 	}
 	if ringed {
 		addNotes(f, "ringed points: "+marks)
-	}
-}
-
-// noteOverlap explains a clear lead between whiskers that overlap. Drift between the rounds widens the
-// ranges, but it affects both stores of a round alike.
-func (b *briefing) noteOverlap() {
-	if len(b.leads)+len(b.claims) == 0 || slices.Contains(b.notes, unlikeBars) || !condition.ArePaired(b.shown.Runs) {
-		return
-	}
-	for _, s := range b.shown.Series {
-		for _, r := range b.setupOf(s).Results {
-			if r.Case == nil || !r.Case.Rivals[0].Ratio.Behind() || b.about != b.primary {
-				continue
-			}
-			leader, next := r.Estimates[r.Case.Leader], r.Estimates[r.Case.Rivals[0].Side]
-			if leader.Geometric && leader.Min < next.Max && next.Min < leader.Max {
-				b.notes = appendOnce(b.notes, ratiosOfRuns)
-			}
-		}
 	}
 }
 

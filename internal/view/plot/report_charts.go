@@ -36,7 +36,6 @@ func ForPage(l *conclusion.Workload) []Chosen {
 	lines := func(key string) int { return len(linesOver(l, key).series) }
 	emulated := fitting.Name == "hardware"
 	matrix := (fitting.Name == "threads" || emulated) && isMatrix(l)
-	findings := emulated || matrix && hasMatrixFindings(l.Summarize())
 	contrast := difference.Contrast(l.Workload)
 	var chosen []Chosen
 	for _, c := range []struct {
@@ -46,7 +45,7 @@ func ForPage(l *conclusion.Workload) []Chosen {
 	}{
 		{"threads", emulated && matrix, Options{}},
 		{"hardware", emulated, Options{}},
-		{"verdict", findings || contrast != "" && lines(contrast)*(len(selection.ValuesOf(l.Runs, contrast))-1) <= mostOnPage, Options{}},
+		{"verdict", contrast != "" && lines(contrast)*(len(selection.ValuesOf(l.Runs, contrast))-1) <= mostOnPage, Options{}},
 		{fitting.Name, !emulated, options},
 		{"outage", l.AboutOutages(), Options{}},
 		{"answers", fitting.Name == "stability" || fitting.Name == "target", Options{}},

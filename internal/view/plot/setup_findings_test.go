@@ -1,7 +1,6 @@
 package plot
 
 import (
-	"math"
 	"slices"
 	"strings"
 	"testing"
@@ -9,33 +8,6 @@ import (
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/warning"
 )
-
-func TestMatrixChartsStateTheFindings(t *testing.T) {
-	_, all := matrixOf(sixStores)
-	f := mustMake(t, "verdict", all, Options{})
-	var got []float64
-	for _, panel := range f.Panels {
-		for row := range panel.Groups {
-			for _, own := range valuesIn(panel) {
-				if own[row].N > 0 {
-					got = append(got, own[row].Value)
-				}
-			}
-		}
-	}
-	want := slices.Concat(
-		slices.Repeat([]float64{3 / 2.2}, 5),             // the other setups
-		[]float64{3 / 2.2, 3 / 1.7, 3 / 1.3, 3, 3 / 0.7}, // the main setup
-		slices.Repeat([]float64{math.Sqrt(3)}, 6),
-		slices.Repeat([]float64{math.Pow(16, 0.55)}, 6),
-	)
-	if !slices.EqualFunc(got, want, func(a, b float64) bool { return math.Abs(a/b-1) < 0.12 }) {
-		t.Errorf("verdict: %v, want %v", got, want)
-	}
-	if cells := mustMake(t, "verdict", all, Options{By: "store"}); len(cells.Estimates()) != 6*6*3 {
-		t.Errorf("%d cells", len(cells.Estimates()))
-	}
-}
 
 func TestMatrixChartsQualifyTheFindings(t *testing.T) {
 	_, all := matrixOf(threeStores)

@@ -8,11 +8,39 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/difference"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/analysis/summary"
+	"github.com/benchctl/benchctl/internal/model/dimension"
 	"github.com/benchctl/benchctl/internal/plan/design"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/chart"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
+
+// summarized returns a copy of a workload that keeps its summary, which is slow to compute.
+func summarized(l *conclusion.Workload) *conclusion.Workload {
+	own := l.Copy()
+	own.Summary = l.Summarize()
+	return own
+}
+
+// setupsOf returns the judged setups of a workload. There are none with faults, with client groups, and for a sweep of one store.
+func setupsOf(l *conclusion.Workload) *difference.SetupGrid {
+	s := l.Summarize()
+	if s.Findings.BySetup.All == nil {
+		return nil
+	}
+	return s.Differences.BySetup
+}
+
+// setupOf returns the setup of a series, which is empty unless the summary compares setups.
+func setupOf(l *conclusion.Workload, s *comparison.Series) finding.Setup {
+	for _, setup := range l.Summary.Findings.BySetup.All {
+		if slices.Contains(setup.Series, s.Name) {
+			return setup
+		}
+	}
+	return finding.Setup{}
+}
 
 // withMainSetup narrows a workload to the series that differ from the main setup only in the store and in some keys.
 func withMainSetup(l *conclusion.Workload, free ...string) *conclusion.Workload {
@@ -20,11 +48,33 @@ func withMainSetup(l *conclusion.Workload, free ...string) *conclusion.Workload 
 		return l
 	}
 	l = summarized(l)
-	main := mainSeries(l)
+	if grid := setupsOf(l); grid != nil {
+		return withSetups(l, grid.Alongside(grid.Main, free...))
+	}
 	fixed := slices.DeleteFunc(slices.Clone(l.Keys), func(key string) bool { return slices.Contains(free, key) })
+	main := map[string]bool{}
+	for _, s := range mainSeries(l) {
+		main[idOf(valuesOf(l, s, fixed))] = true
+	}
+	return withSeries(l, func(s *comparison.Series) bool { return main[idOf(valuesOf(l, s, fixed))] })
+}
+
+func withSetups(l *conclusion.Workload, setups []*difference.Setup) *conclusion.Workload {
+	names := map[string]bool{}
+	for _, setup := range setups {
+		for _, s := range setup.Series {
+			if s != nil {
+				names[s.Name] = true
+			}
+		}
+	}
+	return withSeries(l, func(s *comparison.Series) bool { return names[s.Name] })
+}
+
+// withVariants narrows a workload to one series for each store and each value of the varied settings.
+func withVariants(l *conclusion.Workload, v *finding.Variation) *conclusion.Workload {
 	return withSeries(l, func(s *comparison.Series) bool {
-		own := valuesOf(l, s, fixed)
-		return slices.ContainsFunc(main, func(m *comparison.Series) bool { return slices.Equal(own, valuesOf(l, m, fixed)) })
+		return slices.ContainsFunc(v.Variants, func(variant finding.Setup) bool { return slices.Contains(variant.Series, s.Name) })
 	})
 }
 
@@ -89,15 +139,13 @@ func withSeries(l *conclusion.Workload, keep func(*comparison.Series) bool) *con
 	if len(series) == len(l.Series) || len(series) == 0 {
 		return l
 	}
-	kept := map[*comparison.Run]bool{}
-	for _, s := range series {
-		for _, row := range s.Rows {
-			kept[row.Run] = true
-		}
-	}
 	narrowed := summarized(l).Copy()
 	narrowed.Series = series
-	narrowed.Runs = slices.DeleteFunc(slices.Clone(l.Runs), func(r *comparison.Run) bool { return !kept[r] })
+	narrowed.Runs = runsOfSeries(l.Runs, series)
+	kept := map[*comparison.Run]bool{}
+	for _, r := range narrowed.Runs {
+		kept[r] = true
+	}
 	narrowed.Rows = slices.DeleteFunc(slices.Clone(l.Rows), func(r *comparison.Row) bool { return !kept[r.Run] })
 	narrowed.Compared = len(narrowed.Runs)
 	narrowed.Caveats = caveatsOfSeries(l, narrowed)
@@ -112,7 +160,7 @@ func (k Kind) sweptKeys(l *conclusion.Workload, o Options) []string {
 	}
 	keys := k.axes(l, o)
 	if len(keys) == 0 && k.Name == "verdict" {
-		return []string{difference.Contrast(l.Workload)}
+		return []string{difference.Contrast(l.Workload), dimension.SharingKey}
 	}
 	return keys
 }
@@ -131,10 +179,47 @@ func cellsOfSeries(d *difference.Differences, groups [][]difference.Compared, se
 	return kept
 }
 
-// mainSetups returns the main setup, and the same with shared connections if that compares stores.
-func mainSetups(all finding.Setups) []finding.Setup {
-	if all.Sharing == nil || len(all.Sharing.Cases()) == 0 {
-		return []finding.Setup{all.MainSetup()}
+// runsOfSeries returns those runs that some series have.
+func runsOfSeries(runs []*comparison.Run, series []*comparison.Series) []*comparison.Run {
+	kept := map[*comparison.Run]bool{}
+	for _, s := range series {
+		for _, row := range s.Rows {
+			kept[row.Run] = true
+		}
 	}
-	return []finding.Setup{all.MainSetup(), all.Sharing.Setup}
+	return slices.DeleteFunc(slices.Clone(runs), func(r *comparison.Run) bool { return !kept[r] })
+}
+
+// withoutLonePoints omits the setups that were measured at a single count of threads or nodes, because they would be
+// unconnected dots. It omits nothing if the main setup is among them, or if a store would have no line.
+func withoutLonePoints(l *conclusion.Workload, key string) *conclusion.Workload {
+	if key != "threads" && key != "nodes" {
+		return l
+	}
+	lone := map[*comparison.Run]bool{}
+	for _, line := range linesOver(l, key).series {
+		for _, r := range line.Rows {
+			lone[r] = !selection.Varies(line.Rows, key)
+		}
+	}
+	isLone := func(s *comparison.Series) bool { return lone[s.Rows[0].Run] }
+	connected := withSeries(l, func(s *comparison.Series) bool { return !isLone(s) })
+	stores := l.Summarize().Findings.BySetup.Stores
+	if len(stores) == 0 || slices.ContainsFunc(mainSeries(l), isLone) || len(selection.ValuesOf(connected.Runs, "store")) < len(stores) {
+		return l
+	}
+	return connected
+}
+
+// isMatrix reports whether a workload is a matrix in which the thread count varies, and whose
+// primary metric can be summarized over the selected operations.
+func isMatrix(l *conclusion.Workload) bool {
+	if !selection.Differs(l.Runs, "threads") {
+		return false
+	}
+	if underLowest(l) != l {
+		return true
+	}
+	m := l.Summarize().Matrix
+	return m != nil && slices.ContainsFunc(m.Cells, func(c summary.MatrixCell) bool { return c.Estimate.N > 0 })
 }

@@ -89,7 +89,7 @@ func TestMatrixChartHasALinePerStoreAndNodeCount(t *testing.T) {
 			if err != nil || len(f.Series) != 6 {
 				t.Fatalf("%s has %d panels and %d series: %v", kind.Name, len(f.Panels), len(f.Series), err)
 			}
-			if strings.HasSuffix(f.Title, "?") == (c.metric == "") {
+			if strings.HasSuffix(f.Title, "?") == (c.metric != "p99") {
 				t.Errorf("title %q", f.Title)
 			}
 			for i, s := range f.Series {
@@ -148,7 +148,7 @@ func checkLimits(t *testing.T, kind Kind, details sizing.Detailed, l *conclusion
 	plots := func(f chart.Figure) []chart.Panel { // rows are divided as they are drawn
 		return slices.DeleteFunc(slices.Clone(f.Panels), func(p chart.Panel) bool { return len(marksOfType[chart.Bars](p))+len(marksOfType[chart.Boxes](p)) > 0 })
 	}
-	if kind.compare != nil && len(plots(whole)) == 0 {
+	if kind.form != nil && len(plots(whole)) == 0 {
 		expectEveryBarLabelled(t, kind.Name, whole)
 	}
 	left := 0

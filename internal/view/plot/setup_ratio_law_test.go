@@ -133,14 +133,12 @@ func titlesAndLabels(f chart.Figure) (texts []string) {
 	}
 	for _, p := range f.Panels {
 		texts = slices.Concat(texts, []string{p.Title}, p.Rows)
-		for text := range leadsIn(f, p) {
-			texts = append(texts, text)
-		}
 		for _, bars := range marksOfType[chart.Bars](p) {
 			operation := format.If(!strings.Contains(p.Title, ","), strings.ToLower(p.Title))
 			for row, lead := range bars.Leads {
-				if f.Brief == nil && bars.Texts == nil {
-					texts = append(texts, joinWords(p.Groups[row], format.If(!strings.HasSuffix(lead, overAllPhases), operation), firstIn(lead, `([\d.]+×)`)))
+				if f.Brief == nil {
+					sides := format.If(f.Provenance.Kind == "verdict", joinWords(f.Series[0].Name(), f.Series[len(f.Series)-1].Name()))
+					texts = append(texts, joinWords(format.If(len(f.Series) == 2, sides), p.Groups[row], format.If(!strings.HasSuffix(lead, overAllPhases), operation), firstIn(lead, `([\d.]+×)`)))
 				}
 			}
 		}

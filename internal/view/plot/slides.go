@@ -8,6 +8,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/plan/nextcommand"
+	"github.com/benchctl/benchctl/internal/text/usererr"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
@@ -64,4 +65,33 @@ func isPlainSweep(l *conclusion.Workload) bool {
 	_, err := swept(l.Runs, "")
 	several := selection.Varies(l.Runs, "store") || slices.Contains(l.Keys, versionKey)
 	return !several && !errors.Is(err, ErrNothingSwept) && len(l.Faults) == 0 && !l.Grouped() && len(searchesOf(l, "")) == 0
+}
+
+// needsSettingsSlide reports whether a workload has slides, and varies a setting that the hardware's slide does not show.
+func needsSettingsSlide(l *conclusion.Workload) bool {
+	l = summarized(l)
+	v := l.Summary.Findings.Variation
+	if v == nil || setupsOf(l) == nil && !OfComparisonSuite(l) && !isPlainSweep(l) {
+		return false
+	}
+	_, hardware := l.Summary.OverHardware()
+	return !v.Emulated || len(hardware) < len(v.Variants)
+}
+
+// checkSlide returns [ErrBrief] if the runs lack the comparison that the kind's slide shows.
+func (k Kind) checkSlide(l *conclusion.Workload) error {
+	comparesSetups := setupsOf(l) != nil
+	ofSuite := OfComparisonSuite(l) && (k.Name == "answers" || k.Name == "sweep")
+	key := map[string]string{"threads": "threads", "replication": "nodes"}[k.Name]
+	switch {
+	case !comparesSetups && !ofSuite && !isPlainSweep(l):
+		return usererr.Errorf(ErrBrief, "a slide needs a comparison of stores, or a sweep")
+	case k.Name == "answers" && !selection.Varies(l.Runs, "store") && (comparesSetups || !ofSuite):
+		return usererr.Errorf(ErrBrief, "all compared runs are of %s, but this slide needs several stores", l.Runs[0].Store)
+	case k.Name == "sweep" && l.Summary.Findings.Variation == nil:
+		return usererr.Errorf(ErrBrief, "this slide needs a store with several values of a setting or parameter, and no faults or client groups")
+	case key != "" && !selection.Differs(withMainSetup(l, key).Runs, key):
+		return usererr.Errorf(ErrBrief, "this slide needs setups that differ from the main setup only in %s", keyPhrase(key))
+	}
+	return nil
 }

@@ -18,12 +18,9 @@ import (
 	"github.com/benchctl/benchctl/internal/view/chart"
 )
 
-// titlesAgree reports whether a chart repeats the title of its slide, perhaps after the slide's setup. A chart with
-// further setups may instead say who leads in those.
+// titlesAgree reports whether a chart repeats the title of its slide. One with further setups has the title of those.
 func titlesAgree(full, brief chart.Figure) bool {
-	namesLeader := strings.Contains(full.Title, " lead") || strings.Contains(full.Title, " has the low")
-	repeats := strings.HasSuffix(strings.ToLower(full.Title), strings.ToLower(brief.Title))
-	return repeats || namesLeader && len(full.Estimates()) > len(brief.Estimates())
+	return full.Title == brief.Title || len(full.Estimates()) != len(brief.Estimates())
 }
 
 // ownedRatiosOf is like ratiosOf, and repeats the leader that the heading of some leads names.
@@ -129,8 +126,7 @@ func TestASweepOfOneStoreHasItsSlides(t *testing.T) {
 			}
 			for _, kind := range []string{"answers", "throughput", "threads", "latency", "sweep", "tradeoff"} {
 				f := figureOf(t, kind, records)
-				asks := strings.HasSuffix(f.Title, "?")
-				if rounds == 1 && (!asks || !strings.Contains(methodOf(f), "one run")) || rounds > 1 && kind == topic && asks {
+				if (rounds == 1 || kind == topic) && !strings.HasSuffix(f.Title, "?") || strings.Contains(methodOf(f), "one run") != (rounds == 1) {
 					t.Errorf("%d rounds over %s, %s: %q, %q", rounds, topic, kind, f.Title, f.SlideFooter)
 				}
 			}

@@ -127,9 +127,9 @@ func TestTheLatencySlideNamesAWinnerOrNone(t *testing.T) {
 		})
 	}
 	for want, records := range map[string][]testRecord{
-		`^ZooKeeper has the lower p99 latency, by [\d.]+×`: withTail(2 * time.Second),
-		`^etcd has the lower p99 latency, by [\d.]+×`:      withTail(-800 * time.Millisecond),
-		`^What is`: withTail(0),
+		`^ZooKeeper has [\d.]+×.* lower p99 latency`: withTail(2 * time.Second),
+		`^etcd has [\d.]+×.* lower p99 latency`:      withTail(-800 * time.Millisecond),
+		`^What is`:                                   withTail(0),
 	} {
 		f := slidesOf(t, comparisontest.Workload(t, records))["latency"]
 		if !regexp.MustCompile(want).MatchString(f.Title) || strings.Contains(ratiosOf(f), "inconclusive") != (want == `^What is`) {
@@ -229,13 +229,13 @@ func expectEveryBarLabelled(t *testing.T, name string, f chart.Figure) {
 func TestATitleClaimsOnlyWhatItsSlideShows(t *testing.T) {
 	cases := slideCases(1)
 	for _, c := range []struct{ name, topic, title string }{
-		{"two stores", "stores", `^ZooKeeper leads by [\d.]+× to [\d.]+×$`},
-		{"two stores", "threads", `^ZooKeeper leads from 1 to 64 threads$`},
-		{"two stores", "replication", `^On 2 shared cores, more nodes lower the throughput$`},
-		{"one store", "threads", `^Throughput grows from 1 to 64 threads$`},
-		{"reversal", "threads", `^etcd leads with 1 thread, and ZooKeeper from 4 up$`},
-		{"reversal", "stores", `^On 3 nodes with 64 threads, ZooKeeper leads$`},
-		{"emulated", "hardware", `^ZooKeeper leads on all hardware`},
+		{"two stores", "stores", `^ZooKeeper is [\d.]+× to [\d.]+× as fast as etcd$`},
+		{"two stores", "threads", `^ZooKeeper is fastest$`},
+		{"two stores", "replication", `\?$`},
+		{"one store", "threads", `\?$`},
+		{"reversal", "threads", `^The lead depends on the number of threads$`},
+		{"reversal", "stores", `^On 3 nodes with 64 threads, ZooKeeper is `},
+		{"emulated", "hardware", `^ZooKeeper is `},
 		{"inconclusive", "stores", `\?$`},
 		{"unequal reads", "stores", `\?$`},
 	} {

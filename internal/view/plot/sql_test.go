@@ -116,7 +116,7 @@ func (o sqlOracle) runs(labels string, average func([]float64) float64) []float6
 		column = "throughput_per_thread"
 	}
 	emulated := "0s"
-	if ms := firstIn(labels, `([1-9]) ms`); ms != "" {
+	if ms := firstIn(labels, `([1-9]) ?ms`); ms != "" {
 		emulated = ms + "ms"
 	}
 	rounds := ""
@@ -176,9 +176,6 @@ func (o sqlOracle) expect(f chart.Figure, labels string, got float64) {
 	average := averageIn(f)
 	sides := regexp.MustCompile(`lead of (\w+) over (\w+)`).FindStringSubmatch(labels)
 	if sides == nil {
-		sides = regexp.MustCompile(`: (.+) (?:is|are) .* as fast as ([^,]+)`).FindStringSubmatch(strings.ToLower(labels))
-	}
-	if sides == nil {
 		if want := average(o.runs(labels, average)); math.IsNaN(want) || math.Abs(got/want-1) > 1e-4 {
 			o.Errorf("%s: drawn %g, SQL gives %g", labels, got, want)
 		}
@@ -190,23 +187,6 @@ func (o sqlOracle) expect(f chart.Figure, labels string, got float64) {
 	}
 }
 
-// leadsIn returns the ratios in the verdict of a matrix, by sentences that repeat their labels.
-func leadsIn(f chart.Figure, p chart.Panel) map[string]float64 {
-	leads := map[string]float64{}
-	for _, bars := range marksOfType[chart.Bars](p) {
-		for i, texts := range bars.Texts {
-			for row, text := range texts {
-				store := f.Series[i].Name()
-				parts := regexp.MustCompile(`^(\S+×) (?:for (.+) )?over (.+)`).FindStringSubmatch(text)
-				if parts != nil {
-					leads[p.Groups[row]+": "+joinWords(parts[2], store)+" is "+parts[1]+" as fast as "+parts[3]+", "+store] = bars.Estimates[i][row].Value
-				}
-			}
-		}
-	}
-	return leads
-}
-
 // drawnValues returns the numbers of a panel by their labels. `x` and `y` follow the names of positions.
 func drawnValues(f chart.Figure, p chart.Panel, x, y string) map[string]float64 {
 	drawn := map[string]float64{}
@@ -215,10 +195,6 @@ func drawnValues(f chart.Figure, p chart.Panel, x, y string) map[string]float64 
 			return strconv.Itoa(int(p.X.Places[i])) + x
 		}
 		return p.Groups[i] + x
-	}
-	leads := leadsIn(f, p)
-	if len(leads) > 0 {
-		return leads
 	}
 	switch m := p.Marks[0].(type) {
 	case chart.Grid:

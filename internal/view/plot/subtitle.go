@@ -12,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/targetcheck"
 	"github.com/benchctl/benchctl/internal/model/dimension"
 	"github.com/benchctl/benchctl/internal/model/hardware"
+	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/chart"
 	"github.com/benchctl/benchctl/internal/workload"
@@ -93,38 +94,19 @@ func stateThrottled(l *conclusion.Workload) string {
 	return format.If(stores != nil, "The CPU quota limited "+finding.List(stores))
 }
 
-func (b *briefing) describe(f *chart.Figure, k Kind) {
-	drawn := b.source.withRunsDrawn(b.shown)
-	var facts []string
-	if b.comparesSetups() && !b.showsAny(b.hasOtherSettings) {
-		facts = append(facts, b.unstatedSettings(drawn))
-	}
-	if b.Sharing != nil && !b.showsAny(func(s finding.Setup) bool { return s.Connections > 0 }) {
-		facts = append(facts, "no shared connections")
-	}
-	facts = append(facts, cmp.Or(condition.Of(drawn).Phrase(condition.Faults), format.If(!k.drawsFaults(), describeSharedFault(drawn))))
-	method := []string{k.describeAverages(*f, drawn)}
-	i := slices.IndexFunc(b.leads, func(c finding.Case) bool { return hasInterval(c) && c.Outcome() == finding.Differs })
-	notes := slices.Clone(b.notes)
-	f.Subtitle = joinSentences(stateThrottled(b.shown), f.Subtitle)
-	if i >= 0 {
-		confidence := format.Confidence(b.leads[i].Rivals[0].Ratio.Confidence)
-		paired := slices.Index(notes, ratiosOfRuns)
-		if paired >= 0 {
-			notes[paired] = leadsCompareRuns + ", with " + confidence + " intervals."
-		} else {
-			method[0] += " The leads have " + confidence + " confidence intervals."
-		}
-	}
-	f.Subtitle = joinSentences(cmp.Or(b.differs, describeVariants(*f, drawn)), f.Subtitle)
-	describeConditions(f, drawn, facts, append(method, notes...)...)
-	if b.differs != "" {
-		f.Conditions = condition.OfCommon(drawn).Footer(loadInSubtitle...)
+// describeSetup returns the facts that all drawn runs share, and that their conditions do not state.
+func (b *builder) describeSetup(k Kind) []string {
+	shares := (*comparison.Run).SharesConnections
+	return []string{
+		b.unstatedSettings(),
+		format.If(slices.ContainsFunc(b.l.Runs, shares) && !slices.ContainsFunc(b.shown.Runs, shares), "no shared connections"),
+		cmp.Or(condition.Of(b.shown).Phrase(condition.Faults), format.If(!k.drawsFaults(), describeSharedFault(b.shown))),
 	}
 }
 
 // unstatedSettings names the drawn runs' values of the settings that vary in other runs, unless the conditions state them.
-func (b *briefing) unstatedSettings(drawn *conclusion.Workload) string {
+func (b *builder) unstatedSettings() string {
+	drawn := b.shown
 	stated := slices.Concat(finding.MatrixKeys[:], targetcheck.LatencyKeys, []string{dimension.SharingKey, selection.Fault})
 	var keys, emulated []string
 	for _, key := range b.l.Keys {
@@ -146,7 +128,7 @@ func (b *briefing) unstatedSettings(drawn *conclusion.Workload) string {
 
 // statesParam reports whether a key is a parameter that the conditions in the subtitle state. A parameter may have any
 // name, so only a series with another value shows whether it changes them.
-func (b *briefing) statesParam(key string) bool {
+func (b *builder) statesParam(key string) bool {
 	conditionsOf := func(own *comparison.Series) condition.Statement {
 		return condition.Of(withSeries(b.l, func(s *comparison.Series) bool { return s == own })).Only(loadInSubtitle...)
 	}
@@ -159,18 +141,22 @@ func (b *briefing) statesParam(key string) bool {
 	return strings.HasPrefix(key, selection.ParamPrefix) && slices.ContainsFunc(b.l.Series, changesThem)
 }
 
-// explain adds the definitions that the headings of some metrics need.
-func (b *briefing) explain(f *chart.Figure, figures []workload.Figure, parts []comparison.Part) {
-	f.Subtitle = joinSentences(f.Subtitle, legendOf(figures), stateTimeout(b.shown, figures, parts))
+// explainMetrics adds the definitions that the headings of the drawn metrics need, and what limits their meaning.
+func (b *builder) explainMetrics() {
+	figures, parts := b.drawn()
+	b.f.Subtitle = joinSentences(b.f.Subtitle, legendOf(figures), stateTimeout(b.shown, figures, parts))
 	if slices.Contains(figures, workload.FigureRecovery) {
-		b.notes = append(b.notes, asSentence(finding.RecoveryLegend))
+		b.note(finding.RecoveryLegend)
 	}
 	if slices.Contains(figures, workload.FigureOutage) && b.l.LostNoWrite() {
-		f.Subtitle = joinSentences(f.Subtitle, finding.NoLostWrite)
+		b.f.Subtitle = joinSentences(b.f.Subtitle, finding.NoLostWrite)
 	}
 	from := measuredFrom(b.l, parts)
-	if slices.ContainsFunc(figures, workload.Figure.OfLatency) && from != fromRequest && from != "" && !condition.HasImports(b.shown.Runs) {
-		b.notes = append(b.notes, "Latency is measured "+from+".")
+	if from != fromRequest && from != "" && !condition.HasImports(b.shown.Runs) {
+		b.note("latency is measured " + from)
+	}
+	if b.axis != "" && b.metrics[0] != metric.NodeCPU && b.l.Summary.Findings.SharedCores > 0 && selection.Differs(b.shown.Runs, "nodes") {
+		b.f.Subtitle = joinSentences(b.f.Subtitle, "all cluster sizes had the same cores")
 	}
 }
 

@@ -1,128 +1,28 @@
 package plot
 
 import (
-	"cmp"
 	"errors"
 	"slices"
 	"strings"
 
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/model/dimension"
-	"github.com/benchctl/benchctl/internal/model/metric"
+	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/text/usererr"
-	"github.com/benchctl/benchctl/internal/view/chart"
 	"github.com/benchctl/benchctl/internal/view/document"
-	"github.com/benchctl/benchctl/internal/workload"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
-// sweep plots a workload's primary metrics against a swept key: a workload parameter, the
-// round-trip time between nodes, the thread count, the node count or a driver option. A per-phase metric
-// gets a panel for each phase. Percentiles get a panel for each operation, because the
-// percentiles of different operations cannot be combined.
-//
-// [Options.Over] names the key. If it is empty, exactly one of these keys other than the
-// node count must vary. The node count is used only if none of the others varies.
-func sweep(b *briefing, f *chart.Figure) error {
-	v := b.l.Summary.Findings.Variation
-	if b.o.ofSettings() && v != nil {
-		b.drawSettings(f, v)
-		return nil
-	}
-	if b.o.inDeck {
-		return usererr.Errorf(ErrBrief, "this slide needs a store with several values of a setting or parameter, and no faults or client groups")
-	}
-	settings := sweptSettings(b.l.Runs)
-	if len(settings) > 0 && b.o.ofSettings() {
-		b.drawOptions(f, settings)
-		return nil
-	}
-	key, err := swept(b.l.Runs, b.o.axis())
-	if err != nil {
-		return err
-	}
-	b.question = askOfSettings([]string{key})
-	main := withMainSetup(b.l, key)
-	var scaling finding.Scaling
-	if key == "threads" {
-		b.question = threadsQuestion
-		scaling, err = b.along(&chart.Figure{}, finding.Threads) // a sweep omits fewer setups
-	} else if v != nil && slices.Equal(v.Keys, []string{key}) {
-		main = b.withVariants(v)
-	}
-	b.chooseLines(f, main, b.l, key)
-	if key == "threads" {
-		b.claimThreads(scaling)
-	} else if len(b.Stores) > 1 {
-		b.ranksStores = true
-		b.claimsOfAll = []string{titleOfSweep(b.Titles, b.shown, b.drawnSetups(), key)}
-	}
-	over := b.linesOver(f, key)
-	figures := b.metrics(sweptMetrics(b.l)...)
-	usual := []workload.Figure{workload.FigureThroughput, workload.FigureP50, workload.FigureP99}
-	if len(b.requested) == 0 && slices.Equal(figures, usual) && !b.needsMedian(workload.FigureP99, b.l.Answering()) {
-		figures = []workload.Figure{workload.FigureThroughput, workload.FigureP99}
-	}
-	if b.o.Brief && len(b.requested) == 0 && b.primary.OfLatency() { // a hollow point shows a missed rate
-		figures = slices.DeleteFunc(figures, isThroughput)
-	}
-	if key == declaredAxis(b.l) && slices.Contains(figures, b.about) {
-		b.question = cmp.Or(b.l.Answers.Question, b.question)
-	}
-	for _, of := range figures {
-		b.addLines(f, over, of, b.split(of))
-	}
-	b.explain(f, figures, withAllOperations(b.l).Answering())
-	b.noteSharedCores(f)
-	return err
-}
+// overSettings is the value of [Options.Over] that turns a brief sweep into the slide of the varied settings.
+const overSettings = "settings"
 
-// sweptMetrics returns the primary metric and the other `answers`, with the latencies together.
-// If the only one is throughput per thread, it returns total throughput and p99 latency, which are more informative.
-func sweptMetrics(l *conclusion.Workload) (figures []workload.Figure) {
-	if onlyPerThread(l) {
-		return []workload.Figure{workload.FigureThroughput, workload.FigureP99}
-	}
-	var latencies []workload.Figure
-	panels := 0
-	for _, of := range answersOf(l) {
-		switch {
-		case groupOf(of) == metric.Arrivals:
-			continue // the offered rate is configured, not measured
-		case of.OfLatency():
-			latencies = append(latencies, of)
-		default:
-			figures = append(figures, of)
-		}
-		panels += len(partsOf(l, of))
-	}
-	if panels > mostPanels {
-		latencies = keyLatencies(latencies)
-	}
-	primary := l.PrimaryFigure()
-	all := slices.Concat(figures, latencies)
-	if primary.OfLatency() {
-		all = slices.Concat(latencies, figures)
-	}
-	return slices.Insert(slices.DeleteFunc(all, func(of workload.Figure) bool { return of == primary }), 0, primary)
-}
+func (o Options) ofSettings() bool { return o.Brief && o.Over == overSettings }
 
-// mostPanels is the maximum number of panels in a row.
-const mostPanels = 4
+// axis returns the name of a sweep's key, or "" if the chart chooses it.
+func (o Options) axis() string { return format.If(!o.ofSettings(), o.Over) }
 
-// keyLatencies picks the most informative latency metrics: p50 and p99, or else the first in
-// the list.
-func keyLatencies(latencies []workload.Figure) []workload.Figure {
-	chosen := slices.DeleteFunc(slices.Clone(latencies), func(f workload.Figure) bool { return f != workload.FigureP50 && f != workload.FigureP99 })
-	if len(chosen) == 0 {
-		return latencies[:min(len(latencies), 1)]
-	}
-	return chosen
-}
-
-// swept returns the key for a sweep's x axis.
+// swept returns the key that `over` names for a sweep's x axis. Without a name, exactly one key other than the node
+// count must vary, or else only the node count.
 func swept(runs []*comparison.Run, over string) (string, error) {
 	keys := []string{"threads"} // all keys that can be swept
 	for _, key := range selection.KeysOf(runs) {

@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"math"
 	"slices"
-	"strings"
 	"testing"
 	"time"
 
@@ -125,7 +124,7 @@ func TestSweepHasAPanelForEachPhase(t *testing.T) {
 	}
 	labels := headingsOf(f)
 	want := []string{"Create requests per second", "Set requests per second", "Delete requests per second", "Create, p99 latency", "Set, p99 latency", "Delete, p99 latency"}
-	if !slices.Equal(labels, want) || !strings.Contains(f.Title, "hroughput") || f.Series[0].Name() != "etcd, 3 nodes" {
+	if !slices.Equal(labels, want) || f.Title != threadsQuestion || f.Series[0].Name() != "etcd, 3 nodes" {
 		t.Errorf("%q: panels %q, series %v", f.Title, labels, f.Series)
 	}
 }

@@ -18,7 +18,8 @@ var ErrPublished = errors.New("published results")
 
 // addPublished adds published results to the panels of throughput per thread, in the rows that have their thread
 // count. A published result is comparable only if its load matches a shipped workload.
-func (b *briefing) addPublished(f *chart.Figure, rows setupRows) error {
+func (b *builder) addPublished() error {
+	f := &b.f
 	l := b.shown
 	var known []string
 	drawn := false
@@ -32,12 +33,10 @@ func (b *briefing) addPublished(f *chart.Figure, rows setupRows) error {
 		if name != l.Name || !slices.ContainsFunc(l.Runs, func(r *comparison.Run) bool { return r.Threads == threads }) {
 			continue
 		}
-		alike := inRows(rows, func(s *comparison.Series) bool { return s.Rows[0].Threads == threads })
-		for _, values := range b.source.separately(workload.FigurePerThread, l.Executed()) {
-			title := b.panel(workload.FigurePerThread, values, chart.Bars{}).Title
-			i := slices.IndexFunc(f.Panels, func(p chart.Panel) bool { return p.Title == title })
-			references := referencesOf(set, values.parts[0].Op, alike)
-			if i >= 0 && len(references) > 0 {
+		alike := inRows(b.table, func(s *comparison.Series) bool { return s.Rows[0].Threads == threads })
+		for i, v := range b.results {
+			references := referencesOf(set, v.part.Op, alike)
+			if v.figure == workload.FigurePerThread && len(references) > 0 {
 				f.Panels[i].Marks = append(f.Panels[i].Marks, references)
 				drawn = true
 			}

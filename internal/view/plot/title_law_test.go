@@ -13,9 +13,12 @@ import (
 	"testing"
 	"time"
 
+	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/testing/comparisontest"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
+	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/chart"
+	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
 // crossingSweeps returns stores, or builds of one store, whose order may depend on the threads, the nodes and the operation.
@@ -84,7 +87,7 @@ func drawnRows(f chart.Figure) map[drawnRow]map[string]float64 {
 		for i, values := range valuesIn(p) {
 			for place, e := range values {
 				labels := strings.ToLower(joinWords(f.Series[i].Name(), p.Groups[place]+" "+f.XLabel, p.Title, p.YLabel))
-				if e.N == 0 || strings.Contains(labels, " by the number") {
+				if e.N == 0 {
 					continue
 				}
 				row := drawnRow{firstIn(labels, `\b(writes|reads)`), firstIn(labels, `(p\d+|max)`), countIn(labels, "node"), countIn(labels, "thread")}
@@ -95,114 +98,11 @@ func drawnRows(f chart.Figure) map[drawnRow]map[string]float64 {
 					e.Value = 1 / e.Value
 				}
 				side := cmp.Or(firstIn(labels, `(before|after)`), f.Series[i].Store)
-				rows[row][side] = cmp.Or(rows[row][side], e.Value) // a verdict's first bar is the lead over the next side
+				rows[row][side] = e.Value
 			}
 		}
 	}
 	return rows
-}
-
-var (
-	titledSetup = regexp.MustCompile(`^(in throughput, )?(?:on (\d+) nodes?,? )?(?:with (\d+) threads?, )?(?:on 2 shared cores, )?(?:for (writes|reads), )?(.*)`)
-	titledLead  = regexp.MustCompile(`^(?:etcd with )?(?:config )?(\w+) (?:leads|has the low\w+ (p99)|is [\d.]+×)(.*)`)
-	titledPlace = regexp.MustCompile(`(with|up to|from) (\d+)(?: \w+)??(?: to (\d+)|$| |,)`)
-	titledRival = regexp.MustCompile(`, and (\w+)( .*)`)
-)
-
-// covers reports whether the words after a side's name, such as "in writes" or "up to 64 threads", include a row.
-func (r drawnRow) covers(words, unit string) bool {
-	operations := regexp.MustCompile(`\b(writes|reads)`).FindAllString(words, -1)
-	if operations != nil && !slices.Contains(operations, r.operation) {
-		return false
-	}
-	place := titledPlace.FindStringSubmatch(words)
-	if place == nil {
-		return true
-	}
-	count := map[string]int{"thread": r.threads, "node": r.nodes}[unit]
-	first, _ := strconv.Atoi(place[2])
-	last, bounded := strconv.Atoi(place[3])
-	switch place[1] {
-	case "with":
-		return count == first
-	case "up to":
-		return count <= first
-	}
-	return count >= first && (bounded != nil || count <= last)
-}
-
-// checkClaim tests a title against the rows that it names, and returns the form of the claim.
-func checkClaim(f chart.Figure) (form string, _ error) {
-	parts := titledSetup.FindStringSubmatch(strings.ToLower(f.Title))
-	claim := titledOthers.ReplaceAllString(parts[5], "") // checkOtherLeaders tests that clause
-	rows := drawnRows(f)
-	maps.DeleteFunc(rows, func(r drawnRow, _ map[string]float64) bool {
-		differs := func(named string, count int) bool { return named != "" && count > 0 && named != strconv.Itoa(count) }
-		return parts[1] != "" && r.metric != "" || differs(parts[2], r.nodes) || differs(parts[3], r.threads) || parts[4] != "" && parts[4] != r.operation
-	})
-	err := checkOtherLeaders(f)
-	if err != nil {
-		return "", err
-	}
-	lead := titledLead.FindStringSubmatch(claim)
-	switch {
-	case lead != nil:
-		return checkLeads(rows, lead[1], lead[2], lead[3])
-	case titledChange.MatchString(claim):
-		return "change", checkChange(rows, titledChange.FindStringSubmatch(claim))
-	case strings.HasPrefix(claim, "throughput grows"), strings.HasPrefix(claim, "more nodes lower"), strings.HasPrefix(claim, "throughput is better"):
-		return "trend", checkTrend(rows, claim)
-	case claim == "the number of threads decides which store leads", strings.HasSuffix(claim, "fell or rose, depending on the setup"):
-		leaders := map[string]bool{}
-		for _, sides := range rows {
-			leaders[bestSide(sides)] = true
-		}
-		if len(leaders) > 1 {
-			return "several leaders", nil
-		}
-	case strings.HasSuffix(claim, " clearly behind"):
-		for row, sides := range rows {
-			if row.metric == "" && strings.Contains(claim, bestSide(sides)) {
-				return "", fmt.Errorf("%+v has %v", row, sides)
-			}
-		}
-		return "no leader", nil
-	case claim == "no store has a clear lead":
-		for row, sides := range rows {
-			if len(sides) > 1 && leadOfBest(sides) > 1.1 {
-				return "", fmt.Errorf("%+v has %v", row, sides)
-			}
-		}
-		return "no leader", nil
-	}
-	return "", fmt.Errorf("no row supports %q", claim)
-}
-
-var titledChange = regexp.MustCompile(`^with config=after, etcd served (\d+) %(?: to (\d+) %)? (more|fewer) requests$`)
-
-// checkChange tests the percentages of a title against the rows of throughput.
-func checkChange(rows map[drawnRow]map[string]float64, title []string) error {
-	least, _ := strconv.ParseFloat(title[1], 64)
-	most, _ := strconv.ParseFloat(cmp.Or(title[2], title[1]), 64)
-	covered := 0
-	for row, sides := range rows {
-		if row.metric != "" {
-			continue
-		}
-		covered++
-		percent := 100 * (sides["after"]/sides["before"] - 1)
-		if title[3] == "fewer" {
-			percent = -percent
-		}
-		const tolerance = 2 // points, because the title's change is that of paired runs
-		if !(percent > 0 && percent >= least-tolerance && percent <= most+tolerance) {
-			return fmt.Errorf("%+v has %v", row, sides)
-		}
-	}
-	if covered == 0 {
-		return fmt.Errorf("no row supports %q", title[0])
-	}
-	return nil
 }
 
 func bestSide(sides map[string]float64) string {
@@ -214,89 +114,142 @@ func leadOfBest(sides map[string]float64) float64 {
 	return values[len(values)-1] / values[len(values)-2]
 }
 
-func checkLeads(rows map[drawnRow]map[string]float64, leader, percentile, words string) (form string, _ error) {
-	form = "one leader"
-	clauses := map[string]string{leader: words}
-	rival := titledRival.FindStringSubmatch(words)
-	if rival != nil {
-		form = "two leaders"
-		clauses = map[string]string{leader: strings.TrimSuffix(words, rival[0]), rival[1]: rival[2]}
-	}
-	factors := numbersIn(firstIn(words, `by ([\d.]+×.*)`))
-	for side, own := range clauses {
-		covered := 0
-		for row, sides := range rows {
-			if percentile != "" && row.metric != percentile || !row.covers(own, firstIn(words, `\d (thread|node)`)) {
-				continue
-			}
-			covered++
-			if bestSide(sides) != side {
-				return "", fmt.Errorf("%+v has %v", row, sides)
-			}
-			const rounding = 1.06
-			if factors != nil && len(sides) > 1 && (leadOfBest(sides)*rounding < factors[0].value || leadOfBest(sides)/rounding > factors[len(factors)-1].value) {
-				return "", fmt.Errorf("%+v has a lead of %.2f", row, leadOfBest(sides))
-			}
-		}
-		if covered == 0 {
-			return "", fmt.Errorf("no row supports the lead of %s", side)
-		}
-	}
-	return form, nil
-}
-
-// checkTrend compares the rows that differ only in the count of a claim.
-func checkTrend(rows map[drawnRow]map[string]float64, claim string) error {
-	for a, sides := range rows {
-		for b, others := range rows {
-			faster := a.nodes == b.nodes && a.threads > b.threads
-			if strings.HasPrefix(claim, "more nodes") {
-				faster = a.threads == b.threads && a.nodes < b.nodes && a.covers(claim, "")
-			}
-			if strings.HasPrefix(claim, "throughput is better") {
-				faster = a.threads == b.threads && a.nodes == countIn(claim, "node")
-			}
-			for side, value := range sides {
-				if faster && a.metric == "" && b.metric == "" && a.operation == b.operation && value < others[side] {
-					return fmt.Errorf("%s is slower in %+v than in %+v", side, a, b)
+// withWinners returns a sweep over threads in which one store is 30 % ahead in each row.
+func withWinners(random *rand.Rand, stores []string, winner func(op string) string) (all []testRecord) {
+	for i, op := range []string{"put", "get"} {
+		var run int64
+		for _, threads := range []int{1, 16, 64} {
+			ahead := winner(op)
+			for _, store := range stores {
+				for round := range 6 {
+					run++
+					r := testRecord{Run: run, Experiment: 1, Repeat: round + 1, Paired: true, Store: store, Nodes: 3, Threads: threads, Op: op, Ops: 20000}
+					r.Workload = "put-then-get"
+					r.Phase = []string{"writes", "reads"}[i]
+					r.Throughput = float64(100*threads) * math.Exp(0.01*random.NormFloat64())
+					if store == ahead {
+						r.Throughput *= 1.3
+					}
+					all = append(all, r)
 				}
 			}
 		}
 	}
-	return nil
+	slices.SortStableFunc(all, func(a, b testRecord) int { return cmp.Compare(a.Run, b.Run) })
+	return all
+}
+
+// disturbed adds background load to the runs with one thread.
+func disturbed(all []testRecord, fraction float64) []testRecord {
+	return edited(all, func(r *testRecord) {
+		if r.Threads == 1 {
+			w := warning.BackgroundLoad.New(warning.Fraction(fraction))
+			r.Warnings = append(r.Warnings, w.Text)
+			r.WarningDetails = append(r.WarningDetails, w)
+		}
+	})
+}
+
+var (
+	titledLead   = regexp.MustCompile(`^(?:(.*), )?(?:etcd with config )?(\w+) (?:is|has) (?:fastest|the lowest|[\d.]+×).*`)
+	countedCases = regexp.MustCompile(`^in (\d+) (?:of \d+|more) case`)
+)
+
+// isNamedBy reports whether a phrase such as "on 3 nodes with 1 thread and 16 threads" includes a row.
+func (r drawnRow) isNamedBy(phrase string) bool {
+	admits := func(pattern, own string) bool {
+		named := namesIn(phrase, regexp.MustCompile(pattern))
+		return named == nil || own == "0" || slices.Contains(named, own)
+	}
+	return admits(`(\d+) node`, strconv.Itoa(r.nodes)) && admits(`(\d+) thread`, strconv.Itoa(r.threads)) && admits(`\b(writes|reads)`, r.operation)
+}
+
+// checkClaim tests a title against the drawn values, and returns the form of its claim.
+func checkClaim(f chart.Figure) (form string, _ error) {
+	title := strings.ToLower(f.Title)
+	rows := drawnRows(f)
+	ranked := firstIn(title, `(p\d+)`)
+	if f.Provenance.Kind == "latency" {
+		ranked = "p99"
+	}
+	maps.DeleteFunc(rows, func(r drawnRow, _ map[string]float64) bool { return r.metric != ranked })
+	lead := titledLead.FindStringSubmatch(title)
+	leaders := map[string]int{}
+	for _, sides := range rows {
+		leaders[bestSide(sides)]++
+	}
+	switch {
+	case strings.HasPrefix(title, "the lead depends on") && len(leaders) > 1:
+		return "dependence", nil
+	case strings.Contains(title, "within 5 %"), strings.Contains(title, "equivalent"):
+		return "equivalence", nil
+	case lead == nil:
+		return "", fmt.Errorf("no row supports it: %v", rows)
+	}
+	scope, leader := lead[1], lead[2]
+	factors := numbersIn(firstIn(title, `([\d.]+×(?: to [\d.]+×)?)`))
+	for phrase := range strings.SplitSeq(scope, ", and ") {
+		if count := countedCases.FindStringSubmatch(phrase); count != nil {
+			if n, _ := strconv.Atoi(count[1]); n > leaders[leader] {
+				return "", fmt.Errorf("%s leads only %d rows", leader, leaders[leader])
+			}
+			continue
+		}
+		covered := 0
+		for row, sides := range rows {
+			if !row.isNamedBy(phrase) {
+				continue
+			}
+			covered++
+			const rounding = 1.06
+			ratio := leadOfBest(sides)
+			if bestSide(sides) != leader || factors != nil && (ratio*rounding < factors[0].value || ratio/rounding > factors[len(factors)-1].value) {
+				return "", fmt.Errorf("%+v has %v", row, sides)
+			}
+		}
+		if covered == 0 {
+			return "", fmt.Errorf("no row is %s", phrase)
+		}
+	}
+	return cmp.Or(format.If(scope != "", "scoped lead"), "lead"), nil
 }
 
 func TestLawNoDrawnRowContradictsTheTitle(t *testing.T) {
 	testenv.Slow(t)
 	checked := map[string]int{}
-	for seed := range uint64(30) {
-		l := summarized(comparisontest.Workload(t, crossingSweeps(seed)))
-		for _, kind := range All {
-			if kind.needsRunData() || kind.Fits(l) != nil || kind.Name == "history" || kind.Name == "boxplot" { // their titles compare no rows
-				continue
-			}
-			for _, o := range []Options{{}, {Brief: true}, {Metric: "throughput,p99"}} {
-				f, err := kind.Make(l, o)
-				if err != nil || strings.HasSuffix(f.Title, "?") {
+	for seed := range uint64(24) {
+		random := rand.New(rand.NewPCG(seed, 3))
+		stores := threeStores[:2+random.IntN(2)]
+		winners := withWinners(random, stores, func(string) string { return stores[random.IntN(4)%len(stores)] })
+		for _, records := range [][]testRecord{crossingSweeps(seed), disturbed(winners, []float64{0.11, 0.4}[seed%2])} {
+			l := summarized(comparisontest.Workload(t, records))
+			for _, kind := range All {
+				if kind.needsRunData() || kind.Fits(l) != nil || kind.Name == "history" { // its title compares no rows
 					continue
 				}
-				form, err := checkClaim(f)
-				if err != nil {
-					t.Errorf("seed %d, %s %v: %q: %v", seed, kind.Name, o.given(), f.Title, err)
+				for _, o := range []Options{{}, {Brief: true}, {Metric: "throughput,p99"}} {
+					f, err := kind.Make(l, o)
+					if err != nil || strings.HasSuffix(f.Title, "?") || kind.Name == "verdict" && !selection.Varies(l.Runs, "store") {
+						continue
+					}
+					form, err := checkClaim(f)
+					if err != nil {
+						t.Errorf("seed %d, %s %v: %q: %v", seed, kind.Name, o.given(), f.Title, err)
+					}
+					checked[kind.Name]++
+					checked[form]++
 				}
-				checked[kind.Name]++
-				checked[form]++
 			}
 		}
 	}
-	for _, name := range []string{"answers", "latency", "replication", "sweep", "threads", "throughput", "verdict", "one leader", "two leaders", "trend"} {
+	for _, name := range []string{"answers", "latency", "sweep", "threads", "throughput", "verdict", "lead", "scoped lead", "dependence"} {
 		if checked[name] == 0 {
 			t.Errorf("no title was checked for %q, only for %v", name, checked)
 		}
 	}
 }
 
-func TestATitleSaysWhereTheLeaderChanges(t *testing.T) {
+func TestAChartNamesTheLeaderOfEachRowIfTheLeaderChanges(t *testing.T) {
 	sweep := only(writesAndReads(1, threeStores[:2], 6), func(r testRecord) bool { return r.Nodes == 3 })
 	crossing := edited(sweep, func(r *testRecord) {
 		if r.Store == "etcd" && r.Threads == 64 {
@@ -305,7 +258,7 @@ func TestATitleSaysWhereTheLeaderChanges(t *testing.T) {
 	})
 	for _, kind := range []string{"threads", "throughput", "verdict"} {
 		got := figureOf(t, kind, crossing).Title
-		if got != "ZooKeeper leads up to 16 threads, and etcd with 64" {
+		if got != "The lead depends on the number of threads" {
 			t.Errorf("%s: got %q", kind, got)
 		}
 	}
@@ -319,12 +272,28 @@ func TestATitleSaysWhereTheLeaderChanges(t *testing.T) {
 	}
 }
 
-func TestALongSetupIsShortenedToKeepTheClaim(t *testing.T) {
+func TestAChartNamesTheDoubtThatLimitsItsTitle(t *testing.T) {
+	all := withWinners(rand.New(rand.NewPCG(1, 2)), threeStores[:2], func(string) string { return threeStores[0] })
+	for _, kind := range []string{"throughput", "threads"} {
+		undisturbed := figureOf(t, kind, all).Title
+		for fraction, limits := range map[float64]bool{0.11: false, 0.4: true} {
+			f := figureOf(t, kind, disturbed(all, fraction))
+			text := visibleText(t, f.Pictures()[0])
+			if (f.Title != undisturbed) != limits || limits && !strings.Contains(text, "other processes") {
+				t.Errorf("%s with a load of %g: %q", kind, fraction, text)
+			}
+		}
+	}
+}
+
+func TestATitleNamesTheConnectionsIfItsChartOmitsTheOthers(t *testing.T) {
 	testenv.Slow(t)
 	o := openArchive(t, "archives/both-suites-5.db.gz")
 	o.selected = "experiment = 1"
-	got := o.draw("cdf", "runs").Title
-	if !strings.HasPrefix(got, "On 3 nodes with 64 connections, ZooKeeper has the lower p99") {
-		t.Errorf("got %q", got)
+	for kind, named := range map[string]bool{"threads": true, "latency": true, "answers": false} {
+		title := o.drawWith(kind, "runs", Options{Brief: true}).Title
+		if strings.HasPrefix(title, "With separate connections") != named || !strings.Contains(title, "ZooKeeper") {
+			t.Errorf("%s: got %q", kind, title)
+		}
 	}
 }

@@ -33,13 +33,13 @@ func TestTitleStatesOnlyWhatTheVerdictsShow(t *testing.T) {
 		records []testRecord
 		want    string
 	}{
-		"a tie above a third": {append(at("10"), third...), "Consul is clearly behind"},
-		"different":           {at("90"), "ZooKeeper leads by 2.00×"},
+		"a tie above a third": {append(at("10"), third...), "etcd and ZooKeeper are within 5 % of each other in throughput"},
+		"different":           {at("90"), "ZooKeeper is 2.00× as fast as etcd"},
 		"unequal":             {unequal, "How do etcd and ZooKeeper compare in the read-write workload?"},
-		"equivalent":          {at("10"), "The stores are equivalent"},
-		"noisy":               {at("50"), "The lead is inconclusive"},
+		"equivalent":          {at("10"), "etcd and ZooKeeper are within 5 % of each other in throughput"},
+		"noisy":               {at("50"), "How do etcd and ZooKeeper compare in the read-write workload?"},
 		"one repeat":          {only(at("90"), func(r testRecord) bool { return r.Repeat == 0 }), "How do etcd and ZooKeeper compare in the read-write workload?"},
-		"partly sure":         {at("50", "90"), "ZooKeeper leads with reads 90"},
+		"partly sure":         {at("50", "90"), "With reads 90, ZooKeeper is 2.00× as fast as etcd"},
 	} {
 		for _, kind := range []string{"throughput", "answers"} {
 			got := figureOf(t, kind, c.records).Title
@@ -106,7 +106,7 @@ func TestCostNamesUnmeasuredSeries(t *testing.T) {
 	}
 }
 
-func TestOnlyThePartWithTheMainSetupHasTheClaim(t *testing.T) {
+func TestAPartWithoutAllTheEvidenceHasNoClaim(t *testing.T) {
 	details, all := matrixOf(threeStores[:2])
 	l := comparisontest.Workload(t, all)
 	kind, _ := Find("cdf")
@@ -119,7 +119,7 @@ func TestOnlyThePartWithTheMainSetupHasTheClaim(t *testing.T) {
 		t.Fatalf("%q: %v", headingsOf(f), err)
 	}
 	for i, part := range f.Pictures() {
-		if strings.Contains(part.Title, "×") != (i == 0) {
+		if strings.HasSuffix(f.Title, "?") || !strings.HasSuffix(part.Title, "?") {
 			t.Errorf("part %d has the title %q", i+1, part.Title)
 		}
 	}
@@ -158,13 +158,10 @@ func TestATitleNamesWhatIsMeasured(t *testing.T) {
 		repeats  int
 		want     string
 	}{
-		{"lock", "throughput", 6, "In locks per second, ZooKeeper leads by 2.00×"},
-		{"lock", "answers", 6, "In locks per second, ZooKeeper leads by 2.00×"},
-		{"lock", "latency", 6, "For locks, ZooKeeper has the lower p99 latency, by 2.00×"},
+		{"lock", "throughput", 6, "ZooKeeper is 2.00× as fast as etcd"},
+		{"lock", "latency", 6, "ZooKeeper has 2.00× lower p99 latency than etcd"},
 		{"lock", "latency", 1, "What is the latency of locks?"},
 		{"watch", "latency", 1, "What is the latency of watch events?"},
-		{"put", "throughput", 6, "ZooKeeper leads by 2.00×"},
-		{"put", "latency", 6, "ZooKeeper has the lower p99 latency, by 2.00×"},
 		{"put", "latency", 1, "What is the latency of writes?"},
 	} {
 		var records []testRecord

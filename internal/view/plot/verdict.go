@@ -28,8 +28,7 @@ import (
 var ErrBy = errors.New("compared by")
 
 // verdictFigure draws the sides of a comparison as bars of the primary metric, with their leads.
-// [Options.Metric] adds a panel for each further metric. By default, a matrix shows its findings
-// instead of its many cells.
+// [Options.Metric] adds a panel for each further metric.
 func verdictFigure(l *conclusion.Workload, o Options) (chart.Figure, error) {
 	keys := strings.Split(o.By, ",")
 	if o.By == "" {
@@ -50,12 +49,6 @@ func verdictFigure(l *conclusion.Workload, o Options) (chart.Figure, error) {
 	d, err := l.Sides(by, o.Versus, o.Margin)
 	if err != nil {
 		return chart.Figure{}, err
-	}
-	if o.By == "" && o.Versus == "" && o.Metric == "" {
-		s := l.SummaryOf(d)
-		if hasMatrixFindings(s) && hasFactors(setupsOfVerdict(s, o.Brief)) {
-			return verdictOfMatrix(l, s, o.Brief), nil
-		}
 	}
 	return verdictOfSides(l, d, o)
 }
@@ -102,15 +95,10 @@ func verdictOfSides(l *conclusion.Workload, d *difference.Differences, o Options
 		f.Missing = append(f.Missing, fmt.Sprintf("%s not compared, such as %s of %s: %s", format.Count(len(gaps), "result"), g.Metric, g.Name, g.Reason))
 	}
 	s := l.SummaryOf(d)
-	claims := sideTitles(d, withLeads(d, groups[0]))
-	showsAll := len(groups[0]) == len(shownCells(d, nil)[0])
-	if showsAll && groups[0][0].Primary && metric.Of(d.Primary).Aggregation == metric.Worst { // anomalies seldom have a ratio
-		claims = []string{decidedHeadline(s)}
+	if text := s.Findings.BySetup.Omissions(); text != "" && len(gaps) == 0 {
+		f.Missing = append(f.Missing, text)
 	}
-	if claims == nil && showsAll && s.Differences.Workload == d.Workload {
-		claims = titleOfLeader(s)
-	}
-	titleVerdict(&f, l, s, claims...)
+	titleVerdict(&f, l, s, sideTitles(s, d, groups[0])...)
 	addCaveats(&f, l, claim{lead: leadOfRankings(s), included: s.Findings.OfOneRun}, sideCaveats(d, append(requested, groups[0][0].Table.Name)...))
 	return f, nil
 }
@@ -180,65 +168,34 @@ func titleVerdict(f *chart.Figure, l *conclusion.Workload, s *summary.Summary, c
 	}
 }
 
-// stateLeader names the side that leads in a metric, and reports whether a factor can follow.
-func stateLeader(name, metric string) (title string, hasRoom bool) {
-	if strings.ContainsAny(name, "0123456789") { // as in "3 nodes", which needs another verb
-		return format.Capitalize(nounOf(metric)) + " is better with " + name, false
-	}
-	return name + " leads in " + nounOf(metric), true
-}
-
-// titleOfLeader names a side that is clearly ahead of all others in every ranking. It has no factor, because a chart
-// draws only the ratios to the baseline.
-func titleOfLeader(s *summary.Summary) []string {
-	d := s.Differences
-	if len(s.Ranking) == 0 || slices.ContainsFunc(d.Gaps, func(g difference.Gap) bool { return g.Metric == d.Primary }) {
+// sideTitles returns the summary's claims about the drawn cells. They have factors only if the chart prints those.
+func sideTitles(s *summary.Summary, d *difference.Differences, cells []difference.Compared) []string {
+	if s.Differences == nil || s.Differences.Workload != d.Workload || !slices.Equal(s.Differences.By, d.By) || cells[0].Table.Name != d.Primary {
 		return nil
 	}
-	cases := summary.PlainCases(s.Ranking)
-	for _, c := range cases {
-		if c.Leader != cases[0].Leader || c.Outcome() != finding.Differs || c.Incomparable || c.Metric != "" || len(c.Rivals) < len(d.Sides)-1 {
-			return nil
+	drawn := map[string]bool{}
+	for _, row := range selection.Partition(cells, func(c difference.Compared) *difference.Cells { return c.Row }) {
+		for _, name := range d.SeriesOf(row[0].Row, 0) {
+			drawn[name] = true
 		}
 	}
-	title, _ := stateLeader(d.Label(cases[0].Leader), d.Primary)
-	return []string{title}
-}
-
-// sideTitles returns the claims that hold for all cells of a metric, the best first.
-func sideTitles(d *difference.Differences, cells []difference.Compared) []string {
-	table := cells[0].Table
-	if slices.ContainsFunc(d.Gaps, func(g difference.Gap) bool { return g.Metric == table.Name }) {
-		return nil
+	showsAll := len(cells) == len(shownCells(d, nil)[0])
+	if showsAll && len(s.Findings.Cases) == 0 {
+		return []string{stateAnomaly(s)}
 	}
-	equivalent := func(c difference.Compared) bool { return c.Outcome == finding.Equivalent && c.Incomparable() == "" }
-	if len(d.Sides) == 2 && len(slices.DeleteFunc(slices.Clone(cells), equivalent)) == 0 {
-		return []string{format.Capitalize(nounOf(table.Name)) + " is the same within " + format.Exact(100*d.Margin) + " %"}
-	}
-	leader, _ := aheadIn(cells[0])
-	var leads []finding.Ratio
-	for _, c := range cells {
-		side, lead := aheadIn(c)
-		if side != leader || !isDecided(c) || !lead.Known() {
-			return nil
+	printsFactors := len(d.Sides) == 2 && cells[0].Absolute == nil
+	var shown []finding.Case
+	for _, r := range s.Results(d.Primary) {
+		if !slices.ContainsFunc(slices.Concat(r.Series...), func(name string) bool { return drawn[name] }) {
+			if !showsAll {
+				continue
+			}
+			r.Rivals = nil // the baseline lacks this setup
 		}
-		leads = append(leads, lead)
+		printsFactors = printsFactors && len(r.Parts) == 1
+		shown = append(shown, r.Case)
 	}
-	title, hasRoom := stateLeader(d.Label(leader), table.Name)
-	if !hasRoom || cells[0].Absolute != nil { // a test in percentage points supports no factor
-		return []string{title}
-	}
-	return []string{title + ", by " + formatLeadRange(leads), title}
-}
-
-// formatLeadRange gives both ends the precision of the lower, so that rounding cannot reverse them.
-func formatLeadRange(leads []finding.Ratio) string {
-	least := slices.MinFunc(leads, func(a, b finding.Ratio) int { return cmp.Compare(a.Value, b.Value) })
-	most := least
-	for _, lead := range leads {
-		most.Value = max(most.Value, lead.Value)
-	}
-	return strings.Join(slices.Compact([]string{least.Factor(), most.Factor()}), " to ")
+	return s.Findings.Titles(shown, printsFactors)
 }
 
 // differsFromBars reports whether a lead is not the ratio of the two averages, as when a side lacks some rounds.
@@ -263,14 +220,6 @@ func changeDiffersFromBars(c difference.Compared) bool {
 
 func isDecided(c difference.Compared) bool {
 	return c.Verdict == difference.Better || c.Verdict == difference.Worse
-}
-
-// aheadIn returns the side that measured better, and its lead.
-func aheadIn(c difference.Compared) (side int, lead finding.Ratio) {
-	if c.Ratio().Value < 1 {
-		return c.Side, c.Ratio().Inverse()
-	}
-	return 0, c.Ratio()
 }
 
 // sideCaveats returns the caveats of a comparison of sides that concern a chart of the given metrics.

@@ -6,7 +6,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/testing/slidetest"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/internal/view/chart"
@@ -23,12 +22,12 @@ func TestAVerdictClaimsOnlyWhatAllRowsShow(t *testing.T) {
 		records     []testRecord
 		title, lead string
 	}{
-		"different":   {at("90"), "ZooKeeper leads in throughput, by 2.00×", "is 2.00× as fast"},
+		"different":   {at("90"), "ZooKeeper is 2.00× as fast as etcd", "is 2.00× as fast"},
 		"unequal":     {unequal, verdictQuestion, "unequal guarantees"},
-		"equivalent":  {at("10"), "Throughput is the same within 5 %", "equivalent"},
+		"equivalent":  {at("10"), "etcd and ZooKeeper are within 5 % of each other in throughput", "equivalent"},
 		"noisy":       {at("50"), verdictQuestion, "inconclusive"},
 		"one repeat":  {only(at("90"), func(r testRecord) bool { return r.Repeat == 0 }), verdictQuestion, "too few"},
-		"partly sure": {at("50", "90"), verdictQuestion, "inconclusive"},
+		"partly sure": {at("50", "90"), "With reads 90, ZooKeeper is 2.00× as fast as etcd", "inconclusive"},
 	} {
 		f := mustMake(t, "verdict", c.records, Options{By: "store"})
 		leads := f.Panels[0].Marks[0].(chart.Bars).Leads
@@ -85,15 +84,5 @@ func TestAStoreThatNeverLeadsIsNotMissing(t *testing.T) {
 	f := o.drawWith("verdict", "runs", Options{Brief: true})
 	if len(f.Missing) > 0 || len(f.Estimates()) == 0 {
 		t.Errorf("missing: %q, drawn: %v", f.Missing, f.Estimates())
-	}
-}
-
-func TestRoundingDoesNotReverseTheRangeOfLeads(t *testing.T) {
-	vague := finding.Ratio{Value: 2.66, Low: 2, High: 3}
-	for value, want := range map[float64]string{2.68: "2.7×", 2.81: "2.7× to 2.8×"} {
-		got := formatLeadRange([]finding.Ratio{{Value: value, Low: value, High: value}, vague})
-		if got != want {
-			t.Errorf("2.66 to %v is %q, want %q", value, got, want)
-		}
 	}
 }

@@ -25,7 +25,7 @@ func (k Kind) footer(f *chart.Figure, l *conclusion.Workload) {
 func (k Kind) footerOf(f *chart.Figure, l *conclusion.Workload, title claim) {
 	title.ofFaults = k.drawsFaults()
 	var kept []comparison.Caveat
-	for _, c := range l.Caveats {
+	for _, c := range cmp.Or(title.drawn, l).Caveats {
 		isOmitted := k.omits != nil && k.omits(l, c) || k.isUnshown(*f, c)
 		if !isOmitted || invalidates(c, l) {
 			kept = append(kept, c)
@@ -180,12 +180,10 @@ func claimOf(f chart.Figure) claim {
 	return describesValues
 }
 
-func leadOfCases(cases []finding.Case) float64 {
+func leadOfCase(c finding.Case) float64 {
 	lead := math.Inf(1)
-	for _, c := range cases {
-		for _, rival := range c.Rivals {
-			lead = min(lead, rival.Ratio.Low)
-		}
+	for _, rival := range c.Rivals {
+		lead = min(lead, rival.Ratio.Low)
 	}
 	return lead
 }

@@ -1,0 +1,46 @@
+package finding
+
+import "slices"
+
+// Titles applies the headline's rule to the cases that a chart shows. It returns the first clause with its factors, if
+// they are wanted, and then without them. It returns none unless a case is decided. A case without rivals only limits the scope.
+func (s *Summary) Titles(shown []Case, withFactors bool) []string {
+	ranked := selectCases(shown, func(c Case) bool { return len(c.Rivals) > 0 && !c.Incomparable })
+	if len(ranked) == 0 {
+		return nil
+	}
+	w := s.writer().withoutIntervals()
+	own := Summary{Sides: s.Sides, Axes: s.Axes, Cases: ranked}
+	if dependence := own.StateDependence(); dependence != "" {
+		return []string{w.sentence(dependence)}
+	}
+	f := s.findings(ranked)[0]
+	w = w.forCases(f.Cases)
+	scope := join(", ", s.nameEssential(placesOf(shown)), describePlaces(s.Axes, placesOf(f.Cases), placesOf(shown)))
+	state := func(clause string) string { return w.sentence(join(", ", scope, clause)) }
+	switch {
+	case f.Outcome == Differs && withFactors:
+		return []string{state(w.stateFinding(f)), state(w.stateLeader(f.Cases))}
+	case f.Outcome == Differs:
+		return []string{state(w.stateLeader(f.Cases))}
+	case f.Outcome == Equivalent:
+		return []string{state(w.stateFinding(f))}
+	}
+	return nil
+}
+
+// nameEssential names the values that some places share, and without which a claim about them would mislead. Those are
+// the connections if both kinds were measured, and all values if another setup has another leader.
+func (s *Summary) nameEssential(shown []Place) string {
+	depends := s.StateDependence() != ""
+	var words []string
+	all := placesOf(s.allCases())
+	for i, axis := range s.Axes {
+		differs := func(p Place) bool { return p[i] != shown[0][i] }
+		matters := depends && axis != OperationAxis || axis == ConnectionsAxis
+		if matters && !slices.ContainsFunc(shown, differs) && slices.ContainsFunc(all, differs) {
+			words = append(words, axis.name(shown[0][i]))
+		}
+	}
+	return join(" ", words...)
+}

@@ -1,0 +1,319 @@
+package plot
+
+import (
+	"cmp"
+	"math"
+	"slices"
+
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/condition"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/analysis/summary"
+	"github.com/benchctl/benchctl/internal/analysis/targetcheck"
+	"github.com/benchctl/benchctl/internal/analysis/verdict"
+	"github.com/benchctl/benchctl/internal/model/metric"
+	"github.com/benchctl/benchctl/internal/model/stats"
+	"github.com/benchctl/benchctl/internal/model/warning"
+	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/view/chart"
+	"github.com/benchctl/benchctl/internal/view/slide"
+	"github.com/benchctl/benchctl/internal/workload"
+)
+
+// This file gives a chart the leads, the title and the doubts of the judged cases that it shows.
+
+// shownCase is a case of the summary that has a drawn series.
+type shownCase struct {
+	summary.Result
+	sides   []*comparison.Series // nil for a side that is not drawn
+	results []panelValues        // empty unless one place has all values of the case
+	isMain  bool
+	doubted bool // a disturbance could erase the lead
+}
+
+// leadPlace identifies the values of one place in one panel.
+type leadPlace struct {
+	place  int
+	figure workload.Figure
+	part   comparison.Part
+}
+
+// mayConclude reports whether a chart may state a finding of its own. It may not if the workload has a
+// verdict that is not a pass, because a finding about one metric would hide the reason.
+func mayConclude(l *conclusion.Workload) bool {
+	return l.Verdict == nil || l.Verdict.Status == verdict.Pass
+}
+
+// mayClaim reports whether the results allow a claim or a lead.
+func mayClaim(l *conclusion.Workload) bool { return len(l.Summary.Invalid) == 0 && mayConclude(l) }
+
+// findCases finds the cases of the first of the form's metrics that has any.
+func (b *builder) findCases() {
+	b.judged = cmp.Or(b.judged, b.l.Summary)
+	b.leads = map[leadPlace]*shownCase{}
+	figures, _ := b.drawn()
+	for _, ranked := range b.ranks {
+		i := slices.IndexFunc(figures, func(of workload.Figure) bool { return comparison.MetricOf(of).Name == string(ranked) })
+		if i >= 0 && len(b.leads) == 0 {
+			b.about = figures[i]
+			b.placeCases(b.judged.Results(string(ranked)))
+		}
+	}
+	if len(b.leads) == 0 && len(b.ranks) > 1 {
+		b.about = b.ranks[0]
+	}
+}
+
+// placeCases keeps the cases that have a drawn series, and finds the values of those that can be read at one place.
+func (b *builder) placeCases(all []summary.Result) {
+	series := map[string]*comparison.Series{}
+	places := map[*comparison.Series]int{}
+	for place := range b.table.names {
+		for _, s := range b.table.at(place) {
+			if s != nil {
+				series[s.Name] = s
+				places[s] = place
+			}
+		}
+	}
+	main := map[string]bool{}
+	for _, s := range mainSeries(b.l) {
+		main[s.Name] = true
+	}
+	b.cases = nil
+	for _, r := range all {
+		c := &shownCase{Result: r, sides: make([]*comparison.Series, len(r.Series))}
+		drawn := map[*comparison.Series]bool{}
+		for side, names := range r.Series {
+			if len(names) == 1 && series[names[0]] != nil {
+				c.sides[side] = series[names[0]]
+				drawn[c.sides[side]] = true
+				c.isMain = c.isMain || main[names[0]]
+			}
+		}
+		if len(drawn) == 0 {
+			continue
+		}
+		b.cases = append(b.cases, c)
+		first := cmp.Or(c.sides...)
+		isApart := func(s *comparison.Series) bool {
+			return s != nil && (places[s] != places[first] || b.about == workload.FigurePerThread && s.Rows[0].Threads != first.Rows[0].Threads)
+		}
+		if len(c.Rivals) == 0 || len(drawn) < len(slices.Concat(r.Series...)) || slices.ContainsFunc(c.sides, isApart) {
+			continue
+		}
+		c.results = b.resultsOfCase(r)
+		c.doubted = !c.isMain && c.Outcome() == finding.Differs && slices.ContainsFunc(b.shown.Caveats, c.couldBeErasedBy)
+		for _, v := range c.results {
+			b.leads[leadPlace{places[first], v.figure, v.part}] = c
+		}
+	}
+}
+
+// resultsOfCase returns the drawn results that a case covers, or nil unless it has all of them.
+func (b *builder) resultsOfCase(r summary.Result) (results []panelValues) {
+	covered := map[comparison.Part]bool{}
+	for _, v := range b.results {
+		part := v.part.Key()
+		if v.figure.OfPhase() || isThroughput(v.figure) {
+			part.Op = ""
+		}
+		if v.figure == b.about && slices.Contains(r.Parts, part) {
+			covered[part] = true
+			results = append(results, v)
+		}
+	}
+	if len(covered) < len(r.Parts) {
+		return nil
+	}
+	return results
+}
+
+func (c *shownCase) couldBeErasedBy(caveat comparison.Caveat) bool {
+	w := caveat.Warning
+	w.Severity = claim{series: slices.Concat(c.Series...)}.severityOf(caveat)
+	return w.Severity != "" && warning.Threatens(w, leadOfCase(c.Case)) && !warning.Threatens(w, math.Inf(1))
+}
+
+// values returns what one result shows for the leader and the runner-up.
+func (c *shownCase) values(v panelValues) (leader, next stats.Estimate) {
+	return v.of(c.sides[c.Leader]), v.of(c.sides[c.Rivals[0].Side])
+}
+
+// isClaimable reports whether the case is drawn, beyond doubt, and borne out by each of its panels.
+func (c *shownCase) isClaimable(better string) bool {
+	contradicts := func(v panelValues) bool {
+		leader, next := c.values(v)
+		return c.Outcome() == finding.Differs && metric.Order(better, leader.Value, next.Value) > 0
+	}
+	return len(c.results) > 0 && !c.doubted && !slices.ContainsFunc(c.results, contradicts)
+}
+
+// addLeads prints the lead of each row, whose case may be nil. If one of two stores has all leads, their heading names it.
+func (b *builder) addLeads(bars *chart.Bars, cases []*shownCase) {
+	var leaders []string
+	for _, c := range cases {
+		if c != nil && c.Outcome() == finding.Differs {
+			leaders = appendOnce(leaders, format.If(!c.Incomparable && c.Rivals[0].Ratio.Known(), b.judged.Differences.Label(c.Leader)))
+		}
+	}
+	if !b.o.Brief && len(b.table.stores) == 2 && len(leaders) == 1 && leaders[0] != "" {
+		bars.LeadsTitle = leaders[0] + "'s lead"
+	}
+	bars.Leads = make([]string, len(cases))
+	for row, c := range cases {
+		if c == nil {
+			continue
+		}
+		bars.Leads[row] = c.StateLead(format.If(bars.LeadsTitle == "", b.judged.Differences.Label(c.Leader)))
+		switch {
+		case len(c.Parts) > 1:
+			bars.Leads[row] += overAllPhases
+		case len(c.results) > 1:
+			bars.Leads[row] += " over all operations"
+		}
+		if ratio := c.Rivals[0].Ratio; c.Outcome() == finding.Differs && ratio.HasInterval() {
+			b.note("the leads have " + format.Confidence(ratio.Confidence) + " confidence intervals")
+		}
+		b.explainLead(c)
+	}
+}
+
+const (
+	overAllPhases    = " over all phases"
+	leadsCompareRuns = "Leads compare paired runs"
+)
+
+var unlikeBars = asSentence(finding.UnlikeValues)
+
+// explainLead adds a note if a clear lead is not the ratio of the drawn values, or if their whiskers overlap. Drift between
+// the rounds widens the ranges, but it affects both stores of a round alike.
+func (b *builder) explainLead(c *shownCase) {
+	ratio := c.Rivals[0].Ratio
+	leader, next := c.values(c.results[0])
+	switch {
+	case !ratio.Behind() || len(c.results) > 1:
+	case !ratio.Follows(leader.Value, next.Value, comparison.MetricOf(b.about).Better):
+		b.note(unlikeBars)
+	case leader.Geometric && leader.Min < next.Max && next.Min < leader.Max && condition.ArePaired(b.shown.Runs):
+		b.note(leadsCompareRuns)
+	}
+}
+
+// setTitle takes the first clause of the headline's rule for the drawn cases if that fits, or else a question. A part of
+// the figure asks the question unless it has all the evidence.
+func (b *builder) setTitle(general string) {
+	f := &b.f
+	question := slide.Title(append(slices.Clone(b.questions), general)...)
+	f.Title = question
+	if mayClaim(b.l) {
+		f.Title = slide.Title(append(b.claims(), question)...)
+		b.qualify(f.Title != question)
+	}
+	if b.o.Brief {
+		return
+	}
+	for i, own := range b.table.series { // the first part compares the stores of the main setup
+		isMain := func(s *comparison.Series) bool { return s != nil && slices.Contains(b.brief.Series, s) }
+		if len(b.leads) > 0 && len(f.Series) == len(b.table.series) {
+			f.Series[i].Titled = slices.ContainsFunc(own, isMain)
+		}
+	}
+	if whole := *f; f.Title != question {
+		f.Finding = func(part chart.Figure) string {
+			if len(part.Series) < len(whole.Series) || countPanels(part, b.about) < countPanels(whole, b.about) {
+				return question
+			}
+			return whole.Title
+		}
+	}
+	stateTargets(f, b.l, true)
+	f.Title = slide.Title(f.Title, question)
+}
+
+// claims returns the titles for the drawn cases, with factors only if the chart prints its leads. There are none if
+// the judged table lacks a drawn value.
+func (b *builder) claims() []string {
+	if len(b.cases) == 0 && string(b.about) == b.judged.Metric.Name && len(b.shown.Series) == len(b.l.Series) {
+		return []string{stateAnomaly(b.judged)}
+	}
+	var shown []finding.Case
+	judged := map[*comparison.Series]bool{}
+	for _, c := range b.cases {
+		own := c.Case
+		if !c.isClaimable(comparison.MetricOf(b.about).Better) {
+			own.Rivals = nil
+		}
+		shown = append(shown, own)
+		for _, s := range c.sides {
+			judged[s] = true
+		}
+	}
+	for _, v := range b.results {
+		if v.figure == b.about && slices.ContainsFunc(b.shown.Series, func(s *comparison.Series) bool { return !judged[s] && v.of(s).N > 0 }) {
+			return nil
+		}
+	}
+	printsLeads := slices.ContainsFunc(b.f.Panels, func(p chart.Panel) bool {
+		_, isBars := p.Marks[0].(chart.Bars)
+		return isBars
+	})
+	return b.judged.Findings.Titles(shown, printsLeads)
+}
+
+// stateAnomaly returns the headline if the sides clearly differ in an anomaly, which it quotes in place of a ranking. Otherwise it returns "".
+func stateAnomaly(s *summary.Summary) string {
+	isQuoted := s.Metric.Definition().Anomaly && len(s.Ranking) > 0 && len(s.Findings.Cases) == 0
+	return format.If(isQuoted && leadOfRankings(s) > 1, s.Findings.Marked(s.Headline))
+}
+
+// countPanels counts the panels that show a metric.
+func countPanels(f chart.Figure, of workload.Figure) (n int) {
+	for _, p := range f.Panels {
+		if p.Set == string(of) || slices.ContainsFunc(p.Results, func(r chart.Result) bool { return r.Metric == string(of) }) {
+			n++
+		}
+	}
+	return n
+}
+
+// qualify adds what the answer says together with its ranking, if the chart shows that.
+func (b *builder) qualify(claimed bool) {
+	found := b.judged.Findings
+	if b.about == "" || comparison.MetricOf(b.about).Name != b.judged.Metric.Name {
+		return
+	}
+	b.f.Subtitle = joinSentences(found.StateTimer(), b.f.Subtitle)
+	if (claimed || len(found.BySetup.Stores) > 1) && (b.o.Brief || targetcheck.Findings(b.l.Workload) == nil) { // otherwise the title is about the targets
+		b.f.Subtitle = joinSentences(found.StateConcerns(), b.f.Subtitle)
+	}
+	if len(b.shown.Series) < len(b.l.Series) {
+		b.note(found.StateDependence())
+	}
+	b.f.Notes = append(b.f.Notes, found.Qualifiers()...)
+}
+
+// claim returns what a warning could overturn: the leads of the main setup, and those that are in doubt.
+func (b *builder) claim() claim {
+	title := claim{lead: math.Inf(1), drawn: b.shown, included: b.l.Summary.Findings.OfOneRun}
+	basis := b.brief
+	if slices.ContainsFunc(b.f.Panels, hasTarget) { // a target must hold in every run, so any disturbance counts
+		title.lead = 1
+		basis = b.shown
+	}
+	for _, s := range basis.Series {
+		title.series = append(title.series, s.Name)
+	}
+	for _, c := range b.cases {
+		if len(c.results) == 0 || !c.isMain && !c.doubted {
+			continue
+		}
+		title.series = append(title.series, slices.Concat(c.Series...)...)
+		title.lead = min(title.lead, leadOfCase(c.Case))
+		if c.doubted || !c.Rivals[0].Ratio.HasInterval() {
+			title.included = nil
+		}
+	}
+	return title
+}

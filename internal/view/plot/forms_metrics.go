@@ -1,0 +1,184 @@
+package plot
+
+import (
+	"slices"
+
+	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/model/metric"
+	"github.com/benchctl/benchctl/internal/workload"
+	"github.com/benchctl/benchctl/internal/workload/selection"
+)
+
+// This file chooses the metrics that a chart has unless the user names others.
+
+// primaryMetrics returns the metric that ranks the stores, and the workload's other `answers`.
+func primaryMetrics(l *conclusion.Workload, o Options) []workload.Figure {
+	if o.Brief {
+		return briefMetrics(l, o)
+	}
+	figures := []workload.Figure{leadingMetric(l, o)}
+	for _, of := range answersOf(l) {
+		configured := groupOf(of) == metric.Arrivals
+		if of != figures[0] && !configured {
+			figures = append(figures, of)
+		}
+	}
+	return figures
+}
+
+// leadingMetric returns the primary metric, or the outage if the results open with that and no target leads.
+func leadingMetric(l *conclusion.Workload, o Options) workload.Figure {
+	switch {
+	case o.Brief && l.AboutOutages() && !primaryOf(l)[0].OfFaults() && l.Lead.Figure == "":
+		return workload.FigureOutage
+	case o.Published && l.Answers.Has(workload.FigurePerThread):
+		return workload.FigurePerThread
+	}
+	return primaryOf(l)[0]
+}
+
+const (
+	mostBriefMetrics   = 3
+	mostBriefLatencies = 2
+)
+
+// briefMetrics returns the leading metric, and the next of the workload's `answers`, the most important first.
+// It omits the throughput that the workload prescribes, the latencies that have a slide of their own,
+// and memory that an option sets.
+func briefMetrics(l *conclusion.Workload, o Options) []workload.Figure {
+	figures := []workload.Figure{leadingMetric(l, o)}
+	if figures[0] == workload.FigureOutage {
+		figures = slices.Concat(figures, leadingPeriods(l), []workload.Figure{workload.FigureRecovery})
+	}
+	// The latency of a recipe includes its wait for other threads, which no throughput shows.
+	hasOwnSlide := setupsOf(l) != nil && isThroughput(primaryOf(l)[0]) && !slices.ContainsFunc(l.Answering(), isRecipe)
+	mostLatencies := mostBriefLatencies
+	if len(l.Answering()) == 1 {
+		mostLatencies = mostBriefMetrics
+	}
+	closedLoop := func(p comparison.Part) bool { return !open(l, p) }
+	prescribed := len(l.Faults) == 0 && !slices.ContainsFunc(l.Answering(), closedLoop)
+	latencies := 0
+	if figures[0].OfLatency() {
+		latencies++
+	}
+	for _, of := range answersOf(l) {
+		if of == workload.FigurePerThread {
+			of = defaultThroughput(l, o)
+		}
+		switch {
+		case slices.Contains(figures, of), groupOf(of) == metric.Arrivals, !l.Ranks(string(of)):
+		case isThroughput(of) && (prescribed || slices.ContainsFunc(figures, isThroughput)):
+		case !of.OfLatency():
+			figures = append(figures, of)
+		case latencies < mostLatencies && !hasOwnSlide:
+			figures = append(figures, of)
+			latencies++
+		}
+	}
+	return figures[:min(len(figures), mostBriefMetrics)]
+}
+
+func isRecipe(p comparison.Part) bool {
+	op, err := sample.ParseOp(p.Op)
+	return err == nil && op.Recipe()
+}
+
+// leadingPeriods returns the metrics that describe the workload's planned actions, such as the stall of a defragmentation.
+func leadingPeriods(l *conclusion.Workload) (figures []workload.Figure) {
+	for _, m := range metric.Periods() {
+		if slices.ContainsFunc(l.Runs, func(r *comparison.Run) bool { return slices.ContainsFunc(r.Faults, m.LeadsAfter) }) {
+			figures = append(figures, workload.Figure(m.Name))
+		}
+	}
+	return figures
+}
+
+// defaultThroughput returns the total, unless the workload itself lists the throughput per
+// thread. Published results are per thread.
+func defaultThroughput(l *conclusion.Workload, o Options) workload.Figure {
+	asked := l.Answers.Declared && l.Answers.Has(workload.FigurePerThread)
+	known := !slices.Contains(selection.ValuesOf(l.Runs, "threads"), "") // an import may lack the thread count
+	if known && (asked || o.Published) {
+		return workload.FigurePerThread
+	}
+	return workload.FigureThroughput
+}
+
+// sweptMetrics returns the primary metric and the other `answers`, with the latencies together.
+// If the only one is throughput per thread, it returns total throughput and p99 latency, which are more informative.
+func sweptMetrics(l *conclusion.Workload) (figures []workload.Figure) {
+	if onlyPerThread(l) {
+		return []workload.Figure{workload.FigureThroughput, workload.FigureP99}
+	}
+	var latencies []workload.Figure
+	panels := 0
+	for _, of := range answersOf(l) {
+		switch {
+		case groupOf(of) == metric.Arrivals:
+			continue // the offered rate is configured, not measured
+		case of.OfLatency():
+			latencies = append(latencies, of)
+		default:
+			figures = append(figures, of)
+		}
+		panels += len(partsOf(l, of))
+	}
+	if panels > mostPanels {
+		latencies = keyLatencies(latencies)
+	}
+	primary := l.PrimaryFigure()
+	all := slices.Concat(figures, latencies)
+	if primary.OfLatency() {
+		all = slices.Concat(latencies, figures)
+	}
+	return slices.Insert(slices.DeleteFunc(all, func(of workload.Figure) bool { return of == primary }), 0, primary)
+}
+
+// mostPanels is the maximum number of panels in a row.
+const mostPanels = 4
+
+// keyLatencies picks the most informative latency metrics: p50 and p99, or else the first in
+// the list.
+func keyLatencies(latencies []workload.Figure) []workload.Figure {
+	chosen := slices.DeleteFunc(slices.Clone(latencies), func(f workload.Figure) bool { return f != workload.FigureP50 && f != workload.FigureP99 })
+	if len(chosen) == 0 {
+		return latencies[:min(len(latencies), 1)]
+	}
+	return chosen
+}
+
+// lineLatencies returns the percentiles of a chart with lines.
+func lineLatencies(l *conclusion.Workload, parts []comparison.Part) []workload.Figure {
+	if needsMedian(l, parts) {
+		return []workload.Figure{workload.FigureP99, workload.FigureP50}
+	}
+	return []workload.Figure{workload.FigureP99}
+}
+
+// needsMedian reports whether the median joins the p99: if both fit one row, if it ranks the stores or has a target, or if
+// some series has too few samples for the p99.
+func needsMedian(l *conclusion.Workload, parts []comparison.Part) bool {
+	lacksTail := func(s *comparison.Series) bool {
+		return slices.ContainsFunc(parts, func(p comparison.Part) bool { return s.Operation(p) != nil && s.Answer(workload.FigureP99, p).N == 0 })
+	}
+	decides := primaryOf(l)[0] == workload.FigureP50 || len(placedLimits(l, workload.FigureP50, parts)) > 0
+	return len(parts) == 1 || decides || slices.ContainsFunc(l.Series, lacksTail)
+}
+
+func hasFiniteValue(l *conclusion.Workload, figures []workload.Figure) bool {
+	for _, of := range figures {
+		for _, part := range partsOf(l, of) {
+			if slices.ContainsFunc(l.Series, func(s *comparison.Series) bool { return answer(s, of, part).N > 0 && isFinite(answer(s, of, part)) }) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+func isThroughput(of workload.Figure) bool {
+	return of == workload.FigureThroughput || of == workload.FigurePerThread
+}
