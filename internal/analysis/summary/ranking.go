@@ -103,7 +103,7 @@ func rank(d *difference.Differences, m comparison.Metric, row *difference.Cells)
 				contenders = append(contenders, e)
 			}
 		}
-		r.Entries = slices.Concat(r.Entries, contenders, beaten)
+		r.Entries = append(r.Entries, slices.Concat(contenders, beaten)...)
 	}
 	r.assignRanks(m)
 	return r

@@ -20,8 +20,10 @@ import (
 //
 // The zero value knows no versions, and only corrects the spelling.
 type Names struct {
-	stores map[string]*deployed
-	sides  Sides
+	stores   map[string]*deployed
+	byDriver map[string][]string // the stores of each driver
+	meanings map[string][]string // the drivers that a name could mean, by that name in lower case
+	sides    Sides
 }
 
 // deployed is what the runs of one store report.
@@ -52,9 +54,15 @@ func Of[R Run](runs []R) (n Names) {
 func (n *Names) Add(store, reported string, existing bool) {
 	if n.stores == nil {
 		n.stores = map[string]*deployed{}
+		n.byDriver = map[string][]string{}
+		n.meanings = map[string][]string{}
 	}
+	driver := Driver(store)
 	if n.stores[store] == nil {
 		n.stores[store] = &deployed{}
+		n.byDriver[driver] = append(n.byDriver[driver], store)
+		n.addMeaning(driver, driver)
+		n.addMeaning(Label(driver), driver)
 	}
 	d := n.stores[store]
 	d.existing = d.existing || existing
@@ -66,6 +74,14 @@ func (n *Names) Add(store, reported string, existing bool) {
 	product, _ := splitVersion(store, reported)
 	if version != "" && !slices.Contains(d.products, product) {
 		d.products = append(d.products, product)
+		n.addMeaning(product, driver)
+	}
+}
+
+func (n *Names) addMeaning(name, driver string) {
+	name = strings.ToLower(name)
+	if !slices.Contains(n.meanings[name], driver) {
+		n.meanings[name] = append(n.meanings[name], driver)
 	}
 }
 
@@ -88,19 +104,13 @@ func (n Names) product(store string) string {
 
 // contested reports whether a product's name could also mean a store of another driver.
 func (n Names) contested(store, product string) bool {
-	for other, d := range n.stores {
-		namesDriver := strings.EqualFold(product, Driver(other)) || product == Label(Driver(other))
-		if (namesDriver || slices.Contains(d.products, product)) && Driver(other) != Driver(store) {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(n.meanings[strings.ToLower(product)], func(driver string) bool { return driver != Driver(store) })
 }
 
 // siblings returns the stores of the same driver and product, including the given one.
 func (n Names) siblings(store string) (all []string) {
-	for other := range n.stores {
-		if Driver(other) == Driver(store) && n.product(other) == n.product(store) {
+	for _, other := range n.byDriver[Driver(store)] {
+		if n.product(other) == n.product(store) {
 			all = append(all, other)
 		}
 	}
@@ -142,7 +152,7 @@ func (n Names) Name(store string) string {
 	product := n.product(store)
 	release := n.Release(store)
 	switch {
-	case product == Label(Driver(store)) && n.hasDriver(product): // as an import may be called "ZooKeeper"
+	case product == Label(Driver(store)) && n.byDriver[product] != nil: // as an import may be called "ZooKeeper"
 		product = Driver(store)
 	case !spells(product, Driver(store)) && len(n.siblings(store)) == 1:
 		return product
@@ -151,15 +161,6 @@ func (n Names) Name(store string) string {
 		return product + " " + release
 	}
 	return product + strings.TrimPrefix(store, Driver(store))
-}
-
-func (n Names) hasDriver(driver string) bool {
-	for store := range n.stores {
-		if Driver(store) == driver {
-			return true
-		}
-	}
-	return false
 }
 
 // Each returns the names of some stores.
