@@ -8,6 +8,8 @@ type Invocation struct {
 	Hardware   string // the dimension that named hardware set, if any: fsync or disk
 	// Continues means that a suite added the experiment, because of the results of the one before it.
 	Continues bool
+	// RerunOf is the experiment that `rerun` measured again, or 0.
+	RerunOf int64
 	// WithoutOptions is like Command, but is equal for commands that differ in their drivers' options.
 	WithoutOptions string
 	// FairChoice holds the fair settings that benchctl chose: the read mode as [ReadsSetting], and options by STORE.KEY.
