@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/difference"
 	"github.com/benchctl/benchctl/internal/analysis/judge"
+	"github.com/benchctl/benchctl/internal/analysis/question"
 	"github.com/benchctl/benchctl/internal/analysis/search"
 	"github.com/benchctl/benchctl/internal/analysis/targetcheck"
 	"github.com/benchctl/benchctl/internal/model/record"
@@ -51,6 +52,9 @@ type Sizing struct {
 	Command string `json:"command,omitempty"`
 	// LongerCommand repeats the experiment with longer steps. It is empty if none is known.
 	LongerCommand string `json:"-"`
+
+	// Question is equal for sizings that share their rows: see [question.Of].
+	Question string `json:"-"`
 
 	Measures   []CapacityMeasure `json:"measures"` // one for each target
 	Candidates []*Candidate      `json:"candidates"`
@@ -166,6 +170,7 @@ func Judge(ctx context.Context, c *comparison.Comparison, from targetcheck.Sourc
 		candidate.conclude(s.Measures)
 	}
 	s.definitions = c.Definitions
+	s.Question = question.Of(c.SelectedRuns, comparison.TargetTexts(given))
 	s.Describe()
 	return nil
 }

@@ -12,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/judge"
+	"github.com/benchctl/benchctl/internal/analysis/question"
 	"github.com/benchctl/benchctl/internal/analysis/targetcheck"
 	"github.com/benchctl/benchctl/internal/model/dimension"
 	"github.com/benchctl/benchctl/internal/model/record"
@@ -19,7 +20,6 @@ import (
 	"github.com/benchctl/benchctl/internal/workload"
 	"github.com/benchctl/benchctl/internal/workload/ramp"
 	"github.com/benchctl/benchctl/internal/workload/selection"
-	"github.com/benchctl/benchctl/internal/workload/target"
 )
 
 // RemedyForTooClose says what to do about a result that is too close to its limit to be judged.
@@ -236,16 +236,13 @@ func defaultParams(d *workload.Definition) map[string]string {
 	return params
 }
 
-// methodParams are the parameters that say how a load is measured, rather than what it is.
-var methodParams = []string{"warmup", "duration", "max-threads", target.LimitParam, target.NoOutageParam}
-
 // describeSizedLoad states the workload, and the conditions that all runs share. It omits the
 // parameters that have the given defaults.
 func describeSizedLoad(runs []*comparison.Run, defaults map[string]string) string {
 	first := runs[0]
 	var params []string
 	for _, name := range slices.Sorted(maps.Keys(first.Params)) {
-		if !ramp.IsParam(name) && !slices.Contains(methodParams, name) && first.Params[name] != defaults[name] {
+		if !question.IsMethod(name) && first.Params[name] != defaults[name] {
 			params = append(params, name+"="+first.Params[name])
 		}
 	}

@@ -1,0 +1,76 @@
+// Package question has the one rule by which the results of several experiments are shown together. Experiments that
+// ask the same question share their rows, and their results of the same setup share a cell, which shows their [Range].
+// The rule reads only the runs, so it does not depend on the command or on the stores that it named.
+package question
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
+	"github.com/benchctl/benchctl/internal/model/dimension"
+	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/workload/ramp"
+	"github.com/benchctl/benchctl/internal/workload/selection"
+	"github.com/benchctl/benchctl/internal/workload/target"
+)
+
+// Of returns a text that is equal for two sets of runs if they ask the same question: they have the same workload,
+// load, hardware and targets. Stores, cluster sizes, guarantees, machines and the method do not count,
+// and neither do incomplete runs.
+func Of(runs []*comparison.Run, targets []string) string {
+	values := map[string][]string{"targets": slices.Sorted(slices.Values(targets))}
+	for _, key := range append(selection.KeysOf(runs), comparison.WorkloadHashKey) {
+		for _, r := range runs {
+			value := valueOf(r, key)
+			if r.State == record.Complete && isAsked(key) && value != "" && !slices.Contains(values[key], value) {
+				values[key] = append(values[key], value)
+				slices.Sort(values[key])
+			}
+		}
+	}
+	return fmt.Sprintf("%q", values)
+}
+
+// Differences returns the keys in which the setups of some runs differ, including the store, its version, its options and the
+// machine. If there are none, the runs are repeats of each other.
+func Differences(runs ...*comparison.Run) (keys []string) {
+	for _, key := range selection.KeysOf(runs) {
+		if slices.ContainsFunc(runs, func(r *comparison.Run) bool { return valueOf(r, key) != valueOf(runs[0], key) }) {
+			keys = append(keys, key)
+		}
+	}
+	return keys
+}
+
+// IsMethod reports whether a parameter says how a load is measured, rather than what it is.
+func IsMethod(param string) bool {
+	return ramp.IsParam(param) || slices.Contains([]string{"warmup", "duration", "max-threads", target.LimitParam, target.NoOutageParam}, param)
+}
+
+// isAsked reports whether a key describes the workload, its load or the hardware.
+func isAsked(key string) bool {
+	d := dimension.Find(key)
+	if d != nil {
+		return d != dimension.Reads && d != dimension.Clients && !d.Location
+	}
+	return key == comparison.WorkloadHashKey || key == "threads" || key == selection.Without || strings.HasPrefix(key, selection.ParamPrefix)
+}
+
+// valueOf returns a run's value of a key, or "" if the key describes neither its question nor its setup.
+func valueOf(r *comparison.Run, key string) string {
+	described, known := selection.Lookup(key)
+	param, isParam := strings.CutPrefix(key, selection.ParamPrefix)
+	label, isLabel := strings.CutPrefix(key, selection.LabelPrefix)
+	switch {
+	case known && described.Role == selection.Single:
+	case isParam && IsMethod(param), key == selection.Paired, key == "generators":
+	case isLabel && label != selection.SetupLabel:
+	case key == comparison.PluginKey, key == "plugin-version": // every upgrade of benchctl changes them
+	case key == "threads" && r.Grouped(): // they follow from the rates
+	default:
+		return r.Value(key)
+	}
+	return ""
+}
