@@ -43,7 +43,8 @@ type Review struct {
 	Command string `json:"command,omitempty"`
 }
 
-// ReviewSource is the result of one experiment and workload, which gives a review some rows and slides.
+// ReviewSource is the result of one experiment and workload, which gives a review some rows and slides. Sizings that ask
+// the same question are one source, whose Experiment is the newest.
 type ReviewSource struct {
 	Experiment int64          `json:"experiment"`
 	Suite      string         `json:"suite,omitempty"` // name@version
@@ -51,6 +52,10 @@ type ReviewSource struct {
 	Sizing     bool           `json:"sizing,omitempty"` // otherwise it is a comparison
 	Status     verdict.Status `json:"status,omitempty"` // of the experiment's verdict, if it has one
 	Name       string         `json:"-"`                // of the workload
+	// Experiments lists all that the source covers.
+	Experiments []int64 `json:"experiments"`
+	// SharesRows lists the experiments that share the rows of a comparison, including its own. It is empty if no other does.
+	SharesRows []int64 `json:"-"`
 	// Conditions says what the rows depend on.
 	Conditions []ReviewCondition `json:"conditions,omitempty"`
 	// Distrust holds the review's Doubts that name a violation or an invalid result of this source.

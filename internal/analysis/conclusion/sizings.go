@@ -34,7 +34,15 @@ func (l *Workload) JudgeSizings(verdictOf func(experiment int64) (*verdict.Verdi
 		others := slices.DeleteFunc(l.sizings, func(v *verdict.Verdict) bool { return v == first })
 		l.sizings = slices.Insert(others, 0, first)
 	}
+	if len(l.sizings) > 0 {
+		l.combined = verdict.Combine(verdict.SharingRows(l.sizings[0], l.sizings, l.listsExperiments()))
+	}
 	return nil
+}
+
+// listsExperiments reports whether the selection names its experiments or runs by number.
+func (l *Workload) listsExperiments() bool {
+	return slices.Contains(l.NamedKeys(), "experiment") || slices.Contains(l.NamedKeys(), "run")
 }
 
 // countNamed returns how many of the values that the selection names an experiment has measured.
@@ -59,16 +67,18 @@ func (l *Workload) AboutSizing() bool {
 	return len(l.sizings) > 0 && !slices.Contains(l.NamedKeys(), "phase") && slices.ContainsFunc(l.Basis().Runs, (*comparison.Run).OfSizing)
 }
 
-// NewestSizing returns the workload with only the runs of the first of its Sizings, and with that
-// verdict, which lists only the selected candidates. Its series and summary still cover all runs.
+// ShownSizing returns the workload with the runs and the combined verdict of the first of its Sizings, and of
+// those that share its rows. The verdict lists only the selected candidates. Its series and summary still cover all runs.
 // Without such an experiment, it returns `l`.
-func (l *Workload) NewestSizing() *Workload {
+func (l *Workload) ShownSizing() *Workload {
 	if len(l.sizings) == 0 {
 		return l
 	}
 	own := l.Copy()
-	own.Verdict = l.sizings[0]
-	own.Runs = slices.DeleteFunc(slices.Clone(l.Selected().Runs), func(r *comparison.Run) bool { return r.Experiment != own.Verdict.Experiment })
+	own.Verdict = l.combined
+	own.Runs = slices.DeleteFunc(slices.Clone(l.Selected().Runs), func(r *comparison.Run) bool {
+		return !slices.Contains(own.Verdict.Experiments(), r.Experiment)
+	})
 	byStart := func(a, b *comparison.Run) int { return a.StartedAt.Compare(b.StartedAt) }
 	own.From = slices.MinFunc(own.Runs, byStart).StartedAt
 	own.Until = slices.MaxFunc(own.Runs, byStart).StartedAt
@@ -76,19 +86,28 @@ func (l *Workload) NewestSizing() *Workload {
 	return own
 }
 
-// OmittedFromSizing returns a sentence on the selected stores that [Workload.NewestSizing] lacks, or "".
+// OmittedFromSizing returns a sentence on the listed sizings or the selected stores that [Workload.ShownSizing] lacks, or "".
 func (l *Workload) OmittedFromSizing() string {
 	if len(l.sizings) == 0 {
 		return ""
 	}
-	v := l.sizings[0]
+	v := l.combined
+	var others []int64
+	for _, own := range slices.Backward(l.sizings) {
+		if l.listsExperiments() && !slices.Contains(v.Experiments(), own.Experiment) {
+			others = append(others, own.Experiment)
+		}
+	}
+	if others != nil {
+		return finding.OtherQuestions(others)
+	}
 	omitted := slices.DeleteFunc(slices.Clone(l.wantedStores), func(store string) bool {
 		return slices.ContainsFunc(v.Sizing.Candidates, func(c *sizing.Candidate) bool { return c.Store == store })
 	})
 	if len(omitted) == 0 {
 		return ""
 	}
-	return finding.OmittedStores(l.Selected().Names.Each(omitted), v.Experiment)
+	return finding.OmittedStores(l.Selected().Names.Each(omitted), v.Experiments())
 }
 
 // SplitSizing returns the workloads that are [Workload.AboutSizing], and the comparison of the others.

@@ -23,6 +23,7 @@ type Workload struct {
 
 	extension    *difference.Extension // see AdviseExtension
 	sizings      []*verdict.Verdict    // see Sizings
+	combined     *verdict.Verdict      // see ShownSizing
 	capacity     *verdict.Verdict      // of the newest capacity search in the basis
 	wantedStores []string              // the stores that a chart of a sizing experiment should have
 

@@ -98,7 +98,7 @@ func LoadOfSource(source *conclusion.ReviewSource) []string {
 		return nil
 	}
 	if source.Sizing {
-		s := source.Workload.NewestSizing().Verdict.Sizing
+		s := source.Workload.ShownSizing().Verdict.Sizing
 		return slices.Concat([]string{finding.StateLoad(s.Writes, s.Reads)}, valuesAndReads(source.Shown), hardwareOf(source.Shown))
 	}
 	main := source.Shown.Copy()
@@ -147,7 +147,7 @@ func InTypedOrder(experiments []int64, e *selection.Expression) []int64 {
 func ReviewFailures(r *conclusion.Review) (all []finding.LeaderFailures) {
 	for _, source := range r.Sources {
 		if source.Sizing && source.Shown != nil {
-			all = append(all, finding.FailuresOf(source.Workload.NewestSizing().Verdict.Sizing.FailoverExamples()))
+			all = append(all, finding.FailuresOf(source.Workload.ShownSizing().Verdict.Sizing.FailoverExamples()))
 		}
 	}
 	return all

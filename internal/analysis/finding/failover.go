@@ -16,6 +16,21 @@ type Wait struct {
 	AtLeast bool // it had not recovered by then
 	// NoFailover means that the store does not fail over by itself. Time then only says how long benchctl waited.
 	NoFailover bool
+	// Shortest is the least time in several experiments, of which Time is the worst. Otherwise it is 0.
+	Shortest time.Duration
+}
+
+// Spanning extends the range of a wait to another experiment's.
+func (w Wait) Spanning(other Wait) Wait {
+	if !other.AtLeast && other.compare(w) < 0 && (w.Shortest == 0 || other.Time < w.Shortest) {
+		w.Shortest = other.Time
+	}
+	return w
+}
+
+// ranged words both ends of a wait that has a range.
+func (w Wait) ranged(word func(Wait) string) string {
+	return Between(word(Wait{Time: w.Shortest}), word(Wait{Time: w.Time, AtLeast: w.AtLeast}))
 }
 
 // NoFailover is the predicate of a store that has declared it, and NoFailoverCell stands in place of its times.
@@ -32,6 +47,9 @@ func (w Wait) String() string {
 	if w.NoFailover {
 		return NoFailoverCell
 	}
+	if w.Shortest > 0 {
+		return w.ranged(Wait.String)
+	}
 	digits := 1
 	if w.Time < 950*time.Millisecond {
 		digits = 2
@@ -41,6 +59,9 @@ func (w Wait) String() string {
 
 // Brief returns the seconds for a narrow column, as in "1.2" or ">30".
 func (w Wait) Brief() string {
+	if w.Shortest > 0 {
+		return w.ranged(Wait.Brief)
+	}
 	text := strconv.FormatFloat(w.Time.Seconds(), 'f', 1, 64)
 	if w.Time >= 9950*time.Millisecond {
 		text = strconv.FormatFloat(w.Time.Seconds(), 'f', 0, 64)

@@ -76,6 +76,9 @@ func (l *Library) Describe() string { return l.Name + prefix(" with ", l.Setting
 
 // ClearlyBefore reports whether one recovery was shorter than another by more than chance.
 func (w Wait) ClearlyBefore(other Wait) bool {
+	if other.Shortest > 0 {
+		other = Wait{Time: other.Shortest}
+	}
 	limit := other.Time - time.Second
 	if !other.AtLeast {
 		limit = min(limit, other.Time/clearLead)

@@ -11,7 +11,7 @@ import (
 // InWords returns a text such as "1.2 s" or "not within 22 s". It rounds such a bound down.
 func (w Wait) InWords() string {
 	if w.AtLeast && !w.NoFailover {
-		return "not " + w.within()
+		return format.If(w.Shortest > 0, Wait{Time: w.Shortest}.String()+", or ") + "not " + w.within()
 	}
 	return w.String()
 }

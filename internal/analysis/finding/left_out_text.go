@@ -20,6 +20,11 @@ func OmittedSearches(experiments []int64) []string {
 }
 
 // OmittedStores returns a sentence on the selected stores that a sizing experiment lacks.
-func OmittedStores(stores []string, experiment int64) string {
-	return fmt.Sprintf("Left out: %s, which experiment %d did not measure.", strings.Join(stores, ", "), experiment)
+func OmittedStores(stores []string, experiments []int64) string {
+	return fmt.Sprintf("Left out: %s, which %s did not measure.", strings.Join(stores, ", "), NameExperiments(experiments))
+}
+
+// OtherQuestions names the listed sizings that a chart of other ones cannot show.
+func OtherQuestions(experiments []int64) string {
+	return "Left out: " + NameExperiments(experiments) + ", with another load, hardware or target."
 }

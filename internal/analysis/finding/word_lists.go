@@ -99,3 +99,16 @@ func isShort(text string) bool {
 	numbers := slices.DeleteFunc(number.FindAllString(text, -1), func(n string) bool { return strings.Count(n, ".") > 1 })
 	return len(numbers) <= maxNumbers && utf8.RuneCountInString(text) <= maxCharacters
 }
+
+// Between joins the formatted ends of a range, and names a common unit once, as in "11–31 ms".
+func Between(low, high string) string {
+	const digits = "0123456789.,"
+	unit := strings.TrimLeft(low, digits)
+	switch {
+	case low == high:
+		return low
+	case unit == strings.TrimLeft(high, digits):
+		return strings.TrimSuffix(low, unit) + "–" + high
+	}
+	return low + " to " + high
+}

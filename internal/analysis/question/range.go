@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"slices"
 	"strings"
+
+	"github.com/benchctl/benchctl/internal/analysis/finding"
 )
 
 // Result is the result of one experiment in a cell that several share.
@@ -46,20 +48,7 @@ func span(results []Result) string {
 	slices.Sort(texts)
 	slices.SortFunc(numbers, func(a, b Result) int { return cmp.Or(cmp.Compare(*a.Value, *b.Value), cmp.Compare(a.Text, b.Text)) })
 	if numbers != nil {
-		texts = slices.Insert(texts, 0, between(numbers[0].Text, numbers[len(numbers)-1].Text))
+		texts = slices.Insert(texts, 0, finding.Between(numbers[0].Text, numbers[len(numbers)-1].Text))
 	}
 	return strings.Join(slices.Compact(texts), " or ")
-}
-
-// between joins two formatted values, and names a common unit once.
-func between(low, high string) string {
-	const digits = "0123456789.,"
-	unit := strings.TrimLeft(low, digits)
-	switch {
-	case low == high:
-		return low
-	case unit == strings.TrimLeft(high, digits):
-		return strings.TrimSuffix(low, unit) + "–" + high
-	}
-	return low + " to " + high
 }

@@ -358,6 +358,10 @@ func (c *chooser) reviewedCandidates(ctx context.Context) (all []Candidate, err 
 			}
 		}
 		candidate.lacks = len(c.named.lacking(runs))
+		if last := len(all) - 1; last >= 0 && e.sizing && all[last].Sizing && !c.ofAnswer { // a chart shows the sizings that share their rows
+			candidate.Runs = slices.Sorted(slices.Values(slices.Concat(candidate.Runs, all[last].Runs)))
+			all = all[:last]
+		}
 		all = append(all, candidate)
 	}
 	return all, nil

@@ -1,6 +1,31 @@
 package results
 
-import "github.com/benchctl/benchctl/internal/analysis/conclusion"
+import (
+	"maps"
+	"slices"
+
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/model/storename"
+)
+
+// ReviewOfExperiments returns the review of some experiments without an archive. Each comparison has the runs of one, or of sizings that share their rows.
+func ReviewOfExperiments(all ...*conclusion.Comparison) *conclusion.Review {
+	var chosen []*reviewedExperiment
+	for _, c := range all {
+		e := &reviewedExperiment{own: &Result{Comparison: c}, sizing: c.Workloads[0].AboutSizing(), joined: slices.Sorted(maps.Keys(c.SelectedOf()))}
+		e.Experiment = slices.Max(e.joined)
+		for _, r := range c.SelectedRuns {
+			e.runs = append(e.runs, *r.Run)
+		}
+		e.selected = e.runs
+		chosen = append(chosen, e)
+	}
+	b := reviewBuilder{Review: &conclusion.Review{}}
+	b.addExperiments(chosen, storename.Sides{})
+	b.shareRows()
+	b.finish()
+	return b.Review
+}
 
 // ReviewOfWorkload returns the review of a comparison that has one workload, and no archive.
 func ReviewOfWorkload(c *conclusion.Comparison) *conclusion.Review {

@@ -35,18 +35,19 @@ type reviewBuilder struct {
 // reviewPart is a source with what the builder knows about it.
 type reviewPart struct {
 	*conclusion.ReviewSource
-	of      *reviewedExperiment
-	name    string               // in a sentence, such as "the sizing"
-	columns map[string]int       // by the name of a store with its settings
-	runs    []*comparison.Run    // behind the rows
-	series  []*comparison.Series // of a comparison's main setup
-	inCells []cellResult
-	finding string
-	judged  bool                      // the finding says who meets a target
-	decides string                    // the question of the rows behind the finding
-	meets   map[int]sizing.StepResult // by column, for a sizing
-	caveat  string
-
+	of           *reviewedExperiment
+	name         string               // in a sentence, such as "the sizing"
+	columns      map[string]int       // by the name of a store with its settings
+	runs         []*comparison.Run    // behind the rows
+	series       []*comparison.Series // of a comparison's main setup
+	inCells      []cellResult
+	finding      string
+	judged       bool                      // the finding says who meets a target
+	decides      string                    // the question of the rows behind the finding
+	meets        map[int]sizing.StepResult // by column, for a sizing
+	caveat       string
+	targetsRow   string         // the name of a comparison's row that says who meets its targets
+	facts        []string       // the conditions in the heading of its first rows
 	failures     []string       // of the leader in a sizing, such as "the leader crashes"
 	recommending *sizing.Sizing // set if it has a recommendation
 
@@ -78,8 +79,7 @@ func (r *Result) addReview(ctx context.Context, from *archive.Archive, q Query) 
 	if err != nil {
 		return err
 	}
-	listed := condition.ReviewListsExperiments(q.Selection)
-	chosen, err := choice.choose(ctx, q, listed)
+	chosen, err := choice.choose(ctx, q)
 	if err != nil {
 		return err
 	}
@@ -89,8 +89,12 @@ func (r *Result) addReview(ctx context.Context, from *archive.Archive, q Query) 
 			return err
 		}
 	}
-	b := reviewBuilder{Review: &conclusion.Review{Listed: listed}}
-	b.addExperiments(chosen, storename.SidesFrom(ctx))
+	joined, err := joinSizings(ctx, from, q, chosen)
+	if err != nil {
+		return err
+	}
+	b := reviewBuilder{Review: &conclusion.Review{Listed: choice.listed}}
+	b.addExperiments(joined, storename.SidesFrom(ctx))
 	if len(b.Rows) == 0 {
 		return nil
 	}
@@ -98,8 +102,8 @@ func (r *Result) addReview(ctx context.Context, from *archive.Archive, q Query) 
 	if err != nil {
 		return err
 	}
-	b.mergeRows()
-	if !slices.ContainsFunc(chosen, (*reviewedExperiment).leads) && b.countQuestions() < 2 {
+	b.shareRows()
+	if !slices.ContainsFunc(chosen, (*reviewedExperiment).leads) && b.countQuestions() < 2 && b.Sources[0].SharesRows == nil {
 		return nil
 	}
 	b.finish()
@@ -134,7 +138,7 @@ func (b *reviewBuilder) addSources(e *reviewedExperiment) {
 	if e.sizing && len(workloads) > 0 && !workloads[0].AboutSizing() { // the user has selected steps
 		return
 	}
-	b.Experiments = append(b.Experiments, e.Experiment)
+	b.Experiments = append(b.Experiments, e.experiments()...)
 	var names []string
 	for _, l := range workloads {
 		names = append(names, l.Name)
@@ -152,12 +156,13 @@ func (b *reviewBuilder) addSources(e *reviewedExperiment) {
 // addSource adds a workload and its columns. The workload is nil if it has no result.
 func (b *reviewBuilder) addSource(e *reviewedExperiment, name string, l *conclusion.Workload) {
 	source := &conclusion.ReviewSource{
-		Experiment: e.Experiment,
-		Suite:      e.Suite,
-		Started:    e.runs[0].StartedAt,
-		Sizing:     e.sizing,
-		Workload:   l,
-		Name:       name,
+		Experiment:  e.Experiment,
+		Experiments: e.experiments(),
+		Suite:       e.Suite,
+		Started:     e.runs[0].StartedAt,
+		Sizing:      e.sizing,
+		Workload:    l,
+		Name:        name,
 	}
 	p := &reviewPart{ReviewSource: source, of: e, columns: map[string]int{}}
 	b.Sources = append(b.Sources, source)
@@ -177,8 +182,8 @@ func (b *reviewBuilder) firstPartOf(e *reviewedExperiment) *reviewPart {
 	return b.parts[first]
 }
 
-// addColumn adds the column of a store in the version of its runs, unless another source has done so.
-func (b *reviewBuilder) addColumn(p *reviewPart, name string, runs []*comparison.Run) {
+// addColumn adds the column of a store in the version of its runs, unless another source has done so. It returns its index.
+func (b *reviewBuilder) addColumn(name string, runs []*comparison.Run) int {
 	var versions []string
 	for _, run := range runs {
 		versions = append(versions, versionOf(run.Run))
@@ -196,7 +201,7 @@ func (b *reviewBuilder) addColumn(p *reviewPart, name string, runs []*comparison
 	}
 	i := slices.Index(b.Columns, column)
 	b.runs[i] = append(b.runs[i], runs...)
-	p.columns[name] = i
+	return i
 }
 
 // addColumnsWithoutResult adds the stores whose runs all failed, so that no claim covers them silently.
@@ -239,7 +244,7 @@ func (b *reviewBuilder) addRows(p *reviewPart) {
 	}
 	alike := b.hasAlike(p)
 	if alike {
-		p.name = fmt.Sprintf("%s (experiment %d)", p.Name, p.Experiment)
+		p.name = fmt.Sprintf("%s (%s)", p.Name, finding.NameExperiments(p.Experiments))
 	}
 	first := len(b.Rows)
 	notes := b.Notes
@@ -293,38 +298,6 @@ func (b *reviewBuilder) markLostNodes(p *reviewPart, rows []scorecard.Row) {
 }
 
 var allFailed = scorecard.Cell{State: scorecard.Failed, Text: "all runs failed"}
-
-// mergeRows joins the rows of experiments that measured different stores in the same way. Nothing has ranked
-// those against each other. Where equal headings remain, they name their experiments.
-func (b *reviewBuilder) mergeRows() {
-	var rows []scorecard.Row
-	for _, row := range b.Rows {
-		i := slices.IndexFunc(rows, func(other scorecard.Row) bool { return complements(row, other) })
-		if i < 0 {
-			rows = append(rows, row)
-			continue
-		}
-		for column, cell := range row.Cells {
-			if cell != absent {
-				rows[i].Cells[column] = cell
-			}
-		}
-		removeRanks(rows[i].Cells)
-	}
-	b.Rows = slices.Clone(rows)
-	for i, row := range rows {
-		isMistakable := func(other scorecard.Row) bool { return row.SharesHeading(other) && row.Experiment != other.Experiment }
-		if slices.ContainsFunc(rows, isMistakable) {
-			b.Rows[i].SetConditions(append(slices.Clone(row.Facts), fmt.Sprintf("experiment %d", row.Experiment)))
-		}
-	}
-}
-
-func complements(a, b scorecard.Row) bool {
-	isAlike := a.Ref != "" && a.Ref == b.Ref && a.SharesHeading(b) && a.Name == b.Name
-	oneIsAbsent := func(x, y scorecard.Cell) bool { return x == absent || y == absent }
-	return isAlike && slices.EqualFunc(a.Cells, b.Cells, oneIsAbsent)
-}
 
 func (b *reviewBuilder) countQuestions() (n int) {
 	for i, row := range b.Rows {
@@ -421,6 +394,10 @@ func (b *reviewBuilder) sortColumns(typed storename.Sides) {
 // finish adds all that depends on the complete rows.
 func (b *reviewBuilder) finish() {
 	b.markUnsupported()
+	isRange := func(c scorecard.Cell) bool { return c.Results != nil }
+	if slices.ContainsFunc(b.Rows, func(row scorecard.Row) bool { return slices.ContainsFunc(row.Cells, isRange) }) {
+		b.note("a range covers the valid results of several experiments, and has their worst verdict")
+	}
 	b.addDoubts()
 	b.addFinding()
 	b.addFeatures()

@@ -7,11 +7,15 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strconv"
 	"strings"
 
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/condition"
 	"github.com/benchctl/benchctl/internal/analysis/difference"
+	"github.com/benchctl/benchctl/internal/analysis/question"
 	"github.com/benchctl/benchctl/internal/analysis/reader"
+	"github.com/benchctl/benchctl/internal/analysis/verdict"
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/plan/nextcommand"
@@ -30,16 +34,26 @@ type reviewedExperiment struct {
 	record.Invocation
 	sizing    bool
 	named     int // the number of its stores, if the selection names stores
-	questions map[question]bool
+	questions map[topic]bool
 	versions  map[string]string // by store, of its complete runs
 	runs      []record.Run      // all attempts
 	selected  []record.Run
-	violated  []record.Run // selected or not, so that no selection hides a violation
-	own       *Result      // of the selected runs
+	violated  []record.Run      // selected or not, so that no selection hides a violation
+	own       *Result           // of the selected runs
+	compared  []*comparison.Run // those of the selected runs that have a result
+	joined    []int64           // see joinSizings
 }
 
-// question identifies a row of the table. A workload with a fault asks another one than without.
-type question struct {
+// experiments returns the experiments that the runs are from.
+func (e *reviewedExperiment) experiments() []int64 {
+	if e.joined == nil {
+		return []int64{e.Experiment}
+	}
+	return e.joined
+}
+
+// topic identifies a row of the table. A workload with a fault has another one than without.
+type topic struct {
 	workload string
 	faults   bool
 }
@@ -61,9 +75,11 @@ func (e *reviewedExperiment) precedence() int {
 
 // reviewChoice holds the selected experiments.
 type reviewChoice struct {
-	from *archive.Archive
-	ids  []int64               // of the selected runs, or nil for all
-	all  []*reviewedExperiment // the newest first
+	from   *archive.Archive
+	ids    []int64               // of the selected runs, or nil for all
+	all    []*reviewedExperiment // the newest first
+	judges judges
+	listed bool
 }
 
 func (r *Result) newReviewChoice(ctx context.Context, from *archive.Archive, q Query) (*reviewChoice, error) {
@@ -71,7 +87,10 @@ func (r *Result) newReviewChoice(ctx context.Context, from *archive.Archive, q Q
 	if err != nil {
 		return nil, err
 	}
-	c := &reviewChoice{from: from, ids: q.IDs}
+	c := &reviewChoice{from: from, ids: q.IDs, judges: newJudges(from, r.Comparison, q.Require), listed: condition.ReviewListsExperiments(q.Selection)}
+	if q.judged != nil {
+		c.judges.known = q.judged
+	}
 	if c.ids == nil {
 		c.ids, _, err = reader.Find(ctx, from, q.Selection)
 	}
@@ -79,7 +98,7 @@ func (r *Result) newReviewChoice(ctx context.Context, from *archive.Archive, q Q
 	byID := map[int64]*reviewedExperiment{}
 	for _, v := range slices.Backward(invocations) {
 		if selected[v.Experiment] > 0 {
-			e := &reviewedExperiment{Invocation: v, questions: map[question]bool{}, versions: map[string]string{}}
+			e := &reviewedExperiment{Invocation: v, questions: map[topic]bool{}, versions: map[string]string{}}
 			e.sizing = strings.HasPrefix(v.Suite, nextcommand.SizingSuite+"@")
 			byID[v.Experiment] = e
 			c.all = append(c.all, e)
@@ -93,8 +112,9 @@ func (r *Result) newReviewChoice(ctx context.Context, from *archive.Archive, q Q
 				continue
 			}
 			e.sizing = e.sizing || run.Params[ramp.Param] != "" && run.Origin == nil
-			e.questions[question{l.Name, len(run.Faults) > 0}] = true
+			e.questions[topic{l.Name, len(run.Faults) > 0}] = true
 			e.versions[run.Store] = run.StoreVersion
+			e.compared = append(e.compared, run)
 			if namesStores {
 				e.named = len(e.versions)
 			}
@@ -111,17 +131,80 @@ func (c *reviewChoice) ranked() []*reviewedExperiment {
 }
 
 // suites returns the newest execution of each suite that has a result, the sizing first. Without one of the sizing
-// suite, the newest other sizing counts.
+// suite, the newest other sizing counts. A sizing comes with those that share its rows.
 func (c *reviewChoice) suites(ctx context.Context) (chosen []*reviewedExperiment, _ error) {
 	for _, sizing := range []bool{true, false} {
 		wanted := slices.DeleteFunc(c.ranked(), func(e *reviewedExperiment) bool { return e.sizing != sizing || !e.leads() })
 		first, err := c.withResults(ctx, wanted, 1)
+		if err == nil && sizing && first != nil {
+			first, err = c.sharingRows(ctx, first[0])
+		}
 		if err != nil {
 			return nil, err
 		}
 		chosen = append(chosen, first...)
 	}
 	return chosen, nil
+}
+
+// sharingRows returns the sizings that are shown with one. See [verdict.SharingRows].
+func (c *reviewChoice) sharingRows(ctx context.Context, first *reviewedExperiment) ([]*reviewedExperiment, error) {
+	alone := []*reviewedExperiment{first}
+	var alike []*reviewedExperiment
+	for _, e := range c.all {
+		if e.sizing && e.compared != nil && question.Of(e.compared, nil) == question.Of(first.compared, nil) { // only the targets may differ
+			alike = append(alike, e)
+		}
+	}
+	if len(alike) < 2 {
+		return alone, nil
+	}
+	verdicts := map[int64]*verdict.Verdict{}
+	for _, e := range alike {
+		v, err := c.judges.verdictOf(ctx, e.Experiment)
+		if err != nil {
+			return nil, err
+		}
+		if v != nil && v.Sizing != nil {
+			verdicts[e.Experiment] = v.WithCandidatesOf(e.compared)
+		}
+	}
+	if verdicts[first.Experiment] == nil {
+		return alone, nil
+	}
+	shown := verdict.SharingRows(verdicts[first.Experiment], slices.Collect(maps.Values(verdicts)), c.listed)
+	alike = slices.DeleteFunc(alike, func(e *reviewedExperiment) bool { return !slices.Contains(shown, verdicts[e.Experiment]) })
+	return c.withResults(ctx, alike, mostReviewed)
+}
+
+// joinSizings replaces the sizings that ask the same question with one that has all their runs, in the place of the first.
+func joinSizings(ctx context.Context, from *archive.Archive, q Query, all []*reviewedExperiment) (joined []*reviewedExperiment, _ error) {
+	questionOf := func(e *reviewedExperiment) string {
+		if !e.sizing || len(e.own.Workloads) != 1 || !e.own.Workloads[0].AboutSizing() {
+			return strconv.FormatInt(e.Experiment, 10)
+		}
+		return e.own.Workloads[0].Sizings()[0].Sizing.Question
+	}
+	for _, same := range selection.Partition(all, questionOf) {
+		slices.SortFunc(same, func(a, b *reviewedExperiment) int { return cmp.Compare(b.Experiment, a.Experiment) })
+		e := *same[0]
+		joined = append(joined, &e)
+		if len(same) == 1 {
+			continue
+		}
+		e.joined = e.experiments()
+		for _, older := range same[1:] {
+			e.joined = slices.Insert(e.joined, 0, older.Experiment)
+			e.runs = slices.Concat(e.runs, older.runs)
+			e.selected = slices.Concat(e.selected, older.selected)
+			e.violated = slices.Concat(e.violated, older.violated)
+		}
+		err := e.readAlone(ctx, from, q)
+		if err != nil {
+			return nil, err
+		}
+	}
+	return joined, nil
 }
 
 // withResults returns the first experiments that have a result.
@@ -140,13 +223,13 @@ func (c *reviewChoice) withResults(ctx context.Context, all []*reviewedExperimen
 
 // choose returns the experiments in the order of their rows: those that are listed, or else the suites and the answers
 // to further questions. It returns none if they would make no table.
-func (c *reviewChoice) choose(ctx context.Context, q Query, listed bool) ([]*reviewedExperiment, error) {
+func (c *reviewChoice) choose(ctx context.Context, q Query) ([]*reviewedExperiment, error) {
 	chosen, err := c.suites(ctx)
-	if err != nil || q.hasSides() || q.judges() && !listed {
+	if err != nil || q.hasSides() || q.judges() && !c.listed {
 		return chosen, err
 	}
 	all := slices.Concat(chosen, c.furtherAnswers(chosen))
-	if listed {
+	if c.listed {
 		all = c.inTypedOrder(q.Selection)
 	}
 	questions := 0
@@ -176,7 +259,7 @@ func (c *reviewChoice) inTypedOrder(e *selection.Expression) (all []*reviewedExp
 // furtherAnswers returns the newest comparison of stores for each question that the suites leave open, the oldest
 // first. It must have two of the table's stores, and no other version of any.
 func (c *reviewChoice) furtherAnswers(suites []*reviewedExperiment) (further []*reviewedExperiment) {
-	answered := map[question]bool{}
+	answered := map[topic]bool{}
 	versions := map[string]string{}
 	for _, e := range suites {
 		maps.Copy(versions, e.versions)
@@ -185,7 +268,7 @@ func (c *reviewChoice) furtherAnswers(suites []*reviewedExperiment) (further []*
 		}
 	}
 	for _, e := range c.ranked() {
-		isNew := slices.ContainsFunc(slices.Collect(maps.Keys(e.questions)), func(q question) bool { return !answered[q] })
+		isNew := slices.ContainsFunc(slices.Collect(maps.Keys(e.questions)), func(q topic) bool { return !answered[q] })
 		common := 0
 		for store, version := range e.versions {
 			known, has := versions[store]

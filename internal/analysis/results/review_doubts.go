@@ -103,6 +103,7 @@ func (s questionRows) qualified(cell scorecard.Cell, series string, m comparison
 	for _, own := range l.Series {
 		if own.Name == series {
 			cell = cell.Marked(own.Marks(m, part))
+			cell.Run = own.Rows[0].Run
 		}
 	}
 	if s.ranksStores() && s.summary.Differences.HasTooFewRuns(series, m, part) {
@@ -238,6 +239,7 @@ func (b *reviewBuilder) stateLoads() {
 	b.Conditions = format.JoinNames(slices.DeleteFunc(slices.Clone(loads[b.parts[0]]), isOwn)...)
 	for _, p := range b.parts {
 		own := slices.DeleteFunc(slices.Clone(loads[p]), func(text string) bool { return !isOwn(text) })
+		p.facts = own
 		for i := p.firstRow; i < p.endRow && b.Rows[i].Group == b.Rows[p.firstRow].Group; i++ {
 			b.Rows[i].SetConditions(own)
 		}
@@ -260,7 +262,8 @@ func (b *reviewBuilder) noteConditions() {
 	for _, p := range b.parts {
 		day := format.LocalTime(p.Started).Format(time.DateOnly)
 		own := texts(p, false)
-		notes = append(notes, fmt.Sprintf("%s (experiment %d, %s)", condition.ReviewSubject(p.ReviewSource), p.Experiment, day)+format.If(own != "", ": "+own))
+		source := fmt.Sprintf("%s (%s, %s)", condition.ReviewSubject(p.ReviewSource), finding.NameExperiments(p.Experiments), day)
+		notes = append(notes, source+format.If(own != "", ": "+own))
 	}
 	shared := texts(b.parts[0], true)
 	if shared != "" {

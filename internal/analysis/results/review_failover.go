@@ -19,7 +19,8 @@ func (b *reviewBuilder) addFailures(s *sizing.Sizing, columns map[string]int) []
 		return nil
 	}
 	for _, silence := range []bool{false, true} {
-		b.addFailure(examples, silence, s.LikeForLike() && examples.Comparable(silence), columns)
+		ranked := s.LikeForLike() && examples.Comparable(silence) && s.Experiments == nil
+		b.addFailure(examples, silence, ranked, columns)
 	}
 	b.note(describeFailureSizes(s), describeFailureLoad(s, examples), examples.OtherTimeouts())
 	b.note(examples.Remedies(), format.If(examples.SessionsDiffer(), examples.Sessions()))

@@ -85,7 +85,7 @@ const watchDelayRow = "watch delay, p99 of worst run"
 
 // watchDelay returns the highest p99 of the watch delay in a candidate's runs at the stated load. It
 // returns "" if they had no watchers.
-func watchDelay(l *conclusion.Workload, c *sizing.Candidate) string {
+func watchDelay(l *conclusion.Workload, c *sizing.Candidate) (text string, value *float64) {
 	runs := c.Stated().Runs
 	measuredRuns := map[int64]bool{}
 	var rows []*comparison.Row
@@ -97,19 +97,19 @@ func watchDelay(l *conclusion.Workload, c *sizing.Candidate) string {
 		}
 	}
 	if len(rows) == 0 {
-		return ""
+		return "", nil
 	}
 	// A percentile of the other events would hide those that never arrived.
 	if slices.ContainsFunc(rows, func(row *comparison.Row) bool { return row.Errors > 0 }) {
-		return "some events lost"
+		return "some events lost", nil
 	}
 	p99, _ := comparison.FindMetric(string(workload.FigureP99))
 	values := p99.Values(rows)
 	if len(values) == 0 {
-		return "too few samples"
+		return "too few samples", nil
 	}
 	// A run that failed later has no rows, and may have been the worst.
-	return format.If(len(measuredRuns) < len(runs), "≥ ") + metric.Nanoseconds.Format(slices.Max(values))
+	return format.If(len(measuredRuns) < len(runs), "≥ ") + metric.Nanoseconds.Format(slices.Max(values)), new(slices.Max(values))
 }
 
 // unlikeWatches returns the code of the warning that only some stores have native watches, if a store has none, or "".

@@ -8,6 +8,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/condition"
+	"github.com/benchctl/benchctl/internal/analysis/difference"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/history"
 	"github.com/benchctl/benchctl/internal/analysis/scorecard"
@@ -79,7 +80,7 @@ func (s questionRows) addFigure(m comparison.Metric, parts []comparison.Part) {
 		if i == 0 {
 			detail = essential
 		}
-		s.addMeasured(detail, name, m, cells)
+		s.addMeasured(detail, name, "", m, []comparison.Part{part}, cells)
 	}
 }
 
@@ -158,6 +159,9 @@ func (s questionRows) addSetup(setup finding.Setup, settings string, shared *fin
 
 func (s questionRows) addResults(detail int, setup finding.Setup, settings string) {
 	m := s.summary.Metric
+	if len(setup.Results) == 1 && setup.Results[0].Combined && s.withSameQuestion() != nil { // the operations may agree in only one experiment
+		setup.Results = s.resultsByUnit(setup.Series)
+	}
 	for _, r := range setup.Results {
 		name := r.Name
 		if name == "" && len(r.Operations) == 1 {
@@ -167,19 +171,63 @@ func (s questionRows) addResults(detail int, setup finding.Setup, settings strin
 		if r.Combined {
 			name += ", geometric mean"
 		}
+		var parts []comparison.Part
+		for _, op := range r.Operations {
+			parts = append(parts, comparison.Part{Phase: op.Phase, Op: op.Op})
+		}
 		cells := map[int]scorecard.Cell{}
 		for store, column := range s.columns {
 			if r.Estimates[store].N == 0 {
 				continue
 			}
 			cell := scorecard.ValueCell(m, r.Estimates[store])
-			for _, op := range r.Operations {
-				cell = s.qualified(cell, setup.Series[store], m, comparison.Part{Phase: op.Phase, Op: op.Op})
+			for _, part := range parts {
+				cell = s.qualified(cell, setup.Series[store], m, part)
 			}
 			cells[column] = s.ranked(cell, m, r, store)
 		}
-		s.addMeasured(detail, format.JoinNames(name, settings), m, cells)
+		s.addMeasured(detail, name, settings, m, parts, cells)
 	}
+}
+
+// withSameQuestion returns the other comparisons that may share a row with this one.
+func (s questionRows) withSameQuestion() (others []*reviewPart) {
+	for _, other := range s.parts {
+		isAsked := func(theirs *comparison.Series) bool {
+			return slices.ContainsFunc(s.part.series, func(own *comparison.Series) bool {
+				return s.part.subjectOf(own.Rows[0].Run) == other.subjectOf(theirs.Rows[0].Run)
+			})
+		}
+		if other != s.part && slices.ContainsFunc(other.series, isAsked) {
+			others = append(others, other)
+		}
+	}
+	return others
+}
+
+// joinsRanking reports whether the only store of the rows is added to a ranking by setup. It then needs the figures of that ranking.
+func (s questionRows) joinsRanking() bool {
+	return len(s.part.series) == 1 && slices.ContainsFunc(s.withSameQuestion(), func(other *reviewPart) bool { return len(setupsOf(other.Workload).All) > 0 })
+}
+
+// resultsByUnit returns the figures that a ranking by setup has, without ranking them. `names` has a series for each store.
+func (s questionRows) resultsByUnit(names []string) (results []finding.SetupResult) {
+	l := s.part.Workload.Basis()
+	units := difference.UnitsOf(l.Workload, s.summary.Metric)
+	for _, unit := range units {
+		r := finding.SetupResult{Operations: unit, Name: format.If(len(units) > 1, unit[0].Phase), Estimates: make([]stats.Estimate, len(names))}
+		if len(unit) == 1 {
+			r.Name = summary.RowName(l.Workload, comparison.Part{Phase: unit[0].Phase, Op: unit[0].Op, Name: unit[0].Name})
+		}
+		for _, series := range l.Series {
+			store := slices.Index(names, series.Name)
+			if store >= 0 {
+				r.Estimates[store] = s.summary.Metric.Estimate(unit.RowsIn(series))
+			}
+		}
+		results = append(results, r)
+	}
+	return results
 }
 
 // nameFigure names a metric of an operation or a phase, such as "locks/s" or "get p99".
@@ -194,13 +242,17 @@ func (s questionRows) nameFigure(m comparison.Metric, name, op string) string {
 	return name + format.If(afterAck, ", after the ack") + format.If(asksPerThread, " of all threads")
 }
 
-func (s questionRows) addMeasured(detail int, name string, m comparison.Metric, cells map[int]scorecard.Cell) {
+func (s questionRows) addMeasured(detail int, figure, settings string, m comparison.Metric, parts []comparison.Part, cells map[int]scorecard.Cell) {
 	last := len(s.Rows)
-	s.addRow(detail, name, cells)
+	s.addRow(detail, format.JoinNames(figure, settings), cells)
 	if last == len(s.Rows) {
 		return
 	}
 	row := &s.Rows[last]
+	row.Figure = figure
+	for _, part := range parts {
+		row.Parts = append(row.Parts, part.Key())
+	}
 	row.Metric = m.Name
 	row.Unit = m.Unit
 	row.Better = m.Better
@@ -230,8 +282,10 @@ func (s questionRows) ranked(cell scorecard.Cell, m comparison.Metric, r finding
 			break
 		}
 		cell.Lead = next.Ratio.Factor()
+		rival := s.Columns[s.columns[next.Side]]
+		cell.LeadOverNext = cell.Lead + " vs " + condition.ReviewNames(s.Review).Side(rival.Name, rival.Version)
 		if !leadsAll {
-			cell.Lead += " vs " + condition.ReviewNames(s.Review).Name(s.claim.Stores[next.Side])
+			cell.Lead = cell.LeadOverNext
 		}
 		if !next.Ratio.Follows(cell.Estimate.Value, r.Estimates[next.Side].Value, m.Better) {
 			s.UnlikeValues = true

@@ -36,6 +36,8 @@ func (b *reviewBuilder) addFinding() {
 	case b.Finding != "":
 	case i < 0:
 		b.Finding = b.countLeads()
+	case speakers[i].SharesRows != nil:
+		b.Finding = b.stateSharedTargets(speakers[i])
 	case b.hasAlike(speakers[i]):
 		b.Finding = b.within(speakers[i], speakers[i].finding)
 	default:
@@ -50,6 +52,37 @@ func (b *reviewBuilder) addFinding() {
 	b.Recommended = title
 	b.Reason = reason
 	b.Recommendation = format.If(title != "", speakers[i].recommending.Recommendation)
+}
+
+// stateSharedTargets says who meets the targets in the rows that a comparison shares with others, or returns "".
+func (b *reviewBuilder) stateSharedTargets(p *reviewPart) string {
+	verdicts := map[int]scorecard.Cell{}
+	for _, row := range b.Rows {
+		if row.Experiment != p.SharesRows[0] || p.targetsRow == "" || row.Figure != p.targetsRow {
+			continue
+		}
+		for column, cell := range row.Cells {
+			worst, known := verdicts[column]
+			if cell != absent && (!known || worseFirst(cell, worst, "") < 0) {
+				verdicts[column] = cell
+			}
+		}
+	}
+	var met []string
+	missed := 0
+	for column, c := range b.Columns {
+		switch verdicts[column].Text {
+		case meetsTargets.Text:
+			met = append(met, condition.ReviewNames(b.Review).Side(c.Name, c.Version))
+		case missesTargets.Text:
+			missed++
+		}
+	}
+	text := finding.WhoMeets("store", "the target", met, missed, len(b.Columns)-len(met)-missed) + "."
+	if b.countQuestions() > 1 {
+		text = finding.Within("In "+p.Name, text, b.properNames())
+	}
+	return format.If(len(verdicts) > 0, text)
 }
 
 // countLeads says in how many questions each store is the best in every ranked row.
@@ -77,7 +110,8 @@ func (b *reviewBuilder) countLeads() string {
 		leads[column] = 0
 	}
 	if clauses == nil {
-		return format.If(len(b.Columns) > 1, "No store has a clear lead over all others.")
+		ranked := !slices.ContainsFunc(b.parts, func(p *reviewPart) bool { return p.SharesRows != nil })
+		return format.If(len(b.Columns) > 1 && ranked, "No store has a clear lead over all others.")
 	}
 	return strings.Join(clauses, ", ") + "."
 }

@@ -59,7 +59,7 @@ func questionOf(l *conclusion.Workload) string {
 func (b *reviewBuilder) addComparedColumns(p *reviewPart) {
 	l := p.Workload.Basis()
 	for _, g := range selection.GroupBy(l.Runs, "store") {
-		b.addColumn(p, g.Values[0], g.Rows)
+		p.columns[g.Values[0]] = b.addColumn(g.Values[0], g.Rows)
 	}
 	claim := setupsOf(p.Workload)
 	var inRows, likeMain []string // the slides state the conditions of the same series
@@ -155,6 +155,9 @@ func (b *reviewBuilder) addComparison(p *reviewPart) {
 	switch {
 	case len(s.claim.All) > 0:
 		s.addSetup(s.claim.MainSetup(), s.mainSettings(), s.claim.Sharing)
+	case s.variation.Variants == nil && s.joinsRanking():
+		alone := []string{p.series[0].Name}
+		s.addResults(decisive, finding.Setup{Series: alone, Results: s.resultsByUnit(alone)}, "")
 	case s.variation.Variants == nil:
 		s.addFigures()
 	}
@@ -234,11 +237,11 @@ func (s questionRows) addTargets() {
 		column := p.columns[p.series[i].Store]
 		switch {
 		case result.Result == targetcheck.Fail:
-			cells[column] = measured("no")
-		case result.Result != targetcheck.Pass && cells[column].Text != "no":
-			cells[column] = measured("not judged")
+			cells[column] = missesTargets
+		case result.Result != targetcheck.Pass && cells[column] != missesTargets:
+			cells[column] = unjudgedTargets
 		case cells[column].Text == "":
-			cells[column] = measured("yes")
+			cells[column] = meetsTargets
 		}
 	}
 	if len(targets) == 0 {
@@ -248,7 +251,15 @@ func (s questionRows) addTargets() {
 	if len(targets) > 1 {
 		name = format.Count(len(targets), "target")
 	}
+	for _, series := range p.series {
+		column := p.columns[series.Store]
+		cell := cells[column]
+		cell.Run = cmp.Or(cell.Run, series.Rows[0].Run)
+		cells[column] = cell
+	}
 	s.addRow(essential, "meets "+name, cells)
+	p.targetsRow = "meets " + name
+	s.Rows[len(s.Rows)-1].Figure = p.targetsRow
 	found := targetcheck.Findings(p.Workload.Basis().Workload)
 	if len(found) > 0 {
 		p.finding = found[0]

@@ -7,8 +7,6 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/driver"
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/scorecard"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/testing/comparisontest"
@@ -64,37 +62,6 @@ func TestOnlyTheCellsOfASubstituteHaveItsCaution(t *testing.T) {
 	}
 	if !slices.Equal(marked, []string{"sequential keys/s"}) || unlikeWatches(l, "etcd") != "" {
 		t.Errorf("the marked rows are %q, of %+v", marked, rows)
-	}
-}
-
-func TestRowsOfDifferentStoresMergeOnlyIfTheyWereMeasuredAlike(t *testing.T) {
-	best := scorecard.Cell{State: scorecard.Measured, Text: "2", Best: true, Lead: "2×"}
-	first := scorecard.Row{Group: "q", Name: "set/s", Ref: "w@1", Experiment: 1, Cells: []scorecard.Cell{best, measured("1"), absent}}
-	for name, c := range map[string]struct {
-		change     func(*scorecard.Row)
-		conditions []string // of the remaining rows
-	}{
-		"alike":           {func(*scorecard.Row) {}, []string{""}},
-		"another load":    {func(r *scorecard.Row) { r.Conditions = "4 threads" }, []string{"", "4 threads"}},
-		"another version": {func(r *scorecard.Row) { r.Ref = "w@2" }, []string{"experiment 1", "experiment 2"}},
-		"a store twice":   {func(r *scorecard.Row) { r.Cells[0] = measured("5") }, []string{"experiment 1", "experiment 2"}},
-	} {
-		b := reviewBuilder{Review: &conclusion.Review{}}
-		b.Rows = []scorecard.Row{first, first}
-		b.Rows[0].Cells = slices.Clone(first.Cells)
-		b.Rows[1].Cells = []scorecard.Cell{absent, absent, measured("3")}
-		b.Rows[1].Experiment = 2
-		c.change(&b.Rows[1])
-		b.mergeRows()
-		var conditions []string
-		for _, row := range b.Rows {
-			conditions = append(conditions, row.Conditions)
-		}
-		cells := b.Rows[0].Cells
-		merged := len(c.conditions) == 1
-		if !slices.Equal(conditions, c.conditions) || cells[0].Best == merged || (cells[2].Text == "3") != merged {
-			t.Errorf("%s: got %+v", name, b.Rows)
-		}
 	}
 }
 
@@ -163,8 +130,8 @@ func TestAFaultsOutageIsTheFigureOfAWorkloadThatDeclaresNone(t *testing.T) {
 }
 
 func TestAnUnlistedTableTakesTheNewestComparisonOfEachQuestion(t *testing.T) {
-	experiment := func(id int64, q question, stores ...string) *reviewedExperiment {
-		e := &reviewedExperiment{questions: map[question]bool{q: true}, versions: map[string]string{}}
+	experiment := func(id int64, q topic, stores ...string) *reviewedExperiment {
+		e := &reviewedExperiment{questions: map[topic]bool{q: true}, versions: map[string]string{}}
 		e.Experiment = id
 		for _, store := range stores {
 			name, version, _ := strings.Cut(store, "@")
@@ -173,13 +140,13 @@ func TestAnUnlistedTableTakesTheNewestComparisonOfEachQuestion(t *testing.T) {
 		return e
 	}
 	c := reviewChoice{all: []*reviewedExperiment{
-		experiment(7, question{workload: "tried"}, "a"),
-		experiment(6, question{workload: "lock"}, "a", "b"),
-		experiment(5, question{workload: "lock", faults: true}, "a", "b", "c"),
-		experiment(4, question{workload: "lock"}, "a", "b"),
-		experiment(3, question{workload: "old"}, "a@0", "b"),
-		experiment(2, question{workload: "foreign"}, "a", "d"),
-		experiment(1, question{workload: "watch"}, "b", "c"),
+		experiment(7, topic{workload: "tried"}, "a"),
+		experiment(6, topic{workload: "lock"}, "a", "b"),
+		experiment(5, topic{workload: "lock", faults: true}, "a", "b", "c"),
+		experiment(4, topic{workload: "lock"}, "a", "b"),
+		experiment(3, topic{workload: "old"}, "a@0", "b"),
+		experiment(2, topic{workload: "foreign"}, "a", "d"),
+		experiment(1, topic{workload: "watch"}, "b", "c"),
 	}}
 	idsOf := func(all []*reviewedExperiment) (ids []int64) {
 		for _, e := range all {

@@ -10,9 +10,11 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/condition"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/judge"
+	"github.com/benchctl/benchctl/internal/analysis/question"
 	"github.com/benchctl/benchctl/internal/analysis/scorecard"
 	"github.com/benchctl/benchctl/internal/analysis/sizing"
 	"github.com/benchctl/benchctl/internal/analysis/verdict"
+	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/text/format"
@@ -23,32 +25,28 @@ import (
 
 // runsOfCandidate returns the selected runs of a candidate that are complete.
 func runsOfCandidate(l *conclusion.Workload, c *sizing.Candidate) []*comparison.Run {
-	return slices.DeleteFunc(slices.Clone(l.Selected().Runs), func(r *comparison.Run) bool { return !slices.Contains(c.Positions, r.Position) })
+	return slices.DeleteFunc(slices.Clone(l.Selected().Runs), func(r *comparison.Run) bool { return !c.Owns(r.Run) })
 }
 
 func (b *reviewBuilder) addSizedColumns(p *reviewPart) {
-	var names []string
-	runs := map[string][]*comparison.Run{}
-	for _, c := range p.Workload.Sizings()[0].Sizing.Candidates {
-		own := runsOfCandidate(p.Workload, c)
-		name := failuresOf(c).Name
-		if len(own) > 0 && runs[name] == nil {
-			names = append(names, name)
+	for _, sizes := range selection.Partition(p.Workload.ShownSizing().Verdict.Sizing.Candidates, (*sizing.Candidate).Variant) {
+		var runs []*comparison.Run
+		for _, c := range sizes {
+			runs = append(runs, runsOfCandidate(p.Workload, c)...)
 		}
-		runs[name] = append(runs[name], own...)
-		p.runs = append(p.runs, own...)
-	}
-	for _, name := range names {
-		b.addColumn(p, name, runs[name])
+		if len(runs) > 0 {
+			p.columns[sizes[0].Variant()] = b.addColumn(sizes[0].NameWithoutSize(), runs)
+			p.runs = append(p.runs, runs...)
+		}
 	}
 }
 
 // selectedVerdict returns the verdict on the candidates that have a selected run, with the review's names.
 func (p *reviewPart) selectedVerdict(names storename.Names) *verdict.Verdict {
-	narrowed := *p.Workload.Sizings()[0].Sizing
+	narrowed := *p.Workload.ShownSizing().Verdict.Sizing
 	if len(p.of.selected) < len(p.of.runs) {
 		narrowed.Candidates = slices.DeleteFunc(slices.Clone(narrowed.Candidates), func(c *sizing.Candidate) bool {
-			return !slices.ContainsFunc(p.of.selected, func(r record.Run) bool { return slices.Contains(c.Positions, r.Position) })
+			return !slices.ContainsFunc(p.of.selected, func(r record.Run) bool { return c.Owns(&r) })
 		})
 	}
 	narrowed.Candidates = slices.Clone(narrowed.Candidates)
@@ -64,13 +62,13 @@ func (b *reviewBuilder) addSizing(p *reviewPart) {
 	s := v.Sizing
 	p.Status = v.Status
 	p.finding = v.Headline
-	if p.Workload.Sizings()[0].Sizing.Recommendation != "" && s.Recommendation != "" { // a selection may have withdrawn it
+	if p.Workload.ShownSizing().Verdict.Sizing.Recommendation != "" && s.Recommendation != "" { // a selection may have withdrawn it
 		p.recommending = s
 	}
 	candidates := map[int][]*sizing.Candidate{}
 	for _, c := range s.Candidates {
 		if len(runsOfCandidate(p.Workload, c)) > 0 {
-			column := p.columns[failuresOf(c).Name]
+			column := p.columns[c.Variant()]
 			candidates[column] = append(candidates[column], c)
 		}
 	}
@@ -96,6 +94,11 @@ func (b *reviewBuilder) addSizing(p *reviewPart) {
 		}
 	}
 	p.invalid = append(p.invalid, p.describeUnjudged(inCells)...)
+	for _, c := range inCells {
+		if len(c.Results()) > 1 && c.Valid() { // its cells keep the invalid results apart
+			others = append(others, c.Results()...)
+		}
+	}
 	p.doubts = append(p.doubts, p.describeUnjudged(others)...)
 	first := len(b.Rows)
 	b.addLoad(p.Workload, s, candidates)
@@ -109,7 +112,7 @@ func (b *reviewBuilder) addSizing(p *reviewPart) {
 			if cell.State != scorecard.Measured {
 				continue
 			}
-			if !s.LikeForLike() && len(candidates) > 1 {
+			if len(candidates) > 1 && slices.ContainsFunc(candidates[column], func(c *sizing.Candidate) bool { return c.Unlike }) {
 				*cell = cell.With(comparison.Unlike)
 			}
 		}
@@ -183,16 +186,20 @@ func (b *reviewBuilder) addLoad(l *conclusion.Workload, s *sizing.Sizing, candid
 	for _, m := range s.Measures {
 		targets = append(targets, s.Target(m))
 	}
-	add := func(detail int, name string, text func(*sizing.Candidate) string) {
+	add := func(detail int, name string, of sizing.Figure) {
 		cells := map[int]scorecard.Cell{}
 		for column, c := range shown {
-			cells[column] = measured(format.If(text(c) != "–", text(c)))
+			cells[column] = candidateCell(c, of)
 		}
 		b.addRow(detail, name, cells)
 	}
-	add(essential, "meets "+finding.List(targets), func(c *sizing.Candidate) string {
-		return candidateOf(s, c).Cells.Meets + ", on " + format.Count(c.Nodes, "node")
-	})
+	verdicts := map[int]scorecard.Cell{}
+	for column, c := range shown {
+		cell := candidateCell(c, func(own *sizing.Candidate) (string, *float64) { return own.Meets(), nil })
+		cell.Text = c.Meets() + ", on " + format.Count(c.Nodes, "node")
+		verdicts[column] = cell
+	}
+	b.addRow(essential, "meets "+finding.List(targets), verdicts)
 	size := ""
 	alike := map[int]*sizing.Candidate{}
 	for column, own := range candidates {
@@ -205,18 +212,21 @@ func (b *reviewBuilder) addLoad(l *conclusion.Workload, s *sizing.Sizing, candid
 		shown = alike
 		size = " on " + format.Count(nodes, "node")
 	}
-	add(decisive, candidateOf(s, s.Candidates[0]).Measure+size, func(c *sizing.Candidate) string { return candidateOf(s, c).Cells.Value })
+	first := slices.IndexFunc(s.Measures, func(m sizing.CapacityMeasure) bool { return metric.Of(m.Metric).Scope != metric.Fault })
+	if first >= 0 {
+		add(decisive, s.Measures[first].Name+size, s.Measures[first].AtStatedLoad)
+	}
 	afterAck := format.If(l.Selected().WatchStart == comparison.FromAcknowledgement, ", after the ack")
 	delays := map[int]scorecard.Cell{}
 	for column, c := range shown {
-		cell := measured(watchDelay(l, c))
+		cell := candidateCell(c, func(own *sizing.Candidate) (string, *float64) { return watchDelay(l, own) })
 		cell.Caution = unlikeWatches(l, c.Store)
 		delays[column] = cell
 	}
 	b.addRow(secondary, watchDelayRow+size+afterAck, delays)
-	addUnprinted := func(name string, text func(*sizing.Candidate) string) {
+	addUnprinted := func(name string, of sizing.Figure) {
 		first := len(b.Rows)
-		add(minor, name, text)
+		add(minor, name, of)
 		for i := first; i < len(b.Rows); i++ {
 			b.Rows[i].Omitted = true
 		}
@@ -225,21 +235,37 @@ func (b *reviewBuilder) addLoad(l *conclusion.Workload, s *sizing.Sizing, candid
 		return finding.TellsHeadroom(c.Headroom, c.MissedAt, c.MachineLimited)
 	}
 	if slices.ContainsFunc(slices.Collect(maps.Values(shown)), tells) {
-		add(secondary, "headroom"+size, (*sizing.Candidate).FormatHeadroom)
+		add(secondary, "headroom"+size, sizing.HeadroomBounds)
 	} else {
-		addUnprinted("headroom"+size, (*sizing.Candidate).FormatHeadroom)
+		addUnprinted("headroom"+size, sizing.HeadroomBounds)
 	}
 	ofCores, ofMemory := secondary, useful
 	if s.HasNodeLimits() { // the user asks whether the nodes fit them
 		ofCores, ofMemory = decisive, decisive
 	}
-	add(ofCores, "busiest node's cores"+size, sizing.NodeCPU.Format)
-	add(ofMemory, "busiest node's memory"+size, func(c *sizing.Candidate) string { return nodeMemory(l, c) })
-	addUnprinted("memory"+cmp.Or(size, " of all nodes"), func(c *sizing.Candidate) string { return finding.FormatMemory(c.Memory) })
+	add(ofCores, "busiest node's cores"+size, sizing.NodeCPU.Usage)
+	memory := map[int]scorecard.Cell{}
+	for column, c := range shown {
+		memory[column] = nodeMemory(l, c)
+	}
+	b.addRow(ofMemory, "busiest node's memory"+size, memory)
+	addUnprinted("memory"+cmp.Or(size, " of all nodes"), func(c *sizing.Candidate) (string, *float64) { return finding.FormatMemory(c.Memory), c.Memory })
+}
+
+// candidateCell returns a figure of a candidate, which is a range if several experiments have measured it.
+func candidateCell(c *sizing.Candidate, of sizing.Figure) scorecard.Cell {
+	results := c.Each(of)
+	cell := measured(question.Range(results))
+	if len(results) > 1 {
+		cell.Results = &results
+	}
+	return cell
 }
 
 // nodeMemory also names the setting that reserves the memory, because the value mostly reflects it.
-func nodeMemory(l *conclusion.Workload, c *sizing.Candidate) string {
+func nodeMemory(l *conclusion.Workload, c *sizing.Candidate) scorecard.Cell {
 	setting := runsOfCandidate(l, c)[0].ReservedMemory()
-	return sizing.NodeMemory.Format(c) + format.If(c.NodeMemory != nil && setting != "", " ("+setting+")")
+	cell := candidateCell(c, sizing.NodeMemory.Usage)
+	cell.Text += format.If(cell.Text != "" && setting != "", " ("+setting+")")
+	return cell
 }

@@ -44,7 +44,7 @@ func tableOfMeasured(t *testing.T, m comparison.Measured) *conclusion.Review {
 	b := reviewBuilder{Review: &conclusion.Review{}}
 	var typed storename.Sides
 	b.addExperiments([]*reviewedExperiment{e}, typed)
-	b.mergeRows()
+	b.shareRows()
 	b.finish()
 	return b.Review
 }

@@ -5,6 +5,7 @@ import (
 
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/analysis/question"
 	"github.com/benchctl/benchctl/internal/archive/published"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/stats"
@@ -23,6 +24,13 @@ type Cell struct {
 	// Lead is the factor by which the best cell is ahead of the next, such as "1.9×". If the cell
 	// was not ranked against all other stores of its experiment, it is not best, and Lead names the next, as in "1.9× vs etcd".
 	Lead string `json:"lead,omitempty"`
+	// LeadOverNext is the Lead with the name of the next cell, for a row that other experiments add to.
+	LeadOverNext string `json:"-"`
+	// Results has each experiment's own result, if several have measured this setup. Text is then their range
+	// or their worst verdict, and Estimate is that of the worst.
+	Results *[]question.Result `json:"results,omitempty"`
+	// Run has the setup of a comparison's cell, or is nil.
+	Run *comparison.Run `json:"-"`
 	// Undecided says why the first cell of a row has no clear lead, or is empty.
 	Undecided string `json:"-"`
 	// Marks is what the views show. [Cell.Marked] keeps the next three fields in step with it.

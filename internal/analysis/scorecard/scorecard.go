@@ -35,13 +35,16 @@ type Row struct {
 	Unit       metric.Unit `json:"unit,omitempty"`
 	Better     string      `json:"better,omitempty"`
 	Cells      []Cell      `json:"cells"` // one per column
-	// Experiment is the source of the row, or the first of several that measured different stores. It is 0 for a feature.
+	// Experiment is the source of the row, or the first of several that share it. It is 0 for a feature.
 	Experiment int64 `json:"experiment,omitempty"`
 	// Omitted means that the row is not printed, because it would not help to choose: for example, a
 	// headroom only repeats the verdict.
 	Omitted bool `json:"omitted,omitempty"`
 	// Detail orders the rows by how little they decide. The first slide omits the highest levels until the rest fits.
 	Detail int `json:"-"`
+	// Figure is the Name of a comparison's row without any settings, and Parts has the operations that its Metric covers.
+	Figure string            `json:"-"`
+	Parts  []comparison.Part `json:"-"`
 	// Facts holds the parts of Conditions.
 	Facts []string `json:"-"`
 }

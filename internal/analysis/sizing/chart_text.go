@@ -39,7 +39,7 @@ func (s *Sizing) Failovers() []string {
 	for _, c := range s.Candidates {
 		if len(c.Outages) > 0 {
 			all.Outages = append(all.Outages, c.Outages...)
-			byStore[c.Store] = append(byStore[c.Store], c.Outages...)
+			byStore[c.StoreLabel()] = append(byStore[c.StoreLabel()], c.Outages...)
 		}
 		other, seen := survives[c.Nodes]
 		alike = alike && c.Survives != nil && c.sharedHosts() == "" && (!seen || other == *c.Survives)
@@ -49,7 +49,7 @@ func (s *Sizing) Failovers() []string {
 	}
 	var stores []finding.Failover
 	for _, store := range slices.Sorted(maps.Keys(byStore)) {
-		stores = append(stores, finding.Failover{Store: s.Candidates[0].Names.Name(store), Outages: (&Candidate{Outages: byStore[store]}).FormatOutages()})
+		stores = append(stores, finding.Failover{Store: store, Outages: (&Candidate{Outages: byStore[store]}).FormatOutages()})
 	}
 	sentences := []string{finding.StateFailovers(stores, all.FormatOutages(), s.Pooled)}
 	if !alike {
@@ -64,7 +64,17 @@ func (s *Sizing) Failovers() []string {
 }
 
 // LikeForLike reports whether the candidates have the same guarantees. Guarantees has the details.
-func (s *Sizing) LikeForLike() bool { return !s.unlike }
+func (s *Sizing) LikeForLike() bool { return s.unlikeIn == "" }
+
+// StateUnlike returns a clause on candidates that are not like for like.
+func (s *Sizing) StateUnlike() string {
+	return "not like for like: the candidates differ in their " + s.unlikeIn
+}
+
+// SetsApart reports whether a candidate needs a mark, because only some are not like for like.
+func (s *Sizing) SetsApart(c *Candidate) bool {
+	return c.Unlike && slices.ContainsFunc(s.Candidates, func(other *Candidate) bool { return !other.Unlike })
+}
 
 // Doubt is a reason not to rely on the result of a candidate, or of all if that is nil.
 type Doubt struct {

@@ -26,12 +26,18 @@ func (c *Candidate) withSettings(store string) string {
 	return store + format.If(c.Settings != "", " ("+c.Settings+")")
 }
 
+// NameWithoutSize identifies the store and its settings.
+func (c *Candidate) NameWithoutSize() string { return c.withSettings(c.Store) }
+
+// Variant is equal for the candidates that differ only in their size.
+func (c *Candidate) Variant() string { return format.JoinNames(c.NameWithoutSize(), c.Version) }
+
 // FailoverExamples returns, for each store and its settings, the smallest cluster whose clients were
 // observed in a failover. The size matters little to a failover, and a larger cluster is likelier to
 // overload this machine.
 func (s *Sizing) FailoverExamples() (examples []*Candidate) {
 	for _, c := range s.Candidates {
-		i := slices.IndexFunc(examples, func(other *Candidate) bool { return other.Store == c.Store && other.Settings == c.Settings })
+		i := slices.IndexFunc(examples, func(other *Candidate) bool { return other.Variant() == c.Variant() })
 		switch {
 		case !slices.ContainsFunc(c.Outages, func(o targetcheck.Outage) bool { return o.Clients != nil }):
 		case i < 0:
@@ -64,7 +70,7 @@ func (s *Sizing) StateNoFailover() (sentences []string) {
 
 // Failures returns how the candidate recovered from a crashed and from a silent leader.
 func (c *Candidate) Failures() finding.FailingStore {
-	store := finding.FailingStore{Name: c.withSettings(c.Store), Crash: c.recovery(LeaderCrash), Silence: c.recovery(LeaderSilence)}
+	store := finding.FailingStore{Name: c.Variant(), Crash: c.recovery(LeaderCrash), Silence: c.recovery(LeaderSilence)}
 	store.Label = c.withSettings(c.StoreLabel())
 	store.Survives = c.survivesFailure()
 	if store.Crash == nil && store.Silence == nil {
@@ -74,7 +80,7 @@ func (c *Candidate) Failures() finding.FailingStore {
 	store.Setting = r.Guarantees.FailureDetection
 	store.Detection = r.Guarantees.FailureTimeout
 	store.Timeout = r.Setup.Timeout
-	store.Disturbed = c.disturbedFailover()
+	store.Disturbed = slices.ContainsFunc(validResults(c.Results()), (*Candidate).disturbedFailover)
 	if option := r.Guarantees.FailureDetectionOption; option != "" {
 		store.Option = c.Store + "." + option + "=" + r.Setup.Options[option]
 	}
@@ -120,6 +126,7 @@ func (c *Candidate) recovery(failure targetcheck.LeaderFailure) *finding.Recover
 			l.Back.NoFailover = c.noFailover
 		}
 	}
+	c.spanRecoveries(r, failure)
 	return r
 }
 
@@ -162,7 +169,11 @@ func (c *Candidate) formatBothOutages() string {
 	for _, failure := range leaderFailures {
 		text := "–"
 		if o := c.WorstOutage(failure); o != nil {
-			text = finding.Wait{Time: o.Duration, AtLeast: o.AtLeast}.Brief()
+			wait := finding.Wait{Time: o.Duration, AtLeast: o.AtLeast}
+			if r := c.recovery(failure); r != nil {
+				wait = r.Store
+			}
+			text = wait.Brief()
 		}
 		both = append(both, text)
 	}
@@ -205,7 +216,7 @@ func (c *Candidate) outageDoubts() (doubts []string) {
 	if slices.ContainsFunc(c.Outages, func(o targetcheck.Outage) bool { return o.IsTimeout }) {
 		doubts = append(doubts, "a failover lasted as long as the operation timeout, so it may reflect that timeout rather than the store")
 	}
-	if c.pooled != nil && c.disturbedFailover() {
+	if c.pooled != nil && slices.ContainsFunc(validResults(c.Results()), (*Candidate).disturbedFailover) {
 		doubts = append(doubts, "a busy machine may have prolonged a failover")
 	}
 	return doubts

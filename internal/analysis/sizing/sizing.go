@@ -55,13 +55,15 @@ type Sizing struct {
 
 	// Question is equal for sizings that share their rows: see [question.Of].
 	Question string `json:"-"`
+	// Experiments is set by [Combine].
+	Experiments []int64 `json:"-"`
 
 	Measures   []CapacityMeasure `json:"measures"` // one for each target
 	Candidates []*Candidate      `json:"candidates"`
 
 	targets     map[string]target.Target // by the name of the measure
 	briefLoad   string
-	unlike      bool                            // the candidates differ in their guarantees or transports
+	unlikeIn    string                          // what keeps the candidates from being like for like, such as "guarantees"
 	definitions map[string]*workload.Definition // by hash
 	Violated    int                             `json:"-"` // the runs of any candidate that failed verification
 }
@@ -102,7 +104,15 @@ type Candidate struct {
 	Positions []int           `json:"-"` // of its runs in the plan
 	Adapters  []string        `json:"-"` // that the plan adds to its failovers
 
-	Failovers // set by [verdict.OfSizing]
+	// Unlike means that the candidate is not like for like with the largest group of the others.
+	Unlike bool `json:"-"`
+
+	// [Combine] sets these. The version is empty unless the store has several.
+	Experiment    int64  `json:"-"`
+	Version       string `json:"-"`
+	results       []*Candidate
+	longerCommand string // of its own experiment
+	Failovers            // set by [verdict.OfSizing]
 
 	Runs             []*targetcheck.Run      `json:"-"`
 	pooled           map[float64][]pooledRun // by multiple; nil unless the experiment is pooled
@@ -121,7 +131,7 @@ type Candidate struct {
 func (c *Candidate) Name() string { return c.Store + " (" + c.Setup + ")" }
 
 // StoreLabel names the store for a reader.
-func (c *Candidate) StoreLabel() string { return c.Names.Name(c.Store) }
+func (c *Candidate) StoreLabel() string { return c.Names.Side(c.Store, c.Version) }
 
 // Label is the Name for a reader.
 func (c *Candidate) Label() string { return c.StoreLabel() + " (" + c.Setup + ")" }

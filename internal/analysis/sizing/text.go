@@ -23,11 +23,12 @@ import (
 )
 
 // RemedyForTooClose says what to do about a result that is too close to its limit to be judged.
-func (s *Sizing) RemedyForTooClose() string {
-	if s.LongerCommand == "" {
+func (s *Sizing) RemedyForTooClose(c *Candidate) string {
+	command := cmp.Or(c.longerCommand, s.LongerCommand)
+	if command == "" {
 		return "measure for longer, by raising the workload's duration"
 	}
-	return "measure for longer: " + s.LongerCommand
+	return "measure for longer: " + command
 }
 
 // Finding returns the facts from which package finding writes the answer of the sizing.
@@ -49,7 +50,8 @@ func (s *Sizing) Finding() finding.Sizing {
 
 // Unsteady reports whether some run's warm-up ended before the store's performance had settled.
 func (c *Candidate) Unsteady() bool {
-	return slices.ContainsFunc(c.Runs, func(r *targetcheck.Run) bool { return r.WarmUpWarning().Code != "" })
+	isUnsteady := func(r *targetcheck.Run) bool { return r.WarmUpWarning().Code != "" }
+	return slices.ContainsFunc(c.Results(), func(own *Candidate) bool { return slices.ContainsFunc(own.Runs, isUnsteady) })
 }
 
 func orZero(value *float64) float64 { return *cmp.Or(value, new(0.0)) }
@@ -100,6 +102,11 @@ func (s *Sizing) targetStatuses() (found finding.Targets) {
 func (s *Sizing) Describe() {
 	var runs []*comparison.Run
 	for _, c := range s.Candidates {
+		if verdicts := c.describeVerdicts(); verdicts != "" {
+			s.Details = append(s.Details, verdicts)
+		}
+	}
+	for _, c := range s.Results() {
 		s.Details = append(s.Details, c.details()...)
 		for _, r := range c.Runs {
 			runs = append(runs, r.Run)
@@ -109,7 +116,7 @@ func (s *Sizing) Describe() {
 		}
 	}
 	if len(runs) > 0 {
-		s.Guarantees, s.unlike = describeSizedGuarantees(runs)
+		s.compareGuarantees(runs)
 		s.Conditions = []string{describeSizedLoad(runs, nil), s.Guarantees}
 		s.briefLoad = describeSizedLoad(runs, defaultParams(s.definitions[runs[0].WorkloadSHA256]))
 		s.Machines = comparison.DescribeRemoteMachines(runs)
@@ -118,6 +125,22 @@ func (s *Sizing) Describe() {
 	}
 	if s.RaisedWrites+s.RaisedReads > 0 {
 		s.Conditions = slices.Insert(s.Conditions, 0, finding.StateRaised(s.RaisedWrites, s.RaisedReads))
+	}
+}
+
+// compareGuarantees finds the candidates that are not like for like. Other clients count only between experiments,
+// because within one they are the user's subject.
+func (s *Sizing) compareGuarantees(runs []*comparison.Run) {
+	sentence, unlike := describeSizedGuarantees(runs)
+	s.Guarantees = sentence
+	s.unlikeIn = format.If(unlike, "guarantees")
+	otherClients := slices.ContainsFunc(runs, func(r *comparison.Run) bool { return !question.SameClients(r, runs[0]) })
+	if !unlike && otherClients && s.Experiments != nil {
+		s.unlikeIn = "clients"
+		s.Guarantees = "This is " + s.StateUnlike() + ". " + sentence
+	}
+	for _, c := range s.Candidates {
+		c.Unlike = !s.LikeForLike() && (c.run() == nil || question.StandsApart(c.run(), s.setups(), question.Comparable))
 	}
 }
 
@@ -136,7 +159,7 @@ func (s *Sizing) ReservedMemory() string {
 // Observed returns a sentence on how long the stated load was measured, or "" if it was not.
 func (s *Sizing) Observed() string {
 	var lengths []time.Duration
-	for _, c := range s.Candidates {
+	for _, c := range s.Results() {
 		if c.Observed > 0 {
 			lengths = append(lengths, c.Observed)
 		}
@@ -304,4 +327,16 @@ func (c *Candidate) FormatHeadroom() string {
 		return "< " + format.Exact(*c.MissedAt) + "×"
 	}
 	return "–"
+}
+
+// BriefGuarantees is like Guarantees. For several experiments, it omits the drivers' notes, so that all candidates fit a screen.
+func (s *Sizing) BriefGuarantees() string {
+	if s.Experiments == nil || !selection.Varies(s.setups(), comparison.PromiseKey) {
+		return s.Guarantees
+	}
+	var clauses []string
+	for _, g := range selection.GroupBy(s.setups(), comparison.PromiseKey) {
+		clauses = append(clauses, finding.List(s.Candidates[0].Names.Each(selection.ValuesOf(g.Rows, "store")))+": "+cmp.Or(g.Values[0], "unknown"))
+	}
+	return "This is " + s.StateUnlike() + " (" + strings.Join(clauses, "; ") + ")."
 }

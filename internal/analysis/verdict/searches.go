@@ -20,6 +20,8 @@ func OfSizing(s *sizing.Sizing, violated int) *Verdict {
 	attempts := Attempts{Violated: violated}
 	for _, c := range s.Candidates {
 		c.Failovers = finding.NewFailing(c.Failures())
+	}
+	for _, c := range s.Results() {
 		if len(c.Needed(s.Measures, c.Unattempted)) > 0 {
 			attempts.Missing++
 		}
@@ -61,7 +63,7 @@ func OfSizing(s *sizing.Sizing, violated int) *Verdict {
 		}
 		for _, r := range slices.Concat(c.Stated().Deciding(), c.Failover) {
 			if r.Result == sizing.StepTooClose && attempts.Missing == 0 {
-				v.NoteRemedies(s.RemedyForTooClose())
+				v.NoteRemedies(s.RemedyForTooClose(c))
 			}
 			if r.Result == sizing.StepNotJudged && (!r.SharedCores || s.Remote()) {
 				v.NoteRemedies(r.Advice)

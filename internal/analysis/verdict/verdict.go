@@ -29,9 +29,9 @@ func (v *Verdict) Doubts() (doubts []sizing.Doubt) {
 		add(nil, v.Sizing.DistanceCause()+"; "+judge.RemedyForDistance)
 	}
 	if !v.Sizing.LikeForLike() {
-		add(nil, "not like for like: the candidates differ in their guarantees")
+		add(nil, v.Sizing.StateUnlike())
 	}
-	for _, c := range v.Sizing.Candidates {
+	for _, c := range v.Sizing.Results() {
 		if c.ChangedHosts() {
 			add(c, judge.ChangedHosts().Reason)
 		}

@@ -55,7 +55,7 @@ func (r *Runs) addDistrust(ctx context.Context, figure *chart.Figure, l *conclus
 		return err
 	}
 	for _, source := range result.Review.Sources {
-		if source.Experiment == experiment && source.Workload != nil && source.Workload.SHA256 == l.SHA256 {
+		if slices.Contains(source.Experiments, experiment) && source.Workload != nil && source.Workload.SHA256 == l.SHA256 {
 			figure.Warnings = slices.Concat(source.OnCharts, figure.Warnings)
 		}
 	}
@@ -64,7 +64,7 @@ func (r *Runs) addDistrust(ctx context.Context, figure *chart.Figure, l *conclus
 
 func hasUnjudgedCandidate(l *conclusion.Workload) bool {
 	isUnjudged := func(c *sizing.Candidate) bool { return c.Stated().Result == sizing.StepNotJudged }
-	return l.AboutSizing() && slices.ContainsFunc(l.NewestSizing().Verdict.Sizing.Candidates, isUnjudged)
+	return l.AboutSizing() && slices.ContainsFunc(l.ShownSizing().Verdict.Sizing.Candidates, isUnjudged)
 }
 
 // table builds a slide of the review's table.

@@ -116,7 +116,7 @@ func (d *Drawing) drawSizings(ctx context.Context) (slides []page.Slide, _ error
 // drawSource draws some charts of a review's source. Their provenance selects only its runs.
 func (d *Drawing) drawSource(ctx context.Context, source *conclusion.ReviewSource, suffix string, some []plot.Chosen) ([]page.Figure, error) {
 	own := *d
-	own.Selection = d.selectionOf(source.Experiment)
+	own.Selection = d.selectionOf(source.Experiments)
 	return own.Kinds(ctx, source.Workload, suffix, some...)
 }
 

@@ -25,7 +25,7 @@ import (
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
-// This file gives each experiment one slide. A deck of only suites has their own slides instead.
+// This file gives each experiment one slide, which it shares with those whose rows it shares. A deck of only suites has their own slides instead.
 
 // subject holds the runs of one workload that share a slide.
 type subject struct {
@@ -69,7 +69,7 @@ func (d *Drawing) planExperiments(ctx context.Context, from *archive.Archive) (s
 		}
 	}
 	for _, id := range listedExperiments(d.compared) {
-		if !slices.ContainsFunc(slides, func(s *deckSlide) bool { return s.experiment == id }) {
+		if !slices.ContainsFunc(slides, func(s *deckSlide) bool { return s.shows(id) }) {
 			d.missing = append(d.missing, fmt.Sprintf("no slide for experiment %d: none of its selected runs has a result", id))
 		}
 	}
@@ -81,7 +81,7 @@ func (d *Drawing) MissingSlides() []string { return d.missing }
 
 // readSubjects returns the workloads of each listed experiment. Without a list, they are those of the table's rows,
 // or else those of the page. A subject with rows is their source, so that its slide agrees with the table.
-func (d *Drawing) readSubjects(ctx context.Context, from *archive.Archive) (subjects []subject, _ error) {
+func (d *Drawing) readSubjects(ctx context.Context, from *archive.Archive) (subjects []subject, err error) {
 	experiments := listedExperiments(d.compared)
 	var sources []*conclusion.ReviewSource
 	if d.review != nil {
@@ -89,7 +89,10 @@ func (d *Drawing) readSubjects(ctx context.Context, from *archive.Archive) (subj
 	}
 	if experiments == nil && d.review != nil {
 		for _, source := range sources {
-			subjects = append(subjects, subject{source.Workload, source.OnCharts})
+			subjects, err = d.addSource(ctx, from, subjects, source)
+			if err != nil {
+				return nil, err
+			}
 		}
 		return subjects, nil
 	}
@@ -101,9 +104,14 @@ func (d *Drawing) readSubjects(ctx context.Context, from *archive.Archive) (subj
 	for _, id := range experiments {
 		isOwn := func(r *comparison.Run) bool { return r.Experiment == id }
 		for _, l := range d.compared.Workloads {
-			i := slices.IndexFunc(sources, func(s *conclusion.ReviewSource) bool { return s.Experiment == id && s.Workload.SHA256 == l.SHA256 })
+			i := slices.IndexFunc(sources, func(s *conclusion.ReviewSource) bool {
+				return slices.Contains(s.Experiments, id) && s.Workload.SHA256 == l.SHA256
+			})
 			if i >= 0 {
-				subjects = append(subjects, subject{sources[i].Workload, sources[i].OnCharts})
+				subjects, err = d.addSource(ctx, from, subjects, sources[i])
+				if err != nil {
+					return nil, err
+				}
 				continue
 			}
 			own, err := d.readPart(ctx, from, l, isOwn)
@@ -116,6 +124,27 @@ func (d *Drawing) readSubjects(ctx context.Context, from *archive.Archive) (subj
 		}
 	}
 	return subjects, nil
+}
+
+// addSource adds the subject of a source, unless that of another source whose rows it shares has its runs.
+func (d *Drawing) addSource(ctx context.Context, from *archive.Archive, subjects []subject, source *conclusion.ReviewSource) ([]subject, error) {
+	isOwn := func(r *comparison.Run) bool { return r.ID == source.Workload.Runs[0].ID }
+	i := slices.IndexFunc(subjects, func(s subject) bool { return slices.ContainsFunc(s.Selected().Runs, isOwn) })
+	switch {
+	case i >= 0 && source.Sizing:
+		return subjects, nil
+	case i >= 0:
+		subjects[i].distrust = slices.Concat(subjects[i].distrust, source.OnCharts)
+		return subjects, nil
+	case source.SharesRows == nil:
+		return append(subjects, subject{source.Workload, source.OnCharts}), nil
+	}
+	whole := slices.IndexFunc(d.compared.Workloads, func(l *conclusion.Workload) bool { return slices.ContainsFunc(l.Selected().Runs, isOwn) })
+	parts, err := d.readPart(ctx, from, d.compared.Workloads[whole], func(r *comparison.Run) bool { return slices.Contains(source.SharesRows, r.Experiment) })
+	for _, part := range parts {
+		subjects = append(subjects, subject{part, source.OnCharts})
+	}
+	return subjects, err
 }
 
 // splitByFault separates the runs with a fault from those without. A sizing has a slide for each kind.
@@ -243,20 +272,27 @@ func (d *Drawing) planChart(ctx context.Context, s subject, slide plot.Slide) (*
 	figure.Warnings = slices.Concat(s.distrust, figure.Warnings)
 	figure = d.stampSlide(figure)
 	basis := s.Basis()
+	if s.AboutSizing() {
+		basis = s.ShownSizing()
+	}
 	experiments := comparison.ExperimentsOf(basis.Runs)
-	if len(experiments) == 1 {
-		figure.Provenance.Selection = d.selectionOf(experiments[0])
+	if len(experiments) == 1 || s.AboutSizing() {
+		figure.Provenance.Selection = d.selectionOf(experiments)
 	}
 	planned := &deckSlide{name: slide.Topic, experiment: slices.Max(experiments), figure: figure, workloads: []*conclusion.Workload{basis}}
 	return planned, condition.Read(ctx, d.From, basis)
 }
 
-// selectionOf returns the page's selection for one of its experiments.
-func (d *Drawing) selectionOf(experiment int64) string {
-	if len(d.compared.SelectedOf()) == 1 {
+// selectionOf returns the page's selection for some of its experiments.
+func (d *Drawing) selectionOf(experiments []int64) string {
+	if len(d.compared.SelectedOf()) == len(experiments) {
 		return d.Selection
 	}
-	return narrow(d.Selection, "experiment:"+strconv.FormatInt(experiment, 10))
+	var ids []string
+	for _, id := range experiments {
+		ids = append(ids, strconv.FormatInt(id, 10))
+	}
+	return narrow(d.Selection, "experiment:"+strings.Join(ids, ","))
 }
 
 func sizingSlides() (slides []plot.Slide) {

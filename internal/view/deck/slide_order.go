@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/text/usererr"
@@ -33,6 +34,11 @@ type deckSlide struct {
 	section    *page.Section          // if it is set, the page shows the slide there
 
 	pages []chart.Figure // with their footers and numbers
+}
+
+// shows reports whether the slide is that of an experiment, alone or with others.
+func (s *deckSlide) shows(experiment int64) bool {
+	return s.experiment != 0 && slices.Contains(comparison.ExperimentsOf(s.workloads[0].Selected().Runs), experiment)
 }
 
 // drawDeck draws the files of a page's slides, and returns those that the page shows together.
@@ -140,7 +146,7 @@ func chooseSlides(all []*deckSlide, names []string) (deck []*deckSlide, _ error)
 func coverSources(deck []*deckSlide, r *conclusion.Review) {
 	i := slices.IndexFunc(deck, func(s *deckSlide) bool { return s.name == decisionName })
 	for _, source := range r.Sources {
-		hasSlide := slices.ContainsFunc(deck, func(s *deckSlide) bool { return s.experiment == source.Experiment })
+		hasSlide := slices.ContainsFunc(deck, func(s *deckSlide) bool { return s.shows(source.Experiment) })
 		if i >= 0 && !hasSlide && source.Shown != nil {
 			deck[i].workloads = append(deck[i].workloads, source.Shown)
 		}

@@ -128,7 +128,7 @@ func addDoubts(f *chart.Figure, r *conclusion.Review) {
 	for _, source := range r.Sources {
 		distrust = append(distrust, source.Distrust...)
 		if source.Sizing && source.Shown != nil {
-			s := source.Workload.NewestSizing().Verdict.Sizing
+			s := source.Workload.ShownSizing().Verdict.Sizing
 			f.Notes = append(f.Notes, format.If(s.RaisedWrites+s.RaisedReads > 0, finding.StateRaised(s.RaisedWrites, s.RaisedReads)))
 		}
 	}

@@ -81,7 +81,7 @@ func (r Review) sizingAnswer(l terminal.SizedWorkload) ([]Section, error) {
 	verdict.opens = true
 	if heading := terminal.SizingHeading(r.Comparison, l); heading != "" {
 		verdict.ID = fmt.Sprintf("sizing-%d", v.Experiment)
-		verdict.Text = slices.Concat([]string{"This is " + heading + "."}, terminal.OtherExperiments(l.Workload))
+		verdict.Text = slices.Concat([]string{"This is " + heading + "."}, terminal.OtherExperiments(l.Workload, v))
 	}
 	return append([]Section{verdict}, sizingSections(v.Experiment, figures)...), nil
 }

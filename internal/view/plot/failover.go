@@ -17,7 +17,7 @@ func hasOutages(c *sizing.Candidate) bool { return len(c.Outages) > 0 }
 
 func withFailover(l *conclusion.Workload) error {
 	err := withSizing(l)
-	if err != nil || slices.ContainsFunc(l.NewestSizing().Verdict.Sizing.Candidates, hasOutages) {
+	if err != nil || slices.ContainsFunc(l.ShownSizing().Verdict.Sizing.Candidates, hasOutages) {
 		return err
 	}
 	return errors.New("no failover was measured: it needs a valid run on several nodes that benchctl has started")

@@ -51,7 +51,7 @@ func failoverOfClients(l *conclusion.Workload, brief bool) chart.Figure {
 		drawServed(&f, found, examples)
 	}
 	for _, c := range s.Candidates {
-		if !slices.ContainsFunc(examples, func(e *sizing.Candidate) bool { return e.Store == c.Store }) {
+		if !slices.ContainsFunc(examples, func(e *sizing.Candidate) bool { return e.StoreLabel() == c.StoreLabel() }) {
 			f.Missing = appendOnce(f.Missing, "no failover was measured for "+c.StoreLabel())
 		}
 	}

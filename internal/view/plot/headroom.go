@@ -15,12 +15,12 @@ import (
 	"github.com/benchctl/benchctl/internal/workload/ramp"
 )
 
-// headroom draws each candidate's worst values over the multiples of the load that were measured.
+// headroom draws each candidate's worst values over the multiples of the load that were measured. A line never joins two experiments.
 func headroom(l *conclusion.Workload, _ Options) (chart.Figure, error) {
 	s := l.Verdict.Sizing
 	var steps []sizing.CapacityStep
 	axis := &chart.Axis{Unit: chart.Count}
-	for _, c := range s.Candidates {
+	for _, c := range s.Results() {
 		for _, step := range drawnSteps(s, c) {
 			if len(step.Runs) > 0 {
 				steps = append(steps, step)
@@ -38,7 +38,7 @@ func headroom(l *conclusion.Workload, _ Options) (chart.Figure, error) {
 	f := sizingSlide(l, headroomTitle(l, measures), "1× is "+finding.StateLoad(s.Writes, s.Reads))
 	f.XLabel = "multiple of the load"
 	saturated := false
-	for _, c := range s.Candidates {
+	for _, c := range s.Results() {
 		f.Series = append(f.Series, candidateSeries(c))
 		saturated = saturated || c.MachineLimited
 	}
@@ -95,7 +95,7 @@ func drawnSteps(s *sizing.Sizing, c *sizing.Candidate) []sizing.CapacityStep {
 
 func headroomPanel(s *sizing.Sizing, m sizing.CapacityMeasure, axis *chart.Axis) chart.Panel {
 	var lines chart.Lines
-	for _, c := range s.Candidates {
+	for _, c := range s.Results() {
 		values := make([]stats.Estimate, len(axis.Places))
 		missed := make([]bool, len(values))
 		unjudged := make([]bool, len(values))

@@ -35,7 +35,7 @@ type Kind struct {
 
 	ofAnswers bool // the kind shows the workload's `answers`, unless Options.Metric replaces them
 	described bool // make writes the subtitle and the footer itself
-	ofSizing  bool // the kind shows the verdict of the newest sizing experiment among the runs
+	ofSizing  bool // the kind shows the verdict of the sizing experiments among the runs
 	unmarked  bool // no mark stands for one result, so a note names the marked results
 	noOutages bool // the kind shows no outage, unless Options.Metric names one
 }

@@ -66,7 +66,7 @@ func (k Kind) charted(l *conclusion.Workload) (part *conclusion.Workload) {
 func (k Kind) candidates(l *conclusion.Workload, o Options) iter.Seq[*conclusion.Workload] {
 	return func(yield func(*conclusion.Workload) bool) {
 		if k.ofSizing {
-			yield(l.NewestSizing())
+			yield(l.ShownSizing())
 			return
 		}
 		if k.Name == "history" || k.Name == "timeline" {

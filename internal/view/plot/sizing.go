@@ -16,6 +16,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/verdict"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/stats"
+	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/chart"
 	"github.com/benchctl/benchctl/internal/workload/selection"
@@ -45,6 +46,9 @@ func sizingSlide(l *conclusion.Workload, title, shows string) chart.Figure {
 	s := l.Verdict.Sizing
 	f := figure(title, strings.TrimSpace(asSentence(shows)+" "+asSentence(s.BriefLoad())), l)
 	f.Caption = s.Conditions
+	if s.Experiments != nil {
+		addNotes(&f, "the results are from "+finding.NameExperiments(s.Experiments))
+	}
 	var doubts []sizing.Doubt
 	var once []string
 	for _, doubt := range l.Verdict.Doubts() {
@@ -182,6 +186,34 @@ func candidateSeries(c *sizing.Candidate) chart.Series {
 	return chart.Series{Words: []string{c.StoreLabel(), c.Setup}, Store: c.Store}
 }
 
+// shadeOfVersion tells apart the versions of a store.
+func shadeOfVersion(c *sizing.Candidate) float64 {
+	if c.Version == "" {
+		return 0
+	}
+	versions := c.Names.Versions(c.Store)
+	return shadeAt(slices.Index(versions, storename.Version(c.Store, c.Version)), len(versions))
+}
+
+// rangeBars returns bars that reach the highest valid result of each candidate, with the range of those results as whiskers.
+func rangeBars(layout barLayout, of sizing.Figure) chart.Bars {
+	return chart.Bars{Ranges: true, Estimates: eachBar(layout, func(c *sizing.Candidate) stats.Estimate {
+		var values []float64
+		for _, result := range c.Each(of) {
+			if result.Value != nil && result.Invalid != c.Valid() {
+				values = append(values, *result.Value)
+			}
+		}
+		if values == nil {
+			return stats.Estimate{}
+		}
+		e := singleValue(slices.Max(values))
+		e.Min = slices.Min(values)
+		e.Max = e.Value
+		return e
+	})}
+}
+
 // barLayout places the bars of some candidates.
 type barLayout struct {
 	series     []chart.Series
@@ -198,8 +230,8 @@ func layOutBars(candidates []*sizing.Candidate) barLayout {
 		single.series = append(single.series, candidateSeries(c))
 		single.candidates = append(single.candidates, []*sizing.Candidate{c})
 		grid.groups = appendOnce(grid.groups, c.Setup)
-		if !slices.ContainsFunc(grid.series, func(s chart.Series) bool { return s.Store == c.Store }) {
-			grid.series = append(grid.series, chart.Series{Words: []string{c.StoreLabel()}, Store: c.Store})
+		if !slices.ContainsFunc(grid.series, func(s chart.Series) bool { return s.Words[0] == c.StoreLabel() }) {
+			grid.series = append(grid.series, chart.Series{Words: []string{c.StoreLabel()}, Store: c.Store, Shade: shadeOfVersion(c)})
 		}
 	}
 	if len(grid.series)*len(grid.groups) != len(candidates) {
@@ -208,7 +240,7 @@ func layOutBars(candidates []*sizing.Candidate) barLayout {
 	for _, s := range grid.series {
 		var own []*sizing.Candidate
 		for _, setup := range grid.groups {
-			i := slices.IndexFunc(candidates, func(c *sizing.Candidate) bool { return c.Store == s.Store && c.Setup == setup })
+			i := slices.IndexFunc(candidates, func(c *sizing.Candidate) bool { return c.StoreLabel() == s.Words[0] && c.Setup == setup })
 			if i < 0 {
 				return single
 			}
@@ -236,12 +268,7 @@ func limitPanels(s *sizing.Sizing, layout barLayout) (panels []chart.Panel) {
 		return nil
 	}
 	for _, resource := range sizing.NodeResources {
-		bars := chart.Bars{Estimates: eachBar(layout, func(c *sizing.Candidate) stats.Estimate {
-			if resource.Peak(c) == nil {
-				return stats.Estimate{}
-			}
-			return singleValue(*resource.Peak(c))
-		})}
+		bars := rangeBars(layout, resource.Usage)
 		panel := chart.Panel{Title: "Busiest node: " + resource.Name, Groups: layout.groups, Y: scaleOf(resource.Unit), Marks: []chart.Mark{bars}}
 		addLimits(&panel, resource, eachBar(layout, resource.LimitOf))
 		panels = append(panels, panel)

@@ -3,10 +3,11 @@ package plot
 import (
 	"slices"
 
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/sizing"
-	"github.com/benchctl/benchctl/internal/model/stats"
+	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/chart"
 	"github.com/benchctl/benchctl/internal/view/slide"
@@ -16,20 +17,15 @@ import (
 func againstTarget(l *conclusion.Workload, _ Options) (chart.Figure, error) {
 	s := l.Verdict.Sizing
 	var stated []sizing.CapacityStep
-	for _, c := range s.Candidates {
+	for _, c := range s.Results() {
 		stated = append(stated, c.Stated())
 	}
 	layout := layOutBars(s.Candidates)
-	unjudged := eachBar(layout, func(c *sizing.Candidate) bool { return isOpen(c.Result) })
 	measures := sizingMeasures(s, stated)
 	f := sizingSlide(l, targetTitle(l, measures), "At "+finding.StateLoad(s.Writes, s.Reads))
 	f.Series = layout.series
 	for _, m := range measures {
-		bars := chart.Bars{
-			Estimates: eachBar(layout, func(c *sizing.Candidate) stats.Estimate { return worstOf(c.Stated(), m) }),
-			Remarks:   eachBar(layout, func(c *sizing.Candidate) string { return remarkOn(c, m) }),
-			Unjudged:  unjudged,
-		}
+		bars := targetBars(s, layout, m)
 		panel := chart.Panel{
 			Title:  nameMeasure(m),
 			Groups: layout.groups,
@@ -44,9 +40,36 @@ func againstTarget(l *conclusion.Workload, _ Options) (chart.Figure, error) {
 	f.Missing = missingValues(s, drawn)
 	noteUnsteady(&f, s, drawn)
 	meaning := "Each " + format.If(s.HasNodeLimits(), "target's ") + "bar is " + describeSizingValue(s, measures, stated) + "."
+	if len(s.Results()) > len(s.Candidates) {
+		addNotes(&f, "a range has the worst verdict of its experiments")
+	}
 	useSizingFooter(&f, l, explainPaleBars(s), meaning, describeObserved(stated, "bar"),
 		"Rare stalls, a slow rise or a bad deployment may have been missed.")
 	return f, nil
+}
+
+// targetBars draws the worst result of each candidate. If several experiments have measured one, its label has their range.
+func targetBars(s *sizing.Sizing, layout barLayout, m sizing.CapacityMeasure) chart.Bars {
+	remark := func(c *sizing.Candidate) string {
+		return joinWords(remarkOn(c, m), format.If(s.SetsApart(c), comparison.Unlike.String()))
+	}
+	bars := rangeBars(layout, m.AtStatedLoad)
+	bars.Unjudged = eachBar(layout, func(c *sizing.Candidate) bool { return isOpen(c.Result) })
+	bars.Remarks = eachBar(layout, remark)
+	for i, candidates := range layout.candidates {
+		for j, c := range candidates {
+			e := &bars.Estimates[i][j]
+			worst := worstOf(c.Stated(), m)
+			e.N = max(e.N, worst.N)
+			if metric.Of(m.Metric).Better == metric.Higher {
+				e.Value = e.Min
+			}
+		}
+	}
+	if len(s.Results()) > len(s.Candidates) {
+		bars.Texts = eachBar(layout, func(c *sizing.Candidate) string { return joinWords(c.Range(m.AtStatedLoad), remark(c)) })
+	}
+	return bars
 }
 
 // failsOnlyInFailover reports whether a candidate passed at the stated load, and failed when its leader did.

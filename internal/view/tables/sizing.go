@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/sizing"
 	"github.com/benchctl/benchctl/internal/model/metric"
@@ -83,7 +84,7 @@ func DescribeCandidates(s *sizing.Sizing) string {
 	headroom := ". Headroom is the multiple of the load that passed" + format.If(slices.ContainsFunc(s.Candidates, isBracketed), ", up to one that failed")
 	return strings.TrimSpace(s.Observed()+" "+describeSizingValues(s)) + format.If(slices.ContainsFunc(s.Candidates, tellsHeadroom), headroom) +
 		". " + DescribeFailoverColumn(s) + ". Spare nodes may fail. " + s.DescribeUsage() +
-		format.If(s.ReservedMemory() != "", ", with the memory that "+s.ReservedMemory()+" reserves") + "."
+		format.If(s.ReservedMemory() != "", ", with the memory that "+s.ReservedMemory()+" reserves") + "." + s.DescribeCombined()
 }
 
 // IsOfFault reports whether a measure describes a fault, as an outage does.
@@ -125,15 +126,15 @@ func CandidatesWith(s *sizing.Sizing, withFailover bool) Table {
 	}
 	t.Columns = append(t.Columns, Column{"spare", true}, Column{"cores", true}, Column{"memory", true})
 	for _, c := range s.Candidates {
-		row := []string{c.StoreLabel(), c.Setup, meetsCell(c)}
+		row := []string{c.StoreLabel() + format.If(s.SetsApart(c), " "+comparison.Unlike.Symbol()), c.Setup, c.Meets()}
 		if onlySizes {
 			row[1] = format.Integer(c.Nodes)
 		}
 		for _, m := range shown {
-			row = append(row, worstCell(c.Stated(), m))
+			row = append(row, rangeCell(c, m.AtStatedLoad))
 		}
 		if withHeadroom {
-			row = append(row, c.FormatHeadroom())
+			row = append(row, rangeCell(c, sizing.HeadroomBounds))
 		}
 		if withFailover {
 			row = append(row, c.FormatOutages())
@@ -143,11 +144,7 @@ func CandidatesWith(s *sizing.Sizing, withFailover bool) Table {
 	return t
 }
 
-func meetsCell(c *sizing.Candidate) string {
-	runs := c.Stated().Runs
-	met := slices.DeleteFunc(slices.Clone(runs), func(r sizing.CapacityRun) bool { return r.Result != sizing.StepPass })
-	return finding.Meets(string(c.Result), len(met), len(runs))
-}
+func rangeCell(c *sizing.Candidate, of sizing.Figure) string { return cmp.Or(c.Range(of), UnknownCell) }
 
 func worstCell(step sizing.CapacityStep, m sizing.CapacityMeasure) string {
 	value, known := step.Worst(m)
@@ -162,7 +159,7 @@ func resourceCells(c *sizing.Candidate) []string {
 	if c.Survives != nil {
 		survives = format.Integer(*c.Survives)
 	}
-	return []string{survives, cmp.Or(sizing.NodeCPU.Format(c), UnknownCell), cmp.Or(sizing.NodeMemory.Format(c), UnknownCell)}
+	return []string{survives, rangeCell(c, sizing.NodeCPU.Usage), rangeCell(c, sizing.NodeMemory.Usage)}
 }
 
 // SizingSteps has a row for each step that was measured.
@@ -173,7 +170,7 @@ func SizingSteps(s *sizing.Sizing) Table {
 		t.Columns = append(t.Columns, Column{m.Name, true})
 	}
 	t.Columns = append(t.Columns, Column{"cause", false})
-	for _, c := range s.Candidates {
+	for _, c := range s.Results() {
 		for _, step := range c.Steps {
 			if len(step.Runs) == 0 {
 				continue

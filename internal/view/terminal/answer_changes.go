@@ -167,7 +167,7 @@ func gateStatus(v *verdict.Verdict, results []gate.Result) (status, limit string
 
 // isSummarized reports whether the summary compares the grid's runs and sides.
 func (g *Grid) isSummarized() bool {
-	if g.Concluded == nil || g.Sides == nil || g.Concluded.Differences == nil {
+	if g.Concluded == nil || g.Sides == nil || g.Concluded.Differences == nil || g.unpooled.HasRange() {
 		return false
 	}
 	d := g.Concluded.Differences

@@ -73,7 +73,7 @@ func (g *Grid) footer(all []answer.Table, shown *conclusion.Workload) string {
 	apart := g.Sides != nil && slices.ContainsFunc(g.Sides.Sides[1:], func(side *difference.Side) bool { return side.Blocks == 0 })
 	runs := format.JoinNames(g.describeValues(all), format.If(apart && !condition.OfOneImport(g.Runs), "not interleaved"), limit)
 	worse := finding.List(slices.Compact(slices.Sorted(slices.Values(g.shown.alsoWorse))))
-	sentences := []string{format.If(g.gate != nil && worse != "", "also worse, without a threshold: "+worse), runs}
+	sentences := []string{format.If(g.gate != nil && worse != "", "also worse, without a threshold: "+worse), runs, g.unpooled.Describe()}
 	sentences = slices.Concat(sentences, g.describeChanges(all), g.legends(all), conditions)
 	sentences = append(sentences, g.describeChecks(), describeSource(shown))
 	return Paragraph(sentences...)

@@ -38,6 +38,8 @@ type Grid struct {
 	gated    map[*difference.Cells][]gate.Result
 	hasCells map[*comparison.Series]int // counts the sources that have runs of a series
 
+	unpooled conclusion.Unpooled
+
 	shown shownValues
 }
 
@@ -61,6 +63,9 @@ func keyOf(m metric.Metric, line comparison.Part) resultKey {
 // newGrid arranges a subject. Unless `all` is set, it omits a setup that only one side has, if that side has another.
 func newGrid(s Subject, all bool) *Grid {
 	g := &Grid{Subject: s, lines: linesOf(s.Workload, s.gate != nil), faults: s.Faults, hasCells: map[*comparison.Series]int{}}
+	if s.gate == nil {
+		g.unpooled = s.Unpooled()
+	}
 	d := s.Sides
 	if d == nil {
 		g.Names = []string{""}

@@ -87,7 +87,7 @@ func (b *Builder) omitted(grids []*Grid) (sentences []string) {
 func (b *Builder) experimentsBeyond(grids []*Grid) []int64 {
 	var used []*comparison.Run
 	for _, g := range grids {
-		used = append(used, g.Runs...)
+		used = slices.Concat(used, g.Runs, g.unpooled.Runs())
 		if len(b.tablesOverTime(g.Whole)) > 0 {
 			used = append(used, g.omittedRuns()...)
 		}
@@ -111,7 +111,7 @@ func inOwnArchive(ids []int64) []int64 {
 // omittedRuns returns the selected runs of the workload that the grid does not have.
 func (g *Grid) omittedRuns() []*comparison.Run {
 	used := make(map[int64]bool, len(g.Runs))
-	for _, r := range g.Runs {
+	for _, r := range slices.Concat(g.Runs, g.unpooled.Runs()) {
 		used[r.ID] = true
 	}
 	return without(g.Whole.Selected().Runs, func(r *comparison.Run) bool { return used[r.ID] })

@@ -255,10 +255,13 @@ func (g *Grid) appendRow(rows []answer.Row, keys []string, at position, m metric
 	}
 	filled := false
 	for side := range g.Names {
-		cell := answer.Cell{Value: g.value(at, side, m), Change: g.change(at, side, m)}
+		cell := answer.Cell{Value: g.withUnpooled(at, side, m, true)}
+		if !g.unpooled.HasRange() {
+			cell.Change = g.change(at, side, m)
+		}
 		cell.Ran = len(at.setup.series[side]) > 0 || cell.Value.N > 0
 		for _, column := range beside {
-			cell.Beside = append(cell.Beside, g.value(at, side, column.Metric))
+			cell.Beside = append(cell.Beside, g.withUnpooled(at, side, column.Metric, false))
 		}
 		filled = filled || cell.Value.IsFilled() || slices.ContainsFunc(cell.Beside, answer.Value.IsFilled)
 		row.Cells = append(row.Cells, cell)

@@ -6,6 +6,7 @@ import (
 
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/analysis/question"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/stats"
@@ -48,6 +49,30 @@ func (g *Grid) value(at position, side int, m metric.Metric) answer.Value {
 	}
 	if v.Applies && len(series) > 0 {
 		g.explainValue(&v, series[0], at, m, own != nil)
+	}
+	return v
+}
+
+// withUnpooled is like value, but has the range of the listed experiments. Only a row's main value has room for invalid ones.
+func (g *Grid) withUnpooled(at position, side int, m metric.Metric, isMain bool) answer.Value {
+	v := g.value(at, side, m)
+	series := at.setup.series[side]
+	if v.N == 0 || v.Instead != "" || len(series) != 1 {
+		return v
+	}
+	resultOf := func(s *comparison.Series, e stats.Estimate) question.Result {
+		text, _ := answer.Estimate(m.Unit, e)
+		return question.Result{Text: text, Value: &e.Value, Invalid: s.Marks(comparison.MetricFromRegistry(m), at.Part).Has(comparison.Invalid)}
+	}
+	results := []question.Result{resultOf(series[0], v.Estimate)}
+	for _, s := range g.unpooled[series[0]] {
+		e := estimateOf(s, at.Part, m)
+		if e.N > 0 && (isMain || !resultOf(s, e).Invalid) {
+			results = append(results, resultOf(s, e))
+		}
+	}
+	if len(results) > 1 {
+		v.Instead = question.Range(results)
 	}
 	return v
 }

@@ -23,7 +23,7 @@ type Division struct {
 	Unsized *conclusion.Comparison // all other workloads, including those of capacity searches
 }
 
-// SizedWorkload is a workload with the verdict of the sizing experiment that it is about.
+// SizedWorkload is a workload with the verdict of the sizing experiments that it is about.
 type SizedWorkload struct {
 	*conclusion.Workload
 	Judged *verdict.Verdict
@@ -34,7 +34,11 @@ func DivideWorkloads(c *conclusion.Comparison) (d Division) {
 	d.searched, d.Ranked = c.SplitSearches()
 	sized, unsized := c.SplitSizing()
 	for _, l := range sized {
-		d.Sized = append(d.Sized, SizedWorkload{l, l.Sizings()[0]})
+		judged := l.ShownSizing().Verdict
+		if l.GivenTargets() != nil { // the exit code follows from each experiment's own verdict
+			judged = l.Sizings()[0]
+		}
+		d.Sized = append(d.Sized, SizedWorkload{l, judged})
 	}
 	d.Unsized = unsized
 	return d
@@ -78,7 +82,7 @@ func (t Terminal) searches(c *conclusion.Comparison, searched []*conclusion.Work
 			doc.Add(optionalTable(answer.RankTable, tables.CapacitySteps(v.Capacities)))
 		}
 		shown[v.Experiment] = true
-		doc.Add(optional(answer.RankFurtherFindings, document.Sentences(OtherExperiments(l))))
+		doc.Add(optional(answer.RankFurtherFindings, document.Sentences(OtherExperiments(l, v))))
 		if t.More == "" {
 			doc.Add(document.Heading(2, l.Ref()), resultsBlock(l))
 		}

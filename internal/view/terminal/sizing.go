@@ -28,18 +28,17 @@ const (
 		"Steps are repeated where that can change the answer."
 )
 
-// OtherExperiments returns a line for each selected experiment of a workload, apart from its newest
-// sizing experiment.
-func OtherExperiments(l *conclusion.Workload) (lines []string) {
+// OtherExperiments returns a line for each selected experiment of a workload, apart from those of the shown verdict.
+func OtherExperiments(l *conclusion.Workload, shown *verdict.Verdict) (lines []string) {
 	covered := map[int64]bool{}
-	if v := l.SearchVerdict(); v != nil {
-		covered[v.Experiment] = true
+	for _, id := range shown.Experiments() {
+		covered[id] = true
 	}
-	for i, v := range l.Sizings() {
-		covered[v.Experiment] = true
-		if i > 0 {
+	for _, v := range l.Sizings() {
+		if !covered[v.Experiment] {
 			lines = append(lines, fmt.Sprintf("Experiment %d: %s", v.Experiment, strings.Join(v.Lines(), " ")))
 		}
+		covered[v.Experiment] = true
 	}
 	others := *l.Summarize()
 	others.Experiments = slices.DeleteFunc(slices.Clone(others.Experiments), func(e summary.ExperimentFinding) bool { return covered[e.Experiment] })
@@ -65,7 +64,7 @@ func SizingHeading(c *conclusion.Comparison, l SizedWorkload) string {
 	if len(c.SelectedOf()) == 1 {
 		return ""
 	}
-	return fmt.Sprintf("%s, sizing experiment %d", l.Ref(), l.Judged.Experiment)
+	return fmt.Sprintf("%s, sizing %s", l.Ref(), finding.NameExperiments(l.Judged.Experiments()))
 }
 
 // sizings returns the verdicts of sizing experiments, and the heading of any other workloads.
@@ -74,10 +73,10 @@ func (t Terminal) sizings(c *conclusion.Comparison, sized []SizedWorkload, rest 
 	for _, l := range sized {
 		v := l.Judged
 		own := searchSection(c, SizingHeading(c, l), v)
-		if t.More != "" && SizingHeading(c, l) == "" {
+		if t.More != "" && len(v.Experiments()) == len(c.SelectedOf()) {
 			own = BriefSizing(v, t.askForMore()+" to see all steps, clients and conditions")
 		}
-		doc.Add(own, optional(answer.RankFurtherFindings, document.Sentences(OtherExperiments(l.Workload))))
+		doc.Add(own, optional(answer.RankFurtherFindings, document.Sentences(OtherExperiments(l.Workload, v))))
 		if t.More == "" {
 			doc.Add(tables.FailoverBlock(v.Sizing, v.Sizing.Candidates, true))
 			doc.Add(document.Paragraph(tables.DescribeSizingSteps(v.Sizing)), tables.SizingSteps(v.Sizing).KeyedBlock(2), resultsBlock(l.Workload))
@@ -110,7 +109,7 @@ func BriefSizing(v *verdict.Verdict, more string) document.Block {
 		conditions = append(conditions, finding.StateRaised(s.RaisedWrites, s.RaisedReads))
 	}
 	if !s.LikeForLike() {
-		conditions = append(conditions, s.Guarantees)
+		conditions = append(conditions, s.BriefGuarantees())
 	}
 	if s.Remote() {
 		conditions = append(conditions, "Test bed: "+s.Machines+".")
@@ -121,8 +120,8 @@ func BriefSizing(v *verdict.Verdict, more string) document.Block {
 		advice = tables.RemoteHostsAdvice(s)
 	}
 	withFailover := slices.ContainsFunc(s.Measures, tables.IsOfFault) || len(s.FailoverExamples()) == 0 // otherwise the second table has it
-	caption := "The load is " + finding.StateLoad(s.Writes, s.Reads) + ". " + s.DescribeUsage() + "." +
-		format.If(withFailover, " "+tables.DescribeFailoverColumn(s)+".")
+	caption := "The load" + format.If(s.Experiments != nil, " of "+finding.NameExperiments(s.Experiments)) + " is " + finding.StateLoad(s.Writes, s.Reads) + ". "
+	caption += s.DescribeUsage() + "." + format.If(withFailover, " "+tables.DescribeFailoverColumn(s)+".") + s.DescribeCombined()
 	table := tables.CandidatesWith(s, withFailover)
 	return document.Document{
 		document.Sentences(lines),

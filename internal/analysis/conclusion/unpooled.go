@@ -1,0 +1,70 @@
+package conclusion
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/analysis/question"
+)
+
+// Unpooled holds the results of listed experiments that measured the setup of a series again, but are not pooled with
+// it, because they contradict it, are invalid or had another plugin. Views show them in the range of that series.
+type Unpooled map[*comparison.Series][]*comparison.Series
+
+// Unpooled returns those of the workload's series. A search has none, because its table is that of its verdict.
+func (l *Workload) Unpooled() Unpooled {
+	if l.Source == nil || !l.listsExperiments() || slices.ContainsFunc(l.Runs, (*comparison.Run).OfSizing) {
+		return nil
+	}
+	found := Unpooled{}
+	for _, id := range comparison.ExperimentsOf(l.Source.All.Runs) {
+		for _, own := range l.Source.Experiment(id).Series {
+			run := own.Rows[0].Run
+			isUsed := slices.ContainsFunc(l.Runs, func(r *comparison.Run) bool { return r.ID == run.ID })
+			i := slices.IndexFunc(l.Series, func(s *comparison.Series) bool {
+				return s.Rows[0].Experiment != id && question.Differences(s.Rows[0].Run, run) == nil
+			})
+			if i >= 0 && !isUsed {
+				found[l.Series[i]] = append(found[l.Series[i]], own)
+			}
+		}
+	}
+	return found
+}
+
+// Runs returns the runs of all these results, in the order of their IDs.
+func (u Unpooled) Runs() (runs []*comparison.Run) {
+	for _, repeats := range u {
+		for _, s := range repeats {
+			runs = append(runs, comparison.RunsOf(s.Rows)...)
+		}
+	}
+	slices.SortFunc(runs, func(a, b *comparison.Run) int { return cmp.Compare(a.ID, b.ID) })
+	return runs
+}
+
+// HasRange reports whether some result is valid. Its series then has a range, which is never ranked.
+func (u Unpooled) HasRange() bool {
+	for _, repeats := range u {
+		for _, s := range repeats {
+			if !slices.ContainsFunc(s.Rows, (*comparison.Row).IsInvalid) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// Describe returns a clause on these results, or "" if there are none.
+func (u Unpooled) Describe() string {
+	if len(u) == 0 {
+		return ""
+	}
+	experiments := finding.NameExperiments(comparison.ExperimentsOf(u.Runs()))
+	if !u.HasRange() {
+		return "the invalid results are those of " + experiments
+	}
+	return "the ranges include " + experiments + ", whose runs cannot be pooled with the others, so nothing is ranked"
+}
