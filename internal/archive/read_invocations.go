@@ -10,7 +10,8 @@ import (
 	"github.com/benchctl/benchctl/internal/plan/nextcommand"
 )
 
-// Invocations returns how each experiment was requested, the oldest first.
+// Invocations returns how each experiment was requested, the oldest first. A rerun whose origin the archive lacks
+// has itself as its origin.
 func (a *Archive) Invocations(ctx context.Context) ([]record.Invocation, error) {
 	const doing = "read the commands of experiments"
 	// The text searches spare SQLite from parsing most plans.
@@ -23,14 +24,18 @@ func (a *Archive) Invocations(ctx context.Context) ([]record.Invocation, error) 
 			else '' end,
 		case when instr(command, ' suite ') and json_valid(plan) then plan ->> '$.suite.continues' is not null else 0 end,
 		coalesce(case when instr(plan, '"fair_choice"') and json_valid(plan) then plan -> '$.fair_choice' end, ''),
-		instr(plan, '"soft_budget":true') and not instr(command, ' suite ')
+		instr(plan, '"soft_budget":true') and not instr(command, ' suite '),
+		case
+			when not (instr(plan, '"rerun_of":{') and json_valid(plan)) then 0
+			when plan ->> '$.rerun_of.uid' is null then coalesce(cast(plan ->> '$.rerun_of.experiment' as integer), 0)
+			else coalesce((select origin.id from experiments as origin where origin.uid = experiments.plan ->> '$.rerun_of.uid'), id) end
 		from experiments order by created_at, id`, nextcommand.HardwareFlag)
 	if err != nil {
 		return nil, explain(a.path, doing, err)
 	}
 	all, err := collect(rows, func(v *record.Invocation) error {
 		var command, choice string
-		err := readRow(rows, &v.Experiment, &command, &v.Suite, &v.Hardware, &v.Continues, &choice, &v.RepeatsByDefault)
+		err := readRow(rows, &v.Experiment, &command, &v.Suite, &v.Hardware, &v.Continues, &choice, &v.RepeatsByDefault, &v.RerunOf)
 		v.FairChoice = decodeFairChoice(choice)
 		v.Command = nextcommand.Fingerprint(command)
 		v.WithoutOptions = nextcommand.FingerprintWithoutOptions(command)

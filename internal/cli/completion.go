@@ -16,6 +16,7 @@ func (c completer) ofArguments() map[string]cobra.CompletionFunc {
 	definitions := orFiles(completeFirstArg(completeWorkloads), completeFirstArg(completeFiles("yaml", "yml")))
 	return map[string]cobra.CompletionFunc{
 		"benchctl run":             definitions,
+		"benchctl rerun":           c.rerun,
 		"benchctl bisect":          definitions,
 		"benchctl workload show":   definitions,
 		"benchctl workload check":  definitions,
@@ -42,6 +43,14 @@ func (c completer) ofArguments() map[string]cobra.CompletionFunc {
 		"benchctl archive prune":   c.selection,
 		"benchctl archive remove":  c.selection,
 	}
+}
+
+// rerun completes an experiment, and then stores.
+func (c completer) rerun(cmd *cobra.Command, args []string, begun string) ([]string, cobra.ShellCompDirective) {
+	if len(args) == 0 {
+		return c.experiments(cmd, args, begun)
+	}
+	return completeUnused(c.stores)(cmd, args, begun)
 }
 
 // complete registers the completions of all commands' flags and arguments.

@@ -19,7 +19,11 @@ const helpWidth = 100
 
 // flagHeadings groups flags under headings, for commands that have too many flags for one
 // list. The key is the command path.
-var flagHeadings = map[string][]runcmd.FlagHeading{"benchctl run": runcmd.RunFlagHeadings, "benchctl suite run": runcmd.RunFlagHeadings}
+var flagHeadings = map[string][]runcmd.FlagHeading{
+	"benchctl run":       runcmd.RunFlagHeadings,
+	"benchctl rerun":     runcmd.RunFlagHeadings,
+	"benchctl suite run": runcmd.RunFlagHeadings,
+}
 
 // A flagGroup is a heading with the flags listed under it.
 type flagGroup struct {
@@ -35,8 +39,10 @@ func flagGroups(cmd *cobra.Command) []flagGroup {
 	for _, heading := range flagHeadings[cmd.CommandPath()] {
 		group := flagGroup{heading.Title, &pflag.FlagSet{}} // unsorted, to keep the order in flagHeadings
 		for name := range strings.FieldsSeq(heading.Flags) {
-			group.flags.AddFlag(local.Lookup(name))
-			grouped = append(grouped, name)
+			if flag := local.Lookup(name); flag != nil { // rerun lacks some flags of run
+				group.flags.AddFlag(flag)
+				grouped = append(grouped, name)
+			}
 		}
 		groups = append(groups, group)
 	}

@@ -109,6 +109,10 @@ var briefHelps = map[string]briefHelp{
 		flags:     "output slides notes metric require title name format json",
 		summaries: map[string]string{"output": "write a report with slides to this directory", "slides": "choose and order its slides by name"},
 	},
+	"benchctl rerun": {
+		note:  "EXPERIMENT is a number or last. The archive supplies its settings, and any flag of run replaces one.",
+		flags: "store nodes threads param option repeat require label dry-run",
+	},
 	"benchctl run": {
 		examples: `
   benchctl run put-then-get etcd --nodes 1 --warmup 1s --duration 3s  # in 10 s

@@ -16,7 +16,7 @@ import (
 
 // commandGroups lists the top-level commands by purpose. Every command belongs to one group.
 var commandGroups = []struct{ title, commands string }{
-	{"Run benchmarks", "run suite bisect workload clean"},
+	{"Run benchmarks", "run rerun suite bisect workload clean"},
 	{"Query results", "experiments runs show compare history sql"},
 	{"Make charts and reports", "plot report serve"},
 	{"Investigate a result", "explain profile"},

@@ -47,6 +47,7 @@ func newRoot(env cmdenv.Environment) (*cobra.Command, *cmdenv.App) {
 	root.SetHelpCommand(helpCommand())
 	root.AddCommand(
 		runcmd.Run(a),
+		runcmd.Rerun(a),
 		runcmd.Suite(a),
 		runcmd.Bisect(a),
 		reportcmd.Experiments(a),

@@ -13,6 +13,7 @@ import (
 // argumentAdvice holds the advice for a wrong number of arguments, by command path.
 var argumentAdvice = map[string]string{
 	"benchctl run":              "name one workload or file, and the stores either after it or in --store, as in `benchctl run read-write etcd`",
+	"benchctl rerun":            "give an experiment's number or \"last\", as in `benchctl rerun last`; `benchctl experiments` lists them",
 	"benchctl suite run":        "name a suite, as in `benchctl suite run choose-a-store`; `benchctl suite list` lists them",
 	"benchctl suite show":       "name one suite, as in `benchctl suite show etcd-release`; `benchctl suite list` lists them",
 	"benchctl show":             "give a run number or \"last\", as in `benchctl show last`",

@@ -129,6 +129,7 @@ var (
 		{"results summary", "report"},
 		{"diff", "compare"},
 		{"bench benchmark start", "run"},
+		{"repeat again redo", "rerun last"},
 		{"resume continue", "run --resume last"},
 		{"chart graph", "plot"},
 		{"query", "sql"},

@@ -27,13 +27,14 @@ const SuiteLabel = selection.LabelPrefix + SuiteKey
 type definition struct {
 	suite, hardware string
 	workload        int
+	isRerun         bool // a rerun plans the pairing afresh
 }
 
 func (r Run) definition() definition {
 	if r.Invocation == nil || r.Origin != nil {
 		return definition{}
 	}
-	return definition{r.Invocation.Suite, r.Invocation.Hardware, r.WorkloadVersion}
+	return definition{r.Invocation.Suite, r.Invocation.Hardware, r.WorkloadVersion, r.Invocation.RerunOf != 0}
 }
 
 func (d definition) suiteName() string {
@@ -69,7 +70,9 @@ func (r Run) explains(earlier Run, key string) bool {
 	switch {
 	case key == selection.Fsync, key == selection.Disk:
 		return old.hardware == selection.Fsync && now.hardware == selection.Disk && earlier.Value(selection.Fsync) == r.Value(selection.Disk)
-	case key == "nodes", key == "threads", key == "reads", key == selection.Paired:
+	case key == selection.Paired:
+		return old.suite != now.suite || now.isRerun
+	case key == "nodes", key == "threads", key == "reads":
 		return old.suite != now.suite
 	case key == selection.Without, strings.HasPrefix(key, selection.ParamPrefix):
 		return old.suite != now.suite || old.workload != now.workload
@@ -217,6 +220,10 @@ func upgradesBetween(a, b *SetupRuns, keys []string, at int) (events []Event) {
 	newVersion := old.suiteName() == now.suiteName() && (options || old.workload != now.workload)
 	if old.suite != now.suite && (configuration || newVersion) {
 		e := Event{At: at, Kind: EventWorkload, Key: SuiteKey, From: old.suite, To: now.suite}
+		events = append(events, e.withText(b.storeLabel))
+	}
+	if from, to := a.Value(selection.Paired), b.Value(selection.Paired); from != to && old.suite == now.suite {
+		e := Event{At: at, Kind: EventWorkload, Key: selection.Paired, From: from, To: to}
 		events = append(events, e.withText(b.storeLabel))
 	}
 	for _, e := range MethodChanges(a.Runs, b.Runs) {

@@ -200,6 +200,8 @@ func (e Event) withText(store string) Event {
 		subject = "the emulated hardware"
 	case SuiteKey:
 		subject = "the suite"
+	case selection.Paired:
+		subject = "pairing"
 	case PlacementKey:
 		subject = "client placement"
 	case "promised":

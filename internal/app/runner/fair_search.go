@@ -123,6 +123,21 @@ func (s *fairSearch) findFairest(ctx context.Context) design.Settings {
 	return best.settings()
 }
 
+// declareWith returns what the plugins declare for all runs with some options. It omits a store that rejects them.
+func (s *fairSearch) declareWith(ctx context.Context, settings design.Settings) (planned []difference.PlannedRun) {
+	for _, store := range s.stores() {
+		options := map[string]string{}
+		for key, value := range settings.Options {
+			if name, isOwn := strings.CutPrefix(key, store+"."); isOwn {
+				options[name] = value
+			}
+		}
+		own, _ := s.declare(ctx, runsOf(s.runs, store), settings.Reads, options)
+		planned = append(planned, own...)
+	}
+	return planned
+}
+
 // timeoutCost is lower for longer session timeouts. Of the stores' timeouts, the longest is safe for all of them.
 func (c candidate) timeoutCost() int {
 	timeouts := sessionTimeouts(c.planned())

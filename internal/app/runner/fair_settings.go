@@ -1,6 +1,7 @@
 package runner
 
 import (
+	"cmp"
 	"context"
 	"maps"
 	"slices"
@@ -29,20 +30,36 @@ func (r Runner) withChosenSettings(ctx context.Context, spec experiment.Spec, pl
 		search.freeReads = func(run experiment.Run) bool { return spec.ChoosesReads(run.Workload) }
 		fair = search.findFairest(ctx)
 	}
-	if !fair.IsEmpty() {
-		spec.FairChoice = &fair
-		r.note("fair settings: " + describeSettings(fair))
-	}
+	spec = r.withFairChoice(spec, fair)
 	heaps := search.findHeaps(ctx)
 	if !heaps.IsEmpty() {
 		r.note("the heap follows the memory limit: " + describeSettings(heaps))
 	}
 	spec.Setups = slices.Clone(spec.Setups)
 	for i := range spec.Setups {
-		applySettings(&spec.Setups[i], fair)
 		applySettings(&spec.Setups[i], heaps)
 	}
 	return spec, !fair.IsEmpty() || !heaps.IsEmpty(), nil
+}
+
+// withFairChoice applies fair settings, and adds them to those that a rerun has inherited.
+func (r Runner) withFairChoice(spec experiment.Spec, fair design.Settings) experiment.Spec {
+	if fair.IsEmpty() {
+		return spec
+	}
+	r.note("fair settings: " + describeSettings(fair))
+	spec.Setups = slices.Clone(spec.Setups)
+	for i := range spec.Setups {
+		applySettings(&spec.Setups[i], fair)
+	}
+	if inherited := spec.FairChoice; inherited != nil {
+		fair.Reads = cmp.Or(fair.Reads, inherited.Reads)
+		for key, value := range inherited.Options {
+			fair.Options = withEntry(fair.Options, key, value)
+		}
+	}
+	spec.FairChoice = &fair
+	return spec
 }
 
 // findHeaps returns the options that make the heaps of JVMs follow their nodes' memory limit. A store gets the option

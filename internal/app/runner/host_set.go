@@ -3,6 +3,7 @@ package runner
 import (
 	"context"
 	"errors"
+	"fmt"
 	"slices"
 	"sync"
 
@@ -60,6 +61,13 @@ func (s *hostSet) Close() error {
 
 // prepareWithHosts calls Prepare with a new host set, which belongs to the job if there is one.
 func (r Runner) prepareWithHosts(ctx context.Context, spec experiment.Spec) (*Job, error) {
+	r, spec, err := r.withKube(ctx, spec)
+	if err != nil {
+		return nil, err
+	}
+	if spec.RerunOf != nil && spec.FairChoice != nil {
+		r.note(fmt.Sprintf("fair settings of experiment %d: %s", spec.RerunOf.Experiment, describeSettings(*spec.FairChoice)))
+	}
 	r.hosts = r.newHostSet()
 	j, err := r.Prepare(ctx, spec)
 	if err == nil {

@@ -114,7 +114,7 @@ func (r Runner) resumedJob(ctx context.Context, from *archive.Archive, what Resu
 	if err != nil {
 		return nil, err
 	}
-	j, err := r.newJob(plan, missing)
+	j, err := r.withArchivedKube(plan.Kube).newJob(plan, missing)
 	j.Earlier, j.extension = earlier, added
 	return j, err
 }
@@ -148,8 +148,16 @@ func checkTrust(ctx context.Context, from *archive.Archive, plan *experiment.Pla
 	if err != nil || here {
 		return err
 	}
+	return distrust(what.Experiment, outside)
+}
+
+// distrust returns the error for the external resources of an untrusted plan, or nil if it has none.
+func distrust(experiment int64, outside []string) error {
+	if len(outside) == 0 {
+		return nil
+	}
 	untrusted := usererr.Usagef("experiment %d was last run on another machine or before the last reboot, and its plan uses %s",
-		what.Experiment, strings.Join(outside, ", "))
+		experiment, strings.Join(outside, ", "))
 	return usererr.With(usererr.TrustPlan, untrusted)
 }
 

@@ -134,6 +134,9 @@ func (r Runner) Prepare(ctx context.Context, spec experiment.Spec) (*Job, error)
 	if narrowed, changed := spec.KeepMainSizes(plan); changed {
 		return r.Prepare(ctx, narrowed)
 	}
+	if len(spec.Peers) > 0 {
+		return r.prepareBesidePeers(ctx, spec)
+	}
 	if !r.chosen {
 		r.chosen = true
 		spec, changed, err := r.withChosenSettings(ctx, spec, plan)

@@ -4,6 +4,7 @@ package suites
 import (
 	"crypto/sha256"
 	"fmt"
+	"maps"
 	"slices"
 
 	"github.com/benchctl/benchctl/internal/plan/design"
@@ -86,7 +87,7 @@ func (s Suite) Spec(form string) (experiment.Spec, error) {
 	for i := range spec.Workloads {
 		spec.Workloads[i].SuiteWarmUp = true
 	}
-	spec.Labels["suite"], spec.Labels["form"] = s.Ref(), form
+	maps.Copy(spec.Labels, spec.Suite.Labels())
 	return spec, nil
 }
 

@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/difference"
 	"github.com/benchctl/benchctl/internal/analysis/results"
 	"github.com/benchctl/benchctl/internal/app/answering"
+	"github.com/benchctl/benchctl/internal/plan/nextcommand"
 	"github.com/benchctl/benchctl/internal/view/page"
 )
 
@@ -50,7 +51,11 @@ func (s *Server) experiment(w http.ResponseWriter, r *http.Request) error {
 	top.Lead = listed.Subject()
 	top.Experiment = &listed
 	top.Resume = s.resumeCommand(*listed.Listed)
-	sections := []page.Section{{ID: "command", Title: "Commands", Code: []string{e.Command, s.Commands.Answer(asked)}}}
+	commands := []string{e.Command, s.Commands.Answer(asked)}
+	if again := nextcommand.Repeat(e, s.Archive.Path()); again != "" {
+		commands = append(commands, nextcommand.InArchive(again, s.Archive.Path()))
+	}
+	sections := []page.Section{{ID: "command", Title: "Commands", Code: commands}}
 	title := frame{Title: top.Title, Here: "Results", OwnHeading: true}
 	return s.page(w, title, part{"opening", top}, part{"sections", sections})
 }

@@ -13,6 +13,9 @@ import (
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
 	"github.com/benchctl/benchctl/internal/cli/runcmd"
 	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/plan/nextcommand"
+	"github.com/benchctl/benchctl/internal/text/escape"
+	"github.com/benchctl/benchctl/internal/view/document"
 	"github.com/benchctl/benchctl/internal/view/terminal"
 )
 
@@ -96,5 +99,26 @@ func showExperiment(ctx context.Context, a *cmdenv.App, from *archive.Archive, t
 	if err != nil {
 		return err
 	}
-	return printReport(ctx, a, from, q, r, choice, "text")
+	err = printReport(ctx, a, from, q, r, choice, "text")
+	if err != nil {
+		return err
+	}
+	return printCommands(ctx, a, from, ids[0])
+}
+
+// printCommands prints the command of an experiment, and the one that measures it again.
+func printCommands(ctx context.Context, a *cmdenv.App, from *archive.Archive, id int64) error {
+	e, err := from.Experiment(ctx, id)
+	if err != nil {
+		return err
+	}
+	var doc document.Compact
+	if e.Command != "" {
+		doc = append(doc, document.Paragraph("Its command:"), document.Command(escape.ShellLine(e.Command)))
+	}
+	if again := nextcommand.Repeat(e, a.ArchivePath); again != "" {
+		doc = append(doc, document.Paragraph("To measure it again:"), document.Command(again))
+	}
+	fmt.Fprintln(a.Stdout)
+	return document.Document{doc}.Write(a.Stdout, document.Text)
 }

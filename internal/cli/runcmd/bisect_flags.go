@@ -107,7 +107,7 @@ func (f *bisectFlags) request(ref string, given func(flag string) bool) (r bisec
 	if !given("nodes") {
 		f.nodes = []int{1}
 	}
-	spec, err = f.override(spec, false, func(flag string) bool { return given(flag) && slices.Contains(bisectRunFlags, flag) })
+	spec, err = f.complete(spec, func(flag string) bool { return given(flag) && slices.Contains(bisectRunFlags, flag) })
 	if err != nil {
 		return r, err
 	}

@@ -1,6 +1,7 @@
 package runcmd
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -35,7 +36,8 @@ type execution struct {
 func newExecution(a *cmdenv.App, f *runFlags) *execution {
 	x := &execution{App: a, flags: f, console: cmdenv.NewConsole(a.Stderr)}
 	x.runner = runner.Runner{
-		Archive: a.ArchivePath, Command: a.Command(), Getenv: a.Getenv, Locked: f.locked, Kube: a.Kube, Log: pluginLogger(a, x.console),
+		Archive: a.ArchivePath, Command: cmp.Or(f.command, a.Command()), Getenv: a.Getenv, Locked: f.locked, Kube: a.Kube,
+		Log:      pluginLogger(a, x.console),
 		Warn:     func(text string) { tables.WriteNotes(x.console, "!", []string{text}) },
 		Note:     func(text string) { fmt.Fprintln(x.console, text) },
 		Status:   func(text string) { x.console.Status("%s", text) },
@@ -116,6 +118,11 @@ func (x *execution) conclude(ctx context.Context, job *runner.Job, result *runne
 	err := x.finish(ctx, job, result)
 	if suite := job.Plan.Suite; suite != nil && suite.Continues != 0 {
 		fmt.Fprintf(x.Stderr, "the results with fewer threads are here: benchctl report experiment:%d%s\n", suite.Continues, x.ArchiveFlag())
+	}
+	if origin := job.Plan.RerunOf; origin != nil && x.flags.replacesStores {
+		fmt.Fprintf(x.Stderr, "to see it beside experiment %d: benchctl report %[1]d,%d%s\n", origin.Experiment, result.Experiment, x.ArchiveFlag())
+	} else if origin != nil {
+		fmt.Fprintf(x.Stderr, "before and after: benchctl compare %d %d%s\n", origin.Experiment, result.Experiment, x.ArchiveFlag())
 	}
 	return err
 }

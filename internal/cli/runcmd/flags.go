@@ -2,10 +2,12 @@ package runcmd
 
 import (
 	"errors"
+	"slices"
 	"strconv"
 	"time"
 
 	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
 
 	"github.com/benchctl/benchctl/internal/app/catalog"
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
@@ -16,64 +18,67 @@ import (
 
 // runFlags holds the flags of `run` and `suite run`.
 type runFlags struct {
-	stores       []string
-	nodes        []int
-	threads      []int
-	hosts        []string
-	params       []string
-	faults       []string
-	accept       []string
-	given        map[string]param // parsed from --param, --duration, --rate, --warmup and --fault
-	options      []string
-	labels       []string
-	env          []string
-	endpoints    []string
-	keyPrefix    string
-	allow        []string
-	storageLimit string
-	freeSpace    string
-	connections  int
-	repeat       int
-	untilDecided string
-	budget       time.Duration
-	strict       bool // --fail-on-inconclusive
-	paired       bool
-	fair         bool
-	raise        string
-	axes         []string
-	require      []string
-	metrics      bool
-	profile      []string
-	seed         uint64
-	duration     time.Duration
-	rate         string
-	warmup       string
-	timeout      time.Duration
-	ready        time.Duration
-	verify       string
-	dimensions   dimensionFlags
-	hardware     []string
-	dataDir      string
-	keepData     bool
-	reuse        bool
-	resume       int64
-	allowChanged bool
-	trustPlan    bool
-	locked       bool
-	dryRun       bool
-	plot         string
-	preset       string
-	report       string
-	serve        string
-	asJSON       bool
-	kept         keptVersions // read from the archive
-	archived     *catalog.Archived
+	stores         []string
+	nodes          []int
+	threads        []int
+	hosts          []string
+	params         []string
+	faults         []string
+	accept         []string
+	given          map[string]param // parsed from --param, --duration, --rate, --warmup and --fault
+	options        []string
+	labels         []string
+	env            []string
+	endpoints      []string
+	keyPrefix      string
+	allow          []string
+	storageLimit   string
+	freeSpace      string
+	connections    int
+	repeat         int
+	untilDecided   string
+	budget         time.Duration
+	strict         bool // --fail-on-inconclusive
+	paired         bool
+	fair           bool
+	raise          string
+	axes           []string
+	require        []string
+	metrics        bool
+	profile        []string
+	seed           uint64
+	duration       time.Duration
+	rate           string
+	warmup         string
+	timeout        time.Duration
+	ready          time.Duration
+	verify         string
+	dimensions     dimensionFlags
+	hardware       []string
+	dataDir        string
+	keepData       bool
+	reuse          bool
+	resume         int64
+	allowChanged   bool
+	trustPlan      bool
+	locked         bool
+	dryRun         bool
+	plot           string
+	preset         string
+	report         string
+	serve          string
+	asJSON         bool
+	kept           keptVersions // read from the archive
+	archived       *catalog.Archived
+	replacesStores bool   // a rerun has a store that its origin lacks
+	command        string // is archived in place of the command line, unless it is empty
 }
 
-func (f *runFlags) register(cmd *cobra.Command) {
+// register gives a command all flags but some.
+func (f *runFlags) register(cmd *cobra.Command, except ...string) {
 	defaults := experiment.Defaults()
 	setup := defaults.Setups[0]
-	flags := cmd.Flags()
+	flags := pflag.NewFlagSet(cmd.Name(), pflag.ContinueOnError)
 	flags.StringSliceVar(&f.stores, "store", []string{"raftembed"}, "`NAMES` of the stores to benchmark")
 	flags.String(WorkloadFlag, "", "the same as the argument `WORKLOAD`")
 	flags.IntSliceVar(&f.nodes, "nodes", setup.Nodes, "cluster `SIZES` to deploy for each store; the default adapts to the sizes that the stores support")
@@ -141,7 +146,7 @@ func (f *runFlags) register(cmd *cobra.Command) {
 		"deploy each store once for all runs with the same deployment settings instead of once per run; idle clusters still use some resources")
 	flags.Var((*experimentNumber)(&f.resume), "resume", "execute the missing runs of `EXPERIMENT` (a number or \"last\")")
 	flags.BoolVar(&f.trustPlan, "trust-plan", false,
-		"with --resume, use the files, programs and endpoints that the archived experiment names, "+
+		"when resuming or rerunning, use the files, programs and endpoints that the archived experiment names, "+
 			"although it last ran on another machine or before the last reboot")
 	flags.BoolVar(&f.allowChanged, "allow-changed-plugin", false, "resume even though a plugin's binary has changed; the new runs get a warning")
 	flags.BoolVar(&f.locked, "locked", false, "allow only the plugins recorded in "+launch.LockFile+" in the current directory (see plugin lock)")
@@ -160,6 +165,11 @@ func (f *runFlags) register(cmd *cobra.Command) {
 		"show the runs live in the web UI, as benchctl serve does, at `ADDRESS` (without a value: "+present.DefaultAddress+")")
 	flags.Lookup("serve").NoOptDefVal = present.DefaultAddress
 	flags.BoolVar(&f.asJSON, "json", false, "print the result as JSON (see docs/format/json.md)")
+	flags.VisitAll(func(flag *pflag.Flag) {
+		if !slices.Contains(except, flag.Name) {
+			cmd.Flags().AddFlag(flag)
+		}
+	})
 }
 
 // experimentNumber is a flag value: an experiment's number or "last".

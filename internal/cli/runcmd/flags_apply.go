@@ -58,20 +58,26 @@ func (f *runFlags) spec(ref string, given func(flag string) bool) (experiment.Sp
 		return spec, err
 	}
 	spec.MaySweep = !fromFile
-	return f.override(spec, fromFile, given)
+	if fromFile {
+		return f.override(spec, given)
+	}
+	return f.complete(spec, given)
+}
+
+// complete is like override, for the specification of a workload, which has no stores yet.
+func (f *runFlags) complete(spec experiment.Spec, given func(flag string) bool) (experiment.Spec, error) {
+	spec.Stores = f.stores
+	spec.Setups[0].Nodes = f.nodes
+	spec.DefaultNodes = !given("nodes") && !given("endpoints")
+	return f.override(spec, given)
 }
 
 // override applies the flags to a specification.
-func (f *runFlags) override(spec experiment.Spec, fromFile bool, given func(flag string) bool) (_ experiment.Spec, err error) {
+func (f *runFlags) override(spec experiment.Spec, given func(flag string) bool) (_ experiment.Spec, err error) {
 	for i, store := range f.stores {
 		if f.stores[i], err = input.Name("store", store); err != nil {
 			return spec, cmdenv.Usagef("--store: %w", err)
 		}
-	}
-	if !fromFile {
-		spec.Stores = f.stores
-		spec.Setups[0].Nodes = f.nodes
-		spec.DefaultNodes = !given("nodes") && !given("endpoints")
 	}
 	if err := f.applyTerms(&spec, given); err != nil {
 		return spec, err
@@ -119,7 +125,7 @@ func (f *runFlags) override(spec experiment.Spec, fromFile bool, given func(flag
 	}
 	dropWorkloadSettings(spec.Workloads, given)
 	if given("endpoints") {
-		if err := f.applyEndpoints(&spec, fromFile && spec.Suite == nil, given); err != nil {
+		if err := f.applyEndpoints(&spec, spec.Source != "" && spec.Suite == nil, given); err != nil {
 			return spec, err
 		}
 	}

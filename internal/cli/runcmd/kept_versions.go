@@ -55,6 +55,7 @@ func lastVersions(ctx context.Context, from *archive.Archive, command string) (k
 	if err != nil {
 		return kept, err
 	}
+	invocations = slices.DeleteFunc(invocations, func(v record.Invocation) bool { return v.RerunOf != 0 }) // these have older versions
 	exact := nextcommand.Fingerprint(command)
 	withoutOptions := nextcommand.FingerprintWithoutOptions(command)
 	matches := func(v record.Invocation) bool { return v.Command == exact }

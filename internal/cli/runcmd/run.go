@@ -82,9 +82,6 @@ func measureWith(a *cmdenv.App, cmd *cobra.Command, f *runFlags, source cmdenv.S
 	}
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		given := cmd.Flags().Changed
-		if f.preset != "" && f.plot == "" {
-			return cmdenv.Usagef("--preset needs --plot FILE")
-		}
 		if err := f.checkPlot(); err != nil {
 			return err
 		}
@@ -114,6 +111,9 @@ func measureWith(a *cmdenv.App, cmd *cobra.Command, f *runFlags, source cmdenv.S
 
 // checkPlot checks --preset and --plot before the runs start.
 func (f *runFlags) checkPlot() error {
+	if f.preset != "" && f.plot == "" {
+		return cmdenv.Usagef("--preset needs --plot FILE")
+	}
 	if _, err := present.WithPreset(chart.Slide, f.preset); err != nil || f.plot == "" {
 		return err
 	}

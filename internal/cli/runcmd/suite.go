@@ -155,7 +155,7 @@ func (f *runFlags) suiteSpec(ref string, thorough bool, args []string, given fun
 	if err != nil {
 		return spec, err
 	}
-	spec, err = f.override(spec, true, given)
+	spec, err = f.override(spec, given)
 	if err != nil {
 		return spec, err
 	}
@@ -166,6 +166,11 @@ func (f *runFlags) suiteSpec(ref string, thorough bool, args []string, given fun
 	if err := suite.SetBinaries(&spec, binaries); err != nil {
 		return spec, &cmdenv.UsageError{Err: err}
 	}
-	spec.Suite.Overridden = slices.DeleteFunc(runFlagNames(), func(name string) bool { return !given(name) || !changesMeasurement(name) })
+	spec.Suite.Overridden = overriddenFlags(given)
 	return spec, nil
+}
+
+// overriddenFlags returns the given flags that change what a suite measures.
+func overriddenFlags(given func(flag string) bool) []string {
+	return slices.DeleteFunc(runFlagNames(), func(name string) bool { return !given(name) || !changesMeasurement(name) })
 }

@@ -32,7 +32,7 @@ func LatestVersion() int {
 }
 
 // Plan is the archived plan of an experiment, which docs/format/archive.md describes. The plan of
-// an import has no version and no runs.
+// an import has no runs.
 type Plan struct {
 	Version int `json:"version"`
 	Terms
@@ -53,6 +53,9 @@ type Plan struct {
 // ForecastsWholeRepeats reports whether the plan's budget expects a repeat to take as long as all runs of the slowest
 // one, even those that do not recur. A plan keeps its rule, or an experiment that has ended would have runs left.
 func (p *Plan) ForecastsWholeRepeats() bool { return p.Version < recurringRunsVersion }
+
+// IsImport reports whether the plan is that of imported results.
+func (p *Plan) IsImport() bool { return len(p.Runs) == 0 }
 
 // ErrBareRuns is returned for a plan of archive schema 1, which is only an array of runs.
 var ErrBareRuns = errors.New("the plan is a bare array of runs")

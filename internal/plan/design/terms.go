@@ -46,6 +46,8 @@ type Terms struct {
 	// Hosts lists the load generator hosts. The threads are divided among these hosts. If
 	// the list is empty, there is one local load generator.
 	Hosts []string `json:"hosts,omitempty"`
+	// Kube says where the pods run. It is nil if there are none, and in the plans of 0.15.0 and earlier.
+	Kube *Kube `json:"kube,omitempty"`
 	// KeepData keeps the nodes' data and logs after a run.
 	KeepData bool `json:"keep_data,omitempty"`
 	// ReuseClusters deploys each store once for all runs with the same setup,
@@ -85,6 +87,8 @@ type Terms struct {
 	Sizing []float64 `json:"sizing,omitempty"`
 	// Skipped lists the combinations that are omitted because they cannot run.
 	Skipped []Skip `json:"skipped,omitempty"`
+	// RerunOf is the experiment that this one measures again. It may be nil.
+	RerunOf *Origin `json:"rerun_of,omitempty"`
 	// Suite is set if the experiment is a built-in suite.
 	Suite *Suite `json:"suite,omitempty"`
 	// Profile lists the kinds of profile to capture from the nodes in each measured phase, as
@@ -99,6 +103,21 @@ type Terms struct {
 	// FairSettings would make the sides like for like, according to their plugins. It is nil if they
 	// are so already, or if no such settings are known.
 	FairSettings *Settings `json:"fair_settings,omitempty"`
+}
+
+// Origin identifies the experiment that a rerun measures again.
+type Origin struct {
+	Experiment int64  `json:"experiment"`    // its number at that time, which a merge may change
+	UID        string `json:"uid,omitempty"` // empty if its archive had none yet
+}
+
+// Kube holds the Kubernetes flags of an experiment, with the context and the namespace that applied.
+type Kube struct {
+	Context   string        `json:"context,omitempty"`
+	Namespace string        `json:"namespace,omitempty"`
+	Image     string        `json:"image,omitempty"`
+	Patch     string        `json:"patch,omitempty"` // an absolute path
+	Patience  time.Duration `json:"patience_ns,omitempty"`
 }
 
 // Settings are a read mode and options that replace those of a plan's runs.
@@ -175,6 +194,9 @@ type Suite struct {
 	Adapted    []string `json:"adapted,omitempty"`    // [Terms.Adapted], in a plan of 0.14.0 or earlier
 	Continues  int64    `json:"continues,omitempty"`  // the experiment after which the suite went on with more threads, or 0
 }
+
+// Labels returns the labels that a suite gives to its runs.
+func (s Suite) Labels() map[string]string { return map[string]string{"suite": s.Ref, "form": s.Form} }
 
 // NoteAdaptation adds a clause to [Terms.Adapted]. Copies of the terms do not get it.
 func (t *Terms) NoteAdaptation(clause string) {

@@ -61,7 +61,7 @@ func (s Spec) included(combinations []Run) []Run {
 	excluded, _ := matchRuns(s.Exclude, combinations, s.Labels)
 	left := combinations[:0]
 	for i, run := range combinations {
-		if !excluded[i] && !slices.ContainsFunc(s.Skipped, func(skip design.Skip) bool { return skip.Covers(run.Run) }) {
+		if !excluded[i] && !s.omits(run) && !slices.ContainsFunc(s.Skipped, func(skip design.Skip) bool { return skip.Covers(run.Run) }) {
 			left = append(left, run)
 		}
 	}

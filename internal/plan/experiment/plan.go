@@ -124,6 +124,10 @@ type Spec struct {
 	// MaySweep lets [Spec.Adapt] add the values that the workload lists for its sweep. Swept means that it has.
 	MaySweep bool
 	Swept    bool
+
+	// Peers is set by [Spec.ReplaceStores]. The caller chooses fair settings with them.
+	Peers     []Peer
+	omissions []omission // see Plan.Again
 }
 
 // Setup describes how stores are deployed. Its lists are also part of the Cartesian

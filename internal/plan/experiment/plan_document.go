@@ -164,6 +164,9 @@ func (p *Plan) Outside() []string {
 	if p.StorageLimit > 0 {
 		seen["a storage limit of "+format.Size(p.StorageLimit)] = true
 	}
+	if k := p.Kube; k != nil {
+		seen[fmt.Sprintf("the Kubernetes context %q with the image %q and the patch %q", k.Context, k.Image, k.Patch)] = true
+	}
 	for _, host := range p.Hosts {
 		if host != Local {
 			seen["load from "+host] = true
@@ -188,13 +191,15 @@ func (p *Plan) Outside() []string {
 			seen[fmt.Sprintf("%s=%s in the environment of %s", name, value, run.Store)] = true
 		}
 		for name, value := range run.Options {
-			if strings.ContainsAny(value, `/\`) {
+			if isPath(value) {
 				seen[fmt.Sprintf("%s.%s=%s", run.Store, name, value)] = true
 			}
 		}
 	}
 	return slices.Sorted(maps.Keys(seen))
 }
+
+func isPath(value string) bool { return strings.ContainsAny(value, `/\`) }
 
 // restore validates a run from an archived plan and binds its workload again.
 func (r *Run) restore(earlier []Run, find func(ref string) (*workload.Definition, error)) (err error) {

@@ -1,6 +1,7 @@
 package experiment
 
 import (
+	"errors"
 	"fmt"
 	"maps"
 	"os"
@@ -11,6 +12,7 @@ import (
 
 	"github.com/benchctl/benchctl/internal/plan/design"
 	"github.com/benchctl/benchctl/internal/text/secret"
+	"github.com/benchctl/benchctl/internal/text/usererr"
 )
 
 // Masked returns a copy of the runs with the secrets in their options, environment and
@@ -229,16 +231,19 @@ func (p *Plan) CheckSecrets(runs []Run) error {
 	if len(missing) == 0 {
 		return nil
 	}
-	return &Refused{"secrets and passed-on values are not archived, so resuming reads them from the environment: set " +
+	return &Refused{"secrets and passed-on values are not archived, so benchctl reads them from the environment: set " +
 		strings.Join(slices.Sorted(maps.Values(missing)), "; and ")}
 }
+
+// ErrMasked matches the error for a setting whose secret is missing.
+var ErrMasked = errors.New("masked setting")
 
 // checkUnmasked rejects a mask that was copied from a report or an archived command.
 func checkUnmasked(runs []Run) error {
 	for _, run := range runs {
 		for _, s := range run.settings() {
 			if s.isMasked() {
-				return &Refused{fmt.Sprintf("%s contains the mask %s: replace it with the real value", s, secret.Mask)}
+				return usererr.Errorf(ErrMasked, "%w", &Refused{fmt.Sprintf("%s contains the mask %s: replace it with the real value", s, secret.Mask)})
 			}
 		}
 	}

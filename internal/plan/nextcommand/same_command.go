@@ -21,6 +21,8 @@ var (
 		"kube-context", "kube-namespace", "kube-image", "kube-patch", "kube-patience"}
 	// settings count with their keys alone, because their values name builds or are masked secrets.
 	settings = []string{"option", "env"}
+	// shortParams are the parameters that also have a flag: --duration is short for --param duration.
+	shortParams = []string{"duration", "rate", "warmup"}
 	// places count without their values, because a job may rent other machines every night.
 	places = []string{"endpoints", "hosts", "node-hosts"}
 )
@@ -50,30 +52,49 @@ func fingerprint(arguments, flags []string) string {
 // unquoter makes different quotings of a word equal.
 var unquoter = strings.NewReplacer("$'", "", "'", "", `"`, "", `\`, "")
 
-// splitCommand returns the arguments after the program's name, and the parts of the flags that count.
-func splitCommand(command string) (arguments, flags []string) {
+// commandPart is an argument, or a flag with its value.
+type commandPart struct {
+	flag, value string   // without quotes; an argument has no flag
+	words       []string // as they were written
+}
+
+// partsOf returns what follows the program's name in a command line.
+func partsOf(command string) (parts []commandPart) {
 	words := wordsOf(command)
-	for i := range words {
-		words[i] = unquoter.Replace(words[i])
-	}
+	hasFlags := true
 	for i := 1; i < len(words); i++ {
-		if words[i] == "--" {
-			return append(arguments, words[i+1:]...), flags
-		}
-		if !strings.HasPrefix(words[i], "-") {
-			arguments = append(arguments, words[i])
+		first := i
+		word := unquoter.Replace(words[i])
+		if hasFlags && word == "--" {
+			hasFlags = false
 			continue
 		}
-		name, value, joined := strings.Cut(strings.TrimLeft(words[i], "-"), "=")
+		if !hasFlags || !strings.HasPrefix(word, "-") {
+			parts = append(parts, commandPart{value: word, words: words[i : i+1]})
+			continue
+		}
+		name, value, joined := strings.Cut(strings.TrimLeft(word, "-"), "=")
 		switch {
 		case joined:
 		case slices.Contains(switches, name):
 			value = "true"
 		case i+1 < len(words):
 			i++
-			value = words[i]
+			value = unquoter.Replace(words[i])
 		}
-		flags = append(flags, flagParts(name, value)...)
+		parts = append(parts, commandPart{name, value, words[first : i+1]})
+	}
+	return parts
+}
+
+// splitCommand returns the arguments after the program's name, and the parts of the flags that count.
+func splitCommand(command string) (arguments, flags []string) {
+	for _, p := range partsOf(command) {
+		if p.flag == "" {
+			arguments = append(arguments, p.value)
+		} else {
+			flags = append(flags, flagParts(p.flag, p.value)...)
+		}
 	}
 	return arguments, flags
 }
@@ -93,8 +114,8 @@ func flagParts(name, value string) (parts []string) {
 		}
 		return []string{name + " " + key}
 	case name == "param":
-		name, value, _ = strings.Cut(value, "=") // --duration is short for --param duration
-		if name != "duration" && name != "rate" && name != "warmup" {
+		name, value, _ = strings.Cut(value, "=")
+		if !slices.Contains(shortParams, name) {
 			name = "param " + name
 		}
 	}

@@ -2,6 +2,7 @@ package kube
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -31,6 +32,23 @@ func newKubectl(o Options) (*kubectl, error) {
 		k.args = append(k.args, "--namespace="+o.Namespace)
 	}
 	return k, nil
+}
+
+// InCurrentContext returns the options with the context and the namespace that kubectl would use. It leaves them as they
+// are if kubectl has no such context, as in a pod. [Start] reports any other problem.
+func InCurrentContext(ctx context.Context, o Options) Options {
+	k, err := newKubectl(o)
+	if err != nil {
+		return o
+	}
+	out, err := k.run(ctx, nil, "config", "view", "--minify", "--output", `jsonpath={.current-context}{"\n"}{.contexts[0].context.namespace}`)
+	current, namespace, _ := strings.Cut(string(out), "\n")
+	if err != nil || current == "" {
+		return o
+	}
+	o.Context = cmp.Or(o.Context, current)
+	o.Namespace = cmp.Or(o.Namespace, strings.TrimSpace(namespace), "default")
+	return o
 }
 
 // command returns a kubectl command in its own process group, so that Ctrl-C reaches only

@@ -1,0 +1,171 @@
+package runcmd
+
+import (
+	"errors"
+	"fmt"
+	"maps"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/spf13/cobra"
+
+	"github.com/benchctl/benchctl/internal/app/runner"
+	"github.com/benchctl/benchctl/internal/archive"
+	"github.com/benchctl/benchctl/internal/plan/experiment"
+	"github.com/benchctl/benchctl/internal/plan/nextcommand"
+	"github.com/benchctl/benchctl/internal/text/usererr"
+)
+
+// releasedOrigins returns the measured experiments of the releases that match a pattern, by RELEASE/NUMBER.
+func releasedOrigins(t *testing.T, pattern string) map[string]*runner.Origin {
+	t.Helper()
+	files, err := filepath.Glob("../testdata/compat/" + pattern + "/archive.db")
+	if err != nil || len(files) == 0 {
+		t.Fatalf("no archives: %v", err)
+	}
+	origins := map[string]*runner.Origin{}
+	for _, file := range files {
+		content, err := os.ReadFile(file)
+		if err != nil {
+			t.Fatal(err)
+		}
+		own := filepath.Join(t.TempDir(), "archive.db")
+		if err := os.WriteFile(own, content, 0o600); err != nil {
+			t.Fatal(err)
+		}
+		from, err := archive.OpenReadOnly(t.Context(), own)
+		if err != nil {
+			t.Fatal(err)
+		}
+		invocations, err := from.Invocations(t.Context())
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, v := range invocations {
+			name := fmt.Sprintf("%s/%d", filepath.Base(filepath.Dir(file)), v.Experiment)
+			origin, err := runner.ReadOrigin(t.Context(), from, v.Experiment)
+			e, _ := from.Experiment(t.Context(), v.Experiment)
+			switch {
+			case err == nil:
+				origins[name] = origin
+			case !errors.Is(err, usererr.ErrUsage) || !strings.Contains(e.Command, " import "):
+				t.Errorf("%s: %v", name, err)
+			}
+		}
+		if err := from.Close(); err != nil {
+			t.Fatal(err)
+		}
+	}
+	return origins
+}
+
+// rerunOf returns the spec and the equivalent command of a rerun with some flags.
+func rerunOf(t *testing.T, origin *runner.Origin, args ...string) (experiment.Spec, string) {
+	t.Helper()
+	f, cmd := &runFlags{}, &cobra.Command{}
+	f.register(cmd)
+	if err := cmd.ParseFlags(args); err != nil {
+		t.Fatal(err)
+	}
+	spec, err := f.rerunSpec(origin, cmd.Flags())
+	if err != nil {
+		t.Fatalf("%s: %v", origin.Command, err)
+	}
+	return spec, equivalentCommand(origin, spec, cmd.Flags())
+}
+
+// measuredIn lists what a plan measures, whatever the pairing and the repeats. Only a plugin can add shared connections.
+func measuredIn(plan *experiment.Plan) []string {
+	all := map[string]bool{}
+	for _, run := range plan.Runs {
+		run.Paired = false
+		if len(run.Endpoints) > 0 {
+			run.Nodes = 0
+		}
+		if !run.SharesConnections {
+			all[fmt.Sprint(run.Combination(), run.Libraries)] = true
+		}
+	}
+	return slices.Sorted(maps.Keys(all))
+}
+
+func TestLawARerunMeasuresWhatEveryReleaseMeasured(t *testing.T) {
+	planned := 0
+	for name, origin := range releasedOrigins(t, "*") {
+		spec, command := rerunOf(t, origin, "--allow=overload")
+		plan, err := experiment.NewPlan(spec.WithWorkloadNodes().Adapt())
+		if errors.Is(err, experiment.ErrMasked) && origin.Plan.CheckSecrets(origin.Plan.Runs) != nil {
+			continue
+		}
+		if err != nil {
+			t.Errorf("%s: %s: %v", name, origin.Command, err)
+			continue
+		}
+		planned++
+		if got, want := measuredIn(plan), measuredIn(origin.Plan); !slices.Equal(got, want) {
+			t.Errorf("%s: %s plans\n%s\nwant\n%s", name, origin.Command, strings.Join(got, "\n"), strings.Join(want, "\n"))
+		}
+		if !slices.Equal(plan.Require, origin.Plan.Require) || (plan.Gate == nil) != (origin.Plan.Gate == nil) || plan.Seed != origin.Plan.Seed {
+			t.Errorf("%s: the targets, the gate or the seed differ", name)
+		}
+		if plan.NamedLimits != nil || plan.StorageLimit+plan.FreeSpace > 0 || plan.ConnectionLimit > 0 || len(plan.Allow) != 1 {
+			t.Errorf("%s: consent or a limit is inherited", name)
+		}
+		if plan.Labels["build"] != "" || strings.Contains(command, "--label") {
+			t.Errorf("%s: a label is inherited: %v, %s", name, plan.Labels, command)
+		}
+		if got, want := nextcommand.Fingerprint(command), nextcommand.Fingerprint(origin.Command); got != want {
+			t.Errorf("%s: %s is another job than %s", name, command, origin.Command)
+		}
+	}
+	if planned < 100 {
+		t.Errorf("only %d experiments were planned", planned)
+	}
+}
+
+func TestTheFlagsOfARerunReplaceArchivedSettings(t *testing.T) {
+	origin := releasedOrigins(t, "1b3ea99c")["1b3ea99c/4"] // lock-takeover on etcd, and on PostgreSQL with two kinds of lock
+	spec, command := rerunOf(t, origin, "--store", "etcd,nats", "--nodes", "3", "--param", "holders=5", "--label", "build=2")
+	plan, err := experiment.NewPlan(spec.Adapt())
+	if err != nil {
+		t.Fatal(err)
+	}
+	var got []string
+	for _, run := range plan.Runs {
+		got = append(got, fmt.Sprint(run.Store, " ", run.Nodes, " ", run.Params["holders"], " ", run.Params["session-timeout"], " ", len(run.Options)))
+	}
+	slices.Sort(got)
+	if want := []string{"etcd 3 5 2s 0", "nats 3 5 2s 0"}; !slices.Equal(got, want) {
+		t.Errorf("runs: got %q, want %q", got, want)
+	}
+	want := "benchctl run lock-takeover@1 --repeat 1 --param session-timeout=2s --data-dir /tmp/d --server-metrics=false " +
+		"--label build=2 --nodes 3 --param holders=5 --store etcd,nats"
+	if command != want {
+		t.Errorf("got  %s\nwant %s", command, want)
+	}
+}
+
+func TestARerunOnAnExistingClusterNeedsItsLimitsAgain(t *testing.T) {
+	origin := releasedOrigins(t, "2021348d")["2021348d/20"]
+	spec, _ := rerunOf(t, origin)
+	err := checkRestated(origin, spec, func(flag string) bool { return flag == "free-space" })
+	if err == nil || !strings.HasSuffix(err.Error(), " add --connection-limit 100") {
+		t.Errorf("with one of two limits: %v", err)
+	}
+	if err := checkRestated(origin, spec, func(string) bool { return true }); err != nil {
+		t.Errorf("with both: %v", err)
+	}
+	if err := origin.Check(spec, false); !errors.Is(err, usererr.ErrUsage) {
+		t.Errorf("an untrusted endpoint: %v", err)
+	}
+	if err := origin.Check(spec, true); err != nil {
+		t.Errorf("a trusted endpoint: %v", err)
+	}
+	deployed, _ := rerunOf(t, origin, "--store", "etcd", "--data-dir", t.TempDir())
+	if err := errors.Join(checkRestated(origin, deployed, func(string) bool { return false }), origin.Check(deployed, false)); err != nil {
+		t.Errorf("without anything of the archived plan's: %v", err)
+	}
+}
