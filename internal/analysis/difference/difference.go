@@ -141,10 +141,11 @@ type Sampled struct {
 // SeriesOf returns the names of the series that have runs in one cell of a row.
 func (d *Differences) SeriesOf(row *Cells, side int) []string {
 	var names []string
-	seen := map[int]bool{}
+	seen := map[string]bool{}
 	for _, r := range (Compared{Row: row}).RowsOf(side) {
-		if !seen[r.GroupIndex] {
-			seen[r.GroupIndex], names = true, append(names, d.Workload.Series[r.GroupIndex].Name)
+		if !seen[r.Series] {
+			seen[r.Series] = true
+			names = append(names, r.Series)
 		}
 	}
 	return names

@@ -172,7 +172,8 @@ func (k Kind) draw(l *conclusion.Workload, o Options, described form, results in
 	b.explainMetrics()
 	explainMarks(&b.f, b.shown)
 	b.noteMissing()
-	b.f.Subtitle = joinSentences(cmp.Or(b.differs, describeVariants(b.f, b.shown)), stateThrottled(b.shown), b.f.Subtitle)
+	prependMark(&b.f, stateThrottled(b.shown))
+	b.f.Subtitle = joinSentences(cmp.Or(b.differs, describeVariants(b.f, b.shown)), b.f.Subtitle)
 	k.finish(&b.f, l, o, b.claim(), b.describeSetup(k)...)
 	if !mayConclude(l) && l.Verdict.Headline != "" {
 		b.f.Warnings = slices.Insert(b.f.Warnings, 0, l.Verdict.Lines()[0])

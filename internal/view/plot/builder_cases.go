@@ -284,9 +284,9 @@ func (b *builder) qualify(claimed bool) {
 	if b.about == "" || comparison.MetricOf(b.about).Name != b.judged.Metric.Name {
 		return
 	}
-	b.f.Subtitle = joinSentences(found.StateTimer(), b.f.Subtitle)
+	prependMark(&b.f, found.StateTimer())
 	if (claimed || len(found.BySetup.Stores) > 1) && (b.o.Brief || targetcheck.Findings(b.l.Workload) == nil) { // otherwise the title is about the targets
-		b.f.Subtitle = joinSentences(found.StateConcerns(), b.f.Subtitle)
+		prependMark(&b.f, found.StateConcerns())
 	}
 	if len(b.shown.Series) < len(b.l.Series) {
 		b.note(found.StateDependence())

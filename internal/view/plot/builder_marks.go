@@ -148,7 +148,7 @@ func boxOf(values []float64) chart.Box {
 func (b *builder) points() {
 	b.f.XLabel = "requests per second"
 	if len(b.table.names) > 1 {
-		b.f.Subtitle = joinSentences(b.f.Subtitle, "a point's label is "+keyPhrase(b.axis))
+		appendMark(&b.f, "a point's label is "+keyPhrase(b.axis))
 	}
 	for _, v := range b.results {
 		throughput := b.valuesOf(workload.FigureThroughput, v.part)

@@ -45,7 +45,7 @@ func resourceUsage(l *conclusion.Workload, o Options) (chart.Figure, error) {
 		annotate(&panel, rows)
 		f.Panels = append(f.Panels, panel)
 		if m.Name == metric.Memory && l.ReservedMemory() != "" {
-			f.Subtitle = "a JVM's heap (" + l.ReservedMemory() + ") largely decides its memory usage"
+			appendMark(&f, "a JVM's heap ("+l.ReservedMemory()+") largely decides its memory usage")
 		}
 	}
 	if requested == nil && slices.ContainsFunc(l.Runs, sizing.HasNodeLimit) {

@@ -60,7 +60,7 @@ func (b *builder) faultStrips() {
 	if faults := b.l.ComparedFaults(); len(faults) == 1 {
 		f.XLabel = "seconds after " + describeFault(faults[0].Op)
 	}
-	f.Subtitle = joinSentences(f.Subtitle, "The lines show the writes per second, and the longest gap after a fault is shaded.")
+	appendMark(f, "The lines show the writes per second, and the longest gap after a fault is shaded.")
 	if waiting != nil {
 		f.Subtitle += " After it, " + finding.List(waiting) + " accepted new writes while the load still waited for older requests."
 	}

@@ -52,7 +52,7 @@ func heatmap(l *conclusion.Workload, _ Options) (chart.Figure, error) {
 	chart.Align(f.Panels)
 	addNotes(&f, "latency is "+measuredFrom(l, l.Parts))
 	if len(l.Phases) > 1 {
-		f.Subtitle = "gaps between phases are not outages"
+		appendMark(&f, "gaps between phases are not outages")
 	}
 	if len(all) == 1 { // the chart already names the only series
 		table.Columns = table.Columns[1:]

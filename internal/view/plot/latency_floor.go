@@ -35,8 +35,8 @@ func (b *builder) addFloor() error {
 		f.Panels[i].Marks = append(f.Panels[i].Marks, chart.Rules{Y: []chart.Rule{{At: float64(fsync), Label: "fsync"}}})
 		f.Panels[i].Y.Log = true // equal multiples of the fsync time are then equally far from it
 	}
-	note := fmt.Sprintf("dashed: a small write and fsync in the data directory takes %s, without any round trip between nodes", format.Duration(fsync))
-	f.Subtitle = joinSentences(f.Subtitle, note)
+	note := fmt.Sprintf("the fsync line: a small write and fsync in the data directory takes %s, without any round trip between nodes", format.Duration(fsync))
+	appendMark(f, note)
 	var multiples []string
 	for i, s := range l.Series {
 		runs := comparison.RunsOf(s.Rows)

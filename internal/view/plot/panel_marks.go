@@ -152,6 +152,6 @@ func noteWorstRun(f *chart.Figure, l *conclusion.Workload, of workload.Figure) {
 	}
 	if worst > 0 {
 		note := fmt.Sprintf("A median of zero hides a run with %s %s (%s)", definition.Unit.Format(worst), definition.Label, where)
-		f.Subtitle = joinSentences(f.Subtitle, note)
+		appendMark(f, note)
 	}
 }

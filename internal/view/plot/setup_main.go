@@ -124,7 +124,7 @@ func ofMainSize(build maker) maker {
 		narrowed := l.Copy()
 		narrowed.Verdict = &verdict
 		f, err := build(narrowed, o)
-		f.Subtitle = joinSentences(f.Subtitle, "only clusters of "+format.Count(nodes, "node"))
+		appendMark(&f, "only clusters of "+format.Count(nodes, "node"))
 		leftOut := "left out: " + strings.Join(omitted, "; ")
 		f.Missing = append(f.Missing, leftOut)
 		setWording(&f, leftOut, "") // a slide names the size that it shows

@@ -76,6 +76,18 @@ func describeSharedFault(l *conclusion.Workload) string {
 	return "with " + finding.List(strings.Fields(faults[0])) + " injected"
 }
 
+// prependMark begins a figure's subtitle with a sentence that stays with the drawing if other words replace the subtitle.
+func prependMark(f *chart.Figure, clause string) {
+	f.Subtitle = joinSentences(clause, f.Subtitle)
+	f.SubtitleMarks = append(f.SubtitleMarks, asSentence(clause))
+}
+
+// appendMark is like prependMark, but ends the subtitle with the sentence.
+func appendMark(f *chart.Figure, clause string) {
+	f.Subtitle = joinSentences(f.Subtitle, clause)
+	f.SubtitleMarks = append(f.SubtitleMarks, asSentence(clause))
+}
+
 func joinSentences(texts ...string) (joined string) {
 	for _, text := range texts {
 		joined = strings.TrimSpace(joined + " " + asSentence(text))
@@ -144,7 +156,8 @@ func (b *builder) statesParam(key string) bool {
 // explainMetrics adds the definitions that the headings of the drawn metrics need, and what limits their meaning.
 func (b *builder) explainMetrics() {
 	figures, parts := b.drawn()
-	b.f.Subtitle = joinSentences(b.f.Subtitle, legendOf(figures), stateTimeout(b.shown, figures, parts))
+	b.f.Subtitle = joinSentences(b.f.Subtitle, legendOf(figures))
+	appendMark(&b.f, stateTimeout(b.shown, figures, parts))
 	if slices.Contains(figures, workload.FigureRecovery) {
 		b.note(finding.RecoveryLegend)
 	}
@@ -156,7 +169,7 @@ func (b *builder) explainMetrics() {
 		b.note("latency is measured " + from)
 	}
 	if b.axis != "" && b.metrics[0] != metric.NodeCPU && b.l.Summary.Findings.SharedCores > 0 && selection.Differs(b.shown.Runs, "nodes") {
-		b.f.Subtitle = joinSentences(b.f.Subtitle, "all cluster sizes had the same cores")
+		appendMark(&b.f, "all cluster sizes had the same cores")
 	}
 }
 

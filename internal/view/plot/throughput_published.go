@@ -43,7 +43,7 @@ func (b *builder) addPublished() error {
 		}
 		addNotes(f, fmt.Sprintf("dashed: published in %s: %d threads; %s", set.Source, threads, set.Lacks))
 	}
-	f.Subtitle = joinSentences(f.Subtitle, "the dashed lines are published results")
+	appendMark(f, "the dashed lines are published results")
 	if !drawn {
 		return usererr.Errorf(ErrPublished, "no published result is comparable with these runs: results exist for %s", strings.Join(known, "; "))
 	}

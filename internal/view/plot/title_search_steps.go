@@ -3,7 +3,6 @@ package plot
 import (
 	"fmt"
 	"slices"
-	"strings"
 
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
@@ -28,7 +27,7 @@ func buildOrdinary(whole, part *conclusion.Workload, build func(*conclusion.Work
 	if search.Sizing != nil {
 		name = "sizing experiment"
 	}
-	f.Subtitle = fmt.Sprintf("%s. These are steps of %s %d, whose report has the verdict.", strings.TrimSuffix(f.Subtitle, "."), name, search.Experiment)
+	appendMark(&f, fmt.Sprintf("these are steps of %s %d, whose report has the verdict", name, search.Experiment))
 	return f, err
 }
 

@@ -157,7 +157,7 @@ func titleVerdict(f *chart.Figure, l *conclusion.Workload, s *summary.Summary, c
 	if len(s.Invalid) > 0 {
 		claims = nil
 	} else if mayConclude(l) {
-		f.Subtitle = joinSentences(s.Findings.StateTimer(), f.Subtitle)
+		prependMark(f, s.Findings.StateTimer())
 	}
 	if !mayConclude(l) {
 		claims = []string{l.Verdict.Headline}
