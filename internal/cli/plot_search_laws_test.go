@@ -65,8 +65,10 @@ func concludes(f chart.Figure) bool {
 // finding, and the others refer to its verdict.
 func checkChartsOfSearch(t *testing.T, figures map[string]chart.Figure) {
 	t.Helper()
+	_, ofSizing := figures["headroom"]
 	for name, f := range figures {
 		own := slices.ContainsFunc(plot.OfSizing(), func(k plot.Chosen) bool { return k.Name == strings.TrimSuffix(name, " --brief") })
+		own = own || ofSizing && f.Provenance.Kind == "history" // it draws the candidates
 		if own || strings.HasPrefix(name, "sweep") && statesCapacity.MatchString(f.Title) || strings.HasPrefix(name, "timeline") { // a timeline is about one run
 			continue
 		}

@@ -31,11 +31,13 @@ type Comparison struct {
 	Review *Review `json:"review,omitempty"`
 	// OverTime says what changed between experiments.
 	OverTime history.Tables `json:"over_time,omitempty"`
-	// OverTimeOfSuite is set if the user asked about one execution of a suite, which OverTime only puts into context.
+	// OverTimeOfSuite is set if the user asked about one execution of a suite, a sizing or a rerun, which OverTime only puts into context.
 	// Its tables then end with that execution.
 	OverTimeOfSuite bool `json:"-"`
 	// OverTimeHistory has the changes that OverTime describes. It is nil until they have been searched.
 	OverTimeHistory *historygate.History `json:"-"`
+	// ComparedSizings take the place of the workloads whose sides are separate sizings.
+	ComparedSizings []ComparedSizings `json:"-"`
 	// ExperimentNotes holds the texts from `archive note` by the selected experiment's number.
 	ExperimentNotes map[int64]string `json:"experiment_notes,omitempty"`
 }

@@ -27,6 +27,7 @@ type Table struct {
 	SincePrevious string   `json:"since_previous"`
 	Notes         []string `json:"notes,omitempty"`
 	Limits        []string `json:"-"` // the notes that views print
+	Unlike        string   `json:"-"` // a sentence, if the candidates of sizings are not like for like
 	List          *List    `json:"-"` // the changes of its series; nil for sizings
 
 	Metric     metric.Metric `json:"-"`
@@ -87,7 +88,7 @@ func groupsOf(results []*Result) (groups [][]*Result) {
 	}
 	groupOf := map[subject]int{}
 	for _, r := range results {
-		question := fmt.Sprint(r.Workload, r.Metric.Name, r.Settings)
+		question := cmp.Or(r.Question, fmt.Sprint(r.Workload, r.Metric.Name, r.Settings))
 		var own []subject
 		for _, c := range r.Candidates {
 			own = append(own, subject{question: question, side: c.Side})

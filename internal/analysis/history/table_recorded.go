@@ -83,8 +83,21 @@ func (t *Table) findChanges() {
 		for _, side := range t.Sides {
 			row.Changed = addChanges(row.Changed, changesBetween(before[side].Subject, now[side])...)
 		}
+		if i > 0 && len(before) == 0 {
+			row.Changed = sharedChanges(t.Rows[i-1].Candidates, row.Candidates)
+		}
 		slices.SortStableFunc(row.Changed, func(a, b Recorded) int { return CompareCauses(a.Key, b.Key) })
 	}
+}
+
+// sharedChanges compares sizings that have no candidate in common, in the conditions that belong to no store.
+func sharedChanges(before, now []Candidate) []Recorded {
+	isMeasured := func(c Candidate) bool { return c.Conditions != nil }
+	i, j := slices.IndexFunc(before, isMeasured), slices.IndexFunc(now, isMeasured)
+	if i < 0 || j < 0 {
+		return nil
+	}
+	return slices.DeleteFunc(changesBetween(before[i].Subject, now[j].Subject), func(c Recorded) bool { return c.Store != "" })
 }
 
 // addChanges appends the changes that a list lacks.
@@ -148,12 +161,8 @@ func (r Row) Marker() string {
 	return strings.Join(distinct, ", ")
 }
 
-// Of returns the row without the changes and versions of other stores.
-func (r Row) Of(store string) Row {
-	r.Changed = slices.DeleteFunc(slices.Clone(r.Changed), func(c Recorded) bool { return c.Store != "" && c.Store != store })
-	r.Joined = slices.DeleteFunc(slices.Clone(r.Joined), func(s Subject) bool { return s.Store != store })
-	return r
-}
+// StateChanged returns a clause on the first few changes of a row.
+func (r Row) StateChanged() string { return listChanges(r.Changed) }
 
 // changedIn returns the changes of the rows after one row, up to and including another.
 func (t *Table) changedIn(after, upTo int) (changes []Recorded) {

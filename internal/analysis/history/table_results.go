@@ -3,12 +3,14 @@ package history
 import (
 	"encoding/json"
 	"slices"
+	"strconv"
 	"time"
 
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/stats"
 	"github.com/benchctl/benchctl/internal/model/storename"
+	"github.com/benchctl/benchctl/internal/text/format"
 )
 
 // Result is what one experiment found about one workload. An import has a result for each of its sessions.
@@ -32,6 +34,18 @@ type Result struct {
 	Runs     []int64           `json:"-"`
 	// InvalidRuns holds the message of the warning that invalidates a run's series, by the run's ID.
 	InvalidRuns map[int64]string `json:"-"`
+
+	// The remaining fields describe a sizing.
+	Question   string   `json:"-"` // without its targets; it takes the place of Settings in choosing a table
+	Load       string   `json:"-"` // the sentences on its load, targets and hardware
+	Doubts     []string `json:"-"` // about single candidates
+	Violated   bool     `json:"-"`
+	OfBaseline bool     `json:"-"` // it is in the archive that another is compared with
+}
+
+// Name returns the experiment's number for a reader. That of a baseline has an asterisk, because both archives may use it.
+func (r *Result) Name() string {
+	return strconv.FormatInt(r.Experiment, 10) + format.If(r.OfBaseline, "*")
 }
 
 // Setup is the conditions under which sides are compared.
@@ -131,8 +145,46 @@ type Candidate struct {
 	Clients  *Outage              `json:"library_clients,omitempty"`
 	Targets  string               `json:"-"` // as they were given
 	Failures finding.FailingStore `json:"-"`
+
+	Metrics []CandidateMetric `json:"-"` // those that are known, beginning with the targets
+	Setup   string            `json:"-"` // such as "3 nodes"
+	Run     Run               `json:"-"` // the source of its conditions, if it has any
+	Judged  bool              `json:"-"` // its result at the stated load says something about the store
+	// TellsHeadroom is false if the machine set the headroom, or if only the stated load was measured.
+	TellsHeadroom bool `json:"-"`
 	// Cells holds the same figures as the sizing's own table prints them.
 	Cells CandidateCells `json:"-"`
+}
+
+// CandidateMetric is a result of a candidate at the stated load, or in a failover.
+type CandidateMetric struct {
+	Name    string // such as "p99"
+	Metric  string // its name in the registry, if it has one
+	Unit    metric.Unit
+	Value   float64
+	AtLeast bool
+	Text    string
+	Remark  string   // ends a clause about it
+	Limit   *float64 // of its target, or nil
+	Main    bool     // the table of candidates has it, so it is shown even if it did not move
+}
+
+// Metric returns the metric with a name, or nil if it is unknown.
+func (c *Candidate) Metric(name string) *CandidateMetric {
+	i := slices.IndexFunc(c.Metrics, func(m CandidateMetric) bool { return m.Name == name })
+	if i < 0 {
+		return nil
+	}
+	return &c.Metrics[i]
+}
+
+// Candidate returns the candidate of a side, or nil.
+func (r *Result) Candidate(side string) *Candidate {
+	i := slices.IndexFunc(r.Candidates, func(c Candidate) bool { return c.Side == side })
+	if i < 0 {
+		return nil
+	}
+	return &r.Candidates[i]
 }
 
 // Outage is the longest time for which a store was down after one kind of failure of its leader.
@@ -142,7 +194,7 @@ type Outage struct {
 }
 
 // CandidateCells is a candidate's row in a table.
-type CandidateCells struct{ Meets, Value, Headroom, Failover string }
+type CandidateCells struct{ Meets, Headroom, Failover, Cores, Memory string }
 
 // Case returns a case of the result. It is empty if the result lacks it.
 func (r *Result) Case(setup Setup, op Operation) Case {

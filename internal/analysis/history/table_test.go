@@ -172,33 +172,3 @@ func TestOtherSettingsGetAnotherTable(t *testing.T) {
 		t.Fatalf("got %d tables: %+v", len(tables), tables)
 	}
 }
-
-func TestSizingsOverTime(t *testing.T) {
-	sizing := func(id int64, version, meets string, headroom float64) *history.Result {
-		c := history.Candidate{Headroom: &headroom, MissedAt: new(2 * headroom), Cells: history.CandidateCells{Meets: meets}}
-		c.Subject = history.Subject{Side: "etcd (3 nodes)", Store: "etcd", Version: version, Conditions: map[string]string{history.VersionKey: version}}
-		return &history.Result{Experiment: id, Started: time.Unix(id*1e6, 0), Workload: "w@1", Candidates: []history.Candidate{c}}
-	}
-	unfinished := sizing(2, "1", "unknown", 1)
-	unfinished.Incomplete = true
-	recovering := sizing(2, "2", "yes", 2)
-	recovering.Candidates[0].Clients = &history.Outage{Duration: 11 * time.Second}
-	first := sizing(1, "1", "yes", 2)
-	first.Candidates[0].Clients = &history.Outage{Duration: 19 * time.Second, AtLeast: true}
-	for name, c := range map[string]struct {
-		newest *history.Result
-		want   string
-	}{
-		"the same":      {sizing(2, "1", "yes", 2), "no verdict changed."},
-		"an upgrade":    {sizing(2, "2", "yes", 2), "no verdict changed, although etcd went from 1 to 2"},
-		"the clients":   {recovering, `"not back after 19 s" to "back in 11.0 s"`},
-		"a verdict":     {sizing(2, "2", "no", 0.5), `"yes" to "no", when etcd went from 1 to 2`},
-		"more headroom": {sizing(2, "2", "yes", 4), "the headroom of etcd (3 nodes)"},
-		"unfinished":    {unfinished, "cannot be compared"},
-	} {
-		got := history.TablesOf([]*history.Result{first, c.newest})[0].SincePrevious
-		if !strings.Contains(got, c.want) {
-			t.Errorf("%s: %q lacks %q", name, got, c.want)
-		}
-	}
-}

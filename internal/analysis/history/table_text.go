@@ -55,13 +55,6 @@ func (t *Table) NewestChange() int {
 	return slices.IndexFunc(t.List.Entries, func(e Entry) bool { return !e.Time.Before(t.Newest().Started) })
 }
 
-func stateCause(changes []Recorded) string {
-	if len(changes) == 0 {
-		return ", when nothing recorded changed"
-	}
-	return ", when " + listChanges(changes)
-}
-
 func listChanges(changes []Recorded) string {
 	const most = 2
 	var texts []string

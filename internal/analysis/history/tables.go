@@ -20,6 +20,23 @@ func (a Tables) InvalidRuns() map[int64]string {
 	return all
 }
 
+// Sizings returns the tables that are [Table.OfSizings].
+func (a Tables) Sizings() (own Tables) {
+	for _, t := range a {
+		if t.OfSizings() {
+			own = append(own, t)
+		}
+	}
+	return own
+}
+
+// Has reports whether a table has a result of an experiment.
+func (a Tables) Has(experiment int64) bool {
+	return slices.ContainsFunc(a, func(t *Table) bool {
+		return slices.ContainsFunc(t.Rows, func(row Row) bool { return row.Experiment == experiment })
+	})
+}
+
 // Describe gives the tables the changes of a history that has their runs.
 func (a Tables) Describe(h *History) {
 	for _, t := range a {

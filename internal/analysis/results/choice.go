@@ -176,7 +176,7 @@ func (q Question) keyIn(workloads []*conclusion.Workload) string {
 		return ""
 	}
 	for _, key := range []string{name, selection.ParamPrefix + name, selection.OptionPrefix + name} {
-		isKey := key == comparison.OccasionKey || runchoice.IsSetting(key) || len(q.By) > 0
+		isKey := runchoice.IsSetting(key) || len(q.By) > 0
 		if isKey && slices.ContainsFunc(workloads, func(l *conclusion.Workload) bool { return selection.Varies(l.Selected().Runs, key) }) {
 			return key
 		}

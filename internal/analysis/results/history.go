@@ -4,10 +4,14 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/difference"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/analysis/history"
 	"github.com/benchctl/benchctl/internal/analysis/historygate"
 	"github.com/benchctl/benchctl/internal/analysis/reader"
 	"github.com/benchctl/benchctl/internal/analysis/verdict"
@@ -26,21 +30,56 @@ type History struct {
 	omitsSearches       bool
 }
 
-// HistoryOf finds the changes in the selected runs, and judges their newest levels by the
-// thresholds of the criteria.
+// HistoryOf finds the changes in the selected runs, and judges their newest levels by the thresholds of the criteria.
+// Without thresholds, a sizing is its table of candidates, unless the selection names a step.
 func HistoryOf(ctx context.Context, from *archive.Archive, e *selection.Expression, k difference.Criteria) (*History, error) {
-	gated := k.Nightly || len(k.Thresholds) > 0 // a gate omits searches itself, together with bisections
-	source := &withoutSearches{Archive: from, hide: !gated && !namesRuns(e.Keys())}
-	if !gated {
+	if isGate(k) {
+		return historyWithSteps(ctx, from, e, k)
+	}
+	ids, missing, err := reader.Find(ctx, from, e)
+	if err != nil {
+		return nil, err
+	}
+	source, err := historySource(ctx, from, ids, e)
+	if err != nil {
+		return nil, err
+	}
+	h, _, err := reader.History(ctx, k, source, e)
+	if source.hidAll(err) {
+		h = historygate.OfComparison(k.Margin, &comparison.Comparison{Selection: e.String()}, nil, nil)
+	} else if err != nil {
+		return nil, err
+	}
+	err = source.settleSizings(ctx, ids, e)
+	h.OverTime = source.overTime
+	h.Notes = append(h.Notes, finding.OmittedSearches(source.omitted)...)
+	return &History{History: h, Missing: missing}, err
+}
+
+// HistoryForJSON is like [HistoryOf], but has the series of searches too, because scripts look them up.
+func HistoryForJSON(ctx context.Context, from *archive.Archive, e *selection.Expression, k difference.Criteria) (*History, error) {
+	h, err := historyWithSteps(ctx, from, e, k)
+	if err != nil {
+		return nil, err
+	}
+	return h, h.addSearches(ctx, from, e, k)
+}
+
+func isGate(k difference.Criteria) bool { return k.Nightly || len(k.Thresholds) > 0 }
+
+// historyWithSteps has the steps of the searches that the selection names, or of all if it has no other runs.
+func historyWithSteps(ctx context.Context, from *archive.Archive, e *selection.Expression, k difference.Criteria) (*History, error) {
+	source := &withoutSearches{Archive: from} // a gate omits searches itself, together with bisections
+	if !isGate(k) {
 		ids, _, err := reader.Find(ctx, from, e)
 		if err != nil {
 			return nil, err
 		}
-		tables, err := tablesOverTime(ctx, from, ids, e)
+		source, err = historySource(ctx, from, ids, e)
 		if err != nil {
 			return nil, err
 		}
-		source.overTime = tables
+		source.hideSizings = false
 	}
 	h, missing, err := reader.History(ctx, k, source, e)
 	if err != nil {
@@ -48,6 +87,84 @@ func HistoryOf(ctx context.Context, from *archive.Archive, e *selection.Expressi
 	}
 	h.Notes = append(h.Notes, finding.OmittedSearches(source.omitted)...)
 	return &History{History: h, Missing: missing, acceptsInconclusive: !k.FailOnInconclusive, omitsSearches: len(source.omitted) > 0}, nil
+}
+
+// ForHistory is like [reader.Again], with the runs and tables of [HistoryOf]. If it has the steps of searches,
+// their workloads get the verdicts of the searches.
+func ForHistory(ctx context.Context, from *archive.Archive, ids []int64, e *selection.Expression, needs difference.Needs) (*conclusion.Comparison, error) {
+	sorted := slices.Sorted(slices.Values(ids))
+	source, err := historySource(ctx, from, sorted, e)
+	if err != nil {
+		return nil, err
+	}
+	c, err := conclusion.OfRead(reader.Runs(ctx, source, ids, e, needs))
+	if source.hidAll(err) {
+		c = conclusion.Empty()
+	} else if err != nil {
+		return nil, err
+	}
+	err = source.settleSizings(ctx, sorted, e)
+	if err != nil {
+		return nil, err
+	}
+	c.OmittedSearches = source.omitted
+	c.OverTime = source.overTime
+	searches, err := from.CapacitySearches(ctx)
+	hasSteps := func(l *conclusion.Workload) bool {
+		return slices.ContainsFunc(l.Runs, func(r *comparison.Run) bool { return slices.Contains(searches, r.Experiment) })
+	}
+	if err != nil || !slices.ContainsFunc(c.Workloads, hasSteps) {
+		return c, err
+	}
+	return c, newJudges(from, c, nil).judgeSearches(ctx, searches)
+}
+
+// historySource returns the source of a history of some runs, whose ids must be sorted, or of all runs.
+func historySource(ctx context.Context, from *archive.Archive, ids []int64, e *selection.Expression) (*withoutSearches, error) {
+	tables, err := tablesOverTime(ctx, from, ids, e)
+	return &withoutSearches{Archive: from, hide: !namesRuns(e.Keys()), hideSizings: !namesSteps(e.Keys()), overTime: tables}, err
+}
+
+// hidAll reports whether reading failed only because all runs are of sizings.
+func (a *withoutSearches) hidAll(err error) bool {
+	_, empty := errors.AsType[*reader.NoRuns](err)
+	return empty && len(a.sizings) > 0
+}
+
+// settleSizings accounts for the sizings, once the runs have been read. One that nothing repeats gets a table if it was
+// asked for, and one that has a table is not left out. Named steps take the place of the tables.
+func (a *withoutSearches) settleSizings(ctx context.Context, ids []int64, e *selection.Expression) error {
+	if !a.hideSizings {
+		a.overTime = slices.DeleteFunc(a.overTime, (*history.Table).OfSizings)
+	}
+	a.omitted = slices.DeleteFunc(a.omitted, a.overTime.Has)
+	lone := slices.DeleteFunc(a.sizings, a.overTime.Has)
+	if len(lone) == 0 {
+		return nil
+	}
+	occasions, err := occasionsOf(ctx, a.Archive, ids)
+	if err != nil {
+		return err
+	}
+	occasions = slices.DeleteFunc(occasions, func(o *occasion) bool { return !slices.Contains(lone, o.experiment) })
+	reader := newResultReader(a.Archive, e)
+	for i, o := range occasions {
+		var own []*history.Result
+		if i < mostSizings {
+			own, err = reader.read(ctx, o)
+		}
+		if err != nil {
+			return err
+		}
+		if own == nil || len(own[0].Candidates) == 0 {
+			a.omitted = insertSorted(a.omitted, o.experiment)
+			continue
+		}
+		table := history.SideBySide(own)
+		noteUnlike(table)
+		a.overTime = append(a.overTime, table)
+	}
+	return nil
 }
 
 // Err is like [Result.Err].

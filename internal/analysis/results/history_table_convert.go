@@ -11,9 +11,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/difference"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/history"
-	"github.com/benchctl/benchctl/internal/analysis/sizing"
 	"github.com/benchctl/benchctl/internal/analysis/summary"
-	"github.com/benchctl/benchctl/internal/analysis/targetcheck"
 	"github.com/benchctl/benchctl/internal/model/dimension"
 	"github.com/benchctl/benchctl/internal/model/hardware"
 	"github.com/benchctl/benchctl/internal/model/metric"
@@ -305,72 +303,4 @@ func (b *resultBuilder) addSetupsClaim() {
 	}
 	others := slices.DeleteFunc(slices.Clone(b.Cases), func(c history.Case) bool { return c.Setup == main })
 	b.Cases = append(slices.DeleteFunc(b.Cases, func(c history.Case) bool { return c.Setup != main }), others...)
-}
-
-// resultOfSizing returns the candidates of a judged sizing that have one of some runs.
-func resultOfSizing(judged *Result, selected []int64, environments []record.Environment) *history.Result {
-	l := judged.Workloads[0]
-	s := judged.Verdict.Sizing
-	result := newResult(l)
-	result.Incomplete = judged.Remaining > 0
-	for _, c := range s.Candidates {
-		i := slices.IndexFunc(l.Runs, func(r *comparison.Run) bool {
-			return slices.Contains(c.Positions, r.Position) && slices.Contains(selected, r.ID)
-		})
-		if i < 0 && len(selected) < len(judged.runs) {
-			continue
-		}
-		candidate := candidateOf(s, c)
-		candidate.Targets = strings.Join(judged.Verdict.Required, ", ")
-		if i >= 0 {
-			candidate.Subject = subjectOf(c.Names, c.Name(), l.Runs[i], environments)
-			candidate.Conditions[history.TargetKey] = strings.Join(judged.Plan.Require, ", ")
-		}
-		result.Candidates = append(result.Candidates, candidate)
-	}
-	return result
-}
-
-func candidateOf(s *sizing.Sizing, c *sizing.Candidate) history.Candidate {
-	candidate := history.Candidate{
-		Subject:  history.Subject{Side: c.Name(), Store: c.Store, Names: c.Names},
-		Nodes:    c.Nodes,
-		Result:   string(c.Result),
-		Headroom: c.Headroom,
-		MissedAt: c.MissedAt,
-		Crash:    outageOf(c.WorstOutage(sizing.LeaderCrash)),
-		Silence:  outageOf(c.WorstOutage(sizing.LeaderSilence)),
-		Failures: finding.FailuresOf([]*sizing.Candidate{c}).Stores[0],
-		Cells:    history.CandidateCells{Value: "–", Headroom: c.FormatHeadroom(), Failover: c.FormatOutages()},
-	}
-	candidate.Clients = libraryOutageOf(candidate.Failures)
-	runs := c.Stated().Runs
-	met := slices.DeleteFunc(slices.Clone(runs), func(r sizing.CapacityRun) bool { return r.Result != sizing.StepPass })
-	candidate.Cells.Meets = finding.Meets(string(c.Result), len(met), len(runs))
-	i := slices.IndexFunc(s.Measures, func(m sizing.CapacityMeasure) bool { return metric.Of(m.Metric).Scope != metric.Fault })
-	if i < 0 {
-		return candidate
-	}
-	candidate.Measure = s.Measures[i].Name
-	value, known := c.Stated().Worst(s.Measures[i])
-	if known {
-		candidate.Value = &value
-		candidate.Cells.Value = s.Measures[i].Format(value)
-	}
-	return candidate
-}
-
-func libraryOutageOf(failures finding.FailingStore) *history.Outage {
-	back, known := failures.LibraryBack()
-	if !known {
-		return nil
-	}
-	return &history.Outage{Duration: back.Time, AtLeast: back.AtLeast}
-}
-
-func outageOf(o *targetcheck.Outage) *history.Outage {
-	if o == nil {
-		return nil
-	}
-	return &history.Outage{Duration: o.Duration, AtLeast: o.AtLeast}
 }

@@ -127,6 +127,7 @@ func tablesOf(ctx context.Context, from *archive.Archive, occasions []*occasion,
 	}
 	tables := history.TablesOf(all)
 	for _, t := range tables {
+		noteUnlike(t)
 		t.Notes = append(t.Notes, unread...)
 		if n := total[kind{t.Workload, t.OfSizings()}]; n > mostResults || t.OfSizings() && n > mostSizings {
 			t.Notes = append(t.Notes, "Older experiments of "+t.Workload+" are left out; select them with until:DATE.")
@@ -135,24 +136,39 @@ func tablesOf(ctx context.Context, from *archive.Archive, occasions []*occasion,
 	return tables, nil
 }
 
-// addExecutions sets OverTime to the history of a suite's executions that end with one experiment. It does
-// nothing if that experiment is no suite, or its first execution.
+// addExecutions sets OverTime to the history that ends with one experiment: that of its suite and its reruns or, for
+// a sizing, of all sizings of its workload. It does nothing if there is no earlier execution.
 func (r *Result) addExecutions(ctx context.Context, from *archive.Archive, id int64) error {
 	invocations, err := from.Invocations(ctx)
 	at := slices.IndexFunc(invocations, func(v record.Invocation) bool { return v.Experiment == id })
-	if err != nil || at <= 0 || invocations[at].Suite == "" {
+	if err != nil || at <= 0 {
 		return err
 	}
-	suiteOf := func(v record.Invocation) string { return strings.Split(v.Suite, "@")[0] }
-	executions := map[int64]bool{}
-	for _, v := range invocations[:at+1] {
-		executions[v.Experiment] = suiteOf(v) == suiteOf(invocations[at]) && v.Continues == invocations[at].Continues
+	executions := executionsOf(invocations[:at+1])
+	searches, err := from.CapacitySearches(ctx)
+	if err != nil {
+		return err
+	}
+	if slices.Contains(searches, id) {
+		for _, v := range invocations[:at] {
+			executions[v.Experiment] = slices.Contains(searches, v.Experiment)
+		}
+	} else if len(executions) == 1 {
+		return nil
 	}
 	occasions, err := occasionsOf(ctx, from, nil)
 	if err != nil {
 		return err
 	}
-	occasions = slices.DeleteFunc(occasions, func(o *occasion) bool { return !executions[o.experiment] })
+	var workloads []string
+	for _, o := range occasions {
+		if o.experiment == id {
+			workloads = slices.AppendSeq(workloads, maps.Keys(o.runs))
+		}
+	}
+	occasions = slices.DeleteFunc(occasions, func(o *occasion) bool {
+		return !executions[o.experiment] || o.search && !slices.ContainsFunc(workloads, func(ref string) bool { return o.runs[ref] != nil })
+	})
 	var ids []int64
 	for _, o := range occasions {
 		ids = append(ids, slices.Concat(slices.Collect(maps.Values(o.runs))...)...)
@@ -164,6 +180,24 @@ func (r *Result) addExecutions(ctx context.Context, from *archive.Archive, id in
 	r.OverTime = slices.DeleteFunc(tables, func(t *history.Table) bool { return t.Newest().Experiment != id })
 	r.OverTimeOfSuite = true
 	return r.addHistory(ctx, from, slices.Sorted(slices.Values(ids)), nil, difference.Criteria{})
+}
+
+// executionsOf returns the experiments that have the same suite as the last of some, or the same origin.
+func executionsOf(invocations []record.Invocation) map[int64]bool {
+	origins := map[int64]int64{}
+	for _, v := range invocations {
+		origins[v.Experiment] = cmp.Or(origins[v.RerunOf], v.Experiment)
+	}
+	suiteOf := func(v record.Invocation) string { return strings.Split(v.Suite, "@")[0] }
+	last := invocations[len(invocations)-1]
+	executions := map[int64]bool{}
+	for _, v := range invocations {
+		ofSuite := last.Suite != "" && suiteOf(v) == suiteOf(last) && v.Continues == last.Continues
+		if ofSuite || origins[v.Experiment] == origins[last.Experiment] {
+			executions[v.Experiment] = true
+		}
+	}
+	return executions
 }
 
 // addHistory sets OverTimeHistory. It reads the runs again only if the result has others.
@@ -185,7 +219,7 @@ func (r *Result) addHistory(ctx context.Context, from *archive.Archive, ids []in
 	return nil
 }
 
-// AddEarlierExecutions sets OverTime if the result is that of a suite that has run before.
+// AddEarlierExecutions sets OverTime if the result is that of a rerun, or of a suite or a sizing that has run before.
 func (r *Result) AddEarlierExecutions(ctx context.Context, from *archive.Archive) error {
 	return r.addExecutions(ctx, from, r.Experiment)
 }

@@ -205,7 +205,6 @@ func (r *resultReader) readSizing(ctx context.Context, o *occasion, ids []int64,
 		return nil, err
 	}
 	result := resultOfSizing(judged, ids, environments)
-	result.Experiment = o.experiment
 	result.Started = o.started
 	return []*history.Result{result}, nil
 }

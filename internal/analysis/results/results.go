@@ -9,6 +9,7 @@
 //   - archived_plan.go, result_reader.go, shorthand_source.go: reading from the archive
 //   - schedule*: the runs that an experiment still needs, and when it stops
 //   - search*: leaving searches out of comparisons, and judging them by other targets
+//   - compared_sizings.go: the table that compares sizings
 //   - choice*: the runs that answer a question, in a table or a chart
 //   - review*: the experiments and rows with which a report begins
 //   - history*: the results of `history`, and the experiments in its tables
@@ -201,6 +202,10 @@ func Of(ctx context.Context, from *archive.Archive, q Query) (*Result, error) {
 		if err := judged.judgeWorkloads(ctx); err != nil {
 			return nil, err
 		}
+	}
+	err = r.compareSizings(ctx, q, judged)
+	if err != nil {
+		return nil, err
 	}
 	if len(q.Require) > 0 {
 		if err := r.judgeRequired(ctx, judged); err != nil {

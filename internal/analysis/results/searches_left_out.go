@@ -14,6 +14,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/reader"
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/workload/ramp"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
@@ -30,6 +31,10 @@ type withoutSearches struct {
 
 	oneImport bool // it has no command to compare with others
 	overTime  history.Tables
+
+	// hideSizings also hides the steps of the sizings that `hide` would keep, and notes these in `sizings`.
+	hideSizings bool
+	sizings     []int64
 }
 
 var _ historygate.OverTimeSource = (*withoutSearches)(nil)
@@ -50,8 +55,26 @@ func namesRuns(keys []string) bool {
 	return slices.Contains(keys, "experiment") || slices.Contains(keys, "run")
 }
 
+// namesSteps reports whether one of some selection keys picks the steps of a sizing.
+func namesSteps(keys []string) bool { return slices.Contains(keys, "phase") }
+
 // Compared implements [comparison.Source].
 func (a *withoutSearches) Compared(ctx context.Context, ids ...int64) ([]record.Run, error) {
+	runs, err := a.visible(ctx, ids)
+	if err != nil || !a.hideSizings {
+		return runs, err
+	}
+	searches, err := a.CapacitySearches(ctx)
+	isStep := func(r record.Run) bool { return r.Params[ramp.Param] != "" && slices.Contains(searches, r.Experiment) }
+	for _, r := range runs {
+		if isStep(r) {
+			a.sizings = insertSorted(a.sizings, r.Experiment)
+		}
+	}
+	return slices.DeleteFunc(runs, isStep), err
+}
+
+func (a *withoutSearches) visible(ctx context.Context, ids []int64) ([]record.Run, error) {
 	runs, err := a.Archive.Compared(ctx, ids...)
 	if len(a.stores) > 0 {
 		runs = slices.DeleteFunc(runs, func(r record.Run) bool { return slices.Contains(a.stores, r.Store) })
@@ -116,30 +139,6 @@ func (r *Result) compareOutsideSearches(ctx context.Context, from *archive.Archi
 	return nil
 }
 
-// ForHistory is like [reader.Again], without the steps of searches. If the selection has such steps
-// nevertheless, their workloads get the verdicts of the searches.
-func ForHistory(ctx context.Context, from *archive.Archive, ids []int64, e *selection.Expression, needs difference.Needs) (*conclusion.Comparison, error) {
-	source := &withoutSearches{Archive: from, hide: !namesRuns(e.Keys())}
-	c, err := conclusion.OfRead(reader.Runs(ctx, source, ids, e, needs))
-	if err != nil {
-		return c, err
-	}
-	c.OmittedSearches = source.omitted
-	tables, err := tablesOverTime(ctx, from, slices.Sorted(slices.Values(ids)), e)
-	if err != nil {
-		return c, err
-	}
-	c.OverTime = tables
-	searches, err := from.CapacitySearches(ctx)
-	hasSteps := func(l *conclusion.Workload) bool {
-		return slices.ContainsFunc(l.Runs, func(r *comparison.Run) bool { return slices.Contains(searches, r.Experiment) })
-	}
-	if err != nil || !slices.ContainsFunc(c.Workloads, hasSteps) {
-		return c, err
-	}
-	return c, newJudges(from, c, nil).judgeSearches(ctx, searches)
-}
-
 // AddSearches adds the workloads that only the omitted searches measured, because scripts look them up in
 // JSON documents. `q` is the query that gave the result. The verdict stays that of the other runs.
 func (r *Result) AddSearches(ctx context.Context, from *archive.Archive, q Query) error {
@@ -174,8 +173,8 @@ func (r *Result) AddSearches(ctx context.Context, from *archive.Archive, q Query
 	return nil
 }
 
-// AddSearches is like [Result.AddSearches]. It adds the series and their changes after the others.
-func (h *History) AddSearches(ctx context.Context, from *archive.Archive, e *selection.Expression, k difference.Criteria) error {
+// addSearches is like [Result.AddSearches]. It adds the series and their changes after the others.
+func (h *History) addSearches(ctx context.Context, from *archive.Archive, e *selection.Expression, k difference.Criteria) error {
 	if !h.omitsSearches {
 		return nil
 	}

@@ -96,16 +96,25 @@ func (s Style) Terminal(ctx context.Context, a Answer) (terminal.Terminal, error
 	return t, nil
 }
 
-// IsBeforeAndAfter reports whether a result compares one experiment with another, as `plot answers` draws them.
+// IsBeforeAndAfter reports whether a result compares one experiment with another.
 func IsBeforeAndAfter(q results.Query, r *results.Result) bool {
 	return len(r.Experiments()) == 2 && len(r.Differences) == 1 && q.Other != nil && r.Differences[0].Sides[1].Blocks == 0
+}
+
+// BeforeAndAfterKind returns the kind of chart for a result that [IsBeforeAndAfter], or "" if there is none.
+func BeforeAndAfterKind(r *results.Result) string {
+	if len(r.ComparedSizings) == 0 {
+		return "answers"
+	}
+	return format.If(len(r.OverTime.Sizings()) > 0, "history")
 }
 
 // plotAdvice returns the command that draws one experiment, or two that are compared, or else "".
 func (s Style) plotAdvice(q results.Query, r *results.Result) string {
 	if IsBeforeAndAfter(q, r) {
 		ids := r.Experiments()
-		return fmt.Sprintf("benchctl plot answers %d,%d%s", ids[0], ids[1], s.ArchiveFlag)
+		kind := BeforeAndAfterKind(r)
+		return format.If(kind != "", fmt.Sprintf("benchctl plot %s %d,%d%s", kind, ids[0], ids[1], s.ArchiveFlag))
 	}
 	if len(r.SelectedOf()) != 1 || len(r.Workloads) != 1 || len(r.Differences) > 0 {
 		return ""

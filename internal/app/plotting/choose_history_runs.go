@@ -4,67 +4,111 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"fmt"
 	"slices"
 
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/difference"
+	"github.com/benchctl/benchctl/internal/analysis/history"
+	"github.com/benchctl/benchctl/internal/analysis/historygate"
+	"github.com/benchctl/benchctl/internal/analysis/reader"
 	"github.com/benchctl/benchctl/internal/analysis/results"
+	"github.com/benchctl/benchctl/internal/analysis/targetcheck"
+	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/text/usererr"
 	"github.com/benchctl/benchctl/internal/view/chart"
 	"github.com/benchctl/benchctl/internal/view/plot"
 )
 
-// history builds the history of the selected runs or, if they have none together, that of the first candidate's workload.
+// history builds the chart of the first topic of the history to which the options apply, but never passes over
+// one with a history for one without. If there is none, it returns the first one's reason.
 func (r *Runs) history(ctx context.Context, chosen plot.Chosen) (figure chart.Figure, choice string, err error) {
 	if r.File == "" { // a file keeps the options that it recorded
 		chosen.Options.By = cmp.Or(chosen.Options.By, "setup")
 	}
-	c, err := results.ForHistory(ctx, r.From, r.IDs, r.Expression, r.Needs)
-	err = r.accept(c, err)
+	c, h, err := r.readHistory(ctx, chosen)
 	if err != nil {
 		return figure, "", err
 	}
-	figure, reason := historyFigure(ctx, r.From, c, chosen)
-	several := slices.ContainsFunc(r.all.Workloads, func(l *conclusion.Workload) bool { return l.Name != r.all.Workloads[0].Name })
-	if !several || r.File != "" {
-		return figure, "", reason
+	topics := h.Topics()
+	var reason error
+	for _, topic := range topics {
+		if topics[0].Repeated() && !topic.Repeated() {
+			break
+		}
+		if topic.Sizings != nil {
+			figure, err = r.sizingHistory(ctx, topic.Sizings, chosen)
+		} else {
+			figure, err = plot.HistoryOf(topic.Workload, c, h, chosen.Options)
+		}
+		if err == nil {
+			return figure, format.If(len(topics) > 1 && r.File == "", describeTopic(topic, figure)), nil
+		}
+		if !errors.Is(err, plot.ErrHistory) && topic.Sizings != nil {
+			return figure, "", err
+		}
+		reason = cmp.Or(reason, usererr.MarkUsage(err))
 	}
-	if errors.Is(reason, plot.ErrHistory) && chosen.Options.Change == 0 {
-		figure, reason = r.historyOfCandidate(ctx, chosen)
-	}
-	return figure, fmt.Sprintf("drew the experiments of %s: add workload:NAME for others", figure.Provenance.Workload), reason
+	return chart.Figure{}, "", cmp.Or[error](reason, &EmptyError{c.WhyEmpty()})
 }
 
-// historyOfCandidate builds the history of the first workload that has one, in the order of the candidates.
-func (r *Runs) historyOfCandidate(ctx context.Context, chosen plot.Chosen) (chart.Figure, error) {
-	candidates, err := r.candidatesFor(ctx, chosen)
+func describeTopic(topic historygate.Topic, figure chart.Figure) string {
+	if topic.Sizings == nil {
+		return "drew the experiments of " + figure.Provenance.Workload + ": add workload:NAME for others"
+	}
+	return "drew the sizings of " + topic.Sizings.Title() + ": add experiment:N,M or workload:NAME for others"
+}
+
+// readHistory returns the runs that a history has besides its sizings, and that history.
+func (r *Runs) readHistory(ctx context.Context, chosen plot.Chosen) (*conclusion.Comparison, *historygate.History, error) {
+	criteria, err := difference.WithMargin(chosen.Options.Margin)
+	if err != nil {
+		return nil, nil, usererr.MarkUsage(err)
+	}
+	c, err := results.ForHistory(ctx, r.From, r.IDs, r.Expression, r.Needs)
+	if err != nil || len(c.Workloads) > 0 || len(c.OverTime.Sizings()) == 0 {
+		err = r.accept(c, err)
+	}
+	if err != nil {
+		return nil, nil, err
+	}
+	err = targetcheck.JudgeRequired(ctx, c.Comparison, r.From)
+	if err != nil {
+		return nil, nil, err
+	}
+	for _, l := range c.Workloads {
+		err = chosen.Read(ctx, r.From, l)
+		if err != nil {
+			return nil, nil, err
+		}
+	}
+	return c, c.History(criteria.Margin), nil
+}
+
+// sizingHistory reads the runs of a table of sizings, whose conditions the chart states, and builds the chart.
+func (r *Runs) sizingHistory(ctx context.Context, t *history.Table, chosen plot.Chosen) (chart.Figure, error) {
+	var ids []int64
+	for _, row := range t.Rows {
+		for _, id := range row.Runs {
+			if r.IDs == nil || slices.Contains(r.IDs, id) {
+				ids = append(ids, id)
+			}
+		}
+	}
+	slices.Sort(ids)
+	c, err := conclusion.OfRead(reader.Runs(ctx, r.From, ids, r.Expression, r.Needs))
 	if err != nil {
 		return chart.Figure{}, err
 	}
-	var names []string
-	runs := map[string][]int64{}
-	for _, candidate := range candidates {
-		name := candidate.Workload.Name
-		ids, err := r.idsOf(ctx, candidate)
-		if err != nil {
-			return chart.Figure{}, err
-		}
-		if runs[name] == nil {
-			names = append(names, name)
-		}
-		runs[name] = append(runs[name], ids...)
+	l, err := OnlyWorkload(c)
+	if err != nil {
+		return chart.Figure{}, err
 	}
-	var reason error
-	for _, name := range names {
-		slices.Sort(runs[name])
-		c, err := results.ForHistory(ctx, r.From, slices.Compact(runs[name]), r.Expression, r.Needs)
-		if err != nil {
-			return chart.Figure{}, err
-		}
-		figure, err := historyFigure(ctx, r.From, c, chosen)
-		if !IsInapplicable(err) {
-			return figure, err
-		}
-		reason = cmp.Or(reason, err)
+	l = l.Selected()
+	err = chosen.Read(ctx, r.From, l)
+	if err != nil {
+		return chart.Figure{}, err
 	}
-	return chart.Figure{}, reason
+	figure, err := plot.SizingHistory(l, t, chosen.Options)
+	figure.Stores = c.Stores()
+	return figure, err
 }

@@ -104,7 +104,7 @@ func (r *Runs) Draw(ctx context.Context, chosen plot.Chosen, write func(chart.Fi
 	if err != nil {
 		return Notes{}, err
 	}
-	if r.all != nil {
+	if r.all != nil && figure.Stores == nil {
 		figure.Stores = r.all.Stores()
 	}
 	figure.Provenance.InDeck = r.InDeck
@@ -226,7 +226,7 @@ func (r *Runs) candidatesFor(ctx context.Context, chosen plot.Chosen) ([]results
 	q := results.Question{Sizing: isOfSizing(chosen.Kind)}
 	q.Query = results.Query{Selection: r.Expression, IDs: r.IDs, Needs: r.Needs}
 	q.Review = len(r.all.Workloads) > 1 || r.AsInDeck && len(r.all.SelectedOf()) > 1
-	ownKeys := map[string]string{"replication": "nodes", "threads": "threads", "history": comparison.OccasionKey}
+	ownKeys := map[string]string{"replication": "nodes", "threads": "threads"}
 	q.Along = cmp.Or(ownKeys[chosen.Name], chosen.Options.By, chosen.Options.Over)
 	asked := axisQuestion{q.Sizing, q.Along}
 	choice, known := r.choices[asked]

@@ -9,7 +9,6 @@ import (
 
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/difference"
-	"github.com/benchctl/benchctl/internal/analysis/targetcheck"
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/text/usererr"
 	"github.com/benchctl/benchctl/internal/view/chart"
@@ -54,29 +53,6 @@ func FigureOf(
 		return chart.Figure{}, err
 	}
 	figure, err := kind.Make(load, options)
-	if err != nil {
-		return figure, usererr.MarkUsage(err)
-	}
-	return figure, nil
-}
-
-// historyFigure is like [FigureOf] for a history, which may span several versions of a workload.
-func historyFigure(ctx context.Context, from *archive.Archive, c *conclusion.Comparison, chosen plot.Chosen) (chart.Figure, error) {
-	criteria, err := difference.WithMargin(chosen.Options.Margin)
-	if err != nil {
-		return chart.Figure{}, usererr.MarkUsage(err)
-	}
-	err = targetcheck.JudgeRequired(ctx, c.Comparison, from)
-	if err != nil {
-		return chart.Figure{}, err
-	}
-	for _, load := range c.Workloads {
-		err = chosen.Read(ctx, from, load)
-		if err != nil {
-			return chart.Figure{}, err
-		}
-	}
-	figure, err := plot.History(c, c.History(criteria.Margin), chosen.Options)
 	if err != nil {
 		return figure, usererr.MarkUsage(err)
 	}

@@ -88,14 +88,15 @@ func (s *Server) compareParts(r *http.Request, asked Question) ([]part, error) {
 	if asked.Baseline == "" {
 		return slices.Insert(parts, 0, part{"choices", choicesOf(view.result, asked)}), nil
 	}
-	if !answering.IsBeforeAndAfter(q, view.result) {
+	kind := answering.BeforeAndAfterKind(view.result)
+	if !answering.IsBeforeAndAfter(q, view.result) || kind == "" {
 		return parts, nil
 	}
 	drawn := &chartPage{}
 	expression, ids, err := s.findSelected(r, selected)
 	if err == nil {
-		o := optionsFor("answers", plot.Options{Margin: asked.Options.Margin})
-		err = drawn.explain(s.addChart(r.Context(), drawn, chartRequest{"answers", o, expression, ids}))
+		o := optionsFor(kind, plot.Options{Margin: asked.Options.Margin})
+		err = drawn.explain(s.addChart(r.Context(), drawn, chartRequest{kind, o, expression, ids}))
 	}
 	drawn.Links = nil
 	return append(parts, part{"lone-chart", drawn}), err

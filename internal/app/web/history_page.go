@@ -82,9 +82,9 @@ func choicesOfHistory(h *results.History, selected string, o plot.Options) []cho
 		comparisons.Links = append(comparisons.Links, chosenLink{Link: page.Link{Name: number, Address: address(comparePath, at)}})
 	}
 	o.Change = 0
-	for _, series := range h.Series {
-		own := withTerm(selected, term("workload", series.Workload))
-		link := chosenLink{Link: page.Link{Name: series.Workload, Address: address(historyPath, query(own, o))}}
+	for _, topic := range h.Topics() {
+		own := withTerm(selected, term("workload", topic.Workload))
+		link := chosenLink{Link: page.Link{Name: topic.Workload, Address: address(historyPath, query(own, o))}}
 		if !slices.Contains(workloads.Links, link) {
 			workloads.Links = append(workloads.Links, link)
 		}

@@ -70,7 +70,7 @@ ratio to that setup.`,
 	return cmd
 }
 
-func readHistory(ctx context.Context, a *cmdenv.App, words []string, criteria difference.Criteria, withSearches bool) (*results.History, error) {
+func readHistory(ctx context.Context, a *cmdenv.App, words []string, criteria difference.Criteria, asJSON bool) (*results.History, error) {
 	from, err := a.ReadArchive(ctx)
 	if err != nil {
 		return nil, err
@@ -80,10 +80,11 @@ func readHistory(ctx context.Context, a *cmdenv.App, words []string, criteria di
 	if err != nil {
 		return nil, err
 	}
-	h, err := results.HistoryOf(ctx, from, expression, criteria)
-	if err == nil && withSearches {
-		err = h.AddSearches(ctx, from, expression, criteria)
+	read := results.HistoryOf
+	if asJSON {
+		read = results.HistoryForJSON
 	}
+	h, err := read(ctx, from, expression, criteria)
 	if err != nil {
 		return nil, a.ExplainNoRuns(ctx, from, err)
 	}

@@ -25,15 +25,17 @@ func OverTimeSections(a history.Tables, h *historygate.History) (sections []Sect
 			Conclusion: &Conclusion{Findings: []Finding{{Text: t.Headline + "."}}},
 		}
 		list := terminal.ChangesIn(h, t)
+		var dates []string
 		if t.OfSizings() {
 			s.Conclusion.Findings[0].Aside = strings.Join(t.Sentences[1:], " ")
-			s.Tables = []tables.Named{{Name: tables.OverTimeCaption(t), Table: tables.SizingsOverTime(t), Folds: true}}
+			s.Tables = []tables.Named{{Name: tables.DescribeSizings(t), Table: tables.SizingsOverTime(t), Folds: true}}
+			dates = tables.DatesOfSizings(t)
 		} else {
 			timeline := terminal.FlatTable(tables.Timeline(t, sidesOverTime(h)).Flat())
 			s.Tables = append(list.Named(), tables.Named{Name: tables.OverTimeCaption(t), Table: timeline, Folds: true})
 		}
 		ignored := format.If(list.Ignored != "", list.Ignored+".")
-		notes := slices.Concat([]string{ignored}, list.Notes(t), []string{list.Footer()})
+		notes := slices.Concat(dates, []string{ignored}, list.Notes(t), []string{list.Footer()})
 		notes = slices.DeleteFunc(notes, func(note string) bool { return note == "" })
 		if len(notes) > 0 {
 			s.Groups = []tables.Group{{Notes: notes}}

@@ -3,7 +3,6 @@ package plot
 import (
 	"errors"
 	"slices"
-	"strings"
 
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/historygate"
@@ -16,14 +15,26 @@ var ErrHistory = errors.New("history over")
 
 const historyQuestion = "What changed over time?"
 
-// History draws those series of the history h that have runs in the comparison c. Unlike [Kind.Make], it continues
-// them across the versions of a workload. Of several workloads, it draws that of [Options.Change], of the first change,
-// or of the first table of experiments.
+// History is like [HistoryOf], for the first of [historygate.History.Topics] that the comparison has.
 func History(c *conclusion.Comparison, h *historygate.History, o Options) (chart.Figure, error) {
 	if len(c.Workloads) == 0 {
 		return chart.Figure{}, usererr.Errorf(ErrHistory, "there is nothing to draw: %s", c.WhyEmpty())
 	}
-	name := workloadToDraw(c, h, o.Change)
+	name := c.Workloads[0].Name
+	for _, topic := range slices.Backward(h.Topics()) {
+		if topic.Sizings == nil && slices.ContainsFunc(c.Workloads, func(l *conclusion.Workload) bool { return l.Name == topic.Workload }) {
+			name = topic.Workload
+		}
+	}
+	return HistoryOf(name, c, h, o)
+}
+
+// HistoryOf draws the series of the history h that have runs of one workload of the comparison c. Unlike [Kind.Make], it
+// continues them across the versions of the workload. [Options.Change] chooses its own workload.
+func HistoryOf(name string, c *conclusion.Comparison, h *historygate.History, o Options) (chart.Figure, error) {
+	if o.Change > 0 && o.Change <= len(h.Changes) {
+		name = h.Changes[o.Change-1].Effects[0].Workload
+	}
 	var all, versions []*conclusion.Workload
 	for _, l := range c.Workloads {
 		whole := l.Copy()
@@ -32,12 +43,12 @@ func History(c *conclusion.Comparison, h *historygate.History, o Options) (chart
 			whole.Details = l.Details
 		}
 		all = append(all, whole)
-		if name == "" || l.Name == name {
+		if l.Name == name {
 			versions = append(versions, whole)
 		}
 	}
-	if slices.ContainsFunc(versions, func(l *conclusion.Workload) bool { return l.Name != versions[0].Name }) {
-		return chart.Figure{}, usererr.Errorf(ErrHistory, "the selected runs are of different workloads, %s: add workload:NAME to the selection", c.Refs())
+	if len(versions) == 0 {
+		return chart.Figure{}, usererr.Errorf(ErrHistory, "there is nothing to draw: no complete run of %s is selected", name)
 	}
 	l := joinVersions(versions)
 	f, err := buildOrdinary(l, l, func(l *conclusion.Workload) (chart.Figure, error) { return drawGrid(l, h, o) })
@@ -52,26 +63,6 @@ func historyOfWorkload(l *conclusion.Workload, o Options) (chart.Figure, error) 
 		return chart.Figure{}, err
 	}
 	return drawGrid(l, h, o)
-}
-
-// workloadToDraw returns the name of one of a comparison's workloads, or "" if the history prefers none.
-func workloadToDraw(c *conclusion.Comparison, h *historygate.History, number int) string {
-	var names []string
-	for i, change := range h.Changes {
-		if number == 0 || number == i+1 {
-			names = append(names, change.Effects[0].Workload)
-		}
-	}
-	for _, t := range h.OverTime.ByFirstChange() {
-		name, _, _ := strings.Cut(t.Workload, "@")
-		names = append(names, name)
-	}
-	for _, name := range names {
-		if slices.ContainsFunc(c.Workloads, func(l *conclusion.Workload) bool { return l.Name == name }) {
-			return name
-		}
-	}
-	return ""
 }
 
 // joinVersions returns the last version of a workload, with the runs and caveats of all versions.

@@ -1,7 +1,6 @@
 package tables
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 
@@ -22,7 +21,7 @@ func OpeningOverTime(c *conclusion.Comparison) []*history.Table {
 	})
 }
 
-// SincePrevious returns the sentence that ends the answer of a suite that has run before. Of several
+// SincePrevious returns the sentence that ends the answer of an experiment that has run before. Of several
 // workloads, it is about the worst change of a newest result, if there is one.
 func SincePrevious(c *conclusion.Comparison) document.Block {
 	if c == nil || len(c.OverTime) == 0 || !c.OverTimeOfSuite {
@@ -86,32 +85,4 @@ func remarksOn(row history.Row) string {
 		format.If(row.Failures != "", "failed requests"),
 		row.Marker(),
 	)
-}
-
-// SizingsOverTime has a line for each candidate of each sizing.
-func SizingsOverTime(t *history.Table) Table {
-	measure := t.Newest().Candidates
-	name := "value"
-	if len(measure) > 0 {
-		name = cmp.Or(measure[0].Measure, name)
-	}
-	table := Table{Columns: []Column{
-		{"candidate", false}, {"date", true}, {"exp", true}, {"meets", false}, {name, true}, {"headroom", true}, {"failover", true}, {"changed", false},
-	}}
-	for _, side := range t.Sides {
-		label := t.Label(side)
-		for i, row := range t.Rows {
-			at := slices.IndexFunc(row.Candidates, func(c history.Candidate) bool { return c.Side == side })
-			if at < 0 {
-				continue
-			}
-			c := row.Candidates[at]
-			value := strings.TrimSpace(format.If(c.Measure != name, c.Measure) + " " + c.Cells.Value)
-			remarks := remarksOn(row.Of(c.Store))
-			cells := []string{label, t.ShortDate(i), format.Integer(row.Experiment), c.Cells.Meets, value, c.Cells.Headroom, c.Cells.Failover, remarks}
-			table.Rows = append(table.Rows, cells)
-			label = ""
-		}
-	}
-	return table
 }

@@ -13,10 +13,12 @@ import (
 	"github.com/benchctl/benchctl/internal/view/document"
 )
 
+const bothFailovers = "Failover is the store's outage after a crashed/silent leader"
+
 // DescribeFailoverColumn explains the failover column of [Candidates], without a full stop.
 func DescribeFailoverColumn(s *sizing.Sizing) string {
 	if s.Pooled {
-		return "Failover is the store's outage after a crashed/silent leader"
+		return bothFailovers
 	}
 	return "Failover is the time without writes after the leader is killed"
 }

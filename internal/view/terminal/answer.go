@@ -273,7 +273,7 @@ func (b *Builder) tablesOverTime(l *conclusion.Workload) []*history.Table {
 			covered = append(covered, row.Experiment)
 		}
 		lacksSome := len(without(comparison.ExperimentsOf(l.Selected().Runs), among(covered))) > 0
-		return t.Workload != l.Ref() || lacksSome || t.Reference == "" && len(comparison.ExperimentsOf(l.Selected().Runs)) <= 2
+		return t.Workload != l.Ref() || t.OfSizings() || lacksSome || t.Reference == "" && len(comparison.ExperimentsOf(l.Selected().Runs)) <= 2
 	})
 }
 
@@ -317,24 +317,11 @@ func (g *Grid) isWorthDrawing() bool {
 // This file prints the tables that say what changed between experiments.
 
 // changesDocument returns the list of changes for some tables of a comparison.
-func changesDocument(c *conclusion.Comparison, tables []*history.Table) (doc document.Document) {
-	measured := without(tables, (*history.Table).OfSizings)
+func changesDocument(c *conclusion.Comparison, measured []*history.Table) (doc document.Document) {
 	if len(measured) > 0 {
 		list := ChangesIn(c.OverTimeHistory, measured...)
 		doc.Add(document.Paragraph(list.Headline+"."), list.document())
 		doc.Add(optionalList(answer.RankFindings, "", list.Notes(measured...)), document.Paragraph(list.Footer()))
-	}
-	return append(doc, sizingsDocument(tables))
-}
-
-// sizingsDocument returns the sentences and the verdicts of those tables that have sizings.
-func sizingsDocument(all []*history.Table) (doc document.Document) {
-	for _, t := range without(all, func(t *history.Table) bool { return !t.OfSizings() }) {
-		sentences := document.Sentences(slices.Clone(t.Sentences))
-		sentences[0] = format.If(len(all) > 1, t.Title()+": ") + sentences[0]
-		table := document.Compact{tables.SizingsOverTime(t).KeyedBlock(2), document.Paragraph(tables.OverTimeCaption(t) + ".")}
-		doc.Add(optional(answer.RankHeadline, sentences), optionalTable(answer.RankMainTable, table))
-		doc.Add(optional(answer.RankFindings, document.Facts(t.Limits...)))
 	}
 	return doc
 }

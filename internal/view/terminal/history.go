@@ -63,10 +63,26 @@ func (h History) document(limit func([]string) []string, t Terminal) (doc docume
 	if h.RetireCommand != "" {
 		doc.Add(document.Paragraph("If the missing series are no longer measured on purpose, replace REASON and run:"), document.Command(h.RetireCommand))
 	}
-	all := h.OverTime.ByFirstChange()
-	if h.onlySizings() {
-		return append(doc, sizingsDocument(all), optionalList(answer.RankFurtherFindings, "Notes:", h.Notes))
+	topics := h.Topics()
+	leading := 0
+	for leading < len(topics) && topics[leading].Sizings != nil {
+		leading++
 	}
+	unrepeated, onlySizings := unrepeatedWorkloads(topics)
+	onlySizings = onlySizings && leading > 0 && (len(unrepeated) == 0 || topics[0].Repeated() && !t.detailed() && h.Violation == "")
+	if onlySizings {
+		notes := h.Notes
+		if len(unrepeated) > 0 {
+			notes = append(notes, "Not shown, because nothing was measured twice: "+format.JoinFew(unrepeated, ", ")+" ("+t.More+").")
+		}
+		doc.Add(t.sizingTopics(topics, len(h.OverTime.Sizings()) > 1), optionalList(answer.RankFurtherFindings, "", notes))
+		return append(doc, t.plotAdvice(topics[0].Repeated()))
+	}
+	doc.Add(t.sizingTopics(topics[:leading], true))
+	if leading > 0 {
+		doc.Add(document.Heading(2, "Other workloads"))
+	}
+	all := h.OverTime.ByFirstChange()
 	list := ChangeList{h.List(nil), h.History, t.detailed()}
 	doc.Add(document.Paragraph(h.Headline + "."))
 	if h.Violation != "" {
@@ -91,12 +107,39 @@ func (h History) document(limit func([]string) []string, t Terminal) (doc docume
 		optionalList(answer.RankFindings, "Too recent to tell from an outlier:", limit(h.Unconfirmed)),
 		optionalList(answer.RankFindings, "", append(list.Notes(measured...), without(h.Notes, among(h.Alerts()))...)),
 		document.Paragraph(list.Footer()),
-		sizingsDocument(all),
+		t.sizingTopics(topics[leading:], true),
 	)
-	if t.Plot != "" && list.Period != "" && h.Verdict == nil {
-		doc.Add(optional(answer.RankNextStep, tables.SuggestionsDocument([]summary.Suggestion{{Text: "To draw it:", Command: t.Plot}})))
+	return append(doc, t.plotAdvice(list.Period != "" && h.Verdict == nil))
+}
+
+func (t Terminal) plotAdvice(useful bool) document.Block {
+	if t.Plot == "" || !useful {
+		return nil
+	}
+	return optional(answer.RankNextStep, tables.SuggestionsDocument([]summary.Suggestion{{Text: "To draw it:", Command: t.Plot}}))
+}
+
+// sizingTopics returns those of some topics that are about sizings.
+func (t Terminal) sizingTopics(topics []historygate.Topic, titled bool) (doc document.Document) {
+	for _, topic := range topics {
+		if topic.Sizings != nil {
+			doc.Add(t.sizingsAnswer(topic.Sizings, topic.Sizings.Sentences, titled))
+		}
 	}
 	return doc
+}
+
+// unrepeatedWorkloads returns the workloads with series, or false if one of them has a history.
+func unrepeatedWorkloads(topics []historygate.Topic) (names []string, all bool) {
+	for _, topic := range topics {
+		if topic.Sizings == nil && topic.Repeated() {
+			return nil, false
+		}
+		if topic.Sizings == nil {
+			names = append(names, topic.Workload)
+		}
+	}
+	return names, true
 }
 
 // optionalList returns a list that a page can reduce to its first items.
@@ -114,9 +157,4 @@ func (y ChangeList) Named() (named []tables.Named) {
 		named = append(named, tables.Named{Name: y.Title, Table: FlatTable(t.Flat()), Folds: true})
 	}
 	return named
-}
-
-// onlySizings reports whether the history has no change, and all its tables are about sizings. They then replace its list of changes.
-func (h History) onlySizings() bool {
-	return len(h.Changes) == 0 && len(h.OverTime) > 0 && len(without(h.OverTime, (*history.Table).OfSizings)) == 0
 }

@@ -17,7 +17,10 @@ func (h History) firstResults() (doc document.Document) {
 	if slices.ContainsFunc(h.Series, func(s *history.Series) bool { return len(s.Points) != 1 }) {
 		return nil
 	}
-	for _, series := range selection.Partition(h.Series, func(s *history.Series) string { return s.Workload }) {
+	workloads := selection.Partition(h.Series, func(s *history.Series) string { return s.Workload })
+	compare := h.CompareWorkloads()
+	slices.SortStableFunc(workloads, func(a, b []*history.Series) int { return compare(a[0].Workload, b[0].Workload) })
+	for _, series := range workloads {
 		table, invalid := firstResultsTable(series)
 		title := document.Paragraph("Results of " + series[0].Workload + " so far:")
 		doc.Add(document.Warnings(tables.ShortList(invalid)...), optionalTable(answer.RankTable, document.Document{title, table.KeyedBlock(2)}))

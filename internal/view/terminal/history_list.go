@@ -132,7 +132,10 @@ func (y ChangeList) tables() (tables []*document.Columns[levelsRow]) {
 		return append(tables, y.levels(y.Lead.Shifts, title, "before", "after"))
 	}
 	subject := func(s *history.Shift) [2]string { return [2]string{s.Line.Series.Workload, s.Line.Metric.Name} }
-	for _, own := range selection.Partition(y.Ends, subject) {
+	groups := selection.Partition(y.Ends, subject)
+	compare := y.of.CompareWorkloads()
+	slices.SortStableFunc(groups, func(a, b []*history.Shift) int { return compare(a[0].Line.Series.Workload, b[0].Line.Series.Workload) })
+	for _, own := range groups {
 		tables = append(tables, y.levels(own, format.If(len(own) < len(y.Ends), own[0].Line.Series.Workload), "first", "newest"))
 	}
 	return tables

@@ -31,7 +31,7 @@ type Document struct {
 
 	Summary []*summary.Summary `json:"summary,omitempty"` // one per workload; set by run
 
-	OverTime history.Tables `json:"over_time,omitempty"` // set by run, for a suite that has run before
+	OverTime history.Tables `json:"over_time,omitempty"` // set by run, for a rerun, or a suite or a sizing that has run before
 }
 
 // WriteJSON prints a document.

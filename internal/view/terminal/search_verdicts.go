@@ -48,7 +48,7 @@ func DivideWorkloads(c *conclusion.Comparison) (d Division) {
 // the builder. A sizing whose sides the user compares has no answer of its own.
 func (b *Builder) setSearchesAside() (doc document.Document) {
 	ofOthers := func(t *history.Table) bool { return !t.OfSizings() || slices.Contains(b.scope.Hidden, t.Workload) }
-	doc.Add(sizingsDocument(without(tables.OpeningOverTime(b.Comparison), ofOthers)))
+	doc.Add(b.sizingsDocument(without(tables.OpeningOverTime(b.Comparison), ofOthers)))
 	d := DivideWorkloads(b.Comparison)
 	if b.asked == nil && len(d.Sized) > 0 {
 		doc.Add(b.sizings(b.Comparison, d.Sized, d.Unsized))

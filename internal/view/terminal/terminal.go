@@ -80,9 +80,14 @@ func (t Terminal) Document(c *conclusion.Comparison, asked []*difference.Differe
 	if reviewed {
 		doc.Add(t.review(c))
 	}
+	rest := c
+	if asked != nil && len(c.ComparedSizings) > 0 {
+		doc.Add(t.comparedSizings(c))
+		rest = c.WithoutComparedSizings()
+	}
 	var omitted []int64
-	if !reviewed || t.detailed() || t.Metrics != "" {
-		b := t.NewBuilder(c, asked)
+	if (!reviewed || t.detailed() || t.Metrics != "") && (rest == c || len(rest.Workloads) > 0) {
+		b := t.NewBuilder(rest, asked)
 		b.targets = withTargets
 		doc.Add(b.build().Document(), tables.SincePrevious(c))
 		omitted = b.omittedExperiments

@@ -1,0 +1,31 @@
+package conclusion
+
+import (
+	"slices"
+
+	"github.com/benchctl/benchctl/internal/analysis/history"
+)
+
+// ComparedSizings is the table of the sizings that are the sides of a workload.
+type ComparedSizings struct {
+	Workload string // its Ref
+	Step     string // a phase with the stated load
+	*history.Table
+}
+
+// WithoutComparedSizings returns the comparison of the workloads that have no [ComparedSizings].
+func (c *Comparison) WithoutComparedSizings() *Comparison {
+	if len(c.ComparedSizings) == 0 {
+		return c
+	}
+	isCompared := func(ref string) bool {
+		return slices.ContainsFunc(c.ComparedSizings, func(s ComparedSizings) bool { return s.Workload == ref || s.Table.Workload == ref })
+	}
+	_, rest := c.split(func(l *Workload) bool { return isCompared(l.Ref()) })
+	rest = rest.Copy()
+	rest.OverTime = slices.DeleteFunc(slices.Clone(c.OverTime), func(t *history.Table) bool { return isCompared(t.Workload) })
+	if rest.Verdict != nil && rest.Verdict.Sizing != nil && isCompared(rest.Verdict.Sizing.Workload) {
+		rest.Verdict = nil
+	}
+	return rest
+}

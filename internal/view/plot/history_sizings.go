@@ -1,0 +1,275 @@
+package plot
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/history"
+	"github.com/benchctl/benchctl/internal/model/metric"
+	"github.com/benchctl/benchctl/internal/model/stats"
+	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/text/usererr"
+	"github.com/benchctl/benchctl/internal/view/chart"
+	"github.com/benchctl/benchctl/internal/view/slide"
+)
+
+// sizingsChart draws the candidates of sizings over time: a row for each setup, a column for each metric, and a line for each store.
+type sizingsChart struct {
+	chart.Figure
+
+	table    *history.Table
+	repeats  []history.Repeat
+	axis     *chart.Axis
+	hollow   bool
+	labelled bool
+}
+
+// SizingHistory draws a table of sizings. The workload has their runs.
+func SizingHistory(l *conclusion.Workload, t *history.Table, o Options) (chart.Figure, error) {
+	b := &sizingsChart{Figure: figure("", "", l), table: t, repeats: t.Repeats()}
+	candidates, lone := b.candidates()
+	metrics, err := b.metrics(candidates, o)
+	if err != nil {
+		return chart.Figure{}, err
+	}
+	b.addAxis()
+	var setups []string
+	for _, c := range candidates {
+		setups = appendOnce(setups, c.Setup)
+		b.Series = appendSeries(b.Series, c)
+	}
+	for rows := range slices.Chunk(setups, mostGridRows) {
+		for shown := range slices.Chunk(metrics, gridSide) {
+			if !o.Brief || len(b.Trellises) == 0 {
+				b.addPart(candidates, rows, shown)
+			}
+		}
+	}
+	if lone != nil {
+		b.Missing = []string{"not shown: " + format.JoinFew(lone, ", ") + ", with a single result"}
+	}
+	b.describe(l)
+	b.Provenance = provenance("history", l, o, l)
+	return b.Figure, nil
+}
+
+// candidates returns one result of each candidate that is drawn, by its size, and the labels of the others. If any
+// candidate was measured twice, all drawn ones were.
+func (b *sizingsChart) candidates() (drawn []history.Candidate, lone []string) {
+	for _, side := range b.table.Sides {
+		var results []history.Candidate
+		for _, row := range b.table.Rows {
+			if c := row.Candidate(side); c != nil {
+				results = append(results, *c)
+			}
+		}
+		if len(results) > 1 || len(b.table.Rows) == 1 {
+			drawn = append(drawn, results[0])
+		} else {
+			lone = append(lone, b.table.Label(side))
+		}
+	}
+	slices.SortStableFunc(drawn, func(x, y history.Candidate) int { return x.Nodes - y.Nodes })
+	return drawn, lone
+}
+
+// metricsOf returns a candidate's metrics, and its headroom if the store set that.
+func metricsOf(c *history.Candidate) []history.CandidateMetric {
+	if c.Headroom == nil || !c.TellsHeadroom {
+		return c.Metrics
+	}
+	return append(slices.Clip(c.Metrics), history.CandidateMetric{Name: history.MovedHeadroom, Value: *c.Headroom, AtLeast: c.MissedAt == nil, Main: true})
+}
+
+// metrics returns the names of the columns. The first target is followed by those that moved.
+func (b *sizingsChart) metrics(candidates []history.Candidate, o Options) (names []string, _ error) {
+	requested, err := comparison.ParseMetrics(o.Metric)
+	if err != nil {
+		return nil, err
+	}
+	moved := b.table.MovedSubjects()
+	for _, row := range slices.Backward(b.table.Rows) {
+		for _, drawn := range candidates {
+			c := cmp.Or(row.Candidate(drawn.Side), &history.Candidate{})
+			for _, m := range metricsOf(c) {
+				isShown := m.Main || slices.Contains(moved, m.Name)
+				if slices.Contains(requested, m.Metric) || len(requested) == 0 && isShown {
+					names = appendOnce(names, m.Name)
+				}
+			}
+		}
+	}
+	if o.Over != "" || o.Change != 0 || !slices.Contains([]string{"", bySetup, byStore}, o.By) || len(requested) > 0 && len(names) == 0 {
+		return nil, usererr.Errorf(ErrHistory,
+			"a history of sizings has only the results of their candidates by date: for other metrics or axes, add a step to the selection with phase:NAME")
+	}
+	order := map[bool]int{false: 1}
+	slices.SortStableFunc(names[min(1, len(names)):], func(x, y string) int { return order[slices.Contains(moved, x)] - order[slices.Contains(moved, y)] })
+	return names, nil
+}
+
+func appendSeries(all []chart.Series, c history.Candidate) []chart.Series {
+	if slices.ContainsFunc(all, func(s chart.Series) bool { return s.Store == c.Store }) {
+		return all
+	}
+	return append(all, chart.Series{Words: []string{c.Names.Name(c.Store)}, Store: c.Store})
+}
+
+func (b *sizingsChart) addAxis() {
+	b.axis = &chart.Axis{Low: 1, High: float64(len(b.table.Rows))}
+	var times []time.Time
+	for i, row := range b.table.Rows {
+		b.axis.Places = append(b.axis.Places, float64(i+1))
+		times = append(times, row.Started)
+	}
+	b.axis.Names = format.ShortDates(times)
+}
+
+// addPart adds the panels of some setups and metrics. Those of a column share their scale.
+func (b *sizingsChart) addPart(candidates []history.Candidate, setups, metrics []string) {
+	t := chart.Trellis{Set: format.Integer(len(b.Trellises)), Rows: setups, Title: "Further results of the same sizings"}
+	var rules chart.Rules
+	for i, row := range b.table.Rows {
+		if len(row.Changed) > 0 {
+			letter := string(rune('A' + len(t.Key)))
+			rules.X = append(rules.X, chart.Rule{At: float64(i) + 0.5, Label: letter})
+			t.Key = append(t.Key, chart.Footnote{Letter: letter, Text: b.table.Date(i) + ": " + row.StateChanged() + "."})
+		}
+	}
+	for _, name := range metrics {
+		t.Columns = append(t.Columns, nameColumn(name))
+		first := len(b.Panels)
+		for _, setup := range setups {
+			p := b.panel(candidates, setup, name)
+			p.Set = t.Set
+			p.Marks = append(p.Marks, rules)
+			b.Panels = append(b.Panels, p)
+		}
+		chart.Match(b.Panels[first:])
+	}
+	b.Trellises = append(b.Trellises, t)
+}
+
+func nameColumn(name string) string {
+	if metric.Of(name).Percent > 0 {
+		return name + " latency"
+	}
+	return format.Capitalize(name)
+}
+
+func (b *sizingsChart) panel(candidates []history.Candidate, setup, name string) chart.Panel {
+	places := len(b.table.Rows)
+	var lines chart.Trends
+	for range b.Series {
+		lines.Estimates = append(lines.Estimates, make([]stats.Estimate, places))
+		lines.Hollow = append(lines.Hollow, make([]bool, places))
+		lines.Runs = append(lines.Runs, make([][]chart.Run, places))
+	}
+	levels := make(chart.Levels, len(b.Series))
+	var newest history.CandidateMetric
+	for place, row := range b.table.Rows {
+		for _, drawn := range candidates {
+			c := cmp.Or(row.Candidate(drawn.Side), &history.Candidate{})
+			i := slices.IndexFunc(metricsOf(c), func(m history.CandidateMetric) bool { return m.Name == name })
+			if i < 0 || drawn.Setup != setup {
+				continue
+			}
+			newest = metricsOf(c)[i]
+			series := slices.IndexFunc(b.Series, func(s chart.Series) bool { return s.Store == c.Store })
+			lines.Estimates[series][place] = singleValue(newest.Value)
+			lines.Estimates[series][place].AtLeast = newest.AtLeast
+			lines.Hollow[series][place] = newest.AtLeast || !c.Judged || row.Incomplete
+			lines.Runs[series][place] = []chart.Run{{Start: row.Started, Experiment: row.Experiment}}
+			b.hollow = b.hollow || lines.Hollow[series][place]
+			if to := b.movedTo(place, c.Side, name); to != "" {
+				levels[series] = append(levels[series], chart.Level{Place: place, Value: newest.Value, Label: to})
+				b.labelled = true
+			}
+		}
+	}
+	p := chart.Panel{Row: setup, Column: nameColumn(name), X: b.axis, Y: scaleFor(newest.Unit, lines.Estimates), Marks: []chart.Mark{levels, lines}}
+	p.Title = format.JoinNames(p.Row, p.Column)
+	if newest.Limit != nil {
+		p.Marks = append(p.Marks, chart.Target{At: *newest.Limit, Label: "target"})
+	}
+	return p
+}
+
+// movedTo returns a candidate's value in a row if it has moved, or else "".
+func (b *sizingsChart) movedTo(row int, side, subject string) string {
+	for _, r := range b.repeats {
+		i := slices.IndexFunc(r.Moves, func(m history.Move) bool { return m.Side == side && m.Subject == subject })
+		if r.Row == row && i >= 0 {
+			return r.Moves[i].To
+		}
+	}
+	return ""
+}
+
+func (b *sizingsChart) describe(l *conclusion.Workload) {
+	t := b.table
+	b.Title = b.title()
+	b.Subtitle = strings.TrimSpace(b.stateVerdicts() + " " + t.Newest().Load)
+	b.Placeholder = len(b.repeats) == 0
+	if len(b.Trellises) > 0 {
+		b.Trellises[0].Title = b.Title
+	}
+	b.Warnings = t.SizingAlerts()
+	if t.Unlike != "" {
+		b.Cautions = []string{t.Unlike}
+		setWording(&b.Figure, t.Unlike, t.Unlike)
+	}
+	b.Notes = []string{
+		format.If(b.labelled, "A label marks a result that moved by more than half."),
+		format.If(b.hollow, "A hollow point is a lower bound, not judged, or from an incomplete sizing."),
+	}
+	b.Notes = append(b.Notes, t.Limits...)
+	b.SlideFooter = []string{"Each point is one sizing.", "A crash or a silence is the leader's.", "Times are in " + format.Zones(l.From, l.Until) + "."}
+	useBriefFooter(&b.Figure, l, statedBySizing...)
+}
+
+// stateVerdicts returns a sentence on the newest repeat that changed a verdict, or "".
+func (b *sizingsChart) stateVerdicts() string {
+	i := slices.IndexFunc(b.repeats, history.Repeat.ChangesVerdict)
+	if i < 0 {
+		return ""
+	}
+	verdicts := history.Repeat{}
+	for _, m := range b.repeats[i].Moves {
+		if m.Subject == history.MovedVerdict {
+			verdicts.Moves = append(verdicts.Moves, m)
+		}
+	}
+	return "On " + b.table.Date(b.repeats[i].Row) + ", " + b.table.StateMoves(verdicts) + "."
+}
+
+// title covers all repeats.
+func (b *sizingsChart) title() string {
+	var verdicts, others int
+	for _, r := range b.repeats {
+		for _, m := range r.Moves {
+			if m.Subject == history.MovedVerdict {
+				verdicts++
+			} else {
+				others++
+			}
+		}
+	}
+	title := "No verdict changed"
+	if verdicts > 0 {
+		title = format.Count(verdicts, "verdict") + " changed"
+	}
+	switch {
+	case len(b.repeats) == 0:
+		return slide.Title(b.table.Headline, historyQuestion)
+	case others == 0:
+		return title + " in " + format.Count(len(b.table.Rows), "sizing")
+	case verdicts == 0:
+		return title + ", but " + format.Count(others, "result") + " moved"
+	}
+	return title + ", and " + format.Count(others, "result") + " moved"
+}
