@@ -347,7 +347,7 @@ func TestSizingChartHasTheNamedStores(t *testing.T) {
 	t.Parallel()
 	g := exampleDir(t, design.SizingKind)
 	g.ended("run", "example.yaml", "--repeat", "1")
-	g.ended("run", "example.yaml", "--repeat", "1", "--store", "memory")
+	g.ended("run", "example.yaml", "--repeat", "1", "--store", "memory", "--require", "max<1h") // another question
 	g.benchctl(cmdenv.ExitDone, "run", "large.yaml", "--store", "memory", "--nodes", "1", "--threads", "1")
 	for selection, omits := range map[string]bool{"store:memory,planted": false, "workload:paced": true} {
 		s := g.ended("plot", "target", selection, "-o", "target.svg")

@@ -33,6 +33,17 @@ func Of(runs []*comparison.Run, targets []string) string {
 	return fmt.Sprintf("%q", values)
 }
 
+// Includes reports whether some runs ask the same question as others in each workload of those, which must have a run.
+// A store that lacks an operation measures only some workloads of a suite.
+func Includes(all, some []*comparison.Run) bool {
+	asked := map[string]bool{}
+	for _, g := range selection.GroupBy(all, comparison.WorkloadHashKey) {
+		asked[Of(g.Rows, nil)] = true
+	}
+	isOther := func(g selection.Group[*comparison.Run]) bool { return !asked[Of(g.Rows, nil)] }
+	return len(some) > 0 && !slices.ContainsFunc(selection.GroupBy(some, comparison.WorkloadHashKey), isOther)
+}
+
 // Differences returns the keys in which the setups of some runs differ, including the store, its version, its options and the
 // machine. If there are none, the runs are repeats of each other.
 func Differences(runs ...*comparison.Run) (keys []string) {

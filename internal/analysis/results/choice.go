@@ -42,7 +42,7 @@ type Choice struct {
 // Candidate is a set of runs that an answer or a chart may show: an experiment of the review, or a part of a workload.
 type Candidate struct {
 	Experiment int64   // 0 for a part of a workload
-	Runs       []int64 // the selected ones of that experiment
+	Runs       []int64 // the selected ones of that experiment, and of those that are shown with it
 	Sizing     bool    // it is a sizing or, as a part of a workload, a capacity search
 	Reviewed   bool    // the review of the selection shows this experiment
 	Invalid    bool    // a run violated a guarantee, or has a warning that invalidates it
@@ -335,7 +335,7 @@ func addsValue(key string, shown, runs []*comparison.Run) bool {
 	return slices.ContainsFunc(selection.ValuesOf(runs, key), func(value string) bool { return !slices.Contains(has, value) })
 }
 
-// reviewedCandidates returns the experiments of the result's review, or else those that a review would have.
+// reviewedCandidates returns the sizings and the comparisons of the result's review, or else those that a review would have.
 func (c *chooser) reviewedCandidates(ctx context.Context) (all []Candidate, err error) {
 	chosen := c.reviewed
 	if c.Query.Review {
@@ -348,20 +348,17 @@ func (c *chooser) reviewedCandidates(ctx context.Context) (all []Candidate, err 
 			return nil, err
 		}
 	}
-	for _, e := range chosen {
-		candidate := Candidate{Experiment: e.Experiment, Runs: idsOfRuns(e.selected), Sizing: e.sizing, Reviewed: true, named: c.named}
+	for _, together := range selection.Partition(chosen, func(e *reviewedExperiment) bool { return e.sizing }) {
+		candidate := Candidate{Experiment: together[0].Experiment, Sizing: together[0].sizing, Reviewed: true, named: c.named}
+		candidate.Runs = c.narrowedTo(together...).IDs
 		var runs []*comparison.Run
 		for _, l := range c.Workloads {
-			runs = append(runs, slices.DeleteFunc(slices.Clone(l.Selected().Runs), func(r *comparison.Run) bool { return r.Experiment != e.Experiment })...)
+			runs = append(runs, slices.DeleteFunc(slices.Clone(l.Selected().Runs), func(r *comparison.Run) bool { return !slices.Contains(candidate.Runs, r.ID) })...)
 			if len(runs) > 0 && candidate.Workload == nil {
 				candidate.Workload = l
 			}
 		}
 		candidate.lacks = len(c.named.lacking(runs))
-		if last := len(all) - 1; last >= 0 && e.sizing && all[last].Sizing && !c.ofAnswer { // a chart shows the sizings that share their rows
-			candidate.Runs = slices.Sorted(slices.Values(slices.Concat(candidate.Runs, all[last].Runs)))
-			all = all[:last]
-		}
 		all = append(all, candidate)
 	}
 	return all, nil
@@ -377,6 +374,6 @@ func (c *chooser) reviewLeads(reviewed, parts []Candidate) bool {
 		return false
 	}
 	return !slices.ContainsFunc(parts[0].Basis.Runs, func(r *comparison.Run) bool {
-		return !slices.ContainsFunc(reviewed, func(e Candidate) bool { return e.Experiment == r.Experiment })
+		return !slices.ContainsFunc(reviewed, func(e Candidate) bool { return slices.Contains(e.Runs, r.ID) })
 	})
 }

@@ -27,6 +27,20 @@ func ReviewOfExperiments(all ...*conclusion.Comparison) *conclusion.Review {
 	return b.Review
 }
 
+// ShownWithNewest returns the comparisons that a review without a list shows with the last of some experiments.
+func ShownWithNewest(all ...*conclusion.Comparison) (ids []int64) {
+	var choice reviewChoice
+	for _, c := range slices.Backward(all) {
+		e := &reviewedExperiment{compared: c.Workloads[0].Runs}
+		e.Experiment = e.compared[0].Experiment
+		choice.all = append(choice.all, e)
+	}
+	for _, e := range choice.comparisonsWith(choice.all[0]) {
+		ids = append(ids, e.Experiment)
+	}
+	return ids
+}
+
 // ReviewOfWorkload returns the review of a comparison that has one workload, and no archive.
 func ReviewOfWorkload(c *conclusion.Comparison) *conclusion.Review {
 	p := &reviewPart{ReviewSource: &conclusion.ReviewSource{Experiment: 1, Workload: c.Workloads[0]}, columns: map[string]int{}}

@@ -303,6 +303,18 @@ func TestWhichSizingsShareTheirRows(t *testing.T) {
 	}
 }
 
+func TestAnUnlistedComparisonComesWithThoseThatAddAStore(t *testing.T) {
+	got := results.ShownWithNewest(
+		comparedAlone(t, comparisontest.SimplePlan("ab", 1), 1),
+		comparedAlone(t, comparisontest.SimplePlan("c", 1), 2),
+		comparedAlone(t, comparisontest.SimplePlan("d", 1).WithParam("size", "1KB"), 3),
+		comparedAlone(t, comparisontest.SimplePlan("ab", 1), 4),
+	)
+	if !slices.Equal(got, []int64{2, 4}) {
+		t.Errorf("got %v", got)
+	}
+}
+
 func TestWhatSeparatesTheRowsOfComparisons(t *testing.T) {
 	for name, c := range map[string]struct {
 		stores string

@@ -131,13 +131,17 @@ func (c *reviewChoice) ranked() []*reviewedExperiment {
 }
 
 // suites returns the newest execution of each suite that has a result, the sizing first. Without one of the sizing
-// suite, the newest other sizing counts. A sizing comes with those that share its rows.
+// suite, the newest other sizing counts. Each comes with the experiments that share its rows.
 func (c *reviewChoice) suites(ctx context.Context) (chosen []*reviewedExperiment, _ error) {
 	for _, sizing := range []bool{true, false} {
 		wanted := slices.DeleteFunc(c.ranked(), func(e *reviewedExperiment) bool { return e.sizing != sizing || !e.leads() })
 		first, err := c.withResults(ctx, wanted, 1)
-		if err == nil && sizing && first != nil {
-			first, err = c.sharingRows(ctx, first[0])
+		switch {
+		case err != nil || first == nil:
+		case sizing:
+			first, err = c.sizingsWith(ctx, first[0])
+		default:
+			first, err = c.withResults(ctx, c.comparisonsWith(first[0]), mostReviewed)
 		}
 		if err != nil {
 			return nil, err
@@ -147,8 +151,29 @@ func (c *reviewChoice) suites(ctx context.Context) (chosen []*reviewedExperiment
 	return chosen, nil
 }
 
-// sharingRows returns the sizings that are shown with one. See [verdict.SharingRows].
-func (c *reviewChoice) sharingRows(ctx context.Context, first *reviewedExperiment) ([]*reviewedExperiment, error) {
+// comparisonsWith returns a comparison and those of the same question that are shown with it, the oldest first. Unless they
+// are listed, each must add a store on the same machine.
+func (c *reviewChoice) comparisonsWith(first *reviewedExperiment) []*reviewedExperiment {
+	shown := []*reviewedExperiment{first}
+	runs := slices.Clone(first.compared)
+	for _, e := range c.all {
+		if e == first || e.sizing || !question.Includes(first.compared, e.compared) && !question.Includes(e.compared, first.compared) {
+			continue
+		}
+		addsStore := slices.ContainsFunc(e.compared, func(r *comparison.Run) bool {
+			return r.Machine == first.compared[0].Machine && !slices.ContainsFunc(runs, func(known *comparison.Run) bool { return known.Store == r.Store })
+		})
+		if addsStore || c.listed {
+			shown = append(shown, e)
+			runs = append(runs, e.compared...)
+		}
+	}
+	slices.SortFunc(shown, func(a, b *reviewedExperiment) int { return cmp.Compare(a.Experiment, b.Experiment) })
+	return shown
+}
+
+// sizingsWith returns the sizings that are shown with one. See [verdict.SharingRows].
+func (c *reviewChoice) sizingsWith(ctx context.Context, first *reviewedExperiment) ([]*reviewedExperiment, error) {
 	alone := []*reviewedExperiment{first}
 	var alike []*reviewedExperiment
 	for _, e := range c.all {
@@ -240,6 +265,16 @@ func (c *reviewChoice) choose(ctx context.Context, q Query) ([]*reviewedExperime
 	}
 	if chosen == nil && (questions < 2 || len(all)+len(stores) < 3 && !q.reviewsOneStore) {
 		return nil, nil
+	}
+	for _, e := range slices.Clone(all) {
+		if e.leads() || c.listed {
+			continue
+		}
+		for _, added := range c.comparisonsWith(e) {
+			if !slices.Contains(all, added) {
+				all = append(all, added)
+			}
+		}
 	}
 	return c.withResults(ctx, all, mostReviewed)
 }
