@@ -387,6 +387,13 @@ func TestAnAnswerHasTheRangeOfListedExperimentsThatAreNotPooled(t *testing.T) {
 			if strings.Contains(text.String(), "100–300") != c.ranged || strings.Contains(text.String(), "×") == c.ranged {
 				t.Errorf("got:\n%s", &text)
 			}
+			kind, _ := plot.Find("answers")
+			f, err := kind.Make(read.Workloads[0], plot.Options{})
+			check(t, err)
+			bar := f.Panels[0].Marks[0].(chart.Bars).Estimates[0][0]
+			if (bar.Min == 100 && bar.Max == 300) != c.ranged || strings.Contains(f.Title, "×") == c.ranged {
+				t.Errorf("%q has the bar %+v", f.Title, bar)
+			}
 		})
 	}
 }

@@ -93,7 +93,7 @@ func (b *builder) stateChange(c difference.Compared) string {
 	if c.NoLead != "" {
 		return finding.Flaw(c.NoLead).NoLead()
 	}
-	if !mayClaim(b.l) {
+	if !b.mayClaim() {
 		return ""
 	}
 	b.note(format.If(c.Difference.Known(), "the changes have "+format.Confidence(c.Confidence)+" intervals"))

@@ -57,6 +57,8 @@ type builder struct {
 	shown *conclusion.Workload // has the series that are drawn, with the rounds that are drawn
 	table setupRows
 
+	unpooled conclusion.Unpooled
+
 	results []panelValues // those that are drawn
 	without missing
 
@@ -143,7 +145,7 @@ func (b *builder) shorterCounts() (counts []int) {
 
 // draw builds a figure with at most some number of results.
 func (k Kind) draw(l *conclusion.Workload, o Options, described form, results int) (*builder, error) {
-	b := &builder{form: described, f: figure("", described.subtitle, l), o: o, l: l}
+	b := &builder{form: described, f: figure("", described.subtitle, l), o: o, l: l, unpooled: l.Unpooled()}
 	b.f.Notes = slices.Clone(described.notes)
 	requested, err := requestedMetrics(l, o.Metric)
 	if err != nil {
@@ -174,6 +176,7 @@ func (k Kind) draw(l *conclusion.Workload, o Options, described form, results in
 	b.noteMissing()
 	prependMark(&b.f, stateThrottled(b.shown))
 	b.f.Subtitle = joinSentences(cmp.Or(b.differs, describeVariants(b.f, b.shown)), b.f.Subtitle)
+	o.Basis = cmp.Or(o.Basis, b.describeUnpooled())
 	k.finish(&b.f, l, o, b.claim(), b.describeSetup(k)...)
 	if !mayConclude(l) && l.Verdict.Headline != "" {
 		b.f.Warnings = slices.Insert(b.f.Warnings, 0, l.Verdict.Lines()[0])
@@ -316,8 +319,8 @@ func (b *builder) ownParts(of workload.Figure) (own []comparison.Part, added []s
 	return own, added
 }
 
-// valuesOf returns the values of a metric in one part. Phases never share a value, because their average was not measured.
-func (b *builder) valuesOf(of workload.Figure, part comparison.Part) panelValues {
+// pooledValuesOf returns the values of a metric in one part. Phases never share a value, because their average was not measured.
+func (b *builder) pooledValuesOf(of workload.Figure, part comparison.Part) panelValues {
 	v := panelValues{figure: of, part: answered(of, part)[0]}
 	v.of = func(s *comparison.Series) stats.Estimate { return answer(s, of, part) }
 	if of != workload.FigureThroughput {

@@ -46,7 +46,9 @@ func mayConclude(l *conclusion.Workload) bool {
 }
 
 // mayClaim reports whether the results allow a claim or a lead.
-func mayClaim(l *conclusion.Workload) bool { return len(l.Summary.Invalid) == 0 && mayConclude(l) }
+func (b *builder) mayClaim() bool {
+	return len(b.l.Summary.Invalid) == 0 && mayConclude(b.l) && !b.unpooled.HasRange()
+}
 
 // findCases finds the cases of the first of the form's metrics that has any.
 func (b *builder) findCases() {
@@ -207,7 +209,7 @@ func (b *builder) setTitle(general string) {
 	f := &b.f
 	question := slide.Title(append(slices.Clone(b.questions), general)...)
 	f.Title = question
-	if mayClaim(b.l) {
+	if b.mayClaim() {
 		f.Title = slide.Title(append(b.claims(), question)...)
 		b.qualify(f.Title != question)
 	}

@@ -80,9 +80,9 @@ func (b *builder) addRow(bars *chart.Bars, row int, v panelValues) *shownCase {
 		case c != nil && len(c.Outsiders) > 0 && c.SetsApart(slices.Index(c.sides, s)):
 			remark = comparison.Unlike.String()
 		}
-		addBar(bars, i, value, joinWords(v.remark(s), remark, nameSubstitute(b.l, s, []comparison.Part{v.part})), v.marks(s))
+		addBar(bars, i, value, joinWords(b.describeRange(v, s), v.remark(s), remark, nameSubstitute(b.l, s, []comparison.Part{v.part})), v.marks(s))
 	}
-	if c == nil || !mayClaim(b.l) || c.results[len(c.results)-1].part != v.part { // results that share a lead have it after the last
+	if c == nil || !b.mayClaim() || c.results[len(c.results)-1].part != v.part { // results that share a lead have it after the last
 		return nil
 	}
 	return c

@@ -249,7 +249,7 @@ func provenance(kind string, l *conclusion.Workload, o Options, from ...*conclus
 		p.Options["require"] = strings.Join(given, " ")
 	}
 	for _, load := range from {
-		for _, run := range slices.Concat(load.Runs, targetcheck.Uncompared(load.Workload)) {
+		for _, run := range slices.Concat(load.Runs, load.Unpooled().Runs(), targetcheck.Uncompared(load.Workload)) {
 			if run.UID != "" { // every archived run has a UID
 				p.Runs = append(p.Runs, run.UID)
 			}

@@ -1,0 +1,57 @@
+package plot
+
+import (
+	"cmp"
+
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/question"
+	"github.com/benchctl/benchctl/internal/model/stats"
+	"github.com/benchctl/benchctl/internal/workload"
+)
+
+// This file adds to a drawn value the results of listed experiments that are not pooled with it.
+
+// valuesOf is like pooledValuesOf, but each whisker covers the valid results of all listed experiments.
+func (b *builder) valuesOf(of workload.Figure, part comparison.Part) panelValues {
+	pooled := b.pooledValuesOf(of, part)
+	v := pooled
+	v.of = func(s *comparison.Series) stats.Estimate {
+		e := pooled.of(s)
+		for _, repeat := range b.unpooled[s] {
+			own := pooled.of(repeat)
+			if e.N > 0 && own.N > 0 && !pooled.marks(repeat).Has(comparison.Invalid) {
+				e.Min = min(cmp.Or(e.Min, e.Value), cmp.Or(own.Min, own.Value))
+				e.Max = max(e.Max, e.Value, own.Max, own.Value)
+			}
+		}
+		return e
+	}
+	return v
+}
+
+// describeRange returns the range of a bar's listed experiments, or "" if they are all pooled.
+func (b *builder) describeRange(v panelValues, s *comparison.Series) string {
+	var results []question.Result
+	for _, own := range append([]*comparison.Series{s}, b.unpooled[s]...) {
+		if own == nil {
+			continue
+		}
+		e := v.of(own)
+		if e.N > 0 && isFinite(e) {
+			invalid := marksOf(own, v.figure, v.part).Has(comparison.Invalid)
+			results = append(results, question.Result{Text: definitionOf(b.l, v.figure).Unit.Format(e.Value), Value: &e.Value, Invalid: invalid})
+		}
+	}
+	if len(results) < 2 {
+		return ""
+	}
+	return "all experiments: " + question.Range(results)
+}
+
+// describeUnpooled returns the sentence that replaces the one on omitted runs, or "" if the ranges still omit some.
+func (b *builder) describeUnpooled() string {
+	if !b.unpooled.HasRange() || len(b.l.Runs)+len(b.unpooled.Runs()) < len(b.l.Source.All.Runs) {
+		return ""
+	}
+	return asSentence(b.unpooled.Describe())
+}
