@@ -9,11 +9,10 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/runchoice"
 	"github.com/benchctl/benchctl/internal/model/dimension"
 	"github.com/benchctl/benchctl/internal/model/record"
-	"github.com/benchctl/benchctl/internal/workload/ramp"
 	"github.com/benchctl/benchctl/internal/workload/selection"
-	"github.com/benchctl/benchctl/internal/workload/target"
 )
 
 // Of returns a text that is equal for two sets of runs if they ask the same question: they have the same workload,
@@ -55,11 +54,6 @@ func Differences(runs ...*comparison.Run) (keys []string) {
 	return keys
 }
 
-// IsMethod reports whether a parameter says how a load is measured, rather than what it is.
-func IsMethod(param string) bool {
-	return ramp.IsParam(param) || slices.Contains([]string{"warmup", "duration", "max-threads", target.LimitParam, target.NoOutageParam}, param)
-}
-
 // isAsked reports whether a key describes the workload, its load or the hardware.
 func isAsked(key string) bool {
 	d := dimension.Find(key)
@@ -72,11 +66,10 @@ func isAsked(key string) bool {
 // valueOf returns a run's value of a key, or "" if the key describes neither its question nor its setup.
 func valueOf(r *comparison.Run, key string) string {
 	described, known := selection.Lookup(key)
-	param, isParam := strings.CutPrefix(key, selection.ParamPrefix)
 	label, isLabel := strings.CutPrefix(key, selection.LabelPrefix)
 	switch {
 	case known && described.Role == selection.Single:
-	case isParam && IsMethod(param), key == selection.Paired, key == "generators":
+	case runchoice.IsMethod(key):
 	case isLabel && label != selection.SetupLabel:
 	case key == comparison.PluginKey, key == "plugin-version": // every upgrade of benchctl changes them
 	case key == "threads" && r.Grouped(): // they follow from the rates

@@ -353,7 +353,11 @@ func (c *chooser) reviewedCandidates(ctx context.Context) (all []Candidate, err 
 		candidate.Runs = c.narrowedTo(together...).IDs
 		var runs []*comparison.Run
 		for _, l := range c.Workloads {
-			runs = append(runs, slices.DeleteFunc(slices.Clone(l.Selected().Runs), func(r *comparison.Run) bool { return !slices.Contains(candidate.Runs, r.ID) })...)
+			for _, r := range l.Selected().Runs {
+				if slices.Contains(candidate.Runs, r.ID) {
+					runs = append(runs, r)
+				}
+			}
 			if len(runs) > 0 && candidate.Workload == nil {
 				candidate.Workload = l
 			}

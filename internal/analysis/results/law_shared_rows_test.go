@@ -315,6 +315,17 @@ func TestAnUnlistedComparisonComesWithThoseThatAddAStore(t *testing.T) {
 	}
 }
 
+func TestAStoreThatIsMeasuredLaterJoinsTheAnswerWhateverItsMethod(t *testing.T) {
+	first := comparisontest.SimplePlan("ab", 6)
+	first.Paired = true
+	for param, want := range map[string]int{"warmup": 3, "size": 2} {
+		l := comparisontest.Workload(t, comparisontest.InOrder(first, comparisontest.SimplePlan("c", 6).WithParam(param, "1")))
+		if got := l.Basis().Stores(); len(got) != want {
+			t.Errorf("with another %s, the answer has the stores %q", param, got)
+		}
+	}
+}
+
 func TestWhatSeparatesTheRowsOfComparisons(t *testing.T) {
 	for name, c := range map[string]struct {
 		stores string

@@ -74,12 +74,18 @@ func (c Choice) Weight() Weight {
 func (c *Candidates) combine() {
 	c.comparisons = nil
 	store := c.setups.indexes(storeKey)
-	cases := c.setups.independentOf(store)
-	open := map[string]int{} // the comparisons that further pools can join
+	// A store that is measured later has no partner to be paired with, and needs its own warm-up.
+	cases := slices.DeleteFunc(c.setups.independentOf(store), func(key int) bool { return IsMethod(c.setups.Keys[key]) })
+	open := map[string]int{}  // the comparisons that further pools can join
+	later := map[string]int{} // by their first setups; a comparison of stores joins those that were measured after it
 	for _, p := range c.commands() {
 		own := choiceOf(p.pool)
-		key := "setups " + p.quality + c.describe(p.pool, cases)
+		setups := "setups " + p.quality + c.describe(p.pool, cases)
+		key := setups
 		i, found := open[key]
+		if !found && c.comparesStores(p.pool) {
+			i, found = later[key]
+		}
 		joins := found && !overlap(c.setups.distinct(own, store), c.setups.distinct(c.comparisons[i], store))
 		if !joins && !c.isSelfContained(p.pool) {
 			key = "loop " + p.loop
@@ -90,8 +96,11 @@ func (c *Candidates) combine() {
 			c.comparisons[i] = append(c.comparisons[i], own...)
 			continue
 		}
-		if !found {
+		if _, isOpen := open[key]; !isOpen {
 			open[key] = len(c.comparisons)
+		}
+		if _, known := later[setups]; !known && !c.comparesStores(p.pool) {
+			later[setups] = len(c.comparisons)
 		}
 		c.comparisons = append(c.comparisons, own)
 	}

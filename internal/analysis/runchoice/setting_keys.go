@@ -7,7 +7,9 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/history"
 	"github.com/benchctl/benchctl/internal/model/dimension"
 	"github.com/benchctl/benchctl/internal/model/hardware"
+	"github.com/benchctl/benchctl/internal/workload/ramp"
 	"github.com/benchctl/benchctl/internal/workload/selection"
+	"github.com/benchctl/benchctl/internal/workload/target"
 )
 
 const (
@@ -48,6 +50,16 @@ func IsCondition(key string) bool {
 	}
 	d := dimension.Find(key)
 	return d != nil && d.Location
+}
+
+// IsMethod reports whether a key says how a load is measured, rather than what it is. Experiments that differ only in
+// such keys ask the same question.
+func IsMethod(key string) bool {
+	param, isParam := strings.CutPrefix(key, selection.ParamPrefix)
+	if !isParam {
+		return key == selection.Paired || key == "generators"
+	}
+	return ramp.IsParam(param) || slices.Contains([]string{"warmup", "duration", "max-threads", target.LimitParam, target.NoOutageParam}, param)
 }
 
 // NamesBuild reports whether a key can differ merely because a store was built or installed again.

@@ -13,6 +13,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/judge"
 	"github.com/benchctl/benchctl/internal/analysis/question"
+	"github.com/benchctl/benchctl/internal/analysis/runchoice"
 	"github.com/benchctl/benchctl/internal/analysis/targetcheck"
 	"github.com/benchctl/benchctl/internal/model/dimension"
 	"github.com/benchctl/benchctl/internal/model/record"
@@ -265,7 +266,7 @@ func describeSizedLoad(runs []*comparison.Run, defaults map[string]string) strin
 	first := runs[0]
 	var params []string
 	for _, name := range slices.Sorted(maps.Keys(first.Params)) {
-		if !question.IsMethod(name) && first.Params[name] != defaults[name] {
+		if !runchoice.IsMethod(selection.ParamPrefix+name) && first.Params[name] != defaults[name] {
 			params = append(params, name+"="+first.Params[name])
 		}
 	}

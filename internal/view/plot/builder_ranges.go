@@ -2,10 +2,12 @@ package plot
 
 import (
 	"cmp"
+	"slices"
 
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/question"
 	"github.com/benchctl/benchctl/internal/model/stats"
+	"github.com/benchctl/benchctl/internal/view/chart"
 	"github.com/benchctl/benchctl/internal/workload"
 )
 
@@ -42,15 +44,22 @@ func (b *builder) describeRange(v panelValues, s *comparison.Series) string {
 			results = append(results, question.Result{Text: definitionOf(b.l, v.figure).Unit.Format(e.Value), Value: &e.Value, Invalid: invalid})
 		}
 	}
-	if len(results) < 2 {
+	switch {
+	case len(results) < 2:
 		return ""
+	case slices.ContainsFunc(results[1:], func(r question.Result) bool { return !r.Invalid }):
+		return "range " + question.Range(results)
 	}
-	return "all experiments: " + question.Range(results)
+	return "invalid repeat " + question.Range(results[1:])
 }
 
-// describeUnpooled returns the sentence that replaces the one on omitted runs, or "" if the ranges still omit some.
+// describeUnpooled returns the sentence that replaces the one on omitted runs, or "" if the chart still omits some.
 func (b *builder) describeUnpooled() string {
-	if !b.unpooled.HasRange() || len(b.l.Runs)+len(b.unpooled.Runs()) < len(b.l.Source.All.Runs) {
+	hasBars := slices.ContainsFunc(b.f.Panels, func(p chart.Panel) bool {
+		_, isBars := p.Marks[0].(chart.Bars)
+		return isBars
+	})
+	if len(b.unpooled) == 0 || !hasBars && !b.unpooled.HasRange() || len(b.l.Runs)+len(b.unpooled.Runs()) < len(b.l.Source.All.Runs) {
 		return ""
 	}
 	return asSentence(b.unpooled.Describe())

@@ -120,7 +120,8 @@ func BriefSizing(v *verdict.Verdict, more string) document.Block {
 		advice = tables.RemoteHostsAdvice(s)
 	}
 	withFailover := slices.ContainsFunc(s.Measures, tables.IsOfFault) || len(s.FailoverExamples()) == 0 // otherwise the second table has it
-	caption := "The load" + format.If(s.Experiments != nil, " of "+finding.NameExperiments(s.Experiments)) + " is " + finding.StateLoad(s.Writes, s.Reads) + ". "
+	experiments := format.If(s.Experiments != nil, " of "+finding.NameExperiments(s.Experiments))
+	caption := "The load" + experiments + " is " + finding.StateLoad(s.Writes, s.Reads) + ". "
 	caption += s.DescribeUsage() + "." + format.If(withFailover, " "+tables.DescribeFailoverColumn(s)+".") + s.DescribeCombined()
 	table := tables.CandidatesWith(s, withFailover)
 	return document.Document{
