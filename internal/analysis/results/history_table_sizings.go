@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/history"
 	"github.com/benchctl/benchctl/internal/analysis/question"
+	"github.com/benchctl/benchctl/internal/analysis/runchoice"
 	"github.com/benchctl/benchctl/internal/analysis/sizing"
 	"github.com/benchctl/benchctl/internal/analysis/targetcheck"
 	"github.com/benchctl/benchctl/internal/model/dimension"
@@ -60,8 +61,8 @@ func resultOfSizing(judged *Result, selected []int64, environments []record.Envi
 // addChoices adds a run's load, hardware and read mode to its conditions, because any two sizings can be compared.
 func addChoices(conditions map[string]string, r *comparison.Run) {
 	for _, name := range selection.KeysOf([]*comparison.Run{r}) {
-		param, isParam := strings.CutPrefix(name, selection.ParamPrefix)
-		if isParam && !question.IsMethod(param) || dimension.Find(name) != nil {
+		isParam := strings.HasPrefix(name, selection.ParamPrefix)
+		if isParam && !runchoice.IsMethod(name) || dimension.Find(name) != nil {
 			conditions[name] = r.Value(name)
 		}
 	}
