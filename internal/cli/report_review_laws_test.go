@@ -30,6 +30,7 @@ import (
 var (
 	archivedComparisons = []int64{5, 6, 7, 8, 9} // on other stores and versions; 7 was interrupted
 	archivedSizings     = []int64{10, 2}         // the suite, and an experiment file
+	oneQuestion         = []int64{6, 7}          // each adds a store to the other
 )
 
 func changeArchive(t *testing.T, file, statements string) {
@@ -70,6 +71,9 @@ func drawGrowth(seed uint64) (order, chosen []int64) {
 			if len(chosen) == 0 && slices.Contains(archivedComparisons, id) {
 				chosen = append(chosen, id)
 			}
+		}
+		if len(chosen) > 0 && slices.Contains(oneQuestion, chosen[0]) {
+			chosen = slices.DeleteFunc(slices.Clone(oneQuestion), func(id int64) bool { return !slices.Contains(order, id) })
 		}
 		i := slices.IndexFunc(archivedSizings, func(id int64) bool { return slices.Contains(order, id) })
 		if i >= 0 {

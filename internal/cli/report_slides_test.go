@@ -226,8 +226,8 @@ func TestADeckFollowsTheTypedOrder(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	for args, want := range map[string]string{
-		"4,10,3":                             "review put-then-get target put-then-get-3 features method",
-		"3,4,10":                             "review put-then-get put-then-get-4 target features method",
+		"4,10,3":                             "review put-then-get target features method", // 3 and 4 ask the same question
+		"8,6,10,3":                           "review stores stores-6 target put-then-get features method",
 		"10":                                 "review target headroom failover features method",
 		"3,10 --slides failover,review":      "failover review",
 		"3,10 --slides target,stores,review": "target stores review",

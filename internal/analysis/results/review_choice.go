@@ -161,7 +161,8 @@ func (c *reviewChoice) comparisonsWith(first *reviewedExperiment) []*reviewedExp
 			continue
 		}
 		addsStore := slices.ContainsFunc(e.compared, func(r *comparison.Run) bool {
-			return r.Machine == first.compared[0].Machine && !slices.ContainsFunc(runs, func(known *comparison.Run) bool { return known.Store == r.Store })
+			sameMachine := r.Machine == first.compared[0].Machine && r.Setup.External == first.compared[0].Setup.External
+			return sameMachine && !slices.ContainsFunc(runs, func(known *comparison.Run) bool { return known.Store == r.Store })
 		})
 		if addsStore || c.listed {
 			shown = append(shown, e)
