@@ -47,6 +47,7 @@ var jsonPackages = []string{
 	"internal/analysis/historygate",
 	"internal/analysis/judge",
 	"internal/analysis/results",
+	"internal/analysis/question",
 	"internal/analysis/scorecard",
 	"internal/analysis/search",
 	"internal/analysis/sizing",

@@ -227,7 +227,7 @@ func TestADeckFollowsTheTypedOrder(t *testing.T) {
 	t.Parallel()
 	for args, want := range map[string]string{
 		"4,10,3":                             "review put-then-get target features method", // 3 and 4 ask the same question
-		"8,6,10,3":                           "review stores stores-6 target put-then-get features method",
+		"9,6,3":                              "review stores stores-6 put-then-get features method",
 		"10":                                 "review target headroom failover features method",
 		"3,10 --slides failover,review":      "failover review",
 		"3,10 --slides target,stores,review": "target stores review",
