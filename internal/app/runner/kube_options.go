@@ -3,6 +3,8 @@ package runner
 import (
 	"cmp"
 	"context"
+	"errors"
+	"fmt"
 	"path/filepath"
 	"slices"
 
@@ -14,6 +16,9 @@ import (
 )
 
 // This file keeps the pods of a resumed or repeated experiment in the context in which they first ran.
+
+// ErrUnknownContext matches the error for a rerun whose pods could start in another context than those of its origin.
+var ErrUnknownContext = errors.New("does not record its Kubernetes context")
 
 func usesPods(hosts []string) bool {
 	return slices.ContainsFunc(hosts, func(name string) bool {
@@ -50,7 +55,7 @@ func (r Runner) withKube(ctx context.Context, spec experiment.Spec) (Runner, exp
 	}
 	settled := kube.InCurrentContext(ctx, r.Kube)
 	if spec.RerunOf != nil && settled.Context != r.Kube.Context {
-		return r, spec, usererr.Usagef("experiment %d does not record a Kubernetes context: name one with --kube-context", spec.RerunOf.Experiment)
+		return r, spec, usererr.MarkUsage(fmt.Errorf("experiment %d %w", spec.RerunOf.Experiment, ErrUnknownContext))
 	}
 	if settled.Patch != "" {
 		var err error

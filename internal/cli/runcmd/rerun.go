@@ -3,6 +3,7 @@ package runcmd
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -83,7 +84,11 @@ func rerun(ctx context.Context, a *cmdenv.App, f *runFlags, flags *pflag.FlagSet
 		return err
 	}
 	f.command = equivalentCommand(origin, spec, flags)
-	return run(ctx, a, f, spec)
+	err = run(ctx, a, f, spec)
+	if errors.Is(err, runner.ErrUnknownContext) {
+		return fmt.Errorf("%w: name one with --kube-context", err)
+	}
+	return err
 }
 
 func readOrigin(ctx context.Context, a *cmdenv.App, argument string) (*runner.Origin, error) {

@@ -106,7 +106,7 @@ func TestOmittedFieldsUseFlagDefaults(t *testing.T) {
 	want.Name, want.Seed, want.Stores = "small", 1, []string{"memory"}
 	want.Setups[0].DefaultNodes = true
 	got.Workloads, got.Source = nil, ""
-	if diff := cmp.Diff(want, got); diff != "" {
+	if diff := cmp.Diff(want, got, cmp.AllowUnexported(experiment.Spec{})); diff != "" {
 		t.Error(diff)
 	}
 }
