@@ -25,7 +25,7 @@ func TestThreeNodesOrFive(t *testing.T) {
 	stores := map[string]storeModel{"alpha": model(2), "beta": model(4)}
 	answer := runModelledSuite(t, "compare-stores", stores, "--nodes", "1,3,5", "--threads", "1,4", "--duration", "1s", "--warmup", "200ms")
 	slide := answer.read(t, filepath.Join("slides", "replication.svg"))
-	expectMentions(t, slide, "More nodes spread the work of reads, but not of writes")
+	expectMentions(t, slide, "CPU time per write", "CPU time per read")
 	for _, view := range []string{slide, string(archiveOutput(t, answer.archive, "report", "1", "--notes"))} {
 		expectMentions(t, view, "200 µs", "210 µs", "240 µs", "300 µs", "150 µs", "110 µs", "predicts no", "one thread")
 	}

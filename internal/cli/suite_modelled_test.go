@@ -202,7 +202,7 @@ func TestCompareStoresWithSharedConnections(t *testing.T) {
 		t.Errorf("the series have the runs and seconds %q, want %q", series, want)
 	}
 	expectMentions(t, strings.Join(answer.Summary[0].Sentences[:3], " "), "With separate connections, beta", "64 connections", "3 shared")
-	expectMentions(t, answer.read(t, "slides/stores.svg"), "A connection for each thread", "3 shared connections", "go-alpha 1.0", "go-beta 1.0")
+	expectMentions(t, answer.read(t, "slides/stores.svg"), "separate connections", "3 shared connections", "go-alpha 1.0", "go-beta 1.0")
 	expectMentions(t, string(archiveOutput(t, answer.archive, "report", "1")), "go-alpha 1.0", "go-beta 1.0")
 	answer.expectSlides(t, "slides/stores", "slides/replication", "slides/threads", "slides/latency")
 }

@@ -156,9 +156,13 @@ func (g *SetupGrid) newRow(part comparison.Part, rows [][]*comparison.Row) *Cell
 	sides := make([]SideRows, len(rows))
 	for i, own := range rows {
 		for _, r := range own {
-			place := g.of.Index.Places[r.Run]
-			sides[i].Add(r, place.Block)
-			c.Values = g.of.Index.series[place.Series]
+			sides[i].Add(r, g.of.Index.Places[r.Run].Block)
+		}
+		if len(own) > 0 {
+			c.Values = make([]string, len(g.of.Keys))
+			for k, key := range g.of.Keys {
+				c.Values[k] = own[len(own)-1].Value(key)
+			}
 		}
 	}
 	c.fill(g.table.Metric, sides)

@@ -59,15 +59,7 @@ func describePlaces(axes []Axis, some, all []Place) string {
 	if len(some) == len(all) {
 		return ""
 	}
-	var phrase string
-	rest := some
-	for i, axis := range axes {
-		values, uncovered := exclusiveValues(some, all, func(p Place) string { return p[i] })
-		if len(uncovered) < len(rest) {
-			phrase = axis.name(values...)
-			rest = uncovered
-		}
-	}
+	phrase, rest := exclusiveAxis(axes, some, all)
 	if len(rest) == 0 {
 		return phrase
 	}
@@ -96,6 +88,20 @@ func describePlaces(axes []Axis, some, all []Place) string {
 		phrase += ", and in " + format.Count(len(rest), "more case")
 	}
 	return phrase
+}
+
+// exclusiveAxis names the values that only some of all places have, on the axis where they cover most of them. It also
+// returns the places that they do not cover.
+func exclusiveAxis(axes []Axis, some, all []Place) (phrase string, rest []Place) {
+	rest = some
+	for i, axis := range axes {
+		values, uncovered := exclusiveValues(some, all, func(p Place) string { return p[i] })
+		if len(uncovered) < len(rest) {
+			phrase = axis.name(values...)
+			rest = uncovered
+		}
+	}
+	return phrase, rest
 }
 
 // nameShared names the values that some places share, apart from those that all have, and from one axis.

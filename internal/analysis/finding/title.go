@@ -3,7 +3,8 @@ package finding
 import "slices"
 
 // Titles applies the headline's rule to the cases that a chart shows. It returns the first clause with its factors, if
-// they are wanted, and then without them. It returns none unless a case is decided. A case without rivals only limits the scope.
+// they are wanted, and then without them. The same follows for the cases that one axis can name, whose scope is shorter.
+// It returns none unless a case is decided. A case without rivals only limits the scope.
 func (s *Summary) Titles(shown []Case, withFactors bool) []string {
 	ranked := selectCases(shown, func(c Case) bool { return len(c.Rivals) > 0 && !c.Incomparable })
 	if len(ranked) == 0 {
@@ -15,8 +16,20 @@ func (s *Summary) Titles(shown []Case, withFactors bool) []string {
 		return []string{w.sentence(dependence)}
 	}
 	f := s.findings(ranked)[0]
+	titles := w.titlesOf(f, placesOf(shown), withFactors)
+	_, rest := exclusiveAxis(s.Axes, placesOf(f.Cases), placesOf(shown))
+	if len(rest) > 0 && len(rest) < len(f.Cases) {
+		f.Cases = selectCases(f.Cases, func(c Case) bool {
+			return !slices.ContainsFunc(rest, func(p Place) bool { return slices.Equal(p, c.Place) })
+		})
+		titles = append(titles, w.titlesOf(f, placesOf(shown), withFactors)...)
+	}
+	return titles
+}
+
+func (w writer) titlesOf(f Finding, shown []Place, withFactors bool) []string {
 	w = w.forCases(f.Cases)
-	scope := join(", ", s.nameEssential(placesOf(shown)), describePlaces(s.Axes, placesOf(f.Cases), placesOf(shown)))
+	scope := join(", ", w.nameEssential(shown), describePlaces(w.Axes, placesOf(f.Cases), shown))
 	state := func(clause string) string { return w.sentence(join(", ", scope, clause)) }
 	switch {
 	case f.Outcome == Differs && withFactors:

@@ -71,7 +71,7 @@ func (f Figure) arranged(theme Theme, room vg.Point) arrangement {
 	var tried []arrangement
 	for _, columns := range f.columnCounts(room.X) {
 		for form := range oncePerFigure {
-			if base.strips && len(f.Panels) > 2 && form == valueBelow {
+			if base.strips && len(f.Panels) > 2 && form == valueBelow || form == oncePerRow && !base.canShareLabels() {
 				continue
 			}
 			a := base.tiled(columns, form)
@@ -86,6 +86,8 @@ func (f Figure) arranged(theme Theme, room vg.Point) arrangement {
 	}
 	if theme.sized {
 		comfortable = lowestPlot
+	}
+	if theme.sized && base.canShareLabels() {
 		for _, columns := range f.columnCounts(room.X) {
 			tried = append(tried, base.tiled(columns, oncePerFigure))
 		}
@@ -204,6 +206,21 @@ func (a arrangement) tiled(columns int, form labelForm) arrangement {
 		a.cramped = a.cramped || t.plotWidth() < narrowestPlot-1 || t.labels.broken || t.categories.broken
 	}
 	return a
+}
+
+// canShareLabels reports whether each line has the same name in all panels. Otherwise only its panel says which name is its own.
+func (a arrangement) canShareLabels() bool {
+	names := map[int]string{}
+	for _, t := range a.tiles {
+		for _, end := range t.ends {
+			name, seen := names[end.look.entry]
+			if end.mark != nil && seen && name != end.name {
+				return false
+			}
+			names[end.look.entry] = end.name
+		}
+	}
+	return true
 }
 
 // shareLabels gives the last panel of each row, or of the first row, the labels of the others. It returns their width.

@@ -130,7 +130,7 @@ func replicationForm(l *conclusion.Workload, o Options) (form, error) {
 	if leadsWithCost(l) {
 		f.metrics = []workload.Figure{metric.NodeCPU}
 		f.mark = (*builder).costBars
-		f.subtitle = "the busiest node's CPU time is a cost, and not a throughput"
+		f.notes = append(f.notes, "CPU time is a cost, and predicts no throughput.")
 	}
 	if o.Brief && setupsOf(l) != nil {
 		f.extra = (*builder).addLoneWrites
