@@ -53,7 +53,8 @@ func (s Sizing) recommendedClusters() (chosen []string) {
 		best := slices.IndexFunc(sizes, func(c SizedCandidate) bool { return c.passed() && c.Survives })
 		if best >= 0 {
 			smaller := slices.ContainsFunc(sizes[:best], func(c SizedCandidate) bool { return c.open() && c.Survives })
-			chosen = append(chosen, sizes[0].Store+" on "+format.Count(sizes[best].Nodes, "node")+format.If(smaller, " (a smaller cluster is inconclusive or not judged)"))
+			doubt := format.If(smaller, " (a smaller cluster is inconclusive or not judged)")
+			chosen = append(chosen, sizes[0].Store+" on "+format.Count(sizes[best].Nodes, "node")+doubt)
 		}
 	}
 	return chosen

@@ -88,10 +88,10 @@ func (c Case) Unknown() (u Unknown) {
 
 // WhyUndecided says in a few words why the side that comes first has no clear lead.
 func (c Case) WhyUndecided() string {
-	switch unknown := c.Unknown(); {
-	case unknown.Word == "":
+	switch unknown := c.Unknown(); unknown.Word {
+	case "":
 		return string(c.Outcome())
-	case unknown.Word == NotJudgedWord:
+	case NotJudgedWord:
 		return unknown.Reason
 	}
 	return InconclusiveWord

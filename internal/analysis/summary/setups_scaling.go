@@ -16,7 +16,9 @@ import (
 // main setup has the lowest count, the highest takes its place.
 func (g setupGrid) scaling(dim finding.Dimension, main finding.Setup) (s finding.Scaling, tests []difference.Compared) {
 	key := finding.MatrixKeys[dim]
-	rows := slices.DeleteFunc(g.Alongside(g.Main, key), func(r *difference.Setup) bool { return targetcheck.SizeOf(g.NodesOf(r.Run), r.Run.Threads)[dim] == "" })
+	rows := slices.DeleteFunc(g.Alongside(g.Main, key), func(r *difference.Setup) bool {
+		return targetcheck.SizeOf(g.NodesOf(r.Run), r.Run.Threads)[dim] == ""
+	})
 	line := rows
 	if at := slices.Index(rows, g.Main); at > 0 {
 		rows = rows[:at+1]

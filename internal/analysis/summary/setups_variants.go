@@ -67,7 +67,8 @@ func chooseVariants(l *comparison.Workload, claim finding.Setups) *variants {
 	if v.stores == nil {
 		v.stores = selection.ValuesOf(all, "store")
 	}
-	settings := varyingInAStore(all, difference.Distinguishing(all, l.Keys, slices.Concat(difference.FollowsNodes, []string{selection.OptionPrefix + "binary"})))
+	implied := slices.Concat(difference.FollowsNodes, []string{selection.OptionPrefix + "binary"})
+	settings := varyingInAStore(all, difference.Distinguishing(all, l.Keys, implied))
 	rank := func(r *comparison.Run) design.Size {
 		size := design.Size{Nodes: r.Nodes, Threads: r.Threads, Once: r.Once}
 		if len(claim.All) > 0 && claim.MainSetup().Size.Contains(targetcheck.SizeOf(r.Nodes, r.Threads)) {

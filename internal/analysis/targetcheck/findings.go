@@ -193,7 +193,12 @@ func FindingOf(results []comparison.TargetResult) (found finding.Targets) {
 	settings := distinguishingSettings(runs)
 	names := storename.Of(runs)
 	for _, run := range runs {
-		c := finding.Candidate{Store: names.Name(run.Store), Size: SizeOf(run.Nodes, run.Threads), Voters: run.HasNonVoters(), Statuses: map[string]judge.Status{}}
+		c := finding.Candidate{
+			Store:    names.Name(run.Store),
+			Size:     SizeOf(run.Nodes, run.Threads),
+			Voters:   run.HasNonVoters(),
+			Statuses: map[string]judge.Status{},
+		}
 		if len(settings) > 0 {
 			c.Settings = cmp.Or(run.Label(names, settings), "the default settings")
 		}

@@ -74,7 +74,8 @@ func (b *builder) changes(d *difference.Differences, store string) {
 			b.addRow(&bars, row, v)
 			baseline := b.table.series[0][row]
 			i := slices.IndexFunc(cells, func(c difference.Compared) bool {
-				return baseline != nil && c.Table.Name == string(v.figure) && c.Row.Part() == v.part.Key() && slices.Contains(d.SeriesOf(c.Row, 0), baseline.Name)
+				isOfPanel := c.Table.Name == string(v.figure) && c.Row.Part() == v.part.Key()
+				return baseline != nil && isOfPanel && slices.Contains(d.SeriesOf(c.Row, 0), baseline.Name)
 			})
 			if i >= 0 {
 				bars.Leads[row] = b.stateChange(cells[i])

@@ -49,7 +49,8 @@ func headroom(l *conclusion.Workload, _ Options) (chart.Figure, error) {
 	f.Missing = missingValues(s, drawn)
 	noteUnsteady(&f, s, drawn)
 	useSizingFooter(&f, l,
-		format.If(slices.ContainsFunc(steps, isMissed) || slices.ContainsFunc(steps, isUnjudged), "A hollow point missed the target or is inconclusive or not judged."),
+		format.If(slices.ContainsFunc(steps, isMissed) || slices.ContainsFunc(steps, isUnjudged),
+			"A hollow point missed the target or is inconclusive or not judged."),
 		format.If(saturated, format.Capitalize(finding.NameTestbed(s.Remote()))+" was saturated at some steps, so a store may carry more."),
 		"Each point is "+describeSizingValue(s, measures, steps)+".", describeObserved(steps, "point"))
 	return f, nil

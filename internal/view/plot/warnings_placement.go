@@ -112,7 +112,8 @@ func invalidates(c comparison.Caveat, l *conclusion.Workload) bool {
 
 // withholdsTitle reports whether a caveat is the reason why no chart of the workload states a finding.
 func withholdsTitle(c comparison.Caveat, l *conclusion.Workload) bool {
-	return c.Severity == record.SeverityInvalid && slices.ContainsFunc(l.Summarize().Invalid, func(other comparison.Caveat) bool { return other.Code == c.Code })
+	hasItsCode := func(other comparison.Caveat) bool { return other.Code == c.Code }
+	return c.Severity == record.SeverityInvalid && slices.ContainsFunc(l.Summarize().Invalid, hasItsCode)
 }
 
 func invalidatesSeries(c comparison.Caveat, l *conclusion.Workload, s *comparison.Series) bool {

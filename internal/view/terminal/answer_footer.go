@@ -220,7 +220,7 @@ func (g *Grid) describeChecks() string {
 	if complete && g.Concluded.Findings.Verified == len(g.Runs) && g.Concluded.Findings.Runs == len(g.Runs) {
 		checks = "verification passed"
 	}
-	if g.LostNoWrite() && !(g.printsVerdict && g.statesVerdict()) {
+	if saidInVerdict := g.printsVerdict && g.statesVerdict(); g.LostNoWrite() && !saidInVerdict {
 		checks = finding.NoLostWrite
 	}
 	switch {

@@ -25,7 +25,8 @@ func ReviewDocument(r *conclusion.Review) document.Document {
 		grouped.Columns = append(grouped.Columns, s.Names().Versioned(c.Name, c.Version))
 	}
 	for _, row := range s.Rows {
-		line := document.GroupedRow{Group: row.Group + format.If(row.Conditions != "", " ("+row.Conditions+")"), Name: row.Name + tables.MarksOfRow(row).Symbols()}
+		group := row.Group + format.If(row.Conditions != "", " ("+row.Conditions+")")
+		line := document.GroupedRow{Group: group, Name: row.Name + tables.MarksOfRow(row).Symbols()}
 		for _, c := range row.Cells {
 			line.Cells = append(line.Cells, strings.TrimSpace(c.Text+s.MarksOfCell(row, c).Symbols()+" "+c.Lead))
 		}

@@ -60,7 +60,8 @@ func (d *Decisions) Foretell(w io.Writer) {
 	if len(names) == 1 {
 		are = "is"
 	}
-	fmt.Fprintf(w, "The experiment ends when %s%s %s decided with a margin of %s; interim analyses follow %s. Only setups in an inconclusive pair keep running.\n",
+	fmt.Fprintf(w, "The experiment ends when %s%s %s decided with a margin of %s; interim analyses follow %s. "+
+		"Only setups in an inconclusive pair keep running.\n",
 		format.Count(len(names), "pair"), of, are, tables.Margin(d.Margin), blocks(d.Looks))
 	for _, name := range names {
 		fmt.Fprintf(w, "  %s\n", name)
