@@ -282,6 +282,8 @@ func jsonMembers(t *testing.T, document []byte) []string {
 var omittedMembers = map[string][]string{
 	// A timer limited etcd's lock, so more repeats would settle nothing.
 	"report experiment:5 --archive 787fbf97.db": {".workloads[].summary.command string", ".workloads[].summary.repeats_needed number"},
+	// Another store joins from an experiment of the user's own, and such a review suggests no suite.
+	"report --archive edc2a411.db": {".review.command string"},
 }
 
 // expectReleasedMembers compares documents with the newest release's baseline file of that name.
