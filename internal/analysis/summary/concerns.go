@@ -26,7 +26,7 @@ type regression struct {
 func (s *Summary) hiddenRegressions(d *difference.Differences, claim finding.Setups, main finding.Finding) (hidden []finding.Regression) {
 	var all []regression
 	for _, c := range d.AllPairs() {
-		if c.Versus > 0 && d.By[0] != "store" { // only stores have no natural baseline
+		if c.Versus > 0 && !isByStore(d) { // only stores have no natural baseline
 			continue
 		}
 		r := regression{c, c.Side, c.Versus, c.Ratio(), !c.Primary && slices.Contains(d.Workload.Requested, c.Table.Name)}
@@ -60,8 +60,11 @@ func (s *Summary) hiddenRegressions(d *difference.Differences, claim finding.Set
 
 // isLoss reports whether a side is worse than a baseline that the user knows as one.
 func (r regression) isLoss() bool {
-	return r.Verdict == difference.Worse && (r.Of.By[0] != "store" || !r.Of.Default)
+	return r.Verdict == difference.Worse && (!isByStore(r.Of) || !r.Of.Default)
 }
+
+// isByStore reports whether the sides are stores. Those of two selections or archives have no key.
+func isByStore(d *difference.Differences) bool { return len(d.By) > 0 && d.By[0] == "store" }
 
 // medians formats the results of the worse and the better side, or returns "" unless both are exact.
 func (r regression) medians() string {
