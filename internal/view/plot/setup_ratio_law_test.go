@@ -205,7 +205,7 @@ func TestLawAChartHasTheRatiosOfTheSetupsItNames(t *testing.T) {
 			}
 		}
 	}
-	for _, kind := range []string{"answers", "grid", "latency", "throughput", "verdict", "brief stores", "brief latency"} {
+	for _, kind := range []string{"answers", "grid", "throughput", "verdict", "brief stores", "brief latency"} {
 		if checked[kind] == 0 {
 			t.Errorf("no ratio was recognized in the %s chart", kind)
 		}

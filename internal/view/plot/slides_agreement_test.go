@@ -18,8 +18,13 @@ import (
 	"github.com/benchctl/benchctl/internal/view/chart"
 )
 
-// titlesAgree reports whether a chart repeats the title of its slide. One with further setups has the title of those.
+// titlesAgree reports whether a chart repeats the title of its slide. One with further setups has the title of those,
+// and one that prints no leads names only the leader.
 func titlesAgree(full, brief chart.Figure) bool {
+	leader, _, namesLeader := strings.Cut(full.Title, " is fastest")
+	if namesLeader && ratiosOf(full) == "" && strings.HasPrefix(brief.Title, leader+" is ") {
+		return true
+	}
 	return full.Title == brief.Title || len(full.Estimates()) != len(brief.Estimates())
 }
 

@@ -235,7 +235,7 @@ func (o sqlOracle) checkFairness(f chart.Figure) {
 		o.statesRange(f, shares)
 	}
 	for name, values := range indexes {
-		if want := fmt.Sprintf("%s %.3f", name, slices.Min(values)); !strings.Contains(strings.ToLower(strings.Join(f.Caption, " ")), want) {
+		if want := fmt.Sprintf("%s %.3f", name, slices.Min(values)); !strings.Contains(strings.ToLower(strings.Join(f.Caption, " ")), strings.ToLower(want)) {
 			o.Errorf("%q: SQL gives a Jain index of %s", f.Caption, want)
 		}
 	}

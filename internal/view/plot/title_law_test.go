@@ -90,14 +90,20 @@ func drawnRows(f chart.Figure) map[drawnRow]map[string]float64 {
 				if e.N == 0 {
 					continue
 				}
+				labels = operationNouns.Replace(labels)
 				row := drawnRow{firstIn(labels, `\b(writes|reads)`), firstIn(labels, `(p\d+|max)`), countIn(labels, "node"), countIn(labels, "thread")}
+				side := cmp.Or(firstIn(labels, `(before|after)`), f.Series[i].Store)
+				if titledSize.MatchString(f.Title) { // the sides are sizes, and each build has its rows
+					row.operation += side
+					side = "size" + strconv.Itoa(row.nodes)
+					row.nodes = 0
+				}
 				if rows[row] == nil {
 					rows[row] = map[string]float64{}
 				}
 				if p.Y.Unit == chart.Time {
 					e.Value = 1 / e.Value
 				}
-				side := cmp.Or(firstIn(labels, `(before|after)`), f.Series[i].Store)
 				rows[row][side] = e.Value
 			}
 		}
@@ -151,8 +157,10 @@ func disturbed(all []testRecord, fraction float64) []testRecord {
 }
 
 var (
-	titledLead   = regexp.MustCompile(`^(?:(.*), )?(?:etcd with config )?(\w+) (?:is|has) (?:fastest|the lowest|[\d.]+×).*`)
-	countedCases = regexp.MustCompile(`^in (\d+) (?:of \d+|more) case`)
+	operationNouns = strings.NewReplacer(", put", ", writes", ", get", ", reads") // as the chart verdict names them
+	titledSize     = regexp.MustCompile(`etcd with (\d) nodes?`)
+	titledLead     = regexp.MustCompile(`^(?:(.*), )?(?:etcd with config )?(\w+) (?:is|has) (?:fastest|the lowest|[\d.]+×).*`)
+	countedCases   = regexp.MustCompile(`^in (\d+) (?:of \d+|more) case`)
 )
 
 // isNamedBy reports whether a phrase such as "on 3 nodes with 1 thread and 16 threads" includes a row.
@@ -166,7 +174,7 @@ func (r drawnRow) isNamedBy(phrase string) bool {
 
 // checkClaim tests a title against the drawn values, and returns the form of its claim.
 func checkClaim(f chart.Figure) (form string, _ error) {
-	title := strings.ToLower(f.Title)
+	title := strings.ToLower(titledSize.ReplaceAllString(f.Title, "size$1"))
 	rows := drawnRows(f)
 	ranked := firstIn(title, `(p\d+)`)
 	if f.Provenance.Kind == "latency" {
@@ -290,9 +298,11 @@ func TestATitleNamesTheConnectionsIfItsChartOmitsTheOthers(t *testing.T) {
 	testenv.Slow(t)
 	o := openArchive(t, "archives/both-suites-5.db.gz")
 	o.selected = "experiment = 1"
-	for kind, named := range map[string]bool{"threads": true, "latency": true, "answers": false} {
+	for _, kind := range []string{"threads", "latency", "answers"} { // on shared connections, the lead in reads is inconclusive
 		title := o.drawWith(kind, "runs", Options{Brief: true}).Title
-		if strings.HasPrefix(title, "With separate connections") != named || !strings.Contains(title, "ZooKeeper") {
+		isQuestion := kind == "threads" && strings.HasSuffix(title, "?") // a warning puts some of its points in doubt
+		isNamed := strings.HasPrefix(title, "With separate connections") && strings.Contains(title, "ZooKeeper")
+		if !isQuestion && !isNamed {
 			t.Errorf("%s: got %q", kind, title)
 		}
 	}

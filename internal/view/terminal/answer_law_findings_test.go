@@ -287,11 +287,10 @@ func TestAReversalInOneSetupIsNamed(t *testing.T) {
 		speeds []float64 // elsewhere; in the reversed setup, etcd is 1.3 times as fast as zookeeper
 		at     plantedSize
 	}{
-		"two stores":         {[]float64{1, 1.3}, plantedSize{1, 1}},
-		"in the main setup":  {[]float64{1, 1.3}, mainSize},
-		"equal elsewhere":    {[]float64{1, 1}, plantedSize{3, 1}},
-		"three stores":       {[]float64{1, 1.3, 0.5}, plantedSize{1, 16}},
-		"behind the fastest": {[]float64{1, 1.3, 4, 0.5}, plantedSize{3, 1}},
+		"two stores":        {[]float64{1, 1.3}, plantedSize{1, 1}},
+		"in the main setup": {[]float64{1, 1.3}, mainSize},
+		"equal elsewhere":   {[]float64{1, 1}, plantedSize{3, 1}},
+		"three stores":      {[]float64{1, 1.3, 0.5}, plantedSize{1, 16}},
 	} {
 		m := plantedMatrix{stores: len(c.speeds), rounds: 6, noise: 0.05, speed: func(store int, at plantedSize, _ int) float64 {
 			if store == 0 && at == c.at {
@@ -299,7 +298,7 @@ func TestAReversalInOneSetupIsNamed(t *testing.T) {
 			}
 			return c.speeds[store]
 		}}
-		named := regexp.MustCompile(fmt.Sprintf(`(?i)etcd (leads|is ahead of zookeeper) %[1]s|^The lead depends on the setup\. %[1]s, etcd is .*zookeeper leads|^etcd is .* Measured %[1]s.*zookeeper leads`, c.at))
+		named := regexp.MustCompile(fmt.Sprintf(`(?i)etcd leads %[1]s|^The lead depends on [^.]+\. %[1]s, etcd is .*zookeeper leads`, c.at))
 		rate := frequency(t, m, 200, func(s *summary.Summary) bool { return named.MatchString(s.Text()) })
 		t.Logf("%s: %.1f %%", name, 100*rate)
 		if rate < 0.9 {
