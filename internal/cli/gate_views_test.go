@@ -176,7 +176,7 @@ func TestEveryViewShowsTheSameVerdict(t *testing.T) {
 			// A verdict on the thresholds of `compare` is named after the workload, and its sides
 			// may be named after their selections.
 			same := func(headline string) bool {
-				return strings.NewReplacer(": creates@1", ": gate", "label.setup:", "").Replace(headline) == want.Headline
+				return strings.NewReplacer(": creates@1", ": gate", "label.setup:", "setup ").Replace(headline) == want.Headline
 			}
 			shows := func(view string, format *regexp.Regexp, text string) {
 				t.Helper()

@@ -24,6 +24,7 @@ func TestEveryCommandThatPrintsResultsPrintsJSON(t *testing.T) {
 	s.must(t, "benchctl workload show lock > /dev/null; cp a.db b.db; cat > w.yaml <<EOF\nname: e\nstores: memory\nsetups: [{nodes: 1}]\nworkloads: [lock]\nEOF")
 	lines := map[string]string{ // text expected in each command's JSON
 		"run":             "run --store memory --nodes 1 --duration 20ms --warmup 20ms",
+		"rerun":           "rerun 1 --dry-run",
 		"runs":            "runs threads:2",
 		"experiments":     "experiments",
 		"show":            "show last",

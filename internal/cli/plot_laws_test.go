@@ -90,7 +90,7 @@ func TestLawEveryChartCanBeShownAsItIs(t *testing.T) {
 }
 
 var (
-	noClaim      = regexp.MustCompile(`(?i)too few runs|ranges? from|as measured`)
+	noClaim      = regexp.MustCompile(`(?i)too few runs|ranges? from|\bas measured`)
 	settingWords = regexp.MustCompile(
 		`etcd|zookeeper|raftembed|\d+ (node|thread)|\b3 (shared )?connection|connections[ =]3|\b\d ?ms\b|\bat \S+`)
 )
@@ -200,9 +200,17 @@ func TestLawASlideHoldsEverySetup(t *testing.T) {
 			archiveOutput(t, file, "plot", kind, "experiment:1", "-o", whole)
 			archiveOutput(t, file, "plot", kind, "experiment:1", "--preset", "slide", "-o", slide)
 			texts := textsOfChart(t, slide)
+			inParts := texts
+			if kind == "answers" { // a sweep has a panel for each setup, and may need further slides
+				parts, err := filepath.Glob(strings.TrimSuffix(slide, ".svg") + "-part*.svg")
+				orFatal(t, err)
+				for _, part := range parts {
+					inParts = slices.Concat(inParts, textsOfChart(t, part))
+				}
+			}
 			for _, text := range textsOfChart(t, whole) {
 				if isLabel.MatchString(text) && settingWords.MatchString(text) && !strings.Contains(text, " ms") &&
-					!strings.Contains(text, "×") && !slidetest.Contains(texts, text) {
+					!strings.Contains(text, "×") && !slidetest.Contains(inParts, text) {
 					t.Errorf("%s of %s lacks %q on a slide", kind, archive, text)
 				}
 			}

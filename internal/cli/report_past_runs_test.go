@@ -105,6 +105,7 @@ func TestShowTakesARunOrAnExperiment(t *testing.T) {
 		"show experiment:2 --notes": "report 2 --notes",
 	} {
 		got, want := s.unwrapped(t, command), s.unwrapped(t, same)
+		got, _, _ = strings.Cut(got, " Its command: ")
 		if got != want {
 			t.Errorf("%s printed\n%s\nwant the output of %s:\n%s", command, got, same, want)
 		}

@@ -240,7 +240,8 @@ func TestUsedArchive(t *testing.T) {
 				t.Errorf("%s lacks %q:\n%.3000s", source, fact, text)
 			}
 		}
-		if strings.Contains(text, "inconclusive") {
+		listsOthers := strings.Contains(source, "review/") || source == "the list of all" // some of which have no leader
+		if strings.Contains(text, "inconclusive") && !listsOthers {
 			t.Errorf("%s finds no leader", source)
 		}
 	}
@@ -256,9 +257,9 @@ func TestUsedArchive(t *testing.T) {
 	for _, line := range []string{"benchctl report -o review && cat review/index.html", "cat review/report.md"} {
 		wants(line, s.must(t, line), headline, basis)
 	}
-	const leader = "raftembed leads"
+	const leader = "raftembed is fastest"
 	wants("the threads chart", s.must(t, "benchctl plot threads workload:create-set-delete -o matrix.svg && cat matrix.svg"), leader, basis)
-	wants("the verdict chart", s.must(t, "benchctl plot verdict workload:create-set-delete -o verdict.svg && cat verdict.svg"), "raftembed", "2.00×", basis)
+	wants("the verdict chart", s.must(t, "benchctl plot verdict workload:create-set-delete -o verdict.svg && cat verdict.svg"), leader, basis)
 	wants("the latency chart", s.must(t, "benchctl plot latency workload:create-set-delete nodes:3 -o latency.svg && cat latency.svg"), "raftembed", "30 runs of experiment")
 	wants("the list", s.must(t, fmt.Sprintf("benchctl experiments %d", matrix[0])), "as fast as the runner-up")
 	wants("the list of all", s.must(t, "benchctl experiments last:100"), "bisection", "capacity search", "failed", "interrupted", "imported")

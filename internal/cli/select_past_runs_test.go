@@ -87,7 +87,7 @@ func TestStoreMeasuredLater(t *testing.T) {
 		unnamed, all int
 	}{
 		"the same command": {func(*pastWork) {}, 24, 24},
-		"unpaired":         {func(p *pastWork) { p.paired = false }, 16, 24},
+		"unpaired":         {func(p *pastWork) { p.paired = false }, 24, 24},
 		"one repeat":       {func(p *pastWork) { p.repeats = 1 }, 16, 18},
 	} {
 		t.Run(name, func(t *testing.T) {

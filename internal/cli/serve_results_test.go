@@ -127,7 +127,8 @@ func TestARunningServerForgetsARemovedExperiment(t *testing.T) {
 func TestAListHasOneShortFindingOfAComparison(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
-	const finding = "<p>With separate connections, ZooKeeper is 1.9× as fast as etcd</p>"
+	const finding = "<p>On 3 nodes with 64 threads and 64 connections, ZooKeeper is 1.9× as fast as etcd; " +
+		"with 3 shared connections, for writes, ZooKeeper is 1.2× as fast as etcd</p>"
 	expectOnPage(t, served(t, bothSuites(t))+"experiments", finding)
 }
 

@@ -63,6 +63,7 @@ type NodeResource struct {
 var (
 	NodeCPU = NodeResource{
 		Name:        "CPU cores",
+		Unit:        "cores",
 		Used:        func(c record.Cost) *float64 { return c.NodeCores },
 		Peak:        func(c *Candidate) *float64 { return c.NodeCores },
 		limit:       hardware.NodeLimits.Cores,
