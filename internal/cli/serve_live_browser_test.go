@@ -53,8 +53,9 @@ func expectToFit(ctx context.Context, t *testing.T, name string) {
 func bandsIn(areas []string) (bands []string) {
 	heights := regexp.MustCompile(`[,V][-0-9.e]+`)
 	for _, area := range areas {
-		path, _, _ := strings.Cut(area, "#")
-		if !strings.ContainsAny(path, "AL") {
+		path, colour, _ := strings.Cut(area, "#")
+		isGrey := len(colour) == 6 && colour[:2] == colour[2:4] && colour[2:4] == colour[4:] // a square marker has its line's colour
+		if isGrey && !strings.ContainsAny(path, "AL") {
 			bands = append(bands, heights.ReplaceAllString(area, ""))
 		}
 	}

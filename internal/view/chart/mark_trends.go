@@ -70,7 +70,7 @@ func (t Trends) draw(a area) {
 		for n, j := range of.places {
 			e, x := t.Estimates[i][j], of.line[n].X
 			switch {
-			case t.Hollow.at(i, j):
+			case t.Hollow.at(i, j), e.AtLeast:
 				a.point(look.hollowed(), e, x, markerRadius-1)
 			case of.radius > 0:
 				a.point(look, e, x, of.radius)

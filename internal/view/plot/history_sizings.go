@@ -82,7 +82,8 @@ func metricsOf(c *history.Candidate) []history.CandidateMetric {
 	if c.Headroom == nil || !c.TellsHeadroom {
 		return c.Metrics
 	}
-	return append(slices.Clip(c.Metrics), history.CandidateMetric{Name: history.MovedHeadroom, Value: *c.Headroom, AtLeast: c.MissedAt == nil, Main: true})
+	headroom := history.CandidateMetric{Name: history.MovedHeadroom, Unit: "ratio", Value: *c.Headroom, AtLeast: c.MissedAt == nil, Main: true}
+	return append(slices.Clip(c.Metrics), headroom)
 }
 
 // metrics returns the names of the columns. The first target is followed by those that moved.
@@ -182,9 +183,9 @@ func (b *sizingsChart) panel(candidates []history.Candidate, setup, name string)
 			series := slices.IndexFunc(b.Series, func(s chart.Series) bool { return s.Store == c.Store })
 			lines.Estimates[series][place] = singleValue(newest.Value)
 			lines.Estimates[series][place].AtLeast = newest.AtLeast
-			lines.Hollow[series][place] = newest.AtLeast || !c.Judged || row.Incomplete
+			lines.Hollow[series][place] = !c.Judged || row.Incomplete
 			lines.Runs[series][place] = []chart.Run{{Start: row.Started, Experiment: row.Experiment}}
-			b.hollow = b.hollow || lines.Hollow[series][place]
+			b.hollow = b.hollow || lines.Hollow[series][place] || newest.AtLeast
 			if to := b.movedTo(place, c.Side, name); to != "" {
 				levels[series] = append(levels[series], chart.Level{Place: place, Value: newest.Value, Label: to})
 				b.labelled = true
