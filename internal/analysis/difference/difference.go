@@ -60,6 +60,7 @@ type Side struct {
 	Unsettled int               `json:"unsettled_runs,omitempty"`
 	RunList   []*comparison.Run `json:"-"`
 	label     string            // see Differences.Name
+	release   string            // names the side for a reader if it is one version of a store, as in "etcd 3.4.23"
 	ofStore   bool              // its Name begins with a store, and not with a value of the user's
 }
 
@@ -86,6 +87,9 @@ func (d *Differences) ShortLabel(side int) string {
 
 // spell names the store with which one of the side's names begins.
 func (s *Side) spell(names storename.Names, name string) string {
+	if s.release != "" {
+		return s.release
+	}
 	if s.ofStore {
 		return names.Series(name)
 	}

@@ -31,7 +31,7 @@ func defaultErrorTest(d *Differences, given []comparison.Threshold) ThresholdTes
 	}
 	sides := make([]*Side, len(d.Sides))
 	for i, s := range d.Sides {
-		sides[i] = &Side{Name: s.Name, RunList: s.RunList, label: s.label, ofStore: s.ofStore}
+		sides[i] = &Side{Name: s.Name, RunList: s.RunList, label: s.label, release: s.release, ofStore: s.ofStore}
 	}
 	m, _ := comparison.FindMetric(metric.ErrorRate)
 	for _, c := range tabulate(d.Workload, []comparison.Metric{m}, sides, d.By).Compared() {

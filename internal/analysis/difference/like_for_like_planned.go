@@ -222,6 +222,9 @@ func (d *Differences) Subject(side int, names storename.Names) string {
 	if slices.Equal(key, []string{"workload"}) {
 		return d.Name(side)
 	}
+	if s.release != "" {
+		return s.release
+	}
 	if s.label == "" || len(key) != 1 || key[0] == "store" || selection.Varies(s.RunList, "store") {
 		return names.Side(d.Name(side), "")
 	}

@@ -174,7 +174,20 @@ func (n sideNames) sides(l *comparison.Workload) []*Side {
 		words := n.words(g.Values)
 		sides = append(sides, &Side{Name: strings.Join(words, ","), RunList: g.Rows, label: selection.Name(n.keys, words), ofStore: n.beginWithStore()})
 	}
+	if n.areReleases(l, len(sides)) {
+		for _, s := range sides {
+			s.release = l.Names.Side(s.RunList[0].Store, s.RunList[0].StoreVersion)
+		}
+	}
 	return sides
+}
+
+// areReleases reports whether the stores and their versions tell some number of sides apart, and any other key only follows from those.
+func (n sideNames) areReleases(l *comparison.Workload, sides int) bool {
+	release := []string{"store", "store-version"}
+	withBinary := []string{"store", "store-version", selection.OptionPrefix + "binary"}
+	isKnown := !slices.Contains(selection.ValuesOf(l.Runs, "store-version"), "")
+	return (slices.Equal(n.keys, release) || slices.Equal(n.keys, withBinary)) && isKnown && len(selection.GroupBy(l.Runs, release...)) == sides
 }
 
 func (n sideNames) beginWithStore() bool { return len(n.keys) > 0 && n.keys[0] == "store" }

@@ -32,3 +32,26 @@ func TestDifferentSidesHaveDifferentNames(t *testing.T) {
 		}
 	}
 }
+
+func TestASideThatIsAVersionOfAStoreGoesByThatVersion(t *testing.T) {
+	records := []comparisontest.Record{
+		{Run: 1, Store: "etcd", StoreVersion: "etcd 3.7.5"},
+		{Run: 2, Store: "etcd", StoreVersion: "etcd 3.4.23", Options: map[string]string{"binary": "/usr/bin/etcd"}},
+		{Run: 3, Store: "nats", StoreVersion: "nats-server 2.15.4"},
+	}
+	for i := range records {
+		records[i].Op, records[i].Ops = "set", 1
+	}
+	all, err := difference.Criteria{}.Split(comparisontest.Compare(t, records).Comparison, []string{"store", "store-version", "option.binary"}, "")
+	if err != nil {
+		t.Fatal(err)
+	}
+	var got []string
+	for side := range all[0].Sides {
+		got = append(got, all[0].Label(side))
+	}
+	slices.Sort(got)
+	if want := []string{"NATS", "etcd 3.4.23", "etcd 3.7.5"}; !slices.Equal(got, want) {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}

@@ -3,6 +3,7 @@ package finding
 import (
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 )
 
@@ -11,12 +12,17 @@ func OmittedSearches(experiments []int64) []string {
 	if len(experiments) == 0 {
 		return nil
 	}
-	newest := slices.Max(experiments)
-	which := fmt.Sprintf("experiment %d, which overloads", newest)
+	const maxListed = 5
+	newest := slices.Sorted(slices.Values(experiments))[max(len(experiments)-maxListed, 0):]
+	which := NameExperiments(newest) + ", which overloads"
 	if len(experiments) > 1 {
 		which = fmt.Sprintf("%d searches, which overload", len(experiments))
 	}
-	return []string{fmt.Sprintf("Left out: %s stores on purpose; see `benchctl report %d`.", which, newest)}
+	var numbers []string
+	for _, id := range newest {
+		numbers = append(numbers, strconv.FormatInt(id, 10))
+	}
+	return []string{fmt.Sprintf("Left out: %s stores on purpose; see `benchctl report %s`.", which, strings.Join(numbers, ","))}
 }
 
 // OmittedStores returns a sentence on the selected stores that a sizing experiment lacks.

@@ -69,7 +69,7 @@ func sharedLabels(l *conclusion.Workload) (texts []string) {
 // of a sizing are omitted, because they concern only its failovers.
 func describeSharedFault(l *conclusion.Workload) string {
 	faults := selection.ValuesOf(l.Runs, selection.Fault)
-	isSizing := l.Verdict != nil && l.Verdict.Sizing != nil
+	isSizing := slices.ContainsFunc(l.Runs, (*comparison.Run).OfSizing)
 	if len(faults) != 1 || faults[0] == "" || isSizing || slices.Contains(l.Keys, selection.Fault) {
 		return ""
 	}

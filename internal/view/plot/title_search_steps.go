@@ -1,11 +1,11 @@
 package plot
 
 import (
-	"fmt"
 	"slices"
 
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/verdict"
 	"github.com/benchctl/benchctl/internal/view/chart"
 )
@@ -23,11 +23,17 @@ func buildOrdinary(whole, part *conclusion.Workload, build func(*conclusion.Work
 	steps := part.Copy()
 	steps.Verdict = &verdict.Verdict{Status: verdict.NotJudged} // see mayConclude
 	f, err := build(steps)
-	name := "the capacity search in experiment"
+	name := "the capacity search in " + finding.NameExperiments(search.Experiments())
 	if search.Sizing != nil {
-		name = "sizing experiment"
+		experiments := slices.Clone(search.Experiments())
+		for _, r := range part.Runs {
+			if r.OfSizing() {
+				experiments = appendOnce(experiments, r.Experiment)
+			}
+		}
+		name = "sizing " + finding.NameExperiments(slices.Sorted(slices.Values(experiments)))
 	}
-	appendMark(&f, fmt.Sprintf("these are steps of %s %d, whose report has the verdict", name, search.Experiment))
+	appendMark(&f, "these are steps of "+name+", whose report has the verdict")
 	return f, err
 }
 
