@@ -292,8 +292,11 @@ func checkLegends(t *testing.T, query string, v view) {
 }
 
 func checkSectionsAreShort(t *testing.T, query string, r reply) {
-	const mostLines = 16 // of text
 	for _, s := range r.Sections {
+		mostLines := 16 // of text
+		if len(s.Finding) > 0 && strings.HasPrefix(s.Finding[0], "The outage") {
+			mostLines += 2 // the cost of a fault precedes the ranking
+		}
 		s.Tables = nil
 		s.Differs = nil
 		s.Alerts = nil
