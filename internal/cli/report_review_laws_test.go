@@ -73,7 +73,12 @@ func drawGrowth(seed uint64) (order, chosen []int64) {
 			}
 		}
 		if len(chosen) > 0 && slices.Contains(oneQuestion, chosen[0]) {
-			chosen = slices.DeleteFunc(slices.Clone(oneQuestion), func(id int64) bool { return !slices.Contains(order, id) })
+			chosen = nil
+			for _, id := range oneQuestion {
+				if slices.Contains(order, id) {
+					chosen = append(chosen, id)
+				}
+			}
 		}
 		i := slices.IndexFunc(archivedSizings, func(id int64) bool { return slices.Contains(order, id) })
 		if i >= 0 {

@@ -23,7 +23,12 @@ func (c *Comparison) WithoutComparedSizings() *Comparison {
 	}
 	_, rest := c.split(func(l *Workload) bool { return isCompared(l.Ref()) })
 	rest = rest.Copy()
-	rest.OverTime = slices.DeleteFunc(slices.Clone(c.OverTime), func(t *history.Table) bool { return isCompared(t.Workload) })
+	rest.OverTime = nil
+	for _, t := range c.OverTime {
+		if !isCompared(t.Workload) {
+			rest.OverTime = append(rest.OverTime, t)
+		}
+	}
 	if rest.Verdict != nil && rest.Verdict.Sizing != nil && isCompared(rest.Verdict.Sizing.Workload) {
 		rest.Verdict = nil
 	}

@@ -93,7 +93,8 @@ func (t *Table) findChanges() {
 // sharedChanges compares sizings that have no candidate in common, in the conditions that belong to no store.
 func sharedChanges(before, now []Candidate) []Recorded {
 	isMeasured := func(c Candidate) bool { return c.Conditions != nil }
-	i, j := slices.IndexFunc(before, isMeasured), slices.IndexFunc(now, isMeasured)
+	i := slices.IndexFunc(before, isMeasured)
+	j := slices.IndexFunc(now, isMeasured)
 	if i < 0 || j < 0 {
 		return nil
 	}

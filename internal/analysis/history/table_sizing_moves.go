@@ -75,7 +75,8 @@ func (t *Table) MovedSubjects() (subjects []string) {
 
 func movesBetween(before, after Candidate) (moves []Move) {
 	if before.Cells.Meets != after.Cells.Meets {
-		moves = append(moves, Move{Subject: MovedVerdict, Side: after.Side, From: strconv.Quote(before.Cells.Meets), To: strconv.Quote(after.Cells.Meets)})
+		from, to := strconv.Quote(before.Cells.Meets), strconv.Quote(after.Cells.Meets)
+		moves = append(moves, Move{Subject: MovedVerdict, Side: after.Side, From: from, To: to})
 	}
 	for _, m := range after.Metrics {
 		earlier := before.Metric(m.Name)

@@ -150,7 +150,7 @@ func (a *withoutSearches) settleSizings(ctx context.Context, ids []int64, e *sel
 	reader := newResultReader(a.Archive, e)
 	for i, o := range occasions {
 		var own []*history.Result
-		if i < mostSizings {
+		if i < maxSizings {
 			own, err = reader.read(ctx, o)
 		}
 		if err != nil {

@@ -24,8 +24,8 @@ import (
 
 // A table has the newest results of its workload, up to these limits. A sizing takes longer to judge.
 const (
-	mostResults = 100
-	mostSizings = 20
+	maxResults = 100
+	maxSizings = 20
 )
 
 // occasion is the selected runs of one experiment, or of one session of an import.
@@ -101,9 +101,9 @@ func tablesOf(ctx context.Context, from *archive.Archive, occasions []*occasion,
 	var all []*history.Result
 	var unread []string
 	for _, o := range occasions {
-		most := mostResults
+		most := maxResults
 		if o.search {
-			most = mostSizings
+			most = maxSizings
 		}
 		for workload := range o.runs {
 			k := kind{workload, o.search}
@@ -129,7 +129,7 @@ func tablesOf(ctx context.Context, from *archive.Archive, occasions []*occasion,
 	for _, t := range tables {
 		noteUnlike(t)
 		t.Notes = append(t.Notes, unread...)
-		if n := total[kind{t.Workload, t.OfSizings()}]; n > mostResults || t.OfSizings() && n > mostSizings {
+		if n := total[kind{t.Workload, t.OfSizings()}]; n > maxResults || t.OfSizings() && n > maxSizings {
 			t.Notes = append(t.Notes, "Older experiments of "+t.Workload+" are left out; select them with until:DATE.")
 		}
 	}

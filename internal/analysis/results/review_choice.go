@@ -3,8 +3,6 @@ package results
 import (
 	"cmp"
 	"context"
-	"errors"
-	"fmt"
 	"maps"
 	"slices"
 	"strconv"
@@ -12,22 +10,20 @@ import (
 
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/condition"
-	"github.com/benchctl/benchctl/internal/analysis/difference"
 	"github.com/benchctl/benchctl/internal/analysis/question"
 	"github.com/benchctl/benchctl/internal/analysis/reader"
 	"github.com/benchctl/benchctl/internal/analysis/verdict"
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/plan/nextcommand"
-	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/workload/ramp"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
-// This file chooses the experiments of a review, and reads each by itself. Nothing else on the page chooses runs.
+// This file chooses the experiments of a review. Nothing else on the page chooses runs.
 
-// mostReviewed limits the experiments of a table, because each is read by itself.
-const mostReviewed = 20
+// maxReviewed limits the experiments of a table, because each is read by itself.
+const maxReviewed = 20
 
 // reviewedExperiment is an experiment that a review may show.
 type reviewedExperiment struct {
@@ -141,7 +137,7 @@ func (c *reviewChoice) suites(ctx context.Context) (chosen []*reviewedExperiment
 		case sizing:
 			first, err = c.sizingsWith(ctx, first[0])
 		default:
-			first, err = c.withResults(ctx, c.comparisonsWith(first[0]), mostReviewed)
+			first, err = c.withResults(ctx, c.comparisonsWith(first[0]), maxReviewed)
 		}
 		if err != nil {
 			return nil, err
@@ -200,7 +196,7 @@ func (c *reviewChoice) sizingsWith(ctx context.Context, first *reviewedExperimen
 	}
 	shown := verdict.SharingRows(verdicts[first.Experiment], slices.Collect(maps.Values(verdicts)), c.listed)
 	alike = slices.DeleteFunc(alike, func(e *reviewedExperiment) bool { return !slices.Contains(shown, verdicts[e.Experiment]) })
-	return c.withResults(ctx, alike, mostReviewed)
+	return c.withResults(ctx, alike, maxReviewed)
 }
 
 // joinSizings replaces the sizings that ask the same question with one that has all their runs, in the place of the first.
@@ -277,7 +273,7 @@ func (c *reviewChoice) choose(ctx context.Context, q Query) ([]*reviewedExperime
 			}
 		}
 	}
-	return c.withResults(ctx, all, mostReviewed)
+	return c.withResults(ctx, all, maxReviewed)
 }
 
 // inTypedOrder returns all experiments in the order of the deck's slides.
@@ -321,155 +317,4 @@ func (c *reviewChoice) furtherAnswers(suites []*reviewedExperiment) (further []*
 	}
 	slices.SortFunc(further, func(a, b *reviewedExperiment) int { return slices.Index(c.all, b) - slices.Index(c.all, a) })
 	return further
-}
-
-// readRuns reports whether a selected run is complete, or any run has violated a guarantee.
-func (c *reviewChoice) readRuns(ctx context.Context, e *reviewedExperiment) (hasResult bool, err error) {
-	e.runs, err = c.from.RunsOf(ctx, e.Experiment)
-	if err != nil || len(e.runs) == 0 {
-		return false, err
-	}
-	verified, err := c.from.Verified(ctx, idsOfRuns(e.runs)...)
-	if err != nil {
-		return false, err
-	}
-	e.selected = slices.DeleteFunc(slices.Clone(e.runs), func(run record.Run) bool { return c.ids != nil && !slices.Contains(c.ids, run.ID) })
-	e.violated = slices.DeleteFunc(slices.Clone(e.runs), func(run record.Run) bool { return verified[run.ID] != record.Violated })
-	complete := slices.ContainsFunc(e.selected, func(run record.Run) bool { return run.State == record.Complete })
-	return len(e.selected) > 0 && (complete || len(e.violated) > 0), nil
-}
-
-func idsOfRuns(runs []record.Run) (ids []int64) {
-	for _, run := range runs {
-		ids = append(ids, run.ID)
-	}
-	slices.Sort(ids)
-	return ids
-}
-
-// narrowedTo returns the query for only some experiments.
-func (q Query) narrowedTo(experiments ...*reviewedExperiment) Query {
-	var runs []record.Run
-	for _, e := range experiments {
-		runs = append(runs, e.selected...)
-	}
-	return Query{
-		Selection: q.Selection,
-		IDs:       idsOfRuns(runs),
-		Needs:     q.Needs,
-		Contrast:  true,
-		Criteria:  q.Criteria,
-		Require:   q.Require,
-		judged:    q.judged,
-	}
-}
-
-// readAlone sets the experiment's own result. It drops the targets that name no operation of this experiment.
-func (e *reviewedExperiment) readAlone(ctx context.Context, from *archive.Archive, q Query) (err error) {
-	q = q.narrowedTo(e)
-	e.own, err = Of(ctx, from, q)
-	if !errors.Is(err, difference.ErrTarget) {
-		return err
-	}
-	var applying []string
-	for _, text := range q.Require {
-		one := q
-		one.Require = []string{text}
-		_, err = Of(ctx, from, one)
-		if !errors.Is(err, difference.ErrTarget) {
-			applying = append(applying, text)
-		}
-	}
-	q.Require = applying
-	e.own, err = Of(ctx, from, q)
-	return err
-}
-
-// judgeChosen judges a query's targets for the page. Of several experiments, the error names the one that
-// caused it, because the page's verdict may be that of another.
-func (r *Result) judgeChosen(ctx context.Context, from *archive.Archive, q Query, chosen []*reviewedExperiment) error {
-	if len(q.Require) == 0 {
-		return nil
-	}
-	err := r.narrowVerdict(ctx, from, q, chosen)
-	if err != nil || r.failure == nil || len(r.SelectedOf()) == 1 {
-		return err
-	}
-	choice, err := r.newReviewChoice(ctx, from, q)
-	if err != nil {
-		return err
-	}
-	leftOut := slices.DeleteFunc(choice.ranked(), func(e *reviewedExperiment) bool { return !slices.Contains(r.Review.LeftOut, e.Experiment) })
-	for _, e := range slices.Concat(chosen, leftOut) {
-		failure, err := choice.failureOf(ctx, e, q)
-		if err != nil {
-			return err
-		}
-		if failure != nil {
-			where := e.runs[0].Workload + format.If(slices.Contains(leftOut, e), ", which the table leaves out")
-			r.failure = causedFailure{fmt.Sprintf("in experiment %d (%s), %v", e.Experiment, where, failure), r.failure}
-			break
-		}
-	}
-	return nil
-}
-
-// causedFailure describes the failure of one experiment, but keeps the exit code of the whole selection.
-type causedFailure struct {
-	text  string
-	whole error
-}
-
-func (e causedFailure) Error() string { return e.text }
-func (e causedFailure) Unwrap() error { return e.whole }
-
-// failureOf returns the reason why an experiment does not pass a query's targets by itself, or nil.
-func (c *reviewChoice) failureOf(ctx context.Context, e *reviewedExperiment, q Query) (failure, err error) {
-	if e.own == nil {
-		_, err = c.readRuns(ctx, e)
-		if err != nil || len(e.selected) == 0 {
-			return nil, err
-		}
-		err = e.readAlone(ctx, c.from, q)
-		if err != nil {
-			return nil, err
-		}
-	}
-	whole := q.judged[e.Experiment]
-	if e.sizing && whole != nil { // its own targets count if none of the query's applies
-		return cmp.Or(e.own.failure, whole.failure), nil
-	}
-	return e.own.failure, nil
-}
-
-// narrowVerdict gives the page the verdict of a query's targets on the chosen experiments. The error and the JSON
-// still cover the whole selection, because a script must not pass a run that missed its target.
-// If a target names an operation that only other experiments have, it still applies to the whole selection.
-func (r *Result) narrowVerdict(ctx context.Context, from *archive.Archive, q Query, chosen []*reviewedExperiment) error {
-	if len(r.Review.LeftOut) == 0 || r.Review.Listed {
-		return nil
-	}
-	judged, err := Of(ctx, from, q.narrowedTo(chosen...))
-	if errors.Is(err, difference.ErrTarget) {
-		return nil
-	}
-	if err != nil {
-		return err
-	}
-	r.wholeVerdict = r.Verdict
-	r.Verdict = judged.Verdict
-	r.Targets = judged.Targets
-	r.failure = cmp.Or(judged.failure, r.failure)
-	return nil
-}
-
-// violators counts the runs of a source that violated a guarantee, by store.
-func (p *reviewPart) violators() (stores []string, counts map[string]int) {
-	counts = map[string]int{}
-	for _, run := range p.of.violated {
-		if run.Workload == p.Name {
-			counts[run.Store]++
-		}
-	}
-	return slices.Sorted(maps.Keys(counts)), counts
 }

@@ -110,7 +110,7 @@ func (b *historyChart) divide(lines timeseries.Group) []timeseries.Group {
 	if b.oneSetup {
 		width = gridSide
 	}
-	height := min(mostGridPanels/width, mostGridRows)
+	height := min(mostGridPanels/width, maxGridRows)
 	var names []string
 	return selection.Partition(lines, func(l *timeseries.Line) [3]int {
 		cell := b.cells[l]

@@ -42,7 +42,7 @@ func SizingHistory(l *conclusion.Workload, t *history.Table, o Options) (chart.F
 		setups = appendOnce(setups, c.Setup)
 		b.Series = appendSeries(b.Series, c)
 	}
-	for rows := range slices.Chunk(setups, mostGridRows) {
+	for rows := range slices.Chunk(setups, maxGridRows) {
 		for shown := range slices.Chunk(metrics, gridSide) {
 			if !o.Brief || len(b.Trellises) == 0 {
 				b.addPart(candidates, rows, shown)
@@ -108,8 +108,14 @@ func (b *sizingsChart) metrics(candidates []history.Candidate, o Options) (names
 		return nil, usererr.Errorf(ErrHistory,
 			"a history of sizings has only the results of their candidates by date: for other metrics or axes, add a step to the selection with phase:NAME")
 	}
-	order := map[bool]int{false: 1}
-	slices.SortStableFunc(names[min(1, len(names)):], func(x, y string) int { return order[slices.Contains(moved, x)] - order[slices.Contains(moved, y)] })
+	rank := func(name string) int {
+		if slices.Contains(moved, name) {
+			return 0
+		}
+		return 1
+	}
+	afterFirst := names[min(1, len(names)):]
+	slices.SortStableFunc(afterFirst, func(x, y string) int { return rank(x) - rank(y) })
 	return names, nil
 }
 
@@ -192,7 +198,8 @@ func (b *sizingsChart) panel(candidates []history.Candidate, setup, name string)
 			}
 		}
 	}
-	p := chart.Panel{Row: setup, Column: nameColumn(name), X: b.axis, Y: scaleFor(newest.Unit, lines.Estimates), Marks: []chart.Mark{levels, lines}}
+	scale := scaleFor(newest.Unit, lines.Estimates)
+	p := chart.Panel{Row: setup, Column: nameColumn(name), X: b.axis, Y: scale, Marks: []chart.Mark{levels, lines}}
 	p.Title = format.JoinNames(p.Row, p.Column)
 	if newest.Limit != nil {
 		p.Marks = append(p.Marks, chart.Target{At: *newest.Limit, Label: "target"})

@@ -293,17 +293,17 @@ func checkLegends(t *testing.T, query string, v view) {
 
 func checkSectionsAreShort(t *testing.T, query string, r reply) {
 	for _, s := range r.Sections {
-		mostLines := 16 // of text
+		maxLines := 16 // of text
 		if len(s.Finding) > 0 && strings.HasPrefix(s.Finding[0], "The outage") {
-			mostLines += 2 // the cost of a fault precedes the ranking
+			maxLines += 2 // the cost of a fault precedes the ranking
 		}
 		s.Tables = nil
 		s.Differs = nil
 		s.Alerts = nil
 		for _, v := range viewsOfAnswer(t, answer.Answer{Sections: []answer.Section{s}}) {
 			lines := without(strings.Split(v.text, "\n"), equalTo(""))
-			if v.columns >= screenColumns && len(lines) > mostLines {
-				t.Fatalf("%s has more than %d lines %s", query, mostLines, v)
+			if v.columns >= screenColumns && len(lines) > maxLines {
+				t.Fatalf("%s has more than %d lines %s", query, maxLines, v)
 			}
 		}
 	}
