@@ -21,6 +21,8 @@ type nodeCPUMeter struct {
 	ctx    context.Context // of the run
 	clocks monitor.CPUClocks
 
+	compiles bool // the nodes have a JIT compiler
+
 	waits    bool          // the load waits at the edges of the current phase
 	began    time.Duration // if it does not
 	lateness time.Duration // of the first reading
@@ -28,18 +30,21 @@ type nodeCPUMeter struct {
 }
 
 // nodeCPUMeter returns nil unless benchctl deployed the nodes outside the plugin.
-func (r *running) nodeCPUMeter(ctx context.Context) *nodeCPUMeter {
+func (r *running) nodeCPUMeter(ctx context.Context, p prepared) *nodeCPUMeter {
 	clocks, ok := r.deployment.cluster.(monitor.CPUClocks)
 	if !ok || r.withoutServers {
 		return nil
 	}
-	return &nodeCPUMeter{run: r, ctx: ctx, clocks: clocks}
+	return &nodeCPUMeter{run: r, ctx: ctx, clocks: clocks, compiles: p.isJITCompiled()}
 }
 
 // heldAtStart is called while the load waits before a measured phase.
 func (m *nodeCPUMeter) heldAtStart() {
 	if m == nil {
 		return
+	}
+	if m.compiles {
+		monitor.AwaitCompilers(m.ctx, m.clocks)
 	}
 	m.waits = true
 	m.run.cpu.Begin(m.ctx, m.clocks)

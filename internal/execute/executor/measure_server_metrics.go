@@ -59,6 +59,9 @@ type serverMetrics struct {
 	held      bool                      // the load waits before and after each measured phase
 	zero      atomic.Pointer[time.Time] // nil until the run has started
 	claims    claims
+
+	needsPriming bool   // the servers are JIT-compiled, and have not been scraped in a warm-up yet
+	stopPriming  func() // nil unless they are being primed
 }
 
 func (p prepared) wantsMetrics() bool { return p.description.ServerMetrics && !p.setup.NoServerMetrics }
@@ -87,6 +90,7 @@ func (r *running) collectMetrics(ctx context.Context, p prepared) *serverMetrics
 		return nil
 	}
 	m.collector.BetweenPhases = !scrapesUnderLoad(r.execution.plan, r.run)
+	m.needsPriming = p.isJITCompiled()
 	return m
 }
 
@@ -202,6 +206,22 @@ func (m *serverMetrics) boundary(stage load.Stage, end, held bool) {
 	}
 }
 
+// beginPriming lets JIT-compiled servers meet their first scrapes in the first timed warm-up.
+func (m *serverMetrics) beginPriming(stage load.Stage) {
+	if m == nil || !m.needsPriming || !stage.Warmup || stage.Fill {
+		return
+	}
+	m.needsPriming = false
+	m.stopPriming = m.collector.Prime()
+}
+
+func (m *serverMetrics) endPriming() {
+	if m != nil && m.stopPriming != nil {
+		m.stopPriming()
+		m.stopPriming = nil
+	}
+}
+
 func (m *serverMetrics) nodeEvent(e node.Event) {
 	if m != nil && e.Kind == node.Started {
 		m.collector.Restarted(e.Node)
@@ -212,6 +232,7 @@ func (m *serverMetrics) close() {
 	if m == nil {
 		return
 	}
+	m.endPriming()
 	m.collector.Close(m.missing)
 	scrapes, took := m.collector.UnderLoad()
 	if scrapes == 0 {

@@ -214,7 +214,7 @@ func (r *running) load(ctx context.Context, p prepared) error {
 	r.metrics.Store(metrics)
 	defer metrics.close()
 	disk := r.diskMeter(ctx)
-	nodeCPU := r.nodeCPUMeter(ctx)
+	nodeCPU := r.nodeCPUMeter(ctx, p)
 	// The load also waits while the nodes' directories and CPU times are read, unless it has several generators.
 	canWait := !r.deployment.coordinated()
 	request.Hold = metrics.holds() || (disk != nil || nodeCPU != nil) && canWait

@@ -117,6 +117,7 @@ func (s *sink) PhaseStarted(phase int, at time.Duration) error {
 	}
 	s.faults.begin(s.stages[phase], at)
 	s.metrics.phaseStarted(s.stages[phase], at)
+	s.metrics.beginPriming(s.stages[phase])
 	s.metrics.boundary(s.stages[phase], false, false)
 	return nil
 }
@@ -203,6 +204,7 @@ func (s *sink) PhaseEnded(phase int, at time.Duration, samples, unstarted int64)
 	s.warnOfUnstarted(p, samples-s.count.Ends(), unstarted)
 	s.succeeded(p, samples)
 	s.warn(inPhase(p.Name, s.faults.end())...)
+	s.metrics.endPriming()
 	s.metrics.boundary(p, true, false)
 	if s.disk != nil {
 		s.disk(p, at)

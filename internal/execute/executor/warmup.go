@@ -28,13 +28,18 @@ func (d *deployment) firstWarmUp(name string) bool {
 	return first
 }
 
+// isJITCompiled reports whether the run deploys a store whose driver asks for a warm-up.
+func (p *prepared) isJITCompiled() bool {
+	return p.deployed() && p.description.MinWarmUp != driver.WarmUp{}
+}
+
 // warnIfCold warns if a run measures a JIT-compiled store without the warm-up that its driver asks for. On a
 // reused cluster, the earlier runs count as warm-up.
 func (p *prepared) warnIfCold(plan *experiment.Plan, d *deployment) {
-	least := p.description.MinWarmUp
-	if least == (driver.WarmUp{}) || !p.deployed() {
+	if !p.isJITCompiled() {
 		return
 	}
+	least := p.description.MinWarmUp
 	if !p.run.WarmsUpCluster() && plan.NeedsWarmStores() && d.history.LeavesCold(p.run.Load, p.run.Threads, least) {
 		p.warn(experiment.ColdStartWarning(p.run.Store, least))
 	}
