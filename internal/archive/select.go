@@ -61,12 +61,12 @@ func (a *Archive) valuesOf(ctx context.Context, keys []string, ids []int64, take
 		if err != nil {
 			return err
 		}
-		if key == "invalid" {
+		if columnFor := keysWithCleanups[key]; columnFor != nil {
 			c, err := a.readCleanups(ctx, ids)
 			if err != nil {
 				return err
 			}
-			column = c.invalidKey()
+			column = columnFor(c)
 		}
 		columns, fields = append(columns, "coalesce("+column+", '')"), append(fields, &row[i])
 		args = append(args, path...)

@@ -49,6 +49,12 @@ func (c cleanups) invalidKey() string {
 	return "iif(iif(s.warmup, " + anyResult + ", " + c.invalidResult() + "), 'true', 'false')"
 }
 
+// invalidRunKey is the value of the selection key `invalid-run`: whether a list shows the run as invalid.
+func (c cleanups) invalidRunKey() string {
+	mostlyFailed := "exists (select 1 from summaries where run_id = r.id and warmup = 0 and " + c.anyGroupMostlyFailed() + ")"
+	return "iif(r.state = 'complete' and (" + c.anyInvalidWarning() + " or " + mostlyFailed + "), 'true', 'false')"
+}
+
 // anyGroupMostlyFailed is about a row of the table summaries, under that name.
 func (c cleanups) anyGroupMostlyFailed() string {
 	return "iif(errors = 0, 0, " + c.mostlyFailed("summaries", "''") + ` or exists (select 1 from group_summaries g

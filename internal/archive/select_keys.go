@@ -36,11 +36,15 @@ var keyColumns = withRunKeys(withDimensions(map[string]string{
 	"op":                 orSkipped("op", "ops[0]"),
 	"group":              "g.client_group",
 	"invalid":            cleanups(nil).invalidKey(),
+	"invalid-run":        cleanups(nil).invalidRunKey(),
 	"fault": `(select group_concat(kind, ' ') from
 		(select distinct coalesce(action || ':' || target, action) as kind from faults where run_id = r.id order by kind))`,
 
 	"stored-phase": "s.phase", // unlike "phase", it is never renamed
 }))
+
+// keysWithCleanups has the expressions that replace those of keyColumns, once the cleanups have been read.
+var keysWithCleanups = map[string]func(cleanups) string{"invalid": cleanups.invalidKey, "invalid-run": cleanups.invalidRunKey}
 
 const givenConnections = "r.setup ->> '$.options." + driver.OptionConnections + "'"
 

@@ -47,6 +47,7 @@ func parseSelection(text string) error {
 		Now:    time.Now(),
 		Newest: func(string) ([]int64, error) { return []int64{2, 1}, nil },
 		Values: func([]string, func([]string)) error { return nil },
+		Given:  func() ([]string, error) { return nil, nil },
 	}
 	expanded, err := shorthand.Expand(termPlaceholders.Replace(text))
 	if err != nil {

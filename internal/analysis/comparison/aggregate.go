@@ -96,6 +96,7 @@ func Aggregate(m Measured) (*Comparison, error) {
 	all := make([]Row, 0, len(m.Summaries)) // one allocation for all rows
 	counts := make([]int, len(workloads))
 	m.notePhases(at)
+	m.markInvalid(at)
 	var run *Run
 	for i := range m.Summaries {
 		s := &m.Summaries[i]

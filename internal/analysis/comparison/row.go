@@ -38,6 +38,20 @@ func (r *Row) IsInvalid() bool {
 	return warning.Invalidates(r.StoredWarnings, r.storedPhase(), r.hasStoredPhase) || warning.MostlyFailed(r.Summary, r.Faults)
 }
 
+// markInvalid marks the runs that have an invalid result, whether or not that result is selected.
+func (m *Measured) markInvalid(runs map[int64]*Run) {
+	var row Row
+	for i := range m.Summaries {
+		row.Summary = &m.Summaries[i]
+		if row.Run == nil || row.ID != row.RunID {
+			row.Run = runs[row.RunID]
+		}
+		if row.Run != nil && !row.Warmup && row.IsInvalid() {
+			row.invalid = true
+		}
+	}
+}
+
 // PerThread returns the throughput of one thread.
 func (r *Row) PerThread() float64 {
 	threads := r.Threads

@@ -50,6 +50,7 @@ type Run struct {
 	listsOrLeases bool             // some operation lists keys or needs a lease
 	HasGroups     bool             `json:"-"` // the rows have client groups
 	achieved      map[Part]rates   // by fixed-rate phase or client group
+	invalid       bool             // some measured result is invalid
 	distrusted    bool             // see distrustViolators
 	controller    int64            // the number of the machine that ran benchctl
 	rejected      bool             // see Comparison.RestoreSeverities

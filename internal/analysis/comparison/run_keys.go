@@ -115,6 +115,8 @@ func (r *Run) Value(key string) string {
 		return string(r.Origin.Kind)
 	case "state":
 		return string(r.State)
+	case selection.InvalidRun:
+		return strconv.FormatBool(r.State == record.Complete && r.invalid)
 	case "lost":
 		return strconv.Itoa(r.LostNodes)
 	case selection.Fault:

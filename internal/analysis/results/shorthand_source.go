@@ -30,6 +30,13 @@ func Shorthand(ctx context.Context, open func() (*archive.Archive, error), now t
 			empty, err := from.EmptyImports(ctx)
 			return slices.DeleteFunc(ids, func(id int64) bool { return slices.Contains(empty, id) }), err
 		},
+		Given: func() ([]string, error) {
+			from, err := open()
+			if err != nil {
+				return nil, err
+			}
+			return from.GivenKeys(ctx)
+		},
 		Values: func(keys []string, take func([]string)) error {
 			from, err := open()
 			if err != nil {

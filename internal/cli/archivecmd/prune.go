@@ -122,12 +122,16 @@ func prunable(ctx context.Context, a *cmdenv.App, from *archive.Archive, words [
 // does. That is no typo, although an ordinary archive has no such run.
 func namesException(condition *selection.Expression) bool {
 	exceptions := map[string][]string{
-		"state":          selection.ValuesOfKey("state"),
-		"invalid":        selection.ValuesOfKey("invalid"),
-		selection.Lost:   {"1"},
-		selection.Origin: selection.ValuesOfKey(selection.Origin),
+		"state":              selection.ValuesOfKey("state"),
+		"invalid":            selection.ValuesOfKey("invalid"),
+		selection.InvalidRun: {"true"},
+		selection.Lost:       {"1"},
+		selection.Origin:     selection.ValuesOfKey(selection.Origin),
 	}
 	keys := condition.Keys()
+	if slices.Equal(slices.Sorted(slices.Values(keys)), []string{selection.InvalidRun, "state"}) { // as in state:failed,invalid
+		return true
+	}
 	return len(keys) == 1 && slices.ContainsFunc(exceptions[keys[0]], func(value string) bool { return condition.Match([]string{value}) })
 }
 

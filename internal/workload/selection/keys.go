@@ -72,7 +72,7 @@ var Keys = slices.Concat([]Key{
 	{ClientGroup, Operations, false, Single, "a client group of the workload"},
 	{"op", Operations, false, Single, "an operation: create, set, get and so on"},
 	{"invalid", Operations, false, Single, "whether a warning or failed operations invalidate the result: true or false"},
-	{"state", Runs, false, Single, "running, complete, failed or interrupted"},
+	{"state", Runs, false, Single, "running, complete, failed or interrupted; invalid means complete, with an invalid result"},
 	{Lost, Runs, false, Single, "number of nodes that exited unexpectedly during the run"},
 	{Fault, Runs, false, Single, "injected faults, such as kill:leader, separated by spaces"},
 	{"run", Runs, false, Single, "a run's number"},
@@ -98,6 +98,14 @@ const (
 const (
 	phaseKey       = "phase"
 	storedPhaseKey = "stored-phase"
+)
+
+// A list shows a complete run with an invalid result in a state of its own. A term with that state tests the key
+// InvalidRun, which Keys does not list, so that state:complete still includes such runs.
+const (
+	stateKey     = "state"
+	invalidState = "invalid"
+	InvalidRun   = "invalid-run" // true or false
 )
 
 // Origin is the key for the source of a run's results. Its value is Measured if benchctl
@@ -174,6 +182,8 @@ func Lookup(name string) (Key, bool) {
 	switch {
 	case name == storedPhaseKey:
 		return Key{Name: name, Of: Operations, Role: Single}, true
+	case name == InvalidRun:
+		return Key{Name: name, Of: Runs, Role: Single}, true
 	case strings.HasPrefix(name, ParamPrefix), strings.HasPrefix(name, EnvPrefix), strings.HasPrefix(name, LabelPrefix):
 		return Key{Name: name, Of: Runs, Planned: true, Role: Choice}, true
 	case strings.HasPrefix(name, OptionPrefix):
@@ -222,15 +232,15 @@ func ValuesOfKey(key string) []string {
 		return slices.Clone(d.Choices)
 	}
 	switch key {
-	case "state":
-		return []string{"running", "complete", "failed", "interrupted"}
+	case stateKey:
+		return []string{"running", "complete", "failed", "interrupted", invalidState}
 	case "durability":
 		return []string{"fsync", "interval", "memory", "not-known"}
 	case "held-by":
 		return []string{"all", "majority", "primary", "one", "not-known"}
 	case "promised":
 		return []string{"linearizable", "sequential", "stale", "not-known"}
-	case Paired, "invalid":
+	case Paired, "invalid", InvalidRun:
 		return []string{"true", "false"}
 	case Origin:
 		return []string{Measured, "external", "published"}

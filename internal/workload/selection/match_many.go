@@ -14,7 +14,7 @@ type required struct {
 // that the term is neither negated nor in parentheses.
 func (t *translation) require(key string, values []value) {
 	// These stand for other keys.
-	if key == Since || key == Until || key == "op" || key == "workload" || key == hardwareWord || key == machineKey || key == phaseKey {
+	if slices.Contains([]string{Since, Until, "op", "workload", hardwareWord, machineKey, phaseKey, stateKey}, key) {
 		return
 	}
 	r := required{key: key}

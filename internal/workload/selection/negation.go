@@ -74,7 +74,7 @@ func (e *Expression) Excludes(m Missing) bool {
 // Inclusions returns the terms that are neither negated nor dates, and each pattern and range in their lists.
 func (e *Expression) Inclusions() ([]*Expression, error) { return parseConditions(e.inclusions) }
 
-// AsksForInvalid reports whether a term names the invalid results, as invalid:true and NOT invalid:false do.
+// AsksForInvalid reports whether a term names the invalid results, as state:invalid, invalid:true and NOT invalid:false do.
 func (e *Expression) AsksForInvalid() (bool, error) {
 	included, err := e.Inclusions()
 	if err != nil {
@@ -83,6 +83,9 @@ func (e *Expression) AsksForInvalid() (bool, error) {
 	excluded, err := e.Exclusions()
 	selects := func(value string) func(*Expression) bool {
 		return func(term *Expression) bool {
+			if slices.Contains(term.keys, InvalidRun) {
+				return value == "true"
+			}
 			return slices.Equal(term.keys, []string{"invalid"}) && term.Match([]string{value})
 		}
 	}

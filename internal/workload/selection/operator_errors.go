@@ -6,7 +6,7 @@ import (
 	"time"
 )
 
-// comparison is a condition in the syntax of another language, such as threads>10. It is always an error.
+// comparison is a condition in the syntax of another language, such as threads>10. [Parse] always rejects it.
 type comparison struct{ key, op, operand string }
 
 var comparisonPattern = regexp.MustCompile(`^([^<>=!~]*)([<>=!~]+)(.*)`)
@@ -69,6 +69,7 @@ func checkTerm(term string) error {
 		Now:    time.Now(),
 		Newest: func(string) ([]int64, error) { return []int64{2, 1}, nil },
 		Values: func([]string, func([]string)) error { return nil },
+		Given:  func() ([]string, error) { return nil, nil },
 	}
 	expanded, err := anyArchive.Expand(term)
 	if err != nil {

@@ -126,7 +126,7 @@ func TestExpressions(t *testing.T) {
 		"threads:..":                "invalid range threads:",
 		"threads:a..b":              "invalid range threads:",
 		"nodes:50..10":              "ends before it begins",
-		"state:completed":           "state must be one of running, complete, failed, interrupted (did you mean complete?)",
+		"state:completed":           "state must be one of running, complete, failed, interrupted, invalid (did you mean complete?)",
 		"state:faild":               "(did you mean failed?)",
 		"reads:any":                 "reads must be one of linearizable, sequential, stale",
 		"durability:disk":           "durability must be one of fsync, interval, memory, not-known",

@@ -9,6 +9,8 @@ import (
 	"time"
 	"unicode"
 
+	"github.com/benchctl/benchctl/internal/model/dimension"
+	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/text/limits"
 	"github.com/benchctl/benchctl/internal/text/usererr"
 )
@@ -16,6 +18,8 @@ import (
 // Shorthand expands the short forms that people type into terms that [Parse] accepts:
 //
 //	etcd nats       store:etcd,nats
+//	ZooKeeper       store:zookeeper, also as a value of store
+//	config=before   label.config:before, or another key of that name
 //	3               experiment:3
 //	last, previous  experiment:N, also as values of experiment and run
 //	yesterday       started:DATE, as do today and a date
@@ -30,6 +34,8 @@ type Shorthand struct {
 	Newest func(key string) ([]int64, error)
 	// Values calls `take` with each run's values for the keys.
 	Values func(keys []string, take func(values []string)) error
+	// Given returns the keys of the runs' parameters, options, variables and labels.
+	Given func() ([]string, error)
 	// KeyedNumbers rejects a number, `last` and `previous` without a key. It is for commands
 	// in which mistaking a run for an experiment would do damage.
 	KeyedNumbers bool
@@ -56,6 +62,7 @@ func shorthandErrorf(format string, args ...any) error {
 const (
 	experimentKey = "experiment"
 	runKey        = "run"
+	storeKey      = "store"
 )
 
 // namedBy lists the keys whose values may be written alone. A word belongs to the first group
@@ -68,6 +75,7 @@ type expander struct {
 	Expansion
 	scan   translation
 	names  map[string]map[string]bool // by key; nil until a name is looked up
+	stores storename.Names            // read with the names
 	newest map[string][]int64
 
 	resolved int           // counts the relative words that became numbers
@@ -91,7 +99,7 @@ func (s Shorthand) expand(text string, baseline *baselineText) (Expansion, error
 			open, negated = "", strings.HasSuffix(strings.TrimSpace(gap), "-")
 		}
 		before := x.scan.rest
-		key, values, keyed, ok := x.scanTerm()
+		key, sign, values, ok := x.scanTerm()
 		written := before[:len(before)-len(x.scan.rest)]
 		if !ok {
 			out.WriteString(gap + before)
@@ -103,15 +111,17 @@ func (s Shorthand) expand(text string, baseline *baselineText) (Expansion, error
 		resolved := x.resolved
 		term, err := written, error(nil)
 		switch {
-		case keyed:
+		case sign == ":":
 			term, err = x.expandValues(key, values, written)
+		case sign == "=":
+			term, err = x.expandSetting(key, values, written)
 		case !isOperator(written):
 			key, term, err = x.expandWords(values, written)
 		}
 		if err != nil {
 			return Expansion{}, err
 		}
-		if keyed {
+		if sign != "" {
 			key = ""
 		}
 		joined := key != "" && key == open
@@ -142,21 +152,27 @@ func (x *expander) skipSigns() string {
 	return before[:len(before)-len(x.scan.rest)]
 }
 
-// scanTerm consumes key:values or values alone. `ok` is false at the end and at a syntax error.
-func (x *expander) scanTerm() (key string, values []value, keyed, ok bool) {
+// scanTerm consumes key:values, name=values or values alone, and returns the sign between the two. `ok` is false at
+// the end and at a syntax error.
+func (x *expander) scanTerm() (key, sign string, values []value, ok bool) {
 	before := x.scan.rest
+	if setting := settingPattern.FindStringSubmatch(before); setting != nil {
+		x.scan.rest = before[len(setting[1])+len("="):]
+		values, err := x.scan.alternatives(dimension.LogDir.Key) // a slash begins a path, and no pattern
+		return setting[1], "=", values, err == nil
+	}
 	key, _, err := x.scan.word(":,()")
 	if err != nil || key == "" {
-		return "", nil, false, false
+		return "", "", nil, false
 	}
 	if rest, found := strings.CutPrefix(x.scan.rest, ":"); found {
 		x.scan.rest = rest
 		values, err = x.scan.values(key)
-		return key, values, true, err == nil
+		return key, ":", values, err == nil
 	}
 	x.scan.rest = before
 	values, err = x.scan.alternatives("")
-	return "", values, false, err == nil && !slices.ContainsFunc(values, func(v value) bool { return v.regexp })
+	return "", "", values, err == nil && !slices.ContainsFunc(values, func(v value) bool { return v.regexp })
 }
 
 // isOperator reports whether Parse reads a word as an operator, or as a mistaken one.
@@ -169,6 +185,15 @@ func isOperator(word string) bool {
 func (x *expander) expandValues(key string, values []value, written string) (string, error) {
 	changed := false
 	for i, v := range values {
+		if key == storeKey && !v.regexp && v.text != strings.ToLower(v.text) {
+			err := x.readNames()
+			if err != nil {
+				return "", err
+			}
+			values[i].text = x.storeNamed(v.text)
+			changed = changed || values[i].text != v.text
+			continue
+		}
 		if !v.plain {
 			continue
 		}
@@ -204,8 +229,12 @@ var numbersPattern = regexp.MustCompile(`^(\d+|last|latest|previous)(\.\.(\d+|la
 
 // expandWords returns the key and the term for values that were written without a key.
 func (x *expander) expandWords(values []value, written string) (key, term string, err error) {
-	for _, v := range values {
+	for i, v := range values {
 		own, err := x.keyOf(v)
+		if store := x.storeNamed(v.text); err != nil && store != v.text { // any other meaning comes first
+			own, err = storeKey, nil
+			values[i].text = store
+		}
 		if err != nil {
 			return "", "", err
 		}
@@ -319,11 +348,17 @@ func (x *expander) readNames() error {
 			archived = append(archived, key)
 		}
 	}
-	return x.Values(archived, func(values []string) {
-		for i, name := range values {
+	reported := map[[2]string]bool{}
+	return x.Values(append(archived, "store-version"), func(values []string) {
+		for i, name := range values[:len(archived)] {
 			if names := x.names[archived[i]]; name != "" && !names[name] {
 				names[strings.Clone(name)] = true
 			}
+		}
+		store, version := values[slices.Index(archived, storeKey)], values[len(archived)]
+		if !reported[[2]string{store, version}] {
+			reported[[2]string{store, version}] = true
+			x.stores.Add(store, version, true) // without a version in its name
 		}
 	})
 }

@@ -184,8 +184,27 @@ func (t *translation) parts(key string, values []value) ([]string, error) {
 		return t.eitherKeyParts(key, controllerKey, values)
 	case phaseKey:
 		return t.eitherKeyParts(key, storedPhaseKey, values)
+	case stateKey:
+		return t.stateParts(values)
 	}
 	return t.keyParts(key, values)
+}
+
+// stateParts translates a term on the state, whose value "invalid" tests [InvalidRun].
+func (t *translation) stateParts(values []value) (parts []string, _ error) {
+	for _, v := range values {
+		key := stateKey
+		if v.text == invalidState {
+			key = InvalidRun
+			v = value{text: "true", plain: true}
+		}
+		own, err := t.keyParts(key, []value{v})
+		if err != nil {
+			return nil, err
+		}
+		parts = append(parts, own...)
+	}
+	return parts, nil
 }
 
 // eitherKeyParts lets the values of a term match its own key or another key.
