@@ -14,6 +14,7 @@ import (
 
 	"github.com/benchctl/benchctl/internal/archive/rowbatch"
 	"github.com/benchctl/benchctl/internal/archive/sqlext"
+	"github.com/benchctl/benchctl/internal/model/memo"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/text/usererr"
 )
@@ -39,7 +40,8 @@ type Archive struct {
 	open map[*RunWriter]struct{}
 	left []int64 // corrupt runs that reads skip
 
-	checked map[string]tableCheck // by table: see sound
+	checked    map[string]tableCheck                // by table: see sound
+	knownCosts memo.Table[sealedRun, []record.Cost] // see Costs
 
 	// The shared rows that this process has stored for its runs: see restoreShared.
 	environments []record.Environment

@@ -2,6 +2,7 @@ package archive
 
 import (
 	"context"
+	"slices"
 
 	"github.com/benchctl/benchctl/internal/model/record"
 )
@@ -9,8 +10,53 @@ import (
 // Costs returns the nodes' resource usage during the whole seconds of each measured phase,
 // ordered by run and phase. With no ids, it covers all runs. It omits phases that span no
 // whole second or whose nodes are not separate processes.
-func (a *Archive) Costs(ctx context.Context, ids ...int64) ([]record.Cost, error) {
+//
+// It remembers the usage of each run that has a checksum, because summing a run's seconds is slow, and one answer
+// asks for the same runs several times.
+func (a *Archive) Costs(ctx context.Context, ids ...int64) (costs []record.Cost, _ error) {
 	const doing = "read node resource usage"
+	rows, err := a.reader.QueryContext(ctx, "select id, hex(seal) from runs"+whereIn("id", ids)+" order by id", values(ids)...)
+	if err != nil {
+		return nil, explain(a.path, doing, err)
+	}
+	runs, err := collect(rows, func(r *sealedRun) error { return readRow(rows, &r.id, &r.seal) })
+	if err != nil {
+		return nil, explain(a.path, doing, err)
+	}
+	byRun := map[int64][]record.Cost{}
+	var unread []int64
+	for _, run := range runs {
+		own, known := a.knownCosts.Lookup(run)
+		byRun[run.id] = own
+		if !known {
+			unread = append(unread, run.id)
+		}
+	}
+	for some := range slices.Chunk(unread, 1000) {
+		read, err := a.sumCosts(ctx, some)
+		if err != nil {
+			return nil, explain(a.path, doing, err)
+		}
+		for _, c := range read {
+			byRun[c.RunID] = append(byRun[c.RunID], c)
+		}
+	}
+	for _, run := range runs {
+		if run.seal != "" {
+			a.knownCosts.Put(run, byRun[run.id])
+		}
+		costs = append(costs, byRun[run.id]...)
+	}
+	return costs, a.soundIfSmall(ctx, doing, "node_seconds")
+}
+
+// sealedRun identifies the content of a run. The seal is empty while the run may still change.
+type sealedRun struct {
+	id   int64
+	seal string
+}
+
+func (a *Archive) sumCosts(ctx context.Context, ids []int64) ([]record.Cost, error) {
 	const nodes = "(select nodes from runs where id = used.run_id)"
 	rows, err := a.reader.QueryContext(ctx, `
 		with whole as (
@@ -30,15 +76,11 @@ func (a *Archive) Costs(ctx context.Context, ids ...int64) ([]record.Cost, error
 			case when count(cores) >= `+nodes+` then max(cores) end, case when count(*) >= `+nodes+` then 1.0 * max(rss) end
 		from used group by run_id, name order by run_id, name`, append(values(ids), record.ClientNode, record.ClientNode+"-[1-9]*")...)
 	if err != nil {
-		return nil, explain(a.path, doing, err)
+		return nil, err
 	}
-	costs, err := collect(rows, func(c *record.Cost) error {
+	return collect(rows, func(c *record.Cost) error {
 		return readRow(rows, &c.RunID, &c.Phase, &c.CPUSeconds, &c.RSSBytes, &c.WrittenBytes, &c.Ops, &c.NodeCores, &c.NodeMemory)
 	})
-	if err != nil {
-		return nil, explain(a.path, doing, err)
-	}
-	return costs, a.soundIfSmall(ctx, doing, "node_seconds")
 }
 
 // writesUncounted returns the SQL condition that a run's written bytes are zeros that mean unknown. The

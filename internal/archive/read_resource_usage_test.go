@@ -61,8 +61,8 @@ func TestResourceUsage(t *testing.T) {
 		t.Errorf("of all: %v, %v", of, err)
 	}
 
-	// The busiest node is known only now that all nodes of the run were sampled.
-	mustExec(t, a, "update runs set nodes = 2")
+	// The busiest node is known only now that all nodes of the run were sampled. Another checksum makes the run be read again.
+	mustExec(t, a, "update runs set nodes = 2, seal = 'another'")
 	mustExec(t, a, "update node_seconds set cpu_seconds = 0, rss_bytes = 30 where node = 'node-2'")
 	got, err = a.Costs(t.Context(), w.ID())
 	do(err)

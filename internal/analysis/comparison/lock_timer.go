@@ -122,8 +122,8 @@ func (r *Run) boundPhase(name string) (*load.Load, load.Phase, bool) {
 	if r.ComparedIn == nil || r.ComparedIn.Definition == nil {
 		return nil, load.Phase{}, false
 	}
-	bound, _, err := r.ComparedIn.Definition.Bind(r.Params)
-	if err != nil {
+	bound := boundLoad(r.ComparedIn.Definition, r.Params)
+	if bound == nil {
 		return nil, load.Phase{}, false
 	}
 	i := slices.IndexFunc(bound.Phases, func(p load.Phase) bool { return p.Name == name })

@@ -2,7 +2,9 @@ package comparison
 
 import (
 	"crypto/sha256"
+	"fmt"
 
+	"github.com/benchctl/benchctl/internal/model/load"
 	"github.com/benchctl/benchctl/internal/model/memo"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/plan/design"
@@ -22,7 +24,13 @@ type ParsedPlan struct {
 var (
 	parsedPlans     = memo.Table[[sha256.Size]byte, ParsedPlan]{Most: 128}
 	parsedWorkloads = memo.Table[workloadKey, *workload.Definition]{Most: 128}
+	boundLoads      = memo.Table[bindingKey, *load.Load]{Most: 512}
 )
+
+type bindingKey struct {
+	definition *workload.Definition
+	params     string
+}
 
 type workloadKey struct {
 	name, source, sha256 string
@@ -56,5 +64,17 @@ func ParseWorkload(w record.Workload) *workload.Definition {
 			return d
 		}
 		return d.AskingAs(builtIn)
+	})
+}
+
+// boundLoad returns the load of a workload with some parameters, or nil if they do not fit it. The result is cached, and
+// must not be modified.
+func boundLoad(d *workload.Definition, params map[string]string) *load.Load {
+	return boundLoads.Get(bindingKey{d, fmt.Sprintf("%q", params)}, func() *load.Load {
+		bound, _, err := d.Bind(params)
+		if err != nil {
+			return nil
+		}
+		return bound
 	})
 }

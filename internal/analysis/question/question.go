@@ -21,9 +21,12 @@ import (
 func Of(runs []*comparison.Run, targets []string) string {
 	values := map[string][]string{"targets": slices.Sorted(slices.Values(targets))}
 	for _, key := range append(selection.KeysOf(runs), comparison.WorkloadHashKey) {
+		if !isAsked(key) {
+			continue
+		}
 		for _, r := range runs {
 			value := valueOf(r, key)
-			if r.State == record.Complete && isAsked(key) && value != "" && !slices.Contains(values[key], value) {
+			if r.State == record.Complete && value != "" && !slices.Contains(values[key], value) {
 				values[key] = append(values[key], value)
 				slices.Sort(values[key])
 			}

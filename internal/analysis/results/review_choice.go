@@ -153,14 +153,17 @@ func (c *reviewChoice) comparisonsWith(first *reviewedExperiment) []*reviewedExp
 	shown := []*reviewedExperiment{first}
 	runs := slices.Clone(first.compared)
 	for _, e := range c.all {
-		if e == first || e.sizing || !question.Includes(first.compared, e.compared) && !question.Includes(e.compared, first.compared) {
+		if e == first || e.sizing || len(first.compared) == 0 {
 			continue
 		}
 		addsStore := slices.ContainsFunc(e.compared, func(r *comparison.Run) bool {
 			sameMachine := r.Machine == first.compared[0].Machine && r.Setup.External == first.compared[0].Setup.External
 			return sameMachine && !slices.ContainsFunc(runs, func(known *comparison.Run) bool { return known.Store == r.Store })
 		})
-		if addsStore || c.listed {
+		if !addsStore && !c.listed {
+			continue
+		}
+		if question.Includes(first.compared, e.compared) || question.Includes(e.compared, first.compared) {
 			shown = append(shown, e)
 			runs = append(runs, e.compared...)
 		}

@@ -19,18 +19,28 @@ type Table[K comparable, V any] struct {
 
 // Get returns the remembered result for a key, or else computes it.
 func (t *Table[K, V]) Get(key K, compute func() V) V {
-	t.mu.Lock()
-	value, known := t.values[key]
-	t.mu.Unlock()
-	if known {
-		return value
+	value, known := t.Lookup(key)
+	if !known {
+		value = compute()
+		t.Put(key, value)
 	}
-	value = compute()
+	return value
+}
+
+// Lookup returns the remembered result for a key.
+func (t *Table[K, V]) Lookup(key K) (value V, known bool) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	value, known = t.values[key]
+	return value, known
+}
+
+// Put remembers a result. A full table first forgets all others.
+func (t *Table[K, V]) Put(key K, value V) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	if t.values == nil || len(t.values) >= cmp.Or(t.Most, most) {
 		t.values = map[K]V{}
 	}
 	t.values[key] = value
-	return value
 }
