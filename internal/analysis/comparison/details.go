@@ -37,8 +37,9 @@ type Course struct {
 	Columns      int
 	Parts        []CoursePart
 	Phases       []record.Phase
-	Events       []record.Event      // only with Wanted.Seconds
-	Nodes        []record.NodeSecond // only with Wanted.Seconds
+	Events       []record.Event         // only with Wanted.Seconds
+	Nodes        []record.NodeSecond    // only with Wanted.Seconds
+	Outages      []metric.LocatedOutage // only with Wanted.Seconds
 }
 
 // Phase returns the named phase, which must exist.

@@ -14,6 +14,7 @@ import (
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
 // faultCourses returns the course of each series in each phase with a fault. It returns nil unless
@@ -45,6 +46,22 @@ func faultCourses(ctx context.Context, l *comparison.Workload, from sizing.Detai
 		}
 	}
 	return courses, nil
+}
+
+// outagesOf locates the outages of a run.
+func outagesOf(ctx context.Context, from sizing.Detailed, run *comparison.Run, phases []record.Phase) (outages []metric.LocatedOutage, _ error) {
+	for _, faults := range selection.Partition(run.Faults, func(f record.Fault) string { return f.Phase }) {
+		index := slices.IndexFunc(phases, func(p record.Phase) bool { return p.Name == faults[0].Phase })
+		if index < 0 || !slices.ContainsFunc(faults, metric.StoppedWrites) {
+			continue
+		}
+		acks, err := acknowledgements(ctx, from, run.ID, index)
+		if err != nil {
+			return nil, err
+		}
+		outages = append(outages, metric.LocateOutages(phases[index], faults, acks)...)
+	}
+	return outages, nil
 }
 
 // medianOutage returns the run whose longest outage in a phase is the median, or the higher of two, and its measured

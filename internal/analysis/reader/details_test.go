@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/reader"
+	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/testing/comparisontest"
 )
@@ -130,6 +131,29 @@ func TestHeatmapCoversMeasuredPhasesOfAllRuns(t *testing.T) {
 	}
 	if c.Phase("mix").Started != 0 || c.Events != nil || c.Nodes != nil {
 		t.Errorf("from %v on, with %v and %v", c.Begin, c.Events, c.Nodes)
+	}
+}
+
+func TestHeatmapOfOneRunHasTheClockOfItsTimeline(t *testing.T) {
+	d, records := detailed()
+	l := comparisontest.Workload(t, records[:2])
+	c := detail(t, d, l, reader.Wanted{Moments: true}).Courses[l.Series[0]]
+	want := map[string]int64{"mix set 1s": 2, "mix get 1.5s": 2, "mix set 2s": 2, "mix get 2.5s": 2}
+	if diff := cmp.Diff(want, shape(c)); diff != "" || c.Phase("mix").Started != time.Second {
+		t.Errorf("the phase starts at %v: %s", c.Phase("mix").Started, diff)
+	}
+}
+
+func TestTimelineLocatesAnOutageThatFollowsAWrite(t *testing.T) {
+	d, records := detailed() // the first run writes at 1 s and 2 s
+	impact := &record.Recovery{Outage: time.Second, FirstAck: new(time.Microsecond)}
+	records[0].Faults = []record.Fault{{Phase: "mix", Action: "pause", Injected: time.Second, Recovery: impact}}
+	d.InPhases[1].Ended = 2600 * time.Millisecond
+	l := comparisontest.Workload(t, records[:1])
+	outages := detail(t, d, l, reader.Wanted{Seconds: true}).Courses[l.Series[0]].Outages
+	want := metric.Stretch{From: time.Second + 2*time.Microsecond, To: 2*time.Second + time.Microsecond}
+	if len(outages) != 1 || outages[0].Stretch != want {
+		t.Errorf("got %v, want %v", outages, want)
 	}
 }
 

@@ -41,6 +41,10 @@ func seconds(ctx context.Context, l *comparison.Workload, from sizing.Detailed) 
 	if err != nil {
 		return nil, err
 	}
+	c.Outages, err = outagesOf(ctx, from, run, phases)
+	if err != nil {
+		return nil, err
+	}
 	c.Events, err = from.Events(ctx, run.ID)
 	if err != nil {
 		return nil, err
@@ -91,7 +95,8 @@ func widthOf(l *comparison.Workload, run *comparison.Run, end time.Duration) tim
 }
 
 // timelines returns the timelines of all series over a common time range that covers their
-// measured phases. Time counts from each run's first measured phase, because warm-ups vary in length.
+// measured phases. Time counts from each run's first measured phase, because warm-ups vary in length. A single run
+// keeps its own clock, as in its timeline and its tables.
 func timelines(ctx context.Context, l *comparison.Workload, from sizing.Detailed) (map[*comparison.Series]*comparison.Course, error) {
 	phases, err := phasesBy(ctx, l, from)
 	if err != nil {
@@ -111,9 +116,12 @@ func timelines(ctx context.Context, l *comparison.Workload, from sizing.Detailed
 		c := &comparison.Course{Width: longest/time.Duration(columns) + 1, Columns: columns}
 		for _, run := range comparison.RunsOf(s.Rows) {
 			begin := begins[run]
+			if len(l.Runs) == 1 {
+				c.Begin = begin
+			}
 			if c.Phases == nil {
 				for _, p := range phases[run.ID] {
-					p.Started, p.Ended = p.Started-begin, p.Ended-begin
+					p.Started, p.Ended = p.Started-begin+c.Begin, p.Ended-begin+c.Begin
 					c.Phases = append(c.Phases, p)
 				}
 			}

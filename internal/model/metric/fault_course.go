@@ -1,6 +1,7 @@
 package metric
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -24,44 +25,66 @@ type Stretch struct{ From, To time.Duration }
 // NewFaultCourse takes the faults of a phase that have a Recovery, and the sorted times of its acknowledged writes. Neither may be empty.
 func NewFaultCourse(phase record.Phase, faults []record.Fault, acks []time.Duration) FaultCourse {
 	const columns, writesInColumn = 120, 10
-	faults = slices.SortedFunc(slices.Values(faults), func(a, b record.Fault) int { return int(a.Injected - b.Injected) })
+	faults = inOrder(faults)
 	zero := faults[0].Injected
 	after := phase.Ended - zero
 	usualGap := (phase.Ended - phase.Started) / time.Duration(len(acks))
 	c := FaultCourse{Phase: phase.Name, Width: max(after/columns, min(writesInColumn*usualGap, time.Second), time.Millisecond)}
 	c.Begin = -min(max(after/10, time.Second), zero-phase.Started).Truncate(c.Width)
-	before := func(at time.Duration) int {
-		n, _ := slices.BinarySearch(acks, at)
-		return n
-	}
 	for at := zero + c.Begin; at+c.Width <= phase.Ended; at += c.Width {
-		c.Rates = append(c.Rates, float64(before(at+c.Width)-before(at))/c.Width.Seconds())
+		c.Rates = append(c.Rates, float64(countBefore(acks, at+c.Width)-countBefore(acks, at))/c.Width.Seconds())
 	}
+	for _, f := range faults {
+		c.Faults = append(c.Faults, f.Injected-zero)
+		if f.Lifted > 0 {
+			c.Ends = append(c.Ends, f.Lifted-zero)
+		}
+	}
+	for _, outage := range LocateOutages(phase, faults, acks) {
+		c.Outages = append(c.Outages, Stretch{outage.From - zero, outage.To - zero})
+		c.Waited = c.Waited || outage.resumed-outage.To > 2*c.Width
+	}
+	return c
+}
+
+// LocatedOutage is the time of an outage, from the start of its run.
+type LocatedOutage struct {
+	Stretch
+	resumed time.Duration // the load's next write, which a probe's may precede
+}
+
+// LocateOutages returns the outage of each fault of a phase that [StoppedWrites], in order. It takes the sorted times
+// of the phase's acknowledged writes, because the archive has only the length of an outage.
+func LocateOutages(phase record.Phase, faults []record.Fault, acks []time.Duration) (outages []LocatedOutage) {
+	faults = inOrder(faults)
 	for i, f := range faults {
+		if !StoppedWrites(f) {
+			continue
+		}
 		until := phase.Ended
 		if i+1 < len(faults) {
 			until = faults[i+1].Injected
 		}
 		until = max(until, f.Injected)
-		c.Faults = append(c.Faults, f.Injected-zero)
-		if f.Lifted > 0 {
-			c.Ends = append(c.Ends, f.Lifted-zero)
-		}
-		if !StoppedWrites(f) {
-			continue
-		}
-		gap := longestGap(f.Injected, acks[before(f.Injected):before(until)], until)
+		gap := longestGap(f.Injected, acks[countBefore(acks, f.Injected):countBefore(acks, until)], until)
 		outage := Stretch{max(gap.To-f.Recovery.Outage, gap.From), gap.To} // earlier, no write may have been due
 		if f.Probed() && gap.From < f.Injected+f.Recovery.Outage {
 			outage = Stretch{gap.From, gap.From + f.Recovery.Outage}
-			c.Waited = c.Waited || gap.To-outage.To > 2*c.Width
 		}
-		c.Outages = append(c.Outages, Stretch{outage.From - zero, outage.To - zero})
+		outages = append(outages, LocatedOutage{outage, gap.To})
 	}
-	return c
+	return outages
 }
 
-// longestGap locates an outage, of which the archive has only the length.
+func inOrder(faults []record.Fault) []record.Fault {
+	return slices.SortedFunc(slices.Values(faults), func(a, b record.Fault) int { return cmp.Compare(a.Injected, b.Injected) })
+}
+
+func countBefore(sorted []time.Duration, at time.Duration) int {
+	n, _ := slices.BinarySearch(sorted, at)
+	return n
+}
+
 func longestGap(from time.Duration, acks []time.Duration, until time.Duration) (longest Stretch) {
 	for _, at := range append(slices.Clip(acks), until) {
 		if at-from >= longest.To-longest.From {

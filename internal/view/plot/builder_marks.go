@@ -112,7 +112,7 @@ func (b *builder) lines() {
 	}
 	b.f.XLabel = keyLabel(b.l, b.axis)
 	if b.axis == "threads" && len(b.table.names) == 1 {
-		b.note("only one thread count was measured, so scaling is unknown")
+		b.note("these runs have only one thread count, so they do not show scaling")
 	}
 }
 

@@ -31,6 +31,7 @@ func heatmap(l *conclusion.Workload, _ Options) (chart.Figure, error) {
 		for _, column := range counts.Counts {
 			most = max(most, slices.Max(column))
 		}
+		axis.Low = float64(c.Begin)
 		axis.High = max(axis.High, counts.X[c.Columns])
 		panel := chart.Panel{Title: h.title, Set: h.store, YLabel: "latency", X: axis, Y: chart.Scale{Unit: chart.Time, Log: true}, Marks: []chart.Mark{counts}}
 		panel.Marks = append(panel.Marks, phaseMarkers(l, c))

@@ -369,19 +369,10 @@ func (t timed) phases() (spans chart.Spans) {
 	return spans
 }
 
-// outages returns a band for each outage that began with its fault. The archive does not say when any other began.
+// outages returns a band for each outage.
 func (t timed) outages() (bands chart.Bands) {
-	for _, f := range t.faults {
-		if !metric.StoppedWrites(f) {
-			continue
-		}
-		length := t.runTimeline.Phase(f.Phase).Ended - f.Injected
-		if f.Recovery.FirstAck != nil {
-			length = *f.Recovery.FirstAck
-		}
-		if (length - f.Recovery.Outage).Abs() <= f.Recovery.Outage/10 {
-			bands = append(bands, chart.Band{From: float64(f.Injected), To: float64(f.Injected + length)})
-		}
+	for _, outage := range t.runTimeline.Outages {
+		bands = append(bands, chart.Band{From: float64(outage.From), To: float64(outage.To)})
 	}
 	return bands
 }

@@ -34,8 +34,8 @@ func TestTimelineStatesOnlyAMeasuredOutage(t *testing.T) {
 	}{
 		"unknown":     {nil, "?", 0},
 		"ended":       {&record.Recovery{Outage: time.Second, FirstAck: new(time.Second)}, "no writes for 1.00 s", 1},
-		"began later": {&record.Recovery{Outage: time.Second, FirstAck: new(time.Millisecond)}, "no writes for 1.00 s", 0},
-		"unended":     {&record.Recovery{Outage: time.Second}, "at least 1.00 s", 0},
+		"began later": {&record.Recovery{Outage: time.Second, FirstAck: new(time.Millisecond)}, "no writes for 1.00 s", 1},
+		"unended":     {&record.Recovery{Outage: time.Second}, "at least 1.00 s", 1},
 		"as before":   {&record.Recovery{Outage: time.Second, OutageBefore: time.Second, FirstAck: new(time.Second)}, "at most 1.00 s", 0},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -55,9 +55,24 @@ func (t timed) describe(f *chart.Figure, l *conclusion.Workload) {
 	Kind{omits: isShownByTimeline}.footer(f, l)
 	f.SlideFooter = []string{"The p99 of under 100 requests is their slowest."}
 	describe(f, l,
-		format.If(len(t.outages()) > 0, "No write succeeded in the dark band."),
+		t.describeBands(),
 		"Latency is "+measuredFrom(l, l.Parts)+", with a point every "+format.ExactDuration(t.runTimeline.Width)+".")
 	f.Subtitle = fmt.Sprintf("Run %d: %s", run.ID, f.Subtitle)
+}
+
+// describeBands gives the start and the end of each outage, or returns "" if there is none.
+func (t timed) describeBands() string {
+	var times []string
+	for _, outage := range t.runTimeline.Outages {
+		times = append(times, "from "+format.Moment(outage.From)+" to "+format.Moment(outage.To))
+	}
+	switch len(times) {
+	case 0:
+		return ""
+	case 1:
+		return "No write succeeded in the dark band, " + times[0] + "."
+	}
+	return "No write succeeded in the dark bands, " + format.JoinFew(times, ", ") + "."
 }
 
 // waitedFor returns the timeout that explains a fault's outages.
