@@ -73,7 +73,7 @@ func (s *Server) file(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	attach(w, name, "text/html; charset=utf-8")
+	attach(w, c.fileName(name), "text/html; charset=utf-8")
 	return page.WriteHTML(w)
 }
 

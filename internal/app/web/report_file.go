@@ -3,7 +3,10 @@ package web
 import (
 	"context"
 	"errors"
+	"fmt"
 	"net/http"
+	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
@@ -23,6 +26,28 @@ type compared struct {
 	selected    *selection.Expression
 	options     plot.Options
 	answer      answering.Answer
+}
+
+// fileName returns the name of a download, which begins with the experiments that it shows.
+func (c compared) fileName(name string) string {
+	const maxNamed = 4
+	ids := c.Experiments()
+	if c.Review != nil {
+		ids = slices.Compact(slices.Sorted(slices.Values(c.Review.Experiments)))
+	}
+	switch {
+	case len(ids) == 0:
+		return name
+	case len(ids) == 1:
+		return fmt.Sprintf("experiment-%d-%s", ids[0], name)
+	case len(ids) > maxNamed:
+		return fmt.Sprintf("experiments-%d-to-%d-%s", ids[0], ids[len(ids)-1], name)
+	}
+	prefix := "experiments-"
+	for _, id := range ids {
+		prefix += strconv.FormatInt(id, 10) + "-"
+	}
+	return prefix + name
 }
 
 // read compares the selected runs as `report -o` does, or by the requested keys.

@@ -70,7 +70,7 @@ func (s *Server) deck(w http.ResponseWriter, r *http.Request) error {
 	if len(slides) == 0 {
 		return &notFound{"These runs have no slides."}
 	}
-	attach(w, "slides.pdf", "application/pdf")
+	attach(w, c.fileName("slides.pdf"), "application/pdf")
 	return chart.RenderDeck(w, page.Title, slides)
 }
 
