@@ -33,11 +33,12 @@ func (a *Archive) UnderWay(ctx context.Context) (int64, error) {
 }
 
 // LoadSeconds returns a run's operations per second, summed over all threads, without watch events.
-// `from` is the first second to return. The last second is incomplete while the run is in progress.
+// Before the second `from`, it reads only the rows that have failures, so those seconds lack successful operations.
+// The last seconds are incomplete while the run is in progress.
 func (a *Archive) LoadSeconds(ctx context.Context, run int64, from int) ([]record.LoadSecond, error) {
 	const doing = "read the per-second metrics of a run"
 	query := "select second, sum(iif(" + isUncounted + ", 0, ops)), sum(errors) from thread_seconds " +
-		"where run_id = ? and second >= ? group by second order by second"
+		"where run_id = ? and (second >= ? or errors > 0) group by second order by second"
 	rows, err := a.reader.QueryContext(ctx, query, run, from)
 	if err != nil {
 		return nil, explain(a.path, doing, err)

@@ -1,6 +1,7 @@
 package archive
 
 import (
+	"math"
 	"testing"
 	"time"
 
@@ -63,6 +64,11 @@ func TestARunIsFollowedWhileItIsWritten(t *testing.T) {
 	}
 	if want := int64(len(all[[2]int{0, 0}]) + len(all[[2]int{0, 1}])); count != want {
 		t.Errorf("its seconds have %d operations, want %d", count, want)
+	}
+	mustExec(t, a, "update thread_seconds set errors = iif(second = 0 and thread = 0, 8, 0)")
+	late, err := a.LoadSeconds(t.Context(), w.ID(), math.MaxInt32)
+	if err != nil || len(late) != 1 || late[0].Second != 0 || late[0].Errors < 8 {
+		t.Errorf("the failures of earlier seconds are %v, %v", late, err)
 	}
 	mustExec(t, a, "update or replace thread_seconds set op = 'watch'")
 	seconds, err = a.LoadSeconds(t.Context(), w.ID(), 0)

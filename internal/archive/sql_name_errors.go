@@ -30,16 +30,10 @@ func (a *Archive) explainNames(ctx context.Context, query string, cause error) e
 	if table != nil && a.schema < librariesSchema && strings.EqualFold(table[1], librariesView) {
 		return a.underivedError("this archive")
 	}
-	columns, err := readColumns(ctx, a.reader)
+	columns, err := a.Columns(ctx)
 	if err != nil {
 		return nil
 	}
-	// An older archive gets its newer tables as temporary objects, and samples is a virtual table.
-	temporary, _ := readTexts(ctx, a.reader, "select name from temp.sqlite_schema where type in ('table', 'view')")
-	for _, name := range append(temporary, "samples") {
-		columns.read(ctx, a.reader, name)
-	}
-	maps.DeleteFunc(columns, func(name string, _ []string) bool { return strings.HasPrefix(name, "sqlite_") })
 	tables := slices.Sorted(maps.Keys(columns))
 	if table != nil {
 		return queryError(fmt.Sprintf("query: %v%s; the tables are %s", cause, usererr.DidYouMean(table[1], tables), strings.Join(tables, ", ")))
@@ -59,6 +53,23 @@ func (a *Archive) explainNames(ctx context.Context, query string, cause error) e
 		hint = suggestColumn(name, candidates, columns)
 	}
 	return queryError(fmt.Sprintf("query: %v%s; %s", cause, hint, strings.Join(lists, "; ")))
+}
+
+// Columns returns the columns of each table and view that a query can name.
+func (a *Archive) Columns(ctx context.Context) (map[string][]string, error) {
+	columns, err := readColumns(ctx, a.reader)
+	if err != nil {
+		return nil, explain(a.path, "list the tables", err)
+	}
+	// An older archive gets its newer tables as temporary objects, and samples is a virtual table.
+	temporary, err := readTexts(ctx, a.reader, "select name from temp.sqlite_schema where type in ('table', 'view')")
+	for _, name := range append(temporary, "samples") {
+		columns.read(ctx, a.reader, name)
+	}
+	maps.DeleteFunc(columns, func(name string, _ []string) bool {
+		return strings.HasPrefix(name, "sqlite_") || name == "goose_db_version"
+	})
+	return columns, explain(a.path, "list the tables", err)
 }
 
 // suggestColumn names the other tables that have a column, or else the closest of the candidates.

@@ -44,6 +44,11 @@ func TestTheHistoryInABrowser(t *testing.T) {
 	eventually(t, "the chart of the second change", func() bool {
 		return evaluated[string](ctx, t, `document.readyState === "complete" && document.querySelector("#chart svg") ? document.querySelector("#chart .chart").ariaLabel : ""`) == "Chart: ZooKeeper's writes rose by 20 %"
 	})
+	if headline := textOf(ctx, t, "#answer p"); !strings.HasPrefix(headline, "ZooKeeper's writes rose by 20 %") {
+		t.Errorf("the chart of the second change has the headline %q", headline)
+	}
+	expectMentions(t, textOf(ctx, t, "#chart ~ .answer th"), "change 2")
+	inspect("history-change")
 	followLink(ctx, t, `document.querySelector("[aria-label^=Compare].choice a")`)
 	eventually(t, "the comparison of the first change", func() bool {
 		return evaluated[bool](ctx, t, `document.readyState === "complete" && [...document.querySelectorAll("#answer td[data-of=change]")].some(td => /^\+(59|6[0-9])[. ]/.test(td.textContent))`)

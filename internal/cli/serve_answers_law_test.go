@@ -51,10 +51,6 @@ func (s servedArchive) disagreement(t *testing.T, path string, command ...string
 		return stdout.String(), code
 	}
 	text, code := output()
-	if text == "" && command[0] == "compare" { // experiments that have no sides get their report
-		command = []string{"report", "experiment:" + command[1] + "," + command[2]}
-		text, code = output()
-	}
 	answer := strings.Join(answerSections.FindAllString(fetchPage(t, s.address+path), -1), "")
 	if text == "" && code != cmdenv.ExitDone {
 		if answer != "" {

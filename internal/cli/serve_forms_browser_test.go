@@ -10,13 +10,25 @@ import (
 	"testing"
 
 	"github.com/chromedp/chromedp"
+	"github.com/google/go-cmp/cmp"
 )
 
-// submitWith types a value into a field, and submits its form.
+// submitWith types a value into a field, and submits its form. It then submits the form that came back, which must
+// lead to the same page.
 func submitWith(ctx context.Context, t *testing.T, name, value string) {
 	t.Helper()
-	script := fmt.Sprintf(`{ const field = document.querySelector("[name=%s]:not([type=hidden])"); field.value = %q; field.form.requestSubmit() }`, name, value)
-	navigateBy(ctx, t, chromedp.Evaluate[chromedp.Void](script))
+	field := fmt.Sprintf(`document.querySelector("[name=%s]:not([type=hidden])")`, name)
+	const page = `(() => {
+		const shown = document.querySelector("main").cloneNode(true);
+		shown.querySelectorAll("form ~ .lead, [role=status]").forEach(e => e.remove()); // a query's duration, and a replaced chart
+		return JSON.stringify([...document.forms].map(form => [...new FormData(form)])) + shown.textContent.replace(/\s*\n\s*/g, "\n");
+	})()`
+	navigateBy(ctx, t, chromedp.Evaluate[chromedp.Void](fmt.Sprintf(`%s.value = %q; %[1]s.form.requestSubmit()`, field, value)))
+	first := evaluated[string](ctx, t, page)
+	navigateBy(ctx, t, chromedp.Evaluate[chromedp.Void](field+`.form.requestSubmit()`))
+	if diff := cmp.Diff(first, evaluated[string](ctx, t, page)); diff != "" {
+		t.Errorf("with %s=%q, the second submission gives another page:\n%s", name, value, diff)
+	}
 }
 
 // expectFields checks the values that the page's forms would submit.
@@ -93,9 +105,11 @@ func TestFormsKeepWhatTheUserChose(t *testing.T) {
 		for path, ticked := range map[string]string{"experiments": "", "experiments?select=alpha": "12", "": "12"} {
 			visit(t, path)
 			evaluated[bool](ctx, t, `document.querySelector("[name=experiment][value='`+ticked+`']")?.click(); true`)
-			followLink(ctx, t, `document.querySelector("[name=compare]")`)
-			expectErrorBeside(ctx, t, "compare", "at least two")
-			expectFields(ctx, t, map[string]string{"experiment": ticked})
+			for range 2 {
+				followLink(ctx, t, `document.querySelector("[name=compare]")`)
+				expectErrorBeside(ctx, t, "compare", "at least two")
+				expectFields(ctx, t, map[string]string{"experiment": ticked})
+			}
 		}
 		expectAccessible(ctx, t)
 	})

@@ -5,9 +5,11 @@ package cli
 import (
 	"context"
 	"fmt"
+	"math"
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"syscall"
 	"testing"
@@ -89,6 +91,12 @@ func TestTheTimelineOfARunInABrowser(t *testing.T) {
 	if event != injected || !strings.Contains(download, "killed at "+injected) {
 		t.Errorf("the fault is at %s in its table and at %s among the events; the timeline must say the same", injected, event)
 	}
+	expectMentions(t, download, "dark band, from ")
+	measured := evaluated[float64](ctx, t, `parseFloat([...document.querySelectorAll("#timeline tbody tr")].find(r => r.cells[0].textContent === "load").cells[2].textContent)`)
+	first := evaluated[float64](ctx, t, `parseFloat(document.querySelector("#heatmap tbody td").textContent)`)
+	if math.Abs(first-measured) > 0.1 { // the timeline's rows begin at whole tenths
+		t.Errorf("the measured phase begins at %g s in the timeline, and at %g s in the heat map", measured, first)
+	}
 }
 
 func TestServeWaitsForTheFirstRunInABrowser(t *testing.T) {
@@ -110,7 +118,7 @@ func TestServeWaitsForTheFirstRunInABrowser(t *testing.T) {
 // The page of `run --serve` keeps the result after the process has exited, even if it is hidden.
 func TestRunServeSendsItsResultInABrowser(t *testing.T) {
 	t.Parallel()
-	ctx := browser(t)
+	ctx := browser(t, chromedp.Flag("disable-back-forward-cache", true)) // Back must not depend on the page staying in memory
 	for name, c := range map[string]struct {
 		end         func(*started) error
 		code        int
@@ -144,6 +152,46 @@ func TestRunServeSendsItsResultInABrowser(t *testing.T) {
 				t.Error("the page keeps a snapshot that lacks the end of the run")
 			}
 			expectAccessible(ctx, t)
+			expectNoLinks(ctx, t)
+			orFatal(t, chromedp.Do(ctx, chromedp.Navigate("about:blank")))
+			evaluated[bool](ctx, t, `setTimeout(() => history.back()); true`)
+			awaitText(ctx, t, again)
+			expectNoLinks(ctx, t)
 		})
 	}
+}
+
+// expectNoLinks checks that the page offers nothing that needs its server.
+func expectNoLinks(ctx context.Context, t *testing.T) {
+	t.Helper()
+	offered := evaluated[[]string](ctx, t, `[...document.querySelectorAll("a:not(.skip), form, summary")].filter(e => e.checkVisibility()).map(e => e.outerHTML)`)
+	if len(offered) > 0 {
+		t.Errorf("the page offers %q", offered)
+	}
+}
+
+func TestLiveKeepsFailuresAndShowsItsAgeInABrowser(t *testing.T) {
+	t.Parallel()
+	ctx := browser(t)
+	file, address := filepath.Join(t.TempDir(), "a.db"), freeAddress(t)
+	s := start(t, file, "run", "latency-at-rate", "--store", "etcd", "--nodes", "1", "--threads", "4", "--param", "rate=40", "--param", "keys=10",
+		"--warmup", "10ms", "--duration", "4m", "--timeout", "300ms", "--fault", "pause:1@1s+1s", "--serve="+address)
+	eventually(t, "the server", func() bool { return accepts(address) })
+	orFatal(t, chromedp.Do(ctx, chromedp.Navigate("http://"+address+"/live")))
+	const failures = `[...document.querySelectorAll(".recent tbody tr")].map(row => row.cells[2].textContent !== "0")`
+	eventually(t, "a second without failures, after some", func() bool {
+		failed := evaluated[[]bool](ctx, t, failures)
+		return slices.Contains(failed, true) && !failed[0]
+	})
+	if said := evaluated[string](ctx, t, `document.querySelector(".said").textContent`); !regexp.MustCompile(`\d failed`).MatchString(said) {
+		t.Errorf("the page says %q", said)
+	}
+	expectToFit(ctx, t, "live-failures")
+	const age = `Number(document.querySelector(".age:not([hidden]) span").textContent)`
+	orFatal(t, s.cmd.Process.Signal(syscall.SIGSTOP))
+	before := evaluated[int](ctx, t, age)
+	eventually(t, "older data", func() bool { return evaluated[int](ctx, t, age) > before+2 })
+	orFatal(t, s.cmd.Process.Signal(syscall.SIGCONT))
+	orFatal(t, s.cmd.Process.Signal(os.Interrupt))
+	s.wait()
 }

@@ -73,6 +73,22 @@ func (h *History) List(keep func(*Line) bool) *List {
 	return list
 }
 
+// Only narrows the list to the change with a number, and reports whether it has one. The headline is then about that
+// change alone, and not about the total of which it is a step.
+func (l *List) Only(number int) bool {
+	i := slices.IndexFunc(l.Entries, func(e Entry) bool { return e.Number == number })
+	if i < 0 {
+		return false
+	}
+	l.Entries = l.Entries[i : i+1]
+	l.Entries[0].Claims[0].Total = nil
+	l.Lead = l.Entries[0].Claims[0]
+	l.Title = l.Lead.Title
+	l.Detail = l.Lead.Detail
+	l.Headline = l.Lead.Sentence
+	return true
+}
+
 // countResults words the results that the search saw, as "30 valid results" and " from 1 to 30 Mar 2026". Both are empty
 // if no line has a history. Invalid results make the count a range, or limit it to the sides that can be compared.
 func (h *History) countResults(lines []*Line) (results, dates string) {

@@ -64,6 +64,8 @@ type Listed struct {
 	// Error says why the experiment failed, or why it could not be read or judged.
 	Error string `json:"error,omitempty"`
 
+	// FailedRun is the run whose error is in Error, or 0.
+	FailedRun int64 `json:"-"`
 	// StartedAt is the start of the earliest run, which a selection finds, or else CreatedAt.
 	StartedAt time.Time `json:"-"`
 
@@ -357,6 +359,7 @@ func (e *Listed) readState(ctx context.Context, from *archive.Archive, r *Result
 		state = record.Interrupted
 	case count[record.Failed] > 0:
 		state, e.Error = record.Failed, fmt.Sprintf("run %d: %s", failure.ID, failure.Error)
+		e.FailedRun = failure.ID
 	case r.Attempts.Violated > 0:
 		state, e.Error = record.Failed, violation(r.Attempts).Error()
 	case unstarted:

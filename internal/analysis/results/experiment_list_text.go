@@ -37,14 +37,20 @@ func (e *Listed) Headlines() (lines []string) {
 	return lines
 }
 
-// ShortError returns the start of the experiment's error.
+// ShortError returns the experiment's error in one line. Of a quoted log, it keeps the last line.
 func (e *Listed) ShortError() string {
-	const longest = 200
-	firstLine, _, _ := strings.Cut(e.Error, "\n")
-	if runes := []rune(firstLine); len(runes) > longest {
-		return string(runes[:longest]) + "…"
+	const maxRunes = 200
+	shorten := func(line string) string {
+		if runes := []rune(line); len(runes) > maxRunes {
+			return string(runes[:maxRunes]) + "…"
+		}
+		return line
 	}
-	return firstLine
+	lines := strings.Split(strings.TrimSpace(e.Error), "\n")
+	if len(lines) == 1 {
+		return shorten(lines[0])
+	}
+	return shorten(lines[0]) + " … " + shorten(strings.TrimSpace(lines[len(lines)-1]))
 }
 
 // Progress returns the number of complete runs, and the planned number if that is higher.

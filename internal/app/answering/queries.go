@@ -1,7 +1,6 @@
 package answering
 
 import (
-	"context"
 	"errors"
 	"fmt"
 	"slices"
@@ -10,8 +9,6 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/difference"
 	"github.com/benchctl/benchctl/internal/analysis/results"
-	"github.com/benchctl/benchctl/internal/archive"
-	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/workload"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
@@ -67,26 +64,6 @@ func AbsentMetrics(all []*difference.Differences, names []string) (warnings []st
 		}
 	}
 	return warnings
-}
-
-// ShareWorkload reports whether all of some experiments have complete runs of one version of a workload.
-func ShareWorkload(ctx context.Context, from *archive.Archive, experiments []string) (bool, error) {
-	lacking := map[string][]string{} // the experiments that have not been seen, by workload
-	shared := false
-	err := from.Values(ctx, []string{"experiment", "state", "workload", "workload-version"}, func(_ int64, values []string) {
-		experiment := values[0]
-		state := record.State(values[1])
-		if state != record.Complete || !slices.Contains(experiments, experiment) {
-			return
-		}
-		ref := values[2] + "@" + values[3]
-		if lacking[ref] == nil {
-			lacking[ref] = slices.Clone(experiments)
-		}
-		lacking[ref] = slices.DeleteFunc(lacking[ref], func(other string) bool { return other == experiment })
-		shared = shared || len(lacking[ref]) == 0
-	})
-	return shared, err
 }
 
 // UnmeasuredMetrics is like [AbsentMetrics] for a report.

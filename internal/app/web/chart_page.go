@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/difference"
 	"github.com/benchctl/benchctl/internal/app/plotting"
 	"github.com/benchctl/benchctl/internal/plan/nextcommand"
@@ -35,6 +36,7 @@ var withOwnMetrics = []string{"cost", "latency", "throughput", "tradeoff"}
 type chartPage struct {
 	Filters    *filters
 	Tabs, More []chosenLink
+	Replaced   string // why this is not the chart that the user had before changing the filters
 	Nothing    string // why there is no chart
 	Figures    []page.Figure
 	Downloads  []page.Link
@@ -109,10 +111,11 @@ func (s *Server) fillChartPage(r *http.Request, p *chartPage, name string, entri
 	if err == nil {
 		offer, err = s.offer(r.Context(), expression, ids, entries, p.Filters.Experiment)
 	}
+	o := options(r)
 	if name == "" {
-		name = firstTab(offer, r.FormValue("tab"))
+		name, o = p.keepIfOffered(offer, r.FormValue("tab"), o)
 	}
-	o := optionsFor(name, options(r))
+	o = optionsFor(name, o)
 	p.addTabs(name, o.Metric, offer)
 	p.addFields(name, o, offer)
 	if err == nil {
@@ -144,13 +147,24 @@ func (s *Server) offer(
 	return offer, explainNoRuns(err)
 }
 
-func firstTab(offer plotting.Offer, preferred string) string {
-	for _, name := range append([]string{preferred}, mainTabs...) {
-		if slices.Contains(offer.Kinds, name) {
-			return name
-		}
+// keepIfOffered returns the tab and the options that the user had, but replaces those for which the runs have no values.
+func (p *chartPage) keepIfOffered(offer plotting.Offer, tab string, o plot.Options) (string, plot.Options) {
+	candidates := slices.Concat([]string{tab}, mainTabs, offer.Kinds)
+	i := slices.IndexFunc(candidates, func(name string) bool { return slices.Contains(offer.Kinds, name) })
+	_, isKind := plotting.FindKind(tab)
+	switch {
+	case isKind && (i < 0 || !slices.Contains(plot.Names(), tab)): // an offer says nothing about slides
+		return tab, o
+	case i < 0:
+		return "answers", o
+	case i > 0 && isKind:
+		p.Replaced = fmt.Sprintf("The chart %s does not apply to the selected runs. ", tabLabel(tab))
 	}
-	return "answers"
+	if slices.Contains(comparison.MetricNames(), o.Metric) && !slices.Contains(offer.Metrics, o.Metric) {
+		p.Replaced += fmt.Sprintf("The selected runs have no %s.", o.Metric)
+		o.Metric = ""
+	}
+	return candidates[i], o
 }
 
 // addTabs links to the kinds that apply, with the same filters and, where it makes sense, the same metric.
@@ -193,7 +207,8 @@ func (p *chartPage) addFields(name string, o plot.Options, offer plotting.Offer)
 	f := p.Filters
 	f.Home = "/charts"
 	f.Kept.Set("tab", name)
-	f.Action = "/charts/" + name
+	f.Action = "/charts"
+	f.Tab = name
 	given := query("", o)
 	maps.Copy(f.Kept, given)
 	for _, flag := range flagsOf(name) {

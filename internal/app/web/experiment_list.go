@@ -12,7 +12,6 @@ import (
 
 	"github.com/benchctl/benchctl/internal/analysis/results"
 	"github.com/benchctl/benchctl/internal/analysis/verdict"
-	"github.com/benchctl/benchctl/internal/app/answering"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/text/escape"
 )
@@ -95,19 +94,13 @@ func hasTwoTicks(r *http.Request) bool {
 }
 
 // redirectTicked leads to `compare A B` for two experiments, and to `compare A B C` for more. The earliest is the
-// baseline. Experiments without a common workload have no sides, and get their report.
+// baseline.
 func (s *Server) redirectTicked(w http.ResponseWriter, r *http.Request) error {
 	ticked := r.Form["experiment"]
 	slices.SortFunc(ticked, func(a, b string) int { return cmp.Or(len(a)-len(b), strings.Compare(a, b)) })
-	shared, err := answering.ShareWorkload(r.Context(), s.Archive, ticked)
-	at := url.Values{"select": {term("experiment", ticked...)}}
-	switch {
-	case err != nil:
-		return err
-	case shared && len(ticked) == 2:
+	at := url.Values{"select": {term("experiment", ticked...)}, "by": {"experiment"}}
+	if len(ticked) == 2 {
 		at = url.Values{"baseline": {term("experiment", ticked[0])}, "select": {term("experiment", ticked[1])}}
-	case shared && len(ticked) > 2:
-		at.Set("by", "experiment")
 	}
 	return redirect(w, r, address(comparePath, at))
 }

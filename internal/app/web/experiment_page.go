@@ -51,6 +51,9 @@ func (s *Server) experiment(w http.ResponseWriter, r *http.Request) error {
 	top.Lead = listed.Subject()
 	top.Experiment = &listed
 	top.Resume = s.resumeCommand(*listed.Listed)
+	if top.Resume != "" && listed.Runs > 0 { // its heading says that no run is complete
+		top.Nothing = ""
+	}
 	commands := []string{e.Command, s.Commands.Answer(asked)}
 	if again := nextcommand.Repeat(e, s.Archive.Path()); again != "" {
 		commands = append(commands, nextcommand.InArchive(again, s.Archive.Path()))

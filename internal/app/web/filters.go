@@ -55,6 +55,7 @@ type filters struct {
 	selectionForm
 	Home        string     // the page to which the choice of an experiment leads
 	Kept        url.Values // the parameters that this choice keeps
+	Tab         string     // the chart that a change of the filters keeps, if it still applies
 	Experiment  string     // empty for all
 	Experiments []option
 	Lists       []filter // drop-down lists

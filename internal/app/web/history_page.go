@@ -38,7 +38,14 @@ func (s *Server) historyParts(r *http.Request) ([]part, error) {
 	asked := Question{Command: "history", Selection: expression.String(), Notes: r.FormValue("notes") != ""}
 	asked.Options = plot.Options{Margin: o.Margin, Metric: o.Metric}
 	view := &answerView{Warnings: describeUnmatched(h.Missing)}
-	view.add(answerStyle(asked.Notes).History(h).HistoryDocument(terminal.NewHistory(h.History), asked.Notes))
+	printer := answerStyle(asked.Notes).History(h)
+	whole := terminal.NewHistory(h.History)
+	if change := whole.ChangeDocument(o.Change); change != nil {
+		view.add(change)
+		asked.Notes = true // only then does the command print the table of each change
+	} else {
+		view.add(printer.HistoryDocument(whole, asked.Notes))
+	}
 	drawn := &chartPage{}
 	err = drawn.explain(s.addChart(r.Context(), drawn, chartRequest{"history", o, expression, ids}))
 	if err != nil {
@@ -56,8 +63,8 @@ func (s *Server) historyParts(r *http.Request) ([]part, error) {
 	view.Blocks = view.Blocks[:len(view.Blocks)-len(rest)]
 	return []part{
 		{"answer", view},
-		{"lone-chart", drawn},
 		{"choices", choicesOfHistory(h, asked.Selection, o)},
+		{"lone-chart", drawn},
 		{"answer-rest", rest},
 		{"command-line", s.Commands.Answer(asked)},
 	}, nil
@@ -82,6 +89,9 @@ func choicesOfHistory(h *results.History, selected string, o plot.Options) []cho
 		comparisons.Links = append(comparisons.Links, chosenLink{Link: page.Link{Name: number, Address: address(comparePath, at)}})
 	}
 	o.Change = 0
+	if drawn != 0 {
+		charts.Links = append(charts.Links, chosenLink{Link: page.Link{Name: "all", Address: address(historyPath, query(selected, o))}})
+	}
 	for _, topic := range h.Topics() {
 		own := withTerm(selected, term("workload", topic.Workload))
 		link := chosenLink{Link: page.Link{Name: topic.Workload, Address: address(historyPath, query(own, o))}}

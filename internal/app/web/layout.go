@@ -113,7 +113,7 @@ func execute(w io.Writer, name string, of any) error {
 	}
 	markup := format.Plain(b.String())
 	if out, is := w.(*trackingWriter); is {
-		markup = completeCommands(out.relative(markup), out.archive)
+		markup = completeCommands(relative(markup, out.root), out.archive)
 	}
 	_, err := io.WriteString(w, markup)
 	return err

@@ -60,7 +60,6 @@ func (f *follower) lastActivity(ctx context.Context) (now activity, err error) {
 type ending struct {
 	*results.Listed
 	Answer        *answerView
-	Details       string // the address of the full answer
 	Failed        string // why there is no answer
 	Resume, Again string // command lines
 }
@@ -88,7 +87,7 @@ func (s *Server) ending(ctx context.Context, e results.Listed, again string) (vi
 	if e.State == string(record.Running) {
 		return v, nil
 	}
-	shown := ending{Listed: &e, Details: v.Link.Address + "?notes=yes", Resume: s.resumeCommand(e), Again: again}
+	shown := ending{Listed: &e, Resume: s.resumeCommand(e), Again: again}
 	if e.Complete > 0 {
 		answer, err := s.report(ctx, e.ID)
 		shown.Answer = answer
@@ -98,7 +97,7 @@ func (s *Server) ending(ctx context.Context, e results.Listed, again string) (vi
 	}
 	var html strings.Builder
 	err := execute(&html, "ending", shown)
-	v.Result = template.HTML(completeCommands(html.String(), s.Archive.Path()))
+	v.Result = template.HTML(completeCommands(relative(html.String(), "./"), s.Archive.Path()))
 	return v, err
 }
 

@@ -114,7 +114,7 @@ func (h *hub) broadcast(v view) bool {
 	return true
 }
 
-// events streams views as server-sent events.
+// events streams views as server-sent events. An event's id is the server's time, because the browser's clock may differ.
 func (s *Server) events(w http.ResponseWriter, r *http.Request) {
 	mine, err := s.live.join()
 	if err != nil {
@@ -128,7 +128,7 @@ func (s *Server) events(w http.ResponseWriter, r *http.Request) {
 	out := http.NewResponseController(w)
 	send := func(document []byte) bool {
 		_ = out.SetWriteDeadline(time.Now().Add(give)) // test recorders do not support deadlines
-		_, err := fmt.Fprintf(w, "data: %s\n\n", document)
+		_, err := fmt.Fprintf(w, "id: %d\ndata: %s\n\n", time.Now().UnixMilli(), document)
 		return err == nil && out.Flush() == nil
 	}
 	for r.Context().Err() == nil && s.live.ctx.Err() == nil {
@@ -166,6 +166,11 @@ func (v view) Recent() tables.Named {
 	}}}
 	t.Rows = v.Table
 	return t
+}
+
+// Age returns the seconds since the end of the view's data.
+func (v view) Age() int64 {
+	return max(int64(time.Since(time.UnixMilli(v.Until)).Round(time.Second).Seconds()), 0)
 }
 
 // seconds formats a number of seconds.

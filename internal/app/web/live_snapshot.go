@@ -24,6 +24,7 @@ type view struct {
 	Run    int64         `json:"run"` // 0 if no run is in progress
 	Name   string        `json:"name"`
 	Said   string        `json:"said"`             // a one-sentence status
+	Until  int64         `json:"until,omitempty"`  // the end of the run's data, in Unix milliseconds
 	Link   page.Link     `json:"link"`             // relative to the page
 	Result template.HTML `json:"result"`           // of the experiment that has ended
 	Last   bool          `json:"last,omitempty"`   // the server exits after this view
@@ -196,7 +197,8 @@ func (f *follower) progressOf(phases []record.Phase) *phaseProgress {
 
 // read reads the data archived since the last poll.
 func (f *follower) read(ctx context.Context) error {
-	from := max(len(f.ops)-2, 0) // the last two seconds may have been incomplete
+	const lateSeconds = 30 // a thread reports a second only after its next operation, which may time out
+	from := max(len(f.ops)-lateSeconds, 0)
 	loads, err := f.archive.LoadSeconds(ctx, f.run.ID, from)
 	if err != nil {
 		return err
@@ -208,7 +210,8 @@ func (f *follower) read(ctx context.Context) error {
 		if missing := s.Second + 1 - len(f.ops); missing > 0 {
 			f.ops, f.errors = append(f.ops, make([]int64, missing)...), append(f.errors, make([]int64, missing)...)
 		}
-		f.ops[s.Second], f.errors[s.Second] = s.Ops, s.Errors
+		f.ops[s.Second] = max(f.ops[s.Second], s.Ops)
+		f.errors[s.Second] = s.Errors
 	}
 	nodes, err := f.archive.NodeSecondsFrom(ctx, f.run.ID, from)
 	if err != nil {
@@ -298,15 +301,25 @@ func (f *follower) view(phases []record.Phase) view {
 		}
 	}
 	v.Said = f.place + " is " + now + "."
+	v.Until = f.now.UnixMilli()
 	if columns > 0 {
-		failed := "none failed"
-		if n := v.Errors[columns-1]; n > 0 {
-			failed = format.Exact(n) + " failures/s"
-		}
-		v.Said = fmt.Sprintf("%s is %s: %s ops/s after %s, %s.", f.place, now, format.Number(v.Ops[columns-1]), seconds(whole), failed)
+		v.Said = fmt.Sprintf("%s is %s: %s ops/s after %s, %s.", f.place, now, format.Number(v.Ops[columns-1]), seconds(whole), f.stateFailures())
+		v.Until = f.run.Zero.Add(time.Duration(whole) * time.Second).UnixMilli()
 	}
 	v.tabulate()
 	return v
+}
+
+// stateFailures counts the failed operations of the whole run.
+func (f *follower) stateFailures() string {
+	var failed int64
+	for _, n := range f.errors {
+		failed += n
+	}
+	if failed == 0 {
+		return "none failed so far"
+	}
+	return format.Integer(failed) + " failed so far"
 }
 
 // heat builds the latency heat map.

@@ -2,6 +2,7 @@ package web
 
 import (
 	"math"
+	"strings"
 	"testing"
 	"time"
 
@@ -31,8 +32,17 @@ func TestColumnsOfALongRun(t *testing.T) {
 	if n := v.Nodes[0]; n.CPU[124] != 0.5 || n.Memory[124] != 3 || !math.IsNaN(n.CPU[0]) {
 		t.Errorf("the node has %v CPUs and %v MiB", n.CPU[124], n.Memory[124])
 	}
-	if want := "Run 1 is in phase load: 996 ops/s after 16m40s, 1 failures/s."; len(v.Phases) != 1 || v.Said != want {
-		t.Errorf("%v, %q, want %q", v.Phases, v.Said, want)
+	if len(v.Phases) != 1 || !strings.Contains(v.Said, "996 ops/s after 16m40s") || !strings.Contains(v.Said, "1,001 failed") {
+		t.Errorf("%v, %q", v.Phases, v.Said)
+	}
+}
+
+func TestAViewKeepsEarlierFailuresAndKnowsItsAge(t *testing.T) {
+	zero := time.Unix(1000, 0)
+	f := &follower{run: record.Run{Zero: zero}, width: 1, now: zero.Add(time.Minute), ops: []int64{5, 5, 5, 5}, errors: []int64{0, 8, 0, 0}}
+	v := f.view(nil)
+	if !strings.Contains(v.Said, "8 failed") || v.Until != zero.Add(3*time.Second).UnixMilli() {
+		t.Errorf("%q has data until %v", v.Said, time.UnixMilli(v.Until).Sub(zero))
 	}
 }
 

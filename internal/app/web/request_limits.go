@@ -3,6 +3,7 @@ package web
 import (
 	"context"
 	"net/http"
+	"regexp"
 	"sync"
 	"time"
 )
@@ -27,8 +28,14 @@ func (s *Server) limited(answer func(http.ResponseWriter, *http.Request) error) 
 		}
 		out := &trackingWriter{ResponseWriter: w, root: rootFrom(r), archive: s.Archive.Path(), release: sync.OnceFunc(func() { <-s.busy })}
 		defer out.release()
-		if err := answer(out, r.WithContext(ctx)); err != nil {
+		asked := r.Clone(ctx)
+		asked.URL.RawQuery = lineBreak.ReplaceAllString(r.URL.RawQuery, "%0A")
+		if err := answer(out, asked); err != nil {
 			s.fail(out, r, err)
 		}
 	})
 }
+
+// lineBreak matches a line break as a form sends it. A page would show the carriage return as an escape sequence,
+// which the form would then send back as text.
+var lineBreak = regexp.MustCompile(`(?i)%0D(%0A)?`)

@@ -31,9 +31,9 @@ func redirect(w http.ResponseWriter, r *http.Request, address string) error {
 
 // relative makes the links in some HTML relative, so that they work under any path prefix
 // of a proxy. Text content is never mistaken for a link, because its quotes are escaped.
-func (a *trackingWriter) relative(html string) string {
+func relative(html, root string) string {
 	for _, attribute := range []string{` href="`, ` src="`, ` action="`} {
-		html = strings.ReplaceAll(html, attribute+"/", attribute+a.root)
+		html = strings.ReplaceAll(html, attribute+"/", attribute+root)
 	}
 	return html
 }

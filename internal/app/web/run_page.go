@@ -98,7 +98,7 @@ func arrangeRun(a record.Account, sections []page.Section) (above, below []page.
 	return above, below
 }
 
-// relatedLinks returns links to related runs: the run's experiment and the run's history.
+// relatedLinks returns links to a run's experiment, history and workload.
 func relatedLinks(a record.Account) []page.Link {
 	of := fmt.Sprintf("experiment:%d", a.Experiment)
 	series := term("store", a.Store)
@@ -113,6 +113,7 @@ func relatedLinks(a record.Account) []page.Link {
 		{Name: "Runs in this experiment", Address: to("/runs", of)},
 		{Name: "Results of this experiment", Address: experimentAddress(a.Experiment)},
 		{Name: "History", Address: to("/charts/history", series)},
+		{Name: "Workload " + a.Workload, Address: "/workloads/" + a.WorkloadSHA256},
 	}
 	if a.State == record.Running {
 		links = append([]page.Link{{Name: "Watch", Address: "/live"}}, links...)

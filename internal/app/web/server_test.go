@@ -307,16 +307,20 @@ func severalWorkloads(t *testing.T) http.Handler {
 
 func TestRedirects(t *testing.T) {
 	h := severalWorkloads(t)
-	for from, want := range map[string]string{
-		"/?select=store:a":                                "./runs?select=store:a",
-		"/compare?experiment=2&experiment=1":              "./compare?baseline=experiment:1&select=experiment:2",
-		"/?compare=yes&experiment=3&experiment=1":         "./compare?select=experiment:1,3",
-		"/compare?experiment=1&experiment=2&experiment=3": "./compare?select=experiment:1,2,3",
+	for _, c := range []struct {
+		from, to string
+		status   int
+	}{
+		{"/?select=store:a", "./runs?select=store:a", http.StatusOK},
+		{"/compare?experiment=2&experiment=1", "./compare?baseline=experiment:1&select=experiment:2", http.StatusOK},
+		{"/?compare=yes&experiment=3&experiment=1", "./compare?baseline=experiment:1&select=experiment:3", http.StatusBadRequest}, // of two workloads
+		{"/compare?experiment=1&experiment=2&experiment=3", "./compare?by=experiment&select=experiment:1,2,3", http.StatusOK},
 	} {
-		to := get(h, "http://localhost"+from).Header().Get("Location")
+		to := get(h, "http://localhost"+c.from).Header().Get("Location")
 		got, _ := url.QueryUnescape(to)
-		if got != want || get(h, "http://localhost"+to[1:]).Code != http.StatusOK {
-			t.Errorf("%s leads to %s, want a page at %s", from, got, want)
+		status := get(h, "http://localhost"+to[1:]).Code
+		if got != c.to || status != c.status {
+			t.Errorf("%s leads to %s with %d, want %s with %d", c.from, got, status, c.to, c.status)
 		}
 	}
 }

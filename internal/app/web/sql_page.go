@@ -4,8 +4,10 @@ import (
 	"context"
 	"errors"
 	"io"
+	"maps"
 	"net/http"
 	"net/url"
+	"slices"
 	"strings"
 	"time"
 
@@ -29,6 +31,7 @@ const (
 type queryForm struct {
 	Query, Command string
 	Examples       []example
+	Tables         tables.Named
 }
 
 type example struct{ Name, Address string }
@@ -56,14 +59,18 @@ func requestedQuery(r *http.Request) (query string, ask bool) {
 // sql shows the query form and the query's result.
 func (s *Server) sql(w http.ResponseWriter, r *http.Request) error {
 	query, ask := requestedQuery(r)
-	form := queryForm{Query: query}
+	columns, err := s.Archive.Columns(r.Context())
+	if err != nil {
+		return err
+	}
+	form := queryForm{Query: query, Tables: tableOfColumns(columns)}
 	for _, e := range examples {
 		form.Examples = append(form.Examples, example{e.name, address("/sql", url.Values{"query": {e.query}})})
 	}
 	if query != "" {
 		form.Command = s.Commands.Query(query)
 	}
-	lead := "Query the archive with read-only SQL. docs/format/archive.md lists the tables."
+	lead := "Query the archive with read-only SQL. docs/format/archive.md explains the tables."
 	if err := s.begin(w, frame{Title: "SQL", Lead: lead, Here: "SQL"}); err != nil {
 		return err
 	}
@@ -85,7 +92,7 @@ func (s *Server) sql(w http.ResponseWriter, r *http.Request) error {
 	began := time.Now()
 	var t tables.Table
 	var more bool
-	err := s.query(r.Context(), query, func(rows *archive.Rows) (err error) {
+	err = s.query(r.Context(), query, func(rows *archive.Rows) (err error) {
 		t, more, err = terminal.CollectRows(rows, mostRows, mostBytes)
 		return err
 	})
@@ -106,6 +113,15 @@ func (s *Server) sql(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	return s.end(w)
+}
+
+// tableOfColumns lists the tables with their columns.
+func tableOfColumns(columns map[string][]string) tables.Named {
+	t := tables.Named{Folds: true, Table: tables.Table{Columns: []tables.Column{{Name: "table"}, {Name: "columns"}}}}
+	for _, name := range slices.Sorted(maps.Keys(columns)) {
+		t.Rows = append(t.Rows, []string{name, strings.Join(columns[name], ", ")})
+	}
+	return t
 }
 
 // rows serves a query's result as a CSV download.

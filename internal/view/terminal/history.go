@@ -39,6 +39,20 @@ func (t Terminal) HistoryDocument(h History, whole bool) document.Document {
 	return h.document(limit, t)
 }
 
+// ChangeDocument returns the details of the change with a number, or nil if the history has none.
+func (h History) ChangeDocument(number int) (doc document.Document) {
+	list := ChangeList{h.List(nil), h.History, true}
+	if !list.Only(number) {
+		return nil
+	}
+	doc.Add(document.Paragraph(list.Headline + "."))
+	if h.Violation != "" {
+		doc.Add(document.Warnings(h.Violation + "."))
+	}
+	doc.Add(list.document(), document.Facts(list.Notes()...), document.Paragraph(list.Footer()))
+	return doc
+}
+
 // MarkdownHistory is like [Terminal.PrintHistory], in Markdown.
 func (t Terminal) MarkdownHistory(w io.Writer, h History) error {
 	doc := t.HistoryDocument(h, false)

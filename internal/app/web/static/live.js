@@ -2,13 +2,24 @@
 // one does no harm. A hidden page closes the stream, unless it would miss the result of a server that exits.
 import { charted } from "./course.js";
 
-export function follow(live) {
+function follow(live) {
   const said = live.querySelector(".said"), of = live.querySelector(".of"), link = live.querySelector(":scope > .links a");
   const pictures = live.querySelector(".pictures"), events = live.querySelector(".events"), table = live.querySelector(".recent tbody");
   const spoken = live.querySelector(".spoken"); // announced by screen readers, so updated rarely
   const ends = live.querySelector(".ends"), ending = live.querySelector(".ending");
+  const age = live.querySelector(".age");
   const charts = charted(pictures);
   let run = null, source = null, last = 0, shown = {};
+  let clockOffset = 0; // of the server, in ms
+
+  const showAge = () => {
+    age.hidden = !shown.until;
+    age.querySelector("span").textContent = Math.max(0, Math.round((Date.now() + clockOffset - shown.until) / 1000));
+  };
+  setInterval(() => source && shown.said && showAge(), 1000);
+
+  // Without its server, the page hides the links, which would replace it with the browser's error.
+  const setOffline = (offline) => document.body.classList.toggle("offline", offline);
 
   // heat draws the latency heat map. Each time column is a string with one digit per bucket.
   const heat = (view) => {
@@ -33,6 +44,7 @@ export function follow(live) {
   };
 
   const show = (view) => {
+    setOffline(!!view.last);
     if (view.failed) {
       said.textContent = "Request failed: " + view.failed;
       return;
@@ -52,6 +64,7 @@ export function follow(live) {
     Object.assign(link, { href: view.link.Address, textContent: view.link.Name, hidden: !view.link.Name });
     if (view.result !== shown.result) ending.innerHTML = view.result; // the server's templates have escaped it
     shown = view;
+    showAge();
     if (view.run !== run) { // the last snapshot of a run lacks its end, so it must not stay
       charts.clear();
       run = view.run;
@@ -81,10 +94,23 @@ export function follow(live) {
       source = null;
     } else if (!source) {
       source = new EventSource(new URL("../live/events", import.meta.url));
-      source.onmessage = (event) => show(JSON.parse(event.data));
-      source.onerror = () => { if (!shown.last) said.textContent = "Connection lost. Showing the last data while reconnecting."; };
+      source.onmessage = (event) => {
+        const view = JSON.parse(event.data);
+        clockOffset = event.lastEventId - Date.now();
+        if (view.last || history.state) history.replaceState(view.last ? view : null, "");
+        show(view);
+      };
+      source.onerror = () => {
+        setOffline(true);
+        if (!history.state) said.textContent = "Connection lost. Showing the last data while reconnecting.";
+      };
     }
   };
   document.addEventListener("visibilitychange", open);
+  // After Back, the browser's cache has the page as it first arrived, and only the history has the result.
+  if (history.state && performance.getEntriesByType("navigation")[0].type === "back_forward") show(history.state);
   open();
 }
+
+const live = document.querySelector("#live");
+if (live) follow(live);

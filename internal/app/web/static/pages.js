@@ -1,4 +1,4 @@
-// Progressive enhancements: local times, selection autocomplete, copy buttons and live charts.
+// Progressive enhancements: local times, selection autocomplete and copy buttons.
 // All pages work without this script.
 import "./filters.js";
 
@@ -89,6 +89,3 @@ if (deferred) {
 const closeMenus = (except) => document.querySelectorAll(".menu[open]").forEach((menu) => { menu.open = menu.contains(except); });
 addEventListener("click", (event) => closeMenus(event.target));
 addEventListener("keydown", (event) => event.key === "Escape" && closeMenus(null));
-
-const live = document.querySelector("#live");
-if (live) import("./live.js").then(({ follow }) => follow(live));
