@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"net/http"
 	"slices"
-	"strings"
 
 	"github.com/benchctl/benchctl/internal/view/chart"
 	"github.com/benchctl/benchctl/internal/view/deck"
@@ -54,7 +53,7 @@ func (s *Server) readSelected(r *http.Request, selected string) (compared, error
 
 func (s *Server) deckOf(ctx context.Context, c compared) (page.Page, []chart.Figure, error) {
 	d := deck.Drawing{From: s.Archive, Program: s.Program, Selection: c.Selection}
-	return d.Deck(ctx, s.Archive, c.Comparison, c.differences)
+	return d.Deck(ctx, s.Archive, c.Comparison, c.differences, c.answer.Choice.Missing)
 }
 
 // deck serves the slides of the selected runs as one PDF.
@@ -82,7 +81,7 @@ func (s *Server) openingOf(ctx context.Context, c compared, most int) (opening, 
 	}
 	o := opening{
 		Title: p.Title,
-		Lead:  strings.Join(append(c.answer.Choice.Missing, p.Lead), " "),
+		Lead:  p.Lead,
 		Links: []page.Link{{Name: "Full report", Address: to(reportPath, c.Selection)}},
 	}
 	if len(slides) == 0 {

@@ -19,7 +19,7 @@ const (
 // markers holds, for each extension, a pattern of the text that releases write into such files. A job
 // may have added text before and after it.
 var markers = map[string]string{
-	".html": reportMarker + `|</p><div id="calc">`,
+	".html": reportMarker + `|</p><div id="calc">|<meta name="generator" content="benchctl">`,
 	".md":   reportMarker + "|\nDetails: `benchctl (compare|report) [^\n]*experiment:\\d+[^\n]*`",
 	".txt":  `(?m)^run \d+, phase [^\n]+: [^\n]+: `,
 	manPage: `\n\.TH "BENCHCTL[^"]*" "1" "[^"]*" "benchctl `,

@@ -17,6 +17,7 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/internal/archive/sqlitefile"
+	"github.com/benchctl/benchctl/internal/view/reviewfile"
 )
 
 // state says whose a file is.
@@ -41,7 +42,7 @@ func stateOf(path string) state {
 	// A job may empty a report, so that it cannot post a stale one. Replacing that loses nothing.
 	empty := sha256.Sum256(nil)
 	switch {
-	case slices.Contains(sums, sum), listed && sum == hex.EncodeToString(empty[:]):
+	case slices.Contains(sums, sum), listed && sum == hex.EncodeToString(empty[:]), reviewfile.IsDraft(readReview(path)):
 		return unchanged
 	case !recognizes(path):
 		return foreign
@@ -53,6 +54,9 @@ func stateOf(path string) state {
 
 // Owns reports whether the file at path is benchctl's own. A file that cannot be read is not.
 func Owns(path string) bool { return stateOf(path) != foreign }
+
+// IsUnchanged reports whether the file at path is as benchctl wrote it.
+func IsUnchanged(path string) bool { return stateOf(path) == unchanged }
 
 // Claim is a file that benchctl may write.
 type Claim struct {

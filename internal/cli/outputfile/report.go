@@ -34,10 +34,10 @@ func MarkReport(path string) error {
 	return record(filepath.Dir(path), ofReport+filepath.Base(path), sum)
 }
 
-// RemoveOutdated removes the unedited files that a report wrote to dir, apart from the current ones. It
+// RemoveOutdated removes the unedited files that a report wrote to some directories, apart from the current ones. It
 // returns those that it kept because they were edited.
-func RemoveOutdated(dir string, current []string) (edited []string, _ error) {
-	for _, path := range listedFiles(dir) {
+func RemoveOutdated(dirs, current []string) (edited []string, _ error) {
+	for _, path := range listedFiles(dirs) {
 		parent, name := filepath.Split(path)
 		m, _ := readManifest(parent)
 		marked := m.newest(ofReport + name)
@@ -62,8 +62,8 @@ func RemoveOutdated(dir string, current []string) (edited []string, _ error) {
 }
 
 // listedFiles returns the existing files that the manifests of a report's directories list.
-func listedFiles(dir string) (paths []string) {
-	for _, parent := range []string{dir, filepath.Join(dir, "slides")} {
+func listedFiles(dirs []string) (paths []string) {
+	for _, parent := range dirs {
 		m, _ := readManifest(parent) // an unreadable manifest lists nothing
 		for _, name := range slices.Sorted(maps.Keys(m)) {
 			path := filepath.Join(parent, name)

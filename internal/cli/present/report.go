@@ -3,7 +3,8 @@ package present
 import (
 	"context"
 	"fmt"
-	"path/filepath"
+	"maps"
+	"slices"
 	"strings"
 
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
@@ -13,112 +14,148 @@ import (
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
 	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/text/escape"
+	"github.com/benchctl/benchctl/internal/view/chart"
 	"github.com/benchctl/benchctl/internal/view/deck"
 	"github.com/benchctl/benchctl/internal/view/page"
 	"github.com/benchctl/benchctl/internal/view/plot"
+	"github.com/benchctl/benchctl/internal/view/reviewfile"
+	"github.com/benchctl/benchctl/internal/view/tables"
 )
 
 // Report holds the options of a written report.
 type Report struct {
 	Dir, Title, Margin string
 	Slides             []string // the names of the chosen slides
-	Missing            []string // the sentences with which the page opens
+	Missing            []string // the warnings with which the review opens
 }
 
-// WriteReport writes the report and its charts to a directory.
-func WriteReport(ctx context.Context, a *cmdenv.App, from *archive.Archive, o Report, q results.Query, r *results.Result) error {
-	dir := o.Dir
-	c := r.Comparison
+const (
+	indexFile      = "index.html"
+	slideDirectory = "slides"
+)
+
+// drawingOf returns how to draw the report of a result.
+func (o Report) drawingOf(ctx context.Context, a *cmdenv.App, from *archive.Archive, q results.Query, r *results.Result) (*deck.Drawing, deck.Asked, error) {
 	metrics := strings.Join(q.Criteria.Metrics, ",")
 	drawing := &deck.Drawing{
 		From:       from,
 		Program:    program(),
-		Selection:  c.Selection,
+		Selection:  r.Selection,
 		Versus:     q.Versus,
 		Margin:     o.Margin,
 		Metric:     metrics,
 		Say:        cmdenv.Hinted,
-		WithSlides: true,
 		SlideNames: o.Slides,
 	}
-	again := reportAgain(a, dir, o.Title, q.Versus, o.Margin, metrics, c.Selection, q.Require)
+	again := reportAgain(a, o.Dir, o.Title, q.Versus, o.Margin, metrics, r.Selection, q.Require)
 	if len(o.Slides) > 0 {
 		again += " --slides " + escape.Shell(strings.Join(o.Slides, ","))
 	}
 	for _, rename := range storename.SidesFrom(ctx).Renames {
 		again += " --name " + escape.Shell(rename.Side()+"="+rename.Name)
 	}
-	asked := deck.Asked{Title: o.Title, Versus: q.Versus, Archive: a.ArchivePath, Command: again}
-	if err := difference.Explain(ctx, r.Differences, from, nil); err != nil {
-		return err
-	}
-	page, err := deck.Page(ctx, from, c, r.Differences, asked, drawing)
+	asked := deck.Asked{Title: o.Title, Versus: q.Versus, Archive: a.ArchivePath, Command: again, Missing: o.Missing}
+	return drawing, asked, difference.Explain(ctx, r.Differences, from, nil)
+}
+
+// WriteReport writes the draft of a review, with its slides and its page, to the [DraftDirectory] of a directory.
+func WriteReport(ctx context.Context, a *cmdenv.App, from *archive.Archive, o Report, q results.Query, r *results.Result) error {
+	o.Dir = DraftDirectory(a, o.Dir)
+	drawing, asked, err := o.drawingOf(ctx, a, from, q, r)
 	if err != nil {
 		return err
 	}
-	page.Lead = strings.Join(append(o.Missing, page.Lead), " ")
-	if err := cmdenv.MakeOutputDir(dir); err != nil {
+	asked.Origin, err = originOf(ctx, from, o, q)
+	if err != nil {
+		return err
+	}
+	page, err := deck.Page(ctx, from, r.Comparison, r.Differences, asked, drawing)
+	if err != nil {
+		return err
+	}
+	if err := cmdenv.MakeOutputDir(o.Dir); err != nil {
 		return fmt.Errorf("create the report directory: %w", err)
 	}
-	out := reportDirectory{app: a, dir: dir}
-	addresses := map[string]string{}
-	for _, file := range append(chartFiles(page), drawing.SlideFiles()...) {
-		if file.Content == nil {
-			out.omitted = append(out.omitted, filepath.Join(dir, file.Name))
-			continue
+	noteMissingSlides(a, r.Comparison)
+	for _, reason := range drawing.MissingSlides() {
+		fmt.Fprintln(a.Stderr, reason)
+	}
+	out := reportDirectory{app: a, dir: o.Dir}
+	addresses, err := out.writeAll(append(chartFiles(page), drawing.Files()...), page)
+	if err != nil {
+		return err
+	}
+	review := addresses[reviewfile.Name]
+	fmt.Fprintf(a.Stderr, "to use your own words, edit %s and run: benchctl report --from %s%s\n", reviewfile.Name, escape.Shell(out.path(review)), a.ArchiveFlag())
+	noteMissingGlyphs(a, drawing)
+	out.noteFileName(map[string]string{".pdf": addresses[page.Deck], ".html": addresses[indexFile], ".md": review})
+	return out.removeOutdated("", slideDirectory, deck.ChartDirectory)
+}
+
+// EditedReview is an author's review, with what is needed to draw it.
+type EditedReview struct {
+	Report
+	Review  *reviewfile.Review
+	Figures map[string]chart.Figure // by the paths of the review's images
+	Copies  map[string]chart.Figure // the charts that need a PNG, by its path
+
+	// Result is that of the draft, unless WhyNoAppendix is set.
+	Query         results.Query
+	Result        *results.Result
+	WhyNoAppendix string
+}
+
+// RedrawReview writes the slides and the page of an edited review into its directory.
+func RedrawReview(ctx context.Context, a *cmdenv.App, from *archive.Archive, e EditedReview) error {
+	drawing := &deck.Drawing{Program: program(), SlideNames: e.Slides}
+	p := page.Page{Lead: "This page lacks its appendix, because " + e.WhyNoAppendix + "."}
+	if e.WhyNoAppendix == "" {
+		ofDraft := e.Report
+		ofDraft.Slides = nil // it may name the author's sections
+		appendix, asked, err := ofDraft.drawingOf(ctx, a, from, e.Query, e.Result)
+		if err != nil {
+			return err
 		}
-		addresses[file.Name], err = out.write(file.Name, file.Write)
+		appendix.Inline = true
+		p, err = appendix.Appendix(ctx, from, e.Result.Comparison, e.Result.Differences, asked)
 		if err != nil {
 			return err
 		}
 	}
-	noteMissingSlides(a, c)
-	for _, reason := range drawing.MissingSlides() {
-		fmt.Fprintln(a.Stderr, reason)
+	for _, name := range slices.Sorted(maps.Keys(e.Copies)) {
+		drawing.AddChart(name, e.Copies[name], chart.PNG)
 	}
-	relink(page, addresses)
-	page.Deck = addresses[page.Deck]
-	markdown, err := out.write("report.md", page.WriteMarkdown)
+	err := drawing.DrawReview(e.Review, e.Figures, &p)
 	if err != nil {
 		return err
 	}
-	index, err := out.write("index.html", page.WriteHTML)
+	out := reportDirectory{app: a, dir: e.Dir}
+	for _, image := range e.Review.Images() { // the author may have used a slide as a picture
+		out.written = append(out.written, out.path(image.Path))
+	}
+	_, err = out.writeAll(drawing.Files(), p)
 	if err != nil {
 		return err
 	}
-	fmt.Fprintln(a.Stderr, "wrote", filepath.Join(dir, index))
-	if page.Deck != "" {
-		fmt.Fprintln(a.Stderr, "wrote", filepath.Join(dir, page.Deck))
-	}
-	out.noteFileName(map[string]string{".pdf": page.Deck, ".html": index, ".md": markdown})
-	return out.removeOutdated()
+	noteMissingGlyphs(a, drawing)
+	return out.removeOutdated(slideDirectory)
 }
 
-// chartFiles returns the files of the charts that a page shows.
-func chartFiles(page page.Page) (files []deck.SlideFile) {
+func noteMissingGlyphs(a *cmdenv.App, drawing *deck.Drawing) {
+	if missing := drawing.MissingGlyphs(); missing != "" {
+		tables.WriteNotes(a.Stderr, "!", []string{fmt.Sprintf(
+			"no installed font has %q, so the slides show escape codes: install a font for that script", missing)})
+	}
+}
+
+// chartFiles returns the files of the charts in a page's appendix.
+func chartFiles(page page.Page) (files []deck.File) {
 	for _, section := range page.Sections {
 		if section.Figure != nil {
-			files = append(files, deck.SlideFile{Name: section.Figure.File, Content: section.Figure.SVG})
+			files = append(files, deck.File{Name: section.Figure.File, Content: section.Figure.SVG})
 		}
 	}
 	return files
-}
-
-// relink points a page at the addresses that its charts and slides were written to.
-func relink(page page.Page, addresses map[string]string) {
-	for _, section := range page.Sections {
-		if section.Figure != nil {
-			section.Figure.File = addresses[section.Figure.File]
-		}
-		if section.Conclusion == nil {
-			continue
-		}
-		for i := range section.Conclusion.Slides {
-			slide := &section.Conclusion.Slides[i]
-			slide.PNG = addresses[slide.PNG]
-			slide.SVG = addresses[slide.SVG]
-		}
-	}
 }
 
 // reportAgain returns the command line that reproduces a report.

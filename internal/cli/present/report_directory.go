@@ -8,10 +8,15 @@ import (
 	"path"
 	"path/filepath"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
 	"github.com/benchctl/benchctl/internal/cli/outputfile"
+	"github.com/benchctl/benchctl/internal/view/deck"
+	"github.com/benchctl/benchctl/internal/view/document"
+	"github.com/benchctl/benchctl/internal/view/page"
+	"github.com/benchctl/benchctl/internal/view/reviewfile"
 	"github.com/benchctl/benchctl/internal/view/tables"
 )
 
@@ -24,9 +29,59 @@ type reportDirectory struct {
 	unlisted error    // why some file could not be listed as a report's
 }
 
+// DraftDirectory returns where to write a draft. If an author has edited the review in dir, that is a subdirectory.
+func DraftDirectory(a *cmdenv.App, dir string) string {
+	free := dir
+	for n := 1; outputfile.HasEditedReview(free); n++ {
+		free = filepath.Join(dir, "draft")
+		if n > 1 {
+			free += "-" + strconv.Itoa(n)
+		}
+	}
+	if free != dir {
+		tables.WriteNotes(a.Stderr, "·", []string{filepath.Join(dir, reviewfile.Name) + " was edited, so the new draft goes to " + free})
+	}
+	return free
+}
+
+func (d *reportDirectory) path(name string) string {
+	return filepath.Join(d.dir, filepath.FromSlash(name))
+}
+
+// writeAll writes some files and then the page that links to them. It returns the address of each.
+func (d *reportDirectory) writeAll(files []deck.File, p page.Page) (map[string]string, error) {
+	addresses := map[string]string{}
+	for _, file := range files {
+		if file.Content == nil {
+			d.omitted = append(d.omitted, d.path(file.Name))
+			continue
+		}
+		var err error
+		addresses[file.Name], err = d.write(file.Name, file.Write)
+		if err != nil {
+			return nil, err
+		}
+	}
+	for _, part := range p.Review {
+		for i, slide := range part.Slides {
+			part.Slides[i].PNG = addresses[slide.PNG]
+			part.Slides[i].SVG = addresses[slide.SVG]
+		}
+	}
+	p.Deck = addresses[p.Deck]
+	index, err := d.write(indexFile, p.WriteHTML)
+	if err != nil {
+		return nil, err
+	}
+	addresses[indexFile] = index
+	fmt.Fprintln(d.app.Stderr, "wrote", d.path(index))
+	fmt.Fprintln(d.app.Stderr, "wrote", d.path(p.Deck))
+	return addresses, nil
+}
+
 // write writes a file, and returns its address relative to the page.
 func (d *reportDirectory) write(name string, content func(io.Writer) error) (string, error) {
-	target := filepath.Join(d.dir, filepath.FromSlash(name))
+	target := d.path(name)
 	err := os.MkdirAll(filepath.Dir(target), 0o755)
 	if err != nil {
 		return "", fmt.Errorf("create the directory of the slides: %w", err)
@@ -43,18 +98,15 @@ func (d *reportDirectory) write(name string, content func(io.Writer) error) (str
 
 // noteFileName points to the file that the user wanted, if the directory is named like one.
 func (d *reportDirectory) noteFileName(byExtension map[string]string) {
-	file, named := byExtension[strings.ToLower(filepath.Ext(d.dir))]
-	switch {
-	case file != "":
-		tables.WriteNotes(d.app.Stderr, "·", []string{d.dir + " is a directory: open " + filepath.Join(d.dir, file)})
-	case named:
-		tables.WriteNotes(d.app.Stderr, "·", []string{d.dir + " is a directory, and these runs have no slide deck"})
+	file := byExtension[strings.ToLower(filepath.Ext(d.dir))]
+	if file != "" {
+		tables.WriteNotes(d.app.Stderr, "·", []string{d.dir + " is a directory: open " + d.path(file)})
 	}
 }
 
 // removeOutdated names the files that it has to keep, so that none passes for a result of this report. It
 // removes nothing if a user's file was in the way, because the command then fails.
-func (d *reportDirectory) removeOutdated() error {
+func (d *reportDirectory) removeOutdated(subdirectories ...string) error {
 	if d.app.OwnFiles.Failure() != nil {
 		return nil
 	}
@@ -62,7 +114,7 @@ func (d *reportDirectory) removeOutdated() error {
 		tables.WriteNotes(d.app.Stderr, "!", []string{"files of an earlier report may remain: " + d.unlisted.Error()})
 		return nil
 	}
-	kept, err := outputfile.RemoveOutdated(d.dir, d.written)
+	kept, err := outputfile.RemoveOutdated(document.Map(subdirectories, d.path), d.written)
 	if err != nil {
 		return fmt.Errorf("remove the files of the previous report: %w", err)
 	}

@@ -13,6 +13,7 @@ import (
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
 	"github.com/benchctl/benchctl/internal/cli/outputfile"
 	"github.com/benchctl/benchctl/internal/view/chart"
+	"github.com/benchctl/benchctl/internal/view/deck"
 )
 
 // KeepEarlierReport prepares dir for the report of an experiment. It moves the report and the slides
@@ -43,12 +44,16 @@ func KeepEarlierReport(ctx context.Context, a *cmdenv.App, from *archive.Archive
 
 // ownReportFiles returns benchctl's own pages, charts and slides in dir, relative to dir.
 func ownReportFiles(dir string) (files []string) {
-	for _, sub := range []string{"", "slides"} {
+	for _, sub := range []string{"", slideDirectory, deck.ChartDirectory} {
 		entries, _ := os.ReadDir(filepath.Join(dir, sub)) // the directory need not exist
 		for _, entry := range entries {
 			file := filepath.Join(sub, entry.Name())
 			_, err := chart.ParseFormat(file)
 			ofReport := err == nil || strings.HasPrefix(file, "index.") || strings.HasPrefix(file, "report.")
+			if sub == deck.ChartDirectory { // `plot all` writes there too
+				drawn, _ := ReadChart(filepath.Join(dir, file))
+				ofReport = drawn.InDeck.Drafted
+			}
 			if ofReport && outputfile.Owns(filepath.Join(dir, file)) {
 				files = append(files, file)
 			}

@@ -15,6 +15,7 @@ import (
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
 	"github.com/benchctl/benchctl/internal/cli/present"
+	"github.com/benchctl/benchctl/internal/text/usererr"
 	"github.com/benchctl/benchctl/internal/view/chart"
 	"github.com/benchctl/benchctl/internal/view/plot"
 	"github.com/benchctl/benchctl/internal/view/tables"
@@ -86,10 +87,15 @@ changes that other flags make. Without -o, it overwrites CHART.`,
 			return plotRuns(a, cmd, drawn, &f)
 		},
 	}
+	f.declare(cmd)
+	return cmd
+}
+
+func (f *plotFlags) declare(cmd *cobra.Command) {
 	cmd.Flags().StringVarP(&f.output, "output", "o", "",
 		"write to `FILE` (.svg, .png or .pdf), or for plot all to a directory (default KIND.png, or charts)")
 	cmd.Flags().StringVar(&f.format, "format", "", "file `FORMAT` for plot all: svg, png or pdf (default svg)")
-	cmd.Flags().StringVar(&f.from, "from", "", "redraw `CHART` from the runs recorded in it")
+	cmd.Flags().StringVar(&f.from, "from", f.from, "redraw `CHART` from the runs recorded in it")
 	cmd.Flags().StringVar(&f.options.Over, "over", "",
 		"for sweep and tradeoff, the parameter `NAME`, threads, nodes or option.NAME to plot over; for grid, two "+
 			"of them as X,Y; for history, a label or key to plot over instead of time")
@@ -116,14 +122,13 @@ changes that other flags make. Without -o, it overwrites CHART.`,
 	cmd.Flags().BoolVar(&f.options.Brief, "brief", false, "draw only the main setup")
 	nameFlag(cmd, &f.names)
 	f.look.flags(cmd.Flags())
-	return cmd
 }
 
 // plotRuns draws one chart. `asked` has its kind and selection or, with --from, all that the file records.
 func plotRuns(a *cmdenv.App, cmd *cobra.Command, asked chart.Provenance, f *plotFlags) error {
 	ctx := cmd.Context()
 	given := cmd.Flags().Changed
-	chosen, needs, err := f.chart(asked, given)
+	_, _, err := f.chart(asked, given) // a wrong flag is reported before a missing archive
 	if err != nil {
 		return err
 	}
@@ -145,37 +150,56 @@ func plotRuns(a *cmdenv.App, cmd *cobra.Command, asked chart.Provenance, f *plot
 		return err
 	}
 	defer from.Close()
-	write := func(figure chart.Figure) error {
+	notes, err := f.draw(ctx, a, from, asked, given, func(figure chart.Figure) error {
+		if asked.Picture != 0 {
+			return redrawPart(a, figure, asked, file, format, theme)
+		}
+		_, err := present.WritePictures(a, a.WriterFor(f.output), figure, file, format, theme)
+		return err
+	})
+	if errors.Is(err, plotting.ErrOtherNumbers) {
+		return fmt.Errorf("%w; plot the chart without --from", err)
+	}
+	if err != nil {
+		return err
+	}
+	tables.WriteNotes(a.Stderr, "·", notes.Omissions)
+	tables.WriteNotes(a.Stderr, "!", notes.Warnings)
+	return nil
+}
+
+// draw builds the figure of a chart, and passes it to `write`.
+func (f *plotFlags) draw(
+	ctx context.Context, a *cmdenv.App, from *archive.Archive, asked chart.Provenance, given func(flag string) bool, write func(chart.Figure) error,
+) (notes plotting.Notes, _ error) {
+	chosen, needs, err := f.chart(asked, given)
+	if err != nil {
+		return notes, err
+	}
+	runs, err := SelectChartRuns(ctx, a, from, asked, f.from, needs)
+	if err != nil {
+		return notes, err
+	}
+	ctx, err = withSides(ctx, a, from, runs.Expression, f.names, runs.IDs, asked.Options)
+	if err != nil {
+		return notes, err
+	}
+	runs.AsInDeck = chosen.Name != asked.Kind
+	notes, err = runs.Draw(ctx, chosen, func(figure chart.Figure) error {
+		if asked.Words != nil {
+			figure = figure.WithWords(*asked.Words)
+		}
 		err := f.look.apply(&figure, given)
 		if err != nil {
 			return err
 		}
 		present.AddProvenance(&figure, asked.Selection, f.look.given(given))
-		if asked.Picture != 0 {
-			return redrawPart(a, figure, asked, file, format, theme)
-		}
-		_, err = present.WritePictures(a, a.WriterFor(f.output), figure, file, format, theme)
-		return err
-	}
-	runs, err := SelectChartRuns(ctx, a, from, asked, f.from, needs)
+		return write(figure)
+	})
 	if err != nil {
-		return err
+		return notes, a.ExplainNoRuns(ctx, from, cmdenv.AsRequireError(err))
 	}
-	ctx, err = withSides(ctx, a, from, runs.Expression, f.names, runs.IDs, asked.Options)
-	if err != nil {
-		return err
-	}
-	runs.AsInDeck = chosen.Name != asked.Kind
-	notes, err := runs.Draw(ctx, chosen, write)
-	if errors.Is(err, plotting.ErrOtherNumbers) {
-		return fmt.Errorf("%w; plot the chart without --from", err)
-	}
-	if err != nil {
-		return a.ExplainNoRuns(ctx, from, cmdenv.AsRequireError(err))
-	}
-	tables.WriteNotes(a.Stderr, "·", notes.Omissions)
-	tables.WriteNotes(a.Stderr, "!", notes.Warnings)
-	return nil
+	return notes, nil
 }
 
 // chart checks the flags of a kind, and returns the chart to draw and the data that it needs.
@@ -200,6 +224,9 @@ func (f *plotFlags) chart(asked chart.Provenance, given func(flag string) bool) 
 	needs.Listed = f.from != ""
 	return chosen, needs, nil
 }
+
+// errMissingRuns marks the error for a chart whose runs are not in the archive.
+var errMissingRuns = errors.New("missing runs")
 
 // SelectChartRuns finds the selected runs or, when a chart file is redrawn, the runs recorded in that file.
 func SelectChartRuns(
@@ -227,7 +254,7 @@ func SelectChartRuns(
 		return nil, err
 	}
 	if len(missing) > 0 {
-		return nil, fmt.Errorf(
+		return nil, usererr.Errorf(errMissingRuns,
 			"%s has %d of the %d runs that %s was drawn from (%s is missing): use --archive to choose an archive that"+
 				" has them all",
 			a.ArchivePath, len(r.IDs), len(of.Runs), file, missing[0])

@@ -30,7 +30,7 @@ func (f *plotFlags) restore(flags *pflag.FlagSet) (chart.Provenance, error) {
 		return drawn, err
 	}
 	if len(drawn.Runs) == 0 {
-		drawn.Runs, err = runsOfFirstPart(f.from, drawn)
+		drawn.Runs, err = runsOfFirstPart(f.from, drawn, present.ReadChart)
 	}
 	if err != nil {
 		return drawn, err
@@ -44,10 +44,10 @@ func (f *plotFlags) restore(flags *pflag.FlagSet) (chart.Provenance, error) {
 }
 
 // runsOfFirstPart returns the runs of a large chart, which only the file of its first part lists.
-func runsOfFirstPart(file string, part chart.Provenance) ([]string, error) {
+func runsOfFirstPart(file string, part chart.Provenance, read func(file string) (chart.Provenance, error)) ([]string, error) {
 	extension := filepath.Ext(file)
 	name := strings.TrimSuffix(file, fmt.Sprintf("-part%d%s", part.Picture, extension)) + extension
-	first, err := present.ReadChart(name)
+	first, err := read(name)
 	if err != nil || first.Digest() != part.RunsSHA256 {
 		return nil, fmt.Errorf("%s is part %d of a large chart, and only the first part lists its runs: "+
 			"keep both files in one directory, under their original names", file, part.Picture)

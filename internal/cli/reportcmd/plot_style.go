@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/internal/cli/present"
 	"github.com/benchctl/benchctl/internal/text/limits"
 	"github.com/benchctl/benchctl/internal/view/chart"
+	"github.com/benchctl/benchctl/internal/view/slide"
 )
 
 // chartStyle holds the flags that control a chart's appearance.
@@ -67,6 +68,9 @@ func (l *chartStyle) chartTheme() (chart.Theme, error) {
 func (l *chartStyle) apply(figure *chart.Figure, given func(flag string) bool) error {
 	if l.title != "" {
 		figure.Title = l.title
+	}
+	if words := figure.Provenance.Words; words != nil && l.title != "" {
+		words.Title = slide.Plain(l.title)
 	}
 	axes := chart.Axes{Y: l.yRange}
 	if given("x-log") {

@@ -1,6 +1,7 @@
 package reportcmd
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -19,6 +20,7 @@ import (
 	"github.com/benchctl/benchctl/internal/view/plot"
 	"github.com/benchctl/benchctl/internal/view/tables"
 	"github.com/benchctl/benchctl/internal/view/terminal"
+	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
 // lead arranges a result for its answer, and says what the chosen runs lack.
@@ -32,11 +34,16 @@ func lead(ctx context.Context, a *cmdenv.App, from *archive.Archive, q results.Q
 	return choice, err
 }
 
+// reportFlags holds the flags of `report`.
+type reportFlags struct {
+	output, from, title, versus, margin, layout string
+	metrics, require, sideNames, slides         []string
+	asJSON                                      bool
+}
+
 // Report returns the command `benchctl report`.
 func Report(a *cmdenv.App) *cobra.Command {
-	var output, title, versus, margin, layout string
-	var metrics, require, sideNames, slides []string
-	var asJSON bool
+	var f reportFlags
 	cmd := &cobra.Command{
 		Use:   "report [SELECT] [-o DIR]",
 		Short: "Print a comparison of runs, or write a report for a design review",
@@ -44,119 +51,144 @@ func Report(a *cmdenv.App) *cobra.Command {
 the experiments that you list, or else the newest suites and comparisons. If
 SELECT leads to one workload or one store, print the same answer as run and
 compare.
-With -o, write a report with slides and an appendix to a directory, as a single
-HTML file and as Markdown.
+With -o, write the draft of a design review to a directory: report.md, its slides,
+and a page with an appendix. Edit report.md, and draw the slides and the page again
+with --from. An edited review is never replaced: a new draft goes to DIR/draft.
 
 SELECT is a selection, as in ` + "`benchctl runs`" + `. The default is all complete runs.
 ` + sidesHelp,
 		Example: `  benchctl report
   benchctl report zookeeper,etcd threads:10 --name zookeeper=Today -o review
-  benchctl report workload:create-set-delete --vs etcd -o review`,
+  benchctl report workload:create-set-delete --vs etcd -o review
+  benchctl report --from review/report.md`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			cmdenv.PostponeGC()
-			if err := cmdenv.CheckOutput("-o", output); err != nil {
+			if !cmd.Flags().Changed("from") {
+				return f.report(cmd, a, args)
+			}
+			if err := checkFromFlags(cmd, args); err != nil {
 				return err
 			}
-			if err := cmdenv.CheckFormat(layout, asJSON); err != nil {
-				return err
-			}
-			if layout != "" && output != "" {
-				return cmdenv.Usagef("--format cannot be used with -o, which writes both index.html and report.md")
-			}
-			from, err := a.ReadArchive(cmd.Context())
-			if err != nil {
-				return err
-			}
-			defer from.Close()
-			expression, err := cmdenv.Selected(cmd.Context(), from, args)
-			if err != nil {
-				return err
-			}
-			if asJSON && output != "" {
-				return cmdenv.Usagef("--json cannot be used with -o, which writes an HTML report")
-			}
-			if versus != "" && output == "" {
-				return cmdenv.Usagef("--vs needs -o: to compare in the terminal, use `benchctl compare --by store --vs %s`", escape.Shell(versus))
-			}
-			if len(slides) > 0 && output == "" {
-				return cmdenv.Usagef("--slides needs -o, which writes the slides")
-			}
-			if margin != "" && output == "" {
-				return cmdenv.Usagef("--margin needs -o: for verdicts in the terminal, use `benchctl compare`")
-			}
-			names, err := cmdenv.ParseMetrics(metrics)
-			if err != nil {
-				return err
-			}
-			if len(names) > 0 && asJSON {
-				return cmdenv.Usagef("--metric cannot be used with --json: use `benchctl export --format jsonl`, or `benchctl compare --by KEY --json`")
-			}
-			ctx, err := withSides(cmd.Context(), a, from, expression, sideNames, nil, nil)
-			if err != nil {
-				return err
-			}
-			if !asJSON {
-				cmd.SetContext(ctx)
-			}
-			criteria, err := cmdenv.CriteriaOf(margin)
-			if err != nil {
-				return err
-			}
-			criteria.Metrics = names
-			q := answering.ReportQuery(expression, criteria)
-			q.Contrast = output != ""
-			q.Versus = versus
-			q.Require = require
-			if output != "" || asJSON {
-				q.Needs = plot.NeedsOf(plot.All...)
-				q.Needs.Metrics = strings.Join(names, ",")
-			}
-			r, err := results.Of(cmd.Context(), from, q)
-			if err != nil {
-				return a.ExplainNoRuns(cmd.Context(), from, cmdenv.AsRequireError(err))
-			}
-			a.WarnOfUnmatched(cmd.Context(), from, r.Missing)
-			tables.WriteNotes(a.Stderr, "!", answering.UnmeasuredMetrics(r, names))
-			var choice results.Choice
-			if output != "" {
-				choice, err = lead(cmd.Context(), a, from, q, r, a.Stderr, layout)
-			} else if !asJSON {
-				choice, err = lead(cmd.Context(), a, from, q, r, a.Stdout, layout)
-			}
-			switch {
-			case err != nil:
-				return err
-			case len(r.Workloads) == 0 && (len(require) == 0 || output != ""):
-				return fmt.Errorf("there is nothing to report: %s", r.WhyEmpty())
-			case output != "":
-				report := present.Report{Dir: output, Title: title, Margin: margin, Slides: slides, Missing: choice.Missing}
-				err = present.WriteReport(cmd.Context(), a, from, report, q, r)
-			case asJSON:
-				err = terminal.WriteJSON(a.JSON, r.ForJSON())
-			default:
-				err = printReport(cmd.Context(), a, from, q, r, choice, layout)
-			}
-			if err != nil {
-				return errors.Join(r.Err(), err) // a missed target keeps its exit code
-			}
-			return r.Err()
+			return reportFrom(cmd, a, f.from, f.slides)
 		},
 		Args:        cobra.ArbitraryArgs,
 		Annotations: map[string]string{cmdenv.Selects: "yes"},
 	}
-	cmd.Flags().StringVarP(&output, "output", "o", "", "write the report and its charts to `DIR`")
-	cmd.Flags().StringVar(&title, "title", "", "replace the report's `TITLE`")
-	cmd.Flags().StringSliceVar(&slides, "slides", nil, "with -o, choose and order the slides by their `NAMES`, such as review,lock,method")
-	cmd.Flags().StringVar(&versus, "vs", "",
+	cmd.Flags().StringVarP(&f.output, "output", "o", "", "write the report and its charts to `DIR`")
+	cmd.Flags().StringVar(&f.title, "title", "", "with -o, head the first slide with `TITLE`")
+	cmd.Flags().StringVar(&f.from, "from", "", "draw the slides and the page again from the edited review `FILE`")
+	cmd.Flags().StringSliceVar(&f.slides, "slides", nil, "with -o or --from, choose and order the slides by their `NAMES`, such as review,lock,method")
+	cmd.Flags().StringVar(&f.versus, "vs", "",
 		"with -o, use the side with this `VALUE`, such as a store's name, as the baseline (default: as in the terminal)")
-	cmdenv.FormatFlag(cmd, &layout)
-	cmdenv.MarginFlag(cmd, &margin)
-	cmdenv.MetricFlag(cmd, &metrics, "also show")
-	nameFlag(cmd, &sideNames)
+	cmdenv.FormatFlag(cmd, &f.layout)
+	cmdenv.MarginFlag(cmd, &f.margin)
+	cmdenv.MetricFlag(cmd, &f.metrics, "also show")
+	nameFlag(cmd, &f.sideNames)
 	a.NotesFlag(cmd)
-	cmdenv.RequireFlag(cmd.Flags(), &require)
-	cmdenv.JSONFlag(cmd, &asJSON)
+	cmdenv.RequireFlag(cmd.Flags(), &f.require)
+	cmdenv.JSONFlag(cmd, &f.asJSON)
 	return cmd
+}
+
+// check rejects the flags that contradict each other.
+func (f *reportFlags) check() error {
+	err := cmp.Or(cmdenv.CheckOutput("-o", f.output), cmdenv.CheckFormat(f.layout, f.asJSON))
+	switch {
+	case err != nil:
+		return err
+	case f.layout != "" && f.output != "":
+		return cmdenv.Usagef("--format cannot be used with -o, which writes both index.html and report.md")
+	case f.asJSON && f.output != "":
+		return cmdenv.Usagef("--json cannot be used with -o, which writes an HTML report")
+	case f.versus != "" && f.output == "":
+		return cmdenv.Usagef("--vs needs -o: to compare in the terminal, use `benchctl compare --by store --vs %s`", escape.Shell(f.versus))
+	case len(f.slides) > 0 && f.output == "":
+		return cmdenv.Usagef("--slides needs -o, which writes the slides")
+	case f.margin != "" && f.output == "":
+		return cmdenv.Usagef("--margin needs -o: for verdicts in the terminal, use `benchctl compare`")
+	case len(f.metrics) > 0 && f.asJSON:
+		return cmdenv.Usagef("--metric cannot be used with --json: use `benchctl export --format jsonl`, or `benchctl compare --by KEY --json`")
+	}
+	return nil
+}
+
+func (f *reportFlags) query(expression *selection.Expression) (q results.Query, _ error) {
+	names, err := cmdenv.ParseMetrics(f.metrics)
+	if err != nil {
+		return q, err
+	}
+	criteria, err := cmdenv.CriteriaOf(f.margin)
+	if err != nil {
+		return q, err
+	}
+	criteria.Metrics = names
+	q = answering.ReportQuery(expression, criteria)
+	q.Contrast = f.output != ""
+	q.Versus = f.versus
+	q.Require = f.require
+	if f.output != "" || f.asJSON {
+		q.Needs = plot.NeedsOf(plot.All...)
+		q.Needs.Metrics = strings.Join(names, ",")
+	}
+	return q, nil
+}
+
+// report prints the selected runs, or writes the draft of their review.
+func (f *reportFlags) report(cmd *cobra.Command, a *cmdenv.App, args []string) error {
+	ctx := cmd.Context()
+	err := f.check()
+	if err != nil {
+		return err
+	}
+	from, err := a.ReadArchive(ctx)
+	if err != nil {
+		return err
+	}
+	defer from.Close()
+	expression, err := cmdenv.Selected(ctx, from, args)
+	if err != nil {
+		return err
+	}
+	q, err := f.query(expression)
+	if err != nil {
+		return err
+	}
+	named, err := withSides(ctx, a, from, expression, f.sideNames, nil, nil)
+	if err != nil {
+		return err
+	}
+	if !f.asJSON {
+		ctx = named
+	}
+	r, err := results.Of(ctx, from, q)
+	if err != nil {
+		return a.ExplainNoRuns(ctx, from, cmdenv.AsRequireError(err))
+	}
+	a.WarnOfUnmatched(ctx, from, r.Missing)
+	tables.WriteNotes(a.Stderr, "!", answering.UnmeasuredMetrics(r, q.Criteria.Metrics))
+	var choice results.Choice
+	if f.output != "" {
+		choice, err = lead(ctx, a, from, q, r, a.Stderr, f.layout)
+	} else if !f.asJSON {
+		choice, err = lead(ctx, a, from, q, r, a.Stdout, f.layout)
+	}
+	switch {
+	case err != nil:
+		return err
+	case len(r.Workloads) == 0 && (len(f.require) == 0 || f.output != ""):
+		return fmt.Errorf("there is nothing to report: %s", r.WhyEmpty())
+	case f.output != "":
+		report := present.Report{Dir: f.output, Title: f.title, Margin: f.margin, Slides: f.slides, Missing: choice.Missing}
+		err = present.WriteReport(ctx, a, from, report, q, r)
+	case f.asJSON:
+		err = terminal.WriteJSON(a.JSON, r.ForJSON())
+	default:
+		err = printReport(ctx, a, from, q, r, choice, f.layout)
+	}
+	if err != nil {
+		return errors.Join(r.Err(), err) // a missed target keeps its exit code
+	}
+	return r.Err()
 }
 
 // printReport prints a comparison as text or as Markdown.

@@ -84,6 +84,7 @@ func writeExperimentReport(ctx context.Context, a *cmdenv.App, from *archive.Arc
 	q := results.Query{Selection: own, Contrast: true, Needs: plot.NeedsOf(plot.All...), OverTime: true, Review: true}
 	r, err := results.Of(ctx, from, q)
 	if err == nil {
+		dir = present.DraftDirectory(a, dir)
 		err = present.KeepEarlierReport(ctx, a, from, dir, id)
 	}
 	if err != nil {

@@ -40,7 +40,12 @@ func (f Figure) description() string {
 			add(p.Title+": ", p.Findings...)
 		}
 	}
-	add("", f.Subtitle)
+	for _, text := range f.authored() {
+		add("", text)
+	}
+	if f.Provenance.Words == nil || !f.Provenance.Words.states(f.Subtitle) {
+		add("", f.Subtitle)
+	}
 	add("", strings.Join(sentences(slices.Concat(f.Essentials, f.Conditions, f.SlideFooter), nil), " "))
 	for _, row := range f.Table {
 		add("", strings.Trim(strings.Join(row, ", "), ", "))
@@ -64,6 +69,19 @@ func (f Figure) description() string {
 	add("Warnings: ", f.Warnings...)
 	add("Caveats: ", f.Caveats...)
 	return strings.Join(said, "\n")
+}
+
+// authored returns the paragraphs, rows and items that an author has written.
+func (f Figure) authored() (texts []string) {
+	if w := f.Provenance.Words; w != nil {
+		for _, text := range slices.Concat(w.Subtitle, w.Warnings, w.Footer) {
+			texts = append(texts, text.String())
+		}
+	}
+	if f.Rows != nil {
+		texts = append(texts, f.Rows.Texts()...)
+	}
+	return texts
 }
 
 // named returns the panel's name for use in text.

@@ -7,6 +7,7 @@ import (
 
 	"github.com/benchctl/benchctl/internal/model/stats"
 	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/view/slide"
 )
 
 // Figure describes a chart. Its picture has words, a drawing, and marks that stay even [Figure.WithWords] of
@@ -35,11 +36,13 @@ type Figure struct {
 	Panels []Panel // either all or none have rows of bars or boxes
 	// Table is drawn in place of panels. Its first row names the columns, and a row of one cell names a group.
 	Table   [][]string
-	Brief   *Brief   // may be nil
-	Tables  []Values // condensed tables for marks that have too many values to list
-	Columns int      // panels per row, if they fit; 0 means automatic
-	XLabel  string   // shared by all panels
-	Caption []string // describes the underlying data
+	Rows    *slide.Slide // an author's table or list, which is drawn in place of panels
+	Image   *Image       // likewise
+	Brief   *Brief       // may be nil
+	Tables  []Values     // condensed tables for marks that have too many values to list
+	Columns int          // panels per row, if they fit; 0 means automatic
+	XLabel  string       // shared by all panels
+	Caption []string     // describes the underlying data
 
 	// OnePerStore asks [Figure.Pictures] to separate the series of a store even if all would fit
 	// one panel, so that every line has its own colour. Sets of panels then share a picture only if they fit one row.
@@ -60,8 +63,6 @@ type Figure struct {
 	Placeholder bool
 
 	Provenance Provenance
-
-	words *Words // replace the figure's own, unless nil
 
 	limited   bool     // the figure is a result of Pictures, and must stay within its limits
 	number    string   // such as "2 of 3"
@@ -92,9 +93,9 @@ const Grey = -1
 // Name returns the full name of a series.
 func (s Series) Name() string { return format.JoinNames(s.Words...) }
 
-// Empty reports whether the figure has neither a table nor a value.
+// Empty reports whether the figure has nothing to draw.
 func (f Figure) Empty() bool {
-	return f.Table == nil && !slices.ContainsFunc(f.Panels, func(p Panel) bool { return !p.span().empty })
+	return f.Table == nil && f.Rows == nil && f.Image == nil && !slices.ContainsFunc(f.Panels, func(p Panel) bool { return !p.span().empty })
 }
 
 // withoutEmptyPanels drops the panels that have no value, unless nothing can be drawn at all.

@@ -1,7 +1,7 @@
 package chart
 
 import (
-	"gonum.org/v1/plot/font"
+	"github.com/benchctl/benchctl/internal/view/slide"
 	"gonum.org/v1/plot/vg"
 	"gonum.org/v1/plot/vg/draw"
 )
@@ -13,10 +13,12 @@ type frame struct {
 	number string // such as "2 of 3"
 }
 
-// Words are the texts of a picture that an author may replace or omit.
+// Words are the texts of a picture that an author may replace or omit. Each [slide.Text] begins a line.
 type Words struct {
-	Title, Subtitle string
-	Footer          []string // whole sentences
+	Title    slide.Text   `json:"title,omitempty"`
+	Subtitle []slide.Text `json:"subtitle,omitempty"`
+	Warnings []slide.Text `json:"warnings,omitempty"` // in red, after the figure's own
+	Footer   []slide.Text `json:"footer,omitempty"`
 }
 
 // marks are the sentences without which a drawing would mislead.
@@ -28,15 +30,16 @@ type marks struct {
 // layOut returns what stands above and below the drawing, and the room between them. It omits no text.
 func (f frame) layOut(t Theme) (head, foot section, room vg.Point) {
 	var top vg.Length
-	if f.Title != "" || f.number != "" {
+	if f.Title != nil || f.number != "" {
 		top = 28
 	}
 	texts := column(
 		space(top),
-		t.paragraph(t.Title, 6, f.Title),
+		t.paragraphs(t.Title, 6, f.Title),
 		space(10),
-		t.paragraph(t.Subtitle, 6, f.Subtitle),
+		t.paragraphs(t.Subtitle, 6, f.Subtitle...),
 		t.paragraph(t.Warning, 8, f.marks.red...),
+		t.paragraphs(t.Warning, 8, f.Warnings...),
 		space(22),
 	)
 	head = section{texts.size, func(c draw.Canvas) {
@@ -45,7 +48,7 @@ func (f frame) layOut(t Theme) (head, foot section, room vg.Point) {
 	}}
 	note := t.Caption
 	note.Color = t.Label.Color
-	smallPrint := column(t.paragraph(note, 6, f.marks.notes...), t.paragraph(t.Caption, 6, f.Footer...))
+	smallPrint := column(t.paragraph(note, 6, f.marks.notes...), t.paragraphs(t.Caption, 6, f.Footer...))
 	if smallPrint.size.Y > 0 { // most drawings of a deck then end at the same height
 		smallPrint.size.Y = max(smallPrint.size.Y, footerLines*(t.Caption.Font.Size+6))
 	}
@@ -55,26 +58,25 @@ func (f frame) layOut(t Theme) (head, foot section, room vg.Point) {
 
 // paragraph lays out sentences between the margins, with some `leading` above each line.
 func (t Theme) paragraph(style draw.TextStyle, leading vg.Length, sentences ...string) section {
-	lines := t.flow(style, sentences)
-	height := style.Font.Size + leading
-	return section{vg.Point{Y: height * vg.Length(len(lines))}, func(c draw.Canvas) {
-		for i, line := range lines {
-			c.SetColor(style.Color)
-			c.FillString(font.DefaultCache.Lookup(style.Font, style.Font.Size), vg.Point{X: c.Min.X, Y: c.Max.Y - height*vg.Length(i+1)}, line)
-		}
-	}}
+	var lines []slide.Text
+	for _, line := range t.flow(style, sentences) {
+		lines = append(lines, slide.Plain(line))
+	}
+	return t.paragraphs(style, leading, lines...)
 }
+
+// widthRounding allows for the rounding of a width that was measured from the same text.
+const widthRounding = 2
 
 // flow wraps sentences one by one, because [wrapped] cuts a text that is too long.
 func (t Theme) flow(style draw.TextStyle, sentences []string) (lines []string) {
-	const rounding = 2
 	for _, text := range sentences {
 		last := len(lines) - 1
 		if last >= 0 {
 			text = lines[last] + " " + text
 			lines = lines[:last]
 		}
-		lines = append(lines, t.wrap(style, text, t.Width-2*t.Margin+rounding)...)
+		lines = append(lines, t.wrap(style, text, t.Width-2*t.Margin+widthRounding)...)
 	}
 	return lines
 }

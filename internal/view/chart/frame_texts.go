@@ -7,6 +7,7 @@ import (
 	"gonum.org/v1/plot/vg/draw"
 
 	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/view/slide"
 )
 
 // This file sorts the texts of a figure into words and marks. It chooses them for the width of a slide, so
@@ -22,11 +23,29 @@ const (
 // WithWords returns the figure with other words, or with none if they are zero. They are drawn in full, and the
 // marks stay. Call it before [Figure.Pictures], because the words decide how much room the drawing has.
 func (f Figure) WithWords(words Words) Figure {
-	f.words = &words
-	if words.Title != "" {
-		f.Title = words.Title
+	f.Provenance.Words = &words
+	if words.Title != nil {
+		f.Title = words.Title.String()
 	}
 	return f
+}
+
+// Draft holds the sentences that a figure's picture has unless other words replace its own.
+type Draft struct {
+	Red    []string // above the drawing
+	Notes  []string // the marks below it
+	Footer []string
+}
+
+// Draft returns the sentences of the figure's own frame.
+func (f Figure) Draft() Draft {
+	f.Provenance.Words = nil
+	kept := f.marks()
+	return Draft{Red: kept.red, Notes: kept.notes, Footer: f.footer(f.ownSubtitle(), kept)}
+}
+
+func (f Figure) ownSubtitle() string {
+	return strings.Join([]string{f.sharedWords(), f.firstTrellis().Subtitle, f.Subtitle, f.describeScales()}, " ")
 }
 
 // frame returns what surrounds a figure's drawing.
@@ -35,22 +54,49 @@ func (f Figure) frame() frame {
 	if f.inDeck() {
 		all.number = format.Integer(f.Provenance.InDeck.Number)
 	}
-	if f.words != nil {
-		all.Words = *f.words
+	if f.Provenance.Words != nil {
+		all.Words = *f.Provenance.Words
+		all.Warnings = nil
+		for _, text := range f.Provenance.Words.Warnings {
+			if !slices.Contains(all.marks.red, text.String()) {
+				all.Warnings = append(all.Warnings, text)
+			}
+		}
 		return all
 	}
-	subtitle := strings.Join([]string{f.sharedWords(), f.firstTrellis().Subtitle, f.Subtitle, f.describeScales()}, " ")
-	all.Words = Words{Title: f.Title, Subtitle: subtitle, Footer: f.footer(subtitle, all.marks)}
+	all.Title = SlidePreset.limited(SlidePreset.Title, f.Title)
+	all.Subtitle = []slide.Text{SlidePreset.limited(SlidePreset.Subtitle, f.ownSubtitle())}
+	all.Footer = []slide.Text{slide.Plain(strings.Join(f.footer(f.ownSubtitle(), all.marks), " "))}
 	return all
+}
+
+// limited cuts a text that would leave no room for the drawing.
+func (t Theme) limited(style draw.TextStyle, text string) slide.Text {
+	lines := t.flow(style, []string{text})
+	if len(lines) < mostLines {
+		return slide.Plain(strings.TrimSpace(strings.ReplaceAll(text, "\n", " ")))
+	}
+	return slide.Plain(strings.Join(lines, " "))
 }
 
 func (f Figure) inDeck() bool { return f.Provenance.InDeck.Number > 0 }
 
-// marks returns the sentences that stay with the drawing. A deck keeps its red for the warnings that invalidate a result.
+// hasPlainCautions reports whether the cautions are notes. A chart that an author adds to a deck keeps them red.
+func (f Figure) hasPlainCautions() bool {
+	return f.Provenance.InDeck.Drafted || f.inDeck() && f.Provenance.Words == nil
+}
+
+// states reports whether the subtitle repeats a sentence, so that it need not be drawn twice.
+func (w Words) states(sentence string) bool {
+	wanted := strings.ToLower(strings.TrimSuffix(sentence, "."))
+	return slices.ContainsFunc(w.Subtitle, func(text slide.Text) bool { return strings.Contains(strings.ToLower(text.String()), wanted) })
+}
+
+// marks returns the sentences that stay with the drawing. A draft keeps its red for the warnings that invalidate a result.
 func (f Figure) marks() marks {
 	var red, cautions []string
 	for _, text := range f.Warnings {
-		if f.inDeck() && slices.Contains(f.Cautions, text) {
+		if f.hasPlainCautions() && slices.Contains(f.Cautions, text) {
 			cautions = append(cautions, text)
 		} else {
 			red = append(red, text)
@@ -62,9 +108,13 @@ func (f Figure) marks() marks {
 		notes = append(notes, f.Wordings[text])
 	}
 	notes = append(notes, f.word(f.Essentials, withFullStop)...)
-	if f.words != nil {
+	if f.Provenance.Words != nil {
 		notes = append(notes, format.JoinNames(f.heading...), f.sharedWords(), f.firstTrellis().Shows)
-		notes = append(notes, f.SubtitleMarks...)
+		for _, text := range f.SubtitleMarks {
+			if !f.Provenance.Words.states(text) {
+				notes = append(notes, text)
+			}
+		}
 		notes = append(notes, f.describeScales(), format.If(f.unaligned, scalesDiffer))
 	}
 	notes = append(notes, f.Notes...)

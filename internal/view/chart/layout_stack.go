@@ -62,7 +62,7 @@ func (f Figure) stacked(theme Theme) (stack, error) {
 		zoom = max(min(theme.Width/slide.Width, theme.Height/slide.Height), documentZoom)
 	}
 	zoom = min(zoom, theme.Width/narrowestPage)
-	if f.Table != nil || f.pageSize.X > 0 {
+	if f.Table != nil || f.Rows != nil || f.pageSize.X > 0 {
 		zoom = min(zoom, theme.Width/slide.Width)
 	}
 	if theme.narrow {
@@ -110,6 +110,8 @@ func (f Figure) sections(theme Theme, room vg.Point) (all []section) {
 	f = f.withoutEmptyPanels()
 	room.Y = max(room.Y, leastBody)
 	switch {
+	case f.Image != nil:
+		return []section{f.Image.section(room)}
 	case f.hasRows():
 		return f.rowSections(theme, room)
 	case f.limited:
@@ -190,13 +192,13 @@ func (f Figure) narrowRows(theme Theme, width vg.Length) (all []section) {
 	}
 	for rows := content.Table.Rows; len(rows) > 0; { // the name of a group has no room beside its rows
 		head := rows[0]
-		group := &slide.Table{Columns: content.Table.Columns}
-		for ; len(rows) > 0 && rows[0].Group == head.Group && rows[0].Load == head.Load; rows = rows[1:] {
-			group.Rows = append(group.Rows, slide.Row{Name: rows[0].Name, Highlighted: head.Highlighted, Cells: rows[0].Cells})
+		group := &slide.Table{Corner: content.Table.Corner, Columns: content.Table.Columns}
+		for ; len(rows) > 0 && rows[0].SharesGroup(head); rows = rows[1:] {
+			group.Rows = append(group.Rows, slide.Row{Name: rows[0].Name, Cells: rows[0].Cells})
 		}
 		first := len(all)
 		add(slide.Slide{Table: group, Stores: content.Stores})
-		all[first] = column(theme.heading(head.Group, head.Load), all[first])
+		all[first] = column(theme.heading(head.Group.String(), head.Load.String()), all[first])
 	}
 	return all
 }

@@ -19,13 +19,13 @@ import (
 )
 
 // pdfCanvas draws on an fpdf page. It replaces vgpdf, which embeds only one font, supports only
-// Windows-1252 text and writes no metadata. pdfCanvas embeds subsets of both font weights, and
+// Windows-1252 text and writes no metadata. pdfCanvas embeds subsets of the fonts, and
 // its text is searchable.
 type pdfCanvas struct {
-	vg.Canvas // nil, because a figure is drawn without transforms and images
+	vg.Canvas // nil, because a figure is drawn without transforms
 	doc       *fpdf.Fpdf
 	theme     Theme
-	known     map[stdfont.Weight]bool // the font weights embedded so far
+	known     map[string]bool // the fonts embedded so far
 }
 
 func newPDF(theme Theme) *pdfCanvas {
@@ -39,7 +39,7 @@ func newPDF(theme Theme) *pdfCanvas {
 	doc.SetMargins(0, 0, 0)
 	doc.SetAutoPageBreak(false, 0)
 	doc.AddPageFormat("P", size)
-	c := &pdfCanvas{doc: doc, theme: theme, known: map[stdfont.Weight]bool{}}
+	c := &pdfCanvas{doc: doc, theme: theme, known: map[string]bool{}}
 	vg.Initialize(c)
 	return c
 }
@@ -105,16 +105,20 @@ func (c *pdfCanvas) FillString(face font.Face, at vg.Point, text string) {
 	if face.Font.Weight == stdfont.WeightBold {
 		style = "B"
 	}
-	if !c.known[face.Font.Weight] {
+	if face.Font.Style == stdfont.StyleItalic {
+		style += "I"
+	}
+	family := strings.ToLower(string(face.Font.Variant))
+	if !c.known[family+style] {
 		var source bytes.Buffer
 		if _, err := face.Face.WriteSourceTo(nil, &source); err != nil {
 			c.doc.SetError(err)
 			return
 		}
-		c.doc.AddUTF8FontFromBytes("sans", style, source.Bytes())
-		c.known[face.Font.Weight] = true
+		c.doc.AddUTF8FontFromBytes(family, style, source.Bytes())
+		c.known[family+style] = true
 	}
-	c.doc.SetFont("sans", style, face.Font.Size.Points())
+	c.doc.SetFont(family, style, face.Font.Size.Points())
 	x, y := c.at(at)
 	if !needsShaping(face, text) {
 		c.doc.Text(x, y, text)

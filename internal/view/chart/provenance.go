@@ -8,6 +8,8 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"maps"
+	"slices"
 	"strings"
 	"unicode/utf16"
 
@@ -29,6 +31,7 @@ type Provenance struct {
 	Basis     string            `json:"basis,omitempty"`    // says which selected runs the chart omits
 	LeftOut   []string          `json:"left_out,omitempty"` // the names of the stores that only those runs have
 	InDeck    InDeck            `json:"in_deck,omitzero"`   // set for a slide of a deck
+	Words     *Words            `json:"words,omitempty"`    // replace the figure's own, unless nil
 	// Violations says which guarantees were violated in later experiments that the chart omits.
 	Violations string `json:"violations,omitempty"`
 	// RunsSHA256 replaces Runs in the file of a later picture, if they are many. The first picture lists them.
@@ -37,8 +40,27 @@ type Provenance struct {
 
 // InDeck holds what a slide takes from its deck, whose last slide has the rest of the small print.
 type InDeck struct {
-	Number int      `json:"number"`           // from 1
-	Footer []string `json:"footer,omitempty"` // replaces the figure's own
+	Number  int      `json:"number"`            // from 1; 0 in the file of a review's chart
+	Footer  []string `json:"footer,omitempty"`  // replaces the figure's own
+	Drafted bool     `json:"drafted,omitempty"` // benchctl chose the chart for a review
+}
+
+// pageOptions change only the page on which a chart is drawn, or its words.
+var pageOptions = []string{"preset", "theme", "dark", "size", "title"}
+
+// WithoutPage returns the provenance without the options that a deck overrides.
+func (p Provenance) WithoutPage() Provenance {
+	p.Options = maps.Clone(p.Options)
+	for _, name := range pageOptions {
+		delete(p.Options, name)
+	}
+	return p
+}
+
+// HasSameDrawing reports whether two files show the same chart of the same runs.
+func (p Provenance) HasSameDrawing(other Provenance) bool {
+	return p.Kind == other.Kind && p.Selection == other.Selection && p.Picture == other.Picture && slices.Equal(p.Runs, other.Runs) &&
+		maps.Equal(p.WithoutPage().Options, other.WithoutPage().Options)
 }
 
 // mostRepeated is the number of runs that every picture of a chart lists. More runs also make more pictures, so
@@ -135,7 +157,8 @@ func ReadProvenance(from io.Reader) (Provenance, error) {
 // check rejects a provenance from which no chart can be drawn.
 func (p Provenance) check() error {
 	if p.Kind == "" {
-		return usererr.Errorf(ErrProvenance, "cannot redraw the chart: its metadata does not name the kind of chart")
+		return usererr.Errorf(ErrProvenance, "cannot redraw the chart: its metadata does not name the kind of chart; "+
+			"`benchctl report --from` redraws the tables and texts of a deck")
 	}
 	if len(p.Runs) == 0 && p.RunsSHA256 == "" {
 		return usererr.Errorf(ErrProvenance, "cannot redraw the chart: its metadata does not list the runs that it shows")

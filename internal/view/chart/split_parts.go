@@ -21,7 +21,7 @@ const (
 // Each [Trellis] is one picture. A figure within these limits is returned as the only element. Otherwise the texts and
 // the provenance number the pictures, and the first picture has the figure's Tables.
 func (f Figure) Pictures() []Figure {
-	if f.limited || f.Empty() {
+	if f.limited || f.Empty() || f.Image != nil {
 		return []Figure{f}
 	}
 	f.limited = true

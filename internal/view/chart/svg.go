@@ -20,7 +20,7 @@ import (
 // svgCanvas writes paths as they are drawn, and the texts at the end. It uses only elements that the sanitisers
 // of wikis keep, which excludes <use>.
 type svgCanvas struct {
-	vg.Canvas  // nil, because a figure is drawn without transforms and images
+	vg.Canvas  // nil, because a figure is drawn without transforms
 	theme      Theme
 	body       bytes.Buffer
 	color      color.Color
@@ -197,6 +197,12 @@ func (c *svgCanvas) typed() {
 			places(t.face.Font.Size.Points(), 2), places(textWidth(t.face.Font, t.text).Points(), 2))
 		if t.face.Font.Weight == stdfont.WeightBold {
 			b.WriteString(` font-weight="bold"`)
+		}
+		if t.face.Font.Style == stdfont.StyleItalic {
+			b.WriteString(` font-style="italic"`)
+		}
+		if t.face.Font.Variant == "Mono" {
+			b.WriteString(` font-family="'Liberation Mono','Courier New',monospace"`)
 		}
 		b.WriteString(` fill="`)
 		c.writeColor("#%06x", t.color)

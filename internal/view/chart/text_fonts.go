@@ -10,6 +10,8 @@ import (
 	"sync"
 	"unicode"
 
+	"codeberg.org/go-fonts/dejavu/dejavusans"
+
 	otfont "github.com/go-text/typesetting/font"
 	"github.com/go-text/typesetting/fontscan"
 	"github.com/go-text/typesetting/language"
@@ -67,10 +69,10 @@ func drawable(face font.Face, r rune) bool {
 	return installed(face, r) != nil
 }
 
-// MissingGlyphs returns the characters of the figure's title, subtitle and series that no installed font has.
+// MissingGlyphs returns the characters of the figure's words, rows and series that no installed font has.
 // PNG and PDF files show them as escape sequences.
 func (f Figure) MissingGlyphs() (missing string) {
-	all := f.Title + f.Subtitle
+	all := f.Title + f.Subtitle + strings.Join(f.authored(), "")
 	for _, s := range f.Series {
 		all += s.Name()
 	}
@@ -131,9 +133,11 @@ func installed(like font.Face, r rune) *otfont.Face {
 	return face
 }
 
-// systemFonts indexes the installed fonts. The result is empty if there are none.
+// systemFonts indexes the installed fonts.
 func systemFonts() *fontscan.FontMap {
 	all := fontscan.NewFontMap(log.New(io.Discard, "", 0))
+	// The bundled font lacks symbols such as ★, which a review must show on any machine.
+	defer func() { _ = all.AddFont(bytes.NewReader(dejavusans.TTF), "symbols", "") }() // the font is part of the program
 	// The library fails unless it can save its index.
 	dir, err := cacheDir()
 	if err != nil {

@@ -148,7 +148,7 @@ func inPoints(distance fixed.Int26_6, face font.Face) vg.Length {
 
 // textWidth returns the width of a line in any script.
 func textWidth(in font.Font, text string) vg.Length {
-	if format.Printable(text) < len(text) {
+	if format.Printable(text) < len(text) || in.Variant == "Mono" || in.Style != stdfont.StyleNormal {
 		return widths.Get(textInFont{in, text}, func() vg.Length { return measureText(font.DefaultCache.Lookup(in, in.Size), text) })
 	}
 	m := asciiMetrics[in.Weight]()

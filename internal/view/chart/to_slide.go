@@ -18,8 +18,6 @@ type Brief struct {
 	BySeries bool
 	// Captions names the column of [Bars.Captions].
 	Captions string
-	// Highlighted names a group of Figure.Table.
-	Highlighted string
 	// Loads has the small print below the names of Figure.Table's groups, by their row.
 	Loads map[int]string
 	// Distrusted lists the cells of Figure.Table that are red, by their row and column.
@@ -37,17 +35,24 @@ type Number struct {
 // hasRows reports whether package slide draws the panel.
 func (p Panel) hasRows() bool { return p.rowMark() != nil }
 
-func (f Figure) hasRows() bool { return f.Table != nil || slices.ContainsFunc(f.Panels, Panel.hasRows) }
+func (f Figure) hasRows() bool {
+	return f.Table != nil || f.Rows != nil || slices.ContainsFunc(f.Panels, Panel.hasRows)
+}
 
 // pages divides a table or bars at the size of a slide, so that a page is the same in every theme.
 func (f Figure) pages() []Figure {
 	size := f.roomOnSlide()
 	size.Y = max(size.Y, leastBody)
-	pages := slices.Repeat([]Figure{f}, len(f.slide().Pages(SlidePreset.pen(), size)))
+	divided := f.slide().Pages(SlidePreset.pen(), size)
+	pages := slices.Repeat([]Figure{f}, len(divided))
 	if len(pages) < 2 {
 		return []Figure{f}
 	}
 	for i := range pages {
+		if f.Rows != nil { // they may be many, so no page lays out the others again
+			pages[i].Rows = &divided[i].Content
+			continue
+		}
 		pages[i].page = i
 		pages[i].pageSize = size
 	}
@@ -121,12 +126,17 @@ func RenderDeck(w io.Writer, title string, figures []Figure) error {
 	return canvas.write(w, Figure{Title: title, Provenance: Provenance{Program: figures[0].Provenance.Program}})
 }
 
-func (t Theme) pen() slide.Pen { return slide.Pen{Handler: t.Label.Handler, Wrap: t.wrap} }
+func (t Theme) pen() slide.Pen {
+	return slide.Pen{Handler: t.Label.Handler, Wrap: t.wrap, Flow: flowSpans, WriteLine: writeSpans}
+}
 
 func (f Figure) slide() (s slide.Slide) {
+	if f.Rows != nil {
+		s = *f.Rows
+	}
 	s.Stores = f.allStores()
 	if f.Table != nil {
-		s.Table = f.slideTable()
+		s.Table = f.SlideTable()
 		return s
 	}
 	for _, p := range f.Panels {
@@ -135,7 +145,8 @@ func (f Figure) slide() (s slide.Slide) {
 	return s
 }
 
-func (f Figure) slideTable() *slide.Table {
+// SlideTable returns the figure's Table as it is drawn.
+func (f Figure) SlideTable() *slide.Table {
 	if f.Brief == nil {
 		f.Brief = &Brief{}
 	}
@@ -144,7 +155,7 @@ func (f Figure) slideTable() *slide.Table {
 		return t
 	}
 	for i, name := range f.Table[0][1:] {
-		t.Columns = append(t.Columns, slide.Column{Label: name})
+		t.Columns = append(t.Columns, slide.Column{Label: slide.Plain(name)})
 		if i < len(f.Series) {
 			t.Columns[i].Store = f.Series[i].Store
 		}
@@ -158,10 +169,10 @@ func (f Figure) slideTable() *slide.Table {
 		if r == 0 || len(texts) < 2 {
 			continue
 		}
-		row := slide.Row{Group: group, Load: load, Name: texts[0], Highlighted: group != "" && group == f.Brief.Highlighted}
+		row := slide.Row{Group: slide.Plain(group), Load: slide.Plain(load), Name: slide.Plain(texts[0])}
 		row.Cells = make([]slide.Cell, len(t.Columns))
 		for c := range min(len(row.Cells), len(texts)-1) {
-			row.Cells[c] = slide.Cell{Text: texts[c+1], Distrusted: slices.Contains(f.Brief.Distrusted, [2]int{r, c + 1})}
+			row.Cells[c] = slide.Cell{Text: slide.Plain(texts[c+1]), Distrusted: slices.Contains(f.Brief.Distrusted, [2]int{r, c + 1})}
 		}
 		t.Rows = append(t.Rows, row)
 	}

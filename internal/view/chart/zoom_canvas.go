@@ -3,6 +3,7 @@ package chart
 import (
 	"image/color"
 	"slices"
+	"strings"
 
 	"gonum.org/v1/plot/font"
 	"gonum.org/v1/plot/vg"
@@ -68,6 +69,21 @@ func (z *zoomed) scaled(path vg.Path) vg.Path {
 		path[i].Radius *= z.by
 	}
 	return path
+}
+
+func (z *zoomed) scaledRectangle(r vg.Rectangle) vg.Rectangle {
+	return vg.Rectangle{Min: r.Min.Scale(z.by), Max: r.Max.Scale(z.by)}
+}
+
+// link makes an area of a PDF lead to a web page.
+func (z *zoomed) link(area vg.Rectangle, address string) {
+	pdf, isPDF := z.Canvas.(*pdfCanvas)
+	if !isPDF || !strings.HasPrefix(address, "https://") && !strings.HasPrefix(address, "http://") {
+		return
+	}
+	area = z.scaledRectangle(area)
+	x, y := pdf.at(vg.Point{X: area.Min.X, Y: area.Max.Y})
+	pdf.doc.LinkString(x, y, area.Size().X.Points(), area.Size().Y.Points(), address)
 }
 
 func (z *zoomed) FillString(face font.Face, at vg.Point, text string) {

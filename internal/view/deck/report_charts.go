@@ -30,10 +30,8 @@ type Drawing struct {
 	Versus    string // the baseline group of verdict charts; defaults to the first
 	Margin    string // equivalence margin of verdict charts, such as 5%; empty for the default
 	Metric    string // comma-separated metrics that verdict charts show in addition to the default ones
-	// Inline skips rendering the standalone chart files, unless WithSlides is set.
+	// Inline skips all files, for a page that is served alone.
 	Inline bool
-	// WithSlides makes [Page] show the slides below the conclusion. [Drawing.SlideFiles] then has their files.
-	WithSlides bool
 	// SlideNames chooses and orders the slides, unless it is empty.
 	SlideNames []string
 	// Say formats an error for readers. If it is nil, the error's own text is used.
@@ -49,7 +47,7 @@ type Drawing struct {
 	changes    []*deckSlide           // the slides on what changed
 	deck       []chart.Figure         // the pages of the PDF
 	missing    []string               // see [Drawing.MissingSlides]
-	files      []*SlideFile
+	files      []*File
 	background *errgroup.Group
 }
 
@@ -156,9 +154,9 @@ func (d *Drawing) Draw(figure chart.Figure, _ *conclusion.Workload) (page.Figure
 	return d.drawWhole(figure, chart.Slide)
 }
 
-// withFile returns a figure's texts and values, and the content of its file.
-func (d *Drawing) withFile(figure chart.Figure, theme chart.Theme) (shown page.Figure, err error) {
-	shown = page.Figure{Title: figure.Title, Alt: figure.Title + ": " + figure.Subtitle}
+// describe returns a figure's texts and values.
+func (d *Drawing) describe(figure chart.Figure) page.Figure {
+	shown := page.Figure{Title: figure.Title, Alt: figure.Title + ": " + figure.Subtitle}
 	if figure.Provenance.Picture > 1 { // all parts have the same title
 		shown.Title += fmt.Sprintf(" (part %d)", figure.Provenance.Picture)
 	}
@@ -168,12 +166,7 @@ func (d *Drawing) withFile(figure chart.Figure, theme chart.Theme) (shown page.F
 	for i := 0; !repeated && i < len(values); i++ {
 		shown.Values = append(shown.Values, valuesTable(values[i]))
 	}
-	if !d.Inline || d.WithSlides {
-		var svg bytes.Buffer
-		err = growToFit(theme, func(t chart.Theme) error { return figure.Render(&svg, chart.SVG, t) })
-		shown.SVG = svg.Bytes()
-	}
-	return shown, err
+	return shown
 }
 
 // growToFit increases a theme's height until a figure can be rendered.

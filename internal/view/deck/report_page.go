@@ -1,51 +1,101 @@
-// Package deck builds reports for design reviews from an archive. It draws their charts
-// and collects the commands and files needed to reproduce them.
+// Package deck builds design reviews. [Page] plans the slides, writes them as a draft in Markdown, and adds an appendix.
+// [Drawing.DrawReview] draws the slides and the page from such a file after its author has edited it.
 package deck
 
 import (
 	"context"
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/condition"
 	"github.com/benchctl/benchctl/internal/analysis/difference"
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/plan/design"
 	"github.com/benchctl/benchctl/internal/view/chart"
 	"github.com/benchctl/benchctl/internal/view/page"
 	"github.com/benchctl/benchctl/internal/view/plot"
+	"github.com/benchctl/benchctl/internal/view/reviewfile"
 	"github.com/benchctl/benchctl/workloads"
 )
 
 // Asked holds the user's options for a report.
 type Asked struct {
-	Title   string // defaults to the names of the workloads and stores
-	Versus  string // the baseline group; see conclusion.Comparison.Contrasts for the default
-	Archive string // the archive's name
-	Command string // the command line that produces the report
+	Title   string   // heads the first slide
+	Versus  string   // the baseline group; see conclusion.Comparison.Contrasts for the default
+	Archive string   // the archive's name
+	Command string   // the command line that produces the report
+	Missing []string // sentences on what the selected runs lack
+	Origin  reviewfile.Origin
 }
 
-// Page builds the report for a comparison and the differences between its groups, with their explanations if they have any.
+// Page builds the draft and the appendix for a comparison and the differences between its groups, with their
+// explanations if they have any.
 func Page(
 	ctx context.Context, from *archive.Archive, c *conclusion.Comparison, differences []*difference.Differences, asked Asked, d *Drawing,
 ) (page.Page, error) {
-	page, err := d.page(ctx, from, c, differences, asked)
-	return page, d.finish(err)
+	p, err := d.draftAndAppendix(ctx, from, c, differences, asked)
+	return p, d.finish(err)
 }
 
-// Deck returns the slides of a report's PDF, and the report without its charts. It is much quicker than [Page].
+// Deck returns the slides of a draft, and the report without its charts. It is much quicker than [Page].
 func (d *Drawing) Deck(ctx context.Context, from *archive.Archive, c *conclusion.Comparison,
-	differences []*difference.Differences) (page.Page, []chart.Figure, error) {
+	differences []*difference.Differences, missing []string) (page.Page, []chart.Figure, error) {
 	own := *d
-	own.WithSlides = true
+	own.Inline = true
 	own.onlyDeck = true
-	page, err := own.page(ctx, from, c, differences, Asked{Versus: d.Versus, Archive: from.Path()})
-	return page, own.deck, err
+	p, err := own.draftAndAppendix(ctx, from, c, differences, Asked{Versus: d.Versus, Archive: from.Path(), Missing: missing})
+	return p, own.deck, err
 }
 
-func (d *Drawing) page(
+func (d *Drawing) draftAndAppendix(
+	ctx context.Context, from *archive.Archive, c *conclusion.Comparison, differences []*difference.Differences, asked Asked,
+) (page.Page, error) {
+	p, err := d.Appendix(ctx, from, c, differences, asked)
+	if err != nil {
+		return p, err
+	}
+	slides, err := d.planSlides(ctx, from)
+	if err != nil {
+		return p, err
+	}
+	draft := d.writeDraft(slides, asked)
+	text := d.withColours(asked.Origin).Sign(draft.text())
+	review, err := reviewfile.Parse(text)
+	if err != nil {
+		return p, fmt.Errorf("read the draft: %w", err)
+	}
+	if !d.Inline {
+		d.files = append(d.files, &File{Name: reviewfile.Name, Content: text})
+		for _, image := range review.Images() {
+			d.AddChart(image.Path, draft.charts[image.Path], chart.SVG)
+			d.AddChart(strings.TrimSuffix(image.Path, ".svg")+".png", draft.charts[image.Path], chart.PNG)
+		}
+	}
+	err = d.drawReview(review, review.Sections, draft.charts, &p)
+	d.omitOthers()
+	return p, err
+}
+
+// withColours completes an origin with the stores, and the names that the tables give them.
+func (d *Drawing) withColours(o reviewfile.Origin) reviewfile.Origin {
+	o.Stores = d.stores
+	o.Columns = map[string]string{}
+	if d.review != nil {
+		for _, c := range d.review.Columns {
+			if name := condition.ReviewNames(d.review).Side(c.Name, c.Version); !strings.HasPrefix(name, storename.Label(c.Store)) {
+				o.Columns[name] = c.Store
+			}
+		}
+	}
+	return o
+}
+
+// Appendix builds a page without its review.
+func (d *Drawing) Appendix(
 	ctx context.Context, from *archive.Archive, c *conclusion.Comparison, differences []*difference.Differences, asked Asked,
 ) (page.Page, error) {
 	experiments, err := from.Experiments(ctx, c.Experiments()...)
@@ -63,54 +113,19 @@ func (d *Drawing) page(
 	if err != nil {
 		return page.Page{}, err
 	}
-	var slides []page.Slide
-	if d.WithSlides {
-		slides, err = d.drawDeck(ctx, from)
-	} else {
-		slides, err = d.drawSizings(ctx)
-	}
-	if err != nil {
-		return page.Page{}, err
-	}
-	page, err := page.New(page.Review{
+	p, err := page.New(page.Review{
 		Comparison: c, Differences: differences, Versus: asked.Versus, Title: asked.Title, Archive: asked.Archive, Command: asked.Command,
-		Experiments: experiments, Files: files, Changes: changes, Slides: slides,
+		Experiments: experiments, Files: files, Changes: changes,
 		Draw: func(l *conclusion.Workload, suffix string) ([]page.Figure, error) {
 			source := condition.ReviewSource(c.Review, l, true)
 			if l.AboutSizing() && source != nil {
-				return d.drawSource(ctx, source, suffix, plot.OfSizing()[sizingTimeline:])
+				return d.drawSource(ctx, source, suffix, plot.OfSizing())
 			}
 			return d.Workload(ctx, l, suffix)
 		},
 	})
-	if err == nil && d.WithSlides && !d.onlyDeck {
-		d.omitOthers()
-		d.addDeck(&page)
-	}
-	return page, err
-}
-
-// sizingTimeline is the place in [plot.OfSizing] of the first chart that is no slide.
-const sizingTimeline = 2
-
-// drawSizings draws the charts that a page without files shows in place of the slides of its sizings.
-func (d *Drawing) drawSizings(ctx context.Context) (slides []page.Slide, _ error) {
-	if d.review == nil {
-		return nil, nil
-	}
-	for _, source := range d.review.Sources {
-		if !source.Sizing || source.Workload == nil {
-			continue
-		}
-		figures, err := d.drawSource(ctx, source, "", plot.OfSizing()[:sizingTimeline])
-		if err != nil {
-			return nil, err
-		}
-		for _, figure := range figures {
-			slides = append(slides, page.Slide{Topic: figure.Kind, Figure: &figure})
-		}
-	}
-	return slides, nil
+	p.Lead = strings.Join(append(slices.Clone(asked.Missing), p.Lead), " ")
+	return p, err
 }
 
 // drawSource draws some charts of a review's source. Their provenance selects only its runs.

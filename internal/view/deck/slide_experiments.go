@@ -205,7 +205,8 @@ func (d *Drawing) readPart(
 	return nil, nil
 }
 
-// planSubject returns the one slide of some runs, and the others that they have on request. That of a suite is its first.
+// planSubject returns the one slide of some runs, and the others that they have on request. That of a suite is its first,
+// and a sizing also keeps its failovers.
 func (d *Drawing) planSubject(ctx context.Context, s subject, onlySuites bool) (slides []*deckSlide, _ error) {
 	var offered []plot.Slide
 	switch {
@@ -222,7 +223,8 @@ func (d *Drawing) planSubject(ctx context.Context, s subject, onlySuites bool) (
 		if err != nil {
 			return nil, err
 		}
-		planned.onRequest = !onlySuites && (!s.isSuite() || len(slides) > 0)
+		isEssential := s.isSuite() && len(slides) == 0 || s.AboutSizing() && slide.Topic == "failover"
+		planned.onRequest = !onlySuites && !isEssential
 		slides = append(slides, planned)
 	}
 	if s.isSuite() && len(slides) > 0 {

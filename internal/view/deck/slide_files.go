@@ -3,6 +3,7 @@ package deck
 import (
 	"bytes"
 	"cmp"
+	"errors"
 	"io"
 	"runtime"
 	"slices"
@@ -14,20 +15,20 @@ import (
 	"github.com/benchctl/benchctl/internal/view/plot"
 )
 
-// SlideFile is a slide in one format.
-type SlideFile struct {
+// File is a file of a report.
+type File struct {
 	Name    string // a path with slashes, relative to the page
 	Content []byte // nil if the slide does not apply to the runs
 }
 
 // Write writes the file's content.
-func (f SlideFile) Write(w io.Writer) error {
+func (f File) Write(w io.Writer) error {
 	_, err := w.Write(f.Content)
 	return err
 }
 
-// SlideFiles returns the files of the slides that [Page] drew or omitted, and the deck.
-func (d *Drawing) SlideFiles() (files []SlideFile) {
+// Files returns the charts, the slides and the deck that were drawn or omitted, and the text of a draft.
+func (d *Drawing) Files() (files []File) {
 	for _, file := range d.files {
 		files = append(files, *file)
 	}
@@ -38,7 +39,7 @@ func (d *Drawing) SlideFiles() (files []SlideFile) {
 // caller must end with [Drawing.finish].
 func (d *Drawing) renderLater(name string, render func(io.Writer) error) {
 	const mostAtOnce = 6 // bounds the memory
-	file := &SlideFile{Name: name}
+	file := &File{Name: name}
 	d.files = append(d.files, file)
 	if d.background == nil {
 		d.background = &errgroup.Group{}
@@ -76,53 +77,60 @@ func FixedSlideNames() []string {
 func (d *Drawing) omitOthers() {
 	for _, name := range FixedSlideNames() {
 		stem := "slides/" + name
-		if !slices.ContainsFunc(d.files, func(f *SlideFile) bool { return f.Name == stem+".png" }) {
-			d.files = append(d.files, &SlideFile{Name: stem + ".png"}, &SlideFile{Name: stem + ".svg"})
+		if !slices.ContainsFunc(d.files, func(f *File) bool { return f.Name == stem+".png" }) {
+			d.files = append(d.files, &File{Name: stem + ".png"}, &File{Name: stem + ".svg"})
 		}
 	}
-}
-
-// addDeck adds one PDF with a page's slides.
-func (d *Drawing) addDeck(page *page.Page) {
-	const name = "slides.pdf"
-	if d.deck == nil {
-		d.files = append(d.files, &SlideFile{Name: name})
-		return
-	}
-	page.Deck = name
-	title := page.Title
-	d.renderLater(name, func(w io.Writer) error { return chart.RenderDeck(w, title, d.deck) })
 }
 
 // publish adds the files of each page of a slide, and returns links to them.
-func (d *Drawing) publish(s *deckSlide) (links []page.Slide, _ error) {
-	if d.onlyDeck {
+func (d *Drawing) publish(name string, pages []chart.Figure) (links []page.Slide, _ error) {
+	if d.Inline {
 		return nil, nil
 	}
-	for _, p := range s.pages {
-		shown, err := d.withFile(p, chart.SlidePreset)
+	for i, p := range pages {
+		var svg bytes.Buffer
+		err := p.Render(&svg, chart.SVG, chart.SlidePreset)
 		if err != nil {
 			return nil, err
 		}
-		stem := "slides/" + s.name
-		link := page.Slide{Topic: s.name, Workload: p.Provenance.SHA256, PNG: p.FileName(stem + ".png"), SVG: p.FileName(stem + ".svg")}
-		if s.name != decisionName && s.name != featuresName { // the page has these tables itself
-			link.Figure = &shown
-			shown.Light, shown.Dark, err = InPage(p, chart.SlidePreset)
-		}
-		if err != nil {
-			return nil, err
-		}
-		d.files = append(d.files, &SlideFile{Name: link.SVG, Content: shown.SVG})
+		part := chart.Figure{Provenance: chart.Provenance{Picture: i + 1}}
+		link := page.Slide{Name: name, PNG: part.FileName("slides/" + name + ".png"), SVG: part.FileName("slides/" + name + ".svg")}
+		d.files = append(d.files, &File{Name: link.SVG, Content: svg.Bytes()})
 		d.renderLater(link.PNG, func(w io.Writer) error { return p.Render(w, chart.PNG, chart.SlidePreset) })
 		links = append(links, link)
 	}
 	return links, nil
 }
 
+// AddChart adds the file of a chart without its words. A PNG that cannot hold all its parts is omitted.
+func (d *Drawing) AddChart(name string, f chart.Figure, format chart.Format) {
+	f.Provenance = f.Provenance.WithoutPage()
+	d.renderLater(name, func(w io.Writer) error {
+		err := f.WithWords(chart.Words{}).Render(w, format, chart.Slide)
+		if format == chart.PNG && errors.Is(err, chart.ErrSmall) {
+			return nil
+		}
+		return err
+	})
+}
+
+// MissingGlyphs returns the characters of the slides that no font has.
+func (d *Drawing) MissingGlyphs() string {
+	var missing []rune
+	for _, f := range d.deck {
+		missing = append(missing, []rune(f.MissingGlyphs())...)
+	}
+	return string(slices.Compact(slices.Sorted(slices.Values(missing))))
+}
+
 // stampSlide is like [Drawing.stamp] for the slide preset.
 func (d *Drawing) stampSlide(figure chart.Figure) chart.Figure {
 	d.stamp(&figure)
+	return withSlidePreset(figure)
+}
+
+func withSlidePreset(figure chart.Figure) chart.Figure {
 	if figure.Provenance.Options == nil {
 		figure.Provenance.Options = map[string]string{}
 	}
@@ -132,7 +140,13 @@ func (d *Drawing) stampSlide(figure chart.Figure) chart.Figure {
 
 // drawWhole renders a chart. The page shows it with all its text, as an audience would see it.
 func (d *Drawing) drawWhole(figure chart.Figure, theme chart.Theme) (page.Figure, error) {
-	shown, err := d.withFile(figure, theme)
+	shown := d.describe(figure)
+	var err error
+	if !d.Inline {
+		var svg bytes.Buffer
+		err = growToFit(theme, func(t chart.Theme) error { return figure.Render(&svg, chart.SVG, t) })
+		shown.SVG = svg.Bytes()
+	}
 	if err != nil {
 		return shown, err
 	}

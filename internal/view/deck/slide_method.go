@@ -4,11 +4,11 @@ import (
 	"cmp"
 	"maps"
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/condition"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/chart"
 )
@@ -43,9 +43,9 @@ func (p *smallPrint) add(s *deckSlide, r remark) {
 	}
 }
 
-// layOut sets the pages of each slide. A slide keeps its marks. Its footer has what concerns only that slide, as far
+// divideSmallPrint sets the footers and the method. A slide keeps its marks. Its footer has what concerns only that slide, as far
 // as it fits, and the method has the rest.
-func layOut(deck []*deckSlide) {
+func divideSmallPrint(deck []*deckSlide) {
 	method := slices.IndexFunc(deck, func(s *deckSlide) bool { return s.name == methodName })
 	p := smallPrint{slides: map[remark][]*deckSlide{}}
 	own := map[*deckSlide][]remark{}
@@ -56,35 +56,31 @@ func layOut(deck []*deckSlide) {
 		}
 		p.addConditions(s)
 	}
-	number := 0
-	for _, s := range deck {
+	for i, s := range deck {
 		inDeck := &s.figure.Provenance.InDeck
-		*inDeck = chart.InDeck{Number: number + 1}
-		if s == deck[0] {
+		*inDeck = chart.InDeck{Number: i + 1}
+		if i == 0 {
 			inDeck.Footer = s.opening()
 		}
 		for _, r := range own[s] {
-			isShared := method >= 0 && len(p.slides[r]) > 1
 			footer := append(slices.Clone(inDeck.Footer), r.text)
-			if !isShared && !slices.Contains(inDeck.Footer, r.text) && s.figure.FitsFooter(footer) {
+			goesToMethod := method >= 0 && (len(p.slides[r]) > 1 || len(strings.Fields(strings.Join(footer, " "))) > maxFooterWords)
+			if !goesToMethod && !slices.Contains(inDeck.Footer, r.text) && s.figure.FitsFooter(footer) {
 				inDeck.Footer = footer
 				p.slides[r] = slices.DeleteFunc(p.slides[r], func(other *deckSlide) bool { return other == s })
 			}
 		}
-		s.pages = s.figure.Pictures()
-		for i := range s.pages {
-			number++
-			s.pages[i].Provenance.InDeck.Number = number
-		}
 	}
 	if method >= 0 {
-		pages := p.methodFigure(deck, deck[method].pages[0].Provenance).Pictures()
-		for i := range pages {
-			pages[i].Provenance.InDeck.Number += i
-		}
-		deck[method].pages = pages
+		f := &deck[method].figure
+		f.Title = "How was this measured?"
+		f.Subtitle = "A store's row names each setting that is not its server's default."
+		f.Table = p.table()
 	}
 }
+
+// maxFooterWords keeps a draft short.
+const maxFooterWords = 16
 
 // fitsOneSlide reports whether a figure has one page with the footer of a deck.
 func fitsOneSlide(f chart.Figure) bool {
@@ -168,63 +164,34 @@ func describeStore(l *conclusion.Workload, stated condition.Statement, store str
 	return texts
 }
 
-// methodFigure builds the last slide. If the notes exceed it, it counts the last ones. If the stores alone do, it has several pages.
-func (p *smallPrint) methodFigure(deck []*deckSlide, provenance chart.Provenance) chart.Figure {
-	remarks := slices.DeleteFunc(slices.Clone(p.remarks), func(r remark) bool { return len(p.slides[r]) == 0 || r.row == "" || r.text == "" })
-	rank := func(r remark) int {
-		switch {
-		case r.row != notesRow:
-			return 0
-		case p.nameSlides(r) == "":
-			return 1
-		}
-		return 2*len(deck) - len(p.slides[r])
-	}
-	slices.SortStableFunc(remarks, func(a, b remark) int { return rank(a) - rank(b) })
-	f := chart.Figure{Title: "How was this measured?", Brief: &chart.Brief{}, Provenance: provenance}
-	f.Subtitle = "A store's row names each setting that is not its server's default."
-	f.Table = p.table(nil)
-	paged := !fitsOneSlide(f)
-	for omitted := 1; ; omitted++ {
-		f.Table = p.table(remarks)
-		if paged || len(remarks) == 0 || fitsOneSlide(f) {
-			return f
-		}
-		last := remarks[len(remarks)-1]
-		remarks = remarks[:len(remarks)-1]
-		f.Caption = slices.Insert(f.Caption, 0, strings.TrimSpace(p.nameSlides(last)+" "+last.text))
-		f.Provenance.InDeck.Footer = []string{"The report has " + format.Count(omitted, "more note") + "."}
-	}
-}
-
 // table has a row for each store, for the test bed, and for the notes on the same slides.
-func (p *smallPrint) table(remarks []remark) [][]string {
+func (p *smallPrint) table() [][]string {
 	table := [][]string{{"", ""}}
 	for _, row := range append(slices.Clone(p.stores), testBedRow) {
 		var sentences []string
-		scopes, texts := p.byScope(remarks, row)
+		scopes, texts := p.byScope(row)
 		for _, scope := range scopes {
 			sentences = append(sentences, format.If(scope != "", scope+": ")+strings.Join(texts[scope], "; ")+".")
 		}
 		text := strings.Join(sentences, " ")
 		if row != testBedRow { // it may begin with the name of a setting
-			table = append(table, []string{row}, []string{"", text})
+			table = append(table, []string{row, text})
 		} else if text != "" {
-			table = append(table, []string{row}, []string{"", format.Capitalize(text)})
+			table = append(table, []string{row, format.Capitalize(text)})
 		}
 	}
-	scopes, texts := p.byScope(remarks, notesRow)
+	scopes, texts := p.byScope(notesRow)
 	for _, scope := range scopes {
-		table = append(table, []string{cmp.Or(scope, notesRow)}, []string{"", strings.Join(texts[scope], " ")})
+		table = append(table, []string{cmp.Or(scope, notesRow), strings.Join(texts[scope], " ")})
 	}
 	return table
 }
 
 // byScope groups the texts of a row by the names of their slides. Those that hold for all come first.
-func (p *smallPrint) byScope(remarks []remark, row string) (scopes []string, texts map[string][]string) {
+func (p *smallPrint) byScope(row string) (scopes []string, texts map[string][]string) {
 	texts = map[string][]string{}
-	for _, r := range remarks {
-		if r.row == row {
+	for _, r := range p.remarks {
+		if r.row == row && r.text != "" && len(p.slides[r]) > 0 {
 			scope := p.nameSlides(r)
 			texts[scope] = append(texts[scope], r.text)
 		}
@@ -232,7 +199,8 @@ func (p *smallPrint) byScope(remarks []remark, row string) (scopes []string, tex
 	return slices.Sorted(maps.Keys(texts)), texts
 }
 
-// nameSlides returns the numbers of a remark's slides, or "" if it holds for all that its row concerns.
+// nameSlides names the slides of a remark, or returns "" if it holds for all that its row concerns. Numbers
+// would be wrong as soon as the author moved a slide.
 func (p *smallPrint) nameSlides(r remark) string {
 	all := p.slides[remark{row: r.row}]
 	if r.row == notesRow {
@@ -242,19 +210,9 @@ func (p *smallPrint) nameSlides(r remark) string {
 	if len(all) > 0 && !slices.ContainsFunc(all, lacks) {
 		return ""
 	}
-	var numbers []int
+	var names []string
 	for _, s := range p.slides[r] {
-		for _, page := range s.pages {
-			numbers = append(numbers, page.Provenance.InDeck.Number)
-		}
+		names = append(names, s.name)
 	}
-	var spans []string
-	first := 0
-	for i, n := range numbers {
-		if i+1 == len(numbers) || numbers[i+1] != n+1 {
-			spans = append(spans, format.If(first < i, strconv.Itoa(numbers[first])+"–")+strconv.Itoa(n))
-			first = i + 1
-		}
-	}
-	return "Slide" + format.If(len(numbers) > 1, "s") + " " + strings.Join(spans, ", ")
+	return "For " + finding.List(names)
 }

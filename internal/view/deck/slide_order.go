@@ -11,11 +11,12 @@ import (
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/text/usererr"
 	"github.com/benchctl/benchctl/internal/view/chart"
-	"github.com/benchctl/benchctl/internal/view/page"
 	"github.com/benchctl/benchctl/internal/view/plot"
+	"github.com/benchctl/benchctl/internal/view/reviewfile"
 )
 
 // This file has the rule of a deck: the decision, the experiments, what changed over time, the features and the method.
+// A single experiment precedes the decision, whose table then only sums it up.
 
 // The names of the slides that belong to no experiment.
 const (
@@ -31,9 +32,6 @@ type deckSlide struct {
 	onRequest  bool   // the deck has it only if it is named
 	figure     chart.Figure
 	workloads  []*conclusion.Workload // whose conditions the method states for it
-	section    *page.Section          // if it is set, the page shows the slide there
-
-	pages []chart.Figure // with their footers and numbers
 }
 
 // shows reports whether the slide is that of an experiment, alone or with others.
@@ -41,8 +39,8 @@ func (s *deckSlide) shows(experiment int64) bool {
 	return s.experiment != 0 && slices.Contains(comparison.ExperimentsOf(s.workloads[0].Selected().Runs), experiment)
 }
 
-// drawDeck draws the files of a page's slides, and returns those that the page shows together.
-func (d *Drawing) drawDeck(ctx context.Context, from *archive.Archive) (shown []page.Slide, _ error) {
+// planSlides returns the slides of a draft, with their footers.
+func (d *Drawing) planSlides(ctx context.Context, from *archive.Archive) ([]*deckSlide, error) {
 	all, err := d.planDeck(ctx, from)
 	if err != nil {
 		return nil, err
@@ -54,28 +52,8 @@ func (d *Drawing) drawDeck(ctx context.Context, from *archive.Archive) (shown []
 	if d.review != nil {
 		coverSources(deck, d.review)
 	}
-	layOut(deck)
-	for _, s := range deck {
-		d.deck = append(d.deck, s.pages...)
-	}
-	for _, s := range d.changes {
-		if !slices.Contains(deck, s) { // its section still shows it
-			s.pages = s.figure.Pictures()
-			deck = append(deck, s)
-		}
-	}
-	for _, s := range deck {
-		links, err := d.publish(s)
-		if err != nil {
-			return nil, err
-		}
-		if s.section == nil {
-			shown = append(shown, links...)
-		} else if !s.figure.Placeholder { // it only keeps its file
-			s.section.Conclusion.Slides = links
-		}
-	}
-	return shown, nil
+	divideSmallPrint(deck)
+	return deck, nil
 }
 
 // planDeck returns all slides that the runs allow, in order.
@@ -84,12 +62,16 @@ func (d *Drawing) planDeck(ctx context.Context, from *archive.Archive) ([]*deckS
 	if err != nil {
 		return nil, err
 	}
+	decisionAt := 0
+	if d.review != nil && len(d.review.Experiments) == 1 {
+		decisionAt = len(slides)
+	}
 	slides = append(slides, d.changes...)
 	if d.review != nil {
 		decision := Table(ctx, d.review, decisionName)
 		plot.WarnOfLaterViolations(&decision, d.compared.SelectedRuns)
 		features := Table(ctx, d.review, featuresName)
-		slides = slices.Insert(slides, 0, &deckSlide{name: decisionName, figure: d.stampSlide(decision)})
+		slides = slices.Insert(slides, decisionAt, &deckSlide{name: decisionName, figure: d.stampSlide(decision)})
 		slides = append(slides, &deckSlide{name: featuresName, figure: d.stampSlide(features)})
 	}
 	if len(slides) > 0 {
@@ -120,26 +102,39 @@ func makeNamesUnique(slides []*deckSlide) {
 
 // chooseSlides returns the named slides in that order, or else those of the rule.
 func chooseSlides(all []*deckSlide, names []string) (deck []*deckSlide, _ error) {
+	if len(names) > 0 {
+		return choose(all, func(s *deckSlide) string { return s.name }, names)
+	}
+	for _, s := range all {
+		if !s.onRequest {
+			deck = append(deck, s)
+		}
+	}
+	return deck, nil
+}
+
+// choose returns the named slides in that order, or else all.
+func choose[S *deckSlide | reviewfile.Section](all []S, nameOf func(S) string, names []string) (chosen []S, _ error) {
 	if len(names) == 0 {
-		return slices.DeleteFunc(slices.Clone(all), func(s *deckSlide) bool { return s.onRequest }), nil
+		return all, nil
 	}
 	var known []string
 	for _, s := range all {
-		known = append(known, s.name)
+		known = append(known, nameOf(s))
 	}
-	for _, name := range names {
+	for n, name := range names {
 		i := slices.Index(known, name)
 		switch {
 		case len(known) == 0:
 			return nil, usererr.Usagef("unknown slide %q: the selected runs have no slides", name)
 		case i < 0:
-			return nil, usererr.Usagef("unknown slide %q: the selected runs have %s", name, strings.Join(known, ", "))
-		case slices.Contains(deck, all[i]):
+			return nil, usererr.Usagef("unknown slide %q: the review has %s", name, strings.Join(known, ", "))
+		case slices.Contains(names[:n], name):
 			return nil, usererr.Usagef("the slide %q is named twice", name)
 		}
-		deck = append(deck, all[i])
+		chosen = append(chosen, all[i])
 	}
-	return deck, nil
+	return chosen, nil
 }
 
 // coverSources gives the decision the conditions of those rows that have no slide of their own.

@@ -31,7 +31,7 @@ func (d *Drawing) drawOverTime(ctx context.Context, from *archive.Archive, c *co
 			continue
 		}
 		figure, err := d.figureOverTime(ctx, from, c, t)
-		if err == nil && !d.WithSlides {
+		if err == nil && !d.onlyDeck && !figure.Placeholder {
 			err = d.addChart(&sections[i], figure, nameOverTime(drawn))
 		}
 		if err == nil && figure.Empty() {
@@ -45,7 +45,7 @@ func (d *Drawing) drawOverTime(ctx context.Context, from *archive.Archive, c *co
 		}
 		// The experiments that a user lists have their own slides, but a suite's earlier executions do not.
 		inDeck := (c.OverTimeOfSuite || listedExperiments(c) == nil) && (c.Review == nil || terminal.EndsInReview(t, c.Review))
-		d.changes = append(d.changes, &deckSlide{name: nameOverTime(drawn), figure: figure, section: &sections[i], onRequest: !inDeck || figure.Placeholder})
+		d.changes = append(d.changes, &deckSlide{name: nameOverTime(drawn), figure: figure, onRequest: !inDeck || figure.Placeholder})
 		drawn++
 	}
 	return sections, nil
@@ -87,7 +87,7 @@ func (d *Drawing) figureOverTime(ctx context.Context, from *archive.Archive, c *
 			return figure, err
 		}
 	}
-	figure, err = plot.History(own, c.OverTimeHistory, plot.Options{By: "store", Brief: d.WithSlides})
+	figure, err = plot.History(own, c.OverTimeHistory, plot.Options{By: "store", Brief: true})
 	figure = d.stampSlide(figure)
 	figure.Provenance.Selection = selected
 	return figure, err

@@ -16,18 +16,18 @@ import (
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/chart"
 	"github.com/benchctl/benchctl/internal/view/plot"
-	"github.com/benchctl/benchctl/internal/view/slide"
 )
 
 // This file builds the slides of a review's table.
 
 // Table builds the slide "review", which has a review's results, or the slide "features".
 func Table(ctx context.Context, r *conclusion.Review, name string) chart.Figure {
-	build := resultsFigure
+	var f chart.Figure
 	if name == featuresName {
-		build = featuresFigure
+		f = featuresFigure(r)
+	} else {
+		f, _ = fitResults(r)
 	}
-	f := build(r)
 	f.Provenance = provenanceOf(r, name)
 	f.Provenance.Options = storename.SidesFrom(ctx).Record(f.Provenance.Options)
 	return f
@@ -60,9 +60,9 @@ func provenanceOf(r *conclusion.Review, kind string) (p chart.Provenance) {
 // mostRows is the number of rows that an audience can take in.
 const mostRows = 12
 
-// resultsFigure omits the details, then the loads that other slides state, and then further rows, until the rest fits
+// fitResults omits the details, then the loads that other slides state, and then further rows, until the rest fits
 // one slide. Every question keeps a row.
-func resultsFigure(r *conclusion.Review) chart.Figure {
+func fitResults(r *conclusion.Review) (_ chart.Figure, omitted []scorecard.Row) {
 	rows := slices.DeleteFunc(condition.ReviewRows(r), func(row scorecard.Row) bool { return row.Experiment == 0 })
 	most := mostRows + condition.ReviewAdapters(r) // the user asked for these rows in addition
 	for shortened := false; ; {
@@ -80,7 +80,7 @@ func resultsFigure(r *conclusion.Review) chart.Figure {
 				continue
 			}
 			if finest == 0 || len(rows) <= most && fits {
-				return f
+				return f, omitted
 			}
 		}
 		last := len(rows) - 1
@@ -88,28 +88,31 @@ func resultsFigure(r *conclusion.Review) chart.Figure {
 			last--
 		}
 		trimmed := rows[last]
-		rows = slices.DeleteFunc(rows, func(row scorecard.Row) bool { return row.Detail == finest && row.SharesHeading(trimmed) })
+		var kept, details []scorecard.Row
+		for _, row := range rows {
+			if row.Detail == finest && row.SharesHeading(trimmed) {
+				details = append(details, row)
+			} else {
+				kept = append(kept, row)
+			}
+		}
+		rows = kept
+		omitted = append(details, omitted...)
 	}
 }
 
 // describedTable returns the first slide with some rows.
 func describedTable(r *conclusion.Review, rows []scorecard.Row) chart.Figure {
 	f := tableFigure(r, rows)
-	title, isFinding := titleOfResults(r, f.Table[0][1:])
-	f.Title = title
-	if isFinding && slices.ContainsFunc(rows, func(row scorecard.Row) bool { return row.Group != r.Topic }) {
-		f.Brief.Highlighted = r.Topic
-	}
+	f.Title = cmp.Or(strings.TrimSuffix(r.Finding, "."), "How do the stores compare?")
 	subtitle := []string{condition.ReviewLoad(r), condition.StateFailoverOfReview(r)}
 	if r.Recommendation != "" {
-		f.Title = slide.Title(r.Recommended, "Which setup should we use?")
+		f.Title = r.Recommended
 		var remedies string
 		for _, failures := range condition.ReviewFailures(r) {
 			remedies = cmp.Or(remedies, failures.StateNeededRemedies())
 		}
-		meets := format.If(isFinding && r.Topic != "", r.Finding)
-		tooLong := format.If(f.Title != r.Recommended, r.Recommended+".")
-		subtitle = []string{tooLong, r.Reason, meets, condition.StateFailoverOfReview(r), remedies, condition.ReviewLoad(r)}
+		subtitle = []string{r.Reason, format.If(r.Topic != "", r.Finding), condition.StateFailoverOfReview(r), remedies, condition.ReviewLoad(r)}
 	}
 	f.Subtitle = strings.Join(strings.Fields(strings.Join(subtitle, " ")), " ")
 	addDoubts(&f, r)
@@ -133,8 +136,8 @@ func addDoubts(f *chart.Figure, r *conclusion.Review) {
 		}
 	}
 	f.Warnings = distrust
-	if len(distrust) != 1 && r.Cause != "" {
-		f.Warnings = []string{"the red values are invalid (" + r.Cause + ")"}
+	if len(distrust) == 0 && r.Cause != "" {
+		f.Warnings = []string{"the values in bold are invalid (" + r.Cause + ")"}
 	}
 	doubts := slices.DeleteFunc(append(slices.Clone(r.Doubts), r.Caveat), func(text string) bool { return text == "" || slices.Contains(distrust, text) })
 	if len(doubts) > 0 {
@@ -152,26 +155,12 @@ func addDoubts(f *chart.Figure, r *conclusion.Review) {
 	f.Notes = slices.DeleteFunc(f.Notes, func(text string) bool { return text == "" })
 }
 
-// titleOfResults prefers the review's finding. That on one store's speed compares setups, which the table does not.
-func titleOfResults(r *conclusion.Review, columns []string) (title string, isFinding bool) {
-	claim := strings.TrimSuffix(r.Finding, ".")
-	if len(columns) > 1 {
-		title = slide.Title(claim, finding.ListAlternatives(columns)+"?", "How do the stores compare?")
-		return title, title == claim
-	}
-	judged := slices.ContainsFunc(r.Sources, func(s *conclusion.ReviewSource) bool {
-		return s.Sizing || s.Status != "" || len(s.Distrust) > 0
-	})
-	title = slide.Title(format.If(judged, claim), "How does "+storename.Label(columns[0])+" perform?", "How does the store perform?")
-	return title, title == claim
-}
-
 func featuresFigure(r *conclusion.Review) chart.Figure {
 	f := tableFigure(r, slices.DeleteFunc(condition.ReviewRows(r), func(row scorecard.Row) bool { return row.Experiment != 0 }))
 	f.Title = "What does each store offer?"
 	f.Subtitle = "The drivers declare these features; they were not measured."
 	if len(r.Columns) == 1 {
-		f.Title = slide.Title("What does "+f.Table[0][1]+" offer?", "What does the store offer?")
+		f.Title = "What does the store offer?"
 		f.Subtitle = "Its driver declares these features; they were not measured."
 	}
 	var stores []string

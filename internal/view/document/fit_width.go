@@ -162,7 +162,7 @@ func (l *layout) fit(block Block) Block {
 		return rendered(breakLines(l.prose(b), width, "  "))
 	case Literal:
 		return rendered(breakLines(b.render(Text), width, ""))
-	case Paragraph, Sentences, Caption, Alert, Topics, Title:
+	case Paragraph, Sentences, Caption, Alert, Title:
 		return rendered(breakLines(l.prose(b), width, ""))
 	}
 	return block

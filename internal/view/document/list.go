@@ -96,28 +96,3 @@ func (n Numbered) render(f Format) string {
 	}
 	return b.String()
 }
-
-// Topics is a list of sentences, each after its topic. A terminal aligns the sentences.
-type Topics []Topic
-
-// Topic is an entry of [Topics]. Its name may be empty.
-type Topic struct{ Name, Text string }
-
-func (t Topics) render(f Format) string {
-	var list List
-	width := 0
-	for _, topic := range t {
-		list = append(list, Item{Term: Span{Text: topic.Name, Style: Bold}, Text: topic.Text})
-		if topic.Name != "" {
-			width = max(width, len(topic.Name)+2)
-		}
-	}
-	if f == Markdown {
-		return list.render(f)
-	}
-	var b strings.Builder
-	for _, topic := range t {
-		fmt.Fprintf(&b, "%-*s%s\n", width, plain(topic.Name), format.Plain(topic.Text))
-	}
-	return b.String()
-}

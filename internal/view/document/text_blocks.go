@@ -1,7 +1,6 @@
 package document
 
 import (
-	"fmt"
 	"strings"
 	"unicode/utf8"
 
@@ -132,26 +131,6 @@ func (c Code) render(f Format) string {
 		return escape.MarkdownFence(c.Language, c.Text)
 	}
 	return "  " + indentRest(format.Plain(c.Text)) + "\n"
-}
-
-// Image refers to a picture. A terminal omits it.
-type Image struct{ Alt, File string }
-
-func (i Image) render(f Format) string {
-	if f == Markdown {
-		return "![" + escape.Markdown(i.Alt) + "](" + i.File + ")\n"
-	}
-	return ""
-}
-
-// Anchor is the target of links within a document. A terminal omits it.
-type Anchor string
-
-func (a Anchor) render(f Format) string {
-	if f == Markdown {
-		return fmt.Sprintf("<a id=%q></a>\n", string(a))
-	}
-	return ""
 }
 
 // Style is the emphasis of a span.

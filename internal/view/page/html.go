@@ -31,7 +31,7 @@ var (
 
 // policy is a Content Security Policy that allows only the page's own style and script, so that
 // text from an archive can neither run nor load anything.
-var policy = fmt.Sprintf("default-src 'none'; style-src '%s'; script-src '%s'; base-uri 'none'; form-action 'none'", hashed(Style), hashed(Script))
+var policy = fmt.Sprintf("default-src 'none'; img-src data:; style-src '%s'; script-src '%s'; base-uri 'none'; form-action 'none'", hashed(Style), hashed(Script))
 
 func hashed(text string) string {
 	sum := sha256.Sum256([]byte(text))
@@ -39,18 +39,16 @@ func hashed(text string) string {
 }
 
 var pageTemplate = template.Must(template.New("page").Funcs(template.FuncMap{
-	"svg":         func(picture []byte) template.HTML { return template.HTML(picture) }, // drawn by internal/view/chart, whose texts are escaped
-	"style":       func() template.HTML { return template.HTML("<style>" + Style + "</style>") },
-	"script":      func() template.HTML { return template.HTML("<script>" + Script + "</script>") },
-	"policy":      func() string { return policy },
-	"coded":       tables.WithCodeSpans,
-	"shell":       escape.ShellLine,
-	"split":       strings.Split,
-	"class":       class,
-	"shown":       shownCell,
-	"folded":      func(s Section) bool { return s.folded },
-	"hasAppendix": func(p Page) bool { return p.appendix },
-	"notes":       func(p Page) []string { return p.notes },
+	"svg":    func(picture []byte) template.HTML { return template.HTML(picture) }, // drawn by internal/view/chart, whose texts are escaped
+	"style":  func() template.HTML { return template.HTML("<style>" + Style + "</style>") },
+	"script": func() template.HTML { return template.HTML("<script>" + Script + "</script>") },
+	"policy": func() string { return policy },
+	"coded":  tables.WithCodeSpans,
+	"shell":  escape.ShellLine,
+	"split":  strings.Split,
+	"class":  class,
+	"shown":  shownCell,
+	"notes":  func(p Page) []string { return p.notes },
 
 	"repeatsChart": func(s Section) bool { return s.Figure != nil && s.Figure.Title == s.Title },
 	"verdict":      func(s Section) *terminal.VerdictPanel { return s.verdict },
@@ -101,7 +99,7 @@ func class(ofColumn, cell string) string {
 }
 
 // rankingPlace returns the place of a conclusion's table: "beside" its findings if it is small,
-// and otherwise "before" the chart, or "after" it if the table would fill the screen or displace slides.
+// and otherwise "before" the chart, or "after" it if the table would fill the screen.
 func rankingPlace(c *Conclusion) string {
 	const rowsBeside, widthBeside, rowsBefore = 12, 95, 30
 	switch rows := len(c.Ranking.Rows); {
@@ -109,7 +107,7 @@ func rankingPlace(c *Conclusion) string {
 		return ""
 	case rows <= rowsBeside && widthInCharacters(c.Ranking.Table) <= widthBeside:
 		return "beside"
-	case rows <= rowsBefore && len(c.Slides) == 0:
+	case rows <= rowsBefore:
 		return "before"
 	}
 	return "after"

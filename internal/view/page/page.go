@@ -2,6 +2,7 @@ package page
 
 import (
 	"fmt"
+	"html/template"
 	"io"
 	"slices"
 
@@ -15,11 +16,32 @@ type Page struct {
 	Title    string
 	Lead     string // one sentence beneath the title
 	Sections []Section
+
+	// Review has the author's sections. If there are any, Headline is the first one's heading, and Sections are the appendix.
+	Review   []Part
+	Headline string
 	Deck     string // the address of the PDF with the slides, or ""
 
-	appendix bool     // the sections after the opening ones are folded
-	notes    []string // on experiments; they follow the lead
+	notes []string // on experiments; they follow the lead
 }
+
+// Part is a section of a review.
+type Part struct {
+	Heading template.HTML // empty for the notes, which bring their own
+	Blocks  []Block
+	Slides  []Slide
+}
+
+// Block is a chart, a picture, or else text.
+type Block struct {
+	Figure  *Figure
+	Picture template.URL
+	Alt     string // of the picture
+	HTML    template.HTML
+}
+
+// Slide has the files of a slide, relative to the page.
+type Slide struct{ Name, PNG, SVG string }
 
 // Section is a part of a page.
 type Section struct {
@@ -37,8 +59,6 @@ type Section struct {
 	Collapsed  string      // if set, the HTML page hides the tables behind this label
 
 	opens     bool              // the section precedes the table of contents
-	folded    bool              // the section is only a figure, which is hidden behind the title
-	linked    bool              // the page links to the section, so Markdown needs an anchor
 	scorecard *tables.Scorecard // unexported, because the web UI caches sections with gob
 	verdict   *terminal.VerdictPanel
 }
@@ -80,7 +100,6 @@ func (p *Page) add(s Section) {
 
 // addLinked adds a section that others may link to, and returns its address.
 func (p *Page) addLinked(s Section) string {
-	s.linked = len(p.Sections[0].Conclusion.Findings) > 1 // only a summary of several workloads has links
 	p.add(s)
 	return "#" + p.Sections[len(p.Sections)-1].ID
 }

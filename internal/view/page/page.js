@@ -87,4 +87,4 @@ document.querySelectorAll("figure").forEach((figure) => {
   });
   chart.before(buttons);
 });
-addEventListener("beforeprint", () => document.querySelectorAll("details:not(#appendix, .folded, .slide *)").forEach((details) => { details.open = true; }));
+addEventListener("beforeprint", () => document.querySelectorAll("details:not(#appendix, .slide *)").forEach((details) => { details.open = true; }));

@@ -32,7 +32,7 @@ func reviewConclusion(r *conclusion.Review) *Conclusion {
 	return c
 }
 
-// addReview makes the review and the slides of its sources the page, and everything else its appendix.
+// addReview begins the sections with the verdict and the table of the review.
 func (r Review) addReview(page *Page) {
 	var ids []string
 	for _, id := range r.Review.Experiments {
@@ -41,25 +41,14 @@ func (r Review) addReview(page *Page) {
 	page.Title = cmp.Or(r.Title, r.Review.Title)
 	page.Lead = "From experiment" + format.If(len(ids) > 1, "s") + " " + finding.List(ids) + " in " + filepath.Base(r.Archive) +
 		format.If(r.Selection != "", ", selected by "+r.Selection) + "."
-	page.appendix = true
-	changed := map[string]bool{} // the sections on what changed up to one of the review's experiments
-	for i, t := range r.OverTime.ByFirstChange() {
-		changed[overTimeID(i)] = terminal.EndsInReview(t, r.Review)
-	}
-	var first, changes, appendix []Section
+	var first, rest []Section
 	for _, s := range page.Sections {
-		s.opens = false
-		switch {
-		case s.ID == verdictID && terminal.LeadsReview(r.Verdict, r.Review):
-			s.opens = true
+		s.opens = s.ID == verdictID && terminal.LeadsReview(r.Verdict, r.Review)
+		if s.opens {
 			first = append(first, s)
-			continue
-		case changed[s.ID] && len(s.Conclusion.Slides) > 0:
-			slides := &Conclusion{Slides: s.Conclusion.Slides}
-			changes = append(changes, Section{ID: s.ID + "-slide", Title: s.Title, Under: true, Conclusion: slides, opens: true})
-			s.Conclusion.Slides = nil
+		} else {
+			rest = append(rest, s)
 		}
-		appendix = append(appendix, s)
 	}
 	table := Section{
 		ID:         "review",
@@ -68,9 +57,5 @@ func (r Review) addReview(page *Page) {
 		scorecard:  tables.ScorecardOf(r.Review),
 		opens:      true,
 	}
-	first = append(first, table)
-	if len(r.Slides)+len(changes) > 0 {
-		first = append(first, r.slidesSection())
-	}
-	page.Sections = slices.Concat(first, changes, appendix)
+	page.Sections = slices.Concat(first, []Section{table}, rest)
 }

@@ -50,8 +50,6 @@ type Review struct {
 	Files       []File // files that the commands refer to
 	// Draw renders a workload's charts, adding suffix to their file names.
 	Draw func(l *conclusion.Workload, suffix string) ([]Figure, error)
-	// Slides follow the conclusion.
-	Slides []Slide
 	// Changes holds the [OverTimeSections] of the comparison.
 	Changes []Section
 }
@@ -66,9 +64,6 @@ func New(r Review) (page Page, err error) {
 		page, err = r.pageWithSizing(d.Sized, d.Unsized)
 	} else {
 		page, err = r.page()
-	}
-	if err == nil && r.Review == nil {
-		r.addSlides(&page)
 	}
 	r.addChanges(&page)
 	if err == nil && r.Review != nil {
@@ -164,7 +159,6 @@ func (r Review) results(page *Page, l *conclusion.Workload) error {
 	if err != nil {
 		return err
 	}
-	figures, folded := splitFolded(figures, l, r.Slides)
 	take := func(wanted func(Figure) bool) *Figure {
 		i := slices.IndexFunc(figures, wanted)
 		if i < 0 {
@@ -213,7 +207,6 @@ func (r Review) results(page *Page, l *conclusion.Workload) error {
 		}
 		page.addExplanations(d)
 	}
-	page.addFolded(folded, several)
 	return nil
 }
 

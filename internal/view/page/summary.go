@@ -9,9 +9,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/condition"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/summary"
-	"github.com/benchctl/benchctl/internal/text/escape"
 	"github.com/benchctl/benchctl/internal/text/format"
-	"github.com/benchctl/benchctl/internal/view/document"
 	"github.com/benchctl/benchctl/internal/view/tables"
 	"github.com/benchctl/benchctl/internal/view/terminal"
 )
@@ -29,7 +27,6 @@ type Conclusion struct {
 	Ranking  tables.Named // shown next to the section's figure; may have no rows
 
 	Suggestions []summary.Suggestion // further experiments
-	Slides      []Slide
 }
 
 // Finding is the conclusion about one workload.
@@ -154,35 +151,6 @@ func alerts(invalid, main []comparison.Caveat) []Alert {
 		all = append(all, a)
 	}
 	return all
-}
-
-// document returns everything but the ranking, which follows the section's figure.
-func (c *Conclusion) document() document.Document {
-	doc := document.Document{document.Paragraph(c.Overall)}
-	var workloads document.List
-	var topics document.Topics
-	for _, f := range c.Findings {
-		text := strings.TrimSpace(f.Text + " " + f.Aside)
-		if f.Topic != "" || len(topics) > 0 {
-			topics = append(topics, document.Topic{Name: f.Topic, Text: text})
-			continue
-		}
-		if f.Workload.Name == "" {
-			doc.Add(document.Paragraph(text))
-			continue
-		}
-		name := document.Span{Text: f.Workload.Name, Address: f.Workload.Address, Style: document.Bold}
-		workloads = append(workloads, document.Item{Term: name, Text: text})
-	}
-	doc.Add(topics, workloads, document.Paragraph(c.Basis))
-	for _, other := range c.Others {
-		doc.Add(document.Paragraph(other))
-	}
-	doc.Add(document.Paragraph(c.Notes))
-	for _, a := range c.Alerts {
-		doc.Add(document.Alert{Label: a.Label(), Text: a.Text})
-	}
-	return append(doc, document.Paragraph(c.Advice), document.Command(escape.ShellLine(c.Command)), tables.SuggestionsDocument(c.Suggestions))
 }
 
 // withAnswer gives a section the conclusion about a workload, with the warnings and the tables of its answer. It does

@@ -17,6 +17,9 @@ type Pen struct {
 	Handler text.Handler
 	// Wrap breaks a text into lines that the file format can draw.
 	Wrap func(style draw.TextStyle, text string, width vg.Length) []string
+	// Flow is like Wrap for a text with styles, and WriteLine draws one of its lines from the start of the baseline.
+	Flow      func(style draw.TextStyle, text Text, width vg.Length) []Line
+	WriteLine func(c draw.Canvas, style draw.TextStyle, at vg.Point, line Line)
 }
 
 // The sizes of type, in the coordinates of a slide.
@@ -89,6 +92,10 @@ func (s *sheet) wrap(f face, text string, room float64) []string {
 	return s.Wrap(s.style(f), text, vg.Length(room+tolerance))
 }
 
+func (s *sheet) flow(f face, text Text, room float64) []Line {
+	return s.Flow(s.style(f), text, vg.Length(room+tolerance))
+}
+
 const unlimited = 1e6
 
 func (s *sheet) widthOf(f face, texts ...string) (widest float64) {
@@ -147,6 +154,11 @@ func (s *sheet) writeAround(f face, x, y float64, lines ...string) {
 	for i, line := range lines {
 		s.write(f, x, y+0.35*f.size+lineHeight*(float64(i)-float64(len(lines)-1)/2), line)
 	}
+}
+
+// writeLine draws a line whose middle is at y.
+func (s *sheet) writeLine(f face, x, y float64, line Line) {
+	s.WriteLine(*s.canvas, s.style(f), s.at(x, y+0.35*f.size), line)
 }
 
 func (s *sheet) fill(b box, with color.Color) {

@@ -1,19 +1,39 @@
-// Package slide draws tables and horizontal bars, and has the colours and sizes of all charts. Its text never
+// Package slide draws tables, lists and horizontal bars, and has the colours and sizes of all charts. Its text never
 // shrinks, so whatever does not fit continues on a further page. Package chart puts a frame around each.
 //
 // The package knows no units. A value arrives as a text, and as a fraction of its scale.
 package slide
 
 import (
+	"github.com/benchctl/benchctl/internal/text/format"
 	"gonum.org/v1/plot/vg"
 	"gonum.org/v1/plot/vg/draw"
 )
 
-// Slide is a drawing with rows: a table or panels of bars.
+// Slide is a drawing with rows: panels of bars, a table or else a list.
 type Slide struct {
 	Stores []string // all that need a colour
 	Table  *Table
+	List   List
 	Panels []Panel
+}
+
+// Texts returns the rows of a table, or the items of a list.
+func (s Slide) Texts() (texts []string) {
+	for _, item := range s.List {
+		texts = append(texts, item.Text.String())
+	}
+	if s.Table == nil {
+		return texts
+	}
+	for _, row := range s.Table.texts() {
+		var cells []string
+		for _, cell := range row {
+			cells = append(cells, cell.String())
+		}
+		texts = append(texts, format.JoinNames(cells...))
+	}
+	return texts
 }
 
 // Panel is a column of a slide, with groups of bars.
@@ -36,7 +56,7 @@ const (
 	lineHeight = 24
 )
 
-// Page is the part of a table or of bars that fits inside a frame.
+// Page is the part of a [Slide] that fits inside a frame.
 type Page struct {
 	Content Slide
 	Height  vg.Length // that the content needs
@@ -59,14 +79,17 @@ func Title(titles ...string) string {
 	return titles[len(titles)-1]
 }
 
-// Pages divides the table or the bars into pages of some size. Each draws on a canvas of at least that size.
+// Pages divides the rows into pages of some size. Each draws on a canvas of at least that size.
 func (s Slide) Pages(pen Pen, size vg.Point) []Page {
 	ruler := newSheet(pen, s.Stores, nil)
 	area := box{right: size.X.Points(), bottom: size.Y.Points()}
-	if s.Table != nil {
+	switch {
+	case s.Table != nil:
 		return s.Table.pages(ruler, area)
+	case s.Panels != nil:
+		return barPages(ruler, area, s.Panels)
 	}
-	return barPages(ruler, area, s.Panels)
+	return s.List.pages(ruler, area)
 }
 
 // page returns a page that `paint` draws on a sheet like this one.

@@ -7,24 +7,32 @@ import (
 
 // Table has a column for each store.
 type Table struct {
+	Corner  Text // the heading of the rows' names
 	Columns []Column
 	Rows    []Row
 }
 
 // Column is the heading of a column.
-type Column struct{ Label, Store string }
+type Column struct {
+	Label Text
+	Store string // determines the colour
+}
 
 // Row is a row of a table. Rows of one group are adjacent.
 type Row struct {
-	Group, Name string
-	Load        string // in grey below the group
-	Highlighted bool
+	Group, Name Text
+	Load        Text // in grey below the group
 	Cells       []Cell
+}
+
+// SharesGroup reports whether two rows have the same heading.
+func (r Row) SharesGroup(other Row) bool {
+	return slices.Equal(r.Group, other.Group) && slices.Equal(r.Load, other.Load)
 }
 
 // Cell is a cell of a table.
 type Cell struct {
-	Text       string
+	Text       Text
 	Distrusted bool
 }
 
@@ -51,17 +59,17 @@ type tableLayout struct {
 	Table
 	tableType
 	widths []float64
-	lines  [][][]string
-	loads  [][]string // the lines of [Row.Load], for each row that starts a group
+	lines  [][][]Line
+	loads  [][]Line // the lines of [Row.Load], for each row that starts a group
 }
 
-func (t Table) texts() [][]string {
-	texts := [][]string{{"", ""}}
+func (t Table) texts() [][]Text {
+	texts := [][]Text{{nil, t.Corner}}
 	for _, c := range t.Columns {
 		texts[0] = append(texts[0], c.Label)
 	}
 	for _, r := range t.Rows {
-		row := []string{r.Group, r.Name}
+		row := []Text{r.Group, r.Name}
 		for _, c := range r.Cells {
 			row = append(row, c.Text)
 		}
@@ -71,10 +79,13 @@ func (t Table) texts() [][]string {
 }
 
 func (y tableLayout) faceAt(row, column int) face {
-	if row == 0 {
+	switch {
+	case row == 0:
 		return heading
+	case column > 1 && y.Rows[row-1].Cells[column-2].Distrusted:
+		return face{size: y.text, bold: true, ink: red}
 	}
-	return face{size: y.text, bold: column == 0, ink: black}
+	return face{size: y.text, bold: column == 0 || column == 1 && y.Rows[row-1].Group == nil, ink: black}
 }
 
 func (y tableLayout) loadFace() face { return face{size: TickSize, ink: grey} }
@@ -101,9 +112,10 @@ func (y tableLayout) measureColumns(on *sheet) (natural, longestWord []float64) 
 	longestWord = make([]float64, len(natural))
 	for r, row := range texts {
 		for c, text := range row {
-			if text != "" {
-				natural[c] = max(natural[c], on.widthOf(y.faceAt(r, c), text)+cellGap)
-				longestWord[c] = max(longestWord[c], on.widthOf(y.faceAt(r, c), strings.FieldsFunc(text, endsWord)...)+cellGap+gap)
+			f := y.faceAt(r, c)
+			for _, line := range on.flow(f, text, unlimited) {
+				natural[c] = max(natural[c], line.Width.Points()+cellGap)
+				longestWord[c] = max(longestWord[c], on.widthOf(f, strings.FieldsFunc(line.Text.String(), endsWord)...)+cellGap+gap)
 			}
 		}
 	}
@@ -126,7 +138,7 @@ func (y *tableLayout) setWidths(natural, longestWord []float64, room float64, la
 		}
 	}
 	first := 1
-	if slices.ContainsFunc(y.Rows, func(r Row) bool { return r.Load != "" }) {
+	if slices.ContainsFunc(y.Rows, func(r Row) bool { return r.Load != nil }) {
 		first = 0
 	}
 	for c := first; c < len(natural); c++ {
@@ -138,20 +150,20 @@ func (y *tableLayout) setWidths(natural, longestWord []float64, room float64, la
 // wrap breaks the texts into lines. A load also takes the column of the names, if these end above it.
 func (y *tableLayout) wrap(on *sheet) {
 	for r, row := range y.texts() {
-		var cells [][]string
+		var cells [][]Line
 		for c, text := range row {
 			cells = append(cells, wrapCell(on, y.faceAt(r, c), text, y.widths[c]-cellGap))
 		}
 		y.lines = append(y.lines, cells)
 		y.loads = append(y.loads, nil)
-		if r == 0 || !y.startsGroup(r) || y.Rows[r-1].Load == "" {
+		if r == 0 || !y.startsGroup(r) || y.Rows[r-1].Load == nil {
 			continue
 		}
 		room := y.widths[0] - cellGap
 		if (r == len(y.Rows) || y.startsGroup(r+1)) && len(cells[1]) <= len(cells[0]) {
 			room += y.widths[1]
 		}
-		y.loads[r] = on.wrap(y.loadFace(), y.Rows[r-1].Load, room)
+		y.loads[r] = on.flow(y.loadFace(), y.Rows[r-1].Load, room)
 	}
 }
 
@@ -165,13 +177,12 @@ func (y tableLayout) height() (total float64) {
 func endsWord(r rune) bool { return r == ' ' || r == '/' || r == '-' }
 
 // wrapCell prefers to break a line before a closing remark in parentheses.
-func wrapCell(on *sheet, f face, text string, room float64) []string {
-	lines := on.wrap(f, text, room)
-	value, remark, found := strings.Cut(text, " (")
-	if !found || !strings.HasSuffix(text, ")") {
+func wrapCell(on *sheet, f face, text Text, room float64) []Line {
+	lines := on.flow(f, text, room)
+	if len(lines) < 2 || len(text) > 1 || !strings.HasSuffix(text[0].Text, ")") {
 		return lines
 	}
-	apart := slices.Concat(on.wrap(f, value, room), on.wrap(f, "("+remark, room))
+	apart := on.flow(f, Text{text[0].WithText(strings.Replace(text[0].Text, " (", "\n(", 1))}, room)
 	if len(apart) == len(lines) {
 		return apart
 	}
@@ -208,8 +219,9 @@ func (y tableLayout) lineOf(row int) float64 {
 	return y.line
 }
 
+// startsGroup reports whether a rule precedes a row. A row without a group is a group of its own.
 func (y tableLayout) startsGroup(row int) bool {
-	return row == 1 || y.Rows[row-1].Group != y.Rows[row-2].Group || y.Rows[row-1].Load != y.Rows[row-2].Load
+	return row == 1 || y.Rows[row-1].Group == nil || !y.Rows[row-1].SharesGroup(y.Rows[row-2])
 }
 
 // pages divides the columns and then the rows that do not fit.
@@ -224,6 +236,12 @@ func (t Table) pages(on *sheet, area box) []Page {
 	if !fits && len(t.Columns) > 1 {
 		half := (len(t.Columns) + 1) / 2
 		return slices.Concat(t.withColumns(0, half).pages(on, area), t.withColumns(half, len(t.Columns)).pages(on, area))
+	}
+	if len(t.Rows) > 0 && y.heightOf(0, false)+y.heightOfCells(1) > area.height() {
+		head, rest, isDivided := y.divideFirstRow(area.height() - y.heightOf(0, false))
+		if isDivided {
+			return slices.Concat(t.withRows(head).pages(on, area), t.withRows(slices.Concat([]Row{rest}, t.Rows[1:])...).pages(on, area))
+		}
 	}
 	rows := 0
 	for used := y.heightOf(0, false); rows < len(t.Rows); rows++ {
@@ -242,7 +260,30 @@ func (t Table) pages(on *sheet, area box) []Page {
 	if groupStart > 0 {
 		rows = groupStart
 	}
-	return slices.Concat(Table{t.Columns, t.Rows[:rows]}.pages(on, area), Table{t.Columns, t.Rows[rows:]}.pages(on, area))
+	return slices.Concat(t.withRows(t.Rows[:rows]...).pages(on, area), t.withRows(t.Rows[rows:]...).pages(on, area))
+}
+
+// divideFirstRow returns the lines of the first row that fit a height, and the others. A name that fits is in both.
+func (y tableLayout) divideFirstRow(height float64) (head, rest Row, isDivided bool) {
+	n := max(int((height-y.padding)/y.line), 1)
+	divide := func(lines []Line) (Text, Text) {
+		isDivided = isDivided || len(lines) > n
+		return joinLines(lines[:min(n, len(lines))]), joinLines(lines[min(n, len(lines)):])
+	}
+	head, rest = y.Rows[0], y.Rows[0]
+	head.Cells, rest.Cells = slices.Clone(head.Cells), slices.Clone(rest.Cells)
+	for c := range head.Cells {
+		head.Cells[c].Text, rest.Cells[c].Text = divide(y.lines[1][c+2])
+	}
+	if name := y.lines[1][1]; len(name) > n {
+		head.Name, rest.Name = divide(name)
+	}
+	return head, rest, isDivided
+}
+
+func (t Table) withRows(rows ...Row) Table {
+	t.Rows = rows
+	return t
 }
 
 func (y tableLayout) page(on *sheet) []Page {
@@ -250,7 +291,7 @@ func (y tableLayout) page(on *sheet) []Page {
 }
 
 func (t Table) withColumns(from, to int) Table {
-	part := Table{Columns: t.Columns[from:to], Rows: slices.Clone(t.Rows)}
+	part := Table{Corner: t.Corner, Columns: t.Columns[from:to], Rows: slices.Clone(t.Rows)}
 	for i, row := range part.Rows {
 		part.Rows[i].Cells = row.Cells[from:to]
 	}
@@ -263,9 +304,6 @@ func (y tableLayout) draw(on *sheet, area box) {
 	tops := []float64{area.top}
 	for r := range y.lines {
 		tops = append(tops, tops[r]+y.heightOf(r, false)+padding)
-		if r > 0 && y.Rows[r-1].Highlighted {
-			on.fill(box{left: area.left - gap, top: tops[r] - 0.5, right: area.right, bottom: tops[r+1]}, tint)
-		}
 	}
 	for r, cells := range y.lines {
 		if r > 0 && y.startsGroup(r) {
@@ -273,7 +311,7 @@ func (y tableLayout) draw(on *sheet, area box) {
 		}
 		top := tops[r] + (y.padding+padding)/2
 		for i, line := range y.loads[r] {
-			on.writeAround(y.loadFace(), area.left, top+y.line*float64(len(cells[0]))+loadLine*(float64(i)+0.5), line)
+			on.writeLine(y.loadFace(), area.left, top+y.line*float64(len(cells[0]))+loadLine*(float64(i)+0.5), line)
 		}
 		x := area.left
 		for c, lines := range cells {
@@ -283,11 +321,9 @@ func (y tableLayout) draw(on *sheet, area box) {
 				lines = nil
 			case c > 1 && r == 0 && y.Columns[c-2].Store != "":
 				f = f.in(on.hues[y.Columns[c-2].Store])
-			case c > 1 && r > 0 && y.Rows[r-1].Cells[c-2].Distrusted:
-				f = face{size: y.text, bold: true, ink: red}
 			}
 			for i, line := range lines {
-				on.writeAround(f, x, top+y.lineOf(r)*(float64(i)+0.5), line)
+				on.writeLine(f, x, top+y.lineOf(r)*(float64(i)+0.5), line)
 			}
 			x += y.widths[c]
 		}

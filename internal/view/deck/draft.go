@@ -1,0 +1,206 @@
+package deck
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/verdict"
+	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/plan/design"
+	"github.com/benchctl/benchctl/internal/text/escape"
+	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/view/chart"
+	"github.com/benchctl/benchctl/internal/view/reviewfile"
+	"github.com/benchctl/benchctl/internal/view/slide"
+	"github.com/benchctl/benchctl/internal/view/terminal"
+)
+
+// This file writes the planned slides as the first draft of a review.
+
+// ChartDirectory has the charts of a draft.
+const ChartDirectory = "charts"
+
+// draft is the text of a review, and its charts by their paths.
+type draft struct {
+	blocks []string
+	charts map[string]chart.Figure
+}
+
+func (d *Drawing) writeDraft(slides []*deckSlide, asked Asked) draft {
+	text := draft{charts: map[string]chart.Figure{}}
+	if len(slides) == 0 {
+		slides = []*deckSlide{{name: decisionName, figure: chart.Figure{Title: "These runs have no result to draw"}}}
+	}
+	noted := map[int64]bool{}
+	for i, s := range slides {
+		f := s.figure
+		warnings := d.redLines(s)
+		if i == 0 {
+			f.Title = cmp.Or(asked.Title, f.Title)
+			warnings = slices.Concat(asked.Missing, failedGates(d.compared), warnings)
+		}
+		text.addSection(s.name, f, []string{f.Subtitle, d.describeExperiments(s, noted)}, warnings)
+	}
+	if d.review != nil && slices.ContainsFunc(slides, func(s *deckSlide) bool { return s.name == decisionName }) {
+		text.addOmittedRows(d.review)
+	}
+	return text
+}
+
+// redLines returns those that the text of a review states: a table's, and a chart's if it shows a violated guarantee.
+func (d *Drawing) redLines(s *deckSlide) []string {
+	isViolation := func(r *comparison.Run) bool { return r.Verified == record.Violated && s.shows(r.Experiment) }
+	if s.figure.Table == nil && s.figure.Provenance.Violations == "" && !slices.ContainsFunc(d.compared.SelectedRuns, isViolation) {
+		return nil
+	}
+	return s.figure.Draft().Red
+}
+
+// failedGates returns the verdict of each gate or target that did not pass.
+func failedGates(c *conclusion.Comparison) (lines []string) {
+	var verdicts []*verdict.Verdict
+	if c.Review == nil || terminal.LeadsReview(c.Verdict, c.Review) {
+		verdicts = append(verdicts, c.Verdict)
+	}
+	if c.Review != nil {
+		for _, source := range c.Review.Sources {
+			if source.Workload != nil {
+				verdicts = append(verdicts, source.Workload.Verdict)
+			}
+		}
+	}
+	var stated []int64
+	for _, v := range verdicts {
+		if v == nil || v.Status == verdict.Pass || v.Sizing != nil || slices.Contains(stated, v.Experiment) {
+			continue
+		}
+		stated = append(stated, v.Experiment)
+		line := strings.TrimSuffix(v.Headline, ".") + "."
+		if v != c.Verdict {
+			line = fmt.Sprintf("Experiment %d: %s", v.Experiment, line)
+		}
+		lines = append(lines, line)
+	}
+	return lines
+}
+
+// describeExperiments returns the notes and labels of those experiments of a slide that no earlier slide has shown.
+func (d *Drawing) describeExperiments(s *deckSlide, noted map[int64]bool) string {
+	if s.experiment == 0 {
+		return ""
+	}
+	var sentences []string
+	runs := s.workloads[0].Runs
+	for _, id := range comparison.ExperimentsOf(runs) {
+		note := d.compared.ExperimentNotes[id]
+		name := fmt.Sprintf("Experiment %d", id)
+		labels := labelsOf(runs, id)
+		if labels != "" {
+			name += " (" + labels + ")"
+		}
+		switch {
+		case noted[id]:
+		case note != "":
+			sentences = append(sentences, name+": "+strings.TrimSuffix(note, ".")+".")
+		case labels != "":
+			sentences = append(sentences, name+".")
+		}
+		noted[id] = true
+	}
+	return strings.Join(sentences, " ")
+}
+
+// labelsOf returns the user's labels that all runs of an experiment have. The others tell its series apart.
+func labelsOf(runs []*comparison.Run, experiment int64) string {
+	first := runs[slices.IndexFunc(runs, func(r *comparison.Run) bool { return r.Experiment == experiment })]
+	labels := maps.Clone(first.Labels)
+	ofSuite := design.Suite{}.Labels()
+	maps.DeleteFunc(labels, func(key, value string) bool {
+		_, isSuites := ofSuite[key]
+		differs := func(r *comparison.Run) bool { return r.Experiment == experiment && r.Labels[key] != value }
+		return isSuites && first.Labels["suite"] != "" || slices.ContainsFunc(runs, differs)
+	})
+	return format.Pairs(labels)
+}
+
+func (t *draft) addSection(name string, f chart.Figure, paragraphs, warnings []string) {
+	own := f.Draft()
+	heading := "## " + escape.MarkdownBlock(strings.Join(strings.Fields(f.Title), " "))
+	var body string
+	switch {
+	case f.Table != nil:
+		body = tableText(f.SlideTable())
+		own.Footer = slices.Concat(own.Notes, own.Footer)
+	case !f.Empty():
+		file := ChartDirectory + "/" + name + ".svg"
+		body = "![](" + file + ")"
+		f.Provenance.InDeck = chart.InDeck{Drafted: true}
+		t.charts[file] = f
+	}
+	if len(f.Panels) == 0 {
+		heading += " " + reviewfile.NameComment(name)
+	}
+	t.add("", heading)
+	for _, text := range paragraphs {
+		t.add("", escape.MarkdownProse(text))
+	}
+	for _, text := range warnings {
+		t.add("> ", escape.MarkdownProse(text))
+	}
+	t.add("", body)
+	t.add("", escape.MarkdownProse(strings.Join(own.Footer, " ")))
+}
+
+// addOmittedRows offers the rows that did not fit the decision's slide, so that the author need not retype a figure.
+func (t *draft) addOmittedRows(r *conclusion.Review) {
+	_, omitted := fitResults(r)
+	if len(omitted) > 0 {
+		t.add("", "## Notes")
+		t.add("", "These further results are on no slide.")
+		t.add("", tableText(tableFigure(r, omitted).SlideTable()))
+	}
+}
+
+func (t *draft) add(prefix, block string) {
+	if block != "" {
+		t.blocks = append(t.blocks, prefix+block+"\n")
+	}
+}
+
+func (t *draft) text() string { return strings.Join(t.blocks, "\n") }
+
+// tableText returns a table as Markdown. The heading of a group is a row of its own.
+func tableText(t *slide.Table) string {
+	escaped := func(text slide.Text) string { return escape.Markdown(strings.TrimSpace(text.String())) }
+	header := []string{""}
+	for _, c := range t.Columns {
+		header = append(header, escaped(c.Label))
+	}
+	rows := [][]string{header, slices.Repeat([]string{"---"}, len(header))}
+	for i, r := range t.Rows {
+		if r.Group != nil && (i == 0 || !r.SharesGroup(t.Rows[i-1])) {
+			heading := make([]string, len(header))
+			heading[0] = strings.TrimSpace("**" + escaped(r.Group) + "** " + escaped(r.Load))
+			rows = append(rows, heading)
+		}
+		row := []string{escaped(r.Name)}
+		for _, c := range r.Cells {
+			text := escaped(c.Text)
+			if c.Distrusted && text != "" {
+				text = "**" + text + "** " + reviewfile.Red
+			}
+			row = append(row, text)
+		}
+		rows = append(rows, row)
+	}
+	var lines []string
+	for _, row := range rows {
+		lines = append(lines, "| "+strings.Join(row, " | ")+" |")
+	}
+	return strings.Join(lines, "\n")
+}
