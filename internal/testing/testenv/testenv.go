@@ -45,6 +45,7 @@ const (
 	Python     Requirement = "python"
 	Adapters   Requirement = "adapters"
 	DuckDB     Requirement = "duckdb"
+	Pandoc     Requirement = "pandoc"
 	SQLite     Requirement = "sqlite3"
 	Kubernetes Requirement = "kubernetes"
 
@@ -86,6 +87,7 @@ var remedies = map[Requirement]string{
 	Python:     "apt-get install python3 python3-prometheus-client",
 	Adapters:   "install the client libraries in docs/reference/adapters.md",
 	DuckDB:     "put duckdb on PATH, from duckdb.org or conda-forge",
+	Pandoc:     "apt-get install pandoc librsvg2-bin",
 	SQLite:     "apt-get install sqlite3",
 	Time:       "too slow for the short tier; needs nothing else",
 	FullBuild:  "not compiled for the short tier; may have other requirements",

@@ -26,7 +26,7 @@ func trimSpace(text slide.Text) slide.Text {
 	text = slices.Clone(text)
 	text[0].Text = strings.TrimLeft(text[0].Text, " ")
 	text[len(text)-1].Text = strings.TrimRight(text[len(text)-1].Text, " ")
-	return text
+	return slices.DeleteFunc(text, func(s slide.Span) bool { return s.Text == "" })
 }
 
 func (r *reader) appendSpans(text slide.Text, parent ast.Node, style slide.Span) slide.Text {

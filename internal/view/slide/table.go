@@ -299,8 +299,8 @@ func (t Table) withColumns(from, to int) Table {
 }
 
 func (y tableLayout) draw(on *sheet, area box) {
-	const mostPadding = 14
-	padding := min((area.height()-y.height())/float64(len(y.lines)), mostPadding)
+	const maxPadding = 26
+	padding := min((area.height()-y.height())/float64(len(y.lines)), maxPadding)
 	tops := []float64{area.top}
 	for r := range y.lines {
 		tops = append(tops, tops[r]+y.heightOf(r, false)+padding)
