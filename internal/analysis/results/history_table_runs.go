@@ -226,11 +226,14 @@ func (r *Result) AddEarlierExecutions(ctx context.Context, from *archive.Archive
 
 // addOverTime sets OverTime for a query. Two selections get it only if each is one experiment.
 func (r *Result) addOverTime(ctx context.Context, from *archive.Archive, q Query) error {
-	selections := []*selection.Expression{q.Selection}
+	var selections []*selection.Expression
+	if q.IDs == nil {
+		selections = append(selections, q.Selection)
+	}
 	if q.Other != nil {
 		selections = append(selections, q.Other)
 	}
-	var ids []int64
+	ids := slices.Clone(q.IDs)
 	for _, e := range selections {
 		found, _, err := reader.Find(ctx, from, e)
 		if err != nil {
