@@ -8,6 +8,7 @@ import (
 	"io/fs"
 	"net/url"
 	"path"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -151,8 +152,11 @@ func (r *reader) block(n ast.Node) (Block, error) {
 		found, err := r.image(image)
 		return Block{Image: found}, err
 	}
-	if n.Kind() == ast.KindParagraph && n.Pos() >= 0 && r.source[n.Pos()] == '|' {
-		return Block{}, errors.New("this is no table: its second line needs one --- for each cell of the first")
+	if paragraph, ok := n.(*ast.Paragraph); ok {
+		err := r.checkParagraph(paragraph)
+		if err != nil {
+			return Block{}, err
+		}
 	}
 	err := ast.Walk(n, func(inner ast.Node, _ bool) (ast.WalkStatus, error) {
 		if inner.Kind() == ast.KindImage {
@@ -161,6 +165,23 @@ func (r *reader) block(n ast.Node) (Block, error) {
 		return ast.WalkContinue, nil
 	})
 	return Block{HTML: r.html(n)}, err
+}
+
+// mistypedHeading matches a heading that lacks its space, or has a no-break space.
+var mistypedHeading = regexp.MustCompile(`^(#+\p{Zs}|##)`)
+
+// checkParagraph rejects a paragraph that was meant to be a table or a heading, because it would silently change the deck.
+func (r *reader) checkParagraph(paragraph *ast.Paragraph) error {
+	for i, segment := range paragraph.Source() {
+		line := segment.Bytes(r.source)
+		switch {
+		case bytes.HasPrefix(line, []byte("|")):
+			return &Error{Line: r.lineOf(paragraph) + i, Err: errors.New("this is no table: its second line needs one --- for each cell of the first")}
+		case mistypedHeading.Match(line):
+			return &Error{Line: r.lineOf(paragraph) + i, Err: errors.New("this is no heading: an ordinary space must follow the last #")}
+		}
+	}
+	return nil
 }
 
 func (r *reader) image(n *ast.Image) (*Image, error) {

@@ -118,6 +118,7 @@ func TestWhatCannotBeDrawnHasItsLine(t *testing.T) {
 		"a URL":                    {"# A\n\n![](https://example.com/a.png)\n", 3},
 		"a URL in the notes":       {"# A\n\n# Notes\n\n![](//example.com/a.png)\n", 5},
 		"a mistyped table":         {"# A\n\n| a | b |\n| --- |\n", 3},
+		"a mistyped heading":       {"# A\n\ntext\n##\u00a0B\n", 4},
 		"an excess cell":           {"# A\n\n| a | b |\n| --- | --- |\n| 1 | 2 |\n| 1 | 2 | 3 |\n", 6},
 		"an open comment":          {"# A\n\n<!-- later\n\n# B\n", 3},
 		"a comment in a comment":   {"# A\n\n<!-- later\n\n# B <!-- slide:b -->\n", 3},
