@@ -80,14 +80,14 @@ func TestAReportAndPlotDrawTheSameSlide(t *testing.T) {
 	if slide != plotted || !strings.Contains(slide, "Writes per second") {
 		t.Errorf("the report has\n%s\nand plot draws\n%s", slide, plotted)
 	}
-	markdown := read("report.md")
-	for _, want := range []string{"Put to etcd and setData to ZooKeeper", "once its headline is decided", "**Caveat:** All nodes shared 2 cores"} {
-		if !strings.Contains(markdown, want) {
+	page := read("index.html")
+	for _, want := range []string{"Put to etcd and setData to ZooKeeper", "once its headline is decided", "Caveat:</strong> All nodes shared 2 cores"} {
+		if !strings.Contains(page, want) {
 			t.Errorf("the report lacks %q", want)
 		}
 	}
-	if regexp.MustCompile(`inconclusive[^|]*\| (ZooKeeper is [\d.]+× as fast|etcd is [\d.]+× lower)`).MatchString(markdown) {
-		t.Errorf("the report has a second verdict on throughput, or one on reserved memory:\n%s", markdown)
+	if regexp.MustCompile(`inconclusive[^<]*</td><td[^>]*>(ZooKeeper is [\d.]+× as fast|etcd is [\d.]+× lower)`).MatchString(page) {
+		t.Error("the report has a second verdict on throughput, or one on reserved memory")
 	}
 }
 

@@ -37,7 +37,8 @@ func TestFailedGatePrintsBisectCommand(t *testing.T) {
 	views["compare"] = g.benchctl(cmdenv.ExitThreshold, compare...)
 	views["compare as Markdown"] = g.benchctl(cmdenv.ExitThreshold, append(compare, "--format", "markdown")...)
 	g.benchctl(cmdenv.ExitDone, "report", "-o", "review")
-	views["the comment"], views["report.md"], views["index.html"] = g.read("a-gate.md"), g.read("review/report.md"), html.UnescapeString(g.read("review/index.html"))
+	views["the comment"] = g.read("a-gate.md")
+	views["index.html"] = html.UnescapeString(g.read("review/index.html"))
 	for name, text := range views {
 		if strings.Count(text, command) != 1 {
 			t.Errorf("%s does not show the command once:\n%.3000s", name, text)

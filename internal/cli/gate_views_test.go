@@ -98,6 +98,11 @@ var (
 	markdownHeading = regexp.MustCompile(`(?m)^## (.*)`)
 	htmlHeading     = regexp.MustCompile(`<h2[^>]*>(.*?)</h2>`)
 	svgHeading      = regexp.MustCompile(`<title[^>]*>(.*?)</title>`)
+	appendixHeading = regexp.MustCompile(`(?s)<details id="appendix">.*?<h2[^>]*>(.*?)</h2>`)
+
+	// A review states a failed gate in the first warning of its first section.
+	markdownWarning = regexp.MustCompile(`\A## .*\n\n(?:[^#>].*\n\n)*> (.*)\.\n`)
+	htmlWarning     = regexp.MustCompile(`<main>\s*<section class="part">\s*(?:<p>.*</p>\s*)*<blockquote>\s*<p>(.*)\.</p>`)
 )
 
 func headingOf(format *regexp.Regexp, text string) string {
@@ -198,8 +203,17 @@ func TestEveryViewShowsTheSameVerdict(t *testing.T) {
 			shows("the comment", markdownHeading, g.read("a-gate.md"))
 			shows("report", textHeading, g.benchctl(cmdenv.ExitDone, "report", "experiment:1"))
 			g.benchctl(cmdenv.ExitDone, "report", "-o", "review")
-			shows("report.md", markdownHeading, g.read("review/report.md"))
-			shows("index.html", htmlHeading, g.read("review/index.html"))
+			showsInReport := func(view, page string) {
+				t.Helper()
+				shows(view+"'s appendix", appendixHeading, page)
+				if c.status != verdict.Pass {
+					shows(view, htmlWarning, page)
+				}
+			}
+			showsInReport("index.html", g.read("review/index.html"))
+			if c.status != verdict.Pass {
+				shows("report.md", markdownWarning, g.read("review/report.md"))
+			}
 			for name, sides := range map[string][]string{
 				"compare --by": {"compare", "--by", "label.setup", "--vs", "baseline"},
 				"compare A B":  {"compare", "label.setup:baseline", "label.setup:candidate"},
@@ -215,9 +229,10 @@ func TestEveryViewShowsTheSameVerdict(t *testing.T) {
 			holds("compare --fail-on --json", g.benchctl(c.code, append(gated, "--json")...))
 
 			address := served(t, g.path("a.db"))
-			for _, page := range []string{"experiments/1", "compare", "compare?select=experiment:1&by=label.setup", "files/report.html"} {
+			for _, page := range []string{"experiments/1", "compare", "compare?select=experiment:1&by=label.setup"} {
 				shows(page, htmlHeading, pageAt(t, address+page))
 			}
+			showsInReport("report.html", pageAt(t, address+"files/report.html"))
 			holds("comparison.json", pageAt(t, address+"files/comparison.json"))
 
 			if c.status != verdict.Pass {

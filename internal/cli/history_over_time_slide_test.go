@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"os"
 	"path/filepath"
-	"strings"
 	"testing"
 
 	"github.com/benchctl/benchctl/internal/archive"
@@ -24,11 +23,10 @@ func TestReportOfSeveralExperimentsHasTheSlideOverTime(t *testing.T) {
 		return content
 	}
 	archiveOutput(t, file, "report", "experiment:6,7", "nodes:3", "threads:64", "-o", dir)
-	opening, _, found := strings.Cut(string(read("report.md")), "\n# Appendix\n")
-	if !found {
-		t.Fatalf("the report has no appendix:\n%s", opening)
-	}
-	expectMentions(t, opening, "What changed", "alpha 1.1", "slides/over-time.svg")
+	expectMentions(t, string(read("index.html")), "What changed", "alpha 1.1")
+	expectMentions(t, string(read("over-time.svg")), "alpha 1.1")
+	archiveOutput(t, file, "report", "-o", dir, "experiment:6,7", "nodes:3", "threads:64", "--slides", "over-time")
+	expectMentions(t, string(read("report.md")), "alpha 1.1", "charts/over-time.svg")
 
 	slide := filepath.Join(dir, "slides", "over-time.svg")
 	archiveOutput(t, file, "plot", "--from", slide, "-o", filepath.Join(dir, "again.svg"))

@@ -48,7 +48,7 @@ func TestLawAChangedSettingIsWhereverItsResultsAre(t *testing.T) {
 		}
 		dir := t.TempDir()
 		deck := deckOf(t, dir, file)
-		page, _, _ := strings.Cut(writtenReview(dir).read(t, "report.md"), "# Appendix")
+		page := writtenReview(dir).read(t, "report.md")
 		for experiment, slides := range slidesOfExperiment {
 			expectMentions(t, page, settings[experiment]...)
 			expectMentions(t, strings.Join(deck["method"], " "), append(settings[experiment], "Local reads can be stale")...)

@@ -230,7 +230,7 @@ func TestReportInABrowser(t *testing.T) {
 		dir := t.TempDir()
 		deckOf(t, dir, bothSuites(t)) // only an archive has a review
 		do(t, chromedp.EmulateViewport(1280, 800), media("", "light"), chromedp.Navigate("file://"+filepath.Join(dir, "index.html")))
-		if !evaluated[bool](ctx, t, `document.querySelector(".scorecard tbody td").getBoundingClientRect().bottom < innerHeight`) {
+		if !evaluated[bool](ctx, t, `document.querySelector(".part table th[scope=row]").getBoundingClientRect().bottom < innerHeight`) {
 			t.Error("the table does not begin on the first screen")
 		}
 		evaluated[bool](ctx, t, `document.querySelectorAll("svg").forEach(s => s.replaceChildren()), true`)
@@ -329,12 +329,12 @@ func expectTablesFit(ctx context.Context, t *testing.T) {
 	}
 }
 
-// expectOnFirstScreen checks that each selector matches parts of the summary, none of which needs scrolling.
+// expectOnFirstScreen checks that each selector matches parts of the page outside its appendix, none of which needs scrolling.
 func expectOnFirstScreen(ctx context.Context, t *testing.T, selectors ...string) {
 	t.Helper()
 	const visible = `(all => all.length > 0 && all.every(e => e.getBoundingClientRect().bottom <= innerHeight))`
 	for _, part := range selectors {
-		if !evaluated[bool](ctx, t, visible+`([...document.querySelectorAll(":is(#summary, #review) `+part+`")].filter(e => !e.closest("#appendix")))`) {
+		if !evaluated[bool](ctx, t, visible+`([...document.querySelectorAll(":is(#summary, .part:first-child) `+part+`")].filter(e => !e.closest("#appendix")))`) {
 			t.Errorf("%s is not on the first screen", part)
 		}
 	}
@@ -364,21 +364,21 @@ func TestReportLayoutInABrowser(t *testing.T) {
 		archiveOutput(t, unpackArchive(t, "archives/both-suites-4-repeated.db.gz"), "report", "2,3", "-o", dir)
 		open(t, "laptop", "file://"+filepath.Join(dir, "index.html"))
 		orFatal(t, chromedp.Do(ctx, chromedp.EmulateViewport(1280, 720)))
-		expectOnFirstScreen(ctx, t, ".finding", ".scorecard tbody:first-of-type")
+		expectOnFirstScreen(ctx, t, "> p:first-child", "tr:nth-child(-n+4)")
 		const visible = `[...document.querySelectorAll("figure")].filter(f => f.checkVisibility()).length`
-		slides := evaluated[float64](ctx, t, `document.querySelectorAll("main > section figure").length`)
+		slides := evaluated[float64](ctx, t, `document.querySelectorAll(".part figure").length`)
 		shown := evaluated[float64](ctx, t, visible)
-		if shown != slides || slides < 7 {
+		if shown != slides || slides < 3 {
 			t.Errorf("%v charts are in view, want only the %v slides", shown, slides)
 		}
 		orFatal(t, chromedp.Do(ctx, chromedp.EmulateViewport(390, 800)))
 		keepPicture(ctx, t, "layout-phone")
-		const cutOff = `[...document.querySelectorAll("html, main > section .chart, #review .scorecard > div")].filter(e => e.scrollWidth > e.clientWidth + 1).map(e => e.className)`
+		const cutOff = `[...document.querySelectorAll("html, .part .scroll")].filter(e => e.scrollWidth > e.clientWidth + 1).map(e => e.className)`
 		for _, class := range evaluated[[]string](ctx, t, cutOff) {
 			t.Errorf("a phone cuts off an element of the class %q", class)
 		}
 		orFatal(t, chromedp.Do(ctx, chromedp.EmulateViewport(1280, 720)))
-		shown = evaluated[float64](ctx, t, `for (const part of ["#appendix", ".folded"]) document.querySelector(part + " > summary").click(); `+visible)
+		shown = evaluated[float64](ctx, t, `document.querySelector("#appendix > summary").click(); `+visible)
 		if shown <= slides {
 			t.Errorf("%v charts are in view after a click on the appendix, want more than %v", shown, slides)
 		}

@@ -95,10 +95,10 @@ func TestAReportBeginsWithOneTable(t *testing.T) {
 		orFatal(t, err)
 		return strings.ReplaceAll(stdhtml.UnescapeString(string(content)), `\<`, "<")
 	}
-	markdown, _, hasAppendix := strings.Cut(read("report.md"), "\n# Appendix")
+	markdown := read("report.md")
 	html, _, isFolded := strings.Cut(read("index.html"), `<details id="appendix">`)
 	prose := regexp.MustCompile(`(?m)^(\||!\[).*$`).ReplaceAllString(markdown, "")
-	if !hasAppendix || !isFolded || len(strings.Fields(prose)) > 500 {
+	if !isFolded || len(strings.Fields(prose)) > 500 {
 		t.Errorf("the page before its appendix is:\n%s", markdown)
 	}
 	for _, view := range []string{screenOf(t, archive, "report"), markdown, html, read("slides/review.svg")} {

@@ -91,9 +91,10 @@ func TestTheDeckBeginsWithTheTarget(t *testing.T) {
 	}
 	markdown, err := os.ReadFile(filepath.Join(dir, "report.md"))
 	orFatal(t, err)
-	words := len(strings.Fields(string(markdown)))
-	if words > 4000 {
-		t.Errorf("report.md has %d words", words)
+	prose := regexp.MustCompile(`(?m)^(\||!\[|<!--).*$`).ReplaceAllString(string(markdown), "")
+	words := len(strings.Fields(prose))
+	if words > 500 {
+		t.Errorf("report.md has %d words outside its tables", words)
 	}
 }
 
@@ -120,7 +121,7 @@ func TestADeckShowsOnlyTheSelectedRuns(t *testing.T) {
 	for _, c := range []struct{ selection, absent, slides, onFirst string }{
 		{"store:zookeeper", "etcd", "target failover replication threads latency", "writes/s, 3 shared connections"},
 		{"store:etcd nodes:3", "ZooKeeper", "target failover stores", "writes/s"},
-		{"experiment:1 store:etcd nodes:3", "threads, connections", "stores", "How does etcd perform?"},
+		{"experiment:1 store:etcd nodes:3", "threads, connections", "stores", "etcd"},
 		{"experiment:1 option.connections:3", "64 connections", "stores", "3 shared connections"},
 		{"nodes:5", "3 nodes", "target headroom", "(heap=512m)"},
 	} {
@@ -226,9 +227,9 @@ func TestADeckFollowsTheTypedOrder(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	for args, want := range map[string]string{
-		"4,10,3":                             "review put-then-get target features method", // 3 and 4 ask the same question
+		"4,10,3":                             "review put-then-get target failover features method", // 3 and 4 ask the same question
 		"9,6,3":                              "review stores stores-6 put-then-get features method",
-		"10":                                 "review target headroom failover features method",
+		"10":                                 "target headroom failover review features method",
 		"3,10 --slides failover,review":      "failover review",
 		"3,10 --slides target,stores,review": "target stores review",
 	} {

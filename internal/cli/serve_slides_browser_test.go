@@ -7,6 +7,8 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -58,6 +60,40 @@ func TestSlidesOnAPhone(t *testing.T) {
 				t.Errorf("%s shows a phone's picture on a wide screen", page)
 			}
 		}
+	}
+}
+
+func TestAReportLosesNothingOnAPhone(t *testing.T) {
+	t.Parallel()
+	ctx := browser(t)
+	dir := t.TempDir()
+	deckOf(t, dir, unpackArchive(t, "archives/invented-weeks.db.gz"))
+	orFatal(t, chromedp.Do(ctx, chromedp.EmulateViewport(390, 800), chromedp.Navigate("file://"+filepath.Join(dir, "index.html"))))
+
+	slides := evaluated[[]string](ctx, t, `[...document.querySelectorAll(".files code")]
+		.sort((a, b) => a.getBoundingClientRect().top - b.getBoundingClientRect().top).map(e => e.textContent)`)
+	if want := namesInOrder(t, dir); strings.Join(slides, " ") != want {
+		t.Errorf("the page has the slides %q, but the deck has %q", slides, want)
+	}
+
+	evaluated[bool](ctx, t, `document.querySelectorAll("details").forEach(d => d.open = true), true`)
+	keepPicture(ctx, t, "phone-whole-report")
+	for _, chart := range []string{`.part:has(a[href="slides/over-time.svg"])`, "#over-time"} {
+		texts := evaluated[[]string](ctx, t, `[...document.querySelectorAll('`+chart+` .light .narrow text')].map(e => e.textContent)`)
+		// A letter stands above its line, and later before the date of its change.
+		first := slices.Index(texts, "A")
+		key := first + 1 + slices.Index(texts[first+1:], "A")
+		if first < 0 || key == first || !regexp.MustCompile(`^\d+ \w+ \d{4}`).MatchString(texts[key+1]) {
+			t.Errorf("%s lacks the key of its lettered lines: %q", chart, texts)
+		}
+	}
+
+	labelled := evaluated[[]bool](ctx, t, `[...document.querySelectorAll(".folds td")].filter(e => !e.textContent.trim()).map(e => e.checkVisibility())`)
+	if len(labelled) == 0 || slices.Contains(labelled, true) {
+		t.Errorf("want empty cells, none of which shows its column's name, but got %v", labelled)
+	}
+	if width := evaluated[int](ctx, t, `document.documentElement.scrollWidth`); width > 390 {
+		t.Errorf("the page is %d pixels wide", width)
 	}
 }
 

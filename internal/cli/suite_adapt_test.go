@@ -105,7 +105,7 @@ func TestComparisonOfRunningServers(t *testing.T) {
 
 	const lowered = "at most 32 threads, to fit the connection limit of zookeeper"
 	expectMentions(t, compare(cmdenv.ExitDone, "--repeat 1 --param keys=10 --warmup 50ms --duration 100ms --timeout 1m"), lowered)
-	report, err := os.ReadFile(filepath.Join(dir, "a-compare-stores", "report.md"))
+	report, err := os.ReadFile(filepath.Join(dir, "a-compare-stores", "index.html"))
 	orFatal(t, err)
 	expectMentions(t, string(report), storename.Names{}.InArchivedText(lowered), "etcd on 3 nodes and ZooKeeper on 1 node", "slides/stores", "slides/threads")
 }

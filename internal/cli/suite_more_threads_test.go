@@ -191,7 +191,8 @@ func TestTheSuiteGoesOnUntilTheCurveFlattens(t *testing.T) {
 	stdout, stderr := l.run(briefSuite+onHosts+" --json", cmdenv.ExitDone)
 	l.expectAnswer(stdout, 2)
 	expectMentions(t, stderr, onHosts+" --json --threads 128,256,512\n", "benchctl report experiment:1")
-	expectMentions(t, l.read("report.md"), "512 threads", "more threads than experiment 1")
+	expectMentions(t, l.read("report.md"), "512 threads")
+	expectMentions(t, l.read("index.html"), "more threads than experiment 1")
 	for _, file := range []string{"report.md", "index.html", "slides/stores.svg", "slides/threads.svg"} {
 		expectMentions(t, l.read("experiment-1/"+file), "beta was probably not at its limit")
 		if strings.Contains(l.read(file), "at its limit") {

@@ -160,7 +160,7 @@ func TestAMissedPrecisionIsStated(t *testing.T) {
 			}
 			answer, _ := l.run("suite run compare-stores"+oneSetup+" "+flags, cmdenv.ExitDone)
 			later, _ := l.run("report", cmdenv.ExitDone)
-			page, err := os.ReadFile(filepath.Join(l.dir, "a-compare-stores", "report.md"))
+			page, err := os.ReadFile(filepath.Join(l.dir, "a-compare-stores", "index.html"))
 			orFatal(t, err)
 			for view, text := range map[string]string{"the answer": answer, "report": later, "the page": string(page)} {
 				if !regexp.MustCompile(want).MatchString(strings.Join(strings.Fields(text), " ")) {

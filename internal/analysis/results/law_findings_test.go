@@ -268,12 +268,12 @@ func checkViews(c *conclusion.Comparison) error {
 	if err != nil {
 		return err
 	}
-	var text, markdown, web, document strings.Builder
-	if err := errors.Join((terminal.Terminal{}).Print(&text, c), page.WriteMarkdown(&markdown), page.WriteHTML(&web), terminal.WriteJSON(&document, c)); err != nil {
+	var text, web, document strings.Builder
+	if err := errors.Join((terminal.Terminal{}).Print(&text, c), page.WriteHTML(&web), terminal.WriteJSON(&document, c)); err != nil {
 		return err
 	}
 	unescape := strings.NewReplacer(`\u003c`, "<", `\`, "")
-	for name, view := range map[string]string{"text": text.String(), "Markdown": markdown.String(), "HTML": web.String(), "JSON": document.String()} {
+	for name, view := range map[string]string{"text": text.String(), "HTML": web.String(), "JSON": document.String()} {
 		view = unescape.Replace(html.UnescapeString(view))
 		sentences := s.Sentences
 		if name == "text" {

@@ -2,6 +2,7 @@ package results_test
 
 import (
 	"fmt"
+	"html"
 	"math"
 	"slices"
 	"strings"
@@ -96,11 +97,11 @@ func TestLawEveryViewShowsTheCellOfAPair(t *testing.T) {
 		drawn := drawContest(r, 3)
 		c := drawn.compare(t)
 		w := c.Workloads[0]
-		var text, markdown, chart strings.Builder
+		var text, web, chart strings.Builder
 		check(t, terminal.Terminal{}.Print(&text, c))
 		report, err := page.New(page.Review{Comparison: c, Draw: func(*conclusion.Workload, string) ([]page.Figure, error) { return nil, nil }})
 		check(t, err)
-		check(t, report.WriteMarkdown(&markdown))
+		check(t, report.WriteHTML(&web))
 		kind, _ := plot.Find("verdict")
 		figure, err := kind.Make(w, plot.Options{By: "store"})
 		check(t, err)
@@ -114,12 +115,12 @@ func TestLawEveryViewShowsTheCellOfAPair(t *testing.T) {
 				continue
 			}
 			for view, want := range map[*strings.Builder][]string{
-				&text:     {lead.Factor(), strings.TrimSpace(lead.ShortInterval()), lead.Unknown().String()},
-				&markdown: {lead.Factor(), strings.TrimSpace(lead.ShortInterval()), lead.Unknown().String()},
-				&chart:    {lead.Factor(), lead.Interval(), lead.Unknown().String()},
+				&text:  {lead.Factor(), strings.TrimSpace(lead.ShortInterval()), lead.Unknown().String()},
+				&web:   {lead.Factor(), strings.TrimSpace(lead.ShortInterval()), lead.Unknown().String()},
+				&chart: {lead.Factor(), lead.Interval(), lead.Unknown().String()},
 			} {
 				for _, part := range want {
-					if !strings.Contains(view.String(), part) {
+					if !strings.Contains(html.UnescapeString(view.String()), part) {
 						r.Fatalf("%s against the baseline lacks %q:\n%s", cell.Of.Label(cell.Side), part, view)
 					}
 				}

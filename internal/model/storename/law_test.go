@@ -120,7 +120,6 @@ func renderViews(t *testing.T, seed uint64, records []comparisontest.Record, key
 	if err != nil {
 		t.Fatal(err)
 	}
-	add("Markdown", func(b *strings.Builder) error { return page.WriteMarkdown(b) })
 	add("HTML", func(b *strings.Builder) error { return page.WriteHTML(b) })
 	views["HTML"] = visibleText(views["HTML"])
 	if key != "" {

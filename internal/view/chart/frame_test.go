@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/benchctl/benchctl/internal/testing/slidetest"
+	"github.com/benchctl/benchctl/internal/view/slide"
 )
 
 // framedFigure is a figure with random texts, and the names that stand in them.
@@ -122,7 +123,11 @@ func TestLawEveryWidthHasTheSameWordsAndEachMarkOnce(t *testing.T) {
 }
 
 func TestLawOtherWordsKeepTheMarks(t *testing.T) {
-	author := Words{Title: "<decision>", Subtitle: "<reason>", Footer: []string{strings.Repeat("long ", 90) + "<closing>"}}
+	author := Words{
+		Title:    slide.Plain("<decision>"),
+		Subtitle: []slide.Text{slide.Plain("<reason>")},
+		Footer:   []slide.Text{slide.Plain(strings.Repeat("long ", 90) + "<closing>")},
+	}
 	for seed := range uint64(24) {
 		f := randomFramed(seed)
 		for count, words := range []Words{{}, author} {

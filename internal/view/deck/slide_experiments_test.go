@@ -41,9 +41,9 @@ func TestLawEveryWorkloadHasASlideOfItsResults(t *testing.T) {
 			if err != nil || len(slides) != 1 {
 				t.Fatalf("there are %d slides, want one: %v", len(slides), err)
 			}
-			layOut(append(slides, &deckSlide{name: methodName}))
-			if len(slides[0].pages) != 1 || len(slides[0].figure.Series) < len(stores) {
-				t.Errorf("%d stores have the pages %+v, want one with the results of all", len(stores), slides[0].pages)
+			pages := drawDraft(t, &drawing, append(slides, &deckSlide{name: methodName}))[slides[0].name]
+			if len(pages) != 1 || len(pages[0].Series) < len(stores) {
+				t.Errorf("%d stores have the pages %+v, want one with the results of all", len(stores), pages)
 			}
 		})
 	}

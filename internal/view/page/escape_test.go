@@ -47,7 +47,6 @@ func documentsOf(t *testing.T, name, command string) map[string]string {
 	}
 	return map[string]string{
 		"compare":    rendered(viewtest.Printed(t, func(w io.Writer) error { return terminal.Terminal{}.MarkdownDifferences(w, differences, c) })),
-		"report.md":  rendered(viewtest.Printed(t, page.WriteMarkdown)),
 		"index.html": viewtest.Printed(t, page.WriteHTML),
 	}
 }
@@ -82,11 +81,9 @@ func TestNamesAreShownLiterally(t *testing.T) {
 func TestNamesNeitherMentionNorLink(t *testing.T) {
 	code := regexp.MustCompile(`(?s)<code.*?</code>`)
 	for _, name := range []string{"@octocat", "#4321", "https://example.com", ":smile:"} {
-		documents := documentsOf(t, "fix "+name, "")
-		for _, file := range []string{"compare", "report.md"} {
-			if page := documents[file]; !strings.Contains(page, name) || strings.Contains(code.ReplaceAllString(page, ""), name) {
-				t.Errorf("%s has %s outside code:\n%s", file, name, page)
-			}
+		page := documentsOf(t, "fix "+name, "")["compare"]
+		if !strings.Contains(page, name) || strings.Contains(code.ReplaceAllString(page, ""), name) {
+			t.Errorf("the Markdown has %s outside code:\n%s", name, page)
 		}
 	}
 }
@@ -94,10 +91,8 @@ func TestNamesNeitherMentionNorLink(t *testing.T) {
 func TestCommandsKeepTheirArguments(t *testing.T) {
 	const label = "note=one\ntwo\t\x1b caf\xe9 ``` <b>"
 	documents := documentsOf(t, "other", "printf %s '"+label+"'") // as earlier releases archived it
-	for _, file := range []string{"report.md", "index.html"} {
-		command := html.UnescapeString(regexp.MustCompile(`printf %s [^<]*`).FindString(documents[file]))
-		if out, err := exec.Command("sh", "-c", command).Output(); err != nil || string(out) != label {
-			t.Errorf("%s: the command %q passes %q: %v", file, command, out, err)
-		}
+	command := html.UnescapeString(regexp.MustCompile(`printf %s [^<]*`).FindString(documents["index.html"]))
+	if out, err := exec.Command("sh", "-c", command).Output(); err != nil || string(out) != label {
+		t.Errorf("the command %q passes %q: %v", command, out, err)
 	}
 }

@@ -2,7 +2,7 @@ package page
 
 import (
 	"bytes"
-	"errors"
+	"html"
 	"regexp"
 	"slices"
 	"strings"
@@ -18,7 +18,7 @@ import (
 	"github.com/benchctl/benchctl/internal/view/tables"
 )
 
-// pageOf renders the report for records as Markdown.
+// pageOf returns the outline of the report for records.
 func pageOf(t *testing.T, records []comparisontest.Record) string {
 	t.Helper()
 	c := comparisontest.Compare(t, records)
@@ -32,11 +32,29 @@ func pageOf(t *testing.T, records []comparisontest.Record) string {
 	if err != nil {
 		t.Fatal(err)
 	}
-	var b bytes.Buffer
-	if err := page.WriteMarkdown(&b); err != nil {
-		t.Fatal(err)
+	return outline(viewtest.Printed(t, page.WriteHTML))
+}
+
+// outline returns the text of a page, with its headings, links, lists and tables in the notation of Markdown.
+func outline(page string) string {
+	page = strings.NewReplacer(Style, "", Script, "").Replace(page)
+	for _, rule := range [][2]string{
+		{`(?s)<nav.*?</nav>`, ""},
+		{`<section id="(\w+)"[^>]*>`, "{#$1}"},
+		{`<h2[^>]*>`, "## "},
+		{`<h3[^>]*>`, "### "},
+		{`<a href="(#\w+)">(.*?)</a>`, "[$2]($1)"},
+		{`<li>`, "\n- "},
+		{`<tr>`, "|"},
+		{`</td><td class="interval"[^>]*>`, " "},
+		{`</t[dh]>`, " |"},
+		{`<t[dh]\b[^>]*>`, " "},
+		{`<[^>]*>`, ""},
+		{` +`, " "},
+	} {
+		page = regexp.MustCompile(rule[0]).ReplaceAllString(page, rule[1])
 	}
-	return b.String()
+	return html.UnescapeString(page)
 }
 
 // section returns the text of one section of a page.
@@ -59,18 +77,18 @@ func TestReportStartsWithConclusion(t *testing.T) {
 		"decided": {viewtest.Measured(10, viewtest.Side{Store: "a", Factor: 1, Durability: driver.DurableFsync, Nodes: one}, viewtest.Side{Store: "b", Factor: 2, Durability: driver.DurableFsync, Nodes: one}, viewtest.Side{Store: "c", Factor: 1, Durability: driver.DurableFsync, Nodes: one}),
 			[]string{"b is 1.99× as fast as the runner-up", "All have the same guarantees", "| b | ", "| b 1.99× (1.9"}},
 		"invalid": {comparisontest.Changed(viewtest.Measured(10, viewtest.Side{Store: "a", Factor: 1, Durability: driver.DurableFsync, Nodes: one}, viewtest.Side{Store: "b", Factor: 2, Durability: driver.DurableFsync, Nodes: one}), busy),
-			[]string{"Invalid result", "as fast as a", "> **Do not rely on this result:**", "other processes used 1.74 of 2 cores", "Stop the other processes", "| set ⊘ |"}},
+			[]string{"Invalid result", "as fast as a", "| set ⊘ |", "Do not rely on this result:", "other processes used 1.74 of 2 cores", "Stop the other processes"}},
 		"inconclusive": {viewtest.Measured(3, viewtest.Side{Store: "a", Factor: 1, Durability: driver.DurableFsync, Nodes: one}, viewtest.Side{Store: "b", Factor: 2, Durability: driver.DurableFsync, Nodes: one}),
-			[]string{"is not judged, because there are too few runs", "As measured, b is ", "\nbenchctl run --store a,b --repeat 6\n", "too few runs, and are not judged", "| b 1.9× |"}},
+			[]string{"is not judged, because there are too few runs", "As measured, b is ", "too few runs, and are not judged", "| b 1.9× |", " benchctl run --store a,b --repeat 6\n"}},
 		"a series is missing": {viewtest.Measured(10, viewtest.Side{Store: "a", Factor: 1, Durability: driver.DurableFsync, Nodes: []int{1, 3}}, viewtest.Side{Store: "b", Factor: 2, Durability: driver.DurableFsync, Nodes: one}),
 			[]string{"as fast as a", "no result for b on 3 nodes"}},
 		"in-process": {comparisontest.Changed(viewtest.Measured(10, viewtest.Side{Store: "a", Factor: 1, Durability: driver.DurableFsync, Nodes: one}, viewtest.Side{Store: "b", Factor: 2, Durability: driver.DurableFsync, Nodes: one}), func(r *comparisontest.Record) {
 			if r.Store == "a" {
 				r.Connections = 1
 			}
-		}), []string{"as fast as a", "This is not like for like: ", "in-process", "round trip (", "† Not like for like", "† |"}},
+		}), []string{"as fast as a", "This is not like for like: ", "in-process", "round trip (", "† |", "† Not like for like"}},
 		"unequal guarantees": {viewtest.Measured(10, viewtest.Side{Store: "a", Factor: 1, Durability: driver.DurableFsync, Nodes: one}, viewtest.Side{Store: "b", Factor: 2, Durability: driver.DurableMemory, Nodes: one}),
-			[]string{"b is 1.99× as fast as a", "This is not like for like: the guarantees differ", "† Not like for like", "| b 1.99×", "† |"}},
+			[]string{"b is 1.99× as fast as a", "This is not like for like: the guarantees differ", "| b 1.99×", "† |", "† Not like for like"}},
 	} {
 		got := section(pageOf(t, c.records), "Summary")
 		rest := got
@@ -92,11 +110,11 @@ func TestSummaryOfSeveralWorkloadsLinksToEvidence(t *testing.T) {
 	second := comparisontest.Changed(viewtest.Measured(6, sides...), func(r *comparisontest.Record) { r.Run, r.Workload = r.Run+10_000, "x" })
 	page := pageOf(t, append(viewtest.Measured(6, sides...), second...))
 	summary := section(page, "Summary")
-	if n := len(regexp.MustCompile(`(?m)^- \*\*\[[wx]@1\]\(#s\d+\)\*\*: On .*, b is `).FindAllString(summary, -1)); n != 2 {
+	if n := len(regexp.MustCompile(`(?m)^\[[wx]@1\]\(#s\d+\) On .*, b is `).FindAllString(summary, -1)); n != 2 {
 		t.Errorf("want a line for each workload:\n%s", summary)
 	}
 	for _, link := range regexp.MustCompile(`\]\(#(\w+)\)`).FindAllStringSubmatch(summary, -1) {
-		if strings.Count(page, `<a id="`+link[1]+`">`) != 1 {
+		if strings.Count(page, "{#"+link[1]+"}") != 1 {
 			t.Errorf("#%s has no single target", link[1])
 		}
 	}
@@ -112,7 +130,7 @@ func TestInvalidWorkloadIsNamed(t *testing.T) {
 		r.Run, r.Workload, r.Warnings, r.WarningDetails = r.Run+10_000, "x", []string{w.Text}, []record.Warning{w}
 	})
 	summary := section(pageOf(t, append(viewtest.Measured(6, sides...), busy...)), "Summary")
-	if !regexp.MustCompile(`(?s)\[w@1\]\S+ On 1 node .*\[x@1\]\S+ Invalid result.*Do not rely on x@1:\*\* other processes`).MatchString(summary) {
+	if !regexp.MustCompile(`(?s)\[w@1\]\S+ On 1 node .*\[x@1\]\S+ Invalid result.*Do not rely on x@1: other processes`).MatchString(summary) {
 		t.Errorf("want only x@1 to be called invalid:\n%s", summary)
 	}
 }
@@ -142,7 +160,7 @@ func TestReportDoesNotRepeatItself(t *testing.T) {
 	for _, want := range []string{
 		"- b, 1 node, 10 threads, phase set: other processes used 0.460 of 2 cores (23 %) (the worst, in 24 of 24 runs)",
 		"| a, 1 node, 10 threads | set | 5 | 800,005 | 0.000625 % |",
-		"\n```sh\nbenchctl report -o review\n",
+		"\nbenchctl report -o review\n",
 		"- 3 series, each run 8 times.",
 		"| b 2.00× (1.95–2.06) † |",
 		"| 1.00 ms ± 2 % | 1.00 MiB ± 0 % |",
@@ -153,20 +171,15 @@ func TestReportDoesNotRepeatItself(t *testing.T) {
 	}
 }
 
-// The report includes the files that its commands refer to. Each file is in a code fence
-// that the file's content cannot close.
+// The report includes the files that its commands refer to.
 func TestReportIncludesInputFiles(t *testing.T) {
 	page := Page{}
 	page.add(Section{Title: "How to reproduce", Code: []string{"benchctl run a.yaml"}, Files: []File{{"The experiment file a", "name: a\n# ```\nstores: <b>\n"}}})
-	var md, html bytes.Buffer
-	if err := errors.Join(page.WriteMarkdown(&md), page.WriteHTML(&html)); err != nil {
-		t.Fatal(err)
-	}
-	if want := "\nThe experiment file a:\n\n````yaml\nname: a\n# ```\nstores: <b>\n````\n"; !strings.Contains(md.String(), want) {
-		t.Errorf("no %q in\n%s", want, md.String())
-	}
-	if want := "name: a\n# ```\nstores: &lt;b&gt;"; !strings.Contains(html.String(), want) {
-		t.Errorf("no %q in the page", want)
+	written := viewtest.Printed(t, page.WriteHTML)
+	for _, want := range []string{"The experiment file a", "name: a\n# ```\nstores: &lt;b&gt;"} {
+		if !strings.Contains(written, want) {
+			t.Errorf("no %q in the page", want)
+		}
 	}
 }
 

@@ -91,7 +91,6 @@ func viewsOf(t *testing.T, all []*difference.Differences, c *conclusion.Comparis
 		"compare as text":     viewtest.Printed(t, func(w io.Writer) error { return terminal.Terminal{}.PrintDifferences(w, all, c) }),
 		"compare as Markdown": visible(rendered(viewtest.Printed(t, func(w io.Writer) error { return terminal.Terminal{}.MarkdownDifferences(w, all, c) }))),
 		"report as text":      viewtest.Printed(t, func(w io.Writer) error { return terminal.Terminal{}.Print(w, c) }),
-		"report as Markdown":  visible(rendered(viewtest.Printed(t, page.WriteMarkdown))),
 		"report as HTML":      visible(viewtest.Printed(t, page.WriteHTML)),
 	}
 }
