@@ -31,9 +31,14 @@ func TestEveryChartHasTheGivenNames(t *testing.T) {
 			}
 		}
 	}
+	archiveOutput(t, file, "report", "--from", filepath.Join(dir, "report.md"))
 	for _, slide := range []string{"review", "features", "stores", "latency", "target", "failover"} {
-		again := filepath.Join(t.TempDir(), "again.svg")
-		archiveOutput(t, file, "plot", "--from", filepath.Join(dir, "slides", slide+".svg"), "-o", again)
+		again := filepath.Join(dir, "slides", slide+".svg")
+		if slide != "review" && slide != "features" { // only the report redraws a table
+			drawn := again
+			again = filepath.Join(t.TempDir(), "again.svg")
+			archiveOutput(t, file, "plot", "--from", drawn, "-o", again)
+		}
 		content, err := os.ReadFile(again)
 		orFatal(t, err)
 		first := label.FindString(string(content))

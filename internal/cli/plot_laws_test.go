@@ -333,6 +333,7 @@ func TestLawPlotDrawsEachSlideByItsName(t *testing.T) {
 	const violation = `update runs set state = 'failed', error = 'read-back violated'
 		where id = (select max(id) from runs where experiment = 9);
 		update verdicts set result = 'violated' where run_id = (select max(id) from runs where experiment = 9)`
+	numbers := regexp.MustCompile(`\d+[.,]\d+`)
 	for _, c := range []struct{ name, archive, change, selection, slides string }{
 		{"both suites", "archives/both-suites-5.db.gz", "", "", "review features target headroom failover stores replication threads latency"},
 		{"a violation", "compat/5cb01816/archive.db", violation, "experiment:9,10", "review stores latency target"},
@@ -349,6 +350,13 @@ func TestLawPlotDrawsEachSlideByItsName(t *testing.T) {
 			for name := range strings.FieldsSeq(c.slides) {
 				brief := name != "target" && name != "headroom" // these slides have every cluster
 				slide := filepath.Join(dir, "slides", name+".svg")
+				if name == "review" || name == "features" { // the slide has the author's table, and no runs
+					archiveOutput(t, archive, "plot", "-o", file, name, c.selection, "--preset", "slide")
+					plotted := strings.Join(textsOfChart(t, file), " ")
+					expectMentions(t, plotted, deck[name][0])
+					expectMentions(t, plotted, numbers.FindAllString(strings.Join(deck[name][:len(deck[name])-1], " "), -1)...)
+					continue
+				}
 				archiveOutput(t, archive, "plot", "-o", file, "--from", slide)
 				got := textsOfChart(t, file)
 				if !slices.Equal(got, deck[name]) {

@@ -136,8 +136,12 @@ func TestLawOneResultHasOneValueInEveryView(t *testing.T) {
 			if name == "slides/latency.svg" {
 				want = metric.Nanoseconds.Format(r.P99)
 			}
+			if name == "report.md" {
+				want = format.Number(format.ThreeDigits(r.Throughput))
+			}
 			main := r.Nodes == 3 && r.Threads == 64
-			if (main || !strings.HasPrefix(name, "slides/")) && !strings.Contains(text, want) {
+			isBrief := name == "report.md" || strings.HasPrefix(name, "slides/")
+			if (main || !isBrief) && !strings.Contains(text, want) {
 				t.Errorf("%s lacks %s, the value of %+v", name, want, r)
 			}
 		}

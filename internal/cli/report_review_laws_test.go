@@ -288,6 +288,7 @@ func TestLawTheSlidesHaveTheFiguresOfTheTable(t *testing.T) {
 		r := reviewOf(t, file)
 		page := writeReviewPage(t, file)
 		slides := map[string]string{"writes/s": "slides/stores.svg", "reads/s": "slides/stores.svg", "p50": "slides/target.svg"}
+		charts := strings.Join(regexp.MustCompile(`(?s)<svg.*?</svg>`).FindAllString(page.opening(t), -1), "")
 		checked := 0
 		for _, row := range r.Rows {
 			for prefix, name := range slides {
@@ -297,8 +298,7 @@ func TestLawTheSlidesHaveTheFiguresOfTheTable(t *testing.T) {
 					}
 					checked++
 					expectMentions(t, description.FindString(page.read(t, name)), ": "+cell.Text)
-					_, slides, _ := strings.Cut(page.opening(t), `id="slides"`)
-					expectMentions(t, slides, ">"+cell.Text)
+					expectMentions(t, charts, ">"+cell.Text)
 				}
 			}
 		}

@@ -34,7 +34,12 @@ func deckOf(t *testing.T, dir, archive string, args ...string) map[string][]stri
 	for _, file := range files {
 		svg, err := os.ReadFile(file)
 		orFatal(t, err)
-		deck[strings.TrimSuffix(filepath.Base(file), ".svg")] = slidetest.Check(t, filepath.Base(file), svg)
+		name := strings.TrimSuffix(filepath.Base(file), ".svg")
+		check := slidetest.Check
+		if strings.HasPrefix(name, "review") {
+			check = slidetest.CheckFinding
+		}
+		deck[name] = check(t, name, svg)
 	}
 	return deck
 }

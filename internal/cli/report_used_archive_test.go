@@ -254,10 +254,9 @@ func TestUsedArchive(t *testing.T) {
 	} {
 		wants(line, s.must(t, line), headline, source)
 	}
-	for _, line := range []string{"benchctl report -o review && cat review/index.html", "cat review/report.md"} {
-		wants(line, s.must(t, line), headline, basis)
-	}
+	wants("review/index.html", s.must(t, "benchctl report -o review && cat review/index.html"), headline, basis)
 	const leader = "raftembed is fastest"
+	wants("review/report.md", s.must(t, "cat review/report.md"), leader)
 	wants("the threads chart", s.must(t, "benchctl plot threads workload:create-set-delete -o matrix.svg && cat matrix.svg"), leader, basis)
 	wants("the verdict chart", s.must(t, "benchctl plot verdict workload:create-set-delete -o verdict.svg && cat verdict.svg"), leader, basis)
 	wants("the latency chart", s.must(t, "benchctl plot latency workload:create-set-delete nodes:3 -o latency.svg && cat latency.svg"), "raftembed", "30 runs of experiment")

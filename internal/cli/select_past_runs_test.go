@@ -176,7 +176,7 @@ func TestTryOutAfterTheDemo(t *testing.T) {
 	}
 	expectMentions(t, s.unwrapped(t, "report"), "experiment 2 missed a target")
 	for _, line := range []string{"benchctl report --notes", "benchctl report -o review && cat review/index.html", "cat review/report.md"} {
-		before, after, _ := strings.Cut(strings.Join(strings.Fields(s.must(t, line)), " "), "Experiment 2 ")
+		before, after, _ := strings.Cut(strings.Join(strings.Fields(s.must(t, line)), " "), "Experiment 2")
 		if missed, _, _ := strings.Cut(alone.Verdict.Headline, ":"); strings.Contains(before, missed) || !strings.Contains(after, missed) {
 			t.Errorf("%s does not keep %q with the try-out's finding", line, missed)
 		}

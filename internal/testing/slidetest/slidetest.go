@@ -57,14 +57,33 @@ const footerFill = "#595959"
 // Check fails the test unless an SVG in the slide preset keeps the rules of a slide. It returns the texts, of which the first is the title.
 func Check(t testing.TB, name string, svg []byte) (texts []string) {
 	t.Helper()
+	texts = checkLayout(t, name, svg, 1, maxFooter)
+	checkTitle(t, name, texts[0])
+	return texts
+}
+
+// CheckFinding is like [Check] for the table of a review. Its title is the whole finding, whose lines it joins, and
+// its footer includes the marks.
+func CheckFinding(t testing.TB, name string, svg []byte) (texts []string) {
+	t.Helper()
+	return checkLayout(t, name, svg, 2, maxSmallPrint)
+}
+
+func checkLayout(t testing.TB, name string, svg []byte, maxTitleLines, maxFooterLines int) (texts []string) {
+	t.Helper()
 	const width, height, margin, titleSize, footerSize = 1280, 720, 48, 32, 16
 	all := Texts(t, name, svg)
 	footer, smallPrint := 0, 0
 	for i, text := range all {
-		texts = append(texts, text.Text)
+		continuesTitle := i > 0 && i < maxTitleLines && text.Size == titleSize
+		if continuesTitle {
+			texts[0] += " " + text.Text
+		} else {
+			texts = append(texts, text.Text)
+		}
 		switch {
-		case (text.Size == titleSize) != (i == 0):
-			t.Errorf("%s: the title is not one line: %+v", name, text)
+		case (text.Size == titleSize) != (i == 0 || continuesTitle):
+			t.Errorf("%s: the title is not in the first %d lines: %+v", name, maxTitleLines, text)
 		case !slices.Contains([]float64{footerSize, 18, 20, 22, titleSize}, text.Size):
 			t.Errorf("%s: %+v has a size of its own", name, text)
 		case text.X < margin-1 || text.X+text.Length > width-margin+3 || text.Y < text.Size || text.Y > height-footerSize:
@@ -86,14 +105,18 @@ func Check(t testing.TB, name string, svg []byte) (texts []string) {
 			}
 		}
 	}
-	if footer > maxFooter || smallPrint > maxSmallPrint {
+	if footer > maxFooterLines || smallPrint > maxSmallPrint {
 		t.Errorf("%s has a footer of %d lines, and %d lines of marks", name, footer, smallPrint-footer)
 	}
-	claim := titledSetup.ReplaceAllString(texts[0], "")
-	if len(number.FindAllString(notANumber.ReplaceAllString(claim, ""), -1)) > 2 {
-		t.Errorf("%s: the title %q has more than two numbers", name, texts[0])
-	}
 	return texts
+}
+
+func checkTitle(t testing.TB, name, title string) {
+	t.Helper()
+	claim := titledSetup.ReplaceAllString(title, "")
+	if len(number.FindAllString(notANumber.ReplaceAllString(claim, ""), -1)) > 2 {
+		t.Errorf("%s: the title %q has more than two numbers", name, title)
+	}
 }
 
 // Contains reports whether some text has a part.

@@ -18,6 +18,7 @@ import (
 	"github.com/benchctl/benchctl/internal/view/reviewfile"
 	"github.com/benchctl/benchctl/internal/view/slide"
 	"github.com/benchctl/benchctl/internal/view/terminal"
+	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
 // This file writes the planned slides as the first draft of a review.
@@ -44,10 +45,15 @@ func (d *Drawing) writeDraft(slides []*deckSlide, asked Asked) draft {
 			f.Title = cmp.Or(asked.Title, f.Title)
 			warnings = slices.Concat(asked.Missing, failedGates(d.compared), warnings)
 		}
-		text.addSection(s.name, f, []string{f.Subtitle, d.describeExperiments(s, noted)}, warnings)
+		text.addSection(s.name, f, d.describeExperiments(s, noted), warnings)
 	}
+	notes := otherFailedGates(d.compared)
 	if d.review != nil && slices.ContainsFunc(slides, func(s *deckSlide) bool { return s.name == decisionName }) {
-		text.addOmittedRows(d.review)
+		notes = append(notes, omittedRows(d.review)...)
+	}
+	if len(notes) > 0 {
+		text.add("", "## Notes")
+		text.add("", strings.Join(notes, "\n\n"))
 	}
 	return text
 }
@@ -89,6 +95,24 @@ func failedGates(c *conclusion.Comparison) (lines []string) {
 	return lines
 }
 
+// otherFailedGates returns a paragraph for each failed gate or target of a selected experiment that no slide speaks for.
+func otherFailedGates(c *conclusion.Comparison) (blocks []string) {
+	onSlide := failedGates(c)
+	for _, l := range c.Workloads {
+		for _, e := range l.Summarize().Experiments {
+			if e.Verdict == nil || e.Verdict.Status == verdict.Pass {
+				continue
+			}
+			line := fmt.Sprintf("Experiment %d: %s.", e.Experiment, strings.TrimSuffix(e.Verdict.Headline, "."))
+			block := escape.MarkdownProse(line)
+			if !slices.Contains(onSlide, line) && !slices.Contains(blocks, block) {
+				blocks = append(blocks, block)
+			}
+		}
+	}
+	return blocks
+}
+
 // describeExperiments returns the notes and labels of those experiments of a slide that no earlier slide has shown.
 func (d *Drawing) describeExperiments(s *deckSlide, noted map[int64]bool) string {
 	if s.experiment == 0 {
@@ -123,12 +147,13 @@ func labelsOf(runs []*comparison.Run, experiment int64) string {
 	maps.DeleteFunc(labels, func(key, value string) bool {
 		_, isSuites := ofSuite[key]
 		differs := func(r *comparison.Run) bool { return r.Experiment == experiment && r.Labels[key] != value }
-		return isSuites && first.Labels["suite"] != "" || slices.ContainsFunc(runs, differs)
+		isBisections := strings.HasPrefix(key, selection.BisectionLabel)
+		return isSuites && first.Labels["suite"] != "" || isBisections || slices.ContainsFunc(runs, differs)
 	})
 	return format.Pairs(labels)
 }
 
-func (t *draft) addSection(name string, f chart.Figure, paragraphs, warnings []string) {
+func (t *draft) addSection(name string, f chart.Figure, experiments string, warnings []string) {
 	own := f.Draft()
 	heading := "## " + escape.MarkdownBlock(strings.Join(strings.Fields(f.Title), " "))
 	var body string
@@ -146,9 +171,8 @@ func (t *draft) addSection(name string, f chart.Figure, paragraphs, warnings []s
 		heading += " " + reviewfile.NameComment(name)
 	}
 	t.add("", heading)
-	for _, text := range paragraphs {
-		t.add("", escape.MarkdownProse(text))
-	}
+	t.add("", escape.MarkdownProse(f.Subtitle))
+	t.add("", escape.MarkdownBlock(experiments)) // a user's note is shown as it was written
 	for _, text := range warnings {
 		t.add("> ", escape.MarkdownProse(text))
 	}
@@ -156,14 +180,13 @@ func (t *draft) addSection(name string, f chart.Figure, paragraphs, warnings []s
 	t.add("", escape.MarkdownProse(strings.Join(own.Footer, " ")))
 }
 
-// addOmittedRows offers the rows that did not fit the decision's slide, so that the author need not retype a figure.
-func (t *draft) addOmittedRows(r *conclusion.Review) {
+// omittedRows offers the rows that did not fit the decision's slide, so that the author need not retype a figure.
+func omittedRows(r *conclusion.Review) (blocks []string) {
 	_, omitted := fitResults(r)
-	if len(omitted) > 0 {
-		t.add("", "## Notes")
-		t.add("", "These further results are on no slide.")
-		t.add("", tableText(tableFigure(r, omitted).SlideTable()))
+	if len(omitted) == 0 {
+		return nil
 	}
+	return []string{"These further results are on no slide.", tableText(tableFigure(r, omitted).SlideTable())}
 }
 
 func (t *draft) add(prefix, block string) {
