@@ -24,9 +24,10 @@ func TestReportOfSeveralExperimentsHasTheSlideOverTime(t *testing.T) {
 	}
 	archiveOutput(t, file, "report", "experiment:6,7", "nodes:3", "threads:64", "-o", dir)
 	expectMentions(t, string(read("index.html")), "What changed", "alpha 1.1")
-	expectMentions(t, string(read("over-time.svg")), "alpha 1.1")
+	expectMentions(t, string(read("over-time.svg")), "from 1.0 to 1.1")
 	archiveOutput(t, file, "report", "-o", dir, "experiment:6,7", "nodes:3", "threads:64", "--slides", "over-time")
-	expectMentions(t, string(read("report.md")), "alpha 1.1", "charts/over-time.svg")
+	expectMentions(t, string(read("report.md")), "alpha's writes rose", "charts/over-time.svg")
+	expectMentions(t, string(read("charts/over-time.svg")), "from 1.0 to 1.1")
 
 	slide := filepath.Join(dir, "slides", "over-time.svg")
 	archiveOutput(t, file, "plot", "--from", slide, "-o", filepath.Join(dir, "again.svg"))

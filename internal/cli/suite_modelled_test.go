@@ -88,9 +88,9 @@ func (a modelledAnswer) expectSlides(t *testing.T, stems ...string) {
 		orFatal(t, err)
 		expectMentions(t, a.read(t, stem+".svg"), "alpha", "beta")
 	}
-	opening, _, _ := strings.Cut(a.read(t, "index.html"), "<nav")
-	if shown := strings.Count(opening, "<figure>"); shown != len(stems)+1 {
-		t.Errorf("the page opens with %d charts, want only the %d slides and the method", shown, len(stems))
+	opening, _, _ := strings.Cut(a.read(t, "index.html"), `<details id="appendix">`)
+	if shown := strings.Count(opening, "<figure>"); shown != len(stems) {
+		t.Errorf("the page opens with %d charts, want only the %d slides", shown, len(stems))
 	}
 }
 

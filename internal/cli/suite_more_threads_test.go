@@ -193,11 +193,14 @@ func TestTheSuiteGoesOnUntilTheCurveFlattens(t *testing.T) {
 	expectMentions(t, stderr, onHosts+" --json --threads 128,256,512\n", "benchctl report experiment:1")
 	expectMentions(t, l.read("report.md"), "512 threads")
 	expectMentions(t, l.read("index.html"), "more threads than experiment 1")
-	for _, file := range []string{"report.md", "index.html", "slides/stores.svg", "slides/threads.svg"} {
+	for _, file := range []string{"charts/stores.svg", "index.html", "slides/stores.svg", "slides/threads.svg"} {
 		expectMentions(t, l.read("experiment-1/"+file), "beta was probably not at its limit")
 		if strings.Contains(l.read(file), "at its limit") {
 			t.Errorf("%s doubts a flat curve", file)
 		}
+	}
+	if strings.Contains(l.read("report.md"), "at its limit") {
+		t.Error("the review doubts a flat curve")
 	}
 
 	// A nightly job keeps its own command, and the added experiment is marked for its gate.

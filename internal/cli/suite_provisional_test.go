@@ -149,8 +149,8 @@ func TestAMissedPrecisionIsStated(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	for flags, want := range map[string]string{
-		"--repeat 3":   `The main ratios are known to ±[2-9]\d %\..* To sharpen the main ratios: (...sh )?benchctl suite run .* --seed 1 (\\ )?--repeat 12`,
-		"--budget 45s": `The main ratios are known to ±\d\d %\..* To sharpen the main ratios: (...sh )?benchctl suite run .* --budget \dm (\\ )?--repeat 12`,
+		"--repeat 3":   `The main ratios are known to ±[2-9]\d %\..* To sharpen the main ratios: benchctl suite run .* --seed 1 (\\ )?--repeat 12`,
+		"--budget 45s": `The main ratios are known to ±\d\d %\..* To sharpen the main ratios: benchctl suite run .* --budget \dm (\\ )?--repeat 12`,
 		"--budget 1s":  `because there are too few runs\.|The main ratios have no usable confidence interval\.`,
 	} {
 		t.Run(flags, func(t *testing.T) {
@@ -162,7 +162,7 @@ func TestAMissedPrecisionIsStated(t *testing.T) {
 			later, _ := l.run("report", cmdenv.ExitDone)
 			page, err := os.ReadFile(filepath.Join(l.dir, "a-compare-stores", "index.html"))
 			orFatal(t, err)
-			for view, text := range map[string]string{"the answer": answer, "report": later, "the page": string(page)} {
+			for view, text := range map[string]string{"the answer": answer, "report": later, "the page": tags.ReplaceAllString(string(page), "")} {
 				if !regexp.MustCompile(want).MatchString(strings.Join(strings.Fields(text), " ")) {
 					t.Errorf("%s lacks %s:\n%s", view, want, text)
 				}

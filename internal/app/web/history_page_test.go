@@ -150,10 +150,10 @@ func twoWeeks() string {
 
 func TestPagesSayWhatChanged(t *testing.T) {
 	h := shown(t, imported(t, twoWeeks()), "")
-	for _, path := range []string{"/charts/history", "/files/report.html"} {
+	for path, endOfOpening := range map[string]string{"/charts/history": "</section>", "/files/report.html": `<details id="appendix">`} {
 		body := get(h, "http://localhost"+path).Body.String()
 		_, first, _ := strings.Cut(body, "<section ")
-		first, _, _ = strings.Cut(first, "</section>")
+		first, _, _ = strings.Cut(first, endOfOpening)
 		if !strings.Contains(first, "rose by 60 %") || !strings.Contains(body, "<svg") || !strings.Contains(body, "a writes/s after</th>") {
 			t.Errorf("%s starts with %.300s", path, first)
 		}
