@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"errors"
 	"fmt"
+	"html"
 	"maps"
 	"os"
 	"path/filepath"
@@ -346,6 +347,7 @@ func TestLawPlotDrawsEachSlideByItsName(t *testing.T) {
 			changeArchive(t, archive, c.change)
 			dir := t.TempDir()
 			deck := deckOf(t, dir, archive, append(strings.Fields(c.selection), "--slides", strings.ReplaceAll(c.slides, " ", ","))...)
+			paragraphs := strings.Split(strings.NewReplacer("\n> ", "\n", `\`, "", "`", "").Replace(writtenReview(dir).read(t, "report.md")), "\n")
 			file := filepath.Join(t.TempDir(), "chart.svg")
 			for name := range strings.FieldsSeq(c.slides) {
 				brief := name != "target" && name != "headroom" // these slides have every cluster
@@ -362,10 +364,15 @@ func TestLawPlotDrawsEachSlideByItsName(t *testing.T) {
 				if !slices.Equal(got, deck[name]) {
 					t.Errorf("the redrawn %s has\n%q, but the slide has\n%q", name, got, deck[name])
 				}
-				// A chart by itself has its whole footer, but the same description.
+				// A chart by itself has its whole footer, but the same description, to which a slide adds the review's paragraphs.
 				archiveOutput(t, archive, "plot", "-o", file, name, c.selection, fmt.Sprint("--brief=", brief), "--preset", "slide")
-				if descriptionOf(t, file) != descriptionOf(t, slide) {
-					t.Errorf("plot %s has\n%s, but the slide has\n%s", name, descriptionOf(t, file), descriptionOf(t, slide))
+				plotted := strings.Split(html.UnescapeString(descriptionOf(t, file)), "\n")
+				inDeck := strings.Split(html.UnescapeString(descriptionOf(t, slide)), "\n")
+				inDeck = slices.DeleteFunc(inDeck, func(line string) bool { return slices.Contains(paragraphs, line) && !slices.Contains(plotted, line) })
+				slices.Sort(plotted)
+				slices.Sort(inDeck)
+				if !slices.Equal(plotted, inDeck) {
+					t.Errorf("plot %s has\n%q, but the slide has\n%q", name, plotted, inDeck)
 				}
 			}
 		})

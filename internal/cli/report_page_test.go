@@ -373,7 +373,7 @@ func TestReportLayoutInABrowser(t *testing.T) {
 		}
 		orFatal(t, chromedp.Do(ctx, chromedp.EmulateViewport(390, 800)))
 		keepPicture(ctx, t, "layout-phone")
-		const cutOff = `[...document.querySelectorAll("html, .part .scroll")].filter(e => e.scrollWidth > e.clientWidth + 1).map(e => e.className)`
+		const cutOff = `[...document.querySelectorAll("html, .part .chart, .part > .scroll")].filter(e => e.scrollWidth > e.clientWidth + 1).map(e => e.className)`
 		for _, class := range evaluated[[]string](ctx, t, cutOff) {
 			t.Errorf("a phone cuts off an element of the class %q", class)
 		}

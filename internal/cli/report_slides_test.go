@@ -55,7 +55,7 @@ func TestLawADeckCanBeShownAsItIs(t *testing.T) {
 	for name, c := range map[string]struct{ change, args, title string }{
 		"both suites":     {"", "", "etcd and ZooKeeper meet the target"},
 		"one store":       {"", "9,10 store:etcd", "etcd meets the target"},
-		"two versions":    {"", "6", "etcd"},
+		"two versions":    {"", "6", "inconclusive"},
 		"four listed":     {"", "5,6,9,10", "meet the target"},
 		"interrupted":     {"", "7", ""},
 		"long names":      {renamed, "9,10", ""},

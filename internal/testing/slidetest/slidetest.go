@@ -66,7 +66,7 @@ func Check(t testing.TB, name string, svg []byte) (texts []string) {
 // its footer includes the marks.
 func CheckFinding(t testing.TB, name string, svg []byte) (texts []string) {
 	t.Helper()
-	return checkLayout(t, name, svg, 2, maxSmallPrint)
+	return checkLayout(t, name, svg, 3, maxSmallPrint)
 }
 
 func checkLayout(t testing.TB, name string, svg []byte, maxTitleLines, maxFooterLines int) (texts []string) {

@@ -43,8 +43,9 @@ func (d *Drawing) drawOverTime(ctx context.Context, from *archive.Archive, c *co
 		if err != nil {
 			return nil, err
 		}
-		// The experiments that a user lists have their own slides, but a suite's earlier executions do not.
-		inDeck := (c.OverTimeOfSuite || listedExperiments(c) == nil) && (c.Review == nil || terminal.EndsInReview(t, c.Review))
+		// The experiments that a user lists have their own slides, but a suite's earlier executions do not, nor do the
+		// earlier days of one import.
+		inDeck := (c.OverTimeOfSuite || len(listedExperiments(c)) <= 1) && (c.Review == nil || terminal.EndsInReview(t, c.Review))
 		d.changes = append(d.changes, &deckSlide{name: nameOverTime(drawn), figure: figure, onRequest: !inDeck || figure.Placeholder})
 		drawn++
 	}
