@@ -288,7 +288,7 @@ func TestLawTheSlidesHaveTheFiguresOfTheTable(t *testing.T) {
 		r := reviewOf(t, file)
 		page := writeReviewPage(t, file)
 		slides := map[string]string{"writes/s": "slides/stores.svg", "reads/s": "slides/stores.svg", "p50": "slides/target.svg"}
-		charts := strings.Join(regexp.MustCompile(`(?s)<svg.*?</svg>`).FindAllString(page.opening(t), -1), "")
+		charts := strings.Join(regexp.MustCompile(`(?s)<figure>.*?</figure>`).FindAllString(page.opening(t), -1), "")
 		checked := 0
 		for _, row := range r.Rows {
 			for prefix, name := range slides {
