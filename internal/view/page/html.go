@@ -31,7 +31,8 @@ var (
 
 // policy is a Content Security Policy that allows only the page's own style and script, so that
 // text from an archive can neither run nor load anything.
-var policy = fmt.Sprintf("default-src 'none'; img-src data:; style-src '%s'; script-src '%s'; base-uri 'none'; form-action 'none'", hashed(Style), hashed(Script))
+var policy = fmt.Sprintf("default-src 'none'; img-src data:; style-src '%s'; script-src '%s'; base-uri 'none'; form-action 'none'",
+	hashed(Style), hashed(Script))
 
 func hashed(text string) string {
 	sum := sha256.Sum256([]byte(text))
