@@ -38,8 +38,8 @@ type Runs struct {
 	Warn       func(absent []string) // receives the notes on selected runs that have no result
 
 	all      *conclusion.Comparison
-	chooser  *results.Result // of all; it reads the state of each experiment once
-	reviewed *results.Result
+	chooser  *results.Result                   // of all; it reads the state of each experiment once
+	reviewed map[string]*results.Result        // by their runs
 	warned   bool                              // of the named sides that are missing
 	judged   map[string]*conclusion.Comparison // by the key of a candidate
 	choices  map[axisQuestion]results.Choice   // most kinds ask the same

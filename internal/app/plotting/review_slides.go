@@ -20,17 +20,22 @@ import (
 
 // This file has what a chart takes from the review of the selected runs.
 
-func (r *Runs) readReview(ctx context.Context) (*results.Result, error) {
-	if r.reviewed != nil {
-		return r.reviewed, nil
+// readReview returns the result of some selected runs, or of all if ids is nil.
+func (r *Runs) readReview(ctx context.Context, ids []int64) (*results.Result, error) {
+	key := fmt.Sprint(ids)
+	if r.reviewed[key] != nil {
+		return r.reviewed[key], nil
 	}
-	q := results.Query{Selection: r.Expression, IDs: r.IDs, Needs: plot.NeedsOf(plot.All...), Contrast: true, Review: true}
+	q := results.Query{Selection: r.Expression, IDs: ids, Needs: plot.NeedsOf(plot.All...), Contrast: true, Review: true}
 	q.Require = strings.FieldsFunc(r.Needs.Targets, func(c rune) bool { return c == '\n' })
 	result, err := results.Of(ctx, r.From, q)
 	if err != nil {
 		return nil, err
 	}
-	r.reviewed = result
+	if r.reviewed == nil {
+		r.reviewed = map[string]*results.Result{}
+	}
+	r.reviewed[key] = result
 	return result, nil
 }
 
@@ -50,7 +55,11 @@ func (r *Runs) addDistrust(ctx context.Context, figure *chart.Figure, l *conclus
 	if !violated[experiment] && !hasUnjudgedCandidate(l) {
 		return nil
 	}
-	result, err := r.readReview(ctx)
+	ids := r.IDs
+	if !violated[experiment] { // only a violation is worded by what else is selected
+		ids = selectedIDs(l)
+	}
+	result, err := r.readReview(ctx, ids)
 	if err != nil || result.Review == nil {
 		return err
 	}
@@ -62,6 +71,14 @@ func (r *Runs) addDistrust(ctx context.Context, figure *chart.Figure, l *conclus
 	return nil
 }
 
+func selectedIDs(l *conclusion.Workload) (ids []int64) {
+	for _, run := range l.SelectedRuns {
+		ids = append(ids, run.ID)
+	}
+	slices.Sort(ids)
+	return ids
+}
+
 func hasUnjudgedCandidate(l *conclusion.Workload) bool {
 	isUnjudged := func(c *sizing.Candidate) bool { return c.Stated().Result == sizing.StepNotJudged }
 	return l.AboutSizing() && slices.ContainsFunc(l.ShownSizing().Verdict.Sizing.Candidates, isUnjudged)
@@ -69,7 +86,7 @@ func hasUnjudgedCandidate(l *conclusion.Workload) bool {
 
 // table builds a slide of the review's table.
 func (r *Runs) table(ctx context.Context, name string) (figure chart.Figure, choice string, err error) {
-	result, err := r.readReview(ctx)
+	result, err := r.readReview(ctx, r.IDs)
 	if err != nil {
 		return figure, "", err
 	}

@@ -27,6 +27,7 @@ machines can reach, they need the access token in the printed URL.`,
   benchctl serve --listen 0.0.0.0:7070`,
 		Args: cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
+			defer cmdenv.CollectRarely()()
 			from, err := a.ReadArchive(cmd.Context())
 			switch {
 			case errors.Is(err, archive.ErrMissing):

@@ -49,7 +49,7 @@ func (d *Drawing) writeDraft(slides []*deckSlide, asked Asked) draft {
 	}
 	notes := otherFailedGates(d.compared)
 	if d.review != nil && slices.ContainsFunc(slides, func(s *deckSlide) bool { return s.name == decisionName }) {
-		notes = append(notes, omittedRows(d.review)...)
+		notes = append(notes, omittedResults(d.review)...)
 	}
 	if len(notes) > 0 {
 		text.add("", "## Notes")
@@ -61,7 +61,10 @@ func (d *Drawing) writeDraft(slides []*deckSlide, asked Asked) draft {
 // redLines returns those that the text of a review states: a table's, and a chart's if it shows a violated guarantee.
 func (d *Drawing) redLines(s *deckSlide) []string {
 	isViolation := func(r *comparison.Run) bool { return r.Verified == record.Violated && s.shows(r.Experiment) }
-	if s.figure.Table == nil && s.figure.Provenance.Violations == "" && !slices.ContainsFunc(d.compared.SelectedRuns, isViolation) {
+	if s.figure.Table != nil {
+		return s.figure.RedLine()
+	}
+	if s.figure.Provenance.Violations == "" && !slices.ContainsFunc(d.compared.SelectedRuns, isViolation) {
 		return nil
 	}
 	return s.figure.Draft().Red
@@ -180,13 +183,22 @@ func (t *draft) addSection(name string, f chart.Figure, experiments string, warn
 	t.add("", escape.MarkdownProse(strings.Join(own.Footer, " ")))
 }
 
-// omittedRows offers the rows that did not fit the decision's slide, so that the author need not retype a figure.
-func omittedRows(r *conclusion.Review) (blocks []string) {
-	_, omitted := fitResults(r)
-	if len(omitted) == 0 {
-		return nil
+// omittedResults offers the rows and the doubts that did not fit the decision's slide, so that the author need not retype them.
+func omittedResults(r *conclusion.Review) (blocks []string) {
+	shown, omitted := fitResults(r)
+	if len(omitted) > 0 {
+		blocks = append(blocks, "These further results are on no slide.", tableText(tableFigure(r, omitted).SlideTable()))
 	}
-	return []string{"These further results are on no slide.", tableText(tableFigure(r, omitted).SlideTable())}
+	doubts := slide.Table{Corner: slide.Plain("further doubts")}
+	for _, text := range append(slices.Clone(r.Doubts), r.Caveat) {
+		if text != "" && !slices.Contains(shown.Warnings, text) && !slices.Contains(shown.Notes, text) {
+			doubts.Rows = append(doubts.Rows, slide.Row{Name: slide.Plain(text)})
+		}
+	}
+	if len(doubts.Rows) > 0 {
+		blocks = append(blocks, tableText(&doubts))
+	}
+	return blocks
 }
 
 func (t *draft) add(prefix, block string) {
@@ -200,7 +212,7 @@ func (t *draft) text() string { return strings.Join(t.blocks, "\n") }
 // tableText returns a table as Markdown. The heading of a group is a row of its own.
 func tableText(t *slide.Table) string {
 	escaped := func(text slide.Text) string { return escape.Markdown(strings.TrimSpace(text.String())) }
-	header := []string{""}
+	header := []string{escaped(t.Corner)}
 	for _, c := range t.Columns {
 		header = append(header, escaped(c.Label))
 	}

@@ -78,7 +78,7 @@ func (d *Drawing) Workload(ctx context.Context, l *conclusion.Workload, suffix s
 func (d *Drawing) Kinds(ctx context.Context, l *conclusion.Workload, suffix string, some ...plot.Chosen) ([]page.Figure, error) {
 	var figures []page.Figure
 	for _, chosen := range some {
-		if d.onlyDeck || chosen.Fits(l) != nil {
+		if chosen.Fits(l) != nil {
 			continue
 		}
 		err := chosen.Read(ctx, d.From, l)

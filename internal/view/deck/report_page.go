@@ -41,7 +41,7 @@ func Page(
 	return p, d.finish(err)
 }
 
-// Deck returns the slides of a draft, and the report without its charts. It is much quicker than [Page].
+// Deck returns the slides of a draft, and a page with only its title and its lead. It is much quicker than [Page].
 func (d *Drawing) Deck(ctx context.Context, from *archive.Archive, c *conclusion.Comparison,
 	differences []*difference.Differences, missing []string) (page.Page, []chart.Figure, error) {
 	own := *d
@@ -113,7 +113,7 @@ func (d *Drawing) Appendix(
 	if err != nil {
 		return page.Page{}, err
 	}
-	p, err := page.New(page.Review{
+	content := page.Review{
 		Comparison: c, Differences: differences, Versus: asked.Versus, Title: asked.Title, Archive: asked.Archive, Command: asked.Command,
 		Experiments: experiments, Files: files, Changes: changes,
 		Draw: func(l *conclusion.Workload, suffix string) ([]page.Figure, error) {
@@ -123,7 +123,13 @@ func (d *Drawing) Appendix(
 			}
 			return d.Workload(ctx, l, suffix)
 		},
-	})
+	}
+	p := content.Heading()
+	if d.onlyDeck {
+		c.Summarize(differences, experiments) // as page.New does
+	} else {
+		p, err = page.New(content)
+	}
 	p.Lead = strings.Join(append(slices.Clone(asked.Missing), p.Lead), " ")
 	return p, err
 }

@@ -124,12 +124,16 @@ func describedTable(r *conclusion.Review, rows []scorecard.Row) chart.Figure {
 	return f
 }
 
-// addDoubts gives the red line to the invalid values, and a mark to the first of the other doubts. It counts the
+// addDoubts gives the red line to all violations and the first invalid result, and a mark to the next doubt. It counts the
 // rest, because the cells have their own marks.
 func addDoubts(f *chart.Figure, r *conclusion.Review) {
 	var distrust []string
 	for _, source := range r.Sources {
-		distrust = append(distrust, source.Distrust...)
+		for _, text := range source.Distrust {
+			if len(distrust) == 0 || slices.Contains(source.OnCharts, text) {
+				distrust = append(distrust, text)
+			}
+		}
 		if source.Sizing && source.Shown != nil {
 			s := source.Workload.ShownSizing().Verdict.Sizing
 			f.Notes = append(f.Notes, format.If(s.RaisedWrites+s.RaisedReads > 0, finding.StateRaised(s.RaisedWrites, s.RaisedReads)))

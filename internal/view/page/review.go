@@ -32,15 +32,24 @@ func reviewConclusion(r *conclusion.Review) *Conclusion {
 	return c
 }
 
-// addReview begins the sections with the verdict and the table of the review.
-func (r Review) addReview(page *Page) {
+// Heading returns a page with only its title and its lead.
+func (r Review) Heading() Page {
+	if r.Review == nil {
+		return Page{Title: r.title(), Lead: r.lead()}
+	}
 	var ids []string
 	for _, id := range r.Review.Experiments {
 		ids = append(ids, strconv.FormatInt(id, 10))
 	}
-	page.Title = cmp.Or(r.Title, r.Review.Title)
-	page.Lead = "From experiment" + format.If(len(ids) > 1, "s") + " " + finding.List(ids) + " in " + filepath.Base(r.Archive) +
-		format.If(r.Selection != "", ", selected by "+r.Selection) + "."
+	lead := "From experiment" + format.If(len(ids) > 1, "s") + " " + finding.List(ids) + " in " + filepath.Base(r.Archive)
+	if r.Selection != "" {
+		lead += ", selected by " + r.Selection
+	}
+	return Page{Title: cmp.Or(r.Title, r.Review.Title), Lead: lead + "."}
+}
+
+// addReview begins the sections with the verdict and the table of the review.
+func (r Review) addReview(page *Page) {
 	var first, rest []Section
 	for _, s := range page.Sections {
 		s.opens = s.ID == verdictID && terminal.LeadsReview(r.Verdict, r.Review)

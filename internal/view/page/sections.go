@@ -75,7 +75,8 @@ func New(r Review) (page Page, err error) {
 
 // page builds the page of workloads that are not about sizing.
 func (r Review) page() (Page, error) {
-	page := Page{Title: r.title(), Lead: r.lead(), Sections: []Section{SummarySection(r.Comparison)}}
+	page := r.Heading()
+	page.Sections = []Section{SummarySection(r.Comparison)}
 	for i, l := range r.Workloads {
 		if len(r.Workloads) > 1 {
 			address := page.addLinked(Section{Title: l.Ref()}.withAnswer(r.Comparison, l, tables.TargetsInReview(r.Comparison)))

@@ -20,7 +20,7 @@ var sizingTopics = map[string]string{
 
 // pageWithSizing builds a page that opens with the answers of sizing experiments.
 func (r Review) pageWithSizing(sized []terminal.SizedWorkload, rest *conclusion.Comparison) (Page, error) {
-	page := Page{Title: r.title(), Lead: r.lead()}
+	page := r.Heading()
 	var steps []Section
 	for _, l := range sized {
 		answer, err := r.sizingAnswer(l)
