@@ -2,6 +2,7 @@ package web
 
 import (
 	"cmp"
+	"errors"
 	"html/template"
 	"maps"
 	"net/http"
@@ -62,6 +63,9 @@ func (s *Server) experimentsParts(r *http.Request) ([]part, error) {
 // have all requested words.
 func (s *Server) searchExperiments(r *http.Request) ([]int64, error) {
 	expression, err := s.selected(r)
+	if invalid, ok := errors.AsType[*badRequest](err); ok {
+		err = &badRequest{strings.TrimSuffix(invalid.Error(), ".") + ". To search the notes, use the other field."}
+	}
 	if err != nil {
 		return nil, inField("select", err)
 	}

@@ -65,7 +65,7 @@ type ending struct {
 }
 
 var endings = map[record.State]string{
-	record.Running:     "is between two runs",
+	record.Running:     "is preparing its next run",
 	record.Complete:    "has finished",
 	record.Interrupted: "was interrupted",
 	record.Failed:      "has failed",

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strconv"
 
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/difference"
 	"github.com/benchctl/benchctl/internal/analysis/results"
@@ -30,7 +31,11 @@ type compared struct {
 // fileName returns the name of a download, which begins with the experiments that it shows.
 func (c compared) fileName(name string) string {
 	const maxNamed = 4
-	ids := c.Experiments()
+	var drawn []*comparison.Run
+	for _, l := range c.Workloads {
+		drawn = append(drawn, l.Basis().Runs...)
+	}
+	ids := slices.Sorted(slices.Values(comparison.ExperimentsOf(drawn)))
 	if c.Review != nil {
 		ids = slices.Compact(slices.Sorted(slices.Values(c.Review.Experiments)))
 	}

@@ -36,7 +36,7 @@ var briefMessages = map[*warning.Kind]string{
 	warning.FaultLateRecovery: "nodes recovered only after the phase",
 	warning.GeneratorLimit:    "the load generator was the limit",
 	warning.LeasesNotMeasured: "lost leases were not measured",
-	warning.NotRecovered:      "throughput did not recover after some faults",
+	warning.NotRecovered:      "throughput did not recover after a fault",
 	warning.PhaseOverrun:      "a phase overran its time",
 }
 
