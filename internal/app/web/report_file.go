@@ -106,7 +106,8 @@ func keysOf(list string) ([]string, error) {
 // review builds the report for a design review, as one file.
 func (s *Server) review(ctx context.Context, c compared) (page.Page, error) {
 	o := c.options
-	d := &deck.Drawing{From: s.Archive, Program: s.Program, Selection: c.Selection, By: o.By, Versus: o.Versus, Margin: o.Margin, Metric: o.Metric, Inline: true}
+	d := &deck.Drawing{From: s.Archive, Program: s.Program, Selection: c.Selection, By: o.By, Versus: o.Versus, Margin: o.Margin, Metric: o.Metric}
+	d.Inline = true
 	again := Question{Command: "report", Selection: c.Selection, Options: plot.Options{Versus: o.Versus, Margin: o.Margin, Metric: o.Metric}, AsFiles: true}
 	asked := deck.Asked{Versus: o.Versus, Archive: s.Archive.Path(), Command: s.Commands.Answer(again), Missing: c.answer.Choice.Missing}
 	err := difference.Explain(ctx, c.differences, s.Archive, nil)

@@ -86,7 +86,8 @@ func WriteReport(ctx context.Context, a *cmdenv.App, from *archive.Archive, o Re
 		return err
 	}
 	review := addresses[reviewfile.Name]
-	fmt.Fprintf(a.Stderr, "to use your own words, edit %s and run: benchctl report --from %s%s\n", reviewfile.Name, escape.Shell(out.path(review)), a.ArchiveFlag())
+	redraw := "benchctl report --from " + escape.Shell(out.path(review)) + a.ArchiveFlag()
+	fmt.Fprintf(a.Stderr, "to use your own words, edit %s and run: %s\n", reviewfile.Name, redraw)
 	noteMissingGlyphs(a, drawing)
 	out.noteFileName(map[string]string{".pdf": addresses[page.Deck], ".html": addresses[indexFile], ".md": review})
 	return out.removeOutdated("", slideDirectory, deck.ChartDirectory)

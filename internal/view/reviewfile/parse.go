@@ -40,7 +40,7 @@ func Parse(file []byte) (*Review, error) {
 		return nil, err
 	}
 	r := reader{source: source, names: map[ast.Node]string{}, red: map[ast.Node]bool{}, lines: map[ast.Node]int{}}
-	document := parser.New(parser.WithExtensions(extension.TableParser, extension.StrikethroughParser)).Parse(source)
+	document := parser.New(parser.WithExtensions(extension.NewTableParser(), extension.NewStrikethroughParser())).Parse(source)
 	err = r.removeHTML(document)
 	if err != nil {
 		return nil, err

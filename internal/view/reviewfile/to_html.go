@@ -11,7 +11,7 @@ import (
 )
 
 // renderer omits the addresses of scripts.
-var renderer = html.New(html.WithExtensions(extension.TableHTMLRenderer, extension.StrikethroughHTMLRenderer))
+var renderer = html.New(html.WithExtensions(extension.NewTableHTMLRenderer(), extension.NewStrikethroughHTMLRenderer()))
 
 func (r *reader) html(n ast.Node) string {
 	if n.Kind() == tableast.KindTable {
