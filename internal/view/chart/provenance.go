@@ -158,7 +158,7 @@ func ReadProvenance(from io.Reader) (Provenance, error) {
 func (p Provenance) check() error {
 	if p.Kind == "" {
 		return usererr.Errorf(ErrProvenance, "cannot redraw the chart: its metadata does not name the kind of chart; "+
-			"`benchctl report --from report.md` redraws the tables and texts of a deck")
+			"the tables and texts of a deck are redrawn from its report.md")
 	}
 	if len(p.Runs) == 0 && p.RunsSHA256 == "" {
 		return usererr.Errorf(ErrProvenance, "cannot redraw the chart: its metadata does not list the runs that it shows")

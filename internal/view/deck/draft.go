@@ -62,7 +62,14 @@ func (d *Drawing) writeDraft(slides []*deckSlide, asked Asked) draft {
 func (d *Drawing) redLines(s *deckSlide) []string {
 	isViolation := func(r *comparison.Run) bool { return r.Verified == record.Violated && s.shows(r.Experiment) }
 	if s.figure.Table != nil {
-		return s.figure.RedLine()
+		f := s.figure
+		f.Warnings = nil
+		for _, text := range s.figure.Warnings {
+			if !slices.Contains(f.Cautions, text) { // the table's footer has those
+				f.Warnings = append(f.Warnings, text)
+			}
+		}
+		return f.RedLine()
 	}
 	if s.figure.Provenance.Violations == "" && !slices.ContainsFunc(d.compared.SelectedRuns, isViolation) {
 		return nil
