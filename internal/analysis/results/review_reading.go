@@ -26,8 +26,16 @@ func (c *reviewChoice) readRuns(ctx context.Context, e *reviewedExperiment) (has
 	if err != nil {
 		return false, err
 	}
-	e.selected = slices.DeleteFunc(slices.Clone(e.runs), func(run record.Run) bool { return c.ids != nil && !slices.Contains(c.ids, run.ID) })
-	e.violated = slices.DeleteFunc(slices.Clone(e.runs), func(run record.Run) bool { return verified[run.ID] != record.Violated })
+	e.selected = nil
+	e.violated = nil
+	for _, run := range e.runs {
+		if c.ids == nil || slices.Contains(c.ids, run.ID) {
+			e.selected = append(e.selected, run)
+		}
+		if verified[run.ID] == record.Violated {
+			e.violated = append(e.violated, run)
+		}
+	}
 	complete := slices.ContainsFunc(e.selected, func(run record.Run) bool { return run.State == record.Complete })
 	return len(e.selected) > 0 && (complete || len(e.violated) > 0), nil
 }

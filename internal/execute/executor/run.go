@@ -10,9 +10,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/sample"
-	"github.com/benchctl/benchctl/internal/deploy/host"
 	"github.com/benchctl/benchctl/internal/deploy/node"
 	"github.com/benchctl/benchctl/internal/execute/monitor"
 	"github.com/benchctl/benchctl/internal/loadgen/protocol"
@@ -24,52 +22,6 @@ import (
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/text/secret"
 )
-
-// remoteInterference returns a meter for the run's distinct remote machines. Hosts that share
-// this machine's CPUs are not remote.
-func (r *running) remoteInterference(ctx context.Context, p prepared) (*monitor.RemoteInterference, error) {
-	e := monitor.NewRemoteInterference(r.cgroups, p.setup.External)
-	known := map[host.Host]bool{}
-	add := func(name string, on host.Host) error {
-		if on.About().Here || known[on] {
-			return nil
-		}
-		known[on] = true
-		environment, err := r.execution.environmentOf(ctx, name, on)
-		e.AddMachine(name, environment, on)
-		return err
-	}
-	for _, g := range r.deployment.generators {
-		if err := add(g.host, g.on); err != nil {
-			return e, err
-		}
-	}
-	for i, on := range p.site.hosts {
-		if err := add(p.site.names[i], on); err != nil {
-			return e, err
-		}
-	}
-	return e, nil
-}
-
-func (r *running) profiling(ctx context.Context, setup driver.Setup) *monitor.Profiling {
-	cluster, deployed := r.deployment.cluster.(*node.Cluster)
-	if len(setup.Profile) == 0 || !deployed {
-		return nil
-	}
-	warn := func(w record.Warning) { r.warn(w) }
-	return monitor.NewProfiling(ctx, cluster, setup.Profile, r.archiveProfile, warn)
-}
-
-func (r *running) archiveProfile(profile record.Profile) error {
-	into, ok := r.writer.(profileWriter)
-	if !ok {
-		return errors.New("the archive does not store profiles")
-	}
-	profile.RunID = r.writer.ID()
-	_ = into.Profile(profile) // see RunWriter
-	return nil
-}
 
 const (
 	startTimeout = 30 * time.Second // to open the store and the sessions

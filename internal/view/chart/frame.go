@@ -84,7 +84,7 @@ func (t Theme) flow(style draw.TextStyle, sentences []string) (lines []string) {
 // wrap allows a narrow page more lines, so that it cuts no text that a slide holds.
 func (t Theme) wrap(style draw.TextStyle, text string, width vg.Length) []string {
 	if t.narrow {
-		return wrapped(style, text, width, 3*mostLines)
+		return wrapped(style, text, width, 3*maxTextLines)
 	}
-	return wrapped(style, text, width, mostLines)
+	return wrapped(style, text, width, maxTextLines)
 }

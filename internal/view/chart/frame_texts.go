@@ -73,7 +73,7 @@ func (f Figure) frame() frame {
 // limited cuts a text that would leave no room for the drawing.
 func (t Theme) limited(style draw.TextStyle, text string) slide.Text {
 	lines := t.flow(style, []string{text})
-	if len(lines) < mostLines {
+	if len(lines) < maxTextLines {
 		return slide.Plain(strings.TrimSpace(strings.ReplaceAll(text, "\n", " ")))
 	}
 	return slide.Plain(strings.Join(lines, " "))

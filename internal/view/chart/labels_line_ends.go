@@ -217,7 +217,7 @@ func wrapName(style draw.TextStyle, name string, width vg.Length) (lines []strin
 		if last >= 0 && widest(style, lines[last]+" "+clause) <= width {
 			lines[last] += " " + strings.TrimSpace(clause)
 		} else {
-			lines = append(lines, wrapped(style, clause, width, mostLines)...)
+			lines = append(lines, wrapped(style, clause, width, maxTextLines)...)
 		}
 	}
 	return lines

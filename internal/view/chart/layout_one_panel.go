@@ -17,9 +17,9 @@ const (
 
 // wrap breaks a panel's texts into lines, and sets the heights that they need.
 func (t *tile) wrap(theme Theme, spacious bool) {
-	t.headings = wrapped(theme.Panel, t.heading(), t.right-t.left, mostLines)
+	t.headings = wrapped(theme.Panel, t.heading(), t.right-t.left, maxTextLines)
 	for _, text := range t.Findings {
-		t.findings = append(t.findings, wrapped(theme.Value, text, t.right-t.left, mostLines)...)
+		t.findings = append(t.findings, wrapped(theme.Value, text, t.right-t.left, maxTextLines)...)
 	}
 	t.headroom = t.Panel.headroom(theme, t.plotWidth())
 	clearance := vg.Length(labelGap) // for the top tick
@@ -60,7 +60,7 @@ func (t tile) eventsClearHeading(theme Theme) bool {
 }
 
 func (t tile) tickLines(theme Theme, name string) []string {
-	return wrapped(theme.Value, name, t.ticks-labelGap+2, mostLines)
+	return wrapped(theme.Value, name, t.ticks-labelGap+2, maxTextLines)
 }
 
 // overhang returns how far the end labels may reach above the plot area.
@@ -150,7 +150,7 @@ func layOutCategories(theme Theme, names []string, width vg.Length) categories {
 	}
 	step = min(step, len(names)/2+1)
 	for i := step / 2; i < len(names)-step/2; i += step {
-		c.names[i] = wrapped(c.style, names[i], slot*vg.Length(step)-betweenX, mostLines)
+		c.names[i] = wrapped(c.style, names[i], slot*vg.Length(step)-betweenX, maxTextLines)
 		c.height = max(c.height, heightOf(c.style, c.names[i]))
 	}
 	return c

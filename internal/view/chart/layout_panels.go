@@ -190,7 +190,7 @@ func (a arrangement) tiled(columns int, form labelForm) arrangement {
 			t.aside = max(t.aside, a.tiles[j].aside)
 		}
 		if i+columns >= len(a.tiles) {
-			t.xLabel = wrapped(a.theme.Subtitle, t.X.label(a.XLabel), t.right-t.left, mostLines)
+			t.xLabel = wrapped(a.theme.Subtitle, t.X.label(a.XLabel), t.right-t.left, maxTextLines)
 		}
 		t.wrap(a.theme, len(a.rows) == 1)
 		if i >= columns || len(a.rows) == 1 || a.bars.height() > 0 {

@@ -104,7 +104,7 @@ func (g Grid) draw(a area) {
 func (a area) writeCell(middle, size vg.Point, ink color.Color, text string) (fits bool) {
 	style := a.theme.Value
 	style.Color = ink
-	lines := wrapped(style, text, size.X-4, mostLines)
+	lines := wrapped(style, text, size.X-4, maxTextLines)
 	fits = heightOf(style, lines) <= size.Y && widest(style, strings.Fields(text)...) <= size.X-4
 	if fits {
 		writeLines(a.Canvas, style, middle.X, middle.Y+heightOf(style, lines)/2, draw.XCenter, lines...)

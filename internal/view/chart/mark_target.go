@@ -47,7 +47,7 @@ func (t Target) drawLabels(a area) {
 	free := a.placer()
 	for _, reach := range []vg.Length{pitch(style), a.Size().Y, a.Size().Y} {
 		for _, label := range []string{t.Label, t.Short} {
-			lines := wrapped(style, label, a.Size().X-labelGap, mostLines)
+			lines := wrapped(style, label, a.Size().X-labelGap, maxTextLines)
 			box, found := t.place(free, vg.Point{X: widest(style, lines...) + labelGap, Y: heightOf(style, lines)}, reach)
 			if found && lines != nil {
 				writeLines(a.Canvas, style, box.Min.X+labelGap/2, box.Max.Y, draw.XLeft, lines...)

@@ -39,9 +39,9 @@ func written(style draw.TextStyle, text string) string {
 	return b.String()
 }
 
-// mostLines limits the number of lines in a title or label, so that a text of any length
+// maxTextLines limits the number of lines in a title or label, so that a text of any length
 // leaves room for the data. The texts that the chart kinds generate need far fewer lines.
-const mostLines = 8
+const maxTextLines = 8
 
 const ellipsis = "…"
 

@@ -106,11 +106,11 @@ func (b *historyChart) arrange(lines timeseries.Group, by, over string) (parts [
 // divide keeps each part within the limits of a grid.
 func (b *historyChart) divide(lines timeseries.Group) []timeseries.Group {
 	rows, columns := b.headings(lines)
-	width := min(len(columns), mostGridPanels/min(len(rows), gridSide))
+	width := min(len(columns), maxGridPanels/min(len(rows), gridSide))
 	if b.oneSetup {
 		width = gridSide
 	}
-	height := min(mostGridPanels/width, maxGridRows)
+	height := min(maxGridPanels/width, maxGridRows)
 	var names []string
 	return selection.Partition(lines, func(l *timeseries.Line) [3]int {
 		cell := b.cells[l]

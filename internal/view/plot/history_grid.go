@@ -16,7 +16,7 @@ import (
 
 // The limits of one part of a grid.
 const (
-	mostGridPanels   = 9
+	maxGridPanels    = 9
 	maxGridRows      = 5
 	gridSide         = 3 // of the largest square
 	mostHistoryLines = 6 // in a panel

@@ -74,7 +74,7 @@ func TestGridHasEveryResultOnceAndJoinsNoUnlikeSettings(t *testing.T) {
 	_, f := drawnHistory(t, records, Options{By: bySetup})
 	seen := map[int]bool{}
 	for _, part := range f.Pictures() {
-		if len(part.Panels) > mostGridPanels {
+		if len(part.Panels) > maxGridPanels {
 			t.Errorf("a part has %d panels", len(part.Panels))
 		}
 		for _, p := range part.Panels {

@@ -271,7 +271,8 @@ func (y tableLayout) divideFirstRow(height float64) (head, rest Row, isDivided b
 		return joinLines(lines[:min(n, len(lines))]), joinLines(lines[min(n, len(lines)):])
 	}
 	head, rest = y.Rows[0], y.Rows[0]
-	head.Cells, rest.Cells = slices.Clone(head.Cells), slices.Clone(rest.Cells)
+	head.Cells = slices.Clone(head.Cells)
+	rest.Cells = slices.Clone(rest.Cells)
 	for c := range head.Cells {
 		head.Cells[c].Text, rest.Cells[c].Text = divide(y.lines[1][c+2])
 	}

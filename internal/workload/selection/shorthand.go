@@ -355,7 +355,8 @@ func (x *expander) readNames() error {
 				names[strings.Clone(name)] = true
 			}
 		}
-		store, version := values[slices.Index(archived, storeKey)], values[len(archived)]
+		store := values[slices.Index(archived, storeKey)]
+		version := values[len(archived)]
 		if !reported[[2]string{store, version}] {
 			reported[[2]string{store, version}] = true
 			x.stores.Add(store, version, true) // without a version in its name
