@@ -79,7 +79,7 @@ linters:
             - {pkg: github.com/benchctl/benchctl, desc: "this package may import only those that its rule allows"}
             - {pkg: github.com/goccy/go-yaml, desc: "YAML stays out of plugins"}
             - {pkg: go.yaml.in/yaml, desc: "YAML stays out of plugins"}
-          allow: [github.com/benchctl/benchctl/core/driver$, github.com/benchctl/benchctl/core/protocol/driverpb$, github.com/benchctl/benchctl/core/sample$, github.com/benchctl/benchctl/internal/model/load$, github.com/benchctl/benchctl/internal/model/record$, github.com/benchctl/benchctl/internal/text/escape$]
+          allow: [github.com/benchctl/benchctl/core/driver$, github.com/benchctl/benchctl/core/protocol/driverpb$, github.com/benchctl/benchctl/core/sample$, github.com/benchctl/benchctl/internal/model/load$, github.com/benchctl/benchctl/internal/model/record$, github.com/benchctl/benchctl/internal/moreslices$, github.com/benchctl/benchctl/internal/text/escape$]
         engine:
           list-mode: lax
           files: ["**/internal/loadgen/engine/*.go", "**/internal/loadgen/verify/*/*.go", "!$test"]

@@ -14,6 +14,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
@@ -110,7 +111,7 @@ func (r result) firstLines() string {
 
 // save records the skipped tests for the next tier.
 func save(file string, results []result) error {
-	data, err := json.Marshal(slices.DeleteFunc(slices.Clone(results), func(r result) bool { return !r.skipped() }))
+	data, err := json.Marshal(moreslices.Filter(results, func(r result) bool { return r.skipped() }))
 	if err != nil {
 		return err
 	}

@@ -4,6 +4,8 @@ import (
 	"context"
 	"errors"
 	"slices"
+
+	"github.com/benchctl/benchctl/internal/moreslices"
 )
 
 // OnDamage makes reads of several runs skip corrupt runs instead of failing. The callback
@@ -49,7 +51,7 @@ func (a *Archive) usable(ctx context.Context, ids []int64) ([]int64, error) {
 			return nil, explain(a.path, "read runs", err)
 		}
 	}
-	rest := slices.DeleteFunc(slices.Clone(ids), func(id int64) bool { return slices.Contains(left, id) })
+	rest := moreslices.Filter(ids, func(id int64) bool { return !slices.Contains(left, id) })
 	if len(rest) == 0 {
 		return ids, nil
 	}
@@ -78,7 +80,7 @@ func (a *Archive) leaveOut(ctx context.Context, ids []int64, read func(ids ...in
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	for _, p := range damaged {
-		ids = slices.DeleteFunc(slices.Clone(ids), func(id int64) bool { return id == p.RunID })
+		ids = moreslices.Filter(ids, func(id int64) bool { return id != p.RunID })
 		if !slices.Contains(a.left, p.RunID) {
 			a.left = append(slices.Clip(a.left), p.RunID)
 			a.onDamage(p)

@@ -16,6 +16,7 @@ import (
 	"github.com/benchctl/benchctl/internal/archive/published"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/warning"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/secret"
 )
 
@@ -143,13 +144,13 @@ func (a *Archive) Import(ctx context.Context, command string, runs []External) (
 // withoutKnown returns copies of the runs that are neither in an archive, which holds the given bundled results, nor earlier in the list.
 func withoutKnown(ctx context.Context, tx *sql.Tx, runs []External, results resultSet) ([]External, error) {
 	known, err := holdersOf(ctx, tx, runs)
-	return slices.DeleteFunc(slices.Clone(runs), func(r External) bool {
+	return moreslices.Filter(runs, func(r External) bool {
 		result, bundled := published.MatchOf(&r.Run)
 		if bundled && results[result] || slices.ContainsFunc(r.uids(), func(uid string) bool { return known[uid] != 0 }) {
-			return true
+			return false
 		}
 		known[r.UID] = -1 // its experiment may have no id yet
-		return false
+		return true
 	}), err
 }
 

@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/warning"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/secret"
 )
 
@@ -68,7 +69,7 @@ func (a *Archive) FiguresWith(ctx context.Context, columns []string, ids ...int6
 			return nil, fmt.Errorf("read summaries: unknown column %q", name)
 		}
 	}
-	more := figureTable.only(slices.DeleteFunc(slices.Clone(columns), func(name string) bool { return slices.Contains(metric.Counts, name) })...)
+	more := figureTable.only(moreslices.Filter(columns, func(name string) bool { return !slices.Contains(metric.Counts, name) })...)
 	return readIntact(ctx, a, ids, func(ctx context.Context, ids ...int64) ([]record.Summary, error) {
 		return a.readFigures(ctx, more, ids...)
 	})

@@ -5,6 +5,8 @@ import (
 	"context"
 	"slices"
 	"strings"
+
+	"github.com/benchctl/benchctl/internal/moreslices"
 )
 
 // When a schema version adds a column to a table, an existing join can become ambiguous,
@@ -136,7 +138,7 @@ func (s *scope) owner(column string, before, now tableColumns) (source, bool) {
 }
 
 func (s *scope) filter(keep func(table string) bool) []source {
-	return slices.DeleteFunc(slices.Clone(s.sources), func(from source) bool { return !keep(from.table) })
+	return moreslices.Filter(s.sources, func(from source) bool { return keep(from.table) })
 }
 
 func quoteName(name string) string { return `"` + strings.ReplaceAll(name, `"`, `""`) + `"` }

@@ -10,6 +10,8 @@ import (
 	"strings"
 
 	"github.com/mattn/go-sqlite3"
+
+	"github.com/benchctl/benchctl/internal/moreslices"
 )
 
 // userObjects are the indexes, views and triggers that a user has added to an archive,
@@ -155,7 +157,7 @@ func (u userObjects) checkMeanings(now tableColumns) error {
 }
 
 func (u userObjects) ofKind(kind string) []userObject {
-	return slices.DeleteFunc(slices.Clone(u.objects), func(o userObject) bool { return o.kind != kind })
+	return moreslices.Filter(u.objects, func(o userObject) bool { return o.kind == kind })
 }
 
 // findProbes records which uses of the object compile before the upgrade.

@@ -2,13 +2,13 @@ package cli
 
 import (
 	"context"
-	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
 
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/reader"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/escape"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
@@ -51,7 +51,7 @@ func (c completer) runKeys(cmd *cobra.Command, _ []string, begun string) ([]stri
 	}
 	known, done := c.known(cmd.Context())
 	defer done()
-	given := slices.DeleteFunc(known.Given(), func(key string) bool { return !needsNoQuotes(key) || strings.ContainsAny(key, ",:") })
+	given := moreslices.Filter(known.Given(), func(key string) bool { return needsNoQuotes(key) && !strings.ContainsAny(key, ",:") })
 	return withPrefix(append(names, given...), begun), cobra.ShellCompDirectiveNoFileComp
 }
 

@@ -4,13 +4,13 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
-	"slices"
 	"strings"
 	"testing"
 	"time"
 
 	"github.com/benchctl/benchctl/core/driver/drivertest"
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/plugins/zookeeper"
 )
@@ -73,7 +73,7 @@ func TestREADMEFromTopToBottom(t *testing.T) {
 	for _, d := range commandLines("README.md", text) {
 		lines = append(lines, adapt.Replace(d.line))
 	}
-	queries := slices.DeleteFunc(slices.Clone(lines), func(line string) bool { return !queryCommand.MatchString(line) })
+	queries := moreslices.Filter(lines, func(line string) bool { return queryCommand.MatchString(line) })
 	if len(queries) < 6 || !strings.Contains(text, "\n    make demo ") {
 		t.Fatalf("the README lacks the demo or its queries: %q", lines)
 	}

@@ -24,6 +24,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver/drivertest"
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
+	"github.com/benchctl/benchctl/internal/moreslices"
 )
 
 // timekeeper times a store's recovery with the plain client library. Each call uses a new connection.
@@ -63,7 +64,7 @@ func TestRecoveryAgainstAnIndependentClient(t *testing.T) {
 			// The marker is committed while the member is down, after the data that it must fetch.
 			nodes.awaitAtMost(2)
 			others := nodes.running()
-			lost := slices.DeleteFunc(slices.Clone(all), func(address string) bool { return slices.Contains(others, address) })
+			lost := moreslices.Filter(all, func(address string) bool { return !slices.Contains(others, address) })
 			var marking sync.WaitGroup
 			marking.Go(func() {
 				firstSuccess(ctx, others, func(ctx context.Context, address string) error { return w.put(ctx, address, "/marker") })

@@ -11,6 +11,7 @@ import (
 
 	"github.com/benchctl/benchctl/internal/analysis/scorecard"
 	"github.com/benchctl/benchctl/internal/model/stats"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/internal/view/chart"
 	"github.com/benchctl/benchctl/internal/view/plot"
@@ -62,7 +63,7 @@ func checkLines(t *testing.T, name string, f chart.Figure) {
 	for _, p := range f.Panels {
 		lines, _ := p.Marks[0].(chart.Lines)
 		for i, line := range lines.Estimates {
-			if len(slices.DeleteFunc(slices.Clone(line), func(e stats.Estimate) bool { return e.N == 0 })) == 1 {
+			if len(moreslices.Filter(line, func(e stats.Estimate) bool { return e.N != 0 })) == 1 {
 				t.Errorf("%s: %s is a single dot in the panel %q", name, f.Series[i].Name(), p.Title)
 			}
 		}

@@ -23,6 +23,7 @@ import (
 	"github.com/benchctl/benchctl/internal/cli/runcmd"
 	"github.com/benchctl/benchctl/internal/execute/launcher"
 	"github.com/benchctl/benchctl/internal/loadgen/protocol"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
@@ -157,7 +158,7 @@ func TestCompareStoresOnModelledStores(t *testing.T) {
 		leader string
 		ratio  float64
 	}{"writes": {"alpha", 2}, "reads": {"beta", 3}} {
-		rankings := slices.DeleteFunc(slices.Clone(s.Ranking), func(r summary.Ranking) bool { return r.Phase != phase })
+		rankings := moreslices.Filter(s.Ranking, func(r summary.Ranking) bool { return r.Phase == phase })
 		if len(rankings) < 4 {
 			t.Errorf("%s are ranked in %d setups, want at least four thread counts", phase, len(rankings))
 		}

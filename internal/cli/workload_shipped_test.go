@@ -17,6 +17,7 @@ import (
 	"github.com/benchctl/benchctl/internal/execute/executor"
 	"github.com/benchctl/benchctl/internal/loadgen/protocol"
 	"github.com/benchctl/benchctl/internal/model/load"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/internal/workload"
@@ -85,7 +86,7 @@ func TestShippedDefinitionsRunOnEveryStore(t *testing.T) {
 	}
 	for i, store := range stores {
 		for name, isolated := range map[string]bool{"local": false, "in namespaces": true} {
-			group := slices.DeleteFunc(slices.Clone(runs[i]), func(d *workload.Definition) bool { return needsIsolation(d) != isolated })
+			group := moreslices.Filter(runs[i], func(d *workload.Definition) bool { return needsIsolation(d) == isolated })
 			if len(group) == 0 {
 				continue
 			}

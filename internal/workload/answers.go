@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/internal/model/load"
 	"github.com/benchctl/benchctl/internal/model/metric"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/input"
 	"github.com/benchctl/benchctl/internal/text/limits"
 	"github.com/benchctl/benchctl/internal/text/yamlfile"
@@ -137,7 +138,7 @@ func (a Answers) WithMetrics(other Answers) Answers {
 // session expiry time; throughput per thread. For a workload that has groups and no
 // faults, the primary metrics are throughput and latency.
 func (d *Definition) defaultMetrics() Answers {
-	measured := slices.DeleteFunc(slices.Clone(d.phases), func(p phaseDefinition) bool { return p.warmup })
+	measured := moreslices.Filter(d.phases, func(p phaseDefinition) bool { return !p.warmup })
 	having := func(has func(phaseDefinition) bool) (names []string) {
 		for _, p := range measured {
 			if has(p) {

@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/stats"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/workload"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
@@ -182,7 +183,7 @@ func GroupTotals(parts []Part, rows []*Row) (all []Part, sums []*Row) {
 			name = p.Phase + " " + name
 		}
 		all = append(all, Part{Phase: p.Phase, Group: p.Group, Name: name})
-		for _, sum := range Totals(slices.DeleteFunc(slices.Clone(rows), func(r *Row) bool { return r.Phase != p.Phase || r.Group != p.Group })) {
+		for _, sum := range Totals(moreslices.Filter(rows, func(r *Row) bool { return r.Phase == p.Phase && r.Group == p.Group })) {
 			sum.Group, sums = p.Group, append(sums, sum)
 		}
 	}
@@ -217,7 +218,7 @@ func (l *Workload) GroupPrimaries() (of map[Part]workload.Figure, used []workloa
 	if !first.OfLatency() && !isPerGroup(first) && first != workload.FigurePerThread {
 		return nil, nil
 	}
-	latencies := slices.DeleteFunc(slices.Clone(l.Answers.Figures), func(f workload.Figure) bool { return !f.OfLatency() })
+	latencies := moreslices.Filter(l.Answers.Figures, func(f workload.Figure) bool { return f.OfLatency() })
 	if len(latencies) == 0 {
 		latencies = append(latencies, workload.FigureP99)
 	}
@@ -254,7 +255,7 @@ func (l *Workload) GroupPrimaries() (of map[Part]workload.Figure, used []workloa
 		}
 	}
 	chosen := slices.Collect(maps.Values(of))
-	return of, slices.DeleteFunc(append(latencies, workload.FigureThroughput), func(f workload.Figure) bool { return !slices.Contains(chosen, f) })
+	return of, moreslices.Filter(append(latencies, workload.FigureThroughput), func(f workload.Figure) bool { return slices.Contains(chosen, f) })
 }
 
 // Primaries returns the metrics that are primary for some part, starting with [Workload.Primary].

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/internal/model/testbed"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 )
 
@@ -44,7 +45,7 @@ func (l *Workload) RemoteMachines() string { return DescribeRemoteMachines(l.Run
 
 // DescribeRemoteMachines describes in one line the remote hosts on which the runs had their nodes and their load.
 func DescribeRemoteMachines(runs []*Run) string {
-	remote := slices.DeleteFunc(slices.Clone(runs), func(r *Run) bool { return r.Bed == nil })
+	remote := moreslices.Filter(runs, func(r *Run) bool { return r.Bed != nil })
 	m := remoteMachinesOf(remote)
 	var parts []string
 	if len(m.nodes) > 0 {

@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/stats"
 	"github.com/benchctl/benchctl/internal/model/warning"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/workload"
 )
 
@@ -180,7 +181,7 @@ func (l *Workload) ComparedFaults() []Part {
 func comparedFaults(kinds []Part, phases []string, sides [][]*Run) []Part {
 	var parts []Part
 	for _, phase := range phases {
-		of := slices.DeleteFunc(slices.Clone(kinds), func(p Part) bool { return p.Phase != phase })
+		of := moreslices.Filter(kinds, func(p Part) bool { return p.Phase == phase })
 		several := func(runs []*Run) bool { return len(faultsOf(runs, []string{phase})) > 1 }
 		if len(of) > 1 && !slices.ContainsFunc(sides, several) {
 			of = []Part{{Phase: phase, Op: AnyFault, Name: AnyFault}}

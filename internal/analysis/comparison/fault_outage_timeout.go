@@ -12,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/stats"
 	"github.com/benchctl/benchctl/internal/model/warning"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
@@ -102,7 +103,7 @@ func (f *Fault) isTimeout(e stats.Estimate, outageOf func(record.Fault) (float64
 	if e.N == 0 {
 		return false
 	}
-	faulted := slices.DeleteFunc(slices.Clone(runs), func(r *Run) bool { return len(r.ofFault(f.Phase, f.Fault)) == 0 })
+	faulted := moreslices.Filter(runs, func(r *Run) bool { return len(r.ofFault(f.Phase, f.Fault)) > 0 })
 	outages := []float64{e.Value}
 	for _, r := range middle(faulted, func(r *Run) float64 { return median(r.ofFault(f.Phase, f.Fault), outageOf) }) {
 		for _, one := range middle(r.ofFault(f.Phase, f.Fault), func(one record.Fault) float64 { return median([]record.Fault{one}, outageOf) }) {

@@ -6,6 +6,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/stats"
+	"github.com/benchctl/benchctl/internal/moreslices"
 )
 
 // This file handles the metrics that only some faults have: see [metric.Periods].
@@ -13,16 +14,16 @@ import (
 // FaultsWith returns the parts that have a fault to which the named metric applies.
 func (l *Workload) FaultsWith(name string, parts []Part) []Part {
 	m := metric.Of(name)
-	return slices.DeleteFunc(slices.Clone(parts), func(p Part) bool {
+	return moreslices.Filter(parts, func(p Part) bool {
 		lacks := false
 		for _, r := range l.Runs {
 			found := r.ofFault(p.Phase, p.Op)
 			if slices.ContainsFunc(found, m.AppliesTo) {
-				return false
+				return true
 			}
 			lacks = lacks || len(found) > 0
 		}
-		return lacks
+		return !lacks
 	})
 }
 

@@ -8,6 +8,7 @@ import (
 
 	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/model/warning"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
@@ -101,7 +102,7 @@ func unequal(names storename.Names, runs []*Run) []Caveat {
 // mixedTransports warns if in-process stores are compared with stores reached over
 // sockets. A socket round trip adds latency regardless of the store.
 func mixedTransports(names storename.Names, runs []*Run) []Caveat {
-	called := slices.DeleteFunc(slices.Clone(runs), func(r *Run) bool { return !r.InProcess() })
+	called := moreslices.Filter(runs, func(r *Run) bool { return r.InProcess() })
 	if len(called) == 0 || len(called) == len(runs) {
 		return nil
 	}
@@ -113,7 +114,7 @@ func mixedTLS(names storename.Names, runs []*Run) []Caveat {
 	if !slices.ContainsFunc(runs, (*Run).Encrypted) || !slices.ContainsFunc(runs, func(r *Run) bool { return !r.Encrypted() && !r.InProcess() }) {
 		return nil
 	}
-	encrypted := slices.DeleteFunc(slices.Clone(runs), func(r *Run) bool { return !r.Encrypted() })
+	encrypted := moreslices.Filter(runs, func(r *Run) bool { return r.Encrypted() })
 	return NewCaveat(warning.MixedTLS.New(mentionStores(names, encrypted).as("stores")), Everything)
 }
 
@@ -122,7 +123,7 @@ func unequalEffects(names storename.Names, runs []*Run) []Caveat {
 	if !selection.Varies(runs, selection.Without) {
 		return nil
 	}
-	reduced := slices.DeleteFunc(slices.Clone(runs), func(r *Run) bool { return len(r.Setup.Without) == 0 })
+	reduced := moreslices.Filter(runs, func(r *Run) bool { return len(r.Setup.Without) > 0 })
 	effects := strings.Join(selection.ValuesOf(reduced, selection.Without), ", ")
 	return NewCaveat(warning.UnequalEffects.New(mentionStores(names, reduced).as("stores"), warning.String("effects", effects)), Everything)
 }

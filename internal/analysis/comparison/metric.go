@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/stats"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/usererr"
 	"github.com/benchctl/benchctl/internal/workload"
 )
@@ -84,8 +85,8 @@ func (m Metric) Order(a, b float64) int { return metric.Order(m.Better, a, b) }
 // Metrics returns the metrics by which runs of the workload are compared: the default ones,
 // its `answers`, and those requested in difference.Needs.Metrics.
 func (l *Workload) Metrics() []Metric {
-	return append(slices.DeleteFunc(slices.Clone(allMetrics), func(m Metric) bool {
-		return !m.Always && !l.Answers.Has(workload.Figure(m.Name)) && !slices.Contains(l.Requested, m.Name)
+	return append(moreslices.Filter(allMetrics, func(m Metric) bool {
+		return m.Always || l.Answers.Has(workload.Figure(m.Name)) || slices.Contains(l.Requested, m.Name)
 	}), l.requestedServerMetrics()...)
 }
 

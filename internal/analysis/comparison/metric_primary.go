@@ -8,6 +8,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/stats"
 	"github.com/benchctl/benchctl/internal/model/warning"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/workload"
 )
 
@@ -128,7 +129,7 @@ func (r *Run) noteThroughput(s *record.Summary) {
 // KeptRate reports whether the phase or client group of a part ran at a fixed rate, and achieved it.
 // No run may have the warning that the phase fell behind.
 func (s *Series) KeptRate(of Part) bool {
-	rows := slices.DeleteFunc(slices.Clone(s.InPhase(of.Phase)), func(r *Row) bool { return r.Group != of.Group })
+	rows := moreslices.Filter(s.InPhase(of.Phase), func(r *Row) bool { return r.Group == of.Group })
 	return len(rows) > 0 && AchievedRate(rows) && !slices.ContainsFunc(rows, (*Row).fellBehind)
 }
 

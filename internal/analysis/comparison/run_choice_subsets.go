@@ -1,11 +1,11 @@
 package comparison
 
 import (
-	"slices"
 	"strconv"
 
 	"github.com/benchctl/benchctl/internal/analysis/runchoice"
 	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/moreslices"
 )
 
 // SelectedIDs returns a new set with the IDs of the selected runs, complete or not.
@@ -130,6 +130,6 @@ func (m *Measured) only(runs map[int64]bool) Measured {
 			some.Summaries = append(some.Summaries, m.Summaries[i])
 		}
 	}
-	some.Failures = slices.DeleteFunc(slices.Clone(m.Failures), func(f record.Failure) bool { return !runs[f.RunID] })
+	some.Failures = moreslices.Filter(m.Failures, func(f record.Failure) bool { return runs[f.RunID] })
 	return some
 }

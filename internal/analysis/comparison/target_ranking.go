@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/benchctl/benchctl/internal/model/metric"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/workload"
 	"github.com/benchctl/benchctl/internal/workload/target"
 )
@@ -134,7 +135,7 @@ func isTotal(m metric.Metric) bool {
 
 // canRank reports whether the series have values of a target's metric whose ratios mean something.
 func (l *Workload) canRank(t scopedTarget) bool {
-	rows := slices.DeleteFunc(slices.Clone(l.Rows), func(r *Row) bool { return !slices.Contains(t.parts, r.Part().Key()) })
+	rows := moreslices.Filter(l.Rows, func(r *Row) bool { return slices.Contains(t.parts, r.Part().Key()) })
 	if len(rows) == 0 || t.Metric.TargetOnly || !l.Ranks(t.Metric.Name) {
 		return false
 	}
@@ -155,8 +156,8 @@ func (l *Workload) canRank(t scopedTarget) bool {
 // rankPartsOf adds a target's scope to the ranking. The operations of a phase share their throughput,
 // so they are ranked together. The workload's background load is ranked only if the scope has nothing else.
 func (l *Workload) rankPartsOf(t scopedTarget) {
-	parts := slices.DeleteFunc(slices.Clone(l.Parts), func(p Part) bool {
-		return !slices.ContainsFunc(t.parts, func(own Part) bool {
+	parts := moreslices.Filter(l.Parts, func(p Part) bool {
+		return slices.ContainsFunc(t.parts, func(own Part) bool {
 			return own.Phase == p.Phase && own.Group == p.Group && (own.Op == p.Op || isTotal(t.Metric))
 		})
 	})
@@ -176,7 +177,7 @@ func (l *Workload) RanksPart(p Part) bool {
 
 // RankedParts returns the parts for which [Workload.RanksPart] holds.
 func (l *Workload) RankedParts() []Part {
-	return slices.DeleteFunc(slices.Clone(l.Parts), func(p Part) bool { return !l.RanksPart(p) })
+	return moreslices.Filter(l.Parts, func(p Part) bool { return l.RanksPart(p) })
 }
 
 // WithOwnMetrics returns the workload as it would be if no target were required. That is `l` itself if none is.
@@ -243,20 +244,20 @@ func (l *Workload) TargetLimits(f workload.Figure, of Part) (limits []TargetLimi
 // one of its operations, nor the other way round.
 func (l *Workload) limits(t scopedTarget, of Part) bool {
 	counted := l.Counted()
-	shown := slices.DeleteFunc(slices.Clone(l.Parts), func(p Part) bool {
+	shown := moreslices.Filter(l.Parts, func(p Part) bool {
 		switch {
 		case of.Phase != "" && p.Phase != of.Phase, of.Group != "" && p.Group != of.Group:
-			return true
-		case t.Metric.Scope != metric.Operation:
 			return false
+		case t.Metric.Scope != metric.Operation:
+			return true
 		case of.Op == "":
-			return isTotal(t.Metric) && !slices.Contains(counted, p)
+			return !isTotal(t.Metric) || slices.Contains(counted, p)
 		}
-		return p.Op != of.Op
+		return p.Op == of.Op
 	})
 	if len(shown) == 0 || slices.ContainsFunc(shown, func(p Part) bool { return !slices.Contains(t.parts, p.Key()) }) {
 		return false
 	}
-	judged := slices.DeleteFunc(slices.Clone(t.parts), func(p Part) bool { return of.Phase != "" && p.Phase != of.Phase })
+	judged := moreslices.Filter(t.parts, func(p Part) bool { return of.Phase == "" || p.Phase == of.Phase })
 	return !isTotal(t.Metric) || len(judged) == len(shown)
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/model/warning"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
@@ -191,7 +192,7 @@ func WarnMemoryKills(runs []*Run) []Caveat {
 	for _, store := range selection.GroupBy(runs, "store") {
 		var limits []string
 		for _, g := range slices.Backward(selection.GroupBy(store.Rows, dimension.NodeMemory.Key)) {
-			survived := slices.DeleteFunc(slices.Clone(g.Rows), (*Run).RanOutOfMemory)
+			survived := moreslices.Filter(g.Rows, func(r *Run) bool { return !r.RanOutOfMemory() })
 			killed := len(g.Rows) - len(survived)
 			if killed > 0 {
 				limits = append(limits, fmt.Sprintf("%s (%d of %s)", g.Values[0], killed, format.Count(len(g.Rows), "run")))

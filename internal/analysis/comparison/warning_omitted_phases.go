@@ -5,6 +5,7 @@ import (
 
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/warning"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/workload/target"
 )
 
@@ -13,14 +14,14 @@ import (
 // Strings["reason"] is a clause such as "the plugin does not support defragment". An omitted
 // phase has no results and no targets.
 func (r *Run) OmittedPhases() []record.Warning {
-	return slices.DeleteFunc(slices.Clone(r.WarningDetails), func(w record.Warning) bool { return w.Code != warning.PhaseOmitted.Code })
+	return moreslices.Filter(r.WarningDetails, func(w record.Warning) bool { return w.Code == warning.PhaseOmitted.Code })
 }
 
 // Executed returns the clients of the phases that the run did not omit.
 func (r *Run) Executed(clients []target.Clients) []target.Clients {
 	omitted := r.OmittedPhases()
-	return slices.DeleteFunc(slices.Clone(clients), func(c target.Clients) bool {
-		return slices.ContainsFunc(omitted, func(w record.Warning) bool { return w.Phase == c.Phase })
+	return moreslices.Filter(clients, func(c target.Clients) bool {
+		return !slices.ContainsFunc(omitted, func(w record.Warning) bool { return w.Phase == c.Phase })
 	})
 }
 

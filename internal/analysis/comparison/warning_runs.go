@@ -8,6 +8,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/model/warning"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
@@ -251,7 +252,7 @@ func (c *Comparison) RestoreSeverities(byVerdict []*Run) map[*Workload]bool {
 
 // WithRunCaveats replaces the groups of run warnings in a list of caveats.
 func WithRunCaveats(caveats, groups []Caveat) []Caveat {
-	return RankCaveats(slices.DeleteFunc(slices.Clone(caveats), func(c Caveat) bool { return c.Runs > 0 }), groups)
+	return RankCaveats(moreslices.Filter(caveats, func(c Caveat) bool { return c.Runs <= 0 }), groups)
 }
 
 // warnPooledExperiments warns of series that pool runs from several experiments, because their spread

@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/internal/archive/published"
 	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/model/warning"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
@@ -143,7 +144,7 @@ func (l *Workload) onlySome(note string, matches func(op string) bool) (stores m
 	var names []mention
 	for _, store := range selection.GroupBy(l.Runs, "store") {
 		name := mentionStore(l.Names, store.Values[0])
-		own := slices.DeleteFunc(slices.Clone(store.Rows), lacks)
+		own := moreslices.Filter(store.Rows, func(r *Run) bool { return !lacks(r) })
 		if len(own) == 0 {
 			continue
 		}

@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/runchoice"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/storename"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/workload"
 	"github.com/benchctl/benchctl/internal/workload/selection"
@@ -87,7 +88,7 @@ type Part struct {
 
 // Answering returns the parts that the workload's primary metrics cover.
 func (l *Workload) Answering() []Part {
-	return slices.DeleteFunc(slices.Clone(l.Parts), func(p Part) bool { return !l.Answers.Of(p.Phase, p.Op) })
+	return moreslices.Filter(l.Parts, func(p Part) bool { return l.Answers.Of(p.Phase, p.Op) })
 }
 
 // AnsweringOf returns the parts (fault kinds or operations) to which a primary metric
@@ -100,13 +101,13 @@ func (l *Workload) AnsweringOf(f workload.Figure) []Part {
 	if !slices.ContainsFunc(l.ComparedFaults(), of) { // the listed phases are meant for the other metrics
 		return l.ComparedFaults()
 	}
-	return slices.DeleteFunc(l.FaultsWith(string(f), l.ComparedFaults()), func(p Part) bool { return !of(p) })
+	return moreslices.Filter(l.FaultsWith(string(f), l.ComparedFaults()), func(p Part) bool { return of(p) })
 }
 
 // Executed returns the parts that threads executed. It excludes watch deliveries, which have no
 // per-thread throughput.
 func (l *Workload) Executed() []Part {
-	return slices.DeleteFunc(slices.Clone(l.Parts), func(p Part) bool { return IsWatchDelivery(p.Op) })
+	return moreslices.Filter(l.Parts, func(p Part) bool { return !IsWatchDelivery(p.Op) })
 }
 
 // Counted returns the parts that [Totals] adds up.
@@ -181,7 +182,7 @@ func (l *Workload) MostNodes() int {
 
 // CountsOneOf reports whether the total of a phase or client group counts only one of its several operations.
 func (l *Workload) CountsOneOf(total Part) bool {
-	parts := slices.DeleteFunc(l.Executed(), func(p Part) bool { return p.Phase != total.Phase || p.Group != total.Group })
+	parts := moreslices.Filter(l.Executed(), func(p Part) bool { return p.Phase == total.Phase && p.Group == total.Group })
 	return len(parts) > 1 && len(CountedParts(parts)) == 1
 }
 
@@ -195,7 +196,7 @@ func (l *Workload) PhaseTotals() []*Row {
 
 // SoleOperationIn returns the part of a phase with one ranked operation, or else a part for the whole phase.
 func (l *Workload) SoleOperationIn(phase string) Part {
-	parts := slices.DeleteFunc(slices.Clone(l.RankedParts()), func(p Part) bool { return p.Phase != phase })
+	parts := moreslices.Filter(l.RankedParts(), func(p Part) bool { return p.Phase == phase })
 	if len(parts) == 1 {
 		return parts[0]
 	}

@@ -8,6 +8,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/stats"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/workload"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
@@ -27,8 +28,8 @@ func (m Measured) answers(l *Workload) workload.Answers {
 	if l.HasAddedFaults() || selection.Varies(l.Runs, WorkloadHashKey) { // the question is not about the other faults
 		answers = workload.Answers{}.WithMetrics(answers)
 	}
-	answers.Figures = slices.DeleteFunc(slices.Clone(answers.Figures), func(f workload.Figure) bool {
-		return f.OfFaults() && len(l.FaultsWith(string(f), l.Faults)) == 0
+	answers.Figures = moreslices.Filter(answers.Figures, func(f workload.Figure) bool {
+		return !f.OfFaults() || len(l.FaultsWith(string(f), l.Faults)) > 0
 	})
 	if len(answers.Figures) == 0 || !slices.ContainsFunc(l.Parts, func(p Part) bool { return answers.Of(p.Phase, p.Op) }) {
 		return answers.WithMetrics(perThread)
@@ -101,8 +102,8 @@ func partsOf(rows []*Row, phases []string) []Part {
 
 // endingsLast puts an operation that ends another, such as close-session, after the ones that count.
 func endingsLast(ops []string) []string {
-	endings := slices.DeleteFunc(slices.Clone(ops), func(op string) bool { return !metric.OpEnds(op) })
-	return append(slices.DeleteFunc(slices.Clone(ops), metric.OpEnds), endings...)
+	endings := moreslices.Filter(ops, func(op string) bool { return metric.OpEnds(op) })
+	return append(moreslices.Filter(ops, func(s string) bool { return !metric.OpEnds(s) }), endings...)
 }
 
 // withPhases prefixes an operation's name with its phase if the operation occurs in

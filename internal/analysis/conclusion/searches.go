@@ -7,6 +7,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/runchoice"
 	"github.com/benchctl/benchctl/internal/analysis/summary"
 	"github.com/benchctl/benchctl/internal/analysis/verdict"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
@@ -41,7 +42,7 @@ func (c *Comparison) JudgeSearches(searches []int64, verdictOf func(experiment i
 		isOther := func(r *comparison.Run) bool {
 			return r.WorkloadSHA256 != l.SHA256 || !slices.Contains(searches, r.Experiment)
 		}
-		c.Targets = slices.DeleteFunc(slices.Clone(c.Targets), func(t comparison.TargetResult) bool { return !slices.ContainsFunc(t.JudgedRuns(), isOther) })
+		c.Targets = moreslices.Filter(c.Targets, func(t comparison.TargetResult) bool { return slices.ContainsFunc(t.JudgedRuns(), isOther) })
 	}
 	return nil
 }
@@ -87,16 +88,16 @@ func (c *Comparison) SplitSearches() (searched []*Workload, rest *Comparison) {
 }
 
 func (c *Comparison) split(isSearch func(*Workload) bool) (searched []*Workload, rest *Comparison) {
-	searched = slices.DeleteFunc(slices.Clone(c.Workloads), func(l *Workload) bool { return !isSearch(l) })
+	searched = moreslices.Filter(c.Workloads, func(l *Workload) bool { return isSearch(l) })
 	if len(searched) == 0 {
 		return nil, c
 	}
 	isSearched := func(ref string) bool {
 		return slices.ContainsFunc(searched, func(l *Workload) bool { return l.Ref() == ref })
 	}
-	others := c.With(slices.DeleteFunc(slices.Clone(c.Workloads), isSearch))
-	others.Caveats = slices.DeleteFunc(slices.Clone(c.Caveats), func(caveat comparison.Caveat) bool { return isSearched(caveat.Workload) })
-	others.Targets = slices.DeleteFunc(slices.Clone(c.Targets), func(t comparison.TargetResult) bool { return isSearched(t.Workload) })
+	others := c.With(moreslices.Filter(c.Workloads, func(w *Workload) bool { return !isSearch(w) }))
+	others.Caveats = moreslices.Filter(c.Caveats, func(caveat comparison.Caveat) bool { return !isSearched(caveat.Workload) })
+	others.Targets = moreslices.Filter(c.Targets, func(t comparison.TargetResult) bool { return !isSearched(t.Workload) })
 	if slices.ContainsFunc(searched, func(l *Workload) bool { return l.SearchVerdict() == c.Verdict || slices.Contains(l.sizings, c.Verdict) }) {
 		others.Verdict = nil
 	}

@@ -8,6 +8,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/runchoice"
 	"github.com/benchctl/benchctl/internal/analysis/sizing"
 	"github.com/benchctl/benchctl/internal/analysis/verdict"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
@@ -16,7 +17,7 @@ import (
 
 // JudgeSizings sets the workload's [Workload.Sizings], given a source of each experiment's verdict.
 func (l *Workload) JudgeSizings(verdictOf func(experiment int64) (*verdict.Verdict, error)) error {
-	runs := slices.DeleteFunc(slices.Clone(l.Selected().Runs), func(r *comparison.Run) bool { return !r.OfSizing() })
+	runs := moreslices.Filter(l.Selected().Runs, func(r *comparison.Run) bool { return r.OfSizing() })
 	l.sizings = nil
 	for _, id := range slices.Backward(slices.Sorted(slices.Values(comparison.ExperimentsOf(runs)))) {
 		v, err := verdictOf(id)
@@ -47,7 +48,7 @@ func (l *Workload) listsExperiments() bool {
 
 // countNamed returns how many of the values that the selection names an experiment has measured.
 func (l *Workload) countNamed(experiment int64) (n int) {
-	own := slices.DeleteFunc(slices.Clone(l.Selected().Runs), func(r *comparison.Run) bool { return r.Experiment != experiment })
+	own := moreslices.Filter(l.Selected().Runs, func(r *comparison.Run) bool { return r.Experiment == experiment })
 	for _, key := range l.NamedKeys() {
 		if runchoice.IsSetting(key) {
 			n += len(selection.ValuesOf(own, key))
@@ -76,8 +77,8 @@ func (l *Workload) ShownSizing() *Workload {
 	}
 	own := l.Copy()
 	own.Verdict = l.combined
-	own.Runs = slices.DeleteFunc(slices.Clone(l.Selected().Runs), func(r *comparison.Run) bool {
-		return !slices.Contains(own.Verdict.Experiments(), r.Experiment)
+	own.Runs = moreslices.Filter(l.Selected().Runs, func(r *comparison.Run) bool {
+		return slices.Contains(own.Verdict.Experiments(), r.Experiment)
 	})
 	byStart := func(a, b *comparison.Run) int { return a.StartedAt.Compare(b.StartedAt) }
 	own.From = slices.MinFunc(own.Runs, byStart).StartedAt
@@ -101,8 +102,8 @@ func (l *Workload) OmittedFromSizing() string {
 	if others != nil {
 		return finding.OtherQuestions(others)
 	}
-	omitted := slices.DeleteFunc(slices.Clone(l.wantedStores), func(store string) bool {
-		return slices.ContainsFunc(v.Sizing.Candidates, func(c *sizing.Candidate) bool { return c.Store == store })
+	omitted := moreslices.Filter(l.wantedStores, func(store string) bool {
+		return !slices.ContainsFunc(v.Sizing.Candidates, func(c *sizing.Candidate) bool { return c.Store == store })
 	})
 	if len(omitted) == 0 {
 		return ""

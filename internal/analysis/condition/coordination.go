@@ -13,6 +13,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/model/load"
 	"github.com/benchctl/benchctl/internal/model/metric"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
@@ -44,7 +45,7 @@ func loadsOf(l *conclusion.Workload) (all loads) {
 			return nil
 		}
 		measured := *bound
-		measured.Phases = slices.DeleteFunc(slices.Clone(bound.Phases), func(p load.Phase) bool { return p.Warmup })
+		measured.Phases = moreslices.Filter(bound.Phases, func(p load.Phase) bool { return !p.Warmup })
 		all = append(all, &measured)
 	}
 	return all

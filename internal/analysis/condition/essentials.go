@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/warning"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
@@ -98,13 +99,13 @@ func (s Statement) opening(kind Kind) string {
 
 // WeakenedInReview states the weakened guarantees of a review's rows. A sentence names its sources, unless it holds for all.
 func WeakenedInReview(r *conclusion.Review) (sentences []string) {
-	sources := slices.DeleteFunc(slices.Clone(r.Sources), func(s *conclusion.ReviewSource) bool { return s.Shown == nil })
+	sources := moreslices.Filter(r.Sources, func(s *conclusion.ReviewSource) bool { return s.Shown != nil })
 	facts := map[*conclusion.ReviewSource]Statement{}
 	for _, source := range sources {
 		facts[source] = OfSource(r, source).Essential()
 	}
 	for _, kind := range essentialKinds {
-		weakened := slices.DeleteFunc(slices.Clone(sources), func(s *conclusion.ReviewSource) bool { return facts[s].Only(kind) == nil })
+		weakened := moreslices.Filter(sources, func(s *conclusion.ReviewSource) bool { return facts[s].Only(kind) != nil })
 		groups := selection.Partition(weakened, func(s *conclusion.ReviewSource) string { return facts[s].clause(kind) })
 		if kind == Reads && len(groups) > 1 { // each store's way of reading would fill a footer
 			sentences = append(sentences, "In "+nameSources(weakened, sources)+": reads can be stale.")

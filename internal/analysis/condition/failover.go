@@ -1,7 +1,6 @@
 package condition
 
 import (
-	"slices"
 	"strings"
 
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
@@ -9,6 +8,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/archive/published"
 	"github.com/benchctl/benchctl/internal/model/storename"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
@@ -35,7 +35,7 @@ func StateFailoverOfReview(r *conclusion.Review) string {
 }
 
 func failoverFacts(names storename.Names, runs []*comparison.Run) (s Statement) {
-	declared := slices.DeleteFunc(slices.Clone(runs), func(r *comparison.Run) bool { return !published.NoFailover(r.Run, r.Setup, r.Guarantees) })
+	declared := moreslices.Filter(runs, func(r *comparison.Run) bool { return published.NoFailover(r.Run, r.Setup, r.Guarantees) })
 	for _, store := range selection.ValuesOf(declared, "store") {
 		s = append(s, Fact{Kind: Failover, Store: store, Name: names.Name(store), Text: finding.NoFailover})
 	}

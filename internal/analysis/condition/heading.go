@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/runchoice"
 	"github.com/benchctl/benchctl/internal/model/storename"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
@@ -23,7 +24,7 @@ func OfCommon(l *conclusion.Workload) Statement {
 	for i, f := range all {
 		if f.Kind == Settings {
 			runs := runsOfStore(l, f.Store)
-			varied := slices.DeleteFunc(slices.Clone(l.Keys), func(key string) bool { return !selection.Varies(runs, key) })
+			varied := moreslices.Filter(l.Keys, func(key string) bool { return selection.Varies(runs, key) })
 			all[i].Text = describeSettings(runs, changedOptions(l, runs, nil), varied...)
 		}
 	}
@@ -31,7 +32,7 @@ func OfCommon(l *conclusion.Workload) Statement {
 }
 
 func runsOfStore(l *conclusion.Workload, store string) []*comparison.Run {
-	return slices.DeleteFunc(slices.Clone(l.Runs), func(r *comparison.Run) bool { return r.Store != store })
+	return moreslices.Filter(l.Runs, func(r *comparison.Run) bool { return r.Store == store })
 }
 
 // NamesExperiments reports whether the [Heading] has the experiments of each store, because they differ.

@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/scorecard"
 	"github.com/benchctl/benchctl/internal/model/storename"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
@@ -39,12 +40,12 @@ func ReviewListsExperiments(e *selection.Expression) bool {
 
 // ReviewRows returns the rows that are printed.
 func ReviewRows(r *conclusion.Review) []scorecard.Row {
-	return slices.DeleteFunc(slices.Clone(r.Rows), func(row scorecard.Row) bool { return row.Omitted })
+	return moreslices.Filter(r.Rows, func(row scorecard.Row) bool { return !row.Omitted })
 }
 
 // ReviewDoubts returns the doubts, apart from one that a sentence above them states.
 func ReviewDoubts(r *conclusion.Review, stated string) []string {
-	return slices.DeleteFunc(slices.Clone(r.Doubts), func(doubt string) bool { return doubt == stated })
+	return moreslices.Filter(r.Doubts, func(doubt string) bool { return doubt != stated })
 }
 
 // ReviewNotes splits the notes into the conditions of the rows and the rest.
@@ -62,8 +63,8 @@ func SharedInReview(r *conclusion.Review) []conclusion.ReviewCondition {
 	if len(r.Sources) < 2 {
 		return nil
 	}
-	return slices.DeleteFunc(slices.Clone(r.Sources[0].Conditions), func(c conclusion.ReviewCondition) bool {
-		return slices.ContainsFunc(r.Sources, func(s *conclusion.ReviewSource) bool { return !slices.Contains(s.Conditions, c) })
+	return moreslices.Filter(r.Sources[0].Conditions, func(c conclusion.ReviewCondition) bool {
+		return !slices.ContainsFunc(r.Sources, func(s *conclusion.ReviewSource) bool { return !slices.Contains(s.Conditions, c) })
 	})
 }
 
@@ -167,7 +168,7 @@ func ReviewAdapters(r *conclusion.Review) (count int) {
 
 // OfAllRows returns the versions of the stores, and the conditions that all rows have.
 func OfAllRows(r *conclusion.Review) (shared Statement) {
-	sources := slices.DeleteFunc(slices.Clone(r.Sources), func(s *conclusion.ReviewSource) bool { return s.Shown == nil })
+	sources := moreslices.Filter(r.Sources, func(s *conclusion.ReviewSource) bool { return s.Shown != nil })
 	var versions Statement
 	for i, source := range sources {
 		own := OfSource(r, source)

@@ -13,6 +13,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/model/storename"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
@@ -154,7 +155,7 @@ func (s Statement) Only(kinds ...Kind) (chosen Statement) {
 
 // Without returns the facts that another statement lacks.
 func (s Statement) Without(other Statement) Statement {
-	return slices.DeleteFunc(slices.Clone(s), func(f Fact) bool { return slices.Contains(other, f) })
+	return moreslices.Filter(s, func(f Fact) bool { return !slices.Contains(other, f) })
 }
 
 // Texts returns the facts of some kinds. If a store's settings follow its version, the two share a text.

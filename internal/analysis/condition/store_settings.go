@@ -16,6 +16,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/dimension"
 	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/model/testbed"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/text/secret"
 	"github.com/benchctl/benchctl/internal/workload/selection"
@@ -249,7 +250,7 @@ func NameSetup(names storename.Names, keys, values []string) string {
 // Departures returns the settings of a store's servers that benchctl chose, and that are not their own defaults.
 // Those that the user chose are the store's [Settings].
 func Departures(l *conclusion.Workload, store string) (texts []string) {
-	runs := slices.DeleteFunc(slices.Clone(l.Runs), func(r *comparison.Run) bool { return r.Store != store || r.Origin != nil })
+	runs := moreslices.Filter(l.Runs, func(r *comparison.Run) bool { return r.Store == store && r.Origin == nil })
 	if len(runs) == 0 {
 		return nil
 	}

@@ -5,6 +5,7 @@ import (
 
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
@@ -17,7 +18,7 @@ func Voided(runs []*comparison.Run, c comparison.Caveat) []*comparison.Run {
 		return nil
 	}
 	voids := func(w record.Warning) bool { return w.Code == c.Code && w.Severity == record.SeverityInvalid }
-	return slices.DeleteFunc(slices.Clone(runs), func(r *comparison.Run) bool { return !r.Setup.Paired || !slices.ContainsFunc(r.WarningDetails, voids) })
+	return moreslices.Filter(runs, func(r *comparison.Run) bool { return r.Setup.Paired && slices.ContainsFunc(r.WarningDetails, voids) })
 }
 
 // StateVoided says that the values of the [Voided] runs among those shown are invalid, without a full stop.

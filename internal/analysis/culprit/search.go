@@ -13,6 +13,8 @@ package culprit
 import (
 	"math"
 	"slices"
+
+	"github.com/benchctl/benchctl/internal/moreslices"
 )
 
 // Kind is the purpose of a step.
@@ -73,8 +75,8 @@ func (s *Search) Next() (Step, bool) {
 // step.Revision. Incomplete rounds are ignored, and a step without any complete round skips
 // its revision.
 func (s *Search) Record(step Step, rounds [][]float64) {
-	rounds = slices.DeleteFunc(slices.Clone(rounds), func(round []float64) bool {
-		return len(round) != len(step.Against)+1 || slices.ContainsFunc(round, func(v float64) bool { return math.IsNaN(v) || math.IsInf(v, 0) })
+	rounds = moreslices.Filter(rounds, func(round []float64) bool {
+		return len(round) == len(step.Against)+1 && !slices.ContainsFunc(round, func(v float64) bool { return math.IsNaN(v) || math.IsInf(v, 0) })
 	})
 	if len(rounds) == 0 {
 		s.Skip(step.Revision, NotMeasured)

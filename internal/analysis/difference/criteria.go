@@ -10,6 +10,7 @@ import (
 
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/model/stats"
+	"github.com/benchctl/benchctl/internal/moreslices"
 )
 
 // Criteria configure how differences are judged.
@@ -143,5 +144,5 @@ func (k Criteria) judgeThresholds(all []*Differences) {
 
 // Unaccepted returns the differing aspects that the user has not accepted.
 func (k Criteria) Unaccepted(differing []string) []string {
-	return slices.DeleteFunc(slices.Clone(differing), func(aspect string) bool { return slices.Contains(k.Accept, aspect) })
+	return moreslices.Filter(differing, func(aspect string) bool { return !slices.Contains(k.Accept, aspect) })
 }

@@ -13,6 +13,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/profiles"
 	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
@@ -231,7 +232,7 @@ func (e explainer) phasesOf(ctx context.Context, r *comparison.Run) (map[string]
 	for phase, run := range phases {
 		run.Block, run.Catalog, run.Cost, run.Profiles = int(e.places[r].Block), catalog, r.Costs[phase], map[string]profiles.Table{}
 		run.Ops, run.Reads, run.Writes = counted[phase].Ops, counted[phase].Reads, counted[phase].Writes
-		run.Readings = slices.DeleteFunc(slices.Clone(readings), func(p record.ServerPhase) bool { return p.Phase != phase })
+		run.Readings = moreslices.Filter(readings, func(p record.ServerPhase) bool { return p.Phase == phase })
 		for _, p := range captured {
 			if _, done := run.Profiles[p.Kind]; done || p.Phase != phase || p.Format != profiles.Pprof {
 				continue

@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/warning"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
@@ -73,7 +74,7 @@ func (c Compared) CountWithoutRow(side int) int {
 	}
 	places := c.Of.Index.Places
 	series := places[rows[0].Run].Series
-	return CountWithoutRow(slices.DeleteFunc(slices.Clone(c.Of.Sides[side].RunList), func(r *comparison.Run) bool { return places[r].Series != series }), rows)
+	return CountWithoutRow(moreslices.Filter(c.Of.Sides[side].RunList, func(r *comparison.Run) bool { return places[r].Series == series }), rows)
 }
 
 // CountWithoutRow counts the runs that have none of the rows. Imported runs do not count, because

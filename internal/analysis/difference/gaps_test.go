@@ -12,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/difference"
 	"github.com/benchctl/benchctl/internal/analysis/reader"
 	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/testing/comparisontest"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
@@ -100,7 +101,7 @@ func TestThresholdFailsOnUnjudgedResults(t *testing.T) {
 }
 
 func TestAThresholdByKeyNeedsEveryWorkloadOfTheBaseline(t *testing.T) {
-	onlyEtcd := slices.DeleteFunc(comparisontest.Blocks(8, 1, func(r *comparisontest.Record) { r.Workload = "x" }), func(r comparisontest.Record) bool { return r.Store != "etcd" })
+	onlyEtcd := moreslices.Filter(comparisontest.Blocks(8, 1, func(r *comparisontest.Record) { r.Workload = "x" }), func(r comparisontest.Record) bool { return r.Store == "etcd" })
 	all := comparisontest.DifferencesBy(t, slices.Concat(comparisontest.Blocks(8, 1), onlyEtcd), "store")
 	if got, want := unjudged(t, all, "throughput<-10%"), "x@1, set: no complete run of zookeeper measured it"; got != want {
 		t.Errorf("%q, want %q", got, want)

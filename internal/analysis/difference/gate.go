@@ -8,6 +8,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/judge"
 	"github.com/benchctl/benchctl/internal/model/stats"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 )
 
@@ -51,7 +52,7 @@ func (k Criteria) Tests(all []*Differences) (tests []ThresholdTest) {
 		for i := range tests {
 			if t := &tests[i]; t.Covers(d) {
 				t.Of = append(t.Of, d)
-				t.Cells = append(t.Cells, slices.DeleteFunc(slices.Clone(cells), func(c Compared) bool { return !Applies(t.Threshold, c) })...)
+				t.Cells = append(t.Cells, moreslices.Filter(cells, func(c Compared) bool { return Applies(t.Threshold, c) })...)
 			}
 		}
 	}

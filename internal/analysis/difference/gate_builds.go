@@ -7,6 +7,7 @@ import (
 
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/runchoice"
+	"github.com/benchctl/benchctl/internal/moreslices"
 )
 
 // This file lets a gate compare the newest build with the baseline, whichever other builds the sides have.
@@ -83,7 +84,7 @@ func (p *resultPairs) canReplace(newer, older sideResult) bool {
 
 // settingsOf is like [resultPairs.caseOf], but is equal for all builds.
 func (p *resultPairs) settingsOf(r sideResult) string {
-	return p.caseOf(r.newest, slices.DeleteFunc(slices.Clone(p.Keys), runchoice.NamesBuild))
+	return p.caseOf(r.newest, moreslices.Filter(p.Keys, func(s string) bool { return !runchoice.NamesBuild(s) }))
 }
 
 func (p *resultPairs) isCopy(r sideResult) bool { return r.side > 0 && r.newest.Copied }
@@ -93,11 +94,11 @@ func (p *resultPairs) isRepeated(r sideResult) bool { return p.Workload.GatedRes
 
 // closestBuild returns the baseline for a result, or -1. It prefers those that have enough repeats.
 func (p *resultPairs) closestBuild(own sideResult, baselines []int32) int32 {
-	settings := slices.DeleteFunc(slices.Clone(p.owned), runchoice.NamesBuild)
-	baselines = slices.DeleteFunc(slices.Clone(baselines), func(i int32) bool {
-		return !p.comparable(own, p.results[i], settings) || !slices.ContainsFunc(own.parts, p.results[i].has)
+	settings := moreslices.Filter(p.owned, func(s string) bool { return !runchoice.NamesBuild(s) })
+	baselines = moreslices.Filter(baselines, func(i int32) bool {
+		return p.comparable(own, p.results[i], settings) && slices.ContainsFunc(own.parts, p.results[i].has)
 	})
-	repeated := slices.DeleteFunc(slices.Clone(baselines), func(i int32) bool { return !p.isRepeated(p.results[i]) })
+	repeated := moreslices.Filter(baselines, func(i int32) bool { return p.isRepeated(p.results[i]) })
 	if len(repeated) > 0 {
 		return p.closest(own, repeated)
 	}

@@ -6,6 +6,7 @@ import (
 
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/runchoice"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
@@ -164,9 +165,9 @@ func (p *resultPairs) counterpart(of int32, side int) int32 {
 	if own.side == side {
 		return of
 	}
-	return p.closest(own, slices.DeleteFunc(slices.Clone(p.cases[p.caseOf(own.newest, p.Keys)]), func(i int32) bool {
+	return p.closest(own, moreslices.Filter(p.cases[p.caseOf(own.newest, p.Keys)], func(i int32) bool {
 		other := p.results[i]
-		return other.side != side || p.isCopy(other) || !p.comparable(own, other, p.owned)
+		return other.side == side && !p.isCopy(other) && p.comparable(own, other, p.owned)
 	}))
 }
 

@@ -2,10 +2,10 @@ package difference
 
 import (
 	"math"
-	"slices"
 
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/judge"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/plan/design"
 )
 
@@ -23,7 +23,7 @@ const (
 
 // weighSetups returns a factor for the significance level of each cell that shares its noise. Their mean is 1.
 func weighSetups(cells []Compared) map[*roundRatios]float64 {
-	cells = slices.DeleteFunc(slices.Clone(cells), func(c Compared) bool { return c.ratios == nil })
+	cells = moreslices.Filter(cells, func(c Compared) bool { return c.ratios != nil })
 	if len(cells) == 0 {
 		return nil
 	}

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
+	"github.com/benchctl/benchctl/internal/moreslices"
 )
 
 // InSameRounds narrows some series to the rounds that measured all of them, because the machine's speed drifts
@@ -44,7 +45,7 @@ func withoutRows(l *comparison.Workload, s *comparison.Series, omitted func(*com
 	if !slices.ContainsFunc(s.Rows, omitted) {
 		return s
 	}
-	rows := slices.DeleteFunc(slices.Clone(s.Rows), omitted)
+	rows := moreslices.Filter(s.Rows, func(r *comparison.Row) bool { return !omitted(r) })
 	if len(rows) == 0 {
 		return nil
 	}

@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/stats"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 )
 
@@ -29,7 +30,7 @@ func (d *Differences) ignorePremises() {
 			}
 		}
 	}
-	d.Caveats = slices.DeleteFunc(slices.Clone(d.Caveats), comparison.IsAboutPremise)
+	d.Caveats = moreslices.Filter(d.Caveats, func(c comparison.Caveat) bool { return !comparison.IsAboutPremise(c) })
 }
 
 // comparesStores reports whether some row has results of different stores.
@@ -61,8 +62,8 @@ func (d Deciding) respectCeilings(look *Look, l *comparison.Workload, m comparis
 	if look.Decision != DecidedEqual {
 		return
 	}
-	rows := slices.DeleteFunc(slices.Clone(l.Rows), func(r *comparison.Row) bool {
-		return r.Phase != look.Phase || r.Position < 0 || r.Position >= len(d.Sides) || d.Sides[r.Position] != p.A && d.Sides[r.Position] != p.B
+	rows := moreslices.Filter(l.Rows, func(r *comparison.Row) bool {
+		return r.Phase == look.Phase && r.Position >= 0 && r.Position < len(d.Sides) && (d.Sides[r.Position] == p.A || d.Sides[r.Position] == p.B)
 	})
 	if comparison.CeilingOf(m, rows).Reached {
 		look.Decision, look.Difference, look.NoData = Undecided, nil, "a rate search ended at its ceiling"

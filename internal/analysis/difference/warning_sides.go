@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/model/warning"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/workload"
 	"github.com/benchctl/benchctl/internal/workload/selection"
@@ -31,11 +32,11 @@ func (d *Differences) oneSided() []comparison.Caveat {
 	var alone []string
 	seen := map[string]bool{}
 	for i := range d.Tables {
-		rows := slices.DeleteFunc(slices.Clone(d.Tables[i].Rows), func(row *Cells) bool {
+		rows := moreslices.Filter(d.Tables[i].Rows, func(row *Cells) bool {
 			if name := place(row); !compared[name] && !seen[name] {
 				alone, seen[name] = append(alone, name), true
 			}
-			return !compared[place(row)]
+			return compared[place(row)]
 		})
 		if len(compared) == 0 {
 			continue

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/benchctl/benchctl/internal/model/stats"
+	"github.com/benchctl/benchctl/internal/moreslices"
 )
 
 const (
@@ -33,9 +34,9 @@ func Find(cases []Case) (found []Finding, compared int) {
 func changed(cases []Case, signals []signal) []Finding {
 	// Constant signals do not count in the correction. This filter ignores the sides, so it
 	// keeps the test valid (Bourgon et al. 2010).
-	signals = slices.DeleteFunc(slices.Clone(signals), func(s signal) bool {
+	signals = moreslices.Filter(signals, func(s signal) bool {
 		all := slices.Concat(s.values[0], s.values[1])
-		return slices.Max(all)+s.floor < leastRatio*(slices.Min(all)+s.floor)
+		return !(slices.Max(all)+s.floor < leastRatio*(slices.Min(all)+s.floor))
 	})
 	shifts := make([]shift, len(signals))
 	p := make([]float64, len(signals))

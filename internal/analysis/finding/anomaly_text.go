@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/benchctl/benchctl/internal/model/metric"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 )
 
@@ -63,11 +64,11 @@ func (a Anomaly) clause(short bool) string {
 	case a.Occurred() && short:
 		text = fmt.Sprintf(words.Occurred, "up to "+a.Metric.Unit.Format(worst.Worst()))
 	case a.Occurred():
-		others := len(slices.DeleteFunc(slices.Clone(a.Cases[1:]), func(c AnomalyCase) bool { return c.Worst() == 0 }))
+		others := len(moreslices.Filter(a.Cases[1:], func(c AnomalyCase) bool { return c.Worst() != 0 }))
 		text = fmt.Sprintf(words.Occurred, worst.formatWorst(a.Metric)) + worst.location() + worst.formatExtent(a.Metric)
 		text += format.If(others > 0, " (and some in "+format.Count(others, "other case")+")")
 	}
-	unknown := slices.DeleteFunc(slices.Clone(a.Cases), func(c AnomalyCase) bool { return !c.Incomplete })
+	unknown := moreslices.Filter(a.Cases, func(c AnomalyCase) bool { return c.Incomplete })
 	if len(unknown) == 0 {
 		return text
 	}

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/benchctl/benchctl/internal/model/hardware"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 )
 
@@ -75,7 +76,7 @@ func (m Setups) StateRising() string {
 // stateGeneratorLeads returns a sentence for each leader in [Setups.GeneratorLeads].
 func (m Setups) stateGeneratorLeads() (sentences []string) {
 	for _, leader := range m.Stores {
-		leads := slices.DeleteFunc(slices.Clone(m.GeneratorLeads), func(p Pair) bool { return p.Ahead != leader })
+		leads := moreslices.Filter(m.GeneratorLeads, func(p Pair) bool { return p.Ahead == leader })
 		if len(leads) == 0 {
 			continue
 		}

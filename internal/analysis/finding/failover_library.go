@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 )
 
@@ -173,8 +174,8 @@ func (f LeaderFailures) harm() string {
 }
 
 func (f LeaderFailures) harmedLines(silence bool, harmed func(FailoverLine) bool) []FailoverLine {
-	return slices.DeleteFunc(f.measuredLines(silence), func(l FailoverLine) bool {
-		return l.Library == nil || l.Recovery.Store.AtLeast || !harmed(l)
+	return moreslices.Filter(f.measuredLines(silence), func(l FailoverLine) bool {
+		return l.Library != nil && !l.Recovery.Store.AtLeast && harmed(l)
 	})
 }
 

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
@@ -107,8 +108,8 @@ func (w writer) listGuarantees(bySide map[int]string) string {
 	texts := make([]string, len(sides))
 	for i, alike := range sides {
 		kind := bySide[alike[0]]
-		own := slices.DeleteFunc(strings.Split(kind, ", "), func(part string) bool {
-			return !slices.ContainsFunc(sides, func(other []int) bool { return !slices.Contains(strings.Split(bySide[other[0]], ", "), part) })
+		own := moreslices.Filter(strings.Split(kind, ", "), func(part string) bool {
+			return slices.ContainsFunc(sides, func(other []int) bool { return !slices.Contains(strings.Split(bySide[other[0]], ", "), part) })
 		})
 		texts[i] = w.nameSides(alike) + ": " + cmp.Or(strings.Join(own, ", "), kind)
 	}

@@ -5,6 +5,7 @@ import (
 
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/stats"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 )
 
@@ -58,7 +59,7 @@ func (r SizeResults) Format(store, size int) string {
 
 // Known reports whether a store has a value on several sizes.
 func (r SizeResults) Known(store int) bool {
-	known := slices.DeleteFunc(slices.Clone(r.Values[store]), func(e stats.Estimate) bool { return e.N == 0 })
+	known := moreslices.Filter(r.Values[store], func(e stats.Estimate) bool { return e.N != 0 })
 	return len(known) > 1
 }
 

@@ -7,6 +7,7 @@ import (
 
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/storename"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 )
 
@@ -87,7 +88,7 @@ func (s Scaling) formatRange(w writer) string {
 }
 
 func (s Scaling) pairsOf(operation string) []Pair {
-	return slices.DeleteFunc(slices.Clone(s.Pairs), func(p Pair) bool { return p.Operation != operation })
+	return moreslices.Filter(s.Pairs, func(p Pair) bool { return p.Operation == operation })
 }
 
 // nameOperations names the operation of all pairs, or else the subject of the setups.

@@ -7,6 +7,7 @@ import (
 
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/stats"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
@@ -113,7 +114,7 @@ func (m Medians) Unmeasured() (names []string) {
 
 // bestFirst returns the results that have a value.
 func (m Medians) bestFirst() []Result {
-	measured := slices.DeleteFunc(slices.Clone(m.Results), func(r Result) bool { return r.N == 0 })
+	measured := moreslices.Filter(m.Results, func(r Result) bool { return r.N != 0 })
 	slices.SortStableFunc(measured, func(a, b Result) int { return metric.Order(m.Metric.Better, a.Value, b.Value) })
 	return measured
 }

@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"time"
 
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/plan/nextcommand"
 	"github.com/benchctl/benchctl/internal/text/format"
 )
@@ -36,8 +37,8 @@ func (e ExperimentRuns) String() string {
 // Besides describes omitted runs, and says which of their experiments are partly used.
 func (e ExperimentRuns) Besides(used []int64) string {
 	isUsed := func(id int64) bool { return slices.Contains(used, id) }
-	whole := slices.DeleteFunc(slices.Clone(e.Experiments), isUsed)
-	partly := slices.DeleteFunc(slices.Clone(e.Experiments), func(id int64) bool { return !isUsed(id) })
+	whole := moreslices.Filter(e.Experiments, func(s int64) bool { return !isUsed(s) })
+	partly := moreslices.Filter(e.Experiments, func(id int64) bool { return isUsed(id) })
 	switch {
 	case len(partly) == 0:
 		return e.String()

@@ -9,6 +9,7 @@ import (
 
 	"github.com/benchctl/benchctl/internal/analysis/judge"
 	"github.com/benchctl/benchctl/internal/model/metric"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 )
 
@@ -91,10 +92,10 @@ func (t Targets) groups(status judge.Status) (groups []targetGroup) {
 		if worst != status {
 			continue
 		}
-		own := slices.DeleteFunc(slices.Clone(t.Candidates), func(other Candidate) bool { return other.Store != c.Store })
-		alike := slices.DeleteFunc(slices.Clone(own), func(other Candidate) bool {
+		own := moreslices.Filter(t.Candidates, func(other Candidate) bool { return other.Store == c.Store })
+		alike := moreslices.Filter(own, func(other Candidate) bool {
 			worst, names := other.outcome(t.Names)
-			return worst != status || !slices.Equal(names, targets)
+			return worst == status && slices.Equal(names, targets)
 		})
 		where := describeSetups(alike, own)
 		i := slices.IndexFunc(groups, func(g targetGroup) bool { return g.where == where && slices.Equal(g.targets, targets) })

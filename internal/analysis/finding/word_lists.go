@@ -8,6 +8,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 )
 
@@ -65,7 +66,7 @@ func join(separator string, texts ...string) string {
 }
 
 func nonEmpty(texts ...string) []string {
-	return slices.DeleteFunc(slices.Clone(texts), func(text string) bool { return text == "" })
+	return moreslices.Filter(texts, func(text string) bool { return text != "" })
 }
 
 // listable reports whether n names like the given one make a readable list.

@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/difference"
 	"github.com/benchctl/benchctl/internal/analysis/judge"
 	"github.com/benchctl/benchctl/internal/analysis/runchoice"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
@@ -52,8 +53,8 @@ func (g *Gate) SelectedOf(l *comparison.Workload, current map[int64]*comparison.
 	paired := slices.ContainsFunc(g.Tests, hasPairedSides)
 	listed := map[judge.Selected]bool{}
 	for _, m := range l.Metrics() {
-		tests := slices.DeleteFunc(slices.Clone(g.Tests), func(t difference.ThresholdTest) bool {
-			return t.Threshold.Implied || t.Threshold.Metric != m.Name || t.Ref != "" && t.Ref != l.Ref()
+		tests := moreslices.Filter(g.Tests, func(t difference.ThresholdTest) bool {
+			return !t.Threshold.Implied && t.Threshold.Metric == m.Name && (t.Ref == "" || t.Ref == l.Ref())
 		})
 		if len(tests) == 0 {
 			continue
@@ -140,7 +141,7 @@ func decidedBy(tests []difference.ThresholdTest) map[runPart]bool {
 // conditionsOf numbers the combinations of settings, by the run that stands for a configuration.
 func conditionsOf(runs []*comparison.Run) map[*comparison.Run]int {
 	distinct := comparison.OnePerConfiguration(runs)
-	keys := slices.DeleteFunc(selection.KeysOf(distinct), func(key string) bool { return !runchoice.IsSetting(key) })
+	keys := moreslices.Filter(selection.KeysOf(distinct), func(key string) bool { return runchoice.IsSetting(key) })
 	numbers := map[*comparison.Run]int{}
 	for i, g := range selection.GroupBy(distinct, keys...) {
 		for _, r := range g.Rows {
@@ -153,7 +154,9 @@ func conditionsOf(runs []*comparison.Run) map[*comparison.Run]int {
 // NewestJob returns the runs of the newest experiment, or of the newest session of an import. If that
 // experiment continues another, the runs of that one are included.
 func NewestJob(selected []*comparison.Run) map[*comparison.Run]bool {
-	runs := slices.DeleteFunc(slices.Clone(selected), func(r *comparison.Run) bool { return r.Cancelled || r.Skipped() || r.ComparedIn == nil && r.Usable() })
+	runs := moreslices.Filter(selected, func(r *comparison.Run) bool {
+		return !r.Cancelled && !r.Skipped() && (r.ComparedIn != nil || !r.Usable())
+	})
 	ends := difference.EndsOfExperiments(runs)
 	slices.SortStableFunc(runs, func(a, b *comparison.Run) int {
 		return cmp.Or(ends[b].Compare(ends[a]), cmp.Compare(b.Experiment, a.Experiment))

@@ -14,6 +14,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/verdict"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/warning"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/testing/comparisontest"
 )
 
@@ -35,7 +36,7 @@ func TestAGateExcusesOnlyWhatAStoreCannotRun(t *testing.T) {
 					r.WarningDetails = []record.Warning{{Code: warning.PhaseOmitted.Code, Phase: c.omitted, Text: "omitted"}}
 				}
 			})
-			extra := slices.DeleteFunc(slices.Clone(both), func(r comparisontest.Record) bool { return r.Store != "etcd" })
+			extra := moreslices.Filter(both, func(r comparisontest.Record) bool { return r.Store == "etcd" })
 			for i := range extra {
 				extra[i].Phase = "extra"
 				if c.workload != "" {

@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/judge"
 	"github.com/benchctl/benchctl/internal/analysis/runchoice"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 )
 
@@ -95,7 +96,7 @@ func (r Result) change() string {
 
 // With returns the results that have the given status.
 func (g *Gate) With(status Status) []Result {
-	return slices.DeleteFunc(slices.Clone(g.Results), func(r Result) bool { return r.Status != status })
+	return moreslices.Filter(g.Results, func(r Result) bool { return r.Status == status })
 }
 
 // Err returns an error that matches [difference.ErrThreshold] unless every threshold could be judged.

@@ -12,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/judge"
 	"github.com/benchctl/benchctl/internal/analysis/runchoice"
 	"github.com/benchctl/benchctl/internal/model/storename"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
@@ -152,8 +153,8 @@ func (u *UnpairedResults) extendsSweep(r, judged *comparison.Run, experiment, ba
 
 // differingSettings returns the keys in which two runs differ, except those that name a build.
 func differingSettings(a, b *comparison.Run) []string {
-	return slices.DeleteFunc(selection.KeysOf([]*comparison.Run{a, b}), func(key string) bool {
-		return !runchoice.IsSetting(key) || runchoice.NamesBuild(key) || a.Value(key) == b.Value(key)
+	return moreslices.Filter(selection.KeysOf([]*comparison.Run{a, b}), func(key string) bool {
+		return runchoice.IsSetting(key) && !runchoice.NamesBuild(key) && a.Value(key) != b.Value(key)
 	})
 }
 

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/internal/model/stats"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
@@ -66,8 +67,8 @@ func (s *Series) changesRoutinely() bool {
 
 // storeEvents returns the changes of the store's version and setup.
 func (s *Series) storeEvents() []Event {
-	return slices.DeleteFunc(slices.Clone(s.Events), func(e Event) bool {
-		return e.Kind != EventVersion && (e.Kind != EventSetup || KindOf(e.Key) != EventSetup || e.Key == "endpoints")
+	return moreslices.Filter(s.Events, func(e Event) bool {
+		return e.Kind == EventVersion || e.Kind == EventSetup && KindOf(e.Key) == EventSetup && e.Key != "endpoints"
 	})
 }
 

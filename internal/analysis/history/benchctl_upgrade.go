@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
@@ -248,5 +249,5 @@ func (s *Series) RecentBreaks() (events []Event) {
 	if len(points) >= lasting {
 		return nil
 	}
-	return slices.DeleteFunc(s.CausesIn(max(0, last-lasting+2), last), func(e Event) bool { return !e.Breaks() || e.From == e.To })
+	return moreslices.Filter(s.CausesIn(max(0, last-lasting+2), last), func(e Event) bool { return e.Breaks() && e.From != e.To })
 }

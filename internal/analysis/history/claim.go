@@ -9,6 +9,7 @@ import (
 
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/model/metric"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 )
 
@@ -46,7 +47,7 @@ func (h *History) claimsOf(c *Change, keep func(*Line) bool) (claims []Claim) {
 }
 
 func (c *Change) shiftsOf(keep func(*Line) bool) []*Shift {
-	return slices.DeleteFunc(slices.Clone(c.Shifts), func(s *Shift) bool { return keep != nil && !keep(s.Line) })
+	return moreslices.Filter(c.Shifts, func(s *Shift) bool { return keep == nil || keep(s.Line) })
 }
 
 // follows reports whether a shift is a latency that adds little to another shift of the same store and operation.
@@ -75,7 +76,7 @@ func throughputFirst(effects []Effect) []Effect {
 // bySide splits an effect, unless its stores moved alike in about the same number of setups.
 func (e Effect) bySide() (parts []Effect) {
 	for _, side := range SidesOf(e.Shifts) {
-		parts = append(parts, effectsOf(slices.DeleteFunc(slices.Clone(e.Shifts), func(s *Shift) bool { return s.Line.Series.Side != side }))...)
+		parts = append(parts, effectsOf(moreslices.Filter(e.Shifts, func(s *Shift) bool { return s.Line.Series.Side == side }))...)
 	}
 	if !slices.ContainsFunc(parts, func(p Effect) bool {
 		return !e.Typical.resembles(p.Typical) || 3*len(p.Shifts) < 2*len(setupsOf(e.Shifts))
@@ -262,7 +263,7 @@ func (s *Shift) Along(series *Series, metric string) *Shift {
 
 // stateEnd says that an effect was undone, and when. A line that went far beyond its earlier level gets the size of that move.
 func (h *History) stateEnd(e Effect) (clause, date string) {
-	undone := slices.DeleteFunc(slices.Clone(e.Shifts), func(s *Shift) bool { return s.Undone == 0 })
+	undone := moreslices.Filter(e.Shifts, func(s *Shift) bool { return s.Undone != 0 })
 	if len(undone) == 0 || e.recovers() {
 		return "", ""
 	}

@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"github.com/benchctl/benchctl/internal/analysis/history"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
@@ -127,7 +128,7 @@ func (p plantedStep) check(h *history.History) error {
 func TestAStoreThatDoesNotFollowTheOthersIsListed(t *testing.T) {
 	forEachStep(func(name string, step plantedStep, machine effect) {
 		h := step.history(rand.New(rand.NewPCG(7, 2)), noise{run: 0.015}, machine, 1, 1)
-		behind := slices.DeleteFunc(controlledShifts(h), func(s *history.Shift) bool { return !s.LeftOthers() })
+		behind := moreslices.Filter(controlledShifts(h), func(s *history.Shift) bool { return s.LeftOthers() })
 		if strings.Join(history.SidesOf(behind), " ") != step.behind {
 			t.Errorf("%s: want %q to have left the others: %s", name, step.behind, h.Headline)
 		}

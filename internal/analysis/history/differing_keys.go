@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/benchctl/benchctl/internal/model/hardware"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
@@ -23,7 +24,7 @@ func DifferingKeys(sides ...Settings) []string {
 		}
 		return values
 	}
-	return slices.DeleteFunc(slices.Sorted(maps.Keys(all)), func(key string) bool { return !differs(key, valuesOf(key)...) || isImplied(key, valuesOf) })
+	return moreslices.Filter(slices.Sorted(maps.Keys(all)), func(key string) bool { return differs(key, valuesOf(key)...) && !isImplied(key, valuesOf) })
 }
 
 // differs reports whether the values of a key are a difference between their sides.

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/benchctl/benchctl/internal/analysis/judge"
+	"github.com/benchctl/benchctl/internal/moreslices"
 )
 
 // Carried is an alarm that was open when the machine, the workload or the baseline changed, and for
@@ -130,7 +131,7 @@ func (c *chain) offsetOf(earlier []int, scores []float64) float64 {
 // still is together with all later shifts. It skips jumps at changes of the conditions, and shifts
 // that only undo an earlier one.
 func (l *Line) Unreversed(after int, limit judge.Limit) *Shift {
-	shifts := slices.DeleteFunc(slices.Clone(l.Shifts), func(s *Shift) bool { return s.End == 0 && slices.Contains(l.Series.Breaks, s.At) })
+	shifts := moreslices.Filter(l.Shifts, func(s *Shift) bool { return s.End != 0 || !slices.Contains(l.Series.Breaks, s.At) })
 	beyond := func(shifts []*Shift) bool {
 		sum := 0.0
 		for _, s := range shifts {

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 )
 
@@ -54,7 +55,7 @@ func (l *Line) changesByFailures() bool {
 // describeIgnored counts the ignored results of some lines, and gives the reason for the newest.
 func (h *History) describeIgnored(lines []*Line) string {
 	subject := "The findings" + format.If(slices.ContainsFunc(lines, (*Line).changesByFailures), " on speed")
-	lines = slices.DeleteFunc(slices.Clone(lines), func(l *Line) bool { return l.ignored == nil })
+	lines = moreslices.Filter(lines, func(l *Line) bool { return l.ignored != nil })
 	var times []time.Time
 	var newest time.Time
 	why := ""

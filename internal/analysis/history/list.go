@@ -9,6 +9,7 @@ import (
 
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/model/metric"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 )
 
@@ -93,7 +94,7 @@ func (l *List) Only(number int) bool {
 // if no line has a history. Invalid results make the count a range, or limit it to the sides that can be compared.
 func (h *History) countResults(lines []*Line) (results, dates string) {
 	anyListed := slices.ContainsFunc(lines, (*Line).Listed)
-	lines = slices.DeleteFunc(slices.Clone(lines), func(l *Line) bool { return len(l.Values) < 2 || anyListed && !l.Listed() })
+	lines = moreslices.Filter(lines, func(l *Line) bool { return len(l.Values) >= 2 && (!anyListed || l.Listed()) })
 	var times []time.Time
 	var compared []*Line
 	most := 0
@@ -169,7 +170,7 @@ func (h *History) describeEnds(ends []*Shift) string {
 	var events []Event
 	noun := func(s *Shift) string { return metric.Of(s.Line.Metric.Name).Phrasing().Noun }
 	for _, name := range distinct(ends, noun) {
-		ranges = append(ranges, formatRange(slices.DeleteFunc(slices.Clone(ends), func(s *Shift) bool { return noun(s) != name }))+" in "+name)
+		ranges = append(ranges, formatRange(moreslices.Filter(ends, func(s *Shift) bool { return noun(s) == name }))+" in "+name)
 	}
 	alike := len(SidesOf(ends)) > 1
 	invalid := false
@@ -179,7 +180,7 @@ func (h *History) describeEnds(ends []*Shift) string {
 		alike = alike && s.Exceeds(h.Margin) && s.resembles(ends[0])
 		invalid = invalid || s.Line.WhyInvalid(s.From)+s.Line.WhyInvalid(s.End) != ""
 		ignored = ignored || s.Line.hasIgnored()
-		loadChanges = append(loadChanges, slices.DeleteFunc(slices.Clone(s.Line.Series.Events), func(e Event) bool { return !e.changesLoad() })...)
+		loadChanges = append(loadChanges, moreslices.Filter(s.Line.Series.Events, func(e Event) bool { return e.changesLoad() })...)
 		between := slices.Clone(s.Line.Series.eventsIn(s.At, s.End))
 		events = append(events, slices.DeleteFunc(between, func(e Event) bool { return e.Routine || e.Kind == EventPlugin })...)
 	}
@@ -222,7 +223,7 @@ func (h *History) describeOutliers(all []*Shift) string {
 	}
 	date := func(s *Shift) string { return h.Date(s.Line.Series.Points[s.At].Time) }
 	worst := date(slices.MaxFunc(all, func(a, b *Shift) int { return cmp.Compare(a.size(), b.size()) }))
-	e := throughputFirst(effectsOf(slices.DeleteFunc(slices.Clone(all), func(s *Shift) bool { return date(s) != worst })))[0]
+	e := throughputFirst(effectsOf(moreslices.Filter(all, func(s *Shift) bool { return date(s) == worst })))[0]
 	count := "One unusual result"
 	if n := len(distinct(all, date)); n > 1 {
 		count = "The largest of " + format.Count(n, "unusual result")

@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/stats"
 	"github.com/benchctl/benchctl/internal/model/storename"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
@@ -148,7 +149,7 @@ func classifyKeys(setups []*SetupRuns, grouped bool) (fixed, changing []string) 
 }
 
 func varying(setups []*SetupRuns, keys []string) []string {
-	return slices.DeleteFunc(slices.Clone(keys), func(key string) bool { return !selection.Varies(setups, key) })
+	return moreslices.Filter(keys, func(key string) bool { return selection.Varies(setups, key) })
 }
 
 // setupLane is setups in time order that may form one series.

@@ -11,6 +11,7 @@ import (
 
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/model/metric"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/plan/design"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/workload/selection"
@@ -172,7 +173,7 @@ func (t *Table) Title() string { return format.JoinNames(t.Workload, t.Settings)
 
 // Rivals returns the sides with which the reference is compared.
 func (t *Table) Rivals() []string {
-	return slices.DeleteFunc(slices.Clone(t.Sides), func(side string) bool { return t.Reference == "" || side == t.Reference })
+	return moreslices.Filter(t.Sides, func(side string) bool { return t.Reference != "" && side != t.Reference })
 }
 
 // Setups returns the setups of all rows, those of the newest row first.
@@ -217,7 +218,7 @@ func (t *Table) chooseSetup() {
 		if row.Incomplete {
 			continue
 		}
-		current := slices.DeleteFunc(slices.Clone(setups), func(s Setup) bool { return len(row.subjects(s)) == 0 })
+		current := moreslices.Filter(setups, func(s Setup) bool { return len(row.subjects(s)) > 0 })
 		if len(current) > 0 {
 			setups = current
 		}

@@ -3,6 +3,8 @@ package history
 import (
 	"slices"
 	"time"
+
+	"github.com/benchctl/benchctl/internal/moreslices"
 )
 
 // Headline returns the claim with which an answer opens. It covers all successive changes in the claim's direction.
@@ -103,7 +105,7 @@ func (h *History) sharedThroughout(total *Shift) bool {
 
 // succession returns the listed shifts of a line that follow each other in the direction of one of them, which is included.
 func (s *Shift) succession() []*Shift {
-	listed := slices.DeleteFunc(slices.Clone(s.Line.Shifts), func(other *Shift) bool { return other.Change == nil })
+	listed := moreslices.Filter(s.Line.Shifts, func(other *Shift) bool { return other.Change != nil })
 	first := slices.Index(listed, s)
 	last := first
 	for first > 0 && listed[first].continues(listed[first-1]) {

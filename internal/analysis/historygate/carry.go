@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/history"
 	"github.com/benchctl/benchctl/internal/analysis/judge"
 	"github.com/benchctl/benchctl/internal/model/stats"
+	"github.com/benchctl/benchctl/internal/moreslices"
 )
 
 // This file keeps a history gate from forgetting a regression when the conditions change.
@@ -111,7 +112,7 @@ func (g *historyGate) acrossBreaks(t lineTest, points []int, level float64) stri
 // worsenedItself reports whether a shift of the ratio to the baseline is also in the line's own values.
 func (t lineTest) worsenedItself(s *history.Shift) bool {
 	level := func(from, until int) history.Level {
-		known := slices.DeleteFunc(slices.Clone(t.line.Averages[from:until]), math.IsNaN)
+		known := moreslices.Filter(t.line.Averages[from:until], func(s float64) bool { return !math.IsNaN(s) })
 		return history.Level{Value: stats.Summarize(known).Value}
 	}
 	own := history.Standing{Reference: level(s.From, s.At), Newest: level(s.At, s.Until)}

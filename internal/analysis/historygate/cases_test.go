@@ -17,6 +17,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/historygate"
 	"github.com/benchctl/benchctl/internal/analysis/verdict"
 	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/testing/comparisontest"
 )
 
@@ -83,7 +84,7 @@ func TestHistoryCasesNightByNight(t *testing.T) {
 			all, first := readNights(t, name), int64(0)
 			var h *historygate.History
 			for night := int64(8); night <= all[len(all)-1].Experiment; night++ {
-				soFar := slices.DeleteFunc(slices.Clone(all), func(r comparisontest.Record) bool { return r.Experiment > night })
+				soFar := moreslices.Filter(all, func(r comparisontest.Record) bool { return r.Experiment <= night })
 				h = comparisontest.HistoryOf(t, comparisontest.Measured(t, soFar), difference.Criteria{}, "p99>+20%")
 				switch {
 				case name == "old-spike-newest-2" && night == 11: // the spike fails only its own night

@@ -18,6 +18,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/stats"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
@@ -195,7 +196,7 @@ func (g *historyGate) tests() (tests []lineTest, idle []comparison.Threshold) {
 			}
 		}
 	}
-	return tests, slices.DeleteFunc(slices.Clone(g.criteria.Thresholds), func(t comparison.Threshold) bool { return named[t] })
+	return tests, moreslices.Filter(g.criteria.Thresholds, func(t comparison.Threshold) bool { return !named[t] })
 }
 
 // countShared counts the tests that share the gate's error rate. New failures do not: see

@@ -7,6 +7,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/history"
 	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/plan/design"
 	"github.com/benchctl/benchctl/internal/plan/nextcommand"
 	"github.com/benchctl/benchctl/internal/workload/selection"
@@ -24,7 +25,7 @@ func (h *History) missedNights(m *comparison.Measured, roles []history.Role) []s
 	}
 	jobs := history.JobsOf(m.Invocations)
 	judged := h.judgedExperiments(roles)
-	withoutResult := slices.DeleteFunc(slices.Clone(h.selected), func(r *comparison.Run) bool { return r.ComparedIn != nil })
+	withoutResult := moreslices.Filter(h.selected, func(r *comparison.Run) bool { return r.ComparedIn == nil })
 	for i, s := range h.Series {
 		last := FirstRunAt(s.Newest())
 		if last.Invocation == nil || roles[i] != history.Current && roles[i] != history.Absent {

@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/history"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/stats"
+	"github.com/benchctl/benchctl/internal/moreslices"
 )
 
 // followRatios divides the values of each series that has a baseline by those of the baseline, so
@@ -36,7 +37,7 @@ func (h *History) followRatios(series []*history.Series) {
 // divideBy sets the values that are analyzed to the ratios to a baseline. It multiplies them by the
 // baseline's median, so that they keep the metric's unit.
 func (l *MeasuredLine) divideBy(baseline *MeasuredLine) {
-	known := slices.DeleteFunc(slices.Clone(baseline.Averages), math.IsNaN)
+	known := moreslices.Filter(baseline.Averages, func(s float64) bool { return !math.IsNaN(s) })
 	if len(known) == 0 || slices.Min(known) <= 0 {
 		return
 	}

@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/history"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/warning"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
@@ -72,7 +73,7 @@ func OfMeasured(k difference.Criteria, m comparison.Measured, selected string) (
 	// not void all later ones, nor be diluted by the earlier ones.
 	g := newHistoryGate(h, k, &m)
 	ids := g.newestRuns()
-	m.Runs = slices.DeleteFunc(slices.Clone(m.Runs), func(r record.Run) bool { return !ids[r.ID] })
+	m.Runs = moreslices.Filter(m.Runs, func(r record.Run) bool { return ids[r.ID] })
 	newest, err := comparison.Aggregate(m)
 	if err != nil {
 		return nil, err

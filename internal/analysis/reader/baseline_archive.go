@@ -15,6 +15,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/runchoice"
 	"github.com/benchctl/benchctl/internal/archive/imported"
 	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/plan/nextcommand"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
@@ -150,8 +151,8 @@ func builds(c *comparison.Comparison) []string {
 			both[difference.ArchiveSideOf(r.ID)] = append(both[difference.ArchiveSideOf(r.ID)], r)
 		}
 	}
-	return slices.DeleteFunc(selection.KeysOf(slices.Concat(both[:]...)), func(key string) bool {
-		return !strings.HasPrefix(key, selection.LabelPrefix) || selection.Varies(both[0], key) || selection.Varies(both[1], key)
+	return moreslices.Filter(selection.KeysOf(slices.Concat(both[:]...)), func(key string) bool {
+		return strings.HasPrefix(key, selection.LabelPrefix) && !selection.Varies(both[0], key) && !selection.Varies(both[1], key)
 	})
 }
 

@@ -14,6 +14,7 @@ import (
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
@@ -68,7 +69,7 @@ func outagesOf(ctx context.Context, from sizing.Detailed, run *comparison.Run, p
 // faults. An average of runs would smooth their outages away. It returns nil if the phase had no such fault.
 func medianOutage(runs []*comparison.Run, phase string) (*comparison.Run, []record.Fault) {
 	faultsOf := func(r *comparison.Run) []record.Fault {
-		return slices.DeleteFunc(slices.Clone(r.Faults), func(f record.Fault) bool { return f.Phase != phase || f.Recovery == nil })
+		return moreslices.Filter(r.Faults, func(f record.Fault) bool { return f.Phase == phase && f.Recovery != nil })
 	}
 	longest := func(r *comparison.Run) (outage time.Duration) {
 		for _, f := range faultsOf(r) {
@@ -79,7 +80,7 @@ func medianOutage(runs []*comparison.Run, phase string) (*comparison.Run, []reco
 		}
 		return outage
 	}
-	runs = slices.DeleteFunc(slices.Clone(runs), func(r *comparison.Run) bool { return len(faultsOf(r)) == 0 })
+	runs = moreslices.Filter(runs, func(r *comparison.Run) bool { return len(faultsOf(r)) > 0 })
 	if len(runs) == 0 {
 		return nil, nil
 	}

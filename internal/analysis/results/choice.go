@@ -15,6 +15,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/runchoice"
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
@@ -188,9 +189,9 @@ func (q Question) keyIn(workloads []*conclusion.Workload) string {
 func (c *chooser) partsInOrder(ctx context.Context) (parts []Candidate, err error) {
 	for _, l := range c.Workloads {
 		all := l.Selected().Runs
-		steps := slices.DeleteFunc(slices.Clone(all), func(r *comparison.Run) bool { return !slices.Contains(c.searches, r.Experiment) })
-		plain := slices.DeleteFunc(slices.Clone(all), func(r *comparison.Run) bool {
-			return slices.Contains(c.searches, r.Experiment) || slices.Contains(c.keyless, r.Store)
+		steps := moreslices.Filter(all, func(r *comparison.Run) bool { return slices.Contains(c.searches, r.Experiment) })
+		plain := moreslices.Filter(all, func(r *comparison.Run) bool {
+			return !slices.Contains(c.searches, r.Experiment) && !slices.Contains(c.keyless, r.Store)
 		})
 		sets := [][]*comparison.Run{plain, steps}
 		if c.asGiven || c.hasSides() || len(plain)+len(steps) == 0 { // the sides were formed from these runs
@@ -239,7 +240,7 @@ func (c *chooser) candidateOf(ctx context.Context, l *conclusion.Workload, runs 
 		for _, r := range runs {
 			ids[r.ID] = true
 		}
-		part.LeftOut = slices.DeleteFunc(slices.Clone(l.Selected().Runs), func(r *comparison.Run) bool { return ids[r.ID] })
+		part.LeftOut = moreslices.Filter(l.Selected().Runs, func(r *comparison.Run) bool { return !ids[r.ID] })
 		own, err := ForChart(ctx, c.from, slices.Sorted(maps.Keys(ids)), c.Selection, difference.Needs{Latency: true, Alike: c.Needs.Alike})
 		if err != nil || len(own.Workloads) == 0 {
 			return part, cmp.Or(err, fmt.Errorf("the runs of %s were removed while they were read", l.Ref()))
@@ -298,7 +299,7 @@ func (c *chooser) isUnfinished(ctx context.Context, part Candidate) (bool, error
 
 // hasSweep reports whether some runs of a workload differ only in a key.
 func hasSweep(l *conclusion.Workload, axis string) bool {
-	keys := slices.DeleteFunc(selection.KeysOf(l.Runs), func(key string) bool { return !runchoice.SplitsSweep(key, axis) })
+	keys := moreslices.Filter(selection.KeysOf(l.Runs), func(key string) bool { return runchoice.SplitsSweep(key, axis) })
 	return slices.ContainsFunc(selection.GroupBy(l.Runs, keys...), func(g selection.Group[*comparison.Run]) bool { return selection.Differs(g.Rows, axis) })
 }
 

@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/runchoice"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
@@ -41,7 +42,7 @@ func sidesNamedBy(request runchoice.Request, workloads []*conclusion.Workload, e
 		}
 		var values []string
 		for _, l := range workloads {
-			runs := slices.DeleteFunc(slices.Clone(l.Selected().Runs), func(r *comparison.Run) bool { return slices.Contains(except, r.Store) })
+			runs := moreslices.Filter(l.Selected().Runs, func(r *comparison.Run) bool { return !slices.Contains(except, r.Store) })
 			values = append(values, selection.ValuesOf(runs, key)...)
 			for _, store := range selection.ValuesOf(runs, "store") {
 				n.stores[store] = l.Names.Name(store)
@@ -84,9 +85,9 @@ func listSome(names []string) string {
 
 // haveCommonSetup reports whether the values that a workload has of each named key were measured with the same load and size.
 func (n namedSides) haveCommonSetup(l *conclusion.Workload) bool {
-	settings := slices.DeleteFunc(slices.Clone(l.Keys), func(key string) bool {
+	settings := moreslices.Filter(l.Keys, func(key string) bool {
 		isLabel := strings.HasPrefix(key, selection.LabelPrefix)
-		return runchoice.Follows(key, "store") || runchoice.IsCondition(key) || isLabel || slices.Contains(n.Named, key)
+		return !runchoice.Follows(key, "store") && !runchoice.IsCondition(key) && !isLabel && !slices.Contains(n.Named, key)
 	})
 	return !slices.ContainsFunc(n.keys, func(key string) bool {
 		values := len(selection.ValuesOf(l.Runs, key))

@@ -19,6 +19,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/summary"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/warning"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 	"github.com/benchctl/benchctl/internal/testing/comparisontest"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
@@ -124,15 +125,15 @@ func (s *simulation) split(c *conclusion.Comparison, key, baseline string) (*dif
 	if err != nil {
 		s.t.Fatal(err)
 	}
-	return all[0], slices.DeleteFunc(all[0].Compared(), func(c difference.Compared) bool { return !c.Primary })
+	return all[0], moreslices.Filter(all[0].Compared(), func(c difference.Compared) bool { return c.Primary })
 }
 
 func (s *simulation) Compared(_ context.Context, ids ...int64) ([]record.Run, error) {
-	return slices.DeleteFunc(slices.Clone(s.measured.Runs), func(r record.Run) bool { return !slices.Contains(ids, r.ID) }), nil
+	return moreslices.Filter(s.measured.Runs, func(r record.Run) bool { return slices.Contains(ids, r.ID) }), nil
 }
 
 func (s *simulation) Figures(_ context.Context, _ bool, ids ...int64) ([]record.Summary, error) {
-	return slices.DeleteFunc(slices.Clone(s.measured.Summaries), func(r record.Summary) bool { return !slices.Contains(ids, r.RunID) }), nil
+	return moreslices.Filter(s.measured.Summaries, func(r record.Summary) bool { return slices.Contains(ids, r.RunID) }), nil
 }
 
 func (s *simulation) Designs(context.Context, ...int64) ([]record.Design, error) {

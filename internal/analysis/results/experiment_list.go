@@ -20,6 +20,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/memo"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/storename"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
@@ -196,7 +197,7 @@ func (e *Listed) read(ctx context.Context, from *archive.Archive, plans *planCac
 	}
 	var workloads []string
 	for _, r := range runs {
-		workloads = insertSorted(workloads, r.WorkloadSHA256)
+		workloads = moreslices.InsertSorted(workloads, r.WorkloadSHA256)
 	}
 	plan := plans.Get([2]string{string(archived.Plan), strings.Join(workloads, " ")}, func() *experiment.Plan {
 		parsed, _ := parsePlanOf(ctx, from, e.ID, archived.Plan, runs) // its error names the experiment
@@ -291,8 +292,8 @@ func (e *Listed) addDimensions(setup map[string]string) {
 }
 
 func (e *Listed) addConfiguration(workload, store, setup string, nodes, threads int) {
-	e.Workloads, e.Stores, e.Setups = insertSorted(e.Workloads, workload), insertSorted(e.Stores, store), insertSorted(e.Setups, setup)
-	e.Nodes, e.Threads = insertSorted(e.Nodes, nodes), insertSorted(e.Threads, threads)
+	e.Workloads, e.Stores, e.Setups = moreslices.InsertSorted(e.Workloads, workload), moreslices.InsertSorted(e.Stores, store), moreslices.InsertSorted(e.Setups, setup)
+	e.Nodes, e.Threads = moreslices.InsertSorted(e.Nodes, nodes), moreslices.InsertSorted(e.Threads, threads)
 }
 
 func (e *Listed) addClients(r experiment.Run) {
@@ -300,27 +301,17 @@ func (e *Listed) addClients(r experiment.Run) {
 		e.threaded = true
 		return
 	}
-	e.clients = insertSorted(e.clients, r.Load.Clients)
+	e.clients = moreslices.InsertSorted(e.clients, r.Load.Clients)
 }
 
 func (e *Listed) addVaried(prefix string, a, b map[string]string) {
 	for _, settings := range []map[string]string{a, b} {
 		for name := range settings {
 			if a[name] != b[name] {
-				e.Varied = insertSorted(e.Varied, prefix+name)
+				e.Varied = moreslices.InsertSorted(e.Varied, prefix+name)
 			}
 		}
 	}
-}
-
-// insertSorted adds a value to a sorted set. It skips the zero value, which means unknown.
-func insertSorted[T cmp.Ordered](set []T, value T) []T {
-	var zero T
-	i, found := slices.BinarySearch(set, value)
-	if found || value == zero {
-		return set
-	}
-	return slices.Insert(set, i, value)
 }
 
 // readState sets the state of a measured experiment. A failed or interrupted run does not count

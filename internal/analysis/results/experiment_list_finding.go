@@ -13,6 +13,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/summary"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/storename"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/workload"
 	"github.com/benchctl/benchctl/internal/workload/selection"
@@ -89,7 +90,7 @@ func ratesByStore(l *conclusion.Workload) string {
 	stores := selection.ValuesOf(l.Runs, "store")
 	isMix := l.Mixed() && len(l.Counted()) > 1 && len(l.Answering()) == len(l.Parts) && len(l.Executed()) == len(l.Parts)
 	for _, store := range stores {
-		own := slices.DeleteFunc(slices.Clone(l.Series), func(s *comparison.Series) bool { return s.Store != store })
+		own := moreslices.Filter(l.Series, func(s *comparison.Series) bool { return s.Store == store })
 		texts = append(texts, l.Names.Name(store)+": "+highestRates(l, own))
 		var values []float64
 		for _, s := range own {
@@ -143,7 +144,7 @@ func (e *Listed) takeFindings(r *Result) {
 	for _, l := range r.Workloads {
 		e.Findings = append(e.Findings, findingOf(l))
 		for _, fault := range l.Faults {
-			e.faults = insertSorted(e.faults, finding.DescribeFault(fault.Op))
+			e.faults = moreslices.InsertSorted(e.faults, finding.DescribeFault(fault.Op))
 		}
 	}
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/setupdiff"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/storename"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/text/secret"
@@ -41,7 +42,7 @@ func (e *Listed) addEndpoints(runs []record.Run) {
 			continue
 		}
 		for _, endpoint := range setup.Endpoints {
-			byStore[r.Store] = insertSorted(byStore[r.Store], secret.Value("endpoints", endpoint))
+			byStore[r.Store] = moreslices.InsertSorted(byStore[r.Store], secret.Value("endpoints", endpoint))
 		}
 	}
 	for _, store := range slices.Sorted(maps.Keys(byStore)) {
@@ -169,7 +170,7 @@ func (e *Listed) addDifference(s setupdiff.Setting) {
 	switch {
 	case s.Kind == setupdiff.Version:
 		for _, version := range s.Values {
-			e.settings.storeVersions[s.Store] = insertSorted(e.settings.storeVersions[s.Store], storename.Version(s.Store, version))
+			e.settings.storeVersions[s.Store] = moreslices.InsertSorted(e.settings.storeVersions[s.Store], storename.Version(s.Store, version))
 		}
 	case s.Kind == setupdiff.Option:
 		e.addOption(s.Store, selection.Short(s.Key), value)

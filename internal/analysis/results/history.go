@@ -16,6 +16,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/reader"
 	"github.com/benchctl/benchctl/internal/analysis/verdict"
 	"github.com/benchctl/benchctl/internal/archive"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/text/usererr"
 	"github.com/benchctl/benchctl/internal/workload/selection"
@@ -157,7 +158,7 @@ func (a *withoutSearches) settleSizings(ctx context.Context, ids []int64, e *sel
 			return err
 		}
 		if own == nil || len(own[0].Candidates) == 0 {
-			a.omitted = insertSorted(a.omitted, o.experiment)
+			a.omitted = moreslices.InsertSorted(a.omitted, o.experiment)
 			continue
 		}
 		table := history.SideBySide(own)

@@ -17,6 +17,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/storename"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/workload"
 	"github.com/benchctl/benchctl/internal/workload/ramp"
@@ -150,7 +151,7 @@ func (b *resultBuilder) findSetups() {
 		return slices.ContainsFunc(selection.GroupBy(runs, groups...), func(g selection.Group[*comparison.Run]) bool { return selection.Varies(g.Rows, key) })
 	}
 	isShared := func(key string) bool { return variesWithin(key, b.sideKey) || !selection.Varies(runs, key) }
-	settings := slices.DeleteFunc(slices.Clone(b.workload.Keys), func(key string) bool { return !variesWithin(key, b.sideKey, "nodes", "threads") })
+	settings := moreslices.Filter(b.workload.Keys, func(key string) bool { return variesWithin(key, b.sideKey, "nodes", "threads") })
 	hasNodes := isShared("nodes")
 	hasThreads := isShared("threads") && !b.workload.Grouped()
 	b.setups = map[string]history.Setup{}
@@ -224,8 +225,8 @@ func (b *resultBuilder) operationsOf(p comparison.Part) []comparison.Part {
 	if !b.figure.OfPhase() {
 		return []comparison.Part{p}
 	}
-	return slices.DeleteFunc(b.workload.Counted(), func(op comparison.Part) bool {
-		return op.Phase != p.Phase || p.Group != "" && op.Group != p.Group
+	return moreslices.Filter(b.workload.Counted(), func(op comparison.Part) bool {
+		return op.Phase == p.Phase && (p.Group == "" || op.Group == p.Group)
 	})
 }
 
@@ -301,6 +302,6 @@ func (b *resultBuilder) addSetupsClaim() {
 			}
 		}
 	}
-	others := slices.DeleteFunc(slices.Clone(b.Cases), func(c history.Case) bool { return c.Setup == main })
+	others := moreslices.Filter(b.Cases, func(c history.Case) bool { return c.Setup != main })
 	b.Cases = append(slices.DeleteFunc(b.Cases, func(c history.Case) bool { return c.Setup != main }), others...)
 }

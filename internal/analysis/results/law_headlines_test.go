@@ -12,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/summary"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/testing/lawtest"
 	"github.com/benchctl/benchctl/internal/view/terminal"
 )
@@ -40,7 +41,7 @@ func tableOf(c *conclusion.Comparison) (ratios []tableRatio, text string) {
 	}
 	rankings := s.Ranking
 	if claim := s.Findings.BySetup; claim.All != nil {
-		rankings = slices.DeleteFunc(slices.Clone(s.Setups), func(r summary.Ranking) bool { return !r.Main })
+		rankings = moreslices.Filter(s.Setups, func(r summary.Ranking) bool { return r.Main })
 		for _, scaling := range claim.Scalings {
 			for _, p := range scaling.Pairs {
 				higher, lower := scaling.Dimension.Name(p.Ahead), scaling.Dimension.Name(p.Behind)

@@ -22,6 +22,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/sizing"
 	"github.com/benchctl/benchctl/internal/analysis/verdict"
 	"github.com/benchctl/benchctl/internal/model/metric"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/testing/comparisontest"
 	"github.com/benchctl/benchctl/internal/view/chart"
 	"github.com/benchctl/benchctl/internal/view/deck"
@@ -129,7 +130,7 @@ func sizedTogether(t *testing.T, selected string, measured [][]sharedSetup, bySe
 // cellsBySetup returns the cells of the only row with a name, and checks that each setup has one column.
 func cellsBySetup(t *testing.T, r *conclusion.Review, name string) map[sharedSetup]scorecard.Cell {
 	t.Helper()
-	rows := slices.DeleteFunc(slices.Clone(r.Rows), func(row scorecard.Row) bool { return row.Name != name })
+	rows := moreslices.Filter(r.Rows, func(row scorecard.Row) bool { return row.Name == name })
 	if len(rows) != 1 {
 		t.Fatalf("%d rows are named %q: %+v", len(rows), name, r.Rows)
 	}

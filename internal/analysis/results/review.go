@@ -16,6 +16,7 @@ import (
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/storename"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/plan/nextcommand"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
@@ -144,7 +145,7 @@ func (b *reviewBuilder) addSources(e *reviewedExperiment) {
 		names = append(names, l.Name)
 		b.addSource(e, l.Name, l)
 	}
-	failed := slices.DeleteFunc(slices.Clone(e.selected), func(run record.Run) bool { return run.State != record.Failed })
+	failed := moreslices.Filter(e.selected, func(run record.Run) bool { return run.State == record.Failed })
 	for _, run := range slices.Concat(failed, e.violated) {
 		if !slices.Contains(names, run.Workload) {
 			names = append(names, run.Workload)
@@ -206,7 +207,7 @@ func (b *reviewBuilder) addColumn(name string, runs []*comparison.Run) int {
 
 // addColumnsWithoutResult adds the stores whose runs all failed, so that no claim covers them silently.
 func (b *reviewBuilder) addColumnsWithoutResult(p *reviewPart) {
-	failed := slices.DeleteFunc(slices.Clone(p.of.selected), func(run record.Run) bool { return run.State != record.Failed || run.Workload != p.Name })
+	failed := moreslices.Filter(p.of.selected, func(run record.Run) bool { return run.State == record.Failed && run.Workload == p.Name })
 	slices.SortFunc(failed, func(x, y record.Run) int {
 		return cmp.Or(cmp.Compare(x.Store, y.Store), cmp.Compare(y.StoreVersion, x.StoreVersion))
 	})

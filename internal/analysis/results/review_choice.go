@@ -15,6 +15,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/verdict"
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/plan/nextcommand"
 	"github.com/benchctl/benchctl/internal/workload/ramp"
 	"github.com/benchctl/benchctl/internal/workload/selection"
@@ -130,7 +131,7 @@ func (c *reviewChoice) ranked() []*reviewedExperiment {
 // suite, the newest other sizing counts. Each comes with the experiments that share its rows.
 func (c *reviewChoice) suites(ctx context.Context) (chosen []*reviewedExperiment, _ error) {
 	for _, sizing := range []bool{true, false} {
-		wanted := slices.DeleteFunc(c.ranked(), func(e *reviewedExperiment) bool { return e.sizing != sizing || !e.leads() })
+		wanted := moreslices.Filter(c.ranked(), func(e *reviewedExperiment) bool { return e.sizing == sizing && e.leads() })
 		first, err := c.withResults(ctx, wanted, 1)
 		switch {
 		case err != nil || first == nil:

@@ -16,6 +16,7 @@ import (
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/warning"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 )
 
@@ -236,9 +237,9 @@ func (b *reviewBuilder) stateLoads() {
 	isOwn := func(text string) bool {
 		return slices.ContainsFunc(b.parts, func(p *reviewPart) bool { return !slices.Contains(loads[p], text) })
 	}
-	b.Conditions = format.JoinNames(slices.DeleteFunc(slices.Clone(loads[b.parts[0]]), isOwn)...)
+	b.Conditions = format.JoinNames(moreslices.Filter(loads[b.parts[0]], func(s string) bool { return !isOwn(s) })...)
 	for _, p := range b.parts {
-		own := slices.DeleteFunc(slices.Clone(loads[p]), func(text string) bool { return !isOwn(text) })
+		own := moreslices.Filter(loads[p], func(text string) bool { return isOwn(text) })
 		p.facts = own
 		for i := p.firstRow; i < p.endRow && b.Rows[i].Group == b.Rows[p.firstRow].Group; i++ {
 			b.Rows[i].SetConditions(own)

@@ -8,6 +8,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/scorecard"
 	"github.com/benchctl/benchctl/internal/analysis/sizing"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 )
 
@@ -38,7 +39,7 @@ func describeFailureSizes(s *sizing.Sizing) string {
 	var names []string
 	differ := false
 	for _, c := range examples {
-		own := slices.DeleteFunc(slices.Clone(s.Candidates), func(other *sizing.Candidate) bool { return failuresOf(other).Name != failuresOf(c).Name })
+		own := moreslices.Filter(s.Candidates, func(other *sizing.Candidate) bool { return failuresOf(other).Name == failuresOf(c).Name })
 		differ = differ || c.Nodes != examples[0].Nodes || c != slices.MinFunc(own, compareCandidates)
 		names = append(names, c.Label())
 	}

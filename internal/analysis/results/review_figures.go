@@ -17,6 +17,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/stats"
 	"github.com/benchctl/benchctl/internal/model/warning"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/workload"
 )
@@ -49,7 +50,7 @@ func (s questionRows) addFigures() {
 	parts := l.AnsweringOf(workload.Figure(m.Name))
 	if !m.Fault {
 		isPrimary := l.PrimaryFor(m)
-		parts = slices.DeleteFunc(slices.Clone(m.Parts(l.Workload)), func(p comparison.Part) bool { return !isPrimary(p) })
+		parts = moreslices.Filter(m.Parts(l.Workload), func(p comparison.Part) bool { return isPrimary(p) })
 	}
 	s.addFigure(m, parts)
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/scorecard"
 	"github.com/benchctl/benchctl/internal/analysis/sizing"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 )
 
@@ -23,7 +24,7 @@ func questionOfFailure(failure string) string { return "What if " + failure + "?
 
 // addFinding lets a sizing speak for the table, or else a comparison with targets, or else all comparisons.
 func (b *reviewBuilder) addFinding() {
-	speakers := slices.DeleteFunc(slices.Clone(b.parts), func(p *reviewPart) bool { return p.finding == "" })
+	speakers := moreslices.Filter(b.parts, func(p *reviewPart) bool { return p.finding != "" })
 	i := slices.IndexFunc(speakers, func(p *reviewPart) bool { return p.Sizing })
 	if i < 0 {
 		i = slices.IndexFunc(speakers, func(p *reviewPart) bool { return p.judged })
@@ -89,8 +90,8 @@ func (b *reviewBuilder) stateSharedTargets(p *reviewPart) string {
 func (b *reviewBuilder) countLeads() string {
 	leads := make([]int, len(b.Columns))
 	for _, p := range b.parts {
-		rows := slices.DeleteFunc(slices.Clone(b.Rows), func(row scorecard.Row) bool {
-			return row.Experiment != p.Experiment || p.Workload == nil || row.Ref != p.Workload.Ref() || row.Metric == "" || row.Detail > decisive
+		rows := moreslices.Filter(b.Rows, func(row scorecard.Row) bool {
+			return row.Experiment == p.Experiment && p.Workload != nil && row.Ref == p.Workload.Ref() && row.Metric != "" && row.Detail <= decisive
 		})
 		for column := range b.Columns {
 			if len(rows) > 0 && !slices.ContainsFunc(rows, func(row scorecard.Row) bool { return !row.Cells[column].Best }) {

@@ -13,6 +13,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/scorecard"
 	"github.com/benchctl/benchctl/internal/analysis/summary"
 	"github.com/benchctl/benchctl/internal/analysis/targetcheck"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/plan/design"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/workload/selection"
@@ -47,7 +48,7 @@ func variationOf(l *conclusion.Workload) finding.Variation {
 		return slices.ContainsFunc(l.Basis().Series, ranOnce)
 	}
 	variation := *found
-	variation.Variants = slices.DeleteFunc(slices.Clone(found.Variants), isFurtherPoint)
+	variation.Variants = moreslices.Filter(found.Variants, func(s finding.Setup) bool { return !isFurtherPoint(s) })
 	return variation
 }
 

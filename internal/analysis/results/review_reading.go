@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/difference"
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 )
 
@@ -100,7 +101,7 @@ func (r *Result) judgeChosen(ctx context.Context, from *archive.Archive, q Query
 	if err != nil {
 		return err
 	}
-	leftOut := slices.DeleteFunc(choice.ranked(), func(e *reviewedExperiment) bool { return !slices.Contains(r.Review.LeftOut, e.Experiment) })
+	leftOut := moreslices.Filter(choice.ranked(), func(e *reviewedExperiment) bool { return slices.Contains(r.Review.LeftOut, e.Experiment) })
 	for _, e := range slices.Concat(chosen, leftOut) {
 		failure, err := choice.failureOf(ctx, e, q)
 		if err != nil {

@@ -17,6 +17,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/storename"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
@@ -25,7 +26,7 @@ import (
 
 // runsOfCandidate returns the selected runs of a candidate that are complete.
 func runsOfCandidate(l *conclusion.Workload, c *sizing.Candidate) []*comparison.Run {
-	return slices.DeleteFunc(slices.Clone(l.Selected().Runs), func(r *comparison.Run) bool { return !c.Owns(r.Run) })
+	return moreslices.Filter(l.Selected().Runs, func(r *comparison.Run) bool { return c.Owns(r.Run) })
 }
 
 func (b *reviewBuilder) addSizedColumns(p *reviewPart) {
@@ -45,8 +46,8 @@ func (b *reviewBuilder) addSizedColumns(p *reviewPart) {
 func (p *reviewPart) selectedVerdict(names storename.Names) *verdict.Verdict {
 	narrowed := *p.Workload.ShownSizing().Verdict.Sizing
 	if len(p.of.selected) < len(p.of.runs) {
-		narrowed.Candidates = slices.DeleteFunc(slices.Clone(narrowed.Candidates), func(c *sizing.Candidate) bool {
-			return !slices.ContainsFunc(p.of.selected, func(r record.Run) bool { return c.Owns(&r) })
+		narrowed.Candidates = moreslices.Filter(narrowed.Candidates, func(c *sizing.Candidate) bool {
+			return slices.ContainsFunc(p.of.selected, func(r record.Run) bool { return c.Owns(&r) })
 		})
 	}
 	narrowed.Candidates = slices.Clone(narrowed.Candidates)
@@ -87,7 +88,7 @@ func (b *reviewBuilder) addSizing(p *reviewPart) {
 	for _, column := range slices.Sorted(maps.Keys(candidates)) {
 		shown := slices.MinFunc(candidates[column], compareCandidates)
 		inCells = append(inCells, shown)
-		others = append(others, slices.DeleteFunc(slices.Clone(candidates[column]), func(c *sizing.Candidate) bool { return c == shown })...)
+		others = append(others, moreslices.Filter(candidates[column], func(c *sizing.Candidate) bool { return c != shown })...)
 		p.meets[column] = resultOfStore(candidates[column])
 		if shown.Stated().Result == sizing.StepNotJudged {
 			unjudged = append(unjudged, column)
@@ -122,7 +123,7 @@ func (b *reviewBuilder) addSizing(p *reviewPart) {
 // describeUnjudged names the candidates whose results were invalid at the stated load. Those with the same remedy
 // share a sentence, which has the cause of the first.
 func (p *reviewPart) describeUnjudged(candidates []*sizing.Candidate) (texts []string) {
-	unjudged := slices.DeleteFunc(slices.Clone(candidates), func(c *sizing.Candidate) bool { return c.Stated().Result != sizing.StepNotJudged })
+	unjudged := moreslices.Filter(candidates, func(c *sizing.Candidate) bool { return c.Stated().Result == sizing.StepNotJudged })
 	kindOf := func(c *sizing.Candidate) string { return cmp.Or(obstacleOf(c).Remedy, obstacleOf(c).Reason) }
 	for _, alike := range selection.Partition(unjudged, kindOf) {
 		var labels []string

@@ -18,6 +18,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/model/warning"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/testing/comparisontest"
 	"github.com/benchctl/benchctl/workloads"
 )
@@ -34,7 +35,7 @@ func tableOfMeasured(t *testing.T, m comparison.Measured) *conclusion.Review {
 	t.Helper()
 	e := &reviewedExperiment{runs: slices.Clone(m.Runs), selected: slices.Clone(m.Runs)}
 	e.Experiment = 1
-	e.violated = slices.DeleteFunc(slices.Clone(m.Runs), func(run record.Run) bool { return m.Verified[run.ID] != record.Violated })
+	e.violated = moreslices.Filter(m.Runs, func(run record.Run) bool { return m.Verified[run.ID] == record.Violated })
 	c, err := conclusion.OfRead(reader.Of(m))
 	if err != nil {
 		t.Fatal(err)

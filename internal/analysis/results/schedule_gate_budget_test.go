@@ -15,6 +15,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/results"
 	"github.com/benchctl/benchctl/internal/analysis/verdict"
 	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/plan/design"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 	"github.com/benchctl/benchctl/internal/testing/comparisontest"
@@ -110,7 +111,7 @@ func (g *gateSimulation) executeGate(shift logRatio) (gated *gate.Gate) {
 		}
 		repeat := needed[0].Repeat
 		g.archive(slices.DeleteFunc(needed, func(r experiment.Run) bool { return r.Repeat != repeat }), shift)
-		if pending = slices.DeleteFunc(slices.Clone(pending), func(r experiment.Run) bool { return r.Repeat <= repeat }); repeat >= 5 {
+		if pending = moreslices.Filter(pending, func(r experiment.Run) bool { return r.Repeat > repeat }); repeat >= 5 {
 			gated = g.analyze()
 		}
 	}

@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/reader"
 	"github.com/benchctl/benchctl/internal/analysis/summary"
 	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 	"github.com/benchctl/benchctl/internal/text/format"
 )
@@ -23,7 +24,7 @@ func (s *Scheduler) headlineRuns(ctx context.Context, id int64, pending []experi
 	}
 	if len(s.needed) > 0 && len(pending) > 0 && pending[0].Repeat == s.needed[0].Repeat {
 		last := s.needed[len(s.needed)-1].Position
-		return slices.DeleteFunc(slices.Clone(pending), func(run experiment.Run) bool { return run.Position > last }), nil
+		return moreslices.Filter(pending, func(run experiment.Run) bool { return run.Position <= last }), nil
 	}
 	archived, err := s.runs(ctx, id)
 	if err != nil {

@@ -8,6 +8,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/sizing"
 	"github.com/benchctl/benchctl/internal/analysis/verdict"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 )
 
@@ -38,7 +39,7 @@ func (s *Scheduler) sizingRuns(ctx context.Context, id int64, pending []experime
 
 // noteSmallerClusters gives the verdict on the clusters below the size that comes next, once for each size.
 func (s *Scheduler) noteSmallerClusters(judged sizing.Sizing, next, violated int) {
-	judged.Candidates = slices.DeleteFunc(slices.Clone(judged.Candidates), func(c *sizing.Candidate) bool { return c.Nodes >= next })
+	judged.Candidates = moreslices.Filter(judged.Candidates, func(c *sizing.Candidate) bool { return c.Nodes < next })
 	if s.Note == nil || len(judged.Candidates) <= s.concluded {
 		return
 	}

@@ -6,6 +6,7 @@ import (
 
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/archive"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/plan/design"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 	"github.com/benchctl/benchctl/internal/workload/target"
@@ -21,7 +22,7 @@ type rejudging struct {
 // rejudge judges the archived steps of a search by other targets, if any of them applies to its workloads.
 func (r *Result) rejudge(ctx context.Context, from *archive.Archive, require []string, selected *conclusion.Comparison) error {
 	plan := *r.Plan
-	plan.Require = slices.DeleteFunc(slices.Clone(require), func(text string) bool { return !appliesTo(r.Plan, text) })
+	plan.Require = moreslices.Filter(require, func(text string) bool { return appliesTo(r.Plan, text) })
 	if len(plan.Require) == 0 {
 		return nil
 	}

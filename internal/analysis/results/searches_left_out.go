@@ -14,6 +14,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/reader"
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/workload/ramp"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
@@ -68,7 +69,7 @@ func (a *withoutSearches) Compared(ctx context.Context, ids ...int64) ([]record.
 	isStep := func(r record.Run) bool { return r.Params[ramp.Param] != "" && slices.Contains(searches, r.Experiment) }
 	for _, r := range runs {
 		if isStep(r) {
-			a.sizings = insertSorted(a.sizings, r.Experiment)
+			a.sizings = moreslices.InsertSorted(a.sizings, r.Experiment)
 		}
 	}
 	return slices.DeleteFunc(runs, isStep), err
@@ -92,7 +93,7 @@ func (a *withoutSearches) visible(ctx context.Context, ids []int64) ([]record.Ru
 	}
 	for _, r := range runs {
 		if isStep(r) {
-			a.omitted = insertSorted(a.omitted, r.Experiment)
+			a.omitted = moreslices.InsertSorted(a.omitted, r.Experiment)
 		}
 	}
 	return slices.DeleteFunc(runs, isStep), err

@@ -16,6 +16,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/sizing"
 	"github.com/benchctl/benchctl/internal/analysis/verdict"
 	"github.com/benchctl/benchctl/internal/model/warning"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/testing/slidetest"
 	"github.com/benchctl/benchctl/internal/view/chart"
 	"github.com/benchctl/benchctl/internal/view/page"
@@ -80,7 +81,7 @@ func drawSlidesOf(t *testing.T, l *conclusion.Workload, slides []plot.Chosen) (f
 }
 
 func countFlags(flags chart.Flags) int {
-	return len(slices.DeleteFunc(slices.Concat(flags...), func(set bool) bool { return !set }))
+	return len(moreslices.Filter(slices.Concat(flags...), func(set bool) bool { return set }))
 }
 
 func TestSizingSlidesShowTheVerdict(t *testing.T) {

@@ -15,6 +15,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/history"
 	"github.com/benchctl/benchctl/internal/analysis/sizing"
 	"github.com/benchctl/benchctl/internal/archive"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/plan/design"
 	"github.com/benchctl/benchctl/internal/plan/nextcommand"
 	"github.com/benchctl/benchctl/internal/text/format"
@@ -145,7 +146,7 @@ func sourceOf(r *history.Result) archive.DerivedSource {
 }
 
 func leadRows(r *history.Result) (rows []archive.DerivedLead) {
-	cases := slices.DeleteFunc(slices.Clone(r.Cases), func(c history.Case) bool { return len(c.Leads) == 0 })
+	cases := moreslices.Filter(r.Cases, func(c history.Case) bool { return len(c.Leads) > 0 })
 	if len(cases) == 0 {
 		return nil
 	}

@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/summary"
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/plan/design"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 	"github.com/benchctl/benchctl/internal/plan/nextcommand"
@@ -29,7 +30,7 @@ func (r *Result) pending() []experiment.Run {
 	for _, run := range r.runs {
 		ended[run.Position] = design.HasResult(run.State)
 	}
-	return slices.DeleteFunc(slices.Clone(r.Plan.Runs), func(run experiment.Run) bool { return ended[run.Position] })
+	return moreslices.Filter(r.Plan.Runs, func(run experiment.Run) bool { return !ended[run.Position] })
 }
 
 // countRemaining reuses the result's comparison, if it has one.

@@ -13,6 +13,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/verdict"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/warning"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
@@ -105,7 +106,7 @@ func TestCapacityDoesNotBlameTheStoreForTheGenerator(t *testing.T) {
 func TestHealthyGatesExitWithZero(t *testing.T) {
 	testenv.Slow(t)
 	testenv.WithoutRace(t)
-	for _, j := range slices.DeleteFunc(slices.Clone(judges), func(j commandJudge) bool { return j.absolute }) {
+	for _, j := range moreslices.Filter(judges, func(j commandJudge) bool { return !j.absolute }) {
 		t.Run(j.name, func(t *testing.T) {
 			random, n, refused, passed := rand.New(rand.NewPCG(5, 4)), trials(100, 1000), 0, 0
 			draw := func(repeats int) (all []trial) {

@@ -3,6 +3,8 @@ package runchoice
 import (
 	"cmp"
 	"slices"
+
+	"github.com/benchctl/benchctl/internal/moreslices"
 )
 
 // closestSettings keeps, of the runs in which a store was measured by itself, those whose settings are the closest to
@@ -30,14 +32,14 @@ func (c *Candidates) closestSettings(choice Choice, by []string) Choice {
 	variant, line := c.setups.independentOf(axes), c.setups.independentOf(c.setups.indexes("nodes", "threads"))
 	kept := map[member]bool{}
 	for _, side := range sides {
-		others := slices.DeleteFunc(slices.Clone(choice), func(m member) bool { return c.setups.agree(m, side[0], store) })
+		others := moreslices.Filter(choice, func(m member) bool { return !c.setups.agree(m, side[0], store) })
 		for _, closest := range c.counterparts(side, others, order) {
 			for _, m := range side {
 				kept[m] = kept[m] || c.setups.agree(m, closest, line) || m.pool == closest.pool && c.setups.agree(m, closest, variant)
 			}
 		}
 	}
-	return slices.DeleteFunc(slices.Clone(choice), func(m member) bool { return !kept[m] && !c.comparesStores(m.pool) })
+	return moreslices.Filter(choice, func(m member) bool { return kept[m] || c.comparesStores(m.pool) })
 }
 
 // pair holds the runs of two stores.

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/internal/model/dimension"
+	"github.com/benchctl/benchctl/internal/moreslices"
 )
 
 // Choice is a set of runs.
@@ -209,9 +210,9 @@ func (c *Candidates) complete(choice Choice, wanted []wish) Choice {
 				break
 			}
 			for _, other := range c.closestFirst(cases, measured) {
-				missing := slices.DeleteFunc(slices.Clone(other), func(m member) bool {
+				missing := moreslices.Filter(other, func(m member) bool {
 					value := c.setups.project(m.setup(), w.keys)
-					return has[value] || !w.values[value]
+					return !has[value] && w.values[value]
 				})
 				if anySettings || overlap(c.setups.distinct(missing, cases), measured) {
 					missing = c.onLinesOf(choice, missing, cases)

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
@@ -60,7 +61,7 @@ func (c *Candidates) commands() []*command {
 func (c *Candidates) variations(commands []*command, points []int) map[*command]string {
 	store := c.setups.indexes(storeKey)
 	independent := c.setups.independentOf(slices.Concat(c.setups.indexes("nodes"), c.axes))
-	configuration := slices.DeleteFunc(c.setups.configuration(), func(key int) bool { return !slices.Contains(independent, key) })
+	configuration := moreslices.Filter(c.setups.configuration(), func(key int) bool { return slices.Contains(independent, key) })
 	lines := map[string]map[string]bool{}
 	each := func(visit func(own *command, m member, store, line string)) {
 		for _, own := range slices.SortedFunc(slices.Values(commands), func(a, b *command) int { return newerPoolFirst(b.pool, a.pool) }) {

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strconv"
 
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
@@ -227,7 +228,7 @@ func (c *Candidates) firstOfEach(choice Choice) Choice {
 	slots := map[*pool][]string{}
 	taken := map[string]bool{}
 	measured := map[int]member{}
-	return slices.DeleteFunc(slices.Clone(choice), func(m member) bool {
+	return moreslices.Filter(choice, func(m member) bool {
 		if slots[m.pool] == nil {
 			slots[m.pool] = c.slots(m.pool)
 		}
@@ -235,9 +236,9 @@ func (c *Candidates) firstOfEach(choice Choice) Choice {
 		repeated := taken[slot]
 		taken[slot] = true
 		if first, seen := measured[m.setup()]; seen {
-			return !c.request.Listed || !first.canPool(m)
+			return c.request.Listed && first.canPool(m)
 		}
 		measured[m.setup()] = m
-		return repeated
+		return !repeated
 	})
 }

@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"time"
 
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/plan/design"
 )
 
@@ -15,7 +16,7 @@ import (
 func (c *Candidates) sortComparisons() {
 	store := c.setups.indexes(storeKey)
 	cases := c.setups.independentOf(store)
-	lasting := slices.DeleteFunc(slices.Clone(cases), func(key int) bool { return !c.lasts(key) })
+	lasting := moreslices.Filter(cases, func(key int) bool { return c.lasts(key) })
 	oldestFirst := slices.SortedStableFunc(slices.Values(c.comparisons), func(a, b Choice) int {
 		return newerFirst(b[0].experiments[0], a[0].experiments[0])
 	})

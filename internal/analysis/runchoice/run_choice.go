@@ -18,6 +18,7 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/internal/analysis/history"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
@@ -165,7 +166,7 @@ func (c *Candidates) Choose(q Question) Choice {
 }
 
 func (c *Candidates) first(q Question, wanted []wish) Choice {
-	answering := slices.DeleteFunc(slices.Clone(c.comparisons), func(choice Choice) bool { return !c.compares(choice, q.By) })
+	answering := moreslices.Filter(c.comparisons, func(choice Choice) bool { return c.compares(choice, q.By) })
 	for _, choice := range answering {
 		shown := c.along(choice)
 		lacks := func(w wish) bool { return !w.isMetBy(c.setups, shown) }

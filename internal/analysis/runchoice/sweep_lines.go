@@ -6,12 +6,13 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
 // lineKeys returns the keys that distinguish the lines along the question's axes.
 func (c *Candidates) lineKeys() []int {
-	return slices.DeleteFunc(c.setups.independentOf(c.axes), func(key int) bool { return !c.lasts(key) })
+	return moreslices.Filter(c.setups.independentOf(c.axes), func(key int) bool { return c.lasts(key) })
 }
 
 // onSweptLines narrows a question about an option to the pools whose settings have valid runs of several of its values, if any do.
@@ -21,7 +22,7 @@ func (c *Candidates) onSweptLines() *Candidates {
 		return c
 	}
 	mayDiffer := func(key string) bool { return !SplitsSweep(key, c.setups.Keys[c.axes[0]]) }
-	keys := c.setups.indexes(slices.DeleteFunc(slices.Clone(c.setups.Keys), mayDiffer)...)
+	keys := c.setups.indexes(moreslices.Filter(c.setups.Keys, func(s string) bool { return !mayDiffer(s) })...)
 	values := map[string]map[string]bool{}
 	for _, m := range choiceOf(c.pools...) {
 		if m.weight.valid {
@@ -30,8 +31,8 @@ func (c *Candidates) onSweptLines() *Candidates {
 	}
 	isSwept := func(setup int) bool { return len(values[c.setups.project(setup, keys)]) > 1 }
 	swept := *c
-	swept.pools = slices.DeleteFunc(slices.Clone(c.pools), func(p *pool) bool {
-		return !slices.ContainsFunc(p.setups, isSwept) && (!p.weight.valid || !c.variesAxes(p))
+	swept.pools = moreslices.Filter(c.pools, func(p *pool) bool {
+		return slices.ContainsFunc(p.setups, isSwept) || p.weight.valid && c.variesAxes(p)
 	})
 	if len(swept.pools) == 0 {
 		return c
@@ -122,7 +123,7 @@ func (c *Candidates) bestMeasured(choice Choice) Choice {
 		lacksSetup := func(other *pool) bool {
 			return slices.ContainsFunc(positions, func(i int) bool { return !slices.Contains(other.setups, choice[i].setup()) })
 		}
-		best := slices.MaxFunc(slices.DeleteFunc(slices.Clone(c.pools), lacksSetup), func(a, b *pool) int {
+		best := slices.MaxFunc(moreslices.Filter(c.pools, func(p *pool) bool { return !lacksSetup(p) }), func(a, b *pool) int {
 			return cmp.Or(a.weight.grade()-b.weight.grade(), cmp.Compare(a.repeats(), b.repeats()), newerPoolFirst(b, a))
 		})
 		for _, i := range positions {
@@ -134,12 +135,12 @@ func (c *Candidates) bestMeasured(choice Choice) Choice {
 
 // onLinesOf returns those of some added runs that agree with a choice in the keys, apart from the axes, or else all.
 func (c *Candidates) onLinesOf(choice, added Choice, keys []int) Choice {
-	keys = slices.DeleteFunc(slices.Clone(keys), func(key int) bool { return slices.Contains(c.axes, key) })
+	keys = moreslices.Filter(keys, func(key int) bool { return !slices.Contains(c.axes, key) })
 	lines := c.setups.distinct(choice, keys)
 	if len(c.axes) == 0 || !overlap(lines, c.setups.distinct(added, keys)) {
 		return added
 	}
-	return slices.DeleteFunc(slices.Clone(added), func(m member) bool { return !lines[c.setups.project(m.setup(), keys)] })
+	return moreslices.Filter(added, func(m member) bool { return lines[c.setups.project(m.setup(), keys)] })
 }
 
 // along keeps the runs of separate commands that differ only in the question's axes. If there are none, the runs may
@@ -149,7 +150,7 @@ func (c *Candidates) along(choice Choice) Choice {
 		return choice
 	}
 	isUnlabelled := func(m member) bool { return c.setups.labelsOf(m.setup(), nil) == c.setups.labelsOf(m.setup(), c.axes) }
-	labelled := slices.DeleteFunc(slices.Clone(choice), isUnlabelled)
+	labelled := moreslices.Filter(choice, func(m member) bool { return !isUnlabelled(m) })
 	if len(c.setups.distinct(labelled, c.axes)) > 1 {
 		choice = labelled
 	}
@@ -161,10 +162,10 @@ func (c *Candidates) along(choice Choice) Choice {
 			strict = append(strict, key)
 		}
 	}
-	loose := slices.DeleteFunc(slices.Clone(cases), func(key int) bool { return isLabel(c.setups.Keys[key]) })
+	loose := moreslices.Filter(cases, func(key int) bool { return !isLabel(c.setups.Keys[key]) })
 	attempts := [][]int{strict, cases, loose, loose}
 	for i, keys := range attempts {
-		keys = slices.DeleteFunc(slices.Clone(keys), func(key int) bool { return c.setups.Keys[key] == selection.Paired })
+		keys = moreslices.Filter(keys, func(key int) bool { return c.setups.Keys[key] != selection.Paired })
 		lineOf := func(m member) string {
 			if i == len(attempts)-1 {
 				return c.setups.project(m.setup(), keys)
@@ -179,7 +180,7 @@ func (c *Candidates) along(choice Choice) Choice {
 				sweeps[m.pool] = c.setups.distinct(choiceOf(m.pool), c.axes)
 			}
 		}
-		kept := slices.DeleteFunc(slices.Clone(choice), func(m member) bool { return len(lines[lineOf(m)]) < 2 && len(sweeps[m.pool]) < 2 })
+		kept := moreslices.Filter(choice, func(m member) bool { return len(lines[lineOf(m)]) >= 2 || len(sweeps[m.pool]) >= 2 })
 		if len(kept) > 0 {
 			return kept
 		}

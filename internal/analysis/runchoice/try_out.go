@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+
+	"github.com/benchctl/benchctl/internal/moreslices"
 )
 
 // extent describes how much a pool has measured.
@@ -78,7 +80,7 @@ func (c *Candidates) findTryOuts() {
 
 // WithoutTryOuts is like [Candidates.Current], but takes from try-outs only the values that the request names.
 func (c *Candidates) WithoutTryOuts() Choice {
-	sweeps := slices.DeleteFunc(slices.Clone(c.pools), func(p *pool) bool { return c.tryOuts[p] })
+	sweeps := moreslices.Filter(c.pools, func(p *pool) bool { return !c.tryOuts[p] })
 	return c.complete(c.firstOfEach(choiceOf(sweeps...)), c.wantedBy(c.request.Named, nil))
 }
 

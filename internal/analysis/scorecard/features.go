@@ -7,6 +7,7 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/internal/archive/published"
 	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/moreslices"
 )
 
 // This file describes the stores themselves. No cell depends on the order of the runs, or on the modes that they chose.
@@ -216,7 +217,7 @@ func (r *Run) weakened() bool {
 }
 
 func describeWeakening(runs []*Run) Cell {
-	weakened := slices.DeleteFunc(slices.Clone(runs), func(r *Run) bool { return !r.weakened() })
+	weakened := moreslices.Filter(runs, func(r *Run) bool { return r.weakened() })
 	unknown := func(r *Run) bool { return weakness(r.features().DefaultReads) < 0 || weakness(r.Guarantees.Reads) < 0 }
 	switch {
 	case len(runs) == 0, len(weakened) == 0 && slices.ContainsFunc(runs, unknown):

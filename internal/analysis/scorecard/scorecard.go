@@ -8,6 +8,7 @@ import (
 
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/model/metric"
+	"github.com/benchctl/benchctl/internal/moreslices"
 )
 
 // Scorecard has a row for each question and a column for each store. It has no overall
@@ -69,7 +70,7 @@ func WithShortLoads(rows []Row) []Row {
 			return !slices.ContainsFunc(rows, lacksIt)
 		}
 		if row.Ref != "" {
-			short[i].SetConditions(slices.DeleteFunc(slices.Clone(row.Facts), isCommon))
+			short[i].SetConditions(moreslices.Filter(row.Facts, func(s string) bool { return !isCommon(s) }))
 		}
 	}
 	return short

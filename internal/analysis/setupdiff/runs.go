@@ -8,6 +8,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/difference"
 	"github.com/benchctl/benchctl/internal/analysis/history"
 	"github.com/benchctl/benchctl/internal/model/storename"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
@@ -76,8 +77,8 @@ func Between(sides ...[]*comparison.Run) (rows []Row) {
 	}
 	// A guarantee makes no difference to a workload that does not depend on it.
 	samePromise := len(all) > 0 && all[0].Value("promise") != "" && !selection.Varies(all, "promise")
-	rows = slices.DeleteFunc(slices.Clone(rows), func(row Row) bool {
-		return row.Kind == Guarantee && samePromise || row.Key == promisedKey && repeatsReads(rows, row)
+	rows = moreslices.Filter(rows, func(row Row) bool {
+		return (row.Kind != Guarantee || !samePromise) && (row.Key != promisedKey || !repeatsReads(rows, row))
 	})
 	sortRows(rows)
 	return rows
@@ -90,7 +91,7 @@ func repeatsReads(rows []Row, promised Row) bool {
 
 func onlyStore(sides [][]*comparison.Run, store string) (narrowed [][]*comparison.Run) {
 	for _, runs := range sides {
-		narrowed = append(narrowed, slices.DeleteFunc(slices.Clone(runs), func(r *comparison.Run) bool { return r.Store != store }))
+		narrowed = append(narrowed, moreslices.Filter(runs, func(r *comparison.Run) bool { return r.Store == store }))
 	}
 	return narrowed
 }

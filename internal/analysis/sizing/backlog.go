@@ -3,11 +3,11 @@ package sizing
 import (
 	"cmp"
 	"fmt"
-	"slices"
 
 	"github.com/benchctl/benchctl/internal/analysis/judge"
 	"github.com/benchctl/benchctl/internal/analysis/targetcheck"
 	"github.com/benchctl/benchctl/internal/model/warning"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/workload/target"
 )
@@ -19,7 +19,7 @@ var keepsUp = mustParseTarget(fmt.Sprintf("achieved>=%g%%", 100*(1-judge.Tolerat
 // operations that started, and need not limit latency at all.
 func judgeBacklog(r *targetcheck.Run, run *CapacityRun) {
 	for _, w := range r.WarningDetails {
-		clients := slices.DeleteFunc(slices.Clone(r.Clients), func(c target.Clients) bool { return c.Phase != w.Phase })
+		clients := moreslices.Filter(r.Clients, func(c target.Clients) bool { return c.Phase == w.Phase })
 		if w.Code != warning.RateNotReached.Code || len(clients) == 0 {
 			continue
 		}

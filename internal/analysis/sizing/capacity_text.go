@@ -13,6 +13,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/targetcheck"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/workload"
 	"github.com/benchctl/benchctl/internal/workload/target"
@@ -174,7 +175,7 @@ func (c *Capacity) describeRemedy(s CapacityStep) []string {
 // quotedRun chooses among a step's runs with a result. It prefers one whose first missed target has
 // the step's worst value, which is the value in the table.
 func (c *Capacity) quotedRun(s CapacityStep, result StepResult) CapacityRun {
-	runs := slices.DeleteFunc(slices.Clone(s.Runs), func(r CapacityRun) bool { return r.Result != result })
+	runs := moreslices.Filter(s.Runs, func(r CapacityRun) bool { return r.Result == result })
 	return runs[max(0, slices.IndexFunc(runs, func(r CapacityRun) bool {
 		return len(r.Missed) == 0 || slices.ContainsFunc(c.Measures, func(m CapacityMeasure) bool {
 			worst, _ := s.Worst(m)

@@ -13,6 +13,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/warning"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/workload/ramp"
 	"github.com/benchctl/benchctl/internal/workload/target"
 )
@@ -208,7 +209,7 @@ func (c *Candidate) noteTargetedFailures(r *targetcheck.Run, targets []target.Ta
 
 // unjudgedFailures returns the failures that a target needs and no run has had.
 func (c *Candidate) unjudgedFailures() []targetcheck.LeaderFailure {
-	return slices.DeleteFunc(slices.Clone(c.targetedFailures), func(f targetcheck.LeaderFailure) bool { return slices.Contains(c.judgedFailures, f) })
+	return moreslices.Filter(c.targetedFailures, func(f targetcheck.LeaderFailure) bool { return !slices.Contains(c.judgedFailures, f) })
 }
 
 // failoverResult passes only if every failure to which a target applies has met it.
@@ -260,7 +261,7 @@ func (c *Candidate) awaitsFailover() bool {
 }
 
 func (c *Candidate) outagesAfter(failure targetcheck.LeaderFailure) []targetcheck.Outage {
-	return slices.DeleteFunc(slices.Clone(c.Outages), func(o targetcheck.Outage) bool { return o.Failure != failure })
+	return moreslices.Filter(c.Outages, func(o targetcheck.Outage) bool { return o.Failure == failure })
 }
 
 // WorstOutage returns the longest outage after a failure, or nil.

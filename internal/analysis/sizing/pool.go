@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/targetcheck"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/stats"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/workload/ramp"
 	"github.com/benchctl/benchctl/internal/workload/selection"
@@ -112,7 +113,7 @@ func resultOf(e judge.Evidence, observed string) CapacityRun {
 // poolStep judges a step. Unless all its runs together pass, enough undisturbed runs decide alone.
 func poolStep(runs []pooledRun) pooledResult {
 	all := pool(runs)
-	quiet := slices.DeleteFunc(slices.Clone(runs), pooledRun.disturbed)
+	quiet := moreslices.Filter(runs, func(r pooledRun) bool { return !r.disturbed() })
 	switch {
 	case all.Result == StepPass || all.Result == StepFail || len(quiet) == len(runs):
 		return all
@@ -159,7 +160,7 @@ func pool(runs []pooledRun) (result pooledResult) {
 
 // poolRises judges runs that have met all targets, and reports whether another run may change the result.
 func poolRises(runs []pooledRun) (result CapacityRun, undecided bool) {
-	rising := slices.DeleteFunc(slices.Clone(runs), func(r pooledRun) bool { return r.rise == "" })
+	rising := moreslices.Filter(runs, func(r pooledRun) bool { return r.rise != "" })
 	e := judge.Evidence{Position: judge.Within}
 	rises, undecided := search.JudgeRises(len(rising), len(runs))
 	if rises {
@@ -172,7 +173,7 @@ func poolRises(runs []pooledRun) (result CapacityRun, undecided bool) {
 // them is too close to call, unless it is certain.
 func poolOtherTargets(runs []pooledRun) CapacityRun {
 	with := func(result StepResult) []pooledRun {
-		return slices.DeleteFunc(slices.Clone(runs), func(r pooledRun) bool { return r.Result != result })
+		return moreslices.Filter(runs, func(r pooledRun) bool { return r.Result == result })
 	}
 	failed := with(StepFail)
 	unjudged := with(StepNotJudged)

@@ -14,6 +14,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/targetcheck"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/storename"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/workload"
 	"github.com/benchctl/benchctl/internal/workload/ramp"
 	"github.com/benchctl/benchctl/internal/workload/target"
@@ -167,8 +168,8 @@ func Judge(ctx context.Context, c *comparison.Comparison, from targetcheck.Sourc
 		candidate.Names = names
 		owns := func(r *comparison.Run) bool { return slices.Contains(candidate.Positions, r.Position) }
 		candidate.Violated = slices.ContainsFunc(c.SelectedRuns, func(r *comparison.Run) bool { return owns(r) && r.Verified == record.Violated })
-		own := slices.DeleteFunc(slices.Clone(runs), func(r *targetcheck.Run) bool {
-			return !owns(r.Run) || r.State != record.Complete && r.State != record.Failed
+		own := moreslices.Filter(runs, func(r *targetcheck.Run) bool {
+			return owns(r.Run) && (r.State == record.Complete || r.State == record.Failed)
 		})
 		err = j.judgeCandidate(ctx, candidate, own)
 		if err != nil {
@@ -303,8 +304,8 @@ func (c *Candidate) Needed(measures []CapacityMeasure, isPending func(position i
 		return nil
 	}
 	// A run without a result keeps the candidate from passing, so a resume always repeats it.
-	pending := slices.DeleteFunc(slices.Clone(c.Positions), func(position int) bool {
-		return !isPending(position) || slices.ContainsFunc(c.Runs, func(r *targetcheck.Run) bool { return r.Position == position })
+	pending := moreslices.Filter(c.Positions, func(position int) bool {
+		return isPending(position) && !slices.ContainsFunc(c.Runs, func(r *targetcheck.Run) bool { return r.Position == position })
 	})
 	search := c.search(measures, pending)
 	choices := search.Expected()

@@ -14,6 +14,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/warning"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/workload/ramp"
 	"github.com/benchctl/benchctl/internal/workload/target"
 )
@@ -216,13 +217,13 @@ func step(r *targetcheck.Run, role ramp.Role, fatal bool) sizingStep {
 		return own.Multiple != role.Multiple || own.Failover != role.Failover || own.Silent != role.Silent
 	}
 	view := *r
-	view.Clients = slices.DeleteFunc(slices.Clone(r.Clients), func(c target.Clients) bool { return other(c.Phase) })
+	view.Clients = moreslices.Filter(r.Clients, func(c target.Clients) bool { return !other(c.Phase) })
 	for i, c := range view.Clients {
 		view.Clients[i].StandsIn = c.Origin != "" && !role.Failover
 	}
 	account := *r.Account
-	account.Summaries = slices.DeleteFunc(slices.Clone(account.Summaries), func(s record.Summary) bool { return other(s.Phase) })
-	account.Faults = slices.DeleteFunc(slices.Clone(account.Faults), func(f record.Fault) bool { return other(f.Phase) })
+	account.Summaries = moreslices.Filter(account.Summaries, func(s record.Summary) bool { return !other(s.Phase) })
+	account.Faults = moreslices.Filter(account.Faults, func(f record.Fault) bool { return !other(f.Phase) })
 	view.Account = &account
 	if !fatal {
 		view.Run = asComplete(r.Run, func(phase string) bool {

@@ -17,6 +17,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/targetcheck"
 	"github.com/benchctl/benchctl/internal/model/dimension"
 	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/workload"
 	"github.com/benchctl/benchctl/internal/workload/ramp"
@@ -121,7 +122,7 @@ func (s *Sizing) Describe() {
 		s.Conditions = []string{describeSizedLoad(runs, nil), s.Guarantees}
 		s.briefLoad = describeSizedLoad(runs, defaultParams(s.definitions[runs[0].WorkloadSHA256]))
 		s.Machines = comparison.DescribeRemoteMachines(runs)
-		varying := slices.DeleteFunc(slices.Clone(targetcheck.LatencyKeys), func(key string) bool { return !selection.Varies(runs, key) })
+		varying := moreslices.Filter(targetcheck.LatencyKeys, func(key string) bool { return selection.Varies(runs, key) })
 		s.Emulated = targetcheck.SharedEmulation(runs[0], varying)
 	}
 	if s.RaisedWrites+s.RaisedReads > 0 {
@@ -297,7 +298,7 @@ func describeSizedGuarantees(runs []*comparison.Run) (sentence string, unlike bo
 	declared := func(r *comparison.Run) comparison.DeclaredSetup {
 		return comparison.DeclaredSetup{Setup: *r.Setup, Guarantees: *r.Guarantees}
 	}
-	compared := slices.DeleteFunc(slices.Clone(runs), func(r *comparison.Run) bool { return r.Promise == "" })
+	compared := moreslices.Filter(runs, func(r *comparison.Run) bool { return r.Promise != "" })
 	if len(compared) == 0 {
 		compared = runs
 	}

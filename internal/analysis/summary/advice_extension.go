@@ -8,6 +8,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/stats"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/plan/nextcommand"
 	"github.com/benchctl/benchctl/internal/text/format"
 )
@@ -32,7 +33,7 @@ func (s *Summary) repeatsToExtendTo() int {
 	}
 	primary := slices.Clone(s.mainTests)
 	if primary == nil {
-		primary = slices.DeleteFunc(s.Differences.Compared(), func(c difference.Compared) bool { return !c.Primary })
+		primary = moreslices.Filter(s.Differences.Compared(), func(c difference.Compared) bool { return c.Primary })
 	}
 	primary = slices.DeleteFunc(primary, func(c difference.Compared) bool { return !c.Difference.Enough || c.Confidence == 0 })
 	for _, c := range primary {

@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/verdict"
 	"github.com/benchctl/benchctl/internal/model/storename"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
@@ -150,7 +151,7 @@ func describeBasis(l *comparison.Workload) finding.Basis {
 		used[r.ID] = true
 	}
 	all := l.Source.All
-	omitted := slices.DeleteFunc(slices.Clone(all.Runs), func(r *comparison.Run) bool { return used[r.ID] })
+	omitted := moreslices.Filter(all.Runs, func(r *comparison.Run) bool { return !used[r.ID] })
 	b.Omitted = finding.ExperimentRuns{Experiments: comparison.ExperimentsOf(omitted), Runs: len(omitted)}
 	b.EarlierSessions = !slices.ContainsFunc(omitted, func(r *comparison.Run) bool {
 		return r.Origin == nil || !r.StartedAt.Before(l.From) || !slices.Contains(b.Used.Experiments, r.Experiment)

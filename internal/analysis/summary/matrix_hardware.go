@@ -13,6 +13,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/hardware"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/stats"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/workload"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
@@ -66,8 +67,8 @@ func byCondition(l *comparison.Workload) (parts []*comparison.Workload) {
 		}
 		part := *l
 		part.Runs = g.Rows
-		part.Rows = slices.DeleteFunc(slices.Clone(l.Rows), func(r *comparison.Row) bool { return other(r.Run) })
-		part.Series = slices.DeleteFunc(slices.Clone(l.Series), func(s *comparison.Series) bool { return other(s.Rows[0].Run) })
+		part.Rows = moreslices.Filter(l.Rows, func(r *comparison.Row) bool { return !other(r.Run) })
+		part.Series = moreslices.Filter(l.Series, func(s *comparison.Series) bool { return !other(s.Rows[0].Run) })
 		parts = append(parts, &part)
 	}
 	slices.SortStableFunc(parts, func(a, b *comparison.Workload) int {

@@ -14,6 +14,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/warning"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/testing/comparisontest"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
@@ -91,8 +92,8 @@ func TestEqualStoresDoNotDependOnTheHardware(t *testing.T) {
 func TestTheHardwareFindingOmitsUnlikeConditions(t *testing.T) {
 	records := comparisontest.OverDisks(rand.New(rand.NewPCG(1, 2)), 0.01, []int{1, 3}, comparisontest.WaitingStore{Base: 0.3, Syncs: 5}, comparisontest.WaitingStore{Base: 0.9, Syncs: 1})
 	for name, records := range map[string][]comparisontest.Record{
-		"a store lacks a disk": slices.DeleteFunc(slices.Clone(records), func(r comparisontest.Record) bool { return r.Store == "s1" && r.Fsync == "3ms" }),
-		"a cell lacks a disk":  slices.DeleteFunc(slices.Clone(records), func(r comparisontest.Record) bool { return r.Store == "s1" && r.Nodes == 3 && r.Fsync == "3ms" }),
+		"a store lacks a disk": moreslices.Filter(records, func(r comparisontest.Record) bool { return r.Store != "s1" || r.Fsync != "3ms" }),
+		"a cell lacks a disk":  moreslices.Filter(records, func(r comparisontest.Record) bool { return r.Store != "s1" || r.Nodes != 3 || r.Fsync != "3ms" }),
 		"one disk is real":     comparisontest.Changed(records, func(r *comparisontest.Record) { r.Fsync = strings.TrimPrefix(r.Fsync, "0s") }),
 	} {
 		if s := summarizeMatrix(t, records); s.Matrix != nil || countHardware(s) > 2 {
@@ -183,7 +184,7 @@ func TestTheTwoModelsOfADisk(t *testing.T) {
 }
 
 func TestSuggestedDisks(t *testing.T) {
-	native := slices.DeleteFunc(comparisontest.OverDisks(rand.New(rand.NewPCG(1, 2)), 0.01, []int{3}, comparisontest.WaitingStore{Base: 0.3, Syncs: 5}, comparisontest.WaitingStore{Base: 0.9, Syncs: 1}), func(r comparisontest.Record) bool { return r.Fsync != "0s" })
+	native := moreslices.Filter(comparisontest.OverDisks(rand.New(rand.NewPCG(1, 2)), 0.01, []int{3}, comparisontest.WaitingStore{Base: 0.3, Syncs: 5}, comparisontest.WaitingStore{Base: 0.9, Syncs: 1}), func(r comparisontest.Record) bool { return r.Fsync == "0s" })
 	for name, c := range map[string]struct {
 		fsync  time.Duration
 		change func(*comparisontest.Record)
@@ -226,7 +227,7 @@ func TestFindingsSayThatDataWasInMemory(t *testing.T) {
 		"two stores": func(r comparisontest.Record) bool { return r.Fsync != "0s" || r.Nodes > 1 },
 		"one run":    func(r comparisontest.Record) bool { return r.Run > 1 },
 	} {
-		onDisk := slices.DeleteFunc(slices.Clone(all), omit)
+		onDisk := moreslices.Filter(all, func(r comparisontest.Record) bool { return !omit(r) })
 		if s := comparisontest.Compare(t, onDisk).Workloads[0].Summarize(); strings.Contains(s.Headline+s.Text(), "in memory") {
 			t.Errorf("%s, on a disk: %s", name, s.Text())
 		}

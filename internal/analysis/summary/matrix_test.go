@@ -16,6 +16,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/summary"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/warning"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/testing/comparisontest"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/internal/workload"
@@ -190,7 +191,7 @@ func TestAPeakIsNamed(t *testing.T) {
 func TestMatrixSafeguards(t *testing.T) {
 	base := matrixOf(rand.New(rand.NewPCG(1, 2)), 3, 0.01, typical)
 	without := func(drop func(comparisontest.Record) bool) []comparisontest.Record {
-		return slices.DeleteFunc(slices.Clone(base), drop)
+		return moreslices.Filter(base, func(r comparisontest.Record) bool { return !drop(r) })
 	}
 	for name, c := range map[string]struct {
 		records []comparisontest.Record

@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/storename"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/workload"
 	"github.com/benchctl/benchctl/internal/workload/selection"
@@ -136,7 +137,7 @@ func (s *Summary) resultsOfSides(f workload.Figure) []finding.Result {
 	if t == nil {
 		return nil
 	}
-	rows := slices.DeleteFunc(slices.Clone(t.Rows), func(row *difference.Cells) bool { return !t.Fault && !row.Cells[1].Primary })
+	rows := moreslices.Filter(t.Rows, func(row *difference.Cells) bool { return t.Fault || row.Cells[1].Primary })
 	several := slices.ContainsFunc(rows, func(row *difference.Cells) bool { return row.Name != rows[0].Name })
 	names := storename.Of(s.Differences.Workload.Runs)
 	var all []finding.Result

@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/targetcheck"
 	"github.com/benchctl/benchctl/internal/model/dimension"
 	"github.com/benchctl/benchctl/internal/model/storename"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/workload"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
@@ -27,7 +28,7 @@ func newPlacer(d *difference.Differences) (p placer) {
 		p.axes = append(p.axes, axis)
 		p.values = append(p.values, value)
 	}
-	emulated := slices.DeleteFunc(emulatedKeys(d.Workload), func(key string) bool { return !slices.Contains(d.Keys, key) })
+	emulated := moreslices.Filter(emulatedKeys(d.Workload), func(key string) bool { return slices.Contains(d.Keys, key) })
 	if len(emulated) > 0 {
 		add(finding.Axis{Noun: "the hardware"}, func(r Ranking) string {
 			return targetcheck.AxesOf(emulated, r.firstRun()).Name(r.firstRun().Latencies())

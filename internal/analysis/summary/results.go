@@ -6,6 +6,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/difference"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/moreslices"
 )
 
 // Result is a row of the judged table, with its case. The case has no rivals if the summary does not rank the row.
@@ -62,7 +63,7 @@ func (s *Summary) Results(metric string) (all []Result) {
 		covered := []comparison.Part{part}
 		name := RowName(l, comparison.Part{Phase: row.Phase, Group: row.Group, Op: row.Op, Name: row.Name})
 		if t.Definition().Additive {
-			covered = slices.DeleteFunc(l.Counted(), func(p comparison.Part) bool { return p.Phase != row.Phase || p.Group != row.Group })
+			covered = moreslices.Filter(l.Counted(), func(p comparison.Part) bool { return p.Phase == row.Phase && p.Group == row.Group })
 			isTotal := len(covered) > 1 && row.Op == "" || len(covered) == 1 && row.Op == covered[0].Op
 			if !isTotal {
 				continue

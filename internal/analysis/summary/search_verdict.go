@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/sizing"
 	"github.com/benchctl/benchctl/internal/analysis/verdict"
 	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/workload/ramp"
 )
 
@@ -25,7 +26,7 @@ func (s *Summary) WithSearchVerdict(l *comparison.Workload, v *verdict.Verdict) 
 		}
 	}
 	own.Brief = strings.Join(own.Sentences, " ")
-	own.Invalid = slices.DeleteFunc(slices.Clone(s.Invalid), func(c comparison.Caveat) bool { return judgedDespite(v, c, cmp.Or(s.of, l)) })
+	own.Invalid = moreslices.Filter(s.Invalid, func(c comparison.Caveat) bool { return !judgedDespite(v, c, cmp.Or(s.of, l)) })
 	return &own
 }
 

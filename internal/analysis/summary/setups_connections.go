@@ -7,6 +7,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/difference"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/model/dimension"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
@@ -81,14 +82,14 @@ func (g setupGrid) otherSharing(described []finding.Setup) map[int]*finding.Shar
 // A single store keeps them if it has several, because the connections are then what is compared.
 func withoutSharing(l *comparison.Workload) *comparison.Workload {
 	own := *l
-	own.Runs = slices.DeleteFunc(slices.Clone(l.Runs), (*comparison.Run).SharesConnections)
+	own.Runs = moreslices.Filter(l.Runs, func(r *comparison.Run) bool { return !r.SharesConnections() })
 	if len(own.Runs) == 0 || len(own.Runs) == len(l.Runs) {
 		return l
 	}
-	own.Series = slices.DeleteFunc(slices.Clone(l.Series), func(s *comparison.Series) bool { return s.Rows[0].SharesConnections() })
+	own.Series = moreslices.Filter(l.Series, func(s *comparison.Series) bool { return !s.Rows[0].SharesConnections() })
 	if len(l.Series)-len(own.Series) > 1 && !selection.Varies(l.Runs, "store") {
 		return l
 	}
-	own.Rows = slices.DeleteFunc(slices.Clone(l.Rows), (*comparison.Row).SharesConnections)
+	own.Rows = moreslices.Filter(l.Rows, func(r *comparison.Row) bool { return !r.SharesConnections() })
 	return &own
 }

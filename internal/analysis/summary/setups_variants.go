@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/dimension"
 	"github.com/benchctl/benchctl/internal/model/stats"
 	"github.com/benchctl/benchctl/internal/model/storename"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/plan/design"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/text/secret"
@@ -109,7 +110,7 @@ func (v *variants) storesWith(key string) (stores []string) {
 }
 
 func (v *variants) keysOf(store string) []string {
-	return slices.DeleteFunc(slices.Clone(v.keys), func(key string) bool { return !slices.Contains(v.storesWith(key), store) })
+	return moreslices.Filter(v.keys, func(key string) bool { return slices.Contains(v.storesWith(key), store) })
 }
 
 // rows returns a setup for each combination. A store that lacks a setting stands beside that setting's first value.

@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/verdict"
 	"github.com/benchctl/benchctl/internal/model/storename"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 )
 
@@ -28,7 +29,7 @@ func unexpectedFailures(l *comparison.Workload, d *difference.Differences) *find
 
 // faultFailures returns the worst operation of each series in which a fault made many requests fail, the worst first.
 func faultFailures(l *comparison.Workload, d *difference.Differences) (described []finding.Failures) {
-	rest := slices.DeleteFunc(verdict.Failures(l, d), func(f verdict.OperationFailures) bool { return !f.Expected || !f.Many() })
+	rest := moreslices.Filter(verdict.Failures(l, d), func(f verdict.OperationFailures) bool { return f.Expected && f.Many() })
 	slices.SortStableFunc(rest, func(a, b verdict.OperationFailures) int { return cmp.Compare(b.Rate(), a.Rate()) })
 	for len(rest) > 0 {
 		worst := rest[0]

@@ -13,6 +13,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/judge"
 	"github.com/benchctl/benchctl/internal/model/storename"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/workload"
 	"github.com/benchctl/benchctl/internal/workload/selection"
@@ -69,7 +70,7 @@ func JudgeRequired(ctx context.Context, c *comparison.Comparison, from Source) e
 	required.Results = []comparison.TargetResult{}
 	for _, id := range slices.Sorted(maps.Keys(experiments)) {
 		own := &comparison.Comparison{Definitions: c.Definitions}
-		own.SelectedRuns = slices.DeleteFunc(slices.Clone(c.SelectedRuns), func(r *comparison.Run) bool { return r.Experiment != id })
+		own.SelectedRuns = moreslices.Filter(c.SelectedRuns, func(r *comparison.Run) bool { return r.Experiment == id })
 		// The selection may omit the workload that a target applies to.
 		if err := Judge(ctx, own, from, comparison.TargetTexts(required.Planned[id])); err != nil && !errors.Is(err, difference.ErrTarget) {
 			return err
@@ -96,7 +97,7 @@ func Results(ctx context.Context, l *comparison.Workload, from Source) ([]compar
 	for _, series := range selection.GroupBy(l.SelectedRuns, l.Keys...) {
 		newest := slices.MaxFunc(series.Rows, compareStarts).Experiment
 		isOlder := func(r *comparison.Run) bool { return r.Experiment != newest && l.GivenTargets() == nil }
-		own.SelectedRuns = append(own.SelectedRuns, slices.DeleteFunc(slices.Clone(series.Rows), isOlder)...)
+		own.SelectedRuns = append(own.SelectedRuns, moreslices.Filter(series.Rows, func(r *comparison.Run) bool { return !isOlder(r) })...)
 	}
 	err := Judge(ctx, own, from, l.RequiredTargets())
 	if err != nil && !errors.Is(err, difference.ErrTarget) { // a target may apply only to another workload
@@ -136,8 +137,8 @@ func requiredResults(l *comparison.Workload) []comparison.TargetResult {
 	for _, r := range runs {
 		counted[r.ID] = true
 	}
-	return slices.DeleteFunc(slices.Clone(l.Lead.Results), func(r comparison.TargetResult) bool {
-		return r.Required == "" || !slices.ContainsFunc(r.JudgedRuns(), func(run *comparison.Run) bool { return counted[run.ID] })
+	return moreslices.Filter(l.Lead.Results, func(r comparison.TargetResult) bool {
+		return r.Required != "" && slices.ContainsFunc(r.JudgedRuns(), func(run *comparison.Run) bool { return counted[run.ID] })
 	})
 }
 
@@ -215,7 +216,7 @@ func FindingOf(results []comparison.TargetResult) (found finding.Targets) {
 
 // NoteSharedConditions adds the conditions of some runs that the finding must carry.
 func NoteSharedConditions(found *finding.Targets, runs []*comparison.Run) {
-	varying := slices.DeleteFunc(slices.Clone(LatencyKeys), func(key string) bool { return !selection.Varies(runs, key) })
+	varying := moreslices.Filter(LatencyKeys, func(key string) bool { return selection.Varies(runs, key) })
 	found.Shared = SharedEmulation(runs[0], varying)
 	found.InMemory = slices.ContainsFunc(runs, (*comparison.Run).DataInMemory)
 }

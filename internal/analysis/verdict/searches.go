@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/sizing"
 	"github.com/benchctl/benchctl/internal/analysis/targetcheck"
 	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 )
 
@@ -78,11 +79,11 @@ func OfSizing(s *sizing.Sizing, violated int) *Verdict {
 func (v *Verdict) WithCandidatesOf(selected []*comparison.Run) *Verdict {
 	isComplete := func(r *targetcheck.Run) bool { return r.State == record.Complete }
 	narrowed := *v.Sizing
-	narrowed.Candidates = slices.DeleteFunc(slices.Clone(narrowed.Candidates), func(c *sizing.Candidate) bool {
+	narrowed.Candidates = moreslices.Filter(narrowed.Candidates, func(c *sizing.Candidate) bool {
 		isOwn := func(r *comparison.Run) bool {
 			return r.Experiment == v.Experiment && slices.Contains(c.Positions, r.Position)
 		}
-		return slices.ContainsFunc(c.Runs, isComplete) && !slices.ContainsFunc(selected, isOwn)
+		return !slices.ContainsFunc(c.Runs, isComplete) || slices.ContainsFunc(selected, isOwn)
 	})
 	if len(narrowed.Candidates) == len(v.Sizing.Candidates) || len(narrowed.Candidates) == 0 {
 		return v

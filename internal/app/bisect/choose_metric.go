@@ -7,6 +7,7 @@ import (
 
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/culprit"
+	"github.com/benchctl/benchctl/internal/moreslices"
 )
 
 // track is the search for one result, such as the p99 of sets.
@@ -66,9 +67,9 @@ func (s *search) followResults(ctx context.Context) error {
 			}
 			continue
 		}
-		open := slices.DeleteFunc(slices.Clone(s.tracks), func(t *track) bool {
+		open := moreslices.Filter(s.tracks, func(t *track) bool {
 			_, more := t.Next()
-			return t.chosen || !more
+			return !t.chosen && more
 		})
 		if len(open) == 0 {
 			return nil
@@ -99,7 +100,7 @@ func (s *search) giveUp(t *track, cause string) {
 
 // judged returns the results that the runs of the ends have.
 func (s *search) judged() []*track {
-	return slices.DeleteFunc(slices.Clone(s.tracks), func(t *track) bool { return t.missing })
+	return moreslices.Filter(s.tracks, func(t *track) bool { return !t.missing })
 }
 
 // clearest returns the result whose ends differ most clearly, among those not chosen before, or -1.

@@ -12,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/stats"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/escape"
 )
 
@@ -94,7 +95,7 @@ func WriteBenchfmt(to io.Writer, c *comparison.Comparison) (lines int64, err err
 func exportedOf(l *comparison.Workload) []comparison.Metric {
 	compared := l.Metrics()
 	failed := slices.ContainsFunc(l.Rows, func(r *comparison.Row) bool { return r.Errors > 0 })
-	servers := slices.DeleteFunc(slices.Clone(compared), func(m comparison.Metric) bool { return metric.Of(m.Name).Server == nil })
+	servers := moreslices.Filter(compared, func(m comparison.Metric) bool { return metric.Of(m.Name).Server != nil })
 	return slices.DeleteFunc(append(comparison.Metrics(), servers...), func(m comparison.Metric) bool {
 		wanted := slices.ContainsFunc(compared, func(c comparison.Metric) bool { return c.Name == m.Name })
 		return !wanted && !metric.Of(m.Name).Exported && (!failed || units[m.Name] != unitFailed)
@@ -140,7 +141,7 @@ func results(o comparison.Operation, metrics []comparison.Metric) []*benchfmt.Re
 // faultResults returns the lines of the kinds of faults that have an exported restart time,
 // catch-up time or stall.
 func faultResults(l *comparison.Workload, s *comparison.Series, metrics []comparison.Metric) (all []*benchfmt.Result) {
-	periods := slices.DeleteFunc(slices.Clone(metrics), func(m comparison.Metric) bool { return metric.Of(m.Name).Actions == nil })
+	periods := moreslices.Filter(metrics, func(m comparison.Metric) bool { return metric.Of(m.Name).Actions != nil })
 	for _, part := range l.Faults {
 		of := comparison.Operation{Rows: comparison.FaultRowsOf(s.Rows, part)}
 		of.Phase, of.Op = part.Phase, part.Op

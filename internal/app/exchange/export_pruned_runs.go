@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/benchctl/benchctl/internal/archive"
+	"github.com/benchctl/benchctl/internal/moreslices"
 )
 
 // readsSamples reports whether an export needs the samples of its runs.
@@ -22,5 +23,5 @@ func omitPruned(ctx context.Context, from *archive.Archive, ids []int64) ([]int6
 			pruned[runs[i].ID] = !runs[i].PrunedAt.IsZero()
 		}
 	}
-	return slices.DeleteFunc(slices.Clone(ids), func(id int64) bool { return pruned[id] }), nil
+	return moreslices.Filter(ids, func(id int64) bool { return !pruned[id] }), nil
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/benchctl/benchctl/internal/archive"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/plan/design"
 )
 
@@ -20,5 +21,5 @@ func omitReplaced(ctx context.Context, from *archive.Archive, ids []int64) ([]in
 			attempts.Add(&runs[i])
 		}
 	}
-	return slices.DeleteFunc(slices.Clone(ids), attempts.Replaced), nil
+	return moreslices.Filter(ids, func(s int64) bool { return !attempts.Replaced(s) }), nil
 }

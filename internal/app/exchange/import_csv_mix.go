@@ -6,6 +6,7 @@ import (
 	"math"
 	"slices"
 
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/input"
 )
 
@@ -59,9 +60,9 @@ func (r *pendingRun) summedRate() (sum float64) {
 // the HTTP method in Locust's tables, splits one mix into such runs.
 func (t *csvTable) runsWith(run *pendingRun, totals []int) []*pendingRun {
 	block, _ := slices.BinarySearch(totals, run.lines[0])
-	return slices.DeleteFunc(slices.Clone(t.runs), func(other *pendingRun) bool {
+	return moreslices.Filter(t.runs, func(other *pendingRun) bool {
 		own, _ := slices.BinarySearch(totals, other.lines[0])
-		return own != block || other.common != run.common || other.Threads != run.Threads
+		return own == block && other.common == run.common && other.Threads == run.Threads
 	})
 }
 

@@ -15,6 +15,7 @@ import (
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/warning"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/plan/nextcommand"
 )
 
@@ -112,7 +113,7 @@ func (im Reimport) split(archived map[string]bool) (added []*archive.External, s
 	skipped = map[string]bool{}
 	for i := range im.Runs {
 		r := &im.Runs[i]
-		held := slices.DeleteFunc(uidsOf(r), func(uid string) bool { return !archived[uid] })
+		held := moreslices.Filter(uidsOf(r), func(uid string) bool { return archived[uid] })
 		for _, uid := range held {
 			skipped[uid] = true
 		}
@@ -131,7 +132,7 @@ func (im Reimport) index(added []*archive.External, imports map[int64]*earlier) 
 	}
 	indexes := map[string]map[digest]bool{}
 	for _, old := range imports {
-		old.shared = slices.DeleteFunc(slices.Sorted(maps.Keys(stated)), func(name string) bool { return !old.settings[name] })
+		old.shared = moreslices.Filter(slices.Sorted(maps.Keys(stated)), func(name string) bool { return old.settings[name] })
 		key := strings.Join(old.shared, "\n")
 		if indexes[key] == nil {
 			indexes[key] = map[digest]bool{}

@@ -19,6 +19,7 @@ import (
 	"github.com/benchctl/benchctl/internal/app/plotting"
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/testing/lawtest"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/internal/text/format"
@@ -136,7 +137,7 @@ func plotted(t *testing.T, from *archive.Archive, kind, selected string) (runs [
 	if err != nil {
 		t.Fatal(err)
 	}
-	return slices.DeleteFunc(slices.Clone(notes.Workload.Runs), func(run *comparison.Run) bool { return !slices.Contains(drawn, run.UID) })
+	return moreslices.Filter(notes.Workload.Runs, func(run *comparison.Run) bool { return slices.Contains(drawn, run.UID) })
 }
 
 // answered returns the result of a query in the order of its answer, and its first line.

@@ -16,6 +16,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/reader"
 	"github.com/benchctl/benchctl/internal/analysis/results"
 	"github.com/benchctl/benchctl/internal/archive"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/view/chart"
 	"github.com/benchctl/benchctl/internal/view/plot"
 	"github.com/benchctl/benchctl/internal/workload/selection"
@@ -115,7 +116,7 @@ func (r *Runs) Draw(ctx context.Context, chosen plot.Chosen, write func(chart.Fi
 func notesOf(figure chart.Figure, l *conclusion.Workload, choice string) Notes {
 	omissions := append([]string{choice, figure.Provenance.Basis}, figure.Missing...)
 	omissions = slices.DeleteFunc(omissions, func(text string) bool { return text == "" || slices.Contains(figure.Warnings, text) })
-	inFooter := slices.DeleteFunc(slices.Clone(figure.Caveats), func(text string) bool { return figure.Wordings[text] == "" })
+	inFooter := moreslices.Filter(figure.Caveats, func(text string) bool { return figure.Wordings[text] != "" })
 	return Notes{Workload: l, Choice: choice, Omissions: omissions, Warnings: slices.Concat(figure.Warnings, inFooter)}
 }
 
@@ -205,7 +206,7 @@ func (r *Runs) describeChoice(c results.Candidate, l *conclusion.Workload, figur
 	if r.isWhole(c) {
 		return ""
 	}
-	drawn := slices.DeleteFunc(slices.Clone(l.Runs), func(run *comparison.Run) bool { return !slices.Contains(figure.Provenance.Runs, run.UID) })
+	drawn := moreslices.Filter(l.Runs, func(run *comparison.Run) bool { return slices.Contains(figure.Provenance.Runs, run.UID) })
 	text := "drew " + r.nameExperiments(l, drawn)
 	if c.Reviewed {
 		text += ", as the report does"

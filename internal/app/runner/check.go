@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/internal/deploy/host"
 	"github.com/benchctl/benchctl/internal/execute/launcher"
 	"github.com/benchctl/benchctl/internal/model/warning"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/plan/safety"
 )
 
@@ -102,7 +103,7 @@ func (j *Job) Check(ctx context.Context) (reviews []safety.Review, err error) {
 	j.noteLeftovers(ctx)
 	for len(admitted) > 0 {
 		cluster := safety.ReviewOf(admitted[:1])
-		own := slices.DeleteFunc(slices.Clone(admitted), func(a safety.Admission) bool { return !cluster.Covers(a.Run) })
+		own := moreslices.Filter(admitted, func(a safety.Admission) bool { return cluster.Covers(a.Run) })
 		admitted = slices.DeleteFunc(admitted, func(a safety.Admission) bool { return cluster.Covers(a.Run) })
 		if err := safety.CheckResources(j.Plan, own); err != nil {
 			return nil, launcher.AsUsage(err)

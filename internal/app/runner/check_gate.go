@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/gate"
 	"github.com/benchctl/benchctl/internal/analysis/results"
 	"github.com/benchctl/benchctl/internal/model/stats"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/text/usererr"
@@ -65,7 +66,7 @@ const oneRepeatPerCluster = "all runs on one cluster count as one repeat; run wi
 func (j *Job) checkSharedClusters(runs []experiment.Run) error {
 	gate := j.Plan.Gate
 	for _, baseline := range runs {
-		candidates := slices.DeleteFunc(slices.Clone(runs), func(r experiment.Run) bool { return r.Setup != gate.Candidate })
+		candidates := moreslices.Filter(runs, func(r experiment.Run) bool { return r.Setup == gate.Candidate })
 		sameCluster := func(r experiment.Run) bool { return !j.onDifferentClusters(baseline, r) }
 		if baseline.Setup == gate.Baseline && len(candidates) > 0 && !slices.ContainsFunc(candidates, sameCluster) {
 			return usererr.Usagef("the thresholds of %s cannot be judged, because %s and %s would each keep one cluster, and %s",

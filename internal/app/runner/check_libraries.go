@@ -12,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/internal/loadgen/protocol"
 	"github.com/benchctl/benchctl/internal/model/load"
 	"github.com/benchctl/benchctl/internal/model/storename"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/plan/design"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 	"github.com/benchctl/benchctl/internal/text/usererr"
@@ -79,7 +80,7 @@ func checkLibraryPlaces(plan *experiment.Plan) error {
 
 // checkLibraries starts each adapter once. It follows the checks of the plugins, which omit the impossible failovers.
 func (j *Job) checkLibraries(ctx context.Context) error {
-	runs := slices.DeleteFunc(slices.Clone(j.Runs), func(run experiment.Run) bool { return len(run.Libraries) == 0 })
+	runs := moreslices.Filter(j.Runs, func(run experiment.Run) bool { return len(run.Libraries) > 0 })
 	for _, run := range runs {
 		reason := j.whyNoLibraries(j.Plan.Runs[run.Position]) // with its options resolved
 		if reason != "" {

@@ -12,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/internal/deploy/client"
 	"github.com/benchctl/benchctl/internal/execute/launcher"
 	"github.com/benchctl/benchctl/internal/model/storename"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/workload/selection"
@@ -42,10 +43,10 @@ func (r Runner) withSupportedSizes(ctx context.Context, spec experiment.Spec, pl
 	}
 	spec.DefaultNodes = false
 	ownSizes := func(w experiment.Workload) bool { return len(w.Nodes) > 0 }
-	runs := slices.DeleteFunc(slices.Clone(plan.Runs), func(run experiment.Run) bool {
-		return isRepetition(run) || len(run.Endpoints) > 0 ||
-			!slices.ContainsFunc(defaults, func(s *experiment.Setup) bool { return s.Name == run.Setup }) ||
-			!slices.ContainsFunc(spec.Workloads, func(w experiment.Workload) bool { return w.Definition.Ref() == run.Workload && !ownSizes(w) })
+	runs := moreslices.Filter(plan.Runs, func(run experiment.Run) bool {
+		return !isRepetition(run) && len(run.Endpoints) == 0 &&
+			slices.ContainsFunc(defaults, func(s *experiment.Setup) bool { return s.Name == run.Setup }) &&
+			slices.ContainsFunc(spec.Workloads, func(w experiment.Workload) bool { return w.Definition.Ref() == run.Workload && !ownSizes(w) })
 	})
 	stores, err := r.askSizes(ctx, plan, runs, sizes)
 	if err != nil || !slices.ContainsFunc(stores, func(s storeSizes) bool { return s.reason != "" }) {
@@ -61,8 +62,8 @@ func (r Runner) withSupportedSizes(ctx context.Context, spec experiment.Spec, pl
 		all = append(all, s.accepted...)
 	}
 	all = slices.Compact(slices.Sorted(slices.Values(all)))
-	chosen := slices.DeleteFunc(slices.Clone(all), func(n int) bool {
-		return slices.ContainsFunc(stores, func(s storeSizes) bool { return !slices.Contains(s.accepted, n) })
+	chosen := moreslices.Filter(all, func(n int) bool {
+		return !slices.ContainsFunc(stores, func(s storeSizes) bool { return !slices.Contains(s.accepted, n) })
 	})
 	using := func(storeSizes) []int { return chosen }
 	keepsPairs := spec.Adapts() && len(chosen) > 0 && len(sizesOfPairs(stores, all)) > len(chosen)
@@ -105,14 +106,14 @@ func (r Runner) withSupportedSizes(ctx context.Context, spec experiment.Spec, pl
 
 // sizesOfPairs returns the sizes at which at least two different stores can be compared.
 func sizesOfPairs(stores []storeSizes, sizes []int) []int {
-	return slices.DeleteFunc(slices.Clone(sizes), func(n int) bool {
+	return moreslices.Filter(sizes, func(n int) bool {
 		accepting := map[string]bool{}
 		for _, s := range stores {
 			if slices.Contains(s.accepted, n) {
 				accepting[s.store] = true
 			}
 		}
-		return len(accepting) < 2
+		return len(accepting) >= 2
 	})
 }
 

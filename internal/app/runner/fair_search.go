@@ -12,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/difference"
 	"github.com/benchctl/benchctl/internal/execute/executor"
 	"github.com/benchctl/benchctl/internal/loadgen/protocol"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/plan/design"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 )
@@ -226,7 +227,7 @@ func (s *fairSearch) stores() (names []string) {
 }
 
 func runsOf(runs []experiment.Run, store string) []experiment.Run {
-	return slices.DeleteFunc(slices.Clone(runs), func(run experiment.Run) bool { return run.Store != store })
+	return moreslices.Filter(runs, func(run experiment.Run) bool { return run.Store == store })
 }
 
 // variants returns the variants of one store's runs that differ in their guarantees, transport or premises,

@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/difference"
 	"github.com/benchctl/benchctl/internal/model/storeoption"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/plan/design"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 )
@@ -114,7 +115,7 @@ func isRepetition(run experiment.Run) bool { return run.Repeat > 0 && !run.Once 
 // combinationsOf returns the first run of each combination. The steps of a capacity search are not
 // compared with each other, so it keeps only one for each setup.
 func combinationsOf(plan *experiment.Plan) []experiment.Run {
-	runs := slices.DeleteFunc(slices.Clone(plan.Runs), isRepetition)
+	runs := moreslices.Filter(plan.Runs, func(r experiment.Run) bool { return !isRepetition(r) })
 	if plan.Capacity != nil {
 		return withOneLoad(runs)
 	}

@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/internal/deploy/host"
 	"github.com/benchctl/benchctl/internal/deploy/host/agent"
 	"github.com/benchctl/benchctl/internal/execute/launcher"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 )
 
@@ -92,7 +93,7 @@ func (r Runner) checkHostsFirst(ctx context.Context, spec experiment.Spec, plan 
 	}
 	var optional []string
 	if spec.SkipUnsupported {
-		optional = slices.DeleteFunc(slices.Clone(spec.Stores), func(store string) bool { return slices.Contains(spec.Required, store) })
+		optional = moreslices.Filter(spec.Stores, func(store string) bool { return !slices.Contains(spec.Required, store) })
 	}
 	return trial.checkHostsFirst(ctx, optional)
 }

@@ -2,9 +2,9 @@ package runner
 
 import (
 	"context"
-	"slices"
 
 	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 )
 
@@ -25,7 +25,7 @@ func (r Runner) withSharingStores(ctx context.Context, spec experiment.Spec) (ex
 		return spec, err
 	}
 	for _, store := range spec.Stores {
-		runs := slices.DeleteFunc(runsOf(combinationsOf(plan), store), func(run experiment.Run) bool { return !run.SharesConnections })
+		runs := moreslices.Filter(runsOf(combinationsOf(plan), store), func(run experiment.Run) bool { return run.SharesConnections })
 		if len(runs) > 0 && probe.canShare(ctx, runs[0]) && probe.checkPlugin(ctx, runs) == nil {
 			spec.SharingStores = append(spec.SharingStores, store)
 		}

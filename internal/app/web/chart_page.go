@@ -13,6 +13,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/difference"
 	"github.com/benchctl/benchctl/internal/app/plotting"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/plan/nextcommand"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/chart"
@@ -135,7 +136,7 @@ func (s *Server) offer(
 	i := slices.IndexFunc(entries, func(e *experimentEntry) bool { return e.id == experiment })
 	if i >= 0 {
 		unselected := func(id int64) bool { return ids != nil && !slices.Contains(ids, id) }
-		runs.IDs = slices.DeleteFunc(slices.Clone(entries[i].runs), unselected)
+		runs.IDs = moreslices.Filter(entries[i].runs, func(s int64) bool { return !unselected(s) })
 		if len(runs.IDs) == 0 {
 			return plotting.Offer{}, nil
 		}
@@ -219,7 +220,7 @@ func (p *chartPage) addFields(name string, o plot.Options, offer plotting.Offer)
 				usual = offer.Primary
 			}
 			rejected := func(metric string) bool { return metric == usual || !takesMetric(name, metric) }
-			f.Lists = append(f.Lists, dropDown(flag, usual, o.Metric, slices.DeleteFunc(slices.Clone(offer.Metrics), rejected)))
+			f.Lists = append(f.Lists, dropDown(flag, usual, o.Metric, moreslices.Filter(offer.Metrics, func(s string) bool { return !rejected(s) })))
 		case flag == "over" && (name == "sweep" || name == "tradeoff"):
 			var axes []string
 			for _, group := range f.Groups {

@@ -14,6 +14,7 @@ import (
 	"github.com/benchctl/benchctl/internal/app/exchange"
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
@@ -145,7 +146,7 @@ func TestPagesShowTheScorecard(t *testing.T) {
 func TestSQLExamplesRun(t *testing.T) {
 	h := served(t, "")
 	page := &url.URL{Scheme: "http", Host: "localhost", Path: "/sql"}
-	examples := slices.DeleteFunc(linksOf(t, page, get(h, page.String()).Body.String()), func(to *url.URL) bool { return !to.Query().Has("query") })
+	examples := moreslices.Filter(linksOf(t, page, get(h, page.String()).Body.String()), func(to *url.URL) bool { return to.Query().Has("query") })
 	if len(examples) == 0 {
 		t.Fatal("the page has no examples")
 	}

@@ -12,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/load"
 	"github.com/benchctl/benchctl/internal/model/memo"
 	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/workload"
 )
@@ -114,7 +115,7 @@ func (l layout) find(s *record.Summary, all []record.Summary) (part, error) {
 	if slices.Contains(l.parts, written) {
 		return written, nil
 	}
-	matches := slices.DeleteFunc(slices.Clone(l.parts), func(p part) bool { return p.group != group || p.op != s.Phase && p.phase != s.Phase })
+	matches := moreslices.Filter(l.parts, func(p part) bool { return p.group == group && (p.op == s.Phase || p.phase == s.Phase) })
 	taken := func(other record.Summary) bool {
 		return other.Phase == matches[0].phase && (other.Op == matches[0].summaryOp() || other.Warmup)
 	}

@@ -12,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/stats"
+	"github.com/benchctl/benchctl/internal/moreslices"
 )
 
 const (
@@ -377,7 +378,7 @@ func plainly(l load, faults []record.Fault, of int) *record.Recovery {
 		r.Outage = silence(all, begin, end, final)
 		from := longestFrom(all, begin, end, final)
 		for _, samples := range l {
-			samples = slices.DeleteFunc(slices.Clone(samples), func(x sample.Sample) bool { return x.Op == sample.OpWatch })
+			samples = moreslices.Filter(samples, func(x sample.Sample) bool { return x.Op != sample.OpWatch })
 			if !slices.ContainsFunc(samples, func(x sample.Sample) bool { return x.Op.Writes() }) {
 				continue
 			}

@@ -13,6 +13,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/reader"
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/tables"
 	"github.com/benchctl/benchctl/internal/view/terminal"
@@ -101,9 +102,9 @@ func prunable(ctx context.Context, a *cmdenv.App, from *archive.Archive, words [
 	if err != nil {
 		return archive.Pruned{}, a.ExplainNoRuns(ctx, from, err)
 	}
-	negated := slices.DeleteFunc(slices.Clone(missing), func(m selection.Missing) bool {
+	negated := moreslices.Filter(missing, func(m selection.Missing) bool {
 		term, err := selection.Parse(m.Text)
-		return !expression.Excludes(m) || err == nil && namesException(term)
+		return expression.Excludes(m) && (err != nil || !namesException(term))
 	})
 	err = cmdenv.RejectUnmatched(ctx, from, expression, negated, func(condition *selection.Expression) (bool, error) {
 		if namesException(condition) {

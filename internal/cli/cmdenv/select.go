@@ -12,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/reader"
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/model/metric"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/escape"
 	"github.com/benchctl/benchctl/internal/text/usererr"
 	"github.com/benchctl/benchctl/internal/view/tables"
@@ -116,7 +117,7 @@ func (a *App) ExplainNoRuns(ctx context.Context, from *archive.Archive, err erro
 	if none.In != "" {
 		in, both, list = " of "+none.In, ", which must match runs in both archives", fmt.Sprintf("`benchctl runs --archive %s`", escape.Shell(none.In))
 	}
-	named := slices.DeleteFunc(slices.Clone(none.Alone), func(term string) bool { return term == none.Selection })
+	named := moreslices.Filter(none.Alone, func(term string) bool { return term != none.Selection })
 	var near []string
 	for _, m := range none.Missing {
 		key, _, _ := strings.Cut(m.Text, ":")

@@ -13,8 +13,8 @@ import (
 
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
 	"github.com/benchctl/benchctl/internal/cli/outputfile"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/view/deck"
-	"github.com/benchctl/benchctl/internal/view/document"
 	"github.com/benchctl/benchctl/internal/view/page"
 	"github.com/benchctl/benchctl/internal/view/reviewfile"
 	"github.com/benchctl/benchctl/internal/view/tables"
@@ -114,7 +114,7 @@ func (d *reportDirectory) removeOutdated(subdirectories ...string) error {
 		tables.WriteNotes(d.app.Stderr, "!", []string{"files of an earlier report may remain: " + d.unlisted.Error()})
 		return nil
 	}
-	kept, err := outputfile.RemoveOutdated(document.Map(subdirectories, d.path), d.written)
+	kept, err := outputfile.RemoveOutdated(moreslices.Map(subdirectories, d.path), d.written)
 	if err != nil {
 		return fmt.Errorf("remove the files of the previous report: %w", err)
 	}

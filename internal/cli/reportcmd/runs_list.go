@@ -10,6 +10,7 @@ import (
 
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
 	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/tables"
 	"github.com/benchctl/benchctl/internal/view/terminal"
@@ -46,7 +47,7 @@ func narrowRunTable(lines []record.Line, width int) tables.Table {
 	const gap = 2
 	t := terminal.RunsTable(lines)
 	// An import may state no options, which would make every option of its store seem to vary.
-	withOptions := terminal.RunsTable(slices.DeleteFunc(slices.Clone(lines), func(l record.Line) bool { return l.Origin != "" && len(l.Options) == 0 }))
+	withOptions := terminal.RunsTable(moreslices.Filter(lines, func(l record.Line) bool { return l.Origin == "" || len(l.Options) > 0 }))
 	widths := make([]int, len(t.Columns))
 	ranks := make([]int, len(t.Columns))
 	order := make([]int, len(t.Columns))

@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"path/filepath"
-	"slices"
 	"strings"
 	"time"
 
@@ -18,6 +17,7 @@ import (
 	"github.com/benchctl/benchctl/internal/cli/present"
 	"github.com/benchctl/benchctl/internal/execute/executor"
 	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/chart"
@@ -28,7 +28,7 @@ import (
 // bisectAgain returns the current command line without --fresh.
 func bisectAgain(a *cmdenv.App) string {
 	again := *a
-	again.Args = slices.DeleteFunc(slices.Clone(a.Args), func(arg string) bool { return arg == "--fresh" || strings.HasPrefix(arg, "--fresh=") })
+	again.Args = moreslices.Filter(a.Args, func(arg string) bool { return arg != "--fresh" && !strings.HasPrefix(arg, "--fresh=") })
 	return again.Command()
 }
 

@@ -9,6 +9,7 @@ import (
 
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
 	"github.com/benchctl/benchctl/internal/model/storename"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 )
 
@@ -119,8 +120,8 @@ func repeatedStore(values []string) string {
 // withClusters replaces each store with its existing clusters, unless the list names them itself.
 func withClusters(stores, clusters []string) (all []string) {
 	for _, store := range stores {
-		own := slices.DeleteFunc(slices.Clone(clusters), func(cluster string) bool {
-			return storename.Driver(cluster) != store || cluster != store && slices.Contains(stores, cluster)
+		own := moreslices.Filter(clusters, func(cluster string) bool {
+			return storename.Driver(cluster) == store && (cluster == store || !slices.Contains(stores, cluster))
 		})
 		if len(own) == 0 {
 			own = []string{store}

@@ -13,6 +13,7 @@ import (
 	"github.com/benchctl/benchctl/internal/archive/recovery"
 	"github.com/benchctl/benchctl/internal/model/load"
 	"github.com/benchctl/benchctl/internal/model/warning"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/plan/design"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 	"github.com/benchctl/benchctl/internal/plan/safety"
@@ -109,7 +110,7 @@ func (x *execution) dryRun(ctx context.Context, job *runner.Job) error {
 	} else if total.Archived {
 		fmt.Fprintf(a.Stdout, "the estimate uses the durations of similar runs in %s\n", a.ArchivePath)
 	}
-	if paired := slices.DeleteFunc(slices.Clone(runs), func(r experiment.Run) bool { return !plan.IsPaired(r) }); len(paired) > 0 {
+	if paired := moreslices.Filter(runs, func(r experiment.Run) bool { return plan.IsPaired(r) }); len(paired) > 0 {
 		fmt.Fprintf(a.Stdout, "paired: %s; the runs of a round are deployed together and measured in alternating slices\n", describeRounds(plan, paired))
 		if guests := len(slices.DeleteFunc(paired, func(r experiment.Run) bool { return !r.Guest })); guests > 0 {
 			fmt.Fprintf(a.Stdout, "shared clusters: %s will use the cluster that a run with more threads has warmed up\n", format.Count(guests, "run"))
@@ -137,7 +138,7 @@ func describeRounds(plan *experiment.Plan, listed []experiment.Run) string {
 	if !plan.Kind().Grows {
 		return atMost(plan) + format.Count(rounds, "round")
 	}
-	all := slices.DeleteFunc(slices.Clone(plan.Runs), func(r experiment.Run) bool { return !plan.IsPaired(r) })
+	all := moreslices.Filter(plan.Runs, func(r experiment.Run) bool { return plan.IsPaired(r) })
 	return fmt.Sprintf("probably %d of at most %s", rounds, format.Count(len(plan.Rounds(all)), "round"))
 }
 

@@ -8,6 +8,7 @@ import (
 
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/stats"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/plan/design"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 	"github.com/benchctl/benchctl/internal/text/format"
@@ -95,7 +96,7 @@ func simulateBudget(plan *experiment.Plan, pending []experiment.Run, decided boo
 
 // firstRepeats returns those of some runs that belong to the first n repeats.
 func firstRepeats(runs []experiment.Run, n int) []experiment.Run {
-	return slices.DeleteFunc(slices.Clone(runs), func(r experiment.Run) bool { return r.Repeat >= n })
+	return moreslices.Filter(runs, func(r experiment.Run) bool { return r.Repeat < n })
 }
 
 // describeDuration says how long the expected runs of a plan will take, if that can be known.

@@ -15,6 +15,7 @@ import (
 	"github.com/benchctl/benchctl/internal/execute/executor"
 	"github.com/benchctl/benchctl/internal/model/load"
 	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/terminal"
@@ -174,8 +175,8 @@ func (p *progress) Looked(runs []experiment.Run) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if awaitsFirstRepeat(p.plan, runs) { // the estimate still knows best which further repeats will fit
-		runs = slices.DeleteFunc(slices.Clone(runs), func(run experiment.Run) bool {
-			return run.Position != runs[0].Position && !p.timeLeft.expects(run)
+		runs = moreslices.Filter(runs, func(run experiment.Run) bool {
+			return run.Position == runs[0].Position || p.timeLeft.expects(run)
 		})
 	}
 	more := slices.ContainsFunc(runs, func(run experiment.Run) bool { return !p.timeLeft.expects(run) })

@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/internal/app/suites"
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
 	"github.com/benchctl/benchctl/internal/model/dimension"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 )
 
@@ -172,5 +173,5 @@ func (f *runFlags) suiteSpec(ref string, thorough bool, args []string, given fun
 
 // overriddenFlags returns the given flags that change what a suite measures.
 func overriddenFlags(given func(flag string) bool) []string {
-	return slices.DeleteFunc(runFlagNames(), func(name string) bool { return !given(name) || !changesMeasurement(name) })
+	return moreslices.Filter(runFlagNames(), func(name string) bool { return given(name) && changesMeasurement(name) })
 }

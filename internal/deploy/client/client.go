@@ -12,7 +12,6 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"slices"
 	"strings"
 	"sync/atomic"
 	"time"
@@ -25,6 +24,7 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/protocol/driverpb"
 	"github.com/benchctl/benchctl/internal/loadgen/protocol"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/secret"
 )
 
@@ -135,7 +135,7 @@ func (c *Client) Prepare(ctx context.Context, setup driver.Setup) (driver.Guaran
 	}
 	reply, err := ask(ctx, c, "prepare the setup", c.rpc.Prepare, &driverpb.PrepareRequest{SetupJson: document})
 	if err != nil { // an error that names no endpoint is about the options
-		named := slices.DeleteFunc(slices.Clone(setup.Endpoints), func(endpoint string) bool { return !strings.Contains(err.Error(), endpoint) })
+		named := moreslices.Filter(setup.Endpoints, func(endpoint string) bool { return strings.Contains(err.Error(), endpoint) })
 		return guarantees, 0, c.nameOtherStore(ctx, setup, named, err)
 	}
 	if reply.PortsPerNode < 0 || reply.PortsPerNode > protocol.MaxPorts {

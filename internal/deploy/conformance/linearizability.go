@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/internal/deploy/client"
+	"github.com/benchctl/benchctl/internal/moreslices"
 )
 
 // A register models a key that is either absent or holds a value. Porcupine checks whether
@@ -100,7 +101,7 @@ func decide(operations []client.Operation, within time.Duration) *failure {
 			return &failure{text: "the linearizability check timed out"}
 		case porcupine.Illegal:
 			part, starts := shortest(accesses)
-			ended := slices.DeleteFunc(slices.Clone(part), func(a access) bool { return a.maybe })
+			ended := moreslices.Filter(part, func(a access) bool { return !a.maybe })
 			last := slices.MaxFunc(ended, func(a, b access) int { return a.To.Compare(b.To) })
 			return &failure{
 				text: fmt.Sprintf("the history of %s is not linearizable: no order of its operations explains why %s in session %d returned %s",

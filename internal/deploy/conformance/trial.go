@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/internal/deploy/client"
+	"github.com/benchctl/benchctl/internal/moreslices"
 )
 
 // trial is the state of a running case.
@@ -231,7 +232,7 @@ func (t *trial) lists(s *client.Session, prefix []byte, want []string, after str
 // difference describes the first missing or unexpected keys in a list.
 func difference(got, want []string) (key, how string) {
 	lacking := func(from, of []string) []string {
-		return slices.DeleteFunc(slices.Clone(of), func(key string) bool { return slices.Contains(from, key) })
+		return moreslices.Filter(of, func(key string) bool { return !slices.Contains(from, key) })
 	}
 	var parts []string
 	if missing := lacking(got, want); len(missing) > 0 {

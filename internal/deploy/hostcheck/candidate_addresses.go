@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"github.com/benchctl/benchctl/internal/deploy/host"
+	"github.com/benchctl/benchctl/internal/moreslices"
 )
 
 // Member is a host of nodes or of load generators.
@@ -76,8 +77,8 @@ func candidates(members []*Member) []assignment {
 	for _, m := range members {
 		present[m] = m.address()
 	}
-	shared := slices.DeleteFunc(sharedNetworks(members), func(a assignment) bool {
-		return !slices.ContainsFunc(members, func(m *Member) bool { return m.movable() && a[m] != present[m] })
+	shared := moreslices.Filter(sharedNetworks(members), func(a assignment) bool {
+		return slices.ContainsFunc(members, func(m *Member) bool { return m.movable() && a[m] != present[m] })
 	})
 	all := append([]assignment{present}, shared...)
 	byKind := func(a, b assignment) int { return cmp.Compare(a.kind(), b.kind()) }

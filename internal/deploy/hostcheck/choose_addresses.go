@@ -8,6 +8,7 @@ import (
 	"sync"
 
 	"github.com/benchctl/benchctl/internal/deploy/host"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/usererr"
 )
 
@@ -15,7 +16,7 @@ import (
 // chooses a public address. If there are none, it reports the problems of the preferred addresses.
 // It connects only to the addresses and ports of its own test listeners.
 func Connect(ctx context.Context, members []*Member, report *Report) (warnings []string) {
-	nodes := slices.DeleteFunc(slices.Clone(members), func(m *Member) bool { return !m.Node })
+	nodes := moreslices.Filter(members, func(m *Member) bool { return m.Node })
 	if len(nodes) == 0 {
 		return nil
 	}

@@ -13,6 +13,7 @@ import (
 	"syscall"
 	"unicode"
 
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/secret"
 	"github.com/benchctl/benchctl/internal/text/usererr"
 )
@@ -148,8 +149,8 @@ func (c *Cluster) StartupWarning(key, value string) string {
 // messagesOf returns the lines of a log without stack traces.
 func messagesOf(text string) []string {
 	lines := strings.Split(colorCode.ReplaceAllString(text, ""), "\n")
-	if messages := slices.DeleteFunc(slices.Clone(lines), func(line string) bool {
-		return strings.TrimSpace(line) == "" || stackFrame.MatchString(line)
+	if messages := moreslices.Filter(lines, func(line string) bool {
+		return strings.TrimSpace(line) != "" && !stackFrame.MatchString(line)
 	}); len(messages) > 0 {
 		return messages
 	}

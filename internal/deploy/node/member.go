@@ -14,6 +14,7 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/internal/deploy/emulate/cgroup"
 	"github.com/benchctl/benchctl/internal/deploy/host"
+	"github.com/benchctl/benchctl/internal/moreslices"
 )
 
 // member is one node and its processes.
@@ -97,7 +98,7 @@ func (m *member) lose(p *nodeProcess) (left []*nodeProcess, first bool) {
 		return nil, false
 	}
 	m.lost, m.running = p, false
-	return slices.DeleteFunc(slices.Clone(m.processes), func(other *nodeProcess) bool { return other == p }), true
+	return moreslices.Filter(m.processes, func(other *nodeProcess) bool { return other != p }), true
 }
 
 // first returns the process that exited unexpectedly, or nil.

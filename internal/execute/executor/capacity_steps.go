@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/internal/deploy/host"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/warning"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/workload/selection"
@@ -85,8 +86,8 @@ func (s *capacityScheduler) update(ctx context.Context, q *queue, done scheduled
 	run := done.runs[0]
 	s.timeSpent[run.Store] += time.Since(s.began) - done.wasted
 	if done.step.stopped {
-		q.pending = slices.DeleteFunc(slices.Clone(q.pending), func(other experiment.Run) bool {
-			return s.plan.SearchOf(other) == s.plan.SearchOf(run) && s.plan.SizeOf(other) >= s.plan.SizeOf(run)
+		q.pending = moreslices.Filter(q.pending, func(other experiment.Run) bool {
+			return s.plan.SearchOf(other) != s.plan.SearchOf(run) || s.plan.SizeOf(other) < s.plan.SizeOf(run)
 		})
 	}
 	if err := s.Start(ctx, q); err != nil {

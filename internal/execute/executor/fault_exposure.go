@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/load"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/warning"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 )
 
@@ -106,7 +107,7 @@ func (p readerPlacement) unreadNodes(phase load.Phase, injected []injection) sho
 			wanted[node] = wanted[node] || slices.Contains(p.nodesOf(load.AimFollowers), node)
 		}
 	}
-	unread := slices.DeleteFunc(slices.Clone(p.nodes), func(node string) bool { return read[node] || !wanted[node] })
+	unread := moreslices.Filter(p.nodes, func(node string) bool { return !read[node] && wanted[node] })
 	if len(unread) == 0 {
 		return shortfall{}
 	}

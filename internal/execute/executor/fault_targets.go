@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/benchctl/benchctl/internal/model/load"
+	"github.com/benchctl/benchctl/internal/moreslices"
 )
 
 // looksUpLeader reports whether a fault's target among the nodes depends on their roles.
@@ -38,7 +39,7 @@ func (f *faults) choose(fault load.Fault, names []string, leader string, order [
 		// Prefer nodes with fewer faults so far, so that two faults hit different nodes.
 		slices.SortStableFunc(from, func(a, b string) int { return cmp.Compare(f.faultCounts[a], f.faultCounts[b]) })
 	}
-	from = slices.DeleteFunc(slices.Clone(from), func(name string) bool { return f.faulted[name] })
+	from = moreslices.Filter(from, func(name string) bool { return !f.faulted[name] })
 	count := fault.To.Count(len(names))
 	if len(from) < count {
 		return nil, "its target already had an active fault"

@@ -14,6 +14,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/warning"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 )
 
@@ -207,7 +208,7 @@ func (f *faults) revert(stage load.Stage, fault load.Fault, r record.Fault, end 
 func (f *faults) injectedIn(phase string) []injection {
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	return slices.DeleteFunc(slices.Clone(f.injections), func(i injection) bool { return i.Phase != phase })
+	return moreslices.Filter(f.injections, func(i injection) bool { return i.Phase == phase })
 }
 
 // lift waits for the duration of a fault, and removes it by calling `end`. It returns the

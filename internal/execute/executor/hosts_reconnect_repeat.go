@@ -4,12 +4,12 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"slices"
 	"time"
 
 	"github.com/benchctl/benchctl/internal/deploy/host"
 	"github.com/benchctl/benchctl/internal/deploy/host/agent"
 	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 )
 
@@ -42,7 +42,7 @@ func (e *execution) executeInContact(ctx context.Context, q *queue, r *scheduled
 		cause := c.settle()
 		c.close()
 		e.contact = nil
-		failed := slices.DeleteFunc(slices.Clone(r.ends), func(end runOutcome) bool { return end.state != record.Failed })
+		failed := moreslices.Filter(r.ends, func(end runOutcome) bool { return end.state == record.Failed })
 		archiveFailed := err != nil && len(failed) > 0 // any other error comes from a run that could not begin
 		if cause == nil || ctx.Err() != nil || archiveFailed {
 			return err

@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/internal/model/load"
 	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/moreslices"
 )
 
 // pinsSessions reports whether a session stays at the node that its number selects, as long as
@@ -28,7 +29,7 @@ type outOfReach struct {
 // were cut off from the store for over half of the lease time. They were if all nodes were out
 // of reach, or if a node that they may have been using was paused or separated from them.
 func cutOffNodes(phase load.Phase, faults []record.Fault, nodes []string, pinned bool, lease time.Duration) func(node int) bool {
-	faults = slices.DeleteFunc(slices.Clone(faults), func(f record.Fault) bool { return f.Phase != phase.Name })
+	faults = moreslices.Filter(faults, func(f record.Fault) bool { return f.Phase == phase.Name })
 	periods := periodsOutOfReach(phase, faults, lease)
 	all := len(nodes) > 0 && longestOutOfReach(periods, nodes) > lease/2
 	periods = slices.DeleteFunc(periods, func(p outOfReach) bool { return !p.silent })

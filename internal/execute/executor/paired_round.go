@@ -6,7 +6,6 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -18,6 +17,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/wallclock"
 	"github.com/benchctl/benchctl/internal/model/warning"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/workload/selection"
@@ -343,7 +343,7 @@ func sideNames(p *experiment.Plan, runs []experiment.Run) []string {
 	for i, run := range runs {
 		rows[i] = run.Planned(p.Labels)
 	}
-	keys := slices.DeleteFunc(selection.Series(rows), func(key string) bool { return !selection.Varies(rows, key) })
+	keys := moreslices.Filter(selection.Series(rows), func(key string) bool { return selection.Varies(rows, key) })
 	names := make([]string, len(rows))
 	for i, row := range rows {
 		values := make([]string, len(keys))

@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/internal/deploy/node"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/warning"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/workload/selection"
@@ -32,7 +33,7 @@ type sharedCluster struct {
 // shareClusters makes each planned guest use its owner's cluster, if other processes can reach
 // that cluster. Otherwise the guest deploys its own.
 func (r *round) shareClusters() {
-	launched := slices.DeleteFunc(slices.Clone(r.sides), func(s *side) bool { return s.failure != nil })
+	launched := moreslices.Filter(r.sides, func(s *side) bool { return s.failure == nil })
 	for _, sides := range selection.Partition(launched, func(s *side) string { return s.run.Cluster() }) {
 		c := &sharedCluster{owner: slices.MaxFunc(sides, func(a, b *side) int { return experiment.CompareAsOwner(a.run, b.run) })}
 		if p := c.owner.prepared; !p.deployed() || p.inGenerator() {
@@ -66,8 +67,8 @@ func (s *side) owner() *side {
 
 // ownersFirst moves the guests behind the other sides, and otherwise keeps the order.
 func ownersFirst(sides []*side) []*side {
-	guests := slices.DeleteFunc(slices.Clone(sides), func(s *side) bool { return !s.isGuest() })
-	return append(slices.DeleteFunc(slices.Clone(sides), (*side).isGuest), guests...)
+	guests := moreslices.Filter(sides, func(s *side) bool { return s.isGuest() })
+	return append(moreslices.Filter(sides, func(s *side) bool { return !s.isGuest() }), guests...)
 }
 
 // admitGuests hands the owner's running cluster to the guests.

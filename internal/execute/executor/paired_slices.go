@@ -11,6 +11,7 @@ import (
 
 	"github.com/benchctl/benchctl/internal/loadgen/protocol"
 	"github.com/benchctl/benchctl/internal/model/load"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
@@ -348,7 +349,7 @@ func slowest(tallies []*tally) (latency time.Duration) {
 // show updates the status with the throughput of one side, because a line has no room for all. It
 // alternates between the sides with the most threads.
 func (c *schedule) show(phase load.Phase, tallies []*tally) {
-	measured := slices.DeleteFunc(slices.Clone(tallies), func(t *tally) bool { return t.took <= 0 || t.withdrawn() })
+	measured := moreslices.Filter(tallies, func(t *tally) bool { return t.took > 0 && !t.withdrawn() })
 	if len(measured) == 0 || time.Since(c.shown) < statusEvery {
 		return
 	}

@@ -2,7 +2,8 @@ package executor
 
 import (
 	"cmp"
-	"slices"
+
+	"github.com/benchctl/benchctl/internal/moreslices"
 )
 
 // fewestSides is the number of sides that a round needs to go on.
@@ -18,7 +19,7 @@ func (s *side) withdraw() {
 	}
 	// A kill at a memory limit is the result of its side, with which the others are compared.
 	hasNoResult := func(s *side) bool { return s.withdrawn() && !s.killedForMemory() }
-	if len(slices.DeleteFunc(slices.Clone(s.round.sides), hasNoResult)) < fewestSides {
+	if len(moreslices.Filter(s.round.sides, func(s *side) bool { return !hasNoResult(s) })) < fewestSides {
 		s.round.abort()
 	}
 }

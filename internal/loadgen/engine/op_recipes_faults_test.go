@@ -15,6 +15,7 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/internal/model/load"
 	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/moreslices"
 )
 
 const (
@@ -138,7 +139,7 @@ func (s lossySession) Delete(_ context.Context, key []byte) error {
 
 func (s lossySession) List(_ context.Context, prefix []byte) (keys []string, err error) {
 	err = s.do(func() error {
-		keys = slices.DeleteFunc(slices.Sorted(maps.Keys(s.keys)), func(key string) bool { return !strings.HasPrefix(key, string(prefix)) })
+		keys = moreslices.Filter(slices.Sorted(maps.Keys(s.keys)), func(key string) bool { return strings.HasPrefix(key, string(prefix)) })
 		return nil
 	})
 	return keys, err

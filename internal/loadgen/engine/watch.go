@@ -14,6 +14,7 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/internal/loadgen/verify/ledger"
 	"github.com/benchctl/benchctl/internal/model/load"
+	"github.com/benchctl/benchctl/internal/moreslices"
 )
 
 const (
@@ -340,7 +341,7 @@ func (on *watching) awaitAudience(ctx context.Context, watchers []*watcher, dead
 // changes returns the changes that each watcher of a group should receive, summed over the
 // threads that have finished the phase. Only a load without groups has a relay.
 func (on *watching) changes(a *audience) changes {
-	all := changesOf(slices.DeleteFunc(slices.Clone(on.engine.workers), func(w *worker) bool { return !a.writers[w.thread] }))
+	all := changesOf(moreslices.Filter(on.engine.workers, func(w *worker) bool { return a.writers[w.thread] }))
 	if on.engine.relay != nil {
 		on.engine.relay.mu.Lock()
 		defer on.engine.relay.mu.Unlock()

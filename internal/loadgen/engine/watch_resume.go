@@ -3,13 +3,13 @@ package engine
 import (
 	"context"
 	"errors"
-	"slices"
 	"sync/atomic"
 	"time"
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/internal/loadgen/verify/ledger"
+	"github.com/benchctl/benchctl/internal/moreslices"
 )
 
 // watchAgainAfter is the pause between attempts to re-establish a watch.
@@ -177,7 +177,7 @@ func (on *watching) whileFaultsEnd(ctx context.Context) {
 	}
 	on.engine.recovered(ctx)
 	if len(on.watchers) > 0 {
-		on.await(ctx, slices.DeleteFunc(slices.Clone(on.watchers), func(w *watcher) bool { return w.broke.Load() }))
+		on.await(ctx, moreslices.Filter(on.watchers, func(w *watcher) bool { return !w.broke.Load() }))
 	}
 	on.cancel()
 	on.following.Wait()

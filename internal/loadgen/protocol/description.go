@@ -7,6 +7,7 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/internal/model/load"
+	"github.com/benchctl/benchctl/internal/moreslices"
 )
 
 // OldestSDK is the oldest release whose plugins benchctl accepts. Each later change to the engine
@@ -92,8 +93,8 @@ func (d Description) Exceeds(nodes int) bool { return d.MaxNodes > 0 && nodes > 
 // operations that need those capabilities.
 func (d Description) Of(g driver.Guarantees) Description {
 	lacks := func(c driver.Capability) bool { return slices.Contains(g.Lacks, c) }
-	d.Ops = slices.DeleteFunc(slices.Clone(d.Ops), func(op sample.Op) bool { return slices.ContainsFunc(op.Needs(), lacks) })
-	d.Capabilities = slices.DeleteFunc(slices.Clone(d.Capabilities), lacks)
+	d.Ops = moreslices.Filter(d.Ops, func(op sample.Op) bool { return !slices.ContainsFunc(op.Needs(), lacks) })
+	d.Capabilities = moreslices.Filter(d.Capabilities, func(c driver.Capability) bool { return !lacks(c) })
 	return d
 }
 

@@ -6,6 +6,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/internal/model/load"
+	"github.com/benchctl/benchctl/internal/moreslices"
 )
 
 // Inspection is what a plugin found out about an existing cluster without changing it. The
@@ -52,13 +53,13 @@ func (i Inspection) Forbidden(effects, allowed []load.Effect) []load.Effect {
 	if i.OtherData != nil && !*i.OtherData {
 		return nil
 	}
-	return slices.DeleteFunc(slices.Clone(effects), func(e load.Effect) bool { return slices.Contains(allowed, e) })
+	return moreslices.Filter(effects, func(e load.Effect) bool { return !slices.Contains(allowed, e) })
 }
 
 // HazardsOf returns the hazards of a load on the cluster. They need the user's consent, whatever data the
 // cluster holds. `watchEffect` is the driver's [driver.Info.WatchEffect] if the load watches or waits, and otherwise "".
 func (i Inspection) HazardsOf(writes bool, watchEffect string) []driver.Hazard {
-	hazards := slices.DeleteFunc(slices.Clone(i.Hazards), func(h driver.Hazard) bool { return h.OnlyWrites && !writes })
+	hazards := moreslices.Filter(i.Hazards, func(h driver.Hazard) bool { return !h.OnlyWrites || writes })
 	if watchEffect != "" {
 		hazards = append(hazards, driver.Hazard{Kind: driver.HazardWatches, Reason: "watches and waits " + watchEffect})
 	}

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 )
 
@@ -229,12 +230,12 @@ var Percentiles = []string{"p50_ns", "p90_ns", "p99_ns", "p999_ns", "max_ns"}
 // OfTargets returns the metrics that an absolute target can limit. Only this function
 // returns metrics that are TargetOnly.
 func OfTargets() []Metric {
-	return slices.DeleteFunc(slices.Clone(complete), func(m Metric) bool { return m.Better == "" })
+	return moreslices.Filter(complete, func(m Metric) bool { return m.Better != "" })
 }
 
 var (
 	complete = withDefaults(registry)
-	all      = slices.DeleteFunc(slices.Clone(complete), func(m Metric) bool { return m.TargetOnly })
+	all      = moreslices.Filter(complete, func(m Metric) bool { return !m.TargetOnly })
 )
 
 func withDefaults(metrics []Metric) []Metric {

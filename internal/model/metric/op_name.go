@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/internal/moreslices"
 )
 
 // This file looks up operations by the names that results carry. An imported result can have
@@ -34,5 +35,5 @@ func CountedOps[T any](results []T, name func(T) string) []T {
 	if !slices.ContainsFunc(results, ends) || !slices.ContainsFunc(results, begins) {
 		return results
 	}
-	return slices.DeleteFunc(slices.Clone(results), ends)
+	return moreslices.Filter(results, func(s T) bool { return !ends(s) })
 }

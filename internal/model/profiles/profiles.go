@@ -13,6 +13,7 @@ import (
 	"github.com/google/pprof/profile"
 
 	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/moreslices"
 )
 
 // The values of record.Profile.Format.
@@ -100,8 +101,8 @@ var ErrNone = errors.New("no pprof profile")
 // Functions sums the profiles of all nodes for one run, phase and kind. It ignores the
 // other profiles in `all`. Inlined functions count as separate functions.
 func Functions(all []record.Profile, run int64, phase, kind string) (Table, error) {
-	sum, err := merge(slices.DeleteFunc(slices.Clone(all), func(p record.Profile) bool {
-		return p.RunID != run || p.Phase != phase || p.Kind != kind || p.Format != Pprof
+	sum, err := merge(moreslices.Filter(all, func(p record.Profile) bool {
+		return p.RunID == run && p.Phase == phase && p.Kind == kind && p.Format == Pprof
 	}))
 	if err != nil {
 		return Table{}, err

@@ -7,6 +7,8 @@ import (
 
 	"github.com/aclements/go-moremath/mathx"
 	moremath "github.com/aclements/go-moremath/stats"
+
+	"github.com/benchctl/benchctl/internal/moreslices"
 )
 
 // Change is a change point: a position at which the level of a series shifts.
@@ -100,7 +102,7 @@ func (l *levels) cutDown(steps []float64) []float64 {
 }
 
 func (l *levels) withoutGreat(steps []float64) []float64 {
-	return slices.DeleteFunc(slices.Clone(steps), func(step float64) bool { return step > great*l.step })
+	return moreslices.Filter(steps, func(step float64) bool { return !(step > great*l.step) })
 }
 
 // square returns the mean square of steps, or 0 if there are none.

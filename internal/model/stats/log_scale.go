@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"math"
 	"slices"
+
+	"github.com/benchctl/benchctl/internal/moreslices"
 )
 
 // scale is the transformation applied before comparing values: the logarithm, which turns
@@ -128,7 +130,7 @@ func measured(values []Value) []Value {
 	if !slices.ContainsFunc(values, unusable) {
 		return values
 	}
-	return slices.DeleteFunc(slices.Clone(values), unusable)
+	return moreslices.Filter(values, func(v Value) bool { return !unusable(v) })
 }
 
 func numbers(values []Value) []float64 {

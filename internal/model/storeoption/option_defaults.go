@@ -14,6 +14,7 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/moreslices"
 )
 
 // KeyPrefix begins the selection key of an option.
@@ -52,7 +53,7 @@ func Implied(ctx context.Context, from Source, runs []record.Run) (map[int64]map
 		slices.SortStableFunc(s.runs, func(a, b run) int { return a.StartedAt.Compare(b.StartedAt) })
 		known := map[string]map[string]string{}
 		for _, r := range s.runs {
-			missing := slices.DeleteFunc(slices.Clone(gained), r.has)
+			missing := moreslices.Filter(gained, func(s string) bool { return !r.has(s) })
 			if len(missing) == 0 {
 				continue
 			}

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/moreslices"
 )
 
 const (
@@ -20,8 +21,8 @@ const (
 // TimeSpent yields the time that each run of an experiment has taken from its budget. Interrupted runs
 // do not count.
 func TimeSpent(runs []*record.Run) iter.Seq2[*record.Run, time.Duration] {
-	ended := slices.DeleteFunc(slices.Clone(runs), func(r *record.Run) bool {
-		return r.State != record.Complete && r.State != record.Failed
+	ended := moreslices.Filter(runs, func(r *record.Run) bool {
+		return r.State == record.Complete || r.State == record.Failed
 	})
 	slices.SortStableFunc(ended, func(a, b *record.Run) int { return a.StartedAt.Compare(b.StartedAt) })
 	return func(yield func(*record.Run, time.Duration) bool) {

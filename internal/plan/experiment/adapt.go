@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/internal/model/load"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
@@ -96,7 +97,7 @@ func (s *Spec) adaptToClients(loads []Run) {
 		s.Threads = Defaults().Threads // see checkGroups
 		s.NoteAdaptation("the thread counts of the workload's client groups")
 	}
-	replicated := slices.DeleteFunc(slices.Clone(s.Setups[0].Nodes), func(n int) bool { return n == 1 })
+	replicated := moreslices.Filter(s.Setups[0].Nodes, func(n int) bool { return n != 1 })
 	if followers && s.SetNodes(replicated) {
 		s.NoteAdaptation("no single node, because it has no followers")
 	}

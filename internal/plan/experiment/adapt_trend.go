@@ -2,10 +2,10 @@ package experiment
 
 import (
 	"maps"
-	"slices"
 	"strconv"
 	"strings"
 
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/plan/design"
 	"github.com/benchctl/benchctl/internal/workload"
 )
@@ -44,7 +44,7 @@ func (s Spec) withTrend() Spec {
 	if err != nil {
 		return s
 	}
-	others := slices.DeleteFunc(slices.Clone(answers.Values), func(value string) bool { return value == w.Definition.DefaultOfSweep() })
+	others := moreslices.Filter(answers.Values, func(value string) bool { return value != w.Definition.DefaultOfSweep() })
 	swept.NoteAdaptation(answers.Over + "=" + strings.Join(others, ",") + " added in one run each, to show the trend")
 	return swept
 }

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/plan/design"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 	"github.com/benchctl/benchctl/internal/testing/plantest"
@@ -105,7 +106,7 @@ func TestAQuickLookAtThreadsDeploysEachStoreOnce(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	deployed := slices.DeleteFunc(slices.Clone(plan.Runs), func(r experiment.Run) bool { return r.Guest })
+	deployed := moreslices.Filter(plan.Runs, func(r experiment.Run) bool { return !r.Guest })
 	if len(plan.Runs) != 6 || len(deployed) != 2 {
 		t.Errorf("%d runs on %d clusters, want 6 on 2", len(plan.Runs), len(deployed))
 	}

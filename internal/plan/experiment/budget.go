@@ -2,11 +2,11 @@ package experiment
 
 import (
 	"fmt"
-	"slices"
 	"time"
 
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/stats"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/plan/design"
 	"github.com/benchctl/benchctl/internal/text/usererr"
 	"github.com/benchctl/benchctl/internal/text/yamlfile"
@@ -159,5 +159,5 @@ func HeadlineRuns(p *Plan, pending []Run, archived []record.Run, decided bool) [
 			spent += slowest
 		}
 	}
-	return slices.DeleteFunc(slices.Clone(pending), func(run Run) bool { return !chosen[run.Repeat] })
+	return moreslices.Filter(pending, func(run Run) bool { return chosen[run.Repeat] })
 }

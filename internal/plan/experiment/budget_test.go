@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/plan/design"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 	"github.com/benchctl/benchctl/workloads"
@@ -85,8 +86,8 @@ func TestWithinBudget(t *testing.T) {
 				c.change(&archived[i])
 			}
 		}
-		pending := slices.DeleteFunc(slices.Clone(plan.Runs), func(r experiment.Run) bool {
-			return r.Position < c.ended && archived[r.Position].State == record.Complete
+		pending := moreslices.Filter(plan.Runs, func(r experiment.Run) bool {
+			return r.Position >= c.ended || archived[r.Position].State != record.Complete
 		})
 		if got := len(experiment.WithinBudget(plan, pending, archived, func(string) bool { return !c.decided })); got != c.want {
 			t.Errorf("%s: %d runs are needed, want %d", name, got, c.want)

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/internal/model/load"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/plan/design"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/text/usererr"
@@ -75,8 +76,8 @@ func (s *Spec) ChooseAxes(names []string) error {
 			return fmt.Errorf("there is no axis %.60q%s; the axes are %s", name, usererr.DidYouMean(name, known), strings.Join(known, ", "))
 		}
 	}
-	s.Workloads = slices.DeleteFunc(slices.Clone(s.Workloads), func(w Workload) bool {
-		return w.Axis != nil && !slices.Contains(names, w.Axis.Name) && (len(names) > 0 || w.Axis.OnRequest)
+	s.Workloads = moreslices.Filter(s.Workloads, func(w Workload) bool {
+		return w.Axis == nil || slices.Contains(names, w.Axis.Name) || len(names) == 0 && !w.Axis.OnRequest
 	})
 	if len(s.Workloads) == 0 {
 		return fmt.Errorf("every axis runs only on request: choose from %s", strings.Join(known, ", "))
@@ -221,7 +222,7 @@ func (p *Plan) Searches() (searches []Search) {
 		return nil
 	}
 	for _, axis := range p.Capacity.Axes {
-		runs := slices.DeleteFunc(slices.Clone(p.Runs), func(run Run) bool { return run.Axis != axis.Name })
+		runs := moreslices.Filter(p.Runs, func(run Run) bool { return run.Axis == axis.Name })
 		var own []Search
 		for _, group := range selection.Partition(runs, p.SearchOf) {
 			search := Search{Axis: axis}
@@ -279,7 +280,7 @@ func (p *Plan) nameSearches(searches []Search) {
 // nameSetup names a row by its size, and by the keys other than `except` in which the rows of its
 // store differ.
 func nameSetup(row Planned, rows []Planned, except string) string {
-	rivals := slices.DeleteFunc(slices.Clone(rows), func(other Planned) bool { return other.Store != row.Store })
+	rivals := moreslices.Filter(rows, func(other Planned) bool { return other.Store == row.Store })
 	var keys, values []string
 	for _, key := range selection.Series(rivals) {
 		if key != except && (key == "nodes" || selection.Differs(rivals, key)) {

@@ -8,6 +8,7 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/internal/loadgen/protocol"
 	"github.com/benchctl/benchctl/internal/model/load"
+	"github.com/benchctl/benchctl/internal/moreslices"
 )
 
 // CheckGuarantees rejects a run whose load needs an operation or size that the setup does
@@ -33,7 +34,7 @@ func (r Run) CheckGuarantees(description protocol.Description, g driver.Guarante
 
 // whyLacking returns the notes that explain [driver.Guarantees.Lacks], or all notes if the driver marks none.
 func whyLacking(g driver.Guarantees) []string {
-	marked := slices.DeleteFunc(slices.Clone(g.Notes), func(note string) bool { return !strings.HasPrefix(note, "no ") })
+	marked := moreslices.Filter(g.Notes, func(note string) bool { return strings.HasPrefix(note, "no ") })
 	if len(marked) == 0 {
 		return g.Notes
 	}

@@ -7,6 +7,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/internal/model/load"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/limits"
 )
 
@@ -125,7 +126,7 @@ func (p *Plan) checkPaired(narrowed string) error {
 			cause, _, _ := strings.Cut(why, ", ") // the rest explains the consequence
 			return refuse(cause, "%s", why)
 		}
-		switch n := len(slices.DeleteFunc(slices.Clone(round), func(r Run) bool { return r.Guest })); {
+		switch n := len(moreslices.Filter(round, func(r Run) bool { return !r.Guest })); {
 		case len(round) == 1 && narrowed != "":
 			return refuse(p.whyAlone(round[0]),
 				"%s; %s then has no other store or setup in its round: name two stores or setups, or run unpaired", narrowed, round[0])

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 	"github.com/benchctl/benchctl/internal/testing/plantest"
 	"github.com/benchctl/benchctl/internal/workload"
@@ -18,7 +19,7 @@ import (
 func shapes(p *experiment.Plan) string {
 	var all []string
 	for _, round := range p.Rounds(p.Runs) {
-		owners := slices.DeleteFunc(slices.Clone(round), func(r experiment.Run) bool { return r.Guest })
+		owners := moreslices.Filter(round, func(r experiment.Run) bool { return !r.Guest })
 		all = append(all, fmt.Sprintf("%d/%d", len(round), len(owners)))
 	}
 	slices.Sort(all)

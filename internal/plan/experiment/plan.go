@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/internal/loadgen/protocol"
 	"github.com/benchctl/benchctl/internal/loadgen/quota"
 	"github.com/benchctl/benchctl/internal/model/load"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/plan/design"
 	"github.com/benchctl/benchctl/internal/text/secret"
 	"github.com/benchctl/benchctl/internal/workload"
@@ -55,7 +56,7 @@ func (p *Plan) MostPinnedNodes() (most int) {
 
 // RemoteHosts returns the names of the remote hosts that the runs use.
 func (p *Plan) RemoteHosts(runs []Run) []string {
-	names := slices.DeleteFunc(slices.Clone(p.Hosts), func(name string) bool { return name == Local })
+	names := moreslices.Filter(p.Hosts, func(name string) bool { return name != Local })
 	for _, run := range runs {
 		if !run.Here() {
 			names = append(names, run.NodeHosts[:min(len(run.NodeHosts), run.Nodes)]...)

@@ -3,13 +3,15 @@ package experiment
 import (
 	"math/rand/v2"
 	"slices"
+
+	"github.com/benchctl/benchctl/internal/moreslices"
 )
 
 // repeated returns the runs of the combinations in the order of execution, without positions.
 func (p *Plan) repeated(combinations []Run) (runs []Run) {
 	order := rand.New(rand.NewPCG(p.Seed, 0))
 	for repeat := 0; ; repeat++ {
-		block := slices.DeleteFunc(slices.Clone(combinations), func(run Run) bool { return !run.inRepeat(repeat) })
+		block := moreslices.Filter(combinations, func(run Run) bool { return run.inRepeat(repeat) })
 		if len(block) == 0 {
 			return runs
 		}
@@ -44,7 +46,7 @@ func (p *Plan) unshuffledPositions() []int {
 }
 
 func (p *Plan) firstRepeat() []Run {
-	return slices.DeleteFunc(slices.Clone(p.Runs), func(r Run) bool { return r.Repeat > 0 })
+	return moreslices.Filter(p.Runs, func(r Run) bool { return r.Repeat <= 0 })
 }
 
 func positionsOfRuns(runs []Run) []int {

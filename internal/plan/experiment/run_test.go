@@ -9,13 +9,14 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/internal/loadgen/protocol"
 	"github.com/benchctl/benchctl/internal/model/load"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 	"github.com/benchctl/benchctl/internal/testing/plantest"
 )
 
 func TestOnlyAWorkloadThatNeedsAMissingFeatureIsRefused(t *testing.T) {
 	const feature = load.FeatureStrictRateSearch
-	without := slices.DeleteFunc(slices.Clone(load.Features), func(f load.Feature) bool { return f == feature })
+	without := moreslices.Filter(load.Features, func(f load.Feature) bool { return f != feature })
 	for name, c := range map[string]struct {
 		workload string
 		features []load.Feature
@@ -47,7 +48,7 @@ func TestOnlyAWorkloadThatNeedsAMissingFeatureIsRefused(t *testing.T) {
 
 func TestLockNeedsANewPluginAndOtherThreadsOnlyForItsParameters(t *testing.T) {
 	isNew := func(f load.Feature) bool { return f == load.FeatureHold || f == load.FeatureAutoThreads }
-	old := protocol.Description{Name: "a", Ops: sample.Ops(), LoadFeatures: slices.DeleteFunc(slices.Clone(load.Features), isNew)}
+	old := protocol.Description{Name: "a", Ops: sample.Ops(), LoadFeatures: moreslices.Filter(load.Features, func(f load.Feature) bool { return !isNew(f) })}
 	for settings, want := range map[string]struct {
 		threads []int
 		lacks   load.Feature

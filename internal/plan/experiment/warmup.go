@@ -12,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/storename"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/workload"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 	"github.com/benchctl/benchctl/internal/workload/target"
@@ -84,7 +85,7 @@ func shortenWarmUps(runs []*Run) error {
 	}
 	for _, run := range runs {
 		own := *run.shorten(bound)
-		own.Phases = slices.DeleteFunc(slices.Clone(own.Phases), run.omits)
+		own.Phases = moreslices.Filter(own.Phases, func(p load.Phase) bool { return !run.omits(p) })
 		run.ShortWarmUp = true
 		run.Load = &own
 	}

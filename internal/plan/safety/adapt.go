@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/benchctl/benchctl/internal/model/stats"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/workload/selection"
@@ -59,7 +60,7 @@ func AdaptToExisting(s experiment.Spec, admitted []Admission) experiment.Spec {
 		s.NoteAdaptation(fmt.Sprintf("the running %s (%s) with its own settings", a.Run.Store, format.Count(nodes, "node")))
 	}
 	if s.Origins.Threads == experiment.Default { // one thread count stands for all
-		admitted = slices.DeleteFunc(slices.Clone(admitted), func(a Admission) bool { return a.Run.Threads != slices.Max(s.Threads) })
+		admitted = moreslices.Filter(admitted, func(a Admission) bool { return a.Run.Threads == slices.Max(s.Threads) })
 		fitConnections(&s, admitted)
 	}
 	fitStorage(&s, admitted)
@@ -82,7 +83,7 @@ func fitConnections(s *experiment.Spec, admitted []Admission) {
 			continue
 		}
 		if limiting != "" {
-			fewer := slices.DeleteFunc(slices.Clone(s.Threads), func(n int) bool { return n >= most })
+			fewer := moreslices.Filter(s.Threads, func(n int) bool { return n < most })
 			s.Threads = slices.Concat(fewer, []int{most})
 			s.NoteAdaptation(fmt.Sprintf("at most %s, to fit the connection limit of %s", format.Count(most, "thread"), limiting))
 		}

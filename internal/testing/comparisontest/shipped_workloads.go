@@ -2,13 +2,13 @@ package comparisontest
 
 import (
 	"math/rand/v2"
-	"slices"
 	"testing"
 	"time"
 
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/internal/model/load"
 	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/workload"
 	"github.com/benchctl/benchctl/internal/workload/target"
 )
@@ -79,7 +79,7 @@ func recordsOf(r Record, clients target.Clients, slowness float64, isBehind bool
 	default:
 		r.Offered = record.Offered{Rate: clients.Offered}
 	}
-	executed := slices.DeleteFunc(slices.Clone(clients.Ops), func(op string) bool { return op == sample.OpWatch.String() })
+	executed := moreslices.Filter(clients.Ops, func(op string) bool { return op != sample.OpWatch.String() })
 	r.Ops = 20000 // enough for every percentile
 	r.Throughput = total / float64(max(1, len(executed)))
 	r.P50 = time.Duration(2.1e6 * slowness)

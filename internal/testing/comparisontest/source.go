@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/targetcheck"
 	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/moreslices"
 )
 
 // Source is a fake archive.
@@ -39,7 +40,7 @@ func (s *Source) Values(_ context.Context, keys []string, take func(int64, []str
 
 // Compared returns the runs with these ids, or all runs.
 func (s *Source) Compared(_ context.Context, ids ...int64) ([]record.Run, error) {
-	return slices.DeleteFunc(slices.Clone(s.Measured.Runs), func(r record.Run) bool { return len(ids) > 0 && !slices.Contains(ids, r.ID) }), nil
+	return moreslices.Filter(s.Measured.Runs, func(r record.Run) bool { return len(ids) == 0 || slices.Contains(ids, r.ID) }), nil
 }
 
 // RunsOf returns all runs, whichever experiment is requested.
@@ -55,7 +56,7 @@ func (s *Source) Verified(context.Context, ...int64) (map[int64]record.Result, e
 // Figures returns the summaries of the runs with these ids, or of all runs, and notes whether latency was requested.
 func (s *Source) Figures(_ context.Context, latency bool, ids ...int64) ([]record.Summary, error) {
 	s.Latency = latency
-	return slices.DeleteFunc(slices.Clone(s.Measured.Summaries), func(f record.Summary) bool { return len(ids) > 0 && !slices.Contains(ids, f.RunID) }), nil
+	return moreslices.Filter(s.Measured.Summaries, func(f record.Summary) bool { return len(ids) == 0 || slices.Contains(ids, f.RunID) }), nil
 }
 
 // Environments returns all environments.
@@ -104,8 +105,8 @@ func (s AccountSource) Accounts(context.Context, ...int64) (accounts []record.Ac
 	for _, run := range s.Measured.Runs {
 		accounts = append(accounts, record.Account{
 			Run:       run,
-			Summaries: slices.DeleteFunc(slices.Clone(s.Measured.Summaries), func(s record.Summary) bool { return s.RunID != run.ID }),
-			Faults:    slices.DeleteFunc(slices.Clone(s.Measured.Faults), func(f record.Fault) bool { return f.RunID != run.ID }),
+			Summaries: moreslices.Filter(s.Measured.Summaries, func(s record.Summary) bool { return s.RunID == run.ID }),
+			Faults:    moreslices.Filter(s.Measured.Faults, func(f record.Fault) bool { return f.RunID == run.ID }),
 		})
 	}
 	return accounts, nil

@@ -6,6 +6,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/moreslices"
 )
 
 // Detailed is an in-memory implementation of sizing.Detailed.
@@ -25,17 +26,17 @@ type Chunk struct {
 
 // Phases returns the phases of runs.
 func (d *Detailed) Phases(_ context.Context, ids ...int64) ([]record.Phase, error) {
-	return slices.DeleteFunc(slices.Clone(d.InPhases), func(p record.Phase) bool { return !slices.Contains(ids, p.RunID) }), nil
+	return moreslices.Filter(d.InPhases, func(p record.Phase) bool { return slices.Contains(ids, p.RunID) }), nil
 }
 
 // NodeSeconds returns the per-second resource usage of a run's processes.
 func (d *Detailed) NodeSeconds(_ context.Context, run int64) ([]record.NodeSecond, error) {
-	return slices.DeleteFunc(slices.Clone(d.Used), func(n record.NodeSecond) bool { return n.RunID != run }), nil
+	return moreslices.Filter(d.Used, func(n record.NodeSecond) bool { return n.RunID == run }), nil
 }
 
 // Events returns a run's events.
 func (d *Detailed) Events(_ context.Context, run int64) ([]record.Event, error) {
-	return slices.DeleteFunc(slices.Clone(d.Happened), func(e record.Event) bool { return e.RunID != run }), nil
+	return moreslices.Filter(d.Happened, func(e record.Event) bool { return e.RunID == run }), nil
 }
 
 // Scan distributes a run's chunks among the takers in round-robin order.

@@ -4,6 +4,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/benchctl/benchctl/internal/moreslices"
 )
 
 // This file joins the parts of sentences.
@@ -27,7 +29,7 @@ func Capitalize(text string) string {
 
 // JoinNames joins the names that are not empty with commas.
 func JoinNames(names ...string) string {
-	return strings.Join(slices.DeleteFunc(slices.Clone(names), func(name string) bool { return name == "" }), ", ")
+	return strings.Join(moreslices.Filter(names, func(name string) bool { return name != "" }), ", ")
 }
 
 // JoinFew joins the first few names, and counts the others.

@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 	"unicode"
+
+	"github.com/benchctl/benchctl/internal/moreslices"
 )
 
 // NearestWord returns the known word that equals word ignoring case or, failing that, has the
@@ -63,7 +65,7 @@ func bestByWords(name string, known []string) (best string) {
 	var bestScore, bestPlace int
 	for _, other := range known {
 		words := wordsOf(other)
-		shared := slices.DeleteFunc(slices.Clone(words), func(word string) bool { return placeOf(word, given) < 0 })
+		shared := moreslices.Filter(words, func(word string) bool { return placeOf(word, given) >= 0 })
 		if len(shared) == 0 || shared[0] != words[0] && len(shared) < len(given) {
 			continue
 		}

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/view/document"
 )
 
@@ -66,8 +67,8 @@ func (s Section) document(alone bool, fit func(tables document.Block) document.B
 // this is invalid comes earlier. Among several sections, the heading must first say which workload is meant.
 func (s Section) opening(alone bool) document.Block {
 	conditions := document.Document{document.Caption{Title: s.Heading}, s.differs()}
-	invalid := slices.DeleteFunc(slices.Clone(s.Alerts), func(n Note) bool { return !n.Invalid })
-	others := slices.DeleteFunc(slices.Clone(s.Alerts), func(n Note) bool { return n.Invalid })
+	invalid := moreslices.Filter(s.Alerts, func(n Note) bool { return n.Invalid })
+	others := moreslices.Filter(s.Alerts, func(n Note) bool { return !n.Invalid })
 	finding := document.Compact{alerts(invalid), document.Sentences(s.Finding), alerts(others)}
 	if alone && len(s.Finding) > 0 {
 		return document.Document{finding, conditions}
@@ -80,7 +81,7 @@ func (s Section) footer(width int) document.Block {
 	if width == 0 || s.FooterOf == nil {
 		return document.Paragraph(s.Footer)
 	}
-	return document.Paragraph(s.FooterOf(document.Map(s.Tables, func(t Table) Table { return t.shownIn(width) })))
+	return document.Paragraph(s.FooterOf(moreslices.Map(s.Tables, func(t Table) Table { return t.shownIn(width) })))
 }
 
 func (n Note) String() string { return strings.TrimSpace(n.Mark + " " + n.Text) }

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/internal/model/metric"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/document"
 )
@@ -88,8 +89,8 @@ func (t Table) shownIn(width int) Table {
 	layouts := t.layouts()
 	chosen, _ := blocksOf(layouts).Choose(width)
 	y := layouts[chosen]
-	t.Rows = document.Map(t.Rows, func(r Row) Row {
-		r.Cells = document.Map(r.Cells, func(c Cell) Cell {
+	t.Rows = moreslices.Map(t.Rows, func(r Row) Row {
+		r.Cells = moreslices.Map(r.Cells, func(c Cell) Cell {
 			c.Change.Interval = y.interval(c.Change, r.Metric)
 			c.Beside = slices.Clone(c.Beside)
 			for i := range c.Beside {
@@ -127,7 +128,7 @@ func (t Table) withKeysAsTitles() Table {
 	}
 	last := len(t.Keys) - 1
 	places := map[string]int{}
-	t.Rows = document.Map(t.Rows, func(r Row) Row {
+	t.Rows = moreslices.Map(t.Rows, func(r Row) Row {
 		r.Title = format.JoinNames(r.Title, words(t.Keys[last], r.Setup[last]))
 		places[r.Title] = cmp.Or(places[r.Title], len(places)+1)
 		return r
@@ -164,7 +165,7 @@ func (t Table) withKeptAsRows() Table {
 		for i, column := range t.Beside {
 			own := r
 			own.Metric = column.Metric
-			own.Cells = document.Map(r.Cells, func(c Cell) Cell { return Cell{Ran: c.Ran, Value: c.beside(i), Marks: c.Marks} })
+			own.Cells = moreslices.Map(r.Cells, func(c Cell) Cell { return Cell{Ran: c.Ran, Value: c.beside(i), Marks: c.Marks} })
 			if column.Need == Kept {
 				add(own)
 			}

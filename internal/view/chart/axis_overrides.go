@@ -9,6 +9,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/usererr"
 )
 
@@ -164,7 +165,7 @@ func (p *Panel) cropPercentiles(low, high float64, text string) error {
 	curves, _ := p.Marks[0].(Curves)
 	curves.Series = slices.Clone(curves.Series)
 	for i, points := range curves.Series {
-		curves.Series[i] = slices.DeleteFunc(slices.Clone(points), outside)
+		curves.Series[i] = moreslices.Filter(points, func(p Point) bool { return !outside(p) })
 	}
 	if curves.span().empty {
 		return usererr.With(usererr.ChangeYRange, usererr.Errorf(errNoValue, "y range %s contains no measured percentile", text))

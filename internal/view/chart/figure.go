@@ -6,6 +6,7 @@ import (
 	"gonum.org/v1/plot/vg"
 
 	"github.com/benchctl/benchctl/internal/model/stats"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/slide"
 )
@@ -101,8 +102,8 @@ func (f Figure) Empty() bool {
 // withoutEmptyPanels drops the panels that have no value, unless nothing can be drawn at all.
 func (f Figure) withoutEmptyPanels() Figure {
 	if !f.Empty() {
-		f.Panels = slices.DeleteFunc(slices.Clone(f.Panels), func(p Panel) bool {
-			return p.span().empty && !Figure{Panels: []Panel{p}}.estimated(endless)
+		f.Panels = moreslices.Filter(f.Panels, func(p Panel) bool {
+			return !p.span().empty || Figure{Panels: []Panel{p}}.estimated(endless)
 		})
 	}
 	return f

@@ -8,6 +8,7 @@ import (
 	"gonum.org/v1/plot/vg/draw"
 
 	"github.com/benchctl/benchctl/internal/model/stats"
+	"github.com/benchctl/benchctl/internal/moreslices"
 )
 
 // segment is a straight piece of a mark that labels must avoid.
@@ -59,7 +60,7 @@ func (p *placer) place(size, wanted vg.Point, allowed func(centre vg.Point) bool
 		return vg.Rectangle{Min: centre.Sub(half), Max: centre.Add(half)}
 	}
 	reach := around(wanted, vg.Point{X: 2*across*step + gap, Y: up*step + gap})
-	near := slices.DeleteFunc(slices.Clone(p.lines), func(s segment) bool { return !s.crosses(reach) })
+	near := moreslices.Filter(p.lines, func(s segment) bool { return s.crosses(reach) })
 	least := math.Inf(1)
 	for i := -across; i <= across; i++ {
 		for j := -up; j <= up; j++ {
@@ -87,7 +88,7 @@ func (p *placer) placeAt(x vg.Length, size, wanted vg.Point) (box vg.Rectangle, 
 	wider := *p
 	wider.Min = p.Min.Sub(vg.Point{X: labelGap, Y: size.Y * 0.75})
 	wider.Max.X += labelGap / 2
-	wider.lines = slices.DeleteFunc(slices.Clone(p.lines), segment.isVertical)
+	wider.lines = moreslices.Filter(p.lines, func(s segment) bool { return !s.isVertical() })
 	box, found = wider.place(size, wanted, isAtX)
 	anywhere := func(vg.Point) bool { return true }
 	if !found {

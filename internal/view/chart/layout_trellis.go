@@ -6,6 +6,7 @@ import (
 	"gonum.org/v1/plot/vg"
 	"gonum.org/v1/plot/vg/draw"
 
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/view/slide"
 )
 
@@ -35,7 +36,7 @@ func (f Figure) trellisParts() (parts []Figure) {
 	for i, t := range f.Trellises {
 		part := f
 		part.Trellises = []Trellis{t}
-		part.Panels = slices.DeleteFunc(slices.Clone(f.Panels), func(p Panel) bool { return p.Set != t.Set })
+		part.Panels = moreslices.Filter(f.Panels, func(p Panel) bool { return p.Set == t.Set })
 		if i > 0 && f.Title == f.Trellises[0].Title {
 			part.Title = t.Title
 		}

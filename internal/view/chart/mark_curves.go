@@ -7,6 +7,8 @@ import (
 
 	"gonum.org/v1/plot/vg"
 	"gonum.org/v1/plot/vg/draw"
+
+	"github.com/benchctl/benchctl/internal/moreslices"
 )
 
 // Curves draws a line without markers for each series on a numeric x axis, such as a
@@ -84,7 +86,7 @@ func (c Curves) draw(a area) {
 // each short stretch, so that a page stays small and every peak has its tooltip.
 func extremes(points []Point) (kept []Point) {
 	const mostStretches = 60
-	points = slices.DeleteFunc(slices.Clone(points), func(p Point) bool { return math.IsNaN(p.Y) || math.IsInf(p.Y, 0) })
+	points = moreslices.Filter(points, func(p Point) bool { return !math.IsNaN(p.Y) && !math.IsInf(p.Y, 0) })
 	if len(points) <= 2*mostStretches {
 		return points
 	}

@@ -3,6 +3,7 @@ package chart
 import (
 	"slices"
 
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 )
 
@@ -128,7 +129,7 @@ func (f Figure) labels() (common, names []string) {
 	if len(f.Series) != 1 {
 		return apart(f.Series)
 	}
-	words := slices.DeleteFunc(slices.Clone(f.Series[0].Words), func(word string) bool { return word == "" })
+	words := moreslices.Filter(f.Series[0].Words, func(word string) bool { return word != "" })
 	if len(words) == 0 {
 		return nil, []string{""}
 	}

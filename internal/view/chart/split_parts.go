@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/slide"
 )
@@ -45,8 +46,8 @@ func (f Figure) Pictures() []Figure {
 		p := &pictures[i]
 		p.number = fmt.Sprintf("%d of %d", i+1, len(pictures))
 		p.Subtitle = p.partSubtitle()
-		p.Warnings = slices.DeleteFunc(slices.Clone(p.Warnings), p.isElsewhere)
-		p.Caveats = slices.DeleteFunc(slices.Clone(p.Caveats), p.isElsewhere)
+		p.Warnings = moreslices.Filter(p.Warnings, func(s string) bool { return !p.isElsewhere(s) })
+		p.Caveats = moreslices.Filter(p.Caveats, func(s string) bool { return !p.isElsewhere(s) })
 		p.Provenance.Picture = i + 1
 		if i > 0 {
 			p.Tables = nil
@@ -192,7 +193,7 @@ func (f Figure) bySeries() []subfigure {
 		isTitled := func(group []int) bool {
 			return slices.ContainsFunc(chosen(f.Series, group), func(s Series) bool { return s.Titled })
 		}
-		titled := slices.DeleteFunc(slices.Clone(groups), func(group []int) bool { return !isTitled(group) })
+		titled := moreslices.Filter(groups, func(group []int) bool { return isTitled(group) })
 		groups = slices.Concat(titled, slices.DeleteFunc(groups, isTitled))
 	}
 	together := max(mostPanels/len(f.Panels), 1)
@@ -246,8 +247,8 @@ func (f *Figure) rescale() {
 
 // commonWords returns those of the words at the given indexes that all series share.
 func (f Figure) commonWords(indexes []int) []string {
-	common, _ := f.Series[0].split(slices.DeleteFunc(slices.Clone(indexes), func(word int) bool {
-		return slices.ContainsFunc(f.Series, func(s Series) bool { return s.Words[word] != f.Series[0].Words[word] })
+	common, _ := f.Series[0].split(moreslices.Filter(indexes, func(word int) bool {
+		return !slices.ContainsFunc(f.Series, func(s Series) bool { return s.Words[word] != f.Series[0].Words[word] })
 	}))
 	return common
 }
@@ -277,7 +278,7 @@ func (f *Figure) trimXAxes() {
 		if high := highest[p.X]; high > 0 && high < leastFilled*p.X.High {
 			axis := *p.X
 			axis.High = margin * high
-			axis.Places = slices.DeleteFunc(slices.Clone(axis.Places), func(x float64) bool { return x > axis.High })
+			axis.Places = moreslices.Filter(axis.Places, func(x float64) bool { return x <= axis.High })
 			f.Panels[i].X = &axis
 		}
 	}

@@ -18,6 +18,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/sizing"
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/text/usererr"
 	"github.com/benchctl/benchctl/internal/view/chart"
@@ -85,7 +86,7 @@ func (d *Drawing) readSubjects(ctx context.Context, from *archive.Archive) (subj
 	experiments := listedExperiments(d.compared)
 	var sources []*conclusion.ReviewSource
 	if d.review != nil {
-		sources = slices.DeleteFunc(slices.Clone(d.review.Sources), func(s *conclusion.ReviewSource) bool { return s.Workload == nil })
+		sources = moreslices.Filter(d.review.Sources, func(s *conclusion.ReviewSource) bool { return s.Workload != nil })
 	}
 	if experiments == nil && d.review != nil {
 		for _, source := range sources {

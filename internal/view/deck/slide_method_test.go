@@ -11,6 +11,7 @@ import (
 
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/testing/lawtest"
 	"github.com/benchctl/benchctl/internal/testing/slidetest"
 	"github.com/benchctl/benchctl/internal/text/format"
@@ -81,7 +82,7 @@ func TestLawADeckSaysEachNoteOnce(t *testing.T) {
 		uses := map[string]int{}
 		for i := range 1 + random.IntN(6) {
 			f := chart.Figure{Title: "Results", Table: [][]string{{"", "etcd"}, {"locks", "1"}}}
-			f.SlideFooter = slices.DeleteFunc(slices.Clone(notes), func(string) bool { return random.IntN(4) > 0 })
+			f.SlideFooter = moreslices.Filter(notes, func(string) bool { return random.IntN(4) <= 0 })
 			for _, note := range f.SlideFooter {
 				uses[note]++
 			}

@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/history"
 	"github.com/benchctl/benchctl/internal/analysis/reader"
 	"github.com/benchctl/benchctl/internal/archive"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/chart"
 	"github.com/benchctl/benchctl/internal/view/page"
@@ -117,7 +118,7 @@ func runsOf(list *history.List) (ids []int64, experiments []string) {
 
 // withWorkload narrows a comparison to the versions of one workload.
 func withWorkload(c *conclusion.Comparison, name string) *conclusion.Comparison {
-	return c.With(slices.DeleteFunc(slices.Clone(c.Workloads), func(l *conclusion.Workload) bool { return l.Name != name }))
+	return c.With(moreslices.Filter(c.Workloads, func(l *conclusion.Workload) bool { return l.Name == name }))
 }
 
 // narrow adds a term to a selection. One that cannot be narrowed stays as it is.

@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/setupdiff"
 	"github.com/benchctl/benchctl/internal/analysis/targetcheck"
 	"github.com/benchctl/benchctl/internal/model/metric"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/chart"
 	"github.com/benchctl/benchctl/internal/workload"
@@ -44,7 +45,7 @@ func beforeAndAfterForm(l *conclusion.Workload, o Options) (form, error) {
 	}
 	store := l.Names.Name(l.Runs[0].Store)
 	f := form{
-		brief:       withMainSetup(l, slices.DeleteFunc(slices.Clone(l.Keys), func(key string) bool { return !v.determine(key) })...),
+		brief:       withMainSetup(l, moreslices.Filter(l.Keys, func(key string) bool { return v.determine(key) })...),
 		metrics:     []workload.Figure{workload.FigureThroughput, workload.FigureP99},
 		parts:       everyPart(l.Answering()),
 		byOperation: true,

@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/dimension"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/stats"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/view/chart"
 	"github.com/benchctl/benchctl/internal/workload"
 	"github.com/benchctl/benchctl/internal/workload/selection"
@@ -174,7 +175,7 @@ func suitOneScale(panels []chart.Panel) bool {
 	shortest := math.Inf(1)
 	for _, p := range panels {
 		own := 0.0
-		bars := slices.DeleteFunc(chart.Figure{Panels: []chart.Panel{p}}.Estimates(), func(e stats.Estimate) bool { return !isFinite(e) })
+		bars := moreslices.Filter(chart.Figure{Panels: []chart.Panel{p}}.Estimates(), func(e stats.Estimate) bool { return isFinite(e) })
 		for _, e := range bars {
 			own = max(own, e.Value)
 		}

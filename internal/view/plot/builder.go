@@ -14,9 +14,9 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/summary"
 	"github.com/benchctl/benchctl/internal/model/stats"
 	"github.com/benchctl/benchctl/internal/model/warning"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/chart"
-	"github.com/benchctl/benchctl/internal/view/document"
 	"github.com/benchctl/benchctl/internal/workload"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 	"github.com/benchctl/benchctl/internal/workload/target"
@@ -252,7 +252,7 @@ func (b *builder) arrange() {
 	replace := func(s *comparison.Series) *comparison.Series { return cmp.Or(narrowed[s], s) }
 	b.table.series = inRows(b.table, replace)
 	b.shown = b.shown.Copy()
-	b.shown.Series = document.Map(b.shown.Series, replace)
+	b.shown.Series = moreslices.Map(b.shown.Series, replace)
 	b.shown.Runs = runsOfSeries(b.shown.Runs, b.shown.Series)
 }
 
@@ -385,7 +385,7 @@ func (b *builder) noteMissing() {
 	for _, s := range b.shown.Series {
 		settings[setupOf(b.l, s).Settings] = true
 	}
-	setups.All = slices.DeleteFunc(slices.Clone(setups.All), func(s finding.Setup) bool { return b.o.Brief && !settings[s.Settings] })
+	setups.All = moreslices.Filter(setups.All, func(s finding.Setup) bool { return !b.o.Brief || settings[s.Settings] })
 	if text := setups.Omissions(); text != "" {
 		f.Missing = append(f.Missing, text)
 	}

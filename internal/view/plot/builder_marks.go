@@ -7,9 +7,9 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/model/dimension"
 	"github.com/benchctl/benchctl/internal/model/stats"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/chart"
-	"github.com/benchctl/benchctl/internal/view/document"
 	"github.com/benchctl/benchctl/internal/workload"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
@@ -51,7 +51,7 @@ func (b *builder) bars() {
 		panel := b.panel(v, bars)
 		if b.axis != "" {
 			b.f.Brief = &chart.Brief{BySeries: true}
-			panel.Groups = document.Map(b.table.names, func(value string) string { return selection.Name([]string{b.axis}, []string{value}) })
+			panel.Groups = moreslices.Map(b.table.names, func(value string) string { return selection.Name([]string{b.axis}, []string{value}) })
 		}
 		b.f.Panels = append(b.f.Panels, panel)
 	}
@@ -99,14 +99,14 @@ func (b *builder) isUnsupported(row, entry int) bool {
 // lines draws a panel for each result, with a line for each series.
 func (b *builder) lines() {
 	var labelled []int
-	deciding := slices.DeleteFunc(slices.Clone(b.shown.Runs), func(r *comparison.Run) bool { return r.ShowsTrend })
+	deciding := moreslices.Filter(b.shown.Runs, func(r *comparison.Run) bool { return !r.ShowsTrend })
 	values := selection.ValuesOf(deciding, b.axis)
 	if len(values) == 1 && len(b.table.names) > 1 && slices.Contains(b.table.names, values[0]) { // the other points only show a trend
 		labelled = []int{slices.Index(b.table.names, values[0])}
 	}
 	for _, v := range b.results {
 		panel := b.linePanel(v, labelled)
-		panel.Groups = document.Map(b.table.names, func(value string) string { return cmp.Or(value, dimension.Unset(b.axis, "")) })
+		panel.Groups = moreslices.Map(b.table.names, func(value string) string { return cmp.Or(value, dimension.Unset(b.axis, "")) })
 		panel.X = axisOf(onScale(b.l, b.axis, b.table.names), unitOf(b.l, b.axis))
 		b.f.Panels = append(b.f.Panels, panel)
 	}
@@ -179,7 +179,7 @@ func (b *builder) pointsOf(x, y panelValues) (joined, apart chart.Points) {
 	missing := func(p chart.Point) bool { return p.Across.N == 0 || p.Up.N == 0 }
 	for i, line := range joined.Series {
 		first := slices.IndexFunc(line, func(p chart.Point) bool { return !missing(p) })
-		joined.Series[i] = slices.DeleteFunc(slices.Clone(line), missing)
+		joined.Series[i] = moreslices.Filter(line, func(p chart.Point) bool { return !missing(p) })
 		if first >= 0 && slices.ContainsFunc(line[first:first+len(joined.Series[i])], missing) {
 			apart.Series[i] = joined.Series[i]
 			joined.Series[i] = nil

@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/reader"
 	"github.com/benchctl/benchctl/internal/model/stats"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/chart"
 	"github.com/benchctl/benchctl/internal/workload"
@@ -118,7 +119,7 @@ func distribution(l *conclusion.Workload, s *comparison.Series, of comparison.Pa
 	if o == nil {
 		return nil
 	}
-	rows := slices.DeleteFunc(slices.Clone(o.Rows), func(r *comparison.Row) bool { return l.Details.Quantiles[r] == nil })
+	rows := moreslices.Filter(o.Rows, func(r *comparison.Row) bool { return l.Details.Quantiles[r] != nil })
 	var points []chart.Point
 	for i, percent := range reader.Percentiles {
 		tooFew := func(r *comparison.Row) bool {

@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/warning"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/testing/comparisontest"
 	"github.com/benchctl/benchctl/internal/view/chart"
 	"github.com/benchctl/benchctl/workloads"
@@ -143,7 +144,7 @@ func TestAWarningWithoutASubjectNamesItsStore(t *testing.T) {
 
 func TestAGridExplainsALeadThatIsNotTheRatioOfItsCells(t *testing.T) {
 	all := pairedMatrix(func(r *testRecord) { r.Throughput *= float64(r.Repeat + 3) })
-	lacksRound := slices.DeleteFunc(slices.Clone(all), func(r testRecord) bool { return r.Store == "zookeeper" && r.Repeat == 1 })
+	lacksRound := moreslices.Filter(all, func(r testRecord) bool { return r.Store != "zookeeper" || r.Repeat != 1 })
 	for explained, records := range map[bool][]testRecord{false: all, true: lacksRound} {
 		notes := figureOf(t, "grid", records).Notes
 		if strings.Contains(strings.Join(notes, " "), unlikeBars) != explained {

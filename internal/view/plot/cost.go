@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/sizing"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/stats"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/chart"
 	"github.com/benchctl/benchctl/internal/workload"
@@ -22,8 +23,8 @@ func resourceUsage(l *conclusion.Workload, o Options) (chart.Figure, error) {
 		return chart.Figure{}, err
 	}
 	f := figure("", "", l)
-	metrics := slices.DeleteFunc(slices.Clone(l.Metrics()), func(m comparison.Metric) bool {
-		return metric.Of(m.Name).Group != metric.Resources || requested != nil && !slices.Contains(requested, workload.Figure(m.Name))
+	metrics := moreslices.Filter(l.Metrics(), func(m comparison.Metric) bool {
+		return metric.Of(m.Name).Group == metric.Resources && (requested == nil || slices.Contains(requested, workload.Figure(m.Name)))
 	})
 	setups, unmeasured := setupRowsOf(l).divide(func(s *comparison.Series) bool {
 		return slices.ContainsFunc(metrics, func(m comparison.Metric) bool {

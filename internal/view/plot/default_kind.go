@@ -8,6 +8,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/targetcheck"
 	"github.com/benchctl/benchctl/internal/model/dimension"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/workload"
 	"github.com/benchctl/benchctl/internal/workload/selection"
@@ -76,8 +77,8 @@ func declaredAxis(l *conclusion.Workload) string {
 
 // sweptAxes returns the parameters and the emulated latencies that vary.
 func sweptAxes(l *conclusion.Workload) []string {
-	return slices.DeleteFunc(slices.Clone(l.Keys), func(key string) bool {
-		return !strings.HasPrefix(key, selection.ParamPrefix) && !slices.Contains(dimension.AxisKeys(), key)
+	return moreslices.Filter(l.Keys, func(key string) bool {
+		return strings.HasPrefix(key, selection.ParamPrefix) || slices.Contains(dimension.AxisKeys(), key)
 	})
 }
 
@@ -101,7 +102,7 @@ func (c Chosen) For(l *conclusion.Workload) Chosen {
 
 // sweepOfHardware returns the sweep over the only emulated latency that varies. The kind has no name if several do.
 func sweepOfHardware(l *conclusion.Workload) (kind Kind, over string) {
-	keys := slices.DeleteFunc(slices.Clone(targetcheck.LatencyKeys), func(key string) bool { return !selection.Differs(l.Runs, key) })
+	keys := moreslices.Filter(targetcheck.LatencyKeys, func(key string) bool { return selection.Differs(l.Runs, key) })
 	if len(keys) != 1 {
 		return Kind{}, ""
 	}

@@ -11,9 +11,9 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/sizing"
 	"github.com/benchctl/benchctl/internal/analysis/targetcheck"
 	"github.com/benchctl/benchctl/internal/model/stats"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/chart"
-	"github.com/benchctl/benchctl/internal/view/document"
 	"github.com/benchctl/benchctl/internal/view/slide"
 )
 
@@ -64,7 +64,7 @@ func failoverOfClients(l *conclusion.Workload, brief bool) chart.Figure {
 	if slices.ContainsFunc(found.Stores, func(s finding.FailingStore) bool { return !s.HasLibrary() }) {
 		method = append(method, "Without a library, the times are those of "+found.OwnClients()+".")
 	}
-	method = append(method, document.Map(found.Caveats(), asSentence)...)
+	method = append(method, moreslices.Map(found.Caveats(), asSentence)...)
 	useSizingFooter(&f, l, append(method, found.OtherTimeouts(), format.If(!found.SessionsDiffer(), found.Sessions()))...)
 	if found.HasAdapters() {
 		f.Conditions = condition.Of(l).WithAdapters().Footer(statedBySizing...)

@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/model/stats"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/text/usererr"
 	"github.com/benchctl/benchctl/internal/view/chart"
@@ -98,8 +99,8 @@ var ErrOneThread = errors.New("one thread")
 // removed.
 func multiThreaded(l *conclusion.Workload) (some *conclusion.Workload, alone int) {
 	of := l.Copy()
-	of.Series = slices.DeleteFunc(slices.Clone(l.Series), func(s *comparison.Series) bool {
-		return !slices.ContainsFunc(s.Rows, func(r *comparison.Row) bool { return r.Threads > 1 })
+	of.Series = moreslices.Filter(l.Series, func(s *comparison.Series) bool {
+		return slices.ContainsFunc(s.Rows, func(r *comparison.Row) bool { return r.Threads > 1 })
 	})
 	return of, len(l.Series) - len(of.Series)
 }

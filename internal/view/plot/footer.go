@@ -9,9 +9,9 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/condition"
 	"github.com/benchctl/benchctl/internal/model/stats"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/chart"
-	"github.com/benchctl/benchctl/internal/view/document"
 )
 
 // useBriefFooter makes a finished figure a slide. Its subtitle has some kinds of conditions.
@@ -50,7 +50,7 @@ func writeFooter(f *chart.Figure, drawn *conclusion.Workload, stated ...conditio
 
 // addNotes adds a sentence to the footer for each clause. No clause may begin with a store's name, which keeps its case.
 func addNotes(f *chart.Figure, clauses ...string) {
-	f.Notes = append(f.Notes, document.Map(clauses, asSentence)...)
+	f.Notes = append(f.Notes, moreslices.Map(clauses, asSentence)...)
 }
 
 func setWording(f *chart.Figure, text, sentence string) {
@@ -79,7 +79,7 @@ func countRuns(l *conclusion.Workload) string {
 		return runsPerSeries(l)
 	}
 	repeated := l.Copy()
-	repeated.Series = slices.DeleteFunc(slices.Clone(l.Series), func(s *comparison.Series) bool { return s.Runs == 1 })
+	repeated.Series = moreslices.Filter(l.Series, func(s *comparison.Series) bool { return s.Runs != 1 })
 	return runsPerSeries(repeated) + "; on " + format.Count(nodes, "node") + ", one run"
 }
 

@@ -14,10 +14,10 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/summary"
 	"github.com/benchctl/benchctl/internal/model/dimension"
 	"github.com/benchctl/benchctl/internal/model/metric"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/text/usererr"
 	"github.com/benchctl/benchctl/internal/view/chart"
-	"github.com/benchctl/benchctl/internal/view/document"
 	"github.com/benchctl/benchctl/internal/view/slide"
 	"github.com/benchctl/benchctl/internal/workload"
 	"github.com/benchctl/benchctl/internal/workload/selection"
@@ -187,7 +187,7 @@ func (b *builder) addLoneWrites() error {
 		bars.Estimates = append(bars.Estimates, sizes.Results[i].Values[slices.Index(setups.Stores, s.Store)])
 	}
 	panel := chart.Panel{Title: format.Capitalize(sizes.Results[i].Name()), Y: chart.Scale{Unit: chart.Time}, Marks: []chart.Mark{bars}}
-	panel.Groups = document.Map(sizes.Nodes, finding.Nodes.Name)
+	panel.Groups = moreslices.Map(sizes.Nodes, finding.Nodes.Name)
 	b.f.Panels = append(b.f.Panels, panel)
 	return nil
 }
@@ -240,7 +240,7 @@ func askOfSettings(keys []string) string {
 	if len(keys) == 1 {
 		return "What does " + keyPhrase(keys[0]) + " change?"
 	}
-	return "What do the settings " + finding.List(document.Map(keys, selection.Short)) + " change?"
+	return "What do the settings " + finding.List(moreslices.Map(keys, selection.Short)) + " change?"
 }
 
 // tradeoffForm has latency against throughput, with a point for each thread count or value of a parameter.

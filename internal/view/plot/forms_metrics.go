@@ -7,6 +7,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/model/metric"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/workload"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
@@ -143,7 +144,7 @@ const mostPanels = 4
 // keyLatencies picks the most informative latency metrics: p50 and p99, or else the first in
 // the list.
 func keyLatencies(latencies []workload.Figure) []workload.Figure {
-	chosen := slices.DeleteFunc(slices.Clone(latencies), func(f workload.Figure) bool { return f != workload.FigureP50 && f != workload.FigureP99 })
+	chosen := moreslices.Filter(latencies, func(f workload.Figure) bool { return f == workload.FigureP50 || f == workload.FigureP99 })
 	if len(chosen) == 0 {
 		return latencies[:min(len(latencies), 1)]
 	}

@@ -14,6 +14,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/model/dimension"
 	"github.com/benchctl/benchctl/internal/model/metric"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/text/usererr"
 	"github.com/benchctl/benchctl/internal/view/chart"
@@ -36,7 +37,7 @@ func grid(l *conclusion.Workload, o Options) (chart.Figure, error) {
 	drawn := cmp.Or(o.drawn, l)
 	g := plane{l: drawn, of: of, x: x, y: y, columns: selection.ValuesOf(drawn.Runs, x), rows: selection.ValuesOf(drawn.Runs, y)}
 	g.narrowed = len(drawn.Series) < len(l.Series)
-	keys := slices.DeleteFunc(slices.Clone(l.Keys), func(k string) bool { return k == x || k == y || !selection.Differs(l.Runs, k) })
+	keys := moreslices.Filter(l.Keys, func(k string) bool { return k != x && k != y && selection.Differs(l.Runs, k) })
 	d, err := gridSides(l, keys, o)
 	if err != nil {
 		return chart.Figure{}, err
@@ -107,8 +108,8 @@ func gridAxes(runs []*comparison.Run, over string) (x, y string, err error) {
 		}
 		return keys[0], keys[1], nil
 	}
-	keys = slices.DeleteFunc(selection.KeysOf(runs), func(key string) bool { return !strings.HasPrefix(key, selection.ParamPrefix) })
-	keys = slices.DeleteFunc(slices.Concat(keys, dimension.AxisKeys(), []string{"threads"}), func(key string) bool { return !isSwept(runs, key) })
+	keys = moreslices.Filter(selection.KeysOf(runs), func(key string) bool { return strings.HasPrefix(key, selection.ParamPrefix) })
+	keys = moreslices.Filter(slices.Concat(keys, dimension.AxisKeys(), []string{"threads"}), func(key string) bool { return isSwept(runs, key) })
 	if len(keys) < 2 && selection.Differs(runs, "nodes") {
 		keys = append(keys, "nodes")
 	}
@@ -152,13 +153,13 @@ func gridSides(l *conclusion.Workload, keys []string, o Options) (*difference.Di
 // it, or else the variants of the only store, or else all keys that leave the load unchanged.
 func sideKeys(l *conclusion.Workload, keys []string) []string {
 	if slices.Contains(keys, "store") {
-		return slices.DeleteFunc(slices.Clone(keys), func(key string) bool { return variesInAStore(l.Runs, key) })
+		return moreslices.Filter(keys, func(key string) bool { return !variesInAStore(l.Runs, key) })
 	}
 	v := variantsOf(l, keys)
 	if len(v.keys) > 0 {
 		return v.keys
 	}
-	return slices.DeleteFunc(slices.Clone(keys), func(key string) bool { return key == "threads" || strings.HasPrefix(key, selection.ParamPrefix) })
+	return moreslices.Filter(keys, func(key string) bool { return key != "threads" && !strings.HasPrefix(key, selection.ParamPrefix) })
 }
 
 // plane places the values of a metric on a grid.
@@ -228,8 +229,8 @@ func (g plane) sides(keys []string, part comparison.Part) (panels []chart.Panel)
 
 // compared returns the differences between the cells of a part.
 func (g plane) compared(d *difference.Differences, part comparison.Part) []difference.Compared {
-	return slices.DeleteFunc(slices.Clone(d.Compared()), func(c difference.Compared) bool {
-		return c.Table.Name != string(g.of) || c.Row.Phase != part.Phase || !g.covers(c.Row, part) || !g.shows(d, c, 0) || !g.shows(d, c, c.Side)
+	return moreslices.Filter(d.Compared(), func(c difference.Compared) bool {
+		return c.Table.Name == string(g.of) && c.Row.Phase == part.Phase && g.covers(c.Row, part) && g.shows(d, c, 0) && g.shows(d, c, c.Side)
 	})
 }
 
@@ -264,14 +265,14 @@ func (g plane) ratios(d *difference.Differences, keys []string, cells []differen
 		}
 		return setup
 	}
-	cells = slices.DeleteFunc(slices.Clone(cells), func(c difference.Compared) bool { return c.NoLead != "" || !c.Ratio().Known() })
+	cells = moreslices.Filter(cells, func(c difference.Compared) bool { return c.NoLead == "" && c.Ratio().Known() })
 	for _, own := range selection.Partition(cells, setupOf) {
 		for _, typed := range inTypedOrder(d, d.Sides) {
 			side := slices.Index(d.Sides, typed)
 			if side == 0 {
 				continue
 			}
-			compared := slices.DeleteFunc(slices.Clone(own), func(c difference.Compared) bool { return c.Side != side })
+			compared := moreslices.Filter(own, func(c difference.Compared) bool { return c.Side == side })
 			panel := g.leads(d, side, compared)
 			panel.Title = joinWords(setupOf(own[0]), panel.Title)
 			panels = append(panels, panel)

@@ -8,6 +8,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/model/stats"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/view/chart"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
@@ -102,7 +103,7 @@ func distinctNames(series []chart.Series) (names []string) {
 		}
 	}
 	for _, s := range series {
-		s.Words = slices.DeleteFunc(slices.Clone(s.Words), func(word string) bool { return slices.Contains(shared, word) })
+		s.Words = moreslices.Filter(s.Words, func(word string) bool { return !slices.Contains(shared, word) })
 		names = append(names, s.Name())
 	}
 	return names

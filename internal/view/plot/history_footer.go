@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/stats"
 	"github.com/benchctl/benchctl/internal/model/warning"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/plan/nextcommand"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/timeseries"
@@ -93,11 +94,11 @@ func caveatsOfLines(whole *conclusion.Workload, lines timeseries.Group) *conclus
 		}
 	}
 	oneStore := !slices.ContainsFunc(lines, func(l *timeseries.Line) bool { return l.Series.Store != lines[0].Series.Store })
-	l.Caveats = slices.DeleteFunc(slices.Clone(l.Caveats), func(c comparison.Caveat) bool {
+	l.Caveats = moreslices.Filter(l.Caveats, func(c comparison.Caveat) bool {
 		if slices.Contains(ofPooledRuns, c.Code) || oneStore && slices.Contains(ofUnequalStores, c.Code) {
-			return true
+			return false
 		}
-		return len(l.Series) < len(whole.Series) && kept.severityOf(c) == "" && c.Severity != record.SeverityInvalid
+		return len(l.Series) >= len(whole.Series) || kept.severityOf(c) != "" || c.Severity == record.SeverityInvalid
 	})
 	return l
 }
@@ -127,7 +128,7 @@ func (b *historyChart) omissions(h *historygate.History, drawn timeseries.Group)
 	}
 	add("not shown", omitted...)
 	isInSubtitle := func(note string) bool { return slices.Contains(h.Alerts(), note) }
-	return append(texts, slices.DeleteFunc(slices.Clone(h.Notes), isInSubtitle)...)
+	return append(texts, moreslices.Filter(h.Notes, func(s string) bool { return !isInSubtitle(s) })...)
 }
 
 // stateNoHistory says that no series has a second result, and what to do.

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/testing/comparisontest"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/internal/view/chart"
@@ -37,7 +38,7 @@ func mustMake(t *testing.T, kind string, records []testRecord, o Options) chart.
 
 // only returns the records that satisfy the predicate `keep`.
 func only(records []testRecord, keep func(testRecord) bool) []testRecord {
-	return slices.DeleteFunc(slices.Clone(records), func(r testRecord) bool { return !keep(r) })
+	return moreslices.Filter(records, func(r testRecord) bool { return keep(r) })
 }
 
 // costed returns the records of one experiment with resource usage.

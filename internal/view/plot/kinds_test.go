@@ -18,6 +18,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/testing/comparisontest"
 	"github.com/benchctl/benchctl/internal/view/chart"
 )
@@ -262,7 +263,7 @@ func TestFormats(t *testing.T) {
 }
 
 func TestDefaultKindDependsOnVaryingKeys(t *testing.T) {
-	one := slices.DeleteFunc(records(), func(r testRecord) bool { return r.Threads != 10 })
+	one := moreslices.Filter(records(), func(r testRecord) bool { return r.Threads == 10 })
 	two := sweptRecords(10)
 	for i := range two {
 		two[i].Params = map[string]string{"reads": two[i].Params["reads"], "size": two[i].Params["reads"]}

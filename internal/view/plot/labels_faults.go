@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/model/load"
 	"github.com/benchctl/benchctl/internal/model/metric"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/workload"
 )
@@ -72,7 +73,7 @@ func headingWithoutOperation(l *conclusion.Workload, of workload.Figure, part co
 	if m.Scope != metric.Phase || !m.Recorded && !m.Peak {
 		return ""
 	}
-	faults := slices.DeleteFunc(slices.Clone(l.Faults), func(p comparison.Part) bool { return p.Phase != part.Phase })
+	faults := moreslices.Filter(l.Faults, func(p comparison.Part) bool { return p.Phase == part.Phase })
 	switch {
 	case len(partsOf(l, of)) == 1:
 		return heading

@@ -12,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/setupdiff"
 	"github.com/benchctl/benchctl/internal/model/dimension"
 	"github.com/benchctl/benchctl/internal/model/storename"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/view/chart"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
@@ -39,7 +40,7 @@ func variantsOf(l *conclusion.Workload, keys []string) (v variants) {
 	isLoad := func(key string) bool {
 		return condition.IsAxis(key) || key == dimension.SharingKey || !slices.Contains(keys, key)
 	}
-	loads := slices.DeleteFunc(slices.Clone(l.Keys), func(key string) bool { return !isLoad(key) })
+	loads := moreslices.Filter(l.Keys, func(key string) bool { return isLoad(key) })
 	for _, prefix := range []string{selection.LabelPrefix, versionKey, selection.OptionPrefix, selection.EnvPrefix} {
 		for _, key := range keys {
 			if !strings.HasPrefix(key, prefix) || isLoad(key) || count(slices.Concat(v.keys, []string{key})...) == count(v.keys...) {
@@ -123,7 +124,7 @@ func (v variants) shade(r *comparison.Run) float64 {
 		return 0
 	}
 	other := func(g runGroup) bool { return g.Rows[0].Store != r.Store }
-	own := variants{keys: v.keys, all: slices.DeleteFunc(slices.Clone(v.measured), other)}
+	own := variants{keys: v.keys, all: moreslices.Filter(v.measured, func(g runGroup) bool { return !other(g) })}
 	return shadeAt(own.index(r), len(own.all))
 }
 

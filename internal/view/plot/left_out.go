@@ -8,6 +8,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/storename"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/view/chart"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
@@ -46,7 +47,7 @@ func describeLaterViolations(uids []string, selected []*comparison.Run) string {
 		return ""
 	}
 	shown := comparison.ExperimentsOf(drawn)
-	measured := slices.DeleteFunc(slices.Clone(drawn), func(r *comparison.Run) bool { return r.Origin != nil })
+	measured := moreslices.Filter(drawn, func(r *comparison.Run) bool { return r.Origin == nil })
 	if len(measured) > 0 { // a published result may be years old
 		drawn = measured
 	}
@@ -69,7 +70,7 @@ func runsWith(uids []string, all []*comparison.Run) []*comparison.Run {
 	for _, uid := range uids {
 		wanted[uid] = true
 	}
-	return slices.DeleteFunc(slices.Clone(all), func(r *comparison.Run) bool { return !wanted[r.UID] })
+	return moreslices.Filter(all, func(r *comparison.Run) bool { return wanted[r.UID] })
 }
 
 // lacking names the stores that ran the workload of some runs, but are not among them.

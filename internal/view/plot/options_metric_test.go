@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/testing/comparisontest"
 	"github.com/benchctl/benchctl/internal/view/chart"
 )
@@ -17,7 +18,7 @@ func TestMetricOptionReplacesPrimaryMetrics(t *testing.T) {
 				return strings.Contains(strings.ToLower(p.YLabel+p.Column), label) && (p.Y.Unit == unit || p.Row == ratioRow)
 			}
 		}
-		others := slices.DeleteFunc(slices.Clone(f.Panels), labelled("error rate", chart.Share))
+		others := moreslices.Filter(f.Panels, func(p chart.Panel) bool { return !labelled("error rate", chart.Share)(p) })
 		if len(others) == len(f.Panels) || len(slices.DeleteFunc(others, labelled("p99.9 latency", chart.Time))) > 0 {
 			t.Errorf("%s: panels %+v", kind, f.Panels)
 		}

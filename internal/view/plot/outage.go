@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/stats"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/text/usererr"
 	"github.com/benchctl/benchctl/internal/view/chart"
@@ -72,7 +73,7 @@ func costOf(of workload.Figure) faultCost {
 	}
 	m := metric.Of(of)
 	return faultCost{m.Label, of, func(f *comparison.Fault) (stats.Estimate, int) {
-		unended := slices.DeleteFunc(slices.Clone(f.All), func(one record.Fault) bool { return !one.Unended || !m.AppliesTo(one) })
+		unended := moreslices.Filter(f.All, func(one record.Fault) bool { return one.Unended && m.AppliesTo(one) })
 		return f.Period(m.Name), len(unended)
 	}}
 }

@@ -8,8 +8,8 @@ import (
 
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/view/chart"
-	"github.com/benchctl/benchctl/internal/view/document"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
@@ -26,8 +26,8 @@ type lines struct {
 
 func linesOver(l *conclusion.Workload, key string) lines {
 	// An imported run without a value for the key has no x position.
-	runs := slices.DeleteFunc(slices.Clone(l.Runs), func(r *comparison.Run) bool { return r.Origin != nil && r.Value(key) == "" })
-	keys := slices.DeleteFunc(slices.Clone(l.Keys), func(k string) bool { return k == key })
+	runs := moreslices.Filter(l.Runs, func(r *comparison.Run) bool { return r.Origin == nil || r.Value(key) != "" })
+	keys := moreslices.Filter(l.Keys, func(k string) bool { return k != key })
 	values := selection.ValuesOf(runs, key)
 	slices.SortStableFunc(values, func(a, b string) int { return l.Order([]string{key}, []string{a}, []string{b}) })
 	ls := lines{key: key, values: values, keys: keys, variants: variantsOf(l, keys)}
@@ -62,7 +62,7 @@ func valueOf(l *conclusion.Workload, s *comparison.Series, key string) string {
 }
 
 func valuesOf(l *conclusion.Workload, s *comparison.Series, keys []string) []string {
-	return document.Map(keys, func(key string) string { return valueOf(l, s, key) })
+	return moreslices.Map(keys, func(key string) string { return valueOf(l, s, key) })
 }
 
 // idOf makes a map key of a list of values.
@@ -71,7 +71,7 @@ func idOf(values []string) string { return fmt.Sprintf("%q", values) }
 // rowsAlong arranges the series of a workload as lines over the values of a key. The lines of the main setup come first.
 func rowsAlong(l *conclusion.Workload, key string, main *conclusion.Workload) setupRows {
 	varied := l.Copy()
-	varied.Keys = slices.DeleteFunc(slices.Clone(l.Keys), func(k string) bool { return k != "store" && k != key && !variesApartFrom(l.Runs, k, key) })
+	varied.Keys = moreslices.Filter(l.Keys, func(k string) bool { return k == "store" || k == key || variesApartFrom(l.Runs, k, key) })
 	over := linesOver(varied, key)
 	isMain := map[*comparison.Run]bool{}
 	for _, r := range main.Runs {

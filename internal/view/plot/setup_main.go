@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/summary"
 	"github.com/benchctl/benchctl/internal/model/dimension"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/plan/design"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/chart"
@@ -51,7 +52,7 @@ func withMainSetup(l *conclusion.Workload, free ...string) *conclusion.Workload 
 	if grid := setupsOf(l); grid != nil {
 		return withSetups(l, grid.Alongside(grid.Main, free...))
 	}
-	fixed := slices.DeleteFunc(slices.Clone(l.Keys), func(key string) bool { return slices.Contains(free, key) })
+	fixed := moreslices.Filter(l.Keys, func(key string) bool { return !slices.Contains(free, key) })
 	main := map[string]bool{}
 	for _, s := range mainSeries(l) {
 		main[idOf(valuesOf(l, s, fixed))] = true
@@ -82,11 +83,11 @@ func withVariants(l *conclusion.Workload, v *finding.Variation) *conclusion.Work
 func mainSeries(l *conclusion.Workload) []*comparison.Series {
 	compared := l.Summarize().Findings.BySetup
 	if len(compared.All) > 0 {
-		return slices.DeleteFunc(slices.Clone(l.Series), func(s *comparison.Series) bool { return !slices.Contains(compared.MainSetup().Series, s.Name) })
+		return moreslices.Filter(l.Series, func(s *comparison.Series) bool { return slices.Contains(compared.MainSetup().Series, s.Name) })
 	}
 	main := mainSize(l.Runs)
-	return slices.DeleteFunc(slices.Clone(l.Series), func(s *comparison.Series) bool {
-		return s.Rows[0].Nodes != main.Nodes || s.Rows[0].Threads != main.Threads && !l.Grouped()
+	return moreslices.Filter(l.Series, func(s *comparison.Series) bool {
+		return s.Rows[0].Nodes == main.Nodes && (s.Rows[0].Threads == main.Threads || l.Grouped())
 	})
 }
 
@@ -135,7 +136,7 @@ func ofMainSize(build maker) maker {
 // withSeries returns a workload with only some series, their runs and their caveats. It keeps the summary of all series,
 // and must not be judged again.
 func withSeries(l *conclusion.Workload, keep func(*comparison.Series) bool) *conclusion.Workload {
-	series := slices.DeleteFunc(slices.Clone(l.Series), func(s *comparison.Series) bool { return !keep(s) })
+	series := moreslices.Filter(l.Series, func(s *comparison.Series) bool { return keep(s) })
 	if len(series) == len(l.Series) || len(series) == 0 {
 		return l
 	}
@@ -146,7 +147,7 @@ func withSeries(l *conclusion.Workload, keep func(*comparison.Series) bool) *con
 	for _, r := range narrowed.Runs {
 		kept[r] = true
 	}
-	narrowed.Rows = slices.DeleteFunc(slices.Clone(l.Rows), func(r *comparison.Row) bool { return !kept[r.Run] })
+	narrowed.Rows = moreslices.Filter(l.Rows, func(r *comparison.Row) bool { return kept[r.Run] })
 	narrowed.Compared = len(narrowed.Runs)
 	narrowed.Caveats = caveatsOfSeries(l, narrowed)
 	return narrowed
@@ -187,7 +188,7 @@ func runsOfSeries(runs []*comparison.Run, series []*comparison.Series) []*compar
 			kept[row.Run] = true
 		}
 	}
-	return slices.DeleteFunc(slices.Clone(runs), func(r *comparison.Run) bool { return !kept[r] })
+	return moreslices.Filter(runs, func(r *comparison.Run) bool { return kept[r] })
 }
 
 // withoutLonePoints omits the setups that were measured at a single count of threads or nodes, because they would be

@@ -16,6 +16,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/sizing"
 	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/testing/comparisontest"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/internal/view/chart"
@@ -146,7 +147,7 @@ func checkLimits(t *testing.T, kind Kind, details sizing.Detailed, l *conclusion
 		t.Fatal(err)
 	}
 	plots := func(f chart.Figure) []chart.Panel { // rows are divided as they are drawn
-		return slices.DeleteFunc(slices.Clone(f.Panels), func(p chart.Panel) bool { return len(marksOfType[chart.Bars](p))+len(marksOfType[chart.Boxes](p)) > 0 })
+		return moreslices.Filter(f.Panels, func(p chart.Panel) bool { return len(marksOfType[chart.Bars](p))+len(marksOfType[chart.Boxes](p)) <= 0 })
 	}
 	if kind.form != nil && len(plots(whole)) == 0 {
 		expectEveryBarLabelled(t, kind.Name, whole)

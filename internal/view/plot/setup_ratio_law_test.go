@@ -10,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/testing/comparisontest"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/internal/text/format"
@@ -97,8 +98,8 @@ func (setups plantedSetups) ratiosNamed(text string) (ratios []float64) {
 	admits := func(names []string, count int) bool {
 		return names == nil && isRange || slices.Contains(names, strconv.Itoa(count))
 	}
-	named := slices.DeleteFunc(slices.Clone(setups), func(s plantedSetup) bool {
-		return !admits(nodes, s.nodes) || !admits(threads, s.threads) || stores != nil && !slices.Contains(stores, s.store)
+	named := moreslices.Filter(setups, func(s plantedSetup) bool {
+		return admits(nodes, s.nodes) && admits(threads, s.threads) && (stores == nil || slices.Contains(stores, s.store))
 	})
 	compared := [3]bool{len(nodes) < 2 && len(threads) < 2, len(nodes) == 2, len(threads) == 2}
 	for _, a := range named {

@@ -17,6 +17,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/stats"
 	"github.com/benchctl/benchctl/internal/model/storename"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/chart"
 	"github.com/benchctl/benchctl/internal/workload/selection"
@@ -309,8 +310,8 @@ const allTargets = "the target"
 
 // nameDrawnTargets names the targets that a slide with some measures may claim. It returns "" if it draws none.
 func nameDrawnTargets(s *sizing.Sizing, drawn []sizing.CapacityMeasure) string {
-	drawn = slices.DeleteFunc(slices.Clone(drawn), func(m sizing.CapacityMeasure) bool { return m.Limit == nil })
-	latencies := slices.DeleteFunc(slices.Clone(s.Measures), func(m sizing.CapacityMeasure) bool { return metric.Of(m.Metric).Group != metric.Latency })
+	drawn = moreslices.Filter(drawn, func(m sizing.CapacityMeasure) bool { return m.Limit != nil })
+	latencies := moreslices.Filter(s.Measures, func(m sizing.CapacityMeasure) bool { return metric.Of(m.Metric).Group == metric.Latency })
 	switch {
 	case len(drawn) == len(s.Measures):
 		return allTargets

@@ -16,6 +16,7 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/warning"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/testing/comparisontest"
 	"github.com/benchctl/benchctl/internal/testing/slidetest"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
@@ -59,7 +60,9 @@ func edited(records []testRecord, change func(*testRecord)) []testRecord {
 // slideCases returns comparisons of many shapes, by name.
 func slideCases(seed uint64) map[string][]testRecord {
 	two := writesAndReads(seed, threeStores[:2], 4)
-	without := func(drop func(testRecord) bool) []testRecord { return slices.DeleteFunc(slices.Clone(two), drop) }
+	without := func(drop func(testRecord) bool) []testRecord {
+		return moreslices.Filter(two, func(r testRecord) bool { return !drop(r) })
+	}
 	ofEtcd := func(change func(*testRecord)) []testRecord {
 		return edited(two, func(r *testRecord) {
 			if r.Store == "etcd" {
@@ -191,7 +194,7 @@ func TestLawASlideCanBeShownAsItIs(t *testing.T) {
 				r.Throughput = 0
 			}
 		})
-		for _, records := range [][]testRecord{all, all[:1+random.IntN(len(all)/2)], failing, slices.DeleteFunc(slices.Clone(all), isVictim)} {
+		for _, records := range [][]testRecord{all, all[:1+random.IntN(len(all)/2)], failing, moreslices.Filter(all, func(r testRecord) bool { return !isVictim(r) })} {
 			for topic, f := range slidesOf(t, comparisontest.Workload(t, records)) {
 				expectEveryBarLabelled(t, name+", "+topic, f)
 			}

@@ -13,6 +13,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/dimension"
 	"github.com/benchctl/benchctl/internal/model/hardware"
 	"github.com/benchctl/benchctl/internal/model/metric"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/chart"
 	"github.com/benchctl/benchctl/internal/workload"
@@ -145,7 +146,7 @@ func (b *builder) statesParam(key string) bool {
 		return condition.Of(withSeries(b.l, func(s *comparison.Series) bool { return s == own })).Only(loadInSubtitle...)
 	}
 	drawn := b.shown.Series[0]
-	others := slices.DeleteFunc(slices.Clone(b.l.Keys), func(other string) bool { return other == key })
+	others := moreslices.Filter(b.l.Keys, func(other string) bool { return other != key })
 	changesThem := func(s *comparison.Series) bool {
 		differsOnlyInKey := s != drawn && slices.Equal(valuesOf(b.l, s, others), valuesOf(b.l, drawn, others))
 		return differsOnlyInKey && len(conditionsOf(drawn).Without(conditionsOf(s))) > 0

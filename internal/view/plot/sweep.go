@@ -7,9 +7,9 @@ import (
 
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/model/dimension"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/text/usererr"
-	"github.com/benchctl/benchctl/internal/view/document"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
@@ -36,7 +36,7 @@ func swept(runs []*comparison.Run, over string) (string, error) {
 			keys = append(keys, key)
 		}
 	}
-	varying := slices.DeleteFunc(slices.Clone(keys), func(key string) bool { return !isSwept(runs, key) })
+	varying := moreslices.Filter(keys, func(key string) bool { return isSwept(runs, key) })
 	if len(varying) == 0 && vary("nodes") {
 		varying = []string{"nodes"}
 	}
@@ -87,8 +87,8 @@ func swept(runs []*comparison.Run, over string) (string, error) {
 // one store. They are series of a chart unless the user asks to plot over them.
 func sweptSettings(runs []*comparison.Run) []string {
 	stores := selection.GroupBy(runs, "store")
-	return slices.DeleteFunc(selection.KeysOf(runs), func(key string) bool {
-		return !isSetting(key) || !slices.ContainsFunc(stores, func(store selection.Group[*comparison.Run]) bool { return selection.Differs(store.Rows, key) })
+	return moreslices.Filter(selection.KeysOf(runs), func(key string) bool {
+		return isSetting(key) && slices.ContainsFunc(stores, func(store selection.Group[*comparison.Run]) bool { return selection.Differs(store.Rows, key) })
 	})
 }
 
@@ -120,5 +120,5 @@ func nameOf(key string) string {
 }
 
 func nameAll(keys []string) string {
-	return strings.Join(document.Map(keys, nameOf), ", ")
+	return strings.Join(moreslices.Map(keys, nameOf), ", ")
 }

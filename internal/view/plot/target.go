@@ -8,6 +8,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/sizing"
 	"github.com/benchctl/benchctl/internal/model/metric"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/chart"
 	"github.com/benchctl/benchctl/internal/view/slide"
@@ -104,7 +105,7 @@ func targetTitle(l *conclusion.Workload, drawn []sizing.CapacityMeasure) string 
 }
 
 func explainPaleBars(s *sizing.Sizing) string {
-	pale := slices.DeleteFunc(slices.Clone(s.Candidates), func(c *sizing.Candidate) bool { return !isOpen(c.Result) })
+	pale := moreslices.Filter(s.Candidates, func(c *sizing.Candidate) bool { return isOpen(c.Result) })
 	switch {
 	case len(pale) == 0:
 		return ""

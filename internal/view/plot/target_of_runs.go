@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/sizing"
 	"github.com/benchctl/benchctl/internal/analysis/targetcheck"
 	"github.com/benchctl/benchctl/internal/model/stats"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/chart"
 	"github.com/benchctl/benchctl/internal/view/slide"
@@ -37,7 +38,7 @@ func targetsOfRuns(l *conclusion.Workload, _ Options) (chart.Figure, error) {
 		f.Title = slide.Title(append(found.Titles(), f.Title)...)
 	}
 	for _, name := range found.Names {
-		results := slices.DeleteFunc(slices.Clone(l.Details.Targets), func(r comparison.TargetResult) bool { return r.Required != name })
+		results := moreslices.Filter(l.Details.Targets, func(r comparison.TargetResult) bool { return r.Required == name })
 		resultOf := func(s *comparison.Series) (own comparison.TargetResult) {
 			i := slices.IndexFunc(results, func(r comparison.TargetResult) bool { return isResultOf(r, s) })
 			if i >= 0 {

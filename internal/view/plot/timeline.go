@@ -13,6 +13,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/stats"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/text/usererr"
 	"github.com/benchctl/benchctl/internal/view/chart"
@@ -232,7 +233,7 @@ func (t timed) addUsage(to *strips) {
 // cluster only the nodes that a fault hit first keep theirs.
 func (t timed) processCurves(processes []string, lines [][]chart.Point) (curves []curve) {
 	const mostNames = 3
-	named := slices.DeleteFunc(slices.Clone(processes), record.IsClient)
+	named := moreslices.Filter(processes, func(s string) bool { return !record.IsClient(s) })
 	if len(named) > mostNames {
 		named = nil
 		for _, f := range t.faults {

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/chart"
 )
@@ -92,7 +93,7 @@ func isAboutMetrics(e record.Event) bool {
 // loadEvents returns the events during the load, with nearly simultaneous ones grouped.
 func (t timed) loadEvents() [][]record.Event {
 	end := t.end()
-	during := slices.DeleteFunc(slices.Clone(t.runTimeline.Events), t.repeatsFault)
+	during := moreslices.Filter(t.runTimeline.Events, func(e record.Event) bool { return !t.repeatsFault(e) })
 	for _, f := range t.faults {
 		during = append(during, eventsOf(f)...)
 	}

@@ -5,6 +5,7 @@ import (
 
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/model/stats"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/workload"
 )
 
@@ -34,8 +35,8 @@ func rowsOfPart(f workload.Figure, of comparison.Part, rows []*comparison.Row) [
 	if f.OfFaults() {
 		rows = comparison.FaultRowsOf(rows, of)
 	}
-	return slices.DeleteFunc(slices.Clone(rows), func(r *comparison.Row) bool {
-		return r.Phase != of.Phase || of.Group != "" && r.Group != of.Group || !f.OfPhase() && r.Op != of.Op
+	return moreslices.Filter(rows, func(r *comparison.Row) bool {
+		return r.Phase == of.Phase && (of.Group == "" || r.Group == of.Group) && (f.OfPhase() || r.Op == of.Op)
 	})
 }
 

@@ -16,6 +16,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/stats"
 	"github.com/benchctl/benchctl/internal/model/warning"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/text/usererr"
 	"github.com/benchctl/benchctl/internal/view/chart"
@@ -89,7 +90,7 @@ func verdictOfSides(l *conclusion.Workload, d *difference.Differences, o Options
 	if slices.ContainsFunc(leading, differsFromBars) {
 		f.Notes = append(f.Notes, unlikeBars)
 	}
-	gaps := slices.DeleteFunc(slices.Clone(d.Gaps), func(g difference.Gap) bool { return g.Metric != d.Primary && !slices.Contains(requested, g.Metric) })
+	gaps := moreslices.Filter(d.Gaps, func(g difference.Gap) bool { return g.Metric == d.Primary || slices.Contains(requested, g.Metric) })
 	if len(gaps) > 0 {
 		g := gaps[0]
 		f.Missing = append(f.Missing, fmt.Sprintf("%s not compared, such as %s of %s: %s", format.Count(len(gaps), "result"), g.Metric, g.Name, g.Reason))
@@ -105,7 +106,7 @@ func verdictOfSides(l *conclusion.Workload, d *difference.Differences, o Options
 
 // withLeads returns those cells of one metric that get a lead.
 func withLeads(d *difference.Differences, cells []difference.Compared) []difference.Compared {
-	return slices.DeleteFunc(slices.Clone(cells), func(c difference.Compared) bool { return repeatsLead(d, cells, c) })
+	return moreslices.Filter(cells, func(c difference.Compared) bool { return !repeatsLead(d, cells, c) })
 }
 
 // repeatsLead reports whether a cell's throughput follows from a total among the cells.
@@ -225,8 +226,8 @@ func isDecided(c difference.Compared) bool {
 // sideCaveats returns the caveats of a comparison of sides that concern a chart of the given metrics.
 func sideCaveats(d *difference.Differences, metrics ...string) []comparison.Caveat {
 	showsUsage := slices.ContainsFunc(metrics, func(name string) bool { return metric.Of(name).Group == metric.Resources })
-	return slices.DeleteFunc(slices.Clone(d.Caveats), func(c comparison.Caveat) bool {
-		return c.Code == warning.UsageUnknown.Code && !showsUsage
+	return moreslices.Filter(d.Caveats, func(c comparison.Caveat) bool {
+		return c.Code != warning.UsageUnknown.Code || showsUsage
 	})
 }
 
@@ -239,11 +240,11 @@ func shownCells(d *difference.Differences, requested []string) (groups [][]diffe
 		return nil
 	}
 	of := func(name string) []difference.Compared {
-		return slices.DeleteFunc(slices.Clone(all), func(c difference.Compared) bool { return c.Table.Name != name || c.Row.RepeatsOperation() })
+		return moreslices.Filter(all, func(c difference.Compared) bool { return c.Table.Name == name && !c.Row.RepeatsOperation() })
 	}
-	primary := slices.DeleteFunc(slices.Clone(all), func(c difference.Compared) bool { return !c.Primary })
-	first := slices.DeleteFunc(slices.Clone(all), func(c difference.Compared) bool {
-		return !c.Primary && !slices.ContainsFunc(primary, func(share difference.Compared) bool { return leadsFor(d, c, share) })
+	primary := moreslices.Filter(all, func(c difference.Compared) bool { return c.Primary })
+	first := moreslices.Filter(all, func(c difference.Compared) bool {
+		return c.Primary || slices.ContainsFunc(primary, func(share difference.Compared) bool { return leadsFor(d, c, share) })
 	})
 	if len(first) == 0 {
 		first = of(all[0].Table.Name)
@@ -265,7 +266,7 @@ const noIntervals = "no confidence intervals: "
 
 // intervalCaption gives the margin and the confidence levels of the intervals.
 func intervalCaption(d *difference.Differences, cells []difference.Compared) []string {
-	cells = slices.DeleteFunc(slices.Clone(cells), func(c difference.Compared) bool { return c.NoLead != "" })
+	cells = moreslices.Filter(cells, func(c difference.Compared) bool { return c.NoLead == "" })
 	if len(cells) == 0 { // each row says why
 		return nil
 	}

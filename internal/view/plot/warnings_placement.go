@@ -13,6 +13,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/warning"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/view/chart"
 )
 
@@ -95,7 +96,7 @@ func addCaveats(f *chart.Figure, l *conclusion.Workload, title claim, caveats []
 
 // warnOfViolations is for the charts of one experiment that do not have the caveat on incomplete runs.
 func warnOfViolations(f *chart.Figure, l *conclusion.Workload) {
-	own := slices.DeleteFunc(slices.Clone(l.SelectedRuns), func(r *comparison.Run) bool { return r.Experiment != l.Runs[0].Experiment })
+	own := moreslices.Filter(l.SelectedRuns, func(r *comparison.Run) bool { return r.Experiment == l.Runs[0].Experiment })
 	text := describeViolations(own)
 	if text != "" {
 		f.Warnings = slices.Insert(f.Warnings, 0, text)

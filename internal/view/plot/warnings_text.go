@@ -12,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/model/warning"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/workload"
 	"github.com/benchctl/benchctl/internal/workload/selection"
@@ -88,7 +89,7 @@ func (t topic) sentence(drawn *conclusion.Workload, caveats []comparison.Caveat)
 	kind := warning.Lookup(worst.Code)
 	affected := affectedSeries(drawn, caveats...)
 	if kind == warning.OperationsFailed && affected == nil { // failures during a fault are only a note, however many
-		affected = slices.DeleteFunc(slices.Clone(drawn.Series), func(s *comparison.Series) bool { return !highestErrorRate(drawn.Parts, s).serious })
+		affected = moreslices.Filter(drawn.Series, func(s *comparison.Series) bool { return highestErrorRate(drawn.Parts, s).serious })
 	}
 	if t.concern == ofInvalid { // the same warning may be only a caution for other series
 		affected = slices.DeleteFunc(affected, func(s *comparison.Series) bool {
@@ -142,7 +143,7 @@ func (t topic) sentence(drawn *conclusion.Workload, caveats []comparison.Caveat)
 // describeViolations names the guarantees that each store violated in some runs, or returns "".
 func describeViolations(runs []*comparison.Run) string {
 	var sentences []string
-	violating := slices.DeleteFunc(slices.Clone(runs), func(r *comparison.Run) bool { return r.Verified != record.Violated })
+	violating := moreslices.Filter(runs, func(r *comparison.Run) bool { return r.Verified == record.Violated })
 	for _, store := range selection.GroupBy(violating, "store") {
 		var guarantees []string
 		for _, r := range store.Rows {
@@ -167,8 +168,8 @@ func withSubject(l *conclusion.Workload, affected []*comparison.Series, message 
 func describeFailures(l *conclusion.Workload, series []*comparison.Series) string {
 	worst := highestErrorRate(l.Parts, series...)
 	isLower := func(s *comparison.Series) bool { return highestErrorRate(l.Parts, s).text != worst.text }
-	highest := slices.DeleteFunc(slices.Clone(series), isLower)
-	lower := slices.DeleteFunc(slices.Clone(series), func(s *comparison.Series) bool { return !isLower(s) })
+	highest := moreslices.Filter(series, func(s *comparison.Series) bool { return !isLower(s) })
+	lower := moreslices.Filter(series, func(s *comparison.Series) bool { return isLower(s) })
 	requests := strings.TrimSpace(highestErrorRate(l.Parts, highest...).only + " requests")
 	text := "of the " + requests + " to " + nameSeries(l, highest) + ", " + cmp.Or(worst.text, "some failed")
 	if len(lower) > 0 {

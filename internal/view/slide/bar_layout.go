@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"slices"
 	"strings"
+
+	"github.com/benchctl/benchctl/internal/moreslices"
 )
 
 const (
@@ -365,8 +367,8 @@ func (r barRow) group(p Panel) (g Group) {
 
 // named returns the limits whose labels stand below a row, because they end there.
 func (y barLayout) named(p Panel, row int) []Rule {
-	return slices.DeleteFunc(slices.Clone(y.rows[row].group(p).Limits), func(r Rule) bool {
-		return r.Label == "" || row+1 < len(y.rows) && slices.Contains(y.rows[row+1].group(p).Limits, r)
+	return moreslices.Filter(y.rows[row].group(p).Limits, func(r Rule) bool {
+		return r.Label != "" && (row+1 >= len(y.rows) || !slices.Contains(y.rows[row+1].group(p).Limits, r))
 	})
 }
 

@@ -1,10 +1,10 @@
 package tables
 
 import (
-	"slices"
 	"strings"
 
 	"github.com/benchctl/benchctl/internal/analysis/sizing"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/document"
 )
@@ -23,7 +23,7 @@ func CapacityFindings(all []*sizing.Capacity) (groups []Group) {
 // Capacities returns a table for each search that has runs, with a column for each step that ran.
 func Capacities(all []*sizing.Capacity) (tables []Named) {
 	for _, c := range all {
-		steps := slices.DeleteFunc(slices.Clone(c.Steps), func(s sizing.CapacityStep) bool { return len(s.Runs) == 0 })
+		steps := moreslices.Filter(c.Steps, func(s sizing.CapacityStep) bool { return len(s.Runs) > 0 })
 		if len(steps) == 0 {
 			continue
 		}

@@ -8,6 +8,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/summary"
 	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/plan/nextcommand"
 	"github.com/benchctl/benchctl/internal/text/escape"
 	"github.com/benchctl/benchctl/internal/text/format"
@@ -19,7 +20,7 @@ import (
 // most threads.
 func Waits(s *summary.Summary) (tables []Named) {
 	for _, key := range []string{selection.Disk, selection.Fsync, selection.Distance} {
-		waits := slices.DeleteFunc(slices.Clone(s.Waits), func(w summary.Wait) bool { return w.Key != key })
+		waits := moreslices.Filter(s.Waits, func(w summary.Wait) bool { return w.Key == key })
 		if len(waits) == 0 {
 			continue
 		}

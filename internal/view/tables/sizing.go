@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/sizing"
 	"github.com/benchctl/benchctl/internal/model/metric"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/document"
 )
@@ -165,7 +166,7 @@ func resourceCells(c *sizing.Candidate) []string {
 // SizingSteps has a row for each step that was measured.
 func SizingSteps(s *sizing.Sizing) Table {
 	t := Table{Columns: []Column{{"candidate", false}, {"load", true}, {"runs", false}}}
-	measures := slices.DeleteFunc(slices.Clone(s.Measures), IsOfFault)
+	measures := moreslices.Filter(s.Measures, func(m sizing.CapacityMeasure) bool { return !IsOfFault(m) })
 	for _, m := range measures {
 		t.Columns = append(t.Columns, Column{m.Name, true})
 	}

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/view/document"
 )
 
@@ -82,7 +83,7 @@ func (t Table) whole() document.Table {
 
 func (t Table) withoutColumn(name string) Table {
 	i := slices.IndexFunc(t.Columns, func(c Column) bool { return c.Name == name })
-	rows := document.Map(t.Rows, func(row []string) []string { return slices.Concat(row[:i], row[i+1:]) })
+	rows := moreslices.Map(t.Rows, func(row []string) []string { return slices.Concat(row[:i], row[i+1:]) })
 	return Table{slices.Concat(t.Columns[:i], t.Columns[i+1:]), rows}
 }
 

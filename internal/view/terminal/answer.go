@@ -15,6 +15,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/summary"
 	"github.com/benchctl/benchctl/internal/analysis/verdict"
 	"github.com/benchctl/benchctl/internal/model/metric"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/escape"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/answer"
@@ -41,8 +42,8 @@ func (t Terminal) NewBuilder(c *conclusion.Comparison, asked []*difference.Diffe
 	if b.detailed() {
 		b.scope.Hidden = nil
 	}
-	shown := without(c.Workloads, func(l *conclusion.Workload) bool {
-		return slices.Contains(b.scope.Hidden, l.Ref()) || asked != nil && b.askedOf(l) == nil && l.SearchVerdict() == nil
+	shown := moreslices.Filter(c.Workloads, func(l *conclusion.Workload) bool {
+		return !slices.Contains(b.scope.Hidden, l.Ref()) && (asked == nil || b.askedOf(l) != nil || l.SearchVerdict() != nil)
 	})
 	b.Comparison = c.With(shown)
 	return b
@@ -96,7 +97,7 @@ func (b *Builder) verdict(grids []*Grid) document.Block {
 	v.Suspects = nil
 	v.Ungated = nil
 	v.Gate = new(*v.Gate)
-	v.Gate.Checked = document.Map(v.Gate.Checked, func(c difference.Checked) difference.Checked {
+	v.Gate.Checked = moreslices.Map(v.Gate.Checked, func(c difference.Checked) difference.Checked {
 		if len(c.Exceeded) > 0 {
 			c.Exceeded = []string{format.Count(len(c.Exceeded), "result")}
 		}
@@ -109,8 +110,8 @@ func (b *Builder) verdict(grids []*Grid) document.Block {
 func (b *Builder) Alerts(grids []*Grid) []answer.Note {
 	violated := b.scope.Violated
 	if len(grids) > 0 {
-		violated = without(violated, func(id int64) bool {
-			return !slices.ContainsFunc(grids, func(g *Grid) bool { return slices.Contains(comparison.ExperimentsOf(g.Runs), id) })
+		violated = moreslices.Filter(violated, func(id int64) bool {
+			return slices.ContainsFunc(grids, func(g *Grid) bool { return slices.Contains(comparison.ExperimentsOf(g.Runs), id) })
 		})
 	}
 	where := finding.NameExperiments(violated)
@@ -134,7 +135,7 @@ func (b *Builder) Section(g *Grid) (s answer.Section) {
 	unlike := g.addWarnings(&s, shown, b.askForMore())
 	s.Tables = g.tables(b.namedMetrics())
 	s.Alerts = append(s.Alerts, g.stateUnlike(unlike)...)
-	s.Warnings = without(s.Warnings, g.explainsNoCell)
+	s.Warnings = moreslices.Filter(s.Warnings, func(n answer.Note) bool { return !g.explainsNoCell(n) })
 	s.Finding = b.finding(g)
 	var facts []string
 	if !g.statesVerdict() { // which has them
@@ -143,7 +144,7 @@ func (b *Builder) Section(g *Grid) (s answer.Section) {
 	if g.Sides != nil && !g.compares {
 		facts = append(facts, "No side has a setup in common with the baseline, "+g.Names[0]+", so the table shows no changes.")
 	}
-	for _, text := range without(append(facts, condition.StateFailover(shown.Runs)), equalTo("")) {
+	for _, text := range moreslices.Filter(append(facts, condition.StateFailover(shown.Runs)), isNotEmpty) {
 		s.Alerts = append(s.Alerts, answer.Note{Text: text})
 	}
 	for i := range s.Tables {
@@ -166,8 +167,8 @@ func (b *Builder) Section(g *Grid) (s answer.Section) {
 		n.Mark = format.If(len(s.Tables) > 0, n.Mark)
 		return n
 	}
-	s.Alerts = document.Map(s.Alerts, withoutIdleMark)
-	s.Warnings = document.Map(s.Warnings, withoutIdleMark)
+	s.Alerts = moreslices.Map(s.Alerts, withoutIdleMark)
+	s.Warnings = moreslices.Map(s.Warnings, withoutIdleMark)
 	return s
 }
 
@@ -180,7 +181,7 @@ func StateConcerns(s *summary.Summary) (sentences []string) {
 }
 
 func (t Terminal) namedMetrics() (figures []workload.Figure) {
-	for _, name := range without(strings.Split(t.Metrics, ","), equalTo("")) {
+	for _, name := range moreslices.Filter(strings.Split(t.Metrics, ","), isNotEmpty) {
 		figures = append(figures, workload.Figure(name))
 	}
 	return figures
@@ -214,8 +215,8 @@ func (b *Builder) finding(g *Grid) (sentences []string) {
 		sentences = append(sentences, g.Concluded.Targets)
 	}
 	shown := comparison.ExperimentsOf(g.Runs)
-	judged := without(g.Concluded.Experiments, func(e summary.ExperimentFinding) bool {
-		return !b.detailed() && (e.Verdict == nil || !slices.Contains(shown, e.Experiment))
+	judged := moreslices.Filter(g.Concluded.Experiments, func(e summary.ExperimentFinding) bool {
+		return b.detailed() || e.Verdict != nil && slices.Contains(shown, e.Experiment)
 	})
 	found := g.Concluded.Findings
 	for _, st := range found.Statements() {
@@ -229,7 +230,7 @@ func (b *Builder) finding(g *Grid) (sentences []string) {
 	if !g.statesVerdict() { // they qualify the values even without a leader
 		sentences = append(sentences, found.Qualifiers()...)
 	}
-	sentences = append(sentences, without([]string{g.stateUnequalSizes(), g.stateThreadWaits()}, equalTo(""))...)
+	sentences = append(sentences, moreslices.Filter([]string{g.stateUnequalSizes(), g.stateThreadWaits()}, isNotEmpty)...)
 	return append(sentences, (&summary.Summary{Experiments: judged}).OtherFindings()...)
 }
 
@@ -267,13 +268,13 @@ func (b *Builder) tablesOverTime(l *conclusion.Workload) []*history.Table {
 	if !b.scope.Listed || b.detailed() || b.Metrics != "" {
 		return nil
 	}
-	return without(tables.OpeningOverTime(b.Comparison), func(t *history.Table) bool {
+	return moreslices.Filter(tables.OpeningOverTime(b.Comparison), func(t *history.Table) bool {
 		var covered []int64
 		for _, row := range t.Rows {
 			covered = append(covered, row.Experiment)
 		}
-		lacksSome := len(without(comparison.ExperimentsOf(l.Selected().Runs), among(covered))) > 0
-		return t.Workload != l.Ref() || t.OfSizings() || lacksSome || t.Reference == "" && len(comparison.ExperimentsOf(l.Selected().Runs)) <= 2
+		lacksSome := len(moreslices.Filter(comparison.ExperimentsOf(l.Selected().Runs), func(s int64) bool { return !slices.Contains(covered, s) })) > 0
+		return t.Workload == l.Ref() && !t.OfSizings() && !lacksSome && (t.Reference != "" || len(comparison.ExperimentsOf(l.Selected().Runs)) > 2)
 	})
 }
 
@@ -339,7 +340,7 @@ func WithoutContest(l *conclusion.Workload, s *summary.Summary) *summary.Summary
 	found := *s.Findings
 	found.Concerns.Regressions = nil
 	stated := *s
-	stated.Sentences = without([]string{"A sweep over " + SideKeys(s.Differences) + ", whose steps are not ranked.", found.StateConcerns()}, equalTo(""))
+	stated.Sentences = moreslices.Filter([]string{"A sweep over " + SideKeys(s.Differences) + ", whose steps are not ranked.", found.StateConcerns()}, isNotEmpty)
 	stated.Brief = strings.Join(stated.Sentences, " ")
 	stated.Ranking = nil
 	if l.Part(s.Differences.Workload).Unfinished == nil && s.LikeForLike() {

@@ -8,6 +8,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/difference"
 	"github.com/benchctl/benchctl/internal/analysis/history"
 	"github.com/benchctl/benchctl/internal/model/warning"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/document"
 	"github.com/benchctl/benchctl/internal/view/tables"
@@ -18,7 +19,7 @@ import (
 // otherTables returns what follows the results of a workload: its targets, and the changes in its servers.
 func (b *Builder) otherTables(g *Grid) (doc document.Document) {
 	if b.targets {
-		doc.Add(tables.TargetsBlock(without(b.Targets, func(r comparison.TargetResult) bool { return r.Workload != g.Whole.Ref() })))
+		doc.Add(tables.TargetsBlock(moreslices.Filter(b.Targets, func(r comparison.TargetResult) bool { return r.Workload == g.Whole.Ref() })))
 	}
 	if g.Asked != nil {
 		doc.Add(tables.Explanations(g.Asked))
@@ -38,13 +39,13 @@ func (b *Builder) otherTables(g *Grid) (doc document.Document) {
 		}
 		doc.Add(document.Warnings(further...))
 	}
-	return append(doc, document.Sentences(without(append([]string{g.Concluded.Basis}, g.Concluded.Notes...), equalTo(""))))
+	return append(doc, document.Sentences(moreslices.Filter(append([]string{g.Concluded.Basis}, g.Concluded.Notes...), isNotEmpty)))
 }
 
 // appendix returns the targets and warnings that no section has.
 func (b *Builder) appendix(grids []*Grid) (doc document.Document) {
 	if b.targets {
-		doc.Add(tables.TargetsBlock(without(b.Targets, func(r comparison.TargetResult) bool { return b.hasResults(r.Workload) })))
+		doc.Add(tables.TargetsBlock(moreslices.Filter(b.Targets, func(r comparison.TargetResult) bool { return !b.hasResults(r.Workload) })))
 	}
 	warnings := b.warningsOfNoSection()
 	if !b.detailed() || len(grids) == 0 {
@@ -57,8 +58,8 @@ func (b *Builder) appendix(grids []*Grid) (doc document.Document) {
 		}
 	}
 	facts := slices.Concat([]string{format.If(compared != nil, tables.DescribeTests(compared))}, b.Guarantees, b.Verified, b.Machines)
-	overTime := without(tables.OpeningOverTime(b.Comparison), (*history.Table).OfSizings)
-	return append(doc, changesDocument(b.Comparison, overTime), document.Notes(without(facts, equalTo("")), warnings))
+	overTime := moreslices.Filter(tables.OpeningOverTime(b.Comparison), func(t *history.Table) bool { return !t.OfSizings() })
+	return append(doc, changesDocument(b.Comparison, overTime), document.Notes(moreslices.Filter(facts, isNotEmpty), warnings))
 }
 
 // warningsOfNoSection returns the warnings that belong to no section of the answer.

@@ -13,6 +13,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/verdict"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/stats"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/answer"
 	"github.com/benchctl/benchctl/internal/view/tables"
@@ -33,7 +34,7 @@ func (g *Grid) change(at position, side int, m metric.Metric) (change answer.Cha
 	c.Cell = c.Row.Pair(base, side)
 	c.Versus = base
 	c.Side = side
-	gated := without(g.gated[c.Row], func(r gate.Result) bool { return r.Side != side })
+	gated := moreslices.Filter(g.gated[c.Row], func(r gate.Result) bool { return r.Side == side })
 	if len(gated) > 0 {
 		c = gated[0].Compared
 	}

@@ -16,6 +16,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/gate"
 	"github.com/benchctl/benchctl/internal/analysis/verdict"
 	"github.com/benchctl/benchctl/internal/model/stats"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/testing/comparisontest"
 	"github.com/benchctl/benchctl/internal/testing/viewtest"
 	"github.com/benchctl/benchctl/internal/view/answer"
@@ -174,7 +175,7 @@ func TestAnInconclusiveChangeSaysWhyItsIntervalExcludesZero(t *testing.T) {
 				}
 			}
 			a := Terminal{More: "--notes", Metrics: "p50"}.NewBuilder(c, all).build()
-			got := without(rowsOfAnswer(a), func(r answer.Row) bool { return r.Metric.Name != "p50" })[0].Cells[1].Change
+			got := moreslices.Filter(rowsOfAnswer(a), func(r answer.Row) bool { return r.Metric.Name == "p50" })[0].Cells[1].Change
 			if got.Verdict != want || strings.Contains(a.Sections[0].Footer, "number of tests") != (speed > 1) {
 				t.Errorf("by %s: %+v with the footer %q, want %s", key, got, a.Sections[0].Footer, want)
 			}

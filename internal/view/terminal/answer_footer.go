@@ -16,9 +16,9 @@ import (
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/stats"
 	"github.com/benchctl/benchctl/internal/model/warning"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/answer"
-	"github.com/benchctl/benchctl/internal/view/document"
 	"github.com/benchctl/benchctl/internal/view/tables"
 	"github.com/benchctl/benchctl/internal/workload"
 )
@@ -82,7 +82,7 @@ func (g *Grid) footer(all []answer.Table, shown *conclusion.Workload) string {
 // Paragraph makes a sentence of each text that is not empty.
 func Paragraph(texts ...string) string {
 	sentence := func(text string) string { return strings.TrimSuffix(tables.Sentence(text), ".") + "." }
-	return strings.Join(document.Map(without(texts, equalTo("")), sentence), " ")
+	return strings.Join(moreslices.Map(moreslices.Filter(texts, isNotEmpty), sentence), " ")
 }
 
 // describeValues says how the values of some tables summarize their runs.

@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/setupdiff"
 	"github.com/benchctl/benchctl/internal/analysis/summary"
 	"github.com/benchctl/benchctl/internal/model/metric"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
@@ -181,7 +182,7 @@ func (g *Grid) addLine(line comparison.Part, c difference.Compared) {
 	samePhase := func(p comparison.Part) bool { return p.Phase == line.Phase }
 	switch {
 	case c.Table.OfFaults():
-		g.faults = append(without(g.faults, samePhase), line)
+		g.faults = append(moreslices.Filter(g.faults, func(p comparison.Part) bool { return !samePhase(p) }), line)
 	case line.Op != "" || !slices.ContainsFunc(g.lines, samePhase):
 		g.lines = append(g.lines, line)
 	}
@@ -197,7 +198,7 @@ func (g *Grid) unsharedSetups() (setups []*gridSetup) {
 	}
 	known := map[string]*gridSetup{}
 	for side, of := range g.Sides.Sides {
-		runs := without(of.Members(), func(r *comparison.Run) bool { return missing[r] == nil })
+		runs := moreslices.Filter(of.Members(), func(r *comparison.Run) bool { return missing[r] != nil })
 		for _, group := range selection.GroupBy(runs, g.keys...) {
 			id := strings.Join(group.Values, "\x00")
 			if known[id] == nil {
@@ -257,7 +258,7 @@ func (g *Grid) shownRuns() *conclusion.Workload {
 			}
 		}
 	}
-	shown.Runs = without(shown.Runs, func(r *comparison.Run) bool { return !hasRow[r] })
-	shown.Series = without(shown.Series, func(s *comparison.Series) bool { return !hasRow[s.Rows[0].Run] })
+	shown.Runs = moreslices.Filter(shown.Runs, func(r *comparison.Run) bool { return hasRow[r] })
+	shown.Series = moreslices.Filter(shown.Series, func(s *comparison.Series) bool { return hasRow[s.Rows[0].Run] })
 	return shown
 }

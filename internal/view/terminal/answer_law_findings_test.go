@@ -15,6 +15,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/summary"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/storename"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/testing/comparisontest"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/internal/view/answer"
@@ -193,7 +194,7 @@ func TestLawNarrowingKeepsTheEstimate(t *testing.T) {
 		records := slices.DeleteFunc(m.records(random), func(r comparisontest.Record) bool { return r.Run == lost })
 		whole := rowsOfAnswer(answerTo(t, records))
 		for _, at := range plantedSizes {
-			s, _ := printScreen(t, slices.DeleteFunc(slices.Clone(records), func(r comparisontest.Record) bool { return plantedSize{r.Nodes, r.Threads} != at }), 0)
+			s, _ := printScreen(t, moreslices.Filter(records, func(r comparisontest.Record) bool { return plantedSize{r.Nodes, r.Threads} == at }), 0)
 			setup := []string{strconv.Itoa(at.nodes), strconv.Itoa(at.threads)}
 			var got string
 			for _, row := range whole {
@@ -217,7 +218,7 @@ func TestLawEveryOperationHasARow(t *testing.T) {
 	forSeeds(lawSeeds/2, func(random *rand.Rand) {
 		all := rowsOfAnswer(answerTo(t, interacting(random, 2, random.IntN(2) == 0).records(random)))
 		for _, op := range plantedOps {
-			rows := without(all, func(r answer.Row) bool { return r.Op != op })
+			rows := moreslices.Filter(all, func(r answer.Row) bool { return r.Op == op })
 			if len(rows) != len(plantedSizes) {
 				t.Fatalf("%s has %d rows", op, len(rows))
 			}

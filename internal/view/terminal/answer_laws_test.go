@@ -13,6 +13,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/difference"
 	"github.com/benchctl/benchctl/internal/analysis/results"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/internal/view/answer"
 )
@@ -201,7 +202,7 @@ func nodesOf(row answer.Row) string {
 // cellsOf returns the values and changes of the main experiment by their row and side.
 func cellsOf(a answer.Answer) map[string]string {
 	cells := map[string]string{}
-	for _, row := range without(rowsOfAnswer(a), func(row answer.Row) bool { return nodesOf(row) == "7" }) {
+	for _, row := range moreslices.Filter(rowsOfAnswer(a), func(row answer.Row) bool { return nodesOf(row) != "7" }) {
 		for side, c := range row.Cells {
 			key := fmt.Sprintf("%s nodes, %s %s, side %d", nodesOf(row), row.Op, row.Metric.Name, side)
 			cells[key] = fmt.Sprintf("%.9g %s %s %s %s", c.Value.Value, c.Value.Instead, c.Change.Effect, c.Change.Interval, c.Change.Verdict)
@@ -258,7 +259,7 @@ func checkRowsArePrinted(t *testing.T, rows []answer.Row, views []view) {
 			words[strings.TrimRight(word, ",;")]++
 		}
 		for _, row := range rows {
-			for _, c := range without(row.Cells, func(c answer.Cell) bool { return c.Value.N == 0 }) {
+			for _, c := range moreslices.Filter(row.Cells, func(c answer.Cell) bool { return c.Value.N != 0 }) {
 				for word := range strings.FieldsSeq(row.Metric.Unit.Format(c.Value.Value) + " " + c.Change.Effect + " " + c.Change.Verdict) {
 					word = strings.TrimRight(word, ",;")
 					if words[word] == 0 {
@@ -301,7 +302,7 @@ func checkSectionsAreShort(t *testing.T, query string, r reply) {
 		s.Differs = nil
 		s.Alerts = nil
 		for _, v := range viewsOfAnswer(t, answer.Answer{Sections: []answer.Section{s}}) {
-			lines := without(strings.Split(v.text, "\n"), equalTo(""))
+			lines := moreslices.Filter(strings.Split(v.text, "\n"), isNotEmpty)
 			if v.columns >= screenColumns && len(lines) > maxLines {
 				t.Fatalf("%s has more than %d lines %s", query, maxLines, v)
 			}

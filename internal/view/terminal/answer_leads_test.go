@@ -12,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/summary"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/warning"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/testing/comparisontest"
 	"github.com/benchctl/benchctl/internal/view/answer"
 	"github.com/benchctl/benchctl/internal/workload"
@@ -191,7 +192,7 @@ func TestAMedianThatIncludesATimeoutIsMarked(t *testing.T) {
 			}
 		})
 		cell := Terminal{More: "--notes"}.NewBuilder(compared, nil).build().Sections[0].Tables[0].Rows[0].Cells[0]
-		marked := without(append(cell.Beside, cell.Value), func(v answer.Value) bool { return v.Remark == "" || v.Value < float64(30*time.Second) })
+		marked := moreslices.Filter(append(cell.Beside, cell.Value), func(v answer.Value) bool { return v.Remark != "" && v.Value >= float64(30*time.Second) })
 		if len(marked) != want || (cell.Value.Remark == "") != (want == 0) {
 			t.Errorf("%d timeouts: got %+v", timeouts, cell)
 		}

@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/stats"
 	"github.com/benchctl/benchctl/internal/model/storename"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/view/answer"
 	"github.com/benchctl/benchctl/internal/workload"
 	"github.com/benchctl/benchctl/internal/workload/selection"
@@ -91,8 +92,8 @@ func (g *Grid) operationMetrics(named []workload.Figure) MetricChoice {
 	if g.compares && !g.comparesProducts() {
 		compared = append(compared, string(workload.FigureThroughput), string(workload.FigureP99))
 	}
-	declared := without(g.Answers.Figures, func(f workload.Figure) bool { return metric.Of(f).AnswerOnly })
-	for _, f := range slices.Concat(named, without(declared, func(f workload.Figure) bool { return f.OfLatency() || metric.Of(f).Additive })) {
+	declared := moreslices.Filter(g.Answers.Figures, func(f workload.Figure) bool { return !metric.Of(f).AnswerOnly })
+	for _, f := range slices.Concat(named, moreslices.Filter(declared, func(f workload.Figure) bool { return !f.OfLatency() && !metric.Of(f).Additive })) {
 		compared = append(compared, string(f))
 	}
 	var all []answer.Column
@@ -136,8 +137,8 @@ func (g *Grid) operationMetrics(named []workload.Figure) MetricChoice {
 func (g *Grid) askedFigures() map[workload.Figure]answer.Need {
 	const mostAsked = 2
 	needs := map[workload.Figure]answer.Need{}
-	figures := without(g.Answers.Figures, func(f workload.Figure) bool {
-		return f == workload.FigureOffered || f == workload.FigureThroughput && g.shown.keptRate
+	figures := moreslices.Filter(g.Answers.Figures, func(f workload.Figure) bool {
+		return f != workload.FigureOffered && (f != workload.FigureThroughput || !g.shown.keptRate)
 	})
 	for i, f := range figures[:min(mostAsked, len(figures))] {
 		needs[f] = answer.Kept
@@ -216,7 +217,7 @@ func (c MetricChoice) withoutBeside(wantsOffered bool) MetricChoice {
 			}
 		case column.Need == answer.Kept:
 			own.rows = append(own.rows, column.Metric)
-			own.further = without(own.further, func(m metric.Metric) bool { return m.Name == column.Name })
+			own.further = moreslices.Filter(own.further, func(m metric.Metric) bool { return m.Name != column.Name })
 		}
 	}
 	return own
@@ -259,7 +260,7 @@ func (g *Grid) FaultMetrics() MetricChoice {
 
 // add makes sure that a table has a metric, either in rows or beside the value.
 func (c *MetricChoice) add(m metric.Metric, inRows bool) {
-	c.beside = without(c.beside, func(other answer.Column) bool { return other.Name == m.Name })
+	c.beside = moreslices.Filter(c.beside, func(other answer.Column) bool { return other.Name != m.Name })
 	if inRows {
 		*c = c.withoutBeside(false)
 		c.rows = append(c.rows, m)

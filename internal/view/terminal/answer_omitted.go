@@ -13,8 +13,8 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/runchoice"
 	"github.com/benchctl/benchctl/internal/analysis/targetcheck"
 	"github.com/benchctl/benchctl/internal/analysis/verdict"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
-	"github.com/benchctl/benchctl/internal/view/document"
 	"github.com/benchctl/benchctl/internal/view/tables"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
@@ -52,7 +52,7 @@ func (b *Builder) omitted(grids []*Grid) (sentences []string) {
 		}
 	}
 	if len(left) > 0 {
-		stores := without(selection.ValuesOf(left, "store"), among(selection.ValuesOf(used, "store")))
+		stores := moreslices.Filter(selection.ValuesOf(left, "store"), func(s string) bool { return !slices.Contains(selection.ValuesOf(used, "store"), s) })
 		omitted := finding.ExperimentRuns{Experiments: inOwnArchive(comparison.ExperimentsOf(left)), Runs: len(left)}
 		runs := omitted.Besides(inOwnArchive(comparison.ExperimentsOf(used)))
 		parts = append(parts, runs+format.If(len(stores) > 0, ", including all of "+finding.List(b.selected.Names().Each(stores))))
@@ -64,9 +64,9 @@ func (b *Builder) omitted(grids []*Grid) (sentences []string) {
 	if len(workloads) > mostNamed {
 		workloads = []string{format.Count(len(workloads), "other workload")}
 	}
-	parts = without(append(parts, finding.List(workloads)), equalTo(""))
+	parts = moreslices.Filter(append(parts, finding.List(workloads)), isNotEmpty)
 	if len(grids) > 0 {
-		found[violatedGuarantee] = without(b.scope.Violated, among(comparison.ExperimentsOf(used)))
+		found[violatedGuarantee] = moreslices.Filter(b.scope.Violated, func(s int64) bool { return !slices.Contains(comparison.ExperimentsOf(used), s) })
 	}
 	if len(parts) > 0 {
 		sentences = append(sentences, "Not shown: "+strings.Join(parts, "; ")+format.If(!b.detailed(), " ("+b.More+")")+".")
@@ -97,15 +97,11 @@ func (b *Builder) experimentsBeyond(grids []*Grid) []int64 {
 			used = append(used, l.Runs...)
 		}
 	}
-	return without(b.selected.Experiments(), among(comparison.ExperimentsOf(used)))
-}
-
-func among[T comparable](all []T) func(T) bool {
-	return func(one T) bool { return slices.Contains(all, one) }
+	return moreslices.Filter(b.selected.Experiments(), func(s int64) bool { return !slices.Contains(comparison.ExperimentsOf(used), s) })
 }
 
 func inOwnArchive(ids []int64) []int64 {
-	return slices.Compact(slices.Sorted(slices.Values(document.Map(ids, func(id int64) int64 { return id % runchoice.BaselineOffset }))))
+	return slices.Compact(slices.Sorted(slices.Values(moreslices.Map(ids, func(id int64) int64 { return id % runchoice.BaselineOffset }))))
 }
 
 // omittedRuns returns the selected runs of the workload that the grid does not have.
@@ -114,7 +110,7 @@ func (g *Grid) omittedRuns() []*comparison.Run {
 	for _, r := range slices.Concat(g.Runs, g.unpooled.Runs()) {
 		used[r.ID] = true
 	}
-	return without(g.Whole.Selected().Runs, func(r *comparison.Run) bool { return used[r.ID] })
+	return moreslices.Filter(g.Whole.Selected().Runs, func(r *comparison.Run) bool { return !used[r.ID] })
 }
 
 // doubts holds the omitted experiments by what is wrong with them.

@@ -12,9 +12,9 @@ import (
 	"github.com/benchctl/benchctl/internal/model/dimension"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/storename"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/answer"
-	"github.com/benchctl/benchctl/internal/view/document"
 	"github.com/benchctl/benchctl/internal/view/tables"
 	"github.com/benchctl/benchctl/internal/workload"
 	"github.com/benchctl/benchctl/internal/workload/selection"
@@ -34,7 +34,7 @@ func (g *Grid) tables(named []workload.Figure) (tables []answer.Table) {
 	if !g.Primary().OfFaults() && g.Answers.Declared {
 		slices.Reverse(tables)
 	}
-	return without(tables, func(t answer.Table) bool { return len(t.Rows) == 0 })
+	return moreslices.Filter(tables, func(t answer.Table) bool { return len(t.Rows) > 0 })
 }
 
 // onlyAboutHeldFaults reports whether the operations are left to the details. The phase of a held fault lasts
@@ -65,10 +65,10 @@ func withoutEmptyRows(rows []answer.Row) []answer.Row {
 	for _, r := range rows {
 		hasRow[lineOf(r)] = hasRow[lineOf(r)] || !isEmpty(r)
 	}
-	return without(rows, func(r answer.Row) bool {
+	return moreslices.Filter(rows, func(r answer.Row) bool {
 		omitted := isEmpty(r) && hasRow[lineOf(r)]
 		hasRow[lineOf(r)] = true
-		return omitted
+		return !omitted
 	})
 }
 
@@ -83,7 +83,7 @@ func (g *Grid) table(choice MetricChoice) answer.Table {
 	t := answer.Table{Subject: "op", Sides: g.Names, Beside: choice.beside, ValueAt: choice.valueAt, Leads: g.asLeads, Intervals: g.detailed}
 	needsKey := func(name string) bool { return name == "none" || strings.IndexAny(name, "0123456789") == 0 }
 	if len(g.NamedBy) > 0 && g.NamedBy[0] != "store" && (!strings.HasPrefix(g.NamedBy[0], selection.LabelPrefix) || slices.ContainsFunc(g.Names, needsKey)) {
-		t.By = strings.Join(document.Map(g.NamedBy, selection.Short), ", ")
+		t.By = strings.Join(moreslices.Map(g.NamedBy, selection.Short), ", ")
 	}
 	isGiven := func(r storename.Rename) bool { return slices.Contains(g.Names, r.Name) }
 	if slices.ContainsFunc(storename.SidesOf(g.Runs).Renames, isGiven) { // the user's name is no value of the key
@@ -172,11 +172,11 @@ func (g *Grid) shownKeys() (keys []string) {
 			last = key
 		}
 	}
-	return append(without(keys, equalTo(last)), last)
+	return append(moreslices.Filter(keys, func(s string) bool { return s != last }), last)
 }
 
 func (g *Grid) valuesOf(setup *gridSetup, keys []string) []string {
-	return document.Map(keys, func(key string) string { return setup.values[slices.Index(g.keys, key)] })
+	return moreslices.Map(keys, func(key string) string { return setup.values[slices.Index(g.keys, key)] })
 }
 
 // byTitle sorts the setups, and groups them by all keys but the last.

@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/model/metric"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/testing/comparisontest"
 	"github.com/benchctl/benchctl/internal/view/answer"
 	"github.com/benchctl/benchctl/internal/view/document"
@@ -47,8 +48,8 @@ var perSecond = regexp.MustCompile(`/s\s`)
 func checkAskedFigures(t *testing.T, l *conclusion.Workload, shape comparisontest.Shape, tables string) {
 	t.Helper()
 	keptRates := !shape.Behind && !slices.ContainsFunc(l.Answering(), func(p comparison.Part) bool { return !l.Series[0].KeptRate(p) })
-	figures := without(l.Answers.Figures, func(f workload.Figure) bool {
-		return f == workload.FigureOffered || f == workload.FigureThroughput && keptRates
+	figures := moreslices.Filter(l.Answers.Figures, func(f workload.Figure) bool {
+		return f != workload.FigureOffered && (f != workload.FigureThroughput || !keptRates)
 	})
 	asked := []workload.Figure{workload.FigureP99}
 	if l.Answers.Declared {

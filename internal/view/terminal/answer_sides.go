@@ -14,9 +14,9 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/verdict"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/storename"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/answer"
-	"github.com/benchctl/benchctl/internal/view/document"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
@@ -116,15 +116,15 @@ func defaultSides(l *conclusion.Workload) []string {
 	if stores > 1 {
 		return []string{"store"}
 	}
-	axes := without(l.Keys, func(key string) bool { return !condition.IsAxis(key) })
+	axes := moreslices.Filter(l.Keys, func(key string) bool { return condition.IsAxis(key) })
 	points := selection.GroupBy(runs, axes...)
-	varied := without(points, func(g selection.Group[*comparison.Run]) bool { return len(g.Rows) == 1 })
+	varied := moreslices.Filter(points, func(g selection.Group[*comparison.Run]) bool { return len(g.Rows) != 1 })
 	if 2*len(varied) <= len(points) {
 		return nil
 	}
-	settings := without(l.Keys, condition.IsAxis)
-	for _, key := range slices.Backward(slices.Concat([]string{setupKey}, without(settings, equalTo(setupKey)))) {
-		fewer := without(settings, equalTo(key))
+	settings := moreslices.Filter(l.Keys, func(s string) bool { return !condition.IsAxis(s) })
+	for _, key := range slices.Backward(slices.Concat([]string{setupKey}, moreslices.Filter(settings, func(s string) bool { return s != setupKey }))) {
+		fewer := moreslices.Filter(settings, func(s string) bool { return s != key })
 		if len(selection.GroupBy(runs, slices.Concat(axes, fewer)...)) == len(runs) { // the others imply it
 			settings = fewer
 		}
@@ -212,11 +212,7 @@ func selectionsOf(d *difference.Differences) (names []string) {
 	return names
 }
 
-func without[T any](all []T, omitted func(T) bool) []T {
-	return slices.DeleteFunc(slices.Clone(all), omitted)
-}
-
-func equalTo(text string) func(string) bool { return func(other string) bool { return other == text } }
+func isNotEmpty(text string) bool { return text != "" }
 
 // inUserOrder returns a table whose sides after the baseline are in the order in which the user named them.
 func (g *Grid) inUserOrder(t answer.Table) answer.Table {
@@ -247,5 +243,5 @@ func permuted[T any](all []T, order []int) (sorted []T) {
 
 // SideKeys returns the display names of the keys that define the sides.
 func SideKeys(d *difference.Differences) string {
-	return strings.Join(document.Map(d.By, selection.Short), ", ")
+	return strings.Join(moreslices.Map(d.By, selection.Short), ", ")
 }

@@ -10,6 +10,7 @@ import (
 
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/warning"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/testing/comparisontest"
 )
 
@@ -125,7 +126,7 @@ func TestAMissingValueIsNoConfidenceInterval(t *testing.T) {
 	for repeats, want := range map[int]bool{3: false, 6: true} {
 		isMissing := func(r comparisontest.Record) bool { return r.Threads == 2 && r.Op == plantedOps[1] }
 		plan := plainPlan{stores: 1, nodes: 1, threads: 2, ops: 2, repeats: repeats}
-		screen := printPlain(t, without(plan.records(), isMissing))
+		screen := printPlain(t, moreslices.Filter(plan.records(), func(r comparisontest.Record) bool { return !isMissing(r) }))
 		if strings.Contains(screen, "runs each with the") != want {
 			t.Errorf("with %d repeats:\n%s", repeats, screen)
 		}

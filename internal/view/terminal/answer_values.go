@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/stats"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/answer"
 	"github.com/benchctl/benchctl/internal/view/tables"
@@ -133,7 +134,7 @@ func (g *Grid) rowsAt(at position, side int, m comparison.Metric) (rows []*compa
 			rows = append(rows, s.RowsOf(m, part)...)
 		}
 		if g.hasCells[s] > 1 {
-			rows = without(rows, func(r *comparison.Row) bool { return !slices.Contains(g.Sides.Sides[side].RunList, r.Run) })
+			rows = moreslices.Filter(rows, func(r *comparison.Row) bool { return slices.Contains(g.Sides.Sides[side].RunList, r.Run) })
 		}
 	}
 	return rows

@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/warning"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/answer"
 	"github.com/benchctl/benchctl/internal/view/tables"
@@ -129,7 +130,7 @@ func (g *Grid) addWarnings(s *answer.Section, shown *conclusion.Workload, more s
 		alert, _ := stateAlert(n, shown.Runs)
 		return alert != ""
 	}
-	notes = append(without(notes, func(n tables.Note) bool { return !isAlert(n) }), without(notes, isAlert)...) // in the order of their marks
+	notes = append(moreslices.Filter(notes, func(n tables.Note) bool { return isAlert(n) }), moreslices.Filter(notes, func(n tables.Note) bool { return !isAlert(n) })...) // in the order of their marks
 	var further []string
 	for _, n := range notes {
 		worst := n.Caveats[0]

@@ -8,6 +8,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/historygate"
 	"github.com/benchctl/benchctl/internal/analysis/summary"
 	"github.com/benchctl/benchctl/internal/model/storename"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/answer"
 	"github.com/benchctl/benchctl/internal/view/document"
@@ -112,14 +113,14 @@ func (h History) document(limit func([]string) []string, t Terminal) (doc docume
 	} else if t.detailed() || len(list.Entries)+len(list.Ends) == 0 {
 		doc.Add(optionalList(answer.RankTable, "Results so far:", limit(h.Values)))
 	}
-	measured := without(all, (*history.Table).OfSizings)
+	measured := moreslices.Filter(all, func(t *history.Table) bool { return !t.OfSizings() })
 	for i := 0; t.detailed() && i < len(measured); i++ {
 		doc.Add(columnsBlock(tables.Timeline(measured[i], storename.Sides{})), document.Paragraph(tables.OverTimeCaption(measured[i])+"."))
 	}
 	doc.Add(
 		optionalList(answer.RankFindings, "Bad results that recur:", limit(h.Recurring)),
 		optionalList(answer.RankFindings, "Too recent to tell from an outlier:", limit(h.Unconfirmed)),
-		optionalList(answer.RankFindings, "", append(list.Notes(measured...), without(h.Notes, among(h.Alerts()))...)),
+		optionalList(answer.RankFindings, "", append(list.Notes(measured...), moreslices.Filter(h.Notes, func(s string) bool { return !slices.Contains(h.Alerts(), s) })...)),
 		document.Paragraph(list.Footer()),
 		t.sizingTopics(topics[leading:], true),
 	)

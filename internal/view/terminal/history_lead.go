@@ -8,6 +8,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/history"
 	"github.com/benchctl/benchctl/internal/model/metric"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/document"
 )
@@ -59,7 +60,7 @@ func (r levelsRow) leads() (before, after levelLead) {
 			rivals = append(rivals, s.In(s.Line))
 		}
 	}
-	rivals = append(rivals, without(r.sorted(r.controls), func(s *history.Shift) bool { return r.shifts[s.Line.Series.Side] != nil })...)
+	rivals = append(rivals, moreslices.Filter(r.sorted(r.controls), func(s *history.Shift) bool { return r.shifts[s.Line.Series.Side] == nil })...)
 	if len(rivals) == 0 {
 		return before, after
 	}

@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/history"
 	"github.com/benchctl/benchctl/internal/analysis/historygate"
 	"github.com/benchctl/benchctl/internal/model/metric"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/answer"
 	"github.com/benchctl/benchctl/internal/view/document"
@@ -194,7 +195,7 @@ func (y ChangeList) levels(shifts []*history.Shift, title, before, after string)
 			return format.If(withP99 && p99 != nil && !math.IsNaN(p99.Before), p99.Signed())
 		})
 	}
-	for _, side := range without(history.SidesOf(controls), among(history.SidesOf(shifts))) {
+	for _, side := range moreslices.Filter(history.SidesOf(controls), func(s string) bool { return !slices.Contains(history.SidesOf(shifts), s) }) {
 		t.AddNumbers(side+"\n"+heading, func(r levelsRow) string { return r.controls[side].Signed() })
 	}
 	namesRival := len(history.SidesOf(slices.Concat(shifts, controls))) > 2 // two such leads would not fit
@@ -218,7 +219,7 @@ type levelsRow struct {
 // Notes returns the doubts about the changes, the outliers, and the limits of some tables.
 func (y ChangeList) Notes(tables ...*history.Table) (notes []string) {
 	for i, e := range y.Entries {
-		own := without(append([]string{format.If(i > 0, e.Claims[0].Typical.Doubt())}, e.Notes...), equalTo(""))
+		own := moreslices.Filter(append([]string{format.If(i > 0, e.Claims[0].Typical.Doubt())}, e.Notes...), isNotEmpty)
 		notes = append(notes, format.If(len(own) > 0, fmt.Sprintf("Change %d: %s.", e.Number, strings.Join(own, "; "))))
 	}
 	notes = append(notes, format.If(y.Unusual != "", y.Unusual+"."))
@@ -230,7 +231,7 @@ func (y ChangeList) Notes(tables ...*history.Table) (notes []string) {
 			notes = append(notes, format.If(len(tables) > 1, t.Title()+": ")+limit)
 		}
 	}
-	return without(notes, equalTo(""))
+	return moreslices.Filter(notes, isNotEmpty)
 }
 
 // Footer states the period of the list, and how to read it.

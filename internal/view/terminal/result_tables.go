@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/verdict"
 	"github.com/benchctl/benchctl/internal/model/metric"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/answer"
 	"github.com/benchctl/benchctl/internal/view/document"
@@ -96,14 +97,14 @@ func GatedResults(v *verdict.Verdict) (sections []answer.Section) {
 		s := answer.Section{Heading: cmp.Or(r.Of.Ref, r.Of.Workload.Name)}
 		for _, ofFaults := range []bool{true, false} {
 			var choice MetricChoice
-			for _, m := range without(g.metrics, func(m comparison.Metric) bool { return m.OfFaults() != ofFaults }) {
+			for _, m := range moreslices.Filter(g.metrics, func(m comparison.Metric) bool { return m.OfFaults() == ofFaults }) {
 				choice.further = append(choice.further, g.metricOf(workload.Figure(m.Name)))
 			}
 			if len(choice.further) > 0 {
 				s.Tables = append(s.Tables, g.table(choice))
 			}
 		}
-		s.Tables = without(s.Tables, func(t answer.Table) bool { return len(t.Rows) == 0 })
+		s.Tables = moreslices.Filter(s.Tables, func(t answer.Table) bool { return len(t.Rows) > 0 })
 		all = append(all, s.Tables...)
 		shown = g.shown
 		sections = append(sections, s)

@@ -4,9 +4,11 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/history"
 	"github.com/benchctl/benchctl/internal/analysis/verdict"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/view/answer"
 	"github.com/benchctl/benchctl/internal/view/document"
 	"github.com/benchctl/benchctl/internal/view/tables"
@@ -48,7 +50,7 @@ func DivideWorkloads(c *conclusion.Comparison) (d Division) {
 // the builder. A sizing whose sides the user compares has no answer of its own.
 func (b *Builder) setSearchesAside() (doc document.Document) {
 	ofOthers := func(t *history.Table) bool { return !t.OfSizings() || slices.Contains(b.scope.Hidden, t.Workload) }
-	doc.Add(b.sizingsDocument(without(tables.OpeningOverTime(b.Comparison), ofOthers)))
+	doc.Add(b.sizingsDocument(moreslices.Filter(tables.OpeningOverTime(b.Comparison), func(t *history.Table) bool { return !ofOthers(t) })))
 	d := DivideWorkloads(b.Comparison)
 	if b.asked == nil && len(d.Sized) > 0 {
 		doc.Add(b.sizings(b.Comparison, d.Sized, d.Unsized))
@@ -63,7 +65,7 @@ func (b *Builder) setSearchesAside() (doc document.Document) {
 	}
 	doc.Add(b.searches(b.Comparison, d.searched))
 	if b.targets {
-		doc.Add(optionalTable(answer.RankNextStep, tables.TargetsBlock(without(b.Targets, among(d.Ranked.Targets)))))
+		doc.Add(optionalTable(answer.RankNextStep, tables.TargetsBlock(moreslices.Filter(b.Targets, func(r comparison.TargetResult) bool { return !slices.Contains(d.Ranked.Targets, r) }))))
 	}
 	b.Comparison = d.Ranked
 	return doc

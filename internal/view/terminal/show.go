@@ -17,6 +17,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/stats"
 	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/model/warning"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/escape"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/document"
@@ -84,8 +85,8 @@ func ShowRun(w io.Writer, r record.Account) error {
 // MainResults returns the columns of the measured phases that fit a screen.
 func MainResults(r record.Account) tables.Table {
 	isWarmup := func(s record.Summary) bool { return s.Warmup }
-	r.Summaries = slices.DeleteFunc(slices.Clone(r.Summaries), isWarmup)
-	r.GroupSummaries = slices.DeleteFunc(slices.Clone(r.GroupSummaries), isWarmup)
+	r.Summaries = moreslices.Filter(r.Summaries, func(s record.Summary) bool { return !isWarmup(s) })
+	r.GroupSummaries = moreslices.Filter(r.GroupSummaries, func(s record.Summary) bool { return !isWarmup(s) })
 	all := summaries(r)
 	t := tables.Table{Rows: make([][]string, len(all.Rows))}
 	for _, name := range []string{"phase", "op", "ops/s", "failed", "p50", "p99", "max"} {

@@ -12,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/wallclock"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/tables"
 )
@@ -42,8 +43,8 @@ func faultsTable(r record.Account) tables.Table {
 			tables.Column{Name: "max after ack", Right: true},
 		)
 	}
-	periods := slices.DeleteFunc(metric.Periods(), func(m metric.Metric) bool {
-		return !slices.ContainsFunc(r.Faults, func(f record.Fault) bool { return m.AppliesTo(f) && (m.Unmeasured(f) == "" || f.Unmeasured != "") })
+	periods := moreslices.Filter(metric.Periods(), func(m metric.Metric) bool {
+		return slices.ContainsFunc(r.Faults, func(f record.Fault) bool { return m.AppliesTo(f) && (m.Unmeasured(f) == "" || f.Unmeasured != "") })
 	})
 	for _, m := range periods {
 		t.Columns = append(t.Columns, tables.Column{Name: m.Heading, Right: true})

@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/sizing"
 	"github.com/benchctl/benchctl/internal/analysis/summary"
 	"github.com/benchctl/benchctl/internal/analysis/verdict"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/answer"
 	"github.com/benchctl/benchctl/internal/view/document"
@@ -41,7 +42,7 @@ func OtherExperiments(l *conclusion.Workload, shown *verdict.Verdict) (lines []s
 		covered[v.Experiment] = true
 	}
 	others := *l.Summarize()
-	others.Experiments = slices.DeleteFunc(slices.Clone(others.Experiments), func(e summary.ExperimentFinding) bool { return covered[e.Experiment] })
+	others.Experiments = moreslices.Filter(others.Experiments, func(e summary.ExperimentFinding) bool { return !covered[e.Experiment] })
 	for _, e := range others.Experiments {
 		covered[e.Experiment] = true
 	}
@@ -97,7 +98,7 @@ func BriefSizing(v *verdict.Verdict, more string) document.Block {
 	s := v.Sizing
 	brief := *v
 	belowTable := finding.FailuresOf(s.FailoverExamples()).Warnings()
-	brief.Findings = without(v.Findings, func(text string) bool { return slices.Contains(belowTable, text) })
+	brief.Findings = moreslices.Filter(v.Findings, func(text string) bool { return !slices.Contains(belowTable, text) })
 	lines := brief.Lines()
 	if v.Status == verdict.Pass && len(v.Obstacles) == 0 && len(brief.Findings) > 0 { // the headline would repeat them
 		lines = brief.Findings

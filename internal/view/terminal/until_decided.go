@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/difference"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/model/storename"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/document"
 	"github.com/benchctl/benchctl/internal/view/tables"
@@ -48,7 +49,7 @@ func NamesOfPairs(pairs []difference.Decided) (names []string, both string) {
 
 // Foretell prints the stopping rule and the pairs that are still undecided.
 func (d *Decisions) Foretell(w io.Writer) {
-	open := slices.DeleteFunc(slices.Clone(d.Pairs), func(pair difference.Decided) bool { return pair.Decided })
+	open := moreslices.Filter(d.Pairs, func(pair difference.Decided) bool { return !pair.Decided })
 	if len(open) == 0 {
 		return
 	}

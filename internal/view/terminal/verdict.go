@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/internal/analysis/verdict"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/view/document"
 	"github.com/benchctl/benchctl/internal/view/tables"
 )
@@ -19,7 +20,7 @@ func findingsOf(v *verdict.Verdict) (groups []tables.Group) {
 		{Name: "Significantly worse, but possibly within the threshold:", Notes: v.Suspects},
 		{Name: "Significantly worse, but without a threshold:", Notes: tables.ShortList(v.Ungated)},
 		{Name: "Failed operations, which throughput and latency exclude:", Notes: tables.ShortList(v.Failures)},
-		{Name: "Targets that were missed, or could not be judged:", Notes: slices.DeleteFunc(slices.Clone(v.Missed), stated)},
+		{Name: "Targets that were missed, or could not be judged:", Notes: moreslices.Filter(v.Missed, func(s string) bool { return !stated(s) })},
 		{Name: "What changed on the servers (evidence, not proof):", Notes: v.Evidence},
 	}
 	if v.Status == verdict.Regression {

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/benchctl/benchctl/internal/analysis/history"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
@@ -14,7 +15,7 @@ type Group []*Line
 
 // Where returns the lines that meet a condition.
 func (g Group) Where(keep func(*Line) bool) Group {
-	return slices.DeleteFunc(slices.Clone(g), func(l *Line) bool { return !keep(l) })
+	return moreslices.Filter(g, func(l *Line) bool { return keep(l) })
 }
 
 // BySetup divides lines by their nodes, threads and settings.

@@ -7,6 +7,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/history"
 	"github.com/benchctl/benchctl/internal/analysis/historygate"
 	"github.com/benchctl/benchctl/internal/model/dimension"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
@@ -32,8 +33,8 @@ func identify(h *historygate.History, workload, omitted string) map[*history.Ser
 			continue
 		}
 		if len(identities) == 0 { // the series of a workload have the same keys
-			settings = slices.DeleteFunc(slices.Clone(s.Keys), func(key string) bool {
-				return slices.Contains([]string{"store", "nodes", "threads", omitted}, key) || !selection.Varies(newest, key)
+			settings = moreslices.Filter(s.Keys, func(key string) bool {
+				return !slices.Contains([]string{"store", "nodes", "threads", omitted}, key) && selection.Varies(newest, key)
 			})
 		}
 		var values, variants []string

@@ -8,6 +8,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/history"
 	"github.com/benchctl/benchctl/internal/analysis/historygate"
+	"github.com/benchctl/benchctl/internal/moreslices"
 )
 
 // This file chooses and groups the lines of a history for a chart. It neither finds nor words a change.
@@ -84,7 +85,7 @@ func (t *Trends) addDoubts(tables []*history.Table, selected map[int64]bool) {
 func linesOf(measured *historygate.MeasuredLine, id Identity) []*Line {
 	line := Line{MeasuredLine: measured, Identity: id, results: len(known(measured.Averages))}
 	searched := line
-	searched.Listed = slices.DeleteFunc(slices.Clone(measured.Shifts), func(s *history.Shift) bool { return s.Change == nil })
+	searched.Listed = moreslices.Filter(measured.Shifts, func(s *history.Shift) bool { return s.Change != nil })
 	if !measured.Relative {
 		return []*Line{&searched}
 	}
@@ -94,7 +95,9 @@ func linesOf(measured *historygate.MeasuredLine, id Identity) []*Line {
 	return []*Line{&searched, &line}
 }
 
-func known(values []float64) []float64 { return slices.DeleteFunc(slices.Clone(values), math.IsNaN) }
+func known(values []float64) []float64 {
+	return moreslices.Filter(values, func(s float64) bool { return !math.IsNaN(s) })
+}
 
 // List returns the history's list, as far as it concerns some lines.
 func (t *Trends) List(g Group) *history.List {
@@ -112,7 +115,7 @@ func (t *Trends) List(g Group) *history.List {
 func (t *Trends) Claims(g Group) (claims []history.Claim) {
 	own := t.List(g).Entries
 	for _, e := range t.entries {
-		stated := slices.DeleteFunc(slices.Clone(e.Claims), func(c history.Claim) bool { return g.LineOf(c.Typical) == nil })
+		stated := moreslices.Filter(e.Claims, func(c history.Claim) bool { return g.LineOf(c.Typical) != nil })
 		i := slices.IndexFunc(own, func(other history.Entry) bool { return other.Change == e.Change })
 		if len(stated) == 0 && i >= 0 {
 			for _, c := range own[i].Claims { // its count of setups would omit those of other groups

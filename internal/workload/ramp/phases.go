@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/internal/model/load"
+	"github.com/benchctl/benchctl/internal/moreslices"
 )
 
 // longestStretch limits how much longer a step below the stated load lasts. The extra time makes up
@@ -141,15 +142,15 @@ type Choice struct {
 // Of returns an expanded load without the phases that were not chosen.
 func (c Choice) Of(l *load.Load) *load.Load {
 	reduced := *l
-	reduced.Phases = slices.DeleteFunc(slices.Clone(l.Phases), func(p load.Phase) bool {
+	reduced.Phases = moreslices.Filter(l.Phases, func(p load.Phase) bool {
 		role := RoleOf(p.Name)
 		if role.Silent {
-			return !c.Silence
+			return c.Silence
 		}
 		if role.Failover {
-			return !c.Failover
+			return c.Failover
 		}
-		return role.Added() && !slices.Contains(c.Multiples, role.Multiple)
+		return !role.Added() || slices.Contains(c.Multiples, role.Multiple)
 	})
 	return &reduced
 }

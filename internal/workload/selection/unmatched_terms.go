@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/usererr"
 )
 
@@ -126,7 +127,7 @@ func (e *UnknownKey) Error() string {
 // every key whose name after the prefix matches the unknown key, or else the key with the
 // closest spelling.
 func (e *UnknownKey) Meant(keys []string) {
-	e.Near = slices.DeleteFunc(slices.Clone(keys), func(key string) bool { return Short(key) != e.Key })
+	e.Near = moreslices.Filter(keys, func(key string) bool { return Short(key) == e.Key })
 	if len(e.Near) > 0 || usererr.NearestWord(e.Key, words()) != "" {
 		return
 	}

@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/load"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/usererr"
 	"github.com/benchctl/benchctl/internal/workload/ramp"
 )
@@ -161,7 +162,7 @@ func (t Target) ignores(c Clients) bool {
 // Select returns the part of a workload that the target's scope names, whether or not that part can
 // have the metric. It needs only the names of the clients.
 func (t Target) Select(all []Clients) (Scope, error) {
-	all = slices.DeleteFunc(slices.Clone(all), t.ignores)
+	all = moreslices.Filter(all, func(c Clients) bool { return !t.ignores(c) })
 	finest := phaseName
 	switch {
 	case t.Metric.Scope == metric.Operation:
