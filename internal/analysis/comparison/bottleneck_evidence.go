@@ -11,7 +11,6 @@ import (
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/warning"
-	"github.com/benchctl/benchctl/internal/text/format"
 )
 
 // This file supplies the evidence from which package hardware names limits.
@@ -64,7 +63,10 @@ func (r *Run) MeanEvidence(name string) float64 {
 // if the series kept up with a fixed rate on cores that had time to spare.
 func (s *Series) Limit() string {
 	limits, measured := LimitsOf(s.Rows)
-	return format.If(measured, string(hardware.Prevailing(limits)))
+	if !measured {
+		return ""
+	}
+	return string(hardware.Prevailing(limits))
 }
 
 // LimitsOf returns the limit of each phase of each run, and whether any has the measurements that could tell.

@@ -102,5 +102,8 @@ func describeFsyncs(runs []*Run) string {
 		}
 		parts = append(parts, text)
 	}
-	return format.If(len(parts) > 0, "fsync "+strings.Join(parts, ", or "))
+	if len(parts) > 0 {
+		return "fsync " + strings.Join(parts, ", or ")
+	}
+	return ""
 }

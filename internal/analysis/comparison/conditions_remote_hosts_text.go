@@ -36,7 +36,10 @@ func remoteMachinesOf(runs []*Run) (m remoteMachines) {
 }
 
 func labelledTime(label string, d time.Duration) string {
-	return format.If(d > 0, label+" "+format.Duration(d))
+	if d > 0 {
+		return label + " " + format.Duration(d)
+	}
+	return ""
 }
 
 // RemoteMachines briefly describes the machines of the nodes and of the load, with their disks and

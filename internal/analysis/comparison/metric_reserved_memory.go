@@ -56,7 +56,12 @@ func ReservationOf(name string, rows []*Row) Reservation {
 }
 
 // Group is equal for the sides that can be ranked against each other.
-func (r Reservation) Group() string { return format.If(r.option != "", r.store) }
+func (r Reservation) Group() string {
+	if r.option == "" {
+		return ""
+	}
+	return r.store
+}
 
 // Against names the options that keep two sides from being ranked, or returns "".
 func (r Reservation) Against(other Reservation) string {

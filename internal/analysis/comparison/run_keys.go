@@ -13,7 +13,6 @@ import (
 	"github.com/benchctl/benchctl/internal/model/hardware"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/warning"
-	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
@@ -97,7 +96,10 @@ func (r *Run) Value(key string) string {
 	case hardware.MountKey:
 		return r.mount
 	case hardware.SeveralMountsKey:
-		return format.If(r.severalMounts, "true")
+		if !r.severalMounts {
+			return ""
+		}
+		return "true"
 	case "durability":
 		return string(r.Guarantees.Durability)
 	case "held-by":

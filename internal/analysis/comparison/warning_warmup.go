@@ -80,7 +80,10 @@ func laterRise(runs []*Run) string {
 			n++
 		}
 	}
-	return format.If(n > 0, ": throughput rose after the warm-up in "+format.Integer(n))
+	if n > 0 {
+		return ": throughput rose after the warm-up in " + format.Integer(n)
+	}
+	return ""
 }
 
 // unsettled warns of each series in which some runs had not reached steady state.

@@ -57,7 +57,10 @@ func (all loads) common(describe func(*load.Load) string) string {
 		return ""
 	}
 	text := describe(all[0])
-	return format.If(!slices.ContainsFunc(all[1:], func(l *load.Load) bool { return describe(l) != text }), text)
+	if slices.ContainsFunc(all[1:], func(l *load.Load) bool { return describe(l) != text }) {
+		return ""
+	}
+	return text
 }
 
 // count states the highest number of something in any phase, if that is the same in all loads and not 0.
@@ -67,7 +70,10 @@ func (all loads) count(noun string, in func(*load.Load, load.Phase) int) string 
 		for _, phase := range l.Phases {
 			most = max(most, in(l, phase))
 		}
-		return format.If(most > 0, format.Count(most, noun))
+		if most > 0 {
+			return format.Count(most, noun)
+		}
+		return ""
 	})
 }
 
@@ -125,7 +131,10 @@ func describeScale(l *conclusion.Workload) string {
 }
 
 func describeDataSize(l *load.Load) string {
-	return format.If(l.Keys.Count > 0, " with "+format.Size(int64(l.Keys.Count)*int64(l.Values.Size)))
+	if l.Keys.Count > 0 {
+		return " with " + format.Size(int64(l.Keys.Count)*int64(l.Values.Size))
+	}
+	return ""
 }
 
 // describeSessionTimeout states the timeout that decides the results, if all runs have the same.
@@ -133,7 +142,10 @@ func describeSessionTimeout(l *conclusion.Workload) string {
 	timeoutOf := func(r *comparison.Run) time.Duration { return r.Premise(l.Primary(), l.Parts...).Timeout }
 	timeout := timeoutOf(l.Runs[0])
 	differs := slices.ContainsFunc(l.Runs, func(r *comparison.Run) bool { return timeoutOf(r) != timeout })
-	return format.If(timeout > 0 && !differs, "a session timeout of "+format.ExactDuration(timeout))
+	if timeout > 0 && !differs {
+		return "a session timeout of " + format.ExactDuration(timeout)
+	}
+	return ""
 }
 
 func describeHold(l *load.Load) string {
@@ -141,7 +153,10 @@ func describeHold(l *load.Load) string {
 	for _, phase := range l.Phases {
 		longest = max(longest, phase.LongestHold())
 	}
-	return format.If(longest > 0, "a hold of "+format.ExactDuration(longest))
+	if longest > 0 {
+		return "a hold of " + format.ExactDuration(longest)
+	}
+	return ""
 }
 
 // locksInMemory reports whether a run took locks that no log records.
@@ -164,7 +179,10 @@ func describeLockStorage(l *conclusion.Workload) string {
 		}
 	}
 	if inMemory == nil || others == nil {
-		return format.If(inMemory != nil, text)
+		if inMemory == nil {
+			return ""
+		}
+		return text
 	}
 	for _, key := range append([]string{"store"}, l.Keys...) {
 		values := selection.ValuesOf(inMemory, key)
@@ -260,8 +278,12 @@ func describeFaults(l *load.Load) string {
 	for _, phase := range l.Phases {
 		for _, f := range phase.Faults {
 			size := format.If(f.By != (load.Amount{}), " by "+f.By.String())
-			size += format.If(f.For > 0 && phase.UntilRecovered == 0, " for "+format.Duration(f.For))
-			size += format.If(f.Held, " until the phase ends")
+			if f.For > 0 && phase.UntilRecovered == 0 {
+				size += " for " + format.Duration(f.For)
+			}
+			if f.Held {
+				size += " until the phase ends"
+			}
 			sized = sized || size != ""
 			text := string(f.Do) + format.If(f.To != "", ":"+string(f.To)) + size
 			if !slices.Contains(texts, text) {
@@ -269,7 +291,10 @@ func describeFaults(l *load.Load) string {
 			}
 		}
 	}
-	return format.If(sized && len(texts) <= mostListed, "with "+finding.List(texts))
+	if sized && len(texts) <= mostListed {
+		return "with " + finding.List(texts)
+	}
+	return ""
 }
 
 // describeWrites returns the percentage of writes in the mix of a load's only phase, or "".
@@ -284,5 +309,8 @@ func describeWrites(l *load.Load) string {
 			writes += s.Weight
 		}
 	}
-	return format.If(all > 0, format.Exact(math.Round(1e4*writes/all)/100)+" %")
+	if all > 0 {
+		return format.Exact(math.Round(1e4*writes/all)/100) + " %"
+	}
+	return ""
 }

@@ -46,7 +46,10 @@ func failoverFacts(names storename.Names, runs []*comparison.Run) (s Statement) 
 func describeTuning(runs []*comparison.Run) string {
 	usual := published.UntunedElection(runs[0].Store)
 	timeouts := distinct(runs, func(r *comparison.Run) string {
-		return format.If(r.Guarantees.FailureTimeout > 0, format.ExactDuration(r.Guarantees.FailureTimeout))
+		if r.Guarantees.FailureTimeout > 0 {
+			return format.ExactDuration(r.Guarantees.FailureTimeout)
+		}
+		return ""
 	})
 	used := strings.Join(timeouts, " or ")
 	if usual == 0 || used == "" || used == format.ExactDuration(usual) {

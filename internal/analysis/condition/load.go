@@ -50,7 +50,10 @@ func describeParams(l *conclusion.Workload) string {
 			changed = append(changed, describeSetting(l.Runs, key))
 		}
 	}
-	return format.If(len(changed) > 0, " with "+format.JoinNames(changed...))
+	if len(changed) > 0 {
+		return " with " + format.JoinNames(changed...)
+	}
+	return ""
 }
 
 // defaultsOf returns nil if the defaults are unknown, so that every parameter is stated.
@@ -96,7 +99,10 @@ func describeShare(l *conclusion.Workload, name string) string {
 	case unit == workload.UnitPercent:
 		return value + " " + name
 	}
-	return format.If(unit == workload.UnitWeight || unit == workload.UnitRate, name+"="+value)
+	if unit != workload.UnitWeight && unit != workload.UnitRate {
+		return ""
+	}
+	return name + "=" + value
 }
 
 // offersInTotal reports whether a rate is that of all threads together, and not of each thread or of a client group.

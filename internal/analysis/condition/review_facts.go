@@ -11,7 +11,6 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/scorecard"
 	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/moreslices"
-	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
@@ -128,7 +127,10 @@ func valuesAndReads(l *conclusion.Workload) (texts []string) {
 
 // ReviewLoad returns the sentence on the load and the limits that all rows share, or "".
 func ReviewLoad(r *conclusion.Review) string {
-	return format.If(r.Conditions != "", "Conditions: "+r.Conditions+".")
+	if r.Conditions == "" {
+		return ""
+	}
+	return "Conditions: " + r.Conditions + "."
 }
 
 // InTypedOrder sorts experiments as a selection lists them. Those that it does not number come last.

@@ -207,7 +207,10 @@ func shortSetting(name, value string) string {
 func describeMembers(runs []*comparison.Run) string {
 	return separately(distinct(runs, func(r *comparison.Run) string {
 		others := testbed.NonVoters(r.Run, r.Guarantees)
-		return format.If(others != "", format.Count(r.Nodes, "voter")+" and "+others)
+		if others == "" {
+			return ""
+		}
+		return format.Count(r.Nodes, "voter") + " and " + others
 	}))
 }
 
@@ -231,7 +234,10 @@ func describeClients(runs []*comparison.Run) string {
 func commonSharing(runs []*comparison.Run) string {
 	count := runs[0].Value(dimension.SharingKey)
 	shared := count != dimension.NoSharing && runs[0].Guarantees.SharedConnections > 0
-	return format.If(shared && !selection.Varies(runs, dimension.SharingKey), dimension.DescribeSharing(count))
+	if shared && !selection.Varies(runs, dimension.SharingKey) {
+		return dimension.DescribeSharing(count)
+	}
+	return ""
 }
 
 // NameSetup words the values of some keys.

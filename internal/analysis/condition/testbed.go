@@ -203,5 +203,8 @@ func hardwareOf(l *conclusion.Workload) (texts []string) {
 
 func describeQuotaPeriod(l *conclusion.Workload) string {
 	hasQuota := slices.ContainsFunc(l.Runs, func(r *comparison.Run) bool { return r.Setup.NodeCPU != "" })
-	return format.If(hasQuota, "quota periods of "+format.ExactDuration(hardware.QuotaPeriod))
+	if !hasQuota {
+		return ""
+	}
+	return "quota periods of " + format.ExactDuration(hardware.QuotaPeriod)
 }

@@ -66,7 +66,9 @@ func (a Anomaly) clause(short bool) string {
 	case a.Occurred():
 		others := len(moreslices.Filter(a.Cases[1:], func(c AnomalyCase) bool { return c.Worst() != 0 }))
 		text = fmt.Sprintf(words.Occurred, worst.formatWorst(a.Metric)) + worst.location() + worst.formatExtent(a.Metric)
-		text += format.If(others > 0, " (and some in "+format.Count(others, "other case")+")")
+		if others > 0 {
+			text += " (and some in " + format.Count(others, "other case") + ")"
+		}
 	}
 	unknown := moreslices.Filter(a.Cases, func(c AnomalyCase) bool { return c.Incomplete })
 	if len(unknown) == 0 {

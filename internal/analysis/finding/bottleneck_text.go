@@ -107,7 +107,9 @@ func nameWithOperations(pairs []Pair, nameOf func(Pair) string) (names []string,
 		return names, prefix("for ", List(first))
 	}
 	for i, name := range names {
-		names[i] += format.If(len(operations[name]) > 0, " (for "+List(operations[name])+")")
+		if len(operations[name]) > 0 {
+			names[i] += " (for " + List(operations[name]) + ")"
+		}
 	}
 	return names, ""
 }

@@ -72,7 +72,10 @@ func (s *Summary) StateConcerns() string {
 		regressions = s.Concerns.Regressions
 	}
 	text := w.stateConcerns(regressions)
-	return format.If(text != "", text+".")
+	if text == "" {
+		return ""
+	}
+	return text + "."
 }
 
 func (w writer) stateConcerns(regressions []Regression) string {
@@ -110,7 +113,9 @@ func (w writer) describeRegressions(all []Regression) string {
 	r := all[0]
 	text := fmt.Sprintf("%s is %sworse on %s", r.Result, format.If(r.Ratio.Known(), r.Ratio.Factor()+" "), w.Sides[r.Worse])
 	text += format.If(len(w.Sides) > 2, " than on "+w.Sides[r.Better]) + w.formatInterval(r.Ratio)
-	text += format.If(w.medians && r.Medians != "", " ("+r.Medians+")")
+	if w.medians && r.Medians != "" {
+		text += " (" + r.Medians + ")"
+	}
 	var others []string
 	for _, o := range all[1:] {
 		if o.Worse == r.Worse && o.Noun != r.Noun && !slices.Contains(others, o.Noun) {

@@ -86,7 +86,10 @@ func (f LeaderFailures) describeAdapters() (each []string) {
 // Adapters returns a sentence that names the adapters' measured libraries, or "".
 func (f LeaderFailures) Adapters() string {
 	each := f.describeAdapters()
-	return format.If(each != nil, "Other libraries: "+List(each)+".")
+	if each == nil {
+		return ""
+	}
+	return "Other libraries: " + List(each) + "."
 }
 
 // Unmeasured returns a sentence with the cause for each group of clients that lacks the figures of a failover.

@@ -11,7 +11,10 @@ import (
 // StateTimeout returns the failure-detection timeout as in " (10 s timeout)". It returns "" if that is not
 // declared, and for a crash, which some stores notice without it.
 func (s FailingStore) StateTimeout(silence bool) string {
-	return format.If(silence && s.Detection > 0, " ("+format.ExactDuration(s.Detection)+" timeout)")
+	if silence && s.Detection > 0 {
+		return " (" + format.ExactDuration(s.Detection) + " timeout)"
+	}
+	return ""
 }
 
 // OtherTimeouts returns a sentence with the recorded settings of the stores for which
@@ -34,7 +37,10 @@ func stateSettings(stores []FailingStore) string {
 			settings = append(settings, s.Label+"'s "+s.Setting+prefix(" with the option ", s.Option))
 		}
 	}
-	return format.If(settings != nil, "The wait for a silent leader is set by "+List(settings)+".")
+	if settings == nil {
+		return ""
+	}
+	return "The wait for a silent leader is set by " + List(settings) + "."
 }
 
 // Repeats returns a clause on how often each failure was measured, or "" if none was.
@@ -67,7 +73,10 @@ func (f LeaderFailures) LibraryRate() string {
 			rates = append(rates, format.Number(l.Rate))
 		}
 	}
-	return format.If(rates != nil, " at "+List(rates)+" requests/s")
+	if rates == nil {
+		return ""
+	}
+	return " at " + List(rates) + " requests/s"
 }
 
 // WithLoopback adds a caveat to a clause if some clients had to recover from a silence on loopback. Linux sizes a send

@@ -4,7 +4,6 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/internal/model/metric"
-	"github.com/benchctl/benchctl/internal/text/format"
 )
 
 // This file states the leads that a chart prints beside its values.
@@ -32,7 +31,10 @@ func (r Ratio) HasInterval() bool { return r.Known() && r.Bounded() && !r.TooWid
 
 // ShortInterval formats the confidence interval as in " (1.9–2.3)", or returns "" if there is none to show.
 func (r Ratio) ShortInterval() string {
-	return format.If(r.Interval() != "" && !r.TooWide(), " ("+strings.Replace(r.Interval(), " to ", "–", 1)+")")
+	if r.Interval() != "" && !r.TooWide() {
+		return " (" + strings.Replace(r.Interval(), " to ", "–", 1) + ")"
+	}
+	return ""
 }
 
 // UnlikeValues explains a lead that is not the ratio of the values beside it, as with many rounds or a missing run.

@@ -83,7 +83,10 @@ func (w writer) stateConditions(c Conditions, cases []Case) string {
 
 // Outsiders names the sides that the headline's rankings set apart. It returns "" if the ranked sides are themselves unlike.
 func (s *Summary) Outsiders() string {
-	return format.If(!s.Incomparable, s.writer().nameOutsiders(s.Cases))
+	if s.Incomparable {
+		return ""
+	}
+	return s.writer().nameOutsiders(s.Cases)
 }
 
 func (w writer) nameOutsiders(cases []Case) string {

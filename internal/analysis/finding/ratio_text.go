@@ -79,12 +79,18 @@ func formatFactors(ratios ...Ratio) string {
 
 // atLeast returns the words that precede the ratios if a higher ceiling could widen the lead.
 func atLeast(ratios ...Ratio) string {
-	return format.If(slices.ContainsFunc(ratios, func(r Ratio) bool { return r.AtCeiling && r.Outcome == Differs }), "at least ")
+	if !slices.ContainsFunc(ratios, func(r Ratio) bool { return r.AtCeiling && r.Outcome == Differs }) {
+		return ""
+	}
+	return "at least "
 }
 
 // formatInterval formats a ratio's confidence interval in parentheses, or returns "".
 func (w writer) formatInterval(r Ratio) string {
-	return format.If(!w.bare && !r.AtCeiling && r.HasInterval(), fmt.Sprintf(" (%s CI %s)", format.Confidence(r.Confidence), r.Interval()))
+	if !w.bare && !r.AtCeiling && r.HasInterval() {
+		return fmt.Sprintf(" (%s CI %s)", format.Confidence(r.Confidence), r.Interval())
+	}
+	return ""
 }
 
 // StateRatio states the ratio of `side` to `versus` in the form of a summary, such as "etcd is 1.38× as

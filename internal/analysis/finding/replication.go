@@ -6,7 +6,6 @@ import (
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/stats"
 	"github.com/benchctl/benchctl/internal/moreslices"
-	"github.com/benchctl/benchctl/internal/text/format"
 )
 
 // Replication has each store's results on every cluster size, with the main setup's threads and settings.
@@ -80,5 +79,8 @@ func (r *Replication) Explanation() string {
 
 // StateRounds says that some rounds were omitted, or returns "". It has no full stop.
 func (r *Replication) StateRounds() string {
-	return format.If(slices.ContainsFunc(r.Results, func(s SizeResults) bool { return s.Narrowed }), SameRounds("sizes"))
+	if !slices.ContainsFunc(r.Results, func(s SizeResults) bool { return s.Narrowed }) {
+		return ""
+	}
+	return SameRounds("sizes")
 }

@@ -104,7 +104,10 @@ func (w writer) distinguish(p, other Pair) string {
 
 // nameStores names the stores that the finding covers, unless it covers all of several.
 func (s Scaling) nameStores(w writer) string {
-	return format.If(s.Partial || len(w.BySetup.Stores) == 1, Stores.Place(w.StoreNames.Each(storesOf(s.Pairs))...))
+	if !s.Partial && len(w.BySetup.Stores) != 1 {
+		return ""
+	}
+	return Stores.Place(w.StoreNames.Each(storesOf(s.Pairs))...)
 }
 
 func storesOf(pairs []Pair) (stores []string) {

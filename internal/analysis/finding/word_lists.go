@@ -58,7 +58,12 @@ func every[T any](all []T, holds func(T) bool) bool {
 }
 
 // prefix puts words before a text, unless the text is empty.
-func prefix(words, text string) string { return format.If(text != "", words+text) }
+func prefix(words, text string) string {
+	if text == "" {
+		return ""
+	}
+	return words + text
+}
 
 // join joins the texts that are not empty.
 func join(separator string, texts ...string) string {

@@ -1,9 +1,6 @@
 package finding
 
-import (
-	"github.com/benchctl/benchctl/core/sample"
-	"github.com/benchctl/benchctl/internal/text/format"
-)
+import "github.com/benchctl/benchctl/core/sample"
 
 // AccessOf returns "writes" or "reads" for an operation that does only that, and otherwise "".
 // An operation with a name of its own, such as a sequential key, is neither.
@@ -25,5 +22,8 @@ func accessOf(op sample.Op) string {
 	if op.DependsOn() == sample.OnReads {
 		return Reads
 	}
-	return format.If(op.Effect() != sample.EffectNone && !op.Reads(), Writes)
+	if op.Effect() != sample.EffectNone && !op.Reads() {
+		return Writes
+	}
+	return ""
 }

@@ -258,7 +258,10 @@ func (h *History) Subject(l *Line) string {
 }
 
 func (h *History) workloadOf(l *Line) string {
-	return format.If(h.Series[0].Workload != h.Series[len(h.Series)-1].Workload, " ("+l.Series.Workload+")")
+	if h.Series[0].Workload == h.Series[len(h.Series)-1].Workload {
+		return ""
+	}
+	return " (" + l.Series.Workload + ")"
 }
 
 // Movement gives the direction and the size of a shift, as in "rose 60 %".

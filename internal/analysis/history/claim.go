@@ -115,7 +115,9 @@ func (h *History) claimOf(e Effect, when string, events []Event) Claim {
 	c.Clause = c.What + size
 	scoped := c.Clause + h.scopeOf(e)
 	cause := nameEvents(events)
-	c.What += format.If(s.Rate != 0, " gradually")
+	if s.Rate != 0 {
+		c.What += " gradually"
+	}
 	var against string
 	c.Others, against = h.stateOthers(e)
 	ending, ended := h.stateEnd(e)
@@ -293,7 +295,10 @@ func (s *Shift) Doubt() string {
 	if after := s.Line.Segments.Known(s.At, len(s.Line.Values)); after < FewestInLevel {
 		return "only " + format.Count(after, "result") + " so far"
 	}
-	return format.If(s.End == 0 && s.Line.Segments.Known(0, s.At) == 1, "only 1 result before")
+	if s.End == 0 && s.Line.Segments.Known(0, s.At) == 1 {
+		return "only 1 result before"
+	}
+	return ""
 }
 
 // Label gives the size of a listed shift for a chart or a table.

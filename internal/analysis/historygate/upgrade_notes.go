@@ -10,7 +10,6 @@ import (
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/plan/design"
 	"github.com/benchctl/benchctl/internal/plan/nextcommand"
-	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/workloads"
 )
 
@@ -55,7 +54,10 @@ func (h *History) adviceAt(e history.Event, before, after *comparison.Run) strin
 	switch {
 	case after.InHistory().HasFairOption(e.Key) && before.Invocation != nil:
 		reason, pin := h.changedDefaults(before, *after.Invocation)
-		return format.If(pin != "", "That is because "+reason+". "+toContinue+pin)
+		if pin == "" {
+			return ""
+		}
+		return "That is because " + reason + ". " + toContinue + pin
 	case e.Key == history.HardwareKey && before.Setup.Fsync != "":
 		return toContinue + nextcommand.PinHardware(before.Setup.Fsync, before.Setup.Distance) + andWorkload(before)
 	case e.Key == history.SuiteKey && design.SuiteSuccessor(e.From) != "":

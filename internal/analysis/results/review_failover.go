@@ -43,7 +43,10 @@ func describeFailureSizes(s *sizing.Sizing) string {
 		differ = differ || c.Nodes != examples[0].Nodes || c != slices.MinFunc(own, compareCandidates)
 		names = append(names, c.Label())
 	}
-	return format.If(differ, "the failures are those of "+finding.List(names))
+	if !differ {
+		return ""
+	}
+	return "the failures are those of " + finding.List(names)
 }
 
 // describeFailureLoad says how often the failures were measured, and at what rate.
@@ -52,7 +55,10 @@ func describeFailureLoad(s *sizing.Sizing, f finding.LeaderFailures) string {
 	if f.LibraryRate() != "" {
 		load = " with " + f.NameClients() + f.LibraryRate() + " in addition to your load"
 	}
-	return format.If(f.Repeats() != "", f.WithLoopback(f.Repeats()+","+load))
+	if f.Repeats() == "" {
+		return ""
+	}
+	return f.WithLoopback(f.Repeats() + "," + load)
 }
 
 // addFailure adds the rows of one failure of the leader. The clients' rows need the stores' own libraries.

@@ -83,7 +83,10 @@ func (b *reviewBuilder) stateSharedTargets(p *reviewPart) string {
 	if b.countQuestions() > 1 {
 		text = finding.Within("In "+p.Name, text, b.properNames())
 	}
-	return format.If(len(verdicts) > 0, text)
+	if len(verdicts) > 0 {
+		return text
+	}
+	return ""
 }
 
 // countLeads says in how many questions each store is the best in every ranked row.
@@ -112,7 +115,10 @@ func (b *reviewBuilder) countLeads() string {
 	}
 	if clauses == nil {
 		ranked := !slices.ContainsFunc(b.parts, func(p *reviewPart) bool { return p.SharesRows != nil })
-		return format.If(len(b.Columns) > 1 && ranked, "No store has a clear lead over all others.")
+		if len(b.Columns) > 1 && ranked {
+			return "No store has a clear lead over all others."
+		}
+		return ""
 	}
 	return strings.Join(clauses, ", ") + "."
 }

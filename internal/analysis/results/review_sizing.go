@@ -267,6 +267,8 @@ func candidateCell(c *sizing.Candidate, of sizing.Figure) scorecard.Cell {
 func nodeMemory(l *conclusion.Workload, c *sizing.Candidate) scorecard.Cell {
 	setting := runsOfCandidate(l, c)[0].ReservedMemory()
 	cell := candidateCell(c, sizing.NodeMemory.Usage)
-	cell.Text += format.If(cell.Text != "" && setting != "", " ("+setting+")")
+	if cell.Text != "" && setting != "" {
+		cell.Text += " (" + setting + ")"
+	}
 	return cell
 }

@@ -106,7 +106,9 @@ func ResultCell(s *comparison.Series, m comparison.Metric, part comparison.Part)
 	}
 	if metric.Of(m.Name).Anomaly && e.Value == 0 { // the median would hide a rare anomaly
 		worst := finding.AnomalyCase{Values: m.Values(rows)}.Worst()
-		cell.Text += format.If(worst > 0, " (worst run: "+m.Unit.Format(worst)+")")
+		if worst > 0 {
+			cell.Text += " (worst run: " + m.Unit.Format(worst) + ")"
+		}
 	}
 	return cell
 }

@@ -8,7 +8,6 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/model/dimension"
 	"github.com/benchctl/benchctl/internal/moreslices"
-	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
@@ -23,7 +22,10 @@ func (g setupGrid) measuresBothWays() bool {
 func (g setupGrid) commonSharing() string {
 	runs := g.Workload.Runs
 	common := len(g.Stores) > 1 && runs[0].SharesConnections() && !selection.Varies(runs, dimension.SharingKey)
-	return format.If(common, "with "+dimension.DescribeSharing(runs[0].Value(dimension.SharingKey)))
+	if !common {
+		return ""
+	}
+	return "with " + dimension.DescribeSharing(runs[0].Value(dimension.SharingKey))
 }
 
 // namedSettings returns the settings that are named by their keys and values.

@@ -94,7 +94,9 @@ func (v *Verdict) noteFailures(c *comparison.Comparison, judged []*difference.Di
 		for _, f := range Failures(l, d) {
 			all = append(all, f)
 			where := f.Series.Label + format.If(f.Shared, ", "+f.Side)
-			where += format.If(f.Expected, ", in a phase that injects a fault")
+			if f.Expected {
+				where += ", in a phase that injects a fault"
+			}
 			v.Failures = append(v.Failures, fmt.Sprintf("%s: %s of %s %s operations failed (%s) on %s",
 				l.Name, format.Integer(f.Failed), format.Integer(f.Total), f.Op, f.FailureCount, where))
 		}

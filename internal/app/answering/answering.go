@@ -106,7 +106,10 @@ func BeforeAndAfterKind(r *results.Result) string {
 	if len(r.ComparedSizings) == 0 {
 		return "answers"
 	}
-	return format.If(len(r.OverTime.Sizings()) > 0, "history")
+	if len(r.OverTime.Sizings()) > 0 {
+		return "history"
+	}
+	return ""
 }
 
 // plotAdvice returns the command that draws one experiment, or two that are compared, or else "".
@@ -114,7 +117,10 @@ func (s Style) plotAdvice(q results.Query, r *results.Result) string {
 	if IsBeforeAndAfter(q, r) {
 		ids := r.Experiments()
 		kind := BeforeAndAfterKind(r)
-		return format.If(kind != "", fmt.Sprintf("benchctl plot %s %d,%d%s", kind, ids[0], ids[1], s.ArchiveFlag))
+		if kind == "" {
+			return ""
+		}
+		return fmt.Sprintf("benchctl plot %s %d,%d%s", kind, ids[0], ids[1], s.ArchiveFlag)
 	}
 	if len(r.SelectedOf()) != 1 || len(r.Workloads) != 1 || len(r.Differences) > 0 {
 		return ""

@@ -11,7 +11,6 @@ import (
 	"github.com/benchctl/benchctl/internal/app/answering"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/plan/nextcommand"
-	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/page"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
@@ -104,7 +103,10 @@ func (s *Server) ending(ctx context.Context, e results.Listed, again string) (vi
 // resumeCommand returns the command that resumes an experiment, unless it has an answer, which would say so.
 func (s *Server) resumeCommand(e results.Listed) string {
 	stopped := e.State == string(record.Interrupted) || e.State == string(record.Failed)
-	return format.If(stopped && e.Complete == 0, nextcommand.Resume(e.ID, s.Archive.Path()))
+	if stopped && e.Complete == 0 {
+		return nextcommand.Resume(e.ID, s.Archive.Path())
+	}
+	return ""
 }
 
 // report returns the answer of `report N`.

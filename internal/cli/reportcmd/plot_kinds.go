@@ -9,7 +9,6 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/app/plotting"
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
-	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/text/usererr"
 	"github.com/benchctl/benchctl/internal/view/plot"
 )
@@ -80,5 +79,8 @@ func suggestKind(word string) string {
 		return " (`cost` draws the resource usage)"
 	}
 	_, err := comparison.ParseMetrics(word)
-	return format.If(err == nil && word != "", " (`answers --metric "+word+"` draws that metric)")
+	if err == nil && word != "" {
+		return " (`answers --metric " + word + "` draws that metric)"
+	}
+	return ""
 }

@@ -14,7 +14,6 @@ import (
 	"github.com/benchctl/benchctl/internal/loadgen/protocol"
 	"github.com/benchctl/benchctl/internal/model/hardware"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
-	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/text/usererr"
 )
 
@@ -61,7 +60,10 @@ func checkWrapping(
 		return err
 	}
 	managed := func(n driver.Node) string {
-		return format.If(n.Cgroup != "", "another program starts the node's processes")
+		if n.Cgroup == "" {
+			return ""
+		}
+		return "another program starts the node's processes"
 	}
 	for _, n := range described {
 		if lacks := lacksFor(managed, n, plugin); lacks != "" {

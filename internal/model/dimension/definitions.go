@@ -167,7 +167,10 @@ var NodeCPU = &Dimension{
 	PlanVersion: 7,
 	Describe:    func(value string) string { return "a CPU quota of " + format.Cores(Cores(value)) + " for each node" },
 	Condition: func(value string) string {
-		return format.If(value != "", value+" CPU per node")
+		if value == "" {
+			return ""
+		}
+		return value + " CPU per node"
 	},
 	Axis: "the CPU quota of each node",
 }
@@ -184,7 +187,10 @@ var NodeMemory = &Dimension{
 	PlanVersion: 7,
 	Describe:    func(value string) string { return "a memory limit of " + value + " for each node" },
 	Condition: func(value string) string {
-		return format.If(value != "", value+" of memory per node")
+		if value == "" {
+			return ""
+		}
+		return value + " of memory per node"
 	},
 	Axis: "the memory limit of each node",
 }
@@ -200,5 +206,10 @@ var LogDir = &Dimension{
 	Syntax:      orNone(directory()),
 	PlanVersion: 7,
 	Describe:    func(value string) string { return "the log in " + value },
-	Condition:   func(value string) string { return format.If(value != "", "the log in "+value) },
+	Condition: func(value string) string {
+		if value == "" {
+			return ""
+		}
+		return "the log in " + value
+	},
 }

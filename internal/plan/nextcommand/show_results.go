@@ -4,7 +4,6 @@ import (
 	"strconv"
 
 	"github.com/benchctl/benchctl/internal/text/escape"
-	"github.com/benchctl/benchctl/internal/text/format"
 )
 
 // LookClosely returns the command line that shows all tables and notes of an experiment.
@@ -19,7 +18,17 @@ func Look(experiments []int64) string {
 }
 
 // MetricFlag returns the flag that names a metric, after a space. It returns "" for no metric.
-func MetricFlag(metric string) string { return format.If(metric != "", " --metric "+metric) }
+func MetricFlag(metric string) string {
+	if metric == "" {
+		return ""
+	}
+	return " --metric " + metric
+}
 
 // OverFlag is like [MetricFlag], for the axis of a sweep.
-func OverFlag(key string) string { return format.If(key != "", " --over "+escape.Shell(key)) }
+func OverFlag(key string) string {
+	if key == "" {
+		return ""
+	}
+	return " --over " + escape.Shell(key)
+}

@@ -106,7 +106,10 @@ func (t Table) shownIn(width int) Table {
 }
 
 func (y layout) interval(c Change, m metric.Metric) string {
-	return format.If(!y.terse || !y.Leads || c.Verdict == "" || m.Unit == metric.Fraction, c.Interval)
+	if y.terse && y.Leads && c.Verdict != "" && m.Unit != metric.Fraction {
+		return ""
+	}
+	return c.Interval
 }
 
 func (y layout) text() document.Table {
@@ -241,7 +244,12 @@ func (y layout) columns() *document.Columns[line] {
 	heading := cmp.Or(y.soleMetric(), "value")
 	switch {
 	case y.stacked || len(y.Sides) == 1:
-		t.AddText(cmp.Or(y.By, format.If(y.Leads, "store"), "side"), func(l line) string { return format.If(y.stacked, y.Sides[l.side]) })
+		t.AddText(cmp.Or(y.By, format.If(y.Leads, "store"), "side"), func(l line) string {
+			if !y.stacked {
+				return ""
+			}
+			return y.Sides[l.side]
+		})
 		y.addValues(t, heading, func(l line) Cell { return l.Cells[l.side] })
 	case hasBeside || y.soleMetric() != "":
 		for side, name := range y.Sides {
@@ -325,7 +333,9 @@ func (y layout) addChanges(t *document.Columns[line]) {
 		against := format.If(len(y.Sides) > 2, "against "+y.Sides[0])
 		namesMetric := y.soleMetric() != "" && (against == "" || y.ValueAt > 0) // a reader assumes the first column
 		heading = words("lead", format.If(namesMetric, "in "+y.soleMetric()), against)
-		heading += format.If(!tested, ",\nas measured")
+		if !tested {
+			heading += ",\nas measured"
+		}
 	}
 	inWords := func(l line) string {
 		c := of(l)

@@ -267,7 +267,10 @@ func (b *builder) claims() []string {
 // stateAnomaly returns the headline if the sides clearly differ in an anomaly, which it quotes in place of a ranking. Otherwise it returns "".
 func stateAnomaly(s *summary.Summary) string {
 	isQuoted := s.Metric.Definition().Anomaly && len(s.Ranking) > 0 && len(s.Findings.Cases) == 0
-	return format.If(isQuoted && leadOfRankings(s) > 1, s.Findings.Marked(s.Headline))
+	if isQuoted && leadOfRankings(s) > 1 {
+		return s.Findings.Marked(s.Headline)
+	}
+	return ""
 }
 
 // countPanels counts the panels that show a metric.

@@ -117,7 +117,9 @@ func (b *builder) stateImpact(s *comparison.Series, phase string) string {
 				values = append(values, "outages of up to "+formatNanoseconds(fault.Longest().Value))
 			case isFinite(e):
 				values = append(values, joinWords(name+" of "+format.If(e.AtLeast, "at least ")+formatNanoseconds(e.Value), remark))
-				values[len(values)-1] += format.If(of == workload.FigureOutage && len(faults) == 1, stateThreadWait(fault))
+				if of == workload.FigureOutage && len(faults) == 1 {
+					values[len(values)-1] += stateThreadWait(fault)
+				}
 			default:
 				values = append(values, "the "+name+" did not end")
 			}
@@ -132,5 +134,8 @@ func (b *builder) stateImpact(s *comparison.Series, phase string) string {
 // stateThreadWait returns a clause if single threads waited long, although the store accepted writes.
 func stateThreadWait(f *comparison.Fault) string {
 	text := ", but a thread waited " + formatNanoseconds(f.OfThread.Value) + format.If(f.OfThreadIsTimeout, " ("+clientTimeout+")")
-	return format.If(f.LeftThreadsWaiting(), text)
+	if !f.LeftThreadsWaiting() {
+		return ""
+	}
+	return text
 }

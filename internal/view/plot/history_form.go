@@ -143,4 +143,9 @@ func (b *historyChart) measureOf(l *timeseries.Line) string {
 }
 
 // nameCount is like [format.Count], but returns "" for an unknown number, which is 0.
-func nameCount(n int, noun string) string { return format.If(n > 0, format.Count(n, noun)) }
+func nameCount(n int, noun string) string {
+	if n > 0 {
+		return format.Count(n, noun)
+	}
+	return ""
+}

@@ -107,7 +107,10 @@ func (b *builder) pluralOf(of workload.Figure, p comparison.Part, all []comparis
 	alike := func(other comparison.Part) bool { return other != p && finding.SharesAccess(p.Op, other.Op) }
 	switch {
 	case access == "":
-		return format.If(isThroughput(of), metric.OpPlural(p.Name))
+		if !isThroughput(of) {
+			return ""
+		}
+		return metric.OpPlural(p.Name)
 	case p.Group != "" || slices.ContainsFunc(all, alike):
 		return ""
 	}

@@ -161,5 +161,8 @@ func stateUndecided(l *conclusion.Workload) string {
 		return ""
 	}
 	found := l.Summarize().Findings
-	return format.If(found.Undecided() && !found.NamesLeader(), asSentence(found.Headline()))
+	if found.Undecided() && !found.NamesLeader() {
+		return asSentence(found.Headline())
+	}
+	return ""
 }

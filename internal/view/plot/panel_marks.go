@@ -131,7 +131,10 @@ func stateTimeout(l *conclusion.Workload, figures []workload.Figure, parts []com
 			}
 		}
 	}
-	return format.If(timeouts != nil, "Latencies near "+strings.Join(timeouts, " or ")+" reflect benchctl's operation timeout.")
+	if timeouts == nil {
+		return ""
+	}
+	return "Latencies near " + strings.Join(timeouts, " or ") + " reflect benchctl's operation timeout."
 }
 
 // noteWorstRun names the worst run that a bar of zero hides, if the metric's worst run counts.

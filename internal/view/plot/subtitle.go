@@ -104,7 +104,10 @@ func stateThrottled(l *conclusion.Workload) string {
 			stores = appendOnce(stores, l.Names.Name(s.Store))
 		}
 	}
-	return format.If(stores != nil, "The CPU quota limited "+finding.List(stores))
+	if stores == nil {
+		return ""
+	}
+	return "The CPU quota limited " + finding.List(stores)
 }
 
 // describeSetup returns the facts that all drawn runs share, and that their conditions do not state.
@@ -175,5 +178,8 @@ func (b *builder) explainMetrics() {
 }
 
 func asSentence(text string) string {
-	return format.If(text != "", format.Capitalize(strings.Trim(text, ",. "))+".")
+	if text == "" {
+		return ""
+	}
+	return format.Capitalize(strings.Trim(text, ",. ")) + "."
 }

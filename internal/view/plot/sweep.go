@@ -8,7 +8,6 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/model/dimension"
 	"github.com/benchctl/benchctl/internal/moreslices"
-	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/text/usererr"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
@@ -19,7 +18,12 @@ const overSettings = "settings"
 func (o Options) ofSettings() bool { return o.Brief && o.Over == overSettings }
 
 // axis returns the name of a sweep's key, or "" if the chart chooses it.
-func (o Options) axis() string { return format.If(!o.ofSettings(), o.Over) }
+func (o Options) axis() string {
+	if o.ofSettings() {
+		return ""
+	}
+	return o.Over
+}
 
 // swept returns the key that `over` names for a sweep's x axis. Without a name, exactly one key other than the node
 // count must vary, or else only the node count.

@@ -121,7 +121,10 @@ func explainPaleBars(s *sizing.Sizing) string {
 func remarkOn(c *sizing.Candidate, m sizing.CapacityMeasure) string {
 	switch {
 	case c.Result == sizing.StepPass:
-		return format.If(m.Limit != nil, "meets")
+		if m.Limit == nil {
+			return ""
+		}
+		return "meets"
 	case c.Result == sizing.StepNotJudged:
 		return "not judged"
 	case c.Result == sizing.StepTooClose:

@@ -107,7 +107,9 @@ func (s *servers) panel(m record.ServerMetric, end float64) (_ chart.Panel, line
 		p.YLabel, scale = p.YLabel+", MiB", 1.0/mebi
 		p.Y.Of = "MiB"
 	}
-	p.Y.Of += format.If(m.Kind == record.Counter, "/s")
+	if m.Kind == record.Counter {
+		p.Y.Of += "/s"
+	}
 	p.YLabel = format.Capitalize(p.YLabel)
 	for _, node := range s.nodes() {
 		lines = append(lines, s.line(node, m, scale, end))

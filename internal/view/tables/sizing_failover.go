@@ -87,7 +87,9 @@ func Failovers(s *sizing.Sizing, candidates []*sizing.Candidate, full bool) (tab
 	}
 	if len(libraries.Rows) > 0 {
 		caption := "These are " + cmp.Or(examples.Libraries(), shown.Libraries(), shown.NameClients()) + shown.LibraryRate() + ". "
-		caption += format.If(hasWorkload, "The workload uses "+finding.OwnClients+", at its own rate. ")
+		if hasWorkload {
+			caption += "The workload uses " + finding.OwnClients + ", at its own rate. "
+		}
 		caption += strings.Join(append(shown.Unmeasured(), shown.Remedies()), " ")
 		tables = append(tables, Named{Name: strings.TrimSpace(caption), Table: libraries})
 	}

@@ -259,7 +259,10 @@ func (g *Grid) stateThreadWaits() string {
 		}
 	}
 	asked := g.Answers.Question != "" && g.AboutOutages() && g.gate == nil
-	return format.If(asked && waits != nil, "While the store accepted writes, a thread still waited for "+finding.List(waits)+".")
+	if asked && waits != nil {
+		return "While the store accepted writes, a thread still waited for " + finding.List(waits) + "."
+	}
+	return ""
 }
 
 // tablesOverTime returns the tables that replace a workload's own. These need listed experiments, which have a

@@ -237,10 +237,16 @@ func (g *Grid) describeChecks() string {
 // describeSource names the experiments, unless the heading does or they are in two archives.
 func describeSource(l *conclusion.Workload) string {
 	ids := comparison.ExperimentsOf(l.Runs)
-	return format.If(!condition.NamesExperiments(l) && slices.Max(ids) < runchoice.BaselineOffset, "archived as "+finding.NameExperiments(ids))
+	if !condition.NamesExperiments(l) && slices.Max(ids) < runchoice.BaselineOffset {
+		return "archived as " + finding.NameExperiments(ids)
+	}
+	return ""
 }
 
 // DescribePipelining explains the thread count of a workload whose threads share sessions, or returns "".
 func DescribePipelining(l *conclusion.Workload) string {
-	return format.If(l.Pipelining != "", "Threads share sessions: "+l.Pipelining+".")
+	if l.Pipelining == "" {
+		return ""
+	}
+	return "Threads share sessions: " + l.Pipelining + "."
 }

@@ -116,7 +116,10 @@ func estimateOf(s *comparison.Series, part comparison.Part, m metric.Metric) sta
 // formatFailed counts the failed requests of a side, or returns "" if it lacks the line.
 func (g *Grid) formatFailed(at position, side int) string {
 	rows := g.rowsAt(at, side, comparison.MetricOf(workload.FigureThroughput))
-	return format.If(len(rows) > 0, format.Integer(countFailed(rows)))
+	if len(rows) > 0 {
+		return format.Integer(countFailed(rows))
+	}
+	return ""
 }
 
 // rowsAt returns the rows behind a side's value. A comparison of experiments can split a series between the sides.

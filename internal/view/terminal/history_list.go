@@ -60,7 +60,10 @@ func (y ChangeList) command() string {
 		return ""
 	}
 	own := y.of.CommandFor(y.Lead)
-	return format.If(own != "", own+y.Entries[0].Flags)
+	if own == "" {
+		return ""
+	}
+	return own + y.Entries[0].Flags
 }
 
 // detailsOfChange lists the effects of a change with their intervals, and the command that compares its runs.
@@ -188,11 +191,19 @@ func (y ChangeList) levels(shifts []*history.Shift, title, before, after string)
 			add(before, func(s *history.Shift) string { return m.Unit.Format(s.In(s.Line).Before) })
 			add(after, func(s *history.Shift) string { return m.Unit.Format(s.In(s.Line).After) })
 			add("change", func(s *history.Shift) string { return s.In(s.Line).Signed() })
-			add("relative", func(s *history.Shift) string { return format.If(s.Line.Relative && s.Change != nil, s.Signed()) })
+			add("relative", func(s *history.Shift) string {
+				if s.Line.Relative && s.Change != nil {
+					return s.Signed()
+				}
+				return ""
+			})
 		})
 		add("p99", func(s *history.Shift) string {
 			p99 := s.Along(s.Line.Series, "p99")
-			return format.If(withP99 && p99 != nil && !math.IsNaN(p99.Before), p99.Signed())
+			if withP99 && p99 != nil && !math.IsNaN(p99.Before) {
+				return p99.Signed()
+			}
+			return ""
 		})
 	}
 	for _, side := range moreslices.Filter(history.SidesOf(controls), func(s string) bool { return !slices.Contains(history.SidesOf(shifts), s) }) {

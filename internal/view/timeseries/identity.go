@@ -65,5 +65,8 @@ func newestRun(s *history.Series) *comparison.Run { return historygate.FirstRunA
 func describeSharing(s *history.Series) string {
 	connections := newestRun(s).Value(dimension.SharingKey)
 	changed := slices.ContainsFunc(s.Events, func(e history.Event) bool { return e.Key == dimension.SharingKey })
-	return format.If(connections != "" && connections != dimension.NoSharing && !changed, dimension.DescribeSharing(connections))
+	if connections != "" && connections != dimension.NoSharing && !changed {
+		return dimension.DescribeSharing(connections)
+	}
+	return ""
 }
