@@ -97,12 +97,12 @@ func (r result) skipped() bool { return r.Action == "skip" && r.Needs != testenv
 // firstLines returns the start of a test's output, indented. The summary repeats it, because the
 // logs of servers can push the cause of a failure out of the part of a CI log that is shown.
 func (r result) firstLines() string {
-	const most = 8
+	const maximum = 8
 	var lines []string
 	for line := range strings.Lines(r.Output) {
 		line = strings.TrimSpace(line)
 		framing := line == "" || strings.HasPrefix(line, "=== ") || strings.HasPrefix(line, "--- FAIL")
-		if !framing && len(lines) < most {
+		if !framing && len(lines) < maximum {
 			lines = append(lines, fmt.Sprintf("\n      %.200s", line))
 		}
 	}

@@ -258,7 +258,7 @@ func decodeColumns(dst []Sample, columns []byte) ([]Sample, error) {
 }
 
 // Latencies summarizes the latencies of a chunk's samples, in nanoseconds.
-type Latencies struct{ Count, Least, Most, Sum int64 }
+type Latencies struct{ Count, Min, Max, Sum int64 }
 
 // Latencies summarizes a chunk's latencies without decoding its other columns. An error
 // wraps ErrDamaged.
@@ -280,10 +280,10 @@ func (d *Decoder) Latencies(chunk []byte) (Latencies, error) {
 		i += length
 	}
 	r.skip(count) // gaps
-	all := Latencies{Count: int64(count), Least: math.MaxInt64}
+	all := Latencies{Count: int64(count), Min: math.MaxInt64}
 	for range count {
 		latency := int64(r.uvarint())
-		all.Least, all.Most = min(all.Least, latency), max(all.Most, latency)
+		all.Min, all.Max = min(all.Min, latency), max(all.Max, latency)
 		if all.Sum += latency; latency < 0 || all.Sum < 0 {
 			return Latencies{}, fmt.Errorf("%w: the sum of latencies overflows", ErrDamaged)
 		}

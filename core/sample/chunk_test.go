@@ -121,12 +121,12 @@ func FuzzDecode(f *testing.F) {
 // latencies is a reference implementation of Decoder.Latencies. The result `usual` is
 // false if any latency is negative or implausibly large.
 func latencies(samples []Sample) (l Latencies, usual bool) {
-	l = Latencies{Count: int64(len(samples)), Least: math.MaxInt64}
+	l = Latencies{Count: int64(len(samples)), Min: math.MaxInt64}
 	for _, s := range samples {
 		if s.Latency < 0 || s.Latency > math.MaxInt64/MaxCount {
 			return l, false
 		}
-		l.Least, l.Most, l.Sum = min(l.Least, s.Latency), max(l.Most, s.Latency), l.Sum+s.Latency
+		l.Min, l.Max, l.Sum = min(l.Min, s.Latency), max(l.Max, s.Latency), l.Sum+s.Latency
 	}
 	return l, true
 }

@@ -64,10 +64,10 @@ func (a *Archive) NodeSecondsFrom(ctx context.Context, run int64, from int) ([]r
 
 // Glimpse calls `take` with the samples of a run's chunks, one chunk at a time. It
 // considers only chunks with an id greater than `after`. If these chunks hold more than
-// `most` samples, Glimpse picks evenly spaced chunks that hold about `most` samples in
+// `maximum` samples, Glimpse picks evenly spaced chunks that hold about `maximum` samples in
 // total. It returns the last chunk id, which the caller passes as `after` in the next
 // call.
-func (a *Archive) Glimpse(ctx context.Context, run, after, most int64, take func([]sample.Sample)) (last int64, err error) {
+func (a *Archive) Glimpse(ctx context.Context, run, after, maximum int64, take func([]sample.Sample)) (last int64, err error) {
 	const doing = "read the samples of a run"
 	// A unary + stops SQLite from using a column's index. The first call searches by run,
 	// and later calls scan the end of the table by id.
@@ -92,7 +92,7 @@ func (a *Archive) Glimpse(ctx context.Context, run, after, most int64, take func
 	var samples []sample.Sample
 	due := int64(0) // the sample budget so far, multiplied by `total`
 	for _, c := range chunks {
-		if due += c.count * most; total > most && due < c.count*total {
+		if due += c.count * maximum; total > maximum && due < c.count*total {
 			continue
 		}
 		due -= c.count * total

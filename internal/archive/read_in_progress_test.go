@@ -27,10 +27,10 @@ func TestARunIsFollowedWhileItIsWritten(t *testing.T) {
 		t.Fatal(err)
 	}
 	seen, last := 0, int64(0)
-	glimpse := func(most int64) int {
+	glimpse := func(maximum int64) int {
 		t.Helper()
 		before := seen
-		if last, err = a.Glimpse(t.Context(), w.ID(), last, most, func(samples []sample.Sample) { seen += len(samples) }); err != nil {
+		if last, err = a.Glimpse(t.Context(), w.ID(), last, maximum, func(samples []sample.Sample) { seen += len(samples) }); err != nil {
 			t.Fatal(err)
 		}
 		return seen - before

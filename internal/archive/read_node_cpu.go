@@ -10,7 +10,7 @@ import (
 // The least data from which node-cpu is derived. Earlier releases counted CPU time in ticks of 10 ms.
 const (
 	fewestDerivedSeconds = 3
-	leastDerivedCPU      = 0.2 // seconds
+	minDerivedCPU        = 0.2 // seconds
 )
 
 // NodeCPU returns the metric node-cpu of the given runs, or of all runs, ordered by run and phase.
@@ -30,7 +30,7 @@ func (a *Archive) readNodeCPU(ctx context.Context, ids ...int64) ([]record.Phase
 	args = append(args, values(ids)...)
 	args = append(args, metric.NodeCPU)
 	args = append(args, values(ids)...)
-	args = append(args, fewestDerivedSeconds, metric.NoNodeCPUEvent, record.ClientNode, record.ClientNode+"-[1-9]*", leastDerivedCPU)
+	args = append(args, fewestDerivedSeconds, metric.NoNodeCPUEvent, record.ClientNode, record.ClientNode+"-[1-9]*", minDerivedCPU)
 	rows, err := a.reader.QueryContext(ctx, `
 		with recorded as materialized (
 			select run_id, phase, value from phase_values`+whereInAnd("run_id", ids)+` name = ?

@@ -76,17 +76,17 @@ func (c compressed[T]) Scan(value any) error {
 
 // gunzip decompresses text. It is also the SQL function of that name.
 func gunzip(data []byte) (string, error) {
-	const most = 64 << 20 // limits the output, because the archive may be untrusted
+	const maximum = 64 << 20 // limits the output, because the archive may be untrusted
 	r, err := gzip.NewReader(bytes.NewReader(data))
 	if err != nil {
 		return "", fmt.Errorf("gunzip: %w", err)
 	}
-	text, err := io.ReadAll(io.LimitReader(r, most+1))
+	text, err := io.ReadAll(io.LimitReader(r, maximum+1))
 	switch {
 	case err != nil:
 		return "", fmt.Errorf("gunzip: %w", err)
-	case len(text) > most:
-		return "", fmt.Errorf("gunzip: the text is larger than %d MiB", most>>20)
+	case len(text) > maximum:
+		return "", fmt.Errorf("gunzip: the text is larger than %d MiB", maximum>>20)
 	}
 	return string(text), nil
 }

@@ -15,7 +15,7 @@ type presence struct {
 
 const (
 	presenceStep = int64(10 * time.Millisecond)
-	presenceMost = 1 << 23 // in steps; about 23 hours
+	maxPresence  = 1 << 23 // in steps; about 23 hours
 )
 
 // mark records an operation that was in flight from start to end.
@@ -24,7 +24,7 @@ func (p *presence) mark(start, end int64) {
 	if from == to && to == p.last && len(p.marks) > 0 {
 		return
 	}
-	if to >= presenceMost {
+	if to >= maxPresence {
 		p.over = true
 		return
 	}

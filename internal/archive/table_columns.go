@@ -212,8 +212,8 @@ var clockTable = table[record.Clock]{"clocks", []column[record.Clock]{
 	{"run_id", func(c *record.Clock) any { return &c.RunID }},
 	{"process", func(c *record.Clock) any { return &c.Process }},
 	{"at_ns", func(c *record.Clock) any { return &c.At }},
-	{"least_ns", func(c *record.Clock) any { return &c.Least }},
-	{"most_ns", func(c *record.Clock) any { return &c.Most }},
+	{"least_ns", func(c *record.Clock) any { return &c.Min }},
+	{"most_ns", func(c *record.Clock) any { return &c.Max }},
 	{"round_trip_ns", func(c *record.Clock) any { return &c.RoundTrip }},
 }}
 

@@ -107,7 +107,7 @@ func execute(b *testing.B, name string, args ...string) {
 func measured(b *testing.B, name string, args ...string) time.Duration {
 	b.Helper()
 	var took, used []time.Duration
-	var most int64
+	var maximum int64
 	for b.Loop() {
 		cmd := exec.Command(name, args...)
 		var said strings.Builder
@@ -118,7 +118,7 @@ func measured(b *testing.B, name string, args ...string) time.Duration {
 		}
 		took = append(took, time.Since(began))
 		used = append(used, cmd.ProcessState.UserTime()+cmd.ProcessState.SystemTime())
-		most = max(most, maxRSS(cmd.ProcessState))
+		maximum = max(maximum, maxRSS(cmd.ProcessState))
 	}
 	slices.Sort(took)
 	slices.Sort(used)
@@ -126,7 +126,7 @@ func measured(b *testing.B, name string, args ...string) time.Duration {
 	b.ReportMetric(0, "ns/op")
 	b.ReportMetric(float64(median.Microseconds())/1e3, "ms")
 	b.ReportMetric(float64(used[len(used)/2].Microseconds())/1e3, "cpu-ms")
-	b.ReportMetric(float64(most)/(1<<20), "MiB")
+	b.ReportMetric(float64(maximum)/(1<<20), "MiB")
 	return median
 }
 

@@ -51,10 +51,10 @@ workloads: [reads.yaml]
 `
 
 const (
-	inEach    = 10  // comparisons per experiment, one for each phase
-	enough    = 200 // comparisons needed to estimate an error rate
-	mostFalse = 0.08
-	leastSeen = 0.9
+	inEach   = 10  // comparisons per experiment, one for each phase
+	enough   = 200 // comparisons needed to estimate an error rate
+	maxFalse = 0.08
+	minSeen  = 0.9
 )
 
 // BenchmarkVerdicts runs the experiment [twins] with ten repeats in each iteration, and
@@ -111,8 +111,8 @@ func BenchmarkVerdicts(b *testing.B) {
 	b.ReportMetric(100*wrong, "%false")
 	b.ReportMetric(100*found, "%found")
 	b.ReportMetric(0, "ns/op")
-	if of[same] >= enough && (wrong > mostFalse || found < leastSeen) {
-		b.Errorf("at most %g %% may be false, and at least %g %% found", 100*mostFalse, 100*leastSeen)
+	if of[same] >= enough && (wrong > maxFalse || found < minSeen) {
+		b.Errorf("at most %g %% may be false, and at least %g %% found", 100*maxFalse, 100*minSeen)
 	}
 }
 

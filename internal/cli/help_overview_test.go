@@ -32,10 +32,10 @@ func TestShortHelpFitsOneScreen(t *testing.T) {
 }
 
 // expectFits checks that a command's output has at most 80 columns and the given number of lines.
-func expectFits(t *testing.T, command, output string, most int) {
+func expectFits(t *testing.T, command, output string, maximum int) {
 	t.Helper()
-	if lines := strings.Count(output, "\n"); lines > most {
-		t.Errorf("%s: %d lines, want at most %d:\n%s", command, lines, most, output)
+	if lines := strings.Count(output, "\n"); lines > maximum {
+		t.Errorf("%s: %d lines, want at most %d:\n%s", command, lines, maximum, output)
 	}
 	for line := range strings.SplitSeq(output, "\n") {
 		unbreakable := strings.HasPrefix(line, "    '") // one quoted argument of a command

@@ -119,11 +119,11 @@ func monotonic() time.Duration {
 
 // sinceMonotonicZero returns the offset of the wall clock from the monotonic clock.
 func sinceMonotonicZero() time.Duration {
-	least := time.Duration(math.MaxInt64)
+	minimum := time.Duration(math.MaxInt64)
 	for range 100 { // the thread may be descheduled between the two readings
-		least = min(least, -monotonic()+time.Duration(time.Now().UnixNano()))
+		minimum = min(minimum, -monotonic()+time.Duration(time.Now().UnixNano()))
 	}
-	return least
+	return minimum
 }
 
 // readNotes returns each thread's logged operations and their times.
@@ -276,14 +276,14 @@ func (s *started) expectClocks(at map[int][]time.Duration) {
 	for phase := range apart {
 		for of := range off {
 			before, after := bounds[2*(of*countedPhases+phase)], bounds[2*(of*countedPhases+phase)+1]
-			least, most := time.Duration(min(before[0], after[0])), time.Duration(max(before[1], after[1]))
-			if is := off[of][phase]; is > most || is < least-glance {
-				s.t.Errorf("phase %d: times of load generator %d are off by %v, which is not within %v and %v", phase, of+1, is, least, most)
+			minimum, maximum := time.Duration(min(before[0], after[0])), time.Duration(max(before[1], after[1]))
+			if is := off[of][phase]; is > maximum || is < minimum-glance {
+				s.t.Errorf("phase %d: times of load generator %d are off by %v, which is not within %v and %v", phase, of+1, is, minimum, maximum)
 			}
 			// How much later it begins depends on the machine's load. The packages generators and engine
 			// test that with an injected clock.
-			if early := time.Duration(starts[phase][0]) - began[of][phase]; early > most {
-				s.t.Errorf("phase %d: load generator %d began %v before the common start, but its clock is at most %v ahead", phase, of+1, early, most)
+			if early := time.Duration(starts[phase][0]) - began[of][phase]; early > maximum {
+				s.t.Errorf("phase %d: load generator %d began %v before the common start, but its clock is at most %v ahead", phase, of+1, early, maximum)
 			}
 		}
 		apart[phase] = (began[1][phase] - began[0][phase]).Abs()

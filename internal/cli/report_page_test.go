@@ -221,8 +221,8 @@ func TestReportInABrowser(t *testing.T) {
 				evaluated[bool](ctx, t, `document.querySelectorAll("svg").forEach(s => s.replaceChildren()), true`)
 			}
 			expectAccessible(ctx, t)
-			if least := evaluated[float64](ctx, t, leastContrast); least < 4.5 {
-				t.Errorf("a text has a contrast of %.2f", least)
+			if minimum := evaluated[float64](ctx, t, leastContrast); minimum < 4.5 {
+				t.Errorf("a text has a contrast of %.2f", minimum)
 			}
 		})
 	}

@@ -48,8 +48,8 @@ func TestLawAReportHasOneVerdictOnATarget(t *testing.T) {
 	t.Parallel()
 	file := bothSuites(t)
 	random := rand.New(rand.NewPCG(1, 5))
-	for _, least := range []int{5, 10, 22} { // no store meets the target, one does, and both do
-		target := fmt.Sprintf("p99<%dms", least+random.IntN(2))
+	for _, minimum := range []int{5, 10, 22} { // no store meets the target, one does, and both do
+		target := fmt.Sprintf("p99<%dms", minimum+random.IntN(2))
 		var meets map[string]bool
 		for _, notes := range []string{"--notes=false", "--notes"} {
 			var stdout, stderr bytes.Buffer

@@ -44,10 +44,10 @@ func checkArguments(check cobra.PositionalArgs) cobra.PositionalArgs {
 			return nil
 		}
 		path := cmd.CommandPath()
-		most := 0
+		maximum := 0
 		for n := range args {
 			if check(cmd, args[:n+1]) == nil {
-				most = n + 1
+				maximum = n + 1
 			}
 		}
 		switch {
@@ -55,11 +55,11 @@ func checkArguments(check cobra.PositionalArgs) cobra.PositionalArgs {
 			return cmdenv.Usagef("%s needs an argument: %s", path, argumentAdvice[path])
 		case check(cmd, append(slices.Clone(args), "")) == nil:
 			return cmdenv.Usagef("%s needs another argument: %s", path, argumentAdvice[path])
-		case most == 0:
+		case maximum == 0:
 			return cmdenv.Usagef("%s takes no arguments: remove %s", path, strings.Join(quoted(args), " "))
 		}
-		accepted := strings.Join(quoted(args[:most]), " ")
-		surplus := strings.Join(quoted(args[most:]), " ")
+		accepted := strings.Join(quoted(args[:maximum]), " ")
+		surplus := strings.Join(quoted(args[maximum:]), " ")
 		return cmdenv.Usagef("%s has too many arguments: after %s, remove %s; %s", path, accepted, surplus, argumentAdvice[path])
 	}
 }

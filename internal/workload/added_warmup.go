@@ -51,10 +51,10 @@ func (b *binder) addedBounds() autoBounds {
 	// ParamValue has validated the text.
 	bounds, _ := parseAuto(text)
 	if !isAuto(text) {
-		bounds.least, _ = input.Duration(text)
-		bounds.most = bounds.least
+		bounds.min, _ = input.Duration(text)
+		bounds.max = bounds.min
 	}
-	b.limited(paramWarmUp, field{place: place{Line: 1, Column: 1}}, bounds.most)
+	b.limited(paramWarmUp, field{place: place{Line: 1, Column: 1}}, bounds.max)
 	return bounds
 }
 
@@ -63,7 +63,7 @@ func (b *binder) addedBounds() autoBounds {
 // would recover, or the keys expire, in the added time.
 func (b *binder) addWarmUps(l *load.Load) {
 	bounds := b.addedBounds()
-	if bounds.most <= 0 {
+	if bounds.max <= 0 {
 		return
 	}
 	var warm []sample.Op
@@ -106,8 +106,8 @@ func warmUpFor(l *load.Load, phase load.Phase, bounds autoBounds, filled map[key
 	}
 	added.Name = phase.Name + addedSuffix
 	added.Warmup = true
-	added.For = bounds.most
-	added.Auto = &load.Auto{Least: bounds.least}
+	added.For = bounds.max
+	added.Auto = &load.Auto{Min: bounds.min}
 	added.Native = phase.Native
 	added.CompactEvery = phase.CompactEvery
 	return added

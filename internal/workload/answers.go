@@ -51,8 +51,8 @@ const OverThreads = "threads"
 // DefaultThreads is the thread count of a run for which nothing sets one.
 const DefaultThreads = 10
 
-// mostValues keeps a plain run of a sweep short.
-const mostValues = 3
+// maxValues keeps a plain run of a sweep short.
+const maxValues = 3
 
 // Figure is the name of a metric.
 type Figure string
@@ -275,7 +275,7 @@ func (p *reading) readSweptValues(e yamlfile.Entry) {
 		p.answers.Values = append(p.answers.Values, value)
 	}
 	values := p.answers.Values
-	if len(values) < 2 || len(values) > mostValues || !slices.Contains(values, p.DefaultOfSweep()) {
+	if len(values) < 2 || len(values) > maxValues || !slices.Contains(values, p.DefaultOfSweep()) {
 		p.Fail(e.At, "answers: `values` should list the default, %s, and one or two other values", p.DefaultOfSweep())
 	}
 }

@@ -27,7 +27,7 @@ const (
 	// until their timeout. If they held every thread, the timeout would be measured as the outage.
 	assumedDetection  = 3 * time.Second
 	defaultMaxThreads = 5000
-	mostMaxThreads    = 30_000 // so that all groups together stay within the limit of a run
+	maxMaxThreads     = 30_000 // so that all groups together stay within the limit of a run
 	threadMargin      = 3      // in standard deviations, and again in threads for the skew at low rates
 )
 
@@ -47,11 +47,11 @@ func (b *binder) threads(g groupDefinition) int {
 	var threads int64
 	switch {
 	case g.pooled():
-		threads = cmp.Or(b.integer(g.fields, "max-threads", load.Span[int64]{Least: 1, Most: mostMaxThreads}), defaultMaxThreads)
+		threads = cmp.Or(b.integer(g.fields, "max-threads", load.Span[int64]{Min: 1, Max: maxMaxThreads}), defaultMaxThreads)
 	case g.fields["max-threads"].given:
 		b.fail(g.fields["max-threads"].place, "`max-threads` needs `threads: auto`")
 	default:
-		threads = b.integer(g.fields, "threads", load.Span[int64]{Most: limits.Threads.Max})
+		threads = b.integer(g.fields, "threads", load.Span[int64]{Max: limits.Threads.Max})
 	}
 	if !b.condition(g.fields, "when", true) || g.pooled() && b.alwaysIdle(g) {
 		return 0

@@ -39,7 +39,7 @@ func (b *binder) validKeys(fs fields, whole place) load.Keys {
 	k := b.bindKeys(fs)
 	if b.invalid(fs["space"]) {
 		b.partial = true
-		return load.Keys{Space: load.SpaceShared, Choose: load.ChooseSequential, Count: int(load.Limits.Count.Most)}
+		return load.Keys{Space: load.SpaceShared, Choose: load.ChooseSequential, Count: int(load.Limits.Count.Max)}
 	}
 	if k.Breach() == nil && !b.anyInvalid(fs) {
 		return k
@@ -52,7 +52,7 @@ func (b *binder) validKeys(fs fields, whole place) load.Keys {
 		if !fs["count"].given {
 			b.report(whole, fs, load.Keys{Space: k.Space, Choose: load.ChooseSequential}.Breach())
 		}
-		k.Count = int(load.Limits.Count.Most) // suits every phase
+		k.Count = int(load.Limits.Count.Max) // suits every phase
 	}
 	for _, broken := range b.violations(fs, unknown, func(valid fields) *load.Breach {
 		reduced := b.bindKeys(valid)
@@ -76,7 +76,7 @@ func (b *binder) bindKeys(fs fields) load.Keys {
 		HotOps:  b.number(fs, "hot-ops", load.Limits.HotShare),
 		Depth:   int(b.integer(fs, "depth", load.Limits.Depth)),
 		FanOut:  int(b.integer(fs, "fan-out", load.Limits.FanOut)),
-		Length:  int(b.integer(fs, "length", load.Span[int64]{Most: load.MaxKeyLength})),
+		Length:  int(b.integer(fs, "length", load.Span[int64]{Max: load.MaxKeyLength})),
 	}
 	if k.Choose.Ranked() {
 		k.Skew = cmp.Or(k.Skew, defaultSkew)

@@ -12,7 +12,7 @@ import (
 // The search of [Definition.LongerFault] lengthens a phase in steps, and leaves time for the recovery.
 const (
 	phaseStep     = 5 * time.Second
-	mostSteps     = 1000
+	maxSteps      = 1000
 	afterRecovery = 10 * time.Second
 )
 
@@ -42,7 +42,7 @@ func (d *Definition) LongerFault(params map[string]string, phase, fault string, 
 		return nil
 	}
 	length, adjustable := d.phases[i].fields["for"].param()
-	for step := range mostSteps {
+	for step := range maxSteps {
 		tried := map[string]string{}
 		maps.Copy(tried, params)
 		maps.Copy(tried, changed)

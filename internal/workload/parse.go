@@ -44,7 +44,7 @@ type parseResult struct {
 	err        error
 }
 
-var archivedDefinitions = memo.Table[[3]string, parseResult]{Most: 128}
+var archivedDefinitions = memo.Table[[3]string, parseResult]{Max: 128}
 
 func parseArchived(name, source, sha256 string) (*Definition, error) {
 	d, err := Parse(name, []byte(source))

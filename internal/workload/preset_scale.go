@@ -44,7 +44,7 @@ func (p *reading) readScale(fields map[string]yamlfile.Entry, all presets) *scal
 	if !all.has(setting.text) {
 		p.Fail(setting.place, "scale: the parameter has no `presets` that set %q", setting.text)
 	}
-	s := &scale{Setting: setting.text, Max: load.Limits.Count.Most, whole: map[string]bool{}}
+	s := &scale{Setting: setting.text, Max: load.Limits.Count.Max, whole: map[string]bool{}}
 	if limited {
 		s.Max = int64(p.Whole(most, 1, uint64(s.Max)))
 	}

@@ -34,7 +34,7 @@ func (b *binder) clients(p phaseDefinition, phase *load.Phase) {
 	}
 	phase.Watchers = int(b.integer(p.fields, "watchers", load.Limits.Watchers))
 	phase.InFlight = int(b.integer(p.fields, "in-flight", load.Limits.InFlight))
-	keys := load.Span[int64]{Most: load.Limits.Count.Most}
+	keys := load.Span[int64]{Max: load.Limits.Count.Max}
 	phase.Limit = int(b.integer(p.fields, "limit", keys))
 	phase.PageSize = int(b.integer(p.fields, "page-size", keys))
 	phase.TTL = b.duration(p.fields, "ttl")

@@ -72,7 +72,7 @@ func TestSchemaHasTheFields(t *testing.T) {
 		"watchers":             {phase["watchers"], asFloats(load.Limits.Watchers)},
 	} {
 		number := c.property.AnyOf[0]
-		if number.Minimum == nil || *number.Minimum != c.span.Least || number.Maximum == nil || *number.Maximum != c.span.Most {
+		if number.Minimum == nil || *number.Minimum != c.span.Min || number.Maximum == nil || *number.Maximum != c.span.Max {
 			t.Errorf("%s: %+v, want %v", name, number, c.span)
 		}
 	}
@@ -116,7 +116,7 @@ func inAMix() []string {
 }
 
 func asFloats(s load.Span[int64]) load.Span[float64] {
-	return load.Span[float64]{Least: float64(s.Least), Most: float64(s.Most)}
+	return load.Span[float64]{Min: float64(s.Min), Max: float64(s.Max)}
 }
 
 func words[T ~string](of load.Words[T]) []string {

@@ -14,9 +14,9 @@ import (
 const Auto = "auto"
 
 // autoBounds are the minimum and the maximum of an automatic warm-up.
-type autoBounds struct{ least, most time.Duration }
+type autoBounds struct{ min, max time.Duration }
 
-var defaultBounds = autoBounds{load.WarmUpLeast, load.WarmUpMost}
+var defaultBounds = autoBounds{load.MinWarmUp, load.MaxWarmUp}
 
 func isAuto(text string) bool { return text == Auto || strings.HasPrefix(text, Auto+":") }
 
@@ -25,19 +25,19 @@ func parseAuto(text string) (autoBounds, error) {
 		return defaultBounds, nil
 	}
 	from, to, _ := strings.Cut(strings.TrimPrefix(text, Auto+":"), "-")
-	least, errLeast := input.Duration(from)
-	most, errMost := input.Duration(to)
-	if errLeast != nil || errMost != nil || least <= 0 || most < least {
+	minimum, errLeast := input.Duration(from)
+	maximum, errMost := input.Duration(to)
+	if errLeast != nil || errMost != nil || minimum <= 0 || maximum < minimum {
 		return autoBounds{}, fmt.Errorf("invalid automatic warm-up %q: want auto, or auto:MIN-MAX with 0 < MIN <= MAX, such as auto:10s-2m", text)
 	}
-	return autoBounds{least, most}, nil
+	return autoBounds{minimum, maximum}, nil
 }
 
 func (a autoBounds) String() string {
 	if a == defaultBounds {
 		return Auto
 	}
-	return fmt.Sprintf("%s:%v-%v", Auto, a.least, a.most)
+	return fmt.Sprintf("%s:%v-%v", Auto, a.min, a.max)
 }
 
 // turnedOff reports whether a phase is a warm-up of 0s.
@@ -57,5 +57,5 @@ func (b *binder) length(fs fields, phase *load.Phase) {
 	if err != nil {
 		b.fail(f.place, "%s: %v", b.what("for", f), err)
 	}
-	phase.For, phase.Auto = b.limited("for", f, bounds.most), &load.Auto{Least: bounds.least}
+	phase.For, phase.Auto = b.limited("for", f, bounds.max), &load.Auto{Min: bounds.min}
 }

@@ -156,14 +156,14 @@ func (s *store) checkSessions(ctx context.Context, g *driver.Guarantees) error {
 	if a.status == 0 {
 		return fmt.Errorf("check the permission to create sessions: %w", err)
 	}
-	least := minTTL
+	minimum := minTTL
 	if found := ttlRange.FindSubmatch(a.body); found != nil {
 		if granted, err := time.ParseDuration(string(found[1])); err == nil {
-			least = granted
+			minimum = granted
 		}
 	}
-	if ttl(s.setup) < least {
-		return fmt.Errorf("consul.session-timeout should be at least %v, twice the servers' session_ttl_min", 2*least)
+	if ttl(s.setup) < minimum {
+		return fmt.Errorf("consul.session-timeout should be at least %v, twice the servers' session_ttl_min", 2*minimum)
 	}
 	return nil
 }

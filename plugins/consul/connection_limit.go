@@ -19,12 +19,12 @@ func (s *store) ConnectionLimit(ctx context.Context) (driver.ConnectionLimit, er
 	limit := driver.ConnectionLimit{Setting: limitSetting, PerAddress: true, PerLease: 1, PerWatch: 1}
 	for i := range s.setup.Endpoints {
 		var found agent
-		most, assumed := defaultMaxConnsPerClient, true
+		maximum, assumed := defaultMaxConnsPerClient, true
 		if err := s.only(i).get(ctx, agentPath, &found); err == nil && found.DebugConfig.HTTPMaxConnsPerClient != nil {
-			most, assumed = *found.DebugConfig.HTTPMaxConnsPerClient, false
+			maximum, assumed = *found.DebugConfig.HTTPMaxConnsPerClient, false
 		}
-		if most > 0 && (limit.Max == 0 || most < limit.Max) {
-			limit.Max, limit.Assumed = most, assumed
+		if maximum > 0 && (limit.Max == 0 || maximum < limit.Max) {
+			limit.Max, limit.Assumed = maximum, assumed
 		}
 	}
 	return limit, nil

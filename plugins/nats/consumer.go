@@ -130,8 +130,8 @@ func (c *consumer) next(ctx context.Context) (*nats.Msg, error) {
 	}
 }
 
-func (c *consumer) within(ctx context.Context, most time.Duration) (*nats.Msg, error) {
-	ctx, cancel := context.WithTimeout(ctx, most)
+func (c *consumer) within(ctx context.Context, maximum time.Duration) (*nats.Msg, error) {
+	ctx, cancel := context.WithTimeout(ctx, maximum)
 	defer cancel()
 	return c.messages.NextMsgWithContext(ctx)
 }

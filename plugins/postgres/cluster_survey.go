@@ -116,16 +116,16 @@ func survey(ctx context.Context, setup driver.Setup) (t topology, err error) {
 
 // nodes counts the primary and the standbys that are, or stream from, an endpoint. It returns 0 if that is unknown.
 func (t topology) nodes() int {
-	least, most := t.primary.replaying, t.primary.replaying+t.primary.hidden
+	minimum, maximum := t.primary.replaying, t.primary.replaying+t.primary.hidden
 	for _, standby := range t.standbys {
-		least += standby.replaying
-		most += standby.replaying + standby.hidden
+		minimum += standby.replaying
+		maximum += standby.replaying + standby.hidden
 	}
-	least = max(least, len(t.standbys))
-	if least < most {
+	minimum = max(minimum, len(t.standbys))
+	if minimum < maximum {
 		return 0
 	}
-	return 1 + least
+	return 1 + minimum
 }
 
 // standbyDurability returns the weakest durability of the standbys that may confirm a commit.

@@ -349,7 +349,7 @@ func TestExistingConnectionLimit(t *testing.T) {
 	}
 	for _, c := range []struct {
 		change, max string
-		leastInUse  int
+		minInUse    int
 	}{
 		{"", "current_setting('max_connections')::int - 3", 23},
 		{"ALTER ROLE bench CONNECTION LIMIT 30", "30", 2},
@@ -357,7 +357,7 @@ func TestExistingConnectionLimit(t *testing.T) {
 	} {
 		e.exec(c.change)
 		limit, err := opened.ConnectionLimit(t.Context())
-		if err != nil || fmt.Sprint(limit.Max) != e.text(c.max) || limit.InUse < c.leastInUse || limit.InUse > c.leastInUse+10 {
+		if err != nil || fmt.Sprint(limit.Max) != e.text(c.max) || limit.InUse < c.minInUse || limit.InUse > c.minInUse+10 {
 			t.Errorf("%q: %+v, %v", c.change, limit, err)
 		}
 	}

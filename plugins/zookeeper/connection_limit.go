@@ -27,12 +27,12 @@ func (s *store) ConnectionLimit(ctx context.Context) (driver.ConnectionLimit, er
 		if fields(resp)[keeperForceSync] != "" {
 			continue // ClickHouse Keeper has no maxClientCnxns
 		}
-		most, err := strconv.Atoi(fields(resp)[limit.Setting])
+		maximum, err := strconv.Atoi(fields(resp)[limit.Setting])
 		if err != nil {
-			most = defaultMaxClientCnxns
+			maximum = defaultMaxClientCnxns
 		}
-		if most > 0 && (limit.Max == 0 || most < limit.Max) {
-			limit.Max, limit.Assumed = most, err != nil
+		if maximum > 0 && (limit.Max == 0 || maximum < limit.Max) {
+			limit.Max, limit.Assumed = maximum, err != nil
 		}
 	}
 	if !answered {

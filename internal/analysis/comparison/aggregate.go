@@ -377,9 +377,9 @@ func stoppedEarly(l *Workload) []Caveat {
 	if len(blocks) == 0 {
 		return nil
 	}
-	most := 0
+	maximum := 0
 	for side := range blocks {
-		most = max(most, side.Test.Most)
+		maximum = max(maximum, side.Test.Max)
 	}
-	return NewCaveat(warning.StoppedEarly.New(warning.String("repeats", finding.CountRange(slices.Collect(maps.Values(blocks)))), warning.Int("most", most)))
+	return NewCaveat(warning.StoppedEarly.New(warning.String("repeats", finding.CountRange(slices.Collect(maps.Values(blocks)))), warning.Int("most", maximum)))
 }

@@ -15,8 +15,8 @@ import (
 
 // This file supplies the evidence from which package hardware names limits.
 
-// mostWithEvidence is the number of runs whose evidence is read. Older runs have unknown limits.
-const mostWithEvidence = 2000
+// maxWithEvidence is the number of runs whose evidence is read. Older runs have unknown limits.
+const maxWithEvidence = 2000
 
 // ReadEvidence reads the per-phase values of the newest runs, unless those of all have been read.
 func (m *Measured) ReadEvidence(ctx context.Context, from Source) error {
@@ -34,7 +34,7 @@ func (m *Measured) ReadEvidence(ctx context.Context, from Source) error {
 	}
 	slices.Sort(ids)
 	var newest Measured
-	err := newest.ReadPhaseValues(ctx, from, ids[max(0, len(ids)-mostWithEvidence):])
+	err := newest.ReadPhaseValues(ctx, from, ids[max(0, len(ids)-maxWithEvidence):])
 	m.evidence = newest.Values
 	return err
 }
@@ -128,9 +128,9 @@ func (l *Workload) SaturatesCores() bool {
 	if !l.HasEvidence() {
 		return false
 	}
-	most, all, limited := l.MostNodes(), 0, 0
+	maximum, all, limited := l.MaxNodes(), 0, 0
 	for _, s := range l.Series {
-		if s.Rows[0].Nodes != most {
+		if s.Rows[0].Nodes != maximum {
 			continue
 		}
 		all++

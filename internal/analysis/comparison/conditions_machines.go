@@ -106,10 +106,10 @@ func machineNote(e record.Environment) string {
 
 // spread formats the median of some durations, and their range if it is wide.
 func spread(times []time.Duration) string {
-	least, greatest := slices.Min(times), slices.Max(times)
+	minimum, greatest := slices.Min(times), slices.Max(times)
 	middle := medianTime(times)
-	if greatest < 2*least {
+	if greatest < 2*minimum {
 		return format.Duration(middle)
 	}
-	return fmt.Sprintf("%s (%s to %s)", format.Duration(middle), format.Duration(least), format.Duration(greatest))
+	return fmt.Sprintf("%s (%s to %s)", format.Duration(middle), format.Duration(minimum), format.Duration(greatest))
 }

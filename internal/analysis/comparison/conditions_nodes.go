@@ -16,10 +16,10 @@ import (
 // DefaultsToSerialGC reports whether the servers were JVMs that chose the serial collector because they had
 // one core or little memory.
 func (r *Run) DefaultsToSerialGC() bool {
-	const leastMemoryForG1 = 1792 << 20
+	const minMemoryForG1 = 1792 << 20
 	limits := hardware.ParseNodeLimits(r.Setup.NodeCPU, r.Setup.NodeMemory)
 	oneCore := cmp.Or(r.Setup.NodeCores, r.cores) == 1 || limits.MilliCPU > 0 && limits.Cores() <= 1
-	small := oneCore || limits.Memory > 0 && limits.Memory < leastMemoryForG1
+	small := oneCore || limits.Memory > 0 && limits.Memory < minMemoryForG1
 	return small && storeoption.SerialOnOneCore(r.Setup, r.Guarantees)
 }
 

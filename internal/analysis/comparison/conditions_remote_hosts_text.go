@@ -15,7 +15,7 @@ import (
 // remoteMachines holds the machines of some remote runs. A time is the median of the runs, or 0 if unknown.
 type remoteMachines struct {
 	nodes, load []testbed.Process
-	mostHosts   int  // of the nodes of one run
+	maxHosts    int  // of the nodes of one run
 	shared      bool // some load generator was on a node's machine
 
 	nodeDistance, loadDistance time.Duration
@@ -25,7 +25,7 @@ func remoteMachinesOf(runs []*Run) (m remoteMachines) {
 	for _, r := range OnePerConfiguration(runs) {
 		m.nodes = append(m.nodes, r.Bed.Nodes...)
 		m.load = append(m.load, r.Bed.Load...)
-		m.mostHosts = max(m.mostHosts, len(r.Bed.NodesPerMachine()))
+		m.maxHosts = max(m.maxHosts, len(r.Bed.NodesPerMachine()))
 		for _, load := range r.Bed.Load {
 			m.shared = m.shared || slices.ContainsFunc(r.Bed.Nodes, func(node testbed.Process) bool { return node.Machine() == load.Machine() })
 		}
@@ -53,7 +53,7 @@ func DescribeRemoteMachines(runs []*Run) string {
 	var parts []string
 	if len(m.nodes) > 0 {
 		facts := format.JoinNames(testbed.Summarize(m.nodes), describeFsyncs(remote), labelledTime("RTT", m.nodeDistance))
-		parts = append(parts, "nodes on "+format.Count(m.mostHosts, "host")+" ("+facts+")")
+		parts = append(parts, "nodes on "+format.Count(m.maxHosts, "host")+" ("+facts+")")
 	}
 	if len(m.load) > 0 {
 		machine := testbed.Summarize(m.load)

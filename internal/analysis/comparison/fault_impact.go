@@ -219,7 +219,7 @@ func FaultOf(of Part, runs []*Run) Fault {
 	}
 	f.addPeriods(of, faulted)
 	f.addSettings(runs)
-	f.LeaderChanges = mostLeaderChanges(faulted, of.Phase)
+	f.LeaderChanges = maxLeaderChanges(faulted, of.Phase)
 	f.Faults = len(f.All)
 	for _, one := range f.All {
 		if one.Recovery.FirstAck == nil {

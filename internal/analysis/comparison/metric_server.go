@@ -300,15 +300,15 @@ func (m *Measured) ReadLeaderChanges(ctx context.Context, from Source) error {
 	return err
 }
 
-// mostLeaderChanges returns the highest number of leader changes in a phase, or nil unless all runs have one.
-func mostLeaderChanges(runs []*Run, phase string) *int {
-	most := 0
+// maxLeaderChanges returns the highest number of leader changes in a phase, or nil unless all runs have one.
+func maxLeaderChanges(runs []*Run, phase string) *int {
+	maximum := 0
 	for _, r := range runs {
 		changes, known := metric.CountLeaderChanges(r.leaderChanges, r.Faults, phase)
 		if !known {
 			return nil
 		}
-		most = max(most, changes)
+		maximum = max(maximum, changes)
 	}
-	return &most
+	return &maximum
 }

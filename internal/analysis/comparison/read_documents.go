@@ -22,9 +22,9 @@ type ParsedPlan struct {
 }
 
 var (
-	parsedPlans     = memo.Table[[sha256.Size]byte, ParsedPlan]{Most: 128}
-	parsedWorkloads = memo.Table[workloadKey, *workload.Definition]{Most: 128}
-	boundLoads      = memo.Table[bindingKey, *load.Load]{Most: 512}
+	parsedPlans     = memo.Table[[sha256.Size]byte, ParsedPlan]{Max: 128}
+	parsedWorkloads = memo.Table[workloadKey, *workload.Definition]{Max: 128}
+	boundLoads      = memo.Table[bindingKey, *load.Load]{Max: 512}
 )
 
 type bindingKey struct {

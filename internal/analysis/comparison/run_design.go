@@ -50,7 +50,7 @@ type PlannedSide struct {
 type SequentialTest struct {
 	Looks  stats.Looks // empty if the plan's workloads cannot be read
 	Margin float64
-	Most   int // the maximum number of blocks
+	Max    int // the maximum number of blocks
 }
 
 // noteDesign attaches the design of its experiment to a run.

@@ -48,7 +48,7 @@ func drift(l *Workload) []Caveat {
 			}
 		}
 	}
-	most := 0.0
+	maximum := 0.0
 	repeats := map[int64][][]float64{} // relative throughputs by experiment, repeat and series
 	for at, values := range relative {
 		if len(values) >= driftSeries && len(values) == series[at.experiment] {
@@ -63,12 +63,12 @@ func drift(l *Workload) []Caveat {
 		for _, values := range of {
 			speeds = append(speeds, stats.Summarize(values).Value)
 		}
-		most = max(most, slices.Max(speeds)/slices.Min(speeds))
+		maximum = max(maximum, slices.Max(speeds)/slices.Min(speeds))
 	}
-	if most < driftFactor {
+	if maximum < driftFactor {
 		return nil
 	}
-	return NewCaveat(warning.Drift.New(warning.Fraction(most-1)), Everything)
+	return NewCaveat(warning.Drift.New(warning.Fraction(maximum-1)), Everything)
 }
 
 // ranksAgree reports whether the series rank the repeats more consistently than chance would, by

@@ -21,7 +21,7 @@ func RepeatsUntilHeadline(rows []*Row) bool {
 type repeats struct {
 	few, groups int
 	fewRuns     int        // those of the few that would have too few even without reused clusters
-	least       int        // the lowest repeat count among them
+	min         int        // the lowest repeat count among them
 	medians     bool       // some of the few are medians
 	affects     []Affected // the results with too few repeats
 }
@@ -43,7 +43,7 @@ func noteParametric(l *Workload) []Caveat {
 }
 
 func countFew(l *Workload, enoughFor func(rows []*Row, geometric bool) int) repeats {
-	r := repeats{least: math.MaxInt}
+	r := repeats{min: math.MaxInt}
 	for _, s := range l.Series {
 		for _, o := range s.Operations {
 			r.groups++
@@ -51,7 +51,7 @@ func countFew(l *Workload, enoughFor func(rows []*Row, geometric bool) int) repe
 			enough := enoughFor(o.Rows, geometric)
 			if n := countRepeats(o.Rows); n < enough {
 				r.few++
-				r.least = min(r.least, n)
+				r.min = min(r.min, n)
 				r.medians = r.medians || !geometric
 			}
 			if len(o.Rows) < enough {
@@ -79,7 +79,7 @@ func (r repeats) and(more repeats) repeats {
 	if r.groups == 0 {
 		return more
 	}
-	return repeats{few: r.few + more.few, groups: r.groups + more.groups, least: min(r.least, more.least)}
+	return repeats{few: r.few + more.few, groups: r.groups + more.groups, min: min(r.min, more.min)}
 }
 
 // name returns the name of the interval that is shown with the values.
@@ -87,9 +87,9 @@ func (r repeats) name() string {
 	switch {
 	case r.few == 0:
 		return fmt.Sprintf("%g %% interval", 100*stats.Confidence)
-	case r.least == stats.Fewest && r.few == r.groups:
+	case r.min == stats.Fewest && r.few == r.groups:
 		return "range"
-	case r.least == stats.Fewest:
+	case r.min == stats.Fewest:
 		return fmt.Sprintf("%g %% interval, or range", 100*stats.Confidence)
 	}
 	return "interval"
@@ -100,7 +100,7 @@ func (r repeats) warnings(l *Workload) []Caveat {
 		return noteParametric(l)
 	}
 	confidence := ""
-	if r.least == stats.Fewest {
+	if r.min == stats.Fewest {
 		confidence = fmt.Sprintf("%g %%", 100*stats.RangeConfidence)
 	}
 	needed := stats.FewestPaired
@@ -114,7 +114,7 @@ func (r repeats) warnings(l *Workload) []Caveat {
 func (r repeats) warning(interval string, needed int, confidence string) record.Warning {
 	return warning.FewRepeats.New(
 		warning.String("interval", interval),
-		warning.Int("repeats", r.least),
+		warning.Int("repeats", r.min),
 		warning.Int("needed", needed),
 		warning.Int("short", r.few).If(r.few < r.groups),
 		warning.Int("results", r.groups),

@@ -15,7 +15,7 @@ import (
 // noise of each single run hides.
 
 const (
-	leastClimb = 0.05 // from the first half of a phase to the second
+	minClimb   = 0.05 // from the first half of a phase to the second
 	climbLevel = 0.01 // the significance level, which is strict because every store and phase is tested
 	climbRuns  = 4    // the fewest runs
 )
@@ -66,7 +66,7 @@ func climbOf(runs, all []*Run, phase string) (rise float64, climbs bool) {
 		return 0, false
 	}
 	estimates := stats.PooledEstimates([][]float64{own, relative}, len(own)-1)
-	unclear := func(e stats.PooledEstimate) bool { return e.Mean <= math.Log1p(leastClimb) || e.P() > climbLevel }
+	unclear := func(e stats.PooledEstimate) bool { return e.Mean <= math.Log1p(minClimb) || e.P() > climbLevel }
 	return math.Expm1(estimates[0].Mean), !slices.ContainsFunc(estimates, unclear)
 }
 

@@ -175,8 +175,8 @@ func (l *Workload) RunIDs() []int64 {
 // Stores returns the sorted names of the stores that have results.
 func (l *Workload) Stores() []string { return (&Comparison{Workloads: []*Workload{l}}).Stores() }
 
-// MostNodes returns the largest node count of the compared runs, of which there must be one.
-func (l *Workload) MostNodes() int {
+// MaxNodes returns the largest node count of the compared runs, of which there must be one.
+func (l *Workload) MaxNodes() int {
 	return slices.MaxFunc(l.Runs, func(a, b *Run) int { return a.Nodes - b.Nodes }).Nodes
 }
 

@@ -26,7 +26,7 @@ type loads []*load.Load
 
 // loadsOf returns nil if the load of any run is unknown.
 func loadsOf(l *conclusion.Workload) (all loads) {
-	const mostBound = 64 // binding is slow, and so many loads have little in common
+	const maxBound = 64 // binding is slow, and so many loads have little in common
 	if l.Details.Definition == nil {
 		return nil
 	}
@@ -41,7 +41,7 @@ func loadsOf(l *conclusion.Workload) (all loads) {
 		}
 		seen[id] = true
 		bound, _, err := l.Details.Definition.Bind(r.Params)
-		if err != nil || len(all) == mostBound {
+		if err != nil || len(all) == maxBound {
 			return nil
 		}
 		measured := *bound
@@ -66,12 +66,12 @@ func (all loads) common(describe func(*load.Load) string) string {
 // count states the highest number of something in any phase, if that is the same in all loads and not 0.
 func (all loads) count(noun string, in func(*load.Load, load.Phase) int) string {
 	return all.common(func(l *load.Load) string {
-		most := 0
+		maximum := 0
 		for _, phase := range l.Phases {
-			most = max(most, in(l, phase))
+			maximum = max(maximum, in(l, phase))
 		}
-		if most > 0 {
-			return format.Count(most, noun)
+		if maximum > 0 {
+			return format.Count(maximum, noun)
 		}
 		return ""
 	})
@@ -229,7 +229,7 @@ func locks(l *load.Load, phase load.Phase) (n int) {
 }
 
 // listedKeys returns the number of keys with which the largest listed directory of a shared space begins.
-func listedKeys(l *load.Load, phase load.Phase) (most int) {
+func listedKeys(l *load.Load, phase load.Phase) (maximum int) {
 	for _, group := range l.Members(1) {
 		p, _ := phase.Of(group.Name)
 		if !hasTarget(p, sample.TargetFolder) {
@@ -240,9 +240,9 @@ func listedKeys(l *load.Load, phase load.Phase) (most int) {
 		if p.Limit > 0 {
 			n = min(n, p.Limit)
 		}
-		most = max(most, n)
+		maximum = max(maximum, n)
 	}
-	return most
+	return maximum
 }
 
 // describeGroups gives the rate of each client group, or its threads if it has no fixed rate. It returns ""
@@ -291,7 +291,7 @@ func describeFaults(l *load.Load) string {
 			}
 		}
 	}
-	if sized && len(texts) <= mostListed {
+	if sized && len(texts) <= maxListed {
 		return "with " + finding.List(texts)
 	}
 	return ""

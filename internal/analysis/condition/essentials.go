@@ -140,7 +140,7 @@ func nameSources(some, all []*conclusion.ReviewSource) string {
 			names = append(names, name)
 		}
 	}
-	if len(names) > mostListed {
+	if len(names) > maxListed {
 		return fmt.Sprintf("%d of %d experiments", len(some), len(all))
 	}
 	return finding.List(names)

@@ -80,12 +80,12 @@ func Heading(l *conclusion.Workload) string {
 }
 
 func nameExperiments(runs []*comparison.Run) string {
-	const mostNamed = 3
+	const maxNamed = 3
 	var ids []string
 	for _, g := range selection.GroupBy(runs, "experiment") {
 		ids = append(ids, g.Values[0])
 	}
-	if len(ids) > mostNamed {
+	if len(ids) > maxNamed {
 		return format.Count(len(ids), "experiment")
 	}
 	return "experiment" + format.If(len(ids) > 1, "s") + " " + finding.List(ids)

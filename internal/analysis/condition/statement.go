@@ -280,12 +280,12 @@ func distinct(runs []*comparison.Run, of func(*comparison.Run) string) []string 
 	return slices.Sorted(maps.Keys(values))
 }
 
-// mostListed is the number of values above which they are only counted.
-const mostListed = 3
+// maxListed is the number of values above which they are only counted.
+const maxListed = 3
 
 // alternatives lists a few values, or counts many.
 func alternatives(values []string, plural string) string {
-	if len(values) > mostListed {
+	if len(values) > maxListed {
 		return format.Integer(len(values)) + " " + plural
 	}
 	return strings.Join(values, " or ")

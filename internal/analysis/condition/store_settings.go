@@ -33,7 +33,7 @@ const (
 func describeVersions(names storename.Names, runs []*comparison.Run) string {
 	store := runs[0].Store
 	versions := storename.Of(runs).Versions(store)
-	if len(versions) > mostListed {
+	if len(versions) > maxListed {
 		return format.Count(len(versions), "version") + " of " + names.Name(store)
 	}
 	return names.Versioned(store, strings.Join(versions, " or "))
@@ -164,13 +164,13 @@ func describeSettings(runs []*comparison.Run, options []string, omittedKeys ...s
 // describeSetting returns NAME=VALUE, or "" if no run has a value. Each of several values names its stores or its
 // cluster sizes if it can, because a label may show only those.
 func describeSetting(runs []*comparison.Run, key string) string {
-	const mostValues = 8 // more are the axis of a sweep
+	const maxValues = 8 // more are the axis of a sweep
 	name := selection.Short(key)
 	groups := selection.GroupBy(runs, key)
 	switch {
 	case len(groups) == 1 && groups[0].Values[0] == "":
 		return ""
-	case len(groups) > mostValues:
+	case len(groups) > maxValues:
 		return format.Integer(len(groups)) + " values of " + name
 	}
 	follows := func(other string) bool {

@@ -9,10 +9,10 @@ import (
 )
 
 const (
-	probeRounds     = 2 // the smallest step
-	mostProbeRounds = 32
-	probeOdds       = 100  // the likelihood ratio that decides between the ends
-	probeLevel      = 0.01 // the significance level for a difference from both ends
+	probeRounds    = 2 // the smallest step
+	maxProbeRounds = 32
+	probeOdds      = 100  // the likelihood ratio that decides between the ends
+	probeLevel     = 0.01 // the significance level for a difference from both ends
 
 	// A revision is like an end if it is within this share of the change from it. Once the change
 	// is known to be spread, the smaller share applies, so that the range holds most of it.

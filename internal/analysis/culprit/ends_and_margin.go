@@ -58,9 +58,9 @@ func (a *analysis) confirmation(p pair) comparison {
 			return math.Copysign(1, a.change.mean) * (e.mean - share*a.change.mean), math.Hypot(e.standardError(), share*a.change.standardError())
 		}
 		overHalf, halfError := excess(0.5)
-		overMost, mostError := excess(1 - likeShare)
-		c.confirmed = c.significant && overMost >= 0 && overHalf >= halfError*stats.PooledCritical(e.df, 0.1)
-		tooSmall := func(level float64) bool { return overMost < -mostError*stats.PooledCritical(e.df, level) }
+		maxOver, maxError := excess(1 - likeShare)
+		c.confirmed = c.significant && maxOver >= 0 && overHalf >= halfError*stats.PooledCritical(e.df, 0.1)
+		tooSmall := func(level float64) bool { return maxOver < -maxError*stats.PooledCritical(e.df, level) }
 		c.partial = c.significant && tooSmall(confirmLooks.level)
 		return c.confirmed || tooSmall(confirmLooks.level) || !returned && tooSmall(0.05)
 	})

@@ -1,7 +1,7 @@
 package culprit
 
-// mostRefuted is the number of failed confirmations after which the search reports a range.
-const mostRefuted = 3
+// maxRefuted is the number of failed confirmations after which the search reports a range.
+const maxRefuted = 3
 
 // decide returns the result so far, and the next step. That step has no rounds if the search
 // has ended.
@@ -49,7 +49,7 @@ func (a *analysis) decide() (Result, Step) {
 func (a *analysis) narrow(r *Result) Step {
 	p := a.bounds()
 	r.Good, r.Bad = p.good, p.bad
-	exhausted := len(a.refuted) >= mostRefuted
+	exhausted := len(a.refuted) >= maxRefuted
 	next, found := a.nextProbe(p)
 	if !found {
 		next, found = a.nextCheck(p)
@@ -128,7 +128,7 @@ func (a *analysis) nextProbe(p pair) (revision int, found bool) {
 	longest, stretch := 0, 0
 	for i := p.good + 1; i < p.bad; i++ {
 		rounds := len(a.probes[a.original[i]])
-		if a.state(i) != Unknown || rounds >= max(mostProbeRounds, a.owed[a.original[i]]) || firstBetween < i && i < lastBetween {
+		if a.state(i) != Unknown || rounds >= max(maxProbeRounds, a.owed[a.original[i]]) || firstBetween < i && i < lastBetween {
 			stretch = 0
 			continue
 		}

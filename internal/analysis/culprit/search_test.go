@@ -80,7 +80,7 @@ func TestPlantedSlowdownIsFound(t *testing.T) {
 	for _, c := range []struct {
 		name            string
 		noise, outliers float64
-		leastFound      int
+		minFound        int
 	}{
 		{"2% noise", 0.02, 0, 97},
 		{"5% noise", 0.05, 0, 90},
@@ -111,7 +111,7 @@ func TestPlantedSlowdownIsFound(t *testing.T) {
 				}
 			}
 			t.Logf("of %d: %d found, %d wrong, %d ranges without it; %d runs on average", trials, found, wrong, missedByRange, runs/trials)
-			if found < c.leastFound || wrong > 0 || missedByRange > trials/50 {
+			if found < c.minFound || wrong > 0 || missedByRange > trials/50 {
 				t.Fail()
 			}
 		})

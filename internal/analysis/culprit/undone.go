@@ -77,7 +77,7 @@ func (a *analysis) untried(revision int) bool {
 // nextCheck chooses a revision outside a range that could show that the range's change does not last.
 func (a *analysis) nextCheck(p pair) (revision int, found bool) {
 	for i := p.bad + 1; i < a.last; i++ {
-		if a.state(i) != Unknown || a.untried(i) || len(a.probes[a.original[i]]) >= mostProbeRounds {
+		if a.state(i) != Unknown || a.untried(i) || len(a.probes[a.original[i]]) >= maxProbeRounds {
 			continue
 		}
 		if position, _ := a.position(i); position < 1-likeShare {

@@ -367,7 +367,7 @@ func (c *Cell) between(unit metric.Unit, baseline, side Sampled) {
 	if looks := looksAt(baseline.Rows, side.Rows, stats.Sizes{A: len(values[0]), B: len(values[1])}); len(looks) > 0 {
 		c.extended = new(looks)
 	}
-	c.Adaptive = mostRepeatsOf(baseline.Rows, side.Rows)
+	c.Adaptive = maxRepeatsOf(baseline.Rows, side.Rows)
 	c.untilHeadline = comparison.RepeatsUntilHeadline(side.Rows)
 	if c.comparesLargest() { // the tests below estimate averages
 		return

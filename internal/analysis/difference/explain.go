@@ -65,8 +65,8 @@ func (e Evidence) String() string {
 	return line
 }
 
-// mostExplained bounds the runs that are read for one side of one configuration.
-const mostExplained = 40
+// maxExplained bounds the runs that are read for one side of one configuration.
+const maxExplained = 40
 
 // Explain sets the Explanations field of each element of `all`. If the differences come
 // from [reader.AgainstArchive], `baseline` is the baseline archive. Otherwise it is nil.
@@ -188,7 +188,7 @@ func (e explainer) cases(ctx context.Context, sides [2][]*comparison.Run) (map[s
 		return byPhase, nil
 	}
 	for side, runs := range sides {
-		for _, r := range runs[max(0, len(runs)-mostExplained):] {
+		for _, r := range runs[max(0, len(runs)-maxExplained):] {
 			if e.read[r] == nil {
 				phases, err := e.phasesOf(ctx, r)
 				if err != nil {

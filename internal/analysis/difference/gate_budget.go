@@ -15,24 +15,24 @@ import (
 // stops repeating a workload when they are all decided. The intervals of all looks hold jointly
 // (see stats.LevelPerLook), so they are valid whenever and why ever the repeats end.
 
-// mostRepeatsOf returns the most repeats that an adaptive gate allowed for the rows of two sides,
+// maxRepeatsOf returns the most repeats that an adaptive gate allowed for the rows of two sides,
 // or 0 unless both sides come from the same gate.
-func mostRepeatsOf(a, b []*comparison.Row) (most int) {
+func maxRepeatsOf(a, b []*comparison.Row) (maximum int) {
 	for _, r := range a {
-		if r.Run != nil && r.Adaptive > most && slices.ContainsFunc(b, func(o *comparison.Row) bool { return o.Run != nil && o.Experiment == r.Experiment }) {
-			most = r.Adaptive
+		if r.Run != nil && r.Adaptive > maximum && slices.ContainsFunc(b, func(o *comparison.Row) bool { return o.Run != nil && o.Experiment == r.Experiment }) {
+			maximum = r.Adaptive
 		}
 	}
-	return most
+	return maximum
 }
 
 // levelPerLook returns the part of a significance level that each look of an adaptive gate gets.
 func (c Compared) levelPerLook(level float64) float64 {
-	most := max(c.Adaptive, min(len(c.values[0]), len(c.values[1]))) // more if several experiments are pooled
-	if c.Table.Unit == metric.Fraction {                             // its rank-sum test is not simulated
-		return level / float64(max(most-c.firstLook()+1, 1))
+	maximum := max(c.Adaptive, min(len(c.values[0]), len(c.values[1]))) // more if several experiments are pooled
+	if c.Table.Unit == metric.Fraction {                                // its rank-sum test is not simulated
+		return level / float64(max(maximum-c.firstLook()+1, 1))
 	}
-	return stats.LevelPerLookFrom(c.firstLook(), most, level)
+	return stats.LevelPerLookFrom(c.firstLook(), maximum, level)
 }
 
 // ConcludeGated is like conclude for a cell with a threshold. It returns the level at which the

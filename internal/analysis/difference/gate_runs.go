@@ -175,7 +175,7 @@ func (p *resultPairs) counterpart(of int32, side int) int32 {
 // and then the nearest in time.
 func (p *resultPairs) closest(own sideResult, among []int32) int32 {
 	best := int32(-1)
-	var least []int64
+	var minimum []int64
 	for _, i := range among {
 		other := p.results[i]
 		distance := []int64{0, 0, int64(own.newest.StartedAt.Sub(other.newest.StartedAt).Abs())}
@@ -187,9 +187,9 @@ func (p *resultPairs) closest(own sideResult, among []int32) int32 {
 				distance[1]++
 			}
 		}
-		if best < 0 || slices.Compare(distance, least) < 0 {
+		if best < 0 || slices.Compare(distance, minimum) < 0 {
 			best = i
-			least = distance
+			minimum = distance
 		}
 	}
 	return best

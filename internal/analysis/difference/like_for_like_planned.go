@@ -140,7 +140,7 @@ func unlessShared(results []comparison.PremisedResult) []comparison.PremisedResu
 func premiseOutsiders(results []comparison.PremisedResult) int {
 	all := map[string]bool{}
 	holders := map[comparison.Premise]map[string]bool{}
-	most := 0
+	maximum := 0
 	for _, r := range results {
 		settings := comparison.Premise{Timeout: r.Timeout, Locks: r.Locks}
 		if holders[settings] == nil {
@@ -148,9 +148,9 @@ func premiseOutsiders(results []comparison.PremisedResult) int {
 		}
 		holders[settings][r.Driver] = true
 		all[r.Driver] = true
-		most = max(most, len(holders[settings]))
+		maximum = max(maximum, len(holders[settings]))
 	}
-	return len(all) - most
+	return len(all) - maximum
 }
 
 // configuresStore reports whether a key is a setting with which users choose a store's guarantees.

@@ -128,7 +128,7 @@ func (c *Cells) rankedPairs(m comparison.Metric) (pairs []sidePair) {
 	groups := c.Groups(m)
 	for _, sides := range groups {
 		for i, side := range sides {
-			rivals := append([]int{sides[0]}, sides[max(0, i-finding.MostPaired+2):i]...)
+			rivals := append([]int{sides[0]}, sides[max(0, i-finding.MaxPaired+2):i]...)
 			if i == 0 {
 				rivals = groups[0][:1]
 			}

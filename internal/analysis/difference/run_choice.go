@@ -143,7 +143,7 @@ func Reconciled(c *comparison.Comparison, by ...string) *comparison.Comparison {
 // then its other comparisons, and last [comparison.Workload.Current]. `base` names a side that the basis must
 // have, or is empty.
 func Alternatives(l *comparison.Workload, keys []string, base string) iter.Seq[*comparison.Workload] {
-	const most = 20
+	const maximum = 20
 	return func(yield func(*comparison.Workload) bool) {
 		first := l.BasisFor(runchoice.Question{By: keys, Base: valuesOfSide(l, keys, base)})
 		if !yield(first) || l.Experiments == nil {
@@ -155,7 +155,7 @@ func Alternatives(l *comparison.Workload, keys []string, base string) iter.Seq[*
 				return
 			}
 			tried++
-			if tried == most {
+			if tried == maximum {
 				break
 			}
 		}

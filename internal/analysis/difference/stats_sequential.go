@@ -185,5 +185,5 @@ func (d *Differences) Stopping() *finding.Stopping {
 	if test == nil {
 		return nil
 	}
-	return &finding.Stopping{Repeats: blocks, Limit: test.Most, Decided: decided}
+	return &finding.Stopping{Repeats: blocks, Limit: test.Max, Decided: decided}
 }

@@ -51,7 +51,7 @@ func (c *Cell) noteRounds(unit metric.Unit, baseline, side Sampled) {
 		r.logs = append(r.logs, log)
 	}
 	fewest := design.FewestRounds(r.tookTurns)
-	r.looks = max(mostRounds(side.Rows)-fewest+1, 1)
+	r.looks = max(maxRounds(side.Rows)-fewest+1, 1)
 	if len(r.logs) < fewest {
 		if len(r.logs) > 0 && r.tookTurns && (borrowsNoise(baseline.Rows[0]) || borrowsNoise(side.Rows[0])) {
 			c.onlyRound = r // of each experiment, if two are pooled
@@ -81,13 +81,13 @@ func tookTurns(a, b []*comparison.Row) bool {
 	return true
 }
 
-// mostRounds returns how many rounds the experiments of some rows could have had within their budgets.
-func mostRounds(rows []*comparison.Row) (most int) {
+// maxRounds returns how many rounds the experiments of some rows could have had within their budgets.
+func maxRounds(rows []*comparison.Row) (maximum int) {
 	for _, r := range rows {
 		took := max(r.EndedAt.Sub(r.StartedAt), 1)
-		most = max(most, min(r.Adaptive, int(r.Budget/took)))
+		maximum = max(maximum, min(r.Adaptive, int(r.Budget/took)))
 	}
-	return most
+	return maximum
 }
 
 // freedom returns the degrees of freedom of the ratios' variance. Sides that ran one after the other

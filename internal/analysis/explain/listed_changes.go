@@ -10,11 +10,11 @@ import (
 )
 
 const (
-	leastRatio    = 1.2  // the smallest factor of change that is listed
-	leastWeight   = 0.05 // see signal.weight
-	mostTopics    = 5
-	mostRelated   = 2 // further metrics of a listed topic
-	mostFunctions = 3
+	minRatio     = 1.2  // the smallest factor of change that is listed
+	minWeight    = 0.05 // see signal.weight
+	maxTopics    = 5
+	maxRelated   = 2 // further metrics of a listed topic
+	maxFunctions = 3
 )
 
 // Find returns the strongest findings, metrics before functions, and the number of signals
@@ -36,7 +36,7 @@ func changed(cases []Case, signals []signal) []Finding {
 	// keeps the test valid (Bourgon et al. 2010).
 	signals = moreslices.Filter(signals, func(s signal) bool {
 		all := slices.Concat(s.values[0], s.values[1])
-		return !(slices.Max(all)+s.floor < leastRatio*(slices.Min(all)+s.floor))
+		return !(slices.Max(all)+s.floor < minRatio*(slices.Min(all)+s.floor))
 	})
 	shifts := make([]shift, len(signals))
 	p := make([]float64, len(signals))
@@ -49,19 +49,19 @@ func changed(cases []Case, signals []signal) []Finding {
 		s := signals[i]
 		moved := shifts[i]
 		before, after := median(s.values[0]), median(s.values[1])
-		if adjusted > 1-stats.Confidence || math.Abs(moved.effect) < math.Log(leastRatio) || (after-before)*moved.effect <= 0 {
+		if adjusted > 1-stats.Confidence || math.Abs(moved.effect) < math.Log(minRatio) || (after-before)*moved.effect <= 0 {
 			continue
 		}
 		load := loadOf(cases[s.of])
 		weight := s.weight(before, after, load)
-		if weight < leastWeight {
+		if weight < minWeight {
 			continue
 		}
 		discount, consequence := s.discount(moved.effect, load)
 		found = append(found, Finding{
 			Case: s.of, Name: s.name, Topic: s.topic, Function: s.kind == function, Unit: s.unit, Before: before, After: after,
 			P: adjusted, Consequence: consequence, Text: s.sentence(before, after),
-			score: math.Log1p(moved.least) * weight * discount, // the logarithm damps large ratios, so that the weight matters more
+			score: math.Log1p(moved.min) * weight * discount, // the logarithm damps large ratios, so that the weight matters more
 		})
 	}
 	slices.SortStableFunc(found, func(a, b Finding) int { return cmp.Compare(b.score, a.score) })
@@ -87,11 +87,11 @@ func byTopic(ranked []Finding) []Finding {
 		}
 		t := &topics[i]
 		same := func(other Finding) bool { return other.Name == f.Name }
-		if t.Case == f.Case && t.Consequence == f.Consequence && len(t.Related) < mostRelated && !same(*t) && !slices.ContainsFunc(t.Related, same) {
+		if t.Case == f.Case && t.Consequence == f.Consequence && len(t.Related) < maxRelated && !same(*t) && !slices.ContainsFunc(t.Related, same) {
 			t.Related = append(t.Related, f)
 		}
 	}
-	return topics[:min(len(topics), mostTopics)]
+	return topics[:min(len(topics), maxTopics)]
 }
 
 // distinct drops each function that changed by about the same amount as a higher-ranked
@@ -101,10 +101,10 @@ func distinct(ranked []Finding) []Finding {
 	for _, f := range ranked {
 		if !slices.ContainsFunc(kept, func(k Finding) bool {
 			ratio := (f.After - f.Before) / (k.After - k.Before)
-			return k.Topic == f.Topic && (k.Name == f.Name || ratio > 1/leastRatio && ratio < leastRatio)
+			return k.Topic == f.Topic && (k.Name == f.Name || ratio > 1/minRatio && ratio < minRatio)
 		}) {
 			kept = append(kept, f)
 		}
 	}
-	return kept[:min(len(kept), mostFunctions)]
+	return kept[:min(len(kept), maxFunctions)]
 }

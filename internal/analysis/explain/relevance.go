@@ -73,7 +73,7 @@ func (s signal) discount(effect float64, l load) (factor float64, consequence bo
 	case "requests", "runtime", "memory": // these move with almost any cause
 		factor = 0.5
 	}
-	within := math.Abs(l.throughput) > math.Log(leastRatio)/2 && math.Abs(effect) < math.Abs(l.throughput)+math.Log(leastRatio)
+	within := math.Abs(l.throughput) > math.Log(minRatio)/2 && math.Abs(effect) < math.Abs(l.throughput)+math.Log(minRatio)
 	switch {
 	case s.kind == perOp:
 		if effect*l.slower < 0 && math.Abs(l.slower) >= l.mean { // less work cannot explain a slower store

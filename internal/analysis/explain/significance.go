@@ -10,14 +10,14 @@ import (
 	"github.com/benchctl/benchctl/internal/model/stats"
 )
 
-// leastSpread is the minimum standard deviation assumed for logarithms, because a few
+// minSpread is the minimum standard deviation assumed for logarithms, because a few
 // repeats can agree closely by chance.
-const leastSpread = 0.02
+const minSpread = 0.02
 
 // shift is the change of a signal, as the logarithm of a ratio.
 type shift struct {
 	effect float64
-	least  float64 // the lower confidence bound of the effect's magnitude; at least 0
+	min    float64 // the lower confidence bound of the effect's magnitude; at least 0
 	p      float64
 }
 
@@ -57,12 +57,12 @@ func logarithms(values []stats.Value) []float64 {
 // welch applies Welch's t-test.
 func welch(a, b []float64) shift {
 	na, nb := float64(len(a)), float64(len(b))
-	va, vb := max(moremath.Variance(a), leastSpread*leastSpread)/na, max(moremath.Variance(b), leastSpread*leastSpread)/nb
+	va, vb := max(moremath.Variance(a), minSpread*minSpread)/na, max(moremath.Variance(b), minSpread*minSpread)/nb
 	t := moremath.TDist{V: (va + vb) * (va + vb) / (va*va/(na-1) + vb*vb/(nb-1))}
 	effect, standardError := moremath.Mean(b)-moremath.Mean(a), math.Sqrt(va+vb)
 	s := shift{effect: effect, p: 2 * t.CDF(-math.Abs(effect)/standardError)}
 	if s.p < 1-stats.Confidence {
-		s.least = max(0, math.Abs(effect)-moremath.InvCDF(t)((1+stats.Confidence)/2)*standardError)
+		s.min = max(0, math.Abs(effect)-moremath.InvCDF(t)((1+stats.Confidence)/2)*standardError)
 	}
 	return s
 }

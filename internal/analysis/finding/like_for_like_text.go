@@ -105,7 +105,7 @@ func (w writer) nameOutsiders(cases []Case) string {
 // sentence.
 func (w writer) listGuarantees(bySide map[int]string) string {
 	sides := selection.Partition(slices.Sorted(maps.Keys(bySide)), func(side int) string { return bySide[side] })
-	if len(sides) < 2 || len(sides) > mostNamed {
+	if len(sides) < 2 || len(sides) > maxNamed {
 		return ""
 	}
 	texts := make([]string, len(sides))

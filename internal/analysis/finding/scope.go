@@ -142,7 +142,7 @@ func exclusiveValues[T any](some, all []T, property func(T) string) (values []st
 		switch value := property(one); {
 		case others[value] > 0 || others[""] > 0 || value == "":
 			rest = append(rest, one)
-		case len(values) == mostNamed && !slices.Contains(values, value):
+		case len(values) == maxNamed && !slices.Contains(values, value):
 			return nil, some
 		case !slices.Contains(values, value):
 			values = append(values, value)

@@ -67,8 +67,8 @@ type Pair struct {
 	Operation     string   // set if the operations were compared separately
 }
 
-// MostPaired is the largest number of sides of which a table shows every pair.
-const MostPaired = 4
+// MaxPaired is the largest number of sides of which a table shows every pair.
+const MaxPaired = 4
 
 // The names of the results of a setup in which writes and reads were measured separately.
 const (

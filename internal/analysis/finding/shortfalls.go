@@ -40,7 +40,7 @@ func (c Concerns) stateShortfalls() []string {
 
 // listWorst states a few results, or else the first, which is the worst, and the number of all.
 func listWorst[T fmt.Stringer](all []T) string {
-	if len(all) > mostNamed {
+	if len(all) > maxNamed {
 		return all[0].String() + ", which is the worst of " + format.Count(len(all), "such setup")
 	}
 	var texts []string

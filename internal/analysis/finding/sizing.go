@@ -122,18 +122,18 @@ func StateSharedHosts(nodes, hosts, survives int) string {
 	return fmt.Sprintf("its %d nodes share %s, so it survives %s", nodes, format.Count(hosts, "host"), spare)
 }
 
-const mostClauses = 4
+const maxClauses = 4
 
 func joinFewClauses(clauses []string) string {
-	if more := len(clauses) - mostClauses; more > 1 {
-		clauses = append(slices.Clone(clauses[:mostClauses]), fmt.Sprintf("see the table for %d more", more))
+	if more := len(clauses) - maxClauses; more > 1 {
+		clauses = append(slices.Clone(clauses[:maxClauses]), fmt.Sprintf("see the table for %d more", more))
 	}
 	return strings.Join(clauses, "; ")
 }
 
 func joinFewNames(names []string) string {
-	if more := len(names) - mostClauses; more > 1 {
-		names = append(slices.Clone(names[:mostClauses]), fmt.Sprintf("%d more", more))
+	if more := len(names) - maxClauses; more > 1 {
+		names = append(slices.Clone(names[:maxClauses]), fmt.Sprintf("%d more", more))
 	}
 	return List(names)
 }

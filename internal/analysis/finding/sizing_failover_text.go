@@ -29,9 +29,9 @@ type Failover struct {
 
 // StateFailovers says how long writes stopped. Of many stores, it gives only the range of all.
 func StateFailovers(stores []Failover, all string, bothFailures bool) string {
-	const mostStores = 3
+	const maxStores = 3
 	text := all
-	if len(stores) <= mostStores {
+	if len(stores) <= maxStores {
 		var clauses []string
 		for _, f := range stores {
 			clauses = append(clauses, f.Outages+" with "+f.Store)

@@ -135,7 +135,7 @@ func (m Medians) format(r Result) string {
 // formatRanges gives the range of some results, for each of a few stores.
 func (m Medians) formatRanges(measured []Result) string {
 	groups := selection.Partition(measured, func(r Result) string { return r.Store })
-	if len(groups) > mostNamed {
+	if len(groups) > maxNamed {
 		groups = [][]Result{measured}
 	}
 	byValue := func(a, b Result) int { return cmp.Compare(a.Value, b.Value) }

@@ -50,8 +50,8 @@ func (e ExperimentRuns) Besides(used []int64) string {
 
 // NameExperiments lists a few experiments, and counts more.
 func NameExperiments(experiments []int64) string {
-	const most = 4
-	if len(experiments) > most {
+	const maximum = 4
+	if len(experiments) > maximum {
 		return format.Count(len(experiments), "experiment")
 	}
 	ids := make([]string, len(experiments))
@@ -107,8 +107,8 @@ func (b Basis) DescribeUsed() string {
 }
 
 func listOrCount(names []string, noun string) string {
-	const most = 3
-	if len(names) > most {
+	const maximum = 3
+	if len(names) > maximum {
 		return format.Count(len(names), noun)
 	}
 	return List(names)

@@ -128,7 +128,7 @@ func describeSetups(some, all []Candidate) string {
 			return dim.Place(values...)
 		}
 	}
-	if len(some) > mostNamed {
+	if len(some) > maxNamed {
 		return fmt.Sprintf("in %d of %d setups", len(some), len(all))
 	}
 	var names []string
@@ -158,7 +158,7 @@ func (t Targets) clauses() (clauses []string) {
 	var last []string
 	for _, v := range targetVerbs {
 		groups := t.groups(v.status)
-		for _, g := range groups[:min(len(groups), mostClauses)] {
+		for _, g := range groups[:min(len(groups), maxClauses)] {
 			targets := v.before + t.name(g.targets)
 			if slices.Equal(g.targets, last) {
 				targets = format.If(v.before == "", cmp.Or(format.If(len(last) == 1, "it"), "them"))
@@ -166,7 +166,7 @@ func (t Targets) clauses() (clauses []string) {
 			last = g.targets
 			clauses = append(clauses, join(" ", joinFewNames(g.stores), v.verbs[min(len(g.stores)-1, 1)], targets, g.where))
 		}
-		if len(groups) > mostClauses {
+		if len(groups) > maxClauses {
 			clauses = append(clauses, "Further setups "+v.verbs[1]+" "+v.before+"targets too")
 		}
 	}
@@ -224,7 +224,7 @@ func (t Targets) statePlainly() string {
 
 func (t Targets) name(targets []string) string {
 	switch {
-	case len(targets) <= mostNamed:
+	case len(targets) <= maxNamed:
 		return List(targets)
 	case len(targets) == len(t.Names):
 		return fmt.Sprintf("all %d targets", len(targets))

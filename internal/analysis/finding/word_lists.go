@@ -12,9 +12,9 @@ import (
 	"github.com/benchctl/benchctl/internal/text/format"
 )
 
-// mostNamed is the maximum number of items that a sentence names. For a longer list, the
+// maxNamed is the maximum number of items that a sentence names. For a longer list, the
 // sentence gives only the count.
-const mostNamed = 3
+const maxNamed = 3
 
 // List joins words as in "a, b and c".
 func List(words []string) string {
@@ -34,8 +34,8 @@ func ListAlternatives(words []string) string {
 
 // CountRange formats the range of some counts, as in "6" or "4 to 6".
 func CountRange(counts []int) string {
-	least, most := slices.Min(counts), slices.Max(counts)
-	return format.If(least < most, format.Integer(least)+" to ") + format.Integer(most)
+	minimum, maximum := slices.Min(counts), slices.Max(counts)
+	return format.If(minimum < maximum, format.Integer(minimum)+" to ") + format.Integer(maximum)
 }
 
 func beginsWithName(text string, names []string) bool {
@@ -76,12 +76,12 @@ func nonEmpty(texts ...string) []string {
 
 // listable reports whether n names like the given one make a readable list.
 func listable(n int, name string) bool {
-	return n <= 1 || n <= mostNamed && !strings.Contains(name, ",")
+	return n <= 1 || n <= maxNamed && !strings.Contains(name, ",")
 }
 
 // nameSides lists a few sides, or counts many.
 func (w writer) nameSides(sides []int) string {
-	if len(sides) > mostNamed {
+	if len(sides) > maxNamed {
 		return fmt.Sprintf("%s and %d others", w.Sides[sides[0]], len(sides)-1)
 	}
 	names := make([]string, len(sides))

@@ -82,7 +82,7 @@ func precedesInSetup(d comparison.Decoder, result, skipped *record.Run) bool {
 
 // JudgeSkipped returns a decision for each skipped row that a threshold covers, and that no newer result clears.
 func JudgeSkipped(selected []*comparison.Run, judged []*comparison.Row, thresholds []comparison.Threshold, overTime bool) (decisions []judge.Decision) {
-	const mostExclusions = 3
+	const maxExclusions = 3
 	var newest *newestResults
 	var exclusions []string
 	for _, run := range selected {
@@ -107,7 +107,7 @@ func JudgeSkipped(selected []*comparison.Run, judged []*comparison.Row, threshol
 		}
 		evidence := judge.Evidence{SkippedRow: w.Message}
 		exclusion := newest.exclusionOf(run)
-		if exclusion != "" && len(exclusions) < mostExclusions && !slices.Contains(exclusions, exclusion) {
+		if exclusion != "" && len(exclusions) < maxExclusions && !slices.Contains(exclusions, exclusion) {
 			exclusions = append(exclusions, exclusion)
 		}
 		if slices.Contains(exclusions, exclusion) {

@@ -383,7 +383,7 @@ func (h *History) noteConditions() {
 func (h *History) describeRecurring(l *Line) string {
 	const (
 		fewestEpisodes = 3
-		leastExcess    = 0.2
+		minExcess      = 0.2
 		deviations     = 8
 	)
 	if l.Metric.Better == "" || l.Fixed {
@@ -409,7 +409,7 @@ func (h *History) describeRecurring(l *Line) string {
 	// The better half gives the level and the noise, because half of the results may be bad.
 	sorted := slices.Sorted(slices.Values(scores))
 	usual := sorted[n*2/5]
-	limit := usual + max(leastExcess, deviations*(usual-sorted[n/10]))
+	limit := usual + max(minExcess, deviations*(usual-sorted[n/10]))
 	var good, bad []float64
 	episodes := 0
 	last := -2

@@ -14,8 +14,8 @@ import (
 
 // A step shows only that the ratio of two sides moved. This file decides which side gets the shift.
 
-// leastMove is the smallest logarithm of a side's own change that can explain a step.
-var leastMove = math.Log(1.05)
+// minMove is the smallest logarithm of a side's own change that can explain a step.
+var minMove = math.Log(1.05)
 
 // controlled is what the test against controls knows about a shift.
 type controlled struct {
@@ -109,7 +109,7 @@ func (t *stepTest) addShifts(s step) {
 // levelsOf omits the results in which the machine was unusually slow or fast. They would change the size of the
 // step, or make the control seem to have moved.
 func (t *stepTest) levelsOf(s step) levels {
-	const leastTolerance, medians = 0.1, 4.5 // the latter is three standard deviations
+	const minTolerance, medians = 0.1, 4.5 // the latter is three standard deviations
 	speeds := map[int]float64{}
 	var differences []float64
 	for i := s.from; i < s.until; i++ {
@@ -118,7 +118,7 @@ func (t *stepTest) levelsOf(s step) levels {
 			differences = append(differences, math.Abs(speeds[i]-speeds[i-1]))
 		}
 	}
-	tolerance := leastTolerance
+	tolerance := minTolerance
 	if len(differences) >= fewestForScatter {
 		tolerance = max(tolerance, medians*median(differences))
 	}
@@ -199,7 +199,7 @@ func (p pair) explain(around levels) (candidate, bool) {
 		own, control = control, own
 	}
 	c := candidate{move: own, control: control.size, relative: math.Abs(own.size) < math.Abs(control.size)}
-	return c, steady.line == control.line && (c.relative || math.Abs(own.size) >= leastMove)
+	return c, steady.line == control.line && (c.relative || math.Abs(own.size) >= minMove)
 }
 
 // steadiest returns the move that is closest to the machine's. That is the movement which several unchanged sides

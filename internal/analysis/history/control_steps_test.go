@@ -163,7 +163,7 @@ func TestLawTwoExperimentsRevealAChange(t *testing.T) {
 	testenv.Slow(t)
 	const histories = 200
 	for name, s := range steadyShapes {
-		for _, c := range []struct{ speed, p99, least float64 }{{1.15, 1, 0.8}, {0.85, 1, 0.8}, {1, 2, 0.95}} {
+		for _, c := range []struct{ speed, p99, min float64 }{{1.15, 1, 0.8}, {0.85, 1, 0.8}, {1, 2, 0.95}} {
 			random := rand.New(rand.NewPCG(96, 2))
 			found := 0.0
 			for range histories {
@@ -177,7 +177,7 @@ func TestLawTwoExperimentsRevealAChange(t *testing.T) {
 				}
 			}
 			t.Logf("%s, %+v: found in %.0f %%", name, c, 100*found/histories)
-			if found < c.least*histories {
+			if found < c.min*histories {
 				t.Errorf("%s, %+v: found in only %v of %d", name, c, found, histories)
 			}
 		}

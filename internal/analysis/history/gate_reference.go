@@ -281,17 +281,17 @@ func (r *replay) unlikelyStreak(n int) bool {
 	}
 	gross := max(grossExcess, 2*r.limit)
 	for from := n - 2; from >= max(r.floor, n-lasting) && r.beyond(from); from-- {
-		least := slices.Min(r.scores[from:n]) - r.reference
-		if least <= r.limit+r.noise(from) {
+		minimum := slices.Min(r.scores[from:n]) - r.reference
+		if minimum <= r.limit+r.noise(from) {
 			return false
 		}
 		similar := 0
 		for _, spike := range r.spikes {
-			if 3*spike >= least {
+			if 3*spike >= minimum {
 				similar++
 			}
 		}
-		if least > gross || math.Pow(float64(similar)/float64(n), float64(n-from)) <= rare {
+		if minimum > gross || math.Pow(float64(similar)/float64(n), float64(n-from)) <= rare {
 			return true
 		}
 	}

@@ -189,7 +189,7 @@ func TestDelayOfAnAlarm(t *testing.T) {
 	const healthy = 40
 	for name, c := range map[string]struct {
 		factor func(night int) float64
-		most   int
+		max    int
 	}{
 		"step of 30 %":         {func(int) float64 { return 1.3 }, 2},
 		"drift of 1 % a night": {func(night int) float64 { return math.Pow(1.01, float64(night)) }, 20},
@@ -207,7 +207,7 @@ func TestDelayOfAnAlarm(t *testing.T) {
 			delays = append(delays, float64(1+slices.Index(alarmsOf(values, 0.1)[healthy:], true)))
 		}
 		t.Logf("%s: the gate fails in night %v (median)", name, median(delays))
-		if slices.Min(delays) == 0 || median(delays) > float64(c.most) {
+		if slices.Min(delays) == 0 || median(delays) > float64(c.max) {
 			t.Errorf("%s: delays %v", name, delays)
 		}
 	}

@@ -59,22 +59,22 @@ func (h *History) describeIgnored(lines []*Line) string {
 	var times []time.Time
 	var newest time.Time
 	why := ""
-	most := 0
+	maximum := 0
 	for _, l := range lines {
 		last := l.ignored[len(l.ignored)-1]
 		times = append(times, l.Series.Points[l.ignored[0]].Time, l.Series.Points[last].Time)
-		most = max(most, len(l.ignored))
+		maximum = max(maximum, len(l.ignored))
 		if l.Series.Points[last].Time.After(newest) {
 			newest = l.Series.Points[last].Time
 			why = l.WhyInvalid(last)
 		}
 	}
-	if most == 0 {
+	if maximum == 0 {
 		return ""
 	}
 	first := slices.MinFunc(times, time.Time.Compare)
 	sides := distinct(lines, func(l *Line) string { return l.Series.Side })
-	count := format.Count(most, "invalid result")
+	count := format.Count(maximum, "invalid result")
 	for _, l := range lines {
 		if !slices.Equal(l.ignored, lines[0].ignored) || len(l.Values) != len(lines[0].Values) {
 			count = "invalid results" // their number differs between the series

@@ -97,7 +97,7 @@ func (h *History) countResults(lines []*Line) (results, dates string) {
 	lines = moreslices.Filter(lines, func(l *Line) bool { return len(l.Values) >= 2 && (!anyListed || l.Listed()) })
 	var times []time.Time
 	var compared []*Line
-	most := 0
+	maximum := 0
 	fewest := math.MaxInt
 	for _, l := range lines {
 		known := 0
@@ -107,7 +107,7 @@ func (h *History) countResults(lines []*Line) (results, dates string) {
 				times = append(times, l.Series.Points[at].Time)
 			}
 		}
-		most = max(most, known)
+		maximum = max(maximum, known)
 		if known > 1 {
 			compared = append(compared, l)
 		}
@@ -115,16 +115,16 @@ func (h *History) countResults(lines []*Line) (results, dates string) {
 			fewest = min(fewest, known)
 		}
 	}
-	if most == 0 {
+	if maximum == 0 {
 		return "", ""
 	}
 	dates = " from " + h.period(slices.MinFunc(times, time.Time.Compare), slices.MaxFunc(times, time.Time.Compare))
 	if !slices.ContainsFunc(lines, (*Line).hasIgnored) {
-		return format.Count(most, "result"), dates
+		return format.Count(maximum, "result"), dates
 	}
 	side := func(l *Line) string { return l.Series.Side }
 	sides := distinct(compared, side)
-	results = format.If(fewest < most, format.Integer(fewest)+" to ") + format.Count(most, "valid result")
+	results = format.If(fewest < maximum, format.Integer(fewest)+" to ") + format.Count(maximum, "valid result")
 	return results + format.If(len(sides) > 0 && len(sides) < len(distinct(lines, side)), " of "+finding.List(sides)), dates
 }
 
@@ -197,7 +197,7 @@ func (h *History) describeEnds(ends []*Shift) string {
 
 // nameEvents lists the first few events. It omits routine events that follow a rare one, and those that follow from another.
 func nameEvents(events []Event) string {
-	const most = 2
+	const maximum = 2
 	valuesOf := func(key string) []string {
 		if i := slices.IndexFunc(events, func(e Event) bool { return e.Key == key }); i >= 0 {
 			return []string{events[i].From, events[i].To}
@@ -210,8 +210,8 @@ func nameEvents(events []Event) string {
 			texts = append(texts, e.Text)
 		}
 	}
-	if len(texts) > most {
-		texts = append(texts[:most], "more changed")
+	if len(texts) > maximum {
+		texts = append(texts[:maximum], "more changed")
 	}
 	return finding.List(texts)
 }

@@ -32,14 +32,14 @@ func (l *Line) neighbour(at, direction int) float64 {
 
 // findOutliers adds the outliers that the test against controls misses, such as those that all stores share.
 func (l *Line) findOutliers() {
-	const leastSize, leastSteps = 0.2, 6
+	const minSize, minSteps = 0.2, 6
 	noise := sync.OnceValue(func() *trend { return trendOf(l) })
 	for at := 1; l.Searched && l.Listed() && at < len(l.Values); at++ {
-		if math.IsNaN(l.Values[at]) || math.Abs(l.Values[at]/l.Values[at-1]-1) < leastSize || noise() == nil {
+		if math.IsNaN(l.Values[at]) || math.Abs(l.Values[at]/l.Values[at-1]-1) < minSize || noise() == nil {
 			continue
 		}
 		s := l.outlierAt(at)
-		if s != nil && s.size() > leastSteps*noise().step {
+		if s != nil && s.size() > minSteps*noise().step {
 			l.outliers = append(l.outliers, s)
 		}
 	}

@@ -45,13 +45,13 @@ func periodAt(point int, shifts []*Shift) (p Period) {
 // endsDrift reports whether a step only continues a drift that is too short to be listed: each of the three results
 // before it had already gone a quarter of the way to the new level.
 func (s *Shift) endsDrift() bool {
-	const considered, leastWay = 3, 0.25
+	const considered, minWay = 3, 0.25
 	if s.End != 0 || s.At < considered {
 		return false
 	}
 	moved := 0
 	for _, v := range s.Line.Values[s.At-considered : s.At] {
-		if (v-s.Before)/(s.After-s.Before) >= leastWay {
+		if (v-s.Before)/(s.After-s.Before) >= minWay {
 			moved++
 		}
 	}

@@ -12,8 +12,8 @@ import (
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
-// MostCompared limits the points on each side of a change that its command compares.
-const MostCompared = 12
+// MaxCompared limits the points on each side of a change that its command compares.
+const MaxCompared = 12
 
 // CommandFor returns the command that compares the levels of a claim, or "" if they have too few results.
 // For a total it takes the largest, because the others may lack a step.
@@ -38,7 +38,7 @@ func (h *History) setCommand(c *Change, s *Shift) {
 	l := s.Line
 	var sides [2][]Point
 	before, after := s.sides()
-	for at := max(s.From, before-MostCompared); at < min(s.Until, after+MostCompared); at++ {
+	for at := max(s.From, before-MaxCompared); at < min(s.Until, after+MaxCompared); at++ {
 		if at >= before && at < after || l.Segments.Known(at, at+1) == 0 { // one missing value would hide the metric
 			continue
 		}
@@ -120,13 +120,13 @@ var plainValue = regexp.MustCompile(`^\w[\w.+-]*$`)
 // termOf returns a selection term for the runs' values of a key, or "" if none is needed or
 // possible. Many values are abbreviated to a pattern that matches any value.
 func termOf(runs []Run, key string) string {
-	const most = 3
+	const maximum = 3
 	values := selection.ValuesOf(runs, key)
 	unset := slices.Contains(values, "") && (key == "nodes" || selection.ValuesOfKey(key) != nil) // these keys reject ""
 	switch {
 	case key == KernelKey, unset && len(values) == 1:
 		return ""
-	case unset, len(values) > most:
+	case unset, len(values) > maximum:
 		return QuotedWord(key) + ":/.*/"
 	}
 	for i, v := range values {

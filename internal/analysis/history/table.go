@@ -212,8 +212,8 @@ func (t *Table) chooseSetup() {
 	if slices.ContainsFunc(setups, func(s Setup) bool { return compared[s] > 1 }) {
 		counts = compared
 	}
-	most := slices.Max(slices.Collect(maps.Values(counts)))
-	setups = slices.DeleteFunc(setups, func(s Setup) bool { return 2*counts[s] <= most })
+	maximum := slices.Max(slices.Collect(maps.Values(counts)))
+	setups = slices.DeleteFunc(setups, func(s Setup) bool { return 2*counts[s] <= maximum })
 	for _, row := range slices.Backward(t.Rows) {
 		if row.Incomplete {
 			continue
@@ -230,12 +230,12 @@ func (t *Table) chooseSetup() {
 
 // chooseOperations takes the names from the rows that compare the most, as these know writes from reads.
 func (t *Table) chooseOperations() {
-	const most = 3
+	const maximum = 3
 	rows := slices.Clone(t.Rows)
 	slices.SortStableFunc(rows, func(a, b Row) int { return len(b.Cases) - len(a.Cases) })
 	for _, row := range rows {
 		for _, c := range row.Cases {
-			if c.Setup == t.Setup && len(t.Operations) < most && !slices.ContainsFunc(t.Operations, c.Is) {
+			if c.Setup == t.Setup && len(t.Operations) < maximum && !slices.ContainsFunc(t.Operations, c.Is) {
 				t.Operations = append(t.Operations, c.Operation)
 			}
 		}

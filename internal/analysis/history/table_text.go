@@ -56,12 +56,12 @@ func (t *Table) NewestChange() int {
 }
 
 func listChanges(changes []Recorded) string {
-	const most = 2
+	const maximum = 2
 	var texts []string
-	for _, c := range changes[:min(len(changes), most)] {
+	for _, c := range changes[:min(len(changes), maximum)] {
 		texts = append(texts, c.Text)
 	}
-	if len(changes) > most {
+	if len(changes) > maximum {
 		texts = append(texts, "more changed")
 	}
 	return finding.List(texts)

@@ -55,12 +55,12 @@ func TestLawTheHeadlinesSizeCoversItsSetups(t *testing.T) {
 			return math.Pow(factors[setup], float64(i/5))
 		}))
 		list := h.List(nil)
-		least := 100 * (1 - math.Pow(slices.Max(factors), float64(steps)))
-		most := 100 * (1 - math.Pow(slices.Min(factors), float64(steps)))
+		minimum := 100 * (1 - math.Pow(slices.Max(factors), float64(steps)))
+		maximum := 100 * (1 - math.Pow(slices.Min(factors), float64(steps)))
 		for _, text := range []string{h.Headline, list.Title} {
 			low, high := sizeIn(text)
-			if len(list.Lead.Shifts) != len(factors) || math.Abs(low-least) > 1 || math.Abs(high-most) > 1 {
-				t.Errorf("seed %d: %d setups lost %.0f to %.0f %%: %s", seed, len(factors), least, most, text)
+			if len(list.Lead.Shifts) != len(factors) || math.Abs(low-minimum) > 1 || math.Abs(high-maximum) > 1 {
+				t.Errorf("seed %d: %d setups lost %.0f to %.0f %%: %s", seed, len(factors), minimum, maximum, text)
 			}
 		}
 	}

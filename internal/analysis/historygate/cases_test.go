@@ -227,7 +227,7 @@ func TestAStepDuringADriftKeepsItsCause(t *testing.T) {
 // With 3 % noise, a step of 18 % is always found. One of 8 % needs the wide windows, and is often missed.
 func TestAStepDuringANoisyDriftKeepsItsCause(t *testing.T) {
 	const histories = 40
-	for step, least := range map[float64]int{1.18: histories, 1.08: histories / 3} {
+	for step, minimum := range map[float64]int{1.18: histories, 1.08: histories / 3} {
 		found := 0
 		for seed := range uint64(histories) {
 			h := comparisontest.Nightly{Nights: 90, Repeats: 1, Seed: seed, Plant: func(night int, r *comparisontest.Record) {
@@ -243,8 +243,8 @@ func TestAStepDuringANoisyDriftKeepsItsCause(t *testing.T) {
 				found++
 			}
 		}
-		if found < least {
-			t.Errorf("a step of %v: %d of %d histories name the upgrade, want at least %d", step, found, histories, least)
+		if found < minimum {
+			t.Errorf("a step of %v: %d of %d histories name the upgrade, want at least %d", step, found, histories, minimum)
 		}
 	}
 }

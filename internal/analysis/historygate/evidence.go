@@ -77,7 +77,7 @@ func (g *historyGate) evidence(t lineTest, level float64) (e judge.Evidence, s l
 	if carried {
 		return e, s
 	}
-	if s.Fixed > 0 && s.Fixed >= len(l.Averages)-history.MostCompared {
+	if s.Fixed > 0 && s.Fixed >= len(l.Averages)-history.MaxCompared {
 		g.notes = append(g.notes, fmt.Sprintf("the regression of %s was fixed on %s", g.resultOf(l), g.Date(l.Series.Points[s.Fixed].Time)))
 	}
 	e.Confounder = judge.Obstacle{Reason: g.acrossBreaks(t, points, level), Remedy: remedyForConfounded}
@@ -156,7 +156,7 @@ func (t lineTest) pool(start int) []judge.Pooled {
 		sums = append(sums, gate.SumOf(m, rows))
 	}
 	last := len(sums) - 1
-	before := func(at int) gate.WeightedSum { return gate.Combined(sums[max(0, at-history.MostCompared):at]) }
+	before := func(at int) gate.WeightedSum { return gate.Combined(sums[max(0, at-history.MaxCompared):at]) }
 	pooled := []judge.Pooled{gate.PoolErrors(t.threshold, m, before(last), sums[last])}
 	for at := history.FewestInLevel; at < last; at++ {
 		baseline, recurrences := before(at), 0

@@ -176,7 +176,7 @@ func (d designReader) sidesOf(plan comparison.ParsedPlan, used map[string]bool) 
 	sides, known, rivals := make([]*comparison.PlannedSide, len(plan.Runs)), map[string]*comparison.PlannedSide{}, map[string]int{}
 	tests, countable := 0, true
 	for position, r := range plan.Runs {
-		test.Most = max(test.Most, r.Repeat+1)
+		test.Max = max(test.Max, r.Repeat+1)
 		id := plan.Series[position]
 		if known[id] == nil && !plan.ReuseClusters && !plan.Kind().Sequential { // only its repeats matter
 			known[id] = &comparison.PlannedSide{}
@@ -197,7 +197,7 @@ func (d designReader) sidesOf(plan comparison.ParsedPlan, used map[string]bool) 
 		sides[position].Repeats++
 	}
 	if plan.Kind().Sequential && countable {
-		test.Looks, _ = stats.PlanLooksFor(test.Most, tests) // without looks, the results get a warning
+		test.Looks, _ = stats.PlanLooksFor(test.Max, tests) // without looks, the results get a warning
 	}
 	return sides
 }

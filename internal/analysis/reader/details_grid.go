@@ -24,12 +24,12 @@ type grid struct {
 	wanted       func(record.Phase, comparison.Part) bool
 }
 
-// mostTakers is the number of goroutines that one archive reader can keep busy.
-const mostTakers = 8
+// maxTakers is the number of goroutines that one archive reader can keep busy.
+const maxTakers = 8
 
 // scan aggregates a run's samples in parallel.
 func (g *grid) scan(ctx context.Context, from sizing.Detailed, run int64) ([]comparison.CoursePart, error) {
-	counts := make([]*counter, min(runtime.GOMAXPROCS(0), mostTakers))
+	counts := make([]*counter, min(runtime.GOMAXPROCS(0), maxTakers))
 	takers := make([]func(sample.Header, []sample.Sample), len(counts))
 	for i := range counts {
 		counts[i] = g.counter()

@@ -15,8 +15,8 @@ import (
 
 // The maximum numbers of columns in a timeline.
 const (
-	mostSeconds = 240
-	mostMoments = 160 // for a single series; fewer if several share a chart
+	maxSeconds = 240
+	maxMoments = 160 // for a single series; fewer if several share a chart
 )
 
 // seconds returns the timeline of the first compared run. For warm-up phases, the timeline
@@ -74,24 +74,24 @@ var widths = []time.Duration{
 // run. A column should hold enough operations to estimate a p99. If that would leave too
 // few columns, a column only has to hold enough operations to estimate a rate.
 func widthOf(l *comparison.Workload, run *comparison.Run, end time.Duration) time.Duration {
-	const most, forP99, forRate = 50, 150, 10
-	least, enough := end/most, end/15
+	const maximum, forP99, forRate = 50, 150, 10
+	minimum, enough := end/maximum, end/15
 	if len(run.Faults) > 0 { // a wide column would average a short outage away
-		least /= 2
-		enough = least
+		minimum /= 2
+		enough = minimum
 	}
 	for _, r := range l.Rows {
 		if r.RunID == run.ID && r.Throughput > 0 {
 			each := time.Duration(float64(time.Second) / r.Throughput)
-			least = max(least, forRate*each, min(forP99*each, enough))
+			minimum = max(minimum, forRate*each, min(forP99*each, enough))
 		}
 	}
 	for _, width := range widths {
-		if width >= least {
+		if width >= minimum {
 			return width
 		}
 	}
-	return max(end/mostSeconds+time.Second-1, time.Second).Truncate(time.Second)
+	return max(end/maxSeconds+time.Second-1, time.Second).Truncate(time.Second)
 }
 
 // timelines returns the timelines of all series over a common time range that covers their
@@ -109,7 +109,7 @@ func timelines(ctx context.Context, l *comparison.Workload, from sizing.Detailed
 		begins[run] = begin
 		longest = max(longest, end-begin)
 	}
-	columns := min(max(mostMoments/int(math.Ceil(math.Sqrt(float64(len(l.Series))))), mostMoments/4), timelineColumns(l))
+	columns := min(max(maxMoments/int(math.Ceil(math.Sqrt(float64(len(l.Series))))), maxMoments/4), timelineColumns(l))
 	rows := rowsBy(l)
 	timelines := map[*comparison.Series]*comparison.Course{}
 	for _, s := range l.Series {
@@ -150,15 +150,15 @@ func timelines(ctx context.Context, l *comparison.Workload, from sizing.Detailed
 // fill.
 func timelineColumns(l *comparison.Workload) int {
 	const each, fewest = 6, 24
-	most := int64(0)
+	maximum := int64(0)
 	for _, s := range l.Series {
 		ops := int64(0)
 		for _, r := range s.Rows {
 			ops += r.Ops
 		}
-		most = max(most, ops)
+		maximum = max(maximum, ops)
 	}
-	return max(int(most/each), fewest)
+	return max(int(maximum/each), fewest)
 }
 
 // extent returns the earliest start and the latest end of the matching phases.

@@ -76,9 +76,9 @@ func (n namedSides) lacking(runs []*comparison.Run) (names []string) {
 }
 
 func listSome(names []string) string {
-	const most = 5
-	if len(names) > most {
-		names = append(names[:most-1:most-1], fmt.Sprintf("%d more", len(names)-most+1))
+	const maximum = 5
+	if len(names) > maximum {
+		names = append(names[:maximum-1:maximum-1], fmt.Sprintf("%d more", len(names)-maximum+1))
 	}
 	return finding.List(names)
 }
@@ -117,8 +117,8 @@ func (n namedSides) missingFrom(workloads []*conclusion.Workload) []string {
 	if len(complete) > 0 {
 		return []string{fmt.Sprintf("No workload has %s in a common setup: their settings differ in %s.", all, listSome(complete))}
 	}
-	const most = 3
-	return []string{fmt.Sprintf("No workload has runs of %s: %s.", all, strings.Join(gaps[:min(len(gaps), most)], "; "))}
+	const maximum = 3
+	return []string{fmt.Sprintf("No workload has runs of %s: %s.", all, strings.Join(gaps[:min(len(gaps), maximum)], "; "))}
 }
 
 // storesWithout returns the stores that never have a setting, if the others have several values of it.

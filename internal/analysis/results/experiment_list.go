@@ -118,7 +118,7 @@ func SelectExperiments(ctx context.Context, from *archive.Archive, selected *sel
 // DescribeAll returns the entries of some experiments, whose subjects name what tells them apart. It fails only if
 // the context ends.
 func DescribeAll(ctx context.Context, from *archive.Archive, ids []int64) ([]Listed, error) {
-	plans := &planCache{Most: 16}
+	plans := &planCache{Max: 16}
 	var list []Listed
 	for _, id := range ids {
 		list = append(list, describe(ctx, from, Listed{ID: id}, plans))
@@ -212,7 +212,7 @@ func (e *Listed) read(ctx context.Context, from *archive.Archive, plans *planCac
 	e.describePlan(plan)
 	e.addGivenSettings(plan)
 	r := &Result{Comparison: conclusion.Empty(), Plan: plan}
-	if e.Runs <= mostJudgedRuns {
+	if e.Runs <= maxJudgedRuns {
 		judged, err := ofRuns(ctx, from, e.ID, plan, runs)
 		if _, none := errors.AsType[*reader.NoRuns](err); err != nil && !none {
 			return err

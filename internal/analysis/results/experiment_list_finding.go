@@ -39,7 +39,7 @@ func findingOf(l *conclusion.Workload) ListedFinding {
 func briefFinding(l *conclusion.Workload, s *summary.Summary) string {
 	found := s.Findings
 	key := difference.Contrast(l.Workload)
-	byThroughput := found.Metric.Group == metric.Throughput && len(l.Faults) == 0 && len(l.Answering()) <= mostRates
+	byThroughput := found.Metric.Group == metric.Throughput && len(l.Faults) == 0 && len(l.Answering()) <= maxRates
 	unlike := format.If(!s.LikeForLike(), " ("+comparison.Unlike.String()+format.If(found.Outsiders() != "", ": "+found.Outsiders())+")")
 	switch {
 	case key == "store" && byThroughput && l.Compared == len(l.Series):
@@ -59,8 +59,8 @@ func briefFinding(l *conclusion.Workload, s *summary.Summary) string {
 	return found.Qualify(found.Unranked(primary))
 }
 
-// mostRates is the number of operations whose throughput a list names.
-const mostRates = 4
+// maxRates is the number of operations whose throughput a list names.
+const maxRates = 4
 
 var requestNouns = map[string]string{"create": "creates", "set": "sets", "delete": "deletes", "put": "writes", "get": "reads"}
 
@@ -119,8 +119,8 @@ type ListedFinding struct {
 	failed int    // requests
 }
 
-// mostJudgedRuns keeps a list quick, even if one import holds years of runs.
-const mostJudgedRuns = 5000
+// maxJudgedRuns keeps a list quick, even if one import holds years of runs.
+const maxJudgedRuns = 5000
 
 func (e *Listed) takeFindings(r *Result) {
 	var runs []*comparison.Run

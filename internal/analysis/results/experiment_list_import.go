@@ -28,7 +28,7 @@ func isImport(ctx context.Context, from *archive.Archive, id int64, runs []recor
 
 func (e *Listed) readImport(ctx context.Context, from *archive.Archive, runs []record.Run) error {
 	e.Kind, e.State = "import", stateImported
-	if e.Runs > mostJudgedRuns || e.Complete == 0 {
+	if e.Runs > maxJudgedRuns || e.Complete == 0 {
 		return nil
 	}
 	own, err := selection.Parse(fmt.Sprintf("experiment:%d", e.ID))

@@ -13,13 +13,13 @@ import (
 
 // Headlines returns the first few findings of an experiment, as every list shows them.
 func (e *Listed) Headlines() (lines []string) {
-	const most = 3
+	const maximum = 3
 	details := fmt.Sprintf("`benchctl report %d`", e.ID)
 	if len(e.Findings) == 0 && e.Complete > 0 && e.Error == "" {
 		return []string{"see " + details}
 	}
 	for i, f := range e.Findings {
-		if i >= most && len(e.Findings) > most+1 && f.Invalid == "" && f.failed == 0 {
+		if i >= maximum && len(e.Findings) > maximum+1 && f.Invalid == "" && f.failed == 0 {
 			continue
 		}
 		text := cmp.Or(f.brief, f.Headline)
@@ -145,9 +145,9 @@ func formatSizes(smaller []int) string {
 
 // abridge joins the first few names, and counts the others.
 func abridge(names []string) string {
-	const most = 4
-	if len(names) <= most+1 {
+	const maximum = 4
+	if len(names) <= maximum+1 {
 		return finding.List(names)
 	}
-	return fmt.Sprintf("%s and %d more", strings.Join(names[:most], ", "), len(names)-most)
+	return fmt.Sprintf("%s and %d more", strings.Join(names[:maximum], ", "), len(names)-maximum)
 }

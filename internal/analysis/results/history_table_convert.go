@@ -194,12 +194,12 @@ func (b *resultBuilder) caseOf(series string, p comparison.Part) *history.Case {
 }
 
 func (b *resultBuilder) addValues(environments []record.Environment) {
-	const mostParts = 20 // imported benchmarks can have thousands
+	const maxParts = 20 // imported benchmarks can have thousands
 	parts := b.workload.ResultsOf(b.figure)
 	for _, s := range b.workload.Series {
 		run := s.Rows[0].Run
 		subject := subjectOf(b.workload.Names, run.Value(b.sideKey), run, environments)
-		for _, p := range parts[:min(len(parts), mostParts)] {
+		for _, p := range parts[:min(len(parts), maxParts)] {
 			estimate := s.Answer(b.figure, p)
 			if estimate.N == 0 {
 				continue

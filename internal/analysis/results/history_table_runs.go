@@ -101,14 +101,14 @@ func tablesOf(ctx context.Context, from *archive.Archive, occasions []*occasion,
 	var all []*history.Result
 	var unread []string
 	for _, o := range occasions {
-		most := maxResults
+		maximum := maxResults
 		if o.search {
-			most = maxSizings
+			maximum = maxSizings
 		}
 		for workload := range o.runs {
 			k := kind{workload, o.search}
 			read[k]++
-			if total[k] < 2 || read[k] > most {
+			if total[k] < 2 || read[k] > maximum {
 				delete(o.runs, workload)
 			}
 		}

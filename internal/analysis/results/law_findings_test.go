@@ -56,11 +56,11 @@ func clearContest(name string) contest {
 	return contest{Metric: name, Slowdowns: [][]float64{{1}, {2}}, Repeats: 8, Noise: 0.01, Events: 8, Names: storeNames}
 }
 
-func drawContest(r *rapid.T, mostStores int) contest {
+func drawContest(r *rapid.T, maxStores int) contest {
 	// Only some metrics form a matrix, so throughput is drawn more often.
 	c := clearContest(rapid.OneOf(rapid.SampledFrom(comparison.MetricNames()), rapid.Just("throughput")).Draw(r, "metric"))
 	threads := rapid.IntRange(1, 2).Draw(r, "thread counts")
-	c.Slowdowns = rapid.SliceOfN(rapid.SliceOfN(rapid.SampledFrom([]float64{1, 1.1, 2}), threads, threads), 2, mostStores).Draw(r, "slowdowns")
+	c.Slowdowns = rapid.SliceOfN(rapid.SliceOfN(rapid.SampledFrom([]float64{1, 1.1, 2}), threads, threads), 2, maxStores).Draw(r, "slowdowns")
 	c.Repeats = rapid.SampledFrom([]int{8, 6, 3, 1}).Draw(r, "repeats")
 	c.Noise = rapid.SampledFrom([]float64{0.02, 0.3}).Draw(r, "noise")
 	c.Seed, c.Events = rapid.Uint64().Draw(r, "seed"), rapid.IntRange(0, c.Repeats).Draw(r, "events")

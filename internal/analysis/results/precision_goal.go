@@ -51,8 +51,8 @@ func (r *Result) goal(e record.Experiment) finding.Goal {
 	for _, run := range r.runs {
 		repeats = max(repeats, run.Repeat+1)
 	}
-	if repeats < stats.MostLooks {
-		goal.Command = rerun(e, min(sharpening*repeats, stats.MostLooks), r.runs)
+	if repeats < stats.MaxLooks {
+		goal.Command = rerun(e, min(sharpening*repeats, stats.MaxLooks), r.runs)
 	}
 	return goal
 }

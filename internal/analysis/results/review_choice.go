@@ -234,8 +234,8 @@ func joinSizings(ctx context.Context, from *archive.Archive, q Query, all []*rev
 }
 
 // withResults returns the first experiments that have a result.
-func (c *reviewChoice) withResults(ctx context.Context, all []*reviewedExperiment, most int) (chosen []*reviewedExperiment, _ error) {
-	for i := 0; i < len(all) && len(chosen) < most; i++ {
+func (c *reviewChoice) withResults(ctx context.Context, all []*reviewedExperiment, maximum int) (chosen []*reviewedExperiment, _ error) {
+	for i := 0; i < len(all) && len(chosen) < maximum; i++ {
 		hasResult, err := c.readRuns(ctx, all[i])
 		if err != nil {
 			return nil, err

@@ -24,8 +24,8 @@ import (
 
 // This file adds the rows of a review that hold figures: those of each setup, operation and variant.
 
-// mostParts is the number of operations or phases that get a row.
-const mostParts = 3
+// maxParts is the number of operations or phases that get a row.
+const maxParts = 3
 
 // addFigures adds the rows of a workload whose answer compares no setups. If a fault was injected, its outage is
 // the question, unless the workload declares another.
@@ -56,7 +56,7 @@ func (s questionRows) addFigures() {
 }
 
 func (s questionRows) addFigure(m comparison.Metric, parts []comparison.Part) {
-	for i, part := range parts[:min(len(parts), mostParts)] {
+	for i, part := range parts[:min(len(parts), maxParts)] {
 		cells := map[int]scorecard.Cell{}
 		r := finding.SetupResult{Case: s.caseOf(m, part), Estimates: make([]stats.Estimate, len(s.claim.Stores))}
 		for _, series := range s.part.series {

@@ -53,7 +53,7 @@ func (r *Result) sizing(ctx context.Context, from *archive.Archive) (*sizing.Siz
 		return nil, err
 	}
 	s.FailureRepeats = method.Failovers
-	s.LeastRuns = method.Runs
+	s.MinRuns = method.Runs
 	for _, planned := range r.Plan.Candidates() {
 		if !r.again.selects(planned.Runs) {
 			continue

@@ -133,7 +133,7 @@ func (a *sampledArchive) size(t *testing.T, stores []sampledStore, targets ...st
 		s.Pooled = true
 		if a.thorough {
 			s.Candidates[0].Positions = []int{0, 1, 2, 3, 4, 5}
-			s.LeastRuns = 4
+			s.MinRuns = 4
 		}
 		if a.raised {
 			s.Writes = 0.1

@@ -23,17 +23,17 @@ import (
 
 // This file copies the results of experiments into the tables leads and sizings.
 
-// mostDerived limits the experiments and imported sessions that a command judges in addition to its own work.
-const mostDerived = 500
+// maxDerived limits the experiments and imported sessions that a command judges in addition to its own work.
+const maxDerived = 500
 
 // isTooLarge reports whether judging an occasion needs more memory than a command should take in addition to its own work.
 func isTooLarge(o *occasion) bool {
-	const mostRuns = 50_000
+	const maxRuns = 50_000
 	runs := 0
 	for _, ids := range o.runs {
 		runs += len(ids)
 	}
-	return runs > mostRuns
+	return runs > maxRuns
 }
 
 // UpdateDerived brings the tables leads and sizings up to date after a command has written to the archive. The runs are
@@ -69,7 +69,7 @@ func derive(ctx context.Context, into *archive.Archive, all bool, warn func(stri
 	reader := newResultReader(into, nil)
 	var judged, skipped int
 	for _, e := range experiments {
-		costly := judged+len(occasions[e.ID]) > mostDerived || slices.ContainsFunc(occasions[e.ID], isTooLarge)
+		costly := judged+len(occasions[e.ID]) > maxDerived || slices.ContainsFunc(occasions[e.ID], isTooLarge)
 		if costly && !all {
 			skipped++
 			continue

@@ -11,7 +11,7 @@ import (
 // Two experiments contradict each other if a result differs significantly, and by enough to matter.
 const (
 	changeLevel = 0.01
-	leastChange = 1.1
+	minChange   = 1.1
 	// evidentChange needs no test, if the newer experiment has enough repeats without the older.
 	evidentChange = 1.25
 	// grossChange needs no correction for the number of tests, which single runs could never pass.
@@ -80,7 +80,7 @@ func (t *total) add(c *Cell) {
 func (t *total) contradicts(other *total, level float64) bool {
 	shared := min(len(t.results), len(other.results))
 	for i := range shared {
-		if differ(t.results[i], other.results[i], leastChange, level/float64(shared)) {
+		if differ(t.results[i], other.results[i], minChange, level/float64(shared)) {
 			return true
 		}
 	}

@@ -24,7 +24,7 @@ func (c *Candidates) successors() map[*pool][]*pool {
 		newer := byCommand[command]
 		byCommand[command] = append(newer, p)
 		repeats := min(p.experiments[0].repeats(), p.experiments[0].FewestRepeats)
-		for _, other := range newer[:min(len(newer), mostSuccessors)] {
+		for _, other := range newer[:min(len(newer), maxSuccessors)] {
 			if other.experiments[0].repeats() >= repeats {
 				found[p] = append(found[p], other)
 			}
@@ -36,8 +36,8 @@ func (c *Candidates) successors() map[*pool][]*pool {
 	return found
 }
 
-// mostSuccessors bounds the work for nightly jobs, each of which has a pool of its own.
-const mostSuccessors = 16
+// maxSuccessors bounds the work for nightly jobs, each of which has a pool of its own.
+const maxSuccessors = 16
 
 func newerPoolFirst(a, b *pool) int { return newerFirst(a.experiments[0], b.experiments[0]) }
 

@@ -220,7 +220,7 @@ func (c *Candidates) compares(choice Choice, by []string) bool {
 // Separately returns the experiments whose findings a conclusion from the chosen runs does not state:
 // the most recent ones and the largest. The newest experiment of a pool stands for that pool.
 func (c *Candidates) Separately(chosen Choice) (separate []*Experiment) {
-	const mostRecent = 3
+	const maxRecent = 3
 	if len(c.pools) == 1 {
 		return nil
 	}
@@ -235,7 +235,7 @@ func (c *Candidates) Separately(chosen Choice) (separate []*Experiment) {
 	for _, p := range pools {
 		stated := used[p] && (len(used) == 1 || len(p.setups) == 1 || p.experiments[0].repeats() == 1)
 		sameImport := !used[p] && p.experiments[0].ID == chosen[0].experiments[0].ID
-		if !stated && !sameImport && (len(separate) < mostRecent || p == largest) {
+		if !stated && !sameImport && (len(separate) < maxRecent || p == largest) {
 			separate = append(separate, p.experiments[0])
 		}
 	}

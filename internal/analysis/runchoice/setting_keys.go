@@ -91,7 +91,7 @@ func (s Setups) conditions() (keys []int) {
 // numbersBuilds reports whether a label or version has so many values for one store that it
 // identifies a job, as a commit does. With few values it describes the setup, as in disk=ssd.
 func (s Setups) numbersBuilds(key int) bool {
-	const mostValues = 4
+	const maxValues = 4
 	if name := s.Keys[key]; name == setupKey || !strings.HasPrefix(name, selection.LabelPrefix) && !strings.HasSuffix(name, "-version") {
 		return false
 	}
@@ -101,7 +101,7 @@ func (s Setups) numbersBuilds(key int) bool {
 		if !slices.Contains(seen[store], values[key]) {
 			seen[store] = append(seen[store], values[key])
 		}
-		if len(seen[store]) > mostValues {
+		if len(seen[store]) > maxValues {
 			return true
 		}
 	}

@@ -11,8 +11,8 @@ import (
 const (
 	// runsDuringDrift is the size of a pool during a drift: the fewest runs that give a median a confidence interval.
 	runsDuringDrift = 6
-	// leastDrift is the smallest ratio between the two ends of a trend that counts as a drift.
-	leastDrift = 1.05
+	// minDrift is the smallest ratio between the two ends of a trend that counts as a drift.
+	minDrift = 1.05
 )
 
 // steadyPart returns the newest of some experiments of one design. It goes beyond runsDuringDrift only with valid results
@@ -58,14 +58,14 @@ func drifts(experiments []*Experiment) bool {
 	return false
 }
 
-// hasTrend reports whether a line through some logarithms moves by leastDrift, and has a slope by Student's t-test.
+// hasTrend reports whether a line through some logarithms moves by minDrift, and has a slope by Student's t-test.
 func hasTrend(places, values []float64, level float64) bool {
 	freedom := float64(len(values) - 2)
 	if freedom < 1 {
 		return false
 	}
 	_, slope := stat.LinearRegression(places, values, nil, false)
-	if math.Abs(slope)*(places[len(places)-1]-places[0]) < math.Log(leastDrift) {
+	if math.Abs(slope)*(places[len(places)-1]-places[0]) < math.Log(minDrift) {
 		return false
 	}
 	r := stat.Correlation(places, values, nil)

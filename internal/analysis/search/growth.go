@@ -9,8 +9,8 @@ import (
 // A growth rate is clear if a line explains this much of the variance of at least FewestForGrowth
 // steps, and rises by this fraction of the last value.
 const (
-	leastFit        = 0.8
-	leastRise       = 0.25
+	minFit          = 0.8
+	minRise         = 0.25
 	FewestForGrowth = 3
 )
 
@@ -19,7 +19,7 @@ const (
 func Growth(sizes, values []float64, top float64) (slope float64, isClear bool) {
 	offset, slope := stat.LinearRegression(sizes, values, nil, false)
 	rise := slope * (sizes[len(sizes)-1] - sizes[0])
-	return slope, stat.RSquared(sizes, values, nil, offset, slope) >= leastFit && rise >= leastRise*top
+	return slope, stat.RSquared(sizes, values, nil, offset, slope) >= minFit && rise >= minRise*top
 }
 
 // RoundSize returns a round size that is no larger than the given one.

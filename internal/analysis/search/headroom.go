@@ -36,8 +36,8 @@ type Headroom struct {
 	Steps []HeadroomStep // in ascending order, including the stated load
 	// Pooled means that the runs have a [ramp.Method].
 	Pooled bool
-	// LeastRuns is the number of runs that measure the stated load, if that is more than [ramp.ConfirmingRuns].
-	LeastRuns int
+	// MinRuns is the number of runs that measure the stated load, if that is more than [ramp.ConfirmingRuns].
+	MinRuns int
 	// FailoversLeft is the number of further runs that should kill the leader.
 	FailoversLeft int
 	// RunsLeft is the number of planned runs that have no result.
@@ -157,7 +157,7 @@ func (s Headroom) Expected() (choices []ramp.Choice) {
 	if measured == 0 && s.RunsLeft > 1 {
 		choices = append(choices, next)
 	}
-	for len(choices) < min(s.LeastRuns-measured, s.RunsLeft) {
+	for len(choices) < min(s.MinRuns-measured, s.RunsLeft) {
 		choices = append(choices, ramp.Choice{})
 	}
 	return choices

@@ -24,7 +24,7 @@ func (s Headroom) nextPooled() (choice ramp.Choice, needed bool) {
 			choice.Multiples = slices.Insert(choice.Multiples, 0, s.Steps[below].Multiple)
 		}
 	}
-	return choice, len(stated.Runs) < max(s.LeastRuns, ramp.ConfirmingRuns) || stated.Undecided
+	return choice, len(stated.Runs) < max(s.MinRuns, ramp.ConfirmingRuns) || stated.Undecided
 }
 
 // unmeasuredBelow returns the lower steps that could show which share of the stated load passes.

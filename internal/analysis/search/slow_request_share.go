@@ -48,11 +48,11 @@ func (t Tail) Bounds() (low, high float64) {
 	if total.Requests == 0 {
 		return 0, 1
 	}
-	low = leastProbability(total.Slow, total.Requests, requestError)
-	high = mostProbability(total.Slow, total.Requests, requestError)
-	fewest, most := t.layeredBounds()
+	low = minProbability(total.Slow, total.Requests, requestError)
+	high = maxProbability(total.Slow, total.Requests, requestError)
+	fewest, maximum := t.layeredBounds()
 	perBlock := float64(total.Requests) / float64(len(t))
-	return min(low, fewest/perBlock), min(max(high, most/perBlock), 1)
+	return min(low, fewest/perBlock), min(max(high, maximum/perBlock), 1)
 }
 
 // layeredBounds bounds the mean number of slow requests in a block. That mean is the sum, over all n,
@@ -71,24 +71,24 @@ func (t Tail) layeredBounds() (low, high float64) {
 			continue
 		}
 		reaching := int64(len(t) - i)
-		low += float64(n-below) * leastProbability(reaching, int64(len(t)), lowerLayerError)
-		high += float64(n-below) * mostProbability(reaching, int64(len(t)), upperLayerError)
+		low += float64(n-below) * minProbability(reaching, int64(len(t)), lowerLayerError)
+		high += float64(n-below) * maxProbability(reaching, int64(len(t)), upperLayerError)
 		below = n
 	}
 	return low, high
 }
 
-// leastProbability returns the lower Clopper–Pearson bound for k of n trials.
-func leastProbability(k, n int64, errorRate float64) float64 {
+// minProbability returns the lower Clopper–Pearson bound for k of n trials.
+func minProbability(k, n int64, errorRate float64) float64 {
 	if k == 0 {
 		return 0
 	}
 	return mathext.InvRegIncBeta(float64(k), float64(n-k+1), errorRate)
 }
 
-// mostProbability returns the upper bound.
-func mostProbability(k, n int64, errorRate float64) float64 {
-	return 1 - leastProbability(n-k, n, errorRate)
+// maxProbability returns the upper bound.
+func maxProbability(k, n int64, errorRate float64) float64 {
+	return 1 - minProbability(n-k, n, errorRate)
 }
 
 // FewestRequests returns the number of requests below which a limit cannot be met, even if none is slow.

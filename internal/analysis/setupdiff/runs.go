@@ -14,8 +14,8 @@ import (
 )
 
 const (
-	absent     = "–" // the value of a side that lacks the store of a row
-	mostListed = 3   // values of one side
+	absent    = "–" // the value of a side that lacks the store of a row
+	maxListed = 3   // values of one side
 )
 
 // Of returns what differs between the sides of a comparison. It omits the keys that distinguish the rows of its tables.
@@ -114,7 +114,7 @@ func findAmong(sides [][]*comparison.Run, keys []string) (rows []Row) {
 		row := newRow(key, raw)
 		for i, runs := range sides {
 			row.Values[i] = describeValues(runs, key)
-			if raw[i] != raw[0] && row.Values[i] == row.Values[0] && len(selection.ValuesOf(runs, key)) > mostListed {
+			if raw[i] != raw[0] && row.Values[i] == row.Values[0] && len(selection.ValuesOf(runs, key)) > maxListed {
 				row.Values[i] += ", but others"
 			}
 		}
@@ -136,7 +136,7 @@ func describeValues(runs []*comparison.Run, key string) string {
 	switch n := len(values); {
 	case n == 0:
 		return absent
-	case n <= mostListed:
+	case n <= maxListed:
 		return strings.Join(values, ", ")
 	case slices.ContainsFunc(values, isWord):
 		return format.Count(n, "value")

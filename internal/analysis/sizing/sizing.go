@@ -34,8 +34,8 @@ type Sizing struct {
 	Pooled bool `json:"pooled,omitempty"`
 	// FailureRepeats is how often a pooled experiment measures each failure of a leader; 0 means once.
 	FailureRepeats int `json:"-"`
-	// LeastRuns is the number of runs that measure the stated load of a pooled experiment; 0 means two.
-	LeastRuns int `json:"-"`
+	// MinRuns is the number of runs that measure the stated load of a pooled experiment; 0 means two.
+	MinRuns int `json:"-"`
 	// Recommendation is set once the experiment has ended.
 	Recommendation string `json:"recommendation,omitempty"`
 
@@ -123,7 +123,7 @@ type Candidate struct {
 	targetedFailures []targetcheck.LeaderFailure // those to which a target applies
 	judgedFailures   []targetcheck.LeaderFailure // one for each run in Failover
 	failureRepeats   int
-	leastRuns        int
+	minRuns          int
 	Violated         bool           `json:"-"`
 	Unusable         map[int]string `json:"-"` // by position, why a failed run says nothing about the store
 }
@@ -247,7 +247,7 @@ func (c *Candidate) status() judge.Status {
 
 // search returns the candidate's state, in which the given positions can still be executed.
 func (c *Candidate) search(measures []CapacityMeasure, pending []int) search.Headroom {
-	searched := search.Headroom{RunsLeft: len(pending), Pooled: c.pooled != nil, LeastRuns: c.leastRuns}
+	searched := search.Headroom{RunsLeft: len(pending), Pooled: c.pooled != nil, MinRuns: c.minRuns}
 	if c.Nodes > 1 && !c.failoverFatal {
 		searched.FailoversLeft = search.FailoversLeft(len(c.Outages))
 	}

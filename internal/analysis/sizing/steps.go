@@ -42,7 +42,7 @@ type sizingStep struct {
 func (j sizingJudge) judgeCandidate(ctx context.Context, c *Candidate, runs []*targetcheck.Run) error {
 	c.Unusable = map[int]string{}
 	c.failureRepeats = j.FailureRepeats
-	c.leastRuns = j.LeastRuns
+	c.minRuns = j.MinRuns
 	if j.Pooled {
 		c.pooled = map[float64][]pooledRun{}
 	}

@@ -74,7 +74,7 @@ func TestLawOnlyRealChangesEndPooling(t *testing.T) {
 	const archives, experiments, repeats = 100, 4, 3 // too few repeats to stand alone
 	for name, c := range map[string]struct {
 		factor, runNoise, roundNoise float64
-		least, most                  int
+		min, max                     int
 	}{
 		"no change":                {1, 0.05, 0, 0, 5},
 		"no change and much noise": {1, 0.25, 0.2, 0, 5},
@@ -97,8 +97,8 @@ func TestLawOnlyRealChangesEndPooling(t *testing.T) {
 			}
 		}
 		t.Logf("%s: %d of %d archives are not pooled", name, found, archives)
-		if found < c.least || found > c.most {
-			t.Errorf("%s: want %d to %d", name, c.least, c.most)
+		if found < c.min || found > c.max {
+			t.Errorf("%s: want %d to %d", name, c.min, c.max)
 		}
 	}
 }

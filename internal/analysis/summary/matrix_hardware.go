@@ -104,10 +104,10 @@ type Wait struct {
 	From time.Duration `json:"from_ns"`
 	To   time.Duration `json:"to_ns"`
 
-	// Count is the median of the repeats' slopes, and Least and Most are their range.
+	// Count is the median of the repeats' slopes, and Min and Max are their range.
 	Count float64 `json:"count"`
-	Least float64 `json:"least"`
-	Most  float64 `json:"most"`
+	Min   float64 `json:"least"`
+	Max   float64 `json:"most"`
 }
 
 // waits returns the waits of a workload in which only store, nodes, threads and emulated latencies

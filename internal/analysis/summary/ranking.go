@@ -127,7 +127,7 @@ func (r *Ranking) assignRanks(m comparison.Metric) {
 		if i == first {
 			continue
 		}
-		if len(r.Entries) <= finding.MostPaired {
+		if len(r.Entries) <= finding.MaxPaired {
 			for _, other := range r.Entries[first+1 : i] {
 				r.Pairs = append(r.Pairs, Rivalry{e.Side, other.Side, r.Row.Ratio(m, other.SideIndex, e.SideIndex)})
 			}

@@ -15,14 +15,14 @@ import (
 
 // replication returns the results of the main setup on each cluster size, or nil if no store has them on several.
 func (g setupGrid) replication(main finding.Setup) *finding.Replication {
-	const mostPhases = 3
+	const maxPhases = 3
 	sizes := slices.DeleteFunc(g.Alongside(g.Main, "nodes"), func(r *difference.Setup) bool { return g.NodesOf(r.Run) == 0 })
 	var phases []string
 	for _, part := range g.Workload.RankedParts() {
 		phases = append(phases, part.Phase)
 	}
 	phases = slices.Compact(phases)
-	if len(sizes) < 2 || len(phases) > mostPhases || g.Main.Run.Threads == 0 {
+	if len(sizes) < 2 || len(phases) > maxPhases || g.Main.Run.Threads == 0 {
 		return nil
 	}
 	r := &finding.Replication{Threads: g.Main.Run.Value("threads"), Settings: main.Settings}

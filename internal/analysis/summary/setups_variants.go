@@ -119,8 +119,8 @@ func (v *variants) rows() (rows []*difference.Setup) {
 	for _, store := range v.stores {
 		keys[store] = v.keysOf(store)
 	}
-	mostKeysFirst := func(a, b *comparison.Run) int { return cmp.Compare(len(keys[b.Store]), len(keys[a.Store])) }
-	for _, r := range slices.SortedStableFunc(slices.Values(v.runs), mostKeysFirst) {
+	maxKeysFirst := func(a, b *comparison.Run) int { return cmp.Compare(len(keys[b.Store]), len(keys[a.Store])) }
+	for _, r := range slices.SortedStableFunc(slices.Values(v.runs), maxKeysFirst) {
 		i := slices.IndexFunc(rows, func(row *difference.Setup) bool {
 			return !slices.ContainsFunc(keys[r.Store], func(key string) bool { return row.Run.Value(key) != r.Value(key) })
 		})

@@ -50,7 +50,7 @@ func (s *Summary) suggest(l *comparison.Workload, command string) {
 			nextcommand.OnSlowerDisks(command))
 	}
 	cores := comparison.SharedCores(l.Runs)
-	nodes := l.MostNodes()
+	nodes := l.MaxNodes()
 	if each := hardware.CoresForEach(cores, nodes); each > 0 && selection.Varies(l.Runs, "nodes") && byCondition(l)[0].SaturatesCores() {
 		add("To give each node equally many cores at every cluster size:", nextcommand.WithNodeCores(command, each))
 	}
@@ -84,12 +84,12 @@ func resembling(l *comparison.Workload) (text, command string) {
 		roundTrip = 0
 	case roundTrip > 0:
 		text += ", and a round trip between them took " + format.Duration(roundTrip)
-	case l.MostNodes() > 1:
+	case l.MaxNodes() > 1:
 		text += ", and their round-trip time is unknown"
 	}
 	drivers := selection.ValuesOf(l.Runs, "store")
 	for i, store := range drivers {
 		drivers[i] = storename.Driver(store)
 	}
-	return text + ". To emulate that locally:", nextcommand.Resembling(drivers, l.MostNodes(), disk, roundTrip)
+	return text + ". To emulate that locally:", nextcommand.Resembling(drivers, l.MaxNodes(), disk, roundTrip)
 }

@@ -53,13 +53,13 @@ func concernsOneRun(l *comparison.Workload, c comparison.Caveat, series []string
 	if c.Code != warning.NotSteady.Code && c.Code != warning.ThroughputRising.Code && c.Code != warning.StillImproving.Code {
 		return c.Runs == 1 && c.Severity == record.SeverityCaution
 	}
-	most := 0
+	maximum := 0
 	for _, g := range selection.GroupBy(l.Runs, l.Keys...) {
 		if series == nil || slices.Contains(series, selection.Name(l.Keys, g.Values)) {
-			most = max(most, comparison.CountUnsettled(g.Rows))
+			maximum = max(maximum, comparison.CountUnsettled(g.Rows))
 		}
 	}
-	return most == 1 || most == 0 && series != nil
+	return maximum == 1 || maximum == 0 && series != nil
 }
 
 // addMainLimit names a limit of the main setup other than the shared cores, or else those cores.

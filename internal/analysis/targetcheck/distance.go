@@ -40,7 +40,7 @@ func (r *Run) unknownDistanceLimit(t target.Target) judge.Obstacle {
 }
 
 func (r *Run) distanceExplains(roundTrip float64, t target.Target, v Value) bool {
-	const mostOfTime = 0.5
+	const maxOfTime = 0.5
 	switch t.Metric.Group {
 	case metric.Latency, metric.ServiceTime:
 		// Operations that travel also occupy their threads for longer, which makes others wait.
@@ -49,11 +49,11 @@ func (r *Run) distanceExplains(roundTrip float64, t target.Target, v Value) bool
 	case metric.Search, metric.Arrivals:
 		// A store that cannot keep up makes requests wait. If they mostly travel instead, it is the
 		// distance that keeps the threads from starting the next ones.
-		return r.travelFraction(roundTrip, v) >= mostOfTime
+		return r.travelFraction(roundTrip, v) >= maxOfTime
 	case metric.Throughput, metric.PerThread:
 		fraction := r.travelFraction(roundTrip, v)
 		if len(v.Clients) > 0 && v.Clients[0].Offered > 0 {
-			return fraction >= mostOfTime && r.threadLimit(t, v).Reason != ""
+			return fraction >= maxOfTime && r.threadLimit(t, v).Reason != ""
 		}
 		return t.Meets(v.Value / (1 - fraction))
 	}
@@ -64,17 +64,17 @@ func (r *Run) distanceExplains(roundTrip float64, t target.Target, v Value) bool
 // do not declare their number, so it is as many as fit into the median service time, up to a bound.
 func travel(roundTrip float64, s record.Summary) float64 {
 	const (
-		mostOfPlain  = 2 // such as a sync before a read
-		mostOfOthers = 5
-		jitter       = 1.1 // the round trip was measured at another time
+		maxOfPlain  = 2 // such as a sync before a read
+		maxOfOthers = 5
+		jitter      = 1.1 // the round trip was measured at another time
 	)
-	most := float64(mostOfOthers)
+	maximum := float64(maxOfOthers)
 	switch s.Op {
 	case sample.OpCreate.String(), sample.OpSet.String(), sample.OpPut.String(), sample.OpGet.String(), sample.OpDelete.String():
-		most = mostOfPlain
+		maximum = maxOfPlain
 	}
 	fitting := math.Floor(jitter * float64(s.ServiceP50NS) / roundTrip)
-	return roundTrip * min(max(fitting, 1), most)
+	return roundTrip * min(max(fitting, 1), maximum)
 }
 
 // longestTravel returns the longest travel time of the operations that a latency describes.

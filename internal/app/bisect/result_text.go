@@ -125,8 +125,8 @@ func (r *Result) findings() (lines []string) {
 	return lines
 }
 
-// mostSuspects is the number of suspects that the table lists although they were not measured.
-const mostSuspects = 30
+// maxSuspects is the number of suspects that the table lists although they were not measured.
+const maxSuspects = 30
 
 // table lists the revisions that were built or are suspects.
 func (r *Result) table() document.Table {
@@ -160,7 +160,7 @@ func (r *Result) table() document.Table {
 			if level, rounds = number(l.Value), format.Integer(l.N); !math.IsInf(l.Low, 0) && !math.IsInf(l.High, 0) {
 				interval = "[" + number(l.Low) + ", " + number(l.High) + "]"
 			}
-		case !suspect || len(r.Suspects) > mostSuspects:
+		case !suspect || len(r.Suspects) > maxSuspects:
 			continue
 		}
 		if i == 0 {
@@ -174,9 +174,9 @@ func (r *Result) table() document.Table {
 }
 
 func shortened(subject string) string {
-	const most = 60
-	if runes := []rune(subject); len(runes) > most {
-		return string(runes[:most-1]) + "…"
+	const maximum = 60
+	if runes := []rune(subject); len(runes) > maximum {
+		return string(runes[:maximum-1]) + "…"
 	}
 	return subject
 }

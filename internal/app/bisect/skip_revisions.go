@@ -44,7 +44,7 @@ func (s *search) buildEnd(ctx context.Context, i int) error {
 
 // tail returns the last lines of a log, each after a line break.
 func tail(path string) (text string) {
-	const mostLines, mostBytes = 8, 4096
+	const maxLines, maxBytes = 8, 4096
 	f, err := os.Open(path)
 	if err != nil {
 		return "" // the message names the file
@@ -54,10 +54,10 @@ func tail(path string) (text string) {
 	if err != nil {
 		return ""
 	}
-	end := make([]byte, min(info.Size(), mostBytes))
+	end := make([]byte, min(info.Size(), maxBytes))
 	n, _ := f.ReadAt(end, info.Size()-int64(len(end)))
 	lines := strings.FieldsFunc(string(end[:n]), func(r rune) bool { return r == '\n' || r == '\r' })
-	for _, line := range lines[max(0, len(lines)-mostLines):] {
+	for _, line := range lines[max(0, len(lines)-maxLines):] {
 		text += "\n  " + line
 	}
 	return text

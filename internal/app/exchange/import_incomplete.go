@@ -29,9 +29,9 @@ func (e *IncompleteError) Add(problem string, answer Answer) {
 }
 
 func (e *IncompleteError) Error() string {
-	const most = 6
-	if len(e.Problems) > most {
-		return fmt.Sprintf("%s; and %d more", strings.Join(e.Problems[:most], "; "), len(e.Problems)-most)
+	const maximum = 6
+	if len(e.Problems) > maximum {
+		return fmt.Sprintf("%s; and %d more", strings.Join(e.Problems[:maximum], "; "), len(e.Problems)-maximum)
 	}
 	return strings.Join(e.Problems, "; ")
 }

@@ -164,13 +164,13 @@ func (im *Importer) checkOptions() error {
 
 // quoteAll quotes the first few of some texts.
 func quoteAll(texts []string) string {
-	const most = 25
+	const maximum = 25
 	var quoted []string
-	for _, text := range texts[:min(len(texts), most)] {
+	for _, text := range texts[:min(len(texts), maximum)] {
 		quoted = append(quoted, input.Quote(text))
 	}
-	if len(texts) > most {
-		quoted = append(quoted, fmt.Sprintf("and %d more", len(texts)-most))
+	if len(texts) > maximum {
+		quoted = append(quoted, fmt.Sprintf("and %d more", len(texts)-maximum))
 	}
 	return strings.Join(quoted, ", ")
 }

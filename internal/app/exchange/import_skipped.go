@@ -114,7 +114,7 @@ func (t *csvTable) skipRow(kind rowKind, row []string) error {
 
 // reportSkipped lists the skipped rows, and fails if there are no others.
 func (t *csvTable) reportSkipped() error {
-	const most = 50
+	const maximum = 50
 	for _, kind := range []rowKind{failedRow, totalRow, noteRow} {
 		lines := slices.Compact(t.skipped.lines[kind])
 		if len(lines) == 0 {
@@ -125,11 +125,11 @@ func (t *csvTable) reportSkipped() error {
 			return at(t.file, lines[0], fmt.Errorf("the file has no result, but %s", rows))
 		}
 		var listed []string
-		for _, line := range lines[:min(len(lines), most)] {
+		for _, line := range lines[:min(len(lines), maximum)] {
 			listed = append(listed, "line "+strconv.Itoa(line))
 		}
-		if len(lines) > most {
-			listed = append(listed, fmt.Sprintf("and %d more", len(lines)-most))
+		if len(lines) > maximum {
+			listed = append(listed, fmt.Sprintf("and %d more", len(lines)-maximum))
 		}
 		t.warn("skipped rows", "%s: skipped %s: %s", t.file, rows, strings.Join(listed, ", "))
 	}

@@ -41,19 +41,19 @@ func checkHeap(run experiment.Run, heap *driver.Heap) (warning string, err error
 		}
 	}
 	stored := heapBytes(run, heap)
-	least := (stored + created*heap.RecentCopies) / usableHeap
-	most := (stored + rewritten*(heap.RecentCopies+1)) / usableHeap // an overwritten value is no longer among the stored ones
+	minimum := (stored + created*heap.RecentCopies) / usableHeap
+	maximum := (stored + rewritten*(heap.RecentCopies+1)) / usableHeap // an overwritten value is no longer among the stored ones
 	limit := float64(heap.Bytes)
-	needs := "at least " + byteSize(least)
-	if most > least {
-		needs = "up to " + byteSize(most)
+	needs := "at least " + byteSize(minimum)
+	if maximum > minimum {
+		needs = "up to " + byteSize(maximum)
 	}
 	text := fmt.Sprintf("workload %s needs %s of heap in %s for its keys, the copies of recent writes and garbage collection, but %s",
 		run.Workload, needs, run.Store, heap.Advice)
 	switch {
-	case least > limit:
+	case minimum > limit:
 		return "", usererr.Usagef("%s", text)
-	case most > limit:
+	case maximum > limit:
 		return text, nil
 	}
 	return "", nil
@@ -61,13 +61,13 @@ func checkHeap(run experiment.Run, heap *driver.Heap) (warning string, err error
 
 // checkHeapLimit returns a warning if a server's heap leaves its runtime too little of the node's memory limit.
 func checkHeapLimit(store string, setup driver.Setup, declared *driver.Heap) string {
-	const mostForHeap = 0.8
+	const maxForHeap = 0.8
 	heap := storeoption.HeapBytes(&setup)
 	if declared != nil {
 		heap = declared.Bytes
 	}
 	limit := setup.MemoryLimit()
-	if limit == 0 || float64(heap) <= mostForHeap*float64(limit) {
+	if limit == 0 || float64(heap) <= maxForHeap*float64(limit) {
 		return ""
 	}
 	text := fmt.Sprintf("the heap of %s (%s) and its runtime do not fit in the memory limit of %s, so a node may be killed",

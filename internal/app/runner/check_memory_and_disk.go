@@ -114,7 +114,7 @@ func sumOverKeys(l *load.Load, threads int, size func(load.Values) float64) (byt
 		own := groupKeys(group, m.Threads) * size(group.Values)
 		if m.Keys.Space != load.SpaceShared {
 			bytes += own
-		} else if least, ok := shared[m.Owner]; own > 0 && (!ok || own < least) {
+		} else if minimum, ok := shared[m.Owner]; own > 0 && (!ok || own < minimum) {
 			shared[m.Owner] = own
 		}
 	}
@@ -143,12 +143,12 @@ func byteSize(bytes float64) string { return format.Size(int64(min(bytes, 1<<62)
 
 // warnOfQuotas warns before the first run if the CPU quotas of a cluster leave no core to the load.
 func (j *Job) warnOfQuotas() {
-	var most float64
+	var maximum float64
 	for _, run := range j.Runs {
-		most = max(most, float64(run.Nodes)*hardware.ParseNodeLimits(run.NodeCPU, "").Cores())
+		maximum = max(maximum, float64(run.Nodes)*hardware.ParseNodeLimits(run.NodeCPU, "").Cores())
 	}
 	cores := min(float64(runtime.NumCPU()), cmp.Or(machine.CPUQuota(), math.Inf(1)))
-	if most >= cores {
-		j.runner.warn(warning.QuotasExceedCores.New(warning.Float("quotas", most), warning.Cores(cores)).Message)
+	if maximum >= cores {
+		j.runner.warn(warning.QuotasExceedCores.New(warning.Float("quotas", maximum), warning.Cores(cores)).Message)
 	}
 }

@@ -286,14 +286,14 @@ func (s *Server) addChart(ctx context.Context, p *chartPage, asked chartRequest)
 	return nil
 }
 
-// mostPictures is the number of a chart's pictures that one page shows.
-const mostPictures = 12
+// maxPictures is the number of a chart's pictures that one page shows.
+const maxPictures = 12
 
 // addPictures renders the parts of a chart. If there are several, each has its own downloads.
 func (s *Server) addPictures(p *chartPage, figure chart.Figure, asked chartRequest) error {
 	d := &deck.Drawing{From: s.Archive, Program: s.Program, Selection: asked.expression.String(), Inline: true}
 	pictures := figure.Pictures()
-	for _, picture := range pictures[:min(len(pictures), mostPictures)] {
+	for _, picture := range pictures[:min(len(pictures), maxPictures)] {
 		shown, err := d.Draw(picture, nil)
 		if err != nil {
 			return err
@@ -306,7 +306,7 @@ func (s *Server) addPictures(p *chartPage, figure chart.Figure, asked chartReque
 		shown.Values = nil
 		p.Figures = append(p.Figures, shown)
 	}
-	if len(pictures) > mostPictures {
+	if len(pictures) > maxPictures {
 		p.Notes = append(p.Notes, fmt.Sprintf("The SVG file has all %d parts of this chart.", len(pictures)))
 	}
 	return nil

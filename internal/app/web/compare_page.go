@@ -27,8 +27,8 @@ type chosenLink struct {
 	Here bool
 }
 
-// mostChoices is the number of links in a row.
-const mostChoices = 20
+// maxChoices is the number of links in a row.
+const maxChoices = 20
 
 // redirectDifference leads from a former address to Compare, which takes the same parameters.
 func (s *Server) redirectDifference(w http.ResponseWriter, r *http.Request) error {
@@ -159,7 +159,7 @@ func choicesOf(r *results.Result, asked Question) []choice {
 			at.Set("notes", "yes")
 		}
 		link := chosenLink{page.Link{Name: name, Address: address(comparePath, at)}, here}
-		if len(c.Links) < mostChoices && !slices.Contains(c.Links, link) {
+		if len(c.Links) < maxChoices && !slices.Contains(c.Links, link) {
 			c.Links = append(c.Links, link)
 		}
 	}

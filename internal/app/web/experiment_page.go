@@ -31,8 +31,8 @@ func (s *Server) experiment(w http.ResponseWriter, r *http.Request) error {
 	var top opening
 	c, err := s.readSelected(r, selected)
 	if err == nil {
-		const mostSlides = 12
-		top, err = s.openingOf(r.Context(), c, mostSlides)
+		const maxSlides = 12
+		top, err = s.openingOf(r.Context(), c, maxSlides)
 		top.explain(err)
 		top.Links = slices.Insert(top.Links, 0, page.Link{Name: "Charts", Address: fmt.Sprintf("/charts?experiment=%d", id)})
 		top.Answer, err = s.answer(r.Context(), answering.ReportQuery(c.selected, difference.Criteria{}), asked.Notes)

@@ -27,8 +27,8 @@ import (
 
 // Beyond these limits, a list is no easier to use than a typed selection.
 const (
-	mostExperimentOptions = 200
-	mostBoxes             = 50
+	maxExperimentOptions = 200
+	maxBoxes             = 50
 )
 
 // filterParameter names a filter in a URL even if none of its boxes is ticked.
@@ -159,7 +159,7 @@ func (f *filters) listExperiments(entries []*experimentEntry) (chosen *experimen
 		if e.id == f.Experiment {
 			chosen = e
 		}
-		if i < mostExperimentOptions || e == chosen {
+		if i < maxExperimentOptions || e == chosen {
 			label := e.id + " · " + cmp.Or(e.suite, strings.Join(e.workloads, ", "))
 			f.Experiments = append(f.Experiments, option{e.id, label, e == chosen})
 		}
@@ -218,7 +218,7 @@ func (s *Server) readGroups(r *http.Request, ids []int64, offered []string) ([]f
 		if r.Form.Has(keptParameter) { // boxes that these runs do not have would leave nothing to show
 			narrowed = slices.ContainsFunc(r.Form[key], func(value string) bool { return seen[i][value] })
 		}
-		if !narrowed && (len(seen[i]) < 2 || len(seen[i]) > mostBoxes) {
+		if !narrowed && (len(seen[i]) < 2 || len(seen[i]) > maxBoxes) {
 			continue
 		}
 		group := filter{Key: key, Label: format.Capitalize(selection.Short(key))}

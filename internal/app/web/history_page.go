@@ -77,7 +77,7 @@ func choicesOfHistory(h *results.History, selected string, o plot.Options) []cho
 	comparisons := choice{Name: "Compare before and after change"}
 	workloads := choice{Name: "Workloads"}
 	drawn := o.Change
-	for i, c := range h.Changes[:min(len(h.Changes), mostChoices)] {
+	for i, c := range h.Changes[:min(len(h.Changes), maxChoices)] {
 		o.Change = i + 1
 		number := strconv.Itoa(o.Change)
 		charts.Links = append(charts.Links, chosenLink{page.Link{Name: number, Address: address(historyPath, query(selected, o))}, o.Change == drawn})

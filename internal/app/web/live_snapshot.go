@@ -54,8 +54,8 @@ type heat struct {
 // Limits on the size of a view and on the samples read per poll. For a fast store, a subset of
 // the samples estimates latency well enough.
 const (
-	mostColumns  = 240
-	mostSamples  = 80_000
+	maxColumns   = 240
+	maxSamples   = 80_000
 	firstSamples = 400_000 // for the first poll, which has to catch up
 )
 
@@ -225,11 +225,11 @@ func (f *follower) read(ctx context.Context) error {
 			f.nodes[n.Node] = append(of, n)
 		}
 	}
-	most := int64(mostSamples)
+	maximum := int64(maxSamples)
 	if f.chunk == 0 {
-		most = firstSamples
+		maximum = firstSamples
 	}
-	f.chunk, err = f.archive.Glimpse(ctx, f.run.ID, f.chunk, most, f.take)
+	f.chunk, err = f.archive.Glimpse(ctx, f.run.ID, f.chunk, maximum, f.take)
 	return err
 }
 
@@ -242,7 +242,7 @@ func (f *follower) take(samples []sample.Sample) {
 			continue
 		}
 		column := int(s.End()/int64(time.Second)) / f.width
-		for column >= mostColumns {
+		for column >= maxColumns {
 			f.halve()
 			column = int(s.End()/int64(time.Second)) / f.width
 		}
@@ -269,7 +269,7 @@ func (f *follower) view(phases []record.Phase) view {
 	v := view{Run: f.run.ID, Name: fmt.Sprintf("%s, %s, %s, %s@%d", f.run.Store, nodes, threads, f.run.Workload, f.run.WorkloadVersion)}
 	v.Link = page.Link{Name: fmt.Sprintf("Details of run %d", v.Run), Address: fmt.Sprintf("./runs/%d", v.Run)}
 	whole := max(len(f.ops)-1, 0)
-	for whole > mostColumns*f.width {
+	for whole > maxColumns*f.width {
 		f.halve()
 	}
 	columns := whole / f.width
@@ -338,12 +338,12 @@ func (f *follower) heat(columns int) heat {
 	}
 	low = 1 << int(math.Log2(float64(low)))
 	h.Low = float64(low) / 1e6
-	counts, most := make([][rows]int64, columns), int64(1)
+	counts, maximum := make([][rows]int64, columns), int64(1)
 	for i := range columns {
 		f.latencies[i].Each(func(from, _, n int64) {
 			row := min(max(int(math.Log2(float64(max(from, 1))/float64(low))), 0), rows-1)
 			counts[i][row] += n
-			most = max(most, counts[i][row])
+			maximum = max(maximum, counts[i][row])
 		})
 	}
 	for i := range columns {
@@ -351,7 +351,7 @@ func (f *follower) heat(columns int) heat {
 		for row, n := range counts[i] {
 			digits[row] = ' '
 			if n > 0 {
-				digits[row] = "123456789ABCDEF"[int(14*math.Log(float64(n))/math.Log(float64(max(most, 2))))]
+				digits[row] = "123456789ABCDEF"[int(14*math.Log(float64(n))/math.Log(float64(max(maximum, 2))))]
 			}
 		}
 		h.Columns = append(h.Columns, string(digits))

@@ -87,14 +87,14 @@ func phaseMarks(phases []record.Phase) []mark {
 // eventMarks returns marks for the faults and for the most recent events since the load started, in order.
 // A fault gets no band, because a band means an outage, which is known only after the run.
 func eventMarks(events []record.Event, faults []record.Fault) []mark {
-	const mostEvents = 12
+	const maxEvents = 12
 	marks := []mark{}
 	for _, e := range events {
 		if e.At >= 0 && e.Kind != terminal.LogKept && e.Kind != metric.LibraryEvent && e.Kind != wallclock.Event {
 			marks = append(marks, mark{Name: strings.TrimSpace(e.Kind + " " + e.Node), At: e.At.Seconds()})
 		}
 	}
-	marks = marks[max(0, len(marks)-mostEvents):]
+	marks = marks[max(0, len(marks)-maxEvents):]
 	for _, f := range faults {
 		marks = append(marks, mark{Name: comparison.FaultName(f), At: f.Injected.Seconds(), Fault: true})
 	}

@@ -55,12 +55,12 @@ type runsPage struct {
 // runFilters returns the filters of the list of runs, or nil if the archive has no runs. Their values take a scan
 // of all runs, so the unfiltered list of a large archive only links to them.
 func (s *Server) runFilters(r *http.Request) (*filters, error) {
-	const mostScanned = 1000
+	const maxScanned = 1000
 	asked := r.URL.Query()
 	asked.Del("page")
 	asked.Del(tokenWord)
 	count, err := s.Archive.CountRuns(r.Context())
-	if err == nil && count > mostScanned && len(asked) == 0 { // after an error, the scan names the corrupt runs
+	if err == nil && count > maxScanned && len(asked) == 0 { // after an error, the scan names the corrupt runs
 		return &filters{}, nil
 	}
 	entries, err := s.experimentEntries(r.Context())
@@ -248,8 +248,8 @@ func (s *Server) sparkline(w http.ResponseWriter, r *http.Request) error {
 	for _, of := range seconds {
 		last = max(last, of.Second)
 	}
-	const width, height, most = 80.0, 16.0, 80
-	each := last/most + 1 // seconds per column
+	const width, height, maximum = 80.0, 16.0, 80
+	each := last/maximum + 1 // seconds per column
 	ops, highest := make([]float64, last/each+1), 1.0
 	for _, of := range seconds {
 		if of.Second >= 0 && metric.OpInTotal(of.Op) {

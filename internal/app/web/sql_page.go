@@ -21,10 +21,10 @@ import (
 
 // Query limits.
 const (
-	mostRows   = 1000 // on a page; the CSV download has all rows
-	mostBytes  = 4 << 20
-	queryTime  = 20 * time.Second
-	mostMemory = 512 << 20 // in addition to the memory already in use
+	maxRows   = 1000 // on a page; the CSV download has all rows
+	maxBytes  = 4 << 20
+	queryTime = 20 * time.Second
+	maxMemory = 512 << 20 // in addition to the memory already in use
 )
 
 // queryForm is the form for a query.
@@ -93,7 +93,7 @@ func (s *Server) sql(w http.ResponseWriter, r *http.Request) error {
 	var t tables.Table
 	var more bool
 	err = s.query(r.Context(), query, func(rows *archive.Rows) (err error) {
-		t, more, err = terminal.CollectRows(rows, mostRows, mostBytes)
+		t, more, err = terminal.CollectRows(rows, maxRows, maxBytes)
 		return err
 	})
 	if err != nil {
@@ -139,7 +139,7 @@ func (s *Server) rows(w http.ResponseWriter, r *http.Request) error {
 func (s *Server) query(ctx context.Context, query string, take func(*archive.Rows) error) error {
 	ctx, cancel := context.WithTimeout(ctx, queryTime)
 	defer cancel()
-	ctx, stop := machine.WithMemory(ctx, machine.Used()+mostMemory)
+	ctx, stop := machine.WithMemory(ctx, machine.Used()+maxMemory)
 	defer stop()
 	rows, err := s.Archive.Query(ctx, query)
 	if err == nil {
@@ -149,7 +149,7 @@ func (s *Server) query(ctx context.Context, query string, take func(*archive.Row
 	case err == nil:
 		return nil
 	case errors.Is(context.Cause(ctx), machine.ErrMemory):
-		return badRequestf("The query took more than %s of memory: filter by run_id.", format.Size(mostMemory))
+		return badRequestf("The query took more than %s of memory: filter by run_id.", format.Size(maxMemory))
 	case errors.Is(err, context.DeadlineExceeded):
 		return badRequestf("The query took longer than %s: filter by run_id.", format.ExactDuration(queryTime))
 	case errors.Is(err, archive.ErrQuery):

@@ -12,8 +12,8 @@ import (
 	"github.com/benchctl/benchctl/internal/workload/ramp"
 )
 
-// mostBlocks bounds the memory that an implausible phase can take. It is about four days.
-const mostBlocks = 1 << 16
+// maxBlocks bounds the memory that an implausible phase can take. It is about four days.
+const maxBlocks = 1 << 16
 
 // Collect computes the evidence of a run in one pass over its samples.
 func Collect(ctx context.Context, from Scanner, facts Facts, limits Limits) (*Run, error) {
@@ -58,7 +58,7 @@ func newCollector(facts Facts, limits Limits) *collector {
 			p.failed = failedOps(facts.Summaries, phase.Name)
 		case ramp.RoleOf(phase.Name).Failover:
 			p.failovers = newFailoverCollectors(facts, phase)
-		case blocks <= mostBlocks:
+		case blocks <= maxBlocks:
 			p.blocks = blocks
 		}
 		c.phases = append(c.phases, p)

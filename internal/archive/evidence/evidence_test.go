@@ -90,7 +90,7 @@ type counts struct {
 }
 
 func percentiles(h *stats.Histogram) []int64 {
-	return []int64{h.Percentile(50), h.Percentile(90), h.Percentile(99), h.Percentile(99.9), h.Most()}
+	return []int64{h.Percentile(50), h.Percentile(90), h.Percentile(99), h.Percentile(99.9), h.Max()}
 }
 
 func latencyOf(s sample.Sample) int64 { return s.End() - s.Intended }

@@ -56,8 +56,8 @@ func (l Limits) Separates(h Histogram, threshold int64) bool {
 // is exact, and the others are rounded down to the edge of their bucket.
 type Histogram []byte
 
-// mostCount keeps the sums of counts from an untrusted archive far from overflowing.
-const mostCount = 1 << 40
+// maxCount keeps the sums of counts from an untrusted archive far from overflowing.
+const maxCount = 1 << 40
 
 // All yields each duration in nanoseconds, and its count.
 func (h Histogram) All() iter.Seq2[int64, int64] {
@@ -75,7 +75,7 @@ func (h Histogram) All() iter.Seq2[int64, int64] {
 				count, size = binary.Uvarint(rest)
 				rest = rest[max(size, 0):]
 			}
-			if size <= 0 || count > mostCount || !yield(ns, int64(count)) {
+			if size <= 0 || count > maxCount || !yield(ns, int64(count)) {
 				return
 			}
 		}

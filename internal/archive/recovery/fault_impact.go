@@ -72,7 +72,7 @@ func (c *timeline) cost(f record.Fault, events []record.Event) *record.Recovery 
 	}
 	if c.watched {
 		r.WatchesMissed, r.WatchesLate = new(s.missed), new(s.late())
-		r.WatchDelay, r.WatchDelayBefore = new(time.Duration(s.told.Most())), new(time.Duration(s.before.usual))
+		r.WatchDelay, r.WatchDelayBefore = new(time.Duration(s.told.Max())), new(time.Duration(s.before.usual))
 	}
 	for _, e := range events {
 		switch at := int64(e.At); {

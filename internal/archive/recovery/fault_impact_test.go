@@ -284,8 +284,8 @@ func checkOmitsOnlyIdleTime(t *testing.T, earlier, now record.Recovery, busy boo
 	}
 }
 
-func upTo(rng *rand.Rand, most time.Duration) time.Duration {
-	return time.Duration(rng.Int64N(int64(most)))
+func upTo(rng *rand.Rand, maximum time.Duration) time.Duration {
+	return time.Duration(rng.Int64N(int64(maximum)))
 }
 
 // random generates a multi-threaded load and faults, some of which cause outages.

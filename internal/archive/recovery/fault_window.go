@@ -7,9 +7,9 @@ import (
 )
 
 const (
-	step      = int64(10 * time.Millisecond) // resolution at which operations are counted
-	mostSteps = 1 << 23                      // 23 hours
-	aSecond   = int(int64(time.Second) / step)
+	step     = int64(10 * time.Millisecond) // resolution at which operations are counted
+	maxSteps = 1 << 23                      // 23 hours
+	aSecond  = int(int64(time.Second) / step)
 )
 
 // window is the period from an injection, or from the phase start, to the next injection.
@@ -66,7 +66,7 @@ func (s *window) step(at int64) *counts {
 }
 
 // whole returns the number of complete steps in the window.
-func (s *window) whole() int { return int(min((s.to-s.from)/step, mostSteps)) }
+func (s *window) whole() int { return int(min((s.to-s.from)/step, maxSteps)) }
 
 // ops returns the number of successful operations in step i.
 func (s *window) ops(i int) int64 {

@@ -15,7 +15,7 @@ type timeline struct {
 	threads map[int]*thread
 	last    int64 // when the last operation ended
 	written bool  // some thread attempted a write
-	over    bool  // a window exceeds mostSteps
+	over    bool  // a window exceeds maxSteps
 	watched bool  // there were watchers
 	open    bool  // the phase is an open loop
 	earlier bool  // see OfEarlier
@@ -94,7 +94,7 @@ func (c *timeline) count(number int, chunk []sample.Sample) {
 		t.last = end
 		t.written = t.written || write
 		in := c.windows[t.in]
-		if end-in.from >= mostSteps*step {
+		if end-in.from >= maxSteps*step {
 			c.over = true
 			return
 		}

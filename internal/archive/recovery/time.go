@@ -15,8 +15,8 @@ const (
 const (
 	lasting = int(int64(After) / step) // the constant [After], in steps
 
-	enough = 0.95 // fraction of the baseline rate that counts as recovered
-	least  = 0.75 // fraction of the baseline rate that the running average must not fall below
+	enough  = 0.95 // fraction of the baseline rate that counts as recovered
+	minimum = 0.75 // fraction of the baseline rate that the running average must not fall below
 )
 
 // calm computes the baseline rate, starting at the step `from`.
@@ -44,7 +44,7 @@ func (s *window) whenBack(before float64) int {
 	each := before / float64(aSecond) // operations per step
 	sum := s.succeeded(0, lasting)
 	for i := 0; ; i++ {
-		if float64(sum) >= enough*each*float64(lasting) && !s.behind(i, least*each) {
+		if float64(sum) >= enough*each*float64(lasting) && !s.behind(i, minimum*each) {
 			return i
 		}
 		if i+lasting >= s.whole() {

@@ -55,11 +55,11 @@ A terminal shows as many of the 20 newest experiments as fit, unless you pass
 			if err != nil {
 				return err
 			}
-			most := listedExperiments
+			maximum := listedExperiments
 			if all || asJSON || !a.OnTerminal() {
-				most = math.MaxInt32
+				maximum = math.MaxInt32
 			}
-			list, err := results.List(cmd.Context(), from, expression, most)
+			list, err := results.List(cmd.Context(), from, expression, maximum)
 			if err != nil {
 				return a.ExplainNoRuns(cmd.Context(), from, err)
 			}

@@ -35,7 +35,7 @@ func (l *chartStyle) flags(flags *pflag.FlagSet) {
 
 // The limits of a chart's width and height, in points.
 var (
-	leastSize    = 240
+	minSize      = 240
 	greatestSize = limits.ChartSize.Int()
 )
 
@@ -58,8 +58,8 @@ func (l *chartStyle) chartTheme() (chart.Theme, error) {
 	width, height, _ := strings.Cut(l.size, "x")
 	w, errW := strconv.Atoi(width)
 	h, errH := strconv.Atoi(height)
-	if errW != nil || errH != nil || min(w, h) < leastSize || max(w, h) > greatestSize {
-		return theme, cmdenv.Usagef("--size %q: write WIDTHxHEIGHT in points, such as 1280x720, each from %d to %d", l.size, leastSize, greatestSize)
+	if errW != nil || errH != nil || min(w, h) < minSize || max(w, h) > greatestSize {
+		return theme, cmdenv.Usagef("--size %q: write WIDTHxHEIGHT in points, such as 1280x720, each from %d to %d", l.size, minSize, greatestSize)
 	}
 	return theme.Sized(float64(w), float64(h)), nil
 }

@@ -22,13 +22,13 @@ import (
 func printNewestRuns(a *cmdenv.App, lines iter.Seq[record.Line], wanted int) error {
 	const headerAndNote = 3
 	page := a.Page(false)
-	most := cmp.Or(wanted, page.Height()-headerAndNote)
+	maximum := cmp.Or(wanted, page.Height()-headerAndNote)
 	var shown []record.Line
 	total := 0
 	for line := range lines {
 		total++
 		shown = append(shown, line)
-		shown = shown[max(0, len(shown)-most):]
+		shown = shown[max(0, len(shown)-maximum):]
 	}
 	table := narrowRunTable(shown, page.Width())
 	if err := table.Write(page); err != nil {

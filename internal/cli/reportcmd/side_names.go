@@ -16,7 +16,7 @@ import (
 const (
 	versionKey  = "store-version"
 	longestName = 40 // characters
-	mostListed  = 12
+	maxListed   = 12
 )
 
 // side is a value that may be renamed, with the words by which a user may mean it.
@@ -108,10 +108,10 @@ func find(sides []side, word string) (storename.Rename, error) {
 
 func list(sides []side) string {
 	var words []string
-	for _, s := range sides[:min(len(sides), mostListed)] {
+	for _, s := range sides[:min(len(sides), maxListed)] {
 		words = append(words, strings.TrimPrefix(s.Side(), "store:"))
 	}
-	if len(sides) > mostListed {
+	if len(sides) > maxListed {
 		words = append(words, "and others")
 	}
 	return strings.Join(words, ", ")

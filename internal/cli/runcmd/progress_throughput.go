@@ -13,8 +13,8 @@ import (
 	"github.com/benchctl/benchctl/internal/workload/ramp"
 )
 
-// mostListedPhases is the number of throughputs that fit into a progress line.
-const mostListedPhases = 3
+// maxListedPhases is the number of throughputs that fit into a progress line.
+const maxListedPhases = 3
 
 // describeThroughput returns the throughput in each measured phase of a complete run, or why it has no valid one.
 func describeThroughput(run *comparison.Comparison) (text string, valid bool) {
@@ -36,7 +36,7 @@ func describeThroughput(run *comparison.Comparison) (text string, valid bool) {
 		return "no request was measured", false
 	case len(rates) == 1:
 		text = format.Number(rates[0]) + " ops/s"
-	case len(rates) <= mostListedPhases:
+	case len(rates) <= maxListedPhases:
 		text = strings.Join(phases, ", ")
 	default:
 		low, high := format.Number(slices.Min(rates)), format.Number(slices.Max(rates))

@@ -174,7 +174,7 @@ func (c *Client) Provision(ctx context.Context, setup driver.Setup, places []dri
 	}
 	names := map[string]bool{}
 	for _, node := range nodes {
-		if node.Name == "" || len(node.Name) > mostName || protocol.Line(node.Name) != node.Name || names[node.Name] {
+		if node.Name == "" || len(node.Name) > maxName || protocol.Line(node.Name) != node.Name || names[node.Name] {
 			return nil, Failf(nil, "plugin %s provisions a node called %.40q: node names must be short and unique", c.store, node.Name)
 		}
 		names[node.Name] = true
@@ -213,8 +213,8 @@ func (c *Client) Operate(ctx context.Context, setup driver.Setup, what driver.Ca
 
 // read decodes a JSON document from the plugin.
 func (c *Client) read(name string, document []byte, into any) error {
-	if len(document) > mostDocument {
-		return Failf(nil, "plugin %s: its %s of %d bytes is too large: the limit is %d", c.store, name, len(document), mostDocument)
+	if len(document) > maxDocument {
+		return Failf(nil, "plugin %s: its %s of %d bytes is too large: the limit is %d", c.store, name, len(document), maxDocument)
 	}
 	if err := json.Unmarshal(document, into); err != nil {
 		return Failf(err, "plugin %s: its %s cannot be read: %v", c.store, name, err)
@@ -258,8 +258,8 @@ func (c *Client) problem(what string, err error) error {
 		when = "during the run"
 	}
 	said := s.Message()
-	if len(said) > mostSaid {
-		said = strings.ToValidUTF8(said[:mostSaid], "") + "…"
+	if len(said) > maxSaid {
+		said = strings.ToValidUTF8(said[:maxSaid], "") + "…"
 	}
 	switch s.Code() {
 	case codes.InvalidArgument:

@@ -118,7 +118,7 @@ func (i *inspector) inspect(event *driverpb.RunEvent) error {
 	case started == nil && !i.started && event.GetLiveClients() == nil && event.GetIncident().GetKind() != string(driver.SessionRefused):
 		return violationf("%s arrived before Started", nameOf(event))
 	case event.GetChunk() == nil:
-		if i.notes++; i.notes > mostNotes+notesOfPhase*int64(len(i.stages))+notesASecond*int64(i.now().Seconds()) {
+		if i.notes++; i.notes > maxNotes+notesOfPhase*int64(len(i.stages))+notesASecond*int64(i.now().Seconds()) {
 			return violationf("more than %d non-sample events arrived per second", notesASecond)
 		}
 	}
@@ -156,7 +156,7 @@ func (i *inspector) start(e *driverpb.Started) error {
 		return violationf("Started arrived twice")
 	}
 	i.started = true
-	return within("Started", "store_version", e.StoreVersion, mostText)
+	return within("Started", "store_version", e.StoreVersion, maxText)
 }
 
 // is rejects an event that does not belong to the current phase.
@@ -194,7 +194,7 @@ func (i *inspector) offer(e *driverpb.Offered) error {
 	switch {
 	case !paced(stage.Phase) || i.offered:
 		return violationf("Offered of phase %s arrived twice, or for a phase without a rate", stage.Name)
-	case !(e.Rate > 0 && e.Rate <= load.Limits.Rate.Most*float64(i.threads)): // the negation also rejects NaN
+	case !(e.Rate > 0 && e.Rate <= load.Limits.Rate.Max*float64(i.threads)): // the negation also rejects NaN
 		return violationf("Offered of phase %s has the invalid rate %g per second", stage.Name, e.Rate)
 	case bound != "" && bound != record.BoundKept && bound != record.BoundBroken:
 		return violationf("Offered of phase %s has the invalid bound %.40q", stage.Name, e.Bound)
@@ -281,8 +281,8 @@ func (i *inspector) end(e *driverpb.PhaseEnded) error {
 	if e.Samples != p.samples {
 		return violationf("%s counts %d samples, but %d arrived", of, e.Samples, p.samples)
 	}
-	if most := i.arrivals(stage.Phase); e.Unstarted < 0 || float64(e.Unstarted) > most {
-		return violationf("%s counts %d arrivals that were not started, but at most %.0f were scheduled", of, e.Unstarted, most)
+	if maximum := i.arrivals(stage.Phase); e.Unstarted < 0 || float64(e.Unstarted) > maximum {
+		return violationf("%s counts %d arrivals that were not started, but at most %.0f were scheduled", of, e.Unstarted, maximum)
 	}
 	// If the run is stopped early, hung threads are only partly counted, so these
 	// violations are deferred.
@@ -298,17 +298,17 @@ func (i *inspector) end(e *driverpb.PhaseEnded) error {
 }
 
 // arrivals returns a generous upper bound for the number of arrivals in a phase.
-func (i *inspector) arrivals(phase load.Phase) (most float64) {
+func (i *inspector) arrivals(phase load.Phase) (maximum float64) {
 	for _, p := range phase.Each() {
 		rate := max(p.Rate, p.RateTo)
 		if p.Per == load.PerThread {
 			rate *= float64(i.threads)
 		}
 		if rate > 0 {
-			most += 1000 + 2*rate*p.Longest().Seconds()
+			maximum += 1000 + 2*rate*p.Longest().Seconds()
 		}
 	}
-	return most
+	return maximum
 }
 
 // paced reports whether all threads of a phase run in an open loop.
@@ -334,13 +334,13 @@ func (i *inspector) progress(e *driverpb.Progress) error {
 var kinds = regexp.MustCompile(`^(session|search|space|warm-up|history|version|fill)-[a-z-]{1,40}$`)
 
 func (i *inspector) incident(e *driverpb.Incident) error {
-	if i.incidents++; i.incidents > int64(mostIncidents+2*len(i.stages)+3) {
-		return violationf("more than %d incidents arrived", mostIncidents)
+	if i.incidents++; i.incidents > int64(maxIncidents+2*len(i.stages)+3) {
+		return violationf("more than %d incidents arrived", maxIncidents)
 	}
 	if !kinds.MatchString(e.Kind) {
 		return violationf("an Incident has the invalid kind %.40q", e.Kind)
 	}
-	if err := within("Incident", "text", e.Node+e.Detail, mostText); err != nil {
+	if err := within("Incident", "text", e.Node+e.Detail, maxText); err != nil {
 		return err
 	}
 	return i.checkTime("Incident", e.AtNs, 0)
@@ -356,13 +356,13 @@ func (i *inspector) verdict(e *driverpb.Verdict) error {
 	if !properties.MatchString(e.Property) || !slices.Contains(results, record.Result(e.Result)) || e.Checked < 0 {
 		return violationf("a Verdict of phase %s is invalid: property %.40q, result %.40q, %d checks", i.stages[e.Phase].Name, e.Property, e.Result, e.Checked)
 	}
-	if i.phase.verdicts++; i.phase.verdicts > mostVerdicts {
-		return violationf("more than %d verdicts of phase %s arrived", mostVerdicts, i.stages[e.Phase].Name)
+	if i.phase.verdicts++; i.phase.verdicts > maxVerdicts {
+		return violationf("more than %d verdicts of phase %s arrived", maxVerdicts, i.stages[e.Phase].Name)
 	}
-	if err := within("Verdict", "history", e.History, mostHistory); err != nil {
+	if err := within("Verdict", "history", e.History, maxHistory); err != nil {
 		return err
 	}
-	return within("Verdict", "detail", e.Detail, mostText)
+	return within("Verdict", "detail", e.Detail, maxText)
 }
 
 func (i *inspector) finish(e *driverpb.Finished) error {
@@ -378,11 +378,11 @@ func (i *inspector) finish(e *driverpb.Finished) error {
 		return violationf("Finished arrived before phase %s", i.stages[i.next].Name)
 	case e.Samples != i.samples:
 		return violationf("Finished counts %d samples, but %d arrived", e.Samples, i.samples)
-	case len(e.Warnings) > mostWarnings:
-		return violationf("Finished has %d warnings, but the limit is %d", len(e.Warnings), mostWarnings)
+	case len(e.Warnings) > maxWarnings:
+		return violationf("Finished has %d warnings, but the limit is %d", len(e.Warnings), maxWarnings)
 	}
 	elapsed := i.now()
-	if cpu := e.CpuSeconds; !(cpu >= 0 && cpu <= mostCores*max(1, elapsed.Seconds())) {
+	if cpu := e.CpuSeconds; !(cpu >= 0 && cpu <= maxCores*max(1, elapsed.Seconds())) {
 		return violationf("Finished reports an invalid CPU time of %g s", cpu)
 	}
 	if e.Stalls < 0 || e.SpilledBytes < 0 || e.HopNs < 0 || e.StalledNs < 0 || float64(e.StalledNs) > float64(elapsed)*float64(len(i.phase.threads)) {
@@ -390,7 +390,7 @@ func (i *inspector) finish(e *driverpb.Finished) error {
 			e.Stalls, time.Duration(e.StalledNs), e.SpilledBytes)
 	}
 	for _, warning := range e.Warnings {
-		if err := within("Finished", "warning", warning, mostText); err != nil {
+		if err := within("Finished", "warning", warning, maxText); err != nil {
 			return err
 		}
 	}
@@ -401,12 +401,12 @@ func (i *inspector) finish(e *driverpb.Finished) error {
 	return nil
 }
 
-// checkTime rejects a timestamp that is earlier than `least` or lies in the future. The upper
+// checkTime rejects a timestamp that is earlier than `minimum` or lies in the future. The upper
 // bound assumes that the run cannot have started before benchctl requested it.
-func (i *inspector) checkTime(what string, at, least int64) error {
+func (i *inspector) checkTime(what string, at, minimum int64) error {
 	switch {
-	case at < least:
-		return violationf("%s is at t=%v, before the preceding event at t=%v", what, time.Duration(at), time.Duration(least))
+	case at < minimum:
+		return violationf("%s is at t=%v, before the preceding event at t=%v", what, time.Duration(at), time.Duration(minimum))
 	case at > int64(i.now()):
 		return violationf("%s is at t=%v, ahead of benchctl's clock", what, time.Duration(at))
 	}

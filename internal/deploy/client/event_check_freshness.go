@@ -16,5 +16,5 @@ func (i *inspector) freshness(e *driverpb.Freshness) error {
 		e.P99Ns < 0 || e.MaxNs < e.P99Ns || (e.Stale > 0) != (e.MaxNs > 0) {
 		return violationf("Freshness of phase %s has impossible counts or ages", i.stages[phase].Name)
 	}
-	return within("Freshness", "text", e.Unmeasured, mostText)
+	return within("Freshness", "text", e.Unmeasured, maxText)
 }

@@ -32,7 +32,7 @@ func (i *inspector) liveClients(e *driverpb.LiveClients) error {
 	if opened, _ := (protocol.LiveClientsReport{Opened: e.Opened}).Total(); !valid || opened > int64(own) || !failed && opened < int64(fewest) {
 		return violationf("LiveClients of phase %s has counts or times that are impossible for %d clients", i.stages[phase].Name, own)
 	}
-	return within("LiveClients", "text", e.Limit+e.Error, mostText)
+	return within("LiveClients", "text", e.Limit+e.Error, maxText)
 }
 
 // liveClientsTime returns the time that the plugin may need between two phases, to check and

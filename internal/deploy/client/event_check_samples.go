@@ -45,12 +45,12 @@ func (i *inspector) chunk(e *driverpb.Chunk) error {
 	if !watches {
 		p.last = max(p.last, thread.end)
 	}
-	most := (thread.end-p.began)/int64(fastest) + sample.MaxCount
+	maximum := (thread.end-p.began)/int64(fastest) + sample.MaxCount
 	if ops := i.stages[i.next].Ops; ops > 0 && !watches {
-		most = min(most, max(ops, 2*ops)) // a recipe has two samples; max guards against overflow
+		maximum = min(maximum, max(ops, 2*ops)) // a recipe has two samples; max guards against overflow
 	}
-	if thread.samples > most {
-		return violationf("%d samples of phase %s arrived from thread %d, but that thread can have executed at most %d", thread.samples, name, e.Thread, most)
+	if thread.samples > maximum {
+		return violationf("%d samples of phase %s arrived from thread %d, but that thread can have executed at most %d", thread.samples, name, e.Thread, maximum)
 	}
 	return nil
 }

@@ -12,7 +12,7 @@ import (
 )
 
 // maxWarningBytes is large enough for a message, a text and a value of maximum length.
-const maxWarningBytes = 4 * mostText
+const maxWarningBytes = 4 * maxText
 
 var (
 	warningCode = regexp.MustCompile(`^[a-z][a-z0-9-]{0,63}$`)

@@ -250,7 +250,7 @@ func TestRejectsInvalidResponses(t *testing.T) {
 		"two nodes of one name": {document(`[{"name": "a"}, {"name": "a"}]`), provision, `plugin bad provisions a node called "a": node names must be short and unique`},
 		"a node without a name": {document(`[{}, {"name": "a"}]`), provision, `plugin bad provisions a node called "": node names must be short and unique`},
 		"a stop of its own":     {failing(codes.Canceled, "enough"), describe, "plugin bad: describe itself: enough"},
-		"a word without end":    {failing(codes.Internal, strings.Repeat("x", 1e5)), describe, "plugin bad: describe itself: " + strings.Repeat("x", mostSaid) + "…"},
+		"a word without end":    {failing(codes.Internal, strings.Repeat("x", 1e5)), describe, "plugin bad: describe itself: " + strings.Repeat("x", maxSaid) + "…"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			if err := c.ask(dial(t, &hostile{answer: c.answer})); !errors.Is(err, ErrPlugin) || err.Error() != c.want {

@@ -25,9 +25,9 @@ func (c *Client) blame(err error) error {
 	return err
 }
 
-func within(name, field, text string, most int) error {
-	if len(text) > most {
-		return violationf("%s has a %s of %d bytes, more than %d", name, field, len(text), most)
+func within(name, field, text string, maximum int) error {
+	if len(text) > maximum {
+		return violationf("%s has a %s of %d bytes, more than %d", name, field, len(text), maximum)
 	}
 	return nil
 }

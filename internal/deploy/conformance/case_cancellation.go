@@ -28,9 +28,9 @@ func cancellation(t *trial) (string, string) {
 		if _, err := s.Get(ctx, t.key("a")); errors.Is(err, client.ErrDeaf) {
 			t.failf("%v", err)
 		}
-		time.Sleep(pauseLeast)
+		time.Sleep(minPause)
 	}
-	for deadline := time.Now().Add(eventWithin); ; time.Sleep(pauseLeast) {
+	for deadline := time.Now().Add(eventWithin); ; time.Sleep(minPause) {
 		_, err := s.Get(t.ctx, t.key("a"))
 		if err == nil {
 			break

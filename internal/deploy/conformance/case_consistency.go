@@ -109,7 +109,7 @@ func sequential(t *trial) (string, string) {
 // writes. Reads come in bursts, because back-to-back reads are the most likely to expose
 // reordering. Pauses between bursts limit the number of reads when writes are slow.
 func (t *trial) ascends(readers int, keys [][]byte, write func(writer *client.Session, count string)) (reads, writes int64) {
-	const leastReads, leastWrites, burst = 400, 60, 4
+	const minReads, minWrites, burst = 400, 60, 4
 	all := t.sessions(1 + readers)
 	for _, key := range keys {
 		t.must("create", all[0].Create(t.ctx, key, []byte("0")))
@@ -124,7 +124,7 @@ func (t *trial) ascends(readers int, keys [][]byte, write func(writer *client.Se
 	t.together(all, func(i int, s *client.Session) {
 		defer over.Store(true)
 		if i == 0 {
-			for !over.Load() && (done.Load() < leastWrites || read.Load() < leastReads) {
+			for !over.Load() && (done.Load() < minWrites || read.Load() < minReads) {
 				write(s, strconv.FormatInt(done.Add(1), 10))
 			}
 			return

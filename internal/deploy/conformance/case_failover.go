@@ -101,10 +101,10 @@ func (p *proxied) nodeOf(s *client.Session) *proxy {
 	}
 	p.write(s, anyTimeouts, "it connected")
 	var node *proxy
-	most := int64(len(p.value)) - 1
+	maximum := int64(len(p.value)) - 1
 	for i, proxy := range p.proxies {
-		if n := proxy.received.Load() - before[i]; n > most {
-			node, most = proxy, n
+		if n := proxy.received.Load() - before[i]; n > maximum {
+			node, maximum = proxy, n
 		}
 	}
 	return node
@@ -130,7 +130,7 @@ func (p *proxied) leaves(s *client.Session, state proxyState, what string) {
 func (p *proxied) keepsTrying(s *client.Session) {
 	before, want := p.accepted(), attemptsPerEndpoint*len(p.proxies)
 	p.setAll(closing)
-	for deadline := time.Now().Add(attemptsWithin); p.accepted()-before < want; time.Sleep(pauseLeast) {
+	for deadline := time.Now().Add(attemptsWithin); p.accepted()-before < want; time.Sleep(minPause) {
 		if s.Set(p.ctx, p.key("a"), p.value) == nil {
 			return // the driver discovered the nodes' real addresses
 		}

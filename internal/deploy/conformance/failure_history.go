@@ -82,8 +82,8 @@ func (h *history) latest() string {
 	return ""
 }
 
-// stepsMost is the maximum number of operations shown for a failure.
-const stepsMost = 20
+// maxSteps is the maximum number of operations shown for a failure.
+const maxSteps = 20
 
 // of returns the most recent operations that affect a key. These are the operations on the
 // key or on a prefix of it, and the closing of sessions. An empty key matches all
@@ -101,7 +101,7 @@ func (h *history) of(key string) []client.Operation {
 			some = append(some, o)
 		}
 	}
-	return some[max(0, len(some)-stepsMost):]
+	return some[max(0, len(some)-maxSteps):]
 }
 
 // again reports whether o repeats the previous read with the same result.
@@ -154,8 +154,8 @@ func answer(o client.Operation) string {
 
 // shown formats a value for display.
 func shown(value []byte) string {
-	const most = 24
-	if len(value) > most || !utf8.Valid(value) || bytes.ContainsAny(value, "\x00") {
+	const maximum = 24
+	if len(value) > maximum || !utf8.Valid(value) || bytes.ContainsAny(value, "\x00") {
 		return fmt.Sprintf("%d bytes", len(value))
 	}
 	return strconv.Quote(string(value))

@@ -132,8 +132,8 @@ func (t *trial) together(all []*client.Session, act func(i int, s *client.Sessio
 const (
 	lateWithin = 30 * time.Second     // time allowed for stale reads to catch up
 	settles    = time.Second          // age of a write after which reads are assumed to see it
-	pauseLeast = 5 * time.Millisecond // first pause between retries; later pauses are longer
-	pauseMost  = 500 * time.Millisecond
+	minPause   = 5 * time.Millisecond // first pause between retries; later pauses are longer
+	maxPause   = 500 * time.Millisecond
 )
 
 // current makes the sessions see all acknowledged writes. Call it before checking that a
@@ -165,7 +165,7 @@ func (t *trial) sync(s *client.Session) {
 func (t *trial) look(s *client.Session, see func() (key, wrong string)) {
 	t.sync(s)
 	began := time.Now()
-	for pause := pauseLeast; ; pause = min(2*pause, pauseMost) {
+	for pause := minPause; ; pause = min(2*pause, maxPause) {
 		key, wrong := see()
 		switch {
 		case wrong == "":
@@ -251,9 +251,9 @@ func difference(got, want []string) (key, how string) {
 
 // some formats the first few keys.
 func some(keys []string) string {
-	const most = 3
-	if more := len(keys) - most; more > 0 {
-		return fmt.Sprintf("%s and %d more", strings.Join(keys[:most], ", "), more)
+	const maximum = 3
+	if more := len(keys) - maximum; more > 0 {
+		return fmt.Sprintf("%s and %d more", strings.Join(keys[:maximum], ", "), more)
 	}
 	return strings.Join(keys, ", ")
 }
@@ -262,7 +262,7 @@ func some(keys []string) string {
 func (t *trial) gone(observer *client.Session, key []byte, within time.Duration, since string) {
 	t.current(observer) // a stale read from before the key's creation would also find no key
 	began := time.Now()
-	for pause := pauseLeast; ; pause = min(2*pause, pauseMost) {
+	for pause := minPause; ; pause = min(2*pause, maxPause) {
 		t.sync(observer)
 		_, err := observer.Get(t.ctx, key)
 		if driver.Classify(err) == sample.NotFound {

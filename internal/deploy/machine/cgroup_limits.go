@@ -16,10 +16,10 @@ func CPUQuota() float64 {
 // and their ancestors. 0 means no limit. A memory limit above the machine's memory is
 // ignored.
 func (s system) limits(memory int64) (cores float64, bytes int64) {
-	least := 0.0
+	minimum := 0.0
 	for _, dir := range s.groups("cpu") {
-		if n, ok := s.quota(dir); ok && (least == 0 || n < least) {
-			least = n
+		if n, ok := s.quota(dir); ok && (minimum == 0 || n < minimum) {
+			minimum = n
 		}
 	}
 	for _, dir := range s.groups("memory") {
@@ -30,7 +30,7 @@ func (s system) limits(memory int64) (cores float64, bytes int64) {
 			}
 		}
 	}
-	return least, bytes
+	return minimum, bytes
 }
 
 // quota returns a cgroup's CPU quota in cores.

@@ -120,9 +120,9 @@ func (f *family) proportionalBytes(s system) int64 {
 			anonymous += m.anonymous * page
 		}
 	}
-	least := f.shared * page
+	minimum := f.shared * page
 	if f.aliased && sharedMemory > 0 {
-		least = f.largestMapper().statusBytes(s, "RssFile:") + max(sharedMemory, f.largestMapper().memfdBytes(s))
+		minimum = f.largestMapper().statusBytes(s, "RssFile:") + max(sharedMemory, f.largestMapper().memfdBytes(s))
 	}
-	return anonymous + max(mapped, least)
+	return anonymous + max(mapped, minimum)
 }

@@ -252,7 +252,7 @@ func TestSampleReportsResourceUsage(t *testing.T) {
 	}
 	cancel()
 	<-done
-	most, cpu := cpuSeconds()-before, 0.0
+	maximum, cpu := cpuSeconds()-before, 0.0
 	next, rows := map[string]int{}, map[string]int{}
 	for _, s := range seconds {
 		if s.Second < next[s.Node] || s.RSSBytes <= 0 { // a late sample skips a second
@@ -265,8 +265,8 @@ func TestSampleReportsResourceUsage(t *testing.T) {
 		}
 	}
 	const ticks = 0.03 // the kernel counts in ticks of 10 ms
-	if rows["a"] < 2 || rows["a"] != rows[record.ClientNode] || cpu < work-ticks || cpu > most+ticks {
-		t.Errorf("%d seconds of the node, %d of the client, which used %.2f s, and not %.2f to %.2f s", rows["a"], rows[record.ClientNode], cpu, work, most)
+	if rows["a"] < 2 || rows["a"] != rows[record.ClientNode] || cpu < work-ticks || cpu > maximum+ticks {
+		t.Errorf("%d seconds of the node, %d of the client, which used %.2f s, and not %.2f to %.2f s", rows["a"], rows[record.ClientNode], cpu, work, maximum)
 	}
 }
 

@@ -65,7 +65,7 @@ func (m *member) jcmd(ctx context.Context, jvm *nodeProcess, command, expect str
 	if _, err := io.WriteString(conn, "1\x00jcmd\x00"+command+"\x00\x00\x00"); err != nil {
 		return fmt.Errorf("attach to the JVM: %w", err)
 	}
-	answer, err := io.ReadAll(io.LimitReader(conn, answerMost))
+	answer, err := io.ReadAll(io.LimitReader(conn, maxAnswer))
 	if err != nil {
 		return fmt.Errorf("the JVM did not answer: %w", err)
 	}

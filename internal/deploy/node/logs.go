@@ -14,7 +14,7 @@ import (
 
 const (
 	logEnding = ".log"   // suffix of a process's log file in the node's directory
-	logMost   = 32 << 10 // maximum bytes of a log to read
+	maxLog    = 32 << 10 // maximum bytes of a log to read
 )
 
 func (m *member) logOf(process string) string {
@@ -25,7 +25,7 @@ func (m *member) logOf(process string) string {
 func (m *member) readEnd(process string, from int64) (string, error) {
 	ctx, cancel := context.WithTimeout(context.Background(), stopGrace)
 	defer cancel()
-	content, err := m.host.ReadFile(ctx, m.logOf(process), from, logMost)
+	content, err := m.host.ReadFile(ctx, m.logOf(process), from, maxLog)
 	return strings.ToValidUTF8(strings.TrimSpace(string(content)), "?"), err
 }
 

@@ -29,7 +29,7 @@ import (
 
 const (
 	probeWithin = 5 * time.Second // servers on a busy machine may respond slowly
-	answerMost  = 1 << 20         // maximum bytes of a response to read
+	maxAnswer   = 1 << 20         // maximum bytes of a response to read
 )
 
 // asker probes a node from the node's own host. It also reads the probe's TLS files there,
@@ -78,7 +78,7 @@ func (a asker) secured(ctx context.Context, files driver.Files) (*tls.Config, er
 		if !filepath.IsAbs(path) {
 			path = filepath.Join(a.dir, path)
 		}
-		return a.host.ReadFile(ctx, path, 0, answerMost)
+		return a.host.ReadFile(ctx, path, 0, maxAnswer)
 	}
 	config := &tls.Config{MinVersion: tls.VersionTLS12, ServerName: files.ServerName, InsecureSkipVerify: files.SkipVerify} //nolint:gosec // the user's choice
 	if files.CA != "" {
@@ -143,7 +143,7 @@ func (a asker) text(ctx context.Context, p driver.Probe, address string, secure 
 	}
 	var answer []byte
 	buffer := make([]byte, 4096)
-	for len(answer) < answerMost {
+	for len(answer) < maxAnswer {
 		n, err := conn.Read(buffer)
 		if answer = append(answer, buffer[:n]...); bytes.Contains(answer, []byte(p.Expect)) {
 			return nil
@@ -175,7 +175,7 @@ func (a asker) http(ctx context.Context, p driver.Probe, secure *tls.Config) err
 		return err
 	}
 	defer response.Body.Close()
-	answer, err := io.ReadAll(io.LimitReader(response.Body, answerMost))
+	answer, err := io.ReadAll(io.LimitReader(response.Body, maxAnswer))
 	if err != nil {
 		return err
 	}

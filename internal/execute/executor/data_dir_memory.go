@@ -46,13 +46,13 @@ func memoryDataBytes(p *experiment.Plan) (need float64) {
 		if run.Latencies().Storage() == 0 || run.NodeMemory != "" || run.LogDir != "" {
 			return 0
 		}
-		need = max(need, float64(run.Nodes)*(nodeBaseBytes+writeCopies*mostWrittenBytes(run.Load, run.Threads)))
+		need = max(need, float64(run.Nodes)*(nodeBaseBytes+writeCopies*maxWrittenBytes(run.Load, run.Threads)))
 	}
 	return need
 }
 
-// mostWrittenBytes returns an upper estimate of a load's writes. It is infinite for a timed closed loop.
-func mostWrittenBytes(l *load.Load, threads int) (bytes float64) {
+// maxWrittenBytes returns an upper estimate of a load's writes. It is infinite for a timed closed loop.
+func maxWrittenBytes(l *load.Load, threads int) (bytes float64) {
 	for _, m := range l.Members(threads) {
 		size := m.Values.MeanSize() + float64(m.Keys.Length) + writeHeaderBytes
 		for _, phase := range l.Of(m.Group).Phases {

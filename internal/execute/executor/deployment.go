@@ -114,8 +114,8 @@ type deployments struct {
 	// networks has a key for each experiment.Run.Cluster that runs of the current round share. The value is nil
 	// until an emulated network has been created for it.
 	networks map[string]*links
-	// mostNodes is the size of the plan's largest cluster with pinned cores.
-	mostNodes int
+	// maxNodes is the size of the plan's largest cluster with pinned cores.
+	maxNodes int
 }
 
 // take returns the deployment for a run. Its nodes may not have been started yet. A reused

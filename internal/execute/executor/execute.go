@@ -258,7 +258,7 @@ func (x *Executor) execution(plan *experiment.Plan, earlier experiment.Earlier) 
 		reached: map[string]host.Host{}, accepted: map[string]bool{},
 		deployments: &deployments{
 			launcher: here.Launcher, hosts: here.Hosts, deploy: here.Deploy, network: here.Network, terms: plan.Terms, kept: map[string]*deployment{},
-			mostNodes: plan.MostPinnedNodes(),
+			maxNodes: plan.MaxPinnedNodes(),
 		},
 	}
 }

@@ -77,7 +77,7 @@ func checkWrapping(
 		}
 	}
 	if r.NodeCores > 0 {
-		if _, err := hardware.DivideCores(p.MostPinnedNodes(), r.NodeCores, machine.CPUQuota()); err != nil {
+		if _, err := hardware.DivideCores(p.MaxPinnedNodes(), r.NodeCores, machine.CPUQuota()); err != nil {
 			return &experiment.Refused{Reason: err.Error()}
 		}
 	}
@@ -95,7 +95,7 @@ func checkWrapping(
 func (k *deployments) prepareHardware(ctx context.Context, d *deployment, p prepared) (wrap func(int, []string) []string, err error) {
 	var cores hardware.Cores
 	if p.run.NodeCores > 0 {
-		if cores, err = hardware.DivideCores(k.mostNodes, p.run.NodeCores, machine.CPUQuota()); err != nil {
+		if cores, err = hardware.DivideCores(k.maxNodes, p.run.NodeCores, machine.CPUQuota()); err != nil {
 			return nil, err
 		}
 	}

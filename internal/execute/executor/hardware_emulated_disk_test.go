@@ -13,24 +13,24 @@ import (
 func TestSyncWarnings(t *testing.T) {
 	const ms = time.Millisecond
 	for name, c := range map[string]struct {
-		least, took time.Duration
-		disk        time.Duration
-		missed      int64
-		unsynced    bool
-		want        []*warning.Kind
+		min, took time.Duration
+		disk      time.Duration
+		missed    int64
+		unsynced  bool
+		want      []*warning.Kind
 	}{
-		"as requested":      {least: ms, took: ms + ms/10, want: []*warning.Kind{warning.EmulatedDisk}},
-		"appends on a disk": {disk: 2 * ms, least: 3 * ms, took: 3 * ms, want: []*warning.Kind{warning.DiskModel}},
-		"late overwrites":   {disk: 2 * ms, least: ms, took: 2 * ms, want: []*warning.Kind{warning.FsyncSlower}},
+		"as requested":      {min: ms, took: ms + ms/10, want: []*warning.Kind{warning.EmulatedDisk}},
+		"appends on a disk": {disk: 2 * ms, min: 3 * ms, took: 3 * ms, want: []*warning.Kind{warning.DiskModel}},
+		"late overwrites":   {disk: 2 * ms, min: ms, took: 2 * ms, want: []*warning.Kind{warning.FsyncSlower}},
 		"the real disk":     {took: 5 * ms},
-		"a slow real disk":  {least: ms, took: 4 * ms, want: []*warning.Kind{warning.FsyncSlower}},
-		"io_uring":          {least: ms, missed: 1, unsynced: true, want: []*warning.Kind{warning.FsyncNotSeen, warning.FsyncBypassed}},
+		"a slow real disk":  {min: ms, took: 4 * ms, want: []*warning.Kind{warning.FsyncSlower}},
+		"io_uring":          {min: ms, missed: 1, unsynced: true, want: []*warning.Kind{warning.FsyncNotSeen, warning.FsyncBypassed}},
 	} {
 		var syncs syncdelay.Counters
 		if c.took > 0 {
-			syncs = syncdelay.Counters{Syncs: 10, Timed: 10, Took: 10 * c.took, Real: c.took, Requested: 10 * c.least}
+			syncs = syncdelay.Counters{Syncs: 10, Timed: 10, Took: 10 * c.took, Real: c.took, Requested: 10 * c.min}
 		}
-		l := hardware.Latencies{Fsync: c.least}
+		l := hardware.Latencies{Fsync: c.min}
 		if c.disk > 0 {
 			l = hardware.Latencies{Disk: c.disk}
 		}

@@ -15,7 +15,7 @@ func (r *running) pinGenerator(ctx context.Context) error {
 	if r.run.NodeCores == 0 {
 		return nil
 	}
-	cores, err := hardware.DivideCores(r.execution.deployments.mostNodes, r.run.NodeCores, machine.CPUQuota())
+	cores, err := hardware.DivideCores(r.execution.deployments.maxNodes, r.run.NodeCores, machine.CPUQuota())
 	if err != nil {
 		return err
 	}

@@ -96,7 +96,7 @@ func (r *running) execute(ctx context.Context, request protocol.RunRequest, into
 	}
 	l.Clocks = func(c generators.Clock) {
 		_ = r.writer.Clock(record.Clock{ // see RunWriter
-			Process: record.ClientName(c.Member), At: c.At, Least: c.Ahead.Least - c.Counted, Most: c.Ahead.Most - c.Counted, RoundTrip: c.RoundTrip,
+			Process: record.ClientName(c.Member), At: c.At, Min: c.Ahead.Min - c.Counted, Max: c.Ahead.Max - c.Counted, RoundTrip: c.RoundTrip,
 		})
 	}
 	return l.Run(ctx, request, into)

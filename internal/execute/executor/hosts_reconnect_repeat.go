@@ -14,8 +14,8 @@ import (
 )
 
 const (
-	// mostAttempts is how often one execution starts a round whose hosts are lost each time.
-	mostAttempts = 4
+	// maxAttempts is how often one execution starts a round whose hosts are lost each time.
+	maxAttempts = 4
 	// reconnectTimeout ends the attempts to reach a lost host again.
 	reconnectTimeout = 2 * time.Minute
 	reconnectPause   = 2 * time.Second
@@ -61,10 +61,10 @@ func (e *execution) executeInContact(ctx context.Context, q *queue, r *scheduled
 		if len(r.runs) > 1 {
 			noun = "round"
 		}
-		if attempt == mostAttempts {
+		if attempt == maxAttempts {
 			return fmt.Errorf("the experiment is unfinished, because %d attempts at one %s were void: %w", attempt, noun, cause)
 		}
-		observer.Left(fmt.Sprintf("the %s is void and will be repeated (attempt %d of %d): %v", noun, attempt+1, mostAttempts, cause))
+		observer.Left(fmt.Sprintf("the %s is void and will be repeated (attempt %d of %d): %v", noun, attempt+1, maxAttempts, cause))
 		observer.Looked(q.needed)
 		lastContact = c.since
 		if r.step != nil {

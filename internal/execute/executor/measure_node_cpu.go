@@ -11,9 +11,9 @@ import (
 	"github.com/benchctl/benchctl/internal/model/record"
 )
 
-// mostLateness is the fraction of a phase by which the readings may miss its edges, if the load does
+// maxLateness is the fraction of a phase by which the readings may miss its edges, if the load does
 // not wait for them.
-const mostLateness = 0.02
+const maxLateness = 0.02
 
 // nodeCPUMeter archives the metric node-cpu from the events of a load. A nil *nodeCPUMeter does nothing.
 type nodeCPUMeter struct {
@@ -85,7 +85,7 @@ func (m *nodeCPUMeter) phaseEnded(stage load.Stage, zero time.Time, at time.Dura
 	}
 	busiest, err := m.run.cpu.End(m.ctx)
 	lateness := m.lateness + (time.Since(zero) - at).Abs()
-	if err != nil || float64(lateness) <= mostLateness*float64(at-m.began) { // or else the archive derives a value
+	if err != nil || float64(lateness) <= maxLateness*float64(at-m.began) { // or else the archive derives a value
 		m.archive(stage, at, busiest, err)
 	}
 }

@@ -113,9 +113,9 @@ func (t throttledPeriods) share(of time.Duration) float64 {
 	if len(t) == 0 {
 		return math.NaN()
 	}
-	var most int64
+	var maximum int64
 	for _, count := range t {
-		most = max(most, count)
+		maximum = max(maximum, count)
 	}
-	return min(1, float64(most)*hardware.QuotaPeriod.Seconds()/of.Seconds())
+	return min(1, float64(maximum)*hardware.QuotaPeriod.Seconds()/of.Seconds())
 }

@@ -353,8 +353,8 @@ func (c *schedule) show(phase load.Phase, tallies []*tally) {
 	if len(measured) == 0 || time.Since(c.shown) < statusEvery {
 		return
 	}
-	most := slices.MaxFunc(measured, func(a, b *tally) int { return a.run.Threads - b.run.Threads }).run.Threads
-	measured = slices.DeleteFunc(measured, func(t *tally) bool { return t.run.Threads < most })
+	maximum := slices.MaxFunc(measured, func(a, b *tally) int { return a.run.Threads - b.run.Threads }).run.Threads
+	measured = slices.DeleteFunc(measured, func(t *tally) bool { return t.run.Threads < maximum })
 	t := measured[c.updates%len(measured)]
 	c.shown = time.Now()
 	c.updates++

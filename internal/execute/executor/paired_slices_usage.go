@@ -131,7 +131,7 @@ func (t *tally) meanSlice() time.Duration { return t.took / time.Duration(max(t.
 
 // deferredWarnRatio is the fraction of the cores that a side may use outside its slices
 // without a warning.
-const deferredWarnRatio = monitor.MostIdleCores
+const deferredWarnRatio = monitor.MaxIdleCores
 
 func (t *tally) warnings(cores float64) (warnings []record.Warning) {
 	// CPU time is counted in ticks of 10 ms, which makes short periods meaningless.

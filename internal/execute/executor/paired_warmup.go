@@ -120,12 +120,12 @@ func (c *schedule) warmUpInTurn(ctx context.Context, phase load.Phase, sides []*
 // clustersAtFullSpeed returns how many of the round's clusters can be under load without slowing
 // each other down.
 func (r *round) clustersAtFullSpeed() int {
-	most := 0
+	maximum := 0
 	for _, s := range r.sides {
 		if !s.prepared.deployed() || !s.run.Here() || s.run.NodeCores > 0 {
 			return 1
 		}
-		most = max(most, s.run.Nodes)
+		maximum = max(maximum, s.run.Nodes)
 	}
-	return max(1, r.cores()/(coresPerProcess*(most+1)))
+	return max(1, r.cores()/(coresPerProcess*(maximum+1)))
 }

@@ -50,11 +50,11 @@ func (e *earlyMeasurement) Error() string { return e.cause }
 // longerWarmUps has the raised minimums of automatic warm-ups, by the run's position and the phase's name.
 type longerWarmUps map[int]map[string]time.Duration
 
-func (l longerWarmUps) raise(run experiment.Run, phase string, least time.Duration) {
+func (l longerWarmUps) raise(run experiment.Run, phase string, minimum time.Duration) {
 	if l[run.Position] == nil {
 		l[run.Position] = map[string]time.Duration{}
 	}
-	l[run.Position][phase] = max(l[run.Position][phase], least)
+	l[run.Position][phase] = max(l[run.Position][phase], minimum)
 }
 
 // beginTrend follows a measured phase.
@@ -104,10 +104,10 @@ func checkTrends(round []*running) *earlyMeasurement {
 				continue
 			}
 			early.cause = cmp.Or(early.cause, warning.Named(r.run.String(), w).Text)
-			least := p.warmUp.took + min(max(p.warmUp.took+2*p.For, minAddedWarmUp), maxAddedWarmUp)
+			minimum := p.warmUp.took + min(max(p.warmUp.took+2*p.For, minAddedWarmUp), maxAddedWarmUp)
 			for _, other := range round {
 				if other == r || !other.side.isGuest() { // every cluster gets the same chance
-					early.longer.raise(other.run, p.warmUp.name, least)
+					early.longer.raise(other.run, p.warmUp.name, minimum)
 				}
 			}
 		}

@@ -39,7 +39,7 @@ func (w warmingStore) load(_ context.Context, r protocol.RunRequest, sink protoc
 	warmUp, measured := r.Load.Phases[0], r.Load.Phases[1]
 	at := warmUp.For
 	if warmUp.Auto != nil {
-		at = warmUp.Auto.Least
+		at = warmUp.Auto.Min
 	}
 	factor := w.factor
 	if at >= w.needs {
@@ -165,7 +165,7 @@ func TestAnImprovingSideRepeatsItsWholeRound(t *testing.T) {
 				return func(ctx context.Context, r protocol.RunRequest, sink protocol.Sink) error {
 					mu.Lock()
 					defer mu.Unlock()
-					warmUps = append(warmUps, r.Load.Phases[0].Auto.Least)
+					warmUps = append(warmUps, r.Load.Phases[0].Auto.Min)
 					return map[string]warmingStore{"a": c.a, "b": c.b}[store].load(ctx, r, sink)
 				}
 			}

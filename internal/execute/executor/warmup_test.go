@@ -14,11 +14,11 @@ import (
 )
 
 func TestFitWarmUp(t *testing.T) {
-	asked, compiled := load.Auto{Least: time.Second}, load.Auto{Least: 15 * time.Second, Ops: 500}
+	asked, compiled := load.Auto{Min: time.Second}, load.Auto{Min: 15 * time.Second, Ops: 500}
 	run := experiment.Run{Run: design.Run{Workload: "w@1"}, Load: &load.Load{Phases: []load.Phase{{Warmup: true, For: time.Minute, Auto: &asked}}}}
 	description := protocol.Description{
 		Capabilities: []driver.Capability{driver.CapabilityProvision},
-		MinWarmUp:    driver.WarmUp{Time: compiled.Least, Ops: compiled.Ops},
+		MinWarmUp:    driver.WarmUp{Time: compiled.Min, Ops: compiled.Ops},
 	}
 	other := run
 	other.Workload = "other@1"
@@ -43,7 +43,7 @@ func TestFitWarmUp(t *testing.T) {
 			t.Errorf("%s: %+v with warnings %v, want %+v", c.name, got, p.warnings, c.want)
 		}
 	}
-	if got := run.Load.Phases[0].Auto; *got != (load.Auto{Least: time.Second}) {
+	if got := run.Load.Phases[0].Auto; *got != (load.Auto{Min: time.Second}) {
 		t.Errorf("the load that runs share was changed: %+v", got)
 	}
 }

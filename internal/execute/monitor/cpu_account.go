@@ -20,9 +20,9 @@ const (
 	longestSettle = 250 * time.Millisecond
 )
 
-// MostIdleCores limits the CPU usage that counts as idle. A node that is steadily busier between
+// MaxIdleCores limits the CPU usage that counts as idle. A node that is steadily busier between
 // its slices is working off a backlog.
-const MostIdleCores = 0.05
+const MaxIdleCores = 0.05
 
 // CPUClocks is a Cluster whose nodes' CPU times can be read: see node.Cluster.CPUTimes.
 type CPUClocks interface {
@@ -146,12 +146,12 @@ func (n nodeAccount) idle() float64 {
 		return 0
 	}
 	sorted := slices.Sorted(slices.Values(n.idleCores))
-	return min(sorted[(len(sorted)-1)/2], MostIdleCores)
+	return min(sorted[(len(sorted)-1)/2], MaxIdleCores)
 }
 
 // enter books the CPU time since the last reading under the current state, and changes the state. It
 // returns the most cores that a node used in that period.
-func (a *CPUAccount) enter(ctx context.Context, next cpuState) (mostCores float64) {
+func (a *CPUAccount) enter(ctx context.Context, next cpuState) (maxCores float64) {
 	if a.clocks == nil || a.failure != nil {
 		return 0
 	}
@@ -164,22 +164,22 @@ func (a *CPUAccount) enter(ctx context.Context, next cpuState) (mostCores float6
 	if a.last == nil {
 		a.nodes = make([]nodeAccount, len(times))
 	} else {
-		mostCores, a.failure = a.book(times, now.Sub(a.lastAt))
+		maxCores, a.failure = a.book(times, now.Sub(a.lastAt))
 	}
 	a.last = times
 	a.lastAt = now
 	a.state = next
-	return mostCores
+	return maxCores
 }
 
-func (a *CPUAccount) book(times []node.CPUTime, period time.Duration) (mostCores float64, err error) {
+func (a *CPUAccount) book(times []node.CPUTime, period time.Duration) (maxCores float64, err error) {
 	for i, now := range times {
 		used := now.Used - a.last[i].Used
 		if now.PID != a.last[i].PID || used < 0 {
 			return 0, fmt.Errorf("a process of node %s ended during the phase", now.Node)
 		}
 		cores := float64(used) / float64(max(period, 1))
-		mostCores = max(mostCores, cores)
+		maxCores = max(maxCores, cores)
 		n := &a.nodes[i]
 		switch a.state {
 		case loaded:
@@ -198,5 +198,5 @@ func (a *CPUAccount) book(times []node.CPUTime, period time.Duration) (mostCores
 		a.paused += period
 		a.unsettled = 0
 	}
-	return mostCores, nil
+	return maxCores, nil
 }

@@ -15,7 +15,7 @@ const ShortestPeriod = time.Second
 const (
 	foreignBusy   = 0.05 // fraction of cores used by other processes
 	stolenBusy    = 0.05 // fraction of cores lost to CPU steal
-	throttledMost = 0.01 // fraction of time throttled by the cgroup CPU quota
+	maxThrottled  = 0.01 // fraction of time throttled by the cgroup CPU quota
 	roundingError = 1e-3 // fraction by which CPU time may exceed the capacity of the cores
 )
 
@@ -83,9 +83,9 @@ func (p place) interferenceWarnings(s record.Surroundings, took time.Duration, e
 		return nil
 	}
 	cores, seconds := float64(p.environment.Cores), took.Seconds()
-	used, stolen, most := s.ForeignCPUSeconds/seconds, s.StolenCPUSeconds/seconds, cores*(1+roundingError)
+	used, stolen, maximum := s.ForeignCPUSeconds/seconds, s.StolenCPUSeconds/seconds, cores*(1+roundingError)
 	switch {
-	case used > most || stolen > most:
+	case used > maximum || stolen > maximum:
 		warnings = append(warnings, warning.CPUAccounting.New(warning.Cores(cores), warning.String("host", p.name)))
 	case used <= foreignBusy*cores:
 	case external:
@@ -103,7 +103,7 @@ func (p place) interferenceWarnings(s record.Surroundings, took time.Duration, e
 			warning.String("host", p.name),
 		))
 	}
-	if stolen > stolenBusy*cores && stolen <= most {
+	if stolen > stolenBusy*cores && stolen <= maximum {
 		warnings = append(warnings, warning.CPUSteal.New(
 			warning.Float("stolen", stolen),
 			warning.Cores(cores),
@@ -111,7 +111,7 @@ func (p place) interferenceWarnings(s record.Surroundings, took time.Duration, e
 			warning.String("host", p.name),
 		))
 	}
-	if quota := p.environment.CPULimit; s.Throttled.Seconds() > throttledMost*seconds {
+	if quota := p.environment.CPULimit; s.Throttled.Seconds() > maxThrottled*seconds {
 		warnings = append(warnings, warning.CPUThrottled.New(warning.Duration("throttled_ns", s.Throttled), warning.Duration("duration_ns", took),
 			warning.Cores(quota).If(quota > 0), warning.Fraction(s.Throttled.Seconds()/seconds), warning.String("host", p.name)))
 	}

@@ -10,12 +10,12 @@ import (
 )
 
 const (
-	trendLeast  = 2 * time.Second        // shorter phases are not checked for a trend
-	halvesLeast = time.Second            // the halves of shorter phases are not compared
-	trendStep   = 250 * time.Millisecond // the shortest step in which a rise is sought
-	trendSteps  = 120                    // maximum number of steps in a phase
-	trendTick   = 10 * time.Millisecond  // the resolution of the operation counts
-	maxTicks    = int(24 * time.Hour / trendTick)
+	minTrend   = 2 * time.Second        // shorter phases are not checked for a trend
+	minHalves  = time.Second            // the halves of shorter phases are not compared
+	trendStep  = 250 * time.Millisecond // the shortest step in which a rise is sought
+	trendSteps = 120                    // maximum number of steps in a phase
+	trendTick  = 10 * time.Millisecond  // the resolution of the operation counts
+	maxTicks   = int(24 * time.Hour / trendTick)
 )
 
 // Trend follows the successful operations of one phase over time. A paired side's clock runs only
@@ -71,7 +71,7 @@ func (t *Trend) End(at time.Duration) { t.took = at - t.began }
 
 // Rise returns the fraction by which the second half of the phase had more throughput than the first.
 func (t *Trend) Rise() (rise float64, known bool) {
-	if t.took < halvesLeast {
+	if t.took < minHalves {
 		return 0, false
 	}
 	halves := t.rates(2)
@@ -84,7 +84,7 @@ func (t *Trend) Rise() (rise float64, known bool) {
 // Rising reports whether the phase began below its final throughput. That is a hint, which the noise of a machine can
 // give too: see [Trend.Improvement]. `warm` has the trends of warm stores over the same time. A rise that they share does not count.
 func (t *Trend) Rising(warm ...*Trend) bool {
-	if t.took < trendLeast {
+	if t.took < minTrend {
 		return false
 	}
 	steps := min(int(t.took/trendStep), trendSteps)

@@ -35,7 +35,7 @@ type Improvement struct {
 // Improvement checks the latency of a timed phase, and its throughput if it is a closed loop. `rivals` has the trends of other
 // clusters over the same time. A gain that they share is the machine's, and favours no side.
 func (t *Trend) Improvement(closed bool, rivals ...*Trend) (found Improvement, isClear bool) {
-	if t.took < trendLeast || t.planned == 0 {
+	if t.took < minTrend || t.planned == 0 {
 		return Improvement{}, false
 	}
 	if gain, isClear := t.clearGain((*Trend).latencySpeeds, rivals); isClear {

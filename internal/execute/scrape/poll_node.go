@@ -157,8 +157,8 @@ func (t *target) sampleGauges() {
 }
 
 // archiveSecond archives the accumulated changes if they cover at least the given time.
-func (t *target) archiveSecond(least time.Duration) {
-	if t.to <= t.from || t.to-t.from < least {
+func (t *target) archiveSecond(minimum time.Duration) {
+	if t.to <= t.from || t.to-t.from < minimum {
 		return
 	}
 	var rows []record.ServerSecond

@@ -114,12 +114,12 @@ func parseGreeting(line string) (driver.Library, error) {
 	}, nil
 }
 
-func shorten(text string, most int) string {
+func shorten(text string, maximum int) string {
 	runes := []rune(text)
-	if len(runes) <= most {
+	if len(runes) <= maximum {
 		return text
 	}
-	return string(runes[:most-1]) + "…"
+	return string(runes[:maximum-1]) + "…"
 }
 
 // deliver hands a reply to its request.

@@ -25,7 +25,7 @@ const (
 	longestCheck = time.Minute
 	longestExit  = 5 * time.Second
 	keptStderr   = 16 << 10
-	mostStderr   = 64 << 20 // reading a flood would take CPU time from the other clients
+	maxStderr    = 64 << 20 // reading a flood would take CPU time from the other clients
 )
 
 // Program describes how to start an adapter.
@@ -205,8 +205,8 @@ func (t *tail) Write(text []byte) (int, error) {
 	t.text = append(t.text, text...)
 	t.text = t.text[max(len(t.text)-keptStderr, 0):]
 	t.total += len(text)
-	if t.total > mostStderr {
-		t.stdout.CloseWithError(fmt.Errorf("the adapter flooded stderr with more than %d MiB", mostStderr>>20))
+	if t.total > maxStderr {
+		t.stdout.CloseWithError(fmt.Errorf("the adapter flooded stderr with more than %d MiB", maxStderr>>20))
 	}
 	return len(text), nil
 }

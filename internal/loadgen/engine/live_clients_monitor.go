@@ -21,8 +21,8 @@ import (
 const (
 	monitorEvery      = 20 * time.Millisecond
 	monitorProbeEvery = 25                     // wake-ups between two probes for a free file descriptor
-	delayLeast        = 50 * time.Millisecond  // shorter scheduling delays are ignored
-	stallLeast        = 250 * time.Millisecond // shorter delays cannot add up to a missed renewal
+	minDelay          = 50 * time.Millisecond  // shorter scheduling delays are ignored
+	minStall          = 250 * time.Millisecond // shorter delays cannot add up to a missed renewal
 )
 
 // generatorMonitor watches the load generator while it holds live clients. Client libraries do
@@ -54,7 +54,7 @@ func startMonitor() *generatorMonitor {
 			}
 			runtime.Gosched() // a timer puts its goroutine at the head of the run queue
 			now := time.Now()
-			if long := now.Sub(due); long >= delayLeast {
+			if long := now.Sub(due); long >= minDelay {
 				m.delays = append(m.delays, delay{due, long})
 			}
 			if due = now.Add(monitorEvery); wakeUps%monitorProbeEvery == 0 {
@@ -84,20 +84,20 @@ func (m *generatorMonitor) delayed() (total time.Duration) {
 }
 
 // stalledWithin returns the longest total time of the stalls that overlap one window.
-func (m *generatorMonitor) stalledWithin(window time.Duration) (most time.Duration) {
+func (m *generatorMonitor) stalledWithin(window time.Duration) (maximum time.Duration) {
 	for i, first := range m.delays {
 		var total time.Duration
 		for _, d := range m.delays[i:] {
 			if d.from.Sub(first.from.Add(first.long)) > window {
 				break
 			}
-			if d.long >= stallLeast {
+			if d.long >= minStall {
 				total += d.long
 			}
 		}
-		most = max(most, total)
+		maximum = max(maximum, total)
 	}
-	return most
+	return maximum
 }
 
 // latencyWarnings warns if the load generator's own delays explain the tail latency of a phase:
@@ -107,7 +107,7 @@ func (m *generatorMonitor) latencyWarnings(phase string, from, until time.Time, 
 	for _, d := range m.delays {
 		if d.from.Add(d.long).After(from) && d.from.Before(until) {
 			long := min(d.long, d.from.Add(d.long).Sub(from))
-			late, longest = late+max(long-max(delayLeast, tail/2), 0), max(longest, long)
+			late, longest = late+max(long-max(minDelay, tail/2), 0), max(longest, long)
 		}
 	}
 	if late <= until.Sub(from)/100 {

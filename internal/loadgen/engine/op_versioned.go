@@ -17,9 +17,9 @@ import (
 // Sizes of the version caches, in keys. If there are more keys, several keys share an
 // entry. That causes extra write conflicts, but no incorrect results.
 const (
-	sharedVersionsMost = 1 << 22 // per set of shared keys
-	ownVersionsMost    = 1 << 21 // across all threads
-	ownVersionsLeast   = 1 << 8  // per thread
+	maxSharedVersions = 1 << 22 // per set of shared keys
+	maxOwnVersions    = 1 << 21 // across all threads
+	minOwnVersions    = 1 << 8  // per thread
 )
 
 // versionConflicts is the incident kind that reports how many writes in a phase were
@@ -37,9 +37,9 @@ func (e *engine) cacheVersions() {
 	shared := map[string][]atomic.Int64{}
 	for _, w := range e.workers {
 		if shared[w.group.Owner] == nil {
-			shared[w.group.Owner] = make([]atomic.Int64, min(w.group.Keys.Count, sharedVersionsMost))
+			shared[w.group.Owner] = make([]atomic.Int64, min(w.group.Keys.Count, maxSharedVersions))
 		}
-		w.versions = &versions{shared[w.group.Owner], make([]atomic.Int64, max(ownVersionsMost/e.Threads, ownVersionsLeast))}
+		w.versions = &versions{shared[w.group.Owner], make([]atomic.Int64, max(maxOwnVersions/e.Threads, minOwnVersions))}
 	}
 }
 

@@ -35,7 +35,7 @@ func TestProductionOperationsAllocateNothing(t *testing.T) {
 	}
 	l := &load.Load{Keys: load.Keys{Space: load.SpaceShared, Choose: load.ChooseUniform, Count: 100}, Values: load.Values{Size: 100}, Phases: []load.Phase{phase}}
 	w := &worker{
-		able: abilitiesOf(accepting{}), operations: load.NewGenerator(l, 1, 0, 2, "/t"), acks: newAcks(1, acksLeast),
+		able: abilitiesOf(accepting{}), operations: load.NewGenerator(l, 1, 0, 2, "/t"), acks: newAcks(1, minAcks),
 		versions: &versions{make([]atomic.Int64, 10), make([]atomic.Int64, 10)},
 		memory:   memory{journal: journal.New(journal.Run{Load: l, Threads: 2, Limits: journal.DefaultLimits})},
 	}

@@ -50,21 +50,21 @@ func (l *phaseLoop) begin(now time.Duration, phase load.Phase) {
 // one interrupt. Wake-ups are the main cost of an open loop. At low arrival rates the
 // quantum shrinks until the rounding is negligible.
 const (
-	quantumMost = 80 * time.Microsecond
-	quantumRate = 50_000 // arrivals per second at which the quantum reaches quantumMost
+	maxQuantum  = 80 * time.Microsecond
+	quantumRate = 50_000 // arrivals per second at which the quantum reaches maxQuantum
 )
 
 // quantum returns the wake-up quantum of a phase. A closed loop uses the largest quantum,
 // because think time is not measured.
 func quantum(p load.Phase, threads int) time.Duration {
 	if p.Rate == 0 {
-		return quantumMost
+		return maxQuantum
 	}
 	rate := max(p.Rate, p.RateTo)
 	if p.Per == load.PerThread {
 		rate *= float64(threads)
 	}
-	return time.Duration(float64(quantumMost)*min(rate/quantumRate, 1)) + 1
+	return time.Duration(float64(maxQuantum)*min(rate/quantumRate, 1)) + 1
 }
 
 func roundUp(d, to time.Duration) time.Duration { return (d + to - 1) / to * to }

@@ -102,7 +102,7 @@ func (e *encoder) flushAge() time.Duration {
 func (e *encoder) pause(last time.Duration) time.Duration {
 	fullest := 0.0
 	for _, ring := range e.rings {
-		fullest = max(fullest, float64(ring.waiting())/float64(ring.most))
+		fullest = max(fullest, float64(ring.waiting())/float64(ring.max))
 	}
 	switch {
 	case fullest > 1.0/16:

@@ -9,11 +9,11 @@ import (
 
 // Ring sizes, in samples. A ring starts small, so that it stays in the CPU cache as long
 // as the encoder keeps up. Together, the rings of a run grow to at most ringTotal samples,
-// except that each ring holds at least ringLeast samples.
+// except that each ring holds at least minRing samples.
 const (
 	ringTotal = 1 << 21
-	ringMost  = 1 << 18
-	ringLeast = 1 << 8
+	maxRing   = 1 << 18
+	minRing   = 1 << 8
 	ringGrows = 4 // growth factor
 )
 
@@ -22,7 +22,7 @@ const (
 // immediately, so the encoder can drain the ring even while the thread hangs in an
 // operation.
 type ring struct {
-	most int    // maximum number of slots
+	max  int    // maximum number of slots
 	from *slots // the buffer that the encoder reads
 
 	_        [64]byte // padding that gives the thread its own cache lines
@@ -47,12 +47,12 @@ type slots struct {
 }
 
 func newRing(threads int) *ring {
-	most := ringMost
-	for most > ringLeast && most*threads > ringTotal {
-		most /= 2
+	maximum := maxRing
+	for maximum > minRing && maximum*threads > ringTotal {
+		maximum /= 2
 	}
-	s := &slots{samples: make([]sample.Sample, ringLeast)}
-	return &ring{most: most, from: s, into: s, room: ringLeast}
+	s := &slots{samples: make([]sample.Sample, minRing)}
+	return &ring{max: maximum, from: s, into: s, room: minRing}
 }
 
 // push adds a sample. A full ring grows. If the ring is already at its maximum size, push
@@ -70,8 +70,8 @@ func (r *ring) makeRoom() {
 	if r.hasRoom() {
 		return
 	}
-	if size := len(r.into.samples); size < r.most {
-		larger := &slots{samples: make([]sample.Sample, min(ringGrows*size, r.most)), first: r.next}
+	if size := len(r.into.samples); size < r.max {
+		larger := &slots{samples: make([]sample.Sample, min(ringGrows*size, r.max)), first: r.next}
 		r.into.larger.Store(larger)
 		r.into = larger
 		r.hasRoom()

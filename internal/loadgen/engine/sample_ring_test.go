@@ -13,7 +13,7 @@ import (
 func TestFullRingStallsThreadAndReportsIt(t *testing.T) {
 	r := newRing(ringTotal) // the smallest ring, which never grows
 	done := make(chan struct{})
-	const n = 5 * ringLeast
+	const n = 5 * minRing
 	samples := make([]sample.Sample, chunkSamples)
 	go func() {
 		defer close(done)
@@ -44,9 +44,9 @@ func TestFullRingStallsThreadAndReportsIt(t *testing.T) {
 // ring several times. The ring must grow to its limit without losing or reordering
 // samples.
 func TestARingGrowsBeforeItStalls(t *testing.T) {
-	r := newRing(ringTotal / (64 * ringLeast))
-	if want := 64 * ringLeast; r.most != want {
-		t.Fatalf("may grow to %d samples, want %d", r.most, want)
+	r := newRing(ringTotal / (64 * minRing))
+	if want := 64 * minRing; r.max != want {
+		t.Fatalf("may grow to %d samples, want %d", r.max, want)
 	}
 	const n = 1 << 20
 	done := make(chan struct{})
@@ -56,7 +56,7 @@ func TestARingGrowsBeforeItStalls(t *testing.T) {
 			r.push(sample.Sample{Start: i})
 		}
 	}()
-	for r.waiting() <= (1+4+16)*ringLeast {
+	for r.waiting() <= (1+4+16)*minRing {
 		runtime.Gosched()
 	}
 	samples := make([]sample.Sample, 1000)
@@ -73,8 +73,8 @@ func TestARingGrowsBeforeItStalls(t *testing.T) {
 		}
 	}
 	<-done
-	if got := len(r.into.samples); got != r.most {
-		t.Errorf("grew to %d samples, want %d", got, r.most)
+	if got := len(r.into.samples); got != r.max {
+		t.Errorf("grew to %d samples, want %d", got, r.max)
 	}
 	if got := r.waiting(); got != 0 {
 		t.Errorf("%d samples wait", got)

@@ -9,7 +9,7 @@ import (
 // one more after each quick answer, and one fewer after each slow one. A server that spends CPU
 // time on every login therefore never has a queue that outlasts the timeout.
 type opener struct {
-	most  int
+	max   int
 	quick time.Duration // an answer within this time, or within twice the fastest, is quick
 
 	mu       sync.Mutex
@@ -19,8 +19,8 @@ type opener struct {
 	fastest  time.Duration
 }
 
-func newOpener(most int, timeout time.Duration) *opener {
-	o := &opener{most: most, quick: min(timeout/10, 500*time.Millisecond), window: 1}
+func newOpener(maximum int, timeout time.Duration) *opener {
+	o := &opener{max: maximum, quick: min(timeout/10, 500*time.Millisecond), window: 1}
 	o.changed.L = &o.mu
 	return o
 }
@@ -44,7 +44,7 @@ func (o *opener) answered(took time.Duration) {
 		o.fastest = took
 	}
 	if took <= max(o.quick, 2*o.fastest) {
-		o.window = min(o.window+1, o.most)
+		o.window = min(o.window+1, o.max)
 	} else {
 		o.window = max(o.window-1, 1)
 	}

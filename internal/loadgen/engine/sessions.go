@@ -155,7 +155,7 @@ func (e *engine) newWorker(store driver.Store, thread int, session driver.Sessio
 		samples:    newRing(e.own.Threads + e.Load.Watchers()),
 	}
 	w.memory, w.group = memory{thread: thread}, e.Load.GroupOf(thread, e.Threads)
-	w.steps = make([]driver.Step, 0, mostKeysPerTransaction(e.Load.Of(w.group.Group)))
+	w.steps = make([]driver.Step, 0, maxKeysPerTransaction(e.Load.Of(w.group.Group)))
 	w.number = e.sessionNumber(w.group.Target, thread)
 	if a, ok := session.(Ahead); ok && a.Ahead() > 1 {
 		w.ahead, w.coming = a, load.NewGenerator(e.Load, e.Seed, thread, e.Threads, e.KeyPrefix)
@@ -186,7 +186,7 @@ func (e *engine) newWatcher(number int, a *audience, session driver.Session) *wa
 	return &watcher{engine: e, number: number, audience: a, session: session, able: abilitiesOf(session), samples: newRing(len(e.workers) + len(e.watchers))}
 }
 
-func mostKeysPerTransaction(l *load.Load) (n int) {
+func maxKeysPerTransaction(l *load.Load) (n int) {
 	for _, p := range l.Phases {
 		n = max(n, p.KeysPerTransaction)
 	}

@@ -119,12 +119,12 @@ func (s *stallTracker) percentile(percent int64) time.Duration {
 
 // find returns the stalls of the load generator, and those of the store or the network.
 func (s *stallTracker) find() (client, store []gap) {
-	least := max(stallMinDuration, stallFactor*s.median()) + s.hold
+	minimum := max(stallMinDuration, stallFactor*s.median()) + s.hold
 	if len(s.late) > 0 {
 		idle := s.runs(func(word int) uint64 { return ^s.ended[word] }, briefStall)
 		client = slices.DeleteFunc(idle, func(g gap) bool { return s.overslept(g) <= g.long()/2 })
 	}
-	for _, g := range s.runs(func(word int) uint64 { return s.due[word] &^ s.ended[word] }, least) {
+	for _, g := range s.runs(func(word int) uint64 { return s.due[word] &^ s.ended[word] }, minimum) {
 		if !slices.ContainsFunc(client, func(c gap) bool { return c.from <= g.from && g.until <= c.until }) {
 			store = append(store, g)
 		}
@@ -142,8 +142,8 @@ func (s *stallTracker) overslept(g gap) (total time.Duration) {
 }
 
 // runs returns the periods in which every step has its bit set. It omits periods shorter
-// than `least`.
-func (s *stallTracker) runs(bit func(word int) uint64, least time.Duration) (gaps []gap) {
+// than `minimum`.
+func (s *stallTracker) runs(bit func(word int) uint64, minimum time.Duration) (gaps []gap) {
 	from := -1
 	for step := range 64*len(s.ended) + 1 {
 		if step < 64*len(s.ended) && bit(step/64)>>(step%64)&1 == 1 {
@@ -153,7 +153,7 @@ func (s *stallTracker) runs(bit func(word int) uint64, least time.Duration) (gap
 			continue
 		}
 		g := gap{s.began + time.Duration(max(from, 0))*stallStep, s.began + time.Duration(step)*stallStep}
-		if from >= 0 && g.long() >= least {
+		if from >= 0 && g.long() >= minimum {
 			gaps = append(gaps, g)
 		}
 		from = -1

@@ -72,7 +72,7 @@ func (e *engine) guardSpace(ctx context.Context, store driver.Store) (end func()
 		return nil, err
 	}
 	for _, w := range e.workers {
-		w.guard, w.writes = g, make([]write, 0, max(cap(w.steps), mostRecipeWrites))
+		w.guard, w.writes = g, make([]write, 0, max(cap(w.steps), maxRecipeWrites))
 	}
 	polling, stop := context.WithCancel(ctx)
 	var watching sync.WaitGroup

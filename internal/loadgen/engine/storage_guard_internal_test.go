@@ -27,7 +27,7 @@ func TestSpaceGuardStopsBeforeTheLimit(t *testing.T) {
 		"delayed usage report": {256 * mb, 40 * mb, time.Millisecond, time.Second},
 	} {
 		// The run is charged for this multiple of the growth, and must get to use `least`.
-		for cause, by := range map[string]struct{ charged, least float64 }{
+		for cause, by := range map[string]struct{ charged, min float64 }{
 			"other clients": {0, 0.25}, "cost too low": {0.5, 0.25}, "exact cost": {1, 0.7}, "cost too high": {2, 0.4},
 		} {
 			t.Run(name+"/"+cause, func(t *testing.T) {
@@ -50,9 +50,9 @@ func TestSpaceGuardStopsBeforeTheLimit(t *testing.T) {
 					g.settle(writes, sample.OK)
 				}
 				if c.period > spaceLag { // the guard also keeps two steps of the reported usage free
-					by.least = min(by.least, 0.5)
+					by.min = min(by.min, 0.5)
 				}
-				if used := c.rate * now.Seconds() / c.limit; used > 0.95 || used < by.least {
+				if used := c.rate * now.Seconds() / c.limit; used > 0.95 || used < by.min {
 					t.Errorf("stopped with %.0f %% in use", 100*used)
 				}
 			})

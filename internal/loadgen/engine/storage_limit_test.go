@@ -174,29 +174,29 @@ func TestWritesStayWithinTheStoragePolicy(t *testing.T) {
 	// A write that overlaps a poll counts twice until the next poll, so a run with a usage that
 	// grows is sure of only half of the free space.
 	for name, c := range map[string]struct {
-		cluster     *cluster
-		load        *load.Load
-		threads     int
-		terms       protocol.StorageTerms
-		least, most float64 // MiB that the cluster receives before the run is stopped
-		completes   bool
-		atBudget    bool
+		cluster   *cluster
+		load      *load.Load
+		threads   int
+		terms     protocol.StorageTerms
+		min, max  float64 // MiB that the cluster receives before the run is stopped
+		completes bool
+		atBudget  bool
 	}{
-		"no reporter":   {cluster: &cluster{cost: history}, least: 3.9, most: 4, atBudget: true},
-		"unknown usage": {cluster: &cluster{cost: history, space: unreadable}, least: 3.9, most: 4, atBudget: true},
-		"unknown limit": {cluster: &cluster{cost: history, space: reporting(driver.Space{})}, terms: protocol.StorageTerms{Space: &driver.Space{}}, least: 3.9, most: 4, atBudget: true},
+		"no reporter":   {cluster: &cluster{cost: history}, min: 3.9, max: 4, atBudget: true},
+		"unknown usage": {cluster: &cluster{cost: history, space: unreadable}, min: 3.9, max: 4, atBudget: true},
+		"unknown limit": {cluster: &cluster{cost: history, space: reporting(driver.Space{})}, terms: protocol.StorageTerms{Space: &driver.Space{}}, min: 3.9, max: 4, atBudget: true},
 		"no limit": {
 			cluster: &cluster{cost: history}, load: writing(mib/2, 1000, sample.OpCreate), terms: protocol.StorageTerms{Space: &driver.Space{Unlimited: true}},
-			least: 250, most: 256, atBudget: true,
+			min: 250, max: 256, atBudget: true,
 		},
-		"the stated budget holds": {cluster: &cluster{cost: history, space: reporting(driver.Space{Limit: 1 << 40})}, least: 3.9, most: 4, atBudget: true},
-		"budget of earlier runs":  {cluster: &cluster{cost: history}, terms: protocol.StorageTerms{Spent: 3 * mib}, least: 0.9, most: 1, atBudget: true},
-		"given budget":            {cluster: &cluster{cost: history}, terms: protocol.StorageTerms{Limit: 8 * mib}, least: 7.9, most: 8, atBudget: true},
+		"the stated budget holds": {cluster: &cluster{cost: history, space: reporting(driver.Space{Limit: 1 << 40})}, min: 3.9, max: 4, atBudget: true},
+		"budget of earlier runs":  {cluster: &cluster{cost: history}, terms: protocol.StorageTerms{Spent: 3 * mib}, min: 0.9, max: 1, atBudget: true},
+		"given budget":            {cluster: &cluster{cost: history}, terms: protocol.StorageTerms{Limit: 8 * mib}, min: 7.9, max: 8, atBudget: true},
 		"given limit": {
 			cluster: &cluster{cost: history, space: reporting(driver.Space{Used: 2 * mib})},
-			terms:   protocol.StorageTerms{Space: &driver.Space{Used: 2 * mib}, Limit: 10 * mib}, least: 3.4, most: 7, atBudget: true,
+			terms:   protocol.StorageTerms{Space: &driver.Space{Used: 2 * mib}, Limit: 10 * mib}, min: 3.4, max: 7, atBudget: true,
 		},
-		"a lower known limit holds": {cluster: &cluster{cost: history, space: reporting(tenMiB)}, terms: protocol.StorageTerms{Space: &tenMiB, Limit: 1 << 30}, least: 3.4, most: 7},
+		"a lower known limit holds": {cluster: &cluster{cost: history, space: reporting(tenMiB)}, terms: protocol.StorageTerms{Space: &tenMiB, Limit: 1 << 30}, min: 3.4, max: 7},
 		"polls begin to fail": {
 			cluster: &cluster{cost: history, space: func(c *cluster) (driver.Space, error) {
 				if c.polls.Load() > 0 {
@@ -204,28 +204,28 @@ func TestWritesStayWithinTheStoragePolicy(t *testing.T) {
 				}
 				return tenMiB, nil
 			}, write: func(context.Context, *cluster) error { time.Sleep(100 * time.Microsecond); return nil }},
-			terms: protocol.StorageTerms{Space: &tenMiB}, least: 6.9, most: 7,
+			terms: protocol.StorageTerms{Space: &tenMiB}, min: 6.9, max: 7,
 		},
-		"only the inspection succeeded": {cluster: &cluster{cost: history, space: unreadable}, terms: protocol.StorageTerms{Space: &tenMiB}, least: 6.9, most: 7},
+		"only the inspection succeeded": {cluster: &cluster{cost: history, space: unreadable}, terms: protocol.StorageTerms{Space: &tenMiB}, min: 6.9, max: 7},
 		"one huge write":                {cluster: &cluster{cost: history, space: reporting(tenMiB)}, load: writing(8*mib, 1, sample.OpCreate), threads: 1, terms: protocol.StorageTerms{Space: &tenMiB}},
 		"64 writes in flight": {
 			cluster: &cluster{cost: history, space: unchanged, write: func(ctx context.Context, _ *cluster) error { <-ctx.Done(); return ctx.Err() }},
-			load:    writing(mib/4, 1, sample.OpCreate), threads: 64, terms: protocol.StorageTerms{Space: &tenMiB}, least: 6.5, most: 7,
+			load:    writing(mib/4, 1, sample.OpCreate), threads: 64, terms: protocol.StorageTerms{Space: &tenMiB}, min: 6.5, max: 7,
 		},
-		"copies":        {cluster: &cluster{cost: driver.WriteCost{Copies: 4}}, least: 0.9, most: 1, atBudget: true},
-		"recent writes": {cluster: &cluster{cost: driver.WriteCost{Copies: 1, Recent: 100, RecentCopies: 2}}, least: 2, most: 2.1, atBudget: true},
-		"pipelined":     {cluster: &cluster{cost: history, pipelined: true}, least: 3.5, most: 4, atBudget: true},
-		"transactions":  {cluster: &cluster{cost: history}, load: onSharedKeys(1000, 100_000, sample.OpTransaction), least: 3.9, most: 4, atBudget: true},
-		"recipes":       {cluster: &cluster{cost: history}, load: onSharedKeys(1000, 100_000, sample.OpCompareAndSet), least: 3.9, most: 4, atBudget: true},
+		"copies":        {cluster: &cluster{cost: driver.WriteCost{Copies: 4}}, min: 0.9, max: 1, atBudget: true},
+		"recent writes": {cluster: &cluster{cost: driver.WriteCost{Copies: 1, Recent: 100, RecentCopies: 2}}, min: 2, max: 2.1, atBudget: true},
+		"pipelined":     {cluster: &cluster{cost: history, pipelined: true}, min: 3.5, max: 4, atBudget: true},
+		"transactions":  {cluster: &cluster{cost: history}, load: onSharedKeys(1000, 100_000, sample.OpTransaction), min: 3.9, max: 4, atBudget: true},
+		"recipes":       {cluster: &cluster{cost: history}, load: onSharedKeys(1000, 100_000, sample.OpCompareAndSet), min: 3.9, max: 4, atBudget: true},
 
-		"overwrites without history":           {cluster: &cluster{cost: plain}, load: onSharedKeys(1000, 10_000, sample.OpGet, sample.OpSet), completes: true, least: 16, most: 24},
-		"pipelined overwrites without history": {cluster: &cluster{cost: plain, pipelined: true}, load: onSharedKeys(1000, 10_000, sample.OpGet, sample.OpSet), completes: true, least: 16, most: 24},
+		"overwrites without history":           {cluster: &cluster{cost: plain}, load: onSharedKeys(1000, 10_000, sample.OpGet, sample.OpSet), completes: true, min: 16, max: 24},
+		"pipelined overwrites without history": {cluster: &cluster{cost: plain, pipelined: true}, load: onSharedKeys(1000, 10_000, sample.OpGet, sample.OpSet), completes: true, min: 16, max: 24},
 		"deletes without history": {
-			cluster: &cluster{cost: plain}, load: writing(10_000, 90, sample.OpCreate, sample.OpDelete, sample.OpCreate, sample.OpDelete), completes: true, least: 6.8, most: 7,
+			cluster: &cluster{cost: plain}, load: writing(10_000, 90, sample.OpCreate, sample.OpDelete, sample.OpCreate, sample.OpDelete), completes: true, min: 6.8, max: 7,
 		},
 		"the limit is far away": {
 			cluster: &cluster{cost: history, space: reporting(driver.Space{Limit: 256 * mib})}, load: writing(100_000, 250, sample.OpCreate),
-			terms: protocol.StorageTerms{Space: &driver.Space{Limit: 256 * mib}}, completes: true, least: 95, most: 96,
+			terms: protocol.StorageTerms{Space: &driver.Space{Limit: 256 * mib}}, completes: true, min: 95, max: 96,
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -240,8 +240,8 @@ func TestWritesStayWithinTheStoragePolicy(t *testing.T) {
 				t.Errorf("error %v, at the budget: %v", err, s.use.AtBudget)
 			}
 			received := c.cluster.received.Load()
-			if got := float64(received) / mib; got < c.least || got > c.most {
-				t.Errorf("the cluster received %.2f MiB, want %v to %v", got, c.least, c.most)
+			if got := float64(received) / mib; got < c.min || got > c.max {
+				t.Errorf("the cluster received %.2f MiB, want %v to %v", got, c.min, c.max)
 			}
 			if c.cluster.cost.History && s.use.Bytes != received {
 				t.Errorf("reported %d bytes, but the cluster received %d", s.use.Bytes, received)
@@ -382,7 +382,7 @@ func TestTheKeysOfAnAutomaticWarmUpCountAgainstTheAllowance(t *testing.T) {
 	w.Phases[0].Name = "warm-up"
 	w.Phases[0].Warmup = true
 	w.Phases[0].For = 20 * time.Millisecond
-	w.Phases[0].Auto = &load.Auto{Least: 20 * time.Millisecond}
+	w.Phases[0].Auto = &load.Auto{Min: 20 * time.Millisecond}
 	w.Phases[1].For = time.Hour
 	request := c.request(t, w, 1, &protocol.StorageTerms{Allowance: 2 * mib})
 	s := new(phaseCounter)

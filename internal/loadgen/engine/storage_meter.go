@@ -43,7 +43,7 @@ const (
 
 const (
 	generatedName = 32      // bytes that a recipe or the store appends to a key
-	mostRecent    = 1 << 20 // bounds WriteCost.Recent
+	maxRecent     = 1 << 20 // bounds WriteCost.Recent
 )
 
 // newMeter returns the meter of a load generator that runs the given fraction of the threads.
@@ -54,7 +54,7 @@ func newMeter(cost driver.WriteCost, share float64) *meter {
 	cost.Overhead = max(cost.Overhead, 0)
 	m := &meter{cost: cost}
 	if cost.Recent > 0 && cost.RecentCopies > 0 {
-		m.recent = make([]atomic.Int64, int(math.Ceil(share*float64(min(cost.Recent, mostRecent)))))
+		m.recent = make([]atomic.Int64, int(math.Ceil(share*float64(min(cost.Recent, maxRecent)))))
 	}
 	if !cost.History {
 		m.sizes = newKeySizes()
@@ -89,8 +89,8 @@ func appendWrites(writes []write, g *load.Generator, op sample.Op) []write {
 	return writes
 }
 
-// mostRecipeWrites is the most writes that appendWrites appends for a recipe.
-const mostRecipeWrites = 4
+// maxRecipeWrites is the most writes that appendWrites appends for a recipe.
+const maxRecipeWrites = 4
 
 func kindOf(op sample.Op) writeKind {
 	if op.Effect() == sample.EffectDelete {

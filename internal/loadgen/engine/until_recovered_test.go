@@ -21,9 +21,9 @@ func TestAPhaseEndsOnceItsThreadsHaveSettled(t *testing.T) {
 	reader.next(11 * s)
 	healthy := thread(11*s, sample.OK, 30*s)
 	for name, c := range map[string]struct {
-		threads    []*backlog
-		now, least time.Duration
-		want       bool
+		threads  []*backlog
+		now, min time.Duration
+		want     bool
 	}{
 		"a later write was acknowledged": {[]*backlog{healthy, thread(2*s, sample.OK, 12*s)}, 11 * s, s, true},
 		"before the minimum duration":    {[]*backlog{healthy}, 12 * s, 20 * s, false},
@@ -35,7 +35,7 @@ func TestAPhaseEndsOnceItsThreadsHaveSettled(t *testing.T) {
 		"no node serves writes":          {[]*backlog{thread(11*s, sample.Unavailable, 60*s)}, 60 * s, s, false},
 		"nobody writes":                  {[]*backlog{reader}, 11 * s, s, true},
 	} {
-		if got := settled(c.threads, c.now, over, c.least, timeout); got != c.want {
+		if got := settled(c.threads, c.now, over, c.min, timeout); got != c.want {
 			t.Errorf("%s: got %v", name, got)
 		}
 	}

@@ -15,8 +15,8 @@ import (
 
 // Bounds of the histories that are checked for linearizability.
 const (
-	historyRoom      = 64 << 10 // most operations recorded across all threads
-	historyRoomLeast = 64       // smallest capacity per thread
+	historyRoom    = 64 << 10 // most operations recorded across all threads
+	minHistoryRoom = 64       // smallest capacity per thread
 )
 
 // historyWithin is the time limit of the check after each phase.

@@ -19,19 +19,19 @@ import (
 )
 
 const (
-	readersMost = 256 // sessions that read back concurrently
-	readBatch   = 64  // keys per batch handed to a reader
+	maxReaders = 256 // sessions that read back concurrently
+	readBatch  = 64  // keys per batch handed to a reader
 
-	// If a run has at most [rereadMost] keys, all keys are read back after every phase.
+	// If a run has at most [maxReread] keys, all keys are read back after every phase.
 	// With more keys, only those that the phase changed are read back. However, all keys
 	// are read after the last phase, and after every phase of a run that injects faults.
 	// A run with a bulk fill reads only the changed keys until its last phase.
-	rereadMost = 10_000
+	maxReread = 10_000
 
-	// listedMost is the size, in keys, of the largest directory that the read-back lists.
+	// maxListed is the size, in keys, of the largest directory that the read-back lists.
 	// Listing finds keys that no thread has written. The limit exists because List has no
 	// paging, and stores limit the size of a reply.
-	listedMost = 50_000
+	maxListed = 50_000
 )
 
 // readBackBudget returns the time limit of a read-back in a run without faults, given the
@@ -116,14 +116,14 @@ func (v *verifier) readBack(ctx context.Context, index int) record.Verdict {
 func (v *verifier) newReadBack(index int) *readBack {
 	b := &readBack{verifier: v}
 	b.spares = v.newSpares()
-	for i, w := range v.workers[:min(len(v.workers), readersMost)] {
+	for i, w := range v.workers[:min(len(v.workers), maxReaders)] {
 		b.readers = append(b.readers, &reader{verifier: v, worker: w, spare: b.spares[i%len(b.spares)]})
 	}
 	if !v.Load.Bulk() && slices.ContainsFunc(v.Load.Phases, func(p load.Phase) bool { return p.Faulty }) {
 		return b
 	}
 	b.deadline = time.Now().Add(readBackBudget(time.Since(v.zero)))
-	if v.followed(index) && (v.passedKeys > rereadMost || v.Load.Bulk()) {
+	if v.followed(index) && (v.passedKeys > maxReread || v.Load.Bulk()) {
 		b.since = v.passedUntil
 	}
 	return b
@@ -228,7 +228,7 @@ func (b *readBack) listDirectories(ctx context.Context, directories []journal.Di
 		group.Go(func() error {
 			// A thread's directory is listed by the next thread's session.
 			for d := (i + len(b.readers) - 1) % len(b.readers); d < len(directories); d += len(b.readers) {
-				if directories[d].Most <= listedMost && r.list(ctx, directories[d]) {
+				if directories[d].Max <= maxListed && r.list(ctx, directories[d]) {
 					listed.Add(1)
 				}
 			}

@@ -159,16 +159,16 @@ func (r *reader) list(ctx context.Context, d journal.Directory) bool {
 			break
 		}
 		if r.verifier.leasesDue() {
-			d.Least, d.Leased = d.Least-d.Leased, 0
+			d.Min, d.Leased = d.Min-d.Leased, 0
 		}
 		n := int64(len(keys))
-		if n >= d.Least && n <= d.Most {
+		if n >= d.Min && n <= d.Max {
 			return true
 		}
 		if !r.awaitFresh() {
-			want := fmt.Sprint(d.Least)
-			if d.Most > d.Least {
-				want = fmt.Sprintf("%d to %d", d.Least, d.Most)
+			want := fmt.Sprint(d.Min)
+			if d.Max > d.Min {
+				want = fmt.Sprintf("%d to %d", d.Min, d.Max)
 			}
 			r.found.violate(fmt.Sprintf("%s lists %d keys instead of %s", d.Prefix, n, want))
 			return true
@@ -258,12 +258,12 @@ func nameValue(value []byte) string {
 
 // nameWrites names the last acknowledged writes of a key.
 func nameWrites(key journal.Key) string {
-	const most = 4
+	const maximum = 4
 	var names []string
-	for _, w := range key.Values[:min(key.Acknowledged, most)] {
+	for _, w := range key.Values[:min(key.Acknowledged, maximum)] {
 		names = append(names, fmt.Sprintf("thread %d's write %d", w.Thread, w.Number))
 	}
-	if key.Acknowledged > most {
+	if key.Acknowledged > maximum {
 		names = append(names, "another concurrent write")
 	}
 	return strings.Join(names, " or ")

@@ -9,9 +9,9 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 )
 
-// sparesMost is the number of spare sessions of a read-back. An existing cluster gets only one,
+// maxSpares is the number of spare sessions of a read-back. An existing cluster gets only one,
 // because its connections are limited.
-const sparesMost = 8
+const maxSpares = 8
 
 // spare is a new session for readers whose own sessions no longer work. A store that has lost writes may
 // refuse exactly the sessions that have seen them, as ZooKeeper does. It is opened on first use.
@@ -25,7 +25,7 @@ type spare struct {
 }
 
 func (v *verifier) newSpares() []*spare {
-	n := sparesMost
+	n := maxSpares
 	if v.Setup.External {
 		n = 1
 	}

@@ -17,7 +17,7 @@ import (
 const (
 	freshnessReads  = 256 << 10
 	freshnessWrites = 128 << 10
-	freshnessLeast  = 64 // per thread
+	minFreshness    = 64 // per thread
 )
 
 // measuresFreshness reports whether a measured phase reads and overwrites keys.
@@ -50,7 +50,7 @@ func (e *engine) capacityByGroup(total int, recorded func(sample.Op) bool) map[s
 		}
 	}
 	for name := range capacities {
-		capacities[name] = max(total/max(threads, 1), freshnessLeast)
+		capacities[name] = max(total/max(threads, 1), minFreshness)
 	}
 	return capacities
 }

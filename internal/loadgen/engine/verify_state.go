@@ -14,9 +14,9 @@ import (
 // Size limits of the ledgers. A ledger tracks the writes to a sample of keys. Verification
 // checks that watchers received the last change of each sampled key.
 const (
-	ledgerRoom      = 8 << 10 // keys across all threads
-	ledgerRoomLeast = 64      // smallest capacity per thread
-	keyRoom         = 96      // longest key in a ledger or a history, in bytes, unless the workload sets a greater length
+	ledgerRoom    = 8 << 10 // keys across all threads
+	minLedgerRoom = 64      // smallest capacity per thread
+	keyRoom       = 96      // longest key in a ledger or a history, in bytes, unless the workload sets a greater length
 )
 
 // memory is a thread's verification state.
@@ -47,10 +47,10 @@ func (e *engine) remembering() {
 			w.journal = journal.New(e.journaled().Of(w.group.Group))
 		}
 		if e.Load.Watchers() > 0 {
-			w.written = ledger.New(e.Seed, max(ledgerRoom/e.Threads, ledgerRoomLeast), longest)
+			w.written = ledger.New(e.Seed, max(ledgerRoom/e.Threads, minLedgerRoom), longest)
 		}
 		if e.recordsHistories() {
-			w.history = ophistory.New(e.Seed, max(historyRoom/e.Threads, historyRoomLeast), longest)
+			w.history = ophistory.New(e.Seed, max(historyRoom/e.Threads, minHistoryRoom), longest)
 			w.history.WritesOnly = e.readsLate()
 		}
 	}

@@ -56,31 +56,31 @@ func (on *watching) received() *received {
 	}
 	expected := ledger.Expect(on.ledgers())
 	var of *audience
-	var least, most int64
+	var minimum, maximum int64
 	for i, w := range on.watchers {
 		if w.audience != of {
 			of = w.audience
 			changes := on.changes(of)
-			least, most = changes.Acknowledged, changes.Acknowledged+changes.Doubtful
+			minimum, maximum = changes.Acknowledged, changes.Acknowledged+changes.Doubtful
 		}
-		h.Uneven = h.Uneven || i > 0 && least != h.Changes
-		h.Changes = max(h.Changes, least)
+		h.Uneven = h.Uneven || i > 0 && minimum != h.Changes
+		h.Changes = max(h.Changes, minimum)
 		told, missed := w.told.Load(), w.missed.Load()
 		h.Told, h.Missed = h.Told+told, h.Missed+missed
-		short := !coalesces && told+missed < least
+		short := !coalesces && told+missed < minimum
 		key := w.behind(expected)
 		switch {
 		case w.disorder != "":
 			violate("watcher %d: %s", w.number, w.disorder)
-		case told+missed > most:
-			violate("watcher %d received %d events and missed %d, but there were only %d changes", w.number, told, missed, most)
+		case told+missed > maximum:
+			violate("watcher %d received %d events and missed %d, but there were only %d changes", w.number, told, missed, maximum)
 		case on.hasFaults && w.broke.Load(): // the driver reported the end; the gap already counts as missed events
 			continue
 		case w.broke.Load() && (short || key != ""): // the store owes no events to a watch that has ended
-			h.Ended = fmt.Sprintf("watcher %d lost its connection, or the store cancelled its watch, after %d of %d events", w.number, told, least)
+			h.Ended = fmt.Sprintf("watcher %d lost its connection, or the store cancelled its watch, after %d of %d events", w.number, told, minimum)
 			continue
 		case short:
-			violate("watcher %d received %d events and is known to have missed %d, but %d changes were acknowledged", w.number, told, missed, least)
+			violate("watcher %d received %d events and is known to have missed %d, but %d changes were acknowledged", w.number, told, missed, minimum)
 		}
 		if key != "" {
 			violate("watcher %d did not receive the last change of %s", w.number, key)

@@ -65,7 +65,7 @@ func (e *engine) watchWarmUp(phase load.Phase, encoder *encoder, end func()) *wa
 	offered := e.Load.Offered(phase, e.Threads)
 	w := &warmUp{
 		Auto: *phase.Auto, began: e.began, end: end,
-		width:  min(max(phase.Auto.Least/steadyFewest, finestWindow), steadyWindow),
+		width:  min(max(phase.Auto.Min/steadyFewest, finestWindow), steadyWindow),
 		weight: float64(active) / float64(min(active, e.own.Threads)),
 		open:   offered > 0,
 		slow:   offered > 0 && offered*phase.For.Seconds() < float64(phase.Auto.Ops),
@@ -111,7 +111,7 @@ func (w *warmUp) advance(until time.Duration) {
 		w.speeds = append(w.speeds, float64(completed.ops)/float64(max(completed.latency, 1)))
 		w.percentileSpeeds = append(w.percentileSpeeds, completed.percentileSpeed(w.Percent))
 		w.slope = latestSlope(w.examined(w.speeds))
-		if w.judged() < w.Least {
+		if w.judged() < w.Min {
 			continue
 		}
 		steady := w.slope.levelled() || w.Brief && w.showsNoTrend()
@@ -153,8 +153,8 @@ func (w *warmUp) outcome(at time.Duration) driver.Incident {
 		why = "it was shortened to save the cluster's storage"
 	case w.ops() < w.Ops:
 		why = fmt.Sprintf("the server needs %s to warm up, but received only %s", format.Count(int(w.Ops), "operation"), format.Integer(w.ops()))
-	case w.judged() < w.Least:
-		why = "the minimum warm-up time is " + format.ExactDuration(w.Least)
+	case w.judged() < w.Min:
+		why = "the minimum warm-up time is " + format.ExactDuration(w.Min)
 	case w.latencyFalls():
 		why = "latency was still falling"
 	case w.open && !w.sustained():

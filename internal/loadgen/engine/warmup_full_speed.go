@@ -175,7 +175,7 @@ type fullSpeedTotal struct {
 // followFullSpeed consumes the events of the inner engine, and reports its progress as that of a stage.
 func (e *engine) followFullSpeed(ctx context.Context, index int, inner *engine) (total fullSpeedTotal) {
 	total.outcome = driver.Incident{Kind: record.WarmUpNotSteady, Detail: "without an outcome"}
-	priming, stopPriming := context.WithTimeout(ctx, e.Load.FullSpeed.Phase().Auto.Least*2/3)
+	priming, stopPriming := context.WithTimeout(ctx, e.Load.FullSpeed.Phase().Auto.Min*2/3)
 	var primers sync.WaitGroup
 	defer primers.Wait()
 	defer stopPriming()

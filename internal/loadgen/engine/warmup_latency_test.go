@@ -28,10 +28,10 @@ func TestAWarmUpWaitsUntilItsPercentileStopsFalling(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			ended := false
-			auto := load.Auto{Least: load.WarmUpLeast, Brief: true, Percent: c.percent, Op: c.op}
+			auto := load.Auto{Min: load.MinWarmUp, Brief: true, Percent: c.percent, Op: c.op}
 			w := &warmUp{Auto: auto, width: steadyWindow, weight: 1, end: func() { ended = true }}
 			var at time.Duration
-			for ; !ended && at < load.WarmUpMost; at += steadyWindow {
+			for ; !ended && at < load.MaxWarmUp; at += steadyWindow {
 				samples := []sample.Sample{{Op: sample.OpSet, Intended: int64(at), Start: int64(at), Latency: 1e6}}
 				for i := range 20 {
 					delay := time.Millisecond
@@ -51,7 +51,7 @@ func TestAWarmUpWaitsUntilItsPercentileStopsFalling(t *testing.T) {
 }
 
 func TestABriefOpenLoopOutwaitsNoiseButNotATrend(t *testing.T) {
-	const patience = steadyPatience * load.WarmUpLeast
+	const patience = steadyPatience * load.MinWarmUp
 	for name, c := range map[string]struct {
 		growth float64 // of the speed in each second
 		ends   bool
@@ -61,7 +61,7 @@ func TestABriefOpenLoopOutwaitsNoiseButNotATrend(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			ended := false
-			w := &warmUp{Auto: load.Auto{Least: load.WarmUpLeast, Brief: true}, open: true, width: steadyWindow, weight: 1, end: func() { ended = true }}
+			w := &warmUp{Auto: load.Auto{Min: load.MinWarmUp, Brief: true}, open: true, width: steadyWindow, weight: 1, end: func() { ended = true }}
 			var at time.Duration
 			for ; !ended && at < patience+time.Second; at += steadyWindow {
 				noise := []float64{1, 3}[at/steadyWindow%2]

@@ -21,9 +21,9 @@ func TestWarmUpSendsTheReadsOfVerification(t *testing.T) {
 		verify load.Verify
 		primes bool
 	}{
-		{"automatic warm-up", &load.Auto{Least: 100 * time.Millisecond}, load.VerifyReadBack, true},
+		{"automatic warm-up", &load.Auto{Min: 100 * time.Millisecond}, load.VerifyReadBack, true},
 		{"short fixed warm-up", nil, load.VerifyReadBack, false},
-		{"no verification", &load.Auto{Least: 100 * time.Millisecond}, load.VerifyNone, false},
+		{"no verification", &load.Auto{Min: 100 * time.Millisecond}, load.VerifyNone, false},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			w := inOrder(measuredKeys, sample.OpCreate)

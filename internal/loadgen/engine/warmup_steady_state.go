@@ -96,7 +96,7 @@ func (s slope) trendless() bool { return s.err <= steadyErr && !s.significant() 
 // showsNoTrend reports whether a brief warm-up may end. The few requests of an open loop may never be
 // precise enough for that, so after some time it is enough that the store keeps up and has no clear trend.
 func (w *warmUp) showsNoTrend() bool {
-	outwaited := w.open && w.judged() >= steadyPatience*w.Least && w.sustained()
+	outwaited := w.open && w.judged() >= steadyPatience*w.Min && w.sustained()
 	return w.slope.trendless() || outwaited && !w.slope.significant()
 }
 

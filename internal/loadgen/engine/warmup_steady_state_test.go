@@ -24,7 +24,7 @@ func simulate(seed uint64, auto load.Auto, curve func(float64) float64, noise, k
 	w := &warmUp{Auto: auto, width: steadyWindow, weight: 1, end: func() { ended = true }}
 	off := random.NormFloat64()
 	var at time.Duration
-	for ; !ended && at < load.WarmUpMost; at += steadyWindow {
+	for ; !ended && at < load.MaxWarmUp; at += steadyWindow {
 		off = keeps*off + math.Sqrt(1-keeps*keeps)*random.NormFloat64()
 		latency := int64(1e9 / (curve(at.Seconds()) * math.Exp(noise*off)))
 		w.observe([]sample.Sample{{Start: int64(at), Latency: latency, Op: sample.OpSet}})
@@ -39,7 +39,7 @@ func TestSteadyStateDetection(t *testing.T) {
 	flat := func(float64) float64 { return 2000 }
 	// ZooKeeper on two cores went from 1,190 to 3,840 operations a second in 24 s.
 	zooKeeper := func(at float64) float64 { return 1190 + (3840-1190)*min(at, 24)/24 }
-	usual, compiled := load.Auto{Least: load.WarmUpLeast}, load.Auto{Least: 15 * s}
+	usual, compiled := load.Auto{Min: load.MinWarmUp}, load.Auto{Min: 15 * s}
 	for _, c := range []struct {
 		name         string
 		auto         load.Auto
@@ -85,11 +85,11 @@ func TestSteadyStateIsNotFoundInASlowClimb(t *testing.T) {
 		accepted    int     // at most, within 20 s
 		median      time.Duration
 	}{
-		{0.2, 0.02, 33, load.WarmUpMost},
-		{0.4, 0.05, 33, load.WarmUpMost},
-		{0.8, 0.02, 0, load.WarmUpMost},
-		{0.8, 0.05, 3, load.WarmUpMost},
-		{0.8, 0.10, 33, load.WarmUpMost},
+		{0.2, 0.02, 33, load.MaxWarmUp},
+		{0.4, 0.05, 33, load.MaxWarmUp},
+		{0.8, 0.02, 0, load.MaxWarmUp},
+		{0.8, 0.05, 3, load.MaxWarmUp},
+		{0.8, 0.10, 33, load.MaxWarmUp},
 		{0, 0.01, trials, 5 * time.Second},
 		{0, 0.02, trials, 7 * time.Second},
 		{0, 0.05, trials, 8 * time.Second},
@@ -98,7 +98,7 @@ func TestSteadyStateIsNotFoundInASlowClimb(t *testing.T) {
 	} {
 		var ends []time.Duration
 		for seed := range uint64(trials) {
-			_, at := simulate(seed, load.Auto{Least: load.WarmUpLeast}, func(at float64) float64 { return 1000 * (1 + c.rise*min(at, 40)/40) }, c.noise, 0)
+			_, at := simulate(seed, load.Auto{Min: load.MinWarmUp}, func(at float64) float64 { return 1000 * (1 + c.rise*min(at, 40)/40) }, c.noise, 0)
 			ends = append(ends, at)
 		}
 		slices.Sort(ends)
@@ -114,7 +114,7 @@ func TestOnlyASmallAndPreciseChangeIsCalledSteady(t *testing.T) {
 	kinds := map[string]int{}
 	for seed := range uint64(300) {
 		fall, noise := 0.01*float64(seed%3), 0.03*float64(seed%10)
-		w, at := simulate(seed, load.Auto{Least: load.WarmUpLeast}, func(at float64) float64 { return 1000 * math.Exp(-fall*at) }, noise, 0.3)
+		w, at := simulate(seed, load.Auto{Min: load.MinWarmUp}, func(at float64) float64 { return 1000 * math.Exp(-fall*at) }, noise, 0.3)
 		kind := string(w.outcome(at).Kind)
 		kinds[kind]++
 		if s := w.slope; kind == record.WarmUpSteady && (math.Abs(s.gain) > 0.1 || s.err > 0.1) || kind == record.WarmUpNoRise && s.gain < -0.2 {
@@ -134,10 +134,10 @@ func TestWarmUpOutcome(t *testing.T) {
 		kind, detail string
 		ends         time.Duration
 	}{
-		{load.Auto{Least: 4 * time.Second, Ops: 40}, flat, record.WarmUpSteady, "throughput changed by", 10 * time.Second},
-		{load.Auto{Least: 4 * time.Second, Ops: 1000}, flat, record.WarmUpNotSteady, "needs 1,000 operations to warm up, but received only 360", load.WarmUpMost},
-		{load.Auto{Least: time.Hour}, flat, record.WarmUpNotSteady, "the minimum warm-up time is", load.WarmUpMost},
-		{load.Auto{Least: 4 * time.Second}, func(at float64) float64 { return 1000 * math.Pow(1.02, at) }, record.WarmUpNotSteady, "throughput changed by +35 %", load.WarmUpMost},
+		{load.Auto{Min: 4 * time.Second, Ops: 40}, flat, record.WarmUpSteady, "throughput changed by", 10 * time.Second},
+		{load.Auto{Min: 4 * time.Second, Ops: 1000}, flat, record.WarmUpNotSteady, "needs 1,000 operations to warm up, but received only 360", load.MaxWarmUp},
+		{load.Auto{Min: time.Hour}, flat, record.WarmUpNotSteady, "the minimum warm-up time is", load.MaxWarmUp},
+		{load.Auto{Min: 4 * time.Second}, func(at float64) float64 { return 1000 * math.Pow(1.02, at) }, record.WarmUpNotSteady, "throughput changed by +35 %", load.MaxWarmUp},
 	} {
 		w, at := simulate(1, c.auto, c.curve, 0, 0)
 		if got := w.outcome(at); at != c.ends || string(got.Kind) != c.kind || !strings.Contains(got.Detail, c.detail) {
@@ -158,8 +158,8 @@ func TestAChangeOfSpeedIsRelativeToItsStart(t *testing.T) {
 		}
 	}
 	collapse := func(at float64) float64 { return 2000 / (1 + 20*math.Floor(at/80)) }
-	w, at := simulate(1, load.Auto{Least: time.Hour}, collapse, 0.1, 0)
-	w.Least = 0
+	w, at := simulate(1, load.Auto{Min: time.Hour}, collapse, 0.1, 0)
+	w.Min = 0
 	var percent float64
 	_, rest, _ := strings.Cut(w.outcome(at).Detail, "changed by ")
 	if _, err := fmt.Sscan(rest, &percent); err != nil || w.slope.gain > -1 || percent <= -100 || percent > -90 {
@@ -172,12 +172,12 @@ func TestAWarmUpDoesNotWaitForOperationsThatCannotArrive(t *testing.T) {
 	e.Load, e.Threads, e.own.Threads = new(load.Load), 2, 2
 	for rate, wantEnded := range map[float64]bool{4: true, 400: false} {
 		ended := false
-		phase := load.Phase{For: time.Minute, Rate: rate, Auto: &load.Auto{Least: 4 * time.Second, Ops: 1000}}
+		phase := load.Phase{For: time.Minute, Rate: rate, Auto: &load.Auto{Min: 4 * time.Second, Ops: 1000}}
 		w := e.watchWarmUp(phase, &encoder{}, func() { ended = true })
-		for at := time.Duration(0); at < phase.Auto.Least; at += steadyWindow {
+		for at := time.Duration(0); at < phase.Auto.Min; at += steadyWindow {
 			w.observe([]sample.Sample{{Start: int64(at), Latency: 1000, Op: sample.OpSet}})
 		}
-		if got := w.outcome(phase.Auto.Least); ended != wantEnded || got.Kind != record.WarmUpNotSteady {
+		if got := w.outcome(phase.Auto.Min); ended != wantEnded || got.Kind != record.WarmUpNotSteady {
 			t.Errorf("at %g a second: ended %t with %+v", rate, ended, got)
 		}
 	}
@@ -196,7 +196,7 @@ func TestNoisyWarmUpIsAcceptedOnlyIfItAchievesAFixedRate(t *testing.T) {
 		{"getting faster", true, 0, 0.4, record.WarmUpNotSteady, "speed (1 / service time) changed by +"},
 		{"closed loop", false, 0, 0, record.WarmUpNotSteady, "throughput changed by"},
 	} {
-		w := &warmUp{Auto: load.Auto{Least: 4 * time.Second}, width: steadyWindow, weight: 1, open: c.open, end: func() {}}
+		w := &warmUp{Auto: load.Auto{Min: 4 * time.Second}, width: steadyWindow, weight: 1, open: c.open, end: func() {}}
 		for at := time.Duration(0); at < length; at += steadyWindow {
 			noise := []float64{1, 20}[at/steadyWindow%2]
 			latency := int64(1e6 * noise * math.Exp(-c.speedUp*at.Seconds()))
@@ -210,7 +210,7 @@ func TestNoisyWarmUpIsAcceptedOnlyIfItAchievesAFixedRate(t *testing.T) {
 
 func TestAWarmUpThatOnlyFailsEndsAtItsMinimum(t *testing.T) {
 	ended := false
-	w := &warmUp{Auto: load.Auto{Least: time.Second}, width: steadyWindow, weight: 1, end: func() { ended = true }}
+	w := &warmUp{Auto: load.Auto{Min: time.Second}, width: steadyWindow, weight: 1, end: func() { ended = true }}
 	w.observe([]sample.Sample{{Latency: 1, Op: sample.OpSet, Status: sample.Timeout}})
 	w.advance(time.Second)
 	if got := w.outcome(time.Second); !ended || got.Kind != record.WarmUpNotSteady || !strings.HasSuffix(got.Detail, "no operation succeeded") {
@@ -220,13 +220,13 @@ func TestAWarmUpThatOnlyFailsEndsAtItsMinimum(t *testing.T) {
 
 func TestABriefWarmUpWaitsOnlyForAClearClimb(t *testing.T) {
 	const trials = 100
-	brief := load.Auto{Least: load.WarmUpLeast, Brief: true}
+	brief := load.Auto{Min: load.MinWarmUp, Brief: true}
 	flat := func(float64) float64 { return 2000 }
 	climbing := func(at float64) float64 { return 1000 * math.Pow(1.15, min(at, 12)) }
 	atMinimum := 0
 	for seed := range uint64(trials) {
 		w, at := simulate(seed, brief, flat, 0.1, 0)
-		if at == brief.Least {
+		if at == brief.Min {
 			atMinimum++
 		}
 		if w.outcome(at).Kind == record.WarmUpNotSteady {

@@ -194,7 +194,7 @@ func (w *watcher) record(write writeTimes, end time.Duration, status sample.Stat
 // setWatches establishes the watches of a phase's local watchers. They see every change
 // made after it returns.
 func (e *engine) setWatches(ctx context.Context, phase load.Phase) error {
-	n, room := phase.Watchers, acksMost
+	n, room := phase.Watchers, maxAcks
 	if phase.Faulty { // watchers may lag far behind
 		room = acksTotal
 	}

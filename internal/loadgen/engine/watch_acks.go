@@ -10,8 +10,8 @@ import (
 
 const (
 	acksTotal      = 1 << 20 // maximum number of acknowledgement times kept across all threads
-	acksMost       = 1 << 14 // maximum kept per thread
-	acksLeast      = 1 << 8  // minimum kept per thread; a watcher that lags by more writes than are kept cannot measure its latency
+	maxAcks        = 1 << 14 // maximum kept per thread
+	minAcks        = 1 << 8  // minimum kept per thread; a watcher that lags by more writes than are kept cannot measure its latency
 	unacknowledged = -1
 )
 
@@ -62,7 +62,7 @@ func (t writeTimes) succeeded() bool { return t.Acknowledged != unacknowledged }
 // newAcks returns a thread's buffer for up to `size` writes. The buffer is smaller if
 // there are many threads.
 func newAcks(threads, size int) *acks {
-	for size > acksLeast && size*threads > acksTotal {
+	for size > minAcks && size*threads > acksTotal {
 		size /= 2
 	}
 	return &acks{slots: make([]ack, size)}

@@ -9,7 +9,7 @@ import (
 
 func TestOnlyAFailedWriteMayArriveOutOfOrder(t *testing.T) {
 	values := load.NewGenerator(&load.Load{Values: load.Values{Size: 8}}, 1, 0, 1, "/b")
-	written := newAcks(1, acksLeast)
+	written := newAcks(1, minAcks)
 	written.put(0, noTimes)
 	written.put(1, writeTimes{Acknowledged: 10})
 	written.put(2, writeTimes{Acknowledged: 20})

@@ -6,8 +6,8 @@ import (
 	"time"
 )
 
-// mostQueued exceeds the accept backlog of a Java server, which is 50.
-const mostQueued = 128
+// maxQueued exceeds the accept backlog of a Java server, which is 50.
+const maxQueued = 128
 
 // LeaderFailed tells the clients' group that the leader at an endpoint has failed. It does not block.
 //
@@ -24,7 +24,7 @@ func (l *Library) LeaderFailed(endpoint string) {
 // fillBacklog connects until that fails, and reports whether it did. A closed connection stays in the backlog.
 func fillBacklog(ctx context.Context, endpoint string) (full bool) {
 	dialer := net.Dialer{Timeout: time.Second}
-	for range mostQueued {
+	for range maxQueued {
 		conn, err := dialer.DialContext(ctx, "tcp", endpoint)
 		if err != nil {
 			return true

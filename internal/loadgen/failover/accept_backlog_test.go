@@ -31,7 +31,7 @@ func TestOnlyASilentLeadersBacklogIsFilled(t *testing.T) {
 			queued++
 		}
 		leader.Close()
-		if (queued > 0) != silent || queued > mostQueued || l.leaderAccepts.Load() != (queued == mostQueued) {
+		if (queued > 0) != silent || queued > maxQueued || l.leaderAccepts.Load() != (queued == maxQueued) {
 			t.Errorf("silent %v: %d connections were queued, and the leader counts as accepting: %v", silent, queued, l.leaderAccepts.Load())
 		}
 	}

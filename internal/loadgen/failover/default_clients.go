@@ -21,7 +21,7 @@ import (
 // turns, which lets a single client that is stuck show within [load.FailoverCalm].
 const (
 	fewestClients = 50
-	mostClients   = 200
+	maxClients    = 200
 	requestEvery  = 5 * time.Millisecond
 	writeEvery    = 11 // requests
 	valueSize     = 100
@@ -172,7 +172,7 @@ func newGroup(about driver.Library, setup driver.Setup, r LibraryRequest, name s
 		silent:  r.Silent,
 		key:     fmt.Sprintf("%s/failover-%s-%d", setup.Root(), name, time.Now().UnixNano()),
 		value:   make([]byte, valueSize),
-		clients: make([]driver.LibraryClient, min(max(r.Members, fewestClients), mostClients)),
+		clients: make([]driver.LibraryClient, min(max(r.Members, fewestClients), maxClients)),
 	}
 	l.life, l.stop = context.WithCancel(context.Background())
 	return l

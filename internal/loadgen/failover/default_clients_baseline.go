@@ -15,7 +15,7 @@ import (
 const Baseline = 2 * load.FailoverStall
 
 // baselineRound is the time in which each client of the largest group sends a request.
-const baselineRound = mostClients * requestEvery
+const baselineRound = maxClients * requestEvery
 
 // inBaseline reports whether a request that was due at a time after the fault had to be served before it. Later
 // requests may have been in flight.

@@ -103,8 +103,8 @@ func (l *Library) observeAfter(ctx context.Context, r LibraryRequest, failed tim
 	return report, err
 }
 
-func (l *Library) observe(ctx context.Context, r LibraryRequest, failed time.Time, least time.Duration, present presence) (LibraryReport, error) {
-	report, err := l.awaitRecovery(ctx, r, failed, least)
+func (l *Library) observe(ctx context.Context, r LibraryRequest, failed time.Time, minimum time.Duration, present presence) (LibraryReport, error) {
+	report, err := l.awaitRecovery(ctx, r, failed, minimum)
 	if err != nil {
 		return report, err
 	}
@@ -115,8 +115,8 @@ func (l *Library) observe(ctx context.Context, r LibraryRequest, failed time.Tim
 	return report, nil
 }
 
-func (l *Library) awaitRecovery(ctx context.Context, r LibraryRequest, failed time.Time, least time.Duration) (LibraryReport, error) {
-	limit := r.Outage + max(Observation(l.about.SessionTimeout, l.timeout), least)
+func (l *Library) awaitRecovery(ctx context.Context, r LibraryRequest, failed time.Time, minimum time.Duration) (LibraryReport, error) {
+	limit := r.Outage + max(Observation(l.about.SessionTimeout, l.timeout), minimum)
 	report := LibraryReport{Library: l.about, Members: len(l.members), BackIsDue: true}
 	for {
 		observed := time.Since(failed)

@@ -108,7 +108,7 @@ func TestPlantedOutagesAreFoundWhateverTheTimeout(t *testing.T) {
 func TestUnusualOutages(t *testing.T) {
 	for name, c := range map[string]struct {
 		latency, delay, outage time.Duration
-		least, most            time.Duration
+		min, max               time.Duration
 		ended                  bool
 	}{
 		"none":        {5 * ms, 0, 0, 5 * ms, 5 * ms, true},
@@ -117,7 +117,7 @@ func TestUnusualOutages(t *testing.T) {
 		"no failover": {5 * ms, 0, time.Hour, 10_001 * ms, 10_050 * ms, false},
 	} {
 		got, ended := planted{latency: c.latency}.measure(t, c.delay, c.outage, time.Second, 10*time.Second)
-		if ended != c.ended || got < c.least || got > c.most {
+		if ended != c.ended || got < c.min || got > c.max {
 			t.Errorf("%s: got %v, ended %v", name, got, ended)
 		}
 	}

@@ -11,13 +11,13 @@ func TestASlowInjectionIsNoOutage(t *testing.T) {
 	const limit = 5 * time.Second
 	for name, c := range map[string]struct {
 		signal, injection, outage time.Duration
-		least, most               time.Duration
+		min, max                  time.Duration
 	}{
-		"a quick kill":                  {injection: 5 * ms, outage: 30 * ms, least: 30 * ms, most: 30 * ms},
-		"processes that exit slowly":    {injection: 2000 * ms, outage: 300 * ms, least: 300 * ms, most: 300 * ms},
-		"an outage that lasts longer":   {injection: 2000 * ms, outage: 3000 * ms, least: 3000 * ms, most: 3000 * ms},
-		"a signal that arrives late":    {signal: 1950 * ms, injection: 2000 * ms, outage: 1000 * ms, least: 1000*ms - confirmEvery, most: 1000 * ms},
-		"a store that never comes back": {injection: 2000 * ms, outage: time.Hour, least: limit, most: limit + attemptEvery},
+		"a quick kill":                  {injection: 5 * ms, outage: 30 * ms, min: 30 * ms, max: 30 * ms},
+		"processes that exit slowly":    {injection: 2000 * ms, outage: 300 * ms, min: 300 * ms, max: 300 * ms},
+		"an outage that lasts longer":   {injection: 2000 * ms, outage: 3000 * ms, min: 3000 * ms, max: 3000 * ms},
+		"a signal that arrives late":    {signal: 1950 * ms, injection: 2000 * ms, outage: 1000 * ms, min: 1000*ms - confirmEvery, max: 1000 * ms},
+		"a store that never comes back": {injection: 2000 * ms, outage: time.Hour, min: limit, max: limit + attemptEvery},
 	} {
 		synctest.Test(t, func(t *testing.T) {
 			failed := time.Now()
@@ -35,7 +35,7 @@ func TestASlowInjectionIsNoOutage(t *testing.T) {
 			defer timer.Stop()
 			time.Sleep(c.injection)
 			got, ended, err := timer.Wait()
-			if got < c.least || got > c.most || ended != (c.outage < limit) || err != nil {
+			if got < c.min || got > c.max || ended != (c.outage < limit) || err != nil {
 				t.Errorf("%s: got %v, ended %v, %v", name, got, ended, err)
 			}
 		})

@@ -26,8 +26,8 @@ const (
 	longestAttempt  = shortestAttempt << doublings
 )
 
-// mostAttempts limits the attempts in flight if a driver does not abort them.
-const mostAttempts = 256
+// maxAttempts limits the attempts in flight if a driver does not abort them.
+const maxAttempts = 256
 
 // Probe is a client that retries promptly. It shares no connection and no timeout with the load.
 type Probe struct {
@@ -58,8 +58,8 @@ func Open(ctx context.Context, d driver.Driver, setup driver.Setup, leader strin
 		next := slices.Index(setup.Endpoints, leader) + 1
 		setup.Endpoints = slices.Concat(setup.Endpoints[next:], setup.Endpoints[:next])
 	}
-	p := &Probe{key: []byte(setup.Root() + "/failover-probe"), inFlight: make(chan struct{}, mostAttempts)}
-	p.readers = make(chan driver.Session, mostAttempts)
+	p := &Probe{key: []byte(setup.Root() + "/failover-probe"), inFlight: make(chan struct{}, maxAttempts)}
+	p.readers = make(chan driver.Session, maxAttempts)
 	for number, endpoint := range setup.Endpoints {
 		if endpoint != leader {
 			p.survivors = append(p.survivors, number)

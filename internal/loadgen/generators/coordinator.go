@@ -22,7 +22,7 @@ const (
 	startsInTrips   = 4 // round trips
 	startsInThreads = 5 * time.Microsecond
 
-	spreadMost = 0.01 // start or stop skew above this fraction of a phase triggers a warning
+	maxSpread = 0.01 // start or stop skew above this fraction of a phase triggers a warning
 )
 
 // coordinator coordinates the members through the phases.
@@ -234,7 +234,7 @@ func (c *coordinator) compare(phase int, overs []protocol.Over) {
 	if stage.Warmup {
 		return
 	}
-	worth := func(d time.Duration) bool { return float64(d) > spreadMost*float64(took) }
+	worth := func(d time.Duration) bool { return float64(d) > maxSpread*float64(took) }
 	if spread := last.Began - first.Began + 2*unsure; worth(spread) {
 		fraction := float64(spread) / float64(took)
 		c.streams.warn(warning.GeneratorsStartSkew.New(warning.Phase(stage.Name), warning.Duration("skew_ns", spread), warning.Fraction(fraction)))

@@ -21,7 +21,7 @@ func TestFullSpeedUsesTheSessionsOfTheRunAndChangesNoneOfItsOperations(t *testin
 		return &load.Load{Name: "n", Version: 1, Keys: keys, Values: load.Values{Size: size}, Phases: []load.Phase{fill, p}}
 	}
 	const length = 100 * time.Millisecond
-	fast := withPhase(8, load.Phase{Name: "warm-up", Warmup: true, For: length, Auto: &load.Auto{Least: length}, Mix: shares(sample.OpSet)})
+	fast := withPhase(8, load.Phase{Name: "warm-up", Warmup: true, For: length, Auto: &load.Auto{Min: length}, Mix: shares(sample.OpSet)})
 	// operations returns those on the workload's keys by session, and the sessions that wrote at full speed.
 	operations := func(generators int, f *load.FullSpeed) (own map[int][]string, warmed []int) {
 		l := withPhase(200, load.Phase{Name: "mix", Ops: 20, Mix: shares(sample.OpSet, sample.OpGet)})

@@ -170,7 +170,7 @@ func execute(t *testing.T, d driver.Driver, n int, r protocol.RunRequest) (*run,
 		l.Members = append(l.Members, generators.Member{Name: fmt.Sprint("client-", i+1), Generator: drivertest.Serve(t, d)})
 	}
 	l.Clocks = func(c generators.Clock) {
-		if c.Ahead.Least > 0 || c.Ahead.Most < 0 || c.RoundTrip <= 0 { // both sides read the same clock
+		if c.Ahead.Min > 0 || c.Ahead.Max < 0 || c.RoundTrip <= 0 { // both sides read the same clock
 			t.Errorf("of a clock that is right it is said: %+v", c)
 		}
 	}

@@ -34,17 +34,17 @@ type ClockProbe struct {
 func (p ClockProbe) RoundTrip() time.Duration { return (p.Received - p.Sent) - (p.Answered - p.Asked) }
 
 // ClockInterval holds the lower and upper bound of a clock offset (remote minus local).
-type ClockInterval struct{ Least, Most time.Duration }
+type ClockInterval struct{ Min, Max time.Duration }
 
 // Middle returns the midpoint, which is the best estimate of the offset.
-func (i ClockInterval) Middle() time.Duration { return i.Least + (i.Most-i.Least)/2 }
+func (i ClockInterval) Middle() time.Duration { return i.Min + (i.Max-i.Min)/2 }
 
 // Off returns the maximum error that results from taking the value `from` as the offset.
-func (i ClockInterval) Off(from time.Duration) time.Duration { return max(i.Most-from, from-i.Least) }
+func (i ClockInterval) Off(from time.Duration) time.Duration { return max(i.Max-from, from-i.Min) }
 
 // Possible reports whether the interval is non-empty. An empty interval means that a clock
 // was stopped or set, or drifts by more than Drift.
-func (i ClockInterval) Possible() bool { return i.Least <= i.Most }
+func (i ClockInterval) Possible() bool { return i.Min <= i.Max }
 
 // unknown is the interval before any probe.
 var unknown = ClockInterval{math.MinInt64 / 4, math.MaxInt64 / 4}
@@ -70,8 +70,8 @@ func (c *ClockComparison) At(now time.Duration) ClockInterval {
 	i := unknown
 	for _, p := range c.probes {
 		drifted := drift(max(now-p.Sent, p.Received-now))
-		i.Most = min(i.Most, p.Asked-p.Sent+drifted)
-		i.Least = max(i.Least, p.Answered-p.Received-drifted)
+		i.Max = min(i.Max, p.Asked-p.Sent+drifted)
+		i.Min = max(i.Min, p.Answered-p.Received-drifted)
 	}
 	return i
 }
@@ -85,9 +85,9 @@ func (c *ClockComparison) Within(from, to time.Duration) ClockInterval {
 		next := c.At(now)
 		// Drift limits how far the offset can move beyond the bounds at the two ends.
 		drifted := drift(now - before)
-		all.Most = max(all.Most, at.Most/2+next.Most/2+drifted/2+1)
-		all.Least = min(all.Least, at.Least/2+next.Least/2-drifted/2-1)
-		all.Most, all.Least = max(all.Most, next.Most), min(all.Least, next.Least)
+		all.Max = max(all.Max, at.Max/2+next.Max/2+drifted/2+1)
+		all.Min = min(all.Min, at.Min/2+next.Min/2-drifted/2-1)
+		all.Max, all.Min = max(all.Max, next.Max), min(all.Min, next.Min)
 		before, at = now, next
 	}
 	for _, p := range c.probes {

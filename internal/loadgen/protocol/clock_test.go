@@ -60,10 +60,10 @@ func TestBoundsContainTrueOffset(t *testing.T) {
 		whole := c.Within(first, o.now)
 		for now, offset := range truth {
 			// Allow for the simulated clock's rounding to nanoseconds.
-			if i := c.At(now); offset < i.Least-1 || offset > i.Most+1 || !i.Possible() {
+			if i := c.At(now); offset < i.Min-1 || offset > i.Max+1 || !i.Possible() {
 				t.Fatalf("seed %d: at %v the offset is %v, and the bounds are %v", seed, now, offset, i)
 			}
-			if offset < whole.Least-1 || offset > whole.Most+1 {
+			if offset < whole.Min-1 || offset > whole.Max+1 {
 				t.Fatalf("seed %d: the offset of %v is not within %v, the bounds for all times", seed, offset, whole)
 			}
 		}
@@ -72,7 +72,7 @@ func TestBoundsContainTrueOffset(t *testing.T) {
 
 func TestBoundsAreRoundTripPlusDrift(t *testing.T) {
 	var c protocol.ClockComparison
-	if i := c.At(0); i.Most < time.Hour || i.Least > -time.Hour {
+	if i := c.At(0); i.Max < time.Hour || i.Min > -time.Hour {
 		t.Errorf("without a probe the bounds are %v", i)
 	}
 	// The remote clock is 1 s ahead. The request takes 1 ms and the response 3 ms.
@@ -82,7 +82,7 @@ func TestBoundsAreRoundTripPlusDrift(t *testing.T) {
 		t.Errorf("the round trip is %v", p.RoundTrip())
 	}
 	i := c.At(2 * time.Second)
-	if want := (protocol.ClockInterval{Least: 996 * time.Millisecond, Most: 1002 * time.Millisecond}); i != want {
+	if want := (protocol.ClockInterval{Min: 996 * time.Millisecond, Max: 1002 * time.Millisecond}); i != want {
 		t.Errorf("2 s later the bounds are %v, want %v", i, want)
 	}
 	if i.Middle() != 999*time.Millisecond || i.Off(i.Middle()) != 3*time.Millisecond || i.Off(time.Second) != 4*time.Millisecond {

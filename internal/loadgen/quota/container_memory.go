@@ -61,7 +61,7 @@ func (r Resource) withinMemory(policy Policy, space *driver.Space, named map[str
 	case r.memory == memoryLimit && !heapFits(heapSize(space, named), stated):
 		// Garbage may already have taken most of the memory, so the smaller budget applies.
 		policy = policy.lowerTo(Policy{Budget: HiddenBudget, MemoryUnknown: true}, space)
-		policy.mostSpare = UnknownBudget
+		policy.maxSpare = UnknownBudget
 	}
 	return policy
 }

@@ -19,7 +19,7 @@ const (
 // closed loops with faults have no known volume, so only the guard bounds them.
 type Volume struct {
 	Fixed     float64 // at the peak of the phases that cannot be shortened
-	Least     float64 // the smallest useful allowance; 0 if no phase can be shortened
+	Min       float64 // the smallest useful allowance; 0 if no phase can be shortened
 	Transient float64 // for writes in flight and the copies of recent writes
 }
 
@@ -37,7 +37,7 @@ func (w Writer) Volume() (v Volume) {
 	weights := Weights(w.Cost, w.Load, w.Load.Phases)
 	for _, phase := range w.Load.Phases {
 		weight, filled := Weight(w.Cost, w.Load, phase), map[string]bool{}
-		var least, inFlight float64
+		var minimum, inFlight float64
 		for _, m := range w.Load.Members(w.Threads) {
 			own, takesPart := phase.Of(m.Name)
 			growth, bytes := w.perOperation(own, m, phase.Auto != nil)
@@ -51,7 +51,7 @@ func (w Writer) Volume() (v Volume) {
 			}
 			filled[m.Owner] = filled[m.Owner] || own.Fill
 			if weight > 0 {
-				least += max(ops, fewestOps*threads) * max(growth, 1)
+				minimum += max(ops, fewestOps*threads) * max(growth, 1)
 				held += 2 * threads * max(growth, 0) // each thread may write again before the phase has ended
 			} else {
 				held = max(held+ops*growth, 0)
@@ -63,7 +63,7 @@ func (w Writer) Volume() (v Volume) {
 			inFlight += threads * (w.Cost.Copies*bytes + float64(w.Cost.Overhead))
 		}
 		if weight > 0 {
-			v.Least = max(v.Least, least*weights/weight)
+			v.Min = max(v.Min, minimum*weights/weight)
 		}
 		if weight == 0 { // otherwise the renewals are a part of the allowance
 			held += float64(phase.LiveClients+ThreadLeases(w.Load, w.Threads)) * w.Cost.LeasePerSecond * plannedTime(phase).Seconds()
@@ -88,7 +88,7 @@ func ThreadLeases(l *load.Load, threads int) (n int) {
 // plannedTime returns the duration of a phase, or 0 if it is unknown. An automatic warm-up counts with its minimum.
 func plannedTime(phase load.Phase) time.Duration {
 	if phase.Auto != nil {
-		return min(phase.Auto.Least, phase.For)
+		return min(phase.Auto.Min, phase.For)
 	}
 	return phase.For
 }
@@ -106,7 +106,7 @@ func plannedOps(own load.Phase, m load.Members, auto *load.Auto) (ops float64, k
 	case own.Ops > 0:
 		return float64(own.Ops) * float64(m.Threads), true
 	case own.Rate > 0 && auto != nil:
-		return own.Offered(m.Threads) * min(auto.Least, own.For).Seconds(), false
+		return own.Offered(m.Threads) * min(auto.Min, own.For).Seconds(), false
 	case own.Rate > 0:
 		return own.Offered(m.Threads) * own.For.Seconds(), true
 	}

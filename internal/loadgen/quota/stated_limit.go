@@ -50,7 +50,7 @@ func defaultPolicy(space *driver.Space, knownStore bool) Policy {
 	case space != nil && space.Limit > 0:
 		return Policy{Limit: space.Limit}
 	case space == nil || !space.Unlimited:
-		return Policy{Budget: HiddenBudget, mostSpare: UnknownBudget}
+		return Policy{Budget: HiddenBudget, maxSpare: UnknownBudget}
 	case knownStore:
 		return Policy{Budget: MachineBudget}
 	}
@@ -94,7 +94,7 @@ func (p Policy) lowerTo(other Policy, space *driver.Space) Policy {
 	if other.Room(space) >= p.Room(space) {
 		return p
 	}
-	other.mostSpare = p.mostSpare
+	other.maxSpare = p.maxSpare
 	other.shared = p.shared || p.Limit > 0
 	return other
 }

@@ -42,8 +42,8 @@ type Policy struct {
 	// MemoryUnknown means that the budget replaces a limit whose memory may not exist.
 	MemoryUnknown bool
 
-	mostSpare int64 // bounds the result of Spare, unless it is 0
-	shared    bool  // the budget has replaced a limit, whose room other clients need too
+	maxSpare int64 // bounds the result of Spare, unless it is 0
+	shared   bool  // the budget has replaced a limit, whose room other clients need too
 }
 
 // Decide returns the policy that a load generator enforces. `space` is nil if the usage is
@@ -92,8 +92,8 @@ func (p Policy) Spare(space *driver.Space, fixed float64) float64 {
 	if p.Limit > 0 || p.shared { // any other budget already leaves room for other clients
 		spare *= FreeShare
 	}
-	if p.mostSpare > 0 {
-		return min(spare, float64(p.mostSpare))
+	if p.maxSpare > 0 {
+		return min(spare, float64(p.maxSpare))
 	}
 	return spare
 }

@@ -77,7 +77,7 @@ func durationOf(value string) time.Duration {
 }
 
 // count is the syntax of a positive number. 0 means unset.
-func count(most int) Syntax {
+func count(maximum int) Syntax {
 	return Syntax{
 		Numeric:  true,
 		Examples: [][]string{{"1", "01", "+1"}, {"2", "0x2", "2.0"}},
@@ -90,8 +90,8 @@ func count(most int) Syntax {
 			return strconv.FormatInt(n, 10), ok
 		},
 		check: func(value string) error {
-			if n := numberOf(value); n < 1 || n > most {
-				return fmt.Errorf("want 1 to %d", most)
+			if n := numberOf(value); n < 1 || n > maximum {
+				return fmt.Errorf("want 1 to %d", maximum)
 			}
 			return nil
 		},

@@ -29,7 +29,7 @@ const (
 	coresHalfBusy  = 0.5
 	// The fractions of the time from which a wait can be the limit: see [Evidence.dominates].
 	nearlyAllTime = 0.85
-	mostOfTime    = 0.6
+	maxOfTime     = 0.6
 	muchOfTime    = 0.25
 	// The fractions of a quota's periods in which throttling limits throughput, and in which it shapes the p99.
 	mostlyThrottled    = 0.5
@@ -49,7 +49,7 @@ func Contended(busy float64) bool { return busy >= coresBusy }
 // UnderPressure is like [Contended], for cores on which some task was waiting for a fraction of the
 // time. Many processes that wake each other queue for the cores in bursts, and the CPU time of the
 // kernel and of the emulated network is not counted as theirs.
-func UnderPressure(busy, waiting float64) bool { return busy >= coresHalfBusy && waiting >= mostOfTime }
+func UnderPressure(busy, waiting float64) bool { return busy >= coresHalfBusy && waiting >= maxOfTime }
 
 // Evidence describes one measured phase. A value is NaN if it is unknown.
 type Evidence struct {
@@ -74,7 +74,7 @@ func (e Evidence) dominates(share float64) bool {
 	case Contended(e.CPU) && share <= e.CPU: // waiting for a core also prolongs a sync
 		return false
 	case math.IsNaN(busyCores):
-		return share >= mostOfTime
+		return share >= maxOfTime
 	}
 	return share >= nearlyAllTime || share >= muchOfTime && share > busyCores/2
 }

@@ -9,7 +9,7 @@ const (
 	threadsBusy = 0.5
 	// Concurrent writes that share a sync take up to twice as long as a single write. A service time
 	// that grows by more than this factor shows a queue inside the store.
-	mostServiceGrowth = 3
+	maxServiceGrowth = 3
 )
 
 // OpenLoop describes threads that execute operations at a fixed rate. A thread executes one
@@ -34,7 +34,7 @@ func (o OpenLoop) Busy() bool { return o.utilization() >= threadsBusy }
 
 // SlowedSince reports whether the store has become much slower than under a lighter load.
 func (o OpenLoop) SlowedSince(light OpenLoop) bool {
-	return o.Service > mostServiceGrowth*light.Service
+	return o.Service > maxServiceGrowth*light.Service
 }
 
 // queue returns the probability that an arrival waits, and the mean wait of those that do. A pool is

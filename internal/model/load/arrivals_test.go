@@ -272,10 +272,10 @@ func TestSeedDeterminesArrivals(t *testing.T) {
 func TestArrivalsAtTheLimits(t *testing.T) {
 	for _, process := range Processes {
 		for _, p := range []Phase{
-			{For: 1, Rate: Limits.Rate.Most, RateTo: Limits.Rate.Least},
-			{For: 7, Rate: Limits.Rate.Most, Active: 1, ActiveTo: 1000, Steps: 1000},
-			{For: math.MaxInt64, Rate: Limits.Rate.Least, RateTo: Limits.Rate.Most},
-			{Ops: 1, Rate: Limits.Rate.Most, Per: PerThread},
+			{For: 1, Rate: Limits.Rate.Max, RateTo: Limits.Rate.Min},
+			{For: 7, Rate: Limits.Rate.Max, Active: 1, ActiveTo: 1000, Steps: 1000},
+			{For: math.MaxInt64, Rate: Limits.Rate.Min, RateTo: Limits.Rate.Max},
+			{Ops: 1, Rate: Limits.Rate.Max, Per: PerThread},
 			{For: time.Hour, Rate: 1, RateTo: 2, Steps: 1000, Active: 1000, ActiveTo: 1},
 		} {
 			p.Arrivals = process

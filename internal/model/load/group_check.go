@@ -18,7 +18,7 @@ func (g Group) Breach() *Breach {
 		rule(groupName.MatchString(g.Name) && len(g.Name) <= maxGroupName, "name",
 			"a group's name should be at most %d lower-case letters, digits and hyphens, starting with a letter", maxGroupName),
 		rule(notOp != nil, "name", "%s is the name of an operation: choose another name", g.Name),
-		within("threads", g.Threads, Span[int64]{0, Limits.Active.Most}),
+		within("threads", g.Threads, Span[int64]{0, Limits.Active.Max}),
 		rule(g.Target == "" || slices.Contains(Aims, g.Target), "target", "target: %q is not one of %s", g.Target, Aims),
 		rule(g.Connection == "" || groupName.MatchString(g.Connection), "connection",
 			"connection: %q should be lower-case letters, digits and hyphens, starting with a letter", g.Connection),
@@ -44,8 +44,8 @@ func (l *Load) GroupsBreach() *Breach {
 	threads, watchers := l.GroupThreads(), l.Watchers()
 	return cmp.Or(
 		rule(threads > 0, "", "every group has 0 threads: give at least one group a thread"),
-		rule(int64(threads) <= Limits.Active.Most, "", "the groups have %d threads in total, and the limit is %d", threads, Limits.Active.Most),
-		rule(int64(watchers) <= Limits.Watchers.Most, "", "the groups have %d watchers in total, and the limit is %d", watchers, Limits.Watchers.Most),
+		rule(int64(threads) <= Limits.Active.Max, "", "the groups have %d threads in total, and the limit is %d", threads, Limits.Active.Max),
+		rule(int64(watchers) <= Limits.Watchers.Max, "", "the groups have %d watchers in total, and the limit is %d", watchers, Limits.Watchers.Max),
 	)
 }
 

@@ -200,8 +200,8 @@ func TestZipfWhenTheKeysGrow(t *testing.T) {
 
 // With extreme parameters, a draw must terminate and return a valid rank.
 func TestZipfExtremes(t *testing.T) {
-	for _, s := range []float64{Limits.Skew.Least, 0.5, 1, 2, 30, Limits.Skew.Most} {
-		for _, n := range []int64{1, 2, 3, Limits.Count.Most} {
+	for _, s := range []float64{Limits.Skew.Min, 0.5, 1, 2, 30, Limits.Skew.Max} {
+		for _, n := range []int64{1, 2, 3, Limits.Count.Max} {
 			g := NewGenerator(&Load{Keys: Keys{Space: SpaceThread, Choose: ChooseZipfian, Skew: s}}, 3, 0, 1, "/b")
 			for range 10_000 {
 				if i := g.steady.choose(n); i < 0 || i >= n {

@@ -46,14 +46,14 @@ const (
 )
 
 // Span is an inclusive range of numbers.
-type Span[T int64 | float64] struct{ Least, Most T }
+type Span[T int64 | float64] struct{ Min, Max T }
 
 // Refuse returns an error text if value is out of range, and "" otherwise.
 func (s Span[T]) Refuse(value T) string {
-	if value >= s.Least && value <= s.Most {
+	if value >= s.Min && value <= s.Max {
 		return ""
 	}
-	return fmt.Sprintf("%s is not between %s and %s", plain(value), plain(s.Least), plain(s.Most))
+	return fmt.Sprintf("%s is not between %s and %s", plain(value), plain(s.Min), plain(s.Max))
 }
 
 // plain formats a number without an exponent.

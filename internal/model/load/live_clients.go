@@ -8,11 +8,11 @@ import (
 )
 
 // LiveClients returns the most live clients that any phase has.
-func (l *Load) LiveClients() (most int) {
+func (l *Load) LiveClients() (maximum int) {
 	for _, p := range l.Phases {
-		most = max(most, p.LiveClients)
+		maximum = max(maximum, p.LiveClients)
 	}
-	return most
+	return maximum
 }
 
 // HoldsLeases reports whether lost leases are counted after the phase. Those are the leases of its

@@ -76,17 +76,17 @@ func (l *Load) Writes() bool {
 
 // Watchers returns how many watchers the load needs in addition to its threads.
 func (l *Load) Watchers() int {
-	most := 0
+	maximum := 0
 	if len(l.Groups) > 0 {
 		for _, m := range l.Members(0) {
-			most += m.Watchers
+			maximum += m.Watchers
 		}
-		return most
+		return maximum
 	}
 	for _, phase := range l.Phases {
-		most = max(most, phase.Watchers)
+		maximum = max(maximum, phase.Watchers)
 	}
-	return most
+	return maximum
 }
 
 // Duration returns the total duration of the timed phases, and whether there are untimed

@@ -29,7 +29,7 @@ type Generator struct {
 	fill       bool
 	filled     int64
 	fillers    int64 // threads that fill the same keys
-	mostKeys   int64 // limit on the keys that the thread owns
+	maxKeys    int64 // limit on the keys that the thread owns
 
 	keys           *keySpace
 	warmup, steady keySpace
@@ -104,9 +104,9 @@ func (g *Generator) StartPhase(index int) {
 		g.keys = &g.warmup
 	}
 	g.keys.rewind()
-	g.mostKeys = math.MaxInt64
+	g.maxKeys = math.MaxInt64
 	if phase.Auto != nil {
-		g.mostKeys = g.keys.next - g.keys.head + int64(max(warmUpKeys, 2*phase.KeysPerTransaction))
+		g.maxKeys = g.keys.next - g.keys.head + int64(max(warmUpKeys, 2*phase.KeysPerTransaction))
 	}
 	g.phase, g.rounds, g.transaction.first = index, 0, 0
 	g.transaction.keys = g.transaction.keys[:phase.KeysPerTransaction]
@@ -119,7 +119,7 @@ func (g *Generator) Follow(other *Generator) {
 	g.steady.head, g.steady.next, g.steady.cursor = other.steady.head, other.steady.next, other.steady.cursor
 	g.warmup.head, g.warmup.next, g.warmup.cursor = other.warmup.head, other.warmup.next, other.warmup.cursor
 	g.filled, g.expires, g.rounds, g.writes = other.filled, other.expires, other.rounds, other.writes
-	g.mostKeys, g.transaction.first = other.mostKeys, other.transaction.first
+	g.maxKeys, g.transaction.first = other.maxKeys, other.transaction.first
 }
 
 // Next chooses the next operation. It returns false when the phase has no key
@@ -220,7 +220,7 @@ func (g *Generator) add() {
 // addOrDelete chooses a new key for op. If the thread has reached its key limit, it
 // chooses a delete operation instead.
 func (g *Generator) addOrDelete(op sample.Op) sample.Op {
-	if g.keys.next-g.keys.head >= g.mostKeys {
+	if g.keys.next-g.keys.head >= g.maxKeys {
 		g.remove()
 		return g.deletion
 	}

@@ -134,9 +134,9 @@ func (p Phase) Breach(l *Load) *Breach {
 			"a transaction of %d keys needs more than the %d shared keys: raise `count`", p.KeysPerTransaction, l.Keys.Count),
 		p.validateFaults(),
 		p.validateUntilRecovered(),
-		rule(!transactions || int64(p.KeysPerTransaction*l.Values.Largest()) <= Limits.Size.Most, "keys-per-transaction",
+		rule(!transactions || int64(p.KeysPerTransaction*l.Values.Largest()) <= Limits.Size.Max, "keys-per-transaction",
 			"a transaction of %d keys can hold %d bytes of values, above the limit of %d: use smaller values or fewer keys",
-			p.KeysPerTransaction, p.KeysPerTransaction*l.Values.Largest(), Limits.Size.Most),
+			p.KeysPerTransaction, p.KeysPerTransaction*l.Values.Largest(), Limits.Size.Max),
 	)
 }
 

@@ -22,14 +22,14 @@ type transaction struct {
 // newTransaction allocates buffers for the load's largest transaction.
 func newTransaction(l *Load, keys *keySpace, contents *contents) transaction {
 	var t transaction
-	most := 0
+	maximum := 0
 	for _, phase := range l.Phases {
 		if phase.Transacts() {
-			most = max(most, phase.KeysPerTransaction)
+			maximum = max(maximum, phase.KeysPerTransaction)
 		}
 	}
-	t.chosen, t.values = make([]int64, 0, most), make([][]byte, most)
-	for range most {
+	t.chosen, t.values = make([]int64, 0, maximum), make([][]byte, maximum)
+	for range maximum {
 		t.keys = append(t.keys, make([]byte, 0, keys.room()))
 		t.buffers = append(t.buffers, contents.buffer())
 	}

@@ -10,8 +10,8 @@ import (
 
 // Default minimum and maximum duration of an automatic warm-up.
 const (
-	WarmUpLeast = 4 * time.Second
-	WarmUpMost  = 90 * time.Second
+	MinWarmUp = 4 * time.Second
+	MaxWarmUp = 90 * time.Second
 )
 
 // warmUpKeys is how many keys a thread may add during an automatic warm-up. At that limit
@@ -22,8 +22,8 @@ const warmUpKeys = 4
 // Auto makes a warm-up end as soon as performance is steady and both the minimum duration
 // and the minimum operation count are reached. [Phase.For] is the maximum duration.
 type Auto struct {
-	Least time.Duration `json:"least_ns"`
-	Ops   int64         `json:"ops,omitempty"` // successful operations of all threads together
+	Min time.Duration `json:"least_ns"`
+	Ops int64         `json:"ops,omitempty"` // successful operations of all threads together
 	// Brief ends the warm-up at its minimums, unless performance is clearly still changing.
 	Brief bool `json:"brief,omitempty"`
 	// Percent, unless it is 0, also continues the warm-up while that percentile of the latency is clearly falling.
@@ -39,7 +39,7 @@ func (p Phase) validateAuto() *Breach {
 	numbered := slices.ContainsFunc(p.Mix, func(s Share) bool { return s.Op.Numbered() })
 	return cmp.Or(
 		rule(p.Warmup, "for", "`for: auto` is allowed only with `warmup: true`: give a measured phase a fixed duration"),
-		rule(p.For > 0 && p.Auto.Least > 0 && p.Auto.Ops >= 0, "for", "an automatic warm-up needs a minimum and a maximum above 0"),
+		rule(p.For > 0 && p.Auto.Min > 0 && p.Auto.Ops >= 0, "for", "an automatic warm-up needs a minimum and a maximum above 0"),
 		rule(p.Auto.Percent >= 0 && p.Auto.Percent <= 100, "for", "an automatic warm-up needs a percentile from 0 to 100"),
 		rule(p.RateTo == 0 && p.ActiveTo == 0, "for", "a ramp or a rate search never reaches steady state: give the phase a fixed duration instead of auto"),
 		rule(!numbered, "for",
@@ -54,9 +54,9 @@ func (l *Load) WarmsUpUntilSteady() bool {
 }
 
 // WithMinimumWarmUp returns a copy whose automatic warm-ups have at least these minimums.
-func (l *Load) WithMinimumWarmUp(least time.Duration, ops int64) *Load {
+func (l *Load) WithMinimumWarmUp(minimum time.Duration, ops int64) *Load {
 	return l.WithAutoWarmUps(func(p *Phase) {
-		p.Auto.Least = max(p.Auto.Least, least)
+		p.Auto.Min = max(p.Auto.Min, minimum)
 		p.Auto.Ops = max(p.Auto.Ops, ops)
 	})
 }
@@ -65,7 +65,7 @@ func (l *Load) WithMinimumWarmUp(least time.Duration, ops int64) *Load {
 // maximums leave time to find a steady state.
 func (l *Load) WithLongerWarmUps(least map[string]time.Duration) *Load {
 	return l.WithAutoWarmUps(func(p *Phase) {
-		p.Auto.Least = max(p.Auto.Least, least[p.Name])
+		p.Auto.Min = max(p.Auto.Min, least[p.Name])
 		p.For = max(p.For, least[p.Name]*3/2)
 	})
 }

@@ -19,7 +19,7 @@ func TestAnAutomaticWarmUpDoesNotAccumulateKeys(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			l := &Load{Keys: c.keys, Phases: []Phase{
-				{Warmup: true, Mix: c.mix, For: time.Minute, Auto: &Auto{Least: time.Second}},
+				{Warmup: true, Mix: c.mix, For: time.Minute, Auto: &Auto{Min: time.Second}},
 				{Mix: []Share{{sample.OpCreate, 1}}, Ops: 100},
 			}}
 			g, follower := NewGenerator(l, 1, 0, 1, "/p"), NewGenerator(l, 1, 0, 1, "/p")

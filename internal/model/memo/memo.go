@@ -6,12 +6,12 @@ import (
 	"sync"
 )
 
-// most bounds the memory of a long-running process, such as the web UI.
-const most = 1 << 14
+// maximum bounds the memory of a long-running process, such as the web UI.
+const maximum = 1 << 14
 
 // Table holds results by their arguments. Its zero value is empty, and it is safe for concurrent use.
 type Table[K comparable, V any] struct {
-	Most int // the number of results that it holds, if they are large
+	Max int // the number of results that it holds, if they are large
 
 	mu     sync.Mutex
 	values map[K]V
@@ -39,7 +39,7 @@ func (t *Table[K, V]) Lookup(key K) (value V, known bool) {
 func (t *Table[K, V]) Put(key K, value V) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	if t.values == nil || len(t.values) >= cmp.Or(t.Most, most) {
+	if t.values == nil || len(t.values) >= cmp.Or(t.Max, maximum) {
 		t.values = map[K]V{}
 	}
 	t.values[key] = value

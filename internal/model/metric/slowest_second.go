@@ -14,15 +14,15 @@ import (
 // FewestSeconds is the number of seconds at full load that a phase needs to have a slowest second.
 const FewestSeconds = 3
 
-// mostSeconds bounds the memory that an implausible time can take. It is about 48 days.
-const mostSeconds = 1 << 22
+// maxSeconds bounds the memory that an implausible time can take. It is about 48 days.
+const maxSeconds = 1 << 22
 
 // In a phase that ends after a count, the load drains away as threads finish their share. That is
 // no stall. But the threads on one node may finish long before the others, and a growing store is
 // most likely to stall at the end. A second of the drain therefore still counts if the remaining
-// threads had sent [leastLoad] of the requests, and it is below [stalledBelow] of their usual rate.
+// threads had sent [minLoad] of the requests, and it is below [stalledBelow] of their usual rate.
 const (
-	leastLoad    = 0.25
+	minLoad      = 0.25
 	stalledBelow = 0.5
 )
 
@@ -62,7 +62,7 @@ func (c *SecondCounter) Add(number int, samples []sample.Sample) {
 	for i := range samples {
 		s := &samples[i]
 		at := time.Duration(s.End()) - c.started
-		if s.Op == sample.OpWatch || at < 0 || at >= mostSeconds*time.Second {
+		if s.Op == sample.OpWatch || at < 0 || at >= maxSeconds*time.Second {
 			continue
 		}
 		second := int(at / time.Second)
@@ -97,7 +97,7 @@ func (c *SecondCounter) Seconds(ended time.Duration) []Second {
 			loaded = min(loaded, t.ended)
 		}
 	}
-	if loaded < FewestSeconds*time.Second || length > mostSeconds*time.Second || len(c.threads) == 0 {
+	if loaded < FewestSeconds*time.Second || length > maxSeconds*time.Second || len(c.threads) == 0 {
 		return nil
 	}
 	seconds := make([]Second, length/time.Second)
@@ -106,7 +106,7 @@ func (c *SecondCounter) Seconds(ended time.Duration) []Second {
 	usual := medianOps(seconds[:full])
 	for i := full; i < len(seconds); i++ {
 		left := c.loadAt(time.Duration(i+1) * time.Second)
-		seconds[i].Draining = left < leastLoad || float64(seconds[i].Ops) >= stalledBelow*left*usual
+		seconds[i].Draining = left < minLoad || float64(seconds[i].Ops) >= stalledBelow*left*usual
 	}
 	return seconds
 }

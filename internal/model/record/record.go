@@ -318,8 +318,8 @@ type Clock struct {
 	RunID     int64         `json:"-"`
 	Process   string        `json:"process"`
 	At        time.Duration `json:"at_ns"` // offset from the run start
-	Least     time.Duration `json:"least_ns"`
-	Most      time.Duration `json:"most_ns"`
+	Min       time.Duration `json:"least_ns"`
+	Max       time.Duration `json:"most_ns"`
 	RoundTrip time.Duration `json:"round_trip_ns"` // shortest round trip of a clock probe so far
 }
 

@@ -11,9 +11,9 @@ import (
 // Sizes are the numbers of values in the two groups of a comparison.
 type Sizes struct{ A, B int }
 
-// leastLeft is the fraction of a significance level that later looks share even if the first look
+// minLeft is the fraction of a significance level that later looks share even if the first look
 // has spent more than the rest. No test could reach a level of zero.
-const leastLeft = 0.01
+const minLeft = 0.01
 
 // LevelAfter returns the significance level for a comparison that was looked at with fewer values,
 // so that all looks together keep the given level (alpha spending, Lan and DeMets 1983).
@@ -25,7 +25,7 @@ func LevelAfter(looks []Sizes, paired bool, level float64) float64 {
 	for i, look := range looks {
 		if spent := look.falsePositives(paired, level); spent > 0 {
 			k := float64(len(looks) - i)
-			return max(level-spent, leastLeft*level) / (k * (k + 1))
+			return max(level-spent, minLeft*level) / (k * (k + 1))
 		}
 	}
 	return level
@@ -53,7 +53,7 @@ func (s Sizes) falsePositives(paired bool, level float64) float64 {
 		rate = studentP(student(float64(pairedFreedom(n)), 1-level/2), n-1)
 	case paired:
 		rate = largestP(untiedP(n), n*(n+1)/4, level)
-	case max(s.A, s.B) <= mostSimulated:
+	case max(s.A, s.B) <= maxSimulated:
 		sums := moremath.UDist{N1: s.A, N2: s.B}
 		rate = largestP(func(u int) float64 { return 2 * sums.CDF(float64(u)) }, s.A*s.B/2, level)
 	}

@@ -293,13 +293,13 @@ func (l *levels) test(from, at, to int) tested {
 // outliers among four values do not form a new level.
 func (l *levels) level(sorted []float64, other float64) (mean, squares float64) {
 	lower, upper := sorted[(len(sorted)-1)/2], sorted[len(sorted)/2]
-	middle, most := min(max(other, lower), upper), great*l.step
-	if most == 0 {
-		most = math.Inf(1)
+	middle, maximum := min(max(other, lower), upper), great*l.step
+	if maximum == 0 {
+		maximum = math.Inf(1)
 	}
 	near := make([]float64, len(sorted))
 	for i, v := range sorted {
-		near[i] = min(max(v, middle-most), middle+most)
+		near[i] = min(max(v, middle-maximum), middle+maximum)
 	}
 	mean = moremath.Mean(near)
 	for _, v := range near {

@@ -253,7 +253,7 @@ func TestDetectsWarmUp(t *testing.T) {
 	for _, c := range []struct {
 		values int
 		spread float64
-		least  int // percent
+		min    int // percent
 	}{{8, 0.02, 80}, {12, 0.02, 80}, {12, 0.05, 80}, {40, 0.05, 90}, {120, 0.1, 90}} {
 		n, rising := newNoise(57), 0
 		n.spread, n.odd = c.spread, 0
@@ -267,7 +267,7 @@ func TestDetectsWarmUp(t *testing.T) {
 			}
 		}
 		t.Logf("%d values that spread by %v: %.1f %% of warm-ups are noticed", c.values, c.spread, 100*float64(rising)/trials)
-		if rising*100 < trials*c.least {
+		if rising*100 < trials*c.min {
 			t.Errorf("%d values that spread by %v: %d of %d noticed", c.values, c.spread, rising, trials)
 		}
 	}
@@ -276,7 +276,7 @@ func TestDetectsWarmUp(t *testing.T) {
 // A build that is 10% slower must be detected in a short history.
 func TestAShiftIsFoundInAShortHistory(t *testing.T) {
 	const trials = 200
-	for _, c := range []struct{ runs, least int }{{8, 50}, {12, 65}, {16, 75}, {20, 85}} {
+	for _, c := range []struct{ runs, min int }{{8, 50}, {12, 65}, {16, 75}, {20, 85}} {
 		n, found := newNoise(60), 0
 		n.spread = 0.01
 		for range trials {
@@ -289,7 +289,7 @@ func TestAShiftIsFoundInAShortHistory(t *testing.T) {
 			}
 		}
 		t.Logf("%d runs: found in %.1f %%", c.runs, 100*float64(found)/trials)
-		if found*100 < trials*c.least {
+		if found*100 < trials*c.min {
 			t.Errorf("%d runs: found in %d of %d", c.runs, found, trials)
 		}
 	}

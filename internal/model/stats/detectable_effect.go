@@ -91,7 +91,7 @@ func blocksModel(n int, level float64) model {
 	}
 	return design{a: n, level: level}.model(func() model {
 		m := model{cut: signedRankCut(n, level/2)}
-		if n > mostSimulated {
+		if n > maxSimulated {
 			return m.many(n, 1, level, 1/float64(n))
 		}
 		return m.simulated(n, 0, func(groups [][]float64) ordered { return averages(groups[0]) })
@@ -105,7 +105,7 @@ func sidesModel(a, b int, level float64) model {
 	}
 	return design{a: a, b: b, level: level}.model(func() model {
 		m := model{cut: rankSumCut(a, b, level/2)}
-		if max(a, b) > mostSimulated {
+		if max(a, b) > maxSimulated {
 			return m.many(a+b, 2, level, 1/float64(a)+1/float64(b))
 		}
 		return m.simulated(a, b, func(groups [][]float64) ordered { return differences(groups[0], groups[1]) })
@@ -125,8 +125,8 @@ func (d design) model(computed func() model) model {
 }
 
 const (
-	mostSimulated = 20   // larger samples use an approximation
-	simulations   = 2000 // number of simulations per sample size; enough to estimate the shift to within 2%
+	maxSimulated = 20   // larger samples use an approximation
+	simulations  = 2000 // number of simulations per sample size; enough to estimate the shift to within 2%
 )
 
 // many fills in the model for large samples. `variance` is the variance of the estimated

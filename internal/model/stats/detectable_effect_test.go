@@ -32,17 +32,17 @@ func TestDetectableEffectHas80PercentPower(t *testing.T) {
 			paired := n.foundInBlocks(trials, repeats, 1+DetectableInBlocks(ratios, repeats))
 			apart := n.foundApart(trials, repeats, math.Exp(sides*sidesModel(repeats, repeats, alpha).shift))
 			t.Logf("%d repeats, %s: in blocks %.1f %%, apart %.1f %%", repeats, name, 100*paired, 100*apart)
-			least, most := 0.76, 0.84
+			least, maximum := 0.76, 0.84
 			if odd > 0 {
-				least, most = 0.68, 0.86
+				least, maximum = 0.68, 0.86
 			}
 			for i, share := range []float64{paired, apart} {
-				least := least
+				minimum := least
 				if odd > 0 && i == 0 && repeats < fewestRanked {
-					least = 0.6 // an outlier costs the t-test more power than a rank test
+					minimum = 0.6 // an outlier costs the t-test more power than a rank test
 				}
-				if share < least || share > most {
-					t.Errorf("%d repeats, %s: %.3f, want from %v to %v", repeats, name, share, least, most)
+				if share < minimum || share > maximum {
+					t.Errorf("%d repeats, %s: %.3f, want from %v to %v", repeats, name, share, minimum, maximum)
 				}
 			}
 		}
@@ -90,13 +90,13 @@ func TestMoreRepeatsDetectSmallerEffects(t *testing.T) {
 		if d.detectable(d.model(6, 6)) != d.Detectable {
 			t.Errorf("%s: with as many it is %v, not %v", name, d.detectable(d.model(6, 6)), d.Detectable)
 		}
-		least := math.Inf(1)
+		minimum := math.Inf(1)
 		for _, repeats := range []int{6, 8, 12, 20, 21, 100, 1000} {
 			got := d.detectable(d.model(repeats, repeats))
-			if got >= least {
-				t.Errorf("%s: %d repeats show %v, fewer %v", name, repeats, got, least)
+			if got >= minimum {
+				t.Errorf("%s: %d repeats show %v, fewer %v", name, repeats, got, minimum)
 			}
-			least = got
+			minimum = got
 		}
 		for _, repeats := range []int{-1, 0, 1, 3} {
 			if got := d.detectable(d.model(repeats, repeats)); !math.IsNaN(got) {

@@ -105,14 +105,14 @@ func (d Difference) At(level float64) Difference {
 	d.level = level
 	m := d.model(d.A, d.B)
 	d.Enough, d.Detectable = m.cut >= 0, d.detectable(m)
-	for d.Needed = 1; d.leastP(d.Needed) > level; d.Needed++ {
+	for d.Needed = 1; d.minP(d.Needed) > level; d.Needed++ {
 		continue
 	}
 	return d
 }
 
-// leastP returns the smallest possible p-value with n blocks, or n values per group.
-func (d Difference) leastP(n int) float64 {
+// minP returns the smallest possible p-value with n blocks, or n values per group.
+func (d Difference) minP(n int) float64 {
 	switch {
 	case d.student && n < fewestPaired:
 		return 1
@@ -121,7 +121,7 @@ func (d Difference) leastP(n int) float64 {
 	case d.Paired:
 		return math.Ldexp(2, -n)
 	}
-	return leastRankSum(n, n)
+	return minRankSum(n, n)
 }
 
 // Known reports whether the confidence interval is finite.

@@ -84,7 +84,7 @@ func TestRepeatsToDecide(t *testing.T) {
 	if n := experiment(6, 0).RepeatsToDecide(0.08); experiment(n-1, 0).Decide(0.08) != Undecided || experiment(n, 0).Decide(0.08) != Equal {
 		t.Errorf("%d is not the first number of repeats that shows equivalence", n)
 	}
-	if n := experiment(6, 0).RepeatsToDecide(1e-4); n != MostRepeats+1 {
+	if n := experiment(6, 0).RepeatsToDecide(1e-4); n != MaxRepeats+1 {
 		t.Errorf("a tiny margin takes %d repeats", n)
 	}
 	if n := experiment(2, 0).RepeatsToDecide(DefaultMargin); n != 4 {

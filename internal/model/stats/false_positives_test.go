@@ -17,8 +17,8 @@ func TestRateUsesWilsonInterval(t *testing.T) {
 
 func TestFalsePositiveRate(t *testing.T) {
 	cases := map[string]struct {
-		walk        float64
-		least, most float64 // accepted range for Apart.Share
+		walk     float64
+		min, max float64 // accepted range for Apart.Share
 	}{"steady": {0, 0, 0.12}, "drift": {0.05, 0.3, 1}}
 	for name, c := range cases {
 		n := newNoise(61)
@@ -29,7 +29,7 @@ func TestFalsePositiveRate(t *testing.T) {
 		if r := alarms.Interleaved; r.Of != 500 || r.Low > 0.05 {
 			t.Errorf("%s, interleaved: %+v", name, r)
 		}
-		if r := alarms.Apart; r.Of != 229 || r.Share < c.least || r.Share > c.most || r.Low > r.Share || r.High < r.Share {
+		if r := alarms.Apart; r.Of != 229 || r.Share < c.min || r.Share > c.max || r.Low > r.Share || r.High < r.Share {
 			t.Errorf("%s, apart: %+v", name, r)
 		}
 	}

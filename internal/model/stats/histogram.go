@@ -16,7 +16,7 @@ const (
 type Histogram struct {
 	counts [octaves]*[steps]int64
 	n      int64
-	most   int64
+	max    int64
 }
 
 // stepOf returns the bucket of a value.
@@ -53,7 +53,7 @@ func (h *Histogram) AddCount(v, n int64) {
 	}
 	counts[step] += n
 	h.n += n
-	h.most = max(h.most, v)
+	h.max = max(h.max, v)
 }
 
 // Merge adds the counts of another histogram.
@@ -70,14 +70,14 @@ func (h *Histogram) Merge(other *Histogram) {
 		}
 	}
 	h.n += other.n
-	h.most = max(h.most, other.most)
+	h.max = max(h.max, other.max)
 }
 
 // N returns how many values were counted.
 func (h *Histogram) N() int64 { return h.n }
 
-// Most returns the exact maximum.
-func (h *Histogram) Most() int64 { return h.most }
+// Max returns the exact maximum.
+func (h *Histogram) Max() int64 { return h.max }
 
 // Percentile returns an upper bound for a nearest-rank percentile, at most 1/128 above the
 // true value. It returns 0 for an empty histogram.
@@ -89,11 +89,11 @@ func (h *Histogram) Percentile(percent float64) int64 {
 		}
 		for step, n := range counts {
 			if rank -= n; n > 0 && rank <= 0 {
-				return min(edge(octave, step+1)-1, h.most)
+				return min(edge(octave, step+1)-1, h.max)
 			}
 		}
 	}
-	return h.most
+	return h.max
 }
 
 // Each calls take with the inclusive bounds and the count of every non-empty bucket, in

@@ -48,8 +48,8 @@ func TestHistogramHasThePercentilesOfItsValues(t *testing.T) {
 			t.Errorf("p%g of halves put together is %d, want %d", percent, merged, got)
 		}
 	}
-	if whole.N() != int64(len(values)) || whole.Most() != values[len(values)-1] {
-		t.Errorf("%d values up to %d", whole.N(), whole.Most())
+	if whole.N() != int64(len(values)) || whole.Max() != values[len(values)-1] {
+		t.Errorf("%d values up to %d", whole.N(), whole.Max())
 	}
 }
 

@@ -18,10 +18,10 @@ func Hochberg(p []float64) []float64 {
 	}
 	slices.SortFunc(order, func(a, b int) int { return cmp.Compare(p[b], p[a]) })
 	adjusted := slices.Clone(p)
-	least := 1.0
+	minimum := 1.0
 	for larger, i := range order {
-		least = min(least, p[i]*float64(larger+1))
-		adjusted[i] = least
+		minimum = min(minimum, p[i]*float64(larger+1))
+		adjusted[i] = minimum
 	}
 	return adjusted
 }

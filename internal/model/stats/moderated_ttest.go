@@ -25,8 +25,8 @@ const PooledTest = "moderated t"
 const (
 	// fewestRows is the number of rows from which a round's noise can be told from a row's.
 	fewestRows = 3
-	// mostFreedom limits the degrees of freedom of the typical noise, because rows are not quite alike.
-	mostFreedom = 8
+	// maxFreedom limits the degrees of freedom of the typical noise, because rows are not quite alike.
+	maxFreedom = 8
 )
 
 // PooledEstimate is the mean of a row's log-ratios.
@@ -50,7 +50,7 @@ func PooledEstimates(rows [][]float64, freedom int) []PooledEstimate {
 		common, typical = splitNoise(rows, means)
 	}
 	ownFreedom := float64(freedom)
-	sharedFreedom := max(ownFreedom, min(float64(len(rows)-2)*ownFreedom, mostFreedom+ownFreedom))
+	sharedFreedom := max(ownFreedom, min(float64(len(rows)-2)*ownFreedom, maxFreedom+ownFreedom))
 	estimates := make([]PooledEstimate, len(rows))
 	for i, row := range rows {
 		variance := max(variances[i], common+typical)
@@ -142,11 +142,11 @@ func PooledCritical(freedom, level float64) float64 {
 // upperQuantile returns the value of Student's t that a tail below one half lies above. Newton's method needs a
 // fraction of the time of the library's search. It converges from below, because the tail is convex.
 func upperQuantile(freedom, tail float64) float64 {
-	const mostSteps, precision = 30, 1e-13
+	const maxSteps, precision = 30, 1e-13
 	student := distuv.StudentsT{Sigma: 1, Nu: freedom}
 	t := distuv.UnitNormal.Quantile(1 - tail)
 	t += (t*t*t + t) / (4 * freedom)
-	for range mostSteps {
+	for range maxSteps {
 		step := (student.Survival(t) - tail) / student.Prob(t)
 		t += step
 		if math.Abs(step) < precision*t {
@@ -163,10 +163,10 @@ func (e PooledEstimate) Detectable(level float64) float64 {
 
 // RoundsToDecide estimates the rounds in total with which an interval at a significance level would
 // exclude zero or lie within a margin, if the mean and the noise stay as measured. Its result is at most
-// one more than [MostRepeats].
+// one more than [MaxRepeats].
 func (e PooledEstimate) RoundsToDecide(level, margin float64) int {
 	room := max(math.Abs(e.Mean), math.Log1p(margin)-math.Abs(e.Mean))
-	return e.Rounds + 1 + sort.Search(MostRepeats-e.Rounds, func(more int) bool {
+	return e.Rounds + 1 + sort.Search(MaxRepeats-e.Rounds, func(more int) bool {
 		later := e
 		later.Rounds += more + 1
 		later.Freedom += float64(more + 1)

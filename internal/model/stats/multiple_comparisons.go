@@ -13,10 +13,10 @@ import (
 // few repeats to reach significance.
 func Adjust(p []float64) []float64 {
 	adjusted, order := slices.Clone(p), ascending(p)
-	least := 1.0
+	minimum := 1.0
 	for rank, i := range slices.Backward(order) {
-		least = min(least, p[i]*float64(len(order))/float64(rank+1))
-		adjusted[i] = least
+		minimum = min(minimum, p[i]*float64(len(order))/float64(rank+1))
+		adjusted[i] = minimum
 	}
 	return adjusted
 }

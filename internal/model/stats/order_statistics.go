@@ -34,12 +34,12 @@ func (c *split) seeAbove(v float64) {
 // at returns the k-th smallest number, counting from 1. It narrows a range around that number by
 // the secant method, which needs about ten splits. Where that fails, it bisects.
 func (o ordered) at(k int) float64 {
-	const mostSecants = 20
+	const maxSecants = 20
 	low, high := o.low, o.high
 	t, count := [2]float64{low, high}, [2]int{0, o.n} // of the last two splits
 	for step := 0; low < high; step++ {
 		next := t[1] + (t[1]-t[0])*(float64(k-count[1])-0.5)/float64(count[1]-count[0])
-		if step >= mostSecants {
+		if step >= maxSecants {
 			next = number(position(low) + (position(high)-position(low))/2)
 		} else if !(next >= low && next < high) {
 			next = low/2 + high/2

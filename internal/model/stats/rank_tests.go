@@ -208,8 +208,8 @@ func countRankSums(ranks []int, n int) []float64 {
 	return ways[n]
 }
 
-// leastRankSum returns the smallest possible p-value of the rank-sum test: 2 / C(a+b, a).
-func leastRankSum(a, b int) float64 {
+// minRankSum returns the smallest possible p-value of the rank-sum test: 2 / C(a+b, a).
+func minRankSum(a, b int) float64 {
 	p := 2.0
 	for i := 1; i <= min(a, b); i++ {
 		p *= float64(i) / float64(max(a, b)+i)

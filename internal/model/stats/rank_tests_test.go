@@ -177,7 +177,7 @@ func TestRankSumWithTiesMatchesEnumeration(t *testing.T) {
 
 func TestLeastRankSum(t *testing.T) {
 	for sides, want := range map[[2]int]float64{{1, 1}: 1, {3, 3}: 0.1, {4, 4}: 2. / 70, {3, 5}: 2. / 56, {2, 8}: 2. / 45, {2, 7}: 2. / 36} {
-		if got := leastRankSum(sides[0], sides[1]); !near(got, want, 1e-12) {
+		if got := minRankSum(sides[0], sides[1]); !near(got, want, 1e-12) {
 			t.Errorf("%v values: %v, want %v", sides, got, want)
 		}
 	}

@@ -5,12 +5,12 @@ import (
 	"sort"
 )
 
-// MostRepeats limits the estimate of RepeatsToDecide.
-const MostRepeats = 1000
+// MaxRepeats limits the estimate of RepeatsToDecide.
+const MaxRepeats = 1000
 
 // RepeatsToDecide estimates the total number of repeats with which an undecided interval
 // would exclude zero or fit within the margin, if the effect and the noise stay as
-// measured. It returns MostRepeats+1 if more than [MostRepeats] repeats are needed, and 0
+// measured. It returns MaxRepeats+1 if more than [MaxRepeats] repeats are needed, and 0
 // if there is no estimate.
 func (d Difference) RepeatsToDecide(margin float64) int {
 	have := min(d.A, d.B)
@@ -34,7 +34,7 @@ func (d Difference) RepeatsToDecide(margin float64) int {
 		return max(1, 2*n-2)
 	}
 	deviation := (high - low) / 2 / student(float64(freedom(have)), 1-d.level/2) * math.Sqrt(float64(have))
-	return have + 1 + sort.Search(MostRepeats-have, func(more int) bool {
+	return have + 1 + sort.Search(MaxRepeats-have, func(more int) bool {
 		n := have + 1 + more
 		return studentP(room/deviation*math.Sqrt(float64(n)), freedom(n)) <= d.level
 	})

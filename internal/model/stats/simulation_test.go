@@ -110,7 +110,7 @@ func TestSameDistributionIsRarelySignificant(t *testing.T) {
 func TestDetects10PercentSlowdownInTenRepeats(t *testing.T) {
 	cases := map[string]struct {
 		walk, odd float64
-		least     float64
+		min       float64
 	}{
 		"steady":             {0, 0, 0.9},
 		"drift":              {0.05, 0, 0.9},
@@ -121,8 +121,8 @@ func TestDetects10PercentSlowdownInTenRepeats(t *testing.T) {
 		n.spread, n.walk, n.odd = n.spread/math.Sqrt2, c.walk, c.odd
 		paired, apart := n.found(400, 10, 1/1.1)
 		t.Logf("%s: in blocks found in %.1f %%, apart in %.1f %% of 400", name, 100*paired, 100*apart)
-		if paired < c.least {
-			t.Errorf("%s: less than %v", name, c.least)
+		if paired < c.min {
+			t.Errorf("%s: less than %v", name, c.min)
 		}
 	}
 }

@@ -40,27 +40,27 @@ const (
 )
 
 const (
-	// MostLooks is the maximum number of blocks. Simulation time is quadratic in it.
-	MostLooks = 200
+	// MaxLooks is the maximum number of blocks. Simulation time is quadratic in it.
+	MaxLooks = 200
 	// FirstLookEach is the number of blocks from which a comparison is usually tested after every block.
 	FirstLookEach = 6
 )
 
 // PlanLooks plans the interim analyses for at most the given number of blocks: after 8
 // blocks, then whenever the number has grown by a third, and after the last block.
-func PlanLooks(most int) (Looks, error) { return PlanLooksFor(most, 1) }
+func PlanLooks(maximum int) (Looks, error) { return PlanLooksFor(maximum, 1) }
 
 // PlanLooksFor is like [PlanLooks] for several tests, which share the 5% equally (Bonferroni).
 // It omits the early looks that have too few blocks to reach the level.
-func PlanLooksFor(most, tests int) (Looks, error) {
-	if most < FewestBlocks || most > MostLooks {
-		return Looks{}, fmt.Errorf("cannot plan for %d blocks: want %d (the minimum for a verdict) to %d", most, FewestBlocks, MostLooks)
+func PlanLooksFor(maximum, tests int) (Looks, error) {
+	if maximum < FewestBlocks || maximum > MaxLooks {
+		return Looks{}, fmt.Errorf("cannot plan for %d blocks: want %d (the minimum for a verdict) to %d", maximum, FewestBlocks, MaxLooks)
 	}
 	var at []int
-	for n := firstLook; n < most; n += max(2, n/3) {
+	for n := firstLook; n < maximum; n += max(2, n/3) {
 		at = append(at, n)
 	}
-	at = append(at, most)
+	at = append(at, maximum)
 	level := levelOf(at, 0, alpha/float64(max(tests, 1)))
 	for len(at) > 1 && !Reachable(at[0], level) {
 		at = at[1:]
@@ -69,18 +69,18 @@ func PlanLooksFor(most, tests int) (Looks, error) {
 }
 
 // LevelPerLookFrom returns the significance level at which [CompareAt] may be applied after every
-// block from `first` to `most`, so that all looks together keep the given level. Such a
+// block from `first` to `maximum`, so that all looks together keep the given level. Such a
 // comparison can end after any block without discarding one. The t-test of the early looks
 // assumes normal noise. `first` must be at least [FewestPaired].
-func LevelPerLookFrom(first, most int, level float64) float64 {
-	if most <= first {
+func LevelPerLookFrom(first, maximum int, level float64) float64 {
+	if maximum <= first {
 		return level
 	}
-	if most > MostLooks {
-		return level / float64(most-first+1)
+	if maximum > MaxLooks {
+		return level / float64(maximum-first+1)
 	}
 	var at []int
-	for n := first; n <= most; n++ {
+	for n := first; n <= maximum; n++ {
 		at = append(at, n)
 	}
 	return levelOf(at, fewestRanked, level)
@@ -104,7 +104,7 @@ func (l Looks) Decide(a, b []Value, margin float64) (Difference, Decision) {
 	return d, decision
 }
 
-// simulated caches the sorted result of leastPs by the first and last look and the test,
+// simulated caches the sorted result of minPs by the first and last look and the test,
 // because every comparison of a sequential experiment needs the level.
 var simulated sync.Map
 
@@ -115,31 +115,31 @@ func levelOf(at []int, rankedFrom int, rate float64) float64 {
 	key := [3]int{at[0], at[len(at)-1], rankedFrom}
 	cached, known := simulated.Load(key)
 	if !known {
-		cached = slices.Sorted(slices.Values(leastPs(at, rankedFrom)))
+		cached = slices.Sorted(slices.Values(minPs(at, rankedFrom)))
 		simulated.Store(key, cached)
 	}
-	least, _ := cached.([]float64)
+	minimum, _ := cached.([]float64)
 	within := int((rate - 3*math.Sqrt(rate*(1-rate)/paths)) * paths)
-	for within > 0 && least[within-1] == least[within] {
+	for within > 0 && minimum[within-1] == minimum[within] {
 		within-- // equal p-values must fall on the same side of the level
 	}
 	divided := rate / float64(len(at))
 	if within <= 0 {
 		return divided
 	}
-	return max(least[within-1], divided)
+	return max(minimum[within-1], divided)
 }
 
-// leastPs simulates many comparisons with no true difference. For each comparison, it
+// minPs simulates many comparisons with no true difference. For each comparison, it
 // returns the smallest p-value of any look. Looks with fewer blocks than rankedFrom use the t-test.
-func leastPs(at []int, rankedFrom int) []float64 {
+func minPs(at []int, rankedFrom int) []float64 {
 	noise := rand.New(rand.NewPCG(1977, 1984))
 	ps := make([]func(sum int) float64, len(at))
 	for i, n := range at {
 		ps[i] = untiedP(n)
 	}
-	least, shifts := make([]float64, paths), make([]float64, at[len(at)-1])
-	for path := range least {
+	minimum, shifts := make([]float64, paths), make([]float64, at[len(at)-1])
+	for path := range minimum {
 		sum, look, p := 0, 0, 1.0
 		for i := range shifts {
 			shifts[i] = noise.NormFloat64()
@@ -158,9 +158,9 @@ func leastPs(at []int, rankedFrom int) []float64 {
 			}
 			look++
 		}
-		least[path] = p
+		minimum[path] = p
 	}
-	return least
+	return minimum
 }
 
 // untiedP returns a function that gives the two-sided p-value of a rank sum of n untied

@@ -11,23 +11,23 @@ import (
 )
 
 func TestPlanLooks(t *testing.T) {
-	for most, want := range map[int][]int{
+	for maximum, want := range map[int][]int{
 		6: {6}, 8: {8}, 9: {8, 9}, 30: {8, 10, 13, 17, 22, 29, 30}, 100: {8, 10, 13, 17, 22, 29, 38, 50, 66, 88, 100},
 	} {
-		looks, err := PlanLooks(most)
+		looks, err := PlanLooks(maximum)
 		if err != nil || !slices.Equal(looks.At, want) {
-			t.Errorf("up to %d: %v, %v, want %v", most, looks.At, err, want)
+			t.Errorf("up to %d: %v, %v, want %v", maximum, looks.At, err, want)
 		}
 		// The level must be reachable at the first look, and no laxer than for a single
 		// test.
 		if looks.Level < 2/math.Exp2(float64(want[0])) || looks.Level > 0.05 {
-			t.Errorf("up to %d: level %v", most, looks.Level)
+			t.Errorf("up to %d: level %v", maximum, looks.Level)
 		}
-		t.Logf("up to %d blocks: level %.4f", most, looks.Level)
+		t.Logf("up to %d blocks: level %.4f", maximum, looks.Level)
 	}
-	for _, most := range []int{-1, 5, 201} {
-		if _, err := PlanLooks(most); err == nil || !strings.Contains(err.Error(), "want 6 (the minimum for a verdict) to 200") {
-			t.Errorf("up to %d: %v", most, err)
+	for _, maximum := range []int{-1, 5, 201} {
+		if _, err := PlanLooks(maximum); err == nil || !strings.Contains(err.Error(), "want 6 (the minimum for a verdict) to 200") {
+			t.Errorf("up to %d: %v", maximum, err)
 		}
 	}
 }
@@ -44,9 +44,9 @@ func until(looks Looks, a, b []Value, margin float64) (Decision, int) {
 }
 
 func TestLooksControlOverallErrorRate(t *testing.T) {
-	const most, margin = 40, 0.05
+	const maximum, margin = 40, 0.05
 	trials := trialsOf(1000)
-	looks, err := PlanLooks(most)
+	looks, err := PlanLooks(maximum)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -63,7 +63,7 @@ func TestLooksControlOverallErrorRate(t *testing.T) {
 		n, wrong, naive := newNoise(31), 0, 0
 		n.walk = 0.05
 		for range trials {
-			a, b := n.sides(most, c.factor)
+			a, b := n.sides(maximum, c.factor)
 			if decision, _ := until(looks, a, b, margin); decision == c.wrong {
 				wrong++
 			}
@@ -84,9 +84,9 @@ func TestLooksControlOverallErrorRate(t *testing.T) {
 }
 
 func TestLooksDecide(t *testing.T) {
-	const most, margin = 60, 0.05
+	const maximum, margin = 60, 0.05
 	trials := trialsOf(300)
-	looks, err := PlanLooks(most)
+	looks, err := PlanLooks(maximum)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -97,7 +97,7 @@ func TestLooksDecide(t *testing.T) {
 		n, right, blocks := newNoise(32), 0, 0
 		n.walk = 0.05
 		for range trials {
-			a, b := n.sides(most, c.factor)
+			a, b := n.sides(maximum, c.factor)
 			decision, after := until(looks, a, b, margin)
 			if decision == c.right {
 				right++
@@ -150,7 +150,7 @@ func TestSimulatedLooksMatchExhaustiveEnumeration(t *testing.T) {
 	}
 	orders(0)
 	simulated := 0
-	for _, p := range leastPs([]int{at, then}, 0) {
+	for _, p := range minPs([]int{at, then}, 0) {
 		if p <= level {
 			simulated++
 		}
@@ -164,8 +164,8 @@ func TestSimulatedLooksMatchExhaustiveEnumeration(t *testing.T) {
 
 // The rate is measured with another seed than the one that chose the level.
 func TestSeveralTestsShareTheErrorRate(t *testing.T) {
-	const most, tests, experiments = 40, 3, 10000
-	looks, err := PlanLooksFor(most, tests)
+	const maximum, tests, experiments = 40, 3, 10000
+	looks, err := PlanLooksFor(maximum, tests)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -173,9 +173,9 @@ func TestSeveralTestsShareTheErrorRate(t *testing.T) {
 	for _, n := range looks.At {
 		ps[n] = untiedP(n)
 	}
-	noise, shifts, wrong := rand.New(rand.NewPCG(7, 7)), make([]float64, most), 0
+	noise, shifts, wrong := rand.New(rand.NewPCG(7, 7)), make([]float64, maximum), 0
 	for range experiments {
-		least := 1.0
+		minimum := 1.0
 		for range tests {
 			sum := 0
 			for i := range shifts {
@@ -186,11 +186,11 @@ func TestSeveralTestsShareTheErrorRate(t *testing.T) {
 					}
 				}
 				if p := ps[i+1]; p != nil {
-					least = min(least, p(sum))
+					minimum = min(minimum, p(sum))
 				}
 			}
 		}
-		if least <= looks.Level {
+		if minimum <= looks.Level {
 			wrong++
 		}
 	}
@@ -203,14 +203,14 @@ func TestSeveralTestsShareTheErrorRate(t *testing.T) {
 // TestLooksFromTheFewestBlocksKeepTheirLevel compares equal sides after every block. The second kind of
 // noise has two modes, as on a machine that favours the side that runs first.
 func TestLooksFromTheFewestBlocksKeepTheirLevel(t *testing.T) {
-	const trials, most = 1500, 10
-	level := LevelPerLookFrom(FewestPaired, most, alpha)
+	const trials, maximum = 1500, 10
+	level := LevelPerLookFrom(FewestPaired, maximum, alpha)
 	for name, mode := range map[string]float64{"normal": 0, "two modes": 0.05} {
 		random := rand.New(rand.NewPCG(70, 1))
 		alarms := 0
 		for range trials {
 			var a, b []Value
-			for block := range most {
+			for block := range maximum {
 				shift := 0.05*random.NormFloat64() + mode*float64(2*random.IntN(2)-1)
 				a = append(a, Value{Block: block, Value: 1})
 				b = append(b, Value{Block: block, Value: math.Exp(shift)})

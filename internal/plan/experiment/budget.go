@@ -13,11 +13,11 @@ import (
 )
 
 // SetBudget makes the spec's gate adaptive, or gives it a fixed number of repeats if the budget is
-// 0. An adaptive gate's repeat count of 1 is raised to MostBlocks.
+// 0. An adaptive gate's repeat count of 1 is raised to MaxBlocks.
 func (s *Spec) SetBudget(budget time.Duration) {
 	s.Gate.Budget = budget
 	if budget > 0 && s.repeats() == 1 {
-		s.Repeat = MostBlocks
+		s.Repeat = MaxBlocks
 	}
 }
 
@@ -58,8 +58,8 @@ func (s Spec) checkBudget() error {
 		return fmt.Errorf("invalid budget %v: want a positive duration", s.Gate.Budget)
 	}
 	for _, w := range s.Workloads {
-		if n := s.of(w).Repeat; s.Adaptive() && n > stats.MostLooks {
-			invalid := usererr.Errorf(ErrNumber, "invalid number of repeats %d for a gate with a budget: want at most %d", n, stats.MostLooks)
+		if n := s.of(w).Repeat; s.Adaptive() && n > stats.MaxLooks {
+			invalid := usererr.Errorf(ErrNumber, "invalid number of repeats %d for a gate with a budget: want at most %d", n, stats.MaxLooks)
 			return usererr.With(usererr.ChangeRepeat, invalid)
 		}
 	}
@@ -148,13 +148,13 @@ func HeadlineRuns(p *Plan, pending []Run, archived []record.Run, decided bool) [
 	if p.StopAtVerdict || p.Paired && p.Precision > 0 {
 		wanted = fewest
 	}
-	limit, most := p.Budget, max(wanted, len(chosen)+1)
+	limit, maximum := p.Budget, max(wanted, len(chosen)+1)
 	if decided && len(chosen) >= fewest {
-		limit, most = p.Budget/2, wanted
+		limit, maximum = p.Budget/2, wanted
 	}
 	for _, run := range pending {
 		allowed := spent+slowest < limit || p.SoftBudget && len(chosen) < fewest
-		if !chosen[run.Repeat] && len(chosen) < most && allowed {
+		if !chosen[run.Repeat] && len(chosen) < maximum && allowed {
 			chosen[run.Repeat] = true
 			spent += slowest
 		}

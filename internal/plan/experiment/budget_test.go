@@ -22,7 +22,7 @@ workloads: [{workload: read-write, fail_on: p99>+10%}]
 
 func TestBudgetInAFile(t *testing.T) {
 	for source, repeats := range map[string]int{ // 0: rejected
-		gateFile + "budget: 10m":              experiment.MostBlocks,
+		gateFile + "budget: 10m":              experiment.MaxBlocks,
 		gateFile + "budget: 10m\nrepeat: 1":   1,
 		gateFile + "budget: 10m\nrepeat: 200": 200,
 		gateFile + "budget: 10m\nrepeat: 201": 0,
@@ -45,7 +45,7 @@ func TestWithinBudget(t *testing.T) {
 		decided bool
 		want    int // runs
 	}{
-		"nothing is known":           {want: 2 * experiment.MostBlocks},
+		"nothing is known":           {want: 2 * experiment.MaxBlocks},
 		"the rest of the budget":     {ended: 12, want: 8},
 		"decided":                    {ended: 12, decided: true},
 		"decided before a look":      {ended: 8, decided: true, want: 12},

@@ -60,12 +60,12 @@ func CheckRepeat(n int) error {
 	return checkNumber("repeats", usererr.ChangeRepeat, n, limits.Runs.Int())
 }
 
-func checkNumber(of string, remedy usererr.Remedy, n, most int) error {
+func checkNumber(of string, remedy usererr.Remedy, n, maximum int) error {
 	switch {
 	case n < 1:
 		return usererr.With(remedy, usererr.Errorf(ErrNumber, "invalid number of %s %d: want at least 1", of, n))
-	case n > most:
-		return usererr.With(remedy, usererr.Errorf(ErrNumber, "invalid number of %s %d: want at most %d", of, n, most))
+	case n > maximum:
+		return usererr.With(remedy, usererr.Errorf(ErrNumber, "invalid number of %s %d: want at most %d", of, n, maximum))
 	}
 	return nil
 }
@@ -145,8 +145,8 @@ func (s Spec) checkHeadline() error {
 		return errors.New("a budget for deciding the headline cannot be combined with reused clusters, whose runs count as one repeat")
 	case len(s.Workloads) != 1:
 		return fmt.Errorf("a budget without `fail_on` or `raise` needs one workload, whose headline it decides, but the experiment has %d", len(s.Workloads))
-	case s.of(s.Workloads[0]).Repeat > stats.MostLooks:
-		invalid := usererr.Errorf(ErrNumber, "invalid number of repeats for an experiment with a budget: want at most %d", stats.MostLooks)
+	case s.of(s.Workloads[0]).Repeat > stats.MaxLooks:
+		invalid := usererr.Errorf(ErrNumber, "invalid number of repeats for an experiment with a budget: want at most %d", stats.MaxLooks)
 		return usererr.With(usererr.ChangeRepeat, invalid)
 	}
 	return nil

@@ -44,7 +44,7 @@ func (h ColdStartHistory) With(l *load.Load) ColdStartHistory {
 			return p.Name == phase.Name && slices.Equal(p.Mix, phase.Mix) && l.Offered(p, 1) == l.Offered(phase, 1)
 		})
 		if phase.Auto != nil { // it may have ended long before its maximum
-			phase.For = min(phase.For, phase.Auto.Least)
+			phase.For = min(phase.For, phase.Auto.Min)
 		}
 		if i >= 0 {
 			h[i].For += phase.For

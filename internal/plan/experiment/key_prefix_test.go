@@ -39,7 +39,7 @@ func TestKeyPrefixLimitsTheDepth(t *testing.T) {
 func TestKeysFitBelowTheLongestPrefix(t *testing.T) {
 	prefix := safety.KeyPrefix(driver.Setup{External: true, KeyPrefix: "/" + strings.Repeat("x", experiment.MaxPrefixBytes-1)}, math.MaxInt64)
 	g := load.NewGenerator(&load.Load{
-		Keys:   load.Keys{Space: load.SpaceThread, Choose: load.ChooseSequential, Depth: int(load.Limits.Depth.Most), FanOut: int(load.Limits.FanOut.Most)},
+		Keys:   load.Keys{Space: load.SpaceThread, Choose: load.ChooseSequential, Depth: int(load.Limits.Depth.Max), FanOut: int(load.Limits.FanOut.Max)},
 		Phases: []load.Phase{{Ops: 1, Mix: []load.Share{{Op: sample.OpCreate, Weight: 1}}}},
 	}, 1, protocol.MaxThreads-1, protocol.MaxThreads, prefix)
 	g.StartPhase(0)

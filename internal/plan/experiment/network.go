@@ -42,9 +42,9 @@ func (s Setup) checkNetwork() error {
 			s.NodeHosts[0], selection.OnNetwork)
 	case delayed && len(s.Endpoints) > 0:
 		return usererr.Errorf(ErrNetwork, "cannot emulate a round-trip time in an external cluster: remove the endpoints or \"distance\"")
-	case (networked || delayed) && slices.Max(s.Nodes) >= network.Most:
+	case (networked || delayed) && slices.Max(s.Nodes) >= network.Max:
 		return usererr.Errorf(ErrNetwork, "an emulated network supports at most %d nodes, not %d: use fewer nodes, or run without the emulated network",
-			network.Most-1, slices.Max(s.Nodes))
+			network.Max-1, slices.Max(s.Nodes))
 	}
 	return nil
 }

@@ -34,7 +34,7 @@ func (r Run) PlannedLoad() *load.Load {
 		}
 		short.Phases[i].For = min(phase.For, longest)
 		if phase.Auto != nil { // an automatic warm-up also keeps keys from accumulating
-			short.Phases[i].Auto = &load.Auto{Least: min(phase.Auto.Least, longest)}
+			short.Phases[i].Auto = &load.Auto{Min: min(phase.Auto.Min, longest)}
 		}
 	}
 	return &short

@@ -38,7 +38,7 @@ func TestAGuestShortensOnlyWarmUpsThatLeaveNoData(t *testing.T) {
 		}
 		short := experiment.Run{Run: design.Run{Guest: true}, Load: l.WithMinimumWarmUp(time.Minute, 50_000)}.PlannedLoad()
 		warm := short.Phases[0]
-		if warm.For != c.want || short.Phases[1].For != 2*time.Second || warm.Auto != nil && *warm.Auto != (load.Auto{Least: experiment.GuestWarmUp}) {
+		if warm.For != c.want || short.Phases[1].For != 2*time.Second || warm.Auto != nil && *warm.Auto != (load.Auto{Min: experiment.GuestWarmUp}) {
 			t.Errorf("%s in a %s space: %+v", c.phase, c.keys, short.Phases)
 		}
 	}

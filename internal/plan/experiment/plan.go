@@ -44,14 +44,14 @@ func EffectNames(effects []load.Effect) []string {
 // EffectOverload is the effect of every capacity search on an existing cluster.
 const EffectOverload load.Effect = "overload"
 
-// MostPinnedNodes returns the size of the largest cluster whose nodes are pinned to cores, or 0.
-func (p *Plan) MostPinnedNodes() (most int) {
+// MaxPinnedNodes returns the size of the largest cluster whose nodes are pinned to cores, or 0.
+func (p *Plan) MaxPinnedNodes() (maximum int) {
 	for _, run := range p.Runs {
 		if run.NodeCores > 0 {
-			most = max(most, run.Nodes)
+			maximum = max(maximum, run.Nodes)
 		}
 	}
-	return most
+	return maximum
 }
 
 // RemoteHosts returns the names of the remote hosts that the runs use.

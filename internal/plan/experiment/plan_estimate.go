@@ -146,7 +146,7 @@ func (p *Plan) Estimates(runs []Run) []RunEstimate {
 			}
 			e.Typical, e.Archived = e.Typical+took, e.Archived || archived
 			if phase.Auto != nil {
-				e.FullWarmUp = e.FullWarmUp || !run.Guest && phase.For > phase.Auto.Least && took >= phase.For
+				e.FullWarmUp = e.FullWarmUp || !run.Guest && phase.For > phase.Auto.Min && took >= phase.For
 				took = phase.For
 			}
 			e.Longest += took
@@ -272,12 +272,12 @@ func (p *Plan) estimateWarmUp(run Run, phase load.Phase, fresh bool) time.Durati
 	slowAtFirst := plugin.MinWarmUp != driver.WarmUp{}
 	switch {
 	case phase.Auto.Brief:
-		typical = phase.Auto.Least + typicalDecision
+		typical = phase.Auto.Min + typicalDecision
 	case !slowAtFirst || fresh && !followsWarmUp(run.Load, phase):
 		typical = cmp.Or(plugin.TypicalWarmUp, typical)
 	}
 	rate := cmp.Or(run.Load.Offered(phase, run.Threads), closedLoopRate(run, phase))
-	return min(max(phase.Auto.Least, typical, timeFor(float64(phase.Auto.Ops), rate)), phase.For)
+	return min(max(phase.Auto.Min, typical, timeFor(float64(phase.Auto.Ops), rate)), phase.For)
 }
 
 // estimateFullSpeed estimates the warm-up of a fresh cluster, which does not depend on the workload's pace.
@@ -288,7 +288,7 @@ func estimateFullSpeed(nodes int, f *load.FullSpeed) time.Duration {
 		rate *= ofOneNode
 	}
 	phase := f.Phase()
-	return min(max(phase.Auto.Least, timeFor(float64(phase.Auto.Ops), rate))+typicalDecision, phase.For)
+	return min(max(phase.Auto.Min, timeFor(float64(phase.Auto.Ops), rate))+typicalDecision, phase.For)
 }
 
 // closedLoopRate returns the typical operations per second of a closed loop. They are fewer if the

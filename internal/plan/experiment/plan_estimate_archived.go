@@ -87,7 +87,7 @@ func (a archivedRun) predicts(run Run, phase load.Phase, took time.Duration) boo
 		return false
 	}
 	if phase.Auto != nil { // a shorter warm-up than the minimum was that of a guest
-		return a.Params["warmup"] == run.Params["warmup"] && took >= phase.Auto.Least
+		return a.Params["warmup"] == run.Params["warmup"] && took >= phase.Auto.Min
 	}
 	for name, value := range run.Params { // any other parameter may change the amount of work
 		if a.Params[name] != value && name != "warmup" && name != "duration" {

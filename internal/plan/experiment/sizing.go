@@ -15,7 +15,7 @@ import (
 // sizingRepeats is the most runs of a candidate, unless the file sets `repeat`.
 const sizingRepeats = 3
 
-const mostSizingRuns = 100
+const maxSizingRuns = 100
 
 // sizing reads the field of that name.
 func (p *reading) sizing(top map[string]yamlfile.Entry) {
@@ -37,13 +37,13 @@ func (p *reading) sizingSettings(e yamlfile.Entry) {
 	p.Sizing = []float64{ramp.Stated}
 	p.Field(fields, "multiples", p.multiples)
 	p.Field(fields, "hold", func(e yamlfile.Entry) { p.SizingHold = p.duration(e) })
-	p.Field(fields, "runs", func(e yamlfile.Entry) { p.SizingRuns = int(p.Whole(e, ramp.ConfirmingRuns, mostSizingRuns)) })
+	p.Field(fields, "runs", func(e yamlfile.Entry) { p.SizingRuns = int(p.Whole(e, ramp.ConfirmingRuns, maxSizingRuns)) })
 }
 
 func (p *reading) multiples(e yamlfile.Entry) {
 	p.Sizing = ramp.Normalize(list(p, e, p.multiple))
-	if len(p.Sizing) > ramp.MostSteps {
-		p.Fail(e.At, "sizing has %d multiples: want at most %d", len(p.Sizing), ramp.MostSteps)
+	if len(p.Sizing) > ramp.MaxSteps {
+		p.Fail(e.At, "sizing has %d multiples: want at most %d", len(p.Sizing), ramp.MaxSteps)
 	}
 }
 

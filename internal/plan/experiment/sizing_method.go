@@ -105,7 +105,7 @@ func (r Run) withTypicalWarmUp(l *load.Load, plugin protocol.Description) *load.
 	for i, phase := range l.Phases {
 		offered := l.Offered(phase, r.Threads)
 		if phase.Auto != nil && offered > 0 {
-			typical := max(plugin.TypicalWarmUp, phase.Auto.Least, timeFor(float64(phase.Auto.Ops), offered))
+			typical := max(plugin.TypicalWarmUp, phase.Auto.Min, timeFor(float64(phase.Auto.Ops), offered))
 			limited.Phases[i].For = min(phase.For, time.Duration(warmUpMargin*float64(typical)))
 		}
 	}

@@ -111,9 +111,9 @@ func TestOnlyAJITCompiledStoreWarmsUpForLong(t *testing.T) {
 		factor int
 		want   load.Auto
 	}{
-		"no minimum":       {driver.WarmUp{}, 0, load.Auto{Least: 2 * time.Second, Brief: true}},
-		"a minimum":        {jvmWarmUp, 0, load.Auto{Least: 15 * time.Second, Ops: 50_000}},
-		"an archived plan": {jvmWarmUp, 4, load.Auto{Least: 15 * time.Second, Ops: 200_000}},
+		"no minimum":       {driver.WarmUp{}, 0, load.Auto{Min: 2 * time.Second, Brief: true}},
+		"a minimum":        {jvmWarmUp, 0, load.Auto{Min: 15 * time.Second, Ops: 50_000}},
+		"an archived plan": {jvmWarmUp, 4, load.Auto{Min: 15 * time.Second, Ops: 200_000}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			plan := focusedPlan(t, func(*experiment.Spec) {})

@@ -17,22 +17,22 @@ func (s Spec) withBriefSingleNode(combinations []Run) []Run {
 	}
 	isSingle := func(r Run) bool { return r.Nodes == 1 }
 	isReplicated := func(r Run) bool { return r.Nodes > 1 }
-	mostThreads := map[string]int{} // by load, if its single nodes are brief
+	maxThreads := map[string]int{} // by load, if its single nodes are brief
 	for _, runs := range selection.Partition(combinations, Run.loadKey) {
 		stores := selection.Partition(runs, func(r Run) string { return r.Store })
 		if slices.ContainsFunc(stores, func(own []Run) bool { return !slices.ContainsFunc(own, isReplicated) }) {
 			continue
 		}
 		for _, run := range slices.DeleteFunc(runs, isReplicated) {
-			mostThreads[run.loadKey()] = max(mostThreads[run.loadKey()], run.Threads)
+			maxThreads[run.loadKey()] = max(maxThreads[run.loadKey()], run.Threads)
 		}
 	}
 	chosen := s.Origins.Threads == Fixed
 	var kept []Run
 	for _, run := range combinations {
-		most, brief := mostThreads[run.loadKey()]
+		maximum, brief := maxThreads[run.loadKey()]
 		run.BriefWarmUp = brief && isSingle(run) && len(run.Endpoints) == 0
-		if !run.BriefWarmUp || run.Threads == most || (run.Threads == 1 || chosen) && s.OtherSizesFor > 0 {
+		if !run.BriefWarmUp || run.Threads == maximum || (run.Threads == 1 || chosen) && s.OtherSizesFor > 0 {
 			kept = append(kept, run)
 		}
 	}

@@ -28,7 +28,7 @@ func TestOnlyTheFirstBriefWarmUpKeepsTheStoresMinimum(t *testing.T) {
 			got = append(got, *phase.Auto)
 		}
 	}
-	want := []load.Auto{{Least: time.Minute, Ops: 100, Brief: true}, {Least: load.WarmUpLeast, Brief: true}}
+	want := []load.Auto{{Min: time.Minute, Ops: 100, Brief: true}, {Min: load.MinWarmUp, Brief: true}}
 	if !slices.Equal(got, want) {
 		t.Errorf("got %+v, want %+v", got, want)
 	}

@@ -13,9 +13,9 @@ import (
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
-// MostBlocks is the default maximum number of blocks for an experiment that runs until
+// MaxBlocks is the default maximum number of blocks for an experiment that runs until
 // decided.
-const MostBlocks = 40
+const MaxBlocks = 40
 
 // ParseMargin parses a percentage within which two results count as equal, and returns it
 // as a fraction.
@@ -24,11 +24,11 @@ func ParseMargin(text string) (float64, error) { return stats.ParseMargin(text) 
 func isMargin(share float64) bool { return share > 0 && share < 1 }
 
 // DecideWithin makes the experiment stop as soon as every pair is decided within the
-// margin. A repeat count of 1 is raised to MostBlocks.
+// margin. A repeat count of 1 is raised to MaxBlocks.
 func (s *Spec) DecideWithin(margin float64) {
 	s.UntilDecided = margin
 	if s.repeats() == 1 {
-		s.Repeat = MostBlocks
+		s.Repeat = MaxBlocks
 	}
 }
 

@@ -58,7 +58,7 @@ func TestParseFileWithUntilDecided(t *testing.T) {
 		margin float64
 		repeat int
 	}{
-		"": {0, 0}, "until_decided: 5%\n": {0.05, experiment.MostBlocks}, "until_decided: 5%\nrepeat: 12\n": {0.05, 12}, "repeat: 12\nuntil_decided: 2.5 %\n": {0.025, 12},
+		"": {0, 0}, "until_decided: 5%\n": {0.05, experiment.MaxBlocks}, "until_decided: 5%\nrepeat: 12\n": {0.05, 12}, "repeat: 12\nuntil_decided: 2.5 %\n": {0.025, 12},
 	} {
 		if got, err := plantest.Parse(file + more); err != nil || got.UntilDecided != want.margin || got.Repeat != want.repeat {
 			t.Errorf("%q: %v, %d; %v", more, got.UntilDecided, got.Repeat, err)

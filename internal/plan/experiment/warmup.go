@@ -24,7 +24,7 @@ const paramWarmUp = "warmup"
 
 // Bounds of an automatic warm-up under [design.Run.ShortWarmUp].
 const (
-	shortWarmUpLeast = 2 * time.Second
+	minShortWarmUp = 2 * time.Second
 	// shortWarmUpMostAtRate ends an open loop, whose few requests may never show that there is no trend.
 	shortWarmUpMostAtRate = 6 * time.Second
 )
@@ -112,10 +112,10 @@ func (r Run) bind() (*load.Load, map[string]string, error) {
 		}
 	}
 	for i, phase := range l.Phases {
-		if phase.Auto == nil || phase.Auto.Least != load.WarmUpLeast || phase.For != load.WarmUpMost {
+		if phase.Auto == nil || phase.Auto.Min != load.MinWarmUp || phase.For != load.MaxWarmUp {
 			continue
 		}
-		l.Phases[i].Auto = &load.Auto{Least: shortWarmUpLeast, Brief: true}
+		l.Phases[i].Auto = &load.Auto{Min: minShortWarmUp, Brief: true}
 		if l.Offered(phase, r.Threads) > 0 {
 			l.Phases[i].For = shortWarmUpMostAtRate
 		}
@@ -142,7 +142,7 @@ func (r Run) FitWarmUps(plugin protocol.Description, cold bool) *load.Load {
 	l = l.WithAutoWarmUps(func(phase *load.Phase) {
 		// A brief single node gets the driver's minimums only once.
 		if !r.BriefWarmUp || !followsWarmUp(r.Load, *phase) {
-			phase.Auto.Least = max(phase.Auto.Least, least.Time)
+			phase.Auto.Min = max(phase.Auto.Min, least.Time)
 			phase.Auto.Ops = max(phase.Auto.Ops, least.Ops*int64(max(r.WarmUpFactor, 1)))
 		}
 		phase.Auto.Brief = phase.Auto.Brief || r.BriefWarmUp || r.IsFocused() && least == driver.WarmUp{}
@@ -160,7 +160,7 @@ func (r Run) settle(phase *load.Phase) {
 	if short {
 		phase.For = max(phase.For, maxSettling)
 	}
-	phase.Auto.Least = max(phase.Auto.Least, min(minSettling, phase.For))
+	phase.Auto.Min = max(phase.Auto.Min, min(minSettling, phase.For))
 }
 
 // awaitLatency makes an automatic warm-up watch the workload's first metric, if that is a percentile of the latency.

@@ -62,7 +62,7 @@ func (r Run) fullSpeed(plugin protocol.Description) *load.FullSpeed {
 	mix, kinds := evenMix(slices.Compact(ops))
 	phase.Mix = mix
 	phase.Auto = &load.Auto{
-		Least: max(r.ClusterWarmUp.Time, shortWarmUpLeast),
+		Min:   max(r.ClusterWarmUp.Time, minShortWarmUp),
 		Ops:   r.ClusterWarmUp.Ops * int64(kinds),
 		Brief: true,
 	}

@@ -62,7 +62,7 @@ func executeFullSpeed(t *testing.T, store driver.Driver, definitions []*workload
 		seen[kinds] = true
 		last := &fullSpeed.Load.Phases[len(fullSpeed.Load.Phases)-1]
 		last.For = 300 * time.Millisecond
-		last.Auto = &load.Auto{Least: last.For}
+		last.Auto = &load.Auto{Min: last.For}
 		creates := []load.Share{{Op: sample.OpCreate, Weight: 1}}
 		after := *fullSpeed.Load
 		after.FullSpeed = fullSpeed

@@ -83,7 +83,7 @@ func TestWhichRunsWarmUpTheirCluster(t *testing.T) {
 		}
 	}
 	unchanged := func(*experiment.Spec) {}
-	short, full := &load.Auto{Least: 2 * time.Second, Brief: true}, &load.Auto{Least: load.WarmUpLeast}
+	short, full := &load.Auto{Min: 2 * time.Second, Brief: true}, &load.Auto{Min: load.MinWarmUp}
 	for name, c := range map[string]struct {
 		phases  string
 		change  func(*experiment.Spec)
@@ -92,7 +92,7 @@ func TestWhichRunsWarmUpTheirCluster(t *testing.T) {
 	}{
 		"no warm-up":            {measured, unchanged, true, short},
 		"an automatic one":      {own("auto"), unchanged, true, short},
-		"stated bounds":         {own("auto:9s-1m"), unchanged, true, &load.Auto{Least: 9 * time.Second}},
+		"stated bounds":         {own("auto:9s-1m"), unchanged, true, &load.Auto{Min: 9 * time.Second}},
 		"a fixed one":           {own("1s"), unchanged, true, nil},
 		"the user's":            {measured, given("auto"), false, full},
 		"turned off":            {measured, given("0s"), false, nil},
@@ -150,7 +150,7 @@ func TestEveryWorkloadHasASmallAndFastClusterWarmUp(t *testing.T) {
 				t.Errorf("%d watchers warm up for %d", l.Watchers(), run.Load.Watchers())
 			}
 			last := l.Phases[len(l.Phases)-1]
-			if l.Offered(last, threads) > 0 || last.Think > 0 || last.Faulty || last.Auto.Least < jvmWarmUp.Time || last.Auto.Ops < jvmWarmUp.Ops {
+			if l.Offered(last, threads) > 0 || last.Think > 0 || last.Faulty || last.Auto.Min < jvmWarmUp.Time || last.Auto.Ops < jvmWarmUp.Ops {
 				t.Errorf("the warm-up is %+v with %+v", last, last.Auto)
 			}
 			// Together, the two loads leave no kind of request cold.
@@ -194,10 +194,10 @@ func TestTheWarmUpGoesOnAtTheWorkloadsPaceAfterFullSpeed(t *testing.T) {
 	const later = "- {name: w2, warmup: true, mix: {get: 1}, for: auto}\n- {name: read, mix: {get: 1}, for: 1s}\n"
 	const s = time.Second
 	for name, c := range map[string]struct {
-		warmUp      string
-		least, most time.Duration
+		warmUp   string
+		min, max time.Duration
 	}{
-		"a closed loop":       {"for: auto", 4 * s, load.WarmUpMost},
+		"a closed loop":       {"for: auto", 4 * s, load.MaxWarmUp},
 		"an open loop":        {"for: auto, rate: 5", 4 * s, time.Minute},
 		"wide stated bounds":  {"for: auto:9s-1m", 9 * s, time.Minute},
 		"a long stated start": {"for: auto:20s-1m, rate: 5", 20 * s, time.Minute},
@@ -208,7 +208,7 @@ func TestTheWarmUpGoesOnAtTheWorkloadsPaceAfterFullSpeed(t *testing.T) {
 			plan := warmedPlan(t, ownWorkload(t, phases), func(*experiment.Spec) {})
 			jvm, other := runOn(plan, "jvm"), runOn(plan, "go")
 			fitted := jvm.FitWarmUps(describedAs("jvm", jvmWarmUp), true).Phases
-			if *fitted[0].Auto != (load.Auto{Least: c.least, Brief: true}) || fitted[0].For != c.most {
+			if *fitted[0].Auto != (load.Auto{Min: c.min, Brief: true}) || fitted[0].For != c.max {
 				t.Errorf("the first warm-up is %+v for at most %v", fitted[0].Auto, fitted[0].For)
 			}
 			if !reflect.DeepEqual(fitted[1:], jvm.Load.Phases[1:]) {

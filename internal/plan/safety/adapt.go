@@ -39,9 +39,9 @@ func extents(s experiment.Spec) (preferred, lastResorts []extent) {
 		}
 		return e
 	}
-	most := slices.Max(s.Threads)
+	maximum := slices.Max(s.Threads)
 	preferred = []extent{e}
-	preferred = append(preferred, capped(most, s.Repeat), capped(most, stats.Enough), capped(usefulThreads, stats.Enough))
+	preferred = append(preferred, capped(maximum, s.Repeat), capped(maximum, stats.Enough), capped(usefulThreads, stats.Enough))
 	lastResorts = []extent{e}
 	for threads := usefulThreads; threads > 0; threads /= 2 {
 		lastResorts = append(lastResorts, capped(threads, stats.FewestPaired))
@@ -70,10 +70,10 @@ func AdaptToExisting(s experiment.Spec, admitted []Admission) experiment.Spec {
 // fitConnections halves the highest thread count until every cluster has enough connections for it.
 func fitConnections(s *experiment.Spec, admitted []Admission) {
 	limiting := ""
-	for most := slices.Max(s.Threads); most > 0; most /= 2 {
+	for maximum := slices.Max(s.Threads); maximum > 0; maximum /= 2 {
 		i := slices.IndexFunc(admitted, func(a Admission) bool {
-			a.Run.Threads = most
-			if most > 1 {
+			a.Run.Threads = maximum
+			if maximum > 1 {
 				a.Run.Threads += spareConnections
 			}
 			return a.checkConnections() != nil
@@ -83,9 +83,9 @@ func fitConnections(s *experiment.Spec, admitted []Admission) {
 			continue
 		}
 		if limiting != "" {
-			fewer := moreslices.Filter(s.Threads, func(n int) bool { return n < most })
-			s.Threads = slices.Concat(fewer, []int{most})
-			s.NoteAdaptation(fmt.Sprintf("at most %s, to fit the connection limit of %s", format.Count(most, "thread"), limiting))
+			fewer := moreslices.Filter(s.Threads, func(n int) bool { return n < maximum })
+			s.Threads = slices.Concat(fewer, []int{maximum})
+			s.NoteAdaptation(fmt.Sprintf("at most %s, to fit the connection limit of %s", format.Count(maximum, "thread"), limiting))
 		}
 		return
 	}
@@ -143,5 +143,5 @@ func fitsStorage(s experiment.Spec, cluster []Admission, e extent, headroom floa
 		}
 	}
 	allowed, err := Allowance(slices.Repeat(runs, e.Repeat))
-	return err == nil && !slices.ContainsFunc(runs, func(a Admission) bool { return allowed < int64(headroom*a.writer().Volume().Least) })
+	return err == nil && !slices.ContainsFunc(runs, func(a Admission) bool { return allowed < int64(headroom*a.writer().Volume().Min) })
 }

@@ -52,7 +52,7 @@ func Allowance(admitted []Admission) (int64, error) {
 		reason := first.Run.Where() + " is nearly full: " + policy.Usage(*space)
 		return 0, &experiment.Refused{Reason: reason + first.Reclaim()}
 	}
-	var lasting, peak, least, flexible float64
+	var lasting, peak, minimum, flexible float64
 	together := 1.0 // the runs that hold their space at the same time, although it is freed afterwards
 	for _, a := range admitted {
 		w := a.writer()
@@ -61,21 +61,21 @@ func Allowance(admitted []Admission) (int64, error) {
 			sides := float64(a.Sides())
 			together = max(together, sides)
 			peak = max(peak, sides*(v.Fixed+v.Transient))
-		} else if lasting, peak = lasting+v.Fixed, max(peak, v.Transient); v.Least > 0 {
+		} else if lasting, peak = lasting+v.Fixed, max(peak, v.Transient); v.Min > 0 {
 			flexible++
 		}
-		least = max(least, v.Least)
+		minimum = max(minimum, v.Min)
 	}
 	flexible = max(flexible, together)
 	room := float64(policy.Room(space))
-	if need := lasting + peak + flexible*least; need > room {
+	if need := lasting + peak + flexible*minimum; need > room {
 		return 0, first.SuggestLimit(&experiment.Refused{Reason: first.tooLittleRoom(len(admitted), need, lasting > 0)})
 	}
-	if least == 0 {
+	if minimum == 0 {
 		return 0, nil
 	}
 	spare := policy.Spare(space, lasting+peak)
-	return int64(max(spare/flexible, least)), nil
+	return int64(max(spare/flexible, minimum)), nil
 }
 
 // strictest returns the admission with the least room. The names of one cluster can have different

@@ -52,7 +52,7 @@ func ReviewOf(admitted []Admission) Review {
 		Connections: reviewConnections(admitted),
 		OtherNames:  first.otherNames(),
 	}
-	if slices.ContainsFunc(admitted, func(a Admission) bool { return a.writer().Volume().Least > 0 }) && first.Terms.Capacity == nil {
+	if slices.ContainsFunc(admitted, func(a Admission) bool { return a.writer().Volume().Min > 0 }) && first.Terms.Capacity == nil {
 		review.Storage += "; a timed phase ends early if it has used its part"
 	}
 	if policy := first.Policy(); !policy.Given && policy.Limit == 0 {

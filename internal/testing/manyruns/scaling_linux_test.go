@@ -184,11 +184,11 @@ func TestLargeArchives(t *testing.T) {
 
 	// The front page adds the findings of the newest experiments, which take the same in any archive, apart from a
 	// few percent that vary with the width of the rows. Even a scan of the index runs_keys would exceed its limit.
-	const mostPerRun = 40
+	const maxPerRun = 40
 	from := usageOf(t, small, page("/", "Experiments"))
 	to := usageOf(t, large, page("/", "Experiments"))
 	t.Logf("front page: %+.0f bytes with %d runs, %+.0f with %d", from, few, to, many)
-	if to.read > from.read+mostPerRun*(many-few) || to.allocated > 1.1*from.allocated {
+	if to.read > from.read+maxPerRun*(many-few) || to.allocated > 1.1*from.allocated {
 		t.Errorf("the front page takes too much more with %d times the runs", many/few)
 	}
 

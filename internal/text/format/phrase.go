@@ -34,9 +34,9 @@ func JoinNames(names ...string) string {
 
 // JoinFew joins the first few names, and counts the others.
 func JoinFew(names []string, between string) string {
-	const most = 6
-	if more := len(names) - most; more > 1 {
-		names = append(slices.Clone(names[:most]), "and "+Integer(more)+" more")
+	const maximum = 6
+	if more := len(names) - maximum; more > 1 {
+		names = append(slices.Clone(names[:maximum]), "and "+Integer(more)+" more")
 	}
 	return strings.Join(names, between)
 }

@@ -13,7 +13,7 @@ import (
 const (
 	longestValue = MaxName + 10 // with quotes and punctuation
 	longestLine  = 1500
-	mostLines    = 200
+	maxLines     = 200
 )
 
 var (
@@ -46,15 +46,15 @@ func Shorten(message string) string {
 func FewLines(message string) string {
 	const head, tail = 10, 5
 	lines := strings.Split(message, "\n")
-	if len(lines) <= mostLines {
+	if len(lines) <= maxLines {
 		return message
 	}
 	return fmt.Sprintf("%s\n... %d more lines\n%s", strings.Join(lines[:head], "\n"), len(lines)-head-tail, strings.Join(lines[len(lines)-tail:], "\n"))
 }
 
-// elide keeps only the head and the tail of a text that has more than `most` characters.
-func elide(text string, most, head, tail int) string {
-	if len(text) <= most || utf8.RuneCountInString(text) <= most {
+// elide keeps only the head and the tail of a text that has more than `maximum` characters.
+func elide(text string, maximum, head, tail int) string {
+	if len(text) <= maximum || utf8.RuneCountInString(text) <= maximum {
 		return text
 	}
 	end, start := 0, len(text)

@@ -12,7 +12,7 @@ import (
 func TestShorten(t *testing.T) {
 	for name, c := range map[string]struct {
 		value string
-		most  int
+		max   int
 	}{
 		"a number":      {strings.Repeat("9", 65_537), 100},
 		"quoted words":  {fmt.Sprintf("%q", strings.Repeat("a \"b\"\n", 9000)), 100},
@@ -22,7 +22,7 @@ func TestShorten(t *testing.T) {
 		"many lines":    {strings.Repeat("a\n", 5000), 100},
 	} {
 		got := input.Shorten(input.FewLines("invalid " + c.value + ": want less"))
-		if utf8.RuneCountInString(got) > c.most || !utf8.ValidString(got) || !strings.HasPrefix(got, "invalid "+c.value[:3]) || !strings.HasSuffix(got, ": want less") {
+		if utf8.RuneCountInString(got) > c.max || !utf8.ValidString(got) || !strings.HasPrefix(got, "invalid "+c.value[:3]) || !strings.HasSuffix(got, ": want less") {
 			t.Errorf("%s: %.500q", name, got)
 		}
 	}

@@ -28,8 +28,8 @@ func (c *Cache) Labels(labels map[string]string) map[string]string { return repl
 func cached(results *map[[2]string]string, mask func(name, value string) string, name, value string) string {
 	masked, ok := (*results)[[2]string{name, value}]
 	if !ok {
-		const most = 1 << 16 // an import can have millions of different values
-		if *results == nil || len(*results) >= most {
+		const maximum = 1 << 16 // an import can have millions of different values
+		if *results == nil || len(*results) >= maximum {
 			*results = map[[2]string]string{}
 		}
 		masked = mask(name, value)

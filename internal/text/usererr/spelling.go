@@ -22,10 +22,10 @@ func NearestWord(word string, known []string) string {
 			return other
 		}
 	}
-	best, least := "", max(1, len([]rune(word))/3)+1
+	best, minimum := "", max(1, len([]rune(word))/3)+1
 	for _, other := range known {
-		if d := distance([]rune(word), []rune(other)); d < least {
-			best, least = other, d
+		if d := distance([]rune(word), []rune(other)); d < minimum {
+			best, minimum = other, d
 		}
 	}
 	return best

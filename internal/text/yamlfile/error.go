@@ -24,17 +24,17 @@ type Error struct {
 	next *Error
 }
 
-// mostShown is the number of errors in one message.
-const mostShown = 30
+// maxShown is the number of errors in one message.
+const maxShown = 30
 
 // Error returns a line for each error.
 func (e *Error) Error() string {
 	all := e.All()
 	var lines []string
-	for _, one := range all[:min(len(all), mostShown)] {
+	for _, one := range all[:min(len(all), maxShown)] {
 		lines = append(lines, fmt.Sprintf("%s:%d:%d: %s", one.File, one.Line, one.Column, one.Msg))
 	}
-	if more := len(all) - mostShown; more > 0 {
+	if more := len(all) - maxShown; more > 0 {
 		lines = append(lines, fmt.Sprintf("and %d more", more))
 	}
 	return strings.Join(lines, "\n")

@@ -13,12 +13,12 @@ import (
 // hold the texts as they were written. Legacy returns nil if that parser fails too.
 func Legacy(text string) (valid []byte) {
 	// The parser's time and memory use grow with the square of the number of collections.
-	const longest, mostMarks = 64 << 10, 4000
+	const longest, maxMarks = 64 << 10, 4000
 	marks := 0
 	for _, mark := range "[{-?:," {
 		marks += strings.Count(text, string(mark))
 	}
-	if len(text) > longest || marks > mostMarks {
+	if len(text) > longest || marks > maxMarks {
 		return nil
 	}
 	defer func() { _ = recover() }() // the parser panics on some invalid input

@@ -46,15 +46,15 @@ func (f *File) Boolean(e Entry) bool {
 	return false
 }
 
-// Whole reads an integer between `least` and `most`.
-func (f *File) Whole(e Entry, least, most uint64) uint64 {
+// Whole reads an integer between `minimum` and `maximum`.
+func (f *File) Whole(e Entry, minimum, maximum uint64) uint64 {
 	text, at := f.Scalar(e)
 	n, ok := input.Integer(input.ExpandCount(text))
 	if !ok {
 		f.Fail(at, "%s: %q is not an integer", e.Name, text)
 	}
-	if !n.IsUint64() || n.Uint64() < least || n.Uint64() > most {
-		f.Fail(at, "%s: %d is not between %d and %d", e.Name, n, least, most)
+	if !n.IsUint64() || n.Uint64() < minimum || n.Uint64() > maximum {
+		f.Fail(at, "%s: %d is not between %d and %d", e.Name, n, minimum, maximum)
 	}
 	return n.Uint64()
 }

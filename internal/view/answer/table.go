@@ -19,7 +19,7 @@ type layout struct {
 	terse   bool // a lead that has a verdict in words has no interval
 	titled  bool // each row has a title instead of a name
 	wrapped bool // a change is one text that can be wrapped
-	least   Need // of the columns that are shown
+	min     Need // of the columns that are shown
 	bars    int  // their width
 
 	arrange func(Table) Table // is costly, so it applies only if the layout is tried; may be nil
@@ -51,26 +51,26 @@ func (t Table) layouts() (steps []layout) {
 		steps = []layout{{Table: t, bars: longBar}, {Table: t, bars: shortBar}}
 	}
 	for _, stacked := range slices.Compact([]bool{len(t.Sides) > 2, len(t.Sides) > 1}) {
-		for least := Spare; least <= Kept; least++ {
-			steps = append(steps, layout{Table: t, stacked: stacked, least: least})
+		for minimum := Spare; minimum <= Kept; minimum++ {
+			steps = append(steps, layout{Table: t, stacked: stacked, min: minimum})
 			if t.Leads {
-				steps = append(steps, layout{Table: t, stacked: stacked, least: least, terse: true})
+				steps = append(steps, layout{Table: t, stacked: stacked, min: minimum, terse: true})
 			}
 		}
 	}
-	for _, y := range []layout{{least: Usual}, {least: Kept}, {least: Kept, terse: true}} {
-		steps = append(steps, layout{Table: t, arrange: Table.withKeysAsTitles, stacked: len(t.Sides) > 2, least: y.least, terse: y.terse})
+	for _, y := range []layout{{min: Usual}, {min: Kept}, {min: Kept, terse: true}} {
+		steps = append(steps, layout{Table: t, arrange: Table.withKeysAsTitles, stacked: len(t.Sides) > 2, min: y.min, terse: y.terse})
 	}
 	if len(t.Sides) == 2 {
 		short := func(t Table) Table { return t.withKeysAsTitles().withSharedWordAbove() }
-		steps = append(steps, layout{Table: t, arrange: short, least: Kept}, layout{Table: t, arrange: short, least: Kept, wrapped: true})
+		steps = append(steps, layout{Table: t, arrange: short, min: Kept}, layout{Table: t, arrange: short, min: Kept, wrapped: true})
 	}
 	several := len(t.Sides) > 1
 	if several {
-		steps = append(steps, layout{Table: t, arrange: Table.withKeysAsTitles, stacked: true, titled: true, least: Kept})
+		steps = append(steps, layout{Table: t, arrange: Table.withKeysAsTitles, stacked: true, titled: true, min: Kept})
 	}
 	narrowest := func(t Table) Table { return t.withKeptAsRows().withKeysAsTitles() }
-	return append(steps, layout{Table: t, arrange: narrowest, stacked: several, titled: several, wrapped: several, least: Kept})
+	return append(steps, layout{Table: t, arrange: narrowest, stacked: several, titled: several, wrapped: several, min: Kept})
 }
 
 func blocksOf(layouts []layout) (blocks document.Layouts) {
@@ -94,7 +94,7 @@ func (t Table) shownIn(width int) Table {
 			c.Change.Interval = y.interval(c.Change, r.Metric)
 			c.Beside = slices.Clone(c.Beside)
 			for i := range c.Beside {
-				if t.Beside[i].Need < y.least {
+				if t.Beside[i].Need < y.min {
 					c.Beside[i] = Value{}
 				}
 			}
@@ -204,7 +204,7 @@ func (y layout) lines() (lines []line) {
 // showsAnything reports whether a cell has a value in a column that the layout keeps.
 func (y layout) showsAnything(c Cell) bool {
 	for i, column := range y.Beside {
-		if column.Need >= y.least && c.beside(i).IsFilled() {
+		if column.Need >= y.min && c.beside(i).IsFilled() {
 			return true
 		}
 	}
@@ -230,7 +230,7 @@ func (t Table) IsFilled(column int) bool {
 	return slices.ContainsFunc(t.Rows, func(r Row) bool { return slices.ContainsFunc(r.Cells, isFilled) })
 }
 
-func (y layout) shows(column int) bool { return y.Beside[column].Need >= y.least && y.IsFilled(column) }
+func (y layout) shows(column int) bool { return y.Beside[column].Need >= y.min && y.IsFilled(column) }
 
 func (y layout) columns() *document.Columns[line] {
 	t := document.ColumnsOf(y.lines())

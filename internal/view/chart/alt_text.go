@@ -9,9 +9,9 @@ import (
 	"github.com/benchctl/benchctl/internal/text/format"
 )
 
-// mostSaid is the maximum number of values in a description, which is read aloud by screen
+// maxSaid is the maximum number of values in a description, which is read aloud by screen
 // readers.
-const mostSaid = 120
+const maxSaid = 120
 
 // longestRepeated limits the lists in the description of a later picture, which may name all series of the chart.
 const longestRepeated = 2000
@@ -108,7 +108,7 @@ func (f Figure) values() []string {
 					if e.N == 0 {
 						continue
 					}
-					if len(said) == mostSaid {
+					if len(said) == maxSaid {
 						return nil
 					}
 					text := format.JoinNames(p.named(), f.Series[p.entry(i)].Name(), p.Place(place)) + ": " + p.Y.Unit.median(e)

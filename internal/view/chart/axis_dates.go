@@ -65,10 +65,10 @@ func (s calendarStep) layout(t time.Time, first bool) string {
 
 // calendarTicks returns the possible sets of ticks for a [Date] axis, the densest first.
 func calendarTicks(of scale) [][]tick {
-	const most = 13
+	const maximum = 13
 	var lists [][]tick
 	for _, step := range calendarSteps {
-		if (of.high-of.low)/step.seconds() > most {
+		if (of.high-of.low)/step.seconds() > maximum {
 			continue
 		}
 		var ticks []tick

@@ -7,18 +7,18 @@ import (
 
 // span is the range of some values and of their intervals.
 type span struct {
-	low, high   float64 // the smallest and largest value
-	least, most float64 // the same, including intervals
-	above       float64 // the smallest positive value
-	floor       float64 // the same, including intervals
-	empty       bool
+	low, high float64 // the smallest and largest value
+	min, max  float64 // the same, including intervals
+	above     float64 // the smallest positive value
+	floor     float64 // the same, including intervals
+	empty     bool
 }
 
-var nothing = span{low: math.Inf(1), high: math.Inf(-1), least: math.Inf(1), most: math.Inf(-1), above: math.Inf(1), floor: math.Inf(1), empty: true}
+var nothing = span{low: math.Inf(1), high: math.Inf(-1), min: math.Inf(1), max: math.Inf(-1), above: math.Inf(1), floor: math.Inf(1), empty: true}
 
 func (s span) and(more span) span {
 	return span{
-		min(s.low, more.low), max(s.high, more.high), min(s.least, more.least), max(s.most, more.most),
+		min(s.low, more.low), max(s.high, more.high), min(s.min, more.min), max(s.max, more.max),
 		min(s.above, more.above), min(s.floor, more.floor), s.empty && more.empty,
 	}
 }
@@ -36,7 +36,7 @@ func (s span) with(low, value, high float64) span {
 // reaching extends the span's interval range to include x, and leaves its value range
 // unchanged.
 func (s span) reaching(x float64) span {
-	s.least, s.most = min(s.least, x), max(s.most, x)
+	s.min, s.max = min(s.min, x), max(s.max, x)
 	if x > 0 {
 		s.floor = min(s.floor, x)
 	}
@@ -56,10 +56,10 @@ func (s span) within(log bool) (low, high float64) {
 	case s.empty:
 		return 0, 0
 	case log && s.high > 0:
-		return max(s.floor, s.above/beyondLog), min(s.most, s.high*beyondLog)
+		return max(s.floor, s.above/beyondLog), min(s.max, s.high*beyondLog)
 	}
 	reach := beyond * max(math.Abs(s.low), math.Abs(s.high))
-	return max(s.least, -reach), min(s.most, reach)
+	return max(s.min, -reach), min(s.max, reach)
 }
 
 func (es Estimates) span() span {

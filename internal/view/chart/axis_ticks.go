@@ -39,8 +39,8 @@ func newScale(low, high float64, log bool, ticks int) scale {
 
 // trimmed ends a linear scale just above the highest value if its last tick is far above it.
 func (s scale) trimmed(high float64) scale {
-	const leastFilled, margin, fewestTicks = 0.7, 1.1, 2
-	if s.log || s.low != 0 || high <= 0 || high >= leastFilled*s.high || len(s.ticks) <= fewestTicks {
+	const minFilled, margin, fewestTicks = 0.7, 1.1, 2
+	if s.log || s.low != 0 || high <= 0 || high >= minFilled*s.high || len(s.ticks) <= fewestTicks {
 		return s
 	}
 	s.high, s.ticks = margin*high, s.ticks[:len(s.ticks)-1]
@@ -166,8 +166,8 @@ func (s scale) at(v float64, bottom, top vg.Length) vg.Length {
 // unclamped.
 func (s scale) share(v float64) float64 {
 	if s.log {
-		const least = 1e-9 // stands in for values that have no logarithm
-		return math.Log(max(v/s.low, least)) / math.Log(s.high/s.low)
+		const minimum = 1e-9 // stands in for values that have no logarithm
+		return math.Log(max(v/s.low, minimum)) / math.Log(s.high/s.low)
 	}
 	return (v - s.low) / (s.high - s.low)
 }

@@ -207,7 +207,7 @@ func TestRendersEdgeCasesInAllFormats(t *testing.T) {
 				if err := f.Render(&b, format, theme); err != nil {
 					t.Errorf("%s, %s, %s: %v", name, size, format, err)
 				}
-				if n := b.Len() >> 10; n > mostKiB*len(f.Pictures()) {
+				if n := b.Len() >> 10; n > maxKiB*len(f.Pictures()) {
 					t.Errorf("%s, %s, %s: %d KiB", name, size, format, n)
 				}
 				if c, _, err := image.DecodeConfig(bytes.NewReader(b.Bytes())); format == PNG && (err != nil || c.Width != 2*int(theme.Width)) {
@@ -224,5 +224,5 @@ func TestRendersEdgeCasesInAllFormats(t *testing.T) {
 	}
 }
 
-// mostKiB is the maximum size of a chart file.
-const mostKiB = 600
+// maxKiB is the maximum size of a chart file.
+const maxKiB = 600

@@ -118,7 +118,7 @@ func (f Figure) marks() marks {
 		notes = append(notes, f.describeScales(), format.If(f.unaligned, scalesDiffer))
 	}
 	notes = append(notes, f.Notes...)
-	if slices.ContainsFunc(f.Panels, func(p Panel) bool { return !p.hasRows() && p.beyond(p.scale(mostTicks)) }) {
+	if slices.ContainsFunc(f.Panels, func(p Panel) bool { return !p.hasRows() && p.beyond(p.scale(maxTicks)) }) {
 		notes = append(notes, "An arrow points beyond the axis")
 	}
 	missing := f.word(f.Missing, format.Capitalize)

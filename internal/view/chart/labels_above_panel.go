@@ -18,9 +18,9 @@ type head struct {
 	ruled       bool
 }
 
-// mostHeads is the maximum number of label rows. If an event's label does not fit, the
+// maxHeads is the maximum number of label rows. If an event's label does not fit, the
 // event's line is still drawn.
-const mostHeads = 3
+const maxHeads = 3
 
 // heads places span labels in the lowest row. Each event label takes the lowest row where it overlaps
 // no other label or line. A label is never cut within a word.
@@ -73,7 +73,7 @@ func (p Panel) heads(theme Theme, left, right vg.Length, x func(float64) vg.Leng
 		for slices.ContainsFunc(heads, taken) {
 			h.row++
 		}
-		if h.row < mostHeads {
+		if h.row < maxHeads {
 			heads = append(heads, h)
 		}
 	}

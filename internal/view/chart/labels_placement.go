@@ -61,7 +61,7 @@ func (p *placer) place(size, wanted vg.Point, allowed func(centre vg.Point) bool
 	}
 	reach := around(wanted, vg.Point{X: 2*across*step + gap, Y: up*step + gap})
 	near := moreslices.Filter(p.lines, func(s segment) bool { return s.crosses(reach) })
-	least := math.Inf(1)
+	minimum := math.Inf(1)
 	for i := -across; i <= across; i++ {
 		for j := -up; j <= up; j++ {
 			centre := wanted.Add(vg.Point{X: 2 * step * vg.Length(i), Y: step * vg.Length(j)})
@@ -69,8 +69,8 @@ func (p *placer) place(size, wanted vg.Point, allowed func(centre vg.Point) bool
 			distance := math.Hypot(float64(i), 1.5*float64(j))
 			box, padded := around(centre, vg.Point{}), around(centre, vg.Point{X: gap, Y: gap})
 			inside := box.Min.X >= p.Min.X && box.Max.X <= p.Max.X && box.Min.Y >= p.Min.Y+gap && box.Max.Y <= p.Max.Y+size.Y/2
-			if distance < least && inside && allowed(centre) && p.isFree(padded, near) {
-				best, least, found = box, distance, true
+			if distance < minimum && inside && allowed(centre) && p.isFree(padded, near) {
+				best, minimum, found = box, distance, true
 			}
 		}
 	}

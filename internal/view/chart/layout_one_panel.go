@@ -10,7 +10,7 @@ import (
 
 const (
 	tickEvery = 50 // the least distance between y ticks that a scale aims at
-	mostTicks = 5
+	maxTicks  = 5
 	gridWidth = 1.2
 	tickGap   = 10 // between a plot area and its x ticks
 )
@@ -43,7 +43,7 @@ func (t *tile) wrap(theme Theme, spacious bool) {
 		t.below += 4 + heightOf(theme.Subtitle, t.xLabel)
 	}
 	for _, name := range t.Rows {
-		t.least = max(t.least, heightOf(theme.Value, t.tickLines(theme, name))*vg.Length(len(t.Rows)))
+		t.min = max(t.min, heightOf(theme.Value, t.tickLines(theme, name))*vg.Length(len(t.Rows)))
 	}
 }
 
@@ -74,7 +74,7 @@ func (t tile) overhang(theme Theme) vg.Length {
 // draw draws a panel in and around its plot area.
 func (t tile) draw(c draw.Canvas, theme Theme) area {
 	a := area{Canvas: c, theme: theme, unit: t.Y.Unit, looks: t.looks, of: t.Panel, headroom: t.headroom}
-	a.y = t.scale(min(int(c.Size().Y/tickEvery)+1, mostTicks))
+	a.y = t.scale(min(int(c.Size().Y/tickEvery)+1, maxTicks))
 	left, right := c.Min.X-t.ticks, c.Max.X+t.aside
 	top := writeLines(c, theme.Panel, left, c.Max.Y+t.above-t.gap, draw.XLeft, t.headings...)
 	writeLines(c, theme.Value, left, top, draw.XLeft, t.findings...)

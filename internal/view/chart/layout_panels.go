@@ -50,7 +50,7 @@ type tile struct {
 	above, below vg.Length // the heights around the plot area
 	gap          vg.Length // the part of `above` that is above the heading
 	headroom     vg.Length // the part of `above` that names events
-	least        vg.Length // the height of the plot area that its labels need
+	min          vg.Length // the height of the plot area that its labels need
 }
 
 func (t tile) plotWidth() vg.Length { return t.right - t.left - t.ticks - t.aside }
@@ -111,19 +111,19 @@ func (a arrangement) grown(plot vg.Length) arrangement {
 // columnCounts returns the numbers of panels in a row that are worth trying, the best first.
 func (f Figure) columnCounts(width vg.Length) (counts []int) {
 	n := len(f.Panels)
-	most := max(min(n, int(width/narrowestTile)), 1)
+	maximum := max(min(n, int(width/narrowestTile)), 1)
 	set := slices.IndexFunc(f.Panels, func(p Panel) bool { return p.Set != f.Panels[0].Set })
 	switch {
 	case f.Columns == 1:
 		return []int{1}
 	case f.Columns > 1:
-		counts = []int{min(f.Columns, most)}
-	case set > 1 && set <= most && n%set == 0:
+		counts = []int{min(f.Columns, maximum)}
+	case set > 1 && set <= maximum && n%set == 0:
 		counts = []int{set}
 	case n == 4:
 		counts = []int{2}
 	}
-	for columns := most; columns > 0; columns-- {
+	for columns := maximum; columns > 0; columns-- {
 		rows := (n + columns - 1) / columns
 		even := (columns-1)*rows < n
 		if (even || columns == 1) && !slices.Contains(counts, columns) {
@@ -139,7 +139,7 @@ func (a *arrangement) measure() {
 	flagged := slices.ContainsFunc(a.Panels, Panel.hasHollowPoints) // a hollow marker must have one meaning
 	_, names := a.labels()
 	for i, p := range a.Panels {
-		t := tile{Panel: p, looks: slices.Clone(looks), ticks: p.ticksWidth(a.theme, mostTicks), bare: a.strips && i < len(a.Panels)-1}
+		t := tile{Panel: p, looks: slices.Clone(looks), ticks: p.ticksWidth(a.theme, maxTicks), bare: a.strips && i < len(a.Panels)-1}
 		if p.series != nil {
 			t.looks = chosen(looks, p.series)
 		}
@@ -201,7 +201,7 @@ func (a arrangement) tiled(columns int, form labelForm) arrangement {
 		}
 		t.above += t.gap
 		if form != oncePerFigure {
-			t.least = max(t.least, t.labels.height-t.overhang(a.theme)-labelGap)
+			t.min = max(t.min, t.labels.height-t.overhang(a.theme)-labelGap)
 		}
 		a.cramped = a.cramped || t.plotWidth() < narrowestPlot-1 || t.labels.broken || t.categories.broken
 	}
@@ -239,19 +239,19 @@ func (a arrangement) shareLabels() (width vg.Length) {
 }
 
 // rowHeights returns the heights above, of and below the plot areas of a row.
-func rowHeights(row []tile, least vg.Length) (above, plot, below vg.Length) {
+func rowHeights(row []tile, minimum vg.Length) (above, plot, below vg.Length) {
 	for _, t := range row {
 		above = max(above, t.above)
-		plot = max(plot, t.least, t.weight*least)
+		plot = max(plot, t.min, t.weight*minimum)
 		below = max(below, t.below)
 	}
 	return above, plot, below
 }
 
-// height returns the height of the layout if no plot area is lower than `least`.
-func (a arrangement) height(least vg.Length) (total vg.Length) {
+// height returns the height of the layout if no plot area is lower than `minimum`.
+func (a arrangement) height(minimum vg.Length) (total vg.Length) {
 	for _, row := range a.rows {
-		above, plot, below := rowHeights(row, least)
+		above, plot, below := rowHeights(row, minimum)
 		total += above + plot + below
 	}
 	for _, t := range a.tiles {
@@ -262,7 +262,7 @@ func (a arrangement) height(least vg.Length) (total vg.Length) {
 
 // plotAreas returns the plot area of each tile. They are equally high, unless labels need more.
 func (a arrangement) plotAreas(in vg.Rectangle) (areas []vg.Rectangle) {
-	level := mostThatFit(int(a.size.Y), func(n int) bool { return a.height(vg.Length(n)) <= a.size.Y })
+	level := maxThatFit(int(a.size.Y), func(n int) bool { return a.height(vg.Length(n)) <= a.size.Y })
 	top := in.Max.Y - a.bars.height()
 	for _, row := range a.rows {
 		above, plot, below := rowHeights(row, vg.Length(level))

@@ -18,8 +18,8 @@ import (
 const tallestStack = 14_400
 
 const (
-	leastZoom     = 0.3 // below which no text is legible
-	leastBody     = 240 // the height below which a page of rows is useless
+	minZoom       = 0.3 // below which no text is legible
+	minBody       = 240 // the height below which a page of rows is useless
 	narrowestPage = 900
 )
 
@@ -68,12 +68,12 @@ func (f Figure) stacked(theme Theme) (stack, error) {
 	if theme.narrow {
 		zoom = 1
 	}
-	least := min(zoom, leastZoom)
+	minimum := min(zoom, minZoom)
 	if theme.shrinks {
-		least /= 3
+		minimum /= 3
 	}
 	frame := f.frame()
-	for ; zoom >= least && zoom > 0; zoom *= 0.9 {
+	for ; zoom >= minimum && zoom > 0; zoom *= 0.9 {
 		s := stack{theme: theme.unzoomed(zoom), height: theme.Height}
 		var room vg.Point
 		s.head, s.foot, room = frame.layOut(s.theme)
@@ -108,7 +108,7 @@ func (f Figure) sections(theme Theme, room vg.Point) (all []section) {
 		return f.trellisSections(theme, room)
 	}
 	f = f.withoutEmptyPanels()
-	room.Y = max(room.Y, leastBody)
+	room.Y = max(room.Y, minBody)
 	switch {
 	case f.Image != nil:
 		return []section{f.Image.section(room)}

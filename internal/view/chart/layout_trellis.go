@@ -24,11 +24,11 @@ type Trellis struct {
 type Footnote struct{ Letter, Text string }
 
 const (
-	mostTrellisColumns = 5  // further columns continue below
-	trellisGap         = 28 // between the plot areas of two rows
-	trellisTicks       = 6  // gives a scale that ends close to the highest value
-	footnoteGap        = 48
-	footnoteIndent     = 26
+	maxTrellisColumns = 5  // further columns continue below
+	trellisGap        = 28 // between the plot areas of two rows
+	trellisTicks      = 6  // gives a scale that ends close to the highest value
+	footnoteGap       = 48
+	footnoteIndent    = 26
 )
 
 // trellisParts returns a figure for each trellis. The first keeps the figure's title, which the user may have set.
@@ -74,7 +74,7 @@ func (f Figure) trellisSections(theme Theme, room vg.Point) (all []section) {
 func (f Figure) trellisPanels(theme Theme, room vg.Point) section {
 	if theme.narrow {
 		f.Trellises = nil
-		room.Y = leastBody
+		room.Y = minBody
 		return f.withoutEmptyPanels().arranged(theme, room).section()
 	}
 	l := f.layOutTrellis(theme, room)
@@ -114,20 +114,20 @@ func (f Figure) layOutTrellis(theme Theme, room vg.Point) trellisLayout {
 		width -= ticks
 	}
 	l.plot.X = max(width/vg.Length(len(l.ticks)), lowestPlot)
-	least := vg.Length(legiblePlot)
+	minimum := vg.Length(legiblePlot)
 	if !theme.sized {
-		least += trellisGap
+		minimum += trellisGap
 	}
 	fixed := tickGap + pitch(theme.Label) - trellisGap
 	for _, row := range l.rows {
-		least = max(least, row.labels.height-trellisGap+labelGap/2)
+		minimum = max(minimum, row.labels.height-trellisGap+labelGap/2)
 		fixed += trellisGap
 		if row.first {
 			fixed += l.head
 		}
 	}
 	rows := vg.Length(len(l.rows))
-	l.plot.Y = max((room.Y-fixed)/rows, least)
+	l.plot.Y = max((room.Y-fixed)/rows, minimum)
 	l.size.Y = fixed + rows*l.plot.Y
 	return l
 }
@@ -136,7 +136,7 @@ func (f Figure) layOutTrellis(theme Theme, room vg.Point) trellisLayout {
 func (l *trellisLayout) addRows(f Figure) {
 	looks := f.looks()
 	_, names := f.labels()
-	bands := evenChunks(l.Columns, mostTrellisColumns)
+	bands := evenChunks(l.Columns, maxTrellisColumns)
 	l.ticks = make([]vg.Length, len(bands[0]))
 	for _, columns := range bands {
 		for i, name := range l.Rows {

@@ -15,7 +15,7 @@ import (
 type Cells struct {
 	X, Y   []float64   // ascending column and row edges
 	Counts [][]float64 // by column, then by row; 0 is not drawn
-	Most   float64     // the count for the strongest colour
+	Max    float64     // the count for the strongest colour
 	Of     string      // the colour bar's unit; empty hides the bar
 }
 
@@ -71,12 +71,12 @@ func (c Cells) draw(a area) {
 }
 
 func (c Cells) colours() colourScale {
-	return colourScale{low: 1, high: c.Most, of: c.Of}
+	return colourScale{low: 1, high: c.Max, of: c.Of}
 }
 
 // heat returns the colour level for a count.
 func (c Cells) heat(n float64) int {
-	return int(math.Round(min(max(shareOf(n, c.Most), 0), 1) * (heats - 1)))
+	return int(math.Round(min(max(shareOf(n, c.Max), 0), 1) * (heats - 1)))
 }
 
 func addRectangle(to *vg.Path, r vg.Rectangle) {
@@ -88,9 +88,9 @@ func addRectangle(to *vg.Path, r vg.Rectangle) {
 }
 
 // shareOf returns the position of n between 1 and most, on a logarithmic scale.
-func shareOf(n, most float64) float64 {
-	if most <= 1 {
+func shareOf(n, maximum float64) float64 {
+	if maximum <= 1 {
 		return 1
 	}
-	return math.Log(max(n, 1)) / math.Log(most)
+	return math.Log(max(n, 1)) / math.Log(maximum)
 }

@@ -55,7 +55,7 @@ func TestClippedMarksEndInArrows(t *testing.T) {
 		"points":    {Points{Series: [][]Point{points}, Joined: true}, 2},
 		"curves":    {Curves{Series: [][]Point{points}}, 2},
 		"steps":     {Curves{Series: [][]Point{points}, Stepped: true}, 2},
-		"cells":     {Cells{Most: 2, X: []float64{0, 1, 2, 3, 4}, Y: []float64{-50, -20, 0, 50, 100, 150}, Counts: [][]float64{{1, 0, 1, 0, 0}, {0, 0, 0, 1, 2}, {1, 1, 0, 0, 0}, {0, 0, 0, 0, 0}}}, 3},
+		"cells":     {Cells{Max: 2, X: []float64{0, 1, 2, 3, 4}, Y: []float64{-50, -20, 0, 50, 100, 150}, Counts: [][]float64{{1, 0, 1, 0, 0}, {0, 0, 0, 1, 2}, {1, 1, 0, 0, 0}, {0, 0, 0, 0, 0}}}, 3},
 		"rules":     {Rules{Y: []Rule{{At: 500}, {At: 50}}}, 1},
 	} {
 		canvas := &recorder.Canvas{}
@@ -111,7 +111,7 @@ func TestTopLabelsDoNotCrossLines(t *testing.T) {
 		}
 		p := Panel{Marks: []Mark{Spans{{0, 40, "create"}, {40, 100, "set"}}, rules}}
 		heads := p.heads(Slide, 0, 400, func(x float64) vg.Length { return vg.Length(4 * x) })
-		if want := min(len(moments), mostHeads-1) + 2; len(heads) < want {
+		if want := min(len(moments), maxHeads-1) + 2; len(heads) < want {
 			t.Errorf("%s: %d names, want %d", name, len(heads), want)
 		}
 		for i, h := range heads {

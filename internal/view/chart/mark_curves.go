@@ -85,13 +85,13 @@ func (c Curves) draw(a area) {
 // extremes returns the points that have a value. Of a long curve, it keeps the lowest and the highest of
 // each short stretch, so that a page stays small and every peak has its tooltip.
 func extremes(points []Point) (kept []Point) {
-	const mostStretches = 60
+	const maxStretches = 60
 	points = moreslices.Filter(points, func(p Point) bool { return !math.IsNaN(p.Y) && !math.IsInf(p.Y, 0) })
-	if len(points) <= 2*mostStretches {
+	if len(points) <= 2*maxStretches {
 		return points
 	}
 	byHeight := func(p, q Point) int { return cmp.Compare(p.Y, q.Y) }
-	for stretch := range slices.Chunk(points, (len(points)+mostStretches-1)/mostStretches) {
+	for stretch := range slices.Chunk(points, (len(points)+maxStretches-1)/maxStretches) {
 		slices.SortStableFunc(stretch, byHeight)
 		pair := []Point{stretch[0], stretch[len(stretch)-1]}
 		slices.SortFunc(pair, func(p, q Point) int { return cmp.Compare(p.X, q.X) })

@@ -108,9 +108,9 @@ func (b Bands) only([]int) Mark { return b }
 func (b Bands) draw(a area) {
 	for _, part := range b {
 		from, to := a.x(part.From), a.x(part.To)
-		fill(a.Canvas, vg.Rectangle{Min: vg.Point{X: from, Y: a.Min.Y}, Max: vg.Point{X: max(to, from+leastBand), Y: a.Max.Y}}, slide.Inks.Faint)
+		fill(a.Canvas, vg.Rectangle{Min: vg.Point{X: from, Y: a.Min.Y}, Max: vg.Point{X: max(to, from+minBand), Y: a.Max.Y}}, slide.Inks.Faint)
 	}
 }
 
-// leastBand is the minimum width of a band, in points.
-const leastBand = 2
+// minBand is the minimum width of a band, in points.
+const minBand = 2

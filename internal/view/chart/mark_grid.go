@@ -46,13 +46,13 @@ func (Grid) layer() layer { return standing }
 
 func (g Grid) only([]int) Mark { return g }
 
-// leastRatio is the smallest range of a diverging scale, so that noise gets no strong colour.
-const leastRatio = 1.5
+// minRatio is the smallest range of a diverging scale, so that noise gets no strong colour.
+const minRatio = 1.5
 
 func (g Grid) colours() colourScale {
 	s := colourScale{low: g.Low, high: g.High, diverging: g.Unit == Ratio || g.Unit == Factor, unit: g.Unit, of: g.Of}
 	if s.diverging {
-		s.high = max(s.high, 1/s.low, leastRatio)
+		s.high = max(s.high, 1/s.low, minRatio)
 		s.low = 1 / s.high
 	}
 	return s

@@ -67,7 +67,7 @@ func (l Lines) draw(a area) {
 }
 
 func (l Lines) drawSeries(a area, i int) {
-	const mostMarked = 30 // a line with more points marks only the special ones
+	const maxMarked = 30 // a line with more points marks only the special ones
 	look := a.looks[i]
 	a.begin(look)
 	values := l.Estimates[i]
@@ -75,7 +75,7 @@ func (l Lines) drawSeries(a area, i int) {
 	for _, stretch := range stretches {
 		a.join(look, lineWidth, stretch)
 	}
-	marksAll := len(values) <= mostMarked || slices.ContainsFunc(stretches, func(s []vg.Point) bool { return len(s) == 1 })
+	marksAll := len(values) <= maxMarked || slices.ContainsFunc(stretches, func(s []vg.Point) bool { return len(s) == 1 })
 	radius := max(min(markerRadius, 0.2*a.Size().X/vg.Length(len(values))), lineWidth)
 	for j, e := range values {
 		if e.N == 0 || math.IsNaN(e.Value) {

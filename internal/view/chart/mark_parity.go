@@ -45,14 +45,14 @@ var roundRatios = [][2]float64{
 // parityScale returns a scale that covers 1× and a range, with room for a tick on each side that the
 // range reaches. The ticks of a `mirrored` scale are round factors in both directions.
 func parityScale(low, high float64, log, mirrored bool, ticks int) scale {
-	const leastReach, labelShare, margin = 0.1, 0.4, 0.08 // of logarithms
+	const minReach, labelShare, margin = 0.1, 0.4, 0.08 // of logarithms
 	up, down := max(math.Log(high), 0), max(-math.Log(low), 0)
-	least := max(leastReach, labelShare*up, labelShare*down)
+	minimum := max(minReach, labelShare*up, labelShare*down)
 	if up > 0 || down == 0 {
-		up = max(up, least)
+		up = max(up, minimum)
 	}
 	if down > 0 {
-		down = max(down, least)
+		down = max(down, minimum)
 	}
 	pad := margin * (up + down)
 	s := scale{low: math.Exp(-down - pad), high: math.Exp(up + pad), log: log}

@@ -64,7 +64,7 @@ func markCases() map[string]Figure {
 		before := 1000 * float64(s+1)
 		levels[s] = []Level{{Place: 20, Value: before}, {Place: 20, Value: before + 300, Label: fmt.Sprintf("+%d %%", 30/(s+1))}}
 	}
-	cells := Cells{Most: 5000, Of: "operations"}
+	cells := Cells{Max: 5000, Of: "operations"}
 	for i := range 61 {
 		cells.X = append(cells.X, float64(i))
 	}

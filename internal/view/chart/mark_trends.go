@@ -30,8 +30,8 @@ func (t Trends) only(series []int) Mark {
 }
 
 const (
-	trendWidth  = 3.0
-	leastMarked = 8 // the smallest average distance between markers
+	trendWidth = 3.0
+	minMarked  = 8 // the smallest average distance between markers
 )
 
 // trend is the geometry of one series.
@@ -47,7 +47,7 @@ func (t Trends) trend(a area, series int) (of trend) {
 			of.places, of.line = append(of.places, j), append(of.line, vg.Point{X: a.at(j), Y: a.beyond(e.Value)})
 		}
 	}
-	if apart := a.Size().X / vg.Length(max(len(of.line), 1)); apart >= leastMarked {
+	if apart := a.Size().X / vg.Length(max(len(of.line), 1)); apart >= minMarked {
 		of.radius = min(markerRadius, apart*0.36)
 	}
 	if len(of.line) > 1 {
@@ -77,7 +77,7 @@ func (t Trends) draw(a area) {
 			default:
 				clipped.add(x, e.Value)
 			}
-			if of.radius > 0 || x-tipped >= leastMarked {
+			if of.radius > 0 || x-tipped >= minMarked {
 				a.value(vg.Point{X: x, Y: a.height(e.Value)}, look, j, a.unit.estimated(e))
 				tipped = x
 			}

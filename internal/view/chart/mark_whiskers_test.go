@@ -43,7 +43,7 @@ func TestWhiskersReachTheLowestAndHighestRun(t *testing.T) {
 		mark := Lines{Estimates: runs, Ranges: ranges}
 		s := mark.span()
 		drawn := mark.Whiskers()[0][0]
-		if [2]float64{s.least, s.most} != want || [2]float64{drawn.Low, drawn.High} != want {
+		if [2]float64{s.min, s.max} != want || [2]float64{drawn.Low, drawn.High} != want {
 			t.Errorf("ranges %v: the span is %+v, and the point %+v", ranges, s, drawn)
 		}
 	}
@@ -67,8 +67,8 @@ func TestAnAlertStandsAtItsPoint(t *testing.T) {
 	}
 }
 
-// leastData is the fraction of a slide that the plot areas must cover. It is lower for many panels or very long names.
-const leastData = 0.25
+// minData is the fraction of a slide that the plot areas must cover. It is lower for many panels or very long names.
+const minData = 0.25
 
 func TestPlotAreasKeepTheirShareOfThePicture(t *testing.T) {
 	all := hardCases()
@@ -84,14 +84,14 @@ func TestPlotAreasKeepTheirShareOfThePicture(t *testing.T) {
 			}
 			_, _, room := f.frame().layOut(page.theme)
 			share := f.arranged(page.theme, room).dataArea() / (page.theme.Width * page.theme.Height)
-			least := vg.Length(leastData)
+			minimum := vg.Length(minData)
 			switch {
 			case len(f.Panels) >= 5 || name == "fourteen-long-lines":
-				least /= 2
+				minimum /= 2
 			case len(f.Panels) >= 3:
-				least *= 0.8
+				minimum *= 0.8
 			}
-			if share < least {
+			if share < minimum {
 				t.Errorf("%s: %d panels have %.0f %% of the picture", name, len(f.Panels), 100*share)
 			}
 		}

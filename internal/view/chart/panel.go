@@ -202,5 +202,5 @@ func (p Panel) beyond(s scale) bool {
 	if scattered && points.wide(p.X.scale()) {
 		return true
 	}
-	return span.most > s.high*(1+1e-9) || span.least < s.low-1e-9*math.Abs(s.low)
+	return span.max > s.high*(1+1e-9) || span.min < s.low-1e-9*math.Abs(s.low)
 }

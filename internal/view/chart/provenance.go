@@ -63,9 +63,9 @@ func (p Provenance) HasSameDrawing(other Provenance) bool {
 		maps.Equal(p.WithoutPage().Options, other.WithoutPage().Options)
 }
 
-// mostRepeated is the number of runs that every picture of a chart lists. More runs also make more pictures, so
+// maxRepeated is the number of runs that every picture of a chart lists. More runs also make more pictures, so
 // the size of all files would grow with their square.
-const mostRepeated = 200
+const maxRepeated = 200
 
 // Digest identifies the list of runs.
 func (p Provenance) Digest() string {
@@ -85,7 +85,7 @@ const namespace = "https://github.com/benchctl/benchctl/chart"
 
 // json encodes the provenance as ASCII-only JSON, which all file formats preserve.
 func (p Provenance) json() ([]byte, error) {
-	if p.Picture > 1 && len(p.Runs) > mostRepeated {
+	if p.Picture > 1 && len(p.Runs) > maxRepeated {
 		p.RunsSHA256 = p.Digest()
 		p.Runs = []string{}
 	}

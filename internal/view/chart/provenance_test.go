@@ -144,13 +144,13 @@ func TestALaterPictureDoesNotGrowWithTheChart(t *testing.T) {
 			t.Fatal(err)
 		}
 		got, err := ReadProvenance(bytes.NewReader(b.Bytes()))
-		listed := picture == 1 || runs <= mostRepeated
+		listed := picture == 1 || runs <= maxRepeated
 		if err != nil || listed && len(got.Runs) != runs || !listed && got.RunsSHA256 != f.Provenance.Digest() {
 			t.Errorf("picture %d of %d runs lists %d, with the hash %q: %v", picture, runs, len(got.Runs), got.RunsSHA256, err)
 		}
 		return b.Len()
 	}
-	if size(5000, 2) > size(mostRepeated, 2) || size(5000, 1) <= size(mostRepeated, 1) {
+	if size(5000, 2) > size(maxRepeated, 2) || size(5000, 1) <= size(maxRepeated, 1) {
 		t.Error("only the first picture may grow")
 	}
 }

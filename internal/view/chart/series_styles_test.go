@@ -127,14 +127,14 @@ func TestColourDifference(t *testing.T) {
 
 // apartFor returns the smallest difference between two colours across all types of vision,
 // and the name of the type that sees the smallest difference.
-func apartFor(a, b color.Color) (least float64, of string) {
-	least = math.Inf(1)
+func apartFor(a, b color.Color) (minimum float64, of string) {
+	minimum = math.Inf(1)
 	for name, v := range visions {
-		if d := difference(v.seen(a), v.seen(b)); d < least {
-			least, of = d, name
+		if d := difference(v.seen(a), v.seen(b)); d < minimum {
+			minimum, of = d, name
 		}
 	}
-	return least, of
+	return minimum, of
 }
 
 // backgrounds says of each background whether it is dark.
@@ -143,32 +143,32 @@ var backgrounds = map[string]bool{"light": false, "dark": true}
 // Minimum contrasts and colour differences for every type of vision. A difference of 2.3 is just
 // noticeable between adjacent surfaces. Separate thin lines need several times that.
 const (
-	leastContrast = 3 // for series colours, as WCAG requires for graphics
-	leastOfText   = 4.5
-	leastStores   = 12 // between stores with dedicated hues, when each store has one series
-	leastHues     = 10 // between all hues
+	minContrast = 3 // for series colours, as WCAG requires for graphics
+	minOfText   = 4.5
+	minStores   = 12 // between stores with dedicated hues, when each store has one series
+	minHues     = 10 // between all hues
 )
 
 func TestColoursContrastWithBackground(t *testing.T) {
 	g := Slide
 	for name, dark := range backgrounds {
 		for _, text := range []color.Color{g.Title.Color, g.Subtitle.Color, g.Label.Color, g.Value.Color, g.Caption.Color, g.Warning.Color} {
-			if got := contrast(text.(slide.Ink).On(dark), g.Background.On(dark)); got < leastOfText {
+			if got := contrast(text.(slide.Ink).On(dark), g.Background.On(dark)); got < minOfText {
 				t.Errorf("%s: text %v has a contrast of %.2f", name, text, got)
 			}
 		}
-		if got := contrast(g.Axis.On(dark), g.Background.On(dark)); got < leastContrast {
+		if got := contrast(g.Axis.On(dark), g.Background.On(dark)); got < minContrast {
 			t.Errorf("%s: axes have a contrast of %.2f", name, got)
 		}
 		for _, l := range looksOf(everyHue) {
-			if got := contrast(l.color.On(dark), g.Background.On(dark)); got < leastContrast {
+			if got := contrast(l.color.On(dark), g.Background.On(dark)); got < minContrast {
 				t.Errorf("%s: %s has a contrast of %.2f", name, l.name, got)
 			}
 		}
 	}
 }
 
-// everyHue begins with the four stores that must differ by leastStores.
+// everyHue begins with the four stores that must differ by minStores.
 var everyHue = seriesOf([]string{"etcd", "zookeeper", "raftembed", "memory", "consul", "nats", "kine", "redis", "postgres", "a"})
 
 func looksOf(series []Series, stores ...string) []look {
@@ -187,9 +187,9 @@ func TestColoursAreColourBlindSafe(t *testing.T) {
 		all := looksOf(everyHue)
 		closest := math.Inf(1)
 		for i, a := range all {
-			want := float64(leastHues)
+			want := float64(minHues)
 			if i < 4 {
-				want = leastStores
+				want = minStores
 			}
 			for _, b := range all[:i] {
 				d, of := apartFor(a.color.On(dark), b.color.On(dark))
@@ -311,15 +311,15 @@ func TestTheLinesOfAPanelHaveTheirOwnMarkers(t *testing.T) {
 	for _, l := range f.looks() {
 		distinct[l.marker] = true
 	}
-	if len(distinct) != mostInPanel {
+	if len(distinct) != maxInPanel {
 		t.Errorf("%d lines have %d markers", len(f.Series), len(distinct))
 	}
 }
 
 func TestStoresAreNotNearlyBlack(t *testing.T) {
-	const leastLightness = 30
+	const minLightness = 30
 	for _, look := range looksOf(everyHue) {
-		if got := visions["normal"].seen(look.color).l; got < leastLightness {
+		if got := visions["normal"].seen(look.color).l; got < minLightness {
 			t.Errorf("%s has a lightness of %.0f", look.name, got)
 		}
 	}

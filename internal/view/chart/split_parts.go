@@ -12,9 +12,9 @@ import (
 
 // The limits of a readable picture.
 const (
-	mostInPanel    = 6 // series in a panel
-	mostPanels     = 6
-	leastDataShare = 0.1 // of a slide, which the plot areas cover
+	maxInPanel   = 6 // series in a panel
+	maxPanels    = 6
+	minDataShare = 0.1 // of a slide, which the plot areas cover
 )
 
 // Pictures divides a figure into figures that have at most six panels, with at most six series
@@ -112,7 +112,7 @@ func (f Figure) fitsSlide() bool {
 	f.Subtitle = f.partSubtitle()
 	room := f.roomOnSlide()
 	a := f.arranged(SlidePreset, room)
-	return a.size.Y <= max(room.Y, leastBody) && a.dataArea() >= leastDataShare*slide.Width*slide.Height
+	return a.size.Y <= max(room.Y, minBody) && a.dataArea() >= minDataShare*slide.Width*slide.Height
 }
 
 // ownHues reports whether the series are not setups, but the operations and nodes of one run.
@@ -136,7 +136,7 @@ func (f Figure) withThinnedPanels() Figure {
 				drawn, each = append(drawn, i), max(each, n)
 			}
 		}
-		chunks := evenChunks(drawn, max(mostInPanel/each, 1))
+		chunks := evenChunks(drawn, max(maxInPanel/each, 1))
 		if len(chunks) < 2 || p.series != nil {
 			f.Panels = append(f.Panels, p)
 			continue
@@ -175,9 +175,9 @@ func (f Figure) fitsPanel() bool {
 		for i := range f.seriesOf(p) {
 			drawn += min(p.linesOf(i), 1)
 		}
-		return drawn > mostInPanel
+		return drawn > maxInPanel
 	}
-	few := (len(f.Series) <= mostInPanel || !slices.ContainsFunc(f.Panels, isCrowded)) && (!f.OnePerStore || !sharesHues(f.Series))
+	few := (len(f.Series) <= maxInPanel || !slices.ContainsFunc(f.Panels, isCrowded)) && (!f.OnePerStore || !sharesHues(f.Series))
 	return few || len(f.Panels) == 0 || f.ownHues()
 }
 
@@ -196,7 +196,7 @@ func (f Figure) bySeries() []subfigure {
 		titled := moreslices.Filter(groups, func(group []int) bool { return isTitled(group) })
 		groups = slices.Concat(titled, slices.DeleteFunc(groups, isTitled))
 	}
-	together := max(mostPanels/len(f.Panels), 1)
+	together := max(maxPanels/len(f.Panels), 1)
 	if cut { // the groups have no distinct names
 		together = 1
 	}
@@ -255,7 +255,7 @@ func (f Figure) commonWords(indexes []int) []string {
 
 // trimXAxes shortens numeric x axes whose upper part only other pictures use.
 func (f *Figure) trimXAxes() {
-	const leastFilled, margin = 0.7, 1.1
+	const minFilled, margin = 0.7, 1.1
 	highest := map[*Axis]float64{}
 	for _, p := range f.Panels {
 		for _, m := range p.Marks {
@@ -275,7 +275,7 @@ func (f *Figure) trimXAxes() {
 		}
 	}
 	for i, p := range f.Panels {
-		if high := highest[p.X]; high > 0 && high < leastFilled*p.X.High {
+		if high := highest[p.X]; high > 0 && high < minFilled*p.X.High {
 			axis := *p.X
 			axis.High = margin * high
 			axis.Places = moreslices.Filter(axis.Places, func(x float64) bool { return x <= axis.High })
@@ -338,7 +338,7 @@ func groupSeries(series []Series, compared []string) (by []int, groups [][]int, 
 			candidates = append(candidates, []int{word, other})
 		}
 	}
-	least := 0
+	minimum := 0
 	for _, candidate := range candidates {
 		var named, fitting [][]int
 		names := numbering{}
@@ -351,7 +351,7 @@ func groupSeries(series []Series, compared []string) (by []int, groups [][]int, 
 			named[n] = append(named[n], i)
 		}
 		for _, group := range named {
-			fitting = append(fitting, evenChunks(group, mostInPanel)...)
+			fitting = append(fitting, evenChunks(group, maxInPanel)...)
 		}
 		cost, isCut := len(fitting), len(fitting) > len(named)
 		// Groups that a name describes are worth twice as many pictures, and so are distinct hues.
@@ -367,8 +367,8 @@ func groupSeries(series []Series, compared []string) (by []int, groups [][]int, 
 		if len(compared) > 1 && (isCut || slices.ContainsFunc(compared, lacks)) {
 			cost += 8 * len(series)
 		}
-		if groups == nil || cost < least {
-			by, groups, cut, least = candidate, fitting, isCut, cost
+		if groups == nil || cost < minimum {
+			by, groups, cut, minimum = candidate, fitting, isCut, cost
 		}
 	}
 	return by, groups, cut
@@ -387,7 +387,7 @@ func sharesHues(series []Series) bool {
 // together, and whole rows, as far as they fit.
 func (f Figure) byPanels() (pictures [][]Panel) {
 	alone := func(p Panel) bool { return p.Alone }
-	if len(f.Panels) <= mostPanels && !f.OnePerStore && !slices.ContainsFunc(f.Panels, alone) {
+	if len(f.Panels) <= maxPanels && !f.OnePerStore && !slices.ContainsFunc(f.Panels, alone) {
 		return [][]Panel{f.Panels}
 	}
 	var sets [][]Panel
@@ -398,16 +398,16 @@ func (f Figure) byPanels() (pictures [][]Panel) {
 		sets[len(sets)-1] = append(sets[len(sets)-1], p)
 	}
 	for _, set := range sets {
-		chunks := evenChunks(set, mostPanels)
-		if f.Columns > 0 && f.Columns <= mostPanels {
-			chunks = slices.Collect(slices.Chunk(set, mostPanels/f.Columns*f.Columns))
+		chunks := evenChunks(set, maxPanels)
+		if f.Columns > 0 && f.Columns <= maxPanels {
+			chunks = slices.Collect(slices.Chunk(set, maxPanels/f.Columns*f.Columns))
 		}
 		last := len(pictures) - 1
-		most := mostPanels
+		maximum := maxPanels
 		if last == 0 || f.OnePerStore { // the title is about the first set, so its panels get the whole height
-			most /= 2
+			maximum /= 2
 		}
-		if last >= 0 && len(pictures[last])+len(set) <= most && !set[0].Alone && !pictures[last][0].Alone {
+		if last >= 0 && len(pictures[last])+len(set) <= maximum && !set[0].Alone && !pictures[last][0].Alone {
 			pictures[last] = slices.Concat(pictures[last], set)
 		} else {
 			pictures = append(pictures, chunks...)
@@ -416,9 +416,9 @@ func (f Figure) byPanels() (pictures [][]Panel) {
 	return pictures
 }
 
-// evenChunks cuts a slice into the fewest chunks of at most `most` elements, of similar lengths.
-func evenChunks[T any](all []T, most int) (chunks [][]T) {
-	for left := (len(all) + most - 1) / most; left > 0; left-- {
+// evenChunks cuts a slice into the fewest chunks of at most `maximum` elements, of similar lengths.
+func evenChunks[T any](all []T, maximum int) (chunks [][]T) {
+	for left := (len(all) + maximum - 1) / maximum; left > 0; left-- {
 		n := (len(all) + left - 1) / left
 		chunks, all = append(chunks, all[:n:n]), all[n:]
 	}

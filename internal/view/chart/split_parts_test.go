@@ -103,7 +103,7 @@ func TestPicturesDivideTheLinesOfOneRun(t *testing.T) {
 	}
 	var lines []int
 	for _, picture := range f.Pictures() {
-		if err := picture.Render(io.Discard, SVG, SlidePreset); err != nil || len(picture.Panels) > mostPanels {
+		if err := picture.Render(io.Discard, SVG, SlidePreset); err != nil || len(picture.Panels) > maxPanels {
 			t.Errorf("%d panels: %v", len(picture.Panels), err)
 		}
 		for _, p := range picture.Panels {
@@ -120,7 +120,7 @@ func TestPicturesDivideTheLinesOfOneRun(t *testing.T) {
 }
 
 func TestPicturesDoNotFlattenSmallValues(t *testing.T) {
-	for name, panels := range map[string]int{"small multiples": 1, "a picture each": mostPanels} {
+	for name, panels := range map[string]int{"small multiples": 1, "a picture each": maxPanels} {
 		var f Figure
 		var values Estimates
 		for _, size := range []float64{1000, 10} {

@@ -57,7 +57,7 @@ func elided(style draw.TextStyle, text string, width vg.Length) string {
 		head := (keep + 1) / 2
 		return string(runes[:head]) + ellipsis + tail(runes, keep-head)
 	}
-	if keep := mostThatFit(len(runes)-1, func(n int) bool { return lineLength(style, short(n)) <= width }); keep > 1 {
+	if keep := maxThatFit(len(runes)-1, func(n int) bool { return lineLength(style, short(n)) <= width }); keep > 1 {
 		return short(keep)
 	}
 	return ellipsis
@@ -68,10 +68,10 @@ func tail(runes []rune, n int) string {
 	return strings.TrimLeftFunc(string(runes[len(runes)-n:]), unicode.IsMark)
 }
 
-// mostThatFit returns the largest number of characters that fit, at most `limit`, or 0 if
+// maxThatFit returns the largest number of characters that fit, at most `limit`, or 0 if
 // none fits. It doubles the number and then bisects, so it never measures much more text
 // than fits.
-func mostThatFit(limit int, fit func(n int) bool) int {
+func maxThatFit(limit int, fit func(n int) bool) int {
 	bound := 1
 	for bound < limit && fit(bound) {
 		bound *= 2
@@ -79,17 +79,17 @@ func mostThatFit(limit int, fit func(n int) bool) int {
 	return sort.Search(min(bound, limit), func(n int) bool { return !fit(n + 1) })
 }
 
-// wrapped breaks text into lines that fit a width. If the text needs more than `most`
+// wrapped breaks text into lines that fit a width. If the text needs more than `maximum`
 // lines, the last line ends in an ellipsis.
-func wrapped(style draw.TextStyle, text string, width vg.Length, most int) []string {
-	if strings.TrimSpace(text) == "" || most < 1 {
+func wrapped(style draw.TextStyle, text string, width vg.Length, maximum int) []string {
+	if strings.TrimSpace(text) == "" || maximum < 1 {
 		return nil
 	}
 	var lines []string
 	line, long := "", vg.Length(0)
 	space := lineLength(style, " ")
 	text = written(style, text)
-	for at := 0; at < len(text) && len(lines) < most; {
+	for at := 0; at < len(text) && len(lines) < maximum; {
 		word := firstWord(style, text[at:], width)
 		end := at + len(word)
 		at = end + 1
@@ -102,7 +102,7 @@ func wrapped(style draw.TextStyle, text string, width vg.Length, most int) []str
 			lines = append(lines, line)
 		}
 		line, long = word, more
-		for long > width && len(line) > 1 && len(lines) < most { // a word that is longer than a line
+		for long > width && len(line) > 1 && len(lines) < maximum { // a word that is longer than a line
 			head := fitting(style, line, width)
 			if slash := strings.LastIndexAny(head, "/-"); slash > 0 {
 				head = head[:slash+1] // as in group/operation
@@ -112,15 +112,15 @@ func wrapped(style draw.TextStyle, text string, width vg.Length, most int) []str
 		}
 	}
 	lines = append(lines, line)
-	if len(lines) > most {
-		runes := []rune(lines[most-1])
+	if len(lines) > maximum {
+		runes := []rune(lines[maximum-1])
 		short := func(keep int) string {
 			if keep == len(runes) {
 				return string(runes) + ellipsis
 			}
 			return strings.TrimRight(string(runes[:keep]), " ,;:") + ellipsis
 		}
-		lines = append(lines[:most-1], short(mostThatFit(len(runes), func(n int) bool { return lineLength(style, short(n)) <= width })))
+		lines = append(lines[:maximum-1], short(maxThatFit(len(runes), func(n int) bool { return lineLength(style, short(n)) <= width })))
 	}
 	return lines
 }
@@ -143,7 +143,7 @@ func firstWord(style draw.TextStyle, text string, width vg.Length) string {
 // fitting returns the longest prefix of a word that fits a width, but at least one character.
 func fitting(style draw.TextStyle, word string, width vg.Length) string {
 	runes := []rune(word)
-	return string(runes[:max(1, mostThatFit(len(runes), func(n int) bool { return lineLength(style, string(runes[:n])) <= width }))])
+	return string(runes[:max(1, maxThatFit(len(runes), func(n int) bool { return lineLength(style, string(runes[:n])) <= width }))])
 }
 
 func bold(style draw.TextStyle, theme Theme) draw.TextStyle {

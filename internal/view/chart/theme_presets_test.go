@@ -49,7 +49,7 @@ func TestPresetsShowWholeTexts(t *testing.T) {
 	missing.Panels[0].Marks = []Mark{Bars{Estimates: Estimates{{estimate(12, 0.1), {}, {}}, {estimate(7, 0.1), {N: 1}, Endless(3)}}}}
 	heat, last := Figure{Title: "Latency over time"}, ""
 	for _, s := range seriesOf(three, []string{"1 node", "3 nodes"}, []string{"1 thread", "10 threads", "50 threads"}) {
-		cells := Cells{X: []float64{0, 1}, Y: []float64{1, 2}, Counts: [][]float64{{40}}, Most: 750, Of: "operations"}
+		cells := Cells{X: []float64{0, 1}, Y: []float64{1, 2}, Counts: [][]float64{{40}}, Max: 750, Of: "operations"}
 		last = s.Name()
 		heat.Panels = append(heat.Panels, Panel{Title: last, X: &Axis{High: 1}, Marks: []Mark{cells}})
 	}

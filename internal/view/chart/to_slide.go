@@ -42,7 +42,7 @@ func (f Figure) hasRows() bool {
 // pages divides a table or bars at the size of a slide, so that a page is the same in every theme.
 func (f Figure) pages() []Figure {
 	size := f.roomOnSlide()
-	size.Y = max(size.Y, leastBody)
+	size.Y = max(size.Y, minBody)
 	divided := f.slide().Pages(SlidePreset.pen(), size)
 	pages := slices.Repeat([]Figure{f}, len(divided))
 	if len(pages) < 2 {
@@ -86,7 +86,7 @@ func (f Figure) FirstSlide() (first Figure, whole bool) {
 		whole = len(bySeries) == 1 && len(byPanels) == 1
 	}
 	page, err := first.stacked(SlidePreset)
-	if err != nil || page.theme.zoom < leastZoom {
+	if err != nil || page.theme.zoom < minZoom {
 		return pictures[0], false
 	}
 	first.Provenance.Picture = 0 // it is none of the pictures
@@ -98,9 +98,9 @@ func (f Figure) FirstSlide() (first Figure, whole bool) {
 
 // firstColumns returns the first panels of bars that have the same metric and rows, and can stand side by side.
 func firstColumns(panels []Panel) []Panel {
-	const most = 3
+	const maximum = 3
 	n := 1
-	for n < min(len(panels), most) && panels[n].Set == panels[0].Set && slices.Equal(panels[n].Groups, panels[0].Groups) {
+	for n < min(len(panels), maximum) && panels[n].Set == panels[0].Set && slices.Equal(panels[n].Groups, panels[0].Groups) {
 		n++
 	}
 	return panels[:n]

@@ -145,7 +145,7 @@ type plainBars struct{ Bars }
 
 func (b plainBars) span() span {
 	s := b.Bars.span()
-	s.least, s.most = s.low, s.high
+	s.min, s.max = s.low, s.high
 	s.floor = s.above
 	return s
 }

@@ -61,10 +61,10 @@ func (d *Drawing) errorText(err error) string {
 // Workload draws a page's charts for one workload. suffix is appended to the base name of
 // each file.
 func (d *Drawing) Workload(ctx context.Context, l *conclusion.Workload, suffix string) ([]page.Figure, error) {
-	const mostSeries = 24
+	const maxSeries = 24
 	figures, err := d.Kinds(ctx, l, suffix, plot.ForPage(l)...)
 	ofLatency := func(f page.Figure) bool { return (f.Kind == "latency" || f.Kind == "cdf") && f.Missing == "" }
-	if err != nil || l.AboutSizing() || slices.ContainsFunc(figures, ofLatency) || len(l.Basis().Series) > mostSeries {
+	if err != nil || l.AboutSizing() || slices.ContainsFunc(figures, ofLatency) || len(l.Basis().Series) > maxSeries {
 		return figures, err
 	}
 	// Percentiles need no samples, and stay readable with more series than distributions do.
@@ -194,8 +194,8 @@ func InPage(figure chart.Figure, theme chart.Theme) (light, dark []byte, err err
 
 // valuesTable returns the data table shown under a chart.
 func valuesTable(v chart.Values) tables.Named {
-	const mostColumns = 6
-	if v.Columns[0] == "series" && v.Words == 0 && len(v.Columns) > max(mostColumns, len(v.Rows)+1) {
+	const maxColumns = 6
+	if v.Columns[0] == "series" && v.Words == 0 && len(v.Columns) > max(maxColumns, len(v.Rows)+1) {
 		v = transposed(v)
 	}
 	t := tables.Named{Name: v.Title}

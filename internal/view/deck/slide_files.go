@@ -38,12 +38,12 @@ func (d *Drawing) Files() (files []File) {
 // renderLater renders a file in the background, because a PNG takes longer than all the slide's SVGs. The
 // caller must end with [Drawing.finish].
 func (d *Drawing) renderLater(name string, render func(io.Writer) error) {
-	const mostAtOnce = 6 // bounds the memory
+	const maxAtOnce = 6 // bounds the memory
 	file := &File{Name: name}
 	d.files = append(d.files, file)
 	if d.background == nil {
 		d.background = &errgroup.Group{}
-		d.background.SetLimit(min(mostAtOnce, runtime.GOMAXPROCS(0)))
+		d.background.SetLimit(min(maxAtOnce, runtime.GOMAXPROCS(0)))
 	}
 	d.background.Go(func() error {
 		var content bytes.Buffer
@@ -67,7 +67,7 @@ func FixedSlideNames() []string {
 	for _, slide := range slices.Concat(sizingSlides(), plot.Slides()) {
 		names = append(names, slide.Topic)
 	}
-	for n := range mostOverTime {
+	for n := range maxOverTime {
 		names = append(names, nameOverTime(n))
 	}
 	return names

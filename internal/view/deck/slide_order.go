@@ -84,7 +84,7 @@ func (d *Drawing) planDeck(ctx context.Context, from *archive.Archive) ([]*deckS
 // makeNamesUnique adds its experiment's number to the name of a later slide. A slide on request takes no other's name.
 func makeNamesUnique(slides []*deckSlide) {
 	taken := map[string]bool{decisionName: true, featuresName: true, methodName: true}
-	for n := range mostOverTime {
+	for n := range maxOverTime {
 		taken[nameOverTime(n)] = true
 	}
 	for _, onRequest := range []bool{false, true} {

@@ -20,15 +20,15 @@ import (
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
-// mostOverTime is the number of tables of experiments that get a slide.
-const mostOverTime = 4
+// maxOverTime is the number of tables of experiments that get a slide.
+const maxOverTime = 4
 
 // drawOverTime returns the sections that say what changed between experiments, with their slides.
 func (d *Drawing) drawOverTime(ctx context.Context, from *archive.Archive, c *conclusion.Comparison) ([]page.Section, error) {
 	sections := page.OverTimeSections(c.OverTime, c.OverTimeHistory)
 	drawn := 0
 	for i, t := range c.OverTime.ByFirstChange() {
-		if drawn == mostOverTime || t.OfSizings() || t.Reference == "" && !c.OverTimeOfSuite && !t.Changed() {
+		if drawn == maxOverTime || t.OfSizings() || t.Reference == "" && !c.OverTimeOfSuite && !t.Changed() {
 			continue
 		}
 		figure, err := d.figureOverTime(ctx, from, c, t)

@@ -57,21 +57,21 @@ func provenanceOf(r *conclusion.Review, kind string) (p chart.Provenance) {
 	return p
 }
 
-// mostRows is the number of rows that an audience can take in.
-const mostRows = 12
+// maxRows is the number of rows that an audience can take in.
+const maxRows = 12
 
 // fitResults omits the details, then the loads that other slides state, and then further rows, until the rest fits
 // one slide. Every question keeps a row.
 func fitResults(r *conclusion.Review) (_ chart.Figure, omitted []scorecard.Row) {
 	rows := slices.DeleteFunc(condition.ReviewRows(r), func(row scorecard.Row) bool { return row.Experiment == 0 })
-	most := mostRows + condition.ReviewAdapters(r) // the user asked for these rows in addition
+	maximum := maxRows + condition.ReviewAdapters(r) // the user asked for these rows in addition
 	for shortened := false; ; {
 		finest := 0
 		for _, row := range rows {
 			finest = max(finest, row.Detail)
 		}
 		mayShorten := !shortened && finest <= scorecard.Decisive
-		if mayShorten || finest == 0 || len(rows) <= most { // otherwise, the slow layout would decide nothing
+		if mayShorten || finest == 0 || len(rows) <= maximum { // otherwise, the slow layout would decide nothing
 			f := describedTable(r, rows)
 			fits := len(f.Pictures()) == 1
 			if !fits && mayShorten {
@@ -79,7 +79,7 @@ func fitResults(r *conclusion.Review) (_ chart.Figure, omitted []scorecard.Row) 
 				shortened = true
 				continue
 			}
-			if finest == 0 || len(rows) <= most && fits {
+			if finest == 0 || len(rows) <= maximum && fits {
 				return f, omitted
 			}
 		}

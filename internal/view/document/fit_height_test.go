@@ -22,7 +22,7 @@ func TestAPageKeepsTheMostImportantBlocks(t *testing.T) {
 		Optional{Rank: 1, Full: lines("finding", 5), Short: Paragraph("headline")},
 		IfShortened{Paragraph("shortened")},
 	}
-	const least, withFindings, whole = 5, 9, 38
+	const minimum, withFindings, whole = 5, 9, 38
 	for height := 1; height <= whole+1; height++ {
 		page := &testPage{height: height}
 		if err := doc.Write(page, Text); err != nil {
@@ -30,7 +30,7 @@ func TestAPageKeepsTheMostImportantBlocks(t *testing.T) {
 		}
 		text := page.String()
 		rows := strings.Count(text, "row")
-		if strings.Count(text, "\n") > max(height, least) {
+		if strings.Count(text, "\n") > max(height, minimum) {
 			t.Errorf("more than %d lines:\n%s", height, text)
 		}
 		for word, want := range map[string]bool{

@@ -68,8 +68,8 @@ type Wrapping func() Table
 
 func (w Wrapping) render(f Format) string { return w().render(f) }
 
-// leastWidth returns the width of a table whose last column is wrapped.
-func leastWidth(t Table) int {
+// minWidth returns the width of a table whose last column is wrapped.
+func minWidth(t Table) int {
 	const readable = 28
 	widths := t.Widths(nil)
 	if len(widths) > 0 {
@@ -196,7 +196,7 @@ func build(layout Block) (built Block, width int) {
 	switch lazy := layout.(type) {
 	case Wrapping:
 		t := lazy()
-		return t, leastWidth(t)
+		return t, minWidth(t)
 	case Lazy:
 		layout = lazy()
 	}

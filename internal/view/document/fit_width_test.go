@@ -12,9 +12,9 @@ func TestFittedBlocksKeepEveryWordWhole(t *testing.T) {
 	for seed := range uint64(100) {
 		random := rand.New(rand.NewPCG(seed, 1))
 		var used []string
-		text := func(most int) string {
+		text := func(maximum int) string {
 			from := len(used)
-			for range 1 + random.IntN(most) {
+			for range 1 + random.IntN(maximum) {
 				used = append(used, fmt.Sprint(strings.Repeat("µ", random.IntN(10)), len(used)))
 			}
 			return strings.Join(used[from:], " ")

@@ -60,14 +60,14 @@ func (r Review) method() []string {
 
 // repeated describes how often each series was run.
 func repeated(l *conclusion.Workload) string {
-	least, most := l.Series[0].Runs, l.Series[0].Runs
+	minimum, maximum := l.Series[0].Runs, l.Series[0].Runs
 	for _, s := range l.Series {
-		least, most = min(least, s.Runs), max(most, s.Runs)
+		minimum, maximum = min(minimum, s.Runs), max(maximum, s.Runs)
 	}
-	if least == most {
-		return fmt.Sprintf("%s series, each run %s.", format.Integer(len(l.Series)), times(least))
+	if minimum == maximum {
+		return fmt.Sprintf("%s series, each run %s.", format.Integer(len(l.Series)), times(minimum))
 	}
-	return fmt.Sprintf("%s series, each run %s to %s.", format.Integer(len(l.Series)), format.Integer(least), times(most))
+	return fmt.Sprintf("%s series, each run %s to %s.", format.Integer(len(l.Series)), format.Integer(minimum), times(maximum))
 }
 
 func times(n int) string {
@@ -130,8 +130,8 @@ func (r Review) order(of map[int64]bool) string {
 		}
 		seeds = append(seeds, fmt.Sprintf("%d (seed %d)", e.ID, e.Seed))
 	}
-	if len(seeds) > mostListed {
-		seeds = append(seeds[:mostListed], fmt.Sprintf("and %d more", len(seeds)-mostListed))
+	if len(seeds) > maxListed {
+		seeds = append(seeds[:maxListed], fmt.Sprintf("and %d more", len(seeds)-maxListed))
 	}
 	name := "Experiment"
 	if len(seeds) > 1 {
@@ -140,8 +140,8 @@ func (r Review) order(of map[int64]bool) string {
 	return fmt.Sprintf("%s %s. %s", name, strings.Join(seeds, ", "), drawn)
 }
 
-// mostListed is the length at which lists are truncated.
-const mostListed = 8
+// maxListed is the length at which lists are truncated.
+const maxListed = 8
 
 // where describes where the load generator and the stores ran.
 func (r Review) where() string {
@@ -278,8 +278,8 @@ func (r Review) reproduceSection() Section {
 	if tables.UsedFormerHardware(r.Comparison, r.Experiments) {
 		s.Groups[0].Notes = append(s.Groups[0].Notes, nextcommand.FormerHardwareNote)
 	}
-	if more := len(s.Code) - 1 - mostListed; more > 0 {
-		s.Code = s.Code[:mostListed+1]
+	if more := len(s.Code) - 1 - maxListed; more > 0 {
+		s.Code = s.Code[:maxListed+1]
 		rest := fmt.Sprintf("%s more are in the archive: `benchctl sql \"select command from experiments\"`.", format.Count(more, "command"))
 		s.Groups[0].Notes = append(s.Groups[0].Notes, rest)
 	}

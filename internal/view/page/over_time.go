@@ -16,7 +16,7 @@ import (
 // OverTimeSections returns a section for each table of an answer, in the same order. It has the
 // sentences, the table and the notes, but no slide. `h` is the history that describes the tables, or nil.
 func OverTimeSections(a history.Tables, h *historygate.History) (sections []Section) {
-	const mostInFull, mostRows = 2, 24
+	const maxInFull, maxRows = 2, 24
 	all := a.ByFirstChange()
 	for i, t := range all {
 		s := Section{
@@ -40,7 +40,7 @@ func OverTimeSections(a history.Tables, h *historygate.History) (sections []Sect
 		if len(notes) > 0 {
 			s.Groups = []tables.Group{{Notes: notes}}
 		}
-		if len(t.Rows) > mostRows || i >= mostInFull && !t.Changed() {
+		if len(t.Rows) > maxRows || i >= maxInFull && !t.Changed() {
 			s.Collapsed = "Show " + format.Count(len(t.Rows), "experiment")
 		}
 		sections = append(sections, s)

@@ -294,9 +294,9 @@ func setupsTable(names storename.Names, setups []comparison.Setup) tables.Table 
 
 // tableSection returns a subsection with one table, which is hidden if it is long.
 func tableSection(title string, t tables.Named) Section {
-	const mostRows = 12
+	const maxRows = 12
 	s := Section{Title: title, Under: true, Text: []string{terminal.Paragraph(t.Name)}, Tables: []tables.Named{{Table: t.Table}}}
-	s.Collapsed = format.If(len(t.Rows) > mostRows, "Show "+format.Count(len(t.Rows), "row"))
+	s.Collapsed = format.If(len(t.Rows) > maxRows, "Show "+format.Count(len(t.Rows), "row"))
 	return s
 }
 

@@ -93,7 +93,7 @@ func prefersLogAxis(places []float64) bool {
 	if len(places) < 2 || places[0] <= 0 {
 		return false
 	}
-	least := func(of func(float64) float64) float64 {
+	minimum := func(of func(float64) float64) float64 {
 		whole := of(places[len(places)-1]) - of(places[0])
 		distance := math.Inf(1)
 		for i := range len(places) - 1 {
@@ -101,7 +101,7 @@ func prefersLogAxis(places []float64) bool {
 		}
 		return distance / whole
 	}
-	return least(math.Log) > much*least(func(x float64) float64 { return x })
+	return minimum(math.Log) > much*minimum(func(x float64) float64 { return x })
 }
 
 // parsed parses all values, or returns nil if any is invalid or not finite.
@@ -170,7 +170,7 @@ func shareScales(panels []chart.Panel) {
 // suitOneScale reports whether every panel that compares bars would use a fifth of a common scale. Percentages always
 // share one, because a full bar reads as 100 %.
 func suitOneScale(panels []chart.Panel) bool {
-	const leastUsed = 0.2
+	const minUsed = 0.2
 	longest := 0.0
 	shortest := math.Inf(1)
 	for _, p := range panels {
@@ -184,7 +184,7 @@ func suitOneScale(panels []chart.Panel) bool {
 			shortest = min(shortest, own)
 		}
 	}
-	return longest > 0 && (panels[0].Y.Unit == chart.Share || shortest >= leastUsed*longest)
+	return longest > 0 && (panels[0].Y.Unit == chart.Share || shortest >= minUsed*longest)
 }
 
 // throughputAxis starts at 0, or is logarithmic if the values span a wide range.

@@ -99,7 +99,7 @@ func nines(percent float64) float64 { return math.Log10(100 / (100 - percent)) }
 
 // arrangeInRows arranges pairs of panels in two rows, or in two columns if a row would be too long.
 func arrangeInRows(above, below []chart.Panel) (panels []chart.Panel, columns int) {
-	if len(above) <= mostPanels {
+	if len(above) <= maxPanels {
 		return slices.Concat(above, below), max(len(above), 1)
 	}
 	for i := range above {

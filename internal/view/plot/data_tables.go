@@ -13,9 +13,9 @@ import (
 	"github.com/benchctl/benchctl/internal/view/chart"
 )
 
-// mostRowsOfTable is the approximate row limit for the table of a time-based chart. Each row
+// maxRowsOfTable is the approximate row limit for the table of a time-based chart. Each row
 // merges several of the chart's columns.
-const mostRowsOfTable = 60
+const maxRowsOfTable = 60
 
 // columnsPerRow returns the number of columns to merge into each row to stay within the row limit.
 func columnsPerRow(columns, rows int) int { return max((columns+rows-1)/max(rows, 1), 1) }
@@ -33,7 +33,7 @@ func (t timed) loadTable() chart.Values {
 		phase := t.runTimeline.Phase(p.Phase)
 		columns += int((phase.Ended-phase.Started)/t.runTimeline.Width) + 1
 	}
-	each := columnsPerRow(columns, mostRowsOfTable)
+	each := columnsPerRow(columns, maxRowsOfTable)
 	for _, p := range t.runTimeline.Parts {
 		phase := t.runTimeline.Phase(p.Phase)
 		for first := 0; first < len(p.Columns); first += each {
@@ -73,7 +73,7 @@ func latencyAt(of *comparison.Tally, percent float64) string {
 // usedTable returns a table with a row for each process and time window.
 func (t timed) usedTable() chart.Values {
 	table := chart.Values{Title: "processes", Columns: []string{"process", "from", "CPU cores used", "memory, MiB", "disk writes, MiB/s"}}
-	each := columnsPerRow(len(t.runTimeline.Nodes), mostRowsOfTable)
+	each := columnsPerRow(len(t.runTimeline.Nodes), maxRowsOfTable)
 	for _, node := range t.nodes {
 		var seconds []record.NodeSecond
 		for _, n := range t.runTimeline.Nodes {
@@ -97,9 +97,9 @@ func (t timed) usedTable() chart.Values {
 }
 
 // latencies returns a series' rows for a heat map's data table.
-func latencies(c *comparison.Course, name string, most int) [][]string {
+func latencies(c *comparison.Course, name string, maximum int) [][]string {
 	var rows [][]string
-	each := columnsPerRow(c.Columns, max(most, 4))
+	each := columnsPerRow(c.Columns, max(maximum, 4))
 	for first := 0; first < c.Columns; first += each {
 		var sum comparison.Tally
 		for _, p := range c.Parts {
@@ -116,7 +116,7 @@ func latencies(c *comparison.Course, name string, most int) [][]string {
 			format.Integer(sum.Latency.N()),
 			latencyAt(&sum, 50),
 			latencyAt(&sum, 99),
-			format.Duration(time.Duration(sum.Latency.Most())),
+			format.Duration(time.Duration(sum.Latency.Max())),
 		})
 	}
 	return rows

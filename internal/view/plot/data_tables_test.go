@@ -32,7 +32,7 @@ func TestTimeChartsHaveDataTables(t *testing.T) {
 		}
 		for _, table := range f.Values() {
 			got = append(got, table.Title+": "+strings.Join(table.Columns, ", "))
-			if n := len(table.Rows); n < 4 || n > mostRowsOfTable+10 {
+			if n := len(table.Rows); n < 4 || n > maxRowsOfTable+10 {
 				t.Errorf("%s has %d rows", table.Title, n)
 			}
 			i := slices.Index(table.Columns, "operations")

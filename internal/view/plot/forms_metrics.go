@@ -41,8 +41,8 @@ func leadingMetric(l *conclusion.Workload, o Options) workload.Figure {
 }
 
 const (
-	mostBriefMetrics   = 3
-	mostBriefLatencies = 2
+	maxBriefMetrics   = 3
+	maxBriefLatencies = 2
 )
 
 // briefMetrics returns the leading metric, and the next of the workload's `answers`, the most important first.
@@ -55,9 +55,9 @@ func briefMetrics(l *conclusion.Workload, o Options) []workload.Figure {
 	}
 	// The latency of a recipe includes its wait for other threads, which no throughput shows.
 	hasOwnSlide := setupsOf(l) != nil && isThroughput(primaryOf(l)[0]) && !slices.ContainsFunc(l.Answering(), isRecipe)
-	mostLatencies := mostBriefLatencies
+	maxLatencies := maxBriefLatencies
 	if len(l.Answering()) == 1 {
-		mostLatencies = mostBriefMetrics
+		maxLatencies = maxBriefMetrics
 	}
 	closedLoop := func(p comparison.Part) bool { return !open(l, p) }
 	prescribed := len(l.Faults) == 0 && !slices.ContainsFunc(l.Answering(), closedLoop)
@@ -74,12 +74,12 @@ func briefMetrics(l *conclusion.Workload, o Options) []workload.Figure {
 		case isThroughput(of) && (prescribed || slices.ContainsFunc(figures, isThroughput)):
 		case !of.OfLatency():
 			figures = append(figures, of)
-		case latencies < mostLatencies && !hasOwnSlide:
+		case latencies < maxLatencies && !hasOwnSlide:
 			figures = append(figures, of)
 			latencies++
 		}
 	}
-	return figures[:min(len(figures), mostBriefMetrics)]
+	return figures[:min(len(figures), maxBriefMetrics)]
 }
 
 func isRecipe(p comparison.Part) bool {
@@ -127,7 +127,7 @@ func sweptMetrics(l *conclusion.Workload) (figures []workload.Figure) {
 		}
 		panels += len(partsOf(l, of))
 	}
-	if panels > mostPanels {
+	if panels > maxPanels {
 		latencies = keyLatencies(latencies)
 	}
 	primary := l.PrimaryFigure()
@@ -138,8 +138,8 @@ func sweptMetrics(l *conclusion.Workload) (figures []workload.Figure) {
 	return slices.Insert(slices.DeleteFunc(all, func(of workload.Figure) bool { return of == primary }), 0, primary)
 }
 
-// mostPanels is the maximum number of panels in a row.
-const mostPanels = 4
+// maxPanels is the maximum number of panels in a row.
+const maxPanels = 4
 
 // keyLatencies picks the most informative latency metrics: p50 and p99, or else the first in
 // the list.

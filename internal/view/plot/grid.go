@@ -75,7 +75,7 @@ func grid(l *conclusion.Workload, o Options) (chart.Figure, error) {
 				row[i].Title = part.Name + ": " + row[i].Title
 			}
 		}
-		f.Panels, f.Columns = append(f.Panels, row...), min(len(row), mostGrids)
+		f.Panels, f.Columns = append(f.Panels, row...), min(len(row), maxGrids)
 	}
 	f.Missing = without.lines()
 	if d != nil {
@@ -87,8 +87,8 @@ func grid(l *conclusion.Workload, o Options) (chart.Figure, error) {
 	return f, nil
 }
 
-// mostGrids is the maximum number of grids side by side.
-const mostGrids = 3
+// maxGrids is the maximum number of grids side by side.
+const maxGrids = 3
 
 // gridAxes returns the keys of the x and y axes. `over` names them as X,Y. If `over` is
 // empty, exactly two keys must vary. The node count is ignored if two other keys vary.

@@ -59,19 +59,19 @@ func headroom(l *conclusion.Workload, _ Options) (chart.Figure, error) {
 // headroomTitle states the load that all clusters are known to carry, if that is more than the required one.
 func headroomTitle(l *conclusion.Workload, drawn []sizing.CapacityMeasure) string {
 	targets := nameDrawnTargets(l.Verdict.Sizing, drawn)
-	least := math.Inf(1)
+	minimum := math.Inf(1)
 	for _, c := range l.Verdict.Sizing.Candidates {
-		least = min(least, *cmp.Or(c.Headroom, new(0.0)))
+		minimum = min(minimum, *cmp.Or(c.Headroom, new(0.0)))
 	}
 	const question = "How much more load does a cluster carry?"
-	if !isUsable(l) || targets == "" || least <= ramp.Stated {
+	if !isUsable(l) || targets == "" || minimum <= ramp.Stated {
 		return question
 	}
 	subject := "Every cluster"
 	if len(l.Verdict.Sizing.Candidates) == 1 {
 		subject = "The cluster"
 	}
-	return slide.Title(subject+" still meets "+targets+" at "+finding.StateMultiple(least), question)
+	return slide.Title(subject+" still meets "+targets+" at "+finding.StateMultiple(minimum), question)
 }
 
 // drawnSteps returns the steps of a candidate up to the first from the stated load on that did not pass,

@@ -19,7 +19,7 @@ func heatmap(l *conclusion.Workload, _ Options) (chart.Figure, error) {
 	f := figure("", "", l)
 	axis := &chart.Axis{Unit: chart.Time}
 	edges := rowsOf(l)
-	most := 0.0
+	maximum := 0.0
 	table := chart.Values{Title: "latency over time", Columns: []string{"series", "from", "operations", "p50", "p99", "max"}}
 	all := heatsOf(l)
 	for _, h := range all {
@@ -27,10 +27,10 @@ func heatmap(l *conclusion.Workload, _ Options) (chart.Figure, error) {
 		if c == nil || len(edges) < 2 {
 			continue
 		}
-		table.Rows = append(table.Rows, latencies(c, h.title, mostRowsOfTable/len(all))...)
+		table.Rows = append(table.Rows, latencies(c, h.title, maxRowsOfTable/len(all))...)
 		counts := cells(c, edges)
 		for _, column := range counts.Counts {
-			most = max(most, slices.Max(column))
+			maximum = max(maximum, slices.Max(column))
 		}
 		axis.Low = float64(c.Begin)
 		axis.High = max(axis.High, counts.X[c.Columns])
@@ -41,14 +41,14 @@ func heatmap(l *conclusion.Workload, _ Options) (chart.Figure, error) {
 	}
 	for _, p := range f.Panels { // all panels share one colour scale and one colour bar
 		counts := p.Marks[0].(chart.Cells)
-		counts.Most = most
+		counts.Max = maximum
 		counts.Of = "requests per cell"
 		p.Marks[0] = counts
 	}
 	f.Missing = append(f.Missing, withoutSamples(l.Runs)...)
-	const mostStrips = 3 // more would be too low for their rows
+	const maxStrips = 3 // more would be too low for their rows
 	f.Columns = 1
-	if len(f.Panels) > mostStrips {
+	if len(f.Panels) > maxStrips {
 		f.Columns = 2
 	}
 	chart.Align(f.Panels)
@@ -109,10 +109,10 @@ func distinctNames(series []chart.Series) (names []string) {
 	return names
 }
 
-// The maximum number of rows in a heat map: mostRows for up to two series, and fewRows for more.
+// The maximum number of rows in a heat map: maxRows for up to two series, and fewRows for more.
 const (
-	mostRows = 60
-	fewRows  = 36
+	maxRows = 60
+	fewRows = 36
 )
 
 // rowsOf returns logarithmically spaced row edges that cover all latencies, with as many rows
@@ -124,7 +124,7 @@ func rowsOf(l *conclusion.Workload) []float64 {
 			for i := range p.Columns {
 				of := &p.Columns[i].Latency
 				if of.N() > 0 {
-					low, high = min(low, max(of.Percentile(0), 1)), max(high, of.Most())
+					low, high = min(low, max(of.Percentile(0), 1)), max(high, of.Max())
 				}
 			}
 		}
@@ -132,13 +132,13 @@ func rowsOf(l *conclusion.Workload) []float64 {
 	if high == 0 {
 		return nil
 	}
-	most := float64(mostRows)
+	maximum := float64(maxRows)
 	if len(l.Series) > 2 {
-		most = fewRows
+		maximum = fewRows
 	}
 	doublings := math.Log2(float64(high)/float64(low)) + 1
 	each := 16.0 // rows per doubling
-	for each > 1 && doublings*each > most {
+	for each > 1 && doublings*each > maximum {
 		each /= 2
 	}
 	var edges []float64

@@ -99,7 +99,7 @@ func (b *historyChart) arrange(lines timeseries.Group, by, over string) (parts [
 	for _, group := range selection.Partition(lines, func(l *timeseries.Line) string { return b.cells[l].shows }) {
 		parts = append(parts, b.divide(group)...)
 	}
-	slices.SortStableFunc(parts, b.trends.MostImportantFirst)
+	slices.SortStableFunc(parts, b.trends.MaxImportantFirst)
 	return parts
 }
 
@@ -116,7 +116,7 @@ func (b *historyChart) divide(lines timeseries.Group) []timeseries.Group {
 		cell := b.cells[l]
 		name := cell.series.Name()
 		names = appendOnce(names, name)
-		return [3]int{slices.Index(rows, cell.row) / height, slices.Index(columns, cell.column) / width, slices.Index(names, name) / mostHistoryLines}
+		return [3]int{slices.Index(rows, cell.row) / height, slices.Index(columns, cell.column) / width, slices.Index(names, name) / maxHistoryLines}
 	})
 }
 

@@ -16,10 +16,10 @@ import (
 
 // The limits of one part of a grid.
 const (
-	maxGridPanels    = 9
-	maxGridRows      = 5
-	gridSide         = 3 // of the largest square
-	mostHistoryLines = 6 // in a panel
+	maxGridPanels   = 9
+	maxGridRows     = 5
+	gridSide        = 3 // of the largest square
+	maxHistoryLines = 6 // in a panel
 )
 
 // historyChart builds every chart over time. The options only choose its lines and their cells.

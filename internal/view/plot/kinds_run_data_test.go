@@ -228,7 +228,7 @@ func TestAHeatMapHasEveryOperation(t *testing.T) {
 			}
 		}
 		store := strings.ToLower(p.Title)
-		if sum != want[store] || len(cells.Y) > mostRows+2 {
+		if sum != want[store] || len(cells.Y) > maxRows+2 {
 			t.Errorf("%s: %v operations in %d rows, want %v", p.Title, sum, len(cells.Y)-1, want[store])
 		}
 	}

@@ -87,13 +87,13 @@ func (b *builder) nameOperations(of workload.Figure, own comparison.Part) (title
 			nouns = append(nouns, b.pluralOf(of, p, all))
 		}
 	}
-	const mostNamed = 3
+	const maxNamed = 3
 	switch {
 	case len(names) == 0 || own.Group != "":
 		return own.Name, false
-	case len(names) > mostNamed && isThroughput(of) && len(b.l.Phases) == 1:
+	case len(names) > maxNamed && isThroughput(of) && len(b.l.Phases) == 1:
 		return "requests", true
-	case len(names) > mostNamed:
+	case len(names) > maxNamed:
 		return own.Name, false
 	case slices.Contains(nouns, ""):
 		return finding.List(names), false

@@ -18,8 +18,8 @@ import (
 )
 
 const (
-	versionKey    = "store-version"
-	mostDescribed = 4 // variants in a subtitle
+	versionKey   = "store-version"
+	maxDescribed = 4 // variants in a subtitle
 )
 
 // variants are the versions, options and labels in which a store was measured under the same load.
@@ -61,7 +61,7 @@ func variantsOf(l *conclusion.Workload, keys []string) (v variants) {
 		v.all = append(v.all, own...)
 	}
 	v.all = storename.ByStore(storename.SidesOf(l.Runs), v.all, func(g runGroup) string { return g.Rows[0].Store })
-	if len(v.all) > mostDescribed {
+	if len(v.all) > maxDescribed {
 		return v
 	}
 	for _, key := range keys {
@@ -193,7 +193,7 @@ func describeVariants(f chart.Figure, l *conclusion.Workload) string {
 
 // describeUnnamed returns a clause for each variant of a store that differs from the others in more than its name says.
 func (v variants) describeUnnamed(l *conclusion.Workload, store string) (clauses []string) {
-	if len(v.all) > mostDescribed {
+	if len(v.all) > maxDescribed {
 		return nil
 	}
 	var sides [][]*comparison.Run

@@ -53,8 +53,8 @@ func explainMarks(f *chart.Figure, l *conclusion.Workload) {
 	}
 }
 
-// leastSpread is the smallest fraction that is not printed as zero.
-const leastSpread = 0.01
+// minSpread is the smallest fraction that is not printed as zero.
+const minSpread = 0.01
 
 // explainCells states how far runs stray from the cells of a grid, which have no room for whiskers, and explains its asterisks.
 func explainCells(f *chart.Figure, l *conclusion.Workload, of workload.Figure) {
@@ -67,7 +67,7 @@ func explainCells(f *chart.Figure, l *conclusion.Workload, of workload.Figure) {
 			}
 		}
 	}
-	if spread >= leastSpread {
+	if spread >= minSpread {
 		addNotes(f, "runs differ from their cell by up to "+format.Share(spread))
 	}
 	marked := func(p chart.Panel) bool { return cmp.Or(slices.Concat(p.Marks[0].(chart.Grid).Alerts...)...) != "" }

@@ -70,7 +70,7 @@ func checkKept(t *testing.T, e svgElement) {
 }
 
 func TestLawEveryKindSurvivesBeingPasted(t *testing.T) {
-	const columnWidth, leastSize = 85 / 25.4 * 72, 7 // in points
+	const columnWidth, minSize = 85 / 25.4 * 72, 7 // in points
 	for name, f := range everyKind(t) {
 		t.Run(name, func(t *testing.T) {
 			_, wide := renderedSVG(t, f, chart.Slide)
@@ -83,7 +83,7 @@ func TestLawEveryKindSurvivesBeingPasted(t *testing.T) {
 			}
 			for _, text := range slidetest.Texts(t, name, file) {
 				size := text.Size * columnWidth / width
-				if size < leastSize || text.X < 0 || text.X+text.Length > width {
+				if size < minSize || text.X < 0 || text.X+text.Length > width {
 					t.Errorf("in a column, %+v has %.1f points, and must end by %v", text, size, width)
 				}
 			}

@@ -66,12 +66,12 @@ func drawEachFault(f *chart.Figure, l *conclusion.Workload, o Options) {
 		bars := chart.Bars{Estimates: make(chart.Estimates, len(faults)), Remarks: make([][]string, len(faults))}
 		var parts []comparison.Part
 		for row, name := range names {
-			most := 0
+			maximum := 0
 			for _, own := range faults {
-				most = max(most, len(own[row]))
+				maximum = max(maximum, len(own[row]))
 			}
-			for n := range most {
-				panel.Groups = append(panel.Groups, joinWords(name, format.If(most > 1, "fault "+format.Integer(n+1))))
+			for n := range maximum {
+				panel.Groups = append(panel.Groups, joinWords(name, format.If(maximum > 1, "fault "+format.Integer(n+1))))
 				parts = append(parts, rows.parts[row/len(rows.names)])
 				for i, own := range faults {
 					e := nthDuration(own[row], n, span.figure, span.of)

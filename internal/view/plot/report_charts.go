@@ -19,8 +19,8 @@ type Chosen struct {
 
 // Above these limits a chart is omitted: tables are easier to read, and the page stays small.
 const (
-	mostOnPage = 12   // lines, or bars in a group
-	mostPoints = 1000 // points in a history
+	maxOnPage = 12   // lines, or bars in a group
+	maxPoints = 1000 // points in a history
 )
 
 // ForPage chooses the charts for a workload's report page, based on what varies between its
@@ -45,19 +45,19 @@ func ForPage(l *conclusion.Workload) []Chosen {
 	}{
 		{"threads", emulated && matrix, Options{}},
 		{"hardware", emulated, Options{}},
-		{"verdict", contrast != "" && lines(contrast)*(len(selection.ValuesOf(l.Runs, contrast))-1) <= mostOnPage, Options{}},
+		{"verdict", contrast != "" && lines(contrast)*(len(selection.ValuesOf(l.Runs, contrast))-1) <= maxOnPage, Options{}},
 		{fitting.Name, !emulated, options},
 		{"outage", l.AboutOutages(), Options{}},
 		{"answers", fitting.Name == "stability" || fitting.Name == "target", Options{}},
 		{"stability", fitting.Name != "stability" && aboutStability(l), Options{}},
 		{"latency", matrix, Options{}},
 		{"sweep", matrix && !emulated && !onlyPerThread(l), Options{Over: "threads"}},
-		{"recovery", slices.ContainsFunc(l.Series, distributed) && len(l.Series) <= mostOnPage, Options{}},
-		{"replication", varies("nodes") && options.Over != "nodes" && (emulated && matrix || lines("nodes") <= mostOnPage), Options{}},
-		{"tradeoff", fitting.Name == "threads" && lines("threads") <= mostOnPage, Options{Over: "threads"}},
-		{"cdf", len(l.Series) <= mostOnPage, Options{}},
-		{"cost", countWithUsage(l) > 1 && len(l.Series) <= mostOnPage, Options{}},
-		{"history", experiments >= stats.FewestForChanges && experiments <= mostPoints && experiments*setups <= mostPoints, Options{}},
+		{"recovery", slices.ContainsFunc(l.Series, distributed) && len(l.Series) <= maxOnPage, Options{}},
+		{"replication", varies("nodes") && options.Over != "nodes" && (emulated && matrix || lines("nodes") <= maxOnPage), Options{}},
+		{"tradeoff", fitting.Name == "threads" && lines("threads") <= maxOnPage, Options{Over: "threads"}},
+		{"cdf", len(l.Series) <= maxOnPage, Options{}},
+		{"cost", countWithUsage(l) > 1 && len(l.Series) <= maxOnPage, Options{}},
+		{"history", experiments >= stats.FewestForChanges && experiments <= maxPoints && experiments*setups <= maxPoints, Options{}},
 		{"timeline", len(l.Runs) == 1, Options{}},
 	} {
 		if c.answers {

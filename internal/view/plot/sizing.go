@@ -131,14 +131,14 @@ func noteUnsteady(f *chart.Figure, s *sizing.Sizing, steps func(*sizing.Candidat
 
 // sizingMeasures returns the latency, and other measures that explain a miss in some steps.
 func sizingMeasures(s *sizing.Sizing, steps []sizing.CapacityStep) []sizing.CapacityMeasure {
-	const most = 3
+	const maximum = 3
 	shown := []sizing.CapacityMeasure{s.Latency()}
 	for _, m := range s.Measures {
 		explains := func(step sizing.CapacityStep) bool {
 			_, known := step.Worst(m)
 			return known && step.Misses(m) && !slices.ContainsFunc(shown, step.Misses)
 		}
-		if len(shown) < most && slices.ContainsFunc(steps, explains) {
+		if len(shown) < maximum && slices.ContainsFunc(steps, explains) {
 			shown = append(shown, m)
 		}
 	}

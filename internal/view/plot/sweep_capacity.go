@@ -19,7 +19,7 @@ import (
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
-const mostCapacityPanels = 6
+const maxCapacityPanels = 6
 
 // searchesOf returns the capacity searches over a key that the workload's runs belong to, or
 // those over the first such key if `over` is empty.
@@ -42,7 +42,7 @@ func searchesOf(l *conclusion.Workload, over string) (searches []*sizing.Capacit
 // capacitySweep is the sweep of capacity searches. It draws the values that their steps were judged
 // by, with each target as a line.
 func capacitySweep(l *conclusion.Workload, searches []*sizing.Capacity) chart.Figure {
-	const mostStated = 3
+	const maxStated = 3
 	first := searches[0]
 	f := figure(slide.Title(format.If(isUsable(l), stateCapacities(searches)), "How much does a cluster carry?"), "", l)
 	f.XLabel = cmp.Or(first.Noun, keyLabel(l, selection.ParamPrefix+first.Param))
@@ -53,7 +53,7 @@ func capacitySweep(l *conclusion.Workload, searches []*sizing.Capacity) chart.Fi
 	for _, c := range searches {
 		f.Series = append(f.Series, chart.Series{Words: []string{c.Names.Name(c.Store), c.Setup}, Store: c.Store})
 		f.Caption = append(f.Caption, c.Sentence)
-		if len(searches) <= mostStated {
+		if len(searches) <= maxStated {
 			f.Subtitle = joinSentences(f.Subtitle, c.Sentence)
 		}
 		for _, s := range c.Steps {
@@ -74,8 +74,8 @@ func capacitySweep(l *conclusion.Workload, searches []*sizing.Capacity) chart.Fi
 	for _, m := range shownMeasures(searches) {
 		f.Panels = append(f.Panels, capacityPanel(searches, m, axis, values))
 	}
-	if len(f.Panels) > mostPanels {
-		f.Columns = mostCapacityPanels / 2
+	if len(f.Panels) > maxPanels {
+		f.Columns = maxCapacityPanels / 2
 	}
 	Kind{omits: isUnrelatedToSteps}.footerOf(&f, l, claim{lead: 1}) // its targets must hold in every run
 	f.Notes = append(f.Notes, "Each point is the worst of a step's runs, and a hollow one missed its target.")
@@ -85,12 +85,12 @@ func capacitySweep(l *conclusion.Workload, searches []*sizing.Capacity) chart.Fi
 
 // stateCapacities states the size that every search passed, or returns "" if there is none.
 func stateCapacities(searches []*sizing.Capacity) string {
-	least := math.Inf(1)
+	minimum := math.Inf(1)
 	for _, c := range searches {
 		if c.Carries == nil {
 			return ""
 		}
-		least = min(least, *c.Carries)
+		minimum = min(minimum, *c.Carries)
 	}
 	first := searches[0]
 	subject := "Every cluster"
@@ -98,9 +98,9 @@ func stateCapacities(searches []*sizing.Capacity) string {
 		subject = first.Names.Name(first.Store)
 	}
 	if first.Noun == "" {
-		return subject + " carries at least " + first.Param + "=" + first.Size(least)
+		return subject + " carries at least " + first.Param + "=" + first.Size(minimum)
 	}
-	return subject + " carries at least " + first.Size(least) + " " + first.Noun
+	return subject + " carries at least " + first.Size(minimum) + " " + first.Noun
 }
 
 // isUnrelatedToSteps recognizes the warnings that do not concern the values of a capacity search: notes,
@@ -132,7 +132,7 @@ func shownMeasures(searches []*sizing.Capacity) []sizing.CapacityMeasure {
 	}
 	var shown []sizing.CapacityMeasure
 	for _, m := range slices.Concat(missed, primary, others) {
-		if len(shown) < mostCapacityPanels && !slices.ContainsFunc(shown, func(other sizing.CapacityMeasure) bool { return other.Name == m.Name }) {
+		if len(shown) < maxCapacityPanels && !slices.ContainsFunc(shown, func(other sizing.CapacityMeasure) bool { return other.Name == m.Name }) {
 			shown = append(shown, m)
 		}
 	}

@@ -232,16 +232,16 @@ func (t timed) addUsage(to *strips) {
 // processCurves names the lines of some processes. A strip has room for few names, so in a larger
 // cluster only the nodes that a fault hit first keep theirs.
 func (t timed) processCurves(processes []string, lines [][]chart.Point) (curves []curve) {
-	const mostNames = 3
+	const maxNames = 3
 	named := moreslices.Filter(processes, func(s string) bool { return !record.IsClient(s) })
-	if len(named) > mostNames {
+	if len(named) > maxNames {
 		named = nil
 		for _, f := range t.faults {
 			for _, node := range f.Nodes {
 				named = appendOnce(named, node)
 			}
 		}
-		named = named[:min(len(named), mostNames-1)]
+		named = named[:min(len(named), maxNames-1)]
 	}
 	others := curve{name: format.If(len(named) > 0, "other ") + "nodes", thin: true}
 	generators := curve{name: "load generator", hue: chart.Grey, thin: true}
@@ -287,7 +287,7 @@ func percentile(percent float64) func(*comparison.Tally, float64) float64 {
 func tailLatency(c *comparison.Tally, seconds float64) float64 {
 	p99 := percentile(99)(c, seconds)
 	if math.IsNaN(p99) && c.Latency.N() > 0 {
-		return float64(max(c.Latency.Most(), 1))
+		return float64(max(c.Latency.Max(), 1))
 	}
 	return p99
 }

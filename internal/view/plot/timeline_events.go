@@ -13,8 +13,8 @@ import (
 	"github.com/benchctl/benchctl/internal/view/chart"
 )
 
-// mostEvents is the maximum number of event lines that a chart can show legibly.
-const mostEvents = 24
+// maxEvents is the maximum number of event lines that a chart can show legibly.
+const maxEvents = 24
 
 // nearlyOne is a fraction of a run's duration. Events that are closer together than this
 // count as simultaneous, because their lines would merge.
@@ -33,7 +33,7 @@ var participles = map[string]string{"kill": "killed", "stop": "stopped", "pause"
 // load, and the number of events omitted. A line names only the cause. During a fault, sessions get no line.
 func (t timed) events() (rules chart.Rules, said []string, more int) {
 	for _, at := range t.loadEvents() {
-		if len(rules.X) >= mostEvents {
+		if len(rules.X) >= maxEvents {
 			more += len(at)
 			continue
 		}

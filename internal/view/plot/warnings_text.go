@@ -268,7 +268,7 @@ func describeUnequal(l *conclusion.Workload) string {
 
 // nameSeries names some series of a workload by as few keys as set them apart from the others, or else counts them.
 func nameSeries(l *conclusion.Workload, some []*comparison.Series) string {
-	const mostNamed, mostStores = 4, 12
+	const maxNamed, maxStores = 4, 12
 	if len(some) == 0 {
 		return "a setup that is not drawn"
 	}
@@ -309,7 +309,7 @@ func nameSeries(l *conclusion.Workload, some []*comparison.Series) string {
 			texts = append(texts, text)
 			named += len(setups[store])
 		}
-		if (keys == nil && named <= mostStores || named <= mostNamed) && !slices.ContainsFunc(l.Series, isMistaken) {
+		if (keys == nil && named <= maxStores || named <= maxNamed) && !slices.ContainsFunc(l.Series, isMistaken) {
 			return finding.List(texts)
 		}
 	}
@@ -317,7 +317,7 @@ func nameSeries(l *conclusion.Workload, some []*comparison.Series) string {
 	for _, s := range some {
 		stores = appendOnce(stores, l.Names.Name(s.Store))
 	}
-	if len(stores) > mostStores { // every part of the chart would repeat the list
+	if len(stores) > maxStores { // every part of the chart would repeat the list
 		stores = []string{format.Count(len(stores), "store")}
 	}
 	return format.Count(len(some), "setup") + " of " + finding.List(stores)

@@ -12,9 +12,9 @@ const (
 	gap          = 12 // between a text and what it labels
 	gutter       = 64 // between panels
 	barGutter    = 38 // between the panels of a table
-	mostAcross   = 3  // panels
+	maxAcross    = 3  // panels
 	shortestBars = 110
-	leastPitch   = 22 // from one bar to the next
+	minPitch     = 22 // from one bar to the next
 	easyPitch    = 30
 	widestPitch  = 140
 	thickestBar  = 88
@@ -50,9 +50,9 @@ func barPages(on *sheet, area box, panels []Panel) (all []Page) {
 	var pages [][]barLayout
 	lengths := map[string]float64{} // by Panel.Scale
 	left := 0.0
-	across := mostAcross
+	across := maxAcross
 	several := func(p Panel) bool { return len(p.Groups) != 1 || len(p.Groups[0].Bars) > 1 }
-	if len(panels) <= mostAcross && !slices.ContainsFunc(panels, several) { // side by side, lone bars would leave the page empty
+	if len(panels) <= maxAcross && !slices.ContainsFunc(panels, several) { // side by side, lone bars would leave the page empty
 		across = 1
 	}
 	for len(panels) > 0 {
@@ -100,7 +100,7 @@ func (y barLayout) content() []Panel {
 func chooseLayout(on *sheet, area box, panels []Panel, across int) barLayout {
 	const fewRows = 3
 	for n := min(len(panels), across); ; n-- {
-		if n == mostAcross && len(panels) == n+1 { // one would be left alone
+		if n == maxAcross && len(panels) == n+1 { // one would be left alone
 			continue
 		}
 		if n < len(panels) && panels[n].Set == panels[n-1].Set && panels[n].Set != panels[0].Set {
@@ -133,7 +133,7 @@ func newBarLayout(on *sheet, area box, panels []Panel, table bool) barLayout {
 	y := barLayout{panels: panels, table: table, text: plain, width: area.width(), pitch: lineHeight + 2}
 	if table {
 		y.text = tick.in(black)
-		y.pitch = leastPitch
+		y.pitch = minPitch
 	}
 	rows := y.nameRows(on)
 	y.measureColumns(on)
@@ -231,7 +231,7 @@ func (y *barLayout) measureColumns(on *sheet) {
 
 // coloursSuffice reports whether all rows have the same few bars, each in its own colour.
 func (y barLayout) coloursSuffice() bool {
-	const most = 3
+	const maximum = 3
 	groups := y.panels[0].Groups
 	inks := map[Ink]bool{}
 	for _, bar := range groups[0].Bars {
@@ -240,7 +240,7 @@ func (y barLayout) coloursSuffice() bool {
 	differs := func(g Group) bool {
 		return !slices.EqualFunc(g.Bars, groups[0].Bars, func(a, b Bar) bool { return a.Label == b.Label && a.Ink == b.Ink })
 	}
-	return len(inks) == len(groups[0].Bars) && len(inks) <= most && !slices.ContainsFunc(groups, differs)
+	return len(inks) == len(groups[0].Bars) && len(inks) <= maximum && !slices.ContainsFunc(groups, differs)
 }
 
 func (y *barLayout) measureRows(on *sheet, rows []barRow, room float64) {
@@ -265,9 +265,9 @@ func (y *barLayout) measureRows(on *sheet, rows []barRow, room float64) {
 		alone := *y
 		alone.rows = []barRow{r}
 		total := r.bars
-		most := max(total-int((alone.height(y.pitch)-room)/y.pitch+1), 1)
-		for ; r.first < total; r.first += most {
-			r.bars = min(most, total-r.first)
+		maximum := max(total-int((alone.height(y.pitch)-room)/y.pitch+1), 1)
+		for ; r.first < total; r.first += maximum {
+			r.bars = min(maximum, total-r.first)
 			y.rows = append(y.rows, r)
 		}
 	}
@@ -380,8 +380,8 @@ func (y barLayout) margins(row int, pitch float64) (above, below, labels float64
 	}
 	switch {
 	case y.table:
-		space := min(pitch-leastPitch+2, 6) * float64(min(r.bars, 2))
-		space += max(float64(leastPitch*r.lines+4*max(r.lines-2, 0))-pitch*float64(r.bars), 0) / 2
+		space := min(pitch-minPitch+2, 6) * float64(min(r.bars, 2))
+		space += max(float64(minPitch*r.lines+4*max(r.lines-2, 0))-pitch*float64(r.bars), 0) / 2
 		return space, space, labels
 	case r.lines == 0:
 		return gap, 0, labels

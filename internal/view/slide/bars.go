@@ -143,7 +143,7 @@ func drawBars(on *sheet, area box, page []barLayout, lengths map[string]float64)
 		return left
 	}
 	pitch := float64(widestPitch)
-	for pitch > leastPitch && spare(pitch) < 0 {
+	for pitch > minPitch && spare(pitch) < 0 {
 		pitch -= 0.5
 	}
 	area.top += max(spare(pitch)/3, 0)
@@ -238,7 +238,7 @@ func (y barPainter) drawLabels(bars box, g Group, offset float64) {
 
 func (y barPainter) writeFlushRight(right, middle float64, lines []string) {
 	for i, line := range lines {
-		level := middle + leastPitch*(float64(i)-float64(len(lines)-1)/2)
+		level := middle + minPitch*(float64(i)-float64(len(lines)-1)/2)
 		y.on.writeAround(y.text, right-y.on.widthOf(y.text, line), level, line)
 	}
 }

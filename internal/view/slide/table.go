@@ -129,11 +129,11 @@ func (y *tableLayout) setWidths(natural, longestWord []float64, room float64, la
 	for limit := room; total > room && limit >= narrowestCell; limit -= 4 {
 		total = 0
 		for c := range natural {
-			most := limit
+			maximum := limit
 			if c < len(labelShares) {
-				most *= labelShares[c]
+				maximum *= labelShares[c]
 			}
-			y.widths[c] = min(natural[c], max(most, min(longestWord[c], room/3)))
+			y.widths[c] = min(natural[c], max(maximum, min(longestWord[c], room/3)))
 			total += y.widths[c]
 		}
 	}

@@ -48,10 +48,10 @@ func Waits(s *summary.Summary) (tables []Named) {
 }
 
 func formatWait(w summary.Wait) string {
-	if w.Least == w.Most {
+	if w.Min == w.Max {
 		return fmt.Sprintf("%.1f", w.Count)
 	}
-	return fmt.Sprintf("%.1f (%.1f to %.1f)", w.Count, w.Least, w.Most)
+	return fmt.Sprintf("%.1f (%.1f to %.1f)", w.Count, w.Min, w.Max)
 }
 
 // UsedFormerHardware reports whether repeating an experiment's command would emulate another disk.

@@ -15,13 +15,13 @@ import (
 	"github.com/benchctl/benchctl/internal/view/document"
 )
 
-// mostFindings limits a list of findings in a verdict. The tables have all of them.
-const mostFindings = 6
+// maxFindings limits a list of findings in a verdict. The tables have all of them.
+const maxFindings = 6
 
 // ShortList replaces the end of a long list with the number of its items.
 func ShortList(items []string) []string {
-	if more := len(items) - mostFindings; more > 1 {
-		return append(slices.Clone(items[:mostFindings]), fmt.Sprintf("and %d more", more))
+	if more := len(items) - maxFindings; more > 1 {
+		return append(slices.Clone(items[:maxFindings]), fmt.Sprintf("and %d more", more))
 	}
 	return items
 }

@@ -135,12 +135,12 @@ func (g *Grid) operationMetrics(named []workload.Figure) MetricChoice {
 // askedFigures returns how long a narrow table keeps the p99 and the first two of the workload's `answers`. Rates
 // that were only offered, or that every run reached, do not count.
 func (g *Grid) askedFigures() map[workload.Figure]answer.Need {
-	const mostAsked = 2
+	const maxAsked = 2
 	needs := map[workload.Figure]answer.Need{}
 	figures := moreslices.Filter(g.Answers.Figures, func(f workload.Figure) bool {
 		return f != workload.FigureOffered && (f != workload.FigureThroughput || !g.shown.keptRate)
 	})
-	for i, f := range figures[:min(mostAsked, len(figures))] {
+	for i, f := range figures[:min(maxAsked, len(figures))] {
 		needs[f] = answer.Kept
 		// Beside the p99, a p50 is not worth a row for each side of each setup, unless it leads the list.
 		if f == workload.FigureP50 && i > 0 && (len(g.setups) > 1 || !g.Answers.Declared) {

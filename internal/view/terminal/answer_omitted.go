@@ -60,8 +60,8 @@ func (b *Builder) omitted(grids []*Grid) (sentences []string) {
 	if unshared > 0 {
 		parts = append(parts, format.Count(unshared, "setup")+" that only one side has")
 	}
-	const mostNamed = 3
-	if len(workloads) > mostNamed {
+	const maxNamed = 3
+	if len(workloads) > maxNamed {
 		workloads = []string{format.Count(len(workloads), "other workload")}
 	}
 	parts = moreslices.Filter(append(parts, finding.List(workloads)), isNotEmpty)

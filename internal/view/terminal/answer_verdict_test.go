@@ -27,7 +27,7 @@ func screenAt80(t *testing.T, c *conclusion.Comparison) (screen, opening string)
 
 func TestLawAComparisonBeginsWithItsVerdictAndFitsOneScreen(t *testing.T) {
 	t.Parallel()
-	const mostLines = 48 // as on the shortest terminal that benchctl fits an answer to
+	const maxLines = 48 // as on the shortest terminal that benchctl fits an answer to
 	all, err := workloads.All()
 	check(t, err)
 	for seed, d := range all {
@@ -40,8 +40,8 @@ func TestLawAComparisonBeginsWithItsVerdictAndFitsOneScreen(t *testing.T) {
 				if len(section.Finding) == 0 || !strings.HasPrefix(opening, strings.Join(strings.Fields(section.Finding[0]), " ")) {
 					t.Errorf("%d repeats: the answer does not begin with a verdict:\n%s", repeats, screen)
 				}
-				if strings.Count(screen, "\n") > mostLines {
-					t.Errorf("%d repeats: the answer has more than %d lines:\n%s", repeats, mostLines, screen)
+				if strings.Count(screen, "\n") > maxLines {
+					t.Errorf("%d repeats: the answer has more than %d lines:\n%s", repeats, maxLines, screen)
 				}
 			}
 		})

@@ -67,7 +67,7 @@ func (g *Grid) mark(n tables.Note, shown []*comparison.Series) string {
 	if code := n.Caveats[0].Code; code == warning.OperationsFailed.Code || code == warning.RateNotReached.Code {
 		return ""
 	}
-	const mostMarks = 9
+	const maxMarks = 9
 	f := footnote{mark: tables.Superscript.Replace(strconv.Itoa(len(g.notes) + 1)), worst: n.Caveats[0], bySeries: map[string]comparison.Caveat{}}
 	for _, caveat := range n.Caveats {
 		for _, a := range caveat.Affects {
@@ -85,7 +85,7 @@ func (g *Grid) mark(n tables.Note, shown []*comparison.Series) string {
 			spared = spared || !f.affects(s.Name, part) || g.hasCells[s] > 1 && 0 < f.worst.Runs && f.worst.Runs < s.Runs
 		}
 	}
-	if !affected || !spared || len(g.notes) == mostMarks {
+	if !affected || !spared || len(g.notes) == maxMarks {
 		return ""
 	}
 	g.notes = append(g.notes, f)

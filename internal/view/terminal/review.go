@@ -50,16 +50,16 @@ func ReviewDocument(r *conclusion.Review) document.Document {
 
 // StateLeftOut names the selected experiments that a review does not show, or returns "".
 func StateLeftOut(r *conclusion.Review) string {
-	const most = 4
+	const maximum = 4
 	var commands []string
-	for _, id := range r.LeftOut[:min(len(r.LeftOut), most)] {
+	for _, id := range r.LeftOut[:min(len(r.LeftOut), maximum)] {
 		commands = append(commands, fmt.Sprintf("`benchctl report %d`", id))
 	}
 	if len(commands) == 0 {
 		return ""
 	}
 	text := "The table leaves out " + format.Count(len(r.LeftOut), "other experiment") + ": see " + strings.Join(commands, ", ")
-	return text + format.If(len(r.LeftOut) > most, ", and `benchctl experiments` for the rest") + "."
+	return text + format.If(len(r.LeftOut) > maximum, ", and `benchctl experiments` for the rest") + "."
 }
 
 // LeadsReview reports whether a verdict precedes the review, because no row has it.

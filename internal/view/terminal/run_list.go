@@ -36,7 +36,7 @@ func WriteRuns(w io.Writer, lines iter.Seq[record.Line]) error {
 	widths := t.Widths(nil)
 	var row []string
 	highest := 0.0
-	var mostOps int64
+	var maxOps int64
 	for l := range lines {
 		// Skip the formatting of cells that cannot widen their column. All dates are equally wide,
 		// a p99 is narrower than its heading, and a whole number is no wider than a higher one.
@@ -45,10 +45,10 @@ func WriteRuns(w io.Writer, lines iter.Seq[record.Line]) error {
 			l.Throughput = 0
 		}
 		highest = max(highest, l.Throughput)
-		if l.Ops <= mostOps {
+		if l.Ops <= maxOps {
 			l.Ops = 0
 		}
-		mostOps = max(mostOps, l.Ops)
+		maxOps = max(maxOps, l.Ops)
 		row = fill(row[:0], l)
 		document.Widen(widths, row)
 	}

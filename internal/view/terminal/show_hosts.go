@@ -51,7 +51,7 @@ func machineLabel(r record.Account) string {
 func clocks(r record.Account) (off, trip time.Duration) {
 	most := map[string]time.Duration{}
 	for _, c := range r.Clocks {
-		most[c.Process] = max(most[c.Process], c.Most, -c.Least)
+		most[c.Process] = max(most[c.Process], c.Max, -c.Min)
 		trip = max(trip, c.RoundTrip)
 	}
 	all := slices.Sorted(maps.Values(most))

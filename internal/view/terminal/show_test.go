@@ -97,7 +97,7 @@ func TestShowPrintsRemoteHostInterference(t *testing.T) {
 		}}},
 		Summaries: []record.Summary{{Phase: "set", Op: "watch", Ops: 1000, Seconds: 10, Throughput: 100, P50NS: 2e6, MaxNS: 3e6}},
 		Clocks: []record.Clock{
-			{Process: "client", Least: -1000, Most: 5000}, {Process: "client-2", Least: -100_000, Most: 20_000}, {Process: "client-3", Least: -10, Most: 10},
+			{Process: "client", Min: -1000, Max: 5000}, {Process: "client-2", Min: -100_000, Max: 20_000}, {Process: "client-3", Min: -10, Max: 10},
 		},
 	})
 	if err != nil {

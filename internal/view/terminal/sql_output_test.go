@@ -153,10 +153,10 @@ func TestRowsAreStreamed(t *testing.T) {
 			runtime.ReadMemStats(&m)
 			return m.HeapAlloc
 		}
-		before, most := heap(), uint64(0)
+		before, maximum := heap(), uint64(0)
 		rows := &queryResult{names: []string{"n", "text"}, row: func(i int) []any {
 			if i%50_000 == 49_999 {
-				most = max(most, heap())
+				maximum = max(maximum, heap())
 			}
 			if i == n {
 				return nil
@@ -166,8 +166,8 @@ func TestRowsAreStreamed(t *testing.T) {
 		if err := WriteRows(&full{math.MaxInt}, rows, format); err != nil {
 			t.Fatal(err)
 		}
-		if most > before+8<<20 { // the whole result is 30 MB
-			t.Errorf("%s: %d bytes were held", format, most-before)
+		if maximum > before+8<<20 { // the whole result is 30 MB
+			t.Errorf("%s: %d bytes were held", format, maximum-before)
 		}
 		rows.at = 0
 		if err := WriteRows(&full{1 << 16}, rows, format); !errors.Is(err, errFull) || rows.at > 20_000 {

@@ -35,7 +35,7 @@ type Place struct {
 
 // AxisOf has a place for each time at which some lines have a result or, if there is a key, for each of its values.
 func AxisOf(h *historygate.History, key string, lines Group) *Axis {
-	const mostNamed = 16 // more places get ticks at round dates
+	const maxNamed = 16 // more places get ticks at round dates
 	a := &Axis{history: h, key: key, placeOfRun: map[int64]int{}}
 	var series []*history.Series
 	for _, own := range selection.Partition(lines, func(l *Line) *history.Series { return l.Series }) {
@@ -46,7 +46,7 @@ func AxisOf(h *historygate.History, key string, lines Group) *Axis {
 	} else {
 		a.addValues(series)
 	}
-	few := len(a.Places) <= mostNamed
+	few := len(a.Places) <= maxNamed
 	a.toScale = a.timed() && a.spreadOut() && (!few || !a.hidesPoints())
 	a.Drawn = &chart.Axis{Low: a.X(0), High: a.X(len(a.Places) - 1)}
 	if a.toScale && !few {

@@ -16,16 +16,16 @@ const Stated = 1.0
 
 // The limits of the multiples.
 const (
-	LeastMultiple = 0.01
-	MostMultiple  = 1000
-	MostSteps     = 20
+	MinMultiple = 0.01
+	MaxMultiple = 1000
+	MaxSteps    = 20
 )
 
 // ParseMultiple parses one multiple, such as 2 or 0.5x.
 func ParseMultiple(text string) (float64, error) {
 	multiple, err := strconv.ParseFloat(strings.TrimSpace(strings.TrimRight(text, "x×")), 64)
-	if err != nil || !(multiple >= LeastMultiple && multiple <= MostMultiple) {
-		return 0, fmt.Errorf("invalid multiple %.40q: want a number from %v to %v", text, LeastMultiple, MostMultiple)
+	if err != nil || !(multiple >= MinMultiple && multiple <= MaxMultiple) {
+		return 0, fmt.Errorf("invalid multiple %.40q: want a number from %v to %v", text, MinMultiple, MaxMultiple)
 	}
 	return multiple, nil
 }
@@ -48,8 +48,8 @@ func Parse(text string) ([]float64, error) {
 		multiples = append(multiples, multiple)
 	}
 	multiples = Normalize(multiples)
-	if len(multiples) > MostSteps {
-		return nil, fmt.Errorf("too many multiples: %d (the maximum is %d)", len(multiples), MostSteps)
+	if len(multiples) > MaxSteps {
+		return nil, fmt.Errorf("too many multiples: %d (the maximum is %d)", len(multiples), MaxSteps)
 	}
 	return multiples, nil
 }

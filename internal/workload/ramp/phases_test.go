@@ -99,7 +99,7 @@ func TestExpandRejects(t *testing.T) {
 		"faults": faulty,
 		"until":  search,
 		"rate":   {Name: "load", Mix: []load.Share{sets}, For: time.Second},
-		"10,000": openLoop("load", load.Limits.Rate.Most, sets),
+		"10,000": openLoop("load", load.Limits.Rate.Max, sets),
 	} {
 		_, err := Expand(loadOf(phase), []float64{2})
 		if err == nil || !strings.Contains(strings.ReplaceAll(err.Error(), "10000", "10,000"), cause) {

@@ -35,19 +35,19 @@ func (r *reader) text(name, fallback string) string {
 	return fallback
 }
 
-func (r *reader) integer(name string, fallback, least, most int64) int64 {
+func (r *reader) integer(name string, fallback, minimum, maximum int64) int64 {
 	n, ok := input.Int64(r.text(name, strconv.FormatInt(fallback, 10)))
-	if !ok || n < least || n > most {
-		r.refuse(name, "want a whole number from %d to %d", least, most)
-		return max(fallback, least)
+	if !ok || n < minimum || n > maximum {
+		r.refuse(name, "want a whole number from %d to %d", minimum, maximum)
+		return max(fallback, minimum)
 	}
 	return n
 }
 
-func (r *reader) number(name string, fallback, least, most float64) float64 {
+func (r *reader) number(name string, fallback, minimum, maximum float64) float64 {
 	n, err := strconv.ParseFloat(r.text(name, fmt.Sprint(fallback)), 64)
-	if err != nil || !(least <= n && n <= most) {
-		r.refuse(name, "want a number from %g to %g", least, most)
+	if err != nil || !(minimum <= n && n <= maximum) {
+		r.refuse(name, "want a number from %g to %g", minimum, maximum)
 		return fallback
 	}
 	return n
@@ -76,8 +76,8 @@ func (r *reader) choice(name string, values ...string) string {
 // unrelated lists properties that do not affect the load, although they resemble some that do.
 var unrelated = []string{"maxscanrate", "readallfieldsbyname", "batchsize", "fieldnameprefix"}
 
-// mostListed is the number of properties that a message names.
-const mostListed = 20
+// maxListed is the number of properties that a message names.
+const maxListed = 20
 
 // ignored returns a note that names the properties that were never looked up, or "". They
 // configure YCSB's output or a database client, or YCSB ignores them too. A name that is close
@@ -100,8 +100,8 @@ func (r *reader) ignored() string {
 	if len(names) == 0 {
 		return ""
 	}
-	if more := len(names) - mostListed; more > 0 {
-		names = append(names[:mostListed], fmt.Sprintf("and %d more", more))
+	if more := len(names) - maxListed; more > 0 {
+		names = append(names[:maxListed], fmt.Sprintf("and %d more", more))
 	}
 	return "ignored the properties that do not affect the load: " + strings.Join(names, ", ")
 }
@@ -113,7 +113,7 @@ func (r *reader) err(file string) error {
 	}
 	var list strings.Builder
 	for i, name := range slices.Sorted(maps.Keys(r.problems)) {
-		if i == mostListed {
+		if i == maxListed {
 			fmt.Fprintf(&list, "\n  and %d more", len(r.problems)-i)
 			break
 		}

@@ -60,8 +60,8 @@ func Parse(path string, source []byte) (definition *workload.Definition, threads
 		return nil, 0, fmt.Errorf("%s: %w", path, err)
 	}
 	r := &reader{properties: parsed, problems: map[string]string{}}
-	clients := r.integer("threadcount", 1, 1, load.Limits.Active.Most)
-	records := r.integer("recordcount", 0, 1, load.Limits.Count.Most)
+	clients := r.integer("threadcount", 1, 1, load.Limits.Active.Max)
+	records := r.integer("recordcount", 0, 1, load.Limits.Count.Max)
 	params, end := r.length()
 	mix, scan := r.mix(records)
 	warmUp := ""
@@ -140,7 +140,7 @@ func (r *reader) keyLength() string {
 }
 
 func (r *reader) rate() string {
-	if target := r.integer("target", 0, 0, int64(load.Limits.Rate.Most)); target > 0 {
+	if target := r.integer("target", 0, 0, int64(load.Limits.Rate.Max)); target > 0 {
 		return fmt.Sprintf(", rate: %d", target)
 	}
 	return ""
@@ -161,7 +161,7 @@ func (r *reader) distribution() string {
 }
 
 func (r *reader) values() string {
-	largest := load.Limits.Size.Most
+	largest := load.Limits.Size.Max
 	fields, length := r.integer("fieldcount", 10, 1, largest), r.integer("fieldlength", 100, 0, largest)
 	if fields*length > largest {
 		r.refuse("fieldlength", "%d fields of %d bytes exceed the largest value, %d bytes", fields, length, largest)
@@ -216,7 +216,7 @@ func (r *reader) scans(records int64) scans {
 	longest := r.integer("maxscanlength", 1000, 1, math.MaxInt32)
 	mean := min((r.integer("minscanlength", 1, 1, longest)+longest)/2, records)
 	return scans{
-		tree:  fmt.Sprintf(", depth: 1, fan-out: %d", min(records/mean, load.Limits.FanOut.Most)),
+		tree:  fmt.Sprintf(", depth: 1, fan-out: %d", min(records/mean, load.Limits.FanOut.Max)),
 		limit: fmt.Sprintf(", limit: %d", mean),
 		note:  fmt.Sprintf("scans are approximated: each is a range of the mean length, %d, from the start of the chosen key's directory", mean),
 	}

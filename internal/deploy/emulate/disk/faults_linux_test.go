@@ -282,8 +282,8 @@ func TestOrdinaryFileOperations(t *testing.T) {
 
 // Changes that exceed the limits on undo data become durable without an fsync.
 func TestUndoDataIsBounded(t *testing.T) {
-	defer func(names int, bytes int64) { mostPending, mostHeld = names, bytes }(mostPending, mostHeld)
-	mostPending, mostHeld = 8, 2*page
+	defer func(names int, bytes int64) { maxPending, maxHeld = names, bytes }(maxPending, maxHeld)
+	maxPending, maxHeld = 8, 2*page
 	j := journal{marks: map[uint64]mark{}}
 	settled := 0
 	for i := range uint64(9) {

@@ -7,9 +7,9 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// mostHeld is the limit on undo data, in bytes. Above this limit, a write also syncs its
+// maxHeld is the limit on undo data, in bytes. Above this limit, a write also syncs its
 // file, as the kernel does when there are too many dirty pages.
-var mostHeld int64 = 1 << 30
+var maxHeld int64 = 1 << 30
 
 // Open opens a file, and keeps its cached pages. If the kernel dropped a page during a write to it,
 // a concurrent read could cache the old data again. Only a power loss drops pages: see refresh.
@@ -78,7 +78,7 @@ func (v *volume) write(n *node, data []byte, at int64) (int, error) {
 		return 0, err
 	}
 	written, err := unix.Pwrite(int(c.fd.Load()), data, at)
-	if err == nil && v.held.Load() > mostHeld {
+	if err == nil && v.held.Load() > maxHeld {
 		err = c.sync()
 	}
 	return written, err

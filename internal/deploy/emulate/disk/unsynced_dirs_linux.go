@@ -46,9 +46,9 @@ func (t *tally) of(ino uint64) int {
 	return t.links[ino]
 }
 
-// mostPending is the limit on unsynced directory changes. Above this limit, the older half
+// maxPending is the limit on unsynced directory changes. Above this limit, the older half
 // of the changes is committed without an fsync, as when a filesystem's journal is full.
-var mostPending = 1 << 16
+var maxPending = 1 << 16
 
 // change is an atomic directory change.
 type change struct {
@@ -70,8 +70,8 @@ func (j *journal) add(c change) {
 		}
 		j.marks[ino] = m
 	}
-	if len(j.changes) > mostPending {
-		j.settle(j.first + uint64(mostPending/2))
+	if len(j.changes) > maxPending {
+		j.settle(j.first + uint64(maxPending/2))
 	}
 }
 

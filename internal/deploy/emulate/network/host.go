@@ -125,8 +125,8 @@ func (h *Host) Start(ctx context.Context, c Command) (*Process, error) {
 			files[i] = null
 		}
 	}
-	if len(files) >= mostFiles {
-		return nil, fmt.Errorf("start %s: a process can inherit at most %d files, got %d", c.Args[0], mostFiles-1, len(files))
+	if len(files) >= maxFiles {
+		return nil, fmt.Errorf("start %s: a process can inherit at most %d files, got %d", c.Args[0], maxFiles-1, len(files))
 	}
 	p := &Process{ended: make(chan struct{})}
 	if p.conversation, err = h.hub.begin(request{Run: &run{h.number, h.clock, c}}, files...); err == nil {

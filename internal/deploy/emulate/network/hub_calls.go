@@ -133,7 +133,7 @@ func (c *conversation) send(message any, files ...*os.File) error {
 // receive reads a message and its files. It returns io.EOF once all peers have closed the
 // socket.
 func (c *conversation) receive(message any) (files []*os.File, err error) {
-	length, rights := make([]byte, 4), make([]byte, syscall.CmsgSpace(4*mostFiles))
+	length, rights := make([]byte, 4), make([]byte, syscall.CmsgSpace(4*maxFiles))
 	n, of, _, _, err := c.ReadMsgUnix(length, rights)
 	if err != nil {
 		return nil, err
@@ -171,8 +171,8 @@ func filesOf(rights []byte) (files []*os.File, err error) {
 	return files, nil
 }
 
-// mostFiles is the kernel's limit on descriptors per message (SCM_MAX_FD).
-const mostFiles = 253
+// maxFiles is the kernel's limit on descriptors per message (SCM_MAX_FD).
+const maxFiles = 253
 
 func closeAll(files []*os.File) {
 	for _, f := range files {

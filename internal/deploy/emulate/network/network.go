@@ -24,8 +24,8 @@ import (
 	"time"
 )
 
-// Most is the maximum number of hosts in a network.
-const Most = 32
+// Max is the maximum number of hosts in a network.
+const Max = 32
 
 // ErrImpossible matches the errors returned when the current user cannot create a network
 // on this machine.
@@ -54,8 +54,8 @@ type Network struct {
 // Start creates a network. If a privilege or kernel feature is missing, the error matches
 // ErrImpossible, names the cause and suggests a fix.
 func Start(ctx context.Context, o Options) (*Network, error) {
-	if len(o.Hosts) < 1 || len(o.Hosts) > Most {
-		return nil, fmt.Errorf("a network has 1 to %d hosts, not %d", Most, len(o.Hosts))
+	if len(o.Hosts) < 1 || len(o.Hosts) > Max {
+		return nil, fmt.Errorf("a network has 1 to %d hosts, not %d", Max, len(o.Hosts))
 	}
 	hub, err := startHub(o.Hub)
 	if err != nil {

@@ -176,19 +176,19 @@ func TestPartitionInHalvesHeals(t *testing.T) {
 }
 
 func TestMaximumHostCount(t *testing.T) {
-	n := start(t, network.Most)
+	n := start(t, network.Max)
 	var all []int
 	for i := range n.Hosts {
 		all = append(all, i)
 	}
-	p := connect(t, n.Hosts[0], n.Hosts[network.Most-1])
+	p := connect(t, n.Hosts[0], n.Hosts[network.Max-1])
 	must(t, n.Cut(t.Context(), network.Ways(all, all)...))
 	say(t, p.near, "x")
-	traffic(t, n, network.Way{From: 0, To: network.Most - 1}, func(now network.Traffic) bool { return now.Lost().Frames > 0 })
+	traffic(t, n, network.Way{From: 0, To: network.Max - 1}, func(now network.Traffic) bool { return now.Lost().Frames > 0 })
 	must(t, n.Heal(t.Context(), network.Ways(all, all)...))
 	must(t, n.Shape(t.Context(), network.Shape{Delay: time.Millisecond}, network.Ways(all, all)...))
 	expectWord(t, p.far, "x")
-	if _, err := network.Start(t.Context(), network.Options{Hosts: make([]network.HostOptions, network.Most+1)}); err == nil || err.Error() != "a network has 1 to 32 hosts, not 33" {
+	if _, err := network.Start(t.Context(), network.Options{Hosts: make([]network.HostOptions, network.Max+1)}); err == nil || err.Error() != "a network has 1 to 32 hosts, not 33" {
 		t.Error(err)
 	}
 }
@@ -233,10 +233,10 @@ func TestBandwidthLimit(t *testing.T) {
 	if _, err := io.CopyN(io.Discard, p.far, size); err != nil {
 		t.Fatal(err)
 	}
-	least := time.Duration(size * 8 / rate * 1e9)
-	t.Logf("%d bytes at %.0f Mbit/s took %v, at least %v", size, rate/1e6, time.Since(at), least)
-	if took := time.Since(at); took < least {
-		t.Errorf("%d bytes took %v, less than %v", size, took, least)
+	minimum := time.Duration(size * 8 / rate * 1e9)
+	t.Logf("%d bytes at %.0f Mbit/s took %v, at least %v", size, rate/1e6, time.Since(at), minimum)
+	if took := time.Since(at); took < minimum {
+		t.Errorf("%d bytes took %v, less than %v", size, took, minimum)
 	}
 }
 

@@ -55,7 +55,7 @@ const (
 	virtual       = 10                     // size of a virtio_net_hdr
 	header        = virtual + 14           // adds the Ethernet header; like the bridge, the shaper counts only the payload
 	large         = 68 << 10               // maximum size of a GSO frame
-	mostHeld      = 32 << 20               // maximum queued bytes per direction
+	maxHeld       = 32 << 20               // maximum queued bytes per direction
 	maxQueueDelay = 100 * time.Millisecond // maximum queueing delay under a rate limit
 	atOnce        = 64                     // frames to read before delivering those that are due
 	socketRoom    = 16 << 20               // socket buffer size
@@ -233,7 +233,7 @@ func (s *shaper) hold(p *pipe, frame []byte, sent time.Time) {
 	if p.shape.Rate > 0 && p.free.After(begin) {
 		begin = p.free
 	}
-	if rand.Float64() < p.shape.Loss || begin.Sub(sent) > maxQueueDelay || p.underway.Bytes+size.Bytes > mostHeld {
+	if rand.Float64() < p.shape.Loss || begin.Sub(sent) > maxQueueDelay || p.underway.Bytes+size.Bytes > maxHeld {
 		return
 	}
 	if p.shape.Rate > 0 {

@@ -83,13 +83,13 @@ type lastWords struct {
 	text []byte
 }
 
-const mostWords = 4 << 10
+const maxWords = 4 << 10
 
 func (w *lastWords) Write(p []byte) (int, error) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	w.text = append(w.text, p...)
-	w.text = w.text[max(0, len(w.text)-mostWords):]
+	w.text = w.text[max(0, len(w.text)-maxWords):]
 	return len(p), nil
 }
 

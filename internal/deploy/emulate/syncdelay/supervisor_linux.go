@@ -161,8 +161,8 @@ func ioctl[T any](fd int, request uintptr, argument *T) error {
 	}
 }
 
-// mostIdle limits the waiting threads of a listener, because each call wakes them all.
-const mostIdle = 3
+// maxIdle limits the waiting threads of a listener, because each call wakes them all.
+const maxIdle = 3
 
 // Without a delay, the supervisor executes and times one in timeEvery syncs. The number is a prime,
 // so that the sample does not always hit the same one of a store's files.
@@ -180,7 +180,7 @@ func (l *listener) serve() {
 	runtime.LockOSThread()
 	defer runtime.UnlockOSThread() // keeps the thread for a later call
 	wakeUpPromptly()
-	for l.idle.Load() < mostIdle {
+	for l.idle.Load() < maxIdle {
 		var c call
 		l.idle.Add(1)
 		err := ioctl(l.fd, unix.SECCOMP_IOCTL_NOTIF_RECV, &c)

@@ -134,11 +134,11 @@ func execute(t *testing.T, s *Supervisor, way string) (dir, said string, err err
 }
 
 func TestEveryKindOfSyncIsDelayed(t *testing.T) {
-	const least = 30 * time.Millisecond
+	const minimum = 30 * time.Millisecond
 	for way := range ways {
 		t.Run(way, func(t *testing.T) {
 			s := start(t, Delay{})
-			if err := s.SetDelay(Delay{Fixed: least}); err != nil {
+			if err := s.SetDelay(Delay{Fixed: minimum}); err != nil {
 				t.Fatal(err)
 			}
 			dir, said, err := execute(t, s, way)
@@ -154,7 +154,7 @@ func TestEveryKindOfSyncIsDelayed(t *testing.T) {
 			if err != nil || c.Syncs != syncs || c.Missed != 0 {
 				t.Errorf("counted %+v, want %d syncs: %v", c, syncs, err)
 			}
-			if each := least - handOver; took < time.Duration(syncs)*each || c.Took < time.Duration(c.Timed)*each || c.Real > c.Took {
+			if each := minimum - handOver; took < time.Duration(syncs)*each || c.Took < time.Duration(c.Timed)*each || c.Real > c.Took {
 				t.Errorf("%d syncs ended early, after %v: %+v", syncs, took, c)
 			}
 		})
@@ -208,9 +208,9 @@ func BenchmarkFio(b *testing.B) {
 		b.Skip(err)
 	}
 	for _, option := range []string{"fdatasync=1", "fsync=1", "sync=dsync"} {
-		for _, least := range []time.Duration{0, 500 * time.Microsecond, time.Millisecond, 3 * time.Millisecond, 10 * time.Millisecond} {
-			b.Run(fmt.Sprintf("%s/%v", option, least), func(b *testing.B) {
-				command := start(b, Delay{Fixed: least}).Command(fio, "--name=sync", "--rw=write", "--ioengine=psync", "--bs=2300", "--size=22m", "--runtime=1", "--output-format=json",
+		for _, minimum := range []time.Duration{0, 500 * time.Microsecond, time.Millisecond, 3 * time.Millisecond, 10 * time.Millisecond} {
+			b.Run(fmt.Sprintf("%s/%v", option, minimum), func(b *testing.B) {
+				command := start(b, Delay{Fixed: minimum}).Command(fio, "--name=sync", "--rw=write", "--ioengine=psync", "--bs=2300", "--size=22m", "--runtime=1", "--output-format=json",
 					"--"+option, "--directory="+b.TempDir())
 				output, err := exec.CommandContext(b.Context(), command[0], command[1:]...).Output()
 				type latency struct{ Percentile map[string]float64 }

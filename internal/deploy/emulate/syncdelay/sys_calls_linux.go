@@ -133,8 +133,8 @@ func (c *call) read(into []byte, from []unix.RemoteIovec) int {
 
 // The limits of a write that the supervisor executes itself.
 const (
-	mostParts = 1024
-	mostBytes = 16 << 20
+	maxParts = 1024
+	maxBytes = 16 << 20
 )
 
 // writeFile executes a write if it is synchronous.
@@ -158,7 +158,7 @@ func writeFile(c *call, pending *pendingSync) (reply, outcome) {
 		return proceed, noSync
 	}
 	parts, size := c.parts()
-	if size <= 0 || size > mostBytes {
+	if size <= 0 || size > maxBytes {
 		return proceed, leftToKernel
 	}
 	data, err := unix.Mmap(-1, 0, size, unix.PROT_READ|unix.PROT_WRITE, unix.MAP_ANON|unix.MAP_PRIVATE) // aligned for O_DIRECT
@@ -208,7 +208,7 @@ func (c *call) parts() (parts []unix.RemoteIovec, size int) {
 	if c.number == unix.SYS_WRITE || c.number == unix.SYS_PWRITE64 {
 		return []unix.RemoteIovec{{Base: address, Len: count}}, count
 	}
-	if count < 0 || count > mostParts {
+	if count < 0 || count > maxParts {
 		return nil, 0
 	}
 	const each = 16 // bytes of a struct iovec
@@ -217,7 +217,7 @@ func (c *call) parts() (parts []unix.RemoteIovec, size int) {
 		return nil, 0
 	}
 	for ; len(table) > 0; table = table[each:] {
-		length := int(min(binary.NativeEndian.Uint64(table[8:]), mostBytes+1))
+		length := int(min(binary.NativeEndian.Uint64(table[8:]), maxBytes+1))
 		parts, size = append(parts, unix.RemoteIovec{Base: uintptr(binary.NativeEndian.Uint64(table)), Len: length}), size+length
 	}
 	return parts, size

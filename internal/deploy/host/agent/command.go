@@ -13,7 +13,7 @@ import (
 
 const (
 	endWithin = 5 * time.Second // time allowed for a command to exit after its stdin is closed
-	saidMost  = 4 << 10         // bytes of stderr to keep
+	maxSaid   = 4 << 10         // bytes of stderr to keep
 )
 
 // Command is a local command whose stdin and stdout form the stream to an agent. It is
@@ -93,7 +93,7 @@ func (l *lastWords) Write(p []byte) (int, error) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	l.text = append(l.text, p...)
-	l.text = bytes.Clone(l.text[max(0, len(l.text)-saidMost):])
+	l.text = bytes.Clone(l.text[max(0, len(l.text)-maxSaid):])
 	return len(p), nil
 }
 

@@ -6,7 +6,7 @@ import (
 )
 
 // Hurry shortens the silence timeout for the duration of a test.
-func Hurry(t *testing.T, most time.Duration) {
-	silence = most
+func Hurry(t *testing.T, maximum time.Duration) {
+	silence = maximum
 	t.Cleanup(func() { silence = Silence })
 }

@@ -66,7 +66,7 @@ type (
 	read struct {
 		Path string `json:"path"`
 		From int64  `json:"from"`
-		Most int    `json:"most"`
+		Max  int    `json:"most"`
 	}
 	sized struct {
 		Dir    string   `json:"dir"`

@@ -78,7 +78,7 @@ func (s *server) answer(ctx context.Context, call *yamux.Stream) {
 		callMakeDir:   asked(s.MakeFolder),
 		callRemoveDir: told(s.RemoveFolder),
 		callWriteFile: told(func(ctx context.Context, f written) error { return s.WriteFile(ctx, f.Path, f.Content) }),
-		callReadFile:  asked(func(ctx context.Context, f read) ([]byte, error) { return s.ReadFile(ctx, f.Path, f.From, f.Most) }),
+		callReadFile:  asked(func(ctx context.Context, f read) ([]byte, error) { return s.ReadFile(ctx, f.Path, f.From, f.Max) }),
 		callDiskSize:  asked(func(ctx context.Context, d sized) (int64, error) { return host.DiskSize(ctx, s.Host, d.Dir, d.Except) }),
 		callFreeSpace: asked(func(ctx context.Context, dir string) (freespace.Reading, error) {
 			return freespace.On(ctx, s.Host, dir)

@@ -94,8 +94,8 @@ func expectPlaced(t *testing.T, h host.Host, p *host.Program) {
 func TestInterruptedUploadContinues(t *testing.T) {
 	const size = 1 << 20
 	for name, c := range map[string]struct {
-		corrupt     bool
-		least, most int64
+		corrupt  bool
+		min, max int64
 	}{
 		"intact":  {false, size / 4, size / 2},
 		"corrupt": {true, size, size * 11 / 10},
@@ -122,7 +122,7 @@ func TestInterruptedUploadContinues(t *testing.T) {
 			up := &wire{}
 			h, _ = connectOver(t, up, &wire{}, programs)
 			expectPlaced(t, h, program)
-			if sent := up.written.Load(); sent < c.least || sent > c.most {
+			if sent := up.written.Load(); sent < c.min || sent > c.max {
 				t.Errorf("the second upload took %d bytes", sent)
 			}
 			_, err = os.Stat(kept[0])

@@ -12,7 +12,7 @@ import (
 const (
 	smallestPart = 32 << 10 // bytes before compression
 	largestPart  = 4 << 20
-	mostGrowth   = 4 // from one part to the next
+	maxGrowth    = 4 // from one part to the next
 
 	// partTime is how long a part should occupy the link, and so how long other messages wait.
 	partTime = 500 * time.Millisecond
@@ -60,7 +60,7 @@ func (f Upload) Send(from int64, meter *UploadMeter, deliver func(part io.Reader
 		from += size
 		progress.Store(from)
 		roundTrip = min(roundTrip, took)
-		growth := min(float64(partTime+roundTrip)/float64(took), mostGrowth)
+		growth := min(float64(partTime+roundTrip)/float64(took), maxGrowth)
 		size = min(max(int64(float64(size)*growth), smallestPart), largestPart)
 	}
 	return nil

@@ -10,7 +10,7 @@ import (
 const (
 	showOutputAfter = time.Second // a login that ends sooner has only printed a greeting
 	slowLogin       = 3 * time.Second
-	mostLoginOutput = 16 << 10 // bytes
+	maxLoginOutput  = 16 << 10 // bytes
 )
 
 // notices tells the user about a login that does not finish. It may be waiting for the user to open
@@ -34,7 +34,7 @@ func (n *notices) Write(p []byte) (int, error) {
 	if len(n.output) == n.shown {
 		n.printed = time.Now()
 	}
-	n.output = append(n.output, p[:min(len(p), mostLoginOutput-len(n.output))]...)
+	n.output = append(n.output, p[:min(len(p), maxLoginOutput-len(n.output))]...)
 	return len(p), nil
 }
 

@@ -23,9 +23,9 @@ func TestUploadOfTheAgent(t *testing.T) {
 		}
 	}
 	for name, c := range map[string]struct {
-		path        string
-		corrupt     bool
-		least, most int64 // bytes of the second attempt
+		path     string
+		corrupt  bool
+		min, max int64 // bytes of the second attempt
 	}{
 		"compressed":   {os.Getenv("PATH"), false, 1, size / 2},
 		"without gzip": {tools, false, size - 1<<20, size - 1<<19},
@@ -61,7 +61,7 @@ func TestUploadOfTheAgent(t *testing.T) {
 			}
 			traffic := filepath.Join(dir, "traffic")
 			err = connect("tee " + traffic)
-			if sent := fileSize(t, traffic); err != nil || sent < c.least || sent > c.most {
+			if sent := fileSize(t, traffic); err != nil || sent < c.min || sent > c.max {
 				t.Errorf("an agent of %d bytes took %d: %v", size, sent, err)
 			}
 			kept, _ := filepath.Glob(filepath.Join(dir, "benchctl/*/*"))

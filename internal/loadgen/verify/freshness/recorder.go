@@ -94,8 +94,8 @@ func (r *Recorder) Read(key []byte, value Stamp, start time.Duration) {
 	if !r.active {
 		return
 	}
-	const mostHalvings = 40
-	for r.AllReads++; r.Halvings < mostHalvings && r.samples(start); {
+	const maxHalvings = 40
+	for r.AllReads++; r.Halvings < maxHalvings && r.samples(start); {
 		if len(r.Reads) < cap(r.Reads) {
 			r.Reads = append(r.Reads, read{r.keys().Hash(key), value, start})
 			return

@@ -35,9 +35,9 @@ type Key struct {
 
 // Directory bounds the number of keys below a prefix.
 type Directory struct {
-	Prefix      string
-	Least, Most int64
-	Leased      int64 // how many of the keys counted in Least may expire
+	Prefix   string
+	Min, Max int64
+	Leased   int64 // how many of the keys counted in Min may expire
 }
 
 // Totals describes the keys of a run as a whole.
@@ -115,19 +115,19 @@ func (w *walk) keys(s space) {
 			key := w.page.key(i)
 			switch {
 			case c.flags&acknowledged == 0:
-				w.directory.Most++
+				w.directory.Max++
 				if c.flags&unrecorded != 0 {
 					w.Unknown++
 				}
 				continue
 			case !key.MayBeAbsent:
-				w.directory.Least++
-				w.directory.Most++
+				w.directory.Min++
+				w.directory.Max++
 				if key.Leased {
 					w.directory.Leased++
 				}
 			case len(key.Values) > 0 || key.AnyValue:
-				w.directory.Most++
+				w.directory.Max++
 			}
 			key.Name = names.AppendKey(nil, w.page.number(i))
 			w.visit(key)
@@ -143,11 +143,11 @@ func (w *walk) sequentialKeys(thread int) {
 		if !c.op.Numbered() || c.outcome == Rejected {
 			continue
 		}
-		w.directory.Most++
+		w.directory.Max++
 		switch {
 		case c.outcome == Uncertain:
 		case c.outcome == Acknowledged && numbers.next():
-			w.directory.Least++
+			w.directory.Min++
 			w.visit(Key{Name: s.name(c.key, numbers.number), Stage: c.stage, Values: []Write{{thread, c.write}}, Acknowledged: 1, Ephemeral: c.op.Ephemeral()})
 		default:
 			w.Unknown++

@@ -176,7 +176,7 @@ func TestExpectationsMatchASimulatedStore(t *testing.T) {
 							n++
 						}
 					}
-					if n < d.Least || n > d.Most {
+					if n < d.Min || n > d.Max {
 						t.Errorf("%+v has %d keys", d, n)
 					}
 				}

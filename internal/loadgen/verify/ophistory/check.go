@@ -29,8 +29,8 @@ type Verdict struct {
 }
 
 const (
-	partLeast   = 64   // minimum number of operations in a separately checked part
-	prefixLeast = 1000 // an undecided part with at most this many operations is not shortened further
+	minPart   = 64   // minimum number of operations in a separately checked part
+	minPrefix = 1000 // an undecided part with at most this many operations is not shortened further
 )
 
 // Check checks the histories of the keys that all recorders have chosen, one key at a
@@ -110,10 +110,10 @@ func collected(recorders []*Recorder) (keys []*key, share float64, ends int64) {
 // could not be checked, `tangled` reports whether some part could not be checked at all,
 // and `refused` is the first part that is not linearizable.
 func (c checker) checkKey(h history) (left int, tangled bool, refused *history) {
-	for i, part := range h.parts(partLeast) {
+	for i, part := range h.parts(minPart) {
 		whole := len(part.operations)
 		result := c.check(part)
-		for result == Undecided && len(part.operations) > prefixLeast {
+		for result == Undecided && len(part.operations) > minPrefix {
 			part = part.until(part.operations[len(part.operations)/2].from - 1)
 			result = c.check(part)
 		}
@@ -132,16 +132,16 @@ func (c checker) checkKey(h history) (left int, tangled bool, refused *history) 
 
 // parts splits a history into parts. It splits only at an operation that determines the
 // key's value and overlaps no other operation. Each part except the last has at least
-// `least` operations, and each part begins with the last operation of the previous part.
+// `minimum` operations, and each part begins with the last operation of the previous part.
 // The history is linearizable if all its parts are.
-func (h history) parts(least int) (parts []history) {
+func (h history) parts(minimum int) (parts []history) {
 	operations := narrowed(h)
 	slices.SortStableFunc(operations, earlier)
 	start, begin, ended := h.start, 0, int64(-1)
 	for i, o := range operations {
 		alone := o.from > ended && (i+1 == len(operations) || operations[i+1].from > o.to)
 		ended = max(ended, o.to)
-		if alone && !o.maybe && (o.Status == sample.OK || o.Status == sample.NotFound) && i-begin >= least {
+		if alone && !o.maybe && (o.Status == sample.OK || o.Status == sample.NotFound) && i-begin >= minimum {
 			parts = append(parts, history{start, h.before(operations[begin : i+1])})
 			start, begin = anything, i
 		}

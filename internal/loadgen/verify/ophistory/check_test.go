@@ -377,7 +377,7 @@ func TestCheckRespectsTimeLimit(t *testing.T) {
 		t.Errorf("%+v, and the run was stopped", v)
 	}
 	var long strings.Builder // long enough for several parts, none of which is searched
-	for i := range 10 * partLeast {
+	for i := range 10 * minPart {
 		fmt.Fprintf(&long, "0 %d-%d put 0:%d ok\n", 2*i, 2*i+1, i)
 	}
 	if v := Check(stopped, recorded(t, long.String()), enough); v.Result != Undecided || v.Operations != 0 {
@@ -393,7 +393,7 @@ func TestLongViolationsAreTruncated(t *testing.T) {
 		}})
 	}
 	text := lines(strings.Repeat("k", 96), h.operations)
-	if n := strings.Count(text, "\n"); n != linesMost+2 || !strings.HasPrefix(text, "4800 earlier operations omitted\nthread ") {
+	if n := strings.Count(text, "\n"); n != maxLines+2 || !strings.HasPrefix(text, "4800 earlier operations omitted\nthread ") {
 		t.Errorf("%d lines: %.200s", n, text)
 	}
 	if len(text) > 64<<10 {

@@ -11,8 +11,8 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// linesMost is the maximum number of operations listed for a violation.
-const linesMost = 200
+// maxLines is the maximum number of operations listed for a violation.
+const maxLines = 200
 
 // findings accumulates the results of the keys checked so far.
 type findings struct {
@@ -88,12 +88,12 @@ func (h history) writer(v Value) *operation {
 	return nil
 }
 
-// lines formats operations as a table in call order, keeping only the last linesMost. The
+// lines formats operations as a table in call order, keeping only the last maxLines. The
 // caller includes the writes of the values that were read.
 func lines(key string, operations []operation) string {
 	slices.SortStableFunc(operations, func(a, b operation) int { return cmp.Compare(a.Call, b.Call) })
 	var text strings.Builder
-	if left := len(operations) - linesMost; left > 0 {
+	if left := len(operations) - maxLines; left > 0 {
 		operations = operations[left:]
 		fmt.Fprintf(&text, "%d earlier operations omitted\n", left)
 	}
