@@ -15,14 +15,14 @@ func TestShippedDefinitions(t *testing.T) {
 	}
 	for _, d := range definitions {
 		t.Run(d.Name, func(t *testing.T) {
-			w, params, err := d.Bind(nil)
+			l, params, err := d.Bind(nil)
 			if err != nil {
 				t.Fatal(err)
 			}
-			if err := w.Validate(); err != nil {
+			if err := l.Validate(); err != nil {
 				t.Error(err)
 			}
-			timed, _ := w.Duration()
+			timed, _ := l.Duration()
 			cold := d.Name == "etcd-check-perf" // etcdctl does not warm up either
 			for _, name := range []string{"duration", "warmup"} {
 				if params[name] == "" && timed > 0 && (name != "warmup" || !cold) {
@@ -30,7 +30,7 @@ func TestShippedDefinitions(t *testing.T) {
 				}
 			}
 			counts := d.Name == "lease-survival"                                       // it measures no speed
-			if timed > 0 && !cold && !counts && !w.Bulk() && !w.WarmsUpUntilSteady() { // a bulk fill is a warm-up already
+			if timed > 0 && !cold && !counts && !l.Bulk() && !l.WarmsUpUntilSteady() { // a bulk fill is a warm-up already
 				t.Error("its warm-up is not automatic")
 			}
 			if d.Description == "" || d.Source == "" {

@@ -98,8 +98,8 @@ func (p partition) narrow(part string, skipped []result) ([]result, map[string][
 	var selected []result
 	omitted := map[string][]string{}
 	filesByDir := map[string]map[string]string{}
-	for _, s := range skipped {
-		dir := s.Package.Dir
+	for _, r := range skipped {
+		dir := r.Package.Dir
 		if filesByDir[dir] == nil {
 			files, err := testFiles(dir)
 			if err != nil {
@@ -107,17 +107,17 @@ func (p partition) narrow(part string, skipped []result) ([]result, map[string][
 			}
 			filesByDir[dir] = files
 		}
-		function, _, _ := strings.Cut(s.Test, "/")
+		function, _, _ := strings.Cut(r.Test, "/")
 		file, found := filesByDir[dir][function]
 		if !found {
 			return nil, nil, fmt.Errorf("%s no longer has %s: run `make test` again", dir, function)
 		}
-		run, omit := p.share(part, file, s.Test)
+		run, omit := p.share(part, file, r.Test)
 		for _, test := range run {
-			s.Test = test
-			selected = append(selected, s)
+			r.Test = test
+			selected = append(selected, r)
 		}
-		omitted[s.Package.ImportPath] = append(omitted[s.Package.ImportPath], omit...)
+		omitted[r.Package.ImportPath] = append(omitted[r.Package.ImportPath], omit...)
 	}
 	return selected, omitted, nil
 }

@@ -122,7 +122,7 @@ type runner struct {
 }
 
 func (r *runner) races(p pkg) bool {
-	return slices.ContainsFunc(r.racing, func(q pkg) bool { return q.ImportPath == p.ImportPath })
+	return slices.ContainsFunc(r.racing, func(other pkg) bool { return other.ImportPath == p.ImportPath })
 }
 
 // short runs the short tier of some packages.
@@ -141,7 +141,9 @@ func (r *runner) short(ctx context.Context, patterns []string) ([]result, error)
 	}
 	var jobs []job
 	for _, p := range pkgs {
-		p.Untagged = slices.ContainsFunc(all, func(q pkg) bool { return q.ImportPath == p.ImportPath && slices.Equal(q.files(), p.files()) })
+		p.Untagged = slices.ContainsFunc(all, func(other pkg) bool {
+			return other.ImportPath == p.ImportPath && slices.Equal(other.files(), p.files())
+		})
 		jobs = append(jobs, job{pkg: p, race: r.races(p), short: true})
 	}
 	ran, err := r.buildAndRun(ctx, jobs)
@@ -177,12 +179,12 @@ func (r *runner) rest(ctx context.Context, skipped []result) ([]result, error) {
 	var jobs []job
 	var results []result
 	noCluster := exec.CommandContext(ctx, ".ci/kubernetes", "--check").Run() != nil
-	for _, s := range skipped {
-		if s.Needs == testenv.QuietMachine || s.Needs == testenv.Kubernetes && noCluster {
-			results = append(results, s)
+	for _, result := range skipped {
+		if result.Needs == testenv.QuietMachine || result.Needs == testenv.Kubernetes && noCluster {
+			results = append(results, result)
 			continue
 		}
-		jobs = addTest(jobs, job{pkg: s.Package, race: r.races(s.Package), cluster: s.Needs == testenv.Kubernetes}, s.Test)
+		jobs = addTest(jobs, job{pkg: result.Package, race: r.races(result.Package), cluster: result.Needs == testenv.Kubernetes}, result.Test)
 	}
 	ran, err := r.buildAndRun(ctx, jobs)
 	if err != nil {

@@ -44,10 +44,10 @@ func main() {
 	list.Stderr = os.Stderr
 	output, err := list.Output()
 	for packages := json.NewDecoder(bytes.NewReader(output)); err == nil && packages.More(); {
-		var p listed
-		err = packages.Decode(&p)
-		if err == nil && checked[p.ImportPath] == nil { // dependencies come first
-			err = p.check(types.SizesFor("gc", os.Args[2]))
+		var l listed
+		err = packages.Decode(&l)
+		if err == nil && checked[l.ImportPath] == nil { // dependencies come first
+			err = l.check(types.SizesFor("gc", os.Args[2]))
 		}
 	}
 	if err != nil {
@@ -57,32 +57,32 @@ func main() {
 
 var positions = token.NewFileSet()
 
-func (p listed) check(sizes types.Sizes) error {
+func (l listed) check(sizes types.Sizes) error {
 	var files []*ast.File
-	for _, name := range slices.Concat(p.GoFiles, p.CgoFiles) {
-		file, err := parser.ParseFile(positions, filepath.Join(p.Dir, name), nil, parser.SkipObjectResolution)
+	for _, name := range slices.Concat(l.GoFiles, l.CgoFiles) {
+		file, err := parser.ParseFile(positions, filepath.Join(l.Dir, name), nil, parser.SkipObjectResolution)
 		if err != nil {
 			return err
 		}
 		files = append(files, file)
 	}
 	var failures []error
-	config := types.Config{Importer: p, Sizes: sizes, FakeImportC: true, IgnoreFuncBodies: !p.Module.Main}
+	config := types.Config{Importer: l, Sizes: sizes, FakeImportC: true, IgnoreFuncBodies: !l.Module.Main}
 	config.Error = func(err error) {
 		if !strings.Contains(err.Error(), "invalid type") { // that of a value from C, or of one whose error is reported
 			failures = append(failures, err)
 		}
 	}
-	checked[p.ImportPath], _ = config.Check(p.ImportPath, positions, files, nil) // Error gets every failure
-	if !p.Module.Main {
+	checked[l.ImportPath], _ = config.Check(l.ImportPath, positions, files, nil) // Error gets every failure
+	if !l.Module.Main {
 		return nil
 	}
 	return errors.Join(failures...)
 }
 
 // Import implements [types.Importer].
-func (p listed) Import(path string) (*types.Package, error) {
-	imported := checked[cmp.Or(p.ImportMap[path], path)]
+func (l listed) Import(path string) (*types.Package, error) {
+	imported := checked[cmp.Or(l.ImportMap[path], path)]
 	if imported == nil {
 		return nil, fmt.Errorf("package %s is not listed", path)
 	}

@@ -61,14 +61,14 @@ var operations = []struct {
 	of         func(Driver) func(ctx context.Context, setup Setup, endpoint string) error
 }{
 	{CapabilityMoveLeader, func(d Driver) func(context.Context, Setup, string) error {
-		if d, ok := d.(LeaderMover); ok {
-			return func(ctx context.Context, setup Setup, _ string) error { return d.MoveLeader(ctx, setup) }
+		if m, ok := d.(LeaderMover); ok {
+			return func(ctx context.Context, setup Setup, _ string) error { return m.MoveLeader(ctx, setup) }
 		}
 		return nil
 	}},
 	{CapabilityCompact, func(d Driver) func(context.Context, Setup, string) error {
-		if d, ok := d.(Compactor); ok {
-			return func(ctx context.Context, setup Setup, _ string) error { return d.Compact(ctx, setup) }
+		if c, ok := d.(Compactor); ok {
+			return func(ctx context.Context, setup Setup, _ string) error { return c.Compact(ctx, setup) }
 		}
 		return nil
 	}},
@@ -79,14 +79,14 @@ var operations = []struct {
 		return nil
 	}},
 	{CapabilitySnapshot, func(d Driver) func(context.Context, Setup, string) error {
-		if d, ok := d.(Snapshotter); ok {
-			return d.Snapshot
+		if s, ok := d.(Snapshotter); ok {
+			return s.Snapshot
 		}
 		return nil
 	}},
 	{CapabilityReplaceMember, func(d Driver) func(context.Context, Setup, string) error {
-		if d, ok := d.(MemberReplacer); ok {
-			return d.ReplaceMember
+		if r, ok := d.(MemberReplacer); ok {
+			return r.ReplaceMember
 		}
 		return nil
 	}},

@@ -31,16 +31,16 @@ type scripted struct {
 	closed atomic.Int64 // number of closed sessions
 }
 
-func (d *scripted) Info() driver.Info {
+func (s *scripted) Info() driver.Info {
 	return driver.Info{Name: "scripted", Session: (*scriptedSession)(nil)}
 }
-func (d *scripted) Guarantees(context.Context, driver.Setup) (driver.Guarantees, error) {
+func (s *scripted) Guarantees(context.Context, driver.Setup) (driver.Guarantees, error) {
 	return driver.Guarantees{Durability: driver.DurableMemory, Reads: driver.Linearizable}, nil
 }
-func (d *scripted) Open(context.Context, driver.Setup) (driver.Store, error) { return d, nil }
-func (d *scripted) Close() error                                             { return nil }
-func (d *scripted) Session(_ context.Context, thread int) (driver.Session, error) {
-	return &scriptedSession{driver: d, thread: thread}, nil
+func (s *scripted) Open(context.Context, driver.Setup) (driver.Store, error) { return s, nil }
+func (s *scripted) Close() error                                             { return nil }
+func (s *scripted) Session(_ context.Context, thread int) (driver.Session, error) {
+	return &scriptedSession{driver: s, thread: thread}, nil
 }
 
 type scriptedSession struct {
@@ -281,11 +281,11 @@ func TestStopKeepsWhatWasMeasured(t *testing.T) {
 }
 
 func TestAThreadWithoutKeysEndsThePhaseForAll(t *testing.T) {
-	d := &scripted{create: func(_ context.Context, thread int, _ []byte) error {
+	s := &scripted{create: func(_ context.Context, thread int, _ []byte) error {
 		time.Sleep(time.Duration(1+thread) * 2 * time.Millisecond)
 		return nil
 	}}
-	stream, err := dial(t, d).Run(t.Context(), request(t, 2,
+	stream, err := dial(t, s).Run(t.Context(), request(t, 2,
 		load.Phase{Name: "create", Mix: only(sample.OpCreate), For: 200 * time.Millisecond},
 		load.Phase{Name: "delete", Mix: only(sample.OpDelete), For: time.Hour}))
 	if err != nil {
@@ -347,13 +347,13 @@ func TestRejectsInvalidRequests(t *testing.T) {
 func TestRunWaitsUntilClusterIsHealthy(t *testing.T) {
 	var whole atomic.Bool
 	var early atomic.Int64
-	d := &scripted{create: func(_ context.Context, _ int, key []byte) error {
+	s := &scripted{create: func(_ context.Context, _ int, key []byte) error {
 		if strings.HasSuffix(string(key), "/00000001") && !whole.Load() { // a thread's second key
 			early.Add(1)
 		}
 		return nil
 	}}
-	client := dial(t, d)
+	client := dial(t, s)
 	stream, err := client.Run(t.Context(), request(t, 2,
 		load.Phase{Name: "bad", Mix: only(sample.OpCreate), Ops: 1, Faulty: true},
 		load.Phase{Name: "good", Mix: only(sample.OpCreate), Ops: 1}))

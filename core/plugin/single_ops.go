@@ -84,22 +84,22 @@ type conversing struct {
 }
 
 // put adds an instruction.
-func (s *conversing) put(next queued) {
-	s.mu.Lock()
-	s.queue = append(s.queue, next)
-	s.mu.Unlock()
+func (c *conversing) put(next queued) {
+	c.mu.Lock()
+	c.queue = append(c.queue, next)
+	c.mu.Unlock()
 	select {
-	case s.more <- struct{}{}:
+	case c.more <- struct{}{}:
 	default:
 	}
 }
 
 // take empties the queue.
-func (s *conversing) take() []queued {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	waiting := s.queue
-	s.queue = nil
+func (c *conversing) take() []queued {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	waiting := c.queue
+	c.queue = nil
 	return waiting
 }
 

@@ -89,8 +89,8 @@ type telling struct {
 	calls chan string
 }
 
-func (d *telling) Open(context.Context, driver.Setup) (driver.Store, error) {
-	return &tellingStore{&d.scripted, d.calls}, nil
+func (t *telling) Open(context.Context, driver.Setup) (driver.Store, error) {
+	return &tellingStore{&t.scripted, t.calls}, nil
 }
 
 type tellingStore struct {

@@ -186,10 +186,10 @@ func checkThreadSeconds(t *testing.T, a *Archive, run int64, phases []record.Pha
 	}
 	latencies, failures := map[key][]int64{}, map[key]int64{}
 	for at, samples := range all {
-		for _, x := range samples {
-			k := key{phases[at[0]].Name, at[1], x.Op.String(), int(x.End() / 1e9)}
-			if x.Status == sample.OK {
-				latencies[k] = append(latencies[k], x.Latency)
+		for _, s := range samples {
+			k := key{phases[at[0]].Name, at[1], s.Op.String(), int(s.End() / 1e9)}
+			if s.Status == sample.OK {
+				latencies[k] = append(latencies[k], s.Latency)
 			} else {
 				failures[k]++
 			}

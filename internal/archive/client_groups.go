@@ -101,9 +101,9 @@ func (a *Archive) readGroupSummaries(ctx context.Context, ids ...int64) ([]recor
 		}
 	}
 	sums := operations(found)
-	for _, c := range said {
-		if sums[c.run] != c.samples {
-			return nil, a.disagree(doing, "run %d has %d samples in client groups, but its group summaries count %d", c.run, c.samples, sums[c.run])
+	for _, s := range said {
+		if sums[s.run] != s.samples {
+			return nil, a.disagree(doing, "run %d has %d samples in client groups, but its group summaries count %d", s.run, s.samples, sums[s.run])
 		}
 	}
 	return a.omitCleanups(ctx, ids, found)
@@ -119,7 +119,7 @@ func (a *Archive) groupedSamples(ctx context.Context, ids []int64) ([]runSamples
 	if err != nil {
 		return nil, err
 	}
-	return collect(rows, func(c *runSamples) error { return readRow(rows, &c.run, &c.samples) })
+	return collect(rows, func(s *runSamples) error { return readRow(rows, &s.run, &s.samples) })
 }
 
 // GroupHistograms is like [Archive.Histograms], for the summaries of [Archive.GroupSummaries].

@@ -26,26 +26,26 @@ type logDamage struct {
 	last   bool  // the last transaction is incomplete
 }
 
-func (b logDamage) String() string {
+func (d logDamage) String() string {
 	switch {
-	case b.header:
+	case d.header:
 		return "the write-ahead log has a corrupt header and cannot be read"
-	case b.lost == 1:
+	case d.lost == 1:
 		return "the write-ahead log is corrupt: 1 transaction is lost"
-	case b.lost > 1:
-		return fmt.Sprintf("the write-ahead log is corrupt: %d transactions are lost", b.lost)
-	case b.last:
+	case d.lost > 1:
+		return fmt.Sprintf("the write-ahead log is corrupt: %d transactions are lost", d.lost)
+	case d.last:
 		return "the last transaction in the write-ahead log is incomplete or corrupt"
 	}
 	return ""
 }
 
 // lostSome describes the lost transactions, or returns "" if no loss is certain.
-func (b logDamage) lostSome() string {
-	if b.last {
+func (d logDamage) lostSome() string {
+	if d.last {
 		return ""
 	}
-	return b.String()
+	return d.String()
 }
 
 // readLog checks the write-ahead log of the archive at path. Another process may be

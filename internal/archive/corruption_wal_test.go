@@ -56,11 +56,11 @@ func TestCorruptWALIsReported(t *testing.T) {
 		if v.Runs < 3 {
 			lost++
 		}
-		if r, err := OpenReadOnly(t.Context(), copied); err == nil {
-			if v.Runs < 2 && r.Lost() == "" {
+		if archive, err := OpenReadOnly(t.Context(), copied); err == nil {
+			if v.Runs < 2 && archive.Lost() == "" {
 				t.Errorf("byte %d of %d: who reads %d runs says nothing", at, size, v.Runs)
 			}
-			closeNow(t, r)
+			closeNow(t, archive)
 		}
 	}
 	if lost == 0 {

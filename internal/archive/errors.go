@@ -55,8 +55,8 @@ type archiveError struct {
 	cause error  // the corruption that the operation found
 }
 
-func (f *archiveError) Error() string   { return f.text }
-func (f *archiveError) Unwrap() []error { return f.kinds }
+func (e *archiveError) Error() string   { return e.text }
+func (e *archiveError) Unwrap() []error { return e.kinds }
 
 func archiveErrorf(kind error, format string, args ...any) error {
 	return &archiveError{text: fmt.Sprintf(format, args...), kinds: []error{ErrArchive, kind}}

@@ -44,19 +44,19 @@ type importedUID struct {
 }
 
 var importedUIDTable = table[importedUID]{runTable.name, []column[importedUID]{
-	{"id", func(r *importedUID) any { return &r.id }},
-	{"uid", func(r *importedUID) any { return &r.uid }},
-	{"origin", func(r *importedUID) any { return &r.origin }},
+	{"id", func(u *importedUID) any { return &u.id }},
+	{"uid", func(u *importedUID) any { return &u.uid }},
+	{"origin", func(u *importedUID) any { return &u.origin }},
 }}
 
 // readImportUIDs returns the UID and the recorded aliases of each imported run, by id.
 func readImportUIDs(ctx context.Context, from queryer) (map[int64][]string, error) {
 	all := map[int64][]string{}
-	err := importedUIDTable.each(ctx, from, "where origin is not null", nil, func(r *importedUID) error {
+	err := importedUIDTable.each(ctx, from, "where origin is not null", nil, func(u *importedUID) error {
 		var origin spelledOrigin
-		err := json.Unmarshal([]byte(r.origin), &origin)
+		err := json.Unmarshal([]byte(u.origin), &origin)
 		if err == nil { // a corrupt run is reported when it is read
-			all[r.id] = append(origin.Aliases, r.uid)
+			all[u.id] = append(origin.Aliases, u.uid)
 		}
 		return nil
 	})

@@ -45,8 +45,8 @@ func newIndex() *index {
 
 var foreignRunTable = runTable.only("id", "uid", "experiment", "position", "state", "owner")
 
-func (x *index) read(ctx context.Context, from queryer) error {
-	x.db = from
+func (i *index) read(ctx context.Context, from queryer) error {
+	i.db = from
 	imports, err := readImportUIDs(ctx, from)
 	readings, readingsErr := readReadings(ctx, from)
 	if errors.Is(explain("", "read", readingsErr), ErrDamaged) { // a corrupt result must not prevent a merge
@@ -54,42 +54,42 @@ func (x *index) read(ctx context.Context, from queryer) error {
 	}
 	byID := readingsByID(readings)
 	for id, uids := range imports {
-		x.addImport(uids, byID[id])
+		i.addImport(uids, byID[id])
 	}
 	for _, r := range readings {
-		x.readings.add(r)
+		i.readings.add(r)
 	}
 	return errors.Join(
 		err,
 		readingsErr,
-		identityTable.each(ctx, from, "", nil, func(r *archivedRun) error { x.runs[r.UID] = runPlace{from, r.ID}; return nil }),
+		identityTable.each(ctx, from, "", nil, func(r *archivedRun) error { i.runs[r.UID] = runPlace{from, r.ID}; return nil }),
 		experimentTable.only("id", "uid", "extension").each(ctx, from, "", nil, func(e *archivedExperiment) error {
-			x.experiments[e.UID], x.extensions[e.UID] = e.ID, e.extension
+			i.experiments[e.UID], i.extensions[e.UID] = e.ID, e.extension
 			return nil
 		}),
-		workloadTable.only("sha256").each(ctx, from, "", nil, func(w *record.Workload) error { x.workloads[w.SHA256] = 0; return nil }),
-		wholeEnvironmentTable.each(ctx, from, "", nil, func(e *archivedEnvironment) error { x.environments[e.unnumbered()] = e.ID; return nil }),
-		x.results.read(ctx, from),
-		x.removals.read(ctx, from),
-		x.notes.read(ctx, from),
+		workloadTable.only("sha256").each(ctx, from, "", nil, func(w *record.Workload) error { i.workloads[w.SHA256] = 0; return nil }),
+		wholeEnvironmentTable.each(ctx, from, "", nil, func(e *archivedEnvironment) error { i.environments[e.unnumbered()] = e.ID; return nil }),
+		i.results.read(ctx, from),
+		i.removals.read(ctx, from),
+		i.notes.read(ctx, from),
 	)
 }
 
 // addImport takes a nil reading for a run without results.
-func (x *index) addImport(uids []string, r *reading) {
+func (i *index) addImport(uids []string, r *reading) {
 	for _, uid := range uids {
-		known := x.imports[uid]
+		known := i.imports[uid]
 		if r != nil {
 			known = append(known, r)
 		}
-		x.imports[uid] = known
+		i.imports[uid] = known
 	}
 }
 
 // findImport returns the readings of the imported runs that have one of the UIDs.
-func (x *index) findImport(uids []string) (all []*reading, found bool) {
+func (i *index) findImport(uids []string) (all []*reading, found bool) {
 	for _, uid := range uids {
-		own, known := x.imports[uid]
+		own, known := i.imports[uid]
 		all = append(all, own...)
 		found = found || known
 	}

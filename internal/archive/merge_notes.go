@@ -28,21 +28,21 @@ type MergedNote struct {
 // noteIndex holds the texts of notes by the experiment's UID. An experiment without a note has an empty entry.
 type noteIndex map[string][]string
 
-func (x noteIndex) read(ctx context.Context, from queryer) error {
+func (i noteIndex) read(ctx context.Context, from queryer) error {
 	uids, texts, err := readNotesWithUIDs(ctx, from)
 	for _, uid := range uids {
-		x[uid] = nil
+		i[uid] = nil
 	}
 	for _, n := range texts {
 		uid := uids[n.experiment]
-		x[uid] = append(x[uid], n.text)
+		i[uid] = append(i[uid], n.text)
 	}
 	return err
 }
 
 // has reports whether any experiment has a text.
-func (x noteIndex) has(text string) bool {
-	for _, texts := range x {
+func (i noteIndex) has(text string) bool {
+	for _, texts := range i {
 		if slices.Contains(texts, text) {
 			return true
 		}

@@ -40,10 +40,10 @@ type readingKey struct {
 	time     int64
 }
 
-func (x readings) add(r *reading) {
+func (rs readings) add(r *reading) {
 	for _, t := range r.times {
 		key := readingKey{r.required, t}
-		x[key] = append(x[key], r)
+		rs[key] = append(rs[key], r)
 	}
 }
 
@@ -58,7 +58,7 @@ const (
 // match returns the source's runs that are in the index in another reading, by id. Repeats may have equal values, so each
 // indexed run stands for at most one run, and for none if the source has it too. `isPresent` excludes the source's runs that
 // are known by their UIDs.
-func (x readings) match(source []*reading, isPresent func(*reading) bool) map[int64]rereading {
+func (rs readings) match(source []*reading, isPresent func(*reading) bool) map[int64]rereading {
 	taken := map[string]bool{}
 	for _, r := range source {
 		taken[r.uid] = true
@@ -69,7 +69,7 @@ func (x readings) match(source []*reading, isPresent func(*reading) bool) map[in
 			continue
 		}
 		for _, t := range r.times {
-			candidates := x[readingKey{r.required, t}]
+			candidates := rs[readingKey{r.required, t}]
 			i := slices.IndexFunc(candidates, func(other *reading) bool {
 				// Equal rates alone prove nothing: a load at a fixed rate has them every night.
 				isSameFile := r.file == other.file

@@ -33,12 +33,12 @@ func (a *Archive) Invocations(ctx context.Context) ([]record.Invocation, error) 
 	if err != nil {
 		return nil, explain(a.path, doing, err)
 	}
-	all, err := collect(rows, func(v *record.Invocation) error {
+	all, err := collect(rows, func(i *record.Invocation) error {
 		var command, choice string
-		err := readRow(rows, &v.Experiment, &command, &v.Suite, &v.Hardware, &v.Continues, &choice, &v.RepeatsByDefault, &v.RerunOf)
-		v.FairChoice = decodeFairChoice(choice)
-		v.Command = nextcommand.Fingerprint(command)
-		v.WithoutOptions = nextcommand.FingerprintWithoutOptions(command)
+		err := readRow(rows, &i.Experiment, &command, &i.Suite, &i.Hardware, &i.Continues, &choice, &i.RepeatsByDefault, &i.RerunOf)
+		i.FairChoice = decodeFairChoice(choice)
+		i.Command = nextcommand.Fingerprint(command)
+		i.WithoutOptions = nextcommand.FingerprintWithoutOptions(command)
 		return err
 	})
 	return all, explain(a.path, doing, err)

@@ -49,16 +49,16 @@ func (a *Archive) Scan(ctx context.Context, id int64, takers []func(sample.Heade
 		group.Go(func() error {
 			decoder := sample.NewDecoder()
 			var samples []sample.Sample
-			for c := range filled {
+			for p := range filled {
 				var err error
-				if samples, err = decoder.Decode(samples[:0], c.data); err == nil && len(samples) != c.header.Count {
-					err = fmt.Errorf("contains %d samples, want %d", len(samples), c.header.Count)
+				if samples, err = decoder.Decode(samples[:0], p.data); err == nil && len(samples) != p.header.Count {
+					err = fmt.Errorf("contains %d samples, want %d", len(samples), p.header.Count)
 				}
 				if err != nil {
-					return archiveErrorf(ErrDamaged, "run %d, thread %d, chunk %d: %v", id, c.header.Thread, c.id, err)
+					return archiveErrorf(ErrDamaged, "run %d, thread %d, chunk %d: %v", id, p.header.Thread, p.id, err)
 				}
-				free <- c.data
-				take(c.header, samples)
+				free <- p.data
+				take(p.header, samples)
 			}
 			return nil
 		})

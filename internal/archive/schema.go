@@ -114,9 +114,9 @@ func checkSchema(ctx context.Context, db *sql.DB, version int64) error {
 	tables := []string{"environments", "workloads", "experiments", "runs", "phases", "chunks", "summaries", "thread_seconds", "node_seconds", "events"}
 	// The name of a table that only a later version has may belong to the user.
 	added := []string{"goose_db_version"}
-	for _, s := range since {
-		if s.schema <= version {
-			added = slices.AppendSeq(added, maps.Keys(s.tables))
+	for _, a := range since {
+		if a.schema <= version {
+			added = slices.AppendSeq(added, maps.Keys(a.tables))
 		}
 	}
 	if version >= derivedSchema {
@@ -139,14 +139,14 @@ func checkSchema(ctx context.Context, db *sql.DB, version int64) error {
 	// Check for one column that each schema version added.
 	var query []string
 	var args []any
-	for _, s := range since {
-		for table, columns := range s.columns {
+	for _, a := range since {
+		for table, columns := range a.columns {
 			if born[table] > version { // the name may belong to the user
 				continue
 			}
 			name := columns[0][strings.LastIndexByte(columns[0], ' ')+1:]
 			query = append(query, "select ?, ?, count(*) from pragma_table_info(?, 'main') where name = ?")
-			args = append(args, s.schema, table, table, name)
+			args = append(args, a.schema, table, table, name)
 		}
 	}
 	rows, err := db.QueryContext(ctx, strings.Join(query, " union all "), args...)

@@ -105,16 +105,16 @@ func showCurrent(c *sqlite3.SQLiteConn) error {
 		return err // the first query hits the same error and explains it
 	}
 	added := map[string][]string{}
-	for _, s := range since {
-		if s.schema <= version {
+	for _, a := range since {
+		if a.schema <= version {
 			continue
 		}
-		for table, columns := range s.columns {
+		for table, columns := range a.columns {
 			if born[table] <= version { // otherwise the table is absent, or is created with all its columns
 				added[table] = append(added[table], columns...)
 			}
 		}
-		for table, columns := range s.tables {
+		for table, columns := range a.tables {
 			_, err := c.Exec("create temp table "+table+" ("+columns+")", nil)
 			if err != nil {
 				return err

@@ -25,9 +25,9 @@ func TestAUsersTableWithTheNameOfANewerTableIsRead(t *testing.T) {
 		t.Fatal(err)
 	}
 	var names []string
-	for _, s := range since {
-		for name := range s.tables {
-			if s.schema > schema {
+	for _, a := range since {
+		for name := range a.tables {
+			if a.schema > schema {
 				names = append(names, name)
 			}
 		}

@@ -78,11 +78,11 @@ func checkNewNames(ctx context.Context, tx *sql.Tx, own []definition) error {
 		return err
 	}
 	present, err := readDefinitions(ctx, tx)
-	for _, o := range present {
-		sameName := func(d definition) bool { return strings.EqualFold(d.name, o.name) }
-		if o.kind != "trigger" && slices.ContainsFunc(current, sameName) && !slices.ContainsFunc(own, sameName) {
-			text := fmt.Sprintf("your %s %q has a name that schema %d needs", o.kind, o.name, Schema)
-			if strings.HasPrefix(strings.ToLower(o.name), reservedPrefix) {
+	for _, other := range present {
+		sameName := func(d definition) bool { return strings.EqualFold(d.name, other.name) }
+		if other.kind != "trigger" && slices.ContainsFunc(current, sameName) && !slices.ContainsFunc(own, sameName) {
+			text := fmt.Sprintf("your %s %q has a name that schema %d needs", other.kind, other.name, Schema)
+			if strings.HasPrefix(strings.ToLower(other.name), reservedPrefix) {
 				text += " (names that begin with " + reservedPrefix + " are reserved)"
 			}
 			return &userObjectError{text}

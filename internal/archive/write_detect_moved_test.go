@@ -15,9 +15,9 @@ import (
 func TestFileMovedDuringRun(t *testing.T) {
 	other := func(t *testing.T, path string) {
 		t.Helper()
-		b := openAt(t, path)
-		finished(t, b, 1, 1, 10)
-		if err := b.Close(); err != nil {
+		a := openAt(t, path)
+		finished(t, a, 1, 1, 10)
+		if err := a.Close(); err != nil {
 			t.Fatal(err)
 		}
 	}

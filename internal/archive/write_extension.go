@@ -15,11 +15,11 @@ const plannedRunSQL = `(select extension -> ('$.runs[' || (runs.position - (exte
 	where experiments.id = runs.experiment and extension is not null and runs.position >= extension ->> 'first')`
 
 func parseExtension(document string) (design.Extension, error) {
-	x, err := design.DecodeExtension([]byte(document))
+	e, err := design.DecodeExtension([]byte(document))
 	if err != nil {
-		return x, unreadablef("read the planned runs of an experiment: %w", err)
+		return e, unreadablef("read the planned runs of an experiment: %w", err)
 	}
-	return x, nil
+	return e, nil
 }
 
 // includeExtension adds the extension's runs to the plan.

@@ -221,19 +221,19 @@ func TestKilledRunIsInterrupted(t *testing.T) {
 	c.Wait()
 	// A read shows the run as interrupted without modifying the file.
 	before := files(t, path)
-	r, err := OpenReadOnly(t.Context(), path)
+	archive, err := OpenReadOnly(t.Context(), path)
 	if err != nil {
 		t.Fatal(err)
 	}
-	run, err := r.Run(t.Context(), 1)
+	run, err := archive.Run(t.Context(), 1)
 	if err != nil || run.State != record.Interrupted || run.Error != orphaned {
 		t.Errorf("run is %s: %s (%v)", run.State, run.Error, err)
 	}
-	if state := one[string](t, r, "select state from runs"); state != "running" {
+	if state := one[string](t, archive, "select state from runs"); state != "running" {
 		t.Errorf("SQL shows the run as %s", state)
 	}
-	sound(t, r)
-	closeNow(t, r)
+	sound(t, archive)
+	closeNow(t, archive)
 	if diff := cmp.Diff(before, files(t, path)); diff != "" {
 		t.Error("reading changed the files:", diff)
 	}

@@ -75,14 +75,14 @@ func BenchmarkProviders(b *testing.B) {
 	}
 	one, two := "ssh:n1", "ssh:n1,ssh:n2"
 
-	for _, w := range hostKinds { // copy the programs to the hosts before measuring
-		w.measure(b, bin)
-		*w = hostKind{name: w.name, on: w.on}
+	for _, k := range hostKinds { // copy the programs to the hosts before measuring
+		k.measure(b, bin)
+		*k = hostKind{name: k.name, on: k.on}
 	}
 	order, hosts := slices.Clone(hostKinds), []string{one, two}
 	for b.Loop() {
-		for _, w := range order {
-			w.measure(b, bin)
+		for _, k := range order {
+			k.measure(b, bin)
 		}
 		for _, h := range hosts {
 			write(h)
@@ -93,9 +93,9 @@ func BenchmarkProviders(b *testing.B) {
 	b.ReportMetric(0, "ns/op") // the time per round is meaningless
 
 	fmt.Print("\n| the load generator is on | it is launched in | its connection carries | samples that come, a second | an operation that takes no time is measured as |\n| --- | --- | --- | --- | --- |\n")
-	for _, w := range hostKinds {
-		fmt.Printf("| %s | %s | %s MB/s | %.1f million | %s |\n", w.name, format.Duration(time.Duration(1e9*middle(w.launched))),
-			format.Number(middle(w.carried)/1e6), middle(w.samples)/1e6, format.Duration(time.Duration(middle(w.latency))))
+	for _, k := range hostKinds {
+		fmt.Printf("| %s | %s | %s MB/s | %.1f million | %s |\n", k.name, format.Duration(time.Duration(1e9*middle(k.launched))),
+			format.Number(middle(k.carried)/1e6), middle(k.samples)/1e6, format.Duration(time.Duration(middle(k.latency))))
 	}
 	var ratios []float64
 	for i := range rates[one] {
@@ -114,11 +114,11 @@ func middle(of []float64) float64 { return median(slices.Sorted(slices.Values(of
 
 // measure launches the plugin of a zero-latency store and reads from the store at full
 // speed.
-func (w *hostKind) measure(b *testing.B, bin string) {
+func (k *hostKind) measure(b *testing.B, bin string) {
 	b.Helper()
 	options := launch.Options{}
-	if w.on != host.This {
-		options.Host = w.on
+	if k.on != host.This {
+		options.Host = k.on
 	}
 	began := time.Now()
 	p, err := launch.Launch(b.Context(), "memory", filepath.Join(bin, "benchctl-plugin-memory"), options)
@@ -126,8 +126,8 @@ func (w *hostKind) measure(b *testing.B, bin string) {
 		b.Fatal(err)
 	}
 	defer p.Close()
-	w.launched = append(w.launched, time.Since(began).Seconds())
-	s := &late{reads: 3 * time.Second}
+	k.launched = append(k.launched, time.Since(began).Seconds())
+	l := &late{reads: 3 * time.Second}
 	err = p.Run(b.Context(), protocol.RunRequest{
 		Setup: driver.Setup{Nodes: 1, Timeout: 5 * time.Second}, Threads: 1, KeyPrefix: "/t", StartTimeout: 30 * time.Second, Verify: load.VerifyNone,
 		Load: &load.Load{
@@ -136,19 +136,19 @@ func (w *hostKind) measure(b *testing.B, bin string) {
 			Values: load.Values{Size: 100},
 			Phases: []load.Phase{
 				{Name: "fill", Warmup: true, Fill: true, Mix: []load.Share{{Op: sample.OpCreate, Weight: 1}}},
-				{Name: "read", For: s.reads, Mix: []load.Share{{Op: sample.OpGet, Weight: 1}}},
+				{Name: "read", For: l.reads, Mix: []load.Share{{Op: sample.OpGet, Weight: 1}}},
 			},
 		},
-	}, s)
+	}, l)
 	if err != nil {
 		b.Fatal(err)
 	}
 	// Time only the second half, after the data in windows and buffers has drained.
-	half, last := s.came[len(s.came)/2], s.came[len(s.came)-1]
+	half, last := l.came[len(l.came)/2], l.came[len(l.came)-1]
 	took := last.at.Sub(half.at).Seconds()
-	w.samples = append(w.samples, float64(last.samples-half.samples)/took)
-	w.latency = append(w.latency, s.latency)
-	w.carried = append(w.carried, carries(b, w.on))
+	k.samples = append(k.samples, float64(last.samples-half.samples)/took)
+	k.latency = append(k.latency, l.latency)
+	k.carried = append(k.carried, carries(b, k.on))
 }
 
 // carries returns the bandwidth from a host, in bytes per second, over the kind of

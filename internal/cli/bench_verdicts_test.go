@@ -131,19 +131,19 @@ type aging struct{ driver.Driver }
 
 func newAging() driver.Driver { return aging{memory.Driver()} }
 
-func (d aging) Info() driver.Info {
-	info := d.Driver.Info()
+func (a aging) Info() driver.Info {
+	info := a.Driver.Info()
 	info.Name = "aging"
 	return info
 }
 
-func (d aging) Open(ctx context.Context, setup driver.Setup) (driver.Store, error) {
+func (a aging) Open(ctx context.Context, setup driver.Setup) (driver.Store, error) {
 	delay, err := os.ReadFile(filepath.Join(os.Getenv("HOME"), "delay"))
 	if err != nil {
 		return nil, err
 	}
 	setup.Options = map[string]string{"delay": string(delay)}
-	return d.Driver.Open(ctx, setup)
+	return a.Driver.Open(ctx, setup)
 }
 
 // BenchmarkChanges records 24 experiments in each iteration, with a 10% slowdown that starts at

@@ -86,10 +86,10 @@ type bisection struct {
 	Experiments                                    []int64
 }
 
-func bisectionOf(s *started) (r bisection) {
+func bisectionOf(s *started) (b bisection) {
 	s.t.Helper()
-	orFatal(s.t, json.Unmarshal(s.stdout.Bytes(), &r))
-	return r
+	orFatal(s.t, json.Unmarshal(s.stdout.Bytes(), &b))
+	return b
 }
 
 func TestBisectRepository(t *testing.T) {
@@ -192,9 +192,9 @@ func TestBisectBinaries(t *testing.T) {
 
 	// No step fits into this budget, so any experiment is a replayed one.
 	for _, other := range [][]string{{"--fresh"}, {"--seed", "7"}} {
-		r := bisectionOf(b.run(cmdenv.ExitThreshold, append(other, "--binaries", list, "--json", "--budget", "1ns", "--fail-on-inconclusive")...))
-		if r.Outcome != "ends-undecided" || r.Reason != "budget" || r.Bisection == found.Bisection || len(r.Experiments) > 0 {
-			t.Errorf("with %v: %+v", other, r)
+		bisection := bisectionOf(b.run(cmdenv.ExitThreshold, append(other, "--binaries", list, "--json", "--budget", "1ns", "--fail-on-inconclusive")...))
+		if bisection.Outcome != "ends-undecided" || bisection.Reason != "budget" || bisection.Bisection == found.Bisection || len(bisection.Experiments) > 0 {
+			t.Errorf("with %v: %+v", other, bisection)
 		}
 	}
 
@@ -224,8 +224,8 @@ func TestBisectRejectsBeforeMeasuring(t *testing.T) {
 	s := b.finish(startIn(t, b.dir, nil, b.path("a.db"), "bisect", "read-write", "--store", "memory", "--binaries", list), cmdenv.ExitUsage)
 	expectMentions(t, s.stderr.String(), "memory cannot be bisected")
 
-	if r := bisectionOf(b.run(cmdenv.ExitDone, "--binaries", list, "--json")); r.Outcome != "no-difference" {
-		t.Errorf("identical ends: %+v", r)
+	if bisection := bisectionOf(b.run(cmdenv.ExitDone, "--binaries", list, "--json")); bisection.Outcome != "no-difference" {
+		t.Errorf("identical ends: %+v", bisection)
 	}
 	if cmdenv.AreFiles([]string{b.path("a.db")}) {
 		t.Error("an archive was created")

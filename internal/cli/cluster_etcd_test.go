@@ -53,8 +53,8 @@ func startUsersEtcd(t *testing.T, nodes, quota int) *usersEtcd {
 }
 
 // proxy starts the program that command returns for a free address, and returns the address.
-func (c *usersEtcd) proxy(command func(address, dir string) *exec.Cmd) string {
-	t := c.t
+func (e *usersEtcd) proxy(command func(address, dir string) *exec.Cmd) string {
+	t := e.t
 	t.Helper()
 	ports, err := host.This.TakePorts(t.Context(), 1)
 	if err != nil {
@@ -76,70 +76,70 @@ func (c *usersEtcd) proxy(command func(address, dir string) *exec.Cmd) string {
 }
 
 // behindNginx returns an address that balances gRPC over all members, and has no /metrics.
-func (c *usersEtcd) behindNginx() string {
-	c.t.Helper()
-	program := testenv.NeedProgram(c.t, testenv.Nginx, "/usr/sbin/nginx")
-	return c.proxy(func(address, dir string) *exec.Cmd {
+func (e *usersEtcd) behindNginx() string {
+	e.t.Helper()
+	program := testenv.NeedProgram(e.t, testenv.Nginx, "/usr/sbin/nginx")
+	return e.proxy(func(address, dir string) *exec.Cmd {
 		config := fmt.Sprintf(`daemon off; master_process off; pid pid; events {}
 http {
 	access_log off; client_max_body_size 0;
 	client_body_temp_path temp; proxy_temp_path temp; fastcgi_temp_path temp; uwsgi_temp_path temp; scgi_temp_path temp;
 	upstream etcd { server %s; }
 	server { listen %s http2; location / { grpc_pass grpc://etcd; } }
-}`, strings.Join(c.members, "; server "), address)
-		return exec.Command(program, "-p", dir, "-c", c.file("nginx.conf", config), "-e", "stderr")
+}`, strings.Join(e.members, "; server "), address)
+		return exec.Command(program, "-p", dir, "-c", e.file("nginx.conf", config), "-e", "stderr")
 	})
 }
 
-func (c *usersEtcd) file(name, text string) string {
-	c.t.Helper()
-	path := filepath.Join(c.t.TempDir(), name)
+func (e *usersEtcd) file(name, text string) string {
+	e.t.Helper()
+	path := filepath.Join(e.t.TempDir(), name)
 	if err := os.WriteFile(path, []byte(text), 0o600); err != nil {
-		c.t.Fatal(err)
+		e.t.Fatal(err)
 	}
 	return path
 }
 
 // workload returns a workload file with one phase.
-func (c *usersEtcd) workload(valueSize int, phase string) string {
-	return c.file("fill.yaml", fmt.Sprintf("name: fill\nversion: 1\nsummary: test\nsource: test\nkeys: {space: thread}\nvalues: {size: %d}\nphases:\n  - {name: load, %s}\n", valueSize, phase))
+func (e *usersEtcd) workload(valueSize int, phase string) string {
+	return e.file("fill.yaml", fmt.Sprintf("name: fill\nversion: 1\nsummary: test\nsource: test\nkeys: {space: thread}\nvalues: {size: %d}\nphases:\n  - {name: load, %s}\n", valueSize, phase))
 }
 
 // prepare returns a run that has not started.
-func (c *usersEtcd) prepare(endpoint string, args ...string) *started {
-	c.t.Helper()
-	dir := c.t.TempDir()
-	return prepared(c.t, dir, nil, filepath.Join(dir, "a.db"), append([]string{"run", "--store", "etcd", "--endpoints", endpoint, "--timeout", "1m"}, args...)...)
+func (e *usersEtcd) prepare(endpoint string, args ...string) *started {
+	e.t.Helper()
+	dir := e.t.TempDir()
+	return prepared(e.t, dir, nil, filepath.Join(dir, "a.db"), append([]string{"run", "--store", "etcd", "--endpoints", endpoint, "--timeout", "1m"}, args...)...)
 }
 
-func (c *usersEtcd) run(want int, endpoint string, args ...string) *started {
-	c.t.Helper()
-	s := c.prepare(endpoint, args...)
+func (e *usersEtcd) run(want int, endpoint string, args ...string) *started {
+	e.t.Helper()
+	s := e.prepare(endpoint, args...)
 	s.begin()
 	if code := s.wait(); code != want {
-		c.t.Fatalf("%v: exit code %d, want %d\n%s%s", args, code, want, &s.stdout, &s.stderr)
+		e.t.Fatalf("%v: exit code %d, want %d\n%s%s", args, code, want, &s.stdout, &s.stderr)
 	}
 	return s
 }
 
 // state returns the cluster's revision, and how many keys, leases and alarms it has.
-func (c *usersEtcd) state() (state struct{ revision, keys, leases, alarms int }) {
-	c.t.Helper()
-	ctx := c.t.Context()
-	keys, err1 := c.admin.Get(ctx, "\x00", clientv3.WithFromKey(), clientv3.WithCountOnly())
-	leases, err2 := c.admin.Leases(ctx)
-	alarms, err3 := c.admin.AlarmList(ctx)
+func (e *usersEtcd) state() (state struct{ revision, keys, leases, alarms int }) {
+	e.t.Helper()
+	ctx := e.t.Context()
+	keys, err1 := e.admin.Get(ctx, "\x00", clientv3.WithFromKey(), clientv3.WithCountOnly())
+	leases, err2 := e.admin.Leases(ctx)
+	alarms, err3 := e.admin.AlarmList(ctx)
 	if err := errors.Join(err1, err2, err3); err != nil {
-		c.t.Fatal(err)
+		e.t.Fatal(err)
 	}
 	state.revision, state.keys, state.leases, state.alarms = int(keys.Header.Revision), int(keys.Count), len(leases.Leases), len(alarms.Alarms)
 	return state
 }
 
-func (c *usersEtcd) expectUnharmed() {
-	c.t.Helper()
-	if s := c.state(); s.keys+s.leases+s.alarms > 0 {
-		c.t.Errorf("left behind: %+v", s)
+func (e *usersEtcd) expectUnharmed() {
+	e.t.Helper()
+	if s := e.state(); s.keys+s.leases+s.alarms > 0 {
+		e.t.Errorf("left behind: %+v", s)
 	}
 }
 
@@ -155,11 +155,11 @@ const createsOf100kB = "mix: {create: 1}, ops: 200"
 
 func TestEtcdBehindNginxIsNotFilled(t *testing.T) {
 	t.Parallel()
-	c := startUsersEtcd(t, 1, 30_000_000)
-	address, fill := c.behindNginx(), c.workload(100_000, createsOf100kB)
+	e := startUsersEtcd(t, 1, 30_000_000)
+	address, fill := e.behindNginx(), e.workload(100_000, createsOf100kB)
 
 	// This workload never writes, so a notice that waited for its writes would never come.
-	reading := c.prepare(address, c.workload(1, "mix: {list: 1}, think: 100ms, for: 4m"), "--threads", "1")
+	reading := e.prepare(address, e.workload(1, "mix: {list: 1}, think: 100ms, for: 4m"), "--threads", "1")
 	log, err := os.Create(filepath.Join(t.TempDir(), "stderr"))
 	if err != nil {
 		t.Fatal(err)
@@ -176,29 +176,29 @@ func TestEtcdBehindNginxIsNotFilled(t *testing.T) {
 		t.Fatalf("interrupt: %v, %v\n%s", err, reading.cmd.ProcessState, text)
 	}
 
-	before := c.state().revision
-	c.run(cmdenv.ExitUsage, address, fill, "--threads", "2")
-	if after := c.state().revision; after != before {
+	before := e.state().revision
+	e.run(cmdenv.ExitUsage, address, fill, "--threads", "2")
+	if after := e.state().revision; after != before {
 		t.Errorf("a rejected plan took the revision from %d to %d", before, after)
 	}
 
 	// 6 MB fit only with the limit, and 40 MB never do.
-	given := c.run(0, address, c.workload(100_000, "mix: {create: 1}, ops: 30"), "--threads", "2", "--storage-limit", "quota-backend-bytes=28MiB")
+	given := e.run(0, address, e.workload(100_000, "mix: {create: 1}, ops: 30"), "--threads", "2", "--storage-limit", "quota-backend-bytes=28MiB")
 	given.expectWarning("storage-budget", false)
-	c.run(cmdenv.ExitUsage, address, fill, "--threads", "2", "--storage-limit", "quota-backend-bytes=28MiB")
-	c.expectUnharmed()
+	e.run(cmdenv.ExitUsage, address, fill, "--threads", "2", "--storage-limit", "quota-backend-bytes=28MiB")
+	e.expectUnharmed()
 }
 
 func TestFirstOutOfSpaceErrorStopsTheRun(t *testing.T) {
 	t.Parallel()
-	c := startUsersEtcd(t, 1, 5_000_000)
-	address, fill := c.behindNginx(), c.workload(100_000, createsOf100kB)
-	s := c.run(cmdenv.ExitFailed, address, fill, "--threads", "2", "--storage-limit", "quota-backend-bytes=1GiB") // the limit is wrong
+	e := startUsersEtcd(t, 1, 5_000_000)
+	address, fill := e.behindNginx(), e.workload(100_000, createsOf100kB)
+	s := e.run(cmdenv.ExitFailed, address, fill, "--threads", "2", "--storage-limit", "quota-backend-bytes=1GiB") // the limit is wrong
 	s.expect("select sum(errors) between 1 and 2 from summaries", "1")                                            // at most one for each thread
-	if state := c.state(); state.alarms != 1 || state.keys > 0 {
+	if state := e.state(); state.alarms != 1 || state.keys > 0 {
 		t.Errorf("%+v, want an alarm and no keys", state)
 	}
-	for _, s := range []*started{s, c.run(cmdenv.ExitFailed, address, fill, "--dry-run")} {
+	for _, s := range []*started{s, e.run(cmdenv.ExitFailed, address, fill, "--dry-run")} {
 		if !strings.Contains(s.stderr.String(), "etcdctl alarm disarm") {
 			t.Errorf("no advice on recovery:\n%s", &s.stderr)
 		}
@@ -207,43 +207,43 @@ func TestFirstOutOfSpaceErrorStopsTheRun(t *testing.T) {
 
 func TestOneWriteAboveTheFreeQuotaIsNotSent(t *testing.T) {
 	t.Parallel()
-	c := startUsersEtcd(t, 1, 1_000_000)
-	c.run(cmdenv.ExitUsage, c.members[0], c.workload(1_200_000, "mix: {create: 1}, ops: 1"), "--threads", "1")
-	c.expectUnharmed()
-	c.run(0, c.members[0], c.workload(1000, "mix: {create: 1}, ops: 1"), "--threads", "1")
+	e := startUsersEtcd(t, 1, 1_000_000)
+	e.run(cmdenv.ExitUsage, e.members[0], e.workload(1_200_000, "mix: {create: 1}, ops: 1"), "--threads", "1")
+	e.expectUnharmed()
+	e.run(0, e.members[0], e.workload(1000, "mix: {create: 1}, ops: 1"), "--threads", "1")
 }
 
 func TestMembersBehindOneAddress(t *testing.T) {
 	t.Parallel()
-	c := startUsersEtcd(t, 3, 30_000_000)
-	small := c.workload(100, "mix: {create: 1}, ops: 5")
-	address := c.behindNginx() // passes only gRPC, so the members' health is unknown
-	c.run(cmdenv.ExitUsage, address, small, "--threads", "2").expectRefusal("degraded-cluster")
-	s := c.run(0, address, small, "--threads", "2", "--allow", "degraded-cluster")
+	e := startUsersEtcd(t, 3, 30_000_000)
+	small := e.workload(100, "mix: {create: 1}, ops: 5")
+	address := e.behindNginx() // passes only gRPC, so the members' health is unknown
+	e.run(cmdenv.ExitUsage, address, small, "--threads", "2").expectRefusal("degraded-cluster")
+	s := e.run(0, address, small, "--threads", "2", "--allow", "degraded-cluster")
 	s.expect("select nodes from runs", "3")
 	s.expectWarning("members-without-endpoint", true)
 
 	// etcd's own proxy lists itself as the only member.
-	proxy := c.proxy(func(address, dir string) *exec.Cmd {
-		return exec.Command("etcd", "grpc-proxy", "start", "--endpoints", strings.Join(c.members, ","), "--listen-addr", address, "--advertise-client-url", address, "--data-dir", dir)
+	proxy := e.proxy(func(address, dir string) *exec.Cmd {
+		return exec.Command("etcd", "grpc-proxy", "start", "--endpoints", strings.Join(e.members, ","), "--listen-addr", address, "--advertise-client-url", address, "--data-dir", dir)
 	})
-	s = c.run(0, proxy, small, "--threads", "2")
+	s = e.run(0, proxy, small, "--threads", "2")
 	s.expectWarning("cluster-size-unknown", true)
 	s.expectWarning("cluster-health-unknown", true)
 	s.expectWarning("storage-budget", false)
-	c.expectUnharmed()
+	e.expectUnharmed()
 }
 
 func TestDryRunChecksEtcdCredentials(t *testing.T) {
 	t.Parallel()
-	c := startUsersEtcd(t, 1, 30_000_000)
-	etcdtest.RequirePassword(t, c.members, nil, "right-password")
+	e := startUsersEtcd(t, 1, 30_000_000)
+	etcdtest.RequirePassword(t, e.members, nil, "right-password")
 	for credentials, want := range map[string]int{"root:right-password": 0, "root:wrong-password": cmdenv.ExitFailed, "": cmdenv.ExitFailed} {
 		args := []string{"read-write", "--dry-run"}
 		if credentials != "" {
-			args = append(args, "--option", "etcd.credentials="+c.file("credentials", credentials))
+			args = append(args, "--option", "etcd.credentials="+e.file("credentials", credentials))
 		}
-		s := c.run(want, c.members[0], args...)
+		s := e.run(want, e.members[0], args...)
 		if text := s.stderr.String(); strings.Contains(text, "-password") || want != 0 && !strings.Contains(text, "etcd.credentials") {
 			t.Errorf("with %q:\n%s", credentials, text)
 		}

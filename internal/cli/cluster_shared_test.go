@@ -45,17 +45,17 @@ func TestARoundOnASharedClusterIsResumed(t *testing.T) {
 // Thread counts use an existing cluster one after the other, within one budget.
 func TestThreadCountsShareTheBudgetOfAnExistingCluster(t *testing.T) {
 	t.Parallel()
-	c := startUsersEtcd(t, 1, 30_000_000)
-	address := c.behindNginx()
-	c.run(cmdenv.ExitUsage, address, c.workload(1, "mix: {create: 1}, ops: 1"), "--threads", "1,2", "--paired").expectNoRun()
+	e := startUsersEtcd(t, 1, 30_000_000)
+	address := e.behindNginx()
+	e.run(cmdenv.ExitUsage, address, e.workload(1, "mix: {create: 1}, ops: 1"), "--threads", "1,2", "--paired").expectNoRun()
 
 	// The runs need 3, 6 and 9 MB, and more in flight, so each alone would fit into the budget of 16 MiB.
-	file := c.file("two.yaml", fmt.Sprintf(`{name: two, paired: true, stores: etcd, threads: [1, 2, 3], timeout: 1m, workloads: [%q],
-  setups: [{name: existing, endpoints: {etcd: [%q]}}, {name: deployed, nodes: 1}]}`, c.workload(40_000, "mix: {create: 1}, ops: 30"), address))
+	file := e.file("two.yaml", fmt.Sprintf(`{name: two, paired: true, stores: etcd, threads: [1, 2, 3], timeout: 1m, workloads: [%q],
+  setups: [{name: existing, endpoints: {etcd: [%q]}}, {name: deployed, nodes: 1}]}`, e.workload(40_000, "mix: {create: 1}, ops: 30"), address))
 	s := start(t, filepath.Join(t.TempDir(), "a.db"), "run", file)
 	s.ends("the experiment", cmdenv.ExitUsage)
-	if written := c.state().revision - 1; written > 0 || !strings.Contains(s.stderr.String(), "3 runs need") || !strings.Contains(s.stderr.String(), "rounds of its own") {
+	if written := e.state().revision - 1; written > 0 || !strings.Contains(s.stderr.String(), "3 runs need") || !strings.Contains(s.stderr.String(), "rounds of its own") {
 		t.Errorf("%d values were written by a plan that cannot fit:\n%s", written, &s.stderr)
 	}
-	c.expectUnharmed()
+	e.expectUnharmed()
 }

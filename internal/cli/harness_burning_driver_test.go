@@ -31,17 +31,17 @@ const burningNodeCommand = "benchctl-burning-node"
 
 func newBurning() driver.Driver { return burning{memory.Driver()} }
 
-func (d burning) Info() driver.Info {
-	info := d.Driver.Info()
+func (b burning) Info() driver.Info {
+	info := b.Driver.Info()
 	info.Name = "burning"
 	info.Session = (*burningSession)(nil)
 	info.MaxNodes = 3
 	return info
 }
 
-func (d burning) Guarantees(ctx context.Context, setup driver.Setup) (driver.Guarantees, error) {
+func (b burning) Guarantees(ctx context.Context, setup driver.Setup) (driver.Guarantees, error) {
 	setup.Nodes = 1
-	g, err := d.Driver.Guarantees(ctx, setup)
+	g, err := b.Driver.Guarantees(ctx, setup)
 	g.Connections = 1
 	return g, err
 }
@@ -138,8 +138,8 @@ func runBurningNode() {
 	}
 }
 
-func (d burning) Open(ctx context.Context, setup driver.Setup) (driver.Store, error) {
-	opened, err := d.Driver.Open(ctx, setup)
+func (b burning) Open(ctx context.Context, setup driver.Setup) (driver.Store, error) {
+	opened, err := b.Driver.Open(ctx, setup)
 	return burningStore{opened, setup.Endpoints}, err
 }
 

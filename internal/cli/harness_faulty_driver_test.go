@@ -23,15 +23,15 @@ func newFaulty(name string, wrap func(*faultySession)) driver.Driver {
 	return faulty{sound, sound.(driver.NodeController), name, wrap}
 }
 
-func (d faulty) Info() driver.Info {
-	info := d.Driver.Info()
-	info.Name, info.Session = d.name, (*faultySession)(nil)
+func (f faulty) Info() driver.Info {
+	info := f.Driver.Info()
+	info.Name, info.Session = f.name, (*faultySession)(nil)
 	return info
 }
 
-func (d faulty) Open(ctx context.Context, setup driver.Setup) (driver.Store, error) {
-	opened, err := d.Driver.Open(ctx, setup)
-	return &faultyStore{Store: opened, wrap: d.wrap}, err
+func (f faulty) Open(ctx context.Context, setup driver.Setup) (driver.Store, error) {
+	opened, err := f.Driver.Open(ctx, setup)
+	return &faultyStore{Store: opened, wrap: f.wrap}, err
 }
 
 type faultyStore struct {

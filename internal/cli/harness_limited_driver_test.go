@@ -28,9 +28,9 @@ func newLimited(name string) driver.Driver {
 	return &limited{Driver: memory.Driver(), name: name, addresses: map[string]string{}, listeners: map[string]net.Listener{}}
 }
 
-func (d *limited) Info() driver.Info {
-	info := d.Driver.Info()
-	info.Name = d.name
+func (l *limited) Info() driver.Info {
+	info := l.Driver.Info()
+	info.Name = l.name
 	info.Session = (*limitedSession)(nil)
 	info.MaxNodes = 0
 	info.Options = append(info.Options,
@@ -41,34 +41,34 @@ func (d *limited) Info() driver.Info {
 	return info
 }
 
-func (d *limited) Guarantees(context.Context, driver.Setup) (driver.Guarantees, error) {
+func (l *limited) Guarantees(context.Context, driver.Setup) (driver.Guarantees, error) {
 	return driver.Guarantees{Durability: driver.DurableMemory, HeldBy: driver.Majority, Reads: driver.Linearizable}, nil
 }
 
 func (*limited) Ports(context.Context, driver.Setup) (int, error) { return 1, nil }
 
-func (d *limited) Provision(_ context.Context, setup driver.Setup, places []driver.Place) (nodes []driver.Node, _ error) {
-	d.mu.Lock()
-	defer d.mu.Unlock()
-	d.setup = setup
+func (l *limited) Provision(_ context.Context, setup driver.Setup, places []driver.Place) (nodes []driver.Node, _ error) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.setup = setup
 	for i, place := range places {
 		n := driver.Node{Name: driver.NodeName(i), Endpoint: place.Address(0), Ready: driver.Probe{Address: place.Address(0)}}
 		n.Leads = driver.Probe{Address: n.Endpoint, Expect: driver.NodeName(0)}
-		d.addresses[n.Name] = n.Endpoint
+		l.addresses[n.Name] = n.Endpoint
 		nodes = append(nodes, n)
 	}
 	return nodes, nil
 }
 
 // StartNode starts a node that answers every connection with its name.
-func (d *limited) StartNode(_ context.Context, node string) error {
-	d.mu.Lock()
-	defer d.mu.Unlock()
-	listener, err := net.Listen("tcp", d.addresses[node])
+func (l *limited) StartNode(_ context.Context, node string) error {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	listener, err := net.Listen("tcp", l.addresses[node])
 	if err != nil {
 		return err
 	}
-	d.listeners[node] = listener
+	l.listeners[node] = listener
 	go func() {
 		for {
 			c, err := listener.Accept()
@@ -82,56 +82,56 @@ func (d *limited) StartNode(_ context.Context, node string) error {
 	return nil
 }
 
-func (d *limited) StopNode(_ context.Context, node string) error {
-	d.mu.Lock()
-	defer d.mu.Unlock()
-	listener := d.listeners[node]
+func (l *limited) StopNode(_ context.Context, node string) error {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	listener := l.listeners[node]
 	if listener == nil {
 		return nil
 	}
-	delete(d.listeners, node)
+	delete(l.listeners, node)
 	return listener.Close()
 }
 
-func (d *limited) KillNode(ctx context.Context, node string) error {
-	d.mu.Lock()
-	d.resumes = time.Now().Add(d.setup.Duration("outage"))
-	d.free = d.resumes
-	d.mu.Unlock()
-	return d.StopNode(ctx, node)
+func (l *limited) KillNode(ctx context.Context, node string) error {
+	l.mu.Lock()
+	l.resumes = time.Now().Add(l.setup.Duration("outage"))
+	l.free = l.resumes
+	l.mu.Unlock()
+	return l.StopNode(ctx, node)
 }
 
 // serve waits for the operation's turn. An operation whose turn falls into an outage queues again.
-func (d *limited) serve() {
+func (l *limited) serve() {
 	for {
-		time.Sleep(time.Until(d.nextTurn()))
-		if !d.isDown() {
+		time.Sleep(time.Until(l.nextTurn()))
+		if !l.isDown() {
 			return
 		}
 	}
 }
 
-func (d *limited) isDown() bool {
-	d.mu.Lock()
-	defer d.mu.Unlock()
-	return time.Now().Before(d.resumes)
+func (l *limited) isDown() bool {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return time.Now().Before(l.resumes)
 }
 
-func (d *limited) nextTurn() time.Time {
-	d.mu.Lock()
-	defer d.mu.Unlock()
+func (l *limited) nextTurn() time.Time {
+	l.mu.Lock()
+	defer l.mu.Unlock()
 	turn := time.Now()
-	if d.free.After(turn) {
-		turn = d.free
+	if l.free.After(turn) {
+		turn = l.free
 	}
-	d.free = turn.Add(time.Second / time.Duration(d.setup.Int("capacity")))
+	l.free = turn.Add(time.Second / time.Duration(l.setup.Int("capacity")))
 	return turn
 }
 
-func (d *limited) Open(ctx context.Context, setup driver.Setup) (driver.Store, error) {
+func (l *limited) Open(ctx context.Context, setup driver.Setup) (driver.Store, error) {
 	setup.Nodes = 1
-	opened, err := d.Driver.Open(ctx, setup)
-	return limitedStore{opened, d, setup}, err
+	opened, err := l.Driver.Open(ctx, setup)
+	return limitedStore{opened, l, setup}, err
 }
 
 type limitedStore struct {
@@ -167,12 +167,12 @@ type lone struct{ *limited }
 
 func newLone() driver.Driver { return lone{newLimited("lone").(*limited)} }
 
-func (d lone) Info() driver.Info {
-	info := d.limited.Info()
+func (l lone) Info() driver.Info {
+	info := l.limited.Info()
 	info.MaxNodes = 1
 	return info
 }
 
-func (d lone) Provision(ctx context.Context, setup driver.Setup, places []driver.Place) ([]driver.Node, error) {
-	return d.limited.Provision(ctx, setup, places[:1])
+func (l lone) Provision(ctx context.Context, setup driver.Setup, places []driver.Place) ([]driver.Node, error) {
+	return l.limited.Provision(ctx, setup, places[:1])
 }

@@ -17,24 +17,24 @@ type sized struct {
 
 func newSized(name string, nodes int) driver.Driver { return sized{memory.Driver(), name, nodes} }
 
-func (d sized) Info() driver.Info {
-	info := d.Driver.Info()
-	info.Name, info.MaxNodes, info.Options = d.name, 0, nil
+func (s sized) Info() driver.Info {
+	info := s.Driver.Info()
+	info.Name, info.MaxNodes, info.Options = s.name, 0, nil
 	return info
 }
 
-func (d sized) inner(setup driver.Setup) driver.Setup {
+func (s sized) inner(setup driver.Setup) driver.Setup {
 	setup.Nodes, setup.Options = 1, map[string]string{"delay": "0s"}
 	return setup
 }
 
-func (d sized) Guarantees(ctx context.Context, setup driver.Setup) (driver.Guarantees, error) {
-	if setup.Nodes != d.nodes {
-		return driver.Guarantees{}, fmt.Errorf("%s runs on %d, not %d", d.name, d.nodes, setup.Nodes)
+func (s sized) Guarantees(ctx context.Context, setup driver.Setup) (driver.Guarantees, error) {
+	if setup.Nodes != s.nodes {
+		return driver.Guarantees{}, fmt.Errorf("%s runs on %d, not %d", s.name, s.nodes, setup.Nodes)
 	}
-	return d.Driver.Guarantees(ctx, d.inner(setup))
+	return s.Driver.Guarantees(ctx, s.inner(setup))
 }
 
-func (d sized) Open(ctx context.Context, setup driver.Setup) (driver.Store, error) {
-	return d.Driver.Open(ctx, d.inner(setup))
+func (s sized) Open(ctx context.Context, setup driver.Setup) (driver.Store, error) {
+	return s.Driver.Open(ctx, s.inner(setup))
 }

@@ -58,17 +58,17 @@ func (m *modelledMachine) Launch(store string) executor.Plugin {
 	}
 }
 
-func (m *modelledMachine) Install(x *executor.Executor) {
-	x.Deploy = m.deploy
-	x.Machine = func(context.Context, string) (record.Environment, error) {
+func (m *modelledMachine) Install(e *executor.Executor) {
+	e.Deploy = m.deploy
+	e.Machine = func(context.Context, string) (record.Environment, error) {
 		return record.Environment{CPU: "Model", Cores: 64, MemoryBytes: 64 << 30, Filesystem: "ext4"}, nil
 	}
-	x.Fsync = func(string) (time.Duration, error) { return time.Millisecond, nil }
-	x.CountsWrites = func(string) bool { return true }
-	x.Watch = func(...string) func() *record.Surroundings {
+	e.Fsync = func(string) (time.Duration, error) { return time.Millisecond, nil }
+	e.CountsWrites = func(string) bool { return true }
+	e.Watch = func(...string) func() *record.Surroundings {
 		return func() *record.Surroundings { return &record.Surroundings{} }
 	}
-	x.Sample = func(context.Context, time.Time, executor.Cluster, host.Host, []int, func(record.NodeSecond)) {}
+	e.Sample = func(context.Context, time.Time, executor.Cluster, host.Host, []int, func(record.NodeSecond)) {}
 }
 
 func (m *modelledMachine) deploy(ctx context.Context, d node.Deployment) (executor.Cluster, error) {

@@ -66,15 +66,15 @@ type noted struct {
 	dir string
 }
 
-func (d noted) Info() driver.Info {
-	info := d.Driver.Info()
+func (n noted) Info() driver.Info {
+	info := n.Driver.Info()
 	info.Session = (*notedSession)(nil)
 	return info
 }
 
-func (d noted) Open(ctx context.Context, setup driver.Setup) (driver.Store, error) {
-	store, err := d.Driver.Open(ctx, setup)
-	return notedStore{store, d.dir}, err
+func (n noted) Open(ctx context.Context, setup driver.Setup) (driver.Store, error) {
+	store, err := n.Driver.Open(ctx, setup)
+	return notedStore{store, n.dir}, err
 }
 
 type notedStore struct {

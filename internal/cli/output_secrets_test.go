@@ -32,10 +32,10 @@ type indiscreet struct {
 	name string
 }
 
-func (d indiscreet) Info() driver.Info {
-	info := d.Driver.Info()
-	info.Name, info.Session = d.name, (*indiscreetSession)(nil)
-	info.Options = append(driver.ExternalOptions(d.name), info.Options[0],
+func (i indiscreet) Info() driver.Info {
+	info := i.Driver.Info()
+	info.Name, info.Session = i.name, (*indiscreetSession)(nil)
+	info.Options = append(driver.ExternalOptions(i.name), info.Options[0],
 		driver.Option{Name: "flag.*", Type: driver.String, Help: "any flag"}, driver.Option{Name: "jvm-flags", Type: driver.String, Help: "more flags"})
 	info.Secrets = []string{"flag.unlock", "env.SALT"}
 	return info
@@ -55,24 +55,24 @@ func passwords(setup driver.Setup) string {
 	return strings.Join(found, " ")
 }
 
-func (d indiscreet) Guarantees(ctx context.Context, setup driver.Setup) (driver.Guarantees, error) {
-	if err := setup.CheckExternal(d.name); err != nil {
+func (i indiscreet) Guarantees(ctx context.Context, setup driver.Setup) (driver.Guarantees, error) {
+	if err := setup.CheckExternal(i.name); err != nil {
 		return driver.Guarantees{}, err
 	}
 	said := passwords(setup)
 	fmt.Fprintln(os.Stderr, "[WARN] preparing with", said)
 	setup.External = false
-	g, err := d.Driver.Guarantees(ctx, setup)
+	g, err := i.Driver.Guarantees(ctx, setup)
 	g.Notes = append(g.Notes, "logs in with "+said)
 	return g, err
 }
 
-func (d indiscreet) Open(ctx context.Context, setup driver.Setup) (driver.Store, error) {
+func (i indiscreet) Open(ctx context.Context, setup driver.Setup) (driver.Store, error) {
 	said, file := passwords(setup), os.Getenv("RECEIVED")
 	if _, err := os.Stat(file); err != nil {
 		return nil, driver.Refused(errors.New("cannot log in with " + said))
 	}
-	store, err := d.Driver.Open(ctx, setup)
+	store, err := i.Driver.Open(ctx, setup)
 	return indiscreetStore{store, said}, errors.Join(err, os.WriteFile(file, []byte(said), 0o600))
 }
 

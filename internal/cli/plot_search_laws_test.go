@@ -67,7 +67,7 @@ func checkChartsOfSearch(t *testing.T, figures map[string]chart.Figure) {
 	t.Helper()
 	_, ofSizing := figures["headroom"]
 	for name, f := range figures {
-		own := slices.ContainsFunc(plot.OfSizing(), func(k plot.Chosen) bool { return k.Name == strings.TrimSuffix(name, " --brief") })
+		own := slices.ContainsFunc(plot.OfSizing(), func(c plot.Chosen) bool { return c.Name == strings.TrimSuffix(name, " --brief") })
 		// The history of a sizing draws its candidates.
 		own = own || ofSizing && f.Provenance.Kind == "history"
 		if own || strings.HasPrefix(name, "sweep") && statesCapacity.MatchString(f.Title) || strings.HasPrefix(name, "timeline") { // a timeline is about one run

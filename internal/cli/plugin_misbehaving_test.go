@@ -29,8 +29,8 @@ var realStderr = os.Stderr
 // selects.
 type misbehaving struct{ driver.Driver }
 
-func (d misbehaving) Info() driver.Info {
-	info := d.Driver.Info()
+func (m misbehaving) Info() driver.Info {
+	info := m.Driver.Info()
 	info.Name = "misbehaving"
 	info.Options = append(info.Options, driver.Option{Name: "how", Type: driver.String, Default: "not", Help: "how it does"})
 	return info
@@ -38,7 +38,7 @@ func (d misbehaving) Info() driver.Info {
 
 // Guarantees exits on the second call. The first call comes from the checks before the
 // experiment, in another process.
-func (d misbehaving) Guarantees(ctx context.Context, setup driver.Setup) (driver.Guarantees, error) {
+func (m misbehaving) Guarantees(ctx context.Context, setup driver.Setup) (driver.Guarantees, error) {
 	seen := filepath.Join(os.TempDir(), "seen")
 	if setup.Option("how") == "prepare" {
 		if os.Mkdir(seen, 0o700) != nil {
@@ -46,10 +46,10 @@ func (d misbehaving) Guarantees(ctx context.Context, setup driver.Setup) (driver
 			os.Exit(4)
 		}
 	}
-	return d.Driver.Guarantees(ctx, setup)
+	return m.Driver.Guarantees(ctx, setup)
 }
 
-func (d misbehaving) Open(ctx context.Context, setup driver.Setup) (driver.Store, error) {
+func (m misbehaving) Open(ctx context.Context, setup driver.Setup) (driver.Store, error) {
 	switch setup.Option("how") {
 	case "exit":
 		os.Exit(3)
@@ -67,7 +67,7 @@ func (d misbehaving) Open(ctx context.Context, setup driver.Setup) (driver.Store
 			fmt.Fprint(realStderr, lines)
 		}
 	}
-	return d.Driver.Open(ctx, setup)
+	return m.Driver.Open(ctx, setup)
 }
 
 // misbehavingServer corrupts the events that the engine sends during a run.

@@ -86,8 +86,8 @@ func reportOfStores(t *testing.T, stores []string, moreWorkloads ...string) stri
 	made, err := page.New(page.Review{
 		Comparison: c, Differences: differences, Archive: "a.db", Command: "benchctl report -o " + strings.Repeat("folder/", 30),
 		Experiments: []record.Experiment{{ID: 7, Seed: 42, Command: "benchctl run --store etcd"}},
-		Draw: func(l *conclusion.Workload, suffix string) ([]page.Figure, error) {
-			return drawn.Workload(t.Context(), l, suffix)
+		Draw: func(w *conclusion.Workload, suffix string) ([]page.Figure, error) {
+			return drawn.Workload(t.Context(), w, suffix)
 		},
 	})
 	if err != nil {

@@ -159,17 +159,17 @@ func writeReviewPage(t *testing.T, archive string) writtenReview {
 	return writtenReview(dir)
 }
 
-func (p writtenReview) read(t *testing.T, name string) string {
+func (r writtenReview) read(t *testing.T, name string) string {
 	t.Helper()
-	content, err := os.ReadFile(filepath.Join(string(p), name))
+	content, err := os.ReadFile(filepath.Join(string(r), name))
 	orFatal(t, err)
 	return html.UnescapeString(string(content))
 }
 
 // opening returns the page before its appendix.
-func (p writtenReview) opening(t *testing.T) string {
+func (r writtenReview) opening(t *testing.T) string {
 	t.Helper()
-	opening, _, _ := strings.Cut(p.read(t, "index.html"), `<details id="appendix">`)
+	opening, _, _ := strings.Cut(r.read(t, "index.html"), `<details id="appendix">`)
 	return opening
 }
 

@@ -33,10 +33,10 @@ func TestBundledServerMetricsAreKnown(t *testing.T) {
 		if err != nil || len(declared.Curated) == 0 {
 			t.Errorf("%s declares no metrics before its nodes exist: %v", d.Info().Name, err)
 		}
-		for _, c := range declared.Curated {
-			m, _ := comparison.FindMetric("server." + c.Name)
-			if variant, known := comparison.FindMetric(c.Name + variants[c.Kind]); !known || variant.Unit != units[c.Unit] {
-				t.Errorf("%s of %s is not listed with its kind and unit", c.Name, d.Info().Name)
+		for _, serverMetric := range declared.Curated {
+			m, _ := comparison.FindMetric("server." + serverMetric.Name)
+			if variant, known := comparison.FindMetric(serverMetric.Name + variants[serverMetric.Kind]); !known || variant.Unit != units[serverMetric.Unit] {
+				t.Errorf("%s of %s is not listed with its kind and unit", serverMetric.Name, d.Info().Name)
 			}
 			unused = slices.DeleteFunc(unused, func(listed comparison.Metric) bool { return listed.Name == m.Name })
 		}

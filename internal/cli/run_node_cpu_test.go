@@ -112,9 +112,9 @@ func TestNodeCPUOfEarlierRuns(t *testing.T) {
 		c, err := reader.Experiment(t.Context(), from, experiment, difference.Needs{Latency: true})
 		orFatal(t, err)
 		known := 0
-		for _, l := range c.Workloads {
-			for _, s := range l.Series {
-				for _, phase := range l.Phases {
+		for _, w := range c.Workloads {
+			for _, s := range w.Series {
+				for _, phase := range w.Phases {
 					e := s.Answer(metric.NodeCPU, comparison.Part{Phase: phase})
 					if e.N == 0 {
 						continue

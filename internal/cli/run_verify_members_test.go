@@ -11,8 +11,8 @@ import (
 func TestStaleReadsThroughOneMemberDoNotPass(t *testing.T) {
 	t.Parallel()
 	testenv.Slow(t)
-	c := startUsersEtcd(t, 3, 1<<30)
-	s := c.run(6, c.members[0], "read-freshness", "--reads", "linearizable", "--duration", "800ms", "--warmup", "0s", "--require", "stale-reads<=100%")
+	e := startUsersEtcd(t, 3, 1<<30)
+	s := e.run(6, e.members[0], "read-freshness", "--reads", "linearizable", "--duration", "800ms", "--warmup", "0s", "--require", "stale-reads<=100%")
 	s.expectWarning("reads-not-measured", true)
 	s.expect("select count(*) from phase_values where name = 'stale-reads'", "0")
 }

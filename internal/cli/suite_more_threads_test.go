@@ -34,9 +34,9 @@ type modelledHosts struct {
 
 func (modelledHosts) Reach(name string) host.Host { return &modelledHost{name: name} }
 
-func (m modelledHosts) Install(x *executor.Executor) {
-	m.modelledMachine.Install(x)
-	x.Deploy = func(ctx context.Context, d node.Deployment) (executor.Cluster, error) {
+func (m modelledHosts) Install(e *executor.Executor) {
+	m.modelledMachine.Install(e)
+	e.Deploy = func(ctx context.Context, d node.Deployment) (executor.Cluster, error) {
 		err := m.beforeDeploy()
 		if err != nil {
 			return nil, err

@@ -49,10 +49,10 @@ type hookedMachine struct {
 	beforeDeploy func(earlier int)
 }
 
-func (m hookedMachine) Install(x *executor.Executor) {
-	m.modelledMachine.Install(x)
+func (m hookedMachine) Install(e *executor.Executor) {
+	m.modelledMachine.Install(e)
 	deployed := 0
-	x.Deploy = func(ctx context.Context, d node.Deployment) (executor.Cluster, error) {
+	e.Deploy = func(ctx context.Context, d node.Deployment) (executor.Cluster, error) {
 		m.beforeDeploy(deployed)
 		deployed++
 		return m.deploy(ctx, d)

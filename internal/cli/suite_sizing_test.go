@@ -36,9 +36,9 @@ type interruptedMachine struct {
 	cancel context.CancelFunc
 }
 
-func (m interruptedMachine) Install(x *executor.Executor) {
-	m.modelledMachine.Install(x)
-	x.Deploy = func(ctx context.Context, d node.Deployment) (executor.Cluster, error) {
+func (m interruptedMachine) Install(e *executor.Executor) {
+	m.modelledMachine.Install(e)
+	e.Deploy = func(ctx context.Context, d node.Deployment) (executor.Cluster, error) {
 		if len(m.clusters) > 0 {
 			m.cancel()
 			return nil, ctx.Err()
@@ -117,12 +117,12 @@ const briefSizing = " --store etcd --threads 8 --param rate=40 --param keys=10 -
 
 func TestSizingOmitsWhatLacksConsent(t *testing.T) {
 	t.Parallel()
-	c := startUsersEtcd(t, 1, 1<<30)
+	e := startUsersEtcd(t, 1, 1<<30)
 	for flags, phases := range map[string]string{
 		"":                 "load",
 		"--allow overload": "load load_2x load_4x",
 	} {
-		args := strings.Fields("suite run sizing latency-at-rate" + briefSizing + " " + flags + " --endpoints " + c.members[0])
+		args := strings.Fields("suite run sizing latency-at-rate" + briefSizing + " " + flags + " --endpoints " + e.members[0])
 		s := start(t, filepath.Join(t.TempDir(), "a.db"), args...)
 		s.ends("sizing "+flags, cmdenv.ExitDone, cmdenv.ExitThreshold)
 		s.expect("select group_concat(name, ' ' order by phase) from phases where run_id = 1 and warmup = 0", phases)

@@ -183,100 +183,100 @@ func (d *Definition) defaultMetrics() Answers {
 }
 
 // readAnswers reads the "answers" mapping.
-func (p *reading) readAnswers(e yamlfile.Entry) {
-	entries := p.Fields(e.Value, "answers", "question", "chart", "over", "values", "figures", "phases", "ops")
+func (r *reading) readAnswers(e yamlfile.Entry) {
+	entries := r.Fields(e.Value, "answers", "question", "chart", "over", "values", "figures", "phases", "ops")
 	has := func(name string) bool {
 		_, given := entries[name]
 		return given
 	}
 	if !has("figures") && (len(entries) == 0 || has("phases") || has("ops")) {
-		p.Fail(e.At, "`answers` needs `figures`, a list of metrics such as [p50, p99]")
+		r.Fail(e.At, "`answers` needs `figures`, a list of metrics such as [p50, p99]")
 	}
-	p.Field(entries, "question", p.readQuestion)
-	isRead := p.Field(entries, "chart", p.readChart)
-	if isRead && has("over") != (p.answers.Chart == ChartSweep) {
-		p.Report(e.At, "answers: `chart: sweep` and `over` need each other, as in {chart: sweep, over: threads}")
+	r.Field(entries, "question", r.readQuestion)
+	isRead := r.Field(entries, "chart", r.readChart)
+	if isRead && has("over") != (r.answers.Chart == ChartSweep) {
+		r.Report(e.At, "answers: `chart: sweep` and `over` need each other, as in {chart: sweep, over: threads}")
 	}
-	p.Field(entries, "over", p.readOver)
-	p.Field(entries, "values", p.readSweptValues)
-	p.eachWord(entries, "figures", func(at place, word string) {
+	r.Field(entries, "over", r.readOver)
+	r.Field(entries, "values", r.readSweptValues)
+	r.eachWord(entries, "figures", func(at place, word string) {
 		m, known := metric.Find(word)
 		if !known {
-			p.Fail(at, "answers: %q is not one of %s", word, Figures)
+			r.Fail(at, "answers: %q is not one of %s", word, Figures)
 		}
-		if p.answers.Has(Figure(m.Name)) { // already listed under an alias
-			p.Fail(at, "answers: `figures` lists %q twice", m.Name)
+		if r.answers.Has(Figure(m.Name)) { // already listed under an alias
+			r.Fail(at, "answers: `figures` lists %q twice", m.Name)
 		}
-		p.answers.Figures = append(p.answers.Figures, Figure(m.Name))
+		r.answers.Figures = append(r.answers.Figures, Figure(m.Name))
 	})
-	p.eachWord(entries, "phases", func(at place, word string) {
-		if !p.partial && !slices.ContainsFunc(p.phases, func(phase phaseDefinition) bool { return phase.name == word && !phase.warmup }) {
-			p.Fail(at, "answers: there is no measured phase %q", word)
+	r.eachWord(entries, "phases", func(at place, word string) {
+		if !r.partial && !slices.ContainsFunc(r.phases, func(phase phaseDefinition) bool { return phase.name == word && !phase.warmup }) {
+			r.Fail(at, "answers: there is no measured phase %q", word)
 		}
-		p.answers.Phases = append(p.answers.Phases, word)
+		r.answers.Phases = append(r.answers.Phases, word)
 	})
-	p.eachWord(entries, "ops", func(at place, word string) {
+	r.eachWord(entries, "ops", func(at place, word string) {
 		op, err := sample.ParseOp(word)
 		if err != nil {
-			p.Fail(at, "answers: %v", err)
+			r.Fail(at, "answers: %v", err)
 		}
-		p.answers.Ops = append(p.answers.Ops, op)
+		r.answers.Ops = append(r.answers.Ops, op)
 	})
-	if p.partial {
+	if r.partial {
 		return
 	}
 	searched := func(phase phaseDefinition) bool { return phase.fields["until"].given }
-	if p.answers.Has(FigureRate) && !slices.ContainsFunc(p.phases, searched) {
-		p.Report(e.At, "answers: the metric `rate` needs a phase with a rate search (`until`)")
+	if r.answers.Has(FigureRate) && !slices.ContainsFunc(r.phases, searched) {
+		r.Report(e.At, "answers: the metric `rate` needs a phase with a rate search (`until`)")
 	}
 	hasFaults := func(phase phaseDefinition) bool { return len(phase.faults) > 0 }
-	if i := slices.IndexFunc(p.answers.Figures, Figure.OfFaults); i >= 0 && !slices.ContainsFunc(p.phases, hasFaults) {
-		p.Fail(e.At, "answers: metric %s needs a phase with faults", p.answers.Figures[i])
+	if i := slices.IndexFunc(r.answers.Figures, Figure.OfFaults); i >= 0 && !slices.ContainsFunc(r.phases, hasFaults) {
+		r.Fail(e.At, "answers: metric %s needs a phase with faults", r.answers.Figures[i])
 	}
 }
 
-func (p *reading) readQuestion(e yamlfile.Entry) {
-	p.answers.Question = strings.TrimSpace(p.TextOf(e))
-	if p.answers.Question == "" || strings.Contains(p.answers.Question, "\n") {
-		p.Fail(p.At(e.Value), "answers: `question` should be one line")
+func (r *reading) readQuestion(e yamlfile.Entry) {
+	r.answers.Question = strings.TrimSpace(r.TextOf(e))
+	if r.answers.Question == "" || strings.Contains(r.answers.Question, "\n") {
+		r.Fail(r.At(e.Value), "answers: `question` should be one line")
 	}
 }
 
-func (p *reading) readChart(e yamlfile.Entry) {
-	p.answers.Chart = Chart(p.TextOf(e))
-	if !slices.Contains(charts, p.answers.Chart) {
-		p.Fail(p.At(e.Value), "answers: `chart` is %q, which is not one of %s", p.answers.Chart, charts)
+func (r *reading) readChart(e yamlfile.Entry) {
+	r.answers.Chart = Chart(r.TextOf(e))
+	if !slices.Contains(charts, r.answers.Chart) {
+		r.Fail(r.At(e.Value), "answers: `chart` is %q, which is not one of %s", r.answers.Chart, charts)
 	}
 }
 
-func (p *reading) readOver(e yamlfile.Entry) {
-	p.answers.Over = p.TextOf(e)
-	axes := append(load.Words[string]{OverThreads}, p.Definition.params()...)
-	if !p.paramsUnread && !slices.Contains(axes, p.answers.Over) {
-		p.Fail(p.At(e.Value), "answers: `over` is %q, which is not one of %s", p.answers.Over, axes)
+func (r *reading) readOver(e yamlfile.Entry) {
+	r.answers.Over = r.TextOf(e)
+	axes := append(load.Words[string]{OverThreads}, r.Definition.params()...)
+	if !r.paramsUnread && !slices.Contains(axes, r.answers.Over) {
+		r.Fail(r.At(e.Value), "answers: `over` is %q, which is not one of %s", r.answers.Over, axes)
 	}
 }
 
-func (p *reading) readSweptValues(e yamlfile.Entry) {
-	if p.Errors() > 0 { // the axis or its type may be unknown
+func (r *reading) readSweptValues(e yamlfile.Entry) {
+	if r.Errors() > 0 { // the axis or its type may be unknown
 		return
 	}
-	if p.answers.Over == "" {
-		p.Fail(e.At, "answers: `values` needs `over`")
+	if r.answers.Over == "" {
+		r.Fail(e.At, "answers: `values` needs `over`")
 	}
-	for _, item := range p.Items(e) {
-		value, err := p.sweptValue(p.TextOf(item))
+	for _, item := range r.Items(e) {
+		value, err := r.sweptValue(r.TextOf(item))
 		if err != nil {
-			p.Fail(p.At(item.Value), "answers: `values`: %v", err)
+			r.Fail(r.At(item.Value), "answers: `values`: %v", err)
 		}
-		if slices.Contains(p.answers.Values, value) {
-			p.Fail(p.At(item.Value), "answers: `values` lists %q twice", value)
+		if slices.Contains(r.answers.Values, value) {
+			r.Fail(r.At(item.Value), "answers: `values` lists %q twice", value)
 		}
-		p.answers.Values = append(p.answers.Values, value)
+		r.answers.Values = append(r.answers.Values, value)
 	}
-	values := p.answers.Values
-	if len(values) < 2 || len(values) > maxValues || !slices.Contains(values, p.DefaultOfSweep()) {
-		p.Fail(e.At, "answers: `values` should list the default, %s, and one or two other values", p.DefaultOfSweep())
+	values := r.answers.Values
+	if len(values) < 2 || len(values) > maxValues || !slices.Contains(values, r.DefaultOfSweep()) {
+		r.Fail(e.At, "answers: `values` should list the default, %s, and one or two other values", r.DefaultOfSweep())
 	}
 }
 
@@ -307,17 +307,17 @@ func (d *Definition) DefaultOfSweep() string {
 }
 
 // eachWord calls the function `take` for each item of a list, and fails on duplicates.
-func (p *reading) eachWord(entries map[string]yamlfile.Entry, name string, take func(at place, word string)) {
+func (r *reading) eachWord(entries map[string]yamlfile.Entry, name string, take func(at place, word string)) {
 	seen := map[string]bool{}
-	p.Field(entries, name, func(e yamlfile.Entry) {
-		for _, item := range p.Items(e) {
-			p.Try(func() {
-				word := p.TextOf(item)
+	r.Field(entries, name, func(e yamlfile.Entry) {
+		for _, item := range r.Items(e) {
+			r.Try(func() {
+				word := r.TextOf(item)
 				if seen[word] {
-					p.Fail(p.At(item.Value), "answers: `%s` lists %q twice", name, word)
+					r.Fail(r.At(item.Value), "answers: `%s` lists %q twice", name, word)
 				}
 				seen[word] = true
-				take(p.At(item.Value), word)
+				take(r.At(item.Value), word)
 			})
 		}
 	})

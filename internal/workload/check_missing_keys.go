@@ -161,7 +161,7 @@ func needs(ops []string) string {
 func (d *Definition) aboutMix(a actor, problem string) *Error {
 	phase := d.phases[slices.IndexFunc(d.phases, func(p phaseDefinition) bool { return p.name == ramp.RoleOf(a.Name).Origin })]
 	subject := "phase " + a.Name
-	if i := slices.IndexFunc(phase.groups, func(g phaseDefinition) bool { return g.name == a.group.Name }); i >= 0 {
+	if i := slices.IndexFunc(phase.groups, func(definition phaseDefinition) bool { return definition.name == a.group.Name }); i >= 0 {
 		phase, subject = phase.groups[i], subject+", group "+a.group.Name
 	}
 	return yamlfile.Errorf(d.file, cmp.Or(phase.mixPlace, phase.place), "%s: %s", subject, problem)

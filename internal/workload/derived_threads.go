@@ -81,14 +81,14 @@ func (b *binder) alwaysIdle(g groupDefinition) (idle bool) {
 }
 
 // readThreads reads the top-level field `threads`.
-func (p *reading) readThreads(e yamlfile.Entry) {
+func (r *reading) readThreads(e yamlfile.Entry) {
 	switch {
-	case p.TextOf(e) != autoThreads:
-		p.Fail(e.At, "a workload's `threads` can only be auto: set a number when you run it")
-	case p.groups != nil:
-		p.Fail(e.At, "the workload has groups: move `threads` into a group")
+	case r.TextOf(e) != autoThreads:
+		r.Fail(e.At, "a workload's `threads` can only be auto: set a number when you run it")
+	case r.groups != nil:
+		r.Fail(e.At, "the workload has groups: move `threads` into a group")
 	}
-	p.autoThreads = true
+	r.autoThreads = true
 }
 
 // paceOf returns the fields that set a phase's pace. With a top-level `threads: auto`, a rate of 0 is a

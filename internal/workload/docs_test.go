@@ -28,7 +28,7 @@ func TestExamplesInTheDocs(t *testing.T) {
 			t.Error(err)
 			continue
 		}
-		if w, _, err := d.Bind(nil); err != nil || w.Validate() != nil {
+		if l, _, err := d.Bind(nil); err != nil || l.Validate() != nil {
 			t.Errorf("%s: %v", d.Ref(), err)
 		}
 	}

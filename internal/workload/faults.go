@@ -33,26 +33,26 @@ var faultFields = []fieldType{
 // faultTimes are the fields that take a duration or a percentage of the phase.
 var faultTimes = []string{"at", "every", "for"}
 
-func (p *reading) readFaults(e yamlfile.Entry) (faults []faultDefinition) {
-	items := p.Items(e)
+func (r *reading) readFaults(e yamlfile.Entry) (faults []faultDefinition) {
+	items := r.Items(e)
 	if len(items) == 0 {
-		p.Fail(e.At, "`faults` is empty: add a fault, such as {do: kill, to: leader, at: 5s}, or remove the field")
+		r.Fail(e.At, "`faults` is empty: add a fault, such as {do: kill, to: leader, at: 5s}, or remove the field")
 	}
 	for _, item := range items {
-		p.Try(func() { faults = append(faults, p.readFault(item.Value)) })
+		r.Try(func() { faults = append(faults, r.readFault(item.Value)) })
 	}
 	return faults
 }
 
-func (p *reading) readFault(node yamlfile.Node) faultDefinition {
-	fault := faultDefinition{place: p.At(node), fields: p.scalars(node, "a fault", faultFields)}
+func (r *reading) readFault(node yamlfile.Node) faultDefinition {
+	fault := faultDefinition{place: r.At(node), fields: r.scalars(node, "a fault", faultFields)}
 	if !fault.fields["do"].given {
-		p.Report(fault.place, "a fault needs an action (`do`): one of %s", load.ActionNames())
-		p.unread[fault.place] = true
+		r.Report(fault.place, "a fault needs an action (`do`): one of %s", load.ActionNames())
+		r.unread[fault.place] = true
 	}
 	if fault.fields["at"].given == fault.fields["every"].given {
-		p.Report(fault.place, "a fault needs exactly one of `at` and `every`")
-		p.unread[fault.place] = true
+		r.Report(fault.place, "a fault needs exactly one of `at` and `every`")
+		r.unread[fault.place] = true
 	}
 	for _, name := range faultTimes {
 		f := fault.fields[name]
@@ -61,7 +61,7 @@ func (p *reading) readFault(node yamlfile.Node) faultDefinition {
 		}
 		var err error
 		if f.text, err = spelledField(name, f.text); err != nil {
-			p.reject(f, "%s: %v", name, err)
+			r.reject(f, "%s: %v", name, err)
 		}
 		fault.fields[name] = f
 	}
@@ -69,7 +69,7 @@ func (p *reading) readFault(node yamlfile.Node) faultDefinition {
 		if _, ok := f.param(); !ok {
 			amount, err := load.ParseAmount(joinSymbol(f.text))
 			if err != nil {
-				p.reject(f, "by: %v", err)
+				r.reject(f, "by: %v", err)
 			}
 			f.text = amount.String()
 			fault.fields["by"] = f

@@ -58,11 +58,11 @@ func accepted(t *testing.T, source []byte) bool {
 	if !bytes.Equal(d.Canonical(), d.Canonical()) {
 		t.Error("the canonical form changes")
 	}
-	w, _, err := d.Bind(nil)
+	l, _, err := d.Bind(nil)
 	if err != nil {
 		t.Fatalf("parsed, but does not bind: %v", err)
 	}
-	if err := w.Validate(); err != nil {
+	if err := l.Validate(); err != nil {
 		t.Fatalf("bound, but not valid: %v", err)
 	}
 	return true

@@ -35,55 +35,55 @@ func groupNames() []string {
 }
 
 // readGroups reads the groups of a phase. `entries` are the phase's fields.
-func (p *reading) readGroups(phase *phaseDefinition, entries map[string]yamlfile.Entry) {
+func (r *reading) readGroups(phase *phaseDefinition, entries map[string]yamlfile.Entry) {
 	for _, name := range append(names(clientFields), "mix") {
 		if e, ok := entries[name]; ok {
-			p.Report(e.At, "phase %s has groups: move `%s` into a group", phase.name, name)
+			r.Report(e.At, "phase %s has groups: move `%s` into a group", phase.name, name)
 			delete(entries, name)
 		}
 	}
-	items := p.Items(entries["groups"])
+	items := r.Items(entries["groups"])
 	if len(items) == 0 {
-		p.Fail(entries["groups"].At, "`groups` is empty: add a group, such as {name: readers, threads: 4, mix: {get: 1}}")
+		r.Fail(entries["groups"].At, "`groups` is empty: add a group, such as {name: readers, threads: 4, mix: {get: 1}}")
 	}
 	for _, item := range items {
-		if !p.Try(func() { p.readGroup(phase, item.Value) }) {
-			p.partial = true
+		if !r.Try(func() { r.readGroup(phase, item.Value) }) {
+			r.partial = true
 		}
 	}
 }
 
-func (p *reading) readGroup(phase *phaseDefinition, node yamlfile.Node) {
-	own := phaseDefinition{place: p.At(node)}
-	entries := p.Fields(node, "a group", groupNames()...)
+func (r *reading) readGroup(phase *phaseDefinition, node yamlfile.Node) {
+	own := phaseDefinition{place: r.At(node)}
+	entries := r.Fields(node, "a group", groupNames()...)
 	name, ok := entries["name"]
 	if !ok {
-		p.Fail(own.place, "the group needs a name")
+		r.Fail(own.place, "the group needs a name")
 	}
-	own.name = p.name(name)
+	own.name = r.name(name)
 	if slices.ContainsFunc(phase.groups, func(other phaseDefinition) bool { return other.name == own.name }) {
-		p.Fail(own.place, "phase %s lists group %s twice", phase.name, own.name)
+		r.Fail(own.place, "phase %s lists group %s twice", phase.name, own.name)
 	}
-	p.readMix(&own, "group", entries)
-	own.fields = p.typedFields(entries, clientFields)
-	p.readPace(own.fields)
-	p.declareGroup(own, entries)
+	r.readMix(&own, "group", entries)
+	own.fields = r.typedFields(entries, clientFields)
+	r.readPace(own.fields)
+	r.declareGroup(own, entries)
 	phase.groups = append(phase.groups, own)
 }
 
 // declareGroup merges a group's properties from one phase with its properties from the
 // earlier phases.
-func (p *reading) declareGroup(own phaseDefinition, entries map[string]yamlfile.Entry) {
-	if p.group(own.name) == nil {
-		p.groups = append(p.groups, groupDefinition{place: own.place, name: own.name, fields: fields{}})
+func (r *reading) declareGroup(own phaseDefinition, entries map[string]yamlfile.Entry) {
+	if r.group(own.name) == nil {
+		r.groups = append(r.groups, groupDefinition{place: own.place, name: own.name, fields: fields{}})
 	}
-	g := p.group(own.name)
+	g := r.group(own.name)
 	keep := func(name string, same bool) {
-		if !same && len(p.unread) == 0 { // an invalid value differs from any other
-			p.Report(entries[name].At, "group %s has a different `%s` in an earlier phase, but it is the same in every phase: set it once", g.name, name)
+		if !same && len(r.unread) == 0 { // an invalid value differs from any other
+			r.Report(entries[name].At, "group %s has a different `%s` in an earlier phase, but it is the same in every phase: set it once", g.name, name)
 		}
 	}
-	read := p.typedFields(entries, groupFields)
+	read := r.typedFields(entries, groupFields)
 	for _, name := range names(groupFields) {
 		if f := read[name]; f.given {
 			keep(name, g.fields.text(name, f.text) == f.text)
@@ -93,18 +93,18 @@ func (p *reading) declareGroup(own phaseDefinition, entries map[string]yamlfile.
 	if e, ok := entries["keys"]; ok {
 		before := *g
 		if yamlfile.IsMapping(e.Value) {
-			g.keys, g.keysOf = p.readKeys(e), field{}
+			g.keys, g.keysOf = r.readKeys(e), field{}
 			if f := g.keys["total-size"]; f.given {
-				p.reject(f, "`total-size` applies only to the workload's `keys`: give the group a `count`")
+				r.reject(f, "`total-size` applies only to the workload's `keys`: give the group a `count`")
 			}
 		} else {
-			g.keys, g.keysOf = nil, p.scalar(e)
+			g.keys, g.keysOf = nil, r.scalar(e)
 		}
 		keep("keys", before.keys == nil && !before.keysOf.given || reflect.DeepEqual(before.canonical(), g.canonical()))
 	}
 	if e, ok := entries["values"]; ok {
 		before := *g
-		g.values = p.readValues(e)
+		g.values = r.readValues(e)
 		keep("values", before.values.fields == nil || reflect.DeepEqual(before.canonical(), g.canonical()))
 	}
 }
@@ -120,29 +120,29 @@ func (d *Definition) group(name string) *groupDefinition {
 }
 
 // checkGroups checks that every group is complete, once all phases have been read.
-func (p *reading) checkGroups() {
-	before := p.Errors()
-	for _, g := range p.groups {
-		owner := p.group(g.keysOf.text)
+func (r *reading) checkGroups() {
+	before := r.Errors()
+	for _, g := range r.groups {
+		owner := r.group(g.keysOf.text)
 		switch {
 		case !g.fields["threads"].given:
-			p.Report(g.place, "group %s needs `threads`", g.name)
+			r.Report(g.place, "group %s needs `threads`", g.name)
 		case g.keysOf.given && owner == nil:
-			p.Report(g.keysOf.place, "keys: there is no group %q: name a group, or write a mapping such as {space: shared, count: 1000}", g.keysOf.text)
+			r.Report(g.keysOf.place, "keys: there is no group %q: name a group, or write a mapping such as {space: shared, count: 1000}", g.keysOf.text)
 		case g.keysOf.given && owner.keysOf.given:
-			p.Report(g.keysOf.place, "keys: group %s declares no keys: name the group that does", owner.name)
-		case !g.keysOf.given && g.keys == nil && p.keys == nil:
-			p.Report(g.place, "group %s needs `keys`: set it in the group, or at the top of the file", g.name)
-		case g.values.fields == nil && p.values.fields == nil && (owner == nil || owner.values.fields == nil) && p.writes(g.name):
-			p.Report(g.place, "group %s writes, so it needs `values`: set it in the group, or at the top of the file", g.name)
+			r.Report(g.keysOf.place, "keys: group %s declares no keys: name the group that does", owner.name)
+		case !g.keysOf.given && g.keys == nil && r.keys == nil:
+			r.Report(g.place, "group %s needs `keys`: set it in the group, or at the top of the file", g.name)
+		case g.values.fields == nil && r.values.fields == nil && (owner == nil || owner.values.fields == nil) && r.writes(g.name):
+			r.Report(g.place, "group %s writes, so it needs `values`: set it in the group, or at the top of the file", g.name)
 		}
 	}
-	for _, phase := range p.phases {
+	for _, phase := range r.phases {
 		if phase.groups == nil && !phase.fill {
-			p.Report(phase.place, "phase %s needs `groups`: in a workload with groups, only a fill phase can omit them", phase.name)
+			r.Report(phase.place, "phase %s needs `groups`: in a workload with groups, only a fill phase can omit them", phase.name)
 		}
 	}
-	p.partial = p.Errors() > before
+	r.partial = r.Errors() > before
 }
 
 // writes reports whether a group has an operation that writes a value.
@@ -223,7 +223,7 @@ func (b *binder) groupedPhase(p phaseDefinition, phase load.Phase, l *load.Load)
 // only the group that owns the shared keys fills them, so that the keys hold that group's
 // values. If the owner has no threads, the other groups that use the keys fill them.
 func fills(g load.Group, l *load.Load) bool {
-	return !slices.ContainsFunc(l.Groups, func(o load.Group) bool { return o.Name == g.Owner && o.Name != g.Name && o.Threads > 0 })
+	return !slices.ContainsFunc(l.Groups, func(other load.Group) bool { return other.Name == g.Owner && other.Name != g.Name && other.Threads > 0 })
 }
 
 // canonicalGroup is the canonical form of a group.

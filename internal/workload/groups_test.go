@@ -45,8 +45,8 @@ func TestGroupsTakeThreadNumbersInOrder(t *testing.T) {
 		if err := l.Validate(); err != nil {
 			t.Fatal(err)
 		}
-		b := l.GroupOf(want.threads-1, want.threads)
-		if l.GroupThreads() != want.threads || l.Watchers() != want.watchers || b.First != want.first || b.FirstWatcher != want.firstWatcher || b.Owner != "a" || b.Values.Size != 10 {
+		m := l.GroupOf(want.threads-1, want.threads)
+		if l.GroupThreads() != want.threads || l.Watchers() != want.watchers || m.First != want.first || m.FirstWatcher != want.firstWatcher || m.Owner != "a" || m.Values.Size != 10 {
 			t.Errorf("n=%s: %+v, want %+v", n, l.Members(0), want)
 		}
 		if fill := l.Phases[0].Groups; len(fill) != 1 || fill[0].Name != want.filler {

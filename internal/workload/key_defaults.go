@@ -24,11 +24,11 @@ var keyFields = []fieldType{
 	{"depth", ParamInt, UnitNone}, {"fan-out", ParamInt, UnitNone}, {"length", ParamInt, UnitBytes}, {"total-size", ParamInt, UnitBytes},
 }
 
-func (p *reading) readKeys(e yamlfile.Entry) fields {
-	keys := p.scalars(e.Value, "keys", keyFields)
+func (r *reading) readKeys(e yamlfile.Entry) fields {
+	keys := r.scalars(e.Value, "keys", keyFields)
 	if !keys["space"].given {
-		p.Report(e.At, "`keys` needs `space`: thread (each thread has its own keys) or shared (all use the same keys)")
-		keys["space"] = p.unreadField(e.At)
+		r.Report(e.At, "`keys` needs `space`: thread (each thread has its own keys) or shared (all use the same keys)")
+		keys["space"] = r.unreadField(e.At)
 	}
 	return keys
 }

@@ -19,50 +19,50 @@ type shareDefinition struct {
 const rest = "rest"
 
 // readMix reads the mix of a phase or a group, whose fields are `entries`.
-func (p *reading) readMix(of *phaseDefinition, what string, entries map[string]yamlfile.Entry) {
-	before := p.Errors()
+func (r *reading) readMix(of *phaseDefinition, what string, entries map[string]yamlfile.Entry) {
+	before := r.Errors()
 	if mix, ok := entries["mix"]; ok {
-		of.mixPlace = p.At(mix.Value)
-		p.Try(func() { of.mix = p.readShares(mix) })
+		of.mixPlace = r.At(mix.Value)
+		r.Try(func() { of.mix = r.readShares(mix) })
 	} else {
-		p.Report(of.place, "%s %s needs a mix of operations, such as {get: 90, set: 10}", what, of.name)
+		r.Report(of.place, "%s %s needs a mix of operations, such as {get: 90, set: 10}", what, of.name)
 	}
-	of.mixUnread = p.Errors() > before
+	of.mixUnread = r.Errors() > before
 }
 
-func (p *reading) readShares(mix yamlfile.Entry) (shares []shareDefinition) {
-	entries := p.Entries(mix.Value, "a mix")
+func (r *reading) readShares(mix yamlfile.Entry) (shares []shareDefinition) {
+	entries := r.Entries(mix.Value, "a mix")
 	if len(entries) == 0 {
-		p.Fail(mix.At, "the mix is empty: name at least one operation, such as {get: 1}")
+		r.Fail(mix.At, "the mix is empty: name at least one operation, such as {get: 1}")
 	}
 	unit := UnitWeight
 	for _, e := range entries {
 		op, err := sample.ParseOp(e.Name)
 		if name, _, colon := strings.Cut(e.Name, ":"); colon {
-			p.Report(e.At, "add a space after %q", name+":")
+			r.Report(e.At, "add a space after %q", name+":")
 			continue
 		}
 		if err != nil {
-			p.Report(e.At, "%v; the operations are %s", err, opNames())
+			r.Report(e.At, "%v; the operations are %s", err, opNames())
 			continue
 		}
 		if broken := load.BreachOfOp(op); broken != nil {
-			p.Report(e.At, "%s", broken.Problem)
+			r.Report(e.At, "%s", broken.Problem)
 			continue
 		}
-		weight := field{place: p.At(e.Value), text: rest, given: true}
+		weight := field{place: r.At(e.Value), text: rest, given: true}
 		switch {
 		case e.Value.Value != rest:
-			weight = p.typed(e, ParamFloat, UnitWeight)
+			weight = r.typed(e, ParamFloat, UnitWeight)
 		case unit == UnitPercent:
-			p.reject(weight, "only one operation can have the weight `rest`")
+			r.reject(weight, "only one operation can have the weight `rest`")
 		default:
 			unit = UnitPercent
 		}
 		shares = append(shares, shareDefinition{op: op, weight: weight})
 	}
 	for _, share := range shares {
-		p.measures(share.weight, unit)
+		r.measures(share.weight, unit)
 	}
 	return shares
 }

@@ -39,18 +39,18 @@ var paceFields = []fieldType{
 }
 
 // readPace puts the latency target in "until" into canonical form.
-func (p *reading) readPace(fs fields) {
+func (r *reading) readPace(fs fields) {
 	f := fs["until"]
 	if !f.given {
 		return
 	}
-	p.typedTargets = append(p.typedTargets, f)
+	r.typedTargets = append(r.typedTargets, f)
 	if _, ok := f.param(); ok {
 		return
 	}
 	bound, err := parseBound(f.text)
 	if err != nil {
-		p.reject(f, "until: %v", err)
+		r.reject(f, "until: %v", err)
 		return
 	}
 	f.text = bound.String()

@@ -154,61 +154,61 @@ func typeOf(text string) ParamType {
 	return ParamString
 }
 
-func (p *reading) params(params yamlfile.Entry) {
-	for _, e := range p.Entries(params.Value, "params") {
+func (r *reading) params(params yamlfile.Entry) {
+	for _, e := range r.Entries(params.Value, "params") {
 		if !namePattern.MatchString(e.Name) {
-			p.Report(e.At, "parameter %q should be lower-case letters, digits and hyphens, starting with a letter", e.Name)
+			r.Report(e.At, "parameter %q should be lower-case letters, digits and hyphens, starting with a letter", e.Name)
 		}
 		if e.Name == ParamFaults {
-			p.Report(e.At, "parameter %s: this name is reserved; choose another", e.Name)
-			p.unreadParams[e.Name] = true
+			r.Report(e.At, "parameter %s: this name is reserved; choose another", e.Name)
+			r.unreadParams[e.Name] = true
 			continue
 		}
-		p.unreadParams[e.Name] = !p.Try(func() { p.param(e) })
+		r.unreadParams[e.Name] = !r.Try(func() { r.param(e) })
 	}
 }
 
-func (p *reading) param(e yamlfile.Entry) {
-	fields := p.Fields(e.Value, "parameter "+e.Name, "default", "help", "presets", "scale", "max", "fractional")
+func (r *reading) param(e yamlfile.Entry) {
+	fields := r.Fields(e.Value, "parameter "+e.Name, "default", "help", "presets", "scale", "max", "fractional")
 	param := Param{Name: e.Name}
 	if _, ok := fields["help"]; !ok {
-		p.Report(e.At, "parameter %s is missing the field %q", e.Name, "help")
+		r.Report(e.At, "parameter %s is missing the field %q", e.Name, "help")
 	}
-	p.Field(fields, "help", func(help yamlfile.Entry) { param.Help = p.TextOf(help) })
+	r.Field(fields, "help", func(help yamlfile.Entry) { param.Help = r.TextOf(help) })
 	if _, ok := fields["default"]; !ok {
-		p.Fail(e.At, "parameter %s is missing the field %q", e.Name, "default")
+		r.Fail(e.At, "parameter %s is missing the field %q", e.Name, "default")
 	}
-	f := p.scalar(fields["default"])
-	p.typedDefaults[e.Name] = f.text
+	f := r.scalar(fields["default"])
+	r.typedDefaults[e.Name] = f.text
 	param.Type = typeOf(f.text)
 	param.Default, _ = param.Type.canonical(f.text) // typeOf has chosen a type that accepts it
 	if table, ok := fields["presets"]; ok {
-		p.presets[e.Name] = p.readPresets(table)
+		r.presets[e.Name] = r.readPresets(table)
 	}
-	if s := p.readScale(fields, p.presets[e.Name]); s != nil {
-		p.scales[e.Name] = s
+	if s := r.readScale(fields, r.presets[e.Name]); s != nil {
+		r.scales[e.Name] = s
 		param.Type = ParamString
 	}
 	var err error
-	param.Default, err = p.choice(e.Name, param.Default)
+	param.Default, err = r.choice(e.Name, param.Default)
 	if err != nil {
-		p.Fail(f.place, "parameter %s: %v", e.Name, err)
+		r.Fail(f.place, "parameter %s: %v", e.Name, err)
 	}
-	p.Params = append(p.Params, param)
+	r.Params = append(r.Params, param)
 }
 
 // settleParams completes the parameters from the fields that use them.
-func (p *reading) settleParams(at place) {
-	incomplete := p.Errors() > 0
-	for i := range p.Params {
-		param := &p.Params[i]
-		unit, used := p.units[param.Name]
-		if !used && (!incomplete || !strings.Contains(p.File.Text, "$"+param.Name)) {
-			p.Report(at, "parameter %s is not used: refer to it as $%s, or remove it", param.Name, param.Name)
+func (r *reading) settleParams(at place) {
+	incomplete := r.Errors() > 0
+	for i := range r.Params {
+		param := &r.Params[i]
+		unit, used := r.units[param.Name]
+		if !used && (!incomplete || !strings.Contains(r.File.Text, "$"+param.Name)) {
+			r.Report(at, "parameter %s is not used: refer to it as $%s, or remove it", param.Name, param.Name)
 		}
 		param.Unit = unit
 		// A default such as "12 s" or "4 KiB" is text, unless a numeric field uses it.
-		if kind, numeric := p.kinds[param.Name]; numeric && param.Type == ParamString && p.presets[param.Name] == nil {
+		if kind, numeric := r.kinds[param.Name]; numeric && param.Type == ParamString && r.presets[param.Name] == nil {
 			if canonical, err := unit.canonical(kind, param.Default); err == nil {
 				param.Type = kind
 				param.Default = canonical

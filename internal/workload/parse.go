@@ -14,17 +14,17 @@ const MaxSource = 1 << 20
 // Parse parses a definition. The error is an *Error that names file and holds all mistakes
 // in it, or only the first one if the file is not YAML.
 func Parse(file string, source []byte) (*Definition, error) {
-	p := &reading{
+	r := &reading{
 		Definition: &Definition{file: file, presets: map[string]presets{}, scales: map[string]*scale{}, typedDefaults: map[string]string{}},
 		File:       &yamlfile.File{Path: file, Holds: "a definition", Begins: "name: and version:"},
 		units:      map[string]Unit{}, kinds: map[string]ParamType{},
 		unread: map[place]bool{}, unreadParams: map[string]bool{},
 	}
-	if err := p.Read(source, p.definition); err != nil {
+	if err := r.Read(source, r.definition); err != nil {
 		return nil, err
 	}
-	p.text = []byte(p.File.Text)
-	return p.Definition, nil
+	r.text = []byte(r.File.Text)
+	return r.Definition, nil
 }
 
 // ParseArchived parses the source of an archived definition that has the given hash. If only
@@ -73,39 +73,39 @@ type reading struct {
 }
 
 // unreadField returns a stand-in for a field whose error has been reported.
-func (p *reading) unreadField(at place) field {
-	p.unread[at] = true
+func (r *reading) unreadField(at place) field {
+	r.unread[at] = true
 	return field{place: at, given: true}
 }
 
 // reject reports an error in a field that has been read.
-func (p *reading) reject(f field, format string, args ...any) {
-	if !p.unread[f.place] {
-		p.Report(f.place, format, args...)
-		p.unread[f.place] = true
+func (r *reading) reject(f field, format string, args ...any) {
+	if !r.unread[f.place] {
+		r.Report(f.place, format, args...)
+		r.unread[f.place] = true
 	}
 }
 
 // scalar reads a single value as it was written.
-func (p *reading) scalar(e yamlfile.Entry) field {
-	text, at := p.Scalar(e)
+func (r *reading) scalar(e yamlfile.Entry) field {
+	text, at := r.Scalar(e)
 	return field{place: at, given: true, text: text}
 }
 
 // typed reads a parameter reference or a literal of type t, and puts a literal into
 // canonical form.
-func (p *reading) typed(e yamlfile.Entry, t ParamType, unit Unit) (f field) {
-	if !p.Try(func() { f = p.scalar(e) }) {
-		return p.unreadField(p.At(e.Value))
+func (r *reading) typed(e yamlfile.Entry, t ParamType, unit Unit) (f field) {
+	if !r.Try(func() { f = r.scalar(e) }) {
+		return r.unreadField(r.At(e.Value))
 	}
 	if name, ok := f.param(); ok {
 		f.unit = unit
-		p.checkReference(e.Name, f, name)
+		r.checkReference(e.Name, f, name)
 		if t != ParamString {
-			p.kinds[name] = t
+			r.kinds[name] = t
 		}
-		if param, setting, _ := strings.Cut(name, "."); t == ParamInt && p.scales[param] != nil {
-			p.scales[param].whole[setting] = true
+		if param, setting, _ := strings.Cut(name, "."); t == ParamInt && r.scales[param] != nil {
+			r.scales[param].whole[setting] = true
 		}
 		return f
 	}
@@ -114,36 +114,36 @@ func (p *reading) typed(e yamlfile.Entry, t ParamType, unit Unit) (f field) {
 	}
 	canonical, err := unit.canonical(t, f.text)
 	if err != nil {
-		p.reject(f, "%s: %v", e.Name, err)
+		r.reject(f, "%s: %v", e.Name, err)
 	}
 	f.text = canonical
 	return f
 }
 
 // checkReference rejects a field unless ref names a parameter or a setting of its presets.
-func (p *reading) checkReference(in string, f field, ref string) {
+func (r *reading) checkReference(in string, f field, ref string) {
 	name, setting, dotted := strings.Cut(ref, ".")
 	switch {
-	case p.paramsUnread || p.unreadParams[name]:
-		p.unread[f.place] = true
-	case dotted && !p.presets[name].has(setting):
-		p.reject(f, "%s: there is no parameter %q whose `presets` set %q", in, name, setting)
-	case !slices.ContainsFunc(p.Params, func(param Param) bool { return param.Name == name }):
-		p.reject(f, "%s: there is no parameter %q; `params` defines %s", in, name, p.paramNames())
+	case r.paramsUnread || r.unreadParams[name]:
+		r.unread[f.place] = true
+	case dotted && !r.presets[name].has(setting):
+		r.reject(f, "%s: there is no parameter %q whose `presets` set %q", in, name, setting)
+	case !slices.ContainsFunc(r.Params, func(param Param) bool { return param.Name == name }):
+		r.reject(f, "%s: there is no parameter %q; `params` defines %s", in, name, r.paramNames())
 	}
 }
 
 // measures records the unit of the parameter that a field refers to, if any.
-func (p *reading) measures(f field, unit Unit) {
+func (r *reading) measures(f field, unit Unit) {
 	name, ok := f.param()
 	if !ok {
 		return
 	}
 	name, _, dotted := strings.Cut(name, ".")
-	if other, ok := p.units[name]; dotted || ok && other != unit {
+	if other, ok := r.units[name]; dotted || ok && other != unit {
 		unit = UnitNone
 	}
-	p.units[name] = unit
+	r.units[name] = unit
 }
 
 // fieldType gives the type and unit of a scalar field.
@@ -162,16 +162,16 @@ func names(types []fieldType) []string {
 }
 
 // scalars reads a mapping that has only scalar fields.
-func (p *reading) scalars(node yamlfile.Node, what string, types []fieldType) fields {
-	return p.typedFields(p.Fields(node, what, names(types)...), types)
+func (r *reading) scalars(node yamlfile.Node, what string, types []fieldType) fields {
+	return r.typedFields(r.Fields(node, what, names(types)...), types)
 }
 
-func (p *reading) typedFields(entries map[string]yamlfile.Entry, types []fieldType) fields {
+func (r *reading) typedFields(entries map[string]yamlfile.Entry, types []fieldType) fields {
 	read := fields{}
 	for _, t := range types {
 		if e, ok := entries[t.name]; ok {
-			read[t.name] = p.typed(e, t.kind, t.unit)
-			p.measures(read[t.name], t.unit)
+			read[t.name] = r.typed(e, t.kind, t.unit)
+			r.measures(read[t.name], t.unit)
 		}
 	}
 	return read

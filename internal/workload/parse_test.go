@@ -39,7 +39,7 @@ func TestBind(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	w, params, err := d.Bind(map[string]string{"reads": "75", "time": "1500ms"})
+	l, params, err := d.Bind(map[string]string{"reads": "75", "time": "1500ms"})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -52,13 +52,13 @@ func TestBind(t *testing.T) {
 			{Name: "mix", Mix: []load.Share{{Op: sample.OpGet, Weight: 0.75}, {Op: sample.OpSet, Weight: 0.25}}, For: 1500 * time.Millisecond},
 		},
 	}
-	if diff := cmp.Diff(want, w); diff != "" {
+	if diff := cmp.Diff(want, l); diff != "" {
 		t.Error(diff)
 	}
 	if diff := cmp.Diff(map[string]string{"reads": "75", "time": "1.5s"}, params); diff != "" {
 		t.Error(diff)
 	}
-	if err := w.Validate(); err != nil {
+	if err := l.Validate(); err != nil {
 		t.Error(err)
 	}
 	all, _, err := d.Bind(map[string]string{"reads": "100"})
@@ -99,14 +99,14 @@ func TestBindKeysAndValues(t *testing.T) {
 	}
 	for name, c := range cases {
 		t.Run(name, func(t *testing.T) {
-			w, _, err := parsed(t, before+c.source+after).Bind(c.params)
+			l, _, err := parsed(t, before+c.source+after).Bind(c.params)
 			if err != nil {
 				t.Fatal(err)
 			}
-			if diff := cmp.Diff(c.keys, w.Keys); diff != "" {
+			if diff := cmp.Diff(c.keys, l.Keys); diff != "" {
 				t.Error(diff)
 			}
-			if diff := cmp.Diff(c.values, w.Values); diff != "" {
+			if diff := cmp.Diff(c.values, l.Values); diff != "" {
 				t.Error(diff)
 			}
 		})

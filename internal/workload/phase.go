@@ -40,55 +40,55 @@ var phaseFields = slices.Concat([]fieldType{
 // endFields are the fields that end a phase, other than "fill".
 var endFields = []string{"for", "ops", "total-ops"}
 
-func (p *reading) readPhases(phases yamlfile.Entry) {
-	items := p.Items(phases)
+func (r *reading) readPhases(phases yamlfile.Entry) {
+	items := r.Items(phases)
 	switch {
 	case len(items) == 0:
-		p.Fail(phases.At, "`phases` is empty: add at least one measured phase")
+		r.Fail(phases.At, "`phases` is empty: add at least one measured phase")
 	case len(items) > load.MaxPhases:
-		p.Fail(phases.At, "too many phases: %d (the maximum is %d)", len(items), load.MaxPhases)
+		r.Fail(phases.At, "too many phases: %d (the maximum is %d)", len(items), load.MaxPhases)
 	}
 	for i, item := range items {
-		if !p.Try(func() { p.phases = append(p.phases, p.readPhase(i+1, item.Value)) }) {
-			p.partial = true
+		if !r.Try(func() { r.phases = append(r.phases, r.readPhase(i+1, item.Value)) }) {
+			r.partial = true
 		}
 	}
-	if !p.partial && !slices.ContainsFunc(p.phases, func(phase phaseDefinition) bool { return !phase.warmup }) {
-		p.Report(phases.At, "all phases are warm-up: add at least one measured phase")
+	if !r.partial && !slices.ContainsFunc(r.phases, func(phase phaseDefinition) bool { return !phase.warmup }) {
+		r.Report(phases.At, "all phases are warm-up: add at least one measured phase")
 	}
 }
 
-func (p *reading) readPhase(number int, node yamlfile.Node) phaseDefinition {
-	phase := phaseDefinition{place: p.At(node), name: strconv.Itoa(number)} // errors call a phase without a name by its number
+func (r *reading) readPhase(number int, node yamlfile.Node) phaseDefinition {
+	phase := phaseDefinition{place: r.At(node), name: strconv.Itoa(number)} // errors call a phase without a name by its number
 	known := append([]string{"name", "warmup", "mix", "fill", "bulk", "optional", "native", "faults", "groups"}, names(phaseFields)...)
-	entries := p.Fields(node, "a phase", known...)
+	entries := r.Fields(node, "a phase", known...)
 	if _, ok := entries["name"]; !ok {
-		p.Report(phase.place, "the phase needs a name")
+		r.Report(phase.place, "the phase needs a name")
 	}
-	p.Field(entries, "name", func(e yamlfile.Entry) { phase.name = p.name(e) })
-	if slices.ContainsFunc(p.phases, func(other phaseDefinition) bool { return other.name == phase.name }) {
-		p.Report(phase.place, "duplicate phase name %s", phase.name)
+	r.Field(entries, "name", func(e yamlfile.Entry) { phase.name = r.name(e) })
+	if slices.ContainsFunc(r.phases, func(other phaseDefinition) bool { return other.name == phase.name }) {
+		r.Report(phase.place, "duplicate phase name %s", phase.name)
 	}
-	p.Field(entries, "warmup", func(e yamlfile.Entry) { phase.warmup = p.Boolean(e) })
+	r.Field(entries, "warmup", func(e yamlfile.Entry) { phase.warmup = r.Boolean(e) })
 	if _, ok := entries["groups"]; ok {
-		p.readGroups(&phase, entries)
+		r.readGroups(&phase, entries)
 	} else {
-		p.readMix(&phase, "phase", entries)
+		r.readMix(&phase, "phase", entries)
 	}
-	phase.fields = p.typedFields(entries, phaseFields)
-	p.readPace(phase.fields)
-	p.Field(entries, "native", func(e yamlfile.Entry) {
-		phase.native = p.Boolean(e)
+	phase.fields = r.typedFields(entries, phaseFields)
+	r.readPace(phase.fields)
+	r.Field(entries, "native", func(e yamlfile.Entry) {
+		phase.native = r.Boolean(e)
 		if !phase.has(func(own phaseDefinition) bool {
 			return own.mixUnread || slices.ContainsFunc(own.mix, func(s shareDefinition) bool { return contends(s.op) || s.op.TakesOver() })
 		}) {
-			p.Fail(e.At, "phase %s: `native` needs lock or election in the mix", phase.name)
+			r.Fail(e.At, "phase %s: `native` needs lock or election in the mix", phase.name)
 		}
 	})
-	p.Field(entries, "bulk", func(e yamlfile.Entry) { phase.bulk = p.Boolean(e) })
-	p.Field(entries, "optional", func(e yamlfile.Entry) { phase.optional = p.Boolean(e) })
-	p.Field(entries, "faults", func(e yamlfile.Entry) { phase.faults = p.readFaults(e) })
-	phase.endUnread = !p.Field(entries, "fill", func(e yamlfile.Entry) { phase.fill = p.Boolean(e) }) || !p.Try(func() { p.oneEnd(phase) })
+	r.Field(entries, "bulk", func(e yamlfile.Entry) { phase.bulk = r.Boolean(e) })
+	r.Field(entries, "optional", func(e yamlfile.Entry) { phase.optional = r.Boolean(e) })
+	r.Field(entries, "faults", func(e yamlfile.Entry) { phase.faults = r.readFaults(e) })
+	phase.endUnread = !r.Field(entries, "fill", func(e yamlfile.Entry) { phase.fill = r.Boolean(e) }) || !r.Try(func() { r.oneEnd(phase) })
 	return phase
 }
 
@@ -97,7 +97,7 @@ func (p *reading) readPhase(number int, node yamlfile.Node) phaseDefinition {
 func contends(op sample.Op) bool { return op == sample.OpLock || op == sample.OpElection }
 
 // oneEnd checks that a phase has exactly one of the endFields and "fill".
-func (p *reading) oneEnd(phase phaseDefinition) {
+func (r *reading) oneEnd(phase phaseDefinition) {
 	var ends []string
 	for _, name := range endFields {
 		if phase.fields[name].given {
@@ -109,9 +109,9 @@ func (p *reading) oneEnd(phase phaseDefinition) {
 	}
 	switch {
 	case len(ends) == 0:
-		p.Fail(phase.place, "phase %s can never end: set `for` (a duration), `ops` (operations per thread) or `fill: true`", phase.name)
+		r.Fail(phase.place, "phase %s can never end: set `for` (a duration), `ops` (operations per thread) or `fill: true`", phase.name)
 	case len(ends) > 1:
-		p.Fail(phase.place, "phase %s has %s: set only one of these fields", phase.name, strings.Join(ends, " and "))
+		r.Fail(phase.place, "phase %s has %s: set only one of these fields", phase.name, strings.Join(ends, " and "))
 	}
 }
 

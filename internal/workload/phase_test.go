@@ -129,15 +129,15 @@ func TestBindPhase(t *testing.T) {
 	}
 	for name, c := range cases {
 		t.Run(name, func(t *testing.T) {
-			w, _, err := parsed(t, withPhase(together, c.phase)).Bind(nil)
+			l, _, err := parsed(t, withPhase(together, c.phase)).Bind(nil)
 			if err != nil {
 				t.Fatal(err)
 			}
 			c.want.Name = "p"
-			if diff := cmp.Diff(c.want, w.Phases[0]); diff != "" {
+			if diff := cmp.Diff(c.want, l.Phases[0]); diff != "" {
 				t.Error(diff)
 			}
-			if err := w.Validate(); err != nil {
+			if err := l.Validate(); err != nil {
 				t.Error(err)
 			}
 		})

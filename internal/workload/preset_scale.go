@@ -29,27 +29,27 @@ type scale struct {
 }
 
 // readScale reads the fields `scale`, `max` and `fractional` of a parameter. It returns nil if there are none.
-func (p *reading) readScale(fields map[string]yamlfile.Entry, all presets) *scale {
+func (r *reading) readScale(fields map[string]yamlfile.Entry, all presets) *scale {
 	e, scaled := fields["scale"]
 	most, limited := fields["max"]
 	if !scaled {
 		for _, name := range []string{"max", "fractional"} {
 			if e, given := fields[name]; given {
-				p.Fail(e.At, "`%s` needs `scale`: add it, or remove `%[1]s`", name)
+				r.Fail(e.At, "`%s` needs `scale`: add it, or remove `%[1]s`", name)
 			}
 		}
 		return nil
 	}
-	setting := p.scalar(e)
+	setting := r.scalar(e)
 	if !all.has(setting.text) {
-		p.Fail(setting.place, "scale: the parameter has no `presets` that set %q", setting.text)
+		r.Fail(setting.place, "scale: the parameter has no `presets` that set %q", setting.text)
 	}
 	s := &scale{Setting: setting.text, Max: load.Limits.Count.Max, whole: map[string]bool{}}
 	if limited {
-		s.Max = int64(p.Whole(most, 1, uint64(s.Max)))
+		s.Max = int64(r.Whole(most, 1, uint64(s.Max)))
 	}
 	if e, given := fields["fractional"]; given {
-		s.Fractional = p.Boolean(e)
+		s.Fractional = r.Boolean(e)
 	}
 	numbers := map[string]map[string]float64{}
 	s.names = slices.Sorted(maps.Keys(all))
@@ -58,18 +58,18 @@ func (p *reading) readScale(fields map[string]yamlfile.Entry, all presets) *scal
 		for _, name := range slices.Sorted(maps.Keys(all[preset])) {
 			x, ok := finite(all[preset][name])
 			if !ok {
-				p.Fail(setting.place, "scale: preset %s has %s: %s, but only plain numbers can be scaled", preset, name, all[preset][name])
+				r.Fail(setting.place, "scale: preset %s has %s: %s, but only plain numbers can be scaled", preset, name, all[preset][name])
 			}
 			numbers[preset][name] = x
 		}
 		if _, ok := s.number(all[preset][s.Setting]); !ok {
-			p.Fail(setting.place, "scale: preset %s needs a whole number from 1 to %d in %s", preset, s.Max, s.Setting)
+			r.Fail(setting.place, "scale: preset %s needs a whole number from 1 to %d in %s", preset, s.Max, s.Setting)
 		}
 	}
 	slices.SortStableFunc(s.names, func(a, b string) int { return cmp.Compare(numbers[a][s.Setting], numbers[b][s.Setting]) })
 	for i, preset := range s.names {
 		if i > 0 && numbers[preset][s.Setting] == s.values[i-1][s.Setting] {
-			p.Fail(setting.place, "scale: presets %s and %s have the same %s", s.names[i-1], preset, s.Setting)
+			r.Fail(setting.place, "scale: presets %s and %s have the same %s", s.names[i-1], preset, s.Setting)
 		}
 		s.values = append(s.values, numbers[preset])
 	}

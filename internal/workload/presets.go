@@ -13,15 +13,15 @@ import (
 // $parameter.setting. All presets have the same settings.
 type presets map[string]map[string]string
 
-func (p *reading) readPresets(table yamlfile.Entry) presets {
+func (r *reading) readPresets(table yamlfile.Entry) presets {
 	all := presets{}
 	var first []string
-	for _, preset := range p.Entries(table.Value, "presets") {
+	for _, preset := range r.Entries(table.Value, "presets") {
 		settings := map[string]string{}
-		for _, e := range p.Entries(preset.Value, "preset "+preset.Name) {
-			text := p.scalar(e).text
+		for _, e := range r.Entries(preset.Value, "preset "+preset.Name) {
+			text := r.scalar(e).text
 			if !namePattern.MatchString(e.Name) || strings.HasPrefix(text, "$") {
-				p.Fail(e.At, "setting %q needs a name of lower-case letters, digits and hyphens, and a literal value", e.Name)
+				r.Fail(e.At, "setting %q needs a name of lower-case letters, digits and hyphens, and a literal value", e.Name)
 			}
 			settings[e.Name], _ = typeOf(text).canonical(text) // typeOf has chosen a type that accepts it
 		}
@@ -31,14 +31,14 @@ func (p *reading) readPresets(table yamlfile.Entry) presets {
 		}
 		switch {
 		case !namePattern.MatchString(preset.Name) || len(names) == 0:
-			p.Fail(preset.At, "preset %q needs a name of lower-case letters, digits and hyphens, and at least one setting", preset.Name)
+			r.Fail(preset.At, "preset %q needs a name of lower-case letters, digits and hyphens, and at least one setting", preset.Name)
 		case !slices.Equal(names, first):
-			p.Fail(preset.At, "preset %s must have the same settings as the first preset: %s", preset.Name, strings.Join(first, ", "))
+			r.Fail(preset.At, "preset %s must have the same settings as the first preset: %s", preset.Name, strings.Join(first, ", "))
 		}
 		all[preset.Name] = settings
 	}
 	if len(all) == 0 {
-		p.Fail(table.At, "`presets` is empty: add a preset, such as small: {keys: 100}")
+		r.Fail(table.At, "`presets` is empty: add a preset, such as small: {keys: 100}")
 	}
 	return all
 }

@@ -15,24 +15,24 @@ var reference = regexp.MustCompile(`\$[a-z][a-z0-9-]*(\.[a-z][a-z0-9-]*)?`)
 
 // readRequire reads the workload's absolute targets, such as "p99<50ms". The targets are
 // parsed when the parameters are bound.
-func (p *reading) readRequire(e yamlfile.Entry) {
-	for _, item := range p.Items(e) {
+func (r *reading) readRequire(e yamlfile.Entry) {
+	for _, item := range r.Items(e) {
 		var f field
-		if !p.Try(func() { f = p.scalar(item) }) {
+		if !r.Try(func() { f = r.scalar(item) }) {
 			continue
 		}
 		for _, ref := range reference.FindAllString(f.text, -1) {
 			name := ref[1:]
-			p.checkReference("require", f, name)
-			if _, used := p.units[name]; !used {
-				p.measures(field{text: ref}, UnitNone)
+			r.checkReference("require", f, name)
+			if _, used := r.units[name]; !used {
+				r.measures(field{text: ref}, UnitNone)
 			}
 		}
-		p.typedTargets = append(p.typedTargets, f)
+		r.typedTargets = append(r.typedTargets, f)
 		if t, err := target.Parse(f.text); err == nil {
 			f.text = t.String() // so that spaces and aliases do not change the hash
 		}
-		p.require = append(p.require, f)
+		r.require = append(r.require, f)
 	}
 }
 

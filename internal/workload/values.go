@@ -26,52 +26,52 @@ var valueFields = []fieldType{
 	{"size", ParamInt, UnitBytes}, {"size-to", ParamInt, UnitBytes}, {"compressible", ParamFloat, UnitPercent},
 }
 
-func (p *reading) readValues(e yamlfile.Entry) (v valuesDefinition) {
-	entries := p.Fields(e.Value, "values", append(names(valueFields), "sizes")...)
-	v.fields = p.typedFields(entries, valueFields)
+func (r *reading) readValues(e yamlfile.Entry) (v valuesDefinition) {
+	entries := r.Fields(e.Value, "values", append(names(valueFields), "sizes")...)
+	v.fields = r.typedFields(entries, valueFields)
 	weighed, histogram := entries["sizes"]
 	if histogram {
 		v.sizesPlace = weighed.At
-		before := p.Errors()
-		if p.Try(func() { v.sizes = p.readSizes(weighed) }); p.Errors() > before {
-			p.unread[weighed.At] = true
+		before := r.Errors()
+		if r.Try(func() { v.sizes = r.readSizes(weighed) }); r.Errors() > before {
+			r.unread[weighed.At] = true
 		}
 	}
 	switch size, to := v.fields["size"], v.fields["size-to"]; {
 	case !size.given && !histogram:
-		p.Report(e.At, "`values` needs `size` (in bytes) or `sizes`, such as {100: 90, 1000: 10}")
-		v.fields["size"] = p.unreadField(e.At)
+		r.Report(e.At, "`values` needs `size` (in bytes) or `sizes`, such as {100: 90, 1000: 10}")
+		v.fields["size"] = r.unreadField(e.At)
 	case size.given && histogram:
-		p.reject(field{place: weighed.At}, "`size` and `sizes` cannot be combined: remove one")
+		r.reject(field{place: weighed.At}, "`size` and `sizes` cannot be combined: remove one")
 	case to.given && histogram:
-		p.reject(to, "`size-to` needs `size`: use `size` instead of `sizes`, or remove `size-to`")
+		r.reject(to, "`size-to` needs `size`: use `size` instead of `sizes`, or remove `size-to`")
 	}
 	return v
 }
 
 // readSizes reads a histogram of sizes, whose field names are numbers.
-func (p *reading) readSizes(e yamlfile.Entry) []sizeDefinition {
+func (r *reading) readSizes(e yamlfile.Entry) []sizeDefinition {
 	if !yamlfile.IsMapping(e.Value) {
-		p.Fail(p.At(e.Value), "`sizes` is %s: it should map sizes in bytes to weights, such as {100: 90, 1000: 10}", yamlfile.Describe(e.Value))
+		r.Fail(r.At(e.Value), "`sizes` is %s: it should map sizes in bytes to weights, such as {100: 90, 1000: 10}", yamlfile.Describe(e.Value))
 	}
-	entries := p.Entries(e.Value, "sizes")
+	entries := r.Entries(e.Value, "sizes")
 	if len(entries) == 0 || len(entries) > load.MaxSizes {
-		p.Fail(e.At, "`sizes` has %d entries: want 1 to %d", len(entries), load.MaxSizes)
+		r.Fail(e.At, "`sizes` has %d entries: want 1 to %d", len(entries), load.MaxSizes)
 	}
 	var histogram []sizeDefinition
 	for _, entry := range entries {
 		size, ok := input.Int64(UnitBytes.strip(entry.Name))
 		switch problem := load.Limits.Size.Refuse(size); {
 		case !ok:
-			p.Report(entry.At, "sizes: %q is not an integer number of bytes", entry.Name)
+			r.Report(entry.At, "sizes: %q is not an integer number of bytes", entry.Name)
 		case problem != "":
-			p.Report(entry.At, "sizes: %s", problem)
+			r.Report(entry.At, "sizes: %s", problem)
 		case slices.ContainsFunc(histogram, func(s sizeDefinition) bool { return s.size == int(size) }):
-			p.Report(entry.At, "`sizes` lists %d twice", size)
+			r.Report(entry.At, "`sizes` lists %d twice", size)
 		}
 		entry.Name = "the weight of " + entry.Name
-		weight := p.typed(entry, ParamFloat, UnitWeight)
-		p.measures(weight, UnitWeight)
+		weight := r.typed(entry, ParamFloat, UnitWeight)
+		r.measures(weight, UnitWeight)
 		histogram = append(histogram, sizeDefinition{int(size), weight})
 	}
 	slices.SortFunc(histogram, func(a, b sizeDefinition) int { return a.size - b.size })

@@ -27,11 +27,11 @@ func (s *session) queryOf(key []byte) *blockingQuery {
 	return &blockingQuery{connection: &s.waits, path: "/v1/kv" + string(key) + "?" + s.store.reads}
 }
 
-func (s *session) await(ctx context.Context, v *blockingQuery, seen func([]entry) bool) error {
+func (s *session) await(ctx context.Context, q *blockingQuery, seen func([]entry) bool) error {
 	waiting, cancel := s.sessionContext(ctx)
 	defer cancel()
 	for waiting.Err() == nil {
-		entries, err := v.next(waiting)
+		entries, err := q.next(waiting)
 		switch {
 		case err == nil && seen(entries):
 			return nil
@@ -39,7 +39,7 @@ func (s *session) await(ctx context.Context, v *blockingQuery, seen func([]entry
 		case waiting.Err() == nil && !errors.Is(err, driver.ErrUnavailable):
 			return err
 		default:
-			v.index = 0
+			q.index = 0
 			pause(waiting, driver.ReconnectPause)
 		}
 	}

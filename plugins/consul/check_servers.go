@@ -49,19 +49,19 @@ func (s *store) checkReady(ctx context.Context) error {
 func (s *store) checkEndpoint(ctx context.Context, number int) error {
 	ctx, cancel := context.WithTimeout(ctx, readyTimeout)
 	defer cancel()
-	a, err := s.only(number).once(ctx, http.MethodGet, s.probePath()+"?consistent")
+	r, err := s.only(number).once(ctx, http.MethodGet, s.probePath()+"?consistent")
 	var classed *driver.Error
 	if errors.As(err, &classed) {
 		err = classed.Err
 	}
 	switch text := fmt.Sprint(err); {
-	case a.overLimit():
+	case r.overLimit():
 		err = fmt.Errorf("the agent has reached its limit %s", limitSetting)
-	case a.status == http.StatusForbidden:
+	case r.status == http.StatusForbidden:
 		err = driver.Refused(fmt.Errorf("%w: see the option consul.credentials", err))
 	case strings.Contains(text, "x509:"), strings.Contains(text, "tls: "), strings.Contains(text, "HTTPS server"):
 		err = driver.Refused(fmt.Errorf("%w: %s", err, clustertls.Advice(name, text)))
-	case strings.Contains(text, "malformed HTTP"), err == nil && a.index == 0, a.status != 0 && classed != nil && classed.Class == driver.Other:
+	case strings.Contains(text, "malformed HTTP"), err == nil && r.index == 0, r.status != 0 && classed != nil && classed.Class == driver.Other:
 		err = driver.Refused(errors.New("the server does not speak Consul's HTTP API: use the HTTP port of a Consul agent"))
 	case connlimit.HungUp(err):
 		err = errConnectionClosed
@@ -144,20 +144,20 @@ var ttlRange = regexp.MustCompile(`must be between \[([^=]+)=`)
 // error shows whether the token may create sessions and what the minimum TTL is. This
 // check does not need the agent:read permission.
 func (s *store) checkSessions(ctx context.Context, g *driver.Guarantees) error {
-	l := s.newConnection()
-	defer l.close()
-	a, err := l.sendContext(ctx, http.MethodPut, "/v1/session/create", fmt.Appendf(nil, `{"TTL": %q}`, 2*maxTTL))
-	if a.status == http.StatusForbidden {
+	c := s.newConnection()
+	defer c.close()
+	r, err := c.sendContext(ctx, http.MethodPut, "/v1/session/create", fmt.Appendf(nil, `{"TTL": %q}`, 2*maxTTL))
+	if r.status == http.StatusForbidden {
 		g.Lacks = append(g.Lacks, driver.CapabilityCreateEphemeral, driver.CapabilityEphemeralSequential, driver.CapabilityAbandon,
 			driver.CapabilityNativeLock, driver.CapabilityNativeElection)
 		g.Notes = append(g.Notes, "no ephemeral keys or locks: the token does not have session:write")
 		return nil
 	}
-	if a.status == 0 {
+	if r.status == 0 {
 		return fmt.Errorf("check the permission to create sessions: %w", err)
 	}
 	minimum := minTTL
-	if found := ttlRange.FindSubmatch(a.body); found != nil {
+	if found := ttlRange.FindSubmatch(r.body); found != nil {
 		if granted, err := time.ParseDuration(string(found[1])); err == nil {
 			minimum = granted
 		}
@@ -211,12 +211,12 @@ type agent struct {
 
 // get reads a JSON document.
 func (s *store) get(ctx context.Context, path string, into any) error {
-	a, err := s.once(ctx, http.MethodGet, path)
+	r, err := s.once(ctx, http.MethodGet, path)
 	if err != nil {
 		return err
 	}
-	if a.status != http.StatusOK {
-		return a
+	if r.status != http.StatusOK {
+		return r
 	}
-	return json.Unmarshal(a.body, into)
+	return json.Unmarshal(r.body, into)
 }

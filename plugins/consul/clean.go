@@ -23,9 +23,9 @@ func (s *store) Clean(ctx context.Context, prefix []byte) error {
 	send := func(method, path string) error {
 		ctx, cancel := context.WithTimeout(ctx, timeout)
 		defer cancel()
-		a, err := c.sendContext(ctx, method, path, nil)
-		if err == nil && a.status != http.StatusOK {
-			return a
+		r, err := c.sendContext(ctx, method, path, nil)
+		if err == nil && r.status != http.StatusOK {
+			return r
 		}
 		return err
 	}

@@ -108,11 +108,11 @@ func TestInspectionThroughAClientAgent(t *testing.T) {
 	defer c.close()
 	send := func(method, path, body string) []byte {
 		t.Helper()
-		a, err := c.send(t.Context(), method, path, []byte(body))
+		r, err := c.send(t.Context(), method, path, []byte(body))
 		if err != nil {
 			t.Fatal(err)
 		}
-		return a.body
+		return r.body
 	}
 	for _, key := range []string{"other", "team", "team/", "team/bench-2/a", "team/bench/notes", "team/bench/old/a"} {
 		send(http.MethodPut, "/v1/kv/"+key, "foreign")

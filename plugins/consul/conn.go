@@ -79,40 +79,40 @@ func (c *connection) send(ctx context.Context, method, path string, body []byte)
 	if response.Close {
 		c.close()
 	}
-	a := reply{status: response.StatusCode, body: c.body.Bytes()}
-	a.index, _ = strconv.ParseUint(response.Header.Get("X-Consul-Index"), 10, 64) // 0 if the header is absent
+	r := reply{status: response.StatusCode, body: c.body.Bytes()}
+	r.index, _ = strconv.ParseUint(response.Header.Get("X-Consul-Index"), 10, 64) // 0 if the header is absent
 	switch {
-	case a.overLimit():
+	case r.overLimit():
 		c.store.Tell(driver.SessionRefused, c.host, limitSetting)
 	case c.unused:
 		c.store.agents.Answered(c.host)
 	}
 	c.unused = false
-	return a, a.statusError()
+	return r, r.statusError()
 }
 
 // statusError returns a classified error if the status is an unexpected one.
-func (a reply) statusError() error {
+func (r reply) statusError() error {
 	switch {
-	case a.status == http.StatusOK, a.status == http.StatusNotFound, a.status == http.StatusConflict:
+	case r.status == http.StatusOK, r.status == http.StatusNotFound, r.status == http.StatusConflict:
 		return nil
-	case bytes.Contains(a.body, []byte("no space left on device")), bytes.Contains(a.body, []byte("disk quota exceeded")):
+	case bytes.Contains(r.body, []byte("no space left on device")), bytes.Contains(r.body, []byte("disk quota exceeded")):
 		// The leader could not append to its log, and steps down. The outcome of the write is unknown.
-		return driver.Classed(driver.Unavailable, fmt.Errorf("%w: %w", driver.ErrNoSpace, a))
-	case a.status >= http.StatusInternalServerError, a.status == http.StatusTooManyRequests: // for example, there is no leader
-		return driver.Classed(driver.Unavailable, a)
+		return driver.Classed(driver.Unavailable, fmt.Errorf("%w: %w", driver.ErrNoSpace, r))
+	case r.status >= http.StatusInternalServerError, r.status == http.StatusTooManyRequests: // for example, there is no leader
+		return driver.Classed(driver.Unavailable, r)
 	}
-	return driver.Classed(driver.Other, a)
+	return driver.Classed(driver.Other, r)
 }
 
-func (a reply) Error() string {
-	return fmt.Sprintf("the agent returned status %d: %s", a.status, bytes.TrimSpace(a.body))
+func (r reply) Error() string {
+	return fmt.Sprintf("the agent returned status %d: %s", r.status, bytes.TrimSpace(r.body))
 }
 
 // hasStatus reports whether an error is a response with the given HTTP status.
 func hasStatus(err error, status int) bool {
-	a, ok := errors.AsType[reply](err)
-	return ok && a.status == status
+	r, ok := errors.AsType[reply](err)
+	return ok && r.status == status
 }
 
 // sendContext is like send, but aborts the request if ctx is cancelled.
@@ -122,14 +122,14 @@ func (c *connection) sendContext(ctx context.Context, method, path string, body 
 		c.abort(false)
 		close(aborted)
 	})
-	a, err := c.send(ctx, method, path, body)
+	r, err := c.send(ctx, method, path, body)
 	if !stop() {
 		<-aborted // otherwise the abort could hit the next request
 	}
 	if err != nil && ctx.Err() != nil {
-		return a, ctx.Err()
+		return r, ctx.Err()
 	}
-	return a, err
+	return r, err
 }
 
 // connect does nothing if the connection is open, and its session has not left the endpoint. Otherwise it
@@ -233,7 +233,7 @@ func (c *connection) poll(ctx context.Context, limit time.Duration, method, path
 	defer context.AfterFunc(c.route.current.Load().ctx, giveUp)()
 	within, stop := context.WithTimeout(needed, limit)
 	defer stop()
-	a, err := c.sendContext(within, method, path, nil)
+	r, err := c.sendContext(within, method, path, nil)
 	switch {
 	case err == nil:
 	case ctx.Err() != nil:
@@ -241,7 +241,7 @@ func (c *connection) poll(ctx context.Context, limit time.Duration, method, path
 	case within.Err() != nil:
 		err = driver.Classed(driver.Unavailable, err)
 	}
-	return a, err
+	return r, err
 }
 
 // dial connects to an endpoint of the form host:port, optionally prefixed with http:// or

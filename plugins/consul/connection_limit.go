@@ -31,8 +31,8 @@ func (s *store) ConnectionLimit(ctx context.Context) (driver.ConnectionLimit, er
 }
 
 // overLimit reports whether a reply refuses the connection. Older agents only close it, and rate limits have the same status.
-func (a reply) overLimit() bool {
-	return a.status == http.StatusTooManyRequests && bytes.Contains(a.body, []byte("too many concurrent connections"))
+func (r reply) overLimit() bool {
+	return r.status == http.StatusTooManyRequests && bytes.Contains(r.body, []byte("too many concurrent connections"))
 }
 
 func (s *store) checkRefusal(host string, err error) {

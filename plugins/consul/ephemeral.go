@@ -56,12 +56,12 @@ func (l *lease) acquire(ctx context.Context, key []byte) (string, error) {
 	// Without node checks, the Consul session outlives the agent that created it.
 	request := fmt.Appendf(nil, `{"Name": %q, "TTL": %q, "Behavior": %q, "LockDelay": %q, "NodeChecks": []}`,
 		run, ttl(s.store.setup), l.behavior, l.lockDelay)
-	a, err := s.send(ctx, http.MethodPut, "/v1/session/create", request)
+	r, err := s.send(ctx, http.MethodPut, "/v1/session/create", request)
 	if err != nil {
 		return "", err
 	}
 	var created struct{ ID string }
-	if err := json.Unmarshal(a.body, &created); err != nil {
+	if err := json.Unmarshal(r.body, &created); err != nil {
 		return "", err
 	}
 	l.id = created.ID
@@ -79,13 +79,13 @@ func (l *lease) keep(ctx context.Context, id string) {
 	for ctx.Err() == nil {
 		s.renewal.Lock()
 		// If a node does not respond, enough time must remain to renew on another node.
-		a, err := s.renewals.poll(ctx, every, http.MethodPut, "/v1/session/renew/"+id)
+		r, err := s.renewals.poll(ctx, every, http.MethodPut, "/v1/session/renew/"+id)
 		host := s.renewals.host
 		s.renewal.Unlock()
 		switch {
 		case err != nil:
 			pause(ctx, driver.ReconnectPause)
-		case a.status == http.StatusNotFound:
+		case r.status == http.StatusNotFound:
 			l.expire(id, host)
 			return
 		default:

@@ -29,15 +29,15 @@ func leastPrivilege(t *testing.T, admin driver.Setup) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	l := s.newConnection()
-	defer l.close()
+	c := s.newConnection()
+	defer c.close()
 	send := func(method, path, body string) []byte {
 		t.Helper()
-		a, err := l.send(t.Context(), method, path, []byte(body))
+		r, err := c.send(t.Context(), method, path, []byte(body))
 		if err != nil {
 			t.Fatal(err)
 		}
-		return a.body
+		return r.body
 	}
 	with := func(policy, rules string) driver.Setup {
 		t.Helper()

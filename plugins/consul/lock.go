@@ -54,11 +54,11 @@ func (s *session) Lock(ctx context.Context, prefix []byte) (int64, error) {
 
 // readLock returns the zero entry for a lock that was never held. The next blocking query waits for a later state.
 func (s *session) readLock(ctx context.Context, key *blockingQuery) (entry, error) {
-	a, err := s.send(ctx, http.MethodGet, key.path, nil)
+	r, err := s.send(ctx, http.MethodGet, key.path, nil)
 	if err != nil {
 		return entry{}, err
 	}
-	entries, err := key.decode(a)
+	entries, err := key.decode(r)
 	return firstOf(entries), err
 }
 
@@ -88,11 +88,11 @@ func (s *session) tryLock(ctx context.Context, prefix []byte, id string) (bool, 
 
 // writeLock sends an `acquire` or a `release`, and reports whether it took effect.
 func (s *session) writeLock(ctx context.Context, prefix []byte, verb, id string) (bool, error) {
-	a, err := s.send(ctx, http.MethodPut, lockPath(prefix)+verb+"="+id, nil)
+	r, err := s.send(ctx, http.MethodPut, lockPath(prefix)+verb+"="+id, nil)
 	switch {
 	case err == nil:
-		return bytes.HasPrefix(a.body, []byte("true")), nil
-	case bytes.Contains(a.body, []byte("invalid session")):
+		return bytes.HasPrefix(r.body, []byte("true")), nil
+	case bytes.Contains(r.body, []byte("invalid session")):
 		s.lockLease.expire(id, s.connection.host)
 	default:
 		s.lockInDoubt = true

@@ -14,9 +14,9 @@ func (consul) Snapshot(ctx context.Context, setup driver.Setup, endpoint string)
 	if err != nil {
 		return err
 	}
-	a, err := s.once(ctx, http.MethodGet, "/v1/snapshot?stale")
-	if err == nil && a.status != http.StatusOK {
-		return a
+	r, err := s.once(ctx, http.MethodGet, "/v1/snapshot?stale")
+	if err == nil && r.status != http.StatusOK {
+		return r
 	}
 	return err
 }

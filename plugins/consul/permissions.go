@@ -8,13 +8,13 @@ import (
 
 // CheckAccess checks for write permission with a write whose condition is never true.
 func (s *store) CheckAccess(ctx context.Context) error {
-	a, err := s.once(ctx, http.MethodPut, s.probePath()+"?cas=1")
-	if a.status == http.StatusForbidden {
+	r, err := s.once(ctx, http.MethodPut, s.probePath()+"?cas=1")
+	if r.status == http.StatusForbidden {
 		return fmt.Errorf("the token of consul.credentials may not write below %s: it needs key_prefix %q { policy = \"write\" }",
 			s.setup.Root(), s.setup.Root()[1:]+"/")
 	}
-	if err == nil && a.status != http.StatusOK {
-		return a
+	if err == nil && r.status != http.StatusOK {
+		return r
 	}
 	return err
 }

@@ -40,14 +40,14 @@ func (s *session) ifVersion(ctx context.Context, key []byte, write step) (int64,
 		if version, err = s.transact(ctx, present(key), write); !errors.Is(err, driver.ErrConflict) {
 			return err
 		}
-		a, err := s.connection.send(ctx, http.MethodGet, "/v1/kv"+string(key)+"?raw&consistent", nil)
+		r, err := s.connection.send(ctx, http.MethodGet, "/v1/kv"+string(key)+"?raw&consistent", nil)
 		switch {
 		case err != nil:
 			return err
-		case a.status == http.StatusNotFound:
+		case r.status == http.StatusNotFound:
 			return driver.ErrNotFound
 		}
-		version = a.index
+		version = r.index
 		return driver.ErrConflict
 	})
 	return int64(version), err

@@ -42,12 +42,12 @@ func (s *session) createSequential(ctx context.Context, prefix []byte, write fun
 		seen, known := s.sequences[string(prefix)]
 		for {
 			if !known {
-				a, err := s.connection.send(ctx, http.MethodGet, "/v1/kv"+string(counter)+"?raw", nil)
+				r, err := s.connection.send(ctx, http.MethodGet, "/v1/kv"+string(counter)+"?raw", nil)
 				if err != nil {
 					return err
 				}
-				if seen = 0; a.status == http.StatusOK {
-					seen = a.index
+				if seen = 0; r.status == http.StatusOK {
+					seen = r.index
 				}
 			}
 			key = fmt.Appendf(key[:0], "%s%010d", prefix, seen)

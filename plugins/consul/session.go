@@ -62,12 +62,12 @@ func (s *session) do(ctx context.Context, operation func(context.Context) error)
 }
 
 // send executes an operation that consists of one request.
-func (s *session) send(ctx context.Context, method, path string, body []byte) (a reply, err error) {
+func (s *session) send(ctx context.Context, method, path string, body []byte) (r reply, err error) {
 	err = s.do(ctx, func(ctx context.Context) error {
-		a, err = s.connection.send(ctx, method, path, body)
+		r, err = s.connection.send(ctx, method, path, body)
 		return err
 	})
-	return a, err
+	return r, err
 }
 
 // nonce returns a random number to store in a key's flags, so that every write changes the
@@ -77,8 +77,8 @@ func nonce() uint64 { return rand.Uint64N(1 << 53) }
 
 // write puts a value under an optional condition, and reports whether it was written.
 func (s *session) write(ctx context.Context, key, value []byte, condition string) (bool, error) {
-	a, err := s.send(ctx, http.MethodPut, "/v1/kv"+string(key)+"?flags="+strconv.FormatUint(nonce(), 10)+condition, value)
-	return !bytes.HasPrefix(a.body, []byte("false")), err
+	r, err := s.send(ctx, http.MethodPut, "/v1/kv"+string(key)+"?flags="+strconv.FormatUint(nonce(), 10)+condition, value)
+	return !bytes.HasPrefix(r.body, []byte("false")), err
 }
 
 // Create writes a key if it does not exist.
@@ -104,23 +104,23 @@ func (s *session) Get(ctx context.Context, key []byte) ([]byte, error) {
 
 // GetVersion returns the key's value, and its modify index as the version.
 func (s *session) GetVersion(ctx context.Context, key []byte) ([]byte, int64, error) {
-	a, err := s.send(ctx, http.MethodGet, "/v1/kv"+string(key)+"?raw&"+s.store.reads, nil)
+	r, err := s.send(ctx, http.MethodGet, "/v1/kv"+string(key)+"?raw&"+s.store.reads, nil)
 	switch {
 	case err != nil:
 		return nil, 0, err
-	case a.status == http.StatusNotFound:
+	case r.status == http.StatusNotFound:
 		return nil, 0, driver.ErrNotFound
 	}
-	return a.body, int64(a.index), nil //nolint:gosec // a Raft index fits in 63 bits
+	return r.body, int64(r.index), nil //nolint:gosec // a Raft index fits in 63 bits
 }
 
 // List returns the keys below prefix, without fetching their values.
 func (s *session) List(ctx context.Context, prefix []byte) (keys []string, err error) {
-	a, err := s.send(ctx, http.MethodGet, "/v1/kv"+string(prefix)+"?keys&"+s.store.reads, nil)
-	if err != nil || a.status == http.StatusNotFound {
+	r, err := s.send(ctx, http.MethodGet, "/v1/kv"+string(prefix)+"?keys&"+s.store.reads, nil)
+	if err != nil || r.status == http.StatusNotFound {
 		return nil, err
 	}
-	err = json.Unmarshal(a.body, &keys)
+	err = json.Unmarshal(r.body, &keys)
 	for i := range keys {
 		keys[i] = "/" + keys[i]
 	}

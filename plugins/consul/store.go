@@ -58,9 +58,9 @@ func (consul) Open(ctx context.Context, setup driver.Setup) (driver.Store, error
 
 // once sends a single request over a new connection.
 func (s *store) once(ctx context.Context, method, path string) (reply, error) {
-	l := s.newConnection()
-	defer l.close()
-	return l.sendContext(ctx, method, path, nil)
+	c := s.newConnection()
+	defer c.close()
+	return c.sendContext(ctx, method, path, nil)
 }
 
 // Version returns the versions of the agents at the endpoints, or "" if the token may not read them.

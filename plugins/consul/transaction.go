@@ -51,7 +51,7 @@ func (s *session) transact(ctx context.Context, steps ...step) (uint64, error) {
 	if err != nil {
 		return 0, err
 	}
-	a, err := s.connection.send(ctx, http.MethodPut, "/v1/txn", request)
+	r, err := s.connection.send(ctx, http.MethodPut, "/v1/txn", request)
 	if err != nil {
 		return 0, err
 	}
@@ -59,7 +59,7 @@ func (s *session) transact(ctx context.Context, steps ...step) (uint64, error) {
 		Results []struct{ KV struct{ ModifyIndex uint64 } }
 		Errors  []struct{ What string }
 	}
-	if err := json.Unmarshal(a.body, &result); err != nil {
+	if err := json.Unmarshal(r.body, &result); err != nil {
 		return 0, err
 	}
 	if len(result.Errors) > 0 {

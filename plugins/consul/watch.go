@@ -34,42 +34,42 @@ type blockingQuery struct {
 // next blocks until something has changed since the previous call, and returns all current
 // entries. It may also return without a change, because the query has a time limit. That
 // limit distinguishes an unresponsive agent from an idle agent.
-func (v *blockingQuery) next(ctx context.Context) ([]entry, error) {
-	limit := v.connection.store.setup.Timeout
+func (q *blockingQuery) next(ctx context.Context) ([]entry, error) {
+	limit := q.connection.store.setup.Timeout
 	wait := max(limit, time.Second)
-	if v.index > 0 { // otherwise the query does not block
+	if q.index > 0 { // otherwise the query does not block
 		limit += wait + wait/16 // Consul adds up to wait/16 of jitter
 	}
-	a, err := v.connection.poll(ctx, limit, http.MethodGet, fmt.Sprintf("%s&wait=%dms&index=%d", v.path, wait.Milliseconds(), v.index))
+	r, err := q.connection.poll(ctx, limit, http.MethodGet, fmt.Sprintf("%s&wait=%dms&index=%d", q.path, wait.Milliseconds(), q.index))
 	if err != nil {
 		return nil, err
 	}
-	return v.decode(a)
+	return q.decode(r)
 }
 
 // decode returns the entries of a response, and notes its index.
-func (v *blockingQuery) decode(a reply) (entries []entry, err error) {
-	if a.index < v.index { // the index went backwards, as after a restore, so start over
-		a.index = 0
+func (q *blockingQuery) decode(r reply) (entries []entry, err error) {
+	if r.index < q.index { // the index went backwards, as after a restore, so start over
+		r.index = 0
 	}
-	v.index = a.index
-	if a.status == http.StatusNotFound {
+	q.index = r.index
+	if r.status == http.StatusNotFound {
 		return nil, nil
 	}
-	return entries, json.Unmarshal(a.body, &entries)
+	return entries, json.Unmarshal(r.body, &entries)
 }
 
 // Watch reports the differences between successive results of a blocking query. It always
 // queries the leader, whatever the read consistency, so that results never go back in
 // time.
 func (s *session) Watch(ctx context.Context, prefix []byte) (<-chan driver.WatchEvent, error) {
-	v := blockingQuery{connection: &connection{store: s.store, route: s.connection.route}, path: "/v1/kv" + string(prefix) + "?recurse"}
-	entries, err := v.next(ctx)
+	q := blockingQuery{connection: &connection{store: s.store, route: s.connection.route}, path: "/v1/kv" + string(prefix) + "?recurse"}
+	entries, err := q.next(ctx)
 	if errors.Is(err, context.DeadlineExceeded) {
 		err = driver.ErrTimeout
 	}
 	if err != nil {
-		v.connection.close()
+		q.connection.close()
 		return nil, err
 	}
 	known, _ := changes(nil, entries)
@@ -77,10 +77,10 @@ func (s *session) Watch(ctx context.Context, prefix []byte) (<-chan driver.Watch
 	events := make(chan driver.WatchEvent, watchBuffer)
 	go func() {
 		defer close(events)
-		defer v.connection.close()
+		defer q.connection.close()
 		defer leave()
 		for ctx.Err() == nil {
-			entries, err := v.next(ctx)
+			entries, err := q.next(ctx)
 			if err != nil {
 				pause(ctx, driver.ReconnectPause)
 				continue

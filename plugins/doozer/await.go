@@ -21,7 +21,7 @@ func (s *session) await(ctx context.Context, key []byte, present bool) error {
 	ctx, cancel := s.sessionContext(ctx)
 	defer cancel()
 	path := pathOf(nil, key)
-	err := s.store.withFailover(ctx, s.index, func(l *connection) error { return l.await(path, present) })
+	err := s.store.withFailover(ctx, s.index, func(c *connection) error { return c.await(path, present) })
 	if err != nil && s.lifetime.Err() != nil {
 		return driver.ErrUnavailable
 	}
@@ -30,20 +30,20 @@ func (s *session) await(ctx context.Context, key []byte, present bool) error {
 
 // await reads a file at one revision and then follows its changes from that revision, so
 // that no change is missed.
-func (l *connection) await(path []byte, present bool) error {
-	rev, err := l.revision()
+func (c *connection) await(path []byte, present bool) error {
+	rev, err := c.revision()
 	if err != nil {
 		return err
 	}
-	found, err := l.call(request{verb: verbGet, path: path, rev: rev})
+	found, err := c.call(request{verb: verbGet, path: path, rev: rev})
 	for is := found.rev != absent; err == nil && is != present; {
 		var change response
-		change, err = l.call(request{verb: verbWait, path: path, rev: rev + 1})
+		change, err = c.call(request{verb: verbWait, path: path, rev: rev + 1})
 		rev = change.rev
 		is = change.flags&wasSet != 0
 	}
 	if errors.Is(err, tooLate) {
-		return l.await(path, present)
+		return c.await(path, present)
 	}
 	return err
 }

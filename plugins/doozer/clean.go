@@ -16,9 +16,9 @@ const cleanTimeout = 10 * time.Second
 func (s *store) Clean(ctx context.Context, prefix []byte) error {
 	var files []string
 	timeout := max(cleanTimeout, s.setup.Timeout)
-	err := s.withConnection(ctx, 0, func(l *connection) (err error) {
-		l.timeout = timeout
-		files, _, err = l.files(dirOf(prefix))
+	err := s.withConnection(ctx, 0, func(c *connection) (err error) {
+		c.timeout = timeout
+		files, _, err = c.files(dirOf(prefix))
 		return err
 	})
 	if err != nil {
@@ -27,9 +27,9 @@ func (s *store) Clean(ctx context.Context, prefix []byte) error {
 	group, ctx := errgroup.WithContext(ctx)
 	for index := range s.setup.Endpoints {
 		group.Go(func() error {
-			return s.withConnection(ctx, index, func(l *connection) error {
-				l.timeout = timeout
-				return l.remove(ctx, files, index, len(s.setup.Endpoints))
+			return s.withConnection(ctx, index, func(c *connection) error {
+				c.timeout = timeout
+				return c.remove(ctx, files, index, len(s.setup.Endpoints))
 			})
 		})
 	}

@@ -10,13 +10,13 @@ import (
 // Members returns the servers that hold a slot in /ctl/cal. A slot's value is its server's
 // ID, or empty while the slot is free.
 func (s *store) Members(ctx context.Context) (members []driver.Member, err error) {
-	err = s.withConnection(ctx, 0, func(l *connection) error {
-		slots, rev, err := l.files("/ctl/cal")
+	err = s.withConnection(ctx, 0, func(c *connection) error {
+		slots, rev, err := c.files("/ctl/cal")
 		if err != nil {
 			return err
 		}
 		for _, slot := range slots {
-			holder, err := l.call(request{verb: verbGet, path: []byte(slot), rev: rev})
+			holder, err := c.call(request{verb: verbGet, path: []byte(slot), rev: rev})
 			if err != nil {
 				return err
 			}

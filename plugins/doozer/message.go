@@ -162,9 +162,9 @@ var errorNames = map[errorCode]string{
 	7: "MISSING_ARG", outOfRange: "RANGE", notDirectory: "NOTDIR", 21: "ISDIR", noEntry: "NOENT", other: "OTHER",
 }
 
-func (r errorCode) Error() string {
-	if name, ok := errorNames[r]; ok {
+func (c errorCode) Error() string {
+	if name, ok := errorNames[c]; ok {
 		return "doozerd returned " + name
 	}
-	return fmt.Sprintf("doozerd returned error code %d", uint64(r))
+	return fmt.Sprintf("doozerd returned error code %d", uint64(c))
 }

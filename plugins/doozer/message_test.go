@@ -141,7 +141,7 @@ func TestRejectsOtherProtocols(t *testing.T) {
 // The mock server lists another entry below every entry. The walk must still end.
 func TestWalkStopsOnEndlessTree(t *testing.T) {
 	entry := "\x08\x01\x2a\x64" + strings.Repeat("x", 100)
-	l, err := new(store).dial(t.Context(), listen(t, func(_ int, client net.Conn) {
+	c, err := new(store).dial(t.Context(), listen(t, func(_ int, client net.Conn) {
 		for {
 			if _, err := receive(client); err != nil || send(client, []byte(entry)) != nil {
 				return
@@ -151,8 +151,8 @@ func TestWalkStopsOnEndlessTree(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer l.abort()
-	if _, _, err := l.files("/t"); err == nil || !strings.Contains(err.Error(), "too long to have been written") {
+	defer c.abort()
+	if _, _, err := c.files("/t"); err == nil || !strings.Contains(err.Error(), "too long to have been written") {
 		t.Error(err)
 	}
 }

@@ -41,9 +41,9 @@ const cluster = "benchctl"
 // follower until it claims a slot.
 func (doozer) Initiate(ctx context.Context, setup driver.Setup, _ []driver.Place) error {
 	s := &store{setup: setup}
-	err := s.withConnection(ctx, 0, func(l *connection) error {
+	err := s.withConnection(ctx, 0, func(c *connection) error {
 		for i := 1; i < len(setup.Endpoints); i++ {
-			if _, err := write(l, fmt.Appendf(nil, "/ctl/cal/%d", i), nil, absent); err != nil {
+			if _, err := write(c, fmt.Appendf(nil, "/ctl/cal/%d", i), nil, absent); err != nil {
 				return err
 			}
 		}

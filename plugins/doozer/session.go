@@ -26,9 +26,9 @@ type session struct {
 	leave    context.CancelFunc
 }
 
-func newSession(s *store, index int, l *connection) *session {
+func newSession(s *store, index int, c *connection) *session {
 	opened := &session{store: s, index: index}
-	opened.connection.Store(l)
+	opened.connection.Store(c)
 	opened.guard = driver.NewGuard(s.setup.Timeout, func(bool) { opened.connection.Load().abort() })
 	opened.lifetime, opened.leave = context.WithCancel(context.Background())
 	return opened
@@ -36,38 +36,38 @@ func newSession(s *store, index int, l *connection) *session {
 
 // Create writes a file if it does not exist.
 func (s *session) Create(ctx context.Context, key, value []byte) error {
-	return s.do(ctx, key, func(l *connection) error {
-		_, err := write(l, s.path, value, absent)
+	return s.do(ctx, key, func(c *connection) error {
+		_, err := write(c, s.path, value, absent)
 		return onMismatch(err, driver.ErrExists)
 	})
 }
 
 // Set writes a file if it exists.
 func (s *session) Set(ctx context.Context, key, value []byte) error {
-	return s.do(ctx, key, func(l *connection) error {
-		if err := s.present(l); err != nil {
+	return s.do(ctx, key, func(c *connection) error {
+		if err := s.present(c); err != nil {
 			return err
 		}
-		_, err := write(l, s.path, value, clobber)
+		_, err := write(c, s.path, value, clobber)
 		return err
 	})
 }
 
 // Put writes a file unconditionally.
 func (s *session) Put(ctx context.Context, key, value []byte) error {
-	return s.do(ctx, key, func(l *connection) error {
-		_, err := write(l, s.path, value, clobber)
+	return s.do(ctx, key, func(c *connection) error {
+		_, err := write(c, s.path, value, clobber)
 		return err
 	})
 }
 
 // Delete deletes a file if it exists.
 func (s *session) Delete(ctx context.Context, key []byte) error {
-	return s.do(ctx, key, func(l *connection) error {
-		if err := s.present(l); err != nil {
+	return s.do(ctx, key, func(c *connection) error {
+		if err := s.present(c); err != nil {
 			return err
 		}
-		_, err := l.call(request{verb: verbDel, path: s.path, rev: clobber})
+		_, err := c.call(request{verb: verbDel, path: s.path, rev: clobber})
 		return err
 	})
 }
@@ -80,8 +80,8 @@ func (s *session) Get(ctx context.Context, key []byte) ([]byte, error) {
 
 // GetVersion returns the file's revision as the version.
 func (s *session) GetVersion(ctx context.Context, key []byte) (value []byte, version int64, err error) {
-	err = s.do(ctx, key, func(l *connection) error {
-		found, err := l.call(request{verb: verbGet, path: s.path, rev: latest})
+	err = s.do(ctx, key, func(c *connection) error {
+		found, err := c.call(request{verb: verbGet, path: s.path, rev: latest})
 		if err == nil && found.rev == absent {
 			return driver.ErrNotFound
 		}
@@ -94,11 +94,11 @@ func (s *session) GetVersion(ctx context.Context, key []byte) (value []byte, ver
 // CompareAndSet writes a file conditional on its revision. An absent file would also
 // satisfy that condition, so CompareAndSet first checks that the file exists.
 func (s *session) CompareAndSet(ctx context.Context, key, value []byte, version int64) (written int64, err error) {
-	err = s.do(ctx, key, func(l *connection) error {
-		if err := s.present(l); err != nil {
+	err = s.do(ctx, key, func(c *connection) error {
+		if err := s.present(c); err != nil {
 			return err
 		}
-		written, err = write(l, s.path, value, version)
+		written, err = write(c, s.path, value, version)
 		return onMismatch(err, driver.ErrConflict)
 	})
 	return written, err
@@ -107,16 +107,16 @@ func (s *session) CompareAndSet(ctx context.Context, key, value []byte, version 
 // CreateSequential uses the revision of a write to a counter file as the sequence number.
 // Revisions are unique and increasing.
 func (s *session) CreateSequential(ctx context.Context, prefix, value []byte) (key string, err error) {
-	err = s.do(ctx, prefix, func(l *connection) error {
+	err = s.do(ctx, prefix, func(c *connection) error {
 		dir := bytes.LastIndexByte(s.path, '/')
-		number, err := write(l, append(s.path[:dir:dir], counter...), nil, clobber)
+		number, err := write(c, append(s.path[:dir:dir], counter...), nil, clobber)
 		if err != nil {
 			return err
 		}
 		digits := fmt.Appendf(nil, "%010d", number)
 		key = string(prefix) + string(digits)
 		s.path = append(s.path, digits...)
-		_, err = write(l, s.path, value, absent)
+		_, err = write(c, s.path, value, absent)
 		return err
 	})
 	return key, err
@@ -124,8 +124,8 @@ func (s *session) CreateSequential(ctx context.Context, prefix, value []byte) (k
 
 // List returns the keys below prefix, all read at one revision.
 func (s *session) List(ctx context.Context, prefix []byte) (keys []string, err error) {
-	err = s.do(ctx, nil, func(l *connection) error {
-		files, _, err := l.files(dirOf(prefix))
+	err = s.do(ctx, nil, func(c *connection) error {
+		files, _, err := c.files(dirOf(prefix))
 		for _, path := range files {
 			if isKey(path) {
 				keys = append(keys, keyOf(path))
@@ -144,11 +144,11 @@ func (s *session) Sync(ctx context.Context) error {
 
 // write sets a file and returns its new revision. The write fails if the file's current
 // revision is later than the argument `condition`.
-func write(l *connection, path, value []byte, condition int64) (int64, error) {
+func write(c *connection, path, value []byte, condition int64) (int64, error) {
 	if err := fits(path, value); err != nil {
 		return 0, err
 	}
-	written, err := l.call(request{verb: verbSet, path: path, value: value, rev: condition})
+	written, err := c.call(request{verb: verbSet, path: path, value: value, rev: condition})
 	return written.rev, err
 }
 
@@ -165,11 +165,11 @@ func onMismatch(err, replacement error) error {
 // conditional on existence. A delete between the check and the write goes undetected. If
 // the file is missing, the replica may be stale, so the method makes the server catch up
 // and checks again.
-func (s *session) present(l *connection) error {
-	found, err := l.call(request{verb: verbGet, path: s.path, rev: latest})
+func (s *session) present(c *connection) error {
+	found, err := c.call(request{verb: verbGet, path: s.path, rev: latest})
 	if err == nil && found.rev == absent && len(s.store.setup.Endpoints) > 1 {
-		if err = l.catchUp(); err == nil {
-			found, err = l.call(request{verb: verbGet, path: s.path, rev: latest})
+		if err = c.catchUp(); err == nil {
+			found, err = c.call(request{verb: verbGet, path: s.path, rev: latest})
 		}
 	}
 	if err == nil && found.rev == absent {
@@ -183,9 +183,9 @@ func (s *session) present(l *connection) error {
 func (s *session) do(ctx context.Context, key []byte, operation func(*connection) error) error {
 	within := s.guard.Begin(ctx)
 	s.path = pathOf(s.path[:0], key)
-	l, err := s.connected(within)
+	c, err := s.connected(within)
 	if err == nil {
-		err = operation(l)
+		err = operation(c)
 	}
 	if over := s.guard.End(); err != nil && over != nil {
 		return over
@@ -198,14 +198,14 @@ func (s *session) connected(ctx context.Context) (*connection, error) {
 	if err := ctx.Err(); err != nil {
 		return nil, err
 	}
-	l := s.connection.Load()
-	if !l.broken.Load() {
-		return l, nil
+	c := s.connection.Load()
+	if !c.broken.Load() {
+		return c, nil
 	}
 	if !s.lost {
 		s.lost = true
 		s.index++ // skip this server: it may accept connections without responding
-		s.store.Tell(driver.SessionLost, l.node, "")
+		s.store.Tell(driver.SessionLost, c.node, "")
 	}
 	next, index, err := s.store.reachAny(ctx, s.index)
 	if s.index = index; err != nil {

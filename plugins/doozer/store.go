@@ -44,16 +44,16 @@ func (s *store) await(ctx context.Context) error {
 
 // reach connects to a server, and returns once that server has caught up with the others.
 func (s *store) reach(ctx context.Context, node string) (*connection, error) {
-	l, err := s.dial(ctx, node)
+	c, err := s.dial(ctx, node)
 	if err != nil {
 		return nil, err
 	}
-	defer context.AfterFunc(ctx, l.abort)()
-	err = l.catchUp()
+	defer context.AfterFunc(ctx, c.abort)()
+	err = c.catchUp()
 	if err == nil {
-		return l, nil
+		return c, nil
 	}
-	l.abort()
+	c.abort()
 	if ctx.Err() != nil {
 		return nil, errSilent
 	}
@@ -64,10 +64,10 @@ var errSilent = driver.Classed(driver.Unavailable, errors.New("the server accept
 
 // reachAny connects to the first writable server, starting at index. It returns that
 // server's index or, after a failure, the index to try next.
-func (s *store) reachAny(ctx context.Context, index int) (l *connection, next int, err error) {
+func (s *store) reachAny(ctx context.Context, index int) (c *connection, next int, err error) {
 	for range s.setup.Endpoints {
 		within, cancel := context.WithTimeout(ctx, s.setup.Timeout)
-		l, err = s.reach(within, s.node(index))
+		c, err = s.reach(within, s.node(index))
 		cancel()
 		if err == nil {
 			break
@@ -76,7 +76,7 @@ func (s *store) reachAny(ctx context.Context, index int) (l *connection, next in
 			break
 		}
 	}
-	return l, index, err
+	return c, index, err
 }
 
 func (s *store) node(index int) string { return s.setup.Endpoints[index%len(s.setup.Endpoints)] }
@@ -84,11 +84,11 @@ func (s *store) node(index int) string { return s.setup.Endpoints[index%len(s.se
 // withConnection calls the function `requests` on a new connection. The connection is
 // closed if ctx is cancelled.
 func (s *store) withConnection(ctx context.Context, index int, requests func(*connection) error) error {
-	l, _, err := s.reachAny(ctx, index)
+	c, _, err := s.reachAny(ctx, index)
 	if err != nil {
 		return err
 	}
-	return l.runAndClose(ctx, requests)
+	return c.runAndClose(ctx, requests)
 }
 
 // withFailover is like withConnection, but retries on the next server whenever the
@@ -109,10 +109,10 @@ func (s *store) withFailover(ctx context.Context, index int, requests func(*conn
 
 // Session connects to one server, chosen round-robin. Doozer has no server-side sessions.
 func (s *store) Session(ctx context.Context, number int) (driver.Session, error) {
-	var l *connection
+	var c *connection
 	err := s.withTimeout(ctx, func(ctx context.Context) (err error) {
 		for range s.setup.Endpoints {
-			if l, err = s.dial(ctx, s.node(number)); err == nil {
+			if c, err = s.dial(ctx, s.node(number)); err == nil {
 				break
 			}
 			number++
@@ -122,7 +122,7 @@ func (s *store) Session(ctx context.Context, number int) (driver.Session, error)
 	if err != nil {
 		return nil, err
 	}
-	return newSession(s, number, l), nil
+	return newSession(s, number, c), nil
 }
 
 // withTimeout applies the operation timeout to work that runs outside a session's guard.
@@ -139,14 +139,14 @@ func (s *store) withTimeout(ctx context.Context, operation func(context.Context)
 // Version returns the versions that the servers publish below /ctl/node.
 func (s *store) Version(ctx context.Context) (string, error) {
 	var versions []string
-	err := s.withConnection(ctx, 0, func(l *connection) error {
-		files, _, err := l.files("/ctl/node")
+	err := s.withConnection(ctx, 0, func(c *connection) error {
+		files, _, err := c.files("/ctl/node")
 		if err != nil {
 			return err
 		}
 		for _, path := range files {
 			if strings.HasSuffix(path, "/version") {
-				found, err := l.call(request{verb: verbGet, path: []byte(path), rev: latest})
+				found, err := c.call(request{verb: verbGet, path: []byte(path), rev: latest})
 				if err != nil {
 					return err
 				}

@@ -16,7 +16,7 @@ const watchBuffer = 1024
 func (s *session) Watch(ctx context.Context, prefix []byte) (<-chan driver.WatchEvent, error) {
 	ctx, cancel := s.sessionContext(ctx)
 	dir := dirOf(prefix)
-	l, files, rev, err := s.listForWatch(ctx, dir)
+	c, files, rev, err := s.listForWatch(ctx, dir)
 	if err != nil {
 		cancel()
 		return nil, err
@@ -46,7 +46,7 @@ func (s *session) Watch(ctx context.Context, prefix []byte) (<-chan driver.Watch
 	go func() {
 		defer close(events)
 		defer cancel()
-		if err := l.runAndClose(ctx, follow); driver.Classify(err) == driver.Unavailable {
+		if err := c.runAndClose(ctx, follow); driver.Classify(err) == driver.Unavailable {
 			_ = s.store.withFailover(ctx, index+1, follow) // closing the channel is the only way to report the failure
 		}
 	}()
@@ -55,22 +55,22 @@ func (s *session) Watch(ctx context.Context, prefix []byte) (<-chan driver.Watch
 
 // listForWatch lists the files below a directory on a new connection, which it leaves
 // open.
-func (s *session) listForWatch(ctx context.Context, dir string) (l *connection, files []string, rev int64, err error) {
+func (s *session) listForWatch(ctx context.Context, dir string) (c *connection, files []string, rev int64, err error) {
 	err = s.store.withTimeout(ctx, func(ctx context.Context) (err error) {
-		if l, _, err = s.store.reachAny(ctx, s.index); err != nil {
+		if c, _, err = s.store.reachAny(ctx, s.index); err != nil {
 			return err
 		}
-		forget := context.AfterFunc(ctx, l.abort)
-		files, rev, err = l.files(dir)
+		forget := context.AfterFunc(ctx, c.abort)
+		files, rev, err = c.files(dir)
 		if !forget() {
 			err = ctx.Err()
 		}
 		if err != nil {
-			l.abort()
+			c.abort()
 		}
 		return err
 	})
-	return l, files, rev, err
+	return c, files, rev, err
 }
 
 // eventOf converts a change to a watch event and updates the set `present`. It returns

@@ -83,7 +83,7 @@ type dialer struct {
 	sockets map[string]net.Conn // latest socket for each address
 }
 
-func (p *dialer) dial(ctx context.Context, address string) (net.Conn, error) {
+func (d *dialer) dial(ctx context.Context, address string) (net.Conn, error) {
 	if address == pendingAddress {
 		<-ctx.Done()
 		return nil, ctx.Err()
@@ -96,13 +96,13 @@ func (p *dialer) dial(ctx context.Context, address string) (net.Conn, error) {
 	if err != nil {
 		return nil, err
 	}
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	if p.sockets == nil {
-		p.sockets = map[string]net.Conn{}
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	if d.sockets == nil {
+		d.sockets = map[string]net.Conn{}
 	}
-	p.sockets[address] = conn
-	return &dialed{Conn: rawsocket.Wrap(conn), dialer: p, address: address}, nil
+	d.sockets[address] = conn
+	return &dialed{Conn: rawsocket.Wrap(conn), dialer: d, address: address}, nil
 }
 
 // dialed is a socket that records its address when the server first answers. A dial alone
@@ -127,23 +127,23 @@ func (d *dialed) Read(b []byte) (int, error) {
 }
 
 // take returns the sockets and forgets them.
-func (p *dialer) take() map[string]net.Conn {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	sockets := p.sockets
-	p.sockets = nil
+func (d *dialer) take() map[string]net.Conn {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	sockets := d.sockets
+	d.sockets = nil
 	return sockets
 }
 
 // is reports whether the server that last responded has the given endpoint
 // URL.
-func (p *dialer) is(endpoint string) bool {
+func (d *dialer) is(endpoint string) bool {
 	_, address, _ := strings.Cut(strings.TrimRight(endpoint, "/"), "://")
-	return address == strings.TrimPrefix(strings.TrimPrefix(p.String(), "unix:"), "//")
+	return address == strings.TrimPrefix(strings.TrimPrefix(d.String(), "unix:"), "//")
 }
 
-func (p *dialer) String() string {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	return p.address
+func (d *dialer) String() string {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	return d.address
 }

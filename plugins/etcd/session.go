@@ -48,16 +48,16 @@ type session struct {
 }
 
 // newHandle returns a session value with the state that concurrent requests cannot share.
-func newHandle(s *store, l *connection) *session {
+func newHandle(s *store, c *connection) *session {
 	opened := &session{
-		store: s, connection: l, client: l.client, at: l.at, kv: pb.NewKVClient(l.client.ActiveConnection()),
+		store: s, connection: c, client: c.client, at: c.at, kv: pb.NewKVClient(c.client.ActiveConnection()),
 		guard:     driver.NewGuard(s.setup.Timeout, nil),
 		get:       pb.RangeRequest{Serializable: s.setup.Reads == driver.Sequential},
 		sequences: map[string]int64{},
 	}
 	opened.txn.init()
 	config := kuberequest.Config{
-		KV: opened.kv, Lease: pb.NewLeaseClient(l.client.ActiveConnection()), Leases: &s.leases,
+		KV: opened.kv, Lease: pb.NewLeaseClient(c.client.ActiveConnection()), Leases: &s.leases,
 		Serializable: opened.get.Serializable, Begin: opened.begin, End: opened.end,
 	}
 	if s.setup.External {
@@ -67,8 +67,8 @@ func newHandle(s *store, l *connection) *session {
 	return opened
 }
 
-func newSession(s *store, l *connection) *session {
-	opened := newHandle(s, l)
+func newSession(s *store, c *connection) *session {
+	opened := newHandle(s, c)
 	opened.lease = &lease{session: opened}
 	opened.lifetime, opened.leave = context.WithCancel(context.Background())
 	opened.monitoring.Go(opened.monitorConnection)

@@ -198,11 +198,11 @@ func (s *store) from(index int) []string {
 // Session opens a session. Connections are spread round-robin over the endpoints, and fail
 // over to the next available endpoint.
 func (s *store) Session(ctx context.Context, thread int) (driver.Session, error) {
-	l, release, err := s.connections.Join(ctx, s.setup, thread, func(index int) (*connection, error) { return s.newConnection(ctx, index) })
+	c, release, err := s.connections.Join(ctx, s.setup, thread, func(index int) (*connection, error) { return s.newConnection(ctx, index) })
 	if err != nil {
 		return nil, err
 	}
-	opened := newSession(s, l)
+	opened := newSession(s, c)
 	opened.release = release
 	return opened, nil
 }

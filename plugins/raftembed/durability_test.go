@@ -154,21 +154,21 @@ type recorder struct {
 	clients int
 }
 
-func (h *recorder) add(client int, call int64, in registerInput, out registerOutput) {
-	end := time.Since(h.began).Nanoseconds()
+func (r *recorder) add(client int, call int64, in registerInput, out registerOutput) {
+	end := time.Since(r.began).Nanoseconds()
 	if out.unknown {
 		end = math.MaxInt64
 	}
-	h.mu.Lock()
-	defer h.mu.Unlock()
-	h.history = append(h.history, porcupine.Operation{ClientId: client, Input: in, Call: call, Output: out, Return: end})
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.history = append(r.history, porcupine.Operation{ClientId: client, Input: in, Call: call, Output: out, Return: end})
 }
 
 // known returns the number of operations with a known result.
-func (h *recorder) known() (n int) {
-	h.mu.Lock()
-	defer h.mu.Unlock()
-	for _, op := range h.history {
+func (r *recorder) known() (n int) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	for _, op := range r.history {
 		if !op.Output.(registerOutput).unknown {
 			n++
 		}
@@ -177,11 +177,11 @@ func (h *recorder) known() (n int) {
 }
 
 // client returns a new client ID, which has no operation in flight.
-func (h *recorder) client() int {
-	h.mu.Lock()
-	defer h.mu.Unlock()
-	h.clients++
-	return h.clients
+func (r *recorder) client() int {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.clients++
+	return r.clients
 }
 
 func TestHistoryUnderFailuresIsLinearizable(t *testing.T) {
@@ -215,16 +215,16 @@ func TestHistoryUnderFailuresIsLinearizable(t *testing.T) {
 }
 
 // load executes random operations on a few keys and records them.
-func (h *recorder) load(t *testing.T, s *session, random *rand.Rand, over *atomic.Bool) {
-	client := h.client()
+func (r *recorder) load(t *testing.T, s *session, random *rand.Rand, over *atomic.Bool) {
+	client := r.client()
 	for n := 0; !over.Load(); n++ {
 		in := registerInput{
 			key:   fmt.Sprintf("/r/%d", random.IntN(8)),
 			op:    []sample.Op{sample.OpCreate, sample.OpSet, sample.OpPut, sample.OpDelete, sample.OpGet, sample.OpGet, sample.OpGet}[random.IntN(7)],
 			value: fmt.Sprintf("%d-%d", client, n),
 		}
-		call := time.Since(h.began).Nanoseconds()
-		out, err := h.do(t.Context(), s, in)
+		call := time.Since(r.began).Nanoseconds()
+		out, err := r.do(t.Context(), s, in)
 		switch {
 		case errors.Is(err, driver.ErrExists):
 			out.status = "exists"
@@ -237,15 +237,15 @@ func (h *recorder) load(t *testing.T, s *session, random *rand.Rand, over *atomi
 		default:
 			out.status = "ok"
 		}
-		h.add(client, call, in, out)
+		r.add(client, call, in, out)
 		if out.unknown {
-			client = h.client() // in the history, the old client's operation is still in flight
+			client = r.client() // in the history, the old client's operation is still in flight
 		}
 		time.Sleep(time.Millisecond)
 	}
 }
 
-func (h *recorder) do(ctx context.Context, s *session, in registerInput) (out registerOutput, err error) {
+func (r *recorder) do(ctx context.Context, s *session, in registerInput) (out registerOutput, err error) {
 	key, value := []byte(in.key), []byte(in.value)
 	switch in.op {
 	case sample.OpCreate:

@@ -11,9 +11,9 @@ import (
 // ReplaceMember waits until the other nodes have acknowledged a write, which proves that
 // those nodes hold every earlier write. The replacement node keeps the lost node's name,
 // and receives the data when it joins.
-func (d *raftembed) ReplaceMember(ctx context.Context, setup driver.Setup, endpoint string) error {
+func (r *raftembed) ReplaceMember(ctx context.Context, setup driver.Setup, endpoint string) error {
 	setup.Endpoints = slices.DeleteFunc(slices.Clone(setup.Endpoints), func(other string) bool { return other == endpoint })
-	others, err := d.Open(ctx, setup)
+	others, err := r.Open(ctx, setup)
 	if err != nil {
 		return err
 	}
@@ -35,8 +35,8 @@ func (d *raftembed) ReplaceMember(ctx context.Context, setup driver.Setup, endpo
 
 // client returns a client for a setup's nodes, whether they are embedded or separate
 // processes.
-func (d *raftembed) client(setup driver.Setup) *raftstore.Client {
-	c := &raftstore.Client{Nodes: &d.inside, Timeout: setup.Timeout}
+func (r *raftembed) client(setup driver.Setup) *raftstore.Client {
+	c := &raftstore.Client{Nodes: &r.inside, Timeout: setup.Timeout}
 	if separate(setup) {
 		c.Endpoints = setup.Endpoints
 	}
@@ -44,11 +44,11 @@ func (d *raftembed) client(setup driver.Setup) *raftstore.Client {
 }
 
 // MoveLeader makes the leader transfer its leadership to another node.
-func (d *raftembed) MoveLeader(ctx context.Context, setup driver.Setup) error {
-	return d.client(setup).MoveLeader(ctx)
+func (r *raftembed) MoveLeader(ctx context.Context, setup driver.Setup) error {
+	return r.client(setup).MoveLeader(ctx)
 }
 
 // Snapshot makes a node take a snapshot of its state.
-func (d *raftembed) Snapshot(ctx context.Context, setup driver.Setup, endpoint string) error {
-	return d.client(setup).Snapshot(ctx, endpoint)
+func (r *raftembed) Snapshot(ctx context.Context, setup driver.Setup, endpoint string) error {
+	return r.client(setup).Snapshot(ctx, endpoint)
 }

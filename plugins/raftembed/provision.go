@@ -29,7 +29,7 @@ func (*raftembed) Ports(_ context.Context, setup driver.Setup) (int, error) {
 	return 2, nil
 }
 
-func (d *raftembed) Provision(_ context.Context, setup driver.Setup, places []driver.Place) ([]driver.Node, error) {
+func (r *raftembed) Provision(_ context.Context, setup driver.Setup, places []driver.Place) ([]driver.Node, error) {
 	var peers []raftstore.Peer
 	for i, place := range places {
 		p := raftstore.Peer{Name: driver.NodeName(i), Raft: place.Address(0)}
@@ -58,7 +58,7 @@ func (d *raftembed) Provision(_ context.Context, setup driver.Setup, places []dr
 			})
 			nodes = append(nodes, driver.Node{Name: p.Name, Endpoint: p.Raft, Ready: driver.Probe{Address: p.Raft}, Leads: leads(places[i])})
 		}
-		d.inside.Provision(configs)
+		r.inside.Provision(configs)
 		return nodes, nil
 	}
 	binary, err := os.Executable()
@@ -87,8 +87,8 @@ func (d *raftembed) Provision(_ context.Context, setup driver.Setup, places []dr
 	return nodes, nil
 }
 
-func (d *raftembed) StartNode(_ context.Context, name string) error { return d.inside.Start(name) }
+func (r *raftembed) StartNode(_ context.Context, name string) error { return r.inside.Start(name) }
 
-func (d *raftembed) StopNode(_ context.Context, name string) error { return d.inside.Stop(name) }
+func (r *raftembed) StopNode(_ context.Context, name string) error { return r.inside.Stop(name) }
 
-func (d *raftembed) KillNode(_ context.Context, name string) error { return d.inside.Kill(name) }
+func (r *raftembed) KillNode(_ context.Context, name string) error { return r.inside.Kill(name) }

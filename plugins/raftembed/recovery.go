@@ -8,6 +8,6 @@ import (
 
 // AwaitWrite waits until a leader has committed the first entry of its term. Clients write only
 // to the leader.
-func (d *raftembed) AwaitWrite(ctx context.Context, setup driver.Setup, _ string) error {
-	return d.client(setup).Ready(ctx)
+func (r *raftembed) AwaitWrite(ctx context.Context, setup driver.Setup, _ string) error {
+	return r.client(setup).Ready(ctx)
 }

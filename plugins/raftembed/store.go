@@ -12,9 +12,9 @@ import (
 )
 
 // Open waits until a leader has applied all entries of earlier terms.
-func (d *raftembed) Open(ctx context.Context, setup driver.Setup) (driver.Store, error) {
+func (r *raftembed) Open(ctx context.Context, setup driver.Setup) (driver.Store, error) {
 	client := raftstore.Client{
-		Nodes: &d.inside, Timeout: setup.Timeout, Wrap: rawsocket.Wrap,
+		Nodes: &r.inside, Timeout: setup.Timeout, Wrap: rawsocket.Wrap,
 		SessionTimeout: setup.Duration(driver.OptionSessionTimeout), Local: setup.Reads == driver.Sequential,
 	}
 	if separate(setup) {

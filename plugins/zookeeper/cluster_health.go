@@ -29,7 +29,7 @@ func (s *store) LostMembers(ctx context.Context) ([]string, error) {
 	if unseen == 0 {
 		return nil, nil
 	}
-	leader := slices.IndexFunc(endpoints, func(e member) bool { return e.mode == "leader" })
+	leader := slices.IndexFunc(endpoints, func(m member) bool { return m.mode == "leader" })
 	if leader < 0 {
 		return nil, errors.New("no endpoint is the leader")
 	}

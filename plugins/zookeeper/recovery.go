@@ -62,6 +62,6 @@ func (s *store) awaitServing(ctx context.Context, endpoint string) error {
 
 // AwaitCatchUp is AwaitWrite, because a server applies transactions in order, and acknowledges
 // one only after it has applied it.
-func (d zookeeper) AwaitCatchUp(ctx context.Context, setup driver.Setup, endpoint string) error {
-	return d.AwaitWrite(ctx, setup, endpoint)
+func (z zookeeper) AwaitCatchUp(ctx context.Context, setup driver.Setup, endpoint string) error {
+	return z.AwaitWrite(ctx, setup, endpoint)
 }

@@ -203,20 +203,20 @@ func (m Measured) workloads(runs []*Run) []selection.Group[*Run] {
 }
 
 // mergeFaultVariants merges workloads that differ only in their faults.
-func (l *Workload) mergeFaultVariants(several []selection.Group[*Run]) {
+func (w *Workload) mergeFaultVariants(several []selection.Group[*Run]) {
 	var names, refs []string
 	for _, g := range several {
 		names, refs = append(names, g.Values[0]), append(refs, g.Values[0]+"@"+g.Values[1])
 	}
-	l.Name, l.SHA256, l.Question, l.united = strings.Join(names, ", "), "", "", strings.Join(refs, ", ")
+	w.Name, w.SHA256, w.Question, w.united = strings.Join(names, ", "), "", "", strings.Join(refs, ", ")
 	// Some parameters, such as a fault's duration, exist in only some of the merged
 	// workloads. Such a parameter splits series only if it varies within one workload.
-	l.Keys = slices.DeleteFunc(l.Keys, func(key string) bool {
+	w.Keys = slices.DeleteFunc(w.Keys, func(key string) bool {
 		varies := func(g selection.Group[*Run]) bool { return selection.Varies(g.Rows, key) }
 		if key == "workload-version" { // each workload numbers its own versions
-			return !slices.ContainsFunc(selection.GroupBy(l.Runs, "workload"), varies)
+			return !slices.ContainsFunc(selection.GroupBy(w.Runs, "workload"), varies)
 		}
-		return strings.HasPrefix(key, selection.ParamPrefix) && slices.Contains(selection.ValuesOf(l.Runs, key), "") && !slices.ContainsFunc(several, varies)
+		return strings.HasPrefix(key, selection.ParamPrefix) && slices.Contains(selection.ValuesOf(w.Runs, key), "") && !slices.ContainsFunc(several, varies)
 	})
 }
 
@@ -248,96 +248,96 @@ func (m Measured) loadOf(rows []*Row, failures failureIndex) (*Workload, repeats
 	ownRows := rows
 	watchStart := commonWatchStart(runs)
 	rows = alignWatchDelays(rows, watchStart)
-	l := &Workload{
+	w := &Workload{
 		Name: runs[0].Workload, Version: runs[0].WorkloadVersion, SHA256: runs[0].WorkloadSHA256, Compared: len(runs), Runs: runs, Rows: rows,
 		Phases: phases(rows), Requested: m.Metrics, OwnRows: ownRows, WatchStart: watchStart, Names: storename.Of(runs),
 	}
-	l.From, l.Until = span(runs)
-	l.Parts = partsOf(rows, l.Phases)
-	l.Faults = faultsOf(runs, l.Phases)
-	l.Answers = withKnownThroughput(m.answers(l), l.Rows)
-	if l.Answers.Chart == "" {
-		l.Answers.Chart = defaultChart(len(l.Faults) > 0, len(m.Required.of(runs)) > 0)
+	w.From, w.Until = span(runs)
+	w.Parts = partsOf(rows, w.Phases)
+	w.Faults = faultsOf(runs, w.Phases)
+	w.Answers = withKnownThroughput(m.answers(w), w.Rows)
+	if w.Answers.Chart == "" {
+		w.Answers.Chart = defaultChart(len(w.Faults) > 0, len(m.Required.of(runs)) > 0)
 	}
 	if m.Unaggregated {
 		for _, run := range runs {
-			run.ComparedIn = l
+			run.ComparedIn = w
 		}
-		return l, repeats{}
+		return w, repeats{}
 	}
-	l.leadWith(m.Required)
-	l.Keys, l.Guarantees, l.Verified = SeriesKeysOf(runs), DescribeGuarantees(runs), verified(runs)
-	if d := m.Definitions[l.SHA256]; d != nil {
-		l.Question = d.Summary
-		l.Definition = d
-		l.Details.Definition = d
+	w.leadWith(m.Required)
+	w.Keys, w.Guarantees, w.Verified = SeriesKeysOf(runs), DescribeGuarantees(runs), verified(runs)
+	if d := m.Definitions[w.SHA256]; d != nil {
+		w.Question = d.Summary
+		w.Definition = d
+		w.Details.Definition = d
 	}
-	l.Bound = m.bound(l)
-	l.Pipelining = m.pipelining(l)
+	w.Bound = m.bound(w)
+	w.Pipelining = m.pipelining(w)
 	if several := selection.GroupBy(OnePerConfiguration(runs), "workload", "workload-version"); len(several) > 1 {
-		l.mergeFaultVariants(several)
+		w.mergeFaultVariants(several)
 	}
-	series := selection.GroupBy(runs, l.Keys...)
-	slices.SortStableFunc(series, func(a, b selection.Group[*Run]) int { return l.Order(l.Keys, a.Values, b.Values) })
+	series := selection.GroupBy(runs, w.Keys...)
+	slices.SortStableFunc(series, func(a, b selection.Group[*Run]) int { return w.Order(w.Keys, a.Values, b.Values) })
 	for i, g := range series {
-		name := selection.Name(l.Keys, g.Values)
+		name := selection.Name(w.Keys, g.Values)
 		for _, run := range g.Rows {
-			run.GroupIndex, run.ComparedIn, run.Series = i, l, name
+			run.GroupIndex, run.ComparedIn, run.Series = i, w, name
 		}
-		l.Series = append(l.Series, &Series{Name: name, Label: Label(l.Names, l.Keys, g.Values), Store: g.Values[0], Values: g.Values, Runs: len(g.Rows)})
+		w.Series = append(w.Series, &Series{Name: name, Label: Label(w.Names, w.Keys, g.Values), Store: g.Values[0], Values: g.Values, Runs: len(g.Rows)})
 	}
-	counts := make([]int, len(l.Series))
+	counts := make([]int, len(w.Series))
 	for _, r := range rows {
 		counts[r.GroupIndex]++
 	}
-	for i, s := range l.Series {
+	for i, s := range w.Series {
 		s.Rows = make([]*Row, 0, counts[i])
 	}
 	for _, r := range rows {
-		s := l.Series[r.GroupIndex]
+		s := w.Series[r.GroupIndex]
 		s.Rows = append(s.Rows, r)
 	}
-	for _, s := range l.Series {
-		s.Summarize(l.Phases, m.Latency)
+	for _, s := range w.Series {
+		s.Summarize(w.Phases, m.Latency)
 	}
-	if l.Mixed() {
-		l.totals = Totals(rows)
-		totals := make([][]*Row, len(l.Series))
-		for _, r := range l.totals {
+	if w.Mixed() {
+		w.totals = Totals(rows)
+		totals := make([][]*Row, len(w.Series))
+		for _, r := range w.totals {
 			totals[r.GroupIndex] = append(totals[r.GroupIndex], r)
 		}
-		for i, s := range l.Series {
+		for i, s := range w.Series {
 			s.All = new(operation(Part{}, totals[i], false))
 		}
 	}
-	l.addFaults()
+	w.addFaults()
 	distinct := OnePerConfiguration(runs)
-	counted := repeatsOf(l)
-	mixture := warnPooledExperiments(l)
-	l.Interval = counted.name()
-	l.computed = slices.Concat(
-		counted.warnings(l),
-		warnNoRateFound(l),
-		ceilingWarnings(l),
-		warnUnrecovered(l),
-		timeoutOutages(l),
-		warnOfNoFailover(l),
-		failed(l, failures),
-		unequal(l.Names, distinct),
-		mixedTransports(l.Names, distinct),
-		mixedTLS(l.Names, distinct),
-		unequalPremises(l),
-		unequalEffects(l.Names, distinct),
-		unlikeWork(l),
+	counted := repeatsOf(w)
+	mixture := warnPooledExperiments(w)
+	w.Interval = counted.name()
+	w.computed = slices.Concat(
+		counted.warnings(w),
+		warnNoRateFound(w),
+		ceilingWarnings(w),
+		warnUnrecovered(w),
+		timeoutOutages(w),
+		warnOfNoFailover(w),
+		failed(w, failures),
+		unequal(w.Names, distinct),
+		mixedTransports(w.Names, distinct),
+		mixedTLS(w.Names, distinct),
+		unequalPremises(w),
+		unequalEffects(w.Names, distinct),
+		unlikeWork(w),
 		mixture,
-		drift(l),
-		m.warnShortPhases(l),
-		reusedClusters(l),
-		stoppedEarly(l),
-		sparseTails(l),
+		drift(w),
+		m.warnShortPhases(w),
+		reusedClusters(w),
+		stoppedEarly(w),
+		sparseTails(w),
 		runs[0].Servers.Caveats(),
 	)
-	return l, counted
+	return w, counted
 }
 
 // phases returns the phase names in order of first appearance.
@@ -367,9 +367,9 @@ func span(runs []*Run) (first, last time.Time) {
 }
 
 // stoppedEarly notes that some runs of a workload come from a sequential experiment.
-func stoppedEarly(l *Workload) []Caveat {
+func stoppedEarly(w *Workload) []Caveat {
 	blocks := map[*PlannedSide]int{}
-	for _, r := range l.Runs {
+	for _, r := range w.Runs {
 		if r.Planned != nil {
 			blocks[r.Planned] = max(blocks[r.Planned], r.Repeat+1)
 		}

@@ -79,10 +79,10 @@ func TestPhasesAreNotPooled(t *testing.T) {
 		quiet.Phase, busy.Phase, busy.Run = "quiet", "busy", quiet.Run
 		records = append(records, quiet, busy)
 	}
-	l := comparisontest.Workload(t, records)
+	w := comparisontest.Workload(t, records)
 	got := map[string]float64{}
-	for _, p := range l.Parts {
-		e := l.Series[0].Answer(workload.FigurePerThread, p)
+	for _, p := range w.Parts {
+		e := w.Series[0].Answer(workload.FigurePerThread, p)
 		got[p.Name] = e.Value
 		if e.N != 6 {
 			t.Errorf("%s is of %d runs", p.Name, e.N)
@@ -97,14 +97,14 @@ func TestOmitsPercentilesWithTooFewSamples(t *testing.T) {
 	for ops, want := range map[int64][]bool{1: {}, 3: {true}, 10: {true, true}, 99: {true, true}, 100: {true, true, true}, 999: {true, true, true}, 1000: {true, true, true, true}} {
 		r := comparisontest.NewRecord("etcd", 1, 1, "set", 1)
 		r.Ops, r.P50, r.P90, r.P99, r.P999, r.Max = ops, 1, 2, 3, 4, 5
-		l := comparisontest.Workload(t, []comparisontest.Record{r})
+		w := comparisontest.Workload(t, []comparisontest.Record{r})
 		for i, f := range []workload.Figure{workload.FigureP50, workload.FigureP90, workload.FigureP99, workload.FigureP999} {
 			carried := i < len(want)
-			if e := l.Series[0].Answer(f, l.Parts[0]); (e.N == 1) != carried {
+			if e := w.Series[0].Answer(f, w.Parts[0]); (e.N == 1) != carried {
 				t.Errorf("%s of %d operations: %v", f, ops, e)
 			}
 		}
-		if e := l.Series[0].Answer(workload.FigureMax, l.Parts[0]); e.Value != 5 {
+		if e := w.Series[0].Answer(workload.FigureMax, w.Parts[0]); e.Value != 5 {
 			t.Errorf("max of %d operations: %v", ops, e)
 		}
 	}
@@ -136,14 +136,14 @@ func TestRateIsMedianOfSearchResults(t *testing.T) {
 		"found in the most": {[]float64{100, 500, 600}, 500, "no rate met the latency target in 1 of 3 runs"},
 	}
 	for name, c := range cases {
-		l := comparisontest.Workload(t, search(c.rates...))
-		if l.Bound != "p99 < 5ms" {
-			t.Errorf("%s: the bound is %q", name, l.Bound)
+		w := comparisontest.Workload(t, search(c.rates...))
+		if w.Bound != "p99 < 5ms" {
+			t.Errorf("%s: the bound is %q", name, w.Bound)
 		}
-		if got := l.Series[0].Answer(workload.FigureRate, l.Parts[0]); got.Value != c.want || got.N != len(c.rates) {
+		if got := w.Series[0].Answer(workload.FigureRate, w.Parts[0]); got.Value != c.want || got.N != len(c.rates) {
 			t.Errorf("%s: %v", name, got)
 		}
-		if got := strings.Join(l.Warnings, "\n"); strings.Contains(got, "search-without-rate") != (c.none != "") || !strings.Contains(got, c.none) {
+		if got := strings.Join(w.Warnings, "\n"); strings.Contains(got, "search-without-rate") != (c.none != "") || !strings.Contains(got, c.none) {
 			t.Errorf("%s: %q", name, got)
 		}
 	}

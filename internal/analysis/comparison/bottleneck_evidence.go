@@ -119,17 +119,17 @@ func (r *Run) overloadedIn(phase string) bool {
 }
 
 // HasEvidence reports whether some run has per-phase values, which large archives mostly lack.
-func (l *Workload) HasEvidence() bool {
-	return slices.ContainsFunc(l.Runs, func(r *Run) bool { return r.evidence != nil })
+func (w *Workload) HasEvidence() bool {
+	return slices.ContainsFunc(w.Runs, func(r *Run) bool { return r.evidence != nil })
 }
 
 // SaturatesCores reports whether the cores limited at least half of the series with the most nodes.
-func (l *Workload) SaturatesCores() bool {
-	if !l.HasEvidence() {
+func (w *Workload) SaturatesCores() bool {
+	if !w.HasEvidence() {
 		return false
 	}
-	maximum, all, limited := l.MaxNodes(), 0, 0
-	for _, s := range l.Series {
+	maximum, all, limited := w.MaxNodes(), 0, 0
+	for _, s := range w.Series {
 		if s.Rows[0].Nodes != maximum {
 			continue
 		}

@@ -57,7 +57,7 @@ func (r *Run) NoteGroup(s *record.Summary) *record.Summary {
 func (r *Run) Grouped() bool { return r.HasGroups }
 
 // Grouped reports whether the workload's results are split by client group.
-func (l *Workload) Grouped() bool { return slices.ContainsFunc(l.Runs, (*Run).Grouped) }
+func (w *Workload) Grouped() bool { return slices.ContainsFunc(w.Runs, (*Run).Grouped) }
 
 // Clients returns a client group as it ran in a phase, and whether it is known.
 func (r *Run) Clients(phase, name string) (record.Group, bool) {
@@ -149,8 +149,8 @@ func isPerGroup(f workload.Figure) bool {
 
 // ResultsOf is like AnsweringOf, but returns only one part for each phase or client group
 // if the metric covers several operations.
-func (l *Workload) ResultsOf(f workload.Figure) []Part {
-	parts := l.AnsweringOf(f)
+func (w *Workload) ResultsOf(f workload.Figure) []Part {
+	parts := w.AnsweringOf(f)
 	if !f.OfPhase() {
 		return parts
 	}
@@ -158,7 +158,7 @@ func (l *Workload) ResultsOf(f workload.Figure) []Part {
 		switch {
 		case p.Group == "" || !isPerGroup(f):
 			parts[i].Group, parts[i].Name = "", p.Phase
-		case len(l.Phases) > 1:
+		case len(w.Phases) > 1:
 			parts[i].Name = p.Phase + " " + p.Group
 		default:
 			parts[i].Name = p.Group
@@ -179,7 +179,7 @@ func GroupTotals(parts []Part, rows []*Row) (all []Part, sums []*Row) {
 			continue
 		}
 		name := p.Group + "/all"
-		if slices.ContainsFunc(parts, func(o Part) bool { return o.Group == p.Group && o.Phase != p.Phase }) {
+		if slices.ContainsFunc(parts, func(other Part) bool { return other.Group == p.Group && other.Phase != p.Phase }) {
 			name = p.Phase + " " + name
 		}
 		all = append(all, Part{Phase: p.Phase, Group: p.Group, Name: name})
@@ -210,21 +210,21 @@ func withOffered(answers workload.Answers, rows []*Row) workload.Answers {
 // the first latency metric instead. An operation that is too rare for that percentile in
 // every run gets the next one. If it is too rare for all of them and never failed, its
 // group is judged by the other operations.
-func (l *Workload) GroupPrimaries() (of map[Part]workload.Figure, used []workload.Figure) {
-	if len(l.Answers.Figures) == 0 || !l.Grouped() || l.Lead.Figure != "" {
+func (w *Workload) GroupPrimaries() (of map[Part]workload.Figure, used []workload.Figure) {
+	if len(w.Answers.Figures) == 0 || !w.Grouped() || w.Lead.Figure != "" {
 		return nil, nil
 	}
-	first := l.Answers.Figures[0]
+	first := w.Answers.Figures[0]
 	if !first.OfLatency() && !isPerGroup(first) && first != workload.FigurePerThread {
 		return nil, nil
 	}
-	latencies := moreslices.Filter(l.Answers.Figures, func(f workload.Figure) bool { return f.OfLatency() })
+	latencies := moreslices.Filter(w.Answers.Figures, func(f workload.Figure) bool { return f.OfLatency() })
 	if len(latencies) == 0 {
 		latencies = append(latencies, workload.FigureP99)
 	}
 	rows := map[Part][]*Row{}
-	for _, r := range l.Rows {
-		if l.Answers.Of(r.Phase, r.Op) {
+	for _, r := range w.Rows {
+		if w.Answers.Of(r.Phase, r.Op) {
 			rows[r.Part()] = append(rows[r.Part()], r)
 		}
 	}
@@ -259,10 +259,10 @@ func (l *Workload) GroupPrimaries() (of map[Part]workload.Figure, used []workloa
 }
 
 // Primaries returns the metrics that are primary for some part, starting with [Workload.Primary].
-func (l *Workload) Primaries() (all []Metric) {
-	_, used := l.GroupPrimaries()
+func (w *Workload) Primaries() (all []Metric) {
+	_, used := w.GroupPrimaries()
 	if len(used) == 0 {
-		return []Metric{l.Primary()}
+		return []Metric{w.Primary()}
 	}
 	for _, f := range used {
 		all = append(all, MetricOf(f))
@@ -271,12 +271,12 @@ func (l *Workload) Primaries() (all []Metric) {
 }
 
 // PrimaryFor returns a function that reports whether a metric is the primary metric of a part.
-func (l *Workload) PrimaryFor(m Metric) func(Part) bool {
-	if of, used := l.GroupPrimaries(); len(used) > 0 {
+func (w *Workload) PrimaryFor(m Metric) func(Part) bool {
+	if of, used := w.GroupPrimaries(); len(used) > 0 {
 		return func(p Part) bool { return string(of[p.Key()]) == m.Name }
 	}
-	if m.Name != l.Primary().Name {
+	if m.Name != w.Primary().Name {
 		return func(Part) bool { return false }
 	}
-	return l.CoversPart(m)
+	return w.CoversPart(m)
 }

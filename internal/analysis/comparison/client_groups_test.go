@@ -69,20 +69,20 @@ func groupedRuns(t *testing.T, sides ...groupedSide) *conclusion.Comparison {
 
 func TestGroupsAreJudgedSeparately(t *testing.T) {
 	c := groupedRuns(t, groupedSide{"a", 2, 1, 6, 100}, groupedSide{"b", 2, 2, 2, 400})
-	l := c.Workloads[0]
-	got := strings.Join(l.Summarize().Sentences, " ")
+	w := c.Workloads[0]
+	got := strings.Join(w.Summarize().Sentences, " ")
 	want := "The lead depends on the client group. For leases, a has 2.00× lower p99 latency than b. " +
 		"For pods, b has 3.00× lower p99 latency than a. For lists, b is 4.00× as fast as a. Measured on 1 node."
 	if got != want {
 		t.Errorf("got  %s\nwant %s", got, want)
 	}
-	leases, lists := l.Parts[0], l.Parts[2]
+	leases, lists := w.Parts[0], w.Parts[2]
 	for _, c := range []struct {
 		figure workload.Figure
 		part   comparison.Part
 		want   float64
 	}{{workload.FigureOffered, leases, 1000}, {workload.FigureOffered, lists, 0}, {workload.FigureThroughput, lists, 100}, {workload.FigurePerThread, lists, 50}} {
-		if got := l.Series[0].Answer(c.figure, c.part).Value; math.Abs(got-c.want) > 1 {
+		if got := w.Series[0].Answer(c.figure, c.part).Value; math.Abs(got-c.want) > 1 {
 			t.Errorf("%s of %s is %v, want %v", c.figure, c.part.Name, got, c.want)
 		}
 	}

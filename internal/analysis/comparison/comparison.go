@@ -50,8 +50,8 @@ type Comparison struct {
 // Stores returns the names of the stores that are compared.
 func (c *Comparison) Stores() []string {
 	names := map[string]bool{}
-	for _, l := range c.Workloads {
-		for _, s := range l.Series {
+	for _, w := range c.Workloads {
+		for _, s := range w.Series {
 			names[s.Store] = true
 		}
 	}
@@ -61,24 +61,24 @@ func (c *Comparison) Stores() []string {
 // Refs returns the comma-separated name@version of all workloads.
 func (c *Comparison) Refs() string {
 	var refs []string
-	for _, l := range c.Workloads {
-		refs = append(refs, l.Ref())
+	for _, w := range c.Workloads {
+		refs = append(refs, w.Ref())
 	}
 	return strings.Join(refs, ", ")
 }
 
 // HasBothSides reports whether some workload has runs on both sides. `side` maps a run's ID to its side.
 func (c *Comparison) HasBothSides(side func(run int64) int) bool {
-	return slices.ContainsFunc(c.Workloads, func(l *Workload) bool {
-		return slices.ContainsFunc(l.Runs, func(r *Run) bool { return side(r.ID) != side(l.Runs[0].ID) })
+	return slices.ContainsFunc(c.Workloads, func(w *Workload) bool {
+		return slices.ContainsFunc(w.Runs, func(r *Run) bool { return side(r.ID) != side(w.Runs[0].ID) })
 	})
 }
 
 // SharesSeries reports whether a series has runs on both sides.
 func (c *Comparison) SharesSeries(side func(run int64) int) bool {
-	for _, l := range c.Workloads {
-		for _, r := range l.Runs {
-			if side(r.ID) != side(l.Series[r.GroupIndex].Rows[0].ID) {
+	for _, w := range c.Workloads {
+		for _, r := range w.Runs {
+			if side(r.ID) != side(w.Series[r.GroupIndex].Rows[0].ID) {
 				return true
 			}
 		}
@@ -98,8 +98,8 @@ func (c *Comparison) SelectedOf() map[int64]int {
 // Experiments returns the sorted ids of the compared runs' experiments.
 func (c *Comparison) Experiments() []int64 {
 	var ids []int64
-	for _, l := range c.Workloads {
-		for _, run := range l.Runs {
+	for _, w := range c.Workloads {
+		for _, run := range w.Runs {
 			ids = append(ids, run.Experiment)
 		}
 	}

@@ -122,8 +122,8 @@ func TestExcludesRunsThatLostANode(t *testing.T) {
 				if got.WhyEmpty() != c.leftOut || !slices.Equal(got.RunWarnings, []string{lost.Warnings[0] + " [caution: unclassified]"}) {
 					t.Errorf("%q, %q", got.WhyEmpty(), got.RunWarnings)
 				}
-			} else if l := got.Workloads[0]; slices.Contains(l.Warnings, c.leftOut+" [caution: runs-lost-nodes]") != (c.leftOut != "") || l.Series[0].Operations[0].Throughput.Value != 7 {
-				t.Errorf("%q, %+v", l.Warnings, l.Series[0].Operations[0])
+			} else if w := got.Workloads[0]; slices.Contains(w.Warnings, c.leftOut+" [caution: runs-lost-nodes]") != (c.leftOut != "") || w.Series[0].Operations[0].Throughput.Value != 7 {
+				t.Errorf("%q, %+v", w.Warnings, w.Series[0].Operations[0])
 			}
 			m := comparisontest.Measured(t, c.records)
 			m.Lost = true

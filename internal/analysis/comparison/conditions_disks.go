@@ -83,7 +83,7 @@ func disksOf(runs []*Run) (disks []*diskUse) {
 
 // Fsyncs briefly gives the median fsync time of each disk that held the logs, as in "fsync 157 µs". It
 // names the disks if there are several, and returns "" if no time is known.
-func (l *Workload) Fsyncs() string { return describeFsyncs(l.Runs) }
+func (w *Workload) Fsyncs() string { return describeFsyncs(w.Runs) }
 
 func medianTime(times []time.Duration) time.Duration {
 	sorted := slices.Sorted(slices.Values(times))

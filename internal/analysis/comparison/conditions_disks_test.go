@@ -83,10 +83,10 @@ func TestNotesAndConditionsGiveOneFsyncTime(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	l := compared.Workloads[0]
+	w := compared.Workloads[0]
 	notes := strings.Join(compared.Machines, "\n")
-	if l.Fsyncs() != "fsync 1.50 ms" || !strings.Contains(notes, "an fsync takes 1.50 ms") {
-		t.Errorf("got %q and %q", l.Fsyncs(), notes)
+	if w.Fsyncs() != "fsync 1.50 ms" || !strings.Contains(notes, "an fsync takes 1.50 ms") {
+		t.Errorf("got %q and %q", w.Fsyncs(), notes)
 	}
 }
 

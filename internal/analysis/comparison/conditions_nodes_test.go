@@ -58,9 +58,9 @@ func TestNodesShareNoCoresIfTheirQuotasFit(t *testing.T) {
 				warning.Add(r, warning.QuotasExceedCores.New(warning.Float("quotas", 3), warning.Cores(2)))
 			}
 		})
-		l := c.Workloads[0]
-		if l.Summary.Findings.SharedCores != want || l.Series[0].Limit() != string(hardware.Quota) {
-			t.Errorf("fit %t: %d shared cores, limited by %s", fit, l.Summary.Findings.SharedCores, l.Series[0].Limit())
+		w := c.Workloads[0]
+		if w.Summary.Findings.SharedCores != want || w.Series[0].Limit() != string(hardware.Quota) {
+			t.Errorf("fit %t: %d shared cores, limited by %s", fit, w.Summary.Findings.SharedCores, w.Series[0].Limit())
 		}
 	}
 }

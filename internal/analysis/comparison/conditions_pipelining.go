@@ -10,11 +10,11 @@ import (
 
 // pipelining says how many requests the runs had in flight per session, such as "100
 // requests in flight per session". It returns "" if every thread had its own session.
-func (m Measured) pipelining(l *Workload) string {
+func (m Measured) pipelining(w *Workload) string {
 	depths := map[string]map[int]bool{} // by group
 	known := map[string]bool{}          // many runs share the same parameters
 	var connections []string
-	for _, run := range OnePerConfiguration(l.Runs) {
+	for _, run := range OnePerConfiguration(w.Runs) {
 		d, id := m.Definitions[run.WorkloadSHA256], fmt.Sprint(run.WorkloadSHA256, run.Params, run.Threads)
 		if d == nil || known[id] {
 			continue
@@ -25,11 +25,11 @@ func (m Measured) pipelining(l *Workload) string {
 			continue // the definition is for another version of the workload language
 		}
 		connections = append(connections, bound.Connections()...)
-		for _, g := range bound.Members(run.Threads) {
-			if depths[g.Name] == nil {
-				depths[g.Name] = map[int]bool{}
+		for _, members := range bound.Members(run.Threads) {
+			if depths[members.Name] == nil {
+				depths[members.Name] = map[int]bool{}
 			}
-			depths[g.Name][min(bound.Of(g.Group).InFlight(), g.Threads)] = true
+			depths[members.Name][min(bound.Of(members.Group).InFlight(), members.Threads)] = true
 		}
 	}
 	var parts []string

@@ -11,9 +11,9 @@ import (
 
 // PutRequests names the request that each store received for the operation put, as in "Put to etcd
 // and setData to zookeeper". It returns "" if benchctl measured no put.
-func (l *Workload) PutRequests() string {
+func (w *Workload) PutRequests() string {
 	byStore := map[string][]string{}
-	for _, row := range l.Rows {
+	for _, row := range w.Rows {
 		if row.Op != sample.OpPut.String() || row.Origin != nil {
 			continue
 		}
@@ -26,7 +26,7 @@ func (l *Workload) PutRequests() string {
 	var parts []string
 	for _, store := range slices.Sorted(maps.Keys(byStore)) {
 		slices.Sort(byStore[store])
-		parts = append(parts, strings.Join(byStore[store], " or ")+" to "+l.Names.Name(store))
+		parts = append(parts, strings.Join(byStore[store], " or ")+" to "+w.Names.Name(store))
 	}
 	last := len(parts) - 1
 	if last < 1 {

@@ -27,10 +27,10 @@ type remoteSource interface {
 type WithoutControllers struct{ Source }
 
 // Values is like [Source.Values], but gives the key "controller" the value of the key "machine".
-func (s WithoutControllers) Values(ctx context.Context, keys []string, take func(run int64, values []string)) error {
+func (c WithoutControllers) Values(ctx context.Context, keys []string, take func(run int64, values []string)) error {
 	machine := slices.Index(keys, "machine")
 	controller := slices.Index(keys, "controller")
-	return s.Source.Values(ctx, keys, func(run int64, values []string) {
+	return c.Source.Values(ctx, keys, func(run int64, values []string) {
 		if machine >= 0 && controller >= 0 {
 			values[controller] = values[machine]
 		}

@@ -90,11 +90,11 @@ func TestTheControllerIsNotTheTestBed(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			l := compared.Workloads[0]
-			if len(l.Series) != c.series || len(compared.Machines) != c.series {
-				t.Errorf("%d series on %q, want %d", len(l.Series), compared.Machines, c.series)
+			w := compared.Workloads[0]
+			if len(w.Series) != c.series || len(compared.Machines) != c.series {
+				t.Errorf("%d series on %q, want %d", len(w.Series), compared.Machines, c.series)
 			}
-			for _, text := range append(compared.Machines, l.RemoteMachines()) {
+			for _, text := range append(compared.Machines, w.RemoteMachines()) {
 				for fact, want := range map[string]bool{"Rented": true, "Loader": true, "1.00 ms": true, "250 µs": true, "Laptop": false} {
 					if strings.Contains(text, fact) != want {
 						t.Errorf("%q in %q: want %v", fact, text, want)

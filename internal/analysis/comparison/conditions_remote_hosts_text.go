@@ -44,7 +44,7 @@ func labelledTime(label string, d time.Duration) string {
 
 // RemoteMachines briefly describes the machines of the nodes and of the load, with their disks and
 // round-trip times. It returns "" if no run is known to have used a remote host.
-func (l *Workload) RemoteMachines() string { return DescribeRemoteMachines(l.Runs) }
+func (w *Workload) RemoteMachines() string { return DescribeRemoteMachines(w.Runs) }
 
 // DescribeRemoteMachines describes in one line the remote hosts on which the runs had their nodes and their load.
 func DescribeRemoteMachines(runs []*Run) string {

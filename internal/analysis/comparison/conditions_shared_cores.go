@@ -19,9 +19,9 @@ func (r *Run) nodesHere() bool {
 }
 
 // Writes reports whether any operation of the workload writes.
-func (l *Workload) Writes() bool {
+func (w *Workload) Writes() bool {
 	return slices.ContainsFunc(sample.Ops(), func(op sample.Op) bool {
-		return op.Writes() && slices.ContainsFunc(l.Parts, func(p Part) bool { return p.Op == op.String() })
+		return op.Writes() && slices.ContainsFunc(w.Parts, func(p Part) bool { return p.Op == op.String() })
 	})
 }
 

@@ -55,13 +55,13 @@ func (r *Run) noteSample(c record.Coverage) {
 func (r *Run) IsSampled() bool { return r.Sample != nil && r.Sample.Checked > 0 }
 
 // LostNoWrite reports whether the workload had faults and lasting writes, and every run passed a full verification.
-func (l *Workload) LostNoWrite() bool {
+func (w *Workload) LostNoWrite() bool {
 	lasts := func(p Part) bool {
 		op, err := sample.ParseOp(p.Op)
 		return err == nil && op.Effect() != sample.EffectNone
 	}
 	isDoubtful := func(r *Run) bool { return r.Verified != record.Held || r.IsSampled() }
-	return len(l.Faults) > 0 && len(l.LeftOut) == 0 && slices.ContainsFunc(l.Parts, lasts) && !slices.ContainsFunc(l.Runs, isDoubtful)
+	return len(w.Faults) > 0 && len(w.LeftOut) == 0 && slices.ContainsFunc(w.Parts, lasts) && !slices.ContainsFunc(w.Runs, isDoubtful)
 }
 
 // verified returns a line with the number of runs for each outcome of verification, or nil if no run was

@@ -167,12 +167,12 @@ func faultsOf(runs []*Run, phases []string) []Part {
 }
 
 // ComparedFaults returns the fault parts by which the series are compared.
-func (l *Workload) ComparedFaults() []Part {
-	series := make([][]*Run, len(l.Series))
-	for i, s := range l.Series {
+func (w *Workload) ComparedFaults() []Part {
+	series := make([][]*Run, len(w.Series))
+	for i, s := range w.Series {
 		series[i] = RunsOf(s.Rows)
 	}
-	return comparedFaults(l.Faults, l.Phases, series)
+	return comparedFaults(w.Faults, w.Phases, series)
 }
 
 // comparedFaults returns the fault parts by which groups of runs are compared. If a phase has
@@ -296,8 +296,8 @@ func FaultRows(runs []*Run, of Part) []*Row {
 }
 
 // FaultsOfSides returns the fault parts by which the sides are compared, and their rows.
-func FaultsOfSides(l *Workload, sides [][]*Run) (parts []Part, rows []*Row) {
-	parts = comparedFaults(l.Faults, l.Phases, sides)
+func FaultsOfSides(w *Workload, sides [][]*Run) (parts []Part, rows []*Row) {
+	parts = comparedFaults(w.Faults, w.Phases, sides)
 	for _, runs := range sides {
 		for _, part := range parts {
 			rows = append(rows, FaultRows(runs, part)...)
@@ -320,7 +320,7 @@ func faultMetric(m metric.Metric) func(*Row) (float64, bool) {
 }
 
 // warnUnrecovered warns of faults whose recovery was not observed. Each warning names the worst case.
-func warnUnrecovered(l *Workload) (caveats []Caveat) {
+func warnUnrecovered(wl *Workload) (caveats []Caveat) {
 	for _, lack := range []struct {
 		of   func(Fault) int
 		kind *warning.Kind
@@ -332,7 +332,7 @@ func warnUnrecovered(l *Workload) (caveats []Caveat) {
 		var worst Fault
 		var name string
 		var cases []Affected
-		for _, s := range l.Series {
+		for _, s := range wl.Series {
 			for _, f := range s.Faults {
 				if lack.of(f) == 0 {
 					continue
@@ -344,7 +344,7 @@ func warnUnrecovered(l *Workload) (caveats []Caveat) {
 			}
 		}
 		// A workload that asks about something else leaves no time to recover.
-		if len(cases) == 0 || lack.kind == warning.NotRecovered && !l.AboutOutages() && !l.Answers.Has(workload.FigureRecovery) {
+		if len(cases) == 0 || lack.kind == warning.NotRecovered && !wl.AboutOutages() && !wl.Answers.Has(workload.FigureRecovery) {
 			continue
 		}
 		w := lack.kind.New(warning.Phase(worst.Phase), warning.String("fault", worst.Fault), warning.Int("times", lack.of(worst)),
@@ -364,9 +364,9 @@ func (s *Series) Fault(of Part) *Fault {
 }
 
 // addFaults computes the fault impact for each series of the workload.
-func (l *Workload) addFaults() {
-	for _, s := range l.Series {
-		for _, part := range l.Faults {
+func (w *Workload) addFaults() {
+	for _, s := range w.Series {
+		for _, part := range w.Faults {
 			if f := FaultOf(part, RunsOf(s.Rows)); f.Runs > 0 {
 				s.Faults = append(s.Faults, f)
 			}
@@ -375,22 +375,22 @@ func (l *Workload) addFaults() {
 }
 
 // HasAddedFaults reports whether the user has added faults to the workload in some run.
-func (l *Workload) HasAddedFaults() bool {
-	return slices.ContainsFunc(l.Runs, func(r *Run) bool { return r.Params[workload.ParamFaults] != "" })
+func (w *Workload) HasAddedFaults() bool {
+	return slices.ContainsFunc(w.Runs, func(r *Run) bool { return r.Params[workload.ParamFaults] != "" })
 }
 
 // AboutOutages reports whether the results open with the outage: the workload asks for the impact of
 // its faults first, or lists no metrics, or the user has added faults.
-func (l *Workload) AboutOutages() bool {
-	asked := !l.Answers.Declared || l.Primary().Fault || l.Answers.Figures[0].OfFaults()
-	return len(l.Faults) > 0 && (asked || l.HasAddedFaults() && !l.AboutAnomalies())
+func (w *Workload) AboutOutages() bool {
+	asked := !w.Answers.Declared || w.Primary().Fault || w.Answers.Figures[0].OfFaults()
+	return len(w.Faults) > 0 && (asked || w.HasAddedFaults() && !w.AboutAnomalies())
 }
 
 // AboutFreshness reports whether stale reads are among the workload's primary metrics.
-func (l *Workload) AboutFreshness() bool { return l.Answers.Has(metric.StaleReads) }
+func (w *Workload) AboutFreshness() bool { return w.Answers.Has(metric.StaleReads) }
 
 // AboutAnomalies reports whether a workload injects faults only to provoke lost leases or stale reads.
-func (l *Workload) AboutAnomalies() bool {
-	asked := func(m metric.Metric) bool { return l.Answers.Has(workload.Figure(m.Name)) }
-	return slices.ContainsFunc(metric.Anomalies(), asked) && !slices.ContainsFunc(l.Answers.Figures, workload.Figure.OfFaults)
+func (w *Workload) AboutAnomalies() bool {
+	asked := func(m metric.Metric) bool { return w.Answers.Has(workload.Figure(m.Name)) }
+	return slices.ContainsFunc(metric.Anomalies(), asked) && !slices.ContainsFunc(w.Answers.Figures, workload.Figure.OfFaults)
 }

@@ -47,29 +47,29 @@ func secondsOf(seconds ...float64) []time.Duration {
 }
 
 func TestFaultsOfASeries(t *testing.T) {
-	l := comparisontest.Workload(t, outages(map[string][]time.Duration{"a": secondsOf(1, 2, 3, 4, 5, -1, -1), "b": secondsOf(1, -1, -1)}))
+	wl := comparisontest.Workload(t, outages(map[string][]time.Duration{"a": secondsOf(1, 2, 3, 4, 5, -1, -1), "b": secondsOf(1, -1, -1)}))
 	var names []string
-	for _, p := range l.Faults {
+	for _, p := range wl.Faults {
 		names = append(names, p.Name)
 	}
 	if want := []string{"kill:leader", "kill:follower"}; !slices.Equal(names, want) {
 		t.Fatalf("faults %q, want %q", names, want)
 	}
-	a, b := l.Series[0].Fault(l.Faults[0]), l.Series[1].Fault(l.Faults[0])
+	a, b := wl.Series[0].Fault(wl.Faults[0]), wl.Series[1].Fault(wl.Faults[0])
 	if a.Outage.Value != 4e9 || a.Recovered.Value != 8e9 || !math.IsInf(a.Outage.High, 1) || a.Runs != 7 || a.Faults != 21 || a.Silent != 6 || a.NotBack != 6 {
 		t.Errorf("%+v", a)
 	}
 	if b.Outage.N != 0 || b.Recovered.N != 0 || b.Silent != 6 {
 		t.Errorf("most do not end, and there is an estimate: %+v", b)
 	}
-	said := slices.ContainsFunc(l.Warnings, func(w string) bool {
+	said := slices.ContainsFunc(wl.Warnings, func(w string) bool {
 		return strings.HasPrefix(w, "b, 3 nodes, 1 thread, phase ") &&
 			strings.Contains(w, "after kill:leader, no write was acknowledged before the phase ended or the next fault began (6 of 9 times), the worst of 4 cases")
 	})
 	if !said {
-		t.Errorf("warnings %q", l.Warnings)
+		t.Errorf("warnings %q", wl.Warnings)
 	}
-	if _, err := json.Marshal(l); err != nil {
+	if _, err := json.Marshal(wl); err != nil {
 		t.Error(err)
 	}
 }

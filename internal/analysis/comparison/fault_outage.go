@@ -53,12 +53,12 @@ func (r *Run) NeededLeader(f record.Fault) bool {
 }
 
 // warnOfNoFailover warns of the outages that ended only once the leader was back.
-func warnOfNoFailover(l *Workload) []Caveat {
+func warnOfNoFailover(w *Workload) []Caveat {
 	var affects []Affected
 	var cases []mention
 	var longest time.Duration
 	var flags string
-	for _, s := range l.Series {
+	for _, s := range w.Series {
 		for _, f := range s.Faults {
 			needed := func(r *Run) bool {
 				return r.Nodes > 1 && slices.ContainsFunc(r.ofFault(f.Phase, f.Fault), r.NeededLeader)
@@ -70,14 +70,14 @@ func warnOfNoFailover(l *Workload) []Caveat {
 				affects = append(affects, Affected{Series: s.Name, Phase: f.Phase, Op: f.Fault})
 				r := s.Rows[0].Run
 				down := judge.DownTime(f.FailureDetection, f.All)
-				if down > longest && r.Guarantees.HeldBy != driver.Primary && !r.NoFailover() && l.Definition != nil && l.united == "" {
+				if down > longest && r.Guarantees.HeldBy != driver.Primary && !r.NoFailover() && w.Definition != nil && w.united == "" {
 					longest = down
-					flags = nextcommand.ParamFlags(l.Definition.LongerFault(r.Params, f.Phase, f.Fault, down))
+					flags = nextcommand.ParamFlags(w.Definition.LongerFault(r.Params, f.Phase, f.Fault, down))
 				}
 			}
 		}
 	}
-	if len(cases) == 0 || l.AboutAnomalies() {
+	if len(cases) == 0 || w.AboutAnomalies() {
 		return nil
 	}
 	return NewCaveat(warning.NoFailover.New(joinFewMentions(cases).as("outages"), warning.String("flags", flags).If(flags != "")), affects...)

@@ -146,14 +146,14 @@ func failureDetection(runs []*Run) string {
 
 // FailureDetection returns a note with each store's failure-detection setting, for display
 // next to outages. It returns no note if no fault was injected or no setting is known.
-func (l *Workload) FailureDetection() []string {
-	if len(l.Faults) == 0 {
+func (w *Workload) FailureDetection() []string {
+	if len(w.Faults) == 0 {
 		return nil
 	}
 	var stores []string
-	for _, store := range selection.GroupBy(l.Runs, "store") {
+	for _, store := range selection.GroupBy(w.Runs, "store") {
 		if setting := failureDetection(store.Rows); setting != "" {
-			stores = append(stores, l.Names.Name(store.Values[0])+": "+setting)
+			stores = append(stores, w.Names.Name(store.Values[0])+": "+setting)
 		}
 	}
 	if len(stores) == 0 {
@@ -164,10 +164,10 @@ func (l *Workload) FailureDetection() []string {
 
 // timeoutOutages warns of outages that reflect the operation timeout rather than the
 // store.
-func timeoutOutages(l *Workload) []Caveat {
+func timeoutOutages(wl *Workload) []Caveat {
 	var affects []Affected
 	var cases []mention
-	for _, s := range l.Series {
+	for _, s := range wl.Series {
 		for _, f := range s.Faults {
 			name, outage := "outage", f.Outage
 			switch {
@@ -185,7 +185,7 @@ func timeoutOutages(l *Workload) []Caveat {
 		return nil
 	}
 	w := warning.OutageIsTimeout.New(joinFewMentions(cases).as("outages"))
-	if l.AboutAnomalies() {
+	if wl.AboutAnomalies() {
 		w.Severity = record.SeverityNote
 	}
 	return NewCaveat(w, affects...)

@@ -12,11 +12,11 @@ import (
 // This file handles the metrics that only some faults have: see [metric.Periods].
 
 // FaultsWith returns the parts that have a fault to which the named metric applies.
-func (l *Workload) FaultsWith(name string, parts []Part) []Part {
+func (w *Workload) FaultsWith(name string, parts []Part) []Part {
 	m := metric.Of(name)
 	return moreslices.Filter(parts, func(p Part) bool {
 		lacks := false
-		for _, r := range l.Runs {
+		for _, r := range w.Runs {
 			found := r.ofFault(p.Phase, p.Op)
 			if slices.ContainsFunc(found, m.AppliesTo) {
 				return true

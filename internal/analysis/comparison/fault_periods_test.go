@@ -61,15 +61,15 @@ func TestRestartCatchUpAndStall(t *testing.T) {
 					t.Errorf("%s: got %+v, want %s", targets[i], r, want[i])
 				}
 			}
-			l := compared.Workloads[0]
+			w := compared.Workloads[0]
 			restart, _ := comparison.FindMetric("restart")
-			if parts := restart.Parts(l.Workload); len(parts) != 1 || l.Series[0].Answer("restart", parts[0]).Value != float64(c.restart) {
-				t.Errorf("parts %v, faults %+v", parts, l.Series[0].Faults)
+			if parts := restart.Parts(w.Workload); len(parts) != 1 || w.Series[0].Answer("restart", parts[0]).Value != float64(c.restart) {
+				t.Errorf("parts %v, faults %+v", parts, w.Series[0].Faults)
 			}
-			if i := slices.IndexFunc(l.Caveats, func(c comparison.Caveat) bool {
+			if i := slices.IndexFunc(w.Caveats, func(c comparison.Caveat) bool {
 				return c.Code == warning.NotRecovered.Code || c.Severity == record.SeverityInvalid
 			}); i >= 0 {
-				t.Errorf("a phase that ended on purpose has the warning %+v", l.Caveats[i])
+				t.Errorf("a phase that ended on purpose has the warning %+v", w.Caveats[i])
 			}
 		})
 	}

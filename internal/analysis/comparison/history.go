@@ -149,8 +149,8 @@ func byExperimentAndStore(runs []*Run) (groups [][]history.Run) {
 
 func (m *Measured) assignInvocations(runs []*Run) {
 	byExperiment := make(map[int64]*record.Invocation, len(m.Invocations))
-	for i, v := range m.Invocations {
-		byExperiment[v.Experiment] = &m.Invocations[i]
+	for i, invocation := range m.Invocations {
+		byExperiment[invocation.Experiment] = &m.Invocations[i]
 	}
 	for _, r := range runs {
 		r.Invocation = byExperiment[r.Experiment]

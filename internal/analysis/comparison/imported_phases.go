@@ -23,9 +23,9 @@ func (r *Row) storedPhase() string {
 }
 
 // storedPhases returns the stored phases of the parts that have a row whose phase was renamed.
-func (l *Workload) storedPhases() map[Part]string {
+func (w *Workload) storedPhases() map[Part]string {
 	phases := map[Part]string{}
-	for _, r := range l.Rows {
+	for _, r := range w.Rows {
 		stored := r.storedPhase()
 		if stored != r.Phase {
 			phases[r.Part().Key()] = stored

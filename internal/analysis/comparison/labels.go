@@ -41,8 +41,8 @@ func (r *Run) Label(names storename.Names, keys []string) string {
 // Names names the stores of all workloads for a reader.
 func (c *Comparison) Names() storename.Names {
 	var runs []*Run
-	for _, l := range c.Workloads {
-		runs = append(runs, l.Selected().Runs...)
+	for _, w := range c.Workloads {
+		runs = append(runs, w.Selected().Runs...)
 	}
 	return storename.Of(runs)
 }

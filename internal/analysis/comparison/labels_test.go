@@ -22,15 +22,15 @@ func TestMessagesHaveLabelsAndValuesKeepNames(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	l := c.Workloads[0]
-	i := slices.IndexFunc(l.Caveats, func(c comparison.Caveat) bool { return c.Code == warning.UnequalGuarantees.Code })
+	w := c.Workloads[0]
+	i := slices.IndexFunc(w.Caveats, func(c comparison.Caveat) bool { return c.Code == warning.UnequalGuarantees.Code })
 	if i < 0 {
-		t.Fatalf("no warning of unequal guarantees among %v", l.Caveats)
+		t.Fatalf("no warning of unequal guarantees among %v", w.Caveats)
 	}
-	message := l.Caveats[i].Message
-	value := l.Caveats[i].Strings["guarantees"]
+	message := w.Caveats[i].Message
+	value := w.Caveats[i].Strings["guarantees"]
 	for at, label := range []string{"Valkey", "Today"} {
-		s := l.Series[at]
+		s := w.Series[at]
 		if !strings.HasPrefix(s.Name, s.Store) || !strings.HasPrefix(s.Label, label) {
 			t.Errorf("the series of %s has the name %q and the label %q", s.Store, s.Name, s.Label)
 		}

@@ -119,7 +119,7 @@ type PremisedResult struct {
 }
 
 // unlikeResults returns the results that a reason sets apart from the same result of another store.
-func (l *Workload) unlikeResults(reason string) (unlike []PremisedResult) {
+func (w *Workload) unlikeResults(reason string) (unlike []PremisedResult) {
 	byPart := map[Part][]PremisedResult{}
 	var parts []Part
 	add := func(s *Series, m Metric, part Part) {
@@ -130,15 +130,15 @@ func (l *Workload) unlikeResults(reason string) (unlike []PremisedResult) {
 		if byPart[part] == nil {
 			parts = append(parts, part)
 		}
-		byPart[part] = append(byPart[part], PremisedResult{p, s.Store, l.Names.Name(s.Store), s.Name, s.Values, part})
+		byPart[part] = append(byPart[part], PremisedResult{p, s.Store, w.Names.Name(s.Store), s.Name, s.Values, part})
 	}
 	throughput := MetricOf(workload.FigureThroughput)
-	showsLeases := l.Answers.Has(metric.LostLeases) || slices.Contains(l.Requested, metric.LostLeases)
-	for _, s := range l.Series {
+	showsLeases := w.Answers.Has(metric.LostLeases) || slices.Contains(w.Requested, metric.LostLeases)
+	for _, s := range w.Series {
 		for _, o := range s.Operations {
 			add(s, throughput, Part{Phase: o.Phase, Group: o.Group, Op: o.Op})
 		}
-		for _, phase := range l.Phases {
+		for _, phase := range w.Phases {
 			if showsLeases && s.Answer(metric.LostLeases, Part{Phase: phase}).N > 0 {
 				add(s, MetricOf(metric.LostLeases), Part{Phase: phase})
 			}
@@ -153,7 +153,7 @@ func (l *Workload) unlikeResults(reason string) (unlike []PremisedResult) {
 			isOtherSetting := func(other PremisedResult) bool { return other.Store == own.Store && other.Premise != own.Premise }
 			i := slices.IndexFunc(byPart[part], isOtherSetting)
 			if i >= 0 { // the store's name would also cover that side
-				difference := l.nameDifference(own.values, byPart[part][i].values).after(" with ")
+				difference := w.nameDifference(own.values, byPart[part][i].values).after(" with ")
 				own.Store += difference.name
 				own.label += difference.label
 			}
@@ -164,7 +164,7 @@ func (l *Workload) unlikeResults(reason string) (unlike []PremisedResult) {
 }
 
 // nameDifference names the values of a series that another lacks.
-func (l *Workload) nameDifference(own, other []string) mention {
+func (w *Workload) nameDifference(own, other []string) mention {
 	own = slices.Clone(own)
 	for i := range own {
 		if own[i] == other[i] {
@@ -172,15 +172,15 @@ func (l *Workload) nameDifference(own, other []string) mention {
 		}
 	}
 	const unset = "its defaults"
-	return mention{cmp.Or(selection.Name(l.Keys, own), unset), cmp.Or(Label(l.Names, l.Keys, own), unset)}
+	return mention{cmp.Or(selection.Name(w.Keys, own), unset), cmp.Or(Label(w.Names, w.Keys, own), unset)}
 }
 
 // unequalPremises warns of the results that the session timeouts or the storage of locks set apart.
-func unequalPremises(l *Workload) []Caveat {
-	if !selection.Varies(l.Runs, "store") {
+func unequalPremises(w *Workload) []Caveat {
+	if !selection.Varies(w.Runs, "store") {
 		return nil
 	}
-	return WarnOfPremises(l.unlikeResults(unequalTimeouts), l.unlikeResults(unequalLockStorage))
+	return WarnOfPremises(w.unlikeResults(unequalTimeouts), w.unlikeResults(unequalLockStorage))
 }
 
 // WarnOfPremises takes the results whose session timeouts differ, and those whose locks are kept differently.

@@ -76,24 +76,24 @@ func TestAPremiseSetsOnlyDifferentStoresApartAndNoGate(t *testing.T) {
 		"nothing is locked":         {"set", inMemory, recipe, nil},
 	} {
 		t.Run(name, func(t *testing.T) {
-			l, all := compareTwo(t, c.op, c.a, c.b)
+			w, all := compareTwo(t, c.op, c.a, c.b)
 			difference.Criteria{}.Judge(all)
 			unlike := c.want != nil
 			cell := firstCompared(all)
-			if (cell.SetBy != "") != unlike || (cell.Verdict == difference.Different) != unlike || l.Summarize().LikeForLike() == unlike {
-				t.Errorf("set by %q, verdict %q, like for like %t", cell.SetBy, cell.Verdict, l.Summarize().LikeForLike())
+			if (cell.SetBy != "") != unlike || (cell.Verdict == difference.Different) != unlike || w.Summarize().LikeForLike() == unlike {
+				t.Errorf("set by %q, verdict %q, like for like %t", cell.SetBy, cell.Verdict, w.Summarize().LikeForLike())
 			}
-			i := slices.IndexFunc(l.Caveats, func(c comparison.Caveat) bool { return warning.UnequalPremise(c.Code) })
-			if (i >= 0) != unlike || unlike && l.Caveats[i].Code != c.want.Code {
-				t.Errorf("caveats: %v", l.Caveats)
+			i := slices.IndexFunc(w.Caveats, func(c comparison.Caveat) bool { return warning.UnequalPremise(c.Code) })
+			if (i >= 0) != unlike || unlike && w.Caveats[i].Code != c.want.Code {
+				t.Errorf("caveats: %v", w.Caveats)
 			}
 			threshold, err := difference.ParseThreshold("throughput<-10%")
 			if err != nil {
 				t.Fatal(err)
 			}
-			g := difference.Criteria{Thresholds: []comparison.Threshold{threshold}}
-			g.Judge(all)
-			if cell.SetBy != "" || cell.Verdict == difference.Different || len(gate.Of(g, all).Unjudged) > 0 {
+			criteria := difference.Criteria{Thresholds: []comparison.Threshold{threshold}}
+			criteria.Judge(all)
+			if cell.SetBy != "" || cell.Verdict == difference.Different || len(gate.Of(criteria, all).Unjudged) > 0 {
 				t.Errorf("in a gate: set by %q, verdict %q", cell.SetBy, cell.Verdict)
 			}
 		})
@@ -143,17 +143,17 @@ func TestASubstituteIsMarkedAndStillRanked(t *testing.T) {
 		"another operation": {"create", built, native, false},
 	} {
 		t.Run(name, func(t *testing.T) {
-			l, all := compareTwo(t, c.op, premisedSide{store: "a", declares: c.a}, premisedSide{store: "b", declares: c.b})
+			wl, all := compareTwo(t, c.op, premisedSide{store: "a", declares: c.a}, premisedSide{store: "b", declares: c.b})
 			difference.Criteria{}.Judge(all)
-			if firstCompared(all).Verdict == difference.Different || !l.Summarize().LikeForLike() {
+			if firstCompared(all).Verdict == difference.Different || !wl.Summarize().LikeForLike() {
 				t.Error("the mark changed the verdict")
 			}
-			for _, s := range l.Series {
-				marks := func(w comparison.Caveat) bool {
-					return w.Code == warning.BuiltByDriver.Code && w.SeverityFor("", s.Name, l.Parts[0]) != ""
+			for _, s := range wl.Series {
+				marks := func(caveat comparison.Caveat) bool {
+					return caveat.Code == warning.BuiltByDriver.Code && caveat.SeverityFor("", s.Name, wl.Parts[0]) != ""
 				}
-				if slices.ContainsFunc(l.Caveats, marks) != (c.marked && s.Store == "a") {
-					t.Errorf("%s: caveats %v", s.Name, l.Caveats)
+				if slices.ContainsFunc(wl.Caveats, marks) != (c.marked && s.Store == "a") {
+					t.Errorf("%s: caveats %v", s.Name, wl.Caveats)
 				}
 			}
 		})

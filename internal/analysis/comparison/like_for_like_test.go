@@ -22,10 +22,10 @@ func TestUnknownGuaranteesSetOnlyDifferentStoresApart(t *testing.T) {
 				Nodes: 1, Threads: 1, Op: "set", Ops: 100, Throughput: float64(100*(1+side) + i), Durability: driver.NotKnown,
 			})
 		}
-		l := comparisontest.Workload(t, records)
-		warned := slices.ContainsFunc(l.Caveats, func(c comparison.Caveat) bool { return c.Code == warning.UnequalGuarantees.Code })
-		if warned != unlike || l.Summarize().LikeForLike() == unlike || !unlike && strings.Contains(l.Summarize().Headline, "not like for like") {
-			t.Errorf("etcd and %s: warned is %v, with %q", other, warned, l.Summarize().Headline)
+		w := comparisontest.Workload(t, records)
+		warned := slices.ContainsFunc(w.Caveats, func(c comparison.Caveat) bool { return c.Code == warning.UnequalGuarantees.Code })
+		if warned != unlike || w.Summarize().LikeForLike() == unlike || !unlike && strings.Contains(w.Summarize().Headline, "not like for like") {
+			t.Errorf("etcd and %s: warned is %v, with %q", other, warned, w.Summarize().Headline)
 		}
 	}
 }

@@ -52,7 +52,7 @@ func describeIPCOverhead(times []time.Duration) string {
 const UnequalGuarantees = "unequal guarantees"
 
 // HasDifference is false if a caveat of a wider selection warns of a difference that the workload's runs do not have.
-func (l *Workload) HasDifference(c Caveat) bool {
+func (w *Workload) HasDifference(c Caveat) bool {
 	check := map[string]func(storename.Names, []*Run) []Caveat{
 		warning.UnequalGuarantees.Code:   unequal,
 		warning.DifferentTransports.Code: mixedTransports,
@@ -60,9 +60,9 @@ func (l *Workload) HasDifference(c Caveat) bool {
 		warning.UnequalEffects.Code:      unequalEffects,
 	}[c.Code]
 	if check != nil {
-		return check(l.Names, OnePerConfiguration(l.Runs)) != nil
+		return check(w.Names, OnePerConfiguration(w.Runs)) != nil
 	}
-	return !IsAboutPremise(c) || selection.Varies(l.Runs, "store")
+	return !IsAboutPremise(c) || selection.Varies(w.Runs, "store")
 }
 
 // unequal warns of series whose guarantees differ. Unknown guarantees count as equal only within one store.

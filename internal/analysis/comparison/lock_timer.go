@@ -75,16 +75,16 @@ func lockRows(rows []*Row) (locks []*Row) {
 		return rows
 	}
 	first := rows[0]
-	l := first.ComparedIn
+	w := first.ComparedIn
 	isLock := func(p Part) bool { return p.Phase == first.Phase && p.Group == first.Group && acquiresLock(p.Op) }
-	if l == nil || !slices.ContainsFunc(l.Parts, isLock) {
+	if w == nil || !slices.ContainsFunc(w.Parts, isLock) {
 		return nil
 	}
 	runs := map[*Run]bool{}
 	for _, r := range rows {
 		runs[r.Run] = true
 	}
-	for _, r := range l.Rows {
+	for _, r := range w.Rows {
 		if runs[r.Run] && isLock(r.Part()) {
 			locks = append(locks, r)
 		}

@@ -130,29 +130,29 @@ func (s *Series) Marks(m Metric, parts ...Part) (marks Marks) {
 }
 
 // Has reports whether the set has a mark.
-func (s Marks) Has(m Mark) bool { return s.set&(1<<m) != 0 }
+func (m Marks) Has(mark Mark) bool { return m.set&(1<<mark) != 0 }
 
 // With returns the set with one more mark.
-func (s Marks) With(m Mark) Marks {
-	s.set |= 1 << m
-	return s
+func (m Marks) With(mark Mark) Marks {
+	m.set |= 1 << mark
+	return m
 }
 
 // Join returns the marks of a value that combines two results.
-func (s Marks) Join(other Marks) Marks {
-	return Marks{s.set | other.set, s.Failed + other.Failed, s.Total + other.Total, s.VoidsLead || other.VoidsLead}
+func (m Marks) Join(other Marks) Marks {
+	return Marks{m.set | other.set, m.Failed + other.Failed, m.Total + other.Total, m.VoidsLead || other.VoidsLead}
 }
 
 // Without returns the marks that another set lacks.
-func (s Marks) Without(other Marks) Marks {
-	s.set &^= other.set
-	return s
+func (m Marks) Without(other Marks) Marks {
+	m.set &^= other.set
+	return m
 }
 
 // MarksOfRow returns the marks that all of several cells have. They stand on the row, and no longer on its cells.
 func MarksOfRow(cells []Marks) (shared Marks) {
 	for m := range Mark(len(markWords)) {
-		if len(cells) > 1 && !slices.ContainsFunc(cells, func(c Marks) bool { return !c.Has(m) }) {
+		if len(cells) > 1 && !slices.ContainsFunc(cells, func(marks Marks) bool { return !marks.Has(m) }) {
 			shared = shared.With(m)
 		}
 	}
@@ -160,30 +160,30 @@ func MarksOfRow(cells []Marks) (shared Marks) {
 }
 
 // List returns the marks in their order.
-func (s Marks) List() (list []Mark) {
-	for m := range Mark(len(markWords)) {
-		if s.Has(m) {
-			list = append(list, m)
+func (m Marks) List() (list []Mark) {
+	for mark := range Mark(len(markWords)) {
+		if m.Has(mark) {
+			list = append(list, mark)
 		}
 	}
 	return list
 }
 
 // Symbols returns the symbols of the marks.
-func (s Marks) Symbols() (symbols string) {
-	for _, m := range s.List() {
-		symbols += m.Symbol()
+func (m Marks) Symbols() (symbols string) {
+	for _, mark := range m.List() {
+		symbols += mark.Symbol()
 	}
 	return symbols
 }
 
 // String words the marks for a view without a legend, such as "40 % failed, did not keep up".
-func (s Marks) String() string {
+func (m Marks) String() string {
 	var words []string
-	for _, m := range s.List() {
-		word := m.String()
-		if m == Failing && s.Failed > 0 {
-			word, _ = warning.StateFailed(s.Failed, s.Total)
+	for _, mark := range m.List() {
+		word := mark.String()
+		if mark == Failing && m.Failed > 0 {
+			word, _ = warning.StateFailed(m.Failed, m.Total)
 		}
 		words = append(words, word)
 	}

@@ -74,9 +74,9 @@ func TestMarksOfAResult(t *testing.T) {
 func TestAViolationInvalidatesOnlyItsStoreInItsExperiment(t *testing.T) {
 	for experiment, want := range map[int64]bool{1: true, 2: false} {
 		violator := comparisontest.Record{Run: comparisontest.NextRunID(), Store: "etcd", Experiment: experiment, State: record.Failed, Verified: record.Violated}
-		l := comparisontest.Workload(t, append(comparisontest.Blocks(3, 1), violator))
-		for _, s := range l.Series {
-			if got := s.Marks(l.Primary(), l.Parts...); got.Has(comparison.Invalid) != (want && s.Store == "etcd") {
+		w := comparisontest.Workload(t, append(comparisontest.Blocks(3, 1), violator))
+		for _, s := range w.Series {
+			if got := s.Marks(w.Primary(), w.Parts...); got.Has(comparison.Invalid) != (want && s.Store == "etcd") {
 				t.Errorf("after a violation in experiment %d, %s has %v", experiment, s.Name, got.List())
 			}
 		}

@@ -84,10 +84,10 @@ func (m Metric) Order(a, b float64) int { return metric.Order(m.Better, a, b) }
 
 // Metrics returns the metrics by which runs of the workload are compared: the default ones,
 // its `answers`, and those requested in difference.Needs.Metrics.
-func (l *Workload) Metrics() []Metric {
+func (w *Workload) Metrics() []Metric {
 	return append(moreslices.Filter(allMetrics, func(m Metric) bool {
-		return m.Always || l.Answers.Has(workload.Figure(m.Name)) || slices.Contains(l.Requested, m.Name)
-	}), l.requestedServerMetrics()...)
+		return m.Always || w.Answers.Has(workload.Figure(m.Name)) || slices.Contains(w.Requested, m.Name)
+	}), w.requestedServerMetrics()...)
 }
 
 // FindMetric finds a metric by its name or an alias. It accepts any well-formed name of a plugin's
@@ -191,20 +191,20 @@ func NumbersOf(values []stats.Value) []float64 {
 }
 
 // Parts returns the parts that the metric applies to: operations, phases or faults.
-func (m Metric) Parts(l *Workload) []Part {
+func (m Metric) Parts(w *Workload) []Part {
 	switch {
 	case m.Fault:
-		return l.FaultsWith(m.Name, l.Faults)
+		return w.FaultsWith(m.Name, w.Faults)
 	case m.Phase:
-		parts := make([]Part, len(l.Phases))
-		for i, phase := range l.Phases {
+		parts := make([]Part, len(w.Phases))
+		for i, phase := range w.Phases {
 			parts[i] = Part{Phase: phase, Name: phase}
 		}
 		return parts
 	case m.Name == string(workload.FigureThroughput):
-		return l.Executed()
+		return w.Executed()
 	}
-	return l.Parts
+	return w.Parts
 }
 
 // Metrics returns all metrics that sides can be compared by, except server metrics.
@@ -212,8 +212,8 @@ func Metrics() []Metric { return slices.Clone(allMetrics) }
 
 // ServerMetrics returns the usual statistic of each server metric of the bundled drivers.
 func ServerMetrics() (all []Metric) {
-	for _, c := range metric.Bundled() {
-		all = append(all, MetricFromRegistry(metric.OfServer(c, metric.Usual)))
+	for _, m := range metric.Bundled() {
+		all = append(all, MetricFromRegistry(metric.OfServer(m, metric.Usual)))
 	}
 	return all
 }

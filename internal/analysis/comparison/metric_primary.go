@@ -16,37 +16,37 @@ import (
 // load does not fix: a fixed request rate predetermines the throughput. Client groups can differ in their
 // primary metric; Primary then returns the first latency metric among them. The metric of a
 // required target takes precedence over all of these.
-func (l *Workload) Primary() Metric {
-	if l.Lead.Figure != "" {
-		return MetricOf(l.Lead.Figure)
+func (w *Workload) Primary() Metric {
+	if w.Lead.Figure != "" {
+		return MetricOf(w.Lead.Figure)
 	}
-	if _, used := l.GroupPrimaries(); len(used) > 0 {
+	if _, used := w.GroupPrimaries(); len(used) > 0 {
 		return MetricOf(used[0])
 	}
-	figures := l.Answers.Figures
-	if len(figures) > 0 && !l.Ranks(string(figures[0])) {
+	figures := w.Answers.Figures
+	if len(figures) > 0 && !w.Ranks(string(figures[0])) {
 		figures = figures[1:]
 	}
 	if len(figures) == 0 {
 		return MetricOf(workload.FigureThroughput)
 	}
 	// Events often overtake the acknowledgement, so the median of the time since then ranks nothing.
-	onlyServiceTimes := l.WatchStart == FromAcknowledgement && slices.Equal(l.Answers.Ops, []sample.Op{sample.OpWatch})
-	if onlyServiceTimes && figures[0] == workload.FigureP50 && l.Answers.Has(workload.FigureP99) {
+	onlyServiceTimes := w.WatchStart == FromAcknowledgement && slices.Equal(w.Answers.Ops, []sample.Op{sample.OpWatch})
+	if onlyServiceTimes && figures[0] == workload.FigureP50 && w.Answers.Has(workload.FigureP99) {
 		return MetricOf(workload.FigureP99)
 	}
-	offered := l.Answers.Has(workload.FigureOffered)
+	offered := w.Answers.Has(workload.FigureOffered)
 	if !offered {
 		first := MetricOf(figures[0])
-		closedLoop := func(r *Row) bool { return l.Answers.Of(r.Phase, r.Op) && r.FixedRate(r.Phase, r.Group) == 0 }
-		if first.Name != string(workload.FigureThroughput) || slices.ContainsFunc(l.Rows, closedLoop) {
+		closedLoop := func(r *Row) bool { return w.Answers.Of(r.Phase, r.Op) && r.FixedRate(r.Phase, r.Group) == 0 }
+		if first.Name != string(workload.FigureThroughput) || slices.ContainsFunc(w.Rows, closedLoop) {
 			return first
 		}
 	}
 	isFree := func(f workload.Figure) bool {
-		return f != workload.FigureOffered && MetricOf(f).Name != string(workload.FigureThroughput) && l.Ranks(string(f))
+		return f != workload.FigureOffered && MetricOf(f).Name != string(workload.FigureThroughput) && w.Ranks(string(f))
 	}
-	if l.Definition == nil || l.Definition.Answers().Question == "" { // the gates of such a workload have always judged a latency
+	if w.Definition == nil || w.Definition.Answers().Question == "" { // the gates of such a workload have always judged a latency
 		isFree = workload.Figure.OfLatency
 	}
 	if i := slices.IndexFunc(figures, isFree); i >= 0 {
@@ -56,12 +56,12 @@ func (l *Workload) Primary() Metric {
 }
 
 // PrimaryFigure returns the primary metric as the workload's result table shows it.
-func (l *Workload) PrimaryFigure() workload.Figure {
-	if l.Lead.Figure != "" {
-		return l.Lead.Figure
+func (w *Workload) PrimaryFigure() workload.Figure {
+	if w.Lead.Figure != "" {
+		return w.Lead.Figure
 	}
-	f := workload.Figure(l.Primary().Name)
-	if f == workload.FigureThroughput && l.Answers.Has(workload.FigurePerThread) {
+	f := workload.Figure(w.Primary().Name)
+	if f == workload.FigureThroughput && w.Answers.Has(workload.FigurePerThread) {
 		return workload.FigurePerThread
 	}
 	return f
@@ -79,7 +79,7 @@ func MetricOf(f workload.Figure) Metric {
 
 // CoversPart returns a function that reports whether the workload's primary metrics cover a
 // part.
-func (l *Workload) CoversPart(m Metric) func(Part) bool {
+func (w *Workload) CoversPart(m Metric) func(Part) bool {
 	key := func(p Part) Part {
 		if m.Phase || m.Fault {
 			return Part{Phase: p.Phase}
@@ -87,7 +87,7 @@ func (l *Workload) CoversPart(m Metric) func(Part) bool {
 		return p.Key()
 	}
 	asked := map[Part]bool{}
-	for _, p := range l.RankedParts() {
+	for _, p := range w.RankedParts() {
 		asked[key(p)] = true
 	}
 	return func(p Part) bool { return asked[key(p)] }

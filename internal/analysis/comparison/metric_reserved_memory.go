@@ -27,9 +27,9 @@ func (r *Run) ReservedMemory() string {
 
 // ReservedMemory names the options that reserve memory in the workload's runs, such as
 // "zookeeper.heap=512m", or returns "".
-func (l *Workload) ReservedMemory() string {
+func (w *Workload) ReservedMemory() string {
 	var options []string
-	for _, s := range l.Series {
+	for _, s := range w.Series {
 		options = append(options, ReservationOf(metric.Memory, s.Rows).option)
 	}
 	return JoinOptions(options...)
@@ -37,10 +37,10 @@ func (l *Workload) ReservedMemory() string {
 
 // Ranks reports whether the workload's series can be ranked by a metric. Different stores cannot be
 // ranked by memory that a setting reserves.
-func (l *Workload) Ranks(name string) bool {
-	otherStore := func(r *Run) bool { return r.Store != l.Runs[0].Store }
+func (w *Workload) Ranks(name string) bool {
+	otherStore := func(r *Run) bool { return r.Store != w.Runs[0].Store }
 	reserves := func(r *Run) bool { return r.ReservedMemory() != "" }
-	return name != metric.Memory || !slices.ContainsFunc(l.Runs, otherStore) || !slices.ContainsFunc(l.Runs, reserves)
+	return name != metric.Memory || !slices.ContainsFunc(w.Runs, otherStore) || !slices.ContainsFunc(w.Runs, reserves)
 }
 
 // Reservation is the store of one side of a result, and the option that decides the result, if any.

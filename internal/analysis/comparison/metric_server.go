@@ -108,8 +108,8 @@ func DefineServerMetrics(names []string, readings ServerReadings) *ServerMetricV
 		if _, done := s.Defined[m.Name]; done || m.Server == nil {
 			continue
 		}
-		for _, p := range phases {
-			if declared, found := m.In(p.Catalog); found {
+		for _, servers := range phases {
+			if declared, found := m.In(servers.Catalog); found {
 				m, s.declared[m.Name] = s.likeForLike(declared, phases), true
 				break
 			}
@@ -122,21 +122,21 @@ func DefineServerMetrics(names []string, readings ServerReadings) *ServerMetricV
 // likeForLike makes a counter include the cost of scrapes, unless some run has a cost to remove. In
 // that case, the runs that did not measure the cost have no value.
 func (s *ServerMetricValues) likeForLike(m metric.Metric, phases []*metric.Servers) metric.Metric {
-	c, measured, recorded := m.Server.Curated, false, false
-	if m.Server.Statistic != metric.Usual || !metric.CountsScrapes(c) {
+	serverMetric, measured, recorded := m.Server.Curated, false, false
+	if m.Server.Statistic != metric.Usual || !metric.CountsScrapes(serverMetric) {
 		return m
 	}
-	for _, p := range phases {
-		cost := p.ScrapeCost(c.Name)
+	for _, servers := range phases {
+		cost := servers.ScrapeCost(serverMetric.Name)
 		if cost > 0 {
 			return m
 		}
-		measured, recorded = measured || cost == 0, recorded || !math.IsNaN(p.Value(c, metric.Raw))
+		measured, recorded = measured || cost == 0, recorded || !math.IsNaN(servers.Value(serverMetric, metric.Raw))
 	}
 	if recorded && !measured {
 		s.Uncorrected = append(s.Uncorrected, m.Name)
 	}
-	m.Server = &metric.Derivation{Curated: c, Statistic: metric.Raw}
+	m.Server = &metric.Derivation{Curated: serverMetric, Statistic: metric.Raw}
 	return m
 }
 
@@ -170,17 +170,17 @@ func (s *ServerMetricValues) Caveats() []Caveat {
 }
 
 // requestedServerMetrics returns the server metrics that were requested in difference.Needs.Metrics.
-func (l *Workload) requestedServerMetrics() (all []Metric) {
-	if len(l.Runs) == 0 || l.Runs[0].Servers == nil {
+func (w *Workload) requestedServerMetrics() (all []Metric) {
+	if len(w.Runs) == 0 || w.Runs[0].Servers == nil {
 		return nil
 	}
-	for _, name := range l.Requested {
-		m := l.Runs[0].Servers.Defined[name]
+	for _, name := range w.Requested {
+		m := w.Runs[0].Servers.Defined[name]
 		if m.Server == nil || slices.ContainsFunc(all, func(other Metric) bool { return other.Name == name }) {
 			continue
 		}
 		all = append(all, MetricFromRegistry(m))
-		for _, t := range l.Thresholds {
+		for _, t := range w.Thresholds {
 			all[len(all)-1].LimitedBy(t)
 		}
 	}
@@ -264,8 +264,8 @@ func CheckServerMetric(name string, curated []record.ServerMetric) error {
 
 func undeclared(name string, catalog []record.ServerMetric) error {
 	var usual, all []string
-	for _, c := range catalog {
-		if own := metric.ServerNames([]record.ServerMetric{c}); !slices.Contains(usual, own[0]) {
+	for _, m := range catalog {
+		if own := metric.ServerNames([]record.ServerMetric{m}); !slices.Contains(usual, own[0]) {
 			usual, all = append(usual, own[0]), append(all, own...)
 		}
 	}

@@ -134,16 +134,16 @@ func TestThresholdsOnServerMetrics(t *testing.T) {
 		"rose from zero":          {hitsCounter, "server.hits>+5%", [2]scrapedSide{{}, usual}, gate.Regressed, false},
 	} {
 		t.Run(name, func(t *testing.T) {
-			k := criteriaFor(t, test.threshold)
-			c, err := selectScraped(t, scraped(t, test.metric, false, test.sides[:]...), "", k.Needs())
+			criteria := criteriaFor(t, test.threshold)
+			c, err := selectScraped(t, scraped(t, test.metric, false, test.sides[:]...), "", criteria.Needs())
 			if err != nil {
 				t.Fatal(err)
 			}
-			all, err := k.Split(c.Comparison, []string{"store"}, "a")
+			all, err := criteria.Split(c.Comparison, []string{"store"}, "a")
 			if err != nil {
 				t.Fatal(err)
 			}
-			g := gate.Of(k, all)
+			g := gate.Of(criteria, all)
 			if (g.Err() != nil) != (test.want == notJudged) || test.want != notJudged && len(g.With(test.want)) != 1 {
 				t.Fatalf("results %v, error %v; want %q", g.Results, g.Err(), test.want)
 			}
@@ -189,10 +189,10 @@ func TestAPluginDefinesItsOwnServerMetric(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	l := c.Workloads[0]
-	m := l.Metrics()[len(l.Metrics())-1]
+	w := c.Workloads[0]
+	m := w.Metrics()[len(w.Metrics())-1]
 	// The servers also counted the operations that are not selected.
-	if values := m.Values(l.Rows); m.Unit != metric.Nanoseconds || m.Better != "lower" || len(values) != 24 || slices.Min(values) != 1e6 {
+	if values := m.Values(w.Rows); m.Unit != metric.Nanoseconds || m.Better != "lower" || len(values) != 24 || slices.Min(values) != 1e6 {
 		t.Errorf("%+v has the values %v, want 1 ms", m, values)
 	}
 }

@@ -42,8 +42,8 @@ func TestErrorRateThresholds(t *testing.T) {
 				r.Errors = map[string][]int64{"etcd": c.baseline, "zookeeper": c.next}[r.Store][r.Repeat]
 				r.Ops = 10_000 - r.Errors
 			}))
-			k := difference.Criteria{Thresholds: comparisontest.Thresholds(t, c.threshold)}
-			m.Metrics = strings.Split(k.Needs().Metrics, ",")
+			criteria := difference.Criteria{Thresholds: comparisontest.Thresholds(t, c.threshold)}
+			m.Metrics = strings.Split(criteria.Needs().Metrics, ",")
 			compared, err := reader.Of(m)
 			if err != nil {
 				t.Fatal(err)
@@ -52,11 +52,11 @@ func TestErrorRateThresholds(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			k.Judge(all)
+			criteria.Judge(all)
 			if _, err := json.Marshal(all); err != nil {
 				t.Error(err)
 			}
-			checked, err := comparisontest.CheckThresholds(all, k.Thresholds)
+			checked, err := comparisontest.CheckThresholds(all, criteria.Thresholds)
 			got := "passed"
 			switch one := checked[0]; {
 			case err != nil:

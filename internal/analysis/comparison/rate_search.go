@@ -9,12 +9,12 @@ import (
 )
 
 // bound returns the latency target of the workload's rate search, if it is the same in all runs.
-func (m Measured) bound(l *Workload) string {
-	d := m.Definitions[l.SHA256]
-	if d == nil || !l.Answers.Has(workload.FigureRate) {
+func (m Measured) bound(w *Workload) string {
+	d := m.Definitions[w.SHA256]
+	if d == nil || !w.Answers.Has(workload.FigureRate) {
 		return ""
 	}
-	phases, err := PhasesOfRuns(d, l.Runs)
+	phases, err := PhasesOfRuns(d, w.Runs)
 	if err != nil {
 		return ""
 	}
@@ -32,8 +32,8 @@ func (m Measured) bound(l *Workload) string {
 
 // warnNoRateFound warns of rate searches that found no rate. Such a search counts as a rate of 0
 // in the median.
-func warnNoRateFound(l *Workload) (caveats []Caveat) {
-	for _, s := range l.Series {
+func warnNoRateFound(wl *Workload) (caveats []Caveat) {
+	for _, s := range wl.Series {
 		for _, p := range s.Phases {
 			if missed := p.Searches - p.Found; missed > 0 {
 				w := warning.SearchWithoutRate.New(warning.Phase(p.Name), warning.Int("missed", missed), warning.Count("runs", p.Searches, "run"))

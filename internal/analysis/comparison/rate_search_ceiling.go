@@ -73,10 +73,10 @@ func (c Ceiling) Bound(m Metric, e stats.Estimate) stats.Estimate {
 }
 
 // ceilingWarnings warns of rate searches that ended at their ceiling.
-func ceilingWarnings(l *Workload) []Caveat {
+func ceilingWarnings(wl *Workload) []Caveat {
 	var affects []Affected
 	limited, searches, highest := 0, 0, 0.0
-	for _, s := range l.Series {
+	for _, s := range wl.Series {
 		for _, p := range s.Phases {
 			if searches += p.Searches; p.AtCeiling == 0 {
 				continue

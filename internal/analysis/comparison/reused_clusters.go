@@ -76,10 +76,10 @@ func (m Metric) ReusingRuns(rows []*Row) (runs []*Run) {
 }
 
 // reusedClusters notes the series whose medians have fewer repeats than runs.
-func reusedClusters(l *Workload) []Caveat {
+func reusedClusters(w *Workload) []Caveat {
 	var names []mention
 	var affects []Affected
-	for _, s := range l.Series {
+	for _, s := range w.Series {
 		if slices.ContainsFunc(s.Rows, onReusedCluster) && countRepeats(s.Rows) < s.Runs {
 			names, affects = append(names, s.mention()), append(affects, Affected{Series: s.Name})
 		}

@@ -23,10 +23,10 @@ func (c *Comparison) Restricted(all *Measured, runs map[int64]bool) *Comparison 
 	if err != nil { // impossible, because Of has decoded these runs before
 		return c
 	}
-	for i, l := range current.Workloads {
-		l.Experiments = c.Workloads[i].Experiments
-		l.Source = l.Experiments
-		l.Params = c.Workloads[i].Params
+	for i, w := range current.Workloads {
+		w.Experiments = c.Workloads[i].Experiments
+		w.Source = w.Experiments
+		w.Params = c.Workloads[i].Params
 	}
 	current.Selection = c.Selection
 	current.Missing = c.Missing

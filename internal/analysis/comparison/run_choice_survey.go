@@ -59,9 +59,9 @@ type LevelChanges struct {
 	Periods map[int64]history.Period // no pool spans two of them
 }
 
-func newMixture(input *Measured, l *Workload) *mixture {
-	m := &mixture{Input: input, All: l, subsets: map[string]*Workload{}}
-	m.History = func() LevelChanges { return input.FindChanges(l) }
+func newMixture(input *Measured, w *Workload) *mixture {
+	m := &mixture{Input: input, All: w, subsets: map[string]*Workload{}}
+	m.History = func() LevelChanges { return input.FindChanges(w) }
 	m.Survey = sync.OnceValue(m.surveyExperiments)
 	return m
 }
@@ -69,58 +69,58 @@ func newMixture(input *Measured, l *Workload) *mixture {
 // Basis returns the part of the workload that a conclusion rests on: the largest comparison by the
 // keys, or by any key if there are none, with every value that the selection names. It returns the
 // workload itself if those are all of its runs. docs/reference/selections.md has the rules.
-func (l *Workload) Basis(keys ...string) *Workload {
-	return l.BasisFor(runchoice.Question{By: keys})
+func (w *Workload) Basis(keys ...string) *Workload {
+	return w.BasisFor(runchoice.Question{By: keys})
 }
 
 // NamedKeys returns the keys whose values the selection names.
-func (l *Workload) NamedKeys() []string { return l.named }
+func (w *Workload) NamedKeys() []string { return w.named }
 
 // Selected returns the workload with all selected runs, including those that a newer experiment has
 // superseded. A history needs these.
-func (l *Workload) Selected() *Workload {
-	if l.Experiments == nil {
-		return l
+func (w *Workload) Selected() *Workload {
+	if w.Experiments == nil {
+		return w
 	}
-	return l.Experiments.All
+	return w.Experiments.All
 }
 
 // Current returns the workload with all runs that no newer experiment has superseded, except for try-outs
 // of a sweep. Its summary covers all of them.
-func (l *Workload) Current() *Workload {
-	if l.Experiments == nil {
-		return l
+func (w *Workload) Current() *Workload {
+	if w.Experiments == nil {
+		return w
 	}
-	return l.Experiments.Chosen(l.Experiments.Survey().WithoutTryOuts())
+	return w.Experiments.Chosen(w.Experiments.Survey().WithoutTryOuts())
 }
 
 // Undivided returns a copy of the workload that is its own basis, so that its default summary covers all of its runs.
-func (l *Workload) Undivided() *Workload {
-	whole := *l
+func (w *Workload) Undivided() *Workload {
+	whole := *w
 	whole.Experiments = nil
 	return &whole
 }
 
 // BasisFor returns the part of the workload whose runs answer a question.
-func (l *Workload) BasisFor(q runchoice.Question) *Workload {
-	if l.Experiments == nil || !runchoice.AreSettings(q.By) { // sides such as two experiments name their runs themselves
-		return l.Selected()
+func (w *Workload) BasisFor(q runchoice.Question) *Workload {
+	if w.Experiments == nil || !runchoice.AreSettings(q.By) { // sides such as two experiments name their runs themselves
+		return w.Selected()
 	}
-	choice := l.Experiments.Survey().Choose(q)
-	if choice.Count() == len(l.Runs) && !slices.ContainsFunc(l.Runs, notIn(choice.Runs())) {
-		return l
+	choice := w.Experiments.Survey().Choose(q)
+	if choice.Count() == len(w.Runs) && !slices.ContainsFunc(w.Runs, notIn(choice.Runs())) {
+		return w
 	}
-	return l.Experiments.Chosen(choice)
+	return w.Experiments.Chosen(choice)
 }
 
 func notIn(runs map[int64]bool) func(*Run) bool { return func(r *Run) bool { return !runs[r.ID] } }
 
 // surveyExperiments describes the workload's runs to package runchoice.
 func (m *mixture) surveyExperiments() *Survey {
-	l := m.All
-	found := l.DescribeExperiments(nil)
-	l.SurveyResults(found.Metric, found.Runs, func(r *Row) bool { return found.Metric.Fault || l.Answers.Of(r.Phase, r.Op) })
-	for _, r := range l.Rows {
+	w := m.All
+	found := w.DescribeExperiments(nil)
+	w.SurveyResults(found.Metric, found.Runs, func(r *Row) bool { return found.Metric.Fault || w.Answers.Of(r.Phase, r.Op) })
+	for _, r := range w.Rows {
 		if (r.Errors > 0 || len(r.Warnings) > 0) && r.IsInvalid() {
 			found.Runs[r.Run].cell.Invalid = true
 		}
@@ -133,7 +133,7 @@ func (m *mixture) surveyExperiments() *Survey {
 	}
 	found.Runs = nil
 	stopped := map[int64]bool{}
-	for _, r := range l.SelectedRuns {
+	for _, r := range w.SelectedRuns {
 		if !design.HasResult(r.State) && !r.Replaced && !r.Cancelled {
 			stopped[r.Experiment] = true
 		}
@@ -155,17 +155,17 @@ func (m *mixture) surveyExperiments() *Survey {
 }
 
 // DescribeExperiments returns a survey without results. If `side` is not nil, each side has its own setups.
-func (l *Workload) DescribeExperiments(side func(run int64) int) *Survey {
-	distinct := OnePerConfiguration(l.Runs)
+func (w *Workload) DescribeExperiments(side func(run int64) int) *Survey {
+	distinct := OnePerConfiguration(w.Runs)
 	var setups runchoice.Setups
 	irrelevant := func(key string) bool { return !runchoice.IsSetting(key) || !selection.Varies(distinct, key) }
 	setups.Keys = slices.DeleteFunc(selection.KeysOf(distinct), irrelevant)
-	found := &Survey{Metric: l.Primary()}
+	found := &Survey{Metric: w.Primary()}
 	groups := selection.GroupBy(distinct, setups.Keys...)
 	groupOf := map[*Run]int{}
 	for i, g := range groups {
 		setups.Values = append(setups.Values, g.Values)
-		found.Setups = append(found.Setups, &surveyedSetup{number: i, Series: l.Series[g.Rows[0].GroupIndex], indexes: map[surveyedPart]int{}})
+		found.Setups = append(found.Setups, &surveyedSetup{number: i, Series: w.Series[g.Rows[0].GroupIndex], indexes: map[surveyedPart]int{}})
 		for _, r := range g.Rows {
 			groupOf[r.Configured()] = i
 		}
@@ -175,7 +175,7 @@ func (l *Workload) DescribeExperiments(side func(run int64) int) *Survey {
 		setups = runchoice.Setups{Keys: append(setups.Keys, runchoice.SideKey)}
 		known := map[[3]int]*surveyedSetup{}
 		repeated := map[int]time.Time{} // the newest run of each group that its plan repeats
-		for _, r := range l.Runs {
+		for _, r := range w.Runs {
 			if group := groupOf[r.Configured()]; !r.Once && r.StartedAt.After(repeated[group]) {
 				repeated[group] = r.StartedAt
 			}
@@ -198,8 +198,8 @@ func (l *Workload) DescribeExperiments(side func(run int64) int) *Survey {
 	}
 	var experiments []*runchoice.Experiment
 	cells := map[place]*runchoice.Cell{}
-	runs := make(map[*Run]*surveyedRun, len(l.Runs))
-	ordered := InSessionOrder(l.Runs)
+	runs := make(map[*Run]*surveyedRun, len(w.Runs))
+	ordered := InSessionOrder(w.Runs)
 	for i, r := range ordered {
 		if i == 0 || !r.Continues(ordered[i-1]) {
 			next := &runchoice.Experiment{ID: r.Experiment, Imported: r.Origin != nil, Paired: r.Setup.Paired}
@@ -241,11 +241,11 @@ func (r *Run) Continues(previous *Run) bool {
 
 // mixesExperiments reports whether the runs come from several experiments. The sessions of an import
 // count as experiments if it has repeats of several stores.
-func (l *Workload) mixesExperiments() bool {
-	if l.Runs[0].Origin == nil || selection.Varies(l.Runs, "experiment") {
-		return selection.Varies(l.Runs, "experiment")
+func (w *Workload) mixesExperiments() bool {
+	if w.Runs[0].Origin == nil || selection.Varies(w.Runs, "experiment") {
+		return selection.Varies(w.Runs, "experiment")
 	}
-	return history.StartsSession(l.From, l.Until) && len(l.Stores()) > 1 && len(l.Runs) > len(l.Series)
+	return history.StartsSession(w.From, w.Until) && len(w.Stores()) > 1 && len(w.Runs) > len(w.Series)
 }
 
 type surveyedRun struct {
@@ -255,13 +255,13 @@ type surveyedRun struct {
 }
 
 // SurveyResults adds a metric's values in some rows to the cells.
-func (l *Workload) SurveyResults(m Metric, runs map[*Run]*surveyedRun, counts func(*Row) bool) {
-	rows := l.Rows
+func (w *Workload) SurveyResults(m Metric, runs map[*Run]*surveyedRun, counts func(*Row) bool) {
+	rows := w.Rows
 	switch {
 	case m.Of == nil:
 		return
 	case m.Fault:
-		_, rows = FaultsOfSides(l, [][]*Run{l.Runs})
+		_, rows = FaultsOfSides(w, [][]*Run{w.Runs})
 	}
 	var run *surveyedRun
 	var previous Part

@@ -64,14 +64,14 @@ func TestBasisOfAConclusion(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			records := comparisontest.InOrder(c.plans...)
-			l := comparisontest.Workload(t, records)
-			if got := comparisontest.ExperimentsIn(l.Basis(c.by...)); !slices.Equal(got, c.want) {
+			w := comparisontest.Workload(t, records)
+			if got := comparisontest.ExperimentsIn(w.Basis(c.by...)); !slices.Equal(got, c.want) {
 				t.Errorf("the basis has the experiments %v, want %v", got, c.want)
 			}
-			if l.Compared != len(records) {
-				t.Errorf("the tables have %d of %d runs", l.Compared, len(records))
+			if w.Compared != len(records) {
+				t.Errorf("the tables have %d of %d runs", w.Compared, len(records))
 			}
-			if line := l.Summarize().Basis; c.by == nil && strings.Contains(line, "Left out") != (len(c.want) < len(c.plans)) {
+			if line := w.Summarize().Basis; c.by == nil && strings.Contains(line, "Left out") != (len(c.want) < len(c.plans)) {
 				t.Errorf("the basis is described as %q", line)
 			}
 		})
@@ -103,9 +103,9 @@ func TestBuildsOfAPluginAreNotPooled(t *testing.T) {
 		"but adds no repeats":          {[]comparisontest.Plan{resumed, rebuilt}, []int64{2}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			l := comparisontest.Workload(t, comparisontest.InOrder(c.plans...))
-			if got := comparisontest.ExperimentsIn(l.Basis()); !slices.Equal(got, c.want) || len(l.Series) != 2 {
-				t.Errorf("the basis has the experiments %v, want %v; there are %d series", got, c.want, len(l.Series))
+			w := comparisontest.Workload(t, comparisontest.InOrder(c.plans...))
+			if got := comparisontest.ExperimentsIn(w.Basis()); !slices.Equal(got, c.want) || len(w.Series) != 2 {
+				t.Errorf("the basis has the experiments %v, want %v; there are %d series", got, c.want, len(w.Series))
 			}
 		})
 	}

@@ -153,11 +153,11 @@ func Totals(rows []*Row) []*Row {
 			t.row, t.sum = Row{r.Run, &t.sum}, record.Summary{RunID: r.RunID, Phase: r.Phase, Seconds: r.Seconds}
 			totals, free = append(totals, &t.row), free[1:]
 		}
-		t := totals[i]
-		t.Errors += r.Errors
+		row := totals[i]
+		row.Errors += r.Errors
 		if !omitsEnds || !metric.OpEnds(r.Op) {
-			t.Ops += r.Ops
-			t.Throughput += r.Throughput
+			row.Ops += r.Ops
+			row.Throughput += r.Throughput
 		}
 	}
 	return totals

@@ -71,42 +71,42 @@ type scopedTarget struct {
 
 // leadWith adds the metrics of the required targets to the workload's answers. The first target that
 // can rank the series replaces the primary metric.
-func (l *Workload) leadWith(required *Requirements) {
-	targets := required.of(l.Runs)
+func (w *Workload) leadWith(required *Requirements) {
+	targets := required.of(w.Runs)
 	if len(targets) == 0 {
 		return
 	}
-	l.Lead = targetLead{Requirements: required, answers: l.Answers}
+	w.Lead = targetLead{Requirements: required, answers: w.Answers}
 	for _, t := range targets {
-		l.Lead.Targets = append(l.Lead.Targets, l.scope(t))
+		w.Lead.Targets = append(w.Lead.Targets, w.scope(t))
 	}
 	// A sequential test allows only for the metric that stopped it, and an anomaly is not ranked by ratios.
-	if slices.ContainsFunc(l.Runs, func(r *Run) bool { return r.Planned != nil || r.Adaptive > 0 }) || l.AboutAnomalies() {
+	if slices.ContainsFunc(w.Runs, func(r *Run) bool { return r.Planned != nil || r.Adaptive > 0 }) || w.AboutAnomalies() {
 		return
 	}
-	for _, t := range l.Lead.Targets {
-		if !l.canRank(t) {
+	for _, t := range w.Lead.Targets {
+		if !w.canRank(t) {
 			continue
 		}
 		figure := workload.Figure(t.Metric.Name)
-		if !l.Answers.Has(figure) {
-			l.Answers.Figures = append(slices.Clone(l.Answers.Figures), figure)
+		if !w.Answers.Has(figure) {
+			w.Answers.Figures = append(slices.Clone(w.Answers.Figures), figure)
 		}
-		if l.Lead.Figure == "" {
-			l.Lead.Figure = figure
-			l.Lead.ranked = map[Part]bool{}
+		if w.Lead.Figure == "" {
+			w.Lead.Figure = figure
+			w.Lead.ranked = map[Part]bool{}
 		}
-		if figure == l.Lead.Figure {
-			l.rankPartsOf(t)
+		if figure == w.Lead.Figure {
+			w.rankPartsOf(t)
 		}
 	}
 }
 
 // scope finds the parts that a target applies to. There are none if the selection omits them.
-func (l *Workload) scope(t target.Target) scopedTarget {
+func (w *Workload) scope(t target.Target) scopedTarget {
 	var clients []target.Clients
-	stored := l.storedPhases()
-	for _, p := range l.Parts {
+	stored := w.storedPhases()
+	for _, p := range w.Parts {
 		c := target.Clients{Phase: p.Phase, Group: p.Group, Ops: []string{p.Op}, Origin: target.OriginOf(p.Phase)}
 		if stored[p.Key()] != "" { // a target may use either name
 			c.Origin = stored[p.Key()]
@@ -134,9 +134,9 @@ func isTotal(m metric.Metric) bool {
 }
 
 // canRank reports whether the series have values of a target's metric whose ratios mean something.
-func (l *Workload) canRank(t scopedTarget) bool {
-	rows := moreslices.Filter(l.Rows, func(r *Row) bool { return slices.Contains(t.parts, r.Part().Key()) })
-	if len(rows) == 0 || t.Metric.TargetOnly || !l.Ranks(t.Metric.Name) {
+func (w *Workload) canRank(t scopedTarget) bool {
+	rows := moreslices.Filter(w.Rows, func(r *Row) bool { return slices.Contains(t.parts, r.Part().Key()) })
+	if len(rows) == 0 || t.Metric.TargetOnly || !w.Ranks(t.Metric.Name) {
 		return false
 	}
 	switch t.Metric.Group {
@@ -145,7 +145,7 @@ func (l *Workload) canRank(t scopedTarget) bool {
 		unknown := t.Metric.Group == metric.PerThread && threadsUnknown(rows)
 		return !unknown && !slices.ContainsFunc(rows, prescribed)
 	case metric.Faults:
-		return len(l.FaultsWith(t.Metric.Name, l.Faults)) > 0
+		return len(w.FaultsWith(t.Metric.Name, w.Faults)) > 0
 	case metric.Latency, metric.ServiceTime, metric.Resources, metric.Search:
 		_, some := MetricOf(workload.Figure(t.Metric.Name)).Each(rows, func(int, float64) {})
 		return some
@@ -155,48 +155,48 @@ func (l *Workload) canRank(t scopedTarget) bool {
 
 // rankPartsOf adds a target's scope to the ranking. The operations of a phase share their throughput,
 // so they are ranked together. The workload's background load is ranked only if the scope has nothing else.
-func (l *Workload) rankPartsOf(t scopedTarget) {
-	parts := moreslices.Filter(l.Parts, func(p Part) bool {
+func (w *Workload) rankPartsOf(t scopedTarget) {
+	parts := moreslices.Filter(w.Parts, func(p Part) bool {
 		return slices.ContainsFunc(t.parts, func(own Part) bool {
 			return own.Phase == p.Phase && own.Group == p.Group && (own.Op == p.Op || isTotal(t.Metric))
 		})
 	})
-	if !slices.ContainsFunc(parts, func(p Part) bool { return l.Answers.Of(p.Phase, p.Op) }) {
-		l.Answers.Phases = nil
-		l.Answers.Ops = nil
+	if !slices.ContainsFunc(parts, func(p Part) bool { return w.Answers.Of(p.Phase, p.Op) }) {
+		w.Answers.Phases = nil
+		w.Answers.Ops = nil
 	}
 	for _, p := range parts {
-		l.Lead.ranked[p.Key()] = true
+		w.Lead.ranked[p.Key()] = true
 	}
 }
 
 // RanksPart reports whether the ranking by the primary metric covers a part.
-func (l *Workload) RanksPart(p Part) bool {
-	return l.Answers.Of(p.Phase, p.Op) && (l.Lead.Figure == "" || l.Lead.ranked[p.Key()])
+func (w *Workload) RanksPart(p Part) bool {
+	return w.Answers.Of(p.Phase, p.Op) && (w.Lead.Figure == "" || w.Lead.ranked[p.Key()])
 }
 
 // RankedParts returns the parts for which [Workload.RanksPart] holds.
-func (l *Workload) RankedParts() []Part {
-	return moreslices.Filter(l.Parts, func(p Part) bool { return l.RanksPart(p) })
+func (w *Workload) RankedParts() []Part {
+	return moreslices.Filter(w.Parts, func(p Part) bool { return w.RanksPart(p) })
 }
 
-// WithOwnMetrics returns the workload as it would be if no target were required. That is `l` itself if none is.
-func (l *Workload) WithOwnMetrics() *Workload {
-	if l.Lead.Targets == nil {
-		return l
+// WithOwnMetrics returns the workload as it would be if no target were required. That is `w` itself if none is.
+func (w *Workload) WithOwnMetrics() *Workload {
+	if w.Lead.Targets == nil {
+		return w
 	}
-	plain := *l
-	plain.Answers = l.Lead.answers
+	plain := *w
+	plain.Answers = w.Lead.answers
 	plain.Lead = targetLead{}
 	return &plain
 }
 
 // RequiredTargets returns the targets that lead the workload's conclusion and charts.
-func (l *Workload) RequiredTargets() []string {
-	if l.Lead.Targets == nil {
-		return l.Basis().Lead.texts()
+func (w *Workload) RequiredTargets() []string {
+	if w.Lead.Targets == nil {
+		return w.Basis().Lead.texts()
 	}
-	return l.Lead.texts()
+	return w.Lead.texts()
 }
 
 func (lead targetLead) texts() (all []string) {
@@ -207,11 +207,11 @@ func (lead targetLead) texts() (all []string) {
 }
 
 // GivenTargets returns the targets of [difference.Needs.Targets].
-func (l *Workload) GivenTargets() []string {
-	if l.Lead.Requirements == nil {
+func (w *Workload) GivenTargets() []string {
+	if w.Lead.Requirements == nil {
 		return nil
 	}
-	return TargetTexts(l.Lead.Given)
+	return TargetTexts(w.Lead.Given)
 }
 
 // TargetTexts returns the text of each target.
@@ -230,10 +230,10 @@ type TargetLimit struct {
 
 // TargetLimits returns the required targets that limit a metric of one part. A part without an
 // operation stands for the total of its phase or client group, and one without a phase for all phases.
-func (l *Workload) TargetLimits(f workload.Figure, of Part) (limits []TargetLimit) {
-	for _, t := range l.Lead.Targets {
+func (w *Workload) TargetLimits(f workload.Figure, of Part) (limits []TargetLimit) {
+	for _, t := range w.Lead.Targets {
 		limit := TargetLimit{DescribeTarget(t.Target), t.Limit}
-		if t.Metric.Name == string(f) && l.limits(t, of) && !slices.Contains(limits, limit) {
+		if t.Metric.Name == string(f) && w.limits(t, of) && !slices.Contains(limits, limit) {
 			limits = append(limits, limit)
 		}
 	}
@@ -242,9 +242,9 @@ func (l *Workload) TargetLimits(f workload.Figure, of Part) (limits []TargetLimi
 
 // limits reports whether a target judges the value of a part. A limit on a total says nothing about
 // one of its operations, nor the other way round.
-func (l *Workload) limits(t scopedTarget, of Part) bool {
-	counted := l.Counted()
-	shown := moreslices.Filter(l.Parts, func(p Part) bool {
+func (w *Workload) limits(t scopedTarget, of Part) bool {
+	counted := w.Counted()
+	shown := moreslices.Filter(w.Parts, func(p Part) bool {
 		switch {
 		case of.Phase != "" && p.Phase != of.Phase, of.Group != "" && p.Group != of.Group:
 			return false

@@ -53,8 +53,8 @@ func (c Caveat) SeverityFor(workload, series string, part Part) (worst record.Se
 
 // Narrow restates a caveat for a view that shows only some results of the workload. It returns false if the caveat
 // affects none of them. A group of run warnings takes the numbers of the worst that is shown.
-func (l *Workload) Narrow(c Caveat, isShown func(Affected) bool) (_ Caveat, affects bool) {
-	isWhole := c.among <= len(l.Runs) && !slices.ContainsFunc(c.Affects, func(a Affected) bool { return !isShown(a) })
+func (w *Workload) Narrow(c Caveat, isShown func(Affected) bool) (_ Caveat, affects bool) {
+	isWhole := c.among <= len(w.Runs) && !slices.ContainsFunc(c.Affects, func(a Affected) bool { return !isShown(a) })
 	if isWhole {
 		return c, true
 	}
@@ -69,12 +69,12 @@ func (l *Workload) Narrow(c Caveat, isShown func(Affected) bool) (_ Caveat, affe
 	}
 	if c.Runs > 0 {
 		id := warning.Group(c.Warning)
-		isOwn := func(w record.Warning, at Affected) bool {
-			at.Severity = w.Severity
-			return w.Code == c.Code && warning.Group(w) == id && isShown(at)
+		isOwn := func(warn record.Warning, at Affected) bool {
+			at.Severity = warn.Severity
+			return warn.Code == c.Code && warning.Group(warn) == id && isShown(at)
 		}
-		for _, g := range groupWarnings(l.Runs, []*Workload{l}, isOwn) {
-			c = g.caveat(len(l.Runs))
+		for _, g := range groupWarnings(w.Runs, []*Workload{w}, isOwn) {
+			c = g.caveat(len(w.Runs))
 		}
 	}
 	c.Affects = shown
@@ -97,11 +97,11 @@ func NewCaveat(w record.Warning, affects ...Affected) []Caveat {
 var Everything = Affected{}
 
 // Attribute attributes computed caveats to the workload.
-func (l *Workload) Attribute(caveats []Caveat) []Caveat {
+func (w *Workload) Attribute(caveats []Caveat) []Caveat {
 	for i := range caveats {
-		caveats[i].Workload = l.Ref()
+		caveats[i].Workload = w.Ref()
 		for j := range caveats[i].Affects {
-			caveats[i].Affects[j].Workload = l.Ref()
+			caveats[i].Affects[j].Workload = w.Ref()
 		}
 	}
 	return caveats
@@ -153,14 +153,14 @@ func (c *Comparison) NoteSkipped(warnings ...record.Warning) {
 // names must be final.
 func (c *Comparison) addCaveats(runs []*Run, corrupt []Caveat) {
 	all := RunCaveats(runs, c.Workloads...)
-	for _, l := range c.Workloads {
+	for _, w := range c.Workloads {
 		own := all
 		if len(c.Workloads) > 1 {
-			own = RunCaveats(l.Runs, l)
+			own = RunCaveats(w.Runs, w)
 		}
-		l.Warnings, l.RunWarnings = CaveatLines(l.Attribute(l.computed)), runWarningLines(own)
-		l.Caveats = RankCaveats(l.computed, own)
-		c.Caveats = append(c.Caveats, l.computed...)
+		w.Warnings, w.RunWarnings = CaveatLines(w.Attribute(w.computed)), runWarningLines(own)
+		w.Caveats = RankCaveats(w.computed, own)
+		c.Caveats = append(c.Caveats, w.computed...)
 	}
 	c.Corrupt = corrupt
 	c.RunWarnings = slices.Concat(CaveatLines(corrupt), runWarningLines(all))

@@ -17,7 +17,7 @@ const (
 
 // drift warns of performance drift: all series were faster in one repeat of an experiment than
 // in another. This can happen without visible CPU load or CPU steal.
-func drift(l *Workload) []Caveat {
+func drift(w *Workload) []Caveat {
 	type repeat struct {
 		experiment int64
 		number     int
@@ -25,7 +25,7 @@ func drift(l *Workload) []Caveat {
 	relative := map[repeat][]float64{}
 	series := map[int64]int{}
 	rates, own := map[int64]runningMean{}, map[repeat]runningMean{}
-	for _, s := range l.Series {
+	for _, s := range w.Series {
 		clear(own) // each operation's throughput relative to its mean
 		for _, op := range s.Operations {
 			clear(rates)

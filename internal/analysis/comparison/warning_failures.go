@@ -19,7 +19,7 @@ import (
 // failed warns of failed operations. It returns one warning per series and operation, or a
 // single warning if there would be too many. The warning for the worst case includes the
 // most frequent error.
-func failed(l *Workload, why failureIndex) []Caveat {
+func failed(wl *Workload, why failureIndex) []Caveat {
 	const few = 6
 	type of struct {
 		series *Series
@@ -28,7 +28,7 @@ func failed(l *Workload, why failureIndex) []Caveat {
 	}
 	var all []of
 	worst := 0
-	for _, s := range l.Series {
+	for _, s := range wl.Series {
 		for i := range s.Operations {
 			o := &s.Operations[i]
 			if o.Errors == 0 || o.NotTakenOverWithin() > 0 {
@@ -42,34 +42,34 @@ func failed(l *Workload, why failureIndex) []Caveat {
 	}
 	var caveats []Caveat
 	var affects []Affected
-	for i, f := range all {
+	for i, o := range all {
 		var reason string
 		var count int64
 		if i == worst {
-			reason, count = why.mostFrequent(f.op.Rows)
+			reason, count = why.mostFrequent(o.op.Rows)
 		}
 		w := warning.OperationsFailed.New(
-			warning.Phase(f.op.Phase),
-			warning.Ops(f.op.Rows[0].Part().Label()),
-			warning.Int("failed", f.op.Errors),
-			warning.Int("total", f.op.Ops+f.op.Errors),
-			warning.Fraction(f.share),
+			warning.Phase(o.op.Phase),
+			warning.Ops(o.op.Rows[0].Part().Label()),
+			warning.Int("failed", o.op.Errors),
+			warning.Int("total", o.op.Ops+o.op.Errors),
+			warning.Fraction(o.share),
 			warning.Int("most_common", count),
 			warning.Detail(reason),
 			warning.Int("cases", len(all)).If(len(all) > few),
 		)
 		// A phase that waits for the store to recover consists mostly of its outage.
-		if f.op.Ops > 0 && slices.ContainsFunc(f.op.Rows[0].Faults, func(fault record.Fault) bool { return fault.Phase == f.op.Phase && fault.FillsPhase() }) {
+		if o.op.Ops > 0 && slices.ContainsFunc(o.op.Rows[0].Faults, func(fault record.Fault) bool { return fault.Phase == o.op.Phase && fault.FillsPhase() }) {
 			w.Severity = record.SeverityNote
 		}
-		if l.AboutAnomalies() && f.op.Rows[0].HasFaultsIn(f.op.Phase) && metric.Of(l.Answers.Figures[0]).Anomaly {
+		if wl.AboutAnomalies() && o.op.Rows[0].HasFaultsIn(o.op.Phase) && metric.Of(wl.Answers.Figures[0]).Anomaly {
 			w.Severity = record.SeverityNote // the operations only keep the store busy
 		}
-		if w.Severity == record.SeverityInvalid && f.series.recoveredIn(f.op.Phase) {
+		if w.Severity == record.SeverityInvalid && o.series.recoveredIn(o.op.Phase) {
 			w.Severity = record.SeverityCaution
 		}
-		at := Affected{Series: f.series.Name, Phase: f.op.Phase, Group: f.op.Group, Op: f.op.Op, Severity: w.Severity}
-		caveats, affects = append(caveats, NewCaveat(warning.Named(f.series.Label, w), at)...), append(affects, at)
+		at := Affected{Series: o.series.Name, Phase: o.op.Phase, Group: o.op.Group, Op: o.op.Op, Severity: w.Severity}
+		caveats, affects = append(caveats, NewCaveat(warning.Named(o.series.Label, w), at)...), append(affects, at)
 	}
 	if len(all) > few {
 		return NewCaveat(caveats[worst].Warning, affects...)
@@ -86,23 +86,23 @@ type failing struct {
 }
 
 func indexFailures(failures []record.Failure) failureIndex {
-	r := failureIndex{}
+	i := failureIndex{}
 	for _, f := range failures {
 		of := failing{f.RunID, f.Phase, f.Op}
-		r[of] = append(r[of], f)
+		i[of] = append(i[of], f)
 	}
-	return r
+	return i
 }
 
 // mostFrequent returns the most common error of rows and its count, or "" if none is known.
-func (r failureIndex) mostFrequent(rows []*Row) (reason string, count int64) {
+func (i failureIndex) mostFrequent(rows []*Row) (reason string, count int64) {
 	counts := map[string]int64{}
 	most := ""
 	for _, row := range rows {
-		if row.Group != "" && r.total(row) != row.Errors {
+		if row.Group != "" && i.total(row) != row.Errors {
 			return "", 0 // errors are not archived by client group, and this operation also failed in another group
 		}
-		for _, f := range r[failing{row.RunID, row.Phase, row.Op}] {
+		for _, f := range i[failing{row.RunID, row.Phase, row.Op}] {
 			said := f.Said()
 			counts[said] += f.Count
 			if n := counts[said]; n > counts[most] || n == counts[most] && said < most {
@@ -114,8 +114,8 @@ func (r failureIndex) mostFrequent(rows []*Row) (reason string, count int64) {
 }
 
 // total counts the failures of a row's operation in all client groups.
-func (r failureIndex) total(row *Row) (n int64) {
-	for _, f := range r[failing{row.RunID, row.Phase, row.Op}] {
+func (i failureIndex) total(row *Row) (n int64) {
+	for _, f := range i[failing{row.RunID, row.Phase, row.Op}] {
 		n += f.Count
 	}
 	return n

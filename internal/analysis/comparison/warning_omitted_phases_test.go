@@ -77,13 +77,13 @@ func TestNoTargetPassesAfterAnIncompleteFill(t *testing.T) {
 
 func TestFailuresAreExpectedInAPhaseThatEndsWithItsOutage(t *testing.T) {
 	for endsPhase, want := range map[bool]record.Severity{true: record.SeverityNote, false: record.SeverityInvalid} {
-		l := comparisontest.Workload(t, []comparisontest.Record{{
+		w := comparisontest.Workload(t, []comparisontest.Record{{
 			Run: 1, Store: "s", Nodes: 1, Threads: 1, Phase: "restart", Op: "set", Ops: 100, Errors: 900, Throughput: 100,
 			Faults: []record.Fault{{Phase: "restart", Action: "kill", EndsPhase: endsPhase}},
 		}})
-		i := slices.IndexFunc(l.Caveats, func(c comparison.Caveat) bool { return c.Code == warning.OperationsFailed.Code })
-		if i < 0 || l.Caveats[i].Severity != want {
-			t.Errorf("%+v, want the severity %s", l.Caveats, want)
+		i := slices.IndexFunc(w.Caveats, func(c comparison.Caveat) bool { return c.Code == warning.OperationsFailed.Code })
+		if i < 0 || w.Caveats[i].Severity != want {
+			t.Errorf("%+v, want the severity %s", w.Caveats, want)
 		}
 	}
 }

@@ -24,7 +24,7 @@ func trueRanks(percent float64, n int64) (low, high float64) {
 
 // sparseTails warns if a primary or requested percentile may have twice as many operations above
 // it as its name says. The warning describes the lowest such percentile.
-func sparseTails(l *Workload) []Caveat {
+func sparseTails(w *Workload) []Caveat {
 	const plenty = 10 // samples above a percentile, with which that cannot happen
 	var affects []Affected
 	var worst struct {
@@ -33,12 +33,12 @@ func sparseTails(l *Workload) []Caveat {
 		op      string
 	}
 	cases := 0
-	for _, m := range l.Metrics() {
-		of, requested := metric.Of(m.Name), slices.Contains(l.Requested, m.Name)
-		if of.Percent == 0 || !requested && !l.Answers.Has(workload.Figure(m.Name)) {
+	for _, m := range w.Metrics() {
+		of, requested := metric.Of(m.Name), slices.Contains(w.Requested, m.Name)
+		if of.Percent == 0 || !requested && !w.Answers.Has(workload.Figure(m.Name)) {
 			continue
 		}
-		for _, s := range l.Series {
+		for _, s := range w.Series {
 			for _, o := range s.Operations {
 				n := int64(math.MaxInt64)
 				for _, r := range o.Rows {
@@ -46,7 +46,7 @@ func sparseTails(l *Workload) []Caveat {
 						n = min(n, r.Ops)
 					}
 				}
-				if float64(n)*(100-of.Percent)/100 >= plenty || !requested && !l.Answers.Of(o.Phase, o.Op) || len(m.Values(o.Rows)) == 0 {
+				if float64(n)*(100-of.Percent)/100 >= plenty || !requested && !w.Answers.Of(o.Phase, o.Op) || len(m.Values(o.Rows)) == 0 {
 					continue
 				}
 				if low, _ := trueRanks(of.Percent, n); 100-low <= 2*(100-of.Percent) {

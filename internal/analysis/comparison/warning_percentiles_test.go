@@ -36,8 +36,8 @@ func TestAPercentileFromFewSamplesHasAWarning(t *testing.T) {
 				t.Fatal(err)
 			}
 			var got string
-			for _, w := range slices.DeleteFunc(compared.Caveats, func(w comparison.Caveat) bool { return w.Code != warning.FewTailSamples.Code }) {
-				got += w.Strings["low"] + " " + w.Strings["high"]
+			for _, caveat := range slices.DeleteFunc(compared.Caveats, func(w comparison.Caveat) bool { return w.Code != warning.FewTailSamples.Code }) {
+				got += caveat.Strings["low"] + " " + caveat.Strings["high"]
 			}
 			if got != c.want {
 				t.Errorf("got %q, want %q", got, c.want)

@@ -26,14 +26,14 @@ type repeats struct {
 	affects     []Affected // the results with too few repeats
 }
 
-func repeatsOf(l *Workload) repeats {
-	return countFew(l, enoughRepeats)
+func repeatsOf(w *Workload) repeats {
+	return countFew(w, enoughRepeats)
 }
 
 // noteParametric says that geometric means have their intervals only by assuming normal noise. It is for
 // a workload that has no warning about too few repeats.
-func noteParametric(l *Workload) []Caveat {
-	r := countFew(l, func([]*Row, bool) int { return stats.Enough })
+func noteParametric(wl *Workload) []Caveat {
+	r := countFew(wl, func([]*Row, bool) int { return stats.Enough })
 	if r.fewRuns == 0 {
 		return nil
 	}
@@ -42,12 +42,12 @@ func noteParametric(l *Workload) []Caveat {
 	return NewCaveat(w, r.affected()...)
 }
 
-func countFew(l *Workload, enoughFor func(rows []*Row, geometric bool) int) repeats {
+func countFew(w *Workload, enoughFor func(rows []*Row, geometric bool) int) repeats {
 	r := repeats{min: math.MaxInt}
-	for _, s := range l.Series {
+	for _, s := range w.Series {
 		for _, o := range s.Operations {
 			r.groups++
-			geometric := usesGeometricMean(o.Rows) && len(l.Faults) == 0
+			geometric := usesGeometricMean(o.Rows) && len(w.Faults) == 0
 			enough := enoughFor(o.Rows, geometric)
 			if n := countRepeats(o.Rows); n < enough {
 				r.few++
@@ -95,9 +95,9 @@ func (r repeats) name() string {
 	return "interval"
 }
 
-func (r repeats) warnings(l *Workload) []Caveat {
+func (r repeats) warnings(w *Workload) []Caveat {
 	if r.fewRuns == 0 {
-		return noteParametric(l)
+		return noteParametric(w)
 	}
 	confidence := ""
 	if r.min == stats.Fewest {

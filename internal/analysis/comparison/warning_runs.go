@@ -86,9 +86,9 @@ func runWarningLines(caveats []Caveat) []string {
 // series. Computing the keys is expensive, so it reuses the keys of a workload in `known`
 // if possible.
 func seriesKeys(runs []*Run, known []*Workload) (ref string, keys []string) {
-	for _, l := range known {
-		if slices.Contains(l.Runs, runs[0]) {
-			return l.Ref(), l.Keys
+	for _, w := range known {
+		if slices.Contains(w.Runs, runs[0]) {
+			return w.Ref(), w.Keys
 		}
 	}
 	return fmt.Sprintf("%s@%d", runs[0].Workload, runs[0].WorkloadVersion), SeriesKeysOf(runs)
@@ -229,21 +229,21 @@ func (c *Comparison) RestoreSeverities(byVerdict []*Run) map[*Workload]bool {
 	}
 	changed := map[*Workload]bool{}
 	var compared []*Run
-	for _, l := range c.Workloads {
-		compared = append(compared, l.Runs...)
-		for _, r := range l.Runs {
+	for _, w := range c.Workloads {
+		compared = append(compared, w.Runs...)
+		for _, r := range w.Runs {
 			if rejected[r.ID] && r.Setup.Paired && !r.rejected {
 				r.rejected = true
-				changed[l] = true
+				changed[w] = true
 			}
 		}
 	}
 	if len(changed) == 0 {
 		return nil
 	}
-	for _, l := range c.Workloads {
-		own := RunCaveats(l.Runs, l)
-		l.Caveats, l.RunWarnings = WithRunCaveats(l.Caveats, own), runWarningLines(own)
+	for _, w := range c.Workloads {
+		own := RunCaveats(w.Runs, w)
+		w.Caveats, w.RunWarnings = WithRunCaveats(w.Caveats, own), runWarningLines(own)
 	}
 	all := RunCaveats(compared, c.Workloads...)
 	c.Caveats, c.RunWarnings = WithRunCaveats(c.Caveats, all), slices.Concat(CaveatLines(c.Corrupt), runWarningLines(all))
@@ -257,11 +257,11 @@ func WithRunCaveats(caveats, groups []Caveat) []Caveat {
 
 // warnPooledExperiments warns of series that pool runs from several experiments, because their spread
 // includes any change to the machine between the experiments.
-func warnPooledExperiments(l *Workload) []Caveat {
+func warnPooledExperiments(w *Workload) []Caveat {
 	var mixed []Affected
 	experiments := 0
 	var ids []int64
-	for _, s := range l.Series {
+	for _, s := range w.Series {
 		ids = ids[:0]
 		for _, r := range s.Rows {
 			ids = append(ids, r.Experiment)
@@ -276,5 +276,5 @@ func warnPooledExperiments(l *Workload) []Caveat {
 	}
 	const minute = "2006-01-02 15:04"
 	return NewCaveat(warning.MixedExperiments.New(warning.Int("experiments", experiments), warning.Count("rows", len(mixed), "row"),
-		warning.String("from", l.From.UTC().Format(minute)), warning.String("until", l.Until.UTC().Format(minute))), mixed...)
+		warning.String("from", w.From.UTC().Format(minute)), warning.String("until", w.Until.UTC().Format(minute))), mixed...)
 }

@@ -77,16 +77,16 @@ func TestRunWarningsAreGroupedAndRankedByValue(t *testing.T) {
 
 func TestCaveatsNameTheAffectedResults(t *testing.T) {
 	c := warned(t, []record.Warning{steal(0.06)}, []record.Warning{steal(0.6)}, nil)
-	l, worst := c.Workloads[0], c.Caveats[0]
-	if worst.Code != "cpu-steal" || worst.Runs != 2 || worst.Workload != l.Ref() || c.Caveats[1].Code != "few-repeats" {
+	w, worst := c.Workloads[0], c.Caveats[0]
+	if worst.Code != "cpu-steal" || worst.Runs != 2 || worst.Workload != w.Ref() || c.Caveats[1].Code != "few-repeats" {
 		t.Fatalf("%+v", c.Caveats)
 	}
 	for i, want := range []record.Severity{record.SeverityNote, record.SeverityInvalid, ""} {
-		if got := worst.SeverityFor(l.Ref(), l.Series[i].Name, l.Parts[0]); got != want {
-			t.Errorf("%s: %q, want %q", l.Series[i].Name, got, want)
+		if got := worst.SeverityFor(w.Ref(), w.Series[i].Name, w.Parts[0]); got != want {
+			t.Errorf("%s: %q, want %q", w.Series[i].Name, got, want)
 		}
 	}
-	if got := worst.SeverityFor(l.Ref(), l.Series[1].Name, comparison.Part{Phase: "other"}); got != "" {
+	if got := worst.SeverityFor(w.Ref(), w.Series[1].Name, comparison.Part{Phase: "other"}); got != "" {
 		t.Errorf("another phase: %q", got)
 	}
 }

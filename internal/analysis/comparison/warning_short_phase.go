@@ -15,23 +15,23 @@ const shortPhaseLimit = time.Second
 
 // warnShortPhases warns of measured phases that, in most runs, were too short to check for warm-up or
 // background load.
-func (m Measured) warnShortPhases(l *Workload) []Caveat {
+func (m Measured) warnShortPhases(w *Workload) []Caveat {
 	planned := m.plannedDurations()
 	var affects []Affected
 	var phases []string
 	type count struct{ short, all int }
 	counts := map[string]*count{}
-	for _, phase := range l.Phases {
+	for _, phase := range w.Phases {
 		counts[phase] = &count{}
 	}
-	for _, r := range l.Rows {
+	for _, r := range w.Rows {
 		c := counts[r.Phase]
 		c.all++
 		if r.Seconds < shortPhaseLimit.Seconds() && r.Origin == nil && planned(r) < shortPhaseLimit {
 			c.short++
 		}
 	}
-	for _, phase := range l.Phases {
+	for _, phase := range w.Phases {
 		if c := counts[phase]; 2*c.short > c.all {
 			phases = append(phases, `"`+phase+`"`)
 			affects = append(affects, Affected{Phase: phase})

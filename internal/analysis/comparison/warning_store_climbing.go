@@ -21,13 +21,13 @@ const (
 )
 
 // warnClimbing warns of each store whose throughput rose during a phase, with some number of nodes.
-func warnClimbing(l *Workload) (caveats []Caveat) {
-	if !l.HasEvidence() {
+func warnClimbing(wl *Workload) (caveats []Caveat) {
+	if !wl.HasEvidence() {
 		return nil
 	}
-	for _, cluster := range selection.GroupBy(l.Runs, "store", "nodes") {
-		for _, phase := range l.Phases {
-			rise, climbs := climbOf(cluster.Rows, l.Runs, phase)
+	for _, cluster := range selection.GroupBy(wl.Runs, "store", "nodes") {
+		for _, phase := range wl.Phases {
+			rise, climbs := climbOf(cluster.Rows, wl.Runs, phase)
 			if !climbs {
 				continue
 			}
@@ -38,7 +38,7 @@ func warnClimbing(l *Workload) (caveats []Caveat) {
 				}
 			}
 			w := warning.StoreClimbing.New(
-				mentionStore(l.Names, cluster.Values[0]).before(" on "+format.Count(cluster.Rows[0].Nodes, "node")).as("store"),
+				mentionStore(wl.Names, cluster.Values[0]).before(" on "+format.Count(cluster.Rows[0].Nodes, "node")).as("store"),
 				warning.Fraction(rise),
 				warning.String("during", phase))
 			caveats = append(caveats, NewCaveat(w, affects...)...)

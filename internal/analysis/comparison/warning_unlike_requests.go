@@ -16,17 +16,17 @@ import (
 
 // unlikeWork warns of series that send other requests for an operation than the series that
 // they are compared with. Equal guarantees do not rule that out.
-func unlikeWork(l *Workload) []Caveat {
+func unlikeWork(w *Workload) []Caveat {
 	reads := func(op string) bool { return UsageOf(op)&UsesReads != 0 }
 	var caveats []Caveat
-	if stores, affects := l.onlySome(driver.NoteSyncedReads, reads); len(affects) > 0 {
+	if stores, affects := w.onlySome(driver.NoteSyncedReads, reads); len(affects) > 0 {
 		caveats = NewCaveat(warning.SyncedReads.New(stores.as("stores")), affects...)
 	}
-	return append(caveats, substitutes(l)...)
+	return append(caveats, substitutes(w)...)
 }
 
 // substitutes warns of the operations that a driver or the recipe builds, if another series has them natively.
-func substitutes(l *Workload) (caveats []Caveat) {
+func substitutes(wl *Workload) (caveats []Caveat) {
 	type provision struct {
 		locks         bool
 		native, built []string // stores
@@ -34,14 +34,14 @@ func substitutes(l *Workload) (caveats []Caveat) {
 	}
 	var features []string
 	provisions := map[string]*provision{}
-	for _, part := range l.Parts {
+	for _, part := range wl.Parts {
 		op, err := sample.ParseOp(part.Op)
 		if err != nil {
 			continue
 		}
 		var feature string
 		bySupport := map[driver.Support][]*Series{}
-		for _, s := range l.Series {
+		for _, s := range wl.Series {
 			var support driver.Support
 			feature, support = s.Rows[0].featureOf(op, part)
 			if support != "" && s.Operation(part) != nil {
@@ -66,10 +66,10 @@ func substitutes(l *Workload) (caveats []Caveat) {
 	}
 	for _, feature := range features {
 		p := provisions[feature]
-		built := listStores(l.Names, p.built, p.native, "some")
+		built := listStores(wl.Names, p.built, p.native, "some")
 		w := warning.BuiltByDriver.New(warning.String("feature", feature), built.as("stores"))
 		if p.locks {
-			native := listStores(l.Names, p.native, p.built, "other")
+			native := listStores(wl.Names, p.native, p.built, "other")
 			w = warning.NativeLock.New(warning.String("primitive", feature), native.as("stores"), built.as("others"))
 		}
 		caveats = append(caveats, NewCaveat(w, p.affects...)...)
@@ -128,13 +128,13 @@ func (r *Run) lockSupportIn(part Part) driver.Support {
 
 // onlySome returns the stores whose runs have a note in their guarantees, and their results
 // for the matching operations. It returns no results if all runs have the note, or none.
-func (l *Workload) onlySome(note string, matches func(op string) bool) (stores mention, affects []Affected) {
+func (w *Workload) onlySome(note string, matches func(op string) bool) (stores mention, affects []Affected) {
 	lacks := func(r *Run) bool { return !slices.Contains(r.Guarantees.Notes, note) }
-	noted := slices.ContainsFunc(l.Runs, func(r *Run) bool { return !lacks(r) })
-	if !noted || !slices.ContainsFunc(l.Runs, lacks) {
+	noted := slices.ContainsFunc(w.Runs, func(r *Run) bool { return !lacks(r) })
+	if !noted || !slices.ContainsFunc(w.Runs, lacks) {
 		return stores, nil
 	}
-	for _, s := range l.Series {
+	for _, s := range w.Series {
 		for _, o := range s.Operations {
 			if matches(o.Op) && slices.ContainsFunc(o.Rows, func(r *Row) bool { return !lacks(r.Run) }) {
 				affects = append(affects, Affected{Series: s.Name, Phase: o.Phase, Group: o.Group, Op: o.Op})
@@ -142,13 +142,13 @@ func (l *Workload) onlySome(note string, matches func(op string) bool) (stores m
 		}
 	}
 	var names []mention
-	for _, store := range selection.GroupBy(l.Runs, "store") {
-		name := mentionStore(l.Names, store.Values[0])
+	for _, store := range selection.GroupBy(w.Runs, "store") {
+		name := mentionStore(w.Names, store.Values[0])
 		own := moreslices.Filter(store.Rows, func(r *Run) bool { return !lacks(r) })
 		if len(own) == 0 {
 			continue
 		}
-		which, _ := distinction(l.Names, own, store.Rows, func(r *Run) string { return strconv.FormatBool(lacks(r)) })
+		which, _ := distinction(w.Names, own, store.Rows, func(r *Run) string { return strconv.FormatBool(lacks(r)) })
 		if which.name != "" {
 			name = joinMentions([]mention{name, which}, " (").before(")")
 		}

@@ -56,20 +56,20 @@ func TestUnlikeWorkIsMarked(t *testing.T) {
 			if c.want == "native-lock" { // the recipe is the substitute
 				marked = 1
 			}
-			l := compared.Workloads[0]
-			for side, series := range l.Series {
+			w := compared.Workloads[0]
+			for side, series := range w.Series {
 				isMarked := func(caveat comparison.Caveat) bool {
-					return caveat.Code == c.want && caveat.SeverityFor("", series.Name, l.Parts[0]) != ""
+					return caveat.Code == c.want && caveat.SeverityFor("", series.Name, w.Parts[0]) != ""
 				}
-				if slices.ContainsFunc(l.Caveats, isMarked) != (side == marked && c.want != "") {
-					t.Errorf("the caveats of %s are %v", series.Name, l.Caveats)
+				if slices.ContainsFunc(w.Caveats, isMarked) != (side == marked && c.want != "") {
+					t.Errorf("the caveats of %s are %v", series.Name, w.Caveats)
 				}
 			}
-			i := slices.IndexFunc(l.Caveats, func(c comparison.Caveat) bool { return c.Code == "synced-reads" || c.Code == "native-lock" })
+			i := slices.IndexFunc(w.Caveats, func(c comparison.Caveat) bool { return c.Code == "synced-reads" || c.Code == "native-lock" })
 			if (i >= 0) != (c.want != "") {
-				t.Fatalf("caveats: %v", l.Caveats)
+				t.Fatalf("caveats: %v", w.Caveats)
 			}
-			if summary := l.Summarize().Guarantees; i >= 0 && !strings.Contains(summary, l.Caveats[i].Message) {
+			if summary := w.Summarize().Guarantees; i >= 0 && !strings.Contains(summary, w.Caveats[i].Message) {
 				t.Errorf("the summary omits the caveat: %s", summary)
 			}
 		})

@@ -87,15 +87,15 @@ func laterRise(runs []*Run) string {
 }
 
 // unsettled warns of each series in which some runs had not reached steady state.
-func unsettled(l *Workload) []Caveat {
-	if CountUnsettled(l.Runs) == 0 {
+func unsettled(w *Workload) []Caveat {
+	if CountUnsettled(w.Runs) == 0 {
 		return nil
 	}
 	var series []mention
 	var affects []Affected
-	for _, g := range selection.GroupBy(l.Runs, l.Keys...) {
+	for _, g := range selection.GroupBy(w.Runs, w.Keys...) {
 		if n := CountUnsettled(g.Rows); n > 0 {
-			own := mention{selection.Name(l.Keys, g.Values), Label(l.Names, l.Keys, g.Values)}
+			own := mention{selection.Name(w.Keys, g.Values), Label(w.Names, w.Keys, g.Values)}
 			series = append(series, own.before(fmt.Sprintf(" (%s of %s%s)", format.Integer(n), format.Count(len(g.Rows), "run"), laterRise(g.Rows))))
 			affects = append(affects, Affected{Series: own.name})
 		}
@@ -105,50 +105,50 @@ func unsettled(l *Workload) []Caveat {
 
 // warnCold warns of each JIT-compiled store that was measured cold in an experiment of its own. Its runs have
 // no such warning, because nothing was compared with them then.
-func warnCold(l *Workload) (caveats []Caveat) {
-	if l.Definition == nil || !selection.Varies(l.Runs, "store") {
+func warnCold(w *Workload) (caveats []Caveat) {
+	if w.Definition == nil || !selection.Varies(w.Runs, "store") {
 		return nil
 	}
 	alone := map[int64]bool{}
-	for _, g := range selection.GroupBy(l.Runs, "experiment") {
+	for _, g := range selection.GroupBy(w.Runs, "experiment") {
 		alone[g.Rows[0].Experiment] = !selection.Varies(g.Rows, "store")
 	}
 	unwarned := func(r *Row) bool {
 		return alone[r.Experiment] && r.Warned(warning.ColdStore.Code).Code == ""
 	}
-	for _, store := range selection.GroupBy(OnePerConfiguration(l.Runs), "store") {
+	for _, store := range selection.GroupBy(OnePerConfiguration(w.Runs), "store") {
 		var affects []Affected
 		var least driver.WarmUp
-		for _, s := range l.Series {
+		for _, s := range w.Series {
 			i := slices.IndexFunc(s.Rows, unwarned)
-			if s.Store == store.Values[0] && i >= 0 && l.wasCold(s.Rows[i].Run) {
+			if s.Store == store.Values[0] && i >= 0 && w.wasCold(s.Rows[i].Run) {
 				affects = append(affects, Affected{Series: s.Name})
 				least = published.MinWarmUp(s.Rows[i].Run.Run, s.Rows[i].Setup)
 			}
 		}
 		if affects != nil {
-			caveats = append(caveats, NewCaveat(WithNames(experiment.ColdStartWarning(store.Values[0], least), l.Names), affects...)...)
+			caveats = append(caveats, NewCaveat(WithNames(experiment.ColdStartWarning(store.Values[0], least), w.Names), affects...)...)
 		}
 	}
 	return caveats
 }
 
 // wasCold reports whether a run had less warm-up than its driver asks for. An automatic warm-up reports that itself.
-func (l *Workload) wasCold(r *Run) bool {
+func (w *Workload) wasCold(r *Run) bool {
 	least := published.MinWarmUp(r.Run, r.Setup)
 	if least == (driver.WarmUp{}) || r.WarmCluster {
 		return false
 	}
 	var history experiment.ColdStartHistory
-	for _, earlier := range l.Runs {
+	for _, earlier := range w.Runs {
 		if r.Cluster == 0 || earlier.Cluster != r.Cluster || earlier.ID >= r.ID {
 			continue
 		}
-		bound, _, err := l.Definition.Bind(earlier.Params)
+		bound, _, err := w.Definition.Bind(earlier.Params)
 		if err == nil {
 			history = history.With(bound.WithMinimumWarmUp(least.Time, least.Ops))
 		}
 	}
-	bound, _, err := l.Definition.Bind(r.Params)
+	bound, _, err := w.Definition.Bind(r.Params)
 	return err == nil && history.LeavesCold(bound.WithMinimumWarmUp(least.Time, least.Ops), r.Threads, least)
 }

@@ -43,13 +43,13 @@ phases:
 				c.change(&r)
 				records = append(records, r)
 			}
-			l := comparisontest.Workload(t, records)
-			i := slices.IndexFunc(l.Caveats, func(c comparison.Caveat) bool { return c.Code == warning.ColdStore.Code })
+			w := comparisontest.Workload(t, records)
+			i := slices.IndexFunc(w.Caveats, func(c comparison.Caveat) bool { return c.Code == warning.ColdStore.Code })
 			if (i >= 0) != c.cold {
-				t.Fatalf("the caveats are %v", l.Caveats)
+				t.Fatalf("the caveats are %v", w.Caveats)
 			}
-			if c.cold && (len(l.Caveats[i].Affects) != 1 || l.Caveats[i].Affects[0].Series != l.Series[1].Name) {
-				t.Errorf("the caveat affects %v", l.Caveats[i].Affects)
+			if c.cold && (len(w.Caveats[i].Affects) != 1 || w.Caveats[i].Affects[0].Series != w.Series[1].Name) {
+				t.Errorf("the caveat affects %v", w.Caveats[i].Affects)
 			}
 		})
 	}

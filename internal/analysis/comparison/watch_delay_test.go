@@ -40,15 +40,15 @@ func TestWatchDelaysOfOneComparisonHaveOneStart(t *testing.T) {
 				if err != nil {
 					t.Fatal(err)
 				}
-				l := compared.Workloads[0]
-				if got := l.Series[0].Rows[0].P99NS; got != c.want || l.WatchStart != c.start {
-					t.Errorf("got %d from %s, want %d from %s", got, l.WatchStart, c.want, c.start)
+				w := compared.Workloads[0]
+				if got := w.Series[0].Rows[0].P99NS; got != c.want || w.WatchStart != c.start {
+					t.Errorf("got %d from %s, want %d from %s", got, w.WatchStart, c.want, c.start)
 				}
-				l.Answers = workload.Answers{Figures: []workload.Figure{workload.FigureP50, workload.FigureP99}, Ops: []sample.Op{sample.OpWatch}}
-				if byMedian := l.Primary().Name == "p50"; group == "" && byMedian != (c.start == comparison.FromIntendedStart) {
-					t.Errorf("the primary metric is %s", l.Primary().Name)
+				w.Answers = workload.Answers{Figures: []workload.Figure{workload.FigureP50, workload.FigureP99}, Ops: []sample.Op{sample.OpWatch}}
+				if byMedian := w.Primary().Name == "p50"; group == "" && byMedian != (c.start == comparison.FromIntendedStart) {
+					t.Errorf("the primary metric is %s", w.Primary().Name)
 				}
-				if l.OwnRows[0].P99NS != delay || m.Summaries[0].P99NS != delay {
+				if w.OwnRows[0].P99NS != delay || m.Summaries[0].P99NS != delay {
 					t.Error("the run has lost its own delay")
 				}
 			})

@@ -87,31 +87,31 @@ type Part struct {
 }
 
 // Answering returns the parts that the workload's primary metrics cover.
-func (l *Workload) Answering() []Part {
-	return moreslices.Filter(l.Parts, func(p Part) bool { return l.Answers.Of(p.Phase, p.Op) })
+func (w *Workload) Answering() []Part {
+	return moreslices.Filter(w.Parts, func(p Part) bool { return w.Answers.Of(p.Phase, p.Op) })
 }
 
 // AnsweringOf returns the parts (fault kinds or operations) to which a primary metric
 // applies.
-func (l *Workload) AnsweringOf(f workload.Figure) []Part {
+func (w *Workload) AnsweringOf(f workload.Figure) []Part {
 	if !f.OfFaults() {
-		return l.Answering()
+		return w.Answering()
 	}
-	of := func(p Part) bool { return len(l.Answers.Phases) == 0 || slices.Contains(l.Answers.Phases, p.Phase) }
-	if !slices.ContainsFunc(l.ComparedFaults(), of) { // the listed phases are meant for the other metrics
-		return l.ComparedFaults()
+	of := func(p Part) bool { return len(w.Answers.Phases) == 0 || slices.Contains(w.Answers.Phases, p.Phase) }
+	if !slices.ContainsFunc(w.ComparedFaults(), of) { // the listed phases are meant for the other metrics
+		return w.ComparedFaults()
 	}
-	return moreslices.Filter(l.FaultsWith(string(f), l.ComparedFaults()), func(p Part) bool { return of(p) })
+	return moreslices.Filter(w.FaultsWith(string(f), w.ComparedFaults()), func(p Part) bool { return of(p) })
 }
 
 // Executed returns the parts that threads executed. It excludes watch deliveries, which have no
 // per-thread throughput.
-func (l *Workload) Executed() []Part {
-	return moreslices.Filter(l.Parts, func(p Part) bool { return !IsWatchDelivery(p.Op) })
+func (w *Workload) Executed() []Part {
+	return moreslices.Filter(w.Parts, func(p Part) bool { return !IsWatchDelivery(p.Op) })
 }
 
 // Counted returns the parts that [Totals] adds up.
-func (l *Workload) Counted() []Part { return CountedParts(l.Executed()) }
+func (w *Workload) Counted() []Part { return CountedParts(w.Executed()) }
 
 // CountedParts returns the parts whose operations count towards a total.
 func CountedParts(parts []Part) []Part {
@@ -120,83 +120,83 @@ func CountedParts(parts []Part) []Part {
 
 // Ref returns name@version. It appends the hash if another workload in the comparison has
 // the same name and version.
-func (l *Workload) Ref() string {
-	if l.united != "" {
-		return l.united
+func (w *Workload) Ref() string {
+	if w.united != "" {
+		return w.united
 	}
-	if l.namesake {
-		return fmt.Sprintf("%s@%d (sha256 %.8s…)", l.Name, l.Version, l.SHA256)
+	if w.namesake {
+		return fmt.Sprintf("%s@%d (sha256 %.8s…)", w.Name, w.Version, w.SHA256)
 	}
-	return fmt.Sprintf("%s@%d", l.Name, l.Version)
+	return fmt.Sprintf("%s@%d", w.Name, w.Version)
 }
 
 // ShortRef is like Ref, but omits the version 0 of an import that has none.
-func (l *Workload) ShortRef() string {
+func (w *Workload) ShortRef() string {
 	switch {
-	case l.Version > 0 || l.united != "":
-		return l.Ref()
-	case l.namesake:
-		return fmt.Sprintf("%s (sha256 %.8s…)", l.Name, l.SHA256)
+	case w.Version > 0 || w.united != "":
+		return w.Ref()
+	case w.namesake:
+		return fmt.Sprintf("%s (sha256 %.8s…)", w.Name, w.SHA256)
 	}
-	return l.Name
+	return w.Name
 }
 
 // FileName returns a name for the workload that is unique in the comparison and safe to use in a
 // file name, even if the workload was imported.
-func (l *Workload) FileName() string {
-	name := format.FileName(l.Name)
-	if l.namesake || name != l.Name {
-		return fmt.Sprintf("%s-%d-%s", name, l.Version, format.FileName(fmt.Sprintf("%.8s", l.SHA256)))
+func (w *Workload) FileName() string {
+	name := format.FileName(w.Name)
+	if w.namesake || name != w.Name {
+		return fmt.Sprintf("%s-%d-%s", name, w.Version, format.FileName(fmt.Sprintf("%.8s", w.SHA256)))
 	}
-	return fmt.Sprintf("%s-%d", name, l.Version)
+	return fmt.Sprintf("%s-%d", name, w.Version)
 }
 
 // Mixed reports whether the workload is a single phase with several operations, whose
 // throughputs can be summed. The throughputs of different client groups are not summed.
-func (l *Workload) Mixed() bool { return len(l.Executed()) > 1 && len(l.Phases) == 1 && !l.Grouped() }
+func (w *Workload) Mixed() bool { return len(w.Executed()) > 1 && len(w.Phases) == 1 && !w.Grouped() }
 
 // IsWatchDelivery reports whether op is a watch delivery, which no thread executes.
 func IsWatchDelivery(op string) bool { return op == sample.OpWatch.String() }
 
 // LostNodes reports whether a compared run lost a node. Nothing is ranked in that case.
-func (l *Workload) LostNodes() bool {
-	return slices.ContainsFunc(l.Runs, func(r *Run) bool { return r.LostNodes > 0 })
+func (w *Workload) LostNodes() bool {
+	return slices.ContainsFunc(w.Runs, func(r *Run) bool { return r.LostNodes > 0 })
 }
 
 // RunIDs returns the IDs of the compared runs.
-func (l *Workload) RunIDs() []int64 {
-	ids := make([]int64, len(l.Runs))
-	for i, r := range l.Runs {
+func (w *Workload) RunIDs() []int64 {
+	ids := make([]int64, len(w.Runs))
+	for i, r := range w.Runs {
 		ids[i] = r.ID
 	}
 	return ids
 }
 
 // Stores returns the sorted names of the stores that have results.
-func (l *Workload) Stores() []string { return (&Comparison{Workloads: []*Workload{l}}).Stores() }
+func (w *Workload) Stores() []string { return (&Comparison{Workloads: []*Workload{w}}).Stores() }
 
 // MaxNodes returns the largest node count of the compared runs, of which there must be one.
-func (l *Workload) MaxNodes() int {
-	return slices.MaxFunc(l.Runs, func(a, b *Run) int { return a.Nodes - b.Nodes }).Nodes
+func (w *Workload) MaxNodes() int {
+	return slices.MaxFunc(w.Runs, func(a, b *Run) int { return a.Nodes - b.Nodes }).Nodes
 }
 
 // CountsOneOf reports whether the total of a phase or client group counts only one of its several operations.
-func (l *Workload) CountsOneOf(total Part) bool {
-	parts := moreslices.Filter(l.Executed(), func(p Part) bool { return p.Phase == total.Phase && p.Group == total.Group })
+func (w *Workload) CountsOneOf(total Part) bool {
+	parts := moreslices.Filter(w.Executed(), func(p Part) bool { return p.Phase == total.Phase && p.Group == total.Group })
 	return len(parts) > 1 && len(CountedParts(parts)) == 1
 }
 
-// PhaseTotals returns Totals(l.Rows).
-func (l *Workload) PhaseTotals() []*Row {
-	if l.totals == nil {
-		return Totals(l.Rows)
+// PhaseTotals returns Totals(w.Rows).
+func (w *Workload) PhaseTotals() []*Row {
+	if w.totals == nil {
+		return Totals(w.Rows)
 	}
-	return l.totals
+	return w.totals
 }
 
 // SoleOperationIn returns the part of a phase with one ranked operation, or else a part for the whole phase.
-func (l *Workload) SoleOperationIn(phase string) Part {
-	parts := moreslices.Filter(l.RankedParts(), func(p Part) bool { return p.Phase == phase })
+func (w *Workload) SoleOperationIn(phase string) Part {
+	parts := moreslices.Filter(w.RankedParts(), func(p Part) bool { return p.Phase == phase })
 	if len(parts) == 1 {
 		return parts[0]
 	}
@@ -204,10 +204,10 @@ func (l *Workload) SoleOperationIn(phase string) Part {
 }
 
 // SharedSize returns the node and thread counts that all runs share.
-func (l *Workload) SharedSize() (size finding.Position) {
+func (w *Workload) SharedSize() (size finding.Position) {
 	for _, dim := range []finding.Dimension{finding.Nodes, finding.Threads} {
 		key := finding.MatrixKeys[dim]
-		if value := l.Runs[0].Value(key); value != "0" && !selection.Varies(l.Runs, key) {
+		if value := w.Runs[0].Value(key); value != "0" && !selection.Varies(w.Runs, key) {
 			size[dim] = value
 		}
 	}

@@ -19,22 +19,22 @@ var perThread = workload.Answers{Figures: []workload.Figure{workload.FigurePerTh
 // answers returns a workload's primary metrics. It falls back to throughput per thread if
 // no primary metric was measured or selected. A fault metric is dropped if no injected fault
 // has it.
-func (m Measured) answers(l *Workload) workload.Answers {
-	d := m.Definitions[l.SHA256]
+func (m Measured) answers(w *Workload) workload.Answers {
+	d := m.Definitions[w.SHA256]
 	if d == nil {
 		return perThread
 	}
 	answers := d.Answers()
-	if l.HasAddedFaults() || selection.Varies(l.Runs, WorkloadHashKey) { // the question is not about the other faults
+	if w.HasAddedFaults() || selection.Varies(w.Runs, WorkloadHashKey) { // the question is not about the other faults
 		answers = workload.Answers{}.WithMetrics(answers)
 	}
 	answers.Figures = moreslices.Filter(answers.Figures, func(f workload.Figure) bool {
-		return !f.OfFaults() || len(l.FaultsWith(string(f), l.Faults)) > 0
+		return !f.OfFaults() || len(w.FaultsWith(string(f), w.Faults)) > 0
 	})
-	if len(answers.Figures) == 0 || !slices.ContainsFunc(l.Parts, func(p Part) bool { return answers.Of(p.Phase, p.Op) }) {
+	if len(answers.Figures) == 0 || !slices.ContainsFunc(w.Parts, func(p Part) bool { return answers.Of(p.Phase, p.Op) }) {
 		return answers.WithMetrics(perThread)
 	}
-	return withOffered(answers, l.Rows)
+	return withOffered(answers, w.Rows)
 }
 
 // defaultChart returns the form of the chart for a workload that declares none.
@@ -50,14 +50,14 @@ func defaultChart(hasFaults, hasTargets bool) workload.Chart {
 
 // SoleOperation returns the operation if the measured phases of all runs issue no other, or else "".
 // It reads the workload's definition, because [Workload.Parts] has only the selected operations.
-func (l *Workload) SoleOperation() string {
-	if l.Definition == nil || len(l.Parts) != 1 {
+func (w *Workload) SoleOperation() string {
+	if w.Definition == nil || len(w.Parts) != 1 {
 		return ""
 	}
-	op := l.Parts[0].Op
+	op := w.Parts[0].Op
 	isOther := func(s load.Share) bool { return s.Weight > 0 && s.Op.String() != op }
 	hasOthers := func(p load.Phase) bool { return !p.Warmup && (p.Watchers > 0 || slices.ContainsFunc(p.Mix, isOther)) }
-	phases, err := PhasesOfRuns(l.Definition, l.Runs)
+	phases, err := PhasesOfRuns(w.Definition, w.Runs)
 	if err != nil || slices.ContainsFunc(phases, hasOthers) {
 		return ""
 	}

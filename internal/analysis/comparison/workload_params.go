@@ -20,28 +20,28 @@ type Param struct {
 
 // OnScale returns the number that a value of a key stands for, if the key is a parameter
 // with a scale. The values of such a parameter can mix names and numbers.
-func (l *Workload) OnScale(key, value string) (float64, bool) {
+func (w *Workload) OnScale(key, value string) (float64, bool) {
 	name, isParam := strings.CutPrefix(key, selection.ParamPrefix)
-	if !isParam || l.Definition == nil || l.Definition.ParamScale(name) == "" {
+	if !isParam || w.Definition == nil || w.Definition.ParamScale(name) == "" {
 		return 0, false
 	}
-	return l.Definition.ParamNumber(name, value)
+	return w.Definition.ParamNumber(name, value)
 }
 
 // Order is like [selection.Order], but orders the values of a parameter by its scale. In a chart or a report,
 // the order in which the user listed stores, versions and labels comes first.
-func (l *Workload) Order(keys, a, b []string) int {
-	return l.OrderAs(storename.SidesOf(l.Runs), keys, a, b)
+func (w *Workload) Order(keys, a, b []string) int {
+	return w.OrderAs(storename.SidesOf(w.Runs), keys, a, b)
 }
 
 // OrderAs is like [Workload.Order], but values that the user typed keep the order in `typed`.
-func (l *Workload) OrderAs(typed storename.Sides, keys, a, b []string) int {
+func (w *Workload) OrderAs(typed storename.Sides, keys, a, b []string) int {
 	for i, key := range keys {
 		if a[i] == b[i] {
 			continue
 		}
-		x, _ := l.OnScale(key, a[i])
-		y, _ := l.OnScale(key, b[i])
+		x, _ := w.OnScale(key, a[i])
+		y, _ := w.OnScale(key, b[i])
 		if order := cmp.Or(typed.Compare(key, a[i], b[i]), cmp.Compare(x, y), selection.Order(keys[i:i+1], a[i:], b[i:])); order != 0 {
 			return order
 		}
@@ -51,17 +51,17 @@ func (l *Workload) OrderAs(typed storename.Sides, keys, a, b []string) int {
 
 // SetsOfferedLoad reports whether a key is a parameter whose values in the workload's runs
 // offer different loads. Series that differ in it are points of a curve, not competitors.
-func (l *Workload) SetsOfferedLoad(key string) bool {
+func (w *Workload) SetsOfferedLoad(key string) bool {
 	name, isParam := strings.CutPrefix(key, selection.ParamPrefix)
-	if !isParam || l.Definition == nil {
+	if !isParam || w.Definition == nil {
 		return false
 	}
 	var loads [][]float64
-	for _, value := range selection.ValuesOf(l.Runs, key) {
+	for _, value := range selection.ValuesOf(w.Runs, key) {
 		params := map[string]string{}
-		maps.Copy(params, l.Runs[0].Params)
+		maps.Copy(params, w.Runs[0].Params)
 		params[name] = value
-		if bound, _, err := l.Definition.Bind(params); err == nil {
+		if bound, _, err := w.Definition.Bind(params); err == nil {
 			loads = append(loads, offeredLoad(bound))
 		}
 	}

@@ -70,8 +70,8 @@ func TestSeriesFollowTheScale(t *testing.T) {
 func TestSharedConnectionsAreReported(t *testing.T) {
 	const source = "name: w\nversion: 1\nsummary: s\nsource: s\nkeys: {space: shared, count: 5}\nvalues: {size: 8}\n" +
 		"phases: [{name: load, for: 1s, groups: [{name: a, threads: 2, mix: {put: 1}, connection: pods}]}]"
-	l := comparisontest.Workload(t, []comparisontest.Record{{Run: 1, Store: "s", Threads: 2, Definition: source, Phase: "load", Op: "put", Ops: 1}})
-	if !strings.Contains(l.Pipelining, "pods") {
-		t.Errorf("pipelining %q", l.Pipelining)
+	w := comparisontest.Workload(t, []comparisontest.Record{{Run: 1, Store: "s", Threads: 2, Definition: source, Phase: "load", Op: "put", Ops: 1}})
+	if !strings.Contains(w.Pipelining, "pods") {
+		t.Errorf("pipelining %q", w.Pipelining)
 	}
 }

@@ -21,7 +21,7 @@ func (c *Comparison) WithoutComparedSizings() *Comparison {
 	isCompared := func(ref string) bool {
 		return slices.ContainsFunc(c.ComparedSizings, func(s ComparedSizings) bool { return s.Workload == ref || s.Table.Workload == ref })
 	}
-	_, rest := c.split(func(l *Workload) bool { return isCompared(l.Ref()) })
+	_, rest := c.split(func(w *Workload) bool { return isCompared(w.Ref()) })
 	rest = rest.Copy()
 	rest.OverTime = nil
 	for _, t := range c.OverTime {

@@ -48,8 +48,8 @@ func Of(results *comparison.Comparison) *Comparison {
 	if results.Workloads != nil {
 		c.Workloads = []*Workload{}
 	}
-	for _, l := range results.Workloads {
-		c.Workloads = append(c.Workloads, OfWorkload(l))
+	for _, w := range results.Workloads {
+		c.Workloads = append(c.Workloads, OfWorkload(w))
 	}
 	return c
 }
@@ -76,8 +76,8 @@ func (c *Comparison) Copy() *Comparison {
 func (c *Comparison) SetWorkloads(workloads []*Workload) {
 	c.Workloads = workloads
 	c.Comparison.Workloads = make([]*comparison.Workload, len(workloads))
-	for i, l := range workloads {
-		c.Comparison.Workloads[i] = l.Workload
+	for i, w := range workloads {
+		c.Comparison.Workloads[i] = w.Workload
 	}
 }
 
@@ -90,9 +90,9 @@ func (c *Comparison) With(workloads []*Workload) *Comparison {
 
 // About returns the conclusions about the results of a workload. There are none unless it is one of the comparison's.
 func (c *Comparison) About(results *comparison.Workload) *Workload {
-	for _, l := range c.Workloads {
-		if l.Workload == results {
-			return l
+	for _, w := range c.Workloads {
+		if w.Workload == results {
+			return w
 		}
 	}
 	return OfWorkload(results)
@@ -109,17 +109,17 @@ func (c *Comparison) Summarize(judged []*difference.Differences, experiments []r
 			d.RestoreSeverities()
 		}
 	}
-	for _, l := range c.Workloads {
-		if outdated[l.Workload] {
-			l.Summary = nil
+	for _, w := range c.Workloads {
+		if outdated[w.Workload] {
+			w.Summary = nil
 		}
-		given := summary.Circumstances{Experiments: experiments, Unfinished: l.Unfinished, Extension: l.extension, Previous: l.Summary}
-		if i := slices.IndexFunc(judged, func(d *difference.Differences) bool { return d.Workload == l.Workload }); i >= 0 {
-			l.Summary = summary.OfDifferences(judged[i])
+		given := summary.Circumstances{Experiments: experiments, Unfinished: w.Unfinished, Extension: w.extension, Previous: w.Summary}
+		if i := slices.IndexFunc(judged, func(d *difference.Differences) bool { return d.Workload == w.Workload }); i >= 0 {
+			w.Summary = summary.OfDifferences(judged[i])
 		} else {
-			l.Summary = l.Summarize()
+			w.Summary = w.Summarize()
 		}
-		l.Summary.Advise(l.Workload, given)
+		w.Summary.Advise(w.Workload, given)
 	}
 }
 

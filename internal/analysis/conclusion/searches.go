@@ -20,27 +20,27 @@ func (c *Comparison) JudgeSearches(searches []int64, verdictOf func(experiment i
 	if len(searches) == 0 {
 		return nil
 	}
-	for _, l := range c.Workloads {
-		err := l.JudgeSizings(verdictOf)
+	for _, w := range c.Workloads {
+		err := w.JudgeSizings(verdictOf)
 		if err != nil {
 			return err
 		}
-		l.wantedStores = l.Stores()
-		if slices.Contains(l.NamedKeys(), "store") {
-			l.wantedStores = c.Stores()
+		w.wantedStores = w.Stores()
+		if slices.Contains(w.NamedKeys(), "store") {
+			w.wantedStores = c.Stores()
 		}
-		newest := slices.Max(comparison.ExperimentsOf(l.Basis().Runs))
-		if slices.Contains(searches, newest) && !slices.ContainsFunc(l.Basis().Runs, (*comparison.Run).OfSizing) {
-			l.capacity, err = verdictOf(newest)
+		newest := slices.Max(comparison.ExperimentsOf(w.Basis().Runs))
+		if slices.Contains(searches, newest) && !slices.ContainsFunc(w.Basis().Runs, (*comparison.Run).OfSizing) {
+			w.capacity, err = verdictOf(newest)
 		}
 		if err != nil {
 			return err
 		}
-		if l.selectsSteps() {
+		if w.selectsSteps() {
 			continue
 		}
 		isOther := func(r *comparison.Run) bool {
-			return r.WorkloadSHA256 != l.SHA256 || !slices.Contains(searches, r.Experiment)
+			return r.WorkloadSHA256 != w.SHA256 || !slices.Contains(searches, r.Experiment)
 		}
 		c.Targets = moreslices.Filter(c.Targets, func(t comparison.TargetResult) bool { return slices.ContainsFunc(t.JudgedRuns(), isOther) })
 	}
@@ -49,56 +49,56 @@ func (c *Comparison) JudgeSearches(searches []int64, verdictOf func(experiment i
 
 // selectsSteps reports whether the user has asked for single steps, or for the differences between
 // two experiments.
-func (l *Workload) selectsSteps() bool {
-	if s := l.Summary; s != nil && s.Asked() != nil && !runchoice.AreSettings(s.Asked().By) && selection.Varies(l.Runs, "experiment") {
+func (w *Workload) selectsSteps() bool {
+	if s := w.Summary; s != nil && s.Asked() != nil && !runchoice.AreSettings(s.Asked().By) && selection.Varies(w.Runs, "experiment") {
 		return true
 	}
 	keys := []string{"phase"}
-	if l.capacity != nil {
-		for _, search := range l.capacity.Capacities {
+	if w.capacity != nil {
+		for _, search := range w.capacity.Capacities {
 			keys = append(keys, "run", selection.ParamPrefix+search.Param)
 		}
 	}
-	return slices.ContainsFunc(keys, func(key string) bool { return slices.Contains(l.NamedKeys(), key) })
+	return slices.ContainsFunc(keys, func(key string) bool { return slices.Contains(w.NamedKeys(), key) })
 }
 
 // SearchVerdict returns the verdict of the search that is the workload's conclusion, or nil.
-func (l *Workload) SearchVerdict() *verdict.Verdict {
+func (w *Workload) SearchVerdict() *verdict.Verdict {
 	switch {
-	case l.selectsSteps():
+	case w.selectsSteps():
 		return nil
-	case l.AboutSizing():
-		return l.sizings[0]
+	case w.AboutSizing():
+		return w.sizings[0]
 	}
-	return l.capacity
+	return w.capacity
 }
 
 // Conclusion is like [Workload.Summarize], but its sentences are those of the [Workload.SearchVerdict], if there is one.
-func (l *Workload) Conclusion() *summary.Summary {
-	v := l.SearchVerdict()
+func (w *Workload) Conclusion() *summary.Summary {
+	v := w.SearchVerdict()
 	if v == nil {
-		return l.Summarize()
+		return w.Summarize()
 	}
-	return l.Summarize().WithSearchVerdict(l.Workload, v)
+	return w.Summarize().WithSearchVerdict(w.Workload, v)
 }
 
 // SplitSearches returns the workloads that have a [Workload.SearchVerdict], and the comparison of the others.
 func (c *Comparison) SplitSearches() (searched []*Workload, rest *Comparison) {
-	return c.split(func(l *Workload) bool { return l.SearchVerdict() != nil })
+	return c.split(func(w *Workload) bool { return w.SearchVerdict() != nil })
 }
 
 func (c *Comparison) split(isSearch func(*Workload) bool) (searched []*Workload, rest *Comparison) {
-	searched = moreslices.Filter(c.Workloads, func(l *Workload) bool { return isSearch(l) })
+	searched = moreslices.Filter(c.Workloads, func(w *Workload) bool { return isSearch(w) })
 	if len(searched) == 0 {
 		return nil, c
 	}
 	isSearched := func(ref string) bool {
-		return slices.ContainsFunc(searched, func(l *Workload) bool { return l.Ref() == ref })
+		return slices.ContainsFunc(searched, func(w *Workload) bool { return w.Ref() == ref })
 	}
 	others := c.With(moreslices.Filter(c.Workloads, func(w *Workload) bool { return !isSearch(w) }))
 	others.Caveats = moreslices.Filter(c.Caveats, func(caveat comparison.Caveat) bool { return !isSearched(caveat.Workload) })
 	others.Targets = moreslices.Filter(c.Targets, func(t comparison.TargetResult) bool { return !isSearched(t.Workload) })
-	if slices.ContainsFunc(searched, func(l *Workload) bool { return l.SearchVerdict() == c.Verdict || slices.Contains(l.sizings, c.Verdict) }) {
+	if slices.ContainsFunc(searched, func(w *Workload) bool { return w.SearchVerdict() == c.Verdict || slices.Contains(w.sizings, c.Verdict) }) {
 		others.Verdict = nil
 	}
 	return searched, others

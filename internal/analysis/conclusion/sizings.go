@@ -16,40 +16,40 @@ import (
 // summary, which would rank the stores across steps that are overloaded on purpose.
 
 // JudgeSizings sets the workload's [Workload.Sizings], given a source of each experiment's verdict.
-func (l *Workload) JudgeSizings(verdictOf func(experiment int64) (*verdict.Verdict, error)) error {
-	runs := moreslices.Filter(l.Selected().Runs, func(r *comparison.Run) bool { return r.OfSizing() })
-	l.sizings = nil
+func (w *Workload) JudgeSizings(verdictOf func(experiment int64) (*verdict.Verdict, error)) error {
+	runs := moreslices.Filter(w.Selected().Runs, func(r *comparison.Run) bool { return r.OfSizing() })
+	w.sizings = nil
 	for _, id := range slices.Backward(slices.Sorted(slices.Values(comparison.ExperimentsOf(runs)))) {
 		v, err := verdictOf(id)
 		if err != nil {
 			return err
 		}
 		if v != nil && v.Sizing != nil {
-			l.sizings = append(l.sizings, v.WithCandidatesOf(runs))
+			w.sizings = append(w.sizings, v.WithCandidatesOf(runs))
 		}
 	}
-	if len(l.sizings) > 1 {
-		first := slices.MaxFunc(l.sizings, func(a, b *verdict.Verdict) int {
-			return l.countNamed(a.Experiment) - l.countNamed(b.Experiment)
+	if len(w.sizings) > 1 {
+		first := slices.MaxFunc(w.sizings, func(a, b *verdict.Verdict) int {
+			return w.countNamed(a.Experiment) - w.countNamed(b.Experiment)
 		})
-		others := slices.DeleteFunc(l.sizings, func(v *verdict.Verdict) bool { return v == first })
-		l.sizings = slices.Insert(others, 0, first)
+		others := slices.DeleteFunc(w.sizings, func(v *verdict.Verdict) bool { return v == first })
+		w.sizings = slices.Insert(others, 0, first)
 	}
-	if len(l.sizings) > 0 {
-		l.combined = verdict.Combine(verdict.SharingRows(l.sizings[0], l.sizings, l.listsExperiments()))
+	if len(w.sizings) > 0 {
+		w.combined = verdict.Combine(verdict.SharingRows(w.sizings[0], w.sizings, w.listsExperiments()))
 	}
 	return nil
 }
 
 // listsExperiments reports whether the selection names its experiments or runs by number.
-func (l *Workload) listsExperiments() bool {
-	return slices.Contains(l.NamedKeys(), "experiment") || slices.Contains(l.NamedKeys(), "run")
+func (w *Workload) listsExperiments() bool {
+	return slices.Contains(w.NamedKeys(), "experiment") || slices.Contains(w.NamedKeys(), "run")
 }
 
 // countNamed returns how many of the values that the selection names an experiment has measured.
-func (l *Workload) countNamed(experiment int64) (n int) {
-	own := moreslices.Filter(l.Selected().Runs, func(r *comparison.Run) bool { return r.Experiment == experiment })
-	for _, key := range l.NamedKeys() {
+func (w *Workload) countNamed(experiment int64) (n int) {
+	own := moreslices.Filter(w.Selected().Runs, func(r *comparison.Run) bool { return r.Experiment == experiment })
+	for _, key := range w.NamedKeys() {
 		if runchoice.IsSetting(key) {
 			n += len(selection.ValuesOf(own, key))
 		}
@@ -60,24 +60,24 @@ func (l *Workload) countNamed(experiment int64) (n int) {
 // Sizings returns the verdicts of the sizing experiments that have a selected run of the workload,
 // the newest first. An older one leads if it has more of the stores or settings that the selection names.
 // Each covers only the selected candidates.
-func (l *Workload) Sizings() []*verdict.Verdict { return l.sizings }
+func (w *Workload) Sizings() []*verdict.Verdict { return w.sizings }
 
 // AboutSizing reports whether the workload's conclusion is the verdict of a sizing experiment. It is
 // not if the user has selected steps.
-func (l *Workload) AboutSizing() bool {
-	return len(l.sizings) > 0 && !slices.Contains(l.NamedKeys(), "phase") && slices.ContainsFunc(l.Basis().Runs, (*comparison.Run).OfSizing)
+func (w *Workload) AboutSizing() bool {
+	return len(w.sizings) > 0 && !slices.Contains(w.NamedKeys(), "phase") && slices.ContainsFunc(w.Basis().Runs, (*comparison.Run).OfSizing)
 }
 
 // ShownSizing returns the workload with the runs and the combined verdict of the first of its Sizings, and of
 // those that share its rows. The verdict lists only the selected candidates. Its series and summary still cover all runs.
-// Without such an experiment, it returns `l`.
-func (l *Workload) ShownSizing() *Workload {
-	if len(l.sizings) == 0 {
-		return l
+// Without such an experiment, it returns `w`.
+func (w *Workload) ShownSizing() *Workload {
+	if len(w.sizings) == 0 {
+		return w
 	}
-	own := l.Copy()
-	own.Verdict = l.combined
-	own.Runs = moreslices.Filter(l.Selected().Runs, func(r *comparison.Run) bool {
+	own := w.Copy()
+	own.Verdict = w.combined
+	own.Runs = moreslices.Filter(w.Selected().Runs, func(r *comparison.Run) bool {
 		return slices.Contains(own.Verdict.Experiments(), r.Experiment)
 	})
 	byStart := func(a, b *comparison.Run) int { return a.StartedAt.Compare(b.StartedAt) }
@@ -88,27 +88,27 @@ func (l *Workload) ShownSizing() *Workload {
 }
 
 // OmittedFromSizing returns a sentence on the listed sizings or the selected stores that [Workload.ShownSizing] lacks, or "".
-func (l *Workload) OmittedFromSizing() string {
-	if len(l.sizings) == 0 {
+func (w *Workload) OmittedFromSizing() string {
+	if len(w.sizings) == 0 {
 		return ""
 	}
-	v := l.combined
+	v := w.combined
 	var others []int64
-	for _, own := range slices.Backward(l.sizings) {
-		if l.listsExperiments() && !slices.Contains(v.Experiments(), own.Experiment) {
+	for _, own := range slices.Backward(w.sizings) {
+		if w.listsExperiments() && !slices.Contains(v.Experiments(), own.Experiment) {
 			others = append(others, own.Experiment)
 		}
 	}
 	if others != nil {
 		return finding.OtherQuestions(others)
 	}
-	omitted := moreslices.Filter(l.wantedStores, func(store string) bool {
+	omitted := moreslices.Filter(w.wantedStores, func(store string) bool {
 		return !slices.ContainsFunc(v.Sizing.Candidates, func(c *sizing.Candidate) bool { return c.Store == store })
 	})
 	if len(omitted) == 0 {
 		return ""
 	}
-	return finding.OmittedStores(l.Selected().Names.Each(omitted), v.Experiments())
+	return finding.OmittedStores(w.Selected().Names.Each(omitted), v.Experiments())
 }
 
 // SplitSizing returns the workloads that are [Workload.AboutSizing], and the comparison of the others.

@@ -14,20 +14,20 @@ import (
 type Unpooled map[*comparison.Series][]*comparison.Series
 
 // Unpooled returns those of the workload's series. A search has none, because its table is that of its verdict.
-func (l *Workload) Unpooled() Unpooled {
-	if l.Source == nil || !l.listsExperiments() || slices.ContainsFunc(l.Runs, (*comparison.Run).OfSizing) {
+func (w *Workload) Unpooled() Unpooled {
+	if w.Source == nil || !w.listsExperiments() || slices.ContainsFunc(w.Runs, (*comparison.Run).OfSizing) {
 		return nil
 	}
 	found := Unpooled{}
-	for _, id := range comparison.ExperimentsOf(l.Source.All.Runs) {
-		for _, own := range l.Source.Experiment(id).Series {
+	for _, id := range comparison.ExperimentsOf(w.Source.All.Runs) {
+		for _, own := range w.Source.Experiment(id).Series {
 			run := own.Rows[0].Run
-			isUsed := slices.ContainsFunc(l.Runs, func(r *comparison.Run) bool { return r.ID == run.ID })
-			i := slices.IndexFunc(l.Series, func(s *comparison.Series) bool {
+			isUsed := slices.ContainsFunc(w.Runs, func(r *comparison.Run) bool { return r.ID == run.ID })
+			i := slices.IndexFunc(w.Series, func(s *comparison.Series) bool {
 				return s.Rows[0].Experiment != id && question.Differences(s.Rows[0].Run, run) == nil
 			})
 			if i >= 0 && !isUsed {
-				found[l.Series[i]] = append(found[l.Series[i]], own)
+				found[w.Series[i]] = append(found[w.Series[i]], own)
 			}
 		}
 	}

@@ -38,48 +38,48 @@ type parts struct {
 
 // OfWorkload returns a workload about which nothing has been concluded yet.
 func OfWorkload(results *comparison.Workload) *Workload {
-	l := &Workload{Workload: results, parts: &parts{}}
-	l.parts.known = map[*comparison.Workload]*Workload{results: l}
-	return l
+	w := &Workload{Workload: results, parts: &parts{}}
+	w.parts.known = map[*comparison.Workload]*Workload{results: w}
+	return w
 }
 
 // Part returns the conclusions about a subset of the workload's selected runs, such as the runs of some differences.
-func (l *Workload) Part(results *comparison.Workload) *Workload {
-	if results == l.Workload {
-		return l
+func (w *Workload) Part(results *comparison.Workload) *Workload {
+	if results == w.Workload {
+		return w
 	}
-	l.parts.mutex.Lock()
-	defer l.parts.mutex.Unlock()
-	if l.parts.known[results] == nil {
-		l.parts.known[results] = &Workload{Workload: results, parts: l.parts}
+	w.parts.mutex.Lock()
+	defer w.parts.mutex.Unlock()
+	if w.parts.known[results] == nil {
+		w.parts.known[results] = &Workload{Workload: results, parts: w.parts}
 	}
-	return l.parts.known[results]
+	return w.parts.known[results]
 }
 
 // Copy returns a workload whose fields can be set without an effect on the original.
-func (l *Workload) Copy() *Workload { return l.with(new(*l.Workload)) }
+func (w *Workload) Copy() *Workload { return w.with(new(*w.Workload)) }
 
 // with returns the same conclusions for a variation of the results.
-func (l *Workload) with(results *comparison.Workload) *Workload {
-	own := *l
+func (w *Workload) with(results *comparison.Workload) *Workload {
+	own := *w
 	own.Workload = results
 	return &own
 }
 
 // Basis returns the [Workload.Part] for [comparison.Workload.Basis].
-func (l *Workload) Basis(keys ...string) *Workload { return l.Part(l.Workload.Basis(keys...)) }
+func (w *Workload) Basis(keys ...string) *Workload { return w.Part(w.Workload.Basis(keys...)) }
 
 // Selected returns the [Workload.Part] for [comparison.Workload.Selected].
-func (l *Workload) Selected() *Workload { return l.Part(l.Workload.Selected()) }
+func (w *Workload) Selected() *Workload { return w.Part(w.Workload.Selected()) }
 
 // Current returns the [Workload.Part] for [comparison.Workload.Current].
-func (l *Workload) Current() *Workload { return l.Part(l.Workload.Current()) }
+func (w *Workload) Current() *Workload { return w.Part(w.Workload.Current()) }
 
 // Alternatives yields the parts of [difference.Alternatives]. The summary of each covers all of its runs.
-func (l *Workload) Alternatives(keys []string, base string) iter.Seq[*Workload] {
+func (w *Workload) Alternatives(keys []string, base string) iter.Seq[*Workload] {
 	return func(yield func(*Workload) bool) {
-		for results := range difference.Alternatives(l.Workload, keys, base) {
-			part := l.Part(results)
+		for results := range difference.Alternatives(w.Workload, keys, base) {
+			part := w.Part(results)
 			if part.Basis() != part {
 				part = part.with(results.Undivided())
 				part.Summary = nil
@@ -92,8 +92,8 @@ func (l *Workload) Alternatives(keys []string, base string) iter.Seq[*Workload] 
 }
 
 // WithoutTargets returns the [Workload.Basis] as it would be if no target were required.
-func (l *Workload) WithoutTargets() *Workload {
-	basis := l.Basis()
+func (w *Workload) WithoutTargets() *Workload {
+	basis := w.Basis()
 	results := basis.WithOwnMetrics()
 	plain := basis.with(results.Undivided())
 	if results != basis.Workload {
@@ -103,16 +103,16 @@ func (l *Workload) WithoutTargets() *Workload {
 }
 
 // Summarize returns the workload's Summary if it is set, and otherwise computes the default summary.
-func (l *Workload) Summarize() *summary.Summary {
-	if l.Summary != nil {
-		return l.Summary
+func (w *Workload) Summarize() *summary.Summary {
+	if w.Summary != nil {
+		return w.Summary
 	}
-	return summary.Of(l.Workload)
+	return summary.Of(w.Workload)
 }
 
 // SummaryOf returns the summary of judged differences. That is the workload's own, which has advice, if it is about them.
-func (l *Workload) SummaryOf(d *difference.Differences) *summary.Summary {
-	if s := l.Part(d.Workload).Summary; s != nil && (s.Asked() == d || s.Differences == d) {
+func (w *Workload) SummaryOf(d *difference.Differences) *summary.Summary {
+	if s := w.Part(d.Workload).Summary; s != nil && (s.Asked() == d || s.Differences == d) {
 		return s
 	}
 	return summary.OfDifferences(d)
@@ -120,20 +120,20 @@ func (l *Workload) SummaryOf(d *difference.Differences) *summary.Summary {
 
 // DefaultSides returns the judged table for the sides that some keys define, or nil if there is only one side.
 // `s` is the summary that it is shown with, whose own table it is if that has the same sides.
-func (l *Workload) DefaultSides(keys []string, s *summary.Summary) *difference.Differences {
-	if d := s.Differences; d != nil && d.Default && d.Workload == l.Workload && slices.Equal(d.By, keys) {
+func (w *Workload) DefaultSides(keys []string, s *summary.Summary) *difference.Differences {
+	if d := s.Differences; d != nil && d.Default && d.Workload == w.Workload && slices.Equal(d.By, keys) {
 		return d
 	}
-	return difference.Compare(l.Workload, keys, s.Margin)
+	return difference.Compare(w.Workload, keys, s.Margin)
 }
 
 // Sides returns the judged table for the sides and the margin that the user asked for: see [difference.Criteria.Split].
-func (l *Workload) Sides(keys []string, baseline, margin string) (*difference.Differences, error) {
+func (w *Workload) Sides(keys []string, baseline, margin string) (*difference.Differences, error) {
 	criteria, err := difference.WithMargin(margin)
 	if err != nil {
 		return nil, err
 	}
-	all, err := criteria.Split(&comparison.Comparison{Workloads: []*comparison.Workload{l.Workload}}, keys, baseline)
+	all, err := criteria.Split(&comparison.Comparison{Workloads: []*comparison.Workload{w.Workload}}, keys, baseline)
 	if err != nil {
 		return nil, err
 	}
@@ -141,18 +141,18 @@ func (l *Workload) Sides(keys []string, baseline, margin string) (*difference.Di
 }
 
 // History returns the changes of the workload's results that exceed a margin, such as "5%".
-func (l *Workload) History(margin string) (*historygate.History, error) {
+func (w *Workload) History(margin string) (*historygate.History, error) {
 	criteria, err := difference.WithMargin(margin)
 	if err != nil {
 		return nil, err
 	}
-	return historygate.OfWorkload(l.Workload, criteria.Margin), nil
+	return historygate.OfWorkload(w.Workload, criteria.Margin), nil
 }
 
 // AdviseExtension applies [summary.Summary.AdviseExtension] to the workload's summary, and to those that replace it.
-func (l *Workload) AdviseExtension(e difference.Extension) {
-	l.extension = &e
-	if l.Summary != nil {
-		l.Summary.AdviseExtension(l.Workload, e)
+func (w *Workload) AdviseExtension(e difference.Extension) {
+	w.extension = &e
+	if w.Summary != nil {
+		w.Summary.AdviseExtension(w.Workload, e)
 	}
 }

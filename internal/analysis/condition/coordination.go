@@ -25,14 +25,14 @@ import (
 type loads []*load.Load
 
 // loadsOf returns nil if the load of any run is unknown.
-func loadsOf(l *conclusion.Workload) (all loads) {
+func loadsOf(w *conclusion.Workload) (all loads) {
 	const maxBound = 64 // binding is slow, and so many loads have little in common
-	if l.Details.Definition == nil {
+	if w.Details.Definition == nil {
 		return nil
 	}
 	seen := map[string]bool{}
-	for _, r := range l.Runs {
-		if r.Origin != nil || r.WorkloadSHA256 != l.Runs[0].WorkloadSHA256 {
+	for _, r := range w.Runs {
+		if r.Origin != nil || r.WorkloadSHA256 != w.Runs[0].WorkloadSHA256 {
 			return nil
 		}
 		id := format.Pairs(r.Params)
@@ -40,7 +40,7 @@ func loadsOf(l *conclusion.Workload) (all loads) {
 			continue
 		}
 		seen[id] = true
-		bound, _, err := l.Details.Definition.Bind(r.Params)
+		bound, _, err := w.Details.Definition.Bind(r.Params)
 		if err != nil || len(all) == maxBound {
 			return nil
 		}
@@ -88,43 +88,43 @@ func (all loads) haveClients(runs []*comparison.Run) bool {
 }
 
 // describeThreads states the threads, or the clients from whose rates they follow.
-func describeThreads(l *conclusion.Workload, all loads) string {
-	if all.haveClients(l.Runs) {
+func describeThreads(w *conclusion.Workload, all loads) string {
+	if all.haveClients(w.Runs) {
 		return all.count("client", func(l *load.Load, _ load.Phase) int { return l.Clients })
 	}
-	return countOf(l.Runs, "threads", "thread")
+	return countOf(w.Runs, "threads", "thread")
 }
 
 // describeCoordination states what the measured phases have besides their threads.
-func describeCoordination(l *conclusion.Workload, all loads) []string {
+func describeCoordination(w *conclusion.Workload, all loads) []string {
 	stored := all.count("key", func(l *load.Load, _ load.Phase) int { return l.Keys.Count })
 	listed := all.count("key", listedKeys)
 	live := all.count("live client", func(_ *load.Load, p load.Phase) int { return p.LiveClients })
-	if all.haveClients(l.Runs) { // they would read as further clients
+	if all.haveClients(w.Runs) { // they would read as further clients
 		live = all.count("ephemeral key", func(_ *load.Load, p load.Phase) int { return p.LiveClients })
 	}
 	return []string{
-		describeScale(l),
+		describeScale(w),
 		all.count("active thread", activeThreads),
 		all.count("watcher", watchers),
 		all.count("lock", locks),
 		all.common(describeHold),
-		describeLockStorage(l),
+		describeLockStorage(w),
 		live,
-		format.If(listed != "" && !l.AboutSizing(), "lists of about "+listed),
-		format.If(l.Answers.Has(metric.DiskSize), stored+all.common(describeDataSize)),
-		describeSessionTimeout(l),
+		format.If(listed != "" && !w.AboutSizing(), "lists of about "+listed),
+		format.If(w.Answers.Has(metric.DiskSize), stored+all.common(describeDataSize)),
+		describeSessionTimeout(w),
 	}
 }
 
 // describeScale states the parameters that size a simulated system, such as the nodes of a Kubernetes cluster.
-func describeScale(l *conclusion.Workload) string {
+func describeScale(w *conclusion.Workload) string {
 	var texts []string
-	for _, name := range slices.Sorted(maps.Keys(l.Runs[0].Params)) {
+	for _, name := range slices.Sorted(maps.Keys(w.Runs[0].Params)) {
 		key := selection.ParamPrefix + name
-		n, scaled := l.OnScale(key, l.Runs[0].Params[name])
-		if scaled && !selection.Varies(l.Runs, key) && !l.AboutSizing() && l.Definition.ParamScale(name) != name {
-			texts = append(texts, "a simulated "+name+" of "+format.Exact(n)+" "+l.Definition.ParamScale(name))
+		n, scaled := w.OnScale(key, w.Runs[0].Params[name])
+		if scaled && !selection.Varies(w.Runs, key) && !w.AboutSizing() && w.Definition.ParamScale(name) != name {
+			texts = append(texts, "a simulated "+name+" of "+format.Exact(n)+" "+w.Definition.ParamScale(name))
 		}
 	}
 	return format.JoinNames(texts...)
@@ -138,10 +138,10 @@ func describeDataSize(l *load.Load) string {
 }
 
 // describeSessionTimeout states the timeout that decides the results, if all runs have the same.
-func describeSessionTimeout(l *conclusion.Workload) string {
-	timeoutOf := func(r *comparison.Run) time.Duration { return r.Premise(l.Primary(), l.Parts...).Timeout }
-	timeout := timeoutOf(l.Runs[0])
-	differs := slices.ContainsFunc(l.Runs, func(r *comparison.Run) bool { return timeoutOf(r) != timeout })
+func describeSessionTimeout(w *conclusion.Workload) string {
+	timeoutOf := func(r *comparison.Run) time.Duration { return r.Premise(w.Primary(), w.Parts...).Timeout }
+	timeout := timeoutOf(w.Runs[0])
+	differs := slices.ContainsFunc(w.Runs, func(r *comparison.Run) bool { return timeoutOf(r) != timeout })
 	if timeout > 0 && !differs {
 		return "a session timeout of " + format.ExactDuration(timeout)
 	}
@@ -160,19 +160,19 @@ func describeHold(l *load.Load) string {
 }
 
 // locksInMemory reports whether a run took locks that no log records.
-func locksInMemory(l *conclusion.Workload, r *comparison.Run) bool {
-	return slices.ContainsFunc(l.Parts, func(p comparison.Part) bool {
+func locksInMemory(w *conclusion.Workload, r *comparison.Run) bool {
+	return slices.ContainsFunc(w.Parts, func(p comparison.Part) bool {
 		op, err := sample.ParseOp(p.Op)
 		return err == nil && op.Locks() && r.LockStorage(op, p) == driver.LocksInMemory
 	})
 }
 
 // describeLockStorage says which runs kept their locks only in memory, or returns "" if none did.
-func describeLockStorage(l *conclusion.Workload) string {
+func describeLockStorage(w *conclusion.Workload) string {
 	const text = "locks only in memory"
 	var inMemory, others []*comparison.Run
-	for _, r := range l.Runs {
-		if locksInMemory(l, r) {
+	for _, r := range w.Runs {
+		if locksInMemory(w, r) {
 			inMemory = append(inMemory, r)
 		} else {
 			others = append(others, r)
@@ -184,12 +184,12 @@ func describeLockStorage(l *conclusion.Workload) string {
 		}
 		return text
 	}
-	for _, key := range append([]string{"store"}, l.Keys...) {
+	for _, key := range append([]string{"store"}, w.Keys...) {
 		values := selection.ValuesOf(inMemory, key)
 		switch {
 		case slices.ContainsFunc(others, func(r *comparison.Run) bool { return slices.Contains(values, r.Value(key)) }):
 		case key == "store":
-			return text + " on " + finding.List(l.Names.Each(values))
+			return text + " on " + finding.List(w.Names.Each(values))
 		case len(values) == 1:
 			return text + " with " + selection.Short(key) + "=" + values[0]
 		}

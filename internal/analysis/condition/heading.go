@@ -19,61 +19,61 @@ import (
 func IsAxis(key string) bool { return runchoice.IsAxis(key) }
 
 // OfCommon is like [Of], but omits the settings that tell the series of a store apart.
-func OfCommon(l *conclusion.Workload) Statement {
-	all := Of(l)
+func OfCommon(w *conclusion.Workload) Statement {
+	all := Of(w)
 	for i, f := range all {
 		if f.Kind == Settings {
-			runs := runsOfStore(l, f.Store)
-			varied := moreslices.Filter(l.Keys, func(key string) bool { return selection.Varies(runs, key) })
-			all[i].Text = describeSettings(runs, changedOptions(l, runs, nil), varied...)
+			runs := runsOfStore(w, f.Store)
+			varied := moreslices.Filter(w.Keys, func(key string) bool { return selection.Varies(runs, key) })
+			all[i].Text = describeSettings(runs, changedOptions(w, runs, nil), varied...)
 		}
 	}
 	return slices.DeleteFunc(all, func(f Fact) bool { return f.Text == "" })
 }
 
-func runsOfStore(l *conclusion.Workload, store string) []*comparison.Run {
-	return moreslices.Filter(l.Runs, func(r *comparison.Run) bool { return r.Store == store })
+func runsOfStore(w *conclusion.Workload, store string) []*comparison.Run {
+	return moreslices.Filter(w.Runs, func(r *comparison.Run) bool { return r.Store == store })
 }
 
 // NamesExperiments reports whether the [Heading] has the experiments of each store, because they differ.
-func NamesExperiments(l *conclusion.Workload) bool {
-	stores := groupByStore(l.Runs)
+func NamesExperiments(w *conclusion.Workload) bool {
+	stores := groupByStore(w.Runs)
 	differs := func(g selection.Group[*comparison.Run]) bool {
 		return nameExperiments(g.Rows) != nameExperiments(stores[0].Rows)
 	}
 	inBaseline := func(r *comparison.Run) bool { return r.Experiment >= runchoice.BaselineOffset }
-	return slices.ContainsFunc(stores, differs) && !slices.ContainsFunc(l.Runs, inBaseline)
+	return slices.ContainsFunc(stores, differs) && !slices.ContainsFunc(w.Runs, inBaseline)
 }
 
 // Heading names the stores, the workload, and the main conditions that all its series have in common.
-func Heading(l *conclusion.Workload) string {
-	namesExperiments := NamesExperiments(l)
-	l = withUnits(l)
-	all := OfCommon(l)
-	rate := l.Runs[0].Params["rate"]
+func Heading(w *conclusion.Workload) string {
+	namesExperiments := NamesExperiments(w)
+	w = withUnits(w)
+	all := OfCommon(w)
+	rate := w.Runs[0].Params["rate"]
 	for i, f := range all {
 		if f.Kind == Version && namesExperiments {
-			all[i].Text += " (" + nameExperiments(runsOfStore(l, f.Store)) + ")"
+			all[i].Text += " (" + nameExperiments(runsOfStore(w, f.Store)) + ")"
 		}
-		if f.Kind == Origin && slices.ContainsFunc(l.Runs, func(r *comparison.Run) bool { return r.Origin == nil }) {
+		if f.Kind == Origin && slices.ContainsFunc(w.Runs, func(r *comparison.Run) bool { return r.Origin == nil }) {
 			all[i].Text = "partly " + f.Text
 		}
-		if f.Kind == Mix && f.Text == describeShare(l, "rate") && offersInTotal(l, rate) {
+		if f.Kind == Mix && f.Text == describeShare(w, "rate") && offersInTotal(w, rate) {
 			all[i].Text = rate + " requests/s"
 		}
 	}
 	varied := map[Kind]bool{
-		Nodes:   selection.Varies(l.Runs, "nodes"),
-		Threads: selection.Varies(l.Runs, "threads"),
-		Values:  selection.Varies(l.Runs, selection.ParamPrefix+sizeParam),
-		Reads:   ReadMode(l.Runs) == "",
+		Nodes:   selection.Varies(w.Runs, "nodes"),
+		Threads: selection.Varies(w.Runs, "threads"),
+		Values:  selection.Varies(w.Runs, selection.ParamPrefix+sizeParam),
+		Reads:   ReadMode(w.Runs) == "",
 	}
 	all = slices.DeleteFunc(all, func(f Fact) bool { return varied[f.Kind] })
 	subject := finding.List(all.Texts(Version, Settings)) + format.If(all.Only(Nodes) != nil, " on "+all.Phrase(Nodes))
 	rest := format.JoinNames(
-		l.ShortRef(),
+		w.ShortRef(),
 		all.Phrase(Threads, Connections, Coordination, Mix, Values, Faults),
-		format.If(writesWithFsync(l), "writes with fsync"),
+		format.If(writesWithFsync(w), "writes with fsync"),
 		all.Phrase(Reads, Emulated, Period, Memory, Members, Origin),
 	)
 	return subject + format.If(rest != "", ": "+rest)
@@ -91,25 +91,25 @@ func nameExperiments(runs []*comparison.Run) string {
 	return "experiment" + format.If(len(ids) > 1, "s") + " " + finding.List(ids)
 }
 
-func writesWithFsync(l *conclusion.Workload) bool {
+func writesWithFsync(w *conclusion.Workload) bool {
 	writes := func(p comparison.Part) bool {
 		op, err := sample.ParseOp(p.Op)
 		return err == nil && op.Writes()
 	}
 	skips := func(r *comparison.Run) bool {
-		return r.Guarantees.Durability != driver.DurableFsync || locksInMemory(l, r)
+		return r.Guarantees.Durability != driver.DurableFsync || locksInMemory(w, r)
 	}
-	return slices.ContainsFunc(l.Parts, writes) && !slices.ContainsFunc(l.Runs, skips)
+	return slices.ContainsFunc(w.Parts, writes) && !slices.ContainsFunc(w.Runs, skips)
 }
 
 // withUnits returns a copy of a workload that knows the units of its parameters, which only some queries ask for.
-func withUnits(l *conclusion.Workload) *conclusion.Workload {
-	if l.Params != nil || l.Details.Definition == nil {
-		return l
+func withUnits(w *conclusion.Workload) *conclusion.Workload {
+	if w.Params != nil || w.Details.Definition == nil {
+		return w
 	}
-	described := l.Copy()
+	described := w.Copy()
 	described.Params = map[string]comparison.Param{}
-	for _, p := range l.Details.Definition.Params {
+	for _, p := range w.Details.Definition.Params {
 		described.Params[p.Name] = comparison.Param{Unit: p.Unit}
 	}
 	return described

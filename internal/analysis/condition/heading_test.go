@@ -28,9 +28,9 @@ func TestTheHeadingHasTheNumbersThatDefineALoad(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		l := comparisontest.Workload(t, comparisontest.ShippedRecords(t, d, comparisontest.ShapeOf(0), 1))
-		l.Details.Definition = d
-		heading := Heading(l)
+		w := comparisontest.Workload(t, comparisontest.ShippedRecords(t, d, comparisontest.ShapeOf(0), 1))
+		w.Details.Definition = d
+		heading := Heading(w)
 		if !strings.Contains(heading, c.has) || c.lacks != "" && strings.Contains(heading, c.lacks) {
 			t.Errorf("got %q, want %+v", heading, c)
 		}
@@ -56,13 +56,13 @@ func TestALockInMemoryIsNeverHeadedWithFsync(t *testing.T) {
 			}
 			records = append(records, r)
 		}
-		l := comparisontest.Workload(t, records)
-		for _, r := range l.Runs {
+		w := comparisontest.Workload(t, records)
+		for _, r := range w.Runs {
 			if r.Store == "postgres" {
 				r.Guarantees.NativeLocks = driver.LocksInMemory
 			}
 		}
-		heading := Heading(l)
+		heading := Heading(w)
 		if !strings.HasSuffix(heading, "1 thread, "+want+", linearizable reads") {
 			t.Errorf("got %q, want only %q about the locks", heading, want)
 		}

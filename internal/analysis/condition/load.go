@@ -35,19 +35,19 @@ func describeWorkloads(runs []*comparison.Run) string {
 }
 
 // describeParams returns a clause on the changed parameters that have no fact of their own, or "".
-func describeParams(l *conclusion.Workload) string {
-	defaults := defaultsOf(l.Details.Definition)
+func describeParams(w *conclusion.Workload) string {
+	defaults := defaultsOf(w.Details.Definition)
 	var changed []string
-	for _, name := range slices.Sorted(maps.Keys(l.Runs[0].Params)) {
+	for _, name := range slices.Sorted(maps.Keys(w.Runs[0].Params)) {
 		key := selection.ParamPrefix + name
-		varies := selection.Varies(l.Runs, key)
+		varies := selection.Varies(w.Runs, key)
 		switch {
 		case ramp.IsParam(name), name == target.LimitParam, name == target.NoOutageParam:
-		case name == "warmup" && strings.HasPrefix(l.Runs[0].Params[name], "auto"): // it lasts until the load is steady
-		case name == sizeParam, name == "duration", describeShare(l, name) != "":
+		case name == "warmup" && strings.HasPrefix(w.Runs[0].Params[name], "auto"): // it lasts until the load is steady
+		case name == sizeParam, name == "duration", describeShare(w, name) != "":
 		case slices.Contains(methodParams, name) && (varies || defaults == nil):
-		case varies || l.Runs[0].Params[name] != defaults[name]:
-			changed = append(changed, describeSetting(l.Runs, key))
+		case varies || w.Runs[0].Params[name] != defaults[name]:
+			changed = append(changed, describeSetting(w.Runs, key))
 		}
 	}
 	if len(changed) > 0 {
@@ -70,12 +70,12 @@ func defaultsOf(definition *workload.Definition) map[string]string {
 
 // describeMix states the parameters that set the mix or the rate. The client groups stand for their rates, and the
 // writes of the mix for a parameter of that name, which may be the share of each of several operations.
-func describeMix(l *conclusion.Workload, bound loads) []string {
-	groups := format.If(!l.AboutSizing(), bound.common(describeGroups))
+func describeMix(w *conclusion.Workload, bound loads) []string {
+	groups := format.If(!w.AboutSizing(), bound.common(describeGroups))
 	texts := []string{groups}
-	for _, name := range slices.Sorted(maps.Keys(l.Runs[0].Params)) {
-		text := describeShare(l, name)
-		switch unit := l.Params[name].Unit; {
+	for _, name := range slices.Sorted(maps.Keys(w.Runs[0].Params)) {
+		text := describeShare(w, name)
+		switch unit := w.Params[name].Unit; {
 		case unit == workload.UnitRate && groups != "":
 			continue
 		case unit == workload.UnitPercent && name == finding.Writes && text != "" && bound.common(describeWrites) != "":
@@ -88,13 +88,13 @@ func describeMix(l *conclusion.Workload, bound loads) []string {
 
 // describeShare states a parameter that sets the mix or the rate of all runs, even if it has its default. It
 // returns "" for any other. A sizing states its rates with its target.
-func describeShare(l *conclusion.Workload, name string) string {
-	unit := l.Params[name].Unit
-	value := WithUnit(l.Runs[0].Params[name], unit)
+func describeShare(w *conclusion.Workload, name string) string {
+	unit := w.Params[name].Unit
+	value := WithUnit(w.Runs[0].Params[name], unit)
 	switch {
-	case l.AboutSizing() || selection.Varies(l.Runs, selection.ParamPrefix+name):
+	case w.AboutSizing() || selection.Varies(w.Runs, selection.ParamPrefix+name):
 		return ""
-	case unit == workload.UnitRate && l.Runs[0].Params[name] == "0" && !l.Grouped(): // a closed loop
+	case unit == workload.UnitRate && w.Runs[0].Params[name] == "0" && !w.Grouped(): // a closed loop
 		return ""
 	case unit == workload.UnitPercent:
 		return value + " " + name
@@ -106,18 +106,18 @@ func describeShare(l *conclusion.Workload, name string) string {
 }
 
 // offersInTotal reports whether a rate is that of all threads together, and not of each thread or of a client group.
-func offersInTotal(l *conclusion.Workload, rate string) bool {
+func offersInTotal(w *conclusion.Workload, rate string) bool {
 	differs := func(s *comparison.Series) bool {
 		return len(s.Phases) != 1 || strconv.FormatFloat(s.Phases[0].Offered.Value, 'f', -1, 64) != rate
 	}
-	return len(l.Series) > 0 && !l.Grouped() && !slices.ContainsFunc(l.Series, differs)
+	return len(w.Series) > 0 && !w.Grouped() && !slices.ContainsFunc(w.Series, differs)
 }
 
 // describeValues states the size of the values, or returns "" if it is unknown.
-func describeValues(l *conclusion.Workload) string {
+func describeValues(w *conclusion.Workload) string {
 	var sizes []string
-	for _, g := range selection.GroupBy(l.Runs, selection.ParamPrefix+sizeParam) {
-		size := definedSize(l.Details.Definition, g.Rows) // the parameter may be the size of something else
+	for _, g := range selection.GroupBy(w.Runs, selection.ParamPrefix+sizeParam) {
+		size := definedSize(w.Details.Definition, g.Rows) // the parameter may be the size of something else
 		if size == "" {
 			size = WithUnit(g.Values[0], workload.UnitBytes)
 		}

@@ -116,16 +116,16 @@ func readUndated(ctx context.Context, from testbedSource, runs []*comparison.Run
 }
 
 // Dates returns the days of a workload's runs in local time, after [Read]. It returns "" unless all of them are known.
-func Dates(l *conclusion.Workload) string {
+func Dates(w *conclusion.Workload) string {
 	isUndated := func(r *comparison.Run) bool {
 		onlyYear := r.Origin != nil && r.Origin.Kind == record.Published && format.IsDate(r.StartedAt) && r.StartedAt.UTC().YearDay() == 1
-		return onlyYear || l.Details.Undated[r.ID]
+		return onlyYear || w.Details.Undated[r.ID]
 	}
-	if l.From.IsZero() || slices.ContainsFunc(l.Runs, isUndated) {
+	if w.From.IsZero() || slices.ContainsFunc(w.Runs, isUndated) {
 		return ""
 	}
-	first := format.LocalTime(l.From).Format(time.DateOnly)
-	last := format.LocalTime(l.Until).Format(time.DateOnly)
+	first := format.LocalTime(w.From).Format(time.DateOnly)
+	last := format.LocalTime(w.Until).Format(time.DateOnly)
 	if first == last {
 		return first
 	}

@@ -12,8 +12,8 @@ import (
 )
 
 // hasReads reports whether the read mode matters to a workload's results.
-func hasReads(l *conclusion.Workload) bool {
-	return slices.ContainsFunc(l.Parts, func(p comparison.Part) bool {
+func hasReads(w *conclusion.Workload) bool {
+	return slices.ContainsFunc(w.Parts, func(p comparison.Part) bool {
 		op, err := sample.ParseOp(p.Op)
 		return err == nil && op.DependsOn()&sample.OnReads != 0
 	})

@@ -17,12 +17,12 @@ import (
 // This file answers the questions that the views of a review have about it.
 
 // ReviewSource returns the first sizing or comparison of a workload in a review, or nil. The review may be nil.
-func ReviewSource(r *conclusion.Review, l *conclusion.Workload, sizing bool) *conclusion.ReviewSource {
+func ReviewSource(r *conclusion.Review, w *conclusion.Workload, sizing bool) *conclusion.ReviewSource {
 	if r == nil {
 		return nil
 	}
 	for _, source := range r.Sources {
-		if source.Sizing == sizing && source.Workload != nil && source.Workload.SHA256 == l.SHA256 {
+		if source.Sizing == sizing && source.Workload != nil && source.Workload.SHA256 == w.SHA256 {
 			return source
 		}
 	}
@@ -115,11 +115,11 @@ func LoadOfSource(source *conclusion.ReviewSource) []string {
 }
 
 // valuesAndReads states the size of the values, and the read mode if all runs have the same.
-func valuesAndReads(l *conclusion.Workload) (texts []string) {
-	if size := describeValues(l); size != "" {
+func valuesAndReads(w *conclusion.Workload) (texts []string) {
+	if size := describeValues(w); size != "" {
 		texts = append(texts, size)
 	}
-	if mode := ReadMode(l.Runs); mode != "" && hasReads(l) {
+	if mode := ReadMode(w.Runs); mode != "" && hasReads(w) {
 		texts = append(texts, mode+"reads")
 	}
 	return texts

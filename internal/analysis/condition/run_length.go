@@ -10,20 +10,20 @@ import (
 )
 
 // describeTime says how long each measured phase of a run lasted.
-func describeTime(l *conclusion.Workload) string {
-	length := phaseLength(l)
+func describeTime(w *conclusion.Workload) string {
+	length := phaseLength(w)
 	if length == "" {
 		return "measured for an unknown time"
 	}
-	return "measured " + length + " per run" + format.If(len(l.Phases) > 1, " and phase")
+	return "measured " + length + " per run" + format.If(len(w.Phases) > 1, " and phase")
 }
 
 // phaseLength returns the length of the measured phases, such as "2 s to 3 s", or "" if it is unknown.
-func phaseLength(l *conclusion.Workload) string {
+func phaseLength(w *conclusion.Workload) string {
 	var seconds []float64
-	for _, s := range l.Series {
+	for _, s := range w.Series {
 		for _, row := range s.Rows {
-			if l.Answers.Of(row.Phase, row.Op) {
+			if w.Answers.Of(row.Phase, row.Op) {
 				seconds = append(seconds, row.Seconds)
 			}
 		}

@@ -79,14 +79,14 @@ func (f Fact) String() string {
 type Statement []Fact
 
 // Of states the conditions of a workload's runs, after [Read]. `others` has the runs behind the rest of the same table.
-func Of(l *conclusion.Workload, others ...*comparison.Run) (s Statement) {
-	if len(l.Runs) == 0 {
+func Of(w *conclusion.Workload, others ...*comparison.Run) (s Statement) {
+	if len(w.Runs) == 0 {
 		return nil
 	}
-	names := storename.Of(slices.Concat(l.Runs, others))
-	stores := groupByStore(l.Runs)
+	names := storename.Of(slices.Concat(w.Runs, others))
+	stores := groupByStore(w.Runs)
 	add := func(kind Kind, text string) {
-		s = append(s, Fact{Kind: kind, Text: text, Weakens: weakens(kind, l.Runs)})
+		s = append(s, Fact{Kind: kind, Text: text, Weakens: weakens(kind, w.Runs)})
 	}
 	addEach := func(kind Kind, describe func([]*comparison.Run) string) {
 		for _, g := range stores {
@@ -94,7 +94,7 @@ func Of(l *conclusion.Workload, others ...*comparison.Run) (s Statement) {
 		}
 	}
 	addOnceIfEqual := func(kind Kind, describe func([]*comparison.Run) string) {
-		common := describe(l.Runs)
+		common := describe(w.Runs)
 		if slices.ContainsFunc(stores, func(g selection.Group[*comparison.Run]) bool { return describe(g.Rows) != common }) {
 			addEach(kind, describe)
 		} else {
@@ -102,42 +102,42 @@ func Of(l *conclusion.Workload, others ...*comparison.Run) (s Statement) {
 		}
 	}
 	addEach(Version, func(runs []*comparison.Run) string { return describeVersions(names, runs) })
-	addEach(Settings, func(runs []*comparison.Run) string { return describeSettings(runs, changedOptions(l, runs, others)) })
-	addEach(Options, func(runs []*comparison.Run) string { return describeSettings(runs, decidingOptions(l, runs, others)) })
+	addEach(Settings, func(runs []*comparison.Run) string { return describeSettings(runs, changedOptions(w, runs, others)) })
+	addEach(Options, func(runs []*comparison.Run) string { return describeSettings(runs, decidingOptions(w, runs, others)) })
 	addEach(Members, describeMembers)
 	addOnceIfEqual(Guarantees, describeGuarantees)
 	addEach(Writes, describeWeakWrites)
-	s = append(s, failoverFacts(names, l.Runs)...)
-	if len(l.Faults) > 0 || l.AboutSizing() {
+	s = append(s, failoverFacts(names, w.Runs)...)
+	if len(w.Faults) > 0 || w.AboutSizing() {
 		addEach(Tuning, describeTuning)
 	}
-	if hasReads(l) {
+	if hasReads(w) {
 		addOnceIfEqual(Reads, describeReads)
 	}
-	params := describeParams(l)
-	add(Load, describeWorkloads(l.Runs)+params)
-	add(LoadName, l.Name+params)
-	s = append(s, originFacts(l.Runs)...)
-	bound := loadsOf(l)
-	for _, text := range describeMix(l, bound) {
+	params := describeParams(w)
+	add(Load, describeWorkloads(w.Runs)+params)
+	add(LoadName, w.Name+params)
+	s = append(s, originFacts(w.Runs)...)
+	bound := loadsOf(w)
+	for _, text := range describeMix(w, bound) {
 		add(Mix, text)
 	}
-	add(Values, describeValues(l))
-	add(Nodes, describeNodes(l.Runs))
-	add(Threads, describeThreads(l, bound))
-	add(Connections, commonSharing(l.Runs))
-	for _, text := range describeCoordination(l, bound) {
+	add(Values, describeValues(w))
+	add(Nodes, describeNodes(w.Runs))
+	add(Threads, describeThreads(w, bound))
+	add(Connections, commonSharing(w.Runs))
+	for _, text := range describeCoordination(w, bound) {
 		add(Coordination, text)
 	}
-	add(Faults, format.If(!l.AboutSizing(), bound.common(describeFaults)))
-	add(Clients, describeClients(l.Runs))
-	add(Time, format.If(len(l.Series) > 0, describeTime(l)))
-	add(Emulated, format.JoinNames(hardwareOf(l)...))
-	add(Period, describeQuotaPeriod(l))
-	add(Placement, describePlacement(l))
-	add(Machine, describeMachine(l))
-	add(Memory, describeMemory(l))
-	add(Disk, describeDisk(l))
+	add(Faults, format.If(!w.AboutSizing(), bound.common(describeFaults)))
+	add(Clients, describeClients(w.Runs))
+	add(Time, format.If(len(w.Series) > 0, describeTime(w)))
+	add(Emulated, format.JoinNames(hardwareOf(w)...))
+	add(Period, describeQuotaPeriod(w))
+	add(Placement, describePlacement(w))
+	add(Machine, describeMachine(w))
+	add(Memory, describeMemory(w))
+	add(Disk, describeDisk(w))
 	return slices.DeleteFunc(s, func(f Fact) bool { return f.Text == "" })
 }
 

@@ -52,18 +52,18 @@ func separately(values []string) string {
 
 // givenOptions returns the names of the options that a plan set, or that differ from those of the other runs. It adds
 // the lock delay of a takeover, whose time the session timeout would not explain.
-func givenOptions(l *conclusion.Workload, runs, others []*comparison.Run) []string {
+func givenOptions(w *conclusion.Workload, runs, others []*comparison.Run) []string {
 	names := slices.DeleteFunc(optionsThatDiffer(runs[0], others), func(name string) bool {
 		return name == sessionTimeout // no session expires while speeds are measured
 	})
-	if runs[0].Setup.Option(driver.OptionLockDelay) != "" && slices.ContainsFunc(l.Parts, takesOver) {
+	if runs[0].Setup.Option(driver.OptionLockDelay) != "" && slices.ContainsFunc(w.Parts, takesOver) {
 		names = append(names, driver.OptionLockDelay)
 	}
 	seen := map[*driver.Setup]bool{}
 	for _, r := range runs {
 		if !seen[r.Setup] {
 			seen[r.Setup] = true
-			names = append(names, l.Details.GivenOptions[optionsID(r)]...)
+			names = append(names, w.Details.GivenOptions[optionsID(r)]...)
 		}
 	}
 	return slices.DeleteFunc(names, func(name string) bool {
@@ -77,18 +77,18 @@ func takesOver(part comparison.Part) bool {
 }
 
 // changedOptions omits the given options that the version or the workload's parameter already states.
-func changedOptions(l *conclusion.Workload, runs, others []*comparison.Run) []string {
+func changedOptions(w *conclusion.Workload, runs, others []*comparison.Run) []string {
 	r := runs[0]
-	return slices.DeleteFunc(givenOptions(l, runs, others), func(name string) bool {
+	return slices.DeleteFunc(givenOptions(w, runs, others), func(name string) bool {
 		stated := name == "binary" && r.StoreVersion != "" || name == sessionTimeout && r.Setup.Options[name] == r.Params[name]
 		return stated && !selection.Varies(runs, selection.OptionPrefix+name)
 	})
 }
 
 // decidingOptions adds the options that decide a result even with their defaults.
-func decidingOptions(l *conclusion.Workload, runs, others []*comparison.Run) []string {
-	names := givenOptions(l, runs, others)
-	if l.AboutSizing() {
+func decidingOptions(w *conclusion.Workload, runs, others []*comparison.Run) []string {
+	names := givenOptions(w, runs, others)
+	if w.AboutSizing() {
 		names = append(names, sessionTimeout)
 	}
 	if slices.ContainsFunc(runs, func(r *comparison.Run) bool { return r.ReservedMemory() != "" }) {
@@ -255,12 +255,12 @@ func NameSetup(names storename.Names, keys, values []string) string {
 
 // Departures returns the settings of a store's servers that benchctl chose, and that are not their own defaults.
 // Those that the user chose are the store's [Settings].
-func Departures(l *conclusion.Workload, store string) (texts []string) {
-	runs := moreslices.Filter(l.Runs, func(r *comparison.Run) bool { return r.Store == store && r.Origin == nil })
+func Departures(w *conclusion.Workload, store string) (texts []string) {
+	runs := moreslices.Filter(w.Runs, func(r *comparison.Run) bool { return r.Store == store && r.Origin == nil })
 	if len(runs) == 0 {
 		return nil
 	}
-	given := changedOptions(l, runs, nil)
+	given := changedOptions(w, runs, nil)
 	add := func(text string) {
 		if !slices.Contains(texts, text) {
 			texts = append(texts, text)

@@ -29,9 +29,9 @@ type testbedSource interface {
 
 // Read reads the machines of a workload's runs and the options that were set. A run's setup
 // includes the defaults, so only its plan can tell them apart.
-func Read(ctx context.Context, from sizing.Detailed, l *conclusion.Workload) error {
+func Read(ctx context.Context, from sizing.Detailed, w *conclusion.Workload) error {
 	source, ok := from.(testbedSource)
-	if !ok || l.Details.Environments != nil {
+	if !ok || w.Details.Environments != nil {
 		return nil
 	}
 	environments, err := source.Environments(ctx)
@@ -41,7 +41,7 @@ func Read(ctx context.Context, from sizing.Detailed, l *conclusion.Workload) err
 	// One plan is enough for all runs with the same options.
 	given := map[string][]string{}
 	plans := map[int64][]design.Run{}
-	for _, r := range l.Runs {
+	for _, r := range w.Runs {
 		if _, known := given[optionsID(r)]; known || len(r.Setup.Options) == 0 || r.Origin != nil {
 			continue
 		}
@@ -55,13 +55,13 @@ func Read(ctx context.Context, from sizing.Detailed, l *conclusion.Workload) err
 			given[optionsID(r)] = slices.Collect(maps.Keys(planned[r.Position].Options))
 		}
 	}
-	l.Details.Environments = environments
-	l.Details.GivenOptions = given
-	l.Details.Notes, err = readNotes(ctx, from)
+	w.Details.Environments = environments
+	w.Details.GivenOptions = given
+	w.Details.Notes, err = readNotes(ctx, from)
 	if err != nil {
 		return err
 	}
-	l.Details.Undated, err = readUndated(ctx, source, l.Runs)
+	w.Details.Undated, err = readUndated(ctx, source, w.Runs)
 	return err
 }
 
@@ -83,32 +83,32 @@ func optionsID(r *comparison.Run) string { return r.Store + " " + format.Pairs(r
 var cpuFamily = regexp.MustCompile(`Xeon|EPYC|Ryzen|Neoverse|Cortex`)
 
 // describePlacement says whether the nodes and the load competed for one machine.
-func describePlacement(l *conclusion.Workload) string {
-	pinned := slices.ContainsFunc(l.Runs, func(r *comparison.Run) bool { return r.Setup.NodeCores > 0 || r.Setup.NodeCPU != "" })
-	for _, e := range l.Details.Environments {
-		if e.ID == l.Runs[0].Environment && e.Cores > 0 && e.CPULimit == 0 && !pinned && OnOneMachine(l) {
+func describePlacement(w *conclusion.Workload) string {
+	pinned := slices.ContainsFunc(w.Runs, func(r *comparison.Run) bool { return r.Setup.NodeCores > 0 || r.Setup.NodeCPU != "" })
+	for _, e := range w.Details.Environments {
+		if e.ID == w.Runs[0].Environment && e.Cores > 0 && e.CPULimit == 0 && !pinned && OnOneMachine(w) {
 			core := strings.TrimSpace(cpuFamily.FindString(e.CPU) + " core")
 			return "all nodes and the load shared " + format.Count(e.Cores, core)
 		}
 	}
-	machine := describeMachine(l)
+	machine := describeMachine(w)
 	switch {
 	case machine == "":
 		return "the test bed is unknown"
-	case OnOneMachine(l):
+	case OnOneMachine(w):
 		return "all nodes and the load shared one machine (" + machine + ")"
 	}
 	return "the test bed was " + machine
 }
 
 // describeMemory returns a clause if some nodes kept their data in memory.
-func describeMemory(l *conclusion.Workload) string {
-	if !slices.ContainsFunc(l.Runs, inMemory) {
+func describeMemory(w *conclusion.Workload) string {
+	if !slices.ContainsFunc(w.Runs, inMemory) {
 		return ""
 	}
 	onDisk := func(r *comparison.Run) bool { return !inMemory(r) }
-	onlyLogs := !slices.ContainsFunc(l.Runs, func(r *comparison.Run) bool { return inMemory(r) && r.Setup.LogDir == "" })
-	return format.If(onlyLogs, "log ") + "data in memory" + format.If(slices.ContainsFunc(l.Runs, onDisk), " in some runs")
+	onlyLogs := !slices.ContainsFunc(w.Runs, func(r *comparison.Run) bool { return inMemory(r) && r.Setup.LogDir == "" })
+	return format.If(onlyLogs, "log ") + "data in memory" + format.If(slices.ContainsFunc(w.Runs, onDisk), " in some runs")
 }
 
 func inMemory(r *comparison.Run) bool {
@@ -116,12 +116,12 @@ func inMemory(r *comparison.Run) bool {
 }
 
 // machinesOf describes each kind of machine on which benchctl executed the runs.
-func machinesOf(l *conclusion.Workload) []string {
+func machinesOf(w *conclusion.Workload) []string {
 	byID := map[int64]record.Environment{}
-	for _, e := range l.Details.Environments {
+	for _, e := range w.Details.Environments {
 		byID[e.ID] = e
 	}
-	return distinct(l.Runs, func(r *comparison.Run) string {
+	return distinct(w.Runs, func(r *comparison.Run) string {
 		e := byID[r.Environment]
 		return format.JoinNames(format.Machine(e.CPU, e.Cores, e.MemoryBytes), format.Limits(e.CPULimit, e.MemoryLimitBytes))
 	})
@@ -133,47 +133,47 @@ func usesOtherMachines(r *comparison.Run) bool {
 }
 
 // OnOneMachine reports whether benchctl is known to have started all servers and the load on one machine.
-func OnOneMachine(l *conclusion.Workload) bool {
+func OnOneMachine(w *conclusion.Workload) bool {
 	elsewhere := func(r *comparison.Run) bool { return r.Origin != nil || usesOtherMachines(r) }
-	return len(machinesOf(l)) == 1 && !slices.ContainsFunc(l.Runs, elsewhere)
+	return len(machinesOf(w)) == 1 && !slices.ContainsFunc(w.Runs, elsewhere)
 }
 
-func describeMachine(l *conclusion.Workload) string {
-	remote := l.RemoteMachines()
+func describeMachine(w *conclusion.Workload) string {
+	remote := w.RemoteMachines()
 	if remote != "" {
 		return remote
 	}
-	text := alternatives(machinesOf(l), "kinds of machine")
-	if text != "" && slices.ContainsFunc(l.Runs, usesOtherMachines) {
+	text := alternatives(machinesOf(w), "kinds of machine")
+	if text != "" && slices.ContainsFunc(w.Runs, usesOtherMachines) {
 		return "benchctl on " + text + "; not every server was started on that machine"
 	}
 	return text
 }
 
 // describeDisk describes the disk of a known machine that ran all servers, or returns "".
-func describeDisk(l *conclusion.Workload) string {
-	machines := machinesOf(l)
-	if l.RemoteMachines() != "" || len(machines) == 0 || slices.ContainsFunc(l.Runs, usesOtherMachines) {
+func describeDisk(w *conclusion.Workload) string {
+	machines := machinesOf(w)
+	if w.RemoteMachines() != "" || len(machines) == 0 || slices.ContainsFunc(w.Runs, usesOtherMachines) {
 		return ""
 	}
-	if emulatesDisksInMemory(l) { // the fsync time of that filesystem describes no disk
+	if emulatesDisksInMemory(w) { // the fsync time of that filesystem describes no disk
 		return "disks emulated in memory"
 	}
-	fsyncs := l.Fsyncs()
+	fsyncs := w.Fsyncs()
 	if fsyncs == "" || len(machines) > 1 {
 		return ""
 	}
-	emulated := slices.ContainsFunc(l.Runs, func(r *comparison.Run) bool { return r.Setup.Disk != "" || r.Setup.Fsync != "" })
+	emulated := slices.ContainsFunc(w.Runs, func(r *comparison.Run) bool { return r.Setup.Disk != "" || r.Setup.Fsync != "" })
 	return format.If(emulated, "real ") + fsyncs
 }
 
 // emulatesDisksInMemory reports whether every run had an emulated disk on a filesystem in memory.
-func emulatesDisksInMemory(l *conclusion.Workload) bool {
+func emulatesDisksInMemory(w *conclusion.Workload) bool {
 	filesystems := map[int64]string{}
-	for _, e := range l.Details.Environments {
+	for _, e := range w.Details.Environments {
 		filesystems[e.ID] = e.Filesystem
 	}
-	return !slices.ContainsFunc(l.Runs, func(r *comparison.Run) bool {
+	return !slices.ContainsFunc(w.Runs, func(r *comparison.Run) bool {
 		return r.Setup.Disk == "" || inMemory(r) || !machine.KeptInMemory(filesystems[r.Environment])
 	})
 }
@@ -192,17 +192,17 @@ func readNotes(ctx context.Context, from sizing.Detailed) (map[int64]string, err
 }
 
 // hardwareOf returns the emulated hardware and the limits that all runs share.
-func hardwareOf(l *conclusion.Workload) (texts []string) {
+func hardwareOf(w *conclusion.Workload) (texts []string) {
 	for _, d := range dimension.All {
-		if d.Condition != nil && !selection.Varies(l.Runs, d.Key) {
-			texts = append(texts, d.Condition(d.Of(l.Runs[0].Setup)))
+		if d.Condition != nil && !selection.Varies(w.Runs, d.Key) {
+			texts = append(texts, d.Condition(d.Of(w.Runs[0].Setup)))
 		}
 	}
 	return slices.DeleteFunc(texts, func(text string) bool { return text == "" })
 }
 
-func describeQuotaPeriod(l *conclusion.Workload) string {
-	hasQuota := slices.ContainsFunc(l.Runs, func(r *comparison.Run) bool { return r.Setup.NodeCPU != "" })
+func describeQuotaPeriod(w *conclusion.Workload) string {
+	hasQuota := slices.ContainsFunc(w.Runs, func(r *comparison.Run) bool { return r.Setup.NodeCPU != "" })
 	if !hasQuota {
 		return ""
 	}

@@ -217,8 +217,8 @@ func TestAnswers(t *testing.T) {
 func TestEffectAndLevels(t *testing.T) {
 	t.Parallel()
 	r, _ := history{revisions: 32, factors: map[int]float64{20: 1.5}, noise: 0.02}.bisect(t, seeded())
-	if e := r.Effect; !r.Increased || e.Low > 0.5 || e.High < 0.5 || e.High-e.Low > 0.25 {
-		t.Errorf("effect %+v", e)
+	if d := r.Effect; !r.Increased || d.Low > 0.5 || d.High < 0.5 || d.High-d.Low > 0.25 {
+		t.Errorf("effect %+v", d)
 	}
 	if ratio := r.Revisions[20].Level / r.Revisions[19].Level; math.Abs(ratio-1.5) > 0.1 {
 		t.Errorf("the levels differ by a factor of %v", ratio)

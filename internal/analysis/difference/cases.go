@@ -48,27 +48,27 @@ type CaseIndex struct {
 }
 
 // NewCaseIndex also sets Side.Blocks. `keys` are the keys that distinguish the rows of tables.
-func NewCaseIndex(l *comparison.Workload, sides []*Side, keys []string) *CaseIndex {
-	x := &CaseIndex{workload: l, sides: sides, Places: PlacesOf(sides)}
+func NewCaseIndex(w *comparison.Workload, sides []*Side, keys []string) *CaseIndex {
+	index := &CaseIndex{workload: w, sides: sides, Places: PlacesOf(sides)}
 	var distinct []*comparison.Run
 	for _, s := range sides {
 		distinct = append(distinct, comparison.OnePerConfiguration(s.RunList)...)
 	}
 	seriesOf := map[*comparison.Run]int32{}
 	for i, g := range selection.GroupBy(distinct, keys...) {
-		x.series = append(x.series, g.Values)
+		index.series = append(index.series, g.Values)
 		for _, r := range g.Rows {
 			seriesOf[r.Configured()] = int32(i)
 		}
 	}
 	for _, s := range sides {
 		for _, r := range s.RunList {
-			at := x.Places[r]
+			at := index.Places[r]
 			at.Series = seriesOf[r.Configured()]
-			x.Places[r] = at
+			index.Places[r] = at
 		}
 	}
-	return x
+	return index
 }
 
 // Block is one repeat of an experiment: its runs were measured close together, in random order.
@@ -123,41 +123,41 @@ func PlacesOf(sides []*Side) map[*comparison.Run]RunPlace {
 }
 
 // CasesOf returns the parts of a metric's table, and the cases in which to look them up.
-func (x *CaseIndex) CasesOf(m comparison.Metric) ([]comparison.Part, []Cases) {
-	l := x.workload
+func (index *CaseIndex) CasesOf(m comparison.Metric) ([]comparison.Part, []Cases) {
+	w := index.workload
 	switch {
 	case m.Fault:
-		runs := make([][]*comparison.Run, len(x.sides))
-		for i, s := range x.sides {
+		runs := make([][]*comparison.Run, len(index.sides))
+		for i, s := range index.sides {
 			runs[i] = s.RunList
 		}
-		parts, rows := comparison.FaultsOfSides(l, runs)
-		return l.FaultsWith(m.Name, parts), []Cases{x.split(rows, m.Phase)}
+		parts, rows := comparison.FaultsOfSides(w, runs)
+		return w.FaultsWith(m.Name, parts), []Cases{index.split(rows, m.Phase)}
 	case m.Phase:
-		if x.byPhase == nil {
-			x.byPhase = x.split(l.Rows, true)
+		if index.byPhase == nil {
+			index.byPhase = index.split(w.Rows, true)
 		}
-		return m.Parts(l), []Cases{x.byPhase}
-	case x.byOp == nil:
-		x.byOp = x.split(l.Rows, false)
+		return m.Parts(w), []Cases{index.byPhase}
+	case index.byOp == nil:
+		index.byOp = index.split(w.Rows, false)
 	}
-	parts := m.Parts(l)
+	parts := m.Parts(w)
 	switch {
 	case m.Name != string(workload.FigureThroughput):
-	case l.Mixed():
-		if x.totals == nil {
-			x.totals = x.split(l.PhaseTotals(), false)
+	case w.Mixed():
+		if index.totals == nil {
+			index.totals = index.split(w.PhaseTotals(), false)
 		}
-		return append(slices.Clone(parts), comparison.Part{Phase: l.Phases[0], Name: "all"}), []Cases{x.byOp, x.totals}
-	case l.Grouped():
-		parts, totals := comparison.GroupTotals(parts, l.Rows)
-		return parts, []Cases{x.byOp, x.split(totals, false)}
+		return append(slices.Clone(parts), comparison.Part{Phase: w.Phases[0], Name: "all"}), []Cases{index.byOp, index.totals}
+	case w.Grouped():
+		parts, totals := comparison.GroupTotals(parts, w.Rows)
+		return parts, []Cases{index.byOp, index.split(totals, false)}
 	}
-	return parts, []Cases{x.byOp}
+	return parts, []Cases{index.byOp}
 }
 
 // split sorts rows into cases. It skips the runs that belong to no side.
-func (x *CaseIndex) split(rows []*comparison.Row, byPhase bool) Cases {
+func (index *CaseIndex) split(rows []*comparison.Row, byPhase bool) Cases {
 	type placed struct{ cell, block int32 }
 	numbers, places := map[caseKey]int32{}, make([]placed, len(rows))
 	var counts []int // by cell
@@ -165,7 +165,7 @@ func (x *CaseIndex) split(rows []*comparison.Row, byPhase bool) Cases {
 	var sided bool
 	for i, r := range rows {
 		if i == 0 || r.Run != rows[i-1].Run {
-			at, sided = x.Places[r.Run]
+			at, sided = index.Places[r.Run]
 		}
 		if !sided {
 			places[i].cell = -1
@@ -178,7 +178,7 @@ func (x *CaseIndex) split(rows []*comparison.Row, byPhase bool) Cases {
 		first, known := numbers[key]
 		if !known {
 			first = int32(len(counts))
-			numbers[key], counts = first, append(counts, make([]int, len(x.sides))...)
+			numbers[key], counts = first, append(counts, make([]int, len(index.sides))...)
 		}
 		places[i] = placed{first + at.Side, at.Block}
 		counts[first+at.Side]++
@@ -196,7 +196,7 @@ func (x *CaseIndex) split(rows []*comparison.Row, byPhase bool) Cases {
 	}
 	all := make(Cases, len(numbers))
 	for key, first := range numbers {
-		all[key] = cells[first:][:len(x.sides)]
+		all[key] = cells[first:][:len(index.sides)]
 	}
 	return all
 }
@@ -216,17 +216,17 @@ func SidesIn(all []Cases, series int32, part comparison.Part, byPhase bool) []Si
 }
 
 // sidesOf is like SidesIn, for a row of the tables.
-func (x *CaseIndex) sidesOf(all []Cases, row int, part comparison.Part, byPhase bool) (sides []SideRows) {
-	if x.Rows == nil {
+func (index *CaseIndex) sidesOf(all []Cases, row int, part comparison.Part, byPhase bool) (sides []SideRows) {
+	if index.Rows == nil {
 		return SidesIn(all, int32(row), part, byPhase)
 	}
-	for side, series := range x.Rows[row] {
+	for side, series := range index.Rows[row] {
 		own := SidesIn(all, series, part, byPhase)
 		if own == nil {
 			continue
 		}
 		if sides == nil {
-			sides = make([]SideRows, len(x.sides))
+			sides = make([]SideRows, len(index.sides))
 		}
 		sides[side] = own[side]
 	}

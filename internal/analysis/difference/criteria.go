@@ -49,22 +49,22 @@ func WithMargin(text string) (Criteria, error) {
 
 // Needs returns the data required to judge sides by the criteria. `keys`, if given, are
 // the keys that define the sides.
-func (k Criteria) Needs(keys ...string) Needs {
-	names := slices.Clone(k.Metrics)
-	for _, t := range slices.Concat(k.Thresholds, slices.Concat(slices.Collect(maps.Values(k.ByWorkload))...)) {
+func (criteria Criteria) Needs(keys ...string) Needs {
+	names := slices.Clone(criteria.Metrics)
+	for _, t := range slices.Concat(criteria.Thresholds, slices.Concat(slices.Collect(maps.Values(criteria.ByWorkload))...)) {
 		names = append(names, t.Metric)
 	}
 	needs := SideNeedsBy(keys...)
-	needs.Gated = len(k.Thresholds) > 0
+	needs.Gated = len(criteria.Thresholds) > 0
 	needs.Metrics = strings.Join(names, ",")
-	needs.Targets = strings.Join(k.Targets, "\n")
+	needs.Targets = strings.Join(criteria.Targets, "\n")
 	return needs
 }
 
 // Split splits each workload into sides by the given keys, as [By] does, or else by
 // its [Contrast] key. It judges the differences by the criteria.
-func (k Criteria) Split(c *comparison.Comparison, keys []string, base string) (all []*Differences, err error) {
-	if base == "" && len(keys) > 0 && len(k.Thresholds) > 0 {
+func (criteria Criteria) Split(c *comparison.Comparison, keys []string, base string) (all []*Differences, err error) {
+	if base == "" && len(keys) > 0 && len(criteria.Thresholds) > 0 {
 		base, err = listedBaseline(c, keys)
 		if err != nil {
 			return nil, err
@@ -75,7 +75,7 @@ func (k Criteria) Split(c *comparison.Comparison, keys []string, base string) (a
 	} else {
 		all, err = By(c, keys, base)
 	}
-	k.Judge(all)
+	criteria.Judge(all)
 	return all, err
 }
 
@@ -85,13 +85,13 @@ func (k Criteria) Split(c *comparison.Comparison, keys []string, base string) (a
 // workload is another, and its other metrics are a third. Secondary metrics therefore cannot
 // make the primary metric or a threshold less sensitive. Stores that are compared setup by setup
 // have families of their own in the rows that decide between them.
-func (k Criteria) Judge(all []*Differences) {
+func (criteria Criteria) Judge(all []*Differences) {
 	open := make([][]Compared, len(all))
 	for i, d := range all {
-		d.Margin = cmp.Or(k.Margin, d.plannedMargin(), stats.DefaultMargin)
-		d.askedMargin = k.Margin
-		d.Gated = len(k.Thresholds) > 0
-		if d.Gated || len(k.ByWorkload[d.Ref]) > 0 {
+		d.Margin = cmp.Or(criteria.Margin, d.plannedMargin(), stats.DefaultMargin)
+		d.askedMargin = criteria.Margin
+		d.Gated = len(criteria.Thresholds) > 0
+		if d.Gated || len(criteria.ByWorkload[d.Ref]) > 0 {
 			d.ignorePremises()
 			open[i] = d.Compared()
 		} else {
@@ -99,7 +99,7 @@ func (k Criteria) Judge(all []*Differences) {
 		}
 		ShareNoiseInTables(open[i])
 	}
-	k.judgeThresholds(all)
+	criteria.judgeThresholds(all)
 	for i, d := range all {
 		judgeUngated(slices.DeleteFunc(open[i], func(c Compared) bool { return c.hasThreshold }))
 		d.judgeRankedPairs()
@@ -121,8 +121,8 @@ func (d *Differences) judgeStores() (open []Compared) {
 	return slices.DeleteFunc(d.AllPairs(), func(c Compared) bool { return judged[c.Cell] })
 }
 
-func (k Criteria) judgeThresholds(all []*Differences) {
-	thresholds := k.Tests(all)
+func (criteria Criteria) judgeThresholds(all []*Differences) {
+	thresholds := criteria.Tests(all)
 	level := GateLevel(thresholds)
 	judged := map[*Cell]bool{}
 	for _, t := range thresholds {
@@ -143,6 +143,6 @@ func (k Criteria) judgeThresholds(all []*Differences) {
 }
 
 // Unaccepted returns the differing aspects that the user has not accepted.
-func (k Criteria) Unaccepted(differing []string) []string {
-	return moreslices.Filter(differing, func(aspect string) bool { return !slices.Contains(k.Accept, aspect) })
+func (criteria Criteria) Unaccepted(differing []string) []string {
+	return moreslices.Filter(differing, func(aspect string) bool { return !slices.Contains(criteria.Accept, aspect) })
 }

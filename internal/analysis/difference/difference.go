@@ -242,9 +242,9 @@ const (
 
 // compareSides compares the sides of a workload. `asked` lists the keys that are meant to differ
 // between the sides.
-func compareSides(l *comparison.Workload, sides []*Side, asked []string) *Differences {
-	d := tabulate(l, l.Metrics(), sides, asked)
-	own := l.Attribute(comparison.RankCaveats(
+func compareSides(w *comparison.Workload, sides []*Side, asked []string) *Differences {
+	d := tabulate(w, w.Metrics(), sides, asked)
+	own := w.Attribute(comparison.RankCaveats(
 		d.oneSided(),
 		d.warnPartlyMissing(),
 		d.tooFewClusters(),
@@ -255,7 +255,7 @@ func compareSides(l *comparison.Workload, sides []*Side, asked []string) *Differ
 		warnNotInterleaved(d.Workload.Names, sides),
 		warnUnknownUsage(d.Workload.Names, sides),
 	))
-	d.Warnings, d.Caveats = comparison.CaveatLines(own), comparison.RankCaveats(own, l.Caveats)
+	d.Warnings, d.Caveats = comparison.CaveatLines(own), comparison.RankCaveats(own, w.Caveats)
 	if !slices.ContainsFunc(d.Compared(), func(c Compared) bool { return c.Unequal }) {
 		// The guarantees differ only between setups that are not compared with each other.
 		d.Caveats = slices.DeleteFunc(d.Caveats, func(c comparison.Caveat) bool { return c.Code == warning.UnequalGuarantees.Code })
@@ -266,7 +266,7 @@ func compareSides(l *comparison.Workload, sides []*Side, asked []string) *Differ
 	pools := func(c Compared) bool {
 		return selection.Varies(c.RowsOf(0), "experiment") || selection.Varies(c.RowsOf(c.Side), "experiment")
 	}
-	if l.GatedResults != nil && !slices.ContainsFunc(d.Compared(), pools) { // a gate can split a series
+	if w.GatedResults != nil && !slices.ContainsFunc(d.Compared(), pools) { // a gate can split a series
 		d.Caveats = slices.DeleteFunc(d.Caveats, func(c comparison.Caveat) bool { return c.Code == warning.MixedExperiments.Code })
 	}
 	return d
@@ -274,14 +274,14 @@ func compareSides(l *comparison.Workload, sides []*Side, asked []string) *Differ
 
 // tabulate computes the tables and the gaps. The first side must have runs; the other
 // sides may be empty.
-func tabulate(l *comparison.Workload, metrics []comparison.Metric, sides []*Side, asked []string) *Differences {
-	d := &Differences{Workload: l, Ref: l.Ref(), By: asked, Sides: sides, Primary: l.Primary().Name}
+func tabulate(w *comparison.Workload, metrics []comparison.Metric, sides []*Side, asked []string) *Differences {
+	d := &Differences{Workload: w, Ref: w.Ref(), By: asked, Sides: sides, Primary: w.Primary().Name}
 	for _, s := range sides {
 		s.Runs, s.Unsettled = len(s.RunList), comparison.CountUnsettled(s.RunList)
 	}
 	d.Keys = varyingKeys(sides, asked)
-	d.Index = NewCaseIndex(l, sides, d.Keys)
-	if l.GatedResults != nil {
+	d.Index = NewCaseIndex(w, sides, d.Keys)
+	if w.GatedResults != nil {
 		d.pairResults()
 	}
 	d.addTables(metrics)

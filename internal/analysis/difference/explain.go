@@ -137,23 +137,23 @@ func (e explainer) side(ctx context.Context, side *Side) (Explanation, error) {
 		}
 	}
 	found, compared := explain.Find(cases)
-	x := Explanation{Side: side.Name, Compared: compared, Evidence: []Evidence{}}
+	explanation := Explanation{Side: side.Name, Compared: compared, Evidence: []Evidence{}}
 	for _, f := range found {
-		x.Evidence = append(x.Evidence, evidenceOf(f, places[f.Case]))
+		explanation.Evidence = append(explanation.Evidence, evidenceOf(f, places[f.Case]))
 	}
 	switch {
 	case len(cases) == 0:
-		x.Note = why
+		explanation.Note = why
 	case compared == 0:
-		x.Note = "some runs have no server metrics"
+		explanation.Note = "some runs have no server metrics"
 	case !scraped && len(found) == 0:
-		x.Note = "some runs have no server metrics, and nothing stands out in resource usage or profiles"
+		explanation.Note = "some runs have no server metrics, and nothing stands out in resource usage or profiles"
 	case !scraped:
-		x.Note = "some runs have no server metrics, so only resource usage and profiles were compared"
+		explanation.Note = "some runs have no server metrics, so only resource usage and profiles were compared"
 	case len(found) == 0:
-		x.Note = "nothing stands out in the server metrics"
+		explanation.Note = "nothing stands out in the server metrics"
 	}
-	return x, nil
+	return explanation, nil
 }
 
 func (e explainer) where(values []string, phase string) string {

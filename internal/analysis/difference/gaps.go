@@ -171,8 +171,8 @@ func noteAbsent(c *comparison.Comparison, all []*Differences, sidesOf func(*comp
 			}
 		}
 	}
-	for _, l := range c.Workloads {
-		sides := sidesOf(l)
+	for _, w := range c.Workloads {
+		sides := sidesOf(w)
 		first.EverySide = append(first.EverySide, sides...)
 		if !moveToFront(sides, first.Sides[0].Name) {
 			continue
@@ -183,7 +183,7 @@ func noteAbsent(c *comparison.Comparison, all []*Differences, sidesOf func(*comp
 		for _, s := range sides {
 			seen[s.Name] = true
 		}
-		for _, name := range slices.Concat(others, attempted(l, by)) {
+		for _, name := range slices.Concat(others, attempted(w, by)) {
 			if !seen[name] {
 				pair, names, seen[name] = append(pair, &Side{Name: name, ofStore: by.beginWithStore()}), append(names, name), true
 				labels = append(labels, pair[len(pair)-1].spell(c.Names(), name))
@@ -192,10 +192,10 @@ func noteAbsent(c *comparison.Comparison, all []*Differences, sidesOf func(*comp
 		if len(names) == 0 {
 			continue
 		}
-		first.Absent = append(first.Absent, tabulate(l, l.Metrics(), pair, first.By))
-		if len(sides) > 1 || len(l.LeftOut) == 0 { // otherwise comparison.Comparison.lacks has reported it
+		first.Absent = append(first.Absent, tabulate(w, w.Metrics(), pair, first.By))
+		if len(sides) > 1 || len(w.LeftOut) == 0 { // otherwise comparison.Comparison.lacks has reported it
 			c.NoteSkipped(warning.WorkloadNotCompared.New(
-				warning.String("workload", l.Ref()), warning.String("sides", strings.Join(names, ", ")).As(strings.Join(labels, ", ")),
+				warning.String("workload", w.Ref()), warning.String("sides", strings.Join(names, ", ")).As(strings.Join(labels, ", ")),
 				warning.String("reason", "no complete run")))
 		}
 	}
@@ -203,12 +203,12 @@ func noteAbsent(c *comparison.Comparison, all []*Differences, sidesOf func(*comp
 
 // attempted names the sides that have any run of the workload. A run that failed early may
 // lack the value of a key, such as the store's version, and then belongs to no side.
-func attempted(l *comparison.Workload, by sideNames) []string {
+func attempted(w *comparison.Workload, by sideNames) []string {
 	if len(by.keys) == 0 {
 		return nil
 	}
 	var names []string
-	for _, g := range selection.GroupBy(l.SelectedRuns, by.keys...) {
+	for _, g := range selection.GroupBy(w.SelectedRuns, by.keys...) {
 		if !slices.Contains(g.Values, "") {
 			names = append(names, strings.Join(by.words(g.Values), ","))
 		}

@@ -35,12 +35,12 @@ type ThresholdTest struct {
 }
 
 // Tests returns a test for each threshold, followed by the default tests of the error rate.
-func (k Criteria) Tests(all []*Differences) (tests []ThresholdTest) {
-	for _, t := range k.Thresholds {
+func (criteria Criteria) Tests(all []*Differences) (tests []ThresholdTest) {
+	for _, t := range criteria.Thresholds {
 		tests = append(tests, ThresholdTest{Threshold: t})
 	}
-	for _, ref := range slices.Sorted(maps.Keys(k.ByWorkload)) {
-		for _, t := range k.ByWorkload[ref] {
+	for _, ref := range slices.Sorted(maps.Keys(criteria.ByWorkload)) {
+		for _, t := range criteria.ByWorkload[ref] {
 			tests = append(tests, ThresholdTest{Threshold: t, Ref: ref})
 		}
 	}
@@ -60,7 +60,7 @@ func (k Criteria) Tests(all []*Differences) (tests []ThresholdTest) {
 		tests[i].weights = weighSetups(t.Cells)
 	}
 	for _, d := range all {
-		tests = append(tests, defaultErrorTest(d, slices.Concat(k.Thresholds, k.ByWorkload[d.Ref])))
+		tests = append(tests, defaultErrorTest(d, slices.Concat(criteria.Thresholds, criteria.ByWorkload[d.Ref])))
 	}
 	return tests
 }

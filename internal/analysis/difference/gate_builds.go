@@ -33,7 +33,7 @@ func OlderFirst(ends map[*comparison.Run]time.Time, a, b *comparison.Run) int {
 // pairBuilds gives a baseline to the results that lack one only because they are of another build. Of the
 // builds that meet one result of the baseline, it takes the newest.
 func (p *resultPairs) pairBuilds() {
-	x := p.Index
+	index := p.Index
 	baselines := map[string][]int32{}
 	for i, r := range p.results {
 		if r.side == 0 {
@@ -58,7 +58,7 @@ func (p *resultPairs) pairBuilds() {
 			other := row[own.side]
 			return row[0] == baseline && other >= 0 && order(other, i) > 0 && p.canReplace(p.results[other], own)
 		}
-		if baseline >= 0 && !slices.ContainsFunc(x.Rows, hasNewer) {
+		if baseline >= 0 && !slices.ContainsFunc(index.Rows, hasNewer) {
 			p.place(i, baseline)
 		}
 	}
@@ -107,26 +107,26 @@ func (p *resultPairs) closestBuild(own sideResult, baselines []int32) int32 {
 
 // place moves a result into a row of a baseline.
 func (p *resultPairs) place(result, baseline int32) {
-	x := p.Index
+	i := p.Index
 	side := p.results[result].side
-	for _, row := range x.Rows {
+	for _, row := range i.Rows {
 		if row[side] == result {
 			row[side] = -1
 		}
 	}
-	at := slices.IndexFunc(x.Rows, func(row []int32) bool { return row[0] == baseline })
-	if x.Rows[at][side] >= 0 {
-		x.Rows = slices.Insert(x.Rows, at, slices.Clone(x.Rows[at]))
+	at := slices.IndexFunc(i.Rows, func(row []int32) bool { return row[0] == baseline })
+	if i.Rows[at][side] >= 0 {
+		i.Rows = slices.Insert(i.Rows, at, slices.Clone(i.Rows[at]))
 	}
-	x.Rows[at][side] = result
+	i.Rows[at][side] = result
 }
 
 // dropIdleRows removes the empty rows, and those of the earlier builds that both archives have.
 func (p *resultPairs) dropIdleRows() {
-	x := p.Index
+	i := p.Index
 	hasCandidate := func(row []int32) bool { return slices.Max(row[1:]) >= 0 }
 	compared := map[string]time.Time{} // the newest baseline, by its settings
-	for _, row := range x.Rows {
+	for _, row := range i.Rows {
 		if row[0] < 0 || !hasCandidate(row) {
 			continue
 		}
@@ -135,7 +135,7 @@ func (p *resultPairs) dropIdleRows() {
 			compared[settings] = baseline.newest.StartedAt
 		}
 	}
-	x.Rows = slices.DeleteFunc(x.Rows, func(row []int32) bool {
+	i.Rows = slices.DeleteFunc(i.Rows, func(row []int32) bool {
 		if hasCandidate(row) {
 			return false
 		}

@@ -18,43 +18,43 @@ func ForGate(c *comparison.Comparison, by []string, side func(run int64) int) *c
 	numbers := map[int64]int{}
 	kept := c.SelectedIDs()
 	superseded := false
-	for _, l := range c.Workloads {
+	for _, w := range c.Workloads {
 		keys := by
 		if len(keys) == 0 && side == nil {
-			keys = []string{Contrast(l)}
+			keys = []string{Contrast(w)}
 		}
-		chosen := surveyForGate(l, keys, side)
-		for _, r := range l.Runs {
+		chosen := surveyForGate(w, keys, side)
+		for _, r := range w.Runs {
 			numbers[r.ID], kept[r.ID] = chosen[r.ID]
 		}
-		superseded = superseded || len(chosen) < len(l.Runs)
+		superseded = superseded || len(chosen) < len(w.Runs)
 	}
 	current := c
 	if superseded {
 		current = c.Restricted(c.GateInput, kept)
 	}
-	for _, l := range current.Workloads {
-		l.GatedResults = numbers
+	for _, w := range current.Workloads {
+		w.GatedResults = numbers
 	}
 	return current
 }
 
 // surveyForGate returns the result of [runchoice.ForGate].
-func surveyForGate(l *comparison.Workload, by []string, side func(run int64) int) map[int64]int {
+func surveyForGate(w *comparison.Workload, by []string, side func(run int64) int) map[int64]int {
 	if side == nil {
 		sides := map[int64]int{}
-		for i, g := range selection.GroupBy(l.Runs, by...) {
+		for i, g := range selection.GroupBy(w.Runs, by...) {
 			for _, r := range g.Rows {
 				sides[r.ID] = i
 			}
 		}
 		side = func(run int64) int { return sides[run] }
 	}
-	found := l.DescribeExperiments(side)
-	primary := l.Primary()
-	for _, m := range l.Metrics() { // a repeat that is worse in a gated metric must not be diluted by older ones
-		if m.Name == primary.Name || slices.Contains(l.Requested, m.Name) {
-			l.SurveyResults(m, found.Runs, func(*comparison.Row) bool { return true })
+	found := w.DescribeExperiments(side)
+	primary := w.Primary()
+	for _, m := range w.Metrics() { // a repeat that is worse in a gated metric must not be diluted by older ones
+		if m.Name == primary.Name || slices.Contains(w.Requested, m.Name) {
+			w.SurveyResults(m, found.Runs, func(*comparison.Row) bool { return true })
 		}
 	}
 	return runchoice.ForGate(found.Settings, found.Experiments, by)
@@ -81,8 +81,8 @@ type resultPairs struct {
 // each meets its counterparts even if, for example, the versions of two stores differ.
 func (d *Differences) pairResults() {
 	p := newResultPairs(d)
-	x := d.Index
-	x.Rows = nil
+	index := d.Index
+	index.Rows = nil
 	placed := make([]bool, len(p.results))
 	for i, r := range p.results {
 		if placed[i] || p.isCopy(r) {
@@ -100,7 +100,7 @@ func (d *Differences) pairResults() {
 				placed[row[side]] = true
 			}
 		}
-		x.Rows = append(x.Rows, row)
+		index.Rows = append(index.Rows, row)
 	}
 	p.pairBuilds()
 	for _, key := range slices.Concat(d.By, []string{"experiment"}) {
@@ -222,10 +222,10 @@ func (p *resultPairs) swept(r sideResult, key string) bool {
 
 // nameRows sets the values of the rows, and reports whether they tell all rows apart.
 func (p *resultPairs) nameRows() (distinct bool) {
-	x := p.Index
-	x.series = nil
+	index := p.Index
+	index.series = nil
 	names := map[string]bool{}
-	for _, row := range x.Rows {
+	for _, row := range index.Rows {
 		values := make([]string, len(p.Keys))
 		for k, key := range p.Keys {
 			var own []string
@@ -239,8 +239,8 @@ func (p *resultPairs) nameRows() (distinct bool) {
 			}
 			values[k] = strings.Join(own, " / ")
 		}
-		x.series = append(x.series, values)
+		index.series = append(index.series, values)
 		names[strings.Join(values, "\x00")] = true
 	}
-	return len(names) == len(x.Rows)
+	return len(names) == len(index.Rows)
 }

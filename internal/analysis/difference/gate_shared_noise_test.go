@@ -55,13 +55,13 @@ func TestLawAGateSeesWhatTheReportSees(t *testing.T) {
 	}
 	// A gate is red unless it exits with 0. It has proved a loss if an interval is entirely beyond the threshold.
 	type counts struct{ regressed, red, proved int }
-	found := func(n counts) bool { return n.regressed >= trials*90/100 }
-	sometimesFound := func(n counts) bool { return n.regressed >= trials*20/100 }
-	rarelyFound := func(n counts) bool { return n.regressed <= trials*5/100 }
-	seldomFound := func(n counts) bool { return n.regressed <= trials*10/100 }
-	rarelyProved := func(n counts) bool { return n.proved <= trials*5/100 }
-	rarelyRed := func(n counts) bool { return n.red <= trials*5/100 }
-	alwaysRed := func(n counts) bool { return n.red == trials }
+	found := func(c counts) bool { return c.regressed >= trials*90/100 }
+	sometimesFound := func(c counts) bool { return c.regressed >= trials*20/100 }
+	rarelyFound := func(c counts) bool { return c.regressed <= trials*5/100 }
+	seldomFound := func(c counts) bool { return c.regressed <= trials*10/100 }
+	rarelyProved := func(c counts) bool { return c.proved <= trials*5/100 }
+	rarelyRed := func(c counts) bool { return c.red <= trials*5/100 }
+	alwaysRed := func(c counts) bool { return c.red == trials }
 	halved := ratioIn(mainRow, 0.5)
 	withinThreshold := focusedRound(slices.Repeat([]float64{math.Log(0.95)}, focusedRows))
 	atThreshold := focusedRound(slices.Repeat([]float64{math.Log(0.9)}, focusedRows))
@@ -115,8 +115,8 @@ func TestAGateHasTheNoiseOfTheReport(t *testing.T) {
 	}
 	for _, rounds := range []int{3, 4, 6} {
 		records := gatedSuite{rounds: rounds}.draw(rand.New(rand.NewPCG(1, 2)))
-		spreads := func(k difference.Criteria) (all []float64) {
-			differences, err := k.Split(focusedComparison(t, records, 9).Comparison, []string{"store"}, "")
+		spreads := func(criteria difference.Criteria) (all []float64) {
+			differences, err := criteria.Split(focusedComparison(t, records, 9).Comparison, []string{"store"}, "")
 			if err != nil {
 				t.Fatal(err)
 			}

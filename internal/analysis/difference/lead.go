@@ -48,11 +48,11 @@ func (d *Differences) HasLongNames() bool {
 }
 
 // Lead is like [Compared.Lead], for a part of the pair. The part must have a difference.
-func (p Decided) Lead(part Look) (effect, interval string) {
+func (d Decided) Lead(part Look) (effect, interval string) {
 	if part.NoLead != "" {
 		return finding.Flaw(part.NoLead).NoLead(), ""
 	}
-	return Cell{Difference: part.Difference}.lead(comparison.MetricOf(workload.Figure(part.Metric)), p.B, p.A)
+	return Cell{Difference: part.Difference}.lead(comparison.MetricOf(workload.Figure(part.Metric)), d.B, d.A)
 }
 
 func (c Cell) lead(m comparison.Metric, side, baseline string) (effect, interval string) {

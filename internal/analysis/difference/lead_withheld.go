@@ -119,8 +119,8 @@ func (c Compared) withholdLead() {
 }
 
 // withholdLead applies the same rule to the interim analyses of two sides.
-func (k *Look) withholdLead(m comparison.Metric, baseline, side []*comparison.Row) {
-	if k.Difference != nil {
-		k.NoLead = string(decidingFlaw(m, standingOf(m, baseline), standingOf(m, side), k.Difference.Effect))
+func (l *Look) withholdLead(m comparison.Metric, baseline, side []*comparison.Row) {
+	if l.Difference != nil {
+		l.NoLead = string(decidingFlaw(m, standingOf(m, baseline), standingOf(m, side), l.Difference.Effect))
 	}
 }

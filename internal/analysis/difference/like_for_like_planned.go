@@ -43,15 +43,15 @@ type Comparability struct {
 // ForeseeComparability predicts [summary.Summary.LikeForLike] for the planned runs of one workload. A sweep
 // of read modes or options differs on purpose, so it is enough that one of its values is fair.
 func ForeseeComparability(planned []PlannedRun) Comparability {
-	l := plannedWorkload(planned)
-	c := Comparability{Reads: l.Runs[0].Used&comparison.UsesReads != 0}
-	key := Contrast(l)
-	swept := slices.ContainsFunc(l.Keys, configuresStore)
-	if key == "" || l.SetsOfferedLoad(key) || swept && slices.Contains(VaryingKeysByKind(l)[BySetup], key) {
+	w := plannedWorkload(planned)
+	c := Comparability{Reads: w.Runs[0].Used&comparison.UsesReads != 0}
+	key := Contrast(w)
+	swept := slices.ContainsFunc(w.Keys, configuresStore)
+	if key == "" || w.SetsOfferedLoad(key) || swept && slices.Contains(VaryingKeysByKind(w)[BySetup], key) {
 		return c
 	}
-	d := &Differences{Workload: l, By: []string{key}}
-	d.Sides = namesBy(d.By, l).sides(l)
+	d := &Differences{Workload: w, By: []string{key}}
+	d.Sides = namesBy(d.By, w).sides(w)
 	d.Keys = varyingKeys(d.Sides, d.By)
 	if swept {
 		d.Keys = slices.DeleteFunc(d.Keys, func(key string) bool { return key != "store" && key != "nodes" })
@@ -65,7 +65,7 @@ func ForeseeComparability(planned []PlannedRun) Comparability {
 		}
 	}
 	var cases [][]*comparison.Conditions
-	for _, g := range selection.GroupBy(l.Runs, d.Keys...) {
+	for _, g := range selection.GroupBy(w.Runs, d.Keys...) {
 		if !selection.Varies(g.Rows, key) {
 			continue
 		}
@@ -160,7 +160,7 @@ func configuresStore(key string) bool {
 
 // plannedWorkload returns a workload that has runs and series keys, but no results.
 func plannedWorkload(planned []PlannedRun) *comparison.Workload {
-	l := &comparison.Workload{Definition: planned[0].Definition, Answers: planned[0].Definition.Answers()}
+	w := &comparison.Workload{Definition: planned[0].Definition, Answers: planned[0].Definition.Answers()}
 	var used comparison.Usage
 	for i := range planned {
 		p := &planned[i]
@@ -173,12 +173,12 @@ func plannedWorkload(planned []PlannedRun) *comparison.Workload {
 		if p.SetupName != "" {
 			r.Labels = map[string]string{selection.SetupLabel: p.SetupName}
 		}
-		l.Runs = append(l.Runs, r)
+		w.Runs = append(w.Runs, r)
 		used |= comparison.UsageOfLoad(p.Load)
 	}
-	comparison.NarrowGuarantees(l.Runs, used)
-	l.Keys = comparison.SeriesKeysOf(l.Runs)
-	return l
+	comparison.NarrowGuarantees(w.Runs, used)
+	w.Keys = comparison.SeriesKeysOf(w.Runs)
+	return w
 }
 
 // fairestChoice picks one run for each side of a case, so that as many sides as possible are like for

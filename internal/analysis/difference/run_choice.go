@@ -37,24 +37,24 @@ func (d *Differences) JudgedOnBasis() *Differences {
 		return d
 	}
 	q, _ := d.question()
-	l := d.Workload.BasisFor(q)
-	if l == d.Workload && (len(q.By) == 0 || slices.Equal(q.By, d.By) && d.Sides[0].label != "") {
+	w := d.Workload.BasisFor(q)
+	if w == d.Workload && (len(q.By) == 0 || slices.Equal(q.By, d.By) && d.Sides[0].label != "") {
 		return d
 	}
 	by := q.By
 	if len(by) == 0 {
-		by = []string{Contrast(l)}
+		by = []string{Contrast(w)}
 	}
-	sides := namesBy(by, l).sides(l)
+	sides := namesBy(by, w).sides(w)
 	if len(q.By) == 0 {
-		sides = sidesBy(l, by[0])
+		sides = sidesBy(w, by[0])
 	} else {
 		moveSideOfRunToFront(sides, by, d.Sides[0].RunList[0])
 	}
 	if len(sides) < 2 {
 		return d
 	}
-	judged := compareSides(l, sides, by)
+	judged := compareSides(w, sides, by)
 	Criteria{Margin: d.askedMargin}.Judge([]*Differences{judged})
 	return judged
 }
@@ -121,16 +121,16 @@ func Reconciled(c *comparison.Comparison, by ...string) *comparison.Comparison {
 	}
 	var all *comparison.Measured
 	runs := c.SelectedIDs()
-	for _, l := range c.Workloads {
-		if l.Experiments == nil || l.Source != nil || !runchoice.AreSettings(by) {
+	for _, w := range c.Workloads {
+		if w.Experiments == nil || w.Source != nil || !runchoice.AreSettings(by) {
 			continue
 		}
-		current := l.Experiments.Survey().Current(by...).Runs()
-		for _, r := range l.Runs {
+		current := w.Experiments.Survey().Current(by...).Runs()
+		for _, r := range w.Runs {
 			runs[r.ID] = current[r.ID]
 		}
-		if len(current) < len(l.Runs) {
-			all = l.Experiments.Input
+		if len(current) < len(w.Runs) {
+			all = w.Experiments.Input
 		}
 	}
 	if all == nil {
@@ -142,16 +142,16 @@ func Reconciled(c *comparison.Comparison, by ...string) *comparison.Comparison {
 // Alternatives yields the parts of the workload that a chart can try to draw: its basis for the keys,
 // then its other comparisons, and last [comparison.Workload.Current]. `base` names a side that the basis must
 // have, or is empty.
-func Alternatives(l *comparison.Workload, keys []string, base string) iter.Seq[*comparison.Workload] {
+func Alternatives(w *comparison.Workload, keys []string, base string) iter.Seq[*comparison.Workload] {
 	const maximum = 20
 	return func(yield func(*comparison.Workload) bool) {
-		first := l.BasisFor(runchoice.Question{By: keys, Base: valuesOfSide(l, keys, base)})
-		if !yield(first) || l.Experiments == nil {
+		first := w.BasisFor(runchoice.Question{By: keys, Base: valuesOfSide(w, keys, base)})
+		if !yield(first) || w.Experiments == nil {
 			return
 		}
 		tried := 0
-		for choice := range l.Experiments.Survey().Alternatives(keys) {
-			if !yield(l.Experiments.Chosen(choice)) {
+		for choice := range w.Experiments.Survey().Alternatives(keys) {
+			if !yield(w.Experiments.Chosen(choice)) {
 				return
 			}
 			tried++
@@ -159,19 +159,19 @@ func Alternatives(l *comparison.Workload, keys []string, base string) iter.Seq[*
 				break
 			}
 		}
-		yield(l.Current())
+		yield(w.Current())
 	}
 }
 
 // valuesOfSide returns the settings of the side with a name, or nil.
-func valuesOfSide(l *comparison.Workload, keys []string, name string) map[string]string {
+func valuesOfSide(w *comparison.Workload, keys []string, name string) map[string]string {
 	if name == "" {
 		return nil
 	}
 	if len(keys) == 0 {
-		keys = []string{Contrast(l)}
+		keys = []string{Contrast(w)}
 	}
-	sides := namesBy(keys, l).sides(l)
+	sides := namesBy(keys, w).sides(w)
 	if !moveToFront(sides, name) && !moveToFront(sides, selection.NormalName(keys, name)) {
 		return nil
 	}

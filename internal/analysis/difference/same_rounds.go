@@ -10,7 +10,7 @@ import (
 // InSameRounds narrows some series to the rounds that measured all of them, because the machine's speed drifts
 // between rounds. A series may be nil, and becomes nil if no round is left. Imports and series of different
 // experiments have no rounds to share, and stay as they are.
-func InSameRounds(l *comparison.Workload, all []*comparison.Series) []*comparison.Series {
+func InSameRounds(w *comparison.Workload, all []*comparison.Series) []*comparison.Series {
 	measured := 0
 	inRound := map[Block]int{}
 	inExperiment := map[int64]int{}
@@ -34,14 +34,14 @@ func InSameRounds(l *comparison.Workload, all []*comparison.Series) []*compariso
 	narrowed := slices.Clone(all)
 	for i, s := range all {
 		if s != nil && !s.Rows[0].ShowsTrend && slices.ContainsFunc(s.Rows, func(r *comparison.Row) bool { return inExperiment[r.Experiment] == measured }) {
-			narrowed[i] = withoutRows(l, s, func(r *comparison.Row) bool { return inRound[BlockOf(r.Run)] < measured })
+			narrowed[i] = withoutRows(w, s, func(r *comparison.Row) bool { return inRound[BlockOf(r.Run)] < measured })
 		}
 	}
 	return narrowed
 }
 
 // withoutRows returns the series itself if no row is omitted, and nil if all are.
-func withoutRows(l *comparison.Workload, s *comparison.Series, omitted func(*comparison.Row) bool) *comparison.Series {
+func withoutRows(w *comparison.Workload, s *comparison.Series, omitted func(*comparison.Row) bool) *comparison.Series {
 	if !slices.ContainsFunc(s.Rows, omitted) {
 		return s
 	}
@@ -50,6 +50,6 @@ func withoutRows(l *comparison.Workload, s *comparison.Series, omitted func(*com
 		return nil
 	}
 	narrowed := &comparison.Series{Name: s.Name, Store: s.Store, Values: s.Values, Runs: len(comparison.RunsOf(rows)), Rows: rows}
-	narrowed.Summarize(l.Phases, slices.ContainsFunc(s.Operations, func(o comparison.Operation) bool { return o.Latency != nil }))
+	narrowed.Summarize(w.Phases, slices.ContainsFunc(s.Operations, func(o comparison.Operation) bool { return o.Latency != nil }))
 	return narrowed
 }

@@ -69,18 +69,18 @@ type RunValue struct {
 
 // ByRun returns the results that the metric names in the compared runs of a workload. The key
 // splits the runs into sides.
-func (m ScopedMetric) ByRun(l *comparison.Workload, key string) (results []RunValues) {
-	named, given := l.Primary(), m.Of.Metric != ""
+func (m ScopedMetric) ByRun(w *comparison.Workload, key string) (results []RunValues) {
+	named, given := w.Primary(), m.Of.Metric != ""
 	if given {
-		all := l.Metrics()
+		all := w.Metrics()
 		i := slices.IndexFunc(all, func(known comparison.Metric) bool { return known.Name == m.Of.Metric })
 		if i < 0 {
 			return nil
 		}
 		named = all[i]
 	}
-	keys, primary := []string{key}, l.PrimaryFor(named)
-	d := tabulate(l, []comparison.Metric{named}, namesBy(keys, l).sides(l), keys)
+	keys, primary := []string{key}, w.PrimaryFor(named)
+	d := tabulate(w, []comparison.Metric{named}, namesBy(keys, w).sides(w), keys)
 	for i := range d.Tables {
 		table := &d.Tables[i]
 		for _, row := range table.Rows {

@@ -21,20 +21,20 @@ var ErrSides = errors.New("no sides to compare")
 // Between compares the runs of two sides. `asked` lists the keys that are meant to differ
 // between the sides.
 func Between(c *comparison.Comparison, a, b string, asked []string, side func(run int64) int) ([]*Differences, error) {
-	sidesOf := func(l *comparison.Workload) []*Side {
+	sidesOf := func(w *comparison.Workload) []*Side {
 		sides := []*Side{{Name: a}, {Name: b}}
-		for _, r := range l.Runs {
+		for _, r := range w.Runs {
 			of := sides[side(r.ID)]
 			of.RunList = append(of.RunList, r)
 		}
 		return slices.DeleteFunc(sides, func(s *Side) bool { return len(s.RunList) == 0 })
 	}
 	var all []*Differences
-	for _, l := range c.Workloads {
-		if sides := sidesOf(l); len(sides) == 2 {
-			all = append(all, compareSides(l, sides, asked))
+	for _, w := range c.Workloads {
+		if sides := sidesOf(w); len(sides) == 2 {
+			all = append(all, compareSides(w, sides, asked))
 		} else {
-			c.NoteExcluded(l.Ref(), l.LeftOut)
+			c.NoteExcluded(w.Ref(), w.LeftOut)
 		}
 	}
 	pins := versionsToPin(c, side)
@@ -53,10 +53,10 @@ func workloadsOf(c *comparison.Comparison, side func(run int64) int) string {
 		return c.WhyEmpty()
 	}
 	has := make([][]string, 2)
-	for _, l := range c.Workloads {
-		for _, r := range l.Runs {
-			if i := side(r.ID); !slices.Contains(has[i], l.Ref()) {
-				has[i] = append(has[i], l.Ref())
+	for _, w := range c.Workloads {
+		for _, r := range w.Runs {
+			if i := side(r.ID); !slices.Contains(has[i], w.Ref()) {
+				has[i] = append(has[i], w.Ref())
 			}
 		}
 	}
@@ -75,22 +75,22 @@ func By(c *comparison.Comparison, keys []string, base string) ([]*Differences, e
 	masked := secret.GroupName(keys, base)
 	var all []*Differences
 	known, naming := map[string]bool{}, namesBy(keys, c.Workloads...)
-	for _, l := range c.Workloads {
-		sides := naming.sides(l)
+	for _, w := range c.Workloads {
+		sides := naming.sides(w)
 		for _, s := range sides {
 			known[s.Name] = true
 		}
 		if base != "" && !moveToFront(sides, base) && !moveToFront(sides, masked) {
-			c.NoteExcluded(l.Ref(), l.LeftOut)
+			c.NoteExcluded(w.Ref(), w.LeftOut)
 			continue
 		}
 		if base == "" && len(sides) > 1 {
-			moveBaselineToFront(sides, keys, l.Basis(keys...))
+			moveBaselineToFront(sides, keys, w.Basis(keys...))
 		}
 		if len(sides) > 1 {
-			all = append(all, compareSides(l, sides, keys).splitAs(SplitByKeys, base))
+			all = append(all, compareSides(w, sides, keys).splitAs(SplitByKeys, base))
 		} else {
-			c.NoteExcluded(l.Ref(), l.LeftOut)
+			c.NoteExcluded(w.Ref(), w.LeftOut)
 		}
 	}
 	if len(all) > 0 {
@@ -156,8 +156,8 @@ type sideNames struct {
 // namesBy prepares a unique name for every side of the workloads.
 func namesBy(keys []string, loads ...*comparison.Workload) sideNames {
 	var runs []*comparison.Run
-	for _, l := range loads {
-		runs = append(runs, l.Runs...)
+	for _, w := range loads {
+		runs = append(runs, w.Runs...)
 	}
 	n, seen := sideNames{keys, map[string]bool{}}, map[string]bool{}
 	for _, g := range selection.GroupBy(runs, keys...) {
@@ -168,26 +168,26 @@ func namesBy(keys []string, loads ...*comparison.Workload) sideNames {
 }
 
 // sides returns the sides of a workload, ordered by their values.
-func (n sideNames) sides(l *comparison.Workload) []*Side {
+func (n sideNames) sides(w *comparison.Workload) []*Side {
 	var sides []*Side
-	for _, g := range selection.GroupBy(l.Runs, n.keys...) {
+	for _, g := range selection.GroupBy(w.Runs, n.keys...) {
 		words := n.words(g.Values)
 		sides = append(sides, &Side{Name: strings.Join(words, ","), RunList: g.Rows, label: selection.Name(n.keys, words), ofStore: n.beginWithStore()})
 	}
-	if n.areReleases(l, len(sides)) {
+	if n.areReleases(w, len(sides)) {
 		for _, s := range sides {
-			s.release = l.Names.Side(s.RunList[0].Store, s.RunList[0].StoreVersion)
+			s.release = w.Names.Side(s.RunList[0].Store, s.RunList[0].StoreVersion)
 		}
 	}
 	return sides
 }
 
 // areReleases reports whether the stores and their versions tell some number of sides apart, and any other key only follows from those.
-func (n sideNames) areReleases(l *comparison.Workload, sides int) bool {
+func (n sideNames) areReleases(w *comparison.Workload, sides int) bool {
 	release := []string{"store", "store-version"}
 	withBinary := []string{"store", "store-version", selection.OptionPrefix + "binary"}
-	isKnown := !slices.Contains(selection.ValuesOf(l.Runs, "store-version"), "")
-	return (slices.Equal(n.keys, release) || slices.Equal(n.keys, withBinary)) && isKnown && len(selection.GroupBy(l.Runs, release...)) == sides
+	isKnown := !slices.Contains(selection.ValuesOf(w.Runs, "store-version"), "")
+	return (slices.Equal(n.keys, release) || slices.Equal(n.keys, withBinary)) && isKnown && len(selection.GroupBy(w.Runs, release...)) == sides
 }
 
 func (n sideNames) beginWithStore() bool { return len(n.keys) > 0 && n.keys[0] == "store" }

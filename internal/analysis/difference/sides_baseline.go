@@ -20,17 +20,17 @@ const SetupKey = selection.LabelPrefix + selection.SetupLabel
 // SideOrder compares the sides that some keys define, each given by one of its runs. The least is the baseline, unless
 // one is requested. For each key, the order of the selection comes first, then the setup that an experiment lists
 // first, then the key's default or first value, and last the sorted order.
-func SideOrder(l *comparison.Workload, keys []string) func(a, b *comparison.Run) int {
-	setup := firstSetup(l.UserOrder, selection.GroupBy(l.Runs, keys...))
+func SideOrder(w *comparison.Workload, keys []string) func(a, b *comparison.Run) int {
+	setup := firstSetup(w.UserOrder, selection.GroupBy(w.Runs, keys...))
 	var orders []func(a, b *comparison.Run) int
 	for _, key := range keys {
-		for _, selects := range listedValues(l.UserOrder, l.Runs, key) {
+		for _, selects := range listedValues(w.UserOrder, w.Runs, key) {
 			orders = append(orders, preferring(selects))
 		}
 		if setup != "" {
 			orders = append(orders, preferring(hasValue(SetupKey, setup)))
 		}
-		if value, found := firstValue(l.UserOrder, l.Runs, key); found {
+		if value, found := firstValue(w.UserOrder, w.Runs, key); found {
 			orders = append(orders, preferring(hasValue(key, value)))
 		}
 		orders = append(orders, func(a, b *comparison.Run) int {
@@ -70,9 +70,9 @@ func listedBaseline(c *comparison.Comparison, keys []string) (string, error) {
 	naming := namesBy(keys, c.Workloads...)
 	var runs []*comparison.Run
 	var sides []*Side
-	for _, l := range c.Workloads {
-		runs = append(runs, l.Runs...)
-		sides = append(sides, naming.sides(l)...)
+	for _, w := range c.Workloads {
+		runs = append(runs, w.Runs...)
+		sides = append(sides, naming.sides(w)...)
 	}
 	if len(sides) == 0 {
 		return "", nil

@@ -13,9 +13,9 @@ import (
 // Contrast returns the default key to compare by. This is the first key that varies, in
 // this order: store, nodes, other setup keys, parameters, threads. The read mode comes first
 // if stale reads are a primary metric. It returns "" if nothing varies.
-func Contrast(l *comparison.Workload) string {
-	of := VaryingKeysByKind(l)
-	if l.AboutFreshness() && slices.Contains(of[BySetup], ReadModeKey) {
+func Contrast(w *comparison.Workload) string {
+	of := VaryingKeysByKind(w)
+	if w.AboutFreshness() && slices.Contains(of[BySetup], ReadModeKey) {
 		return ReadModeKey
 	}
 	if all := slices.Concat(of[:]...); len(all) > 0 {
@@ -34,9 +34,9 @@ const (
 )
 
 // VaryingKeysByKind returns the keys that vary between the runs, by their kind.
-func VaryingKeysByKind(l *comparison.Workload) (of [byThreads + 1][]string) {
-	runs := comparison.OnePerConfiguration(l.Runs)
-	for _, key := range l.Keys {
+func VaryingKeysByKind(w *comparison.Workload) (of [byThreads + 1][]string) {
+	runs := comparison.OnePerConfiguration(w.Runs)
+	for _, key := range w.Keys {
 		if !selection.Differs(runs, key) {
 			continue
 		}
@@ -65,12 +65,12 @@ func contrasts(c *comparison.Comparison, base string) ([]*Differences, error) {
 	var all []*Differences
 	var names []string
 	found := base == ""
-	for _, l := range c.Workloads {
-		key := Contrast(l)
+	for _, w := range c.Workloads {
+		key := Contrast(w)
 		if key == "" {
 			continue
 		}
-		sides := sidesBy(l, key)
+		sides := sidesBy(w, key)
 		for _, s := range sides {
 			names = append(names, s.Name)
 		}
@@ -78,7 +78,7 @@ func contrasts(c *comparison.Comparison, base string) ([]*Differences, error) {
 		if moveToFront(sides, base) {
 			found, baseline = true, base
 		}
-		all = append(all, compareSides(l, sides, []string{key}).splitAs(splitByDefault, baseline))
+		all = append(all, compareSides(w, sides, []string{key}).splitAs(splitByDefault, baseline))
 	}
 	if !found {
 		slices.Sort(names)
@@ -88,29 +88,29 @@ func contrasts(c *comparison.Comparison, base string) ([]*Differences, error) {
 }
 
 // sidesBy splits the workload into sides by one of its keys, with the baseline first.
-func sidesBy(l *comparison.Workload, key string) []*Side {
+func sidesBy(w *comparison.Workload, key string) []*Side {
 	keys := []string{key}
-	sides := namesBy(keys, l).sides(l)
-	moveBaselineToFront(sides, keys, l.Basis())
+	sides := namesBy(keys, w).sides(w)
+	moveBaselineToFront(sides, keys, w.Basis())
 	return sides
 }
 
 // Compare judges the sides that some keys define, for an answer that has not asked for sides. It returns nil if there
 // is only one. A margin of 0 selects the default.
-func Compare(l *comparison.Workload, keys []string, margin float64) *Differences {
+func Compare(w *comparison.Workload, keys []string, margin float64) *Differences {
 	if len(keys) == 0 {
 		return nil
 	}
-	sides := namesBy(keys, l).sides(l)
+	sides := namesBy(keys, w).sides(w)
 	if len(sides) < 2 {
 		return nil
 	}
-	moveBaselineToFront(sides, keys, l.Basis(keys...))
-	return judgeByDefault(l, sides, keys, margin)
+	moveBaselineToFront(sides, keys, w.Basis(keys...))
+	return judgeByDefault(w, sides, keys, margin)
 }
 
-func judgeByDefault(l *comparison.Workload, sides []*Side, by []string, margin float64) *Differences {
-	d := compareSides(l, sides, by)
+func judgeByDefault(w *comparison.Workload, sides []*Side, by []string, margin float64) *Differences {
+	d := compareSides(w, sides, by)
 	d.Default = true
 	// Resource usage was not asked for, and may not have been read.
 	d.Caveats = slices.DeleteFunc(d.Caveats, func(c comparison.Caveat) bool { return c.Code == warning.UsageUnknown.Code })

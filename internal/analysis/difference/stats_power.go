@@ -24,13 +24,13 @@ func Foresee(c *comparison.Comparison, like func(*comparison.Run) bool, repeats 
 	var f Foresight
 	var spreads []float64
 	worst := 0.0
-	for _, l := range c.Workloads {
-		for _, s := range l.Series {
+	for _, w := range c.Workloads {
+		for _, s := range w.Series {
 			if !like(s.Rows[0].Run) {
 				continue
 			}
 			f.Runs += s.Runs
-			for _, part := range l.Executed() {
+			for _, part := range w.Executed() {
 				o := s.Operation(part)
 				if o == nil {
 					continue

@@ -28,15 +28,15 @@ const splits = 1000
 // CompareWithSelf runs an A/A test on each series, with its runs in chronological order. It also returns
 // the number of series that have too few runs.
 func CompareWithSelf(c *comparison.Comparison) (all []Alarms, tooFew int) {
-	for _, l := range c.Workloads {
-		for _, s := range l.Series {
+	for _, w := range c.Workloads {
+		for _, s := range w.Series {
 			if s.Runs < FewestForSelf {
 				tooFew++
 				continue
 			}
 			for _, m := range comparison.Metrics() {
 				if !m.Phase && m.Always {
-					all = append(all, alarms(l, s, m)...)
+					all = append(all, alarms(w, s, m)...)
 				}
 			}
 		}
@@ -45,14 +45,14 @@ func CompareWithSelf(c *comparison.Comparison) (all []Alarms, tooFew int) {
 }
 
 // alarms compares the runs of a series with each other in one metric.
-func alarms(l *comparison.Workload, s *comparison.Series, m comparison.Metric) (all []Alarms) {
-	for _, part := range m.Parts(l) {
+func alarms(w *comparison.Workload, s *comparison.Series, m comparison.Metric) (all []Alarms) {
+	for _, part := range m.Parts(w) {
 		o := s.Operation(part)
 		if o == nil {
 			continue
 		}
 		if repeats := valuesByStartTime(o.Rows, m); len(repeats) >= FewestForSelf {
-			all = append(all, Alarms{l.Ref(), s.Name, part.Phase, part.Group, part.Op, part.Name, m.Name, len(repeats), stats.FalseAlarms(repeats, splits)})
+			all = append(all, Alarms{w.Ref(), s.Name, part.Phase, part.Group, part.Op, part.Name, m.Name, len(repeats), stats.FalseAlarms(repeats, splits)})
 		}
 	}
 	return all

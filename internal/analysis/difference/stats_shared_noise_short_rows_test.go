@@ -162,7 +162,7 @@ type focusedShape struct {
 	writes                  float64 // the further deviation of writes, as a fraction
 }
 
-func (n focusedShape) draw(random *rand.Rand, truth focusedRound, rounds int) []focusedRound {
+func (s focusedShape) draw(random *rand.Rand, truth focusedRound, rounds int) []focusedRound {
 	logs := make([]focusedRound, rounds)
 	for round := range logs {
 		single := random.NormFloat64()
@@ -172,12 +172,12 @@ func (n focusedShape) draw(random *rand.Rand, truth focusedRound, rounds int) []
 			if row < 2 {
 				shift = single
 			}
-			own := n.short
+			own := s.short
 			if row >= mainRow {
-				own = n.long
+				own = s.long
 			}
-			own *= 1 + n.writes*float64(1-row%2)
-			logs[round][row] = truth[row] + n.deployment*shift + own*random.NormFloat64()
+			own *= 1 + s.writes*float64(1-row%2)
+			logs[round][row] = truth[row] + s.deployment*shift + own*random.NormFloat64()
 		}
 	}
 	return logs

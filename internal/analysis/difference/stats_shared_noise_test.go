@@ -115,10 +115,10 @@ func TestThreeRoundsSupersedeAnOlderResultThatTheyContradict(t *testing.T) {
 				r.Throughput *= 4
 			}
 		})
-		l := comparisontest.SuiteWorkload(t, append(comparisontest.SuiteRecords(measuredLeads()), newer...), 6)
+		w := comparisontest.SuiteWorkload(t, append(comparisontest.SuiteRecords(measuredLeads()), newer...), 6)
 		other := func(r *comparison.Run) bool { return r.Experiment != want }
-		if slices.ContainsFunc(l.Basis().Runs, other) {
-			t.Errorf("with %d newer rounds, the conclusion should rest on experiment %d: %s", rounds, want, l.Summarize().Basis)
+		if slices.ContainsFunc(w.Basis().Runs, other) {
+			t.Errorf("with %d newer rounds, the conclusion should rest on experiment %d: %s", rounds, want, w.Summarize().Basis)
 		}
 	}
 }

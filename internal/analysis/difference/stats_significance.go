@@ -58,11 +58,11 @@ func (c *Cell) respectCeilings() {
 
 // respectCeilings withdraws the sequential decision that a pair is equal, if a higher ceiling
 // could overturn it.
-func (d Deciding) respectCeilings(look *Look, l *comparison.Workload, m comparison.Metric, p Pair) {
+func (d Deciding) respectCeilings(look *Look, w *comparison.Workload, m comparison.Metric, p Pair) {
 	if look.Decision != DecidedEqual {
 		return
 	}
-	rows := moreslices.Filter(l.Rows, func(r *comparison.Row) bool {
+	rows := moreslices.Filter(w.Rows, func(r *comparison.Row) bool {
 		return r.Phase == look.Phase && r.Position >= 0 && r.Position < len(d.Sides) && (d.Sides[r.Position] == p.A || d.Sides[r.Position] == p.B)
 	})
 	if comparison.CeilingOf(m, rows).Reached {

@@ -120,8 +120,8 @@ func TestIntervalsVerdictsAndThresholdsAgree(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		k := difference.Criteria{Margin: []float64{0.01, 0.05, 0.3}[trial%3], Thresholds: comparisontest.Thresholds(t, "set p99>+5%")}
-		k.Judge(all)
+		criteria := difference.Criteria{Margin: []float64{0.01, 0.05, 0.3}[trial%3], Thresholds: comparisontest.Thresholds(t, "set p99>+5%")}
+		criteria.Judge(all)
 		exceeded := 0
 		for _, c := range all[0].Compared() {
 			d, outcome, verdicts := c.Difference, finding.Inconclusive, []difference.Verdict{difference.Same, difference.TooFew}
@@ -130,7 +130,7 @@ func TestIntervalsVerdictsAndThresholdsAgree(t *testing.T) {
 				outcome, verdicts = finding.Differs, []difference.Verdict{difference.Better}
 			case d.Low > 0, d.High < 0:
 				outcome, verdicts = finding.Differs, []difference.Verdict{difference.Worse}
-			case d.Low >= -k.Margin && d.High <= k.Margin:
+			case d.Low >= -criteria.Margin && d.High <= criteria.Margin:
 				outcome, verdicts = finding.Equivalent, verdicts[:1]
 			}
 			seen[outcome]++
@@ -149,7 +149,7 @@ func TestIntervalsVerdictsAndThresholdsAgree(t *testing.T) {
 			}
 		}
 		// Check fails on too few repeats, but still reports the exceeded results.
-		if checked, _ := comparisontest.CheckThresholds(all, k.Thresholds); len(checked[0].Exceeded) != exceeded {
+		if checked, _ := comparisontest.CheckThresholds(all, criteria.Thresholds); len(checked[0].Exceeded) != exceeded {
 			t.Errorf("trial %d: %d intervals are beyond the threshold: %+v", trial, exceeded, checked)
 		}
 	}

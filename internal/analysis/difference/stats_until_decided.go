@@ -79,13 +79,13 @@ func (d Deciding) Of(c *comparison.Comparison) []Decided {
 	for i, p := range d.Pairs {
 		decided[i] = Decided{A: p.NameOfA, B: p.NameOfB, Both: p.Both}
 	}
-	for _, l := range c.Workloads {
-		d.noteIncomparable(l, decided)
-		for _, m := range l.Primaries() {
-			primary := l.PrimaryFor(m)
-			for _, part := range m.Parts(l) {
+	for _, w := range c.Workloads {
+		d.noteIncomparable(w, decided)
+		for _, m := range w.Primaries() {
+			primary := w.PrimaryFor(m)
+			for _, part := range m.Parts(w) {
 				if primary(part) {
-					d.addLooks(l, m, part, decided)
+					d.addLooks(w, m, part, decided)
 				}
 			}
 		}
@@ -98,11 +98,11 @@ func (d Deciding) Of(c *comparison.Comparison) []Decided {
 }
 
 // addLooks adds the analyses of one part to every pair that measured it.
-func (d Deciding) addLooks(l *comparison.Workload, m comparison.Metric, part comparison.Part, decided []Decided) {
-	rows := d.rowsOf(l, m, part)
+func (d Deciding) addLooks(w *comparison.Workload, m comparison.Metric, part comparison.Part, decided []Decided) {
+	rows := d.rowsOf(w, m, part)
 	values, lacking := valuesInBlocks(m, rows)
 	deployments := map[int]string{}
-	for _, r := range l.Runs {
+	for _, r := range w.Runs {
 		if r.Planned != nil && r.Position < len(d.Sides) {
 			deployments[d.Sides[r.Position]] = r.Planned.Deployment
 		}
@@ -121,7 +121,7 @@ func (d Deciding) addLooks(l *comparison.Workload, m comparison.Metric, part com
 			look.NoData = "each side reuses a cluster of its own, whose runs count as one repeat"
 		default:
 			look.at(values[p.A], values[p.B], d)
-			d.respectCeilings(&look, l, m, p)
+			d.respectCeilings(&look, w, m, p)
 			look.withholdLead(m, rows[p.A], rows[p.B])
 		}
 		decided[i].Parts = append(decided[i].Parts, look)
@@ -130,17 +130,17 @@ func (d Deciding) addLooks(l *comparison.Workload, m comparison.Metric, part com
 
 // noteIncomparable marks the pairs whose two sides differ in their transport, their premise, or the
 // guarantees that the workload depends on.
-func (d Deciding) noteIncomparable(l *comparison.Workload, decided []Decided) {
+func (d Deciding) noteIncomparable(w *comparison.Workload, decided []Decided) {
 	sides := map[int]*comparison.Conditions{}
 	premises := map[int]comparison.Premise{}
-	for _, r := range l.Runs {
+	for _, r := range w.Runs {
 		if r.Position < 0 || r.Position >= len(d.Sides) {
 			continue
 		}
 		side := d.Sides[r.Position]
 		if sides[side] == nil {
 			sides[side] = &comparison.Conditions{}
-			premises[side] = r.Premise(l.Primary(), l.RankedParts()...)
+			premises[side] = r.Premise(w.Primary(), w.RankedParts()...)
 		}
 		sides[side].Add(r)
 	}
@@ -153,12 +153,12 @@ func (d Deciding) noteIncomparable(l *comparison.Workload, decided []Decided) {
 }
 
 // rowsOf returns each side's results for one part of a workload, one for each run.
-func (d Deciding) rowsOf(l *comparison.Workload, m comparison.Metric, part comparison.Part) map[int][]*comparison.Row {
+func (d Deciding) rowsOf(w *comparison.Workload, m comparison.Metric, part comparison.Part) map[int][]*comparison.Row {
 	bySide := map[int][]*comparison.Row{}
 	seen := map[*comparison.Run]bool{}
-	rows := l.Rows
+	rows := w.Rows
 	if m.Fault {
-		rows = comparison.FaultRows(l.Runs, part)
+		rows = comparison.FaultRows(w.Runs, part)
 	}
 	for _, r := range rows {
 		planned := r.Position >= 0 && r.Position < len(d.Sides)
@@ -188,20 +188,20 @@ func valuesInBlocks(m comparison.Metric, bySide map[int][]*comparison.Row) (valu
 }
 
 // at sets the result of the interim analyses of two sides.
-func (k *Look) at(a, b []inBlock, d Deciding) {
+func (l *Look) at(a, b []inBlock, d Deciding) {
 	difference, decision, blocks := analyze(a, b, d.Looks, d.Margin)
-	k.Blocks = blocks
+	l.Blocks = blocks
 	if len(d.Looks.At) == 0 || blocks < d.Looks.At[0] {
 		return
 	}
-	k.Difference = &difference
+	l.Difference = &difference
 	switch decision {
 	case stats.Different:
-		k.Decision = DecidedDifferent
+		l.Decision = DecidedDifferent
 	case stats.Equal:
-		k.Decision = DecidedEqual
+		l.Decision = DecidedEqual
 	default:
-		k.RepeatsNeeded = difference.RepeatsToDecide(d.Margin)
+		l.RepeatsNeeded = difference.RepeatsToDecide(d.Margin)
 	}
 }
 

@@ -91,12 +91,12 @@ func (c Checked) Hidden() string {
 // UnreadResults describes the results that match the threshold, if its metric was not read. That happens if
 // the caller did not pass the threshold in Criteria.
 func UnreadResults(t comparison.Threshold, d *Differences) (gaps []string) {
-	l := d.Workload
+	w := d.Workload
 	m, _ := comparison.FindMetric(t.Metric)
-	if m.Phase || l == nil || slices.ContainsFunc(l.Metrics(), func(m comparison.Metric) bool { return m.Name == t.Metric }) {
+	if m.Phase || w == nil || slices.ContainsFunc(w.Metrics(), func(m comparison.Metric) bool { return m.Name == t.Metric }) {
 		return gaps
 	}
-	for _, part := range l.Parts {
+	for _, part := range w.Parts {
 		if t.Covers(part) {
 			gaps = append(gaps, fmt.Sprintf("%s: %s is not a metric of this workload", part.Name, t.Metric))
 		}

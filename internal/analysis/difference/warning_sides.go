@@ -147,12 +147,12 @@ func warnNotInterleaved(names storename.Names, sides []*Side) []comparison.Cavea
 // versionsToPin suggests which workload version to run if the baseline and the second side used
 // different versions.
 func versionsToPin(c *comparison.Comparison, side func(run int64) int) (hints []record.Warning) {
-	has := func(l *comparison.Workload, of int) bool {
-		return slices.ContainsFunc(l.Runs, func(r *comparison.Run) bool { return side(r.ID) == of })
+	has := func(w *comparison.Workload, of int) bool {
+		return slices.ContainsFunc(w.Runs, func(r *comparison.Run) bool { return side(r.ID) == of })
 	}
 	for _, old := range c.Workloads {
-		other := slices.IndexFunc(c.Workloads, func(l *comparison.Workload) bool {
-			return l.Name == old.Name && l.Version != old.Version && !has(l, 0)
+		other := slices.IndexFunc(c.Workloads, func(w *comparison.Workload) bool {
+			return w.Name == old.Name && w.Version != old.Version && !has(w, 0)
 		})
 		if other >= 0 && !has(old, 1) {
 			hints = append(hints, warning.WorkloadVersion.New(

@@ -80,7 +80,7 @@ func rank(f Finding) int {
 func byTopic(ranked []Finding) []Finding {
 	var topics []Finding
 	for _, f := range ranked {
-		i := slices.IndexFunc(topics, func(t Finding) bool { return t.Topic == f.Topic })
+		i := slices.IndexFunc(topics, func(finding Finding) bool { return finding.Topic == f.Topic })
 		if i < 0 {
 			topics = append(topics, f)
 			continue
@@ -99,9 +99,9 @@ func byTopic(ranked []Finding) []Finding {
 func distinct(ranked []Finding) []Finding {
 	var kept []Finding
 	for _, f := range ranked {
-		if !slices.ContainsFunc(kept, func(k Finding) bool {
-			ratio := (f.After - f.Before) / (k.After - k.Before)
-			return k.Topic == f.Topic && (k.Name == f.Name || ratio > 1/minRatio && ratio < minRatio)
+		if !slices.ContainsFunc(kept, func(finding Finding) bool {
+			ratio := (f.After - f.Before) / (finding.After - finding.Before)
+			return finding.Topic == f.Topic && (finding.Name == f.Name || ratio > 1/minRatio && ratio < minRatio)
 		}) {
 			kept = append(kept, f)
 		}

@@ -56,37 +56,37 @@ func nameLimits(all []hardware.Limit, shared bool) (names []string) {
 }
 
 // RisingStores returns the stores of [Setups.Rising].
-func (m Setups) RisingStores() []string { return storesOf(m.Rising) }
+func (s Setups) RisingStores() []string { return storesOf(s.Rising) }
 
 // StateRising says which stores were not at their limit, without a full stop. It returns "" if none is known.
-func (m Setups) StateRising() string {
-	if len(m.Rising) == 0 {
+func (s Setups) StateRising() string {
+	if len(s.Rising) == 0 {
 		return ""
 	}
-	stores, operations := nameWithOperations(m.Rising, func(p Pair) string { return m.StoreNames.Name(p.At[Stores]) })
+	stores, operations := nameWithOperations(s.Rising, func(p Pair) string { return s.StoreNames.Name(p.At[Stores]) })
 	claim := "were probably not at their limit"
 	if len(stores) == 1 {
 		claim = "was probably not at its limit"
 	}
-	step := m.Rising[0]
+	step := s.Rising[0]
 	return fmt.Sprintf("%s. Throughput still rose %s from %s to %s",
-		join(" ", List(stores), claim, operations), formatFactors(ratiosOfPairs(m.Rising)...), step.Behind, Threads.Name(step.Ahead))
+		join(" ", List(stores), claim, operations), formatFactors(ratiosOfPairs(s.Rising)...), step.Behind, Threads.Name(step.Ahead))
 }
 
 // stateGeneratorLeads returns a sentence for each leader in [Setups.GeneratorLeads].
-func (m Setups) stateGeneratorLeads() (sentences []string) {
-	for _, leader := range m.Stores {
-		leads := moreslices.Filter(m.GeneratorLeads, func(p Pair) bool { return p.Ahead == leader })
+func (s Setups) stateGeneratorLeads() (sentences []string) {
+	for _, leader := range s.Stores {
+		leads := moreslices.Filter(s.GeneratorLeads, func(p Pair) bool { return p.Ahead == leader })
 		if len(leads) == 0 {
 			continue
 		}
-		rivals, operations := nameWithOperations(leads, func(p Pair) string { return m.StoreNames.Name(p.Behind) })
+		rivals, operations := nameWithOperations(leads, func(p Pair) string { return s.StoreNames.Name(p.Behind) })
 		clients := "their clients need"
 		if len(rivals) == 1 {
-			clients = m.StoreNames.Name(leads[0].Behind) + "'s client needs"
+			clients = s.StoreNames.Name(leads[0].Behind) + "'s client needs"
 		}
 		sentences = append(sentences, fmt.Sprintf("The load generator explains most of %s's lead over %s: %s %s as much CPU time per operation",
-			m.StoreNames.Name(leader), join(" ", List(rivals), operations), clients, formatFactors(ratiosOfPairs(leads)...)))
+			s.StoreNames.Name(leader), join(" ", List(rivals), operations), clients, formatFactors(ratiosOfPairs(leads)...)))
 	}
 	return sentences
 }

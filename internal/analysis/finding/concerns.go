@@ -117,9 +117,9 @@ func (w writer) describeRegressions(all []Regression) string {
 		text += " (" + r.Medians + ")"
 	}
 	var others []string
-	for _, o := range all[1:] {
-		if o.Worse == r.Worse && o.Noun != r.Noun && !slices.Contains(others, o.Noun) {
-			others = append(others, o.Noun)
+	for _, other := range all[1:] {
+		if other.Worse == r.Worse && other.Noun != r.Noun && !slices.Contains(others, other.Noun) {
+			others = append(others, other.Noun)
 		}
 	}
 	if len(others) == 1 {

@@ -38,12 +38,12 @@ type Rival struct {
 // least conclusive outcome among the rivals that are not behind.
 func (c Case) Outcome() Outcome {
 	outcome := Differs
-	for _, e := range c.Rivals {
-		if e.Ratio.Undecided() {
+	for _, r := range c.Rivals {
+		if r.Ratio.Undecided() {
 			return Inconclusive
 		}
-		if !e.Ratio.Behind() {
-			outcome = e.Ratio.Outcome
+		if !r.Ratio.Behind() {
+			outcome = r.Ratio.Outcome
 		}
 	}
 	return outcome
@@ -59,7 +59,7 @@ func (c Case) putsBehind(side int) bool {
 
 // SetsApart reports whether a side is not ranked, because it is not like for like with those that are.
 func (c Case) SetsApart(side int) bool {
-	return slices.ContainsFunc(c.Outsiders, func(o Rival) bool { return o.Side == side })
+	return slices.ContainsFunc(c.Outsiders, func(r Rival) bool { return r.Side == side })
 }
 
 // isAheadUntested reports whether the leader measured better, in too few runs for a test.
@@ -123,11 +123,11 @@ func Opposed(cases []Case) bool {
 // contenders returns the sides that come first, or are not behind, in some case of the finding.
 func (f Finding) contenders() []int {
 	var sides []int
-	for _, r := range f.Cases {
-		sides = append(sides, r.Leader)
-		for _, e := range r.Rivals {
-			if !e.Ratio.Behind() {
-				sides = append(sides, e.Side)
+	for _, c := range f.Cases {
+		sides = append(sides, c.Leader)
+		for _, r := range c.Rivals {
+			if !r.Ratio.Behind() {
+				sides = append(sides, r.Side)
 			}
 		}
 	}

@@ -22,8 +22,8 @@ func (p Pair) atTimer() bool { return p.Ratio.Flaw == AtTimer }
 
 // AtTimer reports whether timers are all that keeps the headline from a lead. More repeats would not change that.
 func (s *Summary) AtTimer() bool {
-	if m := s.BySetup; len(m.Stores) == 1 {
-		return slices.ContainsFunc(m.MainPairs(), Pair.atTimer)
+	if setups := s.BySetup; len(setups.Stores) == 1 {
+		return slices.ContainsFunc(setups.MainPairs(), Pair.atTimer)
 	}
 	undecided := func(c Case) bool { return c.Outcome() == Inconclusive && !c.AtTimer() }
 	return slices.ContainsFunc(s.Cases, Case.AtTimer) && !slices.ContainsFunc(s.Cases, undecided)

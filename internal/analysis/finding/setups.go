@@ -95,42 +95,42 @@ func (s Setup) Cases() (cases []Case) {
 }
 
 // MainSetup returns the setup that the headline describes.
-func (m Setups) MainSetup() Setup { return m.All[m.Main] }
+func (s Setups) MainSetup() Setup { return s.All[s.Main] }
 
 // MainPairs returns the pairs on which the headline rests.
-func (m Setups) MainPairs() (pairs []Pair) {
-	for _, r := range m.MainSetup().Results {
+func (s Setups) MainPairs() (pairs []Pair) {
+	for _, r := range s.MainSetup().Results {
 		pairs = append(pairs, r.Pairs...)
 	}
-	if m.Sharing != nil {
-		for _, r := range m.Sharing.Results {
+	if s.Sharing != nil {
+		for _, r := range s.Sharing.Results {
 			pairs = append(pairs, r.Pairs...)
 		}
 	}
-	if len(m.Stores) == 1 && len(m.Scalings) > 0 {
-		return m.Scalings[0].Pairs
+	if len(s.Stores) == 1 && len(s.Scalings) > 0 {
+		return s.Scalings[0].Pairs
 	}
 	return pairs
 }
 
 // RepeatsNeeded estimates the repeats that would decide the headline, or returns 0.
-func (m Setups) RepeatsNeeded() int {
-	if len(m.Stores) > 1 {
-		return RepeatsNeeded(m.MainSetup().Cases())
+func (s Setups) RepeatsNeeded() int {
+	if len(s.Stores) > 1 {
+		return RepeatsNeeded(s.MainSetup().Cases())
 	}
 	var counts Case
-	for _, p := range m.MainPairs() {
+	for _, p := range s.MainPairs() {
 		counts.Rivals = append(counts.Rivals, Rival{Ratio: p.Ratio})
 	}
 	return RepeatsNeeded([]Case{counts})
 }
 
 // Conditions returns the phrase for [Summary.Where]. It names the connections if others were measured too.
-func (m Setups) Conditions() (where, essential string) {
-	main := m.MainSetup()
+func (s Setups) Conditions() (where, essential string) {
+	main := s.MainSetup()
 	size := main.Size.Describe(main.Voters)
-	if m.Sharing.compares() {
-		size = join(" and ", size, m.Sharing.NameOwnConnections())
+	if s.Sharing.compares() {
+		size = join(" and ", size, s.Sharing.NameOwnConnections())
 		essential = "with separate connections"
 	}
 	return join(", ", size, main.Settings, main.Shared, prefix("for ", main.Subject)), essential

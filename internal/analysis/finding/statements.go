@@ -87,8 +87,8 @@ func (s *Summary) Qualifiers() (sentences []string) {
 	return sentences
 }
 
-func (m Setups) qualifiers() []string {
-	return nonEmpty(append([]string{m.StateRising()}, m.stateGeneratorLeads()...)...)
+func (s Setups) qualifiers() []string {
+	return nonEmpty(append([]string{s.StateRising()}, s.stateGeneratorLeads()...)...)
 }
 
 func (s *Summary) stateUnrecovered() string {
@@ -117,22 +117,22 @@ func (s *Summary) stateGaps() string {
 }
 
 // Omissions returns a sentence on the results that are missing, or "".
-func (m Setups) Omissions() string {
-	text := m.stateOmissions()
+func (s Setups) Omissions() string {
+	text := s.stateOmissions()
 	if text == "" {
 		return ""
 	}
 	return format.Capitalize(text) + "."
 }
 
-func (m Setups) stateOmissions() string {
+func (s Setups) stateOmissions() string {
 	var clauses []string
-	if m.Planned != (Position{}) {
-		clauses = append(clauses, "there are too few results "+m.Planned.String()+", so the finding describes another setup")
+	if s.Planned != (Position{}) {
+		clauses = append(clauses, "there are too few results "+s.Planned.String()+", so the finding describes another setup")
 	}
-	for store, name := range m.Stores {
+	for store, name := range s.Stores {
 		var all, missing []Place
-		for _, setup := range m.All {
+		for _, setup := range s.All {
 			for _, r := range setup.Results {
 				place := Place{setup.Size.With(Threads, "").String(), setup.Size.With(Nodes, "").String(), setup.Settings, r.Name}
 				all = append(all, place)
@@ -143,19 +143,19 @@ func (m Setups) stateOmissions() string {
 		}
 		if len(missing) > 0 {
 			where := describePlaces([]Axis{{}, {}, {}, OperationAxis}, missing, all)
-			clauses = append(clauses, join(" ", "there is no result for", m.StoreNames.Name(name), where))
+			clauses = append(clauses, join(" ", "there is no result for", s.StoreNames.Name(name), where))
 		}
 	}
 	return join("; ", clauses...)
 }
 
 // stateAbsent returns a clause on the stores that the main setup lacks, which may be the best.
-func (m Setups) stateAbsent() string {
+func (s Setups) stateAbsent() string {
 	var absent []string
-	for store, name := range m.Stores {
+	for store, name := range s.Stores {
 		measured := func(r SetupResult) bool { return r.Estimates[store].N > 0 }
-		if !slices.ContainsFunc(m.MainSetup().Results, measured) {
-			absent = append(absent, m.StoreNames.Name(name))
+		if !slices.ContainsFunc(s.MainSetup().Results, measured) {
+			absent = append(absent, s.StoreNames.Name(name))
 		}
 	}
 	return prefix("there is no result for ", List(absent))

@@ -125,13 +125,13 @@ func (s *Summary) Reverses(other *Summary) bool {
 }
 
 // leaders returns the stores that are ahead, as measured, in any result of the main setup.
-func (m Setups) leaders() (stores []string) {
-	if len(m.All) == 0 {
+func (s Setups) leaders() (stores []string) {
+	if len(s.All) == 0 {
 		return nil
 	}
-	for _, r := range m.MainSetup().Results {
+	for _, r := range s.MainSetup().Results {
 		if r.Case != nil {
-			stores = append(stores, m.Stores[r.Case.Leader])
+			stores = append(stores, s.Stores[r.Case.Leader])
 		}
 	}
 	return stores

@@ -34,12 +34,12 @@ func CheckAccept(names []string) error {
 }
 
 // Unaccepted names the differences between two setups that keep a threshold from being
-// judged, for a load. It omits those in k.Accept.
-func Unaccepted(k difference.Criteria, l *load.Load, setups [2]driver.Setup, guarantees [2]driver.Guarantees) []string {
+// judged, for a load. It omits those in c.Accept.
+func Unaccepted(c difference.Criteria, l *load.Load, setups [2]driver.Setup, guarantees [2]driver.Guarantees) []string {
 	used := comparison.UsageOfLoad(l)
 	a := &comparison.Run{Setup: &setups[0], Guarantees: &guarantees[0], Used: used}
 	b := &comparison.Run{Setup: &setups[1], Guarantees: &guarantees[1], Used: used}
-	return k.Unaccepted(differingAspects([]*comparison.Run{a, b}))
+	return c.Unaccepted(differingAspects([]*comparison.Run{a, b}))
 }
 
 // differingAspects returns the aspects that the runs' workload depends on, and that differ

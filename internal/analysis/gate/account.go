@@ -47,20 +47,20 @@ type runPart struct {
 
 // SelectedOf returns the results of a workload that a threshold names. `current` holds the runs that
 // no newer experiment has superseded.
-func (g *Gate) SelectedOf(l *comparison.Workload, current map[int64]*comparison.Run, unpaired func() *UnpairedResults) (all []judge.Selected) {
-	conditions := conditionsOf(l.Runs)
-	ends := difference.EndsOfExperiments(l.Runs)
+func (g *Gate) SelectedOf(w *comparison.Workload, current map[int64]*comparison.Run, unpaired func() *UnpairedResults) (all []judge.Selected) {
+	conditions := conditionsOf(w.Runs)
+	ends := difference.EndsOfExperiments(w.Runs)
 	paired := slices.ContainsFunc(g.Tests, hasPairedSides)
 	listed := map[judge.Selected]bool{}
-	for _, m := range l.Metrics() {
+	for _, m := range w.Metrics() {
 		tests := moreslices.Filter(g.Tests, func(t difference.ThresholdTest) bool {
-			return !t.Threshold.Implied && t.Threshold.Metric == m.Name && (t.Ref == "" || t.Ref == l.Ref())
+			return !t.Threshold.Implied && t.Threshold.Metric == m.Name && (t.Ref == "" || t.Ref == w.Ref())
 		})
 		if len(tests) == 0 {
 			continue
 		}
 		decided := decidedBy(tests)
-		for part, rows := range resultsOf(l, m) {
+		for part, rows := range resultsOf(w, m) {
 			if !slices.ContainsFunc(tests, func(t difference.ThresholdTest) bool { return t.Threshold.Covers(part) }) {
 				continue
 			}
@@ -70,7 +70,7 @@ func (g *Gate) SelectedOf(l *comparison.Workload, current map[int64]*comparison.
 					continue
 				}
 				s := judge.Selected{
-					Conditions: fmt.Sprint(l.SHA256, conditions[r.Configured()], m.Name, part),
+					Conditions: fmt.Sprint(w.SHA256, conditions[r.Configured()], m.Name, part),
 					Time:       ends[r.Run],
 					Judged:     decided[runPart{r.ID, part}],
 				}
@@ -85,7 +85,7 @@ func (g *Gate) SelectedOf(l *comparison.Workload, current map[int64]*comparison.
 				if !listed[s] {
 					listed[s] = true
 					s.Name = fmt.Sprintf("%s of %s [%s] in experiment %d",
-						cmp.Or(part.Label(), part.Phase), l.Name, r.Label(l.Names, l.Keys), r.Experiment%runchoice.BaselineOffset)
+						cmp.Or(part.Label(), part.Phase), w.Name, r.Label(w.Names, w.Keys), r.Experiment%runchoice.BaselineOffset)
 					all = append(all, s)
 				}
 			}
@@ -95,8 +95,8 @@ func (g *Gate) SelectedOf(l *comparison.Workload, current map[int64]*comparison.
 }
 
 // resultsOf returns the rows that have a value of a metric, by their part.
-func resultsOf(l *comparison.Workload, m comparison.Metric) map[comparison.Part][]*comparison.Row {
-	parts, all := difference.NewCaseIndex(l, []*difference.Side{{RunList: l.Runs}}, nil).CasesOf(m)
+func resultsOf(w *comparison.Workload, m comparison.Metric) map[comparison.Part][]*comparison.Row {
+	parts, all := difference.NewCaseIndex(w, []*difference.Side{{RunList: w.Runs}}, nil).CasesOf(m)
 	found := map[comparison.Part][]*comparison.Row{}
 	for _, part := range parts {
 		for _, side := range difference.SidesIn(all, 0, part, m.Phase) {

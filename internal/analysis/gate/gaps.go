@@ -76,8 +76,8 @@ func onlyCopied(c difference.Compared) bool {
 	if !everyRun(baseline, func(r *comparison.Run) bool { return r.Copied }) {
 		return false
 	}
-	x := c.Of.Index
-	return !slices.ContainsFunc(x.Rows, func(row []int32) bool { return row[0] == x.Places[baseline[0]].Series && row[c.Side] >= 0 })
+	i := c.Of.Index
+	return !slices.ContainsFunc(i.Rows, func(row []int32) bool { return row[0] == i.Places[baseline[0]].Series && row[c.Side] >= 0 })
 }
 
 // unsupported reports whether a cell is empty because its side is another store than the baseline, and

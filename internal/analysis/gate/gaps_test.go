@@ -139,12 +139,12 @@ func TestOnlySidesThatShareBlocksShareTheirBackgroundLoad(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			k := difference.Criteria{Thresholds: comparisontest.Thresholds(t, "throughput<-10%")}
-			sides, err := k.Split(compared.Comparison, []string{"store"}, "etcd")
+			criteria := difference.Criteria{Thresholds: comparisontest.Thresholds(t, "throughput<-10%")}
+			sides, err := criteria.Split(compared.Comparison, []string{"store"}, "etcd")
 			if err != nil {
 				t.Fatal(err)
 			}
-			v := verdict.Judgement{Comparison: compared.Comparison, Differences: sides, Gate: gate.Of(k, sides)}.Verdict()
+			v := verdict.Judgement{Comparison: compared.Comparison, Differences: sides, Gate: gate.Of(criteria, sides)}.Verdict()
 			if v.Status != c.want {
 				t.Errorf("%s %q, want %s", v, v.Obstacles, c.want)
 			}

@@ -115,11 +115,11 @@ func (g *Gate) Err() (err error) {
 // tests have the mean level Significance/m (Bonferroni). It also judges the error rate of
 // every operation that has no threshold on it. A result that is missing, invalid or not
 // comparable never passes.
-func Of(k difference.Criteria, all []*difference.Differences) *Gate {
+func Of(criteria difference.Criteria, all []*difference.Differences) *Gate {
 	for _, d := range all {
 		difference.ShareNoiseInTables(d.Compared())
 	}
-	g := &Gate{RepeatsNeeded: map[int64]int{}, FailOnInconclusive: k.FailOnInconclusive, Tests: k.Tests(all), undecided: map[string]bool{}}
+	g := &Gate{RepeatsNeeded: map[int64]int{}, FailOnInconclusive: criteria.FailOnInconclusive, Tests: criteria.Tests(all), undecided: map[string]bool{}}
 	level := difference.GateLevel(g.Tests)
 	g.Confidence = 1 - level
 	extended := 1.0 // the lowest confidence level of the results that allow for earlier looks
@@ -135,7 +135,7 @@ func Of(k difference.Criteria, all []*difference.Differences) *Gate {
 				extended = min(extended, c.Confidence)
 				g.Confidence = extended
 			}
-			e := evidence(k, t, c, level)
+			e := evidence(criteria, t, c, level)
 			if e.Position == judge.Across && !c.AtCeiling {
 				g.undecided[c.Of.Ref] = true
 			}
@@ -238,8 +238,8 @@ func gaps(t difference.ThresholdTest) (gaps []string, expected []judge.Selected)
 }
 
 // evidence collects what is known about a cell that has the gate's interval.
-func evidence(k difference.Criteria, t difference.ThresholdTest, c difference.Compared, level float64) judge.Evidence {
-	e := judge.Evidence{Position: difference.Locate(t.Threshold, c), Implied: t.Threshold.Implied, Unlike: k.Unaccepted(unlike(c)), AtCeiling: c.AtCeiling}
+func evidence(criteria difference.Criteria, t difference.ThresholdTest, c difference.Compared, level float64) judge.Evidence {
+	e := judge.Evidence{Position: difference.Locate(t.Threshold, c), Implied: t.Threshold.Implied, Unlike: criteria.Unaccepted(unlike(c)), AtCeiling: c.AtCeiling}
 	e.ClearLoss = difference.IsClearLoss(t.Threshold, c)
 	e.Invalid, e.SharedLoad = c.InvalidWarnings()
 	if m := c.Table.Metric; CountsRareEvents(m) {

@@ -56,8 +56,8 @@ func (g *Gate) NewUnpairedResults(workloads []*comparison.Workload) *UnpairedRes
 			}
 		}
 	}
-	for _, l := range workloads {
-		u.addRuns(l)
+	for _, w := range workloads {
+		u.addRuns(w)
 	}
 	return u
 }
@@ -76,16 +76,16 @@ func (u *UnpairedResults) addSides(sides []*difference.Side, baseline string) {
 	}
 }
 
-func (u *UnpairedResults) addRuns(l *comparison.Workload) {
+func (u *UnpairedResults) addRuns(w *comparison.Workload) {
 	type result struct {
 		benchmark
 		configuration *comparison.Run
 		experiment    int64
 		end           time.Time
 	}
-	maps.Copy(u.ends, difference.EndsOfExperiments(l.Runs))
+	maps.Copy(u.ends, difference.EndsOfExperiments(w.Runs))
 	listed := map[result]bool{}
-	for _, r := range l.Rows {
+	for _, r := range w.Rows {
 		side, sided := u.sides[r.ID]
 		for _, b := range []benchmark{benchmarkOf(r.Run, r.Part()), {r.Workload, r.Phase}, {workload: r.Workload}} {
 			id := result{b, r.Configured(), r.Experiment, u.ends[r.Run]}
@@ -141,8 +141,8 @@ func (u *UnpairedResults) extendsSweep(r, judged *comparison.Run, experiment, ba
 	})
 	for _, key := range swept {
 		values := selection.ValuesOf(experiment, key)
-		uncovered := func(b *comparison.Run) bool {
-			return b.Store == r.Store && difference.OlderFirst(u.ends, b, counterpart) == 0 && !slices.Contains(values, b.Value(key))
+		uncovered := func(run *comparison.Run) bool {
+			return run.Store == r.Store && difference.OlderFirst(u.ends, run, counterpart) == 0 && !slices.Contains(values, run.Value(key))
 		}
 		if slices.ContainsFunc(baseline, uncovered) {
 			return false

@@ -184,11 +184,11 @@ func link(eras []*era, keys []string) {
 	slices.SortStableFunc(candidates, func(a, b succession) int {
 		return cmp.Or(a.distance-b.distance, CompareTimes(b.last, a.last))
 	})
-	for _, c := range candidates {
-		d := c.next.first().definition()
-		if c.next.predecessor == nil && !c.old.oldest().leadsTo(d) {
-			c.next.predecessor = c.old
-			c.old.successors = append(c.old.successors, c.next)
+	for _, s := range candidates {
+		d := s.next.first().definition()
+		if s.next.predecessor == nil && !s.old.oldest().leadsTo(d) {
+			s.next.predecessor = s.old
+			s.old.successors = append(s.old.successors, s.next)
 		}
 	}
 }

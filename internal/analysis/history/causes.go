@@ -124,7 +124,7 @@ func (h *Host) Hardware() string { return h.hardware }
 
 // HostOf describes an environment.
 func HostOf(e record.Environment) *Host {
-	w := &Host{kernel: e.Kernel}
+	h := &Host{kernel: e.Kernel}
 	if e.Known() {
 		// The usable memory differs by a few megabytes between kernels, and even between boots.
 		const gibibyte = 1 << 30
@@ -132,12 +132,12 @@ func HostOf(e record.Environment) *Host {
 		if memory > gibibyte {
 			memory = int64(math.Round(float64(memory)/gibibyte)) * gibibyte
 		}
-		w.hardware = format.JoinNames(format.Machine(e.CPU, e.Cores, memory), format.Limits(e.CPULimit, e.MemoryLimitBytes), e.Virtualization)
+		h.hardware = format.JoinNames(format.Machine(e.CPU, e.Cores, memory), format.Limits(e.CPULimit, e.MemoryLimitBytes), e.Virtualization)
 	}
 	if e.OS != "" && e.Kernel != "" {
-		w.kernel += " (" + format.JoinNames(e.OS, e.ClockSource) + ")"
+		h.kernel += " (" + format.JoinNames(e.OS, e.ClockSource) + ")"
 	}
-	return w
+	return h
 }
 
 // HostOfTestbed describes the machines of a run with remote hosts.
@@ -289,7 +289,7 @@ func (s *Series) eventsIn(first, last int) []Event {
 // likeliest cause first.
 func (s *Series) CausesIn(first, last int) (causes []Event) {
 	for _, e := range s.eventsIn(first, last) {
-		if i := slices.IndexFunc(causes, func(c Event) bool { return c.Key == e.Key }); i >= 0 {
+		if i := slices.IndexFunc(causes, func(event Event) bool { return event.Key == e.Key }); i >= 0 {
 			causes[i].To = e.To
 			causes[i] = causes[i].withText(s.Names.Name(s.Store))
 		} else {

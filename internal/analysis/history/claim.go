@@ -78,8 +78,8 @@ func (e Effect) bySide() (parts []Effect) {
 	for _, side := range SidesOf(e.Shifts) {
 		parts = append(parts, effectsOf(moreslices.Filter(e.Shifts, func(s *Shift) bool { return s.Line.Series.Side == side }))...)
 	}
-	if !slices.ContainsFunc(parts, func(p Effect) bool {
-		return !e.Typical.resembles(p.Typical) || 3*len(p.Shifts) < 2*len(setupsOf(e.Shifts))
+	if !slices.ContainsFunc(parts, func(effect Effect) bool {
+		return !e.Typical.resembles(effect.Typical) || 3*len(effect.Shifts) < 2*len(setupsOf(e.Shifts))
 	}) {
 		return []Effect{e}
 	}
@@ -250,7 +250,7 @@ func (h *History) Controls(s *Shift) (moved []*Shift) {
 			moved = append(moved, s.Along(other, s.Line.Metric.Name))
 		}
 	}
-	return slices.DeleteFunc(moved, func(m *Shift) bool { return m == nil || math.IsNaN(m.Effect) })
+	return slices.DeleteFunc(moved, func(shift *Shift) bool { return shift == nil || math.IsNaN(shift.Effect) })
 }
 
 // Along is like [Shift.In], for a metric of the same operation in a series. It returns nil if the series lacks that line.

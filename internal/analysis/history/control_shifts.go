@@ -328,9 +328,9 @@ func (s *Shift) mayBeAmong(outliers []*Shift) bool {
 		return false
 	}
 	times := map[int64]bool{}
-	for _, o := range outliers {
-		if 2*o.size() > s.size() {
-			times[o.Line.Series.Points[o.At].Time.Unix()] = true
+	for _, other := range outliers {
+		if 2*other.size() > s.size() {
+			times[other.Line.Series.Points[other.At].Time.Unix()] = true
 		}
 	}
 	return math.Pow(float64(len(times))/float64(len(s.Line.Values)), float64(results)) > unlikely

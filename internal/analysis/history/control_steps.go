@@ -37,14 +37,14 @@ type interval struct {
 func (c *contrast) intervals() []interval {
 	all := make([]interval, len(c.occasions))
 	for i := 1; i < len(all); i++ {
-		v := &all[i]
+		interval := &all[i]
 		for _, p := range c.pairs {
 			for _, l := range p.lines() {
 				for _, e := range l.eventsBetween(c.occasions[i-1], c.occasions[i]) {
-					v.upgraded = v.upgraded || e.changesStore()
-					v.recorded = v.recorded || e.Kind != EventLabel && e.Kind != EventPlugin
-					v.machine = v.machine || e.Key == MachineKey
-					v.workload = v.workload || e.Key == WorkloadKey || e.Key == SuiteKey || e.Key == HardwareKey
+					interval.upgraded = interval.upgraded || e.changesStore()
+					interval.recorded = interval.recorded || e.Kind != EventLabel && e.Kind != EventPlugin
+					interval.machine = interval.machine || e.Key == MachineKey
+					interval.workload = interval.workload || e.Key == WorkloadKey || e.Key == SuiteKey || e.Key == HardwareKey
 				}
 			}
 		}
@@ -85,8 +85,8 @@ func newStepTest(c *contrast) *stepTest {
 	n := len(c.occasions)
 	t := &stepTest{contrast: c, between: c.intervals(), anyDate: quantile(historyRate / float64(n-1)), knownDate: quantile(historyRate)}
 	plain := 0
-	for _, v := range t.between[1:] {
-		if !v.recorded {
+	for _, i := range t.between[1:] {
+		if !i.recorded {
 			plain++
 		}
 	}
@@ -248,12 +248,12 @@ func (t *stepTest) steps() (found []step) {
 }
 
 func (t *stepTest) greatestStrength(s step) (greatest float64) {
-	v := t.between[s.at]
-	if v.machine || v.workload {
+	i := t.between[s.at]
+	if i.machine || i.workload {
 		return math.Inf(1)
 	}
 	for _, m := range t.means {
-		greatest = max(greatest, t.strength(m, s, v.upgraded))
+		greatest = max(greatest, t.strength(m, s, i.upgraded))
 	}
 	return greatest
 }

@@ -149,13 +149,13 @@ func (t *trend) driftOf(shifts []*Shift, rule driftRule) *Shift {
 	length := float64(r.last - r.first)
 	total := r.slope * length
 	half := 2 * math.Sqrt(max(r.error, 0)/(n-4)*total*total/(t.flat(from, until)-r.error))
-	d := &Shift{
+	shift := &Shift{
 		Line: l, From: shifts[0].From, At: t.points[r.first+1], End: t.points[r.last], Until: shifts[len(shifts)-1].Until,
 		Before: math.Exp(r.start), After: math.Exp(r.start + total), Effect: math.Expm1(total), Low: math.Expm1(total - half), High: math.Expm1(total + half),
 		Rate: math.Expm1(r.slope), Worse: shifts[0].Worse,
 	}
-	d.earliest, d.latest = d.At, d.At
-	return d
+	shift.earliest, shift.latest = shift.At, shift.At
+	return shift
 }
 
 // findDrifts sets the line's drifts. The shifts that they explain stay in place until
@@ -178,8 +178,8 @@ func (l *Line) findDrifts(rule driftRule) {
 			end++
 		}
 		for ; end > i; end-- {
-			if d := t.driftOf(l.Shifts[i:end], rule); d != nil {
-				l.drifts, i = append(l.drifts, d), end-1
+			if s := t.driftOf(l.Shifts[i:end], rule); s != nil {
+				l.drifts, i = append(l.drifts, s), end-1
 				break
 			}
 		}
@@ -190,7 +190,7 @@ func (s *Shift) rose() bool { return s.After > s.Before }
 
 // driftsAt reports whether a drift explains the values around a point.
 func (l *Line) driftsAt(at int) bool {
-	return slices.ContainsFunc(l.drifts, func(d *Shift) bool { return d.From < at && at < d.Until })
+	return slices.ContainsFunc(l.drifts, func(s *Shift) bool { return s.From < at && at < s.Until })
 }
 
 // insertDrifts replaces the shifts that drifts explain.
@@ -202,15 +202,15 @@ func (l *Line) insertDrifts() {
 // driftGroups groups the drifts that overlap in time, and that are all for the worse or all not.
 func (h *History) driftGroups() (groups []*shiftGroup) {
 	for _, l := range h.lines() {
-		for _, d := range l.drifts {
-			from, until := l.Series.Points[d.At].Time, l.Series.Points[d.End].Time
+		for _, s := range l.drifts {
+			from, until := l.Series.Points[s.At].Time, l.Series.Points[s.End].Time
 			i := slices.IndexFunc(groups, func(g *shiftGroup) bool {
-				return g.shifts[0].Worse == d.Worse && g.after.Before(until) && from.Before(g.until)
+				return g.shifts[0].Worse == s.Worse && g.after.Before(until) && from.Before(g.until)
 			})
 			if i < 0 {
 				i, groups = len(groups), append(groups, &shiftGroup{after: from, until: until})
 			}
-			groups[i].shifts = append(groups[i].shifts, d)
+			groups[i].shifts = append(groups[i].shifts, s)
 		}
 	}
 	return groups

@@ -16,8 +16,8 @@ type Jobs struct {
 // JobsOf takes the invocations of all experiments, the oldest first.
 func JobsOf(all []record.Invocation) Jobs {
 	j := Jobs{all: all, position: make(map[int64]int, len(all))}
-	for i, v := range all {
-		j.position[v.Experiment] = i
+	for i, invocation := range all {
+		j.position[invocation.Experiment] = i
 	}
 	return j
 }
@@ -43,21 +43,21 @@ func (j Jobs) Missed(s *Series, counts func(record.Invocation) bool) *record.Inv
 		commands = append(commands, j.all[at].Command)
 	}
 	between := func(after, before int) (others []record.Invocation) {
-		for _, v := range j.all[min(after+1, before):before] {
-			if v.Command != "" && slices.Contains(commands, v.Command) && counts(v) {
-				others = append(others, v)
+		for _, i := range j.all[min(after+1, before):before] {
+			if i.Command != "" && slices.Contains(commands, i.Command) && counts(i) {
+				others = append(others, i)
 			}
 		}
 		return others
 	}
 	newer := between(results[0], len(j.all))
-	for _, v := range slices.Backward(newer) {
+	for _, i := range slices.Backward(newer) {
 		if len(results) <= turnsToConfirm {
-			return &v
+			return &i
 		}
 		for turn := range turnsToConfirm {
-			if countAlike(newer, v) > countAlike(between(results[turn+1], results[turn]), v) {
-				return &v
+			if countAlike(newer, i) > countAlike(between(results[turn+1], results[turn]), i) {
+				return &i
 			}
 		}
 	}
@@ -70,8 +70,8 @@ func SameDefinition(a, b record.Invocation) bool {
 }
 
 func countAlike(all []record.Invocation, model record.Invocation) (n int) {
-	for _, v := range all {
-		if SameDefinition(v, model) {
+	for _, i := range all {
+		if SameDefinition(i, model) {
 			n++
 		}
 	}

@@ -61,9 +61,9 @@ func TestComparisonsHaveTheLevels(t *testing.T) {
 		}
 		_, tables := analyze(results)
 		var got []string
-		for _, o := range comparisonsOf(t, tables[0]) {
-			cell := o.Rows[0].Cells[0]
-			levels := fmt.Sprintf("%s %v %v %v", o.Side, o.Controls, o.OldLevel, o.NewLevel)
+		for _, compared := range comparisonsOf(t, tables[0]) {
+			cell := compared.Rows[0].Cells[0]
+			levels := fmt.Sprintf("%s %v %v %v", compared.Side, compared.Controls, compared.OldLevel, compared.NewLevel)
 			got = append(got, fmt.Sprintf("%s %.0f %.0f %.2f %v", levels, cell.Before, cell.After, cell.Change, cell.Marked))
 		}
 		if !slices.Equal(got, c.want) {

@@ -18,7 +18,7 @@ func (t *Table) addNotes() {
 		if row.Failures != "" {
 			failing = append(failing, id+" ("+row.Failures+")")
 		}
-		otherGuarantees = otherGuarantees || slices.ContainsFunc(row.Changed, func(c Recorded) bool { return IsGuarantee(c.Key) })
+		otherGuarantees = otherGuarantees || slices.ContainsFunc(row.Changed, func(r Recorded) bool { return IsGuarantee(r.Key) })
 		for _, c := range row.Cases {
 			unpaired = unpaired || len(c.Leads) > 0 && !row.Paired
 			unlike = unlike || c.Setup == t.Setup && slices.ContainsFunc(c.Leads, func(l Lead) bool { return l.Incomparable })

@@ -98,14 +98,14 @@ func sharedChanges(before, now []Candidate) []Recorded {
 	if i < 0 || j < 0 {
 		return nil
 	}
-	return slices.DeleteFunc(changesBetween(before[i].Subject, now[j].Subject), func(c Recorded) bool { return c.Store != "" })
+	return slices.DeleteFunc(changesBetween(before[i].Subject, now[j].Subject), func(r Recorded) bool { return r.Store != "" })
 }
 
 // addChanges appends the changes that a list lacks.
 func addChanges(list []Recorded, more ...Recorded) []Recorded {
-	for _, c := range more {
-		if !slices.ContainsFunc(list, func(other Recorded) bool { return other.Text == c.Text }) {
-			list = append(list, c)
+	for _, r := range more {
+		if !slices.ContainsFunc(list, func(other Recorded) bool { return other.Text == r.Text }) {
+			list = append(list, r)
 		}
 	}
 	return list
@@ -122,24 +122,24 @@ func changesBetween(before, now Subject) (changes []Recorded) {
 }
 
 func newChange(of Subject, key, from, to string) Recorded {
-	c := Recorded{Key: key, From: from, To: to}
+	r := Recorded{Key: key, From: from, To: to}
 	store := of.Names.Name(of.Store)
-	c.Text = DescribeEvent(key, store, from, to)
-	c.Label = Event{Key: key, From: from, To: to}.Label(of.Names, of.Store)
+	r.Text = DescribeEvent(key, store, from, to)
+	r.Label = Event{Key: key, From: from, To: to}.Label(of.Names, of.Store)
 	switch KindOf(key) {
 	case EventVersion, EventSetup, EventPlugin:
-		c.Store = of.Store
+		r.Store = of.Store
 	}
 	if key == "plugin" {
-		c.Text = "the plugin of " + store + " was rebuilt"
-	} else if c.Store != "" && key != VersionKey && key != endpointsKey { // their subject is the store
-		c.Text += " for " + store
+		r.Text = "the plugin of " + store + " was rebuilt"
+	} else if r.Store != "" && key != VersionKey && key != endpointsKey { // their subject is the store
+		r.Text += " for " + store
 	}
-	if c.Store != "" && !strings.HasPrefix(of.Side, of.Store) { // a named setup
-		c.Text += " in " + of.Side
-		c.Label = of.Side + ": " + c.Label
+	if r.Store != "" && !strings.HasPrefix(of.Side, of.Store) { // a named setup
+		r.Text += " in " + of.Side
+		r.Label = of.Side + ": " + r.Label
 	}
-	return c
+	return r
 }
 
 // Marker lists what changed in a row, and the versions of the sides that it is the first to have.
@@ -150,8 +150,8 @@ func (r Row) Marker() string {
 			labels = append(labels, s.Names.Versioned(s.Store, s.Version))
 		}
 	}
-	for _, c := range r.Changed {
-		labels = append(labels, c.Label)
+	for _, recorded := range r.Changed {
+		labels = append(labels, recorded.Label)
 	}
 	var distinct []string
 	for _, label := range labels {

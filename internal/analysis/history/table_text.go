@@ -58,8 +58,8 @@ func (t *Table) NewestChange() int {
 func listChanges(changes []Recorded) string {
 	const maximum = 2
 	var texts []string
-	for _, c := range changes[:min(len(changes), maximum)] {
-		texts = append(texts, c.Text)
+	for _, r := range changes[:min(len(changes), maximum)] {
+		texts = append(texts, r.Text)
 	}
 	if len(changes) > maximum {
 		texts = append(texts, "more changed")

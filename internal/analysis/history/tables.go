@@ -10,10 +10,10 @@ import (
 type Tables []*Table
 
 // InvalidRuns returns the [Result.InvalidRuns] of all tables.
-func (a Tables) InvalidRuns() map[int64]string {
+func (t Tables) InvalidRuns() map[int64]string {
 	all := map[int64]string{}
-	for _, t := range a {
-		for _, row := range t.Rows {
+	for _, table := range t {
+		for _, row := range table.Rows {
 			maps.Copy(all, row.InvalidRuns)
 		}
 	}
@@ -21,38 +21,38 @@ func (a Tables) InvalidRuns() map[int64]string {
 }
 
 // Sizings returns the tables that are [Table.OfSizings].
-func (a Tables) Sizings() (own Tables) {
-	for _, t := range a {
-		if t.OfSizings() {
-			own = append(own, t)
+func (t Tables) Sizings() (own Tables) {
+	for _, table := range t {
+		if table.OfSizings() {
+			own = append(own, table)
 		}
 	}
 	return own
 }
 
 // Has reports whether a table has a result of an experiment.
-func (a Tables) Has(experiment int64) bool {
-	return slices.ContainsFunc(a, func(t *Table) bool {
-		return slices.ContainsFunc(t.Rows, func(row Row) bool { return row.Experiment == experiment })
+func (t Tables) Has(experiment int64) bool {
+	return slices.ContainsFunc(t, func(table *Table) bool {
+		return slices.ContainsFunc(table.Rows, func(row Row) bool { return row.Experiment == experiment })
 	})
 }
 
 // Describe gives the tables the changes of a history that has their runs.
-func (a Tables) Describe(h *History) {
-	for _, t := range a {
-		if !t.OfSizings() {
-			t.describe(h)
+func (t Tables) Describe(h *History) {
+	for _, table := range t {
+		if !table.OfSizings() {
+			table.describe(h)
 		}
 	}
 }
 
 // ByFirstChange returns a copy that has the tables in the order of their first changes.
-func (a Tables) ByFirstChange() []*Table {
-	first := func(t *Table) int {
-		if !t.Changed() {
+func (t Tables) ByFirstChange() []*Table {
+	first := func(table *Table) int {
+		if !table.Changed() {
 			return math.MaxInt
 		}
-		return t.List.Entries[0].Number
+		return table.List.Entries[0].Number
 	}
-	return slices.SortedStableFunc(slices.Values(a), func(x, y *Table) int { return first(x) - first(y) })
+	return slices.SortedStableFunc(slices.Values(t), func(x, y *Table) int { return first(x) - first(y) })
 }

@@ -48,8 +48,8 @@ type historyGate struct {
 	absences []string          // why the series of History.Absent are not judged
 }
 
-func newHistoryGate(h *History, k difference.Criteria, m *comparison.Measured) *historyGate {
-	g := &historyGate{History: h, criteria: k, newest: map[int64]*comparison.Run{}}
+func newHistoryGate(h *History, c difference.Criteria, m *comparison.Measured) *historyGate {
+	g := &historyGate{History: h, criteria: c, newest: map[int64]*comparison.Run{}}
 	for _, s := range h.Series {
 		if n := len(s.Points); n >= history.FewestInLevel && s.Points[n-history.FewestInLevel].Time.After(g.settled) {
 			g.settled = s.Points[n-history.FewestInLevel].Time

@@ -228,7 +228,7 @@ func TestHistoryNamesEveryBuildThatMayBeTheCause(t *testing.T) {
 // historyNoises are models of a machine whose performance does not change.
 func historyNoises() map[string]func() func(*rand.Rand, int, int) float64 {
 	type noise = func(rng *rand.Rand, night, series int) float64
-	stateless := func(f noise) func() noise { return func() noise { return f } }
+	stateless := func(n noise) func() noise { return func() noise { return n } }
 	// shared adds noise that all repeats of a night share, and that may carry over to the next night.
 	shared := func(perSeries bool, carried float64) func() noise {
 		return func() noise {

@@ -39,18 +39,18 @@ func (h *History) addLines(series []*history.Series, loads []*comparison.Workloa
 		}
 	}
 	failing := false
-	for _, l := range loads {
+	for _, w := range loads {
 		var at place
-		for i, r := range l.OwnRows {
-			if i == 0 || r.Run != l.OwnRows[i-1].Run {
+		for i, r := range w.OwnRows {
+			if i == 0 || r.Run != w.OwnRows[i-1].Run {
 				at = places[r.Run]
 			}
 			add(at, r.Part(), r)
 			add(at, comparison.Part{Phase: r.Phase}, r)
 			failing = failing || r.Errors > 0
 		}
-		for _, fault := range l.Faults {
-			for _, r := range comparison.FaultRows(l.Runs, fault) {
+		for _, fault := range w.Faults {
+			for _, r := range comparison.FaultRows(w.Runs, fault) {
 				add(places[r.Run], fault.Key(), r)
 			}
 		}
@@ -85,23 +85,23 @@ type lineSubject struct {
 }
 
 // lineOf returns a line without values.
-func (t lineSubject) lineOf(s *history.Series) *history.Line {
+func (s lineSubject) lineOf(series *history.Series) *history.Line {
 	return &history.Line{
-		Series:  s,
-		Subject: t.name(),
-		Part:    history.Part(t.part),
-		Primary: t.primary,
-		Metric:  history.Metric{Name: t.metric.Name, Unit: t.metric.Unit, Better: t.metric.Better, AbsoluteMargin: difference.DefaultErrorRate.Share},
+		Series:  series,
+		Subject: s.name(),
+		Part:    history.Part(s.part),
+		Primary: s.primary,
+		Metric:  history.Metric{Name: s.metric.Name, Unit: s.metric.Unit, Better: s.metric.Better, AbsoluteMargin: difference.DefaultErrorRate.Share},
 	}
 }
 
 // name names the metric and the part, as in "p99 of set".
-func (t lineSubject) name() string {
-	m := metric.Of(t.metric.Name)
+func (s lineSubject) name() string {
+	m := metric.Of(s.metric.Name)
 	if m.Group == metric.Resources || m.Group == metric.Server {
-		return t.metric.Label() + " in phase " + t.part.Name
+		return s.metric.Label() + " in phase " + s.part.Name
 	}
-	return m.Short + " of " + t.part.Name
+	return m.Short + " of " + s.part.Name
 }
 
 // historySubjects returns each metric and part of the workloads. The
@@ -112,18 +112,18 @@ func historySubjects(loads []*comparison.Workload, failing bool) (all []lineSubj
 		part   comparison.Part
 	}
 	seen := map[subject]bool{}
-	for _, l := range slices.Backward(loads) {
-		l = l.WithOwnMetrics() // a chart must show the changes that the history lists
-		of := l.Metrics()
+	for _, w := range slices.Backward(loads) {
+		w = w.WithOwnMetrics() // a chart must show the changes that the history lists
+		of := w.Metrics()
 		if m, _ := comparison.FindMetric(metric.ErrorRate); failing {
 			of = append(of, m)
 		}
-		sized := slices.ContainsFunc(l.Runs, (*comparison.Run).OfSizing) // its steps overload the controls on purpose
+		sized := slices.ContainsFunc(w.Runs, (*comparison.Run).OfSizing) // its steps overload the controls on purpose
 		for _, m := range of {
-			answer := slices.ContainsFunc(l.Answers.Figures, func(f workload.Figure) bool { return comparison.MetricOf(f).Name == m.Name })
-			controlled := !sized && (m.Name == l.Primary().Name || m.Name == string(workload.FigureP99))
-			covers := l.CoversPart(m)
-			for _, part := range m.Parts(l) {
+			answer := slices.ContainsFunc(w.Answers.Figures, func(f workload.Figure) bool { return comparison.MetricOf(f).Name == m.Name })
+			controlled := !sized && (m.Name == w.Primary().Name || m.Name == string(workload.FigureP99))
+			covers := w.CoversPart(m)
+			for _, part := range m.Parts(w) {
 				if id := (subject{m.Name, part.Key()}); !seen[id] {
 					seen[id] = true
 					all = append(all, lineSubject{metric: m, part: part, primary: answer && covers(part), controlled: controlled && covers(part)})

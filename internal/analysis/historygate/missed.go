@@ -31,14 +31,14 @@ func (h *History) missedNights(m *comparison.Measured, roles []history.Role) []s
 		if last.Invocation == nil || roles[i] != history.Current && roles[i] != history.Absent {
 			continue
 		}
-		missed := jobs.Missed(s, func(v record.Invocation) bool {
-			if history.SameDefinition(v, *last.Invocation) && (judged[v.Experiment] || !m.SetupScope.Admits(v.Experiment)) {
+		missed := jobs.Missed(s, func(invocation record.Invocation) bool {
+			if history.SameDefinition(invocation, *last.Invocation) && (judged[invocation.Experiment] || !m.SetupScope.Admits(invocation.Experiment)) {
 				return false
 			}
 			attempted := func(r *comparison.Run) bool { // the gate counts this run itself
-				return r.Experiment == v.Experiment && r.Workload == s.Workload && r.Store == s.Store && seriesAdmits(s, r)
+				return r.Experiment == invocation.Experiment && r.Workload == s.Workload && r.Store == s.Store && seriesAdmits(s, r)
 			}
-			return m.JobScope.Admits(v.Experiment) && !slices.ContainsFunc(withoutResult, attempted)
+			return m.JobScope.Admits(invocation.Experiment) && !slices.ContainsFunc(withoutResult, attempted)
 		})
 		if missed != nil {
 			reasons[i] = fmt.Sprintf("experiment %d, which is newer and has the same command", missed.Experiment)

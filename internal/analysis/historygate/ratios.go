@@ -24,8 +24,8 @@ func (h *History) followRatios(series []*history.Series) {
 		baselines := h.lines[s.Baseline]
 		for _, l := range h.lines[s] {
 			part := comparison.Part(l.Part).Key()
-			j := slices.IndexFunc(baselines, func(b *MeasuredLine) bool {
-				return b.Metric.Name == l.Metric.Name && comparison.Part(b.Part).Key() == part
+			j := slices.IndexFunc(baselines, func(line *MeasuredLine) bool {
+				return line.Metric.Name == l.Metric.Name && comparison.Part(line.Part).Key() == part
 			})
 			if j >= 0 && l.Measure.Unit != metric.Fraction && !gate.CountsRareEvents(l.Measure) {
 				l.divideBy(baselines[j])
@@ -72,9 +72,9 @@ func (l *MeasuredLine) ratioAt(point int, baseline *MeasuredLine, theirs int) fl
 	}
 	var ratios []float64
 	for _, r := range l.rows[point] {
-		for _, b := range baseline.rows[theirs] {
+		for _, row := range baseline.rows[theirs] {
 			own, _ := l.Measure.Of(r)
-			if other, _ := l.Measure.Of(b); b.Repeat == r.Repeat && other > 0 {
+			if other, _ := l.Measure.Of(row); row.Repeat == r.Repeat && other > 0 {
 				ratios = append(ratios, own/other)
 			}
 		}

@@ -43,9 +43,9 @@ func OmitSearches(ctx context.Context, m *comparison.Measured, from comparison.S
 }
 
 // OfMeasured is like [reader.History], for runs that a selection has already chosen.
-func OfMeasured(k difference.Criteria, m comparison.Measured, selected string) (*History, error) {
-	m.Metrics = slices.Concat(m.Metrics, k.Metrics)
-	for _, t := range k.Thresholds {
+func OfMeasured(criteria difference.Criteria, m comparison.Measured, selected string) (*History, error) {
+	m.Metrics = slices.Concat(m.Metrics, criteria.Metrics)
+	for _, t := range criteria.Thresholds {
 		m.Metrics = append(m.Metrics, t.Metric)
 	}
 	m.FindChanges = ChangesIn
@@ -56,22 +56,22 @@ func OfMeasured(k difference.Criteria, m comparison.Measured, selected string) (
 		return nil, err
 	}
 	c.Selection = selected
-	for _, l := range c.Workloads {
-		l.Thresholds = k.Thresholds
-		l.InHistoryGate = k.Nightly || len(k.Thresholds) > 0
+	for _, w := range c.Workloads {
+		w.Thresholds = criteria.Thresholds
+		w.InHistoryGate = criteria.Nightly || len(criteria.Thresholds) > 0
 	}
-	h := withTables(c, k.Margin, m.OverTime)
+	h := withTables(c, criteria.Margin, m.OverTime)
 	if len(c.SelectedRuns) > 0 {
 		h.Notes = append(h.Notes, comparison.CaveatMessages(c.SelectedRuns[0].Servers.Caveats())...)
 	}
 	h.Notes = append(h.Notes, comparison.CaveatMessages(m.CorruptCaveats())...)
-	if len(k.Thresholds) == 0 && !k.Nightly {
+	if len(criteria.Thresholds) == 0 && !criteria.Nightly {
 		h.Notes = append(h.upgradeNotes(h.Series), h.Notes...)
 		return h, nil
 	}
 	// The warnings that void a result are computed for the newest runs alone. One bad night must
 	// not void all later ones, nor be diluted by the earlier ones.
-	g := newHistoryGate(h, k, &m)
+	g := newHistoryGate(h, criteria, &m)
 	ids := g.newestRuns()
 	m.Runs = moreslices.Filter(m.Runs, func(r record.Run) bool { return ids[r.ID] })
 	newest, err := comparison.Aggregate(m)
@@ -98,8 +98,8 @@ func OfComparison(margin float64, c *comparison.Comparison, overTime history.Tab
 // withTables finds the changes of all selected runs, and gives them to the tables. It ignores the results that these know to be invalid.
 func withTables(c *comparison.Comparison, margin float64, overTime history.Tables) *History {
 	var loads []*comparison.Workload
-	for _, l := range c.Workloads {
-		loads = append(loads, l.Selected())
+	for _, w := range c.Workloads {
+		loads = append(loads, w.Selected())
 	}
 	h := &History{History: history.History{Selection: c.Selection, From: c.From, Until: c.Until}, OverTime: overTime, selected: c.SelectedRuns}
 	h.analyze(loads, margin)

@@ -26,7 +26,7 @@ func (h *History) analyze(loads []*comparison.Workload, margin float64) {
 			h.Violated = append(h.Violated, history.Run{Row: r, Run: r.Run})
 		}
 	}
-	gated := slices.ContainsFunc(loads, func(l *comparison.Workload) bool { return l.InHistoryGate })
+	gated := slices.ContainsFunc(loads, func(w *comparison.Workload) bool { return w.InHistoryGate })
 	for len(loads) > 0 { // the versions of a workload are adjacent
 		n := 1
 		for n < len(loads) && loads[n].Name == loads[0].Name {
@@ -73,11 +73,11 @@ func historySetupsOf(loads []*comparison.Workload) (all []*history.SetupRuns) {
 		return occasion{experiment: r.Experiment}
 	}
 	began, known := map[occasion]time.Time{}, map[deployed][]*history.SetupRuns{}
-	for _, l := range loads {
-		ref := l.Ref()
-		for _, r := range l.Runs {
+	for _, w := range loads {
+		ref := w.Ref()
+		for _, r := range w.Runs {
 			id := deployed{
-				occasionOf(r.Run), l, r.Store, r.StoreVersion, r.PluginSHA256, r.PluginVersion,
+				occasionOf(r.Run), w, r.Store, r.StoreVersion, r.PluginSHA256, r.PluginVersion,
 				r.Nodes, r.Threads, r.Generators, r.Machine, r.Filesystem, r.Setup, r.Guarantees,
 			}
 			run, similar := r.InHistory(), known[id]

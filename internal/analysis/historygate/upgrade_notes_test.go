@@ -54,7 +54,7 @@ func measureNights(t *testing.T, nights []meaning, plant func(int, *comparisonte
 	return m
 }
 
-func (r meaning) times(n int) []meaning { return slices.Repeat([]meaning{r}, n) }
+func (m meaning) times(n int) []meaning { return slices.Repeat([]meaning{m}, n) }
 
 var (
 	formerCloud = meaning{hardware: "fsync", fsync: "1.4ms"}
@@ -189,13 +189,13 @@ func TestAGateNeedsTheNewestNightOfItsJob(t *testing.T) {
 		selected := m.Invocations
 		m.Invocations = nil
 		for i, letter := range c.experiments {
-			v := unselected[letter]
-			v.Experiment = int64(100 + i)
+			invocation := unselected[letter]
+			invocation.Experiment = int64(100 + i)
 			if letter == 'a' {
-				v = selected[0]
+				invocation = selected[0]
 				selected = selected[1:]
 			}
-			m.Invocations = append(m.Invocations, v)
+			m.Invocations = append(m.Invocations, invocation)
 		}
 		h := comparisontest.HistoryOf(t, m, difference.Criteria{}, "p99>+20%")
 		if h.Verdict.Status != c.want || (len(h.Absent) > 0) != (c.want == verdict.NotJudged) {

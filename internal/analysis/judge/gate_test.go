@@ -67,9 +67,9 @@ func examples() []example {
 }
 
 func TestRules(t *testing.T) {
-	for _, c := range examples() {
-		if got := Judge(c.evidence); got.Status != c.want {
-			t.Errorf("%+v: got %+v, want the status %d", c.evidence, got, c.want)
+	for _, e := range examples() {
+		if got := Judge(e.evidence); got.Status != e.want {
+			t.Errorf("%+v: got %+v, want the status %d", e.evidence, got, e.want)
 		}
 	}
 }
@@ -77,7 +77,7 @@ func TestRules(t *testing.T) {
 func TestRemovingAnyRuleFailsAnExample(t *testing.T) {
 	for i, r := range rules {
 		others := slices.Delete(slices.Clone(rules), i, i+1)
-		if !slices.ContainsFunc(examples(), func(c example) bool { return judgeBy(others, c.evidence).Status != c.want }) {
+		if !slices.ContainsFunc(examples(), func(e example) bool { return judgeBy(others, e.evidence).Status != e.want }) {
 			t.Errorf("no example needs the rule %q", r.name)
 		}
 	}

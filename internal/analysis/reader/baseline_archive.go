@@ -22,7 +22,7 @@ import (
 
 // AgainstArchive applies an expression to two archives, and compares the runs selected in `from`
 // with the runs selected in `baseline`. It also compares the metrics named in the criteria.
-func AgainstArchive(ctx context.Context, k difference.Criteria, baseline, from comparison.Archived,
+func AgainstArchive(ctx context.Context, criteria difference.Criteria, baseline, from comparison.Archived,
 	e *selection.Expression,
 ) ([]*difference.Differences, *comparison.Comparison, error) {
 	var both [2]comparison.Measured
@@ -31,7 +31,7 @@ func AgainstArchive(ctx context.Context, k difference.Criteria, baseline, from c
 		ids, lacking, err := Find(ctx, archive, cmp.Or(archive.Selection, e))
 		if err == nil {
 			both[i].Latency = true
-			err = read(ctx, &both[i], archive.Source, k.Needs(), ids) // unwrap: Archived does not implement lenientSource
+			err = read(ctx, &both[i], archive.Source, criteria.Needs(), ids) // unwrap: Archived does not implement lenientSource
 		}
 		for n := range both[i].Corrupt {
 			both[i].Corrupt[n].Archive = archive.Name
@@ -61,7 +61,7 @@ func AgainstArchive(ctx context.Context, k difference.Criteria, baseline, from c
 		return nil, nil, err
 	}
 	of.Latency, of.Lost = true, slices.Contains(e.Keys(), selection.Lost)
-	of.Gated = k.Needs().Gated
+	of.Gated = criteria.Needs().Gated
 	of.Requested.Pooled = of.Gated
 	if e.OfOperations() {
 		keep := []func(*comparison.Row) bool{rowsOf(cmp.Or(baseline.Selection, e)), rowsOf(cmp.Or(from.Selection, e))}
@@ -132,9 +132,9 @@ func forGateAgainst(c *comparison.Comparison) *comparison.Comparison {
 		}
 		return difference.ArchiveSideOf(run)
 	})
-	for _, l := range slices.Concat(c.Workloads, c.Unreconciled) {
-		l.Source = nil // a summary cannot name the experiments of two archives
-		for _, r := range l.Runs {
+	for _, w := range slices.Concat(c.Workloads, c.Unreconciled) {
+		w.Source = nil // a summary cannot name the experiments of two archives
+		for _, r := range w.Runs {
 			r.Copied = copied[r.ID]
 			r.InBaseline = originals[r.ID] != 0
 		}
@@ -146,8 +146,8 @@ func forGateAgainst(c *comparison.Comparison) *comparison.Comparison {
 // expected to differ between the archives.
 func builds(c *comparison.Comparison) []string {
 	var both [2][]*comparison.Run
-	for _, l := range c.Workloads {
-		for _, r := range l.Runs {
+	for _, w := range c.Workloads {
+		for _, r := range w.Runs {
 			both[difference.ArchiveSideOf(r.ID)] = append(both[difference.ArchiveSideOf(r.ID)], r)
 		}
 	}

@@ -20,20 +20,20 @@ type Completions struct {
 }
 
 // Given returns the keys of parameters, options, variables and labels.
-func (k Completions) Given() []string {
-	if k.From == nil {
+func (c Completions) Given() []string {
+	if c.From == nil {
 		return nil
 	}
-	keys, _ := k.From.GivenKeys(k.Context)
+	keys, _ := c.From.GivenKeys(c.Context)
 	return keys
 }
 
 // Values returns the distinct values of a key, sorted.
-func (k Completions) Values(key string) []string {
-	if k.From == nil {
+func (c Completions) Values(key string) []string {
+	if c.From == nil {
 		return nil
 	}
 	seen := map[string]bool{}
-	_ = k.From.Values(k.Context, []string{key}, func(_ int64, values []string) { seen[values[0]] = true })
+	_ = c.From.Values(c.Context, []string{key}, func(_ int64, values []string) { seen[values[0]] = true })
 	return slices.Sorted(maps.Keys(seen))
 }

@@ -71,35 +71,35 @@ var tail = func() []float64 {
 	return all
 }()
 
-// Details reads the requested per-run data of the compared runs into l.Details.
-func Details(ctx context.Context, l *comparison.Workload, from sizing.Detailed, of Wanted) error {
+// Details reads the requested per-run data of the compared runs into w.Details.
+func Details(ctx context.Context, w *comparison.Workload, from sizing.Detailed, of Wanted) error {
 	var err error
 	if of.Quantiles {
-		if l.Details.Quantiles, err = quantiles(ctx, l, from); err != nil {
+		if w.Details.Quantiles, err = quantiles(ctx, w, from); err != nil {
 			return err
 		}
-		if err := alignWatchQuantiles(ctx, l, from); err != nil {
+		if err := alignWatchQuantiles(ctx, w, from); err != nil {
 			return err
 		}
 	}
 	if of.Threads {
-		if l.Details.Threads, err = threads(ctx, l, from); err != nil {
+		if w.Details.Threads, err = threads(ctx, w, from); err != nil {
 			return err
 		}
 	}
 	if of.PerSecond {
-		l.Details.PerSecond, err = perSecond(ctx, l, from)
+		w.Details.PerSecond, err = perSecond(ctx, w, from)
 		if err != nil {
 			return err
 		}
 	}
 	switch {
 	case of.Faults:
-		l.Details.FaultCourses, err = faultCourses(ctx, l, from)
+		w.Details.FaultCourses, err = faultCourses(ctx, w, from)
 	case of.Seconds:
-		l.Details.Courses, err = seconds(ctx, l, from)
+		w.Details.Courses, err = seconds(ctx, w, from)
 	case of.Moments:
-		l.Details.Courses, err = timelines(ctx, l, from)
+		w.Details.Courses, err = timelines(ctx, w, from)
 	}
 	return err
 }
@@ -111,19 +111,19 @@ type part struct {
 }
 
 // rowsBy indexes the compared rows.
-func rowsBy(l *comparison.Workload) map[part]*comparison.Row {
-	rows := make(map[part]*comparison.Row, len(l.Rows))
-	for _, r := range l.Rows {
+func rowsBy(w *comparison.Workload) map[part]*comparison.Row {
+	rows := make(map[part]*comparison.Row, len(w.Rows))
+	for _, r := range w.Rows {
 		rows[part{r.RunID, r.Part()}] = r
 	}
 	return rows
 }
 
-func quantiles(ctx context.Context, l *comparison.Workload, from sizing.Detailed) (map[*comparison.Row][]int64, error) {
-	rows := rowsBy(l)
+func quantiles(ctx context.Context, w *comparison.Workload, from sizing.Detailed) (map[*comparison.Row][]int64, error) {
+	rows := rowsBy(w)
 	read := map[*comparison.Row][]int64{}
 	quantiles := from.Quantiles
-	if split, ok := from.(groupQuantileSource); ok && l.Grouped() {
+	if split, ok := from.(groupQuantileSource); ok && w.Grouped() {
 		quantiles = split.GroupQuantiles
 	}
 	err := quantiles(ctx, Percentiles, func(s record.Summary, at []int64) error {
@@ -131,17 +131,17 @@ func quantiles(ctx context.Context, l *comparison.Workload, from sizing.Detailed
 			read[row] = slices.Clone(at)
 		}
 		return nil
-	}, l.RunIDs()...)
+	}, w.RunIDs()...)
 	return read, err
 }
 
-func threads(ctx context.Context, l *comparison.Workload, from sizing.Detailed) (map[*comparison.Row][]comparison.ThreadTotal, error) {
-	phases, err := phasesBy(ctx, l, from)
+func threads(ctx context.Context, w *comparison.Workload, from sizing.Detailed) (map[*comparison.Row][]comparison.ThreadTotal, error) {
+	phases, err := phasesBy(ctx, w, from)
 	if err != nil {
 		return nil, err
 	}
-	rows, read := rowsBy(l), map[*comparison.Row][]comparison.ThreadTotal{}
-	for _, run := range l.Runs {
+	rows, read := rowsBy(w), map[*comparison.Row][]comparison.ThreadTotal{}
+	for _, run := range w.Runs {
 		hasRow := func(_ record.Phase, p comparison.Part) bool { return rows[part{run.ID, p}] != nil }
 		g := grid{columns: run.Threads, phases: phases[run.ID], grouped: run.HasGroups, wanted: hasRow}
 		parts, err := g.scan(ctx, from, run.ID)
@@ -166,8 +166,8 @@ func threads(ctx context.Context, l *comparison.Workload, from sizing.Detailed) 
 	return read, nil
 }
 
-func phasesBy(ctx context.Context, l *comparison.Workload, from sizing.Detailed) (map[int64][]record.Phase, error) {
-	all, err := from.Phases(ctx, l.RunIDs()...)
+func phasesBy(ctx context.Context, w *comparison.Workload, from sizing.Detailed) (map[int64][]record.Phase, error) {
+	all, err := from.Phases(ctx, w.RunIDs()...)
 	if err != nil {
 		return nil, err
 	}

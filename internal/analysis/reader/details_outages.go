@@ -20,14 +20,14 @@ import (
 
 // faultCourses returns the course of each series in each phase with a fault. It returns nil unless
 // all of them have samples, so that a chart treats all stores alike.
-func faultCourses(ctx context.Context, l *comparison.Workload, from sizing.Detailed) (map[*comparison.Series][]metric.FaultCourse, error) {
-	phases, err := phasesBy(ctx, l, from)
+func faultCourses(ctx context.Context, w *comparison.Workload, from sizing.Detailed) (map[*comparison.Series][]metric.FaultCourse, error) {
+	phases, err := phasesBy(ctx, w, from)
 	if err != nil {
 		return nil, err
 	}
 	courses := map[*comparison.Series][]metric.FaultCourse{}
-	for _, s := range l.Series {
-		for _, name := range l.Phases {
+	for _, s := range w.Series {
+		for _, name := range w.Phases {
 			run, faults := medianOutage(comparison.RunsOf(s.Rows), name)
 			if run == nil {
 				continue

@@ -13,14 +13,14 @@ import (
 )
 
 // perSecond counts the operations in each second of the phases that have a slowest second.
-func perSecond(ctx context.Context, l *comparison.Workload, from sizing.Detailed) (map[int64]map[string][]metric.Second, error) {
-	phases, err := phasesBy(ctx, l, from)
+func perSecond(ctx context.Context, w *comparison.Workload, from sizing.Detailed) (map[int64]map[string][]metric.Second, error) {
+	phases, err := phasesBy(ctx, w, from)
 	if err != nil {
 		return nil, err
 	}
 	read := map[int64]map[string][]metric.Second{}
-	for _, run := range l.Runs {
-		counters := countersOf(l, run, phases[run.ID])
+	for _, run := range w.Runs {
+		counters := countersOf(w, run, phases[run.ID])
 		if len(counters) == 0 {
 			continue
 		}
@@ -43,11 +43,11 @@ func perSecond(ctx context.Context, l *comparison.Workload, from sizing.Detailed
 }
 
 // countersOf returns a counter for each phase of a run that can have a slowest second, by its index.
-func countersOf(l *comparison.Workload, run *comparison.Run, phases []record.Phase) map[int]*metric.SecondCounter {
-	if l.Definition == nil || run.Origin != nil || run.Setup.Paired || run.State != record.Complete {
+func countersOf(w *comparison.Workload, run *comparison.Run, phases []record.Phase) map[int]*metric.SecondCounter {
+	if w.Definition == nil || run.Origin != nil || run.Setup.Paired || run.State != record.Complete {
 		return nil
 	}
-	planned, err := comparison.PhasesOfRuns(l.Definition, []*comparison.Run{run})
+	planned, err := comparison.PhasesOfRuns(w.Definition, []*comparison.Run{run})
 	if err != nil { // it is unknown how the phases end
 		return nil
 	}

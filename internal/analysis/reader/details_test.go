@@ -54,12 +54,12 @@ func detailed() (*comparisontest.Detailed, []comparisontest.Record) {
 	return &d, records
 }
 
-func detail(t *testing.T, d *comparisontest.Detailed, l *conclusion.Workload, of reader.Wanted) comparison.Details {
+func detail(t *testing.T, d *comparisontest.Detailed, w *conclusion.Workload, of reader.Wanted) comparison.Details {
 	t.Helper()
-	if err := reader.Details(t.Context(), l.Workload, d, of); err != nil {
+	if err := reader.Details(t.Context(), w.Workload, d, of); err != nil {
 		t.Fatal(err)
 	}
-	return l.Details
+	return w.Details
 }
 
 // shape returns the counts in a timeline's non-empty columns.
@@ -81,8 +81,8 @@ func shape(c *comparison.Course) map[string]int64 {
 
 func TestTimelineCoversOneRun(t *testing.T) {
 	d, records := detailed()
-	l := comparisontest.Workload(t, slices.DeleteFunc(records, func(r comparisontest.Record) bool { return r.Run != 2 || r.Op != "set" }))
-	c := detail(t, d, l, reader.Wanted{Seconds: true}).Courses[l.Series[0]]
+	w := comparisontest.Workload(t, slices.DeleteFunc(records, func(r comparisontest.Record) bool { return r.Run != 2 || r.Op != "set" }))
+	c := detail(t, d, w, reader.Wanted{Seconds: true}).Courses[w.Series[0]]
 	want := map[string]int64{"warm-up set 0s": 4, "warm-up set 1s": 4, "mix set 2s": 1, "failed mix set 2s": 1, "mix set 3s": 1, "failed mix set 3s": 1}
 	if diff := cmp.Diff(want, shape(c)); diff != "" {
 		t.Error(diff)
@@ -110,8 +110,8 @@ func TestTimelineColumnWidth(t *testing.T) {
 		"more than columns": {10 * time.Minute, 1e5, 3 * time.Second},
 	} {
 		d := &comparisontest.Detailed{InPhases: []record.Phase{{RunID: 1, Name: "mix", Begun: true, Ended: c.length}}}
-		l := comparisontest.Workload(t, []comparisontest.Record{{Run: 1, Store: "etcd", Nodes: 1, Threads: 1, Phase: "mix", Op: "set", Ops: 100, Throughput: c.throughput}})
-		if got := detail(t, d, l, reader.Wanted{Seconds: true}).Courses[l.Series[0]].Width; got != c.want {
+		w := comparisontest.Workload(t, []comparisontest.Record{{Run: 1, Store: "etcd", Nodes: 1, Threads: 1, Phase: "mix", Op: "set", Ops: 100, Throughput: c.throughput}})
+		if got := detail(t, d, w, reader.Wanted{Seconds: true}).Courses[w.Series[0]].Width; got != c.want {
 			t.Errorf("%s: %v, want %v", name, got, c.want)
 		}
 	}
@@ -119,8 +119,8 @@ func TestTimelineColumnWidth(t *testing.T) {
 
 func TestHeatmapCoversMeasuredPhasesOfAllRuns(t *testing.T) {
 	d, records := detailed()
-	l := comparisontest.Workload(t, records)
-	c := detail(t, d, l, reader.Wanted{Moments: true}).Courses[l.Series[0]]
+	w := comparisontest.Workload(t, records)
+	c := detail(t, d, w, reader.Wanted{Moments: true}).Courses[w.Series[0]]
 	// The warm-ups take 1 s and 2 s, and only the second run has failures.
 	want := map[string]int64{}
 	for _, at := range []string{"mix set 0s", "mix get 500ms", "mix set 1s", "mix get 1.5s"} {
@@ -136,8 +136,8 @@ func TestHeatmapCoversMeasuredPhasesOfAllRuns(t *testing.T) {
 
 func TestHeatmapOfOneRunHasTheClockOfItsTimeline(t *testing.T) {
 	d, records := detailed()
-	l := comparisontest.Workload(t, records[:2])
-	c := detail(t, d, l, reader.Wanted{Moments: true}).Courses[l.Series[0]]
+	w := comparisontest.Workload(t, records[:2])
+	c := detail(t, d, w, reader.Wanted{Moments: true}).Courses[w.Series[0]]
 	want := map[string]int64{"mix set 1s": 2, "mix get 1.5s": 2, "mix set 2s": 2, "mix get 2.5s": 2}
 	if diff := cmp.Diff(want, shape(c)); diff != "" || c.Phase("mix").Started != time.Second {
 		t.Errorf("the phase starts at %v: %s", c.Phase("mix").Started, diff)
@@ -149,8 +149,8 @@ func TestTimelineLocatesAnOutageThatFollowsAWrite(t *testing.T) {
 	impact := &record.Recovery{Outage: time.Second, FirstAck: new(time.Microsecond)}
 	records[0].Faults = []record.Fault{{Phase: "mix", Action: "pause", Injected: time.Second, Recovery: impact}}
 	d.InPhases[1].Ended = 2600 * time.Millisecond
-	l := comparisontest.Workload(t, records[:1])
-	outages := detail(t, d, l, reader.Wanted{Seconds: true}).Courses[l.Series[0]].Outages
+	w := comparisontest.Workload(t, records[:1])
+	outages := detail(t, d, w, reader.Wanted{Seconds: true}).Courses[w.Series[0]].Outages
 	want := metric.Stretch{From: time.Second + 2*time.Microsecond, To: 2*time.Second + time.Microsecond}
 	if len(outages) != 1 || outages[0].Stretch != want {
 		t.Errorf("got %v, want %v", outages, want)
@@ -159,9 +159,9 @@ func TestTimelineLocatesAnOutageThatFollowsAWrite(t *testing.T) {
 
 func TestThreadsAreCounted(t *testing.T) {
 	d, records := detailed()
-	l := comparisontest.Workload(t, records)
-	threads := detail(t, d, l, reader.Wanted{Threads: true}).Threads
-	for _, r := range l.Rows {
+	w := comparisontest.Workload(t, records)
+	threads := detail(t, d, w, reader.Wanted{Threads: true}).Threads
+	for _, r := range w.Rows {
 		want := []comparison.ThreadTotal{{Ops: 2}, {Ops: 2}} // too few samples for a p99
 		if r.RunID == 2 {
 			want[1].Ops = 0
@@ -174,8 +174,8 @@ func TestThreadsAreCounted(t *testing.T) {
 
 func TestReadsOnlyRequestedDetails(t *testing.T) {
 	d, records := detailed()
-	l := comparisontest.Workload(t, records)
-	details := detail(t, d, l, reader.Wanted{Quantiles: true})
+	w := comparisontest.Workload(t, records)
+	details := detail(t, d, w, reader.Wanted{Quantiles: true})
 	if details.Courses != nil || details.Threads != nil || len(details.Quantiles) != 4 {
 		t.Errorf("%+v", details)
 	}

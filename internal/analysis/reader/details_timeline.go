@@ -21,21 +21,21 @@ const (
 
 // seconds returns the timeline of the first compared run. For warm-up phases, the timeline
 // includes only the operations that are compared.
-func seconds(ctx context.Context, l *comparison.Workload, from sizing.Detailed) (map[*comparison.Series]*comparison.Course, error) {
-	run := l.Runs[0]
-	series := l.Series[l.Rows[0].GroupIndex]
+func seconds(ctx context.Context, w *comparison.Workload, from sizing.Detailed) (map[*comparison.Series]*comparison.Course, error) {
+	run := w.Runs[0]
+	series := w.Series[w.Rows[0].GroupIndex]
 	phases, err := from.Phases(ctx, run.ID)
 	if err != nil {
 		return nil, err
 	}
 	c := &comparison.Course{Phases: phases}
 	_, end := extent(phases, func(record.Phase) bool { return true })
-	c.Width = widthOf(l, run, end)
+	c.Width = widthOf(w, run, end)
 	c.Columns = int(end/c.Width) + 1
-	rows := rowsBy(l)
+	rows := rowsBy(w)
 	g := grid{width: c.Width, columns: c.Columns, phases: phases, grouped: run.HasGroups, wanted: func(p record.Phase, of comparison.Part) bool {
 		compared := func(other comparison.Part) bool { return other.Label() == of.Label() }
-		return p.Warmup && slices.ContainsFunc(l.Parts, compared) || rows[part{run.ID, of}] != nil
+		return p.Warmup && slices.ContainsFunc(w.Parts, compared) || rows[part{run.ID, of}] != nil
 	}}
 	c.Parts, err = g.scan(ctx, from, run.ID)
 	if err != nil {
@@ -73,14 +73,14 @@ var widths = []time.Duration{
 // widthOf returns the column width of a run's timeline: whole seconds, or less for a short
 // run. A column should hold enough operations to estimate a p99. If that would leave too
 // few columns, a column only has to hold enough operations to estimate a rate.
-func widthOf(l *comparison.Workload, run *comparison.Run, end time.Duration) time.Duration {
+func widthOf(w *comparison.Workload, run *comparison.Run, end time.Duration) time.Duration {
 	const maximum, forP99, forRate = 50, 150, 10
 	minimum, enough := end/maximum, end/15
 	if len(run.Faults) > 0 { // a wide column would average a short outage away
 		minimum /= 2
 		enough = minimum
 	}
-	for _, r := range l.Rows {
+	for _, r := range w.Rows {
 		if r.RunID == run.ID && r.Throughput > 0 {
 			each := time.Duration(float64(time.Second) / r.Throughput)
 			minimum = max(minimum, forRate*each, min(forP99*each, enough))
@@ -97,26 +97,26 @@ func widthOf(l *comparison.Workload, run *comparison.Run, end time.Duration) tim
 // timelines returns the timelines of all series over a common time range that covers their
 // measured phases. Time counts from each run's first measured phase, because warm-ups vary in length. A single run
 // keeps its own clock, as in its timeline and its tables.
-func timelines(ctx context.Context, l *comparison.Workload, from sizing.Detailed) (map[*comparison.Series]*comparison.Course, error) {
-	phases, err := phasesBy(ctx, l, from)
+func timelines(ctx context.Context, w *comparison.Workload, from sizing.Detailed) (map[*comparison.Series]*comparison.Course, error) {
+	phases, err := phasesBy(ctx, w, from)
 	if err != nil {
 		return nil, err
 	}
 	begins := map[*comparison.Run]time.Duration{}
 	longest := time.Duration(0)
-	for _, run := range l.Runs {
-		begin, end := extent(phases[run.ID], func(p record.Phase) bool { return slices.Contains(l.Phases, p.Name) })
+	for _, run := range w.Runs {
+		begin, end := extent(phases[run.ID], func(p record.Phase) bool { return slices.Contains(w.Phases, p.Name) })
 		begins[run] = begin
 		longest = max(longest, end-begin)
 	}
-	columns := min(max(maxMoments/int(math.Ceil(math.Sqrt(float64(len(l.Series))))), maxMoments/4), timelineColumns(l))
-	rows := rowsBy(l)
+	columns := min(max(maxMoments/int(math.Ceil(math.Sqrt(float64(len(w.Series))))), maxMoments/4), timelineColumns(w))
+	rows := rowsBy(w)
 	timelines := map[*comparison.Series]*comparison.Course{}
-	for _, s := range l.Series {
+	for _, s := range w.Series {
 		c := &comparison.Course{Width: longest/time.Duration(columns) + 1, Columns: columns}
 		for _, run := range comparison.RunsOf(s.Rows) {
 			begin := begins[run]
-			if len(l.Runs) == 1 {
+			if len(w.Runs) == 1 {
 				c.Begin = begin
 			}
 			if c.Phases == nil {
@@ -132,7 +132,7 @@ func timelines(ctx context.Context, l *comparison.Workload, from sizing.Detailed
 				columns:    c.Columns,
 				phases:     phases[run.ID],
 				grouped:    run.HasGroups,
-				watchStart: l.WatchStart,
+				watchStart: w.WatchStart,
 				wanted:     hasRow,
 			}
 			parts, err := g.scan(ctx, from, run.ID)
@@ -148,10 +148,10 @@ func timelines(ctx context.Context, l *comparison.Workload, from sizing.Detailed
 
 // timelineColumns returns the number of columns that the operations of the busiest series can
 // fill.
-func timelineColumns(l *comparison.Workload) int {
+func timelineColumns(w *comparison.Workload) int {
 	const each, fewest = 6, 24
 	maximum := int64(0)
-	for _, s := range l.Series {
+	for _, s := range w.Series {
 		ops := int64(0)
 		for _, r := range s.Rows {
 			ops += r.Ops

@@ -13,7 +13,7 @@ import (
 
 // History reads the selected runs and returns their history, with a verdict if the criteria have
 // thresholds. It also returns the selection terms that no run matches.
-func History(ctx context.Context, k difference.Criteria, from comparison.Source, e *selection.Expression) (*historygate.History, []selection.Missing, error) {
+func History(ctx context.Context, c difference.Criteria, from comparison.Source, e *selection.Expression) (*historygate.History, []selection.Missing, error) {
 	ids, missing, err := Find(ctx, from, e)
 	if err != nil {
 		return nil, nil, err
@@ -22,8 +22,8 @@ func History(ctx context.Context, k difference.Criteria, from comparison.Source,
 	if e.OfOperations() {
 		m.Keep = rowsOf(e)
 	}
-	needs := k.Needs()
-	needs.Gated = needs.Gated || k.Nightly
+	needs := c.Needs()
+	needs.Gated = needs.Gated || c.Nightly
 	if err := read(ctx, &m, from, needs, ids); err != nil {
 		return nil, nil, err
 	}
@@ -34,7 +34,7 @@ func History(ctx context.Context, k difference.Criteria, from comparison.Source,
 		m.OverTime = source.OverTime()
 	}
 	omitted := 0
-	if k.Nightly || len(k.Thresholds) > 0 {
+	if c.Nightly || len(c.Thresholds) > 0 {
 		if omitted, err = historygate.OmitSearches(ctx, &m, from, e); err != nil {
 			return nil, nil, err
 		}
@@ -42,7 +42,7 @@ func History(ctx context.Context, k difference.Criteria, from comparison.Source,
 			return nil, nil, err
 		}
 	}
-	h, err := historygate.OfMeasured(k, m, e.String())
+	h, err := historygate.OfMeasured(c, m, e.String())
 	if err == nil && omitted > 0 {
 		h.Notes = append(h.Notes, "omitted: "+format.Count(omitted, "run")+" of bisections, capacity searches and sizing experiments, "+
 			"which are gated only if they are selected")

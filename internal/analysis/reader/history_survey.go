@@ -19,13 +19,13 @@ type HistorySource interface {
 // surveyWith surveys the workloads with the histories of a source, if it has them. `e` filters the operations, or is nil.
 func surveyWith(ctx context.Context, c *comparison.Comparison, from comparison.Source, e *selection.Expression) (err error) {
 	source, hasHistories := from.(HistorySource)
-	for _, l := range c.Workloads {
-		if l.Experiments == nil || !hasHistories || l.Experiments.Input.Requested.Pooled {
+	for _, w := range c.Workloads {
+		if w.Experiments == nil || !hasHistories || w.Experiments.Input.Requested.Pooled {
 			continue
 		}
-		l.Experiments.History = func() comparison.LevelChanges {
+		w.Experiments.History = func() comparison.LevelChanges {
 			var ids []int64
-			for _, r := range l.SelectedRuns {
+			for _, r := range w.SelectedRuns {
 				ids = append(ids, r.ID)
 			}
 			slices.Sort(ids)
@@ -33,9 +33,9 @@ func surveyWith(ctx context.Context, c *comparison.Comparison, from comparison.S
 			h, err = source.History(ctx, ids, e)
 			return cmp.Or(h, &historygate.History{}).LevelChanges()
 		}
-		l.Experiments.Survey()
+		w.Experiments.Survey()
 		if err != nil {
-			return fmt.Errorf("find the changes of %s: %w", l.Ref(), err)
+			return fmt.Errorf("find the changes of %s: %w", w.Ref(), err)
 		}
 	}
 	return nil

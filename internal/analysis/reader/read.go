@@ -69,8 +69,8 @@ func Runs(ctx context.Context, from comparison.Source, ids []int64, e *selection
 		return nil, err
 	}
 	c.Selection = e.String()
-	for _, l := range c.Workloads {
-		l.NoScaling = needs.NoScaling
+	for _, w := range c.Workloads {
+		w.NoScaling = needs.NoScaling
 	}
 	return c, surveyWith(ctx, c, from, e)
 }
@@ -288,9 +288,9 @@ func compare(m *comparison.Measured, needs difference.Needs) (*comparison.Compar
 	if err != nil || !needs.Params {
 		return c, err
 	}
-	for _, l := range c.Workloads {
-		if d := m.Definitions[l.SHA256]; d != nil {
-			l.Params = paramsOf(d)
+	for _, w := range c.Workloads {
+		if d := m.Definitions[w.SHA256]; d != nil {
+			w.Params = paramsOf(d)
 		}
 	}
 	return c, nil

@@ -13,7 +13,7 @@ import (
 
 // Versus compares the runs of two selections. It also compares the metrics named in the
 // criteria.
-func Versus(ctx context.Context, k difference.Criteria, from comparison.Source,
+func Versus(ctx context.Context, criteria difference.Criteria, from comparison.Source,
 	a, b *selection.Expression,
 ) ([]*difference.Differences, *comparison.Comparison, error) {
 	ids, missing, err := findSides(ctx, from, a, b)
@@ -39,7 +39,7 @@ func Versus(ctx context.Context, k difference.Criteria, from comparison.Source,
 	asked := slices.Concat(a.Keys(), b.Keys())
 	asked = slices.DeleteFunc(asked, func(key string) bool { return key == comparison.StoredPhaseKey })
 	of := comparison.Measured{Latency: true, Lost: slices.Contains(asked, selection.Lost), Alike: difference.SideNeedsBy(asked...).Alike}
-	of.Gated = k.Needs().Gated
+	of.Gated = criteria.Needs().Gated
 	of.Requested.Pooled = of.Gated
 	of.TwoSelections = true
 	of.Requested.Add(a)
@@ -48,7 +48,7 @@ func Versus(ctx context.Context, k difference.Criteria, from comparison.Source,
 	if a.OfOperations() || b.OfOperations() {
 		of.Keep = func(r *comparison.Row) bool { return keep[side(r.RunID)](r) }
 	}
-	if err := read(ctx, &of, from, k.Needs(), both); err != nil {
+	if err := read(ctx, &of, from, criteria.Needs(), both); err != nil {
 		return nil, nil, err
 	}
 	if err := keepStoredValues(ctx, &of, from, asked); err != nil {

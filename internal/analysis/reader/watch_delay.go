@@ -44,28 +44,28 @@ func readWatchDelays(ctx context.Context, m *comparison.Measured, from compariso
 
 // alignWatchQuantiles replaces the distributions of the watch delays that are compared by their service
 // time. Only samples have the distribution of that.
-func alignWatchQuantiles(ctx context.Context, l *comparison.Workload, from sizing.Detailed) error {
-	for _, row := range l.Rows {
-		if !comparison.IsWatchDelivery(row.Op) || row.WatchStart != comparison.FromIntendedStart || l.WatchStart == row.WatchStart {
+func alignWatchQuantiles(ctx context.Context, w *comparison.Workload, from sizing.Detailed) error {
+	for _, row := range w.Rows {
+		if !comparison.IsWatchDelivery(row.Op) || row.WatchStart != comparison.FromIntendedStart || w.WatchStart == row.WatchStart {
 			continue
 		}
-		if l.Details.Quantiles[row] == nil {
+		if w.Details.Quantiles[row] == nil {
 			continue
 		}
-		delete(l.Details.Quantiles, row)
+		delete(w.Details.Quantiles, row)
 		phases, err := from.Phases(ctx, row.RunID)
 		if err != nil {
 			return err
 		}
 		isRow := func(_ record.Phase, p comparison.Part) bool { return p == row.Part() }
-		g := grid{width: 1, columns: 1, phases: phases, grouped: row.HasGroups, watchStart: l.WatchStart, wanted: isRow}
+		g := grid{width: 1, columns: 1, phases: phases, grouped: row.HasGroups, watchStart: w.WatchStart, wanted: isRow}
 		parts, err := g.scan(ctx, from, row.RunID)
 		if err != nil {
 			return err
 		}
 		for _, p := range parts {
 			for _, percent := range Percentiles {
-				l.Details.Quantiles[row] = append(l.Details.Quantiles[row], p.Columns[0].Latency.Percentile(percent))
+				w.Details.Quantiles[row] = append(w.Details.Quantiles[row], p.Columns[0].Latency.Percentile(percent))
 			}
 		}
 	}

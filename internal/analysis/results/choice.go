@@ -105,7 +105,9 @@ func (r *Result) Choose(ctx context.Context, from *archive.Archive, q Question) 
 	reviewed, err := c.reviewedCandidates(ctx)
 	choice.reviewLeads = c.reviewLeads(reviewed, parts)
 	if choice.reviewLeads && q.Review {
-		choice.Candidates = slices.DeleteFunc(reviewed, func(e Candidate) bool { return e.Sizing != q.Sizing || e.Workload == nil || e.lacks > 0 })
+		choice.Candidates = slices.DeleteFunc(reviewed, func(candidate Candidate) bool {
+			return candidate.Sizing != q.Sizing || candidate.Workload == nil || candidate.lacks > 0
+		})
 	}
 	choice.Candidates = append(choice.Candidates, parts...)
 	return choice, err
@@ -133,8 +135,8 @@ func (r *Result) Lead(ctx context.Context, from *archive.Archive, q Query) (Choi
 		}
 		return r.Lead(ctx, from, q)
 	}
-	place := func(l *comparison.Workload) int {
-		return slices.IndexFunc(choice.Candidates, func(c Candidate) bool { return c.Workload.Workload == l })
+	place := func(w *comparison.Workload) int {
+		return slices.IndexFunc(choice.Candidates, func(c Candidate) bool { return c.Workload.Workload == w })
 	}
 	r.SetWorkloads(slices.SortedFunc(slices.Values(r.Workloads), func(a, b *conclusion.Workload) int { return place(a.Workload) - place(b.Workload) }))
 	slices.SortStableFunc(r.Differences, func(a, b *difference.Differences) int { return place(a.Workload) - place(b.Workload) })
@@ -178,7 +180,7 @@ func (q Question) keyIn(workloads []*conclusion.Workload) string {
 	}
 	for _, key := range []string{name, selection.ParamPrefix + name, selection.OptionPrefix + name} {
 		isKey := runchoice.IsSetting(key) || len(q.By) > 0
-		if isKey && slices.ContainsFunc(workloads, func(l *conclusion.Workload) bool { return selection.Varies(l.Selected().Runs, key) }) {
+		if isKey && slices.ContainsFunc(workloads, func(w *conclusion.Workload) bool { return selection.Varies(w.Selected().Runs, key) }) {
 			return key
 		}
 	}
@@ -187,8 +189,8 @@ func (q Question) keyIn(workloads []*conclusion.Workload) string {
 
 // partsInOrder returns a candidate for each workload, and another for its searches if it has other runs too.
 func (c *chooser) partsInOrder(ctx context.Context) (parts []Candidate, err error) {
-	for _, l := range c.Workloads {
-		all := l.Selected().Runs
+	for _, w := range c.Workloads {
+		all := w.Selected().Runs
 		steps := moreslices.Filter(all, func(r *comparison.Run) bool { return slices.Contains(c.searches, r.Experiment) })
 		plain := moreslices.Filter(all, func(r *comparison.Run) bool {
 			return !slices.Contains(c.searches, r.Experiment) && !slices.Contains(c.keyless, r.Store)
@@ -198,7 +200,7 @@ func (c *chooser) partsInOrder(ctx context.Context) (parts []Candidate, err erro
 			sets = [][]*comparison.Run{all}
 		}
 		for _, runs := range slices.DeleteFunc(sets, func(runs []*comparison.Run) bool { return len(runs) == 0 }) {
-			part, err := c.candidateOf(ctx, l, runs)
+			part, err := c.candidateOf(ctx, w, runs)
 			if err != nil {
 				return nil, err
 			}
@@ -209,8 +211,8 @@ func (c *chooser) partsInOrder(ctx context.Context) (parts []Candidate, err erro
 		return parts, nil
 	}
 	ended := map[int64]int64{}
-	for _, l := range c.Workloads {
-		for _, run := range l.Runs {
+	for _, w := range c.Workloads {
+		for _, run := range w.Runs {
 			ended[run.Experiment] = max(ended[run.Experiment], run.StartedAt.UnixMilli())
 		}
 	}
@@ -233,53 +235,53 @@ func (c *chooser) partsInOrder(ctx context.Context) (parts []Candidate, err erro
 }
 
 // candidateOf chooses among some runs of a workload, as if nothing else were selected.
-func (c *chooser) candidateOf(ctx context.Context, l *conclusion.Workload, runs []*comparison.Run) (Candidate, error) {
-	part := Candidate{Workload: l, named: c.named}
-	if len(runs) < len(l.Selected().Runs) {
+func (c *chooser) candidateOf(ctx context.Context, wl *conclusion.Workload, runs []*comparison.Run) (Candidate, error) {
+	part := Candidate{Workload: wl, named: c.named}
+	if len(runs) < len(wl.Selected().Runs) {
 		ids := map[int64]bool{}
 		for _, r := range runs {
 			ids[r.ID] = true
 		}
-		part.LeftOut = moreslices.Filter(l.Selected().Runs, func(r *comparison.Run) bool { return !ids[r.ID] })
+		part.LeftOut = moreslices.Filter(wl.Selected().Runs, func(r *comparison.Run) bool { return !ids[r.ID] })
 		own, err := ForChart(ctx, c.from, slices.Sorted(maps.Keys(ids)), c.Selection, difference.Needs{Latency: true, Alike: c.Needs.Alike})
 		if err != nil || len(own.Workloads) == 0 {
-			return part, cmp.Or(err, fmt.Errorf("the runs of %s were removed while they were read", l.Ref()))
+			return part, cmp.Or(err, fmt.Errorf("the runs of %s were removed while they were read", wl.Ref()))
 		}
-		l = own.Workloads[0]
+		wl = own.Workloads[0]
 	}
 	switch {
-	case l.Summary != nil && l.Summary.Differences != nil:
-		part.Basis = l.Part(l.Summary.Differences.Workload)
-	case c.Along != "" && selection.Varies(l.Runs, c.Along):
-		part.Basis = l.Basis(c.Along)
+	case wl.Summary != nil && wl.Summary.Differences != nil:
+		part.Basis = wl.Part(wl.Summary.Differences.Workload)
+	case c.Along != "" && selection.Varies(wl.Runs, c.Along):
+		part.Basis = wl.Basis(c.Along)
 	default:
-		part.Basis = l.Basis()
+		part.Basis = wl.Basis()
 	}
-	if c.named.Listed || len(c.named.lacking(part.Basis.Runs)) > len(c.named.lacking(l.Runs)) {
-		part.Basis = l
+	if c.named.Listed || len(c.named.lacking(part.Basis.Runs)) > len(c.named.lacking(wl.Runs)) {
+		part.Basis = wl
 	}
 	part.lacks = len(c.named.lacking(part.Basis.Runs))
 	part.Sizing = slices.ContainsFunc(part.Basis.Runs, func(r *comparison.Run) bool { return slices.Contains(c.searches, r.Experiment) })
-	part.Invalid = slices.ContainsFunc(part.Basis.Caveats, func(w comparison.Caveat) bool { return w.Severity == record.SeverityInvalid }) ||
+	part.Invalid = slices.ContainsFunc(part.Basis.Caveats, func(caveat comparison.Caveat) bool { return caveat.Severity == record.SeverityInvalid }) ||
 		slices.ContainsFunc(part.Basis.Runs, func(r *comparison.Run) bool { return c.violated[r.Experiment] })
 	return part, nil
 }
 
 // flawsOf returns the reasons not to lead with a candidate. Only the first counts for more than a missing side.
 func (c *chooser) flawsOf(ctx context.Context, part Candidate) ([]bool, error) {
-	l := part.Basis
+	w := part.Basis
 	unfinished, err := c.isUnfinished(ctx, part)
 	isCompared := func(d *difference.Differences) bool { return d.Workload == part.Workload.Workload }
 	return []bool{
 		c.hasSides() && !slices.ContainsFunc(c.Differences, isCompared) || c.Sizing && !part.Sizing,
-		!c.named.haveCommonSetup(l),
-		c.Along != "" && !selection.Differs(l.Runs, c.Along),
+		!c.named.haveCommonSetup(w),
+		c.Along != "" && !selection.Differs(w.Runs, c.Along),
 		part.Sizing,
-		runchoice.IsSetting(c.Along) && !hasSweep(l, c.Along),
+		runchoice.IsSetting(c.Along) && !hasSweep(w, c.Along),
 		part.Invalid,
-		slices.ContainsFunc(l.Runs, func(r *comparison.Run) bool { return r.Origin != nil }),
+		slices.ContainsFunc(w.Runs, func(r *comparison.Run) bool { return r.Origin != nil }),
 		unfinished,
-		c.named.areSeveral() && len(l.Runs) < 2*len(l.Series),
+		c.named.areSeveral() && len(w.Runs) < 2*len(w.Series),
 	}, err
 }
 
@@ -298,9 +300,9 @@ func (c *chooser) isUnfinished(ctx context.Context, part Candidate) (bool, error
 }
 
 // hasSweep reports whether some runs of a workload differ only in a key.
-func hasSweep(l *conclusion.Workload, axis string) bool {
-	keys := moreslices.Filter(selection.KeysOf(l.Runs), func(key string) bool { return runchoice.SplitsSweep(key, axis) })
-	return slices.ContainsFunc(selection.GroupBy(l.Runs, keys...), func(g selection.Group[*comparison.Run]) bool { return selection.Differs(g.Rows, axis) })
+func hasSweep(w *conclusion.Workload, axis string) bool {
+	keys := moreslices.Filter(selection.KeysOf(w.Runs), func(key string) bool { return runchoice.SplitsSweep(key, axis) })
+	return slices.ContainsFunc(selection.GroupBy(w.Runs, keys...), func(g selection.Group[*comparison.Run]) bool { return selection.Differs(g.Rows, axis) })
 }
 
 // markShown marks the first candidate, the others of its experiments, and any that the user named or that adds a
@@ -353,14 +355,14 @@ func (c *chooser) reviewedCandidates(ctx context.Context) (all []Candidate, err 
 		candidate := Candidate{Experiment: together[0].Experiment, Sizing: together[0].sizing, Reviewed: true, named: c.named}
 		candidate.Runs = c.narrowedTo(together...).IDs
 		var runs []*comparison.Run
-		for _, l := range c.Workloads {
-			for _, r := range l.Selected().Runs {
+		for _, w := range c.Workloads {
+			for _, r := range w.Selected().Runs {
 				if slices.Contains(candidate.Runs, r.ID) {
 					runs = append(runs, r)
 				}
 			}
 			if len(runs) > 0 && candidate.Workload == nil {
-				candidate.Workload = l
+				candidate.Workload = w
 			}
 		}
 		candidate.lacks = len(c.named.lacking(runs))
@@ -379,6 +381,6 @@ func (c *chooser) reviewLeads(reviewed, parts []Candidate) bool {
 		return false
 	}
 	return !slices.ContainsFunc(parts[0].Basis.Runs, func(r *comparison.Run) bool {
-		return !slices.ContainsFunc(reviewed, func(e Candidate) bool { return slices.Contains(e.Runs, r.ID) })
+		return !slices.ContainsFunc(reviewed, func(candidate Candidate) bool { return slices.Contains(candidate.Runs, r.ID) })
 	})
 }

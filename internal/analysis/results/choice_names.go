@@ -41,11 +41,11 @@ func sidesNamedBy(request runchoice.Request, workloads []*conclusion.Workload, e
 			continue
 		}
 		var values []string
-		for _, l := range workloads {
-			runs := moreslices.Filter(l.Selected().Runs, func(r *comparison.Run) bool { return !slices.Contains(except, r.Store) })
+		for _, w := range workloads {
+			runs := moreslices.Filter(w.Selected().Runs, func(r *comparison.Run) bool { return !slices.Contains(except, r.Store) })
 			values = append(values, selection.ValuesOf(runs, key)...)
 			for _, store := range selection.ValuesOf(runs, "store") {
-				n.stores[store] = l.Names.Name(store)
+				n.stores[store] = w.Names.Name(store)
 			}
 		}
 		slices.Sort(values)
@@ -84,15 +84,15 @@ func listSome(names []string) string {
 }
 
 // haveCommonSetup reports whether the values that a workload has of each named key were measured with the same load and size.
-func (n namedSides) haveCommonSetup(l *conclusion.Workload) bool {
-	settings := moreslices.Filter(l.Keys, func(key string) bool {
+func (n namedSides) haveCommonSetup(w *conclusion.Workload) bool {
+	settings := moreslices.Filter(w.Keys, func(key string) bool {
 		isLabel := strings.HasPrefix(key, selection.LabelPrefix)
 		return !runchoice.Follows(key, "store") && !runchoice.IsCondition(key) && !isLabel && !slices.Contains(n.Named, key)
 	})
 	return !slices.ContainsFunc(n.keys, func(key string) bool {
-		values := len(selection.ValuesOf(l.Runs, key))
+		values := len(selection.ValuesOf(w.Runs, key))
 		hasAll := func(g selection.Group[*comparison.Run]) bool { return len(selection.ValuesOf(g.Rows, key)) == values }
-		return key != SetupKey && !slices.ContainsFunc(selection.GroupBy(l.Runs, settings...), hasAll)
+		return key != SetupKey && !slices.ContainsFunc(selection.GroupBy(w.Runs, settings...), hasAll)
 	})
 }
 
@@ -101,16 +101,16 @@ func (n namedSides) missingFrom(workloads []*conclusion.Workload) []string {
 	if len(n.keys) == 0 || len(workloads) == 0 || n.Listed {
 		return nil
 	}
-	lacking := func(l *conclusion.Workload) []string { return n.lacking(l.Selected().Runs) }
+	lacking := func(w *conclusion.Workload) []string { return n.lacking(w.Selected().Runs) }
 	var complete, gaps []string
-	for _, l := range slices.SortedStableFunc(slices.Values(workloads), func(a, b *conclusion.Workload) int { return len(lacking(a)) - len(lacking(b)) }) {
+	for _, w := range slices.SortedStableFunc(slices.Values(workloads), func(a, b *conclusion.Workload) int { return len(lacking(a)) - len(lacking(b)) }) {
 		switch {
-		case len(lacking(l)) > 0:
-			gaps = append(gaps, l.Ref()+" lacks "+listSome(lacking(l)))
-		case n.haveCommonSetup(l.Selected()):
+		case len(lacking(w)) > 0:
+			gaps = append(gaps, w.Ref()+" lacks "+listSome(lacking(w)))
+		case n.haveCommonSetup(w.Selected()):
 			return nil
 		default:
-			complete = append(complete, l.Ref())
+			complete = append(complete, w.Ref())
 		}
 	}
 	all := listSome(n.lacking(nil))
@@ -127,8 +127,8 @@ func storesWithout(key string, workloads []*conclusion.Workload) []string {
 		return nil
 	}
 	var runs []*comparison.Run
-	for _, l := range workloads {
-		runs = append(runs, l.Selected().Runs...)
+	for _, w := range workloads {
+		runs = append(runs, w.Selected().Runs...)
 	}
 	var stores []string
 	var others []*comparison.Run

@@ -19,13 +19,13 @@ import (
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
-func findingOf(l *conclusion.Workload) ListedFinding {
-	s := l.Summarize()
-	f := ListedFinding{Workload: l.Ref(), Headline: s.Headline, brief: briefFinding(l.Basis(), s)}
+func findingOf(w *conclusion.Workload) ListedFinding {
+	s := w.Summarize()
+	f := ListedFinding{Workload: w.Ref(), Headline: s.Headline, brief: briefFinding(w.Basis(), s)}
 	if len(s.Invalid) > 0 {
 		f.Invalid = s.Invalid[0].Code
 	}
-	for _, row := range l.Rows {
+	for _, row := range w.Rows {
 		f.failed += int(row.Errors)
 	}
 	if f.failed > 0 && s.Findings.Concerns.Failures == nil {
@@ -36,23 +36,23 @@ func findingOf(l *conclusion.Workload) ListedFinding {
 
 // briefFinding returns the headline if stores or settings were compared. Amounts of load and hardware are
 // axes, and single runs decide nothing, so their results are stated without a ranking.
-func briefFinding(l *conclusion.Workload, s *summary.Summary) string {
+func briefFinding(w *conclusion.Workload, s *summary.Summary) string {
 	found := s.Findings
-	key := difference.Contrast(l.Workload)
-	byThroughput := found.Metric.Group == metric.Throughput && len(l.Faults) == 0 && len(l.Answering()) <= maxRates
+	key := difference.Contrast(w.Workload)
+	byThroughput := found.Metric.Group == metric.Throughput && len(w.Faults) == 0 && len(w.Answering()) <= maxRates
 	unlike := format.If(!s.LikeForLike(), " ("+comparison.Unlike.String()+format.If(found.Outsiders() != "", ": "+found.Outsiders())+")")
 	switch {
-	case key == "store" && byThroughput && l.Compared == len(l.Series):
-		return found.Qualify(ratesByStore(l)) + unlike
+	case key == "store" && byThroughput && w.Compared == len(w.Series):
+		return found.Qualify(ratesByStore(w)) + unlike
 	case key != "" && !condition.IsAxis(key):
 		return s.Headline + unlike
 	case byThroughput:
-		return found.Qualify(highestRates(l, l.Series))
+		return found.Qualify(highestRates(w, w.Series))
 	}
 	primary := finding.Medians{Metric: found.Metric}
 	figure := workload.Figure(found.Metric.Name)
-	for _, series := range l.Series {
-		for _, part := range l.ResultsOf(figure) {
+	for _, series := range w.Series {
+		for _, part := range w.ResultsOf(figure) {
 			primary.Results = append(primary.Results, finding.Result{Estimate: series.Answer(figure, part)})
 		}
 	}
@@ -65,9 +65,9 @@ const maxRates = 4
 var requestNouns = map[string]string{"create": "creates", "set": "sets", "delete": "deletes", "put": "writes", "get": "reads"}
 
 // highestRates states the highest throughput of each operation in some series.
-func highestRates(l *conclusion.Workload, series []*comparison.Series) string {
+func highestRates(w *conclusion.Workload, series []*comparison.Series) string {
 	var rates []string
-	for _, part := range metric.CountedOps(l.Answering(), func(p comparison.Part) string { return p.Op }) {
+	for _, part := range metric.CountedOps(w.Answering(), func(p comparison.Part) string { return p.Op }) {
 		var values []float64
 		for _, s := range series {
 			op := s.Operation(part)
@@ -85,22 +85,22 @@ func highestRates(l *conclusion.Workload, series []*comparison.Series) string {
 }
 
 // ratesByStore states the highest throughput of each store. That of a mix is its total, because the mix fixes the shares.
-func ratesByStore(l *conclusion.Workload) string {
+func ratesByStore(w *conclusion.Workload) string {
 	var texts, totals []string
-	stores := selection.ValuesOf(l.Runs, "store")
-	isMix := l.Mixed() && len(l.Counted()) > 1 && len(l.Answering()) == len(l.Parts) && len(l.Executed()) == len(l.Parts)
+	stores := selection.ValuesOf(w.Runs, "store")
+	isMix := w.Mixed() && len(w.Counted()) > 1 && len(w.Answering()) == len(w.Parts) && len(w.Executed()) == len(w.Parts)
 	for _, store := range stores {
-		own := moreslices.Filter(l.Series, func(s *comparison.Series) bool { return s.Store == store })
-		texts = append(texts, l.Names.Name(store)+": "+highestRates(l, own))
+		own := moreslices.Filter(w.Series, func(s *comparison.Series) bool { return s.Store == store })
+		texts = append(texts, w.Names.Name(store)+": "+highestRates(w, own))
 		var values []float64
 		for _, s := range own {
-			total := s.Load(comparison.Part{Phase: l.Phases[0]}).Throughput
+			total := s.Load(comparison.Part{Phase: w.Phases[0]}).Throughput
 			if total.N > 0 {
 				values = append(values, total.Value)
 			}
 		}
 		if len(values) > 0 {
-			totals = append(totals, l.Names.Name(store)+format.If(len(own) > 1, " up to")+" "+format.Number(slices.Max(values)))
+			totals = append(totals, w.Names.Name(store)+format.If(len(own) > 1, " up to")+" "+format.Number(slices.Max(values)))
 		}
 	}
 	if isMix && len(totals) == len(stores) {
@@ -124,8 +124,8 @@ const maxJudgedRuns = 5000
 
 func (e *Listed) takeFindings(r *Result) {
 	var runs []*comparison.Run
-	for _, l := range r.Workloads {
-		runs = append(runs, l.Runs...)
+	for _, w := range r.Workloads {
+		runs = append(runs, w.Runs...)
 	}
 	e.names = storename.Of(runs)
 	if r.Verdict != nil {
@@ -141,9 +141,9 @@ func (e *Listed) takeFindings(r *Result) {
 		}
 		return
 	}
-	for _, l := range r.Workloads {
-		e.Findings = append(e.Findings, findingOf(l))
-		for _, fault := range l.Faults {
+	for _, w := range r.Workloads {
+		e.Findings = append(e.Findings, findingOf(w))
+		for _, fault := range w.Faults {
 			e.faults = moreslices.InsertSorted(e.faults, finding.DescribeFault(fault.Op))
 		}
 	}

@@ -12,13 +12,13 @@ import (
 func TestAListedFindingSaysIfItIsNotLikeForLike(t *testing.T) {
 	for _, durability := range []driver.Durability{driver.DurableFsync, driver.DurableMemory} {
 		setups := []comparisontest.Record{{Store: "a", Nodes: 3, Threads: 8}, {Store: "b", Nodes: 3, Threads: 8, Durability: durability}}
-		l, _, _ := speedViews(t, pairedRounds(1, setups))
-		brief := findingOf(l).brief
+		w, _, _ := speedViews(t, pairedRounds(1, setups))
+		brief := findingOf(w).brief
 		if !strings.Contains(brief, "×") || strings.Contains(brief, comparison.Unlike.String()) != (durability == driver.DurableMemory) {
 			t.Errorf("with %s: %s", durability, brief)
 		}
-		l, _, _ = speedViews(t, pairedRounds(1, append(setups, comparisontest.Record{Store: "c", Nodes: 3, Threads: 8})))
-		brief = findingOf(l).brief
+		w, _, _ = speedViews(t, pairedRounds(1, append(setups, comparisontest.Record{Store: "c", Nodes: 3, Threads: 8})))
+		brief = findingOf(w).brief
 		if strings.HasSuffix(brief, comparison.Unlike.String()+": b)") != (durability == driver.DurableMemory) {
 			t.Errorf("beside two stores that are alike, with %s: %s", durability, brief)
 		}

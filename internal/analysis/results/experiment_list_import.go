@@ -44,8 +44,8 @@ func (e *Listed) readImport(ctx context.Context, from *archive.Archive, runs []r
 		return err
 	}
 	if !hasSeveralSessions(runs) {
-		for _, l := range r.Workloads {
-			e.addImportedFindings(historygate.OfWorkload(l.Workload, 0), []*conclusion.Workload{l})
+		for _, w := range r.Workloads {
+			e.addImportedFindings(historygate.OfWorkload(w.Workload, 0), []*conclusion.Workload{w})
 		}
 		return nil
 	}
@@ -91,9 +91,9 @@ func (e *Listed) addImportedFindings(h *historygate.History, workloads []*conclu
 		text := "Too recent to tell from an outlier: " + h.Unconfirmed[i]
 		e.Findings = append(e.Findings, ListedFinding{Workload: refAt(effect.Typical), Headline: text})
 	}
-	for _, l := range workloads {
-		summary := findingOf(l)
-		if !changed[l.Name] || summary.Invalid != "" {
+	for _, w := range workloads {
+		summary := findingOf(w)
+		if !changed[w.Name] || summary.Invalid != "" {
 			e.Findings = append(e.Findings, summary)
 		}
 	}

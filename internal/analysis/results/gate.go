@@ -19,21 +19,21 @@ import (
 )
 
 // CriteriaOf parses the thresholds of a gate, which may be nil.
-func CriteriaOf(g *design.Gate) (k difference.Criteria, err error) {
+func CriteriaOf(g *design.Gate) (c difference.Criteria, err error) {
 	if g == nil {
-		return k, nil
+		return c, nil
 	}
-	k.ByWorkload, k.Accept, k.FailOnInconclusive = map[string][]comparison.Threshold{}, g.Accept, g.FailOnInconclusive
+	c.ByWorkload, c.Accept, c.FailOnInconclusive = map[string][]comparison.Threshold{}, g.Accept, g.FailOnInconclusive
 	for _, ref := range slices.Sorted(maps.Keys(g.FailOn)) {
 		for _, text := range g.FailOn[ref] {
 			threshold, err := difference.ParseThreshold(text)
 			if err != nil {
-				return k, fmt.Errorf("fail_on of %s: %w", ref, err)
+				return c, fmt.Errorf("fail_on of %s: %w", ref, err)
 			}
-			k.ByWorkload[ref] = append(k.ByWorkload[ref], threshold)
+			c.ByWorkload[ref] = append(c.ByWorkload[ref], threshold)
 		}
 	}
-	return k, gate.CheckAccept(g.Accept)
+	return c, gate.CheckAccept(g.Accept)
 }
 
 func (r *Result) readGate(ctx context.Context, from *archive.Archive) (*conclusion.Comparison, error) {
@@ -90,12 +90,12 @@ func evidenceFor(ctx context.Context, from *archive.Archive, g *gate.Gate) (line
 		return nil, err
 	}
 	for _, d := range regressed {
-		for _, x := range d.Explanations {
-			for _, e := range x.Evidence[:min(len(x.Evidence), evidenceShown)] {
+		for _, explanation := range d.Explanations {
+			for _, e := range explanation.Evidence[:min(len(explanation.Evidence), evidenceShown)] {
 				lines = append(lines, d.Workload.Name+", "+e.String())
 			}
-			if len(x.Evidence) == 0 {
-				lines = append(lines, d.Workload.Name+": "+cmp.Or(x.Note, "no server metric stands out"))
+			if len(explanation.Evidence) == 0 {
+				lines = append(lines, d.Workload.Name+": "+cmp.Or(explanation.Note, "no server metric stands out"))
 			}
 		}
 	}

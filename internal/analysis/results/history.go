@@ -33,9 +33,9 @@ type History struct {
 
 // HistoryOf finds the changes in the selected runs, and judges their newest levels by the thresholds of the criteria.
 // Without thresholds, a sizing is its table of candidates, unless the selection names a step.
-func HistoryOf(ctx context.Context, from *archive.Archive, e *selection.Expression, k difference.Criteria) (*History, error) {
-	if isGate(k) {
-		return historyWithSteps(ctx, from, e, k)
+func HistoryOf(ctx context.Context, from *archive.Archive, e *selection.Expression, c difference.Criteria) (*History, error) {
+	if isGate(c) {
+		return historyWithSteps(ctx, from, e, c)
 	}
 	ids, missing, err := reader.Find(ctx, from, e)
 	if err != nil {
@@ -45,9 +45,9 @@ func HistoryOf(ctx context.Context, from *archive.Archive, e *selection.Expressi
 	if err != nil {
 		return nil, err
 	}
-	h, _, err := reader.History(ctx, k, source, e)
+	h, _, err := reader.History(ctx, c, source, e)
 	if source.hidAll(err) {
-		h = historygate.OfComparison(k.Margin, &comparison.Comparison{Selection: e.String()}, nil, nil)
+		h = historygate.OfComparison(c.Margin, &comparison.Comparison{Selection: e.String()}, nil, nil)
 	} else if err != nil {
 		return nil, err
 	}
@@ -58,20 +58,20 @@ func HistoryOf(ctx context.Context, from *archive.Archive, e *selection.Expressi
 }
 
 // HistoryForJSON is like [HistoryOf], but has the series of searches too, because scripts look them up.
-func HistoryForJSON(ctx context.Context, from *archive.Archive, e *selection.Expression, k difference.Criteria) (*History, error) {
-	h, err := historyWithSteps(ctx, from, e, k)
+func HistoryForJSON(ctx context.Context, from *archive.Archive, e *selection.Expression, c difference.Criteria) (*History, error) {
+	h, err := historyWithSteps(ctx, from, e, c)
 	if err != nil {
 		return nil, err
 	}
-	return h, h.addSearches(ctx, from, e, k)
+	return h, h.addSearches(ctx, from, e, c)
 }
 
-func isGate(k difference.Criteria) bool { return k.Nightly || len(k.Thresholds) > 0 }
+func isGate(c difference.Criteria) bool { return c.Nightly || len(c.Thresholds) > 0 }
 
 // historyWithSteps has the steps of the searches that the selection names, or of all if it has no other runs.
-func historyWithSteps(ctx context.Context, from *archive.Archive, e *selection.Expression, k difference.Criteria) (*History, error) {
+func historyWithSteps(ctx context.Context, from *archive.Archive, e *selection.Expression, c difference.Criteria) (*History, error) {
 	source := &withoutSearches{Archive: from} // a gate omits searches itself, together with bisections
-	if !isGate(k) {
+	if !isGate(c) {
 		ids, _, err := reader.Find(ctx, from, e)
 		if err != nil {
 			return nil, err
@@ -82,12 +82,12 @@ func historyWithSteps(ctx context.Context, from *archive.Archive, e *selection.E
 		}
 		source.hideSizings = false
 	}
-	h, missing, err := reader.History(ctx, k, source, e)
+	h, missing, err := reader.History(ctx, c, source, e)
 	if err != nil {
 		return nil, err
 	}
 	h.Notes = append(h.Notes, finding.OmittedSearches(source.omitted)...)
-	return &History{History: h, Missing: missing, acceptsInconclusive: !k.FailOnInconclusive, omitsSearches: len(source.omitted) > 0}, nil
+	return &History{History: h, Missing: missing, acceptsInconclusive: !c.FailOnInconclusive, omitsSearches: len(source.omitted) > 0}, nil
 }
 
 // ForHistory is like [reader.Again], with the runs and tables of [HistoryOf]. If it has the steps of searches,
@@ -111,8 +111,8 @@ func ForHistory(ctx context.Context, from *archive.Archive, ids []int64, e *sele
 	c.OmittedSearches = source.omitted
 	c.OverTime = source.overTime
 	searches, err := from.CapacitySearches(ctx)
-	hasSteps := func(l *conclusion.Workload) bool {
-		return slices.ContainsFunc(l.Runs, func(r *comparison.Run) bool { return slices.Contains(searches, r.Experiment) })
+	hasSteps := func(w *conclusion.Workload) bool {
+		return slices.ContainsFunc(w.Runs, func(r *comparison.Run) bool { return slices.Contains(searches, r.Experiment) })
 	}
 	if err != nil || !slices.ContainsFunc(c.Workloads, hasSteps) {
 		return c, err
@@ -127,28 +127,28 @@ func historySource(ctx context.Context, from *archive.Archive, ids []int64, e *s
 }
 
 // hidAll reports whether reading failed only because all runs are of sizings.
-func (a *withoutSearches) hidAll(err error) bool {
+func (s *withoutSearches) hidAll(err error) bool {
 	_, empty := errors.AsType[*reader.NoRuns](err)
-	return empty && len(a.sizings) > 0
+	return empty && len(s.sizings) > 0
 }
 
 // settleSizings accounts for the sizings, once the runs have been read. One that nothing repeats gets a table if it was
 // asked for, and one that has a table is not left out. Named steps take the place of the tables.
-func (a *withoutSearches) settleSizings(ctx context.Context, ids []int64, e *selection.Expression) error {
-	if !a.hideSizings {
-		a.overTime = slices.DeleteFunc(a.overTime, (*history.Table).OfSizings)
+func (s *withoutSearches) settleSizings(ctx context.Context, ids []int64, e *selection.Expression) error {
+	if !s.hideSizings {
+		s.overTime = slices.DeleteFunc(s.overTime, (*history.Table).OfSizings)
 	}
-	a.omitted = slices.DeleteFunc(a.omitted, a.overTime.Has)
-	lone := slices.DeleteFunc(a.sizings, a.overTime.Has)
+	s.omitted = slices.DeleteFunc(s.omitted, s.overTime.Has)
+	lone := slices.DeleteFunc(s.sizings, s.overTime.Has)
 	if len(lone) == 0 {
 		return nil
 	}
-	occasions, err := occasionsOf(ctx, a.Archive, ids)
+	occasions, err := occasionsOf(ctx, s.Archive, ids)
 	if err != nil {
 		return err
 	}
 	occasions = slices.DeleteFunc(occasions, func(o *occasion) bool { return !slices.Contains(lone, o.experiment) })
-	reader := newResultReader(a.Archive, e)
+	reader := newResultReader(s.Archive, e)
 	for i, o := range occasions {
 		var own []*history.Result
 		if i < maxSizings {
@@ -158,12 +158,12 @@ func (a *withoutSearches) settleSizings(ctx context.Context, ids []int64, e *sel
 			return err
 		}
 		if own == nil || len(own[0].Candidates) == 0 {
-			a.omitted = moreslices.InsertSorted(a.omitted, o.experiment)
+			s.omitted = moreslices.InsertSorted(s.omitted, o.experiment)
 			continue
 		}
 		table := history.SideBySide(own)
 		noteUnlike(table)
-		a.overTime = append(a.overTime, table)
+		s.overTime = append(s.overTime, table)
 	}
 	return nil
 }

@@ -18,18 +18,18 @@ type withHistories struct{ *withoutSearches }
 var _ reader.HistorySource = withHistories{}
 
 // History reads the runs again, so that their changes do not depend on the metrics that a command needs.
-func (a withHistories) History(ctx context.Context, ids []int64, e *selection.Expression) (*historygate.History, error) {
-	e = newResultReader(a.Archive, e).selection
-	occasions, err := occasionsOf(ctx, a.Archive, ids)
+func (h withHistories) History(ctx context.Context, ids []int64, e *selection.Expression) (*historygate.History, error) {
+	e = newResultReader(h.Archive, e).selection
+	occasions, err := occasionsOf(ctx, h.Archive, ids)
 	if err != nil {
 		return nil, err
 	}
 	isSearch := func(o *occasion) bool { return o.search }
-	tables, err := tablesOf(ctx, a.Archive, slices.DeleteFunc(occasions, isSearch), e)
+	tables, err := tablesOf(ctx, h.Archive, slices.DeleteFunc(occasions, isSearch), e)
 	if err != nil {
 		return nil, err
 	}
-	c, err := reader.Runs(ctx, &withoutSearches{Archive: a.Archive, hide: !namesRuns(e.Keys())}, ids, e, difference.Needs{Latency: true})
+	c, err := reader.Runs(ctx, &withoutSearches{Archive: h.Archive, hide: !namesRuns(e.Keys())}, ids, e, difference.Needs{Latency: true})
 	if err != nil {
 		return nil, err
 	}

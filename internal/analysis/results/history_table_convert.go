@@ -36,11 +36,11 @@ type resultBuilder struct {
 	setups   map[string]history.Setup // by the name of a series
 }
 
-func resultOf(l *conclusion.Workload, environments []record.Environment) *history.Result {
-	s := l.Summarize()
-	b := resultBuilder{Result: newResult(l), workload: l, summary: s, figure: workload.Figure(s.Metric.Name), sideKey: "store"}
+func resultOf(w *conclusion.Workload, environments []record.Environment) *history.Result {
+	s := w.Summarize()
+	b := resultBuilder{Result: newResult(w), workload: w, summary: s, figure: workload.Figure(s.Metric.Name), sideKey: "store"}
 	b.Metric = metric.Of(s.Metric.Name)
-	b.Paired = !slices.ContainsFunc(l.Runs, func(r *comparison.Run) bool { return !r.Setup.Paired })
+	b.Paired = !slices.ContainsFunc(w.Runs, func(r *comparison.Run) bool { return !r.Setup.Paired })
 	if len(s.Invalid) > 0 {
 		b.Invalid = s.Invalid[0].Code
 		b.findInvalidRuns()
@@ -49,7 +49,7 @@ func resultOf(l *conclusion.Workload, environments []record.Environment) *histor
 	if failures != nil {
 		b.Failures = failures.String()
 	}
-	if difference.Contrast(l.Workload) == SetupKey {
+	if difference.Contrast(w.Workload) == SetupKey {
 		b.sideKey = SetupKey
 	}
 	b.findSetups()
@@ -88,19 +88,19 @@ func (b *resultBuilder) ignorePremises() {
 }
 
 // newResult returns a result with the settings that all runs of a workload share.
-func newResult(l *conclusion.Workload) *history.Result {
-	r := &history.Result{Workload: l.Name + "@" + strconv.Itoa(l.Version), Settings: map[string]string{}}
-	for _, run := range l.Runs {
+func newResult(w *conclusion.Workload) *history.Result {
+	r := &history.Result{Workload: w.Name + "@" + strconv.Itoa(w.Version), Settings: map[string]string{}}
+	for _, run := range w.Runs {
 		r.Runs = append(r.Runs, run.ID)
 	}
-	for _, name := range selection.KeysOf(l.Runs) {
+	for _, name := range selection.KeysOf(w.Runs) {
 		if name == hardware.MountKey {
 			continue
 		}
 		key, _ := selection.Lookup(name)
 		ofSizing := ramp.IsParam(strings.TrimPrefix(name, selection.ParamPrefix))
-		if key.Role != selection.Always && key.Role != selection.Single && !isCondition(name) && !ofSizing && !selection.Varies(l.Runs, name) {
-			r.Settings[name] = l.Runs[0].Value(name)
+		if key.Role != selection.Always && key.Role != selection.Single && !isCondition(name) && !ofSizing && !selection.Varies(w.Runs, name) {
+			r.Settings[name] = w.Runs[0].Value(name)
 		}
 	}
 	return r
@@ -251,8 +251,8 @@ func (b *resultBuilder) addRankings() {
 				c.Leads = append(c.Leads, leadOf(names[e.Versus], names[e.Side], *e.Ratio, e.Group > 0))
 			}
 		}
-		for _, p := range r.Pairs {
-			c.Leads = append(c.Leads, leadOf(names[p.Versus], names[p.Side], p.Ratio, false))
+		for _, rivalry := range r.Pairs {
+			c.Leads = append(c.Leads, leadOf(names[rivalry.Versus], names[rivalry.Side], rivalry.Ratio, false))
 		}
 	}
 }

@@ -140,7 +140,7 @@ func tablesOf(ctx context.Context, from *archive.Archive, occasions []*occasion,
 // a sizing, of all sizings of its workload. It does nothing if there is no earlier execution.
 func (r *Result) addExecutions(ctx context.Context, from *archive.Archive, id int64) error {
 	invocations, err := from.Invocations(ctx)
-	at := slices.IndexFunc(invocations, func(v record.Invocation) bool { return v.Experiment == id })
+	at := slices.IndexFunc(invocations, func(i record.Invocation) bool { return i.Experiment == id })
 	if err != nil || at <= 0 {
 		return err
 	}
@@ -150,8 +150,8 @@ func (r *Result) addExecutions(ctx context.Context, from *archive.Archive, id in
 		return err
 	}
 	if slices.Contains(searches, id) {
-		for _, v := range invocations[:at] {
-			executions[v.Experiment] = slices.Contains(searches, v.Experiment)
+		for _, i := range invocations[:at] {
+			executions[i.Experiment] = slices.Contains(searches, i.Experiment)
 		}
 	} else if len(executions) == 1 {
 		return nil
@@ -185,23 +185,23 @@ func (r *Result) addExecutions(ctx context.Context, from *archive.Archive, id in
 // executionsOf returns the experiments that have the same suite as the last of some, or the same origin.
 func executionsOf(invocations []record.Invocation) map[int64]bool {
 	origins := map[int64]int64{}
-	for _, v := range invocations {
-		origins[v.Experiment] = cmp.Or(origins[v.RerunOf], v.Experiment)
+	for _, i := range invocations {
+		origins[i.Experiment] = cmp.Or(origins[i.RerunOf], i.Experiment)
 	}
-	suiteOf := func(v record.Invocation) string { return strings.Split(v.Suite, "@")[0] }
+	suiteOf := func(i record.Invocation) string { return strings.Split(i.Suite, "@")[0] }
 	last := invocations[len(invocations)-1]
 	executions := map[int64]bool{}
-	for _, v := range invocations {
-		ofSuite := last.Suite != "" && suiteOf(v) == suiteOf(last) && v.Continues == last.Continues
-		if ofSuite || origins[v.Experiment] == origins[last.Experiment] {
-			executions[v.Experiment] = true
+	for _, i := range invocations {
+		ofSuite := last.Suite != "" && suiteOf(i) == suiteOf(last) && i.Continues == last.Continues
+		if ofSuite || origins[i.Experiment] == origins[last.Experiment] {
+			executions[i.Experiment] = true
 		}
 	}
 	return executions
 }
 
 // addHistory sets OverTimeHistory. It reads the runs again only if the result has others.
-func (r *Result) addHistory(ctx context.Context, from *archive.Archive, ids []int64, e *selection.Expression, k difference.Criteria) error {
+func (r *Result) addHistory(ctx context.Context, from *archive.Archive, ids []int64, e *selection.Expression, criteria difference.Criteria) error {
 	if !slices.ContainsFunc(r.OverTime, func(t *history.Table) bool { return !t.OfSizings() }) {
 		return nil
 	}
@@ -215,7 +215,7 @@ func (r *Result) addHistory(ctx context.Context, from *archive.Archive, ids []in
 	if err != nil {
 		return err
 	}
-	r.OverTimeHistory = historygate.OfComparison(k.Margin, c.Comparison, r.OverTime, c.OmittedSearches)
+	r.OverTimeHistory = historygate.OfComparison(criteria.Margin, c.Comparison, r.OverTime, c.OmittedSearches)
 	return nil
 }
 

@@ -25,9 +25,9 @@ import (
 
 // resultOfSizing returns the candidates of a judged sizing that have one of some runs.
 func resultOfSizing(judged *Result, selected []int64, environments []record.Environment) *history.Result {
-	l := judged.Workloads[0]
+	w := judged.Workloads[0]
 	s := judged.Verdict.Sizing
-	result := newResult(l)
+	result := newResult(w)
 	result.Experiment = judged.Experiment
 	result.Started = slices.MinFunc(judged.runs, func(a, b record.Run) int { return a.StartedAt.Compare(b.StartedAt) }).StartedAt
 	result.Incomplete = judged.Remaining > 0
@@ -37,7 +37,7 @@ func resultOfSizing(judged *Result, selected []int64, environments []record.Envi
 	isWhole := len(selected) >= len(design.DeleteRepeatedVoids(slices.Clone(judged.runs)))
 	var shown []*comparison.Run
 	for _, c := range s.Candidates {
-		i := slices.IndexFunc(l.Runs, func(r *comparison.Run) bool {
+		i := slices.IndexFunc(w.Runs, func(r *comparison.Run) bool {
 			return slices.Contains(c.Positions, r.Position) && slices.Contains(selected, r.ID)
 		})
 		if i < 0 && !isWhole {
@@ -46,11 +46,11 @@ func resultOfSizing(judged *Result, selected []int64, environments []record.Envi
 		candidate := candidateOf(s, c)
 		candidate.Targets = strings.Join(judged.Verdict.Required, ", ")
 		if i >= 0 {
-			candidate.Subject = subjectOf(c.Names, c.Name(), l.Runs[i], environments)
-			addChoices(candidate.Conditions, l.Runs[i])
+			candidate.Subject = subjectOf(c.Names, c.Name(), w.Runs[i], environments)
+			addChoices(candidate.Conditions, w.Runs[i])
 			candidate.Conditions[history.TargetKey] = strings.Join(judged.Plan.Require, ", ")
-			candidate.Run = l.Runs[i].InHistory()
-			shown = append(shown, l.Runs[i])
+			candidate.Run = w.Runs[i].InHistory()
+			shown = append(shown, w.Runs[i])
 		}
 		result.Candidates = append(result.Candidates, candidate)
 	}

@@ -143,13 +143,13 @@ func parseSelection(t *testing.T, text string) *selection.Expression {
 	return e
 }
 
-func bothThresholds(t *testing.T) (k difference.Criteria) {
+func bothThresholds(t *testing.T) (c difference.Criteria) {
 	for _, text := range []string{"p99>+20%", "throughput<-20%"} {
 		threshold, err := difference.ParseThreshold(text)
 		check(t, err)
-		k.Thresholds = append(k.Thresholds, threshold)
+		c.Thresholds = append(c.Thresholds, threshold)
 	}
-	return k
+	return c
 }
 
 func asStores(r *comparisontest.Record, side int) bool {
@@ -161,12 +161,12 @@ func asStores(r *comparisontest.Record, side int) bool {
 func onlyCandidate(_ *comparisontest.Record, side int) bool { return side == 1 }
 
 // verdictOnSides treats an error as a refusal, as the exit code does.
-func verdictOnSides(k difference.Criteria, all []*difference.Differences, c *comparison.Comparison, err error) *verdict.Verdict {
+func verdictOnSides(criteria difference.Criteria, all []*difference.Differences, c *comparison.Comparison, err error) *verdict.Verdict {
 	if err != nil {
 		return &verdict.Verdict{Status: verdict.NotJudged, Headline: err.Error()}
 	}
-	k.Judge(all)
-	return verdict.Judgement{Comparison: c, Differences: all, Gate: gate.Of(k, all), Attempts: verdict.CountAttempts(c, 0)}.Verdict()
+	criteria.Judge(all)
+	return verdict.Judgement{Comparison: c, Differences: all, Gate: gate.Of(criteria, all), Attempts: verdict.CountAttempts(c, 0)}.Verdict()
 }
 
 // jobGate gives the verdict of one command on a selection of jobs.
@@ -174,12 +174,12 @@ type jobGate func(t *testing.T, jobs []job, selected string) *verdict.Verdict
 
 func gateBy(key, baseline string, place func(*comparisontest.Record, int) bool) jobGate {
 	return func(t *testing.T, jobs []job, selected string) *verdict.Verdict {
-		k := bothThresholds(t)
-		c, err := reader.Select(t.Context(), archiveJobs(t, jobs, place), parseSelection(t, selected), k.Needs(key))
+		criteria := bothThresholds(t)
+		c, err := reader.Select(t.Context(), archiveJobs(t, jobs, place), parseSelection(t, selected), criteria.Needs(key))
 		check(t, err)
 		c = difference.Reconciled(c, key)
-		all, err := k.Split(c, []string{key}, baseline)
-		return verdictOnSides(k, all, c, err)
+		all, err := criteria.Split(c, []string{key}, baseline)
+		return verdictOnSides(criteria, all, c, err)
 	}
 }
 
@@ -190,9 +190,9 @@ var jobGates = map[string]jobGate{
 		return true
 	}),
 	"two selections": func(t *testing.T, jobs []job, selected string) *verdict.Verdict {
-		k := bothThresholds(t)
-		all, c, err := reader.Versus(t.Context(), k, archiveJobs(t, jobs, asStores), parseSelection(t, "store:alpha "+selected), parseSelection(t, "store:beta "+selected))
-		return verdictOnSides(k, all, c, err)
+		criteria := bothThresholds(t)
+		all, c, err := reader.Versus(t.Context(), criteria, archiveJobs(t, jobs, asStores), parseSelection(t, "store:alpha "+selected), parseSelection(t, "store:beta "+selected))
+		return verdictOnSides(criteria, all, c, err)
 	},
 	"two archives": func(t *testing.T, jobs []job, selected string) *verdict.Verdict {
 		released := slices.Clone(jobs)
@@ -200,10 +200,10 @@ var jobGates = map[string]jobGate{
 			released[i].Sides[0] = released[i].Sides[1]
 		}
 		old := archiveJobs(t, released, func(_ *comparisontest.Record, side int) bool { return side == 0 })
-		k := bothThresholds(t)
-		all, c, err := reader.AgainstArchive(t.Context(), k, comparison.Archived{Source: old, Name: "old"},
+		criteria := bothThresholds(t)
+		all, c, err := reader.AgainstArchive(t.Context(), criteria, comparison.Archived{Source: old, Name: "old"},
 			comparison.Archived{Source: archiveJobs(t, jobs, onlyCandidate), Name: "new"}, parseSelection(t, selected))
-		return verdictOnSides(k, all, c, err)
+		return verdictOnSides(criteria, all, c, err)
 	},
 	"targets": func(t *testing.T, jobs []job, selected string) *verdict.Verdict {
 		a := archiveJobs(t, jobs, asStores)
@@ -326,11 +326,11 @@ type corruptArchive struct{ jobArchive }
 func (corruptArchive) LeftOut() []int64 { return []int64{1} }
 
 func TestAGateDoesNotPassACorruptRun(t *testing.T) {
-	k := bothThresholds(t)
-	c, err := reader.Select(t.Context(), corruptArchive{archiveJobs(t, []job{{}}, asStores)}, everything(t), k.Needs("store"))
+	criteria := bothThresholds(t)
+	c, err := reader.Select(t.Context(), corruptArchive{archiveJobs(t, []job{{}}, asStores)}, everything(t), criteria.Needs("store"))
 	check(t, err)
-	all, err := k.Split(c, []string{"store"}, "alpha")
-	if v := verdictOnSides(k, all, c, err); v.Status != verdict.NotJudged || !strings.Contains(strings.Join(v.Obstacles, ""), "run 1 ") {
+	all, err := criteria.Split(c, []string{"store"}, "alpha")
+	if v := verdictOnSides(criteria, all, c, err); v.Status != verdict.NotJudged || !strings.Contains(strings.Join(v.Obstacles, ""), "run 1 ") {
 		t.Errorf("%s %q", v, v.Obstacles)
 	}
 }

@@ -153,8 +153,8 @@ func (c contest) digest(s *summary.Summary) []string {
 func TestLawEveryMetricHasAFinding(t *testing.T) {
 	for _, name := range comparison.MetricNames() {
 		c := clearContest(name).compare(t)
-		l := c.Workloads[0]
-		s := l.Summary
+		w := c.Workloads[0]
+		s := w.Summary
 		if s.Metric.Name != name || len(s.Ranking) != 1 || s.Ranking[0].Entries[0].Side != "s0" || s.Findings.Undecided() {
 			t.Errorf("%s: s0 does not lead: %s", name, s.Headline)
 		}
@@ -163,14 +163,14 @@ func TestLawEveryMetricHasAFinding(t *testing.T) {
 		}
 		for _, chart := range titledCharts {
 			kind, _ := plot.Find(chart)
-			figure, err := kind.Make(l, plot.Options{})
+			figure, err := kind.Make(w, plot.Options{})
 			check(t, err)
 			if isQuestion(figure.Title) != (len(s.Invalid) > 0) {
 				t.Errorf("%s: chart %s has the title %q, but the headline is %q", name, chart, figure.Title, s.Headline)
 			}
 		}
 		kind, _ := plot.Find("answers")
-		if figure, err := kind.Make(l, plot.Options{Metric: name}); err != nil || figure.Title == "" || len(figure.Panels) == 0 {
+		if figure, err := kind.Make(w, plot.Options{Metric: name}); err != nil || figure.Title == "" || len(figure.Panels) == 0 {
 			t.Errorf("%s: its chart has the title %q and %d panels: %v", name, figure.Title, len(figure.Panels), err)
 		}
 	}
@@ -262,8 +262,8 @@ func TestLawEveryViewStatesTheFindings(t *testing.T) {
 
 // checkViews returns an error unless every view has the sentences of the summary, or a title that agrees with it.
 func checkViews(c *conclusion.Comparison) error {
-	l := c.Workloads[0]
-	s := l.Summary
+	w := c.Workloads[0]
+	s := w.Summary
 	page, err := page.New(page.Review{Comparison: c, Draw: func(*conclusion.Workload, string) ([]page.Figure, error) { return nil, nil }})
 	if err != nil {
 		return err
@@ -287,7 +287,7 @@ func checkViews(c *conclusion.Comparison) error {
 	}
 	for _, name := range titledCharts {
 		kind, _ := plot.Find(name)
-		figure, err := kind.Make(l, plot.Options{})
+		figure, err := kind.Make(w, plot.Options{})
 		if err != nil {
 			return fmt.Errorf("chart %s: %w", name, err)
 		}

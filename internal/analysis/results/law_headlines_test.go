@@ -60,8 +60,8 @@ func tableOf(c *conclusion.Comparison) (ratios []tableRatio, text string) {
 				add(e.Versus, e.Side, *e.Ratio)
 			}
 		}
-		for _, p := range r.Pairs {
-			add(p.Versus, p.Side, p.Ratio)
+		for _, rivalry := range r.Pairs {
+			add(rivalry.Versus, rivalry.Side, rivalry.Ratio)
 		}
 	}
 	var out strings.Builder

@@ -63,7 +63,7 @@ func check(t *testing.T, err error) {
 	}
 }
 
-func (s scenario) criteria(t *testing.T) (k difference.Criteria) {
+func (s scenario) criteria(t *testing.T) (c difference.Criteria) {
 	form := "%s>+%d%%"
 	switch m := metric.Of(s.Metric); {
 	case m.Unit == metric.Fraction:
@@ -74,9 +74,9 @@ func (s scenario) criteria(t *testing.T) (k difference.Criteria) {
 	for _, text := range append(slices.Repeat([]string{"p50>+100000000%"}, s.Loose), fmt.Sprintf(form, s.Metric, s.Percent)) {
 		threshold, err := difference.ParseThreshold(text)
 		check(t, err)
-		k.Thresholds = append(k.Thresholds, threshold)
+		c.Thresholds = append(c.Thresholds, threshold)
 	}
-	return k
+	return c
 }
 
 // targets returns the absolute target that corresponds to the threshold on a healthy baseline.
@@ -141,15 +141,15 @@ func budgetPlan(t *testing.T) []byte {
 // experiment 1.
 func (s scenario) judgeSides(t *testing.T, experiment int64, plan []byte) *verdict.Verdict {
 	const key = "label.setup"
-	a, k := s.newArchive(t), s.criteria(t)
+	a, criteria := s.newArchive(t), s.criteria(t)
 	a.plan = plan
 	for i := range s.Baseline {
 		a.add(1, 2*i, i, s.Prefix+"baseline", s.Baseline[i])
 		a.add(experiment, 2*i+1, i, "candidate", s.Candidate[i])
 	}
-	c := s.read(t, a, k.Needs(key))
-	all, _ := k.Split(c.Comparison, []string{key}, s.Prefix+"baseline") // the gate reports a side without runs
-	return verdict.Judgement{Comparison: c.Comparison, Differences: all, Gate: gate.Of(k, all), Attempts: verdict.CountAttempts(c.Comparison, 0)}.Verdict()
+	c := s.read(t, a, criteria.Needs(key))
+	all, _ := criteria.Split(c.Comparison, []string{key}, s.Prefix+"baseline") // the gate reports a side without runs
+	return verdict.Judgement{Comparison: c.Comparison, Differences: all, Gate: gate.Of(criteria, all), Attempts: verdict.CountAttempts(c.Comparison, 0)}.Verdict()
 }
 
 // judgeHistory gates eight nights of the candidate's runs, after eight of the baseline's.

@@ -125,9 +125,9 @@ func marksOnPage(c *conclusion.Comparison) (shown shownMarks) {
 	return shown
 }
 
-func drawAnswers(t *testing.T, l *conclusion.Workload) chart.Figure {
+func drawAnswers(t *testing.T, w *conclusion.Workload) chart.Figure {
 	kind, _ := plot.Find("answers")
-	f, err := kind.Make(l, plot.Options{Metric: "p99"})
+	f, err := kind.Make(w, plot.Options{Metric: "p99"})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -179,9 +179,9 @@ func TestLawAChartHasOnlyTheWarningsOfItsPhases(t *testing.T) {
 			continue
 		}
 		for op, phase := range markedOps {
-			l := c.Workloads[0].Copy()
-			l.Answers.Phases = []string{phase}
-			f := drawAnswers(t, l)
+			w := c.Workloads[0].Copy()
+			w.Answers.Phases = []string{phase}
+			f := drawAnswers(t, w)
 			warnings := strings.Join(slices.Concat(f.Warnings, f.Caveats), " ")
 			for i, kind := range []*warning.Kind{warning.BackgroundLoad, warning.OperationsFailed, warning.RateNotReached} {
 				want := strings.Contains(marks[op][0]+marks[op][1], valueMarks[i].Symbol())

@@ -65,20 +65,20 @@ func TestLawRankingsHaveTheCellsOfEveryComparison(t *testing.T) {
 					pairs = append(pairs, summary.Rivalry{Side: e.Side, Versus: e.Versus, Ratio: *e.Ratio})
 				}
 			}
-			for _, p := range pairs {
-				own, err := pairIn(s.Differences, ranking, p.Versus, p.Side)
+			for _, rivalry := range pairs {
+				own, err := pairIn(s.Differences, ranking, rivalry.Versus, rivalry.Side)
 				check(t, err)
-				other, err := pairIn(asked, ranking, p.Versus, p.Side)
+				other, err := pairIn(asked, ranking, rivalry.Versus, rivalry.Side)
 				check(t, err)
-				if !own.equals(judgedPair{p.Ratio, own.unlike}) {
-					r.Fatalf("%s, %s against %s: ranked as %+v, but its cell is %+v", ranking.Case, p.Side, p.Versus, p.Ratio, own)
+				if !own.equals(judgedPair{rivalry.Ratio, own.unlike}) {
+					r.Fatalf("%s, %s against %s: ranked as %+v, but its cell is %+v", ranking.Case, rivalry.Side, rivalry.Versus, rivalry.Ratio, own)
 				}
 				// A margin and percentage points are relative to the baseline.
 				if baseline != storeNames[0] && (own.ratio.Outcome != finding.Differs || drawn.inPoints()) {
 					continue
 				}
 				if !own.equals(other) {
-					r.Fatalf("%s, %s against %s: %+v, but %+v with the baseline %s", ranking.Case, p.Side, p.Versus, own, other, baseline)
+					r.Fatalf("%s, %s against %s: %+v, but %+v with the baseline %s", ranking.Case, rivalry.Side, rivalry.Versus, own, other, baseline)
 				}
 				checked++
 			}

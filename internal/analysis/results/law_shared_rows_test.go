@@ -295,10 +295,10 @@ func TestWhichSizingsShareTheirRows(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			own := []ownResult{{experiment: 1, value: 10}, {experiment: 2, value: 10, invalid: c.invalid == 2}}
-			l := sizedTogether(t, c.selected, c.measured, map[sharedSetup][]ownResult{a: own, b: own}, c.targets...).Workloads[0]
-			got := l.ShownSizing().Verdict.Experiments()
-			if !slices.Equal(got, c.want) || (l.OmittedFromSizing() != "") != (len(c.targets) > 1) {
-				t.Errorf("got %v and %q, want %v", got, l.OmittedFromSizing(), c.want)
+			w := sizedTogether(t, c.selected, c.measured, map[sharedSetup][]ownResult{a: own, b: own}, c.targets...).Workloads[0]
+			got := w.ShownSizing().Verdict.Experiments()
+			if !slices.Equal(got, c.want) || (w.OmittedFromSizing() != "") != (len(c.targets) > 1) {
+				t.Errorf("got %v and %q, want %v", got, w.OmittedFromSizing(), c.want)
 			}
 		})
 	}
@@ -320,8 +320,8 @@ func TestAStoreThatIsMeasuredLaterJoinsTheAnswerWhateverItsMethod(t *testing.T) 
 	first := comparisontest.SimplePlan("ab", 6)
 	first.Paired = true
 	for param, want := range map[string]int{"warmup": 3, "size": 2} {
-		l := comparisontest.Workload(t, comparisontest.InOrder(first, comparisontest.SimplePlan("c", 6).WithParam(param, "1")))
-		if got := l.Basis().Stores(); len(got) != want {
+		w := comparisontest.Workload(t, comparisontest.InOrder(first, comparisontest.SimplePlan("c", 6).WithParam(param, "1")))
+		if got := w.Basis().Stores(); len(got) != want {
 			t.Errorf("with another %s, the answer has the stores %q", param, got)
 		}
 	}

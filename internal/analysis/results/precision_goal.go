@@ -17,19 +17,19 @@ type headlineGoals map[*conclusion.Workload]finding.Goal
 
 // addToSummaries makes each summary say if its goal was missed.
 func (g headlineGoals) addToSummaries() {
-	for l, goal := range g {
-		found := l.Summary.Findings
+	for w, goal := range g {
+		found := w.Summary.Findings
 		found.Goal = goal
-		l.Summary.Sentences = found.Sentences()
-		l.Summary.Command = cmp.Or(l.Summary.Command, found.SharpeningCommand())
+		w.Summary.Sentences = found.Sentences()
+		w.Summary.Command = cmp.Or(w.Summary.Command, found.SharpeningCommand())
 	}
 }
 
 // isBasisOf reports whether a conclusion rests on all results of the experiment, and on no others. Only
 // then is its headline the one for which the experiment had a goal.
-func (r *Result) isBasisOf(l *conclusion.Workload) bool {
+func (r *Result) isBasisOf(w *conclusion.Workload) bool {
 	used := map[int]bool{}
-	for _, run := range l.Basis().Runs {
+	for _, run := range w.Basis().Runs {
 		if run.Experiment != r.Experiment {
 			return false
 		}

@@ -19,15 +19,15 @@ import (
 // adviseExtensions advises more repeats for each inconclusive workload whose runs belong to one
 // experiment that can be extended.
 func (r *Result) adviseExtensions(ctx context.Context, from *archive.Archive, experiments []record.Experiment) {
-	for _, l := range r.Workloads {
-		runs := l.Runs
-		if d := l.Summary.Differences; d != nil {
+	for _, w := range r.Workloads {
+		runs := w.Runs
+		if d := w.Summary.Differences; d != nil {
 			runs = d.Workload.Runs
 		}
 		id := runs[0].Experiment
 		at := slices.IndexFunc(experiments, func(e record.Experiment) bool { return e.ID == id })
 		fromAnother := func(run *comparison.Run) bool { return run.Experiment != id }
-		if at < 0 || l.Unfinished != nil || l.Summary.Command == "" || slices.ContainsFunc(runs, fromAnother) {
+		if at < 0 || w.Unfinished != nil || w.Summary.Command == "" || slices.ContainsFunc(runs, fromAnother) {
 			continue
 		}
 		state, _ := r.stateOf(ctx, from, experiments[at])
@@ -35,8 +35,8 @@ func (r *Result) adviseExtensions(ctx context.Context, from *archive.Archive, ex
 			continue // it cannot be extended, so the advice to start a new experiment stays
 		}
 		plan := state.Plan
-		e := difference.Extension{Resume: nextcommand.Resume(id, from.Path()), Repeats: plannedRepeats(plan, l.Ref()), CouldBePaired: plan.CouldBePaired()}
-		l.AdviseExtension(e)
+		e := difference.Extension{Resume: nextcommand.Resume(id, from.Path()), Repeats: plannedRepeats(plan, w.Ref()), CouldBePaired: plan.CouldBePaired()}
+		w.AdviseExtension(e)
 	}
 }
 

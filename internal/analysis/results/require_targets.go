@@ -30,8 +30,8 @@ func (r *Result) judgeRequired(ctx context.Context, judged judges) error {
 	if v := r.Verdict; v == nil || v.Status == verdict.Pass || v.Status == verdict.Inconclusive && r.failure != nil {
 		r.Verdict = own
 	}
-	for _, l := range r.Workloads {
-		verdicts, err := judged.searchesOf(ctx, l)
+	for _, w := range r.Workloads {
+		verdicts, err := judged.searchesOf(ctx, w)
 		if err != nil {
 			return err
 		}
@@ -54,14 +54,14 @@ func (r *Result) judgeRequired(ctx context.Context, judged judges) error {
 
 // searchesOf returns the verdict of the search that is a workload's conclusion, if there is one. It is followed
 // by those of the workload's other searches, unless a newer one had the same conditions.
-func (j judges) searchesOf(ctx context.Context, l *conclusion.Workload) ([]*verdict.Verdict, error) {
-	first := l.SearchVerdict()
+func (j judges) searchesOf(ctx context.Context, w *conclusion.Workload) ([]*verdict.Verdict, error) {
+	first := w.SearchVerdict()
 	if first == nil {
 		return nil, nil
 	}
 	verdicts := []*verdict.Verdict{first}
 	repeated := map[string]bool{}
-	for _, g := range slices.Backward(selection.GroupBy(l.Selected().Runs, "experiment")) {
+	for _, g := range slices.Backward(selection.GroupBy(w.Selected().Runs, "experiment")) {
 		v, err := j.verdictOf(ctx, g.Rows[0].Experiment)
 		if err != nil {
 			return nil, err

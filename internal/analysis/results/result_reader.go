@@ -100,9 +100,9 @@ func (r *resultReader) read(ctx context.Context, o *occasion) (all []*history.Re
 	}
 	for workload, runs := range o.runs {
 		result := &history.Result{Workload: workload}
-		for _, l := range c.Workloads {
-			if l.Name+"@"+strconv.Itoa(l.Version) == workload {
-				result = resultOf(l, environments)
+		for _, w := range c.Workloads {
+			if w.Name+"@"+strconv.Itoa(w.Version) == workload {
+				result = resultOf(w, environments)
 			}
 		}
 		result.Experiment = o.experiment

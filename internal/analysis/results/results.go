@@ -83,10 +83,10 @@ func (r *Result) ForJSON() *conclusion.Comparison {
 	if r.allTargets != nil {
 		c.Targets = r.allTargets
 	}
-	for i, l := range c.Workloads {
-		if l.SearchVerdict() != nil {
-			concluded := l.Copy()
-			concluded.Summary = l.Conclusion()
+	for i, w := range c.Workloads {
+		if w.SearchVerdict() != nil {
+			concluded := w.Copy()
+			concluded.Summary = w.Conclusion()
 			c.Workloads[i] = concluded
 		}
 	}
@@ -232,8 +232,8 @@ func (r *Result) isAbout(experiment int64) bool {
 	if !slices.Contains(r.Experiments(), experiment) {
 		return true // all its runs failed, so no finding could show its verdict
 	}
-	for _, l := range r.Workloads {
-		for _, s := range l.Basis().Series {
+	for _, w := range r.Workloads {
+		for _, s := range w.Basis().Series {
 			newest := slices.MaxFunc(s.Rows, func(a, b *comparison.Row) int {
 				return cmp.Or(a.StartedAt.Compare(b.StartedAt), cmp.Compare(a.ID, b.ID))
 			})
@@ -248,8 +248,8 @@ func (r *Result) isAbout(experiment int64) bool {
 // addVerdicts adds verdicts to the findings of single experiments. The newest verdict is always shown.
 func (r *Result) addVerdicts(ctx context.Context, from *archive.Archive, newest int64, experiments []record.Experiment) error {
 	shown := map[int64]bool{newest: !r.isAbout(newest)}
-	for _, l := range r.Workloads {
-		for _, f := range l.Summary.Experiments {
+	for _, w := range r.Workloads {
+		for _, f := range w.Summary.Experiments {
 			shown[f.Experiment] = true
 		}
 	}
@@ -271,9 +271,9 @@ func (r *Result) addVerdicts(ctx context.Context, from *archive.Archive, newest 
 		if id == newest {
 			r.newest = own.Verdict
 		}
-		for _, l := range r.Workloads {
+		for _, w := range r.Workloads {
 			if own.Verdict != nil {
-				l.Summary.AddVerdict(id, own.Verdict)
+				w.Summary.AddVerdict(id, own.Verdict)
 			}
 		}
 	}

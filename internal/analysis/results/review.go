@@ -141,9 +141,9 @@ func (b *reviewBuilder) addSources(e *reviewedExperiment) {
 	}
 	b.Experiments = append(b.Experiments, e.experiments()...)
 	var names []string
-	for _, l := range workloads {
-		names = append(names, l.Name)
-		b.addSource(e, l.Name, l)
+	for _, w := range workloads {
+		names = append(names, w.Name)
+		b.addSource(e, w.Name, w)
 	}
 	failed := moreslices.Filter(e.selected, func(run record.Run) bool { return run.State == record.Failed })
 	for _, run := range slices.Concat(failed, e.violated) {
@@ -155,21 +155,21 @@ func (b *reviewBuilder) addSources(e *reviewedExperiment) {
 }
 
 // addSource adds a workload and its columns. The workload is nil if it has no result.
-func (b *reviewBuilder) addSource(e *reviewedExperiment, name string, l *conclusion.Workload) {
+func (b *reviewBuilder) addSource(e *reviewedExperiment, name string, w *conclusion.Workload) {
 	source := &conclusion.ReviewSource{
 		Experiment:  e.Experiment,
 		Experiments: e.experiments(),
 		Suite:       e.Suite,
 		Started:     e.runs[0].StartedAt,
 		Sizing:      e.sizing,
-		Workload:    l,
+		Workload:    w,
 		Name:        name,
 	}
 	p := &reviewPart{ReviewSource: source, of: e, columns: map[string]int{}}
 	b.Sources = append(b.Sources, source)
 	b.parts = append(b.parts, p)
 	switch {
-	case l == nil:
+	case w == nil:
 	case e.sizing:
 		b.addSizedColumns(p)
 	default:

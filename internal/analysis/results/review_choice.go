@@ -93,23 +93,23 @@ func (r *Result) newReviewChoice(ctx context.Context, from *archive.Archive, q Q
 	}
 	selected := r.SelectedOf()
 	byID := map[int64]*reviewedExperiment{}
-	for _, v := range slices.Backward(invocations) {
-		if selected[v.Experiment] > 0 {
-			e := &reviewedExperiment{Invocation: v, questions: map[topic]bool{}, versions: map[string]string{}}
-			e.sizing = strings.HasPrefix(v.Suite, nextcommand.SizingSuite+"@")
-			byID[v.Experiment] = e
+	for _, i := range slices.Backward(invocations) {
+		if selected[i.Experiment] > 0 {
+			e := &reviewedExperiment{Invocation: i, questions: map[topic]bool{}, versions: map[string]string{}}
+			e.sizing = strings.HasPrefix(i.Suite, nextcommand.SizingSuite+"@")
+			byID[i.Experiment] = e
 			c.all = append(c.all, e)
 		}
 	}
 	namesStores := slices.Contains(q.Selection.Keys(), "store")
-	for _, l := range r.Workloads {
-		for _, run := range l.Selected().Runs {
+	for _, w := range r.Workloads {
+		for _, run := range w.Selected().Runs {
 			e := byID[run.Experiment]
 			if e == nil {
 				continue
 			}
 			e.sizing = e.sizing || run.Params[ramp.Param] != "" && run.Origin == nil
-			e.questions[topic{l.Name, len(run.Faults) > 0}] = true
+			e.questions[topic{w.Name, len(run.Faults) > 0}] = true
 			e.versions[run.Store] = run.StoreVersion
 			e.compared = append(e.compared, run)
 			if namesStores {
@@ -304,7 +304,7 @@ func (c *reviewChoice) furtherAnswers(suites []*reviewedExperiment) (further []*
 		}
 	}
 	for _, e := range c.ranked() {
-		isNew := slices.ContainsFunc(slices.Collect(maps.Keys(e.questions)), func(q topic) bool { return !answered[q] })
+		isNew := slices.ContainsFunc(slices.Collect(maps.Keys(e.questions)), func(t topic) bool { return !answered[t] })
 		common := 0
 		for store, version := range e.versions {
 			known, has := versions[store]

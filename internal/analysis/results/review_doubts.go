@@ -23,18 +23,18 @@ import (
 // This file carries the violations, doubts and conditions of each source to the review.
 
 // addDoubts collects whatever the experiment's own answer warns of, once the rows are known.
-func (s questionRows) addDoubts() {
-	p := s.part
+func (r questionRows) addDoubts() {
+	p := r.part
 	add := func(text string) { p.unscoped = append(p.unscoped, strings.TrimSuffix(text, ".")+".") }
-	for _, c := range s.summary.Invalid {
-		isInvalid := func(r cellResult) bool {
-			return len(c.Affects) == 0 || c.SeverityFor("", r.series, r.part) == record.SeverityInvalid
+	for _, c := range r.summary.Invalid {
+		isInvalid := func(result cellResult) bool {
+			return len(c.Affects) == 0 || c.SeverityFor("", result.series, result.part) == record.SeverityInvalid
 		}
 		switch {
 		case c.Code == warning.RunsIncomplete.Code && len(p.of.violated) > 0: // it only repeats the violation, which names its store
 		case slices.ContainsFunc(p.inCells, isInvalid):
 			p.invalid = append(p.invalid, "In "+p.name+", the results are invalid: "+c.Text+".")
-			s.Cause = cmp.Or(s.Cause, c.Code)
+			r.Cause = cmp.Or(r.Cause, c.Code)
 		default:
 			add("some results that the table does not show are invalid: " + c.Text)
 		}
@@ -45,7 +45,7 @@ func (s questionRows) addDoubts() {
 			continue
 		}
 		stated = append(stated, c.Code)
-		s.Cause = cmp.Or(s.Cause, c.Code)
+		r.Cause = cmp.Or(r.Cause, c.Code)
 		add(condition.StateVoided(p.runs, c, c.Message))
 	}
 	if p.Workload.Unfinished != nil {
@@ -56,24 +56,24 @@ func (s questionRows) addDoubts() {
 	for _, obstacle := range attempts.Obstacles() {
 		p.doubts = append(p.doubts, fmt.Sprintf("Experiment %d is incomplete: %s.", p.Experiment, obstacle))
 	}
-	failures := s.summary.Findings.Concerns.Failures
+	failures := r.summary.Findings.Concerns.Failures
 	if failures != nil {
 		add(failures.String())
 	}
-	if !s.summary.LikeForLike() {
+	if !r.summary.LikeForLike() {
 		sides := "stores"
 		if len(p.columns) == 1 {
 			sides = "setups"
 		}
-		add("the " + sides + " are not like for like" + s.explainUnlike())
+		add("the " + sides + " are not like for like" + r.explainUnlike())
 	}
 	v := p.of.own.Verdict
 	switch {
 	case v == nil:
 		return
-	case v.Experiment == 0 || p != s.firstPartOf(p.of): // the verdict on a query's targets precedes the review
+	case v.Experiment == 0 || p != r.firstPartOf(p.of): // the verdict on a query's targets precedes the review
 	case v.Status == verdict.Pass:
-		s.note(s.within(p, v.Lines()[0]))
+		r.note(r.within(p, v.Lines()[0]))
 	default:
 		add(v.Lines()[0])
 	}
@@ -81,8 +81,8 @@ func (s questionRows) addDoubts() {
 }
 
 // explainUnlike names a difference that the conditions do not state, after a colon.
-func (s questionRows) explainUnlike() string {
-	for _, c := range s.part.Workload.Caveats {
+func (r questionRows) explainUnlike() string {
+	for _, c := range r.part.Workload.Caveats {
 		if c.Code == warning.DifferentTransports.Code || c.Code == warning.MixedTLS.Code || warning.UnequalPremise(c.Code) {
 			return ": " + c.Text
 		}
@@ -97,17 +97,17 @@ type cellResult struct {
 }
 
 // qualified adds to a cell the marks of its own series and part, and the warning that it did other work than the rest.
-func (s questionRows) qualified(cell scorecard.Cell, series string, m comparison.Metric, part comparison.Part) scorecard.Cell {
-	l := s.part.Workload.Basis()
-	s.part.inCells = append(s.part.inCells, cellResult{series, part})
-	cell.Caution = cmp.Or(cell.Caution, unlikeWork(l, series, part))
-	for _, own := range l.Series {
+func (r questionRows) qualified(cell scorecard.Cell, series string, m comparison.Metric, part comparison.Part) scorecard.Cell {
+	w := r.part.Workload.Basis()
+	r.part.inCells = append(r.part.inCells, cellResult{series, part})
+	cell.Caution = cmp.Or(cell.Caution, unlikeWork(w, series, part))
+	for _, own := range w.Series {
 		if own.Name == series {
 			cell = cell.Marked(own.Marks(m, part))
 			cell.Run = own.Rows[0].Run
 		}
 	}
-	if s.ranksStores() && s.summary.Differences.HasTooFewRuns(series, m, part) {
+	if r.ranksStores() && r.summary.Differences.HasTooFewRuns(series, m, part) {
 		cell = cell.With(comparison.TooFewRuns)
 	}
 	return cell

@@ -85,11 +85,11 @@ const watchDelayRow = "watch delay, p99 of worst run"
 
 // watchDelay returns the highest p99 of the watch delay in a candidate's runs at the stated load. It
 // returns "" if they had no watchers.
-func watchDelay(l *conclusion.Workload, c *sizing.Candidate) (text string, value *float64) {
+func watchDelay(w *conclusion.Workload, c *sizing.Candidate) (text string, value *float64) {
 	runs := c.Stated().Runs
 	measuredRuns := map[int64]bool{}
 	var rows []*comparison.Row
-	for _, row := range l.Selected().Rows {
+	for _, row := range w.Selected().Rows {
 		own := slices.ContainsFunc(runs, func(r sizing.CapacityRun) bool { return r.ID == row.ID })
 		if own && row.Op == sample.OpWatch.String() && !row.Warmup && !ramp.RoleOf(row.Phase).Added() {
 			rows = append(rows, row)
@@ -113,10 +113,10 @@ func watchDelay(l *conclusion.Workload, c *sizing.Candidate) (text string, value
 }
 
 // unlikeWatches returns the code of the warning that only some stores have native watches, if a store has none, or "".
-func unlikeWatches(l *conclusion.Workload, store string) (code string) {
-	for _, s := range l.Series {
+func unlikeWatches(w *conclusion.Workload, store string) (code string) {
+	for _, s := range w.Series {
 		if s.Store == store {
-			code = cmp.Or(code, unlikeWork(l, s.Name, comparison.Part{Op: sample.OpWatch.String()}))
+			code = cmp.Or(code, unlikeWork(w, s.Name, comparison.Part{Op: sample.OpWatch.String()}))
 		}
 	}
 	return code

@@ -32,20 +32,20 @@ type questionRows struct {
 }
 
 // setupsOf returns a workload's comparison of setups, which is empty if its answer makes another claim.
-func setupsOf(l *conclusion.Workload) finding.Setups {
-	claim := l.Summarize().Findings.BySetup
+func setupsOf(w *conclusion.Workload) finding.Setups {
+	claim := w.Summarize().Findings.BySetup
 	return claim
 }
 
 // variationOf omits the further points of a workload's own sweep, because only its default value decides.
-func variationOf(l *conclusion.Workload) finding.Variation {
-	found := l.Summarize().Findings.Variation
+func variationOf(w *conclusion.Workload) finding.Variation {
+	found := w.Summarize().Findings.Variation
 	if found == nil {
 		return finding.Variation{}
 	}
 	isFurtherPoint := func(variant finding.Setup) bool {
 		ranOnce := func(s *comparison.Series) bool { return s.Rows[0].Once && slices.Contains(variant.Series, s.Name) }
-		return slices.ContainsFunc(l.Basis().Series, ranOnce)
+		return slices.ContainsFunc(w.Basis().Series, ranOnce)
 	}
 	variation := *found
 	variation.Variants = moreslices.Filter(found.Variants, func(s finding.Setup) bool { return !isFurtherPoint(s) })
@@ -53,13 +53,13 @@ func variationOf(l *conclusion.Workload) finding.Variation {
 }
 
 // questionOf returns the label of a workload's rows.
-func questionOf(l *conclusion.Workload) string {
-	return cmp.Or(l.Answers.Question, l.Question, l.Name)
+func questionOf(w *conclusion.Workload) string {
+	return cmp.Or(w.Answers.Question, w.Question, w.Name)
 }
 
 func (b *reviewBuilder) addComparedColumns(p *reviewPart) {
-	l := p.Workload.Basis()
-	for _, g := range selection.GroupBy(l.Runs, "store") {
+	w := p.Workload.Basis()
+	for _, g := range selection.GroupBy(w.Runs, "store") {
 		p.columns[g.Values[0]] = b.addColumn(g.Values[0], g.Rows)
 	}
 	claim := setupsOf(p.Workload)
@@ -76,9 +76,9 @@ func (b *reviewBuilder) addComparedColumns(p *reviewPart) {
 		inRows = append(inRows, claim.MainSetup().Series...)
 	}
 	if inRows == nil {
-		inRows = mainSeries(l)
+		inRows = mainSeries(w)
 	}
-	for _, s := range l.Series {
+	for _, s := range w.Series {
 		if slices.Contains(inRows, s.Name) {
 			p.series = append(p.series, s)
 		}
@@ -89,9 +89,9 @@ func (b *reviewBuilder) addComparedColumns(p *reviewPart) {
 }
 
 // mainSeries names the series of each store that has the main size, or else the best size that the store has.
-func mainSeries(l *conclusion.Workload) (names []string) {
+func mainSeries(w *conclusion.Workload) (names []string) {
 	stores := map[design.Size]int{}
-	runs := comparison.OnePerConfiguration(l.Runs)
+	runs := comparison.OnePerConfiguration(w.Runs)
 	for _, g := range selection.GroupBy(runs, "store", "nodes", "threads") {
 		size := design.Size{Nodes: g.Rows[0].Nodes, Threads: g.Rows[0].Threads}
 		stores[size]++
@@ -104,7 +104,7 @@ func mainSeries(l *conclusion.Workload) (names []string) {
 	}
 	seen := map[string]bool{}
 	mainFirst := func(a, b *comparison.Series) int { return design.MainFirst(sizeOf(a), sizeOf(b)) }
-	for _, s := range slices.SortedStableFunc(slices.Values(l.Series), mainFirst) {
+	for _, s := range slices.SortedStableFunc(slices.Values(w.Series), mainFirst) {
 		if !seen[s.Store] {
 			names = append(names, s.Name)
 		}
@@ -114,7 +114,7 @@ func mainSeries(l *conclusion.Workload) (names []string) {
 }
 
 func (b *reviewBuilder) newQuestionRows(p *reviewPart) questionRows {
-	s := questionRows{
+	r := questionRows{
 		reviewBuilder: b,
 		part:          p,
 		summary:       p.Workload.Summarize(),
@@ -122,19 +122,19 @@ func (b *reviewBuilder) newQuestionRows(p *reviewPart) questionRows {
 		variation:     variationOf(p.Workload),
 		columns:       map[int]int{},
 	}
-	if s.claim.Stores == nil {
-		s.claim.Stores = s.variation.Stores
+	if r.claim.Stores == nil {
+		r.claim.Stores = r.variation.Stores
 	}
-	if s.claim.Stores == nil {
-		s.claim.Stores = s.storesBySide()
+	if r.claim.Stores == nil {
+		r.claim.Stores = r.storesBySide()
 	}
-	for store, name := range s.claim.Stores {
+	for store, name := range r.claim.Stores {
 		column, known := p.columns[name]
 		if known {
-			s.columns[store] = column
+			r.columns[store] = column
 		}
 	}
-	return s
+	return r
 }
 
 func (b *reviewBuilder) addComparison(p *reviewPart) {
@@ -143,38 +143,38 @@ func (b *reviewBuilder) addComparison(p *reviewPart) {
 		b.addCapacities(p)
 		return
 	}
-	s := b.newQuestionRows(p)
-	p.finding = s.summary.Brief
-	if len(s.summary.Sentences) > 0 {
-		p.finding = s.summary.Sentences[0]
+	r := b.newQuestionRows(p)
+	p.finding = r.summary.Brief
+	if len(r.summary.Sentences) > 0 {
+		p.finding = r.summary.Sentences[0]
 	}
-	if s.mainSettings() != "" && !s.variation.Emulated && s.summary.Findings.StateDependence() == "" { // a sentence names its hardware itself
-		p.finding = finding.Within("With "+s.mainSettings(), p.finding, b.properNames())
+	if r.mainSettings() != "" && !r.variation.Emulated && r.summary.Findings.StateDependence() == "" { // a sentence names its hardware itself
+		p.finding = finding.Within("With "+r.mainSettings(), p.finding, b.properNames())
 	}
-	s.addTargets()
+	r.addTargets()
 	first := len(b.Rows)
 	switch {
-	case len(s.claim.All) > 0:
-		s.addSetup(s.claim.MainSetup(), s.mainSettings(), s.claim.Sharing)
-	case s.variation.Variants == nil && s.joinsRanking():
+	case len(r.claim.All) > 0:
+		r.addSetup(r.claim.MainSetup(), r.mainSettings(), r.claim.Sharing)
+	case r.variation.Variants == nil && r.joinsRanking():
 		alone := []string{p.series[0].Name}
-		s.addResults(decisive, finding.Setup{Series: alone, Results: s.resultsByUnit(alone)}, "")
-	case s.variation.Variants == nil:
-		s.addFigures()
+		r.addResults(decisive, finding.Setup{Series: alone, Results: r.resultsByUnit(alone)}, "")
+	case r.variation.Variants == nil:
+		r.addFigures()
 	}
-	s.addVariants()
+	r.addVariants()
 	if first < len(b.Rows) {
 		b.Rows[first].Detail = essential
 	}
-	s.addDoubts()
-	p.caveat = s.summary.Findings.MainLimit
-	if s.summary.Caveat != nil {
-		p.caveat = s.summary.Caveat.Text + "."
+	r.addDoubts()
+	p.caveat = r.summary.Findings.MainLimit
+	if r.summary.Caveat != nil {
+		p.caveat = r.summary.Caveat.Text + "."
 	}
-	if s.summary.Caveat != nil && !b.hasAlike(p) {
-		b.note(s.summary.Findings.MainLimit)
+	if r.summary.Caveat != nil && !b.hasAlike(p) {
+		b.note(r.summary.Findings.MainLimit)
 	}
-	b.note(s.summary.Findings.StateMissedGoal())
+	b.note(r.summary.Findings.StateMissedGoal())
 }
 
 // addCapacities adds the result of a workload's capacity searches in each setup.
@@ -204,24 +204,24 @@ func (b *reviewBuilder) addCapacities(p *reviewPart) {
 }
 
 // ranksStores reports whether the sides of the summary's rankings are the stores.
-func (s questionRows) ranksStores() bool {
-	return s.summary.Differences != nil && slices.Equal(s.summary.Differences.By, []string{"store"})
+func (r questionRows) ranksStores() bool {
+	return r.summary.Differences != nil && slices.Equal(r.summary.Differences.By, []string{"store"})
 }
 
-func (s questionRows) storesBySide() (stores []string) {
-	if !s.ranksStores() {
-		return slices.Sorted(maps.Keys(s.part.columns))
+func (r questionRows) storesBySide() (stores []string) {
+	if !r.ranksStores() {
+		return slices.Sorted(maps.Keys(r.part.columns))
 	}
-	for _, side := range s.summary.Differences.Sides {
+	for _, side := range r.summary.Differences.Sides {
 		stores = append(stores, side.RunList[0].Store)
 	}
 	return stores
 }
 
 // addTargets says which stores meet the targets in all series of the rows, unless a sizing judges the same targets.
-func (s questionRows) addTargets() {
-	p := s.part
-	if condition.ReviewJudges(s.Review, p.Workload.RequiredTargets()) {
+func (r questionRows) addTargets() {
+	p := r.part
+	if condition.ReviewJudges(r.Review, p.Workload.RequiredTargets()) {
 		return
 	}
 	var targets []string
@@ -258,9 +258,9 @@ func (s questionRows) addTargets() {
 		cell.Run = cmp.Or(cell.Run, series.Rows[0].Run)
 		cells[column] = cell
 	}
-	s.addRow(essential, "meets "+name, cells)
+	r.addRow(essential, "meets "+name, cells)
 	p.targetsRow = "meets " + name
-	s.Rows[len(s.Rows)-1].Figure = p.targetsRow
+	r.Rows[len(r.Rows)-1].Figure = p.targetsRow
 	found := targetcheck.Findings(p.Workload.Basis().Workload)
 	if len(found) > 0 {
 		p.finding = found[0]

@@ -50,7 +50,7 @@ func TestOnlyTheCellsOfASubstituteHaveItsCaution(t *testing.T) {
 			records[i].Op = "create-sequential"
 		}
 	}
-	l, rows, _ := speedViews(t, records)
+	w, rows, _ := speedViews(t, records)
 	var marked []string
 	for _, row := range rows {
 		if row.Cells[0].Caution == warning.BuiltByDriver.Code {
@@ -60,7 +60,7 @@ func TestOnlyTheCellsOfASubstituteHaveItsCaution(t *testing.T) {
 			t.Errorf("the native side of %s has %+v", row.Name, row.Cells[1])
 		}
 	}
-	if !slices.Equal(marked, []string{"sequential keys/s"}) || unlikeWatches(l, "etcd") != "" {
+	if !slices.Equal(marked, []string{"sequential keys/s"}) || unlikeWatches(w, "etcd") != "" {
 		t.Errorf("the marked rows are %q, of %+v", marked, rows)
 	}
 }
@@ -89,12 +89,12 @@ func withOutages(t *testing.T, outages map[string]time.Duration, inMemory string
 
 func TestNeitherTheReviewNorSQLRanksPausesThatAreNoOutage(t *testing.T) {
 	for unit, ranked := range map[time.Duration]bool{10 * time.Millisecond: false, time.Second: true} {
-		l, rows, _ := speedViews(t, withOutages(t, map[string]time.Duration{"a": unit, "b": 4 * unit}, ""))
+		w, rows, _ := speedViews(t, withOutages(t, map[string]time.Duration{"a": unit, "b": 4 * unit}, ""))
 		first := rows[0].Cells[0]
 		if first.Best != ranked || first.Undecided != "" || (first.Text == "no outage") == ranked {
 			t.Errorf("%v: the cell is %+v", unit, first)
 		}
-		leads := leadRows(resultOf(l, nil))
+		leads := leadRows(resultOf(w, nil))
 		if len(leads) != 1 || (leads[0].Ratio > 0) != ranked || (leads[0].High > 0) != ranked {
 			t.Errorf("%v: the leads are %+v", unit, leads)
 		}
@@ -103,8 +103,8 @@ func TestNeitherTheReviewNorSQLRanksPausesThatAreNoOutage(t *testing.T) {
 
 func TestUnrankedOutagesAreMarkedIfTheyAreNotLikeForLike(t *testing.T) {
 	for inMemory, unlike := range map[string]bool{"": false, "b": true} {
-		l, rows, _ := speedViews(t, withOutages(t, map[string]time.Duration{"a": time.Second, "b": 0}, inMemory))
-		if l.Summarize().LikeForLike() == unlike {
+		w, rows, _ := speedViews(t, withOutages(t, map[string]time.Duration{"a": time.Second, "b": 0}, inMemory))
+		if w.Summarize().LikeForLike() == unlike {
 			t.Errorf("the summary is like for like: %t", unlike)
 		}
 		for _, cell := range rows[0].Cells {

@@ -25,8 +25,8 @@ import (
 // This file adds the rows of a sizing to a review.
 
 // runsOfCandidate returns the selected runs of a candidate that are complete.
-func runsOfCandidate(l *conclusion.Workload, c *sizing.Candidate) []*comparison.Run {
-	return moreslices.Filter(l.Selected().Runs, func(r *comparison.Run) bool { return c.Owns(r.Run) })
+func runsOfCandidate(w *conclusion.Workload, c *sizing.Candidate) []*comparison.Run {
+	return moreslices.Filter(w.Selected().Runs, func(r *comparison.Run) bool { return c.Owns(r.Run) })
 }
 
 func (b *reviewBuilder) addSizedColumns(p *reviewPart) {
@@ -174,7 +174,7 @@ func compareCandidates(a, b *sizing.Candidate) int {
 
 // addLoad names each store's best cluster. The other rows compare clusters of one size, which is the largest of
 // those, unless a store lacks that size or has another result there.
-func (b *reviewBuilder) addLoad(l *conclusion.Workload, s *sizing.Sizing, candidates map[int][]*sizing.Candidate) {
+func (b *reviewBuilder) addLoad(w *conclusion.Workload, s *sizing.Sizing, candidates map[int][]*sizing.Candidate) {
 	b.group = questionOfLoad
 	b.note(format.If(s.RaisedWrites+s.RaisedReads > 0, finding.StateRaised(s.RaisedWrites, s.RaisedReads)))
 	shown := map[int]*sizing.Candidate{}
@@ -217,11 +217,11 @@ func (b *reviewBuilder) addLoad(l *conclusion.Workload, s *sizing.Sizing, candid
 	if first >= 0 {
 		add(decisive, s.Measures[first].Name+size, s.Measures[first].AtStatedLoad)
 	}
-	afterAck := format.If(l.Selected().WatchStart == comparison.FromAcknowledgement, ", after the ack")
+	afterAck := format.If(w.Selected().WatchStart == comparison.FromAcknowledgement, ", after the ack")
 	delays := map[int]scorecard.Cell{}
 	for column, c := range shown {
-		cell := candidateCell(c, func(own *sizing.Candidate) (string, *float64) { return watchDelay(l, own) })
-		cell.Caution = unlikeWatches(l, c.Store)
+		cell := candidateCell(c, func(own *sizing.Candidate) (string, *float64) { return watchDelay(w, own) })
+		cell.Caution = unlikeWatches(w, c.Store)
 		delays[column] = cell
 	}
 	b.addRow(secondary, watchDelayRow+size+afterAck, delays)
@@ -247,7 +247,7 @@ func (b *reviewBuilder) addLoad(l *conclusion.Workload, s *sizing.Sizing, candid
 	add(ofCores, "busiest node's cores"+size, sizing.NodeCPU.Usage)
 	memory := map[int]scorecard.Cell{}
 	for column, c := range shown {
-		memory[column] = nodeMemory(l, c)
+		memory[column] = nodeMemory(w, c)
 	}
 	b.addRow(ofMemory, "busiest node's memory"+size, memory)
 	addUnprinted("memory"+cmp.Or(size, " of all nodes"), func(c *sizing.Candidate) (string, *float64) { return finding.FormatMemory(c.Memory), c.Memory })
@@ -264,8 +264,8 @@ func candidateCell(c *sizing.Candidate, of sizing.Figure) scorecard.Cell {
 }
 
 // nodeMemory also names the setting that reserves the memory, because the value mostly reflects it.
-func nodeMemory(l *conclusion.Workload, c *sizing.Candidate) scorecard.Cell {
-	setting := runsOfCandidate(l, c)[0].ReservedMemory()
+func nodeMemory(w *conclusion.Workload, c *sizing.Candidate) scorecard.Cell {
+	setting := runsOfCandidate(w, c)[0].ReservedMemory()
 	cell := candidateCell(c, sizing.NodeMemory.Usage)
 	if cell.Text != "" && setting != "" {
 		cell.Text += " (" + setting + ")"

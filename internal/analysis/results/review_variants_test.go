@@ -50,22 +50,22 @@ func speedViews(t *testing.T, records []comparisontest.Record) (*conclusion.Work
 	t.Helper()
 	c := comparisontest.Compare(t, records)
 	c.Summarize(nil, nil)
-	l := c.Workloads[0]
-	p := &reviewPart{ReviewSource: &conclusion.ReviewSource{Workload: l}, columns: map[string]int{}}
+	w := c.Workloads[0]
+	p := &reviewPart{ReviewSource: &conclusion.ReviewSource{Workload: w}, columns: map[string]int{}}
 	p.of = &reviewedExperiment{own: &Result{Comparison: c}}
 	b := reviewBuilder{Review: &conclusion.Review{}}
 	b.addComparedColumns(p)
 	b.addComparison(p)
 	slides := map[string]chart.Figure{}
-	for _, slide := range plot.SlidesOf(l) {
-		f, err := slide.Make(l, slide.Options)
+	for _, slide := range plot.SlidesOf(w) {
+		f, err := slide.Make(w, slide.Options)
 		if err == nil {
 			slides[slide.Topic] = f
 		} else if !errors.Is(err, plot.ErrBrief) {
 			t.Fatal(err)
 		}
 	}
-	return l, condition.ReviewRows(b.Review), slides
+	return w, condition.ReviewRows(b.Review), slides
 }
 
 // setupsWith returns the setups of some stores. `vary` gives a setup one of four values, which may repeat.
@@ -117,22 +117,22 @@ func TestLawEveryValueOfAVariedSettingIsNamedWithItsResults(t *testing.T) {
 	for name, vary := range variedSettings {
 		for seed, stores := range [][]string{{"etcd"}, {"etcd", "zookeeper"}} {
 			t.Run(fmt.Sprint(name, stores), func(t *testing.T) {
-				l, rows, slides := speedViews(t, pairedRounds(uint64(seed), setupsWith(stores, vary)))
-				for _, s := range l.Series {
-					expectSeriesNamed(t, l, s, rows, slides)
+				w, rows, slides := speedViews(t, pairedRounds(uint64(seed), setupsWith(stores, vary)))
+				for _, s := range w.Series {
+					expectSeriesNamed(t, w, s, rows, slides)
 				}
 			})
 		}
 	}
 }
 
-func expectSeriesNamed(t *testing.T, l *conclusion.Workload, s *comparison.Series, rows []scorecard.Row, slides map[string]chart.Figure) {
+func expectSeriesNamed(t *testing.T, w *conclusion.Workload, s *comparison.Series, rows []scorecard.Row, slides map[string]chart.Figure) {
 	t.Helper()
-	writes := s.Operation(l.Parts[0])
+	writes := s.Operation(w.Parts[0])
 	var places []string
 	expect := func(place, text string) {
 		places = append(places, place)
-		for i, key := range l.Keys {
+		for i, key := range w.Keys {
 			if !slices.Contains([]string{"store", "nodes", "threads"}, key) && !strings.Contains(text, s.Values[i]) {
 				t.Errorf("%s shows %s as %q", place, s.Name, text)
 			}
@@ -213,14 +213,14 @@ func ratiosWithSlowRound(t *testing.T, records []comparisontest.Record, round in
 		}
 		r.Values = map[string]float64{metric.NodeCPU: 1e9 / r.Throughput}
 	}
-	l, rows, slides := speedViews(t, records)
+	w, rows, slides := speedViews(t, records)
 	add := func(name string, ratio float64) { ratios = append(ratios, fmt.Sprintf("%s %.4g", name, ratio)) }
-	for _, scaling := range setupsOf(l).Scalings {
+	for _, scaling := range setupsOf(w).Scalings {
 		for _, p := range scaling.Pairs {
 			add("sentence", p.Ratio.Value)
 		}
 	}
-	for _, result := range setupsOf(l).Replication.Results {
+	for _, result := range setupsOf(w).Replication.Results {
 		for _, values := range result.Values {
 			add(result.Name(), values[1].Value/values[0].Value)
 		}
@@ -274,10 +274,10 @@ func TestNodesAreCalledVotersBesideObservers(t *testing.T) {
 			{Store: "etcd", Nodes: 3, Threads: 16},
 			{Store: "zookeeper", Nodes: 3, Threads: 16, Notes: []string{testbed.MembersNote(make([]driver.Member, count))}},
 		}
-		l, _, slides := speedViews(t, pairedRounds(1, setups))
-		load := strings.Join(condition.LoadOfSource(&conclusion.ReviewSource{Shown: l}), ", ")
+		w, _, slides := speedViews(t, pairedRounds(1, setups))
+		load := strings.Join(condition.LoadOfSource(&conclusion.ReviewSource{Shown: w}), ", ")
 		alone, _, _ := speedViews(t, pairedRounds(1, setups[1:]))
-		for _, text := range []string{l.Summary.Text(), alone.Summary.Text(), load, slides["stores"].Subtitle} {
+		for _, text := range []string{w.Summary.Text(), alone.Summary.Text(), load, slides["stores"].Subtitle} {
 			if !strings.Contains(text, want) {
 				t.Errorf("with %d members, %q lacks %q", count, text, want)
 			}

@@ -53,8 +53,8 @@ func appliesTo(plan *experiment.Plan, text string) bool {
 
 func selectedPositions(c *conclusion.Comparison, id int64) map[int]bool {
 	positions := map[int]bool{}
-	for _, l := range c.Workloads {
-		for _, run := range l.Selected().Runs {
+	for _, w := range c.Workloads {
+		for _, run := range w.Selected().Runs {
 			if run.Experiment == id {
 				positions[run.Position] = true
 			}
@@ -64,9 +64,9 @@ func selectedPositions(c *conclusion.Comparison, id int64) map[int]bool {
 }
 
 // positions returns the positions of those planned runs that count.
-func (a *rejudging) positions(planned []experiment.Run) (positions []int) {
+func (r *rejudging) positions(planned []experiment.Run) (positions []int) {
 	for _, run := range planned {
-		if a == nil || a.measured == nil || a.measured[run.Position] {
+		if r == nil || r.measured == nil || r.measured[run.Position] {
 			positions = append(positions, run.Position)
 		}
 	}
@@ -74,6 +74,6 @@ func (a *rejudging) positions(planned []experiment.Run) (positions []int) {
 }
 
 // selects reports whether one of some planned runs is selected.
-func (a *rejudging) selects(planned []experiment.Run) bool {
-	return a == nil || a.selected == nil || slices.ContainsFunc(planned, func(run experiment.Run) bool { return a.selected[run.Position] })
+func (r *rejudging) selects(planned []experiment.Run) bool {
+	return r == nil || r.selected == nil || slices.ContainsFunc(planned, func(run experiment.Run) bool { return r.selected[run.Position] })
 }

@@ -41,14 +41,14 @@ type withoutSearches struct {
 var _ historygate.OverTimeSource = (*withoutSearches)(nil)
 
 // OverTime returns the tables that a history of the runs describes.
-func (a *withoutSearches) OverTime() history.Tables { return a.overTime }
+func (s *withoutSearches) OverTime() history.Tables { return s.overTime }
 
 // Invocations is like [archive.Archive.Invocations].
-func (a *withoutSearches) Invocations(ctx context.Context) ([]record.Invocation, error) {
-	if a.oneImport {
+func (s *withoutSearches) Invocations(ctx context.Context) ([]record.Invocation, error) {
+	if s.oneImport {
 		return nil, nil
 	}
-	return a.Archive.Invocations(ctx)
+	return s.Archive.Invocations(ctx)
 }
 
 // namesRuns reports whether one of some selection keys picks experiments or runs.
@@ -60,32 +60,32 @@ func namesRuns(keys []string) bool {
 func namesSteps(keys []string) bool { return slices.Contains(keys, "phase") }
 
 // Compared implements [comparison.Source].
-func (a *withoutSearches) Compared(ctx context.Context, ids ...int64) ([]record.Run, error) {
-	runs, err := a.visible(ctx, ids)
-	if err != nil || !a.hideSizings {
+func (s *withoutSearches) Compared(ctx context.Context, ids ...int64) ([]record.Run, error) {
+	runs, err := s.visible(ctx, ids)
+	if err != nil || !s.hideSizings {
 		return runs, err
 	}
-	searches, err := a.CapacitySearches(ctx)
+	searches, err := s.CapacitySearches(ctx)
 	isStep := func(r record.Run) bool { return r.Params[ramp.Param] != "" && slices.Contains(searches, r.Experiment) }
 	for _, r := range runs {
 		if isStep(r) {
-			a.sizings = moreslices.InsertSorted(a.sizings, r.Experiment)
+			s.sizings = moreslices.InsertSorted(s.sizings, r.Experiment)
 		}
 	}
 	return slices.DeleteFunc(runs, isStep), err
 }
 
-func (a *withoutSearches) visible(ctx context.Context, ids []int64) ([]record.Run, error) {
-	runs, err := a.Archive.Compared(ctx, ids...)
-	if len(a.stores) > 0 {
-		runs = slices.DeleteFunc(runs, func(r record.Run) bool { return slices.Contains(a.stores, r.Store) })
+func (s *withoutSearches) visible(ctx context.Context, ids []int64) ([]record.Run, error) {
+	runs, err := s.Archive.Compared(ctx, ids...)
+	if len(s.stores) > 0 {
+		runs = slices.DeleteFunc(runs, func(r record.Run) bool { return slices.Contains(s.stores, r.Store) })
 	}
-	if err != nil || !a.hide {
+	if err != nil || !s.hide {
 		return runs, err
 	}
-	searches, err := a.CapacitySearches(ctx)
+	searches, err := s.CapacitySearches(ctx)
 	isStep := func(r record.Run) bool { return slices.Contains(searches, r.Experiment) }
-	if a.invert {
+	if s.invert {
 		return slices.DeleteFunc(runs, func(r record.Run) bool { return !isStep(r) }), err
 	}
 	if len(searches) == 0 || !slices.ContainsFunc(runs, func(r record.Run) bool { return !isStep(r) && r.State == record.Complete }) {
@@ -93,7 +93,7 @@ func (a *withoutSearches) visible(ctx context.Context, ids []int64) ([]record.Ru
 	}
 	for _, r := range runs {
 		if isStep(r) {
-			a.omitted = moreslices.InsertSorted(a.omitted, r.Experiment)
+			s.omitted = moreslices.InsertSorted(s.omitted, r.Experiment)
 		}
 	}
 	return slices.DeleteFunc(runs, isStep), err
@@ -158,12 +158,12 @@ func (r *Result) AddSearches(ctx context.Context, from *archive.Archive, q Query
 		return err
 	}
 	compared := r.Workloads
-	isNew := func(l *comparison.Workload) bool {
-		return !slices.ContainsFunc(compared, func(other *conclusion.Workload) bool { return other.Ref() == l.Ref() })
+	isNew := func(w *comparison.Workload) bool {
+		return !slices.ContainsFunc(compared, func(other *conclusion.Workload) bool { return other.Ref() == w.Ref() })
 	}
-	for _, l := range whole.Workloads {
-		if isNew(l.Workload) {
-			r.SetWorkloads(append(r.Workloads, l))
+	for _, w := range whole.Workloads {
+		if isNew(w.Workload) {
+			r.SetWorkloads(append(r.Workloads, w))
 		}
 	}
 	for _, d := range whole.Differences {
@@ -175,11 +175,11 @@ func (r *Result) AddSearches(ctx context.Context, from *archive.Archive, q Query
 }
 
 // addSearches is like [Result.AddSearches]. It adds the series and their changes after the others.
-func (h *History) addSearches(ctx context.Context, from *archive.Archive, e *selection.Expression, k difference.Criteria) error {
+func (h *History) addSearches(ctx context.Context, from *archive.Archive, e *selection.Expression, criteria difference.Criteria) error {
 	if !h.omitsSearches {
 		return nil
 	}
-	searches, _, err := reader.History(ctx, k, &withoutSearches{Archive: from, hide: true, invert: true}, e)
+	searches, _, err := reader.History(ctx, criteria, &withoutSearches{Archive: from, hide: true, invert: true}, e)
 	if err != nil {
 		return err
 	}

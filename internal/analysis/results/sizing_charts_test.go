@@ -53,11 +53,11 @@ func namedStores(stores ...modelledStore) []modelledStore {
 
 // drawSlidesOf returns the figures of some slides, each of which must fit a slide. It keeps their
 // pictures in the directory CHART_PICTURES, if that is set.
-func drawSlidesOf(t *testing.T, l *conclusion.Workload, slides []plot.Chosen) (figures []chart.Figure) {
+func drawSlidesOf(t *testing.T, w *conclusion.Workload, slides []plot.Chosen) (figures []chart.Figure) {
 	t.Helper()
 	for _, chosen := range slides {
-		check(t, chosen.Fits(l))
-		f, err := chosen.Make(l, chosen.Options)
+		check(t, chosen.Fits(w))
+		f, err := chosen.Make(w, chosen.Options)
 		check(t, err)
 		figures = append(figures, f)
 		for _, picture := range f.Pictures() {

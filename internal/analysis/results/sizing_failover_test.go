@@ -30,15 +30,15 @@ func TestSizingOfAStoreWithoutFailover(t *testing.T) {
 			t.Errorf("%s has the result %s, and the recommendation is %q", candidate.Store, candidate.Result, s.Recommendation)
 		}
 	}
-	l := c.Workloads[0]
-	facts := condition.Of(l).Only(condition.Failover)
+	w := c.Workloads[0]
+	facts := condition.Of(w).Only(condition.Failover)
 	if len(facts) != 1 || facts[0].Store != "beta" {
 		t.Fatalf("the facts are %v", facts)
 	}
 	var answer bytes.Buffer
 	check(t, terminal.Terminal{More: "--notes"}.PrintWithTargets(&answer, c))
 	texts := []string{answer.String()}
-	for _, f := range drawSlidesOf(t, l, plot.OfSizing()) {
+	for _, f := range drawSlidesOf(t, w, plot.OfSizing()) {
 		texts = append(texts, f.Subtitle)
 	}
 	for _, text := range texts {

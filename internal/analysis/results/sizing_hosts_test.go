@@ -71,9 +71,9 @@ func TestSizingFromAfarNamesTheRoundTrip(t *testing.T) {
 		}
 		expectFacts(t, v.Lines(), "80.0 ms")
 		v.Experiment = 1
-		l := c.Workloads[0]
-		check(t, l.JudgeSizings(func(int64) (*verdict.Verdict, error) { return v, nil }))
-		for _, f := range drawSlidesOf(t, l, plot.OfSizing()[:2]) {
+		w := c.Workloads[0]
+		check(t, w.JudgeSizings(func(int64) (*verdict.Verdict, error) { return v, nil }))
+		for _, f := range drawSlidesOf(t, w, plot.OfSizing()[:2]) {
 			expectFacts(t, f.Warnings, "80.0 ms", judge.RemedyForDistance)
 			expectFacts(t, f.Conditions, "3 hosts", "Intel Xeon Platinum 8375C, 4 cores, 32 GiB", "1.40 ms", "310 µs", "AMD EPYC 7R13, 8 cores", "80.0 ms")
 		}

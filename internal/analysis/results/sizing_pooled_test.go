@@ -158,9 +158,9 @@ func TestPooledSlidesMarkEveryResult(t *testing.T) {
 		a.template.StartedAt = time.Date(2026, 3, 1, 12, 0, 0, 0, time.UTC)
 		c := a.size(t, stores, "p99<50ms")
 		c.Verdict.Experiment = 1
-		l := c.Workloads[0]
-		check(t, l.JudgeSizings(func(int64) (*verdict.Verdict, error) { return c.Verdict, nil }))
-		figures := drawSlidesOf(t, l, plot.OfSizing()[:2])
+		w := c.Workloads[0]
+		check(t, w.JudgeSizings(func(int64) (*verdict.Verdict, error) { return c.Verdict, nil }))
+		figures := drawSlidesOf(t, w, plot.OfSizing()[:2])
 		remarks := slices.Concat(figures[0].Panels[0].Marks[0].(chart.Bars).Remarks...)
 		if want := slices.Repeat([]string{"meets", "not judged", "meets", "too close", "misses"}, copies); !slices.Equal(remarks, want) {
 			t.Errorf("the bars are labelled %q, want %q", remarks, want)
@@ -170,7 +170,7 @@ func TestPooledSlidesMarkEveryResult(t *testing.T) {
 			t.Errorf("%d points missed and %d are undecided, want %d and %d", missed, open, 2*copies, 3*copies)
 		}
 		for _, f := range figures {
-			if footer := strings.Join(f.SlideFooter, " "); !strings.Contains(footer, l.From.UTC().Format(time.DateOnly)) {
+			if footer := strings.Join(f.SlideFooter, " "); !strings.Contains(footer, w.From.UTC().Format(time.DateOnly)) {
 				t.Errorf("the footer has no date: %s", footer)
 			}
 		}

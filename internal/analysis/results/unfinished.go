@@ -62,9 +62,9 @@ func describeUnfinished(ctx context.Context, from *archive.Archive, id int64) *s
 // experiments, only the newest counts. It returns the goals of the finished experiments.
 func (r *Result) noteUnfinished(ctx context.Context, from *archive.Archive, experiments []record.Experiment) (headlineGoals, error) {
 	workloads := map[int64][]*conclusion.Workload{}
-	for _, l := range r.Workloads {
-		newest := slices.MaxFunc(l.Basis().Runs, func(a, b *comparison.Run) int { return cmp.Compare(a.Experiment, b.Experiment) })
-		workloads[newest.Experiment] = append(workloads[newest.Experiment], l)
+	for _, w := range r.Workloads {
+		newest := slices.MaxFunc(w.Basis().Runs, func(a, b *comparison.Run) int { return cmp.Compare(a.Experiment, b.Experiment) })
+		workloads[newest.Experiment] = append(workloads[newest.Experiment], w)
 	}
 	goals := headlineGoals{}
 	for _, e := range experiments {
@@ -78,11 +78,11 @@ func (r *Result) noteUnfinished(ctx context.Context, from *archive.Archive, expe
 		if state == nil {
 			continue
 		}
-		for _, l := range workloads[e.ID] {
+		for _, w := range workloads[e.ID] {
 			if state.Remaining > 0 {
-				l.Unfinished = describeUnfinished(ctx, from, e.ID)
-			} else if state.Plan.Precision > 0 && state.isBasisOf(l) {
-				goals[l] = state.goal(e)
+				w.Unfinished = describeUnfinished(ctx, from, e.ID)
+			} else if state.Plan.Precision > 0 && state.isBasisOf(w) {
+				goals[w] = state.goal(e)
 			}
 		}
 	}

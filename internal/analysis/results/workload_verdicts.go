@@ -72,12 +72,12 @@ func (j judges) judgeWorkloads(ctx context.Context) error {
 		return err
 	}
 	for _, whole := range j.selected.Workloads {
-		for _, l := range []*conclusion.Workload{whole, whole.Basis()} {
-			id := l.Runs[0].Experiment
-			if slices.ContainsFunc(l.Runs, func(r *comparison.Run) bool { return r.Experiment != id }) {
+		for _, w := range []*conclusion.Workload{whole, whole.Basis()} {
+			id := w.Runs[0].Experiment
+			if slices.ContainsFunc(w.Runs, func(r *comparison.Run) bool { return r.Experiment != id }) {
 				continue
 			}
-			l.Verdict, err = j.verdictOf(ctx, id)
+			w.Verdict, err = j.verdictOf(ctx, id)
 			if err != nil {
 				return err
 			}

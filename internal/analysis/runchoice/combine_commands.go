@@ -79,17 +79,17 @@ func (c *Candidates) combine() {
 	cases := slices.DeleteFunc(c.setups.independentOf(store), func(key int) bool { return IsMethod(c.setups.Keys[key]) })
 	open := map[string]int{}  // the comparisons that further pools can join
 	later := map[string]int{} // by their first setups; a comparison of stores joins those that were measured after it
-	for _, p := range c.commands() {
-		own := choiceOf(p.pool)
-		setups := "setups " + p.quality + c.describe(p.pool, cases)
+	for _, command := range c.commands() {
+		own := choiceOf(command.pool)
+		setups := "setups " + command.quality + c.describe(command.pool, cases)
 		key := setups
 		i, found := open[key]
-		if !found && c.comparesStores(p.pool) {
+		if !found && c.comparesStores(command.pool) {
 			i, found = later[key]
 		}
 		joins := found && !overlap(c.setups.distinct(own, store), c.setups.distinct(c.comparisons[i], store))
-		if !joins && !c.isSelfContained(p.pool) {
-			key = "loop " + p.loop
+		if !joins && !c.isSelfContained(command.pool) {
+			key = "loop " + command.loop
 			i, found = open[key]
 			joins = found && !c.crosses(own, c.comparisons[i])
 		}
@@ -100,7 +100,7 @@ func (c *Candidates) combine() {
 		if _, isOpen := open[key]; !isOpen {
 			open[key] = len(c.comparisons)
 		}
-		if _, known := later[setups]; !known && !c.comparesStores(p.pool) {
+		if _, known := later[setups]; !known && !c.comparesStores(command.pool) {
 			later[setups] = len(c.comparisons)
 		}
 		c.comparisons = append(c.comparisons, own)

@@ -83,17 +83,17 @@ func (s *Summary) needsRerun() bool {
 }
 
 // adviseRerun advises a new experiment. `command` has measured all runs of the workload.
-func (s *Summary) adviseRerun(l *comparison.Workload, command string) {
+func (s *Summary) adviseRerun(w *comparison.Workload, command string) {
 	repeats := s.RepeatsNeeded
 	if repeats == 0 { // reused clusters have left no estimate
 		repeats = stats.FewestBlocks
-		for _, r := range l.Runs {
+		for _, r := range w.Runs {
 			repeats = max(repeats, r.Repeat+1)
 		}
 	}
 	var pace design.Pace
-	if l.Runs[0].Pace != nil {
-		pace = *l.Runs[0].Pace
+	if w.Runs[0].Pace != nil {
+		pace = *w.Runs[0].Pace
 	}
-	s.Command, s.Findings.Longer = nextcommand.Rerun(command, repeats, pace, tooShort(l)...)
+	s.Command, s.Findings.Longer = nextcommand.Rerun(command, repeats, pace, tooShort(w)...)
 }

@@ -15,11 +15,11 @@ import (
 
 // AdviseExtension makes the summary of a workload advise more repeats of its experiment instead of a
 // new experiment. That advice stays if the phases must be lengthened, or the sides need fresh clusters.
-func (s *Summary) AdviseExtension(l *comparison.Workload, e difference.Extension) {
+func (s *Summary) AdviseExtension(w *comparison.Workload, e difference.Extension) {
 	if s.Command == "" || s.Findings.MakesFair || s.comparesReusedClusters() {
 		return
 	}
-	s.couldBePaired = e.CouldBePaired && !l.Answers.Has(metric.SlowestSecond) // paired runs have none
+	s.couldBePaired = e.CouldBePaired && !w.Answers.Has(metric.SlowestSecond) // paired runs have none
 	if n := max(s.repeatsToExtendTo(), e.Repeats+1); s.Findings.Longer == "" && n <= practicalRepeats {
 		s.extendTo, s.Command = n, nextcommand.WithRepeats(e.Resume, n)
 	}

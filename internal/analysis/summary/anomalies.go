@@ -46,14 +46,14 @@ func knownValues(name string, rows []*comparison.Row) (values []float64) {
 }
 
 // anomalyCases groups the workload's rows by series, phase and side.
-func (s *Summary) anomalyCases(l *comparison.Workload) (cases []anomalyCase) {
-	d, shortName := s.Differences, shortNames(l)
+func (s *Summary) anomalyCases(w *comparison.Workload) (cases []anomalyCase) {
+	d, shortName := s.Differences, shortNames(w)
 	bySide := d != nil && d.Index != nil && s.splitsSeries()
-	for _, series := range l.Series {
-		for _, phase := range l.Phases {
+	for _, series := range w.Series {
+		for _, phase := range w.Phases {
 			first := len(cases)
 			for _, r := range series.InPhase(phase) {
-				who := l.Names.Series(shortName(series))
+				who := w.Names.Series(shortName(series))
 				if bySide {
 					if at, sided := d.Index.Places[r.Run]; sided {
 						who = format.JoinNames(d.Label(int(at.Side)), who)
@@ -92,22 +92,22 @@ func getsAndWrites(rows []*comparison.Row) bool {
 }
 
 // anomaly returns the finding about a metric whose worst run counts.
-func (s *Summary) anomaly(l *comparison.Workload, m metric.Metric) finding.Anomaly {
+func (s *Summary) anomaly(w *comparison.Workload, m metric.Metric) finding.Anomaly {
 	a, compared := finding.Anomaly{Metric: m}, comparison.MetricFromRegistry(m)
-	if m.Recorded && !slices.ContainsFunc(l.Runs, func(r *comparison.Run) bool { return r.PhaseValues != nil }) {
+	if m.Recorded && !slices.ContainsFunc(w.Runs, func(r *comparison.Run) bool { return r.PhaseValues != nil }) {
 		return a
 	}
 	measured := map[string]bool{} // by phase
-	compared.Each(l.Rows, func(row int, _ float64) { measured[l.Rows[row].Phase] = true })
+	compared.Each(w.Rows, func(row int, _ float64) { measured[w.Rows[row].Phase] = true })
 	if len(measured) == 0 {
 		return a
 	}
-	for _, of := range s.anomalyCases(l) {
+	for _, of := range s.anomalyCases(w) {
 		c := anomalyValues(m, of.rows)
 		if m.Group == metric.Stale && len(c.Values) == 0 && !getsAndWrites(of.rows) {
 			continue
 		}
-		c.Name, c.Phase = of.name, format.If(len(l.Phases) > 1, of.phase)
+		c.Name, c.Phase = of.name, format.If(len(w.Phases) > 1, of.phase)
 		c.Incomplete = c.Incomplete && (measured[of.phase] || difference.ExpectedIn(compared, of.rows))
 		a.Cases = append(a.Cases, c)
 	}
@@ -117,10 +117,10 @@ func (s *Summary) anomaly(l *comparison.Workload, m metric.Metric) finding.Anoma
 
 // addAnomalies replaces the claim if the workload is about an anomaly. Any other anomaly that
 // occurred becomes a concern.
-func (s *Summary) addAnomalies(l *comparison.Workload, found *finding.Summary) {
+func (s *Summary) addAnomalies(w *comparison.Workload, found *finding.Summary) {
 	var claimed string
 	if found.Metric.Aggregation == metric.Worst {
-		found.Opening = []finding.Quote{s.anomaly(l, found.Metric)}
+		found.Opening = []finding.Quote{s.anomaly(w, found.Metric)}
 		found.Cases = nil
 		found.Omitted = nil
 		found.NotRanked = ""
@@ -131,9 +131,9 @@ func (s *Summary) addAnomalies(l *comparison.Workload, found *finding.Summary) {
 		if m.Name == claimed {
 			continue
 		}
-		if a := s.anomaly(l, m); a.Occurred() {
+		if a := s.anomaly(w, m); a.Occurred() {
 			found.Concerns.Anomalies = append(found.Concerns.Anomalies, a)
-		} else if claimed == "" && m.Group == metric.Stale && l.Answers.Has(workload.Figure(m.Name)) {
+		} else if claimed == "" && m.Group == metric.Stale && w.Answers.Has(workload.Figure(m.Name)) {
 			found.Absent = append(found.Absent, a)
 		}
 	}

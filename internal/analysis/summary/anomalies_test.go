@@ -122,10 +122,10 @@ func TestGateOnAnomalies(t *testing.T) {
 }
 
 func TestScorecardShowsAnomalies(t *testing.T) {
-	l := comparisontest.Workload(t, anomalyRuns("lost-leases", "lost-leases", eightOf(0, 0.5), eightOf(noValue)))
-	m := l.Primary()
+	w := comparisontest.Workload(t, anomalyRuns("lost-leases", "lost-leases", eightOf(0, 0.5), eightOf(noValue)))
+	m := w.Primary()
 	for i, want := range []string{"0 % (worst run: 50.0 %)", "not measured"} {
-		got := scorecard.ResultCell(l.Series[i], m, m.Parts(l.Workload)[0]).Text
+		got := scorecard.ResultCell(w.Series[i], m, m.Parts(w.Workload)[0]).Text
 		if got != want {
 			t.Errorf("got %q, want %q", got, want)
 		}

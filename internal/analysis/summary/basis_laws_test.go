@@ -121,9 +121,9 @@ func TestBasisOfSeparateCommands(t *testing.T) {
 		"an option at two points":     {twoSweeps, "option.sync", []int64{1, 4}, 24},
 	} {
 		t.Run(name, func(t *testing.T) {
-			l := comparisontest.Workload(t, comparisontest.InOrder(c.plans...)).Basis(strings.Fields(c.by)...)
-			if got := comparisontest.ExperimentsIn(l); !slices.Equal(got, c.want) || len(l.Runs) != c.runs {
-				t.Errorf("the basis has %d runs of the experiments %v, want %d of %v", len(l.Runs), got, c.runs, c.want)
+			w := comparisontest.Workload(t, comparisontest.InOrder(c.plans...)).Basis(strings.Fields(c.by)...)
+			if got := comparisontest.ExperimentsIn(w); !slices.Equal(got, c.want) || len(w.Runs) != c.runs {
+				t.Errorf("the basis has %d runs of the experiments %v, want %d of %v", len(w.Runs), got, c.runs, c.want)
 			}
 		})
 	}
@@ -175,9 +175,9 @@ func TestLawOneValueOfAnAxisNeverJoinsItsSweep(t *testing.T) {
 		for i := range sweep {
 			want = append(want, int64(at+i+1))
 		}
-		l := comparisontest.Workload(t, comparisontest.InOrder(slices.Insert(plans, at, sweep...)...)).Basis("threads")
-		if got := comparisontest.ExperimentsIn(l); !slices.Equal(got, want) || len(l.Runs) != len(comparisontest.InOrder(sweep...)) {
-			r.Fatalf("the sweep has %d runs of the experiments %v, want all of %v", len(l.Runs), got, want)
+		w := comparisontest.Workload(t, comparisontest.InOrder(slices.Insert(plans, at, sweep...)...)).Basis("threads")
+		if got := comparisontest.ExperimentsIn(w); !slices.Equal(got, want) || len(w.Runs) != len(comparisontest.InOrder(sweep...)) {
+			r.Fatalf("the sweep has %d runs of the experiments %v, want all of %v", len(w.Runs), got, want)
 		}
 	})
 }
@@ -188,9 +188,9 @@ func TestLawClusterSizesComeFromTheirSweep(t *testing.T) {
 		sizes := command("ac", rapid.IntRange(1, 6).Draw(r, "repeats of sizes"), []int{4})
 		sizes.Nodes = []int{1, 3}
 		at := rapid.IntRange(0, len(plans)).Draw(r, "position")
-		l := comparisontest.Workload(t, comparisontest.InOrder(slices.Insert(plans, at, sizes)...)).Basis("nodes")
-		if got := comparisontest.ExperimentsIn(l); !slices.Equal(got, []int64{int64(at + 1)}) || len(l.Runs) != 4*sizes.Repeats {
-			r.Fatalf("the sweep has %d runs of the experiments %v, want all of %d", len(l.Runs), got, at+1)
+		w := comparisontest.Workload(t, comparisontest.InOrder(slices.Insert(plans, at, sizes)...)).Basis("nodes")
+		if got := comparisontest.ExperimentsIn(w); !slices.Equal(got, []int64{int64(at + 1)}) || len(w.Runs) != 4*sizes.Repeats {
+			r.Fatalf("the sweep has %d runs of the experiments %v, want all of %d", len(w.Runs), got, at+1)
 		}
 	})
 }
@@ -234,12 +234,12 @@ func TestLawOtherServersNeverJoinTheSweepOfAnOption(t *testing.T) {
 		}
 		other := comparisontest.SimplePlan("a", rapid.IntRange(1, 6).Draw(r, "other repeats")).With(rapid.SampledFrom(others).Draw(r, "difference"))
 		at := rapid.IntRange(0, 2).Draw(r, "position")
-		l := comparisontest.Workload(t, comparisontest.InOrder(slices.Insert([]comparisontest.Plan{tuned("2"), tuned("3")}, at, other)...))
+		w := comparisontest.Workload(t, comparisontest.InOrder(slices.Insert([]comparisontest.Plan{tuned("2"), tuned("3")}, at, other)...))
 		want := slices.Delete([]int64{1, 2, 3}, at, at+1)
-		if got := comparisontest.ExperimentsIn(l.Basis("option.batch")); !slices.Equal(got, want) {
+		if got := comparisontest.ExperimentsIn(w.Basis("option.batch")); !slices.Equal(got, want) {
 			r.Fatalf("the sweep has the experiments %v, want %v", got, want)
 		}
-		asked := slices.Collect(l.Alternatives([]string{"option.batch"}, "none"))[0]
+		asked := slices.Collect(w.Alternatives([]string{"option.batch"}, "none"))[0]
 		if !slices.Contains(comparisontest.ExperimentsIn(asked), int64(at+1)) {
 			r.Fatal("the requested baseline is missing")
 		}

@@ -78,12 +78,12 @@ func (r regression) medians() string {
 }
 
 // nameIn names the result. It describes the main setup of a matrix in the headline's words.
-func (r regression) nameIn(m finding.Setups) string {
-	if r.requested || len(m.Stores) < 2 || len(m.All) < 2 || m.MainSetup().Settings != "" {
+func (r regression) nameIn(s finding.Setups) string {
+	if r.requested || len(s.Stores) < 2 || len(s.All) < 2 || s.MainSetup().Settings != "" {
 		return r.Result()
 	}
 	named := !r.Table.Phase || len(r.Of.Workload.Phases) > 1
-	return r.Table.Noun() + format.If(named, " of "+r.Row.Name) + " " + m.MainSetup().Size.String()
+	return r.Table.Noun() + format.If(named, " of "+r.Row.Name) + " " + s.MainSetup().Size.String()
 }
 
 // hides reports whether a claim needs to be qualified by a regression. Unless the claim compares
@@ -115,11 +115,11 @@ func (s *Summary) hides(r regression, claim finding.Setups, main finding.Finding
 // relateTo returns the largest ratio by which the headline puts the worse side behind, and whether
 // the regression can be news at all. Unless its metric was requested, it must concern the main
 // setup, and a result that the claim does not rank.
-func (r regression) relateTo(m finding.Setups) (behind float64, news bool) {
+func (r regression) relateTo(s finding.Setups) (behind float64, news bool) {
 	key := r.Of.By[0]
 	worse := r.Of.Sides[r.worse].RunList[0].Value(key)
 	differ := false
-	for _, p := range m.MainPairs() {
+	for _, p := range s.MainPairs() {
 		differ = differ || p.Ratio.Behind()
 		if p.Ratio.Behind() && p.Behind == worse {
 			behind = max(behind, p.Ratio.High)
@@ -128,10 +128,10 @@ func (r regression) relateTo(m finding.Setups) (behind float64, news bool) {
 	if r.requested {
 		return behind, true
 	}
-	inMain := func(series string) bool { return slices.Contains(m.MainSetup().Series, series) }
+	inMain := func(series string) bool { return slices.Contains(s.MainSetup().Series, series) }
 	main := slices.ContainsFunc(r.Of.SeriesOf(r.Row, r.worse), inMain) || slices.ContainsFunc(r.Of.SeriesOf(r.Row, r.better), inMain)
 	// The total of a mixed phase can hide an operation that separate clients run.
 	ranked := r.Primary && (!r.Table.Definition().Additive || !r.Of.Workload.Mixed())
 	// Several setups have hundreds of results, so chance findings need a stricter level.
-	return behind, main && !ranked && (differ || len(m.All) == 1 || r.Adjusted <= detailLevel)
+	return behind, main && !ranked && (differ || len(s.All) == 1 || r.Adjusted <= detailLevel)
 }

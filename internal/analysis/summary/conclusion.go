@@ -20,10 +20,10 @@ import (
 // This file gathers the findings of a summary. Package finding writes their sentences.
 
 // conclude determines the summary's findings, and sets its texts.
-func (s *Summary) conclude(l *comparison.Workload) {
-	found := &finding.Summary{Metric: s.Metric.Definition(), Margin: s.Margin, Runs: l.Compared, LostNoWrite: l.LostNoWrite()}
-	found.StoreNames = storename.Of(l.Runs)
-	for _, r := range l.Runs {
+func (s *Summary) conclude(w *comparison.Workload) {
+	found := &finding.Summary{Metric: s.Metric.Definition(), Margin: s.Margin, Runs: w.Compared, LostNoWrite: w.LostNoWrite()}
+	found.StoreNames = storename.Of(w.Runs)
+	for _, r := range w.Runs {
 		if r.Verified == record.Held && !r.IsSampled() {
 			found.Verified++
 		}
@@ -31,36 +31,36 @@ func (s *Summary) conclude(l *comparison.Workload) {
 			found.RunsInMemory++
 		}
 	}
-	if len(l.Series) == 1 && len(s.Ranking) == 0 {
-		found.Series = found.StoreNames.Series(l.Series[0].Name)
-		if l.Runs[0].HasNonVoters() {
-			found.Series = found.StoreNames.Name(l.Series[0].Store) + " " + l.SharedSize().Describe(true)
+	if len(w.Series) == 1 && len(s.Ranking) == 0 {
+		found.Series = found.StoreNames.Series(w.Series[0].Name)
+		if w.Runs[0].HasNonVoters() {
+			found.Series = found.StoreNames.Name(w.Series[0].Store) + " " + w.SharedSize().Describe(true)
 		}
 	}
-	if len(l.Series) > 1 || len(s.Ranking) > 0 {
-		size := l.SharedSize()
-		if l.Grouped() { // its threads follow from its clients
+	if len(w.Series) > 1 || len(s.Ranking) > 0 {
+		size := w.SharedSize()
+		if w.Grouped() { // its threads follow from its clients
 			size[finding.Threads] = ""
 		}
-		found.Where = size.Describe(slices.ContainsFunc(l.Runs, (*comparison.Run).HasNonVoters))
+		found.Where = size.Describe(slices.ContainsFunc(w.Runs, (*comparison.Run).HasNonVoters))
 	}
-	found.Opening, found.Impact = s.opening(l)
+	found.Opening, found.Impact = s.opening(w)
 	if len(s.Ranking) > 0 {
-		s.claimRanking(l, found)
-		s.notePairing(l)
-		found.Concerns.FaultFailures = faultFailures(l, s.Differences)
+		s.claimRanking(w, found)
+		s.notePairing(w)
+		found.Concerns.FaultFailures = faultFailures(w, s.Differences)
 	} else {
-		s.quoteUnranked(l, found)
-		s.Guarantees = finding.StateGuarantees(selection.ValuesOf(l.Runs, comparison.PromiseKey))
-		s.unlike = s.Differences != nil && slices.ContainsFunc(l.Caveats, isAboutUnlikeSides)
+		s.quoteUnranked(w, found)
+		s.Guarantees = finding.StateGuarantees(selection.ValuesOf(w.Runs, comparison.PromiseKey))
+		s.unlike = s.Differences != nil && slices.ContainsFunc(w.Caveats, isAboutUnlikeSides)
 	}
-	if l.Lead.Figure != "" {
+	if w.Lead.Figure != "" {
 		found.Impact = nil
 	}
-	found.Concerns.Failures = unexpectedFailures(l, s.Differences)
-	found.Concerns.KeptLocks = keptLocks(l)
-	found.Concerns.MissedRates = missedRates(l)
-	s.addAnomalies(l, found)
+	found.Concerns.Failures = unexpectedFailures(w, s.Differences)
+	found.Concerns.KeptLocks = keptLocks(w)
+	found.Concerns.MissedRates = missedRates(w)
+	s.addAnomalies(w, found)
 	s.Findings = found
 	s.Headline = found.Headline()
 	s.Sentences = found.Sentences()
@@ -72,7 +72,7 @@ func isAboutUnlikeSides(c comparison.Caveat) bool {
 }
 
 // claimRanking sets the cases that the headline states, their conditions and the regressions that they hide.
-func (s *Summary) claimRanking(l *comparison.Workload, found *finding.Summary) {
+func (s *Summary) claimRanking(w *comparison.Workload, found *finding.Summary) {
 	d := s.Differences
 	places := newPlacer(d)
 	found.Axes = places.axes
@@ -80,8 +80,8 @@ func (s *Summary) claimRanking(l *comparison.Workload, found *finding.Summary) {
 	found.Incomparable = slices.ContainsFunc(s.Ranking, func(r Ranking) bool { return r.Entries[0].Rank == 0 })
 	found.Stopping = d.Stopping()
 	var main finding.Finding
-	if !s.claimSetups(l, found, places) {
-		s.claimCases(l, found, places)
+	if !s.claimSetups(w, found, places) {
+		s.claimCases(w, found, places)
 		main = found.MainFinding()
 	}
 	found.Concerns.Regressions = s.hiddenRegressions(d, found.BySetup, main)
@@ -92,10 +92,10 @@ func (s *Summary) claimRanking(l *comparison.Workload, found *finding.Summary) {
 }
 
 // claimCases lets the headline state every ranking, apart from those that only show the trend of a sweep.
-func (s *Summary) claimCases(l *comparison.Workload, found *finding.Summary, places placer) {
+func (s *Summary) claimCases(w *comparison.Workload, found *finding.Summary, places placer) {
 	deciding, _ := splitTrend(s.Ranking)
-	stated, trend := splitTrend(s.statedCases(l))
-	if l.Grouped() {
+	stated, trend := splitTrend(s.statedCases(w))
+	if w.Grouped() {
 		stated = deciding
 	}
 	for _, r := range stated {
@@ -104,26 +104,26 @@ func (s *Summary) claimCases(l *comparison.Workload, found *finding.Summary, pla
 	for _, r := range trend {
 		found.Elsewhere = append(found.Elsewhere, places.caseOf(r))
 	}
-	found.Essential = nameSwept(l, deciding)
+	found.Essential = nameSwept(w, deciding)
 	found.Where = format.JoinNames(found.Where, found.Essential)
 	s.RepeatsNeeded = finding.RepeatsNeeded(PlainCases(deciding))
 	if s.Metric.Fault {
-		outages := s.medians(l, workload.FigureOutage)
+		outages := s.medians(w, workload.FigureOutage)
 		found.Unrecovered = outages.Unmeasured()
 		found.NoFailover = outages.LacksFailovers()
 	} else {
-		found.Omitted = s.primaryGaps(l)
+		found.Omitted = s.primaryGaps(w)
 	}
 }
 
 // quoteUnranked sets the answer of a summary that ranks nothing.
-func (s *Summary) quoteUnranked(l *comparison.Workload, found *finding.Summary) {
+func (s *Summary) quoteUnranked(w *comparison.Workload, found *finding.Summary) {
 	if found.Opening == nil {
-		found.Opening = []finding.Quote{s.medians(l, workload.Figure(s.Metric.Name))}
+		found.Opening = []finding.Quote{s.medians(w, workload.Figure(s.Metric.Name))}
 	}
 	switch {
 	case s.Differences == nil:
-	case l.LostNodes():
+	case w.LostNodes():
 		found.NotRanked = "some runs lost a node"
 	case s.Differences.BetweenLoads():
 		found.NotRanked = "the series have different offered loads"
@@ -133,8 +133,8 @@ func (s *Summary) quoteUnranked(l *comparison.Workload, found *finding.Summary) 
 }
 
 // notePairing records whether all sides were measured in alternating slices, and adds the note on that.
-func (s *Summary) notePairing(l *comparison.Workload) {
-	s.paired = !slices.ContainsFunc(l.Runs, func(r *comparison.Run) bool { return !r.Setup.Paired }) &&
+func (s *Summary) notePairing(w *comparison.Workload) {
+	s.paired = !slices.ContainsFunc(w.Runs, func(r *comparison.Run) bool { return !r.Setup.Paired }) &&
 		!slices.ContainsFunc(s.Differences.Sides[1:], func(side *difference.Side) bool { return side.Blocks == 0 })
 	note := "Ratios compare single runs, so they can differ from the ratios of the values."
 	if s.paired {
@@ -174,13 +174,13 @@ func nameSides(d *difference.Differences) (subjects []string) {
 }
 
 // primaryGaps returns the results that could not be compared in their primary metric.
-func (s *Summary) primaryGaps(l *comparison.Workload) (gaps []finding.Omission) {
-	for _, m := range l.Primaries() {
-		primary := l.PrimaryFor(m)
+func (s *Summary) primaryGaps(w *comparison.Workload) (gaps []finding.Omission) {
+	for _, m := range w.Primaries() {
+		primary := w.PrimaryFor(m)
 		gaps = append(gaps, gapsOfBaseline(s.Differences, m.Name)...)
 		for _, g := range s.Differences.Gaps {
 			part := comparison.Part{Phase: g.Phase, Group: g.Group, Op: g.Op}
-			if g.Metric == m.Name && primary(part) && !keepsLocks(l, part) {
+			if g.Metric == m.Name && primary(part) && !keepsLocks(w, part) {
 				gaps = append(gaps, finding.Omission{Name: g.Name, Reason: g.Reason})
 			}
 		}
@@ -201,12 +201,12 @@ func gapsOfBaseline(d *difference.Differences, metric string) (gaps []finding.Om
 // statedCases returns the cases that the sentences describe. The operations of a mixed
 // phase share one throughput, so only their total is described or, if the table has none, the
 // most frequent operation.
-func (s *Summary) statedCases(l *comparison.Workload) []Ranking {
+func (s *Summary) statedCases(w *comparison.Workload) []Ranking {
 	if !s.Metric.Definition().Additive {
 		return s.Ranking
 	}
 	counted := metric.CountedOps(s.Ranking, func(r Ranking) string { return r.Op })
-	if !l.Mixed() {
+	if !w.Mixed() {
 		return counted
 	}
 	var cases []Ranking

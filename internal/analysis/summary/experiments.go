@@ -97,12 +97,12 @@ func (s *Summary) addExperiments(previous *Summary) {
 }
 
 // experimentFinding summarizes a workload whose runs belong to one experiment.
-func experimentFinding(l *comparison.Workload) ExperimentFinding {
-	s := Of(l)
+func experimentFinding(w *comparison.Workload) ExperimentFinding {
+	s := Of(w)
 	return ExperimentFinding{
-		Experiment: l.Runs[0].Experiment,
-		Started:    l.From,
-		Runs:       len(l.Runs),
+		Experiment: w.Runs[0].Experiment,
+		Started:    w.From,
+		Runs:       len(w.Runs),
 		Headline:   s.Findings.Marked(s.Headline),
 		Sentences:  s.Sentences,
 		Invalid:    len(s.Invalid) > 0,
@@ -111,12 +111,12 @@ func experimentFinding(l *comparison.Workload) ExperimentFinding {
 }
 
 // contradictions returns the contradictions among the selected runs that the workload is a part of.
-func contradictions(l *comparison.Workload) (all []Contradiction) {
-	if l.Source == nil {
+func contradictions(w *comparison.Workload) (all []Contradiction) {
+	if w.Source == nil {
 		return nil
 	}
-	found := l.Source.Survey()
-	name := shortNames(l.Source.All)
+	found := w.Source.Survey()
+	name := shortNames(w.Source.All)
 	for _, c := range found.Changes() {
 		setup := found.Setups[c.Setup]
 		part := setup.Parts[c.Result]
@@ -126,38 +126,38 @@ func contradictions(l *comparison.Workload) (all []Contradiction) {
 }
 
 // describeBasis says which of the selected runs the workload consists of.
-func describeBasis(l *comparison.Workload) finding.Basis {
-	b := finding.Basis{Used: finding.ExperimentRuns{Experiments: comparison.ExperimentsOf(l.Runs), Runs: len(l.Runs)}, From: l.From, Until: l.Until}
-	for _, store := range selection.GroupBy(comparison.OnePerConfiguration(l.Runs), "store") {
+func describeBasis(w *comparison.Workload) finding.Basis {
+	b := finding.Basis{Used: finding.ExperimentRuns{Experiments: comparison.ExperimentsOf(w.Runs), Runs: len(w.Runs)}, From: w.From, Until: w.Until}
+	for _, store := range selection.GroupBy(comparison.OnePerConfiguration(w.Runs), "store") {
 		wasRebuilt := func(series selection.Group[*comparison.Run]) bool {
 			return selection.Varies(series.Rows, comparison.PluginKey)
 		}
-		if slices.ContainsFunc(selection.GroupBy(store.Rows, l.Keys...), wasRebuilt) {
-			b.Rebuilt = append(b.Rebuilt, l.Names.Name(store.Values[0]))
+		if slices.ContainsFunc(selection.GroupBy(store.Rows, w.Keys...), wasRebuilt) {
+			b.Rebuilt = append(b.Rebuilt, w.Names.Name(store.Values[0]))
 		}
 	}
-	if l.Source == nil {
+	if w.Source == nil {
 		return b
 	}
-	for i, c := range contradictions(l) {
-		if !l.Source.Survey().Changes()[i].EndsPool {
+	for i, c := range contradictions(w) {
+		if !w.Source.Survey().Changes()[i].EndsPool {
 			continue
 		}
-		result := l.Source.Survey().Metric.Noun() + " of " + cmp.Or(comparison.Part{Group: c.Group, Op: c.Op}.Label(), c.Phase)
-		b.Changes = append(b.Changes, finding.Contradiction{Before: c.Before, After: c.After, Series: l.Names.Series(c.Series), Result: result, Ratio: c.Ratio})
+		result := w.Source.Survey().Metric.Noun() + " of " + cmp.Or(comparison.Part{Group: c.Group, Op: c.Op}.Label(), c.Phase)
+		b.Changes = append(b.Changes, finding.Contradiction{Before: c.Before, After: c.After, Series: w.Names.Series(c.Series), Result: result, Ratio: c.Ratio})
 	}
-	used := make(map[int64]bool, len(l.Runs))
-	for _, r := range l.Runs {
+	used := make(map[int64]bool, len(w.Runs))
+	for _, r := range w.Runs {
 		used[r.ID] = true
 	}
-	all := l.Source.All
+	all := w.Source.All
 	omitted := moreslices.Filter(all.Runs, func(r *comparison.Run) bool { return !used[r.ID] })
 	b.Omitted = finding.ExperimentRuns{Experiments: comparison.ExperimentsOf(omitted), Runs: len(omitted)}
 	b.EarlierSessions = !slices.ContainsFunc(omitted, func(r *comparison.Run) bool {
-		return r.Origin == nil || !r.StartedAt.Before(l.From) || !slices.Contains(b.Used.Experiments, r.Experiment)
+		return r.Origin == nil || !r.StartedAt.Before(w.From) || !slices.Contains(b.Used.Experiments, r.Experiment)
 	})
-	b.HasHistory = l.Source.Survey().Changed
-	stores := l.Stores()
+	b.HasHistory = w.Source.Survey().Changed
+	stores := w.Stores()
 	b.Stores = storename.Of(all.Runs).Each(slices.DeleteFunc(all.Stores(), func(store string) bool { return slices.Contains(stores, store) }))
 	return b
 }

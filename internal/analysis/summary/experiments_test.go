@@ -34,24 +34,24 @@ func TestContradictingExperimentsAreNotPooled(t *testing.T) {
 			records := comparisontest.InOrder(c.plans...)
 			compared := conclusion.Of(difference.Reconciled(comparisontest.Compare(t, records).Comparison))
 			compared.Summarize(nil, nil)
-			l := compared.Workloads[0]
+			w := compared.Workloads[0]
 			var own []int64
-			for _, e := range l.Summary.Experiments {
+			for _, e := range w.Summary.Experiments {
 				own = append(own, e.Experiment)
 			}
-			if got := comparisontest.ExperimentsIn(l.Basis()); !slices.Equal(got, c.basis) || !slices.Equal(own, c.own) || len(l.Series) != c.series {
-				t.Errorf("basis %v, own findings %v and %d series; want %v, %v and %d", got, own, len(l.Series), c.basis, c.own, c.series)
+			if got := comparisontest.ExperimentsIn(w.Basis()); !slices.Equal(got, c.basis) || !slices.Equal(own, c.own) || len(w.Series) != c.series {
+				t.Errorf("basis %v, own findings %v and %d series; want %v, %v and %d", got, own, len(w.Series), c.basis, c.own, c.series)
 			}
-			changes := l.Summary.Changes
+			changes := w.Summary.Changes
 			if len(changes) != min(1, int(c.changedWith)) || len(changes) == 1 && (changes[0].After != c.changedWith || changes[0].Series != "a") {
 				t.Errorf("the changes are %+v", changes)
 			}
-			for _, s := range l.Series {
+			for _, s := range w.Series {
 				if slices.ContainsFunc(s.Rows, func(r *comparison.Row) bool { return math.Abs(r.Throughput/s.Rows[0].Throughput-1) > 0.1 }) {
 					t.Errorf("%s pools runs from before and after the change", s.Name)
 				}
 			}
-			if n := len(l.Selected().Runs); n != len(records) {
+			if n := len(w.Selected().Runs); n != len(records) {
 				t.Errorf("a history would have %d of %d runs", n, len(records))
 			}
 		})
@@ -91,8 +91,8 @@ func TestLawOnlyRealChangesEndPooling(t *testing.T) {
 				}
 				r.Throughput *= math.Exp(round + c.runNoise*random.NormFloat64())
 			})
-			l := comparisontest.Workload(t, comparisontest.InOrder(slices.Repeat([]comparisontest.Plan{p}, experiments)...))
-			if l.Basis() != l {
+			w := comparisontest.Workload(t, comparisontest.InOrder(slices.Repeat([]comparisontest.Plan{p}, experiments)...))
+			if w.Basis() != w {
 				found++
 			}
 		}

@@ -13,8 +13,8 @@ import (
 )
 
 // adviseFairSettings makes the next command the one that the experiment's plan found to be fair, if it found one.
-func (s *Summary) adviseFairSettings(l *comparison.Workload, experiments []record.Experiment) {
-	i := slices.IndexFunc(experiments, func(e record.Experiment) bool { return e.ID == l.Runs[0].Experiment })
+func (s *Summary) adviseFairSettings(w *comparison.Workload, experiments []record.Experiment) {
+	i := slices.IndexFunc(experiments, func(e record.Experiment) bool { return e.ID == w.Runs[0].Experiment })
 	if i < 0 || s.Differences == nil || !s.unlike && !slices.ContainsFunc(s.Differences.Caveats, comparison.IsAboutPremise) {
 		return
 	}
@@ -50,12 +50,12 @@ func primaryConditions(d *difference.Differences, rankings []Ranking) finding.Co
 		cases = append(cases, sides)
 	}
 	c := d.CompareConditions(cases)
-	for _, w := range d.Caveats {
-		if warning.UnlikeWork(w.Code) {
-			c.UnlikeWork = append(c.UnlikeWork, w.Message)
+	for _, caveat := range d.Caveats {
+		if warning.UnlikeWork(caveat.Code) {
+			c.UnlikeWork = append(c.UnlikeWork, caveat.Message)
 		}
-		if comparison.IsAboutPremise(w) && slices.ContainsFunc(rankings, Ranking.hasUnequalPremises) {
-			c.Premises = append(c.Premises, w.Message)
+		if comparison.IsAboutPremise(caveat) && slices.ContainsFunc(rankings, Ranking.hasUnequalPremises) {
+			c.Premises = append(c.Premises, caveat.Message)
 		}
 	}
 	return c

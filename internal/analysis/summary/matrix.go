@@ -37,8 +37,8 @@ type MatrixCell struct {
 // geometric mean over the operations of the primary metric, and the value is the geometric mean of
 // the runs. The throughputs of a mixed phase are added first. There is no estimate if any run lacks
 // a value, and no interval if it would be too wide to mean anything.
-func OverOperations(l *comparison.Workload, s *comparison.Series, f workload.Figure) stats.Estimate {
-	runs, values := overOperations(l, s, f)
+func OverOperations(w *comparison.Workload, s *comparison.Series, f workload.Figure) stats.Estimate {
+	runs, values := overOperations(w, s, f)
 	if m := comparison.MetricOf(f); m.Definition().Maximum {
 		return m.Combine(values, runs, nil)
 	}
@@ -47,7 +47,7 @@ func OverOperations(l *comparison.Workload, s *comparison.Series, f workload.Fig
 
 // overOperations returns one value for each run of a series, or nothing unless all runs have a
 // positive value for every operation.
-func overOperations(l *comparison.Workload, s *comparison.Series, f workload.Figure) (runs []*comparison.Run, values []float64) {
+func overOperations(w *comparison.Workload, s *comparison.Series, f workload.Figure) (runs []*comparison.Run, values []float64) {
 	m := comparison.MetricOf(f)
 	if m.Of == nil || m.Fault {
 		return nil, nil
@@ -59,9 +59,9 @@ func overOperations(l *comparison.Workload, s *comparison.Series, f workload.Fig
 		}
 		return p.Key()
 	}
-	counts := func(p comparison.Part) bool { return l.RanksPart(p) && (!summed || !comparison.IsWatchDelivery(p.Op)) }
+	counts := func(p comparison.Part) bool { return w.RanksPart(p) && (!summed || !comparison.IsWatchDelivery(p.Op)) }
 	var units []comparison.Part
-	for _, p := range l.Parts {
+	for _, p := range w.Parts {
 		if counts(p) && !slices.Contains(units, unit(p)) {
 			units = append(units, unit(p))
 		}
@@ -103,45 +103,45 @@ func overOperations(l *comparison.Workload, s *comparison.Series, f workload.Fig
 
 // matrix returns the cells of a workload that is a matrix, or nil. The differences must be by
 // the default key, because any other comparison asks a different question.
-func matrix(l *comparison.Workload, d *difference.Differences) *Matrix {
-	m := l.Primary()
-	if m.Fault || m.Phase || len(l.Faults) > 0 || l.Grouped() ||
-		!slices.Equal(d.By, []string{difference.Contrast(l)}) || !slices.Contains(finding.MatrixKeys[:], d.By[0]) {
+func matrix(w *comparison.Workload, d *difference.Differences) *Matrix {
+	m := w.Primary()
+	if m.Fault || m.Phase || len(w.Faults) > 0 || w.Grouped() ||
+		!slices.Equal(d.By, []string{difference.Contrast(w)}) || !slices.Contains(finding.MatrixKeys[:], d.By[0]) {
 		return nil
 	}
-	runs := comparison.OnePerConfiguration(l.Runs)
-	emulated := emulatedKeys(l)
+	runs := comparison.OnePerConfiguration(w.Runs)
+	emulated := emulatedKeys(w)
 	if len(emulated) > 0 && d.By[0] != "store" {
 		return nil
 	}
 	keys := append(slices.Clone(finding.MatrixKeys[:]), emulated...)
 	lacksSize := func(r *comparison.Run) bool { return r.Nodes == 0 || r.Threads == 0 }
-	if len(selection.GroupBy(runs, keys...)) != len(l.Series) || slices.ContainsFunc(runs, lacksSize) {
+	if len(selection.GroupBy(runs, keys...)) != len(w.Series) || slices.ContainsFunc(runs, lacksSize) {
 		return nil
 	}
 	for _, key := range finding.MatrixKeys {
-		if len(selection.ValuesOf(runs, key)) == len(l.Series) { // the other keys only follow this one
+		if len(selection.ValuesOf(runs, key)) == len(w.Series) { // the other keys only follow this one
 			return nil
 		}
 	}
 	for _, store := range selection.GroupBy(runs, "store") {
-		for _, key := range l.Keys {
+		for _, key := range w.Keys {
 			if !slices.Contains(keys, key) && !slices.Contains(difference.FollowsNodes, key) && selection.Varies(store.Rows, key) {
 				return nil
 			}
 		}
 	}
-	if !conditionsHaveSameCells(l) {
+	if !conditionsHaveSameCells(w) {
 		return nil
 	}
 	result := &Matrix{}
-	for _, s := range l.Series {
+	for _, s := range w.Series {
 		first := s.Rows[0]
 		result.Cells = append(result.Cells, MatrixCell{
 			Store:    s.Store,
 			Nodes:    first.Nodes,
 			Threads:  first.Threads,
-			Estimate: OverOperations(l, s, workload.Figure(m.Name)),
+			Estimate: OverOperations(w, s, workload.Figure(m.Name)),
 			Series:   s,
 			Disk:     first.Setup.Disk,
 			Fsync:    first.Setup.Fsync,

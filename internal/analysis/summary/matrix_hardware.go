@@ -19,12 +19,12 @@ import (
 )
 
 // emulatedKeys returns the latencies that all runs emulate, and that vary within a cell of a matrix.
-func emulatedKeys(l *comparison.Workload) (keys []string) {
+func emulatedKeys(w *comparison.Workload) (keys []string) {
 	for _, key := range targetcheck.LatencyKeys {
-		if !slices.Contains(l.Keys, key) {
+		if !slices.Contains(w.Keys, key) {
 			continue
 		}
-		runs := comparison.OnePerConfiguration(l.Runs)
+		runs := comparison.OnePerConfiguration(w.Runs)
 		varies := func(cell selection.Group[*comparison.Run]) bool { return selection.Varies(cell.Rows, key) }
 		if !slices.Contains(selection.ValuesOf(runs, key), "") && slices.ContainsFunc(selection.GroupBy(runs, finding.MatrixKeys[:]...), varies) {
 			keys = append(keys, key)
@@ -56,19 +56,19 @@ func (s *Summary) OverHardware() (axes finding.Axes, setups []*difference.Setup)
 
 // byCondition splits the series, runs and rows of a workload by their emulated latencies, the lowest
 // first. The parts share everything else with the workload.
-func byCondition(l *comparison.Workload) (parts []*comparison.Workload) {
-	keys := emulatedKeys(l)
+func byCondition(w *comparison.Workload) (parts []*comparison.Workload) {
+	keys := emulatedKeys(w)
 	if len(keys) == 0 {
-		return []*comparison.Workload{l}
+		return []*comparison.Workload{w}
 	}
-	for _, g := range selection.GroupBy(l.Runs, keys...) {
+	for _, g := range selection.GroupBy(w.Runs, keys...) {
 		other := func(r *comparison.Run) bool {
 			return !slices.EqualFunc(keys, g.Values, func(key, value string) bool { return r.Value(key) == value })
 		}
-		part := *l
+		part := *w
 		part.Runs = g.Rows
-		part.Rows = moreslices.Filter(l.Rows, func(r *comparison.Row) bool { return !other(r.Run) })
-		part.Series = moreslices.Filter(l.Series, func(s *comparison.Series) bool { return !other(s.Rows[0].Run) })
+		part.Rows = moreslices.Filter(w.Rows, func(r *comparison.Row) bool { return !other(r.Run) })
+		part.Series = moreslices.Filter(w.Series, func(s *comparison.Series) bool { return !other(s.Rows[0].Run) })
 		parts = append(parts, &part)
 	}
 	slices.SortStableFunc(parts, func(a, b *comparison.Workload) int {
@@ -79,8 +79,8 @@ func byCondition(l *comparison.Workload) (parts []*comparison.Workload) {
 
 // conditionsHaveSameCells reports whether the same combinations of store, nodes and threads were
 // measured under all emulated latencies. Otherwise the conditions cannot be compared.
-func conditionsHaveSameCells(l *comparison.Workload) bool {
-	parts := byCondition(l)
+func conditionsHaveSameCells(w *comparison.Workload) bool {
+	parts := byCondition(w)
 	first := positionsOf(parts[0].Runs)
 	return !slices.ContainsFunc(parts[1:], func(part *comparison.Workload) bool { return !maps.Equal(positionsOf(part.Runs), first) })
 }
@@ -112,20 +112,20 @@ type Wait struct {
 
 // waits returns the waits of a workload in which only store, nodes, threads and emulated latencies
 // vary. Its primary metric must be a closed loop's throughput, or a latency.
-func waits(l *comparison.Workload) (all []Wait) {
-	keys, m := emulatedKeys(l), l.Primary()
+func waits(w *comparison.Workload) (all []Wait) {
+	keys, m := emulatedKeys(w), w.Primary()
 	closed := m.Definition().Group == metric.Throughput
-	if len(keys) == 0 || l.Grouped() || len(l.Faults) > 0 || l.LostNodes() || !closed && !workload.Figure(m.Name).OfLatency() ||
-		len(selection.GroupBy(comparison.OnePerConfiguration(l.Runs), append(keys, finding.MatrixKeys[:]...)...)) != len(l.Series) {
+	if len(keys) == 0 || w.Grouped() || len(w.Faults) > 0 || w.LostNodes() || !closed && !workload.Figure(m.Name).OfLatency() ||
+		len(selection.GroupBy(comparison.OnePerConfiguration(w.Runs), append(keys, finding.MatrixKeys[:]...)...)) != len(w.Series) {
 		return nil
 	}
 	samples, rounds := map[finding.Position][]hardware.Sample{}, map[difference.Block]int{}
 	var cells []*comparison.Run
-	for _, s := range l.Series {
+	for _, s := range w.Series {
 		if closed && slices.ContainsFunc(s.Rows, func(r *comparison.Row) bool { return r.FixedRate(r.Phase, r.Group) > 0 }) {
 			return nil
 		}
-		runs, values := overOperations(l, s, workload.Figure(m.Name))
+		runs, values := overOperations(w, s, workload.Figure(m.Name))
 		for i, r := range runs {
 			if _, known := rounds[difference.BlockOf(r)]; !known {
 				rounds[difference.BlockOf(r)] = len(rounds)

@@ -178,8 +178,8 @@ func TestTheTwoModelsOfADisk(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if l := both.Workloads[0]; len(l.Series) != 12 || countHardware(l.Summarize()) > 0 {
-		t.Errorf("the models are mixed in %d series: %s", len(l.Series), l.Summarize().Headline)
+	if w := both.Workloads[0]; len(w.Series) != 12 || countHardware(w.Summarize()) > 0 {
+		t.Errorf("the models are mixed in %d series: %s", len(w.Series), w.Summarize().Headline)
 	}
 }
 

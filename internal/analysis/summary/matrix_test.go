@@ -75,10 +75,10 @@ func TestMatrixHasACellForEachSeries(t *testing.T) {
 	if !strings.Contains(s.Headline, s.Setups[5].Entries[1].Ratio.Factor()) {
 		t.Errorf("%q lacks the lead in the main setup", s.Headline)
 	}
-	l := comparisontest.Workload(t, records)
+	w := comparisontest.Workload(t, records)
 	for i, c := range m.Cells {
 		want := 1000 * typical(int(c.Store[1]-'0'), c.Nodes, c.Threads)
-		each := summary.OverOperations(l.Workload, l.Series[i], workload.FigurePerThread)
+		each := summary.OverOperations(w.Workload, w.Series[i], workload.FigurePerThread)
 		if math.Abs(c.Estimate.Value/want-1) > 0.05 || !c.Estimate.Known() || math.Abs(each.Value*float64(c.Threads)/c.Estimate.Value-1) > 1e-9 {
 			t.Errorf("%+v and %+v per thread, want %v", c, each, want)
 		}

@@ -17,38 +17,38 @@ import (
 
 // opening returns the results that open the summary of a workload with faults or a rate search, and the impact
 // of the faults if they are among them.
-func (s *Summary) opening(l *comparison.Workload) (quotes []finding.Quote, impact *finding.Outage) {
-	outages := s.medians(l, workload.FigureOutage)
+func (s *Summary) opening(w *comparison.Workload) (quotes []finding.Quote, impact *finding.Outage) {
+	outages := s.medians(w, workload.FigureOutage)
 	for _, m := range metric.Periods() {
-		if !l.Answers.Has(workload.Figure(m.Name)) || s.Metric.Name == outages.Metric.Name {
+		if !w.Answers.Has(workload.Figure(m.Name)) || s.Metric.Name == outages.Metric.Name {
 			continue
 		}
-		medians := s.medians(l, workload.Figure(m.Name))
+		medians := s.medians(w, workload.Figure(m.Name))
 		if len(medians.Results) > 0 {
 			quotes = append(quotes, medians)
 		}
 	}
 	switch {
 	case len(quotes) > 0:
-	case len(outages.Results) > 0 && l.AboutOutages():
-		fault := format.If(!slices.ContainsFunc(l.Faults, func(p comparison.Part) bool { return p.Op != l.Faults[0].Op }), l.Faults[0].Op)
+	case len(outages.Results) > 0 && w.AboutOutages():
+		fault := format.If(!slices.ContainsFunc(w.Faults, func(p comparison.Part) bool { return p.Op != w.Faults[0].Op }), w.Faults[0].Op)
 		impact = &finding.Outage{Outages: outages.After(fault)}
-		for _, period := range s.leadingPeriods(l) {
+		for _, period := range s.leadingPeriods(w) {
 			impact.Periods = append(impact.Periods, period.After(fault))
 			quotes = append(quotes, period.After(fault))
 		}
 		quotes = append(quotes, impact.Outages)
-		if len(l.AnsweringOf(workload.FigureRecovery)) > 0 {
-			recovery := s.medians(l, workload.FigureRecovery)
+		if len(w.AnsweringOf(workload.FigureRecovery)) > 0 {
+			recovery := s.medians(w, workload.FigureRecovery)
 			recovery.Metric.Phrases.Missing = "unknown or longer than the phase"
 			quotes = append(quotes, recovery)
 		}
 	case s.Metric.Definition().Group == metric.Search:
-		rates := s.medians(l, workload.FigureRate)
-		rates.Quantity = "highest rate that meets " + cmp.Or(l.Bound, "the latency target")
+		rates := s.medians(w, workload.FigureRate)
+		rates.Quantity = "highest rate that meets " + cmp.Or(w.Bound, "the latency target")
 		quotes = append(quotes, rates)
-	case len(l.Faults) > 0 && l.Lead.Figure == "" && !l.AboutAnomalies() && !l.Grouped():
-		values := s.medians(l, workload.Figure(s.Metric.Name))
+	case len(w.Faults) > 0 && w.Lead.Figure == "" && !w.AboutAnomalies() && !w.Grouped():
+		values := s.medians(w, workload.Figure(s.Metric.Name))
 		values.Quantity = values.Metric.Phrasing().Quantity + " under the faults"
 		quotes = append(quotes, values)
 	}
@@ -56,33 +56,33 @@ func (s *Summary) opening(l *comparison.Workload) (quotes []finding.Quote, impac
 }
 
 // leadingPeriods returns the results of the periods that precede the outage: see [metric.Metric.LeadsAfter].
-func (s *Summary) leadingPeriods(l *comparison.Workload) (periods []finding.Medians) {
+func (s *Summary) leadingPeriods(w *comparison.Workload) (periods []finding.Medians) {
 	for _, m := range metric.Periods() {
-		if !slices.ContainsFunc(l.Runs, func(r *comparison.Run) bool { return slices.ContainsFunc(r.Faults, m.LeadsAfter) }) {
+		if !slices.ContainsFunc(w.Runs, func(r *comparison.Run) bool { return slices.ContainsFunc(r.Faults, m.LeadsAfter) }) {
 			continue
 		}
-		if medians := s.medians(l, workload.Figure(m.Name)); len(medians.Results) > 0 {
+		if medians := s.medians(w, workload.Figure(m.Name)); len(medians.Results) > 0 {
 			periods = append(periods, medians)
 		}
 	}
 	return periods
 }
 
-func (s *Summary) medians(l *comparison.Workload, f workload.Figure) finding.Medians {
-	return finding.Medians{Metric: metric.Of(f), Results: s.results(l, f)}
+func (s *Summary) medians(w *comparison.Workload, f workload.Figure) finding.Medians {
+	return finding.Medians{Metric: metric.Of(f), Results: s.results(w, f)}
 }
 
 // results returns one median of a metric per series, as in the workload's result tables. If a
 // series spans several sides, as in a comparison by experiment, results returns one median
 // per side.
-func (s *Summary) results(l *comparison.Workload, f workload.Figure) []finding.Result {
+func (s *Summary) results(w *comparison.Workload, f workload.Figure) []finding.Result {
 	if len(s.Ranking) > 0 && s.splitsSeries() {
 		return s.resultsOfSides(f)
 	}
-	parts, shortName := l.ResultsOf(f), shortNames(l)
-	names := storename.Of(l.Runs)
+	parts, shortName := w.ResultsOf(f), shortNames(w)
+	names := storename.Of(w.Runs)
 	var all []finding.Result
-	for _, series := range l.Series {
+	for _, series := range w.Series {
 		name := names.Series(shortName(series))
 		for _, part := range parts {
 			if e := series.Answer(f, part); e.N > 0 || f.OfFaults() && series.Fault(part) != nil {
@@ -102,19 +102,19 @@ func (s *Summary) results(l *comparison.Workload, f workload.Figure) []finding.R
 }
 
 // shortNames returns a function that names a series by the keys in which the series differ.
-func shortNames(l *comparison.Workload) func(*comparison.Series) string {
-	varies := make([]bool, len(l.Keys))
-	for _, s := range l.Series {
+func shortNames(w *comparison.Workload) func(*comparison.Series) string {
+	varies := make([]bool, len(w.Keys))
+	for _, s := range w.Series {
 		for i, value := range s.Values {
-			varies[i] = varies[i] || value != l.Series[0].Values[i]
+			varies[i] = varies[i] || value != w.Series[0].Values[i]
 		}
 	}
 	return func(s *comparison.Series) string {
-		values := make([]string, len(l.Keys))
+		values := make([]string, len(w.Keys))
 		for i, value := range s.Values {
 			values[i] = format.If(varies[i], value)
 		}
-		return selection.Name(l.Keys, values)
+		return selection.Name(w.Keys, values)
 	}
 }
 

@@ -97,11 +97,11 @@ func splitTrend(all []Ranking) (deciding, trend []Ranking) {
 }
 
 // nameSwept names the value of a workload's sweep that some rankings share, as in "with 10 threads", or returns "".
-func nameSwept(l *comparison.Workload, claimed []Ranking) string {
-	if l.Answers.Over == "" || !slices.ContainsFunc(l.Runs, func(r *comparison.Run) bool { return r.ShowsTrend }) {
+func nameSwept(w *comparison.Workload, claimed []Ranking) string {
+	if w.Answers.Over == "" || !slices.ContainsFunc(w.Runs, func(r *comparison.Run) bool { return r.ShowsTrend }) {
 		return ""
 	}
-	key := l.Answers.Over
+	key := w.Answers.Over
 	if key != workload.OverThreads {
 		key = selection.ParamPrefix + key
 	}

@@ -203,11 +203,11 @@ func (s *Summary) MetricOf(r Ranking) comparison.Metric {
 
 // addGroupRankings adds the cases whose primary metric differs from the summary's metric.
 // It then sorts all cases by client group.
-func (s *Summary) addGroupRankings(l *comparison.Workload) {
-	if !l.Grouped() || s.Metric.Fault || s.Metric.Phase {
+func (s *Summary) addGroupRankings(w *comparison.Workload) {
+	if !w.Grouped() || s.Metric.Fault || s.Metric.Phase {
 		return
 	}
-	for _, m := range l.Primaries()[1:] {
+	for _, m := range w.Primaries()[1:] {
 		if t := s.Differences.Table(m.Name); t != nil {
 			for _, r := range Rankings(s.Differences, t) {
 				r.Metric, r.Case = m.Name, fmt.Sprintf("%s (%s)", r.Case, m.Name)
@@ -216,7 +216,7 @@ func (s *Summary) addGroupRankings(l *comparison.Workload) {
 		}
 	}
 	place := func(r Ranking) int {
-		return slices.IndexFunc(l.Parts, func(p comparison.Part) bool { return p.Key() == r.Row.Part() })
+		return slices.IndexFunc(w.Parts, func(p comparison.Part) bool { return p.Key() == r.Row.Part() })
 	}
 	slices.SortStableFunc(s.Ranking, func(a, b Ranking) int {
 		if order := selection.Order(s.Keys, a.Values, b.Values); order != 0 {

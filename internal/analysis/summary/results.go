@@ -27,7 +27,7 @@ func (s *Summary) Results(metric string) (all []Result) {
 		return nil
 	}
 	t := d.Table(metric)
-	l := d.Workload
+	w := d.Workload
 	places := newPlacer(d)
 	add := func(row *difference.Cells, name string, parts []comparison.Part, ranked bool) {
 		ranking := rank(d, t.Metric, row)
@@ -54,16 +54,16 @@ func (s *Summary) Results(metric string) (all []Result) {
 			add(r.Cells, r.Label, partsOfResult(r, t.Definition().Additive), true)
 		}
 	}
-	isRanked := l.CoversPart(t.Metric)
+	isRanked := w.CoversPart(t.Metric)
 	if isPrimary {
-		isRanked = l.PrimaryFor(t.Metric)
+		isRanked = w.PrimaryFor(t.Metric)
 	}
 	for _, row := range t.AllRows() {
 		part := row.Part()
 		covered := []comparison.Part{part}
-		name := RowName(l, comparison.Part{Phase: row.Phase, Group: row.Group, Op: row.Op, Name: row.Name})
+		name := RowName(w, comparison.Part{Phase: row.Phase, Group: row.Group, Op: row.Op, Name: row.Name})
 		if t.Definition().Additive {
-			covered = moreslices.Filter(l.Counted(), func(p comparison.Part) bool { return p.Phase == row.Phase && p.Group == row.Group })
+			covered = moreslices.Filter(w.Counted(), func(p comparison.Part) bool { return p.Phase == row.Phase && p.Group == row.Group })
 			isTotal := len(covered) > 1 && row.Op == "" || len(covered) == 1 && row.Op == covered[0].Op
 			if !isTotal {
 				continue

@@ -15,29 +15,29 @@ import (
 
 // WithSearchVerdict returns a copy of a workload's summary whose sentences are those of a search's verdict. A warning
 // does not invalidate it if the verdict has judged the affected steps nevertheless. The advice on repeats is still about the rankings.
-func (s *Summary) WithSearchVerdict(l *comparison.Workload, v *verdict.Verdict) *Summary {
+func (s *Summary) WithSearchVerdict(w *comparison.Workload, v *verdict.Verdict) *Summary {
 	own := *s
 	own.Headline = strings.TrimSuffix(v.Headline, ".")
 	own.Targets = strings.Join(v.Findings, " ")
 	own.Sentences = []string{own.Headline + "."}
 	for _, search := range v.Capacities {
-		if search.Workload == l.Ref() {
+		if search.Workload == w.Ref() {
 			own.Sentences = append(own.Sentences, search.Sentence)
 		}
 	}
 	own.Brief = strings.Join(own.Sentences, " ")
-	own.Invalid = moreslices.Filter(s.Invalid, func(c comparison.Caveat) bool { return !judgedDespite(v, c, cmp.Or(s.of, l)) })
+	own.Invalid = moreslices.Filter(s.Invalid, func(c comparison.Caveat) bool { return !judgedDespite(v, c, cmp.Or(s.of, w)) })
 	return &own
 }
 
 // judgedDespite reports whether a search has judged every step that a warning of a workload invalidates.
-func judgedDespite(v *verdict.Verdict, c comparison.Caveat, l *comparison.Workload) bool {
+func judgedDespite(v *verdict.Verdict, c comparison.Caveat, w *comparison.Workload) bool {
 	for _, affected := range c.Affects {
 		if affected.Severity != record.SeverityInvalid {
 			continue
 		}
 		runs := map[int64]bool{}
-		for _, s := range l.Series {
+		for _, s := range w.Series {
 			if affected.Series != "" && affected.Series != s.Name {
 				continue
 			}

@@ -19,7 +19,7 @@ func TestAWarningInvalidatesASearchUnlessItsStepsWereJudged(t *testing.T) {
 	searched := func(result sizing.StepResult) *verdict.Verdict {
 		return &verdict.Verdict{Capacities: []*sizing.Capacity{{Steps: []sizing.CapacityStep{step(10, result)}}}}
 	}
-	l := &comparison.Workload{Series: []*comparison.Series{{Name: "etcd", Rows: []*comparison.Row{{Summary: &record.Summary{RunID: 1}}}}}}
+	w := &comparison.Workload{Series: []*comparison.Series{{Name: "etcd", Rows: []*comparison.Row{{Summary: &record.Summary{RunID: 1}}}}}}
 	for _, c := range []struct {
 		name, series, phase string
 		verdict             *verdict.Verdict
@@ -35,7 +35,7 @@ func TestAWarningInvalidatesASearchUnlessItsStepsWereJudged(t *testing.T) {
 		{"capacity step that was not judged", "etcd", "load", searched(sizing.StepNotJudged), false},
 	} {
 		warned := comparison.Caveat{Affects: []comparison.Affected{{Series: c.series, Phase: c.phase, Severity: record.SeverityInvalid}}}
-		if got := judgedDespite(c.verdict, warned, l); got != c.judged {
+		if got := judgedDespite(c.verdict, warned, w); got != c.judged {
 			t.Errorf("%s: judged is %t", c.name, got)
 		}
 	}

@@ -46,7 +46,7 @@ func variesOwnSettings(d *difference.Differences) bool {
 }
 
 // claimSetups ranks the stores in each setup, and reports whether the workload allows that.
-func (s *Summary) claimSetups(l *comparison.Workload, found *finding.Summary, places placer) bool {
+func (s *Summary) claimSetups(w *comparison.Workload, found *finding.Summary, places placer) bool {
 	d := s.Differences
 	if d.BySetup == nil || d.By[0] != "store" && s.Matrix == nil {
 		return false
@@ -63,7 +63,7 @@ func (s *Summary) claimSetups(l *comparison.Workload, found *finding.Summary, pl
 			ranking.Main = setup == g.Main
 			s.Setups = append(s.Setups, ranking)
 			if ranking.Main {
-				found.Essential = nameSwept(l, []Ranking{ranking})
+				found.Essential = nameSwept(w, []Ranking{ranking})
 			}
 			ranking.Name = r.Label
 			c := places.caseOf(ranking)
@@ -84,7 +84,7 @@ func (s *Summary) claimSetups(l *comparison.Workload, found *finding.Summary, pl
 	claim.OtherSharing = g.otherSharing(claim.All)
 	s.mainTests = difference.PairsOf(g.Main.Results)
 	for _, dim := range []finding.Dimension{finding.Nodes, finding.Threads} {
-		if l.NoScaling && len(g.Stores) > 1 {
+		if w.NoScaling && len(g.Stores) > 1 {
 			break
 		}
 		scaling, tests := g.scaling(dim, claim.MainSetup())
@@ -96,7 +96,7 @@ func (s *Summary) claimSetups(l *comparison.Workload, found *finding.Summary, pl
 		}
 	}
 	claim.Replication = g.replication(claim.MainSetup())
-	if comparison.RepeatsUntilHeadline(l.Rows) && g.metric.Definition().Additive {
+	if comparison.RepeatsUntilHeadline(w.Rows) && g.metric.Definition().Additive {
 		claim.Rising = g.rising()
 		claim.GeneratorLeads = g.generatorLeads(claim.MainSetup())
 	}
@@ -214,13 +214,13 @@ func nameSettings(r *comparison.Run, keys []string) string {
 }
 
 // RowName names a part in a table. The two parts of a workload that only writes and reads are named for that.
-func RowName(l *comparison.Workload, part comparison.Part) string {
+func RowName(w *comparison.Workload, part comparison.Part) string {
 	kinds := map[string]string{sample.OpPut.String(): finding.Writes, sample.OpGet.String(): finding.Reads}
 	switch {
-	case len(l.Parts) != 2 || !slices.Contains(l.Parts, part):
-	case slices.Equal(l.Phases, []string{finding.Writes, finding.Reads}):
+	case len(w.Parts) != 2 || !slices.Contains(w.Parts, part):
+	case slices.Equal(w.Phases, []string{finding.Writes, finding.Reads}):
 		return part.Phase
-	case kinds[l.Parts[0].Name] != "" && kinds[l.Parts[1].Name] != "":
+	case kinds[w.Parts[0].Name] != "" && kinds[w.Parts[1].Name] != "":
 		return kinds[part.Op]
 	}
 	return part.Name

@@ -82,16 +82,16 @@ func (g setupGrid) otherSharing(described []finding.Setup) map[int]*finding.Shar
 
 // withoutSharing returns the workload without its series on shared connections, if it also has others.
 // A single store keeps them if it has several, because the connections are then what is compared.
-func withoutSharing(l *comparison.Workload) *comparison.Workload {
-	own := *l
-	own.Runs = moreslices.Filter(l.Runs, func(r *comparison.Run) bool { return !r.SharesConnections() })
-	if len(own.Runs) == 0 || len(own.Runs) == len(l.Runs) {
-		return l
+func withoutSharing(w *comparison.Workload) *comparison.Workload {
+	own := *w
+	own.Runs = moreslices.Filter(w.Runs, func(r *comparison.Run) bool { return !r.SharesConnections() })
+	if len(own.Runs) == 0 || len(own.Runs) == len(w.Runs) {
+		return w
 	}
-	own.Series = moreslices.Filter(l.Series, func(s *comparison.Series) bool { return !s.Rows[0].SharesConnections() })
-	if len(l.Series)-len(own.Series) > 1 && !selection.Varies(l.Runs, "store") {
-		return l
+	own.Series = moreslices.Filter(w.Series, func(s *comparison.Series) bool { return !s.Rows[0].SharesConnections() })
+	if len(w.Series)-len(own.Series) > 1 && !selection.Varies(w.Runs, "store") {
+		return w
 	}
-	own.Rows = moreslices.Filter(l.Rows, func(r *comparison.Row) bool { return !r.SharesConnections() })
+	own.Rows = moreslices.Filter(w.Rows, func(r *comparison.Row) bool { return !r.SharesConnections() })
 	return &own
 }

@@ -16,7 +16,7 @@ import (
 // replication returns the results of the main setup on each cluster size, or nil if no store has them on several.
 func (g setupGrid) replication(main finding.Setup) *finding.Replication {
 	const maxPhases = 3
-	sizes := slices.DeleteFunc(g.Alongside(g.Main, "nodes"), func(r *difference.Setup) bool { return g.NodesOf(r.Run) == 0 })
+	sizes := slices.DeleteFunc(g.Alongside(g.Main, "nodes"), func(s *difference.Setup) bool { return g.NodesOf(s.Run) == 0 })
 	var phases []string
 	for _, part := range g.Workload.RankedParts() {
 		phases = append(phases, part.Phase)

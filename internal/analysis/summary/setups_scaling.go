@@ -16,8 +16,8 @@ import (
 // main setup has the lowest count, the highest takes its place.
 func (g setupGrid) scaling(dim finding.Dimension, main finding.Setup) (s finding.Scaling, tests []difference.Compared) {
 	key := finding.MatrixKeys[dim]
-	rows := slices.DeleteFunc(g.Alongside(g.Main, key), func(r *difference.Setup) bool {
-		return targetcheck.SizeOf(g.NodesOf(r.Run), r.Run.Threads)[dim] == ""
+	rows := slices.DeleteFunc(g.Alongside(g.Main, key), func(setup *difference.Setup) bool {
+		return targetcheck.SizeOf(g.NodesOf(setup.Run), setup.Run.Threads)[dim] == ""
 	})
 	line := rows
 	if at := slices.Index(rows, g.Main); at > 0 {
@@ -114,7 +114,7 @@ func (g setupGrid) peak(key string, store int, rows []*difference.Setup, separat
 
 // alignRounds narrows each store's series in some setups to the same rounds. It returns new setups without
 // results, and the runs that each has lost.
-func alignRounds(l *comparison.Workload, rows []*difference.Setup) (aligned []*difference.Setup, omitted [][]int64) {
+func alignRounds(w *comparison.Workload, rows []*difference.Setup) (aligned []*difference.Setup, omitted [][]int64) {
 	omitted = make([][]int64, len(rows))
 	for _, row := range rows {
 		aligned = append(aligned, &difference.Setup{Run: row.Run})
@@ -124,7 +124,7 @@ func alignRounds(l *comparison.Workload, rows []*difference.Setup) (aligned []*d
 		for _, row := range rows {
 			own = append(own, row.Series[store])
 		}
-		for i, s := range difference.InSameRounds(l, own) {
+		for i, s := range difference.InSameRounds(w, own) {
 			aligned[i].Series = append(aligned[i].Series, s)
 			omitted[i] = append(omitted[i], omittedRuns(own[i], s)...)
 		}

@@ -31,19 +31,19 @@ type variants struct {
 }
 
 // addVariation adds the results under each value of the varied settings, if there are any.
-func (s *Summary) addVariation(l *comparison.Workload) {
-	if len(l.Faults) > 0 || l.Grouped() || len(l.Series) < 2 || len(l.RankedParts()) > difference.MaxUnits {
+func (s *Summary) addVariation(w *comparison.Workload) {
+	if len(w.Faults) > 0 || w.Grouped() || len(w.Series) < 2 || len(w.RankedParts()) > difference.MaxUnits {
 		return
 	}
 	found := s.Findings
 	claim := found.BySetup
-	v := chooseVariants(l, claim)
+	v := chooseVariants(w, claim)
 	if len(v.keys) == 0 || v.onlyAddsSharing() || len(v.runs) > difference.MaxSetups*len(v.stores) {
 		return
 	}
 	described := &finding.Variation{Keys: v.keys, Stores: v.stores}
-	described.Emulated = len(difference.WithoutKeys(v.keys, emulatedKeys(l)...)) == 0
-	rows, otherRounds := alignRounds(l, v.rows())
+	described.Emulated = len(difference.WithoutKeys(v.keys, emulatedKeys(w)...)) == 0
+	rows, otherRounds := alignRounds(w, v.rows())
 	for i, row := range rows {
 		variant := v.describe(row, s.Metric)
 		variant.OtherRounds = otherRounds[i]
@@ -53,12 +53,12 @@ func (s *Summary) addVariation(l *comparison.Workload) {
 }
 
 // chooseVariants takes each combination of settings at the main size, or else at the best size that it has.
-func chooseVariants(l *comparison.Workload, claim finding.Setups) *variants {
-	v := &variants{l: l, series: map[*comparison.Run]*comparison.Series{}, stores: claim.Stores}
+func chooseVariants(w *comparison.Workload, claim finding.Setups) *variants {
+	v := &variants{l: w, series: map[*comparison.Run]*comparison.Series{}, stores: claim.Stores}
 	var all []*comparison.Run
 	// The first value is paired with other stores, so the typed order must not choose it.
-	untyped := func(a, b *comparison.Series) int { return l.OrderAs(storename.Sides{}, l.Keys, a.Values, b.Values) }
-	for _, s := range slices.SortedStableFunc(slices.Values(l.Series), untyped) {
+	untyped := func(a, b *comparison.Series) int { return w.OrderAs(storename.Sides{}, w.Keys, a.Values, b.Values) }
+	for _, s := range slices.SortedStableFunc(slices.Values(w.Series), untyped) {
 		r := s.Rows[0].Run
 		if claim.Sharing == nil || !r.SharesConnections() { // otherwise the claim has the shared connections
 			v.series[r] = s
@@ -69,7 +69,7 @@ func chooseVariants(l *comparison.Workload, claim finding.Setups) *variants {
 		v.stores = selection.ValuesOf(all, "store")
 	}
 	implied := slices.Concat(difference.FollowsNodes, []string{selection.OptionPrefix + "binary"})
-	settings := varyingInAStore(all, difference.Distinguishing(all, l.Keys, implied))
+	settings := varyingInAStore(all, difference.Distinguishing(all, w.Keys, implied))
 	rank := func(r *comparison.Run) design.Size {
 		size := design.Size{Nodes: r.Nodes, Threads: r.Threads, Once: r.Once}
 		if len(claim.All) > 0 && claim.MainSetup().Size.Contains(targetcheck.SizeOf(r.Nodes, r.Threads)) {

@@ -23,7 +23,7 @@ type Suggestion struct {
 }
 
 // suggest sets the suggestions. `command` measured all runs, or is empty.
-func (s *Summary) suggest(l *comparison.Workload, command string) {
+func (s *Summary) suggest(w *comparison.Workload, command string) {
 	s.Suggestions = nil
 	add := func(text, command string) {
 		if command != "" {
@@ -36,37 +36,37 @@ func (s *Summary) suggest(l *comparison.Workload, command string) {
 		found.MoreThreads = nextcommand.WithThreads(command, nextcommand.MoreThreads(highest))
 		add("To go on with more threads:", found.MoreThreads)
 	}
-	add(resembling(l))
+	add(resembling(w))
 	unsuited := func(r *comparison.Run) bool { return !r.DeployedHere() || r.InProcess() || r.Fsync == 0 }
-	if command == "" || len(s.Ranking) == 0 || len(s.Invalid) > 0 || len(l.Faults) > 0 || slices.ContainsFunc(l.Runs, unsuited) {
+	if command == "" || len(s.Ranking) == 0 || len(s.Invalid) > 0 || len(w.Faults) > 0 || slices.ContainsFunc(w.Runs, unsuited) {
 		return
 	}
-	syncs := !slices.ContainsFunc(l.Runs, func(r *comparison.Run) bool {
+	syncs := !slices.ContainsFunc(w.Runs, func(r *comparison.Run) bool {
 		return r.Setup.Disk != "" || r.Setup.Fsync != "" || r.Guarantees.Durability != driver.DurableFsync
 	})
-	took := time.Duration(comparison.MedianOf(l.Runs, func(r *comparison.Run) float64 { return float64(r.Fsync) }))
-	if syncs && l.Writes() && selection.Varies(l.Runs, "store") && took < hardware.FastestCloudDisk/2 {
+	took := time.Duration(comparison.MedianOf(w.Runs, func(r *comparison.Run) float64 { return float64(r.Fsync) }))
+	if syncs && w.Writes() && selection.Varies(w.Runs, "store") && took < hardware.FastestCloudDisk/2 {
 		add(fmt.Sprintf("An fsync takes only %s here, and the order may change on a cloud disk. To test that:", format.Duration(took)),
 			nextcommand.OnSlowerDisks(command))
 	}
-	cores := comparison.SharedCores(l.Runs)
-	nodes := l.MaxNodes()
-	if each := hardware.CoresForEach(cores, nodes); each > 0 && selection.Varies(l.Runs, "nodes") && byCondition(l)[0].SaturatesCores() {
+	cores := comparison.SharedCores(w.Runs)
+	nodes := w.MaxNodes()
+	if each := hardware.CoresForEach(cores, nodes); each > 0 && selection.Varies(w.Runs, "nodes") && byCondition(w)[0].SaturatesCores() {
 		add("To give each node equally many cores at every cluster size:", nextcommand.WithNodeCores(command, each))
 	}
 }
 
 // resembling returns the emulation that resembles the one existing cluster or set of remote hosts
 // of all runs. The command is empty if there is none, or if its disk was not measured.
-func resembling(l *comparison.Workload) (text, command string) {
+func resembling(w *comparison.Workload) (text, command string) {
 	elsewhere := func(r *comparison.Run) bool {
 		return r.Origin == nil && (r.Setup.External || comparison.HasRemoteNodes(r.Setup))
 	}
-	anyHere := slices.ContainsFunc(l.Runs, func(r *comparison.Run) bool { return !elsewhere(r) })
-	if anyHere || len(selection.GroupBy(comparison.OnePerConfiguration(l.Runs), "endpoints", selection.NodeHosts)) > 1 {
+	anyHere := slices.ContainsFunc(w.Runs, func(r *comparison.Run) bool { return !elsewhere(r) })
+	if anyHere || len(selection.GroupBy(comparison.OnePerConfiguration(w.Runs), "endpoints", selection.NodeHosts)) > 1 {
 		return "", ""
 	}
-	disk := time.Duration(comparison.MedianOf(l.Runs, func(r *comparison.Run) float64 {
+	disk := time.Duration(comparison.MedianOf(w.Runs, func(r *comparison.Run) float64 {
 		if latency := r.MeanEvidence(metric.DiskLatency); latency > 0 || r.Setup.External {
 			return latency
 		}
@@ -75,21 +75,21 @@ func resembling(l *comparison.Workload) (text, command string) {
 	if disk == 0 {
 		return "", ""
 	}
-	roundTrip := time.Duration(comparison.MedianOf(l.Runs, func(r *comparison.Run) float64 { return r.MeanEvidence(metric.RoundTrip) }))
+	roundTrip := time.Duration(comparison.MedianOf(w.Runs, func(r *comparison.Run) float64 { return r.MeanEvidence(metric.RoundTrip) }))
 	text = "These nodes have an estimated disk latency of " + format.Duration(disk)
 	switch {
-	case roundTrip > 0 && l.Runs[0].Setup.External:
+	case roundTrip > 0 && w.Runs[0].Setup.External:
 		text += ". Their round-trip time is below " + format.Duration(roundTrip) + ", which includes connection setup, " +
 			"so measure it with ping and add it as the distance"
 		roundTrip = 0
 	case roundTrip > 0:
 		text += ", and a round trip between them took " + format.Duration(roundTrip)
-	case l.MaxNodes() > 1:
+	case w.MaxNodes() > 1:
 		text += ", and their round-trip time is unknown"
 	}
-	drivers := selection.ValuesOf(l.Runs, "store")
+	drivers := selection.ValuesOf(w.Runs, "store")
 	for i, store := range drivers {
 		drivers[i] = storename.Driver(store)
 	}
-	return text + ". To emulate that locally:", nextcommand.Resembling(drivers, l.MaxNodes(), disk, roundTrip)
+	return text + ". To emulate that locally:", nextcommand.Resembling(drivers, w.MaxNodes(), disk, roundTrip)
 }

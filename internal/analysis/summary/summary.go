@@ -20,13 +20,13 @@ import (
 )
 
 // addLimits names what limited each series.
-func (s *Summary) addLimits(l *comparison.Workload) {
-	if !l.HasEvidence() {
+func (s *Summary) addLimits(w *comparison.Workload) {
+	if !w.HasEvidence() {
 		return
 	}
 	var all []hardware.Limit
 	known := map[string]string{}
-	for _, series := range l.Series {
+	for _, series := range w.Series {
 		limit := series.Limit()
 		if limit != "" {
 			known[series.Name] = limit
@@ -37,15 +37,15 @@ func (s *Summary) addLimits(l *comparison.Workload) {
 		return
 	}
 	s.Limits = known
-	s.Findings.Limits = finding.StateLimits(all, comparison.SharedCores(l.Runs) > 0, "")
+	s.Findings.Limits = finding.StateLimits(all, comparison.SharedCores(w.Runs) > 0, "")
 	s.Notes = append(s.Notes, cmp.Or(s.Findings.Limits, "No resource is known to have limited the results."))
 }
 
 // noteReservedMemory names the setting behind the memory usage, if the result table shows that metric.
-func (s *Summary) noteReservedMemory(l *comparison.Workload) {
-	shown := l.Answers.Has(metric.Memory) || slices.Contains(l.Requested, metric.Memory)
-	if shown && l.ReservedMemory() != "" {
-		s.Notes = append(s.Notes, format.Capitalize(finding.StateReservedMemory(l.ReservedMemory()))+".")
+func (s *Summary) noteReservedMemory(w *comparison.Workload) {
+	shown := w.Answers.Has(metric.Memory) || slices.Contains(w.Requested, metric.Memory)
+	if shown && w.ReservedMemory() != "" {
+		s.Notes = append(s.Notes, format.Capitalize(finding.StateReservedMemory(w.ReservedMemory()))+".")
 	}
 }
 
@@ -134,14 +134,14 @@ type Circumstances struct {
 }
 
 // Advise adds the findings of single experiments to the summary of a workload, and says what to run next.
-func (s *Summary) Advise(l *comparison.Workload, given Circumstances) {
+func (s *Summary) Advise(w *comparison.Workload, given Circumstances) {
 	commands := map[int64]string{}
 	for _, e := range given.Experiments {
 		commands[e.ID] = nextcommand.WithShippedSuite(e.Command)
 	}
 	s.addExperiments(given.Previous)
 	s.keepGoal(given.Previous)
-	used := cmp.Or(s.of, l)
+	used := cmp.Or(s.of, w)
 	command := commands[used.Runs[0].Experiment]
 	oneCommand := !slices.ContainsFunc(used.Runs, func(r *comparison.Run) bool { return commands[r.Experiment] != command || r.Origin != nil })
 	s.suggest(used, format.If(oneCommand, command))
@@ -156,7 +156,7 @@ func (s *Summary) Advise(l *comparison.Workload, given Circumstances) {
 	if oneCommand && s.needsRerun() {
 		s.adviseRerun(used, command)
 		if given.Extension != nil {
-			s.AdviseExtension(l, *given.Extension)
+			s.AdviseExtension(w, *given.Extension)
 		}
 	}
 	s.Command = cmp.Or(s.Command, s.Findings.SharpeningCommand())
@@ -166,8 +166,8 @@ func (s *Summary) Advise(l *comparison.Workload, given Circumstances) {
 func (s *Summary) Asked() *difference.Differences { return s.asked }
 
 // tooShort names the parameters that the workload's warnings say to lengthen.
-func tooShort(l *comparison.Workload) (params []string) {
-	for _, c := range l.Caveats {
+func tooShort(w *comparison.Workload) (params []string) {
+	for _, c := range w.Caveats {
 		switch c.Code {
 		case warning.ShortPhase.Code:
 			params = append(params, "duration", "warmup")
@@ -179,15 +179,15 @@ func tooShort(l *comparison.Workload) (params []string) {
 }
 
 // Of computes the summary of the sides that [difference.Criteria.Split] would compare by default.
-func Of(l *comparison.Workload) *Summary {
-	if part := l.Basis(); part != l {
+func Of(w *comparison.Workload) *Summary {
+	if part := w.Basis(); part != w {
 		return Of(part)
 	}
-	key := difference.Contrast(l)
+	key := difference.Contrast(w)
 	if key == "" {
-		return summary(l, nil)
+		return summary(w, nil)
 	}
-	return OfDifferences(difference.Compare(l, []string{key}, 0))
+	return OfDifferences(difference.Compare(w, []string{key}, 0))
 }
 
 // OfDifferences computes the summary of judged differences, from the runs of their [comparison.Workload.Basis].
@@ -199,51 +199,51 @@ func OfDifferences(d *difference.Differences) *Summary {
 }
 
 func summarize(d *difference.Differences) *Summary {
-	l := d.Workload
-	s := summary(l, d)
-	setup := difference.VaryingKeysByKind(l)[difference.BySetup]
+	w := d.Workload
+	s := summary(w, d)
+	setup := difference.VaryingKeysByKind(w)[difference.BySetup]
 	if (len(s.Ranking) == 0 || variesOwnSettings(d)) && len(setup) > 0 && slices.Equal(d.By, []string{"store"}) {
 		// The stores have no setup in common, for example because one store's option is
 		// swept.
-		return summary(l, difference.Compare(l, append([]string{"store"}, setup...), d.Margin))
+		return summary(w, difference.Compare(w, append([]string{"store"}, setup...), d.Margin))
 	}
 	return s
 }
 
 // summary summarizes judged differences, or the workload's series if d is nil.
-func summary(l *comparison.Workload, d *difference.Differences) *Summary {
-	basis := describeBasis(l)
-	s := &Summary{Workload: l.Ref(), Metric: l.Primary(), Differences: d, Basis: basis.String(), Findings: &finding.Summary{}, of: l}
-	s.Changes = contradictions(l)
-	s.Targets = strings.Join(targetcheck.Findings(l), " ")
-	caveats := l.Caveats
+func summary(w *comparison.Workload, d *difference.Differences) *Summary {
+	basis := describeBasis(w)
+	s := &Summary{Workload: w.Ref(), Metric: w.Primary(), Differences: d, Basis: basis.String(), Findings: &finding.Summary{}, of: w}
+	s.Changes = contradictions(w)
+	s.Targets = strings.Join(targetcheck.Findings(w), " ")
+	caveats := w.Caveats
 	if d != nil {
 		caveats = d.Caveats
-		if t := d.Table(d.Primary); t != nil && !l.LostNodes() && !d.BetweenLoads() {
+		if t := d.Table(d.Primary); t != nil && !w.LostNodes() && !d.BetweenLoads() {
 			s.Keys, s.Margin, s.Ranking = d.Keys, d.Margin, Rankings(d, t)
-			s.addPerThread(l)
-			s.addGroupRankings(l)
-			skipsMatrix := l.NoScaling && slices.Equal(d.By, []string{"store"})
+			s.addPerThread(w)
+			s.addGroupRankings(w)
+			skipsMatrix := w.NoScaling && slices.Equal(d.By, []string{"store"})
 			if !skipsMatrix && !metric.Of(s.Metric.Name).Anomaly { // a matrix consists of ratios, and these metrics are often zero
-				s.Matrix = matrix(withoutSharing(l), d)
+				s.Matrix = matrix(withoutSharing(w), d)
 			}
 		}
 	}
-	s.conclude(l)
-	s.addVariation(l)
+	s.conclude(w)
+	s.addVariation(w)
 	s.Findings.HasHistory = basis.HasHistory
-	s.Findings.SharedCores = comparison.SharedCores(l.Runs)
-	s.addLimits(l)
-	s.addMainLimit(l)
-	s.noteReservedMemory(l)
-	s.Waits = waits(l)
-	s.pickCaveats(l, caveats)
+	s.Findings.SharedCores = comparison.SharedCores(w.Runs)
+	s.addLimits(w)
+	s.addMainLimit(w)
+	s.noteReservedMemory(w)
+	s.Waits = waits(w)
+	s.pickCaveats(w, caveats)
 	return s
 }
 
 // addPerThread sets Entry.PerThread if the workload's table and chart are per thread.
-func (s *Summary) addPerThread(l *comparison.Workload) {
-	if l.PrimaryFigure() != workload.FigurePerThread || l.Answers.Has(workload.FigureThroughput) || selection.Varies(l.Runs, "threads") {
+func (s *Summary) addPerThread(w *comparison.Workload) {
+	if w.PrimaryFigure() != workload.FigurePerThread || w.Answers.Has(workload.FigureThroughput) || selection.Varies(w.Runs, "threads") {
 		return
 	}
 	for _, r := range s.Ranking {

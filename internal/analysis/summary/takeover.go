@@ -11,12 +11,12 @@ import (
 )
 
 // keptLocks returns the results in which no waiter got the lock of its dead holder.
-func keptLocks(l *comparison.Workload) (all []finding.KeptLock) {
-	for _, s := range l.Series {
+func keptLocks(w *comparison.Workload) (all []finding.KeptLock) {
+	for _, s := range w.Series {
 		for i := range s.Operations {
 			o := &s.Operations[i]
 			if limit := o.NotTakenOverWithin(); limit > 0 {
-				on := format.If(len(l.Series) > 1, storename.Of(l.Runs).Series(shortNames(l)(s)))
+				on := format.If(len(w.Series) > 1, storename.Of(w.Runs).Series(shortNames(w)(s)))
 				all = append(all, finding.KeptLock{On: on, Silent: o.Op == sample.OpSilenceTakeover.String(), Limit: limit})
 			}
 		}
@@ -25,6 +25,6 @@ func keptLocks(l *comparison.Workload) (all []finding.KeptLock) {
 }
 
 // keepsLocks reports whether [keptLocks] explains why some series has no latency for a part.
-func keepsLocks(l *comparison.Workload, part comparison.Part) bool {
-	return slices.ContainsFunc(l.Series, func(s *comparison.Series) bool { return s.Operation(part).NotTakenOverWithin() > 0 })
+func keepsLocks(w *comparison.Workload, part comparison.Part) bool {
+	return slices.ContainsFunc(w.Series, func(s *comparison.Series) bool { return s.Operation(part).NotTakenOverWithin() > 0 })
 }

@@ -60,8 +60,8 @@ func JudgeRequired(ctx context.Context, c *comparison.Comparison, from Source) e
 		return Judge(ctx, c, from, comparison.TargetTexts(required.Given))
 	}
 	experiments := map[int64]bool{}
-	for _, l := range c.Workloads {
-		for _, part := range []*comparison.Workload{l, l.Basis()} {
+	for _, w := range c.Workloads {
+		for _, part := range []*comparison.Workload{w, w.Basis()} {
 			for _, r := range runsForTargets(part) {
 				experiments[r.Experiment] = true
 			}
@@ -77,8 +77,8 @@ func JudgeRequired(ctx context.Context, c *comparison.Comparison, from Source) e
 		}
 		required.Results = append(required.Results, own.Targets...)
 	}
-	for _, l := range c.Workloads {
-		for _, r := range requiredResults(l.Basis()) {
+	for _, w := range c.Workloads {
+		for _, r := range requiredResults(w.Basis()) {
 			listed := func(other comparison.TargetResult) bool {
 				return other.Target == r.Target && slices.Contains(other.JudgedRuns(), r.JudgedRuns()[0])
 			}
@@ -92,14 +92,14 @@ func JudgeRequired(ctx context.Context, c *comparison.Comparison, from Source) e
 
 // Results judges a workload's own and required targets, and marks all of them as required. As in [JudgeRequired],
 // the newest experiment counts for a series, unless the query gives the targets.
-func Results(ctx context.Context, l *comparison.Workload, from Source) ([]comparison.TargetResult, error) {
-	own := &comparison.Comparison{Definitions: map[string]*workload.Definition{l.SHA256: l.Definition}}
-	for _, series := range selection.GroupBy(l.SelectedRuns, l.Keys...) {
+func Results(ctx context.Context, w *comparison.Workload, from Source) ([]comparison.TargetResult, error) {
+	own := &comparison.Comparison{Definitions: map[string]*workload.Definition{w.SHA256: w.Definition}}
+	for _, series := range selection.GroupBy(w.SelectedRuns, w.Keys...) {
 		newest := slices.MaxFunc(series.Rows, compareStarts).Experiment
-		isOlder := func(r *comparison.Run) bool { return r.Experiment != newest && l.GivenTargets() == nil }
+		isOlder := func(r *comparison.Run) bool { return r.Experiment != newest && w.GivenTargets() == nil }
 		own.SelectedRuns = append(own.SelectedRuns, moreslices.Filter(series.Rows, func(r *comparison.Run) bool { return !isOlder(r) })...)
 	}
-	err := Judge(ctx, own, from, l.RequiredTargets())
+	err := Judge(ctx, own, from, w.RequiredTargets())
 	if err != nil && !errors.Is(err, difference.ErrTarget) { // a target may apply only to another workload
 		return nil, err
 	}
@@ -114,38 +114,38 @@ func compareStarts(a, b *comparison.Run) int {
 }
 
 // runsForTargets returns the newest run of each series, complete or not, if targets are required.
-func runsForTargets(l *comparison.Workload) (newest []*comparison.Run) {
-	if l.Lead.Targets == nil {
+func runsForTargets(w *comparison.Workload) (newest []*comparison.Run) {
+	if w.Lead.Targets == nil {
 		return nil
 	}
-	for _, series := range selection.GroupBy(l.SelectedRuns, l.Keys...) {
+	for _, series := range selection.GroupBy(w.SelectedRuns, w.Keys...) {
 		newest = append(newest, slices.MaxFunc(series.Rows, compareStarts))
 	}
 	return newest
 }
 
 // requiredResults returns the results of the required targets for the workload's series.
-func requiredResults(l *comparison.Workload) []comparison.TargetResult {
-	if l.Lead.Targets == nil {
+func requiredResults(w *comparison.Workload) []comparison.TargetResult {
+	if w.Lead.Targets == nil {
 		return nil
 	}
-	runs := l.SelectedRuns
-	if l.Lead.Given == nil {
-		runs = runsForTargets(l)
+	runs := w.SelectedRuns
+	if w.Lead.Given == nil {
+		runs = runsForTargets(w)
 	}
 	counted := make(map[int64]bool, len(runs))
 	for _, r := range runs {
 		counted[r.ID] = true
 	}
-	return moreslices.Filter(l.Lead.Results, func(r comparison.TargetResult) bool {
+	return moreslices.Filter(w.Lead.Results, func(r comparison.TargetResult) bool {
 		return r.Required != "" && slices.ContainsFunc(r.JudgedRuns(), func(run *comparison.Run) bool { return counted[run.ID] })
 	})
 }
 
 // Findings returns the sentences on who meets the required targets, once they have been judged.
-func Findings(l *comparison.Workload) []string {
-	sentences := FindingOf(requiredResults(l)).Sentences()
-	if sentences != nil && l.Lead.Given == nil && selection.Varies(l.Runs, "experiment") {
+func Findings(w *comparison.Workload) []string {
+	sentences := FindingOf(requiredResults(w)).Sentences()
+	if sentences != nil && w.Lead.Given == nil && selection.Varies(w.Runs, "experiment") {
 		return append(sentences, finding.NewestJudged)
 	}
 	return sentences
@@ -153,8 +153,8 @@ func Findings(l *comparison.Workload) []string {
 
 // Uncompared returns the runs that TargetFindings rests on although they are not compared,
 // such as failed runs.
-func Uncompared(l *comparison.Workload) (runs []*comparison.Run) {
-	for _, result := range requiredResults(l) {
+func Uncompared(w *comparison.Workload) (runs []*comparison.Run) {
+	for _, result := range requiredResults(w) {
 		for _, r := range result.JudgedRuns() {
 			if r.ComparedIn == nil && !slices.Contains(runs, r) {
 				runs = append(runs, r)

@@ -29,7 +29,7 @@ func (f OperationFailures) clause() string {
 }
 
 // Failures lists the operations that failed, separately for each side of d, which may be nil.
-func Failures(l *comparison.Workload, d *difference.Differences) (all []OperationFailures) {
+func Failures(w *comparison.Workload, d *difference.Differences) (all []OperationFailures) {
 	sideOf := func(*comparison.Run) string { return "" }
 	if d != nil && d.Index != nil {
 		sideOf = func(r *comparison.Run) string {
@@ -39,7 +39,7 @@ func Failures(l *comparison.Workload, d *difference.Differences) (all []Operatio
 			return ""
 		}
 	}
-	for _, s := range l.Series {
+	for _, s := range w.Series {
 		for _, o := range s.Operations {
 			if o.Errors == 0 {
 				continue

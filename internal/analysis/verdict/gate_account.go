@@ -27,14 +27,14 @@ func (j Judgement) selected() (all []judge.Selected) {
 		workloads = c.Workloads
 	}
 	current := map[int64]*comparison.Run{}
-	for _, l := range c.Workloads {
-		for _, r := range l.Runs {
+	for _, w := range c.Workloads {
+		for _, r := range w.Runs {
 			current[r.ID] = r
 		}
 	}
 	unpaired := sync.OnceValue(func() *gate.UnpairedResults { return j.Gate.NewUnpairedResults(c.Workloads) })
-	for _, l := range workloads {
-		all = append(all, j.Gate.SelectedOf(l, current, unpaired)...)
+	for _, w := range workloads {
+		all = append(all, j.Gate.SelectedOf(w, current, unpaired)...)
 	}
 	return slices.Concat(j.Gate.SelfCompared(), all, j.Gate.Uncompared)
 }
@@ -42,8 +42,8 @@ func (j Judgement) selected() (all []judge.Selected) {
 // noteSuperseded counts the selected runs that a gate, which may be nil, did not need.
 func (v *Verdict) noteSuperseded(c *comparison.Comparison, g *gate.Gate) {
 	superseded := -c.Compared
-	for _, l := range c.Unreconciled {
-		superseded += len(l.Runs)
+	for _, w := range c.Unreconciled {
+		superseded += len(w.Runs)
 	}
 	if g != nil && superseded > 0 {
 		v.Notes = append(v.Notes, "superseded by a newer experiment under the same conditions: "+format.Count(superseded, "run"))

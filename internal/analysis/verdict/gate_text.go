@@ -86,19 +86,19 @@ func (v *Verdict) noteUngated(all []*difference.Differences, g *gate.Gate) (firs
 // headline, unless the failures are rare. The clause names their side if no other has any.
 func (v *Verdict) noteFailures(c *comparison.Comparison, judged []*difference.Differences) (clause string) {
 	var all []OperationFailures
-	for _, l := range c.Workloads {
+	for _, w := range c.Workloads {
 		var d *difference.Differences
-		if i := slices.IndexFunc(judged, func(d *difference.Differences) bool { return d.Workload == l }); i >= 0 {
+		if i := slices.IndexFunc(judged, func(d *difference.Differences) bool { return d.Workload == w }); i >= 0 {
 			d = judged[i]
 		}
-		for _, f := range Failures(l, d) {
+		for _, f := range Failures(w, d) {
 			all = append(all, f)
 			where := f.Series.Label + format.If(f.Shared, ", "+f.Side)
 			if f.Expected {
 				where += ", in a phase that injects a fault"
 			}
 			v.Failures = append(v.Failures, fmt.Sprintf("%s: %s of %s %s operations failed (%s) on %s",
-				l.Name, format.Integer(f.Failed), format.Integer(f.Total), f.Op, f.FailureCount, where))
+				w.Name, format.Integer(f.Failed), format.Integer(f.Total), f.Op, f.FailureCount, where))
 		}
 	}
 	worst, found := WorstFailures(all)

@@ -125,14 +125,14 @@ func (s Style) plotAdvice(q results.Query, r *results.Result) string {
 	if len(r.SelectedOf()) != 1 || len(r.Workloads) != 1 || len(r.Differences) > 0 {
 		return ""
 	}
-	l := r.Workloads[0]
-	kind, options := plot.Fitting(l)
+	w := r.Workloads[0]
+	kind, options := plot.Fitting(w)
 	picture := kind.Name + nextcommand.OverFlag(options.Over)
 	switch {
-	case len(l.Runs) == 1 && len(l.Faults) > 0 && l.Runs[0].PrunedAt.IsZero():
+	case len(w.Runs) == 1 && len(w.Faults) > 0 && w.Runs[0].PrunedAt.IsZero():
 		picture = "timeline"
-	case options.Over == "threads" && l.Answers.Over != options.Over:
+	case options.Over == "threads" && w.Answers.Over != options.Over:
 		picture = "threads"
 	}
-	return fmt.Sprintf("benchctl plot %s %d%s%s", picture, l.Runs[0].Experiment, nextcommand.RequireFlags(q.Require), s.ArchiveFlag)
+	return fmt.Sprintf("benchctl plot %s %d%s%s", picture, w.Runs[0].Experiment, nextcommand.RequireFlags(q.Require), s.ArchiveFlag)
 }

@@ -70,9 +70,9 @@ func AbsentMetrics(all []*difference.Differences, names []string) (warnings []st
 func UnmeasuredMetrics(r *results.Result, names []string) (warnings []string) {
 	for _, name := range names {
 		var lacking []string
-		for _, l := range r.Workloads {
-			if !hasValues(l.Workload, name) {
-				lacking = append(lacking, l.Ref())
+		for _, w := range r.Workloads {
+			if !hasValues(w.Workload, name) {
+				lacking = append(lacking, w.Ref())
 			}
 		}
 		if len(lacking) > 0 {
@@ -83,10 +83,10 @@ func UnmeasuredMetrics(r *results.Result, names []string) (warnings []string) {
 	return warnings
 }
 
-func hasValues(l *comparison.Workload, name string) bool {
+func hasValues(w *comparison.Workload, name string) bool {
 	m, _ := comparison.FindMetric(name) // the name has been parsed
-	for _, part := range m.Parts(l) {
-		if slices.ContainsFunc(l.Series, func(s *comparison.Series) bool { return s.Answer(workload.Figure(name), part).N > 0 }) {
+	for _, part := range m.Parts(w) {
+		if slices.ContainsFunc(w.Series, func(s *comparison.Series) bool { return s.Answer(workload.Figure(name), part).N > 0 }) {
 			return true
 		}
 	}

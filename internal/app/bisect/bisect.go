@@ -116,15 +116,15 @@ func digest(parts []string) string {
 // Run searches for the commit, beginning with the steps that are already archived. If ctx is
 // cancelled, it returns the result so far together with an error. Use [Result.Err] for the verdict.
 func (b *Bisection) Run(ctx context.Context) (*Result, error) {
-	x, err := b.openExperiments(ctx)
+	e, err := b.openExperiments(ctx)
 	if err != nil {
 		return nil, err
 	}
 	plan := b.Plan()
-	s := newSearch(b.request, b.source, x)
-	s.progress("bisection %s: %s", x.id, plan)
+	s := newSearch(b.request, b.source, e)
+	s.progress("bisection %s: %s", e.id, plan)
 	archived := 0
-	for _, ids := range x.archived {
+	for _, ids := range e.archived {
 		archived += len(ids)
 	}
 	if archived > 0 && b.request.Resuming != nil {
@@ -134,7 +134,7 @@ func (b *Bisection) Run(ctx context.Context) (*Result, error) {
 		return nil, err
 	}
 	r := s.result(ctx.Err() != nil)
-	r.ID = x.id
+	r.ID = e.id
 	r.Workload = plan.Workload
 	r.Store = plan.Store
 	if s.followed != nil && r.Effect != nil {

@@ -30,11 +30,11 @@ type gateAnswer struct {
 }
 
 // rejects reports whether the verdict rules out an improvement and the absence of a difference.
-func (v gateAnswer) rejects() bool {
-	return v.status != "" && v.status != verdict.Pass && v.status != verdict.Inconclusive
+func (a gateAnswer) rejects() bool {
+	return a.status != "" && a.status != verdict.Pass && a.status != verdict.Inconclusive
 }
 
-func (v gateAnswer) firstCause() string { return cmp.Or(cmp.Or(v.causes...), string(v.status)) }
+func (a gateAnswer) firstCause() string { return cmp.Or(cmp.Or(a.causes...), string(a.status)) }
 
 // errOtherResult ends the search for a result, because the gate has found a regression in another.
 var errOtherResult = errors.New("another result has regressed")
@@ -124,19 +124,19 @@ func (s *search) judge(ctx context.Context, baseline int, runs []int64) (gateAns
 	}
 	attempts := verdict.CountAttempts(c, 0)
 	judged := verdict.Judgement{Comparison: c, Gate: g, Attempts: attempts}.Verdict()
-	v := gateAnswer{status: judged.Status, regressions: g.With(gate.Regressed)}
-	for _, r := range v.regressions {
-		v.causes = append(v.causes, r.String())
+	a := gateAnswer{status: judged.Status, regressions: g.With(gate.Regressed)}
+	for _, r := range a.regressions {
+		a.causes = append(a.causes, r.String())
 	}
-	v.causes = slices.Concat(v.causes, attempts.Obstacles(), g.Unjudged)
+	a.causes = slices.Concat(a.causes, attempts.Obstacles(), g.Unjudged)
 	for _, d := range all {
 		for _, cell := range d.Compared() {
 			if cell.Verdict == difference.TooFew && cell.Table.Name == s.scope[0].Metric.Name {
-				v.moreRounds = max(v.moreRounds, cell.Difference.Needed-min(cell.Difference.A, cell.Difference.B))
+				a.moreRounds = max(a.moreRounds, cell.Difference.Needed-min(cell.Difference.A, cell.Difference.B))
 			}
 		}
 	}
-	return v, nil
+	return a, nil
 }
 
 // foundRegression reports whether the search has shown that the bad end is worse.
@@ -150,8 +150,8 @@ func (s *search) checkOtherResults(ctx context.Context, runs []int64) error {
 	if s.redirected != nil || s.foundRegression() {
 		return nil
 	}
-	v, err := s.judge(ctx, 0, runs)
-	if err != nil || len(v.regressions) == 0 {
+	a, err := s.judge(ctx, 0, runs)
+	if err != nil || len(a.regressions) == 0 {
 		return err
 	}
 	s.evidence[s.ends()] = runs
@@ -269,15 +269,15 @@ func (s *search) judgeImprovement(ctx context.Context, found culprit.Result) err
 	if found.Effect == nil {
 		return nil
 	}
-	v, err := s.judge(ctx, found.Good, s.evidence[[2]int{found.Good, found.Bad}])
-	if !v.rejects() {
+	a, err := s.judge(ctx, found.Good, s.evidence[[2]int{found.Good, found.Bad}])
+	if !a.rejects() {
 		return err
 	}
-	s.verdict = gateAnswer{status: v.status}
-	if v.status == verdict.Regression { // but not of the bad end
+	s.verdict = gateAnswer{status: a.status}
+	if a.status == verdict.Regression { // but not of the bad end
 		s.verdict.status = verdict.NotJudged
 	}
-	for _, cause := range v.causes {
+	for _, cause := range a.causes {
 		s.verdict.causes = append(s.verdict.causes, fmt.Sprintf("from %s to %s, %s", s.revisions[found.Good].Short, s.revisions[found.Bad].Short, cause))
 	}
 	return nil

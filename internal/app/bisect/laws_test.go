@@ -110,8 +110,8 @@ func (s *simulation) measure(ctx context.Context, planned step) (*measurement, e
 		return nil, err
 	}
 	m := &measurement{experiment: s.steps, rounds: slices.Collect(slices.Chunk(runs, len(planned.sides)))}
-	for _, l := range c.Workloads {
-		m.results = scoped.ByRun(l, results.SetupKey)
+	for _, w := range c.Workloads {
+		m.results = scoped.ByRun(w, results.SetupKey)
 	}
 	return m, nil
 }

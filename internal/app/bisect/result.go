@@ -114,9 +114,9 @@ func (b *Bisection) explain(ctx context.Context, r *Result, experiments []int64)
 		return fmt.Errorf("explain the change: %w", err)
 	}
 	for _, d := range compared.Differences {
-		for _, x := range d.Explanations {
-			if r.Evidence = append(r.Evidence, x.Evidence...); x.Note != "" {
-				r.Notes = append(r.Notes, x.Note)
+		for _, e := range d.Explanations {
+			if r.Evidence = append(r.Evidence, e.Evidence...); e.Note != "" {
+				r.Notes = append(r.Notes, e.Note)
 			}
 		}
 	}

@@ -99,10 +99,10 @@ func (r *Result) headline(identical bool) string {
 
 // findings returns the lines below the headline.
 func (r *Result) findings() (lines []string) {
-	if c := r.Culprit; c != nil && c.isBinary() {
-		lines = append(lines, "binary: "+c.Subject)
-	} else if c != nil {
-		lines = append(lines, "subject: "+c.Subject, fmt.Sprintf("commit: %s, of %s", c.ID, c.Date.Format("2006-01-02")))
+	if revision := r.Culprit; revision != nil && revision.isBinary() {
+		lines = append(lines, "binary: "+revision.Subject)
+	} else if revision != nil {
+		lines = append(lines, "subject: "+revision.Subject, fmt.Sprintf("commit: %s, of %s", revision.ID, revision.Date.Format("2006-01-02")))
 	}
 	if r.Effect != nil {
 		good, bad := r.Revisions[r.good].Name, r.Revisions[r.bad].Name
@@ -151,14 +151,14 @@ func (r *Result) table() document.Table {
 		}
 		state := stateNames[culprit.State(known.State)]
 		var level, interval, rounds string
-		switch l := known.Level; {
+		switch e := known.Level; {
 		case known.SameAs != "":
 			state = "same binary as " + known.SameAs
 		case known.Skipped != "":
 			state = strings.ReplaceAll(known.Skipped, "-", " ")
-		case l != nil:
-			if level, rounds = number(l.Value), format.Integer(l.N); !math.IsInf(l.Low, 0) && !math.IsInf(l.High, 0) {
-				interval = "[" + number(l.Low) + ", " + number(l.High) + "]"
+		case e != nil:
+			if level, rounds = number(e.Value), format.Integer(e.N); !math.IsInf(e.Low, 0) && !math.IsInf(e.High, 0) {
+				interval = "[" + number(e.Low) + ", " + number(e.High) + "]"
 			}
 		case !suspect || len(r.Suspects) > maxSuspects:
 			continue

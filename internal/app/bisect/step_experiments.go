@@ -76,10 +76,10 @@ type experiments struct {
 
 // openExperiments finds the steps of the bisection's latest attempt.
 func (b *Bisection) openExperiments(ctx context.Context) (*experiments, error) {
-	x := &experiments{Bisection: b, id: b.hash + "-1"}
+	e := &experiments{Bisection: b, id: b.hash + "-1"}
 	from, err := archive.OpenReadOnly(ctx, b.runner.Archive)
 	if errors.Is(err, archive.ErrMissing) {
-		return x, nil
+		return e, nil
 	} else if err != nil {
 		return nil, err
 	}
@@ -103,60 +103,60 @@ func (b *Bisection) openExperiments(ctx context.Context) (*experiments, error) {
 	if b.request.Fresh || latest == 0 {
 		latest++
 	}
-	x.id, x.archived = fmt.Sprintf("%s-%d", b.hash, latest), steps[latest]
-	return x, err
+	e.id, e.archived = fmt.Sprintf("%s-%d", b.hash, latest), steps[latest]
+	return e, err
 }
 
-func (x *experiments) replay(ctx context.Context, s step) (*measurement, error) {
+func (e *experiments) replay(ctx context.Context, s step) (*measurement, error) {
 	k := s.key()
-	if len(x.archived[k]) == 0 {
+	if len(e.archived[k]) == 0 {
 		return nil, nil
 	}
-	id := x.archived[k][0]
-	x.archived[k] = x.archived[k][1:]
-	return x.read(ctx, id, s)
+	id := e.archived[k][0]
+	e.archived[k] = e.archived[k][1:]
+	return e.read(ctx, id, s)
 }
 
-func (x *experiments) prepare(ctx context.Context, r runner.Runner, s step) (*runner.Job, error) {
-	spec, k := withSetups(x.request.Spec, s.sides, s.rounds), s.key()
-	spec.Labels = map[string]string{Label: x.id, stepLabel: k.name, binariesLabel: k.binaries}
-	maps.Copy(spec.Labels, x.request.Spec.Labels)
-	spec.Name, spec.Paired = "bisect: "+s.name, x.round.Paired
-	spec.Seed += uint64(x.rounds) // or every step would repeat the order and the operations of the first
+func (e *experiments) prepare(ctx context.Context, r runner.Runner, s step) (*runner.Job, error) {
+	spec, k := withSetups(e.request.Spec, s.sides, s.rounds), s.key()
+	spec.Labels = map[string]string{Label: e.id, stepLabel: k.name, binariesLabel: k.binaries}
+	maps.Copy(spec.Labels, e.request.Spec.Labels)
+	spec.Name, spec.Paired = "bisect: "+s.name, e.round.Paired
+	spec.Seed += uint64(e.rounds) // or every step would repeat the order and the operations of the first
 	job, err := r.Prepare(ctx, spec)
-	if errors.Is(err, runner.ErrRejected) && spec.Paired && x.request.PairIfPossible {
+	if errors.Is(err, runner.ErrRejected) && spec.Paired && e.request.PairIfPossible {
 		spec.Paired = false
 		job, err = r.Prepare(ctx, spec)
 	}
 	if err != nil {
 		return nil, &rejection{err}
 	}
-	if err := job.CheckServerMetrics(ctx, func(experiment.Run) []string { return []string{x.metric.Name()} }); err != nil {
+	if err := job.CheckServerMetrics(ctx, func(experiment.Run) []string { return []string{e.metric.Name()} }); err != nil {
 		job.Close()
 		return nil, err
 	}
 	return job, nil
 }
 
-func (x *experiments) check(ctx context.Context, s step) error {
-	job, err := x.prepare(ctx, x.runner, s)
+func (e *experiments) check(ctx context.Context, s step) error {
+	job, err := e.prepare(ctx, e.runner, s)
 	if err == nil {
 		job.Close()
 	}
 	return err
 }
 
-func (x *experiments) measure(ctx context.Context, s step) (*measurement, error) {
+func (e *experiments) measure(ctx context.Context, s step) (*measurement, error) {
 	running, stop := context.WithCancel(ctx)
 	defer stop()
-	r, watcher := x.runner, &failureWatcher{Observer: silent{}, stop: stop, failed: map[string]int{}, complete: map[string]bool{}}
+	r, watcher := e.runner, &failureWatcher{Observer: silent{}, stop: stop, failed: map[string]int{}, complete: map[string]bool{}}
 	r.Observe = func(ctx context.Context, job *runner.Job) (_ executor.Observer, err error) {
-		if x.runner.Observe != nil {
-			watcher.Observer, err = x.runner.Observe(ctx, job)
+		if e.runner.Observe != nil {
+			watcher.Observer, err = e.runner.Observe(ctx, job)
 		}
 		return watcher, err
 	}
-	job, err := x.prepare(ctx, r, s)
+	job, err := e.prepare(ctx, r, s)
 	if err != nil {
 		return nil, err
 	}
@@ -165,7 +165,7 @@ func (x *experiments) measure(ctx context.Context, s step) (*measurement, error)
 	if result == nil || !result.Finished && running.Err() == nil || result.Archive != r.Archive || errors.Is(err, archive.ErrArchive) {
 		return nil, err
 	}
-	m, err := x.read(context.WithoutCancel(ctx), result.Outcome.Experiment, s)
+	m, err := e.read(context.WithoutCancel(ctx), result.Outcome.Experiment, s)
 	if err == nil {
 		m.failure = result.Outcome.Failure
 	}
@@ -173,8 +173,8 @@ func (x *experiments) measure(ctx context.Context, s step) (*measurement, error)
 }
 
 // read reads the runs of a step.
-func (x *experiments) read(ctx context.Context, id int64, s step) (*measurement, error) {
-	from, err := archive.OpenReadOnly(ctx, x.runner.Archive)
+func (e *experiments) read(ctx context.Context, id int64, s step) (*measurement, error) {
+	from, err := archive.OpenReadOnly(ctx, e.runner.Archive)
 	if err != nil {
 		return nil, err
 	}
@@ -200,25 +200,25 @@ func (x *experiments) read(ctx context.Context, id int64, s step) (*measurement,
 	for _, repeat := range slices.Sorted(maps.Keys(byRepeat)) {
 		m.rounds = append(m.rounds, byRepeat[repeat])
 	}
-	if x.rounds += len(m.rounds); len(runs) == 0 {
+	if e.rounds += len(m.rounds); len(runs) == 0 {
 		return m, nil
 	}
-	c, err := reader.Experiment(ctx, from, id, x.metric.Needs())
+	c, err := reader.Experiment(ctx, from, id, e.metric.Needs())
 	if err != nil {
 		return nil, err
 	}
-	for _, l := range c.Workloads {
-		m.results = x.metric.ByRun(l, results.SetupKey)
+	for _, w := range c.Workloads {
+		m.results = e.metric.ByRun(w, results.SetupKey)
 	}
 	return m, nil
 }
 
-func (x *experiments) compare(ctx context.Context, runs []int64, needs difference.Needs) (*comparison.Comparison, error) {
-	own, err := selection.Parse(selection.LabelPrefix + Label + ":" + x.id)
+func (e *experiments) compare(ctx context.Context, runs []int64, needs difference.Needs) (*comparison.Comparison, error) {
+	own, err := selection.Parse(selection.LabelPrefix + Label + ":" + e.id)
 	if err != nil {
 		return nil, err
 	}
-	from, err := archive.OpenReadOnly(ctx, x.runner.Archive)
+	from, err := archive.OpenReadOnly(ctx, e.runner.Archive)
 	if err != nil {
 		return nil, err
 	}

@@ -166,8 +166,8 @@ func writeRows(ctx context.Context, from source, ids []int64, of Of, warmups boo
 			}
 			return err
 		}
-		return eachSample(ctx, from, r, func(s *executed) error {
-			return put(result{s.phase.Name, s.group, s.sample.Op.String()}, func(v []value) []value { return sampleColumns.append(v, s) })
+		return eachSample(ctx, from, r, func(e *executed) error {
+			return put(result{e.phase.Name, e.group, e.sample.Op.String()}, func(v []value) []value { return sampleColumns.append(v, e) })
 		})
 	})
 }

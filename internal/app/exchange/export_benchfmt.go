@@ -47,8 +47,8 @@ func WriteBenchfmt(to io.Writer, c *comparison.Comparison) (lines int64, err err
 	out := bufio.NewWriter(to)
 	w := benchfmt.NewWriter(out)
 	exported := make([][]comparison.Metric, len(c.Workloads))
-	for i, l := range c.Workloads {
-		exported[i] = exportedOf(l)
+	for i, wl := range c.Workloads {
+		exported[i] = exportedOf(wl)
 	}
 	for _, m := range slices.Backward(metric.All()) {
 		written := m.Exported || slices.ContainsFunc(slices.Concat(exported...), func(e comparison.Metric) bool { return e.Name == m.Name })
@@ -71,14 +71,14 @@ func WriteBenchfmt(to io.Writer, c *comparison.Comparison) (lines int64, err err
 		}
 	}
 	keys := seriesKeys(c)
-	for i, l := range c.Workloads {
-		for _, s := range l.Series {
-			config := configOf(l, s, keys)
+	for i, wl := range c.Workloads {
+		for _, s := range wl.Series {
+			config := configOf(wl, s, keys)
 			var all []*benchfmt.Result
 			for _, o := range s.Operations {
 				all = append(all, results(o, exported[i])...)
 			}
-			for _, result := range append(all, faultResults(l, s, exported[i])...) {
+			for _, result := range append(all, faultResults(wl, s, exported[i])...) {
 				result.Config = config
 				if err := w.Write(result); err != nil {
 					return lines, err
@@ -92,9 +92,9 @@ func WriteBenchfmt(to io.Writer, c *comparison.Comparison) (lines int64, err err
 
 // exportedOf returns the metrics to write: the standard metrics, the metrics used to
 // compare this workload, and the error rate if any operation failed.
-func exportedOf(l *comparison.Workload) []comparison.Metric {
-	compared := l.Metrics()
-	failed := slices.ContainsFunc(l.Rows, func(r *comparison.Row) bool { return r.Errors > 0 })
+func exportedOf(w *comparison.Workload) []comparison.Metric {
+	compared := w.Metrics()
+	failed := slices.ContainsFunc(w.Rows, func(r *comparison.Row) bool { return r.Errors > 0 })
 	servers := moreslices.Filter(compared, func(m comparison.Metric) bool { return metric.Of(m.Name).Server != nil })
 	return slices.DeleteFunc(append(comparison.Metrics(), servers...), func(m comparison.Metric) bool {
 		wanted := slices.ContainsFunc(compared, func(c comparison.Metric) bool { return c.Name == m.Name })
@@ -140,9 +140,9 @@ func results(o comparison.Operation, metrics []comparison.Metric) []*benchfmt.Re
 
 // faultResults returns the lines of the kinds of faults that have an exported restart time,
 // catch-up time or stall.
-func faultResults(l *comparison.Workload, s *comparison.Series, metrics []comparison.Metric) (all []*benchfmt.Result) {
+func faultResults(w *comparison.Workload, s *comparison.Series, metrics []comparison.Metric) (all []*benchfmt.Result) {
 	periods := moreslices.Filter(metrics, func(m comparison.Metric) bool { return metric.Of(m.Name).Actions != nil })
-	for _, part := range l.Faults {
+	for _, part := range w.Faults {
 		of := comparison.Operation{Rows: comparison.FaultRowsOf(s.Rows, part)}
 		of.Phase, of.Op = part.Phase, part.Op
 		for _, result := range results(of, periods) {
@@ -167,8 +167,8 @@ func combineAt(values []float64, indexes []int, combine func([]float64) stats.Es
 }
 
 // configOf returns the configuration lines of a series.
-func configOf(l *comparison.Workload, s *comparison.Series, keys []string) []benchfmt.Config {
-	config := []benchfmt.Config{{Key: "workload", Value: []byte(escape.BenchfmtValue(l.Ref())), File: true}}
+func configOf(w *comparison.Workload, s *comparison.Series, keys []string) []benchfmt.Config {
+	config := []benchfmt.Config{{Key: "workload", Value: []byte(escape.BenchfmtValue(w.Ref())), File: true}}
 	taken := map[string]bool{"workload": true}
 	for _, key := range keys {
 		// A key is numbered even if this series lacks it, so that a name always means one key.
@@ -177,7 +177,7 @@ func configOf(l *comparison.Workload, s *comparison.Series, keys []string) []ben
 			name = fmt.Sprintf("%s-%d", escape.BenchfmtKey(key), n)
 		}
 		taken[name] = true
-		if value := escape.BenchfmtValue(seriesValue(l, s, key)); value != "" {
+		if value := escape.BenchfmtValue(seriesValue(w, s, key)); value != "" {
 			config = append(config, benchfmt.Config{Key: name, Value: []byte(value), File: true})
 		}
 	}

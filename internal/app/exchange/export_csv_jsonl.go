@@ -40,8 +40,8 @@ type csvWriter struct {
 func newCSVWriter(to io.Writer, columns []described) (*csvWriter, error) {
 	w := &csvWriter{out: bufio.NewWriterSize(to, 1<<16)}
 	names := make([]value, len(columns))
-	for i, c := range columns {
-		names[i] = textOf(c.name)
+	for i, d := range columns {
+		names[i] = textOf(d.name)
 	}
 	return w, w.row(names)
 }
@@ -74,8 +74,8 @@ type jsonWriter struct {
 
 func newJSONWriter(to io.Writer, columns []described) *jsonWriter {
 	w := &jsonWriter{out: bufio.NewWriterSize(to, 1<<16)}
-	for _, c := range columns {
-		w.keys = append(w.keys, strconv.Quote(c.name)+":")
+	for _, d := range columns {
+		w.keys = append(w.keys, strconv.Quote(d.name)+":")
 	}
 	return w
 }

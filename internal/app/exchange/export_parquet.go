@@ -45,15 +45,15 @@ func (o ordered) Fields() []parquet.Field { return o.fields }
 
 func inOrder(columns []described) ordered {
 	o := ordered{Group: parquet.Group{}}
-	for _, c := range columns {
-		o.Group[c.name] = parquet.Optional(leaf(c.kind))
+	for _, d := range columns {
+		o.Group[d.name] = parquet.Optional(leaf(d.kind))
 	}
 	by := map[string]parquet.Field{}
 	for _, field := range o.Group.Fields() {
 		by[field.Name()] = field
 	}
-	for _, c := range columns {
-		o.fields = append(o.fields, by[c.name])
+	for _, d := range columns {
+		o.fields = append(o.fields, by[d.name])
 	}
 	return o
 }

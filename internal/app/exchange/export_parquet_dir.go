@@ -130,9 +130,9 @@ type partWriter struct {
 func newPartWriter(to io.Writer, columns []described) *partWriter {
 	w := &partWriter{}
 	var rest []described
-	for i, c := range columns {
-		if !slices.Contains(partitions, c.name) {
-			w.kept, rest = append(w.kept, i), append(rest, c)
+	for i, d := range columns {
+		if !slices.Contains(partitions, d.name) {
+			w.kept, rest = append(w.kept, i), append(rest, d)
 		}
 	}
 	w.writer = newParquetWriter(to, rest)

@@ -25,11 +25,11 @@ type perfdashItem struct {
 func WritePerfdash(to io.Writer, c *comparison.Comparison) error {
 	var items []perfdashItem
 	keys := seriesKeys(c)
-	for _, l := range c.Workloads {
-		for _, s := range l.Series {
+	for _, w := range c.Workloads {
+		for _, s := range w.Series {
 			for _, o := range s.Operations {
 				if data := perfdashData(o.Latency); len(data) > 0 {
-					items = append(items, perfdashItem{Data: data, Unit: "ms", Labels: perfdashLabels(l, s, o, keys)})
+					items = append(items, perfdashItem{Data: data, Unit: "ms", Labels: perfdashLabels(w, s, o, keys)})
 				}
 			}
 		}
@@ -62,13 +62,13 @@ func perfdashData(latency *comparison.Latency) map[string]float64 {
 
 // perfdashLabels identifies an item. The keys of a series keep their lower-case names, so
 // they cannot collide with the fixed labels.
-func perfdashLabels(l *comparison.Workload, s *comparison.Series, o comparison.Operation, keys []string) map[string]string {
-	labels := map[string]string{"Operation": strings.ToUpper(o.Op), "Phase": o.Phase, "Workload": l.Ref()}
+func perfdashLabels(w *comparison.Workload, s *comparison.Series, o comparison.Operation, keys []string) map[string]string {
+	labels := map[string]string{"Operation": strings.ToUpper(o.Op), "Phase": o.Phase, "Workload": w.Ref()}
 	if o.Group != "" {
 		labels["Group"] = o.Group
 	}
 	for _, key := range keys {
-		if value := seriesValue(l, s, key); value != "" {
+		if value := seriesValue(w, s, key); value != "" {
 			labels[key] = value
 		}
 	}

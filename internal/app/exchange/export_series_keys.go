@@ -11,8 +11,8 @@ import (
 func seriesKeys(c *comparison.Comparison) []string {
 	var keys []string
 	seen := map[string]bool{"workload": true}
-	for _, l := range c.Workloads {
-		for _, key := range l.Keys {
+	for _, w := range c.Workloads {
+		for _, key := range w.Keys {
 			if !seen[key] {
 				keys, seen[key] = append(keys, key), true
 			}
@@ -22,8 +22,8 @@ func seriesKeys(c *comparison.Comparison) []string {
 }
 
 // seriesValue returns a series' value of a key, or "" if it has none or several.
-func seriesValue(l *comparison.Workload, s *comparison.Series, key string) string {
-	if i := slices.Index(l.Keys, key); i >= 0 {
+func seriesValue(w *comparison.Workload, s *comparison.Series, key string) string {
+	if i := slices.Index(w.Keys, key); i >= 0 {
 		return s.Values[i]
 	}
 	if len(s.Rows) == 0 {

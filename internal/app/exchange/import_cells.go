@@ -69,10 +69,10 @@ func (r *cellReader) name(column string) string {
 }
 
 // isCount reports whether a column must be a whole number. Latencies are rounded instead.
-func isCount(c described) bool { return c.kind == integer && !strings.HasSuffix(c.name, "_ns") }
+func isCount(d described) bool { return d.kind == integer && !strings.HasSuffix(d.name, "_ns") }
 
-func (r *cellReader) number(c described) float64 {
-	text := r.row[c.name]
+func (r *cellReader) number(d described) float64 {
+	text := r.row[d.name]
 	if text == "" {
 		return 0
 	}
@@ -80,23 +80,23 @@ func (r *cellReader) number(c described) float64 {
 	// other numbers in the file contradict that. Counts have no such default, because the
 	// point in 100.000 may well be a thousands separator.
 	decimal := r.decimal
-	if decimal == 0 && r.commaSeparated && !isCount(c) && strings.Contains(text, ".") {
+	if decimal == 0 && r.commaSeparated && !isCount(d) && strings.Contains(text, ".") {
 		decimal = input.Point
 	}
 	x, err := decimal.Number(text)
-	x = r.table.convert(c.name, x)
+	x = r.table.convert(d.name, x)
 	switch {
 	case err != nil:
-		r.table.askAboutDecimalMark(c.name, text)
-		r.reject(c.name, err.Error())
+		r.table.askAboutDecimalMark(d.name, text)
+		r.reject(d.name, err.Error())
 	case x < 0:
-		r.reject(c.name, "is negative")
-	case isCount(c) && x != math.Trunc(x):
-		r.reject(c.name, "is not a whole number")
-	case c.kind == integer && x > maxInteger:
-		r.reject(c.name, fmt.Sprintf("is out of range: the maximum is %g", maxInteger))
-	case c.kind == float && !inRange(x):
-		r.reject(c.name, fmt.Sprintf("is out of range: want 0, or %g to %g", minFloat, maxFloat))
+		r.reject(d.name, "is negative")
+	case isCount(d) && x != math.Trunc(x):
+		r.reject(d.name, "is not a whole number")
+	case d.kind == integer && x > maxInteger:
+		r.reject(d.name, fmt.Sprintf("is out of range: the maximum is %g", maxInteger))
+	case d.kind == float && !inRange(x):
+		r.reject(d.name, fmt.Sprintf("is out of range: want 0, or %g to %g", minFloat, maxFloat))
 	default:
 		return math.Abs(x) // turns -0 into 0
 	}

@@ -227,10 +227,10 @@ func paramName(title string) string {
 // askAboutMisspellings asks about each unknown heading that is close to a column that the file lacks.
 func (t *csvTable) askAboutMisspellings() {
 	var absent []string
-	for _, c := range importColumns {
-		isTitle := func(title string) bool { return importColumns[headerKey(title)] == c }
-		if c != invalidColumn && !slices.ContainsFunc(t.header.cells, isTitle) { // a column such as "valid" is no misspelling
-			absent = append(absent, c.name)
+	for _, d := range importColumns {
+		isTitle := func(title string) bool { return importColumns[headerKey(title)] == d }
+		if d != invalidColumn && !slices.ContainsFunc(t.header.cells, isTitle) { // a column such as "valid" is no misspelling
+			absent = append(absent, d.name)
 		}
 	}
 	slices.Sort(absent)

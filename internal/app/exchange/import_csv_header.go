@@ -16,8 +16,8 @@ const headerSearch = 50
 // importColumns are the columns of exported summaries, by headerKey.
 var importColumns = func() map[string]described {
 	all := map[string]described{}
-	for _, c := range append(storedColumnsOf(Summaries), invalidColumn) {
-		all[headerKey(c.name)] = c
+	for _, d := range append(storedColumnsOf(Summaries), invalidColumn) {
+		all[headerKey(d.name)] = d
 	}
 	return all
 }()

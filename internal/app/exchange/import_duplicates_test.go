@@ -110,8 +110,8 @@ func TestPublishedResultsCountForBothVersions(t *testing.T) {
 			imported(t, a, runs)
 			for text, want := range c.want {
 				var got []string
-				for _, l := range compared(t, a, text).Workloads {
-					got = append(got, fmt.Sprintf("@%d %d", l.Version, l.Compared))
+				for _, w := range compared(t, a, text).Workloads {
+					got = append(got, fmt.Sprintf("@%d %d", w.Version, w.Compared))
 				}
 				if !slices.Equal(got, want) {
 					t.Errorf("selection %q compares %q; want %q", text, got, want)

@@ -22,8 +22,8 @@ func ReadPublished(set published.Set, loads Loads) ([]archive.External, error) {
 		ref = d.Name
 		loads = func(string) (record.Workload, bool) { return LoadOf(d), true }
 	}
-	g := NewImporter(loads).newCollector(set.Name)
-	g.decimal = input.Point
+	c := NewImporter(loads).newCollector(set.Name)
+	c.decimal = input.Point
 	for _, r := range set.Results {
 		for _, f := range r.Figures {
 			row := cells{
@@ -42,12 +42,12 @@ func ReadPublished(set published.Set, loads Loads) ([]archive.External, error) {
 			for name, latency := range latencies {
 				row[name] = strconv.FormatInt(latency, 10)
 			}
-			if err := g.take(row); err != nil {
+			if err := c.take(row); err != nil {
 				return nil, fmt.Errorf("%s, %s: %w", set.Name, r.Label, err)
 			}
 		}
 	}
-	runs, err := g.appendRuns(nil, record.Origin{Kind: record.Published, Source: set.Source + ": " + set.Lacks})
+	runs, err := c.appendRuns(nil, record.Origin{Kind: record.Published, Source: set.Source + ": " + set.Lacks})
 	return unshare(runs), err
 }
 

@@ -151,18 +151,18 @@ func TestPublishedResultsAreLabelledInComparisons(t *testing.T) {
 		}
 	}
 	c := compared(t, a, "workload:create-set-delete")
-	l := c.Workloads[0]
+	w := c.Workloads[0]
 	var names []string
-	for _, s := range l.Series {
+	for _, s := range w.Series {
 		names = append(names, s.Name)
 	}
 	if want := []string{"etcd, 10 threads, published", "zookeeper, 1 node, 10 threads, published", "zookeeper, 3 nodes, 10 threads, published"}; !slices.Equal(names, want) {
 		t.Errorf("series %q", names)
 	}
-	if got := l.Series[1].Operation(comparison.Part{Phase: "set", Op: "set"}).PerThread.Value; got != 110 {
+	if got := w.Series[1].Operation(comparison.Part{Phase: "set", Op: "set"}).PerThread.Value; got != 110 {
 		t.Errorf("set of ZooKeeper on one node: %v", got)
 	}
-	if text := strings.Join(slices.Concat(l.Warnings, c.RunWarnings, c.Machines), "\n"); !strings.Contains(text, `published in "Zookeeper vs Etcd" (about 2014)`) ||
+	if text := strings.Join(slices.Concat(w.Warnings, c.RunWarnings, c.Machines), "\n"); !strings.Contains(text, `published in "Zookeeper vs Etcd" (about 2014)`) ||
 		!strings.Contains(text, "unknown guarantees count as unequal") || !strings.Contains(text, "the machine is not known") {
 		t.Errorf("unexpected accompanying output\n%s", text)
 	}

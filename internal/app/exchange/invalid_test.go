@@ -88,8 +88,8 @@ func TestSelectionsAgreeWithTheViewOnInvalidResults(t *testing.T) {
 			t.Errorf("%s selects the runs %v, %v; want %v", c.selection, runs, err, c.runs)
 		}
 		var got []string
-		for _, l := range compared(t, a, c.selection).Workloads {
-			for _, r := range l.Rows {
+		for _, w := range compared(t, a, c.selection).Workloads {
+			for _, r := range w.Rows {
 				got = append(got, r.Store+"/"+r.Phase)
 			}
 		}
@@ -135,15 +135,15 @@ func TestLawProgramsAndReportsAgreeOnFailedOperations(t *testing.T) {
 			if inView != nil && !slices.Equal(inView, want) {
 				t.Errorf("%+v, trip %d: the view has the invalid results %q", c, trip, inView)
 			}
-			l := compared(t, a, "").Workloads[0]
+			w := compared(t, a, "").Workloads[0]
 			selected := false
 			err = a.Values(t.Context(), []string{"invalid"}, func(_ int64, values []string) { selected = selected || values[0] == "true" })
 			if err != nil {
 				t.Fatal(err)
 			}
 			for reader, got := range map[string]bool{
-				"report":    slices.ContainsFunc(l.Caveats, func(c comparison.Caveat) bool { return c.Severity == record.SeverityInvalid }),
-				"rows":      slices.ContainsFunc(l.Rows, func(r *comparison.Row) bool { return r.Value("invalid") == "true" }),
+				"report":    slices.ContainsFunc(w.Caveats, func(c comparison.Caveat) bool { return c.Severity == record.SeverityInvalid }),
+				"rows":      slices.ContainsFunc(w.Rows, func(r *comparison.Row) bool { return r.Value("invalid") == "true" }),
 				"selection": selected,
 				"view":      inView != nil,
 				"export":    strings.Contains(text, ",1\n"),
@@ -186,10 +186,10 @@ func TestFailuresDoNotInvalidateAPhaseThatEndsWithItsFault(t *testing.T) {
 
 		lines, err := a.Lines(t.Context(), 3)
 		check(err)
-		l := compared(t, a, "run:3").Workloads[0]
+		wl := compared(t, a, "run:3").Workloads[0]
 		for reader, invalid := range map[string]bool{
-			"report":   slices.ContainsFunc(l.Caveats, func(c comparison.Caveat) bool { return c.Severity == record.SeverityInvalid }),
-			"row":      l.Rows[0].Value("invalid") == "true",
+			"report":   slices.ContainsFunc(wl.Caveats, func(c comparison.Caveat) bool { return c.Severity == record.SeverityInvalid }),
+			"row":      wl.Rows[0].Value("invalid") == "true",
 			"view":     resultsWhere(t, a, "invalid") != nil,
 			"export":   strings.Contains(written(t, a, exchange.Summaries, exchange.CSV), ",1\n"),
 			"run list": lines[0].Invalid,

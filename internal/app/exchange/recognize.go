@@ -76,19 +76,19 @@ type row struct {
 // fileName is an optional value, because a row with a time is the same in any file.
 const fileName = "file"
 
-func (x *storedRows) rowOf(r *record.Run, settings map[string]string, s *record.Summary) row {
-	optional := map[string]string{fileName: filepath.Base(r.Origin.Source)}
-	required := []string{s.Op, strconv.FormatFloat(s.Throughput, 'g', -1, 64), strconv.FormatBool(r.State == record.Failed)}
+func (r *storedRows) rowOf(run *record.Run, settings map[string]string, s *record.Summary) row {
+	optional := map[string]string{fileName: filepath.Base(run.Origin.Source)}
+	required := []string{s.Op, strconv.FormatFloat(s.Throughput, 'g', -1, 64), strconv.FormatBool(run.State == record.Failed)}
 	for _, name := range slices.Sorted(maps.Keys(settings)) {
 		isPair := strings.Contains(name, ".") // a label or a parameter
-		mayBeOmitted := x.restored[name] && imported.IsNone(settings[name])
+		mayBeOmitted := r.restored[name] && imported.IsNone(settings[name])
 		if isPair && !mayBeOmitted || name == "workload" {
 			required = append(required, name, settings[name])
 		} else {
 			optional[name] = settings[name]
 		}
 	}
-	if r.State == record.Failed && r.Threads == 1 { // a failed run does not record that the one thread is assumed
+	if run.State == record.Failed && run.Threads == 1 { // a failed run does not record that the one thread is assumed
 		delete(optional, "threads")
 	}
 	numbers := []int64{s.Ops, s.Errors, s.MeanNS, s.P50NS, s.P90NS, s.P95NS, s.P99NS, s.P999NS, s.MaxNS}
@@ -212,9 +212,9 @@ func readingFlags(command string) []string {
 }
 
 // holderOf returns the experiment that has a run under one of its UIDs, or 0.
-func (x *storedRows) holderOf(r *archive.External) (experiment int64) {
-	for _, uid := range uidsOf(r) {
-		experiment = max(experiment, x.holders[uid])
+func (r *storedRows) holderOf(external *archive.External) (experiment int64) {
+	for _, uid := range uidsOf(external) {
+		experiment = max(experiment, r.holders[uid])
 	}
 	return experiment
 }
@@ -226,9 +226,9 @@ type form struct {
 }
 
 // formsOf returns the forms in which the archive has a row.
-func (x *storedRows) formsOf(content row) (forms []form) {
+func (r *storedRows) formsOf(content row) (forms []form) {
 	isUnstated := func(name string) bool { return content.optional[name] == "" }
-	for _, names := range x.shapes {
+	for _, names := range r.shapes {
 		if slices.ContainsFunc(names, isUnstated) {
 			continue
 		}
@@ -237,7 +237,7 @@ func (x *storedRows) formsOf(content row) (forms []form) {
 		if !slices.Contains(names, fileName) {
 			omitted--
 		}
-		if len(x.runs[key]) > 0 {
+		if len(r.runs[key]) > 0 {
 			forms = append(forms, form{key, omitted > 0})
 		}
 	}
@@ -245,16 +245,16 @@ func (x *storedRows) formsOf(content row) (forms []form) {
 }
 
 // first returns the first run that still has a row, and that `isRecent` accepts.
-func (x *storedRows) first(key digest, isRecent func(*storedRun) bool) *storedRun {
-	runs := x.runs[key]
-	for len(runs) > 0 && x.left[storedRow{runs[0], key}] == 0 {
+func (r *storedRows) first(key digest, isRecent func(*storedRun) bool) *storedRun {
+	runs := r.runs[key]
+	for len(runs) > 0 && r.left[storedRow{runs[0], key}] == 0 {
 		runs = runs[1:]
 	}
-	x.runs[key] = runs
+	r.runs[key] = runs
 	if len(runs) == 0 || !isRecent(runs[len(runs)-1]) {
 		return nil
 	}
-	i := slices.IndexFunc(runs, func(run *storedRun) bool { return isRecent(run) && x.left[storedRow{run, key}] > 0 })
+	i := slices.IndexFunc(runs, func(run *storedRun) bool { return isRecent(run) && r.left[storedRow{run, key}] > 0 })
 	if i < 0 {
 		return nil
 	}
@@ -269,11 +269,11 @@ func (run *storedRun) mayHold(r *archive.External) bool {
 
 // takeResults returns the run that has all results of a new run, and lacks some of their values. Equal results prove nothing,
 // because a load at a fixed rate has them every night.
-func (x *storedRows) takeResults(r *archive.External) *storedRun {
-	settings := settingsOfNew(r)
+func (r *storedRows) takeResults(external *archive.External) *storedRun {
+	settings := settingsOfNew(external)
 	var rows [][]form
-	for i := range r.Summaries {
-		forms := x.formsOf(x.rowOf(&r.Run, settings, &r.Summaries[i]))
+	for i := range external.Summaries {
+		forms := r.formsOf(r.rowOf(&external.Run, settings, &external.Summaries[i]))
 		if len(forms) == 0 {
 			return nil
 		}
@@ -281,8 +281,8 @@ func (x *storedRows) takeResults(r *archive.External) *storedRun {
 	}
 	tried := map[*storedRun]bool{}
 	for _, f := range slices.Concat(rows...) {
-		run := x.first(f.digest, func(run *storedRun) bool { return run.mayHold(r) })
-		if run != nil && !tried[run] && x.take(run, rows) {
+		run := r.first(f.digest, func(run *storedRun) bool { return run.mayHold(external) })
+		if run != nil && !tried[run] && r.take(run, rows) {
 			return run
 		}
 		tried[run] = true
@@ -291,11 +291,11 @@ func (x *storedRows) takeResults(r *archive.External) *storedRun {
 }
 
 // take removes a form of each row from the run, provided that it has them all, and that one has fewer values.
-func (x *storedRows) take(run *storedRun, rows [][]form) bool {
+func (r *storedRows) take(run *storedRun, rows [][]form) bool {
 	taken := map[digest]int{}
 	hasFewer := false
 	for _, forms := range rows {
-		i := slices.IndexFunc(forms, func(f form) bool { return x.left[storedRow{run, f.digest}] > taken[f.digest] })
+		i := slices.IndexFunc(forms, func(f form) bool { return r.left[storedRow{run, f.digest}] > taken[f.digest] })
 		if i < 0 {
 			return false
 		}
@@ -306,27 +306,27 @@ func (x *storedRows) take(run *storedRun, rows [][]form) bool {
 		return false
 	}
 	for key, n := range taken {
-		x.left[storedRow{run, key}] -= n
+		r.left[storedRow{run, key}] -= n
 	}
 	return true
 }
 
 // takeFailure returns the failed run of a row without a rate. Without a time, only the results above the row tell one
 // night's failure from the next, so the archive must have had them when it stored the failure. `newest` is as in Recognize.
-func (x *storedRows) takeFailure(r *archive.External, newest []int64) *storedRun {
-	isRecent := func(run *storedRun) bool { return run.mayHold(r) }
-	if r.Undated {
-		last := max(r.RunsAbove, 1) - 1
+func (r *storedRows) takeFailure(external *archive.External, newest []int64) *storedRun {
+	isRecent := func(run *storedRun) bool { return run.mayHold(external) }
+	if external.Undated {
+		last := max(external.RunsAbove, 1) - 1
 		if last >= len(newest) {
 			return nil
 		}
 		isRecent = func(run *storedRun) bool { return run.experiment >= newest[last] }
 	}
-	failure := record.Summary{Op: r.WarningDetails[0].Ops[0]}
-	for _, f := range x.formsOf(x.rowOf(&r.Run, settingsOfNew(r), &failure)) {
-		run := x.first(f.digest, isRecent)
+	failure := record.Summary{Op: external.WarningDetails[0].Ops[0]}
+	for _, f := range r.formsOf(r.rowOf(&external.Run, settingsOfNew(external), &failure)) {
+		run := r.first(f.digest, isRecent)
 		if run != nil {
-			x.left[storedRow{run, f.digest}]--
+			r.left[storedRow{run, f.digest}]--
 			return run
 		}
 	}

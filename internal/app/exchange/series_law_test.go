@@ -253,9 +253,9 @@ func checkComparedExports(t *testing.T, c *comparison.Comparison) {
 	if err == nil && numberedOp.Match(out.Bytes()) {
 		t.Errorf("perfdash has items with equal labels: %s", numberedOp.Find(out.Bytes()))
 	}
-	for _, l := range c.Workloads {
+	for _, w := range c.Workloads {
 		out.Reset()
-		_, err := exchange.WriteBenchfmt(&out, &comparison.Comparison{Workloads: []*comparison.Workload{l}})
+		_, err := exchange.WriteBenchfmt(&out, &comparison.Comparison{Workloads: []*comparison.Workload{w}})
 		must(t, err)
 		configurations := map[string]bool{}
 		for reader := benchfmt.NewReader(&out, ""); reader.Scan(); {
@@ -267,8 +267,8 @@ func checkComparedExports(t *testing.T, c *comparison.Comparison) {
 				configurations[fmt.Sprintf("%q", settings)] = true
 			}
 		}
-		if len(configurations) != len(l.Series) {
-			t.Errorf("benchfmt has %d configurations for the %d series of %s", len(configurations), len(l.Series), l.Ref())
+		if len(configurations) != len(w.Series) {
+			t.Errorf("benchfmt has %d configurations for the %d series of %s", len(configurations), len(w.Series), w.Ref())
 		}
 	}
 }
@@ -329,10 +329,10 @@ func selectedBy(t *testing.T, a *archive.Archive, text string) []int64 {
 func checkSettingsSelect(t *testing.T, a *archive.Archive) {
 	t.Helper()
 	runsOf := map[string][]int64{} // by selection
-	for _, l := range allRuns(t, a).Workloads {
-		for _, name := range selection.KeysOf(l.Runs) {
+	for _, w := range allRuns(t, a).Workloads {
+		for _, name := range selection.KeysOf(w.Runs) {
 			key, _ := selection.Lookup(name)
-			for _, r := range l.Runs {
+			for _, r := range w.Runs {
 				if key.Role != selection.Single && r.Value(name) != "" {
 					term := fmt.Sprintf("%q:%q", name, r.Value(name))
 					runsOf[term] = append(runsOf[term], r.ID)

@@ -41,25 +41,25 @@ func (r *Runs) Offer(ctx context.Context) (Offer, error) {
 		return offer, err
 	}
 	sampled := map[*conclusion.Workload]bool{}
-	for _, l := range c.Workloads {
-		newest, err := r.From.Run(ctx, newestRun(l).ID)
+	for _, w := range c.Workloads {
+		newest, err := r.From.Run(ctx, newestRun(w).ID)
 		if err != nil {
 			return offer, err
 		}
-		sampled[l] = newest.Origin == nil && newest.PrunedAt.IsZero()
-		offer.Dated = offer.Dated || selection.Varies(l.Selected().Runs, comparison.OccasionKey)
+		sampled[w] = newest.Origin == nil && newest.PrunedAt.IsZero()
+		offer.Dated = offer.Dated || selection.Varies(w.Selected().Runs, comparison.OccasionKey)
 	}
 	probes, err := r.probes(ctx, c, needs)
 	if err != nil {
 		return offer, err
 	}
 	for _, kind := range plot.All {
-		if slices.ContainsFunc(c.Workloads, func(l *conclusion.Workload) bool { return applies(kind, l, probes[l], sampled[l]) }) {
+		if slices.ContainsFunc(c.Workloads, func(w *conclusion.Workload) bool { return applies(kind, w, probes[w], sampled[w]) }) {
 			offer.Kinds = append(offer.Kinds, kind.Name)
 		}
 	}
 	for _, name := range append(comparison.MetricNames(), string(workload.FigurePerThread)) {
-		if slices.ContainsFunc(c.Workloads, func(l *conclusion.Workload) bool { return hasMetric(l, name) }) {
+		if slices.ContainsFunc(c.Workloads, func(w *conclusion.Workload) bool { return hasMetric(w, name) }) {
 			offer.Metrics = append(offer.Metrics, name)
 		}
 	}
@@ -76,10 +76,10 @@ const probeRepeats = stats.FewestEach
 // building every chart of all of them would take several times as long as drawing one.
 func (r *Runs) probes(ctx context.Context, c *conclusion.Comparison, needs difference.Needs) (map[*conclusion.Workload]*conclusion.Workload, error) {
 	probes := map[*conclusion.Workload]*conclusion.Workload{}
-	for _, l := range c.Workloads {
-		probe := l
-		ids := withFewRepeats(l.Selected())
-		if len(ids) > 0 && len(ids) <= len(l.Selected().Runs)/2 {
+	for _, w := range c.Workloads {
+		probe := w
+		ids := withFewRepeats(w.Selected())
+		if len(ids) > 0 && len(ids) <= len(w.Selected().Runs)/2 {
 			fewer, err := conclusion.OfRead(reader.Runs(ctx, r.From, ids, r.Expression, needs))
 			if err != nil {
 				return nil, err
@@ -91,20 +91,20 @@ func (r *Runs) probes(ctx context.Context, c *conclusion.Comparison, needs diffe
 		if !probe.AboutSizing() {
 			probe.Summary = probe.Summarize() // otherwise each chart computes it again
 		}
-		probes[l] = probe
+		probes[w] = probe
 	}
 	return probes, nil
 }
 
 // withFewRepeats returns the newest runs that have each result of each series. It returns nil if benchctl measured
 // any run, because a verdict may need all runs of its experiment.
-func withFewRepeats(l *conclusion.Workload) (ids []int64) {
+func withFewRepeats(w *conclusion.Workload) (ids []int64) {
 	type result struct {
 		experiment       int64
 		phase, op        string
 		succeeded, timed bool
 	}
-	for _, series := range l.Series {
+	for _, series := range w.Series {
 		repeats := map[result]int{}
 		rows := slices.SortedFunc(slices.Values(series.Rows), func(a, b *comparison.Row) int { return compareStarts(b.Run, a.Run) })
 		for _, row := range rows {
@@ -122,11 +122,11 @@ func withFewRepeats(l *conclusion.Workload) (ids []int64) {
 	return slices.Compact(ids)
 }
 
-func applies(kind plot.Kind, l, probe *conclusion.Workload, hasSamples bool) bool {
-	if l.AboutSizing() && !isOfSizing(kind) && kind.Name != "timeline" { // the others have a panel for each step
+func applies(kind plot.Kind, w, probe *conclusion.Workload, hasSamples bool) bool {
+	if w.AboutSizing() && !isOfSizing(kind) && kind.Name != "timeline" { // the others have a panel for each step
 		return false
 	}
-	err := kind.Fits(l)
+	err := kind.Fits(w)
 	if err != nil && !errors.Is(err, plot.ErrSeveralRuns) { // Draw takes the newest run
 		return false
 	}
@@ -137,11 +137,11 @@ func applies(kind plot.Kind, l, probe *conclusion.Workload, hasSamples bool) boo
 	case "failover", "target":
 		return true
 	case "threads":
-		return selection.Differs(l.Runs, "threads")
+		return selection.Differs(w.Runs, "threads")
 	case "cost": // its default metrics are sampled together
-		return hasMetric(l, metric.Memory)
+		return hasMetric(w, metric.Memory)
 	case "cdf":
-		return slices.ContainsFunc(l.Runs, measured)
+		return slices.ContainsFunc(w.Runs, measured)
 	case "fairness", "heatmap", "stability", "timeline":
 		return hasSamples
 	}
@@ -152,9 +152,9 @@ func applies(kind plot.Kind, l, probe *conclusion.Workload, hasSamples bool) boo
 	return len(figure.Panels) > 0 && len(figure.Series) > 0
 }
 
-func hasMetric(l *conclusion.Workload, name string) bool {
-	for _, part := range l.ResultsOf(workload.Figure(name)) {
-		for _, series := range l.Series {
+func hasMetric(w *conclusion.Workload, name string) bool {
+	for _, part := range w.ResultsOf(workload.Figure(name)) {
+		for _, series := range w.Series {
 			if series.Answer(workload.Figure(name), part).N > 0 {
 				return true
 			}

@@ -75,8 +75,8 @@ func (r *Runs) readHistory(ctx context.Context, chosen plot.Chosen) (*conclusion
 	if err != nil {
 		return nil, nil, err
 	}
-	for _, l := range c.Workloads {
-		err = chosen.Read(ctx, r.From, l)
+	for _, w := range c.Workloads {
+		err = chosen.Read(ctx, r.From, w)
 		if err != nil {
 			return nil, nil, err
 		}
@@ -99,16 +99,16 @@ func (r *Runs) sizingHistory(ctx context.Context, t *history.Table, chosen plot.
 	if err != nil {
 		return chart.Figure{}, err
 	}
-	l, err := OnlyWorkload(c)
+	w, err := OnlyWorkload(c)
 	if err != nil {
 		return chart.Figure{}, err
 	}
-	l = l.Selected()
-	err = chosen.Read(ctx, r.From, l)
+	w = w.Selected()
+	err = chosen.Read(ctx, r.From, w)
 	if err != nil {
 		return chart.Figure{}, err
 	}
-	figure, err := plot.SizingHistory(l, t, chosen.Options)
+	figure, err := plot.SizingHistory(w, t, chosen.Options)
 	figure.Stores = c.Stores()
 	return figure, err
 }

@@ -76,8 +76,8 @@ func element[T any](list [][]T, i, j int) (entry T) {
 }
 
 // placed returns the line of a value at one of the panel's places.
-func (c *csvWriter) placed(series, place int, y stats.Estimate, texts ...string) csvLine {
-	line := csvLine{series: c.figure.Series[series].Name(), at: c.panel.Place(place), y: y, texts: texts}
+func (c *csvWriter) placed(series, place int, e stats.Estimate, texts ...string) csvLine {
+	line := csvLine{series: c.figure.Series[series].Name(), at: c.panel.Place(place), y: e, texts: texts}
 	if axis := c.panel.X; axis != nil && axis.IsQuantity() {
 		line.x = new(exactly(axis.Places[place]))
 	}
@@ -122,12 +122,12 @@ func (c *csvWriter) addEstimates(all chart.Estimates, texts func(series, place i
 	}
 }
 
-func (c *csvWriter) addTrends(m chart.Trends) {
-	for i, estimates := range m.Estimates {
+func (c *csvWriter) addTrends(t chart.Trends) {
+	for i, estimates := range t.Estimates {
 		for j, e := range estimates {
 			if e.N > 0 {
-				line := c.placed(i, j, e, format.If(element(m.Hollow, i, j), "invalid or incomplete"))
-				line.origin = originOf(m.Runs[i][j])
+				line := c.placed(i, j, e, format.If(element(t.Hollow, i, j), "invalid or incomplete"))
+				line.origin = originOf(t.Runs[i][j])
 				c.add(line)
 			}
 		}
@@ -147,8 +147,8 @@ func originOf(runs []chart.Run) []string {
 	return []string{runs[0].Start.UTC().Format(time.RFC3339), strings.Join(experiments, " ")}
 }
 
-func (c *csvWriter) addBoxes(m chart.Boxes) {
-	for i, boxes := range m.Boxes {
+func (c *csvWriter) addBoxes(b chart.Boxes) {
+	for i, boxes := range b.Boxes {
 		for j, box := range boxes {
 			if box.N == 0 {
 				continue
@@ -177,21 +177,21 @@ func (c *csvWriter) addPoints(all [][]chart.Point, remark string) {
 			if math.IsNaN(p.Y) { // a gap in a line
 				continue
 			}
-			x := withWhiskers(p.X, p.Across)
+			e := withWhiskers(p.X, p.Across)
 			if !c.panel.X.IsQuantity() {
-				x.Value = p.At
+				e.Value = p.At
 			}
-			c.add(csvLine{series: c.figure.Series[i].Name(), at: finite(x.Value), texts: []string{p.Label, remark}, y: withWhiskers(p.Y, p.Up), x: &x})
+			c.add(csvLine{series: c.figure.Series[i].Name(), at: finite(e.Value), texts: []string{p.Label, remark}, y: withWhiskers(p.Y, p.Up), x: &e})
 		}
 	}
 }
 
-func (c *csvWriter) addGrid(m chart.Grid) {
-	c.panel.Y.Unit = m.Unit
-	for i, column := range m.Values {
+func (c *csvWriter) addGrid(g chart.Grid) {
+	c.panel.Y.Unit = g.Unit
+	for i, column := range g.Values {
 		for j, value := range column {
 			if !math.IsNaN(value) {
-				texts := []string{element(m.Labels, i, j), element(m.Alerts, i, j)}
+				texts := []string{element(g.Labels, i, j), element(g.Alerts, i, j)}
 				c.add(csvLine{series: c.panel.Rows[j], at: c.panel.Groups[i], texts: texts, y: exactly(value)})
 			}
 		}
@@ -199,12 +199,12 @@ func (c *csvWriter) addGrid(m chart.Grid) {
 }
 
 // addCells gives each cell the edges of its row and its column as bounds, and the lower ones as values.
-func (c *csvWriter) addCells(m chart.Cells) {
-	for i, column := range m.Counts {
-		x := stats.Estimate{Value: m.X[i], Low: m.X[i], High: m.X[i+1]}
+func (c *csvWriter) addCells(cells chart.Cells) {
+	for i, column := range cells.Counts {
+		x := stats.Estimate{Value: cells.X[i], Low: cells.X[i], High: cells.X[i+1]}
 		for j, n := range column {
 			if n > 0 {
-				y := stats.Estimate{Value: m.Y[j], Low: m.Y[j], High: m.Y[j+1], N: int(n)}
+				y := stats.Estimate{Value: cells.Y[j], Low: cells.Y[j], High: cells.Y[j+1], N: int(n)}
 				c.add(csvLine{series: c.panel.Title, at: finite(x.Value), y: y, x: &x, whiskers: "cell"})
 			}
 		}
@@ -231,17 +231,17 @@ func (c *csvWriter) addTable() {
 
 func (c *csvWriter) add(line csvLine) {
 	p := c.panel
-	y := line.y
-	value, low, high := finite(y.Value), finite(y.Low), finite(y.High)
+	e := line.y
+	value, low, high := finite(e.Value), finite(e.Low), finite(e.High)
 	switch {
-	case math.IsInf(y.Value, 1):
+	case math.IsInf(e.Value, 1):
 		line.texts = append(line.texts, "not recovered")
-	case y.AtLeast:
+	case e.AtLeast:
 		line.texts = append(line.texts, "at least")
 		low = value
 		value, high = "", ""
 	case low == "" || line.whiskers != "":
-	case y.Low == y.Min && y.High == y.Max:
+	case e.Low == e.Min && e.High == e.Max:
 		line.whiskers = "range"
 	default:
 		line.whiskers = "confidence interval"
@@ -252,7 +252,7 @@ func (c *csvWriter) add(line csvLine) {
 	}
 	cells := slices.Concat(
 		[]string{format.JoinNames(p.Title, p.YLabel), line.series, line.at, format.JoinNames(line.texts...)},
-		[]string{value, low, high, cmp.Or(unitNames[p.Y.Unit], p.Y.Of), line.whiskers, format.If(y.N > 0, strconv.Itoa(y.N))},
+		[]string{value, low, high, cmp.Or(unitNames[p.Y.Unit], p.Y.Of), line.whiskers, format.If(e.N > 0, strconv.Itoa(e.N))},
 		x,
 		[]string{c.warning},
 		line.origin,

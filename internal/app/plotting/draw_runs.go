@@ -113,11 +113,11 @@ func (r *Runs) Draw(ctx context.Context, chosen plot.Chosen, write func(chart.Fi
 }
 
 // notesOf returns the notes on a figure. `choice` says which of the selected runs it shows, or is empty.
-func notesOf(figure chart.Figure, l *conclusion.Workload, choice string) Notes {
+func notesOf(figure chart.Figure, w *conclusion.Workload, choice string) Notes {
 	omissions := append([]string{choice, figure.Provenance.Basis}, figure.Missing...)
 	omissions = slices.DeleteFunc(omissions, func(text string) bool { return text == "" || slices.Contains(figure.Warnings, text) })
 	inFooter := moreslices.Filter(figure.Caveats, func(text string) bool { return figure.Wordings[text] != "" })
-	return Notes{Workload: l, Choice: choice, Omissions: omissions, Warnings: slices.Concat(figure.Warnings, inFooter)}
+	return Notes{Workload: w, Choice: choice, Omissions: omissions, Warnings: slices.Concat(figure.Warnings, inFooter)}
 }
 
 // drawFirst draws the first candidate to which a kind applies. If there is none, it returns the first one's reason.
@@ -139,14 +139,14 @@ func (r *Runs) drawFirst(ctx context.Context, chosen plot.Chosen, write func(cha
 		if err != nil {
 			return Notes{}, err
 		}
-		for _, l := range c.Workloads {
-			if candidate.Basis != nil && candidate.Workload.SHA256 != l.SHA256 {
+		for _, w := range c.Workloads {
+			if candidate.Basis != nil && candidate.Workload.SHA256 != w.SHA256 {
 				continue
 			}
-			figure, err := r.figure(ctx, chosen, l)
-			choice := r.describeChoice(candidate, l, figure)
+			figure, err := r.figure(ctx, chosen, w)
+			choice := r.describeChoice(candidate, w, figure)
 			if errors.Is(err, plot.ErrSeveralRuns) && !candidate.Reviewed {
-				figure, choice, err = r.newestRunFigure(ctx, chosen, l)
+				figure, choice, err = r.newestRunFigure(ctx, chosen, w)
 			}
 			skipped := IsInapplicable(err)
 			if err == nil {
@@ -154,10 +154,10 @@ func (r *Runs) drawFirst(ctx context.Context, chosen plot.Chosen, write func(cha
 				skipped = errors.As(err, new(*EmptyError))
 			}
 			if !skipped {
-				return notesOf(figure, l, choice), err
+				return notesOf(figure, w, choice), err
 			}
 			if !r.isWhole(candidate) {
-				err = fmt.Errorf("in %s, %w", r.nameExperiments(l, l.Basis().Runs), err)
+				err = fmt.Errorf("in %s, %w", r.nameExperiments(w, w.Basis().Runs), err)
 			}
 			reason = cmp.Or(reason, err)
 		}
@@ -166,48 +166,48 @@ func (r *Runs) drawFirst(ctx context.Context, chosen plot.Chosen, write func(cha
 }
 
 // figure builds the chart of one workload.
-func (r *Runs) figure(ctx context.Context, chosen plot.Chosen, l *conclusion.Workload) (chart.Figure, error) {
+func (r *Runs) figure(ctx context.Context, chosen plot.Chosen, w *conclusion.Workload) (chart.Figure, error) {
 	if r.File == "" { // a file records the kind that was drawn
-		chosen = chosen.For(l)
+		chosen = chosen.For(w)
 	}
-	figure, err := FigureOf(ctx, r.From, chosen.Kind, l, chosen.Options)
+	figure, err := FigureOf(ctx, r.From, chosen.Kind, w, chosen.Options)
 	if err != nil {
 		return figure, err
 	}
 	figure.Stores = r.all.Stores()
 	figure.Provenance.LeftOut = r.LeftOut
 	figure.Provenance.InDeck = r.InDeck
-	if !isOfSizing(chosen.Kind) || len(l.Sizings()) == 0 { // the footer of a sizing names them
+	if !isOfSizing(chosen.Kind) || len(w.Sizings()) == 0 { // the footer of a sizing names them
 		plot.LeftOutNote(&figure, r.all.Comparison)
 	}
 	figure.Provenance.Violations = r.Violations
 	plot.WarnOfLaterViolations(&figure, r.all.SelectedRuns)
-	err = r.addDistrust(ctx, &figure, l)
+	err = r.addDistrust(ctx, &figure, w)
 	return figure, err
 }
 
-func newestRun(l *conclusion.Workload) *comparison.Run { return slices.MaxFunc(l.Runs, compareStarts) }
+func newestRun(w *conclusion.Workload) *comparison.Run { return slices.MaxFunc(w.Runs, compareStarts) }
 
 func compareStarts(a, b *comparison.Run) int {
 	return cmp.Or(a.StartedAt.Compare(b.StartedAt), cmp.Compare(a.ID, b.ID))
 }
 
 // nameExperiments names the experiments of some runs and their workload, with its version if another is selected too.
-func (r *Runs) nameExperiments(l *conclusion.Workload, runs []*comparison.Run) string {
-	name := l.Name
-	if slices.ContainsFunc(r.all.Workloads, func(other *conclusion.Workload) bool { return other.Name == l.Name && other.SHA256 != l.SHA256 }) {
-		name = l.Ref()
+func (r *Runs) nameExperiments(w *conclusion.Workload, runs []*comparison.Run) string {
+	name := w.Name
+	if slices.ContainsFunc(r.all.Workloads, func(other *conclusion.Workload) bool { return other.Name == w.Name && other.SHA256 != w.SHA256 }) {
+		name = w.Ref()
 	}
 	experiments := comparison.ExperimentsOf(runs)
 	return fmt.Sprintf("%s (%s)", finding.NameExperiments(experiments), name)
 }
 
-func (r *Runs) describeChoice(c results.Candidate, l *conclusion.Workload, figure chart.Figure) string {
+func (r *Runs) describeChoice(c results.Candidate, w *conclusion.Workload, figure chart.Figure) string {
 	if r.isWhole(c) {
 		return ""
 	}
-	drawn := moreslices.Filter(l.Runs, func(run *comparison.Run) bool { return slices.Contains(figure.Provenance.Runs, run.UID) })
-	text := "drew " + r.nameExperiments(l, drawn)
+	drawn := moreslices.Filter(w.Runs, func(run *comparison.Run) bool { return slices.Contains(figure.Provenance.Runs, run.UID) })
+	text := "drew " + r.nameExperiments(w, drawn)
 	if c.Reviewed {
 		text += ", as the report does"
 	}
@@ -316,10 +316,10 @@ func (r *Runs) newestRunFigure(ctx context.Context, chosen plot.Chosen, of *conc
 	if err != nil {
 		return figure, "", err
 	}
-	l, err := OnlyWorkload(c)
+	w, err := OnlyWorkload(c)
 	if err != nil {
 		return figure, "", err
 	}
-	figure, err = r.figure(ctx, chosen, l)
-	return figure, fmt.Sprintf("drew run %d, the newest of experiment %d (%s): add run:N for another", run.ID, run.Experiment, l.Name), err
+	figure, err = r.figure(ctx, chosen, w)
+	return figure, fmt.Sprintf("drew run %d, the newest of experiment %d (%s): add run:N for another", run.ID, run.Experiment, w.Name), err
 }

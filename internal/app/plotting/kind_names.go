@@ -62,7 +62,7 @@ func isTable(kind plot.Kind) bool {
 }
 
 func isOfSizing(kind plot.Kind) bool {
-	return slices.ContainsFunc(plot.OfSizing(), func(k plot.Chosen) bool { return k.Name == kind.Name })
+	return slices.ContainsFunc(plot.OfSizing(), func(c plot.Chosen) bool { return c.Name == kind.Name })
 }
 
 // WithOptions returns a chart with the user's options, and the data that it needs. It fails if a metric is unknown.

@@ -41,47 +41,47 @@ func (r *Runs) readReview(ctx context.Context, ids []int64) (*results.Result, er
 
 // addDistrust puts the review's doubts about a figure's experiment before its warnings, as on a slide. It
 // builds the review only for an experiment that may have any, because that takes longer than a chart.
-func (r *Runs) addDistrust(ctx context.Context, figure *chart.Figure, l *conclusion.Workload) error {
+func (r *Runs) addDistrust(ctx context.Context, figure *chart.Figure, w *conclusion.Workload) error {
 	uids := figure.Provenance.Runs
-	i := slices.IndexFunc(l.Runs, func(run *comparison.Run) bool { return len(uids) > 0 && run.UID == uids[0] })
+	i := slices.IndexFunc(w.Runs, func(run *comparison.Run) bool { return len(uids) > 0 && run.UID == uids[0] })
 	if i < 0 {
 		return nil
 	}
-	experiment := l.Runs[i].Experiment
+	experiment := w.Runs[i].Experiment
 	violated, err := condition.ViolatedInReview(ctx, r.From)
 	if err != nil {
 		return err
 	}
-	if !violated[experiment] && !hasUnjudgedCandidate(l) {
+	if !violated[experiment] && !hasUnjudgedCandidate(w) {
 		return nil
 	}
 	ids := r.IDs
 	if !violated[experiment] { // only a violation is worded by what else is selected
-		ids = selectedIDs(l)
+		ids = selectedIDs(w)
 	}
 	result, err := r.readReview(ctx, ids)
 	if err != nil || result.Review == nil {
 		return err
 	}
 	for _, source := range result.Review.Sources {
-		if slices.Contains(source.Experiments, experiment) && source.Workload != nil && source.Workload.SHA256 == l.SHA256 {
+		if slices.Contains(source.Experiments, experiment) && source.Workload != nil && source.Workload.SHA256 == w.SHA256 {
 			figure.Warnings = slices.Concat(source.OnCharts, figure.Warnings)
 		}
 	}
 	return nil
 }
 
-func selectedIDs(l *conclusion.Workload) (ids []int64) {
-	for _, run := range l.SelectedRuns {
+func selectedIDs(w *conclusion.Workload) (ids []int64) {
+	for _, run := range w.SelectedRuns {
 		ids = append(ids, run.ID)
 	}
 	slices.Sort(ids)
 	return ids
 }
 
-func hasUnjudgedCandidate(l *conclusion.Workload) bool {
+func hasUnjudgedCandidate(w *conclusion.Workload) bool {
 	isUnjudged := func(c *sizing.Candidate) bool { return c.Stated().Result == sizing.StepNotJudged }
-	return l.AboutSizing() && slices.ContainsFunc(l.ShownSizing().Verdict.Sizing.Candidates, isUnjudged)
+	return w.AboutSizing() && slices.ContainsFunc(w.ShownSizing().Verdict.Sizing.Candidates, isUnjudged)
 }
 
 // table builds a slide of the review's table.

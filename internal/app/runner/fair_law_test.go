@@ -59,8 +59,8 @@ func (d declaringDriver) Prepare(ctx context.Context, setup driver.Setup) (drive
 // declaringDrivers is a [launcher.Model] that can plan, but not execute.
 type declaringDrivers map[string]declaringDriver
 
-func (m declaringDrivers) Launch(store string) executor.Plugin {
-	return executor.Plugin{Setups: m[store], Close: func() error { return nil }}
+func (d declaringDrivers) Launch(store string) executor.Plugin {
+	return executor.Plugin{Setups: d[store], Close: func() error { return nil }}
 }
 
 func (declaringDrivers) Install(*executor.Executor) {}

@@ -163,9 +163,9 @@ func choicesOf(r *results.Result, asked Question) []choice {
 			c.Links = append(c.Links, link)
 		}
 	}
-	for _, l := range r.Workloads {
-		for _, key := range l.Keys {
-			if selection.Differs(l.Runs, key) {
+	for _, w := range r.Workloads {
+		for _, key := range w.Keys {
+			if selection.Differs(w.Runs, key) {
 				add(&by, selection.Short(key), key, "", key == asked.Options.By)
 			}
 		}

@@ -169,11 +169,11 @@ func (s *Server) figureOfRun(ctx context.Context, asked chartRequest, run int64)
 	if err != nil {
 		return chart.Figure{}, explainNoRuns(err)
 	}
-	l, err := plotting.OnlyWorkload(c)
+	w, err := plotting.OnlyWorkload(c)
 	if err != nil {
 		return chart.Figure{}, &badRequest{err.Error()}
 	}
-	return plotting.FigureOf(ctx, s.Archive, chosen.Kind, l, chosen.Options)
+	return plotting.FigureOf(ctx, s.Archive, chosen.Kind, w, chosen.Options)
 }
 
 // largestDownload bounds the temporary file of a download.

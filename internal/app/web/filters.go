@@ -94,10 +94,10 @@ func (s *Server) experimentEntries(ctx context.Context) ([]*experimentEntry, err
 	}
 	invocations, err := s.Archive.Invocations(ctx)
 	var entries []*experimentEntry
-	for _, v := range slices.Backward(invocations) {
-		e := byID[strconv.FormatInt(v.Experiment, 10)]
+	for _, i := range slices.Backward(invocations) {
+		e := byID[strconv.FormatInt(i.Experiment, 10)]
 		if e != nil {
-			e.suite, _, _ = strings.Cut(v.Suite, "@")
+			e.suite, _, _ = strings.Cut(i.Suite, "@")
 			entries = append(entries, e)
 		}
 	}
@@ -173,8 +173,8 @@ func (s *Server) varyingKeys(ctx context.Context, ids []int64) (keys []string, e
 	if err != nil {
 		return nil, explainNoRuns(err)
 	}
-	for _, l := range c.Workloads {
-		keys = append(keys, l.Selected().Keys...)
+	for _, w := range c.Workloads {
+		keys = append(keys, w.Selected().Keys...)
 	}
 	return keys, nil
 }

@@ -180,7 +180,7 @@ func (f *follower) progressOf(phases []record.Phase) *phaseProgress {
 	lasted := min(max(f.now.Sub(f.run.Zero)-p.Started, 0), lasts).Truncate(time.Second)
 	left := lasts - lasted
 	text := fmt.Sprintf("Phase %s has run for %s of %s: %s left", p.Name, format.ExactDuration(lasted), format.ExactDuration(lasts), format.ExactDuration(left))
-	e := &phaseProgress{text, lasted.Seconds(), lasts.Seconds()}
+	progress := &phaseProgress{text, lasted.Seconds(), lasts.Seconds()}
 	for _, later := range phases[1:] {
 		if f.lasts[later.Name] == 0 { // the total remaining time is unknown
 			left = 0
@@ -189,10 +189,10 @@ func (f *follower) progressOf(phases []record.Phase) *phaseProgress {
 		left += f.lasts[later.Name]
 	}
 	if len(phases) > 1 && left > 0 {
-		e.Said += fmt.Sprintf(", and %s until all phases end", format.ExactDuration(left))
+		progress.Said += fmt.Sprintf(", and %s until all phases end", format.ExactDuration(left))
 	}
-	e.Said += "."
-	return e
+	progress.Said += "."
+	return progress
 }
 
 // read reads the data archived since the last poll.

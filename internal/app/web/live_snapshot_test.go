@@ -29,8 +29,8 @@ func TestColumnsOfALongRun(t *testing.T) {
 	if p50, p99 := v.P50[0], v.P99[0]; !(p50 > 2.9 && p50 < 3.1) || !math.IsNaN(p99) {
 		t.Errorf("p50 %v, p99 %v", p50, p99)
 	}
-	if n := v.Nodes[0]; n.CPU[124] != 0.5 || n.Memory[124] != 3 || !math.IsNaN(n.CPU[0]) {
-		t.Errorf("the node has %v CPUs and %v MiB", n.CPU[124], n.Memory[124])
+	if u := v.Nodes[0]; u.CPU[124] != 0.5 || u.Memory[124] != 3 || !math.IsNaN(u.CPU[0]) {
+		t.Errorf("the node has %v CPUs and %v MiB", u.CPU[124], u.Memory[124])
 	}
 	if len(v.Phases) != 1 || !strings.Contains(v.Said, "996 ops/s after 16m40s") || !strings.Contains(v.Said, "1,001 failed") {
 		t.Errorf("%v, %q", v.Phases, v.Said)
@@ -69,8 +69,8 @@ func TestRemainingPhaseTime(t *testing.T) {
 		{"it has ended", []record.Phase{{Name: "load", Begun: true, Ended: time.Second}}, time.Minute, ""},
 	} {
 		f.now = zero.Add(c.after)
-		if e := f.progressOf(c.phases); (e == nil) != (c.want == "") || e != nil && e.Said != c.want {
-			t.Errorf("%s: %+v, want %q", c.name, e, c.want)
+		if p := f.progressOf(c.phases); (p == nil) != (c.want == "") || p != nil && p.Said != c.want {
+			t.Errorf("%s: %+v, want %q", c.name, p, c.want)
 		}
 	}
 }

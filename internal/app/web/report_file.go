@@ -32,8 +32,8 @@ type compared struct {
 func (c compared) fileName(name string) string {
 	const maxNamed = 4
 	var drawn []*comparison.Run
-	for _, l := range c.Workloads {
-		drawn = append(drawn, l.Basis().Runs...)
+	for _, w := range c.Workloads {
+		drawn = append(drawn, w.Basis().Runs...)
 	}
 	ids := slices.Sorted(slices.Values(comparison.ExperimentsOf(drawn)))
 	if c.Review != nil {

@@ -41,10 +41,10 @@ func relative(html, root string) string {
 // unbuffered tells nginx to pass a response on as it is written.
 func unbuffered(w http.ResponseWriter) { w.Header().Set("X-Accel-Buffering", "no") }
 
-func (a *trackingWriter) Write(b []byte) (int, error) {
-	a.begun = true
-	_ = http.NewResponseController(a.ResponseWriter).SetWriteDeadline(time.Now().Add(writeTime)) // test recorders do not support deadlines
-	return a.ResponseWriter.Write(b)
+func (w *trackingWriter) Write(b []byte) (int, error) {
+	w.begun = true
+	_ = http.NewResponseController(w.ResponseWriter).SetWriteDeadline(time.Now().Add(writeTime)) // test recorders do not support deadlines
+	return w.ResponseWriter.Write(b)
 }
 
-func (a *trackingWriter) Unwrap() http.ResponseWriter { return a.ResponseWriter }
+func (w *trackingWriter) Unwrap() http.ResponseWriter { return w.ResponseWriter }

@@ -154,8 +154,8 @@ func (s *Server) drawRunChart(r *http.Request, run int64, name string) ([]page.F
 	if err != nil || len(c.Workloads) == 0 {
 		return nil, err
 	}
-	d := &deck.Drawing{From: s.Archive, Program: s.Program, Inline: true, Link: func(k plot.Chosen, _ *conclusion.Workload) []page.Link {
-		return files(k.Name, url.Values{"run": {strconv.FormatInt(run, 10)}})
+	d := &deck.Drawing{From: s.Archive, Program: s.Program, Inline: true, Link: func(chosen plot.Chosen, _ *conclusion.Workload) []page.Link {
+		return files(chosen.Name, url.Values{"run": {strconv.FormatInt(run, 10)}})
 	}}
 	return d.Kinds(r.Context(), c.Workloads[0], "", plot.Chosen{Kind: kind})
 }

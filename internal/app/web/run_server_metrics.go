@@ -48,14 +48,14 @@ func serverTable(phase string, metrics []record.ServerMetric, values []record.Se
 	table.Columns = []tables.Column{{Name: "topic"}, {Name: "metric"}, {Name: "statistic"}}
 	var nodes []string
 	readings := map[[2]string]record.Reading{} // by node and metric
-	for _, v := range values {
-		if v.Phase != phase {
+	for _, p := range values {
+		if p.Phase != phase {
 			continue
 		}
-		readings[[2]string{v.Node, v.Metric}] = v.Reading
-		if !slices.Contains(nodes, v.Node) {
-			nodes = append(nodes, v.Node)
-			table.Columns = append(table.Columns, tables.Column{Name: v.Node, Right: true})
+		readings[[2]string{p.Node, p.Metric}] = p.Reading
+		if !slices.Contains(nodes, p.Node) {
+			nodes = append(nodes, p.Node)
+			table.Columns = append(table.Columns, tables.Column{Name: p.Node, Right: true})
 		}
 	}
 	for _, m := range metrics {

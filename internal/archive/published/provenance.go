@@ -22,8 +22,8 @@ type Match struct {
 }
 
 // Key returns the result as a text. Archives store its digest, so the format must not change.
-func (r Match) Key() string {
-	return fmt.Sprintf("%q %q %q %q %d %d", r.set, r.workload, r.store, r.storeVersion, r.nodes, r.threads)
+func (m Match) Key() string {
+	return fmt.Sprintf("%q %q %q %q %d %d", m.set, m.workload, m.store, m.storeVersion, m.nodes, m.threads)
 }
 
 // MatchOf returns the bundled result that a run holds, if any.
@@ -62,9 +62,9 @@ func OtherVersions(runs []record.Run) map[int][]int {
 
 // Versions returns the versions of its workload that the result applies to. It returns nil
 // if the set has its own workload definition.
-func (r Match) Versions() []int {
-	set, _ := Find(r.set)
-	if !strings.HasPrefix(set.Load, r.workload+"@") {
+func (m Match) Versions() []int {
+	set, _ := Find(m.set)
+	if !strings.HasPrefix(set.Load, m.workload+"@") {
 		return nil
 	}
 	return slices.Clone(set.Versions)

@@ -22,61 +22,61 @@ func Of(phase record.Phase, faults []record.Fault, events []record.Event, all Sa
 	return newTimeline(phase, faults).impacts(faults, events, all)
 }
 
-func (c *timeline) impacts(faults []record.Fault, events []record.Event, all Samples) ([]*record.Recovery, error) {
+func (tl *timeline) impacts(faults []record.Fault, events []record.Event, all Samples) ([]*record.Recovery, error) {
 	costs := make([]*record.Recovery, len(faults))
 	if len(faults) == 0 {
 		return costs, nil
 	}
-	if err := all(c.count); err != nil {
+	if err := all(tl.count); err != nil {
 		return nil, err
 	}
-	if !c.written || c.over {
+	if !tl.written || tl.over {
 		return costs, nil
 	}
-	c.loadEnd = math.MaxInt64
-	if !c.earlier {
-		if err := c.findLulls(all); err != nil {
+	tl.loadEnd = math.MaxInt64
+	if !tl.earlier {
+		if err := tl.findLulls(all); err != nil {
 			return nil, err
 		}
 	}
-	c.end()
-	if err := all(c.time); err != nil {
+	tl.end()
+	if err := all(tl.time); err != nil {
 		return nil, err
 	}
 	for i, f := range faults {
-		costs[i] = c.cost(f, events)
+		costs[i] = tl.cost(f, events)
 	}
 	return costs, nil
 }
 
 // cost returns the impact of a fault.
-func (c *timeline) cost(f record.Fault, events []record.Event) *record.Recovery {
-	s := c.windows[c.later(int64(f.Injected))+1]
-	if c.last < s.from {
+func (tl *timeline) cost(f record.Fault, events []record.Event) *record.Recovery {
+	w := tl.windows[tl.later(int64(f.Injected))+1]
+	if tl.last < w.from {
 		return nil
 	}
 	r := &record.Recovery{
-		Outage: time.Duration(s.outage.length()), ThreadOutage: time.Duration(s.threadOutage),
-		OutageBefore: time.Duration(s.before.quiet.length()),
-		RateBefore:   s.before.rate, LostOps: s.lost(c.loadEnd), Failed: s.failed, Unknown: s.unknown, Reads: s.reads,
-		P99Before: p99(&s.before.after), P99During: p99(&s.during), P99After: p99(&s.after),
+		Outage: time.Duration(w.outage.length()), ThreadOutage: time.Duration(w.threadOutage),
+		OutageBefore: time.Duration(w.before.quiet.length()),
+		RateBefore:   w.before.rate, LostOps: w.lost(tl.loadEnd), Failed: w.failed, Unknown: w.unknown, Reads: w.reads,
+		P99Before: p99(&w.before.after), P99During: p99(&w.during), P99After: p99(&w.after),
 	}
-	if s.firstAck < math.MaxInt64 && !s.outage.unended {
-		r.FirstAck = new(time.Duration(s.firstAck - s.from))
+	if w.firstAck < math.MaxInt64 && !w.outage.unended {
+		r.FirstAck = new(time.Duration(w.firstAck - w.from))
 	}
 	if f.StoreOutage > 0 && r.FirstAck != nil {
-		r.Outage = s.probedOutage(f.StoreOutage)
+		r.Outage = w.probedOutage(f.StoreOutage)
 	}
-	if s.back >= 0 {
-		r.Recovered = new(time.Duration(int64(s.back) * step))
+	if w.back >= 0 {
+		r.Recovered = new(time.Duration(int64(w.back) * step))
 	}
-	if c.watched {
-		r.WatchesMissed, r.WatchesLate = new(s.missed), new(s.late())
-		r.WatchDelay, r.WatchDelayBefore = new(time.Duration(s.told.Max())), new(time.Duration(s.before.usual))
+	if tl.watched {
+		r.WatchesMissed, r.WatchesLate = new(w.missed), new(w.late())
+		r.WatchDelay, r.WatchDelayBefore = new(time.Duration(w.told.Max())), new(time.Duration(w.before.usual))
 	}
 	for _, e := range events {
 		switch at := int64(e.At); {
-		case at < s.from || at >= s.to:
+		case at < w.from || at >= w.to:
 		case e.Kind == "session-lost":
 			r.SessionsLost++
 		case e.Kind == "session-expired":
@@ -89,36 +89,36 @@ func (c *timeline) cost(f record.Fault, events []record.Event) *record.Recovery 
 // probedOutage returns the outage of a fault after which a probe could write again. The load may have waited longer,
 // but only for its own requests to time out. It may also have been first, because the probe must connect.
 // The probe stops at its success, so it cannot excuse a later outage.
-func (s *window) probedOutage(probed time.Duration) time.Duration {
-	sampled := time.Duration(s.outage.length())
-	if s.outage.from > s.from+int64(probed) && sampled > probed {
+func (w *window) probedOutage(probed time.Duration) time.Duration {
+	sampled := time.Duration(w.outage.length())
+	if w.outage.from > w.from+int64(probed) && sampled > probed {
 		return sampled
 	}
-	return min(probed, max(sampled, time.Duration(s.firstAck-s.from)))
+	return min(probed, max(sampled, time.Duration(w.firstAck-w.from)))
 }
 
 func p99(h *stats.Histogram) time.Duration { return time.Duration(h.Percentile(99)) }
 
 // fail counts a failed operation. Only a write can have an unknown outcome.
-func (s *window) fail(of sample.Status, write bool) {
+func (w *window) fail(of sample.Status, write bool) {
 	switch of {
 	case sample.Timeout, sample.Unavailable, sample.Other:
 		if write {
-			s.unknown++
+			w.unknown++
 			return
 		}
 	}
-	s.failed++
+	w.failed++
 }
 
 // lost returns the shortfall in successful operations, relative to the baseline rate,
 // until recovery or the end of the load.
-func (s *window) lost(loadEnd int64) float64 {
-	until := s.back
-	lasted := seconds(s.back)
-	if s.back < 0 {
-		until = len(s.steps)
-		lasted = time.Duration(min(s.to, loadEnd) - s.from).Seconds()
+func (w *window) lost(loadEnd int64) float64 {
+	until := w.back
+	lasted := seconds(w.back)
+	if w.back < 0 {
+		until = len(w.steps)
+		lasted = time.Duration(min(w.to, loadEnd) - w.from).Seconds()
 	}
-	return max(s.before.rate*lasted-float64(s.succeeded(0, until)), 0)
+	return max(w.before.rate*lasted-float64(w.succeeded(0, until)), 0)
 }

@@ -243,7 +243,7 @@ func TestMatchesNaiveImplementation(t *testing.T) {
 			if got == nil {
 				continue
 			}
-			checkOmitsOnlyIdleTime(t, *got, *current[i], !slices.ContainsFunc(slices.Concat(l...), func(x sample.Sample) bool { return x.Op == sample.OpWatch }))
+			checkOmitsOnlyIdleTime(t, *got, *current[i], !slices.ContainsFunc(slices.Concat(l...), func(s sample.Sample) bool { return s.Op == sample.OpWatch }))
 			for _, outage := range []struct{ got, want *time.Duration }{{&got.Outage, &want.Outage}, {&got.OutageBefore, &want.OutageBefore}} {
 				if *outage.want < 10*ms && *outage.got <= *outage.want { // below the 10 ms resolution
 					*outage.got = *outage.want
@@ -326,9 +326,9 @@ func plainly(l load, faults []record.Fault, of int) *record.Recovery {
 	var all []sample.Sample
 	wrote := false
 	for _, samples := range l {
-		for _, x := range samples {
-			if x.Op != sample.OpWatch {
-				all, wrote = append(all, x), wrote || x.Op.Writes()
+		for _, s := range samples {
+			if s.Op != sample.OpWatch {
+				all, wrote = append(all, s), wrote || s.Op.Writes()
 			}
 		}
 	}
@@ -336,9 +336,9 @@ func plainly(l load, faults []record.Fault, of int) *record.Recovery {
 		return nil
 	}
 	var ends []int64 // end times of successful operations
-	for _, x := range all {
-		if x.Status == sample.OK {
-			ends = append(ends, x.End())
+	for _, s := range all {
+		if s.Status == sample.OK {
+			ends = append(ends, s.End())
 		}
 	}
 	slices.Sort(ends)
@@ -357,9 +357,9 @@ func plainly(l load, faults []record.Fault, of int) *record.Recovery {
 		final := i+1 == len(faults)
 		r = &record.Recovery{RateBefore: usual(ends, calm), OutageBefore: silence(all, calm[0], calm[1], false)}
 		var before, during, after []int64
-		for _, x := range all {
-			if x.Status == sample.OK && x.End() < calm[1] && (x.End() >= calm[0]) && (calm[0] == 0 || x.Intended >= calm[0]) {
-				before = append(before, x.End()-x.Intended)
+		for _, s := range all {
+			if s.Status == sample.OK && s.End() < calm[1] && (s.End() >= calm[0]) && (calm[0] == 0 || s.Intended >= calm[0]) {
+				before = append(before, s.End()-s.Intended)
 			}
 		}
 		r.P99Before = nearest(before)
@@ -378,37 +378,37 @@ func plainly(l load, faults []record.Fault, of int) *record.Recovery {
 		r.Outage = silence(all, begin, end, final)
 		from := longestFrom(all, begin, end, final)
 		for _, samples := range l {
-			samples = moreslices.Filter(samples, func(x sample.Sample) bool { return x.Op != sample.OpWatch })
-			if !slices.ContainsFunc(samples, func(x sample.Sample) bool { return x.Op.Writes() }) {
+			samples = moreslices.Filter(samples, func(s sample.Sample) bool { return s.Op != sample.OpWatch })
+			if !slices.ContainsFunc(samples, func(s sample.Sample) bool { return s.Op.Writes() }) {
 				continue
 			}
 			if tried := samples[len(samples)-1].End(); tried >= begin {
 				r.ThreadOutage = max(r.ThreadOutage, silence(samples, begin, min(end, tried), true))
 			}
 		}
-		for _, x := range all {
-			in := x.End() >= begin && (x.End() < end || final)
-			uncertain := x.Status == sample.Timeout || x.Status == sample.Unavailable || x.Status == sample.Other
+		for _, s := range all {
+			in := s.End() >= begin && (s.End() < end || final)
+			uncertain := s.Status == sample.Timeout || s.Status == sample.Unavailable || s.Status == sample.Other
 			switch {
 			case !in:
-			case x.Status != sample.OK && uncertain && x.Op.Writes():
+			case s.Status != sample.OK && uncertain && s.Op.Writes():
 				r.Unknown++
-			case x.Status != sample.OK:
+			case s.Status != sample.OK:
 				r.Failed++
 			default:
-				if x.End() < until || until == end && final {
+				if s.End() < until || until == end && final {
 					r.LostOps--
 				}
-				if x.Op.Writes() && x.Start >= begin && (r.FirstAck == nil || time.Duration(x.End()-begin) < *r.FirstAck) {
-					r.FirstAck = new(time.Duration(x.End() - begin))
+				if s.Op.Writes() && s.Start >= begin && (r.FirstAck == nil || time.Duration(s.End()-begin) < *r.FirstAck) {
+					r.FirstAck = new(time.Duration(s.End() - begin))
 				}
-				if !x.Op.Writes() && x.End() > from && x.End() < from+int64(r.Outage) {
+				if !s.Op.Writes() && s.End() > from && s.End() < from+int64(r.Outage) {
 					r.Reads++
 				}
-				if x.Intended >= back {
-					after = append(after, x.End()-x.Intended)
+				if s.Intended >= back {
+					after = append(after, s.End()-s.Intended)
 				} else {
-					during = append(during, x.End()-x.Intended)
+					during = append(during, s.End()-s.Intended)
 				}
 			}
 		}
@@ -427,24 +427,24 @@ func plainly(l load, faults []record.Fault, of int) *record.Recovery {
 
 // plainlyTold adds the watch metrics.
 func plainlyTold(r *record.Recovery, all []sample.Sample, calm [2]int64, begin, end int64, final bool) {
-	all = slices.DeleteFunc(all, func(x sample.Sample) bool { return x.Op != sample.OpWatch })
+	all = slices.DeleteFunc(all, func(s sample.Sample) bool { return s.Op != sample.OpWatch })
 	if len(all) == 0 {
 		return
 	}
 	var missed, late, longest, usual int64
-	for _, x := range all {
-		if x.Status == sample.OK && x.Start >= calm[0] && x.Start < calm[1] {
-			usual = max(usual, x.Latency)
+	for _, s := range all {
+		if s.Status == sample.OK && s.Start >= calm[0] && s.Start < calm[1] {
+			usual = max(usual, s.Latency)
 		}
 	}
-	for _, x := range all {
+	for _, s := range all {
 		switch {
-		case x.Start < begin || x.Start >= end && !final:
-		case x.Status != sample.OK:
+		case s.Start < begin || s.Start >= end && !final:
+		case s.Status != sample.OK:
 			missed++
 		default:
-			longest = max(longest, x.Latency)
-			if stats.Counted(x.Latency) > stats.Counted(usual) {
+			longest = max(longest, s.Latency)
+			if stats.Counted(s.Latency) > stats.Counted(usual) {
 				late++
 			}
 		}
@@ -489,9 +489,9 @@ func isBack(ends []int64, at int64, before float64) bool {
 // bounds.
 func acknowledged(all []sample.Sample, from, to int64, final bool) []int64 {
 	moments := []int64{from, to}
-	for _, x := range all {
-		if x.Status == sample.OK && x.Op.Writes() && x.End() >= from && (x.End() < to || final && x.End() == to) {
-			moments = append(moments, x.End())
+	for _, s := range all {
+		if s.Status == sample.OK && s.Op.Writes() && s.End() >= from && (s.End() < to || final && s.End() == to) {
+			moments = append(moments, s.End())
 		}
 	}
 	slices.Sort(moments)

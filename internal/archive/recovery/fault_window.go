@@ -57,29 +57,29 @@ func (c *counts) acknowledge(at uint32) {
 
 // step returns the counts of the step that contains a time. Times before the window map to
 // the first step.
-func (s *window) step(at int64) *counts {
-	i := int(max(at-s.from, 0) / step)
-	if more := i + 1 - len(s.steps); more > 0 {
-		s.steps = append(s.steps, make([]counts, more)...)
+func (w *window) step(at int64) *counts {
+	i := int(max(at-w.from, 0) / step)
+	if more := i + 1 - len(w.steps); more > 0 {
+		w.steps = append(w.steps, make([]counts, more)...)
 	}
-	return &s.steps[i]
+	return &w.steps[i]
 }
 
 // whole returns the number of complete steps in the window.
-func (s *window) whole() int { return int(min((s.to-s.from)/step, maxSteps)) }
+func (w *window) whole() int { return int(min((w.to-w.from)/step, maxSteps)) }
 
 // ops returns the number of successful operations in step i.
-func (s *window) ops(i int) int64 {
-	if i < len(s.steps) {
-		return int64(s.steps[i].ops)
+func (w *window) ops(i int) int64 {
+	if i < len(w.steps) {
+		return int64(w.steps[i].ops)
 	}
 	return 0
 }
 
 // succeeded returns the number of successful operations in steps [from, to).
-func (s *window) succeeded(from, to int) (ops int64) {
+func (w *window) succeeded(from, to int) (ops int64) {
 	for i := from; i < to; i++ {
-		ops += s.ops(i)
+		ops += w.ops(i)
 	}
 	return ops
 }

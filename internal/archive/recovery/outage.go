@@ -25,17 +25,17 @@ type span struct{ from, to int64 }
 
 func (s span) length() int64 { return max(s.to-s.from, 0) }
 
-func (s span) within(o span) span { return span{max(s.from, o.from), min(s.to, o.to)} }
+func (s span) within(other span) span { return span{max(s.from, other.from), min(s.to, other.to)} }
 
 // cover returns the shortest span that contains both.
-func (s span) cover(o span) span {
+func (s span) cover(other span) span {
 	switch {
 	case s.length() == 0:
-		return o
-	case o.length() == 0:
+		return other
+	case other.length() == 0:
 		return s
 	}
-	return span{min(s.from, o.from), max(s.to, o.to)}
+	return span{min(s.from, other.from), max(s.to, other.to)}
 }
 
 // lull is the time between two acknowledged writes, with the load that was sent in it.
@@ -70,14 +70,14 @@ func (t *thread) skipPause(s *sample.Sample, phaseStart int64) {
 }
 
 // endOfLoad returns the time after which the phase only waited for requests in flight.
-func (c *timeline) endOfLoad() int64 {
+func (tl *timeline) endOfLoad() int64 {
 	var sent, sentSuccess int64
-	for _, t := range c.threads {
+	for _, t := range tl.threads {
 		sent = max(sent, t.sent)
 		sentSuccess = max(sentSuccess, t.sentSuccess)
 	}
-	end := c.last
-	for _, t := range c.threads {
+	end := tl.last
+	for _, t := range tl.threads {
 		if t.succeeded && t.last > sentSuccess { // the thread was free to send more
 			end = min(end, max(t.last, sent))
 		}
@@ -86,23 +86,23 @@ func (c *timeline) endOfLoad() int64 {
 }
 
 // findLulls lists the lulls that the first pass has found, and adds their load in a second pass.
-func (c *timeline) findLulls(all Samples) error {
-	c.loadEnd = c.endOfLoad()
-	last := c.windows[0].from
-	for _, w := range c.windows {
+func (tl *timeline) findLulls(all Samples) error {
+	tl.loadEnd = tl.endOfLoad()
+	last := tl.windows[0].from
+	for _, w := range tl.windows {
 		for i, at := range w.steps {
 			if at.first > 0 {
 				begin := w.from + int64(i)*step - 1
-				c.lulls = append(c.lulls, lull{span: span{last, begin + int64(at.first)}})
+				tl.lulls = append(tl.lulls, lull{span: span{last, begin + int64(at.first)}})
 				last = begin + int64(at.last)
 			}
 		}
 	}
-	c.lulls = append(c.lulls, lull{span: span{last, math.MaxInt64}})
+	tl.lulls = append(tl.lulls, lull{span: span{last, math.MaxInt64}})
 	previousEnd := map[int]int64{}
 	return all(func(number int, chunk []sample.Sample) {
-		t, end := c.threads[number], previousEnd[number]
-		in := &c.lulls[0]
+		t, end := tl.threads[number], previousEnd[number]
+		in := &tl.lulls[0]
 		for i := range chunk {
 			s := &chunk[i]
 			if watches[s.Op] {
@@ -113,36 +113,36 @@ func (c *timeline) findLulls(all Samples) error {
 			}
 			end = s.End()
 			due := min(t.busySince, s.Intended)
-			if c.open {
+			if tl.open {
 				due = s.Intended
-				in = c.lullAt(due, in)
-				c.addLoad(in, s, due)
+				in = tl.lullAt(due, in)
+				tl.addLoad(in, s, due)
 			}
-			in = c.lullAt(s.Start, in)
-			c.addLoad(in, s, due)
+			in = tl.lullAt(s.Start, in)
+			tl.addLoad(in, s, due)
 		}
 		previousEnd[number] = end
 	})
 }
 
 // lullAt returns the last lull that began by the given time. It tries `guess` first.
-func (c *timeline) lullAt(at int64, guess *lull) *lull {
+func (tl *timeline) lullAt(at int64, guess *lull) *lull {
 	if at >= guess.from && at < guess.to {
 		return guess
 	}
-	later := sort.Search(len(c.lulls), func(i int) bool { return c.lulls[i].from > at })
-	return &c.lulls[max(later-1, 0)]
+	later := sort.Search(len(tl.lulls), func(i int) bool { return tl.lulls[i].from > at })
+	return &tl.lulls[max(later-1, 0)]
 }
 
 // addLoad adds an operation that was due or sent during a lull.
-func (c *timeline) addLoad(to *lull, s *sample.Sample, due int64) {
+func (tl *timeline) addLoad(to *lull, s *sample.Sample, due int64) {
 	pending := span{due, s.End()}.within(to.span)
 	switch {
 	case writes[s.Op] && s.Status == sample.OK:
 		to.waiting = to.waiting.cover(pending)
 	case writes[s.Op]:
 		to.failing = to.failing.cover(pending)
-	case c.open && (to.to < math.MaxInt64 || s.End() < c.loadEnd || s.Latency < established):
+	case tl.open && (to.to < math.MaxInt64 || s.End() < tl.loadEnd || s.Latency < established):
 		// The writes that a read delays in an open loop have their own samples, unless the load ends first.
 	case pending.length() > to.reading.length():
 		to.reading = pending
@@ -151,31 +151,31 @@ func (c *timeline) addLoad(to *lull, s *sample.Sample, due int64) {
 }
 
 // outage returns the part of a lull that counts within the given bounds.
-func (s *lull) outage(bounds span, loadEnd int64) gap {
-	last := s.to == math.MaxInt64
-	if last || loadEnd-s.failing.cover(s.waiting).cover(s.reading).from < established {
+func (l *lull) outage(bounds span, loadEnd int64) gap {
+	last := l.to == math.MaxInt64
+	if last || loadEnd-l.failing.cover(l.waiting).cover(l.reading).from < established {
 		bounds.to = min(bounds.to, loadEnd)
 	}
-	failing, waiting := s.failing.within(bounds), s.waiting.within(bounds)
+	failing, waiting := l.failing.within(bounds), l.waiting.within(bounds)
 	whole := failing.cover(waiting)
 	g := gap{from: whole.from, to: whole.from + whole.length()}
 	g.idle = max(whole.length()-failing.length()-waiting.length(), 0)
-	if reading := s.reading.within(bounds); reading.length() > g.length() {
+	if reading := l.reading.within(bounds); reading.length() > g.length() {
 		g = gap{from: reading.from, to: reading.to}
 	}
-	g.unended = last && g.length() >= established && (failing.length() > 0 || s.blocked)
+	g.unended = last && g.length() >= established && (failing.length() > 0 || l.blocked)
 	return g
 }
 
 // longest returns the longest outage in a window, starting at the step `from`.
-func (c *timeline) longest(in *window, from int) (longest gap) {
-	if c.earlier {
+func (tl *timeline) longest(in *window, from int) (longest gap) {
+	if tl.earlier {
 		return in.longestEarlier(from)
 	}
 	bounds := span{in.from + int64(from)*step, in.to}
-	first := sort.Search(len(c.lulls), func(i int) bool { return c.lulls[i].to > bounds.from })
-	for i := first; i < len(c.lulls) && c.lulls[i].from < bounds.to; i++ {
-		if g := c.lulls[i].outage(bounds, c.loadEnd); g.length() > longest.length() {
+	first := sort.Search(len(tl.lulls), func(i int) bool { return tl.lulls[i].to > bounds.from })
+	for i := first; i < len(tl.lulls) && tl.lulls[i].from < bounds.to; i++ {
+		if g := tl.lulls[i].outage(bounds, tl.loadEnd); g.length() > longest.length() {
 			longest = g
 		}
 	}

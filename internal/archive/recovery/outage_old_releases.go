@@ -11,17 +11,17 @@ import (
 // OfEarlier computes fault impact as releases up to 0.7.0 did, so that their archives can be verified.
 // They counted time without load as an outage, such as the wait for the last requests of a phase.
 func OfEarlier(phase record.Phase, faults []record.Fault, events []record.Event, all Samples) ([]*record.Recovery, error) {
-	c := newTimeline(phase, faults)
-	c.earlier = true
-	c.twice = true
-	return c.impacts(faults, events, all)
+	t := newTimeline(phase, faults)
+	t.earlier = true
+	t.twice = true
+	return t.impacts(faults, events, all)
 }
 
 // OfCountingTwice computes fault impact as releases up to 0.14.0 did. They counted a lock and its unlock as two operations.
 func OfCountingTwice(phase record.Phase, faults []record.Fault, events []record.Event, all Samples) ([]*record.Recovery, error) {
-	c := newTimeline(phase, faults)
-	c.twice = true
-	return c.impacts(faults, events, all)
+	t := newTimeline(phase, faults)
+	t.twice = true
+	return t.impacts(faults, events, all)
 }
 
 // noneDue is a step's due time if no write ended in that step or in any later step.
@@ -29,54 +29,54 @@ const noneDue = math.MaxInt64
 
 // longestEarlier returns the longest time without an acknowledged write, starting at the step
 // `from`.
-func (s *window) longestEarlier(from int) gap {
-	last := s.from + int64(from)*step
+func (w *window) longestEarlier(from int) gap {
+	last := w.from + int64(from)*step
 	longest := gap{from: last, to: last}
-	last = max(last, s.dueFrom(from))
+	last = max(last, w.dueFrom(from))
 	until := func(at int64) {
 		if at > last && at-last > longest.to-longest.from {
 			longest = gap{from: last, to: at}
 		}
 	}
-	for i := from; i < len(s.steps); i++ {
-		if c := s.steps[i]; c.first > 0 {
-			begin := s.from + int64(i)*step - 1
+	for i := from; i < len(w.steps); i++ {
+		if c := w.steps[i]; c.first > 0 {
+			begin := w.from + int64(i)*step - 1
 			until(begin + int64(c.first))
-			last = max(begin+int64(c.last), s.dueFrom(i+1))
+			last = max(begin+int64(c.last), w.dueFrom(i+1))
 		}
 	}
-	until(s.to)
+	until(w.to)
 	return longest
 }
 
 // noteDue records the intended start of a write, successful or not, in the step in which
 // it ended.
-func (s *window) noteDue(write *sample.Sample) {
-	i := int(max(write.End()-s.from, 0) / step)
-	for len(s.due) <= i {
-		s.due = append(s.due, noneDue)
+func (w *window) noteDue(write *sample.Sample) {
+	i := int(max(write.End()-w.from, 0) / step)
+	for len(w.due) <= i {
+		w.due = append(w.due, noneDue)
 	}
-	s.due[i] = min(s.due[i], write.Intended)
+	w.due[i] = min(w.due[i], write.Intended)
 }
 
 // spreadDue sets the due time of each step to the earliest intended start among the writes
 // that ended in that step or later. An extra step at the end stands for all later windows.
 func spreadDue(windows []*window) {
 	earliest := int64(noneDue)
-	for _, s := range slices.Backward(windows) {
-		s.due = append(s.due, noneDue)
-		for i := len(s.due) - 1; i >= 0; i-- {
-			earliest = min(earliest, s.due[i])
-			s.due[i] = earliest
+	for _, w := range slices.Backward(windows) {
+		w.due = append(w.due, noneDue)
+		for i := len(w.due) - 1; i >= 0; i-- {
+			earliest = min(earliest, w.due[i])
+			w.due[i] = earliest
 		}
 	}
 }
 
 // dueFrom returns the earliest intended start among the writes that ended in step i or
 // later. In a closed loop a write is always due.
-func (s *window) dueFrom(i int) int64 {
-	if s.due == nil {
+func (w *window) dueFrom(i int) int64 {
+	if w.due == nil {
 		return math.MinInt64
 	}
-	return s.due[min(i, len(s.due)-1)]
+	return w.due[min(i, len(w.due)-1)]
 }

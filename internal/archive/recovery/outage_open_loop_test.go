@@ -16,15 +16,15 @@ func TestOpenLoopIdleTimeIsNotAnOutage(t *testing.T) {
 		free := time.Duration(0)
 		for at := first; at < 20*s; at += every {
 			start := max(at, free)
-			x := sample.Sample{Intended: int64(at), Start: int64(start), Op: sample.OpSet}
+			s := sample.Sample{Intended: int64(at), Start: int64(start), Op: sample.OpSet}
 			free = start + 2*ms
 			if start >= from && start < to {
-				if x.Status = status; status == sample.OK {
+				if s.Status = status; status == sample.OK {
 					free = to
 				}
 			}
-			x.Latency = int64(free - start)
-			samples = append(samples, x)
+			s.Latency = int64(free - start)
+			samples = append(samples, s)
 		}
 		return samples
 	}

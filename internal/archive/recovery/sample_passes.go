@@ -49,15 +49,15 @@ func newTimeline(phase record.Phase, faults []record.Fault) *timeline {
 	}
 	slices.Sort(begins[1:])
 	begins = append(begins[:1], slices.Compact(begins[1:])...)
-	c := &timeline{threads: map[int]*thread{}, last: math.MinInt64, open: phase.Offered != nil}
+	t := &timeline{threads: map[int]*thread{}, last: math.MinInt64, open: phase.Offered != nil}
 	for i, begin := range begins {
-		s := &window{from: begin, to: math.MaxInt64, firstAck: math.MaxInt64}
+		w := &window{from: begin, to: math.MaxInt64, firstAck: math.MaxInt64}
 		if i+1 < len(begins) {
-			s.to = begins[i+1]
+			w.to = begins[i+1]
 		}
-		c.windows = append(c.windows, s)
+		t.windows = append(t.windows, w)
 	}
-	return c
+	return t
 }
 
 // Lookup tables by operation, because every sample needs these properties.
@@ -69,15 +69,15 @@ var writes, watches = func() (writes, watches [math.MaxUint8 + 1]bool) {
 }()
 
 // counts reports whether a successful operation belongs to the rates and latencies around a fault.
-func (c *timeline) counts(op sample.Op) bool { return c.twice || op.InTotal() }
+func (tl *timeline) counts(op sample.Op) bool { return tl.twice || op.InTotal() }
 
 // count is the first pass over a chunk. It collects everything that does not depend on the
 // recovery time.
-func (c *timeline) count(number int, chunk []sample.Sample) {
-	t := c.threads[number]
+func (tl *timeline) count(number int, chunk []sample.Sample) {
+	t := tl.threads[number]
 	if t == nil {
-		t = &thread{since: c.windows[0].from, last: math.MinInt64, outages: make([]int64, len(c.windows))}
-		c.threads[number] = t
+		t = &thread{since: tl.windows[0].from, last: math.MinInt64, outages: make([]int64, len(tl.windows))}
+		tl.threads[number] = t
 	}
 	for i := range chunk {
 		s := &chunk[i]
@@ -86,30 +86,30 @@ func (c *timeline) count(number int, chunk []sample.Sample) {
 		}
 		end := s.End()
 		write := writes[s.Op]
-		if !c.open && !c.earlier {
-			t.skipPause(s, c.windows[0].from)
+		if !tl.open && !tl.earlier {
+			t.skipPause(s, tl.windows[0].from)
 		}
 		t.noteSent(s)
-		t.reach(end, c.windows, c.open)
+		t.reach(end, tl.windows, tl.open)
 		t.last = end
 		t.written = t.written || write
-		in := c.windows[t.in]
+		in := tl.windows[t.in]
 		if end-in.from >= maxSteps*step {
-			c.over = true
+			tl.over = true
 			return
 		}
-		if c.open && write && c.earlier {
+		if tl.open && write && tl.earlier {
 			in.noteDue(s)
 		}
-		if c.open && write {
-			t.write(s, c.windows)
+		if tl.open && write {
+			t.write(s, tl.windows)
 		}
 		if s.Status != sample.OK {
 			in.fail(s.Status, write)
 			continue
 		}
 		at := in.step(end)
-		if c.counts(s.Op) {
+		if tl.counts(s.Op) {
 			at.ops++
 		}
 		if !write {
@@ -119,13 +119,13 @@ func (c *timeline) count(number int, chunk []sample.Sample) {
 		if s.Start >= in.from {
 			in.firstAck = min(in.firstAck, end)
 		}
-		if !c.open {
+		if !tl.open {
 			t.silent(end)
 			t.since = end
 		}
 	}
-	c.last = max(c.last, t.last)
-	c.written = c.written || t.written
+	tl.last = max(tl.last, t.last)
+	tl.written = tl.written || t.written
 }
 
 // reach advances a thread to the window that contains the given time.
@@ -139,57 +139,57 @@ func (t *thread) reach(moment int64, windows []*window, open bool) {
 }
 
 // end derives each window's outage, baseline and recovery time from the passes so far.
-func (c *timeline) end() {
-	final := c.windows[len(c.windows)-1]
-	final.to = max(c.last, final.from)
-	for _, t := range c.threads {
+func (tl *timeline) end() {
+	final := tl.windows[len(tl.windows)-1]
+	final.to = max(tl.last, final.from)
+	for _, t := range tl.threads {
 		if !t.written {
 			continue
 		}
-		if !c.open {
+		if !tl.open {
 			t.silent(t.last)
 		}
 		for i, outage := range t.outages {
-			c.windows[i].threadOutage = max(c.windows[i].threadOutage, outage)
+			tl.windows[i].threadOutage = max(tl.windows[i].threadOutage, outage)
 		}
 	}
-	if c.open && c.earlier {
-		spreadDue(c.windows)
+	if tl.open && tl.earlier {
+		spreadDue(tl.windows)
 	}
-	first := c.windows[0]
-	first.quiet = c.longest(first, 0)
+	first := tl.windows[0]
+	first.quiet = tl.longest(first, 0)
 	first.calm(0)
 	before := first
-	for _, s := range c.windows[1:] {
-		s.before = before
-		s.outage = c.longest(s, 0)
-		s.back = s.whenBack(before.rate)
-		if s.back >= 0 {
-			s.quiet = c.longest(s, s.back)
-			s.calm(s.back)
-			before = s
+	for _, w := range tl.windows[1:] {
+		w.before = before
+		w.outage = tl.longest(w, 0)
+		w.back = w.whenBack(before.rate)
+		if w.back >= 0 {
+			w.quiet = tl.longest(w, w.back)
+			w.calm(w.back)
+			before = w
 		}
 	}
 }
 
 // time is the last pass over a chunk. It collects the metrics that depend on the
 // recovery time.
-func (c *timeline) time(_ int, chunk []sample.Sample) {
+func (tl *timeline) time(_ int, chunk []sample.Sample) {
 	at := 0
 	for i := range chunk {
 		s := &chunk[i]
 		if watches[s.Op] {
-			c.tell(s)
+			tl.tell(s)
 			continue
 		}
-		if s.Status != sample.OK || !c.counts(s.Op) {
+		if s.Status != sample.OK || !tl.counts(s.Op) {
 			continue
 		}
 		end := s.End()
-		for at+1 < len(c.windows) && end >= c.windows[at].to {
+		for at+1 < len(tl.windows) && end >= tl.windows[at].to {
 			at++
 		}
-		in := c.windows[at]
+		in := tl.windows[at]
 		if end > in.outage.from && end < in.outage.to && !writes[s.Op] {
 			in.reads++
 		}
@@ -202,7 +202,7 @@ func (c *timeline) time(_ int, chunk []sample.Sample) {
 }
 
 // later returns the number of injections before the given time.
-func (c *timeline) later(moment int64) int {
-	i, _ := slices.BinarySearchFunc(c.windows[1:], moment, func(s *window, at int64) int { return cmp.Compare(s.from, at) })
+func (tl *timeline) later(moment int64) int {
+	i, _ := slices.BinarySearchFunc(tl.windows[1:], moment, func(w *window, at int64) int { return cmp.Compare(w.from, at) })
 	return i
 }

@@ -20,46 +20,46 @@ const (
 )
 
 // calm computes the baseline rate, starting at the step `from`.
-func (s *window) calm(from int) {
-	width := min(lasting, s.whole()-from)
+func (w *window) calm(from int) {
+	width := min(lasting, w.whole()-from)
 	if width < int(int64(Before)/step) {
 		return
 	}
-	sum := s.succeeded(from, from+width)
+	sum := w.succeeded(from, from+width)
 	sums := []int64{sum}
-	for i := from; i+width < s.whole(); i++ {
-		sum += s.ops(i+width) - s.ops(i)
+	for i := from; i+width < w.whole(); i++ {
+		sum += w.ops(i+width) - w.ops(i)
 		sums = append(sums, sum)
 	}
 	slices.Sort(sums)
 	n := len(sums)
-	s.rate = float64(sums[(n-1)/2]+sums[n/2]) / 2 / seconds(width)
+	w.rate = float64(sums[(n-1)/2]+sums[n/2]) / 2 / seconds(width)
 }
 
 // whenBack returns the step at which throughput recovered to the baseline rate, or -1.
-func (s *window) whenBack(before float64) int {
-	if before == 0 || s.whole() < lasting {
+func (w *window) whenBack(before float64) int {
+	if before == 0 || w.whole() < lasting {
 		return -1
 	}
 	each := before / float64(aSecond) // operations per step
-	sum := s.succeeded(0, lasting)
+	sum := w.succeeded(0, lasting)
 	for i := 0; ; i++ {
-		if float64(sum) >= enough*each*float64(lasting) && !s.behind(i, minimum*each) {
+		if float64(sum) >= enough*each*float64(lasting) && !w.behind(i, minimum*each) {
 			return i
 		}
-		if i+lasting >= s.whole() {
+		if i+lasting >= w.whole() {
 			return -1
 		}
-		sum += s.ops(i+lasting) - s.ops(i)
+		sum += w.ops(i+lasting) - w.ops(i)
 	}
 }
 
 // behind reports whether the running average, starting at the step `from`, ever falls
 // below a rate of `each` operations per step.
-func (s *window) behind(from int, each float64) bool {
+func (w *window) behind(from int, each float64) bool {
 	ops := int64(0)
 	for n := range lasting {
-		ops += s.ops(from + n)
+		ops += w.ops(from + n)
 		if float64(ops) < each*float64(n+1) {
 			return true
 		}
@@ -69,6 +69,6 @@ func (s *window) behind(from int, each float64) bool {
 
 // isBack reports whether throughput had recovered by the given time. It is always true in
 // the first window.
-func (s *window) isBack(at int64) bool {
-	return s.before == nil || s.back >= 0 && at >= s.from+int64(s.back)*step
+func (w *window) isBack(at int64) bool {
+	return w.before == nil || w.back >= 0 && at >= w.from+int64(w.back)*step
 }

@@ -6,9 +6,9 @@ import (
 )
 
 // tell records a watch sample in the window in which its change was acknowledged.
-func (c *timeline) tell(s *sample.Sample) {
-	c.watched = true
-	in := c.windows[c.later(s.Start+1)]
+func (tl *timeline) tell(s *sample.Sample) {
+	tl.watched = true
+	in := tl.windows[tl.later(s.Start+1)]
 	if s.Status != sample.OK {
 		in.missed++
 		return
@@ -20,9 +20,9 @@ func (c *timeline) tell(s *sample.Sample) {
 }
 
 // late returns the number of watch events delivered more slowly than any in the baseline.
-func (s *window) late() (late int64) {
-	usual := stats.Counted(s.before.usual)
-	s.told.Each(func(low, _, n int64) {
+func (w *window) late() (late int64) {
+	usual := stats.Counted(w.before.usual)
+	w.told.Each(func(low, _, n int64) {
 		if low > usual {
 			late += n
 		}

@@ -53,15 +53,15 @@ func TestValuesEqualThoseOfDatabaseSQL(t *testing.T) {
 		}
 		var got, want []any
 		var i int
-		var v anything
+		var a anything
 		for rows.Next() {
-			if err := rows.Scan(&i, &v); err != nil {
+			if err := rows.Scan(&i, &a); err != nil {
 				t.Fatal(err)
 			}
-			want = append(want, i, v.value)
+			want = append(want, i, a.value)
 		}
-		err = Each(t.Context(), db, query, nil, []any{&i, &v}, func() error {
-			got = append(got, i, v.value)
+		err = Each(t.Context(), db, query, nil, []any{&i, &a}, func() error {
+			got = append(got, i, a.value)
 			return nil
 		})
 		if err = errors.Join(err, rows.Err()); err != nil || len(got) != 6000 || !reflect.DeepEqual(got, want) {

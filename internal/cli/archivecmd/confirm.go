@@ -15,8 +15,8 @@ import (
 
 // canAsk reports whether the input is a terminal, where a user can answer.
 func canAsk(in io.Reader) bool {
-	f, isFile := in.(cmdenv.Descriptor)
-	return isFile && term.IsTerminal(int(f.Fd()))
+	d, isFile := in.(cmdenv.Descriptor)
+	return isFile && term.IsTerminal(int(d.Fd()))
 }
 
 // confirm asks a question on standard error, because standard output may be redirected. Unless the answer is yes,

@@ -217,8 +217,8 @@ func (e *export) reportOmitted(invalid int, othersRemain bool) error {
 
 // countInvalidRows returns the number of invalid results in a comparison.
 func countInvalidRows(c *comparison.Comparison) (invalid int) {
-	for _, l := range c.Workloads {
-		for _, r := range l.Rows {
+	for _, w := range c.Workloads {
+		for _, r := range w.Rows {
 			if r.IsInvalid() {
 				invalid++
 			}
@@ -290,8 +290,8 @@ func (e *export) compared(ctx context.Context, from *archive.Archive, expression
 	if err != nil {
 		return err
 	}
-	for _, l := range c.Workloads {
-		tables.WriteNotes(e.Stderr, "!", l.Warnings)
+	for _, w := range c.Workloads {
+		tables.WriteNotes(e.Stderr, "!", w.Warnings)
 	}
 	tables.WriteNotes(e.Stderr, "!", slices.Concat(c.Absent, c.RunWarnings))
 	return nil

@@ -91,11 +91,11 @@ var ErrGone = errors.New("the output is closed")
 // producer stops.
 type StoppingWriter struct{ *Output }
 
-func (u StoppingWriter) Write(b []byte) (int, error) {
-	n, err := u.Output.Write(b)
-	u.mu.Lock()
-	defer u.mu.Unlock()
-	if u.err != nil {
+func (w StoppingWriter) Write(b []byte) (int, error) {
+	n, err := w.Output.Write(b)
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	if w.err != nil {
 		return 0, ErrGone
 	}
 	return n, err

@@ -32,17 +32,17 @@ type Descriptor interface{ Fd() uintptr }
 
 // OnTerminal reports whether standard output is a terminal.
 func (a *App) OnTerminal() bool {
-	f, isFile := a.Environment.Stdout.(Descriptor)
-	return isFile && term.IsTerminal(int(f.Fd()))
+	d, isFile := a.Environment.Stdout.(Descriptor)
+	return isFile && term.IsTerminal(int(d.Fd()))
 }
 
 // terminalSize returns the size of standard output, or zeros if that is not a terminal.
 func (a *App) terminalSize() (width, height int) {
-	f, isFile := a.Environment.Stdout.(Descriptor)
+	d, isFile := a.Environment.Stdout.(Descriptor)
 	if !isFile {
 		return 0, 0
 	}
-	width, height, err := term.GetSize(int(f.Fd()))
+	width, height, err := term.GetSize(int(d.Fd()))
 	if err != nil {
 		return 0, 0
 	}

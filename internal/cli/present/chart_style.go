@@ -27,11 +27,11 @@ var Presets = map[string]chart.Theme{"slide": chart.SlidePreset, "column": chart
 
 // JudgedWorkload returns the only workload of a comparison, with the verdict of its gate.
 func JudgedWorkload(ctx context.Context, from *archive.Archive, c *conclusion.Comparison) (*conclusion.Workload, error) {
-	l, err := plotting.OnlyWorkload(c)
+	w, err := plotting.OnlyWorkload(c)
 	if err != nil {
 		return nil, err
 	}
-	return l, cmdenv.AsRequireError(results.JudgeGates(ctx, from, c))
+	return w, cmdenv.AsRequireError(results.JudgeGates(ctx, from, c))
 }
 
 // PresetFlag adds the flag that selects a preset.

@@ -35,37 +35,37 @@ const (
 )
 
 // drawingOf returns how to draw the report of a result.
-func (o Report) drawingOf(ctx context.Context, a *cmdenv.App, from *archive.Archive, q results.Query, r *results.Result) (*deck.Drawing, deck.Asked, error) {
+func (r Report) drawingOf(ctx context.Context, a *cmdenv.App, from *archive.Archive, q results.Query, result *results.Result) (*deck.Drawing, deck.Asked, error) {
 	metrics := strings.Join(q.Criteria.Metrics, ",")
 	drawing := &deck.Drawing{
 		From:       from,
 		Program:    program(),
-		Selection:  r.Selection,
+		Selection:  result.Selection,
 		Versus:     q.Versus,
-		Margin:     o.Margin,
+		Margin:     r.Margin,
 		Metric:     metrics,
 		Say:        cmdenv.Hinted,
-		SlideNames: o.Slides,
+		SlideNames: r.Slides,
 	}
-	again := reportAgain(a, o.Dir, o.Title, q.Versus, o.Margin, metrics, r.Selection, q.Require)
-	if len(o.Slides) > 0 {
-		again += " --slides " + escape.Shell(strings.Join(o.Slides, ","))
+	again := reportAgain(a, r.Dir, r.Title, q.Versus, r.Margin, metrics, result.Selection, q.Require)
+	if len(r.Slides) > 0 {
+		again += " --slides " + escape.Shell(strings.Join(r.Slides, ","))
 	}
 	for _, rename := range storename.SidesFrom(ctx).Renames {
 		again += " --name " + escape.Shell(rename.Side()+"="+rename.Name)
 	}
-	asked := deck.Asked{Title: o.Title, Versus: q.Versus, Archive: a.ArchivePath, Command: again, Missing: o.Missing}
-	return drawing, asked, difference.Explain(ctx, r.Differences, from, nil)
+	asked := deck.Asked{Title: r.Title, Versus: q.Versus, Archive: a.ArchivePath, Command: again, Missing: r.Missing}
+	return drawing, asked, difference.Explain(ctx, result.Differences, from, nil)
 }
 
 // WriteReport writes the draft of a review, with its slides and its page, to the [DraftDirectory] of a directory.
-func WriteReport(ctx context.Context, a *cmdenv.App, from *archive.Archive, o Report, q results.Query, r *results.Result) error {
-	o.Dir = DraftDirectory(a, o.Dir)
-	drawing, asked, err := o.drawingOf(ctx, a, from, q, r)
+func WriteReport(ctx context.Context, a *cmdenv.App, from *archive.Archive, report Report, q results.Query, r *results.Result) error {
+	report.Dir = DraftDirectory(a, report.Dir)
+	drawing, asked, err := report.drawingOf(ctx, a, from, q, r)
 	if err != nil {
 		return err
 	}
-	asked.Origin, err = originOf(ctx, from, o, q)
+	asked.Origin, err = originOf(ctx, from, report, q)
 	if err != nil {
 		return err
 	}
@@ -73,14 +73,14 @@ func WriteReport(ctx context.Context, a *cmdenv.App, from *archive.Archive, o Re
 	if err != nil {
 		return err
 	}
-	if err := cmdenv.MakeOutputDir(o.Dir); err != nil {
+	if err := cmdenv.MakeOutputDir(report.Dir); err != nil {
 		return fmt.Errorf("create the report directory: %w", err)
 	}
 	noteMissingSlides(a, r.Comparison)
 	for _, reason := range drawing.MissingSlides() {
 		fmt.Fprintln(a.Stderr, reason)
 	}
-	out := reportDirectory{app: a, dir: o.Dir}
+	out := reportDirectory{app: a, dir: report.Dir}
 	addresses, err := out.writeAll(append(chartFiles(page), drawing.Files()...), page)
 	if err != nil {
 		return err

@@ -20,12 +20,12 @@ import (
 // ErrAbsentRuns means that an archive lacks some runs of a review.
 var ErrAbsentRuns = errors.New("the archive lacks some of its runs")
 
-func originOf(ctx context.Context, from *archive.Archive, o Report, q results.Query) (reviewfile.Origin, error) {
+func originOf(ctx context.Context, from *archive.Archive, r Report, q results.Query) (reviewfile.Origin, error) {
 	origin := reviewfile.Origin{
 		Selection: q.Selection.String(),
-		Title:     o.Title,
+		Title:     r.Title,
 		Versus:    q.Versus,
-		Margin:    o.Margin,
+		Margin:    r.Margin,
 		Metrics:   q.Criteria.Metrics,
 		Require:   q.Require,
 		Names:     storename.SidesFrom(ctx).Record(nil),

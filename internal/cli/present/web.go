@@ -35,21 +35,21 @@ type WebUI struct {
 }
 
 // Page returns the URL of a page, including the access token.
-func (s WebUI) Page(name string) string {
-	if s.token == "" {
-		return s.Address + name
+func (u WebUI) Page(name string) string {
+	if u.token == "" {
+		return u.Address + name
 	}
-	return s.Address + name + "?token=" + s.token
+	return u.Address + name + "?token=" + u.token
 }
 
 // Wait blocks until the server stops, which happens when its context ends.
-func (s WebUI) Wait() error { return <-s.ended }
+func (u WebUI) Wait() error { return <-u.ended }
 
 // Finish sends an experiment's result to the open live pages, and returns the command that shows it again.
 // It does not wait for them.
-func (s WebUI) Finish(ctx context.Context, experiment int64) (again string) {
-	s.server.Finish(ctx, experiment, s.again)
-	return s.again
+func (u WebUI) Finish(ctx context.Context, experiment int64) (again string) {
+	u.server.Finish(ctx, experiment, u.again)
+	return u.again
 }
 
 // Listen opens the port of the web UI.

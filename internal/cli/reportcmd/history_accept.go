@@ -80,8 +80,8 @@ func acceptChanges(ctx context.Context, a *cmdenv.App, words []string, criteria 
 	}
 	var rows []record.Acceptance
 	var subjects []string
-	for _, p := range proposed {
-		rows, subjects = append(rows, p.Acceptance), append(subjects, p.Subject)
+	for _, acceptance := range proposed {
+		rows, subjects = append(rows, acceptance.Acceptance), append(subjects, acceptance.Subject)
 	}
 	into, err := a.WriteArchive(ctx, nil)
 	if err != nil {

@@ -62,13 +62,13 @@ Java Flight Recorder files are written unmerged, one for each run, phase and nod
 				return a.ExplainNoRuns(ctx, from, err)
 			}
 			a.WarnOfUnmatched(ctx, from, c.Missing)
-			w := profileFiles{App: a, dir: dir, taken: map[string]bool{}}
-			for _, l := range c.Workloads {
-				if err := w.workload(ctx, from, l); err != nil {
+			f := profileFiles{App: a, dir: dir, taken: map[string]bool{}}
+			for _, w := range c.Workloads {
+				if err := f.workload(ctx, from, w); err != nil {
 					return err
 				}
 			}
-			if len(w.taken) == 0 {
+			if len(f.taken) == 0 {
 				return errors.New("the selected complete runs have no profiles: capture some with `benchctl run --store etcd --profile cpu,heap`; " +
 					"pruning deletes them")
 			}
@@ -87,13 +87,13 @@ type profileFiles struct {
 }
 
 // workload writes the profiles of each series of a workload.
-func (w profileFiles) workload(ctx context.Context, from *archive.Archive, l *comparison.Workload) error {
+func (f profileFiles) workload(ctx context.Context, from *archive.Archive, w *comparison.Workload) error {
 	type subject struct {
 		store, phase, kind string
 		nodes, threads     int
 	}
 	bases := map[subject]string{}
-	for _, s := range l.Series {
+	for _, s := range w.Series {
 		groups, err := profilesOf(ctx, from, s)
 		if err != nil {
 			return err
@@ -101,15 +101,15 @@ func (w profileFiles) workload(ctx context.Context, from *archive.Archive, l *co
 		if len(groups) == 0 {
 			continue
 		}
-		dir := w.path(filepath.Join(w.dir, format.FileName(l.Name)), shortName(l, s), "")
+		dir := f.path(filepath.Join(f.dir, format.FileName(w.Name)), shortName(w, s), "")
 		if err := cmdenv.MakeOutputDir(dir); err != nil {
 			return err
 		}
-		fmt.Fprintf(w.Stdout, "# %s: %s\n", l.Ref(), s.Name)
+		fmt.Fprintf(f.Stdout, "# %s: %s\n", w.Ref(), s.Name)
 		for _, group := range groups {
 			first := group[0]
 			if first.Format == profiles.JFR {
-				if err := w.recordings(dir, group); err != nil {
+				if err := f.recordings(dir, group); err != nil {
 					return err
 				}
 				continue
@@ -118,7 +118,7 @@ func (w profileFiles) workload(ctx context.Context, from *archive.Archive, l *co
 			if err != nil {
 				return err
 			}
-			path, err := w.WriteOwn(w.path(dir, first.Phase+"."+first.Kind, ".pb.gz"), cmdenv.Writing(mean))
+			path, err := f.WriteOwn(f.path(dir, first.Phase+"."+first.Kind, ".pb.gz"), cmdenv.Writing(mean))
 			if err != nil {
 				return err
 			}
@@ -128,7 +128,7 @@ func (w profileFiles) workload(ctx context.Context, from *archive.Archive, l *co
 			} else {
 				bases[of] = path
 			}
-			fmt.Fprintf(w.Stdout, "go tool pprof -top %s%s\n", diff, escape.Shell(path))
+			fmt.Fprintf(f.Stdout, "go tool pprof -top %s%s\n", diff, escape.Shell(path))
 		}
 	}
 	return nil
@@ -136,11 +136,11 @@ func (w profileFiles) workload(ctx context.Context, from *archive.Archive, l *co
 
 // shortName names a series by its store, and by the values that distinguish it from the
 // store's other series.
-func shortName(l *comparison.Workload, s *comparison.Series) string {
+func shortName(w *comparison.Workload, s *comparison.Series) string {
 	name := strings.ReplaceAll(s.Store, "/", "-") // a named cluster
-	for i, key := range l.Keys {
+	for i, key := range w.Keys {
 		differs := func(other *comparison.Series) bool { return other.Store == s.Store && other.Values[i] != s.Values[i] }
-		if s.Values[i] != "" && slices.ContainsFunc(l.Series, differs) {
+		if s.Values[i] != "" && slices.ContainsFunc(w.Series, differs) {
 			name += "_" + selection.Short(key) + "-" + filepath.Base(s.Values[i])
 		}
 	}
@@ -149,29 +149,29 @@ func shortName(l *comparison.Workload, s *comparison.Series) string {
 
 // recordings writes Java Flight Recorder files. It decompresses them, because Java's tools
 // cannot read compressed recordings.
-func (w profileFiles) recordings(dir string, group []record.Profile) error {
+func (f profileFiles) recordings(dir string, group []record.Profile) error {
 	for _, p := range group {
-		path := w.path(dir, fmt.Sprintf("%s.run-%d.%s", p.Phase, p.RunID, p.Node), ".jfr")
-		path, err := w.StreamOwn(path, func(to io.Writer) error {
+		path := f.path(dir, fmt.Sprintf("%s.run-%d.%s", p.Phase, p.RunID, p.Node), ".jfr")
+		path, err := f.StreamOwn(path, func(to io.Writer) error {
 			_, err := limits.RecordingSize.Gunzip(to, p.Data)
 			return err
 		})
 		if err != nil {
 			return err
 		}
-		fmt.Fprintln(w.Stdout, "jfr summary", escape.Shell(path))
+		fmt.Fprintln(f.Stdout, "jfr summary", escape.Shell(path))
 	}
 	return nil
 }
 
 // path returns a path in dir that this command has not used yet.
-func (w profileFiles) path(dir, name, extension string) string {
+func (f profileFiles) path(dir, name, extension string) string {
 	stem := filepath.Join(dir, format.FileName(name))
 	path := stem + extension
-	for n := 2; w.taken[path]; n++ {
+	for n := 2; f.taken[path]; n++ {
 		path = fmt.Sprintf("%s-%d%s", stem, n, extension)
 	}
-	w.taken[path] = true
+	f.taken[path] = true
 	return path
 }
 

@@ -67,25 +67,25 @@ The exit code is 6 if the bad end is significantly worse than the good end.`,
 
 // runBisection runs a bisection and prints its result, or prints its plan in a dry run.
 func runBisection(ctx context.Context, a *cmdenv.App, f *bisectFlags, request bisect.Request) (err error) {
-	x, shown := newExecution(a, &f.runFlags), &cmdenv.LineSet{}
-	warn := x.runner.Warn
-	x.runner.Warn = func(text string) { shown.Once(text, warn) }
-	x.runner.Observe = func(ctx context.Context, job *runner.Job) (executor.Observer, error) {
-		_, err := x.observe(ctx, job)
-		p := newProgress(x.console, job.Plan, a.ArchivePath)
+	e, shown := newExecution(a, &f.runFlags), &cmdenv.LineSet{}
+	warn := e.runner.Warn
+	e.runner.Warn = func(text string) { shown.Once(text, warn) }
+	e.runner.Observe = func(ctx context.Context, job *runner.Job) (executor.Observer, error) {
+		_, err := e.observe(ctx, job)
+		p := newProgress(e.console, job.Plan, a.ArchivePath)
 		p.count.earlier = len(job.Plan.Runs) - len(job.Earlier.Missing(job.Plan))
 		p.verbose = a.Verbose
 		return stepProgress{p, shown}, err
 	}
-	request.Progress = func(line string) { fmt.Fprintln(x.console, line) }
+	request.Progress = func(line string) { fmt.Fprintln(e.console, line) }
 	request.Status = func(text string) {
-		x.console.Clear() // the progress bar of the previous step
-		x.console.Status("%s", text)
+		e.console.Clear() // the progress bar of the previous step
+		e.console.Status("%s", text)
 	}
 	request.Resuming = func(steps int) {
-		fmt.Fprintf(x.console, "resuming from %s in %s; pass --fresh to start again\n", format.Count(steps, "step"), a.ArchivePath)
+		fmt.Fprintf(e.console, "resuming from %s in %s; pass --fresh to start again\n", format.Count(steps, "step"), a.ArchivePath)
 	}
-	b, err := bisect.Prepare(ctx, x.runner, request)
+	b, err := bisect.Prepare(ctx, e.runner, request)
 	if errors.Is(err, runner.ErrRejected) {
 		return &cmdenv.UsageError{Err: f.attributeToFlag(request.Spec, err)}
 	} else if err != nil {
@@ -96,7 +96,7 @@ func runBisection(ctx context.Context, a *cmdenv.App, f *bisectFlags, request bi
 		return printBisectionPlan(a, b.Plan(), f.asJSON)
 	}
 	result, err := b.Run(ctx)
-	if x.console.Clear(); result == nil {
+	if e.console.Clear(); result == nil {
 		return err
 	}
 	if result.Details != "" {

@@ -61,12 +61,12 @@ func drawCapacities(ctx context.Context, a *cmdenv.App, from *archive.Archive, r
 				return slices.ContainsFunc(s.Runs, func(r sizing.CapacityRun) bool { return len(r.Values) > 0 })
 			})
 		})
-		for _, l := range c.Workloads {
-			if measured < 0 || l.Ref() != r.Verdict.Capacities[measured].Workload {
+		for _, w := range c.Workloads {
+			if measured < 0 || w.Ref() != r.Verdict.Capacities[measured].Workload {
 				continue
 			}
-			l.Verdict = r.Verdict
-			figure, err := sweep.Make(l, plot.Options{Over: selection.ParamPrefix + axis.Param})
+			w.Verdict = r.Verdict
+			figure, err := sweep.Make(w, plot.Options{Over: selection.ParamPrefix + axis.Param})
 			if err == nil {
 				present.AddProvenance(&figure, "", map[string]string{})
 				file := strings.TrimSuffix(reportFile, filepath.Ext(reportFile)) + "-" + format.FileName(axis.Name) + ".svg"

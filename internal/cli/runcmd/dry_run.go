@@ -24,8 +24,8 @@ import (
 )
 
 // dryRun checks what it can without executing a job, and prints the job's plan.
-func (x *execution) dryRun(ctx context.Context, job *runner.Job) error {
-	a, f := x.App, x.flags
+func (e *execution) dryRun(ctx context.Context, job *runner.Job) error {
+	a, f := e.App, e.flags
 	plan, runs, resumed := job.Plan, experiment.Masked(job.Runs), job.Earlier.Experiment
 	reviews, err := job.Check(ctx)
 	if err != nil {
@@ -62,7 +62,7 @@ func (x *execution) dryRun(ctx context.Context, job *runner.Job) error {
 			terminal.Plan
 			Clusters      []safety.Review `json:"existing_clusters,omitempty"`
 			MayAddThreads bool            `json:"may_add_threads,omitempty"`
-		}{document, reviews, x.continuable != nil})
+		}{document, reviews, e.continuable != nil})
 	}
 	listed := job.Runs
 	if plan.Kind().Grows {
@@ -93,7 +93,7 @@ func (x *execution) dryRun(ctx context.Context, job *runner.Job) error {
 	if least := describeLeastTime(plan, job.Runs); least != "" {
 		fmt.Fprintln(a.Stdout, least)
 	}
-	if x.continuable != nil {
+	if e.continuable != nil {
 		fmt.Fprintln(a.Stdout, "if throughput still rises at the most threads, it goes on with more, within the same budget")
 	}
 	if slices.ContainsFunc(runs, func(r experiment.Run) bool { return !r.Here() }) {

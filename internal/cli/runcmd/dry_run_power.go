@@ -37,23 +37,23 @@ func estimatePower(ctx context.Context, a *cmdenv.App, plan *experiment.Plan, re
 	planned := experiment.Masked(plan.Runs) // as they would be archived
 	return difference.Foresee(c, func(r *comparison.Run) bool {
 		return slices.Equal(r.Setup.Profile, plan.Profile) &&
-			slices.ContainsFunc(planned, func(p experiment.Run) bool { return r.Setup.Paired == plan.IsPaired(p) && matchesArchived(p, r) })
+			slices.ContainsFunc(planned, func(run experiment.Run) bool { return r.Setup.Paired == plan.IsPaired(run) && matchesArchived(run, r) })
 	}, repeats)
 }
 
 // matchesArchived reports whether an archived run matches a planned run. It compares only explicit
 // options, because defaults can differ between versions.
-func matchesArchived(p experiment.Run, r *comparison.Run) bool {
-	for name, value := range p.Options {
+func matchesArchived(run experiment.Run, r *comparison.Run) bool {
+	for name, value := range run.Options {
 		if r.Setup.Options[name] != value {
 			return false
 		}
 	}
 	for _, d := range dimension.All {
-		if runDimensions.Value(&p, d) != d.Of(r.Setup) {
+		if runDimensions.Value(&run, d) != d.Of(r.Setup) {
 			return false
 		}
 	}
-	return p.Store == r.Store && p.Nodes == r.Nodes && p.Threads == r.Threads && p.Definition.SHA256() == r.WorkloadSHA256 &&
-		maps.Equal(p.Params, r.Params) && maps.Equal(p.Env, r.Setup.Env)
+	return run.Store == r.Store && run.Nodes == r.Nodes && run.Threads == r.Threads && run.Definition.SHA256() == r.WorkloadSHA256 &&
+		maps.Equal(run.Params, r.Params) && maps.Equal(run.Env, r.Setup.Env)
 }

@@ -55,20 +55,20 @@ func lastVersions(ctx context.Context, from *archive.Archive, command string) (k
 	if err != nil {
 		return kept, err
 	}
-	invocations = slices.DeleteFunc(invocations, func(v record.Invocation) bool { return v.RerunOf != 0 }) // these have older versions
+	invocations = slices.DeleteFunc(invocations, func(i record.Invocation) bool { return i.RerunOf != 0 }) // these have older versions
 	exact := nextcommand.Fingerprint(command)
 	withoutOptions := nextcommand.FingerprintWithoutOptions(command)
-	matches := func(v record.Invocation) bool { return v.Command == exact }
+	matches := func(i record.Invocation) bool { return i.Command == exact }
 	// A job's own versions come first, so that another job cannot change what it measures.
 	if !slices.ContainsFunc(invocations, matches) {
 		kept.otherOptions = true
-		matches = func(v record.Invocation) bool { return v.WithoutOptions == withoutOptions }
+		matches = func(i record.Invocation) bool { return i.WithoutOptions == withoutOptions }
 	}
 	order := map[string]int{} // of the command's experiments, from 1
-	for _, v := range invocations {
-		if exact != "" && matches(v) {
-			order[strconv.FormatInt(v.Experiment, 10)] = len(order) + 1
-			kept.suite = v.Suite
+	for _, i := range invocations {
+		if exact != "" && matches(i) {
+			order[strconv.FormatInt(i.Experiment, 10)] = len(order) + 1
+			kept.suite = i.Suite
 		}
 	}
 	if len(order) == 0 {

@@ -45,9 +45,9 @@ func WriteExperiment(ctx context.Context, a *cmdenv.App, from *archive.Archive, 
 		Verdict:    c.Verdict,
 	}
 	document.OverTime = c.OverTime
-	for _, l := range c.Workloads {
-		if l.Summary != nil {
-			document.Summary = append(document.Summary, l.Conclusion())
+	for _, w := range c.Workloads {
+		if w.Summary != nil {
+			document.Summary = append(document.Summary, w.Conclusion())
 		}
 	}
 	return terminal.WriteJSON(a.JSON, document)

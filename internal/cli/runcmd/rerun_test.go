@@ -44,10 +44,10 @@ func releasedOrigins(t *testing.T, pattern string) map[string]*runner.Origin {
 		if err != nil {
 			t.Fatal(err)
 		}
-		for _, v := range invocations {
-			name := fmt.Sprintf("%s/%d", filepath.Base(filepath.Dir(file)), v.Experiment)
-			origin, err := runner.ReadOrigin(t.Context(), from, v.Experiment)
-			e, _ := from.Experiment(t.Context(), v.Experiment)
+		for _, i := range invocations {
+			name := fmt.Sprintf("%s/%d", filepath.Base(filepath.Dir(file)), i.Experiment)
+			origin, err := runner.ReadOrigin(t.Context(), from, i.Experiment)
+			e, _ := from.Experiment(t.Context(), i.Experiment)
 			switch {
 			case err == nil:
 				origins[name] = origin

@@ -52,8 +52,8 @@ func resume(ctx context.Context, a *cmdenv.App, f *runFlags, extend bool) (err e
 			return err
 		}
 	}
-	x := newExecution(a, f)
-	job, err := x.runner.PrepareResume(ctx, runner.Resumption{
+	e := newExecution(a, f)
+	job, err := e.runner.PrepareResume(ctx, runner.Resumption{
 		Experiment:         f.resume,
 		Repeat:             repeat,
 		TrustPlan:          f.trustPlan,
@@ -77,7 +77,7 @@ func resume(ctx context.Context, a *cmdenv.App, f *runFlags, extend bool) (err e
 	if note := bisectionResumed(job.Plan); note != "" {
 		fmt.Fprintln(a.Stderr, note)
 	}
-	return x.execute(ctx, job)
+	return e.execute(ctx, job)
 }
 
 func newestExperiment(ctx context.Context, a *cmdenv.App) (int64, error) {
@@ -94,19 +94,19 @@ func newestExperiment(ctx context.Context, a *cmdenv.App) (int64, error) {
 }
 
 // adviseResume prints the command that resumes an experiment, if runs are missing.
-func (x *execution) adviseResume(job *runner.Job, result *runner.Result) {
+func (e *execution) adviseResume(job *runner.Job, result *runner.Result) {
 	outcome := result.Outcome
 	settled := outcome.Complete + outcome.Spared + outcome.Violated + outcome.OutOfMemory
 	unfinished := settled < len(job.Plan.Runs) || result.Result != nil && result.Attempts.Lost > 0
 	if job.Plan.Kind().Search {
 		unfinished = result.Result == nil || result.Attempts.Missing > 0
 	} else if why := job.Plan.Kind().Spared; outcome.Spared > 0 && why != "" {
-		fmt.Fprintf(x.Stderr, "%s of at most %d %s\n", format.Count(outcome.Spared, "run"), len(job.Plan.Runs), why)
+		fmt.Fprintf(e.Stderr, "%s of at most %d %s\n", format.Count(outcome.Spared, "run"), len(job.Plan.Runs), why)
 	}
 	if !result.Finished && result.Result != nil { // the outcome may predate the last analysis
 		unfinished = result.Remaining+result.Attempts.Missing+result.Attempts.Lost > result.Attempts.OutOfMemory
 	}
 	if unfinished {
-		fmt.Fprintf(x.Stderr, "to resume: %s%s\n", resumeCommand(x.App, outcome.Experiment), x.flags.reportFlag())
+		fmt.Fprintf(e.Stderr, "to resume: %s%s\n", resumeCommand(e.App, outcome.Experiment), e.flags.reportFlag())
 	}
 }

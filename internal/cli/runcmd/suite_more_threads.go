@@ -37,8 +37,8 @@ type continuation struct {
 }
 
 // planContinuation returns the experiment that follows a successful one, which took some time, or nil.
-func (x *execution) planContinuation(result *runner.Result, took time.Duration) *continuation {
-	if x.continuable == nil || result.Verdict != nil || len(result.Workloads) != 1 {
+func (e *execution) planContinuation(result *runner.Result, took time.Duration) *continuation {
+	if e.continuable == nil || result.Verdict != nil || len(result.Workloads) != 1 {
 		return nil
 	}
 	measured := result.Workloads[0]
@@ -56,13 +56,13 @@ func (x *execution) planContinuation(result *runner.Result, took time.Duration) 
 	needed := took / time.Duration(rounds) * time.Duration(min(rounds, fewest))
 	switch {
 	case len(threads) == 0 || slices.Max(threads) > nextcommand.SafeThreads:
-		fmt.Fprintf(x.Stderr, "not going on, because the suite chooses at most %d threads\n", nextcommand.SafeThreads)
+		fmt.Fprintf(e.Stderr, "not going on, because the suite chooses at most %d threads\n", nextcommand.SafeThreads)
 		return nil
 	case left < needed:
-		fmt.Fprintf(x.Stderr, "not going on, because more threads need about %s, and the budget has %s left\n", roughly(needed), roughly(left))
+		fmt.Fprintf(e.Stderr, "not going on, because more threads need about %s, and the budget has %s left\n", roughly(needed), roughly(left))
 		return nil
 	}
-	return &continuation{continueSpec(*x.continuable, result.Experiment, threads, left), nextcommand.WithThreads(x.runner.Command, threads)}
+	return &continuation{continueSpec(*e.continuable, result.Experiment, threads, left), nextcommand.WithThreads(e.runner.Command, threads)}
 }
 
 // continueSpec returns a spec that continues an experiment with other thread counts and a fixed budget.
@@ -79,54 +79,54 @@ func continueSpec(spec experiment.Spec, earlier int64, threads []int, budget tim
 }
 
 // goOn writes the files of a successful experiment, closes its job, and executes its continuation.
-func (x *execution) goOn(ctx context.Context, job *runner.Job, earlier *runner.Result, next *continuation) error {
+func (e *execution) goOn(ctx context.Context, job *runner.Job, earlier *runner.Result, next *continuation) error {
 	summary := earlier.Workloads[0].Summary
-	fmt.Fprintf(x.Stderr, "experiment %d: %s\n", earlier.Experiment, strings.Join(summary.Sentences, " "))
-	err := x.writeResults(ctx, job, earlier)
+	fmt.Fprintf(e.Stderr, "experiment %d: %s\n", earlier.Experiment, strings.Join(summary.Sentences, " "))
+	err := e.writeResults(ctx, job, earlier)
 	if err != nil {
-		return errors.Join(err, x.printEarlier(ctx, earlier))
+		return errors.Join(err, e.printEarlier(ctx, earlier))
 	}
 	job.Close() // there may be no room for a second set of pods
 
-	fmt.Fprintf(x.Stderr, "going on for at most %s: %s\n", roughly(next.spec.Budget), next.command)
-	x.began = time.Now()
-	x.runner.Command = next.command
-	job, err = x.runner.Prepare(ctx, next.spec)
+	fmt.Fprintf(e.Stderr, "going on for at most %s: %s\n", roughly(next.spec.Budget), next.command)
+	e.began = time.Now()
+	e.runner.Command = next.command
+	job, err = e.runner.Prepare(ctx, next.spec)
 	if errors.Is(err, runner.ErrRejected) && ctx.Err() == nil {
-		x.runner.Warn("cannot go on with more threads: " + err.Error())
-		return x.printEarlier(ctx, earlier)
+		e.runner.Warn("cannot go on with more threads: " + err.Error())
+		return e.printEarlier(ctx, earlier)
 	}
 	if err != nil {
-		return x.fallBack(ctx, earlier, err)
+		return e.fallBack(ctx, earlier, err)
 	}
 	defer job.Close()
-	result, err := x.executeRuns(ctx, job)
-	x.console.Clear()
+	result, err := e.executeRuns(ctx, job)
+	e.console.Clear()
 	if err == nil {
-		return x.conclude(ctx, job, result)
+		return e.conclude(ctx, job, result)
 	}
 	if result != nil {
-		x = x.onArchive(result.Archive)
+		e = e.onArchive(result.Archive)
 		earlier.Archive = result.Archive
-		err = errors.Join(err, writeHistories(context.WithoutCancel(ctx), x.App, job.Archive(), result.Outcome.Experiment))
-		x.adviseResume(job, result)
+		err = errors.Join(err, writeHistories(context.WithoutCancel(ctx), e.App, job.Archive(), result.Outcome.Experiment))
+		e.adviseResume(job, result)
 	}
-	return x.fallBack(ctx, earlier, err)
+	return e.fallBack(ctx, earlier, err)
 }
 
 // fallBack prints the answer of the last successful experiment, and returns the failure of its continuation.
-func (x *execution) fallBack(ctx context.Context, earlier *runner.Result, failure error) error {
+func (e *execution) fallBack(ctx context.Context, earlier *runner.Result, failure error) error {
 	failure = fmt.Errorf("the answer is that of experiment %d, because the experiment with more threads did not succeed: %w", earlier.Experiment, failure)
-	return errors.Join(failure, x.printEarlier(ctx, earlier))
+	return errors.Join(failure, e.printEarlier(ctx, earlier))
 }
 
 // printEarlier prints the results of an experiment whose job may have been closed.
-func (x *execution) printEarlier(ctx context.Context, earlier *runner.Result) error {
+func (e *execution) printEarlier(ctx context.Context, earlier *runner.Result) error {
 	reading := context.WithoutCancel(ctx)
-	from, err := x.OpenToRead(reading, earlier.Archive)
+	from, err := e.OpenToRead(reading, earlier.Archive)
 	if err != nil {
 		return err
 	}
 	defer from.Close()
-	return printConclusion(reading, x.App, from, earlier.Result, true, x.flags.asJSON)
+	return printConclusion(reading, e.App, from, earlier.Result, true, e.flags.asJSON)
 }

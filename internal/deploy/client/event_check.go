@@ -273,26 +273,26 @@ func (i *inspector) end(e *driverpb.PhaseEnded) error {
 	if err := i.is("PhaseEnded", e.Phase); err != nil {
 		return err
 	}
-	stage, p := i.stages[i.next], &i.phase
+	stage, inspected := i.stages[i.next], &i.phase
 	of := "PhaseEnded of phase " + stage.Name
-	if err := i.checkTime(of, e.AtNs, p.began); err != nil {
+	if err := i.checkTime(of, e.AtNs, inspected.began); err != nil {
 		return err
 	}
-	if e.Samples != p.samples {
-		return violationf("%s counts %d samples, but %d arrived", of, e.Samples, p.samples)
+	if e.Samples != inspected.samples {
+		return violationf("%s counts %d samples, but %d arrived", of, e.Samples, inspected.samples)
 	}
 	if maximum := i.arrivals(stage.Phase); e.Unstarted < 0 || float64(e.Unstarted) > maximum {
 		return violationf("%s counts %d arrivals that were not started, but at most %.0f were scheduled", of, e.Unstarted, maximum)
 	}
 	// If the run is stopped early, hung threads are only partly counted, so these
 	// violations are deferred.
-	i.owed = i.checkTime(of, e.AtNs, p.last-skew)
-	for kind, n := range p.failed {
-		if p.named[kind] < n {
+	i.owed = i.checkTime(of, e.AtNs, inspected.last-skew)
+	for kind, n := range inspected.failed {
+		if inspected.named[kind] < n {
 			i.owed = violationf("%s arrived without a Failure for all %d %s operations that ended as %s", of, n, kind.op, kind.status)
 		}
 	}
-	i.samples += p.samples
+	i.samples += inspected.samples
 	i.on, i.offered, i.next, i.since = false, false, i.next+1, e.AtNs
 	return nil
 }

@@ -17,35 +17,35 @@ func (i *inspector) chunk(e *driverpb.Chunk) error {
 	if err := i.is("Chunk", e.Phase); err != nil {
 		return err
 	}
-	p, name := &i.phase, i.stages[i.next].Name
+	inspected, name := &i.phase, i.stages[i.next].Name
 	own := i.place(int(e.Thread))
 	if own < 0 {
 		return violationf("a Chunk of phase %s is from thread %d, but the load generator has %d threads starting at thread %d",
-			name, e.Thread, len(p.threads), i.own.First)
+			name, e.Thread, len(inspected.threads), i.own.First)
 	}
-	thread := &p.threads[own]
+	thread := &inspected.threads[own]
 	if e.First != thread.samples {
 		return violationf("a Chunk of phase %s, thread %d begins with sample %d, want sample %d", name, e.Thread, e.First, thread.samples)
 	}
 	var err error
-	if p.decoded, err = p.decoder.Decode(p.decoded[:0], e.Data); err != nil {
+	if inspected.decoded, err = inspected.decoder.Decode(inspected.decoded[:0], e.Data); err != nil {
 		return violationf("a Chunk of phase %s, thread %d cannot be read: %v", name, e.Thread, err)
 	}
-	if len(p.decoded) != int(e.Count) {
-		return violationf("a Chunk of phase %s, thread %d has %d samples but declares %d", name, e.Thread, len(p.decoded), e.Count)
+	if len(inspected.decoded) != int(e.Count) {
+		return violationf("a Chunk of phase %s, thread %d has %d samples but declares %d", name, e.Thread, len(inspected.decoded), e.Count)
 	}
 	watches := own >= i.own.Threads
-	if at, why := p.disorder(p.decoded, thread.end, int64(i.now()), watches); why != "" {
+	if at, why := inspected.disorder(inspected.decoded, thread.end, int64(i.now()), watches); why != "" {
 		return violationf("sample %d of phase %s, thread %d %s", e.First+int64(at), name, e.Thread, why)
 	}
-	n := int64(len(p.decoded))
+	n := int64(len(inspected.decoded))
 	thread.samples += n
-	thread.end = p.decoded[n-1].End()
-	p.samples += n
+	thread.end = inspected.decoded[n-1].End()
+	inspected.samples += n
 	if !watches {
-		p.last = max(p.last, thread.end)
+		inspected.last = max(inspected.last, thread.end)
 	}
-	maximum := (thread.end-p.began)/int64(fastest) + sample.MaxCount
+	maximum := (thread.end-inspected.began)/int64(fastest) + sample.MaxCount
 	if ops := i.stages[i.next].Ops; ops > 0 && !watches {
 		maximum = min(maximum, max(ops, 2*ops)) // a recipe has two samples; max guards against overflow
 	}
@@ -73,11 +73,11 @@ func (i *inspector) place(thread int) int {
 
 // disorder returns the index of the first impossible sample, and the reason why it is
 // impossible. The argument `end` is the end time of the thread's previous sample.
-func (p *inspected) disorder(samples []sample.Sample, end, now int64, watches bool) (at int, why string) {
+func (i *inspected) disorder(samples []sample.Sample, end, now int64, watches bool) (at int, why string) {
 	for at := range samples {
 		s := &samples[at]
 		switch {
-		case s.Intended < p.began-skew:
+		case s.Intended < i.began-skew:
 			return at, "has an intended start before the phase began"
 		case s.Intended > s.Start:
 			return at, "starts before its intended start"
@@ -87,13 +87,13 @@ func (p *inspected) disorder(samples []sample.Sample, end, now int64, watches bo
 			return at, "is in the future by benchctl's clock"
 		case watches && s.End() < end, !watches && s.Start < end:
 			return at, "overlaps the previous sample"
-		case watches && s.Op != sample.OpWatch, !watches && !p.ops[s.Op]:
+		case watches && s.Op != sample.OpWatch, !watches && !i.ops[s.Op]:
 			return at, "has the operation " + s.Op.String() + ", which the phase does not have"
 		case !s.Status.Known():
 			return at, "ended as " + s.Status.String() + ", which is not a known status"
 		}
 		if s.Status != sample.OK {
-			p.failed[failureKind{s.Op, s.Status}]++
+			i.failed[failureKind{s.Op, s.Status}]++
 		}
 		end = s.End()
 	}

@@ -63,8 +63,8 @@ func (i *inspector) overdue(waited time.Duration) string {
 	if !i.on {
 		return ""
 	}
-	p, stage := &i.phase, i.stages[i.next]
-	p.waited += waited
+	inspected, stage := &i.phase, i.stages[i.next]
+	inspected.waited += waited
 	late := longest(stage.Phase, i.timeout) + i.load.QueuedHolds(stage.Phase, i.threads) + i.client.grace
 	if stage.TakesOver() {
 		late += load.LatestDeath(i.sessionTimeout) + load.TakeoverLimit(i.sessionTimeout, i.lockDelay)
@@ -72,13 +72,13 @@ func (i *inspector) overdue(waited time.Duration) string {
 	// Every slice lasts until its operations have ended, so the slices add up to more than
 	// the planned duration.
 	if sliced := i.paired && !stage.Warmup; stage.For > 0 && !sliced {
-		if p.waited > stage.Longest()+late {
+		if inspected.waited > stage.Longest()+late {
 			return fmt.Sprintf("phase %s should last %v but is still running %v after that", stage.Name, stage.Longest(), late)
 		}
 		return ""
 	}
-	if done := max(p.samples, p.told); done > p.done {
-		p.done, p.waited = done, 0
+	if done := max(inspected.samples, inspected.told); done > inspected.done {
+		inspected.done, inspected.waited = done, 0
 	}
 	for _, own := range stage.Each() {
 		late += own.Think
@@ -86,7 +86,7 @@ func (i *inspector) overdue(waited time.Duration) string {
 			late += time.Duration(min(gaps/own.Rate, 1e6) * float64(time.Second))
 		}
 	}
-	if p.waited > late {
+	if inspected.waited > late {
 		return fmt.Sprintf("no operation of phase %s has ended for %v", stage.Name, late)
 	}
 	return ""

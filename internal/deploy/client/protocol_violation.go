@@ -10,7 +10,7 @@ import (
 // violationError is a protocol violation by a plugin.
 type violationError struct{ text string }
 
-func (b *violationError) Error() string { return b.text }
+func (e *violationError) Error() string { return e.text }
 
 func violationf(format string, args ...any) error {
 	return &violationError{fmt.Sprintf(format, args...)}

@@ -23,17 +23,17 @@ type networked struct {
 	flaw string
 }
 
-func (d networked) Guarantees(ctx context.Context, setup driver.Setup) (driver.Guarantees, error) {
-	g, err := d.Driver.Guarantees(ctx, setup)
-	if d.flaw != "predates the policy" {
+func (n networked) Guarantees(ctx context.Context, setup driver.Setup) (driver.Guarantees, error) {
+	g, err := n.Driver.Guarantees(ctx, setup)
+	if n.flaw != "predates the policy" {
 		g.FailureDetection = "election timeout 1s"
 	}
 	return g, err
 }
 
-func (d networked) Open(ctx context.Context, setup driver.Setup) (driver.Store, error) {
-	store, err := d.Driver.Open(ctx, setup)
-	return networkedStore{store, setup, d.flaw}, err
+func (n networked) Open(ctx context.Context, setup driver.Setup) (driver.Store, error) {
+	store, err := n.Driver.Open(ctx, setup)
+	return networkedStore{store, setup, n.flaw}, err
 }
 
 type networkedStore struct {
@@ -141,8 +141,8 @@ func TestFailoverCase(t *testing.T) {
 // rooted rejects creates outside the key prefix.
 type rooted struct{ driver.Driver }
 
-func (d rooted) Open(ctx context.Context, setup driver.Setup) (driver.Store, error) {
-	store, err := d.Driver.Open(ctx, setup)
+func (r rooted) Open(ctx context.Context, setup driver.Setup) (driver.Store, error) {
+	store, err := r.Driver.Open(ctx, setup)
 	return rootedStore{store}, err
 }
 

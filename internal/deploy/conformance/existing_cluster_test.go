@@ -18,9 +18,9 @@ type inspected struct {
 	space     *driver.Space
 }
 
-func (d inspected) Open(ctx context.Context, setup driver.Setup) (driver.Store, error) {
-	store, err := d.Driver.Open(ctx, setup)
-	return inspectedStore{store, d}, err
+func (i inspected) Open(ctx context.Context, setup driver.Setup) (driver.Store, error) {
+	store, err := i.Driver.Open(ctx, setup)
+	return inspectedStore{store, i}, err
 }
 
 type inspectedStore struct {

@@ -139,8 +139,8 @@ func shortest(accesses []access) (part []access, starts []any) {
 	} else {
 		starts = starts[:1]
 	}
-	for i, p := range slices.Backward(part) {
-		idle := p.maybe || p.op().Effect() == sample.EffectNone
+	for i, a := range slices.Backward(part) {
+		idle := a.maybe || a.op().Effect() == sample.EffectNone
 		if less := slices.Delete(slices.Clone(part), i, i+1); idle && wrong(less) {
 			part = less
 		}

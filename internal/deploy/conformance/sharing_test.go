@@ -18,28 +18,28 @@ type sharer struct {
 
 func (sharer) SharesConnections() {}
 
-func (d sharer) Info() driver.Info {
-	info := d.wired.Info()
-	if d.suspect != "Info.Options" {
+func (s sharer) Info() driver.Info {
+	info := s.wired.Info()
+	if s.suspect != "Info.Options" {
 		info.Options = append(info.Options, driver.Option{Name: driver.OptionConnections, Type: driver.Int, Help: "shared connections"})
 	}
 	return info
 }
 
-func (d sharer) Guarantees(ctx context.Context, setup driver.Setup) (driver.Guarantees, error) {
-	g, err := d.wired.Guarantees(ctx, setup)
-	if n := setup.Int(driver.OptionConnections); n > 0 && d.suspect != "Guarantees.SharedConnections" {
+func (s sharer) Guarantees(ctx context.Context, setup driver.Setup) (driver.Guarantees, error) {
+	g, err := s.wired.Guarantees(ctx, setup)
+	if n := setup.Int(driver.OptionConnections); n > 0 && s.suspect != "Guarantees.SharedConnections" {
 		g.Connections = 0
 		g.SharedConnections = n
 	}
 	return g, err
 }
 
-func (d sharer) Open(ctx context.Context, setup driver.Setup) (driver.Store, error) {
-	if setup.Int(driver.OptionConnections) > 0 && d.suspect != "Store.Session" {
-		d.flaw = "has a shared connection"
+func (s sharer) Open(ctx context.Context, setup driver.Setup) (driver.Store, error) {
+	if setup.Int(driver.OptionConnections) > 0 && s.suspect != "Store.Session" {
+		s.flaw = "has a shared connection"
 	}
-	return d.wired.Open(ctx, setup)
+	return s.wired.Open(ctx, setup)
 }
 
 func TestSharingIsChecked(t *testing.T) {

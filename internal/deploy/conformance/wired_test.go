@@ -22,9 +22,9 @@ type wired struct {
 	flaw string
 }
 
-func (d wired) Guarantees(ctx context.Context, setup driver.Setup) (driver.Guarantees, error) {
-	g, err := d.Driver.Guarantees(ctx, setup)
-	switch d.flaw {
+func (w wired) Guarantees(ctx context.Context, setup driver.Setup) (driver.Guarantees, error) {
+	g, err := w.Driver.Guarantees(ctx, setup)
+	switch w.flaw {
 	case "declares no connections":
 	case "declares its shared connection":
 		g.SharedConnections = 1
@@ -34,9 +34,9 @@ func (d wired) Guarantees(ctx context.Context, setup driver.Setup) (driver.Guara
 	return g, err
 }
 
-func (d wired) Open(ctx context.Context, setup driver.Setup) (driver.Store, error) {
-	store, err := d.Driver.Open(ctx, setup)
-	return wiredStore{store, setup, d.flaw, new(wire)}, err
+func (w wired) Open(ctx context.Context, setup driver.Setup) (driver.Store, error) {
+	store, err := w.Driver.Open(ctx, setup)
+	return wiredStore{store, setup, w.flaw, new(wire)}, err
 }
 
 type wire struct{ conn net.Conn }

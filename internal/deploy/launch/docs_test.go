@@ -43,8 +43,8 @@ func TestProtocolDocExamples(t *testing.T) {
 		if err := decoder.Decode(document); err != nil {
 			t.Errorf("%s: %v", kind, err)
 		}
-		if w, ok := document.(*load.Load); ok {
-			if err := w.Validate(); err != nil {
+		if l, ok := document.(*load.Load); ok {
+			if err := l.Validate(); err != nil {
 				t.Errorf("workload: %v", err)
 			}
 		}

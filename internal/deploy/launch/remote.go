@@ -35,41 +35,41 @@ func newRemoteProcess(ctx context.Context, on host.Host, runs *binary) (*remoteP
 	if err != nil {
 		return nil, client.Failf(err, "create a directory for the plugin's socket: %v", err)
 	}
-	a := &remoteProcess{host: on, directory: directory, program: filepath.Join(directory, filepath.Base(runs.path))}
-	if err := on.PlaceProgram(ctx, &host.Program{Name: runs.path, Path: runs.held()}, a.program); err != nil {
-		a.leave()
+	p := &remoteProcess{host: on, directory: directory, program: filepath.Join(directory, filepath.Base(runs.path))}
+	if err := on.PlaceProgram(ctx, &host.Program{Name: runs.path, Path: runs.held()}, p.program); err != nil {
+		p.leave()
 		return nil, cmp.Or(ctx.Err(), client.Failf(err, "plugin %s cannot be started: %v", runs.path, err))
 	}
-	return a, nil
+	return p, nil
 }
 
 // start runs the program.
-func (a *remoteProcess) start(ctx context.Context, p *pluginProcess) error {
+func (p *remoteProcess) start(ctx context.Context, process *pluginProcess) error {
 	read, write := io.Pipe()
-	started, err := a.host.Start(ctx, host.Command{Args: []string{a.program}, Env: p.cmd.Env, Dir: a.directory, Stdout: write, Stderr: p.cmd.Stderr})
+	started, err := p.host.Start(ctx, host.Command{Args: []string{p.program}, Env: process.cmd.Env, Dir: p.directory, Stdout: write, Stderr: process.cmd.Stderr})
 	if err != nil {
 		return err
 	}
-	a.Process, p.stdout = started, read
+	p.Process, process.stdout = started, read
 	go func() {
 		<-started.Ended()
 		write.Close()
-		close(p.ended)
+		close(process.ended)
 	}()
 	return nil
 }
 
 // dialer connects to the plugin's socket through its host.
-func (a *remoteProcess) dialer(at func() string) grpc.DialOption {
-	return grpc.WithContextDialer(func(ctx context.Context, _ string) (net.Conn, error) { return a.host.Dial(ctx, "unix", at()) })
+func (p *remoteProcess) dialer(at func() string) grpc.DialOption {
+	return grpc.WithContextDialer(func(ctx context.Context, _ string) (net.Conn, error) { return p.host.Dial(ctx, "unix", at()) })
 }
 
 // leave removes the directory. Call it after the process has exited.
-func (a *remoteProcess) leave() { _ = a.host.RemoveFolder(context.Background(), a.directory) } // closing the host removes any leftovers
+func (p *remoteProcess) leave() { _ = p.host.RemoveFolder(context.Background(), p.directory) } // closing the host removes any leftovers
 
 // check rejects a socket address outside the plugin's directory.
-func (a *remoteProcess) check(addr net.Addr) error {
-	if addr.Network() == "unix" && filepath.Dir(filepath.Clean(addr.String())) == a.directory {
+func (p *remoteProcess) check(addr net.Addr) error {
+	if addr.Network() == "unix" && filepath.Dir(filepath.Clean(addr.String())) == p.directory {
 		return nil
 	}
 	return fmt.Errorf("the plugin announced address %q, which is not a socket in $PLUGIN_UNIX_SOCKET_DIR", addr)

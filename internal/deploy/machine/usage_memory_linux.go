@@ -28,9 +28,9 @@ type residentSet struct {
 // not so for one process, nor for a large server with a small shell as its parent.
 func (f *family) mayShare() bool {
 	var total, largest int64
-	for _, m := range f.members {
-		total += m.anonymous + m.mapped
-		largest = max(largest, m.anonymous+m.mapped)
+	for _, s := range f.members {
+		total += s.anonymous + s.mapped
+		largest = max(largest, s.anonymous+s.mapped)
 	}
 	return total-largest > largest/100
 }
@@ -40,19 +40,19 @@ func (f *family) largestMapper() residentSet {
 }
 
 // statusBytes returns a size from the process's status file, or 0 if the process has exited.
-func (m residentSet) statusBytes(s system, name string) int64 {
-	kib, _ := entry(strings.ReplaceAll(s.read(m.dir, "status"), "\t", " "), name)
+func (set residentSet) statusBytes(s system, name string) int64 {
+	kib, _ := entry(strings.ReplaceAll(s.read(set.dir, "status"), "\t", " "), name)
 	return int64(kib) << 10
 }
 
 // hasAliases reports whether a process maps the same shared memory at several addresses, as Java's
 // ZGC does with its heap, or maps a memfd. The resident set counts a page once for each address that has touched it.
-func (m residentSet) hasAliases(s system) bool {
-	if m.statusBytes(s, "RssShmem:") <= (m.anonymous+m.mapped)*int64(os.Getpagesize())/100 {
+func (set residentSet) hasAliases(s system) bool {
+	if set.statusBytes(s, "RssShmem:") <= (set.anonymous+set.mapped)*int64(os.Getpagesize())/100 {
 		return false
 	}
 	seen := map[[3]string]bool{}
-	for line := range strings.Lines(s.read(m.dir, "maps")) {
+	for line := range strings.Lines(s.read(set.dir, "maps")) {
 		fields := strings.Fields(line)
 		if len(fields) < 5 || !strings.HasSuffix(fields[1], "s") {
 			continue
@@ -67,8 +67,8 @@ func (m residentSet) hasAliases(s system) bool {
 }
 
 // memfdBytes returns the memory that a process's memfds hold. ZGC allocates its heap there before it touches the pages.
-func (m residentSet) memfdBytes(s system) (bytes int64) {
-	dir := filepath.Join(string(s), m.dir, "fd")
+func (set residentSet) memfdBytes(s system) (bytes int64) {
+	dir := filepath.Join(string(s), set.dir, "fd")
 	descriptors, _ := os.ReadDir(dir) // if they are hidden, the touched pages still count
 	seen := map[uint64]bool{}
 	for _, descriptor := range descriptors {
@@ -106,8 +106,8 @@ func (r memoryReading) refresh(s system, f *family) memoryReading {
 func (f *family) proportionalBytes(s system) int64 {
 	page := int64(os.Getpagesize())
 	var anonymous, mapped, sharedMemory int64
-	for _, m := range f.members {
-		rollup := s.read(m.dir, "smaps_rollup")
+	for _, set := range f.members {
+		rollup := s.read(set.dir, "smaps_rollup")
 		total, hasTotal := entry(rollup, "Pss:")
 		own, hasOwn := entry(rollup, "Pss_Anon:")
 		switch {
@@ -116,8 +116,8 @@ func (f *family) proportionalBytes(s system) int64 {
 			mapped += int64(total-own) << 10
 			kib, _ := entry(rollup, "Pss_Shmem:")
 			sharedMemory += int64(kib) << 10
-		case s.read(m.dir, "statm") != "": // otherwise it has exited, and the others have its share
-			anonymous += m.anonymous * page
+		case s.read(set.dir, "statm") != "": // otherwise it has exited, and the others have its share
+			anonymous += set.anonymous * page
 		}
 	}
 	minimum := f.shared * page

@@ -80,14 +80,14 @@ func NewCluster(dir string, nodes []driver.Node, places []driver.Place, inside C
 	return newCluster(here(dir, places), nodes, inside, report)
 }
 
-func newCluster(g *allocation, nodes []driver.Node, inside Controller, report func(Event)) (*Cluster, error) {
-	if len(nodes) != len(g.places) {
-		return nil, fmt.Errorf("the plugin returned %d nodes, want %d", len(nodes), len(g.places))
+func newCluster(a *allocation, nodes []driver.Node, inside Controller, report func(Event)) (*Cluster, error) {
+	if len(nodes) != len(a.places) {
+		return nil, fmt.Errorf("the plugin returned %d nodes, want %d", len(nodes), len(a.places))
 	}
-	c := &Cluster{inside: inside, report: report, allocation: g}
+	c := &Cluster{inside: inside, report: report, allocation: a}
 	for i, n := range nodes {
-		m := &member{Node: n, place: g.places[i], host: g.hosts[i]}
-		m.users = usersOf(m, g)
+		m := &member{Node: n, place: a.places[i], host: a.hosts[i]}
+		m.users = usersOf(m, a)
 		if err := c.add(m); err != nil {
 			return nil, fmt.Errorf("node %s %w: report this to the plugin's author", n.Name, err)
 		}
@@ -117,11 +117,11 @@ func (c *Cluster) add(m *member) error {
 		m.after = append(m.after, before)
 	}
 	names := map[string]bool{"": true, mainProcess: true}
-	for _, h := range m.Helpers {
-		if names[h.Name] || filepath.Base(h.Name) != h.Name || len(h.Command) == 0 {
-			return fmt.Errorf("has a helper %q without a command or a valid, unique name", h.Name)
+	for _, p := range m.Helpers {
+		if names[p.Name] || filepath.Base(p.Name) != p.Name || len(p.Command) == 0 {
+			return fmt.Errorf("has a helper %q without a command or a valid, unique name", p.Name)
 		}
-		names[h.Name] = true
+		names[p.Name] = true
 	}
 	c.nodes = append(c.nodes, m)
 	return nil

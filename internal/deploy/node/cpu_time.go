@@ -21,17 +21,17 @@ func (c *Cluster) CPUTimes(ctx context.Context) ([]CPUTime, error) {
 	answers := ask(ctx, running)
 	var times []CPUTime
 	for _, m := range c.nodes {
-		n, runs := running[m.Name]
+		s, runs := running[m.Name]
 		if !runs {
 			return nil, fmt.Errorf("node %s has no running process", m.Name)
 		}
-		answer := answers[n.host]
-		used, lives := n.usage(answer)
-		_, groupRead := answer.Groups[n.cgroup]
-		if !lives || n.cgroup != "" && !groupRead {
+		answer := answers[s.host]
+		used, lives := s.usage(answer)
+		_, groupRead := answer.Groups[s.cgroup]
+		if !lives || s.cgroup != "" && !groupRead {
 			return nil, fmt.Errorf("the CPU time of node %s could not be read", m.Name)
 		}
-		times = append(times, CPUTime{Node: m.Name, PID: n.pid, Used: time.Duration(used.CPUSeconds * float64(time.Second))})
+		times = append(times, CPUTime{Node: m.Name, PID: s.pid, Used: time.Duration(used.CPUSeconds * float64(time.Second))})
 	}
 	return times, nil
 }

@@ -131,19 +131,19 @@ func (d Deployment) describe(ctx context.Context) (*Cluster, error) {
 	if len(hosts) == 0 {
 		hosts = []host.Host{host.This}
 	}
-	g, err := take(ctx, hosts, host.Folder{In: d.Dir, Name: d.Name, Keep: d.Keep, Data: true}, d.Setup.Nodes, d.Ports)
+	a, err := take(ctx, hosts, host.Folder{In: d.Dir, Name: d.Name, Keep: d.Keep, Data: true}, d.Setup.Nodes, d.Ports)
 	if err != nil {
 		return nil, err
 	}
 	if d.LogDir != "" {
-		if err := g.addLogDirs(ctx, host.Folder{In: d.LogDir, Name: d.Name + "-log", Keep: d.Keep, Data: true}); err != nil {
-			return nil, errors.Join(err, g.leave(false))
+		if err := a.addLogDirs(ctx, host.Folder{In: d.LogDir, Name: d.Name + "-log", Keep: d.Keep, Data: true}); err != nil {
+			return nil, errors.Join(err, a.leave(false))
 		}
 	}
 	d.Setup.Secret = newSecret()
-	c, err := d.provision(ctx, g)
+	c, err := d.provision(ctx, a)
 	if err != nil {
-		return nil, errors.Join(err, g.leave(false))
+		return nil, errors.Join(err, a.leave(false))
 	}
 	return c, nil
 }
@@ -163,8 +163,8 @@ func (d Deployment) initiate(ctx context.Context, c *Cluster) error {
 	return err
 }
 
-func (d Deployment) provision(ctx context.Context, g *allocation) (*Cluster, error) {
-	nodes, err := d.Provision(ctx, d.Setup, g.places)
+func (d Deployment) provision(ctx context.Context, a *allocation) (*Cluster, error) {
+	nodes, err := d.Provision(ctx, d.Setup, a.places)
 	if err != nil {
 		return nil, err
 	}
@@ -172,16 +172,16 @@ func (d Deployment) provision(ctx context.Context, g *allocation) (*Cluster, err
 	for i, n := range nodes {
 		nodes[i].Env = slices.Concat(n.Env, added)
 		command := slices.Concat(n.Command, n.Finally)
-		for j, h := range n.Helpers {
-			n.Helpers[j].Env = slices.Concat(h.Env, added)
-			command = slices.Concat(command, h.Command, h.Finally)
+		for j, p := range n.Helpers {
+			n.Helpers[j].Env = slices.Concat(p.Env, added)
+			command = slices.Concat(command, p.Command, p.Finally)
 		}
 		if slices.ContainsFunc(command, func(arg string) bool { return strings.Contains(arg, d.Setup.Secret) }) {
 			return nil, fmt.Errorf("node %s has the cluster's secret in a command line, which every user of this machine can read: "+
 				"report this to the plugin's author", n.Name)
 		}
 	}
-	c, err := newCluster(g, nodes, d.Inside, d.Report)
+	c, err := newCluster(a, nodes, d.Inside, d.Report)
 	if err != nil {
 		return nil, err
 	}
@@ -214,8 +214,8 @@ func (d Deployment) wrap(c *Cluster) {
 			continue
 		}
 		m.Command, m.Helpers = d.Wrap(i, m.Command), slices.Clone(m.Helpers)
-		for j, h := range m.Helpers {
-			m.Helpers[j].Command = d.Wrap(i, h.Command)
+		for j, p := range m.Helpers {
+			m.Helpers[j].Command = d.Wrap(i, p.Command)
 		}
 	}
 }

@@ -50,9 +50,9 @@ func (c *Cluster) layDisks(ctx context.Context) error {
 		}
 		m.Command = c.disks[m.host].Inside(m.place.Dir, m.Command...)
 		var helpers []driver.Process
-		for _, h := range m.Helpers {
-			h.Command = c.disks[m.host].Inside(m.place.Dir, h.Command...)
-			helpers = append(helpers, h)
+		for _, p := range m.Helpers {
+			p.Command = c.disks[m.host].Inside(m.place.Dir, p.Command...)
+			helpers = append(helpers, p)
 		}
 		m.Helpers = helpers
 	}

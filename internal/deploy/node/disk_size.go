@@ -47,8 +47,8 @@ func (m *member) notData() []string {
 	if m.program != "" {
 		names = append(names, m.program)
 	}
-	for _, h := range m.Helpers {
-		names = append(names, h.Name+logEnding)
+	for _, p := range m.Helpers {
+		names = append(names, p.Name+logEnding)
 	}
 	for name := range m.Files {
 		names = append(names, filepath.Clean(name))

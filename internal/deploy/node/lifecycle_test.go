@@ -121,19 +121,19 @@ type insider struct {
 	fail  error
 }
 
-func (n *insider) note(call string) error {
-	n.mu.Lock()
-	defer n.mu.Unlock()
-	if _, err := os.Stat(n.dir); err != nil {
+func (i *insider) note(call string) error {
+	i.mu.Lock()
+	defer i.mu.Unlock()
+	if _, err := os.Stat(i.dir); err != nil {
 		call += " (its directory has gone)"
 	}
-	n.calls = append(n.calls, call)
-	return n.fail
+	i.calls = append(i.calls, call)
+	return i.fail
 }
 
-func (n *insider) StartNode(_ context.Context, node string) error { return n.note("start " + node) }
-func (n *insider) StopNode(_ context.Context, node string) error  { return n.note("stop " + node) }
-func (n *insider) KillNode(_ context.Context, node string) error  { return n.note("kill " + node) }
+func (i *insider) StartNode(_ context.Context, node string) error { return i.note("start " + node) }
+func (i *insider) StopNode(_ context.Context, node string) error  { return i.note("stop " + node) }
+func (i *insider) KillNode(_ context.Context, node string) error  { return i.note("kill " + node) }
 
 func TestNodesInPluginProcess(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "cluster")

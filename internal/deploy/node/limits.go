@@ -52,8 +52,8 @@ func (d Deployment) copyPrograms(c *Cluster) error {
 			continue
 		}
 		commands := [][]string{m.Command}
-		for _, h := range m.Helpers {
-			commands = append(commands, h.Command)
+		for _, p := range m.Helpers {
+			commands = append(commands, p.Command)
 		}
 		root := m.place.Dir + "-programs"
 		copies, err := cgroup.CopyPrograms(root, commands...)
@@ -68,8 +68,8 @@ func (d Deployment) copyPrograms(c *Cluster) error {
 		}
 		m.Command = withCopies(m.Command)
 		m.Helpers = slices.Clone(m.Helpers)
-		for i, h := range m.Helpers {
-			m.Helpers[i].Command = withCopies(h.Command)
+		for i, p := range m.Helpers {
+			m.Helpers[i].Command = withCopies(p.Command)
 		}
 		for name, user := range m.users {
 			user.Reaches = append(slices.Clip(user.Reaches), m.place.Dir) // its parent holds the copies

@@ -211,14 +211,14 @@ func (c *Cluster) launchProcesses(ctx context.Context, m *member) (p *nodeProces
 		return nil
 	}
 	details := ""
-	for _, h := range m.Helpers {
-		if err := start(h); err != nil {
+	for _, process := range m.Helpers {
+		if err := start(process); err != nil {
 			return nil, err
 		}
-		if err := c.awaitReady(ctx, m, p, h.Ready); err != nil {
+		if err := c.awaitReady(ctx, m, p, process.Ready); err != nil {
 			return nil, err
 		}
-		details += fmt.Sprintf(", %s %d", h.Name, p.ID())
+		details += fmt.Sprintf(", %s %d", process.Name, p.ID())
 	}
 	if err := start(driver.Process{Name: mainProcess, Command: m.command(), Env: m.Env, Finally: m.Finally}); err != nil {
 		return nil, err

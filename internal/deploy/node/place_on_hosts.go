@@ -41,7 +41,7 @@ func take(ctx context.Context, hosts []host.Host, f host.Folder, n, ports int) (
 	if err := checkAddresses(hosts); err != nil {
 		return nil, err
 	}
-	g := &allocation{places: make([]driver.Place, n), hosts: make([]host.Host, n)}
+	a := &allocation{places: make([]driver.Place, n), hosts: make([]host.Host, n)}
 	group, ctx := errgroup.WithContext(ctx)
 	hostDirs := make([]hostDir, min(len(hosts), max(n, 1)))
 	for first, on := range hosts[:len(hostDirs)] {
@@ -62,30 +62,30 @@ func take(ctx context.Context, hosts []host.Host, f host.Folder, n, ports int) (
 				return err
 			}
 			for j, i := range mine {
-				g.hosts[i] = on
-				g.places[i] = driver.Place{Host: on.About().Address, Dir: filepath.Join(path, f.Below[j]), Ports: free[j*ports : (j+1)*ports]}
+				a.hosts[i] = on
+				a.places[i] = driver.Place{Host: on.About().Address, Dir: filepath.Join(path, f.Below[j]), Ports: free[j*ports : (j+1)*ports]}
 			}
 			return nil
 		})
 	}
 	err := group.Wait()
-	for _, f := range hostDirs {
-		if f.on != nil {
-			g.hostDirs = append(g.hostDirs, f)
+	for _, d := range hostDirs {
+		if d.on != nil {
+			a.hostDirs = append(a.hostDirs, d)
 		}
 	}
 	if err != nil {
-		return nil, errors.Join(err, g.leave(false))
+		return nil, errors.Join(err, a.leave(false))
 	}
-	return g, nil
+	return a, nil
 }
 
 // addLogDirs creates a second directory on each host, with one subdirectory for each node's log.
-func (g *allocation) addLogDirs(ctx context.Context, f host.Folder) error {
-	for _, data := range slices.Clone(g.hostDirs) {
+func (a *allocation) addLogDirs(ctx context.Context, f host.Folder) error {
+	for _, data := range slices.Clone(a.hostDirs) {
 		var mine []int
 		f.Below = nil
-		for i, place := range g.places {
+		for i, place := range a.places {
 			if filepath.Dir(place.Dir) == data.path {
 				mine = append(mine, i)
 				f.Below = append(f.Below, driver.NodeName(i))
@@ -95,9 +95,9 @@ func (g *allocation) addLogDirs(ctx context.Context, f host.Folder) error {
 		if err != nil {
 			return usererr.With(usererr.OtherLogDir, usererr.Errorf(machine.ErrDataFolder, "create a log directory for the nodes: %w", err))
 		}
-		g.hostDirs = append(g.hostDirs, hostDir{on: data.on, path: path, ofLog: true})
+		a.hostDirs = append(a.hostDirs, hostDir{on: data.on, path: path, ofLog: true})
 		for _, i := range mine {
-			g.places[i].LogDir = filepath.Join(path, driver.NodeName(i))
+			a.places[i].LogDir = filepath.Join(path, driver.NodeName(i))
 		}
 	}
 	return nil
@@ -122,19 +122,19 @@ func checkAddresses(hosts []host.Host) error {
 }
 
 // leave releases the ports, and removes the directories unless keep is set.
-func (g *allocation) leave(keep bool) error {
-	for i, on := range g.hosts {
+func (a *allocation) leave(keep bool) error {
+	for i, on := range a.hosts {
 		if on != nil {
-			on.ReleasePorts(g.places[i].Ports...)
+			on.ReleasePorts(a.places[i].Ports...)
 		}
 	}
 	if keep {
 		return nil
 	}
 	var errs []error
-	for _, f := range g.hostDirs {
+	for _, d := range a.hostDirs {
 		// Ignore ErrLost: a host that loses its connection removes the directory on its own.
-		if err := f.on.RemoveFolder(context.Background(), f.path); err != nil && !errors.Is(err, host.ErrLost) {
+		if err := d.on.RemoveFolder(context.Background(), d.path); err != nil && !errors.Is(err, host.ErrLost) {
 			errs = append(errs, fmt.Errorf("remove the nodes' directory: %w: remove it by hand", err))
 		}
 	}

@@ -41,8 +41,8 @@ func (d Deployment) placeOwn(ctx context.Context, c *Cluster) error {
 				"choose a setup whose nodes are separate processes, or do not place the nodes on hosts", m.Name)
 		}
 		commands := [][]string{m.Command}
-		for _, h := range m.Helpers {
-			commands = append(commands, h.Command)
+		for _, p := range m.Helpers {
+			commands = append(commands, p.Command)
 		}
 		link := ""
 		for _, command := range commands {

@@ -84,8 +84,8 @@ func sampleReadings(ctx context.Context, elapsed func() time.Duration, report fu
 // readUsage returns the usage of the nodes that are running.
 func readUsage(ctx context.Context, nodes map[string]started) map[string]usage {
 	used, read := ask(ctx, nodes), map[string]usage{}
-	for name, n := range nodes {
-		if u, lives := n.usage(used[n.host]); lives {
+	for name, s := range nodes {
+		if u, lives := s.usage(used[s.host]); lives {
 			read[name] = u
 		}
 	}
@@ -145,8 +145,8 @@ func withClient(cluster *Cluster, on host.Host, client []int) map[string]started
 func CPUSeconds(ctx context.Context, cluster *Cluster, on host.Host, client []int) (seconds float64, known bool) {
 	nodes := withClient(cluster, on, client)
 	used := ask(ctx, nodes)
-	for _, n := range nodes {
-		u, lives := n.usage(used[n.host])
+	for _, s := range nodes {
+		u, lives := s.usage(used[s.host])
 		if !lives {
 			return 0, false
 		}
@@ -166,15 +166,15 @@ func ask(ctx context.Context, nodes map[string]started) map[host.Host]host.Usage
 		groups    []string
 	}
 	questions := map[host.Host]*question{}
-	for _, n := range nodes {
-		q := questions[n.host]
+	for _, s := range nodes {
+		q := questions[s.host]
 		if q == nil {
 			q = &question{}
-			questions[n.host] = q
+			questions[s.host] = q
 		}
-		q.processes = append(q.processes, n.processes...)
-		if n.cgroup != "" {
-			q.groups = append(q.groups, n.cgroup)
+		q.processes = append(q.processes, s.processes...)
+		if s.cgroup != "" {
+			q.groups = append(q.groups, s.cgroup)
 		}
 	}
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), askWithin) // the final sample is taken after ctx is done

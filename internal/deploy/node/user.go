@@ -10,7 +10,7 @@ import (
 )
 
 // usersOf returns the user of each of a node's processes, by name. It must see the commands before they are wrapped.
-func usersOf(m *member, g *allocation) map[string]host.User {
+func usersOf(m *member, a *allocation) map[string]host.User {
 	user := host.User{Name: m.User, Owns: []string{m.place.Dir}}
 	if m.place.LogDir != "" {
 		user.Owns = append(user.Owns, m.place.LogDir)
@@ -20,7 +20,7 @@ func usersOf(m *member, g *allocation) map[string]host.User {
 			user.Reaches = append(user.Reaches, dir)
 		}
 	}
-	for _, dir := range g.hostDirs {
+	for _, dir := range a.hostDirs {
 		if dir.on == m.host {
 			user.Enters = append(user.Enters, dir.path)
 		}
@@ -37,8 +37,8 @@ func usersOf(m *member, g *allocation) map[string]host.User {
 // parents of its working directory unless it uses that directory's path.
 func mentions(n driver.Node, path string) bool {
 	texts := slices.Concat(n.Command, n.Env, slices.Collect(maps.Values(n.Files)))
-	for _, h := range n.Helpers {
-		texts = slices.Concat(texts, h.Command, h.Env)
+	for _, p := range n.Helpers {
+		texts = slices.Concat(texts, p.Command, p.Env)
 	}
 	return slices.ContainsFunc(texts, func(text string) bool { return strings.Contains(text, path) })
 }

@@ -6,9 +6,9 @@ import "os"
 func Descendants() []int {
 	children := map[int][]int{}
 	for _, id := range listProcesses() {
-		p, found := readProcess(id)
+		e, found := readProcess(id)
 		if found {
-			children[p.parent] = append(children[p.parent], id)
+			children[e.parent] = append(children[e.parent], id)
 		}
 	}
 	found := []int{os.Getpid()}

@@ -22,7 +22,7 @@ var hidesProcesses = sync.OnceValue(func() bool {
 })
 
 // openHidden returns the process with an ID if it exists although /proc does not show it.
-func openHidden(id int) (p entry, found bool) {
+func openHidden(id int) (e entry, found bool) {
 	if !isProcess(id) {
 		return entry{}, false
 	}
@@ -40,39 +40,39 @@ func openHidden(id int) (p entry, found bool) {
 }
 
 // findProcess returns a process, whether /proc shows it or not.
-func findProcess(id int) (p entry, found bool) {
-	p, found = readProcess(id)
+func findProcess(id int) (e entry, found bool) {
+	e, found = readProcess(id)
 	if found {
-		return p, true
+		return e, true
 	}
 	return openHidden(id)
 }
 
-func (p entry) hidden() bool { return p.handle != nil }
+func (e entry) hidden() bool { return e.handle != nil }
 
 // refreshed returns a hidden process with its current group, or as a visible one after it has executed an ordinary program.
-func (p entry) refreshed() entry {
-	now, visible := readProcess(p.id)
-	if visible && p.exists() {
+func (e entry) refreshed() entry {
+	now, visible := readProcess(e.id)
+	if visible && e.exists() {
 		return now
 	}
-	group, err := unix.Getpgid(p.id)
-	if err == nil && p.exists() {
-		p.group = group
+	group, err := unix.Getpgid(e.id)
+	if err == nil && e.exists() {
+		e.group = group
 	}
-	return p
+	return e
 }
 
 // leadsOwnGroup reports whether a process leads a group in this process's session, as a root does.
-func (p entry) leadsOwnGroup() bool {
-	session, err := unix.Getsid(p.id)
-	return err == nil && session == ownSession() && p.group == p.id
+func (e entry) leadsOwnGroup() bool {
+	session, err := unix.Getsid(e.id)
+	return err == nil && session == ownSession() && e.group == e.id
 }
 
 // children returns the IDs of a visible process's children, including the hidden ones.
-func (p entry) children() (ids []int) {
-	for _, thread := range p.threads() {
-		for field := range strings.FieldsSeq(string(readFile(p.id, "task/"+thread+"/children"))) {
+func (e entry) children() (ids []int) {
+	for _, thread := range e.threads() {
+		for field := range strings.FieldsSeq(string(readFile(e.id, "task/"+thread+"/children"))) {
 			id, err := strconv.Atoi(field)
 			if err == nil {
 				ids = append(ids, id)
@@ -95,7 +95,7 @@ func (t *Tree) addHidden() (grew bool) {
 	var newer idRange
 	newer, t.doubt = idsSince(cmp.Or(t.root, t.reaper.id))
 	for id := range newer.all {
-		t.addHiddenIf(id, func(p entry) bool { return t.provesHidden(p, newer) })
+		t.addHiddenIf(id, func(e entry) bool { return t.provesHidden(e, newer) })
 	}
 	return len(t.members) > known
 }
@@ -105,33 +105,33 @@ func (t *Tree) addHiddenIf(id int, belongs func(entry) bool) {
 	if isMember {
 		return
 	}
-	p, found := openHidden(id)
+	e, found := openHidden(id)
 	if !found {
 		return
 	}
-	if belongs(p) && p.exists() {
-		t.members[id] = p
+	if belongs(e) && e.exists() {
+		t.members[id] = e
 		return
 	}
-	_ = p.handle.Release() // cannot fail on Unix
+	_ = e.handle.Release() // cannot fail on Unix
 }
 
 // provesHidden asks the kernel for a process's parent. If it does not tell, only the process group
 // is a proof, and a process that may be a member all the same leaves a doubt.
-func (t *Tree) provesHidden(p entry, newer idRange) bool {
+func (t *Tree) provesHidden(e entry, newer idRange) bool {
 	if t.reaper.id == 0 {
-		return t.proves(p, t.members)
+		return t.proves(e, t.members)
 	}
-	parent, known := parentOf(p)
+	parent, known := parentOf(e)
 	if known {
 		return parent == t.reaper.id && t.reaper.exists() || t.members[parent].exists()
 	}
-	if t.members[p.group].exists() {
+	if t.members[e.group].exists() {
 		return true
 	}
-	session, err := unix.Getsid(p.id)
-	if err == nil && !isOpenGroup(p.group) && (session == ownSession() || newer.contains(session)) {
-		t.doubt = fmt.Errorf("the parent of process %d is unknown", p.id)
+	session, err := unix.Getsid(e.id)
+	if err == nil && !isOpenGroup(e.group) && (session == ownSession() || newer.contains(session)) {
+		t.doubt = fmt.Errorf("the parent of process %d is unknown", e.id)
 	}
 	return false
 }
@@ -202,21 +202,21 @@ func (r idRange) all(yield func(int) bool) {
 }
 
 // holdsID is [process.exists] for a hidden process.
-func (p entry) holdsID() bool {
-	err := p.handle.Signal(syscall.Signal(0))
+func (e entry) holdsID() bool {
+	err := e.handle.Signal(syscall.Signal(0))
 	if err != nil && !errors.Is(err, syscall.EPERM) {
 		return false
 	}
-	if p.handle.WithHandle(func(uintptr) {}) == nil {
+	if e.handle.WithHandle(func(uintptr) {}) == nil {
 		return true
 	}
-	group, err := unix.Getpgid(p.id) // without a pidfd, only the group tells it from a later process
-	return err == nil && group == p.group
+	group, err := unix.Getpgid(e.id) // without a pidfd, only the group tells it from a later process
+	return err == nil && group == e.group
 }
 
 // isZombie reports whether a hidden process has exited, which makes its pidfd readable.
-func (p entry) isZombie() (is bool) {
-	_ = p.handle.WithHandle(func(pidfd uintptr) { // without one, the process counts until it is reaped
+func (e entry) isZombie() (is bool) {
+	_ = e.handle.WithHandle(func(pidfd uintptr) { // without one, the process counts until it is reaped
 		ready, _ := unix.Poll([]unix.PollFd{{Fd: int32(pidfd), Events: unix.POLLIN}}, 0)
 		is = ready > 0
 	})

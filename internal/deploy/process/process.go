@@ -35,7 +35,7 @@ func readFile(id int, name string) []byte {
 }
 
 // readProcess rejects an entry that it cannot read in full. A zero would pass for a parent, a group or a start time.
-func readProcess(id int) (p entry, found bool) {
+func readProcess(id int) (e entry, found bool) {
 	proc, err := procfs.NewProc(id)
 	if err != nil {
 		return entry{}, false
@@ -47,34 +47,34 @@ func readProcess(id int) (p entry, found bool) {
 	return entry{id: id, parent: stat.PPID, group: stat.PGRP, name: stat.Comm, started: stat.Starttime}, true
 }
 
-func (p entry) is(other entry) bool { return p.id == other.id && p.started == other.started }
+func (e entry) is(other entry) bool { return e.id == other.id && e.started == other.started }
 
 // exists reports whether the process still has its ID.
-func (p entry) exists() bool {
-	if p.hidden() {
-		return p.holdsID()
+func (e entry) exists() bool {
+	if e.hidden() {
+		return e.holdsID()
 	}
-	now, found := readProcess(p.id)
-	return found && now.is(p)
+	now, found := readProcess(e.id)
+	return found && now.is(e)
 }
 
 // signal never reaches a later process with the same ID: the handle is a pidfd, and the
 // start time is checked after it was opened.
-func (p entry) signal(s syscall.Signal) error {
-	handle := p.handle
+func (e entry) signal(s syscall.Signal) error {
+	handle := e.handle
 	if handle == nil {
-		handle, _ = os.FindProcess(p.id) // neither call can fail on Unix
+		handle, _ = os.FindProcess(e.id) // neither call can fail on Unix
 		defer func() { _ = handle.Release() }()
 	}
-	if !p.exists() {
+	if !e.exists() {
 		return os.ErrProcessDone
 	}
 	return handle.Signal(s)
 }
 
 // threads returns the IDs of the threads, or nil if the process has exited or is hidden.
-func (p entry) threads() (ids []string) {
-	entries, _ := os.ReadDir("/proc/" + strconv.Itoa(p.id) + "/task")
+func (e entry) threads() (ids []string) {
+	entries, _ := os.ReadDir("/proc/" + strconv.Itoa(e.id) + "/task")
 	for _, entry := range entries {
 		ids = append(ids, entry.Name())
 	}
@@ -82,9 +82,9 @@ func (p entry) threads() (ids []string) {
 }
 
 // threadStates returns the state letter of each thread, as in proc(5).
-func (p entry) threadStates() string {
+func (e entry) threadStates() string {
 	var states strings.Builder
-	threads, _ := procfs.AllThreads(p.id) // a process that has exited has none
+	threads, _ := procfs.AllThreads(e.id) // a process that has exited has none
 	for _, thread := range threads {
 		stat, err := thread.Stat()
 		if err == nil {
@@ -95,24 +95,24 @@ func (p entry) threadStates() string {
 }
 
 // exited reports whether the process has released its ports and files.
-func (p entry) exited() bool {
-	if p.hidden() {
-		return !p.exists() || p.isZombie()
+func (e entry) exited() bool {
+	if e.hidden() {
+		return !e.exists() || e.isZombie()
 	}
-	return strings.Trim(p.threadStates(), "ZX") == ""
+	return strings.Trim(e.threadStates(), "ZX") == ""
 }
 
 // stopped reports whether the process cannot run after SIGSTOP. The kernel delivers the signal
 // to one thread, and the others keep running until that one is scheduled. A blocked thread (D)
 // cannot return to its code if another thread has stopped, or if it is the only one.
 // The state of a hidden process is unknown, but no process can refuse a SIGSTOP that the kernel has accepted.
-func (p entry) stopped() bool {
-	if p.hidden() {
-		return p.exited() || p.signal(syscall.SIGSTOP) == nil
+func (e entry) stopped() bool {
+	if e.hidden() {
+		return e.exited() || e.signal(syscall.SIGSTOP) == nil
 	}
-	states := p.threadStates()
+	states := e.threadStates()
 	if states == "D" {
-		return p.signal(syscall.SIGSTOP) == nil // it may not have been signalled yet
+		return e.signal(syscall.SIGSTOP) == nil // it may not have been signalled yet
 	}
 	return strings.Trim(states, "ZX") == "" || strings.ContainsAny(states, "Tt") && strings.Trim(states, "TtDZX") == ""
 }

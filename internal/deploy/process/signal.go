@@ -56,9 +56,9 @@ func (t *Tree) send(s syscall.Signal) {
 	if ownsGroup {
 		_ = syscall.Kill(-t.root, s) // the group may be empty
 	}
-	for _, p := range t.oldestFirst() {
-		if !ownsGroup || p.group != t.root {
-			_ = p.signal(s) // enforce reports a failure
+	for _, e := range t.oldestFirst() {
+		if !ownsGroup || e.group != t.root {
+			_ = e.signal(s) // enforce reports a failure
 		}
 	}
 }
@@ -73,12 +73,12 @@ func (t *Tree) enforce(s syscall.Signal, done func(entry) bool, within time.Dura
 		left := slices.DeleteFunc(t.oldestFirst(), done)
 		var failure error
 		quiet := true
-		for _, p := range left {
-			err := p.signal(s)
+		for _, e := range left {
+			err := e.signal(s)
 			if err == nil || errors.Is(err, os.ErrProcessDone) {
 				quiet = false
 			} else if failure == nil {
-				failure = fmt.Errorf("%w: signal %s (process %d): %w", ErrSurvived, p.name, p.id, err)
+				failure = fmt.Errorf("%w: signal %s (process %d): %w", ErrSurvived, e.name, e.id, err)
 			}
 		}
 		switch {

@@ -24,14 +24,14 @@ func isProcess(id int) bool {
 }
 
 // parentOf returns the parent of a hidden process, which Linux tells since 6.13. It is a variable so that tests can act as an earlier kernel.
-var parentOf = func(p entry) (parent int, known bool) {
+var parentOf = func(e entry) (parent int, known bool) {
 	const getInfo = 0xC040FF0B // PIDFD_GET_INFO
 	var info struct {          // struct pidfd_info
 		_      [3]uint64
 		parent uint32
 		_      [9]uint32
 	}
-	_ = p.handle.WithHandle(func(pidfd uintptr) { // without a pidfd, the parent is unknown
+	_ = e.handle.WithHandle(func(pidfd uintptr) { // without a pidfd, the parent is unknown
 		_, _, errno := unix.Syscall(unix.SYS_IOCTL, pidfd, getInfo, uintptr(unsafe.Pointer(&info)))
 		known = errno == 0
 	})

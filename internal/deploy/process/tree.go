@@ -91,9 +91,9 @@ func (t *Tree) Find() []int {
 	t.unrelated = nil
 	t.search()
 	var ids []int
-	for _, p := range t.oldestFirst() {
-		if !p.exited() {
-			ids = append(ids, p.id)
+	for _, e := range t.oldestFirst() {
+		if !e.exited() {
+			ids = append(ids, e.id)
 		}
 	}
 	return ids
@@ -147,9 +147,9 @@ func (t *Tree) searchVisible() (grew bool) {
 		t.unrelated = nil
 	}
 	members := map[int]entry{}
-	for id, p := range t.members {
-		if p.hidden() && p.exists() {
-			members[id] = p.refreshed()
+	for id, e := range t.members {
+		if e.hidden() && e.exists() {
+			members[id] = e.refreshed()
 		}
 	}
 	unrelated := map[int]bool{}
@@ -159,31 +159,31 @@ func (t *Tree) searchVisible() (grew bool) {
 			unrelated[id] = true
 			continue
 		}
-		p, found := readProcess(id)
+		e, found := readProcess(id)
 		switch {
-		case !found, p.is(t.reaper), members[id].id != 0:
-		case p.is(t.members[id]):
-			members[id] = p
-		case p.started < t.started:
+		case !found, e.is(t.reaper), members[id].id != 0:
+		case e.is(t.members[id]):
+			members[id] = e
+		case e.started < t.started:
 			unrelated[id] = true
 		default:
-			candidates = append(candidates, p)
+			candidates = append(candidates, e)
 		}
 	}
 	known := len(members)
 	// A child may be listed before its parent, so repeat until nothing changes.
 	for before := -1; before != len(members); {
 		before = len(members)
-		candidates = slices.DeleteFunc(candidates, func(p entry) bool {
-			belongs := t.proves(p, members)
+		candidates = slices.DeleteFunc(candidates, func(e entry) bool {
+			belongs := t.proves(e, members)
 			if belongs {
-				members[p.id] = p
+				members[e.id] = e
 			}
 			return belongs
 		})
 	}
-	for _, p := range candidates {
-		unrelated[p.id] = unrelated[p.parent] // if its parent has just exited, the reaper may have adopted it
+	for _, e := range candidates {
+		unrelated[e.id] = unrelated[e.parent] // if its parent has just exited, the reaper may have adopted it
 	}
 	t.members = members
 	t.unrelated = unrelated
@@ -193,15 +193,15 @@ func (t *Tree) searchVisible() (grew bool) {
 
 // proves reports whether a process provably belongs to the tree. Each file of /proc is read at
 // a different time, so a proof holds only if its process still has its ID afterwards.
-func (t *Tree) proves(p entry, members map[int]entry) bool {
+func (t *Tree) proves(e entry, members map[int]entry) bool {
 	if t.reaper.id == 0 {
-		return p.group == t.root && !t.reaped
+		return e.group == t.root && !t.reaped
 	}
-	parent, isMember := members[p.parent]
+	parent, isMember := members[e.parent]
 	if !isMember {
 		parent = t.reaper
 	}
-	return parent.id == p.parent && parent.started <= p.started && parent.exists()
+	return parent.id == e.parent && parent.started <= e.started && parent.exists()
 }
 
 // oldestFirst returns the members, with parents before their children.

@@ -128,11 +128,11 @@ func (s *capacityScheduler) nextStep(ctx context.Context, q *queue) (experiment.
 }
 
 // keepGrown closes the cluster of the previous step, unless a run can add its keys to it.
-func (k *deployments) keepGrown(search string, run experiment.Run) error {
-	if d := k.kept[run.Deployment()]; d != nil && d.grown.search == search && d.grown.keys < run.Load.Keys.Count {
+func (ds *deployments) keepGrown(search string, run experiment.Run) error {
+	if d := ds.kept[run.Deployment()]; d != nil && d.grown.search == search && d.grown.keys < run.Load.Keys.Count {
 		return nil
 	}
-	return k.close()
+	return ds.close()
 }
 
 // loadStep executes the load of a step, if there is enough time, memory and disk space for it.

@@ -120,11 +120,11 @@ type deployments struct {
 
 // take returns the deployment for a run. Its nodes may not have been started yet. A reused
 // cluster that has lost a node is closed and replaced, with a warning.
-func (k *deployments) take(ctx context.Context, r experiment.Run) (_ *deployment, _ []record.Warning, err error) {
+func (ds *deployments) take(ctx context.Context, r experiment.Run) (_ *deployment, _ []record.Warning, err error) {
 	at := r.Deployment()
-	d := k.kept[at]
+	d := ds.kept[at]
 	if d == nil {
-		d, err = k.launch(ctx, r)
+		d, err = ds.launch(ctx, r)
 		return d, nil, err
 	}
 	lost := d.lost(ctx)
@@ -134,11 +134,11 @@ func (k *deployments) take(ctx context.Context, r experiment.Run) (_ *deployment
 	if len(lost) == 0 {
 		return d, nil, nil
 	}
-	delete(k.kept, at)
-	if err := d.close(k.terms.KeepData); err != nil {
+	delete(ds.kept, at)
+	if err := d.close(ds.terms.KeepData); err != nil {
 		return nil, nil, err
 	}
-	fresh, err := k.launch(ctx, r)
+	fresh, err := ds.launch(ctx, r)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -151,27 +151,27 @@ func (k *deployments) take(ctx context.Context, r experiment.Run) (_ *deployment
 	return fresh, []record.Warning{warning.ClusterReplaced.New(warning.Detail(strings.Join(lost, ", ")))}, nil
 }
 
-func (k *deployments) launch(ctx context.Context, r experiment.Run) (*deployment, error) {
+func (ds *deployments) launch(ctx context.Context, r experiment.Run) (*deployment, error) {
 	if r.Networked() {
-		return k.launchOnNetwork(ctx, r)
+		return ds.launchOnNetwork(ctx, r)
 	}
-	plugin, err := k.launcher.Launch(ctx, r.Store, r.Env)
+	plugin, err := ds.launcher.Launch(ctx, r.Store, r.Env)
 	if err != nil {
 		return nil, &runFault{err}
 	}
 	d := &deployment{plugin: plugin}
-	if err := k.launchGenerators(ctx, d, r); err != nil {
+	if err := ds.launchGenerators(ctx, d, r); err != nil {
 		return nil, errors.Join(&runFault{err}, d.close(false))
 	}
 	return d, nil
 }
 
 // Start starts a deployment's cluster unless it is already running.
-func (k *deployments) Start(ctx context.Context, d *deployment, name string, p prepared) error {
+func (ds *deployments) Start(ctx context.Context, d *deployment, name string, p prepared) error {
 	if d.cluster != nil {
 		return nil
 	}
-	wrap, err := k.prepareHardware(ctx, d, p)
+	wrap, err := ds.prepareHardware(ctx, d, p)
 	if err != nil {
 		return err
 	}
@@ -179,7 +179,7 @@ func (k *deployments) Start(ctx context.Context, d *deployment, name string, p p
 	if finder, ok := d.generator().Loads.(driver.LeaderFinder); ok && p.description.FindsLeader {
 		findLeader = finder.Leader
 	}
-	d.cluster, err = k.deploy(ctx, node.Deployment{
+	d.cluster, err = ds.deploy(ctx, node.Deployment{
 		Hosts:      d.hosts(p.site),
 		Dir:        p.site.dir,
 		LogDir:     p.run.LogDir,
@@ -191,8 +191,8 @@ func (k *deployments) Start(ctx context.Context, d *deployment, name string, p p
 		Initiate:   d.generator().Nodes.Initiate,
 		Inside:     d.plugin.Nodes,
 		Report:     d.event,
-		Within:     k.terms.ReadyTimeout,
-		Keep:       k.terms.KeepData,
+		Within:     ds.terms.ReadyTimeout,
+		Keep:       ds.terms.KeepData,
 		Disks:      p.run.NeedsDisks(),
 		Wrap:       wrap,
 		FindLeader: findLeader,
@@ -202,34 +202,34 @@ func (k *deployments) Start(ctx context.Context, d *deployment, name string, p p
 
 // release closes a deployment after a run, or keeps it for reuse. A deployment is never
 // reused after a failed run.
-func (k *deployments) release(d *deployment, r experiment.Run, failed bool) error {
-	if (k.terms.ReuseClusters || d.grown.keys > 0) && !failed {
-		k.kept[r.Deployment()] = d
+func (ds *deployments) release(d *deployment, r experiment.Run, failed bool) error {
+	if (ds.terms.ReuseClusters || d.grown.keys > 0) && !failed {
+		ds.kept[r.Deployment()] = d
 		return nil
 	}
-	delete(k.kept, r.Deployment())
-	return d.close(k.terms.KeepData)
+	delete(ds.kept, r.Deployment())
+	return d.close(ds.terms.KeepData)
 }
 
 // keepFor closes each deployment that was kept for reuse, unless one of the given runs
 // will use it.
-func (k *deployments) keepFor(runs []experiment.Run) error {
+func (ds *deployments) keepFor(runs []experiment.Run) error {
 	used := map[string]bool{}
 	for _, run := range runs {
 		used[run.Deployment()] = true
 	}
 	var errs []error
-	for at, d := range k.kept {
+	for at, d := range ds.kept {
 		if !used[at] {
-			errs = append(errs, d.close(k.terms.KeepData))
-			delete(k.kept, at)
+			errs = append(errs, d.close(ds.terms.KeepData))
+			delete(ds.kept, at)
 		}
 	}
 	return errors.Join(errs...)
 }
 
 // close closes all kept deployments.
-func (k *deployments) close() error { return k.keepFor(nil) }
+func (ds *deployments) close() error { return ds.keepFor(nil) }
 
 // noteServers records the versions of the servers on remote node hosts.
 func (p *prepared) noteServers() {

@@ -92,31 +92,31 @@ type Outcome struct {
 // does not return, or is lost again and again, the experiment stops with [host.ErrLost].
 // A run whose rate search does not confirm its rate is void too, and is repeated at a lower rate.
 // So is, once and with a longer warm-up, a round in which a measured phase was still improving.
-func (x *Executor) Execute(ctx context.Context, plan *experiment.Plan) (Outcome, error) {
-	return x.execute(ctx, plan, experiment.Earlier{})
+func (e *Executor) Execute(ctx context.Context, plan *experiment.Plan) (Outcome, error) {
+	return e.execute(ctx, plan, experiment.Earlier{})
 }
 
 // Resume is like Execute, but executes only the incomplete runs of an earlier experiment.
-func (x *Executor) Resume(ctx context.Context, plan *experiment.Plan, earlier experiment.Earlier) (Outcome, error) {
-	return x.execute(ctx, plan, earlier)
+func (e *Executor) Resume(ctx context.Context, plan *experiment.Plan, earlier experiment.Earlier) (Outcome, error) {
+	return e.execute(ctx, plan, earlier)
 }
 
-func (x *Executor) execute(ctx context.Context, plan *experiment.Plan, earlier experiment.Earlier) (outcome Outcome, err error) {
+func (e *Executor) execute(ctx context.Context, plan *experiment.Plan, earlier experiment.Earlier) (outcome Outcome, err error) {
 	if err := plan.CheckSecrets(earlier.Missing(plan)); err != nil {
 		return Outcome{}, err
 	}
-	e := x.execution(plan, earlier)
-	s, err := e.newScheduler()
+	execution := e.execution(plan, earlier)
+	s, err := execution.newScheduler()
 	if err != nil {
 		return Outcome{}, err
 	}
-	defer func() { err = secret.Input.Error(errors.Join(err, e.deployments.close())) }()
-	if outcome.Experiment, err = e.begin(ctx); err != nil {
+	defer func() { err = secret.Input.Error(errors.Join(err, execution.deployments.close())) }()
+	if outcome.Experiment, err = execution.begin(ctx); err != nil {
 		return Outcome{}, err
 	}
 	q := &queue{experiment: outcome.Experiment, pending: earlier.Missing(plan)}
 	outcome.Complete = len(plan.Runs) - len(q.pending)
-	err = e.executeQueue(ctx, s, q, &outcome)
+	err = execution.executeQueue(ctx, s, q, &outcome)
 	outcome.Spared = q.spared
 	return outcome, err
 }
@@ -233,8 +233,8 @@ type execution struct {
 	contact     *contact             // nil unless the current round has remote hosts
 }
 
-func (x *Executor) execution(plan *experiment.Plan, earlier experiment.Earlier) *execution {
-	here := *x
+func (e *Executor) execution(plan *experiment.Plan, earlier experiment.Earlier) *execution {
+	here := *e
 	if here.Machine == nil {
 		here.Machine = machine.Read
 	}
@@ -254,7 +254,7 @@ func (x *Executor) execution(plan *experiment.Plan, earlier experiment.Earlier) 
 		here.Sample = sampleHere
 	}
 	return &execution{
-		executor: &here, plan: plan, earlier: earlier, deploysHere: x.Deploy == nil, dataDir: DataHere(plan), machines: map[string]record.Environment{},
+		executor: &here, plan: plan, earlier: earlier, deploysHere: e.Deploy == nil, dataDir: DataHere(plan), machines: map[string]record.Environment{},
 		reached: map[string]host.Host{}, accepted: map[string]bool{},
 		deployments: &deployments{
 			launcher: here.Launcher, hosts: here.Hosts, deploy: here.Deploy, network: here.Network, terms: plan.Terms, kept: map[string]*deployment{},

@@ -27,9 +27,9 @@ type inspecting struct {
 	inspect func() (protocol.Inspection, error)
 }
 
-func (l inspecting) Launch(ctx context.Context, store string, env map[string]string) (Plugin, error) {
-	p, err := l.world.Launch(ctx, store, env)
-	p.Setups = inspectingPlugin{p.Setups, l.inspect}
+func (i inspecting) Launch(ctx context.Context, store string, env map[string]string) (Plugin, error) {
+	p, err := i.world.Launch(ctx, store, env)
+	p.Setups = inspectingPlugin{p.Setups, i.inspect}
 	return p, err
 }
 

@@ -24,11 +24,11 @@ type faultTarget struct {
 }
 
 // names returns the names of the nodes, in the order of their endpoints.
-func (v faultTarget) names() []string {
-	if v.cluster != nil {
-		return v.cluster.Names()
+func (t faultTarget) names() []string {
+	if t.cluster != nil {
+		return t.cluster.Names()
 	}
-	names := make([]string, len(v.setup.Endpoints))
+	names := make([]string, len(t.setup.Endpoints))
 	for i := range names {
 		names[i] = driver.NodeName(i)
 	}
@@ -36,13 +36,13 @@ func (v faultTarget) names() []string {
 }
 
 // endpoint returns the client address of a node.
-func (v faultTarget) endpoint(name string) string {
-	return v.setup.Endpoints[slices.Index(v.names(), name)]
+func (t faultTarget) endpoint(name string) string {
+	return t.setup.Endpoints[slices.Index(t.names(), name)]
 }
 
 // runs reports whether a node is running. External nodes are assumed to be running.
-func (v faultTarget) runs(name string) bool {
-	return v.cluster == nil || slices.Contains(v.cluster.Running(), name)
+func (t faultTarget) runs(name string) bool {
+	return t.cluster == nil || slices.Contains(t.cluster.Running(), name)
 }
 
 // processFinder is a Cluster that searches for the processes of a node ahead of a fault, so that
@@ -54,11 +54,11 @@ type processFinder interface {
 var _ processFinder = (*node.Cluster)(nil)
 
 // finderFor returns the cluster's finder, or nil if it has none or the action needs none.
-func (v faultTarget) finderFor(action load.Action) processFinder {
+func (t faultTarget) finderFor(action load.Action) processFinder {
 	if !faultHandlers[action].signals {
 		return nil
 	}
-	finder, _ := v.cluster.(processFinder)
+	finder, _ := t.cluster.(processFinder)
 	return finder
 }
 
@@ -67,9 +67,9 @@ type faultHandler struct {
 	// do injects the fault. It returns the affected nodes and a function, `end`, that
 	// removes the fault and waits until the nodes are ready again. That function is nil if
 	// the action has already finished.
-	do func(ctx context.Context, v faultTarget, f load.Fault, nodes []string) (affected []string, end func(context.Context) error, err error)
+	do func(ctx context.Context, t faultTarget, f load.Fault, nodes []string) (affected []string, end func(context.Context) error, err error)
 	// prepare, if set, is called before `end`. Its duration is not part of the nodes' recovery.
-	prepare func(ctx context.Context, v faultTarget, nodes []string) error
+	prepare func(ctx context.Context, t faultTarget, nodes []string) error
 	// takesDown is set if the nodes are down, or may go down, during the fault.
 	takesDown bool
 	// signals is set if the fault is injected by signals to the processes of its nodes.
@@ -179,9 +179,9 @@ func lacksHost(n driver.Node) string {
 
 // onDisks returns a handler that injects a disk fault into each node.
 func onDisks(wrong func(load.Fault) disk.Fault) func(context.Context, faultTarget, load.Fault, []string) ([]string, func(context.Context) error, error) {
-	return func(ctx context.Context, v faultTarget, f load.Fault, nodes []string) ([]string, func(context.Context) error, error) {
+	return func(ctx context.Context, t faultTarget, f load.Fault, nodes []string) ([]string, func(context.Context) error, error) {
 		inject := func(c Cluster, _ context.Context, name string) error { return c.HarmDisk(name, wrong(f)) }
-		return toEach(inject, Cluster.HealDisk)(ctx, v, f, nodes)
+		return toEach(inject, Cluster.HealDisk)(ctx, t, f, nodes)
 	}
 }
 
@@ -198,10 +198,10 @@ func lacksDisk(n driver.Node) string {
 func toEach(
 	do, undo func(Cluster, context.Context, string) error,
 ) func(context.Context, faultTarget, load.Fault, []string) ([]string, func(context.Context) error, error) {
-	return func(ctx context.Context, v faultTarget, _ load.Fault, nodes []string) ([]string, func(context.Context) error, error) {
-		affected, err := all(nodes, func(name string) error { return do(v.cluster, ctx, name) })
+	return func(ctx context.Context, t faultTarget, _ load.Fault, nodes []string) ([]string, func(context.Context) error, error) {
+		affected, err := all(nodes, func(name string) error { return do(t.cluster, ctx, name) })
 		return affected, func(ctx context.Context) error {
-			_, err := all(affected, func(name string) error { return undo(v.cluster, ctx, name) })
+			_, err := all(affected, func(name string) error { return undo(t.cluster, ctx, name) })
 			return err
 		}, err
 	}
@@ -216,9 +216,9 @@ func lacksData(n driver.Node) string {
 }
 
 // addMembers adds new members for the lost nodes to the cluster, before any of them is started.
-func addMembers(ctx context.Context, v faultTarget, lost []string) error {
+func addMembers(ctx context.Context, t faultTarget, lost []string) error {
 	for _, name := range lost {
-		if err := v.plugin.Operate(ctx, v.setup, driver.CapabilityReplaceMember, v.endpoint(name)); err != nil {
+		if err := t.plugin.Operate(ctx, t.setup, driver.CapabilityReplaceMember, t.endpoint(name)); err != nil {
 			return fmt.Errorf("add the replacement for %s to the cluster: %w", name, err)
 		}
 	}
@@ -227,13 +227,13 @@ func addMembers(ctx context.Context, v faultTarget, lost []string) error {
 
 // operate asks the driver to run a maintenance operation on each node, or on the whole
 // store if the fault has no target.
-func operate(ctx context.Context, v faultTarget, f load.Fault, nodes []string) ([]string, func(context.Context) error, error) {
+func operate(ctx context.Context, t faultTarget, f load.Fault, nodes []string) ([]string, func(context.Context) error, error) {
 	what := driver.Capability(f.Do)
 	if f.To == "" {
-		return nil, nil, v.plugin.Operate(ctx, v.setup, what, "")
+		return nil, nil, t.plugin.Operate(ctx, t.setup, what, "")
 	}
 	done, err := all(nodes, func(name string) error {
-		return v.plugin.Operate(ctx, v.setup, what, v.endpoint(name))
+		return t.plugin.Operate(ctx, t.setup, what, t.endpoint(name))
 	})
 	return done, nil, err
 }

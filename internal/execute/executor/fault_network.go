@@ -30,7 +30,7 @@ type linkFault struct {
 	shape      network.Shape // the zero value cuts the links
 }
 
-func (h *linkFault) isPartition() bool { return h.shape == network.Shape{} }
+func (f *linkFault) isPartition() bool { return f.shape == network.Shape{} }
 
 // load returns the index of the load generator's host.
 func (l *links) load() int { return len(l.Hosts()) - 1 }
@@ -59,32 +59,32 @@ func (l *links) separate(ctx context.Context, distance time.Duration) error {
 }
 
 // begin activates a network fault.
-func (l *links) begin(ctx context.Context, h *linkFault) error {
+func (l *links) begin(ctx context.Context, f *linkFault) error {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	l.linkFaults = append(l.linkFaults, h)
-	return l.apply(ctx, h)
+	l.linkFaults = append(l.linkFaults, f)
+	return l.apply(ctx, f)
 }
 
 // end removes a network fault. Other faults on the same links stay in effect.
-func (l *links) end(ctx context.Context, h *linkFault) error {
+func (l *links) end(ctx context.Context, f *linkFault) error {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	l.linkFaults = slices.DeleteFunc(l.linkFaults, func(other *linkFault) bool { return other == h })
-	return l.apply(ctx, h)
+	l.linkFaults = slices.DeleteFunc(l.linkFaults, func(other *linkFault) bool { return other == f })
+	return l.apply(ctx, f)
 }
 
 // apply reconfigures the links of a fault that has just begun or ended.
-func (l *links) apply(ctx context.Context, h *linkFault) error {
+func (l *links) apply(ctx context.Context, f *linkFault) error {
 	cut := map[bool][]network.Way{}
 	shaped := map[network.Shape][]network.Way{}
-	for _, direction := range h.directions {
+	for _, direction := range f.directions {
 		shape, isCut := l.state(direction)
 		cut[isCut] = append(cut[isCut], direction)
 		shaped[shape] = append(shaped[shape], direction)
 	}
 	var errs []error
-	if !h.isPartition() {
+	if !f.isPartition() {
 		for shape, directions := range shaped {
 			errs = append(errs, l.Shape(ctx, shape, directions...))
 		}
@@ -104,14 +104,14 @@ func (l *links) state(direction network.Way) (s network.Shape, cut bool) {
 	if l.load() != direction.From && l.load() != direction.To {
 		s.Delay = l.distance / 2
 	}
-	for _, h := range l.linkFaults {
-		if !slices.Contains(h.directions, direction) {
+	for _, f := range l.linkFaults {
+		if !slices.Contains(f.directions, direction) {
 			continue
 		}
-		cut = cut || h.isPartition()
-		s.Delay += h.shape.Delay
-		s.Loss = 1 - (1-s.Loss)*(1-h.shape.Loss)
-		if rate := h.shape.Rate; rate > 0 && (s.Rate == 0 || rate < s.Rate) {
+		cut = cut || f.isPartition()
+		s.Delay += f.shape.Delay
+		s.Loss = 1 - (1-s.Loss)*(1-f.shape.Loss)
+		if rate := f.shape.Rate; rate > 0 && (s.Rate == 0 || rate < s.Rate) {
 			s.Rate = rate
 		}
 	}
@@ -128,8 +128,8 @@ func upTo(n int) []int {
 }
 
 // partitionOf returns the groups that a fault on the named nodes separates.
-func (v faultTarget) partitionOf(f load.Fault, nodes []string) node.FaultSides {
-	names := v.names()
+func (t faultTarget) partitionOf(f load.Fault, nodes []string) node.FaultSides {
+	names := t.names()
 	places := make([]int, len(nodes))
 	for i, name := range nodes {
 		places[i] = slices.Index(names, name)
@@ -138,26 +138,26 @@ func (v faultTarget) partitionOf(f load.Fault, nodes []string) node.FaultSides {
 }
 
 // detail describes the magnitude of a fault and, for a network fault, the affected links.
-func (v faultTarget) detail(f load.Fault, nodes []string) string {
+func (t faultTarget) detail(f load.Fault, nodes []string) string {
 	text := f.By.String()
 	if f.NeedsNetwork() {
-		text = strings.TrimSpace(text + " " + v.partitionOf(f, nodes).Describe(v.names()))
+		text = strings.TrimSpace(text + " " + t.partitionOf(f, nodes).Describe(t.names()))
 	}
 	return text
 }
 
 // injectLinkFault injects a network fault. The returned function removes it and waits until the
 // nodes are ready.
-func injectLinkFault(ctx context.Context, v faultTarget, f load.Fault, nodes []string) ([]string, func(context.Context) error, error) {
-	h := &linkFault{directions: v.partitionOf(f, nodes).Directions(), shape: network.Shape{Delay: f.By.Time, Loss: f.By.Share, Rate: f.By.Rate}}
-	if err := v.links.begin(ctx, h); err != nil {
+func injectLinkFault(ctx context.Context, t faultTarget, f load.Fault, nodes []string) ([]string, func(context.Context) error, error) {
+	fault := &linkFault{directions: t.partitionOf(f, nodes).Directions(), shape: network.Shape{Delay: f.By.Time, Loss: f.By.Share, Rate: f.By.Rate}}
+	if err := t.links.begin(ctx, fault); err != nil {
 		return nil, nil, err
 	}
 	return nodes, func(ctx context.Context) error {
-		if err := v.links.end(ctx, h); err != nil {
+		if err := t.links.end(ctx, fault); err != nil {
 			return err
 		}
-		_, err := all(nodes, func(name string) error { return v.cluster.AwaitNode(ctx, name) })
+		_, err := all(nodes, func(name string) error { return t.cluster.AwaitNode(ctx, name) })
 		return err
 	}, nil
 }

@@ -98,14 +98,14 @@ func TestPartitions(t *testing.T) {
 		"all from each other":        {load.Fault{To: load.ToAll, From: load.FromNodes}, []int{0, 1, 2}, "12 13 21 23 31 32"},
 		"all, and from clients, too": {load.Fault{To: load.ToAll}, []int{0, 1, 2}, "12 13 1c 21 23 2c 31 32 3c c1 c2 c3"},
 	} {
-		h := &linkFault{directions: node.FaultSidesOf(c.fault, c.nodes, 3).Directions()}
-		if err := l.begin(t.Context(), h); err != nil {
+		f := &linkFault{directions: node.FaultSidesOf(c.fault, c.nodes, 3).Directions()}
+		if err := l.begin(t.Context(), f); err != nil {
 			t.Fatal(err)
 		}
 		if got := silent(l, send(t, l, 1)); got != c.want {
 			t.Errorf("%s: nothing came through on %s, want %s", name, got, c.want)
 		}
-		if err := l.end(t.Context(), h); err != nil {
+		if err := l.end(t.Context(), f); err != nil {
 			t.Fatal(err)
 		}
 		if got := silent(l, send(t, l, 1)); got != "" {
@@ -118,9 +118,9 @@ func TestPartitions(t *testing.T) {
 func TestOverlappingFaultsOnOneLink(t *testing.T) {
 	l := wire(t, 2)
 	l.distance = 2 * time.Hour
-	all := func(do func(context.Context, *linkFault) error, h *linkFault) {
+	all := func(do func(context.Context, *linkFault) error, f *linkFault) {
 		t.Helper()
-		if err := do(t.Context(), h); err != nil {
+		if err := do(t.Context(), f); err != nil {
 			t.Fatal(err)
 		}
 	}

@@ -50,21 +50,21 @@ func (f *faults) allowEnd(stage load.Stage) {
 }
 
 // await waits until a condition holds for a node.
-func (v faultTarget) await(ctx context.Context, until protocol.Condition, node string) error {
-	l, ok := v.plugin.(recoveryLoader)
+func (t faultTarget) await(ctx context.Context, until protocol.Condition, node string) error {
+	l, ok := t.plugin.(recoveryLoader)
 	if !ok {
 		return errors.ErrUnsupported
 	}
-	return l.Await(ctx, v.setup, until, v.endpoint(node))
+	return l.Await(ctx, t.setup, until, t.endpoint(node))
 }
 
 // awaitAnyWrite waits until one of the nodes has acknowledged a write.
-func (v faultTarget) awaitAnyWrite(ctx context.Context, nodes []string) error {
+func (t faultTarget) awaitAnyWrite(ctx context.Context, nodes []string) error {
 	ctx, enough := context.WithCancel(ctx)
 	defer enough()
 	results := make(chan error, len(nodes))
 	for _, node := range nodes {
-		go func() { results <- v.await(ctx, protocol.AwaitWrite, node) }()
+		go func() { results <- t.await(ctx, protocol.AwaitWrite, node) }()
 	}
 	var err error
 	for range nodes {

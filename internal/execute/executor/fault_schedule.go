@@ -45,9 +45,9 @@ func (f *faults) injectInOrder(stage load.Stage, began time.Time) {
 			early += 2 * f.transit.toNodes(f.store.names()) // a round trip finds the processes
 		}
 		if !sleepUntil(f.coming, began.Add(next.next-early)) {
-			for _, d := range coming {
-				if d.turn == 1 {
-					f.skip(d.Fault, "the phase had already ended")
+			for _, fault := range coming {
+				if fault.turn == 1 {
+					f.skip(fault.Fault, "the phase had already ended")
 				}
 			}
 			return
@@ -55,46 +55,46 @@ func (f *faults) injectInOrder(stage load.Stage, began time.Time) {
 		f.inject(stage, next)
 		next.turn, next.next = next.turn+1, next.next+next.Every
 		if next.Every == 0 || stage.For > 0 && next.next >= stage.For {
-			coming = slices.DeleteFunc(coming, func(d *scheduledFault) bool { return d == next })
+			coming = slices.DeleteFunc(coming, func(fault *scheduledFault) bool { return fault == next })
 		}
 	}
 }
 
 // inject starts a fault, unless its previous occurrence is still active.
-func (f *faults) inject(stage load.Stage, d *scheduledFault) {
+func (f *faults) inject(stage load.Stage, fault *scheduledFault) {
 	f.mu.Lock()
-	on := d.on
-	d.on = true
+	on := fault.on
+	fault.on = true
 	f.mu.Unlock()
 	if on {
-		f.skip(d.Fault, "its previous injection was still active")
+		f.skip(fault.Fault, "its previous injection was still active")
 		return
 	}
 	names := f.store.names()
-	order := rand.New(rand.NewPCG(f.run.Seed, uint64(stage.Of)<<48|uint64(d.index)<<32|uint64(d.turn))).Perm(len(names))
-	before := d.before
-	d.before++
+	order := rand.New(rand.NewPCG(f.run.Seed, uint64(stage.Of)<<48|uint64(fault.index)<<32|uint64(fault.turn))).Perm(len(names))
+	before := fault.before
+	fault.before++
 	injectInto := func(leader string) {
-		nodes, why := f.choose(d.Fault, names, leader, order, before)
+		nodes, why := f.choose(fault.Fault, names, leader, order, before)
 		f.each.Go(func() {
 			if why != "" {
-				f.skip(d.Fault, why)
+				f.skip(fault.Fault, why)
 			} else {
-				f.injectInto(stage, d.Fault, nodes)
+				f.injectInto(stage, fault.Fault, nodes)
 			}
 			f.mu.Lock()
 			defer f.mu.Unlock()
-			d.on = false
+			fault.on = false
 		})
 	}
-	if !looksUpLeader(d.Fault, names) {
+	if !looksUpLeader(fault.Fault, names) {
 		injectInto(names[0])
 		return
 	}
 	f.each.Go(func() {
 		leader, err := f.store.cluster.Leader(f.coming)
 		if err != nil {
-			f.skip(d.Fault, "no leader was found: "+err.Error())
+			f.skip(fault.Fault, "no leader was found: "+err.Error())
 			return
 		}
 		injectInto(leader)

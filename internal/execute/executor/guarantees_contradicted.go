@@ -135,29 +135,29 @@ func (o observation) tooFewFsyncs(required, writes int) (fsyncs int, tooFew bool
 // checkActions returns a warning for each kind of action that the servers did not count.
 func (o observation) checkActions(actions []record.Fault) (warnings []record.Warning) {
 	warned := map[string]bool{}
-	for _, a := range actions {
-		if warned[a.Action] || len(o.nodes) < o.size && (o.external || len(a.Nodes) == 0) {
+	for _, f := range actions {
+		if warned[f.Action] || len(o.nodes) < o.size && (o.external || len(f.Nodes) == 0) {
 			continue
 		}
-		candidates := a.Nodes
+		candidates := f.Nodes
 		if len(candidates) == 0 {
 			candidates = slices.Collect(maps.Keys(o.nodes))
 		}
 		var metric string
 		var without []string
 		for _, name := range candidates {
-			if found, n := firstReading(o.nodes[name], actionMetrics[load.Action(a.Action)]); found != "" && n == 0 {
+			if found, n := firstReading(o.nodes[name], actionMetrics[load.Action(f.Action)]); found != "" && n == 0 {
 				metric, without = found, append(without, name)
 			}
 		}
 		// Each target must count its action. For an action on the whole cluster, one node is enough.
-		if len(without) == 0 || len(a.Nodes) == 0 && len(without) < len(candidates) {
+		if len(without) == 0 || len(f.Nodes) == 0 && len(without) < len(candidates) {
 			continue
 		}
 		slices.Sort(without)
-		warned[a.Action] = true
+		warned[f.Action] = true
 		warnings = append(warnings, warning.ActionContradicted.New(
-			warning.String("action", a.Action), warning.String("metric", metric), warning.Detail(strings.Join(without, ", "))))
+			warning.String("action", f.Action), warning.String("metric", metric), warning.Detail(strings.Join(without, ", "))))
 	}
 	return warnings
 }

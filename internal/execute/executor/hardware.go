@@ -92,10 +92,10 @@ func checkWrapping(
 
 // prepareHardware starts a deployment's emulated disk, and returns the function that wraps the
 // command lines of its nodes.
-func (k *deployments) prepareHardware(ctx context.Context, d *deployment, p prepared) (wrap func(int, []string) []string, err error) {
+func (ds *deployments) prepareHardware(ctx context.Context, d *deployment, p prepared) (wrap func(int, []string) []string, err error) {
 	var cores hardware.Cores
 	if p.run.NodeCores > 0 {
-		if cores, err = hardware.DivideCores(k.maxNodes, p.run.NodeCores, machine.CPUQuota()); err != nil {
+		if cores, err = hardware.DivideCores(ds.maxNodes, p.run.NodeCores, machine.CPUQuota()); err != nil {
 			return nil, err
 		}
 	}

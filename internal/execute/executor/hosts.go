@@ -65,15 +65,15 @@ func (d *deployment) preparer(r experiment.Run) Preparer {
 }
 
 // launchOnLoadHost launches another plugin process on the host of the first load generator.
-func (k *deployments) launchOnLoadHost(ctx context.Context, r experiment.Run) (Plugin, error) {
-	if len(k.terms.Hosts) == 0 || k.terms.Hosts[0] == experiment.Local {
-		return k.launcher.Launch(ctx, r.Store, r.Env)
+func (ds *deployments) launchOnLoadHost(ctx context.Context, r experiment.Run) (Plugin, error) {
+	if len(ds.terms.Hosts) == 0 || ds.terms.Hosts[0] == experiment.Local {
+		return ds.launcher.Launch(ctx, r.Store, r.Env)
 	}
-	hosts, err := k.hosts(ctx, k.terms.Hosts[:1])
+	hosts, err := ds.hosts(ctx, ds.terms.Hosts[:1])
 	if err != nil {
 		return Plugin{}, err
 	}
-	return k.launcher.LaunchOn(ctx, hosts[0], r.Store, r.Env)
+	return ds.launcher.LaunchOn(ctx, hosts[0], r.Store, r.Env)
 }
 
 // execute runs the load on the load generators. If there are several, it merges their
@@ -131,7 +131,7 @@ func (r *running) remoteCPUs() map[string]float64 {
 
 // sample reports the resource usage of the nodes and load generators every second.
 func (r *running) sample(ctx context.Context, zero time.Time, report func(record.NodeSecond)) {
-	x, d := r.execution.executor, r.deployment
+	e, d := r.execution.executor, r.deployment
 	first := d.generator()
 	if r.side != nil {
 		r.side.zero.Store(&zero)
@@ -144,7 +144,7 @@ func (r *running) sample(ctx context.Context, zero time.Time, report func(record
 		return
 	}
 	if !d.coordinated() {
-		x.Sample(ctx, zero, d.cluster, first.on, first.Identity.PIDs, report)
+		e.Sample(ctx, zero, d.cluster, first.on, first.Identity.PIDs, report)
 		return
 	}
 	var sampling sync.WaitGroup
@@ -154,7 +154,7 @@ func (r *running) sample(ctx context.Context, zero time.Time, report func(record
 			cluster = nil
 		}
 		sampling.Go(func() {
-			x.Sample(ctx, zero, cluster, g.on, g.Identity.PIDs, func(s record.NodeSecond) {
+			e.Sample(ctx, zero, cluster, g.on, g.Identity.PIDs, func(s record.NodeSecond) {
 				if s.Node == record.ClientNode {
 					s.Node = record.ClientName(i)
 				}

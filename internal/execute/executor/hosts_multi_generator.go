@@ -14,21 +14,21 @@ import (
 func (d *deployment) coordinated() bool { return len(d.generators) > 1 }
 
 // launchGenerators launches the load generators of a deployment, one on each host.
-func (k *deployments) launchGenerators(ctx context.Context, d *deployment, r experiment.Run) error {
-	for _, name := range k.terms.Hosts {
+func (ds *deployments) launchGenerators(ctx context.Context, d *deployment, r experiment.Run) error {
+	for _, name := range ds.terms.Hosts {
 		if name == experiment.Local {
-			if err := k.addHere(ctx, d, r); err != nil {
+			if err := ds.addHere(ctx, d, r); err != nil {
 				return err
 			}
 			continue
 		}
-		hosts, err := k.hosts(ctx, []string{name})
+		hosts, err := ds.hosts(ctx, []string{name})
 		if err != nil {
 			return err
 		}
 		names := uniqueHostNames(name, hosts)
 		for i, on := range hosts {
-			plugin, err := k.launcher.LaunchOn(ctx, on, r.Store, r.Env)
+			plugin, err := ds.launcher.LaunchOn(ctx, on, r.Store, r.Env)
 			if err != nil {
 				return err
 			}
@@ -52,11 +52,11 @@ func uniqueHostNames(name string, hosts []host.Host) []string {
 
 // addHere adds a load generator on this machine. The first local load generator is the
 // deployment's main plugin.
-func (k *deployments) addHere(ctx context.Context, d *deployment, r experiment.Run) (err error) {
+func (ds *deployments) addHere(ctx context.Context, d *deployment, r experiment.Run) (err error) {
 	g := loadGenerator{Plugin: d.plugin, host: experiment.Local, on: host.This, own: true}
 	if slices.ContainsFunc(d.generators, func(other loadGenerator) bool { return other.own }) {
 		g.own = false
-		g.Plugin, err = k.launcher.Launch(ctx, r.Store, r.Env)
+		g.Plugin, err = ds.launcher.Launch(ctx, r.Store, r.Env)
 		if err != nil {
 			return err
 		}

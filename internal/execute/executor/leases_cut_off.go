@@ -32,7 +32,7 @@ func cutOffNodes(phase load.Phase, faults []record.Fault, nodes []string, pinned
 	faults = moreslices.Filter(faults, func(f record.Fault) bool { return f.Phase == phase.Name })
 	periods := periodsOutOfReach(phase, faults, lease)
 	all := len(nodes) > 0 && longestOutOfReach(periods, nodes) > lease/2
-	periods = slices.DeleteFunc(periods, func(p outOfReach) bool { return !p.silent })
+	periods = slices.DeleteFunc(periods, func(r outOfReach) bool { return !r.silent })
 	cut := map[string]bool{}
 	for _, name := range nodes {
 		if longestOutOfReach(periods, []string{name}) <= lease/2 {
@@ -41,9 +41,9 @@ func cutOffNodes(phase load.Phase, faults []record.Fault, nodes []string, pinned
 		// An earlier fault may have moved any client to this node. So may any fault that has
 		// disconnected the clients of healthy nodes, as an election does in some stores.
 		var last time.Duration
-		for _, p := range periods {
-			if p.node == name {
-				last = max(last, p.from)
+		for _, r := range periods {
+			if r.node == name {
+				last = max(last, r.from)
 			}
 		}
 		moved := slices.ContainsFunc(faults, func(f record.Fault) bool { return f.Injected < last })
@@ -77,19 +77,19 @@ func longestOutOfReach(periods []outOfReach, nodes []string) (longest time.Durat
 	// back returns the first time from `at` on at which a node was within reach.
 	back := func(node string, at time.Duration) time.Duration {
 		for {
-			i := slices.IndexFunc(periods, func(p outOfReach) bool { return p.node == node && p.from <= at && at < p.until })
+			i := slices.IndexFunc(periods, func(r outOfReach) bool { return r.node == node && r.from <= at && at < r.until })
 			if i < 0 {
 				return at
 			}
 			at = periods[i].until
 		}
 	}
-	for _, p := range periods {
+	for _, r := range periods {
 		until := time.Duration(math.MaxInt64)
 		for _, node := range nodes {
-			until = min(until, back(node, p.from))
+			until = min(until, back(node, r.from))
 		}
-		longest = max(longest, until-p.from)
+		longest = max(longest, until-r.from)
 	}
 	return longest
 }

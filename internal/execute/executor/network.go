@@ -23,12 +23,12 @@ type Network interface {
 }
 
 // launchOnNetwork launches the plugin on the last host of the run's emulated network.
-func (k *deployments) launchOnNetwork(ctx context.Context, r experiment.Run) (_ *deployment, err error) {
+func (ds *deployments) launchOnNetwork(ctx context.Context, r experiment.Run) (_ *deployment, err error) {
 	d := &deployment{}
-	if d.links, err = k.joinNetwork(ctx, r); err != nil {
+	if d.links, err = ds.joinNetwork(ctx, r); err != nil {
 		return nil, &runFault{err}
 	}
-	if d.plugin, err = k.launcher.LaunchOn(ctx, d.pluginHost(), r.Store, r.Env); err != nil {
+	if d.plugin, err = ds.launcher.LaunchOn(ctx, d.pluginHost(), r.Store, r.Env); err != nil {
 		return nil, &runFault{errors.Join(err, d.links.leave())}
 	}
 	return d, nil
@@ -36,8 +36,8 @@ func (k *deployments) launchOnNetwork(ctx context.Context, r experiment.Run) (_ 
 
 // joinNetwork returns a network with one host per node and an extra host for plugins. It is new,
 // unless the run shares its cluster with a run that has been launched.
-func (k *deployments) joinNetwork(ctx context.Context, r experiment.Run) (*links, error) {
-	l, shared := k.networks[r.Cluster()]
+func (ds *deployments) joinNetwork(ctx context.Context, r experiment.Run) (*links, error) {
+	l, shared := ds.networks[r.Cluster()]
 	if l != nil && l.users > 0 {
 		l.users++
 		return l, nil
@@ -46,7 +46,7 @@ func (k *deployments) joinNetwork(ctx context.Context, r experiment.Run) (*links
 	for i := range names {
 		names[i] = fmt.Sprintf("%s-%d", selection.OnNetwork, i+1)
 	}
-	made, err := k.network(ctx, names)
+	made, err := ds.network(ctx, names)
 	if err != nil {
 		return nil, err
 	}
@@ -55,7 +55,7 @@ func (k *deployments) joinNetwork(ctx context.Context, r experiment.Run) (*links
 		return nil, errors.Join(err, made.Close())
 	}
 	if shared {
-		k.networks[r.Cluster()] = l
+		ds.networks[r.Cluster()] = l
 	}
 	return l, nil
 }

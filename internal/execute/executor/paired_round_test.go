@@ -51,44 +51,44 @@ type turnTaker struct {
 }
 
 // turns returns the names of a run's steps.
-func (p *turnTaker) turns(slice time.Duration) []string {
+func (t *turnTaker) turns(slice time.Duration) []string {
 	steps := []string{"open", "warm", "verify", "slice " + slice.String(), "verify", "close"}
-	if p.store == p.paired.fullSpeed {
+	if t.store == t.paired.fullSpeed {
 		return slices.Insert(steps, 1, "full speed", "verify")
 	}
 	return steps
 }
 
-func (p *turnTaker) Run(ctx context.Context, r protocol.RunRequest, sink protocol.Sink) error {
+func (t *turnTaker) Run(ctx context.Context, r protocol.RunRequest, sink protocol.Sink) error {
 	select {
-	case err := <-p.over:
+	case err := <-t.over:
 		if err != nil {
 			return err
 		}
-		return p.paired.loadOf(p.store)(ctx, r, sink)
+		return t.paired.loadOf(t.store)(ctx, r, sink)
 	case <-ctx.Done():
 		return ctx.Err()
 	}
 }
 
-func (p *turnTaker) Turn(ctx context.Context, turn protocol.Turn) (protocol.TurnResult, error) {
-	step := p.turns(turn.Slice)[p.steps]
-	if err := p.call(ctx, "turn %s %s", p.store, step); err != nil || step == "close" {
-		p.over <- err
+func (t *turnTaker) Turn(ctx context.Context, turn protocol.Turn) (protocol.TurnResult, error) {
+	step := t.turns(turn.Slice)[t.steps]
+	if err := t.call(ctx, "turn %s %s", t.store, step); err != nil || step == "close" {
+		t.over <- err
 		return protocol.TurnResult{Finished: true}, nil
 	}
 	took := turn.Slice
 	if step == "warm" {
-		took = p.paired.warmUp
+		took = t.paired.warmUp
 	}
-	p.at += took
-	result := protocol.TurnResult{At: p.at, Ops: int64(took / max(p.paired.latency[p.store], time.Millisecond))}
+	t.at += took
+	result := protocol.TurnResult{At: t.at, Ops: int64(took / max(t.paired.latency[t.store], time.Millisecond))}
 	if turn.Slice > 0 {
-		p.slices++
-		result.More = !turn.Last && p.slices != p.paired.keysFor[p.store]
+		t.slices++
+		result.More = !turn.Last && t.slices != t.paired.keysFor[t.store]
 	}
 	if !result.More {
-		p.steps++
+		t.steps++
 	}
 	return result, nil
 }

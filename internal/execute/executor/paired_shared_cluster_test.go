@@ -36,8 +36,8 @@ func newMatrixWorld(t *testing.T) *matrixWorld {
 
 func (w *matrixWorld) Launch(ctx context.Context, store string, env map[string]string) (Plugin, error) {
 	p, err := w.pairedWorld.Launch(ctx, store, env)
-	c := &matrixPlugin{turnTaker: p.Loads.(*turnTaker), matrix: w, named: make(chan struct{})}
-	p.Setups, p.Loads = c, c
+	plugin := &matrixPlugin{turnTaker: p.Loads.(*turnTaker), matrix: w, named: make(chan struct{})}
+	p.Setups, p.Loads = plugin, plugin
 	return p, err
 }
 

@@ -57,51 +57,51 @@ func newSchedule(r *round) *schedule {
 	return &schedule{round: r, order: rand.New(rand.NewPCG(first.Seed, uint64(first.Position)+1))}
 }
 
-func (c *schedule) run(ctx context.Context) error {
-	if err := c.step(ctx, "opening sessions", c.shuffled()); err != nil {
+func (sched *schedule) run(ctx context.Context) error {
+	if err := sched.step(ctx, "opening sessions", sched.shuffled()); err != nil {
 		return err
 	}
-	for _, stage := range c.sides[0].run.Load.Stages() {
+	for _, stage := range sched.sides[0].run.Load.Stages() {
 		if stage.FullSpeed {
 			continue
 		}
 		began := time.Now()
-		err := c.fullSpeedBefore(ctx, stage)
-		c.took.warmUp += time.Since(began)
+		err := sched.fullSpeedBefore(ctx, stage)
+		sched.took.warmUp += time.Since(began)
 		if err != nil {
 			return err
 		}
 		began = time.Now()
 		if stage.Warmup {
-			err = c.warmUp(ctx, stage.Phase)
-			c.took.warmUp += time.Since(began)
+			err = sched.warmUp(ctx, stage.Phase)
+			sched.took.warmUp += time.Since(began)
 		} else {
-			err = c.measure(ctx, stage.Phase)
-			c.took.measurement += time.Since(began)
+			err = sched.measure(ctx, stage.Phase)
+			sched.took.measurement += time.Since(began)
 		}
 		if err != nil {
 			return err
 		}
-		if err := c.step(ctx, "verifying "+stage.Name, c.shuffled()); err != nil {
+		if err := sched.step(ctx, "verifying "+stage.Name, sched.shuffled()); err != nil {
 			return err
 		}
 	}
-	for _, s := range c.sides {
+	for _, s := range sched.sides {
 		s.closing.Store(true)
 	}
-	return c.step(ctx, "closing sessions", c.shuffled())
+	return sched.step(ctx, "closing sessions", sched.shuffled())
 }
 
 // shuffled returns the sides in a new random order.
-func (c *schedule) shuffled() (sides []*side) {
-	for _, i := range c.order.Perm(len(c.sides)) {
-		sides = append(sides, c.sides[i])
+func (sched *schedule) shuffled() (sides []*side) {
+	for _, i := range sched.order.Perm(len(sched.sides)) {
+		sides = append(sides, sched.sides[i])
 	}
 	return sides
 }
 
 // step gives every side one turn for work that is not divided into slices.
-func (c *schedule) step(ctx context.Context, what string, sides []*side) error {
+func (sched *schedule) step(ctx context.Context, what string, sides []*side) error {
 	for _, s := range sides {
 		_, err := s.takeUnsliced(ctx, what)
 		if err != nil {
@@ -118,12 +118,12 @@ func (s *side) takeUnsliced(ctx context.Context, what string) (protocol.TurnResu
 
 // measure executes a phase in cycles. Sides with a shorter phase have cycles of their own, which are spread
 // over those of the others.
-func (c *schedule) measure(ctx context.Context, phase load.Phase) error {
+func (sched *schedule) measure(ctx context.Context, phase load.Phase) error {
 	shared := &handover{latest: map[*side]*tally{}}
 	var parts []*slicedPhase
 	var tallies []*tally
-	for _, sides := range selection.Partition(c.sides, func(s *side) string { return s.run.MeasureFor.String() }) {
-		part := c.newSlicedPhase(phase, sides, shared)
+	for _, sides := range selection.Partition(sched.sides, func(s *side) string { return s.run.MeasureFor.String() }) {
+		part := sched.newSlicedPhase(phase, sides, shared)
 		parts = append(parts, part)
 		tallies = append(tallies, part.tallies...)
 	}
@@ -138,7 +138,7 @@ func (c *schedule) measure(ctx context.Context, phase load.Phase) error {
 		if err != nil {
 			return err
 		}
-		c.show(phase, longest.tallies)
+		sched.show(phase, longest.tallies)
 	}
 	for _, t := range tallies {
 		if !t.withdrawn() {
@@ -168,14 +168,14 @@ type handover struct {
 	latest   map[*side]*tally // by the cluster's owner
 }
 
-func (c *schedule) newSlicedPhase(phase load.Phase, sides []*side, shared *handover) *slicedPhase {
+func (sched *schedule) newSlicedPhase(phase load.Phase, sides []*side, shared *handover) *slicedPhase {
 	for _, stage := range sides[0].run.Load.Stages() {
 		if stage.Name == phase.Name {
 			phase.For = stage.For
 		}
 	}
-	p := &slicedPhase{schedule: c, handover: shared, phase: phase, shortest: shortestSlice}
-	if !c.execution.plan.LoadIsLocal() {
+	p := &slicedPhase{schedule: sched, handover: shared, phase: phase, shortest: shortestSlice}
+	if !sched.execution.plan.LoadIsLocal() {
 		p.shortest = shortestRemoteSlice
 	}
 	if slices.ContainsFunc(sides, func(s *side) bool { return s.run.NodeCPU != "" }) {
@@ -184,7 +184,7 @@ func (c *schedule) newSlicedPhase(phase load.Phase, sides []*side, shared *hando
 	for _, s := range sides {
 		p.tallies = append(p.tallies, &tally{side: s, over: s.withdrawn()})
 		// The sides of a gate have similar latencies, so short slices cost both the same.
-		if !s.withdrawn() && c.execution.plan.Gate == nil {
+		if !s.withdrawn() && sched.execution.plan.Gate == nil {
 			p.expect(s.warmUpLatency)
 		}
 	}
@@ -348,15 +348,15 @@ func slowest(tallies []*tally) (latency time.Duration) {
 
 // show updates the status with the throughput of one side, because a line has no room for all. It
 // alternates between the sides with the most threads.
-func (c *schedule) show(phase load.Phase, tallies []*tally) {
+func (sched *schedule) show(phase load.Phase, tallies []*tally) {
 	measured := moreslices.Filter(tallies, func(t *tally) bool { return t.took > 0 && !t.withdrawn() })
-	if len(measured) == 0 || time.Since(c.shown) < statusEvery {
+	if len(measured) == 0 || time.Since(sched.shown) < statusEvery {
 		return
 	}
 	maximum := slices.MaxFunc(measured, func(a, b *tally) int { return a.run.Threads - b.run.Threads }).run.Threads
 	measured = slices.DeleteFunc(measured, func(t *tally) bool { return t.run.Threads < maximum })
-	t := measured[c.updates%len(measured)]
-	c.shown = time.Now()
-	c.updates++
+	t := measured[sched.updates%len(measured)]
+	sched.shown = time.Now()
+	sched.updates++
 	sideObserver{t.side}.showRate(phase.Name, t.ops, t.took)
 }

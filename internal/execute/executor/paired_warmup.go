@@ -49,10 +49,10 @@ func (r *round) deployTogether() {
 }
 
 // fullSpeedBefore executes the warm-up at full speed on each side that has one directly before a stage.
-func (c *schedule) fullSpeedBefore(ctx context.Context, next load.Stage) error {
+func (sched *schedule) fullSpeedBefore(ctx context.Context, next load.Stage) error {
 	var sides []*side
 	var clusters [][]*side
-	for _, s := range c.sides {
+	for _, s := range sched.sides {
 		stages := s.run.Load.Stages()
 		i := slices.IndexFunc(stages, func(own load.Stage) bool { return own.FullSpeed })
 		if i >= 0 && stages[i+1].Name == next.Name {
@@ -60,29 +60,29 @@ func (c *schedule) fullSpeedBefore(ctx context.Context, next load.Stage) error {
 			clusters = append(clusters, []*side{s})
 		}
 	}
-	err := c.together(ctx, load.Phase{Name: load.FullSpeedStage}, clusters, c.clustersAtFullSpeed())
+	err := sched.together(ctx, load.Phase{Name: load.FullSpeedStage}, clusters, sched.clustersAtFullSpeed())
 	if err != nil {
 		return err
 	}
-	return c.step(ctx, load.FullSpeedStage, sides) // each stage has a second turn, for its verification
+	return sched.step(ctx, load.FullSpeedStage, sides) // each stage has a second turn, for its verification
 }
 
 // warmUp executes a warm-up phase, first for the owners of the clusters and then for their guests.
-func (c *schedule) warmUp(ctx context.Context, phase load.Phase) error {
+func (sched *schedule) warmUp(ctx context.Context, phase load.Phase) error {
 	var owners, guests [][]*side
-	for _, sides := range selection.Partition(ownersFirst(c.shuffled()), func(s *side) string { return fmt.Sprint(s.owner().run.Position) }) {
+	for _, sides := range selection.Partition(ownersFirst(sched.shuffled()), func(s *side) string { return fmt.Sprint(s.owner().run.Position) }) {
 		owners, guests = append(owners, sides[:1]), append(guests, sides[1:])
 	}
 	// A JIT compiler goes on working after its warm-up, and should finish before the measurement.
 	slices.SortStableFunc(owners, func(a, b []*side) int { return cmp.Compare(b[0].compilation(), a[0].compilation()) })
 	// On contended cores, a cluster would speed up whenever another ends, and not become steady.
-	if err := c.together(ctx, phase, owners, c.clustersAtFullSpeed()); err != nil {
+	if err := sched.together(ctx, phase, owners, sched.clustersAtFullSpeed()); err != nil {
 		return err
 	}
 	if phase.Auto != nil { // the guests only warm up their own processes
-		return c.together(ctx, phase, guests, max(c.clustersAtFullSpeed(), min(len(guests), coresPerProcess*c.cores())))
+		return sched.together(ctx, phase, guests, max(sched.clustersAtFullSpeed(), min(len(guests), coresPerProcess*sched.cores())))
 	}
-	return c.together(ctx, phase, guests, c.clustersAtFullSpeed())
+	return sched.together(ctx, phase, guests, sched.clustersAtFullSpeed())
 }
 
 // compilation is a rough measure of the work that the JIT compilers of a side's nodes have to do.
@@ -91,17 +91,17 @@ func (s *side) compilation() time.Duration {
 }
 
 // together gives each side a turn, on up to n clusters at a time.
-func (c *schedule) together(ctx context.Context, phase load.Phase, clusters [][]*side, n int) error {
+func (sched *schedule) together(ctx context.Context, phase load.Phase, clusters [][]*side, n int) error {
 	var turns errgroup.Group
 	turns.SetLimit(max(n, 1))
 	for _, sides := range clusters {
-		turns.Go(func() error { return c.warmUpInTurn(ctx, phase, sides) })
+		turns.Go(func() error { return sched.warmUpInTurn(ctx, phase, sides) })
 	}
 	return turns.Wait()
 }
 
 // warmUpInTurn lets some sides execute a warm-up phase one after another, and notes their latencies.
-func (c *schedule) warmUpInTurn(ctx context.Context, phase load.Phase, sides []*side) error {
+func (sched *schedule) warmUpInTurn(ctx context.Context, phase load.Phase, sides []*side) error {
 	paced := slices.ContainsFunc(phase.Each(), func(p load.Phase) bool { return p.Rate > 0 || p.Think > 0 || p.Active > 0 })
 	for _, s := range sides {
 		before := s.clock.Elapsed()

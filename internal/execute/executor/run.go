@@ -128,11 +128,11 @@ func (r *running) begin(ctx context.Context, e int64) (p prepared, failure, err 
 
 // load starts the nodes and executes the run's load.
 func (r *running) load(ctx context.Context, p prepared) error {
-	x := r.execution.executor
+	e := r.execution.executor
 	defer r.noticeMemoryKill()
 	if p.deployed() {
 		if !r.side.isGuest() {
-			x.Observer.Doing("starting " + format.Count(p.setup.Nodes, "node"))
+			e.Observer.Doing("starting " + format.Count(p.setup.Nodes, "node"))
 		}
 		if err := r.startNodes(ctx, p); err != nil {
 			return err
@@ -170,7 +170,7 @@ func (r *running) load(ctx context.Context, p prepared) error {
 	// The load also waits while the nodes' directories and CPU times are read, unless it has several generators.
 	canWait := !r.deployment.coordinated()
 	request.Hold = metrics.holds() || (disk != nil || nodeCPU != nil) && canWait
-	x.Observer.Doing("opening sessions")
+	e.Observer.Doing("opening sessions")
 	loading, stop := context.WithCancel(ctx)
 	defer stop()
 	injector := &faults{
@@ -196,7 +196,7 @@ func (r *running) load(ctx context.Context, p prepared) error {
 		stages:       r.run.Load.WithLongerWarmUps(r.longer[r.run.Position]).Stages(),
 		offered:      map[int]float64{},
 		writer:       r.writer,
-		observer:     x.Observer,
+		observer:     e.Observer,
 		journal:      &r.journal,
 		losses:       &r.losses,
 		asked:        time.Now(),

@@ -18,8 +18,8 @@ type oneFailure struct {
 	text string
 }
 
-func (s oneFailure) PhaseEnded(phase int, at time.Duration, samples, unstarted int64) error {
-	return errors.Join(s.Failure(phase, record.Failure{Op: "set", Status: "unavailable", Count: 1, Error: s.text}), s.Sink.PhaseEnded(phase, at, samples, unstarted))
+func (f oneFailure) PhaseEnded(phase int, at time.Duration, samples, unstarted int64) error {
+	return errors.Join(f.Failure(phase, record.Failure{Op: "set", Status: "unavailable", Count: 1, Error: f.text}), f.Sink.PhaseEnded(phase, at, samples, unstarted))
 }
 
 func TestRunFailsIfTheGeneratorLacksDescriptors(t *testing.T) {

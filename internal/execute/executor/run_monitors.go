@@ -14,7 +14,7 @@ import (
 // remoteInterference returns a meter for the run's distinct remote machines. Hosts that share
 // this machine's CPUs are not remote.
 func (r *running) remoteInterference(ctx context.Context, p prepared) (*monitor.RemoteInterference, error) {
-	e := monitor.NewRemoteInterference(r.cgroups, p.setup.External)
+	interference := monitor.NewRemoteInterference(r.cgroups, p.setup.External)
 	known := map[host.Host]bool{}
 	add := func(name string, on host.Host) error {
 		if on.About().Here || known[on] {
@@ -22,20 +22,20 @@ func (r *running) remoteInterference(ctx context.Context, p prepared) (*monitor.
 		}
 		known[on] = true
 		environment, err := r.execution.environmentOf(ctx, name, on)
-		e.AddMachine(name, environment, on)
+		interference.AddMachine(name, environment, on)
 		return err
 	}
 	for _, g := range r.deployment.generators {
 		if err := add(g.host, g.on); err != nil {
-			return e, err
+			return interference, err
 		}
 	}
 	for i, on := range p.site.hosts {
 		if err := add(p.site.names[i], on); err != nil {
-			return e, err
+			return interference, err
 		}
 	}
-	return e, nil
+	return interference, nil
 }
 
 func (r *running) profiling(ctx context.Context, setup driver.Setup) *monitor.Profiling {

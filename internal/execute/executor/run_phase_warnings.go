@@ -18,29 +18,29 @@ import (
 // measured phase succeeded, there is no result and the run fails. Steps of a rate search
 // are exempt, because the search reports such steps itself. The run also fails if the load
 // generator could not open its connections.
-func (s *sink) succeeded(p load.Stage, samples int64) {
+func (s *sink) succeeded(stage load.Stage, samples int64) {
 	if slices.ContainsFunc(s.failed, lackedDescriptor) {
 		const remedy = "use fewer threads or watchers, or raise its hard limit (`ulimit -Hn`)"
-		s.warn(warning.GeneratorLimit.New(warning.Phase(p.Name), warning.String("resource", string(protocol.ResourceDescriptors)), warning.Detail(remedy)))
+		s.warn(warning.GeneratorLimit.New(warning.Phase(stage.Name), warning.String("resource", string(protocol.ResourceDescriptors)), warning.Detail(remedy)))
 		s.empty = append(s.empty, fmt.Errorf("%s, phase %s: the load generator, not the store, ran out of %s: %s",
-			s.run, p.Name, protocol.ResourceDescriptors, remedy))
+			s.run, stage.Name, protocol.ResourceDescriptors, remedy))
 		return
 	}
 	failed := int64(0)
 	for _, f := range s.failed {
 		failed += f.Count
 	}
-	if samples > failed || p.Try > 0 || p.FullSpeed {
+	if samples > failed || stage.Try > 0 || stage.FullSpeed {
 		return
 	}
-	if p.Warmup {
-		s.warn(warning.WarmUpFailed.New(warning.Phase(p.Name), warning.Int("failed", failed), warning.Detail(firstOf(s.failed))))
+	if stage.Warmup {
+		s.warn(warning.WarmUpFailed.New(warning.Phase(stage.Name), warning.Int("failed", failed), warning.Detail(firstOf(s.failed))))
 		return
 	}
-	text := fmt.Sprintf("%s, phase %s: no operation was executed", s.run, p.Name)
+	text := fmt.Sprintf("%s, phase %s: no operation was executed", s.run, stage.Name)
 	if failed > 0 {
 		operations := format.Count(int(failed), "operation")
-		text = fmt.Sprintf("%s, phase %s: %s failed and none succeeded; first error: %s", s.run, p.Name, operations, firstOf(s.failed))
+		text = fmt.Sprintf("%s, phase %s: %s failed and none succeeded; first error: %s", s.run, stage.Name, operations, firstOf(s.failed))
 	}
 	s.empty = append(s.empty, errors.New(text))
 }
@@ -66,9 +66,9 @@ func firstOf(failures []record.Failure) string {
 }
 
 // warnOfUnstarted warns if a measured phase did not reach its rate.
-func (s *sink) warnOfUnstarted(p load.Stage, samples, unstarted int64) {
-	if unstarted > 0 && !p.Warmup {
-		s.warn(warning.RateNotReached.New(warning.Phase(p.Name), warning.Int("unstarted", unstarted), warning.Count("arrivals", unstarted+samples, "operation"),
+func (s *sink) warnOfUnstarted(stage load.Stage, samples, unstarted int64) {
+	if unstarted > 0 && !stage.Warmup {
+		s.warn(warning.RateNotReached.New(warning.Phase(stage.Name), warning.Int("unstarted", unstarted), warning.Count("arrivals", unstarted+samples, "operation"),
 			warning.Fraction(float64(unstarted)/float64(unstarted+samples))))
 	}
 }

@@ -172,19 +172,19 @@ func (s *sink) countChunk(header sample.Header, data []byte) {
 // PhaseEnded archives the end of a phase. It returns once the cluster has recovered from
 // the phase's faults.
 func (s *sink) PhaseEnded(phase int, at time.Duration, samples, unstarted int64) error {
-	p := s.stages[phase]
-	if p.Climbs && s.begun != phase { // it was skipped
+	stage := s.stages[phase]
+	if stage.Climbs && s.begun != phase { // it was skipped
 		return s.writer.PhaseEnded(phase, at, 0, 0)
 	}
-	s.nodeCPU.phaseEnded(p, s.faults.zero, at)
+	s.nodeCPU.phaseEnded(stage, s.faults.zero, at)
 	if s.meter != nil {
-		s.meter(p, at, true)
+		s.meter(stage, at, true)
 	}
 	s.profiling.End()
 	s.ended = at
-	s.slowest.End(p.Name, at)
+	s.slowest.End(stage.Name, at)
 	s.leases.end(phase, at)
-	s.metrics.phaseEnded(p, at)
+	s.metrics.phaseEnded(stage, at)
 	interference, warnings := s.interference.End(at)
 	if interference != nil {
 		if err := s.writer.Surroundings(phase, *interference); err != nil {
@@ -198,18 +198,18 @@ func (s *sink) PhaseEnded(phase int, at time.Duration, samples, unstarted int64)
 		}
 	}
 	warnings = append(warnings, more...)
-	if !p.Warmup {
-		s.warn(inPhase(p.Name, warnings)...)
+	if !stage.Warmup {
+		s.warn(inPhase(stage.Name, warnings)...)
 	}
-	s.warnOfUnstarted(p, samples-s.count.Ends(), unstarted)
-	s.succeeded(p, samples)
-	s.warn(inPhase(p.Name, s.faults.end())...)
+	s.warnOfUnstarted(stage, samples-s.count.Ends(), unstarted)
+	s.succeeded(stage, samples)
+	s.warn(inPhase(stage.Name, s.faults.end())...)
 	s.metrics.endPriming()
-	s.metrics.boundary(p, true, false)
+	s.metrics.boundary(stage, true, false)
 	if s.disk != nil {
-		s.disk(p, at)
+		s.disk(stage, at)
 	}
-	s.endTrend(p, at, warnings)
+	s.endTrend(stage, at, warnings)
 	return s.writer.PhaseEnded(phase, at, samples, unstarted)
 }
 

@@ -27,35 +27,35 @@ type Plugins struct {
 }
 
 // Start starts a plugin on a host, or on this machine if the host is nil.
-func (l Plugins) Start(ctx context.Context, on host.Host, store string, env map[string]string) (*launch.Plugin, error) {
+func (plugins Plugins) Start(ctx context.Context, on host.Host, store string, env map[string]string) (*launch.Plugin, error) {
 	store = storename.Driver(store)
-	path, err := l.FindOn(on, store)
+	path, err := plugins.FindOn(on, store)
 	if err != nil {
 		return nil, err
 	}
-	options := launch.Options{Log: l.Log, Env: env, Host: on}
-	options.Admit = func(sha256 string) error { return l.admit(path, sha256) }
+	options := launch.Options{Log: plugins.Log, Env: env, Host: on}
+	options.Admit = func(sha256 string) error { return plugins.admit(path, sha256) }
 	return launch.Launch(ctx, store, path, options)
 }
 
 // Launch launches a plugin for an experiment.
-func (l Plugins) Launch(ctx context.Context, store string, env map[string]string) (executor.Plugin, error) {
-	return l.LaunchOn(ctx, nil, store, env)
+func (plugins Plugins) Launch(ctx context.Context, store string, env map[string]string) (executor.Plugin, error) {
+	return plugins.LaunchOn(ctx, nil, store, env)
 }
 
 // LaunchOn is like Launch, but starts the plugin on the given host.
-func (l Plugins) LaunchOn(ctx context.Context, on host.Host, store string, env map[string]string) (executor.Plugin, error) {
+func (plugins Plugins) LaunchOn(ctx context.Context, on host.Host, store string, env map[string]string) (executor.Plugin, error) {
 	store = storename.Driver(store)
 	if model := ModelOf(ctx); model != nil {
 		return model.Launch(store), nil
 	}
-	p, err := l.Start(ctx, on, store, env)
+	p, err := plugins.Start(ctx, on, store, env)
 	if err != nil {
 		return executor.Plugin{}, err
 	}
 	return executor.Plugin{
 		Identity: executor.Identity{Path: p.Path(), SHA256: p.SHA256(), PIDs: p.PIDs()},
-		Setups:   delegator{p, l}, Nodes: provisioner{delegator{p, l}}, Loads: p, Own: l.nodeProgram(p, store), Close: p.Close,
+		Setups:   delegator{p, plugins}, Nodes: provisioner{delegator{p, plugins}}, Loads: p, Own: plugins.nodeProgram(p, store), Close: p.Close,
 	}, nil
 }
 
@@ -75,7 +75,7 @@ func (p provisioner) OpenOnce(ctx context.Context, setup driver.Setup) error {
 
 // Lock restricts plugins to those in the working directory's lock file. It fails early if
 // the plugin of any given store is not allowed.
-func (l *Plugins) Lock(stores []string) error {
+func (plugins *Plugins) Lock(stores []string) error {
 	lock, err := launch.ReadLock(launch.LockFile)
 	if errors.Is(err, launch.ErrNoLock) {
 		return usererr.Usagef("%v in this directory: create it with `benchctl plugin lock`", err)
@@ -85,7 +85,7 @@ func (l *Plugins) Lock(stores []string) error {
 	}
 	for _, store := range stores {
 		store = storename.Driver(store)
-		path, err := l.Search.Find(store)
+		path, err := plugins.Search.Find(store)
 		if err != nil {
 			return err
 		}
@@ -97,7 +97,7 @@ func (l *Plugins) Lock(stores []string) error {
 			return err
 		}
 	}
-	l.locked = lock
+	plugins.locked = lock
 	return nil
 }
 

@@ -63,12 +63,12 @@ func (n *NodeHosts) Close() {
 }
 
 // askOn calls a store's plugin on a node host. It starts the plugin on first use and after a failure.
-func (l Plugins) askOn(ctx context.Context, on host.Host, store string, env map[string]string, call func(*launch.Plugin) error) (err error) {
-	r := l.NodeHosts.resident(residentKey{on, store, fmt.Sprintf("%q", env)})
+func (plugins Plugins) askOn(ctx context.Context, on host.Host, store string, env map[string]string, call func(*launch.Plugin) error) (err error) {
+	r := plugins.NodeHosts.resident(residentKey{on, store, fmt.Sprintf("%q", env)})
 	r.Lock()
 	defer r.Unlock()
 	if r.plugin == nil {
-		r.plugin, err = l.startResident(ctx, on, store, env)
+		r.plugin, err = plugins.startResident(ctx, on, store, env)
 	}
 	if err == nil {
 		err = call(r.plugin)
@@ -89,9 +89,9 @@ type preparation struct {
 	ports      int
 }
 
-func (l Plugins) prepareOn(ctx context.Context, on host.Host, store string, setup driver.Setup) (p preparation, err error) {
+func (plugins Plugins) prepareOn(ctx context.Context, on host.Host, store string, setup driver.Setup) (p preparation, err error) {
 	setup.OnNodeHost = true
-	err = l.askOn(ctx, on, store, setup.Env, func(plugin *launch.Plugin) (err error) {
+	err = plugins.askOn(ctx, on, store, setup.Env, func(plugin *launch.Plugin) (err error) {
 		p.guarantees, p.ports, err = plugin.Prepare(ctx, setup)
 		return err
 	})
@@ -102,8 +102,8 @@ func (l Plugins) prepareOn(ctx context.Context, on host.Host, store string, setu
 }
 
 // FindServers returns the programs that a setup needs on a node host, including the missing ones.
-func (l Plugins) FindServers(ctx context.Context, on host.Host, store string, setup driver.Setup) ([]driver.InstalledServer, error) {
-	p, err := l.prepareOn(ctx, on, store, setup)
+func (plugins Plugins) FindServers(ctx context.Context, on host.Host, store string, setup driver.Setup) ([]driver.InstalledServer, error) {
+	p, err := plugins.prepareOn(ctx, on, store, setup)
 	return p.guarantees.Servers, err
 }
 

@@ -11,7 +11,7 @@ import (
 )
 
 // startResident starts a plugin with the host's own search paths, followed by this machine's.
-func (l Plugins) startResident(ctx context.Context, on host.Host, store string, env map[string]string) (*launch.Plugin, error) {
+func (plugins Plugins) startResident(ctx context.Context, on host.Host, store string, env map[string]string) (*launch.Plugin, error) {
 	all := map[string]string{}
 	if surveyor, ok := host.AsSurveyor(on); ok {
 		local := map[string]string{}
@@ -25,5 +25,5 @@ func (l Plugins) startResident(ctx context.Context, on host.Host, store string, 
 		maps.Copy(all, paths)
 	}
 	maps.Copy(all, env)
-	return l.Start(ctx, on, store, all)
+	return plugins.Start(ctx, on, store, all)
 }

@@ -15,13 +15,13 @@ import (
 )
 
 // FindOn returns the path of the plugin that runs on a host, or on this machine if the host is nil.
-func (l Plugins) FindOn(on host.Host, store string) (string, error) {
+func (plugins Plugins) FindOn(on host.Host, store string) (string, error) {
 	store = storename.Driver(store)
 	if on == nil {
-		return l.Search.Find(store)
+		return plugins.Search.Find(store)
 	}
 	about := on.About()
-	path, err := l.Search.FindFor(store, about.Platform)
+	path, err := plugins.Search.FindFor(store, about.Platform)
 	if err != nil {
 		return "", fmt.Errorf("host %s: %w", about.Name, err)
 	}
@@ -29,23 +29,23 @@ func (l Plugins) FindOn(on host.Host, store string) (string, error) {
 }
 
 // admit checks a plugin's hash against the lock, in which each platform's build has its own line.
-func (l Plugins) admit(path, sha256 string) error {
-	if l.locked == nil {
+func (plugins Plugins) admit(path, sha256 string) error {
+	if plugins.locked == nil {
 		return nil
 	}
-	return l.locked.Check(strings.TrimPrefix(filepath.Base(path), protocol.BinaryPrefix), sha256)
+	return plugins.locked.Check(strings.TrimPrefix(filepath.Base(path), protocol.BinaryPrefix), sha256)
 }
 
 // CheckOn returns an error, with its remedy, unless a store's plugin starts on a host. A build
 // for another platform must also have the versions of the local plugin, which runs record.
-func (l Plugins) CheckOn(ctx context.Context, on host.Host, store string, env map[string]string) error {
+func (plugins Plugins) CheckOn(ctx context.Context, on host.Host, store string, env map[string]string) error {
 	store = storename.Driver(store)
 	about := on.About()
-	remote, err := l.versionOn(ctx, on, store, env)
+	remote, err := plugins.versionOn(ctx, on, store, env)
 	if err != nil || prereq.IsLocalPlatform(about.Platform) {
 		return err
 	}
-	local, err := l.versionOn(ctx, nil, store, env)
+	local, err := plugins.versionOn(ctx, nil, store, env)
 	if err != nil || local == remote {
 		return err
 	}
@@ -54,8 +54,8 @@ func (l Plugins) CheckOn(ctx context.Context, on host.Host, store string, env ma
 }
 
 // versionOn starts a plugin, and returns its version and that of its bundled server.
-func (l Plugins) versionOn(ctx context.Context, on host.Host, store string, env map[string]string) (string, error) {
-	p, err := l.Start(ctx, on, store, env)
+func (plugins Plugins) versionOn(ctx context.Context, on host.Host, store string, env map[string]string) (string, error) {
+	p, err := plugins.Start(ctx, on, store, env)
 	if err != nil {
 		return "", err
 	}
@@ -68,10 +68,10 @@ func (l Plugins) versionOn(ctx context.Context, on host.Host, store string, env 
 }
 
 // nodeProgram returns a running plugin's binary for nodes on any platform, or nil.
-func (l Plugins) nodeProgram(p *launch.Plugin, store string) *host.Program {
+func (plugins Plugins) nodeProgram(p *launch.Plugin, store string) *host.Program {
 	own := p.Own()
 	if own != nil {
-		own.Builds = &builds{l, store}
+		own.Builds = &builds{plugins, store}
 	}
 	return own
 }

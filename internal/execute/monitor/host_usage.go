@@ -22,7 +22,7 @@ type HostUsage struct {
 type cpuSample struct{ start, length, cpu float64 }
 
 // AddProcess adds a process to those that are measured. Call it before the load.
-func (u *HostUsage) AddProcess(p record.Host) { u.processes = append(u.processes, p) }
+func (u *HostUsage) AddProcess(h record.Host) { u.processes = append(u.processes, h) }
 
 // HasProcesses reports whether any process is measured.
 func (u *HostUsage) HasProcesses() bool { return len(u.processes) > 0 }
@@ -60,27 +60,27 @@ func (u *HostUsage) within(process string, from, until time.Duration) (cpu, cove
 func (u *HostUsage) Values(from, until time.Duration) map[string]float64 {
 	cpu := map[string]float64{}
 	covered := map[string]float64{}
-	for _, p := range u.processes {
-		used, seconds := u.within(p.Process, from, until)
-		cpu[p.Host] += used
-		covered[p.Host] = max(covered[p.Host], seconds)
+	for _, h := range u.processes {
+		used, seconds := u.within(h.Process, from, until)
+		cpu[h.Host] += used
+		covered[h.Host] = max(covered[h.Host], seconds)
 	}
 	values := map[string]float64{}
 	var unknown []string
-	for _, p := range u.processes {
+	for _, h := range u.processes {
 		role := metric.CPUBusy
-		if record.IsClient(p.Process) {
+		if record.IsClient(h.Process) {
 			role = metric.GeneratorBusy
 		}
-		capacity := covered[p.Host] * testbed.UsableCores(p.Environment)
+		capacity := covered[h.Host] * testbed.UsableCores(h.Environment)
 		if capacity == 0 {
 			unknown = append(unknown, role)
 			continue
 		}
-		busy := min(1, cpu[p.Host]/capacity)
-		values[metric.CPUBusyOn(p.Host)] = busy
+		busy := min(1, cpu[h.Host]/capacity)
+		values[metric.CPUBusyOn(h.Host)] = busy
 		if role == metric.GeneratorBusy { // without the nodes on its host
-			own, _ := u.within(p.Process, from, until)
+			own, _ := u.within(h.Process, from, until)
 			busy = min(1, own/capacity)
 		}
 		values[role] = max(values[role], busy)

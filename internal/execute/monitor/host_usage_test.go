@@ -17,14 +17,14 @@ func TestUsageOfEachHost(t *testing.T) {
 		{Process: "node-3", Host: "a", Environment: whole},
 	}
 	var u HostUsage
-	for _, p := range processes {
-		u.AddProcess(p)
+	for _, h := range processes {
+		u.AddProcess(h)
 	}
 	report := u.Observe(func(record.NodeSecond) {})
 	for second, cpu := range []float64{0, 1, 2, 1} {
-		for _, p := range processes {
-			if p.Host != "b" || second < 3 {
-				report(record.NodeSecond{Node: p.Process, Second: second, Seconds: 1, CPUSeconds: cpu})
+		for _, h := range processes {
+			if h.Host != "b" || second < 3 {
+				report(record.NodeSecond{Node: h.Process, Second: second, Seconds: 1, CPUSeconds: cpu})
 			}
 		}
 	}

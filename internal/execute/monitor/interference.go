@@ -37,20 +37,20 @@ func NewInterference(e record.Environment, watch func() func() *record.Surroundi
 }
 
 // Start starts a phase at a time on the run's clock.
-func (a *Interference) Start(at time.Duration) {
-	a.began, a.wall, a.since = at, time.Now(), a.watch()
+func (i *Interference) Start(at time.Duration) {
+	i.began, i.wall, i.since = at, time.Now(), i.watch()
 }
 
 // End returns the interference during the phase (nil if unknown) and any warnings about
 // it.
-func (a *Interference) End(at time.Duration) (s *record.Surroundings, warnings []record.Warning) {
-	if a.since == nil {
+func (i *Interference) End(at time.Duration) (s *record.Surroundings, warnings []record.Warning) {
+	if i.since == nil {
 		return nil, nil
 	}
-	s, took := a.since(), at-a.began
-	prorate(s, took, time.Since(a.wall))
+	s, took := i.since(), at-i.began
+	prorate(s, took, time.Since(i.wall))
 	if s != nil {
-		warnings = a.here.interferenceWarnings(*s, took, a.external)
+		warnings = i.here.interferenceWarnings(*s, took, i.external)
 	}
 	return s, warnings
 }

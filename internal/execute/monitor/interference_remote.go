@@ -32,8 +32,8 @@ func NewRemoteInterference(cgroups func() []string, external bool) *RemoteInterf
 }
 
 // AddMachine adds a machine to those that are measured.
-func (e *RemoteInterference) AddMachine(name string, environment record.Environment, on host.Host) {
-	e.machines = append(e.machines, &otherMachine{place: place{name: name, environment: environment}, on: on})
+func (interference *RemoteInterference) AddMachine(name string, environment record.Environment, on host.Host) {
+	interference.machines = append(interference.machines, &otherMachine{place: place{name: name, environment: environment}, on: on})
 }
 
 type otherMachine struct {
@@ -43,10 +43,10 @@ type otherMachine struct {
 }
 
 // Start reads the machines' counters in the background, so as not to delay the phase.
-func (e *RemoteInterference) Start(at time.Duration) {
-	groups := e.cgroups()
-	e.began, e.groups = at, groups
-	for _, m := range e.machines {
+func (interference *RemoteInterference) Start(at time.Duration) {
+	groups := interference.cgroups()
+	interference.began, interference.groups = at, groups
+	for _, m := range interference.machines {
 		before := make(chan machine.Activity, 1)
 		m.before = before
 		go func() {
@@ -91,16 +91,16 @@ func (m *otherMachine) activityIn(phase time.Duration, groups []string) hostActi
 
 // End returns the interference on each machine during the phase, by name, and any warnings
 // about it. Machines without measurements are omitted.
-func (e *RemoteInterference) End(at time.Duration) (did map[string]record.Surroundings, warnings []record.Warning) {
-	took := at - e.began
-	found := make([]hostActivity, len(e.machines))
+func (interference *RemoteInterference) End(at time.Duration) (did map[string]record.Surroundings, warnings []record.Warning) {
+	took := at - interference.began
+	found := make([]hostActivity, len(interference.machines))
 	var asking sync.WaitGroup
-	for i, m := range e.machines {
-		asking.Go(func() { found[i] = m.activityIn(took, e.groups) })
+	for i, m := range interference.machines {
+		asking.Go(func() { found[i] = m.activityIn(took, interference.groups) })
 	}
 	asking.Wait()
 	did = map[string]record.Surroundings{}
-	for i, m := range e.machines {
+	for i, m := range interference.machines {
 		if !found[i].answered && took >= ShortestPeriod {
 			warnings = append(warnings, warning.HostUnobserved.New(warning.String("host", m.name)))
 		}
@@ -109,13 +109,13 @@ func (e *RemoteInterference) End(at time.Duration) (did map[string]record.Surrou
 			continue
 		}
 		// The run's other pods on the same machine are no background load.
-		for j, other := range e.machines {
+		for j, other := range interference.machines {
 			if j != i && HostID(other.on.About()) == HostID(m.on.About()) {
 				s.ForeignCPUSeconds = max(s.ForeignCPUSeconds-found[j].own, 0)
 			}
 		}
 		did[m.name] = *s
-		warnings = append(warnings, m.interferenceWarnings(*s, took, e.external)...)
+		warnings = append(warnings, m.interferenceWarnings(*s, took, interference.external)...)
 	}
 	return did, warnings
 }

@@ -36,11 +36,11 @@ func TestBackgroundLoadOfPods(t *testing.T) {
 		"":  {warning.BackgroundLoad.Code, warning.HostUnobserved.Code},
 	} {
 		e := record.Environment{Cores: 2}
-		u := NewRemoteInterference(func() []string { return nil }, false)
-		u.AddMachine("first", e, &busyPod{node: "a"})
-		u.AddMachine("second", e, &busyPod{node: node})
-		u.Start(0)
-		_, warnings := u.End(time.Second)
+		i := NewRemoteInterference(func() []string { return nil }, false)
+		i.AddMachine("first", e, &busyPod{node: "a"})
+		i.AddMachine("second", e, &busyPod{node: node})
+		i.Start(0)
+		_, warnings := i.End(time.Second)
 		var got []string
 		for _, w := range warnings {
 			got = append(got, w.Code)

@@ -10,12 +10,12 @@ import (
 // The snapshots are 4 s apart, and the phase lasts 1.5 s. Without prorating, 4 CPU seconds
 // would be 2.67 of 2 cores.
 func TestBackgroundLoadIsAveragedOverTheTimeBetweenSnapshots(t *testing.T) {
-	a := NewInterference(record.Environment{Cores: 2}, func() func() *record.Surroundings {
+	i := NewInterference(record.Environment{Cores: 2}, func() func() *record.Surroundings {
 		return func() *record.Surroundings { return &record.Surroundings{ForeignCPUSeconds: 4} }
 	}, false)
-	a.Start(0)
-	a.wall = a.wall.Add(-4 * time.Second)
-	s, warnings := a.End(1500 * time.Millisecond)
+	i.Start(0)
+	i.wall = i.wall.Add(-4 * time.Second)
+	s, warnings := i.End(1500 * time.Millisecond)
 	if len(warnings) != 1 || warnings[0].Code != "background-load" || warnings[0].Numbers["used"] > 1 || s.ForeignCPUSeconds > 1.5 {
 		t.Errorf("%+v, %+v", s, warnings)
 	}

@@ -34,9 +34,9 @@ type tenant struct {
 	calls, seconds float64 // in the per-second rows
 }
 
-func (r *tenant) ServerSeconds(rows []record.ServerSecond) error {
+func (t *tenant) ServerSeconds(rows []record.ServerSecond) error {
 	for _, row := range rows {
-		r.calls, r.seconds = r.calls+row.Value, r.seconds+row.Seconds
+		t.calls, t.seconds = t.calls+row.Value, t.seconds+row.Seconds
 	}
 	return nil
 }
@@ -73,33 +73,33 @@ func TestRunsOnOneClusterCountOnlyTheirOwnTurns(t *testing.T) {
 			each := []int{1, 10, 100}
 			var previous *Collector
 			for turn := range 12 {
-				r := runs[turn%3]
+				tenant := runs[turn%3]
 				if test.stranger {
 					(*Collector)(nil).TakeOver(previous)
 					s.calls, previous = s.calls+7000, nil
 				}
 				s.down = turn == test.downAt
-				r.TakeOver(previous)
-				s.down, previous = false, r.Collector
+				tenant.TakeOver(previous)
+				s.down, previous = false, tenant.Collector
 				if turn < 3 {
-					r.BeginPhase()
+					tenant.BeginPhase()
 				}
-				s.calls, r.now = s.calls+each[turn%3], r.now+250*time.Millisecond
+				s.calls, tenant.now = s.calls+each[turn%3], tenant.now+250*time.Millisecond
 				if turn >= 9 {
-					r.EndPhase("load", false)
+					tenant.EndPhase("load", false)
 				}
 			}
-			for i, r := range runs {
+			for i, tenant := range runs {
 				var reasons []error
-				r.Close(func(_ string, err error) { reasons = append(reasons, err) })
-				readings, want := r.Complete("load")["n"], float64(4*each[i])
+				tenant.Close(func(_ string, err error) { reasons = append(reasons, err) })
+				readings, want := tenant.Complete("load")["n"], float64(4*each[i])
 				switch {
 				case test.lost[i]:
-					if readings != nil || !errors.Is(errors.Join(reasons...), errRefused) || r.calls != want*r.seconds {
-						t.Errorf("run %d: readings %v, reasons %v, %v calls in %v s", i, readings, reasons, r.calls, r.seconds)
+					if readings != nil || !errors.Is(errors.Join(reasons...), errRefused) || tenant.calls != want*tenant.seconds {
+						t.Errorf("run %d: readings %v, reasons %v, %v calls in %v s", i, readings, reasons, tenant.calls, tenant.seconds)
 					}
-				case readings["calls"].Value != want || r.calls != want || r.seconds != 1 || reasons != nil:
-					t.Errorf("run %d: readings %v, reasons %v, %v calls in %v s, want %v in 1 s", i, readings, reasons, r.calls, r.seconds, want)
+				case readings["calls"].Value != want || tenant.calls != want || tenant.seconds != 1 || reasons != nil:
+					t.Errorf("run %d: readings %v, reasons %v, %v calls in %v s, want %v in 1 s", i, readings, reasons, tenant.calls, tenant.seconds, want)
 				}
 			}
 			if test.fetches > 0 && s.fetches != test.fetches {

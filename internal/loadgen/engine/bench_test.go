@@ -102,11 +102,11 @@ func benchmarkRun(b *testing.B, threads int, into *archive.Archive) {
 
 // execute runs a workload and returns the duration of its last phase and the total number
 // of samples.
-func execute(b testing.TB, d driver.Driver, w *load.Load, threads int, into *archive.Archive) (seconds float64, samples int64) {
+func execute(b testing.TB, d driver.Driver, l *load.Load, threads int, into *archive.Archive) (seconds float64, samples int64) {
 	b.Helper()
-	s := &sink{writer: begin(b, into, w, threads)}
+	s := &sink{writer: begin(b, into, l, threads)}
 	err := drivertest.Serve(b, d).Run(b.Context(), protocol.RunRequest{
-		Setup: driver.Setup{Nodes: 1}, Load: w, Threads: threads, Seed: 1,
+		Setup: driver.Setup{Nodes: 1}, Load: l, Threads: threads, Seed: 1,
 		KeyPrefix: "/bench", SpillDir: b.TempDir(), StartTimeout: time.Minute,
 	}, s)
 	if err != nil {
@@ -203,7 +203,7 @@ func (s *sink) Failure(phase int, f record.Failure) error {
 func (s *sink) Finished(f protocol.Finished) error        { s.finished = f; return nil }
 func (s *sink) Progress(int, time.Duration, int64, int64) {}
 
-func begin(b testing.TB, into *archive.Archive, w *load.Load, threads int) *archive.RunWriter {
+func begin(b testing.TB, into *archive.Archive, l *load.Load, threads int) *archive.RunWriter {
 	if into == nil {
 		return nil
 	}
@@ -213,7 +213,7 @@ func begin(b testing.TB, into *archive.Archive, w *load.Load, threads int) *arch
 	if err != nil {
 		b.Fatal(err)
 	}
-	if err := into.Workload(ctx, record.Workload{Name: w.Name, Version: 1, SHA256: "0", Definition: []byte("{}")}); err != nil {
+	if err := into.Workload(ctx, record.Workload{Name: l.Name, Version: 1, SHA256: "0", Definition: []byte("{}")}); err != nil {
 		b.Fatal(err)
 	}
 	id, err := into.BeginExperiment(ctx, record.Experiment{Plan: []byte("[]")})
@@ -221,12 +221,12 @@ func begin(b testing.TB, into *archive.Archive, w *load.Load, threads int) *arch
 		b.Fatal(err)
 	}
 	var phases []record.Phase
-	for _, stage := range w.Stages() {
+	for _, stage := range l.Stages() {
 		phases = append(phases, record.Phase{Name: stage.Name, Warmup: stage.Warmup})
 	}
 	writer, err := into.BeginRun(ctx, record.Run{
 		Experiment: id, Store: "memory", Nodes: 1, Setup: []byte("{}"), Guarantees: []byte("{}"),
-		Workload: w.Name, WorkloadVersion: 1, WorkloadSHA256: "0", Threads: threads, Environment: environment,
+		Workload: l.Name, WorkloadVersion: 1, WorkloadSHA256: "0", Threads: threads, Environment: environment,
 	}, phases)
 	if err != nil {
 		b.Fatal(err)

@@ -22,9 +22,9 @@ import (
 	"github.com/benchctl/benchctl/plugins/memory"
 )
 
-func verifiedRun(t testing.TB, w *load.Load, threads int) protocol.RunRequest {
+func verifiedRun(t testing.TB, l *load.Load, threads int) protocol.RunRequest {
 	return protocol.RunRequest{
-		Setup: driver.Setup{Nodes: 1, Timeout: time.Minute}, Load: w, Threads: threads, Seed: 1, Verify: load.VerifyReadBack,
+		Setup: driver.Setup{Nodes: 1, Timeout: time.Minute}, Load: l, Threads: threads, Seed: 1, Verify: load.VerifyReadBack,
 		KeyPrefix: "/t", SpillDir: t.TempDir(), StartTimeout: time.Minute,
 	}
 }
@@ -47,9 +47,9 @@ func readBacks(t testing.TB, d driver.Driver, r protocol.RunRequest) (all []reco
 // inOrder returns a workload whose phases touch each key once, so that no later write
 // hides a loss.
 func inOrder(ops int64, of ...sample.Op) *load.Load {
-	w := phases(ops, of...)
-	w.Keys.Choose = load.ChooseSequential
-	return w
+	l := phases(ops, of...)
+	l.Keys.Choose = load.ChooseSequential
+	return l
 }
 
 func TestOneLostWriteIsFound(t *testing.T) {
@@ -121,9 +121,9 @@ type hooked struct {
 	before func(ctx context.Context, s driver.Session, key []byte) error
 }
 
-func (d hooked) Open(ctx context.Context, setup driver.Setup) (driver.Store, error) {
-	opened, err := d.Driver.Open(ctx, setup)
-	return hookedStore{opened, d}, err
+func (h hooked) Open(ctx context.Context, setup driver.Setup) (driver.Store, error) {
+	opened, err := h.Driver.Open(ctx, setup)
+	return hookedStore{opened, h}, err
 }
 
 type hookedStore struct {
@@ -150,13 +150,13 @@ func (s hookedSession) Get(ctx context.Context, key []byte) ([]byte, error) {
 
 func TestPartialReadBackDoesNotPass(t *testing.T) {
 	var gets atomic.Int64
-	d := hooked{memory.Driver(), func(context.Context, driver.Session, []byte) error {
+	h := hooked{memory.Driver(), func(context.Context, driver.Session, []byte) error {
 		if gets.Add(1) > 1000 {
 			return errors.New("quota exceeded")
 		}
 		return nil
 	}}
-	v := readBacks(t, d, verifiedRun(t, phases(2100, sample.OpCreate), 1))[0]
+	v := readBacks(t, h, verifiedRun(t, phases(2100, sample.OpCreate), 1))[0]
 	if want := "checked 1,000 of 2,100 values: /t/t000/00001000 could not be read: quota exceeded"; v.Result != record.Undecided || v.Detail != want {
 		t.Errorf("%+v, want %q", v, want)
 	}
@@ -168,11 +168,11 @@ func TestPartialReadBackDoesNotPass(t *testing.T) {
 func TestOnlyRunsWithoutFaultsHaveATimeBudget(t *testing.T) {
 	engine.ExhaustReadBackBudget(t)
 	for faulty, want := range map[bool]string{false: "undecided: checked 0 of 100 values: the store's reads are too slow", true: "held: checked 100 of 100 values"} {
-		w := phases(100, sample.OpCreate)
-		w.Phases[0].Faulty = faulty
+		l := phases(100, sample.OpCreate)
+		l.Phases[0].Faulty = faulty
 		outbox := engine.NewOutbox(t.TempDir(), engine.OutboxMemory)
 		var s sink
-		if err := engine.Run(t.Context(), engine.Plan{RunRequest: verifiedRun(t, w, 1), Driver: memory.Driver()}, outbox); err != nil {
+		if err := engine.Run(t.Context(), engine.Plan{RunRequest: verifiedRun(t, l, 1), Driver: memory.Driver()}, outbox); err != nil {
 			t.Fatal(err)
 		}
 		drain(t, outbox, &s)
@@ -183,21 +183,21 @@ func TestOnlyRunsWithoutFaultsHaveATimeBudget(t *testing.T) {
 }
 
 func TestDetectsUnexpectedKey(t *testing.T) {
-	d := hooked{memory.Driver(), func(ctx context.Context, s driver.Session, _ []byte) error {
+	h := hooked{memory.Driver(), func(ctx context.Context, s driver.Session, _ []byte) error {
 		_ = s.Create(ctx, []byte("/t/t000/extra"), nil) // fails harmlessly once the key exists
 		return nil
 	}}
-	v := readBacks(t, d, verifiedRun(t, phases(10, sample.OpCreate), 1))[0]
+	v := readBacks(t, h, verifiedRun(t, phases(10, sample.OpCreate), 1))[0]
 	if v.Result != record.Violated || !strings.HasPrefix(v.Detail, "/t/t000/ lists 11 keys instead of 10") {
 		t.Errorf("%+v", v)
 	}
 }
 
 func TestManyUnchangedKeysAreReadAfterTheLastPhase(t *testing.T) {
-	w := phases(10_001, sample.OpCreate, sample.OpSet, sample.OpList)
-	w.Phases[1].Ops, w.Phases[2].Ops = 1, 1
+	l := phases(10_001, sample.OpCreate, sample.OpSet, sample.OpList)
+	l.Phases[1].Ops, l.Phases[2].Ops = 1, 1
 	var got []int64
-	for _, v := range readBacks(t, memory.Driver(), verifiedRun(t, w, 1)) {
+	for _, v := range readBacks(t, memory.Driver(), verifiedRun(t, l, 1)) {
 		got = append(got, v.Checked)
 	}
 	if fmt.Sprint(got) != "[10001 1 10001]" {
@@ -229,26 +229,26 @@ type progressing struct {
 	stop func()
 }
 
-func (s *progressing) Progress(int, time.Duration, int64, int64) {
-	if s.ended > 0 {
-		s.stop()
+func (p *progressing) Progress(int, time.Duration, int64, int64) {
+	if p.ended > 0 {
+		p.stop()
 	}
 }
 
 // The read-back would take minutes. The test interrupts it as soon as it reports progress.
 func TestReadBackReportsProgressAndDoesNotPassIfInterrupted(t *testing.T) {
-	d := hooked{memory.Driver(), func(context.Context, driver.Session, []byte) error {
+	h := hooked{memory.Driver(), func(context.Context, driver.Session, []byte) error {
 		time.Sleep(20 * time.Millisecond)
 		return nil
 	}}
 	ctx, stop := context.WithCancel(t.Context())
 	defer stop()
-	outbox, s := engine.NewOutbox(t.TempDir(), engine.OutboxMemory), &progressing{stop: stop}
+	outbox, p := engine.NewOutbox(t.TempDir(), engine.OutboxMemory), &progressing{stop: stop}
 	r, done := verifiedRun(t, phases(10_000, sample.OpCreate), 1), make(chan error, 1)
-	go func() { done <- engine.Run(ctx, engine.Plan{RunRequest: r, Driver: d}, outbox) }()
-	drain(t, outbox, s)
-	if err := <-done; err != nil || !s.finished.Stopped || len(s.verdicts) > 0 {
-		t.Errorf("error %v, stopped %v, verdicts %+v", err, s.finished.Stopped, s.verdicts)
+	go func() { done <- engine.Run(ctx, engine.Plan{RunRequest: r, Driver: h}, outbox) }()
+	drain(t, outbox, p)
+	if err := <-done; err != nil || !p.finished.Stopped || len(p.verdicts) > 0 {
+		t.Errorf("error %v, stopped %v, verdicts %+v", err, p.finished.Stopped, p.verdicts)
 	}
 }
 
@@ -261,10 +261,10 @@ type blank struct {
 	peak   uint64 // peak live heap, in bytes
 }
 
-func (d *blank) Open(context.Context, driver.Setup) (driver.Store, error) { return d, nil }
-func (d *blank) Close() error                                             { return nil }
-func (d *blank) Session(context.Context, int) (driver.Session, error) {
-	return blankSession{store: d}, nil
+func (b *blank) Open(context.Context, driver.Setup) (driver.Store, error) { return b, nil }
+func (b *blank) Close() error                                             { return nil }
+func (b *blank) Session(context.Context, int) (driver.Session, error) {
+	return blankSession{store: b}, nil
 }
 
 type blankSession struct {
@@ -293,13 +293,13 @@ func (s blankSession) Get(_ context.Context, key []byte) ([]byte, error) {
 func BenchmarkReadBack(b *testing.B) {
 	for _, keys := range []int64{210_000, 1_000_000, 5_000_000} {
 		b.Run(fmt.Sprint(keys, "-keys"), func(b *testing.B) {
-			w := phases(keys, sample.OpCreate)
-			d := &blank{Driver: memory.Driver(), values: load.NewGenerator(w, 1, 0, 1, "/t")}
+			l := phases(keys, sample.OpCreate)
+			d := &blank{Driver: memory.Driver(), values: load.NewGenerator(l, 1, 0, 1, "/t")}
 			var took time.Duration
 			for b.Loop() {
 				var s sink
 				began := time.Now()
-				if err := drivertest.Serve(b, d).Run(b.Context(), verifiedRun(b, w, 1), &s); err != nil || s.verdicts[0]["read-back"].Result != record.Held {
+				if err := drivertest.Serve(b, d).Run(b.Context(), verifiedRun(b, l, 1), &s); err != nil || s.verdicts[0]["read-back"].Result != record.Held {
 					b.Fatal(err, s.verdicts)
 				}
 				took += time.Since(began) - s.ended

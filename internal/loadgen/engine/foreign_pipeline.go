@@ -102,8 +102,8 @@ func (w *worker) runAhead(ctx context.Context, l *phaseLoop) {
 		}
 		var end time.Duration
 		status := sample.OK
-		for i, x := range executed {
-			end, status = w.settle(ctx, due.at(i), x)
+		for i, e := range executed {
+			end, status = w.settle(ctx, due.at(i), e)
 		}
 		if w.guard != nil {
 			w.guard.release(w.reserved)
@@ -177,21 +177,21 @@ func (w *worker) reserveAhead(op sample.Op, first bool) (ok bool) {
 
 // settle records the result of the thread's next pipelined operation. The argument
 // `intended` is 0 in a closed loop.
-func (w *worker) settle(ctx context.Context, intended time.Duration, x Executed) (end time.Duration, status sample.Status) {
+func (w *worker) settle(ctx context.Context, intended time.Duration, e Executed) (end time.Duration, status sample.Status) {
 	op, _ := w.operations.Next()
 	w.executed++
-	start := x.Start.Sub(w.zero)
+	start := e.Start.Sub(w.zero)
 	if intended == 0 {
 		intended = start
 	}
 	switch op {
 	case sample.OpGet:
-		w.noteRead(x.Data, x.Err)
+		w.noteRead(e.Data, e.Err)
 	case sample.OpCreateSequential:
-		w.numbered = string(x.Data)
+		w.numbered = string(e.Data)
 	}
-	end = start + x.Latency
-	status, _ = w.record(ctx, op, intended, start, end, x.Err)
+	end = start + e.Latency
+	status, _ = w.record(ctx, op, intended, start, end, e.Err)
 	w.account(op, status, start, end)
 	w.note(op, status, intended, start, end)
 	if w.guard != nil && op.Writes() {

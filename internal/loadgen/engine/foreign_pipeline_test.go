@@ -66,26 +66,26 @@ func (s *distantSession) Ahead() int { return s.store.driver.ahead }
 
 func (s *distantSession) Add(op sample.Op, due time.Time, key, value []byte) bool {
 	key, value = slices.Clone(key), slices.Clone(value)
-	s.sent = append(s.sent, func(ctx context.Context) (x engine.Executed) {
+	s.sent = append(s.sent, func(ctx context.Context) (e engine.Executed) {
 		time.Sleep(time.Until(due))
-		x.Start = time.Now()
+		e.Start = time.Now()
 		switch op {
 		case sample.OpCreate:
-			x.Err = s.Create(ctx, key, value)
+			e.Err = s.Create(ctx, key, value)
 		case sample.OpSet:
-			x.Err = s.Set(ctx, key, value)
+			e.Err = s.Set(ctx, key, value)
 		case sample.OpGet:
-			x.Data, x.Err = s.Get(ctx, key)
-			x.Data = slices.Clone(x.Data)
+			e.Data, e.Err = s.Get(ctx, key)
+			e.Data = slices.Clone(e.Data)
 		case sample.OpDelete:
-			x.Err = s.Delete(ctx, key)
+			e.Err = s.Delete(ctx, key)
 		}
-		x.Latency = time.Since(x.Start)
+		e.Latency = time.Since(e.Start)
 		d := s.store.driver
 		d.mu.Lock()
 		defer d.mu.Unlock()
 		d.executed[s.thread] = append(d.executed[s.thread], fmt.Sprintf("%s %s %x", op, key, value))
-		return x
+		return e
 	})
 	return len(s.sent) < s.store.driver.ahead
 }
@@ -107,7 +107,7 @@ func (s *distantSession) Execute(ctx context.Context, _ time.Time) (done []engin
 }
 
 // sent runs a workload with two threads on a distant store.
-func sent(t *testing.T, d *distant, w *load.Load) (*sink, error) {
+func sent(t *testing.T, d *distant, l *load.Load) (*sink, error) {
 	t.Helper()
 	d.executed = map[int][]string{}
 	if d.Driver == nil {
@@ -115,29 +115,29 @@ func sent(t *testing.T, d *distant, w *load.Load) (*sink, error) {
 	}
 	s := &sink{}
 	err := drivertest.Serve(t, d).Run(t.Context(), protocol.RunRequest{
-		Setup: driver.Setup{Nodes: 1}, Load: w, Threads: 2, Seed: 1, KeyPrefix: "/t", SpillDir: t.TempDir(), StartTimeout: time.Minute,
+		Setup: driver.Setup{Nodes: 1}, Load: l, Threads: 2, Seed: 1, KeyPrefix: "/t", SpillDir: t.TempDir(), StartTimeout: time.Minute,
 		Verify: cmp.Or(d.verify, load.VerifyLinearizable),
 	}, s)
 	return s, err
 }
 
 func phases(ops int64, of ...sample.Op) *load.Load {
-	w := &load.Load{Name: "test", Version: 1, Keys: load.Keys{Space: load.SpaceThread, Choose: load.ChooseUniform}, Values: load.Values{Size: 20}}
+	l := &load.Load{Name: "test", Version: 1, Keys: load.Keys{Space: load.SpaceThread, Choose: load.ChooseUniform}, Values: load.Values{Size: 20}}
 	for _, op := range of {
-		w.Phases = append(w.Phases, load.Phase{Name: op.String(), Mix: []load.Share{{Op: op, Weight: 1}}, Ops: ops})
+		l.Phases = append(l.Phases, load.Phase{Name: op.String(), Mix: []load.Share{{Op: op, Weight: 1}}, Ops: ops})
 	}
-	return w
+	return l
 }
 
 // Pipelining executes the same operations as running them one by one.
 func TestPipelinedOperations(t *testing.T) {
-	w := phases(500, sample.OpCreate, sample.OpSet, sample.OpGet, sample.OpDelete)
-	w.Phases = append(w.Phases[:3], load.Phase{Name: "mix", Ops: 500, Mix: []load.Share{
+	l := phases(500, sample.OpCreate, sample.OpSet, sample.OpGet, sample.OpDelete)
+	l.Phases = append(l.Phases[:3], load.Phase{Name: "mix", Ops: 500, Mix: []load.Share{
 		{Op: sample.OpCreate, Weight: 0.3}, {Op: sample.OpGet, Weight: 0.3}, {Op: sample.OpDelete, Weight: 0.4},
-	}}, w.Phases[3])
+	}}, l.Phases[3])
 	for _, ahead := range []int{10, 256} {
 		d := &distant{ahead: ahead}
-		s, err := sent(t, d, w)
+		s, err := sent(t, d, l)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -148,7 +148,7 @@ func TestPipelinedOperations(t *testing.T) {
 		if n := int64(len(d.executed[0]) + len(d.executed[1])); s.samples+readBack != n {
 			t.Errorf("%d samples and %d keys read back, of %d operations", s.samples, readBack, n)
 		}
-		for phase := range w.Phases {
+		for phase := range l.Phases {
 			for _, property := range []string{"read-back", "linearizable"} {
 				if v := s.verdicts[phase][property]; v.Result != record.Held {
 					t.Errorf("%d pipelined, phase %d, %s: %+v", ahead, phase, property, v)
@@ -161,12 +161,12 @@ func TestPipelinedOperations(t *testing.T) {
 			t.Errorf("%+v", s.finished)
 		}
 		d = &distant{ahead: ahead, verify: load.VerifyNone}
-		if _, err := sent(t, d, w); err != nil {
+		if _, err := sent(t, d, l); err != nil {
 			t.Fatal(err)
 		}
 		// The last phase ends when either thread runs out of keys, so its length varies.
 		for thread, executed := range d.executed {
-			if want := generated(w, thread, 4); !slices.Equal(executed[:len(want)], want) {
+			if want := generated(l, thread, 4); !slices.Equal(executed[:len(want)], want) {
 				t.Errorf("thread %d deviates from its seeded sequence with %d pipelined operations", thread, ahead)
 			}
 		}
@@ -175,11 +175,11 @@ func TestPipelinedOperations(t *testing.T) {
 
 // generated returns the operations that a thread should execute in the first phases of a
 // workload.
-func generated(w *load.Load, thread, phases int) (all []string) {
-	g := load.NewGenerator(w, 1, thread, 2, "/t")
+func generated(l *load.Load, thread, phases int) (all []string) {
+	g := load.NewGenerator(l, 1, thread, 2, "/t")
 	for phase := range phases {
 		g.StartPhase(phase)
-		for range w.Phases[phase].Ops {
+		for range l.Phases[phase].Ops {
 			op, _ := g.Next()
 			all = append(all, fmt.Sprintf("%s %s %x", op, g.Key(), g.Value()))
 		}
@@ -189,9 +189,9 @@ func generated(w *load.Load, thread, phases int) (all []string) {
 
 // Every pipelined arrival is either started or counted as unstarted.
 func TestPipelinedArrivals(t *testing.T) {
-	w := gets(load.Phase{For: 300 * time.Millisecond, Rate: 2000})
+	l := gets(load.Phase{For: 300 * time.Millisecond, Rate: 2000})
 	d := &distant{ahead: 64}
-	s, err := sent(t, d, w)
+	s, err := sent(t, d, l)
 	if err != nil {
 		t.Fatal(err)
 	}

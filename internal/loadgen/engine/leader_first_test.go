@@ -31,20 +31,20 @@ type threeNodes struct {
 	sets map[[3]int]int
 }
 
-func (d *threeNodes) Guarantees(ctx context.Context, setup driver.Setup) (driver.Guarantees, error) {
+func (n *threeNodes) Guarantees(ctx context.Context, setup driver.Setup) (driver.Guarantees, error) {
 	setup.Nodes = 1
-	return d.Driver.Guarantees(ctx, setup)
+	return n.Driver.Guarantees(ctx, setup)
 }
 
-func (d *threeNodes) Open(ctx context.Context, setup driver.Setup) (_ driver.Store, err error) {
+func (n *threeNodes) Open(ctx context.Context, setup driver.Setup) (_ driver.Store, err error) {
 	setup.Nodes = 1
-	d.Store, err = d.Driver.Open(ctx, setup)
-	return d, err
+	n.Store, err = n.Driver.Open(ctx, setup)
+	return n, err
 }
 
-func (d *threeNodes) Session(ctx context.Context, number int) (driver.Session, error) {
-	opened, err := d.Store.Session(ctx, number)
-	return nodeSession{opened, d, number % 3}, err
+func (n *threeNodes) Session(ctx context.Context, number int) (driver.Session, error) {
+	opened, err := n.Store.Session(ctx, number)
+	return nodeSession{opened, n, number % 3}, err
 }
 
 type nodeSession struct {
@@ -85,16 +85,16 @@ func TestGroupsAreAimedAndVerified(t *testing.T) {
 		},
 	}
 	for drops, want := range map[int]record.Result{0: record.Held, 20: record.Violated} {
-		d, s := &threeNodes{Driver: memory.Driver(), drops: drops, sets: map[[3]int]int{}}, new(sink)
-		err := drivertest.Serve(t, d).Run(t.Context(), protocol.RunRequest{
+		n, s := &threeNodes{Driver: memory.Driver(), drops: drops, sets: map[[3]int]int{}}, new(sink)
+		err := drivertest.Serve(t, n).Run(t.Context(), protocol.RunRequest{
 			Setup: driver.Setup{Nodes: 3, Timeout: time.Minute}, Load: l, Threads: 5, Seed: 1,
 			KeyPrefix: "/bench", SpillDir: t.TempDir(), StartTimeout: time.Minute, Verify: load.VerifyReadBack,
 		}, s)
 		if err != nil || len(s.failures) > 0 {
 			t.Fatal(err, s.failures)
 		}
-		if sets := map[[3]int]int{{1, 120, 10}: 20, {0, 120, 20}: 5, {2, 120, 20}: 5}; !maps.Equal(d.sets, sets) {
-			t.Errorf("sets by node, key length and value size: %v, want %v", d.sets, sets)
+		if sets := map[[3]int]int{{1, 120, 10}: 20, {0, 120, 20}: 5, {2, 120, 20}: 5}; !maps.Equal(n.sets, sets) {
+			t.Errorf("sets by node, key length and value size: %v, want %v", n.sets, sets)
 		}
 		if v := s.verdicts[2]["read-back"]; v.Result != want || v.Checked != 7+10+20 || want == record.Violated && !strings.Contains(v.Detail, "/bench/k-a/") {
 			t.Errorf("dropping values of %d bytes: %+v, want %s for 37 keys", drops, v, want)
@@ -114,9 +114,9 @@ func TestClientsArePlacedByRole(t *testing.T) {
 					{Name: "set", Ops: 1, Mix: []load.Share{{Op: sample.OpSet, Weight: 1}}},
 				},
 			}
-			d := &threeNodes{Driver: memory.Driver(), sets: map[[3]int]int{}}
+			nodes := &threeNodes{Driver: memory.Driver(), sets: map[[3]int]int{}}
 			s := new(sink)
-			err := drivertest.Serve(t, d).Run(t.Context(), protocol.RunRequest{
+			err := drivertest.Serve(t, nodes).Run(t.Context(), protocol.RunRequest{
 				Setup: driver.Setup{Nodes: 3, Clients: clients, ByRole: true, Timeout: time.Minute}, Load: l, Threads: 4,
 				KeyPrefix: "/bench", SpillDir: t.TempDir(), StartTimeout: time.Minute,
 			}, s)
@@ -127,7 +127,7 @@ func TestClientsArePlacedByRole(t *testing.T) {
 				continue
 			}
 			var got [3]int
-			for set, n := range d.sets {
+			for set, n := range nodes.sets {
 				got[(set[0]+3-max(leader-1, 0))%3] += n
 			}
 			noted := strings.Contains(fmt.Sprint(s.finished), "by node number")
@@ -144,7 +144,7 @@ type leaderAt struct {
 	index int
 }
 
-func (d leaderAt) Leader(context.Context, driver.Setup) (int, error) { return d.index, nil }
+func (a leaderAt) Leader(context.Context, driver.Setup) (int, error) { return a.index, nil }
 
 func TestALeaderThatIsNoEndpointFailsTheRun(t *testing.T) {
 	l := &load.Load{
@@ -153,8 +153,8 @@ func TestALeaderThatIsNoEndpointFailsTheRun(t *testing.T) {
 		Phases: []load.Phase{{Name: "create", Ops: 1, Mix: []load.Share{{Op: sample.OpCreate, Weight: 1}}}},
 	}
 	for index, valid := range map[int]bool{-1: false, 0: true, 2: true, 3: false} {
-		d := leaderAt{&threeNodes{Driver: memory.Driver()}, index}
-		err := drivertest.Serve(t, d).Run(t.Context(), protocol.RunRequest{
+		a := leaderAt{&threeNodes{Driver: memory.Driver()}, index}
+		err := drivertest.Serve(t, a).Run(t.Context(), protocol.RunRequest{
 			Setup: driver.Setup{Nodes: 3, Clients: "leader", Timeout: time.Minute}, Load: l, Threads: 1,
 			KeyPrefix: "/bench", SpillDir: t.TempDir(), StartTimeout: time.Minute,
 		}, new(sink))

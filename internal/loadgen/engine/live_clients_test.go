@@ -33,14 +33,14 @@ type leaseStore struct {
 	created, held int
 }
 
-func (d *leaseStore) Open(ctx context.Context, setup driver.Setup) (_ driver.Store, err error) {
-	d.Store, err = d.Driver.Open(ctx, setup)
-	return d, err
+func (s *leaseStore) Open(ctx context.Context, setup driver.Setup) (_ driver.Store, err error) {
+	s.Store, err = s.Driver.Open(ctx, setup)
+	return s, err
 }
 
-func (d *leaseStore) Session(ctx context.Context, number int) (driver.Session, error) {
-	opened, err := d.Store.Session(ctx, number)
-	return &leaseSession{Session: opened, store: d, number: number}, err
+func (s *leaseStore) Session(ctx context.Context, number int) (driver.Session, error) {
+	opened, err := s.Store.Session(ctx, number)
+	return &leaseSession{Session: opened, store: s, number: number}, err
 }
 
 type leaseSession struct {
@@ -51,14 +51,14 @@ type leaseSession struct {
 }
 
 func (s *leaseSession) CreateEphemeral(ctx context.Context, key, value []byte) error {
-	d := s.store
-	if d.refusal != nil && s.number >= 10 {
-		return d.refusal
+	store := s.store
+	if store.refusal != nil && s.number >= 10 {
+		return store.refusal
 	}
-	d.mu.Lock()
-	defer d.mu.Unlock()
-	d.created, d.held, s.holds = d.created+1, d.held+1, true
-	if d.ends != nil && d.ends(s.number) {
+	store.mu.Lock()
+	defer store.mu.Unlock()
+	store.created, store.held, s.holds = store.created+1, store.held+1, true
+	if store.ends != nil && store.ends(s.number) {
 		return nil
 	}
 	return s.Create(ctx, key, value)
@@ -99,29 +99,29 @@ func (s *leaseSink) PhaseStarted(phase int, at time.Duration) error {
 }
 
 // run executes phases with live clients, and checks that all of their sessions get closed.
-func (d *leaseStore) run(ctx context.Context, t *testing.T, s *leaseSink, phases ...load.Phase) error {
+func (s *leaseStore) run(ctx context.Context, t *testing.T, sink *leaseSink, phases ...load.Phase) error {
 	t.Helper()
-	d.Driver = memory.Driver()
+	s.Driver = memory.Driver()
 	for i := range phases {
 		phases[i].Name, phases[i].Mix = strings.Repeat("p", i+1), evenly(sample.OpCreate)
 	}
-	err := drivertest.Serve(t, d).Run(ctx, protocol.RunRequest{
+	err := drivertest.Serve(t, s).Run(ctx, protocol.RunRequest{
 		Setup: driver.Setup{Nodes: 1, Timeout: time.Hour}, Threads: 1, Seed: 1, KeyPrefix: "/bench", SpillDir: t.TempDir(), StartTimeout: time.Minute,
 		Load: &load.Load{Name: "leases", Version: 1, Keys: load.Keys{Space: load.SpaceThread, Choose: load.ChooseSequential}, Phases: phases},
-	}, s)
-	d.mu.Lock()
-	defer d.mu.Unlock()
-	if d.held != 0 {
-		t.Errorf("%d sessions are still open", d.held)
+	}, sink)
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.held != 0 {
+		t.Errorf("%d sessions are still open", s.held)
 	}
 	return err
 }
 
 func TestLostLeasesAreReadFromTheStore(t *testing.T) {
-	d, s := &leaseStore{ends: func(number int) bool { return number%10 == 3 }}, new(leaseSink)
-	err := d.run(t.Context(), t, s, load.Phase{Warmup: true, Ops: 1, LiveClients: 1100}, load.Phase{Ops: 1, LiveClients: 1100}, load.Phase{Ops: 1}, load.Phase{Ops: 1, LiveClients: 20})
-	if err != nil || len(s.reports) != 2 || d.created != 1120 {
-		t.Fatalf("error %v, reports %+v, %d keys; want two reports, and the warm-up's clients carried over", err, s.reports, d.created)
+	store, s := &leaseStore{ends: func(number int) bool { return number%10 == 3 }}, new(leaseSink)
+	err := store.run(t.Context(), t, s, load.Phase{Warmup: true, Ops: 1, LiveClients: 1100}, load.Phase{Ops: 1, LiveClients: 1100}, load.Phase{Ops: 1}, load.Phase{Ops: 1, LiveClients: 20})
+	if err != nil || len(s.reports) != 2 || store.created != 1120 {
+		t.Fatalf("error %v, reports %+v, %d keys; want two reports, and the warm-up's clients carried over", err, s.reports, store.created)
 	}
 	for i, want := range []int64{1100, 20} {
 		if opened, missing := s.reports[i].Total(); opened != want || missing != want/10 {
@@ -158,9 +158,9 @@ func TestFailedLiveClientsNameTheLimit(t *testing.T) {
 func TestStoppedRunClosesLiveClients(t *testing.T) {
 	ctx, stop := context.WithCancel(t.Context())
 	defer stop()
-	d, s := new(leaseStore), &leaseSink{stop: stop}
-	err := d.run(ctx, t, s, load.Phase{For: time.Hour, Think: time.Millisecond, LiveClients: 30})
-	if !errors.Is(err, context.Canceled) || d.created != 30 || len(s.reports) > 0 {
-		t.Errorf("error %v, %d keys, reports %+v", err, d.created, s.reports)
+	store, s := new(leaseStore), &leaseSink{stop: stop}
+	err := store.run(ctx, t, s, load.Phase{For: time.Hour, Think: time.Millisecond, LiveClients: 30})
+	if !errors.Is(err, context.Canceled) || store.created != 30 || len(s.reports) > 0 {
+		t.Errorf("error %v, %d keys, reports %+v", err, store.created, s.reports)
 	}
 }

@@ -27,9 +27,9 @@ type slowed struct {
 	get func()
 }
 
-func (d slowed) Open(ctx context.Context, setup driver.Setup) (driver.Store, error) {
-	opened, err := d.Driver.Open(ctx, setup)
-	return slowedStore{opened, d.get}, err
+func (s slowed) Open(ctx context.Context, setup driver.Setup) (driver.Store, error) {
+	opened, err := s.Driver.Open(ctx, setup)
+	return slowedStore{opened, s.get}, err
 }
 
 type slowedStore struct {
@@ -55,24 +55,24 @@ func (s slowedSession) Get(ctx context.Context, key []byte) ([]byte, error) {
 // gets returns a workload that fills a key space and then runs the given phase with only
 // get operations.
 func gets(phase load.Phase) *load.Load {
-	w := reads(1)
+	l := reads(1)
 	phase.Name, phase.Mix = "get", []load.Share{{Op: sample.OpGet, Weight: 1}}
 	if phase.Rate > 0 {
 		phase.Per, phase.Arrivals = load.PerTotal, load.ProcessConstant
 	}
-	w.Phases[1] = phase
-	return w
+	l.Phases[1] = phase
+	return l
 }
 
 // archived runs a workload on a driver and returns the archive with the run.
-func archived(t *testing.T, d driver.Driver, w *load.Load, threads int) *archive.Archive {
+func archived(t *testing.T, d driver.Driver, l *load.Load, threads int) *archive.Archive {
 	t.Helper()
 	a, err := archive.Open(t.Context(), filepath.Join(t.TempDir(), "a.db"))
 	if err != nil {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { a.Close() })
-	execute(t, d, w, threads, a)
+	execute(t, d, l, threads, a)
 	return a
 }
 
@@ -171,8 +171,8 @@ func TestThinkTime(t *testing.T) {
 // Threads 0 to 3 become active one after the other.
 func TestThreadRampUp(t *testing.T) {
 	t.Parallel()
-	w := gets(load.Phase{For: 4 * time.Second, Active: 1, ActiveTo: 4, Think: time.Millisecond})
-	a := archived(t, memory.Driver(), w, 4)
+	l := gets(load.Phase{For: 4 * time.Second, Active: 1, ActiveTo: 4, Think: time.Millisecond})
+	a := archived(t, memory.Driver(), l, 4)
 	phases, err := a.Phases(t.Context(), 1)
 	if err != nil {
 		t.Fatal(err)
@@ -200,11 +200,11 @@ func TestSearchEndsAtStoreCapacity(t *testing.T) {
 	t.Parallel()
 	testenv.Slow(t)
 	d := slowed{memory.Driver(), func() { time.Sleep(2 * time.Millisecond) }}
-	w := gets(load.Phase{
+	l := gets(load.Phase{
 		For: 400 * time.Millisecond, Rate: 50, RateTo: 10_000, Steps: 12,
 		Until: &load.Bound{Of: "p90", Below: 30 * time.Millisecond},
 	})
-	a := archived(t, d, w, 1)
+	a := archived(t, d, l, 1)
 	s := measured(t, a)
 	if s.Throughput > 520 {
 		t.Errorf("the store gives %.0f a second", s.Throughput)

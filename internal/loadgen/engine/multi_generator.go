@@ -58,30 +58,30 @@ var (
 // verification state. For the load generator that runs thread 0, `memories` holds the
 // verification state of the other generators.
 func (l *Lead) Ready(ctx context.Context, stage int, memories []protocol.Memory) ([]byte, error) {
-	s, err := l.stage(stage)
+	led, err := l.stage(stage)
 	if err != nil {
 		return nil, err
 	}
-	return exchange(ctx, l, s.asked, memories, s.ready)
+	return exchange(ctx, l, led.asked, memories, led.ready)
 }
 
 // Begin sets the start time of a stage, and waits until the stage is over.
 func (l *Lead) Begin(ctx context.Context, stage int, start Start) (protocol.Over, error) {
-	s, err := l.stage(stage)
+	led, err := l.stage(stage)
 	if err != nil {
 		return protocol.Over{}, err
 	}
-	return exchange(ctx, l, s.begin, start, s.ended)
+	return exchange(ctx, l, led.begin, start, led.ended)
 }
 
 // End ends a stage early.
 func (l *Lead) End(stage int) error {
-	s, err := l.stage(stage)
+	led, err := l.stage(stage)
 	if err != nil {
 		return err
 	}
 	select {
-	case s.end <- struct{}{}:
+	case led.end <- struct{}{}:
 	default: // already signalled
 	}
 	return nil
@@ -92,18 +92,18 @@ func (l *Lead) End(stage int) error {
 // generator's new times. benchctl first calls it when all generators are ready for the
 // stage. That first call returns once the watches are established.
 func (l *Lead) Acknowledged(ctx context.Context, a protocol.Acknowledgements) ([]byte, error) {
-	s, err := l.stage(a.Phase)
+	led, err := l.stage(a.Phase)
 	if err != nil {
 		return nil, err
 	}
 	select {
-	case s.watch <- struct{}{}:
+	case led.watch <- struct{}{}:
 	default: // already signalled
 	}
 	select {
-	case x := <-s.watched:
-		s.watched <- x
-		return x.pass(a)
+	case r := <-led.watched:
+		led.watched <- r
+		return r.pass(a)
 	case <-l.over:
 		return nil, errOver
 	case <-ctx.Done():
@@ -231,16 +231,16 @@ func (e *engine) watchWithOthers(ctx context.Context, stage int) error {
 	if stages := e.Load.Stages(); stage == len(stages) || stages[stage].Watchers == 0 {
 		return nil
 	}
-	s := &e.Lead.stages[stage]
+	l := &e.Lead.stages[stage]
 	select {
-	case <-s.watch:
+	case <-l.watch:
 	case <-ctx.Done():
 		return nil // the caller notices the end of the run when it waits for the start time
 	}
 	if err := e.setWatches(ctx, e.Load.Stages()[stage].Phase); err != nil {
 		return err
 	}
-	s.watched <- e.relay
+	l.watched <- e.relay
 	return nil
 }
 

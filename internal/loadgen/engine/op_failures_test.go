@@ -30,9 +30,9 @@ type unwilling struct {
 	creates bool
 }
 
-func (d unwilling) Open(ctx context.Context, setup driver.Setup) (driver.Store, error) {
-	opened, err := d.Driver.Open(ctx, setup)
-	return &unwillingStore{opened, d.answer, d.creates, [sample.OpLimit]atomic.Int64{}}, err
+func (u unwilling) Open(ctx context.Context, setup driver.Setup) (driver.Store, error) {
+	opened, err := u.Driver.Open(ctx, setup)
+	return &unwillingStore{opened, u.answer, u.creates, [sample.OpLimit]atomic.Int64{}}, err
 }
 
 type unwillingStore struct {
@@ -83,11 +83,11 @@ func (s unwillingSession) Set(ctx context.Context, key, value []byte) error {
 // the failures and the plugin's warnings.
 func failed(t *testing.T, threads int, answer func(op sample.Op, number int64) error) ([]record.Failure, []string) {
 	t.Helper()
-	w := reads(20)
-	w.Phases[1].Name, w.Phases[1].Mix = "mixed", []load.Share{{Op: sample.OpGet, Weight: 0.5}, {Op: sample.OpSet, Weight: 0.5}}
+	l := reads(20)
+	l.Phases[1].Name, l.Phases[1].Mix = "mixed", []load.Share{{Op: sample.OpGet, Weight: 0.5}, {Op: sample.OpSet, Weight: 0.5}}
 	s := new(sink)
 	err := drivertest.Serve(t, unwilling{memory.Driver(), answer, false}).Run(t.Context(), protocol.RunRequest{
-		Setup: driver.Setup{Nodes: 1, Timeout: time.Minute}, Load: w, Threads: threads, Seed: 1,
+		Setup: driver.Setup{Nodes: 1, Timeout: time.Minute}, Load: l, Threads: threads, Seed: 1,
 		KeyPrefix: "/bench", SpillDir: t.TempDir(), StartTimeout: time.Minute,
 	}, s)
 	if err != nil {
@@ -196,11 +196,11 @@ func TestFailuresAreReportedPerPhase(t *testing.T) {
 // is unverified. The store has violated no guarantee.
 func TestWatchEndedByDriver(t *testing.T) {
 	t.Parallel()
-	w := reads(50)
-	w.Phases[1] = load.Phase{Name: "set", Mix: []load.Share{{Op: sample.OpSet, Weight: 1}}, Ops: 50, Watchers: 1}
+	l := reads(50)
+	l.Phases[1] = load.Phase{Name: "set", Mix: []load.Share{{Op: sample.OpSet, Weight: 1}}, Ops: 50, Watchers: 1}
 	s := new(sink)
 	err := drivertest.Serve(t, shortSighted{memory.Driver()}).Run(t.Context(), protocol.RunRequest{
-		Setup: driver.Setup{Nodes: 1, Timeout: time.Minute}, Load: w, Threads: 1, Seed: 1,
+		Setup: driver.Setup{Nodes: 1, Timeout: time.Minute}, Load: l, Threads: 1, Seed: 1,
 		KeyPrefix: "/bench", SpillDir: t.TempDir(), StartTimeout: time.Minute,
 	}, s)
 	if err != nil {
@@ -218,8 +218,8 @@ func TestWatchEndedByDriver(t *testing.T) {
 // shortSighted is the memory store with a watch that ends after ten changes.
 type shortSighted struct{ driver.Driver }
 
-func (d shortSighted) Open(ctx context.Context, setup driver.Setup) (driver.Store, error) {
-	opened, err := d.Driver.Open(ctx, setup)
+func (s shortSighted) Open(ctx context.Context, setup driver.Setup) (driver.Store, error) {
+	opened, err := s.Driver.Open(ctx, setup)
 	return &shortSightedStore{Store: opened, changes: make(chan driver.WatchEvent, 10)}, err
 }
 

@@ -25,21 +25,21 @@ type turnstile struct {
 	holders chan struct{}
 }
 
-func (d *turnstile) Info() driver.Info {
-	info := d.Driver.Info()
+func (t *turnstile) Info() driver.Info {
+	info := t.Driver.Info()
 	info.Session = turnstileSession{}
 	return info
 }
 
-func (d *turnstile) Open(ctx context.Context, setup driver.Setup) (_ driver.Store, err error) {
-	d.holders = make(chan struct{}, d.admits)
-	d.Store, err = d.Driver.Open(ctx, setup)
-	return d, err
+func (t *turnstile) Open(ctx context.Context, setup driver.Setup) (_ driver.Store, err error) {
+	t.holders = make(chan struct{}, t.admits)
+	t.Store, err = t.Driver.Open(ctx, setup)
+	return t, err
 }
 
-func (d *turnstile) Session(ctx context.Context, number int) (driver.Session, error) {
-	session, err := d.Store.Session(ctx, number)
-	return turnstileSession{session, d.holders}, err
+func (t *turnstile) Session(ctx context.Context, number int) (driver.Session, error) {
+	session, err := t.Store.Session(ctx, number)
+	return turnstileSession{session, t.holders}, err
 }
 
 type turnstileSession struct {

@@ -18,11 +18,11 @@ type tardy struct {
 	loses bool
 }
 
-func (d tardy) Open(ctx context.Context, setup driver.Setup) (driver.Store, error) {
+func (t tardy) Open(ctx context.Context, setup driver.Setup) (driver.Store, error) {
 	timeout := setup.Timeout
 	setup.Timeout = time.Minute
-	store, err := d.Driver.Open(ctx, setup)
-	return tardyStore{store, d.loses, 2 * timeout}, err
+	store, err := t.Driver.Open(ctx, setup)
+	return tardyStore{store, t.loses, 2 * timeout}, err
 }
 
 type tardyStore struct {

@@ -21,8 +21,8 @@ var errStuck = errors.New("the queue is stuck")
 // stuck is the memory store, except that it refuses two of every three deletes.
 type stuck struct{ driver.Driver }
 
-func (d stuck) Open(ctx context.Context, setup driver.Setup) (driver.Store, error) {
-	opened, err := d.Driver.Open(ctx, setup)
+func (s stuck) Open(ctx context.Context, setup driver.Setup) (driver.Store, error) {
+	opened, err := s.Driver.Open(ctx, setup)
 	return stuckStore{opened}, err
 }
 
@@ -56,14 +56,14 @@ func (*stuckSession) AwaitPresent(context.Context, []byte) error     { return ni
 
 func TestFailedCleanupIsNoOperation(t *testing.T) {
 	for op, want := range map[sample.Op][]string{sample.OpLock: {"unlock"}, sample.OpElection: nil} {
-		w := reads(4)
-		w.Keys.Space = load.SpaceShared
-		w.Keys.Choose = load.ChooseUniform
-		w.Keys.Count = 1
-		w.Phases = []load.Phase{{Name: "contend", Ops: 4, Mix: []load.Share{{Op: op, Weight: 1}}}}
+		l := reads(4)
+		l.Keys.Space = load.SpaceShared
+		l.Keys.Choose = load.ChooseUniform
+		l.Keys.Count = 1
+		l.Phases = []load.Phase{{Name: "contend", Ops: 4, Mix: []load.Share{{Op: op, Weight: 1}}}}
 		s := new(sink)
 		err := drivertest.Serve(t, stuck{memory.Driver()}).Run(t.Context(), protocol.RunRequest{
-			Setup: driver.Setup{Nodes: 1, Timeout: time.Minute}, Load: w, Threads: 1, Seed: 1,
+			Setup: driver.Setup{Nodes: 1, Timeout: time.Minute}, Load: l, Threads: 1, Seed: 1,
 			KeyPrefix: "/bench", SpillDir: t.TempDir(), StartTimeout: time.Minute,
 		}, s)
 		if err != nil {

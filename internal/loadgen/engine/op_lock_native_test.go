@@ -20,21 +20,21 @@ type latch struct {
 	held  sync.Mutex
 }
 
-func (d *latch) Info() driver.Info {
-	info := d.Driver.Info()
+func (l *latch) Info() driver.Info {
+	info := l.Driver.Info()
 	info.Session = latchSession{}
 	return info
 }
 
-func (d *latch) Guarantees(ctx context.Context, setup driver.Setup) (driver.Guarantees, error) {
-	g, err := d.Driver.Guarantees(ctx, setup)
-	g.Lacks = d.lacks
+func (l *latch) Guarantees(ctx context.Context, setup driver.Setup) (driver.Guarantees, error) {
+	g, err := l.Driver.Guarantees(ctx, setup)
+	g.Lacks = l.lacks
 	return g, err
 }
 
-func (d *latch) Open(ctx context.Context, setup driver.Setup) (driver.Store, error) {
-	store, err := d.Driver.Open(ctx, setup)
-	return latchStore{store, &d.held}, err
+func (l *latch) Open(ctx context.Context, setup driver.Setup) (driver.Store, error) {
+	store, err := l.Driver.Open(ctx, setup)
+	return latchStore{store, &l.held}, err
 }
 
 type latchStore struct {
@@ -75,11 +75,11 @@ func TestNativeLockNeedsNoRecipe(t *testing.T) {
 		"an election":         {sample.OpElection, true, nil, false},
 		"withheld by a setup": {sample.OpLock, true, []driver.Capability{driver.CapabilityNativeLock}, false},
 	} {
-		w := phases(each, c.op)
-		w.Keys = load.Keys{Space: load.SpaceShared, Choose: load.ChooseUniform, Count: 1}
-		w.Phases[0].Native = c.native
+		l := phases(each, c.op)
+		l.Keys = load.Keys{Space: load.SpaceShared, Choose: load.ChooseUniform, Count: 1}
+		l.Phases[0].Native = c.native
 		var s sink
-		err := drivertest.Serve(t, &latch{Driver: memory.Driver(), lacks: c.lacks}).Run(t.Context(), verifiedRun(t, w, threads), &s)
+		err := drivertest.Serve(t, &latch{Driver: memory.Driver(), lacks: c.lacks}).Run(t.Context(), verifiedRun(t, l, threads), &s)
 		if (err == nil) != c.runs {
 			t.Errorf("%s: %v", name, err)
 		}

@@ -24,20 +24,20 @@ type slowLocks struct {
 	waited   atomic.Int64 // by the first Lock
 }
 
-func (d *slowLocks) Info() driver.Info {
-	info := d.Driver.Info()
-	info.Session = d.declared
+func (l *slowLocks) Info() driver.Info {
+	info := l.Driver.Info()
+	info.Session = l.declared
 	return info
 }
 
-func (d *slowLocks) Open(ctx context.Context, setup driver.Setup) (_ driver.Store, err error) {
-	d.Store, err = d.Driver.Open(ctx, setup)
-	return d, err
+func (l *slowLocks) Open(ctx context.Context, setup driver.Setup) (_ driver.Store, err error) {
+	l.Store, err = l.Driver.Open(ctx, setup)
+	return l, err
 }
 
-func (d *slowLocks) Session(ctx context.Context, number int) (driver.Session, error) {
-	session, err := d.Store.Session(ctx, number)
-	return slowLocker{session, d}, err
+func (l *slowLocks) Session(ctx context.Context, number int) (driver.Session, error) {
+	session, err := l.Store.Session(ctx, number)
+	return slowLocker{session, l}, err
 }
 
 type slowLocker struct {
@@ -80,16 +80,16 @@ func TestAnOvertakenWaiterDoesNotTimeOut(t *testing.T) {
 			request := protocol.RunRequest{
 				Setup: driver.Setup{Nodes: 1, Timeout: time.Second}, Load: l, Threads: 1, Seed: 1, KeyPrefix: "/test", StartTimeout: time.Minute,
 			}
-			d := &slowLocks{Driver: memory.Driver(), declared: c.declared, wait: c.wait}
+			locks := &slowLocks{Driver: memory.Driver(), declared: c.declared, wait: c.wait}
 			outbox := engine.NewOutbox(t.TempDir(), engine.OutboxMemory)
 			synctest.Test(t, func(t *testing.T) {
-				err := engine.Run(t.Context(), engine.Plan{RunRequest: request, Driver: d}, outbox)
+				err := engine.Run(t.Context(), engine.Plan{RunRequest: request, Driver: locks}, outbox)
 				if err != nil && c.succeeds {
 					t.Fatal(err)
 				}
 			})
 			outbox.Close()
-			if waited := time.Duration(d.waited.Load()); waited != c.waited {
+			if waited := time.Duration(locks.waited.Load()); waited != c.waited {
 				t.Errorf("waited %v, want %v", waited, c.waited)
 			}
 			failed := false

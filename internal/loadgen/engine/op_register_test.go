@@ -23,17 +23,17 @@ type registrant struct {
 	store *registry
 }
 
-func (s *registry) Session(context.Context, int) (driver.Session, error) {
-	return registrant{store: s}, nil
+func (r *registry) Session(context.Context, int) (driver.Session, error) {
+	return registrant{store: r}, nil
 }
 
-func (s registrant) CreateEphemeral(_ context.Context, key, _ []byte) error {
-	s.store.calls = append(s.store.calls, string(key))
-	return s.store.refusal
+func (r registrant) CreateEphemeral(_ context.Context, key, _ []byte) error {
+	r.store.calls = append(r.store.calls, string(key))
+	return r.store.refusal
 }
 
-func (s registrant) Close() error {
-	s.store.calls = append(s.store.calls, "close")
+func (r registrant) Close() error {
+	r.store.calls = append(r.store.calls, "close")
 	return nil
 }
 

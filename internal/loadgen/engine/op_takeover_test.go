@@ -25,17 +25,17 @@ type connectionLocks struct {
 	silenced atomic.Int64 // connections that are silent and open
 }
 
-func (d *connectionLocks) Info() driver.Info {
-	info := d.Driver.Info()
+func (l *connectionLocks) Info() driver.Info {
+	info := l.Driver.Info()
 	info.Session = (*lockConnection)(nil)
 	info.Options = append(info.Options, driver.Option{Name: driver.OptionSessionTimeout, Type: driver.Duration, Default: "1s", Help: "unused"})
 	info.Options = append(info.Options, driver.Option{Name: driver.OptionLockDelay, Type: driver.Duration, Default: "0s", Help: "unused"})
 	return info
 }
 
-func (d *connectionLocks) Open(ctx context.Context, setup driver.Setup) (driver.Store, error) {
-	store, err := d.Driver.Open(ctx, setup)
-	return connectionLockStore{store, d}, err
+func (l *connectionLocks) Open(ctx context.Context, setup driver.Setup) (driver.Store, error) {
+	store, err := l.Driver.Open(ctx, setup)
+	return connectionLockStore{store, l}, err
 }
 
 type connectionLockStore struct {
@@ -109,9 +109,9 @@ func TestTakeovers(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			c.of.Driver = memory.Driver()
-			w := phases(1, c.op)
-			w.Phases[0].Native = true
-			request := verifiedRun(t, w, threads)
+			l := phases(1, c.op)
+			l.Phases[0].Native = true
+			request := verifiedRun(t, l, threads)
 			request.Setup.Options = map[string]string{driver.OptionSessionTimeout: c.timeout, driver.OptionLockDelay: c.of.delay.String()}
 			var s sink
 			err := drivertest.Serve(t, c.of).Run(t.Context(), request, &s)

@@ -29,15 +29,15 @@ type production struct {
 	sessions, conflicts, compactions atomic.Int64
 }
 
-func (d *production) Open(ctx context.Context, setup driver.Setup) (_ driver.Store, err error) {
-	d.Store, err = d.Driver.Open(ctx, setup)
-	return d, err
+func (p *production) Open(ctx context.Context, setup driver.Setup) (_ driver.Store, err error) {
+	p.Store, err = p.Driver.Open(ctx, setup)
+	return p, err
 }
 
-func (d *production) Session(ctx context.Context, number int) (driver.Session, error) {
-	d.sessions.Add(1)
-	opened, err := d.Store.Session(ctx, number)
-	return productionSession{opened.(memorySession), d}, err
+func (p *production) Session(ctx context.Context, number int) (driver.Session, error) {
+	p.sessions.Add(1)
+	opened, err := p.Store.Session(ctx, number)
+	return productionSession{opened.(memorySession), p}, err
 }
 
 type memorySession interface {
@@ -105,11 +105,11 @@ func evenly(ops ...sample.Op) (mix []load.Share) {
 }
 
 // run fills 20 shared keys and executes a phase.
-func (d *production) run(t *testing.T, threads int, phase load.Phase) *sink {
+func (p *production) run(t *testing.T, threads int, phase load.Phase) *sink {
 	t.Helper()
-	d.Driver, phase.Name = memory.Driver(), "mix"
+	p.Driver, phase.Name = memory.Driver(), "mix"
 	s := new(sink)
-	err := drivertest.Serve(t, d).Run(t.Context(), protocol.RunRequest{
+	err := drivertest.Serve(t, p).Run(t.Context(), protocol.RunRequest{
 		Setup: driver.Setup{Nodes: 1, Timeout: 5 * time.Second}, Threads: threads, Seed: 1,
 		KeyPrefix: "/bench", SpillDir: t.TempDir(), StartTimeout: time.Minute, Verify: load.VerifyLinearizable,
 		Load: &load.Load{
@@ -126,10 +126,10 @@ func (d *production) run(t *testing.T, threads int, phase load.Phase) *sink {
 
 func TestProductionOperationsAreVerified(t *testing.T) {
 	mix := evenly(sample.OpUpdate, sample.OpConditionalDelete, sample.OpCreateLeased, sample.OpMulti, sample.OpRange, sample.OpSet, sample.OpGet)
-	d := new(production)
-	s := d.run(t, 5, load.Phase{Ops: 200, Mix: mix, KeysPerTransaction: 4, InFlight: 2, PageSize: 3})
-	if len(s.failures) > 0 || d.conflicts.Load() == 0 || d.sessions.Load() != 3 {
-		t.Errorf("failures %v, %d conflicts, %d sessions; want conflicts without failures, in 3 sessions", s.failures, d.conflicts.Load(), d.sessions.Load())
+	p := new(production)
+	s := p.run(t, 5, load.Phase{Ops: 200, Mix: mix, KeysPerTransaction: 4, InFlight: 2, PageSize: 3})
+	if len(s.failures) > 0 || p.conflicts.Load() == 0 || p.sessions.Load() != 3 {
+		t.Errorf("failures %v, %d conflicts, %d sessions; want conflicts without failures, in 3 sessions", s.failures, p.conflicts.Load(), p.sessions.Load())
 	}
 	for _, property := range []string{"read-back", "linearizable"} {
 		if v := s.verdicts[1][property]; v.Result != record.Held {
@@ -145,10 +145,10 @@ func TestProductionOperationsAreVerified(t *testing.T) {
 }
 
 func TestRememberedVersionsDoNotConflict(t *testing.T) {
-	d := new(production)
-	s := d.run(t, 1, load.Phase{Ops: 300, Mix: evenly(sample.OpUpdate, sample.OpCreate, sample.OpConditionalDelete)})
-	if len(s.failures) > 0 || d.conflicts.Load() > 0 {
-		t.Errorf("failures %v, %d conflicts", s.failures, d.conflicts.Load())
+	p := new(production)
+	s := p.run(t, 1, load.Phase{Ops: 300, Mix: evenly(sample.OpUpdate, sample.OpCreate, sample.OpConditionalDelete)})
+	if len(s.failures) > 0 || p.conflicts.Load() > 0 {
+		t.Errorf("failures %v, %d conflicts", s.failures, p.conflicts.Load())
 	}
 }
 

@@ -117,43 +117,43 @@ func (s *clusterSession) Add(op sample.Op, _ time.Time, key, value []byte) bool 
 // Execute omits the last operation of a large batch, as if it had missed the deadline.
 func (s *clusterSession) Execute(ctx context.Context, _ time.Time) (done []engine.Executed, _ error) {
 	for _, bytes := range s.batch[:len(s.batch)-min(len(s.batch)/8, 1)] {
-		x := engine.Executed{Start: time.Now()}
+		e := engine.Executed{Start: time.Now()}
 		if bytes > 0 {
-			x.Err = s.send(ctx, bytes)
+			e.Err = s.send(ctx, bytes)
 		}
-		done = append(done, x)
+		done = append(done, e)
 	}
 	s.batch = s.batch[:0]
 	return done, nil
 }
 
-func (c *cluster) request(t *testing.T, w *load.Load, threads int, terms *protocol.StorageTerms) protocol.RunRequest {
+func (c *cluster) request(t *testing.T, l *load.Load, threads int, terms *protocol.StorageTerms) protocol.RunRequest {
 	c.Driver = memory.Driver()
 	return protocol.RunRequest{
-		Setup: driver.Setup{Nodes: 1, Timeout: time.Minute, External: true}, Load: w, Threads: threads, Seed: 1,
+		Setup: driver.Setup{Nodes: 1, Timeout: time.Minute, External: true}, Load: l, Threads: threads, Seed: 1,
 		KeyPrefix: "/t", SpillDir: t.TempDir(), StartTimeout: time.Minute, Storage: terms,
 	}
 }
 
 // writing returns a load in which each thread executes `ops` operations of each kind in turn.
 func writing(size int, ops int64, of ...sample.Op) *load.Load {
-	w := phases(ops, of...)
-	w.Values.Size = size
-	return w
+	l := phases(ops, of...)
+	l.Values.Size = size
+	return l
 }
 
 // onSharedKeys returns a load that fills 1,000 keys, and then executes a mix.
 func onSharedKeys(size int, ops int64, of ...sample.Op) *load.Load {
-	w := writing(size, ops)
-	w.Keys = load.Keys{Space: load.SpaceShared, Choose: load.ChooseUniform, Count: 1000}
+	l := writing(size, ops)
+	l.Keys = load.Keys{Space: load.SpaceShared, Choose: load.ChooseUniform, Count: 1000}
 	mix := load.Phase{Name: "mix", Ops: ops}
 	for _, op := range of {
 		if mix.Mix = append(mix.Mix, load.Share{Op: op, Weight: 1 / float64(len(of))}); op.Several() {
 			mix.KeysPerTransaction = 8
 		}
 	}
-	w.Phases = []load.Phase{{Name: "fill", Fill: true, Mix: []load.Share{{Op: sample.OpCreate, Weight: 1}}}, mix}
-	return w
+	l.Phases = []load.Phase{{Name: "fill", Fill: true, Mix: []load.Share{{Op: sample.OpCreate, Weight: 1}}}, mix}
+	return l
 }
 
 func reporting(space driver.Space) func(*cluster) (driver.Space, error) {
@@ -229,12 +229,12 @@ func TestWritesStayWithinTheStoragePolicy(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			s, w := new(spaceSink), *cmp.Or(c.load, creates)
-			w.Phases = slices.Clone(w.Phases)
-			for i := range w.Phases {
-				w.Phases[i].Name = fmt.Sprint("phase-", i)
+			s, l := new(spaceSink), *cmp.Or(c.load, creates)
+			l.Phases = slices.Clone(l.Phases)
+			for i := range l.Phases {
+				l.Phases[i].Name = fmt.Sprint("phase-", i)
 			}
-			request := c.cluster.request(t, &w, cmp.Or(c.threads, 4), &c.terms)
+			request := c.cluster.request(t, &l, cmp.Or(c.threads, 4), &c.terms)
 			err := drivertest.Serve(t, c.cluster).Run(t.Context(), request, s)
 			if (err == nil) != c.completes || err != nil && !strings.Contains(err.Error(), "stopped the run") || s.use.AtBudget != c.atBudget {
 				t.Errorf("error %v, at the budget: %v", err, s.use.AtBudget)
@@ -277,10 +277,10 @@ func (s *clusterSession) CreateEphemeral(ctx context.Context, key, value []byte)
 
 func TestRenewalsUseUpTheBudget(t *testing.T) {
 	c, s := &cluster{cost: driver.WriteCost{Copies: 1, History: true, LeasePerSecond: 2 * mib}}, new(totalSink)
-	w := onSharedKeys(1, 0, sample.OpGet)
-	w.Phases[1].For = time.Hour
-	w.Phases[1].LiveClients = 3
-	request := c.request(t, w, 1, &protocol.StorageTerms{})
+	l := onSharedKeys(1, 0, sample.OpGet)
+	l.Phases[1].For = time.Hour
+	l.Phases[1].LiveClients = 3
+	request := c.request(t, l, 1, &protocol.StorageTerms{})
 	err := drivertest.Serve(t, c).Run(t.Context(), request, s)
 	if err == nil || !strings.Contains(err.Error(), "before it exceeded") || s.bytes > 4*mib {
 		t.Errorf("error %v after %d bytes", err, s.bytes)
@@ -344,11 +344,11 @@ func TestFailedPollsAreReported(t *testing.T) {
 func TestPhasesAreShortenedToTheAllowance(t *testing.T) {
 	for _, pipelined := range []bool{false, true} {
 		c, s := &cluster{cost: driver.WriteCost{Copies: 1, History: true}, pipelined: pipelined}, new(spaceSink)
-		w := writing(1000, 0, sample.OpCreate, sample.OpSet)
-		for i := range w.Phases {
-			w.Phases[i].For = time.Hour
+		l := writing(1000, 0, sample.OpCreate, sample.OpSet)
+		for i := range l.Phases {
+			l.Phases[i].For = time.Hour
 		}
-		request := c.request(t, w, 1, &protocol.StorageTerms{Allowance: 2 * mib})
+		request := c.request(t, l, 1, &protocol.StorageTerms{Allowance: 2 * mib})
 		if err := drivertest.Serve(t, c).Run(t.Context(), request, s); err != nil {
 			t.Fatal(err)
 		}
@@ -370,29 +370,29 @@ type phaseCounter struct {
 	samples []int64
 }
 
-func (s *phaseCounter) PhaseEnded(_ int, _ time.Duration, samples, _ int64) error {
-	s.samples = append(s.samples, samples)
+func (c *phaseCounter) PhaseEnded(_ int, _ time.Duration, samples, _ int64) error {
+	c.samples = append(c.samples, samples)
 	return nil
 }
 
 func TestTheKeysOfAnAutomaticWarmUpCountAgainstTheAllowance(t *testing.T) {
 	const size = 100_000
 	c := &cluster{cost: driver.WriteCost{Copies: 1}}
-	w := writing(size, 0, sample.OpCreate, sample.OpCreate)
-	w.Phases[0].Name = "warm-up"
-	w.Phases[0].Warmup = true
-	w.Phases[0].For = 20 * time.Millisecond
-	w.Phases[0].Auto = &load.Auto{Min: 20 * time.Millisecond}
-	w.Phases[1].For = time.Hour
-	request := c.request(t, w, 1, &protocol.StorageTerms{Allowance: 2 * mib})
-	s := new(phaseCounter)
-	err := drivertest.Serve(t, c).Run(t.Context(), request, s)
+	l := writing(size, 0, sample.OpCreate, sample.OpCreate)
+	l.Phases[0].Name = "warm-up"
+	l.Phases[0].Warmup = true
+	l.Phases[0].For = 20 * time.Millisecond
+	l.Phases[0].Auto = &load.Auto{Min: 20 * time.Millisecond}
+	l.Phases[1].For = time.Hour
+	request := c.request(t, l, 1, &protocol.StorageTerms{Allowance: 2 * mib})
+	counter := new(phaseCounter)
+	err := drivertest.Serve(t, c).Run(t.Context(), request, counter)
 	if err != nil {
 		t.Fatal(err)
 	}
-	const fitting = 2*mib/size + 2 // the thread writes again before the phase has ended
-	left := min(s.samples[0], 3)   // the warm-up alternates between three keys and four
-	if keys := left + s.samples[1]; keys > fitting || keys < fitting-2 {
-		t.Errorf("%d keys are left of the warm-up, and %d were added; want about %d in all", left, s.samples[1], fitting)
+	const fitting = 2*mib/size + 2     // the thread writes again before the phase has ended
+	left := min(counter.samples[0], 3) // the warm-up alternates between three keys and four
+	if keys := left + counter.samples[1]; keys > fitting || keys < fitting-2 {
+		t.Errorf("%d keys are left of the warm-up, and %d were added; want about %d in all", left, counter.samples[1], fitting)
 	}
 }

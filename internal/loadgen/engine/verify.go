@@ -137,7 +137,7 @@ func (v *verifier) unfilled() (n int64) {
 func (v *verifier) sharedKeys() (n int) {
 	groups := v.Load.Members(v.Threads)
 	for i, m := range groups {
-		if !slices.ContainsFunc(groups[:i], func(o load.Members) bool { return o.Shares(m.Group) }) {
+		if !slices.ContainsFunc(groups[:i], func(other load.Members) bool { return other.Shares(m.Group) }) {
 			n += m.Keys.Count
 		}
 	}

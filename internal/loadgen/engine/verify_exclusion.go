@@ -65,15 +65,15 @@ func newExclusion() *exclusion {
 }
 
 // acquired records that the store has granted a lock to a thread.
-func (x *exclusion) acquired(prefix string, thread int, token int64) {
-	if x == nil {
+func (e *exclusion) acquired(prefix string, thread int, token int64) {
+	if e == nil {
 		return
 	}
-	x.mu.Lock()
-	defer x.mu.Unlock()
-	x.checked++
-	last := x.locks[prefix]
-	x.locks[prefix] = holder{thread, token, tenureHolding}
+	e.mu.Lock()
+	defer e.mu.Unlock()
+	e.checked++
+	last := e.locks[prefix]
+	e.locks[prefix] = holder{thread, token, tenureHolding}
 	var text string
 	switch {
 	case last.state == tenureHolding:
@@ -85,27 +85,27 @@ func (x *exclusion) acquired(prefix string, thread int, token int64) {
 		return
 	}
 	o := &overlap{text: text, waiting: 1, outcome: last.state}
-	x.pending[thread] = append(x.pending[thread], o)
+	e.pending[thread] = append(e.pending[thread], o)
 	if last.state < tenureKept {
 		o.waiting++
-		x.pending[last.thread] = append(x.pending[last.thread], o)
+		e.pending[last.thread] = append(e.pending[last.thread], o)
 	}
 }
 
 // releasing records that a thread is about to ask the store to release a lock.
-func (x *exclusion) releasing(prefix string, thread int) {
-	if x == nil {
+func (e *exclusion) releasing(prefix string, thread int) {
+	if e == nil {
 		return
 	}
-	x.mu.Lock()
-	defer x.mu.Unlock()
-	x.advance(prefix, thread, tenureReleasing)
+	e.mu.Lock()
+	defer e.mu.Unlock()
+	e.advance(prefix, thread, tenureReleasing)
 }
 
 // released records the store's answer to a release. `err` must be nil only if the store has confirmed that
 // the thread still had the lock, and so not after a retry that found the lock gone.
-func (x *exclusion) released(prefix string, thread int, err error) {
-	if x == nil {
+func (e *exclusion) released(prefix string, thread int, err error) {
+	if e == nil {
 		return
 	}
 	state := tenureUnknown
@@ -114,37 +114,37 @@ func (x *exclusion) released(prefix string, thread int, err error) {
 	} else if driver.Classify(err) == sample.NotFound {
 		state = tenureLost
 	}
-	x.mu.Lock()
-	defer x.mu.Unlock()
-	x.advance(prefix, thread, state)
-	for _, o := range x.pending[thread] {
+	e.mu.Lock()
+	defer e.mu.Unlock()
+	e.advance(prefix, thread, state)
+	for _, o := range e.pending[thread] {
 		o.outcome = max(o.outcome, state)
 		o.waiting--
 		if o.waiting == 0 {
-			x.settle(o)
+			e.settle(o)
 		}
 	}
-	delete(x.pending, thread)
+	delete(e.pending, thread)
 }
 
 // advance changes the state of a lock's holder, unless another thread has acquired the lock since.
-func (x *exclusion) advance(prefix string, thread int, state tenure) {
-	last := x.locks[prefix]
+func (e *exclusion) advance(prefix string, thread int, state tenure) {
+	last := e.locks[prefix]
 	if last.thread == thread {
 		last.state = state
-		x.locks[prefix] = last
+		e.locks[prefix] = last
 	}
 }
 
 // settle files an overlap whose holders have both released.
-func (x *exclusion) settle(o *overlap) {
-	first := &x.unknown
+func (e *exclusion) settle(o *overlap) {
+	first := &e.unknown
 	if o.outcome == tenureKept {
-		first = &x.violation
+		first = &e.violation
 	}
 	if o.outcome == tenureLost {
-		first = &x.lost
-		x.losses++
+		first = &e.lost
+		e.losses++
 	}
 	if *first == "" {
 		*first = o.text
@@ -152,30 +152,30 @@ func (x *exclusion) settle(o *overlap) {
 }
 
 // verdict returns the result for the phase.
-func (x *exclusion) verdict(sessionsExpired, allThreads bool) record.Verdict {
-	x.mu.Lock()
-	defer x.mu.Unlock()
-	v := record.Verdict{Property: propertyExclusion, Result: record.Undecided, Checked: x.checked}
+func (e *exclusion) verdict(sessionsExpired, allThreads bool) record.Verdict {
+	e.mu.Lock()
+	defer e.mu.Unlock()
+	v := record.Verdict{Property: propertyExclusion, Result: record.Undecided, Checked: e.checked}
 	switch {
-	case x.violation != "":
-		v.Result, v.Detail = record.Violated, x.violation
-	case x.unknown != "":
-		v.Detail = x.unknown + ", and a failed release leaves open whether both sessions had lasted"
-	case x.lost != "" && !sessionsExpired:
-		v.Detail = x.lost + ", and one of them found its lock gone, although the driver reported no expired session"
-	case len(x.pending) > 0:
+	case e.violation != "":
+		v.Result, v.Detail = record.Violated, e.violation
+	case e.unknown != "":
+		v.Detail = e.unknown + ", and a failed release leaves open whether both sessions had lasted"
+	case e.lost != "" && !sessionsExpired:
+		v.Detail = e.lost + ", and one of them found its lock gone, although the driver reported no expired session"
+	case len(e.pending) > 0:
 		v.Detail = "two threads acquired one lock, and the phase ended before both had released it"
-	case x.checked == 0:
+	case e.checked == 0:
 		v.Detail = "no lock or leadership was acquired"
 	case allThreads:
 		v.Result = record.Held
-		v.Detail = fmt.Sprintf("none of %d acquisitions overlapped with another", x.checked)
+		v.Detail = fmt.Sprintf("none of %d acquisitions overlapped with another", e.checked)
 	default:
 		v.Result = record.Held
-		v.Detail = fmt.Sprintf("the first load generator's %d acquisitions did not overlap with each other", x.checked)
+		v.Detail = fmt.Sprintf("the first load generator's %d acquisitions did not overlap with each other", e.checked)
 	}
-	if v.Result == record.Held && x.losses > 0 {
-		v.Detail += fmt.Sprintf(" while both sessions lasted; %d followed an expired session", x.losses)
+	if v.Result == record.Held && e.losses > 0 {
+		v.Detail += fmt.Sprintf(" while both sessions lasted; %d followed an expired session", e.losses)
 	}
 	return v
 }

@@ -26,38 +26,38 @@ func TestExclusion(t *testing.T) {
 		"the lock is gone without expiry": {lock: "a", token: 6, first: driver.ErrNotFound, want: record.Undecided},
 		"a failed release":                {expired: true, lock: "a", token: 6, first: driver.ErrUnavailable, want: record.Undecided},
 	} {
-		x := newExclusion()
+		e := newExclusion()
 		release := func(lock string, thread int, err error) {
-			x.releasing(lock, thread)
-			x.released(lock, thread, err)
+			e.releasing(lock, thread)
+			e.released(lock, thread, err)
 		}
-		x.acquired("a", 0, 5)
+		e.acquired("a", 0, 5)
 		if c.inTurn {
 			release("a", 0, c.first)
 		}
-		x.acquired(c.lock, 1, c.token)
+		e.acquired(c.lock, 1, c.token)
 		if !c.inTurn {
 			release("a", 0, c.first)
 		}
 		release(c.lock, 1, c.second)
-		if got := x.verdict(c.expired, true); got.Result != c.want || got.Checked != 2 {
+		if got := e.verdict(c.expired, true); got.Result != c.want || got.Checked != 2 {
 			t.Errorf("%s: %+v, want %s", name, got, c.want)
 		}
 	}
 }
 
 func TestReleaseOfExpiredHolderDoesNotHideItsSuccessor(t *testing.T) {
-	x := newExclusion()
-	x.acquired("a", 0, 0)
-	x.acquired("a", 1, 0)
-	x.releasing("a", 0)
-	x.released("a", 0, driver.ErrNotFound)
-	x.acquired("a", 2, 0)
+	e := newExclusion()
+	e.acquired("a", 0, 0)
+	e.acquired("a", 1, 0)
+	e.releasing("a", 0)
+	e.released("a", 0, driver.ErrNotFound)
+	e.acquired("a", 2, 0)
 	for thread := 1; thread <= 2; thread++ {
-		x.releasing("a", thread)
-		x.released("a", thread, nil)
+		e.releasing("a", thread)
+		e.released("a", thread, nil)
 	}
-	if got := x.verdict(true, true); got.Result != record.Violated {
+	if got := e.verdict(true, true); got.Result != record.Violated {
 		t.Errorf("%+v, want a violation", got)
 	}
 }

@@ -36,10 +36,10 @@ type versioned struct {
 	gets, sets, compares atomic.Int64
 }
 
-func (d *versioned) Open(ctx context.Context, setup driver.Setup) (driver.Store, error) {
-	opened, err := d.Driver.Open(ctx, setup)
-	d.versions, d.first = map[string]int64{}, map[string][]byte{}
-	return &versionedStore{opened, d}, err
+func (v *versioned) Open(ctx context.Context, setup driver.Setup) (driver.Store, error) {
+	opened, err := v.Driver.Open(ctx, setup)
+	v.versions, v.first = map[string]int64{}, map[string][]byte{}
+	return &versionedStore{opened, v}, err
 }
 
 type versionedStore struct {
@@ -158,7 +158,7 @@ func (s *versionedSession) Delete(ctx context.Context, key []byte) error {
 
 // mixed returns a workload on shared keys.
 func mixed(keys int, ops int64, mix map[sample.Op]float64) *load.Load {
-	w := &load.Load{
+	l := &load.Load{
 		Name: "mixed", Version: 1,
 		Keys:   load.Keys{Space: load.SpaceShared, Choose: load.ChooseUniform, Count: keys},
 		Values: load.Values{Size: 16},
@@ -171,14 +171,14 @@ func mixed(keys int, ops int64, mix map[sample.Op]float64) *load.Load {
 	for _, weight := range mix {
 		sum += weight
 	}
-	phase := &w.Phases[1]
+	phase := &l.Phases[1]
 	for op, weight := range mix {
 		phase.Mix = append(phase.Mix, load.Share{Op: op, Weight: weight / sum})
 		if op == sample.OpTransaction {
 			phase.KeysPerTransaction = 3
 		}
 	}
-	return w
+	return l
 }
 
 var (
@@ -191,11 +191,11 @@ var (
 
 // verified runs a load and returns the verdicts, by phase and property, and how
 // long the last phase took.
-func verified(t testing.TB, d driver.Driver, w *load.Load, threads int, reads driver.Consistency, verify load.Verify) (map[int]map[string]record.Verdict, time.Duration) {
+func verified(t testing.TB, d driver.Driver, l *load.Load, threads int, reads driver.Consistency, verify load.Verify) (map[int]map[string]record.Verdict, time.Duration) {
 	t.Helper()
 	var s sink
 	err := drivertest.Serve(t, d).Run(t.Context(), protocol.RunRequest{
-		Setup: driver.Setup{Nodes: 1, Reads: reads, Timeout: time.Minute}, Load: w, Threads: threads, Seed: 1, Verify: verify,
+		Setup: driver.Setup{Nodes: 1, Reads: reads, Timeout: time.Minute}, Load: l, Threads: threads, Seed: 1, Verify: verify,
 		KeyPrefix: "/bench", SpillDir: t.TempDir(), StartTimeout: time.Minute,
 	}, &s)
 	if err != nil {
@@ -278,10 +278,10 @@ func TestPartialLinearizabilityCheck(t *testing.T) {
 		t.Errorf("many keys: %+v", v)
 	}
 
-	w := mixed(1, 100_000, map[sample.Op]float64{sample.OpGet: 1, sample.OpSet: 1})
-	w.Phases = append(w.Phases, w.Phases[1])
-	w.Phases[2].Name = "again"
-	verdicts, _ = verified(t, memory.Driver(), w, 2, driver.Linearizable, load.VerifyLinearizable)
+	l := mixed(1, 100_000, map[sample.Op]float64{sample.OpGet: 1, sample.OpSet: 1})
+	l.Phases = append(l.Phases, l.Phases[1])
+	l.Phases[2].Name = "again"
+	verdicts, _ = verified(t, memory.Driver(), l, 2, driver.Linearizable, load.VerifyLinearizable)
 	v = verdicts[1]["linearizable"]
 	if v.Result != record.Held || v.Checked < 10_000 || !strings.Contains(v.Detail, ", when the history reached its size limit") {
 		t.Errorf("one key: %+v", v)
@@ -295,8 +295,8 @@ func TestPartialLinearizabilityCheck(t *testing.T) {
 // asked is a driver that declares whichever read consistency the setup requests.
 type asked struct{ driver.Driver }
 
-func (d asked) Guarantees(ctx context.Context, setup driver.Setup) (driver.Guarantees, error) {
-	g, err := d.Driver.Guarantees(ctx, setup)
+func (a asked) Guarantees(ctx context.Context, setup driver.Setup) (driver.Guarantees, error) {
+	g, err := a.Driver.Guarantees(ctx, setup)
 	g.Reads = setup.Reads
 	return g, err
 }
@@ -337,8 +337,8 @@ func TestLinearizableIsUndecided(t *testing.T) {
 func BenchmarkVerified(b *testing.B) {
 	for _, verify := range load.Verifications {
 		b.Run(string(verify), func(b *testing.B) {
-			w := mixed(1000, int64(b.N), map[sample.Op]float64{sample.OpGet: 1, sample.OpSet: 1})
-			_, took := verified(b, memory.Driver(), w, 1, driver.Linearizable, verify)
+			l := mixed(1000, int64(b.N), map[sample.Op]float64{sample.OpGet: 1, sample.OpSet: 1})
+			_, took := verified(b, memory.Driver(), l, 1, driver.Linearizable, verify)
 			b.ReportMetric(float64(took)/float64(b.N), "ns/op-of-thread")
 			b.ReportMetric(0, "ns/op")
 		})

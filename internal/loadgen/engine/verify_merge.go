@@ -36,12 +36,12 @@ func (e *engine) encodeVerifyState() ([]byte, error) {
 	if e.Verify == load.VerifyNone && e.received == nil || e.own.First == 0 {
 		return nil, nil
 	}
-	r := verifyState{Expired: e.incidents.expired(), Heard: e.received}
+	s := verifyState{Expired: e.incidents.expired(), Heard: e.received}
 	for _, w := range e.workers {
-		r.Memories = append(r.Memories, recalled{w.thread, w.journal, w.history, w.unfilled, w.freshness})
+		s.Memories = append(s.Memories, recalled{w.thread, w.journal, w.history, w.unfilled, w.freshness})
 	}
 	var data bytes.Buffer
-	if err := gob.NewEncoder(&data).Encode(r); err != nil {
+	if err := gob.NewEncoder(&data).Encode(s); err != nil {
 		return nil, fmt.Errorf("encode the verification state: %w", err)
 	}
 	return data.Bytes(), nil
@@ -60,19 +60,19 @@ func (v *verifier) gather(ctx context.Context, stage int) error {
 	}
 	v.others, v.expiredRemotely = nil, false
 	for _, m := range memories {
-		var r verifyState
-		if err := gob.NewDecoder(bytes.NewReader(m.Data)).Decode(&r); err != nil {
+		var s verifyState
+		if err := gob.NewDecoder(bytes.NewReader(m.Data)).Decode(&s); err != nil {
 			return fmt.Errorf("decode another load generator's verification state: %w", err)
 		}
-		v.expiredRemotely = v.expiredRemotely || r.Expired
-		if v.received != nil && r.Heard != nil {
-			v.received.add(*r.Heard)
+		v.expiredRemotely = v.expiredRemotely || s.Expired
+		if v.received != nil && s.Heard != nil {
+			v.received.add(*s.Heard)
 		}
-		for _, t := range r.Memories {
-			if t.Journal == nil && v.Verify != load.VerifyNone {
-				return fmt.Errorf("the load generator of thread %d sent no journal: all load generators need the same build of the plugin", t.Thread)
+		for _, r := range s.Memories {
+			if r.Journal == nil && v.Verify != load.VerifyNone {
+				return fmt.Errorf("the load generator of thread %d sent no journal: all load generators need the same build of the plugin", r.Thread)
 			}
-			v.others = append(v.others, t.memory(m.Unsure))
+			v.others = append(v.others, r.memory(m.Unsure))
 		}
 	}
 	return nil

@@ -70,8 +70,8 @@ func (r *reader) readPipelined(ctx context.Context, keys []journal.Key) (rest, a
 		return nil, nil
 	}
 	r.verifier.work.Add(1)
-	for i, x := range executed {
-		wrong, answered := r.judge(keys[i], x.Data, x.Err)
+	for i, e := range executed {
+		wrong, answered := r.judge(keys[i], e.Data, e.Err)
 		if !answered || wrong != "" && r.verifier.readsLate() {
 			again = append(again, keys[i])
 			continue

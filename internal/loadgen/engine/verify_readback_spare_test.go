@@ -21,9 +21,9 @@ type refusing struct {
 	open    atomic.Int64
 }
 
-func (d *refusing) Open(ctx context.Context, setup driver.Setup) (driver.Store, error) {
-	opened, err := d.Driver.Open(ctx, setup)
-	return refusingStore{opened, d}, err
+func (r *refusing) Open(ctx context.Context, setup driver.Setup) (driver.Store, error) {
+	opened, err := r.Driver.Open(ctx, setup)
+	return refusingStore{opened, r}, err
 }
 
 type refusingStore struct {

@@ -15,8 +15,8 @@ import (
 // after a write.
 type reconnecting struct{ driver.Driver }
 
-func (d reconnecting) Open(ctx context.Context, setup driver.Setup) (driver.Store, error) {
-	opened, err := d.Driver.Open(ctx, setup)
+func (r reconnecting) Open(ctx context.Context, setup driver.Setup) (driver.Store, error) {
+	opened, err := r.Driver.Open(ctx, setup)
 	return reconnectingStore{opened}, err
 }
 

@@ -32,20 +32,20 @@ type pendingSet struct {
 	due        time.Time
 }
 
-func (d *laggingStore) Guarantees(ctx context.Context, setup driver.Setup) (driver.Guarantees, error) {
-	g, err := d.Driver.Guarantees(ctx, setup)
+func (s *laggingStore) Guarantees(ctx context.Context, setup driver.Setup) (driver.Guarantees, error) {
+	g, err := s.Driver.Guarantees(ctx, setup)
 	g.Reads = setup.Reads
 	return g, err
 }
 
-func (d *laggingStore) Open(ctx context.Context, setup driver.Setup) (_ driver.Store, err error) {
-	d.Store, err = d.Driver.Open(ctx, setup)
-	return d, err
+func (s *laggingStore) Open(ctx context.Context, setup driver.Setup) (_ driver.Store, err error) {
+	s.Store, err = s.Driver.Open(ctx, setup)
+	return s, err
 }
 
-func (d *laggingStore) Session(ctx context.Context, number int) (driver.Session, error) {
-	opened, err := d.Store.Session(ctx, number)
-	return laggingSession{opened, d}, err
+func (s *laggingStore) Session(ctx context.Context, number int) (driver.Session, error) {
+	opened, err := s.Store.Session(ctx, number)
+	return laggingSession{opened, s}, err
 }
 
 type laggingSession struct {
@@ -54,19 +54,19 @@ type laggingSession struct {
 }
 
 func (s laggingSession) Set(_ context.Context, key, value []byte) error {
-	d := s.store
-	d.mu.Lock()
-	defer d.mu.Unlock()
-	d.pending = append(d.pending, pendingSet{bytes.Clone(key), bytes.Clone(value), time.Now().Add(d.age)})
+	store := s.store
+	store.mu.Lock()
+	defer store.mu.Unlock()
+	store.pending = append(store.pending, pendingSet{bytes.Clone(key), bytes.Clone(value), time.Now().Add(store.age)})
 	return nil
 }
 
 func (s laggingSession) Get(ctx context.Context, key []byte) ([]byte, error) {
-	d := s.store
-	d.mu.Lock()
-	defer d.mu.Unlock()
-	for ; len(d.pending) > 0 && time.Until(d.pending[0].due) <= 0; d.pending = d.pending[1:] {
-		if err := s.Session.Set(ctx, d.pending[0].key, d.pending[0].value); err != nil {
+	store := s.store
+	store.mu.Lock()
+	defer store.mu.Unlock()
+	for ; len(store.pending) > 0 && time.Until(store.pending[0].due) <= 0; store.pending = store.pending[1:] {
+		if err := s.Session.Set(ctx, store.pending[0].key, store.pending[0].value); err != nil {
 			return nil, err
 		}
 	}

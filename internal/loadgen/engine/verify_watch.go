@@ -19,26 +19,26 @@ type received struct {
 }
 
 // add merges in the results of another load generator.
-func (h *received) add(other received) {
-	h.Watchers += other.Watchers
-	h.Told += other.Told
-	h.Missed += other.Missed
-	h.Broken = cmp.Or(h.Broken, other.Broken)
-	h.Ended = cmp.Or(h.Ended, other.Ended)
+func (r *received) add(other received) {
+	r.Watchers += other.Watchers
+	r.Told += other.Told
+	r.Missed += other.Missed
+	r.Broken = cmp.Or(r.Broken, other.Broken)
+	r.Ended = cmp.Or(r.Ended, other.Ended)
 }
 
-func (h *received) verdict() record.Verdict {
-	v := record.Verdict{Property: propertyWatch, Result: record.Held, Checked: h.Told}
-	expected := fmt.Sprint(h.Changes)
-	if h.Uneven {
+func (r *received) verdict() record.Verdict {
+	v := record.Verdict{Property: propertyWatch, Result: record.Held, Checked: r.Told}
+	expected := fmt.Sprint(r.Changes)
+	if r.Uneven {
 		expected = "up to " + expected
 	}
-	v.Detail = fmt.Sprintf("%d watchers received %d events in total and missed %d; %s were expected per watcher", h.Watchers, h.Told, h.Missed, expected)
+	v.Detail = fmt.Sprintf("%d watchers received %d events in total and missed %d; %s were expected per watcher", r.Watchers, r.Told, r.Missed, expected)
 	switch {
-	case h.Broken != "":
-		v.Result, v.Detail = record.Violated, h.Broken
-	case h.Ended != "": // without a checked event, the run fails as unverified
-		return record.Verdict{Property: propertyWatch, Result: record.Undecided, Detail: h.Ended}
+	case r.Broken != "":
+		v.Result, v.Detail = record.Violated, r.Broken
+	case r.Ended != "": // without a checked event, the run fails as unverified
+		return record.Verdict{Property: propertyWatch, Result: record.Undecided, Detail: r.Ended}
 	}
 	return v
 }
@@ -48,10 +48,10 @@ func (h *received) verdict() record.Verdict {
 // last change of every key.
 func (on *watching) received() *received {
 	coalesces := on.engine.guarantees.WatchCoalesces
-	h := &received{Watchers: len(on.watchers)}
+	r := &received{Watchers: len(on.watchers)}
 	violate := func(format string, args ...any) {
-		if h.Broken == "" {
-			h.Broken = fmt.Sprintf(format, args...)
+		if r.Broken == "" {
+			r.Broken = fmt.Sprintf(format, args...)
 		}
 	}
 	expected := ledger.Expect(on.ledgers())
@@ -63,10 +63,10 @@ func (on *watching) received() *received {
 			changes := on.changes(of)
 			minimum, maximum = changes.Acknowledged, changes.Acknowledged+changes.Doubtful
 		}
-		h.Uneven = h.Uneven || i > 0 && minimum != h.Changes
-		h.Changes = max(h.Changes, minimum)
+		r.Uneven = r.Uneven || i > 0 && minimum != r.Changes
+		r.Changes = max(r.Changes, minimum)
 		told, missed := w.told.Load(), w.missed.Load()
-		h.Told, h.Missed = h.Told+told, h.Missed+missed
+		r.Told, r.Missed = r.Told+told, r.Missed+missed
 		short := !coalesces && told+missed < minimum
 		key := w.behind(expected)
 		switch {
@@ -77,7 +77,7 @@ func (on *watching) received() *received {
 		case on.hasFaults && w.broke.Load(): // the driver reported the end; the gap already counts as missed events
 			continue
 		case w.broke.Load() && (short || key != ""): // the store owes no events to a watch that has ended
-			h.Ended = fmt.Sprintf("watcher %d lost its connection, or the store cancelled its watch, after %d of %d events", w.number, told, minimum)
+			r.Ended = fmt.Sprintf("watcher %d lost its connection, or the store cancelled its watch, after %d of %d events", w.number, told, minimum)
 			continue
 		case short:
 			violate("watcher %d received %d events and is known to have missed %d, but %d changes were acknowledged", w.number, told, missed, minimum)
@@ -86,7 +86,7 @@ func (on *watching) received() *received {
 			violate("watcher %d did not receive the last change of %s", w.number, key)
 		}
 	}
-	return h
+	return r
 }
 
 // behind returns a key whose last write the watcher has not received, or "".

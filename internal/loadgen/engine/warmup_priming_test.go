@@ -26,10 +26,10 @@ func TestWarmUpSendsTheReadsOfVerification(t *testing.T) {
 		{"no verification", &load.Auto{Min: 100 * time.Millisecond}, load.VerifyNone, false},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			w := inOrder(measuredKeys, sample.OpCreate)
-			warmUp := load.Phase{Name: "warm-up", Warmup: true, For: 100 * time.Millisecond, Auto: c.auto, Mix: w.Phases[0].Mix}
-			w.Phases = append([]load.Phase{warmUp}, w.Phases...)
-			r := verifiedRun(t, w, 1)
+			l := inOrder(measuredKeys, sample.OpCreate)
+			warmUp := load.Phase{Name: "warm-up", Warmup: true, For: 100 * time.Millisecond, Auto: c.auto, Mix: l.Phases[0].Mix}
+			l.Phases = append([]load.Phase{warmUp}, l.Phases...)
+			r := verifiedRun(t, l, 1)
 			r.Verify = c.verify
 			var gets atomic.Int64
 			verdicts := readBacks(t, hooked{memory.Driver(), func(context.Context, driver.Session, []byte) error {

@@ -18,8 +18,8 @@ import (
 // backlogged is a store whose watch delivers every event, but only eight a second.
 type backlogged struct{ driver.Driver }
 
-func (d backlogged) Open(ctx context.Context, setup driver.Setup) (driver.Store, error) {
-	opened, err := d.Driver.Open(ctx, setup)
+func (b backlogged) Open(ctx context.Context, setup driver.Setup) (driver.Store, error) {
+	opened, err := b.Driver.Open(ctx, setup)
 	return backloggedStore{opened}, err
 }
 
@@ -52,11 +52,11 @@ func (s backloggedSession) Watch(ctx context.Context, prefix []byte) (<-chan dri
 func TestWatchBacklogIsNoViolation(t *testing.T) {
 	t.Parallel()
 	testenv.Slow(t)
-	w := reads(1)
-	w.Phases[1] = load.Phase{Name: "set", Mix: []load.Share{{Op: sample.OpSet, Weight: 1}}, Ops: 50, Watchers: 1}
+	l := reads(1)
+	l.Phases[1] = load.Phase{Name: "set", Mix: []load.Share{{Op: sample.OpSet, Weight: 1}}, Ops: 50, Watchers: 1}
 	s := new(sink)
 	err := drivertest.Serve(t, backlogged{forgetful{Driver: memory.Driver(), keeps: func(int) bool { return false }}}).Run(t.Context(), protocol.RunRequest{
-		Setup: driver.Setup{Nodes: 1, Timeout: time.Minute}, Load: w, Threads: 1, Seed: 1,
+		Setup: driver.Setup{Nodes: 1, Timeout: time.Minute}, Load: l, Threads: 1, Seed: 1,
 		KeyPrefix: "/bench", SpillDir: t.TempDir(), StartTimeout: time.Minute,
 	}, s)
 	if err != nil {

@@ -23,9 +23,9 @@ type watchCounter struct {
 	timesOut atomic.Bool
 }
 
-func (d *watchCounter) Open(ctx context.Context, setup driver.Setup) (driver.Store, error) {
-	store, err := d.Driver.Open(ctx, setup)
-	return watchCounterStore{store, d}, err
+func (c *watchCounter) Open(ctx context.Context, setup driver.Setup) (driver.Store, error) {
+	store, err := c.Driver.Open(ctx, setup)
+	return watchCounterStore{store, c}, err
 }
 
 type watchCounterStore struct {
@@ -85,14 +85,14 @@ func TestWatchesLastFromAWarmUpIntoTheMeasurement(t *testing.T) {
 			l.Phases = append(l.Phases[:1],
 				load.Phase{Name: "first", Warmup: c.warmUp, Ops: each, Mix: sets, Watchers: c.before},
 				load.Phase{Name: "second", Ops: each, Mix: sets, Watchers: c.after})
-			d := &watchCounter{Driver: memory.Driver()}
-			d.timesOut.Store(c.timesOut)
+			counter := &watchCounter{Driver: memory.Driver()}
+			counter.timesOut.Store(c.timesOut)
 			var s sink
-			err := drivertest.Serve(t, d).Run(t.Context(), verifiedRun(t, l, threads), &s)
+			err := drivertest.Serve(t, counter).Run(t.Context(), verifiedRun(t, l, threads), &s)
 			if err != nil {
 				t.Fatal(err)
 			}
-			if got := len(d.watches); got != c.watches {
+			if got := len(counter.watches); got != c.watches {
 				t.Errorf("%d watches were established, want %d", got, c.watches)
 			}
 			if v := s.verdicts[2]["watch"]; v.Result != record.Held || v.Checked != int64(c.after*threads*each) {

@@ -46,7 +46,7 @@ type over struct {
 }
 
 func newRelay(own []*worker, all []*acks) *relay {
-	x := &relay{
+	r := &relay{
 		acks:     all,
 		own:      own,
 		ledgers:  make([]*ledger.Ledger, len(all)),
@@ -55,32 +55,32 @@ func newRelay(own []*worker, all []*acks) *relay {
 		complete: make(chan struct{}),
 	}
 	for i, w := range own {
-		x.told[i] = w.operations.LastWrite() + 1
+		r.told[i] = w.operations.LastWrite() + 1
 	}
-	if x.missing == 0 {
-		close(x.complete)
+	if r.missing == 0 {
+		close(r.complete)
 	}
-	return x
+	return r
 }
 
 // pass merges the other load generators' writes, and returns the new writes of the local
 // threads.
-func (x *relay) pass(a protocol.Acknowledgements) ([]byte, error) {
-	x.mu.Lock()
-	defer x.mu.Unlock()
+func (r *relay) pass(a protocol.Acknowledgements) ([]byte, error) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
 	for _, m := range a.Memories {
-		if err := x.take(m); err != nil {
+		if err := r.take(m); err != nil {
 			return nil, fmt.Errorf("decode another load generator's acknowledged writes: %w", err)
 		}
 	}
-	if x.missing == 0 {
+	if r.missing == 0 {
 		return nil, nil // all load generators, including this one, reported their end in the previous poll
 	}
-	news := writes{First: x.own[0].thread}
+	news := writes{First: r.own[0].thread}
 	some := a.Over
-	for i, w := range x.own {
-		since := w.acks.since(x.told[i])
-		x.told[i] = since.First + int64(len(since.Times))
+	for i, w := range r.own {
+		since := w.acks.since(r.told[i])
+		r.told[i] = since.First + int64(len(since.Times))
 		news.Threads = append(news.Threads, since)
 		some = some || len(since.Times) > 0
 	}
@@ -88,8 +88,8 @@ func (x *relay) pass(a protocol.Acknowledgements) ([]byte, error) {
 		return nil, nil
 	}
 	if a.Over {
-		news.Over = &over{Changes: changesOf(x.own)}
-		for _, w := range x.own {
+		news.Over = &over{Changes: changesOf(r.own)}
+		for _, w := range r.own {
 			news.Over.Ledgers = append(news.Over.Ledgers, w.written)
 		}
 	}
@@ -100,30 +100,30 @@ func (x *relay) pass(a protocol.Acknowledgements) ([]byte, error) {
 	return data.Bytes(), nil
 }
 
-func (x *relay) take(m protocol.Memory) error {
+func (r *relay) take(m protocol.Memory) error {
 	var news writes
 	if err := gob.NewDecoder(bytes.NewReader(m.Data)).Decode(&news); err != nil {
 		return err
 	}
-	if news.First < 0 || news.First+len(news.Threads) > len(x.acks) || news.Over != nil && len(news.Over.Ledgers) != len(news.Threads) {
+	if news.First < 0 || news.First+len(news.Threads) > len(r.acks) || news.Over != nil && len(news.Over.Ledgers) != len(news.Threads) {
 		return errors.New("the load generator's threads do not belong to this run")
 	}
 	for i, w := range news.Threads {
-		x.acks[news.First+i].extend(w)
+		r.acks[news.First+i].extend(w)
 		for n, times := range w.Times {
-			x.acks[news.First+i].put(w.First+int64(n), times)
+			r.acks[news.First+i].put(w.First+int64(n), times)
 		}
 	}
 	if news.Over == nil {
 		return nil
 	}
-	x.written.add(news.Over.Changes)
+	r.written.add(news.Over.Changes)
 	for i, l := range news.Over.Ledgers {
 		l.Widen(m.Unsure)
-		x.ledgers[news.First+i] = l
+		r.ledgers[news.First+i] = l
 	}
-	if x.missing -= len(news.Threads); x.missing == 0 {
-		close(x.complete)
+	if r.missing -= len(news.Threads); r.missing == 0 {
+		close(r.complete)
 	}
 	return nil
 }

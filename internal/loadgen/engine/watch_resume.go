@@ -29,11 +29,11 @@ type watchResume struct {
 }
 
 func (w *watcher) newWatchResume(ctx context.Context, keyPrefix []byte) *watchResume {
-	s := &watchResume{ended: ctx.Done(), renew: func() (<-chan driver.WatchEvent, error) { return w.able.watcher.Watch(ctx, keyPrefix) }}
+	r := &watchResume{ended: ctx.Done(), renew: func() (<-chan driver.WatchEvent, error) { return w.able.watcher.Watch(ctx, keyPrefix) }}
 	if w.audience.stamped {
-		s.next, s.received = make([]int64, w.engine.Threads), make([]atomic.Int64, w.engine.Threads)
+		r.next, r.received = make([]int64, w.engine.Threads), make([]atomic.Int64, w.engine.Threads)
 	}
-	return s
+	return r
 }
 
 // markReceived records that the watcher has received the event for a write.

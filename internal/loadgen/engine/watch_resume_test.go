@@ -27,15 +27,15 @@ type forgetful struct {
 	late      bool // the first set times out but takes effect, and the last event is delayed
 }
 
-func (d forgetful) Guarantees(ctx context.Context, setup driver.Setup) (driver.Guarantees, error) {
-	g, err := d.Driver.Guarantees(ctx, setup)
-	g.WatchCoalesces = d.coalesces
+func (f forgetful) Guarantees(ctx context.Context, setup driver.Setup) (driver.Guarantees, error) {
+	g, err := f.Driver.Guarantees(ctx, setup)
+	g.WatchCoalesces = f.coalesces
 	return g, err
 }
 
-func (d forgetful) Open(ctx context.Context, setup driver.Setup) (driver.Store, error) {
-	opened, err := d.Driver.Open(ctx, setup)
-	return &forgetfulStore{Store: opened, forgetful: d, watches: make(chan chan driver.WatchEvent, 1), ready: make(chan struct{})}, err
+func (f forgetful) Open(ctx context.Context, setup driver.Setup) (driver.Store, error) {
+	opened, err := f.Driver.Open(ctx, setup)
+	return &forgetfulStore{Store: opened, forgetful: f, watches: make(chan chan driver.WatchEvent, 1), ready: make(chan struct{})}, err
 }
 
 type forgetfulStore struct {
@@ -124,14 +124,14 @@ func TestWatchEventsMissedDuringFaults(t *testing.T) {
 		t.Run(c.name, func(t *testing.T) {
 			t.Parallel()
 			c.store.Driver = memory.Driver()
-			w := reads(1)
+			l := reads(1)
 			if !c.store.late {
-				w.Keys.Count = 1
+				l.Keys.Count = 1
 			}
-			w.Phases[1] = load.Phase{Name: "set", Mix: []load.Share{{Op: sample.OpSet, Weight: 1}}, Ops: 50, Watchers: 1, Faulty: true}
+			l.Phases[1] = load.Phase{Name: "set", Mix: []load.Share{{Op: sample.OpSet, Weight: 1}}, Ops: 50, Watchers: 1, Faulty: true}
 			s := new(sink)
 			err := drivertest.Serve(t, c.store).Run(t.Context(), protocol.RunRequest{
-				Setup: driver.Setup{Nodes: 1, Timeout: time.Second}, Load: w, Threads: 1, Seed: 1,
+				Setup: driver.Setup{Nodes: 1, Timeout: time.Second}, Load: l, Threads: 1, Seed: 1,
 				KeyPrefix: "/bench", SpillDir: t.TempDir(), StartTimeout: time.Minute,
 			}, s)
 			if err != nil {

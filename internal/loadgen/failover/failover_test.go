@@ -236,16 +236,16 @@ func (s *sharing) Open(ctx context.Context, setup driver.Setup) (driver.Store, e
 
 func TestProbeSharesNoConnections(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		d := &sharing{planted: planted{from: time.Now().Add(time.Hour)}, connections: -1}
+		s := &sharing{planted: planted{from: time.Now().Add(time.Hour)}, connections: -1}
 		setup := threeNodes
 		setup.Options = map[string]string{driver.OptionConnections: "3"}
-		probe, err := Open(t.Context(), d, setup, "a")
+		probe, err := Open(t.Context(), s, setup, "a")
 		if err != nil {
 			t.Fatal(err)
 		}
 		defer probe.Close()
-		if d.connections != 0 || setup.Int(driver.OptionConnections) != 3 {
-			t.Errorf("the probe shares %d connections, and the run's options are %v", d.connections, setup.Options)
+		if s.connections != 0 || setup.Int(driver.OptionConnections) != 3 {
+			t.Errorf("the probe shares %d connections, and the run's options are %v", s.connections, setup.Options)
 		}
 	})
 }

@@ -154,8 +154,8 @@ func TestDocumentedFrameExamples(t *testing.T) {
 			s.Add(sample.OpGet, at(11_000), a, nil)
 			done, err := s.Execute(ctx, at(12_000))
 			var got string
-			for _, x := range done {
-				got += fmt.Sprintf("%d+%d %s;", s.store.clock.shows(x.Start), x.Latency, x.Data)
+			for _, e := range done {
+				got += fmt.Sprintf("%d+%d %s;", s.store.clock.shows(e.Start), e.Latency, e.Data)
 			}
 			return got, err
 		}, "9100+1000 ;10200+2000 four; <nil>"},

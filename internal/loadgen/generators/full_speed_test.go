@@ -26,8 +26,8 @@ func TestFullSpeedUsesTheSessionsOfTheRunAndChangesNoneOfItsOperations(t *testin
 	operations := func(generators int, f *load.FullSpeed) (own map[int][]string, warmed []int) {
 		l := withPhase(200, load.Phase{Name: "mix", Ops: 20, Mix: shares(sample.OpSet, sample.OpGet)})
 		l.FullSpeed = f
-		d := newNoted()
-		got, err := execute(t, d, generators, request(t, l))
+		n := newNoted()
+		got, err := execute(t, n, generators, request(t, l))
 		if err != nil || got.count() != 10+5*20 {
 			t.Fatalf("%d samples, error %v", got.count(), err)
 		}
@@ -35,7 +35,7 @@ func TestFullSpeedUsesTheSessionsOfTheRunAndChangesNoneOfItsOperations(t *testin
 			t.Errorf("verdicts: %+v", got.verdicts)
 		}
 		own = map[int][]string{}
-		for session, done := range d.done {
+		for session, done := range n.done {
 			for _, op := range done {
 				if strings.Contains(op, " /t/k/") {
 					own[session] = append(own[session], op)

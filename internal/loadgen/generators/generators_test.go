@@ -34,9 +34,9 @@ type noted struct {
 
 func newNoted() *noted { return &noted{Driver: memory.Driver(), done: map[int][]string{}} }
 
-func (d *noted) Open(ctx context.Context, setup driver.Setup) (driver.Store, error) {
-	store, err := d.Driver.Open(ctx, setup)
-	return notedStore{store, d}, err
+func (n *noted) Open(ctx context.Context, setup driver.Setup) (driver.Store, error) {
+	store, err := n.Driver.Open(ctx, setup)
+	return notedStore{store, n}, err
 }
 
 type notedStore struct {
@@ -148,9 +148,9 @@ func (r *run) count() (n int) {
 }
 
 // request returns a run request with 5 threads.
-func request(t *testing.T, w *load.Load) protocol.RunRequest {
+func request(t *testing.T, l *load.Load) protocol.RunRequest {
 	return protocol.RunRequest{
-		Setup: driver.Setup{Nodes: 1, Timeout: 5 * time.Second}, Load: w, Threads: 5, Seed: 7, KeyPrefix: "/t", SpillDir: t.TempDir(), StartTimeout: time.Minute,
+		Setup: driver.Setup{Nodes: 1, Timeout: 5 * time.Second}, Load: l, Threads: 5, Seed: 7, KeyPrefix: "/t", SpillDir: t.TempDir(), StartTimeout: time.Minute,
 		Verify: load.VerifyLinearizable,
 	}
 }
@@ -201,24 +201,24 @@ var own = &load.Load{
 
 // Any number of load generators executes the same operations and produces a single run.
 func TestSeveralGeneratorsExecuteSameOperationsAsOne(t *testing.T) {
-	for name, w := range map[string]*load.Load{"keys of threads": own, "shared keys": shared} {
+	for name, l := range map[string]*load.Load{"keys of threads": own, "shared keys": shared} {
 		t.Run(name, func(t *testing.T) {
 			var one map[int][]string
 			for n := range 4 {
-				d := newNoted()
+				noted := newNoted()
 				var got *run
 				var err error
 				if n == 0 {
 					got = &run{t: t, samples: map[string][]sample.Sample{}}
-					err = drivertest.Serve(t, d).Run(t.Context(), request(t, w), got)
-					one = d.done
+					err = drivertest.Serve(t, noted).Run(t.Context(), request(t, l), got)
+					one = noted.done
 				} else {
-					got, err = execute(t, d, n, request(t, w))
+					got, err = execute(t, noted, n, request(t, l))
 				}
 				if err != nil {
 					t.Fatal(err)
 				}
-				if diff := cmp.Diff(one, d.done); diff != "" {
+				if diff := cmp.Diff(one, noted.done); diff != "" {
 					t.Fatalf("%d load generators: %s", n, diff)
 				}
 				if got.finished == nil || int(got.finished.Samples) != got.count() || got.finished.Stopped {
@@ -233,7 +233,7 @@ func TestSeveralGeneratorsExecuteSameOperationsAsOne(t *testing.T) {
 					}
 				}
 				var phases []string
-				for i := range w.Phases {
+				for i := range l.Phases {
 					phases = append(phases, fmt.Sprint("begin ", i), fmt.Sprint("end ", i))
 				}
 				if !slices.Equal(got.phases, phases) {
@@ -255,15 +255,15 @@ func TestRunWithoutVerification(t *testing.T) {
 
 // Verification finds lost writes even if a different load generator made them.
 func TestLostWriteIsFoundByAnotherGenerator(t *testing.T) {
-	d := newNoted()
+	n := newNoted()
 	sets := 0
-	d.lose = func([]byte) bool {
-		d.mu.Lock()
-		defer d.mu.Unlock()
+	n.lose = func([]byte) bool {
+		n.mu.Lock()
+		defer n.mu.Unlock()
 		sets++
 		return sets > 1400 // the last 100 of 1500
 	}
-	got, err := execute(t, d, 3, request(t, own))
+	got, err := execute(t, n, 3, request(t, own))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -275,15 +275,15 @@ func TestLostWriteIsFoundByAnotherGenerator(t *testing.T) {
 // A timed phase lasts equally long on all members. If one member runs out of keys, the
 // phase ends for all.
 func TestPhasesEndTogether(t *testing.T) {
-	w := *own
-	w.Phases = []load.Phase{
+	l := *own
+	l.Phases = []load.Phase{
 		{Name: "create", Ops: 300, Mix: shares(sample.OpCreate)},
 		{Name: "read", For: 100 * time.Millisecond, Mix: shares(sample.OpGet)},
 		{Name: "delete", For: time.Hour, Mix: shares(sample.OpDelete)},
 	}
-	d := newNoted()
-	d.slow = func(thread int) bool { return thread > 1 } // the second member's threads
-	got, err := execute(t, d, 2, request(t, &w))
+	noted := newNoted()
+	noted.slow = func(thread int) bool { return thread > 1 } // the second member's threads
+	got, err := execute(t, noted, 2, request(t, &l))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -306,11 +306,11 @@ func TestPhasesEndTogether(t *testing.T) {
 func TestLostMemberEndsRun(t *testing.T) {
 	w := *own
 	w.Phases = []load.Phase{{Name: "create", For: time.Hour, Mix: shares(sample.OpCreate)}}
-	d := newNoted()
+	n := newNoted()
 	dies := errors.New("its host is gone")
 	l := &generators.Load{Members: []generators.Member{
-		{Name: "client", Generator: drivertest.Serve(t, d)},
-		{Name: "client-2", Generator: dying{drivertest.Serve(t, d), dies}},
+		{Name: "client", Generator: drivertest.Serve(t, n)},
+		{Name: "client-2", Generator: dying{drivertest.Serve(t, n), dies}},
 	}}
 	got := &run{t: t, samples: map[string][]sample.Sample{}}
 	err := l.Run(t.Context(), request(t, &w), got)
@@ -386,9 +386,9 @@ func (w waitingSink) PhaseEnded(phase int, at time.Duration, samples, unstarted 
 func TestMembersWaitForHealthyCluster(t *testing.T) {
 	w := *own
 	w.Phases = []load.Phase{{Name: "create", Ops: 50, Mix: shares(sample.OpCreate), Faulty: true}}
-	into, l, d := &healing{run: &run{t: t, samples: map[string][]sample.Sample{}}}, &generators.Load{}, newNoted()
+	into, l, n := &healing{run: &run{t: t, samples: map[string][]sample.Sample{}}}, &generators.Load{}, newNoted()
 	for i := range 3 {
-		l.Members = append(l.Members, generators.Member{Name: fmt.Sprint(i), Generator: waiting{drivertest.Serve(t, d), into}})
+		l.Members = append(l.Members, generators.Member{Name: fmt.Sprint(i), Generator: waiting{drivertest.Serve(t, n), into}})
 	}
 	if err := l.Run(t.Context(), request(t, &w), into); err != nil || into.finished == nil {
 		t.Error(err)
@@ -398,10 +398,10 @@ func TestMembersWaitForHealthyCluster(t *testing.T) {
 func TestStoppedRunKeepsSamples(t *testing.T) {
 	w := *own
 	w.Phases = []load.Phase{{Name: "create", For: time.Hour, Mix: shares(sample.OpCreate)}}
-	d := newNoted()
+	n := newNoted()
 	l := &generators.Load{}
 	for i := range 2 {
-		l.Members = append(l.Members, generators.Member{Name: fmt.Sprint(i), Generator: drivertest.Serve(t, d)})
+		l.Members = append(l.Members, generators.Member{Name: fmt.Sprint(i), Generator: drivertest.Serve(t, n)})
 	}
 	ctx, cancel := context.WithCancel(t.Context())
 	defer cancel()

@@ -134,14 +134,14 @@ func (s *stream) Chunk(header sample.Header, data []byte) error {
 func (s *stream) Progress(phase int, at time.Duration, ops, failed int64) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	p := &s.phase
-	p.ops[s.member], p.failed[s.member] = ops, failed
+	j := &s.phase
+	j.ops[s.member], j.failed[s.member] = ops, failed
 	if s.member != 0 {
 		return
 	}
 	ops, failed = 0, 0
-	for i := range p.ops {
-		ops, failed = ops+p.ops[i], failed+p.failed[i]
+	for i := range j.ops {
+		ops, failed = ops+j.ops[i], failed+j.failed[i]
 	}
 	s.sink.Progress(phase, at, ops, failed)
 }
@@ -150,13 +150,13 @@ func (s *stream) Progress(phase int, at time.Duration, ops, failed int64) {
 func (s *stream) Failure(_ int, f record.Failure) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	p := &s.phase
-	i := slices.IndexFunc(p.failures, func(known record.Failure) bool { return known.Op == f.Op && known.Status == f.Status })
+	j := &s.phase
+	i := slices.IndexFunc(j.failures, func(known record.Failure) bool { return known.Op == f.Op && known.Status == f.Status })
 	if i < 0 {
-		p.failures = append(p.failures, f)
+		j.failures = append(j.failures, f)
 		return nil
 	}
-	known := &p.failures[i]
+	known := &j.failures[i]
 	known.Count += f.Count
 	if f.First < known.First {
 		known.First, known.Error = f.First, f.Error
@@ -180,23 +180,23 @@ func (s *stream) PhaseEnded(phase int, at time.Duration, samples, unstarted int6
 func (s *stream) endPhase(phase int, at time.Duration, samples, unstarted int64) (whole <-chan struct{}, err error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	p := &s.phase
-	p.ended++
-	p.at, p.samples, p.unstarted = max(p.at, at), p.samples+samples, p.unstarted+unstarted
-	if p.ended < len(s.members) {
-		return p.whole, nil
+	j := &s.phase
+	j.ended++
+	j.at, j.samples, j.unstarted = max(j.at, at), j.samples+samples, j.unstarted+unstarted
+	if j.ended < len(s.members) {
+		return j.whole, nil
 	}
-	for _, f := range p.failures {
+	for _, f := range j.failures {
 		if err := s.sink.Failure(phase, f); err != nil {
 			return nil, err
 		}
 	}
-	if err := s.sink.PhaseEnded(phase, p.at, p.samples, p.unstarted); err != nil {
+	if err := s.sink.PhaseEnded(phase, j.at, j.samples, j.unstarted); err != nil {
 		return nil, err
 	}
-	close(p.whole)
+	close(j.whole)
 	s.ended <- struct{}{}
-	return p.whole, nil
+	return j.whole, nil
 }
 
 // Incident forwards a session incident.

@@ -29,25 +29,25 @@ type remoteHost struct {
 	trusts     bool // treats the others' timestamps as exact
 }
 
-func (e remoteHost) Clock(ctx context.Context) (protocol.ClockProbe, error) {
-	p, err := e.Generator.Clock(ctx)
-	p.Sent -= 2 * e.off
-	p.Asked, p.Answered = p.Asked+e.ahead, p.Answered+e.ahead
+func (h remoteHost) Clock(ctx context.Context) (protocol.ClockProbe, error) {
+	p, err := h.Generator.Clock(ctx)
+	p.Sent -= 2 * h.off
+	p.Asked, p.Answered = p.Asked+h.ahead, p.Answered+h.ahead
 	return p, err
 }
 
-func (e remoteHost) Begin(ctx context.Context, b protocol.Beginning) (protocol.Over, error) {
-	b.Zero -= e.ahead
-	return e.Generator.Begin(ctx, b)
+func (h remoteHost) Begin(ctx context.Context, b protocol.Beginning) (protocol.Over, error) {
+	b.Zero -= h.ahead
+	return h.Generator.Begin(ctx, b)
 }
 
-func (e remoteHost) Ready(ctx context.Context, r protocol.Readiness) ([]byte, error) {
+func (h remoteHost) Ready(ctx context.Context, r protocol.Readiness) ([]byte, error) {
 	for i := range r.Memories {
-		if e.trusts {
+		if h.trusts {
 			r.Memories[i].Unsure = 0
 		}
 	}
-	return e.Generator.Ready(ctx, r)
+	return h.Generator.Ready(ctx, r)
 }
 
 // telling adds watches to the memory store. Events are delivered after a delay.
@@ -74,9 +74,9 @@ func newTelling(after time.Duration) *telling {
 	return &telling{Driver: memory.Driver(), after: after, watches: map[*watch]bool{}}
 }
 
-func (d *telling) Open(ctx context.Context, setup driver.Setup) (driver.Store, error) {
-	store, err := d.Driver.Open(ctx, setup)
-	return tellingStore{store, d}, err
+func (t *telling) Open(ctx context.Context, setup driver.Setup) (driver.Store, error) {
+	store, err := t.Driver.Open(ctx, setup)
+	return tellingStore{store, t}, err
 }
 
 type tellingStore struct {
@@ -134,9 +134,9 @@ func (s tellingSession) Watch(ctx context.Context, _ []byte) (<-chan driver.Watc
 func executeApart(t *testing.T, d driver.Driver, r protocol.RunRequest, here remoteHost, others ...remoteHost) *run {
 	t.Helper()
 	l := &generators.Load{}
-	for i, e := range append([]remoteHost{here}, others...) {
-		e.Generator = drivertest.Serve(t, d)
-		l.Members = append(l.Members, generators.Member{Name: fmt.Sprint("client-", i+1), Generator: e})
+	for i, h := range append([]remoteHost{here}, others...) {
+		h.Generator = drivertest.Serve(t, d)
+		l.Members = append(l.Members, generators.Member{Name: fmt.Sprint("client-", i+1), Generator: h})
 	}
 	into := &run{t: t, samples: map[string][]sample.Sample{}}
 	if err := l.Run(t.Context(), r, into); err != nil {
@@ -206,12 +206,12 @@ func TestWatchersAcrossGenerators(t *testing.T) {
 
 func TestRemoteWatcherMissesEvent(t *testing.T) {
 	t.Parallel() // mostly waits for the missing event
-	w := *watched
-	w.Phases = slices.Clone(w.Phases)
-	w.Phases[1].Ops = 10
-	d := newTelling(0)
-	d.keeps = func(thread int, key string) bool { return thread == 5+3 && strings.HasSuffix(key, "3") }
-	got := executeApart(t, d, request(t, &w), remoteHost{}, remoteHost{})
+	l := *watched
+	l.Phases = slices.Clone(l.Phases)
+	l.Phases[1].Ops = 10
+	telling := newTelling(0)
+	telling.keeps = func(thread int, key string) bool { return thread == 5+3 && strings.HasSuffix(key, "3") }
+	got := executeApart(t, telling, request(t, &l), remoteHost{}, remoteHost{})
 	if v := got.verdict(t, "watch"); v.Result != record.Violated || !strings.HasPrefix(v.Detail, "watcher 3 received ") {
 		t.Errorf("%+v", v)
 	}
@@ -220,15 +220,15 @@ func TestRemoteWatcherMissesEvent(t *testing.T) {
 // A warning is given if the clock uncertainty is significant compared with the watch
 // delays.
 func TestWatchDelaysBelowClockUncertainty(t *testing.T) {
-	w := *watched
-	w.Phases = slices.Clone(w.Phases)
-	w.Phases[1].Ops = 10
+	l := *watched
+	l.Phases = slices.Clone(l.Phases)
+	l.Phases[1].Ops = 10
 	for off, warns := range map[time.Duration]bool{0: false, 50 * time.Millisecond: true} {
 		delay := off
 		if !warns {
 			delay = time.Second // far above the real uncertainty, even on a busy machine
 		}
-		got := executeApart(t, newTelling(delay), request(t, &w), remoteHost{}, remoteHost{off: off})
+		got := executeApart(t, newTelling(delay), request(t, &l), remoteHost{}, remoteHost{off: off})
 		if warned := strings.Contains(strings.Join(got.finished.Warnings, "\n"), "phase change: clock offsets between load generators may distort watch delays by "); warned != warns {
 			t.Errorf("times are off by %v: %q", off, got.finished.Warnings)
 		}
@@ -238,7 +238,7 @@ func TestWatchDelaysBelowClockUncertainty(t *testing.T) {
 // The linearizability check must allow for clock uncertainty. Otherwise threads with a
 // slow clock would appear to read future writes.
 func TestHistoriesWithSkewedClocks(t *testing.T) {
-	w := &load.Load{
+	l := &load.Load{
 		Name: "test", Version: 1,
 		Keys:   load.Keys{Space: load.SpaceShared, Choose: load.ChooseUniform, Count: 2},
 		Values: load.Values{Size: 16},
@@ -248,7 +248,7 @@ func TestHistoriesWithSkewedClocks(t *testing.T) {
 		},
 	}
 	for _, trusts := range []bool{false, true} {
-		got := executeApart(t, memory.Driver(), request(t, w), remoteHost{trusts: trusts}, remoteHost{ahead: time.Hour, off: 20 * time.Millisecond})
+		got := executeApart(t, memory.Driver(), request(t, l), remoteHost{trusts: trusts}, remoteHost{ahead: time.Hour, off: 20 * time.Millisecond})
 		want := record.Held
 		if trusts {
 			want = record.Violated

@@ -106,7 +106,7 @@ func (p Phase) Of(group string) (Phase, bool) {
 		return p, true
 	}
 	var own Phase
-	i := slices.IndexFunc(p.Groups, func(g Phase) bool { return g.Name == group })
+	i := slices.IndexFunc(p.Groups, func(phase Phase) bool { return phase.Name == group })
 	if i >= 0 {
 		own = p.Groups[i]
 	}
@@ -124,8 +124,8 @@ func (p Phase) Each() []Phase {
 		return []Phase{p}
 	}
 	each := make([]Phase, len(p.Groups))
-	for i, g := range p.Groups {
-		each[i], _ = p.Of(g.Name)
+	for i, phase := range p.Groups {
+		each[i], _ = p.Of(phase.Name)
 	}
 	return each
 }
@@ -134,9 +134,9 @@ func (p Phase) Each() []Phase {
 // combines the groups' mixes, and its watcher count is the total of all groups.
 func (p Phase) WithGroups(groups []Phase) Phase {
 	p.Groups, p.Mix, p.Watchers = groups, nil, 0
-	for _, g := range groups {
-		p.Watchers += g.Watchers
-		for _, share := range g.Mix {
+	for _, phase := range groups {
+		p.Watchers += phase.Watchers
+		for _, share := range phase.Mix {
 			i := slices.IndexFunc(p.Mix, func(s Share) bool { return s.Op == share.Op })
 			if i < 0 {
 				i, p.Mix = len(p.Mix), append(p.Mix, Share{Op: share.Op})

@@ -34,7 +34,7 @@ func (l *Load) GroupsBreach() *Breach {
 		broken := cmp.Or(g.Breach(), g.Keys.Breach(), g.Values.Breach(),
 			rule(g.Owner == "" || l.group(g.Owner) >= 0, "keys", "there is no group %q", g.Owner),
 			rule(l.group(g.Name) == i, "name", "the name is used twice"),
-			rule(!slices.ContainsFunc(l.Groups, func(o Group) bool { return o.Owner == g.Owner && o.Keys != g.Keys }), "keys",
+			rule(!slices.ContainsFunc(l.Groups, func(other Group) bool { return other.Owner == g.Owner && other.Keys != g.Keys }), "keys",
 				"its keys differ from those of a group that shares them"),
 		)
 		if broken != nil {
@@ -72,7 +72,7 @@ func (g Group) BreachIn(p Phase) *Breach {
 func (p Phase) validateGroups(l *Load) *Breach {
 	for i, own := range p.Groups {
 		at := l.group(own.Name)
-		if at < 0 || l.Groups[at].Threads == 0 || slices.ContainsFunc(p.Groups[:i], func(o Phase) bool { return o.Name == own.Name }) {
+		if at < 0 || l.Groups[at].Threads == 0 || slices.ContainsFunc(p.Groups[:i], func(other Phase) bool { return other.Name == own.Name }) {
 			return rule(false, "groups", "group %q is unknown, has no threads or is listed twice", own.Name)
 		}
 		if broken := l.Groups[at].BreachIn(p); broken != nil {

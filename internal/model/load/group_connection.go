@@ -25,7 +25,7 @@ func (l *Load) connectionsBreach() *Breach {
 		}
 		own := l.Of(g)
 		native := slices.ContainsFunc(own.Phases, func(p Phase) bool { return p.Native && p.HasLocks() })
-		first := l.Groups[slices.IndexFunc(l.Groups, func(o Group) bool { return o.Connection == g.Connection })]
+		first := l.Groups[slices.IndexFunc(l.Groups, func(other Group) bool { return other.Connection == g.Connection })]
 		if broken := cmp.Or(
 			rule(own.InFlight() == 1, "connection", "group %s has both `connection` and `in-flight`: remove one", g.Name),
 			rule(!native, "connection", "group %s has native locks or elections, which need one session per thread: remove `connection` or `native`", g.Name),

@@ -87,12 +87,12 @@ func TestChoices(t *testing.T) {
 	for name, c := range choosing {
 		for _, space := range Spaces {
 			t.Run(name+" "+string(space), func(t *testing.T) {
-				w := &Load{Keys: c.keys, Phases: []Phase{only(sample.OpCreate), only(sample.OpGet)}}
-				w.Keys.Space = space
+				l := &Load{Keys: c.keys, Phases: []Phase{only(sample.OpCreate), only(sample.OpGet)}}
+				l.Keys.Space = space
 				if space == SpaceShared {
-					w.Keys.Count = 200
+					l.Keys.Count = 200
 				}
-				g := NewGenerator(w, 5, 0, 1, "/b")
+				g := NewGenerator(l, 5, 0, 1, "/b")
 				if space == SpaceThread {
 					generate(g, 0, 200)
 				}
@@ -116,10 +116,10 @@ func TestChoices(t *testing.T) {
 // TestLatestFollowsCreation mixes creates, deletes and reads. Each read must favour the
 // newest of the keys that exist at that time.
 func TestLatestFollowsCreation(t *testing.T) {
-	w := &Load{Keys: Keys{Space: SpaceThread, Choose: ChooseLatest, Skew: 0.99}, Phases: []Phase{
+	l := &Load{Keys: Keys{Space: SpaceThread, Choose: ChooseLatest, Skew: 0.99}, Phases: []Phase{
 		mix(Share{sample.OpCreate, 0.3}, Share{sample.OpDelete, 0.2}, Share{sample.OpGet, 0.5}),
 	}}
-	g := NewGenerator(w, 9, 0, 1, "/b")
+	g := NewGenerator(l, 9, 0, 1, "/b")
 	g.StartPhase(0)
 	var oldest, next int
 	var ranks, live []int
@@ -167,10 +167,10 @@ func TestLatestFollowsCreation(t *testing.T) {
 
 // In a shared space, a thread's own keys count as newer than the shared keys.
 func TestLatestInASharedSpace(t *testing.T) {
-	w := &Load{Keys: Keys{Space: SpaceShared, Choose: ChooseLatest, Skew: 100, Count: 10}, Phases: []Phase{
+	l := &Load{Keys: Keys{Space: SpaceShared, Choose: ChooseLatest, Skew: 100, Count: 10}, Phases: []Phase{
 		only(sample.OpGet), only(sample.OpCreate), only(sample.OpDelete),
 	}}
-	g := NewGenerator(w, 1, 1, 2, "/b")
+	g := NewGenerator(l, 1, 1, 2, "/b")
 	for step, want := range []string{
 		"get /b/k/00000009", "create /b/k/00000011", "get /b/k/00000011", "create /b/k/00000013", "get /b/k/00000013",
 		"delete /b/k/00000011", "get /b/k/00000013", "delete /b/k/00000013", "get /b/k/00000009",
@@ -213,10 +213,10 @@ func TestZipfExtremes(t *testing.T) {
 }
 
 func TestTree(t *testing.T) {
-	w := &Load{Keys: Keys{Space: SpaceThread, Choose: ChooseSequential, Depth: 2, FanOut: 12}, Phases: []Phase{
+	l := &Load{Keys: Keys{Space: SpaceThread, Choose: ChooseSequential, Depth: 2, FanOut: 12}, Phases: []Phase{
 		only(sample.OpCreate), only(sample.OpGet), only(sample.OpList),
 	}}
-	g := NewGenerator(w, 1, 3, 4, "/b")
+	g := NewGenerator(l, 1, 3, 4, "/b")
 	created := generate(g, 0, 1000)
 	for i, want := range map[int]string{
 		0: "create /b/t003/00/00/00000000", 13: "create /b/t003/01/01/00000013", 999: "create /b/t003/03/11/00000999",
@@ -243,11 +243,11 @@ func TestTree(t *testing.T) {
 	if got := generate(g, 2, 2); !slices.Equal(got, []string{"list /b/t003/00/00/", "list /b/t003/01/00/"}) {
 		t.Errorf("lists %v", got)
 	}
-	if got := generate(NewGenerator(w, 1, 3, 4, "/b"), 2, 1); got != nil {
+	if got := generate(NewGenerator(l, 1, 3, 4, "/b"), 2, 1); got != nil {
 		t.Errorf("a list of an empty tree: %v", got)
 	}
-	w.Keys.Depth, w.Keys.FanOut = 16, 1
-	if got := generate(NewGenerator(w, 1, 3, 4, "/b"), 0, 1); got[0] != "create /b/t003/"+strings.Repeat("0/", 16)+"00000000" {
+	l.Keys.Depth, l.Keys.FanOut = 16, 1
+	if got := generate(NewGenerator(l, 1, 3, 4, "/b"), 0, 1); got[0] != "create /b/t003/"+strings.Repeat("0/", 16)+"00000000" {
 		t.Errorf("a chain of prefixes: %v", got)
 	}
 }
@@ -259,21 +259,21 @@ func everyChoice() map[string]*Load {
 	for name, c := range choosing {
 		for _, space := range Spaces {
 			for _, depth := range []int{0, 3} {
-				w := &Load{Keys: c.keys, Values: Values{Size: 100, SizeTo: 300, Compressible: 30}, Phases: []Phase{
+				l := &Load{Keys: c.keys, Values: Values{Size: 100, SizeTo: 300, Compressible: 30}, Phases: []Phase{
 					mix(Share{sample.OpCreate, 0.2}, Share{sample.OpGet, 0.2}, Share{sample.OpSet, 0.2},
 						Share{sample.OpPut, 0.05}, Share{sample.OpDelete, 0.1}, Share{sample.OpList, 0.05},
 						Share{sample.OpCreateSequential, 0.05}, Share{sample.OpTransaction, 0.05}, Share{sample.OpExpire, 0.05},
 						Share{sample.OpBarrierEnter, 0.05}),
 				}}
-				w.Phases[0].KeysPerTransaction = 5
-				w.Keys.Space = space
+				l.Phases[0].KeysPerTransaction = 5
+				l.Keys.Space = space
 				if space == SpaceShared {
-					w.Keys.Count = 1000
+					l.Keys.Count = 1000
 				}
 				if depth > 0 {
-					w.Keys.Depth, w.Keys.FanOut = depth, 10
+					l.Keys.Depth, l.Keys.FanOut = depth, 10
 				}
-				loads[fmt.Sprintf("%s %s %d", name, space, depth)] = w
+				loads[fmt.Sprintf("%s %s %d", name, space, depth)] = l
 			}
 		}
 	}

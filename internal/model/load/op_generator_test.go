@@ -26,12 +26,12 @@ func generate(g *Generator, phase, n int) []string {
 }
 
 func TestThreadSpace(t *testing.T) {
-	w := &Load{Keys: Keys{Space: SpaceThread, Choose: ChooseSequential}, Phases: []Phase{
+	l := &Load{Keys: Keys{Space: SpaceThread, Choose: ChooseSequential}, Phases: []Phase{
 		{Name: "w", Warmup: true, Mix: []Share{{sample.OpCreate, 1}}, Ops: 1},
 		mix(Share{sample.OpCreate, 1}), mix(Share{sample.OpSet, 1}), mix(Share{sample.OpDelete, 1}), mix(Share{sample.OpGet, 1}),
 		mix(Share{sample.OpList, 1}), mix(Share{sample.OpCreateSequential, 1}),
 	}}
-	g := NewGenerator(w, 1, 7, 10, "/b")
+	g := NewGenerator(l, 1, 7, 10, "/b")
 	want := [][]string{
 		{"create /b/w007/00000000", "create /b/w007/00000001"},
 		{"create /b/t007/00000000", "create /b/t007/00000001", "create /b/t007/00000002"},
@@ -50,13 +50,13 @@ func TestThreadSpace(t *testing.T) {
 }
 
 func TestSharedSpace(t *testing.T) {
-	w := &Load{Keys: Keys{Space: SpaceShared, Choose: ChooseSequential, Count: 5}, Phases: []Phase{
+	l := &Load{Keys: Keys{Space: SpaceShared, Choose: ChooseSequential, Count: 5}, Phases: []Phase{
 		{Name: "f", Mix: []Share{{sample.OpCreate, 1}}, Fill: true},
 		mix(Share{sample.OpGet, 1}), mix(Share{sample.OpCreate, 1}), mix(Share{sample.OpDelete, 1}),
 	}}
 	all := map[string]int{}
 	for thread := range 2 {
-		g := NewGenerator(w, 1, thread, 2, "/b")
+		g := NewGenerator(l, 1, thread, 2, "/b")
 		for _, op := range generate(g, 0, 100) {
 			all[op]++
 		}
@@ -80,11 +80,11 @@ func TestSharedSpace(t *testing.T) {
 // TestKeysOfRecipes covers the operations whose keys are outside the key space, and
 // similar ones whose keys are inside it.
 func TestKeysOfRecipes(t *testing.T) {
-	w := &Load{Keys: Keys{Space: SpaceShared, Choose: ChooseSequential, Count: 3}, Values: Values{Size: 9}}
+	l := &Load{Keys: Keys{Space: SpaceShared, Choose: ChooseSequential, Count: 3}, Values: Values{Size: 9}}
 	for _, op := range []sample.Op{sample.OpLock, sample.OpExpire, sample.OpElection, sample.OpBarrierEnter, sample.OpOpenSession, sample.OpCompareAndSet, sample.OpReadModifyWrite} {
-		w.Phases = append(w.Phases, only(op))
+		l.Phases = append(l.Phases, only(op))
 	}
-	g := NewGenerator(w, 1, 1, 2, "/b")
+	g := NewGenerator(l, 1, 1, 2, "/b")
 	want := [][]string{
 		{"lock /b/l/00000001", "lock /b/l/00000002", "lock /b/l/00000000"},
 		{"expire /b/x/00000001", "expire /b/x/00000003"},
@@ -156,9 +156,9 @@ func TestEveryOperationIsGenerated(t *testing.T) {
 }
 
 func TestSeedDeterminesSequence(t *testing.T) {
-	for name, w := range everyChoice() {
+	for name, l := range everyChoice() {
 		sequence := func(seed uint64, thread int) []string {
-			g := NewGenerator(w, seed, thread, 4, "/b")
+			g := NewGenerator(l, seed, thread, 4, "/b")
 			g.StartPhase(0)
 			var all []string
 			for range 500 {
@@ -190,10 +190,10 @@ func TestFollowCopiesGeneratorPosition(t *testing.T) {
 		}
 		return all
 	}
-	for name, w := range everyChoice() {
-		w.Phases = append(w.Phases, w.Phases[0])
-		g, ahead := NewGenerator(w, 1, 1, 4, "/b"), NewGenerator(w, 1, 1, 4, "/b")
-		for phase := range w.Phases {
+	for name, l := range everyChoice() {
+		l.Phases = append(l.Phases, l.Phases[0])
+		g, ahead := NewGenerator(l, 1, 1, 4, "/b"), NewGenerator(l, 1, 1, 4, "/b")
+		for phase := range l.Phases {
 			g.StartPhase(phase)
 			for range 3 {
 				ahead.Follow(g)
@@ -211,8 +211,8 @@ func TestFollowCopiesGeneratorPosition(t *testing.T) {
 func TestOperationMixMatchesWeights(t *testing.T) {
 	const n = 200_000
 	shares := []Share{{sample.OpGet, 0.7}, {sample.OpSet, 0.25}, {sample.OpPut, 0.05}}
-	w := &Load{Keys: Keys{Space: SpaceShared, Choose: ChooseUniform, Count: 100}, Phases: []Phase{mix(shares...)}}
-	g := NewGenerator(w, 3, 0, 1, "/b")
+	l := &Load{Keys: Keys{Space: SpaceShared, Choose: ChooseUniform, Count: 100}, Phases: []Phase{mix(shares...)}}
+	g := NewGenerator(l, 3, 0, 1, "/b")
 	g.StartPhase(0)
 	ops := map[sample.Op]int{}
 	for range n {
@@ -234,8 +234,8 @@ func TestOperationMixMatchesWeights(t *testing.T) {
 func TestNextAllocatesNothing(t *testing.T) {
 	loads := everyChoice()
 	maps.Copy(loads, benchmarked())
-	for name, w := range loads {
-		g := NewGenerator(w, 1, 0, 1, "/bench")
+	for name, l := range loads {
+		g := NewGenerator(l, 1, 0, 1, "/bench")
 		g.StartPhase(0)
 		if n := testing.AllocsPerRun(1000, func() { g.Next(); g.Key(); g.Value() }); n != 0 {
 			t.Errorf("%s: %v allocations", name, n)
@@ -258,9 +258,9 @@ func benchmarked() map[string]*Load {
 }
 
 func BenchmarkNext(b *testing.B) {
-	for name, w := range benchmarked() {
+	for name, l := range benchmarked() {
 		b.Run(name, func(b *testing.B) {
-			g := NewGenerator(w, 1, 0, 1, "/bench")
+			g := NewGenerator(l, 1, 0, 1, "/bench")
 			g.StartPhase(0)
 			b.ReportAllocs()
 			for b.Loop() {

@@ -62,13 +62,13 @@ func TestTransactionKeysDiffer(t *testing.T) {
 
 // A transaction in a per-thread space is not generated until enough keys exist.
 func TestTransactionRequiresEnoughKeys(t *testing.T) {
-	w := transactions(Keys{Space: SpaceThread, Choose: ChooseUniform}, 3)
-	g := NewGenerator(w, 1, 0, 1, "/b")
+	l := transactions(Keys{Space: SpaceThread, Choose: ChooseUniform}, 3)
+	g := NewGenerator(l, 1, 0, 1, "/b")
 	generate(g, 1, 2)
 	if got := generate(g, 0, 1); got != nil {
 		t.Errorf("of two keys: %v", got)
 	}
-	w.Phases[0].Mix = []Share{{sample.OpTransaction, 0.999}, {sample.OpCreate, 0.001}}
+	l.Phases[0].Mix = []Share{{sample.OpTransaction, 0.999}, {sample.OpCreate, 0.001}}
 	if got := generate(g, 0, 2); !slices.Equal(got, []string{"create /b/t000/00000002", "transaction "}) {
 		t.Errorf("with creates in the mix: %v", got)
 	}

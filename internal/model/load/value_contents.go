@@ -36,12 +36,12 @@ func (c *contents) buffer() []byte { return make([]byte, (c.values.Largest()+7)/
 // fill generates a value in buffer and returns it.
 func (c *contents) fill(buffer []byte, thread int, write int64) []byte {
 	stamp := uint64(thread)<<writeBits | uint64(write)&(1<<writeBits-1)
-	r := stream(scramble(c.seed + scramble(stamp+golden)))
-	value := buffer[:c.size(r.next())]
+	s := stream(scramble(c.seed + scramble(stamp+golden)))
+	value := buffer[:c.size(s.next())]
 	if c.values.Compressible == 0 {
-		r.fill(buffer, len(value))
+		s.fill(buffer, len(value))
 	} else {
-		c.pieces(&r, buffer, len(value))
+		c.pieces(&s, buffer, len(value))
 	}
 	if len(value) >= stampBytes {
 		binary.BigEndian.PutUint64(value, stamp)
@@ -50,12 +50,12 @@ func (c *contents) fill(buffer []byte, thread int, write int64) []byte {
 }
 
 // pieces fills each piece of a value with random bytes and then zeros.
-func (c *contents) pieces(r *stream, buffer []byte, size int) {
+func (c *contents) pieces(s *stream, buffer []byte, size int) {
 	random := 1 - c.values.Compressible/100
 	for begin := 0; begin < size; begin += piece {
 		end := min(begin+piece, size)
 		turn := begin + int(math.Round(random*float64(end))) - int(math.Round(random*float64(begin)))
-		r.fill(buffer[begin:], turn-begin)
+		s.fill(buffer[begin:], turn-begin)
 		clear(buffer[turn:end])
 	}
 }
@@ -78,20 +78,20 @@ type stream uint64
 
 const golden = 0x9e3779b97f4a7c15 // 2^64 divided by the golden ratio; the result is odd
 
-func (r *stream) next() uint64 {
-	*r += golden
-	return scramble(uint64(*r))
+func (s *stream) next() uint64 {
+	*s += golden
+	return scramble(uint64(*s))
 }
 
 // fill writes n random bytes. It may write up to seven more to complete a word, if the
 // buffer is long enough.
-func (r *stream) fill(buffer []byte, n int) {
+func (s *stream) fill(buffer []byte, n int) {
 	i := 0
 	for ; i < n && i+8 <= len(buffer); i += 8 {
-		binary.LittleEndian.PutUint64(buffer[i:], r.next())
+		binary.LittleEndian.PutUint64(buffer[i:], s.next())
 	}
 	if i < n {
-		for word := r.next(); i < n; i++ {
+		for word := s.next(); i < n; i++ {
 			buffer[i] = byte(word)
 			word >>= 8
 		}

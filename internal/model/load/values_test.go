@@ -13,8 +13,8 @@ import (
 
 // written returns the values of a thread's first n writes.
 func written(v Values, seed uint64, thread, n int) [][]byte {
-	w := &Load{Keys: Keys{Space: SpaceThread, Choose: ChooseSequential}, Values: v, Phases: []Phase{only(sample.OpCreate)}}
-	g := NewGenerator(w, seed, thread, thread+1, "/b")
+	l := &Load{Keys: Keys{Space: SpaceThread, Choose: ChooseSequential}, Values: v, Phases: []Phase{only(sample.OpCreate)}}
+	g := NewGenerator(l, seed, thread, thread+1, "/b")
 	g.StartPhase(0)
 	var values [][]byte
 	for range n {
@@ -82,13 +82,13 @@ func TestCompressible(t *testing.T) {
 }
 
 func TestValuesAreReproducible(t *testing.T) {
-	w := &Load{
+	l := &Load{
 		Keys:   Keys{Space: SpaceShared, Choose: ChooseUniform, Count: 10},
 		Values: Values{Size: 8, SizeTo: 3000, Compressible: 40},
 		Phases: []Phase{{Name: "f", Mix: []Share{{sample.OpCreate, 1}}, Fill: true}, mix(Share{sample.OpSet, 0.5}, Share{sample.OpGet, 0.5})},
 	}
-	other := NewGenerator(w, 7, 0, 6, "/b")
-	g := NewGenerator(w, 7, 5, 6, "/b")
+	other := NewGenerator(l, 7, 0, 6, "/b")
+	g := NewGenerator(l, 7, 5, 6, "/b")
 	if g.LastWrite() != -1 {
 		t.Errorf("last write %d before the first", g.LastWrite())
 	}
@@ -125,7 +125,7 @@ func TestValuesAreReproducible(t *testing.T) {
 	if writes < 400 || len(seen) < int(writes)-5 {
 		t.Errorf("%d writes, %d different", writes, len(seen))
 	}
-	if bytes.Equal(g.ValueOf(5, 0), NewGenerator(w, 8, 5, 6, "/b").ValueOf(5, 0)) {
+	if bytes.Equal(g.ValueOf(5, 0), NewGenerator(l, 8, 5, 6, "/b").ValueOf(5, 0)) {
 		t.Error("another seed writes the same")
 	}
 }

@@ -26,7 +26,7 @@ func TestAFaultCourseMarksEachOutageWhereNoWriteSucceeded(t *testing.T) {
 		}
 		var acks []time.Duration
 		for at := phase.Started; at < phase.Ended; at += time.Millisecond {
-			if !slices.ContainsFunc(c.outages, func(o Stretch) bool { return o.From < at-35*s && at-35*s < o.To }) {
+			if !slices.ContainsFunc(c.outages, func(stretch Stretch) bool { return stretch.From < at-35*s && at-35*s < stretch.To }) {
 				acks = append(acks, at)
 			}
 		}

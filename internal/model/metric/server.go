@@ -41,14 +41,14 @@ func findServer(name string) (Metric, bool) {
 		return Metric{}, false
 	}
 	prefixed, statistic := parts[1] != "", Statistic(parts[3])
-	c, _, bundled := bundledMetric(parts[2])
+	m, _, bundled := bundledMetric(parts[2])
 	if !bundled {
-		c = record.ServerMetric{Name: parts[2], Label: parts[2]}
+		m = record.ServerMetric{Name: parts[2], Label: parts[2]}
 	}
-	if !prefixed && (!bundled || !slices.Contains(statisticsOf(c), statistic)) {
+	if !prefixed && (!bundled || !slices.Contains(statisticsOf(m), statistic)) {
 		return Metric{}, false
 	}
-	return OfServer(c, statistic), true
+	return OfServer(m, statistic), true
 }
 
 func bundledMetric(name string) (_ record.ServerMetric, better string, found bool) {
@@ -60,28 +60,28 @@ func bundledMetric(name string) (_ record.ServerMetric, better string, found boo
 	return record.ServerMetric{}, "", false
 }
 
-func statisticsOf(c record.ServerMetric) []Statistic {
+func statisticsOf(m record.ServerMetric) []Statistic {
 	switch {
-	case c.Kind == record.Counter:
+	case m.Kind == record.Counter:
 		return []Statistic{Usual, Raw}
-	case c.Kind == record.Gauge:
+	case m.Kind == record.Gauge:
 		return []Statistic{Usual, Peak}
-	case JobOf(c) != "":
+	case JobOf(m) != "":
 		return []Statistic{Usual, P99, Gap}
 	}
 	return []Statistic{Usual, P99}
 }
 
 // JobOf returns the histogram of the background job whose pauses a histogram observes, or "".
-func JobOf(c record.ServerMetric) string {
-	if c.Name != c.Topic+"_pause" {
+func JobOf(m record.ServerMetric) string {
+	if m.Name != m.Topic+"_pause" {
 		return ""
 	}
-	return c.Topic + "_duration"
+	return m.Topic + "_duration"
 }
 
-func nameOf(c record.ServerMetric, statistic Statistic) string {
-	name := c.Name
+func nameOf(m record.ServerMetric, statistic Statistic) string {
+	name := m.Name
 	bundled, _, known := bundledMetric(name)
 	if _, taken := Find(name); taken || !known || !slices.Contains(statisticsOf(bundled), statistic) {
 		name = ServerPrefix + name
@@ -91,9 +91,9 @@ func nameOf(c record.ServerMetric, statistic Statistic) string {
 
 // ServerNames returns the names of the metrics that derive from a catalog.
 func ServerNames(catalog []record.ServerMetric) (names []string) {
-	for _, c := range catalog {
-		for _, statistic := range statisticsOf(c) {
-			names = append(names, nameOf(c, statistic))
+	for _, m := range catalog {
+		for _, statistic := range statisticsOf(m) {
+			names = append(names, nameOf(m, statistic))
 		}
 	}
 	return names
@@ -112,26 +112,26 @@ func Bundled() []record.ServerMetric {
 const ServerHint = "and server metrics such as allocations, or " + ServerPrefix + "NAME for a plugin's own"
 
 // OfServer defines the metric that is a statistic of a curated metric.
-func OfServer(c record.ServerMetric, statistic Statistic) Metric {
-	name := nameOf(c, statistic)
-	m := Metric{Name: name, Short: name, Heading: name, Group: Server, Scope: Phase, Aggregation: Median, Server: &Derivation{c, statistic}}
-	m.Unit = cmp.Or(map[string]Unit{seconds: Nanoseconds, bytes: Bytes}[c.Unit], Count)
-	if bundled, better, known := bundledMetric(c.Name); known && bundled.Kind == c.Kind && bundled.Unit == c.Unit {
+func OfServer(metric record.ServerMetric, statistic Statistic) Metric {
+	name := nameOf(metric, statistic)
+	m := Metric{Name: name, Short: name, Heading: name, Group: Server, Scope: Phase, Aggregation: Median, Server: &Derivation{metric, statistic}}
+	m.Unit = cmp.Or(map[string]Unit{seconds: Nanoseconds, bytes: Bytes}[metric.Unit], Count)
+	if bundled, better, known := bundledMetric(metric.Name); known && bundled.Kind == metric.Kind && bundled.Unit == metric.Unit {
 		m.Better = better
-	} else if c.Unit != "" && (c.Kind != record.Histogram || c.Unit == seconds) { // a larger batch may be better
+	} else if metric.Unit != "" && (metric.Kind != record.Histogram || metric.Unit == seconds) { // a larger batch may be better
 		m.Better = Lower
 	}
-	m.Label, m.Benchfmt = c.Label, name+"-"+string(m.Unit)
-	switch per := PerOf(c); {
-	case c.Kind == "":
+	m.Label, m.Benchfmt = metric.Label, name+"-"+string(m.Unit)
+	switch per := PerOf(metric); {
+	case metric.Kind == "":
 		m.Label = name
 	case statistic == Gap:
-		m.Label, m.Better = "mean gap between "+c.Topic+" pauses", Higher
+		m.Label, m.Better = "mean gap between "+metric.Topic+" pauses", Higher
 	case statistic != Usual && statistic != Raw:
-		m.Label = string(statistic) + " " + c.Label
-	case c.Kind == record.Histogram:
-		m.Label = "mean " + c.Label
-	case c.Kind == record.Counter && per != PerPhase:
+		m.Label = string(statistic) + " " + metric.Label
+	case metric.Kind == record.Histogram:
+		m.Label = "mean " + metric.Label
+	case metric.Kind == record.Counter && per != PerPhase:
 		m.Label += " per " + string(per)
 		m.Benchfmt = strings.TrimSuffix(m.Benchfmt, "-"+string(Count)) + "/" + strings.Replace(string(per), "operation", "op", 1)
 	}
@@ -152,15 +152,15 @@ func (m Metric) IsSyncTime() bool {
 	if m.Server == nil {
 		return false
 	}
-	c := m.Server.Curated
-	return c.Topic == "disk" && c.Unit == seconds || c.Name == "delayed_fsyncs"
+	metric := m.Server.Curated
+	return metric.Topic == "disk" && metric.Unit == seconds || metric.Name == "delayed_fsyncs"
 }
 
 // In defines a server metric as a catalog declares it, and reports whether the catalog has it.
 func (m Metric) In(catalog []record.ServerMetric) (Metric, bool) {
-	for _, c := range catalog {
-		if c.Name == m.Server.Curated.Name && slices.Contains(statisticsOf(c), m.Server.Statistic) {
-			return OfServer(c, m.Server.Statistic), true
+	for _, metric := range catalog {
+		if metric.Name == m.Server.Curated.Name && slices.Contains(statisticsOf(metric), m.Server.Statistic) {
+			return OfServer(metric, m.Server.Statistic), true
 		}
 	}
 	return m, false
@@ -196,13 +196,13 @@ var events = []string{"leader_changes", "elections", "backups", "defragmentation
 // PerOf returns the denominator of a counter. Reads and writes both cause requests and socket
 // calls, whatever the counter's label says: etcd counts the comparisons of a transaction as range
 // reads.
-func PerOf(c record.ServerMetric) Per {
+func PerOf(m record.ServerMetric) Per {
 	switch {
-	case slices.Contains(events, c.Name):
+	case slices.Contains(events, m.Name):
 		return PerPhase
-	case !slices.Contains([]string{"disk", "batching", "consensus"}, c.Topic) || strings.HasPrefix(c.Name, "socket_"):
+	case !slices.Contains([]string{"disk", "batching", "consensus"}, m.Topic) || strings.HasPrefix(m.Name, "socket_"):
 		return PerOperation
-	case slices.ContainsFunc(strings.Fields(c.Label), func(word string) bool { return word == "read" || word == "reads" }):
+	case slices.ContainsFunc(strings.Fields(m.Label), func(word string) bool { return word == "read" || word == "reads" }):
 		return PerRead
 	}
 	return PerWrite
@@ -213,9 +213,9 @@ func PerOf(c record.ServerMetric) Per {
 const ScrapeSuffix = ".scrapes"
 
 // CountsScrapes reports whether answering a scrape can increase a curated metric.
-func CountsScrapes(c record.ServerMetric) bool {
-	return c.Kind == record.Counter && PerOf(c) == PerOperation &&
-		!slices.Contains([]string{"compaction", "watches", "leases", "snapshots", "storage"}, c.Topic)
+func CountsScrapes(m record.ServerMetric) bool {
+	return m.Kind == record.Counter && PerOf(m) == PerOperation &&
+		!slices.Contains([]string{"compaction", "watches", "leases", "snapshots", "storage"}, m.Topic)
 }
 
 // ScrapeCostEvent is the kind of event that sums up a run's scrapes during measured phases.

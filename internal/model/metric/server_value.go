@@ -31,27 +31,27 @@ const (
 
 // OfServers returns the value of a server metric in its unit, or why there is none.
 func (m Metric) OfServers(s *Servers) (float64, Missing) {
-	c, statistic := m.Server.Curated, m.Server.Statistic
+	metric, statistic := m.Server.Curated, m.Server.Statistic
 	switch {
 	case s == nil:
 		return 0, NotRecorded
 	case s.Incomplete:
 		return 0, Incomplete
-	case math.IsNaN(s.Over(c.Name, math.Max, Total)),
+	case math.IsNaN(s.Over(metric.Name, math.Max, Total)),
 		!slices.ContainsFunc(s.Catalog, func(own record.ServerMetric) bool {
-			return own.Name == c.Name && own.Kind == c.Kind && own.Unit == c.Unit
+			return own.Name == metric.Name && own.Kind == metric.Kind && own.Unit == metric.Unit
 		}):
 		return 0, NotRecorded
-	case s.Restarted && c.Kind == record.Counter && PerOf(c) != PerPhase:
+	case s.Restarted && metric.Kind == record.Counter && PerOf(metric) != PerPhase:
 		return 0, Restarted
-	case statistic == Usual && CountsScrapes(c) && math.IsNaN(s.ScrapeCost(c.Name)):
+	case statistic == Usual && CountsScrapes(metric) && math.IsNaN(s.ScrapeCost(metric.Name)):
 		return 0, Uncorrected
 	}
-	value := s.Value(c, statistic)
-	if c.Kind == record.Counter {
-		value /= s.Denominator(PerOf(c))
+	value := s.Value(metric, statistic)
+	if metric.Kind == record.Counter {
+		value /= s.Denominator(PerOf(metric))
 	}
-	if c.Unit == seconds {
+	if metric.Unit == seconds {
 		value *= 1e9
 	}
 	if math.IsNaN(value) || math.IsInf(value, 0) {
@@ -75,24 +75,24 @@ func (s *Servers) Denominator(per Per) float64 {
 
 // Value returns a statistic of a curated metric: for a counter its increase in the whole cluster,
 // and for a gauge or a histogram that of the node on which it is highest.
-func (s *Servers) Value(c record.ServerMetric, statistic Statistic) float64 {
+func (s *Servers) Value(m record.ServerMetric, statistic Statistic) float64 {
 	switch {
 	case statistic == Gap:
-		return s.gap(c.Name, JobOf(c))
+		return s.gap(m.Name, JobOf(m))
 	case statistic == P99:
-		return s.Over(c.Name, math.Max, p99)
+		return s.Over(m.Name, math.Max, p99)
 	case statistic == Peak:
-		return s.Over(c.Name, math.Max, func(p record.ServerPhase) float64 { return p.Peak })
-	case c.Kind == record.Gauge:
-		return s.Over(c.Name, math.Max, Total)
-	case c.Kind == record.Histogram:
-		return s.Over(c.Name, math.Max, func(p record.ServerPhase) float64 { return p.Value / p.Count })
-	case statistic == Raw || !CountsScrapes(c):
-		return s.Over(c.Name, s.acrossNodes(c.Name), Total)
-	case math.IsNaN(s.ScrapeCost(c.Name)):
+		return s.Over(m.Name, math.Max, func(p record.ServerPhase) float64 { return p.Peak })
+	case m.Kind == record.Gauge:
+		return s.Over(m.Name, math.Max, Total)
+	case m.Kind == record.Histogram:
+		return s.Over(m.Name, math.Max, func(p record.ServerPhase) float64 { return p.Value / p.Count })
+	case statistic == Raw || !CountsScrapes(m):
+		return s.Over(m.Name, s.acrossNodes(m.Name), Total)
+	case math.IsNaN(s.ScrapeCost(m.Name)):
 		return math.NaN()
 	}
-	return s.Over(c.Name, s.acrossNodes(c.Name), func(p record.ServerPhase) float64 { return p.Value - s.scrapeCostOf(p) })
+	return s.Over(m.Name, s.acrossNodes(m.Name), func(p record.ServerPhase) float64 { return p.Value - s.scrapeCostOf(p) })
 }
 
 // ScrapeCost returns the part of a counter's increase that scrapes caused, if that is known for

@@ -71,7 +71,7 @@ type adder struct {
 }
 
 // add parses a profile and returns it, so that the caller can still change it.
-func (s *adder) add(packed []byte) (*profile.Profile, error) {
+func (a *adder) add(packed []byte) (*profile.Profile, error) {
 	var data bytes.Buffer
 	if _, err := limits.ProfileSize.Unpack(&data, packed); err != nil {
 		return nil, err
@@ -80,8 +80,8 @@ func (s *adder) add(packed []byte) (*profile.Profile, error) {
 	if err != nil {
 		return nil, err
 	}
-	if s.held.check() != nil {
-		if _, err := s.total(); err != nil {
+	if a.held.check() != nil {
+		if _, err := a.total(); err != nil {
 			return nil, err
 		}
 	}
@@ -92,14 +92,14 @@ func (s *adder) add(packed []byte) (*profile.Profile, error) {
 	if err != nil {
 		return nil, fmt.Errorf("parse profile: %w", err)
 	}
-	s.parts, s.held = append(s.parts, p), size{s.held.bytes + more.bytes, s.held.entries + more.entries}
+	a.parts, a.held = append(a.parts, p), size{a.held.bytes + more.bytes, a.held.entries + more.entries}
 	return p, nil
 }
 
 // total merges the profiles that were added so far. The result must be within the limits
 // too, or it could not be read again.
-func (s *adder) total() (*profile.Profile, error) {
-	merged, err := profile.Merge(s.parts)
+func (a *adder) total() (*profile.Profile, error) {
+	merged, err := profile.Merge(a.parts)
 	if err != nil {
 		return nil, err
 	}
@@ -107,7 +107,7 @@ func (s *adder) total() (*profile.Profile, error) {
 	if err := merged.WriteUncompressed(&data); err != nil {
 		return nil, err
 	}
-	s.parts = []*profile.Profile{merged}
-	s.held, err = sizeOf(data.Bytes())
+	a.parts = []*profile.Profile{merged}
+	a.held, err = sizeOf(data.Bytes())
 	return merged, err
 }

@@ -19,15 +19,15 @@ type split struct {
 
 func emptySplit() split { return split{below: math.Inf(-1), above: math.Inf(1)} }
 
-func (c *split) seeBelow(v float64) {
-	if v > c.below {
-		c.below = v
+func (s *split) seeBelow(v float64) {
+	if v > s.below {
+		s.below = v
 	}
 }
 
-func (c *split) seeAbove(v float64) {
-	if v < c.above {
-		c.above = v
+func (s *split) seeAbove(v float64) {
+	if v < s.above {
+		s.above = v
 	}
 }
 
@@ -47,18 +47,18 @@ func (o ordered) at(k int) float64 {
 		if !(next >= low && next < high) {
 			next = low
 		}
-		c := o.splitAt(next)
+		s := o.splitAt(next)
 		switch {
-		case c.count == k:
-			return c.below
-		case c.count == k-1:
-			return min(c.above, high)
-		case c.count > k:
-			high = c.below
+		case s.count == k:
+			return s.below
+		case s.count == k-1:
+			return min(s.above, high)
+		case s.count > k:
+			high = s.below
 		default:
-			low = min(c.above, high)
+			low = min(s.above, high)
 		}
-		t, count = [2]float64{t[1], next}, [2]int{count[1], c.count}
+		t, count = [2]float64{t[1], next}, [2]int{count[1], s.count}
 	}
 	return low
 }
@@ -93,41 +93,41 @@ func number(position uint64) float64 {
 func averages(sorted []float64) ordered {
 	n := len(sorted)
 	return ordered{n: n * (n + 1) / 2, low: sorted[0], high: sorted[n-1], splitAt: func(t float64) split {
-		c, j := emptySplit(), n-1
+		s, j := emptySplit(), n-1
 		for i, v := range sorted {
 			for j >= i && v/2+sorted[j]/2 > t {
 				j--
 			}
 			if next := max(j+1, i); next < n {
-				c.seeAbove(v/2 + sorted[next]/2)
+				s.seeAbove(v/2 + sorted[next]/2)
 			}
 			if j < i {
 				break
 			}
-			c.seeBelow(v/2 + sorted[j]/2)
-			c.count += j - i + 1
+			s.seeBelow(v/2 + sorted[j]/2)
+			s.count += j - i + 1
 		}
-		return c
+		return s
 	}}
 }
 
 // differences returns all pairwise differences b[j]-a[i]. Both slices must be sorted.
 func differences(a, b []float64) ordered {
 	return ordered{n: len(a) * len(b), low: b[0] - a[len(a)-1], high: b[len(b)-1] - a[0], splitAt: func(t float64) split {
-		c, i := emptySplit(), 0
+		s, i := emptySplit(), 0
 		for _, v := range b {
 			for i < len(a) && v-a[i] > t {
 				i++
 			}
 			if i > 0 {
-				c.seeAbove(v - a[i-1])
+				s.seeAbove(v - a[i-1])
 			}
 			if i < len(a) {
-				c.seeBelow(v - a[i])
+				s.seeBelow(v - a[i])
 			}
-			c.count += len(a) - i
+			s.count += len(a) - i
 		}
-		return c
+		return s
 	}}
 }
 
@@ -141,7 +141,7 @@ func distances(groups ...[]float64) ordered {
 		}
 	}
 	return ordered{n: pairs, high: widest, splitAt: func(t float64) split {
-		c := emptySplit()
+		s := emptySplit()
 		for _, g := range groups {
 			i := 0
 			for j, v := range g {
@@ -149,14 +149,14 @@ func distances(groups ...[]float64) ordered {
 					i++
 				}
 				if i > 0 {
-					c.seeAbove(v - g[i-1])
+					s.seeAbove(v - g[i-1])
 				}
 				if i < j {
-					c.seeBelow(v - g[i])
+					s.seeBelow(v - g[i])
 				}
-				c.count += j - i
+				s.count += j - i
 			}
 		}
-		return c
+		return s
 	}}
 }

@@ -17,33 +17,33 @@ type Extension struct {
 
 // DecodeExtension decodes an extension, which may be empty. A plan is an extension that begins at
 // position 0.
-func DecodeExtension(document []byte) (x Extension, err error) {
+func DecodeExtension(document []byte) (e Extension, err error) {
 	if len(document) > 0 {
-		err = json.Unmarshal(document, &x)
+		err = json.Unmarshal(document, &e)
 	}
-	return x, err
+	return e, err
 }
 
 // AppendTo returns the document of the original plan with the added runs.
-func (x Extension) AppendTo(plan []byte) (_ []byte, err error) {
+func (e Extension) AppendTo(plan []byte) (_ []byte, err error) {
 	var fields map[string]json.RawMessage
 	var runs []json.RawMessage
 	err = json.Unmarshal(plan, &fields)
 	if err == nil {
 		err = json.Unmarshal(fields["runs"], &runs)
 	}
-	if err != nil || len(runs) != x.First {
+	if err != nil || len(runs) != e.First {
 		return nil, errors.New("the extension does not continue the plan's runs")
 	}
-	fields["runs"], err = json.Marshal(append(runs, x.Runs...))
+	fields["runs"], err = json.Marshal(append(runs, e.Runs...))
 	if err != nil {
 		return nil, err
 	}
-	if x.Secrets != nil {
-		fields["secret_numbers"] = x.Secrets
+	if e.Secrets != nil {
+		fields["secret_numbers"] = e.Secrets
 	}
-	if x.End > 0 {
-		fields["end"] = fmt.Append(nil, x.End)
+	if e.End > 0 {
+		fields["end"] = fmt.Append(nil, e.End)
 	}
 	return json.Marshal(fields)
 }

@@ -10,7 +10,7 @@ import (
 func (p *Plan) Len() int { return endOr(p.End, len(p.Runs)) }
 
 // Len is like [Plan.Len], for the plan that the extension continues.
-func (x Extension) Len() int { return endOr(x.End, x.First+len(x.Runs)) }
+func (e Extension) Len() int { return endOr(e.End, e.First+len(e.Runs)) }
 
 func endOr(end, all int) int {
 	if end > 0 {

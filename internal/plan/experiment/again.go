@@ -46,22 +46,22 @@ func (p *Plan) Again(typed func(flag string) bool) (Spec, error) {
 
 // readMethod returns a spec with the settings of an experiment file that need none of its lists, or the defaults.
 func readMethod(source string) (Spec, error) {
-	p := &reading{File: &yamlfile.File{Holds: "an experiment"}, Spec: Defaults()}
+	r := &reading{File: &yamlfile.File{Holds: "an experiment"}, Spec: Defaults()}
 	if source == "" {
-		return p.Spec, nil
+		return r.Spec, nil
 	}
-	err := p.Read([]byte(source), func(root yamlfile.Node) {
+	err := r.Read([]byte(source), func(root yamlfile.Node) {
 		top := map[string]yamlfile.Entry{}
-		for _, e := range p.Entries(root, "an experiment") {
+		for _, e := range r.Entries(root, "an experiment") {
 			top[e.Name] = e
 		}
 		yamlfile.OmitEmpty(top, "labels", "profile")
-		_, p.StatedThreads = top["threads"]
-		p.terms(top)
-		p.sizing(top)
-		p.Field(top, "budget", func(e yamlfile.Entry) { p.Budget = p.duration(e) })
+		_, r.StatedThreads = top["threads"]
+		r.terms(top)
+		r.sizing(top)
+		r.Field(top, "budget", func(e yamlfile.Entry) { r.Budget = r.duration(e) })
 	})
-	return p.Spec, err
+	return r.Spec, err
 }
 
 // inheritedTerms lists what a new experiment takes over, so that a new field is not inherited by accident.

@@ -22,34 +22,34 @@ func (s *Spec) SetBudget(budget time.Duration) {
 }
 
 // gateSettings reads the top-level fields that apply to the thresholds of all workloads.
-func (p *reading) gateSettings(top map[string]yamlfile.Entry) {
+func (r *reading) gateSettings(top map[string]yamlfile.Entry) {
 	field := func(name string, read func(yamlfile.Entry)) {
-		p.Field(top, name, func(e yamlfile.Entry) {
-			if p.Gate != nil {
+		r.Field(top, name, func(e yamlfile.Entry) {
+			if r.Gate != nil {
 				read(e)
-			} else if p.Errors() == 0 {
-				p.Fail(e.At, "%s needs a workload with `fail_on`", name)
+			} else if r.Errors() == 0 {
+				r.Fail(e.At, "%s needs a workload with `fail_on`", name)
 			}
 		})
 	}
-	if p.Capacity != nil {
-		p.Field(top, "budget", func(e yamlfile.Entry) { p.Capacity.Budget = p.duration(e) })
+	if r.Capacity != nil {
+		r.Field(top, "budget", func(e yamlfile.Entry) { r.Capacity.Budget = r.duration(e) })
 		delete(top, "budget")
-	} else if p.Gate == nil {
-		p.Field(top, "budget", func(e yamlfile.Entry) { p.Budget = p.duration(e) })
-		if _, given := top["repeat"]; !given && p.Budget > 0 {
-			p.Repeat = design.HeadlineRepeats
+	} else if r.Gate == nil {
+		r.Field(top, "budget", func(e yamlfile.Entry) { r.Budget = r.duration(e) })
+		if _, given := top["repeat"]; !given && r.Budget > 0 {
+			r.Repeat = design.HeadlineRepeats
 		}
 		delete(top, "budget")
 	}
 	field("budget", func(e yamlfile.Entry) {
 		if _, given := top["repeat"]; given {
-			p.Gate.Budget = p.duration(e)
+			r.Gate.Budget = r.duration(e)
 		} else {
-			p.SetBudget(p.duration(e))
+			r.SetBudget(r.duration(e))
 		}
 	})
-	field("fail_on_inconclusive", func(e yamlfile.Entry) { p.Gate.FailOnInconclusive = p.Boolean(e) })
+	field("fail_on_inconclusive", func(e yamlfile.Entry) { r.Gate.FailOnInconclusive = r.Boolean(e) })
 }
 
 // checkBudget rejects an adaptive gate whose interim analyses cannot be planned.

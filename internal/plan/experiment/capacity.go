@@ -35,21 +35,21 @@ type Step struct {
 }
 
 // raise reads the field of that name: a parameter, or a mapping.
-func (p *reading) raise(w *Workload, e yamlfile.Entry) {
+func (r *reading) raise(w *Workload, e yamlfile.Entry) {
 	axis := design.Axis{}
 	if yamlfile.IsMapping(e.Value) {
-		fields := p.Fields(e.Value, "raise", "param", "axis", "noun", "grow", "on_request")
-		if !p.Field(fields, "param", func(e yamlfile.Entry) { axis.Param = p.TextOf(e) }) && p.Errors() == 0 {
-			p.Fail(e.At, "raise is missing the field %q", "param")
+		fields := r.Fields(e.Value, "raise", "param", "axis", "noun", "grow", "on_request")
+		if !r.Field(fields, "param", func(e yamlfile.Entry) { axis.Param = r.TextOf(e) }) && r.Errors() == 0 {
+			r.Fail(e.At, "raise is missing the field %q", "param")
 		}
-		p.Field(fields, "axis", func(e yamlfile.Entry) { axis.Name = p.name(e) })
-		p.Field(fields, "noun", func(e yamlfile.Entry) { axis.Noun = strings.Join(strings.Fields(p.TextOf(e)), " ") })
-		p.Field(fields, "grow", func(e yamlfile.Entry) { axis.Grow = p.Boolean(e) })
-		p.Field(fields, "on_request", func(e yamlfile.Entry) { axis.OnRequest = p.Boolean(e) })
+		r.Field(fields, "axis", func(e yamlfile.Entry) { axis.Name = r.name(e) })
+		r.Field(fields, "noun", func(e yamlfile.Entry) { axis.Noun = strings.Join(strings.Fields(r.TextOf(e)), " ") })
+		r.Field(fields, "grow", func(e yamlfile.Entry) { axis.Grow = r.Boolean(e) })
+		r.Field(fields, "on_request", func(e yamlfile.Entry) { axis.OnRequest = r.Boolean(e) })
 	} else {
-		axis.Param = p.TextOf(e)
+		axis.Param = r.TextOf(e)
 	}
-	p.Raise(w, axis)
+	r.Raise(w, axis)
 }
 
 // Raise makes the spec a capacity search, in which one of its workloads has the given axis. The

@@ -41,10 +41,10 @@ func parseTypedTarget(text string) (target.Target, error) {
 	return parsed, target.CheckUnit(text)
 }
 
-func (p *reading) target(e yamlfile.Entry) string {
-	text, at := p.Scalar(e)
+func (r *reading) target(e yamlfile.Entry) string {
+	text, at := r.Scalar(e)
 	if _, err := parseTypedTarget(text); err != nil {
-		p.Fail(at, "require: %v", err)
+		r.Fail(at, "require: %v", err)
 	}
 	return text
 }

@@ -10,46 +10,46 @@ import (
 
 // exclusions reads the selections of runs to exclude. A selection that matches nothing is
 // an error, because it is probably a typo.
-func (p *reading) exclusions(exclude yamlfile.Entry) {
-	items := p.Items(exclude)
+func (r *reading) exclusions(exclude yamlfile.Entry) {
+	items := r.Items(exclude)
 	expressions := make([]*selection.Expression, len(items))
 	for i, item := range items {
-		p.Try(func() { expressions[i] = p.excluded(item) })
+		r.Try(func() { expressions[i] = r.excluded(item) })
 	}
-	if p.Errors() > 0 { // the runs are not known
+	if r.Errors() > 0 { // the runs are not known
 		return
 	}
-	combinations, err := p.combinations()
+	combinations, err := r.combinations()
 	if err != nil {
-		p.Fail(exclude.At, "%s", message(err))
+		r.Fail(exclude.At, "%s", message(err))
 	}
-	excluded, used := matchRuns(expressions, combinations, p.Labels)
+	excluded, used := matchRuns(expressions, combinations, r.Labels)
 	for i, item := range items {
 		if !used[i] {
-			p.Report(item.At, "%q excludes nothing: it matches no run of this experiment", expressions[i])
+			r.Report(item.At, "%q excludes nothing: it matches no run of this experiment", expressions[i])
 		}
 	}
-	p.Exclude = append(p.Exclude, expressions...)
+	r.Exclude = append(r.Exclude, expressions...)
 	if !slices.Contains(excluded, false) {
-		p.Fail(exclude.At, "every run is excluded: nothing is left to run")
+		r.Fail(exclude.At, "every run is excluded: nothing is left to run")
 	}
 }
 
-func (p *reading) excluded(e yamlfile.Entry) *selection.Expression {
-	text := p.TextOf(e)
+func (r *reading) excluded(e yamlfile.Entry) *selection.Expression {
+	text := r.TextOf(e)
 	if text == "" {
-		p.Fail(p.At(e.Value), "an empty selection would exclude every run")
+		r.Fail(r.At(e.Value), "an empty selection would exclude every run")
 	}
 	expression, err := selection.Parse(text)
 	if err != nil {
-		p.Fail(p.At(e.Value), "%v", err)
+		r.Fail(r.At(e.Value), "%v", err)
 	}
 	if expression.Last() > 0 {
-		p.Fail(p.At(e.Value), "selection %q: last:N applies only to archived runs", text)
+		r.Fail(r.At(e.Value), "selection %q: last:N applies only to archived runs", text)
 	}
 	for _, key := range expression.Keys() {
 		if known, _ := selection.Lookup(key); !known.Planned {
-			p.Fail(p.At(e.Value), "selection %q: %s is not known before a run is executed; use one of %s",
+			r.Fail(r.At(e.Value), "selection %q: %s is not known before a run is executed; use one of %s",
 				text, key, selection.Names(func(k selection.Key) bool { return k.Planned }))
 		}
 	}

@@ -48,15 +48,15 @@ func IsFile(source []byte) bool {
 // each with its file's path. The function `find` resolves a workload name or file to its
 // definition.
 func ParseFile(path string, source []byte, find func(ref string) (*workload.Definition, error)) (Spec, error) {
-	p := &reading{
+	r := &reading{
 		File: &yamlfile.File{Path: path, Holds: "an experiment", Begins: "name: and workloads:"},
 		Spec: Defaults(),
 		find: find,
 	}
-	p.Setups[0].DefaultNodes = true // unless `setups` replaces it
-	err := p.Read(source, p.experiment)
-	p.Source = p.Text
-	return p.Spec, err
+	r.Setups[0].DefaultNodes = true // unless `setups` replaces it
+	err := r.Read(source, r.experiment)
+	r.Source = r.Text
+	return r.Spec, err
 }
 
 // reading is the state of the experiment file parser.
@@ -69,123 +69,123 @@ type reading struct {
 	storesRead bool // the list of stores is valid, so other fields can be checked against it
 }
 
-func (p *reading) experiment(root yamlfile.Node) {
-	top := p.Fields(root, "an experiment", experimentFields...)
+func (r *reading) experiment(root yamlfile.Node) {
+	top := r.Fields(root, "an experiment", experimentFields...)
 	yamlfile.OmitEmpty(top, "summary", "labels", "exclude", "profile")
 	for _, name := range []string{"name", "stores", "workloads"} {
 		if _, ok := top[name]; !ok {
-			p.Report(p.At(root), "the experiment is missing the field %q", name)
+			r.Report(r.At(root), "the experiment is missing the field %q", name)
 		}
 	}
-	p.Field(top, "name", func(e yamlfile.Entry) { p.Name = p.name(e) })
-	p.Field(top, "summary", func(e yamlfile.Entry) {
-		if p.Summary = p.TextOf(e); p.Summary == "" || strings.Contains(p.Summary, "\n") {
-			p.Fail(p.At(e.Value), "summary should be one line")
+	r.Field(top, "name", func(e yamlfile.Entry) { r.Name = r.name(e) })
+	r.Field(top, "summary", func(e yamlfile.Entry) {
+		if r.Summary = r.TextOf(e); r.Summary == "" || strings.Contains(r.Summary, "\n") {
+			r.Fail(r.At(e.Value), "summary should be one line")
 		}
 	})
-	before := p.Errors()
-	p.Field(top, "stores", func(e yamlfile.Entry) { p.Stores = list(p, e, p.store) })
-	p.storesRead = p.Errors() == before && len(p.Stores) > 0
-	p.Field(top, "threads", func(e yamlfile.Entry) { p.Threads = list(p, e, p.upTo(limits.Threads)) })
-	_, p.StatedThreads = top["threads"]
-	p.terms(top)
-	p.sizing(top)
-	p.Field(top, "setups", p.setups)
-	p.Field(top, "workloads", p.workloads)
-	p.gateSettings(top)
-	if len(p.Workloads) > 0 {
-		p.Seed = p.Workloads[0].Definition.Seed
+	before := r.Errors()
+	r.Field(top, "stores", func(e yamlfile.Entry) { r.Stores = list(r, e, r.store) })
+	r.storesRead = r.Errors() == before && len(r.Stores) > 0
+	r.Field(top, "threads", func(e yamlfile.Entry) { r.Threads = list(r, e, r.upTo(limits.Threads)) })
+	_, r.StatedThreads = top["threads"]
+	r.terms(top)
+	r.sizing(top)
+	r.Field(top, "setups", r.setups)
+	r.Field(top, "workloads", r.workloads)
+	r.gateSettings(top)
+	if len(r.Workloads) > 0 {
+		r.Seed = r.Workloads[0].Definition.Seed
 	}
 	if _, given := top["timeout"]; !given {
-		p.Timeout = defaultTimeout(p.Workloads, p.Timeout)
+		r.Timeout = defaultTimeout(r.Workloads, r.Timeout)
 	}
-	p.Field(top, "seed", func(e yamlfile.Entry) { p.Seed = p.Whole(e, 0, 1<<63) })
-	if p.Errors() == 0 {
-		if err := p.check(); err != nil {
-			p.Report(p.At(root), "%v", err)
+	r.Field(top, "seed", func(e yamlfile.Entry) { r.Seed = r.Whole(e, 0, 1<<63) })
+	if r.Errors() == 0 {
+		if err := r.check(); err != nil {
+			r.Report(r.At(root), "%v", err)
 		}
 	}
-	p.Field(top, "exclude", p.exclusions)
+	r.Field(top, "exclude", r.exclusions)
 }
 
 // terms reads the settings that are the same for all runs.
-func (p *reading) terms(top map[string]yamlfile.Entry) {
-	p.Field(top, "hosts", func(e yamlfile.Entry) {
-		for _, host := range p.Items(e) {
-			p.Hosts = append(p.Hosts, p.value(host))
+func (r *reading) terms(top map[string]yamlfile.Entry) {
+	r.Field(top, "hosts", func(e yamlfile.Entry) {
+		for _, host := range r.Items(e) {
+			r.Hosts = append(r.Hosts, r.value(host))
 		}
-		if len(p.Hosts) == 0 {
-			p.Fail(p.At(e.Value), "hosts is an empty list: name at least one, such as %s, or omit the field", Local)
+		if len(r.Hosts) == 0 {
+			r.Fail(r.At(e.Value), "hosts is an empty list: name at least one, such as %s, or omit the field", Local)
 		}
 	})
-	p.Field(top, "until_decided", func(e yamlfile.Entry) {
-		margin, err := ParseMargin(p.TextOf(e))
+	r.Field(top, "until_decided", func(e yamlfile.Entry) {
+		margin, err := ParseMargin(r.TextOf(e))
 		if err != nil {
-			p.Fail(p.At(e.Value), "until_decided: %v", err)
+			r.Fail(r.At(e.Value), "until_decided: %v", err)
 		}
-		p.DecideWithin(margin)
+		r.DecideWithin(margin)
 	})
-	p.Field(top, "precision", func(e yamlfile.Entry) {
-		precision, err := stats.ParseMargin(p.TextOf(e))
+	r.Field(top, "precision", func(e yamlfile.Entry) {
+		precision, err := stats.ParseMargin(r.TextOf(e))
 		if err != nil {
-			p.Fail(p.At(e.Value), "precision: %v", err)
+			r.Fail(r.At(e.Value), "precision: %v", err)
 		}
-		p.Precision = precision
+		r.Precision = precision
 	})
-	p.Field(top, "paired", func(e yamlfile.Entry) {
-		p.Paired = p.Boolean(e)
-		p.Origins.Pairing = Fixed
+	r.Field(top, "paired", func(e yamlfile.Entry) {
+		r.Paired = r.Boolean(e)
+		r.Origins.Pairing = Fixed
 	})
-	p.Field(top, "skip_unsupported", func(e yamlfile.Entry) { p.SkipUnsupported = p.Boolean(e) })
-	p.Field(top, "fair", func(e yamlfile.Entry) { p.SetFair(p.Boolean(e)) })
-	p.Field(top, "brief_single_node", func(e yamlfile.Entry) { p.BriefSingleNode = p.Boolean(e) })
-	p.Field(top, "other_setups_for", func(e yamlfile.Entry) { p.OtherSetupsFor = p.duration(e) })
-	p.Field(top, "other_sizes_for", func(e yamlfile.Entry) {
-		p.OtherSizesFor = p.duration(e)
-		if p.OtherSetupsFor == 0 && p.Errors() == 0 {
-			p.Fail(e.At, "`other_sizes_for` needs `other_setups_for`")
+	r.Field(top, "skip_unsupported", func(e yamlfile.Entry) { r.SkipUnsupported = r.Boolean(e) })
+	r.Field(top, "fair", func(e yamlfile.Entry) { r.SetFair(r.Boolean(e)) })
+	r.Field(top, "brief_single_node", func(e yamlfile.Entry) { r.BriefSingleNode = r.Boolean(e) })
+	r.Field(top, "other_setups_for", func(e yamlfile.Entry) { r.OtherSetupsFor = r.duration(e) })
+	r.Field(top, "other_sizes_for", func(e yamlfile.Entry) {
+		r.OtherSizesFor = r.duration(e)
+		if r.OtherSetupsFor == 0 && r.Errors() == 0 {
+			r.Fail(e.At, "`other_sizes_for` needs `other_setups_for`")
 		}
 	})
-	p.Field(top, "share_connections", func(e yamlfile.Entry) {
-		p.ShareIfCompared = e.Value.Value == "if-compared"
-		p.ShareConnections = p.ShareIfCompared || p.Boolean(e)
+	r.Field(top, "share_connections", func(e yamlfile.Entry) {
+		r.ShareIfCompared = e.Value.Value == "if-compared"
+		r.ShareConnections = r.ShareIfCompared || r.Boolean(e)
 	})
-	p.Field(top, "scorecard", func(e yamlfile.Entry) { p.Scorecard = p.Boolean(e) })
-	p.Field(top, "profile", func(e yamlfile.Entry) {
+	r.Field(top, "scorecard", func(e yamlfile.Entry) { r.Scorecard = r.Boolean(e) })
+	r.Field(top, "profile", func(e yamlfile.Entry) {
 		var names []string
-		for _, kind := range p.Items(e) {
-			names = append(names, p.value(kind))
+		for _, kind := range r.Items(e) {
+			names = append(names, r.value(kind))
 		}
 		var err error
-		if p.Profile, err = ParseProfile(names); err != nil {
-			p.Fail(p.At(e.Value), "profile: %v", err)
+		if r.Profile, err = ParseProfile(names); err != nil {
+			r.Fail(r.At(e.Value), "profile: %v", err)
 		}
 	})
-	p.Field(top, "repeat", func(e yamlfile.Entry) { p.Repeat = p.upTo(limits.Runs)(e) })
-	p.Field(top, "timeout", func(e yamlfile.Entry) { p.Timeout = p.duration(e) })
-	p.Field(top, "verify", func(e yamlfile.Entry) {
-		if p.Verify = load.Verify(p.TextOf(e)); !slices.Contains(load.Verifications, p.Verify) {
-			p.Fail(p.At(e.Value), "verify: invalid value %q: want one of %s", p.Verify, verifications())
+	r.Field(top, "repeat", func(e yamlfile.Entry) { r.Repeat = r.upTo(limits.Runs)(e) })
+	r.Field(top, "timeout", func(e yamlfile.Entry) { r.Timeout = r.duration(e) })
+	r.Field(top, "verify", func(e yamlfile.Entry) {
+		if r.Verify = load.Verify(r.TextOf(e)); !slices.Contains(load.Verifications, r.Verify) {
+			r.Fail(r.At(e.Value), "verify: invalid value %q: want one of %s", r.Verify, verifications())
 		}
 	})
-	p.Field(top, "key_prefix", func(e yamlfile.Entry) {
+	r.Field(top, "key_prefix", func(e yamlfile.Entry) {
 		var err error
-		if p.KeyPrefix, err = ParseKeyPrefix(p.TextOf(e)); err != nil {
-			p.Fail(p.At(e.Value), "key_prefix: %v", err)
+		if r.KeyPrefix, err = ParseKeyPrefix(r.TextOf(e)); err != nil {
+			r.Fail(r.At(e.Value), "key_prefix: %v", err)
 		}
 	})
-	p.Field(top, "require", func(e yamlfile.Entry) { p.Require = list(p, e, p.target) })
-	p.Field(top, "labels", p.labels)
+	r.Field(top, "require", func(e yamlfile.Entry) { r.Require = list(r, e, r.target) })
+	r.Field(top, "labels", r.labels)
 }
 
 // list reads a list of values, and omits the invalid ones.
-func list[T comparable](p *reading, e yamlfile.Entry, read func(yamlfile.Entry) T) []T {
+func list[T comparable](r *reading, e yamlfile.Entry, read func(yamlfile.Entry) T) []T {
 	var values []T
 	seen := map[T]bool{}
-	p.each(e, "name at least one, or omit the field", func(item yamlfile.Entry) {
+	r.each(e, "name at least one, or omit the field", func(item yamlfile.Entry) {
 		value := read(item)
 		if seen[value] {
-			p.Fail(item.At, "%s lists %v twice", e.Name, value)
+			r.Fail(item.At, "%s lists %v twice", e.Name, value)
 		}
 		seen[value] = true
 		values = append(values, value)
@@ -195,145 +195,145 @@ func list[T comparable](p *reading, e yamlfile.Entry, read func(yamlfile.Entry) 
 
 // each calls `read` for every item of a list, also after an invalid item. If the list is
 // empty, it reports an error that ends with `advice`.
-func (p *reading) each(e yamlfile.Entry, advice string, read func(yamlfile.Entry)) {
-	p.Try(func() {
-		p.CheckNumbers(e)
-		items := p.Items(e)
+func (r *reading) each(e yamlfile.Entry, advice string, read func(yamlfile.Entry)) {
+	r.Try(func() {
+		r.CheckNumbers(e)
+		items := r.Items(e)
 		if len(items) == 0 {
-			p.Fail(p.At(e.Value), "%s is an empty list: %s", e.Name, advice)
+			r.Fail(r.At(e.Value), "%s is an empty list: %s", e.Name, advice)
 		}
 		for _, item := range items {
-			p.Try(func() { read(item) })
+			r.Try(func() { read(item) })
 		}
 	})
 }
 
 // upTo returns a reader of numbers from 1 to a limit.
-func (p *reading) upTo(limit limits.Limit) func(yamlfile.Entry) int {
-	return func(e yamlfile.Entry) int { return int(p.Whole(e, 1, uint64(limit.Max))) }
+func (r *reading) upTo(limit limits.Limit) func(yamlfile.Entry) int {
+	return func(e yamlfile.Entry) int { return int(r.Whole(e, 1, uint64(limit.Max))) }
 }
 
-func (p *reading) duration(e yamlfile.Entry) time.Duration {
-	text, at := p.Scalar(e)
+func (r *reading) duration(e yamlfile.Entry) time.Duration {
+	text, at := r.Scalar(e)
 	d, err := input.Duration(text)
 	switch {
 	case err != nil:
-		p.Fail(at, "%s: invalid duration %q: want a value such as 500ms, 10s or 2m", e.Name, text)
+		r.Fail(at, "%s: invalid duration %q: want a value such as 500ms, 10s or 2m", e.Name, text)
 	case d <= 0:
-		p.Fail(at, "%s: invalid duration %v: want a positive value", e.Name, d)
+		r.Fail(at, "%s: invalid duration %v: want a positive value", e.Name, d)
 	}
 	return d
 }
 
-func (p *reading) hardware(e yamlfile.Entry) string {
-	name, at := p.Scalar(e)
+func (r *reading) hardware(e yamlfile.Entry) string {
+	name, at := r.Scalar(e)
 	if _, err := hardware.Find(name); err != nil {
-		p.Fail(at, "%s: %v", e.Name, err)
+		r.Fail(at, "%s: %v", e.Name, err)
 	}
 	return name
 }
 
-func (p *reading) value(e yamlfile.Entry) string {
-	text, _ := p.Scalar(e)
+func (r *reading) value(e yamlfile.Entry) string {
+	text, _ := r.Scalar(e)
 	return text
 }
 
 // freeText reads the value of a label or an environment variable, which may be empty.
-func (p *reading) freeText(e yamlfile.Entry) string {
+func (r *reading) freeText(e yamlfile.Entry) string {
 	if yamlfile.IsEmpty(e.Value) {
 		return e.Value.Value // "" or a word such as null
 	}
-	return p.value(e)
+	return r.value(e)
 }
 
-func (p *reading) labels(labels yamlfile.Entry) {
-	for _, e := range p.Entries(labels.Value, "labels") {
-		p.Try(func() {
-			key, value, err := input.Label(e.Name, p.freeText(e))
+func (r *reading) labels(labels yamlfile.Entry) {
+	for _, e := range r.Entries(labels.Value, "labels") {
+		r.Try(func() {
+			key, value, err := input.Label(e.Name, r.freeText(e))
 			if err != nil {
-				p.Fail(e.At, "%v", err)
+				r.Fail(e.At, "%v", err)
 			}
-			if _, twice := p.Labels[key]; twice {
-				p.Fail(e.At, "label %s is set twice", input.Quote(key))
+			if _, twice := r.Labels[key]; twice {
+				r.Fail(e.At, "label %s is set twice", input.Quote(key))
 			}
-			p.Labels[key] = value
+			r.Labels[key] = value
 		})
 	}
 }
 
-func (p *reading) workloads(workloads yamlfile.Entry) {
+func (r *reading) workloads(workloads yamlfile.Entry) {
 	hashes := map[string]string{}
-	p.each(workloads, "name at least one, such as read-write", func(item yamlfile.Entry) {
-		w := p.workload(item)
+	r.each(workloads, "name at least one, such as read-write", func(item yamlfile.Entry) {
+		w := r.workload(item)
 		ref, hash := w.Definition.Ref(), w.Definition.SHA256()
 		if other, seen := hashes[ref]; seen && other != hash {
-			p.Fail(item.At, "there are two different workloads %s: raise the version of one of them", ref)
+			r.Fail(item.At, "there are two different workloads %s: raise the version of one of them", ref)
 		}
 		hashes[ref] = hash
-		p.Workloads = append(p.Workloads, w)
+		r.Workloads = append(r.Workloads, w)
 	})
 }
 
-func (p *reading) workload(item yamlfile.Entry) Workload {
+func (r *reading) workload(item yamlfile.Entry) Workload {
 	if !yamlfile.IsMapping(item.Value) {
-		return p.namedWorkload(item)
+		return r.namedWorkload(item)
 	}
-	fields := p.Fields(item.Value, "a workload", workloadFields...)
+	fields := r.Fields(item.Value, "a workload", workloadFields...)
 	yamlfile.OmitEmpty(fields, "params")
 	ref, ok := fields["workload"]
 	if !ok {
-		p.Fail(item.At, "the field \"workload\" is missing: give a workload name such as read-write, or a file path")
+		r.Fail(item.At, "the field \"workload\" is missing: give a workload name such as read-write, or a file path")
 	}
-	w := p.namedWorkload(ref)
+	w := r.namedWorkload(ref)
 	w.Params = map[string][]string{}
-	before := p.Errors()
-	p.Field(fields, "params", func(params yamlfile.Entry) {
-		for _, e := range p.Entries(params.Value, "params") {
-			w.Params[e.Name] = list(p, e, func(value yamlfile.Entry) string {
-				return p.param(w.Definition, e, value)
+	before := r.Errors()
+	r.Field(fields, "params", func(params yamlfile.Entry) {
+		for _, e := range r.Entries(params.Value, "params") {
+			w.Params[e.Name] = list(r, e, func(value yamlfile.Entry) string {
+				return r.param(w.Definition, e, value)
 			})
 		}
 	})
-	paramsRead := p.Errors() == before
-	p.workloadSettings(&w, fields)
+	paramsRead := r.Errors() == before
+	r.workloadSettings(&w, fields)
 	if !paramsRead {
 		return w
 	}
-	if checkRunCount(p.swept) != nil { // reported for an earlier workload
+	if checkRunCount(r.swept) != nil { // reported for an earlier workload
 		return w
 	}
-	p.swept += choices(w.Params)
-	if err := checkRunCount(p.swept); err != nil { // check the count first, because binding allocates memory for every combination
-		p.Fail(item.At, "%v", err)
+	r.swept += choices(w.Params)
+	if err := checkRunCount(r.swept); err != nil { // check the count first, because binding allocates memory for every combination
+		r.Fail(item.At, "%v", err)
 	}
 	if _, err := w.bind(); err != nil {
-		p.Fail(fields["params"].At, "%s", message(err))
+		r.Fail(fields["params"].At, "%s", message(err))
 	}
 	return w
 }
 
-func (p *reading) namedWorkload(e yamlfile.Entry) Workload {
-	ref := p.TextOf(e)
-	definition, err := p.find(ref)
+func (r *reading) namedWorkload(e yamlfile.Entry) Workload {
+	ref := r.TextOf(e)
+	definition, err := r.find(ref)
 	var mistake *workload.Error
 	switch {
 	case errors.As(err, &mistake):
 		panic(mistake) // keep the position in the workload's own file
 	case err != nil:
-		p.Fail(p.At(e.Value), "%v", err)
+		r.Fail(r.At(e.Value), "%v", err)
 	}
 	return Workload{Definition: definition, Unversioned: ref == definition.Name}
 }
 
 // param reads one value of a parameter and returns it in canonical form.
-func (p *reading) param(definition *workload.Definition, param, value yamlfile.Entry) string {
-	text, at := p.Scalar(value)
+func (r *reading) param(definition *workload.Definition, param, value yamlfile.Entry) string {
+	text, at := r.Scalar(value)
 	if !slices.ContainsFunc(definition.Params, func(other workload.Param) bool { return other.Name == param.Name }) {
 		at = param.At
 	}
 	canonical, err := definition.TypedParamValue(param.Name, text)
 	if err != nil {
-		p.Fail(at, "%s", message(err))
+		r.Fail(at, "%s", message(err))
 	}
 	return canonical
 }

@@ -13,18 +13,18 @@ var (
 )
 
 // name reads the name of the experiment or of a setup.
-func (p *reading) name(e yamlfile.Entry) string {
-	name := p.NameOf(e)
+func (r *reading) name(e yamlfile.Entry) string {
+	name := r.NameOf(e)
 	if !titlePattern.MatchString(name) || strings.Contains(name, "..") { // in a selection, 1..2 is a range
-		p.Report(p.At(e.Value), "invalid name %q: want ASCII letters and digits, joined by any of - _ . +", name)
+		r.Report(r.At(e.Value), "invalid name %q: want ASCII letters and digits, joined by any of - _ . +", name)
 	}
 	return name
 }
 
-func (p *reading) store(e yamlfile.Entry) string {
-	name := p.NameOf(e)
+func (r *reading) store(e yamlfile.Entry) string {
+	name := r.NameOf(e)
 	if !namePattern.MatchString(name) {
-		p.Fail(p.At(e.Value), "%s: invalid store name %q: want a name such as etcd", e.Name, name)
+		r.Fail(r.At(e.Value), "%s: invalid store name %q: want a name such as etcd", e.Name, name)
 	}
 	return name
 }

@@ -14,29 +14,29 @@ import (
 
 // workloadSettings reads the fields of a workload entry that override the experiment's
 // settings.
-func (p *reading) workloadSettings(w *Workload, fields map[string]yamlfile.Entry) {
+func (r *reading) workloadSettings(w *Workload, fields map[string]yamlfile.Entry) {
 	if e, ok := fields["threads"]; ok {
-		w.Threads = list(p, e, p.upTo(limits.Threads))
+		w.Threads = list(r, e, r.upTo(limits.Threads))
 	}
 	if e, ok := fields["nodes"]; ok {
-		w.Nodes = list(p, e, p.upTo(limits.Nodes))
+		w.Nodes = list(r, e, r.upTo(limits.Nodes))
 	}
-	p.Field(fields, "reads", func(e yamlfile.Entry) { w.Reads = list(p, e, p.consistency) })
-	p.Field(fields, "repeat", func(e yamlfile.Entry) { w.Repeat = p.upTo(limits.Runs)(e) })
-	p.Field(fields, "paired", func(e yamlfile.Entry) { w.Paired = new(p.Boolean(e)) })
-	p.Field(fields, "raise", func(e yamlfile.Entry) { p.raise(w, e) })
+	r.Field(fields, "reads", func(e yamlfile.Entry) { w.Reads = list(r, e, r.consistency) })
+	r.Field(fields, "repeat", func(e yamlfile.Entry) { w.Repeat = r.upTo(limits.Runs)(e) })
+	r.Field(fields, "paired", func(e yamlfile.Entry) { w.Paired = new(r.Boolean(e)) })
+	r.Field(fields, "raise", func(e yamlfile.Entry) { r.raise(w, e) })
 	if e, ok := fields["fail_on"]; ok {
-		if len(p.Setups) != 2 || p.Setups[0].Name == "" || p.Setups[1].Name == "" {
-			p.Fail(e.At, "fail_on needs two named setups: the baseline, then the candidate")
+		if len(r.Setups) != 2 || r.Setups[0].Name == "" || r.Setups[1].Name == "" {
+			r.Fail(e.At, "fail_on needs two named setups: the baseline, then the candidate")
 		}
-		if p.Gate == nil {
-			p.Gate = &design.Gate{Baseline: p.Setups[0].Name, Candidate: p.Setups[1].Name, FailOn: map[string][]string{}}
+		if r.Gate == nil {
+			r.Gate = &design.Gate{Baseline: r.Setups[0].Name, Candidate: r.Setups[1].Name, FailOn: map[string][]string{}}
 		}
 		ref := w.Definition.Ref()
-		if p.Gate.FailOn[ref] != nil {
-			p.Fail(e.At, "fail_on is set twice for %s: set it once, and it applies to all runs of the workload", ref)
+		if r.Gate.FailOn[ref] != nil {
+			r.Fail(e.At, "fail_on is set twice for %s: set it once, and it applies to all runs of the workload", ref)
 		}
-		p.Gate.FailOn[ref] = list(p, e, p.TextOf)
+		r.Gate.FailOn[ref] = list(r, e, r.TextOf)
 	}
 }
 

@@ -18,40 +18,40 @@ const sizingRepeats = 3
 const maxSizingRuns = 100
 
 // sizing reads the field of that name.
-func (p *reading) sizing(top map[string]yamlfile.Entry) {
-	p.Field(top, "sizing", func(e yamlfile.Entry) {
+func (r *reading) sizing(top map[string]yamlfile.Entry) {
+	r.Field(top, "sizing", func(e yamlfile.Entry) {
 		if yamlfile.IsMapping(e.Value) {
-			p.sizingSettings(e)
+			r.sizingSettings(e)
 		} else {
-			p.multiples(e)
+			r.multiples(e)
 		}
 		if _, given := top["repeat"]; !given {
-			p.Repeat = max(sizingRepeats, p.SizingRuns)
+			r.Repeat = max(sizingRepeats, r.SizingRuns)
 		}
 	})
 }
 
-func (p *reading) sizingSettings(e yamlfile.Entry) {
-	fields := p.Fields(e.Value, "sizing", "multiples", "hold", "runs")
-	p.SizingPooled = true
-	p.Sizing = []float64{ramp.Stated}
-	p.Field(fields, "multiples", p.multiples)
-	p.Field(fields, "hold", func(e yamlfile.Entry) { p.SizingHold = p.duration(e) })
-	p.Field(fields, "runs", func(e yamlfile.Entry) { p.SizingRuns = int(p.Whole(e, ramp.ConfirmingRuns, maxSizingRuns)) })
+func (r *reading) sizingSettings(e yamlfile.Entry) {
+	fields := r.Fields(e.Value, "sizing", "multiples", "hold", "runs")
+	r.SizingPooled = true
+	r.Sizing = []float64{ramp.Stated}
+	r.Field(fields, "multiples", r.multiples)
+	r.Field(fields, "hold", func(e yamlfile.Entry) { r.SizingHold = r.duration(e) })
+	r.Field(fields, "runs", func(e yamlfile.Entry) { r.SizingRuns = int(r.Whole(e, ramp.ConfirmingRuns, maxSizingRuns)) })
 }
 
-func (p *reading) multiples(e yamlfile.Entry) {
-	p.Sizing = ramp.Normalize(list(p, e, p.multiple))
-	if len(p.Sizing) > ramp.MaxSteps {
-		p.Fail(e.At, "sizing has %d multiples: want at most %d", len(p.Sizing), ramp.MaxSteps)
+func (r *reading) multiples(e yamlfile.Entry) {
+	r.Sizing = ramp.Normalize(list(r, e, r.multiple))
+	if len(r.Sizing) > ramp.MaxSteps {
+		r.Fail(e.At, "sizing has %d multiples: want at most %d", len(r.Sizing), ramp.MaxSteps)
 	}
 }
 
-func (p *reading) multiple(e yamlfile.Entry) float64 {
-	text, at := p.Scalar(e)
+func (r *reading) multiple(e yamlfile.Entry) float64 {
+	text, at := r.Scalar(e)
 	multiple, err := ramp.ParseMultiple(text)
 	if err != nil {
-		p.Fail(at, "%s: %v", e.Name, err)
+		r.Fail(at, "%s: %v", e.Name, err)
 	}
 	return multiple
 }

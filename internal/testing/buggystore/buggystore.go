@@ -28,8 +28,8 @@ type planted struct {
 	plan *plan
 }
 
-func (d planted) Info() driver.Info {
-	info := d.Driver.Info()
+func (p planted) Info() driver.Info {
+	info := p.Driver.Info()
 	info.Name, info.Session = "planted", (*session)(nil)
 	info.Options = append(info.Options,
 		driver.Option{
@@ -50,12 +50,12 @@ func (d planted) Info() driver.Info {
 	return info
 }
 
-func (d planted) Open(ctx context.Context, setup driver.Setup) (driver.Store, error) {
-	opened, err := d.Driver.Open(ctx, setup)
-	d.plan.mu.Lock()
-	defer d.plan.mu.Unlock()
-	d.plan.lose, d.plan.at, d.plan.timeouts = setup.Option("lose"), setup.Int("at"), setup.Int("timeouts")
-	return store{opened, d.plan}, err
+func (p planted) Open(ctx context.Context, setup driver.Setup) (driver.Store, error) {
+	opened, err := p.Driver.Open(ctx, setup)
+	p.plan.mu.Lock()
+	defer p.plan.mu.Unlock()
+	p.plan.lose, p.plan.at, p.plan.timeouts = setup.Option("lose"), setup.Int("at"), setup.Int("timeouts")
+	return store{opened, p.plan}, err
 }
 
 // plan is shared by all sessions, even if they belong to different load generators in one

@@ -40,12 +40,12 @@ func VerdictByStore(t *testing.T, c *conclusion.Comparison) *verdict.Verdict {
 	if err != nil {
 		t.Fatal(err)
 	}
-	k := difference.Criteria{Thresholds: []comparison.Threshold{threshold}}
-	all, err := k.Split(c.Comparison, []string{"store"}, "")
+	criteria := difference.Criteria{Thresholds: []comparison.Threshold{threshold}}
+	all, err := criteria.Split(c.Comparison, []string{"store"}, "")
 	if err != nil {
 		t.Fatal(err)
 	}
-	return verdict.Judgement{Comparison: c.Comparison, Differences: all, Gate: gate.Of(k, all)}.Verdict()
+	return verdict.Judgement{Comparison: c.Comparison, Differences: all, Gate: gate.Of(criteria, all)}.Verdict()
 }
 
 // Thresholds parses thresholds, which must be valid.

@@ -69,16 +69,16 @@ func (n Nightly) History(t *testing.T, thresholds ...string) *historygate.Histor
 }
 
 // HistoryOf returns the history of some runs, judged by the criteria and by further thresholds.
-func HistoryOf(t *testing.T, m comparison.Measured, k difference.Criteria, thresholds ...string) *historygate.History {
+func HistoryOf(t *testing.T, m comparison.Measured, c difference.Criteria, thresholds ...string) *historygate.History {
 	t.Helper()
 	for _, text := range thresholds {
 		threshold, err := difference.ParseThreshold(text)
 		if err != nil {
 			t.Fatal(err)
 		}
-		k.Thresholds = append(k.Thresholds, threshold)
+		c.Thresholds = append(c.Thresholds, threshold)
 	}
-	h, err := historygate.OfMeasured(k, m, "")
+	h, err := historygate.OfMeasured(c, m, "")
 	if err != nil {
 		t.Fatal(err)
 	}

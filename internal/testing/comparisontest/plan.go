@@ -76,8 +76,8 @@ func InOrder(plans ...Plan) (records []Record) {
 }
 
 // ExperimentsIn returns the experiments of a workload's runs.
-func ExperimentsIn(l *conclusion.Workload) []int64 {
-	return comparison.ExperimentsOf(l.Runs)
+func ExperimentsIn(w *conclusion.Workload) []int64 {
+	return comparison.ExperimentsOf(w.Runs)
 }
 
 // Invalidate gives a record a warning that voids its results.

@@ -56,7 +56,7 @@ func (s *Source) Verified(context.Context, ...int64) (map[int64]record.Result, e
 // Figures returns the summaries of the runs with these ids, or of all runs, and notes whether latency was requested.
 func (s *Source) Figures(_ context.Context, latency bool, ids ...int64) ([]record.Summary, error) {
 	s.Latency = latency
-	return moreslices.Filter(s.Measured.Summaries, func(f record.Summary) bool { return len(ids) == 0 || slices.Contains(ids, f.RunID) }), nil
+	return moreslices.Filter(s.Measured.Summaries, func(summary record.Summary) bool { return len(ids) == 0 || slices.Contains(ids, summary.RunID) }), nil
 }
 
 // Environments returns all environments.

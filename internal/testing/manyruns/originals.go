@@ -138,8 +138,8 @@ func shipped(name string) (*workload.Definition, error) {
 
 func writeOriginal(ctx context.Context, into *archive.Archive, rng *rand.Rand, r record.Run, s store, stages []stage) (int64, error) {
 	var phases []record.Phase
-	for _, p := range stages {
-		phases = append(phases, record.Phase{Name: p.name, Warmup: p.warmup})
+	for _, stage := range stages {
+		phases = append(phases, record.Phase{Name: stage.name, Warmup: stage.warmup})
 	}
 	w, err := into.BeginRun(ctx, r, phases)
 	if err != nil {
@@ -149,14 +149,14 @@ func writeOriginal(ctx context.Context, into *archive.Archive, rng *rand.Rand, r
 		return 0, err
 	}
 	var at time.Duration
-	for i, p := range stages {
-		if at, err = writePhase(w, rng, r, s, i, p, at); err != nil {
+	for i, stage := range stages {
+		if at, err = writePhase(w, rng, r, s, i, stage, at); err != nil {
 			return 0, err
 		}
-		if p.warmup {
+		if stage.warmup {
 			continue
 		}
-		err := w.Verdict(record.Verdict{Phase: p.name, Property: "read-back", Result: record.Held, Checked: 120,
+		err := w.Verdict(record.Verdict{Phase: stage.name, Property: "read-back", Result: record.Held, Checked: 120,
 			Detail: "120 keys have the value that was acknowledged last (chosen from 100 % of all)"})
 		if err != nil {
 			return 0, err

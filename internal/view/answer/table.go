@@ -58,8 +58,8 @@ func (t Table) layouts() (steps []layout) {
 			}
 		}
 	}
-	for _, y := range []layout{{min: Usual}, {min: Kept}, {min: Kept, terse: true}} {
-		steps = append(steps, layout{Table: t, arrange: Table.withKeysAsTitles, stacked: len(t.Sides) > 2, min: y.min, terse: y.terse})
+	for _, l := range []layout{{min: Usual}, {min: Kept}, {min: Kept, terse: true}} {
+		steps = append(steps, layout{Table: t, arrange: Table.withKeysAsTitles, stacked: len(t.Sides) > 2, min: l.min, terse: l.terse})
 	}
 	if len(t.Sides) == 2 {
 		short := func(t Table) Table { return t.withKeysAsTitles().withSharedWordAbove() }
@@ -74,11 +74,11 @@ func (t Table) layouts() (steps []layout) {
 }
 
 func blocksOf(layouts []layout) (blocks document.Layouts) {
-	for _, y := range layouts {
-		if y.wrapped {
-			blocks = append(blocks, document.Wrapping(y.text))
+	for _, l := range layouts {
+		if l.wrapped {
+			blocks = append(blocks, document.Wrapping(l.text))
 		} else {
-			blocks = append(blocks, document.Lazy(y.text))
+			blocks = append(blocks, document.Lazy(l.text))
 		}
 	}
 	return blocks
@@ -88,13 +88,13 @@ func blocksOf(layouts []layout) (blocks document.Layouts) {
 func (t Table) shownIn(width int) Table {
 	layouts := t.layouts()
 	chosen, _ := blocksOf(layouts).Choose(width)
-	y := layouts[chosen]
+	l := layouts[chosen]
 	t.Rows = moreslices.Map(t.Rows, func(r Row) Row {
 		r.Cells = moreslices.Map(r.Cells, func(c Cell) Cell {
-			c.Change.Interval = y.interval(c.Change, r.Metric)
+			c.Change.Interval = l.interval(c.Change, r.Metric)
 			c.Beside = slices.Clone(c.Beside)
 			for i := range c.Beside {
-				if t.Beside[i].Need < y.min {
+				if t.Beside[i].Need < l.min {
 					c.Beside[i] = Value{}
 				}
 			}
@@ -105,23 +105,23 @@ func (t Table) shownIn(width int) Table {
 	return t
 }
 
-func (y layout) interval(c Change, m metric.Metric) string {
-	if y.terse && y.Leads && c.Verdict != "" && m.Unit != metric.Fraction {
+func (lay layout) interval(c Change, m metric.Metric) string {
+	if lay.terse && lay.Leads && c.Verdict != "" && m.Unit != metric.Fraction {
 		return ""
 	}
 	return c.Interval
 }
 
-func (y layout) text() document.Table {
-	if y.arrange != nil {
-		y.Table = y.arrange(y.Table)
+func (lay layout) text() document.Table {
+	if lay.arrange != nil {
+		lay.Table = lay.arrange(lay.Table)
 	}
 	name := Row.result
-	if y.soleMetric() != "" && !y.wrapped {
+	if lay.soleMetric() != "" && !lay.wrapped {
 		name = func(r Row) string { return r.Op }
 	}
-	return y.columns().Text(func(l line) string {
-		return format.JoinNames(l.Title, format.If(y.titled, words(name(*l.Row), l.Marks)))
+	return lay.columns().Text(func(l line) string {
+		return format.JoinNames(l.Title, format.If(lay.titled, words(name(*l.Row), l.Marks)))
 	})
 }
 
@@ -184,15 +184,15 @@ func (c Cell) beside(i int) Value {
 	return c.Beside[i]
 }
 
-func (y layout) lines() (lines []line) {
+func (lay layout) lines() (lines []line) {
 	var previous *Row
-	for i := range y.Rows {
-		r := &y.Rows[i]
-		if !slices.ContainsFunc(r.Cells, y.showsAnything) {
+	for i := range lay.Rows {
+		r := &lay.Rows[i]
+		if !slices.ContainsFunc(r.Cells, lay.showsAnything) {
 			continue
 		}
 		for side, c := range r.Cells {
-			if y.stacked && c.Ran || !y.stacked && side == len(r.Cells)-1 {
+			if lay.stacked && c.Ran || !lay.stacked && side == len(r.Cells)-1 {
 				lines = append(lines, line{r, side, previous})
 				previous = r
 			}
@@ -202,9 +202,9 @@ func (y layout) lines() (lines []line) {
 }
 
 // showsAnything reports whether a cell has a value in a column that the layout keeps.
-func (y layout) showsAnything(c Cell) bool {
-	for i, column := range y.Beside {
-		if column.Need >= y.min && c.beside(i).IsFilled() {
+func (lay layout) showsAnything(c Cell) bool {
+	for i, column := range lay.Beside {
+		if column.Need >= lay.min && c.beside(i).IsFilled() {
 			return true
 		}
 	}
@@ -230,132 +230,134 @@ func (t Table) IsFilled(column int) bool {
 	return slices.ContainsFunc(t.Rows, func(r Row) bool { return slices.ContainsFunc(r.Cells, isFilled) })
 }
 
-func (y layout) shows(column int) bool { return y.Beside[column].Need >= y.min && y.IsFilled(column) }
+func (lay layout) shows(column int) bool {
+	return lay.Beside[column].Need >= lay.min && lay.IsFilled(column)
+}
 
-func (y layout) columns() *document.Columns[line] {
-	t := document.ColumnsOf(y.lines())
-	if !y.titled {
-		y.addNames(t)
+func (lay layout) columns() *document.Columns[line] {
+	c := document.ColumnsOf(lay.lines())
+	if !lay.titled {
+		lay.addNames(c)
 	}
 	hasBeside := false
-	for i := range y.Beside {
-		hasBeside = hasBeside || y.shows(i)
+	for i := range lay.Beside {
+		hasBeside = hasBeside || lay.shows(i)
 	}
-	heading := cmp.Or(y.soleMetric(), "value")
+	heading := cmp.Or(lay.soleMetric(), "value")
 	switch {
-	case y.stacked || len(y.Sides) == 1:
-		t.AddText(cmp.Or(y.By, format.If(y.Leads, "store"), "side"), func(l line) string {
-			if !y.stacked {
+	case lay.stacked || len(lay.Sides) == 1:
+		c.AddText(cmp.Or(lay.By, format.If(lay.Leads, "store"), "side"), func(l line) string {
+			if !lay.stacked {
 				return ""
 			}
-			return y.Sides[l.side]
+			return lay.Sides[l.side]
 		})
-		y.addValues(t, heading, func(l line) Cell { return l.Cells[l.side] })
-	case hasBeside || y.soleMetric() != "":
-		for side, name := range y.Sides {
-			t.Span(words(y.By, name), func() { y.addValues(t, heading, func(l line) Cell { return l.Cells[side] }) })
+		lay.addValues(c, heading, func(l line) Cell { return l.Cells[l.side] })
+	case hasBeside || lay.soleMetric() != "":
+		for side, name := range lay.Sides {
+			c.Span(words(lay.By, name), func() { lay.addValues(c, heading, func(l line) Cell { return l.Cells[side] }) })
 		}
 	default:
-		t.Span(y.By, func() {
-			for side, name := range y.Sides {
-				y.addValues(t, name, func(l line) Cell { return l.Cells[side] })
+		c.Span(lay.By, func() {
+			for side, name := range lay.Sides {
+				lay.addValues(c, name, func(l line) Cell { return l.Cells[side] })
 			}
 		})
 	}
-	y.addChanges(t)
-	return t
+	lay.addChanges(c)
+	return c
 }
 
 // addNames adds the columns that say what a row is about. A terminal omits a name that the line above has. The
 // row's marks follow the last of these columns.
-func (y layout) addNames(t *document.Columns[line]) {
+func (lay layout) addNames(c *document.Columns[line]) {
 	addKey := func(i int) {
-		heading := strings.Replace(y.Keys[i], " ", "\n", 1)
+		heading := strings.Replace(lay.Keys[i], " ", "\n", 1)
 		cell := func(l line) (value, marks string) {
-			if !y.flat && l.previous == l.Row {
+			if !lay.flat && l.previous == l.Row {
 				return "", ""
 			}
-			return l.Setup[i], format.If(i == len(y.Keys)-1, l.Marks)
+			return l.Setup[i], format.If(i == len(lay.Keys)-1, l.Marks)
 		}
-		if slices.ContainsFunc(y.Rows, func(r Row) bool { return strings.IndexAny(r.Setup[i], "0123456789–") != 0 }) {
-			t.AddText(heading, func(l line) string { return words(cell(l)) })
+		if slices.ContainsFunc(lay.Rows, func(r Row) bool { return strings.IndexAny(r.Setup[i], "0123456789–") != 0 }) {
+			c.AddText(heading, func(l line) string { return words(cell(l)) })
 		} else {
-			t.AddValues(heading, cell)
+			c.AddValues(heading, cell)
 		}
 	}
-	for i := 0; y.flat && i < len(y.Keys)-1; i++ {
+	for i := 0; lay.flat && i < len(lay.Keys)-1; i++ {
 		addKey(i)
 	}
-	heading := format.If(y.flat, "result")
+	heading := format.If(lay.flat, "result")
 	name := Row.result
-	if y.soleMetric() != "" {
-		heading = y.Subject
+	if lay.soleMetric() != "" {
+		heading = lay.Subject
 		name = func(r Row) string { return r.Op }
 	}
-	t.AddText(heading, func(l line) string {
+	c.AddText(heading, func(l line) string {
 		repeats := l.previous != nil && l.previous.Title == l.Title && name(*l.previous) == name(*l.Row)
-		marks := format.If(len(y.Keys) == 0 && (y.flat || l.previous != l.Row), l.Marks)
-		return words(format.If(y.flat || !repeats, name(*l.Row)), marks)
+		marks := format.If(len(lay.Keys) == 0 && (lay.flat || l.previous != l.Row), l.Marks)
+		return words(format.If(lay.flat || !repeats, name(*l.Row)), marks)
 	})
-	if len(y.Keys) > 0 {
-		addKey(len(y.Keys) - 1)
+	if len(lay.Keys) > 0 {
+		addKey(len(lay.Keys) - 1)
 	}
 }
 
 // addValues adds the value of one cell in each line, and the columns beside it.
-func (y layout) addValues(t *document.Columns[line], heading string, cellOf func(line) Cell) {
+func (lay layout) addValues(columns *document.Columns[line], heading string, cellOf func(line) Cell) {
 	addBeside := func(from, to int) {
 		for i := from; i < to; i++ {
-			column := y.Beside[i]
-			if y.shows(i) {
-				t.AddValues(Heading(column.Metric), func(l line) (string, string) { return cellOf(l).beside(i).format(column.Unit, y.Intervals) })
+			column := lay.Beside[i]
+			if lay.shows(i) {
+				columns.AddValues(Heading(column.Metric), func(l line) (string, string) { return cellOf(l).beside(i).format(column.Unit, lay.Intervals) })
 			}
 		}
 	}
 	highest := map[string]float64{}
-	for _, l := range t.Rows {
+	for _, l := range columns.Rows {
 		highest[l.Op] = max(highest[l.Op], cellOf(l).Value.Value)
 	}
-	addBeside(0, y.ValueAt)
-	t.AddValues(heading, func(l line) (string, string) {
+	addBeside(0, lay.ValueAt)
+	columns.AddValues(heading, func(l line) (string, string) {
 		c := cellOf(l)
-		value, suffix := c.Value.format(l.Metric.Unit, y.Intervals || len(y.Sides) == 1)
-		return value, words(bar(c.Value.Value/highest[l.Op], y.bars), suffix, format.If(value != "", c.Marks))
+		value, suffix := c.Value.format(l.Metric.Unit, lay.Intervals || len(lay.Sides) == 1)
+		return value, words(bar(c.Value.Value/highest[l.Op], lay.bars), suffix, format.If(value != "", c.Marks))
 	})
-	addBeside(y.ValueAt, len(y.Beside))
+	addBeside(lay.ValueAt, len(lay.Beside))
 }
 
-func (y layout) addChanges(t *document.Columns[line]) {
+func (lay layout) addChanges(columns *document.Columns[line]) {
 	of := func(l line) Change { return l.Cells[l.side].Change }
-	tested := slices.ContainsFunc(t.Rows, func(l line) bool { return of(l).Tested })
+	tested := slices.ContainsFunc(columns.Rows, func(l line) bool { return of(l).Tested })
 	heading := "change"
-	if y.Leads {
-		against := format.If(len(y.Sides) > 2, "against "+y.Sides[0])
-		namesMetric := y.soleMetric() != "" && (against == "" || y.ValueAt > 0) // a reader assumes the first column
-		heading = words("lead", format.If(namesMetric, "in "+y.soleMetric()), against)
+	if lay.Leads {
+		against := format.If(len(lay.Sides) > 2, "against "+lay.Sides[0])
+		namesMetric := lay.soleMetric() != "" && (against == "" || lay.ValueAt > 0) // a reader assumes the first column
+		heading = words("lead", format.If(namesMetric, "in "+lay.soleMetric()), against)
 		if !tested {
 			heading += ",\nas measured"
 		}
 	}
 	inWords := func(l line) string {
 		c := of(l)
-		size := words(c.Effect, y.interval(c, l.Metric))
+		size := words(c.Effect, lay.interval(c, l.Metric))
 		return words(format.JoinNames(size, c.Verdict), format.If(c.Unlike, Unlike))
 	}
 	switch {
-	case y.wrapped:
-		t.AddText(heading, func(l line) string {
+	case lay.wrapped:
+		columns.AddText(heading, func(l line) string {
 			return format.JoinNames(inWords(l), format.If(of(l).Limit != "", "limit "+of(l).Limit), format.If(of(l).P != "", "p "+of(l).P))
 		})
 		return
-	case y.Leads:
-		t.AddText(heading, inWords)
+	case lay.Leads:
+		columns.AddText(heading, inWords)
 	default:
-		t.AddValues(heading, func(l line) (string, string) {
+		columns.AddValues(heading, func(l line) (string, string) {
 			return of(l).Effect, words(of(l).Interval, format.If(of(l).Unlike, Unlike))
 		})
-		t.AddText(format.If(y.flat, "verdict"), func(l line) string { return of(l).Verdict })
+		columns.AddText(format.If(lay.flat, "verdict"), func(l line) string { return of(l).Verdict })
 	}
-	t.AddNumbers("limit", func(l line) string { return of(l).Limit })
-	t.AddNumbers("p", func(l line) string { return of(l).P })
+	columns.AddNumbers("limit", func(l line) string { return of(l).Limit })
+	columns.AddNumbers("p", func(l line) string { return of(l).P })
 }

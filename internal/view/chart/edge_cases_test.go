@@ -136,9 +136,9 @@ type box struct {
 	vg.Rectangle
 }
 
-func (b box) overlaps(o box) bool {
+func (b box) overlaps(other box) bool {
 	const touch = 0.5
-	return min(b.Max.X, o.Max.X)-max(b.Min.X, o.Min.X) > touch && min(b.Max.Y, o.Max.Y)-max(b.Min.Y, o.Min.Y) > touch
+	return min(b.Max.X, other.Max.X)-max(b.Min.X, other.Min.X) > touch && min(b.Max.Y, other.Max.Y)-max(b.Min.Y, other.Min.Y) > touch
 }
 
 // boxes is a canvas that records the bounding boxes of texts.
@@ -149,21 +149,21 @@ type boxes struct {
 
 // FillString records a box that spans from the top of the capitals to the bottom of the
 // descenders.
-func (c *boxes) FillString(face font.Face, at vg.Point, text string) {
+func (b *boxes) FillString(face font.Face, at vg.Point, text string) {
 	size := face.Font.Size
-	c.all = append(c.all, box{text, vg.Rectangle{Min: vg.Point{X: at.X, Y: at.Y - 0.21*size}, Max: vg.Point{X: at.X + face.Width(text), Y: at.Y + 0.73*size}}})
+	b.all = append(b.all, box{text, vg.Rectangle{Min: vg.Point{X: at.X, Y: at.Y - 0.21*size}, Max: vg.Point{X: at.X + face.Width(text), Y: at.Y + 0.73*size}}})
 }
 
 // check verifies that every text is inside the chart and that no two overlap.
-func (c *boxes) check(t *testing.T, name string, theme Theme) {
+func (b *boxes) check(t *testing.T, name string, theme Theme) {
 	t.Helper()
-	for i, b := range c.all {
-		if b.Min.X < 0 || b.Min.Y < 0 || b.Max.X > theme.Width || b.Max.Y > theme.Height {
-			t.Errorf("%s: %q leaves the picture: %.0f", name, b.text, b.Rectangle)
+	for i, box := range b.all {
+		if box.Min.X < 0 || box.Min.Y < 0 || box.Max.X > theme.Width || box.Max.Y > theme.Height {
+			t.Errorf("%s: %q leaves the picture: %.0f", name, box.text, box.Rectangle)
 		}
-		for _, other := range c.all[:i] {
-			if b.overlaps(other) {
-				t.Errorf("%s: %q stands on %q", name, b.text, other.text)
+		for _, other := range b.all[:i] {
+			if box.overlaps(other) {
+				t.Errorf("%s: %q stands on %q", name, box.text, other.text)
 			}
 		}
 	}

@@ -251,7 +251,7 @@ func (c labelColumn) lastWidth(l endLabel) vg.Length {
 
 // draw draws the labels in the order of their values, between two heights.
 func (c labelColumn) draw(a area, bottom, top vg.Length) {
-	slices.SortStableFunc(c.labels, func(k, l endLabel) int { return cmp.Compare(l.at, k.at) })
+	slices.SortStableFunc(c.labels, func(label, l endLabel) int { return cmp.Compare(l.at, label.at) })
 	left := a.Max.X + labelGap
 	for i, y := range c.tops(a, bottom, top) {
 		l := c.labels[i]

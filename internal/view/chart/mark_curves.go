@@ -90,11 +90,11 @@ func extremes(points []Point) (kept []Point) {
 	if len(points) <= 2*maxStretches {
 		return points
 	}
-	byHeight := func(p, q Point) int { return cmp.Compare(p.Y, q.Y) }
+	byHeight := func(p, other Point) int { return cmp.Compare(p.Y, other.Y) }
 	for stretch := range slices.Chunk(points, (len(points)+maxStretches-1)/maxStretches) {
 		slices.SortStableFunc(stretch, byHeight)
 		pair := []Point{stretch[0], stretch[len(stretch)-1]}
-		slices.SortFunc(pair, func(p, q Point) int { return cmp.Compare(p.X, q.X) })
+		slices.SortFunc(pair, func(p, other Point) int { return cmp.Compare(p.X, other.X) })
 		kept = append(kept, pair[:min(len(stretch), 2)]...)
 	}
 	return kept

@@ -129,7 +129,7 @@ func (a area) labelPoints(style draw.TextStyle, series [][]Point) {
 // sideOf returns -1 if a label belongs below its point, because another labelled point is above, and otherwise 1.
 func sideOf(p Point, series [][]Point) vg.Length {
 	for _, points := range series {
-		if slices.ContainsFunc(points, func(q Point) bool { return q.Label != "" && q.X == p.X && q.Y > p.Y }) {
+		if slices.ContainsFunc(points, func(other Point) bool { return other.Label != "" && other.X == p.X && other.Y > p.Y }) {
 			return -1
 		}
 	}

@@ -150,18 +150,18 @@ const (
 )
 
 func TestColoursContrastWithBackground(t *testing.T) {
-	g := Slide
+	theme := Slide
 	for name, dark := range backgrounds {
-		for _, text := range []color.Color{g.Title.Color, g.Subtitle.Color, g.Label.Color, g.Value.Color, g.Caption.Color, g.Warning.Color} {
-			if got := contrast(text.(slide.Ink).On(dark), g.Background.On(dark)); got < minOfText {
+		for _, text := range []color.Color{theme.Title.Color, theme.Subtitle.Color, theme.Label.Color, theme.Value.Color, theme.Caption.Color, theme.Warning.Color} {
+			if got := contrast(text.(slide.Ink).On(dark), theme.Background.On(dark)); got < minOfText {
 				t.Errorf("%s: text %v has a contrast of %.2f", name, text, got)
 			}
 		}
-		if got := contrast(g.Axis.On(dark), g.Background.On(dark)); got < minContrast {
+		if got := contrast(theme.Axis.On(dark), theme.Background.On(dark)); got < minContrast {
 			t.Errorf("%s: axes have a contrast of %.2f", name, got)
 		}
 		for _, l := range looksOf(everyHue) {
-			if got := contrast(l.color.On(dark), g.Background.On(dark)); got < minContrast {
+			if got := contrast(l.color.On(dark), theme.Background.On(dark)); got < minContrast {
 				t.Errorf("%s: %s has a contrast of %.2f", name, l.name, got)
 			}
 		}

@@ -50,10 +50,10 @@ func (f Figure) multiples(by []int) Figure {
 			title = "others" // series that do not have the word
 		}
 		for _, p := range panels {
-			q := p.withSeries(members[m])
-			q.Title = format.JoinNames(p.Title, title)
-			q.series = chosen(at, members[m])
-			f.Panels = append(f.Panels, q)
+			other := p.withSeries(members[m])
+			other.Title = format.JoinNames(p.Title, title)
+			other.series = chosen(at, members[m])
+			f.Panels = append(f.Panels, other)
 		}
 	}
 	return f

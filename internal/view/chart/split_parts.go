@@ -43,14 +43,14 @@ func (f Figure) Pictures() []Figure {
 		return pictures
 	}
 	for i := range pictures {
-		p := &pictures[i]
-		p.number = fmt.Sprintf("%d of %d", i+1, len(pictures))
-		p.Subtitle = p.partSubtitle()
-		p.Warnings = moreslices.Filter(p.Warnings, func(s string) bool { return !p.isElsewhere(s) })
-		p.Caveats = moreslices.Filter(p.Caveats, func(s string) bool { return !p.isElsewhere(s) })
-		p.Provenance.Picture = i + 1
+		figure := &pictures[i]
+		figure.number = fmt.Sprintf("%d of %d", i+1, len(pictures))
+		figure.Subtitle = figure.partSubtitle()
+		figure.Warnings = moreslices.Filter(figure.Warnings, func(s string) bool { return !figure.isElsewhere(s) })
+		figure.Caveats = moreslices.Filter(figure.Caveats, func(s string) bool { return !figure.isElsewhere(s) })
+		figure.Provenance.Picture = i + 1
 		if i > 0 {
-			p.Tables = nil
+			figure.Tables = nil
 		}
 	}
 	return pictures
@@ -142,9 +142,9 @@ func (f Figure) withThinnedPanels() Figure {
 			continue
 		}
 		for i, some := range chunks {
-			q := p.withSeries(some)
-			q.series, q.YLabel = some, fmt.Sprintf("%s (%d of %d)", p.YLabel, i+1, len(chunks))
-			f.Panels = append(f.Panels, q)
+			other := p.withSeries(some)
+			other.series, other.YLabel = some, fmt.Sprintf("%s (%d of %d)", p.YLabel, i+1, len(chunks))
+			f.Panels = append(f.Panels, other)
 		}
 	}
 	return f
@@ -314,16 +314,16 @@ func (f Figure) withSeries(series []int) Figure {
 
 // withSeries returns the panel with only the given series. The y axis keeps its range.
 func (p Panel) withSeries(series []int) Panel {
-	q := p
-	q.Y.Low, q.Y.High = p.span().within(p.Y.Log)
+	other := p
+	other.Y.Low, other.Y.High = p.span().within(p.Y.Log)
 	if p.Y.High > 0 {
-		q.Y.Low, q.Y.High = min(q.Y.Low, p.Y.Low), max(q.Y.High, p.Y.High)
+		other.Y.Low, other.Y.High = min(other.Y.Low, p.Y.Low), max(other.Y.High, p.Y.High)
 	}
-	q.Marks = nil
+	other.Marks = nil
 	for _, mark := range p.Marks {
-		q.Marks = append(q.Marks, mark.only(series))
+		other.Marks = append(other.Marks, mark.only(series))
 	}
-	return q
+	return other
 }
 
 // groupSeries divides series into few groups that each fit a panel. It groups them by the words

@@ -190,24 +190,24 @@ func (c *svgCanvas) write(w io.Writer, f Figure) error {
 func (c *svgCanvas) typed() {
 	b := &c.body
 	b.WriteString(`<g font-family="'Liberation Sans',Arial,Helvetica,sans-serif">` + "\n")
-	for _, t := range c.texts {
+	for _, p := range c.texts {
 		b.WriteString("<text")
-		t.of(b)
-		fmt.Fprintf(b, ` x="%s" y="%s" font-size="%s" textLength="%s" lengthAdjust="spacingAndGlyphs"`, places(t.at.X.Points(), 2), places(t.at.Y.Points(), 2),
-			places(t.face.Font.Size.Points(), 2), places(textWidth(t.face.Font, t.text).Points(), 2))
-		if t.face.Font.Weight == stdfont.WeightBold {
+		p.of(b)
+		fmt.Fprintf(b, ` x="%s" y="%s" font-size="%s" textLength="%s" lengthAdjust="spacingAndGlyphs"`, places(p.at.X.Points(), 2), places(p.at.Y.Points(), 2),
+			places(p.face.Font.Size.Points(), 2), places(textWidth(p.face.Font, p.text).Points(), 2))
+		if p.face.Font.Weight == stdfont.WeightBold {
 			b.WriteString(` font-weight="bold"`)
 		}
-		if t.face.Font.Style == stdfont.StyleItalic {
+		if p.face.Font.Style == stdfont.StyleItalic {
 			b.WriteString(` font-style="italic"`)
 		}
-		if t.face.Font.Variant == "Mono" {
+		if p.face.Font.Variant == "Mono" {
 			b.WriteString(` font-family="'Liberation Mono','Courier New',monospace"`)
 		}
 		b.WriteString(` fill="`)
-		c.writeColor("#%06x", t.color)
+		c.writeColor("#%06x", p.color)
 		b.WriteString(`"`)
-		parts := phrases(t.text)
+		parts := phrases(p.text)
 		for i, part := range parts {
 			parts[i] = inXML(part)
 		}

@@ -98,9 +98,9 @@ type shown struct {
 }
 
 // of writes the data-series attribute if the text belongs to a series.
-func (t placed) of(b *bytes.Buffer) {
-	if t.series >= 0 {
-		fmt.Fprintf(b, ` data-series="%d"`, t.series)
+func (p placed) of(b *bytes.Buffer) {
+	if p.series >= 0 {
+		fmt.Fprintf(b, ` data-series="%d"`, p.series)
 	}
 }
 
@@ -132,9 +132,9 @@ func (c *svgCanvas) writeValues(b *bytes.Buffer) {
 		return
 	}
 	b.WriteString("<g fill=\"none\" pointer-events=\"all\">\n")
-	for _, v := range c.values {
+	for _, s := range c.values {
 		fmt.Fprintf(b, "<circle data-value=\"%d\" cx=\"%s\" cy=\"%s\" r=\"7\"><title>%s</title></circle>\n",
-			v.series, places(v.at.X.Points(), 1), places(v.at.Y.Points(), 1), inXML(v.text))
+			s.series, places(s.at.X.Points(), 1), places(s.at.Y.Points(), 1), inXML(s.text))
 	}
 	b.WriteString("</g>\n")
 }

@@ -108,8 +108,8 @@ func failedGates(c *conclusion.Comparison) (lines []string) {
 // otherFailedGates returns a paragraph for each failed gate or target of a selected experiment that no slide speaks for.
 func otherFailedGates(c *conclusion.Comparison) (blocks []string) {
 	onSlide := failedGates(c)
-	for _, l := range c.Workloads {
-		for _, e := range l.Summarize().Experiments {
+	for _, w := range c.Workloads {
+		for _, e := range w.Summarize().Experiments {
 			if e.Verdict == nil || e.Verdict.Status == verdict.Pass {
 				continue
 			}
@@ -163,7 +163,7 @@ func labelsOf(runs []*comparison.Run, experiment int64) string {
 	return format.Pairs(labels)
 }
 
-func (t *draft) addSection(name string, f chart.Figure, experiments string, warnings []string) {
+func (d *draft) addSection(name string, f chart.Figure, experiments string, warnings []string) {
 	own := f.Draft()
 	heading := "## " + escape.MarkdownBlock(strings.Join(strings.Fields(f.Title), " "))
 	var body string
@@ -175,19 +175,19 @@ func (t *draft) addSection(name string, f chart.Figure, experiments string, warn
 		file := ChartDirectory + "/" + name + ".svg"
 		body = "![](" + file + ")"
 		f.Provenance.InDeck = chart.InDeck{Drafted: true}
-		t.charts[file] = f
+		d.charts[file] = f
 	}
 	if len(f.Panels) == 0 {
 		heading += " " + reviewfile.NameComment(name)
 	}
-	t.add("", heading)
-	t.add("", escape.MarkdownProse(f.Subtitle))
-	t.add("", escape.MarkdownBlock(experiments)) // a user's note is shown as it was written
+	d.add("", heading)
+	d.add("", escape.MarkdownProse(f.Subtitle))
+	d.add("", escape.MarkdownBlock(experiments)) // a user's note is shown as it was written
 	for _, text := range warnings {
-		t.add("> ", escape.MarkdownProse(text))
+		d.add("> ", escape.MarkdownProse(text))
 	}
-	t.add("", body)
-	t.add("", escape.MarkdownProse(strings.Join(own.Footer, " ")))
+	d.add("", body)
+	d.add("", escape.MarkdownProse(strings.Join(own.Footer, " ")))
 }
 
 // omittedResults offers the rows and the doubts that did not fit the decision's slide, so that the author need not retype them.
@@ -208,13 +208,13 @@ func omittedResults(r *conclusion.Review) (blocks []string) {
 	return blocks
 }
 
-func (t *draft) add(prefix, block string) {
+func (d *draft) add(prefix, block string) {
 	if block != "" {
-		t.blocks = append(t.blocks, prefix+block+"\n")
+		d.blocks = append(d.blocks, prefix+block+"\n")
 	}
 }
 
-func (t *draft) text() string { return strings.Join(t.blocks, "\n") }
+func (d *draft) text() string { return strings.Join(d.blocks, "\n") }
 
 // tableText returns a table as Markdown. The heading of a group is a row of its own.
 func tableText(t *slide.Table) string {

@@ -60,28 +60,28 @@ func (d *Drawing) errorText(err error) string {
 
 // Workload draws a page's charts for one workload. suffix is appended to the base name of
 // each file.
-func (d *Drawing) Workload(ctx context.Context, l *conclusion.Workload, suffix string) ([]page.Figure, error) {
+func (d *Drawing) Workload(ctx context.Context, w *conclusion.Workload, suffix string) ([]page.Figure, error) {
 	const maxSeries = 24
-	figures, err := d.Kinds(ctx, l, suffix, plot.ForPage(l)...)
+	figures, err := d.Kinds(ctx, w, suffix, plot.ForPage(w)...)
 	ofLatency := func(f page.Figure) bool { return (f.Kind == "latency" || f.Kind == "cdf") && f.Missing == "" }
-	if err != nil || l.AboutSizing() || slices.ContainsFunc(figures, ofLatency) || len(l.Basis().Series) > maxSeries {
+	if err != nil || w.AboutSizing() || slices.ContainsFunc(figures, ofLatency) || len(w.Basis().Series) > maxSeries {
 		return figures, err
 	}
 	// Percentiles need no samples, and stay readable with more series than distributions do.
 	kind, _ := plot.Find("latency")
-	percentiles, err := d.Kinds(ctx, l, suffix, plot.Chosen{Kind: kind})
+	percentiles, err := d.Kinds(ctx, w, suffix, plot.Chosen{Kind: kind})
 	return append(figures, percentiles...), err
 }
 
 // Kinds draws the given charts of a workload. It skips charts that do not apply to the
 // runs.
-func (d *Drawing) Kinds(ctx context.Context, l *conclusion.Workload, suffix string, some ...plot.Chosen) ([]page.Figure, error) {
+func (d *Drawing) Kinds(ctx context.Context, w *conclusion.Workload, suffix string, some ...plot.Chosen) ([]page.Figure, error) {
 	var figures []page.Figure
 	for _, chosen := range some {
-		if chosen.Fits(l) != nil {
+		if chosen.Fits(w) != nil {
 			continue
 		}
-		err := chosen.Read(ctx, d.From, l)
+		err := chosen.Read(ctx, d.From, w)
 		if errors.Is(err, archive.ErrPruned) {
 			figures = append(figures, page.Figure{Kind: chosen.Name, Title: "No " + chosen.Name, Missing: d.errorText(err)})
 			continue
@@ -92,7 +92,7 @@ func (d *Drawing) Kinds(ctx context.Context, l *conclusion.Workload, suffix stri
 		if chosen.Name == "verdict" {
 			chosen.Options.By, chosen.Options.Versus, chosen.Options.Margin, chosen.Options.Metric = d.By, d.Versus, d.Margin, d.Metric
 		}
-		figure, err := d.makeChart(l, chosen)
+		figure, err := d.makeChart(w, chosen)
 		if errors.Is(err, plot.ErrBy) || errors.Is(err, difference.ErrSides) {
 			continue // there is only one group, or the groups have no setup in common
 		}
@@ -101,10 +101,10 @@ func (d *Drawing) Kinds(ctx context.Context, l *conclusion.Workload, suffix stri
 		}
 		for _, picture := range figure.Pictures() {
 			var shown page.Figure
-			if l.AboutSizing() {
+			if w.AboutSizing() {
 				shown, err = d.drawWhole(d.stampSlide(picture), chart.SlidePreset)
 			} else {
-				shown, err = d.Draw(picture, l)
+				shown, err = d.Draw(picture, w)
 			}
 			if errors.Is(err, chart.ErrEmpty) {
 				continue
@@ -115,7 +115,7 @@ func (d *Drawing) Kinds(ctx context.Context, l *conclusion.Workload, suffix stri
 			shown.Kind, shown.File = chosen.Name, picture.FileName(chosen.Name+suffix+".svg")
 			if d.Link != nil {
 				chosen.Options.Picture = picture.Provenance.Picture
-				shown.Links = d.Link(chosen, l)
+				shown.Links = d.Link(chosen, w)
 			}
 			figures = append(figures, shown)
 		}
@@ -124,14 +124,14 @@ func (d *Drawing) Kinds(ctx context.Context, l *conclusion.Workload, suffix stri
 }
 
 // makeChart builds a chart of a page. Its title leaves it to the review to say who meets the targets of a sizing.
-func (d *Drawing) makeChart(l *conclusion.Workload, chosen plot.Chosen) (chart.Figure, error) {
+func (d *Drawing) makeChart(w *conclusion.Workload, chosen plot.Chosen) (chart.Figure, error) {
 	if chosen.Name == "history" && d.compared != nil {
-		return plot.History(withWorkload(d.compared, l.Name), d.compared.History(0), chosen.Options)
+		return plot.History(withWorkload(d.compared, w.Name), d.compared.History(0), chosen.Options)
 	}
-	if l.SearchVerdict() == nil && condition.ReviewJudges(d.review, l.RequiredTargets()) && chosen.Fits(l.WithoutTargets()) == nil {
-		l = l.WithoutTargets()
+	if w.SearchVerdict() == nil && condition.ReviewJudges(d.review, w.RequiredTargets()) && chosen.Fits(w.WithoutTargets()) == nil {
+		w = w.WithoutTargets()
 	}
-	figure, err := chosen.Make(l, chosen.Options)
+	figure, err := chosen.Make(w, chosen.Options)
 	if err == nil && d.compared != nil {
 		plot.WarnOfLaterViolations(&figure, d.compared.SelectedRuns)
 	}

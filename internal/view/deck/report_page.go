@@ -116,12 +116,12 @@ func (d *Drawing) Appendix(
 	content := page.Review{
 		Comparison: c, Differences: differences, Versus: asked.Versus, Title: asked.Title, Archive: asked.Archive, Command: asked.Command,
 		Experiments: experiments, Files: files, Changes: changes,
-		Draw: func(l *conclusion.Workload, suffix string) ([]page.Figure, error) {
-			source := condition.ReviewSource(c.Review, l, true)
-			if l.AboutSizing() && source != nil {
+		Draw: func(w *conclusion.Workload, suffix string) ([]page.Figure, error) {
+			source := condition.ReviewSource(c.Review, w, true)
+			if w.AboutSizing() && source != nil {
 				return d.drawSource(ctx, source, suffix, plot.OfSizing())
 			}
-			return d.Workload(ctx, l, suffix)
+			return d.Workload(ctx, w, suffix)
 		},
 	}
 	p := content.Heading()
@@ -160,12 +160,12 @@ func filesOf(ctx context.Context, from *archive.Archive, c *conclusion.Compariso
 	if err != nil {
 		return nil, err
 	}
-	for _, l := range c.Workloads {
-		shipped, err := workloads.Find(fmt.Sprintf("%s@%d", l.Name, l.Version))
-		isShipped := err == nil && shipped.SHA256() == l.SHA256
-		i := slices.IndexFunc(archived, func(w record.Workload) bool { return w.SHA256 == l.SHA256 })
+	for _, wl := range c.Workloads {
+		shipped, err := workloads.Find(fmt.Sprintf("%s@%d", wl.Name, wl.Version))
+		isShipped := err == nil && shipped.SHA256() == wl.SHA256
+		i := slices.IndexFunc(archived, func(w record.Workload) bool { return w.SHA256 == wl.SHA256 })
 		if i >= 0 && (!isShipped || archived[i].UsersText) {
-			files = append(files, page.File{Name: "The workload " + l.Ref(), Text: archived[i].Source})
+			files = append(files, page.File{Name: "The workload " + wl.Ref(), Text: archived[i].Source})
 		}
 	}
 	return files, nil

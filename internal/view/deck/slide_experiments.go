@@ -61,8 +61,8 @@ func (d *Drawing) planExperiments(ctx context.Context, from *archive.Archive) (s
 		if err != nil {
 			return nil, err
 		}
-		for _, l := range parts {
-			own, err := d.planSubject(ctx, subject{l, whole.distrust}, onlySuites)
+		for _, w := range parts {
+			own, err := d.planSubject(ctx, subject{w, whole.distrust}, onlySuites)
 			if err != nil {
 				return nil, err
 			}
@@ -98,15 +98,15 @@ func (d *Drawing) readSubjects(ctx context.Context, from *archive.Archive) (subj
 		return subjects, nil
 	}
 	if experiments == nil {
-		for _, l := range d.compared.Workloads {
-			subjects = append(subjects, subject{Workload: l})
+		for _, w := range d.compared.Workloads {
+			subjects = append(subjects, subject{Workload: w})
 		}
 	}
 	for _, id := range experiments {
 		isOwn := func(r *comparison.Run) bool { return r.Experiment == id }
-		for _, l := range d.compared.Workloads {
+		for _, w := range d.compared.Workloads {
 			i := slices.IndexFunc(sources, func(s *conclusion.ReviewSource) bool {
-				return slices.Contains(s.Experiments, id) && s.Workload.SHA256 == l.SHA256
+				return slices.Contains(s.Experiments, id) && s.Workload.SHA256 == w.SHA256
 			})
 			if i >= 0 {
 				subjects, err = d.addSource(ctx, from, subjects, sources[i])
@@ -115,7 +115,7 @@ func (d *Drawing) readSubjects(ctx context.Context, from *archive.Archive) (subj
 				}
 				continue
 			}
-			own, err := d.readPart(ctx, from, l, isOwn)
+			own, err := d.readPart(ctx, from, w, isOwn)
 			if err != nil {
 				return nil, err
 			}
@@ -140,7 +140,7 @@ func (d *Drawing) addSource(ctx context.Context, from *archive.Archive, subjects
 	case source.SharesRows == nil:
 		return append(subjects, subject{source.Workload, source.OnCharts}), nil
 	}
-	whole := slices.IndexFunc(d.compared.Workloads, func(l *conclusion.Workload) bool { return slices.ContainsFunc(l.Selected().Runs, isOwn) })
+	whole := slices.IndexFunc(d.compared.Workloads, func(w *conclusion.Workload) bool { return slices.ContainsFunc(w.Selected().Runs, isOwn) })
 	parts, err := d.readPart(ctx, from, d.compared.Workloads[whole], func(r *comparison.Run) bool { return slices.Contains(source.SharesRows, r.Experiment) })
 	for _, part := range parts {
 		subjects = append(subjects, subject{part, source.OnCharts})
@@ -149,16 +149,16 @@ func (d *Drawing) addSource(ctx context.Context, from *archive.Archive, subjects
 }
 
 // splitByFault separates the runs with a fault from those without. A sizing has a slide for each kind.
-func (d *Drawing) splitByFault(ctx context.Context, from *archive.Archive, l *conclusion.Workload) (parts []*conclusion.Workload, _ error) {
-	runs := l.Basis().Runs
+func (d *Drawing) splitByFault(ctx context.Context, from *archive.Archive, w *conclusion.Workload) (parts []*conclusion.Workload, _ error) {
+	runs := w.Basis().Runs
 	hasFault := func(r *comparison.Run) bool { return len(r.Faults) > 0 }
 	differs := func(r *comparison.Run) bool { return hasFault(r) != hasFault(runs[0]) }
-	if l.AboutSizing() || !slices.ContainsFunc(runs, differs) {
-		return []*conclusion.Workload{l}, nil
+	if w.AboutSizing() || !slices.ContainsFunc(runs, differs) {
+		return []*conclusion.Workload{w}, nil
 	}
 	experiments := comparison.ExperimentsOf(runs)
 	for _, withFault := range []bool{false, true} {
-		part, err := d.readPart(ctx, from, l, func(r *comparison.Run) bool { // a failed run may not have reached its fault
+		part, err := d.readPart(ctx, from, w, func(r *comparison.Run) bool { // a failed run may not have reached its fault
 			return slices.Contains(experiments, r.Experiment) && (hasFault(r) == withFault || r.State != record.Complete)
 		})
 		if err != nil {
@@ -171,19 +171,19 @@ func (d *Drawing) splitByFault(ctx context.Context, from *archive.Archive, l *co
 
 // readPart reads some selected runs of a workload by themselves. It returns no workload if none of them has a result.
 func (d *Drawing) readPart(
-	ctx context.Context, from *archive.Archive, l *conclusion.Workload, wanted func(*comparison.Run) bool,
+	ctx context.Context, from *archive.Archive, w *conclusion.Workload, wanted func(*comparison.Run) bool,
 ) ([]*conclusion.Workload, error) {
 	var ids []int64
-	for _, r := range l.SelectedRuns {
+	for _, r := range w.SelectedRuns {
 		if wanted(r) {
 			ids = append(ids, r.ID)
 		}
 	}
 	switch {
-	case !slices.ContainsFunc(l.Selected().Runs, wanted):
+	case !slices.ContainsFunc(w.Selected().Runs, wanted):
 		return nil, nil
-	case len(ids) == len(l.SelectedRuns):
-		return []*conclusion.Workload{l}, nil
+	case len(ids) == len(w.SelectedRuns):
+		return []*conclusion.Workload{w}, nil
 	}
 	slices.Sort(ids)
 	e, err := selection.Parse(d.compared.Selection)
@@ -191,7 +191,7 @@ func (d *Drawing) readPart(
 		return nil, err
 	}
 	needs := plot.NeedsOf(plot.All...)
-	for _, needs.Targets = range []string{strings.Join(l.GivenTargets(), "\n"), ""} {
+	for _, needs.Targets = range []string{strings.Join(w.GivenTargets(), "\n"), ""} {
 		own, err := results.ForChart(ctx, from, ids, e, needs)
 		if err == nil {
 			err = results.JudgeGates(ctx, from, own)
@@ -306,15 +306,15 @@ func sizingSlides() (slides []plot.Slide) {
 	return slides
 }
 
-func makeSlide(ctx context.Context, from sizing.Detailed, l *conclusion.Workload, slide plot.Slide) (chart.Figure, error) {
-	if slide.Fits(l) != nil {
+func makeSlide(ctx context.Context, from sizing.Detailed, w *conclusion.Workload, slide plot.Slide) (chart.Figure, error) {
+	if slide.Fits(w) != nil {
 		return chart.Figure{}, plot.ErrBrief
 	}
-	err := slide.Read(ctx, from, l)
+	err := slide.Read(ctx, from, w)
 	if err != nil {
 		return chart.Figure{}, err
 	}
-	return slide.Make(l, slide.Options)
+	return slide.Make(w, slide.Options)
 }
 
 // isOmitted reports whether an error means that a slide does not apply to the runs.

@@ -88,16 +88,16 @@ func (d *Drawing) publish(name string, pages []chart.Figure) (links []page.Slide
 	if d.Inline {
 		return nil, nil
 	}
-	for i, p := range pages {
+	for i, f := range pages {
 		var svg bytes.Buffer
-		err := p.Render(&svg, chart.SVG, chart.SlidePreset)
+		err := f.Render(&svg, chart.SVG, chart.SlidePreset)
 		if err != nil {
 			return nil, err
 		}
 		part := chart.Figure{Provenance: chart.Provenance{Picture: i + 1}}
 		link := page.Slide{Name: name, PNG: part.FileName("slides/" + name + ".png"), SVG: part.FileName("slides/" + name + ".svg")}
 		d.files = append(d.files, &File{Name: link.SVG, Content: svg.Bytes()})
-		d.renderLater(link.PNG, func(w io.Writer) error { return p.Render(w, chart.PNG, chart.SlidePreset) })
+		d.renderLater(link.PNG, func(w io.Writer) error { return f.Render(w, chart.PNG, chart.SlidePreset) })
 		links = append(links, link)
 	}
 	return links, nil

@@ -107,13 +107,13 @@ func (s *deckSlide) footnotes() (remarks []remark) {
 	if s.experiment == 0 && s.name != decisionName { // the method has the conditions of the others
 		details = slices.Concat(s.figure.Conditions, details)
 	}
-	for _, l := range s.workloads {
-		stated := condition.Of(l)
+	for _, w := range s.workloads {
+		stated := condition.Of(w)
 		for _, text := range stated.Without(stated.Essential()).Texts(condition.Settings, condition.Members, condition.Tuning) {
 			remarks = append(remarks, remark{text: text + "."})
 		}
 		load := stated.Texts(condition.Load)
-		if l.AboutSizing() { // its subtitle names the workload
+		if w.AboutSizing() { // its subtitle names the workload
 			load = stated.Texts(condition.Mix, condition.Values)
 		}
 		if len(load) > 0 {
@@ -130,14 +130,14 @@ func (s *deckSlide) footnotes() (remarks []remark) {
 
 // addConditions adds the stores and the test bed of a slide.
 func (p *smallPrint) addConditions(s *deckSlide) {
-	for _, l := range s.workloads {
-		stated := condition.Of(l)
+	for _, w := range s.workloads {
+		stated := condition.Of(w)
 		for _, store := range stated.Only(condition.Version) {
 			if !slices.Contains(p.stores, store.Text) {
 				p.stores = append(p.stores, store.Text)
 			}
 			p.add(s, remark{row: store.Text})
-			for _, text := range describeStore(l, stated, store.Store) {
+			for _, text := range describeStore(w, stated, store.Store) {
 				p.add(s, remark{row: store.Text, text: text})
 			}
 		}
@@ -154,8 +154,8 @@ func (p *smallPrint) addConditions(s *deckSlide) {
 }
 
 // describeStore returns the settings of a store, and what a reader must know about it.
-func describeStore(l *conclusion.Workload, stated condition.Statement, store string) []string {
-	texts := condition.Departures(l, store)
+func describeStore(w *conclusion.Workload, stated condition.Statement, store string) []string {
+	texts := condition.Departures(w, store)
 	for _, f := range stated.Only(condition.Settings, condition.Members, condition.Writes, condition.Reads, condition.Failover) {
 		if f.Store == store {
 			texts = append(texts, f.Text)

@@ -69,8 +69,8 @@ func (d *Drawing) figureOverTime(ctx context.Context, from *archive.Archive, c *
 		selected = narrow(selected, "workload:"+name)
 	}
 	runs := 0
-	for _, l := range own.Workloads {
-		runs += len(l.Selected().Runs)
+	for _, w := range own.Workloads {
+		runs += len(w.Selected().Runs)
 	}
 	kind, _ := plot.Find("history")
 	if runs != len(ids) {
@@ -83,8 +83,8 @@ func (d *Drawing) figureOverTime(ctx context.Context, from *archive.Archive, c *
 			return figure, err
 		}
 	}
-	for _, l := range own.Workloads {
-		err = kind.Read(ctx, from, l)
+	for _, w := range own.Workloads {
+		err = kind.Read(ctx, from, w)
 		if err != nil {
 			return figure, err
 		}
@@ -118,7 +118,7 @@ func runsOf(list *history.List) (ids []int64, experiments []string) {
 
 // withWorkload narrows a comparison to the versions of one workload.
 func withWorkload(c *conclusion.Comparison, name string) *conclusion.Comparison {
-	return c.With(moreslices.Filter(c.Workloads, func(l *conclusion.Workload) bool { return l.Name == name }))
+	return c.With(moreslices.Filter(c.Workloads, func(w *conclusion.Workload) bool { return w.Name == name }))
 }
 
 // narrow adds a term to a selection. One that cannot be narrowed stays as it is.

@@ -37,15 +37,15 @@ func Table(ctx context.Context, r *conclusion.Review, name string) chart.Figure 
 func provenanceOf(r *conclusion.Review, kind string) (p chart.Provenance) {
 	var targets []string
 	for _, source := range r.Sources {
-		l := source.Workload
-		if l == nil {
+		w := source.Workload
+		if w == nil {
 			continue
 		}
 		p.Kind = kind
-		for _, run := range slices.Concat(l.Runs, targetcheck.Uncompared(l.Workload)) {
+		for _, run := range slices.Concat(w.Runs, targetcheck.Uncompared(w.Workload)) {
 			p.Runs = append(p.Runs, run.UID)
 		}
-		for _, target := range l.GivenTargets() {
+		for _, target := range w.GivenTargets() {
 			if !slices.Contains(targets, target) {
 				targets = append(targets, target)
 			}

@@ -26,24 +26,24 @@ func formatNanoseconds(ns float64) string { return metric.Nanoseconds.Format(ns)
 // method describes how the results were measured.
 func (r Review) method() []string {
 	var notes []string
-	for _, l := range r.Workloads {
+	for _, w := range r.Workloads {
 		of := ""
 		if len(r.Workloads) > 1 {
-			of = l.Ref() + ": "
+			of = w.Ref() + ": "
 		}
-		notes = append(notes, tables.Sentence(of+repeated(l)))
-		durations := describeDurations(l)
+		notes = append(notes, tables.Sentence(of+repeated(w)))
+		durations := describeDurations(w)
 		if durations != "" {
 			notes = append(notes, tables.Sentence(of+durations))
 		}
-		for _, note := range l.Summarize().Notes {
+		for _, note := range w.Summarize().Notes {
 			notes = append(notes, tables.Sentence(of+note))
 		}
-		if requests := l.PutRequests(); requests != "" {
+		if requests := w.PutRequests(); requests != "" {
 			notes = append(notes, tables.Sentence(of+"each put was sent as "+requests+"."))
 		}
-		if l.Pipelining != "" {
-			notes = append(notes, tables.Sentence(of+terminal.DescribePipelining(l)))
+		if w.Pipelining != "" {
+			notes = append(notes, tables.Sentence(of+terminal.DescribePipelining(w)))
 		}
 	}
 	if measured := r.measured(); len(measured) > 0 {
@@ -59,15 +59,15 @@ func (r Review) method() []string {
 }
 
 // repeated describes how often each series was run.
-func repeated(l *conclusion.Workload) string {
-	minimum, maximum := l.Series[0].Runs, l.Series[0].Runs
-	for _, s := range l.Series {
+func repeated(w *conclusion.Workload) string {
+	minimum, maximum := w.Series[0].Runs, w.Series[0].Runs
+	for _, s := range w.Series {
 		minimum, maximum = min(minimum, s.Runs), max(maximum, s.Runs)
 	}
 	if minimum == maximum {
-		return fmt.Sprintf("%s series, each run %s.", format.Integer(len(l.Series)), times(minimum))
+		return fmt.Sprintf("%s series, each run %s.", format.Integer(len(w.Series)), times(minimum))
 	}
-	return fmt.Sprintf("%s series, each run %s to %s.", format.Integer(len(l.Series)), format.Integer(minimum), times(maximum))
+	return fmt.Sprintf("%s series, each run %s to %s.", format.Integer(len(w.Series)), format.Integer(minimum), times(maximum))
 }
 
 func times(n int) string {
@@ -78,15 +78,15 @@ func times(n int) string {
 }
 
 // describeDurations describes the actual and requested durations of the phases that benchctl measured, or returns "".
-func describeDurations(l *conclusion.Workload) string {
+func describeDurations(w *conclusion.Workload) string {
 	var phases []string
 	seconds := map[string][]float64{}
-	for _, row := range l.Rows {
+	for _, row := range w.Rows {
 		if row.Origin == nil {
 			seconds[row.Phase] = append(seconds[row.Phase], row.Seconds)
 		}
 	}
-	for _, phase := range l.Phases {
+	for _, phase := range w.Phases {
 		if seconds[phase] != nil {
 			phases = append(phases, fmt.Sprintf("%s %s", phase, formatNanoseconds(stats.Summarize(seconds[phase]).Value*1e9)))
 		}
@@ -97,7 +97,7 @@ func describeDurations(l *conclusion.Workload) string {
 	text := "median duration of the measured phases: " + strings.Join(phases, ", ")
 	var given []string
 	for _, name := range []string{"duration", "warmup"} {
-		if values := selection.ValuesOf(l.Runs, selection.ParamPrefix+name); len(values) > 1 || values[0] != "" {
+		if values := selection.ValuesOf(w.Runs, selection.ParamPrefix+name); len(values) > 1 || values[0] != "" {
 			given = append(given, name+" "+strings.Join(values, ", "))
 		}
 	}
@@ -110,8 +110,8 @@ func describeDurations(l *conclusion.Workload) string {
 // measured returns the experiments that have at least one measured (not imported) run.
 func (r Review) measured() map[int64]bool {
 	experiments := map[int64]bool{}
-	for _, l := range r.Workloads {
-		for _, run := range l.Runs {
+	for _, w := range r.Workloads {
+		for _, run := range w.Runs {
 			if run.Origin == nil {
 				experiments[run.Experiment] = true
 			}
@@ -147,8 +147,8 @@ const maxListed = 8
 func (r Review) where() string {
 	external, remoteHosts := map[string]bool{}, map[string]bool{}
 	deployed := false
-	for _, l := range r.Workloads {
-		for _, run := range l.Runs {
+	for _, w := range r.Workloads {
+		for _, run := range w.Runs {
 			if run.Origin != nil {
 				continue
 			}
@@ -163,7 +163,7 @@ func (r Review) where() string {
 		}
 	}
 	text := "The load generator ran in the store's plugin process"
-	if !slices.ContainsFunc(r.Workloads, func(l *conclusion.Workload) bool { return l.Pipelining != "" }) {
+	if !slices.ContainsFunc(r.Workloads, func(w *conclusion.Workload) bool { return w.Pipelining != "" }) {
 		text += ", with one session per thread unless a store's note says otherwise"
 	}
 	if deployed {
@@ -181,13 +181,13 @@ func (r Review) where() string {
 // limits returns the caveats, grouped into those of the comparison and those of individual runs.
 func (r Review) limits() []tables.Group {
 	compared, seen := slices.Clone(r.Absent), map[string]bool{}
-	for _, l := range r.Workloads {
+	for _, w := range r.Workloads {
 		of := ""
 		if len(r.Workloads) > 1 {
-			of = l.Ref() + ": "
+			of = w.Ref() + ": "
 		}
-		caveats := l.Caveats
-		if d := r.differences(l); d != nil {
+		caveats := w.Caveats
+		if d := r.differences(w); d != nil {
 			caveats = slices.Concat(d.Caveats, caveats) // the page also shows the setups that d does not compare
 		}
 		for _, c := range caveats {
@@ -221,14 +221,14 @@ func (r Review) failures() Section {
 	}}
 	all := int64(0)
 	var counted []string
-	for _, l := range r.Workloads {
-		counted = append(counted, l.Ref())
+	for _, w := range r.Workloads {
+		counted = append(counted, w.Ref())
 		summed := map[comparison.Part]bool{}
-		for _, part := range l.Counted() {
+		for _, part := range w.Counted() {
 			summed[part] = true
 		}
-		for _, s := range l.Series {
-			for _, part := range l.Parts {
+		for _, s := range w.Series {
+			for _, part := range w.Parts {
 				o := s.Operation(part)
 				if o == nil {
 					continue

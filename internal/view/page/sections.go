@@ -49,7 +49,7 @@ type Review struct {
 	Command     string // the command that generates the page
 	Files       []File // files that the commands refer to
 	// Draw renders a workload's charts, adding suffix to their file names.
-	Draw func(l *conclusion.Workload, suffix string) ([]Figure, error)
+	Draw func(w *conclusion.Workload, suffix string) ([]Figure, error)
 	// Changes holds the [OverTimeSections] of the comparison.
 	Changes []Section
 }
@@ -77,12 +77,12 @@ func New(r Review) (page Page, err error) {
 func (r Review) page() (Page, error) {
 	page := r.Heading()
 	page.Sections = []Section{SummarySection(r.Comparison)}
-	for i, l := range r.Workloads {
+	for i, w := range r.Workloads {
 		if len(r.Workloads) > 1 {
-			address := page.addLinked(Section{Title: l.Ref()}.withAnswer(r.Comparison, l, tables.TargetsInReview(r.Comparison)))
+			address := page.addLinked(Section{Title: w.Ref()}.withAnswer(r.Comparison, w, tables.TargetsInReview(r.Comparison)))
 			page.Sections[0].Conclusion.Findings[i].Workload.Address = address
 		}
-		if err := r.results(&page, l); err != nil {
+		if err := r.results(&page, w); err != nil {
 			return page, err
 		}
 	}
@@ -112,8 +112,8 @@ func (r Review) title() string {
 		return r.Title
 	}
 	var names []string
-	for _, l := range r.Workloads {
-		names = append(names, l.Name)
+	for _, w := range r.Workloads {
+		names = append(names, w.Name)
 	}
 	if names = slices.Compact(names); len(names) > 2 {
 		return fmt.Sprintf("%s in %s", strings.Join(r.Names().Each(r.Stores()), ", "), format.Count(len(r.Workloads), "workload"))
@@ -126,8 +126,8 @@ func (r Review) title() string {
 
 // isMix reports whether a parameter of the workload sets the fraction of an operation, so that its name
 // may suggest operations that were not measured.
-func isMix(l *conclusion.Workload) bool {
-	for _, p := range l.Params {
+func isMix(w *conclusion.Workload) bool {
+	for _, p := range w.Params {
 		if p.Unit == workload.UnitPercent || p.Unit == workload.UnitWeight {
 			return true
 		}
@@ -146,17 +146,17 @@ func (r Review) lead() string {
 
 // FileSuffix returns the suffix that makes a workload's chart file names unique in a comparison.
 // It is empty if there is only one workload.
-func FileSuffix(c *conclusion.Comparison, l *conclusion.Workload) string {
+func FileSuffix(c *conclusion.Comparison, w *conclusion.Workload) string {
 	if len(c.Workloads) == 1 {
 		return ""
 	}
-	return "-" + l.FileName()
+	return "-" + w.FileName()
 }
 
 // results adds the sections that support a workload's conclusion. The conclusion must be
 // the last section of the page so far.
-func (r Review) results(page *Page, l *conclusion.Workload) error {
-	figures, err := r.Draw(l, FileSuffix(r.Comparison, l))
+func (r Review) results(page *Page, w *conclusion.Workload) error {
+	figures, err := r.Draw(w, FileSuffix(r.Comparison, w))
 	if err != nil {
 		return err
 	}
@@ -174,14 +174,14 @@ func (r Review) results(page *Page, l *conclusion.Workload) error {
 		verdicts = append(verdicts, take(isVerdict))
 	}
 	page.Sections[len(page.Sections)-1].Figure = take(func(f Figure) bool { return f.Missing == "" })
-	g := terminal.DetailedGrid(terminal.Subject{Workload: l})
-	results := tableSection(tableTitle(l), g.ResultsTable())
+	g := terminal.DetailedGrid(terminal.Subject{Workload: w})
+	results := tableSection(tableTitle(w), g.ResultsTable())
 	results.Under = len(r.Workloads) > 1
-	if l.Question != "" {
-		results.Text = slices.Insert(results.Text, 0, fmt.Sprintf("%s: %s.", l.Ref(), strings.TrimSuffix(l.Question, ".")))
+	if w.Question != "" {
+		results.Text = slices.Insert(results.Text, 0, fmt.Sprintf("%s: %s.", w.Ref(), strings.TrimSuffix(w.Question, ".")))
 	}
 	page.add(results)
-	if len(l.Faults) > 0 {
+	if len(w.Faults) > 0 {
 		page.add(tableSection("Faults", g.Named(g.FaultMetrics())))
 	}
 	ofLatency := func(f Figure) bool { return f.Kind == "latency" || f.Kind == "cdf" || f.Kind == "tradeoff" }
@@ -195,8 +195,8 @@ func (r Review) results(page *Page, l *conclusion.Workload) error {
 	page.addMetrics(Section{Title: "Resource usage", Under: several}, figures, ofUsage, usage,
 		"Resource usage of the servers over the whole seconds of the phase: "+
 			"CPU time and bytes written to storage per completed operation, and the sum of each server's peak memory.")
-	if d := r.differences(l); d != nil && len(d.Tables) > 0 {
-		s := statistics(l, d)
+	if d := r.differences(w); d != nil && len(d.Tables) > 0 {
+		s := statistics(w, d)
 		s.Under = several
 		if len(verdicts) > 0 {
 			s.Figure, verdicts = verdicts[0], verdicts[1:]
@@ -246,16 +246,16 @@ func (p *Page) addMetrics(s Section, figures []Figure, wanted func(Figure) bool,
 }
 
 // differences returns the differences of a workload, or nil.
-func (r Review) differences(l *conclusion.Workload) *difference.Differences {
-	if i := slices.IndexFunc(r.Differences, func(d *difference.Differences) bool { return d.Workload == l.Workload }); i >= 0 {
+func (r Review) differences(w *conclusion.Workload) *difference.Differences {
+	if i := slices.IndexFunc(r.Differences, func(d *difference.Differences) bool { return d.Workload == w.Workload }); i >= 0 {
 		return r.Differences[i]
 	}
 	return nil
 }
 
 // tableTitle returns the section title for a workload's result table.
-func tableTitle(l *conclusion.Workload) string {
-	if slices.Equal(l.Answers.Figures, []workload.Figure{workload.FigurePerThread}) {
+func tableTitle(w *conclusion.Workload) string {
+	if slices.Equal(w.Answers.Figures, []workload.Figure{workload.FigurePerThread}) {
 		return "Throughput"
 	}
 	return "Results"
@@ -303,10 +303,10 @@ func tableSection(title string, t tables.Named) Section {
 // addExplanations adds the section of a workload's explanations. If nothing could be
 // compared, it adds the reason to the page's last section instead.
 func (p *Page) addExplanations(d *difference.Differences) {
-	if !slices.ContainsFunc(d.Explanations, func(x difference.Explanation) bool { return x.Compared > 0 }) {
+	if !slices.ContainsFunc(d.Explanations, func(e difference.Explanation) bool { return e.Compared > 0 }) {
 		last := &p.Sections[len(p.Sections)-1]
-		for _, x := range d.Explanations {
-			if line := tables.ExplanationTitle + ": " + x.Note + "."; !slices.Contains(last.Text, line) {
+		for _, e := range d.Explanations {
+			if line := tables.ExplanationTitle + ": " + e.Note + "."; !slices.Contains(last.Text, line) {
 				last.Text = append(last.Text, line)
 			}
 		}
@@ -314,13 +314,13 @@ func (p *Page) addExplanations(d *difference.Differences) {
 	}
 	s := Section{Title: tables.ExplanationTitle, Under: true, Text: []string{
 		"The server metrics and functions that changed most from the baseline, as medians over the repeats. They are " + tables.NotProof + " of a cause."}}
-	for i, x := range d.Explanations {
+	for i, explanation := range d.Explanations {
 		g := tables.Group{Name: d.Label(i+1) + " against " + d.Label(0)}
-		for _, e := range x.Evidence {
+		for _, e := range explanation.Evidence {
 			g.Notes = append(g.Notes, e.String())
 		}
-		if x.Note != "" {
-			g.Notes = append(g.Notes, x.Note)
+		if explanation.Note != "" {
+			g.Notes = append(g.Notes, explanation.Note)
 		}
 		s.Groups = append(s.Groups, g)
 	}

@@ -22,16 +22,16 @@ var sizingTopics = map[string]string{
 func (r Review) pageWithSizing(sized []terminal.SizedWorkload, rest *conclusion.Comparison) (Page, error) {
 	page := r.Heading()
 	var steps []Section
-	for _, l := range sized {
-		answer, err := r.sizingAnswer(l)
+	for _, w := range sized {
+		answer, err := r.sizingAnswer(w)
 		if err != nil {
 			return page, err
 		}
 		page.Sections = append(page.Sections, answer...)
-		v := l.Judged
+		v := w.Judged
 		table := tables.SizingSteps(v.Sizing)
 		title := "All steps"
-		heading := terminal.SizingHeading(r.Comparison, l)
+		heading := terminal.SizingHeading(r.Comparison, w)
 		if heading != "" {
 			title += ": " + heading
 		}
@@ -47,8 +47,8 @@ func (r Review) pageWithSizing(sized []terminal.SizedWorkload, rest *conclusion.
 	if len(rest.Workloads) > 0 {
 		others := r
 		others.Comparison = rest
-		others.Draw = func(l *conclusion.Workload, _ string) ([]Figure, error) {
-			return r.Draw(l, FileSuffix(r.Comparison, l))
+		others.Draw = func(w *conclusion.Workload, _ string) ([]Figure, error) {
+			return r.Draw(w, FileSuffix(r.Comparison, w))
 		}
 		following, err := others.page()
 		for i, s := range following.Sections {
@@ -71,17 +71,17 @@ func (r Review) pageWithSizing(sized []terminal.SizedWorkload, rest *conclusion.
 }
 
 // sizingAnswer returns the sections with the verdict of a workload's newest sizing experiment and its charts.
-func (r Review) sizingAnswer(l terminal.SizedWorkload) ([]Section, error) {
-	v := l.Judged
-	figures, err := r.Draw(l.Workload, FileSuffix(r.Comparison, l.Workload))
+func (r Review) sizingAnswer(w terminal.SizedWorkload) ([]Section, error) {
+	v := w.Judged
+	figures, err := r.Draw(w.Workload, FileSuffix(r.Comparison, w.Workload))
 	if err != nil {
 		return nil, err
 	}
 	verdict := VerdictSection(v)
 	verdict.opens = true
-	if heading := terminal.SizingHeading(r.Comparison, l); heading != "" {
+	if heading := terminal.SizingHeading(r.Comparison, w); heading != "" {
 		verdict.ID = fmt.Sprintf("sizing-%d", v.Experiment)
-		verdict.Text = slices.Concat([]string{"This is " + heading + "."}, terminal.OtherExperiments(l.Workload, v))
+		verdict.Text = slices.Concat([]string{"This is " + heading + "."}, terminal.OtherExperiments(w.Workload, v))
 	}
 	return append([]Section{verdict}, sizingSections(v.Experiment, figures)...), nil
 }

@@ -13,9 +13,9 @@ import (
 
 // statistics builds the section with the tests behind a workload's conclusion. The primary
 // metric's table comes first.
-func statistics(l *conclusion.Workload, d *difference.Differences) Section {
-	summarized := l.SummaryOf(d)
-	g := terminal.DetailedGrid(terminal.Subject{Workload: l.Part(d.Workload), Sides: d, Asked: d, Concluded: summarized})
+func statistics(w *conclusion.Workload, d *difference.Differences) Section {
+	summarized := w.SummaryOf(d)
+	g := terminal.DetailedGrid(terminal.Subject{Workload: w.Part(d.Workload), Sides: d, Asked: d, Concluded: summarized})
 	s := Section{Title: "Statistical details", Under: true, Collapsed: "Differences and p-values"}
 	s.Text = []string{fmt.Sprintf("Each %s against %s.", terminal.SideKeys(d), g.Names[0])}
 	if slices.ContainsFunc(summarized.Setups, func(r summary.Ranking) bool { return !r.Main }) {

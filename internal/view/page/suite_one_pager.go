@@ -70,10 +70,10 @@ func (p OnePager) invalidating() (notes []string) {
 		return nil
 	}
 	seen := map[string]bool{}
-	for _, l := range p.Comparison.Workloads {
-		for _, c := range l.Caveats {
+	for _, w := range p.Comparison.Workloads {
+		for _, c := range w.Caveats {
 			if c.Severity == record.SeverityInvalid && !seen[c.Code] {
-				seen[c.Code], notes = true, append(notes, l.Name+": "+c.String())
+				seen[c.Code], notes = true, append(notes, w.Name+": "+c.String())
 			}
 		}
 	}

@@ -68,19 +68,19 @@ func SummarySection(c *conclusion.Comparison) Section {
 	s.Conclusion = &Conclusion{}
 	var invalid, main []comparison.Caveat
 	said := tables.TargetsInVerdict(c)
-	for _, l := range c.Workloads {
-		summary := l.Conclusion()
-		if l.SearchVerdict() != nil { // the verdict's own section names the steps that were not judged
+	for _, w := range c.Workloads {
+		summary := w.Conclusion()
+		if w.SearchVerdict() != nil { // the verdict's own section names the steps that were not judged
 			summary.Invalid = nil
 			summary.Caveat = nil
 		} else {
-			summary = terminal.WithoutContest(l, summary)
+			summary = terminal.WithoutContest(w, summary)
 		}
-		if l.Unfinished != nil {
-			s.Conclusion.Advice = l.Unfinished.Advice()
-			s.Conclusion.Command = l.Unfinished.Command
+		if w.Unfinished != nil {
+			s.Conclusion.Advice = w.Unfinished.Advice()
+			s.Conclusion.Command = w.Unfinished.Command
 		}
-		f := Finding{Workload: Link{Name: l.Ref()}, Text: withFailover(summary.Brief, summary)}
+		f := Finding{Workload: Link{Name: w.Ref()}, Text: withFailover(summary.Brief, summary)}
 		switch {
 		case len(summary.Invalid) > 0:
 			f.Text = asInvalid(f.Text)
@@ -155,16 +155,16 @@ func alerts(invalid, main []comparison.Caveat) []Alert {
 
 // withAnswer gives a section the conclusion about a workload, with the warnings and the tables of its answer. It does
 // not rank the steps of a search.
-func (s Section) withAnswer(c *conclusion.Comparison, l *conclusion.Workload, said []string) Section {
-	summary := l.Conclusion()
-	if l.SearchVerdict() != nil {
+func (s Section) withAnswer(c *conclusion.Comparison, w *conclusion.Workload, said []string) Section {
+	summary := w.Conclusion()
+	if w.SearchVerdict() != nil {
 		main := Finding{Text: withFailover(summary.Brief, summary), Aside: summary.Guarantees}
 		s.Conclusion = &Conclusion{Findings: []Finding{main}, Basis: summary.Basis, Others: summary.OtherFindings()}
 		return s
 	}
-	s.Conclusion = conclusionOf(terminal.WithoutContest(l, summary), said)
+	s.Conclusion = conclusionOf(terminal.WithoutContest(w, summary), said)
 	b := terminal.Terminal{More: "the appendix"}.NewBuilder(c, nil)
-	g := b.GridOf(b.SubjectOf(l, l.Summarize().AskedSides()))
+	g := b.GridOf(b.SubjectOf(w, w.Summarize().AskedSides()))
 	own := b.Section(g)
 	stated := append(terminal.StateConcerns(summary), withFailover("", summary))
 	for _, n := range slices.Concat(b.Alerts([]*terminal.Grid{g}), own.Alerts, own.Warnings) {

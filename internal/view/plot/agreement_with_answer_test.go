@@ -30,18 +30,18 @@ func defaultSweep(t *testing.T, key string, edit func(*testRecord)) *conclusion.
 			r.Threads = 8
 		})
 	}
-	l := comparisontest.Workload(t, all)
-	for _, r := range l.Runs {
+	w := comparisontest.Workload(t, all)
+	for _, r := range w.Runs {
 		r.Once = r.Value(key) != "16"
 		r.ShowsTrend = r.Once
 	}
-	return l
+	return w
 }
 
-func drawKind(t *testing.T, name string, l *conclusion.Workload, o Options) chart.Figure {
+func drawKind(t *testing.T, name string, w *conclusion.Workload, o Options) chart.Figure {
 	t.Helper()
 	k, _ := Find(name)
-	f, err := k.Make(l, o)
+	f, err := k.Make(w, o)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -50,9 +50,9 @@ func drawKind(t *testing.T, name string, l *conclusion.Workload, o Options) char
 
 func TestADefaultSweepStatesAndLabelsTheValueThatDecides(t *testing.T) {
 	for key, scope := range map[string]string{"threads": "ith 16 threads", "param.size": "ith size 16"} {
-		l := defaultSweep(t, key, func(*testRecord) {})
+		w := defaultSweep(t, key, func(*testRecord) {})
 		for _, brief := range []bool{false, true} {
-			f := drawKind(t, "sweep", l, Options{Brief: brief})
+			f := drawKind(t, "sweep", w, Options{Brief: brief})
 			text := visibleText(t, f.Pictures()[0])
 			labelled := f.Panels[0].Marks[0].(chart.Lines).Labelled
 			if !strings.Contains(f.Title, scope+", ZooKeeper is fastest") || strings.Contains(text, " at 16") ||
@@ -60,10 +60,10 @@ func TestADefaultSweepStatesAndLabelsTheValueThatDecides(t *testing.T) {
 				t.Errorf("over %s: %q", key, text)
 			}
 		}
-		for _, r := range l.Runs {
+		for _, r := range w.Runs {
 			r.ShowsTrend = false
 		}
-		labelled := drawKind(t, "sweep", l, Options{}).Panels[0].Marks[0].(chart.Lines).Labelled
+		labelled := drawKind(t, "sweep", w, Options{}).Panels[0].Marks[0].(chart.Lines).Labelled
 		if labelled != nil {
 			t.Errorf("the user's own sweep over %s labels %v", key, labelled)
 		}
@@ -81,14 +81,14 @@ func TestACautionOnOneDrawnRunReachesTheChart(t *testing.T) {
 		"missed events":      {warning.WatchEventsMissed.New(warning.Count("missed", 8, "change")), 64, "watchers missed", true},
 		"a mild disturbance": {warning.BackgroundLoad.New(warning.Fraction(0.11)), 16, "other processes", false},
 	} {
-		l := defaultSweep(t, "param.size", func(r *testRecord) {
+		w := defaultSweep(t, "param.size", func(r *testRecord) {
 			if r.Store == "etcd" && r.Threads == c.size && r.Repeat == 1 {
 				r.Warnings = []string{c.warning.Text}
 				r.WarningDetails = []record.Warning{c.warning}
 			}
 		})
 		for _, kind := range []string{"throughput", "sweep"} {
-			text := visibleText(t, drawKind(t, kind, l, Options{}).Pictures()[0])
+			text := visibleText(t, drawKind(t, kind, w, Options{}).Pictures()[0])
 			if strings.Contains(text, c.want) != c.shown {
 				t.Errorf("%s, %s: %q", name, kind, text)
 			}
@@ -114,10 +114,10 @@ func killedLeaders(t *testing.T, outages ...[]float64) *conclusion.Workload {
 
 func TestChartsOfFaultsSayThatAComparisonIsUndecided(t *testing.T) {
 	for undecided, rival := range map[bool][]float64{true: {2, 4, 6, 9}, false: {20, 21, 22, 23}} {
-		l := killedLeaders(t, []float64{3, 3.2, 4, 4.4}, rival)
+		w := killedLeaders(t, []float64{3, 3.2, 4, 4.4}, rival)
 		for _, kind := range []string{"failover", "outage"} {
-			f := drawKind(t, kind, l, Options{})
-			if strings.Contains(f.Subtitle, l.Summarize().Findings.Headline()) != undecided {
+			f := drawKind(t, kind, w, Options{})
+			if strings.Contains(f.Subtitle, w.Summarize().Findings.Headline()) != undecided {
 				t.Errorf("%s, against %v: %q", kind, rival, f.Subtitle)
 			}
 		}
@@ -126,10 +126,10 @@ func TestChartsOfFaultsSayThatAComparisonIsUndecided(t *testing.T) {
 
 func TestAShadedOutageThatIsNotTheMedianHasItsOwnLength(t *testing.T) {
 	for want, outages := range map[string][]float64{"etcd: outage of 3.60 s (4.00 s shaded in this run)": {3, 3.2, 4, 5}, "etcd: outage of 4.00 s": {3, 4, 5}} {
-		l := killedLeaders(t, outages, outages)
+		w := killedLeaders(t, outages, outages)
 		course := metric.FaultCourse{Phase: "mix", Width: time.Second, Rates: []float64{0, 1}, Outages: []metric.Stretch{{To: 4 * time.Second}}}
-		l.Details.FaultCourses = map[*comparison.Series][]metric.FaultCourse{l.Series[0]: {course}}
-		got := drawKind(t, "failover", l, Options{}).Panels[0].Title
+		w.Details.FaultCourses = map[*comparison.Series][]metric.FaultCourse{w.Series[0]: {course}}
+		got := drawKind(t, "failover", w, Options{}).Panels[0].Title
 		if got != want {
 			t.Errorf("got %q, want %q", got, want)
 		}
@@ -137,12 +137,12 @@ func TestAShadedOutageThatIsNotTheMedianHasItsOwnLength(t *testing.T) {
 }
 
 func TestAShareOfFailuresNamesItsOperation(t *testing.T) {
-	l := comparisontest.Workload(t, edited(records(), func(r *testRecord) {
+	w := comparisontest.Workload(t, edited(records(), func(r *testRecord) {
 		if r.Store == "etcd" && r.Op == "set" {
 			r.Ops, r.Errors = 600, 400
 		}
 	}))
-	got := describeFailures(l, l.Series[:1])
+	got := describeFailures(w, w.Series[:1])
 	if !strings.HasPrefix(got, "of the set requests to etcd") || !strings.HasSuffix(got, ", 40 % failed.") {
 		t.Errorf("got %q", got)
 	}

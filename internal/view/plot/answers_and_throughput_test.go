@@ -197,8 +197,8 @@ func TestTheFooterStatesHowLatencyIsMeasured(t *testing.T) {
 		"expiry of some":         {"expiry", 0, []string{"expire", "open-session"}, request + ", for expire " + gone},
 	}
 	for name, c := range cases {
-		l := comparisontest.Workload(t, recordsOf(c.syntheticLoad, c.rate, 2000, c.ops...))
-		if got := measuredFrom(l, l.Parts); got != c.want {
+		w := comparisontest.Workload(t, recordsOf(c.syntheticLoad, c.rate, 2000, c.ops...))
+		if got := measuredFrom(w, w.Parts); got != c.want {
 			t.Errorf("%s: %q, want %q", name, got, c.want)
 		}
 		f := figureOf(t, "latency", recordsOf(c.syntheticLoad, c.rate, 2000, c.ops...))

@@ -20,42 +20,42 @@ import (
 
 // isBeforeAndAfter reports whether the runs are of two variants of one store, and the throughput and the p99 can
 // stand for all primary metrics and targets.
-func isBeforeAndAfter(l *conclusion.Workload) bool {
-	if len(variantsOf(l, l.Keys).all) != 2 || selection.Varies(l.Runs, "store") {
+func isBeforeAndAfter(w *conclusion.Workload) bool {
+	if len(variantsOf(w, w.Keys).all) != 2 || selection.Varies(w.Runs, "store") {
 		return false
 	}
 	other := func(of workload.Figure) bool {
 		return !isThroughput(of) && !of.OfLatency() && groupOf(of) != metric.Arrivals
 	}
-	primary := workload.Figure(l.Primary().Name)
+	primary := workload.Figure(w.Primary().Name)
 	ranked := isThroughput(primary) || primary == workload.FigureP99
-	return ranked && !slices.ContainsFunc(l.Answers.Figures, other) && len(l.Faults) == 0 && !l.Grouped() && targetcheck.Findings(l.Workload) == nil
+	return ranked && !slices.ContainsFunc(w.Answers.Figures, other) && len(w.Faults) == 0 && !w.Grouped() && targetcheck.Findings(w.Workload) == nil
 }
 
 // beforeAndAfterForm has the throughput and the p99 of two variants of one store, with the signed change of each
 // result. It has no mark if the variants cannot be compared.
-func beforeAndAfterForm(l *conclusion.Workload, o Options) (form, error) {
-	v := variantsOf(l, l.Keys)
-	if len(setupRowsOf(l).stores) != 2 {
+func beforeAndAfterForm(w *conclusion.Workload, o Options) (form, error) {
+	v := variantsOf(w, w.Keys)
+	if len(setupRowsOf(w).stores) != 2 {
 		return form{}, nil
 	}
-	d, err := l.Sides(v.keys, "", o.Margin)
+	d, err := w.Sides(v.keys, "", o.Margin)
 	if err != nil || len(d.Compared()) == 0 {
 		return form{}, err
 	}
-	store := l.Names.Name(l.Runs[0].Store)
+	store := w.Names.Name(w.Runs[0].Store)
 	f := form{
-		brief:       withMainSetup(l, moreslices.Filter(l.Keys, func(key string) bool { return v.determine(key) })...),
+		brief:       withMainSetup(w, moreslices.Filter(w.Keys, func(key string) bool { return v.determine(key) })...),
 		metrics:     []workload.Figure{workload.FigureThroughput, workload.FigureP99},
-		parts:       everyPart(l.Answering()),
+		parts:       everyPart(w.Answering()),
 		byOperation: true,
 		mark:        func(b *builder) { b.changes(d, store) },
-		ranks:       primaryOf(l),
-		judged:      l.SummaryOf(d),
+		ranks:       primaryOf(w),
+		judged:      w.SummaryOf(d),
 		questions:   []string{"What changed for " + store + " with " + d.Label(1) + "?", "What changed for " + store + "?"},
 	}
 	f.rows = func(shown *conclusion.Workload) setupRows {
-		rows := setupRowsOf(l)
+		rows := setupRowsOf(w)
 		if v.index(d.Sides[0].Members()[0]) > 0 { // the baseline has the first bar
 			slices.Reverse(rows.stores)
 			slices.Reverse(rows.series)

@@ -99,11 +99,11 @@ func TestHeadingsCountWatchersAndLocks(t *testing.T) {
 		"mix: {lock: 1}":              {"7 locks"},
 	} {
 		records := ownRuns(phase, "", "set")
-		l := comparisontest.Workload(t, records)
-		got := condition.Of(l).Texts(condition.Coordination)
+		w := comparisontest.Workload(t, records)
+		got := condition.Of(w).Texts(condition.Coordination)
 		fact := strings.Join(want, "")
-		if !slices.Equal(got, want) || !strings.Contains(condition.Heading(l), fact) || !strings.Contains(briefAnswers(t, records).Subtitle, fact) {
-			t.Errorf("%s: got %q in %q, want %q", phase, got, condition.Heading(l), want)
+		if !slices.Equal(got, want) || !strings.Contains(condition.Heading(w), fact) || !strings.Contains(briefAnswers(t, records).Subtitle, fact) {
+			t.Errorf("%s: got %q in %q, want %q", phase, got, condition.Heading(w), want)
 		}
 		records[1].Params = map[string]string{"n": "8"}
 		got = condition.Of(comparisontest.Workload(t, records)).Texts(condition.Coordination)

@@ -31,10 +31,10 @@ func LinearScale(unit metric.Unit) chart.Scale {
 }
 
 // onScale replaces the names of presets with their numbers, unless two values would coincide.
-func onScale(l *conclusion.Workload, key string, values []string) []string {
+func onScale(w *conclusion.Workload, key string, values []string) []string {
 	numbers := slices.Clone(values)
 	for i, value := range values {
-		if x, ok := l.OnScale(key, value); ok {
+		if x, ok := w.OnScale(key, value); ok {
 			numbers[i] = strconv.FormatFloat(x, 'f', -1, 64)
 		}
 		if key == dimension.NodeMemory.Key && value != "" {
@@ -48,12 +48,12 @@ func onScale(l *conclusion.Workload, key string, values []string) []string {
 }
 
 // unitOf returns the unit of a key that is a parameter or a size.
-func unitOf(l *conclusion.Workload, key string) (unit workload.Unit) {
+func unitOf(w *conclusion.Workload, key string) (unit workload.Unit) {
 	if key == dimension.NodeMemory.Key {
 		return workload.UnitBytes
 	}
 	if name, isParam := strings.CutPrefix(key, selection.ParamPrefix); isParam {
-		unit = l.Params[name].Unit
+		unit = w.Params[name].Unit
 	}
 	return unit
 }

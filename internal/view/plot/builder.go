@@ -78,21 +78,21 @@ const (
 
 // drawForm builds the figure of a kind that has a form. If it has too many parts, it loses its last metrics, and then
 // the last panels of its first. It never loses a setup.
-func (k Kind) drawForm(l *conclusion.Workload, o Options) (chart.Figure, error) {
+func (k Kind) drawForm(w *conclusion.Workload, o Options) (chart.Figure, error) {
 	if o.inDeck {
-		if err := k.checkSlide(l); err != nil {
+		if err := k.checkSlide(w); err != nil {
 			return chart.Figure{}, err
 		}
 	}
-	k.omits = func(l *conclusion.Workload, c comparison.Caveat) bool {
-		labelled := c.Code == warning.MixedTLS.Code && k.Name == "sweep" && slices.Contains(sweptSettings(l.Runs), selection.OptionPrefix+"tls")
-		return labelled || isOfIntervals(l, c)
+	k.omits = func(wl *conclusion.Workload, c comparison.Caveat) bool {
+		labelled := c.Code == warning.MixedTLS.Code && k.Name == "sweep" && slices.Contains(sweptSettings(wl.Runs), selection.OptionPrefix+"tls")
+		return labelled || isOfIntervals(wl, c)
 	}
-	described, err := k.form(l, o)
+	described, err := k.form(w, o)
 	if err != nil {
 		return chart.Figure{}, err
 	}
-	draw := func(results int) (*builder, error) { return k.draw(l, o, described, results) }
+	draw := func(results int) (*builder, error) { return k.draw(w, o, described, results) }
 	b, err := draw(math.MaxInt)
 	if err != nil {
 		return chart.Figure{}, err
@@ -144,10 +144,10 @@ func (b *builder) shorterCounts() (counts []int) {
 }
 
 // draw builds a figure with at most some number of results.
-func (k Kind) draw(l *conclusion.Workload, o Options, described form, results int) (*builder, error) {
-	b := &builder{form: described, f: figure("", described.subtitle, l), o: o, l: l, unpooled: l.Unpooled()}
+func (k Kind) draw(w *conclusion.Workload, o Options, described form, results int) (*builder, error) {
+	b := &builder{form: described, f: figure("", described.subtitle, w), o: o, l: w, unpooled: w.Unpooled()}
 	b.f.Notes = slices.Clone(described.notes)
-	requested, err := requestedMetrics(l, o.Metric)
+	requested, err := requestedMetrics(w, o.Metric)
 	if err != nil {
 		return nil, err
 	}
@@ -177,9 +177,9 @@ func (k Kind) draw(l *conclusion.Workload, o Options, described form, results in
 	prependMark(&b.f, stateThrottled(b.shown))
 	b.f.Subtitle = joinSentences(cmp.Or(b.differs, describeVariants(b.f, b.shown)), b.f.Subtitle)
 	o.Basis = cmp.Or(o.Basis, b.describeUnpooled())
-	k.finish(&b.f, l, o, b.claim(), b.describeSetup(k)...)
-	if !mayConclude(l) && l.Verdict.Headline != "" {
-		b.f.Warnings = slices.Insert(b.f.Warnings, 0, l.Verdict.Lines()[0])
+	k.finish(&b.f, w, o, b.claim(), b.describeSetup(k)...)
+	if !mayConclude(w) && w.Verdict.Headline != "" {
+		b.f.Warnings = slices.Insert(b.f.Warnings, 0, w.Verdict.Lines()[0])
 	}
 	if b.differs != "" {
 		b.f.Conditions = condition.OfCommon(b.shown).Footer(loadInSubtitle...)

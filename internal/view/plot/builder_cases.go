@@ -41,8 +41,8 @@ type leadPlace struct {
 
 // mayConclude reports whether a chart may state a finding of its own. It may not if the workload has a
 // verdict that is not a pass, because a finding about one metric would hide the reason.
-func mayConclude(l *conclusion.Workload) bool {
-	return l.Verdict == nil || l.Verdict.Status == verdict.Pass
+func mayConclude(w *conclusion.Workload) bool {
+	return w.Verdict == nil || w.Verdict.Status == verdict.Pass
 }
 
 // mayClaim reports whether the results allow a claim or a lead.

@@ -12,23 +12,23 @@ import (
 
 // figure returns a figure with the caption that all kinds share. The title is a claim, or "" for the kind's
 // question. `shows` follows the conditions in the subtitle.
-func figure(title, shows string, l *conclusion.Workload) chart.Figure {
-	data := l.Ref() + " · " + format.Count(l.Compared, "run")
-	dates := condition.Dates(l)
+func figure(title, shows string, w *conclusion.Workload) chart.Figure {
+	data := w.Ref() + " · " + format.Count(w.Compared, "run")
+	dates := condition.Dates(w)
 	if dates != "" {
-		data += fmt.Sprintf(" · %s (%s)", dates, format.Zones(l.From, l.Until))
+		data += fmt.Sprintf(" · %s (%s)", dates, format.Zones(w.From, w.Until))
 	}
 	return chart.Figure{
 		Title:    title,
 		Subtitle: shows,
-		Caption:  slices.Concat([]string{data}, sources(l), l.Guarantees, l.Verified),
+		Caption:  slices.Concat([]string{data}, sources(w), w.Guarantees, w.Verified),
 	}
 }
 
 // sources lists the sources of imported results.
-func sources(l *conclusion.Workload) []string {
+func sources(w *conclusion.Workload) []string {
 	var all []string
-	for _, r := range l.Runs {
+	for _, r := range w.Runs {
 		if r.Origin != nil {
 			all = appendOnce(all, fmt.Sprintf("%s: %s", r.Origin.Kind, r.Origin.Source))
 		}

@@ -15,8 +15,8 @@ import (
 	"github.com/benchctl/benchctl/internal/workload"
 )
 
-func cdfForm(l *conclusion.Workload, _ Options) (form, error) {
-	return percentilesForm(l, l.Parts, (*builder).distributions), nil
+func cdfForm(w *conclusion.Workload, _ Options) (form, error) {
+	return percentilesForm(w, w.Parts, (*builder).distributions), nil
 }
 
 // distributions draws the latency of successful operations by percentile. The tail is stretched, as in HdrHistogram's plots.
@@ -114,12 +114,12 @@ func arrangeInRows(above, below []chart.Panel) (panels []chart.Panel, columns in
 // distribution returns the average across runs of each latency percentile. It stops at the first
 // percentile for which any run has too few samples, because an average of the remaining runs could
 // make the curve go backwards.
-func distribution(l *conclusion.Workload, s *comparison.Series, of comparison.Part, labelled []workload.Figure) []chart.Point {
+func distribution(w *conclusion.Workload, s *comparison.Series, of comparison.Part, labelled []workload.Figure) []chart.Point {
 	o := s.Operation(of)
 	if o == nil {
 		return nil
 	}
-	rows := moreslices.Filter(o.Rows, func(r *comparison.Row) bool { return l.Details.Quantiles[r] != nil })
+	rows := moreslices.Filter(o.Rows, func(r *comparison.Row) bool { return w.Details.Quantiles[r] != nil })
 	var points []chart.Point
 	for i, percent := range reader.Percentiles {
 		tooFew := func(r *comparison.Row) bool {
@@ -132,7 +132,7 @@ func distribution(l *conclusion.Workload, s *comparison.Series, of comparison.Pa
 		if percent < 10 { // the axis has no room for the fastest requests
 			continue
 		}
-		latency := comparison.Estimate(rows, func(r *comparison.Row) float64 { return float64(max(l.Details.Quantiles[r][i], 1)) })
+		latency := comparison.Estimate(rows, func(r *comparison.Row) float64 { return float64(max(w.Details.Quantiles[r][i], 1)) })
 		point := chart.Point{X: nines(percent), At: percent / 100, Y: latency.Value}
 		for _, figure := range labelled {
 			if shortLabel(figure) == "p"+format.Exact(percent) {

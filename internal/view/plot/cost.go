@@ -17,18 +17,18 @@ import (
 
 // resourceUsage shows the servers' resource usage by setup and phase: CPU time and bytes written per
 // successful operation, and total peak memory. With node limits, it shows the busiest node against them instead.
-func resourceUsage(l *conclusion.Workload, o Options) (chart.Figure, error) {
-	requested, err := requestedMetrics(l, o.Metric)
+func resourceUsage(w *conclusion.Workload, o Options) (chart.Figure, error) {
+	requested, err := requestedMetrics(w, o.Metric)
 	if err != nil {
 		return chart.Figure{}, err
 	}
-	f := figure("", "", l)
-	metrics := moreslices.Filter(l.Metrics(), func(m comparison.Metric) bool {
+	f := figure("", "", w)
+	metrics := moreslices.Filter(w.Metrics(), func(m comparison.Metric) bool {
 		return metric.Of(m.Name).Group == metric.Resources && (requested == nil || slices.Contains(requested, workload.Figure(m.Name)))
 	})
-	setups, unmeasured := setupRowsOf(l).divide(func(s *comparison.Series) bool {
+	setups, unmeasured := setupRowsOf(w).divide(func(s *comparison.Series) bool {
 		return slices.ContainsFunc(metrics, func(m comparison.Metric) bool {
-			return slices.ContainsFunc(m.Parts(l.Workload), func(p comparison.Part) bool { return m.Estimate(s.InPhase(p.Phase)).N > 0 })
+			return slices.ContainsFunc(m.Parts(w.Workload), func(p comparison.Part) bool { return m.Estimate(s.InPhase(p.Phase)).N > 0 })
 		})
 	})
 	if unmeasured.names != nil && setups.names != nil {
@@ -37,7 +37,7 @@ func resourceUsage(l *conclusion.Workload, o Options) (chart.Figure, error) {
 	}
 	f.Series = setups.stores
 	draw := func(m comparison.Metric, heading string, annotate func(*chart.Panel, partRows)) {
-		rows := partRows{setups, m.Parts(l.Workload)}
+		rows := partRows{setups, m.Parts(w.Workload)}
 		panel, known := usageBars(rows, m, heading)
 		if !known {
 			f.Missing = append(f.Missing, heading+": unknown in all runs")
@@ -45,11 +45,11 @@ func resourceUsage(l *conclusion.Workload, o Options) (chart.Figure, error) {
 		}
 		annotate(&panel, rows)
 		f.Panels = append(f.Panels, panel)
-		if m.Name == metric.Memory && l.ReservedMemory() != "" {
-			appendMark(&f, "a JVM's heap ("+l.ReservedMemory()+") largely decides its memory usage")
+		if m.Name == metric.Memory && w.ReservedMemory() != "" {
+			appendMark(&f, "a JVM's heap ("+w.ReservedMemory()+") largely decides its memory usage")
 		}
 	}
-	if requested == nil && slices.ContainsFunc(l.Runs, sizing.HasNodeLimit) {
+	if requested == nil && slices.ContainsFunc(w.Runs, sizing.HasNodeLimit) {
 		f.Title = "How much of its limits does the busiest node use?"
 		for _, resource := range sizing.NodeResources {
 			draw(resource.Metric(), resource.Name, func(p *chart.Panel, rows partRows) {
@@ -59,12 +59,12 @@ func resourceUsage(l *conclusion.Workload, o Options) (chart.Figure, error) {
 	} else {
 		for _, m := range metrics {
 			draw(m, format.If(metric.Of(m.Name).Peak, "peak ")+m.Label(), func(p *chart.Panel, rows partRows) {
-				rows.addTargets(p, l, workload.Figure(m.Name))
+				rows.addTargets(p, w, workload.Figure(m.Name))
 			})
 		}
 		f.Subtitle = joinSentences(format.If(!slices.Contains(requested, metric.NodeCPU), "totals of all nodes"), f.Subtitle)
 	}
-	explainMarks(&f, l)
+	explainMarks(&f, w)
 	if len(f.Panels) == 0 && requested == nil {
 		f.Missing = []string{"no servers were monitored: they ran remotely or in the same process as the load, " +
 			"or no phase covered a whole second of the run; " +

@@ -17,28 +17,28 @@ import (
 // Fitting returns the default chart for a workload, with its options. A sizing and a capacity search have
 // their own. Other runs get the form that the workload declares if they allow it, or else lines over
 // what the user has swept, or else bars.
-func Fitting(l *conclusion.Workload) (Kind, Options) {
-	if l.AboutSizing() {
+func Fitting(w *conclusion.Workload) (Kind, Options) {
+	if w.AboutSizing() {
 		return OfSizing()[0].Kind, Options{}
 	}
-	l = l.Basis()
-	kind, over := declared(l)
-	name, swept := "answers", sweptAxes(l)
-	byThreads := selection.Varies(l.Runs, "threads") && !l.Grouped()
-	switch searches := searchesOf(l, ""); {
+	w = w.Basis()
+	kind, over := declared(w)
+	name, swept := "answers", sweptAxes(w)
+	byThreads := selection.Varies(w.Runs, "threads") && !w.Grouped()
+	switch searches := searchesOf(w, ""); {
 	case len(searches) > 0:
 		name, over = "sweep", selection.ParamPrefix+searches[0].Param
 	case kind.Name != "":
 		name = kind.Name
-	case variesHardware(l):
+	case variesHardware(w):
 		name = "hardware"
 	case len(swept) == 1:
 		name, over = "sweep", swept[0]
-	case byThreads && (onlyPerThread(l) || isMatrix(l)):
+	case byThreads && (onlyPerThread(w) || isMatrix(w)):
 		name = "threads"
 	case byThreads:
 		name, over = "sweep", "threads"
-	case onlyPerThread(l):
+	case onlyPerThread(w):
 		name = "throughput"
 	}
 	kind, _ = Find(name)
@@ -47,22 +47,22 @@ func Fitting(l *conclusion.Workload) (Kind, Options) {
 
 // declared returns the kind that draws the form of a workload's chart, and the axis of a sweep. The kind has no name
 // if the form is bars, or if the runs do not allow the form.
-func declared(l *conclusion.Workload) (kind Kind, over string) {
+func declared(w *conclusion.Workload) (kind Kind, over string) {
 	var name string
-	switch form := l.Answers.Chart; {
-	case form == workload.ChartSweep && selection.Differs(l.Runs, declaredAxis(l)) && !variesHardware(l):
-		name, over = "sweep", declaredAxis(l)
-	case form == workload.ChartBars && l.Answers.Question != "" && variesHardware(l): // bars would show only one emulated latency
+	switch form := w.Answers.Chart; {
+	case form == workload.ChartSweep && selection.Differs(w.Runs, declaredAxis(w)) && !variesHardware(w):
+		name, over = "sweep", declaredAxis(w)
+	case form == workload.ChartBars && w.Answers.Question != "" && variesHardware(w): // bars would show only one emulated latency
 		name = "hardware"
-	case form == workload.ChartTimeline && len(l.Faults) > 0:
+	case form == workload.ChartTimeline && len(w.Faults) > 0:
 		name = "failover"
-	case form == workload.ChartTimeline && !slices.ContainsFunc(l.Runs, isPruned):
+	case form == workload.ChartTimeline && !slices.ContainsFunc(w.Runs, isPruned):
 		name = "stability"
-	case form == workload.ChartTargets && len(sweptAxes(l)) == 0: // a sweep draws the targets too
+	case form == workload.ChartTargets && len(sweptAxes(w)) == 0: // a sweep draws the targets too
 		name = "target"
 	}
 	kind, _ = Find(name)
-	if kind.Fits(l) != nil {
+	if kind.Fits(w) != nil {
 		return Kind{}, ""
 	}
 	return kind, over
@@ -71,29 +71,29 @@ func declared(l *conclusion.Workload) (kind Kind, over string) {
 func isPruned(r *comparison.Run) bool { return !r.PrunedAt.IsZero() }
 
 // declaredAxis returns the key of the sweep that a workload declares.
-func declaredAxis(l *conclusion.Workload) string {
-	return format.If(l.Answers.Over != workload.OverThreads, selection.ParamPrefix) + l.Answers.Over
+func declaredAxis(w *conclusion.Workload) string {
+	return format.If(w.Answers.Over != workload.OverThreads, selection.ParamPrefix) + w.Answers.Over
 }
 
 // sweptAxes returns the parameters and the emulated latencies that vary.
-func sweptAxes(l *conclusion.Workload) []string {
-	return moreslices.Filter(l.Keys, func(key string) bool {
+func sweptAxes(w *conclusion.Workload) []string {
+	return moreslices.Filter(w.Keys, func(key string) bool {
 		return strings.HasPrefix(key, selection.ParamPrefix) || slices.Contains(dimension.AxisKeys(), key)
 	})
 }
 
 // For returns the chart to draw of a workload. The kind "answers" has the form that the workload declares,
 // unless the user asks for certain bars, or for the change between two variants of a store, or the form would omit a setup.
-func (c Chosen) For(l *conclusion.Workload) Chosen {
-	if c.Name != "answers" || c.Bars || c.Options.Metric != "" || c.Options.Published || l.AboutSizing() || isBeforeAndAfter(l.Basis()) {
+func (c Chosen) For(w *conclusion.Workload) Chosen {
+	if c.Name != "answers" || c.Bars || c.Options.Metric != "" || c.Options.Published || w.AboutSizing() || isBeforeAndAfter(w.Basis()) {
 		return c
 	}
-	l = l.Basis()
-	kind, over := declared(l)
-	if kind.Name == "hardware" && !c.Options.Brief && len(withMainSetup(l, targetcheck.LatencyKeys...).Series) < len(l.Series) {
-		kind, over = sweepOfHardware(l)
+	w = w.Basis()
+	kind, over := declared(w)
+	if kind.Name == "hardware" && !c.Options.Brief && len(withMainSetup(w, targetcheck.LatencyKeys...).Series) < len(w.Series) {
+		kind, over = sweepOfHardware(w)
 	}
-	if kind.Name != "" && (c.Options.Brief || len(withoutLonePoints(l, over).Series) == len(l.Series)) {
+	if kind.Name != "" && (c.Options.Brief || len(withoutLonePoints(w, over).Series) == len(w.Series)) {
 		c.Kind = kind
 		c.Options.Over = over
 	}
@@ -101,8 +101,8 @@ func (c Chosen) For(l *conclusion.Workload) Chosen {
 }
 
 // sweepOfHardware returns the sweep over the only emulated latency that varies. The kind has no name if several do.
-func sweepOfHardware(l *conclusion.Workload) (kind Kind, over string) {
-	keys := moreslices.Filter(targetcheck.LatencyKeys, func(key string) bool { return selection.Differs(l.Runs, key) })
+func sweepOfHardware(w *conclusion.Workload) (kind Kind, over string) {
+	keys := moreslices.Filter(targetcheck.LatencyKeys, func(key string) bool { return selection.Differs(w.Runs, key) })
 	if len(keys) != 1 {
 		return Kind{}, ""
 	}
@@ -111,6 +111,6 @@ func sweepOfHardware(l *conclusion.Workload) (kind Kind, over string) {
 }
 
 // onlyPerThread reports whether throughput per thread is the only primary metric.
-func onlyPerThread(l *conclusion.Workload) bool {
-	return slices.Equal(l.Answers.Figures, []workload.Figure{workload.FigurePerThread})
+func onlyPerThread(w *conclusion.Workload) bool {
+	return slices.Equal(w.Answers.Figures, []workload.Figure{workload.FigurePerThread})
 }

@@ -49,19 +49,19 @@ func TestTheChartFollowsTheDeclaration(t *testing.T) {
 				records = append(records, r)
 			}
 		}
-		l := comparisontest.Workload(t, records)
-		kind, options := Fitting(l)
+		w := comparisontest.Workload(t, records)
+		kind, options := Fitting(w)
 		answers, _ := Find("answers")
-		own := Chosen{Kind: answers}.For(l)
+		own := Chosen{Kind: answers}.For(w)
 		if kind.Name != c.fitting || options.Over != c.over || own.Name != c.own {
 			t.Errorf("%s: got %s over %q, and answers as %s", name, kind.Name, options.Over, own.Name)
 		}
-		f, err := kind.Make(l, options)
+		f, err := kind.Make(w, options)
 		if err != nil || (f.Title == question) != c.asks {
 			t.Errorf("%s: got the title %q and %v", name, f.Title, err)
 		}
-		withMetric := Chosen{Kind: answers, Options: Options{Metric: "throughput"}}.For(l)
-		f, err = withMetric.Make(l, withMetric.Options)
+		withMetric := Chosen{Kind: answers, Options: Options{Metric: "throughput"}}.For(w)
+		f, err = withMetric.Make(w, withMetric.Options)
 		if err != nil || withMetric.Name != "answers" || f.Title == question {
 			t.Errorf("%s: another metric has %s, the title %q and %v", name, withMetric.Name, f.Title, err)
 		}

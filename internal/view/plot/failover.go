@@ -15,19 +15,19 @@ import (
 
 func hasOutages(c *sizing.Candidate) bool { return len(c.Outages) > 0 }
 
-func withFailover(l *conclusion.Workload) error {
-	err := withSizing(l)
-	if err != nil || slices.ContainsFunc(l.ShownSizing().Verdict.Sizing.Candidates, hasOutages) {
+func withFailover(w *conclusion.Workload) error {
+	err := withSizing(w)
+	if err != nil || slices.ContainsFunc(w.ShownSizing().Verdict.Sizing.Candidates, hasOutages) {
 		return err
 	}
 	return errors.New("no failover was measured: it needs a valid run on several nodes that benchctl has started")
 }
 
 // failover draws what the clients went through. If that is unknown, it draws each candidate's longest outage.
-func failover(l *conclusion.Workload, o Options) (chart.Figure, error) {
-	s := l.Verdict.Sizing
+func failover(w *conclusion.Workload, o Options) (chart.Figure, error) {
+	s := w.Verdict.Sizing
 	if len(s.FailoverExamples()) > 0 {
-		return failoverOfClients(l, o.Brief), nil
+		return failoverOfClients(w, o.Brief), nil
 	}
 	var measured []*sizing.Candidate
 	var omitted []string
@@ -40,9 +40,9 @@ func failover(l *conclusion.Workload, o Options) (chart.Figure, error) {
 			omitted = append(omitted, c.Label())
 		}
 	}
-	f := sizingSlide(l, "How long do writes stop when the leader fails?", "Time without an acknowledged write, at "+finding.StateLoad(s.Writes, s.Reads))
+	f := sizingSlide(w, "How long do writes stop when the leader fails?", "Time without an acknowledged write, at "+finding.StateLoad(s.Writes, s.Reads))
 	method := []string{"Each bar is the longest of " + countRange(counts, "failover") + ", which are too few to rank the stores."}
-	for _, note := range l.FailureDetection() {
+	for _, note := range w.FailureDetection() {
 		method = append(method, format.Capitalize(note)+". A hung leader may take that long to replace.")
 	}
 	f.Warnings = slices.Concat(sizing.StateDoubts(s.OutageDoubts()), f.Warnings)
@@ -65,7 +65,7 @@ func failover(l *conclusion.Workload, o Options) (chart.Figure, error) {
 		}
 	}
 	f.Panels = []chart.Panel{panel}
-	useSizingFooter(&f, l, method...)
+	useSizingFooter(&f, w, method...)
 	return f, nil
 }
 

@@ -22,8 +22,8 @@ import (
 const failoverQuestion = "How long do clients wait when the leader fails?"
 
 // failoverOfClients shows when each group of clients had recovered. A brief chart has only these times.
-func failoverOfClients(l *conclusion.Workload, brief bool) chart.Figure {
-	s := l.Verdict.Sizing
+func failoverOfClients(w *conclusion.Workload, brief bool) chart.Figure {
+	s := w.Verdict.Sizing
 	examples := s.FailoverExamples()
 	found := finding.FailuresOf(examples)
 	unmeasured := found.Unmeasured()
@@ -35,14 +35,14 @@ func failoverOfClients(l *conclusion.Workload, brief bool) chart.Figure {
 		sizes = appendOnce(sizes, format.Count(c.Nodes, "node"))
 	}
 	title := failoverQuestion
-	if len(s.OutageDoubts()) == 0 && isUsable(l) {
+	if len(s.OutageDoubts()) == 0 && isUsable(w) {
 		title = slide.Title(append(found.SlideTitles(s.LikeForLike()), title)...)
 	}
 	shows := "Time"
 	if !brief {
 		shows = describeServed(examples) + ", and the time"
 	}
-	f := sizingSlide(l, title, shows+" until "+describeClients(found, brief)+" are served again, on "+finding.List(sizes))
+	f := sizingSlide(w, title, shows+" until "+describeClients(found, brief)+" are served again, on "+finding.List(sizes))
 	f.Warnings = slices.Concat(f.Warnings, sizing.StateDoubts(s.OutageDoubts()))
 	f.Caption = slices.Concat(f.Caption, s.Failovers(), s.FailoverNotes(), unmeasured)
 	if brief {
@@ -51,7 +51,7 @@ func failoverOfClients(l *conclusion.Workload, brief bool) chart.Figure {
 		drawServed(&f, found, examples)
 	}
 	for _, c := range s.Candidates {
-		if !slices.ContainsFunc(examples, func(e *sizing.Candidate) bool { return e.StoreLabel() == c.StoreLabel() }) {
+		if !slices.ContainsFunc(examples, func(candidate *sizing.Candidate) bool { return candidate.StoreLabel() == c.StoreLabel() }) {
 			f.Missing = appendOnce(f.Missing, "no failover was measured for "+c.StoreLabel())
 		}
 	}
@@ -65,9 +65,9 @@ func failoverOfClients(l *conclusion.Workload, brief bool) chart.Figure {
 		method = append(method, "Without a library, the times are those of "+found.OwnClients()+".")
 	}
 	method = append(method, moreslices.Map(found.Caveats(), asSentence)...)
-	useSizingFooter(&f, l, append(method, found.OtherTimeouts(), format.If(!found.SessionsDiffer(), found.Sessions()))...)
+	useSizingFooter(&f, w, append(method, found.OtherTimeouts(), format.If(!found.SessionsDiffer(), found.Sessions()))...)
 	if found.HasAdapters() {
-		f.Conditions = condition.Of(l).WithAdapters().Footer(statedBySizing...)
+		f.Conditions = condition.Of(w).WithAdapters().Footer(statedBySizing...)
 	}
 	if found.Adapters() != "" {
 		f.Conditions = append(f.Conditions, found.Adapters())

@@ -15,22 +15,22 @@ import (
 )
 
 // faultsForm has each series' writes after the faults of each phase, on one time axis. Without samples, it has bars.
-func faultsForm(l *conclusion.Workload, o Options) (form, error) {
-	f := form{metrics: []workload.Figure{workload.FigureOutage}, whole: true, mark: (*builder).faultStrips, subtitle: stateUndecided(l)}
-	if primary := primaryOf(l); primary[0].OfFaults() {
+func faultsForm(w *conclusion.Workload, o Options) (form, error) {
+	f := form{metrics: []workload.Figure{workload.FigureOutage}, whole: true, mark: (*builder).faultStrips, subtitle: stateUndecided(w)}
+	if primary := primaryOf(w); primary[0].OfFaults() {
 		f.metrics = slices.Compact(append(primary, workload.FigureOutage))
-		f.ranks = primaryOf(l)
+		f.ranks = primaryOf(w)
 	}
-	shown := l
+	shown := w
 	if o.Brief {
-		shown = withMainSetup(l)
+		shown = withMainSetup(w)
 	}
 	if slices.ContainsFunc(shown.Runs, func(r *comparison.Run) bool { return slices.ContainsFunc(r.Faults, metric.StoppedWrites) }) {
 		f.questions = []string{stateOutages(shown, "Writes stopped for ", func(f *comparison.Fault) float64 { return f.Outage.Value })}
 	}
-	f.questions = append(f.questions, format.If(l.Answers.Chart == workload.ChartTimeline, l.Answers.Question))
-	if len(l.Details.FaultCourses) > 0 {
-		f.metrics = append(f.metrics, leadingPeriods(l)...)
+	f.questions = append(f.questions, format.If(w.Answers.Chart == workload.ChartTimeline, w.Answers.Question))
+	if len(w.Details.FaultCourses) > 0 {
+		f.metrics = append(f.metrics, leadingPeriods(w)...)
 		return f, nil
 	}
 	f.mark = (*builder).bars
@@ -77,8 +77,8 @@ func (b *builder) faultStrip(series int, c metric.FaultCourse, axis *chart.Axis)
 	axis.Low = min(axis.Low, c.Begin.Seconds())
 	axis.High = max(axis.High, (c.Begin + time.Duration(len(c.Rates)+1)*c.Width).Seconds())
 	var outages chart.Bands
-	for _, o := range c.Outages {
-		outages = append(outages, chart.Band{From: o.From.Seconds(), To: o.To.Seconds()})
+	for _, stretch := range c.Outages {
+		outages = append(outages, chart.Band{From: stretch.From.Seconds(), To: stretch.To.Seconds()})
 	}
 	var faults chart.Rules
 	for _, at := range c.Faults {

@@ -19,19 +19,19 @@ import (
 
 // fairness shows two things for each operation: each thread's successful operations
 // relative to an equal share, and each thread's p99 latency.
-func fairness(l *conclusion.Workload, _ Options) (chart.Figure, error) {
-	l, alone := multiThreaded(l)
-	axis, starts := threadAxis(l)
+func fairness(w *conclusion.Workload, _ Options) (chart.Figure, error) {
+	w, alone := multiThreaded(w)
+	axis, starts := threadAxis(w)
 	var shares, slowest []chart.Panel
 	var drawn []comparison.Part
 	var without missing
 	relative := chart.Scale{Of: "ratio"}
 	fair := chart.Rules{Y: []chart.Rule{{At: 1}}}
-	for _, part := range l.Executed() {
+	for _, part := range w.Executed() {
 		share, p99 := chart.Points{}, chart.Points{}
 		empty := true
-		for i, s := range l.Series {
-			threads := threadsOf(l, s, part, starts[i])
+		for i, s := range w.Series {
+			threads := threadsOf(w, s, part, starts[i])
 			share.Series, p99.Series = append(share.Series, threads.share), append(p99.Series, threads.p99)
 			empty = empty && len(threads.share) == 0
 			if len(threads.p99) < len(threads.share) {
@@ -39,14 +39,14 @@ func fairness(l *conclusion.Workload, _ Options) (chart.Figure, error) {
 			}
 		}
 		if empty {
-			without.latency(l, "threads of "+part.Name, part)
+			without.latency(w, "threads of "+part.Name, part)
 			continue
 		}
 		drawn = append(drawn, part)
 		shares = append(shares, chart.Panel{YLabel: part.Name + ", share (1 = even split)", X: axis, Y: relative, Marks: []chart.Mark{fair, share}})
 		slowest = append(slowest, chart.Panel{YLabel: part.Name + ", p99 latency", X: axis, Y: chart.Scale{Unit: chart.Time}, Marks: []chart.Mark{p99}})
 		slowest[len(slowest)-1].Results = resultsOf(workload.FigureP99, part)
-		addTargets(&slowest[len(slowest)-1], l, workload.FigureP99, part)
+		addTargets(&slowest[len(slowest)-1], w, workload.FigureP99, part)
 	}
 	chart.Align(shares)
 	chart.Match(slowest)
@@ -54,14 +54,14 @@ func fairness(l *conclusion.Workload, _ Options) (chart.Figure, error) {
 		slowest, without.sparse = nil, nil
 		without.few = append(without.few, "per-thread p99")
 	}
-	f := figure("", "each point is one thread", l)
-	if mayStateValues(l) && l.Series[0].Runs > 1 {
+	f := figure("", "each point is one thread", w)
+	if mayStateValues(w) && w.Series[0].Runs > 1 {
 		f.Title = stateShares(shares)
 	}
-	f.Series, f.XLabel, f.Missing = legend(l), "client thread number", without.lines()
+	f.Series, f.XLabel, f.Missing = legend(w), "client thread number", without.lines()
 	f.Panels, f.Columns = arrangeInRows(shares, slowest)
-	stateJain(&f, l, drawn)
-	addNotes(&f, "latency is "+measuredFrom(l, drawn))
+	stateJain(&f, w, drawn)
+	addNotes(&f, "latency is "+measuredFrom(w, drawn))
 	if alone > 0 {
 		addNotes(&f, format.Count(alone, "setup")+" with one thread omitted: nothing to compare")
 	}
@@ -84,8 +84,8 @@ func stateShares(panels []chart.Panel) string {
 }
 
 // severalThreads rejects a workload whose runs all have one thread.
-func severalThreads(l *conclusion.Workload) error {
-	if l, _ := multiThreaded(l); len(l.Series) == 0 {
+func severalThreads(w *conclusion.Workload) error {
+	if wl, _ := multiThreaded(w); len(wl.Series) == 0 {
 		err := usererr.Errorf(ErrOneThread, "all selected runs have one thread, but fairness needs runs with several threads")
 		return usererr.With(usererr.RunThreadCounts, err)
 	}
@@ -97,12 +97,12 @@ var ErrOneThread = errors.New("one thread")
 
 // multiThreaded returns the workload without its single-threaded series, and the number of series
 // removed.
-func multiThreaded(l *conclusion.Workload) (some *conclusion.Workload, alone int) {
-	of := l.Copy()
-	of.Series = moreslices.Filter(l.Series, func(s *comparison.Series) bool {
+func multiThreaded(w *conclusion.Workload) (some *conclusion.Workload, alone int) {
+	of := w.Copy()
+	of.Series = moreslices.Filter(w.Series, func(s *comparison.Series) bool {
 		return slices.ContainsFunc(s.Rows, func(r *comparison.Row) bool { return r.Threads > 1 })
 	})
-	return of, len(l.Series) - len(of.Series)
+	return of, len(w.Series) - len(of.Series)
 }
 
 // hasThreadP99 reports whether any thread in a panel has a p99.
@@ -112,11 +112,11 @@ func hasThreadP99(p chart.Panel) bool {
 
 // threadAxis gives each series its own stretch of the axis with one label, so that no series hides another. It returns
 // the position of each series' first thread.
-func threadAxis(l *conclusion.Workload) (axis *chart.Axis, starts []float64) {
-	lasts := make([]int, len(l.Series))
-	for i, s := range l.Series {
+func threadAxis(w *conclusion.Workload) (axis *chart.Axis, starts []float64) {
+	lasts := make([]int, len(w.Series))
+	for i, s := range w.Series {
 		for _, r := range s.Rows {
-			lasts[i] = max(lasts[i], r.Threads-1, len(l.Details.Threads[r])-1)
+			lasts[i] = max(lasts[i], r.Threads-1, len(w.Details.Threads[r])-1)
 		}
 	}
 	gap := max(slices.Max(lasts)/3, 1)
@@ -136,9 +136,9 @@ func threadAxis(l *conclusion.Workload) (axis *chart.Axis, starts []float64) {
 type byThread struct{ share, p99 []chart.Point }
 
 // threadsOf computes a series' per-thread points. The first thread is at `start`.
-func threadsOf(l *conclusion.Workload, s *comparison.Series, of comparison.Part, start float64) byThread {
+func threadsOf(w *conclusion.Workload, s *comparison.Series, of comparison.Part, start float64) byThread {
 	var shares, p99s [][]float64 // by thread, and then by run
-	for _, totals := range totalsOf(l, s, of) {
+	for _, totals := range totalsOf(w, s, of) {
 		ops := int64(0)
 		for _, t := range totals {
 			ops += t.Ops
@@ -165,14 +165,14 @@ func threadsOf(l *conclusion.Workload, s *comparison.Series, of comparison.Part,
 }
 
 // totalsOf returns the per-thread totals of each run in which any operation succeeded.
-func totalsOf(l *conclusion.Workload, s *comparison.Series, of comparison.Part) [][]comparison.ThreadTotal {
+func totalsOf(w *conclusion.Workload, s *comparison.Series, of comparison.Part) [][]comparison.ThreadTotal {
 	o := s.Operation(of)
 	if o == nil {
 		return nil
 	}
 	var all [][]comparison.ThreadTotal
 	for _, r := range o.Rows {
-		if totals := l.Details.Threads[r]; slices.ContainsFunc(totals, func(t comparison.ThreadTotal) bool { return t.Ops > 0 }) {
+		if totals := w.Details.Threads[r]; slices.ContainsFunc(totals, func(t comparison.ThreadTotal) bool { return t.Ops > 0 }) {
 			all = append(all, totals)
 		}
 	}
@@ -191,17 +191,17 @@ func jain(totals []comparison.ThreadTotal) float64 {
 }
 
 // stateJain puts the lowest Jain fairness index into the subtitle, and that of each series into the caption.
-func stateJain(f *chart.Figure, l *conclusion.Workload, parts []comparison.Part) {
+func stateJain(f *chart.Figure, w *conclusion.Workload, parts []comparison.Part) {
 	type index struct {
 		name  string
 		value float64
 	}
 	var all []index
-	for _, s := range l.Series {
+	for _, s := range w.Series {
 		least := index{s.Label, 2}
 		for _, p := range parts {
 			var values []float64
-			for _, totals := range totalsOf(l, s, p) {
+			for _, totals := range totalsOf(w, s, p) {
 				values = append(values, jain(totals))
 			}
 			if len(values) > 0 {

@@ -11,12 +11,12 @@ import (
 )
 
 func TestAThreadHasAP99OnlyIfEveryRunHasOne(t *testing.T) {
-	l := comparisontest.Workload(t, faulted()[:2])
-	l.Details.Threads = map[*comparison.Row][]comparison.ThreadTotal{
-		l.Rows[0]: {{Ops: 500, P99NS: 1000}, {Ops: 500, P99NS: 1000}},
-		l.Rows[1]: {{Ops: 500, P99NS: 3000}, {Ops: 5}},
+	w := comparisontest.Workload(t, faulted()[:2])
+	w.Details.Threads = map[*comparison.Row][]comparison.ThreadTotal{
+		w.Rows[0]: {{Ops: 500, P99NS: 1000}, {Ops: 500, P99NS: 1000}},
+		w.Rows[1]: {{Ops: 500, P99NS: 3000}, {Ops: 5}},
 	}
-	got := threadsOf(l, l.Series[0], l.Parts[0], 0)
+	got := threadsOf(w, w.Series[0], w.Parts[0], 0)
 	if len(got.share) != 2 || len(got.p99) != 1 || got.p99[0].Y != 2000 {
 		t.Errorf("want two shares and one p99 of 2000, got %+v", got)
 	}
@@ -28,12 +28,12 @@ func TestNoSeriesHidesTheThreadsOfAnother(t *testing.T) {
 		for i := range all {
 			all[i].Threads = threads
 		}
-		l := comparisontest.Workload(t, all)
-		l.Details.Threads = map[*comparison.Row][]comparison.ThreadTotal{}
-		for _, r := range l.Rows {
-			l.Details.Threads[r] = slices.Repeat([]comparison.ThreadTotal{{Ops: 500, P99NS: 1000}}, threads)
+		w := comparisontest.Workload(t, all)
+		w.Details.Threads = map[*comparison.Row][]comparison.ThreadTotal{}
+		for _, r := range w.Rows {
+			w.Details.Threads[r] = slices.Repeat([]comparison.ThreadTotal{{Ops: 500, P99NS: 1000}}, threads)
 		}
-		f, err := fairness(l, Options{})
+		f, err := fairness(w, Options{})
 		if err != nil || len(f.Panels) != 2 {
 			t.Fatalf("%d panels: %v", len(f.Panels), err)
 		}

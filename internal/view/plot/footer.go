@@ -69,26 +69,26 @@ func (k Kind) describeAverages(f chart.Figure, drawn *conclusion.Workload) strin
 }
 
 // countRuns is like runsPerSeries, and names a cluster size that alone was measured only once.
-func countRuns(l *conclusion.Workload) string {
-	i := slices.IndexFunc(l.Series, func(s *comparison.Series) bool { return s.Runs == 1 })
+func countRuns(w *conclusion.Workload) string {
+	i := slices.IndexFunc(w.Series, func(s *comparison.Series) bool { return s.Runs == 1 })
 	if i < 0 {
-		return runsPerSeries(l)
+		return runsPerSeries(w)
 	}
-	nodes := l.Series[i].Rows[0].Nodes
-	if slices.ContainsFunc(l.Series, func(s *comparison.Series) bool { return (s.Runs == 1) != (s.Rows[0].Nodes == nodes) }) {
-		return runsPerSeries(l)
+	nodes := w.Series[i].Rows[0].Nodes
+	if slices.ContainsFunc(w.Series, func(s *comparison.Series) bool { return (s.Runs == 1) != (s.Rows[0].Nodes == nodes) }) {
+		return runsPerSeries(w)
 	}
-	repeated := l.Copy()
-	repeated.Series = moreslices.Filter(l.Series, func(s *comparison.Series) bool { return s.Runs != 1 })
+	repeated := w.Copy()
+	repeated.Series = moreslices.Filter(w.Series, func(s *comparison.Series) bool { return s.Runs != 1 })
 	return runsPerSeries(repeated) + "; on " + format.Count(nodes, "node") + ", one run"
 }
 
 // averagesIn returns the kinds of average that a figure shows.
-func (k Kind) averagesIn(f chart.Figure, l *conclusion.Workload) stats.AverageKinds {
+func (k Kind) averagesIn(f chart.Figure, w *conclusion.Workload) stats.AverageKinds {
 	kinds := stats.AverageKindsOf(f.Estimates()...)
 	if k.Name == "cdf" || k.Name == "grid" || k.Name == "verdict" && f.Tables == nil { // their marks keep no averages
 		kinds = stats.AverageKindsOf()
-		for _, s := range l.Series {
+		for _, s := range w.Series {
 			for _, o := range s.Operations {
 				kinds.Add(o.Throughput)
 			}
@@ -98,9 +98,9 @@ func (k Kind) averagesIn(f chart.Figure, l *conclusion.Workload) stats.AverageKi
 }
 
 // runsPerSeries formats the number of runs in a series, as in "6 runs" or "4 to 6 runs".
-func runsPerSeries(l *conclusion.Workload) string {
+func runsPerSeries(w *conclusion.Workload) string {
 	var counts []int
-	for _, s := range l.Series {
+	for _, s := range w.Series {
 		counts = append(counts, s.Runs)
 	}
 	return countRange(counts, "run")

@@ -64,13 +64,13 @@ func TestSeriesWithoutAValueAreNamed(t *testing.T) {
 }
 
 func TestAnImportHasNoFiller(t *testing.T) {
-	l := comparisontest.Workload(t, edited(at("90"), func(r *testRecord) { r.Imported = true }))
-	l.Version = 0
-	for _, r := range l.Runs {
+	w := comparisontest.Workload(t, edited(at("90"), func(r *testRecord) { r.Imported = true }))
+	w.Version = 0
+	for _, r := range w.Runs {
 		r.WorkloadVersion = 0
 	}
-	for _, text := range []string{condition.Heading(l), strings.Join(condition.Of(l).Footer(), " ")} {
-		if !strings.Contains(text, l.Name) || strings.Contains(text, "@") || strings.Contains(text, "clients") {
+	for _, text := range []string{condition.Heading(w), strings.Join(condition.Of(w).Footer(), " ")} {
+		if !strings.Contains(text, w.Name) || strings.Contains(text, "@") || strings.Contains(text, "clients") {
 			t.Errorf("got %q", text)
 		}
 	}
@@ -87,11 +87,11 @@ func TestATunedElectionIsStatedWithFaults(t *testing.T) {
 		"unknown":  {faulted(), 0, 0},
 		"no fault": {at("90"), time.Second, 0},
 	} {
-		l := comparisontest.Workload(t, edited(c.records, func(r *testRecord) { r.Store = strings.Replace(r.Store, "etcd", "consul", 1) }))
-		for _, r := range l.Runs {
+		w := comparisontest.Workload(t, edited(c.records, func(r *testRecord) { r.Store = strings.Replace(r.Store, "etcd", "consul", 1) }))
+		for _, r := range w.Runs {
 			r.Guarantees.FailureTimeout = c.timeout
 		}
-		footer := strings.Join(condition.Of(l).Footer(), " ")
+		footer := strings.Join(condition.Of(w).Footer(), " ")
 		if strings.Count(footer, "tuned") != c.want {
 			t.Errorf("%s: got %q", name, footer)
 		}

@@ -26,20 +26,20 @@ import (
 // This file describes the kinds that the builder draws.
 
 // answersForm has bars of a workload's primary metrics. The brief chart has the main setup, also with shared connections.
-func answersForm(l *conclusion.Workload, o Options) (form, error) {
-	if o.Metric == "" && !o.Published && !o.inDeck && isBeforeAndAfter(l) {
-		change, err := beforeAndAfterForm(l, o)
+func answersForm(w *conclusion.Workload, o Options) (form, error) {
+	if o.Metric == "" && !o.Published && !o.inDeck && isBeforeAndAfter(w) {
+		change, err := beforeAndAfterForm(w, o)
 		if change.mark != nil || err != nil {
 			return change, err
 		}
 	}
-	f := form{brief: withMainSetup(l), metrics: primaryMetrics(l, o), mark: (*builder).bars, ranks: primaryOf(l)}
-	switch sharing := l.Summary.Findings.BySetup.Sharing; {
+	f := form{brief: withMainSetup(w), metrics: primaryMetrics(w, o), mark: (*builder).bars, ranks: primaryOf(w)}
+	switch sharing := w.Summary.Findings.BySetup.Sharing; {
 	case sharing != nil && len(sharing.Cases()) > 0:
-		f.brief = withMainSetup(l, dimension.SharingKey)
+		f.brief = withMainSetup(w, dimension.SharingKey)
 		f.notes = []string{asSentence(format.If(o.Brief, sharing.StateLibraries()))}
-	case OfComparisonSuite(l) && setupsOf(l) == nil:
-		f.brief = l
+	case OfComparisonSuite(w) && setupsOf(w) == nil:
+		f.brief = w
 	}
 	if o.Brief && !hasFiniteValue(f.brief, f.metrics) { // every run has a throughput
 		f.metrics = appendOnce(f.metrics, workload.FigureThroughput)
@@ -55,40 +55,40 @@ func answersForm(l *conclusion.Workload, o Options) (form, error) {
 	if o.Published {
 		f.extra = (*builder).addPublished
 	}
-	requested, err := requestedMetrics(l, o.Metric)
-	isPrimary := func(of workload.Figure) bool { return comparison.MetricOf(of).Name == l.Primary().Name }
-	f.questions = []string{format.If(requested == nil || slices.ContainsFunc(requested, isPrimary), l.Answers.Question), askOfStores(l)}
+	requested, err := requestedMetrics(w, o.Metric)
+	isPrimary := func(of workload.Figure) bool { return comparison.MetricOf(of).Name == w.Primary().Name }
+	f.questions = []string{format.If(requested == nil || slices.ContainsFunc(requested, isPrimary), w.Answers.Question), askOfStores(w)}
 	return f, err
 }
 
-func primaryOf(l *conclusion.Workload) []workload.Figure {
-	return []workload.Figure{workload.Figure(l.Primary().Name)}
+func primaryOf(w *conclusion.Workload) []workload.Figure {
+	return []workload.Figure{workload.Figure(w.Primary().Name)}
 }
 
 // askOfStores returns the title of bars that answer no question of the workload. It names the stores and the workload, as far as they fit.
-func askOfStores(l *conclusion.Workload) string {
-	stores := l.Names.Each(l.Names.Sorted(selection.ValuesOf(l.Runs, "store")))
+func askOfStores(w *conclusion.Workload) string {
+	stores := w.Names.Each(w.Names.Sorted(selection.ValuesOf(w.Runs, "store")))
 	named := "How do " + finding.List(stores) + " compare"
 	counted := "How do " + format.Count(len(stores), "store") + " compare"
 	if len(stores) == 1 {
 		named = "How does " + stores[0] + " perform"
 		counted = "How does the store perform"
 	}
-	return slide.Title(named+" in the "+l.Name+" workload?", named+" in "+l.Name+"?", counted+" in "+l.Name+"?", named+"?", counted+"?")
+	return slide.Title(named+" in the "+w.Name+" workload?", named+" in "+w.Name+"?", counted+" in "+w.Name+"?", named+"?", counted+"?")
 }
 
 // boxplotForm has the repeats of each series in the workload's primary metrics, or in throughput per thread and p99 latency.
-func boxplotForm(l *conclusion.Workload, _ Options) (form, error) {
-	f := form{metrics: primaryMetrics(l, Options{}), mark: (*builder).boxes, subtitle: "each dot is one run, and the number is their median"}
-	if onlyPerThread(l) {
+func boxplotForm(w *conclusion.Workload, _ Options) (form, error) {
+	f := form{metrics: primaryMetrics(w, Options{}), mark: (*builder).boxes, subtitle: "each dot is one run, and the number is their median"}
+	if onlyPerThread(w) {
 		f.metrics = []workload.Figure{workload.FigurePerThread, workload.FigureP99}
 	}
 	return f, nil
 }
 
 // alongForm has a line of the primary metric for each store and setting, over the values of a key.
-func alongForm(l *conclusion.Workload, key string) form {
-	f := form{axis: key, metrics: primaryOf(l), compared: "values", mark: (*builder).lines, ranks: primaryOf(l)}
+func alongForm(w *conclusion.Workload, key string) form {
+	f := form{axis: key, metrics: primaryOf(w), compared: "values", mark: (*builder).lines, ranks: primaryOf(w)}
 	if key == "threads" || key == "nodes" {
 		f.compared = strings.TrimSuffix(key, "s") + " counts"
 	}
@@ -97,10 +97,10 @@ func alongForm(l *conclusion.Workload, key string) form {
 
 const threadsQuestion = "What do more threads change?"
 
-func threadsForm(l *conclusion.Workload, _ Options) (form, error) {
-	f := alongForm(l, "threads")
-	f.full = underLowest(l)
-	if setupsOf(l) == nil {
+func threadsForm(w *conclusion.Workload, _ Options) (form, error) {
+	f := alongForm(w, "threads")
+	f.full = underLowest(w)
+	if setupsOf(w) == nil {
 		f.metrics = []workload.Figure{workload.FigureThroughput}
 	}
 	return f, nil
@@ -111,28 +111,28 @@ var ErrOneNumber = errors.New("one number")
 
 // replicationForm has bars for each cluster size. On shared cores, the busiest node's CPU time leads, because throughput
 // would mostly show how the cores were divided. The median latency of writes follows, because a cost omits all waiting.
-func replicationForm(l *conclusion.Workload, o Options) (form, error) {
-	if !selection.Differs(l.Runs, "nodes") {
+func replicationForm(w *conclusion.Workload, o Options) (form, error) {
+	if !selection.Differs(w.Runs, "nodes") {
 		return form{}, usererr.With(usererr.RunNodeCounts,
-			usererr.Errorf(ErrOneNumber, "all selected runs have %s, but this chart needs several cluster sizes", format.Count(l.Runs[0].Nodes, "node")))
+			usererr.Errorf(ErrOneNumber, "all selected runs have %s, but this chart needs several cluster sizes", format.Count(w.Runs[0].Nodes, "node")))
 	}
-	f := alongForm(l, "nodes")
-	f.full = underLowest(l)
+	f := alongForm(w, "nodes")
+	f.full = underLowest(w)
 	f.mark = (*builder).bars
 	f.ranks = nil
 	if o.Metric != "" {
 		return f, nil
 	}
-	if targeted := targetedMetrics(l); len(targeted) > 0 && !o.Brief { // no cost shows who meets a target
+	if targeted := targetedMetrics(w); len(targeted) > 0 && !o.Brief { // no cost shows who meets a target
 		f.metrics = targeted
 		return f, nil
 	}
-	if leadsWithCost(l) {
+	if leadsWithCost(w) {
 		f.metrics = []workload.Figure{metric.NodeCPU}
 		f.mark = (*builder).costBars
 		f.notes = append(f.notes, "CPU time is a cost, and predicts no throughput.")
 	}
-	if o.Brief && setupsOf(l) != nil {
+	if o.Brief && setupsOf(w) != nil {
 		f.extra = (*builder).addLoneWrites
 		return f, nil
 	}
@@ -140,9 +140,9 @@ func replicationForm(l *conclusion.Workload, o Options) (form, error) {
 	f.metrics = appendOnce(f.metrics, workload.FigureP50)
 	f.parts = func(of workload.Figure) []comparison.Part {
 		if of == leading {
-			return partsOf(l, of)
+			return partsOf(w, of)
 		}
-		parts := l.Answering()
+		parts := w.Answering()
 		write := max(slices.IndexFunc(parts, func(p comparison.Part) bool { return finding.AccessOf(p.Op) == finding.Writes }), 0)
 		return parts[write:min(write+1, len(parts))]
 	}
@@ -150,15 +150,15 @@ func replicationForm(l *conclusion.Workload, o Options) (form, error) {
 }
 
 // leadsWithCost reports whether the nodes shared their cores, and their CPU time is known.
-func leadsWithCost(l *conclusion.Workload) bool {
-	found := l.Summary.Findings
-	if setupsOf(l) != nil {
+func leadsWithCost(w *conclusion.Workload) bool {
+	found := w.Summary.Findings
+	if setupsOf(w) != nil {
 		return found.BySetup.Replication != nil && found.BySetup.Replication.ByCost
 	}
 	lacksCost := func(s *comparison.Series) bool {
-		return !slices.ContainsFunc(partsOf(l, metric.NodeCPU), func(p comparison.Part) bool { return s.Answer(metric.NodeCPU, p).N > 0 })
+		return !slices.ContainsFunc(partsOf(w, metric.NodeCPU), func(p comparison.Part) bool { return s.Answer(metric.NodeCPU, p).N > 0 })
 	}
-	return found.SharedCores > 0 && len(l.Faults) == 0 && !slices.ContainsFunc(withMainSetup(l, "nodes").Series, lacksCost)
+	return found.SharedCores > 0 && len(w.Faults) == 0 && !slices.ContainsFunc(withMainSetup(w, "nodes").Series, lacksCost)
 }
 
 // costBars draws bars with short headings for the CPU time, which the subtitle explains.
@@ -193,29 +193,29 @@ func (b *builder) addLoneWrites() error {
 }
 
 // sweepForm has the primary metrics over a parameter, an emulated latency, the thread count, the node count or an option.
-func sweepForm(l *conclusion.Workload, o Options) (form, error) {
-	varied := l.Summary.Findings.Variation
-	if o.ofSettings() && (varied != nil || len(sweptSettings(l.Runs)) > 0) {
-		return settingsForm(l, o), nil
+func sweepForm(w *conclusion.Workload, o Options) (form, error) {
+	varied := w.Summary.Findings.Variation
+	if o.ofSettings() && (varied != nil || len(sweptSettings(w.Runs)) > 0) {
+		return settingsForm(w, o), nil
 	}
-	key, err := swept(l.Runs, o.axis())
+	key, err := swept(w.Runs, o.axis())
 	if err != nil {
 		return form{}, err
 	}
-	f := alongForm(l, key)
-	f.metrics = sweptMetrics(l)
+	f := alongForm(w, key)
+	f.metrics = sweptMetrics(w)
 	usual := []workload.Figure{workload.FigureThroughput, workload.FigureP50, workload.FigureP99}
-	if slices.Equal(f.metrics, usual) && !needsMedian(l, l.Answering()) {
+	if slices.Equal(f.metrics, usual) && !needsMedian(w, w.Answering()) {
 		f.metrics = []workload.Figure{workload.FigureThroughput, workload.FigureP99}
 	}
 	if o.Brief && f.ranks[0].OfLatency() { // a hollow point shows a missed rate
 		f.metrics = slices.DeleteFunc(f.metrics, isThroughput)
 	}
 	if varied != nil && slices.Equal(varied.Keys, []string{key}) {
-		f.brief = withVariants(l, varied)
+		f.brief = withVariants(w, varied)
 	}
 	f.questions = []string{
-		format.If(key == declaredAxis(l) && o.Metric == "", l.Answers.Question),
+		format.If(key == declaredAxis(w) && o.Metric == "", w.Answers.Question),
 		format.If(key == "threads", threadsQuestion),
 		askOfSettings([]string{key}),
 	}
@@ -223,16 +223,16 @@ func sweepForm(l *conclusion.Workload, o Options) (form, error) {
 }
 
 // settingsForm has a bar for each store and each value of the varied settings, which need not have a scale.
-func settingsForm(l *conclusion.Workload, o Options) form {
-	f := form{metrics: []workload.Figure{leadingMetric(l, o)}, compared: "values", mark: (*builder).bars}
-	keys := sweptSettings(l.Runs)
-	f.brief = withMainSetup(l, keys...)
-	if varied := l.Summary.Findings.Variation; varied != nil {
+func settingsForm(w *conclusion.Workload, o Options) form {
+	f := form{metrics: []workload.Figure{leadingMetric(w, o)}, compared: "values", mark: (*builder).bars}
+	keys := sweptSettings(w.Runs)
+	f.brief = withMainSetup(w, keys...)
+	if varied := w.Summary.Findings.Variation; varied != nil {
 		keys = varied.Keys
-		f.brief = withVariants(l, varied)
+		f.brief = withVariants(w, varied)
 	}
 	f.questions = []string{askOfSettings(keys)}
-	f.subtitle = format.If(o.Metric == "" && definitionOf(l, f.metrics[0]).Better == metric.Lower, "shorter is better")
+	f.subtitle = format.If(o.Metric == "" && definitionOf(w, f.metrics[0]).Better == metric.Lower, "shorter is better")
 	return f
 }
 
@@ -244,20 +244,20 @@ func askOfSettings(keys []string) string {
 }
 
 // tradeoffForm has latency against throughput, with a point for each thread count or value of a parameter.
-func tradeoffForm(l *conclusion.Workload, o Options) (form, error) {
-	key, err := swept(l.Runs, o.Over)
+func tradeoffForm(w *conclusion.Workload, o Options) (form, error) {
+	key, err := swept(w.Runs, o.Over)
 	if errors.Is(err, ErrNothingSwept) || err == nil && o.Over == "" && key == "nodes" {
 		key = "threads" // one point per series
 	} else if err != nil {
 		return form{}, err
 	}
-	requested, err := requestedMetrics(l, o.Metric)
+	requested, err := requestedMetrics(w, o.Metric)
 	if slices.ContainsFunc(requested, func(of workload.Figure) bool { return !of.OfLatency() }) {
 		return form{}, fmt.Errorf("a tradeoff shows only latencies, such as p99: plot a sweep for %s", o.Metric)
 	}
-	f := alongForm(l, key)
-	f.metrics = lineLatencies(l, l.Parts)
-	f.parts = everyPart(l.Parts)
+	f := alongForm(w, key)
+	f.metrics = lineLatencies(w, w.Parts)
+	f.parts = everyPart(w.Parts)
 	f.mark = (*builder).points
 	f.ranks = nil
 	f.subtitle = "lower right is better"
@@ -272,36 +272,36 @@ func everyPart(parts []comparison.Part) func(workload.Figure) []comparison.Part 
 var percentiles = []workload.Figure{workload.FigureP50, workload.FigureP90, workload.FigureP99, workload.FigureP999, workload.FigureMax}
 
 // percentilesForm has all percentiles of some operations, and ranks the stores by their p99, or else by their p50.
-func percentilesForm(l *conclusion.Workload, parts []comparison.Part, mark func(*builder)) form {
+func percentilesForm(w *conclusion.Workload, parts []comparison.Part, mark func(*builder)) form {
 	f := form{metrics: percentiles, parts: everyPart(parts), whole: true, mark: mark, ranks: []workload.Figure{workload.FigureP99, workload.FigureP50}}
 	var nouns []string
 	for _, p := range parts {
 		nouns = appendOnce(nouns, cmp.Or(metric.OpPlural(p.Op), finding.AccessOf(p.Op), p.Op))
 	}
 	f.questions = []string{format.If(nouns != nil, "What is the latency of "+finding.List(nouns)+"?")}
-	if len(l.Summary.Findings.BySetup.Stores) > 1 && l.Primary().Definition().Additive && !condition.HasImports(l.Runs) {
+	if len(w.Summary.Findings.BySetup.Stores) > 1 && w.Primary().Definition().Additive && !condition.HasImports(w.Runs) {
 		f.notes = []string{"Each store ran at its own throughput."}
 	}
 	return f
 }
 
 // latencyForm has bars for one setup, and lines against the thread count for a matrix. Other setups have lines through their percentiles.
-func latencyForm(l *conclusion.Workload, o Options) (form, error) {
-	parts := l.Parts
+func latencyForm(w *conclusion.Workload, o Options) (form, error) {
+	parts := w.Parts
 	if o.Brief && !o.Floor {
-		parts = withAllOperations(l).Answering()
+		parts = withAllOperations(w).Answering()
 	}
-	f := percentilesForm(l, parts, (*builder).percentileLines)
+	f := percentilesForm(w, parts, (*builder).percentileLines)
 	switch {
 	case o.Floor && o.Metric != "":
 		return f, usererr.Errorf(ErrFloor, "the fsync time is drawn only with all percentiles, and not with chosen metrics")
 	case o.Floor:
 		f.extra = (*builder).addFloor
-	case !o.Brief && isMatrix(l):
+	case !o.Brief && isMatrix(w):
 		f.axis = "threads"
-		f.brief = withMainSetup(l)
-		f.full = underLowest(l)
-		f.metrics = lineLatencies(l, l.Answering())
+		f.brief = withMainSetup(w)
+		f.full = underLowest(w)
+		f.metrics = lineLatencies(w, w.Answering())
 		f.parts = nil
 		f.mark = (*builder).lines
 	case o.Metric != "":
@@ -310,22 +310,22 @@ func latencyForm(l *conclusion.Workload, o Options) (form, error) {
 	case o.Brief:
 		f.metrics = []workload.Figure{workload.FigureP50, workload.FigureP99}
 		f.mark = (*builder).percentileBars
-	case len(setupRowsOf(l).names) == 1:
+	case len(setupRowsOf(w).names) == 1:
 		f.mark = (*builder).percentileBars
 	}
 	return f, nil
 }
 
 // hardwareForm has the main setup under each emulated latency, as lines or, in the brief chart, as bars with their leads.
-func hardwareForm(l *conclusion.Workload, o Options) (form, error) {
-	axes, setups := l.Summary.OverHardware()
+func hardwareForm(w *conclusion.Workload, o Options) (form, error) {
+	axes, setups := w.Summary.OverHardware()
 	if setups == nil {
 		return form{}, usererr.Errorf(ErrBrief, "this chart needs several stores under several emulated latencies")
 	}
-	_, err := oneMetric(l, o.Metric)
-	main := withSetups(l, setups)
-	f := form{brief: main, full: main, metrics: primaryOf(l), mark: (*builder).bars, ranks: primaryOf(l)}
-	f.questions = []string{format.If(o.Metric == "", l.Answers.Question)}
+	_, err := oneMetric(w, o.Metric)
+	main := withSetups(w, setups)
+	f := form{brief: main, full: main, metrics: primaryOf(w), mark: (*builder).bars, ranks: primaryOf(w)}
+	f.questions = []string{format.If(o.Metric == "", w.Answers.Question)}
 	f.rows = func(*conclusion.Workload) setupRows { return hardwareRows(main, axes, setups) }
 	if !o.Brief {
 		f.mark = func(b *builder) { b.hardwareLines(axes, setups) }

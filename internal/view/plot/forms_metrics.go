@@ -15,12 +15,12 @@ import (
 // This file chooses the metrics that a chart has unless the user names others.
 
 // primaryMetrics returns the metric that ranks the stores, and the workload's other `answers`.
-func primaryMetrics(l *conclusion.Workload, o Options) []workload.Figure {
+func primaryMetrics(w *conclusion.Workload, o Options) []workload.Figure {
 	if o.Brief {
-		return briefMetrics(l, o)
+		return briefMetrics(w, o)
 	}
-	figures := []workload.Figure{leadingMetric(l, o)}
-	for _, of := range answersOf(l) {
+	figures := []workload.Figure{leadingMetric(w, o)}
+	for _, of := range answersOf(w) {
 		configured := groupOf(of) == metric.Arrivals
 		if of != figures[0] && !configured {
 			figures = append(figures, of)
@@ -30,14 +30,14 @@ func primaryMetrics(l *conclusion.Workload, o Options) []workload.Figure {
 }
 
 // leadingMetric returns the primary metric, or the outage if the results open with that and no target leads.
-func leadingMetric(l *conclusion.Workload, o Options) workload.Figure {
+func leadingMetric(w *conclusion.Workload, o Options) workload.Figure {
 	switch {
-	case o.Brief && l.AboutOutages() && !primaryOf(l)[0].OfFaults() && l.Lead.Figure == "":
+	case o.Brief && w.AboutOutages() && !primaryOf(w)[0].OfFaults() && w.Lead.Figure == "":
 		return workload.FigureOutage
-	case o.Published && l.Answers.Has(workload.FigurePerThread):
+	case o.Published && w.Answers.Has(workload.FigurePerThread):
 		return workload.FigurePerThread
 	}
-	return primaryOf(l)[0]
+	return primaryOf(w)[0]
 }
 
 const (
@@ -48,29 +48,29 @@ const (
 // briefMetrics returns the leading metric, and the next of the workload's `answers`, the most important first.
 // It omits the throughput that the workload prescribes, the latencies that have a slide of their own,
 // and memory that an option sets.
-func briefMetrics(l *conclusion.Workload, o Options) []workload.Figure {
-	figures := []workload.Figure{leadingMetric(l, o)}
+func briefMetrics(w *conclusion.Workload, o Options) []workload.Figure {
+	figures := []workload.Figure{leadingMetric(w, o)}
 	if figures[0] == workload.FigureOutage {
-		figures = slices.Concat(figures, leadingPeriods(l), []workload.Figure{workload.FigureRecovery})
+		figures = slices.Concat(figures, leadingPeriods(w), []workload.Figure{workload.FigureRecovery})
 	}
 	// The latency of a recipe includes its wait for other threads, which no throughput shows.
-	hasOwnSlide := setupsOf(l) != nil && isThroughput(primaryOf(l)[0]) && !slices.ContainsFunc(l.Answering(), isRecipe)
+	hasOwnSlide := setupsOf(w) != nil && isThroughput(primaryOf(w)[0]) && !slices.ContainsFunc(w.Answering(), isRecipe)
 	maxLatencies := maxBriefLatencies
-	if len(l.Answering()) == 1 {
+	if len(w.Answering()) == 1 {
 		maxLatencies = maxBriefMetrics
 	}
-	closedLoop := func(p comparison.Part) bool { return !open(l, p) }
-	prescribed := len(l.Faults) == 0 && !slices.ContainsFunc(l.Answering(), closedLoop)
+	closedLoop := func(p comparison.Part) bool { return !open(w, p) }
+	prescribed := len(w.Faults) == 0 && !slices.ContainsFunc(w.Answering(), closedLoop)
 	latencies := 0
 	if figures[0].OfLatency() {
 		latencies++
 	}
-	for _, of := range answersOf(l) {
+	for _, of := range answersOf(w) {
 		if of == workload.FigurePerThread {
-			of = defaultThroughput(l, o)
+			of = defaultThroughput(w, o)
 		}
 		switch {
-		case slices.Contains(figures, of), groupOf(of) == metric.Arrivals, !l.Ranks(string(of)):
+		case slices.Contains(figures, of), groupOf(of) == metric.Arrivals, !w.Ranks(string(of)):
 		case isThroughput(of) && (prescribed || slices.ContainsFunc(figures, isThroughput)):
 		case !of.OfLatency():
 			figures = append(figures, of)
@@ -88,9 +88,9 @@ func isRecipe(p comparison.Part) bool {
 }
 
 // leadingPeriods returns the metrics that describe the workload's planned actions, such as the stall of a defragmentation.
-func leadingPeriods(l *conclusion.Workload) (figures []workload.Figure) {
+func leadingPeriods(w *conclusion.Workload) (figures []workload.Figure) {
 	for _, m := range metric.Periods() {
-		if slices.ContainsFunc(l.Runs, func(r *comparison.Run) bool { return slices.ContainsFunc(r.Faults, m.LeadsAfter) }) {
+		if slices.ContainsFunc(w.Runs, func(r *comparison.Run) bool { return slices.ContainsFunc(r.Faults, m.LeadsAfter) }) {
 			figures = append(figures, workload.Figure(m.Name))
 		}
 	}
@@ -99,9 +99,9 @@ func leadingPeriods(l *conclusion.Workload) (figures []workload.Figure) {
 
 // defaultThroughput returns the total, unless the workload itself lists the throughput per
 // thread. Published results are per thread.
-func defaultThroughput(l *conclusion.Workload, o Options) workload.Figure {
-	asked := l.Answers.Declared && l.Answers.Has(workload.FigurePerThread)
-	known := !slices.Contains(selection.ValuesOf(l.Runs, "threads"), "") // an import may lack the thread count
+func defaultThroughput(w *conclusion.Workload, o Options) workload.Figure {
+	asked := w.Answers.Declared && w.Answers.Has(workload.FigurePerThread)
+	known := !slices.Contains(selection.ValuesOf(w.Runs, "threads"), "") // an import may lack the thread count
 	if known && (asked || o.Published) {
 		return workload.FigurePerThread
 	}
@@ -110,13 +110,13 @@ func defaultThroughput(l *conclusion.Workload, o Options) workload.Figure {
 
 // sweptMetrics returns the primary metric and the other `answers`, with the latencies together.
 // If the only one is throughput per thread, it returns total throughput and p99 latency, which are more informative.
-func sweptMetrics(l *conclusion.Workload) (figures []workload.Figure) {
-	if onlyPerThread(l) {
+func sweptMetrics(w *conclusion.Workload) (figures []workload.Figure) {
+	if onlyPerThread(w) {
 		return []workload.Figure{workload.FigureThroughput, workload.FigureP99}
 	}
 	var latencies []workload.Figure
 	panels := 0
-	for _, of := range answersOf(l) {
+	for _, of := range answersOf(w) {
 		switch {
 		case groupOf(of) == metric.Arrivals:
 			continue // the offered rate is configured, not measured
@@ -125,12 +125,12 @@ func sweptMetrics(l *conclusion.Workload) (figures []workload.Figure) {
 		default:
 			figures = append(figures, of)
 		}
-		panels += len(partsOf(l, of))
+		panels += len(partsOf(w, of))
 	}
 	if panels > maxPanels {
 		latencies = keyLatencies(latencies)
 	}
-	primary := l.PrimaryFigure()
+	primary := w.PrimaryFigure()
 	all := slices.Concat(figures, latencies)
 	if primary.OfLatency() {
 		all = slices.Concat(latencies, figures)
@@ -152,8 +152,8 @@ func keyLatencies(latencies []workload.Figure) []workload.Figure {
 }
 
 // lineLatencies returns the percentiles of a chart with lines.
-func lineLatencies(l *conclusion.Workload, parts []comparison.Part) []workload.Figure {
-	if needsMedian(l, parts) {
+func lineLatencies(w *conclusion.Workload, parts []comparison.Part) []workload.Figure {
+	if needsMedian(w, parts) {
 		return []workload.Figure{workload.FigureP99, workload.FigureP50}
 	}
 	return []workload.Figure{workload.FigureP99}
@@ -161,18 +161,18 @@ func lineLatencies(l *conclusion.Workload, parts []comparison.Part) []workload.F
 
 // needsMedian reports whether the median joins the p99: if both fit one row, if it ranks the stores or has a target, or if
 // some series has too few samples for the p99.
-func needsMedian(l *conclusion.Workload, parts []comparison.Part) bool {
+func needsMedian(w *conclusion.Workload, parts []comparison.Part) bool {
 	lacksTail := func(s *comparison.Series) bool {
 		return slices.ContainsFunc(parts, func(p comparison.Part) bool { return s.Operation(p) != nil && s.Answer(workload.FigureP99, p).N == 0 })
 	}
-	decides := primaryOf(l)[0] == workload.FigureP50 || len(placedLimits(l, workload.FigureP50, parts)) > 0
-	return len(parts) == 1 || decides || slices.ContainsFunc(l.Series, lacksTail)
+	decides := primaryOf(w)[0] == workload.FigureP50 || len(placedLimits(w, workload.FigureP50, parts)) > 0
+	return len(parts) == 1 || decides || slices.ContainsFunc(w.Series, lacksTail)
 }
 
-func hasFiniteValue(l *conclusion.Workload, figures []workload.Figure) bool {
+func hasFiniteValue(w *conclusion.Workload, figures []workload.Figure) bool {
 	for _, of := range figures {
-		for _, part := range partsOf(l, of) {
-			if slices.ContainsFunc(l.Series, func(s *comparison.Series) bool { return answer(s, of, part).N > 0 && isFinite(answer(s, of, part)) }) {
+		for _, part := range partsOf(w, of) {
+			if slices.ContainsFunc(w.Series, func(s *comparison.Series) bool { return answer(s, of, part).N > 0 && isFinite(answer(s, of, part)) }) {
 				return true
 			}
 		}

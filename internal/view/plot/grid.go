@@ -25,44 +25,44 @@ import (
 // grid shows one metric against two swept keys. Any other keys that vary define the sides.
 // Each side has a panel of values. Each store except the baseline also has a panel of ratios for
 // each setup. For a per-operation metric, each operation gets a row of these panels.
-func grid(l *conclusion.Workload, o Options) (chart.Figure, error) {
-	x, y, err := gridAxes(l.Runs, o.Over)
+func grid(w *conclusion.Workload, o Options) (chart.Figure, error) {
+	x, y, err := gridAxes(w.Runs, o.Over)
 	if err != nil {
 		return chart.Figure{}, err
 	}
-	of, err := oneMetric(l, o.Metric)
+	of, err := oneMetric(w, o.Metric)
 	if err != nil {
 		return chart.Figure{}, err
 	}
-	drawn := cmp.Or(o.drawn, l)
-	g := plane{l: drawn, of: of, x: x, y: y, columns: selection.ValuesOf(drawn.Runs, x), rows: selection.ValuesOf(drawn.Runs, y)}
-	g.narrowed = len(drawn.Series) < len(l.Series)
-	keys := moreslices.Filter(l.Keys, func(k string) bool { return k != x && k != y && selection.Differs(l.Runs, k) })
-	d, err := gridSides(l, keys, o)
+	drawn := cmp.Or(o.drawn, w)
+	pl := plane{l: drawn, of: of, x: x, y: y, columns: selection.ValuesOf(drawn.Runs, x), rows: selection.ValuesOf(drawn.Runs, y)}
+	pl.narrowed = len(drawn.Series) < len(w.Series)
+	keys := moreslices.Filter(w.Keys, func(k string) bool { return k != x && k != y && selection.Differs(w.Runs, k) })
+	d, err := gridSides(w, keys, o)
 	if err != nil {
 		return chart.Figure{}, err
 	}
-	shows := "the cells show " + label(l, of)
-	better := definitionOf(l, of).Better
+	shows := "the cells show " + label(w, of)
+	better := definitionOf(w, of).Better
 	if better != "" {
 		shows += " (" + better + " is better)"
 	}
-	f := figure(fmt.Sprintf("How does %s change with %s and %s?", nounOf(string(of)), selection.Short(x), selection.Short(y)), shows, l)
-	f.XLabel = keyLabel(l, x)
-	parts := partsOf(l, of)
+	f := figure(fmt.Sprintf("How does %s change with %s and %s?", nounOf(string(of)), selection.Short(x), selection.Short(y)), shows, w)
+	f.XLabel = keyLabel(w, x)
+	parts := partsOf(w, of)
 	var without missing
 	var notes []string
 	for _, part := range parts {
-		row := g.sides(keys, part)
+		row := pl.sides(keys, part)
 		if !slices.ContainsFunc(row, filled) {
-			without.add(l, of, part)
+			without.add(w, of, part)
 			continue
 		}
-		oneScale(row, label(l, of))
+		oneScale(row, label(w, of))
 		if d != nil {
-			cells := g.compared(d, part)
-			notes = append(notes, g.explainLeads(d, cells, part)...)
-			ratios := g.ratios(d, keys, cells)
+			cells := pl.compared(d, part)
+			notes = append(notes, pl.explainLeads(d, cells, part)...)
+			ratios := pl.ratios(d, keys, cells)
 			oneScale(ratios, "lead")
 			row = append(row, ratios...)
 		}
@@ -81,7 +81,7 @@ func grid(l *conclusion.Workload, o Options) (chart.Figure, error) {
 	if d != nil {
 		addNotes(&f, "a lead in parentheses is inconclusive, and ≈ means equivalent within "+format.Exact(100*d.Margin)+" %")
 		addNotes(&f, slices.Compact(slices.Sorted(slices.Values(notes)))...)
-		addCaveats(&f, l, describesValues, sideCaveats(d, string(of)))
+		addCaveats(&f, w, describesValues, sideCaveats(d, string(of)))
 	}
 	explainCells(&f, drawn, of)
 	return f, nil
@@ -128,21 +128,21 @@ func gridAxes(runs []*comparison.Run, over string) (x, y string, err error) {
 }
 
 // gridSides compares the sides that the keys define. It returns nil if there is only one side.
-func gridSides(l *conclusion.Workload, keys []string, o Options) (*difference.Differences, error) {
+func gridSides(w *conclusion.Workload, keys []string, o Options) (*difference.Differences, error) {
 	switch {
 	case len(keys) == 0 && o.Versus != "":
 		return nil, usererr.Errorf(ErrBy, "cannot compare with %s: the selected runs differ only along the grid's axes", o.Versus)
 	case len(keys) == 0:
 		return nil, nil
 	}
-	by := sideKeys(l, keys)
+	by := sideKeys(w, keys)
 	if o.Versus == "" || strings.Count(o.Versus, ",") < len(by) { // otherwise the baseline names a setup
 		keys = by
 	}
 	if len(keys) == 0 {
 		return nil, nil
 	}
-	d, err := l.Sides(keys, o.Versus, o.Margin)
+	d, err := w.Sides(keys, o.Versus, o.Margin)
 	if errors.Is(err, difference.ErrSides) && o.Versus == "" {
 		return nil, nil // the stores have no setup in common
 	}
@@ -151,11 +151,11 @@ func gridSides(l *conclusion.Workload, keys []string, o Options) (*difference.Di
 
 // sideKeys returns the keys whose values are compared in otherwise equal setups: the store and the keys that only follow
 // it, or else the variants of the only store, or else all keys that leave the load unchanged.
-func sideKeys(l *conclusion.Workload, keys []string) []string {
+func sideKeys(w *conclusion.Workload, keys []string) []string {
 	if slices.Contains(keys, "store") {
-		return moreslices.Filter(keys, func(key string) bool { return !variesInAStore(l.Runs, key) })
+		return moreslices.Filter(keys, func(key string) bool { return !variesInAStore(w.Runs, key) })
 	}
-	v := variantsOf(l, keys)
+	v := variantsOf(w, keys)
 	if len(v.keys) > 0 {
 		return v.keys
 	}
@@ -172,77 +172,77 @@ type plane struct {
 }
 
 // shows reports whether the grid has the values of one side of a difference.
-func (g plane) shows(d *difference.Differences, c difference.Compared, side int) bool {
+func (pl plane) shows(d *difference.Differences, c difference.Compared, side int) bool {
 	isOfSide := func(s *comparison.Series) bool { return slices.Contains(d.SeriesOf(c.Row, side), s.Name) }
-	return !g.narrowed || slices.ContainsFunc(g.l.Series, isOfSide)
+	return !pl.narrowed || slices.ContainsFunc(pl.l.Series, isOfSide)
 }
 
 // panel returns a panel whose cells are all empty, and its cells.
-func (g plane) panel(title string, unit chart.Unit) (chart.Panel, chart.Grid) {
+func (pl plane) panel(title string, unit chart.Unit) (chart.Panel, chart.Grid) {
 	cells := chart.Grid{Unit: unit}
-	for range g.columns {
-		cells.Values = append(cells.Values, slices.Repeat([]float64{math.NaN()}, len(g.rows)))
-		cells.Alerts = append(cells.Alerts, make([]string, len(g.rows)))
+	for range pl.columns {
+		cells.Values = append(cells.Values, slices.Repeat([]float64{math.NaN()}, len(pl.rows)))
+		cells.Alerts = append(cells.Alerts, make([]string, len(pl.rows)))
 		if unit == chart.Factor {
-			cells.Labels = append(cells.Labels, make([]string, len(g.rows)))
+			cells.Labels = append(cells.Labels, make([]string, len(pl.rows)))
 		}
 	}
 	var rows []string
-	for _, value := range g.rows {
-		rows = append(rows, comparison.LabelOfValue(g.l.Names, g.y, value))
+	for _, value := range pl.rows {
+		rows = append(rows, comparison.LabelOfValue(pl.l.Names, pl.y, value))
 	}
-	return chart.Panel{Title: title, Groups: g.names(g.x, g.columns), Rows: rows, Marks: []chart.Mark{cells}}, cells
+	return chart.Panel{Title: title, Groups: pl.names(pl.x, pl.columns), Rows: rows, Marks: []chart.Mark{cells}}, cells
 }
 
 // names returns the labels of a key's values.
-func (g plane) names(key string, values []string) []string {
-	if axis := axisOf(values, unitOf(g.l, key)); axis != nil && axis.Unit != chart.Count {
+func (pl plane) names(key string, values []string) []string {
+	if axis := axisOf(values, unitOf(pl.l, key)); axis != nil && axis.Unit != chart.Count {
 		return axis.Unit.Labels(axis.Places)
 	}
 	return values
 }
 
 // sides returns a panel of values for each side.
-func (g plane) sides(keys []string, part comparison.Part) (panels []chart.Panel) {
-	value := func(s *comparison.Series, key string) string { return valueOf(g.l, s, key) }
+func (pl plane) sides(keys []string, part comparison.Part) (panels []chart.Panel) {
+	value := func(s *comparison.Series, key string) string { return valueOf(pl.l, s, key) }
 	sides := map[string]chart.Grid{}
-	v := variantsOf(g.l, keys)
+	v := variantsOf(pl.l, keys)
 	measuredFirst := func(a, b *comparison.Series) int { return v.index(a.Rows[0].Run) - v.index(b.Rows[0].Run) }
-	for _, s := range slices.SortedStableFunc(slices.Values(g.l.Series), measuredFirst) {
-		values := valuesOf(g.l, s, keys)
+	for _, s := range slices.SortedStableFunc(slices.Values(pl.l.Series), measuredFirst) {
+		values := valuesOf(pl.l, s, keys)
 		cells, known := sides[idOf(values)]
 		if !known {
 			var panel chart.Panel
 			name := v.series(s.Rows[0].Run, keys, values).Name()
-			panel, cells = g.panel(cmp.Or(name, g.l.Names.Name(s.Store)), scaleOf(definitionOf(g.l, g.of).Unit).Unit)
-			panel.Y.Of = string(definitionOf(g.l, g.of).Unit)
+			panel, cells = pl.panel(cmp.Or(name, pl.l.Names.Name(s.Store)), scaleOf(definitionOf(pl.l, pl.of).Unit).Unit)
+			panel.Y.Of = string(definitionOf(pl.l, pl.of).Unit)
 			panels, sides[idOf(values)] = append(panels, panel), cells
 		}
-		column, row := slices.Index(g.columns, value(s, g.x)), slices.Index(g.rows, value(s, g.y))
-		if e := answer(s, g.of, part); e.N > 0 && column >= 0 && row >= 0 {
+		column, row := slices.Index(pl.columns, value(s, pl.x)), slices.Index(pl.rows, value(s, pl.y))
+		if e := answer(s, pl.of, part); e.N > 0 && column >= 0 && row >= 0 {
 			cells.Values[column][row] = e.Value
-			cells.Alerts[column][row] = alertOf(marksOf(s, g.of, answered(g.of, part)...))
+			cells.Alerts[column][row] = alertOf(marksOf(s, pl.of, answered(pl.of, part)...))
 		}
 	}
 	return panels
 }
 
 // compared returns the differences between the cells of a part.
-func (g plane) compared(d *difference.Differences, part comparison.Part) []difference.Compared {
+func (pl plane) compared(d *difference.Differences, part comparison.Part) []difference.Compared {
 	return moreslices.Filter(d.Compared(), func(c difference.Compared) bool {
-		return c.Table.Name == string(g.of) && c.Row.Phase == part.Phase && g.covers(c.Row, part) && g.shows(d, c, 0) && g.shows(d, c, c.Side)
+		return c.Table.Name == string(pl.of) && c.Row.Phase == part.Phase && pl.covers(c.Row, part) && pl.shows(d, c, 0) && pl.shows(d, c, c.Side)
 	})
 }
 
 // explainLeads returns a note for each lead that is withheld, or is not the ratio of its cells.
-func (g plane) explainLeads(d *difference.Differences, cells []difference.Compared, part comparison.Part) (notes []string) {
+func (pl plane) explainLeads(d *difference.Differences, cells []difference.Compared, part comparison.Part) (notes []string) {
 	drawn := func(c difference.Compared, side int) float64 {
 		names := d.SeriesOf(c.Row, side)
-		i := slices.IndexFunc(g.l.Series, func(s *comparison.Series) bool { return slices.Contains(names, s.Name) })
+		i := slices.IndexFunc(pl.l.Series, func(s *comparison.Series) bool { return slices.Contains(names, s.Name) })
 		if i < 0 {
 			return math.NaN()
 		}
-		return answer(g.l.Series[i], g.of, part).Value
+		return answer(pl.l.Series[i], pl.of, part).Value
 	}
 	for _, c := range cells {
 		switch {
@@ -256,9 +256,9 @@ func (g plane) explainLeads(d *difference.Differences, cells []difference.Compar
 }
 
 // ratios returns a panel for each side except the baseline, in each setup that the keys define.
-func (g plane) ratios(d *difference.Differences, keys []string, cells []difference.Compared) (panels []chart.Panel) {
+func (pl plane) ratios(d *difference.Differences, keys []string, cells []difference.Compared) (panels []chart.Panel) {
 	setupOf := func(c difference.Compared) (setup string) {
-		for i, word := range words(g.l.Names, d.Keys, c.Row.Values) {
+		for i, word := range words(pl.l.Names, d.Keys, c.Row.Values) {
 			if slices.Contains(keys, d.Keys[i]) {
 				setup = joinWords(setup, word)
 			}
@@ -273,7 +273,7 @@ func (g plane) ratios(d *difference.Differences, keys []string, cells []differen
 				continue
 			}
 			compared := moreslices.Filter(own, func(c difference.Compared) bool { return c.Side == side })
-			panel := g.leads(d, side, compared)
+			panel := pl.leads(d, side, compared)
 			panel.Title = joinWords(setupOf(own[0]), panel.Title)
 			panels = append(panels, panel)
 		}
@@ -283,7 +283,7 @@ func (g plane) ratios(d *difference.Differences, keys []string, cells []differen
 
 // leads shows the lead of a side or of the baseline, whichever is ahead overall, and marks the cells
 // in which the order is reversed.
-func (g plane) leads(d *difference.Differences, side int, compared []difference.Compared) chart.Panel {
+func (pl plane) leads(d *difference.Differences, side int, compared []difference.Compared) chart.Panel {
 	overall := 0.0
 	for _, c := range compared {
 		overall += math.Log(c.Ratio().Value)
@@ -292,9 +292,9 @@ func (g plane) leads(d *difference.Differences, side int, compared []difference.
 	if overall < 0 {
 		ahead, behind = behind, ahead
 	}
-	panel, cells := g.panel("lead of "+ahead+" over "+behind, chart.Factor)
+	panel, cells := pl.panel("lead of "+ahead+" over "+behind, chart.Factor)
 	for _, c := range compared {
-		column, row := place(d, c.Row, g.x, g.columns), place(d, c.Row, g.y, g.rows)
+		column, row := place(d, c.Row, pl.x, pl.columns), place(d, c.Row, pl.y, pl.rows)
 		if column < 0 || row < 0 {
 			continue
 		}
@@ -328,12 +328,12 @@ func leadLabel(lead finding.Ratio) string {
 
 // covers reports whether a table row of the part's phase has the result that the grid shows.
 // Throughput is the total of all operations of the phase or client group.
-func (g plane) covers(row *difference.Cells, part comparison.Part) bool {
+func (pl plane) covers(row *difference.Cells, part comparison.Part) bool {
 	other := func(p comparison.Part) bool { return p.Phase == part.Phase && p.Group == part.Group && p.Op != part.Op }
 	if row.Group != part.Group || row.RepeatsOperation() {
 		return false
 	}
-	if groupOf(g.of) == metric.Throughput && slices.ContainsFunc(g.l.Counted(), other) {
+	if groupOf(pl.of) == metric.Throughput && slices.ContainsFunc(pl.l.Counted(), other) {
 		return row.Op == ""
 	}
 	return row.Op == "" || row.Op == part.Op

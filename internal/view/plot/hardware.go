@@ -15,16 +15,16 @@ import (
 )
 
 // variesHardware reports whether the main setup was measured under several emulated latencies.
-func variesHardware(l *conclusion.Workload) bool {
-	if !slices.ContainsFunc(targetcheck.LatencyKeys, func(key string) bool { return slices.Contains(l.Keys, key) }) {
+func variesHardware(w *conclusion.Workload) bool {
+	if !slices.ContainsFunc(targetcheck.LatencyKeys, func(key string) bool { return slices.Contains(w.Keys, key) }) {
 		return false
 	}
-	_, setups := l.Summarize().OverHardware()
+	_, setups := w.Summarize().OverHardware()
 	return setups != nil
 }
 
-func withHardware(l *conclusion.Workload) error {
-	if !variesHardware(l.Basis()) {
+func withHardware(w *conclusion.Workload) error {
+	if !variesHardware(w.Basis()) {
 		return errors.New("this chart needs several stores that were each measured with the same emulated disks, fsync latencies or distances; " +
 			"plot a sweep for one store")
 	}
@@ -32,13 +32,13 @@ func withHardware(l *conclusion.Workload) error {
 }
 
 // hardwareRows has a row for each emulated latency.
-func hardwareRows(l *conclusion.Workload, axes finding.Axes, setups []*difference.Setup) (rows setupRows) {
+func hardwareRows(w *conclusion.Workload, axes finding.Axes, setups []*difference.Setup) (rows setupRows) {
 	for _, setup := range setups {
 		rows.names = append(rows.names, format.Capitalize(axes.Name(setup.Run.Latencies())))
 	}
-	for _, store := range selection.ValuesOf(l.Runs, "store") {
-		i := slices.Index(setupsOf(l).Stores, store)
-		rows.stores = append(rows.stores, chart.Series{Words: []string{l.Names.Name(store)}, Store: store})
+	for _, store := range selection.ValuesOf(w.Runs, "store") {
+		i := slices.Index(setupsOf(w).Stores, store)
+		rows.stores = append(rows.stores, chart.Series{Words: []string{w.Names.Name(store)}, Store: store})
 		var own []*comparison.Series
 		for _, setup := range setups {
 			own = append(own, setup.Series[i])
@@ -81,18 +81,18 @@ func (b *builder) hardwareLines(axes finding.Axes, setups []*difference.Setup) {
 }
 
 // underLowest narrows a matrix that varies the hardware to the lowest emulated latencies.
-func underLowest(l *conclusion.Workload) *conclusion.Workload {
-	if !variesHardware(l) {
-		return l
+func underLowest(w *conclusion.Workload) *conclusion.Workload {
+	if !variesHardware(w) {
+		return w
 	}
-	axes, setups := l.Summarize().OverHardware()
+	axes, setups := w.Summarize().OverHardware()
 	lowest := setups[0].Run.Latencies()
-	narrowed := withSeries(l, func(s *comparison.Series) bool {
+	narrowed := withSeries(w, func(s *comparison.Series) bool {
 		own := s.Rows[0].Latencies()
 		return (!axes.Disk || own.Storage() == lowest.Storage()) && (!axes.Network || own.Distance == lowest.Distance)
 	})
 	if len(selection.GroupBy(narrowed.Runs, "store", "nodes", "threads")) < len(narrowed.Series) {
-		return l
+		return w
 	}
 	return narrowed
 }

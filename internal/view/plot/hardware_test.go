@@ -23,10 +23,10 @@ func onTwoDisks() (records []testRecord) {
 
 func TestHardwareChart(t *testing.T) {
 	_, native := matrixOf(threeStores)
-	l := comparisontest.Workload(t, onTwoDisks())
-	kind, options := Fitting(l)
-	f, err := kind.Make(l, options)
-	if err != nil || f.Title != "The lead depends on the hardware" || ForPage(l)[0].Name != "threads" {
+	w := comparisontest.Workload(t, onTwoDisks())
+	kind, options := Fitting(w)
+	f, err := kind.Make(w, options)
+	if err != nil || f.Title != "The lead depends on the hardware" || ForPage(w)[0].Name != "threads" {
 		t.Fatal(f.Title, err)
 	}
 	if len(f.Series) != 3 || !slices.Equal(f.Panels[0].X.Names, []string{"this disk", "3 ms"}) {
@@ -34,7 +34,7 @@ func TestHardwareChart(t *testing.T) {
 	}
 
 	threads, _ := Find("threads")
-	both, errBoth := threads.Make(l, Options{})
+	both, errBoth := threads.Make(w, Options{})
 	alone, errAlone := threads.Make(comparisontest.Workload(t, native), Options{})
 	if errBoth != nil || errAlone != nil || !strings.HasPrefix(both.Subtitle, "On this disk") {
 		t.Fatal(both.Title, errBoth, errAlone)

@@ -16,8 +16,8 @@ import (
 )
 
 // headroom draws each candidate's worst values over the multiples of the load that were measured. A line never joins two experiments.
-func headroom(l *conclusion.Workload, _ Options) (chart.Figure, error) {
-	s := l.Verdict.Sizing
+func headroom(w *conclusion.Workload, _ Options) (chart.Figure, error) {
+	s := w.Verdict.Sizing
 	var steps []sizing.CapacityStep
 	axis := &chart.Axis{Unit: chart.Count}
 	for _, c := range s.Results() {
@@ -35,7 +35,7 @@ func headroom(l *conclusion.Workload, _ Options) (chart.Figure, error) {
 		axis.Names = append(axis.Names, format.Exact(multiple)+"×")
 	}
 	measures := sizingMeasures(s, steps)
-	f := sizingSlide(l, headroomTitle(l, measures), "1× is "+finding.StateLoad(s.Writes, s.Reads))
+	f := sizingSlide(w, headroomTitle(w, measures), "1× is "+finding.StateLoad(s.Writes, s.Reads))
 	f.XLabel = "multiple of the load"
 	saturated := false
 	for _, c := range s.Results() {
@@ -48,7 +48,7 @@ func headroom(l *conclusion.Workload, _ Options) (chart.Figure, error) {
 	drawn := func(c *sizing.Candidate) []sizing.CapacityStep { return drawnSteps(s, c) }
 	f.Missing = missingValues(s, drawn)
 	noteUnsteady(&f, s, drawn)
-	useSizingFooter(&f, l,
+	useSizingFooter(&f, w,
 		format.If(slices.ContainsFunc(steps, isMissed) || slices.ContainsFunc(steps, isUnjudged),
 			"A hollow point missed the target or is inconclusive or not judged."),
 		format.If(saturated, format.Capitalize(finding.NameTestbed(s.Remote()))+" was saturated at some steps, so a store may carry more."),
@@ -57,18 +57,18 @@ func headroom(l *conclusion.Workload, _ Options) (chart.Figure, error) {
 }
 
 // headroomTitle states the load that all clusters are known to carry, if that is more than the required one.
-func headroomTitle(l *conclusion.Workload, drawn []sizing.CapacityMeasure) string {
-	targets := nameDrawnTargets(l.Verdict.Sizing, drawn)
+func headroomTitle(w *conclusion.Workload, drawn []sizing.CapacityMeasure) string {
+	targets := nameDrawnTargets(w.Verdict.Sizing, drawn)
 	minimum := math.Inf(1)
-	for _, c := range l.Verdict.Sizing.Candidates {
+	for _, c := range w.Verdict.Sizing.Candidates {
 		minimum = min(minimum, *cmp.Or(c.Headroom, new(0.0)))
 	}
 	const question = "How much more load does a cluster carry?"
-	if !isUsable(l) || targets == "" || minimum <= ramp.Stated {
+	if !isUsable(w) || targets == "" || minimum <= ramp.Stated {
 		return question
 	}
 	subject := "Every cluster"
-	if len(l.Verdict.Sizing.Candidates) == 1 {
+	if len(w.Verdict.Sizing.Candidates) == 1 {
 		subject = "The cluster"
 	}
 	return slide.Title(subject+" still meets "+targets+" at "+finding.StateMultiple(minimum), question)

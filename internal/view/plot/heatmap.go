@@ -15,13 +15,13 @@ import (
 
 // heatmap shows latency over time. Each series, or each of its client groups, has one panel,
 // which counts the operations of all the series' runs by end time and latency.
-func heatmap(l *conclusion.Workload, _ Options) (chart.Figure, error) {
-	f := figure("", "", l)
+func heatmap(w *conclusion.Workload, _ Options) (chart.Figure, error) {
+	f := figure("", "", w)
 	axis := &chart.Axis{Unit: chart.Time}
-	edges := rowsOf(l)
+	edges := rowsOf(w)
 	maximum := 0.0
 	table := chart.Values{Title: "latency over time", Columns: []string{"series", "from", "operations", "p50", "p99", "max"}}
-	all := heatsOf(l)
+	all := heatsOf(w)
 	for _, h := range all {
 		c := h.course
 		if c == nil || len(edges) < 2 {
@@ -35,8 +35,8 @@ func heatmap(l *conclusion.Workload, _ Options) (chart.Figure, error) {
 		axis.Low = float64(c.Begin)
 		axis.High = max(axis.High, counts.X[c.Columns])
 		panel := chart.Panel{Title: h.title, Set: h.store, YLabel: "latency", X: axis, Y: chart.Scale{Unit: chart.Time, Log: true}, Marks: []chart.Mark{counts}}
-		panel.Marks = append(panel.Marks, phaseMarkers(l, c))
-		addLatencyTargets(&panel, l, percentiles...)
+		panel.Marks = append(panel.Marks, phaseMarkers(w, c))
+		addLatencyTargets(&panel, w, percentiles...)
 		f.Panels = append(f.Panels, panel)
 	}
 	for _, p := range f.Panels { // all panels share one colour scale and one colour bar
@@ -45,15 +45,15 @@ func heatmap(l *conclusion.Workload, _ Options) (chart.Figure, error) {
 		counts.Of = "requests per cell"
 		p.Marks[0] = counts
 	}
-	f.Missing = append(f.Missing, withoutSamples(l.Runs)...)
+	f.Missing = append(f.Missing, withoutSamples(w.Runs)...)
 	const maxStrips = 3 // more would be too low for their rows
 	f.Columns = 1
 	if len(f.Panels) > maxStrips {
 		f.Columns = 2
 	}
 	chart.Align(f.Panels)
-	addNotes(&f, "latency is "+measuredFrom(l, l.Parts))
-	if len(l.Phases) > 1 {
+	addNotes(&f, "latency is "+measuredFrom(w, w.Parts))
+	if len(w.Phases) > 1 {
 		appendMark(&f, "gaps between phases are not outages")
 	}
 	if len(all) == 1 { // the chart already names the only series
@@ -75,11 +75,11 @@ type heat struct {
 }
 
 // heatsOf returns the timeline of each series, split by client group.
-func heatsOf(l *conclusion.Workload) (all []heat) {
-	titles := distinctNames(legend(l))
-	for i, s := range l.Series {
-		c := l.Details.Courses[s]
-		if c == nil || !l.Grouped() {
+func heatsOf(w *conclusion.Workload) (all []heat) {
+	titles := distinctNames(legend(w))
+	for i, s := range w.Series {
+		c := w.Details.Courses[s]
+		if c == nil || !w.Grouped() {
 			all = append(all, heat{titles[i], s.Store, c})
 			continue
 		}
@@ -117,9 +117,9 @@ const (
 
 // rowsOf returns logarithmically spaced row edges that cover all latencies, with as many rows
 // per doubling as fit. The edges are aligned to histogram bucket boundaries.
-func rowsOf(l *conclusion.Workload) []float64 {
+func rowsOf(w *conclusion.Workload) []float64 {
 	low, high := int64(math.MaxInt64), int64(0)
-	for _, c := range l.Details.Courses {
+	for _, c := range w.Details.Courses {
 		for _, p := range c.Parts {
 			for i := range p.Columns {
 				of := &p.Columns[i].Latency
@@ -133,7 +133,7 @@ func rowsOf(l *conclusion.Workload) []float64 {
 		return nil
 	}
 	maximum := float64(maxRows)
-	if len(l.Series) > 2 {
+	if len(w.Series) > 2 {
 		maximum = fewRows
 	}
 	doublings := math.Log2(float64(high)/float64(low)) + 1
@@ -174,9 +174,9 @@ func cells(c *comparison.Course, edges []float64) chart.Cells {
 }
 
 // phaseMarkers returns a line at the start of each phase, if there are several.
-func phaseMarkers(l *conclusion.Workload, c *comparison.Course) (rules chart.Rules) {
+func phaseMarkers(w *conclusion.Workload, c *comparison.Course) (rules chart.Rules) {
 	for _, p := range c.Phases {
-		if p.Begun && len(l.Phases) > 1 && slices.Contains(l.Phases, p.Name) {
+		if p.Begun && len(w.Phases) > 1 && slices.Contains(w.Phases, p.Name) {
 			rules.X = append(rules.X, chart.Rule{At: float64(p.Started), Label: p.Name})
 		}
 	}

@@ -22,7 +22,7 @@ func History(c *conclusion.Comparison, h *historygate.History, o Options) (chart
 	}
 	name := c.Workloads[0].Name
 	for _, topic := range slices.Backward(h.Topics()) {
-		if topic.Sizings == nil && slices.ContainsFunc(c.Workloads, func(l *conclusion.Workload) bool { return l.Name == topic.Workload }) {
+		if topic.Sizings == nil && slices.ContainsFunc(c.Workloads, func(w *conclusion.Workload) bool { return w.Name == topic.Workload }) {
 			name = topic.Workload
 		}
 	}
@@ -36,47 +36,47 @@ func HistoryOf(name string, c *conclusion.Comparison, h *historygate.History, o 
 		name = h.Changes[o.Change-1].Effects[0].Workload
 	}
 	var all, versions []*conclusion.Workload
-	for _, l := range c.Workloads {
-		whole := l.Copy()
-		if len(l.Selected().Runs) > len(l.Runs) {
-			whole = l.Selected().Copy()
-			whole.Details = l.Details
+	for _, w := range c.Workloads {
+		whole := w.Copy()
+		if len(w.Selected().Runs) > len(w.Runs) {
+			whole = w.Selected().Copy()
+			whole.Details = w.Details
 		}
 		all = append(all, whole)
-		if l.Name == name {
+		if w.Name == name {
 			versions = append(versions, whole)
 		}
 	}
 	if len(versions) == 0 {
 		return chart.Figure{}, usererr.Errorf(ErrHistory, "there is nothing to draw: no complete run of %s is selected", name)
 	}
-	l := joinVersions(versions)
-	f, err := buildOrdinary(l, l, func(l *conclusion.Workload) (chart.Figure, error) { return drawGrid(l, h, o) })
-	f.Provenance = provenance("history", l, o, all...) // the other workloads affect the significance level
+	wl := joinVersions(versions)
+	f, err := buildOrdinary(wl, wl, func(w *conclusion.Workload) (chart.Figure, error) { return drawGrid(w, h, o) })
+	f.Provenance = provenance("history", wl, o, all...) // the other workloads affect the significance level
 	return f, err
 }
 
 // historyOfWorkload draws a workload for a caller that has no history.
-func historyOfWorkload(l *conclusion.Workload, o Options) (chart.Figure, error) {
-	h, err := l.History(o.Margin)
+func historyOfWorkload(w *conclusion.Workload, o Options) (chart.Figure, error) {
+	h, err := w.History(o.Margin)
 	if err != nil {
 		return chart.Figure{}, err
 	}
-	return drawGrid(l, h, o)
+	return drawGrid(w, h, o)
 }
 
 // joinVersions returns the last version of a workload, with the runs and caveats of all versions.
 func joinVersions(versions []*conclusion.Workload) *conclusion.Workload {
-	l := versions[len(versions)-1].Copy()
-	for _, v := range versions[:len(versions)-1] {
-		l.Runs, l.Compared = slices.Concat(l.Runs, v.Runs), l.Compared+v.Compared
-		l.Caveats = slices.Concat(l.Caveats, v.Caveats)
-		if v.From.Before(l.From) {
-			l.From = v.From
+	w := versions[len(versions)-1].Copy()
+	for _, wl := range versions[:len(versions)-1] {
+		w.Runs, w.Compared = slices.Concat(w.Runs, wl.Runs), w.Compared+wl.Compared
+		w.Caveats = slices.Concat(w.Caveats, wl.Caveats)
+		if wl.From.Before(w.From) {
+			w.From = wl.From
 		}
-		if v.Until.After(l.Until) {
-			l.Until = v.Until
+		if wl.Until.After(w.Until) {
+			w.Until = wl.Until
 		}
 	}
-	return l
+	return w
 }

@@ -19,22 +19,22 @@ type marker struct {
 }
 
 // letter returns the marks of some lines' events, and the key to these and to the drifts.
-func (b *historyChart) letter(lines timeseries.Group, claims []history.Claim) (marks []chart.Mark, key []chart.Footnote) {
-	for _, c := range claims {
-		if c.Typical.End > 0 {
-			key = append(key, chart.Footnote{Text: c.Clause + ", " + c.When + "."})
+func (c *historyChart) letter(lines timeseries.Group, claims []history.Claim) (marks []chart.Mark, key []chart.Footnote) {
+	for _, claim := range claims {
+		if claim.Typical.End > 0 {
+			key = append(key, chart.Footnote{Text: claim.Clause + ", " + claim.When + "."})
 		}
 	}
-	lettered, notches := b.chooseMarkers(b.markersOf(timeseries.EventsOf(b.axis, lines, claims, b.load.Details.Notes)))
+	lettered, notches := c.chooseMarkers(c.markersOf(timeseries.EventsOf(c.axis, lines, claims, c.load.Details.Notes)))
 	var rules chart.Rules
 	letter := 'A'
 	for _, m := range lettered {
-		rule := chart.Rule{At: b.axis.X(m.place), Label: "accepted"} // one word needs no key
+		rule := chart.Rule{At: c.axis.X(m.place), Label: "accepted"} // one word needs no key
 		if slices.ContainsFunc(m.events, func(e timeseries.Event) bool {
 			return e.Key != timeseries.AcceptanceKey && e.Rank < timeseries.RankRoutine
 		}) {
-			rule = chart.Rule{At: (b.axis.X(max(m.place-1, 0)) + b.axis.X(m.place)) / 2, Label: string(letter)}
-			key = append(key, chart.Footnote{Letter: rule.Label, Text: b.axis.FullName(m.place) + ": " + m.describe() + "."})
+			rule = chart.Rule{At: (c.axis.X(max(m.place-1, 0)) + c.axis.X(m.place)) / 2, Label: string(letter)}
+			key = append(key, chart.Footnote{Letter: rule.Label, Text: c.axis.FullName(m.place) + ": " + m.describe() + "."})
 			letter++
 		}
 		rules.X = append(rules.X, rule)
@@ -43,7 +43,7 @@ func (b *historyChart) letter(lines timeseries.Group, claims []history.Claim) (m
 }
 
 // markersOf groups events by date, the most important first. An event that several series have is kept at its first date.
-func (b *historyChart) markersOf(events []timeseries.Event) []marker {
+func (c *historyChart) markersOf(events []timeseries.Event) []marker {
 	slices.SortStableFunc(events, func(a, b timeseries.Event) int { return cmp.Or(a.Place-b.Place, a.Rank-b.Rank) })
 	byDate := map[string]marker{}
 	seen := map[timeseries.Event]bool{}
@@ -53,7 +53,7 @@ func (b *historyChart) markersOf(events []timeseries.Event) []marker {
 			continue
 		}
 		seen[same] = true
-		date := b.axis.FullName(e.Place)
+		date := c.axis.FullName(e.Place)
 		m, known := byDate[date]
 		if !known || e.Rank < m.rank {
 			m.place = e.Place
@@ -62,7 +62,7 @@ func (b *historyChart) markersOf(events []timeseries.Event) []marker {
 		m.events = append(m.events, e)
 		byDate[date] = m
 		if e.Key == timeseries.NoteKey {
-			b.Caption = appendOnce(b.Caption, date+": "+e.Text)
+			c.Caption = appendOnce(c.Caption, date+": "+e.Text)
 		}
 	}
 	return slices.SortedFunc(maps.Values(byDate), func(a, b marker) int { return cmp.Or(a.rank-b.rank, b.place-a.place) })
@@ -70,7 +70,7 @@ func (b *historyChart) markersOf(events []timeseries.Event) []marker {
 
 // chooseMarkers returns the most important markers in time order, and notches for the others.
 // Routine events get a letter only if they coincide with a change.
-func (b *historyChart) chooseMarkers(ranked []marker) (lettered []marker, notches chart.Notches) {
+func (c *historyChart) chooseMarkers(ranked []marker) (lettered []marker, notches chart.Notches) {
 	const maximum = 8
 	unlettered := timeseries.RankRoutine
 	if len(ranked) > maximum && ranked[maximum].rank < timeseries.RankRoutine { // an arbitrary few would look important
@@ -81,9 +81,9 @@ func (b *historyChart) chooseMarkers(ranked []marker) (lettered []marker, notche
 			lettered = append(lettered, m)
 			continue
 		}
-		notches = append(notches, b.axis.X(m.place))
+		notches = append(notches, c.axis.X(m.place))
 		for _, e := range m.events {
-			b.notched = appendOnce(b.notched, strings.ReplaceAll(selection.Short(e.Key), "-", " "))
+			c.notched = appendOnce(c.notched, strings.ReplaceAll(selection.Short(e.Key), "-", " "))
 		}
 	}
 	slices.SortFunc(lettered, func(a, b marker) int { return a.place - b.place })

@@ -34,54 +34,54 @@ var (
 )
 
 // describe adds the texts that hold for all parts.
-func (b *historyChart) describe(h *historygate.History, drawn timeseries.Group) {
-	l := caveatsOfLines(b.load, drawn)
-	others := format.If(b.trends.OtherSetups > 0, "results also changed in "+format.Count(b.trends.OtherSetups, "other setup"))
-	b.Subtitle = joinSentences(b.Subtitle, others, b.trends.Failures)
+func (c *historyChart) describe(h *historygate.History, drawn timeseries.Group) {
+	w := caveatsOfLines(c.load, drawn)
+	others := format.If(c.trends.OtherSetups > 0, "results also changed in "+format.Count(c.trends.OtherSetups, "other setup"))
+	c.Subtitle = joinSentences(c.Subtitle, others, c.trends.Failures)
 	violation := h.Violation
-	b.Subtitle = strings.TrimSpace(format.If(violation != "", violation+". ") + b.Subtitle) // a store's name keeps its case
-	b.SubtitleMarks = []string{violation, asSentence(b.trends.Failures)}
-	Kind{}.footerOf(&b.Figure, l, describesValues)
+	c.Subtitle = strings.TrimSpace(format.If(violation != "", violation+". ") + c.Subtitle) // a store's name keeps its case
+	c.SubtitleMarks = []string{violation, asSentence(c.trends.Failures)}
+	Kind{}.footerOf(&c.Figure, w, describesValues)
 	labelled := slices.ContainsFunc(drawn, func(l *timeseries.Line) bool { return len(l.Listed) > 0 })
-	b.Notes = []string{
-		b.axis.Describe(),
+	c.Notes = []string{
+		c.axis.Describe(),
 		format.If(labelled, "A percentage compares a line with its own earlier level."),
-		format.If(b.hollow, "A hollow point is invalid or incomplete."),
-		format.If(len(b.notched) > 0, "Ticks at the top mark another "+strings.Join(b.notched, " or ")+"."),
+		format.If(c.hollow, "A hollow point is invalid or incomplete."),
+		format.If(len(c.notched) > 0, "Ticks at the top mark another "+strings.Join(c.notched, " or ")+"."),
 	}
-	b.SlideFooter = []string{"Times are in " + format.Zones(l.From, l.Until) + "."}
-	if b.Single() {
-		b.Notes = append(b.Notes, "Each point is one run.")
+	c.SlideFooter = []string{"Times are in " + format.Zones(w.From, w.Until) + "."}
+	if c.Single() {
+		c.Notes = append(c.Notes, "Each point is one run.")
 	} else {
-		b.SlideFooter = slices.Insert(b.SlideFooter, 0, "Each point is "+b.axis.Meaning(stats.AverageKindsOf(b.Estimates()...))+".")
+		c.SlideFooter = slices.Insert(c.SlideFooter, 0, "Each point is "+c.axis.Meaning(stats.AverageKindsOf(c.Estimates()...))+".")
 	}
-	b.Missing = b.omissions(h, drawn)
+	c.Missing = c.omissions(h, drawn)
 	if len(h.Notes) > len(h.Alerts())+1 { // they are about all series, and would fill the slide
 		for _, note := range h.Notes {
-			setWording(&b.Figure, note, "See `benchctl history` for its notes"+format.If(h.Omitted > 0, " and the omitted runs"))
+			setWording(&c.Figure, note, "See `benchctl history` for its notes"+format.If(h.Omitted > 0, " and the omitted runs"))
 		}
 	}
-	useBriefFooter(&b.Figure, l)
-	if !slices.ContainsFunc(h.Series, func(s *history.Series) bool { return s.Workload != l.Name }) { // or the doubts may be about another
-		b.addDoubts(h.Unconfirmed, "too recent to tell from an outlier: ", "Some of the newest results differ, but may be outliers; see `benchctl history`.")
-		b.addDoubts(h.Recurring, "bad results recur: ", "Bad results recur; see `benchctl history`.")
+	useBriefFooter(&c.Figure, w)
+	if !slices.ContainsFunc(h.Series, func(s *history.Series) bool { return s.Workload != w.Name }) { // or the doubts may be about another
+		c.addDoubts(h.Unconfirmed, "too recent to tell from an outlier: ", "Some of the newest results differ, but may be outliers; see `benchctl history`.")
+		c.addDoubts(h.Recurring, "bad results recur: ", "Bad results recur; see `benchctl history`.")
 	}
 }
 
 // addDoubts draws only a short sentence, because a figure that is no listed change would pass for one.
-func (b *historyChart) addDoubts(doubts []string, heading, short string) {
+func (c *historyChart) addDoubts(doubts []string, heading, short string) {
 	if len(doubts) > 0 {
 		text := heading + format.JoinFew(doubts, "; ")
-		b.Missing = append(b.Missing, text)
-		setWording(&b.Figure, text, "")
-		b.Notes = append(b.Notes, short) // a count of omissions must not hide it
+		c.Missing = append(c.Missing, text)
+		setWording(&c.Figure, text, "")
+		c.Notes = append(c.Notes, short) // a count of omissions must not hide it
 	}
 }
 
 // caveatsOfLines narrows a workload to the setups of some lines, and to the caveats that apply to their history.
 func caveatsOfLines(whole *conclusion.Workload, lines timeseries.Group) *conclusion.Workload {
-	l := whole.Copy()
-	l.Series = nil
+	w := whole.Copy()
+	w.Series = nil
 	var kept claim
 	for _, s := range whole.Series {
 		run := s.Rows[0].Run
@@ -89,42 +89,42 @@ func caveatsOfLines(whole *conclusion.Workload, lines timeseries.Group) *conclus
 			return (l.Nodes == 0 || run.Nodes == l.Nodes) && (l.Threads == 0 || run.Threads == l.Threads)
 		}
 		if slices.ContainsFunc(lines, hasSetup) {
-			l.Series = append(l.Series, s)
+			w.Series = append(w.Series, s)
 			kept.series = append(kept.series, s.Name)
 		}
 	}
 	oneStore := !slices.ContainsFunc(lines, func(l *timeseries.Line) bool { return l.Series.Store != lines[0].Series.Store })
-	l.Caveats = moreslices.Filter(l.Caveats, func(c comparison.Caveat) bool {
+	w.Caveats = moreslices.Filter(w.Caveats, func(c comparison.Caveat) bool {
 		if slices.Contains(ofPooledRuns, c.Code) || oneStore && slices.Contains(ofUnequalStores, c.Code) {
 			return false
 		}
-		return len(l.Series) >= len(whole.Series) || kept.severityOf(c) != "" || c.Severity == record.SeverityInvalid
+		return len(w.Series) >= len(whole.Series) || kept.severityOf(c) != "" || c.Severity == record.SeverityInvalid
 	})
-	return l
+	return w
 }
 
 // omissions names the results that the chart lacks, and the history's own caveats.
-func (b *historyChart) omissions(h *historygate.History, drawn timeseries.Group) (texts []string) {
+func (c *historyChart) omissions(h *historygate.History, drawn timeseries.Group) (texts []string) {
 	add := func(heading string, names ...string) {
 		if len(names) > 0 {
 			texts = append(texts, heading+": "+format.JoinFew(names, ", "))
 		}
 	}
-	add("no value, because runs had too few samples or did not measure it", b.trends.Valueless...)
+	add("no value, because runs had too few samples or did not measure it", c.trends.Valueless...)
 	var omitted []string
-	for _, s := range b.load.Series {
+	for _, s := range c.load.Series {
 		store := s.Rows[0].Store
 		if len(drawn) > 0 && !slices.ContainsFunc(drawn, func(l *timeseries.Line) bool { return l.Series.Store == store }) {
-			omitted = appendOnce(omitted, b.names.Name(store))
+			omitted = appendOnce(omitted, c.names.Name(store))
 		}
 	}
-	for _, g := range b.trends.Groups {
+	for _, g := range c.trends.Groups {
 		if !slices.ContainsFunc(g, func(l *timeseries.Line) bool { return slices.Contains(drawn, l) }) {
-			omitted = appendOnce(omitted, b.measureOf(g[0]))
+			omitted = appendOnce(omitted, c.measureOf(g[0]))
 		}
 	}
-	if b.trends.Lone > 0 {
-		omitted = append(omitted, format.Count(b.trends.Lone, "line")+" with a single result")
+	if c.trends.Lone > 0 {
+		omitted = append(omitted, format.Count(c.trends.Lone, "line")+" with a single result")
 	}
 	add("not shown", omitted...)
 	isInSubtitle := func(note string) bool { return slices.Contains(h.Alerts(), note) }
@@ -132,14 +132,14 @@ func (b *historyChart) omissions(h *historygate.History, drawn timeseries.Group)
 }
 
 // stateNoHistory says that no series has a second result, and what to do.
-func stateNoHistory(l *conclusion.Workload) (claim, advice string) {
+func stateNoHistory(w *conclusion.Workload) (claim, advice string) {
 	repeat := func(command string) string { return "To add a point, repeat " + command + " with the same flags." }
 	switch {
-	case selection.Varies(l.Runs, "experiment"):
+	case selection.Varies(w.Runs, "experiment"):
 		return "No setup was measured twice, so there is no history", repeat("a command")
-	case OfComparisonSuite(l):
-		return "One execution is no history", repeat("`" + nextcommand.Comparison(selection.ValuesOf(l.Runs, "store")) + "`")
-	case l.Runs[0].Origin != nil:
+	case OfComparisonSuite(w):
+		return "One execution is no history", repeat("`" + nextcommand.Comparison(selection.ValuesOf(w.Runs, "store")) + "`")
+	case w.Runs[0].Origin != nil:
 		return "One import is no history", "To add a point, import the results of another day."
 	}
 	return "One experiment is no history", repeat("its command")

@@ -30,7 +30,7 @@ func isByThreads(by string) bool {
 }
 
 // historyFilter checks the options, and returns the filter that they stand for.
-func historyFilter(l *conclusion.Workload, h *historygate.History, o Options) (f timeseries.Filter, err error) {
+func historyFilter(w *conclusion.Workload, h *historygate.History, o Options) (f timeseries.Filter, err error) {
 	if o.Change < 0 || o.Change > len(h.Changes) {
 		return f, usererr.Errorf(ErrHistory, "there is no change %d: the history of the selected runs lists %s",
 			o.Change, format.Count(len(h.Changes), "change"))
@@ -41,7 +41,7 @@ func historyFilter(l *conclusion.Workload, h *historygate.History, o Options) (f
 	f = timeseries.Filter{Change: o.Change, Changed: o.By == bySeries, OneSetup: o.Brief || o.By == byStore}
 	f.Metrics, err = comparison.ParseMetrics(o.Metric)
 	if err == nil && o.Over != "" {
-		f.Over, err = historyKey(l.Runs, o.Over)
+		f.Over, err = historyKey(w.Runs, o.Over)
 	}
 	return f, err
 }
@@ -71,49 +71,49 @@ type gridCell struct {
 
 // arrange gives each line a cell, and returns the parts, the most important first. A part has a row for each
 // cluster size. A single setup has a column for each operation and metric instead.
-func (b *historyChart) arrange(lines timeseries.Group, by, over string) (parts []timeseries.Group) {
+func (c *historyChart) arrange(lines timeseries.Group, by, over string) (parts []timeseries.Group) {
 	newest := func(l *timeseries.Line) *comparison.Run { return historygate.FirstRunAt(l.Series.Newest()) }
-	lines = slices.SortedStableFunc(slices.Values(lines), func(x, y *timeseries.Line) int { return compareTyped(b.load.Keys, newest(x), newest(y)) })
-	b.oneSetup = len(lines.BySetup()) == 1
-	b.cells = map[*timeseries.Line]gridCell{}
+	lines = slices.SortedStableFunc(slices.Values(lines), func(x, y *timeseries.Line) int { return compareTyped(c.load.Keys, newest(x), newest(y)) })
+	c.oneSetup = len(lines.BySetup()) == 1
+	c.cells = map[*timeseries.Line]gridCell{}
 	for _, l := range lines {
-		cell := gridCell{shows: format.JoinNames(b.measureOf(l), l.Settings), row: nameCount(l.Nodes, "node"), column: nameCount(l.Threads, "thread")}
-		cell.series = chart.Series{Words: []string{b.names.Name(l.Series.Store), l.Variant}, Store: l.Series.Store}
+		cell := gridCell{shows: format.JoinNames(c.measureOf(l), l.Settings), row: nameCount(l.Nodes, "node"), column: nameCount(l.Threads, "thread")}
+		cell.series = chart.Series{Words: []string{c.names.Name(l.Series.Store), l.Variant}, Store: l.Series.Store}
 		switch {
-		case b.oneSetup:
+		case c.oneSetup:
 			cell.shows = format.If(l.String() != "", "the chart shows the results "+l.String())
 			cell.row = ""
-			cell.column = format.Capitalize(b.measureOf(l))
+			cell.column = format.Capitalize(c.measureOf(l))
 		case isByThreads(by) && over != "threads":
-			b.oneScale = true
+			c.oneScale = true
 			cell.column = cell.series.Name()
 			cell.series.Words = []string{cmp.Or(nameCount(l.Threads, "thread"), "unknown threads")}
 			cell.series.Store = cell.series.Words[0] // each thread count has a colour
 		}
-		b.cells[l] = cell
-		b.entry(cell.series)
+		c.cells[l] = cell
+		c.entry(cell.series)
 	}
-	if b.oneSetup {
-		b.entry(chart.Series{Words: []string{ratioRow, ""}, Store: lines[0].Series.Store, Hue: chart.Grey})
+	if c.oneSetup {
+		c.entry(chart.Series{Words: []string{ratioRow, ""}, Store: lines[0].Series.Store, Hue: chart.Grey})
 	}
-	for _, group := range selection.Partition(lines, func(l *timeseries.Line) string { return b.cells[l].shows }) {
-		parts = append(parts, b.divide(group)...)
+	for _, group := range selection.Partition(lines, func(l *timeseries.Line) string { return c.cells[l].shows }) {
+		parts = append(parts, c.divide(group)...)
 	}
-	slices.SortStableFunc(parts, b.trends.MaxImportantFirst)
+	slices.SortStableFunc(parts, c.trends.MaxImportantFirst)
 	return parts
 }
 
 // divide keeps each part within the limits of a grid.
-func (b *historyChart) divide(lines timeseries.Group) []timeseries.Group {
-	rows, columns := b.headings(lines)
+func (c *historyChart) divide(lines timeseries.Group) []timeseries.Group {
+	rows, columns := c.headings(lines)
 	width := min(len(columns), maxGridPanels/min(len(rows), gridSide))
-	if b.oneSetup {
+	if c.oneSetup {
 		width = gridSide
 	}
 	height := min(maxGridPanels/width, maxGridRows)
 	var names []string
 	return selection.Partition(lines, func(l *timeseries.Line) [3]int {
-		cell := b.cells[l]
+		cell := c.cells[l]
 		name := cell.series.Name()
 		names = appendOnce(names, name)
 		return [3]int{slices.Index(rows, cell.row) / height, slices.Index(columns, cell.column) / width, slices.Index(names, name) / maxHistoryLines}
@@ -121,25 +121,25 @@ func (b *historyChart) divide(lines timeseries.Group) []timeseries.Group {
 }
 
 // headings returns the rows and columns of some lines, by ascending nodes and threads.
-func (b *historyChart) headings(lines timeseries.Group) (rows, columns []string) {
+func (c *historyChart) headings(lines timeseries.Group) (rows, columns []string) {
 	for _, l := range slices.SortedStableFunc(slices.Values(lines), func(a, b *timeseries.Line) int { return a.Nodes - b.Nodes }) {
-		rows = appendOnce(rows, b.cells[l].row)
+		rows = appendOnce(rows, c.cells[l].row)
 	}
 	for _, l := range slices.SortedStableFunc(slices.Values(lines), func(a, b *timeseries.Line) int { return a.Threads - b.Threads }) {
-		columns = appendOnce(columns, b.cells[l].column)
+		columns = appendOnce(columns, c.cells[l].column)
 	}
 	return rows, columns
 }
 
 // measureOf names the values of a line, as in "writes per second".
-func (b *historyChart) measureOf(l *timeseries.Line) string {
+func (c *historyChart) measureOf(l *timeseries.Line) string {
 	switch {
 	case l.Ratios != nil:
 		return l.Noun() + " ÷ baseline"
 	case l.Metric.Name == string(workload.FigureThroughput):
 		return l.Operation() + " per second"
 	}
-	return label(b.load, workload.Figure(l.Metric.Name)) + " of " + l.Operation()
+	return label(c.load, workload.Figure(l.Metric.Name)) + " of " + l.Operation()
 }
 
 // nameCount is like [format.Count], but returns "" for an unknown number, which is 0.

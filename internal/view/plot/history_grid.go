@@ -40,94 +40,94 @@ type historyChart struct {
 	notched []string // the keys of the events without a letter
 }
 
-// drawGrid draws the history of the workload l.
-func drawGrid(l *conclusion.Workload, h *historygate.History, o Options) (chart.Figure, error) {
-	filter, err := historyFilter(l, h, o)
+// drawGrid draws the history of the workload w.
+func drawGrid(w *conclusion.Workload, h *historygate.History, o Options) (chart.Figure, error) {
+	filter, err := historyFilter(w, h, o)
 	if err != nil {
 		return chart.Figure{}, err
 	}
-	b := &historyChart{Figure: figure(historyQuestion, "", l), load: l, trends: timeseries.TrendsOf(l.Workload, h, filter)}
-	b.names = storename.Of(l.Runs)
-	lines := slices.Concat(b.trends.Groups...)
+	c := &historyChart{Figure: figure(historyQuestion, "", w), load: w, trends: timeseries.TrendsOf(w.Workload, h, filter)}
+	c.names = storename.Of(w.Runs)
+	lines := slices.Concat(c.trends.Groups...)
 	if len(lines) == 0 {
-		b.Missing = b.omissions(h, lines)
-		return b.Figure, nil
+		c.Missing = c.omissions(h, lines)
+		return c.Figure, nil
 	}
-	b.changed = len(h.Changes) > 0
-	b.oneChange = filter.Change > 0
-	b.axis = timeseries.AxisOf(h, filter.Over, lines)
-	parts := b.arrange(lines, o.By, filter.Over)
+	c.changed = len(h.Changes) > 0
+	c.oneChange = filter.Change > 0
+	c.axis = timeseries.AxisOf(h, filter.Over, lines)
+	parts := c.arrange(lines, o.By, filter.Over)
 	if o.Brief {
 		parts = parts[:1]
 	}
 	for _, part := range parts {
-		b.addPart(part)
+		c.addPart(part)
 	}
-	b.Figure, _ = b.WithoutEmpty()
+	c.Figure, _ = c.WithoutEmpty()
 	if !lines.HasHistory() && filter.Over == "" {
-		b.Trellises[0].Title, b.Subtitle = stateNoHistory(l)
-		b.Placeholder = true
+		c.Trellises[0].Title, c.Subtitle = stateNoHistory(w)
+		c.Placeholder = true
 	}
-	b.Title = b.Trellises[0].Title
-	b.describe(h, slices.Concat(parts...))
-	return b.Figure, nil
+	c.Title = c.Trellises[0].Title
+	c.describe(h, slices.Concat(parts...))
+	return c.Figure, nil
 }
 
 // addPart adds the panels of some lines. Those of a column share their scale.
-func (b *historyChart) addPart(part timeseries.Group) {
-	t := chart.Trellis{Set: format.Integer(len(b.Trellises))}
-	t.Rows, t.Columns = b.headings(part)
-	claims := b.trends.Claims(part)
+func (c *historyChart) addPart(part timeseries.Group) {
+	t := chart.Trellis{Set: format.Integer(len(c.Trellises))}
+	t.Rows, t.Columns = c.headings(part)
+	claims := c.trends.Claims(part)
 	var marks []chart.Mark
-	marks, t.Key = b.letter(part, claims)
+	marks, t.Key = c.letter(part, claims)
 	var values, ratios []chart.Panel
 	for _, column := range t.Columns {
 		first := len(values)
 		for _, row := range t.Rows {
-			lines := part.Where(func(l *timeseries.Line) bool { return b.cells[l].row == row && b.cells[l].column == column })
+			lines := part.Where(func(l *timeseries.Line) bool { return c.cells[l].row == row && c.cells[l].column == column })
 			if len(lines) > 0 {
-				panels := b.panelsOf(lines)
+				panels := c.panelsOf(lines)
 				values = append(values, panels[0])
 				ratios = append(ratios, panels[1:]...)
 			}
 		}
 		chart.Match(values[first:])
 	}
-	if b.oneScale {
+	if c.oneScale {
 		chart.Match(values)
 	}
 	chart.Align(ratios)
 	for _, p := range slices.Concat(values, ratios) {
 		p.Set = t.Set
 		p.Marks = append(p.Marks, marks...)
-		b.Panels = append(b.Panels, p)
+		c.Panels = append(c.Panels, p)
 		t.Rows = appendOnce(t.Rows, p.Row)
 	}
 	var detail string
-	t.Title, detail = b.stateFinding(part, claims)
-	t.Shows = joinSentences(b.cells[part[0]].shows, format.If(len(t.Columns) > 1 && !b.oneSetup && !b.oneScale, "each column has its own scale"))
+	t.Title, detail = c.stateFinding(part, claims)
+	t.Shows = joinSentences(c.cells[part[0]].shows, format.If(len(t.Columns) > 1 && !c.oneSetup && !c.oneScale, "each column has its own scale"))
 	t.Subtitle = strings.TrimSpace(detail + " " + t.Shows)
-	b.Trellises = append(b.Trellises, t)
+	c.Trellises = append(c.Trellises, t)
 }
 
 // stateFinding returns the title of some lines and its details, in the words of the list.
-func (b *historyChart) stateFinding(part timeseries.Group, claims []history.Claim) (title, detail string) {
-	list := b.trends.List(part)
+func (c *historyChart) stateFinding(part timeseries.Group, claims []history.Claim) (title, detail string) {
+	list := c.trends.List(part)
 	topic := format.Capitalize(part[0].Noun()) + " over time"
 	switch {
 	case len(claims) > 0:
-		c := claims[0]
-		if !b.oneChange {
-			c = c.Headline()
+		claim := claims[0]
+		if !c.oneChange {
+			claim = claim.Headline()
 		}
-		title = slide.Title(c.Title, c.Clause, c.What, historyQuestion)
-		detail = format.If(c.Typical.End == 0, "That was ") + format.If(c.Typical.End > 0, "That happened ") + c.Detail
-		if title != c.Title || c.Typical.Undone > 0 { // the date must not pass for that of the recovery
-			detail = c.Sentence
+		title = slide.Title(claim.Title, claim.Clause, claim.What, historyQuestion)
+		detail = format.If(claim.Typical.End == 0, "That was ") + format.If(claim.Typical.End > 0, "That happened ") + claim.Detail
+		if title != claim.Title || claim.Typical.Undone > 0 { // the date must not pass for that of the recovery
+			detail = claim.Sentence
 		}
 	case len(list.Lines) == 0 || !part.HasHistory():
 		return slide.Title(topic, historyQuestion), asSentence(list.Ignored)
-	case len(b.Trellises) > 0 || b.changed:
+	case len(c.Trellises) > 0 || c.changed:
 		title = slide.Title(topic+": "+strings.ToLower(list.Title[:1])+list.Title[1:], topic, historyQuestion)
 		detail = list.Detail
 	default:

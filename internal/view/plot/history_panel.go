@@ -18,28 +18,28 @@ const ratioRow = "ratio"
 
 // panelsOf draws the lines of one cell. A single setup of two stores gets a second panel with their ratio,
 // which stays steady on a noisy machine.
-func (b *historyChart) panelsOf(lines timeseries.Group) []chart.Panel {
+func (c *historyChart) panelsOf(lines timeseries.Group) []chart.Panel {
 	var tracks []*timeseries.Track
-	for _, pooled := range selection.Partition(lines, func(l *timeseries.Line) string { return b.cells[l].series.Name() }) {
-		tracks = append(tracks, timeseries.OfLines(b.axis, b.cells[pooled[0]].series, pooled, b.trends.Doubtful))
+	for _, pooled := range selection.Partition(lines, func(l *timeseries.Line) string { return c.cells[l].series.Name() }) {
+		tracks = append(tracks, timeseries.OfLines(c.axis, c.cells[pooled[0]].series, pooled, c.trends.Doubtful))
 	}
 	first := lines[0]
-	cell := b.cells[first]
-	p := b.panel(cell, first.Metric.Unit, tracks...)
+	cell := c.cells[first]
+	p := c.panel(cell, first.Metric.Unit, tracks...)
 	if first.Ratios != nil {
 		return []chart.Panel{asRatios(p, chart.Parity{})}
 	}
-	addTargets(&p, b.load, workload.Figure(first.Metric.Name), comparison.Part(first.Part))
-	if !b.oneSetup || len(tracks) != 2 || tracks[0].Series.Store == tracks[1].Series.Store {
+	addTargets(&p, c.load, workload.Figure(first.Metric.Name), comparison.Part(first.Part))
+	if !c.oneSetup || len(tracks) != 2 || tracks[0].Series.Store == tracks[1].Series.Store {
 		return []chart.Panel{p}
 	}
-	ratio := timeseries.RatioOf(b.Series[len(b.Series)-1], tracks[0], tracks[1])
+	ratio := timeseries.RatioOf(c.Series[len(c.Series)-1], tracks[0], tracks[1])
 	if ratio == nil {
 		return []chart.Panel{p}
 	}
 	cell.row = ratioRow
-	parity := chart.Parity{Above: b.names.Name(tracks[0].Series.Store) + " higher", Below: b.names.Name(tracks[1].Series.Store) + " higher"}
-	return []chart.Panel{p, asRatios(b.panel(cell, first.Metric.Unit, ratio), parity)}
+	parity := chart.Parity{Above: c.names.Name(tracks[0].Series.Store) + " higher", Below: c.names.Name(tracks[1].Series.Store) + " higher"}
+	return []chart.Panel{p, asRatios(c.panel(cell, first.Metric.Unit, ratio), parity)}
 }
 
 func asRatios(p chart.Panel, parity chart.Parity) chart.Panel {
@@ -49,38 +49,38 @@ func asRatios(p chart.Panel, parity chart.Parity) chart.Panel {
 }
 
 // entry returns the index of a series in the legend, and adds it if it is new.
-func (b *historyChart) entry(s chart.Series) int {
-	i := slices.IndexFunc(b.Series, func(other chart.Series) bool { return slices.Equal(other.Words, s.Words) })
+func (c *historyChart) entry(s chart.Series) int {
+	i := slices.IndexFunc(c.Series, func(other chart.Series) bool { return slices.Equal(other.Words, s.Words) })
 	if i < 0 {
-		b.Series = append(b.Series, s)
-		return len(b.Series) - 1
+		c.Series = append(c.Series, s)
+		return len(c.Series) - 1
 	}
 	return i
 }
 
 // panel draws some tracks, with their labels and drifts.
-func (b *historyChart) panel(cell gridCell, unit metric.Unit, tracks ...*timeseries.Track) chart.Panel {
-	levels := make(chart.Levels, len(b.Series))
+func (c *historyChart) panel(cell gridCell, unit metric.Unit, tracks ...*timeseries.Track) chart.Panel {
+	levels := make(chart.Levels, len(c.Series))
 	lines := chart.Trends{
-		Estimates: slices.Repeat(chart.Estimates{make([]stats.Estimate, len(b.axis.Places))}, len(b.Series)),
-		Hollow:    slices.Repeat(chart.Flags{make([]bool, len(b.axis.Places))}, len(b.Series)),
-		Runs:      make([][][]chart.Run, len(b.Series)),
+		Estimates: slices.Repeat(chart.Estimates{make([]stats.Estimate, len(c.axis.Places))}, len(c.Series)),
+		Hollow:    slices.Repeat(chart.Flags{make([]bool, len(c.axis.Places))}, len(c.Series)),
+		Runs:      make([][][]chart.Run, len(c.Series)),
 	}
-	p := chart.Panel{Row: cell.row, Column: cell.column, X: b.axis.Drawn, Marks: []chart.Mark{levels, lines}}
-	p.Title = format.JoinNames(format.If(!b.oneSetup, cell.shows), cell.row, cell.column)
+	p := chart.Panel{Row: cell.row, Column: cell.column, X: c.axis.Drawn, Marks: []chart.Mark{levels, lines}}
+	p.Title = format.JoinNames(format.If(!c.oneSetup, cell.shows), cell.row, cell.column)
 	for _, t := range tracks {
-		i := b.entry(t.Series)
+		i := c.entry(t.Series)
 		levels[i] = t.Levels
 		lines.Estimates[i] = t.Values
 		lines.Hollow[i] = t.Doubtful
 		lines.Runs[i] = t.Runs
-		b.hollow = b.hollow || slices.Contains(t.Doubtful, true)
+		c.hollow = c.hollow || slices.Contains(t.Doubtful, true)
 		for _, drift := range t.Drifts {
 			p.Marks = append(p.Marks, chart.Spans{drift})
 		}
 		for _, level := range t.Levels {
 			if level.Label != "" {
-				p.Findings = append(p.Findings, t.Series.Name()+" "+level.Label+" ("+b.axis.FullName(level.Place)+")")
+				p.Findings = append(p.Findings, t.Series.Name()+" "+level.Label+" ("+c.axis.FullName(level.Place)+")")
 			}
 		}
 	}

@@ -29,8 +29,8 @@ type sizingsChart struct {
 }
 
 // SizingHistory draws a table of sizings. The workload has their runs.
-func SizingHistory(l *conclusion.Workload, t *history.Table, o Options) (chart.Figure, error) {
-	b := &sizingsChart{Figure: figure("", "", l), table: t, repeats: t.Repeats()}
+func SizingHistory(w *conclusion.Workload, t *history.Table, o Options) (chart.Figure, error) {
+	b := &sizingsChart{Figure: figure("", "", w), table: t, repeats: t.Repeats()}
 	candidates, lone := b.candidates()
 	metrics, err := b.metrics(candidates, o)
 	if err != nil {
@@ -52,25 +52,25 @@ func SizingHistory(l *conclusion.Workload, t *history.Table, o Options) (chart.F
 	if lone != nil {
 		b.Missing = []string{"not shown: " + format.JoinFew(lone, ", ") + ", with a single result"}
 	}
-	b.describe(l)
-	b.Provenance = provenance("history", l, o, l)
+	b.describe(w)
+	b.Provenance = provenance("history", w, o, w)
 	return b.Figure, nil
 }
 
 // candidates returns one result of each candidate that is drawn, by its size, and the labels of the others. If any
 // candidate was measured twice, all drawn ones were.
-func (b *sizingsChart) candidates() (drawn []history.Candidate, lone []string) {
-	for _, side := range b.table.Sides {
+func (c *sizingsChart) candidates() (drawn []history.Candidate, lone []string) {
+	for _, side := range c.table.Sides {
 		var results []history.Candidate
-		for _, row := range b.table.Rows {
-			if c := row.Candidate(side); c != nil {
-				results = append(results, *c)
+		for _, row := range c.table.Rows {
+			if candidate := row.Candidate(side); candidate != nil {
+				results = append(results, *candidate)
 			}
 		}
-		if len(results) > 1 || len(b.table.Rows) == 1 {
+		if len(results) > 1 || len(c.table.Rows) == 1 {
 			drawn = append(drawn, results[0])
 		} else {
-			lone = append(lone, b.table.Label(side))
+			lone = append(lone, c.table.Label(side))
 		}
 	}
 	slices.SortStableFunc(drawn, func(x, y history.Candidate) int { return x.Nodes - y.Nodes })
@@ -87,16 +87,16 @@ func metricsOf(c *history.Candidate) []history.CandidateMetric {
 }
 
 // metrics returns the names of the columns. The first target is followed by those that moved.
-func (b *sizingsChart) metrics(candidates []history.Candidate, o Options) (names []string, _ error) {
+func (c *sizingsChart) metrics(candidates []history.Candidate, o Options) (names []string, _ error) {
 	requested, err := comparison.ParseMetrics(o.Metric)
 	if err != nil {
 		return nil, err
 	}
-	moved := b.table.MovedSubjects()
-	for _, row := range slices.Backward(b.table.Rows) {
+	moved := c.table.MovedSubjects()
+	for _, row := range slices.Backward(c.table.Rows) {
 		for _, drawn := range candidates {
-			c := cmp.Or(row.Candidate(drawn.Side), &history.Candidate{})
-			for _, m := range metricsOf(c) {
+			candidate := cmp.Or(row.Candidate(drawn.Side), &history.Candidate{})
+			for _, m := range metricsOf(candidate) {
 				isShown := m.Main || slices.Contains(moved, m.Name)
 				if slices.Contains(requested, m.Metric) || len(requested) == 0 && isShown {
 					names = appendOnce(names, m.Name)
@@ -126,39 +126,39 @@ func appendSeries(all []chart.Series, c history.Candidate) []chart.Series {
 	return append(all, chart.Series{Words: []string{c.Names.Name(c.Store)}, Store: c.Store})
 }
 
-func (b *sizingsChart) addAxis() {
-	b.axis = &chart.Axis{Low: 1, High: float64(len(b.table.Rows))}
+func (c *sizingsChart) addAxis() {
+	c.axis = &chart.Axis{Low: 1, High: float64(len(c.table.Rows))}
 	var times []time.Time
-	for i, row := range b.table.Rows {
-		b.axis.Places = append(b.axis.Places, float64(i+1))
+	for i, row := range c.table.Rows {
+		c.axis.Places = append(c.axis.Places, float64(i+1))
 		times = append(times, row.Started)
 	}
-	b.axis.Names = format.ShortDates(times)
+	c.axis.Names = format.ShortDates(times)
 }
 
 // addPart adds the panels of some setups and metrics. Those of a column share their scale.
-func (b *sizingsChart) addPart(candidates []history.Candidate, setups, metrics []string) {
-	t := chart.Trellis{Set: format.Integer(len(b.Trellises)), Rows: setups, Title: "Further results of the same sizings"}
+func (c *sizingsChart) addPart(candidates []history.Candidate, setups, metrics []string) {
+	t := chart.Trellis{Set: format.Integer(len(c.Trellises)), Rows: setups, Title: "Further results of the same sizings"}
 	var rules chart.Rules
-	for i, row := range b.table.Rows {
+	for i, row := range c.table.Rows {
 		if len(row.Changed) > 0 {
 			letter := string(rune('A' + len(t.Key)))
 			rules.X = append(rules.X, chart.Rule{At: float64(i) + 0.5, Label: letter})
-			t.Key = append(t.Key, chart.Footnote{Letter: letter, Text: b.table.Date(i) + ": " + row.StateChanged() + "."})
+			t.Key = append(t.Key, chart.Footnote{Letter: letter, Text: c.table.Date(i) + ": " + row.StateChanged() + "."})
 		}
 	}
 	for _, name := range metrics {
 		t.Columns = append(t.Columns, nameColumn(name))
-		first := len(b.Panels)
+		first := len(c.Panels)
 		for _, setup := range setups {
-			p := b.panel(candidates, setup, name)
+			p := c.panel(candidates, setup, name)
 			p.Set = t.Set
 			p.Marks = append(p.Marks, rules)
-			b.Panels = append(b.Panels, p)
+			c.Panels = append(c.Panels, p)
 		}
-		chart.Match(b.Panels[first:])
+		chart.Match(c.Panels[first:])
 	}
-	b.Trellises = append(b.Trellises, t)
+	c.Trellises = append(c.Trellises, t)
 }
 
 func nameColumn(name string) string {
@@ -168,38 +168,38 @@ func nameColumn(name string) string {
 	return format.Capitalize(name)
 }
 
-func (b *sizingsChart) panel(candidates []history.Candidate, setup, name string) chart.Panel {
-	places := len(b.table.Rows)
+func (c *sizingsChart) panel(candidates []history.Candidate, setup, name string) chart.Panel {
+	places := len(c.table.Rows)
 	var lines chart.Trends
-	for range b.Series {
+	for range c.Series {
 		lines.Estimates = append(lines.Estimates, make([]stats.Estimate, places))
 		lines.Hollow = append(lines.Hollow, make([]bool, places))
 		lines.Runs = append(lines.Runs, make([][]chart.Run, places))
 	}
-	levels := make(chart.Levels, len(b.Series))
+	levels := make(chart.Levels, len(c.Series))
 	var newest history.CandidateMetric
-	for place, row := range b.table.Rows {
+	for place, row := range c.table.Rows {
 		for _, drawn := range candidates {
-			c := cmp.Or(row.Candidate(drawn.Side), &history.Candidate{})
-			i := slices.IndexFunc(metricsOf(c), func(m history.CandidateMetric) bool { return m.Name == name })
+			candidate := cmp.Or(row.Candidate(drawn.Side), &history.Candidate{})
+			i := slices.IndexFunc(metricsOf(candidate), func(m history.CandidateMetric) bool { return m.Name == name })
 			if i < 0 || drawn.Setup != setup {
 				continue
 			}
-			newest = metricsOf(c)[i]
-			series := slices.IndexFunc(b.Series, func(s chart.Series) bool { return s.Store == c.Store })
+			newest = metricsOf(candidate)[i]
+			series := slices.IndexFunc(c.Series, func(s chart.Series) bool { return s.Store == candidate.Store })
 			lines.Estimates[series][place] = singleValue(newest.Value)
 			lines.Estimates[series][place].AtLeast = newest.AtLeast
-			lines.Hollow[series][place] = !c.Judged || row.Incomplete
+			lines.Hollow[series][place] = !candidate.Judged || row.Incomplete
 			lines.Runs[series][place] = []chart.Run{{Start: row.Started, Experiment: row.Experiment}}
-			b.hollow = b.hollow || lines.Hollow[series][place] || newest.AtLeast
-			if to := b.movedTo(place, c.Side, name); to != "" {
+			c.hollow = c.hollow || lines.Hollow[series][place] || newest.AtLeast
+			if to := c.movedTo(place, candidate.Side, name); to != "" {
 				levels[series] = append(levels[series], chart.Level{Place: place, Value: newest.Value, Label: to})
-				b.labelled = true
+				c.labelled = true
 			}
 		}
 	}
 	scale := scaleFor(newest.Unit, lines.Estimates)
-	p := chart.Panel{Row: setup, Column: nameColumn(name), X: b.axis, Y: scale, Marks: []chart.Mark{levels, lines}}
+	p := chart.Panel{Row: setup, Column: nameColumn(name), X: c.axis, Y: scale, Marks: []chart.Mark{levels, lines}}
 	p.Title = format.JoinNames(p.Row, p.Column)
 	if newest.Limit != nil {
 		p.Marks = append(p.Marks, chart.Target{At: *newest.Limit, Label: "target"})
@@ -208,8 +208,8 @@ func (b *sizingsChart) panel(candidates []history.Candidate, setup, name string)
 }
 
 // movedTo returns a candidate's value in a row if it has moved, or else "".
-func (b *sizingsChart) movedTo(row int, side, subject string) string {
-	for _, r := range b.repeats {
+func (c *sizingsChart) movedTo(row int, side, subject string) string {
+	for _, r := range c.repeats {
 		i := slices.IndexFunc(r.Moves, func(m history.Move) bool { return m.Side == side && m.Subject == subject })
 		if r.Row == row && i >= 0 {
 			return r.Moves[i].To
@@ -218,47 +218,47 @@ func (b *sizingsChart) movedTo(row int, side, subject string) string {
 	return ""
 }
 
-func (b *sizingsChart) describe(l *conclusion.Workload) {
-	t := b.table
-	b.Title = b.title()
-	b.Subtitle = strings.TrimSpace(b.stateVerdicts() + " " + t.Newest().Load)
-	b.Placeholder = len(b.repeats) == 0
-	if len(b.Trellises) > 0 {
-		b.Trellises[0].Title = b.Title
+func (c *sizingsChart) describe(w *conclusion.Workload) {
+	t := c.table
+	c.Title = c.title()
+	c.Subtitle = strings.TrimSpace(c.stateVerdicts() + " " + t.Newest().Load)
+	c.Placeholder = len(c.repeats) == 0
+	if len(c.Trellises) > 0 {
+		c.Trellises[0].Title = c.Title
 	}
-	b.Warnings = t.SizingAlerts()
+	c.Warnings = t.SizingAlerts()
 	if t.Unlike != "" {
-		b.Cautions = []string{t.Unlike}
-		setWording(&b.Figure, t.Unlike, t.Unlike)
+		c.Cautions = []string{t.Unlike}
+		setWording(&c.Figure, t.Unlike, t.Unlike)
 	}
-	b.Notes = []string{
-		format.If(b.labelled, "A label marks a result that moved by more than half."),
-		format.If(b.hollow, "A hollow point is a lower bound, not judged, or from an incomplete sizing."),
+	c.Notes = []string{
+		format.If(c.labelled, "A label marks a result that moved by more than half."),
+		format.If(c.hollow, "A hollow point is a lower bound, not judged, or from an incomplete sizing."),
 	}
-	b.Notes = append(b.Notes, t.Limits...)
-	b.SlideFooter = []string{"Each point is one sizing.", "A crash or a silence is the leader's.", "Times are in " + format.Zones(l.From, l.Until) + "."}
-	useBriefFooter(&b.Figure, l, statedBySizing...)
+	c.Notes = append(c.Notes, t.Limits...)
+	c.SlideFooter = []string{"Each point is one sizing.", "A crash or a silence is the leader's.", "Times are in " + format.Zones(w.From, w.Until) + "."}
+	useBriefFooter(&c.Figure, w, statedBySizing...)
 }
 
 // stateVerdicts returns a sentence on the newest repeat that changed a verdict, or "".
-func (b *sizingsChart) stateVerdicts() string {
-	i := slices.IndexFunc(b.repeats, history.Repeat.ChangesVerdict)
+func (c *sizingsChart) stateVerdicts() string {
+	i := slices.IndexFunc(c.repeats, history.Repeat.ChangesVerdict)
 	if i < 0 {
 		return ""
 	}
 	verdicts := history.Repeat{}
-	for _, m := range b.repeats[i].Moves {
+	for _, m := range c.repeats[i].Moves {
 		if m.Subject == history.MovedVerdict {
 			verdicts.Moves = append(verdicts.Moves, m)
 		}
 	}
-	return "On " + b.table.Date(b.repeats[i].Row) + ", " + b.table.StateMoves(verdicts) + "."
+	return "On " + c.table.Date(c.repeats[i].Row) + ", " + c.table.StateMoves(verdicts) + "."
 }
 
 // title covers all repeats.
-func (b *sizingsChart) title() string {
+func (c *sizingsChart) title() string {
 	var verdicts, others int
-	for _, r := range b.repeats {
+	for _, r := range c.repeats {
 		for _, m := range r.Moves {
 			if m.Subject == history.MovedVerdict {
 				verdicts++
@@ -272,10 +272,10 @@ func (b *sizingsChart) title() string {
 		title = format.Count(verdicts, "verdict") + " changed"
 	}
 	switch {
-	case len(b.repeats) == 0:
-		return slide.Title(b.table.Headline, historyQuestion)
+	case len(c.repeats) == 0:
+		return slide.Title(c.table.Headline, historyQuestion)
 	case others == 0:
-		return title + " in " + format.Count(len(b.table.Rows), "sizing")
+		return title + " in " + format.Count(len(c.table.Rows), "sizing")
 	case verdicts == 0:
 		return title + ", but " + format.Count(others, "result") + " moved"
 	}

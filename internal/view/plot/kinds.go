@@ -43,13 +43,13 @@ type Kind struct {
 type maker func(*conclusion.Workload, Options) (chart.Figure, error)
 
 // formFor returns the form of a kind that draws a workload.
-func (k Kind) formFor(l *conclusion.Workload) Kind {
+func (k Kind) formFor(w *conclusion.Workload) Kind {
 	if k.ordinary == nil {
 		return k
 	}
 	ordinary := *k.ordinary
 	ordinary.Name = k.Name
-	if len(l.Sizings()) > 0 && (slices.ContainsFunc(l.Basis().Runs, (*comparison.Run).OfSizing) || ordinary.Fits(l) != nil) {
+	if len(w.Sizings()) > 0 && (slices.ContainsFunc(w.Basis().Runs, (*comparison.Run).OfSizing) || ordinary.Fits(w) != nil) {
 		return k
 	}
 	return ordinary
@@ -57,31 +57,31 @@ func (k Kind) formFor(l *conclusion.Workload) Kind {
 
 // Fits returns an error if the kind cannot show the workload. Call it before Read to avoid
 // needless reading.
-func (k Kind) Fits(l *conclusion.Workload) error {
-	k = k.formFor(l)
+func (k Kind) Fits(w *conclusion.Workload) error {
+	k = k.formFor(w)
 	if k.fits == nil {
 		return nil
 	}
-	return k.fits(k.charted(l))
+	return k.fits(k.charted(w))
 }
 
 // Read reads the per-run data that the kind needs in addition to the comparison.
-func (k Kind) Read(ctx context.Context, from sizing.Detailed, l *conclusion.Workload) error {
-	if err := condition.Read(ctx, from, l); err != nil {
+func (k Kind) Read(ctx context.Context, from sizing.Detailed, w *conclusion.Workload) error {
+	if err := condition.Read(ctx, from, w); err != nil {
 		return err
 	}
-	k = k.formFor(l)
+	k = k.formFor(w)
 	if !k.needsRunData() {
 		return nil
 	}
 	wants := func(i Input) bool { return slices.Contains(k.Needs, i) }
-	l = k.charted(l)
+	w = k.charted(w)
 	if source, judges := from.(targetcheck.Source); judges && wants(targetResults) {
 		var err error
-		l.Details.Targets, err = targetcheck.Results(ctx, l.Workload, source)
+		w.Details.Targets, err = targetcheck.Results(ctx, w.Workload, source)
 		return err
 	}
-	return reader.Details(ctx, l.Workload, from, reader.Wanted{
+	return reader.Details(ctx, w.Workload, from, reader.Wanted{
 		Quantiles: wants(Quantiles),
 		Seconds:   wants(Seconds),
 		Moments:   wants(Moments),

@@ -35,44 +35,44 @@ type syntheticLoad struct {
 var ofTwo = syntheticLoad{setups: [][2]string{{"etcd", "a"}, {"zookeeper", "a"}}, runs: 3, threads: 4, ops: 400, spread: 0.5, phases: []string{"create", "set"}}
 
 // only reduces the load to one setup and one run.
-func (d syntheticLoad) only() syntheticLoad {
-	d.setups, d.runs = d.setups[:1], 1
-	return d
+func (l syntheticLoad) only() syntheticLoad {
+	l.setups, l.runs = l.setups[:1], 1
+	return l
 }
 
 // faultyRun returns a run with faults on two nodes. One of the faults lasts until the
 // phase ends.
 func faultyRun() syntheticLoad {
-	d := ofTwo.only()
-	d.faults = []record.Fault{
+	l := ofTwo.only()
+	l.faults = []record.Fault{
 		{Phase: "create", Action: "kill", Target: "leader", Nodes: []string{"node-1"}, Injected: 2900 * time.Millisecond, Lifted: 3200 * time.Millisecond, Undone: 3500 * time.Millisecond},
 		{Phase: "set", Action: "pause", Target: "any", Nodes: []string{"node-3"}, Injected: 6 * time.Second},
 	}
-	return d
+	return l
 }
 
 // made generates the runs from a fixed seed.
-func (d syntheticLoad) made() (*comparisontest.Detailed, []testRecord) {
+func (l syntheticLoad) made() (*comparisontest.Detailed, []testRecord) {
 	var all comparisontest.Detailed
 	var records []testRecord
 	rng := rand.New(rand.NewPCG(1, 2))
 	id := int64(0)
-	for i, setup := range d.setups {
-		for range d.runs {
+	for i, setup := range l.setups {
+		for range l.runs {
 			id++
 			begin := int64(0)
-			for index, name := range slices.Concat([]string{"warm-up"}, d.phases) {
+			for index, name := range slices.Concat([]string{"warm-up"}, l.phases) {
 				op := sample.OpSet
 				if name == "create" {
 					op = sample.OpCreate
 				}
 				last, succeeded := begin, int64(0)
-				for thread := range d.threads {
+				for thread := range l.threads {
 					chunk := comparisontest.Chunk{Run: id, Phase: index, Thread: thread}
 					at := begin
-					for range d.ops / (1 + thread%2) {
-						s := sample.Sample{Op: op, Intended: at, Start: at, Latency: int64(5e6 * float64(i+1) * math.Exp(d.spread*rng.NormFloat64()))}
-						if d.failing || rng.IntN(100) == 0 {
+					for range l.ops / (1 + thread%2) {
+						s := sample.Sample{Op: op, Intended: at, Start: at, Latency: int64(5e6 * float64(i+1) * math.Exp(l.spread*rng.NormFloat64()))}
+						if l.failing || rng.IntN(100) == 0 {
 							s.Status = sample.Timeout
 						} else {
 							succeeded++
@@ -89,12 +89,12 @@ func (d syntheticLoad) made() (*comparisontest.Detailed, []testRecord) {
 				begin = last
 				if index > 0 {
 					records = append(records, testRecord{
-						Run: id, Started: time.Date(2026, 1, int(id), 0, 0, 0, 0, time.UTC), Store: setup[0], Nodes: 3, Threads: d.threads, Workload: "create-set", Options: map[string]string{"policy": setup[1]},
-						Reads: "linearizable", Durability: "fsync", Connections: 1, Phase: name, Op: op.String(), Ops: succeeded, Throughput: 100, Faults: d.faults,
+						Run: id, Started: time.Date(2026, 1, int(id), 0, 0, 0, 0, time.UTC), Store: setup[0], Nodes: 3, Threads: l.threads, Workload: "create-set", Options: map[string]string{"policy": setup[1]},
+						Reads: "linearizable", Durability: "fsync", Connections: 1, Phase: name, Op: op.String(), Ops: succeeded, Throughput: 100, Faults: l.faults,
 					})
 				}
 			}
-			if !d.bare {
+			if !l.bare {
 				happen(&all, id, time.Duration(begin))
 			}
 		}
@@ -113,27 +113,27 @@ func happen(in *comparisontest.Detailed, run int64, until time.Duration) {
 		record.Event{RunID: run, At: until / 2, Kind: "node-exited", Node: "node-2", Detail: "exit status 1"})
 }
 
-func (d syntheticLoad) figure(t *testing.T, kind string) (chart.Figure, error) {
+func (l syntheticLoad) figure(t *testing.T, kind string) (chart.Figure, error) {
 	t.Helper()
-	all, records := d.made()
-	l := comparisontest.Workload(t, records)
+	all, records := l.made()
+	wl := comparisontest.Workload(t, records)
 	k, ok := Find(kind)
 	if !ok {
 		t.Fatalf("no kind %s", kind)
 	}
-	if err := k.Fits(l); err != nil {
+	if err := k.Fits(wl); err != nil {
 		return chart.Figure{}, err
 	}
-	if err := k.Read(t.Context(), all, l); err != nil {
+	if err := k.Read(t.Context(), all, wl); err != nil {
 		t.Fatal(err)
 	}
-	return k.Make(l, Options{})
+	return k.Make(wl, Options{})
 }
 
 // drawn builds a figure and fails the test on error.
-func (d syntheticLoad) drawn(t *testing.T, kind string) chart.Figure {
+func (l syntheticLoad) drawn(t *testing.T, kind string) chart.Figure {
 	t.Helper()
-	f, err := d.figure(t, kind)
+	f, err := l.figure(t, kind)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -191,12 +191,12 @@ func TestTimelineRequiresOneRun(t *testing.T) {
 
 func TestADistributionIsTheMedianOfTheRuns(t *testing.T) {
 	all, records := ofTwo.made()
-	l := comparisontest.Workload(t, records)
+	w := comparisontest.Workload(t, records)
 	k, _ := Find("cdf")
-	if err := k.Read(t.Context(), all, l); err != nil {
+	if err := k.Read(t.Context(), all, w); err != nil {
 		t.Fatal(err)
 	}
-	f, err := k.Make(l, Options{})
+	f, err := k.Make(w, Options{})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -254,9 +254,9 @@ func TestJainsIndex(t *testing.T) {
 func TestSingleRunEdgeCases(t *testing.T) {
 	testenv.Slow(t)
 	of := func(change func(*syntheticLoad)) syntheticLoad {
-		d := ofTwo
-		change(&d)
-		return d
+		l := ofTwo
+		change(&l)
+		return l
 	}
 	var eighteen, long [][2]string
 	for i := range 18 {
@@ -269,30 +269,30 @@ func TestSingleRunEdgeCases(t *testing.T) {
 		syntheticLoad syntheticLoad
 		empty         bool // there is nothing to draw
 	}{
-		"one point":        {of(func(d *syntheticLoad) { d.ops, d.threads = 2, 1 }), false},
-		"one run":          {of(func(d *syntheticLoad) { *d = d.only() }), false},
-		"eighteen series":  {of(func(d *syntheticLoad) { d.setups, d.runs, d.ops = eighteen, 1, 120 }), false},
-		"eighteen threads": {of(func(d *syntheticLoad) { d.threads = 18 }), false},
-		"many threads":     {of(func(d *syntheticLoad) { d.threads, d.ops = 500, 20 }), false},
-		"all errors":       {of(func(d *syntheticLoad) { d.failing = true }), true},
-		"a million":        {of(func(d *syntheticLoad) { d.spread = 2.8 }), false},
-		"equal":            {of(func(d *syntheticLoad) { d.spread = 0 }), false},
-		"long names":       {of(func(d *syntheticLoad) { d.setups = long }), false},
-		"bare":             {of(func(d *syntheticLoad) { d.bare = true }), false},
+		"one point":        {of(func(l *syntheticLoad) { l.ops, l.threads = 2, 1 }), false},
+		"one run":          {of(func(l *syntheticLoad) { *l = l.only() }), false},
+		"eighteen series":  {of(func(l *syntheticLoad) { l.setups, l.runs, l.ops = eighteen, 1, 120 }), false},
+		"eighteen threads": {of(func(l *syntheticLoad) { l.threads = 18 }), false},
+		"many threads":     {of(func(l *syntheticLoad) { l.threads, l.ops = 500, 20 }), false},
+		"all errors":       {of(func(l *syntheticLoad) { l.failing = true }), true},
+		"a million":        {of(func(l *syntheticLoad) { l.spread = 2.8 }), false},
+		"equal":            {of(func(l *syntheticLoad) { l.spread = 0 }), false},
+		"long names":       {of(func(l *syntheticLoad) { l.setups = long }), false},
+		"bare":             {of(func(l *syntheticLoad) { l.bare = true }), false},
 	}
 	for name, c := range cases {
 		for _, kind := range []string{"cdf", "fairness", "heatmap", "timeline"} {
-			d := c.syntheticLoad
+			l := c.syntheticLoad
 			if kind == "timeline" {
-				d = d.only()
+				l = l.only()
 			}
-			if kind == "fairness" && d.threads == 1 {
-				if _, err := d.figure(t, kind); !errors.Is(err, ErrOneThread) {
+			if kind == "fairness" && l.threads == 1 {
+				if _, err := l.figure(t, kind); !errors.Is(err, ErrOneThread) {
 					t.Errorf("%s: %v", name, err)
 				}
 				continue
 			}
-			f := d.drawn(t, kind)
+			f := l.drawn(t, kind)
 			none := c.empty && kind != "timeline" // a timeline still shows the failures
 			crowded := len(f.Panels) == 18        // too many panels for a page, which is an error
 			keepPictures(t, strings.ReplaceAll(name, " ", "-")+"-"+kind, f)

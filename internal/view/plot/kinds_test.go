@@ -290,11 +290,11 @@ func TestDefaultKindDependsOnVaryingKeys(t *testing.T) {
 		"one run":               {one[:1], "throughput", "", []string{"throughput", "cdf", "timeline"}},
 	}
 	for name, c := range cases {
-		l := comparisontest.Workload(t, c.records)
-		kind, options := Fitting(l)
+		w := comparisontest.Workload(t, c.records)
+		kind, options := Fitting(w)
 		var page []string
-		for _, k := range ForPage(l) {
-			page = append(page, k.Name)
+		for _, chosen := range ForPage(w) {
+			page = append(page, chosen.Name)
 		}
 		if kind.Name != c.kind || options.Over != c.over || !slices.Equal(page, c.page) {
 			t.Errorf("%s: %s over %q, on a page %q; want %s over %q and %q", name, kind.Name, options.Over, page, c.kind, c.over, c.page)

@@ -19,11 +19,11 @@ import (
 )
 
 // legend returns the legend entries for a workload's series.
-func legend(l *conclusion.Workload) []chart.Series {
-	names := make([]chart.Series, len(l.Series))
-	v := variantsOf(l, l.Keys)
-	for i, s := range l.Series {
-		names[i] = v.series(s.Rows[0].Run, l.Keys, s.Values)
+func legend(w *conclusion.Workload) []chart.Series {
+	names := make([]chart.Series, len(w.Series))
+	v := variantsOf(w, w.Keys)
+	for i, s := range w.Series {
+		names[i] = v.series(s.Rows[0].Run, w.Keys, s.Values)
 	}
 	return names
 }
@@ -54,12 +54,12 @@ func keyPhrase(key string) string {
 }
 
 // keyLabel returns the axis label of a swept key.
-func keyLabel(l *conclusion.Workload, key string) string {
+func keyLabel(w *conclusion.Workload, key string) string {
 	if key == "threads" || key == "nodes" {
 		return key
 	}
 	if name, isParam := strings.CutPrefix(key, selection.ParamPrefix); isParam {
-		return cmp.Or(l.Params[name].Help, name)
+		return cmp.Or(w.Params[name].Help, name)
 	}
 	return strings.TrimPrefix(keyPhrase(key), "the ")
 }

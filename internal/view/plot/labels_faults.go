@@ -62,20 +62,20 @@ func describeFault(name string) string {
 
 // headingWithoutOperation returns the heading of a metric that describes a fault or the state of the store, or else "".
 // It names the phase only if that tells panels apart.
-func headingWithoutOperation(l *conclusion.Workload, of workload.Figure, part comparison.Part) string {
+func headingWithoutOperation(w *conclusion.Workload, of workload.Figure, part comparison.Part) string {
 	m := metric.Of(of)
-	heading := format.Capitalize(label(l, of))
+	heading := format.Capitalize(label(w, of))
 	inPhase := " in phase " + part.Phase
 	if of.OfFaults() {
-		repeated := slices.ContainsFunc(partsOf(l, of), func(p comparison.Part) bool { return p.Op == part.Op && p.Phase != part.Phase })
+		repeated := slices.ContainsFunc(partsOf(w, of), func(p comparison.Part) bool { return p.Op == part.Op && p.Phase != part.Phase })
 		return heading + " after " + describeFault(part.Op) + format.If(repeated, inPhase)
 	}
 	if m.Scope != metric.Phase || !m.Recorded && !m.Peak {
 		return ""
 	}
-	faults := moreslices.Filter(l.Faults, func(p comparison.Part) bool { return p.Phase == part.Phase })
+	faults := moreslices.Filter(w.Faults, func(p comparison.Part) bool { return p.Phase == part.Phase })
 	switch {
-	case len(partsOf(l, of)) == 1:
+	case len(partsOf(w, of)) == 1:
 		return heading
 	case len(faults) == 1 && faults[0].Name == faults[0].Op: // no other phase has this fault
 		return heading + " after " + describeFault(faults[0].Op)

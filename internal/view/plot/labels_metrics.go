@@ -21,14 +21,14 @@ func legendOf(figures []workload.Figure) string {
 
 // label returns a metric's axis label. For a rate search, the label includes the latency
 // target. In an open loop, throughput is labelled "achieved".
-func label(l *conclusion.Workload, of workload.Figure) string {
+func label(w *conclusion.Workload, of workload.Figure) string {
 	switch {
-	case groupOf(of) == metric.Throughput && l.Answers.Has(workload.FigureOffered):
+	case groupOf(of) == metric.Throughput && w.Answers.Has(workload.FigureOffered):
 		return "ops/s achieved in total"
-	case groupOf(of) == metric.Search && l.Bound != "":
-		return "highest requests/s with " + l.Bound
+	case groupOf(of) == metric.Search && w.Bound != "":
+		return "highest requests/s with " + w.Bound
 	case groupOf(of) == metric.Search:
 		return "highest sustainable requests/s"
 	}
-	return definitionOf(l, of).Label
+	return definitionOf(w, of).Label
 }

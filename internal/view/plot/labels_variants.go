@@ -34,19 +34,19 @@ type variants struct {
 type runGroup = selection.Group[*comparison.Run]
 
 // variantsOf finds the variants among some keys. Each store's are in the typed order, or else in that of their measurement.
-func variantsOf(l *conclusion.Workload, keys []string) (v variants) {
-	v.names = l.Names
-	count := func(keys ...string) int { return len(selection.GroupBy(l.Runs, append([]string{"store"}, keys...)...)) }
+func variantsOf(w *conclusion.Workload, keys []string) (v variants) {
+	v.names = w.Names
+	count := func(keys ...string) int { return len(selection.GroupBy(w.Runs, append([]string{"store"}, keys...)...)) }
 	isLoad := func(key string) bool {
 		return condition.IsAxis(key) || key == dimension.SharingKey || !slices.Contains(keys, key)
 	}
-	loads := moreslices.Filter(l.Keys, func(key string) bool { return isLoad(key) })
+	loads := moreslices.Filter(w.Keys, func(key string) bool { return isLoad(key) })
 	for _, prefix := range []string{selection.LabelPrefix, versionKey, selection.OptionPrefix, selection.EnvPrefix} {
 		for _, key := range keys {
 			if !strings.HasPrefix(key, prefix) || isLoad(key) || count(slices.Concat(v.keys, []string{key})...) == count(v.keys...) {
 				continue
 			}
-			if key == versionKey || !storesShare(l.Runs, key) && count(slices.Concat(loads, []string{key})...) > count(loads...) {
+			if key == versionKey || !storesShare(w.Runs, key) && count(slices.Concat(loads, []string{key})...) > count(loads...) {
 				v.keys = append(v.keys, key)
 			}
 		}
@@ -54,18 +54,18 @@ func variantsOf(l *conclusion.Workload, keys []string) (v variants) {
 	if len(v.keys) == 0 {
 		return v
 	}
-	for _, store := range selection.GroupBy(l.Runs, "store") {
+	for _, store := range selection.GroupBy(w.Runs, "store") {
 		own := inMeasuredOrder(selection.GroupBy(store.Rows, v.keys...))
 		v.measured = append(v.measured, own...)
 		slices.SortStableFunc(own, func(a, b runGroup) int { return compareTyped(keys, a.Rows[0], b.Rows[0]) })
 		v.all = append(v.all, own...)
 	}
-	v.all = storename.ByStore(storename.SidesOf(l.Runs), v.all, func(g runGroup) string { return g.Rows[0].Store })
+	v.all = storename.ByStore(storename.SidesOf(w.Runs), v.all, func(g runGroup) string { return g.Rows[0].Store })
 	if len(v.all) > maxDescribed {
 		return v
 	}
 	for _, key := range keys {
-		if v.determine(key) && !slices.Contains(v.keys, key) && variesInAStore(l.Runs, key) {
+		if v.determine(key) && !slices.Contains(v.keys, key) && variesInAStore(w.Runs, key) {
 			v.implied = append(v.implied, key)
 		}
 	}
@@ -175,24 +175,24 @@ func (v variants) word(r *comparison.Run, key string) string {
 }
 
 // describeVariants names the only store of a chart of its variants, and the settings that their short names omit.
-func describeVariants(f chart.Figure, l *conclusion.Workload) string {
-	v := variantsOf(l, l.Keys)
+func describeVariants(f chart.Figure, w *conclusion.Workload) string {
+	v := variantsOf(w, w.Keys)
 	if len(v.all) == 0 {
 		return ""
 	}
 	var clauses []string
 	shaded := func(s chart.Series) bool { return s.Shade != 0 }
-	if !selection.Varies(l.Runs, "store") && slices.ContainsFunc(f.Series, shaded) {
-		clauses = append(clauses, "all runs are of "+l.Names.Name(l.Runs[0].Store))
+	if !selection.Varies(w.Runs, "store") && slices.ContainsFunc(f.Series, shaded) {
+		clauses = append(clauses, "all runs are of "+w.Names.Name(w.Runs[0].Store))
 	}
-	for _, store := range selection.ValuesOf(l.Runs, "store") {
-		clauses = append(clauses, v.describeUnnamed(l, store)...)
+	for _, store := range selection.ValuesOf(w.Runs, "store") {
+		clauses = append(clauses, v.describeUnnamed(w, store)...)
 	}
 	return strings.Join(clauses, "; ")
 }
 
 // describeUnnamed returns a clause for each variant of a store that differs from the others in more than its name says.
-func (v variants) describeUnnamed(l *conclusion.Workload, store string) (clauses []string) {
+func (v variants) describeUnnamed(w *conclusion.Workload, store string) (clauses []string) {
 	if len(v.all) > maxDescribed {
 		return nil
 	}
@@ -204,13 +204,13 @@ func (v variants) describeUnnamed(l *conclusion.Workload, store string) (clauses
 	}
 	var keys []string
 	for _, row := range setupdiff.Between(sides...) {
-		inName := slices.Contains(l.Keys, row.Key) && !slices.Contains(v.implied, row.Key)
+		inName := slices.Contains(w.Keys, row.Key) && !slices.Contains(v.implied, row.Key)
 		if !inName && v.determine(row.Key) && row.Kind != setupdiff.Plugin {
 			keys = append(keys, row.Key)
 		}
 	}
 	for _, runs := range sides {
-		settings := comparison.Label(l.Names, keys, selection.GroupBy(runs, keys...)[0].Values)
+		settings := comparison.Label(w.Names, keys, selection.GroupBy(runs, keys...)[0].Values)
 		if settings != "" {
 			clauses = append(clauses, "“"+v.series(runs[0], v.keys, v.all[v.index(runs[0])].Values).Name()+"” has "+settings)
 		}

@@ -26,8 +26,8 @@ var ErrFloor = errors.New("floor")
 func (b *builder) addFloor() error {
 	f := &b.f
 	_, parts := b.drawn()
-	l := b.shown
-	fsync := fsyncOf(l.Runs)
+	w := b.shown
+	fsync := fsyncOf(w.Runs)
 	if fsync == 0 {
 		return usererr.Errorf(ErrFloor, "no fsync time was measured: the nodes of the selected runs stored no data on this machine")
 	}
@@ -38,7 +38,7 @@ func (b *builder) addFloor() error {
 	note := fmt.Sprintf("the fsync line: a small write and fsync in the data directory takes %s, without any round trip between nodes", format.Duration(fsync))
 	appendMark(f, note)
 	var multiples []string
-	for i, s := range l.Series {
+	for i, s := range w.Series {
 		runs := comparison.RunsOf(s.Rows)
 		own := fsyncOf(runs)
 		if own == 0 || !slices.ContainsFunc(runs, func(r *comparison.Run) bool { return r.Guarantees.Durability == driver.DurableFsync }) {

@@ -13,11 +13,11 @@ const fromRequest = "from request to reply"
 
 // measuredFrom describes when the latency measurement of the parts starts and ends. This
 // depends on the operation, and on whether the load is an open or a closed loop.
-func measuredFrom(l *conclusion.Workload, parts []comparison.Part) string {
+func measuredFrom(w *conclusion.Workload, parts []comparison.Part) string {
 	const answered, due = fromRequest, "from intended start to reply"
 	const gone = "from session loss until its key is deleted"
 	told := "from intended start of the write to watch event"
-	if l.WatchStart == comparison.FromAcknowledgement {
+	if w.WatchStart == comparison.FromAcknowledgement {
 		told = "from write acknowledgement to watch event"
 	}
 	type kind struct{ op, from string }
@@ -31,7 +31,7 @@ func measuredFrom(l *conclusion.Workload, parts []comparison.Part) string {
 			k = kind{p.Op, gone}
 		case p.Op == sample.OpCrashTakeover.String(), p.Op == sample.OpSilenceTakeover.String():
 			k = kind{"takeovers", "from the holder's failure until the waiter has the lock"}
-		case open(l, p):
+		case open(w, p):
 			k.from = due
 		}
 		kinds = appendOnce(kinds, k)
@@ -51,6 +51,6 @@ func measuredFrom(l *conclusion.Workload, parts []comparison.Part) string {
 }
 
 // open reports whether a part's client group or phase was an open loop in any run.
-func open(l *conclusion.Workload, of comparison.Part) bool {
-	return slices.ContainsFunc(l.Series, func(s *comparison.Series) bool { return s.Load(of).Offered.N > 0 })
+func open(w *conclusion.Workload, of comparison.Part) bool {
+	return slices.ContainsFunc(w.Series, func(s *comparison.Series) bool { return s.Load(of).Offered.N > 0 })
 }

@@ -76,8 +76,8 @@ func runsWith(uids []string, all []*comparison.Run) []*comparison.Run {
 // lacking names the stores that ran the workload of some runs, but are not among them.
 func lacking(uids []string, selected *comparison.Comparison) []string {
 	var all []*comparison.Run
-	for _, l := range selected.Workloads {
-		all = append(all, l.Selected().Runs...)
+	for _, w := range selected.Workloads {
+		all = append(all, w.Selected().Runs...)
 	}
 	drawn := runsWith(uids, all)
 	stores := selection.ValuesOf(drawn, "store")

@@ -34,13 +34,13 @@ func TestAComparisonNamesTheStoresThatItLacks(t *testing.T) {
 	for i, store := range []string{"consul", "etcd", "zookeeper"} {
 		records = append(records, comparisontest.Record{Run: int64(i + 1), Store: store, Nodes: 3, Threads: 1, Op: "set", Ops: 10, Throughput: 10})
 	}
-	l := comparisontest.Workload(t, records)
-	for _, r := range l.Runs {
+	w := comparisontest.Workload(t, records)
+	for _, r := range w.Runs {
 		r.UID = r.Store
 	}
 	for drawn, want := range map[string][]string{"etcd zookeeper": {"Consul"}, "consul etcd zookeeper": nil, "etcd": nil, "": nil} {
 		f := chart.Figure{Provenance: chart.Provenance{Runs: strings.Fields(drawn)}}
-		LeftOutNote(&f, &comparison.Comparison{Workloads: []*comparison.Workload{l.Workload}})
+		LeftOutNote(&f, &comparison.Comparison{Workloads: []*comparison.Workload{w.Workload}})
 		if !slices.Equal(f.Provenance.LeftOut, want) || strings.Contains(f.Subtitle, "Consul") != (want != nil) {
 			t.Errorf("a chart of %q lacks %q, and has the subtitle %q", drawn, f.Provenance.LeftOut, f.Subtitle)
 		}

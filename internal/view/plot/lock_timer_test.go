@@ -17,10 +17,10 @@ func TestChartsStateATimerInsteadOfARatio(t *testing.T) {
 				r.Notes = []string{warning.NativeNote("lock")}
 			})
 		}
-		l := comparisontest.Workload(t, runs)
-		sentence := l.Summarize().Findings.StateTimer()
+		w := comparisontest.Workload(t, runs)
+		sentence := w.Summarize().Findings.StateTimer()
 		for _, kind := range []string{"answers", "throughput", "threads", "verdict"} {
-			f := drawKind(t, kind, l, Options{})
+			f := drawKind(t, kind, w, Options{})
 			stated := sentence != "" && strings.Contains(f.Subtitle, sentence)
 			if stated != limited || limited && strings.Contains(f.Title, "×") {
 				t.Errorf("%s at %v/s: %q, %q", kind, rate, f.Title, f.Subtitle)

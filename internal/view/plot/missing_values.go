@@ -24,17 +24,17 @@ type missing struct {
 
 // add records that a metric is absent from every series for one part. It skips searches
 // that found no rate, which have their own warning.
-func (m *missing) add(l *conclusion.Workload, f workload.Figure, of comparison.Part) {
+func (m *missing) add(w *conclusion.Workload, f workload.Figure, of comparison.Part) {
 	name, group := shortLabel(f)+" of "+of.Name, groupOf(f)
 	searched := func(s *comparison.Series) bool { return s.Phase(of.Phase).Searches > 0 }
 	switch {
-	case group == metric.Search && slices.ContainsFunc(l.Series, searched):
-	case f.OfFaults() && !slices.ContainsFunc(l.Series, func(s *comparison.Series) bool { return s.Fault(of).Unmeasured(string(f)) != "" }):
+	case group == metric.Search && slices.ContainsFunc(w.Series, searched):
+	case f.OfFaults() && !slices.ContainsFunc(w.Series, func(s *comparison.Series) bool { return s.Fault(of).Unmeasured(string(f)) != "" }):
 		m.endless = append(m.endless, name)
 	case group == metric.Throughput, group == metric.PerThread:
 		m.unstarted = append(m.unstarted, name)
 	case group == metric.Latency, group == metric.ServiceTime:
-		m.latency(l, name, of)
+		m.latency(w, name, of)
 	default:
 		m.absent = append(m.absent, name)
 	}
@@ -42,9 +42,9 @@ func (m *missing) add(l *conclusion.Workload, f workload.Figure, of comparison.P
 
 // addSparse records a percentile that is drawn for a part, if some series has too few samples
 // for it.
-func (m *missing) addSparse(l *conclusion.Workload, f workload.Figure, of comparison.Part) {
+func (m *missing) addSparse(w *conclusion.Workload, f workload.Figure, of comparison.Part) {
 	lacks := func(s *comparison.Series) bool { return hasSamples(s, of) && s.Answer(f, of).N == 0 }
-	if f.OfLatency() && !slices.Contains(m.sparse, shortLabel(f)) && slices.ContainsFunc(l.Series, lacks) {
+	if f.OfLatency() && !slices.Contains(m.sparse, shortLabel(f)) && slices.ContainsFunc(w.Series, lacks) {
 		m.sparse = append(m.sparse, shortLabel(f))
 	}
 }
@@ -64,9 +64,9 @@ func (v panelValues) isSparse(s *comparison.Series) bool {
 }
 
 // latency records that no series has the named latency result for a part.
-func (m *missing) latency(l *conclusion.Workload, name string, of comparison.Part) {
+func (m *missing) latency(w *conclusion.Workload, name string, of comparison.Part) {
 	succeeded, measured := false, false
-	for _, s := range l.Series {
+	for _, s := range w.Series {
 		if o := s.Operation(of); o != nil {
 			succeeded = succeeded || o.Succeeded()
 			measured = measured || slices.ContainsFunc(o.Rows, func(r *comparison.Row) bool { return r.Origin == nil })
@@ -104,9 +104,9 @@ func (m *missing) lines() []string {
 
 // emptySeriesNotes returns caption lines that name the series in which no operation succeeded, and any
 // other series without a value.
-func emptySeriesNotes(l *conclusion.Workload, all, empty []chart.Series) []string {
+func emptySeriesNotes(w *conclusion.Workload, all, empty []chart.Series) []string {
 	var failed, others []string
-	succeeded := succeededSeries(l)
+	succeeded := succeededSeries(w)
 	isEmpty := map[string]bool{}
 	for _, s := range empty {
 		isEmpty[idOf(s.Words)] = true
@@ -141,11 +141,11 @@ func anySucceeded(s *comparison.Series) bool {
 type wordIndex map[string][][]string
 
 // succeededSeries indexes the series in which any operation succeeded.
-func succeededSeries(l *conclusion.Workload) wordIndex {
+func succeededSeries(w *conclusion.Workload) wordIndex {
 	index := wordIndex{}
-	for _, s := range l.Series {
+	for _, s := range w.Series {
 		if anySucceeded(s) {
-			name := append(words(l.Names, l.Keys, s.Values), "")
+			name := append(words(w.Names, w.Keys, s.Values), "")
 			for _, word := range name {
 				index[word] = append(index[word], name)
 			}

@@ -27,7 +27,7 @@ func isPerThread(name string) bool {
 }
 
 // requestedMetrics parses [Options.Metric]. It returns each metric once, with aliases resolved.
-func requestedMetrics(l *conclusion.Workload, list string) (figures []workload.Figure, _ error) {
+func requestedMetrics(w *conclusion.Workload, list string) (figures []workload.Figure, _ error) {
 	for word := range strings.SplitSeq(list, ",") {
 		names, err := comparison.ParseMetrics(word)
 		if isPerThread(word) {
@@ -40,32 +40,32 @@ func requestedMetrics(l *conclusion.Workload, list string) (figures []workload.F
 		}
 	}
 	if slices.ContainsFunc(figures, workload.Figure.OfFaults) {
-		return figures, withFaults(l)
+		return figures, withFaults(w)
 	}
 	return figures, nil
 }
 
 // withMetrics returns the workload with the listed metrics in place of its `answers`.
-func withMetrics(l *conclusion.Workload, list string) (*conclusion.Workload, error) {
-	figures, err := requestedMetrics(l, list)
+func withMetrics(w *conclusion.Workload, list string) (*conclusion.Workload, error) {
+	figures, err := requestedMetrics(w, list)
 	if err != nil || len(figures) == 0 {
-		return l, err
+		return w, err
 	}
-	chosen := l.Copy()
+	chosen := w.Copy()
 	chosen.Answers.Figures = figures
 	return chosen, nil
 }
 
 // oneMetric returns the requested metric, or else the primary one.
-func oneMetric(l *conclusion.Workload, list string) (workload.Figure, error) {
-	figures, err := requestedMetrics(l, list)
+func oneMetric(w *conclusion.Workload, list string) (workload.Figure, error) {
+	figures, err := requestedMetrics(w, list)
 	switch {
 	case err != nil:
 		return "", err
 	case len(figures) > 1:
 		return "", fmt.Errorf("this chart shows one metric, but %d are requested: %s", len(figures), list)
 	case len(figures) == 0:
-		return workload.Figure(l.Primary().Name), nil
+		return workload.Figure(w.Primary().Name), nil
 	}
 	return figures[0], nil
 }

@@ -23,8 +23,8 @@ import (
 var ErrNoFaults = errors.New("no faults")
 
 // withFaults rejects a workload that has no fault with a measured impact.
-func withFaults(l *conclusion.Workload) error {
-	if len(l.Faults) == 0 {
+func withFaults(w *conclusion.Workload) error {
+	if len(w.Faults) == 0 {
 		return usererr.With(usererr.RunFaults, usererr.Errorf(ErrNoFaults, "no fault was injected in the selected runs"))
 	}
 	return nil
@@ -54,8 +54,8 @@ var costsOfFaults = []faultCost{
 }
 
 // leadingCosts returns the durations that precede the outage, such as the stall of a defragmentation.
-func leadingCosts(l *conclusion.Workload) (costs []faultCost) {
-	impact := l.Summarize().Findings.Impact
+func leadingCosts(w *conclusion.Workload) (costs []faultCost) {
+	impact := w.Summarize().Findings.Impact
 	if impact == nil {
 		return nil
 	}
@@ -98,11 +98,11 @@ func (c faultCost) bar(f *comparison.Fault) (e stats.Estimate, remark string) {
 }
 
 // outage has a panel for each duration, and a row for each kind of fault and setup.
-func outage(l *conclusion.Workload, _ Options) (chart.Figure, error) {
-	f := figure("", joinSentences(stateUndecided(l), withoutWrites), l)
-	rows := partRows{setupRowsOf(l), l.ComparedFaults()}
+func outage(w *conclusion.Workload, _ Options) (chart.Figure, error) {
+	f := figure("", joinSentences(stateUndecided(w), withoutWrites), w)
+	rows := partRows{setupRowsOf(w), w.ComparedFaults()}
 	f.Series = rows.stores
-	for _, cost := range slices.Concat(leadingCosts(l), costsOfFaults) {
+	for _, cost := range slices.Concat(leadingCosts(w), costsOfFaults) {
 		var bars chart.Bars
 		bars.Estimates = inPartRows(rows, func(s *comparison.Series, part comparison.Part) stats.Estimate {
 			e, _ := cost.bar(s.Fault(part))
@@ -114,17 +114,17 @@ func outage(l *conclusion.Workload, _ Options) (chart.Figure, error) {
 		})
 		panel := rows.panel(format.Capitalize(cost.name), metric.Nanoseconds)
 		panel.Marks = []chart.Mark{bars}
-		rows.addTargets(&panel, l, cost.figure)
+		rows.addTargets(&panel, w, cost.figure)
 		f.Panels = append(f.Panels, panel)
 	}
 	chart.Align(f.Panels)
 	f.Title = "How long does a fault affect the store?"
 	if len(f.Panels) == len(costsOfFaults) {
-		f.Title = stateOutages(l, "Writes stopped for ", func(f *comparison.Fault) float64 { return f.Outage.Value })
+		f.Title = stateOutages(w, "Writes stopped for ", func(f *comparison.Fault) float64 { return f.Outage.Value })
 	}
 	explainEndless(&f, "an arrow means no recovery in at least half of the runs")
 	explainWhiskers(&f)
-	addNotes(&f, l.FailureDetection()...)
+	addNotes(&f, w.FailureDetection()...)
 	return f, nil
 }
 
@@ -140,27 +140,27 @@ func explainEndless(f *chart.Figure, note string) {
 }
 
 // stateOutages returns a title with the outage of each of one or two stores, or "" if that needs more words.
-func stateOutages(l *conclusion.Workload, opening string, of func(*comparison.Fault) float64) string {
-	if len(l.ComparedFaults()) != 1 || len(l.Faults) != 1 || len(l.Series) > min(2, len(selection.ValuesOf(l.Runs, "store"))) || !mayStateValues(l) {
+func stateOutages(w *conclusion.Workload, opening string, of func(*comparison.Fault) float64) string {
+	if len(w.ComparedFaults()) != 1 || len(w.Faults) != 1 || len(w.Series) > min(2, len(selection.ValuesOf(w.Runs, "store"))) || !mayStateValues(w) {
 		return ""
 	}
 	var clauses []string
-	for _, s := range l.Series {
-		f := s.Fault(l.ComparedFaults()[0])
+	for _, s := range w.Series {
+		f := s.Fault(w.ComparedFaults()[0])
 		if f == nil || f.Runs < 2 || f.Outage.N == 0 || f.Silent > 0 || f.OutageIsTimeout || math.IsInf(of(f), 0) {
 			return ""
 		}
-		clauses = append(clauses, formatNanoseconds(of(f))+" on "+l.Names.Name(s.Store))
+		clauses = append(clauses, formatNanoseconds(of(f))+" on "+w.Names.Name(s.Store))
 	}
 	return opening + strings.Join(clauses, " and ")
 }
 
 // stateUndecided returns the headline of a repeated comparison of faults that has no leader, or "".
-func stateUndecided(l *conclusion.Workload) string {
-	if !l.PrimaryFigure().OfFaults() || len(l.Runs) == len(l.Series) {
+func stateUndecided(w *conclusion.Workload) string {
+	if !w.PrimaryFigure().OfFaults() || len(w.Runs) == len(w.Series) {
 		return ""
 	}
-	found := l.Summarize().Findings
+	found := w.Summarize().Findings
 	if found.Undecided() && !found.NamesLeader() {
 		return asSentence(found.Headline())
 	}

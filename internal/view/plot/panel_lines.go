@@ -24,13 +24,13 @@ type lines struct {
 	variants variants
 }
 
-func linesOver(l *conclusion.Workload, key string) lines {
+func linesOver(w *conclusion.Workload, key string) lines {
 	// An imported run without a value for the key has no x position.
-	runs := moreslices.Filter(l.Runs, func(r *comparison.Run) bool { return r.Origin == nil || r.Value(key) != "" })
-	keys := moreslices.Filter(l.Keys, func(k string) bool { return k != key })
+	runs := moreslices.Filter(w.Runs, func(r *comparison.Run) bool { return r.Origin == nil || r.Value(key) != "" })
+	keys := moreslices.Filter(w.Keys, func(k string) bool { return k != key })
 	values := selection.ValuesOf(runs, key)
-	slices.SortStableFunc(values, func(a, b string) int { return l.Order([]string{key}, []string{a}, []string{b}) })
-	ls := lines{key: key, values: values, keys: keys, variants: variantsOf(l, keys)}
+	slices.SortStableFunc(values, func(a, b string) int { return w.Order([]string{key}, []string{a}, []string{b}) })
+	ls := lines{key: key, values: values, keys: keys, variants: variantsOf(w, keys)}
 	ls.group(runs)
 	return ls
 }
@@ -54,24 +54,24 @@ func (ls lines) legend() []chart.Series {
 
 // valueOf returns a series' value of a key. With client groups, the thread count may not
 // be one of the workload's keys, but it is still the same in all runs of a series.
-func valueOf(l *conclusion.Workload, s *comparison.Series, key string) string {
-	if i := slices.Index(l.Keys, key); i >= 0 {
+func valueOf(w *conclusion.Workload, s *comparison.Series, key string) string {
+	if i := slices.Index(w.Keys, key); i >= 0 {
 		return s.Values[i]
 	}
 	return s.Rows[0].Value(key)
 }
 
-func valuesOf(l *conclusion.Workload, s *comparison.Series, keys []string) []string {
-	return moreslices.Map(keys, func(key string) string { return valueOf(l, s, key) })
+func valuesOf(w *conclusion.Workload, s *comparison.Series, keys []string) []string {
+	return moreslices.Map(keys, func(key string) string { return valueOf(w, s, key) })
 }
 
 // idOf makes a map key of a list of values.
 func idOf(values []string) string { return fmt.Sprintf("%q", values) }
 
 // rowsAlong arranges the series of a workload as lines over the values of a key. The lines of the main setup come first.
-func rowsAlong(l *conclusion.Workload, key string, main *conclusion.Workload) setupRows {
-	varied := l.Copy()
-	varied.Keys = moreslices.Filter(l.Keys, func(k string) bool { return k == "store" || k == key || variesApartFrom(l.Runs, k, key) })
+func rowsAlong(w *conclusion.Workload, key string, main *conclusion.Workload) setupRows {
+	varied := w.Copy()
+	varied.Keys = moreslices.Filter(w.Keys, func(k string) bool { return k == "store" || k == key || variesApartFrom(w.Runs, k, key) })
 	over := linesOver(varied, key)
 	isMain := map[*comparison.Run]bool{}
 	for _, r := range main.Runs {
@@ -91,9 +91,9 @@ func rowsAlong(l *conclusion.Workload, key string, main *conclusion.Workload) se
 		lineOf[idOf(line.Values)] = i
 		rows.series = append(rows.series, make([]*comparison.Series, len(over.values)))
 	}
-	for _, s := range l.Series {
-		i, hasLine := lineOf[idOf(valuesOf(l, s, over.keys))]
-		if place := slices.Index(over.values, valueOf(l, s, key)); hasLine && place >= 0 {
+	for _, s := range w.Series {
+		i, hasLine := lineOf[idOf(valuesOf(w, s, over.keys))]
+		if place := slices.Index(over.values, valueOf(w, s, key)); hasLine && place >= 0 {
 			rows.series[i][place] = s
 		}
 	}

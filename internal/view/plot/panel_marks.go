@@ -65,8 +65,8 @@ func addBar(bars *chart.Bars, series int, value stats.Estimate, remark string, m
 }
 
 // noteMarks names the marked series of a chart that has no mark for each result.
-func noteMarks(f *chart.Figure, l *conclusion.Workload) {
-	names, marks := summarizeMarks(f, l)
+func noteMarks(f *chart.Figure, w *conclusion.Workload) {
+	names, marks := summarizeMarks(f, w)
 	switch {
 	case len(names) > 1:
 		addNotes(f, "in "+format.Count(len(names), "setup")+": "+marks)
@@ -76,16 +76,16 @@ func noteMarks(f *chart.Figure, l *conclusion.Workload) {
 }
 
 // summarizeMarks returns the names of the marked series, and words that hold for each of their drawn results with a mark.
-func summarizeMarks(f *chart.Figure, l *conclusion.Workload) (names []string, text string) {
+func summarizeMarks(f *chart.Figure, w *conclusion.Workload) (names []string, text string) {
 	var all comparison.Marks
-	for _, s := range l.Series {
-		marks := marksOf(s, workload.FigureThroughput, drawnParts(f.Panels, l)...)
+	for _, s := range w.Series {
+		marks := marksOf(s, workload.FigureThroughput, drawnParts(f.Panels, w)...)
 		if alertOf(marks) != "" {
 			names = append(names, s.Label)
 		}
 		all = all.Join(marks)
 	}
-	failures := highestErrorRate(drawnParts(f.Panels, l), l.Series...)
+	failures := highestErrorRate(drawnParts(f.Panels, w), w.Series...)
 	texts := []string{failures.text + format.If(failures.varies, " at worst")}
 	for _, m := range all.List() {
 		texts = append(texts, format.If(m != comparison.Failing, m.String()))
@@ -120,9 +120,9 @@ func (v panelValues) remark(s *comparison.Series) (text string) {
 }
 
 // stateTimeout returns a sentence if a latency is about as long as the timeout in a phase with failures, or "".
-func stateTimeout(l *conclusion.Workload, figures []workload.Figure, parts []comparison.Part) string {
+func stateTimeout(w *conclusion.Workload, figures []workload.Figure, parts []comparison.Part) string {
 	var timeouts []string
-	for _, s := range l.Series {
+	for _, s := range w.Series {
 		timeout := s.Rows[0].Setup.Timeout
 		for _, part := range parts {
 			isNear := func(of workload.Figure) bool { return of.OfLatency() && isTimeout(s, part.Phase, s.Answer(of, part)) }
@@ -138,15 +138,15 @@ func stateTimeout(l *conclusion.Workload, figures []workload.Figure, parts []com
 }
 
 // noteWorstRun names the worst run that a bar of zero hides, if the metric's worst run counts.
-func noteWorstRun(f *chart.Figure, l *conclusion.Workload, of workload.Figure) {
+func noteWorstRun(f *chart.Figure, w *conclusion.Workload, of workload.Figure) {
 	definition := metric.Of(of)
 	m, known := comparison.FindMetric(definition.Name)
 	if !known || definition.Aggregation != metric.Worst {
 		return
 	}
 	worst, where := 0.0, ""
-	for _, s := range l.Series {
-		for _, p := range partsOf(l, of) {
+	for _, s := range w.Series {
+		for _, p := range partsOf(w, of) {
 			values := m.Values(s.InPhase(p.Phase))
 			if len(values) > 0 && slices.Max(values) > worst && answer(s, of, p).Value == 0 {
 				worst, where = slices.Max(values), s.Label+", phase "+p.Phase

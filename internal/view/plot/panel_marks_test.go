@@ -73,13 +73,13 @@ func drawChanged(t *testing.T, name string, o Options, chosen func(testRecord) b
 			}
 		}
 	}
-	l := comparisontest.Workload(t, all)
+	w := comparisontest.Workload(t, all)
 	kind, _ := Find(name)
-	err := kind.Read(t.Context(), details, l)
+	err := kind.Read(t.Context(), details, w)
 	if err != nil {
 		t.Fatal(err)
 	}
-	f, err := kind.Make(l, o)
+	f, err := kind.Make(w, o)
 	if err != nil {
 		t.Fatal(name, err)
 	}
@@ -186,11 +186,11 @@ func TestOnlyTheTroubledPointIsMarked(t *testing.T) {
 // An archive without coded warnings leaves only the rates to tell.
 func TestOnlyAnOpenLoopCanFallBehind(t *testing.T) {
 	for kind, rate := range map[string]float64{"open": 500, "closed": 0, "search": 500} {
-		l := comparisontest.Workload(t, edited(recordsOf(kind, rate, 2000, "set"), func(r *testRecord) {
+		w := comparisontest.Workload(t, edited(recordsOf(kind, rate, 2000, "set"), func(r *testRecord) {
 			r.Offered.Rate *= 2
 			r.Warnings = []string{"a text"}
 		}))
-		behind := slices.ContainsFunc(l.Series, func(s *comparison.Series) bool { return s.Marks(l.Primary(), l.Parts...).Has(comparison.Overloaded) })
+		behind := slices.ContainsFunc(w.Series, func(s *comparison.Series) bool { return s.Marks(w.Primary(), w.Parts...).Has(comparison.Overloaded) })
 		if behind != (kind == "open") {
 			t.Errorf("%s: behind is %v", kind, behind)
 		}

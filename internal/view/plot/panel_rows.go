@@ -19,16 +19,16 @@ type setupRows struct {
 	series [][]*comparison.Series // by store and row; nil if the store lacks the setup
 }
 
-func setupRowsOf(l *conclusion.Workload) (rows setupRows) {
+func setupRowsOf(w *conclusion.Workload) (rows setupRows) {
 	var runs []*comparison.Run
 	seriesOf := map[*comparison.Run]*comparison.Series{}
-	for _, s := range l.Series {
+	for _, s := range w.Series {
 		runs = append(runs, s.Rows[0].Run)
 		seriesOf[s.Rows[0].Run] = s
 	}
-	stores := lines{keys: []string{"store"}, variants: variantsOf(l, l.Keys)}
+	stores := lines{keys: []string{"store"}, variants: variantsOf(w, w.Keys)}
 	var keys []string
-	for _, key := range l.Keys {
+	for _, key := range w.Keys {
 		switch {
 		case key == "store" || !selection.Varies(runs, key):
 		case stores.variants.determine(key), !variesInAStore(runs, key):
@@ -45,10 +45,10 @@ func setupRowsOf(l *conclusion.Workload) (rows setupRows) {
 		}
 	}
 	setups := selection.GroupBy(runs, keys...)
-	slices.SortStableFunc(setups, func(a, b selection.Group[*comparison.Run]) int { return l.Order(keys, a.Values, b.Values) })
+	slices.SortStableFunc(setups, func(a, b selection.Group[*comparison.Run]) int { return w.Order(keys, a.Values, b.Values) })
 	rowOf := map[*comparison.Run]int{}
 	for i, setup := range setups {
-		rows.names = append(rows.names, nameRow(l.Names, keys, setup.Values))
+		rows.names = append(rows.names, nameRow(w.Names, keys, setup.Values))
 		for _, r := range setup.Rows {
 			rowOf[r] = i
 		}

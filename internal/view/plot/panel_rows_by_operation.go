@@ -42,12 +42,12 @@ func inPartRows[T any](r partRows, of func(*comparison.Series, comparison.Part) 
 }
 
 // addTargets draws the targets on a metric across the rows that they apply to.
-func (r partRows) addTargets(p *chart.Panel, l *conclusion.Workload, of workload.Figure) {
+func (r partRows) addTargets(p *chart.Panel, w *conclusion.Workload, of workload.Figure) {
 	var byRow []comparison.Part
 	for _, part := range r.parts {
 		byRow = append(byRow, slices.Repeat(answered(of, part), len(r.names))...)
 	}
-	addTargets(p, l, of, byRow...)
+	addTargets(p, w, of, byRow...)
 }
 
 // explainWhiskers adds a note to a figure of bars without leads.

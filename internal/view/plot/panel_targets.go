@@ -23,9 +23,9 @@ type placedLimit struct {
 }
 
 // placedLimits returns the targets on a metric of some parts, which are the x positions of a panel.
-func placedLimits(l *conclusion.Workload, of workload.Figure, parts []comparison.Part) (all []placedLimit) {
+func placedLimits(w *conclusion.Workload, of workload.Figure, parts []comparison.Part) (all []placedLimit) {
 	for place, part := range parts {
-		for _, limit := range l.TargetLimits(of, part) {
+		for _, limit := range w.TargetLimits(of, part) {
 			i := slices.IndexFunc(all, func(other placedLimit) bool { return other.TargetLimit == limit })
 			if i < 0 {
 				i = len(all)
@@ -55,17 +55,17 @@ func answered(of workload.Figure, parts ...comparison.Part) []comparison.Part {
 }
 
 // addTargets draws the targets on a panel's metric. The panel shows one part, or has an x position for each.
-func addTargets(p *chart.Panel, l *conclusion.Workload, of workload.Figure, parts ...comparison.Part) {
-	for _, limit := range placedLimits(l, of, parts) {
+func addTargets(p *chart.Panel, w *conclusion.Workload, of workload.Figure, parts ...comparison.Part) {
+	for _, limit := range placedLimits(w, of, parts) {
 		addTarget(p, limit)
 	}
 }
 
 // addLatencyTargets draws the targets on some percentiles in a panel that shows all operations. The
 // label names the scope.
-func addLatencyTargets(p *chart.Panel, l *conclusion.Workload, figures ...workload.Figure) {
+func addLatencyTargets(p *chart.Panel, w *conclusion.Workload, figures ...workload.Figure) {
 	for _, of := range figures {
-		for _, limit := range placedLimits(l, of, l.Parts) {
+		for _, limit := range placedLimits(w, of, w.Parts) {
 			addTarget(p, placedLimit{TargetLimit: limit.TargetLimit})
 		}
 	}
@@ -86,9 +86,9 @@ func addTarget(p *chart.Panel, limit placedLimit) {
 }
 
 // addVerticalTargets draws the targets on the metric of a panel's x axis, and extends that axis to them.
-func addVerticalTargets(p *chart.Panel, l *conclusion.Workload, of workload.Figure, part comparison.Part) {
+func addVerticalTargets(p *chart.Panel, w *conclusion.Workload, of workload.Figure, part comparison.Part) {
 	const margin = 1.1
-	for _, limit := range l.TargetLimits(of, part) {
+	for _, limit := range w.TargetLimits(of, part) {
 		if limit.Value == 0 && p.X.Log {
 			continue
 		}
@@ -102,14 +102,14 @@ func hasTarget(p chart.Panel) bool { return p.HasTarget }
 
 // stateTargets explains the target lines of a figure. If `titled` is set, it also makes the finding
 // about the targets the title, if [mayConclude].
-func stateTargets(f *chart.Figure, l *conclusion.Workload, titled bool) {
+func stateTargets(f *chart.Figure, w *conclusion.Workload, titled bool) {
 	const longestRest = 140
 	if !slices.ContainsFunc(f.Panels, hasTarget) {
 		return
 	}
 	f.Subtitle = joinSentences(f.Subtitle, "a target must hold in every run")
-	sentences := targetcheck.Findings(l.Workload)
-	if !titled || len(sentences) == 0 || !mayConclude(l) {
+	sentences := targetcheck.Findings(w.Workload)
+	if !titled || len(sentences) == 0 || !mayConclude(w) {
 		return
 	}
 	n := 1
@@ -127,8 +127,8 @@ func stateTargets(f *chart.Figure, l *conclusion.Workload, titled bool) {
 }
 
 // targetedMetrics returns the measures of speed that have a target.
-func targetedMetrics(l *conclusion.Workload) []workload.Figure {
+func targetedMetrics(w *conclusion.Workload) []workload.Figure {
 	return slices.DeleteFunc(append([]workload.Figure{workload.FigureThroughput}, percentiles...), func(of workload.Figure) bool {
-		return len(placedLimits(l, of, answered(of, partsOf(l, of)...))) == 0
+		return len(placedLimits(w, of, answered(of, partsOf(w, of)...))) == 0
 	})
 }

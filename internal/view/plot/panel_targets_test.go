@@ -40,14 +40,14 @@ func TestEveryPanelOfATargetsMetricDrawsIt(t *testing.T) {
 		{"p50<=1us", "p50", "p50 latency", 1e3},
 		{"throughput>=1000000", "throughput", "ops/s in total", 1e6},
 	} {
-		l := o.withTarget(c.target)
-		if got := l.Summarize().Metric.Name; got != c.primary {
+		w := o.withTarget(c.target)
+		if got := w.Summarize().Metric.Name; got != c.primary {
 			t.Errorf("%s: the ranking is by %s", c.target, got)
 		}
 		panels := 0
 		for _, name := range []string{"answers", "boxplot", "latency", "replication", "sweep", "threads", "tradeoff"} {
 			kind, _ := Find(name)
-			f, err := kind.Make(l, Options{})
+			f, err := kind.Make(w, Options{})
 			o.must(err)
 			if name == "replication" && !slices.ContainsFunc(f.Panels, hasTarget) {
 				t.Errorf("%s: replication has only %q", c.target, headingsOf(f))
@@ -60,7 +60,7 @@ func TestEveryPanelOfATargetsMetricDrawsIt(t *testing.T) {
 				if lines := marksOfType[chart.Target](p); len(lines) != 1 || lines[0].At != c.limit || lines[0].Places != nil {
 					t.Errorf("%s: the panel %q, %q of %s has the lines %v", c.target, p.Title, p.YLabel, name, lines)
 				}
-				if first := strings.TrimSuffix(targetcheck.Findings(l.Workload)[0], "."); !strings.HasPrefix(f.Title, first) {
+				if first := strings.TrimSuffix(targetcheck.Findings(w.Workload)[0], "."); !strings.HasPrefix(f.Title, first) {
 					t.Errorf("%s: %s has the title %q", c.target, name, f.Title)
 				}
 			}
@@ -74,14 +74,14 @@ func TestEveryPanelOfATargetsMetricDrawsIt(t *testing.T) {
 func TestAScopedTargetLeadsOnlyItsOperation(t *testing.T) {
 	testenv.Slow(t)
 	o := openArchive(t, "archives/fsync-matrix.db.gz")
-	l := o.withTarget("set:p99<20ms")
-	for _, r := range l.Summarize().Ranking {
+	w := o.withTarget("set:p99<20ms")
+	for _, r := range w.Summarize().Ranking {
 		if r.Op != "set" {
 			t.Errorf("the ranking has the case %s", r.Case)
 		}
 	}
 	kind, _ := Find("answers")
-	f, err := kind.Make(l, Options{})
+	f, err := kind.Make(w, Options{})
 	o.must(err)
 	var covered []string
 	for _, p := range f.Panels {
@@ -97,11 +97,11 @@ func TestAScopedTargetLeadsOnlyItsOperation(t *testing.T) {
 func TestTargetDrawsTheWorstRunOfAnyExperiment(t *testing.T) {
 	testenv.Slow(t)
 	o := openArchive(t, "archives/fsync-matrix.db.gz")
-	l := o.withTarget("set:p99<20ms")
+	w := o.withTarget("set:p99<20ms")
 	kind, _ := Find("target")
-	o.must(kind.Fits(l))
-	o.must(kind.Read(o.Context(), o.archive, l))
-	f, err := kind.Make(l, Options{})
+	o.must(kind.Fits(w))
+	o.must(kind.Read(o.Context(), o.archive, w))
+	f, err := kind.Make(w, Options{})
 	o.must(err)
 	if len(f.Panels) != 1 || marksOfType[chart.Target](f.Panels[0])[0].At != 20e6 {
 		t.Fatal(shownBy(f))

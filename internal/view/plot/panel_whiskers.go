@@ -17,7 +17,7 @@ func scatters(e stats.Estimate) bool { return e.Min < e.Max }
 const whiskersAreRanges = "whiskers show the runs' range"
 
 // explainMarks names the whiskers of a figure, and the marks of its lines and points, whose labels may find no room.
-func explainMarks(f *chart.Figure, l *conclusion.Workload) {
+func explainMarks(f *chart.Figure, w *conclusion.Workload) {
 	var ranged []stats.Estimate
 	hollow, ringed := false, false
 	for _, p := range f.Panels {
@@ -44,7 +44,7 @@ func explainMarks(f *chart.Figure, l *conclusion.Workload) {
 	if slices.ContainsFunc(ranged, scatters) {
 		addNotes(f, whiskersAreRanges)
 	}
-	_, marks := summarizeMarks(f, l)
+	_, marks := summarizeMarks(f, w)
 	if hollow {
 		addNotes(f, "hollow points: "+marks)
 	}
@@ -57,10 +57,10 @@ func explainMarks(f *chart.Figure, l *conclusion.Workload) {
 const minSpread = 0.01
 
 // explainCells states how far runs stray from the cells of a grid, which have no room for whiskers, and explains its asterisks.
-func explainCells(f *chart.Figure, l *conclusion.Workload, of workload.Figure) {
+func explainCells(f *chart.Figure, w *conclusion.Workload, of workload.Figure) {
 	spread := 0.0
-	for _, s := range l.Series {
-		for _, part := range partsOf(l, of) {
+	for _, s := range w.Series {
+		for _, part := range partsOf(w, of) {
 			e := answer(s, of, part)
 			if scatters(e) && e.Value > 0 && !math.IsInf(e.Max, 1) {
 				spread = max(spread, max(e.Max-e.Value, e.Value-e.Min)/e.Value)
@@ -72,7 +72,7 @@ func explainCells(f *chart.Figure, l *conclusion.Workload, of workload.Figure) {
 	}
 	marked := func(p chart.Panel) bool { return cmp.Or(slices.Concat(p.Marks[0].(chart.Grid).Alerts...)...) != "" }
 	if slices.ContainsFunc(f.Panels, marked) {
-		_, marks := summarizeMarks(f, l)
+		_, marks := summarizeMarks(f, w)
 		addNotes(f, "cells with *: "+marks)
 	}
 }

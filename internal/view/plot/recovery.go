@@ -29,24 +29,24 @@ var spans = [...]struct {
 }
 
 // recovery shows the outage and recovery time of every fault: as distributions, or as bars if the faults are few.
-func recovery(l *conclusion.Workload, o Options) (chart.Figure, error) {
-	title := stateOutages(l, "The median outage is ", func(f *comparison.Fault) float64 { return medianOf(durationsOf(f, comparison.OutageOf)) })
-	f := figure(title, withoutWrites, l)
-	if slices.ContainsFunc(l.Series, distributed) {
-		drawDistributions(&f, l, o)
+func recovery(w *conclusion.Workload, o Options) (chart.Figure, error) {
+	title := stateOutages(w, "The median outage is ", func(f *comparison.Fault) float64 { return medianOf(durationsOf(f, comparison.OutageOf)) })
+	f := figure(title, withoutWrites, w)
+	if slices.ContainsFunc(w.Series, distributed) {
+		drawDistributions(&f, w, o)
 	} else {
-		drawEachFault(&f, l, o)
+		drawEachFault(&f, w, o)
 	}
-	addNotes(&f, l.FailureDetection()...)
+	addNotes(&f, w.FailureDetection()...)
 	if o.Published {
-		return ofOthers(f, l)
+		return ofOthers(f, w)
 	}
 	return f, nil
 }
 
 // drawEachFault draws a bar for each fault, in the order of their injection.
-func drawEachFault(f *chart.Figure, l *conclusion.Workload, o Options) {
-	rows := partRows{setupRowsOf(l), l.ComparedFaults()}
+func drawEachFault(f *chart.Figure, w *conclusion.Workload, o Options) {
+	rows := partRows{setupRowsOf(w), w.ComparedFaults()}
 	f.Series = rows.stores
 	addNotes(f, "each bar is one fault")
 	faults := inPartRows(rows, func(s *comparison.Series, part comparison.Part) []record.Fault {
@@ -81,7 +81,7 @@ func drawEachFault(f *chart.Figure, l *conclusion.Workload, o Options) {
 			}
 		}
 		panel.Marks = []chart.Mark{bars}
-		addTargets(&panel, l, span.figure, parts...)
+		addTargets(&panel, w, span.figure, parts...)
 		if o.Published && span.figure == workload.FigureOutage {
 			panel.Marks = append(panel.Marks, publishedElections())
 		}
@@ -108,16 +108,16 @@ func nthDuration(faults []record.Fault, n int, figure workload.Figure, of func(r
 }
 
 // drawDistributions draws a panel for each duration and kind of fault. A series with few faults has a point for each.
-func drawDistributions(f *chart.Figure, l *conclusion.Workload, o Options) {
-	f.Series = legend(l)
+func drawDistributions(f *chart.Figure, w *conclusion.Workload, o Options) {
+	f.Series = legend(w)
 	f.XLabel = "share of the faults, from the shortest"
 	f.Columns = len(spans)
 	addNotes(f, "each step is one fault")
 	axis := &chart.Axis{Unit: chart.Share, High: 1, Places: []float64{0, 0.5, 1}, Names: []string{"0 %", "50 %", "100 %"}}
-	for _, part := range l.ComparedFaults() {
+	for _, part := range w.ComparedFaults() {
 		for _, span := range spans {
 			var curves chart.Curves
-			for _, s := range l.Series {
+			for _, s := range w.Series {
 				times := durationsOf(s.Fault(part), span.of)
 				if len(times) >= fewestDistributed {
 					curves.Series = append(curves.Series, steps(times))
@@ -142,7 +142,7 @@ func drawDistributions(f *chart.Figure, l *conclusion.Workload, o Options) {
 				Y:      chart.Scale{Unit: chart.Time},
 				Marks:  []chart.Mark{curves},
 			}
-			addTargets(&panel, l, span.figure, part)
+			addTargets(&panel, w, span.figure, part)
 			if o.Published && span.figure == workload.FigureOutage && (killsLeaders(part) || part.Op == comparison.AnyFault) {
 				panel.Marks = append(panel.Marks, publishedElections())
 			}
@@ -209,8 +209,8 @@ func killsLeaders(part comparison.Part) bool { return part.Op == "kill:leader" }
 
 // ofOthers cites the sources of the published election times. These times apply only to
 // runs that kill the leader.
-func ofOthers(f chart.Figure, l *conclusion.Workload) (chart.Figure, error) {
-	if !slices.ContainsFunc(l.Faults, killsLeaders) {
+func ofOthers(f chart.Figure, w *conclusion.Workload) (chart.Figure, error) {
+	if !slices.ContainsFunc(w.Faults, killsLeaders) {
 		return f, usererr.Errorf(ErrPublished, "no published result is comparable with these runs: results exist only for kill:leader")
 	}
 	addNotes(&f, "dashed: published leader election times, which end before the first write succeeds")

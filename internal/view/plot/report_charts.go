@@ -25,18 +25,18 @@ const (
 
 // ForPage chooses the charts for a workload's report page, based on what varies between its
 // runs.
-func ForPage(l *conclusion.Workload) []Chosen {
-	if l.AboutSizing() {
+func ForPage(w *conclusion.Workload) []Chosen {
+	if w.AboutSizing() {
 		return OfSizing()
 	}
-	experiments, setups := len(selection.ValuesOf(l.Selected().Runs, "experiment")), len(selection.GroupBy(l.Runs, "store", "nodes", "threads"))
-	l = l.Basis()
-	fitting, options := Fitting(l)
-	varies := func(key string) bool { return selection.Differs(l.Runs, key) }
-	lines := func(key string) int { return len(linesOver(l, key).series) }
+	experiments, setups := len(selection.ValuesOf(w.Selected().Runs, "experiment")), len(selection.GroupBy(w.Runs, "store", "nodes", "threads"))
+	w = w.Basis()
+	fitting, options := Fitting(w)
+	varies := func(key string) bool { return selection.Differs(w.Runs, key) }
+	lines := func(key string) int { return len(linesOver(w, key).series) }
 	emulated := fitting.Name == "hardware"
-	matrix := (fitting.Name == "threads" || emulated) && isMatrix(l)
-	contrast := difference.Contrast(l.Workload)
+	matrix := (fitting.Name == "threads" || emulated) && isMatrix(w)
+	contrast := difference.Contrast(w.Workload)
 	var chosen []Chosen
 	for _, c := range []struct {
 		name    string
@@ -45,20 +45,20 @@ func ForPage(l *conclusion.Workload) []Chosen {
 	}{
 		{"threads", emulated && matrix, Options{}},
 		{"hardware", emulated, Options{}},
-		{"verdict", contrast != "" && lines(contrast)*(len(selection.ValuesOf(l.Runs, contrast))-1) <= maxOnPage, Options{}},
+		{"verdict", contrast != "" && lines(contrast)*(len(selection.ValuesOf(w.Runs, contrast))-1) <= maxOnPage, Options{}},
 		{fitting.Name, !emulated, options},
-		{"outage", l.AboutOutages(), Options{}},
+		{"outage", w.AboutOutages(), Options{}},
 		{"answers", fitting.Name == "stability" || fitting.Name == "target", Options{}},
-		{"stability", fitting.Name != "stability" && aboutStability(l), Options{}},
+		{"stability", fitting.Name != "stability" && aboutStability(w), Options{}},
 		{"latency", matrix, Options{}},
-		{"sweep", matrix && !emulated && !onlyPerThread(l), Options{Over: "threads"}},
-		{"recovery", slices.ContainsFunc(l.Series, distributed) && len(l.Series) <= maxOnPage, Options{}},
+		{"sweep", matrix && !emulated && !onlyPerThread(w), Options{Over: "threads"}},
+		{"recovery", slices.ContainsFunc(w.Series, distributed) && len(w.Series) <= maxOnPage, Options{}},
 		{"replication", varies("nodes") && options.Over != "nodes" && (emulated && matrix || lines("nodes") <= maxOnPage), Options{}},
 		{"tradeoff", fitting.Name == "threads" && lines("threads") <= maxOnPage, Options{Over: "threads"}},
-		{"cdf", len(l.Series) <= maxOnPage, Options{}},
-		{"cost", countWithUsage(l) > 1 && len(l.Series) <= maxOnPage, Options{}},
+		{"cdf", len(w.Series) <= maxOnPage, Options{}},
+		{"cost", countWithUsage(w) > 1 && len(w.Series) <= maxOnPage, Options{}},
 		{"history", experiments >= stats.FewestForChanges && experiments <= maxPoints && experiments*setups <= maxPoints, Options{}},
-		{"timeline", len(l.Runs) == 1, Options{}},
+		{"timeline", len(w.Runs) == 1, Options{}},
 	} {
 		if c.answers {
 			kind, _ := Find(c.name)
@@ -77,10 +77,10 @@ func distributed(s *comparison.Series) bool {
 }
 
 // countWithUsage returns the number of series whose resource usage is known.
-func countWithUsage(l *conclusion.Workload) int {
+func countWithUsage(w *conclusion.Workload) int {
 	n := 0
-	for _, s := range l.Series {
-		if slices.ContainsFunc(l.Phases, func(phase string) bool { return s.Cost(phase).Known() }) {
+	for _, s := range w.Series {
+		if slices.ContainsFunc(w.Phases, func(phase string) bool { return s.Cost(phase).Known() }) {
 			n++
 		}
 	}

@@ -18,15 +18,15 @@ import (
 )
 
 // summarized returns a copy of a workload that keeps its summary, which is slow to compute.
-func summarized(l *conclusion.Workload) *conclusion.Workload {
-	own := l.Copy()
-	own.Summary = l.Summarize()
+func summarized(w *conclusion.Workload) *conclusion.Workload {
+	own := w.Copy()
+	own.Summary = w.Summarize()
 	return own
 }
 
 // setupsOf returns the judged setups of a workload. There are none with faults, with client groups, and for a sweep of one store.
-func setupsOf(l *conclusion.Workload) *difference.SetupGrid {
-	s := l.Summarize()
+func setupsOf(w *conclusion.Workload) *difference.SetupGrid {
+	s := w.Summarize()
 	if s.Findings.BySetup.All == nil {
 		return nil
 	}
@@ -34,8 +34,8 @@ func setupsOf(l *conclusion.Workload) *difference.SetupGrid {
 }
 
 // setupOf returns the setup of a series, which is empty unless the summary compares setups.
-func setupOf(l *conclusion.Workload, s *comparison.Series) finding.Setup {
-	for _, setup := range l.Summary.Findings.BySetup.All {
+func setupOf(w *conclusion.Workload, s *comparison.Series) finding.Setup {
+	for _, setup := range w.Summary.Findings.BySetup.All {
 		if slices.Contains(setup.Series, s.Name) {
 			return setup
 		}
@@ -44,23 +44,23 @@ func setupOf(l *conclusion.Workload, s *comparison.Series) finding.Setup {
 }
 
 // withMainSetup narrows a workload to the series that differ from the main setup only in the store and in some keys.
-func withMainSetup(l *conclusion.Workload, free ...string) *conclusion.Workload {
-	if len(l.Series) < 2 {
-		return l
+func withMainSetup(w *conclusion.Workload, free ...string) *conclusion.Workload {
+	if len(w.Series) < 2 {
+		return w
 	}
-	l = summarized(l)
-	if grid := setupsOf(l); grid != nil {
-		return withSetups(l, grid.Alongside(grid.Main, free...))
+	w = summarized(w)
+	if grid := setupsOf(w); grid != nil {
+		return withSetups(w, grid.Alongside(grid.Main, free...))
 	}
-	fixed := moreslices.Filter(l.Keys, func(key string) bool { return !slices.Contains(free, key) })
+	fixed := moreslices.Filter(w.Keys, func(key string) bool { return !slices.Contains(free, key) })
 	main := map[string]bool{}
-	for _, s := range mainSeries(l) {
-		main[idOf(valuesOf(l, s, fixed))] = true
+	for _, s := range mainSeries(w) {
+		main[idOf(valuesOf(w, s, fixed))] = true
 	}
-	return withSeries(l, func(s *comparison.Series) bool { return main[idOf(valuesOf(l, s, fixed))] })
+	return withSeries(w, func(s *comparison.Series) bool { return main[idOf(valuesOf(w, s, fixed))] })
 }
 
-func withSetups(l *conclusion.Workload, setups []*difference.Setup) *conclusion.Workload {
+func withSetups(w *conclusion.Workload, setups []*difference.Setup) *conclusion.Workload {
 	names := map[string]bool{}
 	for _, setup := range setups {
 		for _, s := range setup.Series {
@@ -69,25 +69,25 @@ func withSetups(l *conclusion.Workload, setups []*difference.Setup) *conclusion.
 			}
 		}
 	}
-	return withSeries(l, func(s *comparison.Series) bool { return names[s.Name] })
+	return withSeries(w, func(s *comparison.Series) bool { return names[s.Name] })
 }
 
 // withVariants narrows a workload to one series for each store and each value of the varied settings.
-func withVariants(l *conclusion.Workload, v *finding.Variation) *conclusion.Workload {
-	return withSeries(l, func(s *comparison.Series) bool {
+func withVariants(w *conclusion.Workload, v *finding.Variation) *conclusion.Workload {
+	return withSeries(w, func(s *comparison.Series) bool {
 		return slices.ContainsFunc(v.Variants, func(variant finding.Setup) bool { return slices.Contains(variant.Series, s.Name) })
 	})
 }
 
 // mainSeries returns the series of the main setup. If the summary compares no setups, these are all series of the main size.
-func mainSeries(l *conclusion.Workload) []*comparison.Series {
-	compared := l.Summarize().Findings.BySetup
+func mainSeries(w *conclusion.Workload) []*comparison.Series {
+	compared := w.Summarize().Findings.BySetup
 	if len(compared.All) > 0 {
-		return moreslices.Filter(l.Series, func(s *comparison.Series) bool { return slices.Contains(compared.MainSetup().Series, s.Name) })
+		return moreslices.Filter(w.Series, func(s *comparison.Series) bool { return slices.Contains(compared.MainSetup().Series, s.Name) })
 	}
-	main := mainSize(l.Runs)
-	return moreslices.Filter(l.Series, func(s *comparison.Series) bool {
-		return s.Rows[0].Nodes == main.Nodes && (s.Rows[0].Threads == main.Threads || l.Grouped())
+	main := mainSize(w.Runs)
+	return moreslices.Filter(w.Series, func(s *comparison.Series) bool {
+		return s.Rows[0].Nodes == main.Nodes && (s.Rows[0].Threads == main.Threads || w.Grouped())
 	})
 }
 
@@ -102,15 +102,15 @@ func mainSize(runs []*comparison.Run) design.Size {
 
 // ofMainSize narrows the brief form of a sizing's chart to the clusters of the main size.
 func ofMainSize(build maker) maker {
-	return func(l *conclusion.Workload, o Options) (chart.Figure, error) {
-		if !o.Brief || len(l.Runs) == 0 {
-			return build(l, o)
+	return func(w *conclusion.Workload, o Options) (chart.Figure, error) {
+		if !o.Brief || len(w.Runs) == 0 {
+			return build(w, o)
 		}
-		nodes := mainSize(l.Runs).Nodes
-		sizing := *l.Verdict.Sizing
+		nodes := mainSize(w.Runs).Nodes
+		sizing := *w.Verdict.Sizing
 		sizing.Candidates = nil
 		var omitted []string
-		for _, c := range l.Verdict.Sizing.Candidates {
+		for _, c := range w.Verdict.Sizing.Candidates {
 			if c.Nodes == nodes {
 				sizing.Candidates = append(sizing.Candidates, c)
 			} else {
@@ -118,11 +118,11 @@ func ofMainSize(build maker) maker {
 			}
 		}
 		if omitted == nil || sizing.Candidates == nil {
-			return build(l, o)
+			return build(w, o)
 		}
-		verdict := *l.Verdict
+		verdict := *w.Verdict
 		verdict.Sizing = &sizing
-		narrowed := l.Copy()
+		narrowed := w.Copy()
 		narrowed.Verdict = &verdict
 		f, err := build(narrowed, o)
 		appendMark(&f, "only clusters of "+format.Count(nodes, "node"))
@@ -135,33 +135,33 @@ func ofMainSize(build maker) maker {
 
 // withSeries returns a workload with only some series, their runs and their caveats. It keeps the summary of all series,
 // and must not be judged again.
-func withSeries(l *conclusion.Workload, keep func(*comparison.Series) bool) *conclusion.Workload {
-	series := moreslices.Filter(l.Series, func(s *comparison.Series) bool { return keep(s) })
-	if len(series) == len(l.Series) || len(series) == 0 {
-		return l
+func withSeries(w *conclusion.Workload, keep func(*comparison.Series) bool) *conclusion.Workload {
+	series := moreslices.Filter(w.Series, func(s *comparison.Series) bool { return keep(s) })
+	if len(series) == len(w.Series) || len(series) == 0 {
+		return w
 	}
-	narrowed := summarized(l).Copy()
+	narrowed := summarized(w).Copy()
 	narrowed.Series = series
-	narrowed.Runs = runsOfSeries(l.Runs, series)
+	narrowed.Runs = runsOfSeries(w.Runs, series)
 	kept := map[*comparison.Run]bool{}
 	for _, r := range narrowed.Runs {
 		kept[r] = true
 	}
-	narrowed.Rows = moreslices.Filter(l.Rows, func(r *comparison.Row) bool { return kept[r.Run] })
+	narrowed.Rows = moreslices.Filter(w.Rows, func(r *comparison.Row) bool { return kept[r.Run] })
 	narrowed.Compared = len(narrowed.Runs)
-	narrowed.Caveats = caveatsOfSeries(l, narrowed)
+	narrowed.Caveats = caveatsOfSeries(w, narrowed)
 	return narrowed
 }
 
 // sweptKeys returns the keys that a chart needs to vary, even if it is narrowed to the main setup.
-func (k Kind) sweptKeys(l *conclusion.Workload, o Options) []string {
+func (k Kind) sweptKeys(w *conclusion.Workload, o Options) []string {
 	if k.Name == "grid" {
-		x, y, _ := gridAxes(l.Runs, o.Over) // the chart itself reports an error
+		x, y, _ := gridAxes(w.Runs, o.Over) // the chart itself reports an error
 		return []string{x, y}
 	}
-	keys := k.axes(l, o)
+	keys := k.axes(w, o)
 	if len(keys) == 0 && k.Name == "verdict" {
-		return []string{difference.Contrast(l.Workload), dimension.SharingKey}
+		return []string{difference.Contrast(w.Workload), dimension.SharingKey}
 	}
 	return keys
 }
@@ -193,34 +193,34 @@ func runsOfSeries(runs []*comparison.Run, series []*comparison.Series) []*compar
 
 // withoutLonePoints omits the setups that were measured at a single count of threads or nodes, because they would be
 // unconnected dots. It omits nothing if the main setup is among them, or if a store would have no line.
-func withoutLonePoints(l *conclusion.Workload, key string) *conclusion.Workload {
+func withoutLonePoints(w *conclusion.Workload, key string) *conclusion.Workload {
 	if key != "threads" && key != "nodes" {
-		return l
+		return w
 	}
 	lone := map[*comparison.Run]bool{}
-	for _, line := range linesOver(l, key).series {
+	for _, line := range linesOver(w, key).series {
 		for _, r := range line.Rows {
 			lone[r] = !selection.Varies(line.Rows, key)
 		}
 	}
 	isLone := func(s *comparison.Series) bool { return lone[s.Rows[0].Run] }
-	connected := withSeries(l, func(s *comparison.Series) bool { return !isLone(s) })
-	stores := l.Summarize().Findings.BySetup.Stores
-	if len(stores) == 0 || slices.ContainsFunc(mainSeries(l), isLone) || len(selection.ValuesOf(connected.Runs, "store")) < len(stores) {
-		return l
+	connected := withSeries(w, func(s *comparison.Series) bool { return !isLone(s) })
+	stores := w.Summarize().Findings.BySetup.Stores
+	if len(stores) == 0 || slices.ContainsFunc(mainSeries(w), isLone) || len(selection.ValuesOf(connected.Runs, "store")) < len(stores) {
+		return w
 	}
 	return connected
 }
 
 // isMatrix reports whether a workload is a matrix in which the thread count varies, and whose
 // primary metric can be summarized over the selected operations.
-func isMatrix(l *conclusion.Workload) bool {
-	if !selection.Differs(l.Runs, "threads") {
+func isMatrix(w *conclusion.Workload) bool {
+	if !selection.Differs(w.Runs, "threads") {
 		return false
 	}
-	if underLowest(l) != l {
+	if underLowest(w) != w {
 		return true
 	}
-	m := l.Summarize().Matrix
+	m := w.Summarize().Matrix
 	return m != nil && slices.ContainsFunc(m.Cells, func(c summary.MatrixCell) bool { return c.Estimate.N > 0 })
 }

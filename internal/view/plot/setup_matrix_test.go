@@ -84,9 +84,9 @@ func TestMatrixChartHasALinePerStoreAndNodeCount(t *testing.T) {
 		"latency":        {all, "p99", func(rate float64, threads int) float64 { return 1.1 * 4e9 * float64(threads) / rate }},
 	} {
 		t.Run(name, func(t *testing.T) {
-			l := comparisontest.Workload(t, c.records)
-			kind, _ := Fitting(l)
-			f, err := kind.Make(l, Options{Metric: c.metric})
+			w := comparisontest.Workload(t, c.records)
+			kind, _ := Fitting(w)
+			f, err := kind.Make(w, Options{Metric: c.metric})
 			if err != nil || len(f.Series) != 6 {
 				t.Fatalf("%s has %d panels and %d series: %v", kind.Name, len(f.Panels), len(f.Series), err)
 			}
@@ -122,27 +122,27 @@ func TestEveryKindKeepsTheLimitsForAMatrix(t *testing.T) {
 	inapplicable := []string{"hardware", "outage", "recovery", "stability", "timeline", "target", "headroom", "failover"} // they need emulated latencies, faults, longer phases, a single run, or a sizing experiment
 	for _, stores := range [][]string{threeStores, sixStores} {
 		details, all := matrixOf(stores)
-		l := comparisontest.Workload(t, all)
+		w := comparisontest.Workload(t, all)
 		for _, kind := range All {
 			t.Run(fmt.Sprintf("%d-%s", len(stores), kind.Name), func(t *testing.T) {
-				if err := kind.Fits(l); (err != nil) != slices.Contains(inapplicable, kind.Name) {
+				if err := kind.Fits(w); (err != nil) != slices.Contains(inapplicable, kind.Name) {
 					t.Fatalf("fits: %v", err)
 				} else if err != nil {
 					return
 				}
-				checkLimits(t, kind, details, l)
+				checkLimits(t, kind, details, w)
 			})
 		}
 	}
 }
 
 // checkLimits checks that a chart's pictures are readable, and together show everything.
-func checkLimits(t *testing.T, kind Kind, details sizing.Detailed, l *conclusion.Workload) {
+func checkLimits(t *testing.T, kind Kind, details sizing.Detailed, w *conclusion.Workload) {
 	t.Helper()
-	if err := kind.Read(t.Context(), details, l); err != nil {
+	if err := kind.Read(t.Context(), details, w); err != nil {
 		t.Fatal(err)
 	}
-	whole, err := kind.Make(l, Options{})
+	whole, err := kind.Make(w, Options{})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -177,7 +177,7 @@ func checkLimits(t *testing.T, kind Kind, details sizing.Detailed, l *conclusion
 		if err := f.Render(&svg, chart.SVG, theme); err != nil {
 			t.Fatalf("%s: %v", file, err)
 		}
-		keepSlide(t, fmt.Sprintf("%d-%s", len(l.Series), file), f)
+		keepSlide(t, fmt.Sprintf("%d-%s", len(w.Series), file), f)
 	}
 	if left != 0 {
 		t.Errorf("%d lines or panels are in none of %q", left, files)

@@ -176,16 +176,16 @@ func TestLawAChartHasTheRatiosOfTheSetupsItNames(t *testing.T) {
 	for seed := range 12 {
 		random := rand.New(rand.NewPCG(uint64(seed), 1))
 		setups := interactingSetups(random, threeStores[:1+seed%3], seed%2 == 0)
-		l := comparisontest.Workload(t, setups.measure(random))
+		w := comparisontest.Workload(t, setups.measure(random))
 		figures := map[string]chart.Figure{}
-		for topic, f := range slidesOf(t, l) {
+		for topic, f := range slidesOf(t, w) {
 			figures["brief "+topic] = f
 		}
 		for _, kind := range All {
-			if kind.needsRunData() || kind.Fits(l) != nil {
+			if kind.needsRunData() || kind.Fits(w) != nil {
 				continue
 			}
-			f, err := kind.Make(l, Options{})
+			f, err := kind.Make(w, Options{})
 			if err != nil {
 				t.Errorf("seed %d, %s: %v", seed, kind.Name, err)
 				continue

@@ -35,24 +35,24 @@ func OfSizing() (chosen []Chosen) {
 	return chosen
 }
 
-func withSizing(l *conclusion.Workload) error {
-	if len(l.Sizings()) == 0 {
+func withSizing(w *conclusion.Workload) error {
+	if len(w.Sizings()) == 0 {
 		return errors.New("the selected runs are not from a sizing experiment, such as the suite sizing")
 	}
 	return nil
 }
 
 // sizingSlide returns a figure with the conditions and the doubts of a sizing experiment.
-func sizingSlide(l *conclusion.Workload, title, shows string) chart.Figure {
-	s := l.Verdict.Sizing
-	f := figure(title, strings.TrimSpace(asSentence(shows)+" "+asSentence(s.BriefLoad())), l)
+func sizingSlide(w *conclusion.Workload, title, shows string) chart.Figure {
+	s := w.Verdict.Sizing
+	f := figure(title, strings.TrimSpace(asSentence(shows)+" "+asSentence(s.BriefLoad())), w)
 	f.Caption = s.Conditions
 	if s.Experiments != nil {
 		addNotes(&f, "the results are from "+finding.NameExperiments(s.Experiments))
 	}
 	var doubts []sizing.Doubt
 	var once []string
-	for _, doubt := range l.Verdict.Doubts() {
+	for _, doubt := range w.Verdict.Doubts() {
 		if doubt.Text == finding.RestsOnOneRun { // that is no reason for red
 			once = append(once, doubt.Candidate.Label())
 		} else {
@@ -63,8 +63,8 @@ func sizingSlide(l *conclusion.Workload, title, shows string) chart.Figure {
 	if once != nil {
 		addNotes(&f, "for "+finding.List(once)+", "+finding.RestsOnOneRun)
 	}
-	if !s.LikeForLike() && selection.Varies(l.Runs, "promise") {
-		sides := describeUnequal(l)
+	if !s.LikeForLike() && selection.Varies(w.Runs, "promise") {
+		sides := describeUnequal(w)
 		f.Warnings = append(f.Warnings, sides)
 		f.Cautions = append(f.Cautions, sides)
 		setWording(&f, sides, asSentence(sides))
@@ -73,13 +73,13 @@ func sizingSlide(l *conclusion.Workload, title, shows string) chart.Figure {
 }
 
 // isUsable reports whether a title may state a sizing's results. They need not meet the targets.
-func isUsable(l *conclusion.Workload) bool {
-	return l.Verdict.Status != verdict.Violated
+func isUsable(w *conclusion.Workload) bool {
+	return w.Verdict.Status != verdict.Violated
 }
 
 // useSizingFooter finishes a sizing's slide. The first two sentences of the method are never omitted.
-func useSizingFooter(f *chart.Figure, l *conclusion.Workload, method ...string) {
-	s := l.Verdict.Sizing
+func useSizingFooter(f *chart.Figure, w *conclusion.Workload, method ...string) {
+	s := w.Verdict.Sizing
 	if s.RaisedWrites+s.RaisedReads > 0 {
 		f.Notes = append(f.Notes, finding.StateRaised(s.RaisedWrites, s.RaisedReads))
 	}
@@ -87,7 +87,7 @@ func useSizingFooter(f *chart.Figure, l *conclusion.Workload, method ...string) 
 	kept := min(len(method), 2)
 	f.Notes = slices.Concat(method[:kept], f.Notes)
 	f.SlideFooter = method[kept:]
-	useBriefFooter(f, l, statedBySizing...)
+	useBriefFooter(f, w, statedBySizing...)
 }
 
 // statedBySizing lists the conditions that the subtitle of a sizing's slide has.

@@ -37,22 +37,22 @@ func Slides() []Slide {
 
 // SlidesOf returns the [Slides], after one of throughput over time if the workload asks for the slowest second.
 // If a setting varies, its slide follows that of the stores.
-func SlidesOf(l *conclusion.Workload) []Slide {
+func SlidesOf(w *conclusion.Workload) []Slide {
 	slides := Slides()
-	if needsSettingsSlide(l.Basis()) {
+	if needsSettingsSlide(w.Basis()) {
 		settings := slideOf("settings", "sweep")
 		settings.Options.Over = overSettings
 		slides = slices.Insert(slides, 1, settings)
 	}
-	if aboutStability(l.Basis()) {
+	if aboutStability(w.Basis()) {
 		slides = slices.Insert(slides, 0, slideOf("stability", "stability"))
 	}
 	return slides
 }
 
 // OfComparisonSuite reports whether some runs belong to the suite that has the [Slides].
-func OfComparisonSuite(l *conclusion.Workload) bool {
-	return slices.ContainsFunc(l.Runs, func(r *comparison.Run) bool {
+func OfComparisonSuite(w *conclusion.Workload) bool {
+	return slices.ContainsFunc(w.Runs, func(r *comparison.Run) bool {
 		return strings.HasPrefix(r.Labels["suite"], nextcommand.ComparisonSuite+"@")
 	})
 }
@@ -61,36 +61,36 @@ func OfComparisonSuite(l *conclusion.Workload) bool {
 var ErrBrief = errors.New("no brief chart")
 
 // isPlainSweep reports whether one store was measured with several thread counts, node counts or values of a parameter.
-func isPlainSweep(l *conclusion.Workload) bool {
-	_, err := swept(l.Runs, "")
-	several := selection.Varies(l.Runs, "store") || slices.Contains(l.Keys, versionKey)
-	return !several && !errors.Is(err, ErrNothingSwept) && len(l.Faults) == 0 && !l.Grouped() && len(searchesOf(l, "")) == 0
+func isPlainSweep(w *conclusion.Workload) bool {
+	_, err := swept(w.Runs, "")
+	several := selection.Varies(w.Runs, "store") || slices.Contains(w.Keys, versionKey)
+	return !several && !errors.Is(err, ErrNothingSwept) && len(w.Faults) == 0 && !w.Grouped() && len(searchesOf(w, "")) == 0
 }
 
 // needsSettingsSlide reports whether a workload has slides, and varies a setting that the hardware's slide does not show.
-func needsSettingsSlide(l *conclusion.Workload) bool {
-	l = summarized(l)
-	v := l.Summary.Findings.Variation
-	if v == nil || setupsOf(l) == nil && !OfComparisonSuite(l) && !isPlainSweep(l) {
+func needsSettingsSlide(w *conclusion.Workload) bool {
+	w = summarized(w)
+	v := w.Summary.Findings.Variation
+	if v == nil || setupsOf(w) == nil && !OfComparisonSuite(w) && !isPlainSweep(w) {
 		return false
 	}
-	_, hardware := l.Summary.OverHardware()
+	_, hardware := w.Summary.OverHardware()
 	return !v.Emulated || len(hardware) < len(v.Variants)
 }
 
 // checkSlide returns [ErrBrief] if the runs lack the comparison that the kind's slide shows.
-func (k Kind) checkSlide(l *conclusion.Workload) error {
-	comparesSetups := setupsOf(l) != nil
-	ofSuite := OfComparisonSuite(l) && (k.Name == "answers" || k.Name == "sweep")
+func (k Kind) checkSlide(w *conclusion.Workload) error {
+	comparesSetups := setupsOf(w) != nil
+	ofSuite := OfComparisonSuite(w) && (k.Name == "answers" || k.Name == "sweep")
 	key := map[string]string{"threads": "threads", "replication": "nodes"}[k.Name]
 	switch {
-	case !comparesSetups && !ofSuite && !isPlainSweep(l):
+	case !comparesSetups && !ofSuite && !isPlainSweep(w):
 		return usererr.Errorf(ErrBrief, "a slide needs a comparison of stores, or a sweep")
-	case k.Name == "answers" && !selection.Varies(l.Runs, "store") && (comparesSetups || !ofSuite):
-		return usererr.Errorf(ErrBrief, "all compared runs are of %s, but this slide needs several stores", l.Runs[0].Store)
-	case k.Name == "sweep" && l.Summary.Findings.Variation == nil:
+	case k.Name == "answers" && !selection.Varies(w.Runs, "store") && (comparesSetups || !ofSuite):
+		return usererr.Errorf(ErrBrief, "all compared runs are of %s, but this slide needs several stores", w.Runs[0].Store)
+	case k.Name == "sweep" && w.Summary.Findings.Variation == nil:
 		return usererr.Errorf(ErrBrief, "this slide needs a store with several values of a setting or parameter, and no faults or client groups")
-	case key != "" && !selection.Differs(withMainSetup(l, key).Runs, key):
+	case key != "" && !selection.Differs(withMainSetup(w, key).Runs, key):
 		return usererr.Errorf(ErrBrief, "this slide needs setups that differ from the main setup only in %s", keyPhrase(key))
 	}
 	return nil

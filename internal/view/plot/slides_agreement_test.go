@@ -42,14 +42,14 @@ func ownedRatiosOf(f chart.Figure) string {
 }
 
 // expectAgreement compares each slide of a workload with its full chart, and returns the slides' topics.
-func expectAgreement(t *testing.T, name string, l *conclusion.Workload) (topics []string) {
+func expectAgreement(t *testing.T, name string, w *conclusion.Workload) (topics []string) {
 	t.Helper()
-	for _, s := range SlidesOf(l) {
-		brief, err := s.Make(l, s.Options)
+	for _, s := range SlidesOf(w) {
+		brief, err := s.Make(w, s.Options)
 		if errors.Is(err, ErrBrief) {
 			continue
 		}
-		full, errFull := s.Make(l, Options{})
+		full, errFull := s.Make(w, Options{})
 		if err != nil || errFull != nil {
 			t.Fatal(name, s.Topic, err, errFull)
 		}
@@ -60,7 +60,7 @@ func expectAgreement(t *testing.T, name string, l *conclusion.Workload) (topics 
 		}
 		values := full.Estimates()
 		if s.Topic == "latency" {
-			medians, err := s.Make(l, Options{Metric: "p50"})
+			medians, err := s.Make(w, Options{Metric: "p50"})
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -86,13 +86,13 @@ func TestLawAChartAgreesWithItsSlide(t *testing.T) {
 	cases["a lost run"] = only(slices.Clone(cases["many rounds"]), func(r testRecord) bool { return r.Store != "etcd" || r.Threads != 4 || r.Repeat != 2 })
 	for name, records := range cases {
 		for _, cold := range []int{-1, 0, 1} {
-			l := comparisontest.Workload(t, records)
+			wl := comparisontest.Workload(t, records)
 			if cold >= 0 {
 				w := warning.NotSteady.New()
-				series := l.Series[cold*(len(l.Series)-1)]
-				l.Caveats = append(l.Caveats, comparison.Caveat{Warning: w, Affects: []comparison.Affected{{Series: series.Name, Severity: w.Severity}}})
+				series := wl.Series[cold*(len(wl.Series)-1)]
+				wl.Caveats = append(wl.Caveats, comparison.Caveat{Warning: w, Affects: []comparison.Affected{{Series: series.Name, Severity: w.Severity}}})
 			}
-			if len(expectAgreement(t, name, summarized(l))) == 0 {
+			if len(expectAgreement(t, name, summarized(wl))) == 0 {
 				t.Errorf("%s has no slides", name)
 			}
 		}
@@ -124,8 +124,8 @@ func TestASweepOfOneStoreHasItsSlides(t *testing.T) {
 				r.Threads = 8
 			}),
 		} {
-			l := comparisontest.Workload(t, records)
-			got := expectAgreement(t, topic, l)
+			w := comparisontest.Workload(t, records)
+			got := expectAgreement(t, topic, w)
 			if !slices.Equal(got, []string{topic, "latency"}) {
 				t.Errorf("%d rounds over %s have the slides %q", rounds, topic, got)
 			}
@@ -142,13 +142,13 @@ func TestASweepOfOneStoreHasItsSlides(t *testing.T) {
 func TestEveryKindNarrowsToTheMainSetup(t *testing.T) {
 	testenv.Slow(t)
 	details, all := matrixOf(threeStores[:2])
-	l := comparisontest.Workload(t, all)
+	w := comparisontest.Workload(t, all)
 	for _, kind := range All {
-		if kind.Fits(l) != nil || kind.Name == "history" {
+		if kind.Fits(w) != nil || kind.Name == "history" {
 			continue
 		}
-		errRead := kind.Read(t.Context(), details, l)
-		f, err := kind.Make(l, Options{Brief: true})
+		errRead := kind.Read(t.Context(), details, w)
+		f, err := kind.Make(w, Options{Brief: true})
 		if errRead != nil || err != nil || len(f.Panels) == 0 {
 			t.Fatal(kind.Name, errRead, err)
 		}

@@ -17,11 +17,11 @@ import (
 )
 
 // slidesOf returns the slides that apply to a workload, by topic.
-func slidesOf(t *testing.T, l *conclusion.Workload) map[string]chart.Figure {
+func slidesOf(t *testing.T, w *conclusion.Workload) map[string]chart.Figure {
 	t.Helper()
 	figures := map[string]chart.Figure{}
 	for _, slide := range Slides() {
-		f, err := slide.Make(l, slide.Options)
+		f, err := slide.Make(w, slide.Options)
 		switch {
 		case err == nil:
 			figures[slide.Topic] = f
@@ -75,10 +75,10 @@ func TestOnlyLocalRunsAreSaidToShareAMachine(t *testing.T) {
 		"imported":            {func(r *comparison.Run) { r.Origin = &record.Origin{} }, false},
 		"another machine":     {func(r *comparison.Run) { r.Environment = -1 }, false},
 	} {
-		l := comparisontest.Workload(t, all)
-		l.Details.Environments = []record.Environment{{ID: l.Runs[1].Environment, CPU: "Acme", Cores: 8}, {ID: -1, CPU: "Acme", Cores: 2}}
-		c.change(l.Runs[0])
-		if got := condition.OnOneMachine(l); got != c.want {
+		w := comparisontest.Workload(t, all)
+		w.Details.Environments = []record.Environment{{ID: w.Runs[1].Environment, CPU: "Acme", Cores: 8}, {ID: -1, CPU: "Acme", Cores: 2}}
+		c.change(w.Runs[0])
+		if got := condition.OnOneMachine(w); got != c.want {
 			t.Errorf("%s: got %v", name, got)
 		}
 	}
@@ -127,10 +127,10 @@ func TestRedIsForTheDrawnResultsThatCannotBeTrusted(t *testing.T) {
 		"separate measurements":     {warning.NotInterleaved.New(), "", "", every},
 		"an invalid run of a setup": {warning.BackgroundLoad.New(warning.Fraction(0.9)), neither, every, every},
 	} {
-		l := comparisontest.Workload(t, all)
+		w := comparisontest.Workload(t, all)
 		caveat := comparison.Caveat{Warning: c.warning, Affects: []comparison.Affected{{Series: c.series, Severity: c.warning.Severity}}}
-		l.Caveats = append(l.Caveats, caveat)
-		figures := slidesOf(t, l)
+		w.Caveats = append(w.Caveats, caveat)
+		figures := slidesOf(t, w)
 		if got := topicsWith(figures, func(f chart.Figure) bool { return len(f.Warnings) > 0 }); got != c.red {
 			t.Errorf("%s is red on %q, want %q", name, got, c.red)
 		}

@@ -352,9 +352,9 @@ func TestALeadThatOmitsAStoreSaysSoAtItsBar(t *testing.T) {
 			r.Promised = driver.Linearizable
 		}
 	})
-	l := comparisontest.Workload(t, records)
+	w := comparisontest.Workload(t, records)
 	for _, topic := range []string{"stores", "latency"} {
-		f := slidesOf(t, l)[topic]
+		f := slidesOf(t, w)[topic]
 		textsOf(t, topic, f)
 		reads := marksOfType[chart.Bars](f.Panels[1])[0]
 		for i, s := range f.Series {
@@ -363,7 +363,7 @@ func TestALeadThatOmitsAStoreSaysSoAtItsBar(t *testing.T) {
 			}
 		}
 	}
-	first := l.Summarize().Sentences[0]
+	first := w.Summarize().Sentences[0]
 	if !strings.Contains(first, "inconclusive") {
 		t.Errorf("the first sentence is %q", first)
 	}

@@ -20,12 +20,12 @@ func sizingFigures(o sqlOracle) map[string]chart.Figure {
 	c, err := conclusion.OfRead(reader.Experiment(o.Context(), o.archive, 1, NeedsOf(All...)))
 	o.must(err)
 	o.must(results.JudgeGates(o.Context(), o.archive, c))
-	l := c.Workloads[0]
+	w := c.Workloads[0]
 	figures := map[string]chart.Figure{}
 	for _, chosen := range OfSizing() {
-		o.must(chosen.Fits(l))
-		o.must(chosen.Read(o.Context(), o.archive, l))
-		figures[chosen.Name], err = chosen.Make(l, Options{})
+		o.must(chosen.Fits(w))
+		o.must(chosen.Read(o.Context(), o.archive, w))
+		figures[chosen.Name], err = chosen.Make(w, Options{})
 		o.must(err)
 	}
 	return figures

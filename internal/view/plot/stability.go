@@ -18,48 +18,48 @@ import (
 )
 
 // withSeconds rejects a workload in which no run can have a slowest second.
-func withSeconds(l *conclusion.Workload) error {
+func withSeconds(w *conclusion.Workload) error {
 	suits := func(r *comparison.Row) bool {
 		return r.Origin == nil && !r.Setup.Paired && r.Seconds >= metric.FewestSeconds
 	}
-	if slices.ContainsFunc(l.Rows, suits) {
+	if slices.ContainsFunc(w.Rows, suits) {
 		return nil
 	}
 	return errors.New("this chart needs " + metric.Of(metric.SlowestSecond).Needs)
 }
 
 // aboutStability reports whether the slowest second is among the primary metrics, and can be drawn.
-func aboutStability(l *conclusion.Workload) bool {
+func aboutStability(w *conclusion.Workload) bool {
 	known := func(s *comparison.Series) bool {
-		return slices.ContainsFunc(l.Parts, func(p comparison.Part) bool { return s.Answer(metric.SlowestSecond, p).N > 0 })
+		return slices.ContainsFunc(w.Parts, func(p comparison.Part) bool { return s.Answer(metric.SlowestSecond, p).N > 0 })
 	}
-	return l.Answers.Has(metric.SlowestSecond) && slices.ContainsFunc(l.Series, known)
+	return w.Answers.Has(metric.SlowestSecond) && slices.ContainsFunc(w.Series, known)
 }
 
 // stability draws each series' throughput over time, and marks its slowest second.
-func stability(l *conclusion.Workload, _ Options) (chart.Figure, error) {
-	f := figure(format.If(l.Answers.Chart == workload.ChartTimeline && len(l.Faults) == 0, l.Answers.Question), describeFailed(l), l)
-	f.Series = legend(l)
+func stability(w *conclusion.Workload, _ Options) (chart.Figure, error) {
+	f := figure(format.If(w.Answers.Chart == workload.ChartTimeline && len(w.Faults) == 0, w.Answers.Question), describeFailed(w), w)
+	f.Series = legend(w)
 	f.Columns = 1
 	axis := &chart.Axis{Unit: chart.Time}
 	var phases []string
-	for _, part := range l.Answering() {
+	for _, part := range w.Answering() {
 		phases = append(phases, part.Phase)
 	}
 	phases = slices.Compact(phases)
 	drains := false
 	for _, phase := range phases {
-		drains = addStability(&f, l, phase, axis) || drains
+		drains = addStability(&f, w, phase, axis) || drains
 	}
 	f, empty := f.WithoutEmpty()
 	for _, s := range empty {
 		f.Missing = append(f.Missing, "the slowest second is unknown for "+s.Name())
 	}
 	switch {
-	case len(l.Runs) > len(l.Series):
-		addNotes(&f, "by that second, it is the median of "+runsPerSeries(l))
-	case len(phases) == 1 && len(empty) == 0 && mayStateValues(l):
-		f.Title = stateSlowest(f, l.Names)
+	case len(w.Runs) > len(w.Series):
+		addNotes(&f, "by that second, it is the median of "+runsPerSeries(w))
+	case len(phases) == 1 && len(empty) == 0 && mayStateValues(w):
+		f.Title = stateSlowest(f, w.Names)
 	}
 	if drains {
 		addNotes(&f, "where it is thin, some threads had finished")
@@ -69,14 +69,14 @@ func stability(l *conclusion.Workload, _ Options) (chart.Figure, error) {
 
 // addStability adds a panel with the throughput of a phase, and one with its failures if there were any.
 // It reports whether any line includes a drain.
-func addStability(f *chart.Figure, l *conclusion.Workload, phase string, axis *chart.Axis) (drains bool) {
-	loaded := chart.Curves{Series: make([][]chart.Point, len(l.Series))}
-	whole := chart.Curves{Series: make([][]chart.Point, len(l.Series)), Thin: true}
-	failed := chart.Curves{Series: make([][]chart.Point, len(l.Series))}
+func addStability(f *chart.Figure, w *conclusion.Workload, phase string, axis *chart.Axis) (drains bool) {
+	loaded := chart.Curves{Series: make([][]chart.Point, len(w.Series))}
+	whole := chart.Curves{Series: make([][]chart.Point, len(w.Series)), Thin: true}
+	failed := chart.Curves{Series: make([][]chart.Point, len(w.Series))}
 	table := chart.Values{Title: phase, Columns: []string{"series", "slowest second, ops/s", "from"}}
 	var failures int64
-	for i, s := range l.Series {
-		seconds := medianRun(l, s, phase)
+	for i, s := range w.Series {
+		seconds := medianRun(w, s, phase)
 		if seconds == nil {
 			continue
 		}
@@ -103,7 +103,7 @@ func addStability(f *chart.Figure, l *conclusion.Workload, phase string, axis *c
 		return false
 	}
 	f.Tables = append(f.Tables, table)
-	during := format.If(len(l.Phases) > 1, ", phase "+phase)
+	during := format.If(len(w.Phases) > 1, ", phase "+phase)
 	scale := LinearScale(metric.PerSecond)
 	f.Panels = append(f.Panels, chart.Panel{YLabel: "Requests per second" + during, Wide: true, X: axis, Y: scale, Marks: []chart.Mark{loaded, whole}})
 	if failures > 0 {
@@ -114,10 +114,10 @@ func addStability(f *chart.Figure, l *conclusion.Workload, phase string, axis *c
 
 // medianRun returns the seconds of the run with the median slowest second, or of the lower of two.
 // An average of runs would smooth their stalls away. It returns nil unless every run has a slowest second.
-func medianRun(l *conclusion.Workload, s *comparison.Series, phase string) []metric.Second {
+func medianRun(w *conclusion.Workload, s *comparison.Series, phase string) []metric.Second {
 	var runs [][]metric.Second
 	for _, r := range comparison.RunsOf(s.Rows) {
-		seconds := l.Details.PerSecond[r.ID][phase]
+		seconds := w.Details.PerSecond[r.ID][phase]
 		if seconds == nil {
 			return nil
 		}
@@ -150,13 +150,13 @@ func stateSlowest(f chart.Figure, names storename.Names) string {
 }
 
 // describeFailed counts the failed operations of all runs, including those that are not drawn.
-func describeFailed(l *conclusion.Workload) string {
+func describeFailed(w *conclusion.Workload) string {
 	var failed int64
-	for _, row := range l.Rows {
+	for _, row := range w.Rows {
 		failed += row.Errors
 	}
 	if failed == 0 {
 		return "no operation failed"
 	}
-	return format.Count(int(failed), "operation") + " failed in " + format.Count(l.Compared, "run")
+	return format.Count(int(failed), "operation") + " failed in " + format.Count(w.Compared, "run")
 }

@@ -57,10 +57,10 @@ func describeConditions(f *chart.Figure, drawn *conclusion.Workload, facts []str
 }
 
 // sharedLabels returns the labels and faults that are part of the name of every series. No condition states them.
-func sharedLabels(l *conclusion.Workload) (texts []string) {
-	for i, key := range l.Keys {
-		if len(l.Series) > 0 && (key == selection.Fault || strings.HasPrefix(key, selection.LabelPrefix)) && !selection.Varies(l.Runs, key) {
-			texts = append(texts, words(l.Names, l.Keys, l.Series[0].Values)[i])
+func sharedLabels(w *conclusion.Workload) (texts []string) {
+	for i, key := range w.Keys {
+		if len(w.Series) > 0 && (key == selection.Fault || strings.HasPrefix(key, selection.LabelPrefix)) && !selection.Varies(w.Runs, key) {
+			texts = append(texts, words(w.Names, w.Keys, w.Series[0].Values)[i])
 		}
 	}
 	return texts
@@ -68,10 +68,10 @@ func sharedLabels(l *conclusion.Workload) (texts []string) {
 
 // describeSharedFault names the fault that all runs had, which changes the meaning of all their values. The faults
 // of a sizing are omitted, because they concern only its failovers.
-func describeSharedFault(l *conclusion.Workload) string {
-	faults := selection.ValuesOf(l.Runs, selection.Fault)
-	isSizing := slices.ContainsFunc(l.Runs, (*comparison.Run).OfSizing)
-	if len(faults) != 1 || faults[0] == "" || isSizing || slices.Contains(l.Keys, selection.Fault) {
+func describeSharedFault(w *conclusion.Workload) string {
+	faults := selection.ValuesOf(w.Runs, selection.Fault)
+	isSizing := slices.ContainsFunc(w.Runs, (*comparison.Run).OfSizing)
+	if len(faults) != 1 || faults[0] == "" || isSizing || slices.Contains(w.Keys, selection.Fault) {
 		return ""
 	}
 	return "with " + finding.List(strings.Fields(faults[0])) + " injected"
@@ -97,11 +97,11 @@ func joinSentences(texts ...string) (joined string) {
 }
 
 // stateThrottled names the stores whose CPU quota limited them, or returns "".
-func stateThrottled(l *conclusion.Workload) string {
+func stateThrottled(w *conclusion.Workload) string {
 	var stores []string
-	for _, s := range l.Series {
-		if l.Summary.Limits[s.Name] == string(hardware.Quota) {
-			stores = appendOnce(stores, l.Names.Name(s.Store))
+	for _, s := range w.Series {
+		if w.Summary.Limits[s.Name] == string(hardware.Quota) {
+			stores = appendOnce(stores, w.Names.Name(s.Store))
 		}
 	}
 	if stores == nil {

@@ -24,16 +24,16 @@ func (plannedSource) Environments(context.Context, ...int64) ([]record.Environme
 }
 
 func TestConditionsNameVersionOptionsAndHardware(t *testing.T) {
-	l := comparisontest.Workload(t, []testRecord{{
+	w := comparisontest.Workload(t, []testRecord{{
 		Run: 1, Store: "etcd", StoreVersion: "etcd 3.7.4", Nodes: 1, Threads: 1, Phase: "set", Op: "set", Ops: 10, Throughput: 10,
 		Options: map[string]string{"sync": "false", "quota": "8"}, Durability: "memory",
 	}})
-	l.Runs[0].Environment, l.Runs[0].Position = 7, 0
-	if err := condition.Read(t.Context(), plannedSource{}, l); err != nil {
+	w.Runs[0].Environment, w.Runs[0].Position = 7, 0
+	if err := condition.Read(t.Context(), plannedSource{}, w); err != nil {
 		t.Fatal(err)
 	}
 	var f chart.Figure
-	describe(&f, l)
+	describe(&f, w)
 	got := strings.Join(append(f.Essentials, f.Conditions...), " ")
 	for _, want := range []string{"etcd 3.7.4", "etcd with sync=false, no fsync per write", "8 cores"} {
 		if strings.Count(got, want) != 1 {

@@ -23,14 +23,14 @@ const maxCapacityPanels = 6
 
 // searchesOf returns the capacity searches over a key that the workload's runs belong to, or
 // those over the first such key if `over` is empty.
-func searchesOf(l *conclusion.Workload, over string) (searches []*sizing.Capacity) {
-	if l.Verdict == nil {
+func searchesOf(w *conclusion.Workload, over string) (searches []*sizing.Capacity) {
+	if w.Verdict == nil {
 		return nil
 	}
 	selected := func(run sizing.CapacityRun) bool {
-		return slices.ContainsFunc(l.Runs, func(r *comparison.Run) bool { return r.ID == run.ID })
+		return slices.ContainsFunc(w.Runs, func(r *comparison.Run) bool { return r.ID == run.ID })
 	}
-	for _, c := range l.Verdict.Capacities {
+	for _, c := range w.Verdict.Capacities {
 		if (over == "" || over == c.Param || over == selection.ParamPrefix+c.Param) &&
 			slices.ContainsFunc(c.Steps, func(s sizing.CapacityStep) bool { return slices.ContainsFunc(s.Runs, selected) }) {
 			searches, over = append(searches, c), c.Param
@@ -41,11 +41,11 @@ func searchesOf(l *conclusion.Workload, over string) (searches []*sizing.Capacit
 
 // capacitySweep is the sweep of capacity searches. It draws the values that their steps were judged
 // by, with each target as a line.
-func capacitySweep(l *conclusion.Workload, searches []*sizing.Capacity) chart.Figure {
+func capacitySweep(w *conclusion.Workload, searches []*sizing.Capacity) chart.Figure {
 	const maxStated = 3
 	first := searches[0]
-	f := figure(slide.Title(format.If(isUsable(l), stateCapacities(searches)), "How much does a cluster carry?"), "", l)
-	f.XLabel = cmp.Or(first.Noun, keyLabel(l, selection.ParamPrefix+first.Param))
+	f := figure(slide.Title(format.If(isUsable(w), stateCapacities(searches)), "How much does a cluster carry?"), "", w)
+	f.XLabel = cmp.Or(first.Noun, keyLabel(w, selection.ParamPrefix+first.Param))
 	if first.Unit == workload.UnitBytes {
 		f.XLabel = "size " + f.XLabel
 	}
@@ -77,9 +77,9 @@ func capacitySweep(l *conclusion.Workload, searches []*sizing.Capacity) chart.Fi
 	if len(f.Panels) > maxPanels {
 		f.Columns = maxCapacityPanels / 2
 	}
-	Kind{omits: isUnrelatedToSteps}.footerOf(&f, l, claim{lead: 1}) // its targets must hold in every run
+	Kind{omits: isUnrelatedToSteps}.footerOf(&f, w, claim{lead: 1}) // its targets must hold in every run
 	f.Notes = append(f.Notes, "Each point is the worst of a step's runs, and a hollow one missed its target.")
-	writeFooter(&f, l)
+	writeFooter(&f, w)
 	return f
 }
 
@@ -105,8 +105,8 @@ func stateCapacities(searches []*sizing.Capacity) string {
 
 // isUnrelatedToSteps recognizes the warnings that do not concern the values of a capacity search: notes,
 // the overload that it causes on purpose, and those about intervals, outages and percentiles that it does not show.
-func isUnrelatedToSteps(l *conclusion.Workload, c comparison.Caveat) bool {
-	return isOfIntervals(l, c) || c.Severity == record.SeverityNote || c.Code == warning.OutageIsTimeout.Code || c.Code == warning.RateNotReached.Code
+func isUnrelatedToSteps(w *conclusion.Workload, c comparison.Caveat) bool {
+	return isOfIntervals(w, c) || c.Severity == record.SeverityNote || c.Code == warning.OutageIsTimeout.Code || c.Code == warning.RateNotReached.Code
 }
 
 // shownMeasures returns the measures that missed a target, followed by the primary ones. If there

@@ -58,10 +58,10 @@ var params = map[string]comparison.Param{"reads": {Help: "reads in every 100 ope
 
 func sweepOf(t *testing.T, records []testRecord, over string) (chart.Figure, error) {
 	t.Helper()
-	l := comparisontest.Workload(t, records)
-	l.Params = params
+	w := comparisontest.Workload(t, records)
+	w.Params = params
 	k, _ := Find("sweep")
-	return k.Make(l, Options{Over: over})
+	return k.Make(w, Options{Over: over})
 }
 
 func sweepOfReads(t *testing.T) chart.Figure {

@@ -15,15 +15,15 @@ import (
 )
 
 // againstTarget draws each candidate's worst value at the stated load as a bar.
-func againstTarget(l *conclusion.Workload, _ Options) (chart.Figure, error) {
-	s := l.Verdict.Sizing
+func againstTarget(w *conclusion.Workload, _ Options) (chart.Figure, error) {
+	s := w.Verdict.Sizing
 	var stated []sizing.CapacityStep
 	for _, c := range s.Results() {
 		stated = append(stated, c.Stated())
 	}
 	layout := layOutBars(s.Candidates)
 	measures := sizingMeasures(s, stated)
-	f := sizingSlide(l, targetTitle(l, measures), "At "+finding.StateLoad(s.Writes, s.Reads))
+	f := sizingSlide(w, targetTitle(w, measures), "At "+finding.StateLoad(s.Writes, s.Reads))
 	f.Series = layout.series
 	for _, m := range measures {
 		bars := targetBars(s, layout, m)
@@ -44,7 +44,7 @@ func againstTarget(l *conclusion.Workload, _ Options) (chart.Figure, error) {
 	if len(s.Results()) > len(s.Candidates) {
 		addNotes(&f, "a range has the worst verdict of its experiments")
 	}
-	useSizingFooter(&f, l, explainPaleBars(s), meaning, describeObserved(stated, "bar"),
+	useSizingFooter(&f, w, explainPaleBars(s), meaning, describeObserved(stated, "bar"),
 		"Rare stalls, a slow rise or a bad deployment may have been missed.")
 	return f, nil
 }
@@ -80,8 +80,8 @@ func failsOnlyInFailover(c *sizing.Candidate) bool {
 }
 
 // targetTitle says which clusters meet the drawn targets.
-func targetTitle(l *conclusion.Workload, drawn []sizing.CapacityMeasure) string {
-	s := l.Verdict.Sizing
+func targetTitle(w *conclusion.Workload, drawn []sizing.CapacityMeasure) string {
+	s := w.Verdict.Sizing
 	targets := nameDrawnTargets(s, drawn)
 	if targets == "" {
 		return "How long does a request take at this load?"
@@ -101,7 +101,7 @@ func targetTitle(l *conclusion.Workload, drawn []sizing.CapacityMeasure) string 
 		}
 	}
 	claim := finding.WhoMeets("cluster", targets, met, missed, open)
-	return slide.Title(format.If(isUsable(l), claim), "Which cluster meets "+targets+"?")
+	return slide.Title(format.If(isUsable(w), claim), "Which cluster meets "+targets+"?")
 }
 
 func explainPaleBars(s *sizing.Sizing) string {

@@ -18,8 +18,8 @@ import (
 	"github.com/benchctl/benchctl/internal/workload"
 )
 
-func withTargets(l *conclusion.Workload) error {
-	if l.RequiredTargets() == nil && (l.Definition == nil || !l.Definition.HasTargets()) {
+func withTargets(w *conclusion.Workload) error {
+	if w.RequiredTargets() == nil && (w.Definition == nil || !w.Definition.HasTargets()) {
 		return errors.New("the selected runs have no target, and are not from a sizing experiment, such as the suite sizing")
 	}
 	return nil
@@ -29,16 +29,16 @@ func withTargets(l *conclusion.Workload) error {
 var resultWords = map[string]string{targetcheck.Pass: "meets", targetcheck.Fail: "misses", targetcheck.NotJudged: "not judged"}
 
 // targetsOfRuns has a panel for each target, with the worst value of each series as a bar.
-func targetsOfRuns(l *conclusion.Workload, _ Options) (chart.Figure, error) {
-	f := figure(format.If(l.Answers.Chart == workload.ChartTargets, l.Answers.Question), "", l)
-	rows := setupRowsOf(l)
+func targetsOfRuns(w *conclusion.Workload, _ Options) (chart.Figure, error) {
+	f := figure(format.If(w.Answers.Chart == workload.ChartTargets, w.Answers.Question), "", w)
+	rows := setupRowsOf(w)
 	f.Series = rows.stores
-	found := targetcheck.FindingOf(l.Details.Targets)
-	if mayConclude(l) {
+	found := targetcheck.FindingOf(w.Details.Targets)
+	if mayConclude(w) {
 		f.Title = slide.Title(append(found.Titles(), f.Title)...)
 	}
 	for _, name := range found.Names {
-		results := moreslices.Filter(l.Details.Targets, func(r comparison.TargetResult) bool { return r.Required == name })
+		results := moreslices.Filter(w.Details.Targets, func(r comparison.TargetResult) bool { return r.Required == name })
 		resultOf := func(s *comparison.Series) (own comparison.TargetResult) {
 			i := slices.IndexFunc(results, func(r comparison.TargetResult) bool { return isResultOf(r, s) })
 			if i >= 0 {
@@ -60,7 +60,7 @@ func targetsOfRuns(l *conclusion.Workload, _ Options) (chart.Figure, error) {
 			Marks:   []chart.Mark{bars, chart.Target{At: limit, Label: strings.TrimSpace(targetLabel)}},
 		})
 		for _, r := range results {
-			drawn := slices.ContainsFunc(l.Series, func(s *comparison.Series) bool { return isResultOf(r, s) })
+			drawn := slices.ContainsFunc(w.Series, func(s *comparison.Series) bool { return isResultOf(r, s) })
 			if !drawn || r.Result == targetcheck.Fail && r.Reason != "" { // no bar explains this result
 				text := "for " + r.Label + " (" + resultWords[r.Result] + ")"
 				f.Missing = appendOnce(f.Missing, text+format.If(r.Reason != "", ": "+r.Reason))

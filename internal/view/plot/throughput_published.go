@@ -20,7 +20,7 @@ var ErrPublished = errors.New("published results")
 // count. A published result is comparable only if its load matches a shipped workload.
 func (b *builder) addPublished() error {
 	f := &b.f
-	l := b.shown
+	w := b.shown
 	var known []string
 	drawn := false
 	for _, set := range published.Sets {
@@ -30,7 +30,7 @@ func (b *builder) addPublished() error {
 		}
 		threads := set.Results[0].Threads
 		known = append(known, fmt.Sprintf("throughput of %s with %d threads", name, threads))
-		if name != l.Name || !slices.ContainsFunc(l.Runs, func(r *comparison.Run) bool { return r.Threads == threads }) {
+		if name != w.Name || !slices.ContainsFunc(w.Runs, func(r *comparison.Run) bool { return r.Threads == threads }) {
 			continue
 		}
 		alike := inRows(b.table, func(s *comparison.Series) bool { return s.Rows[0].Threads == threads })

@@ -27,24 +27,24 @@ var ErrSeveralRuns = errors.New("timeline of several runs")
 // oneRun returns an error if the workload has more than one run. The events and nodes of
 // several runs could not be distinguished in one chart, and a median would smooth away the
 // interesting events.
-func oneRun(l *conclusion.Workload) error {
-	if l.Compared == 1 {
+func oneRun(w *conclusion.Workload) error {
+	if w.Compared == 1 {
 		return nil
 	}
 	return usererr.Errorf(ErrSeveralRuns, "a timeline shows one run, but %d are selected: select one, such as run:%d, or last:1 for the newest",
-		l.Compared, l.Runs[len(l.Runs)-1].ID)
+		w.Compared, w.Runs[len(w.Runs)-1].ID)
 }
 
 // timeline shows one run over time, in strips that share the time axis. The upper strips show the load, and
 // the lower strips the processes' resource usage, or the requested server metrics.
-func timeline(l *conclusion.Workload, o Options) (chart.Figure, error) {
-	run, c := l.Runs[0], l.Details.Courses[l.Series[0]]
+func timeline(w *conclusion.Workload, o Options) (chart.Figure, error) {
+	run, c := w.Runs[0], w.Details.Courses[w.Series[0]]
 	t := timed{runTimeline: c, nodes: nodesOf(c), faults: run.Faults}
-	f := figure("", "", l)
+	f := figure("", "", w)
 	f.Columns = 1
 	f.Tables = t.tables()
 	drawn := &strips{store: run.Store}
-	t.addLoad(drawn, l)
+	t.addLoad(drawn, w)
 	if o.ServerMetric == "" {
 		t.addUsage(drawn)
 	} else {
@@ -63,11 +63,11 @@ func timeline(l *conclusion.Workload, o Options) (chart.Figure, error) {
 	f.Series = drawn.series
 	f.Panels = drawn.finish(&chart.Axis{Unit: chart.Time, High: float64(t.end())}, t.phases(), t.outages(), rules)
 	f.Caption = append(f.Caption, happened...)
-	f.Missing = append(f.Missing, withoutSamples(l.Runs[:1])...)
+	f.Missing = append(f.Missing, withoutSamples(w.Runs[:1])...)
 	if unmarked > 0 {
 		f.Missing = append(f.Missing, "not marked: "+format.Count(unmarked, "event"))
 	}
-	t.describe(&f, l)
+	t.describe(&f, w)
 	return f, nil
 }
 
@@ -100,28 +100,28 @@ func isWrite(operation string) bool {
 
 // flowsOf adds up the operations of a run. Each keeps its own line if a sum would mislead: client groups have
 // loads of their own, watch events are not requests, and a target applies to each operation.
-func flowsOf(l *conclusion.Workload) (flows []flow) {
+func flowsOf(w *conclusion.Workload) (flows []flow) {
 	var targets chart.Panel
-	addLatencyTargets(&targets, l, workload.FigureP50, workload.FigureP99)
-	for _, part := range l.Parts {
+	addLatencyTargets(&targets, w, workload.FigureP50, workload.FigureP99)
+	for _, part := range w.Parts {
 		if !slices.ContainsFunc(flows, func(f flow) bool { return f.includes(part) }) {
 			flows = append(flows, flow{part.Label(), func(p comparison.Part) bool { return p.Label() == part.Label() }})
 		}
 	}
-	if len(flows) > 1 && (l.Grouped() || len(l.Executed()) < len(l.Parts) || hasTarget(targets)) {
+	if len(flows) > 1 && (w.Grouped() || len(w.Executed()) < len(w.Parts) || hasTarget(targets)) {
 		return flows
 	}
-	if len(l.Counted()) < len(l.Executed()) {
+	if len(w.Counted()) < len(w.Executed()) {
 		return []flow{{allRequests.name, func(p comparison.Part) bool { return !metric.OpEnds(p.Op) }}}
 	}
 	return []flow{allRequests}
 }
 
 // addLoad adds the strips of throughput and latency.
-func (t timed) addLoad(to *strips, l *conclusion.Workload) {
+func (t timed) addLoad(to *strips, w *conclusion.Workload) {
 	rate := func(c *comparison.Tally, seconds float64) float64 { return float64(c.Latency.N()) / seconds }
 	var rates, latencies []curve
-	flows := flowsOf(l)
+	flows := flowsOf(w)
 	for i, of := range flows {
 		served := curve{name: of.name, points: t.load(of, rate)}
 		tail := curve{name: "p99", points: t.load(of, tailLatency), thin: true}
@@ -141,16 +141,16 @@ func (t timed) addLoad(to *strips, l *conclusion.Workload) {
 	requests := chart.Panel{YLabel: "Requests per second", Wide: true, Y: LinearScale(metric.PerSecond)}
 	t.clipCatchUp(&requests, heights(rates))
 	if len(flows) == 1 {
-		rates = append(rates, t.offered(l))
+		rates = append(rates, t.offered(w))
 	}
-	if executed := l.Executed(); len(executed) == 1 {
-		addTargets(&requests, l, workload.FigureThroughput, executed[0])
+	if executed := w.Executed(); len(executed) == 1 {
+		addTargets(&requests, w, workload.FigureThroughput, executed[0])
 	}
 	to.add(requests, append(rates, t.failures())...)
 
 	latency := chart.Panel{YLabel: "Latency" + format.If(len(flows) > 1, ": median and p99 (thin)"), Y: chart.Scale{Unit: chart.Time}}
 	latency.Y.Log = spansWidely(heights(latencies))
-	addLatencyTargets(&latency, l, workload.FigureP50, workload.FigureP99)
+	addLatencyTargets(&latency, w, workload.FigureP50, workload.FigureP99)
 	to.add(latency, latencies...)
 }
 
@@ -190,11 +190,11 @@ func belowPeak(usual float64, rates []float64) *float64 {
 }
 
 // offered returns the rate of the open-loop phases, unless only some of their operations are drawn.
-func (t timed) offered(l *conclusion.Workload) curve {
+func (t timed) offered(w *conclusion.Workload) curve {
 	line := curve{name: "offered", hue: chart.Grey, thin: true}
 	for _, p := range t.runTimeline.Phases {
 		var drawn int64
-		for _, row := range l.Rows {
+		for _, row := range w.Rows {
 			if row.Phase == p.Name {
 				drawn += row.Ops + row.Errors
 			}

@@ -38,8 +38,8 @@ func (t timed) events() (rules chart.Rules, said []string, more int) {
 			continue
 		}
 		groups := groupEvents(at)
-		for _, h := range groups {
-			said = append(said, h.label+" at "+format.Moment(h.at))
+		for _, g := range groups {
+			said = append(said, g.label+" at "+format.Moment(g.at))
 		}
 		if slices.ContainsFunc(at, t.isCause) {
 			rules.X = append(rules.X, chart.Rule{At: float64(groups[0].at), Label: groups[0].label})

@@ -25,12 +25,12 @@ type ServerMetricsReader interface {
 
 // Read reads the data that the options add to a chart of the workload. Call it before
 // Kind.Make if ServerMetric is set.
-func (o *Options) Read(ctx context.Context, from ServerMetricsReader, l *conclusion.Workload) (err error) {
+func (o *Options) Read(ctx context.Context, from ServerMetricsReader, w *conclusion.Workload) (err error) {
 	if o.ServerMetric == "" {
 		return nil
 	}
 	s := &servers{}
-	id := l.Runs[0].ID
+	id := w.Runs[0].ID
 	if s.metrics, err = from.ServerMetrics(ctx, id); err != nil {
 		return err
 	}
@@ -63,7 +63,7 @@ func (s *servers) nodes() []string {
 // per-phase rows but no per-second rows.
 func (s *servers) published(node, metric string) bool {
 	return slices.ContainsFunc(s.phases, func(p record.ServerPhase) bool { return p.Node == node && p.Metric == metric }) ||
-		slices.ContainsFunc(s.seconds, func(p record.ServerSecond) bool { return p.Node == node && p.Metric == metric })
+		slices.ContainsFunc(s.seconds, func(second record.ServerSecond) bool { return second.Node == node && second.Metric == metric })
 }
 
 // named returns the metrics in a comma-separated list, among those that a node published.

@@ -39,10 +39,10 @@ func TestTimelineStatesOnlyAMeasuredOutage(t *testing.T) {
 		"as before":   {&record.Recovery{Outage: time.Second, OutageBefore: time.Second, FirstAck: new(time.Second)}, "at most 1.00 s", 0},
 	} {
 		t.Run(name, func(t *testing.T) {
-			d := faultyRun()
-			d.faults = d.faults[:1]
-			d.faults[0].Recovery = c.recovery
-			f := d.drawn(t, "timeline")
+			l := faultyRun()
+			l.faults = l.faults[:1]
+			l.faults[0].Recovery = c.recovery
+			f := l.drawn(t, "timeline")
 			bands := marksOfType[chart.Bands](f.Panels[0])[0]
 			if !strings.HasSuffix(f.Title, c.title) || len(bands) != c.bands || len(f.Pictures()[0].Panels) != 4 {
 				t.Errorf("%q has the bands %v, in %d parts", f.Title, bands, len(f.Pictures()))

@@ -19,8 +19,8 @@ import (
 )
 
 // describe writes the texts of a timeline.
-func (t timed) describe(f *chart.Figure, l *conclusion.Workload) {
-	run := l.Runs[0]
+func (t timed) describe(f *chart.Figure, w *conclusion.Workload) {
+	run := w.Runs[0]
 	var total comparison.Tally
 	for _, p := range t.runTimeline.Parts {
 		total = summed(append([]comparison.Tally{total}, p.Columns...))
@@ -30,33 +30,33 @@ func (t timed) describe(f *chart.Figure, l *conclusion.Workload) {
 		sum := summed(p.Columns)
 		completed += sum.Latency.N()
 	}
-	store := l.Names.Name(run.Store)
+	store := w.Names.Name(run.Store)
 	failed := cmp.Or(format.If(total.Errors > 0, format.Integer(total.Errors)), "none")
-	claims := t.stateOutage(l, store)
+	claims := t.stateOutage(w, store)
 	if len(t.faults) == 0 {
 		claims = []string{fmt.Sprintf("%s completed %s, and %s failed", store, format.Count(int(completed), "operation"), failed)}
 	}
 	if run.State != record.Complete {
 		f.Warnings = append(f.Warnings, fmt.Sprintf("run %d is not complete (%s)", run.ID, run.State))
 	}
-	if run.State == record.Complete && mayStateValues(l) {
+	if run.State == record.Complete && mayStateValues(w) {
 		f.Title = slide.Title(append(claims, "")...)
 	}
 	f.Title = cmp.Or(f.Title, "What happened to "+store+" during the run?")
 	back, recovered := t.recoveryTime()
 	if recovered {
 		f.Subtitle += " Throughput was back after " + formatNanoseconds(back)
-		timedOut := slices.ContainsFunc(l.Caveats, func(c comparison.Caveat) bool { return c.Code == warning.OutageIsTimeout.Code })
+		timedOut := slices.ContainsFunc(w.Caveats, func(c comparison.Caveat) bool { return c.Code == warning.OutageIsTimeout.Code })
 		f.Subtitle += format.If(timedOut, ", but threads waited for benchctl's timeout of "+format.ExactDuration(waitedFor(run, t.faults[0]))) + "."
 	}
 	if len(t.faults) > 0 && total.Errors > 0 {
 		f.Subtitle += " " + format.Count(int(total.Errors), "request") + " failed."
 	}
-	Kind{omits: isShownByTimeline}.footer(f, l)
+	Kind{omits: isShownByTimeline}.footer(f, w)
 	f.SlideFooter = []string{"The p99 of under 100 requests is their slowest."}
-	describe(f, l,
+	describe(f, w,
 		t.describeBands(),
-		"Latency is "+measuredFrom(l, l.Parts)+", with a point every "+format.ExactDuration(t.runTimeline.Width)+".")
+		"Latency is "+measuredFrom(w, w.Parts)+", with a point every "+format.ExactDuration(t.runTimeline.Width)+".")
 	f.Subtitle = fmt.Sprintf("Run %d: %s", run.ID, f.Subtitle)
 }
 
@@ -93,9 +93,9 @@ func (t timed) recoveryTime() (ns float64, recovered bool) {
 }
 
 // stateOutage returns some wordings of the longest outage, or none if one is unknown or only reflects the timeout.
-func (t timed) stateOutage(l *conclusion.Workload, store string) []string {
+func (t timed) stateOutage(w *conclusion.Workload, store string) []string {
 	unknown := func(f record.Fault) bool { return f.Recovery == nil }
-	if len(t.faults) == 0 || slices.ContainsFunc(t.faults, unknown) || outageIsTimeout(l) || !slices.ContainsFunc(l.Parts, allWrites.includes) {
+	if len(t.faults) == 0 || slices.ContainsFunc(t.faults, unknown) || outageIsTimeout(w) || !slices.ContainsFunc(w.Parts, allWrites.includes) {
 		return nil
 	}
 	worst := slices.MaxFunc(t.faults, func(a, b record.Fault) int { return cmp.Compare(a.Recovery.Outage, b.Recovery.Outage) })
@@ -121,25 +121,25 @@ func (t timed) stateOutage(l *conclusion.Workload, store string) []string {
 	}
 }
 
-func outageIsTimeout(l *conclusion.Workload) bool {
-	return slices.ContainsFunc(l.Series, func(s *comparison.Series) bool {
+func outageIsTimeout(w *conclusion.Workload) bool {
+	return slices.ContainsFunc(w.Series, func(s *comparison.Series) bool {
 		return slices.ContainsFunc(s.Faults, func(f comparison.Fault) bool { return f.OutageIsTimeout })
 	})
 }
 
 // isUnrelatedToCourse recognizes the warnings about values that no chart of a run's course has: confidence
 // intervals, and the outages of single threads.
-func isUnrelatedToCourse(l *conclusion.Workload, c comparison.Caveat) bool {
-	return isOfIntervals(l, c) || c.Code == warning.OutageIsTimeout.Code && !outageIsTimeout(l)
+func isUnrelatedToCourse(w *conclusion.Workload, c comparison.Caveat) bool {
+	return isOfIntervals(w, c) || c.Code == warning.OutageIsTimeout.Code && !outageIsTimeout(w)
 }
 
 // isShownByTimeline adds the warnings about the requests that a fault made fail, which are a timeline's result.
-func isShownByTimeline(l *conclusion.Workload, c comparison.Caveat) bool {
-	return isUnrelatedToCourse(l, c) || c.Code == warning.OperationsFailed.Code && len(l.Runs[0].Faults) > 0
+func isShownByTimeline(w *conclusion.Workload, c comparison.Caveat) bool {
+	return isUnrelatedToCourse(w, c) || c.Code == warning.OperationsFailed.Code && len(w.Runs[0].Faults) > 0
 }
 
 // mayStateValues reports whether a title may repeat the measured values.
-func mayStateValues(l *conclusion.Workload) bool {
-	voids := func(c comparison.Caveat) bool { return invalidates(c, l) || len(condition.Voided(l.Runs, c)) > 0 }
-	return mayConclude(l) && !slices.ContainsFunc(l.Caveats, voids)
+func mayStateValues(w *conclusion.Workload) bool {
+	voids := func(c comparison.Caveat) bool { return invalidates(c, w) || len(condition.Voided(w.Runs, c)) > 0 }
+	return mayConclude(w) && !slices.ContainsFunc(w.Caveats, voids)
 }

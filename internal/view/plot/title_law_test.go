@@ -230,14 +230,14 @@ func TestLawNoDrawnRowContradictsTheTitle(t *testing.T) {
 		stores := threeStores[:2+random.IntN(2)]
 		winners := withWinners(random, stores, func(string) string { return stores[random.IntN(4)%len(stores)] })
 		for _, records := range [][]testRecord{crossingSweeps(seed), disturbed(winners, []float64{0.11, 0.4}[seed%2])} {
-			l := summarized(comparisontest.Workload(t, records))
+			w := summarized(comparisontest.Workload(t, records))
 			for _, kind := range All {
-				if kind.needsRunData() || kind.Fits(l) != nil || kind.Name == "history" { // its title compares no rows
+				if kind.needsRunData() || kind.Fits(w) != nil || kind.Name == "history" { // its title compares no rows
 					continue
 				}
 				for _, o := range []Options{{}, {Brief: true}, {Metric: "throughput,p99"}} {
-					f, err := kind.Make(l, o)
-					if err != nil || strings.HasSuffix(f.Title, "?") || kind.Name == "verdict" && !selection.Varies(l.Runs, "store") {
+					f, err := kind.Make(w, o)
+					if err != nil || strings.HasSuffix(f.Title, "?") || kind.Name == "verdict" && !selection.Varies(w.Runs, "store") {
 						continue
 					}
 					form, err := checkClaim(f)

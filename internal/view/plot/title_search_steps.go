@@ -40,8 +40,8 @@ func buildOrdinary(whole, part *conclusion.Workload, build func(*conclusion.Work
 // searchBehind returns the verdict of the search whose steps are in the charted part of a workload. It
 // returns nil if there is none, or if the user has selected steps in order to compare them.
 func searchBehind(whole, part *conclusion.Workload) *verdict.Verdict {
-	hasSteps := func(l *conclusion.Workload, v *verdict.Verdict) bool {
-		return slices.ContainsFunc(l.Runs, func(r *comparison.Run) bool { return r.Experiment == v.Experiment })
+	hasSteps := func(w *conclusion.Workload, v *verdict.Verdict) bool {
+		return slices.ContainsFunc(w.Runs, func(r *comparison.Run) bool { return r.Experiment == v.Experiment })
 	}
 	conclusion := whole.SearchVerdict()
 	if conclusion != nil && hasSteps(part, conclusion) {

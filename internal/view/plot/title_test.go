@@ -51,15 +51,15 @@ func TestTitleStatesOnlyWhatTheVerdictsShow(t *testing.T) {
 }
 
 func TestInvalidatingWarningComesFirstAndWithholdsTheFinding(t *testing.T) {
-	l := comparisontest.Workload(t, only(at("90"), func(r testRecord) bool { return r.Repeat < 5 }))
+	w := comparisontest.Workload(t, only(at("90"), func(r testRecord) bool { return r.Repeat < 5 }))
 	busy := comparison.Caveat{
 		Warning: record.Warning{Code: "background-load", Severity: record.SeverityInvalid, Text: "other processes were busy"}, Runs: 1,
-		Affects: []comparison.Affected{{Series: l.Series[0].Name, Severity: record.SeverityInvalid}},
+		Affects: []comparison.Affected{{Series: w.Series[0].Name, Severity: record.SeverityInvalid}},
 	}
-	l.Caveats = append(l.Caveats, busy)
+	w.Caveats = append(w.Caveats, busy)
 	for _, name := range []string{"verdict", "throughput", "latency"} {
 		kind, _ := Find(name)
-		f, err := kind.Make(l, Options{})
+		f, err := kind.Make(w, Options{})
 		if err != nil || len(f.Warnings) == 0 || f.Warnings[0] != "Invalid result: "+busy.String() || f.Finding != nil || strings.Contains(f.Title, "×") {
 			t.Errorf("%s: %v, title %q, warnings %q", name, err, f.Title, f.Warnings)
 		}
@@ -71,13 +71,13 @@ func TestAnInvalidResultNamesOnlyTheInvalidSeries(t *testing.T) {
 		record.SeverityCaution: "Invalid result of etcd: other processes were busy.",
 		record.SeverityInvalid: "Invalid result of etcd and ZooKeeper: other processes were busy.",
 	} {
-		l := comparisontest.Workload(t, at("90"))
-		l.Caveats = append(l.Caveats, comparison.Caveat{
+		w := comparisontest.Workload(t, at("90"))
+		w.Caveats = append(w.Caveats, comparison.Caveat{
 			Warning: record.Warning{Code: "background-load", Severity: record.SeverityInvalid, Text: "other processes were busy"}, Runs: 2,
-			Affects: []comparison.Affected{{Series: l.Series[0].Name, Severity: record.SeverityInvalid}, {Series: l.Series[1].Name, Severity: other}},
+			Affects: []comparison.Affected{{Series: w.Series[0].Name, Severity: record.SeverityInvalid}, {Series: w.Series[1].Name, Severity: other}},
 		})
 		kind, _ := Find("throughput")
-		f, err := kind.Make(l, Options{})
+		f, err := kind.Make(w, Options{})
 		if err != nil || f.Wordings[f.Warnings[0]] != want {
 			t.Errorf("%s: %v, %q", other, err, f.Wordings)
 		}
@@ -108,13 +108,13 @@ func TestCostNamesUnmeasuredSeries(t *testing.T) {
 
 func TestAPartWithoutAllTheEvidenceHasNoClaim(t *testing.T) {
 	details, all := matrixOf(threeStores[:2])
-	l := comparisontest.Workload(t, all)
+	w := comparisontest.Workload(t, all)
 	kind, _ := Find("cdf")
-	err := kind.Read(t.Context(), details, l)
+	err := kind.Read(t.Context(), details, w)
 	if err != nil {
 		t.Fatal(err)
 	}
-	f, err := kind.Make(l, Options{})
+	f, err := kind.Make(w, Options{})
 	if err != nil || len(f.Pictures()) != 6 || f.Panels[0].YLabel != "3 nodes, 16 threads" {
 		t.Fatalf("%q: %v", headingsOf(f), err)
 	}

@@ -51,12 +51,12 @@ func formatNanoseconds(x float64) string { return format.Duration(time.Duration(
 
 // definitionOf defines a metric as the workload's runs do, because only they know a plugin's own
 // server metrics.
-func definitionOf(l *conclusion.Workload, f workload.Figure) metric.Metric {
+func definitionOf(w *conclusion.Workload, f workload.Figure) metric.Metric {
 	of := metric.Of(f)
 	if of.Server == nil {
 		return of
 	}
-	for _, m := range l.Metrics() {
+	for _, m := range w.Metrics() {
 		if m.Name == of.Name {
 			of.Label = m.Label()
 			of.Help = m.Help
@@ -70,28 +70,28 @@ func definitionOf(l *conclusion.Workload, f workload.Figure) metric.Metric {
 func groupOf(f workload.Figure) metric.Group { return metric.Of(f).Group }
 
 // withAllOperations widens the default `answers` of a workload, which single out an operation only to rank the stores.
-func withAllOperations(l *conclusion.Workload) *conclusion.Workload {
-	if l.Answers.Declared || len(l.Answers.Ops) == 0 || len(l.Answering()) == len(l.Parts) {
-		return l
+func withAllOperations(w *conclusion.Workload) *conclusion.Workload {
+	if w.Answers.Declared || len(w.Answers.Ops) == 0 || len(w.Answering()) == len(w.Parts) {
+		return w
 	}
-	widened := l.Copy()
+	widened := w.Copy()
 	widened.Answers.Ops = nil
 	widened.Answers.Phases = nil
-	if !l.Answers.Has(workload.FigureThroughput) {
-		widened.Answers.Figures = slices.Concat([]workload.Figure{workload.FigureThroughput}, l.Answers.Figures)
+	if !w.Answers.Has(workload.FigureThroughput) {
+		widened.Answers.Figures = slices.Concat([]workload.Figure{workload.FigureThroughput}, w.Answers.Figures)
 	}
 	return widened
 }
 
 // answersOf returns the metrics that a chart of a workload has by default.
-func answersOf(l *conclusion.Workload) []workload.Figure { return withAllOperations(l).Answers.Figures }
+func answersOf(w *conclusion.Workload) []workload.Figure { return withAllOperations(w).Answers.Figures }
 
 // partsOf lists the phases, operations or faults that a primary metric applies to. Watch
 // deliveries have no per-thread throughput.
-func partsOf(l *conclusion.Workload, of workload.Figure) []comparison.Part {
-	parts := withAllOperations(l).ResultsOf(of)
+func partsOf(w *conclusion.Workload, of workload.Figure) []comparison.Part {
+	parts := withAllOperations(w).ResultsOf(of)
 	if groupOf(of) == metric.PerThread {
-		counted := l.Counted()
+		counted := w.Counted()
 		parts = slices.DeleteFunc(parts, func(p comparison.Part) bool { return !slices.Contains(counted, p) })
 	}
 	return parts

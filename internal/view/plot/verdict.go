@@ -30,10 +30,10 @@ var ErrBy = errors.New("compared by")
 
 // verdictFigure draws the sides of a comparison as bars of the primary metric, with their leads.
 // [Options.Metric] adds a panel for each further metric.
-func verdictFigure(l *conclusion.Workload, o Options) (chart.Figure, error) {
+func verdictFigure(w *conclusion.Workload, o Options) (chart.Figure, error) {
 	keys := strings.Split(o.By, ",")
 	if o.By == "" {
-		keys = []string{difference.Contrast(l.Workload)}
+		keys = []string{difference.Contrast(w.Workload)}
 	}
 	if keys[0] == "" {
 		return chart.Figure{}, usererr.Errorf(ErrBy, "the selected runs differ only in when they ran: there is nothing to compare them by")
@@ -47,17 +47,17 @@ func verdictFigure(l *conclusion.Workload, o Options) (chart.Figure, error) {
 	if o.By == "" && o.Versus == "" {
 		by = nil // the same sides as in an answer
 	}
-	d, err := l.Sides(by, o.Versus, o.Margin)
+	d, err := w.Sides(by, o.Versus, o.Margin)
 	if err != nil {
 		return chart.Figure{}, err
 	}
-	return verdictOfSides(l, d, o)
+	return verdictOfSides(w, d, o)
 }
 
 const verdictQuestion = "How large are the differences?"
 
 // verdictOfSides draws judged differences.
-func verdictOfSides(l *conclusion.Workload, d *difference.Differences, o Options) (chart.Figure, error) {
+func verdictOfSides(w *conclusion.Workload, d *difference.Differences, o Options) (chart.Figure, error) {
 	requested, err := comparison.ParseMetrics(o.Metric)
 	if err != nil {
 		return chart.Figure{}, err
@@ -70,10 +70,10 @@ func verdictOfSides(l *conclusion.Workload, d *difference.Differences, o Options
 		return chart.Figure{}, usererr.Errorf(ErrBy, "no two groups have a measurement in common: the runs also differ in %s; "+
 			"compare by that as well, or narrow the selection", strings.Join(d.Keys, ", "))
 	}
-	f := figure("", "compared with "+d.Label(0), l)
+	f := figure("", "compared with "+d.Label(0), w)
 	byName := map[string]chart.Series{}
-	for i, s := range legend(l) {
-		byName[l.Series[i].Name] = s
+	for i, s := range legend(w) {
+		byName[w.Series[i].Name] = s
 	}
 	rows := selection.Partition(groups[0], func(c difference.Compared) *difference.Cells { return c.Row })
 	for side := range d.Sides {
@@ -95,12 +95,12 @@ func verdictOfSides(l *conclusion.Workload, d *difference.Differences, o Options
 		g := gaps[0]
 		f.Missing = append(f.Missing, fmt.Sprintf("%s not compared, such as %s of %s: %s", format.Count(len(gaps), "result"), g.Metric, g.Name, g.Reason))
 	}
-	s := l.SummaryOf(d)
+	s := w.SummaryOf(d)
 	if text := s.Findings.BySetup.Omissions(); text != "" && len(gaps) == 0 {
 		f.Missing = append(f.Missing, text)
 	}
-	titleVerdict(&f, l, s, sideTitles(s, d, groups[0])...)
-	addCaveats(&f, l, claim{lead: leadOfRankings(s), included: s.Findings.OfOneRun}, sideCaveats(d, append(requested, groups[0][0].Table.Name)...))
+	titleVerdict(&f, w, s, sideTitles(s, d, groups[0])...)
+	addCaveats(&f, w, claim{lead: leadOfRankings(s), included: s.Findings.OfOneRun}, sideCaveats(d, append(requested, groups[0][0].Table.Name)...))
 	return f, nil
 }
 
@@ -154,18 +154,18 @@ func sideSeries(byName map[string]chart.Series, d *difference.Differences, rows 
 }
 
 // titleVerdict chooses the first claim that fits. A verdict that is not a pass replaces all claims.
-func titleVerdict(f *chart.Figure, l *conclusion.Workload, s *summary.Summary, claims ...string) {
+func titleVerdict(f *chart.Figure, w *conclusion.Workload, s *summary.Summary, claims ...string) {
 	if len(s.Invalid) > 0 {
 		claims = nil
-	} else if mayConclude(l) {
+	} else if mayConclude(w) {
 		prependMark(f, s.Findings.StateTimer())
 	}
-	if !mayConclude(l) {
-		claims = []string{l.Verdict.Headline}
+	if !mayConclude(w) {
+		claims = []string{w.Verdict.Headline}
 	}
 	f.Title = slide.Title(append(claims, verdictQuestion)...)
-	if !mayConclude(l) && f.Title == verdictQuestion && l.Verdict.Headline != "" {
-		f.Warnings = append(f.Warnings, l.Verdict.Headline)
+	if !mayConclude(w) && f.Title == verdictQuestion && w.Verdict.Headline != "" {
+		f.Warnings = append(f.Warnings, w.Verdict.Headline)
 	}
 }
 

@@ -26,20 +26,20 @@ func resultsOf(of workload.Figure, parts ...comparison.Part) (results []chart.Re
 }
 
 // showsResult reports whether some panels have any of the affected results. One that lists none has all selected phases.
-func showsResult(panels []chart.Panel, l *conclusion.Workload, a comparison.Affected) bool {
-	if !slices.ContainsFunc(l.Parts, func(p comparison.Part) bool { return p.Op == a.Op }) { // a fault affects its whole phase
+func showsResult(panels []chart.Panel, w *conclusion.Workload, a comparison.Affected) bool {
+	if !slices.ContainsFunc(w.Parts, func(p comparison.Part) bool { return p.Op == a.Op }) { // a fault affects its whole phase
 		a.Op = ""
 	}
-	isSelected := a.Phase == "" || slices.Contains(l.Phases, a.Phase)
+	isSelected := a.Phase == "" || slices.Contains(w.Phases, a.Phase)
 	covers := func(r chart.Result) bool { return a.Covers(comparison.Part{Phase: r.Phase, Group: r.Group, Op: r.Op}) }
 	shows := func(p chart.Panel) bool { return p.Results == nil || slices.ContainsFunc(p.Results, covers) }
 	return isSelected && (len(panels) == 0 || slices.ContainsFunc(panels, shows))
 }
 
 // drawnParts returns the operations that some panels show.
-func drawnParts(panels []chart.Panel, l *conclusion.Workload) (parts []comparison.Part) {
-	for _, p := range l.Parts {
-		if showsResult(panels, l, comparison.Affected{Phase: p.Phase, Group: p.Group, Op: p.Op}) {
+func drawnParts(panels []chart.Panel, w *conclusion.Workload) (parts []comparison.Part) {
+	for _, p := range w.Parts {
+		if showsResult(panels, w, comparison.Affected{Phase: p.Phase, Group: p.Group, Op: p.Op}) {
 			parts = append(parts, p)
 		}
 	}
@@ -54,13 +54,13 @@ func showsMetric(f chart.Figure, matches func(metric.Metric) bool) bool {
 
 // caveatsOfSeries returns the caveats of a workload that are about the series of a narrower one. A caveat that
 // invalidates any result stays, because it is the reason why no slide states a finding.
-func caveatsOfSeries(l, narrowed *conclusion.Workload) (caveats []comparison.Caveat) {
+func caveatsOfSeries(w, narrowed *conclusion.Workload) (caveats []comparison.Caveat) {
 	isShown := func(a comparison.Affected) bool {
 		return a.Series == "" || slices.ContainsFunc(narrowed.Series, func(s *comparison.Series) bool { return s.Name == a.Series })
 	}
-	for _, c := range l.Caveats {
+	for _, c := range w.Caveats {
 		affects := true
-		if !invalidates(c, l) {
+		if !invalidates(c, w) {
 			c, affects = narrowed.Narrow(c, isShown)
 			affects = affects && narrowed.HasDifference(c)
 		}

@@ -18,17 +18,17 @@ import (
 )
 
 // footer adds a workload's caveats to a figure that has its final title.
-func (k Kind) footer(f *chart.Figure, l *conclusion.Workload) {
-	k.footerOf(f, l, claimOf(*f))
+func (k Kind) footer(f *chart.Figure, w *conclusion.Workload) {
+	k.footerOf(f, w, claimOf(*f))
 }
 
 // footerOf is like footer, for a title that makes the given claim.
-func (k Kind) footerOf(f *chart.Figure, l *conclusion.Workload, title claim) {
+func (k Kind) footerOf(f *chart.Figure, w *conclusion.Workload, title claim) {
 	title.ofFaults = k.drawsFaults()
 	var kept []comparison.Caveat
-	for _, c := range cmp.Or(title.drawn, l).Caveats {
-		isOmitted := k.omits != nil && k.omits(l, c) || k.isUnshown(*f, c)
-		if !isOmitted || invalidates(c, l) {
+	for _, c := range cmp.Or(title.drawn, w).Caveats {
+		isOmitted := k.omits != nil && k.omits(w, c) || k.isUnshown(*f, c)
+		if !isOmitted || invalidates(c, w) {
 			kept = append(kept, c)
 			continue
 		}
@@ -36,7 +36,7 @@ func (k Kind) footerOf(f *chart.Figure, l *conclusion.Workload, title claim) {
 		f.Warnings = slices.DeleteFunc(f.Warnings, isAdded)
 		f.Caveats = slices.DeleteFunc(f.Caveats, isAdded)
 	}
-	addCaveats(f, l, title, kept)
+	addCaveats(f, w, title, kept)
 }
 
 func (k Kind) drawsFaults() bool {
@@ -44,21 +44,21 @@ func (k Kind) drawsFaults() bool {
 }
 
 // addCaveats adds the caveats about a figure's results that it does not have yet, the most serious first. Those on one topic share a sentence.
-func addCaveats(f *chart.Figure, l *conclusion.Workload, title claim, caveats []comparison.Caveat) {
-	title.drawn = cmp.Or(title.drawn, l).Copy()
-	title.drawn.Parts = drawnParts(f.Panels, l)
+func addCaveats(f *chart.Figure, w *conclusion.Workload, title claim, caveats []comparison.Caveat) {
+	title.drawn = cmp.Or(title.drawn, w).Copy()
+	title.drawn.Parts = drawnParts(f.Panels, w)
 	var topics []topic
 	byTopic := map[topic][]comparison.Caveat{}
 	for _, c := range caveats {
 		affects := true
-		if !withholdsTitle(c, l) {
-			c, affects = title.drawn.Narrow(c, func(a comparison.Affected) bool { return showsResult(f.Panels, l, a) })
+		if !withholdsTitle(c, w) {
+			c, affects = title.drawn.Narrow(c, func(a comparison.Affected) bool { return showsResult(f.Panels, w, a) })
 		}
 		line := c.String()
 		if !affects || slices.Contains(f.Warnings, line) || slices.Contains(f.Warnings, invalidResult+line) || slices.Contains(f.Caveats, line) {
 			continue
 		}
-		t := title.topicOf(c, l)
+		t := title.topicOf(c, w)
 		if byTopic[t] == nil {
 			topics = append(topics, t)
 		}
@@ -84,8 +84,8 @@ func addCaveats(f *chart.Figure, l *conclusion.Workload, title claim, caveats []
 			}
 			setWording(f, line, sentence)
 			for i := range f.Panels {
-				isInPanel := func(a comparison.Affected) bool { return showsResult(f.Panels[i:i+1], l, a) }
-				if len(c.Affects) > 0 && !slices.ContainsFunc(c.Affects, isInPanel) && !withholdsTitle(c, l) {
+				isInPanel := func(a comparison.Affected) bool { return showsResult(f.Panels[i:i+1], w, a) }
+				if len(c.Affects) > 0 && !slices.ContainsFunc(c.Affects, isInPanel) && !withholdsTitle(c, w) {
 					f.Panels[i].Unaffected = append(f.Panels[i].Unaffected, line)
 				}
 			}
@@ -95,8 +95,8 @@ func addCaveats(f *chart.Figure, l *conclusion.Workload, title claim, caveats []
 }
 
 // warnOfViolations is for the charts of one experiment that do not have the caveat on incomplete runs.
-func warnOfViolations(f *chart.Figure, l *conclusion.Workload) {
-	own := moreslices.Filter(l.SelectedRuns, func(r *comparison.Run) bool { return r.Experiment == l.Runs[0].Experiment })
+func warnOfViolations(f *chart.Figure, w *conclusion.Workload) {
+	own := moreslices.Filter(w.SelectedRuns, func(r *comparison.Run) bool { return r.Experiment == w.Runs[0].Experiment })
 	text := describeViolations(own)
 	if text != "" {
 		f.Warnings = slices.Insert(f.Warnings, 0, text)
@@ -107,18 +107,18 @@ func warnOfViolations(f *chart.Figure, l *conclusion.Workload) {
 const invalidResult = "Invalid result: "
 
 // invalidates reports whether a caveat makes any result of the workload unusable.
-func invalidates(c comparison.Caveat, l *conclusion.Workload) bool {
-	return c.Severity == record.SeverityInvalid && slices.ContainsFunc(l.Series, func(s *comparison.Series) bool { return invalidatesSeries(c, l, s) })
+func invalidates(c comparison.Caveat, w *conclusion.Workload) bool {
+	return c.Severity == record.SeverityInvalid && slices.ContainsFunc(w.Series, func(s *comparison.Series) bool { return invalidatesSeries(c, w, s) })
 }
 
 // withholdsTitle reports whether a caveat is the reason why no chart of the workload states a finding.
-func withholdsTitle(c comparison.Caveat, l *conclusion.Workload) bool {
+func withholdsTitle(c comparison.Caveat, w *conclusion.Workload) bool {
 	hasItsCode := func(other comparison.Caveat) bool { return other.Code == c.Code }
-	return c.Severity == record.SeverityInvalid && slices.ContainsFunc(l.Summarize().Invalid, hasItsCode)
+	return c.Severity == record.SeverityInvalid && slices.ContainsFunc(w.Summarize().Invalid, hasItsCode)
 }
 
-func invalidatesSeries(c comparison.Caveat, l *conclusion.Workload, s *comparison.Series) bool {
-	return slices.ContainsFunc(l.Parts, func(p comparison.Part) bool { return c.SeverityFor(l.Ref(), s.Name, p) == record.SeverityInvalid })
+func invalidatesSeries(c comparison.Caveat, w *conclusion.Workload, s *comparison.Series) bool {
+	return slices.ContainsFunc(w.Parts, func(p comparison.Part) bool { return c.SeverityFor(w.Ref(), s.Name, p) == record.SeverityInvalid })
 }
 
 // isUnshown reports whether a caveat is about an outage, leases or a percentile that the figure does not show.
@@ -135,9 +135,9 @@ func (k Kind) isUnshown(f chart.Figure, c comparison.Caveat) bool {
 }
 
 // nameSubstitute returns the words that say what a series' value measures instead of a native operation, or "".
-func nameSubstitute(l *conclusion.Workload, s *comparison.Series, parts []comparison.Part) string {
+func nameSubstitute(w *conclusion.Workload, s *comparison.Series, parts []comparison.Part) string {
 	var remarks []string
-	for _, c := range l.Caveats {
+	for _, c := range w.Caveats {
 		remark := warning.KindOf(c.Warning).Remark
 		affects := func(p comparison.Part) bool { return c.SeverityFor("", s.Name, p) != "" }
 		if s != nil && remark != "" && slices.ContainsFunc(parts, affects) {
@@ -245,24 +245,24 @@ var concernByKind = map[*warning.Kind]concern{
 	warning.RunsIncomplete:          ofDoubt,
 }
 
-func (cl claim) concernOf(c comparison.Caveat, l *conclusion.Workload) concern {
+func (cl claim) concernOf(c comparison.Caveat, wl *conclusion.Workload) concern {
 	kind := warning.Lookup(c.Code)
 	own, listed := concernByKind[kind]
 	affected := affectedSeries(cl.drawn, c)
 	switch {
-	case invalidates(c, l):
+	case invalidates(c, wl):
 		return ofInvalid
 	case c.Severity == record.SeverityInvalid && len(c.Affects) == 0:
 		return ofLostRuns
 	case len(condition.Voided(cl.drawn.Runs, c)) > 0:
 		return ofVoided
-	case kind == warning.NotInterleaved && condition.OfOneImport(l.Runs):
+	case kind == warning.NotInterleaved && condition.OfOneImport(wl.Runs):
 		return ofNothing
 	case own == ofFailures && (affected == nil || cl.ofFaults):
 		return ofDoubt
 	case listed && affected != nil:
 		return own
-	case affected != nil && isInAnswer(c, l):
+	case affected != nil && isInAnswer(c, wl):
 		return ofDoubt
 	}
 	w := c.Warning
@@ -275,7 +275,7 @@ func (cl claim) concernOf(c comparison.Caveat, l *conclusion.Workload) concern {
 }
 
 // isInAnswer reports whether the terminal's short answer spells out a caveat.
-func isInAnswer(c comparison.Caveat, l *conclusion.Workload) bool {
-	isMain := l.Summary != nil && l.Summary.Caveat != nil && l.Summary.Caveat.Code == c.Code
+func isInAnswer(c comparison.Caveat, w *conclusion.Workload) bool {
+	isMain := w.Summary != nil && w.Summary.Caveat != nil && w.Summary.Caveat.Code == c.Code
 	return isMain || warning.KindOf(c.Warning).Prominence >= warning.Essential
 }

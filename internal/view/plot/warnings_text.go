@@ -47,8 +47,8 @@ type topic struct {
 	code    string
 }
 
-func (cl claim) topicOf(c comparison.Caveat, l *conclusion.Workload) topic {
-	t := topic{cl.concernOf(c, l), c.Code}
+func (cl claim) topicOf(c comparison.Caveat, w *conclusion.Workload) topic {
+	t := topic{cl.concernOf(c, w), c.Code}
 	if t.concern == ofWarmUp {
 		t.code = ""
 	}
@@ -62,7 +62,7 @@ func (cl claim) topicOf(c comparison.Caveat, l *conclusion.Workload) topic {
 }
 
 // affectedSeries returns the series for which some caveats are more than a note.
-func affectedSeries(l *conclusion.Workload, caveats ...comparison.Caveat) (affected []*comparison.Series) {
+func affectedSeries(w *conclusion.Workload, caveats ...comparison.Caveat) (affected []*comparison.Series) {
 	names := map[string]bool{} // "" stands for all
 	for _, c := range caveats {
 		if len(c.Affects) == 0 && c.Severity != record.SeverityNote {
@@ -72,7 +72,7 @@ func affectedSeries(l *conclusion.Workload, caveats ...comparison.Caveat) (affec
 			names[a.Series] = names[a.Series] || a.Severity != record.SeverityNote
 		}
 	}
-	for _, s := range l.Series {
+	for _, s := range w.Series {
 		if names[""] || names[s.Name] {
 			affected = append(affected, s)
 		}
@@ -157,23 +157,23 @@ func describeViolations(runs []*comparison.Run) string {
 }
 
 // withSubject completes the message of a kind that is a [warning.Kind.Predicate]. Its numbers are those of the worst run.
-func withSubject(l *conclusion.Workload, affected []*comparison.Series, message string) string {
+func withSubject(w *conclusion.Workload, affected []*comparison.Series, message string) string {
 	if len(affected) == 0 { // it is only a note
-		affected = l.Series
+		affected = w.Series
 	}
-	return nameSeries(l, affected) + " " + message + format.If(len(affected) > 1, " (in the worst run)")
+	return nameSeries(w, affected) + " " + message + format.If(len(affected) > 1, " (in the worst run)")
 }
 
 // describeFailures states the highest error rate among the operations of some series, and names only those that had it.
-func describeFailures(l *conclusion.Workload, series []*comparison.Series) string {
-	worst := highestErrorRate(l.Parts, series...)
-	isLower := func(s *comparison.Series) bool { return highestErrorRate(l.Parts, s).text != worst.text }
+func describeFailures(w *conclusion.Workload, series []*comparison.Series) string {
+	worst := highestErrorRate(w.Parts, series...)
+	isLower := func(s *comparison.Series) bool { return highestErrorRate(w.Parts, s).text != worst.text }
 	highest := moreslices.Filter(series, func(s *comparison.Series) bool { return !isLower(s) })
 	lower := moreslices.Filter(series, func(s *comparison.Series) bool { return isLower(s) })
-	requests := strings.TrimSpace(highestErrorRate(l.Parts, highest...).only + " requests")
-	text := "of the " + requests + " to " + nameSeries(l, highest) + ", " + cmp.Or(worst.text, "some failed")
+	requests := strings.TrimSpace(highestErrorRate(w.Parts, highest...).only + " requests")
+	text := "of the " + requests + " to " + nameSeries(w, highest) + ", " + cmp.Or(worst.text, "some failed")
 	if len(lower) > 0 {
-		text += ", and a smaller share of those to " + nameSeries(l, lower)
+		text += ", and a smaller share of those to " + nameSeries(w, lower)
 	}
 	return text + "."
 }
@@ -211,24 +211,24 @@ func highestErrorRate(parts []comparison.Part, series ...*comparison.Series) (hi
 }
 
 // describeObstacles says why the sides are not like for like. A premise comes first, because it decides the values.
-func describeObstacles(l *conclusion.Workload, caveats []comparison.Caveat) string {
+func describeObstacles(w *conclusion.Workload, caveats []comparison.Caveat) string {
 	var premises, guarantees []string
 	for _, c := range caveats {
 		if warning.UnequalPremise(c.Code) {
 			premises = append(premises, c.Message)
 		} else {
-			guarantees = []string{describeUnequal(l)}
+			guarantees = []string{describeUnequal(w)}
 		}
 	}
 	return strings.Join(append(premises, guarantees...), "; ")
 }
 
 // describeUnequal names every side with the part of its guarantees in which the sides differ, if a line can hold that.
-func describeUnequal(l *conclusion.Workload) string {
+func describeUnequal(w *conclusion.Workload) string {
 	writes, reads := map[string]bool{}, map[string]bool{}
 	var promises []string
 	series := map[string][]*comparison.Series{}
-	for _, s := range l.Series {
+	for _, s := range w.Series {
 		for _, row := range s.Rows {
 			promise := row.Run.Value("promise")
 			if !slices.Contains(series[promise], s) {
@@ -241,7 +241,7 @@ func describeUnequal(l *conclusion.Workload) string {
 		}
 	}
 	if len(promises) < 2 {
-		return "some guarantees of " + nameSeries(l, l.Series) + " are unknown"
+		return "some guarantees of " + nameSeries(w, w.Series) + " are unknown"
 	}
 	var sides []string
 	for _, promise := range promises {
@@ -256,7 +256,7 @@ func describeUnequal(l *conclusion.Workload) string {
 		case len(writes) == 1 && len(reads) > 1:
 			text = ofReads
 		}
-		sides = append(sides, text+" for "+nameSeries(l, own))
+		sides = append(sides, text+" for "+nameSeries(w, own))
 	}
 	const longest = 160
 	text := strings.Join(sides, "; ")
@@ -267,24 +267,24 @@ func describeUnequal(l *conclusion.Workload) string {
 }
 
 // nameSeries names some series of a workload by as few keys as set them apart from the others, or else counts them.
-func nameSeries(l *conclusion.Workload, some []*comparison.Series) string {
+func nameSeries(w *conclusion.Workload, some []*comparison.Series) string {
 	const maxNamed, maxStores = 4, 12
 	if len(some) == 0 {
 		return "a setup that is not drawn"
 	}
 	choices := [][]string{nil}
 	var varying []string
-	for _, key := range l.Keys {
-		if key != "store" && selection.Varies(l.Runs, key) {
+	for _, key := range w.Keys {
+		if key != "store" && selection.Varies(w.Runs, key) {
 			choices = append(choices, []string{key})
 			varying = append(varying, key)
 		}
 	}
 	setupOf := func(s *comparison.Series, keys []string) string {
 		var texts []string
-		for i, word := range words(l.Names, l.Keys, s.Values) {
-			if slices.Contains(keys, l.Keys[i]) {
-				texts = append(texts, cmp.Or(word, "the default "+selection.Short(l.Keys[i])))
+		for i, word := range words(w.Names, w.Keys, s.Values) {
+			if slices.Contains(keys, w.Keys[i]) {
+				texts = append(texts, cmp.Or(word, "the default "+selection.Short(w.Keys[i])))
 			}
 		}
 		return joinWords(texts...)
@@ -302,20 +302,20 @@ func nameSeries(l *conclusion.Workload, some []*comparison.Series) string {
 		var texts []string
 		named := 0
 		for _, store := range stores {
-			text := l.Names.Name(store)
+			text := w.Names.Name(store)
 			if keys != nil {
 				text += " with " + strings.Join(setups[store], " or ")
 			}
 			texts = append(texts, text)
 			named += len(setups[store])
 		}
-		if (keys == nil && named <= maxStores || named <= maxNamed) && !slices.ContainsFunc(l.Series, isMistaken) {
+		if (keys == nil && named <= maxStores || named <= maxNamed) && !slices.ContainsFunc(w.Series, isMistaken) {
 			return finding.List(texts)
 		}
 	}
 	var stores []string
 	for _, s := range some {
-		stores = appendOnce(stores, l.Names.Name(s.Store))
+		stores = appendOnce(stores, w.Names.Name(s.Store))
 	}
 	if len(stores) > maxStores { // every part of the chart would repeat the list
 		stores = []string{format.Count(len(stores), "store")}

@@ -81,8 +81,8 @@ func TestLawEveryPictureShowsItsOrigin(t *testing.T) {
 		t.Run(k.Name, func(t *testing.T) {
 			for seed := range uint64(2) {
 				random := rand.New(rand.NewPCG(seed, uint64(i)))
-				l, from := workloadFor(t, k)
-				err := k.Read(t.Context(), from, l)
+				w, from := workloadFor(t, k)
+				err := k.Read(t.Context(), from, w)
 				if err != nil {
 					t.Fatal(err)
 				}
@@ -92,14 +92,14 @@ func TestLawEveryPictureShowsItsOrigin(t *testing.T) {
 					origin.Kind = record.Published
 					want = "Published in " + origin.Source
 				}
-				store := l.Runs[random.IntN(len(l.Runs))].Store
+				store := w.Runs[random.IntN(len(w.Runs))].Store
 				everyStore := random.IntN(2) == 0
-				for _, r := range l.Runs {
+				for _, r := range w.Runs {
 					if everyStore || r.Store == store {
 						r.Origin = origin
 					}
 				}
-				f, err := k.Make(l, Options{Brief: random.IntN(2) == 0})
+				f, err := k.Make(w, Options{Brief: random.IntN(2) == 0})
 				if err != nil {
 					t.Fatal(err)
 				}
@@ -120,8 +120,8 @@ type importedAt struct {
 	created time.Time
 }
 
-func (s importedAt) Experiments(_ context.Context, ids ...int64) ([]record.Experiment, error) {
-	return []record.Experiment{{ID: ids[0], CreatedAt: s.created}}, nil
+func (a importedAt) Experiments(_ context.Context, ids ...int64) ([]record.Experiment, error) {
+	return []record.Experiment{{ID: ids[0], CreatedAt: a.created}}, nil
 }
 
 func TestOnlyAKnownDateIsShown(t *testing.T) {
@@ -137,14 +137,14 @@ func TestOnlyAKnownDateIsShown(t *testing.T) {
 		"a dated publication":   {&record.Origin{Kind: record.Published}, time.Date(2018, 2, 3, 0, 0, 0, 0, time.UTC), true},
 		"a year of publication": {&record.Origin{Kind: record.Published}, time.Date(2014, 1, 1, 0, 0, 0, 0, time.UTC), false},
 	} {
-		l := comparisontest.Workload(t, []testRecord{{Run: 1, Store: "etcd", Nodes: 1, Threads: 1, Op: "set", Ops: 10, Throughput: 10, Started: c.started}})
-		l.Runs[0].Origin = c.origin
-		err := condition.Read(t.Context(), importedAt{created: now}, l)
+		w := comparisontest.Workload(t, []testRecord{{Run: 1, Store: "etcd", Nodes: 1, Threads: 1, Op: "set", Ops: 10, Throughput: 10, Started: c.started}})
+		w.Runs[0].Origin = c.origin
+		err := condition.Read(t.Context(), importedAt{created: now}, w)
 		if err != nil {
 			t.Fatal(err)
 		}
-		f := figure("", "", l)
-		describe(&f, l)
+		f := figure("", "", w)
+		describe(&f, w)
 		for _, text := range []string{methodOf(f), f.Caption[0]} {
 			if strings.Contains(text, fmt.Sprint(c.started.Year(), "-")) != c.shown {
 				t.Errorf("%s: got %q", name, text)
@@ -228,15 +228,15 @@ func TestAHeadingCountsManyVersionsAndOmitsUnknownReads(t *testing.T) {
 			Run: int64(i + 1), Store: "alpha", StoreVersion: fmt.Sprint("1.", i), Nodes: 3, Threads: 1, Op: "get", Ops: 10, Throughput: 10,
 		})
 	}
-	l := comparisontest.Workload(t, all)
-	for _, r := range l.Runs {
+	w := comparisontest.Workload(t, all)
+	for _, r := range w.Runs {
 		r.Guarantees.Reads = driver.NotKnown
 	}
-	heading := condition.Heading(l)
+	heading := condition.Heading(w)
 	if !strings.HasPrefix(heading, "4 versions of alpha on 3 nodes") || strings.Contains(heading, "known") {
 		t.Errorf("the heading is %q", heading)
 	}
-	reads := condition.Of(l).Phrase(condition.Reads)
+	reads := condition.Of(w).Phrase(condition.Reads)
 	if reads != "reads of unknown consistency" {
 		t.Errorf("the reads are %q", reads)
 	}

@@ -75,9 +75,9 @@ func barPages(on *sheet, area box, panels []Panel) (all []Page) {
 	for _, page := range pages {
 		var content Slide
 		height := float64(-lineHeight)
-		for _, y := range page {
-			content.Panels = append(content.Panels, y.content()...)
-			height += y.height(max(y.pitch, easyPitch)) + lineHeight
+		for _, l := range page {
+			content.Panels = append(content.Panels, l.content()...)
+			height += l.height(max(l.pitch, easyPitch)) + lineHeight
 		}
 		all = append(all, on.page(content, height, func(on *sheet, area box) { drawBars(on, area, page, lengths) }))
 	}
@@ -85,11 +85,11 @@ func barPages(on *sheet, area box, panels []Panel) (all []Page) {
 }
 
 // content returns the panels with only the rows of a layout.
-func (y barLayout) content() []Panel {
-	panels := slices.Clone(y.panels)
-	for i, p := range y.panels {
+func (l barLayout) content() []Panel {
+	panels := slices.Clone(l.panels)
+	for i, p := range l.panels {
 		panels[i].Groups = nil
-		for _, r := range y.rows {
+		for _, r := range l.rows {
 			panels[i].Groups = append(panels[i].Groups, r.group(p))
 		}
 	}
@@ -130,15 +130,15 @@ func (g Group) alike(other Group) bool {
 }
 
 func newBarLayout(on *sheet, area box, panels []Panel, table bool) barLayout {
-	y := barLayout{panels: panels, table: table, text: plain, width: area.width(), pitch: lineHeight + 2}
+	l := barLayout{panels: panels, table: table, text: plain, width: area.width(), pitch: lineHeight + 2}
 	if table {
-		y.text = tick.in(black)
-		y.pitch = minPitch
+		l.text = tick.in(black)
+		l.pitch = minPitch
 	}
-	rows := y.nameRows(on)
-	y.measureColumns(on)
-	if table && y.labels > 0 && len(rows) > 1 {
-		without := y
+	rows := l.nameRows(on)
+	l.measureColumns(on)
+	if table && l.labels > 0 && len(rows) > 1 {
+		without := l
 		without.labels = 0
 		without.inline = true
 		if without.coloursSuffice() && without.fits(on) && without.labelsFit(on, panels[0].Groups[0], without.scaleLength(on)) {
@@ -148,21 +148,21 @@ func newBarLayout(on *sheet, area box, panels []Panel, table bool) barLayout {
 			}
 		}
 	}
-	y.measureRows(on, rows, area.height())
-	return y
+	l.measureRows(on, rows, area.height())
+	return l
 }
 
 // nameRows divides the names of a table into sections and lines.
-func (y *barLayout) nameRows(on *sheet) (rows []barRow) {
-	for _, p := range y.panels {
+func (l *barLayout) nameRows(on *sheet) (rows []barRow) {
+	for _, p := range l.panels {
 		for len(rows) < len(p.Groups) {
 			rows = append(rows, barRow{index: len(rows)})
 		}
 	}
-	if !y.table {
+	if !l.table {
 		return rows
 	}
-	groups := y.panels[0].Groups
+	groups := l.panels[0].Groups
 	var firsts []string
 	shared := true
 	for _, g := range groups {
@@ -170,22 +170,22 @@ func (y *barLayout) nameRows(on *sheet) (rows []barRow) {
 		shared = shared && divided
 		firsts = append(firsts, first)
 	}
-	shared = shared && on.widthOf(strong, firsts...) < y.width/4 && len(slices.Compact(firsts)) < len(groups)
+	shared = shared && on.widthOf(strong, firsts...) < l.width/4 && len(slices.Compact(firsts)) < len(groups)
 	for i, g := range groups {
 		parts := strings.Split(g.Name, ", ")
 		if shared {
 			rows[i].section = parts[0]
-			y.sections = max(y.sections, padded(on.widthOf(strong, parts[0])))
+			l.sections = max(l.sections, padded(on.widthOf(strong, parts[0])))
 			parts = parts[1:]
 		}
-		rows[i].name = y.nameLines(on, g, parts)
-		y.names = max(y.names, padded(on.widthOf(g.face(plain), rows[i].name...)))
+		rows[i].name = l.nameLines(on, g, parts)
+		l.names = max(l.names, padded(on.widthOf(g.face(plain), rows[i].name...)))
 	}
 	return rows
 }
 
 // nameLines breaks a long name at its commas. They stay, so that no line reads as the label of one bar.
-func (y barLayout) nameLines(on *sheet, g Group, parts []string) (lines []string) {
+func (l barLayout) nameLines(on *sheet, g Group, parts []string) (lines []string) {
 	const short = 200
 	each := len(parts)
 	if on.widthOf(plain, strings.Join(parts, ", ")) > short {
@@ -195,7 +195,7 @@ func (y barLayout) nameLines(on *sheet, g Group, parts []string) (lines []string
 		if lines != nil {
 			lines[len(lines)-1] += ","
 		}
-		lines = append(lines, on.wrap(g.face(plain), strings.Join(line, ", "), y.widestLabel())...)
+		lines = append(lines, on.wrap(g.face(plain), strings.Join(line, ", "), l.widestLabel())...)
 	}
 	return lines
 }
@@ -208,21 +208,21 @@ func padded(text float64) float64 {
 	return text + 20
 }
 
-func (y barLayout) widestLabel() float64 { return 0.34 * y.width }
+func (l barLayout) widestLabel() float64 { return 0.34 * l.width }
 
-func (y barLayout) widestLead() float64 { return max(y.widestLabel()/float64(len(y.panels)), 240) }
+func (l barLayout) widestLead() float64 { return max(l.widestLabel()/float64(len(l.panels)), 240) }
 
-func (y *barLayout) measureColumns(on *sheet) {
-	for _, p := range y.panels {
+func (l *barLayout) measureColumns(on *sheet) {
+	for _, p := range l.panels {
 		for _, g := range p.Groups {
-			if y.table && g.Lead != "" {
-				y.leads = max(y.leads, padded(min(on.widthOf(y.text, g.Lead), y.widestLead())))
+			if l.table && g.Lead != "" {
+				l.leads = max(l.leads, padded(min(on.widthOf(l.text, g.Lead), l.widestLead())))
 			}
 			for _, bar := range g.Bars {
-				y.labels = max(y.labels, padded(min(on.widthOf(y.text, bar.Label), y.widestLabel())))
-				y.texts = max(y.texts, on.widthOf(y.text, bar.Text)+gap)
+				l.labels = max(l.labels, padded(min(on.widthOf(l.text, bar.Label), l.widestLabel())))
+				l.texts = max(l.texts, on.widthOf(l.text, bar.Text)+gap)
 				if bar.Aside != "" {
-					y.asides = max(y.asides, padded(on.widthOf(y.text, append(y.aside(on, bar), p.Aside)...)))
+					l.asides = max(l.asides, padded(on.widthOf(l.text, append(l.aside(on, bar), p.Aside)...)))
 				}
 			}
 		}
@@ -230,9 +230,9 @@ func (y *barLayout) measureColumns(on *sheet) {
 }
 
 // coloursSuffice reports whether all rows have the same few bars, each in its own colour.
-func (y barLayout) coloursSuffice() bool {
+func (l barLayout) coloursSuffice() bool {
 	const maximum = 3
-	groups := y.panels[0].Groups
+	groups := l.panels[0].Groups
 	inks := map[Ink]bool{}
 	for _, bar := range groups[0].Bars {
 		inks[bar.Ink] = true
@@ -243,117 +243,117 @@ func (y barLayout) coloursSuffice() bool {
 	return len(inks) == len(groups[0].Bars) && len(inks) <= maximum && !slices.ContainsFunc(groups, differs)
 }
 
-func (y *barLayout) measureRows(on *sheet, rows []barRow, room float64) {
-	for _, p := range y.panels {
-		lines := len(y.heading(on, p))
-		besideName := !y.table && len(p.Groups) > 0 && p.Groups[0].Name != "" && p.Groups[0].Lead == "" &&
-			on.widthOf(heading, p.Groups[0].Name+p.Lead+p.Aside)+gutter < y.panelWidth()
+func (l *barLayout) measureRows(on *sheet, rows []barRow, room float64) {
+	for _, p := range l.panels {
+		lines := len(l.heading(on, p))
+		besideName := !l.table && len(p.Groups) > 0 && p.Groups[0].Name != "" && p.Groups[0].Lead == "" &&
+			on.widthOf(heading, p.Groups[0].Name+p.Lead+p.Aside)+gutter < l.panelWidth()
 		if lines > 0 || p.Lead+p.Aside != "" && !besideName {
-			y.head = max(y.head, float64(max(lines, 1)*(lineHeight+2))+gap)
+			l.head = max(l.head, float64(max(lines, 1)*(lineHeight+2))+gap)
 		}
 		for i, g := range p.Groups {
-			name, lead := y.captions(on, g)
+			name, lead := l.captions(on, g)
 			rows[i].bars = max(rows[i].bars, len(g.Bars))
 			rows[i].lines = max(rows[i].lines, len(rows[i].name), len(name), len(lead))
 			for _, bar := range g.Bars {
-				lines := max(len(y.label(on, bar)), len(y.value(on, bar)), len(y.aside(on, bar)))
-				y.pitch = max(y.pitch, float64(lineHeight*lines-4)) // the last line needs no leading
+				lines := max(len(l.label(on, bar)), len(l.value(on, bar)), len(l.aside(on, bar)))
+				l.pitch = max(l.pitch, float64(lineHeight*lines-4)) // the last line needs no leading
 			}
 		}
 	}
 	for _, r := range rows {
-		alone := *y
+		alone := *l
 		alone.rows = []barRow{r}
 		total := r.bars
-		maximum := max(total-int((alone.height(y.pitch)-room)/y.pitch+1), 1)
+		maximum := max(total-int((alone.height(l.pitch)-room)/l.pitch+1), 1)
 		for ; r.first < total; r.first += maximum {
 			r.bars = min(maximum, total-r.first)
-			y.rows = append(y.rows, r)
+			l.rows = append(l.rows, r)
 		}
 	}
 }
 
 // column returns the part of an area for a panel.
-func (y barLayout) column(area box, i int) box {
+func (l barLayout) column(area box, i int) box {
 	between := float64(gutter)
-	if y.table {
+	if l.table {
 		between = barGutter
-		area.left += y.sections + y.names + y.labels
+		area.left += l.sections + l.names + l.labels
 	}
-	each := (area.width() + between) / float64(len(y.panels))
+	each := (area.width() + between) / float64(len(l.panels))
 	area.left += float64(i) * each
 	area.right = area.left + each - between
 	return area
 }
 
-func (y barLayout) panelWidth() float64 { return y.column(box{right: y.width}, 0).width() }
+func (l barLayout) panelWidth() float64 { return l.column(box{right: l.width}, 0).width() }
 
 // indent returns the distance from the edge of a panel to its bars.
-func (y barLayout) indent() float64 {
-	if y.table {
+func (l barLayout) indent() float64 {
+	if l.table {
 		return 0
 	}
-	return y.labels
+	return l.labels
 }
 
 // room returns the width for a bar and its value.
-func (y barLayout) room() float64 { return y.panelWidth() - y.indent() - y.asides - y.leads }
+func (l barLayout) room() float64 { return l.panelWidth() - l.indent() - l.asides - l.leads }
 
-func (y barLayout) fits(on *sheet) bool {
-	for _, p := range y.panels {
-		if len(y.heading(on, p)) > 2 {
+func (l barLayout) fits(on *sheet) bool {
+	for _, p := range l.panels {
+		if len(l.heading(on, p)) > 2 {
 			return false
 		}
 		for _, g := range p.Groups {
-			name, lead := y.captions(on, g)
-			wide := func(r Rule) bool { return on.widthOf(tick, r.Label) > y.panelWidth() }
-			if !y.table && max(len(name), len(lead)) > 1 || slices.ContainsFunc(g.Limits, wide) {
+			name, lead := l.captions(on, g)
+			wide := func(r Rule) bool { return on.widthOf(tick, r.Label) > l.panelWidth() }
+			if !l.table && max(len(name), len(lead)) > 1 || slices.ContainsFunc(g.Limits, wide) {
 				return false
 			}
 		}
 	}
-	return y.room() >= shortestBars+y.texts
+	return l.room() >= shortestBars+l.texts
 }
 
-func (y barLayout) heading(on *sheet, p Panel) []string {
-	return on.wrap(heading, p.Title, y.panelWidth()-y.leadWidth(on, p)-padded(on.widthOf(tick, p.Aside))-padded(on.widthOf(strong, p.Change)))
+func (l barLayout) heading(on *sheet, p Panel) []string {
+	return on.wrap(heading, p.Title, l.panelWidth()-l.leadWidth(on, p)-padded(on.widthOf(tick, p.Aside))-padded(on.widthOf(strong, p.Change)))
 }
 
 // leadWidth returns the width that the leads take among the headings.
-func (y barLayout) leadWidth(on *sheet, p Panel) float64 {
+func (l barLayout) leadWidth(on *sheet, p Panel) float64 {
 	if p.Lead+p.Aside == "" {
 		return 0
 	}
-	return max(y.leads, padded(on.widthOf(tick, p.Lead)))
+	return max(l.leads, padded(on.widthOf(tick, p.Lead)))
 }
 
 // captions returns the lines of a group's name, if that stands above its bars, and those of its lead.
-func (y barLayout) captions(on *sheet, g Group) (name, lead []string) {
-	if y.table {
-		return nil, on.wrap(y.text, g.Lead, y.widestLead())
+func (l barLayout) captions(on *sheet, g Group) (name, lead []string) {
+	if l.table {
+		return nil, on.wrap(l.text, g.Lead, l.widestLead())
 	}
-	f := y.nameFace(g)
-	lead = on.wrap(strong, g.Lead, max(y.panelWidth()-on.widthOf(f, g.Name)-gap, y.panelWidth()/2))
-	return on.wrap(f, g.Name, y.panelWidth()-on.widthOf(strong, lead...)-gap), lead
+	f := l.nameFace(g)
+	lead = on.wrap(strong, g.Lead, max(l.panelWidth()-on.widthOf(f, g.Name)-gap, l.panelWidth()/2))
+	return on.wrap(f, g.Name, l.panelWidth()-on.widthOf(strong, lead...)-gap), lead
 }
 
-func (y barLayout) nameFace(g Group) face {
-	if y.panels[0].Title == "" { // the groups take the place of panels
+func (l barLayout) nameFace(g Group) face {
+	if l.panels[0].Title == "" { // the groups take the place of panels
 		return g.face(heading)
 	}
 	return g.face(soft)
 }
 
-func (y barLayout) label(on *sheet, bar Bar) []string {
-	return on.wrap(y.text, bar.Label, y.widestLabel())
+func (l barLayout) label(on *sheet, bar Bar) []string {
+	return on.wrap(l.text, bar.Label, l.widestLabel())
 }
 
-func (y barLayout) aside(on *sheet, bar Bar) []string {
-	return on.wrap(y.text, bar.Aside, y.widestLabel())
+func (l barLayout) aside(on *sheet, bar Bar) []string {
+	return on.wrap(l.text, bar.Aside, l.widestLabel())
 }
 
-func (y barLayout) value(on *sheet, bar Bar) []string {
-	return on.wrap(y.text, bar.Text, max(y.room()-shortestBars-gap, y.room()/2))
+func (l barLayout) value(on *sheet, bar Bar) []string {
+	return on.wrap(l.text, bar.Text, max(l.room()-shortestBars-gap, l.room()/2))
 }
 
 // group returns the part of a panel that belongs to a row.
@@ -366,20 +366,20 @@ func (r barRow) group(p Panel) (g Group) {
 }
 
 // named returns the limits whose labels stand below a row, because they end there.
-func (y barLayout) named(p Panel, row int) []Rule {
-	return moreslices.Filter(y.rows[row].group(p).Limits, func(r Rule) bool {
-		return r.Label != "" && (row+1 >= len(y.rows) || !slices.Contains(y.rows[row+1].group(p).Limits, r))
+func (l barLayout) named(p Panel, row int) []Rule {
+	return moreslices.Filter(l.rows[row].group(p).Limits, func(r Rule) bool {
+		return r.Label != "" && (row+1 >= len(l.rows) || !slices.Contains(l.rows[row+1].group(p).Limits, r))
 	})
 }
 
 // margins returns the space above and below the bars of a row, and the height of its limits' labels.
-func (y barLayout) margins(row int, pitch float64) (above, below, labels float64) {
-	r := y.rows[row]
-	for _, p := range y.panels {
-		labels = max(labels, float64(lineHeight*len(y.named(p, row))))
+func (l barLayout) margins(row int, pitch float64) (above, below, labels float64) {
+	r := l.rows[row]
+	for _, p := range l.panels {
+		labels = max(labels, float64(lineHeight*len(l.named(p, row))))
 	}
 	switch {
-	case y.table:
+	case l.table:
 		space := min(pitch-minPitch+2, 6) * float64(min(r.bars, 2))
 		space += max(float64(minPitch*r.lines+4*max(r.lines-2, 0))-pitch*float64(r.bars), 0) / 2
 		return space, space, labels
@@ -389,37 +389,37 @@ func (y barLayout) margins(row int, pitch float64) (above, below, labels float64
 	return float64(groupHeight + lineHeight*(r.lines-1)), 0, labels
 }
 
-func (y barLayout) height(pitch float64) float64 {
-	total := y.head
-	for i, r := range y.rows {
-		above, below, labels := y.margins(i, pitch)
+func (l barLayout) height(pitch float64) float64 {
+	total := l.head
+	for i, r := range l.rows {
+		above, below, labels := l.margins(i, pitch)
 		total += above + pitch*float64(r.bars) + below + labels
 	}
-	if slices.ContainsFunc(y.panels, func(p Panel) bool { return p.Ticks != nil }) {
+	if slices.ContainsFunc(l.panels, func(p Panel) bool { return p.Ticks != nil }) {
 		total += lineHeight + 4
 	}
 	return total
 }
 
 // paginate divides the rows evenly among as few pages as possible.
-func (y barLayout) paginate(room float64) []barLayout {
-	parts := y.divide(room)
-	for len(parts) > 1 && room > 2*y.pitch && len(y.divide(room-y.pitch)) == len(parts) {
-		room -= y.pitch
+func (l barLayout) paginate(room float64) []barLayout {
+	parts := l.divide(room)
+	for len(parts) > 1 && room > 2*l.pitch && len(l.divide(room-l.pitch)) == len(parts) {
+		room -= l.pitch
 	}
-	return y.divide(room)
+	return l.divide(room)
 }
 
-func (y barLayout) divide(room float64) (parts []barLayout) {
-	for rest := y.rows; len(rest) > 0; rest = rest[len(y.rows):] {
-		y.rows = rest[:1]
-		for longer := y; len(y.rows) < len(rest); y = longer {
-			longer.rows = rest[:len(y.rows)+1]
-			if longer.height(y.pitch) > room {
+func (l barLayout) divide(room float64) (parts []barLayout) {
+	for rest := l.rows; len(rest) > 0; rest = rest[len(l.rows):] {
+		l.rows = rest[:1]
+		for longer := l; len(l.rows) < len(rest); l = longer {
+			longer.rows = rest[:len(l.rows)+1]
+			if longer.height(l.pitch) > room {
 				break
 			}
 		}
-		parts = append(parts, y)
+		parts = append(parts, l)
 	}
 	return parts
 }

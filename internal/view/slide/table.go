@@ -78,27 +78,27 @@ func (t Table) texts() [][]Text {
 	return texts
 }
 
-func (y tableLayout) faceAt(row, column int) face {
+func (l tableLayout) faceAt(row, column int) face {
 	switch {
 	case row == 0:
 		return heading
-	case column > 1 && y.Rows[row-1].Cells[column-2].Distrusted:
-		return face{size: y.text, bold: true, ink: red}
+	case column > 1 && l.Rows[row-1].Cells[column-2].Distrusted:
+		return face{size: l.text, bold: true, ink: red}
 	}
-	return face{size: y.text, bold: column == 0 || column == 1 && y.Rows[row-1].Group == nil, ink: black}
+	return face{size: l.text, bold: column == 0 || column == 1 && l.Rows[row-1].Group == nil, ink: black}
 }
 
-func (y tableLayout) loadFace() face { return face{size: TickSize, ink: grey} }
+func (l tableLayout) loadFace() face { return face{size: TickSize, ink: grey} }
 
 // layOut returns the lowest of a few layouts, and reports whether its cells stay legible.
 func (t Table) layOut(on *sheet, room float64, size tableType) (best tableLayout, fits bool) {
 	natural, longestWord := tableLayout{Table: t, tableType: size}.measureColumns(on)
 	for i, labelShares := range [][2]float64{{1, 2.2}, {2, 1.5}, {2, 2}, {2.7, 1.5}, {3.4, 1.5}, {3.4, 2.2}} {
-		y := tableLayout{Table: t, tableType: size}
-		legible := y.setWidths(natural, longestWord, room, labelShares)
-		y.wrap(on)
-		if i == 0 || legible && (!fits || y.height() < best.height()) {
-			best = y
+		l := tableLayout{Table: t, tableType: size}
+		legible := l.setWidths(natural, longestWord, room, labelShares)
+		l.wrap(on)
+		if i == 0 || legible && (!fits || l.height() < best.height()) {
+			best = l
 			fits = legible
 		}
 	}
@@ -106,13 +106,13 @@ func (t Table) layOut(on *sheet, room float64, size tableType) (best tableLayout
 }
 
 // measureColumns returns the width that each column needs for its whole texts, and for its longest word.
-func (y tableLayout) measureColumns(on *sheet) (natural, longestWord []float64) {
-	texts := y.texts()
+func (l tableLayout) measureColumns(on *sheet) (natural, longestWord []float64) {
+	texts := l.texts()
 	natural = make([]float64, len(texts[0]))
 	longestWord = make([]float64, len(natural))
 	for r, row := range texts {
 		for c, text := range row {
-			f := y.faceAt(r, c)
+			f := l.faceAt(r, c)
 			for _, line := range on.flow(f, text, unlimited) {
 				natural[c] = max(natural[c], line.Width.Points()+cellGap)
 				longestWord[c] = max(longestWord[c], on.widthOf(f, strings.FieldsFunc(line.Text.String(), endsWord)...)+cellGap+gap)
@@ -123,8 +123,8 @@ func (y tableLayout) measureColumns(on *sheet) (natural, longestWord []float64) 
 }
 
 // setWidths narrows the widest columns until the table fits. The group and the name may be as wide as several cells.
-func (y *tableLayout) setWidths(natural, longestWord []float64, room float64, labelShares [2]float64) (fits bool) {
-	y.widths = make([]float64, len(natural))
+func (l *tableLayout) setWidths(natural, longestWord []float64, room float64, labelShares [2]float64) (fits bool) {
+	l.widths = make([]float64, len(natural))
 	total := room + 1
 	for limit := room; total > room && limit >= narrowestCell; limit -= 4 {
 		total = 0
@@ -133,43 +133,43 @@ func (y *tableLayout) setWidths(natural, longestWord []float64, room float64, la
 			if c < len(labelShares) {
 				maximum *= labelShares[c]
 			}
-			y.widths[c] = min(natural[c], max(maximum, min(longestWord[c], room/3)))
-			total += y.widths[c]
+			l.widths[c] = min(natural[c], max(maximum, min(longestWord[c], room/3)))
+			total += l.widths[c]
 		}
 	}
 	first := 1
-	if slices.ContainsFunc(y.Rows, func(r Row) bool { return r.Load != nil }) {
+	if slices.ContainsFunc(l.Rows, func(r Row) bool { return r.Load != nil }) {
 		first = 0
 	}
 	for c := first; c < len(natural); c++ {
-		y.widths[c] += (room - total) / float64(len(natural)-first)
+		l.widths[c] += (room - total) / float64(len(natural)-first)
 	}
 	return total <= room
 }
 
 // wrap breaks the texts into lines. A load also takes the column of the names, if these end above it.
-func (y *tableLayout) wrap(on *sheet) {
-	for r, row := range y.texts() {
+func (l *tableLayout) wrap(on *sheet) {
+	for r, row := range l.texts() {
 		var cells [][]Line
 		for c, text := range row {
-			cells = append(cells, wrapCell(on, y.faceAt(r, c), text, y.widths[c]-cellGap))
+			cells = append(cells, wrapCell(on, l.faceAt(r, c), text, l.widths[c]-cellGap))
 		}
-		y.lines = append(y.lines, cells)
-		y.loads = append(y.loads, nil)
-		if r == 0 || !y.startsGroup(r) || y.Rows[r-1].Load == nil {
+		l.lines = append(l.lines, cells)
+		l.loads = append(l.loads, nil)
+		if r == 0 || !l.startsGroup(r) || l.Rows[r-1].Load == nil {
 			continue
 		}
-		room := y.widths[0] - cellGap
-		if (r == len(y.Rows) || y.startsGroup(r+1)) && len(cells[1]) <= len(cells[0]) {
-			room += y.widths[1]
+		room := l.widths[0] - cellGap
+		if (r == len(l.Rows) || l.startsGroup(r+1)) && len(cells[1]) <= len(cells[0]) {
+			room += l.widths[1]
 		}
-		y.loads[r] = on.flow(y.loadFace(), y.Rows[r-1].Load, room)
+		l.loads[r] = on.flow(l.loadFace(), l.Rows[r-1].Load, room)
 	}
 }
 
-func (y tableLayout) height() (total float64) {
-	for r := range y.lines {
-		total += y.heightOf(r, false)
+func (l tableLayout) height() (total float64) {
+	for r := range l.lines {
+		total += l.heightOf(r, false)
 	}
 	return total
 }
@@ -190,44 +190,44 @@ func wrapCell(on *sheet, f face, text Text, room float64) []Line {
 }
 
 // heightOf returns the height of a row. The last row of a group or a page grows until the group's heading fits.
-func (y tableLayout) heightOf(row int, endsPage bool) float64 {
-	height := y.heightOfCells(row)
-	if row == 0 || !endsPage && row < len(y.Rows) && !y.startsGroup(row+1) {
+func (l tableLayout) heightOf(row int, endsPage bool) float64 {
+	height := l.heightOfCells(row)
+	if row == 0 || !endsPage && row < len(l.Rows) && !l.startsGroup(row+1) {
 		return height
 	}
 	above := 0.0
-	for !y.startsGroup(row) {
+	for !l.startsGroup(row) {
 		row--
-		above += y.heightOfCells(row)
+		above += l.heightOfCells(row)
 	}
-	return max(height, y.line*float64(len(y.lines[row][0]))+loadLine*float64(len(y.loads[row]))+y.padding-above)
+	return max(height, l.line*float64(len(l.lines[row][0]))+loadLine*float64(len(l.loads[row]))+l.padding-above)
 }
 
-func (y tableLayout) heightOfCells(row int) float64 {
+func (l tableLayout) heightOfCells(row int) float64 {
 	lines := 1
-	for _, cell := range y.lines[row][1:] {
+	for _, cell := range l.lines[row][1:] {
 		lines = max(lines, len(cell))
 	}
-	return y.lineOf(row)*float64(lines) + y.padding
+	return l.lineOf(row)*float64(lines) + l.padding
 }
 
 // lineOf returns the height of a row's lines. The headings keep their size in a dense table.
-func (y tableLayout) lineOf(row int) float64 {
+func (l tableLayout) lineOf(row int) float64 {
 	if row == 0 {
 		return lineHeight
 	}
-	return y.line
+	return l.line
 }
 
 // startsGroup reports whether a rule precedes a row. A row without a group is a group of its own.
-func (y tableLayout) startsGroup(row int) bool {
-	return row == 1 || y.Rows[row-1].Group == nil || !y.Rows[row-1].SharesGroup(y.Rows[row-2])
+func (l tableLayout) startsGroup(row int) bool {
+	return row == 1 || l.Rows[row-1].Group == nil || !l.Rows[row-1].SharesGroup(l.Rows[row-2])
 }
 
 // pages divides the columns and then the rows that do not fit.
 func (t Table) pages(on *sheet, area box) []Page {
-	y, fits := t.layOut(on, area.width(), usualType)
-	if fits && y.height() > area.height() {
+	l, fits := t.layOut(on, area.width(), usualType)
+	if fits && l.height() > area.height() {
 		dense, _ := t.layOut(on, area.width(), denseType)
 		if dense.height() <= area.height() {
 			return dense.page(on)
@@ -237,24 +237,24 @@ func (t Table) pages(on *sheet, area box) []Page {
 		half := (len(t.Columns) + 1) / 2
 		return slices.Concat(t.withColumns(0, half).pages(on, area), t.withColumns(half, len(t.Columns)).pages(on, area))
 	}
-	if len(t.Rows) > 0 && y.heightOf(0, false)+y.heightOfCells(1) > area.height() {
-		head, rest, isDivided := y.divideFirstRow(area.height() - y.heightOf(0, false))
+	if len(t.Rows) > 0 && l.heightOf(0, false)+l.heightOfCells(1) > area.height() {
+		head, rest, isDivided := l.divideFirstRow(area.height() - l.heightOf(0, false))
 		if isDivided {
 			return slices.Concat(t.withRows(head).pages(on, area), t.withRows(slices.Concat([]Row{rest}, t.Rows[1:])...).pages(on, area))
 		}
 	}
 	rows := 0
-	for used := y.heightOf(0, false); rows < len(t.Rows); rows++ {
-		if rows > 0 && used+y.heightOf(rows+1, true) > area.height() {
+	for used := l.heightOf(0, false); rows < len(t.Rows); rows++ {
+		if rows > 0 && used+l.heightOf(rows+1, true) > area.height() {
 			break
 		}
-		used += y.heightOf(rows+1, false)
+		used += l.heightOf(rows+1, false)
 	}
 	if rows == len(t.Rows) {
-		return y.page(on)
+		return l.page(on)
 	}
 	groupStart := rows
-	for groupStart > 0 && !y.startsGroup(groupStart+1) {
+	for groupStart > 0 && !l.startsGroup(groupStart+1) {
 		groupStart--
 	}
 	if groupStart > 0 {
@@ -264,19 +264,19 @@ func (t Table) pages(on *sheet, area box) []Page {
 }
 
 // divideFirstRow returns the lines of the first row that fit a height, and the others. A name that fits is in both.
-func (y tableLayout) divideFirstRow(height float64) (head, rest Row, isDivided bool) {
-	n := max(int((height-y.padding)/y.line), 1)
+func (l tableLayout) divideFirstRow(height float64) (head, rest Row, isDivided bool) {
+	n := max(int((height-l.padding)/l.line), 1)
 	divide := func(lines []Line) (Text, Text) {
 		isDivided = isDivided || len(lines) > n
 		return joinLines(lines[:min(n, len(lines))]), joinLines(lines[min(n, len(lines)):])
 	}
-	head, rest = y.Rows[0], y.Rows[0]
+	head, rest = l.Rows[0], l.Rows[0]
 	head.Cells = slices.Clone(head.Cells)
 	rest.Cells = slices.Clone(rest.Cells)
 	for c := range head.Cells {
-		head.Cells[c].Text, rest.Cells[c].Text = divide(y.lines[1][c+2])
+		head.Cells[c].Text, rest.Cells[c].Text = divide(l.lines[1][c+2])
 	}
-	if name := y.lines[1][1]; len(name) > n {
+	if name := l.lines[1][1]; len(name) > n {
 		head.Name, rest.Name = divide(name)
 	}
 	return head, rest, isDivided
@@ -287,8 +287,8 @@ func (t Table) withRows(rows ...Row) Table {
 	return t
 }
 
-func (y tableLayout) page(on *sheet) []Page {
-	return []Page{on.page(Slide{Table: &y.Table}, y.height()+y.padding*float64(len(y.lines)), y.draw)}
+func (l tableLayout) page(on *sheet) []Page {
+	return []Page{on.page(Slide{Table: &l.Table}, l.height()+l.padding*float64(len(l.lines)), l.draw)}
 }
 
 func (t Table) withColumns(from, to int) Table {
@@ -299,34 +299,34 @@ func (t Table) withColumns(from, to int) Table {
 	return part
 }
 
-func (y tableLayout) draw(on *sheet, area box) {
+func (l tableLayout) draw(on *sheet, area box) {
 	const maxPadding = 26
-	padding := min((area.height()-y.height())/float64(len(y.lines)), maxPadding)
+	padding := min((area.height()-l.height())/float64(len(l.lines)), maxPadding)
 	tops := []float64{area.top}
-	for r := range y.lines {
-		tops = append(tops, tops[r]+y.heightOf(r, false)+padding)
+	for r := range l.lines {
+		tops = append(tops, tops[r]+l.heightOf(r, false)+padding)
 	}
-	for r, cells := range y.lines {
-		if r > 0 && y.startsGroup(r) {
+	for r, cells := range l.lines {
+		if r > 0 && l.startsGroup(r) {
 			on.rule(area, tops[r])
 		}
-		top := tops[r] + (y.padding+padding)/2
-		for i, line := range y.loads[r] {
-			on.writeLine(y.loadFace(), area.left, top+y.line*float64(len(cells[0]))+loadLine*(float64(i)+0.5), line)
+		top := tops[r] + (l.padding+padding)/2
+		for i, line := range l.loads[r] {
+			on.writeLine(l.loadFace(), area.left, top+l.line*float64(len(cells[0]))+loadLine*(float64(i)+0.5), line)
 		}
 		x := area.left
 		for c, lines := range cells {
-			f := y.faceAt(r, c)
+			f := l.faceAt(r, c)
 			switch {
-			case c == 0 && (r == 0 || !y.startsGroup(r)):
+			case c == 0 && (r == 0 || !l.startsGroup(r)):
 				lines = nil
-			case c > 1 && r == 0 && y.Columns[c-2].Store != "":
-				f = f.in(on.hues[y.Columns[c-2].Store])
+			case c > 1 && r == 0 && l.Columns[c-2].Store != "":
+				f = f.in(on.hues[l.Columns[c-2].Store])
 			}
 			for i, line := range lines {
-				on.writeLine(f, x, top+y.lineOf(r)*(float64(i)+0.5), line)
+				on.writeLine(f, x, top+l.lineOf(r)*(float64(i)+0.5), line)
 			}
-			x += y.widths[c]
+			x += l.widths[c]
 		}
 	}
 }

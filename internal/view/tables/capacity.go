@@ -51,8 +51,8 @@ func Capacities(all []*sizing.Capacity) (tables []Named) {
 
 // CapacitySteps returns the steps of each search.
 func CapacitySteps(all []*sizing.Capacity) (doc document.Document) {
-	for _, t := range Capacities(all) {
-		doc.Add(document.Paragraph(t.Name+":"), t.Block())
+	for _, n := range Capacities(all) {
+		doc.Add(document.Paragraph(n.Name+":"), n.Block())
 	}
 	if len(doc) > 0 {
 		doc.Add(document.Paragraph(CapacityCaption))

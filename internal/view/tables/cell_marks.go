@@ -22,31 +22,31 @@ var (
 // CellMarks lists the marks of a cell or a row of a scorecard.
 type CellMarks []ScoreMark
 
-func scoreMarksOf(marks comparison.Marks) (l CellMarks) {
+func scoreMarksOf(marks comparison.Marks) (cellMarks CellMarks) {
 	for _, m := range marks.List() {
-		l = append(l, ScoreMark{m.Symbol(), m.String(), m.Legend()})
+		cellMarks = append(cellMarks, ScoreMark{m.Symbol(), m.String(), m.Legend()})
 	}
-	return l
+	return cellMarks
 }
 
 // MarksOfRow returns the marks that follow a row's name.
 func MarksOfRow(r scorecard.Row) CellMarks { return scoreMarksOf(r.Marks()) }
 
 // MarksOfCell returns the marks of a cell, except those of its row.
-func (s Scorecard) MarksOfCell(r scorecard.Row, c scorecard.Cell) (l CellMarks) {
+func (s Scorecard) MarksOfCell(r scorecard.Row, c scorecard.Cell) (m CellMarks) {
 	if c.Best {
-		l = append(l, bestMark)
+		m = append(m, bestMark)
 	}
-	l = append(l, scoreMarksOf(c.Marks.Without(r.Marks()))...)
+	m = append(m, scoreMarksOf(c.Marks.Without(r.Marks()))...)
 	if c.State == scorecard.Failed {
-		l = append(l, failedMark)
+		m = append(m, failedMark)
 	}
 	if warning.UnlikeWork(c.Caution) {
 		symbol := Superscript.Replace(strconv.Itoa(1 + slices.Index(s.unlikeWork(), c.Caution)))
 		effect := warning.Lookup(c.Caution).Effect
-		l = append(l, ScoreMark{symbol, c.Caution, symbol + " " + c.Caution + ": " + strings.ToLower(effect[:1]) + strings.TrimSuffix(effect[1:], ".")})
+		m = append(m, ScoreMark{symbol, c.Caution, symbol + " " + c.Caution + ": " + strings.ToLower(effect[:1]) + strings.TrimSuffix(effect[1:], ".")})
 	}
-	return l
+	return m
 }
 
 // unlikeWork returns the codes of the warnings that some cell did other work than the rest.
@@ -81,9 +81,9 @@ func (s Scorecard) Legend() (entries []string) {
 var Superscript = strings.NewReplacer("0", "⁰", "1", "¹", "2", "²", "3", "³", "4", "⁴", "5", "⁵", "6", "⁶", "7", "⁷", "8", "⁸", "9", "⁹")
 
 // Symbols returns the symbols, each after a space.
-func (l CellMarks) Symbols() (symbols string) {
-	for _, m := range l {
-		symbols += " " + m.Symbol
+func (m CellMarks) Symbols() (symbols string) {
+	for _, mark := range m {
+		symbols += " " + mark.Symbol
 	}
 	return symbols
 }

@@ -26,23 +26,23 @@ func Waits(s *summary.Summary) (tables []Named) {
 		}
 		byThreads := func(a, b summary.Wait) int { return a.Threads - b.Threads }
 		threads := slices.Compact([]int{slices.MinFunc(waits, byThreads).Threads, slices.MaxFunc(waits, byThreads).Threads})
-		t := Named{Name: fmt.Sprintf("%s that an operation waits for, from its latency at %s and %s (median and range of the repeats)",
+		named := Named{Name: fmt.Sprintf("%s that an operation waits for, from its latency at %s and %s (median and range of the repeats)",
 			map[string]string{selection.Disk: "Device writes", selection.Fsync: "Fsyncs", selection.Distance: "Round trips"}[key],
 			format.ExactDuration(waits[0].From), format.ExactDuration(waits[0].To))}
-		t.Columns = []Column{{"store", false}, {"nodes", true}}
+		named.Columns = []Column{{"store", false}, {"nodes", true}}
 		for _, n := range threads {
-			t.Columns = append(t.Columns, Column{format.Count(n, "thread"), false})
+			named.Columns = append(named.Columns, Column{format.Count(n, "thread"), false})
 		}
 		for i, w := range waits {
 			if i == 0 || w.Store != waits[i-1].Store || w.Nodes != waits[i-1].Nodes {
 				store := s.Findings.StoreNames.Name(w.Store)
-				t.Rows = append(t.Rows, append([]string{store, format.Integer(w.Nodes)}, slices.Repeat([]string{"–"}, len(threads))...))
+				named.Rows = append(named.Rows, append([]string{store, format.Integer(w.Nodes)}, slices.Repeat([]string{"–"}, len(threads))...))
 			}
 			if at := slices.Index(threads, w.Threads); at >= 0 && w.From == waits[0].From && w.To == waits[0].To {
-				t.Rows[len(t.Rows)-1][2+at] = formatWait(w)
+				named.Rows[len(named.Rows)-1][2+at] = formatWait(w)
 			}
 		}
-		tables = append(tables, t)
+		tables = append(tables, named)
 	}
 	return tables
 }
@@ -61,7 +61,7 @@ func UsedFormerHardware(c *conclusion.Comparison, experiments []record.Experimen
 		named[e.ID] = nextcommand.NamesHardware(e.Command)
 	}
 	former := func(r *comparison.Run) bool { return named[r.Experiment] && r.Setup.Fsync != "" }
-	return slices.ContainsFunc(c.Workloads, func(l *conclusion.Workload) bool { return slices.ContainsFunc(l.Runs, former) })
+	return slices.ContainsFunc(c.Workloads, func(w *conclusion.Workload) bool { return slices.ContainsFunc(w.Runs, former) })
 }
 
 // SuggestionsDocument returns the text and the command of each suggestion.

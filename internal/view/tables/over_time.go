@@ -40,23 +40,23 @@ func OverTimeCaption(t *history.Table) string {
 
 // Timeline has a line for each experiment.
 func Timeline(of *history.Table, typed storename.Sides) *document.Columns[int] {
-	t := document.ColumnsOf(of.AllRows())
-	t.AddNumbers("date", of.ShortDate)
-	t.AddNumbers("exp", func(i int) string { return format.Integer(of.Rows[i].Experiment) })
+	c := document.ColumnsOf(of.AllRows())
+	c.AddNumbers("date", of.ShortDate)
+	c.AddNumbers("exp", func(i int) string { return format.Integer(of.Rows[i].Experiment) })
 	for _, op := range of.Operations {
 		for _, side := range typed.Stores(of.Sides) {
-			t.AddNumbers(of.Label(side)+"\n"+history.ValueHeading(of.Metric, op), func(i int) string {
+			c.AddNumbers(of.Label(side)+"\n"+history.ValueHeading(of.Metric, op), func(i int) string {
 				value, _ := answer.Estimate(of.Metric.Unit, of.Rows[i].Case(of.Setup, op).Value(side))
 				return value
 			})
 		}
 		for _, rival := range typed.Stores(of.Rivals()) {
 			pair := format.If(len(of.Sides) > 2, " of "+of.Label(of.Reference)+" or "+of.Label(rival))
-			t.AddText("lead"+pair+"\nin "+op.Name, func(i int) string { return leadBetween(of, of.Rows[i].Case(of.Setup, op), rival) })
+			c.AddText("lead"+pair+"\nin "+op.Name, func(i int) string { return leadBetween(of, of.Rows[i].Case(of.Setup, op), rival) })
 		}
 	}
-	t.AddText("changed", func(i int) string { return remarksOn(of.Rows[i]) })
-	return t
+	c.AddText("changed", func(i int) string { return remarksOn(of.Rows[i]) })
+	return c
 }
 
 func leadBetween(of *history.Table, c history.Case, rival string) string {

@@ -16,10 +16,10 @@ func Replication(s *summary.Summary) []Named {
 		return nil
 	}
 	rounds := format.If(r.StateRounds() != "", ", in the same rounds")
-	t := Named{Name: "Cluster sizes with " + format.JoinNames(finding.Threads.Name(r.Threads), r.Settings) + rounds + format.If(r.ByCost, ". "+r.Explanation())}
-	t.Columns = []Column{{Name: "result"}, {Name: "store"}}
+	n := Named{Name: "Cluster sizes with " + format.JoinNames(finding.Threads.Name(r.Threads), r.Settings) + rounds + format.If(r.ByCost, ". "+r.Explanation())}
+	n.Columns = []Column{{Name: "result"}, {Name: "store"}}
 	for _, nodes := range r.Nodes {
-		t.Columns = append(t.Columns, Column{finding.Nodes.Name(nodes), true})
+		n.Columns = append(n.Columns, Column{finding.Nodes.Name(nodes), true})
 	}
 	for _, result := range r.Results {
 		name := result.Name()
@@ -28,9 +28,9 @@ func Replication(s *summary.Summary) []Named {
 			for size := range r.Nodes {
 				row = append(row, result.Format(slices.Index(claim.Stores, store), size))
 			}
-			t.Rows = append(t.Rows, row)
+			n.Rows = append(n.Rows, row)
 			name = ""
 		}
 	}
-	return []Named{t}
+	return []Named{n}
 }

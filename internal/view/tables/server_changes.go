@@ -25,19 +25,19 @@ const (
 
 // Explanations returns the evidence about each side, if any.
 func Explanations(d *difference.Differences) (doc document.Document) {
-	for i, x := range d.Explanations {
+	for i, explanation := range d.Explanations {
 		title := ExplanationTitle + format.If(len(d.Explanations) > 1, " of "+d.Label(i+1))
-		if len(x.Evidence) == 0 {
-			doc.Add(document.Caption{Title: title, Rest: ": " + x.Note + "."})
+		if len(explanation.Evidence) == 0 {
+			doc.Add(document.Caption{Title: title, Rest: ": " + explanation.Note + "."})
 			continue
 		}
 		var evidence document.Numbered
-		for _, e := range x.Evidence {
+		for _, e := range explanation.Evidence {
 			evidence = append(evidence, e.String())
 		}
 		doc.Add(document.Caption{Title: title, Rest: " (" + NotProof + "):"}, evidence)
-		if x.Note != "" {
-			doc.Add(document.Paragraph(Sentence(x.Note) + "."))
+		if explanation.Note != "" {
+			doc.Add(document.Paragraph(Sentence(explanation.Note) + "."))
 		}
 	}
 	return doc

@@ -26,8 +26,8 @@ func DescribeFailoverColumn(s *sizing.Sizing) string {
 // FailoverBlock shows what the clients of some candidates went through.
 func FailoverBlock(s *sizing.Sizing, candidates []*sizing.Candidate, full bool) document.Block {
 	var doc document.Document
-	for _, t := range Failovers(s, candidates, full) {
-		doc.Add(document.Compact{t.KeyedBlock(1), document.Paragraph(t.Name)})
+	for _, n := range Failovers(s, candidates, full) {
+		doc.Add(document.Compact{n.KeyedBlock(1), document.Paragraph(n.Name)})
 	}
 	return doc
 }

@@ -145,8 +145,8 @@ func WriteText(w io.Writer, blocks ...document.Block) error {
 
 // NamedDocument returns the tables, each below its name.
 func NamedDocument(tables []Named) (doc document.Document) {
-	for _, t := range tables {
-		doc.Add(document.Paragraph(t.Name), t.Block())
+	for _, n := range tables {
+		doc.Add(document.Paragraph(n.Name), n.Block())
 	}
 	return doc
 }

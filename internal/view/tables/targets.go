@@ -81,9 +81,9 @@ func WithOneVerdict(c *conclusion.Comparison) *conclusion.Comparison {
 
 // TargetsInReview returns the summaries' findings about targets that the review judges instead.
 func TargetsInReview(c *conclusion.Comparison) (said []string) {
-	for _, l := range c.Workloads {
-		if condition.ReviewJudges(c.Review, l.RequiredTargets()) {
-			said = append(said, l.Summarize().Targets)
+	for _, w := range c.Workloads {
+		if condition.ReviewJudges(c.Review, w.RequiredTargets()) {
+			said = append(said, w.Summarize().Targets)
 		}
 	}
 	return said
@@ -97,9 +97,9 @@ func TargetsInVerdict(c *conclusion.Comparison) (said []string) {
 	if v == nil || len(v.Findings) == 0 {
 		return said
 	}
-	for _, l := range c.Workloads {
-		own := l.Summarize().Targets
-		if v.Experiment == 0 || slices.Contains(v.Findings, own) || slices.Contains(v.Findings, l.Ref()+": "+own) {
+	for _, w := range c.Workloads {
+		own := w.Summarize().Targets
+		if v.Experiment == 0 || slices.Contains(v.Findings, own) || slices.Contains(v.Findings, w.Ref()+": "+own) {
 			said = append(said, own)
 		}
 	}

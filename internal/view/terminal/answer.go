@@ -42,8 +42,8 @@ func (t Terminal) NewBuilder(c *conclusion.Comparison, asked []*difference.Diffe
 	if b.detailed() {
 		b.scope.Hidden = nil
 	}
-	shown := moreslices.Filter(c.Workloads, func(l *conclusion.Workload) bool {
-		return !slices.Contains(b.scope.Hidden, l.Ref()) && (asked == nil || b.askedOf(l) != nil || l.SearchVerdict() != nil)
+	shown := moreslices.Filter(c.Workloads, func(w *conclusion.Workload) bool {
+		return !slices.Contains(b.scope.Hidden, w.Ref()) && (asked == nil || b.askedOf(w) != nil || w.SearchVerdict() != nil)
 	})
 	b.Comparison = c.With(shown)
 	return b
@@ -52,9 +52,9 @@ func (t Terminal) NewBuilder(c *conclusion.Comparison, asked []*difference.Diffe
 // detailed reports whether the answer has every workload, metric and warning.
 func (t Terminal) detailed() bool { return t.More == "" }
 
-func (b *Builder) askedOf(l *conclusion.Workload) *difference.Differences {
+func (b *Builder) askedOf(w *conclusion.Workload) *difference.Differences {
 	for _, d := range b.asked {
-		if d.Workload == l.Workload {
+		if d.Workload == w.Workload {
 			return d
 		}
 	}
@@ -65,8 +65,8 @@ func (b *Builder) askedOf(l *conclusion.Workload) *difference.Differences {
 func (b *Builder) build() (a answer.Answer) {
 	searches := b.setSearchesAside()
 	var grids []*Grid
-	for _, l := range b.Workloads {
-		g := b.GridOf(b.SubjectOf(l, b.askedOf(l)))
+	for _, w := range b.Workloads {
+		g := b.GridOf(b.SubjectOf(w, b.askedOf(w)))
 		g.printsVerdict = true
 		grids = append(grids, g)
 		a.Sections = append(a.Sections, b.Section(g))
@@ -267,7 +267,7 @@ func (g *Grid) stateThreadWaits() string {
 
 // tablesOverTime returns the tables that replace a workload's own. These need listed experiments, which have a
 // control store or number more than two.
-func (b *Builder) tablesOverTime(l *conclusion.Workload) []*history.Table {
+func (b *Builder) tablesOverTime(w *conclusion.Workload) []*history.Table {
 	if !b.scope.Listed || b.detailed() || b.Metrics != "" {
 		return nil
 	}
@@ -276,8 +276,8 @@ func (b *Builder) tablesOverTime(l *conclusion.Workload) []*history.Table {
 		for _, row := range t.Rows {
 			covered = append(covered, row.Experiment)
 		}
-		lacksSome := len(moreslices.Filter(comparison.ExperimentsOf(l.Selected().Runs), func(s int64) bool { return !slices.Contains(covered, s) })) > 0
-		return t.Workload == l.Ref() && !t.OfSizings() && !lacksSome && (t.Reference != "" || len(comparison.ExperimentsOf(l.Selected().Runs)) > 2)
+		lacksSome := len(moreslices.Filter(comparison.ExperimentsOf(w.Selected().Runs), func(s int64) bool { return !slices.Contains(covered, s) })) > 0
+		return t.Workload == w.Ref() && !t.OfSizings() && !lacksSome && (t.Reference != "" || len(comparison.ExperimentsOf(w.Selected().Runs)) > 2)
 	})
 }
 
@@ -336,7 +336,7 @@ func ranksAxis(s *summary.Summary) bool {
 }
 
 // WithoutContest returns a summary that names a sweep, instead of ranking its steps.
-func WithoutContest(l *conclusion.Workload, s *summary.Summary) *summary.Summary {
+func WithoutContest(w *conclusion.Workload, s *summary.Summary) *summary.Summary {
 	if !ranksAxis(s) || len(s.Differences.Workload.Faults) > 0 || s.Findings.BySetup.All != nil && s.Findings.Decided() {
 		return s
 	}
@@ -346,7 +346,7 @@ func WithoutContest(l *conclusion.Workload, s *summary.Summary) *summary.Summary
 	stated.Sentences = moreslices.Filter([]string{"A sweep over " + SideKeys(s.Differences) + ", whose steps are not ranked.", found.StateConcerns()}, isNotEmpty)
 	stated.Brief = strings.Join(stated.Sentences, " ")
 	stated.Ranking = nil
-	if l.Part(s.Differences.Workload).Unfinished == nil && s.LikeForLike() {
+	if w.Part(s.Differences.Workload).Unfinished == nil && s.LikeForLike() {
 		stated.RepeatsNeeded = 0
 		stated.Command = ""
 	}

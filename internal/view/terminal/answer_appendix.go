@@ -76,5 +76,5 @@ func (b *Builder) warningsOfNoSection() []string {
 }
 
 func (b *Builder) hasResults(ref string) bool {
-	return slices.ContainsFunc(b.selected.Workloads, func(l *conclusion.Workload) bool { return l.Ref() == ref })
+	return slices.ContainsFunc(b.selected.Workloads, func(w *conclusion.Workload) bool { return w.Ref() == ref })
 }

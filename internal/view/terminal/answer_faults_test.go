@@ -105,16 +105,16 @@ func TestOutagesAreShownWithTheirSettings(t *testing.T) {
 			}
 		}
 	}
-	l := comparisontest.Workload(t, records)
+	w := comparisontest.Workload(t, records)
 	m := comparisontest.Measured(t, records[1:2])
 	var b strings.Builder
-	for _, table := range []tables.Table{faultImpactTable(l), faultsTable(record.Account{Run: m.Runs[0], Faults: m.Faults, Failures: m.Failures})} {
+	for _, table := range []tables.Table{faultImpactTable(w), faultsTable(record.Account{Run: m.Runs[0], Faults: m.Faults, Failures: m.Failures})} {
 		if err := table.Write(&b); err != nil {
 			t.Fatal(err)
 		}
 	}
 	_, screen := printScreen(t, records, 0)
-	got := b.String() + screen + strings.Join(l.Warnings, "\n")
+	got := b.String() + screen + strings.Join(w.Warnings, "\n")
 	for _, want := range []string{
 		`etcd .* 1\.25 s +± 20 % .* 5\.03 s +± 0 % \(timeout\)`,
 		`An outage is .*election timeout 1s`,
@@ -186,7 +186,7 @@ func TestTablesShowNoRecoveryBeforeTheEndOfItsOutage(t *testing.T) {
 	}
 }
 
-func faultImpactTable(l *conclusion.Workload) tables.Table {
-	g := DetailedGrid(Subject{Workload: l})
+func faultImpactTable(w *conclusion.Workload) tables.Table {
+	g := DetailedGrid(Subject{Workload: w})
 	return g.Named(g.FaultMetrics()).Table
 }

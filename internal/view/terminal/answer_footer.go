@@ -235,18 +235,18 @@ func (g *Grid) describeChecks() string {
 }
 
 // describeSource names the experiments, unless the heading does or they are in two archives.
-func describeSource(l *conclusion.Workload) string {
-	ids := comparison.ExperimentsOf(l.Runs)
-	if !condition.NamesExperiments(l) && slices.Max(ids) < runchoice.BaselineOffset {
+func describeSource(w *conclusion.Workload) string {
+	ids := comparison.ExperimentsOf(w.Runs)
+	if !condition.NamesExperiments(w) && slices.Max(ids) < runchoice.BaselineOffset {
 		return "archived as " + finding.NameExperiments(ids)
 	}
 	return ""
 }
 
 // DescribePipelining explains the thread count of a workload whose threads share sessions, or returns "".
-func DescribePipelining(l *conclusion.Workload) string {
-	if l.Pipelining == "" {
+func DescribePipelining(w *conclusion.Workload) string {
+	if w.Pipelining == "" {
 		return ""
 	}
-	return "Threads share sessions: " + l.Pipelining + "."
+	return "Threads share sessions: " + w.Pipelining + "."
 }

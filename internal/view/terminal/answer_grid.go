@@ -215,23 +215,23 @@ func (g *Grid) unsharedSetups() (setups []*gridSetup) {
 
 // linesOf returns the operations of a workload. A mixed phase or client group begins with its total. Locks and
 // their unlocks are no mix, but a gate judges their total.
-func linesOf(l *conclusion.Workload, gated bool) (lines []comparison.Part) {
-	summed := l.Counted()
+func linesOf(w *conclusion.Workload, gated bool) (lines []comparison.Part) {
+	summed := w.Counted()
 	if gated {
-		summed = l.Executed()
+		summed = w.Executed()
 	}
 	operations := map[comparison.Part]int{}
 	for _, part := range summed {
 		operations[totalOf(part)]++
 	}
-	for _, part := range l.Parts {
+	for _, part := range w.Parts {
 		total := totalOf(part)
 		if operations[total] > 1 {
 			delete(operations, total)
-			total.Name = format.If(len(l.Phases) > 1, part.Phase+" ") + format.If(part.Group != "", part.Group+" ") + "all"
+			total.Name = format.If(len(w.Phases) > 1, part.Phase+" ") + format.If(part.Group != "", part.Group+" ") + "all"
 			lines = append(lines, total)
 		}
-		part.Name = summary.RowName(l.Workload, part)
+		part.Name = summary.RowName(w.Workload, part)
 		lines = append(lines, part)
 	}
 	return lines

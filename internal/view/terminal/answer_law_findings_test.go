@@ -263,7 +263,7 @@ func TestEqualStoresRarelyGetAFinding(t *testing.T) {
 	behind := func(e summary.Entry) bool { return e.Ratio != nil && e.Ratio.Behind() }
 	claims := func(s *summary.Summary) bool {
 		return strings.Contains(s.Text(), "worse") || slices.ContainsFunc(s.Setups, func(r summary.Ranking) bool {
-			return slices.ContainsFunc(r.Entries, behind) || slices.ContainsFunc(r.Pairs, func(p summary.Rivalry) bool { return p.Ratio.Behind() })
+			return slices.ContainsFunc(r.Entries, behind) || slices.ContainsFunc(r.Pairs, func(rivalry summary.Rivalry) bool { return rivalry.Ratio.Behind() })
 		})
 	}
 	for _, m := range []plantedMatrix{

@@ -38,13 +38,13 @@ type jsonWorkload struct {
 func (c lawCase) checkJSONAgrees(t *testing.T, query string, r reply) {
 	var doc jsonDocument
 	check(t, json.Unmarshal(r.json, &doc))
-	l := doc.Compared.Workloads[slices.IndexFunc(doc.Compared.Workloads, func(l jsonWorkload) bool { return l.Workload == "main" })]
+	w := doc.Compared.Workloads[slices.IndexFunc(doc.Compared.Workloads, func(wl jsonWorkload) bool { return wl.Workload == "main" })]
 	checked, regressions := 0, 0
 	for _, row := range rowsOfAnswer(r.Answer) {
 		for side, cell := range row.Cells {
 			regressions += strings.Count(cell.Change.Verdict, "regression")
 			judged := doc.cell(row, side)
-			want, found := l.value(row, side, len(row.Cells))
+			want, found := w.value(row, side, len(row.Cells))
 			if judged != nil {
 				want, found = judged.Estimate, true
 			}
@@ -60,7 +60,7 @@ func (c lawCase) checkJSONAgrees(t *testing.T, query string, r reply) {
 			}
 			agrees := changeAgrees(cell.Change, *judged)
 			if r.Sections[0].Tables[0].Leads && judged.Absolute == nil {
-				agrees = leadAgrees(cell.Change, side, l.ratio(row, side, *judged))
+				agrees = leadAgrees(cell.Change, side, w.ratio(row, side, *judged))
 			}
 			isShareOfMix := c.main.phase != groupedPhase && row.Op != "all" && row.Metric.Additive
 			if r.Sections[0].Tables[0].Leads && isShareOfMix {
@@ -91,9 +91,9 @@ func isAbout(row answer.Row, values []string, op string) bool {
 func (d jsonDocument) cell(row answer.Row, side int) *difference.Cell {
 	for _, differences := range d.Differences {
 		for _, table := range differences.Tables {
-			for _, r := range table.Rows {
-				if table.Metric == row.Metric.Name && isAbout(row, r.Values, r.Op) {
-					return &r.Cells[side]
+			for _, c := range table.Rows {
+				if table.Metric == row.Metric.Name && isAbout(row, c.Values, c.Op) {
+					return &c.Cells[side]
 				}
 			}
 		}
@@ -101,9 +101,9 @@ func (d jsonDocument) cell(row answer.Row, side int) *difference.Cell {
 	return nil
 }
 
-func (l jsonWorkload) value(row answer.Row, side, sides int) (e stats.Estimate, found bool) {
+func (w jsonWorkload) value(row answer.Row, side, sides int) (e stats.Estimate, found bool) {
 	values := map[string]stats.Estimate{}
-	for _, s := range l.Series {
+	for _, s := range w.Series {
 		if sides > 1 && !slices.Contains(s.Values, sideNames[side]) {
 			continue
 		}
@@ -125,12 +125,12 @@ func (l jsonWorkload) value(row answer.Row, side, sides int) (e stats.Estimate, 
 }
 
 // ratio says how many times worse a side is than the baseline. The summary's outcome takes precedence over the cell's.
-func (l jsonWorkload) ratio(row answer.Row, side int, cell difference.Cell) finding.Ratio {
+func (w jsonWorkload) ratio(row answer.Row, side int, cell difference.Cell) finding.Ratio {
 	r := finding.Ratio{Value: 1 + cell.Difference.Effect, Outcome: cell.Outcome}
 	if row.Metric.Name == "throughput" {
 		r.Value = 1 / r.Value
 	}
-	for _, setup := range l.Summary.Setups {
+	for _, setup := range w.Summary.Setups {
 		if !isAbout(row, setup.Values, setup.Op) || setup.Metric != row.Metric.Name {
 			continue
 		}
@@ -140,12 +140,12 @@ func (l jsonWorkload) ratio(row answer.Row, side int, cell difference.Cell) find
 				pairs = append(pairs, summary.Rivalry{Side: e.Side, Versus: e.Versus, Ratio: *e.Ratio})
 			}
 		}
-		for _, p := range pairs {
-			switch [2]string{p.Side, p.Versus} {
+		for _, rivalry := range pairs {
+			switch [2]string{rivalry.Side, rivalry.Versus} {
 			case [2]string{sideNames[side], sideNames[0]}:
-				return p.Ratio
+				return rivalry.Ratio
 			case [2]string{sideNames[0], sideNames[side]}:
-				return finding.Ratio{Value: 1 / p.Ratio.Value, Outcome: p.Ratio.Outcome}
+				return finding.Ratio{Value: 1 / rivalry.Ratio.Value, Outcome: rivalry.Ratio.Outcome}
 			}
 		}
 	}

@@ -230,12 +230,12 @@ func TestAVerdictNamesTheValuesAtWhichAnotherStoreIsAhead(t *testing.T) {
 			}
 			records = append(records, r)
 		}
-		l := comparisontest.Workload(t, records)
-		for _, r := range l.Runs {
+		w := comparisontest.Workload(t, records)
+		for _, r := range w.Runs {
 			r.ShowsTrend = r.Threads == 30
 			r.Once = r.ShowsTrend
 		}
-		verdict := summary.Of(l.Workload).Text()
+		verdict := summary.Of(w.Workload).Text()
 		got := strings.Contains(verdict, "ZooKeeper is ahead in single runs with 30 threads.")
 		if got != want {
 			t.Errorf("with ZooKeeper's throughput times %v: %s", factor, verdict)

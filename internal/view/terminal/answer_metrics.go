@@ -270,15 +270,15 @@ func (c *MetricChoice) add(m metric.Metric, inRows bool) {
 }
 
 // periodsShown returns those of restart, catch-up and stall that are compared, or that lead the result.
-func periodsShown(l *conclusion.Workload) []metric.Metric {
+func periodsShown(w *conclusion.Workload) []metric.Metric {
 	return slices.DeleteFunc(metric.Periods(), func(m metric.Metric) bool {
-		leads := slices.ContainsFunc(l.Runs, func(r *comparison.Run) bool { return slices.ContainsFunc(r.Faults, m.LeadsAfter) })
-		return !leads && !slices.ContainsFunc(l.Metrics(), func(c comparison.Metric) bool { return c.Name == m.Name && len(c.Parts(l.Workload)) > 0 })
+		leads := slices.ContainsFunc(w.Runs, func(r *comparison.Run) bool { return slices.ContainsFunc(r.Faults, m.LeadsAfter) })
+		return !leads && !slices.ContainsFunc(w.Metrics(), func(c comparison.Metric) bool { return c.Name == m.Name && len(c.Parts(w.Workload)) > 0 })
 	})
 }
 
-func anyFault(l *conclusion.Workload, holds func(*comparison.Fault) bool) bool {
-	return slices.ContainsFunc(l.Series, func(s *comparison.Series) bool {
+func anyFault(w *conclusion.Workload, holds func(*comparison.Fault) bool) bool {
+	return slices.ContainsFunc(w.Series, func(s *comparison.Series) bool {
 		return slices.ContainsFunc(s.Faults, func(f comparison.Fault) bool { return holds(&f) })
 	})
 }

@@ -27,27 +27,27 @@ func (b *Builder) omitted(grids []*Grid) (sentences []string) {
 	found := doubts{}
 	var left, used []*comparison.Run
 	unshared := 0
-	for _, l := range b.selected.Workloads {
-		i := slices.IndexFunc(grids, func(g *Grid) bool { return g.Whole == l })
+	for _, w := range b.selected.Workloads {
+		i := slices.IndexFunc(grids, func(g *Grid) bool { return g.Whole == w })
 		switch {
-		case i >= 0 && len(b.tablesOverTime(l)) > 0: // the list of changes covers all runs
+		case i >= 0 && len(b.tablesOverTime(w)) > 0: // the list of changes covers all runs
 			used = append(used, grids[i].Runs...)
-			found.add(l, grids[i].omittedRuns(), comparison.ExperimentsOf(grids[i].Runs))
+			found.add(w, grids[i].omittedRuns(), comparison.ExperimentsOf(grids[i].Runs))
 		case i >= 0:
 			rest := grids[i].omittedRuns()
 			left = append(left, rest...)
 			used = append(used, grids[i].Runs...)
 			unshared += grids[i].unshared
-			found.add(l, rest, comparison.ExperimentsOf(grids[i].Runs))
-		case l.SearchVerdict() == nil || slices.Contains(b.scope.Hidden, l.Ref()):
-			workloads = append(workloads, l.Ref())
+			found.add(w, rest, comparison.ExperimentsOf(grids[i].Runs))
+		case w.SearchVerdict() == nil || slices.Contains(b.scope.Hidden, w.Ref()):
+			workloads = append(workloads, w.Ref())
 			named := len(found[missedTarget])
-			found.add(l, l.Selected().Runs, nil)
+			found.add(w, w.Selected().Runs, nil)
 			missed := func(r comparison.TargetResult) bool {
-				return r.Workload == l.Ref() && r.Result == targetcheck.Fail
+				return r.Workload == w.Ref() && r.Result == targetcheck.Fail
 			}
 			if len(found[missedTarget]) == named && slices.ContainsFunc(b.selected.Targets, missed) { // no verdict names the experiment
-				missing = append(missing, l.Ref())
+				missing = append(missing, w.Ref())
 			}
 		}
 	}
@@ -92,9 +92,9 @@ func (b *Builder) experimentsBeyond(grids []*Grid) []int64 {
 			used = append(used, g.omittedRuns()...)
 		}
 	}
-	for _, l := range b.selected.Workloads {
-		if l.SearchVerdict() != nil && !slices.Contains(b.scope.Hidden, l.Ref()) {
-			used = append(used, l.Runs...)
+	for _, w := range b.selected.Workloads {
+		if w.SearchVerdict() != nil && !slices.Contains(b.scope.Hidden, w.Ref()) {
+			used = append(used, w.Runs...)
 		}
 	}
 	return moreslices.Filter(b.selected.Experiments(), func(s int64) bool { return !slices.Contains(comparison.ExperimentsOf(used), s) })
@@ -138,15 +138,15 @@ func (d doubts) String() string {
 }
 
 // add notes what is wrong with the omitted runs of a workload, or contradicts its shown experiments.
-func (d doubts) add(l *conclusion.Workload, omitted []*comparison.Run, shown []int64) {
+func (d doubts) add(w *conclusion.Workload, omitted []*comparison.Run, shown []int64) {
 	isOmitted := sync.OnceValue(func() map[*comparison.Run]bool {
 		all := make(map[*comparison.Run]bool, len(omitted))
 		for _, r := range omitted {
-			all[r] = l.SearchVerdict() == nil // a search overloads stores on purpose
+			all[r] = w.SearchVerdict() == nil // a search overloads stores on purpose
 		}
 		return all
 	})
-	for _, r := range l.Selected().Rows {
+	for _, r := range w.Selected().Rows {
 		switch {
 		case r.Errors == 0 && len(r.Warnings) == 0, !isOmitted()[r.Run]:
 		case r.IsInvalid():
@@ -160,7 +160,7 @@ func (d doubts) add(l *conclusion.Workload, omitted []*comparison.Run, shown []i
 		verdict.Regression:   regressed,
 		verdict.TargetMissed: missedTarget,
 	}
-	s := l.Summarize()
+	s := w.Summarize()
 	for _, e := range s.Experiments {
 		switch {
 		case slices.Contains(shown, e.Experiment):

@@ -45,18 +45,18 @@ func tablesAt80(t *testing.T, terminal Terminal, c *conclusion.Comparison) strin
 
 var perSecond = regexp.MustCompile(`/s\s`)
 
-func checkAskedFigures(t *testing.T, l *conclusion.Workload, shape comparisontest.Shape, tables string) {
+func checkAskedFigures(t *testing.T, w *conclusion.Workload, shape comparisontest.Shape, tables string) {
 	t.Helper()
-	keptRates := !shape.Behind && !slices.ContainsFunc(l.Answering(), func(p comparison.Part) bool { return !l.Series[0].KeptRate(p) })
-	figures := moreslices.Filter(l.Answers.Figures, func(f workload.Figure) bool {
+	keptRates := !shape.Behind && !slices.ContainsFunc(w.Answering(), func(p comparison.Part) bool { return !w.Series[0].KeptRate(p) })
+	figures := moreslices.Filter(w.Answers.Figures, func(f workload.Figure) bool {
 		return f != workload.FigureOffered && (f != workload.FigureThroughput || !keptRates)
 	})
 	asked := []workload.Figure{workload.FigureP99}
-	if l.Answers.Declared {
+	if w.Answers.Declared {
 		asked = append(asked, figures[:min(2, len(figures))]...)
 	}
 	for _, f := range asked {
-		isMeasured := slices.ContainsFunc(l.ResultsOf(f), func(p comparison.Part) bool { return l.Series[0].Answer(f, p).N > 0 })
+		isMeasured := slices.ContainsFunc(w.ResultsOf(f), func(p comparison.Part) bool { return w.Series[0].Answer(f, p).N > 0 })
 		isShown := strings.Contains(tables, answer.Heading(metric.Of(f))) || f == workload.FigureThroughput && perSecond.MatchString(tables)
 		if isMeasured && !isShown {
 			t.Errorf("%+v: %s is missing:\n%s", shape, f, tables)

@@ -35,16 +35,16 @@ type Subject struct {
 }
 
 // SubjectOf returns the runs behind a workload's conclusion, divided into the `asked` sides or else the default ones.
-func (b *Builder) SubjectOf(l *conclusion.Workload, asked *difference.Differences) Subject {
-	s := Subject{Whole: l, Asked: asked}
+func (b *Builder) SubjectOf(w *conclusion.Workload, asked *difference.Differences) Subject {
+	s := Subject{Whole: w, Asked: asked}
 	if asked == nil {
-		s.Concluded = l.Summarize()
-		s.Asked = gatedSides(b.Verdict, l.Ref())
+		s.Concluded = w.Summarize()
+		s.Asked = gatedSides(b.Verdict, w.Ref())
 	} else {
-		s.Concluded = l.SummaryOf(asked)
+		s.Concluded = w.SummaryOf(asked)
 	}
 	used := s.Concluded.Differences
-	whole := slices.Contains(b.scope.Whole, l.Ref())
+	whole := slices.Contains(b.scope.Whole, w.Ref())
 	// Stores without a common setup are ranked together with their settings.
 	bySettings := used != nil && len(used.By) > 1 && used.By[0] == "store" && (asked == nil || !slices.Equal(used.By, asked.By))
 	switch {
@@ -54,30 +54,30 @@ func (b *Builder) SubjectOf(l *conclusion.Workload, asked *difference.Difference
 	case asked != nil && (whole || len(asked.Explanations) > 0):
 		s.Sides = asked
 	case whole:
-		s.Workload = l
-		s.Sides = l.DefaultSides(defaultSides(l), s.Concluded)
+		s.Workload = w
+		s.Sides = w.DefaultSides(defaultSides(w), s.Concluded)
 	case bySettings:
 		s.Sides = used
-	case asked != nil && len(used.Workload.Runs) == len(l.Runs):
+	case asked != nil && len(used.Workload.Runs) == len(w.Runs):
 		s.Sides = asked
 	case asked != nil:
 		s.Sides = used
 	default:
-		s.Workload = basisOf(l, s.Concluded)
+		s.Workload = basisOf(w, s.Concluded)
 		s.Sides = s.DefaultSides(defaultSides(s.Workload), s.Concluded)
 	}
 	if s.Sides != nil {
-		s.Workload = l.Part(s.Sides.Workload)
+		s.Workload = w.Part(s.Sides.Workload)
 	}
 	return s
 }
 
 // basisOf returns the part of a workload that its conclusion rests on. The summary may be nil.
-func basisOf(l *conclusion.Workload, s *summary.Summary) *conclusion.Workload {
+func basisOf(w *conclusion.Workload, s *summary.Summary) *conclusion.Workload {
 	if s != nil && s.Differences != nil {
-		return l.Part(s.Differences.Workload)
+		return w.Part(s.Differences.Workload)
 	}
-	return l.Basis()
+	return w.Basis()
 }
 
 // gatedSides returns the sides of a workload that a gate has judged, or nil. The verdict may be nil.
@@ -101,12 +101,12 @@ func gatedSides(v *verdict.Verdict, ref string) *difference.Differences {
 
 // defaultSides returns the store, or else the settings that were varied at most points of the axes. Runs
 // that lost a node are never compared.
-func defaultSides(l *conclusion.Workload) []string {
+func defaultSides(w *conclusion.Workload) []string {
 	var runs []*comparison.Run
-	for _, s := range l.Series {
+	for _, s := range w.Series {
 		runs = append(runs, s.Rows[0].Run)
 	}
-	if slices.ContainsFunc(l.Runs, func(r *comparison.Run) bool { return r.LostNodes > 0 }) {
+	if slices.ContainsFunc(w.Runs, func(r *comparison.Run) bool { return r.LostNodes > 0 }) {
 		return nil
 	}
 	stores := len(selection.GroupBy(runs, "store"))
@@ -116,13 +116,13 @@ func defaultSides(l *conclusion.Workload) []string {
 	if stores > 1 {
 		return []string{"store"}
 	}
-	axes := moreslices.Filter(l.Keys, func(key string) bool { return condition.IsAxis(key) })
+	axes := moreslices.Filter(w.Keys, func(key string) bool { return condition.IsAxis(key) })
 	points := selection.GroupBy(runs, axes...)
 	varied := moreslices.Filter(points, func(g selection.Group[*comparison.Run]) bool { return len(g.Rows) != 1 })
 	if 2*len(varied) <= len(points) {
 		return nil
 	}
-	settings := moreslices.Filter(l.Keys, func(s string) bool { return !condition.IsAxis(s) })
+	settings := moreslices.Filter(w.Keys, func(s string) bool { return !condition.IsAxis(s) })
 	for _, key := range slices.Backward(slices.Concat([]string{setupKey}, moreslices.Filter(settings, func(s string) bool { return s != setupKey }))) {
 		fewer := moreslices.Filter(settings, func(s string) bool { return s != key })
 		if len(selection.GroupBy(runs, slices.Concat(axes, fewer)...)) == len(runs) { // the others imply it

@@ -164,12 +164,12 @@ func optionalList(rank int, title string, items []string) document.Block {
 }
 
 // Named returns the tables of a list for a page.
-func (y ChangeList) Named() (named []tables.Named) {
-	if all := y.overview(); len(all.Rows) > 0 {
+func (l ChangeList) Named() (named []tables.Named) {
+	if all := l.overview(); len(all.Rows) > 0 {
 		named = append(named, tables.Named{Name: "All changes", Table: FlatTable(all.Flat()), Folds: true})
 	}
-	for _, t := range y.tables() {
-		named = append(named, tables.Named{Name: y.Title, Table: FlatTable(t.Flat()), Folds: true})
+	for _, c := range l.tables() {
+		named = append(named, tables.Named{Name: l.Title, Table: FlatTable(c.Flat()), Folds: true})
 	}
 	return named
 }

@@ -14,21 +14,21 @@ import (
 )
 
 // addLaterLead adds the lead at the later of two levels.
-func addLaterLead(t *document.Columns[levelsRow], heading string) {
-	t.AddNumbers(heading, func(r levelsRow) string {
+func addLaterLead(c *document.Columns[levelsRow], heading string) {
+	c.AddNumbers(heading, func(r levelsRow) string {
 		_, after := r.leads()
 		return after.String()
 	})
 }
 
 // addLeads adds the lead before and after a change. Unlike a side's own change, it does not depend on the machine.
-func addLeads(t *document.Columns[levelsRow]) {
-	t.Span("lead", func() {
-		t.AddNumbers("before", func(r levelsRow) string {
+func addLeads(c *document.Columns[levelsRow]) {
+	c.Span("lead", func() {
+		c.AddNumbers("before", func(r levelsRow) string {
 			before, _ := r.leads()
 			return before.String()
 		})
-		t.AddNumbers("after", func(r levelsRow) string {
+		c.AddNumbers("after", func(r levelsRow) string {
 			before, after := r.leads()
 			if after.ahead == before.ahead {
 				return after.factor

@@ -35,18 +35,18 @@ func ChangesIn(h *historygate.History, tables ...*history.Table) ChangeList {
 }
 
 // document returns everything below the headline. Only the first change gets a table, unless the list is detailed.
-func (y ChangeList) document() (doc document.Document) {
-	if y.Ignored != "" {
-		doc.Add(document.Warnings(y.Ignored + "."))
+func (l ChangeList) document() (doc document.Document) {
+	if l.Ignored != "" {
+		doc.Add(document.Warnings(l.Ignored + "."))
 	}
-	doc.Add(optionalTable(answer.RankFindings, columnsBlock(y.overview())))
-	for _, t := range y.tables() {
-		doc.Add(optionalTable(answer.RankMainTable, columnsBlock(t)))
+	doc.Add(optionalTable(answer.RankFindings, columnsBlock(l.overview())))
+	for _, c := range l.tables() {
+		doc.Add(optionalTable(answer.RankMainTable, columnsBlock(c)))
 	}
-	for i := 0; y.detailed && i < len(y.Entries); i++ {
-		e := y.Entries[i]
+	for i := 0; l.detailed && i < len(l.Entries); i++ {
+		e := l.Entries[i]
 		if i > 0 || e.Claims[0].Total != nil {
-			levels := y.levels(e.Claims[0].Shifts, "change "+strconv.Itoa(e.Number), "before", "after")
+			levels := l.levels(e.Claims[0].Shifts, "change "+strconv.Itoa(e.Number), "before", "after")
 			doc.Add(document.Paragraph(e.Claims[0].Sentence+"."), columnsBlock(levels))
 		}
 		doc.Add(detailsOfChange(e.Change))
@@ -55,15 +55,15 @@ func (y ChangeList) document() (doc document.Document) {
 }
 
 // command compares the levels in the headline's table, with the flags that the caller added to the first change's command.
-func (y ChangeList) command() string {
-	if len(y.Entries) == 0 {
+func (l ChangeList) command() string {
+	if len(l.Entries) == 0 {
 		return ""
 	}
-	own := y.of.CommandFor(y.Lead)
+	own := l.of.CommandFor(l.Lead)
 	if own == "" {
 		return ""
 	}
-	return own + y.Entries[0].Flags
+	return own + l.Entries[0].Flags
 }
 
 // detailsOfChange lists the effects of a change with their intervals, and the command that compares its runs.
@@ -75,13 +75,13 @@ func detailsOfChange(c *history.Change) document.Block {
 	return document.Compact{document.Bullets("  ·", effects...), document.Command(c.Command)}
 }
 
-func columnsBlock[R any](t *document.Columns[R]) document.Block {
-	if len(t.Rows) == 0 {
+func columnsBlock[R any](c *document.Columns[R]) document.Block {
+	if len(c.Rows) == 0 {
 		return nil
 	}
-	text := t.Text(func(R) string { return "" })
+	text := c.Text(func(R) string { return "" })
 	text.Keys = 2
-	return document.Alternative{Text: text, Markdown: t.Flat()}
+	return document.Alternative{Text: text, Markdown: c.Flat()}
 }
 
 // numberedClaim is a row of the overview. Only the first claim of a change has its number and suspect.
@@ -91,23 +91,23 @@ type numberedClaim struct {
 	number, since, recorded string
 }
 
-func (y ChangeList) dateOf(c history.Claim) string {
-	return y.of.ShortDate(c.Typical.Line.TimeFrom(c.Typical.At))
+func (l ChangeList) dateOf(c history.Claim) string {
+	return l.of.ShortDate(c.Typical.Line.TimeFrom(c.Typical.At))
 }
 
 // overview has a row for each claim, unless the headline is the only one.
-func (y ChangeList) overview() *document.Columns[numberedClaim] {
+func (l ChangeList) overview() *document.Columns[numberedClaim] {
 	var rows []numberedClaim
-	for _, e := range y.Entries {
+	for _, e := range l.Entries {
 		s := e.Claims[0].Typical
-		first := numberedClaim{Claim: e.Claims[0], number: strconv.Itoa(e.Number), since: y.dateOf(e.Claims[0])}
+		first := numberedClaim{Claim: e.Claims[0], number: strconv.Itoa(e.Number), since: l.dateOf(e.Claims[0])}
 		if len(e.Events) > 0 {
 			first.recorded = e.Events[0].Label(s.Line.Series.Names, s.Line.Series.Store)
 		}
 		rows = append(rows, first)
 		since := first.since
 		for _, c := range e.Claims[1:] {
-			own := y.dateOf(c)
+			own := l.dateOf(c)
 			rows = append(rows, numberedClaim{Claim: c, since: format.If(own != since, own)})
 			since = own
 		}
@@ -115,41 +115,41 @@ func (y ChangeList) overview() *document.Columns[numberedClaim] {
 	if len(rows) == 1 {
 		rows = nil
 	}
-	t := document.ColumnsOf(rows)
-	t.AddNumbers("#", func(c numberedClaim) string { return c.number })
-	t.AddNumbers("since", func(c numberedClaim) string { return c.since })
-	t.AddText("what", func(c numberedClaim) string { return c.What })
-	t.AddNumbers("setups", func(c numberedClaim) string { return c.Setups })
-	t.AddNumbers("change", func(c numberedClaim) string { return c.Largest })
-	t.AddNumbers("others", func(c numberedClaim) string { return c.Others })
-	t.AddText("recorded", func(c numberedClaim) string { return c.recorded })
-	return t
+	columns := document.ColumnsOf(rows)
+	columns.AddNumbers("#", func(c numberedClaim) string { return c.number })
+	columns.AddNumbers("since", func(c numberedClaim) string { return c.since })
+	columns.AddText("what", func(c numberedClaim) string { return c.What })
+	columns.AddNumbers("setups", func(c numberedClaim) string { return c.Setups })
+	columns.AddNumbers("change", func(c numberedClaim) string { return c.Largest })
+	columns.AddNumbers("others", func(c numberedClaim) string { return c.Others })
+	columns.AddText("recorded", func(c numberedClaim) string { return c.recorded })
+	return columns
 }
 
 // tables returns the table of the headline. Without entries, it compares the first and newest results of each workload and metric.
-func (y ChangeList) tables() (tables []*document.Columns[levelsRow]) {
-	if len(y.Entries) > 0 {
-		title := "change " + strconv.Itoa(y.Entries[0].Number)
-		if y.Entries[0].Claims[0].Total != nil {
+func (l ChangeList) tables() (tables []*document.Columns[levelsRow]) {
+	if len(l.Entries) > 0 {
+		title := "change " + strconv.Itoa(l.Entries[0].Number)
+		if l.Entries[0].Claims[0].Total != nil {
 			title = "in total"
 		}
-		return append(tables, y.levels(y.Lead.Shifts, title, "before", "after"))
+		return append(tables, l.levels(l.Lead.Shifts, title, "before", "after"))
 	}
 	subject := func(s *history.Shift) [2]string { return [2]string{s.Line.Series.Workload, s.Line.Metric.Name} }
-	groups := selection.Partition(y.Ends, subject)
-	compare := y.of.CompareWorkloads()
+	groups := selection.Partition(l.Ends, subject)
+	compare := l.of.CompareWorkloads()
 	slices.SortStableFunc(groups, func(a, b []*history.Shift) int { return compare(a[0].Line.Series.Workload, b[0].Line.Series.Workload) })
 	for _, own := range groups {
-		tables = append(tables, y.levels(own, format.If(len(own) < len(y.Ends), own[0].Line.Series.Workload), "first", "newest"))
+		tables = append(tables, l.levels(own, format.If(len(own) < len(l.Ends), own[0].Line.Series.Workload), "first", "newest"))
 	}
 	return tables
 }
 
 // levels has a row for each setup and operation of some shifts of one metric, with the measured values on both sides.
-func (y ChangeList) levels(shifts []*history.Shift, title, before, after string) *document.Columns[levelsRow] {
+func (l ChangeList) levels(shifts []*history.Shift, title, before, after string) *document.Columns[levelsRow] {
 	var rows []levelsRow
 	var controls []*history.Shift
-	byLine := func(a, b *history.Shift) int { return slices.Index(y.Lines, a.Line) - slices.Index(y.Lines, b.Line) }
+	byLine := func(a, b *history.Shift) int { return slices.Index(l.Lines, a.Line) - slices.Index(l.Lines, b.Line) }
 	for _, s := range slices.SortedFunc(slices.Values(shifts), byLine) {
 		i := slices.IndexFunc(rows, func(r levelsRow) bool { return r.Series.Setup == s.Line.Series.Setup && r.Part == s.Line.Part })
 		if i < 0 || rows[i].shifts[s.Line.Series.Side] != nil {
@@ -157,37 +157,37 @@ func (y ChangeList) levels(shifts []*history.Shift, title, before, after string)
 			rows = append(rows, levelsRow{s.Line, map[string]*history.Shift{}, map[string]*history.Shift{}})
 		}
 		rows[i].shifts[s.Line.Series.Side] = s
-		for _, moved := range y.of.Controls(s) {
+		for _, moved := range l.of.Controls(s) {
 			controls = append(controls, moved)
 			rows[i].controls[moved.Line.Series.Side] = moved
 		}
 	}
 	m := rows[0].Metric
 	heading := answer.Heading(metric.Of(m.Name))
-	t := document.ColumnsOf(rows)
+	c := document.ColumnsOf(rows)
 	corner := "nodes ×\nthreads"
 	if title != "" {
 		corner = title + "\nnodes × threads"
 	}
-	t.AddText(corner, func(r levelsRow) string { return r.Series.Setup })
+	c.AddText(corner, func(r levelsRow) string { return r.Series.Setup })
 	ofChange := shifts[0].Change != nil
 	values := heading
 	if ofChange { // it has one operation
 		values = history.ValueHeading(metric.Of(m.Name), history.Operation{Name: rows[0].Operation()})
 	} else {
-		t.AddText("op", levelsRow.Operation)
+		c.AddText("op", levelsRow.Operation)
 	}
-	withP99 := m.Name != "p99" && (y.detailed || len(history.SidesOf(shifts)) == 1) // otherwise the lead would not fit
+	withP99 := m.Name != "p99" && (l.detailed || len(history.SidesOf(shifts)) == 1) // otherwise the lead would not fit
 	for _, side := range history.SidesOf(shifts) {
 		add := func(name string, cell func(*history.Shift) string) {
-			t.AddNumbers(name, func(r levelsRow) string {
+			c.AddNumbers(name, func(r levelsRow) string {
 				if r.shifts[side] == nil {
 					return ""
 				}
 				return cell(r.shifts[side])
 			})
 		}
-		t.Span(side+" "+values, func() {
+		c.Span(side+" "+values, func() {
 			add(before, func(s *history.Shift) string { return m.Unit.Format(s.In(s.Line).Before) })
 			add(after, func(s *history.Shift) string { return m.Unit.Format(s.In(s.Line).After) })
 			add("change", func(s *history.Shift) string { return s.In(s.Line).Signed() })
@@ -207,18 +207,18 @@ func (y ChangeList) levels(shifts []*history.Shift, title, before, after string)
 		})
 	}
 	for _, side := range moreslices.Filter(history.SidesOf(controls), func(s string) bool { return !slices.Contains(history.SidesOf(shifts), s) }) {
-		t.AddNumbers(side+"\n"+heading, func(r levelsRow) string { return r.controls[side].Signed() })
+		c.AddNumbers(side+"\n"+heading, func(r levelsRow) string { return r.controls[side].Signed() })
 	}
 	namesRival := len(history.SidesOf(slices.Concat(shifts, controls))) > 2 // two such leads would not fit
 	switch {
 	case !ofChange:
-		addLaterLead(t, "newest\nlead")
-	case namesRival && !y.detailed:
-		addLaterLead(t, "lead\nafter")
+		addLaterLead(c, "newest\nlead")
+	case namesRival && !l.detailed:
+		addLaterLead(c, "lead\nafter")
 	default:
-		addLeads(t)
+		addLeads(c)
 	}
-	return t
+	return c
 }
 
 // levelsRow holds the movements in the setup and operation of a line, by side.
@@ -228,13 +228,13 @@ type levelsRow struct {
 }
 
 // Notes returns the doubts about the changes, the outliers, and the limits of some tables.
-func (y ChangeList) Notes(tables ...*history.Table) (notes []string) {
-	for i, e := range y.Entries {
+func (l ChangeList) Notes(tables ...*history.Table) (notes []string) {
+	for i, e := range l.Entries {
 		own := moreslices.Filter(append([]string{format.If(i > 0, e.Claims[0].Typical.Doubt())}, e.Notes...), isNotEmpty)
 		notes = append(notes, format.If(len(own) > 0, fmt.Sprintf("Change %d: %s.", e.Number, strings.Join(own, "; "))))
 	}
-	notes = append(notes, format.If(y.Unusual != "", y.Unusual+"."))
-	if len(y.Entries) > 0 && len(y.Entries[0].Events) == 0 && len(y.of.Controls(y.Entries[0].Claims[0].Typical)) == 0 {
+	notes = append(notes, format.If(l.Unusual != "", l.Unusual+"."))
+	if len(l.Entries) > 0 && len(l.Entries[0].Events) == 0 && len(l.of.Controls(l.Entries[0].Claims[0].Typical)) == 0 {
 		notes = append(notes, "No other store is a control, so a change may be the machine's.")
 	}
 	for _, t := range tables {
@@ -246,11 +246,11 @@ func (y ChangeList) Notes(tables ...*history.Table) (notes []string) {
 }
 
 // Footer states the period of the list, and how to read it.
-func (y ChangeList) Footer() string {
-	recorded := slices.ContainsFunc(y.Entries, func(e history.Entry) bool { return len(e.Events) > 0 })
-	several := slices.ContainsFunc(y.overview().Rows, func(c numberedClaim) bool { return len(c.Shifts) > 1 })
-	zones := format.Zones(y.of.From, y.of.Until)
-	return format.If(len(y.Entries) > 0, strings.ReplaceAll(y.Period, " "+zones, "")+" ("+zones+").") +
+func (l ChangeList) Footer() string {
+	recorded := slices.ContainsFunc(l.Entries, func(e history.Entry) bool { return len(e.Events) > 0 })
+	several := slices.ContainsFunc(l.overview().Rows, func(c numberedClaim) bool { return len(c.Shifts) > 1 })
+	zones := format.Zones(l.of.From, l.of.Until)
+	return format.If(len(l.Entries) > 0, strings.ReplaceAll(l.Period, " "+zones, "")+" ("+zones+").") +
 		format.If(several, " The list has each change where it is largest.") +
 		format.If(recorded, " What was recorded is a suspect, and not a proven cause.")
 }

@@ -60,8 +60,8 @@ func (g *Grid) ResultsTable() tables.Named {
 }
 
 // resultsBlock returns the tables of all series of a workload, without comparing them.
-func resultsBlock(l *conclusion.Workload) (doc document.Document) {
-	for _, t := range DetailedGrid(Subject{Workload: l}).tables(nil) {
+func resultsBlock(w *conclusion.Workload) (doc document.Document) {
+	for _, t := range DetailedGrid(Subject{Workload: w}).tables(nil) {
 		doc.Add(t.Block())
 	}
 	return doc

@@ -163,15 +163,15 @@ get | 1,000 ± 0 % | 5.00 ms ± 0 %`},
 	}
 }
 
-func answersTable(l *conclusion.Workload) tables.Table {
-	return DetailedGrid(Subject{Workload: l}).ResultsTable().Table
+func answersTable(w *conclusion.Workload) tables.Table {
+	return DetailedGrid(Subject{Workload: w}).ResultsTable().Table
 }
 
 func TestIntervalsAreKnownWithoutReadingCells(t *testing.T) {
 	for repeats, want := range map[int]bool{1: false, 6: true} {
-		l := comparisontest.Workload(t, viewtest.Measured(repeats, viewtest.Side{Store: "get[0] ± 1", Factor: 1, Durability: driver.DurableFsync, Nodes: []int{1}}))
-		table := DetailedGrid(Subject{Workload: l}).ResultsTable()
-		if strings.Contains(table.Name, l.Interval) != want {
+		w := comparisontest.Workload(t, viewtest.Measured(repeats, viewtest.Side{Store: "get[0] ± 1", Factor: 1, Durability: driver.DurableFsync, Nodes: []int{1}}))
+		table := DetailedGrid(Subject{Workload: w}).ResultsTable()
+		if strings.Contains(table.Name, w.Interval) != want {
 			t.Errorf("the table of %d repeats is described as %q: %v", repeats, table.Name, table.Table)
 		}
 	}

@@ -28,28 +28,28 @@ func ScopeOf(ctx context.Context, from *archive.Archive, q results.Query, r *res
 		s.Violated = slices.DeleteFunc(slices.Sorted(maps.Keys(violated)), func(id int64) bool { return selected[id] == 0 })
 	}
 	s.Listed = choice.Listed || slices.Contains(q.By, "experiment")
-	for _, l := range r.Workloads {
-		c := candidateOf(choice, l)
+	for _, w := range r.Workloads {
+		c := candidateOf(choice, w)
 		if !c.Shown {
-			s.Hidden = append(s.Hidden, l.Ref())
-		} else if c.Basis == l && len(basisOf(l, l.Summary).Runs) < len(l.Runs) {
-			s.Whole = append(s.Whole, l.Ref())
+			s.Hidden = append(s.Hidden, w.Ref())
+		} else if c.Basis == w && len(basisOf(w, w.Summary).Runs) < len(w.Runs) {
+			s.Whole = append(s.Whole, w.Ref())
 		}
 	}
 	return s, err
 }
 
-func candidateOf(choice results.Choice, l *conclusion.Workload) results.Candidate {
-	return choice.Candidates[slices.IndexFunc(choice.Candidates, func(c results.Candidate) bool { return c.Workload == l })]
+func candidateOf(choice results.Choice, w *conclusion.Workload) results.Candidate {
+	return choice.Candidates[slices.IndexFunc(choice.Candidates, func(c results.Candidate) bool { return c.Workload == w })]
 }
 
 // ReadShown reads the conditions of the runs that a scope shows.
 func ReadShown(ctx context.Context, from *archive.Archive, r *results.Result, s answer.Scope) (err error) {
-	for _, l := range r.Workloads {
-		if slices.Contains(s.Whole, l.Ref()) {
-			err = cmp.Or(err, condition.Read(ctx, from, l))
-		} else if !slices.Contains(s.Hidden, l.Ref()) {
-			err = cmp.Or(err, condition.Read(ctx, from, basisOf(l, l.Summary)))
+	for _, w := range r.Workloads {
+		if slices.Contains(s.Whole, w.Ref()) {
+			err = cmp.Or(err, condition.Read(ctx, from, w))
+		} else if !slices.Contains(s.Hidden, w.Ref()) {
+			err = cmp.Or(err, condition.Read(ctx, from, basisOf(w, w.Summary)))
 		}
 	}
 	return err

@@ -35,12 +35,12 @@ type SizedWorkload struct {
 func DivideWorkloads(c *conclusion.Comparison) (d Division) {
 	d.searched, d.Ranked = c.SplitSearches()
 	sized, unsized := c.SplitSizing()
-	for _, l := range sized {
-		judged := l.ShownSizing().Verdict
-		if l.GivenTargets() != nil { // the exit code follows from each experiment's own verdict
-			judged = l.Sizings()[0]
+	for _, w := range sized {
+		judged := w.ShownSizing().Verdict
+		if w.GivenTargets() != nil { // the exit code follows from each experiment's own verdict
+			judged = w.Sizings()[0]
 		}
-		d.Sized = append(d.Sized, SizedWorkload{l, judged})
+		d.Sized = append(d.Sized, SizedWorkload{w, judged})
 	}
 	d.Unsized = unsized
 	return d
@@ -75,8 +75,8 @@ func (b *Builder) setSearchesAside() (doc document.Document) {
 // verdict, which precedes them. The full output adds the results of the steps, without ranking them.
 func (t Terminal) searches(c *conclusion.Comparison, searched []*conclusion.Workload) (doc document.Document) {
 	shown := map[int64]bool{}
-	for _, l := range searched {
-		v := l.SearchVerdict()
+	for _, w := range searched {
+		v := w.SearchVerdict()
 		if !shown[v.Experiment] && v != c.Verdict {
 			doc.Add(searchSection(c, fmt.Sprintf("Experiment %d", v.Experiment), v))
 		}
@@ -84,9 +84,9 @@ func (t Terminal) searches(c *conclusion.Comparison, searched []*conclusion.Work
 			doc.Add(optionalTable(answer.RankTable, tables.CapacitySteps(v.Capacities)))
 		}
 		shown[v.Experiment] = true
-		doc.Add(optional(answer.RankFurtherFindings, document.Sentences(OtherExperiments(l, v))))
+		doc.Add(optional(answer.RankFurtherFindings, document.Sentences(OtherExperiments(w, v))))
 		if t.More == "" {
-			doc.Add(document.Heading(2, l.Ref()), resultsBlock(l))
+			doc.Add(document.Heading(2, w.Ref()), resultsBlock(w))
 		}
 	}
 	if len(searched) < len(c.Workloads) {

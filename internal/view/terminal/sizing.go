@@ -30,25 +30,25 @@ const (
 )
 
 // OtherExperiments returns a line for each selected experiment of a workload, apart from those of the shown verdict.
-func OtherExperiments(l *conclusion.Workload, shown *verdict.Verdict) (lines []string) {
+func OtherExperiments(w *conclusion.Workload, shown *verdict.Verdict) (lines []string) {
 	covered := map[int64]bool{}
 	for _, id := range shown.Experiments() {
 		covered[id] = true
 	}
-	for _, v := range l.Sizings() {
+	for _, v := range w.Sizings() {
 		if !covered[v.Experiment] {
 			lines = append(lines, fmt.Sprintf("Experiment %d: %s", v.Experiment, strings.Join(v.Lines(), " ")))
 		}
 		covered[v.Experiment] = true
 	}
-	others := *l.Summarize()
+	others := *w.Summarize()
 	others.Experiments = moreslices.Filter(others.Experiments, func(e summary.ExperimentFinding) bool { return !covered[e.Experiment] })
 	for _, e := range others.Experiments {
 		covered[e.Experiment] = true
 	}
 	lines = append(lines, others.OtherFindings()...)
 	var unshown []string
-	for _, r := range l.Selected().Runs {
+	for _, r := range w.Selected().Runs {
 		if !covered[r.Experiment] {
 			covered[r.Experiment] = true
 			unshown = append(unshown, strconv.FormatInt(r.Experiment, 10))
@@ -61,26 +61,26 @@ func OtherExperiments(l *conclusion.Workload, shown *verdict.Verdict) (lines []s
 }
 
 // SizingHeading names a sizing experiment, unless nothing else is selected.
-func SizingHeading(c *conclusion.Comparison, l SizedWorkload) string {
+func SizingHeading(c *conclusion.Comparison, w SizedWorkload) string {
 	if len(c.SelectedOf()) == 1 {
 		return ""
 	}
-	return fmt.Sprintf("%s, sizing %s", l.Ref(), finding.NameExperiments(l.Judged.Experiments()))
+	return fmt.Sprintf("%s, sizing %s", w.Ref(), finding.NameExperiments(w.Judged.Experiments()))
 }
 
 // sizings returns the verdicts of sizing experiments, and the heading of any other workloads.
 func (t Terminal) sizings(c *conclusion.Comparison, sized []SizedWorkload, rest *conclusion.Comparison) document.Block {
 	var doc document.Document
-	for _, l := range sized {
-		v := l.Judged
-		own := searchSection(c, SizingHeading(c, l), v)
+	for _, w := range sized {
+		v := w.Judged
+		own := searchSection(c, SizingHeading(c, w), v)
 		if t.More != "" && len(v.Experiments()) == len(c.SelectedOf()) {
 			own = BriefSizing(v, t.askForMore()+" to see all steps, clients and conditions")
 		}
-		doc.Add(own, optional(answer.RankFurtherFindings, document.Sentences(OtherExperiments(l.Workload, v))))
+		doc.Add(own, optional(answer.RankFurtherFindings, document.Sentences(OtherExperiments(w.Workload, v))))
 		if t.More == "" {
 			doc.Add(tables.FailoverBlock(v.Sizing, v.Sizing.Candidates, true))
-			doc.Add(document.Paragraph(tables.DescribeSizingSteps(v.Sizing)), tables.SizingSteps(v.Sizing).KeyedBlock(2), resultsBlock(l.Workload))
+			doc.Add(document.Paragraph(tables.DescribeSizingSteps(v.Sizing)), tables.SizingSteps(v.Sizing).KeyedBlock(2), resultsBlock(w.Workload))
 		}
 	}
 	if len(rest.Workloads) == 0 {

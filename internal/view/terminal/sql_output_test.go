@@ -27,11 +27,11 @@ type queryResult struct {
 	err   error
 }
 
-func (a *queryResult) Columns() ([]string, error) { return a.names, nil }
-func (a *queryResult) Next() bool                 { a.at++; return a.row != nil && a.row(a.at-1) != nil }
-func (a *queryResult) Err() error                 { return a.err }
-func (a *queryResult) Scan(dest ...any) error {
-	for i, v := range a.row(a.at - 1) {
+func (r *queryResult) Columns() ([]string, error) { return r.names, nil }
+func (r *queryResult) Next() bool                 { r.at++; return r.row != nil && r.row(r.at-1) != nil }
+func (r *queryResult) Err() error                 { return r.err }
+func (r *queryResult) Scan(dest ...any) error {
+	for i, v := range r.row(r.at - 1) {
 		*dest[i].(*any) = v
 	}
 	return nil

@@ -12,7 +12,7 @@ import (
 )
 
 // choose sets the entries and the groups.
-func (t *Trends) choose(l *comparison.Workload, lines Group, f Filter) {
+func (t *Trends) choose(w *comparison.Workload, lines Group, f Filter) {
 	changed := func(line *Line) bool {
 		return slices.ContainsFunc(line.Listed, func(s *history.Shift) bool { return f.Change == 0 || s.Change == t.history.Changes[f.Change-1] })
 	}
@@ -30,7 +30,7 @@ func (t *Trends) choose(l *comparison.Workload, lines Group, f Filter) {
 	case len(t.entries) > 0 && (f.Changed || f.Change != 0):
 		lines = lines.Where(changed)
 	case len(f.Metrics) == 0:
-		lines = t.primaryOrClaimed(l, lines)
+		lines = t.primaryOrClaimed(w, lines)
 	}
 	for _, line := range lines.Where(func(line *Line) bool { return line.results == 0 }) {
 		t.Valueless = append(t.Valueless, line.Subject+" in ["+line.Series.Label+"]")
@@ -51,8 +51,8 @@ func (t *Trends) choose(l *comparison.Workload, lines Group, f Filter) {
 }
 
 // primaryOrClaimed keeps the first primary metric that has values, and the metrics in which the list states a change.
-func (t *Trends) primaryOrClaimed(l *comparison.Workload, lines Group) (kept Group) {
-	metrics := slices.Concat([]workload.Figure{workload.Figure(l.Primary().Name)}, l.Answers.Figures, []workload.Figure{workload.FigureP99})
+func (t *Trends) primaryOrClaimed(w *comparison.Workload, lines Group) (kept Group) {
+	metrics := slices.Concat([]workload.Figure{workload.Figure(w.Primary().Name)}, w.Answers.Figures, []workload.Figure{workload.FigureP99})
 	first := slices.IndexFunc(metrics, func(of workload.Figure) bool {
 		return slices.ContainsFunc(lines, func(line *Line) bool { return line.Metric.Name == string(of) && line.results > 0 })
 	})

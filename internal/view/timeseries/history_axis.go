@@ -83,7 +83,7 @@ func (a *Axis) addValues(series []*history.Series) {
 			runs = append(runs, p.Runs...)
 		}
 	}
-	slices.SortStableFunc(runs, func(p, q history.Run) int { return p.StartedAt.Compare(q.StartedAt) })
+	slices.SortStableFunc(runs, func(r, other history.Run) int { return r.StartedAt.Compare(other.StartedAt) })
 	index := map[string]int{}
 	for _, r := range runs {
 		value := r.Value(a.key)

@@ -46,16 +46,16 @@ type Line struct {
 	results int // the points that have a value
 }
 
-// TrendsOf returns the trends of those series of a history that have runs of the workload l.
-func TrendsOf(l *comparison.Workload, h *historygate.History, f Filter) *Trends {
+// TrendsOf returns the trends of those series of a history that have runs of the workload w.
+func TrendsOf(w *comparison.Workload, h *historygate.History, f Filter) *Trends {
 	t := &Trends{Doubtful: map[int64]bool{}, history: &h.History}
-	selected := make(map[int64]bool, len(l.Runs))
-	for _, r := range l.Runs {
+	selected := make(map[int64]bool, len(w.Runs))
+	for _, r := range w.Runs {
 		selected[r.ID] = true
 	}
 	t.addDoubts(h.OverTime.ByFirstChange(), selected)
 	var lines Group
-	identities := identify(h, l.Name, f.Over)
+	identities := identify(h, w.Name, f.Over)
 	for _, s := range h.Series {
 		if !slices.ContainsFunc(s.Points, func(p history.Point) bool { return selected[p.Runs[0].ID] }) {
 			continue
@@ -64,7 +64,7 @@ func TrendsOf(l *comparison.Workload, h *historygate.History, f Filter) *Trends 
 			lines = append(lines, linesOf(line, identities[s])...)
 		}
 	}
-	t.choose(l, lines, f)
+	t.choose(w, lines, f)
 	return t
 }
 

@@ -29,12 +29,12 @@ var (
 
 // resolveTime returns the date or timestamp that a relative time stands for. It returns other
 // words unchanged. An age is an instant, so it is valid only as a bound.
-func (x *expander) resolveTime(key, word string, bound bool) (string, error) {
+func (e *expander) resolveTime(key, word string, bound bool) (string, error) {
 	switch {
 	case word == "today":
-		return x.Now.Format(time.DateOnly), nil
+		return e.Now.Format(time.DateOnly), nil
 	case word == "yesterday":
-		return x.Now.AddDate(0, 0, -1).Format(time.DateOnly), nil
+		return e.Now.AddDate(0, 0, -1).Format(time.DateOnly), nil
 	case !agePattern.MatchString(word):
 		return word, nil
 	}
@@ -45,5 +45,5 @@ func (x *expander) resolveTime(key, word string, bound bool) (string, error) {
 	if !bound {
 		return "", shorthandErrorf("%s:%s: write since:%[2]s for newer runs, or until:%[2]s for older runs", key, word)
 	}
-	return x.Now.Add(-age).Format(time.RFC3339), nil
+	return e.Now.Add(-age).Format(time.RFC3339), nil
 }

@@ -253,16 +253,16 @@ func TestParameterValuesSortByMagnitude(t *testing.T) {
 }
 
 func TestSeriesAreNamedByDifferingKeys(t *testing.T) {
-	a, b, c := of("etcd", 1, 1, "set"), of("etcd", 1, 1, "get"), of("raftembed", 1, 1, "set")
+	a, b, r := of("etcd", 1, 1, "set"), of("etcd", 1, 1, "get"), of("raftembed", 1, 1, "set")
 	b.given.Params = map[string]string{"size": "200"}
-	c.given.Options = map[string]string{"sync": "true"}
-	c.values["durability"] = "memory"
-	if diff := cmp.Diff([]string{"store", "nodes", "threads", "param.size"}, Series([]row{a, b, c})); diff != "" {
+	r.given.Options = map[string]string{"sync": "true"}
+	r.values["durability"] = "memory"
+	if diff := cmp.Diff([]string{"store", "nodes", "threads", "param.size"}, Series([]row{a, b, r})); diff != "" {
 		t.Error(diff)
 	}
-	d := c
+	d := r
 	d.given.Options = map[string]string{"sync": "false"}
-	if diff := cmp.Diff([]string{"store", "nodes", "threads", "option.sync"}, Series([]row{a, c, d})); diff != "" {
+	if diff := cmp.Diff([]string{"store", "nodes", "threads", "option.sync"}, Series([]row{a, r, d})); diff != "" {
 		t.Error(diff)
 	}
 	// Values missing from a published result do not count as differences.

@@ -89,18 +89,18 @@ func (s Shorthand) expand(text string, baseline *baselineText) (Expansion, error
 	if limits.SelectionLength.Check(int64(len(text))) != nil {
 		return Expansion{Text: text}, nil
 	}
-	x := &expander{Shorthand: s, scan: translation{rest: text}, newest: map[string][]int64{}, baseline: baseline}
+	e := &expander{Shorthand: s, scan: translation{rest: text}, newest: map[string][]int64{}, baseline: baseline}
 	var out strings.Builder
 	open := "" // the key of the preceding term, if the next word may join its values
 	negated := false
-	for x.scan.rest != "" {
-		gap := x.skipSigns()
+	for e.scan.rest != "" {
+		gap := e.skipSigns()
 		if strings.TrimSpace(gap) != "" {
 			open, negated = "", strings.HasSuffix(strings.TrimSpace(gap), "-")
 		}
-		before := x.scan.rest
-		key, sign, values, ok := x.scanTerm()
-		written := before[:len(before)-len(x.scan.rest)]
+		before := e.scan.rest
+		key, sign, values, ok := e.scanTerm()
+		written := before[:len(before)-len(e.scan.rest)]
 		if !ok {
 			out.WriteString(gap + before)
 			if baseline != nil {
@@ -108,15 +108,15 @@ func (s Shorthand) expand(text string, baseline *baselineText) (Expansion, error
 			}
 			break
 		}
-		resolved := x.resolved
+		resolved := e.resolved
 		term, err := written, error(nil)
 		switch {
 		case sign == ":":
-			term, err = x.expandValues(key, values, written)
+			term, err = e.expandValues(key, values, written)
 		case sign == "=":
-			term, err = x.expandSetting(key, values, written)
+			term, err = e.expandSetting(key, values, written)
 		case !isOperator(written):
-			key, term, err = x.expandWords(values, written)
+			key, term, err = e.expandWords(values, written)
 		}
 		if err != nil {
 			return Expansion{}, err
@@ -128,12 +128,12 @@ func (s Shorthand) expand(text string, baseline *baselineText) (Expansion, error
 		if joined {
 			gap, term = ",", strings.TrimPrefix(term, key+":")
 		}
-		if key != "" && !negated && (joined || len(values) > 1) && !slices.Contains(x.Lists, key) {
-			x.Lists = append(x.Lists, key)
+		if key != "" && !negated && (joined || len(values) > 1) && !slices.Contains(e.Lists, key) {
+			e.Lists = append(e.Lists, key)
 		}
 		out.WriteString(gap + term)
 		if baseline != nil {
-			baseline.add(gap, term, x.resolved > resolved)
+			baseline.add(gap, term, e.resolved > resolved)
 		}
 		open = key
 		if negated {
@@ -141,37 +141,37 @@ func (s Shorthand) expand(text string, baseline *baselineText) (Expansion, error
 		}
 		negated = written == "NOT"
 	}
-	x.Text = out.String()
-	return x.Expansion, nil
+	e.Text = out.String()
+	return e.Expansion, nil
 }
 
 // skipSigns consumes and returns the spaces and signs before the next term.
-func (x *expander) skipSigns() string {
-	before := x.scan.rest
-	x.scan.rest = strings.TrimLeftFunc(before, func(r rune) bool { return unicode.IsSpace(r) || strings.ContainsRune("()-*", r) })
-	return before[:len(before)-len(x.scan.rest)]
+func (e *expander) skipSigns() string {
+	before := e.scan.rest
+	e.scan.rest = strings.TrimLeftFunc(before, func(r rune) bool { return unicode.IsSpace(r) || strings.ContainsRune("()-*", r) })
+	return before[:len(before)-len(e.scan.rest)]
 }
 
 // scanTerm consumes key:values, name=values or values alone, and returns the sign between the two. `ok` is false at
 // the end and at a syntax error.
-func (x *expander) scanTerm() (key, sign string, values []value, ok bool) {
-	before := x.scan.rest
+func (e *expander) scanTerm() (key, sign string, values []value, ok bool) {
+	before := e.scan.rest
 	if setting := settingPattern.FindStringSubmatch(before); setting != nil {
-		x.scan.rest = before[len(setting[1])+len("="):]
-		values, err := x.scan.alternatives(dimension.LogDir.Key) // a slash begins a path, and no pattern
+		e.scan.rest = before[len(setting[1])+len("="):]
+		values, err := e.scan.alternatives(dimension.LogDir.Key) // a slash begins a path, and no pattern
 		return setting[1], "=", values, err == nil
 	}
-	key, _, err := x.scan.word(":,()")
+	key, _, err := e.scan.word(":,()")
 	if err != nil || key == "" {
 		return "", "", nil, false
 	}
-	if rest, found := strings.CutPrefix(x.scan.rest, ":"); found {
-		x.scan.rest = rest
-		values, err = x.scan.values(key)
+	if rest, found := strings.CutPrefix(e.scan.rest, ":"); found {
+		e.scan.rest = rest
+		values, err = e.scan.values(key)
 		return key, ":", values, err == nil
 	}
-	x.scan.rest = before
-	values, err = x.scan.alternatives("")
+	e.scan.rest = before
+	values, err = e.scan.alternatives("")
 	return "", "", values, err == nil && !slices.ContainsFunc(values, func(v value) bool { return v.regexp })
 }
 
@@ -182,15 +182,15 @@ func isOperator(word string) bool {
 }
 
 // expandValues replaces the relative numbers and times in the values of a term.
-func (x *expander) expandValues(key string, values []value, written string) (string, error) {
+func (e *expander) expandValues(key string, values []value, written string) (string, error) {
 	changed := false
 	for i, v := range values {
 		if key == storeKey && !v.regexp && v.text != strings.ToLower(v.text) {
-			err := x.readNames()
+			err := e.readNames()
 			if err != nil {
 				return "", err
 			}
-			values[i].text = x.storeNamed(v.text)
+			values[i].text = e.storeNamed(v.text)
 			changed = changed || values[i].text != v.text
 			continue
 		}
@@ -202,9 +202,9 @@ func (x *expander) expandValues(key string, values []value, written string) (str
 			var err error
 			switch key {
 			case experimentKey, runKey:
-				ends[j], err = x.resolveNumber(key, end)
+				ends[j], err = e.resolveNumber(key, end)
 			case Since, Until, Started:
-				ends[j], err = x.resolveTime(key, end, key != Started || len(ends) == 2)
+				ends[j], err = e.resolveTime(key, end, key != Started || len(ends) == 2)
 			}
 			if err != nil {
 				return "", err
@@ -219,19 +219,19 @@ func (x *expander) expandValues(key string, values []value, written string) (str
 	return formatTerm(key, values), nil
 }
 
-func (x *expander) note(text string) {
-	if !slices.Contains(x.Notes, text) {
-		x.Notes = append(x.Notes, text)
+func (e *expander) note(text string) {
+	if !slices.Contains(e.Notes, text) {
+		e.Notes = append(e.Notes, text)
 	}
 }
 
 var numbersPattern = regexp.MustCompile(`^(\d+|last|latest|previous)(\.\.(\d+|last|latest|previous)?)?$`)
 
 // expandWords returns the key and the term for values that were written without a key.
-func (x *expander) expandWords(values []value, written string) (key, term string, err error) {
+func (e *expander) expandWords(values []value, written string) (key, term string, err error) {
 	for i, v := range values {
-		own, err := x.keyOf(v)
-		if store := x.storeNamed(v.text); err != nil && store != v.text { // any other meaning comes first
+		own, err := e.keyOf(v)
+		if store := e.storeNamed(v.text); err != nil && store != v.text { // any other meaning comes first
 			own, err = storeKey, nil
 			values[i].text = store
 		}
@@ -243,16 +243,16 @@ func (x *expander) expandWords(values []value, written string) (key, term string
 		}
 		key = own
 	}
-	term, err = x.expandValues(key, values, formatTerm(key, values))
+	term, err = e.expandValues(key, values, formatTerm(key, values))
 	return key, term, err
 }
 
 // keyOf returns the key that a word is a value of.
-func (x *expander) keyOf(v value) (string, error) {
+func (e *expander) keyOf(v value) (string, error) {
 	if v.plain && numbersPattern.MatchString(v.text) {
-		return experimentKey, x.checkExperiment(v.text)
+		return experimentKey, e.checkExperiment(v.text)
 	}
-	if err := x.readNames(); err != nil {
+	if err := e.readNames(); err != nil {
 		return "", err
 	}
 	var all []string
@@ -263,10 +263,10 @@ func (x *expander) keyOf(v value) (string, error) {
 			if unversioned, _, versioned := cutVersion(key, name); versioned {
 				name = unversioned
 			}
-			if x.names[key][name] {
+			if e.names[key][name] {
 				found, terms = append(found, key), append(terms, v.term(key))
 			}
-			for name := range x.names[key] {
+			for name := range e.names[key] {
 				all = append(all, name)
 			}
 		}
@@ -298,31 +298,31 @@ func asWord(name string) string {
 }
 
 // checkExperiment checks that a word without a key can be read as an experiment or a range of them.
-func (x *expander) checkExperiment(word string) error {
+func (e *expander) checkExperiment(word string) error {
 	_, relative := fromNewest[word]
 	switch {
-	case x.KeyedNumbers, x.baseline != nil && !relative:
+	case e.KeyedNumbers, e.baseline != nil && !relative:
 		return shorthandErrorf("%q is ambiguous here: write experiment:%[1]s or run:%[1]s", word)
 	case relative:
-		return x.checkNoCount(word)
+		return e.checkNoCount(word)
 	}
 	if n, err := strconv.ParseInt(word, 10, 64); err == nil {
-		numbers, err := x.numbers(experimentKey)
+		numbers, err := e.numbers(experimentKey)
 		if err != nil {
 			return err
 		}
 		if !slices.Contains(numbers, n) {
-			return x.missingExperiment(n)
+			return e.missingExperiment(n)
 		}
 	}
 	return nil
 }
 
 // missingExperiment returns the error for a number that no experiment has. A run may have it.
-func (x *expander) missingExperiment(n int64) error {
+func (e *expander) missingExperiment(n int64) error {
 	number := strconv.FormatInt(n, 10)
 	isRun := false
-	err := x.Values([]string{runKey}, func(values []string) { isRun = isRun || values[0] == number })
+	err := e.Values([]string{runKey}, func(values []string) { isRun = isRun || values[0] == number })
 	if err != nil {
 		return err
 	}
@@ -333,25 +333,25 @@ func (x *expander) missingExperiment(n int64) error {
 }
 
 // readNames reads the values that may be written alone, in one pass over the runs.
-func (x *expander) readNames() error {
-	if x.names != nil {
+func (e *expander) readNames() error {
+	if e.names != nil {
 		return nil
 	}
-	x.names = map[string]map[string]bool{}
+	e.names = map[string]map[string]bool{}
 	var archived []string
 	for _, key := range slices.Concat(namedBy...) {
-		x.names[key] = map[string]bool{}
+		e.names[key] = map[string]bool{}
 		for _, name := range ValuesOfKey(key) {
-			x.names[key][name] = true
+			e.names[key][name] = true
 		}
-		if len(x.names[key]) == 0 {
+		if len(e.names[key]) == 0 {
 			archived = append(archived, key)
 		}
 	}
 	reported := map[[2]string]bool{}
-	return x.Values(append(archived, "store-version"), func(values []string) {
+	return e.Values(append(archived, "store-version"), func(values []string) {
 		for i, name := range values[:len(archived)] {
-			if names := x.names[archived[i]]; name != "" && !names[name] {
+			if names := e.names[archived[i]]; name != "" && !names[name] {
 				names[strings.Clone(name)] = true
 			}
 		}
@@ -359,7 +359,7 @@ func (x *expander) readNames() error {
 		version := values[len(archived)]
 		if !reported[[2]string{store, version}] {
 			reported[[2]string{store, version}] = true
-			x.stores.Add(store, version, true) // without a version in its name
+			e.stores.Add(store, version, true) // without a version in its name
 		}
 	})
 }

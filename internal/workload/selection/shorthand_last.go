@@ -10,35 +10,35 @@ import (
 var fromNewest = map[string]int{Last: 0, "latest": 0, "previous": 1}
 
 // resolveNumber returns the number that a relative word stands for. It returns other words unchanged.
-func (x *expander) resolveNumber(key, word string) (string, error) {
+func (e *expander) resolveNumber(key, word string) (string, error) {
 	index, relative := fromNewest[word]
 	if !relative {
 		return word, nil
 	}
-	numbers, err := x.numbers(key)
+	numbers, err := e.numbers(key)
 	if err != nil {
 		return "", err
 	}
 	if index >= len(numbers) {
 		return "", shorthandErrorf("the archive has no %s %s", word, key)
 	}
-	x.resolved++
-	x.note(fmt.Sprintf("%s is %s %d", word, key, numbers[index]))
+	e.resolved++
+	e.note(fmt.Sprintf("%s is %s %d", word, key, numbers[index]))
 	return strconv.FormatInt(numbers[index], 10), nil
 }
 
-func (x *expander) numbers(key string) ([]int64, error) {
-	if numbers, read := x.newest[key]; read {
+func (e *expander) numbers(key string) ([]int64, error) {
+	if numbers, read := e.newest[key]; read {
 		return numbers, nil
 	}
-	numbers, err := x.Newest(key)
-	x.newest[key] = numbers
+	numbers, err := e.Newest(key)
+	e.newest[key] = numbers
 	return numbers, err
 }
 
 // checkNoCount rejects "last 5", which could be a count or two experiments.
-func (x *expander) checkNoCount(word string) error {
-	next := strings.Fields(x.scan.rest)
+func (e *expander) checkNoCount(word string) error {
+	next := strings.Fields(e.scan.rest)
 	if len(next) == 0 || word == "previous" {
 		return nil
 	}

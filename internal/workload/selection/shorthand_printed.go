@@ -11,14 +11,14 @@ import (
 // This file lets a selection use the words of a list or an answer: the names of stores, and settings as name=value.
 
 // storeNamed returns the only archived store that an answer calls by a name, in any case. Otherwise it returns the name.
-func (x *expander) storeNamed(name string) string {
+func (e *expander) storeNamed(name string) string {
 	var found []string
-	for store := range x.names[storeKey] {
-		if strings.EqualFold(name, x.stores.Name(store)) || strings.EqualFold(name, storename.Label(store)) {
+	for store := range e.names[storeKey] {
+		if strings.EqualFold(name, e.stores.Name(store)) || strings.EqualFold(name, storename.Label(store)) {
 			found = append(found, store)
 		}
 	}
-	if len(found) != 1 || x.names[storeKey][name] {
+	if len(found) != 1 || e.names[storeKey][name] {
 		return name
 	}
 	return found[0]
@@ -28,8 +28,8 @@ func (x *expander) storeNamed(name string) string {
 var settingPattern = regexp.MustCompile(`^([\pL\d_][\pL\d_.-]*)=[^=~<>!\s]`)
 
 // expandSetting returns the term for name=values. It leaves an unknown name to [Parse].
-func (x *expander) expandSetting(name string, values []value, written string) (string, error) {
-	given, err := x.Given()
+func (e *expander) expandSetting(name string, values []value, written string) (string, error) {
+	given, err := e.Given()
 	if err != nil {
 		return "", err
 	}
@@ -51,15 +51,15 @@ func (x *expander) expandSetting(name string, values []value, written string) (s
 	if len(keys) == 0 {
 		return written, nil
 	}
-	key, err := x.chooseKey(keys, values, written)
+	key, err := e.chooseKey(keys, values, written)
 	if err != nil {
 		return "", err
 	}
-	return x.expandValues(key, values, formatTerm(key, values))
+	return e.expandValues(key, values, formatTerm(key, values))
 }
 
 // chooseKey returns the only one of some keys, or else the only one for which a run has one of the values.
-func (x *expander) chooseKey(keys []string, values []value, written string) (string, error) {
+func (e *expander) chooseKey(keys []string, values []value, written string) (string, error) {
 	if len(keys) == 1 {
 		return keys[0], nil
 	}
@@ -72,7 +72,7 @@ func (x *expander) chooseKey(keys []string, values []value, written string) (str
 		valid = append(valid, term.String())
 		match := term.Matcher()
 		matches := false
-		err = x.Values(term.Keys(), func(values []string) { matches = matches || match(values) })
+		err = e.Values(term.Keys(), func(values []string) { matches = matches || match(values) })
 		if err != nil {
 			return "", err
 		}

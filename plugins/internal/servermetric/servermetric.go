@@ -85,8 +85,8 @@ func Sources(setup driver.Setup, format driver.MetricsFormat, request func(node 
 		if !setup.External {
 			name = driver.NodeName(i)
 		}
-		if r := request(i); r.Address != "" {
-			sources = append(sources, driver.MetricsSource{Node: name, Format: format, Request: r})
+		if p := request(i); p.Address != "" {
+			sources = append(sources, driver.MetricsSource{Node: name, Format: format, Request: p})
 		}
 	}
 	return sources

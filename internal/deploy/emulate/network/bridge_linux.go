@@ -202,8 +202,8 @@ func (l *links) traffic() ([]passage, error) {
 		return nil, err
 	}
 	all := make([]passage, 0, len(sent))
-	for w, n := range sent {
-		all = append(all, passage{w, Traffic{Sent: n, Delivered: passed[w].plus(shaped[w].Delivered), Underway: shaped[w].Underway}})
+	for w, c := range sent {
+		all = append(all, passage{w, Traffic{Sent: c, Delivered: passed[w].plus(shaped[w].Delivered), Underway: shaped[w].Underway}})
 	}
 	return all, nil
 }

@@ -89,8 +89,8 @@ func (n *Network) change(ctx context.Context, c change) error {
 // segments that the kernel forwards as one GSO frame count as one frame.
 type Count struct{ Frames, Bytes uint64 }
 
-func (c Count) plus(d Count) Count  { return Count{c.Frames + d.Frames, c.Bytes + d.Bytes} }
-func (c Count) minus(d Count) Count { return Count{c.Frames - d.Frames, c.Bytes - d.Bytes} }
+func (c Count) plus(count Count) Count  { return Count{c.Frames + count.Frames, c.Bytes + count.Bytes} }
+func (c Count) minus(count Count) Count { return Count{c.Frames - count.Frames, c.Bytes - count.Bytes} }
 
 // Traffic counts the frames from one host to another.
 type Traffic struct {
@@ -111,8 +111,8 @@ func (n *Network) Traffic(ctx context.Context) (map[Way]Traffic, error) {
 		return nil, err
 	}
 	all := map[Way]Traffic{}
-	for _, t := range a.Traffic {
-		all[t.Way] = t.Traffic
+	for _, p := range a.Traffic {
+		all[p.Way] = p.Traffic
 	}
 	return all, nil
 }

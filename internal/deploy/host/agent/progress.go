@@ -53,8 +53,8 @@ func UploadMeterOf(ctx context.Context) *UploadMeter {
 }
 
 // begin adds an upload, and returns the counter of the bytes that the host has.
-func (m *UploadMeter) begin(f Upload, from int64) *atomic.Int64 {
-	file := &metered{Upload: f, from: from}
+func (m *UploadMeter) begin(u Upload, from int64) *atomic.Int64 {
+	file := &metered{Upload: u, from: from}
 	file.arrived.Store(from)
 	if m == nil {
 		return &file.arrived
@@ -152,12 +152,12 @@ func (m *UploadMeter) tick() {
 func (m *UploadMeter) line() string {
 	var names, hosts []string
 	var size, arrived, sent int64
-	for _, f := range m.files {
-		names = append(names, strings.TrimPrefix(filepath.Base(f.Name), "benchctl-"))
-		hosts = append(hosts, f.Host)
-		size += f.Size
-		arrived += f.arrived.Load()
-		sent += f.arrived.Load() - f.from
+	for _, metered := range m.files {
+		names = append(names, strings.TrimPrefix(filepath.Base(metered.Name), "benchctl-"))
+		hosts = append(hosts, metered.Host)
+		size += metered.Size
+		arrived += metered.arrived.Load()
+		sent += metered.arrived.Load() - metered.from
 	}
 	slices.Sort(names)
 	slices.Sort(hosts)

@@ -77,8 +77,8 @@ func (s *server) answer(ctx context.Context, call *yamux.Stream) {
 		callMachine:   asked(s.Machine),
 		callMakeDir:   asked(s.MakeFolder),
 		callRemoveDir: told(s.RemoveFolder),
-		callWriteFile: told(func(ctx context.Context, f written) error { return s.WriteFile(ctx, f.Path, f.Content) }),
-		callReadFile:  asked(func(ctx context.Context, f read) ([]byte, error) { return s.ReadFile(ctx, f.Path, f.From, f.Max) }),
+		callWriteFile: told(func(ctx context.Context, w written) error { return s.WriteFile(ctx, w.Path, w.Content) }),
+		callReadFile:  asked(func(ctx context.Context, r read) ([]byte, error) { return s.ReadFile(ctx, r.Path, r.From, r.Max) }),
 		callDiskSize:  asked(func(ctx context.Context, d sized) (int64, error) { return host.DiskSize(ctx, s.Host, d.Dir, d.Except) }),
 		callFreeSpace: asked(func(ctx context.Context, dir string) (freespace.Reading, error) {
 			return freespace.On(ctx, s.Host, dir)

@@ -32,9 +32,9 @@ type PartialUpload struct {
 }
 
 // Resume returns the offset from which to send the file. It is 0 unless the host's part is intact.
-func (f Upload) Resume(kept PartialUpload) int64 {
+func (u Upload) Resume(kept PartialUpload) int64 {
 	hash := sha256.New()
-	n, err := io.Copy(hash, io.NewSectionReader(f.Content, 0, kept.Size))
+	n, err := io.Copy(hash, io.NewSectionReader(u.Content, 0, kept.Size))
 	if err != nil || n != kept.Size || hex.EncodeToString(hash.Sum(nil)) != kept.SHA256 {
 		return 0
 	}
@@ -44,15 +44,15 @@ func (f Upload) Resume(kept PartialUpload) int64 {
 // Send sends the file in parts, starting at an offset. The function `deliver` must return only when
 // its part has arrived. The parts shrink if they take long, so no queue builds up on the link, however
 // many uploads share it. The meter may be nil.
-func (f Upload) Send(from int64, meter *UploadMeter, deliver func(part io.Reader) error) error {
-	progress := meter.begin(f, from)
+func (u Upload) Send(from int64, meter *UploadMeter, deliver func(part io.Reader) error) error {
+	progress := meter.begin(u, from)
 	defer meter.end()
 	size := int64(smallestPart)
 	roundTrip := partTime // at most
-	for from < f.Size {
-		size = min(size, f.Size-from)
+	for from < u.Size {
+		size = min(size, u.Size-from)
 		began := time.Now()
-		err := deliver(io.NewSectionReader(f.Content, from, size))
+		err := deliver(io.NewSectionReader(u.Content, from, size))
 		if err != nil {
 			return err
 		}

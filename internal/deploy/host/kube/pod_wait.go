@@ -85,8 +85,8 @@ func (p *pod) ended() string {
 		return "the pod was deleted"
 	}
 	for _, c := range p.Status.Containers {
-		if t := c.State.Terminated; c.Name == "agent" && t != nil {
-			return fmt.Sprintf("its agent exited with status %d: %s", t.ExitCode, t)
+		if s := c.State.Terminated; c.Name == "agent" && s != nil {
+			return fmt.Sprintf("its agent exited with status %d: %s", s.ExitCode, s)
 		}
 	}
 	switch {

@@ -216,9 +216,9 @@ func (p *page) key(i int) Key {
 	// put, there are two exceptions. An uncertain create cannot take effect later, because
 	// an acknowledged change found the key already present. After a deletion no uncertain
 	// write can take effect, because it would fail on the missing key.
-	for _, d := range p.uncertainWrites[i] {
-		if c.flags&put != 0 || !d.create && c.flags&deleted == 0 {
-			k.Values = append(k.Values, d.Write)
+	for _, w := range p.uncertainWrites[i] {
+		if c.flags&put != 0 || !w.create && c.flags&deleted == 0 {
+			k.Values = append(k.Values, w.Write)
 		}
 	}
 	return k

@@ -32,8 +32,8 @@ func (t *Timings) slot(number int64) *Timing {
 	const golden = 0x9e3779b97f4a7c15 // Fibonacci hashing
 	i, _ := bits.Mul64(uint64(number)*golden, uint64(len(t.Slots)))
 	for {
-		if s := &t.Slots[i]; s.Key == 0 || s.Key == number+1 {
-			return s
+		if timing := &t.Slots[i]; timing.Key == 0 || timing.Key == number+1 {
+			return timing
 		}
 		if i++; i == uint64(len(t.Slots)) {
 			i = 0
@@ -42,14 +42,14 @@ func (t *Timings) slot(number int64) *Timing {
 }
 
 func (t *Timings) put(number int64, start, end time.Duration) {
-	s := t.slot(number)
-	if s.Key == 0 {
+	timing := t.slot(number)
+	if timing.Key == 0 {
 		if t.Free == 0 {
 			return
 		}
 		t.Free--
 	}
-	*s = Timing{number + 1, start, end}
+	*timing = Timing{number + 1, start, end}
 }
 
 func (t *Timings) get(number int64) (timing Timing, ok bool) {

@@ -33,12 +33,12 @@ func TestTheLastWriteIsExpected(t *testing.T) {
 }
 
 func TestSupersededWriteIsNotExpected(t *testing.T) {
-	a, b, c := New(7, 100, 32), New(7, 100, 32), New(7, 100, 32)
+	a, b, l := New(7, 100, 32), New(7, 100, 32), New(7, 100, 32)
 	a.Wrote(key(1), Write{Number: 4, From: 10, To: 20})
 	b.Wrote(key(1), Write{Number: 5, From: 19, To: 30}) // concurrent with a's write
-	c.Wrote(key(1), Write{Number: 6, From: 21, To: 25}) // after a's write, concurrent with b's
+	l.Wrote(key(1), Write{Number: 6, From: 21, To: 25}) // after a's write, concurrent with b's
 	want := map[string]Expectation{string(key(1)): {Writes: []Write{{1, 5, 19, 30}, {2, 6, 21, 25}}}}
-	if diff := cmp.Diff(want, Expect([]*Ledger{a, b, c})); diff != "" {
+	if diff := cmp.Diff(want, Expect([]*Ledger{a, b, l})); diff != "" {
 		t.Error(diff)
 	}
 }

@@ -41,8 +41,8 @@ func (r *Recorder) GobDecode(data []byte) error {
 	}
 	*r = *New(c.Salt, len(c.Entries), c.Stride)
 	r.choice, r.ends, r.kept = keysample.Below(c.Salt, c.Limit), c.Ends, len(c.Entries)
-	for i, e := range c.Entries {
-		r.entries[i] = entry{e.Operation, r.choice.Hash(e.Key), copy(r.keys[i*r.stride:], e.Key)}
+	for i, s := range c.Entries {
+		r.entries[i] = entry{s.Operation, r.choice.Hash(s.Key), copy(r.keys[i*r.stride:], s.Key)}
 	}
 	return nil
 }

@@ -26,14 +26,14 @@ func narrowed(h history) []operation {
 		again = false
 		for i := range operations {
 			o := &operations[i]
-			w := writers[o.Read]
-			if w == nil || w == o || o.maybe || !o.reads() || w.from > o.to {
+			operation := writers[o.Read]
+			if operation == nil || operation == o || o.maybe || !o.reads() || operation.from > o.to {
 				continue // the read is uncertain, or no write can have produced its value
 			}
-			o.from = max(o.from, w.from)
-			w.to = min(w.to, o.to)
-			again = again || w.maybe // w is now known to have taken effect, so the value that w read can narrow other operations
-			w.maybe, w.seen = false, true
+			o.from = max(o.from, operation.from)
+			operation.to = min(operation.to, o.to)
+			again = again || operation.maybe // operation is now known to have taken effect, so the value that operation read can narrow other operations
+			operation.maybe, operation.seen = false, true
 		}
 	}
 	markIdle(operations)

@@ -29,51 +29,51 @@ func dial(ctx context.Context, address string) (*clientConn, error) {
 	return &clientConn{address: address, conn: conn, r: bufio.NewReaderSize(conn, 16<<10)}, nil
 }
 
-func (d *clientConn) close() {
-	if d.release != nil {
-		d.release()
+func (conn *clientConn) close() {
+	if conn.release != nil {
+		conn.release()
 	}
-	d.conn.Close()
+	conn.conn.Close()
 }
 
 // bind ties the connection to ctx, so that cancelling ctx closes the connection. It
 // returns false if the previously bound context has already closed the connection.
-func (d *clientConn) bind(ctx context.Context) bool {
-	if d.bound == ctx {
+func (conn *clientConn) bind(ctx context.Context) bool {
+	if conn.bound == ctx {
 		return true
 	}
-	if d.release != nil && !d.release() {
+	if conn.release != nil && !conn.release() {
 		return false
 	}
-	d.bound, d.release = ctx, context.AfterFunc(ctx, func() { d.conn.Close() })
+	conn.bound, conn.release = ctx, context.AfterFunc(ctx, func() { conn.conn.Close() })
 	return true
 }
 
 // request sends a command and waits for its result until deadline. ctx should outlive the
 // request, because cancelling it closes the connection.
-func (d *clientConn) request(ctx context.Context, deadline time.Time, c *command, flags byte) (result, error) {
-	if err := d.send(ctx, deadline, c, flags); err != nil {
-		return result{}, d.reason(ctx, err)
+func (conn *clientConn) request(ctx context.Context, deadline time.Time, c *command, flags byte) (result, error) {
+	if err := conn.send(ctx, deadline, c, flags); err != nil {
+		return result{}, conn.reason(ctx, err)
 	}
 	var err error
-	if d.in, err = readFrame(d.r, d.in); err != nil {
-		return result{}, d.reason(ctx, err)
+	if conn.in, err = readFrame(conn.r, conn.in); err != nil {
+		return result{}, conn.reason(ctx, err)
 	}
-	return readResult(d.in)
+	return readResult(conn.in)
 }
 
-func (d *clientConn) send(ctx context.Context, deadline time.Time, c *command, flags byte) error {
-	d.bind(ctx)
-	if err := d.conn.SetDeadline(deadline); err != nil {
+func (conn *clientConn) send(ctx context.Context, deadline time.Time, c *command, flags byte) error {
+	conn.bind(ctx)
+	if err := conn.conn.SetDeadline(deadline); err != nil {
 		return err
 	}
-	d.out = appendRequest(d.out, c, flags, time.Until(deadline))
-	_, err := d.conn.Write(d.out)
+	conn.out = appendRequest(conn.out, c, flags, time.Until(deadline))
+	_, err := conn.conn.Write(conn.out)
 	return err
 }
 
 // reason distinguishes a timeout or cancellation from a lost connection.
-func (d *clientConn) reason(ctx context.Context, err error) error {
+func (conn *clientConn) reason(ctx context.Context, err error) error {
 	var timeout net.Error
 	switch {
 	case ctx.Err() != nil:
@@ -81,5 +81,5 @@ func (d *clientConn) reason(ctx context.Context, err error) error {
 	case errors.As(err, &timeout) && timeout.Timeout():
 		return context.DeadlineExceeded
 	}
-	return fmt.Errorf("connection to %s lost: %w", d.address, err)
+	return fmt.Errorf("connection to %s lost: %w", conn.address, err)
 }
