@@ -24,30 +24,30 @@ func stagesOfARun(t *testing.T) (paths []string) {
 	t.Helper()
 	a := open(t)
 	w, err := begin(t.Context(), a, 2, testPhases)
-	orFatal(t, err)
+	testenv.Must(t, err)
 	keepCopy := func() {
 		path := filepath.Join(t.TempDir(), "stage.db")
-		orFatal(t, a.Backup(t.Context(), path, false, silent))
+		testenv.Must(t, a.Backup(t.Context(), path, false, silent))
 		paths = append(paths, path)
 	}
 	// Rows are committed in order, so an event shows that the earlier ones have arrived.
 	commit := func() {
-		orFatal(t, w.Event(record.Event{Kind: "mark"}))
+		testenv.Must(t, w.Event(record.Event{Kind: "mark"}))
 		for one[int](t, a, "select count(*) from events where kind = 'mark'") < len(paths) {
 			time.Sleep(time.Millisecond)
 		}
 		keepCopy()
 	}
 	keepCopy()
-	orFatal(t, w.Started(time.Now(), ""))
+	testenv.Must(t, w.Started(time.Now(), ""))
 	_, err = loadPhases(w, 2, 0, 1, 2, 10)
-	orFatal(t, err)
-	orFatal(t, w.Profile(record.Profile{Phase: "warm", Node: "n1", Kind: "cpu", Format: "pprof", Data: []byte("profile")}))
+	testenv.Must(t, err)
+	testenv.Must(t, w.Profile(record.Profile{Phase: "warm", Node: "n1", Kind: "cpu", Format: "pprof", Data: []byte("profile")}))
 	commit()
 	commit()
 	_, err = loadPhases(w, 2, 1, len(testPhases), 2, 10)
-	orFatal(t, err)
-	orFatal(t, w.Finish(t.Context(), record.Complete, ""))
+	testenv.Must(t, err)
+	testenv.Must(t, w.Finish(t.Context(), record.Complete, ""))
 	keepCopy()
 	for _, path := range paths {
 		execute(t, path, "update runs set owner = "+deadOwner+" where state = 'running'")
@@ -58,9 +58,9 @@ func stagesOfARun(t *testing.T) (paths []string) {
 func pruneAll(t *testing.T, a *Archive) {
 	t.Helper()
 	prunable, err := a.Prunable(t.Context(), time.Now().Add(time.Hour))
-	orFatal(t, err)
+	testenv.Must(t, err)
 	_, err = a.Prune(t.Context(), prunable, func(string, int, int) {})
-	orFatal(t, err)
+	testenv.Must(t, err)
 }
 
 // TestLawASuccessfulMergeLeavesNothingBehind merges random sequences of killed, finished and pruned copies of a run,
@@ -173,7 +173,7 @@ func TestMergeCompletesTheDestinationsCopy(t *testing.T) {
 	for change, from := range map[string]*Archive{"delete from chunks where first > 0": whole, "delete from evidence": pruned} {
 		into := fullCopy(t, from)
 		mustExec(t, into, change)
-		orFatal(t, expectRemoved(t, into, from, MergeOptions{}).Err())
+		testenv.Must(t, expectRemoved(t, into, from, MergeOptions{}).Err())
 		const counts = "select (select count(*) from chunks) || ' ' || (select count(*) from evidence)"
 		expectAnswer(t, into, counts, one[string](t, from, counts))
 		sound(t, into)
@@ -182,9 +182,9 @@ func TestMergeCompletesTheDestinationsCopy(t *testing.T) {
 
 func TestMergeFailsForDataThatItCannotCopy(t *testing.T) {
 	boot, err := bootIdentity(t.Context())
-	orFatal(t, err)
+	testenv.Must(t, err)
 	started, _, err := processStart(t.Context(), os.Getppid())
-	orFatal(t, err)
+	testenv.Must(t, err)
 	liveOwner := fmt.Sprintf(`'{"boot":%q,"pid":%d,"started":%d}'`, boot, os.Getppid(), started)
 	const table = `create table "my ""own""" (a, "b c"); `
 	const row = table + `insert into "my ""own""" values (1, x'00');`

@@ -11,6 +11,7 @@ import (
 	"github.com/google/go-cmp/cmp/cmpopts"
 
 	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 var skipRemoved = MergeOptions{SkipRemoved: true}
@@ -19,9 +20,9 @@ var skipRemoved = MergeOptions{SkipRemoved: true}
 func expectRemoved(t *testing.T, into, from *Archive, options MergeOptions, want ...RemovedExperiment) Merged {
 	t.Helper()
 	dry, err := LackingWith(t.Context(), into, options, from)
-	orFatal(t, err)
+	testenv.Must(t, err)
 	merged, err := into.Merge(t.Context(), from, options, silent)
-	orFatal(t, err)
+	testenv.Must(t, err)
 	if diff := cmp.Diff(dry[0], merged, cmpopts.IgnoreFields(RemovedExperiment{}, "RestoredAs"), cmp.AllowUnexported(LeftOut{})); diff != "" {
 		t.Error("the dry run differs:", diff)
 	}
@@ -43,7 +44,7 @@ func importNamed(t *testing.T, a *Archive, uids ...string) *Archive {
 		runs = append(runs, importable(uid))
 	}
 	_, err := a.Import(t.Context(), "import", runs)
-	orFatal(t, err)
+	testenv.Must(t, err)
 	return a
 }
 
@@ -53,7 +54,7 @@ func labAndTeam(t *testing.T) (lab, team *Archive) {
 	lab = importNamed(t, importNamed(t, open(t), "good"), "bad 1", "bad 2")
 	team = open(t)
 	expectRemoved(t, team, lab, MergeOptions{})
-	orFatal(t, removeExperiments(t.Context(), team, 2))
+	testenv.Must(t, removeExperiments(t.Context(), team, 2))
 	return lab, team
 }
 
@@ -66,7 +67,7 @@ func TestAMergeReportsEachRestorationOnce(t *testing.T) {
 		expectRemoved(t, team, lab, MergeOptions{})
 		expectRemoved(t, team, lab, skipRemoved)
 		expectAnswer(t, team, "select count(*) from runs", "3")
-		orFatal(t, removeExperiments(t.Context(), team, number))
+		testenv.Must(t, removeExperiments(t.Context(), team, number))
 	}
 	sound(t, team)
 }
@@ -76,8 +77,8 @@ func TestSkippingLeavesEveryTableAsAfterTheRemoval(t *testing.T) {
 	addMarked(t, lab, "public-marker")
 	addMarked(t, lab, "private-marker")
 	mustExec(t, lab, "delete from evidence") // addMarked's evidence cannot be decoded
-	orFatal(t, expectRemoved(t, team, lab, MergeOptions{}).Err())
-	orFatal(t, removeExperiments(t.Context(), team, 2))
+	testenv.Must(t, expectRemoved(t, team, lab, MergeOptions{}).Err())
+	testenv.Must(t, removeExperiments(t.Context(), team, 2))
 	before := allRows(t, team)
 	expectRemoved(t, team, lab, skipRemoved, RemovedExperiment{Experiment: 2, Runs: 1})
 	expectRows(t, team, before)
@@ -92,9 +93,9 @@ func TestRunsThatARemovedExperimentGainedAreSkipped(t *testing.T) {
 	importNamed(t, lab, "next")
 	mustExec(t, lab, "update runs set experiment = 2, seal = null where uid = 'gained'; delete from experiments where id = 3")
 	_, err := lab.Accept(t.Context(), "", []record.Acceptance{{Run: 4, Metric: "p99", Results: 1}})
-	orFatal(t, err)
+	testenv.Must(t, err)
 	twice, err := LackingWith(t.Context(), team, skipRemoved, lab, lab)
-	orFatal(t, err)
+	testenv.Must(t, err)
 	if twice[1].Runs != 0 || !cmp.Equal(twice[0].Skipped, twice[1].Skipped) {
 		t.Errorf("a dry run of two sources: %+v", twice)
 	}
@@ -121,7 +122,7 @@ func TestWhichCopiesRememberARemoval(t *testing.T) {
 	lab, team := labAndTeam(t)
 	bad := RemovedExperiment{Experiment: 2, Runs: 2}
 	full := filepath.Join(t.TempDir(), "full.db")
-	orFatal(t, team.Backup(t.Context(), full, false, silent))
+	testenv.Must(t, team.Backup(t.Context(), full, false, silent))
 	expectRemoved(t, openAt(t, full), lab, skipRemoved, bad)
 
 	merged := open(t)
@@ -134,7 +135,7 @@ func TestWhichCopiesRememberARemoval(t *testing.T) {
 	}
 
 	_, err := Repair(t.Context(), team.Path(), nil)
-	orFatal(t, err)
+	testenv.Must(t, err)
 	expectRemoved(t, team, lab, skipRemoved, bad)
 }
 
@@ -143,7 +144,7 @@ func TestRestoredRunsThatARepairSetsAsideAreNotRemoved(t *testing.T) {
 	expectRemoved(t, team, lab, MergeOptions{}, RemovedExperiment{Experiment: 2, Runs: 2, RestoredAs: 3})
 	mustExec(t, team, "update runs set seed = 1 where experiment = 3")
 	_, err := Repair(t.Context(), team.Path(), nil)
-	orFatal(t, err)
+	testenv.Must(t, err)
 	if merged := expectRemoved(t, team, lab, skipRemoved); merged.Runs != 2 {
 		t.Errorf("got %+v", merged)
 	}
@@ -167,7 +168,7 @@ func TestRemovalsWithoutDigestsAreAdmitted(t *testing.T) {
 		path := withUserObjects(t, digestsSchema-1, "insert into removed_numbers values ('runs', 99, 99, '"+cause+"', '2000-01-01T00:00:00.000Z')")
 		old := openReadOnly(t, path)
 		dry, err := Lacking(t.Context(), old, lab)
-		orFatal(t, err)
+		testenv.Must(t, err)
 		closeNow(t, old)
 		merged := expectRemoved(t, openAt(t, path), lab, skipRemoved)
 		if merged.Runs != 2 || !slices.Equal(merged.PossiblyRestored, want) || !slices.Equal(dry[0].PossiblyRestored, want) {

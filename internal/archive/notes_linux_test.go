@@ -13,18 +13,19 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/internal/text/limits"
 )
 
 func setNote(t *testing.T, a *Archive, experiment int64, text string) {
 	t.Helper()
-	orFatal(t, a.SetNote(t.Context(), experiment, text))
+	testenv.Must(t, a.SetNote(t.Context(), experiment, text))
 }
 
 func noteOf(t *testing.T, a *Archive, experiment int64) string {
 	t.Helper()
 	e, err := a.Experiment(t.Context(), experiment)
-	orFatal(t, err)
+	testenv.Must(t, err)
 	return e.Note
 }
 
@@ -41,7 +42,7 @@ func expectNote(t *testing.T, a *Archive, experiment int64, want ...string) {
 func fullCopy(t *testing.T, a *Archive) *Archive {
 	t.Helper()
 	path := filepath.Join(t.TempDir(), "copy.db")
-	orFatal(t, a.Backup(t.Context(), path, false, silent))
+	testenv.Must(t, a.Backup(t.Context(), path, false, silent))
 	return openAt(t, path)
 }
 
@@ -81,7 +82,7 @@ func TestAClearedNoteIsNotInABackup(t *testing.T) {
 	setNote(t, a, 1, strings.Repeat("秘密", limits.NoteLength.Int()/2)) // needs an overflow page
 	setNote(t, a, 1, "")
 	data, err := os.ReadFile(fullCopy(t, a).Path())
-	orFatal(t, err)
+	testenv.Must(t, err)
 	if bytes.Contains(data, []byte("秘密")) {
 		t.Error("the backup has the text")
 	}
@@ -115,7 +116,7 @@ func TestMergeOfNotes(t *testing.T) {
 				setNote(t, from, 1, text)
 			}
 			preview, err := Lacking(t.Context(), into, from)
-			orFatal(t, err)
+			testenv.Must(t, err)
 			merged := mergeFrom(t, into, from.Path())
 			if diff := cmp.Diff(preview[0].Notes, merged.Notes); diff != "" {
 				t.Error("the dry run differs:", diff)
@@ -183,9 +184,9 @@ func TestANoteFollowsItsExperiment(t *testing.T) {
 	expectNote(t, a, 3, "second")
 
 	setNote(t, a, 3, "edited")
-	orFatal(t, removeExperiments(t.Context(), a, 3))
+	testenv.Must(t, removeExperiments(t.Context(), a, 3))
 	_, err := a.Merge(t.Context(), from, MergeOptions{SkipRemoved: true}, silent)
-	orFatal(t, err)
+	testenv.Must(t, err)
 	expectAnswer(t, a, "select count(*) from benchctl_notes", "0")
 	mergeFrom(t, a, from.Path())
 	expectNote(t, a, 4, "second")
@@ -193,7 +194,7 @@ func TestANoteFollowsItsExperiment(t *testing.T) {
 	setNote(t, a, 1, "of a corrupt experiment")
 	mustExec(t, a, "update summaries set p50_ns = p50_ns - 1 where run_id = 1")
 	_, err = Repair(t.Context(), a.Path(), nil)
-	orFatal(t, err)
+	testenv.Must(t, err)
 	expectAnswer(t, a, "select experiment, text from benchctl_notes", "4 second")
 }
 

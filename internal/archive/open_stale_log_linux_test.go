@@ -29,14 +29,14 @@ type snapshot struct {
 func bytesOf(t *testing.T, path string) []byte {
 	t.Helper()
 	data, err := os.ReadFile(path)
-	orFatal(t, err)
+	testenv.Must(t, err)
 	return data
 }
 
 func completeRuns(t *testing.T, a *Archive) []string {
 	t.Helper()
 	uids, err := readTexts(t.Context(), a.reader, "select uid from runs where state = 'complete' order by uid")
-	orFatal(t, err)
+	testenv.Must(t, err)
 	return uids
 }
 
@@ -45,7 +45,7 @@ func placeFiles(t *testing.T, contents map[string][]byte) string {
 	t.Helper()
 	path := filepath.Join(t.TempDir(), "a.db")
 	for suffix, data := range contents {
-		orFatal(t, os.WriteFile(path+suffix, data, 0o600))
+		testenv.Must(t, os.WriteFile(path+suffix, data, 0o600))
 	}
 	return path
 }
@@ -65,20 +65,20 @@ func history(t *testing.T, rng *rand.Rand) (snapshots []snapshot, removed []stri
 		snapshots = append(snapshots, s)
 		if rng.IntN(3) > 0 {
 			_, err := a.writer.Exec("pragma wal_checkpoint(truncate)")
-			orFatal(t, err)
+			testenv.Must(t, err)
 		}
 	}
 	for i := range 4 {
 		w, err := begin(t.Context(), a, 1, testPhases)
-		orFatal(t, err)
+		testenv.Must(t, err)
 		take("running")
 		_, err = writeLoad(w, 1, len(testPhases), 1+rng.IntN(3), 10+rng.IntN(500))
-		orFatal(t, errors.Join(err, w.Finish(t.Context(), record.Complete, "")))
+		testenv.Must(t, errors.Join(err, w.Finish(t.Context(), record.Complete, "")))
 		take("finished")
 		if i == 2 {
 			experiment := 1 + rng.Int64N(3)
 			removed = append(removed, one[string](t, a, "select uid from runs where experiment = ?", experiment))
-			orFatal(t, removeExperiments(t.Context(), a, experiment))
+			testenv.Must(t, removeExperiments(t.Context(), a, experiment))
 			take("removed")
 		}
 	}
@@ -91,9 +91,9 @@ func intactRuns(t *testing.T, contents map[string][]byte) (uids []string, intact
 	t.Helper()
 	path := placeFiles(t, contents)
 	db, err := connect(path, "mode=rw", 1)
-	orFatal(t, err)
+	testenv.Must(t, err)
 	_, _ = db.Exec("pragma wal_checkpoint(truncate)") // it fails if the result is corrupt
-	orFatal(t, db.Close())
+	testenv.Must(t, db.Close())
 	if hasLog(path) || len(verification(t, path).Problems) > 0 {
 		return nil, false
 	}
@@ -114,7 +114,7 @@ func openOrRepair(t *testing.T, contents map[string][]byte) (uids []string, refu
 			t.Fatalf("reading gives %v, and CheckWritable %v", readErr, checkErr)
 		}
 		done, repairErr := Repair(t.Context(), path, nil)
-		orFatal(t, repairErr)
+		testenv.Must(t, repairErr)
 		for suffix, data := range contents {
 			if suffix != "-shm" && !slices.Equal(data, bytesOf(t, done.Kept+suffix)) {
 				t.Errorf("the file with the suffix %q was changed", suffix)
@@ -122,7 +122,7 @@ func openOrRepair(t *testing.T, contents map[string][]byte) (uids []string, refu
 		}
 		a, err = Open(t.Context(), path)
 	}
-	orFatal(t, err)
+	testenv.Must(t, err)
 	uids = completeRuns(t, a)
 	finished(t, a, 1, 1, 10)
 	closeNow(t, a)
@@ -194,13 +194,13 @@ func TestTheRealLogIsReplayedAfterAnInterruptedCheckpoint(t *testing.T) {
 	upgrade := snapshot{name: "upgraded", file: bytesOf(t, old)}
 	holder := plainly(t, old) // keeps the log
 	_, err := holder.Exec("pragma schema_version")
-	orFatal(t, err)
+	testenv.Must(t, err)
 	db, err := connect(old, "mode=rw&_txlock=immediate", 1)
-	orFatal(t, err)
+	testenv.Must(t, err)
 	_, err = db.Exec("pragma wal_autocheckpoint = 0")
-	orFatal(t, errors.Join(err, migrate(t.Context(), old, db)))
+	testenv.Must(t, errors.Join(err, migrate(t.Context(), old, db)))
 	upgrade.log = bytesOf(t, old+"-wal")
-	orFatal(t, errors.Join(db.Close(), holder.Close()))
+	testenv.Must(t, errors.Join(db.Close(), holder.Close()))
 	upgrade.checkpointed = bytesOf(t, old)
 	upgrade.runs = completeRuns(t, openReadOnly(t, old))
 	for _, s := range append(snapshots, upgrade) {
@@ -226,10 +226,10 @@ func stalePair(t *testing.T) map[string][]byte {
 	a := open(t)
 	finished(t, a, 1, 1, 10)
 	w, err := begin(t.Context(), a, 1, testPhases)
-	orFatal(t, err)
+	testenv.Must(t, err)
 	log := bytesOf(t, a.path+"-wal")
 	_, err = writeLoad(w, 1, len(testPhases), 1, 10)
-	orFatal(t, errors.Join(err, w.Finish(t.Context(), record.Complete, ""), a.Close()))
+	testenv.Must(t, errors.Join(err, w.Finish(t.Context(), record.Complete, ""), a.Close()))
 	return map[string][]byte{"": bytesOf(t, a.path), "-wal": log}
 }
 
@@ -245,19 +245,19 @@ func TestNothingVouchesForAStaleLog(t *testing.T) {
 	for name, arrange := range map[string]func(t *testing.T, path string) string{
 		"a link": func(t *testing.T, path string) string {
 			link := filepath.Join(t.TempDir(), "link.db")
-			orFatal(t, os.Symlink(path, link))
+			testenv.Must(t, os.Symlink(path, link))
 			return link
 		},
 		"a reader": func(t *testing.T, path string) string {
 			db, err := connect(path, "mode=ro", 1)
-			orFatal(t, err)
+			testenv.Must(t, err)
 			t.Cleanup(func() { db.Close() })
-			orFatal(t, db.Ping())
+			testenv.Must(t, db.Ping())
 			return path
 		},
 		"a writer of another archive": func(t *testing.T, path string) string {
 			other := filepath.Join(filepath.Dir(path), "b.db")
-			orFatal(t, os.WriteFile(other, contents[""], 0o600))
+			testenv.Must(t, os.WriteFile(other, contents[""], 0o600))
 			openAt(t, other)
 			return path
 		},
@@ -273,7 +273,7 @@ func TestNothingVouchesForAStaleLog(t *testing.T) {
 					return nil
 				})
 			}
-			orFatal(t, openers.Wait())
+			testenv.Must(t, openers.Wait())
 			done, err := Repair(t.Context(), path, nil)
 			if err != nil || done.Runs != 2 || len(done.SetAside) > 0 {
 				t.Errorf("%+v, %v", done, err)
@@ -289,7 +289,7 @@ func TestAStaleLogOnReadOnlyMediaIsRefused(t *testing.T) {
 	contents := stalePair(t)
 	contents["-shm"] = make([]byte, 32<<10)
 	for suffix, data := range contents {
-		orFatal(t, os.WriteFile(path+suffix, data, 0o600))
+		testenv.Must(t, os.WriteFile(path+suffix, data, 0o600))
 	}
 	setReadOnly(t, directory)
 	_, readErr := OpenReadOnly(t.Context(), path)
@@ -309,10 +309,10 @@ func TestJournals(t *testing.T) {
 	// The small cache makes SQLite write to the file before the commit.
 	_, err := db.Exec(`pragma journal_mode = delete; pragma cache_size = 1;
 		begin; delete from summaries; update runs set state = 'failed'; create table mine as select zeroblob(1000000)`)
-	orFatal(t, err)
+	testenv.Must(t, err)
 	killed := map[string][]byte{"": bytesOf(t, a.path), "-journal": bytesOf(t, a.path+"-journal")}
 	_, err = db.Exec("rollback; pragma journal_mode = wal")
-	orFatal(t, errors.Join(err, db.Close()))
+	testenv.Must(t, errors.Join(err, db.Close()))
 	a = openAt(t, a.path)
 	finished(t, a, 1, 1, 10)
 	closeNow(t, a)

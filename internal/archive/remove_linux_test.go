@@ -17,13 +17,6 @@ import (
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
-func orFatal(t *testing.T, err error) {
-	t.Helper()
-	if err != nil {
-		t.Fatal(err)
-	}
-}
-
 func removeExperiments(ctx context.Context, a *Archive, experiments ...int64) error {
 	plan, err := a.PlanRemoval(ctx, experiments)
 	if err != nil {
@@ -37,7 +30,7 @@ func deriveNothing(*Archive) error { return nil }
 func backupOf(t *testing.T, a *Archive, experiments ...int64) string {
 	t.Helper()
 	path := filepath.Join(t.TempDir(), "part.db")
-	orFatal(t, a.BackupExperiments(t.Context(), path, false, experiments, func(into *Archive) error {
+	testenv.Must(t, a.BackupExperiments(t.Context(), path, false, experiments, func(into *Archive) error {
 		deriveAll(t, into)
 		return nil
 	}))
@@ -48,13 +41,13 @@ func backupOf(t *testing.T, a *Archive, experiments ...int64) string {
 func allRows(t *testing.T, a *Archive) map[string][]string {
 	t.Helper()
 	defined, err := definitions(t.Context(), Schema)
-	orFatal(t, err)
+	testenv.Must(t, err)
 	all := map[string][]string{}
 	for _, d := range defined {
 		if d.kind == "table" && d.name != removedTable.name && d.name != digestTable.name {
 			columns := one[string](t, a, "select group_concat('quote(' || name || ')') from pragma_table_info(?)", d.name)
 			all[d.name], err = readTexts(t.Context(), a.reader, "select json_array("+columns+") from "+d.name+" order by 1")
-			orFatal(t, err)
+			testenv.Must(t, err)
 		}
 	}
 	return all
@@ -81,12 +74,12 @@ func addMarked(t *testing.T, a *Archive, marker string) {
 		update events set detail = 'MARK';
 		update failures set error = 'MARK';
 		update hosts set host = 'MARK'`, "MARK", marker))
-	orFatal(t, mergeFrom(t, a, path).Err())
+	testenv.Must(t, mergeFrom(t, a, path).Err())
 	run := one[int64](t, a, "select max(id) from runs")
 	mustExec(t, a, "insert or ignore into evidence values (?, 0, cast(? as blob))", run, marker)
 	_, err := a.Accept(t.Context(), marker, []record.Acceptance{{Run: run, Metric: "p99", Results: 1}})
-	orFatal(t, err)
-	orFatal(t, a.SetNote(t.Context(), one[int64](t, a, "select max(id) from experiments"), marker))
+	testenv.Must(t, err)
+	testenv.Must(t, a.SetNote(t.Context(), one[int64](t, a, "select max(id) from experiments"), marker))
 	deriveAll(t, a)
 }
 
@@ -105,7 +98,7 @@ func TestRemovalAndPartialBackupCoverEveryTable(t *testing.T) {
 
 	path := backupOf(t, a, 1)
 	data, err := os.ReadFile(path)
-	orFatal(t, err)
+	testenv.Must(t, err)
 	for marker, want := range map[string]bool{"public-marker": true, "private-marker": false} {
 		if bytes.Contains(data, []byte(marker)) != want {
 			t.Errorf("the backup has %s: want %v", marker, want)
@@ -113,9 +106,9 @@ func TestRemovalAndPartialBackupCoverEveryTable(t *testing.T) {
 	}
 	expectRows(t, openReadOnly(t, path), before)
 
-	orFatal(t, removeExperiments(t.Context(), a, 2))
+	testenv.Must(t, removeExperiments(t.Context(), a, 2))
 	expectRows(t, a, before)
-	orFatal(t, removeExperiments(t.Context(), a, 1))
+	testenv.Must(t, removeExperiments(t.Context(), a, 1))
 	expectRows(t, a, empty)
 	expectAnswer(t, a, "select note from mine", "private-marker")
 }
@@ -132,7 +125,7 @@ func withExperiments(t *testing.T, n int) *Archive {
 func TestNumbersAreNeverUsedAgain(t *testing.T) {
 	repair := func(t *testing.T, a *Archive) {
 		_, err := Repair(t.Context(), a.Path(), nil)
-		orFatal(t, err)
+		testenv.Must(t, err)
 	}
 	other := withExperiments(t, 1).Path()
 	for name, add := range map[string]func(*testing.T, *Archive){
@@ -140,7 +133,7 @@ func TestNumbersAreNeverUsedAgain(t *testing.T) {
 		"merge": func(t *testing.T, a *Archive) { mergeFrom(t, a, other) },
 		"import": func(t *testing.T, a *Archive) {
 			_, err := a.Import(t.Context(), "benchctl import", external(t, other))
-			orFatal(t, err)
+			testenv.Must(t, err)
 		},
 		"repair": func(t *testing.T, a *Archive) {
 			repair(t, a)
@@ -149,7 +142,7 @@ func TestNumbersAreNeverUsedAgain(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			a := withExperiments(t, 2)
-			orFatal(t, removeExperiments(t.Context(), a, 1, 2))
+			testenv.Must(t, removeExperiments(t.Context(), a, 1, 2))
 			add(t, a)
 			expectAnswer(t, a, "select id, experiment, environment from runs", "3 3 2")
 			sound(t, a)
@@ -176,7 +169,7 @@ func expectNotes(t *testing.T, a *Archive, want ...string) {
 func TestVerifyTellsARemovalFromALoss(t *testing.T) {
 	a := withExperiments(t, 5)
 	expectNotes(t, openReadOnly(t, backupOf(t, a, 3)), "backup: experiments 1 to 2; runs 1 to 2")
-	orFatal(t, removeExperiments(t.Context(), a, 1, 2, 5))
+	testenv.Must(t, removeExperiments(t.Context(), a, 1, 2, 5))
 	expectNotes(t, a, "runs 1 to 2, 5")
 	mustExec(t, a, "delete from runs where id = 4")
 	expectNotes(t, a, "runs 1 to 2, 5", "run 4 was deleted or lost")
@@ -202,14 +195,14 @@ func TestARejectedRemovalChangesNothing(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			a := withExperiments(t, 2)
 			plan, err := a.PlanRemoval(t.Context(), []int64{1})
-			orFatal(t, err)
+			testenv.Must(t, err)
 			mustExec(t, a, c.afterThePlan)
 			before := allRows(t, a)
 			err = a.Remove(t.Context(), plan)
 			if !errors.Is(err, c.want) || errors.Is(err, ErrDamaged) {
 				t.Errorf("got %v, want %v", err, c.want)
 			}
-			orFatal(t, a.Withdraw(t.Context(), "none")) // the transaction has ended
+			testenv.Must(t, a.Withdraw(t.Context(), "none")) // the transaction has ended
 			expectRows(t, a, before)
 		})
 	}
@@ -218,9 +211,9 @@ func TestARejectedRemovalChangesNothing(t *testing.T) {
 func TestARunningExperimentIsLeftAlone(t *testing.T) {
 	a := withExperiments(t, 1)
 	plan, err := a.PlanRemoval(t.Context(), []int64{1})
-	orFatal(t, err)
+	testenv.Must(t, err)
 	w, err := begin(t.Context(), openAt(t, a.Path()), 1, testPhases)
-	orFatal(t, err)
+	testenv.Must(t, err)
 	for _, err := range []error{
 		removeExperiments(t.Context(), a, 2),
 		a.BackupExperiments(t.Context(), a.Path()+".part", false, []int64{2}, deriveNothing),
@@ -229,31 +222,31 @@ func TestARunningExperimentIsLeftAlone(t *testing.T) {
 			t.Error(err)
 		}
 	}
-	orFatal(t, a.Remove(t.Context(), plan))
-	orFatal(t, w.Finish(t.Context(), record.Interrupted, ""))
+	testenv.Must(t, a.Remove(t.Context(), plan))
+	testenv.Must(t, w.Finish(t.Context(), record.Interrupted, ""))
 	sound(t, a)
 }
 
 func TestARunBeginsAfterItsSharedRowsWereRemoved(t *testing.T) {
 	a := withExperiments(t, 1)
 	run, err := a.Run(t.Context(), 1)
-	orFatal(t, err)
-	orFatal(t, removeExperiments(t.Context(), openAt(t, a.Path()), 1))
+	testenv.Must(t, err)
+	testenv.Must(t, removeExperiments(t.Context(), openAt(t, a.Path()), 1))
 	run.Experiment, err = a.BeginExperiment(t.Context(), record.Experiment{Plan: []byte("{}")})
-	orFatal(t, err)
+	testenv.Must(t, err)
 	w, err := a.BeginRun(t.Context(), run, testPhases)
-	orFatal(t, err)
-	orFatal(t, w.Finish(t.Context(), record.Interrupted, ""))
+	testenv.Must(t, err)
+	testenv.Must(t, w.Finish(t.Context(), record.Interrupted, ""))
 	sound(t, a)
 }
 
 func TestAWorkloadStaysWhileAPlanNeedsIt(t *testing.T) {
 	a := withExperiments(t, 1)
 	_, err := a.BeginExperiment(t.Context(), record.Experiment{Plan: []byte(`{"runs":[{"workload":"create-set-delete@1"}]}`)})
-	orFatal(t, err)
-	orFatal(t, removeExperiments(t.Context(), a, 1))
+	testenv.Must(t, err)
+	testenv.Must(t, removeExperiments(t.Context(), a, 1))
 	expectAnswer(t, a, "select count(*) from workloads", "1")
-	orFatal(t, removeExperiments(t.Context(), a, 2))
+	testenv.Must(t, removeExperiments(t.Context(), a, 2))
 	expectAnswer(t, a, "select count(*) from workloads", "0")
 }
 
@@ -261,8 +254,8 @@ func TestARemovalDuringAReadIsNoCorruption(t *testing.T) {
 	a := withExperiments(t, 3)
 	reader := openReadOnly(t, a.Path())
 	_, check, err := reader.runsBefore(t.Context(), "read", nil)
-	orFatal(t, err)
-	orFatal(t, removeExperiments(t.Context(), a, 3))
+	testenv.Must(t, err)
+	testenv.Must(t, removeExperiments(t.Context(), a, 3))
 	for _, want := range []error{ErrBusy, ErrDamaged} { // a removal explains only one mismatch
 		if err := check(2); !errors.Is(err, want) {
 			t.Errorf("got %v, want %v", err, want)
@@ -270,7 +263,7 @@ func TestARemovalDuringAReadIsNoCorruption(t *testing.T) {
 	}
 	_, err = reader.Verify(t.Context(), func(done, _ int64) {
 		if done == 1 {
-			orFatal(t, removeExperiments(t.Context(), a, 2))
+			testenv.Must(t, removeExperiments(t.Context(), a, 2))
 		}
 	})
 	if !errors.Is(err, ErrBusy) {
@@ -286,11 +279,11 @@ func TestMergingBackRestoresAnExperimentOfEverySchema(t *testing.T) {
 			old := openReadOnly(t, ofSchema(t, version))
 			path := backupOf(t, old, 1)
 			plan, err := old.PlanRemoval(t.Context(), []int64{1})
-			orFatal(t, err)
+			testenv.Must(t, err)
 			closeNow(t, old)
 			a := openAt(t, old.Path())
 			before := toldBy(t, a)
-			orFatal(t, a.Remove(t.Context(), plan))
+			testenv.Must(t, a.Remove(t.Context(), plan))
 			for _, want := range []int{len(plan.Runs), 0} {
 				if merged := mergeFrom(t, a, path); merged.Runs != want {
 					t.Errorf("got %+v, want %d runs", merged, want)
@@ -333,12 +326,12 @@ func TestAKilledRemovalLeavesTheOldStateOrTheNew(t *testing.T) {
 	execute(t, source, "update experiments set owner = null") // to the child, this process is still running them
 	copied := func() string {
 		path := filepath.Join(t.TempDir(), "a.db")
-		orFatal(t, copyFile(source, path))
+		testenv.Must(t, copyFile(source, path))
 		return path
 	}
 	whole := openAt(t, copied())
 	before := allRows(t, whole)
-	orFatal(t, removeExperiments(t.Context(), whole, 1, 2))
+	testenv.Must(t, removeExperiments(t.Context(), whole, 1, 2))
 	after := allRows(t, whole)
 	for range atLength(10, 100) {
 		path := copied()
@@ -363,7 +356,7 @@ func TestRemovalOnFullDisk(t *testing.T) {
 	testenv.WithoutRace(t)
 	directory := tmpfs(t, "size=4m")
 	path := filepath.Join(directory, "a.db")
-	orFatal(t, copyFile(fewRows(t, 2, testPhases...), path))
+	testenv.Must(t, copyFile(fewRows(t, 2, testPhases...), path))
 	a := openAt(t, path)
 	before := allRows(t, a)
 	part := path + ".part"
@@ -381,8 +374,8 @@ func TestRemovalOnFullDisk(t *testing.T) {
 			}
 			expectRows(t, a, before)
 			info, err := os.Stat(ballast)
-			orFatal(t, err)
-			orFatal(t, os.Truncate(ballast, info.Size()-32<<10))
+			testenv.Must(t, err)
+			testenv.Must(t, os.Truncate(ballast, info.Size()-32<<10))
 		}
 		free()
 		if failures == 0 {

@@ -25,7 +25,7 @@ func TestAPartialBackupWarnsOfAnotherExperimentsWorkloadText(t *testing.T) {
 	file := filepath.Join(s.dir, "text.db")
 	importNight(t, file, 1, 1000)
 	for _, summary := range []string{"The load of ExampleBank", "A cache"} {
-		orFatal(t, os.WriteFile(filepath.Join(s.dir, "w.yaml"), []byte(backedUpWorkload+"summary: "+summary+"\n"), 0o600))
+		testenv.Must(t, os.WriteFile(filepath.Join(s.dir, "w.yaml"), []byte(backedUpWorkload+"summary: "+summary+"\n"), 0o600))
 		s.must(t, "benchctl run w.yaml --archive text.db --store memory --nodes 1 --threads 1 --repeat 1")
 	}
 	expectWarning := func(file, selection string, want bool) {

@@ -22,17 +22,17 @@ import (
 func plainRows(t *testing.T, file, query string) (all []string) {
 	t.Helper()
 	db, err := sql.Open("sqlite3", file)
-	orFatal(t, err)
+	testenv.Must(t, err)
 	defer db.Close()
 	rows, err := db.QueryContext(t.Context(), query)
-	orFatal(t, err)
+	testenv.Must(t, err)
 	defer rows.Close()
 	for rows.Next() {
 		var text string
-		orFatal(t, rows.Scan(&text))
+		testenv.Must(t, rows.Scan(&text))
 		all = append(all, text)
 	}
-	orFatal(t, rows.Err())
+	testenv.Must(t, rows.Err())
 	return all
 }
 
@@ -49,7 +49,7 @@ func importDays(t *testing.T, file string, days, repeats int) {
 		}
 	}
 	csv := filepath.Join(t.TempDir(), "days.csv")
-	orFatal(t, os.WriteFile(csv, []byte(text.String()), 0o600))
+	testenv.Must(t, os.WriteFile(csv, []byte(text.String()), 0o600))
 	archiveOutput(t, file, "import", csv)
 }
 
@@ -130,10 +130,10 @@ func TestLeadsAreFilledAfterAKillBehindTheLastRun(t *testing.T) {
 	}
 
 	before, err := os.ReadFile(file)
-	orFatal(t, err)
+	testenv.Must(t, err)
 	archiveOutput(t, file, resume...)
 	after, err := os.ReadFile(file)
-	orFatal(t, err)
+	testenv.Must(t, err)
 	if !bytes.Equal(before, after) {
 		t.Error("a resume with nothing to do changed the archive")
 	}
@@ -146,7 +146,7 @@ func TestDerivedRowsEqualTheAnswersAndSurviveMaintenance(t *testing.T) {
 	archiveOutput(t, file, "archive", "upgrade")
 
 	var report struct{ Verdict verdict.Verdict }
-	orFatal(t, json.Unmarshal(archiveOutput(t, file, "report", "experiment:1", "--json"), &report))
+	testenv.Must(t, json.Unmarshal(archiveOutput(t, file, "report", "experiment:1", "--json"), &report))
 	c := report.Verdict.Sizing.Candidates[0]
 	candidate := []string{fmt.Sprintf("%s %s %.2f %d", c.Store, c.Result, *c.Headroom, c.WorstOutage(sizing.LeaderCrash).Duration)}
 	if diff := cmp.Diff(candidate, plainRows(t, file, "select format('%s %s %.2f %d', store, verdict, headroom, crash_outage_ns) from sizings where experiment = 1")); diff != "" {

@@ -43,7 +43,7 @@ func TestAMergeFailsDuringARunAndCopiesItAfterAKill(t *testing.T) {
 	s.measuring()
 	expectOutcome(t, into, "archive merge "+source+" --dry-run", cmdenv.ExitLeftBehind, "run 1")
 	expectOutcome(t, into, "archive merge "+source, cmdenv.ExitLeftBehind, "run 1")
-	orFatal(t, s.cmd.Process.Kill())
+	testenv.Must(t, s.cmd.Process.Kill())
 	s.wait()
 	s.noneLeft()
 	expectOutcome(t, into, "archive merge "+source, cmdenv.ExitDone)

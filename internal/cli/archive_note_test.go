@@ -37,10 +37,10 @@ func TestANoteIsShownAsItWasWritten(t *testing.T) {
 	}
 	archiveOutput(t, file, "report", "-o", directory)
 	markdown, err := os.ReadFile(filepath.Join(directory, "report.md"))
-	orFatal(t, err)
+	testenv.Must(t, err)
 	expectMentions(t, string(markdown), escape.Markdown(note))
 	index, err := os.ReadFile(filepath.Join(directory, "index.html"))
-	orFatal(t, err)
+	testenv.Must(t, err)
 	expectMentions(t, string(index), html.EscapeString(note))
 	for _, page := range pages {
 		expectMentions(t, fetchPage(t, address+page), html.EscapeString(note))
@@ -69,7 +69,7 @@ func TestAShortReportHasOnlyTheNewestNotes(t *testing.T) {
 	expectMentions(t, string(archiveOutput(t, file, "report", "--notes")), "remark-1", "remark-4")
 	archiveOutput(t, file, "report", "-o", directory)
 	index, err := os.ReadFile(filepath.Join(directory, "index.html"))
-	orFatal(t, err)
+	testenv.Must(t, err)
 	expectMentions(t, string(index), "remark-1", "remark-4")
 }
 
@@ -79,7 +79,7 @@ func TestAReportOmitsTheNotesOfOmittedExperiments(t *testing.T) {
 	file := filepath.Join(directory, "a.db")
 	for i, workload := range []string{"older", "newer"} {
 		csv := filepath.Join(directory, workload+".csv")
-		orFatal(t, os.WriteFile(csv, []byte("workload,store,op,throughput\n"+workload+",a,get,5\n"), 0o600))
+		testenv.Must(t, os.WriteFile(csv, []byte("workload,store,op,throughput\n"+workload+",a,get,5\n"), 0o600))
 		archiveOutput(t, file, "import", csv)
 		archiveOutput(t, file, "archive", "note", fmt.Sprint(i+1), "remark-"+workload)
 	}

@@ -67,10 +67,10 @@ func TestVerdictsNeedNoSamples(t *testing.T) {
 	}
 
 	db, err := sql.Open("sqlite3", archive)
-	orFatal(t, err)
+	testenv.Must(t, err)
 	defer db.Close()
 	_, err = db.ExecContext(t.Context(), "delete from evidence")
-	orFatal(t, err)
+	testenv.Must(t, err)
 	for _, question := range questions[2:] {
 		if got := verdictOf(t, archive, question...); strings.HasPrefix(got, "exit code 0") || !strings.Contains(got, "samples") {
 			t.Errorf("%q is judged without evidence:\n%s", question, got)
@@ -106,11 +106,11 @@ func TestSlidesOfASizingNeedNoSamples(t *testing.T) {
 		dir := t.TempDir()
 		archiveOutput(t, archive, "report", "experiment:1", "-o", dir)
 		files, err := filepath.Glob(filepath.Join(dir, "slides", "*.png"))
-		orFatal(t, err)
+		testenv.Must(t, err)
 		contents := map[string][]byte{}
 		for _, file := range files {
 			contents[filepath.Base(file)], err = os.ReadFile(file)
-			orFatal(t, err)
+			testenv.Must(t, err)
 		}
 		return contents
 	}

@@ -19,7 +19,7 @@ import (
 func importCSV(t *testing.T, file, text string, flags ...string) string {
 	t.Helper()
 	csv := filepath.Join(filepath.Dir(file), "rows.csv")
-	orFatal(t, os.WriteFile(csv, []byte(text), 0o600))
+	testenv.Must(t, os.WriteFile(csv, []byte(text), 0o600))
 	return string(archiveOutput(t, file, append([]string{"import", csv}, flags...)...))
 }
 
@@ -62,7 +62,7 @@ func TestARetentionJob(t *testing.T) {
 		importNight(t, file, night, 1000)
 	}
 	before, err := os.ReadFile(file)
-	orFatal(t, err)
+	testenv.Must(t, err)
 	const (
 		remove    = "archive remove --yes "
 		splitting = "2026-01-02T10:01:30Z"
@@ -109,7 +109,7 @@ func TestARetentionJob(t *testing.T) {
 	}
 
 	var removed struct{ Runs, Split []int64 }
-	orFatal(t, json.Unmarshal(archiveOutput(t, file, "archive", "remove", "until:"+splitting, "--yes", "--json"), &removed))
+	testenv.Must(t, json.Unmarshal(archiveOutput(t, file, "archive", "remove", "until:"+splitting, "--yes", "--json"), &removed))
 	if len(removed.Runs) != 6 || !slices.Equal(removed.Split, []int64{2}) {
 		t.Errorf("got %+v, want 6 runs, and experiment 2 split", removed)
 	}
@@ -135,7 +135,7 @@ func TestRemovingAnImportWarnsOfTheRowsThatLaterImportsSkipped(t *testing.T) {
 	}
 	expectMentions(t, importCSV(t, file, good), "19 runs already", "stay in experiment 1,")
 	var again archivecmd.Imported
-	orFatal(t, json.Unmarshal([]byte(importCSV(t, file, good, "--json")), &again))
+	testenv.Must(t, json.Unmarshal([]byte(importCSV(t, file, good, "--json")), &again))
 	if !slices.Equal(again.KnownIn, []int64{1, 2}) {
 		t.Errorf("the skipped runs are in experiments %v, want 1 and 2", again.KnownIn)
 	}

@@ -25,7 +25,7 @@ func importNight(t *testing.T, file string, night, throughput int) {
 		text += fmt.Sprintf("beta,3,4,kv,put,100000,%d,%s\n", 9000+night*5%17+repeat, started)
 	}
 	csv := filepath.Join(filepath.Dir(file), "night.csv")
-	orFatal(t, os.WriteFile(csv, []byte(text), 0o600))
+	testenv.Must(t, os.WriteFile(csv, []byte(text), 0o600))
 	archiveOutput(t, file, "import", csv)
 }
 
@@ -117,7 +117,7 @@ func TestRemovalAndBackupAgreeOnTheArchiveOfEveryRelease(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	names, err := filepath.Glob("testdata/compat/*/archive.db")
-	orFatal(t, err)
+	testenv.Must(t, err)
 	for _, name := range append(names, "testdata/nights/0.10.0.db.gz") {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -173,7 +173,7 @@ func TestOnlyWholeExperimentsAreRemovedOrBackedUp(t *testing.T) {
 	importNight(t, file, 1, 1000)
 	importNight(t, file, 2, 1000)
 	before, err := os.ReadFile(file)
-	orFatal(t, err)
+	testenv.Must(t, err)
 	const remove = "archive remove --yes "
 	backup := "archive backup " + file + ".part "
 	for _, c := range []struct {

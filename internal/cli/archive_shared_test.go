@@ -16,10 +16,10 @@ func TestAnotherUserReadsAnArchiveInASharedDirectory(t *testing.T) {
 	testenv.NeedRoot(t)
 	const owner, reader = 61001, 61002
 	dir := dirOf(t, owner)
-	orFatal(t, os.Chmod(dir, 0o777|os.ModeSticky))
+	testenv.Must(t, os.Chmod(dir, 0o777|os.ModeSticky))
 	program, err := os.ReadFile(filepath.Join(installed(t), "benchctl"))
-	orFatal(t, err)
-	orFatal(t, os.WriteFile(filepath.Join(dir, "benchctl"), program, 0o755))
+	testenv.Must(t, err)
+	testenv.Must(t, os.WriteFile(filepath.Join(dir, "benchctl"), program, 0o755))
 	file := filepath.Join(dir, "shared.db")
 	expectExit := func(want, user int, line string) string {
 		t.Helper()
@@ -31,8 +31,8 @@ func TestAnotherUserReadsAnArchiveInASharedDirectory(t *testing.T) {
 		}
 		return string(out)
 	}
-	orFatal(t, os.WriteFile(file, releaseFile(t, "2ea75c2", "archive.db"), 0o644))
-	orFatal(t, os.Chown(file, owner, owner))
+	testenv.Must(t, os.WriteFile(file, releaseFile(t, "2ea75c2", "archive.db"), 0o644))
+	testenv.Must(t, os.Chown(file, owner, owner))
 	for _, line := range []string{"runs", "report", "archive verify", "archive backup copy.db"} {
 		expectExit(cmdenv.ExitDone, reader, line)
 		if left, _ := filepath.Glob(file + "-*"); len(left) > 0 {
@@ -42,14 +42,14 @@ func TestAnotherUserReadsAnArchiveInASharedDirectory(t *testing.T) {
 	expectExit(cmdenv.ExitDone, owner, "archive upgrade")
 
 	writer, err := archive.Open(t.Context(), file)
-	orFatal(t, err)
+	testenv.Must(t, err)
 	expectExit(cmdenv.ExitDone, reader, "runs")
 	expectExit(cmdenv.ExitDone, owner, "import --published zookeeper-vs-etcd")
-	orFatal(t, writer.Close())
+	testenv.Must(t, writer.Close())
 
 	// Other SQLite clients still leave their files behind.
-	orFatal(t, os.WriteFile(file+"-shm", nil, 0o644))
-	orFatal(t, os.Chown(file+"-shm", reader, reader))
+	testenv.Must(t, os.WriteFile(file+"-shm", nil, 0o644))
+	testenv.Must(t, os.Chown(file+"-shm", reader, reader))
 	if out := expectExit(cmdenv.ExitArchive, owner, "archive upgrade"); !strings.Contains(out, "shared.db-shm") {
 		t.Errorf("the error does not name the file: %s", out)
 	}

@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 func TestCommandsRefuseAStaleLogUntilTheirAdviceIsFollowed(t *testing.T) {
@@ -19,19 +20,19 @@ func TestCommandsRefuseAStaleLogUntilTheirAdviceIsFollowed(t *testing.T) {
 	path := filepath.Join(dir, "a.db")
 	table := filepath.Join(dir, "a.csv")
 	add := func(store string) {
-		orFatal(t, os.WriteFile(table, []byte("store,threads,op,ops,throughput\n"+store+",10,set,1000,4000\n"), 0o600))
+		testenv.Must(t, os.WriteFile(table, []byte("store,threads,op,ops,throughput\n"+store+",10,set,1000,4000\n"), 0o600))
 		archiveOutput(t, path, "import", table)
 	}
 	add("first")
 	db, err := sql.Open("sqlite3", path)
-	orFatal(t, err)
+	testenv.Must(t, err)
 	_, err = db.ExecContext(t.Context(), "create table mine (x); vacuum") // puts every page into the log
-	orFatal(t, err)
+	testenv.Must(t, err)
 	log := fileBytes(t, path+"-wal")
-	orFatal(t, db.Close())
+	testenv.Must(t, db.Close())
 	add("second")
 	archiveOutput(t, path, "archive", "backup", filepath.Join(dir, "b.db"))
-	orFatal(t, os.WriteFile(path+"-wal", log, 0o600))
+	testenv.Must(t, os.WriteFile(path+"-wal", log, 0o600))
 	file := fileBytes(t, path)
 
 	try := func(command string) (int, string) {

@@ -16,6 +16,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/driver/drivertest"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/plugins/etcd"
 )
 
@@ -36,7 +37,7 @@ func BenchmarkPutThenGetAgainstEtcdBenchmark(b *testing.B) {
 	if bin == "" {
 		var err error
 		bin, err = built()
-		orFatal(b, err)
+		testenv.Must(b, err)
 		peer = buildPeer(b, etcdBenchmark)
 	}
 	b.Run("cores=shared", func(b *testing.B) { comparePutThenGet(b, bin, peer, nil, nil) })
@@ -94,10 +95,10 @@ func comparePutThenGet(b *testing.B, bin, peer string, pinServers, pinLoad []str
 func createPeerKey(b *testing.B, endpoints []string) {
 	b.Helper()
 	client, err := clientv3.New(clientv3.Config{Endpoints: endpoints})
-	orFatal(b, err)
+	testenv.Must(b, err)
 	defer client.Close()
 	_, err = client.Put(b.Context(), peerKey, strings.Repeat("x", peerValue))
-	orFatal(b, err)
+	testenv.Must(b, err)
 }
 
 // etcdTool runs etcd's benchmark command.
@@ -123,7 +124,7 @@ func (t etcdTool) measure(b *testing.B, expected float64, args ...string) rate {
 			b.Fatalf("no %q in\n%s", label, out)
 		}
 		x, err := strconv.ParseFloat(string(found[1]), 64)
-		orFatal(b, err)
+		testenv.Must(b, err)
 		return x
 	}
 	return rate{Ops: numberAfter("Requests/sec:"), P99: numberAfter(" 99% in"), CPU: (cpu - idle).Seconds() / float64(total)}

@@ -37,7 +37,7 @@ type bisector struct {
 
 func newBisector(t *testing.T) bisector {
 	b := bisector{t, t.TempDir()}
-	orFatal(t, os.WriteFile(b.path("creates.yaml"), []byte(countedCreates), 0o600))
+	testenv.Must(t, os.WriteFile(b.path("creates.yaml"), []byte(countedCreates), 0o600))
 	return b
 }
 
@@ -53,7 +53,7 @@ func (b bisector) binaries(servers ...string) string {
 	var names []string
 	for i, server := range servers {
 		names = append(names, fmt.Sprint("server", i))
-		orFatal(b.t, os.WriteFile(b.path(names[i]), []byte(server), 0o700))
+		testenv.Must(b.t, os.WriteFile(b.path(names[i]), []byte(server), 0o700))
 	}
 	return strings.Join(names, ",")
 }
@@ -88,7 +88,7 @@ type bisection struct {
 
 func bisectionOf(s *started) (b bisection) {
 	s.t.Helper()
-	orFatal(s.t, json.Unmarshal(s.stdout.Bytes(), &b))
+	testenv.Must(s.t, json.Unmarshal(s.stdout.Bytes(), &b))
 	return b
 }
 
@@ -108,7 +108,7 @@ func TestBisectRepository(t *testing.T) {
 		}
 		return failingServer(2, beforeStart)
 	})
-	orFatal(t, os.WriteFile(filepath.Join(repo.Dir, "server.sh"), []byte("uncommitted work"), 0o600))
+	testenv.Must(t, os.WriteFile(filepath.Join(repo.Dir, "server.sh"), []byte("uncommitted work"), 0o600))
 	checkout := func() string {
 		return repo.Git("status", "--porcelain", "--branch", "--ignored") + repo.Git("diff") + repo.Git("worktree", "list") + repo.Git("reflog") + repo.Git("show-ref")
 	}
@@ -117,10 +117,10 @@ func TestBisectRepository(t *testing.T) {
 		return append([]string{"--repo", repo.Dir, "--good", good, "--bad", bad, "--build", gittest.Build, "--binary", gittest.Binary}, more...)
 	}
 
-	orFatal(t, os.WriteFile(hold, nil, 0o600))
+	testenv.Must(t, os.WriteFile(hold, nil, 0o600))
 	s := b.start(between(gittest.Good, gittest.Bad, "--json")...)
 	eventually(t, "the first run between the ends", func() bool { return cmdenv.AreFiles([]string{held}) })
-	orFatal(t, s.cmd.Process.Signal(os.Interrupt))
+	testenv.Must(t, s.cmd.Process.Signal(os.Interrupt))
 	interrupted := bisectionOf(b.finish(s, cmdenv.ExitInterrupted))
 	if interrupted.Outcome != "range" || interrupted.Reason != "interrupted" {
 		t.Errorf("after the interrupt: %+v", interrupted)
@@ -128,7 +128,7 @@ func TestBisectRepository(t *testing.T) {
 	const runsOfEnds = `select count(*) from runs where labels ->> 'bisection-step' like 'ends %'`
 	measuredEnds := s.ask(runsOfEnds)
 
-	orFatal(t, os.Remove(hold))
+	testenv.Must(t, os.Remove(hold))
 	s = b.run(cmdenv.ExitThreshold, between(gittest.Good, gittest.Bad, "--format", "json")...)
 	found := bisectionOf(s)
 	if found.Bisection != interrupted.Bisection || found.Direction != "regression" || found.Culprit.ID != repo.Commits[gittest.Odd] || found.Culprit.Subject != gittest.OddSubject {
@@ -249,7 +249,7 @@ func TestBisectDefaults(t *testing.T) {
 	} {
 		args := append([]string{"bisect", "--store", "etcd", "--binaries", list, "--dry-run", "--json"}, strings.Fields(c.args)...)
 		var plan bisect.Plan
-		orFatal(t, json.Unmarshal(b.finish(startIn(t, b.dir, nil, b.path("a.db"), args...), cmdenv.ExitDone).stdout.Bytes(), &plan))
+		testenv.Must(t, json.Unmarshal(b.finish(startIn(t, b.dir, nil, b.path("a.db"), args...), cmdenv.ExitDone).stdout.Bytes(), &plan))
 		if plan.Nodes != 1 || plan.Threads != c.threads || plan.Params["warmup"] != c.warmup || plan.Paired != c.paired {
 			t.Errorf("%s: %+v", c.args, plan)
 		}

@@ -12,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/driver/drivertest"
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/plugins/postgres"
 )
 
@@ -21,12 +22,12 @@ func TestCleanDropsAnEmptyPostgresSchema(t *testing.T) {
 	setup := drivertest.Deploy(t, postgres.Driver(), driver.Setup{}).Setup
 	login := "benchctl:" + setup.Secret
 	credentials := filepath.Join(t.TempDir(), "credentials")
-	orFatal(t, os.WriteFile(credentials, []byte(login), 0o600))
+	testenv.Must(t, os.WriteFile(credentials, []byte(login), 0o600))
 	admin, err := pgx.Connect(t.Context(), "postgres://"+login+"@"+setup.Endpoints[0]+"/postgres?sslmode=disable")
-	orFatal(t, err)
+	testenv.Must(t, err)
 	defer admin.Close(t.Context())
 	schema := func() (name string) {
-		orFatal(t, admin.QueryRow(t.Context(), "SELECT coalesce(min(nspname::text), '') FROM pg_namespace WHERE nspname ~ '^benchctl_'").Scan(&name))
+		testenv.Must(t, admin.QueryRow(t.Context(), "SELECT coalesce(min(nspname::text), '') FROM pg_namespace WHERE nspname ~ '^benchctl_'").Scan(&name))
 		return name
 	}
 
@@ -34,12 +35,12 @@ func TestCleanDropsAnEmptyPostgresSchema(t *testing.T) {
 	setup.External = true
 	setup.Options["credentials"] = credentials
 	store, err := postgres.Driver().Open(t.Context(), setup)
-	orFatal(t, err)
+	testenv.Must(t, err)
 	session, err := store.Session(t.Context(), 0)
-	orFatal(t, err)
-	orFatal(t, errors.Join(session.Create(t.Context(), []byte("/benchctl/a"), nil), session.Close(), store.Close()))
+	testenv.Must(t, err)
+	testenv.Must(t, errors.Join(session.Create(t.Context(), []byte("/benchctl/a"), nil), session.Close(), store.Close()))
 	_, err = admin.Exec(t.Context(), "DELETE FROM "+schema()+".keys")
-	orFatal(t, err)
+	testenv.Must(t, err)
 
 	for _, flag := range []string{"--remove=false", "--remove"} {
 		s := start(t, filepath.Join(t.TempDir(), "a.db"),

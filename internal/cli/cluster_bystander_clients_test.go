@@ -17,6 +17,8 @@ import (
 	"github.com/redis/rueidis"
 	clientv3 "go.etcd.io/etcd/client/v3"
 	"go.uber.org/zap"
+
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 // The bystander's keys. One is below benchctl's key prefix, and one shares its first letters.
@@ -31,7 +33,7 @@ var bystanderValues = []string{"first", "second", "third"}
 
 func bystanderEtcdClient(t *testing.T, endpoints []string) *clientv3.Client {
 	c, err := clientv3.New(clientv3.Config{Endpoints: endpoints, Logger: zap.NewNop()})
-	orFatal(t, err)
+	testenv.Must(t, err)
 	t.Cleanup(func() { c.Close() })
 	return c
 }
@@ -46,7 +48,7 @@ func joinKine(t *testing.T, endpoints []string) *bystander {
 			txn = txn.Else(clientv3.OpGet(key))
 		}
 		reply, err := txn.Commit()
-		if orFatal(t, err); !reply.Succeeded {
+		if testenv.Must(t, err); !reply.Succeeded {
 			t.Fatalf("someone else has changed %s", key)
 		}
 		revisions[key] = reply.Header.Revision
@@ -61,7 +63,7 @@ func joinKine(t *testing.T, endpoints []string) *bystander {
 		}
 	}
 	lease, err := c.Grant(ctx, 3600)
-	orFatal(t, err)
+	testenv.Must(t, err)
 	put(leasedKey, "leased", clientv3.WithLease(lease.ID))
 	events := c.Watch(ctx, watchedKey, clientv3.WithRev(revisions[leasedKey]+1))
 	firstValue := func(events clientv3.WatchChan) string {
@@ -78,7 +80,7 @@ func joinKine(t *testing.T, endpoints []string) *bystander {
 			state := map[string]string{"resumed watch": firstValue(c.Watch(ctx, watchedKey, clientv3.WithRev(first+1)))}
 			for _, revision := range []int64{0, first} {
 				reply, err := c.Get(ctx, "/", clientv3.WithPrefix(), clientv3.WithRev(revision))
-				orFatal(t, err)
+				testenv.Must(t, err)
 				for _, kv := range reply.Kvs {
 					state[fmt.Sprint(string(kv.Key), "@", revision)] = kv.String()
 				}
@@ -94,15 +96,15 @@ func joinEtcd(t *testing.T, endpoints []string) *bystander {
 	b.state = func() map[string]string {
 		state := keys()
 		all, err := c.Get(ctx, "", clientv3.WithFromKey(), clientv3.WithCountOnly())
-		orFatal(t, err)
+		testenv.Must(t, err)
 		leases, err := c.Leases(ctx)
-		orFatal(t, err)
+		testenv.Must(t, err)
 		members, err := c.MemberList(ctx)
-		orFatal(t, err)
+		testenv.Must(t, err)
 		alarms, err := c.AlarmList(ctx)
-		orFatal(t, err)
+		testenv.Must(t, err)
 		status, err := c.Status(ctx, endpoints[0])
-		orFatal(t, err)
+		testenv.Must(t, err)
 		state["keys"], state["leases"], state["alarms"] = fmt.Sprint(all.Count), fmt.Sprint(leases.Leases), fmt.Sprint(alarms.Alarms)
 		state["members"], state["leader and term"] = fmt.Sprint(members.Members), fmt.Sprint(status.Leader, status.RaftTerm)
 		return state
@@ -116,15 +118,15 @@ func (silentLogger) Printf(string, ...any) {}
 
 func joinZooKeeper(t *testing.T, endpoints []string) *bystander {
 	c, _, err := zk.Connect(endpoints, time.Minute, zk.WithLogger(silentLogger{}))
-	orFatal(t, err)
+	testenv.Must(t, err)
 	t.Cleanup(c.Close)
 	create := func(key string, flags int32) {
 		_, err := c.Create(key, nil, flags, zk.WorldACL(zk.PermAll))
-		orFatal(t, err)
+		testenv.Must(t, err)
 	}
 	set := func(key, value string) {
 		_, err := c.Set(key, []byte(value), -1)
-		orFatal(t, err)
+		testenv.Must(t, err)
 	}
 	for _, key := range bystanderKeys {
 		create(path.Dir(key), 0)
@@ -135,16 +137,16 @@ func joinZooKeeper(t *testing.T, endpoints []string) *bystander {
 	}
 	create(leasedKey, zk.FlagEphemeral)
 	_, _, events, err := c.GetW(watchedKey)
-	orFatal(t, err)
+	testenv.Must(t, err)
 	var walk func(state map[string]string, key string)
 	walk = func(state map[string]string, key string) { // includes /zookeeper/config, which lists the members
 		value, stat, err := c.Get(key)
-		orFatal(t, err)
+		testenv.Must(t, err)
 		acl, _, err := c.GetACL(key)
-		orFatal(t, err)
+		testenv.Must(t, err)
 		state[key] = fmt.Sprint(string(value), stat.Czxid, stat.Mzxid, stat.Version, stat.EphemeralOwner, acl)
 		children, _, err := c.Children(key)
-		orFatal(t, err)
+		testenv.Must(t, err)
 		for _, child := range children {
 			walk(state, path.Join(key, child))
 		}
@@ -157,10 +159,10 @@ func joinZooKeeper(t *testing.T, endpoints []string) *bystander {
 			set(watchedKey, value)
 		},
 		next: func() string {
-			orFatal(t, receive(t, events).Err)
+			testenv.Must(t, receive(t, events).Err)
 			var value []byte
 			value, _, events, err = c.GetW(watchedKey)
-			orFatal(t, err)
+			testenv.Must(t, err)
 			return string(value)
 		},
 		state: func() map[string]string {
@@ -176,12 +178,12 @@ func joinConsul(t *testing.T, endpoints []string) *bystander {
 	t.Cleanup(client.CloseIdleConnections)
 	call := func(method, resource, body string) (reply, index string) {
 		request, err := http.NewRequestWithContext(t.Context(), method, "http://"+strings.TrimPrefix(endpoints[0], "http://")+"/v1/"+resource, strings.NewReader(body))
-		orFatal(t, err)
+		testenv.Must(t, err)
 		response, err := client.Do(request)
-		orFatal(t, err)
+		testenv.Must(t, err)
 		defer response.Body.Close()
 		text, err := io.ReadAll(response.Body)
-		if orFatal(t, err); response.StatusCode != http.StatusOK {
+		if testenv.Must(t, err); response.StatusCode != http.StatusOK {
 			t.Fatalf("%s %s: %s: %s", method, resource, response.Status, text)
 		}
 		return string(text), response.Header.Get("X-Consul-Index")
@@ -193,7 +195,7 @@ func joinConsul(t *testing.T, endpoints []string) *bystander {
 	}
 	var session struct{ ID string }
 	reply, _ := call(http.MethodPut, "session/create", `{"TTL": "1h", "Behavior": "delete", "NodeChecks": []}`)
-	orFatal(t, json.Unmarshal([]byte(reply), &session))
+	testenv.Must(t, json.Unmarshal([]byte(reply), &session))
 	call(http.MethodPut, "kv"+leasedKey+"?acquire="+session.ID, "leased")
 	_, index := call(http.MethodGet, "kv"+watchedKey, "")
 	return &bystander{
@@ -215,44 +217,44 @@ func joinConsul(t *testing.T, endpoints []string) *bystander {
 // joinNATS uses a bucket of its own, and keeps its keys in benchctl's bucket as well.
 func joinNATS(t *testing.T, endpoints []string) *bystander {
 	c, err := natsclient.Connect(endpoints[0])
-	orFatal(t, err)
+	testenv.Must(t, err)
 	t.Cleanup(c.Close)
 	js, err := jetstream.New(c, jetstream.WithDefaultTimeout(time.Minute))
-	orFatal(t, err)
+	testenv.Must(t, err)
 	ctx := t.Context()
 	name := func(key string) string { return strings.ReplaceAll(key[1:], "/", ".") }
 	own, err := js.CreateKeyValue(ctx, jetstream.KeyValueConfig{Bucket: "other", History: 10})
-	orFatal(t, err)
+	testenv.Must(t, err)
 	shared, err := js.CreateKeyValue(ctx, jetstream.KeyValueConfig{Bucket: "benchctl", History: 10})
-	orFatal(t, err)
+	testenv.Must(t, err)
 	for _, bucket := range []jetstream.KeyValue{own, shared} {
 		for _, key := range bystanderKeys {
 			for _, value := range bystanderValues {
 				_, err := bucket.PutString(ctx, name(key), value)
-				orFatal(t, err)
+				testenv.Must(t, err)
 			}
 		}
 	}
 	watcher, err := shared.Watch(ctx, name(watchedKey), jetstream.UpdatesOnly())
-	orFatal(t, err)
+	testenv.Must(t, err)
 	return &bystander{
 		write: func(value string) {
 			_, err := shared.PutString(ctx, name(watchedKey), value)
-			orFatal(t, err)
+			testenv.Must(t, err)
 		},
 		next: func() string { return string(receive(t, watcher.Updates()).Value()) },
 		state: func() map[string]string {
 			state, streams := map[string]string{}, js.ListStreams(ctx)
 			for info := range streams.Info() {
 				config, err := json.Marshal(info.Config)
-				orFatal(t, err)
+				testenv.Must(t, err)
 				state[info.Config.Name] = fmt.Sprint(string(config), info.Created, " messages: ", info.State.Msgs)
 			}
-			orFatal(t, streams.Err())
+			testenv.Must(t, streams.Err())
 			for _, bucket := range []jetstream.KeyValue{own, shared} {
 				for _, key := range bystanderKeys {
 					history, err := bucket.History(ctx, name(key))
-					orFatal(t, err)
+					testenv.Must(t, err)
 					for _, entry := range history {
 						state[fmt.Sprint(bucket.Bucket(), key, "@", entry.Revision())] = string(entry.Value())
 					}
@@ -265,12 +267,12 @@ func joinNATS(t *testing.T, endpoints []string) *bystander {
 
 func joinRedis(t *testing.T, endpoints []string) *bystander {
 	c, err := rueidis.NewClient(rueidis.ClientOption{InitAddress: endpoints, ForceSingleClient: true, DisableCache: true, DisableRetry: true})
-	orFatal(t, err)
+	testenv.Must(t, err)
 	t.Cleanup(c.Close)
 	ctx := t.Context()
 	do := func(words ...string) any {
 		reply, err := c.Do(ctx, c.B().Arbitrary(words...).Build()).ToAny()
-		orFatal(t, err)
+		testenv.Must(t, err)
 		return reply
 	}
 	for _, key := range bystanderKeys {
@@ -282,7 +284,7 @@ func joinRedis(t *testing.T, endpoints []string) *bystander {
 	t.Cleanup(release)
 	events := make(chan string, 100)
 	subscriber.SetPubSubHooks(rueidis.PubSubHooks{OnMessage: func(m rueidis.PubSubMessage) { events <- m.Message }})
-	orFatal(t, subscriber.Do(ctx, subscriber.B().Subscribe().Channel("__keyspace@0__:"+watchedKey).Build()).Error())
+	testenv.Must(t, subscriber.Do(ctx, subscriber.B().Subscribe().Channel("__keyspace@0__:"+watchedKey).Build()).Error())
 	return &bystander{
 		write: func(value string) { do("SET", watchedKey, value) },
 		next: func() string {

@@ -120,11 +120,11 @@ func TestBystanderNoticesNothing(t *testing.T) {
 // to run share one experiment, which is much faster than a process for each.
 func (s sharedStore) runCatalogue(t *testing.T, endpoints []string) (ran int) {
 	definitions, err := workloads.All()
-	orFatal(t, err)
+	testenv.Must(t, err)
 	var together []*workload.Definition
 	for _, d := range definitions {
 		l, _, err := d.Bind(nil)
-		orFatal(t, err)
+		testenv.Must(t, err)
 		if runsOnSharedCluster(l, s.Driver) {
 			together = append(together, d)
 		} else if alone := s.startBriefly(t, endpoints, d); alone.wait() == cmdenv.ExitUsage {
@@ -180,7 +180,7 @@ func (s sharedStore) startBriefly(t *testing.T, endpoints []string, definitions 
 		fmt.Fprintf(plan, "  - {workload: %s, params: {%s}}\n", d.Ref(), strings.Join(params, ", "))
 	}
 	dir := t.TempDir()
-	orFatal(t, os.WriteFile(filepath.Join(dir, "all.yaml"), []byte(plan.String()), 0o600))
+	testenv.Must(t, os.WriteFile(filepath.Join(dir, "all.yaml"), []byte(plan.String()), 0o600))
 	return start(t, filepath.Join(dir, "a.db"), "run", filepath.Join(dir, "all.yaml"), "--reuse-clusters", "--storage-limit", ampleStorage)
 }
 
@@ -202,14 +202,6 @@ func (s *started) expectComplete(want int) int {
 		s.t.Errorf("exit code %d, %d of %d runs complete:\n%s", code, got, want, &s.stderr)
 	}
 	return got
-}
-
-// orFatal ends the test on an error.
-func orFatal(t testing.TB, err error) {
-	t.Helper()
-	if err != nil {
-		t.Fatal(err)
-	}
 }
 
 // receive waits for the next event of a watch.

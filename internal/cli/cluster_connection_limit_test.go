@@ -6,6 +6,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/plugins/consul"
 	"github.com/benchctl/benchctl/plugins/nats"
 	"github.com/benchctl/benchctl/plugins/zookeeper"
@@ -25,11 +26,11 @@ func TestARefusedConnectionEndsTheExperiment(t *testing.T) {
 		t.Run(store.Info().Name, func(t *testing.T) {
 			c := newHazardCluster(t, store)
 			others, err := store.Open(t.Context(), c.Setup)
-			orFatal(t, err)
+			testenv.Must(t, err)
 			defer others.Close()
 			for number := range 24 {
 				session, err := others.Session(t.Context(), number)
-				orFatal(t, err)
+				testenv.Must(t, err)
 				defer session.Close()
 			}
 			reads := c.workload("mix: {list: 1}")

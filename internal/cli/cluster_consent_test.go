@@ -16,6 +16,7 @@ import (
 	"github.com/benchctl/benchctl/internal/deploy/conformance"
 	"github.com/benchctl/benchctl/internal/model/load"
 	"github.com/benchctl/benchctl/internal/plan/safety"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/workloads"
 )
 
@@ -58,11 +59,11 @@ func (c *consentCluster) runKubernetes(args ...string) *started {
 func (c *consentCluster) compacts(act func()) bool {
 	c.t.Helper()
 	now, err := c.client.Get(c.t.Context(), watchedKey)
-	orFatal(c.t, err)
+	testenv.Must(c.t, err)
 	act()
 	_, err = c.client.Get(c.t.Context(), watchedKey, clientv3.WithRev(now.Header.Revision))
 	if !errors.Is(err, rpctypes.ErrCompacted) {
-		orFatal(c.t, err)
+		testenv.Must(c.t, err)
 	}
 	return err != nil
 }
@@ -72,7 +73,7 @@ func (c *consentCluster) checkCompaction(args ...string) conformance.Verdict {
 	c.t.Helper()
 	s := c.exits(cmdenv.ExitDone, append([]string{"plugin", "check", c.store, "--endpoints", c.endpoints[0], "--case", "compact-history", "--json"}, args...)...)
 	var all []runcmd.CheckDocument
-	orFatal(c.t, json.Unmarshal(s.stdout.Bytes(), &all))
+	testenv.Must(c.t, json.Unmarshal(s.stdout.Bytes(), &all))
 	return all[0].Results[0].Verdict
 }
 
@@ -101,7 +102,7 @@ func TestKubernetesCompactsOnlyWithConsent(t *testing.T) {
 			var plan struct {
 				Clusters []safety.Review `json:"existing_clusters"`
 			}
-			orFatal(t, json.Unmarshal(c.runKubernetes("--dry-run", "--json", "--allow", "compaction").stdout.Bytes(), &plan))
+			testenv.Must(t, json.Unmarshal(c.runKubernetes("--dry-run", "--json", "--allow", "compaction").stdout.Bytes(), &plan))
 			if len(plan.Clusters) != 1 {
 				t.Fatalf("reviews: %+v", plan.Clusters)
 			}
@@ -144,7 +145,7 @@ func TestMaintenanceIsRefusedWithoutConsent(t *testing.T) {
 	c.archive = filepath.Join(t.TempDir(), "a.db")
 	file := filepath.Join(t.TempDir(), "experiment.yaml")
 	text := "name: e\nstores: [etcd]\nsetups: [{endpoints: {etcd: ['" + c.endpoints[0] + "']}}]\nworkloads: [compact-under-load]\n"
-	orFatal(t, os.WriteFile(file, []byte(text), 0o600))
+	testenv.Must(t, os.WriteFile(file, []byte(text), 0o600))
 	for _, refused := range []*started{
 		c.run(cmdenv.ExitUsage, compactUnderLoad...),
 		c.run(cmdenv.ExitUsage, append(compactUnderLoad, "--dry-run")...),
@@ -157,10 +158,10 @@ func TestMaintenanceIsRefusedWithoutConsent(t *testing.T) {
 	// Consent to the compaction also lets the run write its history.
 	expectMentions(t, c.run(cmdenv.ExitUsage, "compact-under-load", "--threads", "64").stderr.String(), "--allow compaction", "MiB of values")
 	closedLoop := filepath.Join(t.TempDir(), "closed.yaml")
-	orFatal(t, os.WriteFile(closedLoop, []byte("name: closed\nversion: 1\nsummary: s\nsource: s\nkeys: {space: thread}\nvalues: {size: 300}\n"+
+	testenv.Must(t, os.WriteFile(closedLoop, []byte("name: closed\nversion: 1\nsummary: s\nsource: s\nkeys: {space: thread}\nvalues: {size: 300}\n"+
 		"params: {warmup: {default: 1s, help: h}}\nphases: [{name: w, warmup: true, mix: {create: 1}, for: $warmup}, {name: p, mix: {create: 1}, for: 1s, faults: [{do: compact, at: 10%}]}]\n"), 0o600))
 	expectMentions(t, c.run(cmdenv.ExitUsage, closedLoop).stderr.String(), "--allow compaction", "as many values of up to 300 B")
-	orFatal(t, os.WriteFile(file, []byte(text+"allow: [compaction]\n"), 0o600))
+	testenv.Must(t, os.WriteFile(file, []byte(text+"allow: [compaction]\n"), 0o600))
 	c.exits(cmdenv.ExitWorkload, "run", file).expectNoRun()
 	c.run(cmdenv.ExitUsage, append(compactUnderLoad, "--allow", "everything")...).expectNoRun()
 	c.runKubernetes("--fault", "snapshot:any@100ms").expect("select setup ->> '$.without[0]', (select count(*) from faults) from runs", "compaction,1")
@@ -181,7 +182,7 @@ func TestResumeNeedsConsent(t *testing.T) {
 		"--param", "keys=100", "--param", "size=10", "--param", "history=1", "--duration", "300ms", "--warmup", "30ms")
 	s.measuring()
 	_, err := c.client.Put(t.Context(), watchedKey, "other data")
-	orFatal(t, err)
+	testenv.Must(t, err)
 	if code := s.wait(); code != cmdenv.ExitUsage {
 		t.Errorf("exit code %d after the cluster gained data:\n%s", code, &s.stderr)
 	}
@@ -190,7 +191,7 @@ func TestResumeNeedsConsent(t *testing.T) {
 	complete := s.ask("select count(*) from runs where state = 'complete'")
 	resumed := start(t, c.archive, "run", "--resume", "1", "--allow", "compaction")
 	eventually(t, "a resumed run", func() bool { return resumed.is("count(*) > " + complete + " from runs where state = 'complete'") })
-	orFatal(t, resumed.cmd.Process.Signal(os.Interrupt))
+	testenv.Must(t, resumed.cmd.Process.Signal(os.Interrupt))
 	if code := resumed.wait(); code != cmdenv.ExitInterrupted {
 		t.Errorf("exit code %d:\n%s", code, &resumed.stderr)
 	}
@@ -200,9 +201,9 @@ func TestArchivedWorkloadInheritsNoConsent(t *testing.T) {
 	t.Parallel()
 	c := newConsentCluster(t, sharedEtcd)
 	shipped, err := workloads.Find("kubernetes@1")
-	orFatal(t, err)
+	testenv.Must(t, err)
 	file := filepath.Join(t.TempDir(), "theirs.yaml")
-	orFatal(t, os.WriteFile(file, []byte(strings.Replace(string(shipped.Text()), "name: kubernetes", "name: theirs", 1)), 0o600))
+	testenv.Must(t, os.WriteFile(file, []byte(strings.Replace(string(shipped.Text()), "name: kubernetes", "name: theirs", 1)), 0o600))
 	flags := []string{"--param", "compaction=50ms", "--duration", "1s"}
 	c.run(cmdenv.ExitDone, append(flags, file, "--allow", "compaction")...)
 

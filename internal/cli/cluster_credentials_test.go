@@ -36,16 +36,16 @@ func startEtcdWithCertificates(t *testing.T, files drivertest.Certificates) *own
 // selfSigned returns a certificate that has only the given name, and is its own CA.
 func selfSigned(t *testing.T, name string) drivertest.Certificates {
 	key, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
-	orFatal(t, err)
+	testenv.Must(t, err)
 	template := &x509.Certificate{
 		DNSNames: []string{name}, NotAfter: time.Now().Add(24 * time.Hour), NotBefore: time.Now().Add(-time.Hour),
 		IsCA: true, BasicConstraintsValid: true, KeyUsage: x509.KeyUsageCertSign | x509.KeyUsageDigitalSignature,
 	}
 	template.Subject.CommonName = name
 	certificate, err := x509.CreateCertificate(rand.Reader, template, template, &key.PublicKey, key)
-	orFatal(t, err)
+	testenv.Must(t, err)
 	private, err := x509.MarshalECPrivateKey(key)
-	orFatal(t, err)
+	testenv.Must(t, err)
 	write := func(kind string, der []byte) string {
 		return (&usersEtcd{t: t}).file("file.pem", string(pem.EncodeToMemory(&pem.Block{Type: kind, Bytes: der})))
 	}
@@ -100,7 +100,7 @@ func startAPIServer(t *testing.T, etcd string, files drivertest.Certificates) ap
 		"--token-auth-file", (&usersEtcd{t: t}).file("tokens", "token,admin,1,system:masters\n"),
 		"--service-account-issuer", "accounts", "--service-account-key-file", signing.Certificate, "--service-account-signing-key-file", signing.Key)
 	config, err := driver.Setup{External: true, Options: map[string]string{"tls-ca": files.CA}}.TLS()
-	orFatal(t, err)
+	testenv.Must(t, err)
 	dialer := &tls.Dialer{NetDialer: &net.Dialer{}, Config: config}
 	return apiServer{"https://" + loopback(port), &http.Client{Transport: &http.Transport{DialTLSContext: dialer.DialContext, DisableKeepAlives: true}}}
 }
@@ -108,7 +108,7 @@ func startAPIServer(t *testing.T, etcd string, files drivertest.Certificates) ap
 // configMaps sends a request for the config maps of the default namespace.
 func (a apiServer) configMaps(t *testing.T, method, query, body string) (io.ReadCloser, error) {
 	request, err := http.NewRequestWithContext(t.Context(), method, a.url+"/api/v1/namespaces/default/configmaps"+query, strings.NewReader(body))
-	orFatal(t, err)
+	testenv.Must(t, err)
 	request.Header = http.Header{"Authorization": {"Bearer token"}, "Content-Type": {"application/json"}}
 	response, err := a.client.Do(request)
 	if err != nil {
@@ -165,16 +165,16 @@ func TestKubeAPIServerKeepsServing(t *testing.T) {
 		case <-time.After(100 * time.Millisecond):
 		}
 		line, err := events.ReadBytes('\n')
-		orFatal(t, err)
+		testenv.Must(t, err)
 		var event struct {
 			Type   string
 			Object struct{ Metadata struct{ Name string } }
 		}
-		if orFatal(t, json.Unmarshal(line, &event)); event.Type != "ADDED" || event.Object.Metadata.Name != fmt.Sprint("map-", written) {
+		if testenv.Must(t, json.Unmarshal(line, &event)); event.Type != "ADDED" || event.Object.Metadata.Name != fmt.Sprint("map-", written) {
 			t.Fatalf("event %d: %s", written, line)
 		}
 		written++
-		orFatal(t, api.create(t, fmt.Sprint("map-", written)))
+		testenv.Must(t, api.create(t, fmt.Sprint("map-", written)))
 	}
 	s.expectResult()
 	t.Logf("one watch delivered %d writes in order during:\n%s%s", written, &s.stderr, &s.stdout)

@@ -102,10 +102,10 @@ func (c *ownCluster) expectCleanAfterKill() {
 		operation = "create-leased" // the lease outlives the process
 	}
 	text := "{name: slow, version: 1, summary: s, source: s, keys: {space: thread}, values: {size: 10}, phases: [{name: load, mix: {%s: 1}, rate: 5, for: 4m}]}"
-	orFatal(t, os.WriteFile(slow, fmt.Appendf(nil, text, operation), 0o600))
+	testenv.Must(t, os.WriteFile(slow, fmt.Appendf(nil, text, operation), 0o600))
 	dead := c.begin("run", slow, "--threads", "1")
 	dead.measuring()
-	orFatal(t, dead.cmd.Process.Kill())
+	testenv.Must(t, dead.cmd.Process.Kill())
 	dead.wait()
 	dead.noneLeft()
 	expectMentions(t, c.exits(cmdenv.ExitDone, "run", "--dry-run").stderr.String(), "1 other run", "benchctl clean")
@@ -113,7 +113,7 @@ func (c *ownCluster) expectCleanAfterKill() {
 	live := start(t, dead.archive, "run", "--resume", "1")
 	eventually(t, "the resumed run has samples", func() bool { return live.is("exists (select 1 from chunks where run_id = 2)") })
 	var listed struct{ Runs []runcmd.CleanedRun }
-	orFatal(t, json.Unmarshal(c.exits(cmdenv.ExitDone, "clean", "--remove", "--json").stdout.Bytes(), &listed))
+	testenv.Must(t, json.Unmarshal(c.exits(cmdenv.ExitDone, "clean", "--remove", "--json").stdout.Bytes(), &listed))
 	var got []string
 	for _, run := range listed.Runs {
 		got = append(got, fmt.Sprint(run.State, " ", run.Removed))
@@ -122,7 +122,7 @@ func (c *ownCluster) expectCleanAfterKill() {
 		t.Fatalf("clean (-want +got):\n%s", diff)
 	}
 	expectMentions(t, c.exits(cmdenv.ExitDone, "clean", "--remove", listed.Runs[1].Prefix).stdout.String(), string(client.LeftoverLive)+"\n")
-	orFatal(t, live.cmd.Process.Signal(os.Interrupt))
+	testenv.Must(t, live.cmd.Process.Signal(os.Interrupt))
 	live.ends("the live run", cmdenv.ExitInterrupted)
 	expectMentions(t, live.stderr.String(), "benchctl clean")
 	expectMentions(t, c.exits(cmdenv.ExitDone, "clean").stdout.String(), "No run")
@@ -134,7 +134,7 @@ func TestCleanKeepsKeysWithoutAHeartbeat(t *testing.T) {
 	const directory = "/benchctl/2024-deadbeef"
 	other := c.share()
 	_, err := bystanderEtcdClient(t, []string{c.address}).Put(t.Context(), directory+"/key", "value")
-	orFatal(t, err)
+	testenv.Must(t, err)
 	for range 2 {
 		expectMentions(t, c.exits(cmdenv.ExitDone, "clean", "--remove").stdout.String(), directory, string(client.LeftoverUnknown)+"\n")
 	}
@@ -156,7 +156,7 @@ func TestBareCommandBehindNginx(t *testing.T) {
 	expectMentions(t, s.stderr.String(), "shortened")
 	s.expect("select count(*) from runs where warnings like '%shortened%counting error%'", "0")
 	status, err := bystanderEtcdClient(t, []string{c.address}).Status(t.Context(), c.address)
-	if orFatal(t, err); status.DbSize > 4<<20 {
+	if testenv.Must(t, err); status.DbSize > 4<<20 {
 		t.Errorf("the database has %d bytes, with a budget of 4 MiB", status.DbSize)
 	}
 	other.expectUndisturbed(t)
@@ -165,15 +165,15 @@ func TestBareCommandBehindNginx(t *testing.T) {
 // fillZooKeeper writes other clients' data in small znodes.
 func fillZooKeeper(t *testing.T, address string, megabytes int) {
 	c, _, err := zk.Connect([]string{address}, time.Minute, zk.WithLogger(silentLogger{}))
-	orFatal(t, err)
+	testenv.Must(t, err)
 	defer c.Close()
 	for i := range megabytes * 20 {
 		_, err := c.Create(fmt.Sprint("/data", i), make([]byte, 50_000), 0, zk.WorldACL(zk.PermAll))
-		orFatal(t, err)
+		testenv.Must(t, err)
 	}
 	for range 501 { // the server keeps copies of the latest writes
 		_, err := c.Set("/data0", nil, -1)
-		orFatal(t, err)
+		testenv.Must(t, err)
 	}
 }
 
@@ -212,7 +212,7 @@ func TestZooKeeperWithAThirdOfItsHeapInUse(t *testing.T) {
 
 	const large = "data-size --param size=5MB --threads 4" + briefly
 	c.refuses(large+" --free-space 20GiB --storage-limit heap=20GiB,memory-limit=40GiB", "-Xmx")
-	orFatal(t, c.greet())
+	testenv.Must(t, c.greet())
 }
 
 func TestConsulKeepsConnectionsForOthers(t *testing.T) {
@@ -243,7 +243,7 @@ func TestRepeatsThatCannotFitAreRefused(t *testing.T) {
 	other := c.share()
 	revision := func() int64 {
 		reply, err := bystanderEtcdClient(t, []string{c.address}).Get(t.Context(), "/", clientv3.WithCountOnly())
-		orFatal(t, err)
+		testenv.Must(t, err)
 		return reply.Header.Revision
 	}
 	before := revision()
@@ -291,7 +291,7 @@ func TestZooKeeperThatRequiresSASL(t *testing.T) {
 func TestAnotherStoreAtAUnixSocket(t *testing.T) {
 	t.Parallel()
 	dir, err := os.MkdirTemp("", "socket") // a test's directory can be too long for a socket
-	orFatal(t, err)
+	testenv.Must(t, err)
 	t.Cleanup(func() { os.RemoveAll(dir) })
 	socket := filepath.Join(dir, "s")
 	defaultRedis.start(t, "--unixsocket", socket)

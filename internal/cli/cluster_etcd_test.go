@@ -262,10 +262,10 @@ func TestASecondInterruptWarnsOfKeysOnlyOnAnExistingCluster(t *testing.T) {
 		s.begin()
 		s.measuring()
 		plugin := s.pidOf("benchctl-plugin-etcd")
-		orFatal(t, syscall.Kill(plugin, syscall.SIGSTOP)) // which delays the graceful shutdown
-		orFatal(t, s.cmd.Process.Signal(os.Interrupt))
+		testenv.Must(t, syscall.Kill(plugin, syscall.SIGSTOP)) // which delays the graceful shutdown
+		testenv.Must(t, s.cmd.Process.Signal(os.Interrupt))
 		time.Sleep(time.Second)
-		orFatal(t, s.cmd.Process.Signal(os.Interrupt))
+		testenv.Must(t, s.cmd.Process.Signal(os.Interrupt))
 		time.Sleep(time.Second)
 		_ = syscall.Kill(plugin, syscall.SIGCONT) // it may have ended with benchctl
 		code := s.wait()

@@ -14,6 +14,7 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/driver/drivertest"
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/plugins/consul"
 	"github.com/benchctl/benchctl/plugins/nats"
 	"github.com/benchctl/benchctl/plugins/postgres"
@@ -39,7 +40,7 @@ func newHazardCluster(t *testing.T, store sharedStore) *hazardCluster {
 
 func (c *hazardCluster) file(name, text string) string {
 	path := filepath.Join(c.t.TempDir(), name)
-	orFatal(c.t, os.WriteFile(path, []byte(text), 0o600))
+	testenv.Must(c.t, os.WriteFile(path, []byte(text), 0o600))
 	return path
 }
 
@@ -101,7 +102,7 @@ func TestDegradedClusterNeedsConsent(t *testing.T) {
 				healthy.expect("select count(*) from runs where warnings like '%lost a member%'", "0")
 			}
 
-			orFatal(t, c.KillNode(t.Context(), c.Names()[slices.Index(c.Endpoints(), all[2])]))
+			testenv.Must(t, c.KillNode(t.Context(), c.Names()[slices.Index(c.Endpoints(), all[2])]))
 			for deadline := time.Now().Add(time.Minute); time.Now().Before(deadline); time.Sleep(time.Second) {
 				if strings.Contains(c.run(listed, reads, "--dry-run").stderr.String(), "--allow degraded-cluster") {
 					break // the other members have noticed the loss
@@ -121,19 +122,19 @@ func TestDegradedClusterNeedsConsent(t *testing.T) {
 
 func (c *hazardCluster) leaderFirst() []string {
 	name, err := c.Leader(c.t.Context())
-	orFatal(c.t, err)
+	testenv.Must(c.t, err)
 	leader := slices.Index(c.Names(), name)
 	return slices.Concat(c.Endpoints()[leader:], c.Endpoints()[:leader])
 }
 
 func createReplicatedStream(t *testing.T, endpoint string) {
 	conn, err := natsclient.Connect(endpoint)
-	orFatal(t, err)
+	testenv.Must(t, err)
 	defer conn.Close()
 	js, err := conn.JetStream(natsclient.MaxWait(time.Minute))
-	orFatal(t, err)
+	testenv.Must(t, err)
 	_, err = js.AddStream(&natsclient.StreamConfig{Name: "orders", Replicas: 3})
-	orFatal(t, err)
+	testenv.Must(t, err)
 }
 
 func TestPostgresHazardsNeedConsent(t *testing.T) {
@@ -141,11 +142,11 @@ func TestPostgresHazardsNeedConsent(t *testing.T) {
 	c := newHazardCluster(t, sharedStore{Driver: postgres.Driver(), setup: driver.Setup{Options: map[string]string{"config.wal_level": "logical"}}})
 	at := c.Endpoints()
 	admin, err := pgx.Connect(t.Context(), "postgres://benchctl:"+c.Setup.Secret+"@"+at[0]+"/postgres?sslmode=disable")
-	orFatal(t, err)
+	testenv.Must(t, err)
 	defer admin.Close(t.Context())
 	exec := func(sql string) {
 		_, err := admin.Exec(t.Context(), sql)
-		orFatal(t, err)
+		testenv.Must(t, err)
 	}
 	exec("CREATE DATABASE other")
 	exec("CREATE ROLE bench LOGIN PASSWORD 'secret'; GRANT CREATE ON DATABASE postgres, other TO bench")
@@ -190,7 +191,7 @@ func TestPostgresHazardsNeedConsent(t *testing.T) {
 	exec("SELECT pg_create_logical_replication_slot('cdc', 'test_decoding')")
 	decodedRows := func() (rows int) {
 		const query = "SELECT count(*) FROM pg_logical_slot_get_changes('cdc', null, null) WHERE data LIKE 'table %'"
-		orFatal(t, admin.QueryRow(t.Context(), query).Scan(&rows))
+		testenv.Must(t, admin.QueryRow(t.Context(), query).Scan(&rows))
 		return rows
 	}
 	c.run(at, writes).expectRefusal("logical-replication")

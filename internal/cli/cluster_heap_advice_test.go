@@ -35,7 +35,7 @@ func smallZooKeeper(collector string) defaultServer {
 func (c *ownCluster) shell(command string) string {
 	c.t.Helper()
 	output, err := exec.CommandContext(c.t.Context(), "sh", "-c", strings.ReplaceAll(command, "PID", fmt.Sprint(c.pid))).Output()
-	orFatal(c.t, err)
+	testenv.Must(c.t, err)
 	return strings.TrimSpace(string(output))
 }
 
@@ -43,7 +43,7 @@ func (c *ownCluster) shell(command string) string {
 // writes always fit into the space that remains to be filled.
 func (c *ownCluster) fillHeap(bytes int) {
 	client, _, err := zk.Connect([]string{c.address}, time.Minute, zk.WithLogger(silentLogger{}))
-	orFatal(c.t, err)
+	testenv.Must(c.t, err)
 	defer client.Close()
 	var writes errgroup.Group
 	writes.SetLimit(64)
@@ -55,7 +55,7 @@ func (c *ownCluster) fillHeap(bytes int) {
 			return err
 		})
 	}
-	orFatal(c.t, writes.Wait())
+	testenv.Must(c.t, writes.Wait())
 }
 
 var lookupCommand = regexp.MustCompile("([a-z-]+) is the output of `([^`]+)`")
@@ -72,7 +72,7 @@ func (c *ownCluster) followAdvice(message string) (statement string, sizes map[s
 	}
 	statement = strings.Join(pairs, ",")
 	sizes, err := quota.ParseNamed(statement)
-	orFatal(c.t, err)
+	testenv.Must(c.t, err)
 	return statement, sizes
 }
 
@@ -127,7 +127,7 @@ func TestAdviceOnTheHeapIsSafeWithEveryCollector(t *testing.T) {
 
 func TestGuideHasThePrintedHeapCommands(t *testing.T) {
 	guide, err := os.ReadFile(testenv.Path("docs/guides/own-cluster.md"))
-	orFatal(t, err)
+	testenv.Must(t, err)
 	lookups := lookupCommand.FindAllStringSubmatch(quota.ResourceOf("zookeeper", nil).Advice(nil), -1)
 	if len(lookups) != 3 {
 		t.Fatalf("the advice has the commands %q", lookups)

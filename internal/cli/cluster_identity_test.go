@@ -21,7 +21,7 @@ import (
 // forwardedAddress returns another address of a server, as a port-forward does.
 func forwardedAddress(t *testing.T, address string) string {
 	listener, err := net.Listen("tcp", "127.0.0.1:0")
-	orFatal(t, err)
+	testenv.Must(t, err)
 	t.Cleanup(func() { listener.Close() })
 	relay := func(to, from net.Conn) {
 		defer to.Close()
@@ -67,7 +67,7 @@ func expectNamesPerCluster(t *testing.T, args string, want ...int) {
 	var plan struct {
 		Clusters []safety.Review `json:"existing_clusters"`
 	}
-	orFatal(t, json.Unmarshal(s.stdout.Bytes(), &plan))
+	testenv.Must(t, json.Unmarshal(s.stdout.Bytes(), &plan))
 	var got []int
 	for _, cluster := range plan.Clusters {
 		got = append(got, 1+len(cluster.OtherNames))
@@ -161,7 +161,7 @@ setups:
   - {name: second, nodes: [1], endpoints: {etcd: ["%s"]}}
 `
 		path := filepath.Join(t.TempDir(), "experiment.yaml")
-		orFatal(t, os.WriteFile(path, fmt.Appendf(nil, text, one, second), 0o600))
+		testenv.Must(t, os.WriteFile(path, fmt.Appendf(nil, text, one, second), 0o600))
 		return path
 	}
 	expectNamesPerCluster(t, file(another), 1, 1)

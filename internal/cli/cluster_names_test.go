@@ -82,7 +82,7 @@ func TestComparisonOfTwoClustersOfOneDriver(t *testing.T) {
 	}
 	expectMentions(t, benchctl(cmdenv.ExitDone, against(fresh)+" --param keys=10"), "the running etcd/old (1 node)", "the running etcd/new (1 node)")
 	slide, err := os.ReadFile(filepath.Join(dir, "a-compare-stores", "slides", "stores.svg"))
-	orFatal(t, err)
+	testenv.Must(t, err)
 	expectMentions(t, string(slide), "etcd/old", "etcd/new")
 	benchctl(cmdenv.ExitDone, "run --resume 1 --dry-run")
 	benchctl(cmdenv.ExitDone, against(fresh)+" --param keys=10")

@@ -29,7 +29,7 @@ func TestARoundOnASharedClusterIsResumed(t *testing.T) {
 			s := start(t, filepath.Join(t.TempDir(), "a.db"), "run", "read-write", "--param", "reads=0", "--param", "keys=10", "--param", "size=10",
 				"--warmup", "50ms", "--duration", "3s", "--store", "etcd", "--nodes", "1", "--threads", "1,2,4", "--paired")
 			s.measuring()
-			orFatal(t, c.stop(s))
+			testenv.Must(t, c.stop(s))
 			s.ends(name, c.code)
 			s.expect("select state, count(*) from runs group by state order by state", c.states)
 

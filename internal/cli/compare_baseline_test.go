@@ -21,7 +21,7 @@ func expectBaselines(t *testing.T, output string, want ...string) {
 	var document struct {
 		Differences []struct{ Sides []difference.Side }
 	}
-	orFatal(t, json.NewDecoder(strings.NewReader(output[max(0, strings.Index(output, "{")):])).Decode(&document))
+	testenv.Must(t, json.NewDecoder(strings.NewReader(output[max(0, strings.Index(output, "{")):])).Decode(&document))
 	var got []string
 	for _, d := range document.Differences {
 		got = append(got, d.Sides[0].Name)
@@ -85,7 +85,7 @@ func TestTheSetupThatIsListedFirstIsTheBaseline(t *testing.T) {
 			j := newGatedJob(t)
 			j.stores["alpha"].write[3] = 100 * time.Millisecond
 			file := filepath.Join(j.dir, "builds.yaml")
-			orFatal(t, os.WriteFile(file, fmt.Appendf(nil, text, seed, c.first, c.slower), 0o600))
+			testenv.Must(t, os.WriteFile(file, fmt.Appendf(nil, text, seed, c.first, c.slower), 0o600))
 			j.mustExecute("run " + file + " --data-dir " + j.dir)
 			b := &gatedBuilds{t: t, archive: filepath.Join(j.dir, "a.db")}
 			b.expectGate("--by label.setup --vs "+c.first, cmdenv.ExitThreshold)

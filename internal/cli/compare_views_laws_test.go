@@ -57,7 +57,7 @@ func (s sidedImports) write(t *testing.T) (file string) {
 					c["store"], c["store_version"], c["label.build"], op, repeat, s.rates[day]+7*repeat, day+1, repeat, guarantees)
 			}
 		}
-		orFatal(t, os.WriteFile(file+".csv", []byte(rows), 0o600))
+		testenv.Must(t, os.WriteFile(file+".csv", []byte(rows), 0o600))
 		expectExit(t, cmdenv.ExitDone, file, "import", file+".csv")
 	}
 	return file
@@ -81,7 +81,7 @@ func (s sidedImports) totalsInSQL(t *testing.T, file string) map[string]float64 
 		Side  string
 		Total float64
 	}
-	orFatal(t, json.Unmarshal(archiveOutput(t, file, "sql", "--json", `select side, median(total) as total from (
+	testenv.Must(t, json.Unmarshal(archiveOutput(t, file, "sql", "--json", `select side, median(total) as total from (
 		select (select `+column+` from runs where id = run_id) as side, sum(throughput) as total from results where op != 'unlock' group by run_id
 	) group by side`), &rows))
 	totals := map[string]float64{}
@@ -108,7 +108,7 @@ func (s sidedImports) changesInJSON(t *testing.T, output []byte, totals map[stri
 			}
 		}
 	}
-	orFatal(t, json.Unmarshal(output, &document))
+	testenv.Must(t, json.Unmarshal(output, &document))
 	expectBaselines(t, string(output), s.baseline())
 	d := document.Differences[0]
 	hasTotal := false
@@ -168,7 +168,7 @@ func (s sidedImports) expectView(t *testing.T, name, view string, totals map[str
 	}
 	for _, change := range printed {
 		percent, err := strconv.ParseFloat(strings.Replace(change[1], "−", "-", 1), 64)
-		orFatal(t, err)
+		testenv.Must(t, err)
 		if !slices.ContainsFunc(changes, func(exact float64) bool { return math.Abs(exact-percent) <= 0.5 }) {
 			t.Errorf("%s has the change %s, and JSON %v:\n%s", name, change[1], changes, view)
 		}

@@ -35,7 +35,7 @@ func buildOutsideModule(t *testing.T, name, source string) string {
 	t.Helper()
 	dir := t.TempDir()
 	file := filepath.Join(dir, "main.go")
-	orFatal(t, os.WriteFile(file, []byte(source), 0o600))
+	testenv.Must(t, os.WriteFile(file, []byte(source), 0o600))
 	build := exec.CommandContext(t.Context(), "go", "build", "-ldflags=-s -w", "-o", filepath.Join(dir, name), file)
 	if out, err := build.CombinedOutput(); err != nil {
 		t.Fatalf("go build: %v\n%s", err, out)

@@ -9,13 +9,14 @@ import (
 
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/cli/archivecmd"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 // releaseInput copies a file from the inputs of a release to a new directory.
 func releaseInput(t *testing.T, release, name string) string {
 	t.Helper()
 	file := filepath.Join(t.TempDir(), name)
-	orFatal(t, os.WriteFile(file, releaseFile(t, release, filepath.Join("inputs", name)), 0o600))
+	testenv.Must(t, os.WriteFile(file, releaseFile(t, release, filepath.Join("inputs", name)), 0o600))
 	return file
 }
 

@@ -47,7 +47,7 @@ func TestCompatJSONCommands(t *testing.T) {
 		files[release+".db"] = releaseFile(t, release, "archive.db")
 	}
 	for name, content := range files {
-		orFatal(t, os.WriteFile(filepath.Join(dir, name), content, 0o600))
+		testenv.Must(t, os.WriteFile(filepath.Join(dir, name), content, 0o600))
 	}
 	s := shell{dir, append(os.Environ(), "BENCHCTL_ARCHIVE=benchctl.db", "TMPDIR="+dir, "XDG_DATA_HOME="+dir)}
 	documents := map[string][]byte{}

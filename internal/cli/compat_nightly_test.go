@@ -31,7 +31,7 @@ var removedSuites = map[string]string{"0.6.0": "compare-stores@1", "0.7.0": "com
 func nightlyJobs(t *testing.T) map[string][]string {
 	t.Helper()
 	text, err := os.ReadFile("testdata/nights/jobs.txt")
-	orFatal(t, err)
+	testenv.Must(t, err)
 	jobs := map[string][]string{}
 	for line := range strings.Lines(string(text)) {
 		release, job, _ := strings.Cut(strings.TrimSpace(line), " ")
@@ -44,11 +44,11 @@ func nightlyJobs(t *testing.T) map[string][]string {
 func nightsShell(t *testing.T, name string) shell {
 	t.Helper()
 	s := historyShell(t)
-	orFatal(t, os.Rename(unpackArchive(t, "nights/"+name+".db.gz"), filepath.Join(s.dir, "benchctl.db")))
+	testenv.Must(t, os.Rename(unpackArchive(t, "nights/"+name+".db.gz"), filepath.Join(s.dir, "benchctl.db")))
 	for _, file := range []string{"experiment.yaml", "nightly.yaml"} {
 		content, err := os.ReadFile(filepath.Join("testdata/nights", file))
-		orFatal(t, err)
-		orFatal(t, os.WriteFile(filepath.Join(s.dir, file), content, 0o600))
+		testenv.Must(t, err)
+		testenv.Must(t, os.WriteFile(filepath.Join(s.dir, file), content, 0o600))
 	}
 	return s
 }
@@ -79,7 +79,7 @@ func (s shell) slowDown(t *testing.T, after int) {
 func (s shell) expectGate(t *testing.T, selection string, want verdict.Status) (h historygate.History) {
 	t.Helper()
 	stdout, stderr, _, err := s.run("benchctl history --json --fail-on 'throughput<-10%' " + selection)
-	orFatal(t, err)
+	testenv.Must(t, err)
 	if json.Unmarshal([]byte(stdout), &h) != nil {
 		t.Fatalf("history %s: %s", selection, stderr)
 	}

@@ -38,8 +38,8 @@ func TestCompatOwnViewsDoNotStopWrites(t *testing.T) {
 		t.Run(command, func(t *testing.T) {
 			t.Parallel()
 			s := historyShell(t)
-			orFatal(t, os.Rename(releaseArchive(t, "5cb01816"), filepath.Join(s.dir, "benchctl.db")))
-			orFatal(t, os.Rename(releaseArchive(t, "9202f77"), filepath.Join(s.dir, "other.db")))
+			testenv.Must(t, os.Rename(releaseArchive(t, "5cb01816"), filepath.Join(s.dir, "benchctl.db")))
+			testenv.Must(t, os.Rename(releaseArchive(t, "9202f77"), filepath.Join(s.dir, "other.db")))
 			s.change(t, ownObjects)
 			const answers = "benchctl sql --format csv 'select * from grouped, joined, everything order by 1, run_id, series'"
 			before := s.must(t, answers)

@@ -76,11 +76,11 @@ func TestImagesAreFresh(t *testing.T) {
 func expectFreshImage(t *testing.T, file, image string) {
 	t.Helper()
 	drawn, err := os.ReadFile(file)
-	orFatal(t, err)
+	testenv.Must(t, err)
 	drawn = programVersion.ReplaceAll(drawn, []byte("$1"))
 	path := filepath.Join(testenv.Path(imagesDir), image)
 	if os.Getenv("UPDATE") != "" {
-		orFatal(t, os.WriteFile(path, drawn, 0o644))
+		testenv.Must(t, os.WriteFile(path, drawn, 0o644))
 	}
 	committed, err := os.ReadFile(path)
 	if err != nil || !bytes.Equal(committed, drawn) {
@@ -90,7 +90,7 @@ func expectFreshImage(t *testing.T, file, image string) {
 
 func TestEveryImageHasACommand(t *testing.T) {
 	t.Parallel()
-	orFatal(t, fs.WalkDir(os.DirFS(testenv.Path(imagesDir)), ".", func(path string, entry fs.DirEntry, err error) error {
+	testenv.Must(t, fs.WalkDir(os.DirFS(testenv.Path(imagesDir)), ".", func(path string, entry fs.DirEntry, err error) error {
 		listed := slices.ContainsFunc(manualImages, func(image manualImage) bool { return image.file == path })
 		if err == nil && !entry.IsDir() && !listed && path != firstSlideImage && path != screenshot {
 			t.Errorf("docs/images/%s is not in manualImages, so nothing checks that it is fresh", path)

@@ -20,9 +20,9 @@ func TestTheScreenshotIsFresh(t *testing.T) {
 	const textFile = "testdata/screenshot.golden"
 	ctx := browser(t)
 	file := filepath.Join(t.TempDir(), cmdenv.DefaultArchive)
-	orFatal(t, os.Rename(unpackArchive(t, manualArchive), file))
+	testenv.Must(t, os.Rename(unpackArchive(t, manualArchive), file))
 	address := served(t, file) + "charts/threads?experiment=1&option.connections=0"
-	orFatal(t, chromedp.Do(ctx, chromedp.EmulateViewport(1280, 770), media("", "light"), chromedp.Navigate(address)))
+	testenv.Must(t, chromedp.Do(ctx, chromedp.EmulateViewport(1280, 770), media("", "light"), chromedp.Navigate(address)))
 
 	// A command for the default archive does not name it.
 	text := evaluated[string](ctx, t, `
@@ -30,12 +30,12 @@ func TestTheScreenshotIsFresh(t *testing.T) {
 		document.querySelector("main").innerText + "\n"`)
 	if os.Getenv("UPDATE") != "" {
 		picture, err := chromedp.Run(ctx, chromedp.CaptureScreenshot())
-		orFatal(t, err)
-		orFatal(t, os.WriteFile(filepath.Join(testenv.Path(imagesDir), screenshot), picture, 0o644))
-		orFatal(t, os.WriteFile(textFile, []byte(text), 0o644))
+		testenv.Must(t, err)
+		testenv.Must(t, os.WriteFile(filepath.Join(testenv.Path(imagesDir), screenshot), picture, 0o644))
+		testenv.Must(t, os.WriteFile(textFile, []byte(text), 0o644))
 	}
 	committed, err := os.ReadFile(textFile)
-	orFatal(t, err)
+	testenv.Must(t, err)
 	if diff := cmp.Diff(string(committed), text); diff != "" {
 		t.Errorf("docs/images/%s is stale: run `%s`, and look at the image\n%s", screenshot, updateImages, diff)
 	}

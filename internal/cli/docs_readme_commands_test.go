@@ -32,7 +32,7 @@ func newcomerShell(t *testing.T, script string) shell {
 		"BENCHCTL_ARCHIVE=", "COLUMNS=", "LINES=", "MAKEFLAGS=",
 		adviceLogVariable+"="+newAdviceLog(t),
 	)}
-	orFatal(t, os.Symlink(makefile, filepath.Join(dir, "Makefile")))
+	testenv.Must(t, os.Symlink(makefile, filepath.Join(dir, "Makefile")))
 	s.must(t, `mkdir bin && printf '%s\n' "$SCRIPT" > bin/benchctl && chmod +x bin/benchctl`)
 	return s
 }
@@ -138,7 +138,7 @@ func TestTheDemoAnswersBeforeItBuildsTheOtherPlugins(t *testing.T) {
 func TestOnlyQueriesReadTheDemo(t *testing.T) {
 	t.Parallel()
 	s := newcomerShell(t, `exec "$REAL" "$@"`)
-	orFatal(t, os.Symlink(unpackArchive(t, "archives/invented-nights.db.gz"), filepath.Join(s.dir, demoLink)))
+	testenv.Must(t, os.Symlink(unpackArchive(t, "archives/invented-nights.db.gz"), filepath.Join(s.dir, demoLink)))
 	for line, want := range map[string]int{
 		"benchctl history":                           cmdenv.ExitDone,
 		"benchctl history --fail-on 'p99>+90%'":      cmdenv.ExitArchive,
@@ -151,7 +151,7 @@ func TestOnlyQueriesReadTheDemo(t *testing.T) {
 			t.Errorf("%s: exit code %d, want %d; %v\n%s", line, code, want, err, stderr)
 		}
 	}
-	orFatal(t, os.Rename(releaseArchive(t, "2ea75c2"), filepath.Join(s.dir, cmdenv.DefaultArchive)))
+	testenv.Must(t, os.Rename(releaseArchive(t, "2ea75c2"), filepath.Join(s.dir, cmdenv.DefaultArchive)))
 	if out := s.must(t, "benchctl runs"); strings.Contains(out, "mystore") {
 		t.Errorf("the demo hides the user's archive:\n%s", out)
 	}

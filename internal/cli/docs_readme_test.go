@@ -71,7 +71,7 @@ func TestAReportAndPlotDrawTheSameSlide(t *testing.T) {
 	archiveOutput(t, archive, "plot", "answers", "--brief", "--preset", "slide", "-o", filepath.Join(dir, "plotted.svg"))
 	read := func(name string) string {
 		content, err := os.ReadFile(filepath.Join(dir, name))
-		orFatal(t, err)
+		testenv.Must(t, err)
 		return string(content)
 	}
 	description := regexp.MustCompile(`(?s)<desc>.*</desc>`)

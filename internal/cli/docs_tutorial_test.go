@@ -47,7 +47,7 @@ func followTutorial(t *testing.T, text string) {
 	for _, block := range tutorialBlock.FindAllStringSubmatch(text, -1) {
 		language, file, content := block[1], block[2], block[3]
 		if file != "" {
-			orFatal(t, os.WriteFile(filepath.Join(s.dir, file), []byte(content), 0o600))
+			testenv.Must(t, os.WriteFile(filepath.Join(s.dir, file), []byte(content), 0o600))
 		}
 		if language != "console" {
 			continue

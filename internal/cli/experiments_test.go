@@ -5,7 +5,7 @@ import (
 	"os"
 	"testing"
 
-	"github.com/benchctl/benchctl/internal/analysis/results"
+	"github.com/benchctl/benchctl/internal/analysis/results/listing"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
@@ -21,7 +21,7 @@ func TestExperimentStates(t *testing.T) {
 	s.change(t, `update runs set state = 'failed', error = 'no quorum' where id = 3;
 		update runs set state = 'interrupted' where id = 6;
 		update experiments set plan = '{"version": 999}' where id = 4`)
-	var list results.Listing
+	var list listing.Listing
 	if err := json.Unmarshal([]byte(s.must(t, "benchctl experiments --json")), &list); err != nil || len(list.Experiments) != len(want) {
 		t.Fatalf("%+v, %v", list, err)
 	}

@@ -49,14 +49,14 @@ func TestLibraryClientsWorkBeforeACrashAndReturnAfterIt(t *testing.T) {
 				return s.is("exists (select 1 from " + libraryEvents + ") or exists (select 1 from events where kind = 'node-paused')" +
 					" or exists (select 1 from runs where ended_at is not null)")
 			})
-			orFatal(t, s.cmd.Process.Signal(os.Interrupt)) // the silent leader would take much longer
+			testenv.Must(t, s.cmd.Process.Signal(os.Interrupt)) // the silent leader would take much longer
 			s.wait()
 			details := plainRows(t, s.archive, "select detail from "+libraryEvents+" and at_ns in (select injected_ns from faults where action = 'kill')")
 			if len(details) != 1 {
 				t.Fatalf("the crash has %d reports, and the warnings are %s:\n%s", len(details), s.ask("select warnings from runs"), &s.stderr)
 			}
 			var report failover.LibraryReport
-			orFatal(t, json.Unmarshal([]byte(details[0]), &report))
+			testenv.Must(t, json.Unmarshal([]byte(details[0]), &report))
 			expectClientsReturned(t, &report)
 			if report.RemedyOption == "" {
 				return
@@ -102,7 +102,7 @@ func TestSpoiledResultsOfNATSLeaveTheStoredRows(t *testing.T) {
 	plainRows(t, file, "update runs set store = 'nats' where experiment = 8 returning store")
 	plainRows(t, file, `update experiments set plan = replace(plan, '"zookeeper"', '"nats"') where id = 8 returning uid`)
 	plainRows(t, file, `update events set detail = json_set(detail, '$.name', 'nats.go 1.56.0') where kind = 'library-clients' returning kind`)
-	orFatal(t, query()) // these results are not spoiled
+	testenv.Must(t, query()) // these results are not spoiled
 
 	// In the crash, only every eleventh request, a write, is served from shortly before the fault on.
 	plainRows(t, file, `update events set detail = json_set(detail, '$.at_least', json('true'), '$.latencies_us', json((
@@ -113,7 +113,7 @@ func TestSpoiledResultsOfNATSLeaveTheStoredRows(t *testing.T) {
 		t.Error("the spoiled rows can still be queried")
 	}
 	archiveOutput(t, file, "archive", "upgrade")
-	orFatal(t, query())
+	testenv.Must(t, query())
 	want[slices.IndexFunc(want, func(row string) bool { return strings.HasPrefix(row, "crash  ") })] = "crash   1"
 	diff := cmp.Diff(want, plainRows(t, file, rows))
 	if diff != "" {

@@ -15,6 +15,7 @@ import (
 	"go.uber.org/zap"
 
 	"github.com/benchctl/benchctl/core/driver/drivertest"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 // These tests print times, which are meaningful only on an idle machine.
@@ -43,7 +44,7 @@ func TestFailoversAgainstAnIndependentClient(t *testing.T) {
 				var injected, lifted int64
 				times := s.ask("select zero_unix_ns + injected_ns, zero_unix_ns + lifted_ns from faults, runs where fault = " + strconv.Itoa(i))
 				_, err := fmt.Sscanf(times, "%d,%d", &injected, &lifted)
-				orFatal(t, err)
+				testenv.Must(t, err)
 				gap := longestGap(t, acks, injected, lifted)
 				t.Logf("%s, %s: benchctl %d ms, poller %d ms, difference %+d ms", c.Store, o.Failure, o.Duration.Milliseconds(), gap.Milliseconds(), (o.Duration - gap).Milliseconds())
 			}
@@ -83,7 +84,7 @@ func TestFailoversHangPlainEtcdClients(t *testing.T) {
 	var writing sync.WaitGroup
 	for range writers {
 		client, err := clientv3.New(clientv3.Config{Endpoints: addresses, Logger: zap.NewNop()})
-		orFatal(t, err)
+		testenv.Must(t, err)
 		writing.Go(func() {
 			defer client.Close()
 			for ctx.Err() == nil {

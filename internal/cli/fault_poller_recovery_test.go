@@ -25,6 +25,7 @@ import (
 	"github.com/benchctl/benchctl/core/driver/drivertest"
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
 	"github.com/benchctl/benchctl/internal/moreslices"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 // timekeeper times a store's recovery with the plain client library. Each call uses a new connection.
@@ -41,7 +42,7 @@ type timekeeper struct {
 // RECOVERY_TEST_MB sets the data size.
 func TestRecoveryAgainstAnIndependentClient(t *testing.T) {
 	megabytes, err := strconv.Atoi(cmp.Or(os.Getenv("RECOVERY_TEST_MB"), "10"))
-	orFatal(t, err)
+	testenv.Must(t, err)
 	for _, w := range []timekeeper{
 		{etcdSubject, nil, pollers[0].address, putWithEtcdClient, hasWithEtcdClient},
 		{pollers[2].store, []string{"--option", fmt.Sprintf("zookeeper.heap=%dm", 512+2*megabytes)}, zookeeperAddress, putWithZooKeeperClient, hasWithZooKeeperClient},
@@ -78,7 +79,7 @@ func TestRecoveryAgainstAnIndependentClient(t *testing.T) {
 			}
 			for column, seen := range map[string]time.Duration{"restart_ns": restart, "catch_up_ns": catchUp} {
 				ns, err := strconv.ParseInt(s.ask("select max("+column+") from faults"), 10, 64)
-				orFatal(t, err)
+				testenv.Must(t, err)
 				reported := time.Duration(ns)
 				t.Logf("%d MB, %s: benchctl %v, independent client %v", megabytes, strings.TrimSuffix(column, "_ns"), reported.Round(time.Millisecond), seen.Round(time.Millisecond))
 				if (reported - seen).Abs() > max(seen/10, 200*time.Millisecond) {

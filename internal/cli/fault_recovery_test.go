@@ -16,7 +16,7 @@ import (
 func recoveryWorkload(t *testing.T, keys int, calm string) string {
 	t.Helper()
 	file := filepath.Join(t.TempDir(), "recovery.yaml")
-	orFatal(t, os.WriteFile(file, fmt.Appendf(nil, `name: recovery
+	testenv.Must(t, os.WriteFile(file, fmt.Appendf(nil, `name: recovery
 version: 1
 summary: restart, replace and defragment
 source: test

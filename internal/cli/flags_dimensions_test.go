@@ -76,12 +76,12 @@ func TestDimensionsTellArchivedRunsApart(t *testing.T) {
 func archivedSetup(t *testing.T, flags ...string) driver.Setup {
 	t.Helper()
 	tried, err := tryArguments(append([]string{"run", "read-write", "--nodes=3"}, flags...), func(string) string { return "" })
-	orFatal(t, err)
+	testenv.Must(t, err)
 	document, err := tried.plan.Document()
-	orFatal(t, err)
+	testenv.Must(t, err)
 	resumed, err := experiment.ParsePlan(document, workloads.Find)
-	orFatal(t, err)
+	testenv.Must(t, err)
 	setup, err := resumed.SetupOf(protocol.Description{}, resumed.Runs[0])
-	orFatal(t, err)
+	testenv.Must(t, err)
 	return setup
 }

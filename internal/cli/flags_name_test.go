@@ -20,11 +20,11 @@ func TestEveryChartHasTheGivenNames(t *testing.T) {
 	archiveOutput(t, file, append([]string{"plot", "all", "-o", filepath.Join(dir, "all")}, sides...)...)
 	archiveOutput(t, file, append([]string{"report", "-o", dir}, sides...)...)
 	charts, err := filepath.Glob(filepath.Join(dir, "*", "*.svg"))
-	orFatal(t, err)
+	testenv.Must(t, err)
 	label := regexp.MustCompile(`>(Today|Next|etcd|ZooKeeper)[<,]`)
 	for _, path := range charts {
 		content, err := os.ReadFile(path)
-		orFatal(t, err)
+		testenv.Must(t, err)
 		for _, match := range label.FindAllStringSubmatch(string(content), -1) {
 			if match[1] != "Today" && match[1] != "Next" {
 				t.Errorf("%s has the label %s", path, match[1])
@@ -40,7 +40,7 @@ func TestEveryChartHasTheGivenNames(t *testing.T) {
 			archiveOutput(t, file, "plot", "--from", drawn, "-o", again)
 		}
 		content, err := os.ReadFile(again)
-		orFatal(t, err)
+		testenv.Must(t, err)
 		first := label.FindString(string(content))
 		if !strings.Contains(first, "Today") {
 			t.Errorf("the redrawn slide %s begins with %q, want Today", slide, first)
@@ -54,14 +54,14 @@ func TestSidesKeepTheirColoursInAnyOrder(t *testing.T) {
 	file := filepath.Join(dir, "benchctl.db")
 	table := filepath.Join(dir, "results.csv")
 	const rows = "store,store-version,nodes,threads,workload,op,throughput\netcd,1.0,1,1,w,set,5\netcd,2.0,1,1,w,set,6\nmine,1.0,1,1,w,set,7\n"
-	orFatal(t, os.WriteFile(table, []byte(rows), 0o644))
+	testenv.Must(t, os.WriteFile(table, []byte(rows), 0o644))
 	archiveOutput(t, file, "import", table)
 	fill := regexp.MustCompile(`fill:#(..)(..)(..)`) // of shapes, not of text
 	coloursOf := func(args string) (colours []string) {
 		path := filepath.Join(dir, "chart.svg")
 		archiveOutput(t, file, append([]string{"plot", "throughput", "-o", path}, strings.Fields(args)...)...)
 		content, err := os.ReadFile(path)
-		orFatal(t, err)
+		testenv.Must(t, err)
 		for _, match := range fill.FindAllStringSubmatch(string(content), -1) {
 			isGrey := match[1] == match[3]
 			if !isGrey && !slices.Contains(colours, match[0]) {

@@ -54,7 +54,7 @@ func (b *gatedBuilds) measure(file string, rate, repeats int, setups ...columns)
 			rows += fmt.Sprintf("100000,%d,2026-03-%02dT10:0%d:00Z\n", rate+7*repeat+b.days, b.days, repeat)
 		}
 	}
-	orFatal(b.t, os.WriteFile(file+".csv", []byte(rows), 0o600))
+	testenv.Must(b.t, os.WriteFile(file+".csv", []byte(rows), 0o600))
 	expectExit(b.t, cmdenv.ExitDone, file, "import", file+".csv")
 }
 

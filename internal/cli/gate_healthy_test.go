@@ -33,7 +33,7 @@ func newGatedJob(t *testing.T) *gatedJob {
 	const takes = 20 * time.Millisecond
 	j := &gatedJob{t: t, dir: t.TempDir(), stores: map[string]storeModel{}}
 	for _, store := range []string{"alpha", "beta"} {
-		orFatal(t, os.WriteFile(filepath.Join(j.dir, protocol.BinaryPrefix+store), nil, 0o700))
+		testenv.Must(t, os.WriteFile(filepath.Join(j.dir, protocol.BinaryPrefix+store), nil, 0o700))
 		j.stores[store] = storeModel{workers: 4, read: takes, write: map[int]time.Duration{1: takes, 3: takes}}
 	}
 	return j
@@ -77,7 +77,7 @@ func (j *gatedJob) expectGate(flags string, want int) verdict.Verdict {
 		j.t.Fatalf("the gate with %s exits with %d, want %d\n%s", flags, code, want, stderr)
 	}
 	var document struct{ Verdict verdict.Verdict }
-	orFatal(j.t, json.Unmarshal(stdout.Bytes(), &document))
+	testenv.Must(j.t, json.Unmarshal(stdout.Bytes(), &document))
 	return document.Verdict
 }
 
@@ -159,7 +159,7 @@ func TestLawAGatePassesAScorecardOfIdenticalStores(t *testing.T) {
 	text := regexp.MustCompile(`(?m)^stores: .*`).ReplaceAllString(strings.Join(lines, "\n"), "stores: [alpha, beta]")
 	text = regexp.MustCompile(`duration: \w+`).ReplaceAllString(text, "duration: 2s")
 	text = regexp.MustCompile(`"auto:.*"`).ReplaceAllString(text, "200ms")
-	orFatal(t, os.WriteFile(file, []byte(text), 0o600))
+	testenv.Must(t, os.WriteFile(file, []byte(text), 0o600))
 	j.mustExecute("run " + file + " --seed 1 --data-dir " + j.dir)
 	j.followAdvice()
 	if v := j.expectGate("--vs alpha", cmdenv.ExitDone); v.Status != verdict.Pass {
@@ -205,7 +205,7 @@ func TestAGateSeparatesImportedConditions(t *testing.T) {
 				}
 			}
 			file := filepath.Join(j.dir, "rows.csv")
-			orFatal(t, os.WriteFile(file, []byte(rows), 0o600))
+			testenv.Must(t, os.WriteFile(file, []byte(rows), 0o600))
 			j.mustExecute("import " + file)
 			const flags = "--vs alpha --accept durability,held-by"
 			j.expectGate(flags, cmdenv.ExitThreshold)

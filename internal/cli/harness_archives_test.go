@@ -7,23 +7,25 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 // unpackArchive returns the path of a copy of an archive in testdata, which may be compressed.
 func unpackArchive(t testing.TB, name string) string {
 	t.Helper()
 	original, err := os.Open(filepath.Join("testdata", name))
-	orFatal(t, err)
+	testenv.Must(t, err)
 	defer original.Close()
 	var unpacked io.Reader = original
 	if strings.HasSuffix(name, ".gz") {
 		unpacked, err = gzip.NewReader(original)
-		orFatal(t, err)
+		testenv.Must(t, err)
 	}
 	content, err := io.ReadAll(unpacked)
-	orFatal(t, err)
+	testenv.Must(t, err)
 	file := filepath.Join(t.TempDir(), "archive.db")
-	orFatal(t, os.WriteFile(file, content, 0o600))
+	testenv.Must(t, os.WriteFile(file, content, 0o600))
 	return file
 }
 

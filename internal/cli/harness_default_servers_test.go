@@ -50,7 +50,7 @@ var (
 
 func freePorts(t *testing.T, n int) []int {
 	ports, err := host.This.TakePorts(t.Context(), n)
-	orFatal(t, err)
+	testenv.Must(t, err)
 	t.Cleanup(func() { host.This.ReleasePorts(ports...) })
 	return ports
 }
@@ -84,13 +84,13 @@ func zooKeeperCommand(t *testing.T, dir string, extra []string) ([]string, strin
 	})
 	ip, port := fmt.Sprintf("127.58.%d.%d", rand.IntN(256), 1+rand.IntN(254)), freePorts(t, 1)[0]
 	admin, err := net.Listen("tcp", ip+":8080")
-	orFatal(t, err)
+	testenv.Must(t, err)
 	server := &http.Server{Handler: http.NotFoundHandler(), ReadHeaderTimeout: time.Minute}
 	go func() { _ = server.Serve(admin) }()
 	t.Cleanup(func() { server.Close() })
 	config = fmt.Appendf(config, "\ndataDir=%s\nclientPortAddress=%s\nclientPort=%d\nadmin.enableServer=false\n%s\n", dir, ip, port, strings.Join(extra, "\n"))
 	file := filepath.Join(dir, "zoo.cfg")
-	orFatal(t, os.WriteFile(file, config, 0o600))
+	testenv.Must(t, os.WriteFile(file, config, 0o600))
 	return []string{"java", "-Xmx256m", quickCompiler, "-cp", "/usr/share/java/zookeeper.jar", "org.apache.zookeeper.server.quorum.QuorumPeerMain", file}, fmt.Sprint(ip, ":", port)
 }
 
@@ -106,7 +106,7 @@ func natsCommand(t *testing.T, dir string, extra []string) ([]string, string) {
 	address, file := loopback(freePorts(t, 1)[0]), filepath.Join(dir, "nats.conf")
 	var settings [2]string
 	copy(settings[:], extra)
-	orFatal(t, os.WriteFile(file, fmt.Appendf(nil, "listen: %q\njetstream { store_dir: %q\n%s }\n%s\n", address, dir, settings[0], settings[1]), 0o600))
+	testenv.Must(t, os.WriteFile(file, fmt.Appendf(nil, "listen: %q\njetstream { store_dir: %q\n%s }\n%s\n", address, dir, settings[0], settings[1]), 0o600))
 	return []string{"benchctl-plugin-nats", "nats-server", "-c", file}, address
 }
 
@@ -118,10 +118,10 @@ func redisCommand(t *testing.T, _ string, extra []string) ([]string, string) {
 // startProcess runs a program until the test ends, and shows its output if the test fails.
 func startProcess(t *testing.T, dir string, args ...string) (pid int) {
 	log, err := os.Create(filepath.Join(t.TempDir(), "log"))
-	orFatal(t, err)
+	testenv.Must(t, err)
 	cmd := exec.Command(args[0], args[1:]...)
 	cmd.Dir, cmd.Stdout, cmd.Stderr, cmd.SysProcAttr = dir, log, log, &syscall.SysProcAttr{Setpgid: true}
-	orFatal(t, cmd.Start())
+	testenv.Must(t, cmd.Start())
 	t.Cleanup(func() {
 		_ = syscall.Kill(-cmd.Process.Pid, syscall.SIGKILL)
 		_ = cmd.Wait()

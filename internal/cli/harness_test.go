@@ -100,7 +100,7 @@ func buildRealPrograms() error {
 func testPlugin(t testing.TB, store string) string {
 	t.Helper()
 	dir := t.TempDir()
-	orFatal(t, os.Link(filepath.Join(installed(t), "benchctl"), filepath.Join(dir, "benchctl-plugin-"+store)))
+	testenv.Must(t, os.Link(filepath.Join(installed(t), "benchctl"), filepath.Join(dir, "benchctl-plugin-"+store)))
 	return dir
 }
 

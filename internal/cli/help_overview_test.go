@@ -9,6 +9,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 // helpOf returns the standard output of a command line that must succeed.
@@ -66,7 +67,7 @@ func TestEveryCommandHasAGroup(t *testing.T) {
 func TestLongRunHelpListsEveryFlag(t *testing.T) {
 	root, _ := newRoot(cmdenv.Environment{Getenv: func(string) string { return "" }})
 	cmd, _, err := root.Find([]string{"run"})
-	orFatal(t, err)
+	testenv.Must(t, err)
 	for _, args := range [][]string{{"run", "--help"}, {"help", "run"}, {"run", "-h", "--help"}} {
 		help := helpOf(t, args...)
 		cmd.LocalFlags().VisitAll(func(flag *pflag.Flag) {

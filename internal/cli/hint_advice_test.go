@@ -118,7 +118,7 @@ func TestAdviceWithHostsGetsNoDryRun(t *testing.T) {
 		"--hosts ssh:127.0.0.1 --node-hosts ssh:127.0.0.1": false,
 	} {
 		parsed, err := tryArguments(strings.Fields("run --store etcd "+flags), os.Getenv)
-		orFatal(t, err)
+		testenv.Must(t, err)
 		got, err := staysLocal(parsed)
 		if err != nil || got != want {
 			t.Errorf("%q: local is %t, %v", flags, got, err)
@@ -130,7 +130,7 @@ func TestWrongAdviceIsNoticed(t *testing.T) {
 	t.Chdir(t.TempDir())
 	t.Setenv("BENCHCTL_ARCHIVE", "")
 	const table = "store,workload,nodes,threads,op,ops,throughput\netcd,mine,3,10,set,1000,100\n"
-	orFatal(t, os.WriteFile("results.csv", []byte(table), 0o600))
+	testenv.Must(t, os.WriteFile("results.csv", []byte(table), 0o600))
 	var log transcript
 	if code := run(t.Context(), cmdenv.Environment{Args: []string{"import", "results.csv"}, Stdout: &log, Stderr: &log, Getenv: os.Getenv}); code != cmdenv.ExitDone {
 		t.Fatal(&log.text)
@@ -195,11 +195,11 @@ func TestWrongAdviceIsNoticed(t *testing.T) {
 // directoryContents returns the files in the current directory, except the side files of SQLite.
 func directoryContents(t *testing.T) map[string]string {
 	entries, err := os.ReadDir(".")
-	orFatal(t, err)
+	testenv.Must(t, err)
 	contents := map[string]string{}
 	for _, entry := range entries {
 		data, err := os.ReadFile(entry.Name())
-		orFatal(t, err)
+		testenv.Must(t, err)
 		if !strings.HasSuffix(entry.Name(), "-shm") && len(data) > 0 {
 			contents[entry.Name()] = string(data)
 		}

@@ -26,9 +26,9 @@ func TestAllQuestionsAboutAnExperimentAgreeOnItsBudget(t *testing.T) {
 			t.Fatalf("%s has no command on a line of its own:\n%s", question, &out)
 		}
 		budget, err := time.ParseDuration(match[1])
-		orFatal(t, err)
+		testenv.Must(t, err)
 		repeats, err := strconv.Atoi(match[2])
-		orFatal(t, err)
+		testenv.Must(t, err)
 		for n, other := range budgets {
 			if n <= repeats && other > budget || n >= repeats && other < budget {
 				t.Errorf("%s: %d repeats get %v, but %d got %v", question, repeats, budget, n, other)

@@ -60,7 +60,7 @@ func (p plantedChanges) importInto(t *testing.T, s shell) {
 			add("other", "nats", "2.11", 1, 1, 1)
 		}
 	}
-	orFatal(t, os.WriteFile(filepath.Join(s.dir, "weeks.csv"), []byte(b.String()), 0o600))
+	testenv.Must(t, os.WriteFile(filepath.Join(s.dir, "weeks.csv"), []byte(b.String()), 0o600))
 	s.must(t, "benchctl import weeks.csv")
 }
 
@@ -78,7 +78,7 @@ func TestLawEveryViewBeginsWithTheFirstChange(t *testing.T) {
 			s.env = append(s.env, "TZ=UTC")
 			p.importInto(t, s)
 			var h historygate.History
-			orFatal(t, json.Unmarshal([]byte(s.must(t, "benchctl history --json workload:kv")), &h))
+			testenv.Must(t, json.Unmarshal([]byte(s.must(t, "benchctl history --json workload:kv")), &h))
 			if len(h.Changes) != 2 || !h.Changes[0].Time.Equal(weekStart(p.loss)) || !h.Changes[1].Time.Equal(weekStart(p.upgrade)) || h.Unconfirmed != nil {
 				t.Fatalf("want the loss and then the upgrade: %+v", h)
 			}
@@ -130,7 +130,7 @@ func expectDatesOfTables(t *testing.T, document string, h historygate.History) {
 			}
 		} `json:"over_time"`
 	}
-	orFatal(t, json.Unmarshal([]byte(document), &answer))
+	testenv.Must(t, json.Unmarshal([]byte(document), &answer))
 	table := answer.OverTime[0]
 	for _, c := range h.Changes {
 		var dates []time.Time

@@ -19,7 +19,7 @@ func TestReportOfSeveralExperimentsHasTheSlideOverTime(t *testing.T) {
 	read := func(name string) []byte {
 		t.Helper()
 		content, err := os.ReadFile(filepath.Join(dir, name))
-		orFatal(t, err)
+		testenv.Must(t, err)
 		return content
 	}
 	archiveOutput(t, file, "report", "experiment:6,7", "nodes:3", "threads:64", "-o", dir)
@@ -36,7 +36,7 @@ func TestReportOfSeveralExperimentsHasTheSlideOverTime(t *testing.T) {
 	}
 
 	from, err := archive.OpenReadOnly(t.Context(), file)
-	orFatal(t, err)
+	testenv.Must(t, err)
 	defer from.Close()
 	archiveOutput(t, file, "plot", "answers", "experiment:7", "-o", filepath.Join(dir, "seventh.svg"))
 	id, err := present.ExperimentOfCharts(t.Context(), from, dir, []string{"slides/over-time.svg", "seventh.svg"})

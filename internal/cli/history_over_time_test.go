@@ -50,7 +50,7 @@ func importUpgrade(t *testing.T, separately bool) (archive string) {
 	var files []string
 	for i, w := range []inventedWeek{{"1.0", 1, 1}, {"1.0", 1, 1}, {"1.1", 1.3, 1}, {"1.1", 1.3, 0.7}} {
 		files = append(files, filepath.Join(dir, fmt.Sprint("week", i, ".csv")))
-		orFatal(t, os.WriteFile(files[i], []byte(w.csv(i)), 0o600))
+		testenv.Must(t, os.WriteFile(files[i], []byte(w.csv(i)), 0o600))
 		if separately {
 			archiveOutput(t, archive, "import", files[i])
 		}
@@ -80,9 +80,9 @@ type answerOverTime struct {
 
 func readOverTime(t *testing.T, archive string, args ...string) (answer answerOverTime) {
 	t.Helper()
-	orFatal(t, json.Unmarshal(archiveOutput(t, archive, append(args, "--json")...), &answer))
+	testenv.Must(t, json.Unmarshal(archiveOutput(t, archive, append(args, "--json")...), &answer))
 	if args[0] == "compare" {
-		orFatal(t, json.Unmarshal(answer.Compared, &answer))
+		testenv.Must(t, json.Unmarshal(answer.Compared, &answer))
 	}
 	return answer
 }
@@ -121,7 +121,7 @@ func TestOneStoresSlideHasTheTablesFinding(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "alpha.svg")
 	archiveOutput(t, importUpgrade(t, true), "plot", "history", "alpha", "1..3", "--by", "store", "-o", file)
 	svg, err := os.ReadFile(file)
-	orFatal(t, err)
+	testenv.Must(t, err)
 	expectMentions(t, string(svg), "rose by", "Reads per second", "Writes per second")
 }
 
@@ -132,7 +132,7 @@ func TestFailedRequestsQualifyAChange(t *testing.T) {
 	for i, failed := range []string{"0", "600"} {
 		header, rows, _ := strings.Cut(inventedWeek{"1.0", 1, 1}.csv(i), "\n")
 		file := filepath.Join(dir, failed+".csv")
-		orFatal(t, os.WriteFile(file, []byte(header+",errors\n"+strings.ReplaceAll(rows, "\n", ","+failed+"\n")), 0o600))
+		testenv.Must(t, os.WriteFile(file, []byte(header+",errors\n"+strings.ReplaceAll(rows, "\n", ","+failed+"\n")), 0o600))
 		archiveOutput(t, archive, "import", file)
 	}
 	for _, command := range []string{"history", "history --json", "compare previous last"} {
@@ -156,7 +156,7 @@ func TestLawAnExperimentHasTheSameFiguresAmongOthers(t *testing.T) {
 		var cases []struct {
 			Leads []struct{ Ratio, Low, High float64 }
 		}
-		orFatal(t, json.Unmarshal(row.Cases, &cases))
+		testenv.Must(t, json.Unmarshal(row.Cases, &cases))
 		alone := readOverTime(t, archive, "report", fmt.Sprint(row.Experiment)).Workloads[0].Summary
 		main := alone.Setups[slices.IndexFunc(alone.Setups, func(r summary.Ranking) bool { return r.Main })].Entries[1].Ratio
 		if lead := cases[0].Leads[0]; fmt.Sprintf("%.9f", lead) != fmt.Sprintf("{%.9f %.9f %.9f}", main.Value, main.Low, main.High) {
@@ -225,7 +225,7 @@ func importRandomWeeks(t *testing.T, random *rand.Rand) (archive string, weeks i
 	for _, i := range random.Perm(weeks) {
 		w := inventedWeek{version: fmt.Sprint("1.", random.IntN(3)), alpha: 0.5 + 3*random.Float64(), machine: 0.5 + random.Float64()}
 		file := filepath.Join(dir, fmt.Sprint("week", i, ".csv"))
-		orFatal(t, os.WriteFile(file, []byte(w.csv(i)), 0o600))
+		testenv.Must(t, os.WriteFile(file, []byte(w.csv(i)), 0o600))
 		archiveOutput(t, archive, "import", file)
 	}
 	return archive, weeks

@@ -17,7 +17,7 @@ func TestAGainedOptionIsAChangeOnlyIfItIsSet(t *testing.T) {
 	s := historyShell(t)
 	const workload = "{name: mine, version: 1, summary: s, source: s, keys: {space: thread}, values: {size: 10}, phases: [{name: fill, mix: {create: 1}, ops: 10}]}"
 	const night = "benchctl run mine.yaml --store memory --threads 1 --repeat 1"
-	orFatal(t, os.WriteFile(filepath.Join(s.dir, "mine.yaml"), []byte(workload), 0o600))
+	testenv.Must(t, os.WriteFile(filepath.Join(s.dir, "mine.yaml"), []byte(workload), 0o600))
 	s.must(t, night)
 	s.change(t, "update runs set setup = json_remove(setup, '$.options.delay')")
 	s.must(t, night)
@@ -39,7 +39,7 @@ func (s shell) importPuts(t *testing.T, month, throughput int) {
 	for day := 10; day < 20; day++ {
 		text += fmt.Sprintf("alpha,3,16,put-then-get@2,put,100000,%d,2026-%02d-%d\n", throughput+day*7%23, month, day)
 	}
-	orFatal(t, os.WriteFile(filepath.Join(s.dir, "puts.csv"), []byte(text), 0o600))
+	testenv.Must(t, os.WriteFile(filepath.Join(s.dir, "puts.csv"), []byte(text), 0o600))
 	s.must(t, "benchctl import puts.csv")
 }
 

@@ -26,7 +26,7 @@ func TestASizingIsItsTableOfCandidatesInEveryCommand(t *testing.T) {
 	runModelledSuite(t, "sizing", map[string]storeModel{"gamma": steady}, flags...)
 	const once = "store,nodes,threads,workload,op,ops,throughput,started_at\nalpha,3,1,kv,put,1000,100,2026-03-02\n"
 	dir := t.TempDir()
-	orFatal(t, os.WriteFile(filepath.Join(dir, "once.csv"), []byte(once), 0o600))
+	testenv.Must(t, os.WriteFile(filepath.Join(dir, "once.csv"), []byte(once), 0o600))
 	archiveOutput(t, archive, "import", filepath.Join(dir, "once.csv"))
 
 	since := repeat.OverTime[0].SincePrevious
@@ -77,9 +77,9 @@ func TestASizingIsItsTableOfCandidatesInEveryCommand(t *testing.T) {
 	archiveOutput(t, archive, "plot", "history", "-o", first)
 	archiveOutput(t, archive, "plot", "--from", first, "-o", again)
 	original, err := os.ReadFile(first)
-	orFatal(t, err)
+	testenv.Must(t, err)
 	redrawn, err := os.ReadFile(again)
-	orFatal(t, err)
+	testenv.Must(t, err)
 	if !bytes.Equal(original, redrawn) {
 		t.Error("the chart is not redrawn from its file")
 	}

@@ -32,9 +32,9 @@ func TestANightlyJobContinuesAfterAnUpgrade(t *testing.T) {
 			adviceAfter := func(nights int) []string {
 				t.Helper()
 				stdout, _, _, err := s.run(gate + " --json")
-				orFatal(t, err)
+				testenv.Must(t, err)
 				var h historygate.History
-				orFatal(t, json.Unmarshal([]byte(stdout), &h))
+				testenv.Must(t, json.Unmarshal([]byte(stdout), &h))
 				if len(h.Series) != 1 || h.Series[0].Results != nights {
 					t.Fatalf("want one series of %d results:\n%s", nights, stdout)
 				}

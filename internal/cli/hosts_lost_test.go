@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
 	"github.com/benchctl/benchctl/internal/plan/design"
 	"github.com/benchctl/benchctl/internal/testing/sshtest"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 func TestEveryKindSurvivesALostHost(t *testing.T) {
@@ -24,7 +25,7 @@ func TestEveryKindSurvivesALostHost(t *testing.T) {
 			writeFile(t, g.path("example.yaml"), remote.Replace(g.read("example.yaml")))
 			s := startIn(t, g.dir, []string{"PATH=" + server.Path}, g.path("a.db"), "run", "example.yaml", "--hosts", "ssh:n1")
 			eventually(t, "a run that has yet to start its load", func() bool {
-				orFatal(t, s.cmd.Process.Signal(syscall.SIGSTOP))
+				testenv.Must(t, s.cmd.Process.Signal(syscall.SIGSTOP))
 				defer s.cmd.Process.Signal(syscall.SIGCONT)
 				running := s.is("exists (select 1 from runs where state = 'running' and zero_unix_ns is null)")
 				if running {

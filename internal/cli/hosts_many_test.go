@@ -396,7 +396,7 @@ func killAgent(t *testing.T, server *sshtest.Server) {
 	running := processes(server.Temp)
 	for pid, name := range running {
 		if name == "benchctl-agent -programs" {
-			orFatal(t, syscall.Kill(pid, syscall.SIGKILL))
+			testenv.Must(t, syscall.Kill(pid, syscall.SIGKILL))
 			killed = true
 		}
 	}
@@ -411,5 +411,5 @@ func (s *started) interruptAfterVoidRun() {
 	eventually(s.t, "a void run", func() bool {
 		return s.is("exists (select 1 from runs where state = 'interrupted' and warning_details like '%host-lost%')")
 	})
-	orFatal(s.t, s.cmd.Process.Signal(syscall.SIGINT))
+	testenv.Must(s.t, s.cmd.Process.Signal(syscall.SIGINT))
 }

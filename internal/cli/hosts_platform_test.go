@@ -31,10 +31,10 @@ func foreignHost(t *testing.T) host.Host {
 		served <- agent.Serve(context.Background(), far, host.About{Address: "127.0.0.1", Platform: foreignPlatform}, programs)
 	}()
 	on, err := agent.Connect(t.Context(), "n1", near)
-	orFatal(t, err)
+	testenv.Must(t, err)
 	t.Cleanup(func() {
 		on.Close()
-		orFatal(t, <-served)
+		testenv.Must(t, <-served)
 	})
 	return on
 }
@@ -43,10 +43,10 @@ func foreignHost(t *testing.T) host.Host {
 func writeBuild(t *testing.T, store, path string) (sha256 string) {
 	t.Helper()
 	binary, err := os.ReadFile(filepath.Join(installed(t), "benchctl-plugin-"+store))
-	orFatal(t, err)
-	orFatal(t, os.WriteFile(path, append(binary, 0), 0o700))
+	testenv.Must(t, err)
+	testenv.Must(t, os.WriteFile(path, append(binary, 0), 0o700))
 	sha256, err = launch.Sum(path)
-	orFatal(t, err)
+	testenv.Must(t, err)
 	return sha256
 }
 
@@ -60,7 +60,7 @@ func TestPluginsByPlatform(t *testing.T) {
 	on := foreignHost(t)
 	build := filepath.Join(dir, "benchctl-plugin-memory-"+foreignPlatform)
 	local, err := plugins.Launch(t.Context(), "memory", nil)
-	orFatal(t, err)
+	testenv.Must(t, err)
 	defer local.Close()
 
 	expectError := func(err error, want string) {
@@ -76,15 +76,15 @@ func TestPluginsByPlatform(t *testing.T) {
 	if got := plugins.Search.Names(); !slices.Equal(got, stores) {
 		t.Errorf("the stores are %v, want %v", got, stores)
 	}
-	orFatal(t, exec.Command("benchctl", "plugin", "lock", "memory").Run())
+	testenv.Must(t, exec.Command("benchctl", "plugin", "lock", "memory").Run())
 	locked := plugins
-	orFatal(t, locked.Lock([]string{"memory"}))
-	orFatal(t, check())
+	testenv.Must(t, locked.Lock([]string{"memory"}))
+	testenv.Must(t, check())
 	remote, err := locked.LaunchOn(t.Context(), on, "memory", nil)
-	orFatal(t, err)
+	testenv.Must(t, err)
 	defer remote.Close()
 	forNodes, err := local.Own.Builds.For(on)
-	orFatal(t, err)
+	testenv.Must(t, err)
 	if remote.Identity.SHA256 != sum || forNodes.Path != build {
 		t.Errorf("the load runs %s, and the nodes %s", remote.Identity.Path, forNodes.Path)
 	}
@@ -92,12 +92,12 @@ func TestPluginsByPlatform(t *testing.T) {
 	writeBuild(t, "raftembed", build)
 	expectError(locked.CheckOn(t.Context(), on, "memory", nil), "does not match "+launch.LockFile)
 	lockedLocal, err := locked.Launch(t.Context(), "memory", nil)
-	orFatal(t, err)
+	testenv.Must(t, err)
 	defer lockedLocal.Close()
 	_, err = lockedLocal.Own.Builds.For(on)
 	expectError(err, "does not match "+launch.LockFile)
 
-	orFatal(t, os.Chmod(build, 0o777))
+	testenv.Must(t, os.Chmod(build, 0o777))
 	_, err = local.Own.Builds.For(on)
 	expectError(err, "is not trusted")
 }
@@ -106,9 +106,9 @@ func TestStaleBuildForAnotherPlatform(t *testing.T) {
 	dir := t.TempDir()
 	t.Setenv("BENCHCTL_PLUGIN_PATH", dir)
 	binary, err := os.ReadFile(filepath.Join(installed(t), "benchctl-plugin-raftembed"))
-	orFatal(t, err)
+	testenv.Must(t, err)
 	stale := strings.ReplaceAll(string(binary), "(hashicorp/raft 1.", "(hashicorp/raft 0.")
-	orFatal(t, os.WriteFile(filepath.Join(dir, "benchctl-plugin-raftembed-"+foreignPlatform), []byte(stale), 0o700))
+	testenv.Must(t, os.WriteFile(filepath.Join(dir, "benchctl-plugin-raftembed-"+foreignPlatform), []byte(stale), 0o700))
 	plugins := launcher.Plugins{Search: launch.NewSearch(os.Getenv)}
 	err = plugins.CheckOn(t.Context(), foreignHost(t), "raftembed", nil)
 	if err == nil || !strings.Contains(err.Error(), "rebuild it with `make cross") {
@@ -121,7 +121,7 @@ func TestPluginThatNeedsNewerLibc(t *testing.T) {
 	dir := t.TempDir()
 	t.Setenv("BENCHCTL_PLUGIN_PATH", dir)
 	script := "#!/bin/sh\necho \"$0: /lib64/libc.so.6: version \\`GLIBC_2.34' not found\" >&2\nexit 1\n"
-	orFatal(t, os.WriteFile(filepath.Join(dir, "benchctl-plugin-dynamic"), []byte(script), 0o700))
+	testenv.Must(t, os.WriteFile(filepath.Join(dir, "benchctl-plugin-dynamic"), []byte(script), 0o700))
 	plugins := launcher.Plugins{Search: launch.NewSearch(os.Getenv)}
 	err := plugins.CheckOn(t.Context(), foreignHost(t), "dynamic", nil)
 	if err == nil || !strings.Contains(err.Error(), "host n1 lacks (version `GLIBC_2.34' not found): link it statically") {

@@ -8,6 +8,7 @@ import (
 	"github.com/benchctl/benchctl/core/driver/drivertest"
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
 	"github.com/benchctl/benchctl/internal/testing/sshtest"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/plugins/postgres"
 )
 
@@ -16,7 +17,7 @@ func TestPostgresOnRemoteHosts(t *testing.T) {
 	t.Parallel()
 	drivertest.Needs(t, postgres.Driver())
 	servers := sshtest.Servers(t, 2)
-	orFatal(t, os.Chmod(filepath.Dir(servers[0].Temp), 0o711))
+	testenv.Must(t, os.Chmod(filepath.Dir(servers[0].Temp), 0o711))
 	// PostgreSQL's own limit is 100 connections.
 	s := startOn(t, servers, "run", creating(t), "--store", "postgres", "--nodes", "2", "--threads", "110", "--duration", "500ms", "--repeat", "1")
 	if code := s.wait(); code != cmdenv.ExitDone {

@@ -34,7 +34,7 @@ func runRentedCases(t *testing.T, dir string) {
 	for _, script := range scripts {
 		t.Run(strings.TrimSuffix(filepath.Base(script), ".sh"), func(t *testing.T) {
 			text, err := os.ReadFile(script)
-			orFatal(t, err)
+			testenv.Must(t, err)
 			if bytes.Contains(text, []byte("\n# needs: quiet\n")) {
 				testenv.Quiet(t)
 			}
@@ -55,7 +55,7 @@ func runRentedCases(t *testing.T, dir string) {
 				testenv.Skip(t, testenv.Namespaces, string(out))
 			}
 			t.Logf("%s", out)
-			orFatal(t, err)
+			testenv.Must(t, err)
 		})
 	}
 }
@@ -64,7 +64,7 @@ func runRentedCases(t *testing.T, dir string) {
 func rentedBin(t *testing.T) string {
 	t.Helper()
 	dir := t.TempDir()
-	orFatal(t, os.Chmod(dir, 0o755)) // the laptop's user is not root
+	testenv.Must(t, os.Chmod(dir, 0o755)) // the laptop's user is not root
 	args := []string{dir, "./cmd/benchctl-agent"}
 	for _, store := range []string{"etcd", "memory", "raftembed", "zookeeper"} {
 		args = append(args, "./plugins/"+store+"/cmd/...")

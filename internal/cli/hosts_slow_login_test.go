@@ -10,6 +10,7 @@ import (
 
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
 	"github.com/benchctl/benchctl/internal/testing/sshtest"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 // TestAPendingLoginIsShown lets no login finish, so the text can only have appeared during the wait.
@@ -17,7 +18,7 @@ func TestAPendingLoginIsShown(t *testing.T) {
 	t.Parallel()
 	const link = "https://login.example/a/1f"
 	silent, err := net.Listen("tcp", "127.0.0.1:0")
-	orFatal(t, err)
+	testenv.Must(t, err)
 	t.Cleanup(func() { silent.Close() })
 	dead := fmt.Sprintf("Host n1\nHostName 127.0.0.1\nPort %d\nConnectTimeout 300\n", silent.Addr().(*net.TCPAddr).Port)
 	for name, c := range map[string]struct{ command, config, keyOption, want string }{
@@ -32,12 +33,12 @@ func TestAPendingLoginIsShown(t *testing.T) {
 			for file, text := range map[string]string{"config": c.config, "authorized": c.keyOption} {
 				path := filepath.Join(bin, "..", file)
 				old, err := os.ReadFile(path)
-				orFatal(t, err)
-				orFatal(t, os.WriteFile(path, append([]byte(text), old...), 0o600))
+				testenv.Must(t, err)
+				testenv.Must(t, os.WriteFile(path, append([]byte(text), old...), 0o600))
 			}
 			dir := t.TempDir()
 			log, err := os.Create(filepath.Join(dir, "stderr"))
-			orFatal(t, err)
+			testenv.Must(t, err)
 			defer log.Close()
 			s := prepared(t, dir, []string{"PATH=" + server.Path}, filepath.Join(dir, "a.db"), strings.Fields(c.command)...)
 			s.cmd.Stderr = log
@@ -46,7 +47,7 @@ func TestAPendingLoginIsShown(t *testing.T) {
 				text, _ := os.ReadFile(log.Name())
 				return strings.Contains(string(text), c.want)
 			})
-			orFatal(t, s.cmd.Process.Signal(os.Interrupt))
+			testenv.Must(t, s.cmd.Process.Signal(os.Interrupt))
 			s.ends("the pending login", cmdenv.ExitInterrupted)
 		})
 	}

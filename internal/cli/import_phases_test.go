@@ -23,7 +23,7 @@ func (s shell) importAsRelease8(t *testing.T, throughputs ...int) {
 			text += fmt.Sprintf("alpha,3,16,put-then-get@2,get,100000,%d,1000000,2026-%02d-%d\n", 20000+day*7%23, i+1, day)
 		}
 	}
-	orFatal(t, os.WriteFile(filepath.Join(s.dir, "old.csv"), []byte(text), 0o600))
+	testenv.Must(t, os.WriteFile(filepath.Join(s.dir, "old.csv"), []byte(text), 0o600))
 	s.must(t, "benchctl import old.csv")
 	s.change(t, "update summaries set phase = op; update phases set name = iif(name = 'writes', 'put', 'get')")
 }
@@ -89,7 +89,7 @@ func TestCommandsTakeEitherPhaseOfAnOldImport(t *testing.T) {
 func TestImportingAMixAgainOffersToReplaceItsPhases(t *testing.T) {
 	t.Parallel()
 	file := newGatedBuilds(t).archive
-	orFatal(t, os.WriteFile(file+".csv", []byte("db,test,rps\na,get,413\na,put,200\n"), 0o600))
+	testenv.Must(t, os.WriteFile(file+".csv", []byte("db,test,rps\na,get,413\na,put,200\n"), 0o600))
 	expectExit(t, cmdenv.ExitDone, file, "import", file+".csv")
 	expectMentions(t, expectExit(t, cmdenv.ExitDone, file, "import", file+".csv", "--set", "phase=mix"), "archive remove experiment:1")
 }

@@ -26,7 +26,7 @@ func TestATargetCountsALockOnce(t *testing.T) {
 		"unlock:throughput>=1500": false,
 	} {
 		stdout, stderr, code, err := s.run("benchctl report --require '" + target + "'")
-		orFatal(t, err)
+		testenv.Must(t, err)
 		if want := map[bool]int{true: cmdenv.ExitDone, false: cmdenv.ExitThreshold}[met]; code != want {
 			t.Errorf("%s: exit code %d, want %d\n%s%s", target, code, want, stdout, stderr)
 		}
@@ -48,8 +48,8 @@ func TestAHistoryOfLocksContinuesAfterAnUpgrade(t *testing.T) {
 	const recorded, nights = 8, 12
 	s := nightsShell(t, "0.14.0-locks")
 	definition, err := os.ReadFile("testdata/nights/locks.yaml")
-	orFatal(t, err)
-	orFatal(t, os.WriteFile(filepath.Join(s.dir, "locks.yaml"), definition, 0o600))
+	testenv.Must(t, err)
+	testenv.Must(t, os.WriteFile(filepath.Join(s.dir, "locks.yaml"), definition, 0o600))
 	for night := recorded + 1; night <= nights; night++ {
 		s.must(t, fmt.Sprintf("benchctl run locks.yaml --store etcd --nodes 1 --threads 4 --repeat 1 --server-metrics=false --label build=%d", night))
 	}
@@ -60,7 +60,7 @@ func TestAHistoryOfLocksContinuesAfterAnUpgrade(t *testing.T) {
 	expect := func(threshold string, want verdict.Status) {
 		t.Helper()
 		stdout, stderr, _, err := s.run("benchctl history --json --fail-on '" + threshold + "'")
-		orFatal(t, err)
+		testenv.Must(t, err)
 		var h historygate.History
 		if json.Unmarshal([]byte(stdout), &h) != nil || len(h.Series) != 1 {
 			t.Fatalf("%s: %s%s", threshold, stdout, stderr)

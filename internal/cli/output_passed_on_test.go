@@ -73,10 +73,10 @@ func TestAValueThatAnOlderReleasePassedOnContinuesItsSeries(t *testing.T) {
 		t.Fatal(s.stderr.String())
 	}
 	db, err := sql.Open("sqlite3", c.archive)
-	orFatal(t, err)
+	testenv.Must(t, err)
 	_, err = db.Exec("update runs set seal = null; update experiments set command = replace(command, ?, 'GH_PAT')", typed)
-	orFatal(t, err)
-	orFatal(t, db.Close())
+	testenv.Must(t, err)
+	testenv.Must(t, db.Close())
 
 	c.run(0, []string{"GH_PAT="}, "run", "--resume", "1", "--repeat", "2", "-v") // the old plan has the value
 	c.expectReceived("PW-passed")

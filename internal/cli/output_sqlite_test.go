@@ -13,12 +13,13 @@ import (
 
 	"github.com/benchctl/benchctl/internal/archive/sqlitefile"
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 func fileBytes(t *testing.T, path string) []byte {
 	t.Helper()
 	data, err := os.ReadFile(path)
-	orFatal(t, err)
+	testenv.Must(t, err)
 	return data
 }
 
@@ -26,10 +27,10 @@ func fileBytes(t *testing.T, path string) []byte {
 func openDatabase(t *testing.T, path, journalMode string) {
 	t.Helper()
 	db, err := sql.Open("sqlite3", path)
-	orFatal(t, err)
-	t.Cleanup(func() { orFatal(t, db.Close()) })
+	testenv.Must(t, err)
+	t.Cleanup(func() { testenv.Must(t, db.Close()) })
 	_, err = db.ExecContext(t.Context(), "pragma journal_mode = "+journalMode+"; create table mine (x); insert into mine values (1)")
-	orFatal(t, err)
+	testenv.Must(t, err)
 }
 
 func TestNoWriterReplacesAnSQLiteFile(t *testing.T) {
@@ -37,7 +38,7 @@ func TestNoWriterReplacesAnSQLiteFile(t *testing.T) {
 	at := func(name string) string { return dir + "/" + name }
 	openDatabase(t, at("open.db"), "wal")
 	openDatabase(t, at("idle.db"), "delete")
-	orFatal(t, os.MkdirAll(at("a/b"), 0o700))
+	testenv.Must(t, os.MkdirAll(at("a/b"), 0o700))
 	for link, target := range map[string]string{
 		"link":         "idle.db",
 		"link-to-link": "link",
@@ -45,13 +46,13 @@ func TestNoWriterReplacesAnSQLiteFile(t *testing.T) {
 		"a/b/up":       "../../idle.db",
 		"b":            "a/b",
 	} {
-		orFatal(t, os.Symlink(target, at(link)))
+		testenv.Must(t, os.Symlink(target, at(link)))
 	}
 	for link, target := range map[string]string{"hard": "idle.db", "hard-log": "open.db-wal", "hard-index": "open.db-shm"} {
-		orFatal(t, os.Link(at(target), at(link)))
+		testenv.Must(t, os.Link(at(target), at(link)))
 	}
 	descriptor, err := os.Open(at("idle.db"))
-	orFatal(t, err)
+	testenv.Must(t, err)
 	defer descriptor.Close()
 	refused := []string{fmt.Sprint("/dev/fd/", descriptor.Fd())}
 	for name := range strings.FieldsSeq("open.db open.db-wal open.db-shm idle.db idle.db-wal idle.db-shm idle.db-journal new.db-wal " +
@@ -59,7 +60,7 @@ func TestNoWriterReplacesAnSQLiteFile(t *testing.T) {
 		refused = append(refused, at(name))
 	}
 	if os.Geteuid() != 0 { // root reads every file
-		orFatal(t, os.WriteFile(at("unreadable"), []byte("unknown"), 0o200))
+		testenv.Must(t, os.WriteFile(at("unreadable"), []byte("unknown"), 0o200))
 		refused = append(refused, at("unreadable"))
 	}
 	writers := map[string]func(string) error{
@@ -77,7 +78,7 @@ func TestNoWriterReplacesAnSQLiteFile(t *testing.T) {
 			}
 		}
 		for file, old := range map[string]string{"text.db": "SQLite", "empty.db": "", "raft-wal": "old", "raft": "old"} {
-			orFatal(t, os.WriteFile(at(file), []byte(old), 0o600))
+			testenv.Must(t, os.WriteFile(at(file), []byte(old), 0o600))
 			if err := write(at(file)); err != nil {
 				t.Errorf("%s %s: %v", name, file, err)
 			}
@@ -90,10 +91,10 @@ func TestNoCommandReplacesAnArchive(t *testing.T) {
 	dir := t.TempDir()
 	at := func(name string) string { return filepath.Join(dir, name) }
 	source := at("benchctl.db")
-	orFatal(t, os.WriteFile(at("a.csv"), []byte("store,threads,op,ops,throughput\ns,10,set,1000,4000\n"), 0o600))
+	testenv.Must(t, os.WriteFile(at("a.csv"), []byte("store,threads,op,ops,throughput\ns,10,set,1000,4000\n"), 0o600))
 	archiveOutput(t, source, "import", at("a.csv"))
 	archiveOutput(t, source, "plot", "throughput", "-o", at("chart.svg"))
-	orFatal(t, os.Mkdir(at("review"), 0o700))
+	testenv.Must(t, os.Mkdir(at("review"), 0o700))
 	for _, name := range []string{"copy.db", "copy.svg", "review/index.html"} {
 		archiveOutput(t, source, "archive", "backup", at(name))
 	}

@@ -13,6 +13,7 @@ import (
 	"golang.org/x/sys/unix"
 
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 // openTerminal opens a pseudo-terminal. Output written to `tty` can be read from `screen`.
@@ -106,14 +107,14 @@ func TestTheBarPrecedesEveryStatusUntilItIsCleared(t *testing.T) {
 func (s shell) runOnTerminal(t *testing.T, line string) (stdout, stderr string, code int, err error) {
 	t.Helper()
 	screen, tty := openTerminal(t)
-	orFatal(t, unix.IoctlSetWinsize(int(screen.Fd()), unix.TIOCSWINSZ, &unix.Winsize{Row: 24, Col: cmdenv.UsualWidth}))
+	testenv.Must(t, unix.IoctlSetWinsize(int(screen.Fd()), unix.TIOCSWINSZ, &unix.Winsize{Row: 24, Col: cmdenv.UsualWidth}))
 	shown := make(chan []byte)
 	go func() {
 		text, _ := io.ReadAll(screen) // fails once the other end is closed
 		shown <- text
 	}()
 	_, stderr, code, err = s.run(fmt.Sprintf("exec > %s; export COLUMNS= LINES=\n%s", tty.Name(), line))
-	orFatal(t, tty.Close())
+	testenv.Must(t, tty.Close())
 	return strings.ReplaceAll(string(<-shown), "\r\n", "\n"), stderr, code, err
 }
 
@@ -136,7 +137,7 @@ func TestAPruneAsksOnlyAtATerminal(t *testing.T) {
 	t.Parallel()
 	s := historyShell(t)
 	file := filepath.Join(s.dir, "benchctl.db")
-	orFatal(t, os.Rename(releaseArchive(t, "9202f77"), file))
+	testenv.Must(t, os.Rename(releaseArchive(t, "9202f77"), file))
 	runs := plainRows(t, file, "select distinct run_id from chunks")
 	screen, tty := openTerminal(t)
 	atTerminal := " < " + tty.Name()
@@ -158,7 +159,7 @@ func TestAPruneAsksOnlyAtATerminal(t *testing.T) {
 		fmt.Fprint(screen, step.typed)
 		run := runs[pruned]
 		_, stderr, code, err := s.run("benchctl archive prune run:" + run + step.rest)
-		orFatal(t, err)
+		testenv.Must(t, err)
 		if step.prunes {
 			pruned++
 		}

@@ -32,7 +32,7 @@ func TestAPipeGetsEveryRowUnwrapped(t *testing.T) {
 	t.Parallel()
 	testenv.Slow(t)
 	s := historyShell(t)
-	orFatal(t, os.Rename(releaseArchive(t, "2021348d"), filepath.Join(s.dir, cmdenv.DefaultArchive)))
+	testenv.Must(t, os.Rename(releaseArchive(t, "2021348d"), filepath.Join(s.dir, cmdenv.DefaultArchive)))
 	for command, whole := range map[string]string{
 		"runs":               "runs --all",
 		"history":            "history --all",
@@ -59,7 +59,7 @@ func TestAnswersStayShortInTheArchivesOfReleases(t *testing.T) {
 	for _, release := range releasesSince("fe603a43") {
 		t.Run(release, func(t *testing.T) {
 			s := historyShell(t)
-			orFatal(t, os.Rename(releaseArchive(t, release), filepath.Join(s.dir, cmdenv.DefaultArchive)))
+			testenv.Must(t, os.Rename(releaseArchive(t, release), filepath.Join(s.dir, cmdenv.DefaultArchive)))
 			expectShortAnswers(t, s)
 		})
 	}
@@ -69,7 +69,7 @@ func TestOneFlagOrAFormatForProgramsGivesEverything(t *testing.T) {
 	t.Parallel()
 	testenv.Slow(t)
 	s := historyShell(t)
-	orFatal(t, os.Rename(releaseArchive(t, "fe603a43"), filepath.Join(s.dir, cmdenv.DefaultArchive)))
+	testenv.Must(t, os.Rename(releaseArchive(t, "fe603a43"), filepath.Join(s.dir, cmdenv.DefaultArchive)))
 	for _, command := range []string{"report --notes", "runs --all", "runs --json", "compare --by store --notes", "compare --by store --format markdown",
 		"history --all", "history --format markdown", "experiments --all", "experiments --json"} {
 		if s.mustOnTerminal(t, "benchctl "+command) != s.mustOnTerminal(t, "LINES=10000 benchctl "+command) {

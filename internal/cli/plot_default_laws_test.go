@@ -29,11 +29,11 @@ func drawDefault(t *testing.T, file, selected string) (f chart.Figure, drawn []*
 	t.Helper()
 	a := &cmdenv.App{ArchivePath: file, Stderr: cmdenv.NewText(io.Discard)}
 	from, err := a.ReadArchive(t.Context())
-	orFatal(t, err)
+	testenv.Must(t, err)
 	defer from.Close()
 	answers, _ := plot.Find("answers")
 	runs, err := reportcmd.SelectChartRuns(t.Context(), a, from, chart.Provenance{Selection: selected}, "", plot.NeedsOf(answers))
-	orFatal(t, err)
+	testenv.Must(t, err)
 	notes, err := runs.Draw(t.Context(), plot.Chosen{Kind: answers}, func(figure chart.Figure) error {
 		f = figure
 		return nil
@@ -41,7 +41,7 @@ func drawDefault(t *testing.T, file, selected string) (f chart.Figure, drawn []*
 	if plotting.IsInapplicable(err) || err == nil && f.Empty() {
 		return f, nil, false
 	}
-	orFatal(t, err)
+	testenv.Must(t, err)
 	for _, row := range notes.Workload.Selected().Rows {
 		if row.Ops > 0 && slices.Contains(f.Provenance.Runs, row.UID) {
 			drawn = append(drawn, row.Run)
@@ -105,7 +105,7 @@ func TestLawTheDefaultChartIsShortAndHasEverySetup(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	archives, err := filepath.Glob("testdata/archives/*.db.gz")
-	orFatal(t, err)
+	testenv.Must(t, err)
 	for seed, archive := range archives {
 		t.Run(filepath.Base(archive), func(t *testing.T) {
 			t.Parallel()
@@ -143,9 +143,9 @@ func TestTheChartOfASizingsRunsHasItsOwnPhaseUnlessOthersAreSelected(t *testing.
 	picture := filepath.Join(t.TempDir(), "answers.png")
 	archiveOutput(t, file, "plot", "answers", "-o", picture)
 	content, err := os.ReadFile(picture)
-	orFatal(t, err)
+	testenv.Must(t, err)
 	size, err := png.DecodeConfig(bytes.NewReader(content))
-	orFatal(t, err)
+	testenv.Must(t, err)
 	if size.Height > 2500 {
 		t.Errorf("the chart is %d pixels tall", size.Height)
 	}

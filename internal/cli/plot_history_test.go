@@ -21,16 +21,16 @@ func TestHistoryChartHasTheListedChanges(t *testing.T) {
 	archiveOutput(t, archive, "plot", "history", "-o", file)
 	archiveOutput(t, archive, "plot", "--from", file, "-o", again)
 	svg, err := os.ReadFile(file)
-	orFatal(t, err)
+	testenv.Must(t, err)
 	redrawn, err := os.ReadFile(again)
-	orFatal(t, err)
+	testenv.Must(t, err)
 	if !bytes.Equal(svg, redrawn) {
 		t.Error("--from draws another chart")
 	}
 	var answer struct {
 		Changes []struct{ Effects []struct{ Effect float64 } }
 	}
-	orFatal(t, json.Unmarshal(archiveOutput(t, archive, "history", "--json"), &answer))
+	testenv.Must(t, json.Unmarshal(archiveOutput(t, archive, "history", "--json"), &answer))
 	for _, change := range answer.Changes {
 		label := strings.Replace(fmt.Sprintf("%+.0f %%", 100*change.Effects[0].Effect), "-", "−", 1)
 		expectMentions(t, html.UnescapeString(string(svg)), label)

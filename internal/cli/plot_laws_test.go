@@ -204,7 +204,7 @@ func TestLawASlideHoldsEverySetup(t *testing.T) {
 			inParts := texts
 			if kind == "answers" { // a sweep has a panel for each setup, and may need further slides
 				parts, err := filepath.Glob(strings.TrimSuffix(slide, ".svg") + "-part*.svg")
-				orFatal(t, err)
+				testenv.Must(t, err)
 				for _, part := range parts {
 					inParts = slices.Concat(inParts, textsOfChart(t, part))
 				}
@@ -264,7 +264,7 @@ var (
 func textsOfChart(t *testing.T, file string) (texts []string) {
 	t.Helper()
 	svg, err := os.ReadFile(file)
-	orFatal(t, err)
+	testenv.Must(t, err)
 	for _, text := range slidetest.Texts(t, file, svg) {
 		texts = append(texts, text.Text)
 	}
@@ -289,7 +289,7 @@ func TestLawAStoreHasOneColourThroughoutAReport(t *testing.T) {
 			dir := t.TempDir()
 			deckOf(t, dir, unpackArchive(t, c.archive), strings.Fields(c.selection)...)
 			page, err := os.ReadFile(filepath.Join(dir, "index.html"))
-			orFatal(t, err)
+			testenv.Must(t, err)
 			colours := map[string]map[string]int{}
 			for store := range strings.SplitSeq(c.stores, ",") {
 				colours[store] = map[string]int{}
@@ -320,7 +320,7 @@ func TestLawAStoreHasOneColourThroughoutAReport(t *testing.T) {
 func descriptionOf(t *testing.T, file string) string {
 	t.Helper()
 	svg, err := os.ReadFile(file)
-	orFatal(t, err)
+	testenv.Must(t, err)
 	found := regexp.MustCompile(`(?s)<desc>.*</desc>`).Find(svg)
 	if found == nil {
 		t.Fatalf("%s has no description", file)

@@ -27,11 +27,11 @@ func drawnChartsOfMetric(t *testing.T, file, selection, metric string, some ...p
 	ctx := t.Context()
 	a := &cmdenv.App{ArchivePath: file, Stderr: cmdenv.NewText(io.Discard)}
 	from, err := a.ReadArchive(ctx)
-	orFatal(t, err)
+	testenv.Must(t, err)
 	defer from.Close()
 	runs, err := reportcmd.SelectChartRuns(ctx, a, from, chart.Provenance{Selection: selection}, "", plot.NeedsOf(some...))
-	orFatal(t, err)
-	orFatal(t, runs.Read(ctx))
+	testenv.Must(t, err)
+	testenv.Must(t, runs.Read(ctx))
 	figures := map[string]chart.Figure{}
 	for _, k := range some {
 		for name, brief := range map[string]bool{k.Name: false, k.Name + " --brief": true} {
@@ -40,7 +40,7 @@ func drawnChartsOfMetric(t *testing.T, file, selection, metric string, some ...p
 				return nil
 			})
 			if !plotting.IsInapplicable(err) {
-				orFatal(t, err)
+				testenv.Must(t, err)
 			}
 		}
 	}

@@ -19,6 +19,7 @@ import (
 	"github.com/benchctl/benchctl/internal/plan/design"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 	"github.com/benchctl/benchctl/internal/plan/nextcommand"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 // libraryMachine has plugins that claim library clients. It serves only plans.
@@ -52,10 +53,10 @@ func TestLibrariesInThePlan(t *testing.T) {
 	stores := map[string]storeModel{}
 	for _, name := range []string{"new", "old", "own"} {
 		stores[name] = storeModel{workers: 1, write: map[int]time.Duration{3: time.Millisecond}}
-		orFatal(t, os.WriteFile(protocol.BinaryPrefix+name, nil, 0o700))
+		testenv.Must(t, os.WriteFile(protocol.BinaryPrefix+name, nil, 0o700))
 	}
 	for _, name := range []string{"a", "b"} {
-		orFatal(t, os.WriteFile(name, []byte("#!/bin/sh\necho benchctl-adapter 1 "+name+" 1.0\n"), 0o700))
+		testenv.Must(t, os.WriteFile(name, []byte("#!/bin/sh\necho benchctl-adapter 1 "+name+" 1.0\n"), 0o700))
 	}
 	type printedPlan struct {
 		Runs            []experiment.Run
@@ -75,7 +76,7 @@ func TestLibrariesInThePlan(t *testing.T) {
 			t.Fatalf("exit code %d, want %d:\n%s", code, want, &s.stderr)
 		}
 		if code == cmdenv.ExitDone {
-			orFatal(t, json.Unmarshal(s.stdout.Bytes(), &plan))
+			testenv.Must(t, json.Unmarshal(s.stdout.Bytes(), &plan))
 		}
 		return plan, s.stderr.String()
 	}

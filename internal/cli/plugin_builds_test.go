@@ -9,6 +9,7 @@ import (
 
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 // nightsOfBuilds returns an archive with a short experiment for each digit of `builds`, which stands for its plugin's hash.
@@ -17,7 +18,7 @@ func nightsOfBuilds(t *testing.T, builds string, changed int, speed float64) str
 	t.Helper()
 	file := filepath.Join(t.TempDir(), "a.db")
 	into, err := archive.Open(t.Context(), file)
-	orFatal(t, err)
+	testenv.Must(t, err)
 	for night, build := range builds {
 		work := pastWork{speeds: map[string]float64{"etcd": 10}, nodes: []int{1}, threads: []int{1}, repeats: 2, duration: "5s", plugin: string(build)}
 		if night >= len(builds)-changed {
@@ -25,7 +26,7 @@ func nightsOfBuilds(t *testing.T, builds string, changed int, speed float64) str
 		}
 		work.archiveInto(t, into)
 	}
-	orFatal(t, into.Close())
+	testenv.Must(t, into.Close())
 	return file
 }
 

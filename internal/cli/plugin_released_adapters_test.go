@@ -20,7 +20,7 @@ func TestCompatCopiedAdapterIsMeasured(t *testing.T) {
 		return exec.CommandContext(t.Context(), "/usr/bin/python3", "-c", "import kazoo").Run() // the adapter names this interpreter
 	})
 	script, err := filepath.Abs(filepath.Join(compatDir, "3ae56f03", "adapter.py"))
-	orFatal(t, err)
+	testenv.Must(t, err)
 	flags := "--store zookeeper --option zookeeper.tick-time=500ms --option zookeeper.jvm-flags=" + quickCompiler
 	flags += " --option zookeeper.libraries=" + script
 	s := startFailovers(t, flags+fewClients+" --param session-timeout=10s --require outage<1m")

@@ -25,17 +25,17 @@ func isolateSharedMemory(t *testing.T) {
 	t.Helper()
 	testenv.NeedRoot(t)
 	runtime.LockOSThread() // never unlocked, so the thread ends with the test
-	orFatal(t, unix.Unshare(unix.CLONE_NEWIPC|unix.CLONE_NEWNS))
-	orFatal(t, unix.Mount("", "/", "", unix.MS_REC|unix.MS_PRIVATE, ""))
-	orFatal(t, unix.Mount("shm", "/dev/shm", "tmpfs", 0, ""))
+	testenv.Must(t, unix.Unshare(unix.CLONE_NEWIPC|unix.CLONE_NEWNS))
+	testenv.Must(t, unix.Mount("", "/", "", unix.MS_REC|unix.MS_PRIVATE, ""))
+	testenv.Must(t, unix.Mount("shm", "/dev/shm", "tmpfs", 0, ""))
 }
 
 func countSharedMemory(t *testing.T) (segments, files int) {
 	t.Helper()
 	table, err := os.ReadFile("/proc/sysvipc/shm")
-	orFatal(t, err)
+	testenv.Must(t, err)
 	entries, err := os.ReadDir("/dev/shm")
-	orFatal(t, err)
+	testenv.Must(t, err)
 	return strings.Count(string(table), "\n") - 1, len(entries)
 }
 
@@ -43,8 +43,8 @@ func countSharedMemory(t *testing.T) (segments, files int) {
 func startForPostgres(t *testing.T, command string) *started {
 	t.Helper()
 	s := prepared(t, "", nil, filepath.Join(t.TempDir(), "a.db"), strings.Fields(command)...)
-	orFatal(t, os.Chmod(filepath.Dir(s.temporary), 0o711))
-	orFatal(t, os.Chmod(s.temporary, 0o711))
+	testenv.Must(t, os.Chmod(filepath.Dir(s.temporary), 0o711))
+	testenv.Must(t, os.Chmod(s.temporary, 0o711))
 	s.begin()
 	return s
 }
@@ -57,7 +57,7 @@ func endDuringInitdb(signal os.Signal) func(t *testing.T, run string) {
 			return slices.Contains(slices.Collect(maps.Values(s.processes())), "postgres --single") ||
 				s.is("exists (select 1 from runs where zero_unix_ns is not null)")
 		})
-		orFatal(t, s.cmd.Process.Signal(signal))
+		testenv.Must(t, s.cmd.Process.Signal(signal))
 		s.wait()
 		eventually(t, "the janitors have ended", func() bool { return len(s.processes()) == 0 })
 	}
@@ -86,7 +86,7 @@ func TestPostgresLeavesNoSharedMemory(t *testing.T) {
 				drivertest.Needs(t, d)
 				isolateSharedMemory(t)
 				foreign, err := unix.SysvShmGet(unix.IPC_PRIVATE, 56, unix.IPC_CREAT|0o666)
-				orFatal(t, err)
+				testenv.Must(t, err)
 				end(t, "run put-get-mix --nodes 1 --threads 2 --warmup 0s --repeat 1 --store "+d.Info().Name+options)
 				_, err = unix.SysvShmCtl(foreign, unix.IPC_RMID, nil)
 				segments, files := countSharedMemory(t)

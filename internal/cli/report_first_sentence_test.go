@@ -39,7 +39,7 @@ func expectShortAnswer(t *testing.T, archive, experiment string) bool {
 	}
 	if conditionsLine.MatchString(firstLine) { // the finding follows, and pages begin with it
 		var document concluded
-		orFatal(t, json.Unmarshal([]byte(report("--json")), &document))
+		testenv.Must(t, json.Unmarshal([]byte(report("--json")), &document))
 		firstLine = strings.Join(document.Workloads[0].Summary.Sentences, " ")
 	}
 	first := endOfSentence.Split(firstLine, 2)[0]

@@ -46,13 +46,13 @@ func (d drafted) path(name string) string { return filepath.Join(d.dir, name) }
 func (d drafted) read(name string) string {
 	d.t.Helper()
 	content, err := os.ReadFile(d.path(name))
-	orFatal(d.t, err)
+	testenv.Must(d.t, err)
 	return string(content)
 }
 
 func (d drafted) write(name, content string) {
 	d.t.Helper()
-	orFatal(d.t, os.WriteFile(d.path(name), []byte(content), 0o644))
+	testenv.Must(d.t, os.WriteFile(d.path(name), []byte(content), 0o644))
 }
 
 func (d drafted) redraw(want int) string {
@@ -64,7 +64,7 @@ func (d drafted) redraw(want int) string {
 func (d drafted) files() map[string]string {
 	d.t.Helper()
 	all := map[string]string{}
-	orFatal(d.t, fs.WalkDir(os.DirFS(d.dir), ".", func(name string, entry fs.DirEntry, err error) error {
+	testenv.Must(d.t, fs.WalkDir(os.DirFS(d.dir), ".", func(name string, entry fs.DirEntry, err error) error {
 		if err == nil && entry.Type().IsRegular() && entry.Name() != outputfile.Manifest {
 			all[name] = d.read(name)
 		}
@@ -124,9 +124,9 @@ func TestLawAnUneditedReviewRoundTrips(t *testing.T) {
 				t.Errorf("the draft has %d words outside its tables", words)
 			}
 			before := d.files()
-			orFatal(t, os.RemoveAll(d.path("slides")))
-			orFatal(t, os.Remove(d.path("slides.pdf")))
-			orFatal(t, os.Remove(d.path("index.html")))
+			testenv.Must(t, os.RemoveAll(d.path("slides")))
+			testenv.Must(t, os.Remove(d.path("slides.pdf")))
+			testenv.Must(t, os.Remove(d.path("index.html")))
 			d.redraw(0)
 			d.expectFiles(before)
 		})
@@ -165,7 +165,7 @@ func TestAnAuthorRewordsDeletesAndAddsSections(t *testing.T) {
 	t.Parallel()
 	d := smallDraft(t)
 	var photo bytes.Buffer
-	orFatal(t, jpeg.Encode(&photo, image.NewGray(image.Rect(0, 0, 40, 30)), nil))
+	testenv.Must(t, jpeg.Encode(&photo, image.NewGray(image.Rect(0, 0, 40, 30)), nil))
 	d.write("board.jpg", photo.String())
 	draft := d.read("report.md")
 	origin := draft[strings.LastIndex(draft, "<!--"):]
@@ -177,7 +177,7 @@ func TestAnAuthorRewordsDeletesAndAddsSections(t *testing.T) {
 
 	expectExit(t, 0, d.archive, "report", "--from", d.path("report.md"))
 	slides, err := fs.Glob(os.DirFS(d.dir), "slides/*.png")
-	orFatal(t, err)
+	testenv.Must(t, err)
 	want := []string{"slides/board.png", "slides/use-b-etcd-b-part2.png", "slides/use-b-etcd-b.png"}
 	if !slices.Equal(slides, want) {
 		t.Errorf("the slides are %q, want %q", slides, want)
@@ -233,7 +233,7 @@ func TestAnEditedReviewIsLeftAlone(t *testing.T) {
 	d := smallDraft(t)
 	d.write("report.md", "## Ours\n\n"+d.read("report.md"))
 	for _, dir := range []string{"", "slides", "charts"} { // as in a clone that ignores them
-		orFatal(t, os.Remove(filepath.Join(d.dir, dir, outputfile.Manifest)))
+		testenv.Must(t, os.Remove(filepath.Join(d.dir, dir, outputfile.Manifest)))
 	}
 	before := d.files()
 	expectMentions(t, expectExit(t, 0, d.archive, "report", "5", "-o", d.dir), d.path("draft"))
@@ -252,9 +252,9 @@ func TestAReviewThatCannotBeDrawnChangesNoFile(t *testing.T) {
 	d := drafted{t: t, dir: t.TempDir(), archive: unpackArchive(t, "archives/invented-nights.db.gz")}
 	outside := drafted{t: t, dir: t.TempDir()}
 	var photo bytes.Buffer
-	orFatal(t, jpeg.Encode(&photo, image.NewGray(image.Rect(0, 0, 4, 3)), nil))
+	testenv.Must(t, jpeg.Encode(&photo, image.NewGray(image.Rect(0, 0, 4, 3)), nil))
 	outside.write("photo.jpg", photo.String())
-	orFatal(t, os.Symlink(outside.path("photo.jpg"), d.path("link.jpg")))
+	testenv.Must(t, os.Symlink(outside.path("photo.jpg"), d.path("link.jpg")))
 	d.write("foreign.svg", `<svg xmlns="http://www.w3.org/2000/svg"/>`)
 	for _, file := range []string{"absent.png", "link.jpg", "foreign.svg", "."} {
 		d.write("report.md", "## A\n\n![]("+file+")\n")
@@ -276,14 +276,14 @@ func TestPandocMakesEditableSlides(t *testing.T) {
 		t.Fatalf("pandoc: %v\n%s", err, out)
 	}
 	deck, err := zip.OpenReader(d.path("review.pptx"))
-	orFatal(t, err)
+	testenv.Must(t, err)
 	defer deck.Close()
 	names, err := fs.Glob(deck, "ppt/slides/*.xml")
-	orFatal(t, err)
+	testenv.Must(t, err)
 	var all string
 	for _, name := range names {
 		content, err := fs.ReadFile(deck, name)
-		orFatal(t, err)
+		testenv.Must(t, err)
 		all += string(content)
 	}
 	text := d.read("report.md")

@@ -28,7 +28,7 @@ type sqlResult struct {
 
 func sqlResults(t *testing.T, archive, where string) (all []sqlResult) {
 	t.Helper()
-	orFatal(t, json.Unmarshal(archiveOutput(t, archive, "sql", "--json", `select store, op, nodes, threads, median(throughput) as median,
+	testenv.Must(t, json.Unmarshal(archiveOutput(t, archive, "sql", "--json", `select store, op, nodes, threads, median(throughput) as median,
 		average(throughput, geometric) as throughput, average(p99_ns, geometric) as p99 from results where `+where+` group by series`), &all))
 	if len(all) == 0 {
 		t.Fatalf("no results where %s", where)
@@ -51,9 +51,9 @@ func TestLawSQLAndJSONAgreeOnEveryResult(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			archive := unpackArchive(t, c.archive)
 			db, err := sql.Open("sqlite3", archive)
-			orFatal(t, err)
+			testenv.Must(t, err)
 			_, err = db.Exec(c.change + "select 1")
-			orFatal(t, errors.Join(err, db.Close()))
+			testenv.Must(t, errors.Join(err, db.Close()))
 			type estimate struct {
 				Value     float64
 				Geometric bool
@@ -72,7 +72,7 @@ func TestLawSQLAndJSONAgreeOnEveryResult(t *testing.T) {
 					}
 				}
 			}
-			orFatal(t, json.Unmarshal(archiveOutput(t, archive, "report", "--json"), &report))
+			testenv.Must(t, json.Unmarshal(archiveOutput(t, archive, "report", "--json"), &report))
 			values := map[string][2]estimate{}
 			for _, s := range report.Workloads[0].Series {
 				for _, o := range s.Operations {
@@ -109,14 +109,14 @@ func TestLawOneResultHasOneValueInEveryView(t *testing.T) {
 		"history": string(archiveOutput(t, archive, "history")),
 	}
 	response, err := http.Get(strings.TrimSuffix(served(t, archive), "/") + "/files/report.html?select=experiment:1")
-	orFatal(t, err)
+	testenv.Must(t, err)
 	defer response.Body.Close()
 	body, err := io.ReadAll(response.Body)
-	orFatal(t, err)
+	testenv.Must(t, err)
 	views["web UI"] = string(body)
 	for _, name := range []string{"index.html", "report.md", "slides/stores.svg", "slides/replication.svg", "slides/threads.svg", "slides/latency.svg"} {
 		content, err := os.ReadFile(filepath.Join(dir, name))
-		orFatal(t, err)
+		testenv.Must(t, err)
 		views[name] = string(content)
 	}
 	results := sqlResults(t, archive, "true")

@@ -363,7 +363,7 @@ func TestReportLayoutInABrowser(t *testing.T) {
 		dir := t.TempDir()
 		archiveOutput(t, unpackArchive(t, "archives/both-suites-4-repeated.db.gz"), "report", "2,3", "-o", dir)
 		open(t, "laptop", "file://"+filepath.Join(dir, "index.html"))
-		orFatal(t, chromedp.Do(ctx, chromedp.EmulateViewport(1280, 720)))
+		testenv.Must(t, chromedp.Do(ctx, chromedp.EmulateViewport(1280, 720)))
 		expectOnFirstScreen(ctx, t, "> p:first-child", "tr:nth-child(-n+4)")
 		const visible = `[...document.querySelectorAll("figure")].filter(f => f.checkVisibility()).length`
 		slides := evaluated[float64](ctx, t, `document.querySelectorAll(".part figure").length`)
@@ -371,13 +371,13 @@ func TestReportLayoutInABrowser(t *testing.T) {
 		if shown != slides || slides < 3 {
 			t.Errorf("%v charts are in view, want only the %v slides", shown, slides)
 		}
-		orFatal(t, chromedp.Do(ctx, chromedp.EmulateViewport(390, 800)))
+		testenv.Must(t, chromedp.Do(ctx, chromedp.EmulateViewport(390, 800)))
 		keepPicture(ctx, t, "layout-phone")
 		const cutOff = `[...document.querySelectorAll("html, .part .chart, .part > .scroll")].filter(e => e.scrollWidth > e.clientWidth + 1).map(e => e.className)`
 		for _, class := range evaluated[[]string](ctx, t, cutOff) {
 			t.Errorf("a phone cuts off an element of the class %q", class)
 		}
-		orFatal(t, chromedp.Do(ctx, chromedp.EmulateViewport(1280, 720)))
+		testenv.Must(t, chromedp.Do(ctx, chromedp.EmulateViewport(1280, 720)))
 		shown = evaluated[float64](ctx, t, `document.querySelector("#appendix > summary").click(); `+visible)
 		if shown <= slides {
 			t.Errorf("%v charts are in view after a click on the appendix, want more than %v", shown, slides)

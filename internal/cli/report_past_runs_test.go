@@ -112,7 +112,7 @@ func TestShowTakesARunOrAnExperiment(t *testing.T) {
 	}
 	expectMentions(t, s.unwrapped(t, "show 2"), "experiment 1, run 2, complete")
 	var shown terminal.Document
-	orFatal(t, json.Unmarshal([]byte(s.must(t, "benchctl show experiment:1 --json")), &shown))
+	testenv.Must(t, json.Unmarshal([]byte(s.must(t, "benchctl show experiment:1 --json")), &shown))
 	if shown.Experiment != 1 || len(shown.Runs) != 2 {
 		t.Errorf("got %d runs of experiment %d, want 2 of experiment 1", len(shown.Runs), shown.Experiment)
 	}

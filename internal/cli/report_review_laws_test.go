@@ -36,9 +36,9 @@ var (
 func changeArchive(t *testing.T, file, statements string) {
 	t.Helper()
 	db, err := sql.Open("sqlite3", file)
-	orFatal(t, err)
+	testenv.Must(t, err)
 	_, err = db.ExecContext(t.Context(), statements)
-	orFatal(t, errors.Join(err, db.Close()))
+	testenv.Must(t, errors.Join(err, db.Close()))
 }
 
 // grownArchive returns an archive that has grown by some of the release's experiments, in the given order.
@@ -162,7 +162,7 @@ func writeReviewPage(t *testing.T, archive string) writtenReview {
 func (r writtenReview) read(t *testing.T, name string) string {
 	t.Helper()
 	content, err := os.ReadFile(filepath.Join(string(r), name))
-	orFatal(t, err)
+	testenv.Must(t, err)
 	return html.UnescapeString(string(content))
 }
 
@@ -328,7 +328,7 @@ func TestATryOutThatMissesATargetSetsOnlyTheExitCode(t *testing.T) {
 	expectMentions(t, output.String(), "etcd and NATS meet p50 < 20 ms", "in experiment 1 (", "which the table leaves out")
 	exitCode(missedByTryOut, "report", "--json")
 	var document struct{ Verdict verdict.Verdict }
-	orFatal(t, json.NewDecoder(&output).Decode(&document))
+	testenv.Must(t, json.NewDecoder(&output).Decode(&document))
 	if document.Verdict.Status == "" || document.Verdict.Status == verdict.Pass {
 		t.Errorf("the verdict in JSON is %q", document.Verdict.Status)
 	}

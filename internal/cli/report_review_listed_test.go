@@ -43,6 +43,6 @@ func TestAReportAnswersForEveryListedExperiment(t *testing.T) {
 	archiveOutput(t, archive, "report", "1,2", "-o", dir)
 	for _, name := range []string{"threads.svg", "tradeoff.svg", "slides/review.svg"} {
 		_, err := os.Stat(filepath.Join(dir, name))
-		orFatal(t, err)
+		testenv.Must(t, err)
 	}
 }

@@ -120,9 +120,9 @@ func TestAReportRemovesOnlyWhatThePreviousOneWrote(t *testing.T) {
 	archiveOutput(t, file, "report", "2", "-o", dir)
 	archiveOutput(t, file, "plot", "target", "2", "--preset", "slide", "-o", in("slides/mine.svg"))
 	edited, err := os.ReadFile(in("slides/target.svg"))
-	orFatal(t, err)
+	testenv.Must(t, err)
 	edited = append(edited, '\n')
-	orFatal(t, os.WriteFile(in("slides/target.svg"), edited, 0o600))
+	testenv.Must(t, os.WriteFile(in("slides/target.svg"), edited, 0o600))
 	expectFiles := func(want bool, names ...string) {
 		t.Helper()
 		for _, name := range names {
@@ -133,10 +133,10 @@ func TestAReportRemovesOnlyWhatThePreviousOneWrote(t *testing.T) {
 		}
 	}
 	outdated := []string{"slides/target.png", "slides/headroom.svg", "failover.svg"}
-	orFatal(t, os.Mkdir(in("slides/stores.png"), 0o700)) // makes the report fail
+	testenv.Must(t, os.Mkdir(in("slides/stores.png"), 0o700)) // makes the report fail
 	deckOf(t, dir, file, "1", "nodes:3", "threads:64")
 	expectFiles(true, outdated...)
-	orFatal(t, os.Remove(in("slides/stores.png")))
+	testenv.Must(t, os.Remove(in("slides/stores.png")))
 	archiveOutput(t, file, "report", "1", "nodes:3", "threads:64", "-o", dir)
 	expectFiles(false, outdated...)
 	expectFiles(true, "slides/target.svg", "slides/mine.svg", "answers.svg", "slides/stores.png", "slides.pdf")

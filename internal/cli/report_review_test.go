@@ -20,7 +20,7 @@ import (
 func reviewOf(t *testing.T, archive string, selected ...string) *conclusion.Review {
 	t.Helper()
 	var document struct{ Review *conclusion.Review }
-	orFatal(t, json.Unmarshal(archiveOutput(t, archive, slices.Concat([]string{"report", "--json"}, selected)...), &document))
+	testenv.Must(t, json.Unmarshal(archiveOutput(t, archive, slices.Concat([]string{"report", "--json"}, selected)...), &document))
 	if document.Review == nil {
 		t.Fatalf("the report of %q has no review", selected)
 	}
@@ -92,7 +92,7 @@ func TestAReportBeginsWithOneTable(t *testing.T) {
 	archiveOutput(t, archive, "report", "-o", dir)
 	read := func(name string) string {
 		content, err := os.ReadFile(filepath.Join(dir, name))
-		orFatal(t, err)
+		testenv.Must(t, err)
 		return strings.ReplaceAll(stdhtml.UnescapeString(string(content)), `\<`, "<")
 	}
 	markdown := read("report.md")
@@ -126,7 +126,7 @@ func TestAReviewNeverMixesVersions(t *testing.T) {
 	archive := runModelledSuite(t, "sizing", map[string]storeModel{"alpha": model}, "--nodes", "3", "--duration", "10s",
 		"--param", "writes=50", "--param", "reads=50", "--param", "keys=50", "--require", "p99<100ms").archive
 	file := filepath.Join(t.TempDir(), "week.csv")
-	orFatal(t, os.WriteFile(file, []byte(inventedWeek{"99", 1, 1}.csv(1)), 0o600))
+	testenv.Must(t, os.WriteFile(file, []byte(inventedWeek{"99", 1, 1}.csv(1)), 0o600))
 	archiveOutput(t, archive, "import", file)
 	r := reviewOf(t, archive, "1,2")
 	if len(r.Columns) != 3 || r.Columns[0].Name != "alpha" || r.Columns[1].Version != "99" {

@@ -9,6 +9,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 // ageOfResults matches a note that depends on today's date.
@@ -32,7 +33,7 @@ func TestAnswerScreens(t *testing.T) {
 			t.Parallel()
 			s := historyShell(t)
 			s.env = append(s.env, "COLUMNS=80", "LC_ALL=C.UTF-8", "TZ=UTC")
-			orFatal(t, os.Rename(unpackArchive(t, "archives/"+c.archive+".db.gz"), filepath.Join(s.dir, cmdenv.DefaultArchive)))
+			testenv.Must(t, os.Rename(unpackArchive(t, "archives/"+c.archive+".db.gz"), filepath.Join(s.dir, cmdenv.DefaultArchive)))
 			got := "$ benchctl " + c.command + "\n" + s.expectExit(t, "benchctl "+c.command, c.code)
 			got = ageOfResults.ReplaceAllString(got, "")
 			golden := filepath.Join("testdata", "answers", c.name+".golden")
@@ -40,7 +41,7 @@ func TestAnswerScreens(t *testing.T) {
 				writeFile(t, golden, got)
 			}
 			want, err := os.ReadFile(golden)
-			orFatal(t, err)
+			testenv.Must(t, err)
 			if diff := cmp.Diff(string(want), got); diff != "" {
 				t.Errorf("%s differs (-want +got):\n%s", golden, diff)
 			}

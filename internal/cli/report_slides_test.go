@@ -29,11 +29,11 @@ func deckOf(t *testing.T, dir, archive string, args ...string) map[string][]stri
 		t.Fatalf("the output should name the page and the deck:\n%s", &stderr)
 	}
 	files, err := filepath.Glob(filepath.Join(dir, "slides", "*.svg"))
-	orFatal(t, err)
+	testenv.Must(t, err)
 	deck := map[string][]string{}
 	for _, file := range files {
 		svg, err := os.ReadFile(file)
-		orFatal(t, err)
+		testenv.Must(t, err)
 		name := strings.TrimSuffix(filepath.Base(file), ".svg")
 		check := slidetest.Check
 		if strings.HasPrefix(name, "review") {
@@ -89,13 +89,13 @@ func TestTheDeckBeginsWithTheTarget(t *testing.T) {
 	expectMentions(t, strings.Join(deck["method"], " "), "Local reads can be stale", "Go clients", "quota-backend-bytes=8 GiB", "maxClientCnxns=0")
 	expectMentions(t, strings.Join(deck["failover"], " "), "need keepalive", "of the requests fail", "of no service")
 	pdf, err := os.ReadFile(filepath.Join(dir, "slides.pdf"))
-	orFatal(t, err)
+	testenv.Must(t, err)
 	pages := len(regexp.MustCompile(`/Type /Page\s`).FindAll(pdf, -1))
 	if pages != len(deck) || !bytes.Contains(pdf, []byte("/ToUnicode")) {
 		t.Errorf("the PDF has %d pages for %d slides, or no text", pages, len(deck))
 	}
 	markdown, err := os.ReadFile(filepath.Join(dir, "report.md"))
-	orFatal(t, err)
+	testenv.Must(t, err)
 	prose := regexp.MustCompile(`(?m)^(\||!\[|<!--).*$`).ReplaceAllString(string(markdown), "")
 	words := len(strings.Fields(prose))
 	if words > 500 {
@@ -190,14 +190,14 @@ func TestAValueJustBelowItsTargetStandsBeyondTheLine(t *testing.T) {
 	dir := t.TempDir()
 	deckOf(t, dir, releaseArchive(t, "5cb01816"), "10", "--require", "p50<8ms")
 	svg, err := os.ReadFile(filepath.Join(dir, "slides", "target.svg"))
-	orFatal(t, err)
+	testenv.Must(t, err)
 	position := func(pattern string) float64 {
 		found := regexp.MustCompile(pattern).FindSubmatch(svg)
 		if found == nil {
 			t.Fatalf("nothing matches %s", pattern)
 		}
 		x, err := strconv.ParseFloat(string(found[1]), 64)
-		orFatal(t, err)
+		testenv.Must(t, err)
 		return x
 	}
 	line := position(`<path d="M([\d.]+),[^>]*dasharray`)
@@ -212,16 +212,16 @@ func TestAValueJustBelowItsTargetStandsBeyondTheLine(t *testing.T) {
 func namesInOrder(t *testing.T, dir string) string {
 	t.Helper()
 	files, err := filepath.Glob(filepath.Join(dir, "slides", "*.svg"))
-	orFatal(t, err)
+	testenv.Must(t, err)
 	names := make([]string, len(files)+1)
 	for _, file := range files {
 		svg, err := os.ReadFile(file)
-		orFatal(t, err)
+		testenv.Must(t, err)
 		number := 0
 		found := regexp.MustCompile(`in_deck[^\d]+number[^\d]+(\d+)`).FindStringSubmatch(html.UnescapeString(string(svg)))
 		if found != nil {
 			number, err = strconv.Atoi(found[1])
-			orFatal(t, err)
+			testenv.Must(t, err)
 		}
 		names[number] = strings.TrimSuffix(filepath.Base(file), ".svg")
 	}
@@ -257,7 +257,7 @@ func TestRunsWithAFaultHaveASlideOfTheirOwn(t *testing.T) {
 	deckOf(t, dir, file, "3")
 	for name, want := range map[string]int{"put-then-get": 8, "put-then-get-3": 4} {
 		drawn, err := present.ReadChart(filepath.Join(dir, "slides", name+".svg"))
-		orFatal(t, err)
+		testenv.Must(t, err)
 		if len(drawn.Runs) != want {
 			t.Errorf("%s has %d runs, want %d", name, len(drawn.Runs), want)
 		}

@@ -32,12 +32,12 @@ func expectPagesShowTheirTexts(t *testing.T, file string) {
 	address := served(t, file)
 	for _, path := range []string{"?slides=yes", "files/report.html"} {
 		request, err := http.NewRequestWithContext(t.Context(), http.MethodGet, address+path, nil)
-		orFatal(t, err)
+		testenv.Must(t, err)
 		response, err := http.DefaultClient.Do(request)
-		orFatal(t, err)
+		testenv.Must(t, err)
 		page, err := io.ReadAll(response.Body)
-		orFatal(t, err)
-		orFatal(t, response.Body.Close())
+		testenv.Must(t, err)
+		testenv.Must(t, response.Body.Close())
 		expectVisibleTexts(t, "/"+path, string(page))
 	}
 }
@@ -48,7 +48,7 @@ func TestPagesOfRecordedArchivesShowTheirTexts(t *testing.T) {
 	t.Parallel()
 	for _, pattern := range []string{"archives/*.db.gz", "nights/*.db.gz", "compat/*/archive.db"} {
 		names, err := filepath.Glob(filepath.Join("testdata", pattern))
-		orFatal(t, err)
+		testenv.Must(t, err)
 		if len(names) == 0 {
 			t.Errorf("no archive matches %s", pattern)
 		}

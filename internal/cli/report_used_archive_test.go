@@ -50,10 +50,10 @@ func (p pastWork) archiveInto(t testing.TB, into *archive.Archive) int64 {
 	t.Helper()
 	ctx := t.Context()
 	d, err := workloads.Find("create-set-delete@2")
-	orFatal(t, err)
-	orFatal(t, into.Workload(ctx, record.Workload{Name: d.Name, Version: d.Version, SHA256: d.SHA256(), Definition: d.Canonical(), Source: string(d.Text())}))
+	testenv.Must(t, err)
+	testenv.Must(t, into.Workload(ctx, record.Workload{Name: d.Name, Version: d.Version, SHA256: d.SHA256(), Definition: d.Canonical(), Source: string(d.Text())}))
 	machine, err := into.Environment(ctx, record.Environment{CPU: "a processor", Cores: 2, MemoryBytes: 8<<30 - p.lessMemory, Kernel: "6.1.0", OS: "debian 12 amd64", Filesystem: "ext4"})
-	orFatal(t, err)
+	testenv.Must(t, err)
 	planned := p.plan()
 	plan, err := json.Marshal(struct {
 		Version int           `json:"version"`
@@ -61,16 +61,16 @@ func (p pastWork) archiveInto(t testing.TB, into *archive.Archive) int64 {
 		Runs    []plannedRun  `json:"runs"`
 		Require []string      `json:"require,omitempty"`
 	}{1, time.Second, planned, p.require})
-	orFatal(t, err)
+	testenv.Must(t, err)
 	id, err := into.BeginExperiment(ctx, record.Experiment{Seed: 1, Plan: plan, Command: "benchctl run"})
-	orFatal(t, err)
+	testenv.Must(t, err)
 	for i, run := range planned {
 		given := driver.Setup{Nodes: run.Nodes, Reads: run.Reads, Paired: p.paired, Timeout: time.Second}
 		for key, value := range run.settings {
 			dimension.FieldsOf[driver.Setup]().SetList(&given, dimension.Find(key), strings.Split(value, ","))
 		}
 		setup, err := json.Marshal(given)
-		orFatal(t, err)
+		testenv.Must(t, err)
 		r := record.Run{
 			Experiment: id, Position: i, Repeat: run.Repeat, Store: run.Store, StoreVersion: run.Store + " 1.0", PluginVersion: "0.1.0",
 			PluginSHA256: strings.Repeat(cmp.Or(p.plugin, "a"), 64), Nodes: run.Nodes, Threads: run.Threads, Setup: setup, Labels: p.labels,
@@ -126,30 +126,30 @@ func archiveRun(t testing.TB, into *archive.Archive, r record.Run, seconds float
 	const each = 40
 	ops, latency := []sample.Op{sample.OpCreate, sample.OpSet, sample.OpDelete}, int64(seconds*1e9)
 	w, err := into.BeginRun(t.Context(), r, []record.Phase{{Name: "create"}, {Name: "set"}, {Name: "delete"}})
-	orFatal(t, err)
-	orFatal(t, w.Started(time.Now(), r.StoreVersion))
+	testenv.Must(t, err)
+	testenv.Must(t, w.Started(time.Now(), r.StoreVersion))
 	for phase, op := range ops {
 		start := int64(phase) * each * latency
-		orFatal(t, w.PhaseStarted(phase, time.Duration(start)))
+		testenv.Must(t, w.PhaseStarted(phase, time.Duration(start)))
 		samples := make([]sample.Sample, each)
 		for i := range samples {
 			at := start + int64(i)*latency
 			samples[i] = sample.Sample{Op: op, Intended: at, Start: at, Latency: latency}
 		}
 		for thread := range r.Threads {
-			orFatal(t, w.Chunk(sample.Header{Phase: phase, Thread: thread, Count: each}, sample.NewEncoder().Append(nil, samples)))
+			testenv.Must(t, w.Chunk(sample.Header{Phase: phase, Thread: thread, Count: each}, sample.NewEncoder().Append(nil, samples)))
 		}
-		orFatal(t, w.PhaseEnded(phase, time.Duration(start+each*latency), int64(each*r.Threads), 0))
+		testenv.Must(t, w.PhaseEnded(phase, time.Duration(start+each*latency), int64(each*r.Threads), 0))
 	}
-	orFatal(t, w.Client(record.Client{CPUSeconds: 0.1}))
+	testenv.Must(t, w.Client(record.Client{CPUSeconds: 0.1}))
 	if len(warnings) > 0 {
-		orFatal(t, w.AddWarnings(warnings...))
+		testenv.Must(t, w.AddWarnings(warnings...))
 	}
 	failure := ""
 	if state == record.Failed {
 		failure = "node-1 exited"
 	}
-	orFatal(t, w.Finish(t.Context(), state, failure))
+	testenv.Must(t, w.Finish(t.Context(), state, failure))
 }
 
 // usedArchive returns an archive after a month of use, and the experiments of its main matrix, in
@@ -159,10 +159,10 @@ func usedArchive(t *testing.T) (s shell, matrix []int64) {
 	t.Helper()
 	s = historyShell(t)
 	file := filepath.Join(s.dir, "benchctl.db")
-	orFatal(t, os.Rename(releaseArchive(t, "fe603a43"), file))
+	testenv.Must(t, os.Rename(releaseArchive(t, "fe603a43"), file))
 	s.change(t, "update runs set started_at = '2025' || substr(started_at, 5)") // before the new runs, whatever today is
 	into, err := archive.Open(t.Context(), file)
-	orFatal(t, err)
+	testenv.Must(t, err)
 	right, wrong := map[string]float64{"etcd": 1, "nats": 1.5, "raftembed": 3}, map[string]float64{"etcd": 9, "nats": 4, "raftembed": 2}
 	main := pastWork{speeds: right, nodes: []int{1, 3}, threads: []int{1, 4}, repeats: 5, paired: true, duration: "2s"}
 	older, rebuilt, interrupted := main, main, main
@@ -184,7 +184,7 @@ func usedArchive(t *testing.T) (s shell, matrix []int64) {
 		nightly := pastWork{speeds: map[string]float64{"etcd": 20}, nodes: one, threads: one, repeats: 4, duration: "5s", labels: map[string]string{"commit": fmt.Sprint(night)}}
 		nightly.archiveInto(t, into)
 	}
-	orFatal(t, into.Close())
+	testenv.Must(t, into.Close())
 	s.importNights(t, "", nil, func(int) []string { return nil })
 	return s, matrix
 }
@@ -192,11 +192,11 @@ func usedArchive(t *testing.T) (s shell, matrix []int64) {
 func fetchPage(t testing.TB, address string) string {
 	t.Helper()
 	request, err := http.NewRequestWithContext(t.Context(), http.MethodGet, address, nil)
-	orFatal(t, err)
+	testenv.Must(t, err)
 	response, err := http.DefaultClient.Do(request)
-	orFatal(t, err)
+	testenv.Must(t, err)
 	page, err := io.ReadAll(response.Body)
-	orFatal(t, errors.Join(err, response.Body.Close()))
+	testenv.Must(t, errors.Join(err, response.Body.Close()))
 	return string(page)
 }
 
@@ -214,7 +214,7 @@ func TestUsedArchive(t *testing.T) {
 				Summary  struct{ Headline, Basis string }
 			}
 		}
-		orFatal(t, json.Unmarshal([]byte(s.must(t, "benchctl report --json "+selection)), &results))
+		testenv.Must(t, json.Unmarshal([]byte(s.must(t, "benchctl report --json "+selection)), &results))
 		for _, l := range results.Workloads {
 			if l.Workload == "create-set-delete" {
 				return &summary.Summary{Headline: l.Summary.Headline, Basis: l.Summary.Basis}
@@ -293,10 +293,10 @@ func TestANewerReversalBecomesTheHeadline(t *testing.T) {
 	t.Parallel()
 	g := newGateDir(t, nil)
 	into, err := archive.Open(t.Context(), g.path("a.db"))
-	orFatal(t, err)
+	testenv.Must(t, err)
 	pastWork{speeds: map[string]float64{"etcd": 2, "zookeeper": 1}, nodes: []int{1, 3}, threads: []int{1, 2}, repeats: 6, duration: "10s"}.archiveInto(t, into)
 	pastWork{speeds: map[string]float64{"etcd": 2, "zookeeper": 4}, nodes: []int{3}, threads: []int{2}, repeats: 4, duration: "10s"}.archiveInto(t, into)
-	orFatal(t, into.Close())
+	testenv.Must(t, into.Close())
 	for _, command := range []string{"report", "report etcd zookeeper", "compare etcd zookeeper", "compare --by store"} {
 		got := g.reported(strings.Fields(command)...).headlines()
 		if !strings.Contains(got[0], "ZooKeeper is ") {

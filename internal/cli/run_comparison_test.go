@@ -72,7 +72,7 @@ func TestAnInterruptedPlainComparisonKeepsItsRounds(t *testing.T) {
 		t.Errorf("the runs are %s", got)
 	}
 	_, err := os.Stat(filepath.Join(report, "index.html"))
-	orFatal(t, err)
+	testenv.Must(t, err)
 }
 
 // With --repeat alone, the advised command would be unpaired, and measure other setups.

@@ -36,9 +36,9 @@ func TestLawTheAdvisedBudgetAllowsTheAdvisedRepeats(t *testing.T) {
 			l.run(advice[1], cmdenv.ExitDone)
 			var repeats int
 			db, err := sql.Open("sqlite3", filepath.Join(l.dir, "a.db"))
-			orFatal(t, err)
+			testenv.Must(t, err)
 			defer db.Close()
-			orFatal(t, db.QueryRow("select max(repeat) + 1 from runs where experiment = 2").Scan(&repeats))
+			testenv.Must(t, db.QueryRow("select max(repeat) + 1 from runs where experiment = 2").Scan(&repeats))
 			if fmt.Sprint(repeats) != advice[2] {
 				t.Errorf("%s ended after %d repeats", advice[1], repeats)
 			}

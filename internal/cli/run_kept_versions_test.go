@@ -95,12 +95,12 @@ func TestAJobThatKeptARemovedSuiteIsToldThatItMovesOn(t *testing.T) {
 	} {
 		name, _, _ := strings.Cut(removed, "@")
 		newest, err := suites.Find(name)
-		orFatal(t, err)
+		testenv.Must(t, err)
 		command := "benchctl suite run " + name + " " + arguments
 		s.recordJob(t, "id = 2", command, removed)
 		s.expectVersion(t, command, newest.Ref(), false)
 		_, stderr, _, err := s.run(command + " --dry-run")
-		orFatal(t, err)
+		testenv.Must(t, err)
 		expectMentions(t, stderr, removed, newest.Ref(), "benchctl history")
 	}
 }
@@ -109,7 +109,7 @@ func TestAJobThatKeptARemovedSuiteIsToldThatItMovesOn(t *testing.T) {
 func TestTheFingerprintKnowsTheFlagsOfRun(t *testing.T) {
 	t.Parallel()
 	parsed, err := tryArguments([]string{"suite", "run", "--help"}, func(string) string { return "" })
-	orFatal(t, err)
+	testenv.Must(t, err)
 	parsed.cmd.Flags().VisitAll(func(flag *pflag.Flag) {
 		written := "--" + flag.Name
 		if flag.NoOptDefVal == "" {

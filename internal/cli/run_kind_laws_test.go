@@ -16,6 +16,7 @@ import (
 	"testing"
 
 	"github.com/benchctl/benchctl/internal/analysis/results"
+	"github.com/benchctl/benchctl/internal/analysis/results/listing"
 	"github.com/benchctl/benchctl/internal/analysis/sizing"
 	"github.com/benchctl/benchctl/internal/analysis/verdict"
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
@@ -60,7 +61,7 @@ func TestEveryKindHasAnExample(t *testing.T) {
 
 func exampleDir(t *testing.T, k *design.Kind) gateDir {
 	g := newGateDir(t, map[string]string{"example.yaml": "{" + kindExamples[k] + "}"})
-	orFatal(t, os.CopyFS(g.dir, os.DirFS("testdata/kinds")))
+	testenv.Must(t, os.CopyFS(g.dir, os.DirFS("testdata/kinds")))
 	return g
 }
 
@@ -95,7 +96,7 @@ func TestLawsOfKinds(t *testing.T) {
 			g := exampleDir(t, k)
 			first := g.start("run", "example.yaml")
 			eventually(t, "a complete run", func() bool { return first.is("exists (select 1 from runs where state = 'complete')") })
-			orFatal(t, first.cmd.Process.Signal(syscall.SIGINT))
+			testenv.Must(t, first.cmd.Process.Signal(syscall.SIGINT))
 			first.wait()
 			g.checkRemaining("after an interrupt", strings.Contains(first.stderr.String(), "to resume: "))
 			run := g.ended("run", "--resume", "1")
@@ -116,10 +117,10 @@ func (m measuredExample) copied() gateDir {
 func (g gateDir) execSQL(statement string, args ...any) {
 	g.t.Helper()
 	db, err := sql.Open("sqlite3", g.path("a.db"))
-	orFatal(g.t, err)
+	testenv.Must(g.t, err)
 	defer db.Close()
 	_, err = db.Exec(statement, args...)
-	orFatal(g.t, err)
+	testenv.Must(g.t, err)
 }
 
 func decodeOutput[T any](s *started) (document T) {
@@ -162,8 +163,8 @@ func (g gateDir) reported(args ...string) concluded {
 	return decodeOutput[concluded](s)
 }
 
-func (g gateDir) listed() results.Listed {
-	return decodeOutput[results.Listing](g.ended("experiments", "--json")).Experiments[0]
+func (g gateDir) listed() listing.Listed {
+	return decodeOutput[listing.Listing](g.ended("experiments", "--json")).Experiments[0]
 }
 
 func (g gateDir) experimentPage() string {
@@ -239,7 +240,7 @@ func (g gateDir) slidesOf(s *started) map[string]string {
 	}
 	slides := map[string]string{}
 	dir := os.DirFS(index[1])
-	orFatal(g.t, fs.WalkDir(dir, ".", func(name string, _ fs.DirEntry, err error) error {
+	testenv.Must(g.t, fs.WalkDir(dir, ".", func(name string, _ fs.DirEntry, err error) error {
 		if err != nil || filepath.Ext(name) != ".png" {
 			return err
 		}

@@ -32,7 +32,7 @@ func TestNodeCPUOfPlantedStore(t *testing.T) {
 	testenv.Slow(t)
 	const want = leaderBurns + leaderDefers
 	file := filepath.Join(t.TempDir(), "burning.yaml")
-	orFatal(t, os.WriteFile(file, []byte(burningWorkload), 0o600))
+	testenv.Must(t, os.WriteFile(file, []byte(burningWorkload), 0o600))
 	for name, c := range map[string]struct {
 		flags []string
 		runs  int
@@ -96,7 +96,7 @@ func TestNodeCPUOfModelledStores(t *testing.T) {
 		chart := filepath.Join(t.TempDir(), "chart.svg")
 		s.says(`wrote`, cmdenv.ExitDone, "plot", kind, "nodes:3", "--metric", "node-cpu", "-o", chart)
 		svg, err := os.ReadFile(chart)
-		orFatal(t, err)
+		testenv.Must(t, err)
 		expectMentions(t, string(svg), "busiest node")
 	}
 }
@@ -106,11 +106,11 @@ func TestNodeCPUOfEarlierRuns(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	from, err := archive.OpenReadOnly(t.Context(), unpackArchive(t, "archives/both-suites-4-repeated.db.gz"))
-	orFatal(t, err)
+	testenv.Must(t, err)
 	defer from.Close()
 	for experiment, derived := range map[int64]bool{2: false, 3: true} { // 2 is paired
 		c, err := reader.Experiment(t.Context(), from, experiment, difference.Needs{Latency: true})
-		orFatal(t, err)
+		testenv.Must(t, err)
 		known := 0
 		for _, w := range c.Workloads {
 			for _, s := range w.Series {

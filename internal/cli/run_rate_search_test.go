@@ -21,9 +21,9 @@ func TestSearchStepsDownAfterAFreeze(t *testing.T) {
 		"--warmup", "0s", "--duration", "3s", "--param", "keys=10", "--param", "from=50", "--param", "to=100", "--param", "tries=2",
 		"--param", "reads=100", "--param", "bound=p90 < 300ms", "--require", "rate>=100")
 	eventually(t, "the tries have ended", func() bool { return s.is("exists (select 1 from events where kind = 'search-ended')") })
-	orFatal(t, cluster.PauseNode("node-1"))
+	testenv.Must(t, cluster.PauseNode("node-1"))
 	time.Sleep(1500 * time.Millisecond) // the length of the freeze
-	orFatal(t, cluster.ResumeNode(t.Context(), "node-1"))
+	testenv.Must(t, cluster.ResumeNode(t.Context(), "node-1"))
 	if code := s.wait(); code != cmdenv.ExitThreshold {
 		t.Errorf("exit code %d, want that of a missed target\n%s", code, &s.stderr)
 	}

@@ -11,6 +11,7 @@ import (
 
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
 	"github.com/benchctl/benchctl/internal/cli/reportcmd"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 // The variables that set the date and the time zone of a benchctl in a test.
@@ -38,9 +39,9 @@ func importVersions(t *testing.T, timeOfDay string) shell {
 	s.importNights(t, "--archive unused.db", []string{"store_version"}, func(night int) []string { return []string{"12"[night/12:][:1]} })
 	file := filepath.Join(s.dir, "nights.csv")
 	text, err := os.ReadFile(file)
-	orFatal(t, err)
+	testenv.Must(t, err)
 	text = regexp.MustCompile(`2026-11-\d\d`).ReplaceAll(text, []byte("${0}T"+timeOfDay+"Z"))
-	orFatal(t, os.WriteFile(file, text, 0o600))
+	testenv.Must(t, os.WriteFile(file, text, 0o600))
 	s.must(t, "benchctl import nights.csv")
 	return s
 }
@@ -78,7 +79,7 @@ func TestAPrintedDateSelectsItsNight(t *testing.T) {
 			}
 			s.must(t, benchctl+"plot throughput -o night.svg started:'"+c.day+"'")
 			chart, err := os.ReadFile(filepath.Join(s.dir, "night.svg"))
-			orFatal(t, err)
+			testenv.Must(t, err)
 			expectMentions(t, string(chart), "2026-11-"+c.day[:2]+" ("+c.offset+")")
 		})
 	}

@@ -10,7 +10,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/benchctl/benchctl/internal/analysis/results"
+	"github.com/benchctl/benchctl/internal/analysis/results/listing"
 	"github.com/benchctl/benchctl/internal/analysis/summary"
 	"github.com/benchctl/benchctl/internal/analysis/verdict"
 	"github.com/benchctl/benchctl/internal/archive"
@@ -28,11 +28,11 @@ func shellAfter(t *testing.T, experiments ...pastWork) shell {
 	testenv.WithoutRace(t)
 	s := historyShell(t)
 	into, err := archive.Open(t.Context(), filepath.Join(s.dir, "benchctl.db"))
-	orFatal(t, err)
+	testenv.Must(t, err)
 	for _, p := range experiments {
 		p.archiveInto(t, into)
 	}
-	orFatal(t, into.Close())
+	testenv.Must(t, into.Close())
 	return s
 }
 
@@ -57,7 +57,7 @@ type pastReport struct {
 
 func (s shell) pastReport(t *testing.T, selection string) (r pastReport) {
 	t.Helper()
-	orFatal(t, json.Unmarshal([]byte(s.must(t, "benchctl report --json "+selection)), &r))
+	testenv.Must(t, json.Unmarshal([]byte(s.must(t, "benchctl report --json "+selection)), &r))
 	return r
 }
 
@@ -73,7 +73,7 @@ func (s shell) expectDrawn(t *testing.T, arguments string, runs int) string {
 	t.Helper()
 	said := s.must(t, "benchctl plot "+arguments+" -o chart.svg 2>&1")
 	p, err := present.ReadChart(filepath.Join(s.dir, "chart.svg"))
-	orFatal(t, err)
+	testenv.Must(t, err)
 	if len(p.Runs) != runs || !strings.Contains(s.must(t, "cat chart.svg"), fmt.Sprintf("%d runs", runs)) {
 		t.Errorf("plot %s has %d runs, want %d", arguments, len(p.Runs), runs)
 	}
@@ -117,7 +117,7 @@ func TestStoreMeasuredLater(t *testing.T) {
 			s.expectDrawn(t, "--from old.svg --dark", c.all)
 
 			var sides struct{ Compared pastReport }
-			orFatal(t, json.Unmarshal([]byte(s.must(t, "benchctl compare store:etcd store:nats --json")), &sides))
+			testenv.Must(t, json.Unmarshal([]byte(s.must(t, "benchctl compare store:etcd store:nats --json")), &sides))
 			if got := sides.Compared.ranked(); !slices.Equal(got, []string{"store:nats", "store:etcd"}) {
 				t.Errorf("two selections rank %v", got)
 			}
@@ -130,8 +130,8 @@ func TestBinaryImprovedInPlace(t *testing.T) {
 	improved := twoStores()
 	improved.speeds["etcd"] = 3
 	s := shellAfter(t, twoStores(), twoStores(), twoStores(), improved)
-	var list results.Listing
-	orFatal(t, json.Unmarshal([]byte(s.must(t, "benchctl experiments --json")), &list))
+	var list listing.Listing
+	testenv.Must(t, json.Unmarshal([]byte(s.must(t, "benchctl experiments --json")), &list))
 	r := s.pastReport(t, "")
 	l := r.Workloads[0]
 	if l.Summary.Headline != list.Experiments[3].Findings[0].Headline || r.ranked()[0] != "etcd" || l.Series[0].Runs != improved.repeats {
@@ -219,8 +219,8 @@ func TestListsOfExperimentsHideNothing(t *testing.T) {
 	disturbed.warnings = []record.Warning{{Code: "clock-jumped", Severity: record.SeverityInvalid, Text: "the clock jumped"}}
 	s := shellAfter(t, disturbed)
 	s.importNights(t, "", nil, func(int) []string { return nil })
-	var list results.Listing
-	orFatal(t, json.Unmarshal([]byte(s.must(t, "benchctl experiments --json")), &list))
+	var list listing.Listing
+	testenv.Must(t, json.Unmarshal([]byte(s.must(t, "benchctl experiments --json")), &list))
 	invalid := list.Experiments[0].Findings[0].Invalid
 	if invalid == "" {
 		t.Errorf("experiment 1 is not marked: %+v", list.Experiments[0])

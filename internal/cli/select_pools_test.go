@@ -34,7 +34,7 @@ func (r singleRuns) shell(t *testing.T) shell {
 		}
 	}
 	s := historyShell(t)
-	orFatal(t, os.WriteFile(filepath.Join(s.dir, "days.csv"), []byte(b.String()), 0o600))
+	testenv.Must(t, os.WriteFile(filepath.Join(s.dir, "days.csv"), []byte(b.String()), 0o600))
 	s.must(t, "benchctl import days.csv")
 	return s
 }
@@ -76,7 +76,7 @@ func TestPoolsOfSingleRuns(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			s := c.shell(t)
 			var h historygate.History
-			orFatal(t, json.Unmarshal([]byte(s.must(t, "benchctl history --json")), &h))
+			testenv.Must(t, json.Unmarshal([]byte(s.must(t, "benchctl history --json")), &h))
 			if (len(h.Changes) > 0) != c.listed {
 				t.Fatalf("the history lists %d changes", len(h.Changes))
 			}

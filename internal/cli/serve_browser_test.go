@@ -18,6 +18,7 @@ import (
 	"github.com/chromedp/chromedp/kb"
 
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 // hostileLabel runs a script if a page does not escape it.
@@ -30,7 +31,7 @@ func TestListsOfAUsedArchiveFitTheScreen(t *testing.T) {
 	ctx := browser(t)
 	address := served(t, releaseArchive(t, "fe603a43"))
 	for i, page := range []string{"", "runs", "runs?page=2", "experiments", "experiments/1", "workloads", "plugins"} {
-		orFatal(t, chromedp.Do(ctx, chromedp.EmulateViewport(1280, 800), chromedp.Navigate(address+page)))
+		testenv.Must(t, chromedp.Do(ctx, chromedp.EmulateViewport(1280, 800), chromedp.Navigate(address+page)))
 		keepPicture(ctx, t, fmt.Sprint("used-", i))
 		if evaluated[bool](ctx, t, tableScrolls+" || document.documentElement.scrollWidth > innerWidth") {
 			t.Errorf("/%s is too wide", page)
@@ -44,7 +45,7 @@ func TestTheFirstPageInABrowser(t *testing.T) {
 	for _, name := range []string{"both-suites-5", "invented-weeks"} { // the slides of twelve weeks load afterwards
 		address := served(t, unpackArchive(t, "archives/"+name+".db.gz"))
 		for _, width := range []int64{360, 1280} {
-			orFatal(t, chromedp.Do(ctx, chromedp.EmulateViewport(width, 770), chromedp.Navigate(address)))
+			testenv.Must(t, chromedp.Do(ctx, chromedp.EmulateViewport(width, 770), chromedp.Navigate(address)))
 			eventually(t, "the slides", func() bool { return evaluated[bool](ctx, t, `!!document.querySelector(".deck svg")`) })
 			keepPicture(ctx, t, fmt.Sprint("first-", name, "-", width))
 			evaluated[bool](ctx, t, `document.querySelector(".menu").open = true`)

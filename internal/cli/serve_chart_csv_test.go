@@ -22,7 +22,7 @@ import (
 func csvLines(t *testing.T, text string) (lines []map[string]string) {
 	t.Helper()
 	records, err := csv.NewReader(strings.NewReader(text)).ReadAll()
-	orFatal(t, err)
+	testenv.Must(t, err)
 	for _, record := range records[1:] {
 		line := map[string]string{}
 		for i, name := range records[0] {
@@ -37,12 +37,12 @@ func csvLines(t *testing.T, text string) (lines []map[string]string) {
 func figureOfKind(t *testing.T, from *archive.Archive, kind, selected string) (drawn chart.Figure, applies bool) {
 	t.Helper()
 	expression, err := selection.Parse(selected)
-	orFatal(t, err)
+	testenv.Must(t, err)
 	ids, _, err := reader.Find(t.Context(), from, expression)
-	orFatal(t, err)
+	testenv.Must(t, err)
 	chosen, _ := plotting.FindKind(kind)
 	chosen, needs, err := plotting.WithOptions(chosen, plot.Options{})
-	orFatal(t, err)
+	testenv.Must(t, err)
 	runs := plotting.Runs{From: from, Expression: expression, IDs: ids, Needs: needs, AsInDeck: chosen.Name != kind}
 	_, err = runs.Draw(t.Context(), chosen, func(f chart.Figure) error {
 		drawn = f
@@ -142,7 +142,7 @@ func TestLawAChartsCSVHasItsFigures(t *testing.T) {
 	} {
 		file := unpackArchive(t, name)
 		from, err := archive.OpenReadOnly(t.Context(), file)
-		orFatal(t, err)
+		testenv.Must(t, err)
 		defer from.Close()
 		for _, selected := range selections {
 			for _, kind := range plotting.KindNames() {
@@ -156,7 +156,7 @@ func TestLawAChartsCSVHasItsFigures(t *testing.T) {
 					invalid++
 				}
 				var text strings.Builder
-				orFatal(t, plotting.WriteCSV(&text, f))
+				testenv.Must(t, plotting.WriteCSV(&text, f))
 				written := map[[3]string]bool{}
 				for _, line := range csvLines(t, text.String()) {
 					written[[3]string{line["value"], line["low"], line["high"]}] = true

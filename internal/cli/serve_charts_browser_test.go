@@ -14,6 +14,7 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"github.com/benchctl/benchctl/internal/cli/present"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 func TestAChartByClicking(t *testing.T) {
@@ -27,7 +28,7 @@ func TestAChartByClicking(t *testing.T) {
 			return err
 		})
 		address := served(t, unpackArchive(t, archive))
-		orFatal(t, chromedp.Do(ctx, allowDownloads, chromedp.EmulateViewport(1280, 770), chromedp.Navigate(address)))
+		testenv.Must(t, chromedp.Do(ctx, allowDownloads, chromedp.EmulateViewport(1280, 770), chromedp.Navigate(address)))
 
 		// These are six clicks, of which the drop-down list takes two.
 		followLink(ctx, t, `document.querySelector('.places [href$="charts"]')`)
@@ -44,7 +45,7 @@ func TestAChartByClicking(t *testing.T) {
 			return err == nil
 		})
 		drawn, err := present.ReadChart(file)
-		orFatal(t, err)
+		testenv.Must(t, err)
 		store := evaluated[string](ctx, t, `document.querySelector("#store-0").value`)
 		ofOneExperiment := strings.HasPrefix(drawn.Selection, "experiment:")
 		if !strings.HasSuffix(drawn.Selection, " store:"+store) || drawn.Options["metric"] != "p99" || ofOneExperiment != (kind == "threads") {
@@ -64,7 +65,7 @@ func TestFiltersFitTheScreen(t *testing.T) {
 	address := served(t, unpackArchive(t, "archives/both-suites-5.db.gz"))
 	for i, page := range []string{"charts/threads?experiment=1&option.connections=0", "charts?filter=store", "runs?experiment=1&nodes=1"} {
 		for width, scheme := range map[int64]string{1280: "light", 360: "dark"} {
-			orFatal(t, chromedp.Do(ctx, chromedp.EmulateViewport(width, 770), media("", scheme), chromedp.Navigate(address+page)))
+			testenv.Must(t, chromedp.Do(ctx, chromedp.EmulateViewport(width, 770), media("", scheme), chromedp.Navigate(address+page)))
 			keepPicture(ctx, t, fmt.Sprint("filters-", i, "-", width))
 			evaluated[bool](ctx, t, `document.querySelectorAll("main details:not(.menu)").forEach(e => e.open = true); true`)
 			expectAccessible(ctx, t)

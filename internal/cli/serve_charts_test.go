@@ -92,16 +92,16 @@ func expectSameChart(t *testing.T, file, address, path string) {
 	written := filepath.Join(t.TempDir(), "chart.svg")
 	archiveOutput(t, file, append(splitWords(html.UnescapeString(command[1])), "-o", written)...)
 	want, err := os.ReadFile(written)
-	orFatal(t, err)
+	testenv.Must(t, err)
 	download := address + html.UnescapeString(chartDownload.FindStringSubmatch(page)[1])
 	if pageAt(t, download) != string(want) {
 		t.Errorf("%s differs from the chart of %s", download, command[1])
 	}
 	// The page lays out each part by itself.
-	orFatal(t, os.WriteFile(written, []byte(pageAt(t, strings.Replace(download, "picture=all", "picture=1", 1))), 0o600))
+	testenv.Must(t, os.WriteFile(written, []byte(pageAt(t, strings.Replace(download, "picture=all", "picture=1", 1))), 0o600))
 	shown := html.UnescapeString(page)
 	first, err := os.ReadFile(written)
-	orFatal(t, err)
+	testenv.Must(t, err)
 	for _, text := range slidetest.Texts(t, written, first) {
 		// A timeline has taller panels in a page, so the ticks at their left can differ.
 		isOwnTick := strings.HasPrefix(path, "charts/timeline") && text.X+text.Length < 160 && chartTick.MatchString(text.Text)
@@ -124,11 +124,11 @@ func BenchmarkFilterClick(b *testing.B) {
 	work.repeats = 3
 	for file, more := range map[string]int{small: 0, large: 98} {
 		into, err := archive.Open(b.Context(), file)
-		orFatal(b, err)
+		testenv.Must(b, err)
 		for range more {
 			work.archiveInto(b, into)
 		}
-		orFatal(b, into.Close())
+		testenv.Must(b, into.Close())
 	}
 	addresses := []string{served(b, small), served(b, large)}
 	var took [2][]float64

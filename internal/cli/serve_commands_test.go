@@ -43,7 +43,7 @@ func TestTheCommandsOfPagesWorkWhenPasted(t *testing.T) {
 	for _, recorded := range []string{"notebook", "invented-weeks"} {
 		t.Run(recorded, func(t *testing.T) {
 			file := filepath.Join(t.TempDir(), name)
-			orFatal(t, os.Rename(unpackArchive(t, "archives/"+recorded+".db.gz"), file))
+			testenv.Must(t, os.Rename(unpackArchive(t, "archives/"+recorded+".db.gz"), file))
 			t.Chdir(filepath.Dir(file))
 			address := served(t, name)
 			var lines []string
@@ -70,7 +70,7 @@ func TestTheCommandsOfPagesWorkWhenPasted(t *testing.T) {
 func expectToWork(t *testing.T, line, file string) {
 	t.Helper()
 	words, err := exec.CommandContext(t.Context(), "sh", "-c", `benchctl() { printf '%s\0' "$@"; }; `+line).Output()
-	orFatal(t, err)
+	testenv.Must(t, err)
 	args := strings.Split(strings.TrimSuffix(string(words), "\x00"), "\x00")
 	if at := slices.Index(args, "--archive"); at < 0 || args[at+1] != file {
 		t.Errorf("%s does not name the archive", line)

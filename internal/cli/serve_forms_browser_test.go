@@ -11,6 +11,8 @@ import (
 
 	"github.com/chromedp/chromedp"
 	"github.com/google/go-cmp/cmp"
+
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 // submitWith types a value into a field, and submits its form. It then submits the form that came back, which must
@@ -64,7 +66,7 @@ func TestFormsKeepWhatTheUserChose(t *testing.T) {
 	ctx := browser(t)
 	address := served(t, unpackArchive(t, "archives/invented-weeks.db.gz"))
 	visit := func(t *testing.T, path string) {
-		orFatal(t, chromedp.Do(ctx, chromedp.EmulateViewport(390, 800), chromedp.Navigate(address+path)))
+		testenv.Must(t, chromedp.Do(ctx, chromedp.EmulateViewport(390, 800), chromedp.Navigate(address+path)))
 	}
 	t.Run("another experiment", func(t *testing.T) {
 		visit(t, "charts/threads?experiment=5&store=alpha&nodes=3&metric=p99")
@@ -122,7 +124,7 @@ func TestSearchingExperiments(t *testing.T) {
 	archiveOutput(t, file, "archive", "note", "3", "After the Kernel upgrade")
 	archiveOutput(t, file, "archive", "note", "9", "upgrade of the disk, same kernel")
 	archiveOutput(t, file, "archive", "note", "10", "another kernel")
-	orFatal(t, chromedp.Do(ctx, chromedp.Navigate(served(t, file)+"experiments")))
+	testenv.Must(t, chromedp.Do(ctx, chromedp.Navigate(served(t, file)+"experiments")))
 	for _, step := range []struct{ field, value, want string }{
 		{"note", "kernel", "10 9 3"},
 		{"note", "UPGRADE kernel", "9 3"},

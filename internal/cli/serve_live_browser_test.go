@@ -19,13 +19,14 @@ import (
 
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
 	"github.com/benchctl/benchctl/internal/deploy/host"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 // freeAddress returns an address on the loopback interface that no other test uses.
 func freeAddress(t *testing.T) string {
 	t.Helper()
 	ports, err := host.This.TakePorts(t.Context(), 1)
-	orFatal(t, err)
+	testenv.Must(t, err)
 	t.Cleanup(func() { host.This.ReleasePorts(ports...) })
 	return fmt.Sprint("127.0.0.1:", ports[0])
 }
@@ -44,7 +45,7 @@ func expectToFit(ctx context.Context, t *testing.T, name string) {
 	t.Helper()
 	for _, width := range []int64{390, 1280} {
 		for _, scheme := range []string{"light", "dark"} {
-			orFatal(t, chromedp.Do(ctx, chromedp.EmulateViewport(width, 800), media("", scheme)))
+			testenv.Must(t, chromedp.Do(ctx, chromedp.EmulateViewport(width, 800), media("", scheme)))
 			eventually(t, name+" fits the screen", func() bool { return evaluated[int64](ctx, t, `document.documentElement.scrollWidth`) <= width })
 			keepPicture(ctx, t, fmt.Sprint(name, "-", width, "-", scheme))
 		}
@@ -67,10 +68,10 @@ func bandsIn(areas []string) (bands []string) {
 func TestTheTimelineOfARunInABrowser(t *testing.T) {
 	t.Parallel()
 	ctx := browser(t)
-	orFatal(t, chromedp.Do(ctx, chromedp.Navigate(served(t, releaseArchive(t, "2ea75c2"))+"runs/7"))) // its leader was killed
+	testenv.Must(t, chromedp.Do(ctx, chromedp.Navigate(served(t, releaseArchive(t, "2ea75c2"))+"runs/7"))) // its leader was killed
 	expectToFit(ctx, t, "timeline")
 
-	orFatal(t, chromedp.Do(ctx, media("", "light")))
+	testenv.Must(t, chromedp.Do(ctx, media("", "light")))
 	download := fetchPage(t, evaluated[string](ctx, t, `document.querySelector("#timeline .links a").href`))
 	expectMentions(t, download, "No write succeeded in the dark band")
 	var want []string
@@ -105,13 +106,13 @@ func TestServeWaitsForTheFirstRunInABrowser(t *testing.T) {
 	file, address := filepath.Join(t.TempDir(), "a.db"), freeAddress(t)
 	server := start(t, file, "serve", "--listen", address)
 	eventually(t, "the server", func() bool { return accepts(address) })
-	orFatal(t, chromedp.Do(ctx, chromedp.Navigate("http://"+address)))
+	testenv.Must(t, chromedp.Do(ctx, chromedp.Navigate("http://"+address)))
 	awaitText(ctx, t, "Waiting for the first run")
 	if s := start(t, file, "run", "--store", "memory", "--threads", "1", "--duration", "5ms", "--warmup", "5ms"); s.wait() != 0 {
 		t.Fatal(s.stderr.String())
 	}
 	awaitText(ctx, t, "Experiment 1 has finished.")
-	orFatal(t, server.cmd.Process.Signal(os.Interrupt))
+	testenv.Must(t, server.cmd.Process.Signal(os.Interrupt))
 	server.wait()
 }
 
@@ -136,10 +137,10 @@ func TestRunServeSendsItsResultInABrowser(t *testing.T) {
 			}
 			s := start(t, file, "run", "latency-at-rate", "--store", "memory", "--threads", "1", "--param", "rate=200", "--warmup", "10ms", "--duration", duration, "--serve="+address)
 			eventually(t, "the server", func() bool { return accepts(address) })
-			orFatal(t, chromedp.Do(ctx, chromedp.Navigate("http://"+address+"/live")))
+			testenv.Must(t, chromedp.Do(ctx, chromedp.Navigate("http://"+address+"/live")))
 			eventually(t, "the stream", func() bool { return evaluated[bool](ctx, t, `!!document.querySelector("#live canvas")`) })
 			evaluated[bool](ctx, t, `Object.defineProperty(document, "hidden", {value: true}); document.dispatchEvent(new Event("visibilitychange"))`)
-			orFatal(t, c.end(s))
+			testenv.Must(t, c.end(s))
 			again := "benchctl serve --listen " + address + " --archive " + file
 			if code := s.wait(); code != c.code || !strings.Contains(s.stderr.String(), again) {
 				t.Fatalf("exit code %d\n%s", code, &s.stderr)
@@ -153,7 +154,7 @@ func TestRunServeSendsItsResultInABrowser(t *testing.T) {
 			}
 			expectAccessible(ctx, t)
 			expectNoLinks(ctx, t)
-			orFatal(t, chromedp.Do(ctx, chromedp.Navigate("about:blank")))
+			testenv.Must(t, chromedp.Do(ctx, chromedp.Navigate("about:blank")))
 			evaluated[bool](ctx, t, `setTimeout(() => history.back()); true`)
 			awaitText(ctx, t, again)
 			expectNoLinks(ctx, t)
@@ -177,7 +178,7 @@ func TestLiveKeepsFailuresAndShowsItsAgeInABrowser(t *testing.T) {
 	s := start(t, file, "run", "latency-at-rate", "--store", "etcd", "--nodes", "1", "--threads", "4", "--param", "rate=40", "--param", "keys=10",
 		"--warmup", "10ms", "--duration", "4m", "--timeout", "300ms", "--fault", "pause:1@1s+1s", "--serve="+address)
 	eventually(t, "the server", func() bool { return accepts(address) })
-	orFatal(t, chromedp.Do(ctx, chromedp.Navigate("http://"+address+"/live")))
+	testenv.Must(t, chromedp.Do(ctx, chromedp.Navigate("http://"+address+"/live")))
 	const failures = `[...document.querySelectorAll(".recent tbody tr")].map(row => row.cells[2].textContent !== "0")`
 	eventually(t, "a second without failures, after some", func() bool {
 		failed := evaluated[[]bool](ctx, t, failures)
@@ -188,10 +189,10 @@ func TestLiveKeepsFailuresAndShowsItsAgeInABrowser(t *testing.T) {
 	}
 	expectToFit(ctx, t, "live-failures")
 	const age = `Number(document.querySelector(".age:not([hidden]) span").textContent)`
-	orFatal(t, s.cmd.Process.Signal(syscall.SIGSTOP))
+	testenv.Must(t, s.cmd.Process.Signal(syscall.SIGSTOP))
 	before := evaluated[int](ctx, t, age)
 	eventually(t, "older data", func() bool { return evaluated[int](ctx, t, age) > before+2 })
-	orFatal(t, s.cmd.Process.Signal(syscall.SIGCONT))
-	orFatal(t, s.cmd.Process.Signal(os.Interrupt))
+	testenv.Must(t, s.cmd.Process.Signal(syscall.SIGCONT))
+	testenv.Must(t, s.cmd.Process.Signal(os.Interrupt))
 	s.wait()
 }

@@ -11,6 +11,8 @@ import (
 	"testing"
 
 	"github.com/chromedp/chromedp"
+
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 // textOf returns the visible text of the first element that a selector matches, or "".
@@ -24,7 +26,7 @@ func TestQuestionsToANotebookInABrowser(t *testing.T) {
 	ctx := browser(t)
 	address := served(t, unpackArchive(t, "archives/notebook.db.gz"))
 	visit := func(t *testing.T, path string) {
-		orFatal(t, chromedp.Do(ctx, chromedp.EmulateViewport(1280, 800), chromedp.Navigate(address+path)))
+		testenv.Must(t, chromedp.Do(ctx, chromedp.EmulateViewport(1280, 800), chromedp.Navigate(address+path)))
 	}
 	t.Run("a query of several lines", func(t *testing.T) {
 		visit(t, "sql")
@@ -79,8 +81,8 @@ func TestQuestionsToANotebookInABrowser(t *testing.T) {
 	t.Run("the name of a deck", func(t *testing.T) {
 		visit(t, "experiments/3")
 		response, err := http.Get(evaluated[string](ctx, t, `document.querySelector(".buttons .primary").href`))
-		orFatal(t, err)
-		orFatal(t, response.Body.Close())
+		testenv.Must(t, err)
+		testenv.Must(t, response.Body.Close())
 		expectMentions(t, response.Header.Get("Content-Disposition"), `"experiment-3-slides.pdf"`)
 	})
 }
@@ -92,7 +94,7 @@ func TestAFailureShowsItsCauseInABrowser(t *testing.T) {
 	const cause = "the <disk> is missing"
 	server := filepath.Join(dir, "etcd")
 	script := "#!/bin/sh\n[ \"$1\" = --version ] && exec echo 'etcd Version: 3.6.0'\necho starting\necho '" + cause + "'\nexit 3\n"
-	orFatal(t, os.WriteFile(server, []byte(script), 0o700))
+	testenv.Must(t, os.WriteFile(server, []byte(script), 0o700))
 	file := filepath.Join(dir, "a.db")
 	s := start(t, file, "run", "--store", "etcd", "--nodes", "1", "--threads", "1", "--option", "etcd.binary="+server)
 	if s.wait() == 0 || !strings.Contains(s.stderr.String(), cause) {
@@ -101,7 +103,7 @@ func TestAFailureShowsItsCauseInABrowser(t *testing.T) {
 	expectMentions(t, string(archiveOutput(t, file, "experiments")), "missing")
 	address := served(t, file)
 	for _, path := range []string{"experiments", "experiments/1", "live"} {
-		orFatal(t, chromedp.Do(ctx, chromedp.Navigate(address+path)))
+		testenv.Must(t, chromedp.Do(ctx, chromedp.Navigate(address+path)))
 		expectMentions(t, textOf(ctx, t, ".alert.invalid"), cause)
 		expectToFit(ctx, t, "failure-"+filepath.Base(path))
 		followLink(ctx, t, `document.querySelector(".alert.invalid a")`)

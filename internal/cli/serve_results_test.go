@@ -40,7 +40,7 @@ func TestTheWebUIHasTheDeckOfTheReport(t *testing.T) {
 		dir := t.TempDir()
 		screenOf(t, file, "report", "-o", dir)
 		want, err := os.ReadFile(filepath.Join(dir, "slides.pdf"))
-		orFatal(t, err)
+		testenv.Must(t, err)
 		address := served(t, file)
 		pages, _, _ := strings.Cut(string(want), "/Type /Font") // the fonts follow, in a random order
 		if got := fetchPage(t, address+"files/slides.pdf"); !strings.HasPrefix(got, pages) {
@@ -92,7 +92,7 @@ func TestAViolationPrecedesTheSlides(t *testing.T) {
 	for _, name := range []string{"archives/both-suites-5.db.gz", "archives/fsync-matrix.db.gz"} { // with and without a review
 		s := historyShell(t)
 		file := filepath.Join(s.dir, "benchctl.db")
-		orFatal(t, os.Rename(unpackArchive(t, name), file))
+		testenv.Must(t, os.Rename(unpackArchive(t, name), file))
 		s.change(t, `update runs set state = 'failed', error = 'stopped' where id = 1;
 			update verdicts set result = 'violated' where run_id = 1`)
 		address := served(t, file)
@@ -136,14 +136,14 @@ func TestAListHasOneShortFindingOfAComparison(t *testing.T) {
 // A terminal lists only the newest 20. The slides load after the page.
 func BenchmarkFirstPage(b *testing.B) {
 	bin, err := built()
-	orFatal(b, err)
+	testenv.Must(b, err)
 	file := unpackArchive(b, "archives/both-suites-5.db.gz")
 	into, err := archive.Open(b.Context(), file)
-	orFatal(b, err)
+	testenv.Must(b, err)
 	for range 98 {
 		twoStores().archiveInto(b, into)
 	}
-	orFatal(b, into.Close())
+	testenv.Must(b, into.Close())
 	for _, command := range []string{"experiments", "experiments last:20"} {
 		b.Run(command, func(b *testing.B) {
 			measured(b, filepath.Join(bin, "benchctl"), append(strings.Fields(command), "--archive", file)...)

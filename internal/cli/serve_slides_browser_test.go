@@ -15,6 +15,8 @@ import (
 	cdpbrowser "github.com/chromedp/cdproto/browser"
 	"github.com/chromedp/cdproto/cdp"
 	"github.com/chromedp/chromedp"
+
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 // unreadable is JavaScript that lists the texts of the visible charts that are small, cut off or on top of
@@ -48,14 +50,14 @@ func TestSlidesOnAPhone(t *testing.T) {
 		address := served(t, file)
 		for i, page := range []string{"file://" + filepath.Join(dir, "index.html"), address + "?slides=yes", address + "charts"} {
 			for _, scheme := range []string{"light", "dark"} {
-				orFatal(t, chromedp.Do(ctx, chromedp.EmulateViewport(390, 800), media("", scheme), chromedp.Navigate(page)))
+				testenv.Must(t, chromedp.Do(ctx, chromedp.EmulateViewport(390, 800), media("", scheme), chromedp.Navigate(page)))
 				keepPicture(ctx, t, fmt.Sprint("phone-", name, "-", i, "-", scheme))
 				faults := evaluated[[]string](ctx, t, unreadable)
 				if len(faults) > 0 {
 					t.Errorf("%s, %s: %d faults, such as %q", page, scheme, len(faults), faults[:min(len(faults), 5)])
 				}
 			}
-			orFatal(t, chromedp.Do(ctx, chromedp.EmulateViewport(1280, 800)))
+			testenv.Must(t, chromedp.Do(ctx, chromedp.EmulateViewport(1280, 800)))
 			if evaluated[bool](ctx, t, `[...document.querySelectorAll(".narrow")].some(svg => svg.checkVisibility())`) {
 				t.Errorf("%s shows a phone's picture on a wide screen", page)
 			}
@@ -68,7 +70,7 @@ func TestAReportLosesNothingOnAPhone(t *testing.T) {
 	ctx := browser(t)
 	dir := t.TempDir()
 	deckOf(t, dir, unpackArchive(t, "archives/invented-weeks.db.gz"))
-	orFatal(t, chromedp.Do(ctx, chromedp.EmulateViewport(390, 800), chromedp.Navigate("file://"+filepath.Join(dir, "index.html"))))
+	testenv.Must(t, chromedp.Do(ctx, chromedp.EmulateViewport(390, 800), chromedp.Navigate("file://"+filepath.Join(dir, "index.html"))))
 
 	slides := evaluated[[]string](ctx, t, `[...document.querySelectorAll(".files code")]
 		.sort((a, b) => a.getBoundingClientRect().top - b.getBoundingClientRect().top).map(e => e.textContent)`)
@@ -108,7 +110,7 @@ func TestCSVDownloadsByClicking(t *testing.T) {
 	})
 	const link = `document.querySelector('main a[href*=".csv"]')`
 	download := func(page, name string) []map[string]string {
-		orFatal(t, chromedp.Do(ctx, allowDownloads, chromedp.Navigate(address+page)))
+		testenv.Must(t, chromedp.Do(ctx, allowDownloads, chromedp.Navigate(address+page)))
 		evaluated[bool](ctx, t, link+`.click(); true`)
 		var content []byte
 		eventually(t, name, func() bool {
@@ -126,7 +128,7 @@ func TestCSVDownloadsByClicking(t *testing.T) {
 	if len(rows) != 50_000 {
 		t.Errorf("the file has %d rows", len(rows))
 	}
-	orFatal(t, chromedp.Do(ctx, chromedp.Navigate(address+counting+"iif(i < 50000, i, json('{')) from n")))
+	testenv.Must(t, chromedp.Do(ctx, chromedp.Navigate(address+counting+"iif(i < 50000, i, json('{')) from n")))
 	followLink(ctx, t, link)
 	if shown := evaluated[string](ctx, t, `document.body.innerText`); !strings.Contains(shown, "malformed JSON") {
 		t.Errorf("a query that fails in its last row shows %q", shown)

@@ -23,7 +23,7 @@ func TestComparisonPlansEveryWorkload(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	all, err := workloads.All()
-	orFatal(t, err)
+	testenv.Must(t, err)
 	for _, d := range all {
 		for _, flags := range []string{"--store a,b", "--store a --thorough"} {
 			got, err := tryComparison(d.Name + " --repeat 1 " + flags)
@@ -106,13 +106,13 @@ func TestComparisonOfRunningServers(t *testing.T) {
 	const lowered = "at most 32 threads, to fit the connection limit of zookeeper"
 	expectMentions(t, compare(cmdenv.ExitDone, "--repeat 1 --param keys=10 --warmup 50ms --duration 100ms --timeout 1m"), lowered)
 	report, err := os.ReadFile(filepath.Join(dir, "a-compare-stores", "index.html"))
-	orFatal(t, err)
+	testenv.Must(t, err)
 	expectMentions(t, string(report), storename.Names{}.InArchivedText(lowered), "etcd on 3 nodes and ZooKeeper on 1 node", "slides/stores", "slides/threads")
 }
 
 func TestRepeatedStoreInEndpointsIsOneCluster(t *testing.T) {
 	tried, err := tryComparison("--endpoints a=x:1,a=y:1")
-	orFatal(t, err)
+	testenv.Must(t, err)
 	expectMentions(t, fmt.Sprint(tried.plan.Adapted), "one cluster", "--endpoints a/old=URL")
 	if got := tried.plan.Runs[0].Endpoints; len(got) != 2 {
 		t.Errorf("the cluster has the endpoints %q", got)
@@ -127,7 +127,7 @@ func TestRunningClusterGetsOnlyARequestedWarmUp(t *testing.T) {
 		"--endpoints a=x:1,b=y:1 --warmup auto": true,
 	} {
 		tried, err := tryComparison("dbtester " + flags)
-		orFatal(t, err)
+		testenv.Must(t, err)
 		if got := tried.plan.Runs[0].Load.WarmsUpUntilSteady(); got != want {
 			t.Errorf("%q: warm-up is %t, want %t", flags, got, want)
 		}
@@ -136,7 +136,7 @@ func TestRunningClusterGetsOnlyARequestedWarmUp(t *testing.T) {
 
 func TestSingleNodeKeepsChosenThreads(t *testing.T) {
 	tried, err := tryComparison("create-set-delete --threads 10,40")
-	orFatal(t, err)
+	testenv.Must(t, err)
 	if !slices.ContainsFunc(tried.plan.Runs, func(r experiment.Run) bool { return r.Nodes == 1 && r.Threads == 10 }) {
 		t.Error("one node does not run with 10 threads")
 	}

@@ -7,6 +7,7 @@ import (
 
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
 	"github.com/benchctl/benchctl/internal/deploy/machine"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 func TestASizingSaysIfItsDataDoesNotFitIntoMemory(t *testing.T) {
@@ -14,7 +15,7 @@ func TestASizingSaysIfItsDataDoesNotFitIntoMemory(t *testing.T) {
 	needSeccomp(t)
 	dir := t.TempDir()
 	here, err := machine.Read(t.Context(), dir)
-	orFatal(t, err)
+	testenv.Must(t, err)
 	onDisk := !machine.KeptInMemory(here.Filesystem)
 	const terabytes = "--param size=100000 --param writes=500 --duration 1h"
 	for flags, want := range map[string]bool{

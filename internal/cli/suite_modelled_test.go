@@ -43,7 +43,7 @@ func runModelledSuite(t *testing.T, name string, stores map[string]storeModel, f
 	dir := t.ArtifactDir()
 	names := slices.Sorted(maps.Keys(stores))
 	for _, store := range names { // a suite skips stores that are not installed
-		orFatal(t, os.WriteFile(filepath.Join(dir, protocol.BinaryPrefix+store), nil, 0o700))
+		testenv.Must(t, os.WriteFile(filepath.Join(dir, protocol.BinaryPrefix+store), nil, 0o700))
 	}
 	archive := filepath.Join(dir, "a.db")
 	if i := slices.Index(flags, "--archive"); i >= 0 {
@@ -64,20 +64,20 @@ func runModelledSuite(t *testing.T, name string, stores map[string]storeModel, f
 		}
 	})
 	newest, _, err := runcmd.FindSuite(name, false)
-	orFatal(t, err)
+	testenv.Must(t, err)
 	expectMentions(t, string(archiveOutput(t, archive, "sql", "select plan ->> '$.suite.ref' from experiments")), newest.Ref())
 	if !slices.Contains(flags, "--archive") && !expectShortAnswer(t, archive, "1") {
 		t.Error("the experiment has no answer")
 	}
 	answer := modelledAnswer{archive: archive, dir: filepath.Join(filepath.Dir(archive), "a-"+name)}
-	orFatal(t, json.Unmarshal(stdout.Bytes(), &answer))
+	testenv.Must(t, json.Unmarshal(stdout.Bytes(), &answer))
 	return answer
 }
 
 func (a modelledAnswer) read(t *testing.T, file string) string {
 	t.Helper()
 	content, err := os.ReadFile(filepath.Join(a.dir, file))
-	orFatal(t, err)
+	testenv.Must(t, err)
 	return string(content)
 }
 
@@ -86,7 +86,7 @@ func (a modelledAnswer) expectSlides(t *testing.T, stems ...string) {
 	t.Helper()
 	for _, stem := range stems {
 		_, err := png.DecodeConfig(strings.NewReader(a.read(t, stem+".png")))
-		orFatal(t, err)
+		testenv.Must(t, err)
 		expectMentions(t, a.read(t, stem+".svg"), "alpha", "beta")
 	}
 	opening, _, _ := strings.Cut(a.read(t, "index.html"), `<details id="appendix">`)

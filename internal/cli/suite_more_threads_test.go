@@ -118,7 +118,7 @@ type threadsLab struct {
 func newThreadsLab(t *testing.T) *threadsLab {
 	dir := t.ArtifactDir()
 	for _, store := range []string{"alpha", "beta"} {
-		orFatal(t, os.WriteFile(filepath.Join(dir, protocol.BinaryPrefix+store), nil, 0o700))
+		testenv.Must(t, os.WriteFile(filepath.Join(dir, protocol.BinaryPrefix+store), nil, 0o700))
 	}
 	return &threadsLab{t: t, dir: dir, archive: filepath.Join(dir, "a.db")}
 }
@@ -167,7 +167,7 @@ func (l *threadsLab) reportFile(name string) string {
 func (l *threadsLab) read(name string) string {
 	l.t.Helper()
 	content, err := os.ReadFile(l.reportFile(name))
-	orFatal(l.t, err)
+	testenv.Must(l.t, err)
 	return string(content)
 }
 
@@ -178,7 +178,7 @@ func (l *threadsLab) expectAnswer(stdout string, experiment int64, notAtLimit ..
 		Experiment int64
 		Summary    []summary.Summary
 	}
-	orFatal(l.t, json.Unmarshal([]byte(stdout), &answer))
+	testenv.Must(l.t, json.Unmarshal([]byte(stdout), &answer))
 	if got := answer.Summary[0].NotAtLimit; answer.Experiment != experiment || !slices.Equal(got, notAtLimit) {
 		l.t.Errorf("experiment %d names %q, want experiment %d and %q", answer.Experiment, got, experiment, notAtLimit)
 	}
@@ -205,10 +205,10 @@ func TestTheSuiteGoesOnUntilTheCurveFlattens(t *testing.T) {
 
 	// A nightly job keeps its own command, and the added experiment is marked for its gate.
 	from, err := archive.OpenReadOnly(t.Context(), l.archive)
-	orFatal(t, err)
+	testenv.Must(t, err)
 	defer from.Close()
 	jobs, err := from.Invocations(t.Context())
-	orFatal(t, err)
+	testenv.Must(t, err)
 	if len(jobs) != 2 || jobs[0].Continues || !jobs[1].Continues || jobs[0].Command == jobs[1].Command || jobs[0].Suite != jobs[1].Suite {
 		t.Errorf("the invocations are %+v", jobs)
 	}

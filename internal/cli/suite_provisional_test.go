@@ -34,7 +34,7 @@ const oneSetup = " --store alpha,beta --nodes 3 --threads 4 --warmup 1s --durati
 func newRoundsLab(t *testing.T) *roundsLab {
 	dir := t.ArtifactDir()
 	for _, store := range []string{"alpha", "beta"} {
-		orFatal(t, os.WriteFile(filepath.Join(dir, protocol.BinaryPrefix+store), nil, 0o700))
+		testenv.Must(t, os.WriteFile(filepath.Join(dir, protocol.BinaryPrefix+store), nil, 0o700))
 	}
 	return &roundsLab{t: t, dir: dir, beforeRound: func(int, map[string]storeModel, func()) {}}
 }
@@ -131,7 +131,7 @@ func TestAnInterruptedComparisonDoesNotPassItsTarget(t *testing.T) {
 	expectStatus := func(stdout string, want verdict.Status) {
 		t.Helper()
 		var answer modelledAnswer
-		orFatal(t, json.Unmarshal([]byte(stdout), &answer))
+		testenv.Must(t, json.Unmarshal([]byte(stdout), &answer))
 		if answer.Verdict.Status != want {
 			t.Errorf("the verdict is %q, want %q", answer.Verdict.Headline, want)
 		}
@@ -161,7 +161,7 @@ func TestAMissedPrecisionIsStated(t *testing.T) {
 			answer, _ := l.run("suite run compare-stores"+oneSetup+" "+flags, cmdenv.ExitDone)
 			later, _ := l.run("report", cmdenv.ExitDone)
 			page, err := os.ReadFile(filepath.Join(l.dir, "a-compare-stores", "index.html"))
-			orFatal(t, err)
+			testenv.Must(t, err)
 			for view, text := range map[string]string{"the answer": answer, "report": later, "the page": tags.ReplaceAllString(string(page), "")} {
 				if !regexp.MustCompile(want).MatchString(strings.Join(strings.Fields(text), " ")) {
 					t.Errorf("%s lacks %s:\n%s", view, want, text)

@@ -62,7 +62,7 @@ func TestSizingFindsPlantedLimits(t *testing.T) {
 	for name, p := range planted {
 		write := time.Duration(float64(time.Second) / (100 * p.capacity))
 		stores[name] = storeModel{workers: 1, write: map[int]time.Duration{3: write}, crash: p.outage, silence: p.outage}
-		orFatal(t, os.WriteFile(filepath.Join(dir, protocol.BinaryPrefix+name), nil, 0o700))
+		testenv.Must(t, os.WriteFile(filepath.Join(dir, protocol.BinaryPrefix+name), nil, 0o700))
 	}
 	s := &started{t: t, bin: installed(t), archive: filepath.Join(dir, "a.db")}
 	variables := map[string]string{"BENCHCTL_PLUGIN_PATH": dir, "BENCHCTL_ARCHIVE": s.archive}

@@ -32,9 +32,9 @@ func TestInterruptedSuitePrintsOnlyHowToResume(t *testing.T) {
 
 func TestSuiteRunHasEveryFlagOfRun(t *testing.T) {
 	plain, err := tryArguments([]string{"run"}, os.Getenv)
-	orFatal(t, err)
+	testenv.Must(t, err)
 	suite, err := tryArguments(strings.Fields("suite run compare-stores --notes --kube-image agent --server-metrics=false --verify none"), os.Getenv)
-	orFatal(t, err)
+	testenv.Must(t, err)
 	plain.cmd.Flags().VisitAll(func(flag *pflag.Flag) {
 		if same := suite.cmd.Flag(flag.Name); same == nil || same.Usage != flag.Usage {
 			t.Errorf("suite run lacks --%s", flag.Name)
@@ -51,7 +51,7 @@ func TestSuiteRunHasEveryFlagOfRun(t *testing.T) {
 func TestEverySuiteHasItsOwnHelp(t *testing.T) {
 	for _, name := range suites.Names() {
 		suite, spec, err := runcmd.FindSuite(name, false)
-		orFatal(t, err)
+		testenv.Must(t, err)
 		help := helpOf(t, "suite", "run", name, "-h")
 		expectFits(t, name, help, 30)
 		wanted := []string{spec.Summary}

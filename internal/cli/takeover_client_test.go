@@ -23,6 +23,7 @@ import (
 	"github.com/benchctl/benchctl/core/driver/drivertest"
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
 	"github.com/benchctl/benchctl/internal/model/load"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/plugins/consul"
 	"github.com/benchctl/benchctl/plugins/postgres"
 )
@@ -143,7 +144,7 @@ func TestTakeoversAgainstAnIndependentClient(t *testing.T) {
 					var count int
 					var mean time.Duration
 					_, err := fmt.Sscanf(s.ask("select ops, coalesce(mean_ns, 0) from summaries where op = '"+op+"'"), "%d,%d", &count, &mean)
-					orFatal(t, err)
+					testenv.Must(t, err)
 					ownCount, ownMean := c.takeOver(t, setup, signal)
 					t.Logf("of %d locks, benchctl took over %d in %v, and the client %d in %v",
 						takeoverHolders, count, mean.Round(10*time.Microsecond), ownCount, ownMean.Round(10*time.Microsecond))
@@ -178,7 +179,7 @@ func (c lockClient) takeOver(t *testing.T, setup driver.Setup, signal syscall.Si
 	for i, holder := range holders {
 		time.Sleep(takeoverSeconds * time.Second / takeoverHolders)
 		died := time.Now()
-		orFatal(t, holder.Signal(signal))
+		testenv.Must(t, holder.Signal(signal))
 		waiting.Go(func() {
 			select {
 			case locked := <-waiters[i].lines:
@@ -205,11 +206,11 @@ type lockProcess struct {
 
 func startLockProcess(t *testing.T, cmd *exec.Cmd) lockProcess {
 	_, err := cmd.StdinPipe()
-	orFatal(t, err)
+	testenv.Must(t, err)
 	stdout, err := cmd.StdoutPipe()
-	orFatal(t, err)
+	testenv.Must(t, err)
 	cmd.Stderr = os.Stderr
-	orFatal(t, cmd.Start())
+	testenv.Must(t, cmd.Start())
 	t.Cleanup(func() {
 		_ = cmd.Process.Kill() // the test may have killed it already
 		_ = cmd.Wait()

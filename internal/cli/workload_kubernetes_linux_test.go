@@ -43,7 +43,7 @@ func TestKubernetesOpensOneConnectionPerResource(t *testing.T) {
 			eventually(t, fmt.Sprint("the plugin has the connections ", c.want), func() bool {
 				return slices.Equal(slices.Sorted(maps.Values(connectionsOf(t, plugin))), c.want)
 			})
-			orFatal(t, s.cmd.Process.Signal(os.Interrupt))
+			testenv.Must(t, s.cmd.Process.Signal(os.Interrupt))
 			if code := s.wait(); code != cmdenv.ExitInterrupted {
 				t.Errorf("exit code %d:\n%s", code, &s.stderr)
 			}
@@ -55,7 +55,7 @@ func TestKubernetesOpensOneConnectionPerResource(t *testing.T) {
 func connectionsOf(t *testing.T, pid int) map[string]int {
 	t.Helper()
 	files, err := filepath.Glob(fmt.Sprintf("/proc/%d/fd/*", pid))
-	orFatal(t, err)
+	testenv.Must(t, err)
 	own := map[string]bool{}
 	for _, file := range files {
 		if target, err := os.Readlink(file); err == nil { // the file may have been closed
@@ -63,7 +63,7 @@ func connectionsOf(t *testing.T, pid int) map[string]int {
 		}
 	}
 	table, err := os.ReadFile(fmt.Sprintf("/proc/%d/net/tcp", pid))
-	orFatal(t, err)
+	testenv.Must(t, err)
 	const remote, state, inode, established = 2, 3, 9, "01"
 	counts := map[string]int{}
 	for line := range strings.Lines(string(table)) {

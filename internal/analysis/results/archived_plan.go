@@ -20,10 +20,10 @@ func ParsePlan(ctx context.Context, from *archive.Archive, id int64, archived []
 	if err != nil {
 		return nil, err
 	}
-	return parsePlanOf(ctx, from, id, archived, runs)
+	return ParsePlanOf(ctx, from, id, archived, runs)
 }
 
-func parsePlanOf(ctx context.Context, from *archive.Archive, id int64, archived []byte, runs []record.Run) (*experiment.Plan, error) {
+func ParsePlanOf(ctx context.Context, from *archive.Archive, id int64, archived []byte, runs []record.Run) (*experiment.Plan, error) {
 	definitions, err := from.WorkloadsAsRun(ctx, id)
 	if err != nil {
 		return nil, err

@@ -50,7 +50,7 @@ func serverOf(r *comparison.Run) nextcommand.Server {
 	return nextcommand.Server{Version: r.StoreVersion, Commit: r.Labels["commit"]}
 }
 
-var runDimensions = dimension.FieldsOf[experiment.Run]()
+var RunDimensions = dimension.FieldsOf[experiment.Run]()
 
 // bisectionOf returns the settings that repeat a planned run with another server binary.
 func bisectionOf(plan *experiment.Plan, run experiment.Run) nextcommand.Bisection {
@@ -58,7 +58,7 @@ func bisectionOf(plan *experiment.Plan, run experiment.Run) nextcommand.Bisectio
 	b := nextcommand.Bisection{
 		Store: run.Store, Nodes: run.Nodes, Threads: run.Threads, Paired: plan.IsPaired(run),
 		Params: maps.Clone(run.Params), Options: maps.Clone(run.Options), Env: run.Env,
-		Dimensions: runDimensions.Values(&run), DataDir: plan.DataDir, Hosts: plan.Hosts,
+		Dimensions: RunDimensions.Values(&run), DataDir: plan.DataDir, Hosts: plan.Hosts,
 		Verify:  string(unless(defaults.Verify, plan.Verify)),
 		Timeout: unless(defaults.Timeout, plan.Timeout), ReadyTimeout: unless(defaults.ReadyTimeout, plan.ReadyTimeout),
 	}

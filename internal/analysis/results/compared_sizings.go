@@ -14,8 +14,8 @@ import (
 
 // compareSizings gives a table to each workload whose sides are separate sizings. It takes the place of their steps,
 // unless the query names a step, or asks about their runs.
-func (r *Result) compareSizings(ctx context.Context, q Query, judged judges) error {
-	if !q.hasSides() || q.Explain || len(q.Require) > 0 {
+func (r *Result) compareSizings(ctx context.Context, q Query, judged Judges) error {
+	if !q.HasSides() || q.Explain || len(q.Require) > 0 {
 		return nil
 	}
 	for _, d := range r.Differences {
@@ -67,7 +67,7 @@ func sizingsOfSides(d *difference.Differences) (all []int64) {
 
 // readSide returns the selected candidates of a sizing, which may be in the baseline's archive. It returns nil for
 // an experiment without the plan of a sizing, such as a run with its parameters.
-func (r *Result) readSide(ctx context.Context, q Query, judged judges, id int64) (*history.Result, error) {
+func (r *Result) readSide(ctx context.Context, q Query, judged Judges, id int64) (*history.Result, error) {
 	var selected []int64
 	for _, run := range r.SelectedRuns {
 		if run.Experiment == id {
@@ -76,7 +76,7 @@ func (r *Result) readSide(ctx context.Context, q Query, judged judges, id int64)
 	}
 	ofBaseline := id >= runchoice.BaselineOffset
 	if ofBaseline {
-		judged = newJudges(q.Baseline, r.Comparison, nil)
+		judged = NewJudges(q.Baseline, r.Comparison, nil)
 	}
 	sizing, err := judged.resultOf(ctx, id%runchoice.BaselineOffset)
 	if err != nil {

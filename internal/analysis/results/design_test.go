@@ -14,8 +14,8 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/difference"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/analysis/judging/schedule"
 	"github.com/benchctl/benchctl/internal/analysis/reader"
-	"github.com/benchctl/benchctl/internal/analysis/results"
 	"github.com/benchctl/benchctl/internal/analysis/summary"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/warning"
@@ -59,7 +59,7 @@ func simulate(t *testing.T, change func(*experiment.Spec)) *simulation {
 	if s.document, err = s.plan.Document(); err != nil {
 		t.Fatal(err)
 	}
-	if s.deciding, err = results.Deciding(s.plan); err != nil {
+	if s.deciding, err = schedule.Deciding(s.plan); err != nil {
 		t.Fatal(err)
 	}
 	return s

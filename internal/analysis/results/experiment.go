@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/difference"
 	"github.com/benchctl/benchctl/internal/analysis/gate"
+	"github.com/benchctl/benchctl/internal/analysis/judging/schedule"
 	"github.com/benchctl/benchctl/internal/analysis/reader"
 	"github.com/benchctl/benchctl/internal/analysis/targetcheck"
 	"github.com/benchctl/benchctl/internal/analysis/verdict"
@@ -41,11 +42,11 @@ func ofPlan(ctx context.Context, from *archive.Archive, id int64, plan *experime
 	if err != nil {
 		return nil, err
 	}
-	return ofRuns(ctx, from, id, plan, runs)
+	return OfArchivedRuns(ctx, from, id, plan, runs)
 }
 
-// ofRuns judges an experiment whose plan and runs have been read.
-func ofRuns(ctx context.Context, from *archive.Archive, id int64, plan *experiment.Plan, runs []record.Run) (*Result, error) {
+// OfArchivedRuns judges an experiment whose plan and runs have been read.
+func OfArchivedRuns(ctx context.Context, from *archive.Archive, id int64, plan *experiment.Plan, runs []record.Run) (*Result, error) {
 	r := &Result{Comparison: conclusion.Empty(), Experiment: id, Plan: plan, runs: runs}
 	err := r.read(ctx, from)
 	if err == nil {
@@ -77,7 +78,7 @@ func (r *Result) judgeComparison(ctx context.Context, from *archive.Archive) (er
 	if r.interim != nil && len(r.Targets) == 0 && len(r.Plan.Require) == 0 { // only targets change a summary
 		r.Workloads[0].Summary = r.interim
 	}
-	r.Deciding, err = Deciding(r.Plan)
+	r.Deciding, err = schedule.Deciding(r.Plan)
 	if err != nil {
 		return err
 	}
@@ -88,7 +89,7 @@ func (r *Result) judgeComparison(ctx context.Context, from *archive.Archive) (er
 }
 
 func (r *Result) judgeScorecard(ctx context.Context, from *archive.Archive) error {
-	r.failure = violation(r.Attempts)
+	r.Failure = ViolationError(r.Attempts)
 	return r.judgeComparison(ctx, from)
 }
 
@@ -110,7 +111,7 @@ func (r *Result) conclude(ctx context.Context, from *archive.Archive, gate *gate
 		j.Attempts.Missing += r.Remaining
 	}
 	r.Verdict = j.Verdict()
-	r.failure = failureOf(r.Verdict, j)
+	r.Failure = failureOf(r.Verdict, j)
 	r.Verdict.Experiment = r.Experiment
 	r.reviseSummaries(experiments)
 	return nil

@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/targetcheck"
 	"github.com/benchctl/benchctl/internal/analysis/verdict"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/internal/view/chart"
 	"github.com/benchctl/benchctl/internal/view/page"
 	"github.com/benchctl/benchctl/internal/view/plot"
@@ -63,7 +64,7 @@ func sizeWithLibraries(t *testing.T, count int, change func(etcd []targetcheck.O
 	change(s.Candidates[0].Outages)
 	c.Verdict = verdict.OfSizing(s, 0)
 	c.Verdict.Experiment = 1
-	check(t, c.Workloads[0].JudgeSizings(func(int64) (*verdict.Verdict, error) { return c.Verdict, nil }))
+	testenv.Must(t, c.Workloads[0].JudgeSizings(func(int64) (*verdict.Verdict, error) { return c.Verdict, nil }))
 	return c
 }
 
@@ -116,7 +117,7 @@ func TestTheAnswerLeadsWithTheLibrarysClients(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			compared := sizeWithLibraries(t, c.stores, c.change)
 			var printed bytes.Buffer
-			check(t, page.OnePager{Comparison: compared}.WriteText(&printed))
+			testenv.Must(t, page.OnePager{Comparison: compared}.WriteText(&printed))
 			f := drawSlidesOf(t, compared.Workloads[0], plot.OfSizing()[2:])[0]
 			slide := slices.Concat([]string{f.Title, f.Subtitle}, f.Notes, f.SlideFooter)
 			for _, p := range f.Panels {
@@ -173,7 +174,7 @@ func TestEachAdapterHasARow(t *testing.T) {
 		}
 	})
 	var printed bytes.Buffer
-	check(t, page.OnePager{Comparison: compared}.WriteText(&printed))
+	testenv.Must(t, page.OnePager{Comparison: compared}.WriteText(&printed))
 	facts := []string{"etcd3 #1", "9.0 s", "etcd3 #2 (etcd3 1.1.2 with pings every 3s)", "4.0 s", "not measured: it exited with status 3"}
 	facts = append(facts, "etcd3-keepalive (etcd3 1.1.2")
 	expectFacts(t, []string{printed.String()}, facts...)
@@ -224,7 +225,7 @@ func TestClientsThatWereFailingBeforeTheFaultAreNotMeasured(t *testing.T) {
 				}
 			})
 			var printed bytes.Buffer
-			check(t, page.OnePager{Comparison: compared}.WriteText(&printed))
+			testenv.Must(t, page.OnePager{Comparison: compared}.WriteText(&printed))
 			expectFacts(t, []string{printed.String()}, "not measured: "+cause, c.stays)
 			for _, brief := range []bool{false, true} {
 				slides := plot.OfSizing()[2:]

@@ -19,21 +19,22 @@ import (
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/warning"
+	"github.com/benchctl/benchctl/internal/testing/resultstest"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/internal/view/plot"
 )
 
 func setTimeout(t *testing.T, run *record.Run) {
 	var setup driver.Setup
-	check(t, json.Unmarshal(run.Setup, &setup))
+	testenv.Must(t, json.Unmarshal(run.Setup, &setup))
 	setup.Timeout = timedOut
 	var err error
 	run.Setup, err = json.Marshal(setup)
-	check(t, err)
+	testenv.Must(t, err)
 }
 
 type failingArchive struct {
-	sizingArchive
+	resultstest.SizingArchive
 	status sample.Status
 }
 
@@ -59,20 +60,20 @@ func TestBenchctlsTimingDecidesNoOutageTarget(t *testing.T) {
 		"all writers hung":             {5010, 5100, sample.Timeout, "leader", map[string]string{"outage<3s": unknown}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			a := failingArchive{newSizingArchive(t), c.status}
-			setTimeout(t, &a.template)
-			a.execute(modelledStore{name: "alpha", outage: c.outage * time.Millisecond}, sizing.NeededRun{Failover: true})
-			a.accounts[0].Summaries[1].Errors = 5
-			fault := &a.accounts[0].Faults[0]
+			a := failingArchive{resultstest.NewSizingArchive(t), c.status}
+			setTimeout(t, &a.Template)
+			a.Execute(resultstest.ModelledStore{Name: "alpha", Outage: c.outage * time.Millisecond}, sizing.NeededRun{Failover: true})
+			a.Archived[0].Summaries[1].Errors = 5
+			fault := &a.Archived[0].Faults[0]
 			fault.Target = c.whom
 			fault.Recovery.FirstAck = nil
 			if c.firstAck > 0 {
 				fault.Recovery.FirstAck = new(c.firstAck * time.Millisecond)
 			}
 			for target, want := range c.want {
-				s := plannedSizing([]string{"alpha"}, sizingMultiples)
-				judged := judgePlanned(t, a, a.accounts, s, []string{target})
-				check(t, targetcheck.Judge(t.Context(), judged.Comparison, a, []string{target}))
+				s := resultstest.PlannedSizing([]string{"alpha"}, resultstest.SizingMultiples)
+				judged := resultstest.JudgePlanned(t, a, a.Archived, s, []string{target})
+				testenv.Must(t, targetcheck.Judge(t.Context(), judged.Comparison, a, []string{target}))
 				if got := judged.Targets[0]; got.Result != want || string(s.Candidates[0].Result) != want {
 					t.Errorf("%s: %s (%s), and %s in sizing; want %s", target, got.Result, got.Reason, s.Candidates[0].Result, want)
 				}
@@ -91,7 +92,7 @@ type failingStore struct {
 // addFailover adds a phase to the latest run. The writes that arrive during its outage hang.
 func (a *sampledArchive) addFailover(store failingStore, phase, action string, outage time.Duration) {
 	const injected = 2 * time.Second
-	run := &a.accounts[len(a.accounts)-1]
+	run := &a.Archived[len(a.Archived)-1]
 	if outage == 0 {
 		warning.Add(&run.Run, warning.PhaseOmitted.New(warning.Phase(phase), warning.String("reason", "it is impossible")))
 		return
@@ -126,16 +127,16 @@ func (a *sampledArchive) addFailover(store failingStore, phase, action string, o
 // sizeFailing executes a pooled experiment on fast stores, each failure `repeats` times.
 func sizeFailing(t *testing.T, stores []failingStore, repeats int, target string) *conclusion.Comparison {
 	a := newSampledArchive(t, 1)
-	setTimeout(t, &a.template)
+	setTimeout(t, &a.Template)
 	var names []string
 	for i := range stores {
 		names = append(names, fmt.Sprint("store", i+1))
 	}
 	for {
-		s := plannedSizing(names, a.multiples)
+		s := resultstest.PlannedSizing(names, a.multiples)
 		s.Pooled = true
 		s.FailureRepeats = repeats
-		c := judgePlanned(t, a, a.accounts, s, []string{"p99<50ms", target})
+		c := resultstest.JudgePlanned(t, a, a.Archived, s, []string{"p99<50ms", target})
 		needed := s.Needed(func(int) bool { return true })
 		if len(needed) == 0 {
 			c.Verdict = verdict.OfSizing(s, 0)
@@ -202,7 +203,7 @@ func TestTheFailoverTimelineFitsASlide(t *testing.T) {
 	for _, count := range []int{1, 2, 4, 18} {
 		t.Run(fmt.Sprint(count), func(t *testing.T) {
 			c := sizeFailing(t, slices.Repeat([]failingStore{{crash: time.Second, silence: 12 * time.Second}}, count), 1, "outage<20s")
-			check(t, c.Workloads[0].JudgeSizings(func(int64) (*verdict.Verdict, error) { return c.Verdict, nil }))
+			testenv.Must(t, c.Workloads[0].JudgeSizings(func(int64) (*verdict.Verdict, error) { return c.Verdict, nil }))
 			f := drawSlidesOf(t, c.Workloads[0], plot.OfSizing()[2:])[0]
 			footer := strings.Join(slices.Concat(f.Notes, f.SlideFooter), " ")
 			if len(f.Series) != 1+count || len(f.Panels) != count || !strings.Contains(footer, "benchctl's clients") {

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
@@ -14,8 +15,12 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/gate"
 	"github.com/benchctl/benchctl/internal/analysis/reader"
 	"github.com/benchctl/benchctl/internal/analysis/targetcheck"
+	"github.com/benchctl/benchctl/internal/analysis/verdict"
 	"github.com/benchctl/benchctl/internal/archive"
+	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/plan/design"
+	"github.com/benchctl/benchctl/internal/plan/experiment"
+	"github.com/benchctl/benchctl/internal/text/format"
 )
 
 // CriteriaOf parses the thresholds of a gate, which may be nil.
@@ -100,4 +105,40 @@ func evidenceFor(ctx context.Context, from *archive.Archive, g *gate.Gate) (line
 		}
 	}
 	return lines, nil
+}
+
+// countUnfinished counts as missing the runs that an adaptive gate has yet to execute, which only
+// an interrupted gate has. It returns notes on how the gate has spent its budget.
+func countUnfinished(plan *experiment.Plan, gate *gate.Gate, runs []record.Run, attempts *verdict.Attempts) (notes []string) {
+	ended, repeats := map[int]bool{}, map[string]map[int]bool{}
+	for _, r := range runs {
+		if r.State == record.Complete || r.State == record.Failed {
+			ended[r.Position] = true
+		}
+	}
+	var pending []experiment.Run
+	for _, run := range plan.Runs {
+		if repeats[run.Workload] == nil {
+			repeats[run.Workload] = map[int]bool{}
+		}
+		if ended[run.Position] {
+			repeats[run.Workload][run.Repeat] = true
+		} else {
+			pending = append(pending, run)
+		}
+	}
+	needed := experiment.WithinBudget(plan, pending, runs, gate.Undecided)
+	attempts.Missing += len(needed)
+	var counts []string
+	for _, ref := range plan.Workloads() {
+		name, _, _ := strings.Cut(ref, "@")
+		counts = append(counts, fmt.Sprintf("%s %d", name, len(repeats[ref])))
+	}
+	notes = []string{fmt.Sprintf("each workload was repeated until its results were decided, within a budget of %s: %s",
+		format.ExactDuration(plan.Gate.Budget), strings.Join(counts, ", "))}
+	unmeasured := func(run experiment.Run) bool { return gate.Undecided(run.Workload) || len(repeats[run.Workload]) == 0 }
+	if len(needed) == 0 && slices.ContainsFunc(pending, unmeasured) {
+		notes = append(notes, "the budget ended before all results were decided: start the gate again with a larger budget")
+	}
+	return notes
 }

@@ -117,7 +117,7 @@ func ForHistory(ctx context.Context, from *archive.Archive, ids []int64, e *sele
 	if err != nil || !slices.ContainsFunc(c.Workloads, hasSteps) {
 		return c, err
 	}
-	return c, newJudges(from, c, nil).judgeSearches(ctx, searches)
+	return c, NewJudges(from, c, nil).judgeSearches(ctx, searches)
 }
 
 // historySource returns the source of a history of some runs, whose ids must be sorted, or of all runs.
@@ -188,5 +188,5 @@ func (h *History) Err() error {
 			err = usererr.WithValue(usererr.AcceptDifference, strings.Join(h.Unaccepted, ","), err)
 		}
 	}
-	return errors.Join(err, violation(h.Attempts))
+	return errors.Join(err, ViolationError(h.Attempts))
 }

@@ -36,7 +36,7 @@ type resultBuilder struct {
 	setups   map[string]history.Setup // by the name of a series
 }
 
-func resultOf(w *conclusion.Workload, environments []record.Environment) *history.Result {
+func HistoryResultOf(w *conclusion.Workload, environments []record.Environment) *history.Result {
 	s := w.Summarize()
 	b := resultBuilder{Result: newResult(w), workload: w, summary: s, figure: workload.Figure(s.Metric.Name), sideKey: "store"}
 	b.Metric = metric.Of(s.Metric.Name)
@@ -117,7 +117,7 @@ func isCondition(key string) bool {
 
 func subjectOf(names storename.Names, side string, r *comparison.Run, environments []record.Environment) history.Subject {
 	s := history.Subject{Side: side, Store: r.Store, Conditions: r.InHistory().Methods(), RunID: r.ID, Names: names}
-	s.Version = versionOf(r.Run)
+	s.Version = VersionOf(r.Run)
 	for _, key := range selection.KeysOf([]*comparison.Run{r}) {
 		if isCondition(key) {
 			s.Conditions[key] = r.Value(key)
@@ -132,8 +132,8 @@ func subjectOf(names storename.Names, side string, r *comparison.Run, environmen
 	return s
 }
 
-// versionOf returns the version of a run's store, without the store's name.
-func versionOf(r *record.Run) string {
+// VersionOf returns the version of a run's store, without the store's name.
+func VersionOf(r *record.Run) string {
 	name, number, named := strings.Cut(r.StoreVersion, " ")
 	if named && strings.EqualFold(name, storename.Driver(r.Store)) {
 		return number

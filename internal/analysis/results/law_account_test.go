@@ -22,6 +22,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/testing/comparisontest"
 	"github.com/benchctl/benchctl/internal/testing/lawtest"
+	"github.com/benchctl/benchctl/internal/testing/resultstest"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
@@ -78,7 +79,7 @@ func (j job) supersedes(older job) bool {
 
 // jobArchive is an archive in memory with one experiment for each job.
 type jobArchive struct {
-	*lawArchive
+	*resultstest.LawArchive
 	environments []record.Environment
 }
 
@@ -94,7 +95,7 @@ func archiveJobs(t *testing.T, jobs []job, place func(r *comparisontest.Record, 
 				Run: int64(len(records) + 1), Experiment: int64(i + 1), Position: position, Repeat: position / 2, Started: time.Unix(int64(i*86400+position), 0),
 				Store: "alpha", StoreVersion: "1" + s.Version, Nodes: 3, Threads: 4 + s.Threads, Workload: "w" + s.Workload, Machine: s.Machine,
 				Labels: map[string]string{"scenario": "plain" + s.Scenario}, Options: map[string]string{"cache": s.Option}, Connections: 1,
-				Phase: "p", Op: "get", Ops: 100_000, Throughput: typical * noise, P50: typical / 2, P99: time.Duration(typical * noise),
+				Phase: "p", Op: "get", Ops: 100_000, Throughput: resultstest.Typical * noise, P50: resultstest.Typical / 2, P99: time.Duration(resultstest.Typical * noise),
 			}
 			switch {
 			case side == 1 && j.Worse == "p99":
@@ -112,9 +113,9 @@ func archiveJobs(t *testing.T, jobs []job, place func(r *comparisontest.Record, 
 		}
 	}
 	m := comparisontest.Measured(t, records)
-	a := jobArchive{newLawArchive(t, metric.Of("p99"), ""), slices.Collect(maps.Values(m.Environments))}
+	a := jobArchive{resultstest.NewLawArchive(t, metric.Of("p99"), ""), slices.Collect(maps.Values(m.Environments))}
 	for i, run := range m.Runs {
-		a.accounts = append(a.accounts, record.Account{Run: run, Summaries: m.Summaries[i : i+1]})
+		a.Archived = append(a.Archived, record.Account{Run: run, Summaries: m.Summaries[i : i+1]})
 	}
 	return a
 }
@@ -126,7 +127,7 @@ func (a jobArchive) Environments(context.Context, ...int64) ([]record.Environmen
 func (jobArchive) Workloads(context.Context) ([]record.Workload, error) { return nil, nil }
 
 func (a jobArchive) Values(_ context.Context, keys []string, take func(int64, []string)) error {
-	for _, r := range a.accounts {
+	for _, r := range a.Archived {
 		known := map[string]string{"store": r.Store, "experiment": strconv.FormatInt(r.Experiment, 10), "label.scenario": r.Labels["scenario"]}
 		var values []string
 		for _, key := range keys {
@@ -139,14 +140,14 @@ func (a jobArchive) Values(_ context.Context, keys []string, take func(int64, []
 
 func parseSelection(t *testing.T, text string) *selection.Expression {
 	e, err := selection.Parse(text)
-	check(t, err)
+	testenv.Must(t, err)
 	return e
 }
 
 func bothThresholds(t *testing.T) (c difference.Criteria) {
 	for _, text := range []string{"p99>+20%", "throughput<-20%"} {
 		threshold, err := difference.ParseThreshold(text)
-		check(t, err)
+		testenv.Must(t, err)
 		c.Thresholds = append(c.Thresholds, threshold)
 	}
 	return c
@@ -176,7 +177,7 @@ func gateBy(key, baseline string, place func(*comparisontest.Record, int) bool) 
 	return func(t *testing.T, jobs []job, selected string) *verdict.Verdict {
 		criteria := bothThresholds(t)
 		c, err := reader.Select(t.Context(), archiveJobs(t, jobs, place), parseSelection(t, selected), criteria.Needs(key))
-		check(t, err)
+		testenv.Must(t, err)
 		c = difference.Reconciled(c, key)
 		all, err := criteria.Split(c, []string{key}, baseline)
 		return verdictOnSides(criteria, all, c, err)
@@ -208,9 +209,9 @@ var jobGates = map[string]jobGate{
 	"targets": func(t *testing.T, jobs []job, selected string) *verdict.Verdict {
 		a := archiveJobs(t, jobs, asStores)
 		c, err := reader.Select(t.Context(), a, parseSelection(t, selected), difference.Needs{Latency: true})
-		check(t, err)
+		testenv.Must(t, err)
 		c = difference.Reconciled(c)
-		check(t, targetcheck.Judge(t.Context(), c, a, []string{"p99<20us", "throughput>5000"}))
+		testenv.Must(t, targetcheck.Judge(t.Context(), c, a, []string{"p99<20us", "throughput>5000"}))
 		return verdict.Judgement{Comparison: c, Targets: c.Targets}.Verdict()
 	},
 }
@@ -327,8 +328,8 @@ func (corruptArchive) LeftOut() []int64 { return []int64{1} }
 
 func TestAGateDoesNotPassACorruptRun(t *testing.T) {
 	criteria := bothThresholds(t)
-	c, err := reader.Select(t.Context(), corruptArchive{archiveJobs(t, []job{{}}, asStores)}, everything(t), criteria.Needs("store"))
-	check(t, err)
+	c, err := reader.Select(t.Context(), corruptArchive{archiveJobs(t, []job{{}}, asStores)}, resultstest.Everything(t), criteria.Needs("store"))
+	testenv.Must(t, err)
 	all, err := criteria.Split(c, []string{"store"}, "alpha")
 	if v := verdictOnSides(criteria, all, c, err); v.Status != verdict.NotJudged || !strings.Contains(strings.Join(v.Obstacles, ""), "run 1 ") {
 		t.Errorf("%s %q", v, v.Obstacles)
@@ -352,7 +353,7 @@ func TestLawAHistoryAccountsForItsNewestExperiment(t *testing.T) {
 				return side == 1 || addsSeries && run.Experiment > nights && last.Sides[1] != last.Sides[0]
 			})
 			h, _, err := reader.History(t.Context(), bothThresholds(t), a, parseSelection(t, text))
-			check(t, err)
+			testenv.Must(t, err)
 			return h.Verdict
 		}
 		before, after := usual.Sides[1], newest.Sides[1]

@@ -25,6 +25,8 @@ import (
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/stats"
 	"github.com/benchctl/benchctl/internal/testing/lawtest"
+	"github.com/benchctl/benchctl/internal/testing/resultstest"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/internal/view/page"
 	"github.com/benchctl/benchctl/internal/view/plot"
 	"github.com/benchctl/benchctl/internal/view/terminal"
@@ -68,11 +70,11 @@ func drawContest(r *rapid.T, maxStores int) contest {
 }
 
 // answeringArchive makes the archive's metric the primary metric of its workload.
-type answeringArchive struct{ *lawArchive }
+type answeringArchive struct{ *resultstest.LawArchive }
 
 func (a answeringArchive) Workloads(ctx context.Context) ([]record.Workload, error) {
-	all, err := a.lawArchive.Workloads(ctx)
-	all[0].Source = strings.TrimSuffix(all[0].Source, "}") + ", answers: {figures: [" + a.metric.Name + "]}}"
+	all, err := a.LawArchive.Workloads(ctx)
+	all[0].Source = strings.TrimSuffix(all[0].Source, "}") + ", answers: {figures: [" + a.Metric.Name + "]}}"
 	return all, err
 }
 
@@ -81,41 +83,41 @@ func (c contest) compare(t *testing.T) *conclusion.Comparison {
 	if metric.Of(c.Metric).Scope == metric.Fault {
 		scale *= 20 // a shorter pause is no outage
 	}
-	a, random := newLawArchive(t, metric.Of(c.Metric), ""), rand.New(rand.NewPCG(c.Seed, 0))
+	a, random := resultstest.NewLawArchive(t, metric.Of(c.Metric), ""), rand.New(rand.NewPCG(c.Seed, 0))
 	for repeat := range c.Repeats {
 		for store, slowdowns := range c.Slowdowns {
 			for i, slowdown := range slowdowns {
 				slowdown *= 1 + c.Noise*random.Float64()
-				tr := trial{Slowdown: scale * slowdown}
-				if a.metric.Group == metric.Errors {
+				tr := resultstest.Trial{Slowdown: scale * slowdown}
+				if a.Metric.Group == metric.Errors {
 					tr.Failed = slowdown / 100
 				}
-				a.template.WarningDetails = nil
+				a.Template.WarningDetails = nil
 				if store == len(c.Slowdowns)-1 && repeat < c.Events {
 					tr.Anomalies = 0.25
-					if code := a.metric.Warning; code != "" {
-						a.template.WarningDetails = []record.Warning{{Code: code, Severity: record.SeverityNote}}
+					if code := a.Metric.Warning; code != "" {
+						a.Template.WarningDetails = []record.Warning{{Code: code, Severity: record.SeverityNote}}
 					}
 				}
-				a.template.Store, a.template.Threads = c.Names[store], 1+i
-				a.add(1, len(a.accounts), repeat, c.Label, tr)
+				a.Template.Store, a.Template.Threads = c.Names[store], 1+i
+				a.Add(1, len(a.Archived), repeat, c.Label, tr)
 			}
 		}
 	}
 	var ids []int64
-	for _, run := range a.accounts {
+	for _, run := range a.Archived {
 		ids = append(ids, run.ID)
 	}
 	for i := range c.Unselected {
-		a.add(2, i, i, c.Label, trial{Slowdown: 1, Anomalies: 1, Failed: 0.5})
+		a.Add(2, i, i, c.Label, resultstest.Trial{Slowdown: 1, Anomalies: 1, Failed: 0.5})
 	}
 	scenario{Shuffle: c.Shuffle}.shuffle(a)
 	var from comparison.Source = answeringArchive{a}
 	if c.Secondary {
 		from = a
 	}
-	compared, err := conclusion.OfRead(reader.Runs(t.Context(), from, ids, everything(t), difference.Needs{Latency: true}))
-	check(t, err)
+	compared, err := conclusion.OfRead(reader.Runs(t.Context(), from, ids, resultstest.Everything(t), difference.Needs{Latency: true}))
+	testenv.Must(t, err)
 	compared.Summarize(nil, nil)
 	return compared
 }
@@ -164,7 +166,7 @@ func TestLawEveryMetricHasAFinding(t *testing.T) {
 		for _, chart := range titledCharts {
 			kind, _ := plot.Find(chart)
 			figure, err := kind.Make(w, plot.Options{})
-			check(t, err)
+			testenv.Must(t, err)
 			if isQuestion(figure.Title) != (len(s.Invalid) > 0) {
 				t.Errorf("%s: chart %s has the title %q, but the headline is %q", name, chart, figure.Title, s.Headline)
 			}
@@ -181,7 +183,7 @@ func TestLawTheWorstRunIsStated(t *testing.T) {
 		if m.Aggregation != metric.Worst {
 			continue
 		}
-		worst := m.Unit.Format(newLawArchive(t, m, "").recorded(trial{Anomalies: 0.25}))
+		worst := m.Unit.Format(resultstest.NewLawArchive(t, m, "").Recorded(resultstest.Trial{Anomalies: 0.25}))
 		for _, secondary := range slices.Compact([]bool{false, m.DetailOf == ""}) {
 			for events := range 2 {
 				c := clearContest(m.Name)
@@ -230,7 +232,7 @@ func TestLawSwappingSidesInvertsTheRatio(t *testing.T) {
 		c := drawContest(r, 2)
 		against := func(baseline string) *difference.Differences {
 			all, err := difference.Criteria{}.Split(c.compare(t).Comparison, nil, baseline)
-			check(t, err)
+			testenv.Must(t, err)
 			return all[0]
 		}
 		forward, backward := against("s0"), against("s1")

@@ -17,7 +17,8 @@ import (
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/plan/design"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
-	"github.com/benchctl/benchctl/internal/workload/selection"
+	"github.com/benchctl/benchctl/internal/testing/resultstest"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 // scenario is the evidence that the laws give to every judge.
@@ -25,12 +26,12 @@ type scenario struct {
 	Metric              string
 	Percent             int // the threshold
 	Loose               int // further thresholds that every candidate meets, which make the correction stricter
-	Baseline, Candidate []trial
+	Baseline, Candidate []resultstest.Trial
 
 	// These fields must not matter.
 	Prefix     string // of the names of the store and the setups
 	Shuffle    uint64 // seeds the order of the archive's rows, unless it is 0
-	Unselected []trial
+	Unselected []resultstest.Trial
 }
 
 // commandJudge gives the verdict of one command.
@@ -56,13 +57,6 @@ func refuses(v *verdict.Verdict) bool {
 	return v.Status != verdict.Pass && v.Status != verdict.Inconclusive
 }
 
-func check(t *testing.T, err error) {
-	t.Helper()
-	if err != nil {
-		t.Fatal(err)
-	}
-}
-
 func (s scenario) criteria(t *testing.T) (c difference.Criteria) {
 	form := "%s>+%d%%"
 	switch m := metric.Of(s.Metric); {
@@ -73,7 +67,7 @@ func (s scenario) criteria(t *testing.T) (c difference.Criteria) {
 	}
 	for _, text := range append(slices.Repeat([]string{"p50>+100000000%"}, s.Loose), fmt.Sprintf(form, s.Metric, s.Percent)) {
 		threshold, err := difference.ParseThreshold(text)
-		check(t, err)
+		testenv.Must(t, err)
 		c.Thresholds = append(c.Thresholds, threshold)
 	}
 	return c
@@ -86,41 +80,35 @@ func (s scenario) targets() []string {
 	case m.Unit == metric.Fraction:
 		return []string{fmt.Sprintf("%s<=%d%%", m.Name, s.Percent)}
 	case m.Better == metric.Higher:
-		return []string{fmt.Sprintf("%s>=%d", m.Name, typical*(100-s.Percent)/100)}
+		return []string{fmt.Sprintf("%s>=%d", m.Name, resultstest.Typical*(100-s.Percent)/100)}
 	}
 	unit := map[metric.Unit]string{metric.Nanoseconds: "ns", metric.Bytes: "B"}[m.Unit]
-	return []string{fmt.Sprintf("%s<=%d%s", m.Name, typical*(100+s.Percent)/100, unit)}
+	return []string{fmt.Sprintf("%s<=%d%s", m.Name, resultstest.Typical*(100+s.Percent)/100, unit)}
 }
 
-func (s scenario) newArchive(t *testing.T) *lawArchive {
-	return newLawArchive(t, metric.Of(s.Metric), s.Prefix+"store")
+func (s scenario) newArchive(t *testing.T) *resultstest.LawArchive {
+	return resultstest.NewLawArchive(t, metric.Of(s.Metric), s.Prefix+"store")
 }
 
-func (s scenario) shuffle(a *lawArchive) {
+func (s scenario) shuffle(a *resultstest.LawArchive) {
 	if s.Shuffle != 0 {
-		rand.New(rand.NewPCG(s.Shuffle, 0)).Shuffle(len(a.accounts), func(i, j int) { a.accounts[i], a.accounts[j] = a.accounts[j], a.accounts[i] })
+		rand.New(rand.NewPCG(s.Shuffle, 0)).Shuffle(len(a.Archived), func(i, j int) { a.Archived[i], a.Archived[j] = a.Archived[j], a.Archived[i] })
 	}
 }
 
 // read adds the unselected runs to an archive, and compares the others.
-func (s scenario) read(t *testing.T, a *lawArchive, needs difference.Needs) *conclusion.Comparison {
+func (s scenario) read(t *testing.T, a *resultstest.LawArchive, needs difference.Needs) *conclusion.Comparison {
 	var ids []int64
-	for _, r := range a.accounts {
+	for _, r := range a.Archived {
 		ids = append(ids, r.ID)
 	}
 	for i, tr := range s.Unselected {
-		a.add(3, i, i, "candidate", tr)
+		a.Add(3, i, i, "candidate", tr)
 	}
 	s.shuffle(a)
-	c, err := conclusion.OfRead(reader.Runs(t.Context(), a, ids, everything(t), needs))
-	check(t, err)
+	c, err := conclusion.OfRead(reader.Runs(t.Context(), a, ids, resultstest.Everything(t), needs))
+	testenv.Must(t, err)
 	return c
-}
-
-func everything(t *testing.T) *selection.Expression {
-	all, err := selection.Parse("")
-	check(t, err)
-	return all
 }
 
 var budgetDocument []byte
@@ -142,10 +130,10 @@ func budgetPlan(t *testing.T) []byte {
 func (s scenario) judgeSides(t *testing.T, experiment int64, plan []byte) *verdict.Verdict {
 	const key = "label.setup"
 	a, criteria := s.newArchive(t), s.criteria(t)
-	a.plan = plan
+	a.Plan = plan
 	for i := range s.Baseline {
-		a.add(1, 2*i, i, s.Prefix+"baseline", s.Baseline[i])
-		a.add(experiment, 2*i+1, i, "candidate", s.Candidate[i])
+		a.Add(1, 2*i, i, s.Prefix+"baseline", s.Baseline[i])
+		a.Add(experiment, 2*i+1, i, "candidate", s.Candidate[i])
 	}
 	c := s.read(t, a, criteria.Needs(key))
 	all, _ := criteria.Split(c.Comparison, []string{key}, s.Prefix+"baseline") // the gate reports a side without runs
@@ -154,34 +142,34 @@ func (s scenario) judgeSides(t *testing.T, experiment int64, plan []byte) *verdi
 
 // judgeHistory gates eight nights of the candidate's runs, after eight of the baseline's.
 func judgeHistory(t *testing.T, s scenario) *verdict.Verdict {
-	return s.judgeNights(t, slices.Concat(slices.Repeat([][]trial{s.Baseline}, 8), slices.Repeat([][]trial{s.Candidate}, 8)))
+	return s.judgeNights(t, slices.Concat(slices.Repeat([][]resultstest.Trial{s.Baseline}, 8), slices.Repeat([][]resultstest.Trial{s.Candidate}, 8)))
 }
 
-func (s scenario) judgeNights(t *testing.T, nights [][]trial) *verdict.Verdict {
+func (s scenario) judgeNights(t *testing.T, nights [][]resultstest.Trial) *verdict.Verdict {
 	a := s.newArchive(t)
 	for night, trials := range nights {
 		for i, tr := range trials {
 			tr.Slowdown *= 1 + float64(night*3%8)/1000
-			a.add(int64(night+1), i, i, s.Prefix+"nightly", tr)
+			a.Add(int64(night+1), i, i, s.Prefix+"nightly", tr)
 		}
 	}
 	s.shuffle(a)
-	h, _, err := reader.History(t.Context(), s.criteria(t), a, everything(t))
-	check(t, err)
+	h, _, err := reader.History(t.Context(), s.criteria(t), a, resultstest.Everything(t))
+	testenv.Must(t, err)
 	return h.Verdict
 }
 
-func (s scenario) readCandidate(t *testing.T) (*lawArchive, *conclusion.Comparison) {
+func (s scenario) readCandidate(t *testing.T) (*resultstest.LawArchive, *conclusion.Comparison) {
 	a := s.newArchive(t)
 	for i, tr := range s.Candidate {
-		a.add(1, i, i, s.Prefix+"candidate", tr)
+		a.Add(1, i, i, s.Prefix+"candidate", tr)
 	}
 	return a, s.read(t, a, difference.Needs{Latency: true, Lost: true})
 }
 
 func judgeTargets(t *testing.T, s scenario) *verdict.Verdict {
 	a, c := s.readCandidate(t)
-	check(t, targetcheck.Judge(t.Context(), c.Comparison, a, s.targets()))
+	testenv.Must(t, targetcheck.Judge(t.Context(), c.Comparison, a, s.targets()))
 	return verdict.Judgement{Comparison: c.Comparison, Targets: c.Targets}.Verdict()
 }
 
@@ -192,19 +180,19 @@ func judgeCapacity(t *testing.T, s scenario) *verdict.Verdict {
 	for i := range s.Candidate {
 		step.Positions = append(step.Positions, i)
 	}
-	all := []*sizing.Capacity{{Store: a.store, Steps: []sizing.CapacityStep{step}}}
-	check(t, sizing.JudgeCapacities(t.Context(), c.Comparison, a, all, s.targets()))
+	all := []*sizing.Capacity{{Store: a.Store, Steps: []sizing.CapacityStep{step}}}
+	testenv.Must(t, sizing.JudgeCapacities(t.Context(), c.Comparison, a, all, s.targets()))
 	return verdict.OfCapacities("", all, verdict.CountAttempts(c.Comparison, 0).Violated)
 }
 
 // judgeSizing judges a single candidate at its stated load.
 func judgeSizing(t *testing.T, s scenario) *verdict.Verdict {
 	a, c := s.readCandidate(t)
-	candidate := &sizing.Candidate{Store: a.store, Steps: []sizing.CapacityStep{{Size: 1}}}
+	candidate := &sizing.Candidate{Store: a.Store, Steps: []sizing.CapacityStep{{Size: 1}}}
 	for i := range s.Candidate {
 		candidate.Positions = append(candidate.Positions, i)
 	}
 	sized := &sizing.Sizing{Candidates: []*sizing.Candidate{candidate}}
-	check(t, sizing.Judge(t.Context(), c.Comparison, a, sized, s.targets()))
+	testenv.Must(t, sizing.Judge(t.Context(), c.Comparison, a, sized, s.targets()))
 	return verdict.OfSizing(sized, verdict.CountAttempts(c.Comparison, 0).Violated)
 }

@@ -16,6 +16,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/summary"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/testing/lawtest"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/internal/view/page"
 	"github.com/benchctl/benchctl/internal/view/plot"
 	"github.com/benchctl/benchctl/internal/view/terminal"
@@ -57,7 +58,7 @@ func TestLawRankingsHaveTheCellsOfEveryComparison(t *testing.T) {
 		s := w.Summary
 		baseline := rapid.SampledFrom(storeNames[:len(drawn.Slowdowns)]).Draw(r, "baseline")
 		asked, err := w.Sides([]string{"store"}, baseline, "")
-		check(t, err)
+		testenv.Must(t, err)
 		for _, ranking := range slices.Concat(s.Ranking, s.Setups) {
 			pairs := slices.Clone(ranking.Pairs)
 			for _, e := range ranking.Entries {
@@ -67,9 +68,9 @@ func TestLawRankingsHaveTheCellsOfEveryComparison(t *testing.T) {
 			}
 			for _, rivalry := range pairs {
 				own, err := pairIn(s.Differences, ranking, rivalry.Versus, rivalry.Side)
-				check(t, err)
+				testenv.Must(t, err)
 				other, err := pairIn(asked, ranking, rivalry.Versus, rivalry.Side)
-				check(t, err)
+				testenv.Must(t, err)
 				if !own.equals(judgedPair{rivalry.Ratio, own.unlike}) {
 					r.Fatalf("%s, %s against %s: ranked as %+v, but its cell is %+v", ranking.Case, rivalry.Side, rivalry.Versus, rivalry.Ratio, own)
 				}
@@ -98,13 +99,13 @@ func TestLawEveryViewShowsTheCellOfAPair(t *testing.T) {
 		c := drawn.compare(t)
 		w := c.Workloads[0]
 		var text, web, chart strings.Builder
-		check(t, terminal.Terminal{}.Print(&text, c))
+		testenv.Must(t, terminal.Terminal{}.Print(&text, c))
 		report, err := page.New(page.Review{Comparison: c, Draw: func(*conclusion.Workload, string) ([]page.Figure, error) { return nil, nil }})
-		check(t, err)
-		check(t, report.WriteHTML(&web))
+		testenv.Must(t, err)
+		testenv.Must(t, report.WriteHTML(&web))
 		kind, _ := plot.Find("verdict")
 		figure, err := kind.Make(w, plot.Options{By: "store"})
-		check(t, err)
+		testenv.Must(t, err)
 		fmt.Fprint(&chart, figure.Tables)
 		for _, cell := range w.Summary.Differences.Compared() {
 			lead := cell.Ratio()

@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/verdict"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/testing/lawtest"
+	"github.com/benchctl/benchctl/internal/testing/resultstest"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
@@ -33,9 +34,9 @@ func gatedMetrics() (rare, others []string) {
 }
 
 // steady returns healthy runs that differ by less than 1 %.
-func steady(repeats, phase int) (trials []trial) {
+func steady(repeats, phase int) (trials []resultstest.Trial) {
 	for i := range repeats {
-		trials = append(trials, trial{Slowdown: 1 + float64((i*3+phase)%7)/1000})
+		trials = append(trials, resultstest.Trial{Slowdown: 1 + float64((i*3+phase)%7)/1000})
 	}
 	return trials
 }
@@ -64,7 +65,7 @@ func drawNoisy(t *rapid.T) scenario {
 }
 
 // with returns a scenario in which the first n runs of the candidate are changed.
-func (s scenario) with(n int, change func(*trial)) scenario {
+func (s scenario) with(n int, change func(*resultstest.Trial)) scenario {
 	s.Candidate = slices.Clone(s.Candidate)
 	for i := range n {
 		change(&s.Candidate[i])
@@ -72,26 +73,26 @@ func (s scenario) with(n int, change func(*trial)) scenario {
 	return s
 }
 
-func (s scenario) withSome(t *rapid.T, change func(*trial)) scenario {
+func (s scenario) withSome(t *rapid.T, change func(*resultstest.Trial)) scenario {
 	return s.with(rapid.IntRange(1, len(s.Candidate)).Draw(t, "runs"), change)
 }
 
 // drawHarm draws a change that adds anomalies, failures or a flaw.
-func drawHarm(t *rapid.T, s scenario) func(*trial) {
+func drawHarm(t *rapid.T, s scenario) func(*resultstest.Trial) {
 	fraction := rapid.SampledFrom([]float64{1, 0.4, 0.05, 0.0001}).Draw(t, "fraction")
 	switch kind := rapid.IntRange(0, 3).Draw(t, "kind of harm"); {
 	case kind < 2 && metric.Of(s.Metric).Anomaly:
-		return func(tr *trial) { tr.Anomalies = max(tr.Anomalies, fraction) }
+		return func(tr *resultstest.Trial) { tr.Anomalies = max(tr.Anomalies, fraction) }
 	case kind%2 == 0:
-		return func(tr *trial) { tr.Failed = max(tr.Failed, fraction) }
+		return func(tr *resultstest.Trial) { tr.Failed = max(tr.Failed, fraction) }
 	}
 	f := rapid.SampledFrom(flaws).Draw(t, "flaw")
-	return func(tr *trial) { tr.Flaw = f }
+	return func(tr *resultstest.Trial) { tr.Flaw = f }
 }
 
-func drawSlowdown(t *rapid.T) func(*trial) {
+func drawSlowdown(t *rapid.T) func(*resultstest.Trial) {
 	factor := rapid.SampledFrom([]float64{10, 2, 1.2, 1.06}).Draw(t, "slowdown")
-	return func(tr *trial) { tr.Slowdown *= factor }
+	return func(tr *resultstest.Trial) { tr.Slowdown *= factor }
 }
 
 // drawAny draws a scenario whose candidate may be slower, and may be harmed.
@@ -112,7 +113,7 @@ func drawRegression(t *rapid.T) scenario {
 	s := drawNoisy(t)
 	_, others := gatedMetrics()
 	s.Metric, s.Percent = rapid.SampledFrom(others).Draw(t, "slower metric"), 5
-	return s.with(len(s.Candidate), func(tr *trial) { tr.Slowdown *= 1.1 })
+	return s.with(len(s.Candidate), func(tr *resultstest.Trial) { tr.Slowdown *= 1.1 })
 }
 
 // forEachJudge checks a law, which receives the function that gives the judge's verdicts.
@@ -142,7 +143,7 @@ func TestLawHealthyPassesAndRuinedFails(t *testing.T) {
 
 // ruined returns a scenario in which every run of the candidate is very bad in the gated metric.
 func (s scenario) ruined() scenario {
-	return s.with(len(s.Candidate), func(tr *trial) {
+	return s.with(len(s.Candidate), func(tr *resultstest.Trial) {
 		tr.Slowdown, tr.Anomalies = 100*tr.Slowdown, 1
 		if metric.Of(s.Metric).Group == metric.Errors {
 			tr.Failed = 0.49
@@ -186,7 +187,7 @@ func checkNoPass(t *rapid.T, before, after *verdict.Verdict) {
 func TestLawWorseNightsNeverTurnARefusalIntoAPass(t *testing.T) {
 	lawtest.Check(t, lawInputs, func(r *rapid.T) {
 		s := drawRegression(r)
-		nights := slices.Concat(slices.Repeat([][]trial{s.Baseline}, 8), slices.Repeat([][]trial{s.Candidate}, 8))
+		nights := slices.Concat(slices.Repeat([][]resultstest.Trial{s.Baseline}, 8), slices.Repeat([][]resultstest.Trial{s.Candidate}, 8))
 		before := s.judgeNights(t, nights)
 		worse := s.with(len(s.Candidate), drawSlowdown(r)).Candidate
 		from := rapid.IntRange(8, 15).Draw(r, "first worse night")
@@ -202,14 +203,14 @@ func TestLawWorseNightsNeverTurnARefusalIntoAPass(t *testing.T) {
 func TestLawNightsThatAreNoBetterNeverMakeAFailedGatePass(t *testing.T) {
 	lawtest.Check(t, lawInputs/2, func(r *rapid.T) {
 		s := drawRegression(r)
-		nights := slices.Concat(slices.Repeat([][]trial{s.Baseline}, 8), slices.Repeat([][]trial{s.Candidate}, rapid.IntRange(2, 6).Draw(r, "bad nights")))
+		nights := slices.Concat(slices.Repeat([][]resultstest.Trial{s.Baseline}, 8), slices.Repeat([][]resultstest.Trial{s.Candidate}, rapid.IntRange(2, 6).Draw(r, "bad nights")))
 		failed := refuses(s.judgeNights(t, nights))
 		for range 3 {
 			next := s
 			if rapid.Bool().Draw(r, "worse") {
 				next = s.with(len(s.Candidate), drawSlowdown(r))
 			}
-			nights = append(nights, slices.Repeat([][]trial{next.Candidate}, rapid.IntRange(1, 9).Draw(r, "nights"))...)
+			nights = append(nights, slices.Repeat([][]resultstest.Trial{next.Candidate}, rapid.IntRange(1, 9).Draw(r, "nights"))...)
 			v := s.judgeNights(t, nights)
 			if failed && !refuses(v) {
 				r.Fatalf("got %q after %d nights", v, len(nights))
@@ -225,12 +226,12 @@ func TestLawJudgesAgreeOnFailingAndInvalidRuns(t *testing.T) {
 	forEachJudge(t, func(r *rapid.T, verdict func(scenario) *verdict.Verdict) {
 		s := drawHealthy(r)
 		m, f := metric.Of(s.Metric), rapid.SampledFrom(flaws).Draw(r, "flaw")
-		harms := []func(*trial){func(tr *trial) { tr.Flaw = f }}
+		harms := []func(*resultstest.Trial){func(tr *resultstest.Trial) { tr.Flaw = f }}
 		if m.Anomaly {
-			harms = append(harms, func(tr *trial) { tr.Anomalies = 1 })
+			harms = append(harms, func(tr *resultstest.Trial) { tr.Anomalies = 1 })
 		}
 		if m.Scope != metric.Fault {
-			harms = append(harms, func(tr *trial) { tr.Failed, tr.Slowdown = 0.7, tr.Slowdown/4 })
+			harms = append(harms, func(tr *resultstest.Trial) { tr.Failed, tr.Slowdown = 0.7, tr.Slowdown/4 })
 		}
 		s.Percent = 5
 		s = s.withSome(r, harms[rapid.IntRange(0, len(harms)-1).Draw(r, "harm")])
@@ -255,7 +256,7 @@ func TestLawALimitedGeneratorIsNotJudged(t *testing.T) {
 		if rapid.Bool().Draw(t, "looks ruined") {
 			s = s.ruined()
 		}
-		if v := judged(s.with(len(s.Candidate), func(tr *trial) { tr.Flaw = generatorLimit })); v.Status != verdict.NotJudged {
+		if v := judged(s.with(len(s.Candidate), func(tr *resultstest.Trial) { tr.Flaw = resultstest.GeneratorLimit })); v.Status != verdict.NotJudged {
 			t.Fatalf("got %q", v)
 		}
 	})
@@ -278,7 +279,7 @@ func TestLawRepeatedVoidRunsChangeNoVerdict(t *testing.T) {
 	forEachJudge(t, func(t *rapid.T, verdict func(scenario) *verdict.Verdict) {
 		s := drawAny(t)
 		want := verdict(s)
-		got := verdict(s.withSome(t, func(tr *trial) { tr.Voids = 2 }))
+		got := verdict(s.withSome(t, func(tr *resultstest.Trial) { tr.Voids = 2 }))
 		if got.Status != want.Status || !slices.Equal(got.Regressions, want.Regressions) || len(got.Obstacles) != len(want.Obstacles) || len(got.Notes) != len(want.Notes) {
 			t.Fatalf("got %+v, want %+v", got, want)
 		}
@@ -288,7 +289,7 @@ func TestLawRepeatedVoidRunsChangeNoVerdict(t *testing.T) {
 func TestLawVoidRunsAloneDecideNothing(t *testing.T) {
 	forEachJudge(t, func(t *rapid.T, v func(scenario) *verdict.Verdict) {
 		s := drawAny(t)
-		got := v(s.with(len(s.Candidate), func(tr *trial) { tr.Flaw = lostHost }))
+		got := v(s.with(len(s.Candidate), func(tr *resultstest.Trial) { tr.Flaw = resultstest.LostHost }))
 		if slices.Contains([]verdict.Status{verdict.Pass, verdict.Regression, verdict.TargetMissed}, got.Status) {
 			t.Fatalf("got %+v", got)
 		}

@@ -30,7 +30,7 @@ func (r *Result) adviseExtensions(ctx context.Context, from *archive.Archive, ex
 		if at < 0 || w.Unfinished != nil || w.Summary.Command == "" || slices.ContainsFunc(runs, fromAnother) {
 			continue
 		}
-		state, _ := r.stateOf(ctx, from, experiments[at])
+		state, _ := r.StateOf(ctx, from, experiments[at])
 		if state == nil || state.Plan.StopsEarly() {
 			continue // it cannot be extended, so the advice to start a new experiment stays
 		}

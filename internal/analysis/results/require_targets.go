@@ -16,18 +16,18 @@ import (
 // judgeRequired sets the verdict on a query's targets, unless the selection includes an
 // experiment that has not passed. A search is judged by its own rule, and its verdict comes first if
 // there are no other runs, or if only it fails.
-func (r *Result) judgeRequired(ctx context.Context, judged judges) error {
+func (r *Result) judgeRequired(ctx context.Context, judged Judges) error {
 	plain := r.Comparison
 	_, others := r.SplitSearches()
 	if len(others.Workloads) > 0 { // the targets on the steps of searches have been removed
 		plain = others
 	}
 	own := verdict.Judgement{Title: plain.Refs(), Comparison: plain.Comparison, Targets: r.Targets}.Verdict()
-	r.failure = missedTargets(r.Targets)
-	if r.failure == nil && len(own.Obstacles) > 0 {
-		r.failure = obstacles(own)
+	r.Failure = missedTargets(r.Targets)
+	if r.Failure == nil && len(own.Obstacles) > 0 {
+		r.Failure = obstacles(own)
 	}
-	if v := r.Verdict; v == nil || v.Status == verdict.Pass || v.Status == verdict.Inconclusive && r.failure != nil {
+	if v := r.Verdict; v == nil || v.Status == verdict.Pass || v.Status == verdict.Inconclusive && r.Failure != nil {
 		r.Verdict = own
 	}
 	for _, w := range r.Workloads {
@@ -36,15 +36,15 @@ func (r *Result) judgeRequired(ctx context.Context, judged judges) error {
 			return err
 		}
 		for i, v := range verdicts {
-			if r.failure != nil {
+			if r.Failure != nil {
 				return nil
 			}
-			whole := judged.known[v.Experiment]
-			r.failure = whole.failure
-			if r.failure == nil && whole.Verdict.Status != verdict.Pass {
-				r.failure = fmt.Errorf("experiment %d %w", v.Experiment, ErrTargetMissed)
+			whole := judged.Known[v.Experiment]
+			r.Failure = whole.Failure
+			if r.Failure == nil && whole.Verdict.Status != verdict.Pass {
+				r.Failure = fmt.Errorf("experiment %d %w", v.Experiment, ErrTargetMissed)
 			}
-			if r.failure != nil || len(r.Targets) == 0 && i == 0 {
+			if r.Failure != nil || len(r.Targets) == 0 && i == 0 {
 				r.Verdict = v
 			}
 		}
@@ -54,7 +54,7 @@ func (r *Result) judgeRequired(ctx context.Context, judged judges) error {
 
 // searchesOf returns the verdict of the search that is a workload's conclusion, if there is one. It is followed
 // by those of the workload's other searches, unless a newer one had the same conditions.
-func (j judges) searchesOf(ctx context.Context, w *conclusion.Workload) ([]*verdict.Verdict, error) {
+func (j Judges) searchesOf(ctx context.Context, w *conclusion.Workload) ([]*verdict.Verdict, error) {
 	first := w.SearchVerdict()
 	if first == nil {
 		return nil, nil
@@ -62,7 +62,7 @@ func (j judges) searchesOf(ctx context.Context, w *conclusion.Workload) ([]*verd
 	verdicts := []*verdict.Verdict{first}
 	repeated := map[string]bool{}
 	for _, g := range slices.Backward(selection.GroupBy(w.Selected().Runs, "experiment")) {
-		v, err := j.verdictOf(ctx, g.Rows[0].Experiment)
+		v, err := j.VerdictOf(ctx, g.Rows[0].Experiment)
 		if err != nil {
 			return nil, err
 		}

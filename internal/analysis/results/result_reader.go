@@ -28,7 +28,7 @@ type resultReader struct {
 	environments []record.Environment
 	workloads    []record.Workload
 	hosts        map[int64][]record.Host
-	states       Result // only for its method stateOf
+	states       Result // only for its method StateOf
 }
 
 // newResultReader returns a reader of the operations that an expression selects, or of all if it is nil.
@@ -102,7 +102,7 @@ func (r *resultReader) read(ctx context.Context, o *occasion) (all []*history.Re
 		result := &history.Result{Workload: workload}
 		for _, w := range c.Workloads {
 			if w.Name+"@"+strconv.Itoa(w.Version) == workload {
-				result = resultOf(w, environments)
+				result = HistoryResultOf(w, environments)
 			}
 		}
 		result.Experiment = o.experiment
@@ -165,7 +165,7 @@ func (r *resultReader) wasStopped(ctx context.Context, id int64) (bool, error) {
 	if err != nil {
 		return false, err
 	}
-	state, err := r.states.stateOf(ctx, r.Archive, e)
+	state, err := r.states.StateOf(ctx, r.Archive, e)
 	return state != nil && state.Remaining > 0, err
 }
 

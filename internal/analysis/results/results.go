@@ -2,21 +2,9 @@
 // differences, scorecard, sequential decisions, targets and verdict. Commands, documents and
 // pages only display a [Result], so they cannot disagree.
 //
-// # Map of the files
-//
-//   - results.go, require_targets.go, workload_verdicts.go: the [Result] of a [Query], and its verdicts
-//   - experiment.go, kinds.go, gate.go, capacity.go, sizing.go: judging one experiment by its plan
-//   - archived_plan.go, result_reader.go, shorthand_source.go: reading from the archive
-//   - schedule*: the runs that an experiment still needs, and when it stops
-//   - search*: leaving searches out of comparisons, and judging them by other targets
-//   - compared_sizings.go: the table that compares sizings
-//   - choice*: the runs that answer a question, in a table or a chart
-//   - review*: the experiments and rows with which a report begins
-//   - history*: the results of `history`, and the experiments in its tables
-//   - experiment_list*: the list of experiments
-//   - bisect_advice.go, repeat_advice.go, precision_goal.go, unfinished.go: what to run next
-//   - sql_leads_and_sizings.go: the rows of the SQL tables leads and sizings
-//   - verdict_errors.go: the error for each verdict, from which the exit code follows
+// Start at [Of] for a [Query], at [OfExperiment] for one experiment and its plan, and at [HistoryOf] for results
+// over time. kinds.go says how each kind of experiment is read, judged and scheduled. The packages below
+// this one build on its results.
 package results
 
 import (
@@ -50,7 +38,7 @@ type Result struct {
 	// for sides.
 	Differences []*difference.Differences
 
-	// The remaining fields are set by [OfExperiment].
+	// The next fields are set by [OfExperiment].
 	Experiment int64
 	Plan       *experiment.Plan
 	Attempts   verdict.Attempts
@@ -65,21 +53,22 @@ type Result struct {
 	again      *rejudging                // nil unless a search is judged by other targets
 	sized      *sizing.Sizing            // the judged candidates of a sizing experiment, until they get a verdict
 	interim    *summary.Summary          // of the first workload, if counting the remaining runs needed it
-	failure    error
-	states     map[int64]*Result // see stateOf; the workloads of a suite share their experiment
+	states     map[int64]*Result // see StateOf; the workloads of a suite share their experiment
 
-	reviewed      []*reviewedExperiment // those of Review
-	omittedStores []string              // the names of the selected stores that are no side
+	newest *verdict.Verdict // of an experiment that does not speak for the selection
 
-	wholeVerdict *verdict.Verdict // set if Verdict covers only the experiments of a review
-	newest       *verdict.Verdict // of an experiment that does not speak for the selection
+	// A [Reviewer] and the choice of an answer's runs use the following fields.
+	Failure error // what [Result.Err] returns
+	Reviewed      []ReviewedRuns // those of Review
+	OmittedStores []string       // the names of the selected stores that are no side
+	WholeVerdict *verdict.Verdict // set if Verdict covers only the experiments of a review
 }
 
 // ForJSON returns the comparison for a JSON document. If it has no verdict of its own, it gets the
 // newest verdict of a selected experiment, because scripts read that member.
 func (r *Result) ForJSON() *conclusion.Comparison {
 	c := r.With(slices.Clone(r.Workloads))
-	c.Verdict = cmp.Or(r.wholeVerdict, c.Verdict)
+	c.Verdict = cmp.Or(r.WholeVerdict, c.Verdict)
 	if r.allTargets != nil {
 		c.Targets = r.allTargets
 	}
@@ -107,10 +96,10 @@ type Query struct {
 	// IDs, if set, are the runs that [reader.Find] has already found for the selection.
 	IDs []int64
 	// showSearches keeps the steps of searches among other runs.
-	showSearches bool
-	hideSearches bool              // leaves them out, even without sides
-	oneImport    bool              // see withoutSearches
-	judged       map[int64]*Result // the experiments that a query with the same selection and targets has judged
+	showSearches      bool
+	HideSearches      bool              // leaves the steps of searches out, even without sides
+	OneImport         bool              // the selection is a single import, which needs no history
+	JudgedExperiments map[int64]*Result // the experiments that a query with the same selection and targets has judged
 	// Needs is the data to read in addition to what the criteria need.
 	Needs difference.Needs
 
@@ -129,10 +118,19 @@ type Query struct {
 	Explain  bool     // rank the server metrics and functions that differ between the sides
 	// OverTime also compares the results of the selected experiments, unless the query has thresholds.
 	OverTime bool
-	// Review also builds the table with which a report begins, unless the query has thresholds. The targets
+	// Review, if set, also builds the table with which a report begins, unless the query has thresholds. The targets
 	// of Require then apply only to the experiments in that table, unless the selection lists others.
-	Review          bool
-	reviewsOneStore bool // one experiment gets a review even if it has only one store
+	Review Reviewer
+}
+
+// Reviewer adds a review to the result of a query. Package reviewtable has one, which asks further queries itself.
+type Reviewer func(ctx context.Context, from *archive.Archive, q Query, r *Result) error
+
+// ReviewedRuns are the selected runs of an experiment that a review shows.
+type ReviewedRuns struct {
+	Experiment int64
+	Sizing     bool
+	IDs        []int64
 }
 
 // Of compares and judges the selected runs. If the query has thresholds, the verdict is about
@@ -185,9 +183,9 @@ func Of(ctx context.Context, from *archive.Archive, q Query) (*Result, error) {
 		}
 	}
 	r.allTargets = r.Targets
-	judged := newJudges(from, r.Comparison, q.Require)
-	if q.judged != nil {
-		judged.known = q.judged
+	judged := NewJudges(from, r.Comparison, q.Require)
+	if q.JudgedExperiments != nil {
+		judged.Known = q.JudgedExperiments
 	}
 	if plan != nil && r.isAbout(id) {
 		whole, err := judged.resultOf(ctx, id)
@@ -216,9 +214,9 @@ func Of(ctx context.Context, from *archive.Archive, q Query) (*Result, error) {
 	if plan != nil {
 		err = r.addVerdicts(ctx, from, id, experiments)
 	}
-	if err == nil && q.Review && q.Baseline == nil {
-		q.judged = judged.known
-		err = r.addReview(ctx, from, q)
+	if err == nil && q.Review != nil && q.Baseline == nil {
+		q.JudgedExperiments = judged.Known
+		err = q.Review(ctx, from, q, r)
 	}
 	return r, err
 }
@@ -388,8 +386,17 @@ func (r *Result) judgeThresholds(ctx context.Context, from *archive.Archive, cri
 	}
 	r.Verdict = j.Verdict()
 	r.Verdict.Bisect = bisectCommand(ctx, from, j.Gate)
-	r.failure = failureOf(r.Verdict, j)
+	r.Failure = failureOf(r.Verdict, j)
 	advice, err := adviseRepeats(ctx, from, j.Gate)
 	r.Verdict.Notes = append(r.Verdict.Notes, advice...)
 	return err
 }
+
+func (q Query) IsBare() bool { return q.Selection == nil || q.Selection.String() == "" }
+
+// HasCriteria reports whether the query is a gate or checks targets.
+func (q Query) HasCriteria() bool {
+	return q.Baseline != nil || len(q.Criteria.Thresholds)+len(q.Require) > 0
+}
+
+func (q Query) HasSides() bool { return q.Other != nil || q.Baseline != nil || len(q.By) > 0 }

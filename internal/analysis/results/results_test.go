@@ -9,6 +9,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/benchctl/benchctl/internal/analysis/results"
+	"github.com/benchctl/benchctl/internal/analysis/results/reviewtable"
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/internal/view/terminal"
@@ -17,25 +18,25 @@ import (
 
 func TestAQueryWithoutASelectionSelectsAllRuns(t *testing.T) {
 	content, err := os.ReadFile(testenv.Fixture("compat/9202f77/archive.db"))
-	check(t, err)
+	testenv.Must(t, err)
 	path := filepath.Join(t.TempDir(), "a.db")
-	check(t, os.WriteFile(path, content, 0o600))
+	testenv.Must(t, os.WriteFile(path, content, 0o600))
 	from, err := archive.OpenReadOnly(t.Context(), path)
-	check(t, err)
+	testenv.Must(t, err)
 	defer from.Close()
 	answer := func(q results.Query) string {
 		r, err := results.Of(t.Context(), from, q)
-		check(t, err)
+		testenv.Must(t, err)
 		if len(r.Workloads) == 0 {
 			t.Fatalf("%+v selects no workload", q)
 		}
 		var document strings.Builder
-		check(t, terminal.WriteJSON(&document, r.Comparison))
+		testenv.Must(t, terminal.WriteJSON(&document, r.Comparison))
 		return document.String()
 	}
 	all, err := selection.Parse("")
-	check(t, err)
-	for _, q := range []results.Query{{}, {Review: true, OverTime: true}} {
+	testenv.Must(t, err)
+	for _, q := range []results.Query{{}, {Review: reviewtable.Add, OverTime: true}} {
 		got := answer(q)
 		q.Selection = all
 		if diff := cmp.Diff(answer(q), got); diff != "" {

@@ -39,7 +39,7 @@ func (r *Result) rejudge(ctx context.Context, from *archive.Archive, require []s
 		r.again.selected = selectedPositions(selected, r.Experiment)
 	}
 	r.Plan = &plan
-	r.failure = nil
+	r.Failure = nil
 	return r.judge(ctx, from)
 }
 

@@ -12,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/history"
 	"github.com/benchctl/benchctl/internal/analysis/historygate"
 	"github.com/benchctl/benchctl/internal/analysis/reader"
+	"github.com/benchctl/benchctl/internal/analysis/runchoice"
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/moreslices"
@@ -106,8 +107,8 @@ func (r *Result) compareOutsideSearches(ctx context.Context, from *archive.Archi
 	if q.Other != nil {
 		keys = slices.Concat(keys, q.Other.Keys())
 	}
-	hide := (q.hasSides() || q.hideSearches) && !q.showSearches
-	own := &withoutSearches{Archive: from, hide: hide && !namesRuns(keys), oneImport: q.oneImport}
+	hide := (q.HasSides() || q.HideSearches) && !q.showSearches
+	own := &withoutSearches{Archive: from, hide: hide && !namesRuns(keys), oneImport: q.OneImport}
 	baseline := &withoutSearches{Archive: q.Baseline, hide: hide && !namesRuns(cmp.Or(q.BaselineSelection, q.Selection).Keys())}
 	all, c, err := q.compare(ctx, own, baseline)
 	if errors.Is(err, difference.ErrSides) && len(own.omitted)+len(baseline.omitted) > 0 {
@@ -119,8 +120,8 @@ func (r *Result) compareOutsideSearches(ctx context.Context, from *archive.Archi
 	}
 	r.Differences = all
 	r.Comparison = conclusion.Of(c)
-	if len(q.By) == 1 && !q.judges() {
-		own.stores = storesWithout(q.By[0], r.Workloads)
+	if len(q.By) == 1 && !q.HasCriteria() {
+		own.stores = StoresWithout(q.By[0], r.Workloads)
 	}
 	if len(own.stores) > 0 {
 		names := c.Names()
@@ -132,7 +133,7 @@ func (r *Result) compareOutsideSearches(ctx context.Context, from *archive.Archi
 			r.Differences = all
 			r.Comparison = conclusion.Of(c)
 			for _, store := range own.stores {
-				r.omittedStores = append(r.omittedStores, names.Name(store))
+				r.OmittedStores = append(r.OmittedStores, names.Name(store))
 			}
 		}
 	}
@@ -148,7 +149,7 @@ func (r *Result) AddSearches(ctx context.Context, from *archive.Archive, q Query
 	}
 	q.showSearches = true
 	q.OverTime = false
-	q.Review = false
+	q.Review = nil
 	q.Criteria.Thresholds = nil
 	whole, err := Of(ctx, from, q)
 	if errors.Is(err, difference.ErrSides) {
@@ -198,4 +199,28 @@ func (h *History) addSearches(ctx context.Context, from *archive.Archive, e *sel
 		}
 	}
 	return nil
+}
+
+// StoresWithout returns the stores that never have a setting, if the others have several values of it.
+func StoresWithout(key string, workloads []*conclusion.Workload) []string {
+	if !runchoice.IsSetting(key) {
+		return nil
+	}
+	var runs []*comparison.Run
+	for _, w := range workloads {
+		runs = append(runs, w.Selected().Runs...)
+	}
+	var stores []string
+	var others []*comparison.Run
+	for _, g := range selection.GroupBy(runs, "store") {
+		if slices.ContainsFunc(g.Rows, func(r *comparison.Run) bool { return r.Value(key) != "" }) {
+			others = append(others, g.Rows...)
+		} else {
+			stores = append(stores, g.Values[0])
+		}
+	}
+	if !selection.Varies(others, key) {
+		return nil
+	}
+	return stores
 }

@@ -101,9 +101,9 @@ func (r *Result) judgeSizing(ctx context.Context, from *archive.Archive) error {
 	}
 	switch {
 	case r.Attempts.Violated > 0:
-		r.failure = violation(r.Attempts)
+		r.Failure = ViolationError(r.Attempts)
 	case r.Verdict.Status != verdict.Pass:
-		r.failure = noCandidate{r.Verdict.Status}
+		r.Failure = noCandidate{r.Verdict.Status}
 	}
 	if s.LoadTooFar() {
 		s.Command = nextcommand.WithLoadHost(e.Command)

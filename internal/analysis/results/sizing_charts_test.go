@@ -17,7 +17,9 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/verdict"
 	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/moreslices"
+	"github.com/benchctl/benchctl/internal/testing/resultstest"
 	"github.com/benchctl/benchctl/internal/testing/slidetest"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/internal/view/chart"
 	"github.com/benchctl/benchctl/internal/view/page"
 	"github.com/benchctl/benchctl/internal/view/plot"
@@ -26,27 +28,27 @@ import (
 )
 
 // sizedComparison executes a sizing experiment on modelled stores, and returns its judged runs.
-func sizedComparison(t *testing.T, stores []modelledStore, target string) *conclusion.Comparison {
+func sizedComparison(t *testing.T, stores []resultstest.ModelledStore, target string) *conclusion.Comparison {
 	t.Helper()
-	a := newSizingArchive(t)
+	a := resultstest.NewSizingArchive(t)
 	v := size(t, a, unlimited, stores, target)
 	v.Experiment = 1
 	var ids []int64
-	for _, r := range a.accounts {
+	for _, r := range a.Archived {
 		ids = append(ids, r.ID)
 	}
-	c, err := conclusion.OfRead(reader.Runs(t.Context(), a, ids, everything(t), difference.Needs{Latency: true, Lost: true}))
-	check(t, err)
+	c, err := conclusion.OfRead(reader.Runs(t.Context(), a, ids, resultstest.Everything(t), difference.Needs{Latency: true, Lost: true}))
+	testenv.Must(t, err)
 	c.Verdict = v
-	check(t, c.Workloads[0].JudgeSizings(func(int64) (*verdict.Verdict, error) { return v, nil }))
+	testenv.Must(t, c.Workloads[0].JudgeSizings(func(int64) (*verdict.Verdict, error) { return v, nil }))
 	return c
 }
 
 // namedStores gives the stores names, and outages of their own.
-func namedStores(stores ...modelledStore) []modelledStore {
+func namedStores(stores ...resultstest.ModelledStore) []resultstest.ModelledStore {
 	for i := range stores {
-		stores[i].name = fmt.Sprintf("store%d", i+1)
-		stores[i].outage = time.Duration(i+4) * 200 * time.Millisecond
+		stores[i].Name = fmt.Sprintf("store%d", i+1)
+		stores[i].Outage = time.Duration(i+4) * 200 * time.Millisecond
 	}
 	return stores
 }
@@ -56,13 +58,13 @@ func namedStores(stores ...modelledStore) []modelledStore {
 func drawSlidesOf(t *testing.T, w *conclusion.Workload, slides []plot.Chosen) (figures []chart.Figure) {
 	t.Helper()
 	for _, chosen := range slides {
-		check(t, chosen.Fits(w))
+		testenv.Must(t, chosen.Fits(w))
 		f, err := chosen.Make(w, chosen.Options)
-		check(t, err)
+		testenv.Must(t, err)
 		figures = append(figures, f)
 		for _, picture := range f.Pictures() {
 			var svg bytes.Buffer
-			check(t, picture.Render(&svg, chart.SVG, chart.SlidePreset))
+			testenv.Must(t, picture.Render(&svg, chart.SVG, chart.SlidePreset))
 			if picture.Brief != nil {
 				slidetest.Check(t, chosen.Name, svg.Bytes())
 			}
@@ -72,8 +74,8 @@ func drawSlidesOf(t *testing.T, w *conclusion.Workload, slides []plot.Chosen) (f
 			if dir := os.Getenv("CHART_PICTURES"); dir != "" {
 				name := picture.FileName(filepath.Base(t.Name()) + "-" + chosen.Name + ".png")
 				var png bytes.Buffer
-				check(t, picture.Render(&png, chart.PNG, chart.SlidePreset))
-				check(t, os.WriteFile(filepath.Join(dir, name), png.Bytes(), 0o600))
+				testenv.Must(t, picture.Render(&png, chart.PNG, chart.SlidePreset))
+				testenv.Must(t, os.WriteFile(filepath.Join(dir, name), png.Bytes(), 0o600))
 			}
 		}
 	}
@@ -86,19 +88,19 @@ func countFlags(flags chart.Flags) int {
 
 func TestSizingSlidesShowTheVerdict(t *testing.T) {
 	for name, c := range map[string]struct {
-		stores           []modelledStore
+		stores           []resultstest.ModelledStore
 		target           string
 		title, remarks   string
 		missed, unjudged int // points of the headroom chart
 		warned           bool
 	}{
-		"all":           {namedStores(modelledStore{}, modelledStore{capacity: 3}), "p99<50ms", "Both clusters meet the target", "meets meets", 1, 0, false},
-		"one":           {namedStores(modelledStore{capacity: 0.7}, modelledStore{}), "p99<50ms", "Only store2 (3 nodes) meets the target", "misses meets", 3, 0, false},
-		"none":          {namedStores(modelledStore{capacity: 0.7}, modelledStore{capacity: 0.1}), "p99<50ms", "No cluster meets the target", "misses misses", 8, 0, false},
-		"machine":       {namedStores(modelledStore{machine: 0.7}, modelledStore{capacity: 3}), "p99<50ms", "store2 (3 nodes) meets the target", "not judged meets", 1, 3, false},
-		"outage":        {namedStores(modelledStore{}, modelledStore{}), "outage<900ms", "How long does a request take at this load?", " fails in a failover", 0, 0, false},
-		"a crashed run": {namedStores(modelledStore{firstFlaw: crashed}), "p99<50ms", "No cluster is known to meet the target", "not judged", 0, 0, true},
-		"eighteen":      {namedStores(make([]modelledStore, 18)...), "p99<50ms", "All 18 clusters meet the target", strings.TrimSpace(strings.Repeat("meets ", 18)), 0, 0, false},
+		"all":           {namedStores(resultstest.ModelledStore{}, resultstest.ModelledStore{Capacity: 3}), "p99<50ms", "Both clusters meet the target", "meets meets", 1, 0, false},
+		"one":           {namedStores(resultstest.ModelledStore{Capacity: 0.7}, resultstest.ModelledStore{}), "p99<50ms", "Only store2 (3 nodes) meets the target", "misses meets", 3, 0, false},
+		"none":          {namedStores(resultstest.ModelledStore{Capacity: 0.7}, resultstest.ModelledStore{Capacity: 0.1}), "p99<50ms", "No cluster meets the target", "misses misses", 8, 0, false},
+		"machine":       {namedStores(resultstest.ModelledStore{Machine: 0.7}, resultstest.ModelledStore{Capacity: 3}), "p99<50ms", "store2 (3 nodes) meets the target", "not judged meets", 1, 3, false},
+		"outage":        {namedStores(resultstest.ModelledStore{}, resultstest.ModelledStore{}), "outage<900ms", "How long does a request take at this load?", " fails in a failover", 0, 0, false},
+		"a crashed run": {namedStores(resultstest.ModelledStore{FirstFlaw: resultstest.Crashed}), "p99<50ms", "No cluster is known to meet the target", "not judged", 0, 0, true},
+		"eighteen":      {namedStores(make([]resultstest.ModelledStore, 18)...), "p99<50ms", "All 18 clusters meet the target", strings.TrimSpace(strings.Repeat("meets ", 18)), 0, 0, false},
 	} {
 		t.Run(name, func(t *testing.T) {
 			compared := sizedComparison(t, c.stores, c.target)
@@ -124,11 +126,11 @@ func TestSizingSlidesShowTheVerdict(t *testing.T) {
 }
 
 func TestSizingReportRepeatsTheSuitesAnswer(t *testing.T) {
-	c := sizedComparison(t, namedStores(modelledStore{capacity: 0.7}, modelledStore{}), "p99<50ms")
+	c := sizedComparison(t, namedStores(resultstest.ModelledStore{Capacity: 0.7}, resultstest.ModelledStore{}), "p99<50ms")
 	var suite, later, notes bytes.Buffer
-	check(t, page.OnePager{Comparison: c}.WriteText(&suite))
-	check(t, terminal.Terminal{More: "--notes"}.PrintWithTargets(&later, c))
-	check(t, terminal.Terminal{}.PrintWithTargets(&notes, c))
+	testenv.Must(t, page.OnePager{Comparison: c}.WriteText(&suite))
+	testenv.Must(t, terminal.Terminal{More: "--notes"}.PrintWithTargets(&later, c))
+	testenv.Must(t, terminal.Terminal{}.PrintWithTargets(&notes, c))
 	answer, _, _ := strings.Cut(suite.String(), "· `benchctl report")
 	if !strings.HasPrefix(later.String(), answer+"· add --notes") {
 		t.Errorf("the report is\n%s\nand the suite printed\n%s", &later, &suite)
@@ -145,7 +147,7 @@ func pooledSlides(t *testing.T, alpha, beta sampledStore) (*verdict.Verdict, []c
 	beta.name = "beta"
 	c := newSampledArchive(t, 1, 2).size(t, []sampledStore{alpha, beta}, "p99<50ms")
 	c.Verdict.Experiment = 1
-	check(t, c.Workloads[0].JudgeSizings(func(int64) (*verdict.Verdict, error) { return c.Verdict, nil }))
+	testenv.Must(t, c.Workloads[0].JudgeSizings(func(int64) (*verdict.Verdict, error) { return c.Verdict, nil }))
 	return c.Verdict, drawSlidesOf(t, c.Workloads[0], plot.OfSizing()[:2])
 }
 

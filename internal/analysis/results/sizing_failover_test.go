@@ -11,17 +11,19 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/sizing"
 	"github.com/benchctl/benchctl/internal/analysis/targetcheck"
+	"github.com/benchctl/benchctl/internal/testing/resultstest"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/internal/view/plot"
 	"github.com/benchctl/benchctl/internal/view/terminal"
 )
 
 // Both stores accept writes after a second. For the one without a failover, that cannot be its own doing.
 func TestSizingOfAStoreWithoutFailover(t *testing.T) {
-	stores := []modelledStore{{name: "alpha", outage: time.Second}, {name: "beta", outage: time.Second, declared: true}}
+	stores := []resultstest.ModelledStore{{Name: "alpha", Outage: time.Second}, {Name: "beta", Outage: time.Second, Declared: true}}
 	c := sizedComparison(t, stores, "p99<50ms")
 	s := c.Verdict.Sizing
 	for i, candidate := range s.Candidates {
-		declared := stores[i].declared
+		declared := stores[i].Declared
 		recovered := slices.ContainsFunc(candidate.Outages, func(o targetcheck.Outage) bool { return !o.AtLeast })
 		if (*candidate.Survives == 0) != declared || recovered == declared || (candidate.FormatOutages() == finding.NoFailoverCell) != declared {
 			t.Errorf("%s has %d spare nodes and the outages %+v", candidate.Store, *candidate.Survives, candidate.Outages)
@@ -36,7 +38,7 @@ func TestSizingOfAStoreWithoutFailover(t *testing.T) {
 		t.Fatalf("the facts are %v", facts)
 	}
 	var answer bytes.Buffer
-	check(t, terminal.Terminal{More: "--notes"}.PrintWithTargets(&answer, c))
+	testenv.Must(t, terminal.Terminal{More: "--notes"}.PrintWithTargets(&answer, c))
 	texts := []string{answer.String()}
 	for _, f := range drawSlidesOf(t, w, plot.OfSizing()) {
 		texts = append(texts, f.Subtitle)

@@ -12,12 +12,13 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/sizing"
 	"github.com/benchctl/benchctl/internal/analysis/verdict"
 	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/internal/view/plot"
 )
 
 func (a *sampledArchive) RemoteHosts(context.Context) (map[int64][]record.Host, error) {
 	hosts := map[int64][]record.Host{}
-	for _, r := range a.accounts {
+	for _, r := range a.Archived {
 		hosts[r.ID] = a.hosts(r.ID)
 	}
 	return hosts, nil
@@ -26,9 +27,9 @@ func (a *sampledArchive) RemoteHosts(context.Context) (map[int64][]record.Host, 
 // rentedArchive places the nodes round-robin on some hosts, and the load at a distance from them.
 func rentedArchive(t *testing.T, nodes, hosts int, distance time.Duration) *sampledArchive {
 	a := newSampledArchive(t, 0.5, 1, 2)
-	a.template.Nodes = nodes
-	a.template.Fsync = 1400 * time.Microsecond
-	a.template.Setup = []byte(`{"hosts":["ssh:load"],"node_hosts":["ssh:n0"]}`)
+	a.Template.Nodes = nodes
+	a.Template.Fsync = 1400 * time.Microsecond
+	a.Template.Setup = []byte(`{"hosts":["ssh:load"],"node_hosts":["ssh:n0"]}`)
 	a.hosts = func(int64) []record.Host {
 		all := []record.Host{{
 			Process:     record.ClientNode,
@@ -72,7 +73,7 @@ func TestSizingFromAfarNamesTheRoundTrip(t *testing.T) {
 		expectFacts(t, v.Lines(), "80.0 ms")
 		v.Experiment = 1
 		w := c.Workloads[0]
-		check(t, w.JudgeSizings(func(int64) (*verdict.Verdict, error) { return v, nil }))
+		testenv.Must(t, w.JudgeSizings(func(int64) (*verdict.Verdict, error) { return v, nil }))
 		for _, f := range drawSlidesOf(t, w, plot.OfSizing()[:2]) {
 			expectFacts(t, f.Warnings, "80.0 ms", judge.RemedyForDistance)
 			expectFacts(t, f.Conditions, "3 hosts", "Intel Xeon Platinum 8375C, 4 cores, 32 GiB", "1.40 ms", "310 µs", "AMD EPYC 7R13, 8 cores", "80.0 ms")

@@ -15,6 +15,8 @@ import (
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/warning"
+	"github.com/benchctl/benchctl/internal/testing/resultstest"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/internal/workload"
 	"github.com/benchctl/benchctl/internal/workload/ramp"
 )
@@ -44,7 +46,7 @@ type sampledStore struct {
 }
 
 type sampledArchive struct {
-	*lawArchive
+	*resultstest.LawArchive
 	definition *workload.Definition
 	multiples  []float64
 	raised     bool
@@ -55,9 +57,9 @@ type sampledArchive struct {
 
 func newSampledArchive(t *testing.T, multiples ...float64) *sampledArchive {
 	definition, err := workload.Parse("w.yaml", []byte(sampledWorkload))
-	check(t, err)
+	testenv.Must(t, err)
 	return &sampledArchive{
-		lawArchive: newLawArchive(t, metric.Of("p99"), "store"),
+		LawArchive: resultstest.NewLawArchive(t, metric.Of("p99"), "store"),
 		definition: definition,
 		multiples:  multiples,
 		samples:    map[int64][][]sample.Sample{},
@@ -77,8 +79,8 @@ func (a *sampledArchive) Scan(_ context.Context, id int64, takers []func(sample.
 
 // execute archives one run of a store, without a failover. Like an older plugin, it skips no step.
 func (a *sampledArchive) execute(t *testing.T, store sampledStore, repeat int, planned sizing.NeededRun) {
-	account := record.Account{Run: a.template}
-	account.ID = int64(len(a.accounts) + 1)
+	account := record.Account{Run: a.Template}
+	account.ID = int64(len(a.Archived) + 1)
 	account.Experiment = 1
 	account.Position = planned.Position
 	account.Store = store.name
@@ -91,10 +93,10 @@ func (a *sampledArchive) execute(t *testing.T, store sampledStore, repeat int, p
 		warning.Add(&account.Run, w)
 	}
 	l, _, err := a.definition.Bind(account.Params)
-	check(t, err)
+	testenv.Must(t, err)
 	for _, phase := range (ramp.Choice{Multiples: planned.Multiples}).Of(l).Phases[1:] {
 		multiple := ramp.RoleOf(phase.Name).Multiple
-		if exceeds(multiple, store.machine) {
+		if resultstest.Exceeds(multiple, store.machine) {
 			account.PhaseValues = append(account.PhaseValues, record.PhaseValue{RunID: account.ID, Phase: phase.Name, Name: metric.CPUBusy, Value: 0.99})
 		}
 		samples := make([]sample.Sample, 0, int(phase.Rate*phase.For.Seconds()))
@@ -118,7 +120,7 @@ func (a *sampledArchive) execute(t *testing.T, store sampledStore, repeat int, p
 		account.Phases = append(account.Phases, record.Phase{RunID: account.ID, Name: phase.Name, Begun: true, Ended: phase.For})
 		a.samples[account.ID] = append(a.samples[account.ID], samples)
 	}
-	a.accounts = append(a.accounts, account)
+	a.Archived = append(a.Archived, account)
 }
 
 // size executes the runs that the experiment still needs, and returns them with their verdict.
@@ -129,7 +131,7 @@ func (a *sampledArchive) size(t *testing.T, stores []sampledStore, targets ...st
 		names = append(names, store.name)
 	}
 	for {
-		s := plannedSizing(names, a.multiples)
+		s := resultstest.PlannedSizing(names, a.multiples)
 		s.Pooled = true
 		if a.thorough {
 			s.Candidates[0].Positions = []int{0, 1, 2, 3, 4, 5}
@@ -139,7 +141,7 @@ func (a *sampledArchive) size(t *testing.T, stores []sampledStore, targets ...st
 			s.Writes = 0.1
 			s.RaisedWrites = 100
 		}
-		c := judgePlanned(t, a, a.accounts, s, targets)
+		c := resultstest.JudgePlanned(t, a, a.Archived, s, targets)
 		needed := s.Needed(func(int) bool { return true })
 		if len(needed) == 0 {
 			c.Verdict = verdict.OfSizing(s, 0)

@@ -13,6 +13,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/verdict"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/warning"
+	"github.com/benchctl/benchctl/internal/testing/resultstest"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/internal/view/chart"
 	"github.com/benchctl/benchctl/internal/view/plot"
@@ -104,12 +105,12 @@ func TestPooledSizingOfOneCandidate(t *testing.T) {
 		"a missing value":               {carrying(9), "memory<1GiB", unknown, "–", 2},
 	} {
 		t.Run(name, func(t *testing.T) {
-			a := newSampledArchive(t, sizingMultiples...)
+			a := newSampledArchive(t, resultstest.SizingMultiples...)
 			v := a.size(t, []sampledStore{c.store}, c.target).Verdict
 			got := v.Sizing.Candidates[0]
-			if got.Result != c.result || got.FormatHeadroom() != c.headroom || len(a.accounts) != c.runs {
+			if got.Result != c.result || got.FormatHeadroom() != c.headroom || len(a.Archived) != c.runs {
 				t.Errorf("result %q and headroom %q after %d runs; want %q and %q after %d\n%q",
-					got.Result, got.FormatHeadroom(), len(a.accounts), c.result, c.headroom, c.runs, v.Sizing.Details)
+					got.Result, got.FormatHeadroom(), len(a.Archived), c.result, c.headroom, c.runs, v.Sizing.Details)
 			}
 			if !slices.Equal(v.Required, []string{c.target}) || (len(v.Missed) == 0) != (c.result == yes) {
 				t.Errorf("the verdict requires %q, and has missed %q", v.Required, v.Missed)
@@ -127,7 +128,7 @@ func TestPooledSizingOfOneCandidate(t *testing.T) {
 func TestAMissAtARaisedRateIsNotJudged(t *testing.T) {
 	for _, target := range []string{"p99<50ms", "max<50ms"} {
 		for capacity, want := range map[float64]sizing.StepResult{3: sizing.StepPass, 0.7: sizing.StepNotJudged} {
-			a := newSampledArchive(t, sizingMultiples...)
+			a := newSampledArchive(t, resultstest.SizingMultiples...)
 			a.raised = true
 			got := a.size(t, []sampledStore{carrying(capacity)}, target).Verdict.Sizing.Candidates[0]
 			if got.Result != want || got.MissedAt != nil {
@@ -141,9 +142,9 @@ func TestPrunedSizingIsNotJudged(t *testing.T) {
 	a := newSampledArchive(t, ramp.Stated)
 	stores := []sampledStore{carrying(9)}
 	a.size(t, stores, "p99<50ms")
-	a.accounts[0].PrunedAt = time.Unix(1, 0)
-	if v := a.size(t, stores, "p99<50ms").Verdict; v.Status != verdict.NotJudged || len(a.accounts) != 2 {
-		t.Errorf("the verdict is %q after %d runs", v.Status, len(a.accounts))
+	a.Archived[0].PrunedAt = time.Unix(1, 0)
+	if v := a.size(t, stores, "p99<50ms").Verdict; v.Status != verdict.NotJudged || len(a.Archived) != 2 {
+		t.Errorf("the verdict is %q after %d runs", v.Status, len(a.Archived))
 	}
 }
 
@@ -155,11 +156,11 @@ func TestPooledSlidesMarkEveryResult(t *testing.T) {
 			stores[i].name = fmt.Sprint("store", i+1)
 		}
 		a := newSampledArchive(t, 0.5, 1, 2)
-		a.template.StartedAt = time.Date(2026, 3, 1, 12, 0, 0, 0, time.UTC)
+		a.Template.StartedAt = time.Date(2026, 3, 1, 12, 0, 0, 0, time.UTC)
 		c := a.size(t, stores, "p99<50ms")
 		c.Verdict.Experiment = 1
 		w := c.Workloads[0]
-		check(t, w.JudgeSizings(func(int64) (*verdict.Verdict, error) { return c.Verdict, nil }))
+		testenv.Must(t, w.JudgeSizings(func(int64) (*verdict.Verdict, error) { return c.Verdict, nil }))
 		figures := drawSlidesOf(t, w, plot.OfSizing()[:2])
 		remarks := slices.Concat(figures[0].Panels[0].Marks[0].(chart.Bars).Remarks...)
 		if want := slices.Repeat([]string{"meets", "not judged", "meets", "too close", "misses"}, copies); !slices.Equal(remarks, want) {

@@ -17,9 +17,9 @@ import (
 	"github.com/benchctl/benchctl/internal/plan/nextcommand"
 )
 
-// countRemaining returns how many runs an experiment would still execute if it had not been stopped.
+// CountRemaining returns how many runs an experiment would still execute if it had not been stopped.
 // Failed runs do not count, although a resume repeats them too.
-func countRemaining(ctx context.Context, from *archive.Archive, id int64, plan *experiment.Plan, archived []record.Run) (int, error) {
+func CountRemaining(ctx context.Context, from *archive.Archive, id int64, plan *experiment.Plan, archived []record.Run) (int, error) {
 	r := &Result{Experiment: id, Plan: plan, runs: archived}
 	return r.countRemaining(ctx, from)
 }
@@ -33,18 +33,19 @@ func (r *Result) pending() []experiment.Run {
 	return moreslices.Filter(r.Plan.Runs, func(run experiment.Run) bool { return !ended[run.Position] })
 }
 
-// countRemaining reuses the result's comparison, if it has one.
+// CountRemaining reuses the result's comparison, if it has one.
 func (r *Result) countRemaining(ctx context.Context, from *archive.Archive) (int, error) {
 	pending := r.pending()
 	if len(pending) == 0 {
 		return 0, nil
 	}
-	scheduler, err := NewScheduler(from, r.Plan)
+	p := progress{from: from, plan: r.Plan}
+	if r.Comparison != nil {
+		p.read = r
+	}
+	scheduler, err := p.newScheduler()
 	if err != nil {
 		return 0, err
-	}
-	if r.Comparison != nil {
-		scheduler.read = r
 	}
 	needed, err := scheduler.Needed(ctx, r.Experiment, pending)
 	return len(needed), err
@@ -71,7 +72,7 @@ func (r *Result) noteUnfinished(ctx context.Context, from *archive.Archive, expe
 		if workloads[e.ID] == nil {
 			continue
 		}
-		state, err := r.stateOf(ctx, from, e)
+		state, err := r.StateOf(ctx, from, e)
 		if err != nil {
 			return nil, err
 		}
@@ -89,9 +90,9 @@ func (r *Result) noteUnfinished(ctx context.Context, from *archive.Archive, expe
 	return goals, nil
 }
 
-// stateOf returns a result that has at least an experiment's plan, runs and remaining runs. It returns
+// StateOf returns a result that has at least an experiment's plan, runs and remaining runs. It returns
 // nil if the experiment cannot be resumed.
-func (r *Result) stateOf(ctx context.Context, from *archive.Archive, e record.Experiment) (*Result, error) {
+func (r *Result) StateOf(ctx context.Context, from *archive.Archive, e record.Experiment) (*Result, error) {
 	if e.ID == r.Experiment {
 		return r, nil
 	}
@@ -105,7 +106,7 @@ func (r *Result) stateOf(ctx context.Context, from *archive.Archive, e record.Ex
 	if err != nil {
 		return nil, ctx.Err()
 	}
-	plan, err := parsePlanOf(ctx, from, e.ID, e.Plan, runs)
+	plan, err := ParsePlanOf(ctx, from, e.ID, e.Plan, runs)
 	if err != nil {
 		return nil, ctx.Err()
 	}

@@ -27,7 +27,7 @@ var (
 // Err returns nil if the runs have passed the thresholds and targets of the experiment or the
 // query. A verdict that a query only displays, because it selects an experiment with a gate,
 // is no error.
-func (r *Result) Err() error { return r.failure }
+func (r *Result) Err() error { return r.Failure }
 
 // failureOf returns the error that corresponds to a judgement's verdict.
 func failureOf(v *verdict.Verdict, j verdict.Judgement) error {
@@ -35,14 +35,14 @@ func failureOf(v *verdict.Verdict, j verdict.Judgement) error {
 	case verdict.Pass:
 		return nil
 	case verdict.Regression:
-		return errors.Join(resultsError(ErrRegression, j.Gate.With(gate.Regressed)), violation(j.Attempts))
+		return errors.Join(resultsError(ErrRegression, j.Gate.With(gate.Regressed)), ViolationError(j.Attempts))
 	case verdict.Inconclusive:
 		if !j.Gate.FailOnInconclusive {
 			return nil
 		}
 		return resultsError(ErrInconclusive, j.Gate.With(gate.Inconclusive), v.Obstacles...)
 	}
-	return cmp.Or(errors.Join(gateObstacle(j), violation(j.Attempts)), missedTargets(j.Targets), missingRuns(j.Attempts), obstacles(v))
+	return cmp.Or(errors.Join(gateObstacle(j), ViolationError(j.Attempts)), missedTargets(j.Targets), missingRuns(j.Attempts), obstacles(v))
 }
 
 // obstacles returns the error of a verdict that is not judged.
@@ -81,7 +81,7 @@ func missingRuns(a verdict.Attempts) error {
 	return fmt.Errorf("%w: %s", ErrNotJudged, strings.Join(a.Obstacles(), "; "))
 }
 
-func violation(a verdict.Attempts) error {
+func ViolationError(a verdict.Attempts) error {
 	if a.Violated == 0 {
 		return nil
 	}

@@ -12,32 +12,32 @@ import (
 	"github.com/benchctl/benchctl/internal/plan/design"
 )
 
-// judges judges the experiments of some selected runs, each at most once.
-type judges struct {
+// Judges judges the experiments of some selected runs, each at most once.
+type Judges struct {
 	from     *archive.Archive
 	selected *conclusion.Comparison
 	require  []string // replace the required targets of a search
-	known    map[int64]*Result
+	Known    map[int64]*Result
 }
 
-func newJudges(from *archive.Archive, selected *conclusion.Comparison, require []string) judges {
-	return judges{from, selected, require, map[int64]*Result{}}
+func NewJudges(from *archive.Archive, selected *conclusion.Comparison, require []string) Judges {
+	return Judges{from, selected, require, map[int64]*Result{}}
 }
 
-func (j judges) resultOf(ctx context.Context, id int64) (*Result, error) {
-	if r := j.known[id]; r != nil {
+func (j Judges) resultOf(ctx context.Context, id int64) (*Result, error) {
+	if r := j.Known[id]; r != nil {
 		return r, nil
 	}
 	r, err := OfExperiment(ctx, j.from, id)
 	if err == nil && r.Plan.Kind().Search {
 		err = r.rejudge(ctx, j.from, j.require, j.selected)
 	}
-	j.known[id] = r
+	j.Known[id] = r
 	return r, err
 }
 
-// verdictOf returns the verdict of an experiment, or nil if it is neither a gate nor a search.
-func (j judges) verdictOf(ctx context.Context, id int64) (*verdict.Verdict, error) {
+// VerdictOf returns the verdict of an experiment, or nil if it is neither a gate nor a search.
+func (j Judges) VerdictOf(ctx context.Context, id int64) (*verdict.Verdict, error) {
 	e, err := j.from.Experiment(ctx, id)
 	if err != nil || !design.MayHaveCriteria(e.Plan) {
 		return nil, err
@@ -56,14 +56,14 @@ func JudgeGates(ctx context.Context, from *archive.Archive, c *conclusion.Compar
 	if err != nil || len(c.Workloads) == 0 {
 		return err
 	}
-	return newJudges(from, c, c.Workloads[0].GivenTargets()).judgeWorkloads(ctx)
+	return NewJudges(from, c, c.Workloads[0].GivenTargets()).judgeWorkloads(ctx)
 }
 
-func (j judges) judgeSearches(ctx context.Context, searches []int64) error {
-	return j.selected.JudgeSearches(searches, func(id int64) (*verdict.Verdict, error) { return j.verdictOf(ctx, id) })
+func (j Judges) judgeSearches(ctx context.Context, searches []int64) error {
+	return j.selected.JudgeSearches(searches, func(id int64) (*verdict.Verdict, error) { return j.VerdictOf(ctx, id) })
 }
 
-func (j judges) judgeWorkloads(ctx context.Context) error {
+func (j Judges) judgeWorkloads(ctx context.Context) error {
 	searches, err := j.from.CapacitySearches(ctx)
 	if err == nil {
 		err = j.judgeSearches(ctx, searches)
@@ -77,7 +77,7 @@ func (j judges) judgeWorkloads(ctx context.Context) error {
 			if slices.ContainsFunc(w.Runs, func(r *comparison.Run) bool { return r.Experiment != id }) {
 				continue
 			}
-			w.Verdict, err = j.verdictOf(ctx, id)
+			w.Verdict, err = j.VerdictOf(ctx, id)
 			if err != nil {
 				return err
 			}

@@ -14,6 +14,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/moreslices"
+	"github.com/benchctl/benchctl/internal/testing/resultstest"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
@@ -22,8 +23,8 @@ func healthy(metric string, percent, repeats int) scenario {
 }
 
 func TestVerdictsOnPlantedDefects(t *testing.T) {
-	loseAll := func(tr *trial) { tr.Anomalies = 1 }
-	third := healthy("lost-leases", 40, 6).with(6, func(tr *trial) { tr.Anomalies = 0.33 })
+	loseAll := func(tr *resultstest.Trial) { tr.Anomalies = 1 }
+	third := healthy("lost-leases", 40, 6).with(6, func(tr *resultstest.Trial) { tr.Anomalies = 0.33 })
 	third.Baseline, third.Loose = third.Candidate, 10
 	for _, c := range []struct {
 		name, judge string
@@ -34,11 +35,11 @@ func TestVerdictsOnPlantedDefects(t *testing.T) {
 		{"all leases lost in 2 of 12 runs", "run", healthy("lost-leases", 5, 12).with(2, loseAll), "Not judged"},
 		{"lost leases in one run each night", "history", healthy("lost-leases", 5, 3).with(1, loseAll), "Not judged"},
 		{"stale reads in one run each night", "history", healthy("stale-reads", 5, 3).with(1, loseAll), "Not judged"},
-		{"failures in one run each night", "history", healthy("error-rate", 5, 3).with(1, func(tr *trial) { tr.Failed = 0.4 }), "Not judged"},
+		{"failures in one run each night", "history", healthy("error-rate", 5, 3).with(1, func(tr *resultstest.Trial) { tr.Failed = 0.4 }), "Not judged"},
 		{"too few repeats for a regression", "budget", third.with(6, loseAll), "Not judged"},
-		{"too few repeats for a small regression", "budget", third.with(6, func(tr *trial) { tr.Anomalies = 0.8 }), "Not judged"},
+		{"too few repeats for a small regression", "budget", third.with(6, func(tr *resultstest.Trial) { tr.Anomalies = 0.8 }), "Not judged"},
 		{"the same losses on both sides", "budget", third, "No regression found"},
-		{"a quarter of the runs is slow", "budget", healthy("throughput", 10, 24).with(6, func(tr *trial) { tr.Slowdown *= 10 }).spread(), "Inconclusive"},
+		{"a quarter of the runs is slow", "budget", healthy("throughput", 10, 24).with(6, func(tr *resultstest.Trial) { tr.Slowdown *= 10 }).spread(), "Inconclusive"},
 	} {
 		j := judges[slices.IndexFunc(judges, func(j commandJudge) bool { return j.name == c.judge })]
 		v := j.verdict(t, c.scenario)
@@ -60,8 +61,8 @@ func (s scenario) spread() scenario {
 }
 
 func TestHistoryPassesOnceBurstsHaveStopped(t *testing.T) {
-	s := healthy("lost-leases", 5, 3).with(1, func(tr *trial) { tr.Anomalies = 1 })
-	good, bad := [][]trial{s.Baseline}, [][]trial{s.Candidate}
+	s := healthy("lost-leases", 5, 3).with(1, func(tr *resultstest.Trial) { tr.Anomalies = 1 })
+	good, bad := [][]resultstest.Trial{s.Baseline}, [][]resultstest.Trial{s.Candidate}
 	nights := slices.Concat(slices.Repeat(good, 8), slices.Repeat(bad, 30), good)
 	if v := s.judgeNights(t, nights); !refuses(v) {
 		t.Errorf("after one good night: %s", v)
@@ -81,20 +82,20 @@ func TestCapacityDoesNotBlameTheStoreForTheGenerator(t *testing.T) {
 		warning  record.Warning
 		want     sizing.StepResult
 	}{
-		"suspended half of the time":     {"p99", 10, stalled(typical, 0.5), sizing.StepNotJudged},
-		"stalls explain the latency":     {"p99", 10, stalled(9*typical, 0.05), sizing.StepNotJudged},
-		"stalls are too short":           {"p99", 10, stalled(typical, 0.05), sizing.StepFail},
-		"stalls cannot reach the median": {"p50", 10, stalled(9*typical, 0.05), sizing.StepFail},
-		"stalls explain the throughput":  {"throughput", 1.2, stalled(typical, 0.2), sizing.StepNotJudged},
-		"met despite stalls":             {"p99", 1, stalled(9*typical, 0.05), sizing.StepPass},
+		"suspended half of the time":     {"p99", 10, stalled(resultstest.Typical, 0.5), sizing.StepNotJudged},
+		"stalls explain the latency":     {"p99", 10, stalled(9*resultstest.Typical, 0.05), sizing.StepNotJudged},
+		"stalls are too short":           {"p99", 10, stalled(resultstest.Typical, 0.05), sizing.StepFail},
+		"stalls cannot reach the median": {"p50", 10, stalled(9*resultstest.Typical, 0.05), sizing.StepFail},
+		"stalls explain the throughput":  {"throughput", 1.2, stalled(resultstest.Typical, 0.2), sizing.StepNotJudged},
+		"met despite stalls":             {"p99", 1, stalled(9*resultstest.Typical, 0.05), sizing.StepPass},
 		"out of CPU":                     {"throughput", 2, warning.GeneratorSaturated.New(warning.Fraction(1), warning.Cores(1)), sizing.StepNotJudged},
 	} {
 		s := healthy(c.metric, 5, 1)
 		a := s.newArchive(t)
-		a.add(1, 0, 0, "candidate", trial{Slowdown: c.slowdown})
-		warning.Add(&a.accounts[0].Run, c.warning)
+		a.Add(1, 0, 0, "candidate", resultstest.Trial{Slowdown: c.slowdown})
+		warning.Add(&a.Archived[0].Run, c.warning)
 		search := &sizing.Capacity{Steps: []sizing.CapacityStep{{Size: 1, Positions: []int{0}}}}
-		check(t, sizing.JudgeCapacities(t.Context(), s.read(t, a, difference.Needs{Latency: true}).Comparison, a, []*sizing.Capacity{search}, s.targets()))
+		testenv.Must(t, sizing.JudgeCapacities(t.Context(), s.read(t, a, difference.Needs{Latency: true}).Comparison, a, []*sizing.Capacity{search}, s.targets()))
 		if got := search.Steps[0].Result; got != c.want || strings.Contains(search.Sentence, "was the limit") != (got == sizing.StepNotJudged) {
 			t.Errorf("%s: got %s, want %s: %s", name, got, c.want, search.Sentence)
 		}
@@ -109,9 +110,9 @@ func TestHealthyGatesExitWithZero(t *testing.T) {
 	for _, j := range moreslices.Filter(judges, func(j commandJudge) bool { return !j.absolute }) {
 		t.Run(j.name, func(t *testing.T) {
 			random, n, refused, passed := rand.New(rand.NewPCG(5, 4)), trials(100, 1000), 0, 0
-			draw := func(repeats int) (all []trial) {
+			draw := func(repeats int) (all []resultstest.Trial) {
 				for range repeats {
-					all = append(all, trial{Slowdown: math.Exp(0.03 * random.NormFloat64()), Anomalies: 0.33 * float64(random.IntN(2)), Failed: 0.002 * math.Exp(0.5*random.NormFloat64())})
+					all = append(all, resultstest.Trial{Slowdown: math.Exp(0.03 * random.NormFloat64()), Anomalies: 0.33 * float64(random.IntN(2)), Failed: 0.002 * math.Exp(0.5*random.NormFloat64())})
 				}
 				return all
 			}

@@ -7,6 +7,7 @@ import (
 	"fmt"
 
 	"github.com/benchctl/benchctl/internal/analysis/results"
+	"github.com/benchctl/benchctl/internal/analysis/results/answerchoice"
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/plan/nextcommand"
 	"github.com/benchctl/benchctl/internal/text/escape"
@@ -29,7 +30,7 @@ type Answer struct {
 	From   *archive.Archive
 	Query  results.Query
 	Result *results.Result
-	Choice results.Choice
+	Choice answerchoice.Choice
 }
 
 // Report returns the answer of `report`.

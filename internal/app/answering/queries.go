@@ -9,13 +9,14 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/difference"
 	"github.com/benchctl/benchctl/internal/analysis/results"
+	"github.com/benchctl/benchctl/internal/analysis/results/reviewtable"
 	"github.com/benchctl/benchctl/internal/workload"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
 // ReportQuery returns the query of `report`.
 func ReportQuery(e *selection.Expression, criteria difference.Criteria) results.Query {
-	q := results.Query{Selection: e, Criteria: criteria, OverTime: true, Review: true}
+	q := results.Query{Selection: e, Criteria: criteria, OverTime: true, Review: reviewtable.Add}
 	q.Needs.Metrics = strings.Join(criteria.Metrics, ",")
 	return q
 }

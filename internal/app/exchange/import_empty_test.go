@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/internal/analysis/results"
+	"github.com/benchctl/benchctl/internal/analysis/results/listing"
 	"github.com/benchctl/benchctl/internal/app/exchange"
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/model/record"
@@ -37,7 +38,7 @@ func TestOnlyAnImportWithoutRunsIsPassedOver(t *testing.T) {
 			if err != nil || resumable != c.resumable {
 				t.Errorf("the newest measured experiment is %d, %v; want %d", resumable, err, c.resumable)
 			}
-			if listed := results.Describe(t.Context(), a, 2); (listed.State == "imported") != (name == "imported") {
+			if listed := listing.Describe(t.Context(), a, 2); (listed.State == "imported") != (name == "imported") {
 				t.Errorf("listed as %+v", listed)
 			}
 			merged, err := opened(t).Merge(t.Context(), a, archive.MergeOptions{}, func(int, int) {})

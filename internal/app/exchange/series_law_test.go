@@ -29,13 +29,6 @@ import (
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
-func must(t *testing.T, err error) {
-	t.Helper()
-	if err != nil {
-		t.Fatal(err)
-	}
-}
-
 // draft is a run before its documents are encoded.
 type draft struct {
 	record.Run
@@ -74,13 +67,13 @@ var settingChanges = []func(*draft){
 func addExperiment(t *testing.T, a *archive.Archive, runs ...[]func(*draft)) {
 	t.Helper()
 	environment, err := a.Environment(t.Context(), record.Environment{CPU: "test", Cores: 2, MemoryBytes: 4 << 30, Kernel: "6.1", OS: "linux"})
-	must(t, err)
+	testenv.Must(t, err)
 	load, _ := shipped("read-write@1")
-	must(t, a.Workload(t.Context(), load))
+	testenv.Must(t, a.Workload(t.Context(), load))
 	plan, err := json.Marshal(design.Plan{Version: 1, Runs: make([]design.Run, len(runs))})
-	must(t, err)
+	testenv.Must(t, err)
 	experiment, err := a.BeginExperiment(t.Context(), record.Experiment{Plan: plan, Command: "benchctl run"})
-	must(t, err)
+	testenv.Must(t, err)
 	for position, changes := range runs {
 		d := draft{
 			Run: record.Run{
@@ -100,12 +93,12 @@ func addExperiment(t *testing.T, a *archive.Archive, runs ...[]func(*draft)) {
 			d.Store += "-plain"
 		}
 		d.Setup, err = json.Marshal(d.setup)
-		must(t, err)
+		testenv.Must(t, err)
 		d.Guarantees, err = json.Marshal(d.guarantees)
-		must(t, err)
+		testenv.Must(t, err)
 		w, err := a.BeginRun(t.Context(), d.Run, []record.Phase{{Name: "warm-up", Warmup: true}, {Name: "mix"}})
-		must(t, err)
-		must(t, w.Offered(1, record.Offered{Rate: d.rate}))
+		testenv.Must(t, err)
+		testenv.Must(t, w.Offered(1, record.Offered{Rate: d.rate}))
 		execute(t, w, 1000)
 	}
 }
@@ -139,17 +132,17 @@ func TestLawRecordedSeriesLookDifferent(t *testing.T) {
 	for _, name := range append(packed, released...) {
 		t.Run(strings.TrimPrefix(name, testdata), func(t *testing.T) {
 			content, err := os.ReadFile(name)
-			must(t, err)
+			testenv.Must(t, err)
 			if strings.HasSuffix(name, ".gz") {
 				unpacked, err := gzip.NewReader(bytes.NewReader(content))
-				must(t, err)
+				testenv.Must(t, err)
 				content, err = io.ReadAll(unpacked)
-				must(t, err)
+				testenv.Must(t, err)
 			}
 			file := filepath.Join(t.TempDir(), "a.db")
-			must(t, os.WriteFile(file, content, 0o600))
+			testenv.Must(t, os.WriteFile(file, content, 0o600))
 			a, err := archive.OpenReadOnly(t.Context(), file)
-			must(t, err)
+			testenv.Must(t, err)
 			defer a.Close()
 			checkSeriesLookDifferent(t, a, exchange.Summaries)
 			checkSettingsSelect(t, a)
@@ -171,7 +164,7 @@ func resultsOf(t *testing.T, a *archive.Archive) map[resultID]result {
 	t.Helper()
 	rows, err := a.Query(t.Context(), `select run_id, phase, coalesce(client_group, ''), op, experiment, series, coalesce(connections, ''), variant,
 		json_array(`+strings.Join(descriptive, ", ")+`) from results`)
-	must(t, err)
+	testenv.Must(t, err)
 	defer rows.Close()
 	results := map[resultID]result{}
 	looks := looks{}
@@ -179,11 +172,11 @@ func resultsOf(t *testing.T, a *archive.Archive) map[resultID]result {
 		var id resultID
 		var r result
 		var look string
-		must(t, rows.Scan(&id.run, &id.phase, &id.group, &id.op, &r.experiment, &r.series, &r.connections, &r.variant, &look))
+		testenv.Must(t, rows.Scan(&id.run, &id.phase, &id.group, &id.op, &r.experiment, &r.series, &r.connections, &r.variant, &look))
 		results[id] = r
 		looks.add(t, "results", r, look)
 	}
-	must(t, rows.Err())
+	testenv.Must(t, rows.Err())
 	return results
 }
 
@@ -256,7 +249,7 @@ func checkComparedExports(t *testing.T, c *comparison.Comparison) {
 	for _, w := range c.Workloads {
 		out.Reset()
 		_, err := exchange.WriteBenchfmt(&out, &comparison.Comparison{Workloads: []*comparison.Workload{w}})
-		must(t, err)
+		testenv.Must(t, err)
 		configurations := map[string]bool{}
 		for reader := benchfmt.NewReader(&out, ""); reader.Scan(); {
 			if line, isResult := reader.Result().(*benchfmt.Result); isResult {
@@ -295,7 +288,7 @@ func metricRows(t *testing.T, text string) (rows []map[string]string) {
 		row := map[string]string{}
 		for _, label := range metricLabel.FindAllStringSubmatch(line, -1) {
 			value, err := strconv.Unquote(`"` + label[2] + `"`)
-			must(t, err)
+			testenv.Must(t, err)
 			row[label[1]] = value
 		}
 		rows = append(rows, row)
@@ -307,18 +300,18 @@ func metricRows(t *testing.T, text string) (rows []map[string]string) {
 func allRuns(t *testing.T, a *archive.Archive) *comparison.Comparison {
 	t.Helper()
 	all, err := selection.Parse("")
-	must(t, err)
+	testenv.Must(t, err)
 	c, err := reader.Select(t.Context(), a, all, difference.Needs{Latency: true, Listed: true})
-	must(t, err)
+	testenv.Must(t, err)
 	return c
 }
 
 func selectedBy(t *testing.T, a *archive.Archive, text string) []int64 {
 	t.Helper()
 	e, err := selection.Parse(text)
-	must(t, err)
+	testenv.Must(t, err)
 	found, _, err := reader.Find(t.Context(), a, e)
-	must(t, err)
+	testenv.Must(t, err)
 	if found == nil {
 		return ids(t, a)
 	}
@@ -341,7 +334,7 @@ func checkSettingsSelect(t *testing.T, a *archive.Archive) {
 		}
 	}
 	variants, err := a.Variants(t.Context())
-	must(t, err)
+	testenv.Must(t, err)
 	for run, variant := range variants {
 		runsOf[variant] = append(runsOf[variant], run)
 	}

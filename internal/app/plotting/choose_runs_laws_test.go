@@ -14,6 +14,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/reader"
 	"github.com/benchctl/benchctl/internal/analysis/results"
+	"github.com/benchctl/benchctl/internal/analysis/results/answerchoice"
 	"github.com/benchctl/benchctl/internal/analysis/summary"
 	"github.com/benchctl/benchctl/internal/app/exchange"
 	"github.com/benchctl/benchctl/internal/app/plotting"
@@ -147,7 +148,7 @@ func answered(t *testing.T, from *archive.Archive, q results.Query) (*results.Re
 	if err != nil {
 		t.Fatal(err)
 	}
-	choice, err := r.Lead(t.Context(), from, q)
+	choice, err := answerchoice.Lead(t.Context(), r, from, q)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -15,6 +15,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/reader"
 	"github.com/benchctl/benchctl/internal/analysis/results"
+	"github.com/benchctl/benchctl/internal/analysis/results/answerchoice"
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/view/chart"
@@ -39,14 +40,14 @@ type Runs struct {
 	Warn       func(absent []string) // receives the notes on selected runs that have no result
 
 	all      *conclusion.Comparison
-	chooser  *results.Result                   // of all; it reads the state of each experiment once
-	reviewed map[string]*results.Result        // by their runs
-	warned   bool                              // of the named sides that are missing
-	judged   map[string]*conclusion.Comparison // by the key of a candidate
-	choices  map[axisQuestion]results.Choice   // most kinds ask the same
+	chooser  *results.Result                      // of all; it reads the state of each experiment once
+	reviewed map[string]*results.Result           // by their runs
+	warned   bool                                 // of the named sides that are missing
+	judged   map[string]*conclusion.Comparison    // by the key of a candidate
+	choices  map[axisQuestion]answerchoice.Choice // most kinds ask the same
 }
 
-// axisQuestion has the parts of a [results.Question] that depend on the chart.
+// axisQuestion has the parts of a [answerchoice.Question] that depend on the chart.
 type axisQuestion struct {
 	sizing bool
 	along  string
@@ -202,7 +203,7 @@ func (r *Runs) nameExperiments(w *conclusion.Workload, runs []*comparison.Run) s
 	return fmt.Sprintf("%s (%s)", finding.NameExperiments(experiments), name)
 }
 
-func (r *Runs) describeChoice(c results.Candidate, w *conclusion.Workload, figure chart.Figure) string {
+func (r *Runs) describeChoice(c answerchoice.Candidate, w *conclusion.Workload, figure chart.Figure) string {
 	if r.isWhole(c) {
 		return ""
 	}
@@ -219,24 +220,24 @@ func (r *Runs) describeChoice(c results.Candidate, w *conclusion.Workload, figur
 }
 
 // candidatesFor returns the runs that a kind may show, in order of preference. A redrawn chart has only its own runs.
-func (r *Runs) candidatesFor(ctx context.Context, chosen plot.Chosen) ([]results.Candidate, error) {
+func (r *Runs) candidatesFor(ctx context.Context, chosen plot.Chosen) ([]answerchoice.Candidate, error) {
 	err := r.Read(ctx)
 	if err != nil || r.File != "" {
-		return []results.Candidate{{}}, err
+		return []answerchoice.Candidate{{}}, err
 	}
-	q := results.Question{Sizing: isOfSizing(chosen.Kind)}
+	q := answerchoice.Question{Sizing: isOfSizing(chosen.Kind)}
 	q.Query = results.Query{Selection: r.Expression, IDs: r.IDs, Needs: r.Needs}
-	q.Review = len(r.all.Workloads) > 1 || r.AsInDeck && len(r.all.SelectedOf()) > 1
+	q.WithReview = len(r.all.Workloads) > 1 || r.AsInDeck && len(r.all.SelectedOf()) > 1
 	ownKeys := map[string]string{"replication": "nodes", "threads": "threads"}
 	q.Along = cmp.Or(ownKeys[chosen.Name], chosen.Options.By, chosen.Options.Over)
 	asked := axisQuestion{q.Sizing, q.Along}
 	choice, known := r.choices[asked]
 	if !known {
 		r.chooser = cmp.Or(r.chooser, &results.Result{Comparison: r.all})
-		choice, err = r.chooser.Choose(ctx, r.From, q)
+		choice, err = answerchoice.Choose(ctx, r.chooser, r.From, q)
 	}
 	if r.choices == nil {
-		r.choices = map[axisQuestion]results.Choice{}
+		r.choices = map[axisQuestion]answerchoice.Choice{}
 	}
 	if err == nil {
 		r.choices[asked] = choice
@@ -249,12 +250,12 @@ func (r *Runs) candidatesFor(ctx context.Context, chosen plot.Chosen) ([]results
 }
 
 // isWhole reports whether a candidate has all selected runs.
-func (r *Runs) isWhole(c results.Candidate) bool {
+func (r *Runs) isWhole(c answerchoice.Candidate) bool {
 	return c.Workload == nil || !c.Reviewed && len(r.all.Workloads) == 1 && len(c.LeftOut) == 0
 }
 
 // idsOf returns the selected runs of a candidate, complete or not.
-func (r *Runs) idsOf(ctx context.Context, c results.Candidate) (ids []int64, _ error) {
+func (r *Runs) idsOf(ctx context.Context, c answerchoice.Candidate) (ids []int64, _ error) {
 	if c.Reviewed {
 		return c.Runs, nil
 	}
@@ -278,7 +279,7 @@ func (r *Runs) idsOf(ctx context.Context, c results.Candidate) (ids []int64, _ e
 }
 
 // judge returns the comparison of a candidate's runs, with the verdicts of their gates.
-func (r *Runs) judge(ctx context.Context, candidate results.Candidate) (c *conclusion.Comparison, err error) {
+func (r *Runs) judge(ctx context.Context, candidate answerchoice.Candidate) (c *conclusion.Comparison, err error) {
 	var key string
 	if !r.isWhole(candidate) {
 		key = fmt.Sprint(candidate.Experiment, candidate.Workload.Ref(), candidate.Sizing, len(candidate.LeftOut))

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/benchctl/benchctl/internal/analysis/results"
+	"github.com/benchctl/benchctl/internal/analysis/results/reviewtable"
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
@@ -15,11 +16,11 @@ import (
 func TestTheReviewAndASizingAnswerOnlyIfTheyAreChosen(t *testing.T) {
 	testenv.Slow(t)
 	content, err := os.ReadFile(testenv.Fixture("compat/5cb01816/archive.db"))
-	orFatal(t, err)
+	testenv.Must(t, err)
 	file := filepath.Join(t.TempDir(), "a.db")
-	orFatal(t, os.WriteFile(file, content, 0o600))
+	testenv.Must(t, os.WriteFile(file, content, 0o600))
 	from, err := archive.Open(t.Context(), file)
-	orFatal(t, err)
+	testenv.Must(t, err)
 	defer from.Close()
 	for name, c := range map[string]struct {
 		selected string
@@ -33,7 +34,7 @@ func TestTheReviewAndASizingAnswerOnlyIfTheyAreChosen(t *testing.T) {
 		"another experiment is chosen":   {"store:etcd,raftembed", false, nil},
 		"only the sizing has both sides": {"store:etcd,zookeeper", false, nil},
 	} {
-		r, _ := answered(t, from, results.Query{Selection: parse(t, c.selected), Contrast: c.page, Review: true})
+		r, _ := answered(t, from, results.Query{Selection: parse(t, c.selected), Contrast: c.page, Review: reviewtable.Add})
 		var reviewed []int64
 		if r.Review != nil {
 			reviewed = r.Review.Experiments

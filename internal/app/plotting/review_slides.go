@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/condition"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/results"
+	"github.com/benchctl/benchctl/internal/analysis/results/reviewtable"
 	"github.com/benchctl/benchctl/internal/analysis/sizing"
 	"github.com/benchctl/benchctl/internal/text/usererr"
 	"github.com/benchctl/benchctl/internal/view/chart"
@@ -26,7 +27,7 @@ func (r *Runs) readReview(ctx context.Context, ids []int64) (*results.Result, er
 	if r.reviewed[key] != nil {
 		return r.reviewed[key], nil
 	}
-	q := results.Query{Selection: r.Expression, IDs: ids, Needs: plot.NeedsOf(plot.All...), Contrast: true, Review: true}
+	q := results.Query{Selection: r.Expression, IDs: ids, Needs: plot.NeedsOf(plot.All...), Contrast: true, Review: reviewtable.Add}
 	q.Require = strings.FieldsFunc(r.Needs.Targets, func(c rune) bool { return c == '\n' })
 	result, err := results.Of(ctx, r.From, q)
 	if err != nil {

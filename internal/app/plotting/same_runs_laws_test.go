@@ -14,6 +14,7 @@ import (
 
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/results"
+	"github.com/benchctl/benchctl/internal/analysis/results/answerchoice"
 	"github.com/benchctl/benchctl/internal/app/exchange"
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/model/record"
@@ -60,12 +61,12 @@ func (e entry) rows(day int) (rows [][]string) {
 func notebook(t *testing.T, entries []entry) *archive.Archive {
 	t.Helper()
 	into, err := archive.Open(t.Context(), filepath.Join(t.TempDir(), "a.db"))
-	orFatal(t, err)
+	testenv.Must(t, err)
 	t.Cleanup(func() { _ = into.Close() })
 	header := []string{"workload", "store", "nodes", "threads", "op", "throughput", "started_at", "setup", "guarantees"}
 	for day, e := range entries {
 		var text strings.Builder
-		orFatal(t, csv.NewWriter(&text).WriteAll(append([][]string{header}, e.rows(day)...)))
+		testenv.Must(t, csv.NewWriter(&text).WriteAll(append([][]string{header}, e.rows(day)...)))
 		none := func(string) (record.Workload, bool) { return record.Workload{}, false }
 		importer := exchange.NewImporter(none)
 		err := importer.Add("a.csv", strings.NewReader(text.String()), exchange.CSV, record.Origin{Kind: record.External, Source: "a.csv"})
@@ -73,18 +74,11 @@ func notebook(t *testing.T, entries []entry) *archive.Archive {
 			t.Fatal(err)
 		}
 		runs, _, err := importer.Runs()
-		orFatal(t, err)
+		testenv.Must(t, err)
 		_, err = into.Import(t.Context(), "benchctl import a.csv", runs)
-		orFatal(t, err)
+		testenv.Must(t, err)
 	}
 	return into
-}
-
-func orFatal(t *testing.T, err error) {
-	t.Helper()
-	if err != nil {
-		t.Fatal(err)
-	}
 }
 
 func drawEntry(t *rapid.T) entry {
@@ -102,15 +96,15 @@ func drawEntry(t *rapid.T) entry {
 func printed(t *testing.T, from *archive.Archive, q results.Query) (runs []*comparison.Run, text string) {
 	t.Helper()
 	r, err := results.Of(t.Context(), from, q)
-	orFatal(t, err)
-	choice, err := r.Lead(t.Context(), from, q)
-	orFatal(t, err)
+	testenv.Must(t, err)
+	choice, err := answerchoice.Lead(t.Context(), r, from, q)
+	testenv.Must(t, err)
 	scope, err := terminal.ScopeOf(t.Context(), from, q, r, choice)
-	orFatal(t, err)
+	testenv.Must(t, err)
 	terminal := terminal.Terminal{More: "--notes"}
 	terminal.Scope = scope
 	var out strings.Builder
-	orFatal(t, terminal.PrintDifferences(&out, r.Differences, r.Comparison))
+	testenv.Must(t, terminal.PrintDifferences(&out, r.Differences, r.Comparison))
 	return choice.Candidates[0].Basis.Runs, out.String()
 }
 

@@ -8,6 +8,7 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/internal/analysis/difference"
 	"github.com/benchctl/benchctl/internal/analysis/gate"
+	"github.com/benchctl/benchctl/internal/analysis/judging/schedule"
 	"github.com/benchctl/benchctl/internal/analysis/results"
 	"github.com/benchctl/benchctl/internal/model/stats"
 	"github.com/benchctl/benchctl/internal/moreslices"
@@ -79,7 +80,7 @@ func (j *Job) checkSharedClusters(runs []experiment.Run) error {
 // checkDecidable rejects a sequential experiment with a pair that no number of runs would decide.
 // As for a gate, it only warns of too few repeats.
 func (j *Job) checkDecidable() error {
-	deciding, err := results.Deciding(j.Plan)
+	deciding, err := schedule.Deciding(j.Plan)
 	if deciding == nil {
 		return err
 	}

@@ -9,7 +9,9 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/internal/analysis/judging/schedule"
 	"github.com/benchctl/benchctl/internal/analysis/results"
+	"github.com/benchctl/benchctl/internal/analysis/results/derivedtables"
 	"github.com/benchctl/benchctl/internal/analysis/sizing"
 	"github.com/benchctl/benchctl/internal/app/exchange"
 	"github.com/benchctl/benchctl/internal/archive"
@@ -108,7 +110,7 @@ func (j *Job) Execute(ctx context.Context) (*Result, error) {
 		}
 		result.Outcome, err = j.execute(ctx)
 		if !errors.Is(err, archive.ErrArchive) {
-			results.UpdateDerived(reading, j.archive, j.runner.warn)
+			derivedtables.Update(reading, j.archive, j.runner.warn)
 		}
 		result.Archive, err = j.rescue(reading, err)
 	}
@@ -151,13 +153,13 @@ func (j *Job) openArchive(ctx context.Context) error {
 	}
 	j.archive = into
 	if into.Changes().From < archive.Schema { // the new tables would otherwise be empty until the experiment ends
-		results.UpdateDerived(ctx, into, j.runner.warn)
+		derivedtables.Update(ctx, into, j.runner.warn)
 	}
 	return nil
 }
 
 func (j *Job) checkStart(ctx context.Context, old *archive.Archive) error {
-	if _, err := results.Deciding(j.Plan); err != nil {
+	if _, err := schedule.Deciding(j.Plan); err != nil {
 		return err
 	}
 	if err := j.checkDataDir(ctx); err != nil || j.Earlier.Experiment != 0 {

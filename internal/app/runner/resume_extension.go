@@ -3,7 +3,7 @@ package runner
 import (
 	"context"
 
-	"github.com/benchctl/benchctl/internal/analysis/results"
+	"github.com/benchctl/benchctl/internal/analysis/results/derivedtables"
 	"github.com/benchctl/benchctl/internal/plan/design"
 	"github.com/benchctl/benchctl/internal/plan/nextcommand"
 )
@@ -33,7 +33,7 @@ func (j *Job) archiveEnd(ctx context.Context) error {
 	}
 	err := j.claimExperiment(ctx)
 	if err == nil {
-		results.UpdateDerived(ctx, j.archive, j.runner.warn)
+		derivedtables.Update(ctx, j.archive, j.runner.warn)
 	}
 	return err
 }
@@ -53,7 +53,7 @@ func (j *Job) catchUpDerived(ctx context.Context) {
 		j.runner.warn("the SQL tables leads and sizings are not up to date: " + err.Error())
 		return
 	}
-	results.UpdateDerived(ctx, j.archive, j.runner.warn)
+	derivedtables.Update(ctx, j.archive, j.runner.warn)
 }
 
 // adviseEnd returns a clause on how to end an unfinished extension, or "". It ignores read errors,

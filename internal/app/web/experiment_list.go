@@ -11,7 +11,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/benchctl/benchctl/internal/analysis/results"
+	"github.com/benchctl/benchctl/internal/analysis/results/listing"
 	"github.com/benchctl/benchctl/internal/analysis/verdict"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/text/escape"
@@ -27,7 +27,7 @@ type experimentList struct {
 
 // listedExperiment is an entry of a list of experiments.
 type listedExperiment struct {
-	*results.Listed
+	*listing.Listed
 	Address, CommandLine string
 	Title, Setup         string // the two parts of its subject
 	Lines                []string
@@ -73,7 +73,7 @@ func (s *Server) searchExperiments(r *http.Request) ([]int64, error) {
 	if expression.String() == "" && len(words) == 0 {
 		return s.Archive.NewestExperiments(r.Context())
 	}
-	ids, _, err := results.SelectExperiments(r.Context(), s.Archive, expression)
+	ids, _, err := listing.SelectExperiments(r.Context(), s.Archive, expression)
 	if err != nil {
 		return nil, inField("select", explainNoRuns(err))
 	}
@@ -112,7 +112,7 @@ func (s *Server) redirectTicked(w http.ResponseWriter, r *http.Request) error {
 func (s *Server) describeExperiments(r *http.Request, ids []int64) (experimentList, error) {
 	list := experimentList{Kept: r.URL.Query(), TooFew: r.FormValue("compare") != ""}
 	maps.DeleteFunc(list.Kept, func(name string, _ []string) bool { return name != "select" && name != "note" && name != "page" })
-	described, err := results.DescribeAll(r.Context(), s.Archive, ids)
+	described, err := listing.DescribeAll(r.Context(), s.Archive, ids)
 	for _, e := range described {
 		entry := entryOf(e)
 		entry.Ticked = slices.Contains(r.Form["experiment"], strconv.FormatInt(e.ID, 10))
@@ -121,7 +121,7 @@ func (s *Server) describeExperiments(r *http.Request, ids []int64) (experimentLi
 	return list, err
 }
 
-func entryOf(e results.Listed) listedExperiment {
+func entryOf(e listing.Listed) listedExperiment {
 	entry := listedExperiment{Listed: &e, Address: experimentAddress(e.ID)}
 	entry.Title, entry.Setup = e.TitleAndSetup()
 	entry.Lines = e.Headlines()

@@ -7,7 +7,7 @@ import (
 	"strconv"
 
 	"github.com/benchctl/benchctl/internal/analysis/difference"
-	"github.com/benchctl/benchctl/internal/analysis/results"
+	"github.com/benchctl/benchctl/internal/analysis/results/listing"
 	"github.com/benchctl/benchctl/internal/app/answering"
 	"github.com/benchctl/benchctl/internal/plan/nextcommand"
 	"github.com/benchctl/benchctl/internal/view/page"
@@ -41,7 +41,7 @@ func (s *Server) experiment(w http.ResponseWriter, r *http.Request) error {
 		top.Links = slices.Insert(top.Links, 0, page.Link{Name: "All details", Address: experimentAddress(id) + "?notes=yes"})
 	}
 	top.explain(err)
-	listed := entryOf(results.Describe(r.Context(), s.Archive, id))
+	listed := entryOf(listing.Describe(r.Context(), s.Archive, id))
 	if listed.Runs > 0 {
 		top.Links = slices.Insert(top.Links, 0, page.Link{Name: "Runs", Address: to("/runs", selected)})
 	} else if top.Nothing != "" {

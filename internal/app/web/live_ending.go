@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/internal/analysis/difference"
-	"github.com/benchctl/benchctl/internal/analysis/results"
+	"github.com/benchctl/benchctl/internal/analysis/results/listing"
 	"github.com/benchctl/benchctl/internal/app/answering"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/plan/nextcommand"
@@ -30,7 +30,7 @@ func (f *follower) idle(ctx context.Context) (view, error) {
 	if now == f.seen {
 		return f.ending, nil
 	}
-	v, err := f.server.ending(ctx, results.Describe(ctx, f.archive, now.experiment), "")
+	v, err := f.server.ending(ctx, listing.Describe(ctx, f.archive, now.experiment), "")
 	if err == nil {
 		*f = follower{server: f.server, archive: f.archive, seen: now, ending: v}
 	}
@@ -57,7 +57,7 @@ func (f *follower) lastActivity(ctx context.Context) (now activity, err error) {
 
 // ending is the data of the template "ending".
 type ending struct {
-	*results.Listed
+	*listing.Listed
 	Answer        *answerView
 	Failed        string // why there is no answer
 	Resume, Again string // command lines
@@ -72,7 +72,7 @@ var endings = map[record.State]string{
 
 // ending returns the view that says how an experiment ended. If the server is about to exit, `again` is the
 // command that starts it again.
-func (s *Server) ending(ctx context.Context, e results.Listed, again string) (view, error) {
+func (s *Server) ending(ctx context.Context, e listing.Listed, again string) (view, error) {
 	how, known := endings[record.State(e.State)]
 	if !known {
 		how = "cannot be read"
@@ -101,7 +101,7 @@ func (s *Server) ending(ctx context.Context, e results.Listed, again string) (vi
 }
 
 // resumeCommand returns the command that resumes an experiment, unless it has an answer, which would say so.
-func (s *Server) resumeCommand(e results.Listed) string {
+func (s *Server) resumeCommand(e listing.Listed) string {
 	stopped := e.State == string(record.Interrupted) || e.State == string(record.Failed)
 	if stopped && e.Complete == 0 {
 		return nextcommand.Resume(e.ID, s.Archive.Path())
@@ -124,7 +124,7 @@ func (s *Server) Finish(ctx context.Context, experiment int64, again string) {
 	if !s.live.watched() {
 		return
 	}
-	v, err := s.ending(ctx, results.DescribeEnded(ctx, s.Archive, experiment), again)
+	v, err := s.ending(ctx, listing.DescribeEnded(ctx, s.Archive, experiment), again)
 	if err != nil {
 		v = view{Failed: err.Error(), Last: true}
 	}

@@ -12,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/difference"
 	"github.com/benchctl/benchctl/internal/analysis/results"
+	"github.com/benchctl/benchctl/internal/analysis/results/answerchoice"
 	"github.com/benchctl/benchctl/internal/app/answering"
 	"github.com/benchctl/benchctl/internal/view/deck"
 	"github.com/benchctl/benchctl/internal/view/page"
@@ -87,7 +88,7 @@ func (s *Server) resultOf(ctx context.Context, q results.Query) (a answering.Ans
 	if err != nil {
 		return a, explainNoRuns(err)
 	}
-	a.Choice, err = a.Result.Lead(ctx, s.Archive, q)
+	a.Choice, err = answerchoice.Lead(ctx, a.Result, s.Archive, q)
 	if err == nil && len(a.Result.Workloads) == 0 {
 		err = &notFound{"There is nothing to compare: " + a.Result.WhyEmpty() + "."}
 	}

@@ -9,7 +9,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/benchctl/benchctl/internal/analysis/results"
+	"github.com/benchctl/benchctl/internal/analysis/results/derivedtables"
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/archive/published"
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
@@ -149,5 +149,5 @@ func completeBackup(ctx context.Context, a *cmdenv.App, backup *archive.Archive)
 		a.PrintWarning(fmt.Sprintf("the backup has corrupt runs, which a merge would skip (%s); "+
 			"run `benchctl archive verify` for details", found.Problems[0]))
 	}
-	return results.RebuildDerived(ctx, backup, a.PrintWarning)
+	return derivedtables.Rebuild(ctx, backup, a.PrintWarning)
 }

@@ -16,6 +16,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/difference"
 	"github.com/benchctl/benchctl/internal/analysis/history"
 	"github.com/benchctl/benchctl/internal/analysis/results"
+	"github.com/benchctl/benchctl/internal/analysis/results/listing"
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
 	"github.com/benchctl/benchctl/internal/model/record"
@@ -41,7 +42,7 @@ func acceptancesWithout(kept []record.Acceptance, h *results.History, experiment
 
 // Removal is the JSON output of `archive remove`.
 type Removal struct {
-	Experiments []results.Listed    `json:"experiments"`
+	Experiments []listing.Listed    `json:"experiments"`
 	Runs        []int64             `json:"runs"`
 	Withdrawn   []record.Acceptance `json:"withdrawn"`
 	Shortened   []record.Acceptance `json:"shortened"`
@@ -122,7 +123,7 @@ func planRemoval(ctx context.Context, a *cmdenv.App, words []string) (*Removal, 
 		return nil, err
 	}
 	r := &Removal{ // no list is nil, so that JSON shows empty ones
-		Experiments: []results.Listed{},
+		Experiments: []listing.Listed{},
 		Runs:        []int64{},
 		Withdrawn:   []record.Acceptance{},
 		Shortened:   []record.Acceptance{},
@@ -142,7 +143,7 @@ func planRemoval(ctx context.Context, a *cmdenv.App, words []string) (*Removal, 
 	r.Runs = append(r.Runs, r.plan.Runs...)
 	r.Withdrawn = append(r.Withdrawn, r.plan.Withdrawn...)
 	for _, id := range choice.whole {
-		r.Experiments = append(r.Experiments, results.Describe(ctx, from, id))
+		r.Experiments = append(r.Experiments, listing.Describe(ctx, from, id))
 		r.labels[id] = describeLabels(ctx, from, id)
 	}
 	from.OnDamage(func(archive.Problem) {}) // a history omits corrupt runs
@@ -176,7 +177,7 @@ func describeLabels(ctx context.Context, from *archive.Archive, experiment int64
 // warnOfLaterImports warns if an import is removed, because later imports skipped the rows that it held.
 // The warning does not depend on finding one: an import that skipped all its rows left no experiment.
 func (r *Removal) warnOfLaterImports(ctx context.Context, from *archive.Archive, removed []int64) {
-	first := slices.IndexFunc(r.Experiments, func(e results.Listed) bool { return e.Kind == "import" })
+	first := slices.IndexFunc(r.Experiments, func(e listing.Listed) bool { return e.Kind == "import" })
 	if first < 0 {
 		return
 	}
@@ -232,7 +233,7 @@ func (r *Removal) shortenAcceptances(ctx context.Context, from *archive.Archive,
 }
 
 func printRemoval(a *cmdenv.App, out io.Writer, r *Removal) error {
-	describe := func(e results.Listed) []string {
+	describe := func(e listing.Listed) []string {
 		lines := cmdenv.DescribeExperiment(e)
 		if r.labels[e.ID] != "" {
 			lines = slices.Insert(lines, 1, r.labels[e.ID])

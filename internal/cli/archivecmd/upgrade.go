@@ -5,7 +5,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/benchctl/benchctl/internal/analysis/results"
+	"github.com/benchctl/benchctl/internal/analysis/results/derivedtables"
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
 	"github.com/benchctl/benchctl/internal/text/format"
@@ -38,7 +38,7 @@ This command also rebuilds the SQL tables leads and sizings from the runs.`,
 				return err
 			}
 			defer into.Archive.Close() // the rebuild replaces the update
-			err = results.RebuildDerived(cmd.Context(), into.Archive, a.PrintWarning)
+			err = derivedtables.Rebuild(cmd.Context(), into.Archive, a.PrintWarning)
 			if err != nil {
 				return err
 			}

@@ -4,7 +4,7 @@ import (
 	"context"
 	"fmt"
 
-	"github.com/benchctl/benchctl/internal/analysis/results"
+	"github.com/benchctl/benchctl/internal/analysis/results/derivedtables"
 	"github.com/benchctl/benchctl/internal/archive"
 )
 
@@ -60,5 +60,5 @@ func (a *App) WriteArchive(ctx context.Context, preflight func(old *archive.Arch
 	}
 	a.ReportUpgrade(into.Changes().From)
 	a.WarnOfLostLog(into)
-	return &WrittenArchive{into, func() { results.UpdateDerived(context.WithoutCancel(ctx), into, a.PrintWarning) }}, nil
+	return &WrittenArchive{into, func() { derivedtables.Update(context.WithoutCancel(ctx), into, a.PrintWarning) }}, nil
 }

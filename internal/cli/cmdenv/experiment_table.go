@@ -4,7 +4,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/benchctl/benchctl/internal/analysis/results"
+	"github.com/benchctl/benchctl/internal/analysis/results/listing"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/tables"
@@ -14,7 +14,7 @@ import (
 const MinuteLayout = "2006-01-02 15:04"
 
 // ExperimentTable lists experiments in the given width. `describe` gives the lines of the last column.
-func ExperimentTable(list []results.Listed, width int, complete func(string) string, describe func(results.Listed) []string) tables.Table {
+func ExperimentTable(list []listing.Listed, width int, complete func(string) string, describe func(listing.Listed) []string) tables.Table {
 	const gaps = 6
 	t := tables.Table{Columns: []tables.Column{{Name: "id", Right: true}, {Name: "started"}, {Name: "what"}}}
 	idWidth := len("id")
@@ -39,7 +39,7 @@ func ExperimentTable(list []results.Listed, width int, complete func(string) str
 }
 
 // DescribeExperiment returns the subject of an experiment, followed by its error and its findings.
-func DescribeExperiment(e results.Listed) (lines []string) {
+func DescribeExperiment(e listing.Listed) (lines []string) {
 	subject := e.Subject()
 	if e.State != string(record.Complete) {
 		state := e.State + format.If(e.Complete < e.Planned, ", "+e.Progress()+" runs")

@@ -6,14 +6,9 @@ import (
 	"os"
 	"path/filepath"
 	"testing"
-)
 
-func must(t *testing.T, err error) {
-	t.Helper()
-	if err != nil {
-		t.Fatal(err)
-	}
-}
+	"github.com/benchctl/benchctl/internal/testing/testenv"
+)
 
 func sumOf(text string) string {
 	sum, _ := Checksum(func(w io.Writer) error {
@@ -27,10 +22,10 @@ func sumOf(text string) string {
 func write(t *testing.T, path, text string) string {
 	t.Helper()
 	claim, err := Prepare(path, sumOf(text))
-	must(t, err)
+	testenv.Must(t, err)
 	path = claim.Path
-	must(t, Record(path, sumOf(text)))
-	must(t, os.WriteFile(path, []byte(text), 0o600))
+	testenv.Must(t, Record(path, sumOf(text)))
+	testenv.Must(t, os.WriteFile(path, []byte(text), 0o600))
 	return path
 }
 
@@ -39,17 +34,17 @@ func TestOwnFilesAreReplacedAndRemoved(t *testing.T) {
 	other := write(t, filepath.Join(dir, "other\n.png"), "other")
 	path := filepath.Join(dir, "stores.png")
 	for i := range 3 * maxVersions {
-		must(t, Record(path, sumOf("an interrupted write")))
+		testenv.Must(t, Record(path, sumOf("an interrupted write")))
 		if got := write(t, path, fmt.Sprint(i)); got != path {
 			t.Fatalf("version %d went to %s", i, got)
 		}
 	}
 	m, err := readManifest(dir)
-	must(t, err)
+	testenv.Must(t, err)
 	if len(m["stores.png"]) > maxVersions || !Owns(other) {
 		t.Errorf("the manifest is %v", m)
 	}
-	must(t, removeAlternatives(path, 0))
+	testenv.Must(t, removeAlternatives(path, 0))
 	if exists(path) {
 		t.Error("the file was not removed")
 	}
@@ -59,7 +54,7 @@ func TestADatabaseIsNotRecognizedAsAReport(t *testing.T) {
 	const report = "The first command writes this page from the archive"
 	path := filepath.Join(t.TempDir(), "index.html")
 	for content, want := range map[string]bool{report: true, "SQLite format 3\x00" + report: false} {
-		must(t, os.WriteFile(path, []byte(content), 0o600))
+		testenv.Must(t, os.WriteFile(path, []byte(content), 0o600))
 		if Owns(path) != want {
 			t.Errorf("benchctl owns %q: %v, want %v", content, !want, want)
 		}
@@ -77,14 +72,14 @@ func TestUsersFilesAreKept(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			dir := t.TempDir()
 			path := filepath.Join(dir, "stores.png")
-			must(t, create(t, path))
+			testenv.Must(t, create(t, path))
 			want := filepath.Join(dir, "stores.benchctl.png")
 			for _, text := range []string{"first", "second"} {
 				if got := write(t, path, text); got != want {
 					t.Errorf("wrote %s, want %s", got, want)
 				}
 			}
-			must(t, removeAlternatives(path, 0))
+			testenv.Must(t, removeAlternatives(path, 0))
 			if !exists(path) || exists(want) {
 				t.Errorf("the user's file exists: %t; benchctl's exists: %t", exists(path), exists(want))
 			}
@@ -97,14 +92,14 @@ func TestEveryEditedVersionIsKept(t *testing.T) {
 	dir := t.TempDir()
 	path := write(t, filepath.Join(dir, "index.html"), page)
 	for night, edit := range []string{"a", "b", "a"} {
-		must(t, os.WriteFile(path, []byte(page+edit), 0o600))
+		testenv.Must(t, os.WriteFile(path, []byte(page+edit), 0o600))
 		if got := write(t, path, fmt.Sprint(page, night)); got != path {
 			t.Fatalf("night %d went to %s", night, got)
 		}
 	}
 	write(t, path, page+"after an unedited night")
-	must(t, os.WriteFile(path, []byte(page+"c"), 0o600))
-	must(t, removeAlternatives(path, 0))
+	testenv.Must(t, os.WriteFile(path, []byte(page+"c"), 0o600))
+	testenv.Must(t, removeAlternatives(path, 0))
 	want := map[string]string{".bak": "a", ".2.bak": "b", ".3.bak": "c"}
 	for suffix, edit := range want {
 		if text, err := os.ReadFile(path + suffix); string(text) != page+edit {
@@ -118,7 +113,7 @@ func TestEveryEditedVersionIsKept(t *testing.T) {
 
 func TestAUsersFileIsNotUsedAsTheManifest(t *testing.T) {
 	dir := t.TempDir()
-	must(t, os.WriteFile(filepath.Join(dir, Manifest), []byte("mine"), 0o600))
+	testenv.Must(t, os.WriteFile(filepath.Join(dir, Manifest), []byte("mine"), 0o600))
 	err := Record(filepath.Join(dir, "stores.png"), sumOf(""))
 	if err == nil {
 		t.Error("the user's file was changed")
@@ -152,8 +147,8 @@ func TestUnlistedFiles(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			path := filepath.Join(t.TempDir(), c.file)
-			must(t, os.MkdirAll(filepath.Dir(path), 0o700))
-			must(t, os.WriteFile(path, []byte(c.text), 0o600))
+			testenv.Must(t, os.MkdirAll(filepath.Dir(path), 0o700))
+			testenv.Must(t, os.WriteFile(path, []byte(c.text), 0o600))
 			if got := Owns(path); got != c.own {
 				t.Errorf("own: %t, want %t", got, c.own)
 			}

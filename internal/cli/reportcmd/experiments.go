@@ -7,7 +7,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/benchctl/benchctl/internal/analysis/results"
+	"github.com/benchctl/benchctl/internal/analysis/results/listing"
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/tables"
@@ -21,7 +21,7 @@ const listedExperiments = 20
 type ExperimentsDocument struct {
 	Version int    `json:"version"`
 	Archive string `json:"archive"`
-	*results.Listing
+	*listing.Listing
 }
 
 // Experiments returns the command `benchctl experiments`.
@@ -59,7 +59,7 @@ A terminal shows as many of the 20 newest experiments as fit, unless you pass
 			if all || asJSON || !a.OnTerminal() {
 				maximum = math.MaxInt32
 			}
-			list, err := results.List(cmd.Context(), from, expression, maximum)
+			list, err := listing.List(cmd.Context(), from, expression, maximum)
 			if err != nil {
 				return a.ExplainNoRuns(cmd.Context(), from, err)
 			}
@@ -84,7 +84,7 @@ A terminal shows as many of the 20 newest experiments as fit, unless you pass
 }
 
 // printExperiments prints the newest experiments that fit a page, and returns them.
-func printExperiments(page cmdenv.ScreenOutput, list []results.Listed) ([]results.Listed, error) {
+func printExperiments(page cmdenv.ScreenOutput, list []listing.Listed) ([]listing.Listed, error) {
 	for ; ; list = list[1:] {
 		var text strings.Builder
 		err := experimentTable(list, page.Width(), page.CompleteCommands).Write(&text)
@@ -99,6 +99,6 @@ func printExperiments(page cmdenv.ScreenOutput, list []results.Listed) ([]result
 }
 
 // experimentTable returns the list as a table whose last column wraps to fit. `complete` is applied to its text.
-func experimentTable(list []results.Listed, width int, complete func(string) string) tables.Table {
+func experimentTable(list []listing.Listed, width int, complete func(string) string) tables.Table {
 	return cmdenv.ExperimentTable(list, width, complete, cmdenv.DescribeExperiment)
 }

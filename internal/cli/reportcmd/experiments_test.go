@@ -4,16 +4,16 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/benchctl/benchctl/internal/analysis/results"
+	"github.com/benchctl/benchctl/internal/analysis/results/listing"
 )
 
 func TestExperimentTableFitsTheTerminal(t *testing.T) {
 	const width = 80
 	var out strings.Builder
-	err := experimentTable([]results.Listed{{
+	err := experimentTable([]listing.Listed{{
 		ID: 1234, Kind: "gate", Name: "nightly", State: "interrupted", Runs: 11, Complete: 10, Planned: 90,
 		Workloads: []string{"create-set-delete"}, Stores: strings.Fields("a b c d e f g"), Nodes: []int{1, 3}, Threads: []int{1, 2, 4, 8, 16},
-		Findings: []results.ListedFinding{{Headline: strings.Repeat("word ", 40)}},
+		Findings: []listing.ListedFinding{{Headline: strings.Repeat("word ", 40)}},
 	}}, width, strings.Clone).Write(&out)
 	if err != nil {
 		t.Fatal(err)

@@ -11,6 +11,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/benchctl/benchctl/internal/analysis/results"
+	"github.com/benchctl/benchctl/internal/analysis/results/answerchoice"
 	"github.com/benchctl/benchctl/internal/app/answering"
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
@@ -24,9 +25,9 @@ import (
 )
 
 // lead arranges a result for its answer, and says what the chosen runs lack.
-func lead(ctx context.Context, a *cmdenv.App, from *archive.Archive, q results.Query, r *results.Result, w io.Writer, layout string) (results.Choice, error) {
+func lead(ctx context.Context, a *cmdenv.App, from *archive.Archive, q results.Query, r *results.Result, w io.Writer, layout string) (answerchoice.Choice, error) {
 	a.NoteOtherBuilds(ctx, from, q.Selection, q.Other)
-	choice, err := r.Lead(ctx, from, q)
+	choice, err := answerchoice.Lead(ctx, r, from, q)
 	if err == nil && layout == "markdown" && len(choice.Missing) > 0 {
 		return choice, document.Document{document.Warnings(choice.Missing...), document.Margin{}}.Write(w, document.Markdown)
 	}
@@ -166,7 +167,7 @@ func (f *reportFlags) report(cmd *cobra.Command, a *cmdenv.App, args []string) e
 	}
 	a.WarnOfUnmatched(ctx, from, r.Missing)
 	tables.WriteNotes(a.Stderr, "!", answering.UnmeasuredMetrics(r, q.Criteria.Metrics))
-	var choice results.Choice
+	var choice answerchoice.Choice
 	if f.output != "" {
 		choice, err = lead(ctx, a, from, q, r, a.Stderr, f.layout)
 	} else if !f.asJSON {
@@ -192,7 +193,7 @@ func (f *reportFlags) report(cmd *cobra.Command, a *cmdenv.App, args []string) e
 }
 
 // printReport prints a comparison as text or as Markdown.
-func printReport(ctx context.Context, a *cmdenv.App, from *archive.Archive, q results.Query, r *results.Result, choice results.Choice, layout string) error {
+func printReport(ctx context.Context, a *cmdenv.App, from *archive.Archive, q results.Query, r *results.Result, choice answerchoice.Choice, layout string) error {
 	doc, err := present.AnswerStyle(a).Report(ctx, answering.Answer{From: from, Query: q, Result: r, Choice: choice})
 	if err != nil {
 		return err

@@ -12,6 +12,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"github.com/benchctl/benchctl/internal/analysis/results"
+	"github.com/benchctl/benchctl/internal/analysis/results/answerchoice"
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
 	"github.com/benchctl/benchctl/internal/cli/present"
@@ -130,7 +131,7 @@ func readAppendix(ctx context.Context, a *cmdenv.App, from *archive.Archive, e *
 	if err != nil {
 		return nil, err
 	}
-	choice, err := e.Result.Lead(ctx, from, e.Query)
+	choice, err := answerchoice.Lead(ctx, e.Result, from, e.Query)
 	e.Title = origin.Title
 	e.Margin = origin.Margin
 	e.Missing = choice.Missing

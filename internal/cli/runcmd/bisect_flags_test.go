@@ -12,6 +12,7 @@ import (
 
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
 	"github.com/benchctl/benchctl/internal/plan/nextcommand"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/internal/text/secret"
 )
 
@@ -27,7 +28,7 @@ func TestSuggestedBisectCommandParses(t *testing.T) {
 		Timeout: time.Second, ReadyTimeout: time.Minute,
 	}
 	printed, err := exec.Command("/bin/sh", "-c", `benchctl() { printf '%s\0' "$@"; }; `+b.Command()).Output()
-	orFatal(t, err)
+	testenv.Must(t, err)
 	args := strings.Split(strings.TrimSuffix(string(printed), "\x00"), "\x00")
 	cmd := Bisect(&cmdenv.App{SpecSources: map[*cobra.Command]cmdenv.SpecSource{}})
 	err = cmd.ParseFlags(args[1:])

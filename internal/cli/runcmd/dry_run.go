@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/judging/schedule"
 	"github.com/benchctl/benchctl/internal/analysis/results"
 	"github.com/benchctl/benchctl/internal/app/runner"
 	"github.com/benchctl/benchctl/internal/archive/recovery"
@@ -144,7 +145,7 @@ func describeRounds(plan *experiment.Plan, listed []experiment.Run) string {
 
 // decisionsSoFar returns the state of a job's sequential tests, or nil if it has none.
 func decisionsSoFar(ctx context.Context, job *runner.Job) (*terminal.Decisions, error) {
-	deciding, err := results.Deciding(job.Plan)
+	deciding, err := schedule.Deciding(job.Plan)
 	if deciding == nil {
 		return nil, err
 	}

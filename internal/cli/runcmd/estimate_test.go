@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/workloads"
 )
 
@@ -67,9 +68,9 @@ func TestLawTheEstimateFollowsTheStoppingRule(t *testing.T) {
 				planWith := func(budget string) *experiment.Plan {
 					source := "name: x\nrepeat: 8\nbudget: " + budget + "\n" + fmt.Sprintf(file.source, duration)
 					spec, err := experiment.ParseFile("x.yaml", []byte(source), workloads.Find)
-					orFatal(t, err)
+					testenv.Must(t, err)
 					plan, err := experiment.NewPlan(spec)
-					orFatal(t, err)
+					testenv.Must(t, err)
 					return plan
 				}
 				hasVerdict := func(plan *experiment.Plan) bool {

@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/reader"
 	"github.com/benchctl/benchctl/internal/analysis/results"
+	"github.com/benchctl/benchctl/internal/analysis/results/answerchoice"
 	"github.com/benchctl/benchctl/internal/app/answering"
 	"github.com/benchctl/benchctl/internal/app/plotting"
 	"github.com/benchctl/benchctl/internal/archive"
@@ -65,7 +66,7 @@ func printExperiment(ctx context.Context, a *cmdenv.App, from *archive.Archive, 
 	case asJSON:
 		return WriteExperiment(ctx, a, from, r.Experiment, r.Comparison, decisions)
 	}
-	choice, err := r.Lead(ctx, from, results.Query{})
+	choice, err := answerchoice.Lead(ctx, r, from, results.Query{})
 	if err != nil {
 		return err
 	}

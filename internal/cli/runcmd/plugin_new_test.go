@@ -16,8 +16,8 @@ func TestNewPluginPrefersTheInstalledSource(t *testing.T) {
 	if found, err := findSource(executable); found != checkout {
 		t.Errorf("without an installed source: %q, %v", found, err)
 	}
-	orFatal(t, os.MkdirAll(installed, 0o700))
-	orFatal(t, os.WriteFile(filepath.Join(installed, "go.mod"), []byte("module github.com/benchctl/benchctl\n"), 0o600))
+	testenv.Must(t, os.MkdirAll(installed, 0o700))
+	testenv.Must(t, os.WriteFile(filepath.Join(installed, "go.mod"), []byte("module github.com/benchctl/benchctl\n"), 0o600))
 	if found, err := findSource(executable); found != installed {
 		t.Errorf("with an installed source: %q, %v", found, err)
 	}

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/benchctl/benchctl/internal/plan/experiment"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/workloads"
 )
 
@@ -42,13 +43,13 @@ func TestRunsAreNumberedAsTheyEnd(t *testing.T) {
 func TestARunOfClientsIsNamedByThem(t *testing.T) {
 	for workload, want := range map[string]string{"cache-directory": "a, 1 node, 50 clients", "dbtester": "a, 1 node, 1,000 threads"} {
 		definition, err := workloads.Find(workload)
-		orFatal(t, err)
+		testenv.Must(t, err)
 		s := experiment.Defaults()
 		s.Stores = []string{"a"}
 		s.Setups[0].Nodes = []int{1}
 		s.Workloads = []experiment.Workload{{Definition: definition}}
 		plan, err := experiment.NewPlan(s)
-		orFatal(t, err)
+		testenv.Must(t, err)
 		if got := plan.Runs[0].String(); got != want {
 			t.Errorf("%s: got %q, want %q", workload, got, want)
 		}

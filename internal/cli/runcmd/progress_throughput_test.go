@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/workloads"
 )
 
@@ -27,13 +28,13 @@ func runWithPhases(severity record.Severity, failed int64, phases ...string) *co
 
 func TestOnlyAValidRunPrintsItsThroughput(t *testing.T) {
 	definition, err := workloads.Find("create-set-delete")
-	orFatal(t, err)
+	testenv.Must(t, err)
 	s := experiment.Defaults()
 	s.Stores = []string{"a", "b"}
 	s.Setups[0].Nodes = []int{1}
 	s.Workloads = []experiment.Workload{{Definition: definition}}
 	plan, err := experiment.NewPlan(s)
-	orFatal(t, err)
+	testenv.Must(t, err)
 	const note = record.SeverityNote
 	plain := runWithPhases(note, 0, "x")
 	for name, c := range map[string]struct {

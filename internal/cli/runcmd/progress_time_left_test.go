@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/plan/design"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/workloads"
 )
 
@@ -46,12 +47,12 @@ func TestTimeLeftFollowsThePace(t *testing.T) {
 
 func TestOnlyALongExperimentLogsTheTimeLeft(t *testing.T) {
 	definition, err := workloads.Find("create-set-delete")
-	orFatal(t, err)
+	testenv.Must(t, err)
 	for repeat, want := range map[int]bool{1: false, 100: true} {
 		s := experiment.Defaults()
 		s.Stores, s.Repeat, s.Workloads = []string{"a"}, repeat, []experiment.Workload{{Definition: definition}}
 		plan, err := experiment.NewPlan(s)
-		orFatal(t, err)
+		testenv.Must(t, err)
 		var out strings.Builder
 		p := newProgress(cmdenv.NewConsole(cmdenv.NewText(&out)), plan, "a.db")
 		p.ExperimentStarted(1, plan.Runs)
@@ -68,14 +69,14 @@ func TestOnlyALongExperimentLogsTheTimeLeft(t *testing.T) {
 
 func TestNoTimeIsAnnouncedUntilEachStoreHasRun(t *testing.T) {
 	definition, err := workloads.Find("dbtester")
-	orFatal(t, err)
+	testenv.Must(t, err)
 	s := experiment.Defaults()
 	s.Stores = []string{"a", "b"}
 	s.Setups[0].Nodes = []int{3}
 	s.Repeat = 3
 	s.Workloads = []experiment.Workload{{Definition: definition}}
 	plan, err := experiment.NewPlan(s)
-	orFatal(t, err)
+	testenv.Must(t, err)
 	var left timeLeft
 	left.plan(plan.Runs, plan.Estimates(plan.Runs))
 	if got := describeDuration(plan, left.remaining); got != unknownDuration {

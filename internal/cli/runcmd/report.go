@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/internal/analysis/results"
+	"github.com/benchctl/benchctl/internal/analysis/results/reviewtable"
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
 	"github.com/benchctl/benchctl/internal/cli/present"
@@ -81,7 +82,7 @@ func writeExperimentReport(ctx context.Context, a *cmdenv.App, from *archive.Arc
 	if err != nil {
 		return err
 	}
-	q := results.Query{Selection: own, Contrast: true, Needs: plot.NeedsOf(plot.All...), OverTime: true, Review: true}
+	q := results.Query{Selection: own, Contrast: true, Needs: plot.NeedsOf(plot.All...), OverTime: true, Review: reviewtable.Add}
 	r, err := results.Of(ctx, from, q)
 	if err == nil {
 		dir = present.DraftDirectory(a, dir)
@@ -128,7 +129,7 @@ func onePagerOf(ctx context.Context, a *cmdenv.App, from *archive.Archive, r *re
 	} else if r.Selected > 0 && len(r.Workloads) > 0 { // a report needs a complete run
 		page.Details = fmt.Sprintf("benchctl report experiment:%d -o review%s", r.Experiment, a.ArchiveFlag())
 		if !r.Plan.Kind().Judged {
-			page.Review, err = results.ReviewOf(ctx, from, r.Experiment)
+			page.Review, err = reviewtable.OfExperiment(ctx, from, r.Experiment)
 		}
 	}
 	return page, err

@@ -18,6 +18,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/stats"
 	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/testing/comparisontest"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/internal/testing/viewtest"
 	"github.com/benchctl/benchctl/internal/view/answer"
 )
@@ -166,7 +167,7 @@ func TestAnInconclusiveChangeSaysWhyItsIntervalExcludesZero(t *testing.T) {
 				}
 			}))
 			all, err := difference.By(c.Comparison, []string{key}, "a")
-			check(t, err)
+			testenv.Must(t, err)
 			c.Summarize(all, nil)
 			for _, cell := range all[0].Compared() {
 				if cell.Table.Name == "p50" { // as if the correction for many tests had withheld the verdict

@@ -12,10 +12,12 @@ import (
 
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/internal/analysis/results"
+	"github.com/benchctl/benchctl/internal/analysis/results/answerchoice"
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/testing/comparisontest"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/internal/view/answer"
 	"github.com/benchctl/benchctl/internal/view/document"
 	"github.com/benchctl/benchctl/internal/view/tables"
@@ -61,17 +63,10 @@ type plantedArchive struct {
 	random *rand.Rand
 }
 
-func check(t *testing.T, err error) {
-	t.Helper()
-	if err != nil {
-		t.Fatal(err)
-	}
-}
-
 func newPlantedArchive(t *testing.T, seed int) plantedArchive {
 	a, err := archive.Open(t.Context(), filepath.Join(t.TempDir(), "planted.db"))
-	check(t, err)
-	t.Cleanup(func() { check(t, a.Close()) })
+	testenv.Must(t, err)
+	t.Cleanup(func() { testenv.Must(t, a.Close()) })
 	return plantedArchive{a, rand.New(rand.NewPCG(uint64(seed), 1))}
 }
 
@@ -79,13 +74,13 @@ func (a plantedArchive) add(t *testing.T, e plantedExperiment) {
 	const template = "{name: %s, version: 1, summary: s, source: s, keys: {space: shared, count: 10}, values: {size: 10}, phases: [%s]}"
 	source := fmt.Sprintf(template, e.workload, e.phase)
 	d, err := workload.Parse(e.workload, []byte(source))
-	check(t, err)
-	check(t, a.Workload(t.Context(), record.Workload{Name: d.Name, Version: 1, SHA256: d.SHA256(), Definition: d.Canonical(), Source: source}))
+	testenv.Must(t, err)
+	testenv.Must(t, a.Workload(t.Context(), record.Workload{Name: d.Name, Version: 1, SHA256: d.SHA256(), Definition: d.Canonical(), Source: source}))
 	environment, err := a.Environment(t.Context(), record.Environment{CPU: "a CPU", Cores: 8})
-	check(t, err)
+	testenv.Must(t, err)
 	r := comparisontest.Record{Workload: d.Name, WorkloadSHA256: d.SHA256(), Threads: 2, Connections: 1, Paired: e.paired}
 	r.Experiment, err = a.BeginExperiment(t.Context(), record.Experiment{Plan: json.RawMessage(`{"version":1,"runs":[]}`), Command: "benchctl run " + d.Name})
-	check(t, err)
+	testenv.Must(t, err)
 	for r.Repeat = range e.repeats {
 		for _, r.Nodes = range e.nodes {
 			for side, speed := range e.speeds {
@@ -118,9 +113,9 @@ func (a plantedArchive) addRun(t *testing.T, run record.Run, phase string, speed
 		p.Groups = []record.Group{{Name: "writers", Threads: 1}, {Name: "readers", FirstThread: 1, Threads: 1}}
 	}
 	w, err := a.BeginRun(t.Context(), run, []record.Phase{p})
-	check(t, err)
-	check(t, w.Started(time.Now(), ""))
-	check(t, w.PhaseStarted(0, 0))
+	testenv.Must(t, err)
+	testenv.Must(t, w.Started(time.Now(), ""))
+	testenv.Must(t, w.PhaseStarted(0, 0))
 	var end int64
 	for thread, op := range []sample.Op{sample.OpSet, sample.OpGet} {
 		end = 0
@@ -135,16 +130,16 @@ func (a plantedArchive) addRun(t *testing.T, run record.Run, phase string, speed
 		if f == failsRequests {
 			samples[9].Status = sample.Timeout
 		}
-		check(t, w.Chunk(sample.Header{Thread: thread, Count: len(samples)}, sample.NewEncoder().Append(nil, samples)))
+		testenv.Must(t, w.Chunk(sample.Header{Thread: thread, Count: len(samples)}, sample.NewEncoder().Append(nil, samples)))
 	}
 	if phase == faultyPhase {
 		at := perThread / 2 * latency
 		over := at + 100*latency
-		check(t, w.Fault(record.Fault{Phase: "load", Action: "kill", Target: "leader", Nodes: []string{"node-1"}, Injected: at, Lifted: over, Undone: over}))
+		testenv.Must(t, w.Fault(record.Fault{Phase: "load", Action: "kill", Target: "leader", Nodes: []string{"node-1"}, Injected: at, Lifted: over, Undone: over}))
 	}
-	check(t, w.PhaseEnded(0, time.Duration(end), 3*perThread, 0))
+	testenv.Must(t, w.PhaseEnded(0, time.Duration(end), 3*perThread, 0))
 	if f == isInvalid {
-		check(t, w.AddWarnings(warning.GeneratorLimit.New(warning.Phase("load"), warning.String("resource", "CPU"), warning.Detail("it stalled"))))
+		testenv.Must(t, w.AddWarnings(warning.GeneratorLimit.New(warning.Phase("load"), warning.String("resource", "CPU"), warning.Detail("it stalled"))))
 	}
 	verdict := record.Verdict{Phase: "load", Property: "read-back", Result: record.Held, Checked: 10}
 	state, failure := record.Complete, ""
@@ -152,8 +147,8 @@ func (a plantedArchive) addRun(t *testing.T, run record.Run, phase string, speed
 		verdict.Result = record.Violated
 		state, failure = record.Failed, "a write was lost"
 	}
-	check(t, w.Verdict(verdict))
-	check(t, w.Finish(t.Context(), state, failure))
+	testenv.Must(t, w.Verdict(verdict))
+	testenv.Must(t, w.Finish(t.Context(), state, failure))
 }
 
 // reply is the answer to a query, in all its forms.
@@ -180,20 +175,20 @@ func (v view) prose() string {
 
 func selecting(t *testing.T, text string) *selection.Expression {
 	expression, err := selection.Parse(text)
-	check(t, err)
+	testenv.Must(t, err)
 	return expression
 }
 
 func (a plantedArchive) ask(t *testing.T, q results.Query) reply {
 	q.OverTime = true
 	r, err := results.Of(t.Context(), a.Archive, q)
-	check(t, err)
+	testenv.Must(t, err)
 	encoded, err := json.Marshal(NewDifferences(r.Differences, r.ForJSON()))
-	check(t, err)
-	choice, err := r.Lead(t.Context(), a.Archive, q)
-	check(t, err)
+	testenv.Must(t, err)
+	choice, err := answerchoice.Lead(t.Context(), r, a.Archive, q)
+	testenv.Must(t, err)
 	scope, err := ScopeOf(t.Context(), a.Archive, q, r, choice)
-	check(t, err)
+	testenv.Must(t, err)
 	build := func(terminal Terminal) answer.Answer {
 		terminal.Scope = scope
 		return terminal.NewBuilder(tables.WithOneVerdict(r.Comparison), r.Differences).build()
@@ -205,9 +200,9 @@ func (a plantedArchive) ask(t *testing.T, q results.Query) reply {
 func viewsOfAnswer(t *testing.T, a answer.Answer) (views []view) {
 	for _, columns := range []int{40, 80, 200} {
 		text := &fixedWidth{columns: columns}
-		check(t, a.Document().Write(text, document.Text))
+		testenv.Must(t, a.Document().Write(text, document.Text))
 		markdown := &fixedWidth{columns: columns}
-		check(t, a.Document().Write(markdown, document.Markdown))
+		testenv.Must(t, a.Document().Write(markdown, document.Markdown))
 		views = append(views, view{columns, text.String()}, view{columns, markdown.String()})
 	}
 	return views

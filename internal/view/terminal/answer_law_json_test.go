@@ -13,6 +13,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/summary"
 	"github.com/benchctl/benchctl/internal/model/stats"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/internal/view/answer"
 )
 
@@ -37,7 +38,7 @@ type jsonWorkload struct {
 
 func (c lawCase) checkJSONAgrees(t *testing.T, query string, r reply) {
 	var doc jsonDocument
-	check(t, json.Unmarshal(r.json, &doc))
+	testenv.Must(t, json.Unmarshal(r.json, &doc))
 	w := doc.Compared.Workloads[slices.IndexFunc(doc.Compared.Workloads, func(wl jsonWorkload) bool { return wl.Workload == "main" })]
 	checked, regressions := 0, 0
 	for _, row := range rowsOfAnswer(r.Answer) {

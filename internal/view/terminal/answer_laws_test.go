@@ -103,7 +103,7 @@ func queriesAbout(t *testing.T, e plantedExperiment) map[string]results.Query {
 	}
 	if len(e.speeds) > 1 {
 		threshold, err := difference.ParseThreshold("throughput<-10%")
-		check(t, err)
+		testenv.Must(t, err)
 		by := []string{e.key}
 		queries["compare names"] = results.Query{Selection: named, By: by, Versus: "alpha"}
 		queries["compare 3"] = results.Query{Selection: listed, By: by, Versus: "alpha"}

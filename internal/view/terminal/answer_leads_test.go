@@ -14,6 +14,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/testing/comparisontest"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/internal/view/answer"
 	"github.com/benchctl/benchctl/internal/workload"
 	"github.com/benchctl/benchctl/workloads"
@@ -30,7 +31,7 @@ func twoStores(t *testing.T, d *workload.Definition, change func(*comparisontest
 
 func shipped(t *testing.T, name string) *workload.Definition {
 	d, err := workloads.Find(name)
-	check(t, err)
+	testenv.Must(t, err)
 	return d
 }
 
@@ -126,9 +127,9 @@ func TestAGateStillJudgesAnOutageThatIsATimeout(t *testing.T) {
 		r.Failures = []record.Failure{{Status: "timeout", Count: 1}}
 	})
 	threshold, err := difference.ParseThreshold("outage>+20%")
-	check(t, err)
+	testenv.Must(t, err)
 	sides, err := difference.Criteria{Thresholds: []comparison.Threshold{threshold}}.Split(compared.Comparison, []string{"store"}, "etcd")
-	check(t, err)
+	testenv.Must(t, err)
 	var verdicts []difference.Verdict
 	for _, c := range sides[0].Compared() {
 		if c.Table.Name == string(workload.FigureOutage) {
@@ -159,7 +160,7 @@ func TestAWorkloadWithoutAnswersShowsEveryOperation(t *testing.T) {
 	const phases = "phases: [{name: fill, warmup: true, mix: {create: 1}, fill: true}, {name: busy, mix: {set: 1}, watchers: 10, for: 1s}]"
 	for answers, want := range map[string]bool{"": true, "answers: {figures: [p99], ops: [watch]},": false} {
 		d, err := workload.Parse("w", []byte("{name: w, version: 1, keys: {space: shared, count: 10}, values: {size: 10}, "+answers+phases+"}"))
-		check(t, err)
+		testenv.Must(t, err)
 		tables := tablesAt80(t, Terminal{More: "--notes"}, twoStores(t, d, func(*comparisontest.Record) {}))
 		if strings.Contains(tables, "\nset ") != want || !strings.Contains(tables, "\nwatch ") {
 			t.Errorf("%q:\n%s", answers, tables)
@@ -171,7 +172,7 @@ func TestUnlocksDoNotHideThatAStoreFellBehindItsRate(t *testing.T) {
 	t.Parallel()
 	const phases = "phases: [{name: contend, mix: {lock: 1}, rate: 200, for: 1s}]"
 	d, err := workload.Parse("w", []byte("{name: w, version: 1, keys: {space: shared, count: 1}, values: {size: 8}, "+phases+"}"))
-	check(t, err)
+	testenv.Must(t, err)
 	for locks, isShown := range map[float64]bool{200: false, 110: true} {
 		tables := tablesAt80(t, Terminal{More: "--notes"}, twoStores(t, d, func(r *comparisontest.Record) { r.Throughput = locks }))
 		if perSecond.MatchString(tables) != isShown {
@@ -203,7 +204,7 @@ func TestAThroughputIsShownIfAWarningSaysThatItFellBehind(t *testing.T) {
 	t.Parallel()
 	const phases = "phases: [{name: busy, mix: {set: 1}, rate: 200, for: 1s}]"
 	d, err := workload.Parse("w", []byte("{name: w, version: 1, keys: {space: shared, count: 1}, values: {size: 8}, "+phases+"}"))
-	check(t, err)
+	testenv.Must(t, err)
 	for unstarted, isShown := range map[float64]bool{0.005: false, 0.04: true} {
 		w := warning.RateNotReached.New(warning.Phase("busy"), warning.Fraction(unstarted))
 		tables := tablesAt80(t, Terminal{More: "--notes"}, twoStores(t, d, func(r *comparisontest.Record) {

@@ -12,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/difference"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/results"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/internal/view/answer"
 )
 
@@ -98,7 +99,7 @@ func TestAGateOfTwoStoresKeepsEachResultInOneRow(t *testing.T) {
 	sizes := []int{3, 5}
 	a := planted(t, plantedExperiment{speeds: []float64{1, 1}, nodes: sizes}, plantedExperiment{speeds: []float64{0.7, 1}, nodes: sizes})
 	threshold, err := difference.ParseThreshold("throughput<-10%")
-	check(t, err)
+	testenv.Must(t, err)
 	criteria := difference.Criteria{Thresholds: []comparison.Threshold{threshold}}
 	r := a.ask(t, results.Query{Selection: selecting(t, "experiment:1"), Other: selecting(t, "experiment:2"), Criteria: criteria})
 	at80 := r.views[2]

@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/testing/comparisontest"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/internal/view/answer"
 	"github.com/benchctl/benchctl/internal/view/document"
 	"github.com/benchctl/benchctl/internal/workload"
@@ -20,7 +21,7 @@ import (
 func TestLawTheTableAnswersEveryShippedWorkload(t *testing.T) {
 	t.Parallel()
 	all, err := workloads.All()
-	check(t, err)
+	testenv.Must(t, err)
 	for i, d := range all {
 		t.Run(d.Name, func(t *testing.T) {
 			for _, seed := range []int{i, i + 1, i + 2} {
@@ -38,7 +39,7 @@ func TestLawTheTableAnswersEveryShippedWorkload(t *testing.T) {
 func tablesAt80(t *testing.T, terminal Terminal, c *conclusion.Comparison) string {
 	out := &fixedWidth{columns: 80}
 	for _, table := range terminal.NewBuilder(c, nil).build().Sections[0].Tables {
-		check(t, document.Document{table.Block()}.Write(out, document.Text))
+		testenv.Must(t, document.Document{table.Block()}.Write(out, document.Text))
 	}
 	return out.String()
 }

@@ -12,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/testing/comparisontest"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/internal/workload"
 	"github.com/benchctl/benchctl/workloads"
 )
@@ -20,7 +21,7 @@ import (
 func screenAt80(t *testing.T, c *conclusion.Comparison) (screen, opening string) {
 	t.Helper()
 	out := &fixedWidth{columns: 80}
-	check(t, Terminal{More: "--notes"}.Print(out, c))
+	testenv.Must(t, Terminal{More: "--notes"}.Print(out, c))
 	opening, _, _ = strings.Cut(out.String(), "\n\n")
 	return out.String(), strings.Join(strings.Fields(opening), " ")
 }
@@ -29,7 +30,7 @@ func TestLawAComparisonBeginsWithItsVerdictAndFitsOneScreen(t *testing.T) {
 	t.Parallel()
 	const maxLines = 48 // as on the shortest terminal that benchctl fits an answer to
 	all, err := workloads.All()
-	check(t, err)
+	testenv.Must(t, err)
 	for seed, d := range all {
 		t.Run(d.Name, func(t *testing.T) {
 			for _, repeats := range []int{1, 6} {
@@ -83,7 +84,7 @@ func TestAMissedRateIsStatedWithTheVerdict(t *testing.T) {
 	t.Parallel()
 	const phases = "phases: [{name: busy, mix: {set: 1}, rate: 200, for: 1s}]"
 	d, err := workload.Parse("w", []byte("{name: w, version: 1, keys: {space: shared, count: 1}, values: {size: 8}, "+phases+"}"))
-	check(t, err)
+	testenv.Must(t, err)
 	for _, c := range []struct {
 		name                string
 		achieved, unstarted float64
@@ -158,7 +159,7 @@ func TestLawManyFailuresGetNoLeadInLatencyOverFewer(t *testing.T) {
 				isWithheld := own > total/100 && own > others
 				summary := compared.Workloads[0].Summarize()
 				asJSON, err := json.Marshal(summary.Ranking[0])
-				check(t, err)
+				testenv.Must(t, err)
 				lead := leadsOf(Terminal{More: "--notes"}.NewBuilder(compared, nil).build().Sections[0])["create p50"]
 				_, opening := screenAt80(t, compared)
 				for _, text := range []string{lead, opening, summary.Headline, string(asJSON)} {

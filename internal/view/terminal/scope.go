@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/condition"
 	"github.com/benchctl/benchctl/internal/analysis/results"
+	"github.com/benchctl/benchctl/internal/analysis/results/answerchoice"
 	"github.com/benchctl/benchctl/internal/analysis/verdict"
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/view/answer"
@@ -17,7 +18,7 @@ import (
 // This file prepares the chosen runs for the printer of an answer. It chooses none: see [results.Result.Choose].
 
 // ScopeOf returns the scope of the answer to a query, after [results.Result.Lead].
-func ScopeOf(ctx context.Context, from *archive.Archive, q results.Query, r *results.Result, choice results.Choice) (s answer.Scope, _ error) {
+func ScopeOf(ctx context.Context, from *archive.Archive, q results.Query, r *results.Result, choice answerchoice.Choice) (s answer.Scope, _ error) {
 	if q.Baseline != nil || len(r.Workloads) == 0 {
 		return s, nil
 	}
@@ -39,8 +40,8 @@ func ScopeOf(ctx context.Context, from *archive.Archive, q results.Query, r *res
 	return s, err
 }
 
-func candidateOf(choice results.Choice, w *conclusion.Workload) results.Candidate {
-	return choice.Candidates[slices.IndexFunc(choice.Candidates, func(c results.Candidate) bool { return c.Workload == w })]
+func candidateOf(choice answerchoice.Choice, w *conclusion.Workload) answerchoice.Candidate {
+	return choice.Candidates[slices.IndexFunc(choice.Candidates, func(c answerchoice.Candidate) bool { return c.Workload == w })]
 }
 
 // ReadShown reads the conditions of the runs that a scope shows.

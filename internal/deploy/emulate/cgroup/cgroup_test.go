@@ -13,6 +13,7 @@ import (
 
 	"github.com/benchctl/benchctl/internal/deploy/machine"
 	"github.com/benchctl/benchctl/internal/model/hardware"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/internal/text/usererr"
 )
 
@@ -54,17 +55,10 @@ func fake(t *testing.T, layers ...files) (_ system, root string) {
 		maps.Copy(all, layer)
 	}
 	for name, content := range all {
-		must(t, os.MkdirAll(filepath.Dir(filepath.Join(root, name)), 0o700))
-		must(t, write(root, name, strings.ReplaceAll(content, "ROOT", strings.ReplaceAll(root, " ", `\040`))))
+		testenv.Must(t, os.MkdirAll(filepath.Dir(filepath.Join(root, name)), 0o700))
+		testenv.Must(t, write(root, name, strings.ReplaceAll(content, "ROOT", strings.ReplaceAll(root, " ", `\040`))))
 	}
 	return readSystem(filepath.Join(root, "proc")), root
-}
-
-func must(t *testing.T, err error) {
-	t.Helper()
-	if err != nil {
-		t.Fatal(err)
-	}
 }
 
 func expectFiles(t *testing.T, root string, want files) {
@@ -169,7 +163,7 @@ func TestDelegatingCommand(t *testing.T) {
 func TestV1Quota(t *testing.T) {
 	s, root := fake(t, v1)
 	g := &Group{Limits: hardware.NodeLimits{MilliCPU: 250}}
-	must(t, g.create(s, "a", 1))
+	testenv.Must(t, g.create(s, "a", 1))
 	period := hardware.QuotaPeriod.Microseconds()
 	limited := files{
 		"cpu/own/a-node-1/cpu.cfs_period_us": fmt.Sprint(period),
@@ -177,15 +171,15 @@ func TestV1Quota(t *testing.T) {
 		"cpu/own/cpu.cfs_quota_us":           "-1",
 	}
 	expectFiles(t, root, limited)
-	must(t, g.LiftCPUQuota(true))
+	testenv.Must(t, g.LiftCPUQuota(true))
 	lifted := min(1, cmp.Or(machine.CPUQuota(), 1)) // a whole core, unless this test has less
 	expectFiles(t, root, files{"cpu/own/a-node-1/cpu.cfs_quota_us": fmt.Sprint(int64(lifted * float64(period)))})
-	must(t, g.LiftCPUQuota(false))
+	testenv.Must(t, g.LiftCPUQuota(false))
 	expectFiles(t, root, limited)
 	if _, _, known := g.Throttling(); known {
 		t.Error("the throttling is known without cpu.stat")
 	}
-	must(t, write(g.cpuDir, "cpu.stat", "nr_periods 9\nnr_throttled 4\n"))
+	testenv.Must(t, write(g.cpuDir, "cpu.stat", "nr_periods 9\nnr_throttled 4\n"))
 	if periods, throttled, known := g.Throttling(); periods != 9 || throttled != 4 || !known {
 		t.Errorf("throttled in %d of %d periods (known: %t), want 4 of 9", throttled, periods, known)
 	}
@@ -194,7 +188,7 @@ func TestV1Quota(t *testing.T) {
 func TestV2Limits(t *testing.T) {
 	s, root := fake(t, v2)
 	g := &Group{Limits: both}
-	must(t, g.create(s, "a", 1))
+	testenv.Must(t, g.create(s, "a", 1))
 	period := hardware.QuotaPeriod.Microseconds()
 	expectFiles(t, filepath.Join(root, "v2/own"), files{
 		"a-node-1/cpu.max":          fmt.Sprint(period/4, period),
@@ -218,7 +212,7 @@ func TestV2Limits(t *testing.T) {
 		{"an allocation failed without a kill", 2, 2, false},
 		{"its own limit again", 3, 3, true},
 	} {
-		must(t, write(g.dirs[0], "memory.events", fmt.Sprintf("max 5\noom %d\noom_kill %d\n", step.ooms, step.kills)))
+		testenv.Must(t, write(g.dirs[0], "memory.events", fmt.Sprintf("max 5\noom %d\noom_kill %d\n", step.ooms, step.kills)))
 		if got := g.OutOfMemory(); got != step.want {
 			t.Errorf("%s: out of memory is %t", step.name, got)
 		}
@@ -229,15 +223,15 @@ func TestV2Limits(t *testing.T) {
 func TestThrashing(t *testing.T) {
 	s, _ := fake(t, v2)
 	g := &Group{Limits: both}
-	must(t, g.create(s, "a", 1))
+	testenv.Must(t, g.create(s, "a", 1))
 	pages := both.Memory / int64(os.Getpagesize())
 	for _, rereads := range []int64{0, 10, 11} {
-		must(t, write(g.dirs[0], "memory.stat", fmt.Sprintf("anon 1\nworkingset_refault_file %d\n", rereads*pages)))
+		testenv.Must(t, write(g.dirs[0], "memory.stat", fmt.Sprintf("anon 1\nworkingset_refault_file %d\n", rereads*pages)))
 		if got := g.Thrashed(); got != (rereads > 10) || g.OutOfMemory() {
 			t.Errorf("after rereading %d times the limit, thrashed is %t, and killed %t", rereads, got, g.OutOfMemory())
 		}
 	}
-	must(t, os.RemoveAll(g.dirs[0]))
+	testenv.Must(t, os.RemoveAll(g.dirs[0]))
 	if !g.Thrashed() {
 		t.Error("the thrashing is forgotten with the cgroup")
 	}
@@ -247,7 +241,7 @@ func TestOnlyAbandonedGroupsAreSwept(t *testing.T) {
 	dir := t.TempDir()
 	owner := sweepAndLock(dir)
 	for _, name := range []string{prefix + "A-node-1", "foreign"} {
-		must(t, os.Mkdir(filepath.Join(dir, name), 0o700))
+		testenv.Must(t, os.Mkdir(filepath.Join(dir, name), 0o700))
 	}
 	for _, want := range []int{2, 1} {
 		sweepAndLock(dir).Close()

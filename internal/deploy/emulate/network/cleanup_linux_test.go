@@ -40,7 +40,7 @@ func marked(t *testing.T, variable string) map[int]string {
 	t.Helper()
 	found := map[int]string{}
 	entries, err := os.ReadDir("/proc")
-	must(t, err)
+	testenv.Must(t, err)
 	for _, entry := range entries {
 		pid, err := strconv.Atoi(entry.Name())
 		if err != nil {
@@ -58,15 +58,15 @@ func marked(t *testing.T, variable string) map[int]string {
 func TestCleansUpWhenCallerIsKilled(t *testing.T) {
 	start(t, 1) // skips the test if namespaces are unavailable
 	mine, err := os.Readlink("/proc/self/ns/net")
-	must(t, err)
+	testenv.Must(t, err)
 	for _, state := range []string{"running", "stopped"} {
 		t.Run(state, func(t *testing.T) {
 			mark := fmt.Sprintf("NETWORK_TEST_MARK=%d.%s", os.Getpid(), state)
 			cmd := exec.Command("/proc/self/exe")
 			cmd.Env = append(playing("caller"), mark)
 			out, err := cmd.StdoutPipe()
-			must(t, err)
-			must(t, cmd.Start())
+			testenv.Must(t, err)
+			testenv.Must(t, cmd.Start())
 			defer func() {
 				_ = cmd.Process.Kill()
 				_ = cmd.Wait() // it was killed
@@ -87,12 +87,12 @@ func TestCleansUpWhenCallerIsKilled(t *testing.T) {
 			if len(during) != 1+1+3*2 || len(namespaces) != 1+3 {
 				t.Errorf("%d processes in %d namespaces, want the caller, the hub and two for each host: %v", len(during), len(namespaces), during)
 			}
-			must(t, cmd.Process.Kill())
+			testenv.Must(t, cmd.Process.Kill())
 			for len(marked(t, mark)) > 1 { // the caller may remain until it is reaped
 				time.Sleep(time.Millisecond)
 			}
 			links, err := filepath.Glob("/sys/class/net/*")
-			must(t, err)
+			testenv.Must(t, err)
 			for _, link := range links {
 				if name := filepath.Base(link); name == "links" || strings.HasPrefix(name, "host") {
 					t.Errorf("%s is left", name)
@@ -108,9 +108,9 @@ func TestCleansUpWhenCallerIsKilledAtAnyTime(t *testing.T) {
 		mark := fmt.Sprintf("NETWORK_TEST_MARK=%d.%d.", os.Getpid(), i)
 		cmd := exec.Command("/proc/self/exe")
 		cmd.Env = append(playing("caller"), mark)
-		must(t, cmd.Start())
+		testenv.Must(t, cmd.Start())
 		time.Sleep(rand.N(100 * time.Millisecond)) // kill it at a random point during or after setup
-		must(t, cmd.Process.Kill())
+		testenv.Must(t, cmd.Process.Kill())
 		_ = cmd.Wait() // the process was killed
 		for len(marked(t, mark)) > 0 {
 			time.Sleep(5 * time.Millisecond)
@@ -130,7 +130,7 @@ func TestAsAnOrdinaryUser(t *testing.T) {
 	cmd.SysProcAttr = &syscall.SysProcAttr{Credential: &syscall.Credential{Uid: 65534, Gid: 65534}}
 	out, err := cmd.CombinedOutput()
 	t.Logf("%s", out)
-	must(t, err)
+	testenv.Must(t, err)
 }
 
 // refused simulates a machine that denies user namespaces. As root of a user namespace, it
@@ -153,7 +153,7 @@ func refused() error {
 
 func TestCheckReportsMissingRequirement(t *testing.T) {
 	start(t, 1) // skips the test if namespaces are unavailable
-	must(t, network.Check(t.Context(), ""))
+	testenv.Must(t, network.Check(t.Context(), ""))
 	if os.Geteuid() != 0 {
 		return // only root can map two users
 	}

@@ -120,21 +120,14 @@ func traffic(t *testing.T, n *network.Network, w network.Way, expected func(netw
 	}
 }
 
-func must(t *testing.T, err error) {
-	t.Helper()
-	if err != nil {
-		t.Fatal(err)
-	}
-}
-
 func TestCutIsOneWay(t *testing.T) {
 	n := start(t, 3)
 	a, b := connect(t, n.Hosts[0], n.Hosts[1]), connect(t, n.Hosts[1], n.Hosts[2])
 	pass(t, a.near, a.far, "before")
 	for _, shape := range []network.Shape{{}, {Delay: time.Millisecond}} {
 		direction := network.Way{From: 0, To: 1}
-		must(t, n.Shape(t.Context(), shape, direction))
-		must(t, n.Cut(t.Context(), direction))
+		testenv.Must(t, n.Shape(t.Context(), shape, direction))
+		testenv.Must(t, n.Cut(t.Context(), direction))
 		before := traffic(t, n, direction, func(network.Traffic) bool { return true })
 		say(t, a.near, "lost")
 		pass(t, a.far, a.near, "the other way")
@@ -143,7 +136,7 @@ func TestCutIsOneWay(t *testing.T) {
 		if after.Delivered != before.Delivered {
 			t.Errorf("%+v: delivered were %v, and %v after the cut", shape, before.Delivered, after.Delivered)
 		}
-		must(t, n.Heal(t.Context(), direction))
+		testenv.Must(t, n.Heal(t.Context(), direction))
 		expectWord(t, a.far, "lost") // TCP retransmits it
 	}
 }
@@ -159,7 +152,7 @@ func TestPartitionInHalvesHeals(t *testing.T) {
 			across = append(across, p)
 		}
 	}
-	must(t, n.Cut(t.Context(), network.Between(left, right)...))
+	testenv.Must(t, n.Cut(t.Context(), network.Between(left, right)...))
 	for _, p := range across {
 		say(t, p.near, "x")
 	}
@@ -169,7 +162,7 @@ func TestPartitionInHalvesHeals(t *testing.T) {
 	for _, w := range network.Between(left, right) {
 		traffic(t, n, w, func(now network.Traffic) bool { return now.Lost().Frames > 0 })
 	}
-	must(t, n.Heal(t.Context(), network.Between(left, right)...))
+	testenv.Must(t, n.Heal(t.Context(), network.Between(left, right)...))
 	for _, p := range across {
 		expectWord(t, p.far, "x")
 	}
@@ -182,11 +175,11 @@ func TestMaximumHostCount(t *testing.T) {
 		all = append(all, i)
 	}
 	p := connect(t, n.Hosts[0], n.Hosts[network.Max-1])
-	must(t, n.Cut(t.Context(), network.Ways(all, all)...))
+	testenv.Must(t, n.Cut(t.Context(), network.Ways(all, all)...))
 	say(t, p.near, "x")
 	traffic(t, n, network.Way{From: 0, To: network.Max - 1}, func(now network.Traffic) bool { return now.Lost().Frames > 0 })
-	must(t, n.Heal(t.Context(), network.Ways(all, all)...))
-	must(t, n.Shape(t.Context(), network.Shape{Delay: time.Millisecond}, network.Ways(all, all)...))
+	testenv.Must(t, n.Heal(t.Context(), network.Ways(all, all)...))
+	testenv.Must(t, n.Shape(t.Context(), network.Shape{Delay: time.Millisecond}, network.Ways(all, all)...))
 	expectWord(t, p.far, "x")
 	if _, err := network.Start(t.Context(), network.Options{Hosts: make([]network.HostOptions, network.Max+1)}); err == nil || err.Error() != "a network has 1 to 32 hosts, not 33" {
 		t.Error(err)
@@ -210,14 +203,14 @@ func TestDelayAppliesToEachDirection(t *testing.T) {
 	n := start(t, 3)
 	shaped, other := connect(t, n.Hosts[0], n.Hosts[1]), connect(t, n.Hosts[0], n.Hosts[2])
 	before := roundTrip(t, shaped)
-	must(t, n.Shape(t.Context(), network.Shape{Delay: 5 * time.Millisecond}, network.Between([]int{0}, []int{1})...))
+	testenv.Must(t, n.Shape(t.Context(), network.Shape{Delay: 5 * time.Millisecond}, network.Between([]int{0}, []int{1})...))
 	after, beside := roundTrip(t, shaped), roundTrip(t, other)
 	t.Logf("a round trip takes %v, with 5 ms each way %v; to another host %v", before, after, beside)
 	if after < 10*time.Millisecond {
 		t.Errorf("5 ms each way, and a round trip takes %v", after)
 	}
-	must(t, n.Shape(t.Context(), network.Shape{Delay: 5 * time.Millisecond}, network.Way{From: 1, To: 0}))
-	must(t, n.Shape(t.Context(), network.Shape{}, network.Way{From: 0, To: 1}))
+	testenv.Must(t, n.Shape(t.Context(), network.Shape{Delay: 5 * time.Millisecond}, network.Way{From: 1, To: 0}))
+	testenv.Must(t, n.Shape(t.Context(), network.Shape{}, network.Way{From: 0, To: 1}))
 	if one := roundTrip(t, shaped); one < 5*time.Millisecond {
 		t.Errorf("5 ms one way, and a round trip takes %v", one)
 	}
@@ -227,7 +220,7 @@ func TestBandwidthLimit(t *testing.T) {
 	n := start(t, 2)
 	p := connect(t, n.Hosts[0], n.Hosts[1])
 	const rate, size = 100e6, 1 << 20
-	must(t, n.Shape(t.Context(), network.Shape{Rate: rate}, network.Way{From: 0, To: 1}))
+	testenv.Must(t, n.Shape(t.Context(), network.Shape{Rate: rate}, network.Way{From: 0, To: 1}))
 	at := time.Now()
 	go io.WriteString(p.near, strings.Repeat("x", size)) // the read below detects a failed write
 	if _, err := io.CopyN(io.Discard, p.far, size); err != nil {
@@ -295,7 +288,7 @@ func TestFrameLossPreservesOrder(t *testing.T) {
 	}
 	defer c.Close()
 	const sent = 400
-	must(t, n.Shape(t.Context(), network.Shape{Delay: 2 * time.Millisecond, Loss: 0.5}, direction))
+	testenv.Must(t, n.Shape(t.Context(), network.Shape{Delay: 2 * time.Millisecond, Loss: 0.5}, direction))
 	for i := range sent {
 		say(t, c, fmt.Sprintf("%03d", i))
 	}
@@ -304,7 +297,7 @@ func TestFrameLossPreservesOrder(t *testing.T) {
 	if lost := done.Lost().Frames; lost < sent/4 || lost > sent*3/4 { // 10 standard deviations
 		t.Errorf("%d of %d frames were lost, want about a half", lost, sent)
 	}
-	must(t, n.Shape(t.Context(), network.Shape{}, direction))
+	testenv.Must(t, n.Shape(t.Context(), network.Shape{}, direction))
 	say(t, c, "last")
 	<-listener.Ended()
 	arrived, err := io.ReadAll(out)
@@ -325,7 +318,7 @@ func TestFrameLossPreservesOrder(t *testing.T) {
 // The Delivered counters match the receiving host's interface counters.
 func TestCountersAgree(t *testing.T) {
 	n := start(t, 3)
-	must(t, n.Shape(t.Context(), network.Shape{Delay: time.Microsecond}, network.Way{From: 0, To: 1}))
+	testenv.Must(t, n.Shape(t.Context(), network.Shape{Delay: time.Microsecond}, network.Way{From: 0, To: 1}))
 	for _, from := range []int{0, 2} {
 		p := connect(t, n.Hosts[from], n.Hosts[1])
 		for range 20 {
@@ -337,13 +330,13 @@ func TestCountersAgree(t *testing.T) {
 	}
 	received := func() (c network.Count) {
 		out, theirs, err := os.Pipe()
-		must(t, err)
+		testenv.Must(t, err)
 		defer out.Close()
 		p, err := n.Hosts[1].Start(t.Context(), network.Command{Args: []string{"cat", "/proc/net/dev"}, Files: []*os.File{nil, theirs}})
 		theirs.Close()
-		must(t, err)
+		testenv.Must(t, err)
 		text, err := io.ReadAll(out)
-		must(t, err)
+		testenv.Must(t, err)
 		if how := p.How(); how != "exit status 0" {
 			t.Fatal(how)
 		}
@@ -355,7 +348,7 @@ func TestCountersAgree(t *testing.T) {
 	}
 	for {
 		all, err := n.Traffic(t.Context())
-		must(t, err)
+		testenv.Must(t, err)
 		var delivered network.Count
 		for _, from := range []int{0, 2} {
 			delivered.Frames += all[network.Way{From: from, To: 1}].Delivered.Frames
@@ -383,13 +376,13 @@ func TestHostClockOffset(t *testing.T) {
 	n := startWith(t, []network.HostOptions{{}, {Clock: ahead}})
 	for i, want := range []time.Duration{0, ahead} {
 		var before, after unix.Timespec
-		must(t, unix.ClockGettime(unix.CLOCK_MONOTONIC, &before))
+		testenv.Must(t, unix.ClockGettime(unix.CLOCK_MONOTONIC, &before))
 		_, out := launch(t, n.Hosts[i], "clock")
 		var theirs int64
 		if _, err := fmt.Sscan(line(t, out), &theirs); err != nil {
 			t.Fatal(err)
 		}
-		must(t, unix.ClockGettime(unix.CLOCK_MONOTONIC, &after))
+		testenv.Must(t, unix.ClockGettime(unix.CLOCK_MONOTONIC, &after))
 		if theirs < before.Nano()+int64(want) || theirs > after.Nano()+int64(want) {
 			t.Errorf("host %d: the clock is at %d, want it %v ahead of %d to %d", i, theirs, want, before.Nano(), after.Nano())
 		}
@@ -409,14 +402,14 @@ func TestProcessExitsWithItsChildren(t *testing.T) {
 		{"read forever", syscall.SIGKILL, "signal: killed"},
 	} {
 		in, theirs, err := os.Pipe()
-		must(t, err)
+		testenv.Must(t, err)
 		alive, orphans, err := os.Pipe()
-		must(t, err)
+		testenv.Must(t, err)
 		// An orphan in its own session keeps the pipe open for as long as it lives.
 		p, err := n.Hosts[0].Start(t.Context(), network.Command{
 			Args: []string{"sh", "-c", "(setsid sleep 1000 &) ; echo ready >&3; " + c.script}, Files: []*os.File{in, nil, nil, orphans},
 		})
-		must(t, err)
+		testenv.Must(t, err)
 		orphans.Close()
 		r := bufio.NewReader(alive)
 		line(t, r)
@@ -447,7 +440,7 @@ func TestHubErrors(t *testing.T) {
 	if !errors.Is(err, syscall.ECONNREFUSED) {
 		t.Errorf("nobody listens: %v", err)
 	}
-	must(t, n.Cut(t.Context(), network.Way{From: 0, To: 1}))
+	testenv.Must(t, n.Cut(t.Context(), network.Way{From: 0, To: 1}))
 	ctx, cancel := context.WithTimeout(t.Context(), 10*time.Millisecond)
 	defer cancel()
 	if _, err := n.Hosts[0].Dial(ctx, "tcp", n.Hosts[1].Address.String()+":1"); !errors.Is(err, context.DeadlineExceeded) {
@@ -465,7 +458,7 @@ func TestHubErrors(t *testing.T) {
 func TestWhatANetworkCosts(t *testing.T) {
 	start(t, 1) // skips the test if namespaces are unavailable
 	cost, err := network.MeasureCost(t.Context(), "")
-	must(t, err)
+	testenv.Must(t, err)
 	t.Logf("\n%v", cost)
 	if cost.Shaped.RoundTrip < 2*cost.Delay || min(cost.Loopback.Throughput, cost.Link.Throughput, cost.Shaped.Throughput) <= 0 {
 		t.Errorf("%+v", cost)
@@ -474,10 +467,10 @@ func TestWhatANetworkCosts(t *testing.T) {
 
 func TestSharedMemoryEndsWithTheNetwork(t *testing.T) {
 	own, err := os.Readlink("/proc/self/ns/ipc")
-	must(t, err)
+	testenv.Must(t, err)
 	differs := `theirs=$(readlink /proc/self/ns/ipc) && test "$theirs" != "$0"`
 	p, err := start(t, 1).Hosts[0].Start(t.Context(), network.Command{Args: []string{"sh", "-c", differs, own}})
-	must(t, err)
+	testenv.Must(t, err)
 	if how := p.How(); how != "exit status 0" {
 		t.Errorf("a host shares the machine's IPC namespace: %s", how)
 	}

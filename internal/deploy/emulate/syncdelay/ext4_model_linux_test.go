@@ -9,21 +9,15 @@ import (
 	"golang.org/x/sys/unix"
 
 	"github.com/benchctl/benchctl/internal/model/hardware"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
-
-func must(t *testing.T, err error) {
-	t.Helper()
-	if err != nil {
-		t.Fatal(err)
-	}
-}
 
 func observeSync(t *testing.T, v *volume, path string, kind syncKind) work {
 	t.Helper()
 	f, err := os.Open(path)
-	must(t, err)
+	testenv.Must(t, err)
 	defer f.Close()
-	_, w := v.observe(int(f.Fd()), kind, func() { must(t, f.Sync()) })
+	_, w := v.observe(int(f.Fd()), kind, func() { testenv.Must(t, f.Sync()) })
 	return w
 }
 
@@ -31,15 +25,15 @@ func observeSync(t *testing.T, v *volume, path string, kind syncKind) work {
 // whatever order the blocks are written.
 func TestOnlyNewBlocksAndSizesNeedACommit(t *testing.T) {
 	inMemory, err := os.MkdirTemp("/dev/shm", "benchctl-test-*")
-	must(t, err)
+	testenv.Must(t, err)
 	defer os.RemoveAll(inMemory)
 	for _, dir := range []string{t.TempDir(), inMemory} {
 		for _, layout := range []string{"append", "fallocated", "sparse", "overwrite"} {
 			f, err := pattern{layout: layout}.create(dir)
-			must(t, err)
+			testenv.Must(t, err)
 			defer f.Close()
 			var stat unix.Stat_t
-			must(t, unix.Fstat(int(f.Fd()), &stat))
+			testenv.Must(t, unix.Fstat(int(f.Fd()), &stat))
 			var v volume
 			if w := observeSync(t, &v, f.Name(), syncKind{}); !w.metadata {
 				t.Errorf("%s in %s: a new file needs no commit", layout, dir)
@@ -49,7 +43,7 @@ func TestOnlyNewBlocksAndSizesNeedACommit(t *testing.T) {
 			for range 80 { // leaves more extents than one request returns
 				at := random.Int64N(96)*2*hardware.BlockSize + random.Int64N(hardware.BlockSize)
 				_, err := f.WriteAt([]byte{1}, at)
-				must(t, err)
+				testenv.Must(t, err)
 				block := at / int64(stat.Blksize) //nolint:unconvert // its type depends on the architecture
 				want := work{data: true, metadata: at >= stat.Size || layout != "overwrite" && !written[block]}
 				if got := observeSync(t, &v, f.Name(), syncKind{}); got != want {
@@ -64,17 +58,17 @@ func TestOnlyNewBlocksAndSizesNeedACommit(t *testing.T) {
 
 func TestAPreallocatedLogInMemoryCommitsEachNewBlock(t *testing.T) {
 	f, err := os.CreateTemp("/dev/shm", "benchctl-test-*")
-	must(t, err)
+	testenv.Must(t, err)
 	defer os.Remove(f.Name())
 	defer f.Close()
-	must(t, unix.Fallocate(int(f.Fd()), 0, 0, 8*muchPreallocated))
+	testenv.Must(t, unix.Fallocate(int(f.Fd()), 0, 0, 8*muchPreallocated))
 	var stat unix.Statx_t
-	must(t, unix.Statx(int(f.Fd()), "", unix.AT_EMPTY_PATH, unix.STATX_BASIC_STATS, &stat))
+	testenv.Must(t, unix.Statx(int(f.Fd()), "", unix.AT_EMPTY_PATH, unix.STATX_BASIC_STATS, &stat))
 	const recordSize = 1024
 	var v volume
 	for i := range uint32(searchEvery + syncsOfALog) {
 		_, err := f.Write(make([]byte, recordSize))
-		must(t, err)
+		testenv.Must(t, err)
 		want := work{data: true, metadata: i*recordSize%stat.Blksize == 0}
 		if got := observeSync(t, &v, f.Name(), syncKind{}); got != want {
 			t.Fatalf("record %d: got %+v, want %+v", i, got, want)
@@ -85,7 +79,7 @@ func TestAPreallocatedLogInMemoryCommitsEachNewBlock(t *testing.T) {
 func TestWorkOfOtherChanges(t *testing.T) {
 	dir := t.TempDir()
 	f, err := pattern{layout: "overwrite"}.create(dir)
-	must(t, err)
+	testenv.Must(t, err)
 	defer f.Close()
 	overwrite := func() error {
 		time.Sleep(25 * time.Millisecond) // longer than any kernel's tick
@@ -106,7 +100,7 @@ func TestWorkOfOtherChanges(t *testing.T) {
 		{"extended", func() error { return f.Truncate(1 << 20) }, false, true},
 		{"first block written again", overwrite, false, true},
 	} {
-		must(t, step.change())
+		testenv.Must(t, step.change())
 		if w := observeSync(t, &v, f.Name(), syncKind{timestamps: step.fsync}); w.metadata != step.commit {
 			t.Errorf("%s: %+v", step.name, w)
 		}
@@ -130,10 +124,10 @@ func TestASyncTakesAsLongAsItsWrites(t *testing.T) {
 	} {
 		t.Run(p.String(), func(t *testing.T) {
 			s := start(t, Delay{Fixed: time.Hour})
-			must(t, s.SetDelay(delay))
+			testenv.Must(t, s.SetDelay(delay))
 			p.measure(t, t.TempDir(), s.Command()...)
 			c, err := s.Counters()
-			must(t, err)
+			testenv.Must(t, err)
 			// A reply is sent early, so the next sync may still find the device busy.
 			slack := time.Duration(c.Timed) * handOver
 			want := writes * hardware.DeviceWrite(delay.Disk)

@@ -74,25 +74,18 @@ func TestDirectoriesAreRemovedAfterKill(t *testing.T) {
 	cmd := exec.Command("/proc/self/exe", "benchctl")
 	cmd.Env = append(os.Environ(), "TMPDIR="+t.TempDir())
 	out, err := cmd.StdoutPipe()
-	must(t, err)
-	must(t, cmd.Start())
+	testenv.Must(t, err)
+	testenv.Must(t, cmd.Start())
 	dir, err := bufio.NewReader(out).ReadString('\n')
-	must(t, err)
+	testenv.Must(t, err)
 	dir = strings.TrimSpace(dir)
 	if _, err := os.Stat(dir); err != nil {
 		t.Error(err)
 	}
-	must(t, cmd.Process.Kill())
+	testenv.Must(t, cmd.Process.Kill())
 	_ = cmd.Wait() // it was killed
 	for _, err := os.Stat(dir); !os.IsNotExist(err); _, err = os.Stat(dir) {
 		time.Sleep(5 * time.Millisecond)
-	}
-}
-
-func must(t *testing.T, err error) {
-	t.Helper()
-	if err != nil {
-		t.Fatal(err)
 	}
 }
 
@@ -102,12 +95,12 @@ func hosts(t *testing.T, n int) (*network.Network, []host.Host) {
 	t.Setenv("XDG_CACHE_HOME", t.TempDir())
 	testenv.Need(t, testenv.Namespaces, func() error { return network.Check(t.Context(), "") })
 	links, err := network.Start(t.Context(), network.Options{Hosts: make([]network.HostOptions, n)})
-	must(t, err)
+	testenv.Must(t, err)
 	t.Cleanup(links.Close)
 	var all []host.Host
 	for i, on := range links.Hosts {
 		h, err := virtual.Connect(t.Context(), fmt.Sprint("n", i), on, "/proc/self/exe")
-		must(t, err)
+		testenv.Must(t, err)
 		all = append(all, h)
 	}
 	return links, all
@@ -117,13 +110,13 @@ func TestNodeIsReachableFromAnotherHost(t *testing.T) {
 	links, all := hosts(t, 2)
 	server, client := all[0], all[1]
 	dir, err := server.MakeFolder(t.Context(), host.Folder{In: t.TempDir(), Name: "test"})
-	must(t, err)
-	must(t, server.PlaceProgram(t.Context(), &host.Program{Name: "server", Path: "/proc/self/exe"}, filepath.Join(dir, "server")))
+	testenv.Must(t, err)
+	testenv.Must(t, server.PlaceProgram(t.Context(), &host.Program{Name: "server", Path: "/proc/self/exe"}, filepath.Join(dir, "server")))
 	ports, err := server.TakePorts(t.Context(), 1)
-	must(t, err)
+	testenv.Must(t, err)
 	address := net.JoinHostPort(server.About().Address, fmt.Sprint(ports[0]))
 	p, err := server.Start(t.Context(), host.Command{Args: []string{filepath.Join(dir, "server"), "server", address}, Dir: dir, Log: filepath.Join(dir, "log")})
-	must(t, err)
+	testenv.Must(t, err)
 	ask := func(ctx context.Context) (string, error) {
 		c, err := client.Dial(ctx, "tcp", address)
 		if err != nil {
@@ -148,14 +141,14 @@ func TestNodeIsReachableFromAnotherHost(t *testing.T) {
 	if err != nil || used.Processes[p.ID()].RSSBytes <= 0 {
 		t.Errorf("it uses %+v, %v", used, err)
 	}
-	must(t, links.Cut(t.Context(), network.Between([]int{0}, []int{1})...))
+	testenv.Must(t, links.Cut(t.Context(), network.Between([]int{0}, []int{1})...))
 	ctx, cancel := context.WithTimeout(t.Context(), 20*time.Millisecond)
 	defer cancel()
 	if said, err := ask(ctx); !errors.Is(err, context.DeadlineExceeded) {
 		t.Errorf("over a cut link: %q, %v", said, err)
 	}
 	for _, h := range all {
-		must(t, h.Close())
+		testenv.Must(t, h.Close())
 	}
 	<-p.Ended()
 	if _, err := os.Stat(dir); !os.IsNotExist(err) {

@@ -1,0 +1,53 @@
+package reviewtable
+
+import (
+	"maps"
+	"slices"
+
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/results"
+	"github.com/benchctl/benchctl/internal/model/storename"
+)
+
+// ReviewOfExperiments returns the review of some experiments without an archive. Each comparison has the runs of one, or of sizings that share their rows.
+func ReviewOfExperiments(all ...*conclusion.Comparison) *conclusion.Review {
+	var chosen []*reviewedExperiment
+	for _, c := range all {
+		e := &reviewedExperiment{own: &results.Result{Comparison: c}, sizing: c.Workloads[0].AboutSizing(), joined: slices.Sorted(maps.Keys(c.SelectedOf()))}
+		e.Experiment = slices.Max(e.joined)
+		for _, r := range c.SelectedRuns {
+			e.runs = append(e.runs, *r.Run)
+		}
+		e.selected = e.runs
+		chosen = append(chosen, e)
+	}
+	b := reviewBuilder{Review: &conclusion.Review{}}
+	b.addExperiments(chosen, storename.Sides{})
+	b.shareRows()
+	b.finish()
+	return b.Review
+}
+
+// ShownWithNewest returns the comparisons that a review without a list shows with the last of some experiments.
+func ShownWithNewest(all ...*conclusion.Comparison) (ids []int64) {
+	var choice reviewChoice
+	for _, c := range slices.Backward(all) {
+		e := &reviewedExperiment{compared: c.Workloads[0].Runs}
+		e.Experiment = e.compared[0].Experiment
+		choice.all = append(choice.all, e)
+	}
+	for _, e := range choice.comparisonsWith(choice.all[0]) {
+		ids = append(ids, e.Experiment)
+	}
+	return ids
+}
+
+// ReviewOfWorkload returns the review of a comparison that has one workload, and no archive.
+func ReviewOfWorkload(c *conclusion.Comparison) *conclusion.Review {
+	p := &reviewPart{ReviewSource: &conclusion.ReviewSource{Experiment: 1, Workload: c.Workloads[0]}, columns: map[string]int{}}
+	p.of = &reviewedExperiment{own: &results.Result{Comparison: c}}
+	b := reviewBuilder{Review: &conclusion.Review{}, parts: []*reviewPart{p}}
+	b.addComparedColumns(p)
+	b.addRows(p)
+	return b.Review
+}

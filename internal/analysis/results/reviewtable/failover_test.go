@@ -1,0 +1,80 @@
+package reviewtable
+
+import (
+	"slices"
+	"testing"
+	"time"
+
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/analysis/results/derivedtables"
+	"github.com/benchctl/benchctl/internal/analysis/scorecard"
+)
+
+func silentFor(name string, outage, timeout time.Duration) finding.FailingStore {
+	wait := finding.Wait{Time: outage}
+	r := finding.Recovery{Store: wait, Library: &finding.Library{Back: wait}}
+	return finding.FailingStore{Name: name, Label: name, Detection: timeout, Crash: new(r), Silence: new(r)}
+}
+
+func failureRows(f finding.LeaderFailures, silence bool, columns int) []scorecard.Row {
+	b := reviewBuilder{Review: &conclusion.Review{}}
+	b.Columns = make([]scorecard.Column, columns)
+	sized := map[string]int{}
+	for column, name := range []string{"alpha", "beta", "gamma"}[:columns] {
+		sized[name] = column
+	}
+	b.addFailure(f, silence, f.Comparable(silence), sized)
+	return b.Rows
+}
+
+func TestAFailureRowIsMarkedOnlyIfAllColumnsAreComparable(t *testing.T) {
+	for name, c := range map[string]struct {
+		columns int
+		change  func(*finding.FailingStore)
+		marked  bool
+	}{
+		"comparable":            {2, func(*finding.FailingStore) {}, true},
+		"a store has no result": {3, func(*finding.FailingStore) {}, false},
+		"only one leader froze": {2, func(s *finding.FailingStore) { s.Silence.Frozen = true }, false},
+		"a busy machine":        {2, func(s *finding.FailingStore) { s.Disturbed = true }, false},
+	} {
+		f := finding.LeaderFailures{Stores: []finding.FailingStore{silentFor("alpha", time.Second, 0), silentFor("beta", 11*time.Second, 0)}}
+		c.change(&f.Stores[1])
+		for _, row := range failureRows(f, true, c.columns)[:2] {
+			if slices.ContainsFunc(row.Cells, func(cell scorecard.Cell) bool { return cell.Best }) != c.marked {
+				t.Errorf("%s: %+v", name, row)
+			}
+		}
+	}
+}
+
+func TestOnlyASilenceShowsTheDeclaredTimeout(t *testing.T) {
+	f := finding.LeaderFailures{Stores: []finding.FailingStore{silentFor("alpha", time.Second, 0), silentFor("beta", 11*time.Second, 10*time.Second)}}
+	for silence, want := range map[bool]string{false: "11.0 s", true: "11.0 s (10 s timeout)"} {
+		cells := failureRows(f, silence, 2)[0].Cells
+		if cells[0].Text != "1.0 s" || cells[1].Text != want {
+			t.Errorf("the cells are %+v, want 1.0 s and %s", cells, want)
+		}
+	}
+}
+
+func TestAnUnmeasuredRepeatLeavesAnAdapterWithoutFigures(t *testing.T) {
+	good := &finding.Library{Adapter: "kazoo", Back: finding.Wait{Time: time.Second}, Repeats: 1}
+	bad := &finding.Library{Adapter: "kazoo", Unmeasured: "it hung"}
+	for _, worst := range []*finding.Library{good.Repeated(bad), bad.Repeated(good)} {
+		store := silentFor("alpha", time.Second, 0)
+		store.Crash.Adapters = []*finding.Library{good.Repeated(good)}
+		store.Silence.Adapters = []*finding.Library{worst}
+		for _, silence := range []bool{false, true} {
+			row := failureRows(finding.LeaderFailures{Stores: []finding.FailingStore{store}}, silence, 1)[2]
+			if (row.Cells[0].State == scorecard.NotMeasured) != silence {
+				t.Errorf("silence %v: the review has %+v", silence, row)
+			}
+			stored := derivedtables.LibraryRows(store, silence)[1]
+			if (stored.Back == nil) != silence || (stored.Error == bad.Unmeasured) != silence {
+				t.Errorf("silence %v: SQL has %+v", silence, stored)
+			}
+		}
+	}
+}
