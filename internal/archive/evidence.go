@@ -42,12 +42,12 @@ func evidenceChecksum(uid string, data []byte) int64 {
 
 // Evidence returns the counts that verdicts need from a run's samples, or nil if the archive does not
 // have them. They have an internal type, and are meant for package comparison.
-func (a *Archive) Evidence(ctx context.Context, id int64) (*evidence.Run, error) {
+func (a *Archive) Evidence(ctx context.Context, id int64) (*evidence.Record, error) {
 	found, err := readEvidence(ctx, a.reader, id)
 	return found, explain(a.path, fmt.Sprintf("read the evidence of run %d", id), err)
 }
 
-func readEvidence(ctx context.Context, from queryer, id int64) (*evidence.Run, error) {
+func readEvidence(ctx context.Context, from queryer, id int64) (*evidence.Record, error) {
 	rows, err := from.QueryContext(ctx, "select r.uid, e.checksum, e.data from evidence e join runs r on r.id = e.run_id where e.run_id = ?", id)
 	if err != nil {
 		return nil, err
@@ -73,7 +73,7 @@ func readEvidence(ctx context.Context, from queryer, id int64) (*evidence.Run, e
 }
 
 // collectEvidence computes the evidence of a run from its samples. It completes `facts` from the archive.
-func (a *Archive) collectEvidence(ctx context.Context, run record.Run, limits evidence.Limits, facts evidence.Facts) (*evidence.Run, error) {
+func (a *Archive) collectEvidence(ctx context.Context, run record.Run, limits evidence.Limits, facts evidence.Facts) (*evidence.Record, error) {
 	const doing = "collect evidence"
 	var setup driver.Setup
 	err := json.Unmarshal(run.Setup, &setup)

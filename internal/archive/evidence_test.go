@@ -11,7 +11,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/record"
 )
 
-func evidenceOf(t *testing.T, a *Archive, id int64) *evidence.Run {
+func evidenceOf(t *testing.T, a *Archive, id int64) *evidence.Record {
 	t.Helper()
 	found, err := a.Evidence(t.Context(), id)
 	if err != nil {

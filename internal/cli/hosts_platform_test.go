@@ -130,7 +130,7 @@ func TestPluginThatNeedsNewerLibc(t *testing.T) {
 }
 
 func TestLoadGetsItsOwnPods(t *testing.T) {
-	plan := &experiment.Plan{Runs: []experiment.Run{{Run: design.Run{NodeHosts: []string{"ssh:n1"}}}, {Run: design.Run{NodeHosts: []string{"kube:1"}}}}}
+	plan := &experiment.Plan{Runs: []experiment.PlannedRun{{RunTerms: design.RunTerms{NodeHosts: []string{"ssh:n1"}}}, {RunTerms: design.RunTerms{NodeHosts: []string{"kube:1"}}}}}
 	plan.Hosts = []string{"local", "ssh:n1", "kube:1", "kube:2"}
 	want := []string{"local", "ssh:n1", "kube:1:load", "kube:2"}
 	for range 2 { // a printed command repeats the new names

@@ -25,7 +25,7 @@ import (
 )
 
 // drawDefault returns the workload's own chart of a selection, and the runs that it was drawn from. It reports false if there is none.
-func drawDefault(t *testing.T, file, selected string) (f chart.Figure, drawn []*comparison.Run, found bool) {
+func drawDefault(t *testing.T, file, selected string) (f chart.Figure, drawn []*comparison.ComparedRun, found bool) {
 	t.Helper()
 	a := &cmdenv.App{ArchivePath: file, Stderr: cmdenv.NewText(io.Discard)}
 	from, err := a.ReadArchive(t.Context())
@@ -44,7 +44,7 @@ func drawDefault(t *testing.T, file, selected string) (f chart.Figure, drawn []*
 	testenv.Must(t, err)
 	for _, row := range notes.Workload.Selected().Rows {
 		if row.Ops > 0 && slices.Contains(f.Provenance.Runs, row.UID) {
-			drawn = append(drawn, row.Run)
+			drawn = append(drawn, row.ComparedRun)
 		}
 	}
 	return f, drawn, true
@@ -68,7 +68,7 @@ func countPlaces(f chart.Figure) int {
 // plainNames replaces the recorded names that the rules of a slide would take for jargon or for results.
 var plainNames = strings.NewReplacer(clientGroup, "clients", "mystore 1.", "mystore v")
 
-func checkDefaultChart(t *testing.T, name string, f chart.Figure, runs []*comparison.Run) {
+func checkDefaultChart(t *testing.T, name string, f chart.Figure, runs []*comparison.ComparedRun) {
 	t.Helper()
 	parts := f.Pictures()
 	if len(parts) > 3 {

@@ -59,7 +59,7 @@ func TestLibrariesInThePlan(t *testing.T) {
 		testenv.Must(t, os.WriteFile(name, []byte("#!/bin/sh\necho benchctl-adapter 1 "+name+" 1.0\n"), 0o700))
 	}
 	type printedPlan struct {
-		Runs            []experiment.Run
+		Runs            []experiment.PlannedRun
 		ExpectedSeconds float64 `json:"expected_seconds"`
 	}
 	dryRun := func(t *testing.T, want int, command string) (plan printedPlan, stderr string) {
@@ -128,7 +128,7 @@ func TestOnlyShippedAdaptersNeedNoTrust(t *testing.T) {
 		{"zookeeper", "java,mine,kazoo", 1},
 		{"zookeeper", "./kazoo,java,/bin/java", 2},
 	} {
-		plan := experiment.Plan{Runs: []experiment.Run{{Run: design.Run{Store: c.store, Libraries: strings.Split(c.list, ",")}}}}
+		plan := experiment.Plan{Runs: []experiment.PlannedRun{{RunTerms: design.RunTerms{Store: c.store, Libraries: strings.Split(c.list, ",")}}}}
 		outside := plan.Outside()
 		if len(outside) != c.outside {
 			t.Errorf("%s with %s uses %q, want %d programs", c.store, c.list, outside, c.outside)

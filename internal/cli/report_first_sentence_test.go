@@ -38,7 +38,7 @@ func expectShortAnswer(t *testing.T, archive, experiment string) bool {
 		firstLine, _, _ = strings.Cut(answer, "\n")
 	}
 	if conditionsLine.MatchString(firstLine) { // the finding follows, and pages begin with it
-		var document concluded
+		var document conclusionOf
 		testenv.Must(t, json.Unmarshal([]byte(report("--json")), &document))
 		firstLine = strings.Join(document.Workloads[0].Summary.Sentences, " ")
 	}

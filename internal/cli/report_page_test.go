@@ -86,7 +86,7 @@ func reportOfStores(t *testing.T, stores []string, moreWorkloads ...string) stri
 	made, err := page.New(page.Review{
 		Comparison: c, Differences: differences, Archive: "a.db", Command: "benchctl report -o " + strings.Repeat("folder/", 30),
 		Experiments: []record.Experiment{{ID: 7, Seed: 42, Command: "benchctl run --store etcd"}},
-		Draw: func(w *conclusion.Workload, suffix string) ([]page.Figure, error) {
+		Draw: func(w *conclusion.Workload, suffix string) ([]page.Chart, error) {
 			return drawn.Workload(t.Context(), w, suffix)
 		},
 	})

@@ -132,8 +132,8 @@ func decodeOutput[T any](s *started) (document T) {
 	return document
 }
 
-// concluded is the part of a JSON document that states a conclusion.
-type concluded struct {
+// conclusionOf is the part of a JSON document that states a conclusion.
+type conclusionOf struct {
 	Review    *struct{ Finding string }
 	Verdict   *verdict.Verdict
 	Workloads []struct {
@@ -145,7 +145,7 @@ type concluded struct {
 	}
 }
 
-func (c concluded) headlines() (all []string) {
+func (c conclusionOf) headlines() (all []string) {
 	if c.Verdict != nil {
 		return []string{c.Verdict.Headline}
 	}
@@ -155,12 +155,12 @@ func (c concluded) headlines() (all []string) {
 	return all
 }
 
-func (g gateDir) reported(args ...string) concluded {
+func (g gateDir) reported(args ...string) conclusionOf {
 	s := g.ended(append(args, "--json")...)
 	if args[0] == "compare" {
-		return decodeOutput[struct{ Compared concluded }](s).Compared
+		return decodeOutput[struct{ Compared conclusionOf }](s).Compared
 	}
-	return decodeOutput[concluded](s)
+	return decodeOutput[conclusionOf](s)
 }
 
 func (g gateDir) listed() listing.Listed {

@@ -38,7 +38,7 @@ func TestBundledServerMetricsAreKnown(t *testing.T) {
 			if variant, known := comparison.FindMetric(serverMetric.Name + variants[serverMetric.Kind]); !known || variant.Unit != units[serverMetric.Unit] {
 				t.Errorf("%s of %s is not listed with its kind and unit", serverMetric.Name, d.Info().Name)
 			}
-			unused = slices.DeleteFunc(unused, func(listed comparison.Metric) bool { return listed.Name == m.Name })
+			unused = slices.DeleteFunc(unused, func(listed comparison.RunMetric) bool { return listed.Name == m.Name })
 		}
 	}
 	for _, m := range unused {

@@ -137,7 +137,7 @@ func TestRunningClusterGetsOnlyARequestedWarmUp(t *testing.T) {
 func TestSingleNodeKeepsChosenThreads(t *testing.T) {
 	tried, err := tryComparison("create-set-delete --threads 10,40")
 	testenv.Must(t, err)
-	if !slices.ContainsFunc(tried.plan.Runs, func(r experiment.Run) bool { return r.Nodes == 1 && r.Threads == 10 }) {
+	if !slices.ContainsFunc(tried.plan.Runs, func(r experiment.PlannedRun) bool { return r.Nodes == 1 && r.Threads == 10 }) {
 		t.Error("one node does not run with 10 threads")
 	}
 }

@@ -107,7 +107,7 @@ func TestShippedDefinitionsRunOnEveryStore(t *testing.T) {
 // needsIsolation reports whether a workload runs its nodes in network namespaces or on FUSE disks.
 func needsIsolation(d *workload.Definition) bool {
 	l, _, err := d.Bind(nil)
-	return err == nil && (l.NeedsNetwork() || slices.ContainsFunc(l.Phases[len(l.Phases)-1].Faults, load.Fault.NeedsDisk))
+	return err == nil && (l.NeedsNetwork() || slices.ContainsFunc(l.Phases[len(l.Phases)-1].Faults, load.PlannedFault.NeedsDisk))
 }
 
 func shippedDefinitionsRun(t *testing.T, definitions []*workload.Definition, store, options string) {

@@ -25,9 +25,9 @@ type Answers struct {
 	// Values are the points of a sweep that a plain run measures. They include the default.
 	Values []string `json:"values,omitempty"`
 
-	Figures []Figure    `json:"figures"`          // metrics, in display order
-	Phases  []string    `json:"phases,omitempty"` // phases that they apply to; empty means all measured phases
-	Ops     []sample.Op `json:"ops,omitempty"`    // operations that they apply to; empty means all
+	Figures []MetricName `json:"figures"`          // metrics, in display order
+	Phases  []string     `json:"phases,omitempty"` // phases that they apply to; empty means all measured phases
+	Ops     []sample.Op  `json:"ops,omitempty"`    // operations that they apply to; empty means all
 
 	Declared bool `json:"-"` // the definition lists the metrics; otherwise they are defaults
 }
@@ -54,54 +54,54 @@ const DefaultThreads = 10
 // maxValues keeps a plain run of a sweep short.
 const maxValues = 3
 
-// Figure is the name of a metric.
-type Figure string
+// MetricName is the name of a metric.
+type MetricName string
 
 // The most common metrics. Any name in Figures is valid; docs/results/metrics.md describes them.
 const (
-	FigureRate       Figure = "rate"    // arrivals per second found by a rate search
-	FigureOffered    Figure = "offered" // arrivals per second
-	FigureThroughput Figure = "throughput"
-	FigurePerThread  Figure = "throughput-per-thread"
-	FigureP50        Figure = "p50"
-	FigureP90        Figure = "p90"
-	FigureP99        Figure = "p99"
-	FigureP999       Figure = "p999"
-	FigureMax        Figure = "max"
+	FigureRate       MetricName = "rate"    // arrivals per second found by a rate search
+	FigureOffered    MetricName = "offered" // arrivals per second
+	FigureThroughput MetricName = "throughput"
+	FigurePerThread  MetricName = "throughput-per-thread"
+	FigureP50        MetricName = "p50"
+	FigureP90        MetricName = "p90"
+	FigureP99        MetricName = "p99"
+	FigureP999       MetricName = "p999"
+	FigureMax        MetricName = "max"
 
 	// Fault impact. internal/archive/recovery has the exact definitions.
-	FigureOutage   Figure = "outage"
-	FigureRecovery Figure = "recovery"
+	FigureOutage   MetricName = "outage"
+	FigureRecovery MetricName = "recovery"
 )
 
 // Figures are the names of all metrics.
-var Figures = func() (names load.Words[Figure]) {
+var Figures = func() (names load.Words[MetricName]) {
 	for _, m := range metric.All() {
-		names = append(names, Figure(m.Name))
+		names = append(names, MetricName(m.Name))
 	}
 	return names
 }()
 
 // OfLatency reports whether the metric is a statistic of the latency of successful
 // operations.
-func (f Figure) OfLatency() bool { return metric.Of(f).Group == metric.Latency }
+func (f MetricName) OfLatency() bool { return metric.Of(f).Group == metric.Latency }
 
 // OfFaults reports whether the metric measures the impact of faults.
-func (f Figure) OfFaults() bool { return metric.Of(f).Scope == metric.Fault }
+func (f MetricName) OfFaults() bool { return metric.Of(f).Scope == metric.Fault }
 
 // OfPhase reports whether the metric covers all operations of a phase together.
-func (f Figure) OfPhase() bool {
+func (f MetricName) OfPhase() bool {
 	m := metric.Of(f)
 	return m.Scope == metric.Phase || m.Additive
 }
 
 // Has reports whether f is one of the primary metrics.
-func (a Answers) Has(f Figure) bool { return slices.Contains(a.Figures, f) }
+func (a Answers) Has(f MetricName) bool { return slices.Contains(a.Figures, f) }
 
 // Leading returns the primary metric that shows first whether a store is still improving. An open loop
 // fixes the throughput, so that is its first latency, if it has any.
-func (a Answers) Leading(openLoop bool) Figure {
-	if i := slices.IndexFunc(a.Figures, Figure.OfLatency); openLoop && i >= 0 {
+func (a Answers) Leading(openLoop bool) MetricName {
+	if i := slices.IndexFunc(a.Figures, MetricName.OfLatency); openLoop && i >= 0 {
 		return a.Figures[i]
 	}
 	return a.Figures[0]
@@ -150,22 +150,22 @@ func (d *Definition) defaultMetrics() Answers {
 	given := func(field string) func(phaseDefinition) bool {
 		return func(p phaseDefinition) bool { return p.fields[field].given }
 	}
-	latency := []Figure{FigureP50, FigureP99, FigureP999}
+	latency := []MetricName{FigureP50, FigureP99, FigureP999}
 	if len(d.groups) > 0 && !slices.ContainsFunc(measured, func(p phaseDefinition) bool { return len(p.faults) > 0 }) {
-		return Answers{Figures: []Figure{FigureThroughput, FigureP99, FigureP50}}
+		return Answers{Figures: []MetricName{FigureThroughput, FigureP99, FigureP50}}
 	}
 	if phases := having(given("until")); len(phases) > 0 {
-		return Answers{Figures: append([]Figure{FigureRate}, latency...), Phases: phases}
+		return Answers{Figures: append([]MetricName{FigureRate}, latency...), Phases: phases}
 	}
 	if phases := having(given("watchers")); len(phases) > 0 {
-		return Answers{Figures: []Figure{FigureP50, FigureP99, FigureMax}, Phases: phases, Ops: []sample.Op{sample.OpWatch}}
+		return Answers{Figures: []MetricName{FigureP50, FigureP99, FigureMax}, Phases: phases, Ops: []sample.Op{sample.OpWatch}}
 	}
 	hasFaults := func(p phaseDefinition) bool { return len(p.faults) > 0 }
 	if phases := having(hasFaults); len(phases) > 0 {
-		return Answers{Figures: []Figure{FigureOutage, FigureRecovery, FigureThroughput, FigureP99}, Phases: phases}
+		return Answers{Figures: []MetricName{FigureOutage, FigureRecovery, FigureThroughput, FigureP99}, Phases: phases}
 	}
 	if phases := having(given("rate")); len(phases) == len(measured) {
-		return Answers{Figures: append([]Figure{FigureOffered, FigureThroughput}, latency...)}
+		return Answers{Figures: append([]MetricName{FigureOffered, FigureThroughput}, latency...)}
 	}
 	mixes := func(op sample.Op) func(phaseDefinition) bool {
 		return func(p phaseDefinition) bool {
@@ -177,9 +177,9 @@ func (d *Definition) defaultMetrics() Answers {
 	}
 	if phases := having(expires); len(phases) > 0 {
 		unused := func(op sample.Op) bool { return !op.Expires() || len(having(mixes(op))) == 0 }
-		return Answers{Figures: []Figure{FigureP50, FigureMax}, Phases: phases, Ops: slices.DeleteFunc(sample.Ops(), unused)}
+		return Answers{Figures: []MetricName{FigureP50, FigureMax}, Phases: phases, Ops: slices.DeleteFunc(sample.Ops(), unused)}
 	}
-	return Answers{Figures: []Figure{FigurePerThread}}
+	return Answers{Figures: []MetricName{FigurePerThread}}
 }
 
 // readAnswers reads the "answers" mapping.
@@ -204,10 +204,10 @@ func (r *reading) readAnswers(e yamlfile.Entry) {
 		if !known {
 			r.Fail(at, "answers: %q is not one of %s", word, Figures)
 		}
-		if r.answers.Has(Figure(m.Name)) { // already listed under an alias
+		if r.answers.Has(MetricName(m.Name)) { // already listed under an alias
 			r.Fail(at, "answers: `figures` lists %q twice", m.Name)
 		}
-		r.answers.Figures = append(r.answers.Figures, Figure(m.Name))
+		r.answers.Figures = append(r.answers.Figures, MetricName(m.Name))
 	})
 	r.eachWord(entries, "phases", func(at place, word string) {
 		if !r.partial && !slices.ContainsFunc(r.phases, func(phase phaseDefinition) bool { return phase.name == word && !phase.warmup }) {
@@ -230,7 +230,7 @@ func (r *reading) readAnswers(e yamlfile.Entry) {
 		r.Report(e.At, "answers: the metric `rate` needs a phase with a rate search (`until`)")
 	}
 	hasFaults := func(phase phaseDefinition) bool { return len(phase.faults) > 0 }
-	if i := slices.IndexFunc(r.answers.Figures, Figure.OfFaults); i >= 0 && !slices.ContainsFunc(r.phases, hasFaults) {
+	if i := slices.IndexFunc(r.answers.Figures, MetricName.OfFaults); i >= 0 && !slices.ContainsFunc(r.phases, hasFaults) {
 		r.Fail(e.At, "answers: metric %s needs a phase with faults", r.answers.Figures[i])
 	}
 }

@@ -23,16 +23,16 @@ phases:
 
 // Without a declaration, the primary metrics are derived from the phases.
 func TestPrimaryMetricsOfLoad(t *testing.T) {
-	latency := []workload.Figure{"p50", "p99", "p999"}
+	latency := []workload.MetricName{"p50", "p99", "p999"}
 	cases := map[string]struct {
 		busy string
 		want workload.Answers
 	}{
-		"closed loop": {"", workload.Answers{Figures: []workload.Figure{"throughput-per-thread"}}},
-		"open loop":   {", rate: 10", workload.Answers{Figures: append([]workload.Figure{"offered", "throughput"}, latency...)}},
-		"search":      {", rate: 10, rate-to: 90, until: p99 < 5ms", workload.Answers{Figures: append([]workload.Figure{"rate"}, latency...), Phases: []string{"busy"}}},
-		"faults":      {", rate: 10, faults: [{do: compact, at: 0s}]", workload.Answers{Figures: []workload.Figure{"outage", "recovery", "throughput", "p99"}, Phases: []string{"busy"}}},
-		"watchers":    {", rate: 10, watchers: 3", workload.Answers{Figures: []workload.Figure{"p50", "p99", "max"}, Phases: []string{"busy"}, Ops: []sample.Op{sample.OpWatch}}},
+		"closed loop": {"", workload.Answers{Figures: []workload.MetricName{"throughput-per-thread"}}},
+		"open loop":   {", rate: 10", workload.Answers{Figures: append([]workload.MetricName{"offered", "throughput"}, latency...)}},
+		"search":      {", rate: 10, rate-to: 90, until: p99 < 5ms", workload.Answers{Figures: append([]workload.MetricName{"rate"}, latency...), Phases: []string{"busy"}}},
+		"faults":      {", rate: 10, faults: [{do: compact, at: 0s}]", workload.Answers{Figures: []workload.MetricName{"outage", "recovery", "throughput", "p99"}, Phases: []string{"busy"}}},
+		"watchers":    {", rate: 10, watchers: 3", workload.Answers{Figures: []workload.MetricName{"p50", "p99", "max"}, Phases: []string{"busy"}, Ops: []sample.Op{sample.OpWatch}}},
 	}
 	for name, c := range cases {
 		d, err := workload.Parse("w.yaml", []byte(strings.Replace(asking, "for: 1s", "for: 1s"+c.busy, 1)))
@@ -55,7 +55,7 @@ func TestPrimaryMetricsDoNotAffectHash(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	want := workload.Answers{Figures: []workload.Figure{"p99", "throughput"}, Phases: []string{"busy"}, Ops: []sample.Op{sample.OpGet}, Declared: true}
+	want := workload.Answers{Figures: []workload.MetricName{"p99", "throughput"}, Phases: []string{"busy"}, Ops: []sample.Op{sample.OpGet}, Declared: true}
 	if diff := cmp.Diff(want, d.Answers()); diff != "" {
 		t.Error(diff)
 	}

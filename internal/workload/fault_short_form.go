@@ -47,7 +47,7 @@ func parseFault(word string) (faultDefinition, error) {
 	}
 	fault := faultDefinition{fields: fields{"do": {text: parts[1], given: true}}}
 	// Times can depend on the phase's duration, so validate with placeholders for them.
-	known := load.Fault{Do: load.Action(parts[1]), To: load.Target(parts[3])}
+	known := load.PlannedFault{Do: load.Action(parts[1]), To: load.Target(parts[3])}
 	if parts[3] != "" {
 		fault.fields["to"] = field{text: parts[3], given: true}
 	}

@@ -112,7 +112,7 @@ func (b *binder) faults(p phaseDefinition, phase *load.Phase) {
 		definitions = append(definitions[:len(definitions):len(definitions)], common...)
 	}
 	for _, f := range definitions {
-		fault := load.Fault{
+		fault := load.PlannedFault{
 			Do: load.Action(b.value(f.fields["do"])), By: b.amount(f.fields), To: load.Target(b.value(f.fields["to"])),
 			From: load.Peers(b.value(f.fields["from"])), Way: load.Way(b.value(f.fields["way"])),
 			At: b.timeOf(f, "at", phase), Every: b.timeOf(f, "every", phase), For: b.timeOf(f, "for", phase),

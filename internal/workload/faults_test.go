@@ -12,25 +12,25 @@ import (
 // The faults come from ParamFaults, which no definition declares.
 func TestFaultsCanBeAddedToAnyWorkload(t *testing.T) {
 	d := parsed(t, valid)
-	kill := load.Fault{Do: load.Kill, To: load.ToLeader, At: 500 * time.Millisecond}
-	pause := load.Fault{Do: load.Pause, To: load.ToEach, Every: time.Second, For: 200 * time.Millisecond}
-	slow := load.Fault{Do: load.SlowDisk, By: load.Amount{Time: 50 * time.Millisecond}, To: load.ToAll, At: time.Second, For: 200 * time.Millisecond}
-	cut := load.Fault{Do: load.Partition, To: "1", From: load.FromNodes, Way: load.In, At: time.Second, For: 200 * time.Millisecond}
-	whole := load.Fault{Do: load.Partition, To: "1", At: time.Second, For: 200 * time.Millisecond}
-	narrow := load.Fault{Do: load.Bandwidth, By: load.Amount{Rate: 1e6}, To: load.ToAll, At: time.Second, For: 200 * time.Millisecond}
+	kill := load.PlannedFault{Do: load.Kill, To: load.ToLeader, At: 500 * time.Millisecond}
+	pause := load.PlannedFault{Do: load.Pause, To: load.ToEach, Every: time.Second, For: 200 * time.Millisecond}
+	slow := load.PlannedFault{Do: load.SlowDisk, By: load.Amount{Time: 50 * time.Millisecond}, To: load.ToAll, At: time.Second, For: 200 * time.Millisecond}
+	cut := load.PlannedFault{Do: load.Partition, To: "1", From: load.FromNodes, Way: load.In, At: time.Second, For: 200 * time.Millisecond}
+	whole := load.PlannedFault{Do: load.Partition, To: "1", At: time.Second, For: 200 * time.Millisecond}
+	narrow := load.PlannedFault{Do: load.Bandwidth, By: load.Amount{Rate: 1e6}, To: load.ToAll, At: time.Second, For: 200 * time.Millisecond}
 	for text, c := range map[string]struct {
 		kept string // canonical value of the parameter
-		want []load.Fault
+		want []load.PlannedFault
 	}{
 		"none":                                        {"", nil},
-		"kill:leader@0.5s":                            {"kill:leader@500ms", []load.Fault{kill}},
-		"kill:leader@500ms+0ms":                       {"kill:leader@500ms", []load.Fault{kill}},
-		"slow-disk=0.05s:all@1s+200ms":                {"slow-disk=50ms:all@1s+200ms", []load.Fault{slow}},
-		"partition:1:nodes:in@1s+200ms":               {"partition:1:nodes:in@1s+200ms", []load.Fault{cut}},
-		"partition:1:all:both@1s+200ms":               {"partition:1@1s+200ms", []load.Fault{whole}},
-		"bandwidth=1000kbit:all@1s+200ms":             {"bandwidth=1Mbit:all@1s+200ms", []load.Fault{narrow}},
-		" kill:leader@500ms  pause:each/1000ms+200ms": {"kill:leader@500ms pause:each/1s+200ms", []load.Fault{kill, pause}},
-		"kill:leader@25.0% pause:each/50%+10%":        {"kill:leader@25% pause:each/50%+10%", []load.Fault{kill, pause}},
+		"kill:leader@0.5s":                            {"kill:leader@500ms", []load.PlannedFault{kill}},
+		"kill:leader@500ms+0ms":                       {"kill:leader@500ms", []load.PlannedFault{kill}},
+		"slow-disk=0.05s:all@1s+200ms":                {"slow-disk=50ms:all@1s+200ms", []load.PlannedFault{slow}},
+		"partition:1:nodes:in@1s+200ms":               {"partition:1:nodes:in@1s+200ms", []load.PlannedFault{cut}},
+		"partition:1:all:both@1s+200ms":               {"partition:1@1s+200ms", []load.PlannedFault{whole}},
+		"bandwidth=1000kbit:all@1s+200ms":             {"bandwidth=1Mbit:all@1s+200ms", []load.PlannedFault{narrow}},
+		" kill:leader@500ms  pause:each/1000ms+200ms": {"kill:leader@500ms pause:each/1s+200ms", []load.PlannedFault{kill, pause}},
+		"kill:leader@25.0% pause:each/50%+10%":        {"kill:leader@25% pause:each/50%+10%", []load.PlannedFault{kill, pause}},
 	} {
 		canonical, err := d.ParamValue(ParamFaults, text)
 		if err != nil {

@@ -61,7 +61,7 @@ func (d *Definition) LongerFault(params map[string]string, phase, fault string, 
 func (d *Definition) outlastsFaults(params map[string]string, phase string) bool {
 	l, _, err := d.Bind(params)
 	return err == nil && !slices.ContainsFunc(l.Phases, func(p load.Phase) bool {
-		late := func(f load.Fault) bool { return max(f.At, f.Every)+f.For+afterRecovery > p.For+p.UntilRecovered }
+		late := func(f load.PlannedFault) bool { return max(f.At, f.Every)+f.For+afterRecovery > p.For+p.UntilRecovered }
 		return p.Name == phase && slices.ContainsFunc(p.Faults, late)
 	})
 }

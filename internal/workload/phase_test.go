@@ -118,7 +118,7 @@ func TestBindPhase(t *testing.T) {
 		},
 		"faults": {
 			"for: 10s, mix: {get: 1}, faults: [{do: kill, to: leader, at: 10%, for: 2s}, {do: stop, to: 3, every: 4s}]",
-			load.Phase{For: 10 * time.Second, Mix: get, Faulty: true, Faults: []load.Fault{
+			load.Phase{For: 10 * time.Second, Mix: get, Faulty: true, Faults: []load.PlannedFault{
 				{Do: load.Kill, To: load.ToLeader, At: time.Second, For: 2 * time.Second}, {Do: load.Stop, To: "3", Every: 4 * time.Second},
 			}},
 		},

@@ -112,7 +112,7 @@ func (p phaseDefinition) possibleFaults() target.Faults {
 		_, open := f.fields["do"].param()
 		for _, action := range load.ActionNames() {
 			if open || string(action) == f.fields["do"].text {
-				phase.Faults = append(phase.Faults, load.Fault{Do: action})
+				phase.Faults = append(phase.Faults, load.PlannedFault{Do: action})
 			}
 		}
 	}

@@ -71,7 +71,7 @@ func deploy(t testing.TB, nodes int, options ...string) *rig {
 	if err != nil {
 		t.Fatal(err)
 	}
-	cluster, err := node.NewCluster(dir, specs, places, d.(node.Controller), func(node.Event) {})
+	cluster, err := node.NewCluster(dir, specs, places, d.(node.Controller), func(node.LifecycleEvent) {})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -20,8 +20,8 @@ import (
 func Aggregate(m Measured) (*Comparison, error) {
 	m.Runs = alignPublished(m.Runs)
 	m.alignMixes()
-	runs := make([]*Run, len(m.Runs))
-	at := make(map[int64]*Run, len(runs))
+	runs := make([]*ComparedRun, len(m.Runs))
+	at := make(map[int64]*ComparedRun, len(runs))
 	environments := withoutBootNoise(m.Environments)
 	decoder, machines, configured := NewDecoder(), machineNumbers(environments), configurations{}
 	unknownHost := &history.Host{}
@@ -97,7 +97,7 @@ func Aggregate(m Measured) (*Comparison, error) {
 	counts := make([]int, len(workloads))
 	m.notePhases(at)
 	m.markInvalid(at)
-	var run *Run
+	var run *ComparedRun
 	for i := range m.Summaries {
 		s := &m.Summaries[i]
 		if run == nil || run.ID != s.RunID {
@@ -137,7 +137,7 @@ func Aggregate(m Measured) (*Comparison, error) {
 	c.From, c.Until = span(runs)
 	loads, counted := m.loadsOf(rows)
 	var intervals repeats
-	var compared []*Run
+	var compared []*ComparedRun
 	for i, g := range workloads {
 		left := slices.Concat(WarnMemoryKills(g.Rows), m.incomplete(g.Rows), m.warnLostNodes(g.Rows))
 		if len(rows[i]) == 0 {
@@ -183,7 +183,7 @@ func Aggregate(m Measured) (*Comparison, error) {
 }
 
 // workloads groups runs by workload.
-func (m Measured) workloads(runs []*Run) []selection.Group[*Run] {
+func (m Measured) workloads(runs []*ComparedRun) []selection.Group[*ComparedRun] {
 	if !m.Alike {
 		return selection.GroupBy(runs, "workload", "workload-version", WorkloadHashKey)
 	}
@@ -203,7 +203,7 @@ func (m Measured) workloads(runs []*Run) []selection.Group[*Run] {
 }
 
 // mergeFaultVariants merges workloads that differ only in their faults.
-func (w *Workload) mergeFaultVariants(several []selection.Group[*Run]) {
+func (w *Workload) mergeFaultVariants(several []selection.Group[*ComparedRun]) {
 	var names, refs []string
 	for _, g := range several {
 		names, refs = append(names, g.Values[0]), append(refs, g.Values[0]+"@"+g.Values[1])
@@ -212,7 +212,7 @@ func (w *Workload) mergeFaultVariants(several []selection.Group[*Run]) {
 	// Some parameters, such as a fault's duration, exist in only some of the merged
 	// workloads. Such a parameter splits series only if it varies within one workload.
 	w.Keys = slices.DeleteFunc(w.Keys, func(key string) bool {
-		varies := func(g selection.Group[*Run]) bool { return selection.Varies(g.Rows, key) }
+		varies := func(g selection.Group[*ComparedRun]) bool { return selection.Varies(g.Rows, key) }
 		if key == "workload-version" { // each workload numbers its own versions
 			return !slices.ContainsFunc(selection.GroupBy(w.Runs, "workload"), varies)
 		}
@@ -278,7 +278,7 @@ func (m Measured) loadOf(rows []*Row, failures failureIndex) (*Workload, repeats
 		w.mergeFaultVariants(several)
 	}
 	series := selection.GroupBy(runs, w.Keys...)
-	slices.SortStableFunc(series, func(a, b selection.Group[*Run]) int { return w.Order(w.Keys, a.Values, b.Values) })
+	slices.SortStableFunc(series, func(a, b selection.Group[*ComparedRun]) int { return w.Order(w.Keys, a.Values, b.Values) })
 	for i, g := range series {
 		name := selection.Name(w.Keys, g.Values)
 		for _, run := range g.Rows {
@@ -354,7 +354,7 @@ func phases(rows []*Row) []string {
 }
 
 // span returns the earliest and latest start times of the runs.
-func span(runs []*Run) (first, last time.Time) {
+func span(runs []*ComparedRun) (first, last time.Time) {
 	for i, r := range runs {
 		if i == 0 || r.StartedAt.Before(first) {
 			first = r.StartedAt

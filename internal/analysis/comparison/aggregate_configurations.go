@@ -23,9 +23,9 @@ type configuration struct {
 }
 
 // configurations maps each configuration to its first run.
-type configurations map[configuration]*Run
+type configurations map[configuration]*ComparedRun
 
-func (known configurations) assign(r *Run) {
+func (known configurations) assign(r *ComparedRun) {
 	c := configuration{
 		store: r.Store, storeVersion: r.StoreVersion, pluginVersion: r.PluginVersion, plugin: r.PluginSHA256,
 		workload: r.Workload, definition: r.WorkloadSHA256, filesystem: r.Filesystem,
@@ -41,7 +41,7 @@ func (known configurations) assign(r *Run) {
 }
 
 // Configured returns the run that stands for all runs with this run's configuration.
-func (r *Run) Configured() *Run {
+func (r *ComparedRun) Configured() *ComparedRun {
 	if r.prototype == nil {
 		return r
 	}
@@ -49,9 +49,9 @@ func (r *Run) Configured() *Run {
 }
 
 // OnePerConfiguration returns the first of the runs with each configuration.
-func OnePerConfiguration(runs []*Run) []*Run {
-	var firsts []*Run
-	seen := map[*Run]bool{}
+func OnePerConfiguration(runs []*ComparedRun) []*ComparedRun {
+	var firsts []*ComparedRun
+	seen := map[*ComparedRun]bool{}
 	for _, r := range runs {
 		if of := r.Configured(); !seen[of] {
 			seen[of], firsts = true, append(firsts, r)

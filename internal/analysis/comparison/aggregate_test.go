@@ -98,7 +98,7 @@ func TestOmitsPercentilesWithTooFewSamples(t *testing.T) {
 		r := comparisontest.NewRecord("etcd", 1, 1, "set", 1)
 		r.Ops, r.P50, r.P90, r.P99, r.P999, r.Max = ops, 1, 2, 3, 4, 5
 		w := comparisontest.Workload(t, []comparisontest.Record{r})
-		for i, f := range []workload.Figure{workload.FigureP50, workload.FigureP90, workload.FigureP99, workload.FigureP999} {
+		for i, f := range []workload.MetricName{workload.FigureP50, workload.FigureP90, workload.FigureP99, workload.FigureP999} {
 			carried := i < len(want)
 			if e := w.Series[0].Answer(f, w.Parts[0]); (e.N == 1) != carried {
 				t.Errorf("%s of %d operations: %v", f, ops, e)

@@ -40,7 +40,7 @@ func (m *Measured) ReadEvidence(ctx context.Context, from Source) error {
 }
 
 // evidenceOf returns a value of a phase, or NaN.
-func (r *Run) evidenceOf(phase, name string) float64 {
+func (r *ComparedRun) evidenceOf(phase, name string) float64 {
 	if i := slices.IndexFunc(r.evidence, func(v record.PhaseValue) bool { return v.Phase == phase && v.Name == name }); i >= 0 {
 		return r.evidence[i].Value
 	}
@@ -48,7 +48,7 @@ func (r *Run) evidenceOf(phase, name string) float64 {
 }
 
 // MeanEvidence returns the mean of a value over the phases that have it, or NaN.
-func (r *Run) MeanEvidence(name string) float64 {
+func (r *ComparedRun) MeanEvidence(name string) float64 {
 	var sum, n float64
 	for _, v := range r.evidence {
 		if v.Name == name {
@@ -72,12 +72,12 @@ func (s *Series) Limit() string {
 // LimitsOf returns the limit of each phase of each run, and whether any has the measurements that could tell.
 func LimitsOf(rows []*Row) (limits []hardware.Limit, measured bool) {
 	type phase struct {
-		run  *Run
+		run  *ComparedRun
 		name string
 	}
 	throughput := map[phase]float64{}
 	for _, r := range rows {
-		at := phase{r.Run, r.Phase}
+		at := phase{r.ComparedRun, r.Phase}
 		switch {
 		case IsWatchDelivery(r.Op) || r.HasFaultsIn(r.Phase):
 		case r.FixedRate(r.Phase, r.Group) == 0 || r.overloadedIn(r.Phase):
@@ -108,19 +108,19 @@ func LimitsOf(rows []*Row) (limits []hardware.Limit, measured bool) {
 }
 
 // nodesCores returns the number of cores that the nodes could use together, or NaN.
-func (r *Run) nodesCores() float64 {
+func (r *ComparedRun) nodesCores() float64 {
 	return cmp.Or(float64(r.Setup.NodeCores*r.Nodes), float64(r.cores), math.NaN())
 }
 
 // overloadedIn reports whether a phase fell behind its fixed rate, or saturated the cores.
-func (r *Run) overloadedIn(phase string) bool {
+func (r *ComparedRun) overloadedIn(phase string) bool {
 	fellBehind := func(w record.Warning) bool { return warning.FellBehind(w, phase) }
 	return slices.ContainsFunc(r.WarningDetails, fellBehind) || hardware.Saturated(r.evidenceOf(phase, metric.CPUBusy))
 }
 
 // HasEvidence reports whether some run has per-phase values, which large archives mostly lack.
 func (w *Workload) HasEvidence() bool {
-	return slices.ContainsFunc(w.Runs, func(r *Run) bool { return r.evidence != nil })
+	return slices.ContainsFunc(w.Runs, func(r *ComparedRun) bool { return r.evidence != nil })
 }
 
 // SaturatesCores reports whether the cores limited at least half of the series with the most nodes.

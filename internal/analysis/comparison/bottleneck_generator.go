@@ -14,7 +14,7 @@ import (
 
 // GeneratorLimitOf returns an obstacle if the load generator voids a result in most of some runs.
 // A minority of such runs cannot move the median.
-func GeneratorLimitOf(runs []*Run, m Metric, part Part) judge.Obstacle {
+func GeneratorLimitOf(runs []*ComparedRun, m RunMetric, part Part) judge.Obstacle {
 	var limits []record.Warning
 	for _, r := range runs {
 		invalid := r.VoidingOf(m, part)
@@ -42,8 +42,8 @@ func CPUUsageOf(rows []*Row) hardware.Usage {
 	if !measured {
 		return u
 	}
-	run := rows[0].Run
-	cores := SharedCores([]*Run{run})
+	run := rows[0].ComparedRun
+	cores := SharedCores([]*ComparedRun{run})
 	busy := evidence(metric.CPUBusy)
 	neverWaits := busy*float64(cores) >= float64(run.Threads) // a few threads cannot saturate the cores
 	switch limit := hardware.Prevailing(limits); {

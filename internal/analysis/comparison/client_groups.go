@@ -40,7 +40,7 @@ func (m *Measured) ReadGroups(ctx context.Context, from Source, ids []int64) (er
 
 // NoteGroup returns the summary s with its client group set. In an imported run of a known
 // workload, the group is taken from the operation's name, which has the form GROUP/OP.
-func (r *Run) NoteGroup(s *record.Summary) *record.Summary {
+func (r *ComparedRun) NoteGroup(s *record.Summary) *record.Summary {
 	if r.Origin != nil && r.WorkloadVersion > 0 {
 		group, op, _ := strings.Cut(s.Op, "/")
 		if _, err := sample.ParseOp(op); err == nil {
@@ -54,13 +54,13 @@ func (r *Run) NoteGroup(s *record.Summary) *record.Summary {
 }
 
 // Grouped reports whether the run's results are split by client group.
-func (r *Run) Grouped() bool { return r.HasGroups }
+func (r *ComparedRun) Grouped() bool { return r.HasGroups }
 
 // Grouped reports whether the workload's results are split by client group.
-func (w *Workload) Grouped() bool { return slices.ContainsFunc(w.Runs, (*Run).Grouped) }
+func (w *Workload) Grouped() bool { return slices.ContainsFunc(w.Runs, (*ComparedRun).Grouped) }
 
 // Clients returns a client group as it ran in a phase, and whether it is known.
-func (r *Run) Clients(phase, name string) (record.Group, bool) {
+func (r *ComparedRun) Clients(phase, name string) (record.Group, bool) {
 	for _, g := range r.groups[phase] {
 		if g.Name == name {
 			return g, true
@@ -71,9 +71,9 @@ func (r *Run) Clients(phase, name string) (record.Group, bool) {
 
 // SeriesKeysOf returns the keys that distinguish the series among runs. The thread count of
 // a run with groups follows from its parameters, so it distinguishes nothing.
-func SeriesKeysOf(runs []*Run) []string {
+func SeriesKeysOf(runs []*ComparedRun) []string {
 	keys := slices.DeleteFunc(selection.Series(OnePerConfiguration(runs)), func(key string) bool { return key == PluginKey })
-	if slices.ContainsFunc(runs, (*Run).Grouped) && selection.Varies(runs, "threads") {
+	if slices.ContainsFunc(runs, (*ComparedRun).Grouped) && selection.Varies(runs, "threads") {
 		return slices.DeleteFunc(keys, func(key string) bool { return key == "threads" })
 	}
 	return keys
@@ -101,7 +101,7 @@ func byGroup(rows []*Row) [][]*Row {
 }
 
 // groupsOf aggregates the rows of one phase of a series by client group.
-func groupsOf(phase string, rows []*Row) (groups []Phase) {
+func groupsOf(phase string, rows []*Row) (groups []PhaseResult) {
 	for _, of := range byGroup(rows) {
 		if of[0].Group == "" {
 			continue
@@ -112,7 +112,7 @@ func groupsOf(phase string, rows []*Row) (groups []Phase) {
 				offered = append(offered, rate)
 			}
 		}
-		p := Phase{Name: phase, Group: of[0].Group, Throughput: Estimate(Totals(of), throughputOf), Offered: stats.Summarize(offered)}
+		p := PhaseResult{Name: phase, Group: of[0].Group, Throughput: Estimate(Totals(of), throughputOf), Offered: stats.Summarize(offered)}
 		p.Slack = slack(p.Offered.Value, of[0].Seconds)
 		groups = append(groups, p)
 	}
@@ -131,25 +131,25 @@ func slack(rate, seconds float64) float64 {
 
 // Load returns the offered and achieved rate of a part's client group or, if the part has
 // no group, of its phase.
-func (s *Series) Load(of Part) Phase {
+func (s *Series) Load(of Part) PhaseResult {
 	if of.Group == "" {
 		return s.Phase(of.Phase)
 	}
-	if i := slices.IndexFunc(s.Groups, func(p Phase) bool { return p.Name == of.Phase && p.Group == of.Group }); i >= 0 {
+	if i := slices.IndexFunc(s.Groups, func(p PhaseResult) bool { return p.Name == of.Phase && p.Group == of.Group }); i >= 0 {
 		return s.Groups[i]
 	}
-	return Phase{Name: of.Phase, Group: of.Group}
+	return PhaseResult{Name: of.Phase, Group: of.Group}
 }
 
 // isPerGroup reports whether a metric that covers several operations has a value for each
 // client group, rather than one for the phase.
-func isPerGroup(f workload.Figure) bool {
+func isPerGroup(f workload.MetricName) bool {
 	return f == workload.FigureThroughput || f == workload.FigureOffered
 }
 
 // ResultsOf is like AnsweringOf, but returns only one part for each phase or client group
 // if the metric covers several operations.
-func (w *Workload) ResultsOf(f workload.Figure) []Part {
+func (w *Workload) ResultsOf(f workload.MetricName) []Part {
 	parts := w.AnsweringOf(f)
 	if !f.OfPhase() {
 		return parts
@@ -210,7 +210,7 @@ func withOffered(answers workload.Answers, rows []*Row) workload.Answers {
 // the first latency metric instead. An operation that is too rare for that percentile in
 // every run gets the next one. If it is too rare for all of them and never failed, its
 // group is judged by the other operations.
-func (w *Workload) GroupPrimaries() (of map[Part]workload.Figure, used []workload.Figure) {
+func (w *Workload) GroupPrimaries() (of map[Part]workload.MetricName, used []workload.MetricName) {
 	if len(w.Answers.Figures) == 0 || !w.Grouped() || w.Lead.Figure != "" {
 		return nil, nil
 	}
@@ -218,7 +218,7 @@ func (w *Workload) GroupPrimaries() (of map[Part]workload.Figure, used []workloa
 	if !first.OfLatency() && !isPerGroup(first) && first != workload.FigurePerThread {
 		return nil, nil
 	}
-	latencies := moreslices.Filter(w.Answers.Figures, func(f workload.Figure) bool { return f.OfLatency() })
+	latencies := moreslices.Filter(w.Answers.Figures, func(f workload.MetricName) bool { return f.OfLatency() })
 	if len(latencies) == 0 {
 		latencies = append(latencies, workload.FigureP99)
 	}
@@ -228,7 +228,7 @@ func (w *Workload) GroupPrimaries() (of map[Part]workload.Figure, used []workloa
 			rows[r.Part()] = append(rows[r.Part()], r)
 		}
 	}
-	of = make(map[Part]workload.Figure, len(rows))
+	of = make(map[Part]workload.MetricName, len(rows))
 	var rare []Part
 	measured := map[Part]bool{} // by client group
 	for part, own := range rows {
@@ -237,8 +237,8 @@ func (w *Workload) GroupPrimaries() (of map[Part]workload.Figure, used []workloa
 		if !open && !first.OfLatency() && !IsWatchDelivery(part.Op) {
 			continue
 		}
-		i := slices.IndexFunc(latencies, func(f workload.Figure) bool {
-			_, some := MetricOf(f).Repeats(own, func(*Run) int { return 0 })
+		i := slices.IndexFunc(latencies, func(f workload.MetricName) bool {
+			_, some := MetricOf(f).Repeats(own, func(*ComparedRun) int { return 0 })
 			return some
 		})
 		of[part] = latencies[max(0, i)]
@@ -255,14 +255,14 @@ func (w *Workload) GroupPrimaries() (of map[Part]workload.Figure, used []workloa
 		}
 	}
 	chosen := slices.Collect(maps.Values(of))
-	return of, moreslices.Filter(append(latencies, workload.FigureThroughput), func(f workload.Figure) bool { return slices.Contains(chosen, f) })
+	return of, moreslices.Filter(append(latencies, workload.FigureThroughput), func(f workload.MetricName) bool { return slices.Contains(chosen, f) })
 }
 
 // Primaries returns the metrics that are primary for some part, starting with [Workload.Primary].
-func (w *Workload) Primaries() (all []Metric) {
+func (w *Workload) Primaries() (all []RunMetric) {
 	_, used := w.GroupPrimaries()
 	if len(used) == 0 {
-		return []Metric{w.Primary()}
+		return []RunMetric{w.Primary()}
 	}
 	for _, f := range used {
 		all = append(all, MetricOf(f))
@@ -271,7 +271,7 @@ func (w *Workload) Primaries() (all []Metric) {
 }
 
 // PrimaryFor returns a function that reports whether a metric is the primary metric of a part.
-func (w *Workload) PrimaryFor(m Metric) func(Part) bool {
+func (w *Workload) PrimaryFor(m RunMetric) func(Part) bool {
 	if of, used := w.GroupPrimaries(); len(used) > 0 {
 		return func(p Part) bool { return string(of[p.Key()]) == m.Name }
 	}

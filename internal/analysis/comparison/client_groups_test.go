@@ -78,7 +78,7 @@ func TestGroupsAreJudgedSeparately(t *testing.T) {
 	}
 	leases, lists := w.Parts[0], w.Parts[2]
 	for _, c := range []struct {
-		figure workload.Figure
+		figure workload.MetricName
 		part   comparison.Part
 		want   float64
 	}{{workload.FigureOffered, leases, 1000}, {workload.FigureOffered, lists, 0}, {workload.FigureThroughput, lists, 100}, {workload.FigurePerThread, lists, 50}} {

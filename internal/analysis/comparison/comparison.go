@@ -37,8 +37,8 @@ type Comparison struct {
 	// Targets is set by [targetcheck.Judge].
 	Targets []TargetResult `json:"targets,omitempty"`
 
-	SelectedRuns []*Run                          `json:"-"` // complete or not
-	Rejected     []*Run                          `json:"-"` // by targets; see Comparison.RestoreSeverities
+	SelectedRuns []*ComparedRun                  `json:"-"` // complete or not
+	Rejected     []*ComparedRun                  `json:"-"` // by targets; see Comparison.RestoreSeverities
 	Corrupt      []Caveat                        `json:"-"` // about the selected runs that could not be read
 	Definitions  map[string]*workload.Definition `json:"-"`
 	Required     *Requirements                   `json:"-"`
@@ -70,7 +70,7 @@ func (c *Comparison) Refs() string {
 // HasBothSides reports whether some workload has runs on both sides. `side` maps a run's ID to its side.
 func (c *Comparison) HasBothSides(side func(run int64) int) bool {
 	return slices.ContainsFunc(c.Workloads, func(w *Workload) bool {
-		return slices.ContainsFunc(w.Runs, func(r *Run) bool { return side(r.ID) != side(w.Runs[0].ID) })
+		return slices.ContainsFunc(w.Runs, func(r *ComparedRun) bool { return side(r.ID) != side(w.Runs[0].ID) })
 	})
 }
 

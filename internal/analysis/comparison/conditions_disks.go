@@ -10,22 +10,22 @@ import (
 )
 
 // recordedMount returns the value of hardware.MountKey that the archive has.
-func (r *Run) recordedMount() string {
+func (r *ComparedRun) recordedMount() string {
 	return r.Guarantees.DataMount + format.If(r.Guarantees.LogMount != "", "+"+r.Guarantees.LogMount)
 }
 
 // separateDisks marks the runs that could be pooled or compared although they are known to have used different disks.
 // A run without a recorded mount point matches any disk, so it joins the one that was used first, by its store if possible.
-func separateDisks(runs []*Run) {
+func separateDisks(runs []*ComparedRun) {
 	type subject struct {
 		machine                             int64
 		filesystem, logDir, workload, store string
 	}
-	subjectOf := func(r *Run, store string) subject {
+	subjectOf := func(r *ComparedRun, store string) subject {
 		return subject{r.Machine, r.Filesystem, r.Setup.LogDir, r.WorkloadSHA256, store}
 	}
 	const anyStore = ""
-	first := map[subject]*Run{}
+	first := map[subject]*ComparedRun{}
 	several := map[subject]bool{}
 	for _, r := range runs {
 		if r.mount == "" {
@@ -57,7 +57,7 @@ type diskUse struct {
 }
 
 // disksOf groups the runs that have an fsync time.
-func disksOf(runs []*Run) (disks []*diskUse) {
+func disksOf(runs []*ComparedRun) (disks []*diskUse) {
 	var known []string
 	for _, r := range OnePerConfiguration(runs) {
 		if mount := r.Guarantees.DataMount; mount != "" && !slices.Contains(known, mount) {
@@ -91,7 +91,7 @@ func medianTime(times []time.Duration) time.Duration {
 	return (sorted[(n-1)/2] + sorted[n/2]) / 2
 }
 
-func describeFsyncs(runs []*Run) string {
+func describeFsyncs(runs []*ComparedRun) string {
 	var parts []string
 	for _, d := range disksOf(runs) {
 		text := format.Duration(medianTime(d.fsyncs))

@@ -51,13 +51,13 @@ func machineNumbers(known map[int64]record.Environment) map[int64]int64 {
 
 // machineNotes describes each machine that the runs used, including the filesystem of the nodes'
 // data. Machines are numbered if there are several.
-func machineNotes(runs []*Run, known map[int64]record.Environment) []string {
+func machineNotes(runs []*ComparedRun, known map[int64]record.Environment) []string {
 	machines := selection.GroupBy(runs, "machine")
 	var notes []string
 	for _, machine := range machines {
 		first := machine.Rows[0]
 		e := known[first.Environment]
-		if !slices.ContainsFunc(machine.Rows, func(r *Run) bool { return !usesRemoteHosts(r.Setup) }) {
+		if !slices.ContainsFunc(machine.Rows, func(r *ComparedRun) bool { return !usesRemoteHosts(r.Setup) }) {
 			e = record.Environment{} // it describes the controller
 		}
 		note := machineNote(e) + diskNote(machine.Rows)
@@ -79,7 +79,7 @@ func machineNotes(runs []*Run, known map[int64]record.Environment) []string {
 }
 
 // diskNote returns a clause for each disk that held the nodes' data.
-func diskNote(runs []*Run) (note string) {
+func diskNote(runs []*ComparedRun) (note string) {
 	for _, byFilesystem := range selection.GroupBy(runs, "filesystem") {
 		for _, d := range disksOf(byFilesystem.Rows) {
 			where := byFilesystem.Values[0] + format.If(d.data != "", " ("+d.data+")") + format.If(d.log != "", " and log on "+d.log)

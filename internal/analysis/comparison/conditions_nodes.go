@@ -15,7 +15,7 @@ import (
 
 // DefaultsToSerialGC reports whether the servers were JVMs that chose the serial collector because they had
 // one core or little memory.
-func (r *Run) DefaultsToSerialGC() bool {
+func (r *ComparedRun) DefaultsToSerialGC() bool {
 	const minMemoryForG1 = 1792 << 20
 	limits := hardware.ParseNodeLimits(r.Setup.NodeCPU, r.Setup.NodeMemory)
 	oneCore := cmp.Or(r.Setup.NodeCores, r.cores) == 1 || limits.MilliCPU > 0 && limits.Cores() <= 1
@@ -24,12 +24,12 @@ func (r *Run) DefaultsToSerialGC() bool {
 }
 
 // hasOwnCPU reports whether each node was pinned to cores, or had a quota that the machine could grant.
-func (r *Run) hasOwnCPU() bool {
+func (r *ComparedRun) hasOwnCPU() bool {
 	return r.Setup.NodeCores > 0 || r.Setup.NodeCPU != "" && r.Warned(warning.QuotasExceedCores.Code).Code == ""
 }
 
 // RanOutOfMemory reports whether a node was killed at its memory limit, or thrashed there until the run failed.
-func (r *Run) RanOutOfMemory() bool { return RanOutOfMemory(r.Run) }
+func (r *ComparedRun) RanOutOfMemory() bool { return RanOutOfMemory(r.Run) }
 
 // RanOutOfMemory reports whether a node of an archived run ran out of memory.
 func RanOutOfMemory(r *record.Run) bool {
@@ -38,7 +38,7 @@ func RanOutOfMemory(r *record.Run) bool {
 
 // OnLoopback reports whether some deployed nodes shared a host. Their packets then cross its loopback interface,
 // whatever their address. The emulated network gives each node a host with Ethernet's MTU.
-func (r *Run) OnLoopback() bool {
+func (r *ComparedRun) OnLoopback() bool {
 	hosts := r.Setup.NodeHosts
 	if r.Setup.External || len(hosts) > 0 && hosts[0] == selection.OnNetwork {
 		return false

@@ -21,7 +21,7 @@ func TestNodesThatShareAHostAreOnLoopback(t *testing.T) {
 		"two remote hosts":     {driver.Setup{NodeHosts: []string{"ssh:a", "ssh:b"}}, []string{"ssh:a", "ssh:b", "ssh:a"}, true},
 		"three pods":           {driver.Setup{NodeHosts: []string{"kube:3"}}, []string{"kube:3/1", "kube:3/2", "kube:3/3"}, false},
 	} {
-		r := Run{Run: &record.Run{Nodes: 3}, Setup: &c.setup}
+		r := ComparedRun{Run: &record.Run{Nodes: 3}, Setup: &c.setup}
 		if c.placed != nil {
 			r.Bed = &testbed.Bed{}
 		}
@@ -36,26 +36,26 @@ func TestNodesThatShareAHostAreOnLoopback(t *testing.T) {
 
 func TestOneCoreMakesJavaChooseTheSerialCollector(t *testing.T) {
 	for name, c := range map[string]struct {
-		change func(r *Run)
+		change func(r *ComparedRun)
 		want   bool
 	}{
-		"pinned to one core":      {func(*Run) {}, true},
-		"pinned to two cores":     {func(r *Run) { r.Setup.NodeCores = 2 }, false},
-		"not pinned":              {func(r *Run) { r.Setup.NodeCores = 0 }, false},
-		"a machine with one core": {func(r *Run) { r.Setup.NodeCores, r.cores = 0, 1 }, true},
-		"a quota of half a core":  {func(r *Run) { r.Setup.NodeCores, r.Setup.NodeCPU = 0, "0.5" }, true},
-		"a quota of 1.5 cores":    {func(r *Run) { r.Setup.NodeCores, r.Setup.NodeCPU = 0, "1.5" }, false},
-		"little memory":           {func(r *Run) { r.Setup.NodeCores, r.Setup.NodeMemory = 0, "1GiB" }, true},
-		"enough memory":           {func(r *Run) { r.Setup.NodeCores, r.Setup.NodeMemory = 0, "2GiB" }, false},
-		"other flags":             {func(r *Run) { r.Setup.Options["jvm-flags"] = "-XX:+UseGCOverheadLimit -XX:+DisableExplicitGC" }, true},
-		"chosen by a flag":        {func(r *Run) { r.Setup.Options["jvm-flags"] = "-Xss1m -XX:+UseG1GC" }, false},
-		"chosen by a variable":    {func(r *Run) { r.Setup.Env = map[string]string{"JAVA_TOOL_OPTIONS": "-XX:+UseZGC"} }, false},
-		"a file of flags":         {func(r *Run) { r.Setup.Options["jvm-flags"] = "@flags" }, false},
-		"Java 27":                 {func(r *Run) { r.Guarantees.Notes = []string{"Java 27.0.1"} }, false},
-		"no JVM":                  {func(r *Run) { r.Setup.Options = nil }, false},
-		"an existing cluster":     {func(r *Run) { r.Setup.External = true }, false},
+		"pinned to one core":      {func(*ComparedRun) {}, true},
+		"pinned to two cores":     {func(r *ComparedRun) { r.Setup.NodeCores = 2 }, false},
+		"not pinned":              {func(r *ComparedRun) { r.Setup.NodeCores = 0 }, false},
+		"a machine with one core": {func(r *ComparedRun) { r.Setup.NodeCores, r.cores = 0, 1 }, true},
+		"a quota of half a core":  {func(r *ComparedRun) { r.Setup.NodeCores, r.Setup.NodeCPU = 0, "0.5" }, true},
+		"a quota of 1.5 cores":    {func(r *ComparedRun) { r.Setup.NodeCores, r.Setup.NodeCPU = 0, "1.5" }, false},
+		"little memory":           {func(r *ComparedRun) { r.Setup.NodeCores, r.Setup.NodeMemory = 0, "1GiB" }, true},
+		"enough memory":           {func(r *ComparedRun) { r.Setup.NodeCores, r.Setup.NodeMemory = 0, "2GiB" }, false},
+		"other flags":             {func(r *ComparedRun) { r.Setup.Options["jvm-flags"] = "-XX:+UseGCOverheadLimit -XX:+DisableExplicitGC" }, true},
+		"chosen by a flag":        {func(r *ComparedRun) { r.Setup.Options["jvm-flags"] = "-Xss1m -XX:+UseG1GC" }, false},
+		"chosen by a variable":    {func(r *ComparedRun) { r.Setup.Env = map[string]string{"JAVA_TOOL_OPTIONS": "-XX:+UseZGC"} }, false},
+		"a file of flags":         {func(r *ComparedRun) { r.Setup.Options["jvm-flags"] = "@flags" }, false},
+		"Java 27":                 {func(r *ComparedRun) { r.Guarantees.Notes = []string{"Java 27.0.1"} }, false},
+		"no JVM":                  {func(r *ComparedRun) { r.Setup.Options = nil }, false},
+		"an existing cluster":     {func(r *ComparedRun) { r.Setup.External = true }, false},
 	} {
-		r := &Run{
+		r := &ComparedRun{
 			Setup:      &driver.Setup{NodeCores: 1, Options: map[string]string{"heap": "512m"}},
 			Guarantees: &driver.Guarantees{Notes: []string{"Java 17.0.15"}},
 			cores:      8,

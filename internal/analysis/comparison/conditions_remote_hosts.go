@@ -73,7 +73,7 @@ func (m *Measured) testbeds(machines map[int64]int64) testbeds {
 	return testbeds{testbed.Of(m.RemoteHosts, last), map[int64]*history.Host{}}
 }
 
-func (t testbeds) assign(r *Run) {
+func (t testbeds) assign(r *ComparedRun) {
 	r.Bed = t.byRun[r.ID]
 	if r.Bed == nil {
 		return
@@ -108,7 +108,7 @@ func aboutController(w record.Warning) bool {
 
 // LoadDistance returns the round-trip time from the load to the nearest node, or 0 if it was not
 // measured. `values` are the run's per-phase values.
-func (r *Run) LoadDistance(values []record.PhaseValue) time.Duration {
+func (r *ComparedRun) LoadDistance(values []record.PhaseValue) time.Duration {
 	for _, v := range values {
 		if v.Name == metric.LoadRoundTrip {
 			return time.Duration(v.Value)
@@ -123,7 +123,7 @@ func (r *Run) LoadDistance(values []record.PhaseValue) time.Duration {
 
 // longestRoundTrip returns the round-trip time between the nodes, or that from the load if it is longer.
 // The result is in nanoseconds, or NaN.
-func (r *Run) longestRoundTrip(phase string) float64 {
+func (r *ComparedRun) longestRoundTrip(phase string) float64 {
 	nodes := r.evidenceOf(phase, metric.RoundTrip)
 	load := float64(r.LoadDistance(r.evidence))
 	if load == 0 || nodes > load {

@@ -21,7 +21,7 @@ type remoteMachines struct {
 	nodeDistance, loadDistance time.Duration
 }
 
-func remoteMachinesOf(runs []*Run) (m remoteMachines) {
+func remoteMachinesOf(runs []*ComparedRun) (m remoteMachines) {
 	for _, r := range OnePerConfiguration(runs) {
 		m.nodes = append(m.nodes, r.Bed.Nodes...)
 		m.load = append(m.load, r.Bed.Load...)
@@ -30,8 +30,8 @@ func remoteMachinesOf(runs []*Run) (m remoteMachines) {
 			m.shared = m.shared || slices.ContainsFunc(r.Bed.Nodes, func(node testbed.Process) bool { return node.Machine() == load.Machine() })
 		}
 	}
-	m.nodeDistance = time.Duration(MedianOf(runs, func(r *Run) float64 { return float64(r.Bed.NodeDistance()) }))
-	m.loadDistance = time.Duration(MedianOf(runs, func(r *Run) float64 { return float64(r.LoadDistance(r.evidence)) }))
+	m.nodeDistance = time.Duration(MedianOf(runs, func(r *ComparedRun) float64 { return float64(r.Bed.NodeDistance()) }))
+	m.loadDistance = time.Duration(MedianOf(runs, func(r *ComparedRun) float64 { return float64(r.LoadDistance(r.evidence)) }))
 	return m
 }
 
@@ -47,8 +47,8 @@ func labelledTime(label string, d time.Duration) string {
 func (w *Workload) RemoteMachines() string { return DescribeRemoteMachines(w.Runs) }
 
 // DescribeRemoteMachines describes in one line the remote hosts on which the runs had their nodes and their load.
-func DescribeRemoteMachines(runs []*Run) string {
-	remote := moreslices.Filter(runs, func(r *Run) bool { return r.Bed != nil })
+func DescribeRemoteMachines(runs []*ComparedRun) string {
+	remote := moreslices.Filter(runs, func(r *ComparedRun) bool { return r.Bed != nil })
 	m := remoteMachinesOf(remote)
 	var parts []string
 	if len(m.nodes) > 0 {
@@ -73,7 +73,7 @@ func DescribeRemoteMachines(runs []*Run) string {
 }
 
 // remoteNote describes one test bed in full. `disks` continues the clause on the nodes.
-func remoteNote(runs []*Run, disks string) string {
+func remoteNote(runs []*ComparedRun, disks string) string {
 	m := remoteMachinesOf(runs)
 	load := "load from " + testbed.List(m.load) + labelledTime("; a round trip from there to the nearest node takes", m.loadDistance)
 	if len(m.nodes) == 0 {

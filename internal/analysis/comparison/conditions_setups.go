@@ -21,7 +21,7 @@ type Setup struct {
 }
 
 // setups lists the setups of runs, by store, version, nodes and options.
-func setups(runs []*Run) []Setup {
+func setups(runs []*ComparedRun) []Setup {
 	type deployed struct {
 		store, version string
 		nodes          int

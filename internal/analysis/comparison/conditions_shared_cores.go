@@ -10,10 +10,10 @@ import (
 )
 
 // DeployedHere reports whether the nodes and the load generator ran on benchctl's machine.
-func (r *Run) DeployedHere() bool { return r.nodesHere() && len(r.Setup.Hosts) == 0 }
+func (r *ComparedRun) DeployedHere() bool { return r.nodesHere() && len(r.Setup.Hosts) == 0 }
 
 // nodesHere reports whether benchctl started the nodes on its own machine.
-func (r *Run) nodesHere() bool {
+func (r *ComparedRun) nodesHere() bool {
 	hosts := r.Setup.NodeHosts
 	return r.Origin == nil && !r.Setup.External && (len(hosts) == 0 || hosts[0] == selection.OnNetwork)
 }
@@ -27,11 +27,11 @@ func (w *Workload) Writes() bool {
 
 // SharedCores returns the cores of the machine on which benchctl started all nodes of all runs. It
 // returns 0 if some nodes ran elsewhere or on cores of their own, if all had quotas that fit, or if the machine is unknown.
-func SharedCores(runs []*Run) int {
-	elsewhere := func(r *Run) bool {
+func SharedCores(runs []*ComparedRun) int {
+	elsewhere := func(r *ComparedRun) bool {
 		return !r.DeployedHere() || r.Setup.NodeCores > 0 || r.cores != runs[0].cores
 	}
-	shares := func(r *Run) bool { return !r.hasOwnCPU() }
+	shares := func(r *ComparedRun) bool { return !r.hasOwnCPU() }
 	if !slices.ContainsFunc(runs, shares) || slices.ContainsFunc(runs, elsewhere) {
 		return 0
 	}

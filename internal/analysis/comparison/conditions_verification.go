@@ -41,7 +41,7 @@ func (m *Measured) ReadVerified(ctx context.Context, from Source, ids []int64) (
 
 // noteSample notes that the run's read-back checked only a sample. Releases up to 0.7.0 archived a run as
 // complete even if that sample was empty.
-func (r *Run) noteSample(c record.Coverage) {
+func (r *ComparedRun) noteSample(c record.Coverage) {
 	r.Sample = &c
 	if c.Checked > 0 || r.State != record.Complete {
 		return
@@ -52,7 +52,7 @@ func (r *Run) noteSample(c record.Coverage) {
 }
 
 // IsSampled reports whether the run's read-back checked some values, but not all.
-func (r *Run) IsSampled() bool { return r.Sample != nil && r.Sample.Checked > 0 }
+func (r *ComparedRun) IsSampled() bool { return r.Sample != nil && r.Sample.Checked > 0 }
 
 // LostNoWrite reports whether the workload had faults and lasting writes, and every run passed a full verification.
 func (w *Workload) LostNoWrite() bool {
@@ -60,13 +60,13 @@ func (w *Workload) LostNoWrite() bool {
 		op, err := sample.ParseOp(p.Op)
 		return err == nil && op.Effect() != sample.EffectNone
 	}
-	isDoubtful := func(r *Run) bool { return r.Verified != record.Held || r.IsSampled() }
+	isDoubtful := func(r *ComparedRun) bool { return r.Verified != record.Held || r.IsSampled() }
 	return len(w.Faults) > 0 && len(w.LeftOut) == 0 && slices.ContainsFunc(w.Parts, lasts) && !slices.ContainsFunc(w.Runs, isDoubtful)
 }
 
 // verified returns a line with the number of runs for each outcome of verification, or nil if no run was
 // verified. A sampled check does not count as a pass.
-func verified(runs []*Run) []string {
+func verified(runs []*ComparedRun) []string {
 	counts := map[record.Result]int{}
 	var sampled int
 	var coverage record.Coverage

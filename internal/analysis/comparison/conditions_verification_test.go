@@ -7,11 +7,11 @@ import (
 )
 
 func TestASampleIsNotCountedAsAPass(t *testing.T) {
-	passed := &Run{Verified: record.Held}
-	partial := &Run{Verified: record.Undecided, Sample: &record.Coverage{Checked: 1000, Of: 210_000}}
-	older := &Run{Verified: record.Held, Sample: &record.Coverage{Checked: 1000}}
-	interrupted := &Run{Verified: record.Held.InAll(record.Interrupted), Sample: older.Sample}
-	for want, runs := range map[string][]*Run{
+	passed := &ComparedRun{Verified: record.Held}
+	partial := &ComparedRun{Verified: record.Undecided, Sample: &record.Coverage{Checked: 1000, Of: 210_000}}
+	older := &ComparedRun{Verified: record.Held, Sample: &record.Coverage{Checked: 1000}}
+	interrupted := &ComparedRun{Verified: record.Held.InAll(record.Interrupted), Sample: older.Sample}
+	for want, runs := range map[string][]*ComparedRun{
 		"verification passed in 2 of 2 runs": {passed, passed},
 		"verification passed in 1 of 2 runs; a check of a sample (1,000 of 210,000 values) found no violation in 1 of 2 runs": {passed, partial},
 		"a check of a sample (2,000 values) found no violation in 2 of 2 runs":                                                {older, partial},
@@ -26,7 +26,7 @@ func TestASampleIsNotCountedAsAPass(t *testing.T) {
 
 func TestAnEmptySampleOfAnEarlierReleaseIsInvalid(t *testing.T) {
 	for checked, invalid := range map[int64]int{0: 1, 400: 0} {
-		r := &Run{Run: &record.Run{State: record.Complete}, Verified: record.Undecided}
+		r := &ComparedRun{Run: &record.Run{State: record.Complete}, Verified: record.Undecided}
 		r.noteSample(record.Coverage{Checked: checked, Of: 444})
 		if got := r.Voiding(Part{Phase: "load"}); len(got) != invalid {
 			t.Errorf("%d values were checked: %+v", checked, got)

@@ -14,11 +14,11 @@ import (
 	"github.com/benchctl/benchctl/internal/workload"
 )
 
-// Fault is the impact of one kind of fault in one phase of a series. Each estimate is
+// FaultImpact is the impact of one kind of fault in one phase of a series. Each estimate is
 // computed by taking the median within each run, and then the median across runs. An
 // outage that never ended, or a recovery that never happened, counts as longer than any
 // measured time. If the median is such a value, there is no estimate.
-type Fault struct {
+type FaultImpact struct {
 	Phase     string         `json:"phase"`
 	Fault     string         `json:"fault"` // ACTION:TARGET, such as kill:leader
 	Runs      int            `json:"runs"`
@@ -54,23 +54,23 @@ type Fault struct {
 }
 
 // LacksFailover reports whether the outage has no estimate because the store did not fail over. f may be nil.
-func (f *Fault) LacksFailover() bool { return f != nil && f.NoFailover > 0 && f.Outage.N == 0 }
+func (f *FaultImpact) LacksFailover() bool { return f != nil && f.NoFailover > 0 && f.Outage.N == 0 }
 
 // HasNoOutage reports whether writes went on after each of the faults. f may be nil.
-func (f *Fault) HasNoOutage() bool {
+func (f *FaultImpact) HasNoOutage() bool {
 	return f != nil && f.Outage.N > 0 && f.Silent == 0 && !slices.ContainsFunc(f.All, metric.StoppedWrites)
 }
 
 // LeftThreadsWaiting reports whether a thread waited for over a second, and much longer than the outage lasted.
-func (f *Fault) LeftThreadsWaiting() bool {
+func (f *FaultImpact) LeftThreadsWaiting() bool {
 	return f.Outage.N > 0 && f.OfThread.N > 0 && f.OfThread.Value > max(2*f.Outage.Value, float64(time.Second))
 }
 
 // Repeated reports whether a run had this fault several times, so that its outage is their median. f may be nil.
-func (f *Fault) Repeated() bool { return f != nil && f.Faults > f.Runs }
+func (f *FaultImpact) Repeated() bool { return f != nil && f.Faults > f.Runs }
 
 // Longest returns the longest outage of all runs. It is empty if one did not end.
-func (f *Fault) Longest() stats.Estimate {
+func (f *FaultImpact) Longest() stats.Estimate {
 	var longest time.Duration
 	for _, one := range f.All {
 		longest = max(longest, one.Recovery.Outage)
@@ -130,7 +130,7 @@ const AnyFault = "fault"
 
 // ofFault returns the run's faults in a phase that have the given name and a measured impact.
 // AnyFault matches every name.
-func (r *Run) ofFault(phase, name string) []record.Fault {
+func (r *ComparedRun) ofFault(phase, name string) []record.Fault {
 	var found []record.Fault
 	for _, f := range r.Faults {
 		if f.Phase == phase && f.Recovery != nil && (name == AnyFault || FaultName(f) == name) {
@@ -141,7 +141,7 @@ func (r *Run) ofFault(phase, name string) []record.Fault {
 }
 
 // faultKinds lists the kinds of faults injected in a run.
-func (r *Run) faultKinds() string {
+func (r *ComparedRun) faultKinds() string {
 	var names []string
 	for _, f := range r.Faults {
 		names = append(names, FaultName(f))
@@ -151,7 +151,7 @@ func (r *Run) faultKinds() string {
 }
 
 // faultsOf lists the kinds of faults in each phase, in order of first appearance.
-func faultsOf(runs []*Run, phases []string) []Part {
+func faultsOf(runs []*ComparedRun, phases []string) []Part {
 	var parts []Part
 	for _, phase := range phases {
 		for _, r := range runs {
@@ -168,7 +168,7 @@ func faultsOf(runs []*Run, phases []string) []Part {
 
 // ComparedFaults returns the fault parts by which the series are compared.
 func (w *Workload) ComparedFaults() []Part {
-	series := make([][]*Run, len(w.Series))
+	series := make([][]*ComparedRun, len(w.Series))
 	for i, s := range w.Series {
 		series[i] = RunsOf(s.Rows)
 	}
@@ -178,11 +178,11 @@ func (w *Workload) ComparedFaults() []Part {
 // comparedFaults returns the fault parts by which groups of runs are compared. If a phase has
 // several kinds of faults but each group has at most one kind, the kinds are merged into a
 // single [AnyFault] part.
-func comparedFaults(kinds []Part, phases []string, sides [][]*Run) []Part {
+func comparedFaults(kinds []Part, phases []string, sides [][]*ComparedRun) []Part {
 	var parts []Part
 	for _, phase := range phases {
 		of := moreslices.Filter(kinds, func(p Part) bool { return p.Phase == phase })
-		several := func(runs []*Run) bool { return len(faultsOf(runs, []string{phase})) > 1 }
+		several := func(runs []*ComparedRun) bool { return len(faultsOf(runs, []string{phase})) > 1 }
 		if len(of) > 1 && !slices.ContainsFunc(sides, several) {
 			of = []Part{{Phase: phase, Op: AnyFault, Name: AnyFault}}
 		}
@@ -192,8 +192,8 @@ func comparedFaults(kinds []Part, phases []string, sides [][]*Run) []Part {
 }
 
 // FaultOf computes the impact of one kind of fault in the given runs.
-func FaultOf(of Part, runs []*Run) Fault {
-	f := Fault{Phase: of.Phase, Fault: of.Op}
+func FaultOf(of Part, runs []*ComparedRun) FaultImpact {
+	f := FaultImpact{Phase: of.Phase, Fault: of.Op}
 	figures := []struct {
 		of   func(record.Fault) (float64, bool)
 		into *stats.Estimate
@@ -202,7 +202,7 @@ func FaultOf(of Part, runs []*Run) Fault {
 		{lostOps, &f.LostOps}, {lostTime, &f.LostTime}, {actionDuration, &f.Done},
 	}
 	costs := make([][]float64, len(figures))
-	var faulted []*Run
+	var faulted []*ComparedRun
 	for _, r := range runs {
 		found := r.ofFault(of.Phase, of.Op)
 		if len(found) == 0 {
@@ -285,7 +285,7 @@ func median(faults []record.Fault, figure func(record.Fault) (float64, bool)) fl
 func FaultRowsOf(rows []*Row, of Part) []*Row { return FaultRows(RunsOf(rows), of) }
 
 // FaultRows returns one synthetic row for each run that had the given kind of fault. Fault metrics are computed from such rows.
-func FaultRows(runs []*Run, of Part) []*Row {
+func FaultRows(runs []*ComparedRun, of Part) []*Row {
 	var rows []*Row
 	for _, r := range runs {
 		if len(r.ofFault(of.Phase, of.Op)) > 0 {
@@ -296,7 +296,7 @@ func FaultRows(runs []*Run, of Part) []*Row {
 }
 
 // FaultsOfSides returns the fault parts by which the sides are compared, and their rows.
-func FaultsOfSides(w *Workload, sides [][]*Run) (parts []Part, rows []*Row) {
+func FaultsOfSides(w *Workload, sides [][]*ComparedRun) (parts []Part, rows []*Row) {
 	parts = comparedFaults(w.Faults, w.Phases, sides)
 	for _, runs := range sides {
 		for _, part := range parts {
@@ -322,14 +322,14 @@ func faultMetric(m metric.Metric) func(*Row) (float64, bool) {
 // warnUnrecovered warns of faults whose recovery was not observed. Each warning names the worst case.
 func warnUnrecovered(wl *Workload) (caveats []Caveat) {
 	for _, lack := range []struct {
-		of   func(Fault) int
+		of   func(FaultImpact) int
 		kind *warning.Kind
 	}{
-		{func(f Fault) int { return f.NoFailover }, warning.DidNotFailOver},
-		{func(f Fault) int { return f.Silent - f.NoFailover }, warning.OutageUnended},
-		{func(f Fault) int { return f.NotBack - f.Silent }, warning.NotRecovered},
+		{func(f FaultImpact) int { return f.NoFailover }, warning.DidNotFailOver},
+		{func(f FaultImpact) int { return f.Silent - f.NoFailover }, warning.OutageUnended},
+		{func(f FaultImpact) int { return f.NotBack - f.Silent }, warning.NotRecovered},
 	} {
-		var worst Fault
+		var worst FaultImpact
 		var name string
 		var cases []Affected
 		for _, s := range wl.Series {
@@ -355,8 +355,8 @@ func warnUnrecovered(wl *Workload) (caveats []Caveat) {
 }
 
 // Fault returns the impact of a kind of fault on the series, or nil. AnyFault matches any kind.
-func (s *Series) Fault(of Part) *Fault {
-	is := func(f Fault) bool { return f.Phase == of.Phase && (f.Fault == of.Op || of.Op == AnyFault) }
+func (s *Series) Fault(of Part) *FaultImpact {
+	is := func(f FaultImpact) bool { return f.Phase == of.Phase && (f.Fault == of.Op || of.Op == AnyFault) }
 	if i := slices.IndexFunc(s.Faults, is); i >= 0 {
 		return &s.Faults[i]
 	}
@@ -376,7 +376,7 @@ func (w *Workload) addFaults() {
 
 // HasAddedFaults reports whether the user has added faults to the workload in some run.
 func (w *Workload) HasAddedFaults() bool {
-	return slices.ContainsFunc(w.Runs, func(r *Run) bool { return r.Params[workload.ParamFaults] != "" })
+	return slices.ContainsFunc(w.Runs, func(r *ComparedRun) bool { return r.Params[workload.ParamFaults] != "" })
 }
 
 // AboutOutages reports whether the results open with the outage: the workload asks for the impact of
@@ -391,6 +391,6 @@ func (w *Workload) AboutFreshness() bool { return w.Answers.Has(metric.StaleRead
 
 // AboutAnomalies reports whether a workload injects faults only to provoke lost leases or stale reads.
 func (w *Workload) AboutAnomalies() bool {
-	asked := func(m metric.Metric) bool { return w.Answers.Has(workload.Figure(m.Name)) }
-	return slices.ContainsFunc(metric.Anomalies(), asked) && !slices.ContainsFunc(w.Answers.Figures, workload.Figure.OfFaults)
+	asked := func(m metric.Metric) bool { return w.Answers.Has(workload.MetricName(m.Name)) }
+	return slices.ContainsFunc(metric.Anomalies(), asked) && !slices.ContainsFunc(w.Answers.Figures, workload.MetricName.OfFaults)
 }

@@ -18,21 +18,21 @@ import (
 var removingActions = []load.Action{load.Kill, load.Stop, load.Pause, load.Power, load.Partition, load.ReplaceMember}
 
 // NoFailover reports whether the run's cluster has no failover: see [published.NoFailover].
-func (r *Run) NoFailover() bool { return published.NoFailover(r.Run, r.Setup, r.Guarantees) }
+func (r *ComparedRun) NoFailover() bool { return published.NoFailover(r.Run, r.Setup, r.Guarantees) }
 
 // HeldFault reports whether the run held a fault until writes resumed.
-func (r *Run) HeldFault() bool {
+func (r *ComparedRun) HeldFault() bool {
 	return slices.ContainsFunc(r.Faults, func(f record.Fault) bool { return f.Held })
 }
 
 // LacksFailoverIn reports whether writes did not resume while a fault of a phase was held.
-func (r *Run) LacksFailoverIn(phase string) bool {
+func (r *ComparedRun) LacksFailoverIn(phase string) bool {
 	return slices.ContainsFunc(r.Faults, func(f record.Fault) bool { return f.Phase == phase && f.NoFailover() })
 }
 
 // NeededLeader reports whether writes resumed only after benchctl had begun to bring the leader back. A
 // minority that was chosen in another way counts as the leader if writes stopped for a second without it.
-func (r *Run) NeededLeader(f record.Fault) bool {
+func (r *ComparedRun) NeededLeader(f record.Fault) bool {
 	if f.Recovery == nil || f.Recovery.FirstAck == nil || f.Lifted == 0 || !slices.Contains(removingActions, load.Action(f.Action)) {
 		return false
 	}
@@ -60,7 +60,7 @@ func warnOfNoFailover(w *Workload) []Caveat {
 	var flags string
 	for _, s := range w.Series {
 		for _, f := range s.Faults {
-			needed := func(r *Run) bool {
+			needed := func(r *ComparedRun) bool {
 				return r.Nodes > 1 && slices.ContainsFunc(r.ofFault(f.Phase, f.Fault), r.NeededLeader)
 			}
 			// The operation timeout explains an outage only if the store had the time to notice the fault.
@@ -68,7 +68,7 @@ func warnOfNoFailover(w *Workload) []Caveat {
 			if (tooShort || !f.OutageIsTimeout) && slices.ContainsFunc(RunsOf(s.Rows), needed) {
 				cases = append(cases, s.mention().before(", "+f.Fault))
 				affects = append(affects, Affected{Series: s.Name, Phase: f.Phase, Op: f.Fault})
-				r := s.Rows[0].Run
+				r := s.Rows[0].ComparedRun
 				down := judge.DownTime(f.FailureDetection, f.All)
 				if down > longest && r.Guarantees.HeldBy != driver.Primary && !r.NoFailover() && w.Definition != nil && w.united == "" {
 					longest = down

@@ -40,7 +40,7 @@ func OutageSettingsOf(r record.Run, failures []record.Failure) OutageSettings {
 	return run.OutageSettings()
 }
 
-func (r *Run) noteTimeout(f record.Failure) {
+func (r *ComparedRun) noteTimeout(f record.Failure) {
 	if f.Status != sample.Timeout.String() {
 		return
 	}
@@ -53,7 +53,7 @@ func (r *Run) noteTimeout(f record.Failure) {
 }
 
 // OutageSettings returns the settings and timeouts that can explain the length of the run's outages.
-func (r *Run) OutageSettings() OutageSettings {
+func (r *ComparedRun) OutageSettings() OutageSettings {
 	s := OutageSettings{FailureDetection: r.Guarantees.FailureDetection, timeout: r.Setup.Timeout, timedOut: r.TimedOut, waited: r.recipeTimedOut}
 	for _, name := range r.recipeTimedOut {
 		if l, phase, known := r.boundPhase(name); known {
@@ -90,7 +90,7 @@ func (s OutageSettings) IsOperationTimeout(phase string, outage time.Duration) b
 }
 
 // addSettings notes the settings of the runs that the estimates were computed from.
-func (f *Fault) addSettings(runs []*Run) {
+func (f *FaultImpact) addSettings(runs []*ComparedRun) {
 	f.FailureDetection = failureDetection(runs)
 	sampled := slices.ContainsFunc(f.All, func(one record.Fault) bool { return !one.Probed() })
 	f.OutageIsTimeout = sampled && f.isTimeout(f.Outage, OutageOf, runs)
@@ -99,20 +99,20 @@ func (f *Fault) addSettings(runs []*Run) {
 }
 
 // isTimeout reports whether the median of some outages is a timeout, or lies between a timeout and another outage.
-func (f *Fault) isTimeout(e stats.Estimate, outageOf func(record.Fault) (float64, bool), runs []*Run) bool {
+func (f *FaultImpact) isTimeout(e stats.Estimate, outageOf func(record.Fault) (float64, bool), runs []*ComparedRun) bool {
 	if e.N == 0 {
 		return false
 	}
-	faulted := moreslices.Filter(runs, func(r *Run) bool { return len(r.ofFault(f.Phase, f.Fault)) > 0 })
+	faulted := moreslices.Filter(runs, func(r *ComparedRun) bool { return len(r.ofFault(f.Phase, f.Fault)) > 0 })
 	outages := []float64{e.Value}
-	for _, r := range middle(faulted, func(r *Run) float64 { return median(r.ofFault(f.Phase, f.Fault), outageOf) }) {
+	for _, r := range middle(faulted, func(r *ComparedRun) float64 { return median(r.ofFault(f.Phase, f.Fault), outageOf) }) {
 		for _, one := range middle(r.ofFault(f.Phase, f.Fault), func(one record.Fault) float64 { return median([]record.Fault{one}, outageOf) }) {
 			outage, _ := outageOf(one)
 			outages = append(outages, outage)
 		}
 	}
 	return slices.ContainsFunc(outages, func(outage float64) bool {
-		return slices.ContainsFunc(runs, func(r *Run) bool { return r.OutageSettings().IsTimeout(f.Phase, time.Duration(outage)) })
+		return slices.ContainsFunc(runs, func(r *ComparedRun) bool { return r.OutageSettings().IsTimeout(f.Phase, time.Duration(outage)) })
 	})
 }
 
@@ -124,7 +124,7 @@ func middle[T any](all []T, value func(T) float64) []T {
 
 // RecoveryIsTimeout reports whether the recovery ended together with an outage that is a timeout.
 // After a held fault, the outage is the probe's, and the load's wait is that of its threads.
-func (f *Fault) RecoveryIsTimeout() bool {
+func (f *FaultImpact) RecoveryIsTimeout() bool {
 	const together = 1.1
 	if len(f.All) > 0 && f.All[0].Held && f.OfThreadIsTimeout && f.Recovered.N > 0 {
 		return f.recoveredAtTimeout && f.Recovered.Value > together*f.Outage.Value && f.Recovered.Value <= together*f.OfThread.Value
@@ -133,7 +133,7 @@ func (f *Fault) RecoveryIsTimeout() bool {
 }
 
 // failureDetection lists the failure-detection settings that the runs recorded.
-func failureDetection(runs []*Run) string {
+func failureDetection(runs []*ComparedRun) string {
 	var settings []string
 	for _, r := range runs {
 		if s := r.Guarantees.FailureDetection; s != "" && !slices.Contains(settings, s) {

@@ -36,12 +36,12 @@ func measuredBy(m metric.Metric, faults []record.Fault) []record.Fault {
 	return faults
 }
 
-func (f *Fault) periods() map[string]*stats.Estimate {
+func (f *FaultImpact) periods() map[string]*stats.Estimate {
 	return map[string]*stats.Estimate{metric.Restart: &f.Restart, metric.CatchUp: &f.CatchUp, metric.Stall: &f.Stall}
 }
 
 // addPeriods estimates the periods that all of the runs have measured.
-func (f *Fault) addPeriods(of Part, runs []*Run) {
+func (f *FaultImpact) addPeriods(of Part, runs []*ComparedRun) {
 	for name, into := range f.periods() {
 		m := metric.Of(name)
 		var values []float64
@@ -57,7 +57,7 @@ func (f *Fault) addPeriods(of Part, runs []*Run) {
 }
 
 // Period returns the estimate of the metric restart, catch-up or stall. It is empty if f is nil.
-func (f *Fault) Period(name string) stats.Estimate {
+func (f *FaultImpact) Period(name string) stats.Estimate {
 	if f == nil || f.periods()[name] == nil {
 		return stats.Estimate{}
 	}
@@ -65,7 +65,7 @@ func (f *Fault) Period(name string) stats.Estimate {
 }
 
 // Unmeasured returns why the metric restart, catch-up or stall could not be measured, or "".
-func (f *Fault) Unmeasured(name string) string {
+func (f *FaultImpact) Unmeasured(name string) string {
 	if f == nil {
 		return ""
 	}

@@ -16,7 +16,7 @@ import (
 // This file describes runs to a history, including the methods by which benchctl measured them.
 
 // noteMethods takes the run's summaries, selected or not, in the order of their phases.
-func (r *Run) noteMethods(s *record.Summary) {
+func (r *ComparedRun) noteMethods(s *record.Summary) {
 	r.groupTimes.note(s)
 	r.noteWatchStart(s)
 	r.listsOrLeases = r.listsOrLeases || opsThatListOrLease[s.Op]
@@ -34,7 +34,7 @@ var opsThatListOrLease = func() map[string]bool {
 }()
 
 // postgresDriver returns the run's value of history.PostgresKey.
-func (r *Run) postgresDriver() string {
+func (r *ComparedRun) postgresDriver() string {
 	const versionIn014 = "0.1.0"
 	if storename.Driver(r.Store) != "postgres" || r.Origin != nil {
 		return ""
@@ -52,7 +52,7 @@ func (r *Run) postgresDriver() string {
 
 // consulLock returns the run's value of history.ConsulLockKey. On other stores, the user's workload or
 // option chooses the lock.
-func (r *Run) consulLock() string {
+func (r *ComparedRun) consulLock() string {
 	if storename.Driver(r.Store) != "consul" {
 		return ""
 	}
@@ -68,7 +68,7 @@ func (r *Run) consulLock() string {
 }
 
 // memoryScope returns the run's value of history.MemoryScopeKey.
-func (r *Run) memoryScope() string {
+func (r *ComparedRun) memoryScope() string {
 	switch {
 	case r.Setup.NodeMemory == "" || r.Origin != nil:
 		return ""
@@ -79,7 +79,7 @@ func (r *Run) memoryScope() string {
 }
 
 // groupTimeRule returns the run's value of history.GroupTimeKey: see [record.Group.OwnTime].
-func (r *Run) groupTimeRule() string {
+func (r *ComparedRun) groupTimeRule() string {
 	for _, groups := range r.groups {
 		switch {
 		case len(groups) < 2:
@@ -114,13 +114,13 @@ func (t *groupTimes) note(s *record.Summary) {
 }
 
 // InHistory returns the run in the form that package history takes.
-func (r *Run) InHistory() history.Run {
-	return history.Run{Row: r, Run: r.Run, Invocation: r.Invocation, GroupsEndApart: r.groupTimes.apart}
+func (r *ComparedRun) InHistory() history.KeyedRun {
+	return history.KeyedRun{Row: r, Run: r.Run, Invocation: r.Invocation, GroupsEndApart: r.groupTimes.apart}
 }
 
 // MethodChange describes how benchctl measured a store differently in two experiments, or returns "". It
 // omits the start of watch delays, because a comparison aligns those.
-func MethodChange(before, after []*Run) string {
+func MethodChange(before, after []*ComparedRun) string {
 	for _, a := range byExperimentAndStore(before) {
 		for _, b := range byExperimentAndStore(after) {
 			if a[0].Store != b[0].Store || a[0].Experiment == b[0].Experiment {
@@ -136,9 +136,9 @@ func MethodChange(before, after []*Run) string {
 	return ""
 }
 
-func byExperimentAndStore(runs []*Run) (groups [][]history.Run) {
+func byExperimentAndStore(runs []*ComparedRun) (groups [][]history.KeyedRun) {
 	for _, g := range selection.GroupBy(runs, "experiment", "store") {
-		var own []history.Run
+		var own []history.KeyedRun
 		for _, r := range g.Rows {
 			own = append(own, r.InHistory())
 		}
@@ -147,7 +147,7 @@ func byExperimentAndStore(runs []*Run) (groups [][]history.Run) {
 	return groups
 }
 
-func (m *Measured) assignInvocations(runs []*Run) {
+func (m *Measured) assignInvocations(runs []*ComparedRun) {
 	byExperiment := make(map[int64]*record.Invocation, len(m.Invocations))
 	for i, invocation := range m.Invocations {
 		byExperiment[invocation.Experiment] = &m.Invocations[i]

@@ -35,7 +35,7 @@ func (w *Workload) storedPhases() map[Part]string {
 }
 
 // VoidingStored is like voiding for a part that may have its stored names, which computed warnings do not use.
-func (r *Run) VoidingStored(part Part) []record.Warning {
+func (r *ComparedRun) VoidingStored(part Part) []record.Warning {
 	invalid := r.Voiding(part)
 	for stored, name := range r.Renamings {
 		if stored.Phase == part.Phase && (part.Op == "" || part.Op == stored.Op) {

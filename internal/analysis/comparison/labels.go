@@ -34,13 +34,13 @@ func LabelOfValue(names storename.Names, key, value string) string {
 }
 
 // Label returns the [Label] of a run's values of some keys.
-func (r *Run) Label(names storename.Names, keys []string) string {
+func (r *ComparedRun) Label(names storename.Names, keys []string) string {
 	return Label(names, keys, r.values(keys))
 }
 
 // Names names the stores of all workloads for a reader.
 func (c *Comparison) Names() storename.Names {
-	var runs []*Run
+	var runs []*ComparedRun
 	for _, w := range c.Workloads {
 		runs = append(runs, w.Selected().Runs...)
 	}
@@ -54,7 +54,7 @@ func mentionStore(names storename.Names, store string) mention {
 	return mention{store, names.Name(store)}
 }
 
-func mentionStores(names storename.Names, runs []*Run) mention {
+func mentionStores(names storename.Names, runs []*ComparedRun) mention {
 	var stores []mention
 	for _, store := range selection.ValuesOf(runs, "store") {
 		stores = append(stores, mentionStore(names, store))

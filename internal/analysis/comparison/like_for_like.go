@@ -56,7 +56,7 @@ func (u usages) of(op string) Usage {
 
 // usedGuarantees describes the run's guarantees, limited to the ones that its workload
 // depends on. It also reports whether all of these guarantees are known.
-func (r *Run) usedGuarantees(used Usage) (words string, known bool) {
+func (r *ComparedRun) usedGuarantees(used Usage) (words string, known bool) {
 	g := *r.Guarantees
 	g.Reads = r.comparedReads()
 	writes, reads := g.PromiseParts()
@@ -76,7 +76,7 @@ func (r *Run) usedGuarantees(used Usage) (words string, known bool) {
 // comparedReads returns the read guarantee under which a run is compared. A single node has no replica
 // that could lag, so some drivers declare its sequential reads linearizable. That costs the store
 // nothing, and must not set it apart from the others that were asked for the same mode.
-func (r *Run) comparedReads() driver.Consistency {
+func (r *ComparedRun) comparedReads() driver.Consistency {
 	single := r.Setup.Nodes == 1 && !r.Setup.External
 	if single && r.Setup.Reads == driver.Sequential && r.Reads() == driver.Linearizable {
 		return driver.Sequential
@@ -86,8 +86,8 @@ func (r *Run) comparedReads() driver.Consistency {
 
 // NarrowGuarantees restricts each run's guarantees to those that the workload depends on,
 // so that unused guarantees do not affect the comparison.
-func NarrowGuarantees(runs []*Run, used Usage) {
-	first := map[declaration]*Run{}
+func NarrowGuarantees(runs []*ComparedRun, used Usage) {
+	first := map[declaration]*ComparedRun{}
 	for _, r := range runs {
 		r.Used = used
 		both := declaration{r.Setup, r.Guarantees}
@@ -101,13 +101,13 @@ func NarrowGuarantees(runs []*Run, used Usage) {
 }
 
 // InProcess reports whether the store is called inside the load generator, without a network.
-func (r *Run) InProcess() bool {
+func (r *ComparedRun) InProcess() bool {
 	return dimension.InProcess(r.Guarantees)
 }
 
 // Encrypted reports whether the store is reached over TLS. Not every driver declares TLS, so
 // the options and endpoints of an existing cluster count too.
-func (r *Run) Encrypted() bool {
+func (r *ComparedRun) Encrypted() bool {
 	return dimension.Encrypted(r.Setup, r.Guarantees)
 }
 
@@ -121,7 +121,7 @@ type Conditions struct {
 }
 
 // Add includes the transport and guarantees of a run.
-func (c *Conditions) Add(r *Run) {
+func (c *Conditions) Add(r *ComparedRun) {
 	if i, found := slices.BinarySearch(c.Promises, r.Promise); !found {
 		c.Promises = slices.Insert(c.Promises, i, r.Promise)
 	}
@@ -167,7 +167,7 @@ func (d DeclaredSetup) Incomparable(other DeclaredSetup) string {
 // Conditions returns the conditions that the setup would have in a workload that reads and writes.
 func (d DeclaredSetup) Conditions() (c Conditions) {
 	guarantees := d.Guarantees.Of(d.Setup)
-	var r Run
+	var r ComparedRun
 	r.Setup, r.Guarantees = &d.Setup, &guarantees
 	r.Promise, r.known = r.usedGuarantees(UsesWrites | UsesReads)
 	c.Add(&r)
@@ -175,4 +175,4 @@ func (d DeclaredSetup) Conditions() (c Conditions) {
 }
 
 // InProcess reports whether the store is called inside the load generator, without a network.
-func (d DeclaredSetup) InProcess() bool { return (&Run{Guarantees: &d.Guarantees}).InProcess() }
+func (d DeclaredSetup) InProcess() bool { return (&ComparedRun{Guarantees: &d.Guarantees}).InProcess() }

@@ -45,7 +45,7 @@ func (p Premise) Against(other Premise) string {
 }
 
 // Premise returns the premise of a metric over some operations of the run. A sizing judges each store alone.
-func (r *Run) Premise(m Metric, parts ...Part) (p Premise) {
+func (r *ComparedRun) Premise(m RunMetric, parts ...Part) (p Premise) {
 	expires := m.Name == metric.LostLeases
 	if m.Fault || m.Phase && m.Definition().Group != metric.Search {
 		parts = nil // the result describes the cluster, and not an operation
@@ -71,12 +71,12 @@ func (r *Run) Premise(m Metric, parts ...Part) (p Premise) {
 }
 
 // SessionTimeout returns the timeout that the servers granted, or 0 if the store has none.
-func (r *Run) SessionTimeout() time.Duration {
+func (r *ComparedRun) SessionTimeout() time.Duration {
 	return cmp.Or(r.Guarantees.SessionTimeout, r.Setup.Duration(driver.OptionSessionTimeout))
 }
 
 // PremiseOf returns the premise of one side's result. A row without an operation is a total.
-func PremiseOf(m Metric, rows []*Row) Premise {
+func PremiseOf(m RunMetric, rows []*Row) Premise {
 	if len(rows) == 0 {
 		return Premise{}
 	}
@@ -95,7 +95,7 @@ func PremiseOf(m Metric, rows []*Row) Premise {
 }
 
 // LockStorage returns where the locks of an operation were kept. Those of the recipe are ordinary keys.
-func (r *Run) LockStorage(op sample.Op, part Part) driver.LockStorage {
+func (r *ComparedRun) LockStorage(op sample.Op, part Part) driver.LockStorage {
 	switch r.lockSupport(op, part) {
 	case driver.BuiltIn:
 		return published.NativeLocks(r.Run, r.Guarantees)
@@ -122,7 +122,7 @@ type PremisedResult struct {
 func (w *Workload) unlikeResults(reason string) (unlike []PremisedResult) {
 	byPart := map[Part][]PremisedResult{}
 	var parts []Part
-	add := func(s *Series, m Metric, part Part) {
+	add := func(s *Series, m RunMetric, part Part) {
 		p := s.Rows[0].Premise(m, part)
 		if p == (Premise{}) {
 			return

@@ -15,8 +15,8 @@ import (
 
 // DescribeGuarantees returns one line for each store and set of guarantees. If a store's setups differ
 // in their guarantees, each line names the setting that distinguishes them.
-func DescribeGuarantees(runs []*Run) []string {
-	declared := func(r *Run) string { return r.declared }
+func DescribeGuarantees(runs []*ComparedRun) []string {
+	declared := func(r *ComparedRun) string { return r.declared }
 	overheads := map[[2]string][]time.Duration{} // by store and guarantees
 	for _, r := range runs {
 		if r.Client != nil && r.Client.Hop > 0 {
@@ -27,7 +27,7 @@ func DescribeGuarantees(runs []*Run) []string {
 	var lines []string
 	names := storename.Of(runs)
 	for _, store := range selection.GroupBy(OnePerConfiguration(runs), "store") {
-		kinds := map[string][]*Run{}
+		kinds := map[string][]*ComparedRun{}
 		for _, r := range store.Rows {
 			kinds[r.declared] = append(kinds[r.declared], r)
 		}
@@ -53,7 +53,7 @@ const UnequalGuarantees = "unequal guarantees"
 
 // HasDifference is false if a caveat of a wider selection warns of a difference that the workload's runs do not have.
 func (w *Workload) HasDifference(c Caveat) bool {
-	check := map[string]func(storename.Names, []*Run) []Caveat{
+	check := map[string]func(storename.Names, []*ComparedRun) []Caveat{
 		warning.UnequalGuarantees.Code:   unequal,
 		warning.DifferentTransports.Code: mixedTransports,
 		warning.MixedTLS.Code:            mixedTLS,
@@ -66,14 +66,14 @@ func (w *Workload) HasDifference(c Caveat) bool {
 }
 
 // unequal warns of series whose guarantees differ. Unknown guarantees count as equal only within one store.
-func unequal(names storename.Names, runs []*Run) []Caveat {
+func unequal(names storename.Names, runs []*ComparedRun) []Caveat {
 	promises := selection.GroupBy(runs, PromiseKey)
-	unknown := slices.ContainsFunc(runs, func(r *Run) bool { return !r.known })
-	isOtherStore := func(r *Run) bool { return storename.Driver(r.Store) != storename.Driver(runs[0].Store) }
+	unknown := slices.ContainsFunc(runs, func(r *ComparedRun) bool { return !r.known })
+	isOtherStore := func(r *ComparedRun) bool { return storename.Driver(r.Store) != storename.Driver(runs[0].Store) }
 	if len(promises) < 2 && (!unknown || !slices.ContainsFunc(runs, isOtherStore)) {
 		return nil
 	}
-	whole := map[string][]*Run{}
+	whole := map[string][]*ComparedRun{}
 	for _, store := range selection.GroupBy(runs, "store") {
 		whole[store.Values[0]] = store.Rows
 	}
@@ -82,7 +82,7 @@ func unequal(names storename.Names, runs []*Run) []Caveat {
 		var sides []mention
 		for _, store := range selection.GroupBy(g.Rows, "store") {
 			side := mentionStore(names, store.Values[0])
-			which, unset := distinction(names, store.Rows, whole[store.Values[0]], func(r *Run) string { return r.Promise })
+			which, unset := distinction(names, store.Rows, whole[store.Values[0]], func(r *ComparedRun) string { return r.Promise })
 			if unset {
 				side = joinMentions([]mention{side, which}, " ")
 			} else if which.name != "" {
@@ -101,8 +101,8 @@ func unequal(names storename.Names, runs []*Run) []Caveat {
 
 // mixedTransports warns if in-process stores are compared with stores reached over
 // sockets. A socket round trip adds latency regardless of the store.
-func mixedTransports(names storename.Names, runs []*Run) []Caveat {
-	called := moreslices.Filter(runs, func(r *Run) bool { return r.InProcess() })
+func mixedTransports(names storename.Names, runs []*ComparedRun) []Caveat {
+	called := moreslices.Filter(runs, func(r *ComparedRun) bool { return r.InProcess() })
 	if len(called) == 0 || len(called) == len(runs) {
 		return nil
 	}
@@ -110,20 +110,20 @@ func mixedTransports(names storename.Names, runs []*Run) []Caveat {
 }
 
 // mixedTLS warns if only some of the runs over sockets use TLS.
-func mixedTLS(names storename.Names, runs []*Run) []Caveat {
-	if !slices.ContainsFunc(runs, (*Run).Encrypted) || !slices.ContainsFunc(runs, func(r *Run) bool { return !r.Encrypted() && !r.InProcess() }) {
+func mixedTLS(names storename.Names, runs []*ComparedRun) []Caveat {
+	if !slices.ContainsFunc(runs, (*ComparedRun).Encrypted) || !slices.ContainsFunc(runs, func(r *ComparedRun) bool { return !r.Encrypted() && !r.InProcess() }) {
 		return nil
 	}
-	encrypted := moreslices.Filter(runs, func(r *Run) bool { return r.Encrypted() })
+	encrypted := moreslices.Filter(runs, func(r *ComparedRun) bool { return r.Encrypted() })
 	return NewCaveat(warning.MixedTLS.New(mentionStores(names, encrypted).as("stores")), Everything)
 }
 
 // unequalEffects warns if only some of the runs omitted an effect of their workload.
-func unequalEffects(names storename.Names, runs []*Run) []Caveat {
+func unequalEffects(names storename.Names, runs []*ComparedRun) []Caveat {
 	if !selection.Varies(runs, selection.Without) {
 		return nil
 	}
-	reduced := moreslices.Filter(runs, func(r *Run) bool { return len(r.Setup.Without) > 0 })
+	reduced := moreslices.Filter(runs, func(r *ComparedRun) bool { return len(r.Setup.Without) > 0 })
 	effects := strings.Join(selection.ValuesOf(reduced, selection.Without), ", ")
 	return NewCaveat(warning.UnequalEffects.New(mentionStores(names, reduced).as("stores"), warning.String("effects", effects)), Everything)
 }
@@ -131,9 +131,9 @@ func unequalEffects(names storename.Names, runs []*Run) []Caveat {
 // distinction names the setting that separates the runs in `some` from the store's runs
 // that have other guarantees. The setting is the origin, the node count, an option or a
 // label. It is empty if all runs have the same guarantees, and `unset` if the runs lack the setting.
-func distinction(names storename.Names, some, all []*Run, promise func(*Run) string) (setting mention, unset bool) {
+func distinction(names storename.Names, some, all []*ComparedRun, promise func(*ComparedRun) string) (setting mention, unset bool) {
 	some, all = OnePerConfiguration(some), OnePerConfiguration(all)
-	var others []*Run
+	var others []*ComparedRun
 	for _, r := range all {
 		if promise(r) != promise(some[0]) {
 			others = append(others, r)

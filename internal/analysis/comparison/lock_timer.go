@@ -22,11 +22,11 @@ const (
 )
 
 // LimitingTimer returns the period of the timer that sets one side's value of a metric, or 0 if none does.
-func LimitingTimer(m Metric, rows []*Row) time.Duration {
+func LimitingTimer(m RunMetric, rows []*Row) time.Duration {
 	if len(rows) == 0 || rows[0].Guarantees == nil {
 		return 0
 	}
-	period := published.LockTimer(rows[0].Run.Run, rows[0].Guarantees)
+	period := published.LockTimer(rows[0].ComparedRun.Run, rows[0].Guarantees)
 	if period == 0 || !dependsOnTurns(m, rows[0].Op) {
 		return 0
 	}
@@ -59,7 +59,7 @@ func acquiresLock(op string) bool {
 }
 
 // dependsOnTurns reports whether a metric follows from how often the threads get their locks. The latency of a release does not.
-func dependsOnTurns(m Metric, op string) bool {
+func dependsOnTurns(m RunMetric, op string) bool {
 	switch m.Definition().Group {
 	case metric.Throughput, metric.PerThread, metric.Stability:
 		return true
@@ -80,12 +80,12 @@ func lockRows(rows []*Row) (locks []*Row) {
 	if w == nil || !slices.ContainsFunc(w.Parts, isLock) {
 		return nil
 	}
-	runs := map[*Run]bool{}
+	runs := map[*ComparedRun]bool{}
 	for _, r := range rows {
-		runs[r.Run] = true
+		runs[r.ComparedRun] = true
 	}
 	for _, r := range w.Rows {
-		if runs[r.Run] && isLock(r.Part()) {
+		if runs[r.ComparedRun] && isLock(r.Part()) {
 			locks = append(locks, r)
 		}
 	}
@@ -118,7 +118,7 @@ func (r *Row) awaitsTimer(period time.Duration) bool {
 }
 
 // boundPhase returns the run's load and one of its phases, if the workload's definition is known.
-func (r *Run) boundPhase(name string) (*load.Load, load.Phase, bool) {
+func (r *ComparedRun) boundPhase(name string) (*load.Load, load.Phase, bool) {
 	if r.ComparedIn == nil || r.ComparedIn.Definition == nil {
 		return nil, load.Phase{}, false
 	}

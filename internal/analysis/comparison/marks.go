@@ -48,7 +48,7 @@ type Marks struct {
 }
 
 // MarksOf returns the marks of a metric's value in some rows.
-func MarksOf(m Metric, rows []*Row) (marks Marks) {
+func MarksOf(m RunMetric, rows []*Row) (marks Marks) {
 	ofFailures := m.Fault || m.Name == metric.ErrorRate // failed requests are what it measures
 	omitsFailures := !ofFailures && !metric.Of(m.Name).Anomaly
 	for _, r := range rows {
@@ -92,7 +92,7 @@ func (r *Row) isOverloaded() bool {
 }
 
 // distrustViolators invalidates the other results of a store that violated a guarantee in the same experiment.
-func distrustViolators(runs []*Run) {
+func distrustViolators(runs []*ComparedRun) {
 	for _, violator := range runs {
 		if violator.Verified != record.Violated || violator.distrusted {
 			continue
@@ -105,7 +105,7 @@ func distrustViolators(runs []*Run) {
 
 // RowsOf returns the rows from which a metric is computed for a part. A part without an operation stands for
 // its client group or phase.
-func (s *Series) RowsOf(m Metric, part Part) (rows []*Row) {
+func (s *Series) RowsOf(m RunMetric, part Part) (rows []*Row) {
 	switch {
 	case m.Fault:
 		return FaultRowsOf(s.Rows, part)
@@ -122,7 +122,7 @@ func (s *Series) RowsOf(m Metric, part Part) (rows []*Row) {
 }
 
 // Marks returns the marks of a value that covers some parts. The series may be nil.
-func (s *Series) Marks(m Metric, parts ...Part) (marks Marks) {
+func (s *Series) Marks(m RunMetric, parts ...Part) (marks Marks) {
 	for i := 0; s != nil && i < len(parts); i++ {
 		marks = marks.Join(MarksOf(m, s.RowsOf(m, parts[i])))
 	}

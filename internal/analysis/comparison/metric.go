@@ -15,8 +15,8 @@ import (
 	"github.com/benchctl/benchctl/internal/workload"
 )
 
-// Metric is a per-run result by which sides are compared. docs/results/metrics.md lists all metrics.
-type Metric struct {
+// RunMetric is a per-run result by which sides are compared. docs/results/metrics.md lists all metrics.
+type RunMetric struct {
 	Name   string                     `json:"metric"`
 	Unit   metric.Unit                `json:"unit"`
 	Better string                     `json:"better"` // higher or lower; empty if that is unknown
@@ -30,7 +30,7 @@ type Metric struct {
 }
 
 // allMetrics are the registry's metrics that sides can be compared by.
-var allMetrics = func() (all []Metric) {
+var allMetrics = func() (all []RunMetric) {
 	for _, m := range metric.All() {
 		if !m.AnswerOnly {
 			all = append(all, MetricFromRegistry(m))
@@ -40,9 +40,9 @@ var allMetrics = func() (all []Metric) {
 }()
 
 // MetricFromRegistry returns a metric of the registry in the form that computes its value from a row.
-func MetricFromRegistry(m metric.Metric) Metric {
+func MetricFromRegistry(m metric.Metric) RunMetric {
 	of := func(r *Row) (float64, bool) {
-		return m.Value(metric.Input{Summary: r.Summary, Run: r.Run.Run, Offered: r.Offered, Costs: r.Costs, Values: r.PhaseValues})
+		return m.Value(metric.Input{Summary: r.Summary, Run: r.ComparedRun.Run, Offered: r.Offered, Costs: r.Costs, Values: r.PhaseValues})
 	}
 	if m.Name == metric.NodeCPU {
 		of = func(r *Row) (float64, bool) {
@@ -58,49 +58,49 @@ func MetricFromRegistry(m metric.Metric) Metric {
 			return value, missing == ""
 		}
 	}
-	return Metric{Name: m.Name, Unit: m.Unit, Better: m.Better, Help: m.Help, Server: m.Server != nil, label: m.Label,
+	return RunMetric{Name: m.Name, Unit: m.Unit, Better: m.Better, Help: m.Help, Server: m.Server != nil, label: m.Label,
 		Phase: m.Scope == metric.Phase, Fault: m.Scope == metric.Fault, Always: m.Default, Of: of}
 }
 
 // Label names the metric on a chart's axis, such as "allocations per operation".
-func (m Metric) Label() string { return cmp.Or(m.label, metric.Of(m.Name).Label) }
+func (m RunMetric) Label() string { return cmp.Or(m.label, metric.Of(m.Name).Label) }
 
 // Definition returns the metric's registry entry. For a plugin's own server metric, the registry
 // knows neither the label nor the direction.
-func (m Metric) Definition() metric.Metric {
+func (m RunMetric) Definition() metric.Metric {
 	d := metric.Of(m.Name)
 	d.Label, d.Better = cmp.Or(m.label, d.Label), m.Better
 	return d
 }
 
 // Noun names the metric in a sentence.
-func (m Metric) Noun() string { return m.Definition().Phrasing().Noun }
+func (m RunMetric) Noun() string { return m.Definition().Phrasing().Noun }
 
 // OfFaults reports whether the metric measures the impact of faults.
-func (m Metric) OfFaults() bool { return m.Fault }
+func (m RunMetric) OfFaults() bool { return m.Fault }
 
 // Order compares two values of the metric, for sorting the better one first.
-func (m Metric) Order(a, b float64) int { return metric.Order(m.Better, a, b) }
+func (m RunMetric) Order(a, b float64) int { return metric.Order(m.Better, a, b) }
 
 // Metrics returns the metrics by which runs of the workload are compared: the default ones,
 // its `answers`, and those requested in difference.Needs.Metrics.
-func (w *Workload) Metrics() []Metric {
-	return append(moreslices.Filter(allMetrics, func(m Metric) bool {
-		return m.Always || w.Answers.Has(workload.Figure(m.Name)) || slices.Contains(w.Requested, m.Name)
+func (w *Workload) Metrics() []RunMetric {
+	return append(moreslices.Filter(allMetrics, func(m RunMetric) bool {
+		return m.Always || w.Answers.Has(workload.MetricName(m.Name)) || slices.Contains(w.Requested, m.Name)
 	}), w.requestedServerMetrics()...)
 }
 
 // FindMetric finds a metric by its name or an alias. It accepts any well-formed name of a plugin's
 // own server metric, whose unit and label only [Workload.Metrics] knows.
-func FindMetric(name string) (Metric, bool) {
+func FindMetric(name string) (RunMetric, bool) {
 	found := metric.Of(name)
 	if found.Server != nil {
 		return MetricFromRegistry(found), true
 	}
-	if i := slices.IndexFunc(allMetrics, func(m Metric) bool { return m.Name == found.Name }); i >= 0 {
+	if i := slices.IndexFunc(allMetrics, func(m RunMetric) bool { return m.Name == found.Name }); i >= 0 {
 		return allMetrics[i], true
 	}
-	return Metric{}, false
+	return RunMetric{}, false
 }
 
 // ParseMetrics parses a comma-separated list of metrics. It returns each name once, with
@@ -129,8 +129,8 @@ func DescribeUnknownMetric(name string) string {
 }
 
 // Values returns one value per row or, for a per-phase metric, one value per run and
-// phase. The result is empty if any value is missing: see [Metric.Repeats].
-func (m Metric) Values(rows []*Row) []float64 {
+// phase. The result is empty if any value is missing: see [RunMetric.Repeats].
+func (m RunMetric) Values(rows []*Row) []float64 {
 	values := make([]float64, 0, len(rows))
 	if all, _ := m.Each(rows, func(_ int, value float64) { values = append(values, value) }); !all {
 		return []float64{}
@@ -142,12 +142,12 @@ func (m Metric) Values(rows []*Row) []float64 {
 // It returns no values unless every row has a value. Slow runs have too few samples for a
 // percentile and short runs have no resource usage, so using only the remaining runs would
 // bias the result.
-func (m Metric) Repeats(rows []*Row, block func(*Run) int) (values []stats.Value, some bool) {
-	return m.RepeatsAt(rows, func(i int) int { return block(rows[i].Run) })
+func (m RunMetric) Repeats(rows []*Row, block func(*ComparedRun) int) (values []stats.Value, some bool) {
+	return m.RepeatsAt(rows, func(i int) int { return block(rows[i].ComparedRun) })
 }
 
-// RepeatsAt is like [Metric.Repeats], and `block` receives the index of a row.
-func (m Metric) RepeatsAt(rows []*Row, block func(int) int) (values []stats.Value, some bool) {
+// RepeatsAt is like [RunMetric.Repeats], and `block` receives the index of a row.
+func (m RunMetric) RepeatsAt(rows []*Row, block func(int) int) (values []stats.Value, some bool) {
 	all, some := m.Each(rows, func(i int, value float64) {
 		if values == nil {
 			values = make([]stats.Value, 0, len(rows))
@@ -161,7 +161,7 @@ func (m Metric) RepeatsAt(rows []*Row, block func(int) int) (values []stats.Valu
 }
 
 // Each calls take with each value of the metric, and reports whether all and any rows have one.
-func (m Metric) Each(rows []*Row, take func(row int, value float64)) (all, some bool) {
+func (m RunMetric) Each(rows []*Row, take func(row int, value float64)) (all, some bool) {
 	var phases runPhases
 	if m.Phase {
 		phases = runPhasesOf(rows)
@@ -191,7 +191,7 @@ func NumbersOf(values []stats.Value) []float64 {
 }
 
 // Parts returns the parts that the metric applies to: operations, phases or faults.
-func (m Metric) Parts(w *Workload) []Part {
+func (m RunMetric) Parts(w *Workload) []Part {
 	switch {
 	case m.Fault:
 		return w.FaultsWith(m.Name, w.Faults)
@@ -208,10 +208,10 @@ func (m Metric) Parts(w *Workload) []Part {
 }
 
 // Metrics returns all metrics that sides can be compared by, except server metrics.
-func Metrics() []Metric { return slices.Clone(allMetrics) }
+func Metrics() []RunMetric { return slices.Clone(allMetrics) }
 
 // ServerMetrics returns the usual statistic of each server metric of the bundled drivers.
-func ServerMetrics() (all []Metric) {
+func ServerMetrics() (all []RunMetric) {
 	for _, m := range metric.Bundled() {
 		all = append(all, MetricFromRegistry(metric.OfServer(m, metric.Usual)))
 	}
@@ -230,7 +230,7 @@ func MetricNames() []string {
 // Lead states the ratio of `side` to `versus` in the form of a summary, such as "etcd is 1.38× as
 // fast": the better of the two is the subject, and the factor is at least 1. It also returns the
 // ratio in that direction.
-func (m Metric) Lead(r finding.Ratio, side, versus string) (string, finding.Ratio) {
+func (m RunMetric) Lead(r finding.Ratio, side, versus string) (string, finding.Ratio) {
 	text, ahead := finding.StateRatio(m.Definition(), r, side, versus)
 	return text, ahead
 }

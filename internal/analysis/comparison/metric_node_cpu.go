@@ -32,7 +32,7 @@ func (m *Measured) HasSeveralSizes() bool {
 }
 
 // valuesWithNodeCPU returns the per-phase values in which the run's node-cpu is to be found.
-func (r *Run) valuesWithNodeCPU() []record.PhaseValue {
+func (r *ComparedRun) valuesWithNodeCPU() []record.PhaseValue {
 	if r.nodeCPU != nil {
 		return r.nodeCPU
 	}

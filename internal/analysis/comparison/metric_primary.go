@@ -16,7 +16,7 @@ import (
 // load does not fix: a fixed request rate predetermines the throughput. Client groups can differ in their
 // primary metric; Primary then returns the first latency metric among them. The metric of a
 // required target takes precedence over all of these.
-func (w *Workload) Primary() Metric {
+func (w *Workload) Primary() RunMetric {
 	if w.Lead.Figure != "" {
 		return MetricOf(w.Lead.Figure)
 	}
@@ -43,11 +43,11 @@ func (w *Workload) Primary() Metric {
 			return first
 		}
 	}
-	isFree := func(f workload.Figure) bool {
+	isFree := func(f workload.MetricName) bool {
 		return f != workload.FigureOffered && MetricOf(f).Name != string(workload.FigureThroughput) && w.Ranks(string(f))
 	}
 	if w.Definition == nil || w.Definition.Answers().Question == "" { // the gates of such a workload have always judged a latency
-		isFree = workload.Figure.OfLatency
+		isFree = workload.MetricName.OfLatency
 	}
 	if i := slices.IndexFunc(figures, isFree); i >= 0 {
 		return MetricOf(figures[i])
@@ -56,11 +56,11 @@ func (w *Workload) Primary() Metric {
 }
 
 // PrimaryFigure returns the primary metric as the workload's result table shows it.
-func (w *Workload) PrimaryFigure() workload.Figure {
+func (w *Workload) PrimaryFigure() workload.MetricName {
 	if w.Lead.Figure != "" {
 		return w.Lead.Figure
 	}
-	f := workload.Figure(w.Primary().Name)
+	f := workload.MetricName(w.Primary().Name)
 	if f == workload.FigureThroughput && w.Answers.Has(workload.FigurePerThread) {
 		return workload.FigurePerThread
 	}
@@ -69,7 +69,7 @@ func (w *Workload) PrimaryFigure() workload.Figure {
 
 // MetricOf returns the metric used to compare f. Both sides have the same thread count, so total
 // throughput stands in for throughput per thread.
-func MetricOf(f workload.Figure) Metric {
+func MetricOf(f workload.MetricName) RunMetric {
 	if f == workload.FigurePerThread {
 		f = workload.FigureThroughput
 	}
@@ -79,7 +79,7 @@ func MetricOf(f workload.Figure) Metric {
 
 // CoversPart returns a function that reports whether the workload's primary metrics cover a
 // part.
-func (w *Workload) CoversPart(m Metric) func(Part) bool {
+func (w *Workload) CoversPart(m RunMetric) func(Part) bool {
 	key := func(p Part) Part {
 		if m.Phase || m.Fault {
 			return Part{Phase: p.Phase}
@@ -95,7 +95,7 @@ func (w *Workload) CoversPart(m Metric) func(Part) bool {
 
 // FixedRate returns the request rate that the workload prescribes for a phase or for a
 // client group in it, or 0. A rate found by a search is measured, not prescribed, so it gives 0.
-func (r *Run) FixedRate(phase, group string) float64 {
+func (r *ComparedRun) FixedRate(phase, group string) float64 {
 	if group != "" {
 		g, _ := r.Clients(phase, group)
 		return g.OfferedRate
@@ -110,7 +110,7 @@ func (r *Run) FixedRate(phase, group string) float64 {
 type rates struct{ succeeded, failed float64 }
 
 // noteThroughput adds up the operations of a fixed-rate phase or group, whether selected or not.
-func (r *Run) noteThroughput(s *record.Summary) {
+func (r *ComparedRun) noteThroughput(s *record.Summary) {
 	if r.FixedRate(s.Phase, s.Group) == 0 || !metric.OpInTotal(s.Op) {
 		return
 	}

@@ -17,7 +17,7 @@ const ReservedMemory = "reserved memory"
 
 // ReservedMemory returns the setting that reserves the servers' memory, such as "heap=512m", or "".
 // If a JVM flag overrides the option, the size is that of the flag.
-func (r *Run) ReservedMemory() string {
+func (r *ComparedRun) ReservedMemory() string {
 	size := storeoption.HeapSize(r.Setup)
 	if size == "" {
 		return ""
@@ -38,8 +38,8 @@ func (w *Workload) ReservedMemory() string {
 // Ranks reports whether the workload's series can be ranked by a metric. Different stores cannot be
 // ranked by memory that a setting reserves.
 func (w *Workload) Ranks(name string) bool {
-	otherStore := func(r *Run) bool { return r.Store != w.Runs[0].Store }
-	reserves := func(r *Run) bool { return r.ReservedMemory() != "" }
+	otherStore := func(r *ComparedRun) bool { return r.Store != w.Runs[0].Store }
+	reserves := func(r *ComparedRun) bool { return r.ReservedMemory() != "" }
 	return name != metric.Memory || !slices.ContainsFunc(w.Runs, otherStore) || !slices.ContainsFunc(w.Runs, reserves)
 }
 

@@ -170,13 +170,13 @@ func (s *ServerMetricValues) Caveats() []Caveat {
 }
 
 // requestedServerMetrics returns the server metrics that were requested in difference.Needs.Metrics.
-func (w *Workload) requestedServerMetrics() (all []Metric) {
+func (w *Workload) requestedServerMetrics() (all []RunMetric) {
 	if len(w.Runs) == 0 || w.Runs[0].Servers == nil {
 		return nil
 	}
 	for _, name := range w.Requested {
 		m := w.Runs[0].Servers.Defined[name]
-		if m.Server == nil || slices.ContainsFunc(all, func(other Metric) bool { return other.Name == name }) {
+		if m.Server == nil || slices.ContainsFunc(all, func(other RunMetric) bool { return other.Name == name }) {
 			continue
 		}
 		all = append(all, MetricFromRegistry(m))
@@ -189,7 +189,7 @@ func (w *Workload) requestedServerMetrics() (all []Metric) {
 
 // WhyNoServerValue returns why a row has no value of a server metric, or "" if all rows have one.
 // It prefers any other reason to a lack of activity.
-func (m Metric) WhyNoServerValue(rows []*Row) (why metric.Missing) {
+func (m RunMetric) WhyNoServerValue(rows []*Row) (why metric.Missing) {
 	for _, r := range rows {
 		_, missing := r.Servers.Value(m.Name, r.ID, r.Phase)
 		if why = cmp.Or(missing, why); why != "" && why != metric.NothingToMeasure {
@@ -200,7 +200,7 @@ func (m Metric) WhyNoServerValue(rows []*Row) (why metric.Missing) {
 }
 
 // LimitedBy gives a metric without a known direction that of the first threshold on it.
-func (m *Metric) LimitedBy(t Threshold) {
+func (m *RunMetric) LimitedBy(t Threshold) {
 	switch {
 	case m.Better != "" || m.Name != t.Metric:
 	case math.Signbit(t.Share):
@@ -301,7 +301,7 @@ func (m *Measured) ReadLeaderChanges(ctx context.Context, from Source) error {
 }
 
 // maxLeaderChanges returns the highest number of leader changes in a phase, or nil unless all runs have one.
-func maxLeaderChanges(runs []*Run, phase string) *int {
+func maxLeaderChanges(runs []*ComparedRun, phase string) *int {
 	maximum := 0
 	for _, r := range runs {
 		changes, known := metric.CountLeaderChanges(r.leaderChanges, r.Faults, phase)

@@ -18,7 +18,7 @@ func searchCeiling(p load.Phase) float64 { return min(p.RateTo, math.Ldexp(p.Rat
 
 // markCeilings notes the rate searches that never missed their latency target. This follows from
 // the rate and the workload, so it also works for archives of every earlier release.
-func (m Measured) markCeilings(runs []*Run) {
+func (m Measured) markCeilings(runs []*ComparedRun) {
 	const rounding = 1e-5            // the first release archived six digits of the rate
 	loads := map[string]*load.Load{} // many runs share the same parameters
 	for _, r := range runs {
@@ -55,7 +55,7 @@ type Ceiling struct {
 
 // CeilingOf returns how far the rows of one phase were limited in a metric. After a search,
 // throughput just repeats the rate that was found.
-func CeilingOf(m Metric, rows []*Row) (c Ceiling) {
+func CeilingOf(m RunMetric, rows []*Row) (c Ceiling) {
 	limited := m.Name == string(workload.FigureRate) || m.Name == string(workload.FigureThroughput)
 	if !limited || !slices.ContainsFunc(rows, (*Row).atCeiling) {
 		return c
@@ -67,7 +67,7 @@ func CeilingOf(m Metric, rows []*Row) (c Ceiling) {
 }
 
 // Bound marks the median of the rates as a lower bound, if it is one.
-func (c Ceiling) Bound(m Metric, e stats.Estimate) stats.Estimate {
+func (c Ceiling) Bound(m RunMetric, e stats.Estimate) stats.Estimate {
 	e.AtLeast = c.Median && m.Name == string(workload.FigureRate)
 	return e
 }

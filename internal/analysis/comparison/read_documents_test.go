@@ -30,7 +30,7 @@ func TestAnArchivedWorkloadHasTheBuiltInQuestionOfItsHash(t *testing.T) {
 		if got.Question != want.Question || got.Chart != want.Chart || got.Over != want.Over {
 			t.Errorf("got %+v, want the question and the chart of %+v", got, want)
 		}
-		if !slices.Equal(got.Figures, []workload.Figure{workload.FigureP99}) {
+		if !slices.Equal(got.Figures, []workload.MetricName{workload.FigureP99}) {
 			t.Errorf("a gate would judge %v", got.Figures)
 		}
 	}

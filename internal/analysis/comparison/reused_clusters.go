@@ -11,11 +11,11 @@ import (
 // independent repeats of its setup. They count as one repeat, whose value is their median.
 
 // onReusedCluster reports whether the row's run belongs to an experiment that reused its cluster.
-func onReusedCluster(r *Row) bool { return r.Run != nil && r.Cluster != 0 }
+func onReusedCluster(r *Row) bool { return r.ComparedRun != nil && r.Cluster != 0 }
 
 // PerCluster merges the values of each reused cluster into one, except for the clusters in
 // `shared`. runs holds the run of each value.
-func PerCluster(values []stats.Value, runs []*Run, shared map[int64]bool) []stats.Value {
+func PerCluster(values []stats.Value, runs []*ComparedRun, shared map[int64]bool) []stats.Value {
 	var merged []stats.Value
 	at, members := map[int64]int{}, map[int64][]float64{}
 	for i, v := range values {
@@ -38,8 +38,8 @@ func PerCluster(values []stats.Value, runs []*Run, shared map[int64]bool) []stat
 }
 
 // IndependentValues returns one value for each independent repeat. runs holds the run of each value.
-func IndependentValues(values []float64, runs []*Run) []float64 {
-	if len(values) == 0 || !slices.ContainsFunc(runs, func(r *Run) bool { return r.Cluster != 0 }) {
+func IndependentValues(values []float64, runs []*ComparedRun) []float64 {
+	if len(values) == 0 || !slices.ContainsFunc(runs, func(r *ComparedRun) bool { return r.Cluster != 0 }) {
 		return values
 	}
 	all := make([]stats.Value, len(values))
@@ -58,16 +58,16 @@ func countRepeats(rows []*Row) int {
 	return len(IndependentValues(make([]float64, len(runs)), runs))
 }
 
-// Estimate returns the average of the metric's [Metric.Values] with its interval: see [Estimate]. Runs that
+// Estimate returns the average of the metric's [RunMetric.Values] with its interval: see [Estimate]. Runs that
 // share a reused cluster count as one repeat. The value of a maximum is the largest.
-func (m Metric) Estimate(rows []*Row) stats.Estimate {
+func (m RunMetric) Estimate(rows []*Row) stats.Estimate {
 	return m.Combine(m.Values(rows), m.ReusingRuns(rows), rows)
 }
 
 // ReusingRuns returns the run of each of the metric's values, or nil if no cluster was reused.
-func (m Metric) ReusingRuns(rows []*Row) (runs []*Run) {
+func (m RunMetric) ReusingRuns(rows []*Row) (runs []*ComparedRun) {
 	if slices.ContainsFunc(rows, onReusedCluster) {
-		m.Repeats(rows, func(r *Run) int {
+		m.Repeats(rows, func(r *ComparedRun) int {
 			runs = append(runs, r)
 			return 0
 		})

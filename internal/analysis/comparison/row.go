@@ -12,7 +12,7 @@ import (
 
 // Row is one operation of a measured phase of a run, or of one client group in that phase.
 type Row struct {
-	*Run
+	*ComparedRun
 	*record.Summary
 }
 
@@ -30,7 +30,7 @@ func (r *Row) Value(key string) string {
 	case "invalid":
 		return strconv.FormatBool(r.IsInvalid())
 	}
-	return r.Run.Value(key)
+	return r.ComparedRun.Value(key)
 }
 
 // IsInvalid returns the row's column `invalid` in the view `results`.
@@ -39,14 +39,14 @@ func (r *Row) IsInvalid() bool {
 }
 
 // markInvalid marks the runs that have an invalid result, whether or not that result is selected.
-func (m *Measured) markInvalid(runs map[int64]*Run) {
+func (m *Measured) markInvalid(runs map[int64]*ComparedRun) {
 	var row Row
 	for i := range m.Summaries {
 		row.Summary = &m.Summaries[i]
-		if row.Run == nil || row.ID != row.RunID {
-			row.Run = runs[row.RunID]
+		if row.ComparedRun == nil || row.ID != row.RunID {
+			row.ComparedRun = runs[row.RunID]
 		}
-		if row.Run != nil && !row.Warmup && row.IsInvalid() {
+		if row.ComparedRun != nil && !row.Warmup && row.IsInvalid() {
 			row.invalid = true
 		}
 	}
@@ -63,13 +63,15 @@ func (r *Row) PerThread() float64 {
 
 // HadLiveClients reports whether the row's phase opened live clients, or tried to.
 func (r *Row) HadLiveClients() bool {
-	return slices.ContainsFunc(warning.OfRun(r.Run.Run), func(w record.Warning) bool {
+	return slices.ContainsFunc(warning.OfRun(r.ComparedRun.Run), func(w record.Warning) bool {
 		return w.Phase == r.Phase && (w.Code == warning.LiveClients.Code || w.Code == warning.SessionsRefused.Code || w.Code == warning.GeneratorLimit.Code)
 	})
 }
 
 // ErrorsUnknown reports whether the row's source does not state how many operations failed.
-func (r *Row) ErrorsUnknown() bool { return r.Run != nil && metric.ErrorsUnknown(r.Run.Run, r.Summary) }
+func (r *Row) ErrorsUnknown() bool {
+	return r.ComparedRun != nil && metric.ErrorsUnknown(r.ComparedRun.Run, r.Summary)
+}
 
 // Part returns the phase, client group and operation of the row.
 func (r *Row) Part() Part { return Part{Phase: r.Phase, Group: r.Group, Op: r.Op} }

@@ -3,21 +3,21 @@ package comparison
 import "github.com/benchctl/benchctl/internal/model/stats"
 
 // RunsOf returns the distinct runs of the rows.
-func RunsOf(rows []*Row) []*Run {
-	var runs []*Run
+func RunsOf(rows []*Row) []*ComparedRun {
+	var runs []*ComparedRun
 	if n, adjacent := adjacentRuns(rows); adjacent && n > 0 {
-		runs = make([]*Run, 0, n)
+		runs = make([]*ComparedRun, 0, n)
 		for i, r := range rows {
-			if i == 0 || r.Run != rows[i-1].Run {
-				runs = append(runs, r.Run)
+			if i == 0 || r.ComparedRun != rows[i-1].ComparedRun {
+				runs = append(runs, r.ComparedRun)
 			}
 		}
 		return runs
 	}
-	seen := map[*Run]bool{}
+	seen := map[*ComparedRun]bool{}
 	for _, r := range rows {
-		if !seen[r.Run] {
-			seen[r.Run], runs = true, append(runs, r.Run)
+		if !seen[r.ComparedRun] {
+			seen[r.ComparedRun], runs = true, append(runs, r.ComparedRun)
 		}
 	}
 	return runs
@@ -28,7 +28,7 @@ func RunsOf(rows []*Row) []*Run {
 func adjacentRuns(rows []*Row) (n int, adjacent bool) {
 	for i, r := range rows {
 		switch {
-		case i > 0 && r.Run == rows[i-1].Run:
+		case i > 0 && r.ComparedRun == rows[i-1].ComparedRun:
 		case i > 0 && (r.Summary == nil || rows[i-1].Summary == nil || r.RunID <= rows[i-1].RunID):
 			return 0, false
 		default:
@@ -49,7 +49,7 @@ type runPhases struct {
 }
 
 type runPhase struct {
-	run   *Run
+	run   *ComparedRun
 	phase string
 }
 
@@ -61,7 +61,7 @@ func runPhasesOf(rows []*Row) (p runPhases) {
 // of returns the number of a row's phase, and whether the row is its first. It must be called
 // in the order of the rows.
 func (p *runPhases) of(r *Row) (number int, first bool) {
-	at := runPhase{r.Run, r.Phase}
+	at := runPhase{r.ComparedRun, r.Phase}
 	switch {
 	case p.count == 0:
 	case at == p.last:
@@ -92,7 +92,7 @@ func meanOf(rows []*Row, value func(*Row) float64) float64 {
 }
 
 // MedianOf returns the median of the positive values of some runs, or 0.
-func MedianOf(runs []*Run, of func(*Run) float64) float64 {
+func MedianOf(runs []*ComparedRun, of func(*ComparedRun) float64) float64 {
 	var values []float64
 	for _, r := range runs {
 		if v := of(r); v > 0 {

@@ -16,9 +16,9 @@ import (
 	"github.com/benchctl/benchctl/internal/workload/ramp"
 )
 
-// Run is a run with its JSON documents decoded. Runs with identical documents share the decoded
+// ComparedRun is a run with its JSON documents decoded. Runs with identical documents share the decoded
 // values.
-type Run struct {
+type ComparedRun struct {
 	*record.Run
 	Setup      *driver.Setup      `json:"-"` // JSON output uses the archived documents instead
 	Guarantees *driver.Guarantees `json:"-"`
@@ -26,7 +26,7 @@ type Run struct {
 	Faults     []record.Fault     `json:"-"`
 
 	ComparedIn    *Workload                 `json:"-"` // nil unless the run is compared
-	prototype     *Run                      // see Run.Configured
+	prototype     *ComparedRun              // see ComparedRun.Configured
 	Series        string                    `json:"-"` // the name of the run's series in that workload
 	Used          Usage                     `json:"-"` // the guarantees that the workload depends on
 	load          string                    // identifies the workload without its faults; set if Measured.Alike
@@ -73,7 +73,7 @@ type Run struct {
 	StoredWarnings []record.Warning      `json:"-"` // as archived, whereas a comparison may revise WarningDetails
 
 	PhaseValues []record.PhaseValue `json:"-"` // nil unless a metric needs them
-	nodeCPU     []record.PhaseValue // see Run.valuesWithNodeCPU
+	nodeCPU     []record.PhaseValue // see ComparedRun.valuesWithNodeCPU
 	evidence    []record.PhaseValue // for Series.Limit; see Measured.ReadEvidence
 	Invocation  *record.Invocation  `json:"-"` // nil if unknown
 	Acceptances []record.Acceptance `json:"-"` // those that name the run, unless they were withdrawn
@@ -82,10 +82,10 @@ type Run struct {
 	shown *storename.Sides // nil unless the run was read from a source
 }
 
-var _ storename.ShownRun = (*Run)(nil)
+var _ storename.ShownRun = (*ComparedRun)(nil)
 
 // Shown returns the user's order and names of sides.
-func (r *Run) Shown() storename.Sides {
+func (r *ComparedRun) Shown() storename.Sides {
 	if r.shown == nil {
 		return storename.Sides{}
 	}
@@ -94,7 +94,7 @@ func (r *Run) Shown() storename.Sides {
 
 // Usable reports whether a run has a result. One that measured nothing has none, unless its phases
 // were omitted on purpose.
-func (r *Run) Usable() bool {
+func (r *ComparedRun) Usable() bool {
 	if r.LostNodes > 0 && r.ComparedIn == nil {
 		return false
 	}
@@ -103,16 +103,16 @@ func (r *Run) Usable() bool {
 
 // Reads returns the read consistency that the driver declared, or else the requested
 // consistency.
-func (r *Run) Reads() driver.Consistency { return cmp.Or(r.Guarantees.Reads, r.Setup.Reads) }
+func (r *ComparedRun) Reads() driver.Consistency { return cmp.Or(r.Guarantees.Reads, r.Setup.Reads) }
 
 // SharesConnections reports whether the run's threads shared their connections.
-func (r *Run) SharesConnections() bool {
+func (r *ComparedRun) SharesConnections() bool {
 	return r.Value(dimension.SharingKey) != dimension.NoSharing && r.Guarantees.SharedConnections > 0
 }
 
 // SharesCores reports whether the test bed made the nodes compete for cores. A single embedded node
 // shares the cores with its client in production too.
-func (r *Run) SharesCores() bool {
+func (r *ComparedRun) SharesCores() bool {
 	if !r.nodesHere() || r.hasOwnCPU() {
 		return false
 	}
@@ -121,12 +121,12 @@ func (r *Run) SharesCores() bool {
 }
 
 // Latencies returns the emulated latencies of the run's disks and network.
-func (r *Run) Latencies() hardware.Latencies {
+func (r *ComparedRun) Latencies() hardware.Latencies {
 	return hardware.Parse(r.Setup.Disk, r.Setup.Fsync, r.Setup.Distance)
 }
 
 // BackgroundOn returns the fraction of a host's cores that other processes and CPU steal took in a phase.
-func (r *Run) BackgroundOn(host, phase string) (fraction float64) {
+func (r *ComparedRun) BackgroundOn(host, phase string) (fraction float64) {
 	for _, w := range r.WarningDetails {
 		if IsInterference(w.Code) && w.Phase == phase && cmp.Or(w.Strings["host"], testbed.Controller) == host {
 			fraction += w.Numbers["fraction"]
@@ -136,17 +136,17 @@ func (r *Run) BackgroundOn(host, phase string) (fraction float64) {
 }
 
 // StaysDownIn reports whether the store acknowledged no write after a fault of a phase.
-func (r *Run) StaysDownIn(phase string) bool {
+func (r *ComparedRun) StaysDownIn(phase string) bool {
 	return slices.ContainsFunc(r.Faults, func(f record.Fault) bool { return f.Phase == phase && f.Recovery != nil && f.Recovery.FirstAck == nil })
 }
 
 // TimedOutWithoutFaults reports whether operations timed out in a phase that had no faults.
-func (r *Run) TimedOutWithoutFaults(phase string) bool {
+func (r *ComparedRun) TimedOutWithoutFaults(phase string) bool {
 	return slices.Contains(r.TimedOut, phase) && !r.HasFaultsIn(phase)
 }
 
 // Warned returns the run's first warning with one of the codes, or the zero Warning.
-func (r *Run) Warned(codes ...string) record.Warning {
+func (r *ComparedRun) Warned(codes ...string) record.Warning {
 	if i := slices.IndexFunc(r.WarningDetails, func(w record.Warning) bool { return slices.Contains(codes, w.Code) }); i >= 0 {
 		return r.WarningDetails[i]
 	}
@@ -154,20 +154,20 @@ func (r *Run) Warned(codes ...string) record.Warning {
 }
 
 // DataInMemory reports whether some node kept its data on a filesystem in memory.
-func (r *Run) DataInMemory() bool { return r.Warned(warning.DataInMemory.Code).Code != "" }
+func (r *ComparedRun) DataInMemory() bool { return r.Warned(warning.DataInMemory.Code).Code != "" }
 
 // FilledDataDir reports whether the run was warned of a full data directory.
-func (r *Run) FilledDataDir() bool { return r.Warned(warning.DataDirFull.Code).Code != "" }
+func (r *ComparedRun) FilledDataDir() bool { return r.Warned(warning.DataDirFull.Code).Code != "" }
 
 // OfSizing reports whether a run belongs to a sizing experiment.
-func (r *Run) OfSizing() bool { return r.Params[ramp.Param] != "" }
+func (r *ComparedRun) OfSizing() bool { return r.Params[ramp.Param] != "" }
 
 // HasFaultsIn reports whether a fault was injected in a phase.
-func (r *Run) HasFaultsIn(phase string) bool {
+func (r *ComparedRun) HasFaultsIn(phase string) bool {
 	return slices.ContainsFunc(r.Faults, func(f record.Fault) bool { return f.Phase == phase })
 }
 
 // HasNonVoters reports whether the cluster has members that the node count omits, such as observers.
-func (r *Run) HasNonVoters() bool {
+func (r *ComparedRun) HasNonVoters() bool {
 	return r.Guarantees != nil && testbed.NonVoters(r.Run, r.Guarantees) != ""
 }

@@ -64,7 +64,7 @@ func (m *mixture) subset(key string, choice runchoice.Choice, list func() map[in
 		return known
 	}
 	runs, experiments := list(), map[int64]bool{}
-	var rejected []*Run
+	var rejected []*ComparedRun
 	for _, r := range m.All.Runs {
 		if runs[r.ID] {
 			experiments[r.Experiment] = true

@@ -33,11 +33,11 @@ type mixture struct {
 // Survey describes the experiments of a workload.
 type Survey struct {
 	*runchoice.Candidates
-	Metric      Metric
+	Metric      RunMetric
 	Setups      []*surveyedSetup
 	Settings    runchoice.Setups // of the same setups
 	Experiments []*runchoice.Experiment
-	Runs        map[*Run]*surveyedRun
+	Runs        map[*ComparedRun]*surveyedRun
 	Changed     bool // the history was needed, and lists a change
 }
 
@@ -113,7 +113,9 @@ func (w *Workload) BasisFor(q runchoice.Question) *Workload {
 	return w.Experiments.Chosen(choice)
 }
 
-func notIn(runs map[int64]bool) func(*Run) bool { return func(r *Run) bool { return !runs[r.ID] } }
+func notIn(runs map[int64]bool) func(*ComparedRun) bool {
+	return func(r *ComparedRun) bool { return !runs[r.ID] }
+}
 
 // surveyExperiments describes the workload's runs to package runchoice.
 func (m *mixture) surveyExperiments() *Survey {
@@ -122,7 +124,7 @@ func (m *mixture) surveyExperiments() *Survey {
 	w.SurveyResults(found.Metric, found.Runs, func(r *Row) bool { return found.Metric.Fault || w.Answers.Of(r.Phase, r.Op) })
 	for _, r := range w.Rows {
 		if (r.Errors > 0 || len(r.Warnings) > 0) && r.IsInvalid() {
-			found.Runs[r.Run].cell.Invalid = true
+			found.Runs[r.ComparedRun].cell.Invalid = true
 		}
 	}
 	for r, surveyed := range found.Runs {
@@ -162,7 +164,7 @@ func (w *Workload) DescribeExperiments(side func(run int64) int) *Survey {
 	setups.Keys = slices.DeleteFunc(selection.KeysOf(distinct), irrelevant)
 	found := &Survey{Metric: w.Primary()}
 	groups := selection.GroupBy(distinct, setups.Keys...)
-	groupOf := map[*Run]int{}
+	groupOf := map[*ComparedRun]int{}
 	for i, g := range groups {
 		setups.Values = append(setups.Values, g.Values)
 		found.Setups = append(found.Setups, &surveyedSetup{number: i, Series: w.Series[g.Rows[0].GroupIndex], indexes: map[surveyedPart]int{}})
@@ -170,7 +172,7 @@ func (w *Workload) DescribeExperiments(side func(run int64) int) *Survey {
 			groupOf[r.Configured()] = i
 		}
 	}
-	setupOf := func(r *Run) *surveyedSetup { return found.Setups[groupOf[r.Configured()]] }
+	setupOf := func(r *ComparedRun) *surveyedSetup { return found.Setups[groupOf[r.Configured()]] }
 	if side != nil {
 		setups = runchoice.Setups{Keys: append(setups.Keys, runchoice.SideKey)}
 		known := map[[3]int]*surveyedSetup{}
@@ -180,7 +182,7 @@ func (w *Workload) DescribeExperiments(side func(run int64) int) *Survey {
 				repeated[group] = r.StartedAt
 			}
 		}
-		setupOf = func(r *Run) *surveyedSetup {
+		setupOf = func(r *ComparedRun) *surveyedSetup {
 			id := [3]int{groupOf[r.Configured()], side(r.ID)}
 			if r.Once && r.StartedAt.After(repeated[id[0]]) {
 				id[2] = 1 // a gate excuses this run, so it must not supersede a result that can be judged
@@ -198,7 +200,7 @@ func (w *Workload) DescribeExperiments(side func(run int64) int) *Survey {
 	}
 	var experiments []*runchoice.Experiment
 	cells := map[place]*runchoice.Cell{}
-	runs := make(map[*Run]*surveyedRun, len(w.Runs))
+	runs := make(map[*ComparedRun]*surveyedRun, len(w.Runs))
 	ordered := InSessionOrder(w.Runs)
 	for i, r := range ordered {
 		if i == 0 || !r.Continues(ordered[i-1]) {
@@ -228,14 +230,14 @@ func (w *Workload) DescribeExperiments(side func(run int64) int) *Survey {
 }
 
 // InSessionOrder returns the runs sorted by experiment, and then by start time.
-func InSessionOrder(runs []*Run) []*Run {
-	return slices.SortedStableFunc(slices.Values(runs), func(a, b *Run) int {
+func InSessionOrder(runs []*ComparedRun) []*ComparedRun {
+	return slices.SortedStableFunc(slices.Values(runs), func(a, b *ComparedRun) int {
 		return cmp.Or(cmp.Compare(a.Experiment, b.Experiment), a.StartedAt.Compare(b.StartedAt))
 	})
 }
 
 // Continues reports whether a run belongs to the experiment, or the session of an import, of the run before it.
-func (r *Run) Continues(previous *Run) bool {
+func (r *ComparedRun) Continues(previous *ComparedRun) bool {
 	return r.Experiment == previous.Experiment && (r.Origin == nil || !history.StartsSession(previous.StartedAt, r.StartedAt))
 }
 
@@ -255,13 +257,13 @@ type surveyedRun struct {
 }
 
 // SurveyResults adds a metric's values in some rows to the cells.
-func (w *Workload) SurveyResults(m Metric, runs map[*Run]*surveyedRun, counts func(*Row) bool) {
+func (w *Workload) SurveyResults(m RunMetric, runs map[*ComparedRun]*surveyedRun, counts func(*Row) bool) {
 	rows := w.Rows
 	switch {
 	case m.Of == nil:
 		return
 	case m.Fault:
-		_, rows = FaultsOfSides(w, [][]*Run{w.Runs})
+		_, rows = FaultsOfSides(w, [][]*ComparedRun{w.Runs})
 	}
 	var run *surveyedRun
 	var previous Part
@@ -275,7 +277,7 @@ func (w *Workload) SurveyResults(m Metric, runs map[*Run]*surveyedRun, counts fu
 			part = Part{Phase: r.Phase}
 		}
 		if run == nil || run.ID != r.ID {
-			run = runs[r.Run]
+			run = runs[r.ComparedRun]
 		} else if part == previous { // the operations of a phase share its value
 			continue
 		}
@@ -298,14 +300,14 @@ func (r *surveyedRun) add(part surveyedPart, value float64) {
 }
 
 // isInvalid reports whether one of the run's warnings invalidates comparisons with it.
-func (r *Run) isInvalid() bool {
+func (r *ComparedRun) isInvalid() bool {
 	return len(r.Warnings) > 0 && slices.ContainsFunc(warning.Join(r.Warnings, r.WarningDetails), func(w record.Warning) bool {
 		return r.InComparison(w).Severity == record.SeverityInvalid
 	})
 }
 
 // ExperimentsOf returns the sorted ids of the experiments of some runs.
-func ExperimentsOf(runs []*Run) []int64 {
+func ExperimentsOf(runs []*ComparedRun) []int64 {
 	found := map[int64]bool{}
 	for _, r := range runs {
 		found[r.Experiment] = true

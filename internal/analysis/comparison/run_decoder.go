@@ -37,8 +37,8 @@ func NewDecoder() Decoder {
 }
 
 // Run decodes the setup and guarantees of an archived run. If it cannot, the error wraps [ErrDocument].
-func (d Decoder) Run(r *record.Run, verified record.Result) (*Run, error) {
-	run := &Run{Run: r, Verified: verified.InAll(r.State), StoredWarnings: r.WarningDetails}
+func (d Decoder) Run(r *record.Run, verified record.Result) (*ComparedRun, error) {
+	run := &ComparedRun{Run: r, Verified: verified.InAll(r.State), StoredWarnings: r.WarningDetails}
 	var err error
 	if run.Setup, err = decode(d.setups, r.Setup); err != nil {
 		return nil, fmt.Errorf("%w: the setup of run %d: %w", ErrDocument, r.ID, err)

@@ -11,7 +11,7 @@ import (
 type RunDesign struct {
 	Cluster int64        `json:"-"` // the ID of the first run on the run's cluster; 0 unless clusters were reused
 	Planned *PlannedSide `json:"-"` // nil unless the experiment ran until it was decided
-	Looks   []int        `json:"-"` // see design.Run.EarlierLooks
+	Looks   []int        `json:"-"` // see design.RunTerms.EarlierLooks
 	// Adaptive is the most repeats that an experiment with a budget allowed for the run's combination, or 0.
 	Adaptive int `json:"-"`
 	// Budget is set if the experiment repeated until its headline was decided.
@@ -22,7 +22,7 @@ type RunDesign struct {
 	MeasureFor time.Duration `json:"-"`
 	Once       bool          `json:"-"`
 	ShowsTrend bool          `json:"-"`
-	// WarmCluster, ShortWarmUp and DefaultWarmUp say which of benchctl's own warm-ups the run had: see design.Run.ClusterWarmUp.
+	// WarmCluster, ShortWarmUp and DefaultWarmUp say which of benchctl's own warm-ups the run had: see design.RunTerms.ClusterWarmUp.
 	WarmCluster   bool `json:"-"`
 	ShortWarmUp   bool `json:"-"`
 	DefaultWarmUp bool `json:"-"`
@@ -39,11 +39,11 @@ type RunDesign struct {
 // PlannedSide is one combination of an experiment that ran until it was decided.
 type PlannedSide struct {
 	Test       *SequentialTest
-	Comparison string // equal for the two sides of a pair
-	Deployment string // equal for sides that share a reused cluster; empty if it has none
-	Partial    bool   // the selection omits some of its results
-	Runs       []*Run // the selected runs
-	Repeats    int    // in the plan
+	Comparison string         // equal for the two sides of a pair
+	Deployment string         // equal for sides that share a reused cluster; empty if it has none
+	Partial    bool           // the selection omits some of its results
+	Runs       []*ComparedRun // the selected runs
+	Repeats    int            // in the plan
 }
 
 // SequentialTest is the stopping rule of one experiment.
@@ -54,7 +54,7 @@ type SequentialTest struct {
 }
 
 // noteDesign attaches the design of its experiment to a run.
-func (r *Run) noteDesign(d RunDesign) {
+func (r *ComparedRun) noteDesign(d RunDesign) {
 	r.RunDesign = d
 	if d.Planned != nil && !d.Replaced {
 		d.Planned.Runs = append(d.Planned.Runs, r)

@@ -36,7 +36,7 @@ const loadKey = "load"
 const PromiseKey = "promise"
 
 // Value returns the run's value of a key.
-func (r *Run) Value(key string) string {
+func (r *ComparedRun) Value(key string) string {
 	switch key {
 	case "store":
 		return r.Store
@@ -158,7 +158,7 @@ func profiled(kinds []driver.ProfileKind) string {
 }
 
 // placement says how the run's clients were assigned to its nodes.
-func (r *Run) placement() string {
+func (r *ComparedRun) placement() string {
 	unknown := func(w record.Warning) bool { return w.Code == warning.LeaderUnknown.Code }
 	if r.Setup.ByRole && !slices.ContainsFunc(r.WarningDetails, unknown) {
 		return "leader first"
@@ -167,6 +167,6 @@ func (r *Run) placement() string {
 }
 
 // Given returns the run's parameters, options, environment variables and labels.
-func (r *Run) Given() selection.Given {
+func (r *ComparedRun) Given() selection.Given {
 	return selection.Given{Params: r.Params, Options: r.Setup.Options, Env: r.Setup.Env, Labels: r.Labels}
 }

@@ -12,23 +12,23 @@ import (
 
 // Series is a group of runs that differ only in when they ran.
 type Series struct {
-	Name       string      `json:"name"`
-	Label      string      `json:"-"` // the name for a reader
-	Store      string      `json:"store"`
-	Values     []string    `json:"values"` // one for each of Workload.Keys
-	Runs       int         `json:"runs"`
-	Operations []Operation `json:"operations"`
-	All        *Operation  `json:"all,omitempty"` // the sum over a mixed phase; it has no latency
-	Phases     []Phase     `json:"phases,omitempty"`
-	Groups     []Phase     `json:"groups,omitempty"` // the phases, split by client group
-	Faults     []Fault     `json:"faults,omitempty"`
-	Rows       []*Row      `json:"-"`
+	Name       string        `json:"name"`
+	Label      string        `json:"-"` // the name for a reader
+	Store      string        `json:"store"`
+	Values     []string      `json:"values"` // one for each of Workload.Keys
+	Runs       int           `json:"runs"`
+	Operations []Operation   `json:"operations"`
+	All        *Operation    `json:"all,omitempty"` // the sum over a mixed phase; it has no latency
+	Phases     []PhaseResult `json:"phases,omitempty"`
+	Groups     []PhaseResult `json:"groups,omitempty"` // the phases, split by client group
+	Faults     []FaultImpact `json:"faults,omitempty"`
+	Rows       []*Row        `json:"-"`
 
 	index seriesIndex
 }
 
-// Phase is the result of one measured phase of a series, over all operations.
-type Phase struct {
+// PhaseResult is the result of one measured phase of a series, over all operations.
+type PhaseResult struct {
 	Name       string         `json:"phase"`
 	Group      string         `json:"group,omitempty"` // set in Series.Groups
 	Throughput stats.Estimate `json:"throughput"`
@@ -71,11 +71,11 @@ type Latency struct {
 
 // of returns the estimate for f, and whether Latency has a field for it. A nil Latency has empty
 // estimates.
-func (l *Latency) of(f workload.Figure) (stats.Estimate, bool) {
+func (l *Latency) of(f workload.MetricName) (stats.Estimate, bool) {
 	if l == nil {
 		l = &Latency{}
 	}
-	e, ok := map[workload.Figure]stats.Estimate{
+	e, ok := map[workload.MetricName]stats.Estimate{
 		workload.FigureP50: l.P50, workload.FigureP90: l.P90, workload.FigureP99: l.P99, workload.FigureP999: l.P999, workload.FigureMax: l.Max,
 	}[f]
 	return e, ok
@@ -104,7 +104,7 @@ func operation(of Part, rows []*Row, latency bool) Operation {
 		o.Ops, o.Errors = o.Ops+r.Ops, o.Errors+r.Errors
 	}
 	if latency && (o.Ops > 0 || slices.ContainsFunc(rows, statesLatency)) {
-		at := func(f workload.Figure) stats.Estimate { return MetricOf(f).Estimate(rows) }
+		at := func(f workload.MetricName) stats.Estimate { return MetricOf(f).Estimate(rows) }
 		o.Latency = &Latency{at(workload.FigureP50), at(workload.FigureP90), at(workload.FigureP99), at(workload.FigureP999), at(workload.FigureMax)}
 	}
 	return o
@@ -112,11 +112,11 @@ func operation(of Part, rows []*Row, latency bool) Operation {
 
 // statesLatency reports whether a row was imported with a latency, but without a number of operations.
 func statesLatency(r *Row) bool {
-	return r.Run != nil && metric.Uncounted(r.Run.Run, r.Summary) && max(r.MeanNS, r.P50NS, r.P90NS, r.P95NS, r.P99NS, r.P999NS, r.MaxNS) > 0
+	return r.ComparedRun != nil && metric.Uncounted(r.ComparedRun.Run, r.Summary) && max(r.MeanNS, r.P50NS, r.P90NS, r.P95NS, r.P99NS, r.P999NS, r.MaxNS) > 0
 }
 
 // IsUncounted reports whether a metric is a latency that one of the rows states without a number of operations.
-func (m Metric) IsUncounted(rows []*Row) bool {
+func (m RunMetric) IsUncounted(rows []*Row) bool {
 	return slices.ContainsFunc(rows, statesLatency) && m.Definition().NeedsCount()
 }
 
@@ -150,7 +150,7 @@ func Totals(rows []*Row) []*Row {
 				totals = slices.Grow(totals, len(free))
 			}
 			t := &free[0]
-			t.row, t.sum = Row{r.Run, &t.sum}, record.Summary{RunID: r.RunID, Phase: r.Phase, Seconds: r.Seconds}
+			t.row, t.sum = Row{r.ComparedRun, &t.sum}, record.Summary{RunID: r.RunID, Phase: r.Phase, Seconds: r.Seconds}
 			totals, free = append(totals, &t.row), free[1:]
 		}
 		row := totals[i]

@@ -15,17 +15,17 @@ func Estimate(rows []*Row, figure func(*Row) float64) stats.Estimate {
 	for i, r := range rows {
 		values[i] = figure(r)
 	}
-	var runs []*Run
+	var runs []*ComparedRun
 	if slices.ContainsFunc(rows, onReusedCluster) {
 		for _, r := range rows {
-			runs = append(runs, r.Run)
+			runs = append(runs, r.ComparedRun)
 		}
 	}
 	return averageOfRuns(values, runs, usesGeometricMean(rows))
 }
 
 // Combine returns the value of the metric for some rows, from the values of their runs.
-func (m Metric) Combine(values []float64, reusing []*Run, rows []*Row) stats.Estimate {
+func (m RunMetric) Combine(values []float64, reusing []*ComparedRun, rows []*Row) stats.Estimate {
 	if !m.Definition().Maximum {
 		return averageOfRuns(values, reusing, m.UsesGeometricMean(rows))
 	}
@@ -35,7 +35,7 @@ func (m Metric) Combine(values []float64, reusing []*Run, rows []*Row) stats.Est
 }
 
 // averageOfRuns averages the [IndependentValues] of some runs. The range is still that of the single runs.
-func averageOfRuns(values []float64, runs []*Run, geometric bool) stats.Estimate {
+func averageOfRuns(values []float64, runs []*ComparedRun, geometric bool) stats.Estimate {
 	e := stats.Average(IndependentValues(values, runs), geometric)
 	if e.N > 1 && e.N < len(values) {
 		e.Min, e.Max = slices.Min(values), slices.Max(values)
@@ -44,7 +44,7 @@ func averageOfRuns(values []float64, runs []*Run, geometric bool) stats.Estimate
 }
 
 // UsesGeometricMean excludes the metrics that can be zero, endless or bounded by a search.
-func (m Metric) UsesGeometricMean(rows []*Row) bool {
+func (m RunMetric) UsesGeometricMean(rows []*Row) bool {
 	if !usesGeometricMean(rows) {
 		return false
 	}
@@ -60,6 +60,6 @@ func (m Metric) UsesGeometricMean(rows []*Row) bool {
 // division. The column `geometric` of the archive's view `results` is the same rule in SQL.
 func usesGeometricMean(rows []*Row) bool {
 	return !slices.ContainsFunc(rows, func(r *Row) bool {
-		return r.Run == nil || r.Budget == 0 && (r.Setup == nil || !r.Setup.Paired)
+		return r.ComparedRun == nil || r.Budget == 0 && (r.Setup == nil || !r.Setup.Paired)
 	})
 }

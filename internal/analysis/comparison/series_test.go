@@ -64,10 +64,10 @@ func TestTotalsCountALockOnce(t *testing.T) {
 }
 
 func TestTotalsKeepFailedUnlocks(t *testing.T) {
-	run := &comparison.Run{Run: &record.Run{}}
+	run := &comparison.ComparedRun{Run: &record.Run{}}
 	totals := comparison.Totals([]*comparison.Row{
-		{Run: run, Summary: &record.Summary{Op: "lock", Ops: 100, Errors: 1}},
-		{Run: run, Summary: &record.Summary{Op: "unlock", Ops: 97, Errors: 3}},
+		{ComparedRun: run, Summary: &record.Summary{Op: "lock", Ops: 100, Errors: 1}},
+		{ComparedRun: run, Summary: &record.Summary{Op: "unlock", Ops: 97, Errors: 3}},
 	})
 	if totals[0].Ops != 100 || totals[0].Errors != 4 {
 		t.Errorf("got %+v, want 100 operations and 4 errors", totals[0].Summary)

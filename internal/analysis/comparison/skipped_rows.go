@@ -11,7 +11,7 @@ import (
 // This file collects the evidence about the rows that imports skipped for lack of a rate.
 
 // Skipped reports whether the run stands for a row that an import skipped for lack of a rate.
-func (r *Run) Skipped() bool { return warning.IsSkipped(r.Run) }
+func (r *ComparedRun) Skipped() bool { return warning.IsSkipped(r.Run) }
 
 // selectedResults holds what the selected runs measured, whether or not a gate goes on to judge it.
 type selectedResults struct {
@@ -22,7 +22,7 @@ type selectedResults struct {
 }
 
 // notePeers gives each skipped row the results of the selection.
-func notePeers(runs []*Run, peers *selectedResults) {
+func notePeers(runs []*ComparedRun, peers *selectedResults) {
 	peers.stores = map[string]bool{}
 	for _, r := range runs {
 		if r.Skipped() {
@@ -42,7 +42,7 @@ func (r *Row) IsUnused() bool {
 }
 
 // MayFollow reports whether a run was not measured before another. A date without a time stands for its whole day.
-func (r *Run) MayFollow(other *Run) bool {
+func (r *ComparedRun) MayFollow(other *ComparedRun) bool {
 	const day = 24 * time.Hour
 	if format.IsDate(r.StartedAt) {
 		return r.StartedAt.Add(day).After(other.StartedAt)
@@ -51,4 +51,4 @@ func (r *Run) MayFollow(other *Run) bool {
 }
 
 // VersionAndLabels returns a key that is equal for runs with the same store version and labels.
-func (r *Run) VersionAndLabels() string { return fmt.Sprintln(r.StoreVersion, r.Labels) }
+func (r *ComparedRun) VersionAndLabels() string { return fmt.Sprintln(r.StoreVersion, r.Labels) }

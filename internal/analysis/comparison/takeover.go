@@ -10,7 +10,7 @@ import (
 // NotTakenOverWithin returns for how long the waiters waited, if the store left every lock of the row with
 // its dead holder. That is the row's result, although its operations count as failed. Otherwise it returns 0.
 func (r *Row) NotTakenOverWithin() (limit time.Duration) {
-	if r.Ops > 0 || r.Run == nil {
+	if r.Ops > 0 || r.ComparedRun == nil {
 		return 0
 	}
 	waiters := int64(0)

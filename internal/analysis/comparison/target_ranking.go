@@ -35,7 +35,7 @@ func (r *Requirements) All() []target.Target {
 
 // of returns the targets that apply to all of some runs. The targets of one experiment never lead
 // the results of another that did not require them.
-func (r *Requirements) of(runs []*Run) []target.Target {
+func (r *Requirements) of(runs []*ComparedRun) []target.Target {
 	if r == nil {
 		return nil
 	}
@@ -58,9 +58,9 @@ func SameTarget(a, b target.Target) bool { return a.String() == b.String() }
 type targetLead struct {
 	*Requirements
 	Targets []scopedTarget
-	Figure  workload.Figure  // the metric of the ranking; empty if no target can rank
-	ranked  map[Part]bool    // the parts of that ranking, by Part.Key
-	answers workload.Answers // without the metrics of the targets
+	Figure  workload.MetricName // the metric of the ranking; empty if no target can rank
+	ranked  map[Part]bool       // the parts of that ranking, by Part.Key
+	answers workload.Answers    // without the metrics of the targets
 }
 
 // scopedTarget is a target with the parts of a workload that it applies to.
@@ -81,14 +81,14 @@ func (w *Workload) leadWith(required *Requirements) {
 		w.Lead.Targets = append(w.Lead.Targets, w.scope(t))
 	}
 	// A sequential test allows only for the metric that stopped it, and an anomaly is not ranked by ratios.
-	if slices.ContainsFunc(w.Runs, func(r *Run) bool { return r.Planned != nil || r.Adaptive > 0 }) || w.AboutAnomalies() {
+	if slices.ContainsFunc(w.Runs, func(r *ComparedRun) bool { return r.Planned != nil || r.Adaptive > 0 }) || w.AboutAnomalies() {
 		return
 	}
 	for _, t := range w.Lead.Targets {
 		if !w.canRank(t) {
 			continue
 		}
-		figure := workload.Figure(t.Metric.Name)
+		figure := workload.MetricName(t.Metric.Name)
 		if !w.Answers.Has(figure) {
 			w.Answers.Figures = append(slices.Clone(w.Answers.Figures), figure)
 		}
@@ -147,7 +147,7 @@ func (w *Workload) canRank(t scopedTarget) bool {
 	case metric.Faults:
 		return len(w.FaultsWith(t.Metric.Name, w.Faults)) > 0
 	case metric.Latency, metric.ServiceTime, metric.Resources, metric.Search:
-		_, some := MetricOf(workload.Figure(t.Metric.Name)).Each(rows, func(int, float64) {})
+		_, some := MetricOf(workload.MetricName(t.Metric.Name)).Each(rows, func(int, float64) {})
 		return some
 	}
 	return false
@@ -230,7 +230,7 @@ type TargetLimit struct {
 
 // TargetLimits returns the required targets that limit a metric of one part. A part without an
 // operation stands for the total of its phase or client group, and one without a phase for all phases.
-func (w *Workload) TargetLimits(f workload.Figure, of Part) (limits []TargetLimit) {
+func (w *Workload) TargetLimits(f workload.MetricName, of Part) (limits []TargetLimit) {
 	for _, t := range w.Lead.Targets {
 		limit := TargetLimit{DescribeTarget(t.Target), t.Limit}
 		if t.Metric.Name == string(f) && w.limits(t, of) && !slices.Contains(limits, limit) {

@@ -23,17 +23,17 @@ type TargetResult struct {
 	Met      int         `json:"met"`              // the number of runs that met the target
 	Reason   string      `json:"reason,omitempty"` // why a run has no value, or was not judged
 
-	Label    string  `json:"-"` // the Series for a reader
-	Remedy   string  `json:"-"` // if the target was not judged
-	Judged   *[]*Run `json:"-"` // a pointer, which keeps the type comparable
-	Required string  `json:"-"` // the target in words, if the user required it rather than the workload
-	Words    string  `json:"-"` // the target in words
+	Label    string          `json:"-"` // the Series for a reader
+	Remedy   string          `json:"-"` // if the target was not judged
+	Judged   *[]*ComparedRun `json:"-"` // a pointer, which keeps the type comparable
+	Required string          `json:"-"` // the target in words, if the user required it rather than the workload
+	Words    string          `json:"-"` // the target in words
 	// Reference is the worst value that a warning invalidates, or nil. It decides nothing.
 	Reference *float64 `json:"-"`
 }
 
 // JudgedRuns returns the runs on which the target was judged, or nil.
-func (r TargetResult) JudgedRuns() []*Run {
+func (r TargetResult) JudgedRuns() []*ComparedRun {
 	if r.Judged == nil {
 		return nil
 	}

@@ -17,7 +17,7 @@ func IsInterference(code string) bool {
 
 // InComparison returns a warning of the run with the severity that it has for a comparison.
 // Interference voids the absolute results of a paired run, but only widens its ratios.
-func (r *Run) InComparison(w record.Warning) record.Warning {
+func (r *ComparedRun) InComparison(w record.Warning) record.Warning {
 	if r.Setup.Paired && IsInterference(w.Code) && w.Severity == record.SeverityInvalid {
 		w.Severity = record.SeverityCaution
 	}
@@ -27,7 +27,7 @@ func (r *Run) InComparison(w record.Warning) record.Warning {
 // Voiding returns the warnings that void the run's absolute results for a part: those
 // archived with the run, and those computed for its series. An empty field of the part
 // matches everything. Thresholds and targets both depend on this.
-func (r *Run) Voiding(part Part) []record.Warning {
+func (r *ComparedRun) Voiding(part Part) []record.Warning {
 	invalid := r.ArchivedVoiding(part)
 	if r.ComparedIn == nil {
 		return invalid
@@ -40,8 +40,8 @@ func (r *Run) Voiding(part Part) []record.Warning {
 	return invalid
 }
 
-// ArchivedVoiding is like [Run.Voiding], but only for the warnings archived with the run.
-func (r *Run) ArchivedVoiding(part Part) (invalid []record.Warning) {
+// ArchivedVoiding is like [ComparedRun.Voiding], but only for the warnings archived with the run.
+func (r *ComparedRun) ArchivedVoiding(part Part) (invalid []record.Warning) {
 	for _, w := range warning.Join(r.Warnings, r.WarningDetails) {
 		phase := r.MeasuredPhase(w.Phase)
 		otherPhase := phase != "" && phase != part.Phase && w.Scope != record.ScopeNode
@@ -53,19 +53,19 @@ func (r *Run) ArchivedVoiding(part Part) (invalid []record.Warning) {
 	return invalid
 }
 
-// VoidingFaultImpact is like [Run.Voiding], for the impact of the faults in a phase. Failed operations
+// VoidingFaultImpact is like [ComparedRun.Voiding], for the impact of the faults in a phase. Failed operations
 // are part of that impact, so they do not void it.
-func (r *Run) VoidingFaultImpact(phase string) []record.Warning {
+func (r *ComparedRun) VoidingFaultImpact(phase string) []record.Warning {
 	return slices.DeleteFunc(r.Voiding(Part{Phase: phase}), func(w record.Warning) bool { return w.Code == warning.OperationsFailed.Code })
 }
 
-// VoidingOf is like [Run.Voiding], for one metric that a gate or a target judges.
-func (r *Run) VoidingOf(m Metric, part Part) []record.Warning {
+// VoidingOf is like [ComparedRun.Voiding], for one metric that a gate or a target judges.
+func (r *ComparedRun) VoidingOf(m RunMetric, part Part) []record.Warning {
 	return append(r.voidingValue(m, part), r.Untested(m.Name, part.Phase)...)
 }
 
-// voidingValue omits the warnings of [Run.Untested], which leave a value valid as far as it was tested.
-func (r *Run) voidingValue(m Metric, part Part) []record.Warning {
+// voidingValue omits the warnings of [ComparedRun.Untested], which leave a value valid as far as it was tested.
+func (r *ComparedRun) voidingValue(m RunMetric, part Part) []record.Warning {
 	if m.Fault || r.HasFaultsIn(part.Phase) && metric.Of(m.Name).Anomaly {
 		return r.VoidingFaultImpact(part.Phase)
 	}
@@ -74,7 +74,7 @@ func (r *Run) voidingValue(m Metric, part Part) []record.Warning {
 
 // Untested returns the warnings that a phase did not test a metric in full. They keep that metric
 // from passing, but leave the phase's other metrics valid.
-func (r *Run) Untested(name, phase string) (invalid []record.Warning) {
+func (r *ComparedRun) Untested(name, phase string) (invalid []record.Warning) {
 	codes := []string{warning.PartlyTested.Code, warning.LeasesNotMeasured.Code, warning.ReadsNotMeasured.Code}
 	for _, w := range r.WarningDetails {
 		if w.Phase == phase && slices.Contains(codes, w.Code) && w.Strings["metric"] == cmp.Or(metric.Of(name).DetailOf, name) {

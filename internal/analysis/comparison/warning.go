@@ -151,7 +151,7 @@ func (c *Comparison) NoteSkipped(warnings ...record.Warning) {
 
 // addCaveats fills in the warnings of the comparison and its workloads. The workloads'
 // names must be final.
-func (c *Comparison) addCaveats(runs []*Run, corrupt []Caveat) {
+func (c *Comparison) addCaveats(runs []*ComparedRun, corrupt []Caveat) {
 	all := RunCaveats(runs, c.Workloads...)
 	for _, w := range c.Workloads {
 		own := all

@@ -122,19 +122,21 @@ func (i failureIndex) total(row *Row) (n int64) {
 }
 
 // compares reports whether a run is compared.
-func (m *Measured) compares(run *Run) bool {
+func (m *Measured) compares(run *ComparedRun) bool {
 	return m.Incomplete || run.State == record.Complete && !run.Replaced && (run.LostNodes == 0 || m.Lost)
 }
 
 // incomplete warns of runs that are excluded because they did not complete. A run that was merely
 // interrupted and then repeated says nothing about the store, and leaves no result missing.
-func (m *Measured) incomplete(runs []*Run) []Caveat {
-	byExperiment := map[int64][]*Run{}
+func (m *Measured) incomplete(runs []*ComparedRun) []Caveat {
+	byExperiment := map[int64][]*ComparedRun{}
 	for _, run := range runs {
 		byExperiment[run.Experiment] = append(byExperiment[run.Experiment], run)
 	}
-	wasRepeated := func(run *Run) bool {
-		repeats := func(other *Run) bool { return other.Position == run.Position && other.ID > run.ID && m.compares(other) }
+	wasRepeated := func(run *ComparedRun) bool {
+		repeats := func(other *ComparedRun) bool {
+			return other.Position == run.Position && other.ID > run.ID && m.compares(other)
+		}
 		return run.Position >= 0 && slices.ContainsFunc(byExperiment[run.Experiment], repeats)
 	}
 	counts := map[record.State]int{}
@@ -170,7 +172,7 @@ func (m *Measured) incomplete(runs []*Run) []Caveat {
 }
 
 // warnLostNodes warns of complete runs that are excluded because they lost a node.
-func (m *Measured) warnLostNodes(runs []*Run) []Caveat {
+func (m *Measured) warnLostNodes(runs []*ComparedRun) []Caveat {
 	lost := 0
 	for _, run := range runs {
 		if run.State == record.Complete && run.LostNodes > 0 && !m.compares(run) {
@@ -184,15 +186,15 @@ func (m *Measured) warnLostNodes(runs []*Run) []Caveat {
 }
 
 // WarnMemoryKills names each store and limit at which a node ran out of memory, the highest limit first.
-func WarnMemoryKills(runs []*Run) []Caveat {
-	if !slices.ContainsFunc(runs, (*Run).RanOutOfMemory) {
+func WarnMemoryKills(runs []*ComparedRun) []Caveat {
+	if !slices.ContainsFunc(runs, (*ComparedRun).RanOutOfMemory) {
 		return nil
 	}
 	var kills []mention
 	for _, store := range selection.GroupBy(runs, "store") {
 		var limits []string
 		for _, g := range slices.Backward(selection.GroupBy(store.Rows, dimension.NodeMemory.Key)) {
-			survived := moreslices.Filter(g.Rows, func(r *Run) bool { return !r.RanOutOfMemory() })
+			survived := moreslices.Filter(g.Rows, func(r *ComparedRun) bool { return !r.RanOutOfMemory() })
 			killed := len(g.Rows) - len(survived)
 			if killed > 0 {
 				limits = append(limits, fmt.Sprintf("%s (%d of %s)", g.Values[0], killed, format.Count(len(g.Rows), "run")))

@@ -13,12 +13,12 @@ import (
 // not execute, in the order of the phases. The warning's Phase is the name of the phase, and its
 // Strings["reason"] is a clause such as "the plugin does not support defragment". An omitted
 // phase has no results and no targets.
-func (r *Run) OmittedPhases() []record.Warning {
+func (r *ComparedRun) OmittedPhases() []record.Warning {
 	return moreslices.Filter(r.WarningDetails, func(w record.Warning) bool { return w.Code == warning.PhaseOmitted.Code })
 }
 
 // Executed returns the clients of the phases that the run did not omit.
-func (r *Run) Executed(clients []target.Clients) []target.Clients {
+func (r *ComparedRun) Executed(clients []target.Clients) []target.Clients {
 	omitted := r.OmittedPhases()
 	return moreslices.Filter(clients, func(c target.Clients) bool {
 		return !slices.ContainsFunc(omitted, func(w record.Warning) bool { return w.Phase == c.Phase })
@@ -26,7 +26,7 @@ func (r *Run) Executed(clients []target.Clients) []target.Clients {
 }
 
 // Unfilled returns the message of the warning that a fill did not create all keys, or "".
-func (r *Run) Unfilled() string {
+func (r *ComparedRun) Unfilled() string {
 	if i := slices.IndexFunc(r.WarningDetails, func(w record.Warning) bool { return w.Code == warning.FillIncomplete.Code }); i >= 0 {
 		return r.WarningDetails[i].Message
 	}

@@ -35,7 +35,7 @@ func sparseTails(w *Workload) []Caveat {
 	cases := 0
 	for _, m := range w.Metrics() {
 		of, requested := metric.Of(m.Name), slices.Contains(w.Requested, m.Name)
-		if of.Percent == 0 || !requested && !w.Answers.Has(workload.Figure(m.Name)) {
+		if of.Percent == 0 || !requested && !w.Answers.Has(workload.MetricName(m.Name)) {
 			continue
 		}
 		for _, s := range w.Series {

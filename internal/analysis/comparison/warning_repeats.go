@@ -14,7 +14,7 @@ import (
 // RepeatsUntilHeadline reports whether some rows come from an experiment that repeats until its
 // headline is decided.
 func RepeatsUntilHeadline(rows []*Row) bool {
-	return slices.ContainsFunc(rows, func(r *Row) bool { return r.Run != nil && r.Budget > 0 })
+	return slices.ContainsFunc(rows, func(r *Row) bool { return r.ComparedRun != nil && r.Budget > 0 })
 }
 
 // repeats counts the results that have too few repeats for a confidence interval.

@@ -19,7 +19,7 @@ const groupsShown = 12
 // RunCaveats groups the warnings of runs. Groups are sorted by severity and then by their
 // number of runs, both descending. `of` lists the workloads that the runs belong to, if
 // any.
-func RunCaveats(runs []*Run, of ...*Workload) []Caveat {
+func RunCaveats(runs []*ComparedRun, of ...*Workload) []Caveat {
 	groups := groupWarnings(runs, of, func(record.Warning, Affected) bool { return true })
 	caveats := make([]Caveat, len(groups))
 	for i, g := range groups {
@@ -32,7 +32,7 @@ func RunCaveats(runs []*Run, of ...*Workload) []Caveat {
 }
 
 // groupWarnings groups those warnings of the runs that `keep` accepts.
-func groupWarnings(runs []*Run, of []*Workload, keep func(record.Warning, Affected) bool) (groups []*warningGroup) {
+func groupWarnings(runs []*ComparedRun, of []*Workload, keep func(record.Warning, Affected) bool) (groups []*warningGroup) {
 	known := map[string]*warningGroup{}
 	names := storename.Of(runs)
 	for _, load := range selection.GroupBy(runs, WorkloadHashKey) {
@@ -58,7 +58,7 @@ func groupWarnings(runs []*Run, of []*Workload, keep func(record.Warning, Affect
 				}
 				id := warning.Group(w)
 				if known[id] == nil {
-					known[id] = &warningGroup{runs: map[*Run]bool{}, affects: map[Affected]int{}, seen: map[string]bool{}}
+					known[id] = &warningGroup{runs: map[*ComparedRun]bool{}, affects: map[Affected]int{}, seen: map[string]bool{}}
 					groups = append(groups, known[id])
 				}
 				known[id].add(run, label, at, run.asListed(w))
@@ -85,7 +85,7 @@ func runWarningLines(caveats []Caveat) []string {
 // seriesKeys returns the runs' workload name and the keys that distinguish the workload's
 // series. Computing the keys is expensive, so it reuses the keys of a workload in `known`
 // if possible.
-func seriesKeys(runs []*Run, known []*Workload) (ref string, keys []string) {
+func seriesKeys(runs []*ComparedRun, known []*Workload) (ref string, keys []string) {
 	for _, w := range known {
 		if slices.Contains(w.Runs, runs[0]) {
 			return w.Ref(), w.Keys
@@ -95,7 +95,7 @@ func seriesKeys(runs []*Run, known []*Workload) (ref string, keys []string) {
 }
 
 // notePhases tells the compared runs their measured phases. A row's selection may depend on the later ones.
-func (m *Measured) notePhases(runs map[int64]*Run) {
+func (m *Measured) notePhases(runs map[int64]*ComparedRun) {
 	for i := range m.Summaries {
 		s := &m.Summaries[i]
 		run := runs[s.RunID]
@@ -105,7 +105,7 @@ func (m *Measured) notePhases(runs map[int64]*Run) {
 	}
 }
 
-func (r *Run) notePhase(name string) {
+func (r *ComparedRun) notePhase(name string) {
 	if len(r.Warnings) == 0 {
 		return
 	}
@@ -116,7 +116,7 @@ func (r *Run) notePhase(name string) {
 }
 
 // hasStoredPhase reports whether a run with warnings has results that are archived under the named phase.
-func (r *Run) hasStoredPhase(name string) bool {
+func (r *ComparedRun) hasStoredPhase(name string) bool {
 	for stored := range r.Renamings {
 		if stored.Phase == name {
 			return true
@@ -128,7 +128,7 @@ func (r *Run) hasStoredPhase(name string) bool {
 // MeasuredPhase returns `name` if the run has results for that phase. Otherwise it returns
 // "", which stands for all phases, because a problem in a warm-up may affect all results
 // of the run.
-func (r *Run) MeasuredPhase(name string) string {
+func (r *ComparedRun) MeasuredPhase(name string) string {
 	if r.phases[name] {
 		return name
 	}
@@ -144,10 +144,10 @@ type warningGroup struct {
 	seen       map[string]bool
 	affected   []Affected
 	affects    map[Affected]int // indexes into `affected`; the map keys have no Severity
-	runs       map[*Run]bool
+	runs       map[*ComparedRun]bool
 }
 
-func (g *warningGroup) add(run *Run, label string, at Affected, w record.Warning) {
+func (g *warningGroup) add(run *ComparedRun, label string, at Affected, w record.Warning) {
 	place, first := warning.Place(label, w), len(g.runs) == 0
 	g.differ = g.differ || !first && w.Message != g.worst.Message
 	if first || warning.Compare(w, g.worst) > 0 {
@@ -200,7 +200,7 @@ func (g *warningGroup) caveat(all int) Caveat {
 	return c
 }
 
-func (r *Run) values(keys []string) []string {
+func (r *ComparedRun) values(keys []string) []string {
 	values := make([]string, len(keys))
 	for i, key := range keys {
 		values[i] = r.Value(key)
@@ -209,7 +209,7 @@ func (r *Run) values(keys []string) []string {
 }
 
 // asListed returns a warning of the run with the severity that all views show.
-func (r *Run) asListed(w record.Warning) record.Warning {
+func (r *ComparedRun) asListed(w record.Warning) record.Warning {
 	if r.rejected {
 		return w
 	}
@@ -219,7 +219,7 @@ func (r *Run) asListed(w record.Warning) record.Warning {
 // RestoreSeverities lists warnings as invalid if the comparison's targets or a verdict have rejected runs because of them.
 // Interference in paired runs is otherwise a caution, which would contradict the verdict. The rejected runs may
 // come from another reading of the archive. It returns the workloads whose summaries are outdated.
-func (c *Comparison) RestoreSeverities(byVerdict []*Run) map[*Workload]bool {
+func (c *Comparison) RestoreSeverities(byVerdict []*ComparedRun) map[*Workload]bool {
 	rejected := map[int64]bool{}
 	for _, r := range slices.Concat(c.Rejected, byVerdict) {
 		rejected[r.ID] = true
@@ -228,7 +228,7 @@ func (c *Comparison) RestoreSeverities(byVerdict []*Run) map[*Workload]bool {
 		return nil
 	}
 	changed := map[*Workload]bool{}
-	var compared []*Run
+	var compared []*ComparedRun
 	for _, w := range c.Workloads {
 		compared = append(compared, w.Runs...)
 		for _, r := range w.Runs {

@@ -52,7 +52,7 @@ func (m Measured) warnShortPhases(w *Workload) []Caveat {
 // which in an open loop can be well before the end of the phase.
 func (m Measured) plannedDurations() func(*Row) time.Duration {
 	byParams := map[string]map[string]time.Duration{} // many runs share the same parameters
-	byConfiguration := map[*Run]map[string]time.Duration{}
+	byConfiguration := map[*ComparedRun]map[string]time.Duration{}
 	return func(r *Row) time.Duration {
 		if r.State != record.Complete {
 			return 0

@@ -49,9 +49,9 @@ func warnClimbing(wl *Workload) (caveats []Caveat) {
 
 // climbOf returns the average rise of some runs of one store in a phase, and whether it is clear. A rise
 // does not count as far as the other stores shared it in the same slices, because the machine then became faster.
-func climbOf(runs, all []*Run, phase string) (rise float64, climbs bool) {
+func climbOf(runs, all []*ComparedRun, phase string) (rise float64, climbs bool) {
 	var own, relative []float64
-	byExperiment := map[int64][]*Run{}
+	byExperiment := map[int64][]*ComparedRun{}
 	for _, r := range all {
 		byExperiment[r.Experiment] = append(byExperiment[r.Experiment], r)
 	}
@@ -71,13 +71,13 @@ func climbOf(runs, all []*Run, phase string) (rise float64, climbs bool) {
 }
 
 // logRise returns the logarithm of the ratio of a phase's second half to its first, or NaN.
-func (r *Run) logRise(phase string) float64 {
+func (r *ComparedRun) logRise(phase string) float64 {
 	return math.Log1p(r.evidenceOf(phase, metric.ThroughputRise))
 }
 
 // sharedRise returns the smallest logRise of the other stores' runs that took turns with the run in
 // the same setup, or 0 if there are none.
-func (r *Run) sharedRise(all []*Run, phase string) float64 {
+func (r *ComparedRun) sharedRise(all []*ComparedRun, phase string) float64 {
 	var rises []float64
 	for _, other := range all {
 		sameRound := other.Experiment == r.Experiment && other.Repeat == r.Repeat && other.Setup.Paired

@@ -91,7 +91,7 @@ func listStores(names storename.Names, stores, others []string, determiner strin
 }
 
 // featureOf names the feature that an operation measures, and says who provided it in the run.
-func (r *Run) featureOf(op sample.Op, part Part) (string, driver.Support) {
+func (r *ComparedRun) featureOf(op sample.Op, part Part) (string, driver.Support) {
 	if op.Locks() {
 		return op.Primitive().String(), r.lockSupport(op, part)
 	}
@@ -100,7 +100,7 @@ func (r *Run) featureOf(op sample.Op, part Part) (string, driver.Support) {
 
 // lockSupport says whether a lock or an election was native or the recipe. Runs from before the notes
 // could only use the recipe, but an imported result may have used anything.
-func (r *Run) lockSupport(op sample.Op, part Part) driver.Support {
+func (r *ComparedRun) lockSupport(op sample.Op, part Part) driver.Support {
 	native := slices.Contains(r.Guarantees.Notes, warning.NativeNote(op.Primitive().String()))
 	recipe := slices.Contains(r.Guarantees.Notes, warning.RecipeNote(op.Primitive().String()))
 	switch {
@@ -115,7 +115,7 @@ func (r *Run) lockSupport(op sample.Op, part Part) driver.Support {
 }
 
 // lockSupportIn asks the workload's definition, for a run that used both kinds of locks.
-func (r *Run) lockSupportIn(part Part) driver.Support {
+func (r *ComparedRun) lockSupportIn(part Part) driver.Support {
 	_, phase, known := r.boundPhase(part.Phase)
 	switch {
 	case !known:
@@ -129,14 +129,14 @@ func (r *Run) lockSupportIn(part Part) driver.Support {
 // onlySome returns the stores whose runs have a note in their guarantees, and their results
 // for the matching operations. It returns no results if all runs have the note, or none.
 func (w *Workload) onlySome(note string, matches func(op string) bool) (stores mention, affects []Affected) {
-	lacks := func(r *Run) bool { return !slices.Contains(r.Guarantees.Notes, note) }
-	noted := slices.ContainsFunc(w.Runs, func(r *Run) bool { return !lacks(r) })
+	lacks := func(r *ComparedRun) bool { return !slices.Contains(r.Guarantees.Notes, note) }
+	noted := slices.ContainsFunc(w.Runs, func(r *ComparedRun) bool { return !lacks(r) })
 	if !noted || !slices.ContainsFunc(w.Runs, lacks) {
 		return stores, nil
 	}
 	for _, s := range w.Series {
 		for _, o := range s.Operations {
-			if matches(o.Op) && slices.ContainsFunc(o.Rows, func(r *Row) bool { return !lacks(r.Run) }) {
+			if matches(o.Op) && slices.ContainsFunc(o.Rows, func(r *Row) bool { return !lacks(r.ComparedRun) }) {
 				affects = append(affects, Affected{Series: s.Name, Phase: o.Phase, Group: o.Group, Op: o.Op})
 			}
 		}
@@ -144,11 +144,11 @@ func (w *Workload) onlySome(note string, matches func(op string) bool) (stores m
 	var names []mention
 	for _, store := range selection.GroupBy(w.Runs, "store") {
 		name := mentionStore(w.Names, store.Values[0])
-		own := moreslices.Filter(store.Rows, func(r *Run) bool { return !lacks(r) })
+		own := moreslices.Filter(store.Rows, func(r *ComparedRun) bool { return !lacks(r) })
 		if len(own) == 0 {
 			continue
 		}
-		which, _ := distinction(w.Names, own, store.Rows, func(r *Run) string { return strconv.FormatBool(lacks(r)) })
+		which, _ := distinction(w.Names, own, store.Rows, func(r *ComparedRun) string { return strconv.FormatBool(lacks(r)) })
 		if which.name != "" {
 			name = joinMentions([]mention{name, which}, " (").before(")")
 		}

@@ -28,7 +28,7 @@ func (m *Measured) ReadUnsettled(ctx context.Context, from Source, ids []int64) 
 }
 
 // warmUp returns the run's value of history.WarmUpKey.
-func (r *Run) warmUp() string {
+func (r *ComparedRun) warmUp() string {
 	switch {
 	case r.Origin != nil:
 		return ""
@@ -43,7 +43,7 @@ func (r *Run) warmUp() string {
 }
 
 // CountUnsettled counts the runs that were not measured at steady state.
-func CountUnsettled(runs []*Run) (n int) {
+func CountUnsettled(runs []*ComparedRun) (n int) {
 	for _, r := range runs {
 		if r.Unsettled {
 			n++
@@ -73,7 +73,7 @@ func StillImproves(rows []*Row) bool {
 
 // laterRise says in how many runs throughput rose while it was measured. Their warm-ups may have
 // been announced as steady.
-func laterRise(runs []*Run) string {
+func laterRise(runs []*ComparedRun) string {
 	n := 0
 	for _, r := range runs {
 		if slices.ContainsFunc(r.WarningDetails, func(w record.Warning) bool { return w.Code == warning.ThroughputRising.Code }) {
@@ -121,9 +121,9 @@ func warnCold(w *Workload) (caveats []Caveat) {
 		var least driver.WarmUp
 		for _, s := range w.Series {
 			i := slices.IndexFunc(s.Rows, unwarned)
-			if s.Store == store.Values[0] && i >= 0 && w.wasCold(s.Rows[i].Run) {
+			if s.Store == store.Values[0] && i >= 0 && w.wasCold(s.Rows[i].ComparedRun) {
 				affects = append(affects, Affected{Series: s.Name})
-				least = published.MinWarmUp(s.Rows[i].Run.Run, s.Rows[i].Setup)
+				least = published.MinWarmUp(s.Rows[i].ComparedRun.Run, s.Rows[i].Setup)
 			}
 		}
 		if affects != nil {
@@ -134,7 +134,7 @@ func warnCold(w *Workload) (caveats []Caveat) {
 }
 
 // wasCold reports whether a run had less warm-up than its driver asks for. An automatic warm-up reports that itself.
-func (w *Workload) wasCold(r *Run) bool {
+func (w *Workload) wasCold(r *ComparedRun) bool {
 	least := published.MinWarmUp(r.Run, r.Setup)
 	if least == (driver.WarmUp{}) || r.WarmCluster {
 		return false

@@ -17,7 +17,7 @@ const (
 
 // noteWatchStart tells the starts apart by the means. Every write takes some time, so they are equal
 // only if the delay omits the write. An import may lack both.
-func (r *Run) noteWatchStart(s *record.Summary) {
+func (r *ComparedRun) noteWatchStart(s *record.Summary) {
 	switch {
 	case !IsWatchDelivery(s.Op), s.Ops == 0, r.Origin != nil && (s.MeanNS == 0 || s.ServiceMeanNS == 0):
 	case s.MeanNS == s.ServiceMeanNS:
@@ -28,7 +28,7 @@ func (r *Run) noteWatchStart(s *record.Summary) {
 }
 
 // commonWatchStart returns the start that all runs with a known one can be compared by.
-func commonWatchStart(runs []*Run) (common WatchStart) {
+func commonWatchStart(runs []*ComparedRun) (common WatchStart) {
 	for _, r := range runs {
 		if r.WatchStart != "" && common != FromAcknowledgement {
 			common = r.WatchStart
@@ -45,7 +45,7 @@ func alignWatchDelays(rows []*Row, common WatchStart) []*Row {
 	aligned := slices.Clone(rows)
 	for i, r := range rows {
 		if IsWatchDelivery(r.Op) && r.WatchStart == FromIntendedStart {
-			aligned[i] = &Row{r.Run, serviceTimeOf(*r.Summary)}
+			aligned[i] = &Row{r.ComparedRun, serviceTimeOf(*r.Summary)}
 		}
 	}
 	return aligned

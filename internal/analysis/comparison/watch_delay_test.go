@@ -44,7 +44,7 @@ func TestWatchDelaysOfOneComparisonHaveOneStart(t *testing.T) {
 				if got := w.Series[0].Rows[0].P99NS; got != c.want || w.WatchStart != c.start {
 					t.Errorf("got %d from %s, want %d from %s", got, w.WatchStart, c.want, c.start)
 				}
-				w.Answers = workload.Answers{Figures: []workload.Figure{workload.FigureP50, workload.FigureP99}, Ops: []sample.Op{sample.OpWatch}}
+				w.Answers = workload.Answers{Figures: []workload.MetricName{workload.FigureP50, workload.FigureP99}, Ops: []sample.Op{sample.OpWatch}}
 				if byMedian := w.Primary().Name == "p50"; group == "" && byMedian != (c.start == comparison.FromIntendedStart) {
 					t.Errorf("the primary metric is %s", w.Primary().Name)
 				}

@@ -40,7 +40,7 @@ type Workload struct {
 	RunWarnings []string         `json:"run_warnings,omitempty"` // recorded with the runs
 	Caveats     []Caveat         `json:"caveats,omitempty"`      // Warnings and RunWarnings in structured form, the most severe first
 	LeftOut     []string         `json:"-"`                      // the warnings about excluded runs
-	Runs        []*Run           `json:"-"`                      // the compared runs
+	Runs        []*ComparedRun   `json:"-"`                      // the compared runs
 	Rows        []*Row           `json:"-"`
 	OwnRows     []*Row           `json:"-"`                     // like Rows, but each watch delay counts from the start of its own run
 	WatchStart  WatchStart       `json:"watch_start,omitempty"` // the time from which the watch delays count
@@ -54,14 +54,14 @@ type Workload struct {
 	// Names names the stores for a reader. A copy with fewer runs keeps them.
 	Names storename.Names `json:"-"`
 
-	computed      []Caveat    // Warnings in structured form
-	SelectedRuns  []*Run      `json:"-"` // all selected runs, complete or not
-	Requested     []string    `json:"-"` // metrics; see difference.Needs.Metrics
-	Thresholds    []Threshold `json:"-"` // in a history, these give a direction to metrics that have none
-	InHistoryGate bool        `json:"-"`
-	NoScaling     bool        `json:"-"` // see difference.Needs.NoScaling
-	namesake      bool        // another workload has the same name and version
-	united        string      // the joined references of merged workloads
+	computed      []Caveat       // Warnings in structured form
+	SelectedRuns  []*ComparedRun `json:"-"` // all selected runs, complete or not
+	Requested     []string       `json:"-"` // metrics; see difference.Needs.Metrics
+	Thresholds    []Threshold    `json:"-"` // in a history, these give a direction to metrics that have none
+	InHistoryGate bool           `json:"-"`
+	NoScaling     bool           `json:"-"` // see difference.Needs.NoScaling
+	namesake      bool           // another workload has the same name and version
+	united        string         // the joined references of merged workloads
 
 	Definition *workload.Definition `json:"-"` // nil if it cannot be parsed
 
@@ -93,7 +93,7 @@ func (w *Workload) Answering() []Part {
 
 // AnsweringOf returns the parts (fault kinds or operations) to which a primary metric
 // applies.
-func (w *Workload) AnsweringOf(f workload.Figure) []Part {
+func (w *Workload) AnsweringOf(f workload.MetricName) []Part {
 	if !f.OfFaults() {
 		return w.Answering()
 	}
@@ -160,7 +160,7 @@ func IsWatchDelivery(op string) bool { return op == sample.OpWatch.String() }
 
 // LostNodes reports whether a compared run lost a node. Nothing is ranked in that case.
 func (w *Workload) LostNodes() bool {
-	return slices.ContainsFunc(w.Runs, func(r *Run) bool { return r.LostNodes > 0 })
+	return slices.ContainsFunc(w.Runs, func(r *ComparedRun) bool { return r.LostNodes > 0 })
 }
 
 // RunIDs returns the IDs of the compared runs.
@@ -177,7 +177,7 @@ func (w *Workload) Stores() []string { return (&Comparison{Workloads: []*Workloa
 
 // MaxNodes returns the largest node count of the compared runs, of which there must be one.
 func (w *Workload) MaxNodes() int {
-	return slices.MaxFunc(w.Runs, func(a, b *Run) int { return a.Nodes - b.Nodes }).Nodes
+	return slices.MaxFunc(w.Runs, func(a, b *ComparedRun) int { return a.Nodes - b.Nodes }).Nodes
 }
 
 // CountsOneOf reports whether the total of a phase or client group counts only one of its several operations.

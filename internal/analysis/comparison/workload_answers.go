@@ -14,7 +14,7 @@ import (
 )
 
 // perThread is the default primary metric.
-var perThread = workload.Answers{Figures: []workload.Figure{workload.FigurePerThread}}
+var perThread = workload.Answers{Figures: []workload.MetricName{workload.FigurePerThread}}
 
 // answers returns a workload's primary metrics. It falls back to throughput per thread if
 // no primary metric was measured or selected. A fault metric is dropped if no injected fault
@@ -28,7 +28,7 @@ func (m Measured) answers(w *Workload) workload.Answers {
 	if w.HasAddedFaults() || selection.Varies(w.Runs, WorkloadHashKey) { // the question is not about the other faults
 		answers = workload.Answers{}.WithMetrics(answers)
 	}
-	answers.Figures = moreslices.Filter(answers.Figures, func(f workload.Figure) bool {
+	answers.Figures = moreslices.Filter(answers.Figures, func(f workload.MetricName) bool {
 		return !f.OfFaults() || len(w.FaultsWith(string(f), w.Faults)) > 0
 	})
 	if len(answers.Figures) == 0 || !slices.ContainsFunc(w.Parts, func(p Part) bool { return answers.Of(p.Phase, p.Op) }) {
@@ -66,7 +66,7 @@ func (w *Workload) SoleOperation() string {
 
 // PhasesOfRuns returns the phases of a definition for each distinct set of parameters among the runs.
 // It fails if the definition is for another version of the workload language.
-func PhasesOfRuns(d *workload.Definition, runs []*Run) ([]load.Phase, error) {
+func PhasesOfRuns(d *workload.Definition, runs []*ComparedRun) ([]load.Phase, error) {
 	var phases []load.Phase
 	seen := map[string]bool{}
 	for _, run := range runs {
@@ -122,10 +122,10 @@ func withPhases(parts []Part) []Part {
 }
 
 // phaseOf aggregates the rows of one phase of a series.
-func phaseOf(name string, of []*Row) Phase {
-	p := Phase{Name: name, Throughput: totalThroughput(of)}
+func phaseOf(name string, of []*Row) PhaseResult {
+	p := PhaseResult{Name: name, Throughput: totalThroughput(of)}
 	var offered, rates []float64
-	var searched []*Run
+	var searched []*ComparedRun
 	for _, run := range RunsOf(of) {
 		o, open := run.Offered[name]
 		if !open {
@@ -155,19 +155,19 @@ func phaseOf(name string, of []*Row) Phase {
 
 // Phase returns the named phase of the series. Its estimates are empty if there is no such
 // phase.
-func (s *Series) Phase(name string) Phase {
+func (s *Series) Phase(name string) PhaseResult {
 	if i, known := s.index.phases[name]; known && i < len(s.Phases) && s.Phases[i].Name == name {
 		return s.Phases[i]
 	}
-	if i := slices.IndexFunc(s.Phases, func(p Phase) bool { return p.Name == name }); i >= 0 {
+	if i := slices.IndexFunc(s.Phases, func(p PhaseResult) bool { return p.Name == name }); i >= 0 {
 		return s.Phases[i]
 	}
-	return Phase{Name: name}
+	return PhaseResult{Name: name}
 }
 
 // Answer returns a metric for one part of the series. The estimate has N = 0 if there is no
 // value.
-func (s *Series) Answer(f workload.Figure, of Part) stats.Estimate {
+func (s *Series) Answer(f workload.MetricName, of Part) stats.Estimate {
 	phase := s.Load(of)
 	switch f {
 	case workload.FigureRate:

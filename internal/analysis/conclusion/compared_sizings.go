@@ -10,7 +10,7 @@ import (
 type ComparedSizings struct {
 	Workload string // its Ref
 	Step     string // a phase with the stated load
-	*history.Table
+	*history.ResultTable
 }
 
 // WithoutComparedSizings returns the comparison of the workloads that have no [ComparedSizings].
@@ -19,7 +19,7 @@ func (c *Comparison) WithoutComparedSizings() *Comparison {
 		return c
 	}
 	isCompared := func(ref string) bool {
-		return slices.ContainsFunc(c.ComparedSizings, func(s ComparedSizings) bool { return s.Workload == ref || s.Table.Workload == ref })
+		return slices.ContainsFunc(c.ComparedSizings, func(s ComparedSizings) bool { return s.Workload == ref || s.ResultTable.Workload == ref })
 	}
 	_, rest := c.split(func(w *Workload) bool { return isCompared(w.Ref()) })
 	rest = rest.Copy()

@@ -30,7 +30,7 @@ func (c *Comparison) JudgeSearches(searches []int64, verdictOf func(experiment i
 			w.wantedStores = c.Stores()
 		}
 		newest := slices.Max(comparison.ExperimentsOf(w.Basis().Runs))
-		if slices.Contains(searches, newest) && !slices.ContainsFunc(w.Basis().Runs, (*comparison.Run).OfSizing) {
+		if slices.Contains(searches, newest) && !slices.ContainsFunc(w.Basis().Runs, (*comparison.ComparedRun).OfSizing) {
 			w.capacity, err = verdictOf(newest)
 		}
 		if err != nil {
@@ -39,7 +39,7 @@ func (c *Comparison) JudgeSearches(searches []int64, verdictOf func(experiment i
 		if w.selectsSteps() {
 			continue
 		}
-		isOther := func(r *comparison.Run) bool {
+		isOther := func(r *comparison.ComparedRun) bool {
 			return r.WorkloadSHA256 != w.SHA256 || !slices.Contains(searches, r.Experiment)
 		}
 		c.Targets = moreslices.Filter(c.Targets, func(t comparison.TargetResult) bool { return slices.ContainsFunc(t.JudgedRuns(), isOther) })

@@ -17,7 +17,7 @@ import (
 
 // JudgeSizings sets the workload's [Workload.Sizings], given a source of each experiment's verdict.
 func (w *Workload) JudgeSizings(verdictOf func(experiment int64) (*verdict.Verdict, error)) error {
-	runs := moreslices.Filter(w.Selected().Runs, func(r *comparison.Run) bool { return r.OfSizing() })
+	runs := moreslices.Filter(w.Selected().Runs, func(r *comparison.ComparedRun) bool { return r.OfSizing() })
 	w.sizings = nil
 	for _, id := range slices.Backward(slices.Sorted(slices.Values(comparison.ExperimentsOf(runs)))) {
 		v, err := verdictOf(id)
@@ -48,7 +48,7 @@ func (w *Workload) listsExperiments() bool {
 
 // countNamed returns how many of the values that the selection names an experiment has measured.
 func (w *Workload) countNamed(experiment int64) (n int) {
-	own := moreslices.Filter(w.Selected().Runs, func(r *comparison.Run) bool { return r.Experiment == experiment })
+	own := moreslices.Filter(w.Selected().Runs, func(r *comparison.ComparedRun) bool { return r.Experiment == experiment })
 	for _, key := range w.NamedKeys() {
 		if runchoice.IsSetting(key) {
 			n += len(selection.ValuesOf(own, key))
@@ -65,7 +65,7 @@ func (w *Workload) Sizings() []*verdict.Verdict { return w.sizings }
 // AboutSizing reports whether the workload's conclusion is the verdict of a sizing experiment. It is
 // not if the user has selected steps.
 func (w *Workload) AboutSizing() bool {
-	return len(w.sizings) > 0 && !slices.Contains(w.NamedKeys(), "phase") && slices.ContainsFunc(w.Basis().Runs, (*comparison.Run).OfSizing)
+	return len(w.sizings) > 0 && !slices.Contains(w.NamedKeys(), "phase") && slices.ContainsFunc(w.Basis().Runs, (*comparison.ComparedRun).OfSizing)
 }
 
 // ShownSizing returns the workload with the runs and the combined verdict of the first of its Sizings, and of
@@ -77,10 +77,10 @@ func (w *Workload) ShownSizing() *Workload {
 	}
 	own := w.Copy()
 	own.Verdict = w.combined
-	own.Runs = moreslices.Filter(w.Selected().Runs, func(r *comparison.Run) bool {
+	own.Runs = moreslices.Filter(w.Selected().Runs, func(r *comparison.ComparedRun) bool {
 		return slices.Contains(own.Verdict.Experiments(), r.Experiment)
 	})
-	byStart := func(a, b *comparison.Run) int { return a.StartedAt.Compare(b.StartedAt) }
+	byStart := func(a, b *comparison.ComparedRun) int { return a.StartedAt.Compare(b.StartedAt) }
 	own.From = slices.MinFunc(own.Runs, byStart).StartedAt
 	own.Until = slices.MaxFunc(own.Runs, byStart).StartedAt
 	own.Compared = len(own.Runs)

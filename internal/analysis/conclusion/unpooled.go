@@ -15,16 +15,16 @@ type Unpooled map[*comparison.Series][]*comparison.Series
 
 // Unpooled returns those of the workload's series. A search has none, because its table is that of its verdict.
 func (w *Workload) Unpooled() Unpooled {
-	if w.Source == nil || !w.listsExperiments() || slices.ContainsFunc(w.Runs, (*comparison.Run).OfSizing) {
+	if w.Source == nil || !w.listsExperiments() || slices.ContainsFunc(w.Runs, (*comparison.ComparedRun).OfSizing) {
 		return nil
 	}
 	found := Unpooled{}
 	for _, id := range comparison.ExperimentsOf(w.Source.All.Runs) {
 		for _, own := range w.Source.Experiment(id).Series {
-			run := own.Rows[0].Run
-			isUsed := slices.ContainsFunc(w.Runs, func(r *comparison.Run) bool { return r.ID == run.ID })
+			run := own.Rows[0].ComparedRun
+			isUsed := slices.ContainsFunc(w.Runs, func(r *comparison.ComparedRun) bool { return r.ID == run.ID })
 			i := slices.IndexFunc(w.Series, func(s *comparison.Series) bool {
-				return s.Rows[0].Experiment != id && question.Differences(s.Rows[0].Run, run) == nil
+				return s.Rows[0].Experiment != id && question.Differences(s.Rows[0].ComparedRun, run) == nil
 			})
 			if i >= 0 && !isUsed {
 				found[w.Series[i]] = append(found[w.Series[i]], own)
@@ -35,13 +35,13 @@ func (w *Workload) Unpooled() Unpooled {
 }
 
 // Runs returns the runs of all these results, in the order of their IDs.
-func (u Unpooled) Runs() (runs []*comparison.Run) {
+func (u Unpooled) Runs() (runs []*comparison.ComparedRun) {
 	for _, repeats := range u {
 		for _, s := range repeats {
 			runs = append(runs, comparison.RunsOf(s.Rows)...)
 		}
 	}
-	slices.SortFunc(runs, func(a, b *comparison.Run) int { return cmp.Compare(a.ID, b.ID) })
+	slices.SortFunc(runs, func(a, b *comparison.ComparedRun) int { return cmp.Compare(a.ID, b.ID) })
 	return runs
 }
 

@@ -78,7 +78,7 @@ func (all loads) count(noun string, in func(*load.Load, load.Phase) int) string 
 }
 
 // haveClients reports whether the runs are described by their clients, instead of their threads.
-func (all loads) haveClients(runs []*comparison.Run) bool {
+func (all loads) haveClients(runs []*comparison.ComparedRun) bool {
 	for _, r := range runs {
 		if !slices.ContainsFunc(all, func(l *load.Load) bool { return l.DescribingClients(r.Threads) > 0 }) {
 			return false
@@ -139,9 +139,9 @@ func describeDataSize(l *load.Load) string {
 
 // describeSessionTimeout states the timeout that decides the results, if all runs have the same.
 func describeSessionTimeout(w *conclusion.Workload) string {
-	timeoutOf := func(r *comparison.Run) time.Duration { return r.Premise(w.Primary(), w.Parts...).Timeout }
+	timeoutOf := func(r *comparison.ComparedRun) time.Duration { return r.Premise(w.Primary(), w.Parts...).Timeout }
 	timeout := timeoutOf(w.Runs[0])
-	differs := slices.ContainsFunc(w.Runs, func(r *comparison.Run) bool { return timeoutOf(r) != timeout })
+	differs := slices.ContainsFunc(w.Runs, func(r *comparison.ComparedRun) bool { return timeoutOf(r) != timeout })
 	if timeout > 0 && !differs {
 		return "a session timeout of " + format.ExactDuration(timeout)
 	}
@@ -160,7 +160,7 @@ func describeHold(l *load.Load) string {
 }
 
 // locksInMemory reports whether a run took locks that no log records.
-func locksInMemory(w *conclusion.Workload, r *comparison.Run) bool {
+func locksInMemory(w *conclusion.Workload, r *comparison.ComparedRun) bool {
 	return slices.ContainsFunc(w.Parts, func(p comparison.Part) bool {
 		op, err := sample.ParseOp(p.Op)
 		return err == nil && op.Locks() && r.LockStorage(op, p) == driver.LocksInMemory
@@ -170,7 +170,7 @@ func locksInMemory(w *conclusion.Workload, r *comparison.Run) bool {
 // describeLockStorage says which runs kept their locks only in memory, or returns "" if none did.
 func describeLockStorage(w *conclusion.Workload) string {
 	const text = "locks only in memory"
-	var inMemory, others []*comparison.Run
+	var inMemory, others []*comparison.ComparedRun
 	for _, r := range w.Runs {
 		if locksInMemory(w, r) {
 			inMemory = append(inMemory, r)
@@ -187,7 +187,7 @@ func describeLockStorage(w *conclusion.Workload) string {
 	for _, key := range append([]string{"store"}, w.Keys...) {
 		values := selection.ValuesOf(inMemory, key)
 		switch {
-		case slices.ContainsFunc(others, func(r *comparison.Run) bool { return slices.Contains(values, r.Value(key)) }):
+		case slices.ContainsFunc(others, func(r *comparison.ComparedRun) bool { return slices.Contains(values, r.Value(key)) }):
 		case key == "store":
 			return text + " on " + finding.List(w.Names.Each(values))
 		case len(values) == 1:

@@ -19,9 +19,9 @@ import (
 // This file has the conditions without which a result must not be shown.
 
 // weakenedBy lists the kinds that can state a weakened guarantee, each with the test of a run.
-var weakenedBy = map[Kind]func(*comparison.Run) bool{
+var weakenedBy = map[Kind]func(*comparison.ComparedRun) bool{
 	Settings: skipsFsync,
-	Writes:   func(r *comparison.Run) bool { return skipsReplication(r) || isContradicted(r) },
+	Writes:   func(r *comparison.ComparedRun) bool { return skipsReplication(r) || isContradicted(r) },
 	Memory:   inMemory,
 	Reads:    mayReadStale,
 }
@@ -29,33 +29,33 @@ var weakenedBy = map[Kind]func(*comparison.Run) bool{
 // essentialKinds orders the sentences.
 var essentialKinds = []Kind{Settings, Writes, Memory, Reads, Values}
 
-func skipsFsync(r *comparison.Run) bool {
+func skipsFsync(r *comparison.ComparedRun) bool {
 	return r.Guarantees.Durability == driver.DurableMemory || r.Guarantees.Durability == driver.DurableInterval
 }
 
-func skipsReplication(r *comparison.Run) bool {
+func skipsReplication(r *comparison.ComparedRun) bool {
 	return r.Guarantees.HeldBy == driver.Primary || r.Guarantees.HeldBy == driver.OneNode
 }
 
-func isContradicted(r *comparison.Run) bool {
+func isContradicted(r *comparison.ComparedRun) bool {
 	return slices.ContainsFunc(r.WarningDetails, func(w record.Warning) bool {
 		return w.Code == warning.DurabilityContradicted.Code || w.Code == warning.ReplicationContradicted.Code
 	})
 }
 
-func mayReadStale(r *comparison.Run) bool {
+func mayReadStale(r *comparison.ComparedRun) bool {
 	return r.Guarantees.Reads == driver.Sequential || r.Guarantees.Reads == driver.Stale
 }
 
-func weakens(kind Kind, runs []*comparison.Run) bool {
+func weakens(kind Kind, runs []*comparison.ComparedRun) bool {
 	return weakenedBy[kind] != nil && slices.ContainsFunc(runs, weakenedBy[kind])
 }
 
 // describeWeakWrites returns "" if a majority holds each write, or if that is unknown.
-func describeWeakWrites(runs []*comparison.Run) string {
+func describeWeakWrites(runs []*comparison.ComparedRun) string {
 	var texts []string
 	if slices.ContainsFunc(runs, skipsReplication) {
-		replicates := func(r *comparison.Run) bool { return r.Nodes > 1 && !skipsReplication(r) }
+		replicates := func(r *comparison.ComparedRun) bool { return r.Nodes > 1 && !skipsReplication(r) }
 		texts = append(texts, "writes are acknowledged before replication"+format.If(slices.ContainsFunc(runs, replicates), " in some runs"))
 	}
 	if slices.ContainsFunc(runs, isContradicted) {

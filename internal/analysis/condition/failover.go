@@ -15,7 +15,7 @@ import (
 
 // StateFailover returns the sentences of the [Failover] facts of some runs, or "". They belong beside a result and
 // not in its footer, because equal guarantees rank such a store with those that pay for consensus.
-func StateFailover(runs []*comparison.Run) string {
+func StateFailover(runs []*comparison.ComparedRun) string {
 	var sentences []string
 	for _, f := range failoverFacts(storename.Of(runs), runs) {
 		sentences = append(sentences, f.String()+".")
@@ -25,7 +25,7 @@ func StateFailover(runs []*comparison.Run) string {
 
 // StateFailoverOfReview is like [StateFailover], for the runs behind a review's table.
 func StateFailoverOfReview(r *conclusion.Review) string {
-	var runs []*comparison.Run
+	var runs []*comparison.ComparedRun
 	for _, source := range r.Sources {
 		if source.Shown != nil {
 			runs = append(runs, source.Shown.Runs...)
@@ -34,8 +34,8 @@ func StateFailoverOfReview(r *conclusion.Review) string {
 	return StateFailover(runs)
 }
 
-func failoverFacts(names storename.Names, runs []*comparison.Run) (s Statement) {
-	declared := moreslices.Filter(runs, func(r *comparison.Run) bool { return published.NoFailover(r.Run, r.Setup, r.Guarantees) })
+func failoverFacts(names storename.Names, runs []*comparison.ComparedRun) (s Statement) {
+	declared := moreslices.Filter(runs, func(r *comparison.ComparedRun) bool { return published.NoFailover(r.Run, r.Setup, r.Guarantees) })
 	for _, store := range selection.ValuesOf(declared, "store") {
 		s = append(s, Fact{Kind: Failover, Store: store, Name: names.Name(store), Text: finding.NoFailover})
 	}
@@ -43,9 +43,9 @@ func failoverFacts(names storename.Names, runs []*comparison.Run) (s Statement) 
 }
 
 // describeTuning states an election timeout that is not the store's own default, because it decides the outage.
-func describeTuning(runs []*comparison.Run) string {
+func describeTuning(runs []*comparison.ComparedRun) string {
 	usual := published.UntunedElection(runs[0].Store)
-	timeouts := distinct(runs, func(r *comparison.Run) string {
+	timeouts := distinct(runs, func(r *comparison.ComparedRun) string {
 		if r.Guarantees.FailureTimeout > 0 {
 			return format.ExactDuration(r.Guarantees.FailureTimeout)
 		}

@@ -31,17 +31,17 @@ func OfCommon(w *conclusion.Workload) Statement {
 	return slices.DeleteFunc(all, func(f Fact) bool { return f.Text == "" })
 }
 
-func runsOfStore(w *conclusion.Workload, store string) []*comparison.Run {
-	return moreslices.Filter(w.Runs, func(r *comparison.Run) bool { return r.Store == store })
+func runsOfStore(w *conclusion.Workload, store string) []*comparison.ComparedRun {
+	return moreslices.Filter(w.Runs, func(r *comparison.ComparedRun) bool { return r.Store == store })
 }
 
 // NamesExperiments reports whether the [Heading] has the experiments of each store, because they differ.
 func NamesExperiments(w *conclusion.Workload) bool {
 	stores := groupByStore(w.Runs)
-	differs := func(g selection.Group[*comparison.Run]) bool {
+	differs := func(g selection.Group[*comparison.ComparedRun]) bool {
 		return nameExperiments(g.Rows) != nameExperiments(stores[0].Rows)
 	}
-	inBaseline := func(r *comparison.Run) bool { return r.Experiment >= runchoice.BaselineOffset }
+	inBaseline := func(r *comparison.ComparedRun) bool { return r.Experiment >= runchoice.BaselineOffset }
 	return slices.ContainsFunc(stores, differs) && !slices.ContainsFunc(w.Runs, inBaseline)
 }
 
@@ -55,7 +55,7 @@ func Heading(w *conclusion.Workload) string {
 		if f.Kind == Version && namesExperiments {
 			all[i].Text += " (" + nameExperiments(runsOfStore(w, f.Store)) + ")"
 		}
-		if f.Kind == Origin && slices.ContainsFunc(w.Runs, func(r *comparison.Run) bool { return r.Origin == nil }) {
+		if f.Kind == Origin && slices.ContainsFunc(w.Runs, func(r *comparison.ComparedRun) bool { return r.Origin == nil }) {
 			all[i].Text = "partly " + f.Text
 		}
 		if f.Kind == Mix && f.Text == describeShare(w, "rate") && offersInTotal(w, rate) {
@@ -79,7 +79,7 @@ func Heading(w *conclusion.Workload) string {
 	return subject + format.If(rest != "", ": "+rest)
 }
 
-func nameExperiments(runs []*comparison.Run) string {
+func nameExperiments(runs []*comparison.ComparedRun) string {
 	const maxNamed = 3
 	var ids []string
 	for _, g := range selection.GroupBy(runs, "experiment") {
@@ -96,7 +96,7 @@ func writesWithFsync(w *conclusion.Workload) bool {
 		op, err := sample.ParseOp(p.Op)
 		return err == nil && op.Writes()
 	}
-	skips := func(r *comparison.Run) bool {
+	skips := func(r *comparison.ComparedRun) bool {
 		return r.Guarantees.Durability != driver.DurableFsync || locksInMemory(w, r)
 	}
 	return slices.ContainsFunc(w.Parts, writes) && !slices.ContainsFunc(w.Runs, skips)
@@ -116,6 +116,6 @@ func withUnits(w *conclusion.Workload) *conclusion.Workload {
 }
 
 // groupByStore returns the runs of each store, in the order in which the stores are shown.
-func groupByStore(runs []*comparison.Run) []selection.Group[*comparison.Run] {
-	return storename.ByStore(storename.SidesOf(runs), selection.GroupBy(runs, "store"), func(g selection.Group[*comparison.Run]) string { return g.Values[0] })
+func groupByStore(runs []*comparison.ComparedRun) []selection.Group[*comparison.ComparedRun] {
+	return storename.ByStore(storename.SidesOf(runs), selection.GroupBy(runs, "store"), func(g selection.Group[*comparison.ComparedRun]) string { return g.Values[0] })
 }

@@ -22,7 +22,7 @@ const sizeParam = "size"
 var methodParams = []string{"warmup", "max-threads"}
 
 // describeWorkloads names each version of a workload, because a history has the runs of several.
-func describeWorkloads(runs []*comparison.Run) string {
+func describeWorkloads(runs []*comparison.ComparedRun) string {
 	var refs []string
 	for _, g := range selection.GroupBy(runs, "workload", "workload-version") {
 		ref := strings.Join(g.Values, "@")
@@ -130,13 +130,13 @@ func describeValues(w *conclusion.Workload) string {
 }
 
 // definedSize returns the size that a workload's definition gives to the values of all runs, or "".
-func definedSize(definition *workload.Definition, runs []*comparison.Run) string {
-	imported := func(r *comparison.Run) bool { return r.Origin != nil }
+func definedSize(definition *workload.Definition, runs []*comparison.ComparedRun) string {
+	imported := func(r *comparison.ComparedRun) bool { return r.Origin != nil }
 	if definition == nil || slices.ContainsFunc(runs, imported) {
 		return ""
 	}
 	sizes := map[string]string{} // by parameters, because binding them is slow
-	return separately(distinct(runs, func(r *comparison.Run) string {
+	return separately(distinct(runs, func(r *comparison.ComparedRun) string {
 		id := format.Pairs(r.Params)
 		size, known := sizes[id]
 		if known {
@@ -153,7 +153,7 @@ func definedSize(definition *workload.Definition, runs []*comparison.Run) string
 
 // countOf formats the values of the key "nodes" or "threads" with a noun, such as "3 nodes" or "1 to 5 voters". It returns
 // "" if no run has a value, as with some imported results.
-func countOf(runs []*comparison.Run, key, noun string) string {
+func countOf(runs []*comparison.ComparedRun, key, noun string) string {
 	values := slices.DeleteFunc(selection.ValuesOf(runs, key), func(v string) bool { return v == "" })
 	switch n := len(values); {
 	case n == 0:

@@ -14,7 +14,7 @@ import (
 )
 
 // sourcesOf returns the sources of the runs that were published, and of the other imported runs.
-func sourcesOf(runs []*comparison.Run) (published, imported []string) {
+func sourcesOf(runs []*comparison.ComparedRun) (published, imported []string) {
 	for _, r := range runs {
 		switch {
 		case r.Origin == nil:
@@ -30,17 +30,17 @@ func sourcesOf(runs []*comparison.Run) (published, imported []string) {
 }
 
 // HasImports reports whether benchctl did not measure some of the runs, so that no sentence may describe their method.
-func HasImports(runs []*comparison.Run) bool {
-	return slices.ContainsFunc(runs, func(r *comparison.Run) bool { return r.Origin != nil })
+func HasImports(runs []*comparison.ComparedRun) bool {
+	return slices.ContainsFunc(runs, func(r *comparison.ComparedRun) bool { return r.Origin != nil })
 }
 
 // OfOneImport reports whether all runs were imported together. The order in which they were measured is then unknown.
-func OfOneImport(runs []*comparison.Run) bool {
-	return !slices.ContainsFunc(runs, func(r *comparison.Run) bool { return r.Origin == nil || r.Experiment != runs[0].Experiment })
+func OfOneImport(runs []*comparison.ComparedRun) bool {
+	return !slices.ContainsFunc(runs, func(r *comparison.ComparedRun) bool { return r.Origin == nil || r.Experiment != runs[0].Experiment })
 }
 
 // originFacts names every publication, and the imported files if they are few.
-func originFacts(runs []*comparison.Run) (s Statement) {
+func originFacts(runs []*comparison.ComparedRun) (s Statement) {
 	published, imported := sourcesOf(runs)
 	for _, source := range published {
 		s = append(s, Fact{Kind: Origin, Text: "published in " + source})
@@ -53,7 +53,7 @@ func originFacts(runs []*comparison.Run) (s Statement) {
 
 // StateOrigin returns a sentence on the figures that benchctl did not measure, or "". It belongs beside a
 // result, and the [Origin] facts name the sources.
-func StateOrigin(runs []*comparison.Run) string {
+func StateOrigin(runs []*comparison.ComparedRun) string {
 	published, imported := sourcesOf(runs)
 	origin := "published or imported"
 	switch {
@@ -87,7 +87,7 @@ func StateOrigin(runs []*comparison.Run) string {
 
 // readUndated finds the imported runs that had no date. An import gives those the time at which it began, which
 // is shortly before it creates their experiment.
-func readUndated(ctx context.Context, from testbedSource, runs []*comparison.Run) (map[int64]bool, error) {
+func readUndated(ctx context.Context, from testbedSource, runs []*comparison.ComparedRun) (map[int64]bool, error) {
 	const longestImport = 5 * time.Minute
 	var ids []int64
 	for _, r := range runs {
@@ -117,7 +117,7 @@ func readUndated(ctx context.Context, from testbedSource, runs []*comparison.Run
 
 // Dates returns the days of a workload's runs in local time, after [Read]. It returns "" unless all of them are known.
 func Dates(w *conclusion.Workload) string {
-	isUndated := func(r *comparison.Run) bool {
+	isUndated := func(r *comparison.ComparedRun) bool {
 		onlyYear := r.Origin != nil && r.Origin.Kind == record.Published && format.IsDate(r.StartedAt) && r.StartedAt.UTC().YearDay() == 1
 		return onlyYear || w.Details.Undated[r.ID]
 	}

@@ -20,7 +20,7 @@ func hasReads(w *conclusion.Workload) bool {
 }
 
 // readModeOf returns the adjective for a run's reads. Sequential reads go by the node that answers, if it is known.
-func readModeOf(r *comparison.Run) string {
+func readModeOf(r *comparison.ComparedRun) string {
 	return cmp.Or(string(published.SequentialReads(r.Run, r.Guarantees)), string(r.Guarantees.Reads))
 }
 
@@ -30,7 +30,7 @@ var readClauses = map[published.ReadPath]string{
 	published.SyncedReads: "reads follow a sync",
 }
 
-func describeReads(runs []*comparison.Run) string {
+func describeReads(runs []*comparison.ComparedRun) string {
 	modes := distinct(runs, readModeOf)
 	if len(modes) == 1 && readClauses[published.ReadPath(modes[0])] != "" {
 		return readClauses[published.ReadPath(modes[0])]
@@ -49,8 +49,8 @@ func describeReads(runs []*comparison.Run) string {
 }
 
 // ReadMode returns an adjective such as "local " if it is known to hold for the reads of all runs.
-func ReadMode(runs []*comparison.Run) string {
-	modes := distinct(runs, func(r *comparison.Run) string { return cmp.Or(readModeOf(r), driver.NotKnown) })
+func ReadMode(runs []*comparison.ComparedRun) string {
+	modes := distinct(runs, func(r *comparison.ComparedRun) string { return cmp.Or(readModeOf(r), driver.NotKnown) })
 	if len(modes) != 1 || modes[0] == driver.NotKnown {
 		return ""
 	}

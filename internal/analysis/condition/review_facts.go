@@ -69,7 +69,7 @@ func SharedInReview(r *conclusion.Review) []conclusion.ReviewCondition {
 
 // ReviewNames returns the names of a review's stores.
 func ReviewNames(r *conclusion.Review) storename.Names {
-	var runs []*comparison.Run
+	var runs []*comparison.ComparedRun
 	for _, source := range r.Sources {
 		if source.Workload != nil {
 			runs = append(runs, source.Workload.Runs...)
@@ -104,7 +104,7 @@ func LoadOfSource(source *conclusion.ReviewSource) []string {
 	main := source.Shown.Copy()
 	main.Runs = nil
 	for _, s := range main.Series {
-		main.Runs = append(main.Runs, s.Rows[0].Run)
+		main.Runs = append(main.Runs, s.Rows[0].ComparedRun)
 	}
 	stated := Of(main)
 	load := stated.Texts(Nodes, Threads, Connections, Coordination)

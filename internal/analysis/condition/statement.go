@@ -79,7 +79,7 @@ func (f Fact) String() string {
 type Statement []Fact
 
 // Of states the conditions of a workload's runs, after [Read]. `others` has the runs behind the rest of the same table.
-func Of(w *conclusion.Workload, others ...*comparison.Run) (s Statement) {
+func Of(w *conclusion.Workload, others ...*comparison.ComparedRun) (s Statement) {
 	if len(w.Runs) == 0 {
 		return nil
 	}
@@ -88,22 +88,26 @@ func Of(w *conclusion.Workload, others ...*comparison.Run) (s Statement) {
 	add := func(kind Kind, text string) {
 		s = append(s, Fact{Kind: kind, Text: text, Weakens: weakens(kind, w.Runs)})
 	}
-	addEach := func(kind Kind, describe func([]*comparison.Run) string) {
+	addEach := func(kind Kind, describe func([]*comparison.ComparedRun) string) {
 		for _, g := range stores {
 			s = append(s, Fact{kind, g.Values[0], names.Name(g.Values[0]), describe(g.Rows), weakens(kind, g.Rows)})
 		}
 	}
-	addOnceIfEqual := func(kind Kind, describe func([]*comparison.Run) string) {
+	addOnceIfEqual := func(kind Kind, describe func([]*comparison.ComparedRun) string) {
 		common := describe(w.Runs)
-		if slices.ContainsFunc(stores, func(g selection.Group[*comparison.Run]) bool { return describe(g.Rows) != common }) {
+		if slices.ContainsFunc(stores, func(g selection.Group[*comparison.ComparedRun]) bool { return describe(g.Rows) != common }) {
 			addEach(kind, describe)
 		} else {
 			add(kind, common)
 		}
 	}
-	addEach(Version, func(runs []*comparison.Run) string { return describeVersions(names, runs) })
-	addEach(Settings, func(runs []*comparison.Run) string { return describeSettings(runs, changedOptions(w, runs, others)) })
-	addEach(Options, func(runs []*comparison.Run) string { return describeSettings(runs, decidingOptions(w, runs, others)) })
+	addEach(Version, func(runs []*comparison.ComparedRun) string { return describeVersions(names, runs) })
+	addEach(Settings, func(runs []*comparison.ComparedRun) string {
+		return describeSettings(runs, changedOptions(w, runs, others))
+	})
+	addEach(Options, func(runs []*comparison.ComparedRun) string {
+		return describeSettings(runs, decidingOptions(w, runs, others))
+	})
 	addEach(Members, describeMembers)
 	addOnceIfEqual(Guarantees, describeGuarantees)
 	addEach(Writes, describeWeakWrites)
@@ -261,7 +265,7 @@ func OfSource(r *conclusion.Review, source *conclusion.ReviewSource) Statement {
 	if source.Shown == nil {
 		return nil
 	}
-	var others []*comparison.Run
+	var others []*comparison.ComparedRun
 	for _, other := range r.Sources {
 		if other != source && other.Shown != nil {
 			others = append(others, other.Shown.Runs...)
@@ -271,7 +275,7 @@ func OfSource(r *conclusion.Review, source *conclusion.ReviewSource) Statement {
 }
 
 // distinct returns the sorted values of some runs, except "".
-func distinct(runs []*comparison.Run, of func(*comparison.Run) string) []string {
+func distinct(runs []*comparison.ComparedRun, of func(*comparison.ComparedRun) string) []string {
 	values := map[string]bool{}
 	for _, r := range runs {
 		values[of(r)] = true

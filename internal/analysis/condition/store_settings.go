@@ -30,7 +30,7 @@ const (
 	sessionTimeout = "session-timeout"
 )
 
-func describeVersions(names storename.Names, runs []*comparison.Run) string {
+func describeVersions(names storename.Names, runs []*comparison.ComparedRun) string {
 	store := runs[0].Store
 	versions := storename.Of(runs).Versions(store)
 	if len(versions) > maxListed {
@@ -39,8 +39,8 @@ func describeVersions(names storename.Names, runs []*comparison.Run) string {
 	return names.Versioned(store, strings.Join(versions, " or "))
 }
 
-func describeGuarantees(runs []*comparison.Run) string {
-	return separately(distinct(runs, func(r *comparison.Run) string {
+func describeGuarantees(runs []*comparison.ComparedRun) string {
+	return separately(distinct(runs, func(r *comparison.ComparedRun) string {
 		return format.JoinNames(cmp.Or(r.Value("promise"), "unknown guarantees"), format.If(r.Guarantees.TLS, "over TLS"))
 	}))
 }
@@ -52,7 +52,7 @@ func separately(values []string) string {
 
 // givenOptions returns the names of the options that a plan set, or that differ from those of the other runs. It adds
 // the lock delay of a takeover, whose time the session timeout would not explain.
-func givenOptions(w *conclusion.Workload, runs, others []*comparison.Run) []string {
+func givenOptions(w *conclusion.Workload, runs, others []*comparison.ComparedRun) []string {
 	names := slices.DeleteFunc(optionsThatDiffer(runs[0], others), func(name string) bool {
 		return name == sessionTimeout // no session expires while speeds are measured
 	})
@@ -77,7 +77,7 @@ func takesOver(part comparison.Part) bool {
 }
 
 // changedOptions omits the given options that the version or the workload's parameter already states.
-func changedOptions(w *conclusion.Workload, runs, others []*comparison.Run) []string {
+func changedOptions(w *conclusion.Workload, runs, others []*comparison.ComparedRun) []string {
 	r := runs[0]
 	return slices.DeleteFunc(givenOptions(w, runs, others), func(name string) bool {
 		stated := name == "binary" && r.StoreVersion != "" || name == sessionTimeout && r.Setup.Options[name] == r.Params[name]
@@ -86,12 +86,12 @@ func changedOptions(w *conclusion.Workload, runs, others []*comparison.Run) []st
 }
 
 // decidingOptions adds the options that decide a result even with their defaults.
-func decidingOptions(w *conclusion.Workload, runs, others []*comparison.Run) []string {
+func decidingOptions(w *conclusion.Workload, runs, others []*comparison.ComparedRun) []string {
 	names := givenOptions(w, runs, others)
 	if w.AboutSizing() {
 		names = append(names, sessionTimeout)
 	}
-	if slices.ContainsFunc(runs, func(r *comparison.Run) bool { return r.ReservedMemory() != "" }) {
+	if slices.ContainsFunc(runs, func(r *comparison.ComparedRun) bool { return r.ReservedMemory() != "" }) {
 		names = append(names, heapOption)
 	}
 	return names
@@ -99,7 +99,7 @@ func decidingOptions(w *conclusion.Workload, runs, others []*comparison.Run) []s
 
 // optionsThatDiffer names the options for which another run of the same store had another value. Its plan does not
 // reveal these if a driver's default has changed.
-func optionsThatDiffer(r *comparison.Run, others []*comparison.Run) (names []string) {
+func optionsThatDiffer(r *comparison.ComparedRun, others []*comparison.ComparedRun) (names []string) {
 	seen := map[*driver.Setup]bool{}
 	for _, other := range others {
 		if other.Store != r.Store || seen[other.Setup] {
@@ -114,7 +114,7 @@ func optionsThatDiffer(r *comparison.Run, others []*comparison.Run) (names []str
 		if !mayAdd { // comparing all keys takes far longer
 			continue
 		}
-		for _, row := range setupdiff.Between([]*comparison.Run{r}, []*comparison.Run{other}) {
+		for _, row := range setupdiff.Between([]*comparison.ComparedRun{r}, []*comparison.ComparedRun{other}) {
 			name, isOption := strings.CutPrefix(row.Key, selection.OptionPrefix)
 			_, known := other.Setup.Options[name]
 			if isOption && known {
@@ -126,7 +126,7 @@ func optionsThatDiffer(r *comparison.Run, others []*comparison.Run) (names []str
 }
 
 // describeSettings lists the options, the environment variables and the dimensions that are no defaults.
-func describeSettings(runs []*comparison.Run, options []string, omittedKeys ...string) string {
+func describeSettings(runs []*comparison.ComparedRun, options []string, omittedKeys ...string) string {
 	var keys, variables, settings []string
 	for _, name := range slices.Compact(slices.Sorted(slices.Values(options))) {
 		keys = append(keys, selection.OptionPrefix+name)
@@ -139,7 +139,7 @@ func describeSettings(runs []*comparison.Run, options []string, omittedKeys ...s
 	slices.Sort(variables)
 	keys = append(keys, slices.Compact(variables)...)
 	for _, d := range dimension.All {
-		chosen := func(r *comparison.Run) bool { return d.Of(r.Setup) != "" && d.Of(r.Setup) != d.Default }
+		chosen := func(r *comparison.ComparedRun) bool { return d.Of(r.Setup) != "" && d.Of(r.Setup) != d.Default }
 		hasOwnFact := d.Condition != nil || d.Location || d == dimension.Reads
 		if !hasOwnFact && slices.ContainsFunc(runs, chosen) {
 			keys = append(keys, d.Key)
@@ -149,21 +149,21 @@ func describeSettings(runs []*comparison.Run, options []string, omittedKeys ...s
 	for _, key := range keys {
 		text := describeSetting(runs, key)
 		if key == selection.OptionPrefix+heapOption && !selection.Varies(runs, key) { // a JVM flag can override it
-			text = cmp.Or(separately(distinct(runs, (*comparison.Run).ReservedMemory)), text)
+			text = cmp.Or(separately(distinct(runs, (*comparison.ComparedRun).ReservedMemory)), text)
 		}
 		settings = append(settings, text)
 	}
-	if slices.ContainsFunc(runs, (*comparison.Run).DefaultsToSerialGC) {
+	if slices.ContainsFunc(runs, (*comparison.ComparedRun).DefaultsToSerialGC) {
 		settings = append(settings, "the serial collector (Java's choice for small nodes)")
 	}
 	// Some stores skip the fsync by default, which no option would reveal.
-	mayFsync := slices.ContainsFunc(runs, func(r *comparison.Run) bool { return !skipsFsync(r) })
+	mayFsync := slices.ContainsFunc(runs, func(r *comparison.ComparedRun) bool { return !skipsFsync(r) })
 	return format.JoinNames(append(settings, format.If(!mayFsync, "no fsync per write"))...)
 }
 
 // describeSetting returns NAME=VALUE, or "" if no run has a value. Each of several values names its stores or its
 // cluster sizes if it can, because a label may show only those.
-func describeSetting(runs []*comparison.Run, key string) string {
+func describeSetting(runs []*comparison.ComparedRun, key string) string {
 	const maxValues = 8 // more are the axis of a sweep
 	name := selection.Short(key)
 	groups := selection.GroupBy(runs, key)
@@ -204,8 +204,8 @@ func shortSetting(name, value string) string {
 }
 
 // describeMembers returns "" if all members vote, so that the node count says it all.
-func describeMembers(runs []*comparison.Run) string {
-	return separately(distinct(runs, func(r *comparison.Run) string {
+func describeMembers(runs []*comparison.ComparedRun) string {
+	return separately(distinct(runs, func(r *comparison.ComparedRun) string {
 		others := testbed.NonVoters(r.Run, r.Guarantees)
 		if others == "" {
 			return ""
@@ -214,7 +214,7 @@ func describeMembers(runs []*comparison.Run) string {
 	}))
 }
 
-func describeNodes(runs []*comparison.Run) string {
+func describeNodes(runs []*comparison.ComparedRun) string {
 	if describeMembers(runs) != "" {
 		return countOf(runs, "nodes", "voter")
 	}
@@ -222,16 +222,16 @@ func describeNodes(runs []*comparison.Run) string {
 }
 
 // describeClients returns "" unless the language of all clients is known.
-func describeClients(runs []*comparison.Run) string {
+func describeClients(runs []*comparison.ComparedRun) string {
 	// A driver in another language runs in a process of its own, and the hop to it is recorded.
-	if slices.ContainsFunc(runs, func(r *comparison.Run) bool { return r.Origin != nil || r.Client != nil && r.Client.Hop > 0 }) {
+	if slices.ContainsFunc(runs, func(r *comparison.ComparedRun) bool { return r.Origin != nil || r.Client != nil && r.Client.Hop > 0 }) {
 		return ""
 	}
 	return "Go clients"
 }
 
 // commonSharing names the shared connections if all runs have the same, or returns "".
-func commonSharing(runs []*comparison.Run) string {
+func commonSharing(runs []*comparison.ComparedRun) string {
 	count := runs[0].Value(dimension.SharingKey)
 	shared := count != dimension.NoSharing && runs[0].Guarantees.SharedConnections > 0
 	if shared && !selection.Varies(runs, dimension.SharingKey) {
@@ -256,7 +256,7 @@ func NameSetup(names storename.Names, keys, values []string) string {
 // Departures returns the settings of a store's servers that benchctl chose, and that are not their own defaults.
 // Those that the user chose are the store's [Settings].
 func Departures(w *conclusion.Workload, store string) (texts []string) {
-	runs := moreslices.Filter(w.Runs, func(r *comparison.Run) bool { return r.Store == store && r.Origin == nil })
+	runs := moreslices.Filter(w.Runs, func(r *comparison.ComparedRun) bool { return r.Store == store && r.Origin == nil })
 	if len(runs) == 0 {
 		return nil
 	}

@@ -40,7 +40,7 @@ func Read(ctx context.Context, from sizing.Detailed, w *conclusion.Workload) err
 	}
 	// One plan is enough for all runs with the same options.
 	given := map[string][]string{}
-	plans := map[int64][]design.Run{}
+	plans := map[int64][]design.RunTerms{}
 	for _, r := range w.Runs {
 		if _, known := given[optionsID(r)]; known || len(r.Setup.Options) == 0 || r.Origin != nil {
 			continue
@@ -65,7 +65,7 @@ func Read(ctx context.Context, from sizing.Detailed, w *conclusion.Workload) err
 	return err
 }
 
-func readPlannedRuns(ctx context.Context, from testbedSource, experiment int64) ([]design.Run, error) {
+func readPlannedRuns(ctx context.Context, from testbedSource, experiment int64) ([]design.RunTerms, error) {
 	found, err := from.Experiments(ctx, experiment)
 	if err != nil || len(found) == 0 {
 		return nil, err
@@ -77,14 +77,16 @@ func readPlannedRuns(ctx context.Context, from testbedSource, experiment int64) 
 	return plan.Runs, nil
 }
 
-func optionsID(r *comparison.Run) string { return r.Store + " " + format.Pairs(r.Setup.Options) }
+func optionsID(r *comparison.ComparedRun) string {
+	return r.Store + " " + format.Pairs(r.Setup.Options)
+}
 
 // cpuFamily finds the word by which a reader knows a CPU.
 var cpuFamily = regexp.MustCompile(`Xeon|EPYC|Ryzen|Neoverse|Cortex`)
 
 // describePlacement says whether the nodes and the load competed for one machine.
 func describePlacement(w *conclusion.Workload) string {
-	pinned := slices.ContainsFunc(w.Runs, func(r *comparison.Run) bool { return r.Setup.NodeCores > 0 || r.Setup.NodeCPU != "" })
+	pinned := slices.ContainsFunc(w.Runs, func(r *comparison.ComparedRun) bool { return r.Setup.NodeCores > 0 || r.Setup.NodeCPU != "" })
 	for _, e := range w.Details.Environments {
 		if e.ID == w.Runs[0].Environment && e.Cores > 0 && e.CPULimit == 0 && !pinned && OnOneMachine(w) {
 			core := strings.TrimSpace(cpuFamily.FindString(e.CPU) + " core")
@@ -106,12 +108,12 @@ func describeMemory(w *conclusion.Workload) string {
 	if !slices.ContainsFunc(w.Runs, inMemory) {
 		return ""
 	}
-	onDisk := func(r *comparison.Run) bool { return !inMemory(r) }
-	onlyLogs := !slices.ContainsFunc(w.Runs, func(r *comparison.Run) bool { return inMemory(r) && r.Setup.LogDir == "" })
+	onDisk := func(r *comparison.ComparedRun) bool { return !inMemory(r) }
+	onlyLogs := !slices.ContainsFunc(w.Runs, func(r *comparison.ComparedRun) bool { return inMemory(r) && r.Setup.LogDir == "" })
 	return format.If(onlyLogs, "log ") + "data in memory" + format.If(slices.ContainsFunc(w.Runs, onDisk), " in some runs")
 }
 
-func inMemory(r *comparison.Run) bool {
+func inMemory(r *comparison.ComparedRun) bool {
 	return slices.ContainsFunc(r.WarningDetails, func(w record.Warning) bool { return w.Code == warning.DataInMemory.Code })
 }
 
@@ -121,20 +123,20 @@ func machinesOf(w *conclusion.Workload) []string {
 	for _, e := range w.Details.Environments {
 		byID[e.ID] = e
 	}
-	return distinct(w.Runs, func(r *comparison.Run) string {
+	return distinct(w.Runs, func(r *comparison.ComparedRun) string {
 		e := byID[r.Environment]
 		return format.JoinNames(format.Machine(e.CPU, e.Cores, e.MemoryBytes), format.Limits(e.CPULimit, e.MemoryLimitBytes))
 	})
 }
 
 // usesOtherMachines reports whether a run's servers or its load may have been on another machine.
-func usesOtherMachines(r *comparison.Run) bool {
+func usesOtherMachines(r *comparison.ComparedRun) bool {
 	return r.Setup.External || len(r.Setup.Hosts) > 0 || len(r.Setup.NodeHosts) > 0 && r.Setup.NodeHosts[0] != selection.OnNetwork
 }
 
 // OnOneMachine reports whether benchctl is known to have started all servers and the load on one machine.
 func OnOneMachine(w *conclusion.Workload) bool {
-	elsewhere := func(r *comparison.Run) bool { return r.Origin != nil || usesOtherMachines(r) }
+	elsewhere := func(r *comparison.ComparedRun) bool { return r.Origin != nil || usesOtherMachines(r) }
 	return len(machinesOf(w)) == 1 && !slices.ContainsFunc(w.Runs, elsewhere)
 }
 
@@ -163,7 +165,7 @@ func describeDisk(w *conclusion.Workload) string {
 	if fsyncs == "" || len(machines) > 1 {
 		return ""
 	}
-	emulated := slices.ContainsFunc(w.Runs, func(r *comparison.Run) bool { return r.Setup.Disk != "" || r.Setup.Fsync != "" })
+	emulated := slices.ContainsFunc(w.Runs, func(r *comparison.ComparedRun) bool { return r.Setup.Disk != "" || r.Setup.Fsync != "" })
 	return format.If(emulated, "real ") + fsyncs
 }
 
@@ -173,7 +175,7 @@ func emulatesDisksInMemory(w *conclusion.Workload) bool {
 	for _, e := range w.Details.Environments {
 		filesystems[e.ID] = e.Filesystem
 	}
-	return !slices.ContainsFunc(w.Runs, func(r *comparison.Run) bool {
+	return !slices.ContainsFunc(w.Runs, func(r *comparison.ComparedRun) bool {
 		return r.Setup.Disk == "" || inMemory(r) || !machine.KeptInMemory(filesystems[r.Environment])
 	})
 }
@@ -202,7 +204,7 @@ func hardwareOf(w *conclusion.Workload) (texts []string) {
 }
 
 func describeQuotaPeriod(w *conclusion.Workload) string {
-	hasQuota := slices.ContainsFunc(w.Runs, func(r *comparison.Run) bool { return r.Setup.NodeCPU != "" })
+	hasQuota := slices.ContainsFunc(w.Runs, func(r *comparison.ComparedRun) bool { return r.Setup.NodeCPU != "" })
 	if !hasQuota {
 		return ""
 	}

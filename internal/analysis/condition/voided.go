@@ -13,16 +13,18 @@ import (
 // Interference hits the sides of a paired run alike. A comparison therefore only cautions of it, although the runs' own values are invalid.
 
 // Voided returns the paired runs whose absolute values are invalid because of a caveat that leaves the ratios within their round valid.
-func Voided(runs []*comparison.Run, c comparison.Caveat) []*comparison.Run {
+func Voided(runs []*comparison.ComparedRun, c comparison.Caveat) []*comparison.ComparedRun {
 	if c.Severity == record.SeverityInvalid {
 		return nil
 	}
 	voids := func(w record.Warning) bool { return w.Code == c.Code && w.Severity == record.SeverityInvalid }
-	return moreslices.Filter(runs, func(r *comparison.Run) bool { return r.Setup.Paired && slices.ContainsFunc(r.WarningDetails, voids) })
+	return moreslices.Filter(runs, func(r *comparison.ComparedRun) bool {
+		return r.Setup.Paired && slices.ContainsFunc(r.WarningDetails, voids)
+	})
 }
 
 // StateVoided says that the values of the [Voided] runs among those shown are invalid, without a full stop.
-func StateVoided(shown []*comparison.Run, c comparison.Caveat, cause string) string {
+func StateVoided(shown []*comparison.ComparedRun, c comparison.Caveat, cause string) string {
 	text := "The absolute values of " + format.Count(len(Voided(shown, c)), "run") + " are invalid"
 	switch {
 	case ArePaired(shown):
@@ -35,13 +37,13 @@ func StateVoided(shown []*comparison.Run, c comparison.Caveat, cause string) str
 
 // ArePaired reports whether some runs belong to one experiment, in which two of their series took turns. Series with
 // other nodes or threads may have been in separate rounds.
-func ArePaired(runs []*comparison.Run) bool {
+func ArePaired(runs []*comparison.ComparedRun) bool {
 	if selection.Varies(runs, "experiment") {
 		return false
 	}
 	for _, round := range selection.GroupBy(runs, selection.Paired, "nodes", "threads") {
 		first := round.Rows[0]
-		if first.Setup.Paired && slices.ContainsFunc(round.Rows, func(r *comparison.Run) bool { return r.Series != first.Series }) {
+		if first.Setup.Paired && slices.ContainsFunc(round.Rows, func(r *comparison.ComparedRun) bool { return r.Series != first.Series }) {
 			return true
 		}
 	}

@@ -19,7 +19,7 @@ type SideRows struct {
 // Add appends a row, and the block that it was measured in.
 func (s *SideRows) Add(r *comparison.Row, block int32) {
 	if len(s.Rows) == 0 || r.Unsettled || s.Rows[len(s.Rows)-1].Configured() != r.Configured() {
-		s.under.Add(r.Run)
+		s.under.Add(r.ComparedRun)
 	}
 	s.Rows, s.blocks = append(s.Rows, r), append(s.blocks, block)
 }
@@ -40,7 +40,7 @@ type RunPlace struct{ Side, Block, Series int32 }
 type CaseIndex struct {
 	workload      *comparison.Workload
 	sides         []*Side
-	Places        map[*comparison.Run]RunPlace
+	Places        map[*comparison.ComparedRun]RunPlace
 	series        [][]string // the values of Differences.Keys, in order
 	Rows          [][]int32  // in a gate, the series of each side in each row; see Differences.pairResults
 	byOp, byPhase Cases      // computed on demand
@@ -50,11 +50,11 @@ type CaseIndex struct {
 // NewCaseIndex also sets Side.Blocks. `keys` are the keys that distinguish the rows of tables.
 func NewCaseIndex(w *comparison.Workload, sides []*Side, keys []string) *CaseIndex {
 	index := &CaseIndex{workload: w, sides: sides, Places: PlacesOf(sides)}
-	var distinct []*comparison.Run
+	var distinct []*comparison.ComparedRun
 	for _, s := range sides {
 		distinct = append(distinct, comparison.OnePerConfiguration(s.RunList)...)
 	}
-	seriesOf := map[*comparison.Run]int32{}
+	seriesOf := map[*comparison.ComparedRun]int32{}
 	for i, g := range selection.GroupBy(distinct, keys...) {
 		index.series = append(index.series, g.Values)
 		for _, r := range g.Rows {
@@ -75,20 +75,20 @@ func NewCaseIndex(w *comparison.Workload, sides []*Side, keys []string) *CaseInd
 type Block struct {
 	experiment int64
 	repeat     int
-	imported   *comparison.Run
+	imported   *comparison.ComparedRun
 }
 
 // BlockOf returns the run's block. An imported run is alone in its block, because its experiment
 // only records which runs were imported together.
-func BlockOf(r *comparison.Run) Block {
+func BlockOf(r *comparison.ComparedRun) Block {
 	if r.Origin != nil {
 		return Block{imported: r}
 	}
 	return Block{experiment: r.Experiment, repeat: r.Repeat}
 }
 
-func inRunOrder(runs []*comparison.Run) []*comparison.Run {
-	byID := func(a, b *comparison.Run) int { return cmp.Compare(a.ID, b.ID) }
+func inRunOrder(runs []*comparison.ComparedRun) []*comparison.ComparedRun {
+	byID := func(a, b *comparison.ComparedRun) int { return cmp.Compare(a.ID, b.ID) }
 	if slices.IsSortedFunc(runs, byID) {
 		return runs
 	}
@@ -96,8 +96,8 @@ func inRunOrder(runs []*comparison.Run) []*comparison.Run {
 }
 
 // PlacesOf assigns a side and a block number to each run, and sets Side.Blocks.
-func PlacesOf(sides []*Side) map[*comparison.Run]RunPlace {
-	numbers, places := map[Block]int32{}, make(map[*comparison.Run]RunPlace, CountRuns(sides))
+func PlacesOf(sides []*Side) map[*comparison.ComparedRun]RunPlace {
+	numbers, places := map[Block]int32{}, make(map[*comparison.ComparedRun]RunPlace, CountRuns(sides))
 	var lastSide []int // by block of the baseline
 	for i, s := range sides {
 		s.Blocks = 0
@@ -123,11 +123,11 @@ func PlacesOf(sides []*Side) map[*comparison.Run]RunPlace {
 }
 
 // CasesOf returns the parts of a metric's table, and the cases in which to look them up.
-func (index *CaseIndex) CasesOf(m comparison.Metric) ([]comparison.Part, []Cases) {
+func (index *CaseIndex) CasesOf(m comparison.RunMetric) ([]comparison.Part, []Cases) {
 	w := index.workload
 	switch {
 	case m.Fault:
-		runs := make([][]*comparison.Run, len(index.sides))
+		runs := make([][]*comparison.ComparedRun, len(index.sides))
 		for i, s := range index.sides {
 			runs[i] = s.RunList
 		}
@@ -164,8 +164,8 @@ func (index *CaseIndex) split(rows []*comparison.Row, byPhase bool) Cases {
 	var at RunPlace
 	var sided bool
 	for i, r := range rows {
-		if i == 0 || r.Run != rows[i-1].Run {
-			at, sided = index.Places[r.Run]
+		if i == 0 || r.ComparedRun != rows[i-1].ComparedRun {
+			at, sided = index.Places[r.ComparedRun]
 		}
 		if !sided {
 			places[i].cell = -1
@@ -234,7 +234,7 @@ func (index *CaseIndex) sidesOf(all []Cases, row int, part comparison.Part, byPh
 }
 
 // addTables compares the sides in each metric.
-func (d *Differences) addTables(metrics []comparison.Metric) {
+func (d *Differences) addTables(metrics []comparison.RunMetric) {
 	type table struct {
 		Table
 		parts   []comparison.Part
@@ -245,7 +245,7 @@ func (d *Differences) addTables(metrics []comparison.Metric) {
 	tables := make([]table, len(metrics))
 	for i, m := range metrics {
 		t := &tables[i]
-		t.Metric, t.primary = m, d.Workload.PrimaryFor(m)
+		t.RunMetric, t.primary = m, d.Workload.PrimaryFor(m)
 		t.parts, t.cases = d.Index.CasesOf(m)
 	}
 	// The series are the outer loop, so that their rows stay in the CPU's cache.
@@ -258,7 +258,7 @@ func (d *Differences) addTables(metrics []comparison.Metric) {
 					continue
 				}
 				c := &Cells{Values: append([]string{}, values...), Phase: part.Phase, Group: part.Group, Op: part.Op, Name: part.Name}
-				if c.fill(t.Metric, sides) {
+				if c.fill(t.RunMetric, sides) {
 					t.Rows = append(t.Rows, c)
 				}
 				if part.Op == "" && t.Name == string(workload.FigureThroughput) {
@@ -273,7 +273,7 @@ func (d *Differences) addTables(metrics []comparison.Metric) {
 	}
 	for _, t := range tables {
 		for _, c := range t.all {
-			d.noteGaps(t.Metric, c)
+			d.noteGaps(t.RunMetric, c)
 		}
 		if len(t.Rows) > 0 {
 			d.Tables = append(d.Tables, t.Table)

@@ -57,15 +57,15 @@ type Side struct {
 	Runs   int    `json:"runs"`
 	Blocks int    `json:"blocks,omitempty"` // number of blocks shared with the baseline
 	// Unsettled counts the runs that were not measured at steady state.
-	Unsettled int               `json:"unsettled_runs,omitempty"`
-	RunList   []*comparison.Run `json:"-"`
-	label     string            // see Differences.Name
-	release   string            // names the side for a reader if it is one version of a store, as in "etcd 3.4.23"
-	ofStore   bool              // its Name begins with a store, and not with a value of the user's
+	Unsettled int                       `json:"unsettled_runs,omitempty"`
+	RunList   []*comparison.ComparedRun `json:"-"`
+	label     string                    // see Differences.Name
+	release   string                    // names the side for a reader if it is one version of a store, as in "etcd 3.4.23"
+	ofStore   bool                      // its Name begins with a store, and not with a value of the user's
 }
 
 // Members returns the side's runs.
-func (s *Side) Members() []*comparison.Run { return slices.Clone(s.RunList) }
+func (s *Side) Members() []*comparison.ComparedRun { return slices.Clone(s.RunList) }
 
 // Name returns a side's name for use in a sentence, such as "3 nodes" for a side whose
 // Name is "3".
@@ -98,7 +98,7 @@ func (s *Side) spell(names storename.Names, name string) string {
 
 // Table compares all sides in one metric.
 type Table struct {
-	comparison.Metric
+	comparison.RunMetric
 	Rows []*Cells `json:"rows"`
 	// FurtherRows compare the sides in setups that the baseline lacks, or sum up other rows.
 	FurtherRows []*Cells `json:"-"`
@@ -137,9 +137,9 @@ type Sampled struct {
 	standing standing
 	largest  float64 // 0 unless the metric is a maximum
 
-	reusing []*comparison.Run       // the run of each value; nil unless a cluster was reused
-	planned *comparison.PlannedSide // set if a sequential test has analyzed the values
-	blocks  []inBlock               // the values, for that test
+	reusing []*comparison.ComparedRun // the run of each value; nil unless a cluster was reused
+	planned *comparison.PlannedSide   // set if a sequential test has analyzed the values
+	blocks  []inBlock                 // the values, for that test
 }
 
 // SeriesOf returns the names of the series that have runs in one cell of a row.
@@ -235,7 +235,7 @@ type Verdict string
 const (
 	Better    Verdict = "better"
 	Worse     Verdict = "worse"
-	Different Verdict = "different"           // the sides differ, but neither is better: see Cell.Incomparable and comparison.Metric.Better
+	Different Verdict = "different"           // the sides differ, but neither is better: see Cell.Incomparable and comparison.RunMetric.Better
 	Same      Verdict = "no difference shown" // Outcome says whether the sides are equivalent
 	TooFew    Verdict = "too few repeats"
 )
@@ -274,7 +274,7 @@ func compareSides(w *comparison.Workload, sides []*Side, asked []string) *Differ
 
 // tabulate computes the tables and the gaps. The first side must have runs; the other
 // sides may be empty.
-func tabulate(w *comparison.Workload, metrics []comparison.Metric, sides []*Side, asked []string) *Differences {
+func tabulate(w *comparison.Workload, metrics []comparison.RunMetric, sides []*Side, asked []string) *Differences {
 	d := &Differences{Workload: w, Ref: w.Ref(), By: asked, Sides: sides, Primary: w.Primary().Name}
 	for _, s := range sides {
 		s.Runs, s.Unsettled = len(s.RunList), comparison.CountUnsettled(s.RunList)
@@ -299,7 +299,7 @@ func CountRuns(sides []*Side) (n int) {
 // varyingKeys returns the keys that vary among the runs of a side.
 func varyingKeys(sides []*Side, asked []string) []string {
 	vary := map[string]bool{}
-	var all []*comparison.Run
+	var all []*comparison.ComparedRun
 	for _, s := range sides {
 		if len(s.RunList) == 0 {
 			continue
@@ -322,7 +322,7 @@ func varyingKeys(sides []*Side, asked []string) []string {
 }
 
 // fill computes the cells of a row, and reports whether anything was measured.
-func (c *Cells) fill(m comparison.Metric, sides []SideRows) bool {
+func (c *Cells) fill(m comparison.RunMetric, sides []SideRows) bool {
 	c.Samples, c.Cells = make([]Sampled, len(sides)), make([]Cell, 0, len(sides))
 	measured := false
 	for side, own := range sides {
@@ -410,12 +410,14 @@ func (s *Side) InRole(role string) string {
 }
 
 // Runs returns the runs of both sides.
-func (c Compared) Runs() []*comparison.Run {
+func (c Compared) Runs() []*comparison.ComparedRun {
 	return slices.Concat(c.RunsOf(c.Versus), c.RunsOf(c.Side))
 }
 
 // RunsOf returns the runs behind one side's value in the cell's row.
-func (c Compared) RunsOf(side int) []*comparison.Run { return comparison.RunsOf(c.RowsOf(side)) }
+func (c Compared) RunsOf(side int) []*comparison.ComparedRun {
+	return comparison.RunsOf(c.RowsOf(side))
+}
 
 // RowsOf returns the results of a side's runs in the cell's row.
 func (c Compared) RowsOf(side int) []*comparison.Row {

@@ -76,12 +76,12 @@ func Explain(ctx context.Context, all []*Differences, from, baseline ServerSourc
 		e := explainer{
 			Differences: d,
 			sources:     [2]ServerSource{baseline, from},
-			rows:        map[*comparison.Run][]*comparison.Row{},
-			read:        map[*comparison.Run]map[string]explain.Run{},
+			rows:        map[*comparison.ComparedRun][]*comparison.Row{},
+			read:        map[*comparison.ComparedRun]map[string]explain.Phase{},
 			places:      PlacesOf(d.Sides),
 		}
 		for _, r := range d.Workload.Rows {
-			e.rows[r.Run] = append(e.rows[r.Run], r)
+			e.rows[r.ComparedRun] = append(e.rows[r.ComparedRun], r)
 		}
 		for _, side := range d.Sides[1:] {
 			explanation, err := e.side(ctx, side)
@@ -98,21 +98,21 @@ func Explain(ctx context.Context, all []*Differences, from, baseline ServerSourc
 type explainer struct {
 	*Differences
 	sources [2]ServerSource // indexed by ArchiveSideOf
-	rows    map[*comparison.Run][]*comparison.Row
-	read    map[*comparison.Run]map[string]explain.Run // caches phasesOf
-	places  map[*comparison.Run]RunPlace
+	rows    map[*comparison.ComparedRun][]*comparison.Row
+	read    map[*comparison.ComparedRun]map[string]explain.Phase // caches phasesOf
+	places  map[*comparison.ComparedRun]RunPlace
 }
 
 func (e explainer) side(ctx context.Context, side *Side) (Explanation, error) {
 	var cases []explain.Case
 	var places []Evidence // one per case
 	why, scraped := "the sides have no configuration in common", false
-	baseline := map[*comparison.Run]bool{}
+	baseline := map[*comparison.ComparedRun]bool{}
 	for _, r := range e.Sides[0].RunList {
 		baseline[r] = true
 	}
 	for _, g := range selection.GroupBy(slices.Concat(e.Sides[0].RunList, side.RunList), e.Keys...) {
-		split := slices.IndexFunc(g.Rows, func(r *comparison.Run) bool { return !baseline[r] })
+		split := slices.IndexFunc(g.Rows, func(r *comparison.ComparedRun) bool { return !baseline[r] })
 		if split <= 0 {
 			continue
 		}
@@ -125,14 +125,14 @@ func (e explainer) side(ctx context.Context, side *Side) (Explanation, error) {
 			continue
 		}
 		why = fmt.Sprintf("too few repeats: each side needs %d with successful operations", explain.Fewest)
-		byPhase, err := e.cases(ctx, [2][]*comparison.Run{g.Rows[:split], g.Rows[split:]})
+		byPhase, err := e.cases(ctx, [2][]*comparison.ComparedRun{g.Rows[:split], g.Rows[split:]})
 		if err != nil {
 			return Explanation{}, err
 		}
 		for _, phase := range e.Workload.Phases {
 			if c := byPhase[phase]; c.Enough() {
 				cases, places = append(cases, c), append(places, Evidence{Phase: phase, Where: e.where(g.Values, phase)})
-				scraped = scraped || !slices.ContainsFunc(slices.Concat(c.Sides[:]...), func(r explain.Run) bool { return len(r.Readings) == 0 })
+				scraped = scraped || !slices.ContainsFunc(slices.Concat(c.Sides[:]...), func(r explain.Phase) bool { return len(r.Readings) == 0 })
 			}
 		}
 	}
@@ -182,7 +182,7 @@ func evidenceOf(f explain.Finding, place Evidence) Evidence {
 }
 
 // cases reads the last runs of both sides of one configuration, by phase.
-func (e explainer) cases(ctx context.Context, sides [2][]*comparison.Run) (map[string]explain.Case, error) {
+func (e explainer) cases(ctx context.Context, sides [2][]*comparison.ComparedRun) (map[string]explain.Case, error) {
 	byPhase := map[string]explain.Case{}
 	if min(len(sides[0]), len(sides[1])) < explain.Fewest {
 		return byPhase, nil
@@ -207,7 +207,7 @@ func (e explainer) cases(ctx context.Context, sides [2][]*comparison.Run) (map[s
 }
 
 // phasesOf reads the phases of a run in which operations succeeded.
-func (e explainer) phasesOf(ctx context.Context, r *comparison.Run) (map[string]explain.Run, error) {
+func (e explainer) phasesOf(ctx context.Context, r *comparison.ComparedRun) (map[string]explain.Phase, error) {
 	from, id := e.sources[ArchiveSideOf(r.ID)], r.ID%runchoice.BaselineOffset
 	if from == nil {
 		return nil, errors.New("the baseline archive is missing")
@@ -248,7 +248,7 @@ func (e explainer) phasesOf(ctx context.Context, r *comparison.Run) (map[string]
 
 // operationsOf counts a run's operations by phase. It includes those that are not selected if
 // the source has them, because the servers counted them all.
-func (e explainer) operationsOf(ctx context.Context, from ServerSource, r *comparison.Run) (_ map[string]metric.Servers, err error) {
+func (e explainer) operationsOf(ctx context.Context, from ServerSource, r *comparison.ComparedRun) (_ map[string]metric.Servers, err error) {
 	var summaries []record.Summary
 	if whole, is := from.(comparison.Source); is {
 		summaries, err = whole.Figures(ctx, false, r.ID%runchoice.BaselineOffset)
@@ -267,8 +267,8 @@ func (e explainer) operationsOf(ctx context.Context, from ServerSource, r *compa
 }
 
 // clientResults sums the operations of one run by phase.
-func clientResults(rows []*comparison.Row) map[string]explain.Run {
-	phases := map[string]explain.Run{}
+func clientResults(rows []*comparison.Row) map[string]explain.Phase {
+	phases := map[string]explain.Phase{}
 	busy := map[string]float64{} // in seconds; an unlock adds to the time of its lock
 	for _, r := range rows {
 		if comparison.IsWatchDelivery(r.Op) || r.Ops <= 0 || r.Seconds <= 0 {

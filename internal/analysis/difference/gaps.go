@@ -36,7 +36,7 @@ type gapCell struct {
 }
 
 // noteGaps records the sides of a row that could not be compared with the baseline.
-func (d *Differences) noteGaps(m comparison.Metric, row *Cells) {
+func (d *Differences) noteGaps(m comparison.RunMetric, row *Cells) {
 	baseline := row.Cells[0]
 	if !baseline.Ran {
 		return
@@ -73,16 +73,16 @@ func (c Compared) CountWithoutRow(side int) int {
 		return 0
 	}
 	places := c.Of.Index.Places
-	series := places[rows[0].Run].Series
-	return CountWithoutRow(moreslices.Filter(c.Of.Sides[side].RunList, func(r *comparison.Run) bool { return places[r].Series == series }), rows)
+	series := places[rows[0].ComparedRun].Series
+	return CountWithoutRow(moreslices.Filter(c.Of.Sides[side].RunList, func(r *comparison.ComparedRun) bool { return places[r].Series == series }), rows)
 }
 
 // CountWithoutRow counts the runs that have none of the rows. Imported runs do not count, because
 // each may hold a single operation.
-func CountWithoutRow(runs []*comparison.Run, rows []*comparison.Row) (n int) {
-	measured := make(map[*comparison.Run]bool, len(rows))
+func CountWithoutRow(runs []*comparison.ComparedRun, rows []*comparison.Row) (n int) {
+	measured := make(map[*comparison.ComparedRun]bool, len(rows))
 	for _, r := range rows {
-		measured[r.Run] = true
+		measured[r.ComparedRun] = true
 	}
 	for _, r := range runs {
 		if !measured[r] && r.Origin == nil {
@@ -94,7 +94,7 @@ func CountWithoutRow(runs []*comparison.Run, rows []*comparison.Row) (n int) {
 
 // ExpectedIn reports whether rows that have no value of a per-phase metric should have had one.
 // Otherwise the metric does not apply to their phase.
-func ExpectedIn(m comparison.Metric, rows []*comparison.Row) bool {
+func ExpectedIn(m comparison.RunMetric, rows []*comparison.Row) bool {
 	if m.Name == metric.NodeCPU { // no phase is too short for it
 		return len(rows) > 0
 	}
@@ -106,7 +106,7 @@ func ExpectedIn(m comparison.Metric, rows []*comparison.Row) bool {
 	case metric.Resources: // if another phase has a value, this one was too short
 		return !slices.ContainsFunc(rows, func(r *comparison.Row) bool {
 			for phase := range r.Costs {
-				if _, known := m.Of(&comparison.Row{Run: r.Run, Summary: &record.Summary{Phase: phase}}); known {
+				if _, known := m.Of(&comparison.Row{ComparedRun: r.ComparedRun, Summary: &record.Summary{Phase: phase}}); known {
 					return true
 				}
 			}
@@ -118,7 +118,7 @@ func ExpectedIn(m comparison.Metric, rows []*comparison.Row) bool {
 
 // whyNoServerValue explains why a server metric of a side cannot be compared with the baseline. It
 // returns "" if neither had anything to measure, such as compactions in a phase of reads.
-func (d *Differences) whyNoServerValue(m comparison.Metric, row *Cells, side int) string {
+func (d *Differences) whyNoServerValue(m comparison.RunMetric, row *Cells, side int) string {
 	ofBaseline, why := m.WhyNoServerValue(row.Samples[0].Rows), m.WhyNoServerValue(row.Samples[side].Rows)
 	switch {
 	case why == metric.NothingToMeasure && ofBaseline == why && !row.Cells[0].some && !row.Cells[side].some:
@@ -130,7 +130,7 @@ func (d *Differences) whyNoServerValue(m comparison.Metric, row *Cells, side int
 }
 
 // whyMissingOn explains why a side has runs, but no value of the metric.
-func whyMissingOn(m comparison.Metric, side string) string {
+func whyMissingOn(m comparison.RunMetric, side string) string {
 	switch {
 	case metric.Of(m.Name).Actions != nil:
 		return fmt.Sprintf("the %s did not end, or could not be measured, in some runs of %s", m.Name, side)

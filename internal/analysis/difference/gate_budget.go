@@ -19,7 +19,7 @@ import (
 // or 0 unless both sides come from the same gate.
 func maxRepeatsOf(a, b []*comparison.Row) (maximum int) {
 	for _, r := range a {
-		if r.Run != nil && r.Adaptive > maximum && slices.ContainsFunc(b, func(other *comparison.Row) bool { return other.Run != nil && other.Experiment == r.Experiment }) {
+		if r.ComparedRun != nil && r.Adaptive > maximum && slices.ContainsFunc(b, func(other *comparison.Row) bool { return other.ComparedRun != nil && other.Experiment == r.Experiment }) {
 			maximum = r.Adaptive
 		}
 	}

@@ -13,8 +13,8 @@ import (
 // This file lets a gate compare the newest build with the baseline, whichever other builds the sides have.
 
 // EndsOfExperiments returns for each run when the last run of its experiment started.
-func EndsOfExperiments(runs []*comparison.Run) map[*comparison.Run]time.Time {
-	ends := make(map[*comparison.Run]time.Time, len(runs))
+func EndsOfExperiments(runs []*comparison.ComparedRun) map[*comparison.ComparedRun]time.Time {
+	ends := make(map[*comparison.ComparedRun]time.Time, len(runs))
 	ordered := comparison.InSessionOrder(runs)
 	for i, r := range slices.Backward(ordered) {
 		ends[r] = r.StartedAt
@@ -26,7 +26,7 @@ func EndsOfExperiments(runs []*comparison.Run) map[*comparison.Run]time.Time {
 }
 
 // OlderFirst orders runs by their experiments, whose ends are those of [EndsOfExperiments].
-func OlderFirst(ends map[*comparison.Run]time.Time, a, b *comparison.Run) int {
+func OlderFirst(ends map[*comparison.ComparedRun]time.Time, a, b *comparison.ComparedRun) int {
 	return cmp.Or(ends[a].Compare(ends[b]), cmp.Compare(a.Experiment, b.Experiment))
 }
 
@@ -67,7 +67,7 @@ func (p *resultPairs) pairBuilds() {
 
 func (p *resultPairs) noteParts() {
 	for _, r := range p.Workload.Rows {
-		at, sided := p.Index.Places[r.Run]
+		at, sided := p.Index.Places[r.ComparedRun]
 		if sided && !p.results[at.Series].has(r.Part()) {
 			p.results[at.Series].parts = append(p.results[at.Series].parts, r.Part())
 		}

@@ -34,7 +34,7 @@ func defaultErrorTest(d *Differences, given []comparison.Threshold) ThresholdTes
 		sides[i] = &Side{Name: s.Name, RunList: s.RunList, label: s.label, release: s.release, ofStore: s.ofStore}
 	}
 	m, _ := comparison.FindMetric(metric.ErrorRate)
-	for _, c := range tabulate(d.Workload, []comparison.Metric{m}, sides, d.By).Compared() {
+	for _, c := range tabulate(d.Workload, []comparison.RunMetric{m}, sides, d.By).Compared() {
 		switch {
 		case slices.ContainsFunc(given, func(t comparison.Threshold) bool { return Applies(t, c) && !math.Signbit(t.Share) }):
 		case c.failures(c.Side).Failed > 0:
@@ -75,7 +75,7 @@ var UnstatedErrors = "the import does not state how many of its requests failed 
 	nextcommand.ColumnFlag("HEADING", "errors") + " or " + nextcommand.SetFlag("errors", "0") + "; in benchfmt, add failed/op)"
 
 // WhyUnstated returns [UnstatedErrors] if that is why one of the rows lacks the metric, or else "".
-func WhyUnstated(m comparison.Metric, rows []*comparison.Row) string {
+func WhyUnstated(m comparison.RunMetric, rows []*comparison.Row) string {
 	if m.Name == metric.ErrorRate && slices.ContainsFunc(rows, (*comparison.Row).ErrorsUnknown) {
 		return UnstatedErrors
 	}

@@ -64,8 +64,8 @@ func surveyForGate(w *comparison.Workload, by []string, side func(run int64) int
 type sideResult struct {
 	side   int
 	series int32 // by the keys of the rows
-	runs   []*comparison.Run
-	newest *comparison.Run
+	runs   []*comparison.ComparedRun
+	newest *comparison.ComparedRun
 	parts  []comparison.Part
 }
 
@@ -122,7 +122,7 @@ func newResultPairs(d *Differences) *resultPairs {
 	}
 	places := d.Index.Places
 	for side, s := range d.Sides {
-		bySeries := func(a, b *comparison.Run) int { return int(places[a].Series - places[b].Series) }
+		bySeries := func(a, b *comparison.ComparedRun) int { return int(places[a].Series - places[b].Series) }
 		known := map[[2]int]int{}
 		for _, r := range slices.SortedStableFunc(slices.Values(s.RunList), bySeries) {
 			at := places[r]
@@ -149,7 +149,7 @@ func newResultPairs(d *Differences) *resultPairs {
 	return p
 }
 
-func (p *resultPairs) caseOf(r *comparison.Run, keys []string) string {
+func (p *resultPairs) caseOf(r *comparison.ComparedRun, keys []string) string {
 	var values []string
 	for _, key := range keys {
 		if !slices.Contains(p.owned, key) {

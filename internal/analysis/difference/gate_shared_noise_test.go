@@ -94,7 +94,7 @@ func TestLawAGateSeesWhatTheReportSees(t *testing.T) {
 			for range trials {
 				v := comparisontest.VerdictByStore(t, focusedComparison(t, c.suite.draw(random), 9))
 				statuses[v.Status]++
-				if slices.ContainsFunc(v.Gate.Results, func(r gate.Result) bool { return r.Difference.High < -0.1 }) {
+				if slices.ContainsFunc(v.Gate.Results, func(r gate.Check) bool { return r.Difference.High < -0.1 }) {
 					n.proved++
 				}
 			}

@@ -12,7 +12,7 @@ import (
 )
 
 // Ratio returns how many times worse the cell's side is than the other.
-func (c Compared) Ratio() finding.Ratio { return RatioOf(c.Cell, c.Table.Metric) }
+func (c Compared) Ratio() finding.Ratio { return RatioOf(c.Cell, c.Table.RunMetric) }
 
 // StateOutcome returns the word for the cell's verdict, or says why it has none.
 func (c Compared) StateOutcome() string {
@@ -25,7 +25,7 @@ func (c Compared) StateOutcome() string {
 	return string(c.Outcome)
 }
 
-// Lead is like [Cell.Change], in the form of [comparison.Metric.Lead]. A difference of fractions stays in
+// Lead is like [Cell.Change], in the form of [comparison.RunMetric.Lead]. A difference of fractions stays in
 // percentage points.
 func (c Compared) Lead() (effect, interval string) {
 	if c.NoLead != "" {
@@ -35,9 +35,9 @@ func (c Compared) Lead() (effect, interval string) {
 		return c.Change()
 	}
 	if c.Of.HasLongNames() {
-		return c.lead(c.Table.Metric, "candidate", "baseline")
+		return c.lead(c.Table.RunMetric, "candidate", "baseline")
 	}
-	return c.lead(c.Table.Metric, c.Of.Label(c.Side), c.Of.Label(c.Versus))
+	return c.lead(c.Table.RunMetric, c.Of.Label(c.Side), c.Of.Label(c.Versus))
 }
 
 // HasLongNames reports whether tables call the two sides "baseline" and "candidate", because their
@@ -52,10 +52,10 @@ func (d Decided) Lead(part Look) (effect, interval string) {
 	if part.NoLead != "" {
 		return finding.Flaw(part.NoLead).NoLead(), ""
 	}
-	return Cell{Difference: part.Difference}.lead(comparison.MetricOf(workload.Figure(part.Metric)), d.B, d.A)
+	return Cell{Difference: part.Difference}.lead(comparison.MetricOf(workload.MetricName(part.Metric)), d.B, d.A)
 }
 
-func (c Cell) lead(m comparison.Metric, side, baseline string) (effect, interval string) {
+func (c Cell) lead(m comparison.RunMetric, side, baseline string) (effect, interval string) {
 	effect, r := m.Lead(RatioOf(&c, m), side, baseline)
 	switch {
 	case !r.Known() || !c.Difference.Known():
@@ -67,7 +67,7 @@ func (c Cell) lead(m comparison.Metric, side, baseline string) (effect, interval
 }
 
 // RatioOf converts a judged cell to the ratio of its side to its baseline.
-func RatioOf(c *Cell, m comparison.Metric) finding.Ratio {
+func RatioOf(c *Cell, m comparison.RunMetric) finding.Ratio {
 	d := c.Difference
 	r := finding.Ratio{
 		Value:      max(0, 1+d.Effect),

@@ -18,7 +18,7 @@ type standing struct {
 	omitted FailureCount // the failed requests, if the value is a latency of the successful ones
 }
 
-func standingOf(m comparison.Metric, rows []*comparison.Row) standing {
+func standingOf(m comparison.RunMetric, rows []*comparison.Row) standing {
 	s := standing{flaw: flawOf(m, rows)}
 	group := m.Definition().Group
 	if group == metric.Latency || group == metric.ServiceTime {
@@ -36,7 +36,7 @@ func (s standing) flawAgainst(rival standing) finding.Flaw {
 }
 
 // flawOf returns why a side's value cannot lead, or "".
-func flawOf(m comparison.Metric, rows []*comparison.Row) finding.Flaw {
+func flawOf(m comparison.RunMetric, rows []*comparison.Row) finding.Flaw {
 	switch {
 	case len(rows) == 0, m.Name == metric.ErrorRate:
 		return ""
@@ -69,7 +69,7 @@ func flawOf(m comparison.Metric, rows []*comparison.Row) finding.Flaw {
 }
 
 // flawOfFault recognizes an outage that is benchctl's timeout, a recovery that ended with it, and faults without an outage.
-func flawOfFault(m comparison.Metric, rows []*comparison.Row) finding.Flaw {
+func flawOfFault(m comparison.RunMetric, rows []*comparison.Row) finding.Flaw {
 	f := comparison.FaultOf(rows[0].Part(), comparison.RunsOf(rows))
 	if m.Name == string(workload.FigureOutage) && f.OutageIsTimeout || m.Name == string(workload.FigureRecovery) && f.RecoveryIsTimeout() {
 		return finding.Timeout
@@ -83,7 +83,7 @@ func flawOfFault(m comparison.Metric, rows []*comparison.Row) finding.Flaw {
 // decidingFlaw returns the flaw that withholds the lead between a baseline and a side, which differs from it by `effect`. A timeout, a timer, a missing
 // failover or a missing steady state does so on either side, and a missing outage only on both. The other flaws do so only on the side that is ahead,
 // because they can flatter a value but never explain a loss away.
-func decidingFlaw(m comparison.Metric, baseline, side standing, effect float64) finding.Flaw {
+func decidingFlaw(m comparison.RunMetric, baseline, side standing, effect float64) finding.Flaw {
 	switch {
 	case baseline.flaw == finding.Timeout, side.flaw == finding.Timeout:
 		return finding.Timeout
@@ -109,7 +109,7 @@ func (c Compared) withholdLead() {
 	if c.hasThreshold { // a gate has its own rules for such values
 		return
 	}
-	c.NoLead = string(decidingFlaw(c.Table.Metric, c.standings[0], c.standings[1], cmp.Or(c.Absolute, c.Difference).Effect))
+	c.NoLead = string(decidingFlaw(c.Table.RunMetric, c.standings[0], c.standings[1], cmp.Or(c.Absolute, c.Difference).Effect))
 	if c.NoLead == "" {
 		return
 	}
@@ -119,7 +119,7 @@ func (c Compared) withholdLead() {
 }
 
 // withholdLead applies the same rule to the interim analyses of two sides.
-func (l *Look) withholdLead(m comparison.Metric, baseline, side []*comparison.Row) {
+func (l *Look) withholdLead(m comparison.RunMetric, baseline, side []*comparison.Row) {
 	if l.Difference != nil {
 		l.NoLead = string(decidingFlaw(m, standingOf(m, baseline), standingOf(m, side), l.Difference.Effect))
 	}

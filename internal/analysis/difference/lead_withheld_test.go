@@ -30,11 +30,11 @@ func TestASideThatStillImprovesGivesNoLead(t *testing.T) {
 	} {
 		var rows []*comparison.Row
 		for i := range 4 {
-			run := &comparison.Run{Run: &record.Run{}}
+			run := &comparison.ComparedRun{Run: &record.Run{}}
 			if i < len(c.warnings) {
 				run.WarningDetails = c.warnings[i : i+1]
 			}
-			rows = append(rows, &comparison.Row{Run: run, Summary: &record.Summary{Phase: "load", Ops: 1}})
+			rows = append(rows, &comparison.Row{ComparedRun: run, Summary: &record.Summary{Phase: "load", Ops: 1}})
 		}
 		m := comparison.MetricOf(workload.FigureP99)
 		side := standingOf(m, rows)

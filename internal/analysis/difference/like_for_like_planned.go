@@ -56,7 +56,7 @@ func ForeseeComparability(planned []PlannedRun) Comparability {
 	if swept {
 		d.Keys = slices.DeleteFunc(d.Keys, func(key string) bool { return key != "store" && key != "nodes" })
 	}
-	found := &finding.Summary{}
+	found := &finding.Findings{}
 	var names storename.Names // planned runs have no versions yet
 	for side, s := range d.Sides {
 		found.Sides = append(found.Sides, d.Subject(side, names))
@@ -99,7 +99,7 @@ func ForeseePremises(planned []PlannedRun) (obstacles []string, outsiders int) {
 
 // Premise returns the premise of all measured operations.
 func (p PlannedRun) Premise() (own comparison.Premise) {
-	r := comparison.Run{Run: &record.Run{Params: p.Params}, Setup: &p.Setup, Guarantees: &p.Guarantees}
+	r := comparison.ComparedRun{Run: &record.Run{Params: p.Params}, Setup: &p.Setup, Guarantees: &p.Guarantees}
 	if r.OfSizing() {
 		return comparison.Premise{}
 	}
@@ -164,7 +164,7 @@ func plannedWorkload(planned []PlannedRun) *comparison.Workload {
 	var used comparison.Usage
 	for i := range planned {
 		p := &planned[i]
-		r := &comparison.Run{
+		r := &comparison.ComparedRun{
 			Run:        &record.Run{Store: p.Store, Nodes: p.Setup.Nodes, Threads: p.Threads, Params: p.Params},
 			Setup:      &p.Setup,
 			Guarantees: new(p.Guarantees.Of(p.Setup)),
@@ -183,7 +183,7 @@ func plannedWorkload(planned []PlannedRun) *comparison.Workload {
 
 // fairestChoice picks one run for each side of a case, so that as many sides as possible are like for
 // like. It returns their conditions, and the number of the other sides. comparison.Run.group is a run's side.
-func fairestChoice(runs []*comparison.Run, sides int) (best []*comparison.Conditions, outsiders int) {
+func fairestChoice(runs []*comparison.ComparedRun, sides int) (best []*comparison.Conditions, outsiders int) {
 	own := make([]comparison.Conditions, len(runs))
 	for i, r := range runs {
 		own[i].Add(r)

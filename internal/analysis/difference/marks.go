@@ -19,10 +19,10 @@ func (c Cell) PairMarks() (marks comparison.Marks) {
 }
 
 // HasTooFewRuns reports whether a result of a series is in a pair that has the mark [comparison.TooFewRuns].
-func (d *Differences) HasTooFewRuns(series string, m comparison.Metric, part comparison.Part) bool {
+func (d *Differences) HasTooFewRuns(series string, m comparison.RunMetric, part comparison.Part) bool {
 	return slices.ContainsFunc(d.AllPairs(), func(c Compared) bool {
 		isOwn := c.Table.Name == m.Name && c.Row.Part() == part.Key()
-		inSeries := func(r *comparison.Run) bool { return r.Series == series }
+		inSeries := func(r *comparison.ComparedRun) bool { return r.Series == series }
 		return isOwn && c.PairMarks().Has(comparison.TooFewRuns) && slices.ContainsFunc(c.Runs(), inSeries)
 	})
 }
@@ -32,7 +32,7 @@ func (d *Differences) HasTooFewRuns(series string, m comparison.Metric, part com
 func (c Compared) InvalidWarnings() (invalid, sharedLoad []record.Warning) {
 	paired := c.sharesBlocks()
 	for _, r := range c.Runs() {
-		for _, w := range r.VoidingOf(c.Table.Metric, c.Row.Part()) {
+		for _, w := range r.VoidingOf(c.Table.RunMetric, c.Row.Part()) {
 			if paired && r.InComparison(w).Severity != record.SeverityInvalid {
 				sharedLoad = append(sharedLoad, w)
 			} else {
@@ -48,7 +48,7 @@ func (c Compared) InvalidWarnings() (invalid, sharedLoad []record.Warning) {
 func (c Compared) sharesBlocks() bool {
 	blocks := map[Block]bool{}
 	for _, r := range c.RowsOf(c.Versus) {
-		blocks[BlockOf(r.Run)] = true
+		blocks[BlockOf(r.ComparedRun)] = true
 	}
-	return slices.ContainsFunc(c.RowsOf(c.Side), func(r *comparison.Row) bool { return blocks[BlockOf(r.Run)] })
+	return slices.ContainsFunc(c.RowsOf(c.Side), func(r *comparison.Row) bool { return blocks[BlockOf(r.ComparedRun)] })
 }

@@ -34,7 +34,7 @@ func (c *Cells) Pair(a, b int) *Cell {
 }
 
 // Ratio returns how many times worse a side is than another. It is inconclusive if they were not compared.
-func (c *Cells) Ratio(m comparison.Metric, versus, side int) finding.Ratio {
+func (c *Cells) Ratio(m comparison.RunMetric, versus, side int) finding.Ratio {
 	cell := c.Pair(versus, side)
 	switch {
 	case cell == nil:
@@ -106,12 +106,12 @@ func (d *Differences) judgeRankedPairs() {
 	var family []Compared
 	for i := range d.Tables {
 		t := &d.Tables[i]
-		ranksStores := d.BySetup != nil && workload.Figure(t.Name).OfLatency()
+		ranksStores := d.BySetup != nil && workload.MetricName(t.Name).OfLatency()
 		for _, row := range t.AllRows() {
 			if !row.IsPrimary() && !ranksStores && t.Name != d.Primary {
 				continue
 			}
-			for _, p := range row.rankedPairs(t.Metric) {
+			for _, p := range row.rankedPairs(t.RunMetric) {
 				if row.addPair(t, p.versus, p.side) {
 					family = append(family, Compared{Cell: row.pairs[p], Of: d, Table: t, Row: row, Side: p.side, Versus: p.versus})
 				}
@@ -124,7 +124,7 @@ func (d *Differences) judgeRankedPairs() {
 
 // rankedPairs pairs each side with the best of its group and with the sides just before it, and the best of each
 // group with the best of the first.
-func (c *Cells) rankedPairs(m comparison.Metric) (pairs []sidePair) {
+func (c *Cells) rankedPairs(m comparison.RunMetric) (pairs []sidePair) {
 	groups := c.Groups(m)
 	for _, sides := range groups {
 		for i, side := range sides {
@@ -144,7 +144,7 @@ func (c *Cells) rankedPairs(m comparison.Metric) (pairs []sidePair) {
 
 // Groups groups the sides that have a value by their guarantees, transport and premise.
 // The largest group comes first, and the best side comes first in each group.
-func (c *Cells) Groups(m comparison.Metric) [][]int {
+func (c *Cells) Groups(m comparison.RunMetric) [][]int {
 	var groups [][]int
 	known := map[string][]int{} // the groups with the same conditions
 	for _, side := range c.bestFirst(m) {
@@ -170,7 +170,7 @@ func (c *Cells) Groups(m comparison.Metric) [][]int {
 
 // bestFirst sorts the sides that have a value. Where possible it goes by their ratios rather than
 // by their values, because the ratios of paired runs cancel the machine's drift.
-func (c *Cells) bestFirst(m comparison.Metric) []int {
+func (c *Cells) bestFirst(m comparison.RunMetric) []int {
 	var sides []int
 	for side, cell := range c.Cells {
 		if cell.Estimate.N > 0 {

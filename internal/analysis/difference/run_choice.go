@@ -91,7 +91,7 @@ func (d *Differences) HasBasis() bool {
 	return keyed && !d.Gated && runchoice.AreSettings(q.By)
 }
 
-func valuesOf(r *comparison.Run, keys []string) map[string]string {
+func valuesOf(r *comparison.ComparedRun, keys []string) map[string]string {
 	values := make(map[string]string, len(keys))
 	for _, key := range keys {
 		values[key] = r.Value(key)

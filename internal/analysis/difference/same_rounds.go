@@ -22,8 +22,8 @@ func InSameRounds(w *comparison.Workload, all []*comparison.Series) []*compariso
 			if r.Origin != nil {
 				return all
 			}
-			if inRound[BlockOf(r.Run)] == measured {
-				inRound[BlockOf(r.Run)]++
+			if inRound[BlockOf(r.ComparedRun)] == measured {
+				inRound[BlockOf(r.ComparedRun)]++
 			}
 			if inExperiment[r.Experiment] == measured {
 				inExperiment[r.Experiment]++
@@ -34,7 +34,7 @@ func InSameRounds(w *comparison.Workload, all []*comparison.Series) []*compariso
 	narrowed := slices.Clone(all)
 	for i, s := range all {
 		if s != nil && !s.Rows[0].ShowsTrend && slices.ContainsFunc(s.Rows, func(r *comparison.Row) bool { return inExperiment[r.Experiment] == measured }) {
-			narrowed[i] = withoutRows(w, s, func(r *comparison.Row) bool { return inRound[BlockOf(r.Run)] < measured })
+			narrowed[i] = withoutRows(w, s, func(r *comparison.Row) bool { return inRound[BlockOf(r.ComparedRun)] < measured })
 		}
 	}
 	return narrowed

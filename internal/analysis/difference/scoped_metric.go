@@ -51,7 +51,7 @@ func (m ScopedMetric) Needs() Needs {
 
 // RunValues is one result, such as the p99 of sets, in each run that has it.
 type RunValues struct {
-	Metric comparison.Metric
+	Metric comparison.RunMetric
 	Part   comparison.Part
 	Name   string             // for a sentence, such as "p99 latency of set"
 	Runs   map[int64]RunValue // by the run's ID
@@ -73,14 +73,14 @@ func (m ScopedMetric) ByRun(w *comparison.Workload, key string) (results []RunVa
 	named, given := w.Primary(), m.Of.Metric != ""
 	if given {
 		all := w.Metrics()
-		i := slices.IndexFunc(all, func(known comparison.Metric) bool { return known.Name == m.Of.Metric })
+		i := slices.IndexFunc(all, func(known comparison.RunMetric) bool { return known.Name == m.Of.Metric })
 		if i < 0 {
 			return nil
 		}
 		named = all[i]
 	}
 	keys, primary := []string{key}, w.PrimaryFor(named)
-	d := tabulate(w, []comparison.Metric{named}, namesBy(keys, w).sides(w), keys)
+	d := tabulate(w, []comparison.RunMetric{named}, namesBy(keys, w).sides(w), keys)
 	for i := range d.Tables {
 		table := &d.Tables[i]
 		for _, row := range table.Rows {
@@ -91,12 +91,12 @@ func (m ScopedMetric) ByRun(w *comparison.Workload, key string) (results []RunVa
 			at := slices.IndexFunc(results, func(r RunValues) bool { return r.Part == part })
 			if at < 0 {
 				name := Compared{Of: d, Table: table, Row: row}.Result()
-				at, results = len(results), append(results, RunValues{table.Metric, part, name, map[int64]RunValue{}})
+				at, results = len(results), append(results, RunValues{table.RunMetric, part, name, map[int64]RunValue{}})
 			}
 			for _, side := range row.Samples {
 				table.Each(side.Rows, func(i int, value float64) {
-					run := side.Rows[i].Run
-					results[at].Runs[run.ID] = valueOf(run, table.Metric, part, value)
+					run := side.Rows[i].ComparedRun
+					results[at].Runs[run.ID] = valueOf(run, table.RunMetric, part, value)
 				})
 			}
 		}
@@ -105,7 +105,7 @@ func (m ScopedMetric) ByRun(w *comparison.Workload, key string) (results []RunVa
 }
 
 // valueOf adds the warnings that invalidate it to a value of the run.
-func valueOf(r *comparison.Run, m comparison.Metric, part comparison.Part, value float64) RunValue {
+func valueOf(r *comparison.ComparedRun, m comparison.RunMetric, part comparison.Part, value float64) RunValue {
 	invalid := r.VoidingOf(m, part)
 	v := RunValue{Value: value}
 	for _, w := range invalid {

@@ -40,9 +40,9 @@ type SetupGrid struct {
 
 // Setup is one combination of all settings but the store.
 type Setup struct {
-	Run     *comparison.Run      // any run of the setup
-	Series  []*comparison.Series // by store; nil if the store has no complete run
-	Results []*Result
+	Run     *comparison.ComparedRun // any run of the setup
+	Series  []*comparison.Series    // by store; nil if the store has no complete run
+	Results []*UnitResult
 }
 
 // comparesSetups reports whether the sides are stores, or one store's sizes, whose results allow a
@@ -60,7 +60,7 @@ func (d *Differences) comparesSetups() bool {
 	case len(w.RankedParts()) > MaxUnits, len(d.Sides) > maxStores:
 		return false
 	}
-	sequential := func(r *comparison.Run) bool { return r.Planned != nil || r.Adaptive > 0 && r.Budget == 0 }
+	sequential := func(r *comparison.ComparedRun) bool { return r.Planned != nil || r.Adaptive > 0 && r.Budget == 0 }
 	fixed := func(r *comparison.Row) bool { return r.FixedRate(r.Phase, r.Group) > 0 && w.RanksPart(r.Part()) }
 	return !slices.ContainsFunc(w.Runs, sequential) && (!t.Definition().Additive || !slices.ContainsFunc(w.Rows, fixed))
 }
@@ -70,17 +70,17 @@ func (d *Differences) comparesSetups() bool {
 func newSetupGrid(d *Differences) *SetupGrid {
 	w := d.Workload
 	g := &SetupGrid{of: d, table: d.Table(d.Primary)}
-	g.Units = UnitsOf(w, g.table.Metric)
+	g.Units = UnitsOf(w, g.table.RunMetric)
 	for _, side := range d.Sides {
 		g.Stores = append(g.Stores, side.RunList[0].Store)
 	}
 	g.Stores = slices.Compact(g.Stores)
-	existing := func(r *comparison.Run) bool { return r.Budget > 0 && r.Setup.External }
+	existing := func(r *comparison.ComparedRun) bool { return r.Budget > 0 && r.Setup.External }
 	g.OwnSizes = len(g.Stores) > 1 && !slices.Contains(d.Keys, "nodes") && slices.ContainsFunc(w.Runs, existing) && selection.Varies(w.Runs, "nodes")
 
-	var runs []*comparison.Run
+	var runs []*comparison.ComparedRun
 	for _, s := range w.Series {
-		runs = append(runs, s.Rows[0].Run)
+		runs = append(runs, s.Rows[0].ComparedRun)
 	}
 	g.Settings = Distinguishing(runs, d.Keys, FollowsNodes)
 	groups := selection.GroupBy(runs, g.keys()...)
@@ -111,7 +111,7 @@ func (g *SetupGrid) keys() []string {
 }
 
 // NodesOf returns the cluster size of a run's setup, or 0 if each store has its own.
-func (g *SetupGrid) NodesOf(r *comparison.Run) int {
+func (g *SetupGrid) NodesOf(r *comparison.ComparedRun) int {
 	if g.OwnSizes {
 		return 0
 	}
@@ -119,12 +119,12 @@ func (g *SetupGrid) NodesOf(r *comparison.Run) int {
 }
 
 // identifies reports whether some settings tell apart all runs of the same store and size.
-func identifies(runs []*comparison.Run, settings []string) bool {
+func identifies(runs []*comparison.ComparedRun, settings []string) bool {
 	return len(selection.GroupBy(runs, slices.Concat(finding.MatrixKeys[:], settings)...)) == len(runs)
 }
 
 // Distinguishing returns the settings among some keys, without the optional ones that the others imply.
-func Distinguishing(runs []*comparison.Run, keys, optional []string) []string {
+func Distinguishing(runs []*comparison.ComparedRun, keys, optional []string) []string {
 	settings := WithoutKeys(keys, finding.MatrixKeys[:]...)
 	for _, key := range optional {
 		fewer := WithoutKeys(settings, key)
@@ -147,7 +147,7 @@ func WithoutKeys(keys []string, omitted ...string) (kept []string) {
 
 // chooseMain sets Main and Planned.
 func (g *SetupGrid) chooseMain() {
-	sizeOf := func(r *comparison.Run) design.Size {
+	sizeOf := func(r *comparison.ComparedRun) design.Size {
 		return design.Size{Nodes: g.NodesOf(r), Threads: r.Threads, Once: r.Once}
 	}
 	stores := map[design.Size][]string{}
@@ -166,7 +166,7 @@ func (g *SetupGrid) chooseMain() {
 	}
 	g.Planned = slices.MinFunc(sizes, design.MainFirst)
 
-	precedes := func(a, b *comparison.Run) bool {
+	precedes := func(a, b *comparison.ComparedRun) bool {
 		return cmp.Or(design.MainFirst(withStores(sizeOf(a)), withStores(sizeOf(b))), hardware.Compare(a.Latencies(), b.Latencies())) < 0
 	}
 	for _, setup := range g.Setups {

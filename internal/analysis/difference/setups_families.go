@@ -100,7 +100,7 @@ func (c Compared) respectMargin() {
 }
 
 // CompareSetups judges one store in two setups, in the rounds that have both. See [SetupGrid.Tabulate].
-func (g *SetupGrid) CompareSetups(store int, a, b *Setup, separately bool) []*Result {
+func (g *SetupGrid) CompareSetups(store int, a, b *Setup, separately bool) []*UnitResult {
 	results := g.Tabulate(InSameRounds(g.of.Workload, []*comparison.Series{a.Series[store], b.Series[store]}), separately)
 	pairs := PairsOf(results)
 	looks := 1

@@ -21,7 +21,7 @@ const allOperations = "all"
 type Unit []finding.Operation
 
 // UnitsOf divides the ranked operations of a workload into units.
-func UnitsOf(w *comparison.Workload, m comparison.Metric) (units []Unit) {
+func UnitsOf(w *comparison.Workload, m comparison.RunMetric) (units []Unit) {
 	summed := m.Definition().Additive
 	parts := w.RankedParts()
 	if summed {
@@ -62,8 +62,8 @@ func (u Unit) RowsIn(s *comparison.Series) (rows []*comparison.Row) {
 	return rows
 }
 
-// Result compares some series in one unit, or in all units combined.
-type Result struct {
+// UnitResult compares some series in one unit, or in all units combined.
+type UnitResult struct {
 	*Cells
 	Label      string // the name in sentences and tables
 	Operations []finding.Operation
@@ -72,7 +72,7 @@ type Result struct {
 }
 
 // PairsOf returns the pairs of all results.
-func PairsOf(results []*Result) (all []Compared) {
+func PairsOf(results []*UnitResult) (all []Compared) {
 	for _, r := range results {
 		all = append(all, r.Pairs...)
 	}
@@ -91,7 +91,7 @@ func (c *Cells) Estimates() (all []stats.Estimate) {
 type rowSource func(part comparison.Part, rows [][]*comparison.Row) *Cells
 
 // results returns one result for all units if they agree, and otherwise one for each.
-func (g *SetupGrid) results(series []*comparison.Series, rowOf rowSource) []*Result {
+func (g *SetupGrid) results(series []*comparison.Series, rowOf rowSource) []*UnitResult {
 	results := g.separateResults(series, rowOf)
 	mixed := slices.ContainsFunc(g.Units, func(u Unit) bool { return len(u) > 1 })
 	if len(results) < 2 || mixed || !g.table.Definition().Additive || SplitsWritesAndReads(g.of.Workload, g.Units) {
@@ -101,11 +101,11 @@ func (g *SetupGrid) results(series []*comparison.Series, rowOf rowSource) []*Res
 	if combined == nil {
 		return results
 	}
-	return []*Result{combined}
+	return []*UnitResult{combined}
 }
 
 // separateResults returns one result for each unit.
-func (g *SetupGrid) separateResults(series []*comparison.Series, rowOf rowSource) (results []*Result) {
+func (g *SetupGrid) separateResults(series []*comparison.Series, rowOf rowSource) (results []*UnitResult) {
 	for i, unit := range g.Units {
 		part := comparison.Part{Phase: unit[0].Phase, Name: unit[0].Phase}
 		switch {
@@ -129,9 +129,9 @@ func (g *SetupGrid) separateResults(series []*comparison.Series, rowOf rowSource
 	return results
 }
 
-func (g *SetupGrid) newResult(row *Cells, label string, operations []finding.Operation) *Result {
+func (g *SetupGrid) newResult(row *Cells, label string, operations []finding.Operation) *UnitResult {
 	row.addEveryPair(g.table)
-	r := &Result{Cells: row, Label: label, Operations: operations, Pairs: g.of.Pairs(g.table, row)}
+	r := &UnitResult{Cells: row, Label: label, Operations: operations, Pairs: g.of.Pairs(g.table, row)}
 	for _, pair := range r.Pairs {
 		pair.needsMargin = true
 	}
@@ -140,7 +140,7 @@ func (g *SetupGrid) newResult(row *Cells, label string, operations []finding.Ope
 
 // rowOfTable is the rowSource for the stores of a setup. It returns a new row only if the table has none with the same runs.
 func (g *SetupGrid) rowOfTable(part comparison.Part, rows [][]*comparison.Row) *Cells {
-	sameResult := func(a, b *comparison.Row) bool { return a.Run == b.Run && a.Ops == b.Ops }
+	sameResult := func(a, b *comparison.Row) bool { return a.ComparedRun == b.ComparedRun && a.Ops == b.Ops }
 	sameResults := func(s Sampled, own []*comparison.Row) bool { return slices.EqualFunc(s.Rows, own, sameResult) }
 	for _, row := range g.table.AllRows() {
 		if row.Part() == part.Key() && slices.EqualFunc(row.Samples, rows, sameResults) {
@@ -156,7 +156,7 @@ func (g *SetupGrid) newRow(part comparison.Part, rows [][]*comparison.Row) *Cell
 	sides := make([]SideRows, len(rows))
 	for i, own := range rows {
 		for _, r := range own {
-			sides[i].Add(r, g.of.Index.Places[r.Run].Block)
+			sides[i].Add(r, g.of.Index.Places[r.ComparedRun].Block)
 		}
 		if len(own) > 0 {
 			c.Values = make([]string, len(g.of.Keys))
@@ -165,12 +165,12 @@ func (g *SetupGrid) newRow(part comparison.Part, rows [][]*comparison.Row) *Cell
 			}
 		}
 	}
-	c.fill(g.table.Metric, sides)
+	c.fill(g.table.RunMetric, sides)
 	return c
 }
 
 // combine returns the result over all operations, or nil unless they agree.
-func (g *SetupGrid) combine(series []*comparison.Series, results []*Result) *Result {
+func (g *SetupGrid) combine(series []*comparison.Series, results []*UnitResult) *UnitResult {
 	means := make([][]*comparison.Row, len(series))
 	for i, s := range series {
 		means[i] = geometricMeans(results, i)
@@ -220,13 +220,13 @@ func areSimilar(values []float64) bool {
 
 // geometricMeans returns each run's throughput over the operations of one series. It returns nil
 // unless every run has every operation, and their averages are similar.
-func geometricMeans(results []*Result, series int) []*comparison.Row {
+func geometricMeans(results []*UnitResult, series int) []*comparison.Row {
 	first := results[0].Samples[series].Rows
 	logs := make([]float64, len(first))
 	var averages []float64
 	for _, r := range results {
 		rows := r.Samples[series].Rows
-		if !slices.EqualFunc(rows, first, func(a, b *comparison.Row) bool { return a.Run == b.Run && a.Throughput > 0 }) {
+		if !slices.EqualFunc(rows, first, func(a, b *comparison.Row) bool { return a.ComparedRun == b.ComparedRun && a.Throughput > 0 }) {
 			return nil
 		}
 		averages = append(averages, r.Cells.Cells[series].Estimate.Value)
@@ -240,14 +240,14 @@ func geometricMeans(results []*Result, series int) []*comparison.Row {
 	means := make([]*comparison.Row, len(first))
 	for i, row := range first {
 		mean := &record.Summary{RunID: row.RunID, Phase: row.Phase, Seconds: row.Seconds, Ops: row.Ops, Throughput: math.Exp(logs[i])}
-		means[i] = &comparison.Row{Run: row.Run, Summary: mean}
+		means[i] = &comparison.Row{ComparedRun: row.ComparedRun, Summary: mean}
 	}
 	return means
 }
 
 // Tabulate returns the results of any series, without verdicts. Operations that agree get one result, unless
 // they are wanted `separately`.
-func (g *SetupGrid) Tabulate(series []*comparison.Series, separately bool) []*Result {
+func (g *SetupGrid) Tabulate(series []*comparison.Series, separately bool) []*UnitResult {
 	if separately {
 		return g.separateResults(series, g.newRow)
 	}

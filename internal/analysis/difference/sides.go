@@ -140,7 +140,7 @@ func moveToFront(sides []*Side, name string) bool {
 }
 
 // moveSideOfRunToFront moves the side that has a run's values of some keys to the front.
-func moveSideOfRunToFront(sides []*Side, keys []string, r *comparison.Run) {
+func moveSideOfRunToFront(sides []*Side, keys []string, r *comparison.ComparedRun) {
 	values := valuesOf(r, keys)
 	if i := slices.IndexFunc(sides, func(s *Side) bool { return maps.Equal(valuesOf(s.RunList[0], keys), values) }); i >= 0 {
 		moveToFront(sides, sides[i].Name)
@@ -155,7 +155,7 @@ type sideNames struct {
 
 // namesBy prepares a unique name for every side of the workloads.
 func namesBy(keys []string, loads ...*comparison.Workload) sideNames {
-	var runs []*comparison.Run
+	var runs []*comparison.ComparedRun
 	for _, w := range loads {
 		runs = append(runs, w.Runs...)
 	}

@@ -20,9 +20,9 @@ const SetupKey = selection.LabelPrefix + selection.SetupLabel
 // SideOrder compares the sides that some keys define, each given by one of its runs. The least is the baseline, unless
 // one is requested. For each key, the order of the selection comes first, then the setup that an experiment lists
 // first, then the key's default or first value, and last the sorted order.
-func SideOrder(w *comparison.Workload, keys []string) func(a, b *comparison.Run) int {
+func SideOrder(w *comparison.Workload, keys []string) func(a, b *comparison.ComparedRun) int {
 	setup := firstSetup(w.UserOrder, selection.GroupBy(w.Runs, keys...))
-	var orders []func(a, b *comparison.Run) int
+	var orders []func(a, b *comparison.ComparedRun) int
 	for _, key := range keys {
 		for _, selects := range listedValues(w.UserOrder, w.Runs, key) {
 			orders = append(orders, preferring(selects))
@@ -33,11 +33,11 @@ func SideOrder(w *comparison.Workload, keys []string) func(a, b *comparison.Run)
 		if value, found := firstValue(w.UserOrder, w.Runs, key); found {
 			orders = append(orders, preferring(hasValue(key, value)))
 		}
-		orders = append(orders, func(a, b *comparison.Run) int {
+		orders = append(orders, func(a, b *comparison.ComparedRun) int {
 			return selection.Order([]string{key}, []string{a.Value(key)}, []string{b.Value(key)})
 		})
 	}
-	return func(a, b *comparison.Run) int {
+	return func(a, b *comparison.ComparedRun) int {
 		for _, compare := range orders {
 			if order := compare(a, b); order != 0 {
 				return order
@@ -47,20 +47,20 @@ func SideOrder(w *comparison.Workload, keys []string) func(a, b *comparison.Run)
 	}
 }
 
-func hasValue(key, value string) func(*comparison.Run) bool {
-	return func(r *comparison.Run) bool { return r.Value(key) == value }
+func hasValue(key, value string) func(*comparison.ComparedRun) bool {
+	return func(r *comparison.ComparedRun) bool { return r.Value(key) == value }
 }
 
 // preferring returns an order in which the runs with some property come first.
-func preferring(has func(*comparison.Run) bool) func(a, b *comparison.Run) int {
+func preferring(has func(*comparison.ComparedRun) bool) func(a, b *comparison.ComparedRun) int {
 	place := map[bool]int{false: 1}
-	return func(a, b *comparison.Run) int { return place[has(a)] - place[has(b)] }
+	return func(a, b *comparison.ComparedRun) int { return place[has(a)] - place[has(b)] }
 }
 
 // moveBaselineToFront chooses the baseline among the runs of a basis, because an answer shows only those.
 func moveBaselineToFront(sides []*Side, keys []string, basis *comparison.Workload) {
 	order := SideOrder(basis, keys)
-	first := slices.MinFunc(selection.GroupBy(basis.Runs, keys...), func(a, b selection.Group[*comparison.Run]) int { return order(a.Rows[0], b.Rows[0]) })
+	first := slices.MinFunc(selection.GroupBy(basis.Runs, keys...), func(a, b selection.Group[*comparison.ComparedRun]) int { return order(a.Rows[0], b.Rows[0]) })
 	moveSideOfRunToFront(sides, keys, first.Rows[0])
 }
 
@@ -68,7 +68,7 @@ func moveBaselineToFront(sides []*Side, keys []string, basis *comparison.Workloa
 // no substitute for that side.
 func listedBaseline(c *comparison.Comparison, keys []string) (string, error) {
 	naming := namesBy(keys, c.Workloads...)
-	var runs []*comparison.Run
+	var runs []*comparison.ComparedRun
 	var sides []*Side
 	for _, w := range c.Workloads {
 		runs = append(runs, w.Runs...)
@@ -89,18 +89,18 @@ func listedBaseline(c *comparison.Comparison, keys []string) (string, error) {
 }
 
 // listedValues returns a test for each value of a key that the selections name, except for those that all runs pass.
-func listedValues(u comparison.UserOrder, runs []*comparison.Run, key string) (tests []func(*comparison.Run) bool) {
+func listedValues(u comparison.UserOrder, runs []*comparison.ComparedRun, key string) (tests []func(*comparison.ComparedRun) bool) {
 	for _, e := range u.Selections {
 		for _, term := range e.Listed(key) {
 			match, keys := term.Matcher(), term.Keys()
-			selects := func(r *comparison.Run) bool {
+			selects := func(r *comparison.ComparedRun) bool {
 				values := make([]string, len(keys))
 				for i, name := range keys {
 					values[i] = r.Value(name)
 				}
 				return match(values)
 			}
-			if slices.ContainsFunc(runs, func(r *comparison.Run) bool { return !selects(r) }) {
+			if slices.ContainsFunc(runs, func(r *comparison.ComparedRun) bool { return !selects(r) }) {
 				tests = append(tests, selects)
 			}
 		}
@@ -109,7 +109,7 @@ func listedValues(u comparison.UserOrder, runs []*comparison.Run, key string) (t
 }
 
 // firstSetup returns the name of the setup that came first, if each side is another named setup, and otherwise "".
-func firstSetup(u comparison.UserOrder, sides []selection.Group[*comparison.Run]) string {
+func firstSetup(u comparison.UserOrder, sides []selection.Group[*comparison.ComparedRun]) string {
 	seen := map[string]bool{"": true}
 	for _, s := range sides {
 		name := s.Rows[0].Value(SetupKey)
@@ -129,7 +129,7 @@ func firstSetup(u comparison.UserOrder, sides []selection.Group[*comparison.Run]
 
 // firstOfTwoSetups returns the run that the newest experiment of both setups lists first, or else the one that was
 // measured first. An import lists nothing, because a table may be sorted in any way.
-func firstOfTwoSetups(u comparison.UserOrder, runs []*comparison.Run) *comparison.Run {
+func firstOfTwoSetups(u comparison.UserOrder, runs []*comparison.ComparedRun) *comparison.ComparedRun {
 	experiments := inOrderOfMeasurement(runs)
 	for _, own := range slices.Backward(experiments) {
 		if own[0].Origin == nil && selection.Varies(own, SetupKey) {
@@ -141,7 +141,7 @@ func firstOfTwoSetups(u comparison.UserOrder, runs []*comparison.Run) *compariso
 
 // firstValue returns the default of a setting, which is its value in a command that does not set it, or else the value
 // that the earliest experiment lists first. Stores, workloads, faults and amounts have no such value.
-func firstValue(u comparison.UserOrder, runs []*comparison.Run, key string) (value string, found bool) {
+func firstValue(u comparison.UserOrder, runs []*comparison.ComparedRun, key string) (value string, found bool) {
 	if key == "store" || SideNeedsBy(key).Alike || runchoice.IsAxis(key) || !runchoice.IsSetting(key) {
 		return "", false
 	}
@@ -162,33 +162,33 @@ func firstValue(u comparison.UserOrder, runs []*comparison.Run, key string) (val
 
 // endsBeforeOthers reports whether all runs with the first value of a key started before the other runs. The runs are
 // in the order of measurement, and have several values.
-func endsBeforeOthers(runs []*comparison.Run, key string) bool {
+func endsBeforeOthers(runs []*comparison.ComparedRun, key string) bool {
 	isFirst := hasValue(key, runs[0].Value(key))
-	next := slices.IndexFunc(runs, func(r *comparison.Run) bool { return !isFirst(r) })
+	next := slices.IndexFunc(runs, func(r *comparison.ComparedRun) bool { return !isFirst(r) })
 	return runs[next-1].StartedAt.Before(runs[next].StartedAt) && !slices.ContainsFunc(runs[next:], isFirst)
 }
 
 // firstInPlan returns the run that their experiment lists first. Runs are executed in a shuffled order, so only the plan
 // knows it. Runs without a readable plan keep the given order.
-func firstInPlan(u comparison.UserOrder, runs []*comparison.Run) *comparison.Run {
+func firstInPlan(u comparison.UserOrder, runs []*comparison.ComparedRun) *comparison.ComparedRun {
 	plan := comparison.ParsePlan(u.Experiments[runs[0].Experiment].Plan)
 	if plan.Err != nil {
 		return runs[0]
 	}
 	ranks := plan.ListedRanks()
-	rank := func(r *comparison.Run) int {
+	rank := func(r *comparison.ComparedRun) int {
 		if r.Position < 0 || r.Position >= len(ranks) {
 			return len(ranks)
 		}
 		return ranks[r.Position]
 	}
-	return slices.MinFunc(runs, func(a, b *comparison.Run) int { return rank(a) - rank(b) })
+	return slices.MinFunc(runs, func(a, b *comparison.ComparedRun) int { return rank(a) - rank(b) })
 }
 
 // inOrderOfMeasurement groups runs by their experiments. The groups, and the runs of each, begin with the earliest.
-func inOrderOfMeasurement(runs []*comparison.Run) [][]*comparison.Run {
-	measured := func(a, b *comparison.Run) int {
+func inOrderOfMeasurement(runs []*comparison.ComparedRun) [][]*comparison.ComparedRun {
+	measured := func(a, b *comparison.ComparedRun) int {
 		return cmp.Or(a.StartedAt.Compare(b.StartedAt), cmp.Compare(a.ID, b.ID))
 	}
-	return selection.Partition(slices.SortedFunc(slices.Values(runs), measured), func(r *comparison.Run) int64 { return r.Experiment })
+	return selection.Partition(slices.SortedFunc(slices.Values(runs), measured), func(r *comparison.ComparedRun) int64 { return r.Experiment })
 }

@@ -40,7 +40,7 @@ func looksAt(a, b []*comparison.Row, now stats.Sizes) (looks EarlierLooks) {
 func valuesAtLooks(rows []*comparison.Row) []int {
 	var latest *comparison.Row
 	for _, r := range rows {
-		if r.Run != nil && len(r.Looks) > 0 && (latest == nil || len(r.Looks) > len(latest.Looks)) {
+		if r.ComparedRun != nil && len(r.Looks) > 0 && (latest == nil || len(r.Looks) > len(latest.Looks)) {
 			latest = r
 		}
 	}

@@ -30,7 +30,7 @@ func reserveLooks(looks EarlierLooks, a, b []*comparison.Row, now stats.Sizes) E
 
 func unreachedRepeats(rows []*comparison.Row) (planned int) {
 	for _, r := range rows {
-		if r.Run != nil {
+		if r.ComparedRun != nil {
 			planned = max(planned, r.Unreached)
 		}
 	}

@@ -20,13 +20,13 @@ type Foresight struct {
 // Foresee estimates the minimum detectable effect for the planned number of repeats. It
 // uses the series whose runs satisfy the predicate `like`, and reports whether there is
 // enough data for an estimate.
-func Foresee(c *comparison.Comparison, like func(*comparison.Run) bool, repeats int) (Foresight, bool) {
+func Foresee(c *comparison.Comparison, like func(*comparison.ComparedRun) bool, repeats int) (Foresight, bool) {
 	var f Foresight
 	var spreads []float64
 	worst := 0.0
 	for _, w := range c.Workloads {
 		for _, s := range w.Series {
-			if !like(s.Rows[0].Run) {
+			if !like(s.Rows[0].ComparedRun) {
 				continue
 			}
 			f.Runs += s.Runs

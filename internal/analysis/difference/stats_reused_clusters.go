@@ -10,7 +10,7 @@ import (
 )
 
 // ClustersOf returns the IDs of the runs' clusters. It includes 0 if a run had a cluster to itself.
-func ClustersOf(runs []*comparison.Run) map[int64]bool {
+func ClustersOf(runs []*comparison.ComparedRun) map[int64]bool {
 	clusters := map[int64]bool{}
 	for _, r := range runs {
 		clusters[r.Cluster] = true
@@ -38,8 +38,8 @@ func independentValues(a, b Sampled) (values [2][]stats.Value, merged bool) {
 }
 
 // onDifferentClusters reports whether comparing two groups of runs would merge some of them.
-func onDifferentClusters(a, b []*comparison.Run) bool {
-	of := func(runs []*comparison.Run) Sampled {
+func onDifferentClusters(a, b []*comparison.ComparedRun) bool {
+	of := func(runs []*comparison.ComparedRun) Sampled {
 		return Sampled{Values: slices.Repeat([]stats.Value{{Value: 1}}, len(runs)), reusing: runs}
 	}
 	_, merged := independentValues(of(a), of(b))

@@ -45,7 +45,7 @@ func CompareWithSelf(c *comparison.Comparison) (all []Alarms, tooFew int) {
 }
 
 // alarms compares the runs of a series with each other in one metric.
-func alarms(w *comparison.Workload, s *comparison.Series, m comparison.Metric) (all []Alarms) {
+func alarms(w *comparison.Workload, s *comparison.Series, m comparison.RunMetric) (all []Alarms) {
 	for _, part := range m.Parts(w) {
 		o := s.Operation(part)
 		if o == nil {
@@ -63,10 +63,10 @@ func alarms(w *comparison.Workload, s *comparison.Series, m comparison.Metric) (
 const FewestForSelf = 2 * stats.FewestBlocks
 
 // valuesByStartTime returns the rows' values of a metric, ordered by run start time.
-func valuesByStartTime(rows []*comparison.Row, m comparison.Metric) []stats.Value {
+func valuesByStartTime(rows []*comparison.Row, m comparison.RunMetric) []stats.Value {
 	rows = slices.Clone(rows)
 	slices.SortStableFunc(rows, func(a, b *comparison.Row) int { return a.StartedAt.Compare(b.StartedAt) })
-	values, _ := m.Repeats(rows, func(*comparison.Run) int { return 0 })
+	values, _ := m.Repeats(rows, func(*comparison.ComparedRun) int { return 0 })
 	for i := range values {
 		values[i].Block = i
 	}

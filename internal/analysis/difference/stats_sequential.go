@@ -61,7 +61,7 @@ func plannedSideOf(rows []*comparison.Row) *comparison.PlannedSide {
 		return nil
 	}
 	foreign := func(r *comparison.Row) bool { return r.Planned != side || r.LostNodes > 0 }
-	elsewhere := func(r *comparison.Run) bool { return r.ComparedIn != nil && r.Series != rows[0].Series }
+	elsewhere := func(r *comparison.ComparedRun) bool { return r.ComparedIn != nil && r.Series != rows[0].Series }
 	if slices.ContainsFunc(rows, foreign) || slices.ContainsFunc(side.Runs, elsewhere) {
 		return nil
 	}
@@ -69,14 +69,14 @@ func plannedSideOf(rows []*comparison.Row) *comparison.PlannedSide {
 }
 
 // noteSequential marks the samples that the sequential test of an experiment has analyzed.
-func (s *Sampled) noteSequential(m comparison.Metric) {
+func (s *Sampled) noteSequential(m comparison.RunMetric) {
 	if len(s.Values) == 0 || len(s.Values) != len(s.Rows) && !m.Phase {
 		return
 	}
 	first := s.Rows[0]
 	if side := plannedSideOf(s.Rows); side != nil && first.ComparedIn.PrimaryFor(m)(first.Part()) {
 		s.planned = side
-		m.Repeats(s.Rows, func(r *comparison.Run) int {
+		m.Repeats(s.Rows, func(r *comparison.ComparedRun) int {
 			s.blocks = append(s.blocks, inBlock{r.ID, r.Repeat, s.Values[len(s.blocks)].Value})
 			return 0
 		})

@@ -64,7 +64,7 @@ func (c *Cell) noteRounds(unit metric.Unit, baseline, side Sampled) {
 
 func borrowsNoise(r *comparison.Row) bool { return r.Once && !r.ShowsTrend }
 
-func hasNoBudget(r *comparison.Row) bool { return r.Run == nil || r.Budget == 0 }
+func hasNoBudget(r *comparison.Row) bool { return r.ComparedRun == nil || r.Budget == 0 }
 
 // tookTurns reports whether each run of b was measured in alternating slices with one of a, as far as
 // a has that repeat.

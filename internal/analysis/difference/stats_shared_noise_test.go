@@ -116,7 +116,7 @@ func TestThreeRoundsSupersedeAnOlderResultThatTheyContradict(t *testing.T) {
 			}
 		})
 		w := comparisontest.SuiteWorkload(t, append(comparisontest.SuiteRecords(measuredLeads()), newer...), 6)
-		other := func(r *comparison.Run) bool { return r.Experiment != want }
+		other := func(r *comparison.ComparedRun) bool { return r.Experiment != want }
 		if slices.ContainsFunc(w.Basis().Runs, other) {
 			t.Errorf("with %d newer rounds, the conclusion should rest on experiment %d: %s", rounds, want, w.Summarize().Basis)
 		}

@@ -58,7 +58,7 @@ func (c *Cell) respectCeilings() {
 
 // respectCeilings withdraws the sequential decision that a pair is equal, if a higher ceiling
 // could overturn it.
-func (d Deciding) respectCeilings(look *Look, w *comparison.Workload, m comparison.Metric, p Pair) {
+func (d Deciding) respectCeilings(look *Look, w *comparison.Workload, m comparison.RunMetric, p Pair) {
 	if look.Decision != DecidedEqual {
 		return
 	}

@@ -98,7 +98,7 @@ func (d Deciding) Of(c *comparison.Comparison) []Decided {
 }
 
 // addLooks adds the analyses of one part to every pair that measured it.
-func (d Deciding) addLooks(w *comparison.Workload, m comparison.Metric, part comparison.Part, decided []Decided) {
+func (d Deciding) addLooks(w *comparison.Workload, m comparison.RunMetric, part comparison.Part, decided []Decided) {
 	rows := d.rowsOf(w, m, part)
 	values, lacking := valuesInBlocks(m, rows)
 	deployments := map[int]string{}
@@ -153,19 +153,19 @@ func (d Deciding) noteIncomparable(w *comparison.Workload, decided []Decided) {
 }
 
 // rowsOf returns each side's results for one part of a workload, one for each run.
-func (d Deciding) rowsOf(w *comparison.Workload, m comparison.Metric, part comparison.Part) map[int][]*comparison.Row {
+func (d Deciding) rowsOf(w *comparison.Workload, m comparison.RunMetric, part comparison.Part) map[int][]*comparison.Row {
 	bySide := map[int][]*comparison.Row{}
-	seen := map[*comparison.Run]bool{}
+	seen := map[*comparison.ComparedRun]bool{}
 	rows := w.Rows
 	if m.Fault {
 		rows = comparison.FaultRows(w.Runs, part)
 	}
 	for _, r := range rows {
 		planned := r.Position >= 0 && r.Position < len(d.Sides)
-		if !planned || r.Phase != part.Phase || !m.Phase && r.Part() != part.Key() || seen[r.Run] {
+		if !planned || r.Phase != part.Phase || !m.Phase && r.Part() != part.Key() || seen[r.ComparedRun] {
 			continue
 		}
-		seen[r.Run] = true
+		seen[r.ComparedRun] = true
 		side := d.Sides[r.Position]
 		bySide[side] = append(bySide[side], r)
 	}
@@ -173,8 +173,8 @@ func (d Deciding) rowsOf(w *comparison.Workload, m comparison.Metric, part compa
 }
 
 // valuesInBlocks returns each side's values. It also returns the sides in which some run has no value.
-// Such sides must not be compared: see [comparison.Metric.Repeats].
-func valuesInBlocks(m comparison.Metric, bySide map[int][]*comparison.Row) (values map[int][]inBlock, lacking map[int]bool) {
+// Such sides must not be compared: see [comparison.RunMetric.Repeats].
+func valuesInBlocks(m comparison.RunMetric, bySide map[int][]*comparison.Row) (values map[int][]inBlock, lacking map[int]bool) {
 	values = map[int][]inBlock{}
 	lacking = map[int]bool{}
 	for side, rows := range bySide {

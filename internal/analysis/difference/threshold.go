@@ -93,7 +93,7 @@ func (c Checked) Hidden() string {
 func UnreadResults(t comparison.Threshold, d *Differences) (gaps []string) {
 	w := d.Workload
 	m, _ := comparison.FindMetric(t.Metric)
-	if m.Phase || w == nil || slices.ContainsFunc(w.Metrics(), func(m comparison.Metric) bool { return m.Name == t.Metric }) {
+	if m.Phase || w == nil || slices.ContainsFunc(w.Metrics(), func(m comparison.RunMetric) bool { return m.Name == t.Metric }) {
 		return gaps
 	}
 	for _, part := range w.Parts {

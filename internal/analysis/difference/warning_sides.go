@@ -42,7 +42,7 @@ func (d *Differences) oneSided() []comparison.Caveat {
 			continue
 		}
 		for _, row := range d.Tables[i].Rows {
-			if !compared[place(row)] && len(slices.Concat(row.Groups(d.Tables[i].Metric)...)) > 1 {
+			if !compared[place(row)] && len(slices.Concat(row.Groups(d.Tables[i].RunMetric)...)) > 1 {
 				d.Tables[i].FurtherRows = append(d.Tables[i].FurtherRows, row)
 			}
 		}
@@ -81,7 +81,7 @@ func warnConfounders(names storename.Names, sides []*Side, keys, asked []string)
 	var warnings []comparison.Caveat
 	byFault := slices.Contains(asked, selection.Fault)
 	baseline, baselineValues := comparison.OnePerConfiguration(sides[0].RunList), map[string][]string{}
-	grouped := func(s *Side) bool { return slices.ContainsFunc(s.RunList, (*comparison.Run).Grouped) }
+	grouped := func(s *Side) bool { return slices.ContainsFunc(s.RunList, (*comparison.ComparedRun).Grouped) }
 	for _, other := range sides[1:] {
 		own := comparison.OnePerConfiguration(other.RunList)
 		pair := slices.Concat(baseline, own)
@@ -148,7 +148,7 @@ func warnNotInterleaved(names storename.Names, sides []*Side) []comparison.Cavea
 // different versions.
 func versionsToPin(c *comparison.Comparison, side func(run int64) int) (hints []record.Warning) {
 	has := func(w *comparison.Workload, of int) bool {
-		return slices.ContainsFunc(w.Runs, func(r *comparison.Run) bool { return side(r.ID) == of })
+		return slices.ContainsFunc(w.Runs, func(r *comparison.ComparedRun) bool { return side(r.ID) == of })
 	}
 	for _, old := range c.Workloads {
 		other := slices.IndexFunc(c.Workloads, func(w *comparison.Workload) bool {

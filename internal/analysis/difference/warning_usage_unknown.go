@@ -48,7 +48,7 @@ func warnUnknownUsage(names storename.Names, sides []*Side) []comparison.Caveat 
 // whyNoUsage returns the reason why the resource usage of a side is unknown, or "".
 func (s *Side) whyNoUsage() string {
 	has := func(known func(record.Cost) bool) bool {
-		return slices.ContainsFunc(s.RunList, func(r *comparison.Run) bool {
+		return slices.ContainsFunc(s.RunList, func(r *comparison.ComparedRun) bool {
 			for _, c := range r.Costs {
 				if known(c) {
 					return true

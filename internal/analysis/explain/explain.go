@@ -12,8 +12,8 @@ import (
 	"github.com/benchctl/benchctl/internal/model/stats"
 )
 
-// Run is one measured phase of one run.
-type Run struct {
+// Phase is one measured phase of one run.
+type Phase struct {
 	Block              int // runs with the same block were measured close together
 	Ops, Reads, Writes float64
 	Seconds            float64
@@ -28,7 +28,7 @@ type Run struct {
 // Case holds the runs of one configuration and phase. Every run must have at least one
 // completed operation.
 type Case struct {
-	Sides [2][]Run // the baseline first
+	Sides [2][]Phase // the baseline first
 }
 
 // Finding is a signal that changed.

@@ -20,11 +20,11 @@ type server struct {
 
 var usual = server{rate: 5000, fsync: 4e-4, gcPause: 2e-5, compactionSleep: 0.01, encode: 1e-6}
 
-func (s server) run(random *rand.Rand, block int, drift float64) Run {
+func (s server) run(random *rand.Rand, block int, drift float64) Phase {
 	noise := func() float64 { return math.Exp(0.15 * random.NormFloat64()) }
 	speed := drift * noise()
 	ops := 2 * s.rate * speed
-	r := Run{Block: block, Ops: ops, Writes: ops, Seconds: 2, Mean: 20 / ops, P99: 60 / ops}
+	r := Phase{Block: block, Ops: ops, Writes: ops, Seconds: 2, Mean: 20 / ops, P99: 60 / ops}
 	add := func(kind record.MetricKind, topic, name, label, unit string, value, count float64) {
 		r.Catalog = append(r.Catalog, record.ServerMetric{Name: name, Kind: kind, Unit: unit, Topic: topic, Label: label})
 		r.Readings = append(r.Readings, record.ServerPhase{Node: "n1", Metric: name, Reading: record.Reading{Value: value, Count: count}})
@@ -116,7 +116,7 @@ func TestNodesAndFolding(t *testing.T) {
 	var c Case
 	for side, slowest := range []float64{0.001, 0.02} {
 		for block := range Fewest {
-			r := Run{Block: block, Ops: 200, Writes: 100, Reads: 100, Seconds: 2, Mean: slowest, Catalog: []record.ServerMetric{
+			r := Phase{Block: block, Ops: 200, Writes: 100, Reads: 100, Seconds: 2, Mean: slowest, Catalog: []record.ServerMetric{
 				{Name: "fsync", Kind: record.Histogram, Unit: seconds, Topic: "disk", Label: "fsync time"},
 				{Name: "pages", Kind: record.Counter, Topic: "disk", Label: "pages"},
 			}}
@@ -154,9 +154,9 @@ func TestCountersPerOperation(t *testing.T) {
 		"socket reads":               {[]record.ServerMetric{counter("batching", "socket_reads", "socket reads")}, 300. / 400},
 		"read indexes":               {[]record.ServerMetric{counter("consensus", "slow_read_indexes", "slow read indexes")}, 300. / 300},
 	} {
-		r := Run{Ops: 400, Writes: 100, Reads: 300, Seconds: 1, Catalog: test.catalog}
+		r := Phase{Ops: 400, Writes: 100, Reads: 300, Seconds: 1, Catalog: test.catalog}
 		r.Readings = slices.Repeat([]record.ServerPhase{{Metric: test.catalog[0].Name, Reading: record.Reading{Value: 100}}}, 3)
-		if signals := metricsOf(0, Case{Sides: [2][]Run{{r}, {r}}}); len(signals) != 1 || signals[0].values[0][0] != test.want {
+		if signals := metricsOf(0, Case{Sides: [2][]Phase{{r}, {r}}}); len(signals) != 1 || signals[0].values[0][0] != test.want {
 			t.Errorf("%s: %+v, want the value %v", name, signals, test.want)
 		}
 	}
@@ -171,7 +171,7 @@ func TestCompactionWithoutGaps(t *testing.T) {
 		{{5.2, 5.249}, {3.998, 4.049}, {4.431, 4.484}, {5.2, 5.249}},
 	} {
 		for block, took := range runs {
-			r := Run{Block: block, Ops: 4000, Seconds: 8, Mean: 0.01}
+			r := Phase{Block: block, Ops: 4000, Seconds: 8, Mean: 0.01}
 			for i, name := range []string{"compaction_pause", "compaction_duration"} {
 				r.Catalog = append(r.Catalog, record.ServerMetric{Name: name, Kind: record.Histogram, Unit: seconds, Topic: "compaction"})
 				r.Readings = append(r.Readings, record.ServerPhase{Metric: name, Reading: record.Reading{Value: took[i], Count: []float64{84, 1}[i]}})

@@ -14,9 +14,9 @@ type load struct {
 }
 
 func loadOf(c Case) load {
-	rate := medians(c, func(r Run) float64 { return r.Ops / r.Seconds })
-	means, tails := medians(c, func(r Run) float64 { return r.Mean }), medians(c, func(r Run) float64 { return r.P99 })
-	ops := medians(c, func(r Run) float64 { return r.Ops })
+	rate := medians(c, func(r Phase) float64 { return r.Ops / r.Seconds })
+	means, tails := medians(c, func(r Phase) float64 { return r.Mean }), medians(c, func(r Phase) float64 { return r.P99 })
+	ops := medians(c, func(r Phase) float64 { return r.Ops })
 	change := func(v [2]float64) float64 { return max(math.Abs(v[1]-v[0]), v[0]/10, 1e-6) }
 	return load{
 		throughput: math.Log(rate[1] / rate[0]),

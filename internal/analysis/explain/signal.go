@@ -48,7 +48,7 @@ type signal struct {
 
 // collect calls `value` for each run and returns the results by side. It fails if any
 // result is missing (NaN) or negative.
-func collect(c Case, value func(Run) float64) (values [2][]float64, ok bool) {
+func collect(c Case, value func(Phase) float64) (values [2][]float64, ok bool) {
 	for side, runs := range c.Sides {
 		for _, r := range runs {
 			v := value(r)
@@ -62,7 +62,7 @@ func collect(c Case, value func(Run) float64) (values [2][]float64, ok bool) {
 }
 
 // medians returns the median of a value on each side, or zeros if any run lacks it.
-func medians(c Case, value func(Run) float64) [2]float64 {
+func medians(c Case, value func(Phase) float64) [2]float64 {
 	values, ok := collect(c, value)
 	if !ok {
 		return [2]float64{}
@@ -70,7 +70,7 @@ func medians(c Case, value func(Run) float64) [2]float64 {
 	return [2]float64{median(values[0]), median(values[1])}
 }
 
-func (r Run) servers() *metric.Servers {
+func (r Phase) servers() *metric.Servers {
 	return &metric.Servers{Ops: r.Ops, Reads: r.Reads, Writes: r.Writes, Catalog: r.Catalog, Readings: r.Readings}
 }
 
@@ -78,10 +78,10 @@ func (r Run) servers() *metric.Servers {
 // usual ones, it falls back to all operations, or to the value that includes the cost of scrapes.
 func counterOf(c Case, m record.ServerMetric) (metric.Per, metric.Statistic) {
 	per, statistic := metric.PerOf(m), metric.Usual
-	if _, all := collect(c, func(r Run) float64 { return 1 / r.servers().Denominator(per) }); !all {
+	if _, all := collect(c, func(r Phase) float64 { return 1 / r.servers().Denominator(per) }); !all {
 		per = metric.PerOperation
 	}
-	if _, all := collect(c, func(r Run) float64 { return r.servers().Value(m, statistic) }); !all {
+	if _, all := collect(c, func(r Phase) float64 { return r.servers().Value(m, statistic) }); !all {
 		statistic = metric.Raw
 	}
 	return per, statistic
@@ -90,14 +90,14 @@ func counterOf(c Case, m record.ServerMetric) (metric.Per, metric.Statistic) {
 // metricsOf returns the signals of the server metrics and the resource usage that all runs have.
 func metricsOf(index int, c Case) []signal {
 	var signals []signal
-	add := func(m record.ServerMetric, k kind, label string, floor float64, value func(Run) float64) {
+	add := func(m record.ServerMetric, k kind, label string, floor float64, value func(Phase) float64) {
 		values, ok := collect(c, value)
 		if !ok || slices.ContainsFunc(signals, func(s signal) bool { return s.name == m.Name && s.kind == k }) {
 			return
 		}
 		s := signal{of: index, kind: k, name: m.Name, topic: m.Topic, label: label, unit: m.Unit, values: values, floor: floor}
 		if k == mean || k == gap {
-			s.share = medians(c, func(r Run) float64 { return min(1, r.servers().Over(m.Name, math.Max, metric.Total)/r.Seconds) })
+			s.share = medians(c, func(r Phase) float64 { return min(1, r.servers().Over(m.Name, math.Max, metric.Total)/r.Seconds) })
 		}
 		signals = append(signals, s)
 	}
@@ -108,16 +108,16 @@ func metricsOf(index int, c Case) []signal {
 			resolution = 1e-6
 		}
 		derive := func(k kind, statistic metric.Statistic, floor float64) {
-			add(m, k, metric.OfServer(m, statistic).Label, floor, func(r Run) float64 { return r.servers().Value(m, statistic) })
+			add(m, k, metric.OfServer(m, statistic).Label, floor, func(r Phase) float64 { return r.servers().Value(m, statistic) })
 		}
 		switch {
 		case m.Kind == record.Counter && metric.PerOf(m) == metric.PerPhase:
 			derive(event, metric.Usual, resolution)
 		case m.Kind == record.Counter:
 			per, statistic := counterOf(c, m)
-			count := func(r Run) float64 { return r.servers().Denominator(per) }
+			count := func(r Phase) float64 { return r.servers().Denominator(per) }
 			perOpResolution := resolution / medians(c, count)[0]
-			add(m, perOp, m.Label+" per "+string(per), perOpResolution, func(r Run) float64 { return r.servers().Value(m, statistic) / count(r) })
+			add(m, perOp, m.Label+" per "+string(per), perOpResolution, func(r Phase) float64 { return r.servers().Value(m, statistic) / count(r) })
 		case m.Kind == record.Gauge:
 			derive(level, metric.Usual, resolution)
 		case m.Kind == record.Histogram:
@@ -131,11 +131,11 @@ func metricsOf(index int, c Case) []signal {
 		}
 	}
 	add(record.ServerMetric{Name: "cpu", Topic: "runtime", Unit: seconds}, perOp, "server CPU time per operation", 1e-8,
-		func(r Run) float64 { return r.Cost.CPUSeconds / float64(r.Cost.Ops) })
-	add(record.ServerMetric{Name: "resident_bytes", Topic: "memory", Unit: bytes}, level, "peak server memory", 1, func(r Run) float64 {
+		func(r Phase) float64 { return r.Cost.CPUSeconds / float64(r.Cost.Ops) })
+	add(record.ServerMetric{Name: "resident_bytes", Topic: "memory", Unit: bytes}, level, "peak server memory", 1, func(r Phase) float64 {
 		return cmp.Or(float64(r.Cost.RSSBytes), math.NaN())
 	})
-	add(record.ServerMetric{Name: "written_bytes", Topic: "disk", Unit: bytes}, perOp, "bytes written to storage per operation", 1, func(r Run) float64 {
+	add(record.ServerMetric{Name: "written_bytes", Topic: "disk", Unit: bytes}, perOp, "bytes written to storage per operation", 1, func(r Phase) float64 {
 		if r.Cost.WrittenBytes == nil {
 			return math.NaN()
 		}
@@ -149,7 +149,7 @@ func functionsOf(index int, c Case) []signal {
 	var signals []signal
 	runs := slices.Concat(c.Sides[0], c.Sides[1])
 	for _, profile := range slices.Sorted(maps.Keys(runs[0].Profiles)) {
-		if slices.ContainsFunc(runs, func(r Run) bool { return r.Profiles[profile].Total <= 0 }) {
+		if slices.ContainsFunc(runs, func(r Phase) bool { return r.Profiles[profile].Total <= 0 }) {
 			continue
 		}
 		large := map[string]bool{}
@@ -165,15 +165,15 @@ func functionsOf(index int, c Case) []signal {
 			unit, scale = seconds, 1e-9
 		}
 		what := cmp.Or(map[string]string{"cpu": "CPU time", "heap": "bytes allocated", "mutex": "lock contention", "block": "blocked time"}[profile], profile)
-		totals := medians(c, func(r Run) float64 { return scale * float64(r.Profiles[profile].Total) / r.Ops })
+		totals := medians(c, func(r Phase) float64 { return scale * float64(r.Profiles[profile].Total) / r.Ops })
 		for _, name := range slices.Sorted(maps.Keys(large)) {
-			own := func(r Run) float64 { return float64(r.Profiles[profile].Functions[name].Cumulative) }
-			if values, ok := collect(c, func(r Run) float64 { return scale * own(r) / r.Ops }); ok {
+			own := func(r Phase) float64 { return float64(r.Profiles[profile].Functions[name].Cumulative) }
+			if values, ok := collect(c, func(r Phase) float64 { return scale * own(r) / r.Ops }); ok {
 				signals = append(signals, signal{
 					of: index, kind: function, name: name, topic: profile + " profile", unit: unit, values: values,
 					label: what + " per operation in " + name[strings.LastIndex(strings.Split(name, "[")[0], "/")+1:],
 					floor: min(totals[0], totals[1]) / 50, // profiles are sampled
-					share: medians(c, func(r Run) float64 { return own(r) / float64(r.Profiles[profile].Total) }),
+					share: medians(c, func(r Phase) float64 { return own(r) / float64(r.Profiles[profile].Total) }),
 				})
 			}
 		}

@@ -53,7 +53,7 @@ func (r Regression) opposes(other Regression) bool {
 }
 
 // uncoveredRegressions returns the regressions that the sentences about the cases do not state.
-func (s *Summary) uncoveredRegressions() (all []Regression) {
+func (s *Findings) uncoveredRegressions() (all []Regression) {
 	for _, r := range s.Concerns.Regressions {
 		if !r.Covered || s.BySetup.All != nil {
 			all = append(all, r)
@@ -64,7 +64,7 @@ func (s *Summary) uncoveredRegressions() (all []Regression) {
 
 // StateConcerns returns a sentence on the concerns, or "". It has medians in place of confidence
 // intervals, for a chart that does not draw these results.
-func (s *Summary) StateConcerns() string {
+func (s *Findings) StateConcerns() string {
 	w := s.writer()
 	w.medians = true
 	var regressions []Regression // they qualify a lead, and so need one
@@ -129,7 +129,7 @@ func (w writer) describeRegressions(all []Regression) string {
 }
 
 // StateAnomalies returns a sentence on each anomaly that occurred, or that the workload looked for.
-func (s *Summary) StateAnomalies() (sentences []string) {
+func (s *Findings) StateAnomalies() (sentences []string) {
 	for _, a := range slices.Concat(s.Concerns.Anomalies, s.Absent) {
 		sentences = append(sentences, format.Capitalize(a.clause(false))+".")
 	}

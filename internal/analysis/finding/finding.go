@@ -8,12 +8,12 @@ import (
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
-// Case ranks the sides in one row of a table. Sides are indexes in Summary.Sides.
+// Case ranks the sides in one row of a table. Sides are indexes in Findings.Sides.
 type Case struct {
 	Name   string // such as an operation, a phase or a fault
 	Group  string // the client group
-	Metric string // set if the case is not ranked by Summary.Metric
-	// Place names the case on each of Summary.Axes. It is set for the cases that sentences describe.
+	Metric string // set if the case is not ranked by Findings.Metric
+	// Place names the case on each of Findings.Axes. It is set for the cases that sentences describe.
 	Place      Place
 	Combined   bool // the case covers all operations
 	ShowsTrend bool // the case is a value of a sweep that ran only once

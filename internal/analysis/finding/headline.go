@@ -16,7 +16,7 @@ import (
 //  3. It gives the outcome of the main cases: a lead, an equivalence, or why the lead is not known.
 
 // Headline states the answer in one line, with its conditions and concerns, and without confidence intervals or a full stop.
-func (s *Summary) Headline() string {
+func (s *Findings) Headline() string {
 	w := s.writer().withoutIntervals()
 	regressions := s.uncoveredRegressions()
 	var clauses []string
@@ -53,7 +53,7 @@ func (s *Summary) Headline() string {
 }
 
 // Marked adds to a headline that stands alone that its sides are not like for like, if so.
-func (s *Summary) Marked(headline string) string {
+func (s *Findings) Marked(headline string) string {
 	if s.Incomparable {
 		return headline + notLikeForLike
 	}
@@ -105,7 +105,7 @@ func (w writer) answer() (all []Statement) {
 }
 
 // Provisional returns the ratio behind the headline as measured so far, whether or not it is decided.
-func (s *Summary) Provisional() string {
+func (s *Findings) Provisional() string {
 	w := s.writer()
 	text := w.stateMeasuredLead(s.Cases)
 	if text == "" || s.Incomparable {
@@ -118,7 +118,7 @@ func (s *Summary) Provisional() string {
 }
 
 // findings groups cases in the order of their sentences: leads first, and latency before throughput.
-func (s *Summary) findings(cases []Case) []Finding { return leadersFirst(s.latencyFirst(cases)) }
+func (s *Findings) findings(cases []Case) []Finding { return leadersFirst(s.latencyFirst(cases)) }
 
 // scopedFinding is a finding among all cases of one setup.
 type scopedFinding struct {
@@ -128,7 +128,7 @@ type scopedFinding struct {
 }
 
 // statedFindings returns the findings of the main cases, and then those on shared connections.
-func (s *Summary) statedFindings() (stated []scopedFinding) {
+func (s *Findings) statedFindings() (stated []scopedFinding) {
 	for _, f := range s.findings(s.Cases) {
 		stated = append(stated, scopedFinding{Finding: f, all: s.Cases})
 	}
@@ -148,7 +148,7 @@ func (w writer) stateScoped(f scopedFinding) string {
 }
 
 // placesWithoutCase returns the places of the main setup's results that are not ranked.
-func (s *Summary) placesWithoutCase() (places []Place) {
+func (s *Findings) placesWithoutCase() (places []Place) {
 	if s.BySetup.All == nil {
 		return nil
 	}
@@ -243,7 +243,7 @@ func (w writer) stateMeasuredLead(cases []Case) string {
 	return w.forCases(cases).stateLead(cases)
 }
 
-func (s *Summary) allCases() []Case {
+func (s *Findings) allCases() []Case {
 	if shared := s.BySetup.Sharing; shared != nil {
 		return slices.Concat(s.Cases, shared.Cases(), s.Elsewhere)
 	}
@@ -252,7 +252,7 @@ func (s *Summary) allCases() []Case {
 
 // StateDependence says what the lead depends on, if a side leads in one case and is clearly behind one of those rivals
 // in another. Otherwise it returns "".
-func (s *Summary) StateDependence() string {
+func (s *Findings) StateDependence() string {
 	all := s.allCases()
 	var nouns []string
 	opposed := false
@@ -276,7 +276,7 @@ func (s *Summary) StateDependence() string {
 
 // decidingAxes names each axis on which alone a case that a side leads differs from one that it loses. The operations
 // of one client group are not those of another, so the group alone then counts.
-func (s *Summary) decidingAxes(led, lost []Case) (nouns []string) {
+func (s *Findings) decidingAxes(led, lost []Case) (nouns []string) {
 	for _, a := range led {
 		for _, b := range lost {
 			axes := a.Place.differingAxes(b.Place)

@@ -37,13 +37,13 @@ func StateGuarantees(distinct []string) string {
 
 // StateConditions returns the sentences on guarantees, transports and requests. If the cases rank a
 // side separately because of them, it names that side.
-func (s *Summary) StateConditions(c Conditions, cases []Case) string {
+func (s *Findings) StateConditions(c Conditions, cases []Case) string {
 	return s.writer().stateConditions(c, cases) + prefix(". The work differs: ", strings.Join(c.UnlikeWork, "; ")) + "."
 }
 
 // Obstacle returns the clause that says why sides are not like for like, or "" if they are.
-func (s *Summary) Obstacle(c Conditions) string {
-	clauses := append(slices.Clone(c.Premises), writer{Summary: s}.stateUnequal(c))
+func (s *Findings) Obstacle(c Conditions) string {
+	clauses := append(slices.Clone(c.Premises), writer{Findings: s}.stateUnequal(c))
 	return strings.Join(slices.DeleteFunc(clauses, func(clause string) bool { return clause == "" }), ", and ")
 }
 
@@ -82,7 +82,7 @@ func (w writer) stateConditions(c Conditions, cases []Case) string {
 }
 
 // Outsiders names the sides that the headline's rankings set apart. It returns "" if the ranked sides are themselves unlike.
-func (s *Summary) Outsiders() string {
+func (s *Findings) Outsiders() string {
 	if s.Incomparable {
 		return ""
 	}

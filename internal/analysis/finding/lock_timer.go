@@ -21,7 +21,7 @@ func (c Case) AtTimer() bool { return len(c.Turns) > 0 }
 func (p Pair) atTimer() bool { return p.Ratio.Flaw == AtTimer }
 
 // AtTimer reports whether timers are all that keeps the headline from a lead. More repeats would not change that.
-func (s *Summary) AtTimer() bool {
+func (s *Findings) AtTimer() bool {
 	if setups := s.BySetup; len(setups.Stores) == 1 {
 		return slices.ContainsFunc(setups.MainPairs(), Pair.atTimer)
 	}
@@ -30,7 +30,7 @@ func (s *Summary) AtTimer() bool {
 }
 
 // StateTimer returns the headline as a sentence if it is about a timer, and otherwise "".
-func (s *Summary) StateTimer() string {
+func (s *Findings) StateTimer() string {
 	if !s.AtTimer() {
 		return ""
 	}
@@ -70,7 +70,7 @@ func (s Scaling) stateTimer(w writer, pairs []Pair) (text string) {
 		var values []string
 		for _, setup := range s.Setups {
 			if e := setup.Results[0].Estimates[store]; e.N > 0 {
-				values = append(values, Medians{Metric: w.Metric}.format(Result{Estimate: e})+" "+s.Dimension.Place(setup.Size[s.Dimension]))
+				values = append(values, Medians{Metric: w.Metric}.format(QuotedResult{Estimate: e})+" "+s.Dimension.Place(setup.Size[s.Dimension]))
 			}
 		}
 		text = join("; ", text, "a timer limits "+w.StoreNames.Name(name)+", whose "+w.words.Noun+" is "+List(values))

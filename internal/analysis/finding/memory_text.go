@@ -9,7 +9,7 @@ import (
 const inMemory = "in memory"
 
 // noteMemory adds to a finding that the nodes kept their data in memory, unless it says so already.
-func (s *Summary) noteMemory(text string) string {
+func (s *Findings) noteMemory(text string) string {
 	if s.RunsInMemory == 0 || text == "" || strings.Contains(text, inMemory) {
 		return text
 	}

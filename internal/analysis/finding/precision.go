@@ -15,11 +15,11 @@ type Goal struct {
 	Command   string  // repeats the experiment with more rounds; may be empty
 }
 
-// ToSharpen introduces [Summary.SharpeningCommand].
+// ToSharpen introduces [Findings.SharpeningCommand].
 const ToSharpen = "To sharpen the main ratios:"
 
 // SharpeningCommand returns the command line for a headline that is decided but not precise enough, or "".
-func (s *Summary) SharpeningCommand() string {
+func (s *Findings) SharpeningCommand() string {
 	if s.Goal.Command == "" || s.Precise(s.Goal.Precision) || s.Undecided() { // an undecided summary has advice of its own
 		return ""
 	}
@@ -27,7 +27,7 @@ func (s *Summary) SharpeningCommand() string {
 }
 
 // StateMissedGoal gives the precision of the headline, or returns "" if it is precise enough.
-func (s *Summary) StateMissedGoal() string {
+func (s *Findings) StateMissedGoal() string {
 	if s.Precise(s.Goal.Precision) {
 		return ""
 	}
@@ -41,7 +41,7 @@ func (s *Summary) StateMissedGoal() string {
 
 // Precise reports whether the confidence intervals of the headline's ratios are within a fraction of
 // them. It is true if that fraction is 0, or if the claim has no main setup.
-func (s *Summary) Precise(fraction float64) bool {
+func (s *Findings) Precise(fraction float64) bool {
 	if s.BySetup.All == nil || fraction == 0 {
 		return true
 	}

@@ -22,14 +22,14 @@ type Scaling struct {
 
 	// Setups are those that differ from the main setup only in this count. All have the same results,
 	// whose names are the Operation of the pairs.
-	Setups []Setup
+	Setups []NamedSetup
 
 	SharedCores int  // of the one machine that ran all nodes; 0 if there were several, or it is unknown
 	Saturated   bool // the shared cores limited at least half of the stores on the larger cluster
 }
 
 // gain returns a pair's metric at the higher count relative to the lower.
-func (s Scaling) gain(of *Summary, p Pair) Ratio {
+func (s Scaling) gain(of *Findings, p Pair) Ratio {
 	if (p.Ahead == s.More) == (of.Metric.Better == metric.Higher) {
 		return p.Ratio
 	}
@@ -37,7 +37,7 @@ func (s Scaling) gain(of *Summary, p Pair) Ratio {
 }
 
 // extremes returns the pairs with the lowest and the highest gain.
-func (s Scaling) extremes(of *Summary, pairs []Pair) (least, most Pair) {
+func (s Scaling) extremes(of *Findings, pairs []Pair) (least, most Pair) {
 	byGain := func(a, b Pair) int { return byValue(s.gain(of, a), s.gain(of, b)) }
 	return slices.MinFunc(pairs, byGain), slices.MaxFunc(pairs, byGain)
 }
@@ -64,7 +64,7 @@ func (s Scaling) clause(w writer) string {
 }
 
 func (s Scaling) stateGains(w writer) string {
-	least, most := s.extremes(w.Summary, s.Pairs)
+	least, most := s.extremes(w.Findings, s.Pairs)
 	text := fmt.Sprintf("%s give %s the %s of %s", s.Dimension.Name(s.More), s.formatRange(w), w.words.Noun, s.Dimension.Name(s.Fewer))
 	text += prefix(" for ", s.nameOperations())
 	if least.Ratio.Undecided() && most.Ratio.Undecided() {
@@ -78,9 +78,9 @@ func (s Scaling) stateGains(w writer) string {
 
 // formatRange formats the lowest and the highest gain alike, so that rounding cannot reverse them, and names them.
 func (s Scaling) formatRange(w writer) string {
-	least, most := s.extremes(w.Summary, s.Pairs)
-	low := s.gain(w.Summary, least).Factor()
-	high := s.gain(w.Summary, least).format(s.gain(w.Summary, most).Value) + "×"
+	least, most := s.extremes(w.Findings, s.Pairs)
+	low := s.gain(w.Findings, least).Factor()
+	high := s.gain(w.Findings, least).format(s.gain(w.Findings, most).Value) + "×"
 	if low == high {
 		return low
 	}

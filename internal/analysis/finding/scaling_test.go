@@ -33,8 +33,8 @@ func TestAScalingNamesItsOperations(t *testing.T) {
 		"one result":         {[]Pair{pair("a", "", 2)}, nil, "1 node for set"},
 		"two peaks":          {all, []Pair{peak, otherPeak}, "; a and b peak at 2 nodes for reads"},
 	} {
-		s := Scaling{Dimension: Nodes, Fewer: "1", More: "3", Pairs: c.pairs, Peaks: c.peaks, Setups: []Setup{{Subject: "set"}}}
-		found := &Summary{Metric: metric.Of("throughput")}
+		s := Scaling{Dimension: Nodes, Fewer: "1", More: "3", Pairs: c.pairs, Peaks: c.peaks, Setups: []NamedSetup{{Subject: "set"}}}
+		found := &Findings{Metric: metric.Of("throughput")}
 		got := s.clause(found.writer()) + s.statePeaks(found.StoreNames)
 		if !strings.HasSuffix(got, c.want) {
 			t.Errorf("%s: %q does not end in %q", name, got, c.want)
@@ -45,7 +45,7 @@ func TestAScalingNamesItsOperations(t *testing.T) {
 func TestLawRoundingNeverReversesARange(t *testing.T) {
 	random := rand.New(rand.NewPCG(1, 2))
 	number := regexp.MustCompile(`[0-9.]+`)
-	w := (&Summary{Metric: metric.Of("throughput")}).writer()
+	w := (&Findings{Metric: metric.Of("throughput")}).writer()
 	for range 2000 {
 		s := Scaling{Dimension: Nodes, Fewer: "1", More: "3"}
 		near := 0.05 + 11*random.Float64()*random.Float64()

@@ -7,10 +7,10 @@ import (
 
 // Setups compares the stores in each setup separately. An answer leads with the main setup, and never averages over setups.
 type Setups struct {
-	// Stores has the same order as Summary.Sides, unless there is only one store.
+	// Stores has the same order as Findings.Sides, unless there is only one store.
 	Stores      []string
 	StoreNames  storename.Names
-	All         []Setup
+	All         []NamedSetup
 	Main        int          // an index in All
 	Planned     Position     // the size of the main setup in the plan, if that size lacks the results for a comparison
 	Scalings    []Scaling    // of nodes and then of threads, as far as they vary
@@ -28,8 +28,8 @@ type Setups struct {
 	GeneratorLeads []Pair
 }
 
-// Setup is one combination of all settings but the store.
-type Setup struct {
+// NamedSetup is one combination of all settings but the store.
+type NamedSetup struct {
 	Size     Position // the node and thread counts, as far as they are known
 	Voters   bool     // some cluster has further members, which do not vote
 	Settings string   // the other settings that vary, such as "with size 1KB" or "on this disk"
@@ -77,15 +77,17 @@ const (
 )
 
 // SplitsWritesAndReads reports whether the setup has one result for writes and one for reads.
-func (s Setup) SplitsWritesAndReads() bool {
+func (s NamedSetup) SplitsWritesAndReads() bool {
 	return len(s.Results) == 2 && s.Results[0].Name == Writes && s.Results[1].Name == Reads
 }
 
 // String returns a phrase such as "on 3 nodes with 16 threads, on this disk".
-func (s Setup) String() string { return join(", ", s.Size.Describe(s.Voters), s.Settings, s.Shared) }
+func (s NamedSetup) String() string {
+	return join(", ", s.Size.Describe(s.Voters), s.Settings, s.Shared)
+}
 
 // Cases returns the rankings of the setup's results.
-func (s Setup) Cases() (cases []Case) {
+func (s NamedSetup) Cases() (cases []Case) {
 	for _, r := range s.Results {
 		if r.Case != nil {
 			cases = append(cases, *r.Case)
@@ -95,7 +97,7 @@ func (s Setup) Cases() (cases []Case) {
 }
 
 // MainSetup returns the setup that the headline describes.
-func (s Setups) MainSetup() Setup { return s.All[s.Main] }
+func (s Setups) MainSetup() NamedSetup { return s.All[s.Main] }
 
 // MainPairs returns the pairs on which the headline rests.
 func (s Setups) MainPairs() (pairs []Pair) {
@@ -125,7 +127,7 @@ func (s Setups) RepeatsNeeded() int {
 	return RepeatsNeeded([]Case{counts})
 }
 
-// Conditions returns the phrase for [Summary.Where]. It names the connections if others were measured too.
+// Conditions returns the phrase for [Findings.Where]. It names the connections if others were measured too.
 func (s Setups) Conditions() (where, essential string) {
 	main := s.MainSetup()
 	size := main.Size.Describe(main.Voters)

@@ -7,7 +7,7 @@ type Variation struct {
 	Stores []string
 	// Variants has a setup for each combination of values, which its Settings name. The stores are not ranked, and
 	// each store's values are from the rounds that measured all of its variants.
-	Variants []Setup
+	Variants []NamedSetup
 	// Emulated means that all keys are emulated latencies.
 	Emulated bool
 }

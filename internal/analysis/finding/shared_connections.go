@@ -9,7 +9,7 @@ import (
 
 // Sharing is the main setup with shared connections.
 type Sharing struct {
-	Setup
+	NamedSetup
 	OnePerThread bool     // without sharing, each thread of every store has exactly one connection
 	Libraries    []string // the client libraries, as far as the drivers name them
 }
@@ -40,4 +40,4 @@ func (s *Sharing) describe() string {
 }
 
 // expects reports whether a store should have a result in the setup.
-func (s Setup) expects(store int) bool { return s.Unplanned == nil || !s.Unplanned[store] }
+func (s NamedSetup) expects(store int) bool { return s.Unplanned == nil || !s.Unplanned[store] }

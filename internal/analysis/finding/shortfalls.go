@@ -23,7 +23,7 @@ func (m MissedRate) String() string {
 }
 
 // StateShortfalls returns a sentence on the missed rates, and one on the requests that failed because of faults.
-func (s *Summary) StateShortfalls() (sentences []string) {
+func (s *Findings) StateShortfalls() (sentences []string) {
 	for _, text := range s.Concerns.stateShortfalls() {
 		sentences = append(sentences, text+".")
 	}

@@ -28,7 +28,7 @@ const (
 func (dim Dimension) Topic() string { return [...]string{"Stores", "Replication", "Threads"}[dim] }
 
 // Statements states all findings in full: the answer, what qualifies it, and the effects of nodes and threads.
-func (s *Summary) Statements() []Statement {
+func (s *Findings) Statements() []Statement {
 	w := s.writer().withoutIntervals()
 	all := w.answer()
 	add := func(topic string, texts ...string) {
@@ -72,7 +72,7 @@ func (s *Summary) Statements() []Statement {
 }
 
 // Sentences returns the texts of the statements.
-func (s *Summary) Sentences() (sentences []string) {
+func (s *Findings) Sentences() (sentences []string) {
 	for _, st := range s.Statements() {
 		sentences = append(sentences, st.Text)
 	}
@@ -80,7 +80,7 @@ func (s *Summary) Sentences() (sentences []string) {
 }
 
 // Qualifiers returns the sentences that every view of the headline must show, however little room it has.
-func (s *Summary) Qualifiers() (sentences []string) {
+func (s *Findings) Qualifiers() (sentences []string) {
 	for _, text := range s.BySetup.qualifiers() {
 		sentences = append(sentences, text+".")
 	}
@@ -91,7 +91,7 @@ func (s Setups) qualifiers() []string {
 	return nonEmpty(append([]string{s.StateRising()}, s.stateGeneratorLeads()...)...)
 }
 
-func (s *Summary) stateUnrecovered() string {
+func (s *Findings) stateUnrecovered() string {
 	if len(s.Unrecovered) == 0 {
 		return ""
 	}
@@ -105,7 +105,7 @@ func (s *Summary) stateUnrecovered() string {
 // Omission is a primary result that could not be compared.
 type Omission struct{ Name, Reason string }
 
-func (s *Summary) stateGaps() string {
+func (s *Findings) stateGaps() string {
 	if len(s.Omitted) == 0 {
 		return ""
 	}

@@ -1,6 +1,6 @@
 // Package finding holds findings as typed values, and writes their sentences.
 //
-// A [Summary] holds the answer about a workload, and lists the concerns that it would hide.
+// A [Findings] holds the answer about a workload, and lists the concerns that it would hide.
 // Code that needs to know what was found inspects these values, never the text. The words for a
 // metric come from the registry: see [metric.Phrases].
 //
@@ -25,8 +25,8 @@ import (
 	"github.com/benchctl/benchctl/internal/text/format"
 )
 
-// Summary is everything that was found about one workload.
-type Summary struct {
+// Findings is everything that was found about one workload.
+type Findings struct {
 	Impact *Outage       // nil without faults, or if a required target leads
 	Metric metric.Metric // the primary metric
 	Margin float64       // for equivalence, as a fraction
@@ -73,7 +73,7 @@ type Summary struct {
 	OfOneRun []string
 
 	MoreThreads string     // the command that goes on where [Setups.Rising] ends, or ""
-	Unlike      string     // the result of [Summary.Obstacle]
+	Unlike      string     // the result of [Findings.Obstacle]
 	Conditions  Conditions // of the primary results
 	MakesFair   bool       // the advised command makes the sides like for like
 	Longer      string     // what the advised command lengthens, such as "a longer warm-up", or ""
@@ -81,14 +81,14 @@ type Summary struct {
 
 // writer puts the findings of a summary into words.
 type writer struct {
-	*Summary
+	*Findings
 	words   metric.Phrases
 	bare    bool // omit confidence intervals
 	terse   bool // give one ratio in place of a range, because the line has another ratio
 	medians bool // give the medians behind a regression
 }
 
-func (s *Summary) writer() writer { return writer{Summary: s, words: s.Metric.Phrasing()} }
+func (s *Findings) writer() writer { return writer{Findings: s, words: s.Metric.Phrasing()} }
 
 func (w writer) withoutIntervals() writer {
 	w.bare = true
@@ -96,13 +96,13 @@ func (w writer) withoutIntervals() writer {
 }
 
 // MainFinding returns the finding with which the ranking begins. There must be cases.
-func (s *Summary) MainFinding() Finding { return s.findings(s.Cases)[0] }
+func (s *Findings) MainFinding() Finding { return s.findings(s.Cases)[0] }
 
 // Decided reports whether the answer orders the sides, or shows that the best are tied.
-func (s *Summary) Decided() bool { return len(s.Cases)+len(s.BySetup.All) > 0 && !s.Undecided() }
+func (s *Findings) Decided() bool { return len(s.Cases)+len(s.BySetup.All) > 0 && !s.Undecided() }
 
 // Undecided reports whether more repeats are needed to tell which side is best.
-func (s *Summary) Undecided() bool {
+func (s *Findings) Undecided() bool {
 	if s.AtTimer() {
 		return false
 	}
@@ -124,17 +124,17 @@ func (s *Summary) Undecided() bool {
 }
 
 // NamesLeader reports whether some side clearly leads one of the cases on which the headline rests.
-func (s *Summary) NamesLeader() bool {
+func (s *Findings) NamesLeader() bool {
 	return slices.ContainsFunc(s.Cases, func(c Case) bool { return c.Outcome() == Differs })
 }
 
 // LacksRepeats reports whether too few runs are all that keeps the sides from getting a verdict.
-func (s *Summary) LacksRepeats() bool {
+func (s *Findings) LacksRepeats() bool {
 	return len(s.Cases) > 0 && every(s.Cases, func(c Case) bool { return c.Unknown().Reason == TooFewRuns })
 }
 
 // latencyFirst groups the cases that are ranked by latency, and then those of throughput.
-func (s *Summary) latencyFirst(cases []Case) (all []Finding) {
+func (s *Findings) latencyFirst(cases []Case) (all []Finding) {
 	for _, additive := range []bool{false, true} {
 		own := selectCases(cases, func(c Case) bool { return s.metricOf(c).Additive == additive })
 		all = append(all, leadersFirst(Group(own))...)
@@ -143,7 +143,7 @@ func (s *Summary) latencyFirst(cases []Case) (all []Finding) {
 }
 
 // metricOf returns the metric by which a case is ranked.
-func (s *Summary) metricOf(c Case) metric.Metric {
+func (s *Findings) metricOf(c Case) metric.Metric {
 	if c.Metric != "" {
 		return metric.Of(c.Metric)
 	}
@@ -169,7 +169,7 @@ func (s Stopping) Sentence() string {
 }
 
 // names returns the names with which a sentence can begin. They keep their case.
-func (s *Summary) names() []string {
+func (s *Findings) names() []string {
 	return append(s.StoreNames.Each(s.BySetup.Stores), s.Sides...)
 }
 

@@ -18,9 +18,9 @@ func ledBy(threads, name string, leader int, lead float64) Case {
 	return Case{Name: name, Place: []string{threads, name}, Leader: leader, Rivals: []Rival{{Side: 1 - leader, Ratio: ratio}}}
 }
 
-func summaryOf(main, elsewhere []Case) *Summary {
+func summaryOf(main, elsewhere []Case) *Findings {
 	axes := []Axis{{Noun: "threads", Preposition: "with"}, OperationAxis}
-	return &Summary{Metric: metric.Of("throughput"), Sides: []string{"alpha", "beta"}, Axes: axes, Cases: main, Elsewhere: elsewhere}
+	return &Findings{Metric: metric.Of("throughput"), Sides: []string{"alpha", "beta"}, Axes: axes, Cases: main, Elsewhere: elsewhere}
 }
 
 func TestAnAnswerClaimsNoMoreThanAllSetupsShow(t *testing.T) {
@@ -61,7 +61,7 @@ func TestTheCostOfAFaultPrecedesTheRanking(t *testing.T) {
 	s := summaryOf([]Case{ledBy("10", "kill:leader", 0, 3)}, nil)
 	s.Metric = metric.Of("outage")
 	s.LostNoWrite = true
-	s.Opening = []Quote{Medians{Metric: s.Metric, Results: []Result{
+	s.Opening = []Quote{Medians{Metric: s.Metric, Results: []QuotedResult{
 		{Name: "alpha", Estimate: stats.Estimate{Value: 1e9, N: 3}},
 		{Name: "beta", Estimate: stats.Estimate{Value: 3e9, N: 3}},
 	}}}

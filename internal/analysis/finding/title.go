@@ -5,13 +5,13 @@ import "slices"
 // Titles applies the headline's rule to the cases that a chart shows. It returns the first clause with its factors, if
 // they are wanted, and then without them. The same follows for the cases that one axis can name, whose scope is shorter.
 // It returns none unless a case is decided. A case without rivals only limits the scope.
-func (s *Summary) Titles(shown []Case, withFactors bool) []string {
+func (s *Findings) Titles(shown []Case, withFactors bool) []string {
 	ranked := selectCases(shown, func(c Case) bool { return len(c.Rivals) > 0 && !c.Incomparable })
 	if len(ranked) == 0 {
 		return nil
 	}
 	w := s.writer().withoutIntervals()
-	own := Summary{Sides: s.Sides, Axes: s.Axes, Cases: ranked}
+	own := Findings{Sides: s.Sides, Axes: s.Axes, Cases: ranked}
 	if dependence := own.StateDependence(); dependence != "" {
 		return []string{w.sentence(dependence)}
 	}
@@ -44,7 +44,7 @@ func (w writer) titlesOf(f Finding, shown []Place, withFactors bool) []string {
 
 // nameEssential names the values that some places share, and without which a claim about them would mislead. Those are
 // the connections if both kinds were measured, and all values if another setup has another leader.
-func (s *Summary) nameEssential(shown []Place) string {
+func (s *Findings) nameEssential(shown []Place) string {
 	depends := s.StateDependence() != ""
 	var words []string
 	all := placesOf(s.allCases())

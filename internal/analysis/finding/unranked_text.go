@@ -35,7 +35,7 @@ type Outage struct {
 const OutageClause = "no write was accepted for"
 
 // Unranked states the results without ordering the sides. `primary` has the results of the primary metric.
-func (s *Summary) Unranked(primary Medians) string {
+func (s *Findings) Unranked(primary Medians) string {
 	if s.Impact != nil && len(s.Impact.Periods) == 0 {
 		outages := s.Impact.Outages
 		if len(outages.Results) == 1 && outages.Results[0].N > 0 && !outages.Results[0].AtLeast {
@@ -47,7 +47,7 @@ func (s *Summary) Unranked(primary Medians) string {
 }
 
 // Qualify adds the anomalies and failures to a statement of results that ranks nothing.
-func (s *Summary) Qualify(results string) string {
+func (s *Findings) Qualify(results string) string {
 	return s.noteMemory(results + prefix(", but ", s.writer().describeConcerns(nil, false)))
 }
 
@@ -83,11 +83,11 @@ func DescribeFault(fault string) string {
 type Medians struct {
 	Metric   metric.Metric
 	Quantity string // replaces the metric's name for itself
-	Results  []Result
+	Results  []QuotedResult
 }
 
-// Result is a median that a sentence may quote.
-type Result struct {
+// QuotedResult is a median that a sentence may quote.
+type QuotedResult struct {
 	Name  string // distinguishes it from the other results
 	Store string // the store or the side, for a reader
 	stats.Estimate
@@ -99,7 +99,7 @@ const didNotFailOver = "did not fail over"
 
 // LacksFailovers reports whether some results have no value, all because their stores did not fail over.
 func (m Medians) LacksFailovers() bool {
-	return len(m.Unmeasured()) > 0 && !slices.ContainsFunc(m.Results, func(r Result) bool { return r.N == 0 && !r.NoFailover })
+	return len(m.Unmeasured()) > 0 && !slices.ContainsFunc(m.Results, func(r QuotedResult) bool { return r.N == 0 && !r.NoFailover })
 }
 
 // Unmeasured names the results that have no value.
@@ -113,13 +113,13 @@ func (m Medians) Unmeasured() (names []string) {
 }
 
 // bestFirst returns the results that have a value.
-func (m Medians) bestFirst() []Result {
-	measured := moreslices.Filter(m.Results, func(r Result) bool { return r.N != 0 })
-	slices.SortStableFunc(measured, func(a, b Result) int { return metric.Order(m.Metric.Better, a.Value, b.Value) })
+func (m Medians) bestFirst() []QuotedResult {
+	measured := moreslices.Filter(m.Results, func(r QuotedResult) bool { return r.N != 0 })
+	slices.SortStableFunc(measured, func(a, b QuotedResult) int { return metric.Order(m.Metric.Better, a.Value, b.Value) })
 	return measured
 }
 
-func (m Medians) format(r Result) string {
+func (m Medians) format(r QuotedResult) string {
 	switch zero, unit := m.Metric.Phrasing().Zero, m.Metric.Unit; {
 	case zero != "" && r.Value == 0:
 		return zero
@@ -133,12 +133,12 @@ func (m Medians) format(r Result) string {
 }
 
 // formatRanges gives the range of some results, for each of a few stores.
-func (m Medians) formatRanges(measured []Result) string {
-	groups := selection.Partition(measured, func(r Result) string { return r.Store })
+func (m Medians) formatRanges(measured []QuotedResult) string {
+	groups := selection.Partition(measured, func(r QuotedResult) string { return r.Store })
 	if len(groups) > maxNamed {
-		groups = [][]Result{measured}
+		groups = [][]QuotedResult{measured}
 	}
-	byValue := func(a, b Result) int { return cmp.Compare(a.Value, b.Value) }
+	byValue := func(a, b QuotedResult) int { return cmp.Compare(a.Value, b.Value) }
 	var texts []string
 	for _, own := range groups {
 		text := m.format(slices.MaxFunc(own, byValue))

@@ -10,14 +10,14 @@ import (
 )
 
 func TestAValueIsNeverGivenToASideThatHasNone(t *testing.T) {
-	resumed := Result{Name: "Consul", Estimate: stats.Estimate{Value: 2.66e9, N: 1}}
+	resumed := QuotedResult{Name: "Consul", Estimate: stats.Estimate{Value: 2.66e9, N: 1}}
 	for name, c := range map[string]struct {
-		results []Result
+		results []QuotedResult
 		want    string
 	}{
-		"an unended outage": {[]Result{resumed, {Name: "NATS"}}, "2.66 s for Consul, while NATS had not resumed writes"},
-		"no failover":       {[]Result{resumed, {Name: "Redis", NoFailover: true}}, "2.66 s for Consul, while Redis did not fail over"},
-		"too many to name":  {[]Result{resumed, resumed, resumed, resumed, resumed, {Name: "NATS"}}, "2.66 s in some cases, and longer"},
+		"an unended outage": {[]QuotedResult{resumed, {Name: "NATS"}}, "2.66 s for Consul, while NATS had not resumed writes"},
+		"no failover":       {[]QuotedResult{resumed, {Name: "Redis", NoFailover: true}}, "2.66 s for Consul, while Redis did not fail over"},
+		"too many to name":  {[]QuotedResult{resumed, resumed, resumed, resumed, resumed, {Name: "NATS"}}, "2.66 s in some cases, and longer"},
 	} {
 		outages := Medians{Metric: metric.Of(workload.FigureOutage), Results: c.results}.After("kill:leader")
 		for _, short := range []bool{false, true} {

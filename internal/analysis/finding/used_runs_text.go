@@ -115,7 +115,7 @@ func listOrCount(names []string, noun string) string {
 }
 
 // Reverses reports whether a summary puts another store ahead of one that leads in a second summary.
-func (s *Summary) Reverses(other *Summary) bool {
+func (s *Findings) Reverses(other *Findings) bool {
 	own, theirs := s.BySetup, other.BySetup
 	if len(own.leaders()) == 0 {
 		return false

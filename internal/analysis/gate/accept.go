@@ -37,16 +37,16 @@ func CheckAccept(names []string) error {
 // judged, for a load. It omits those in c.Accept.
 func Unaccepted(c difference.Criteria, l *load.Load, setups [2]driver.Setup, guarantees [2]driver.Guarantees) []string {
 	used := comparison.UsageOfLoad(l)
-	a := &comparison.Run{Setup: &setups[0], Guarantees: &guarantees[0], Used: used}
-	b := &comparison.Run{Setup: &setups[1], Guarantees: &guarantees[1], Used: used}
-	return c.Unaccepted(differingAspects([]*comparison.Run{a, b}))
+	a := &comparison.ComparedRun{Setup: &setups[0], Guarantees: &guarantees[0], Used: used}
+	b := &comparison.ComparedRun{Setup: &setups[1], Guarantees: &guarantees[1], Used: used}
+	return c.Unaccepted(differingAspects([]*comparison.ComparedRun{a, b}))
 }
 
 // differingAspects returns the aspects that the runs' workload depends on, and that differ
 // between the runs or are not known.
-func differingAspects(runs []*comparison.Run) (differing []string) {
+func differingAspects(runs []*comparison.ComparedRun) (differing []string) {
 	for _, aspect := range Aspects {
-		unlike := func(r *comparison.Run) bool {
+		unlike := func(r *comparison.ComparedRun) bool {
 			value, matters := Aspect(r, aspect)
 			first, _ := Aspect(runs[0], aspect)
 			return matters && (value != first || value == "" || value == driver.NotKnown)
@@ -59,7 +59,7 @@ func differingAspects(runs []*comparison.Run) (differing []string) {
 }
 
 // Aspect returns the run's value for an aspect, and whether its workload depends on it.
-func Aspect(r *comparison.Run, name string) (value string, matters bool) {
+func Aspect(r *comparison.ComparedRun, name string) (value string, matters bool) {
 	g := r.Guarantees
 	switch name {
 	case aspectDurability:

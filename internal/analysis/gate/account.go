@@ -28,7 +28,7 @@ func (g *Gate) SelfCompared() (all []judge.Selected) {
 			continue
 		}
 		for _, c := range t.Cells {
-			if !everyRun(c.RunsOf(c.Side), func(r *comparison.Run) bool { return r.InBaseline }) {
+			if !everyRun(c.RunsOf(c.Side), func(r *comparison.ComparedRun) bool { return r.InBaseline }) {
 				return nil
 			}
 			s := judge.Selected{Name: c.Of.Workload.Name + ", " + c.Where()}
@@ -47,7 +47,7 @@ type runPart struct {
 
 // SelectedOf returns the results of a workload that a threshold names. `current` holds the runs that
 // no newer experiment has superseded.
-func (g *Gate) SelectedOf(w *comparison.Workload, current map[int64]*comparison.Run, unpaired func() *UnpairedResults) (all []judge.Selected) {
+func (g *Gate) SelectedOf(w *comparison.Workload, current map[int64]*comparison.ComparedRun, unpaired func() *UnpairedResults) (all []judge.Selected) {
 	conditions := conditionsOf(w.Runs)
 	ends := difference.EndsOfExperiments(w.Runs)
 	paired := slices.ContainsFunc(g.Tests, hasPairedSides)
@@ -71,7 +71,7 @@ func (g *Gate) SelectedOf(w *comparison.Workload, current map[int64]*comparison.
 				}
 				s := judge.Selected{
 					Conditions: fmt.Sprint(w.SHA256, conditions[r.Configured()], m.Name, part),
-					Time:       ends[r.Run],
+					Time:       ends[r.ComparedRun],
 					Judged:     decided[runPart{r.ID, part}],
 				}
 				if run := current[r.ID]; run != nil && !s.Judged {
@@ -95,7 +95,7 @@ func (g *Gate) SelectedOf(w *comparison.Workload, current map[int64]*comparison.
 }
 
 // resultsOf returns the rows that have a value of a metric, by their part.
-func resultsOf(w *comparison.Workload, m comparison.Metric) map[comparison.Part][]*comparison.Row {
+func resultsOf(w *comparison.Workload, m comparison.RunMetric) map[comparison.Part][]*comparison.Row {
 	parts, all := difference.NewCaseIndex(w, []*difference.Side{{RunList: w.Runs}}, nil).CasesOf(m)
 	found := map[comparison.Part][]*comparison.Row{}
 	for _, part := range parts {
@@ -139,10 +139,10 @@ func decidedBy(tests []difference.ThresholdTest) map[runPart]bool {
 }
 
 // conditionsOf numbers the combinations of settings, by the run that stands for a configuration.
-func conditionsOf(runs []*comparison.Run) map[*comparison.Run]int {
+func conditionsOf(runs []*comparison.ComparedRun) map[*comparison.ComparedRun]int {
 	distinct := comparison.OnePerConfiguration(runs)
 	keys := moreslices.Filter(selection.KeysOf(distinct), func(key string) bool { return runchoice.IsSetting(key) })
-	numbers := map[*comparison.Run]int{}
+	numbers := map[*comparison.ComparedRun]int{}
 	for i, g := range selection.GroupBy(distinct, keys...) {
 		for _, r := range g.Rows {
 			numbers[r.Configured()] = i
@@ -153,15 +153,15 @@ func conditionsOf(runs []*comparison.Run) map[*comparison.Run]int {
 
 // NewestJob returns the runs of the newest experiment, or of the newest session of an import. If that
 // experiment continues another, the runs of that one are included.
-func NewestJob(selected []*comparison.Run) map[*comparison.Run]bool {
-	runs := moreslices.Filter(selected, func(r *comparison.Run) bool {
+func NewestJob(selected []*comparison.ComparedRun) map[*comparison.ComparedRun]bool {
+	runs := moreslices.Filter(selected, func(r *comparison.ComparedRun) bool {
 		return !r.Cancelled && !r.Skipped() && (r.ComparedIn != nil || !r.Usable())
 	})
 	ends := difference.EndsOfExperiments(runs)
-	slices.SortStableFunc(runs, func(a, b *comparison.Run) int {
+	slices.SortStableFunc(runs, func(a, b *comparison.ComparedRun) int {
 		return cmp.Or(ends[b].Compare(ends[a]), cmp.Compare(b.Experiment, a.Experiment))
 	})
-	job := map[*comparison.Run]bool{}
+	job := map[*comparison.ComparedRun]bool{}
 	for i, r := range runs {
 		if i > 0 {
 			later := runs[i-1]

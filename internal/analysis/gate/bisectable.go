@@ -14,16 +14,16 @@ import (
 
 // BuildRegression is a regression between two builds of one server.
 type BuildRegression struct {
-	Good, Bad *comparison.Run // a run of the baseline, and one of the candidate
+	Good, Bad *comparison.ComparedRun // a run of the baseline, and one of the candidate
 	Metric    difference.ScopedMetric
 }
 
 // WorstBuildRegression returns the largest regression that a bisection could reproduce, or nil if
 // there is none. Its sides must differ in their server binary, and in no other setting.
 func (g *Gate) WorstBuildRegression() *BuildRegression {
-	size := func(r Result) float64 { return math.Abs(math.Log1p(r.Difference.Effect)) }
+	size := func(r Check) float64 { return math.Abs(math.Log1p(r.Difference.Effect)) }
 	regressed := g.With(Regressed)
-	slices.SortStableFunc(regressed, func(a, b Result) int { return cmp.Compare(size(b), size(a)) })
+	slices.SortStableFunc(regressed, func(a, b Check) int { return cmp.Compare(size(b), size(a)) })
 	for _, r := range regressed {
 		good, bad := oneBuild(r.RunsOf(0)), oneBuild(r.RunsOf(r.Side))
 		if good != nil && bad != nil && build(good) != build(bad) && sameSettings(good, bad) {
@@ -39,7 +39,7 @@ const binaryOption = "binary"
 // serverBuild identifies a server binary as far as a run records it.
 type serverBuild struct{ path, version, commit, label string }
 
-func build(r *comparison.Run) serverBuild {
+func build(r *comparison.ComparedRun) serverBuild {
 	b := serverBuild{path: r.Setup.Options[binaryOption], version: r.StoreVersion}
 	if b.path != "" { // a pipeline may build every commit at the same path
 		b.commit, b.label = r.Labels["commit"], r.Labels["build"]
@@ -49,7 +49,7 @@ func build(r *comparison.Run) serverBuild {
 
 // oneBuild returns the first run if all runs deployed the same build with the same settings, and
 // their driver takes a server binary.
-func oneBuild(runs []*comparison.Run) *comparison.Run {
+func oneBuild(runs []*comparison.ComparedRun) *comparison.ComparedRun {
 	if len(runs) == 0 {
 		return nil
 	}
@@ -65,7 +65,7 @@ func oneBuild(runs []*comparison.Run) *comparison.Run {
 }
 
 // sameSettings reports whether two runs have the same configuration, apart from the server binary.
-func sameSettings(a, b *comparison.Run) bool {
+func sameSettings(a, b *comparison.ComparedRun) bool {
 	x, y := a.Setup, b.Setup
 	for _, d := range dimension.All {
 		if !d.Location && d.Of(x) != d.Of(y) {

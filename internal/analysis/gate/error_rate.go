@@ -8,7 +8,7 @@ import (
 )
 
 // CountsRareEvents reports whether a few runs can hold all that matters about the metric.
-func CountsRareEvents(m comparison.Metric) bool {
+func CountsRareEvents(m comparison.RunMetric) bool {
 	return m.Name == metric.ErrorRate || metric.Of(m.Name).Aggregation == metric.Worst
 }
 
@@ -27,7 +27,7 @@ func Combined(sums []WeightedSum) (all WeightedSum) {
 }
 
 // SumOf adds up the known values of some rows. Error rates are weighted by their operations.
-func SumOf(m comparison.Metric, rows []*comparison.Row) (s WeightedSum) {
+func SumOf(m comparison.RunMetric, rows []*comparison.Row) (s WeightedSum) {
 	if m.Name == metric.ErrorRate {
 		f := difference.CountFailures(rows)
 		return WeightedSum{float64(f.Failed), float64(f.Total)}
@@ -40,6 +40,6 @@ func SumOf(m comparison.Metric, rows []*comparison.Row) (s WeightedSum) {
 }
 
 // PoolErrors returns the evidence about the means of two sides.
-func PoolErrors(t comparison.Threshold, m comparison.Metric, baseline, candidate WeightedSum) judge.Pooled {
+func PoolErrors(t comparison.Threshold, m comparison.RunMetric, baseline, candidate WeightedSum) judge.Pooled {
 	return judge.Pooled{Limit: t.Limit(), Unit: m.Unit, Failures: m.Name == metric.ErrorRate, Baseline: baseline.mean(), Candidate: candidate.mean()}
 }

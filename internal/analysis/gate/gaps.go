@@ -14,7 +14,7 @@ import (
 var measuredOnce = judge.Uncompared{PlannedOnce: true}
 
 // excuse is [judge.Excuse] for a result of some runs. `paired` says whether the gate's sides took turns.
-func excuse(facts judge.Uncompared, paired bool, m comparison.Metric, part comparison.Part, runs ...*comparison.Run) (_ judge.Obstacle, excused bool) {
+func excuse(facts judge.Uncompared, paired bool, m comparison.RunMetric, part comparison.Part, runs ...*comparison.ComparedRun) (_ judge.Obstacle, excused bool) {
 	for _, r := range runs {
 		for _, w := range r.VoidingOf(m, part) {
 			if !paired || r.InComparison(w).Severity == record.SeverityInvalid {
@@ -33,7 +33,7 @@ func hasPairedSides(t difference.ThresholdTest) bool {
 }
 
 // uncomparedResult accounts for a cell that has nothing to be compared with.
-func uncomparedResult(c difference.Compared, m comparison.Metric, why judge.Uncompared) judge.Selected {
+func uncomparedResult(c difference.Compared, m comparison.RunMetric, why judge.Uncompared) judge.Selected {
 	s := judge.Selected{Name: c.Of.Workload.Name + ", " + c.Where()}
 	s.Obstacle, s.Excused = excuse(why, c.Of.Sides[c.Side].Blocks > 0, m, c.Row.Part(), c.Runs()...)
 	return s
@@ -42,13 +42,13 @@ func uncomparedResult(c difference.Compared, m comparison.Metric, why judge.Unco
 // plannedOnce reports whether both sides of a cell ran, but a plan did not repeat one of them.
 func plannedOnce(c difference.Compared) bool {
 	baseline, candidate := c.RunsOf(0), c.RunsOf(c.Side)
-	once := func(r *comparison.Run) bool { return r.Once }
+	once := func(r *comparison.ComparedRun) bool { return r.Once }
 	return len(baseline) > 0 && len(candidate) > 0 && (everyRun(baseline, once) || everyRun(candidate, once))
 }
 
 // everyRun reports whether there are runs, and all of them match.
-func everyRun(runs []*comparison.Run, matches func(*comparison.Run) bool) bool {
-	return len(runs) > 0 && !slices.ContainsFunc(runs, func(r *comparison.Run) bool { return !matches(r) })
+func everyRun(runs []*comparison.ComparedRun, matches func(*comparison.ComparedRun) bool) bool {
+	return len(runs) > 0 && !slices.ContainsFunc(runs, func(r *comparison.ComparedRun) bool { return !matches(r) })
 }
 
 // expectedGap accounts for d.Gaps[i] if a healthy job has that gap too.
@@ -73,7 +73,7 @@ func expectedGap(t difference.ThresholdTest, d *difference.Differences, i int) (
 // onlyCopied reports whether a cell is empty because its side has only the baseline's own runs of the setup.
 func onlyCopied(c difference.Compared) bool {
 	baseline := c.RunsOf(0)
-	if !everyRun(baseline, func(r *comparison.Run) bool { return r.Copied }) {
+	if !everyRun(baseline, func(r *comparison.ComparedRun) bool { return r.Copied }) {
 		return false
 	}
 	i := c.Of.Index
@@ -86,16 +86,16 @@ func unsupported(t difference.ThresholdTest, c difference.Compared) bool {
 	side := c.Of.Sides[c.Side]
 	baseline := c.RunsOf(0)
 	stores := storesOf(t, side.Name)
-	if len(stores) != 1 || !everyRun(baseline, func(r *comparison.Run) bool { return r.Store != stores[0] }) {
+	if len(stores) != 1 || !everyRun(baseline, func(r *comparison.ComparedRun) bool { return r.Store != stores[0] }) {
 		return false
 	}
-	if everyRun(baseline, (*comparison.Run).SharesConnections) && everyRun(side.RunList, func(r *comparison.Run) bool { return !r.SharesConnections() }) {
+	if everyRun(baseline, (*comparison.ComparedRun).SharesConnections) && everyRun(side.RunList, func(r *comparison.ComparedRun) bool { return !r.SharesConnections() }) {
 		return true
 	}
-	omitsPhase := func(r *comparison.Run) bool {
+	omitsPhase := func(r *comparison.ComparedRun) bool {
 		return slices.ContainsFunc(r.OmittedPhases(), func(w record.Warning) bool { return w.Phase == c.Row.Phase })
 	}
-	return everyRun(side.RunList, omitsPhase) || everyRun(baseline, func(r *comparison.Run) bool { return slices.Contains(r.SkippedOn, stores[0]) })
+	return everyRun(side.RunList, omitsPhase) || everyRun(baseline, func(r *comparison.ComparedRun) bool { return slices.Contains(r.SkippedOn, stores[0]) })
 }
 
 // storesOf returns the stores that a side has in any workload.

@@ -17,7 +17,7 @@ import (
 
 // Gate is the result of checking thresholds on several workloads as one decision.
 type Gate struct {
-	Results    []Result
+	Results    []Check
 	Unjudged   []string             // the thresholds that could not be applied to all their results, and why
 	Confidence float64              // of the results' intervals; that of new failures is 95 %
 	Checked    []difference.Checked // by threshold
@@ -31,15 +31,15 @@ type Gate struct {
 	FailOnInconclusive bool
 
 	Tests     []difference.ThresholdTest
-	Rejected  []*comparison.Run // see comparison.Comparison.RestoreSeverities
-	undecided map[string]bool   // by workload
-	Remedies  []string          // for the results that were not judged
+	Rejected  []*comparison.ComparedRun // see comparison.Comparison.RestoreSeverities
+	undecided map[string]bool           // by workload
+	Remedies  []string                  // for the results that were not judged
 
 	Uncompared []judge.Selected // the cells and gaps that have nothing to be compared with
 }
 
-// Result is one difference that a threshold applies to.
-type Result struct {
+// Check is one difference that a threshold applies to.
+type Check struct {
 	difference.Compared
 	Threshold comparison.Threshold
 	Status    Status
@@ -60,7 +60,7 @@ var gateStatuses = map[judge.Status]Status{judge.Regressed: Regressed, judge.Inc
 
 // Decision returns the decision that the result stands for. Callers can build results, so it is
 // not stored.
-func (r Result) Decision() judge.Decision {
+func (r Check) Decision() judge.Decision {
 	d := judge.Decision{Status: judge.NotJudged, Implied: r.Threshold.Implied}
 	d.EstimateBeyond = r.Status == Inconclusive && r.Threshold.Limit().ExceededBy(difference.InUnitOf(r.Threshold, r.Compared).Effect)
 	for status, name := range gateStatuses {
@@ -72,21 +72,21 @@ func (r Result) Decision() judge.Decision {
 }
 
 // name names the workload, the metric and the operation or phase of a result.
-func (r Result) name() string { return r.Of.Workload.Name + ": " + r.Subject() }
+func (r Check) name() string { return r.Of.Workload.Name + ": " + r.Subject() }
 
 // Suspect reports whether an inconclusive result has changed significantly towards its
 // threshold, so that only the size of the change is in doubt.
-func (r Result) Suspect() bool {
+func (r Check) Suspect() bool {
 	return r.Status == Inconclusive && r.Outcome == finding.Differs && math.Signbit(r.Difference.Effect) == math.Signbit(r.Threshold.Share)
 }
 
 // String names a result and gives its change.
-func (r Result) String() string {
+func (r Check) String() string {
 	return fmt.Sprintf("%s changed by %s", r.name(), r.change())
 }
 
 // change formats the change with its interval, for a sentence.
-func (r Result) change() string {
+func (r Check) change() string {
 	effect, interval := r.Change()
 	if interval == format.NotEnoughData {
 		interval = "(" + interval + ")"
@@ -95,8 +95,8 @@ func (r Result) change() string {
 }
 
 // With returns the results that have the given status.
-func (g *Gate) With(status Status) []Result {
-	return moreslices.Filter(g.Results, func(r Result) bool { return r.Status == status })
+func (g *Gate) With(status Status) []Check {
+	return moreslices.Filter(g.Results, func(r Check) bool { return r.Status == status })
 }
 
 // Err returns an error that matches [difference.ErrThreshold] unless every threshold could be judged.
@@ -142,7 +142,7 @@ func Of(criteria difference.Criteria, all []*difference.Differences) *Gate {
 			switch d := judge.Judge(e); {
 			case d.Status == judge.Skipped:
 			case d.Rule == judge.TooFewRepeats && plannedOnce(c):
-				uncompared = append(uncompared, uncomparedResult(c, c.Table.Metric, measuredOnce))
+				uncompared = append(uncompared, uncomparedResult(c, c.Table.RunMetric, measuredOnce))
 			case d.Status == judge.NotJudged:
 				if d.Rule == judge.TooFewRepeats {
 					g.noteShortfall(c)
@@ -154,7 +154,7 @@ func Of(criteria difference.Criteria, all []*difference.Differences) *Gate {
 					g.Rejected = append(g.Rejected, c.Runs()...)
 				}
 			default:
-				result := Result{c, t.Threshold, gateStatuses[d.Status]}
+				result := Check{c, t.Threshold, gateStatuses[d.Status]}
 				g.Results = append(g.Results, result)
 				g.Accepted = append(g.Accepted, unlike(c)...)
 				add(&checked, result)
@@ -170,11 +170,11 @@ func Of(criteria difference.Criteria, all []*difference.Differences) *Gate {
 // noteShortfall records the newest experiment of each side of a cell that has too few repeats. It skips
 // those that no command can repeat.
 func (g *Gate) noteShortfall(c difference.Compared) {
-	for _, runs := range [][]*comparison.Run{c.RunsOf(0), c.RunsOf(c.Side)} {
+	for _, runs := range [][]*comparison.ComparedRun{c.RunsOf(0), c.RunsOf(c.Side)} {
 		if len(runs) == 0 || len(runs) >= c.Difference.Needed || c.Merged {
 			continue
 		}
-		newest := slices.MaxFunc(runs, func(a, b *comparison.Run) int { return a.StartedAt.Compare(b.StartedAt) })
+		newest := slices.MaxFunc(runs, func(a, b *comparison.ComparedRun) int { return a.StartedAt.Compare(b.StartedAt) })
 		if newest.Origin == nil && newest.Experiment < runchoice.BaselineOffset {
 			g.RepeatsNeeded[newest.Experiment] = max(g.RepeatsNeeded[newest.Experiment], c.Difference.Needed)
 		}
@@ -242,7 +242,7 @@ func evidence(criteria difference.Criteria, t difference.ThresholdTest, c differ
 	e := judge.Evidence{Position: difference.Locate(t.Threshold, c), Implied: t.Threshold.Implied, Unlike: criteria.Unaccepted(unlike(c)), AtCeiling: c.AtCeiling}
 	e.ClearLoss = difference.IsClearLoss(t.Threshold, c)
 	e.Invalid, e.SharedLoad = c.InvalidWarnings()
-	if m := c.Table.Metric; CountsRareEvents(m) {
+	if m := c.Table.RunMetric; CountsRareEvents(m) {
 		e.Pooled = []judge.Pooled{PoolErrors(t.Threshold, m, SumOf(m, c.RowsOf(0)), SumOf(m, c.RowsOf(c.Side)))}
 	}
 	if n := c.CountWithoutRow(c.Side); n > 0 && c.CountWithoutRow(0) == 0 { // otherwise the operation is just rare
@@ -252,7 +252,7 @@ func evidence(criteria difference.Criteria, t difference.ThresholdTest, c differ
 		e.TooFew = c.TooFew()
 	}
 	if e.Position == judge.Beyond || e.ClearLoss {
-		e.Confounder = comparison.GeneratorLimitOf(c.RunsOf(c.Side), c.Table.Metric, c.Row.Part())
+		e.Confounder = comparison.GeneratorLimitOf(c.RunsOf(c.Side), c.Table.RunMetric, c.Row.Part())
 		if change := comparison.MethodChange(c.RunsOf(0), c.RunsOf(c.Side)); change != "" {
 			e.Confounder = judge.OtherMethod(change)
 		}
@@ -279,7 +279,7 @@ func unlike(c difference.Compared) []string {
 }
 
 // add counts a judged result.
-func add(c *difference.Checked, r Result) {
+func add(c *difference.Checked, r Check) {
 	d := difference.InUnitOf(c.Threshold, r.Compared)
 	c.Judged++
 	if r.Verdict == difference.Same && !math.IsNaN(d.Detectable) {

@@ -74,14 +74,14 @@ func precedesInSetup(d comparison.Decoder, result, skipped *record.Run) bool {
 		return true
 	}
 	differs := func(key string) bool {
-		isNone := func(r *comparison.Run) bool { return r.Value(key) == "" || imported.IsNone(r.Value(key)) }
+		isNone := func(r *comparison.ComparedRun) bool { return r.Value(key) == "" || imported.IsNone(r.Value(key)) }
 		return describesSetup(key) && !slices.Contains(placeKeys, key) && a.Value(key) != b.Value(key) && (!isNone(a) || !isNone(b))
 	}
-	return b.MayFollow(a) && !slices.ContainsFunc(selection.KeysOf([]*comparison.Run{a, b}), differs)
+	return b.MayFollow(a) && !slices.ContainsFunc(selection.KeysOf([]*comparison.ComparedRun{a, b}), differs)
 }
 
 // JudgeSkipped returns a decision for each skipped row that a threshold covers, and that no newer result clears.
-func JudgeSkipped(selected []*comparison.Run, judged []*comparison.Row, thresholds []comparison.Threshold, overTime bool) (decisions []judge.Decision) {
+func JudgeSkipped(selected []*comparison.ComparedRun, judged []*comparison.Row, thresholds []comparison.Threshold, overTime bool) (decisions []judge.Decision) {
 	const maxExclusions = 3
 	var newest *newestResults
 	var exclusions []string
@@ -90,7 +90,7 @@ func JudgeSkipped(selected []*comparison.Run, judged []*comparison.Row, threshol
 			continue
 		}
 		w := run.StoredWarnings[0]
-		row := &comparison.Row{Run: run, Summary: run.NoteGroup(&record.Summary{Phase: w.Phase, Op: skippedOp(run.Run)})}
+		row := &comparison.Row{ComparedRun: run, Summary: run.NoteGroup(&record.Summary{Phase: w.Phase, Op: skippedOp(run.Run)})}
 		covered := len(thresholds) == 0 || slices.ContainsFunc(thresholds, func(t comparison.Threshold) bool { return t.Covers(row.Part()) })
 		if row.Op != "" && !covered {
 			continue
@@ -102,7 +102,7 @@ func JudgeSkipped(selected []*comparison.Run, judged []*comparison.Row, threshol
 		if newest == nil {
 			newest = indexNewest(selected, run.Peers.Rows, judged)
 		}
-		if slices.ContainsFunc(newest.like(row), func(r *comparison.Run) bool { return clears(r, run, overTime) }) {
+		if slices.ContainsFunc(newest.like(row), func(r *comparison.ComparedRun) bool { return clears(r, run, overTime) }) {
 			continue
 		}
 		evidence := judge.Evidence{SkippedRow: w.Message}
@@ -120,7 +120,7 @@ func JudgeSkipped(selected []*comparison.Run, judged []*comparison.Row, threshol
 
 // clears reports whether a run is newer than a skipped row. The rows of one import are repeats in a comparison, so only a
 // history takes a later one for a retry.
-func clears(r *comparison.Run, skipped *comparison.Run, overTime bool) bool {
+func clears(r *comparison.ComparedRun, skipped *comparison.ComparedRun, overTime bool) bool {
 	switch {
 	case !r.MayFollow(skipped):
 		return false
@@ -138,9 +138,9 @@ func clears(r *comparison.Run, skipped *comparison.Run, overTime bool) bool {
 type newestResults struct {
 	varying []string // the keys of describesSetup in which the runs differ
 	keys    []string // those that are not in a resultPlace
-	setups  map[*comparison.Run]string
+	setups  map[*comparison.ComparedRun]string
 	bySetup map[string]map[resultPlace]*newestOfPlace
-	last    *comparison.Run
+	last    *comparison.ComparedRun
 
 	hardware map[string]bool // that of any result; "" is an unknown machine
 }
@@ -157,14 +157,14 @@ type resultPlace struct {
 
 // newestOfPlace holds the newest result of an operation in one setup.
 type newestOfPlace struct {
-	run     *comparison.Run
-	byBuild map[string]*comparison.Run
+	run     *comparison.ComparedRun
+	byBuild map[string]*comparison.ComparedRun
 	judged  map[string]bool // by build
 }
 
 func place(r *comparison.Row) resultPlace {
 	phase := r.Phase
-	if warning.ImportedMix.IsIn(r.Run.Run) { // the same table without its total has a phase for each operation
+	if warning.ImportedMix.IsIn(r.ComparedRun.Run) { // the same table without its total has a phase for each operation
 		phase = r.Op
 	}
 	return resultPlace{r.Nodes, r.Threads, r.Host.Hardware(), r.Filesystem, phase, r.Part().Label()}
@@ -177,8 +177,8 @@ func describesSetup(key string) bool {
 	return runchoice.IsSetting(key) && !isBuild && !slices.Contains([]string{"durability", "held-by", "promised", selection.Origin}, key)
 }
 
-func indexNewest(selected []*comparison.Run, rows []comparison.Row, judged []*comparison.Row) *newestResults {
-	n := &newestResults{setups: map[*comparison.Run]string{}, bySetup: map[string]map[resultPlace]*newestOfPlace{}, hardware: map[string]bool{}}
+func indexNewest(selected []*comparison.ComparedRun, rows []comparison.Row, judged []*comparison.Row) *newestResults {
+	n := &newestResults{setups: map[*comparison.ComparedRun]string{}, bySetup: map[string]map[resultPlace]*newestOfPlace{}, hardware: map[string]bool{}}
 	distinct := comparison.OnePerConfiguration(selected)
 	for _, key := range selection.KeysOf(distinct) {
 		if !describesSetup(key) || !selection.Varies(distinct, key) {
@@ -194,23 +194,23 @@ func indexNewest(selected []*comparison.Run, rows []comparison.Row, judged []*co
 		if difference.ArchiveSideOf(r.ID) == 0 {
 			continue
 		}
-		setup := n.setupOf(r.Run)
+		setup := n.setupOf(r.ComparedRun)
 		if n.bySetup[setup] == nil {
 			n.bySetup[setup] = map[resultPlace]*newestOfPlace{}
 		}
 		p := n.bySetup[setup][place(r)]
 		if p == nil {
-			p = &newestOfPlace{byBuild: map[string]*comparison.Run{}, judged: map[string]bool{}}
+			p = &newestOfPlace{byBuild: map[string]*comparison.ComparedRun{}, judged: map[string]bool{}}
 			n.bySetup[setup][place(r)] = p
 		}
 		build := r.VersionAndLabels()
-		p.byBuild[build] = newerOf(p.byBuild[build], r.Run)
-		p.run = newerOf(p.run, r.Run)
-		n.last = newerOf(n.last, r.Run)
+		p.byBuild[build] = newerOf(p.byBuild[build], r.ComparedRun)
+		p.run = newerOf(p.run, r.ComparedRun)
+		n.last = newerOf(n.last, r.ComparedRun)
 		n.hardware[r.Host.Hardware()] = true
 	}
 	for _, r := range judged {
-		p := n.bySetup[n.setupOf(r.Run)][place(r)]
+		p := n.bySetup[n.setupOf(r.ComparedRun)][place(r)]
 		if p != nil && difference.ArchiveSideOf(r.ID) > 0 {
 			p.judged[r.VersionAndLabels()] = true
 		}
@@ -218,7 +218,7 @@ func indexNewest(selected []*comparison.Run, rows []comparison.Row, judged []*co
 	return n
 }
 
-func newerOf(known, r *comparison.Run) *comparison.Run {
+func newerOf(known, r *comparison.ComparedRun) *comparison.ComparedRun {
 	switch {
 	case known == nil:
 		return r
@@ -232,7 +232,7 @@ func newerOf(known, r *comparison.Run) *comparison.Run {
 	return known
 }
 
-func (n *newestResults) setupOf(r *comparison.Run) string {
+func (n *newestResults) setupOf(r *comparison.ComparedRun) string {
 	setup, known := n.setups[r.Configured()]
 	if known {
 		return setup
@@ -246,11 +246,11 @@ func (n *newestResults) setupOf(r *comparison.Run) string {
 
 // like returns the newest results that could clear a skipped row. If the gate judges results of the row's own version and
 // labels, no others count.
-func (n *newestResults) like(skipped *comparison.Row) (runs []*comparison.Run) {
-	places := n.bySetup[n.setupOf(skipped.Run)]
+func (n *newestResults) like(skipped *comparison.Row) (runs []*comparison.ComparedRun) {
+	places := n.bySetup[n.setupOf(skipped.ComparedRun)]
 	own := place(skipped)
 	if p := places[own]; p != nil {
-		return []*comparison.Run{p.newestFor(skipped.Run)}
+		return []*comparison.ComparedRun{p.newestFor(skipped.ComparedRun)}
 	}
 	for place, p := range places {
 		if own.nodes == 0 {
@@ -269,13 +269,13 @@ func (n *newestResults) like(skipped *comparison.Row) (runs []*comparison.Run) {
 			place.phase, place.op = own.phase, own.op
 		}
 		if place == own {
-			runs = append(runs, p.newestFor(skipped.Run))
+			runs = append(runs, p.newestFor(skipped.ComparedRun))
 		}
 	}
 	return runs
 }
 
-func (p *newestOfPlace) newestFor(skipped *comparison.Run) *comparison.Run {
+func (p *newestOfPlace) newestFor(skipped *comparison.ComparedRun) *comparison.ComparedRun {
 	if build := skipped.VersionAndLabels(); p.judged[build] {
 		return p.byBuild[build]
 	}
@@ -284,7 +284,7 @@ func (p *newestOfPlace) newestFor(skipped *comparison.Run) *comparison.Run {
 
 // exclusionOf returns a selection that omits the failed runs of a run's machine or setup, unless the newest result has the same.
 // Their results stay selected, because they may be the reference level.
-func (n *newestResults) exclusionOf(r *comparison.Run) string {
+func (n *newestResults) exclusionOf(r *comparison.ComparedRun) string {
 	if n.last == nil {
 		return ""
 	}

@@ -20,7 +20,7 @@ import (
 // benchmark is what a result measures, under any conditions.
 type benchmark struct{ workload, operation string }
 
-func benchmarkOf(r *comparison.Run, part comparison.Part) benchmark {
+func benchmarkOf(r *comparison.ComparedRun, part comparison.Part) benchmark {
 	if part.Op == "" {
 		return benchmark{r.Workload, part.Phase}
 	}
@@ -31,9 +31,9 @@ func benchmarkOf(r *comparison.Run, part comparison.Part) benchmark {
 type UnpairedResults struct {
 	sides     map[int64]string // by run; empty for the baseline
 	drivers   map[string][]string
-	runs      map[benchmark][]*comparison.Run // one for each configuration and experiment
-	baselines map[int64]*comparison.Run       // a run with which a run of a candidate was compared
-	ends      map[*comparison.Run]time.Time
+	runs      map[benchmark][]*comparison.ComparedRun // one for each configuration and experiment
+	baselines map[int64]*comparison.ComparedRun       // a run with which a run of a candidate was compared
+	ends      map[*comparison.ComparedRun]time.Time
 }
 
 // NewUnpairedResults indexes the runs of the workloads, in order to explain why a result has no counterpart.
@@ -41,9 +41,9 @@ func (g *Gate) NewUnpairedResults(workloads []*comparison.Workload) *UnpairedRes
 	u := &UnpairedResults{
 		sides:     map[int64]string{},
 		drivers:   map[string][]string{},
-		runs:      map[benchmark][]*comparison.Run{},
-		baselines: map[int64]*comparison.Run{},
-		ends:      map[*comparison.Run]time.Time{},
+		runs:      map[benchmark][]*comparison.ComparedRun{},
+		baselines: map[int64]*comparison.ComparedRun{},
+		ends:      map[*comparison.ComparedRun]time.Time{},
 	}
 	for _, t := range g.Tests {
 		for _, d := range t.Of {
@@ -52,7 +52,7 @@ func (g *Gate) NewUnpairedResults(workloads []*comparison.Workload) *UnpairedRes
 		}
 		for _, c := range t.Cells {
 			for _, r := range c.RunsOf(c.Side) {
-				u.baselines[r.ID] = c.RowsOf(0)[0].Run
+				u.baselines[r.ID] = c.RowsOf(0)[0].ComparedRun
 			}
 		}
 	}
@@ -79,7 +79,7 @@ func (u *UnpairedResults) addSides(sides []*difference.Side, baseline string) {
 func (u *UnpairedResults) addRuns(w *comparison.Workload) {
 	type result struct {
 		benchmark
-		configuration *comparison.Run
+		configuration *comparison.ComparedRun
 		experiment    int64
 		end           time.Time
 	}
@@ -87,18 +87,18 @@ func (u *UnpairedResults) addRuns(w *comparison.Workload) {
 	listed := map[result]bool{}
 	for _, r := range w.Rows {
 		side, sided := u.sides[r.ID]
-		for _, b := range []benchmark{benchmarkOf(r.Run, r.Part()), {r.Workload, r.Phase}, {workload: r.Workload}} {
-			id := result{b, r.Configured(), r.Experiment, u.ends[r.Run]}
+		for _, b := range []benchmark{benchmarkOf(r.ComparedRun, r.Part()), {r.Workload, r.Phase}, {workload: r.Workload}} {
+			id := result{b, r.Configured(), r.Experiment, u.ends[r.ComparedRun]}
 			if sided && !listed[id] && (side == "" || !r.Copied) {
 				listed[id] = true
-				u.runs[b] = append(u.runs[b], r.Run)
+				u.runs[b] = append(u.runs[b], r.ComparedRun)
 			}
 		}
 	}
 }
 
 // describe returns the facts about a result of a run.
-func (u *UnpairedResults) describe(r *comparison.Run, part comparison.Part) judge.Uncompared {
+func (u *UnpairedResults) describe(r *comparison.ComparedRun, part comparison.Part) judge.Uncompared {
 	runs := u.runs[benchmarkOf(r, part)]
 	if runs == nil { // the part is a fault
 		runs = u.runs[benchmark{workload: r.Workload}]
@@ -106,7 +106,7 @@ func (u *UnpairedResults) describe(r *comparison.Run, part comparison.Part) judg
 	side := u.sides[r.ID]
 	sameStores := slices.ContainsFunc(u.drivers[side], func(driver string) bool { return slices.Contains(u.drivers[""], driver) })
 	var facts judge.Uncompared
-	var baseline, experiment []*comparison.Run
+	var baseline, experiment []*comparison.ComparedRun
 	for _, other := range runs {
 		switch age := difference.OlderFirst(u.ends, other, r); {
 		case sameStores && storename.Driver(other.Store) != storename.Driver(r.Store):
@@ -123,14 +123,14 @@ func (u *UnpairedResults) describe(r *comparison.Run, part comparison.Part) judg
 	if facts.NewBenchmark || facts.Older {
 		return facts
 	}
-	facts.AddedValue = slices.ContainsFunc(experiment, func(judged *comparison.Run) bool { return u.extendsSweep(r, judged, experiment, baseline) })
+	facts.AddedValue = slices.ContainsFunc(experiment, func(judged *comparison.ComparedRun) bool { return u.extendsSweep(r, judged, experiment, baseline) })
 	facts.Differences = describeDifferences(r, baseline)
 	return facts
 }
 
 // extendsSweep reports whether a run differs from a judged run of its experiment in planned settings, of
 // which that experiment has every value that the baseline's experiment has.
-func (u *UnpairedResults) extendsSweep(r, judged *comparison.Run, experiment, baseline []*comparison.Run) bool {
+func (u *UnpairedResults) extendsSweep(r, judged *comparison.ComparedRun, experiment, baseline []*comparison.ComparedRun) bool {
 	counterpart := u.baselines[judged.ID]
 	if counterpart == nil || r.StoreVersion != judged.StoreVersion {
 		return false
@@ -141,7 +141,7 @@ func (u *UnpairedResults) extendsSweep(r, judged *comparison.Run, experiment, ba
 	})
 	for _, key := range swept {
 		values := selection.ValuesOf(experiment, key)
-		uncovered := func(run *comparison.Run) bool {
+		uncovered := func(run *comparison.ComparedRun) bool {
 			return run.Store == r.Store && difference.OlderFirst(u.ends, run, counterpart) == 0 && !slices.Contains(values, run.Value(key))
 		}
 		if slices.ContainsFunc(baseline, uncovered) {
@@ -152,15 +152,17 @@ func (u *UnpairedResults) extendsSweep(r, judged *comparison.Run, experiment, ba
 }
 
 // differingSettings returns the keys in which two runs differ, except those that name a build.
-func differingSettings(a, b *comparison.Run) []string {
-	return moreslices.Filter(selection.KeysOf([]*comparison.Run{a, b}), func(key string) bool {
+func differingSettings(a, b *comparison.ComparedRun) []string {
+	return moreslices.Filter(selection.KeysOf([]*comparison.ComparedRun{a, b}), func(key string) bool {
 		return runchoice.IsSetting(key) && !runchoice.NamesBuild(key) && a.Value(key) != b.Value(key)
 	})
 }
 
 // describeDifferences names the settings in which a run differs from the most similar of the baseline's.
-func describeDifferences(r *comparison.Run, baseline []*comparison.Run) string {
-	closest := slices.MinFunc(baseline, func(a, b *comparison.Run) int { return len(differingSettings(r, a)) - len(differingSettings(r, b)) })
+func describeDifferences(r *comparison.ComparedRun, baseline []*comparison.ComparedRun) string {
+	closest := slices.MinFunc(baseline, func(a, b *comparison.ComparedRun) int {
+		return len(differingSettings(r, a)) - len(differingSettings(r, b))
+	})
 	var differences []string
 	for _, key := range differingSettings(r, closest) {
 		values := []string{r.Value(key), closest.Value(key)}

@@ -21,8 +21,8 @@ func (s *Series) Retired() bool {
 // AcceptedResultsWithout returns the number of results in an accepted level once some experiments are gone.
 // Earlier results take their place only if they follow the same regression.
 func AcceptedResultsWithout(all []*Series, a record.Acceptance, experiments []int64) int {
-	isAccepted := func(r Run) bool { return r.ID == a.Run }
-	isOther := func(r Run) bool { return !slices.Contains(experiments, r.Experiment) }
+	isAccepted := func(r KeyedRun) bool { return r.ID == a.Run }
+	isOther := func(r KeyedRun) bool { return !slices.Contains(experiments, r.Experiment) }
 	for _, s := range all {
 		last := slices.IndexFunc(s.Points, func(p Point) bool { return slices.ContainsFunc(p.Runs, isAccepted) })
 		for _, l := range s.Lines {

@@ -78,7 +78,7 @@ func (s *Series) PointAt(t time.Time) (int, bool) {
 }
 
 // runAt returns a run of the first point that is not before a time, or else of the last point.
-func (s *Series) runAt(t time.Time) Run {
+func (s *Series) runAt(t time.Time) KeyedRun {
 	at, _ := s.PointAt(t)
 	return s.Points[min(at, len(s.Points)-1)].Runs[0]
 }

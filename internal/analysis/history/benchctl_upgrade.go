@@ -31,7 +31,7 @@ type definition struct {
 	isRerun         bool // a rerun plans the pairing afresh
 }
 
-func (r Run) definition() definition {
+func (r KeyedRun) definition() definition {
 	if r.Invocation == nil || r.Origin != nil {
 		return definition{}
 	}
@@ -45,7 +45,7 @@ func (d definition) suiteName() string {
 
 // Redefines reports whether a run has another definition than an earlier one, and that can explain
 // all their differences in some keys. It also counts those differences.
-func (r Run) Redefines(earlier Run, keys []string) (differences int, ok bool) {
+func (r KeyedRun) Redefines(earlier KeyedRun, keys []string) (differences int, ok bool) {
 	old, now := earlier.definition(), r.definition()
 	if old == now || old.workload == 0 || now.workload == 0 || old.suiteName() != now.suiteName() {
 		return 0, false
@@ -66,7 +66,7 @@ func (r Run) Redefines(earlier Run, keys []string) (differences int, ok bool) {
 }
 
 // explains reports whether a part of the definition changed that can set a key.
-func (r Run) explains(earlier Run, key string) bool {
+func (r KeyedRun) explains(earlier KeyedRun, key string) bool {
 	old, now := earlier.definition(), r.definition()
 	switch {
 	case key == selection.Fsync, key == selection.Disk:
@@ -82,7 +82,7 @@ func (r Run) explains(earlier Run, key string) bool {
 }
 
 // HasFairOption reports whether a key is an option that benchctl chose for the run as a fair setting.
-func (r Run) HasFairOption(key string) bool {
+func (r KeyedRun) HasFairOption(key string) bool {
 	option, isOption := strings.CutPrefix(key, selection.OptionPrefix)
 	return isOption && r.Invocation != nil && r.Invocation.FairChoice[r.Store+"."+option] != ""
 }
@@ -166,7 +166,7 @@ func link(eras []*era, keys []string) {
 	var candidates []succession
 	for _, next := range eras {
 		for _, old := range eras {
-			distance, ok := next.first().Redefines(old.first().Run, keys)
+			distance, ok := next.first().Redefines(old.first().KeyedRun, keys)
 			if !ok {
 				continue
 			}

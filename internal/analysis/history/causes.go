@@ -102,7 +102,7 @@ func (s *SetupRuns) Value(key string) string {
 	case WorkloadKey:
 		return s.WorkloadSHA256
 	}
-	return s.Run.Value(key)
+	return s.KeyedRun.Value(key)
 }
 
 // displayValue returns the setup's value of a key, for a reader.

@@ -130,8 +130,8 @@ func (h *History) describeViolations() string {
 	if len(h.Violated) == 0 {
 		return ""
 	}
-	stores := namesOf(h.Violated).Each(distinct(h.Violated, func(r Run) string { return r.Store }))
-	newest := slices.MaxFunc(h.Violated, func(a, b Run) int { return a.StartedAt.Compare(b.StartedAt) })
+	stores := namesOf(h.Violated).Each(distinct(h.Violated, func(r KeyedRun) string { return r.Store }))
+	newest := slices.MaxFunc(h.Violated, func(a, b KeyedRun) int { return a.StartedAt.Compare(b.StartedAt) })
 	count := format.If(len(h.Violated) > 1, " in "+format.Count(len(h.Violated), "run")+", last")
 	return fmt.Sprintf("%s violated a guarantee%s in run %d on %s", finding.List(stores), count, newest.ID, h.Date(newest.StartedAt))
 }

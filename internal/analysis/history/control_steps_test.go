@@ -88,7 +88,7 @@ type shape struct {
 
 // execution returns a result in which alpha's throughput and p99 are multiplied by two factors.
 func (s shape) execution(random *rand.Rand, number int, speed, p99 float64) result {
-	r := result{&history.Result{Experiment: int64(number), Workload: "kv@1", Metric: metric.Of("throughput"), Paired: true}, map[place][]float64{}}
+	r := result{&history.Measurement{Experiment: int64(number), Workload: "kv@1", Metric: metric.Of("throughput"), Paired: true}, map[place][]float64{}}
 	r.Started = time.Date(2026, 3, 2+7*number, 10, 0, 0, 0, time.UTC)
 	measure := func(level float64) (stats.Estimate, []float64) {
 		level *= math.Exp(s.row * random.NormFloat64())

@@ -47,9 +47,9 @@ type History struct {
 	Notes  []string  `json:"notes,omitempty"`
 	Series []*Series `json:"series"` // those of a workload are adjacent
 
-	Omitted    int   `json:"-"` // number of selected runs without a result
-	Violated   []Run `json:"-"` // the selected runs that failed verification
-	SearchOnly bool  `json:"-"` // omit the test against controls, as a gate does
+	Omitted    int        `json:"-"` // number of selected runs without a result
+	Violated   []KeyedRun `json:"-"` // the selected runs that failed verification
+	SearchOnly bool       `json:"-"` // omit the test against controls, as a gate does
 
 	Recent    []Effect `json:"-"` // one for each of Unconfirmed
 	Violation string   `json:"-"` // names the Violated runs
@@ -131,11 +131,11 @@ func (s *Series) LastBreak() int {
 // Repeats share the conditions of their time, so they are not separate points.
 type Point struct {
 	Time time.Time
-	Runs []Run
+	Runs []KeyedRun
 }
 
-// Metric says how to compare the values of a line.
-type Metric struct {
+// Scale says how to compare the values of a line.
+type Scale struct {
 	Name           string      `json:"metric"`
 	Unit           metric.Unit `json:"unit"`
 	Better         string      `json:"better"` // higher or lower; empty if that is unknown
@@ -158,7 +158,7 @@ func (p Part) overlaps(other Part) bool {
 // Line is one metric of one part of a series.
 type Line struct {
 	Series   *Series
-	Metric   Metric
+	Metric   Scale
 	Part     Part
 	Subject  string    // names the metric and the part
 	Primary  bool      // one of the workload's primary metrics
@@ -229,7 +229,7 @@ func (c *Change) AddFlags(flags string) {
 // Effect summarizes the shifts of one metric and part in one direction.
 type Effect struct {
 	Workload string `json:"workload"`
-	Metric
+	Scale
 	Part Part `json:"part"`
 	// Before, After, Effect, Low and High are those of the typical shift. The last three are
 	// fractions of the earlier level, and are omitted if that is zero. For the error rate they are
@@ -254,7 +254,7 @@ type Effect struct {
 func (e *Effect) copyTypical() {
 	s := e.Typical
 	e.Workload = s.Line.Series.Workload
-	e.Metric = s.Line.Metric
+	e.Scale = s.Line.Metric
 	e.Part = s.Line.Part
 	e.Before, e.After = s.Before, s.After
 	e.Effect = finiteOrNil(s.Effect)

@@ -14,7 +14,7 @@ import (
 
 // result is an invented experiment.
 type result struct {
-	*history.Result
+	*history.Measurement
 	runs map[place][]float64 // relative to their average
 }
 
@@ -30,9 +30,9 @@ func (r measuredRun) Value(key string) string { return r[key] }
 func (measuredRun) Given() selection.Given    { return selection.Given{} }
 
 func tablesOf(results []result) history.Tables {
-	var all []*history.Result
+	var all []*history.Measurement
 	for _, r := range results {
-		all = append(all, r.Result)
+		all = append(all, r.Measurement)
 	}
 	return history.TablesOf(all)
 }
@@ -89,18 +89,18 @@ func historyOf(results []result) *history.History {
 func (r result) setupOf(s history.Subject, threads int, id int64) *history.SetupRuns {
 	keys := measuredRun{"store": s.Store, "nodes": "3", "threads": strconv.Itoa(threads)}
 	maps.Copy(keys, s.Conditions)
-	run := history.Run{
+	run := history.KeyedRun{
 		Row: keys,
 		Run: &record.Run{ID: id, Experiment: r.Experiment, Store: s.Store, StoreVersion: s.Version, Nodes: 3, Threads: threads},
 	}
 	host := history.HostOf(record.Environment{CPU: "model " + s.Conditions[history.MachineKey], Cores: 2})
-	return &history.SetupRuns{Run: run, Runs: []history.Run{run}, Time: r.Started, Host: host}
+	return &history.SetupRuns{KeyedRun: run, Runs: []history.KeyedRun{run}, Time: r.Started, Host: host}
 }
 
 // addLine adds nothing if the results, which are those of the series' points, lack the metric or the part.
 func addLine(s *history.Series, results []result, name string, part history.Part) {
 	m := metric.Of(name)
-	l := &history.Line{Series: s, Primary: true, Part: part, Metric: history.Metric{Name: m.Name, Unit: m.Unit, Better: m.Better}}
+	l := &history.Line{Series: s, Primary: true, Part: part, Metric: history.Scale{Name: m.Name, Unit: m.Unit, Better: m.Better}}
 	for _, r := range results {
 		values := r.Case(history.Setup{Nodes: 3, Threads: s.Threads}, history.Operation{Phase: part.Phase}).Values
 		i := slices.IndexFunc(values, func(v history.Value) bool { return v.Side == s.Store })

@@ -42,7 +42,7 @@ func methodOf(key string) method {
 func IsMethod(key string) bool { return methodOf(key).key != "" }
 
 // Methods returns the run's values of the methods that affect it, by key.
-func (r Run) Methods() Settings {
+func (r KeyedRun) Methods() Settings {
 	values := Settings{}
 	for _, m := range methods {
 		if value := r.Value(m.key); value != "" {
@@ -54,8 +54,8 @@ func (r Run) Methods() Settings {
 
 // MethodChanges returns the events by which benchctl measured the runs `after` differently from the runs
 // `before`. The first run of each list stands for all.
-func MethodChanges(before, after []Run) (events []Event) {
-	endsApart := func(r Run) bool { return r.GroupsEndApart }
+func MethodChanges(before, after []KeyedRun) (events []Event) {
+	endsApart := func(r KeyedRun) bool { return r.GroupsEndApart }
 	for _, m := range methods {
 		e := Event{Kind: KindOf(m.key), Key: m.key, From: before[0].Value(m.key), To: after[0].Value(m.key)}
 		switch {

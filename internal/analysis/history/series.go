@@ -19,8 +19,8 @@ import (
 // SetupRuns is the runs of one occasion that agree in every key. A history works on setups,
 // because there are several times fewer of them than runs.
 type SetupRuns struct {
-	Run         // the first run
-	Runs        []Run
+	KeyedRun    // the first run
+	Runs        []KeyedRun
 	Time        time.Time // the start of the occasion
 	WorkloadRef string
 	Host        *Host
@@ -28,8 +28,8 @@ type SetupRuns struct {
 	storeLabel string // set by SeriesOf
 }
 
-// Run is an archived run with its values of the selection keys.
-type Run struct {
+// KeyedRun is an archived run with its values of the selection keys.
+type KeyedRun struct {
 	selection.Row
 	*record.Run
 	Invocation *record.Invocation // nil if unknown
@@ -50,9 +50,9 @@ func (s *SetupRuns) sameOccasion(other *SetupRuns) bool {
 // SeriesOf divides the setups of the versions of one workload into series. The setups must be in
 // time order. `grouped` says whether the workload has client groups.
 func SeriesOf(setups []*SetupRuns, grouped bool) (all []*Series) {
-	var runs []Run
+	var runs []KeyedRun
 	for _, s := range setups {
-		runs = append(runs, s.Run)
+		runs = append(runs, s.KeyedRun)
 	}
 	names := namesOf(runs)
 	for _, s := range setups {
@@ -84,7 +84,7 @@ func SeriesOf(setups []*SetupRuns, grouped bool) (all []*Series) {
 	return all
 }
 
-func namesOf(runs []Run) storename.Names {
+func namesOf(runs []KeyedRun) storename.Names {
 	var rows []selection.Row
 	for _, r := range runs {
 		rows = append(rows, r.Row)
@@ -260,7 +260,7 @@ func laneName(setups []*SetupRuns, key string) string {
 	case KindOf(key) == "": // the series' name has the value
 		return ""
 	case key == MachineKey:
-		return "machine " + setups[0].Run.Value(key)
+		return "machine " + setups[0].KeyedRun.Value(key)
 	case first != last:
 		return selection.Short(key) + " " + cmp.Or(first, "none") + " to " + cmp.Or(last, "none")
 	case first == "":

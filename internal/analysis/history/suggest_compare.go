@@ -65,7 +65,7 @@ func (h *History) setCommand(c *Change, s *Shift) {
 
 // selectionOf returns a selection for the runs of some points of a series.
 func (h *History) selectionOf(s *Series, points []Point) string {
-	var runs []Run
+	var runs []KeyedRun
 	for _, p := range points {
 		runs = append(runs, p.Runs...)
 	}
@@ -99,7 +99,7 @@ func (h *History) selectionOf(s *Series, points []Point) string {
 			terms = append(terms, term)
 		}
 	}
-	if slices.ContainsFunc(runs, func(r Run) bool { return r.LostNodes > 0 }) {
+	if slices.ContainsFunc(runs, func(r KeyedRun) bool { return r.LostNodes > 0 }) {
 		terms = append(terms, selection.Lost+":0..")
 	}
 	key, ids := "experiment", map[int64]bool{}
@@ -119,7 +119,7 @@ var plainValue = regexp.MustCompile(`^\w[\w.+-]*$`)
 
 // termOf returns a selection term for the runs' values of a key, or "" if none is needed or
 // possible. Many values are abbreviated to a pattern that matches any value.
-func termOf(runs []Run, key string) string {
+func termOf(runs []KeyedRun, key string) string {
 	const maximum = 3
 	values := selection.ValuesOf(runs, key)
 	unset := slices.Contains(values, "") && (key == "nodes" || selection.ValuesOfKey(key) != nil) // these keys reject ""

@@ -17,8 +17,8 @@ import (
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
-// Table answers "what changed?" for the experiments that asked one question.
-type Table struct {
+// ResultTable answers "what changed?" for the experiments that asked one question.
+type ResultTable struct {
 	Workload string `json:"workload"`           // name@version
 	Settings string `json:"settings,omitempty"` // tell it from the workload's other tables
 	// Headline is the first of the Sentences without its full stop. Each change has one.
@@ -49,7 +49,7 @@ type Table struct {
 
 // Row is the result of one experiment, and what was different from the one before it.
 type Row struct {
-	*Result
+	*Measurement
 	Changed []Recorded `json:"changed,omitempty"`
 	// Joined holds the sides that no earlier row has.
 	Joined []Subject `json:"-"`
@@ -58,7 +58,7 @@ type Row struct {
 // TablesOf lines up results. Those with the same workload, metric and settings form a table if they
 // measured a side in the same setup. The table with the newest result comes first, and the order of the
 // results does not matter.
-func TablesOf(results []*Result) (tables []*Table) {
+func TablesOf(results []*Measurement) (tables []*ResultTable) {
 	results = slices.SortedFunc(slices.Values(results), olderFirst)
 	for _, group := range groupsOf(results) {
 		if len(group) < 2 {
@@ -72,17 +72,17 @@ func TablesOf(results []*Result) (tables []*Table) {
 		slices.SortFunc(group, olderFirst)
 		tables = append(tables, newTable(group))
 	}
-	slices.SortStableFunc(tables, func(a, b *Table) int { return olderFirst(b.Newest().Result, a.Newest().Result) })
+	slices.SortStableFunc(tables, func(a, b *ResultTable) int { return olderFirst(b.Newest().Measurement, a.Newest().Measurement) })
 	nameSettings(tables)
 	return tables
 }
 
-func olderFirst(a, b *Result) int {
+func olderFirst(a, b *Measurement) int {
 	return cmp.Or(a.Started.Compare(b.Started), cmp.Compare(a.Experiment, b.Experiment), cmp.Compare(b.Workload, a.Workload))
 }
 
 // groupsOf returns the results that belong together, each group in time order.
-func groupsOf(results []*Result) (groups [][]*Result) {
+func groupsOf(results []*Measurement) (groups [][]*Measurement) {
 	type subject struct {
 		question, side string
 		setup          Setup
@@ -118,12 +118,12 @@ func groupsOf(results []*Result) (groups [][]*Result) {
 }
 
 // nameSettings names the settings in which the tables of one workload differ.
-func nameSettings(tables []*Table) {
+func nameSettings(tables []*ResultTable) {
 	for _, t := range tables {
 		own := t.Rows[0].Settings
 		var keys, values []string
 		for _, key := range slices.Sorted(maps.Keys(own)) {
-			differs := func(other *Table) bool {
+			differs := func(other *ResultTable) bool {
 				return other.Workload == t.Workload && other.Rows[0].Settings[key] != own[key]
 			}
 			if slices.ContainsFunc(tables, differs) {
@@ -135,11 +135,11 @@ func nameSettings(tables []*Table) {
 	}
 }
 
-func newTable(results []*Result) *Table {
+func newTable(results []*Measurement) *ResultTable {
 	first := results[0]
-	t := &Table{Workload: first.Workload, Metric: first.Metric, MetricName: first.Metric.Name}
+	t := &ResultTable{Workload: first.Workload, Metric: first.Metric, MetricName: first.Metric.Name}
 	for _, r := range results {
-		t.Rows = append(t.Rows, Row{Result: r})
+		t.Rows = append(t.Rows, Row{Measurement: r})
 	}
 	if !t.OfSizings() {
 		t.chooseSetup()
@@ -157,27 +157,27 @@ func newTable(results []*Result) *Table {
 }
 
 // OfSizings reports whether the rows have candidates instead of cases.
-func (t *Table) OfSizings() bool { return len(t.Rows[0].Candidates) > 0 }
+func (t *ResultTable) OfSizings() bool { return len(t.Rows[0].Candidates) > 0 }
 
 // Tested reports whether enough results were valid and precise to look for a change.
-func (t *Table) Tested() bool { return t.OfSizings() || t.lastTested > 0 }
+func (t *ResultTable) Tested() bool { return t.OfSizings() || t.lastTested > 0 }
 
 // Changed reports whether the list has a change of the table's series.
-func (t *Table) Changed() bool { return t.List != nil && len(t.List.Entries) > 0 }
+func (t *ResultTable) Changed() bool { return t.List != nil && len(t.List.Entries) > 0 }
 
 // Newest returns the last row.
-func (t *Table) Newest() Row { return t.Rows[len(t.Rows)-1] }
+func (t *ResultTable) Newest() Row { return t.Rows[len(t.Rows)-1] }
 
 // Title names the workload and the settings.
-func (t *Table) Title() string { return format.JoinNames(t.Workload, t.Settings) }
+func (t *ResultTable) Title() string { return format.JoinNames(t.Workload, t.Settings) }
 
 // Rivals returns the sides with which the reference is compared.
-func (t *Table) Rivals() []string {
+func (t *ResultTable) Rivals() []string {
 	return moreslices.Filter(t.Sides, func(side string) bool { return t.Reference != "" && side != t.Reference })
 }
 
 // Setups returns the setups of all rows, those of the newest row first.
-func (t *Table) Setups() (all []Setup) {
+func (t *ResultTable) Setups() (all []Setup) {
 	for _, row := range slices.Backward(t.Rows) {
 		for _, c := range row.Cases {
 			if !slices.Contains(all, c.Setup) {
@@ -190,7 +190,7 @@ func (t *Table) Setups() (all []Setup) {
 
 // chooseSetup applies the rule for an experiment's main setup to those that most experiments have. It
 // prefers those of the newest complete experiment.
-func (t *Table) chooseSetup() {
+func (t *ResultTable) chooseSetup() {
 	measured := map[Setup]int{}
 	compared := map[Setup]int{}
 	repeated := map[Setup]bool{}
@@ -229,7 +229,7 @@ func (t *Table) chooseSetup() {
 }
 
 // chooseOperations takes the names from the rows that compare the most, as these know writes from reads.
-func (t *Table) chooseOperations() {
+func (t *ResultTable) chooseOperations() {
 	const maximum = 3
 	rows := slices.Clone(t.Rows)
 	slices.SortStableFunc(rows, func(a, b Row) int { return len(b.Cases) - len(a.Cases) })
@@ -244,7 +244,7 @@ func (t *Table) chooseOperations() {
 
 // chooseReference takes the side that has a lead or a deficit in the most rows. Of several, it takes the
 // one that was ahead first.
-func (t *Table) chooseReference() {
+func (t *ResultTable) chooseReference() {
 	counts := map[string]int{}
 	var order []string
 	for _, row := range t.Rows {
@@ -271,8 +271,8 @@ func (s Setup) String() string {
 	return format.JoinNames(size.String(), format.If(s.Settings != "", "with "+s.Settings))
 }
 
-// ShortDate is like [Table.Date], without a year that all rows share.
-func (t *Table) ShortDate(row int) string {
+// ShortDate is like [ResultTable.Date], without a year that all rows share.
+func (t *ResultTable) ShortDate(row int) string {
 	year := format.LocalTime(t.Rows[0].Started).Year()
 	if year != format.LocalTime(t.Newest().Started).Year() {
 		return t.Date(row)
@@ -281,7 +281,7 @@ func (t *Table) ShortDate(row int) string {
 }
 
 // Date formats the start of a row in local time. It has the time of day only if two rows share a day.
-func (t *Table) Date(row int) string {
+func (t *ResultTable) Date(row int) string {
 	layout := format.DayLayout
 	for i := 1; i < len(t.Rows); i++ {
 		if format.LocalTime(t.Rows[i].Started).Format(time.DateOnly) == format.LocalTime(t.Rows[i-1].Started).Format(time.DateOnly) {
@@ -292,7 +292,7 @@ func (t *Table) Date(row int) string {
 }
 
 // AllRows returns the index of each row.
-func (t *Table) AllRows() []int {
+func (t *ResultTable) AllRows() []int {
 	rows := make([]int, len(t.Rows))
 	for i := range rows {
 		rows[i] = i

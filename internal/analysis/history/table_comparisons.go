@@ -41,8 +41,8 @@ type comparedCell struct {
 }
 
 // MarshalJSON adds the comparisons, and the notes of the list.
-func (t *Table) MarshalJSON() ([]byte, error) {
-	type fields Table
+func (t *ResultTable) MarshalJSON() ([]byte, error) {
+	type fields ResultTable
 	document := struct {
 		fields
 		Comparisons []comparison `json:"comparisons,omitempty"`
@@ -60,7 +60,7 @@ func (t *Table) MarshalJSON() ([]byte, error) {
 }
 
 // comparisons returns one for each side of each listed change, the newest first, or else one for the last two results.
-func (t *Table) comparisons() (all []comparison) {
+func (t *ResultTable) comparisons() (all []comparison) {
 	type date struct {
 		side string
 		row  int
@@ -85,7 +85,7 @@ func (t *Table) comparisons() (all []comparison) {
 }
 
 // compareNewest compares the last two results of the side that has the newest result. It prefers an upgraded side.
-func (t *Table) compareNewest() (newest []comparison) {
+func (t *ResultTable) compareNewest() (newest []comparison) {
 	var best *Shift
 	rank := func(s *Shift) int {
 		rank := 2 * t.rowOf[s.Line.Series.Points[s.At].Runs[0].ID]
@@ -112,7 +112,7 @@ func (t *Table) compareNewest() (newest []comparison) {
 }
 
 // pointsOf returns the points in [from, until) at which a line has a value, and the table has a row.
-func (t *Table) pointsOf(l *Line, from, until int) (points []int) {
+func (t *ResultTable) pointsOf(l *Line, from, until int) (points []int) {
 	for at := from; at < until; at++ {
 		_, hasRow := t.rowOf[l.Series.Points[at].Runs[0].ID]
 		if hasRow && !math.IsNaN(l.Measured[at]) {
@@ -123,7 +123,7 @@ func (t *Table) pointsOf(l *Line, from, until int) (points []int) {
 }
 
 // rowsOf returns the rows of some points of a shift's line, and those among them that its levels average.
-func (t *Table) rowsOf(s *Shift, from, until int) (all, averaged []int) {
+func (t *ResultTable) rowsOf(s *Shift, from, until int) (all, averaged []int) {
 	for _, at := range t.pointsOf(s.Line, from, until) {
 		p := s.Line.Series.Points[at]
 		all = append(all, t.rowOf[p.Runs[0].ID])
@@ -135,7 +135,7 @@ func (t *Table) rowsOf(s *Shift, from, until int) (all, averaged []int) {
 }
 
 // appendComparison appends nothing unless the table has a result on each side of the shift.
-func (t *Table) appendComparison(all []comparison, s *Shift, sentence string) []comparison {
+func (t *ResultTable) appendComparison(all []comparison, s *Shift, sentence string) []comparison {
 	before, oldLevel := t.rowsOf(s, s.From, s.At)
 	after, _ := t.rowsOf(s, s.At, s.Until)
 	_, newLevel := t.rowsOf(s, max(s.At, s.End), s.Until)
@@ -166,7 +166,7 @@ func (t *Table) appendComparison(all []comparison, s *Shift, sentence string) []
 }
 
 // compareCase returns a row for each operation of a case. Its cells have the primary metric, the p99 and any other metric that shifted.
-func (t *Table) compareCase(measured Case, s *Shift, own *Series, controls []*Series) (rows []comparedRow) {
+func (t *ResultTable) compareCase(measured Case, s *Shift, own *Series, controls []*Series) (rows []comparedRow) {
 	for _, first := range own.Lines {
 		if first.Metric.Name != t.Metric.Name || !first.Part.overlaps(Part(measured.Operation)) {
 			continue

@@ -30,7 +30,7 @@ type compared struct {
 	}
 }
 
-func comparisonsOf(t *testing.T, table *history.Table) []compared {
+func comparisonsOf(t *testing.T, table *history.ResultTable) []compared {
 	t.Helper()
 	text, err := json.Marshal(table)
 	if err != nil {

@@ -7,7 +7,7 @@ import (
 )
 
 // addNotes says what limits the findings.
-func (t *Table) addNotes() {
+func (t *ResultTable) addNotes() {
 	var incomplete, failing []string
 	var unpaired, unlike, otherGuarantees bool
 	for _, row := range t.Rows {

@@ -22,7 +22,7 @@ const (
 )
 
 // findSides sets the sides of the table's setup, and the rows in which they join.
-func (t *Table) findSides() {
+func (t *ResultTable) findSides() {
 	for i := range t.Rows {
 		row := &t.Rows[i]
 		for _, s := range row.subjects(t.Setup) {
@@ -36,7 +36,7 @@ func (t *Table) findSides() {
 }
 
 // Label returns the name of one of the Sides for a reader.
-func (t *Table) Label(side string) string {
+func (t *ResultTable) Label(side string) string {
 	for _, row := range t.Rows {
 		for _, s := range row.Joined {
 			if s.Side == side {
@@ -55,7 +55,7 @@ type measured struct {
 
 // findChanges compares each side with the last row that has it in one of the same setups. It prefers the
 // table's setup.
-func (t *Table) findChanges() {
+func (t *ResultTable) findChanges() {
 	type place struct {
 		side  string
 		setup Setup
@@ -166,7 +166,7 @@ func (r Row) Marker() string {
 func (r Row) StateChanged() string { return listChanges(r.Changed) }
 
 // changedIn returns the changes of the rows after one row, up to and including another.
-func (t *Table) changedIn(after, upTo int) (changes []Recorded) {
+func (t *ResultTable) changedIn(after, upTo int) (changes []Recorded) {
 	for _, row := range t.Rows[after+1 : upTo+1] {
 		changes = addChanges(changes, row.Changed...)
 	}

@@ -13,8 +13,8 @@ import (
 	"github.com/benchctl/benchctl/internal/text/format"
 )
 
-// Result is what one experiment found about one workload. An import has a result for each of its sessions.
-type Result struct {
+// Measurement is what one experiment found about one workload. An import has a result for each of its sessions.
+type Measurement struct {
 	Experiment int64     `json:"experiment"`
 	Started    time.Time `json:"started"`
 	Paired     bool      `json:"paired,omitempty"`     // its sides took turns
@@ -44,7 +44,7 @@ type Result struct {
 }
 
 // Name returns the experiment's number for a reader. That of a baseline has an asterisk, because both archives may use it.
-func (r *Result) Name() string {
+func (r *Measurement) Name() string {
 	return strconv.FormatInt(r.Experiment, 10) + format.If(r.OfBaseline, "*")
 }
 
@@ -74,7 +74,7 @@ type Case struct {
 	Operation
 	Values []Value `json:"values"`
 	Leads  []Lead  `json:"leads,omitempty"`
-	Once   bool    `json:"-"` // see design.Run.Once
+	Once   bool    `json:"-"` // see design.RunTerms.Once
 }
 
 // Value is the primary metric and the p99 of one side.
@@ -148,7 +148,7 @@ type Candidate struct {
 
 	Metrics []CandidateMetric `json:"-"` // those that are known, beginning with the targets
 	Setup   string            `json:"-"` // such as "3 nodes"
-	Run     Run               `json:"-"` // the source of its conditions, if it has any
+	Run     KeyedRun          `json:"-"` // the source of its conditions, if it has any
 	Judged  bool              `json:"-"` // its result at the stated load says something about the store
 	// TellsHeadroom is false if the machine set the headroom, or if only the stated load was measured.
 	TellsHeadroom bool `json:"-"`
@@ -179,7 +179,7 @@ func (c *Candidate) Metric(name string) *CandidateMetric {
 }
 
 // Candidate returns the candidate of a side, or nil.
-func (r *Result) Candidate(side string) *Candidate {
+func (r *Measurement) Candidate(side string) *Candidate {
 	i := slices.IndexFunc(r.Candidates, func(c Candidate) bool { return c.Side == side })
 	if i < 0 {
 		return nil
@@ -197,7 +197,7 @@ type Outage struct {
 type CandidateCells struct{ Meets, Headroom, Failover, Cores, Memory string }
 
 // Case returns a case of the result. It is empty if the result lacks it.
-func (r *Result) Case(setup Setup, op Operation) Case {
+func (r *Measurement) Case(setup Setup, op Operation) Case {
 	i := slices.IndexFunc(r.Cases, func(c Case) bool { return c.Setup == setup && c.Is(op) })
 	if i < 0 {
 		return Case{}
@@ -229,7 +229,7 @@ func (c Case) Lead(side, other string) finding.Ratio {
 }
 
 // subjects returns the candidates, or the sides that have a value in a setup.
-func (r *Result) subjects(setup Setup) (all []Subject) {
+func (r *Measurement) subjects(setup Setup) (all []Subject) {
 	for _, c := range r.Candidates {
 		all = append(all, c.Subject)
 	}
@@ -246,4 +246,4 @@ func (r *Result) subjects(setup Setup) (all []Subject) {
 	return all
 }
 
-func (r *Result) isEmpty() bool { return len(r.Cases)+len(r.Candidates) == 0 }
+func (r *Measurement) isEmpty() bool { return len(r.Cases)+len(r.Candidates) == 0 }

@@ -37,7 +37,7 @@ func (r Repeat) ChangesVerdict() bool {
 }
 
 // Repeats compares each candidate with the last complete sizing that has it, the newest first.
-func (t *Table) Repeats() (all []Repeat) {
+func (t *ResultTable) Repeats() (all []Repeat) {
 	for row := len(t.Rows) - 1; row > 0; row-- {
 		compared := map[string]bool{}
 		for earlier := row - 1; earlier >= 0; earlier-- {
@@ -62,7 +62,7 @@ func (t *Table) Repeats() (all []Repeat) {
 }
 
 // MovedSubjects returns the subjects of all moves, those of the newest repeat first.
-func (t *Table) MovedSubjects() (subjects []string) {
+func (t *ResultTable) MovedSubjects() (subjects []string) {
 	for _, r := range t.Repeats() {
 		for _, m := range r.Moves {
 			if !slices.Contains(subjects, m.Subject) {

@@ -17,10 +17,10 @@ import (
 const maxStated = 3
 
 // SideBySide returns the table of some sizings in the given order, even if they have nothing in common.
-func SideBySide(sizings []*Result) *Table { return newTable(sizings) }
+func SideBySide(sizings []*Measurement) *ResultTable { return newTable(sizings) }
 
 // describeSizings writes the sentences about sizings.
-func (t *Table) describeSizings() {
+func (t *ResultTable) describeSizings() {
 	var complete []int
 	for i, row := range t.Rows {
 		if !row.Incomplete {
@@ -61,7 +61,7 @@ func (t *Table) describeSizings() {
 }
 
 // BeforeAndAfter returns the sentences on sizings whose order the user chose.
-func (t *Table) BeforeAndAfter() (sentences []string) {
+func (t *ResultTable) BeforeAndAfter() (sentences []string) {
 	for _, r := range slices.Backward(t.Repeats()) {
 		sentences = append(sentences, fmt.Sprintf("From experiment %s to %s, %s.", t.Rows[r.Earlier].Name(), t.Rows[r.Row].Name(), t.stateWithCause(r)))
 	}
@@ -74,7 +74,7 @@ func (t *Table) BeforeAndAfter() (sentences []string) {
 	return []string{"The sizings have no candidate in common."}
 }
 
-func (t *Table) stateWithCause(r Repeat) string {
+func (t *ResultTable) stateWithCause(r Repeat) string {
 	recorded := t.changedIn(r.Earlier, r.Row)
 	switch {
 	case len(r.Moves) == 0:
@@ -86,7 +86,7 @@ func (t *Table) stateWithCause(r Repeat) string {
 }
 
 // StateMoves returns a clause that has every move of a repeat, the verdicts first.
-func (t *Table) StateMoves(r Repeat) string {
+func (t *ResultTable) StateMoves(r Repeat) string {
 	var clauses []string
 	for _, moves := range selection.Partition(r.Moves, func(m Move) string { return m.Subject }) {
 		var each []string
@@ -108,7 +108,7 @@ func (t *Table) StateMoves(r Repeat) string {
 	return "no verdict changed" + format.If(clauses != nil, ", but "+strings.Join(clauses, "; "))
 }
 
-func (t *Table) addSizingNotes(complete int, repeated bool) {
+func (t *ResultTable) addSizingNotes(complete int, repeated bool) {
 	if repeated {
 		t.Notes = []string{"A sizing has no ratio that cancels the machine, which may be behind any change."}
 	}
@@ -119,7 +119,7 @@ func (t *Table) addSizingNotes(complete int, repeated bool) {
 }
 
 // SizingAlerts returns the sentences that every view of some sizings must have.
-func (t *Table) SizingAlerts() (alerts []string) {
+func (t *ResultTable) SizingAlerts() (alerts []string) {
 	var violated []string
 	for _, row := range t.Rows {
 		if row.Violated {

@@ -17,8 +17,8 @@ type sized struct {
 	atLeast              bool
 }
 
-func sizingOf(id int64, candidates ...sized) *history.Result {
-	r := &history.Result{Experiment: id, Started: time.Unix(id*1e6, 0), Workload: "w@1"}
+func sizingOf(id int64, candidates ...sized) *history.Measurement {
+	r := &history.Measurement{Experiment: id, Started: time.Unix(id*1e6, 0), Workload: "w@1"}
 	for _, s := range candidates {
 		c := history.Candidate{Cells: history.CandidateCells{Meets: s.meets}}
 		c.Subject = history.Subject{Side: s.side, Store: "etcd", Version: s.version, Conditions: map[string]string{history.VersionKey: s.version}}
@@ -52,7 +52,7 @@ func TestWhatMovedBetweenSizings(t *testing.T) {
 		"a wait that ends":    {stuck, sized{meets: "yes", p99: 90}, []string{"p99"}},
 		"a longer time limit": {stuck, sized{meets: "yes", p99: 300, atLeast: true}, nil},
 	} {
-		table := history.TablesOf([]*history.Result{sizingOf(1, c.before), sizingOf(2, c.after)})[0]
+		table := history.TablesOf([]*history.Measurement{sizingOf(1, c.before), sizingOf(2, c.after)})[0]
 		if got := table.MovedSubjects(); !slices.Equal(got, c.want) {
 			t.Errorf("%s: %q moved, want %q", name, got, c.want)
 		}
@@ -65,7 +65,7 @@ func TestACandidateIsComparedWithItsLastCompleteSizing(t *testing.T) {
 	slower := sized{side: large.side, meets: "yes", version: "1.2", p99: 45}
 	stopped := sizingOf(3, small, slower)
 	stopped.Incomplete = true
-	table := history.TablesOf([]*history.Result{sizingOf(1, small, large), sizingOf(2, small), stopped, sizingOf(4, small, slower)})[0]
+	table := history.TablesOf([]*history.Measurement{sizingOf(1, small, large), sizingOf(2, small), stopped, sizingOf(4, small, slower)})[0]
 	var got [][3]int
 	for _, r := range table.Repeats() {
 		got = append(got, [3]int{r.Row, r.Earlier, len(r.Moves)})

@@ -37,7 +37,7 @@ var (
 
 // result returns the result of a week. `noise` gives the error of each ratio, as a logarithm.
 func (w week) result(number int, noise func(setup int) float64) result {
-	r := result{&history.Result{Experiment: int64(number), Workload: "kv@1", Metric: metric.Of("throughput"), Paired: true}, map[place][]float64{}}
+	r := result{&history.Measurement{Experiment: int64(number), Workload: "kv@1", Metric: metric.Of("throughput"), Paired: true}, map[place][]float64{}}
 	r.Started = time.Date(2026, 3, 2+7*number, 10, 0, 0, 0, time.UTC)
 	if w.invalid {
 		r.Invalid = "interference"

@@ -8,7 +8,7 @@ import (
 )
 
 // describe takes the sentences from the list of changes.
-func (t *Table) describe(h *History) {
+func (t *ResultTable) describe(h *History) {
 	t.rowOf = map[int64]int{}
 	for i, row := range t.Rows {
 		for _, id := range row.Runs {
@@ -48,7 +48,7 @@ func (t *Table) describe(h *History) {
 }
 
 // NewestChange returns the index of the first entry that began with the newest result, or -1.
-func (t *Table) NewestChange() int {
+func (t *ResultTable) NewestChange() int {
 	if !t.Changed() {
 		return -1
 	}

@@ -7,9 +7,9 @@ import (
 )
 
 // Tables say what changed between experiments.
-type Tables []*Table
+type Tables []*ResultTable
 
-// InvalidRuns returns the [Result.InvalidRuns] of all tables.
+// InvalidRuns returns the [Measurement.InvalidRuns] of all tables.
 func (t Tables) InvalidRuns() map[int64]string {
 	all := map[int64]string{}
 	for _, table := range t {
@@ -20,7 +20,7 @@ func (t Tables) InvalidRuns() map[int64]string {
 	return all
 }
 
-// Sizings returns the tables that are [Table.OfSizings].
+// Sizings returns the tables that are [ResultTable.OfSizings].
 func (t Tables) Sizings() (own Tables) {
 	for _, table := range t {
 		if table.OfSizings() {
@@ -32,7 +32,7 @@ func (t Tables) Sizings() (own Tables) {
 
 // Has reports whether a table has a result of an experiment.
 func (t Tables) Has(experiment int64) bool {
-	return slices.ContainsFunc(t, func(table *Table) bool {
+	return slices.ContainsFunc(t, func(table *ResultTable) bool {
 		return slices.ContainsFunc(table.Rows, func(row Row) bool { return row.Experiment == experiment })
 	})
 }
@@ -47,12 +47,12 @@ func (t Tables) Describe(h *History) {
 }
 
 // ByFirstChange returns a copy that has the tables in the order of their first changes.
-func (t Tables) ByFirstChange() []*Table {
-	first := func(table *Table) int {
+func (t Tables) ByFirstChange() []*ResultTable {
+	first := func(table *ResultTable) int {
 		if !table.Changed() {
 			return math.MaxInt
 		}
 		return table.List.Entries[0].Number
 	}
-	return slices.SortedStableFunc(slices.Values(t), func(x, y *Table) int { return first(x) - first(y) })
+	return slices.SortedStableFunc(slices.Values(t), func(x, y *ResultTable) int { return first(x) - first(y) })
 }

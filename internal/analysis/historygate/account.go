@@ -28,7 +28,7 @@ func (g *historyGate) selectedOfNewest() (all []judge.Selected) {
 			}
 		}
 	}
-	names := map[*comparison.Run]string{}
+	names := map[*comparison.ComparedRun]string{}
 	for _, s := range g.Series {
 		for _, r := range RunsAt(s.Newest()) {
 			names[r] = g.nameOf(s)

@@ -13,7 +13,7 @@ import (
 
 // changedDefaults says why a newer experiment has other defaults than that of a run, and how to measure as before.
 // It returns empty clauses if the defaults are the same. All series of the run's experiment get the same flags.
-func (h *History) changedDefaults(last *comparison.Run, newer record.Invocation) (reason, pin string) {
+func (h *History) changedDefaults(last *comparison.ComparedRun, newer record.Invocation) (reason, pin string) {
 	earlier := h.earlierChoice(last, newer)
 	var reasons, flags []string
 	if !maps.Equal(earlier, newer.FairChoice) {
@@ -41,12 +41,12 @@ func describeChoice(choice map[string]string) string {
 
 // earlierChoice returns the fair settings of a run's experiment. An old plan does not record them, so those of a newer
 // experiment count too if the earlier runs had them.
-func (h *History) earlierChoice(last *comparison.Run, newer record.Invocation) map[string]string {
+func (h *History) earlierChoice(last *comparison.ComparedRun, newer record.Invocation) map[string]string {
 	choice := map[string]string{}
 	maps.Copy(choice, last.Invocation.FairChoice)
 	for name, value := range newer.FairChoice {
 		store, option, _ := strings.Cut(name, ".")
-		hadOption := func(r *comparison.Run) bool {
+		hadOption := func(r *comparison.ComparedRun) bool {
 			return r.Experiment == last.Experiment && r.Store == store && r.Setup != nil && r.Setup.Option(option) == value
 		}
 		if name == record.ReadsSetting && string(last.Setup.Reads) == value || slices.ContainsFunc(h.selected, hadOption) {

@@ -42,14 +42,14 @@ type historyGate struct {
 	regular       bool              // some series has enough results to be a regular one
 	// settled is the latest time after which some series has a whole level of results.
 	settled  time.Time
-	newest   map[int64]*comparison.Run // the newest runs, with the warnings computed for them
+	newest   map[int64]*comparison.ComparedRun // the newest runs, with the warnings computed for them
 	notes    []string
 	reported []*history.Series // those that are missing or retired
 	absences []string          // why the series of History.Absent are not judged
 }
 
 func newHistoryGate(h *History, c difference.Criteria, m *comparison.Measured) *historyGate {
-	g := &historyGate{History: h, criteria: c, newest: map[int64]*comparison.Run{}}
+	g := &historyGate{History: h, criteria: c, newest: map[int64]*comparison.ComparedRun{}}
 	for _, s := range h.Series {
 		if n := len(s.Points); n >= history.FewestInLevel && s.Points[n-history.FewestInLevel].Time.After(g.settled) {
 			g.settled = s.Points[n-history.FewestInLevel].Time
@@ -128,7 +128,7 @@ func (g *historyGate) newestRuns() map[int64]bool {
 }
 
 // outstanding reports whether a run without a result belongs to the newest attempt at its series.
-func (g *historyGate) outstanding(r *comparison.Run) bool {
+func (g *historyGate) outstanding(r *comparison.ComparedRun) bool {
 	matched := false
 	for _, s := range g.current {
 		last := s.Newest()
@@ -152,7 +152,7 @@ func (g *historyGate) outstanding(r *comparison.Run) bool {
 
 // seriesAdmits reports whether a run without a result may have been meant for the series. Such a run may
 // not know its version.
-func seriesAdmits(s *history.Series, r *comparison.Run) bool {
+func seriesAdmits(s *history.Series, r *comparison.ComparedRun) bool {
 	last := FirstRunAt(s.Newest())
 	if _, upgraded := r.InHistory().Redefines(last.InHistory(), s.Keys); upgraded {
 		return true

@@ -26,37 +26,39 @@ type History struct {
 	AcceptCommand string `json:"accept_command,omitempty"`
 	RetireCommand string `json:"retire_command,omitempty"`
 
-	selected []*comparison.Run
+	selected []*comparison.ComparedRun
 	lines    map[*history.Series][]*MeasuredLine
 }
 
 // MeasuredLine is a line of a history with the rows from which its values are computed.
 type MeasuredLine struct {
 	*history.Line
-	Measure comparison.Metric // computes the values
+	Measure comparison.RunMetric // computes the values
 	// Averages has the average at each point, or NaN if a run has no value. Unlike the line's Values, they are never
 	// relative to a baseline, and include the invalid results.
 	Averages []float64
 
 	rows        [][]*comparison.Row // by point
 	baseline    *MeasuredLine       // nil unless the ratios to it are analyzed
-	invalidRuns map[int64]string    // see history.Result
+	invalidRuns map[int64]string    // see history.Measurement
 }
 
 // LinesOf returns the lines of one of the history's series.
 func (h *History) LinesOf(s *history.Series) []*MeasuredLine { return h.lines[s] }
 
 // RunsAt returns the runs of a point of a [History].
-func RunsAt(p history.Point) []*comparison.Run {
-	runs := make([]*comparison.Run, len(p.Runs))
+func RunsAt(p history.Point) []*comparison.ComparedRun {
+	runs := make([]*comparison.ComparedRun, len(p.Runs))
 	for i, r := range p.Runs {
-		runs[i] = r.Row.(*comparison.Run) // see comparison.Run.InHistory
+		runs[i] = r.Row.(*comparison.ComparedRun) // see comparison.ComparedRun.InHistory
 	}
 	return runs
 }
 
 // FirstRunAt returns the first of [RunsAt], which stands for the setup of them all.
-func FirstRunAt(p history.Point) *comparison.Run { return p.Runs[0].Row.(*comparison.Run) }
+func FirstRunAt(p history.Point) *comparison.ComparedRun {
+	return p.Runs[0].Row.(*comparison.ComparedRun)
+}
 
 // Of finds the changes of all workloads. It lists changes of at least `margin`, which is a
 // fraction; 0 means stats.DefaultMargin. If nothing changed, fewer than 5 % of histories list a

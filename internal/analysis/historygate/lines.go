@@ -17,7 +17,7 @@ import (
 // addLines computes the lines of the series of one workload's versions.
 func (h *History) addLines(series []*history.Series, loads []*comparison.Workload) {
 	type place struct{ series, point int }
-	places, rows := map[*comparison.Run]place{}, make([]map[comparison.Part][][]*comparison.Row, len(series))
+	places, rows := map[*comparison.ComparedRun]place{}, make([]map[comparison.Part][][]*comparison.Row, len(series))
 	for i, s := range series {
 		rows[i] = map[comparison.Part][][]*comparison.Row{}
 		for j, p := range s.Points {
@@ -34,7 +34,7 @@ func (h *History) addLines(series []*history.Series, loads []*comparison.Workloa
 		}
 		if n := len(points[at.point]); n == 0 {
 			points[at.point] = append(make([]*comparison.Row, 0, len(series[at.series].Points[at.point].Runs)), r)
-		} else if points[at.point][n-1].Run != r.Run { // a phase needs one row per run
+		} else if points[at.point][n-1].ComparedRun != r.ComparedRun { // a phase needs one row per run
 			points[at.point] = append(points[at.point], r)
 		}
 	}
@@ -42,8 +42,8 @@ func (h *History) addLines(series []*history.Series, loads []*comparison.Workloa
 	for _, w := range loads {
 		var at place
 		for i, r := range w.OwnRows {
-			if i == 0 || r.Run != w.OwnRows[i-1].Run {
-				at = places[r.Run]
+			if i == 0 || r.ComparedRun != w.OwnRows[i-1].ComparedRun {
+				at = places[r.ComparedRun]
 			}
 			add(at, r.Part(), r)
 			add(at, comparison.Part{Phase: r.Phase}, r)
@@ -51,7 +51,7 @@ func (h *History) addLines(series []*history.Series, loads []*comparison.Workloa
 		}
 		for _, fault := range w.Faults {
 			for _, r := range comparison.FaultRows(w.Runs, fault) {
-				add(places[r.Run], fault.Key(), r)
+				add(places[r.ComparedRun], fault.Key(), r)
 			}
 		}
 	}
@@ -78,7 +78,7 @@ func (h *History) addLines(series []*history.Series, loads []*comparison.Workloa
 
 // lineSubject is what the lines of different series have in common.
 type lineSubject struct {
-	metric     comparison.Metric
+	metric     comparison.RunMetric
 	part       comparison.Part // for a per-phase metric, only Phase and Name are set
 	primary    bool            // one of the workload's primary metrics
 	controlled bool            // it is tested against controls
@@ -91,7 +91,7 @@ func (s lineSubject) lineOf(series *history.Series) *history.Line {
 		Subject: s.name(),
 		Part:    history.Part(s.part),
 		Primary: s.primary,
-		Metric:  history.Metric{Name: s.metric.Name, Unit: s.metric.Unit, Better: s.metric.Better, AbsoluteMargin: difference.DefaultErrorRate.Share},
+		Metric:  history.Scale{Name: s.metric.Name, Unit: s.metric.Unit, Better: s.metric.Better, AbsoluteMargin: difference.DefaultErrorRate.Share},
 	}
 }
 
@@ -118,9 +118,9 @@ func historySubjects(loads []*comparison.Workload, failing bool) (all []lineSubj
 		if m, _ := comparison.FindMetric(metric.ErrorRate); failing {
 			of = append(of, m)
 		}
-		sized := slices.ContainsFunc(w.Runs, (*comparison.Run).OfSizing) // its steps overload the controls on purpose
+		sized := slices.ContainsFunc(w.Runs, (*comparison.ComparedRun).OfSizing) // its steps overload the controls on purpose
 		for _, m := range of {
-			answer := slices.ContainsFunc(w.Answers.Figures, func(f workload.Figure) bool { return comparison.MetricOf(f).Name == m.Name })
+			answer := slices.ContainsFunc(w.Answers.Figures, func(f workload.MetricName) bool { return comparison.MetricOf(f).Name == m.Name })
 			controlled := !sized && (m.Name == w.Primary().Name || m.Name == string(workload.FigureP99))
 			covers := w.CoversPart(m)
 			for _, part := range m.Parts(w) {
@@ -151,7 +151,7 @@ func (l *MeasuredLine) fill(gated bool) bool {
 		}
 		n := len(values)
 		some = some || n > 0
-		if n == 0 || n < len(rows) { // see comparison.Metric.Repeats
+		if n == 0 || n < len(rows) { // see comparison.RunMetric.Repeats
 			l.Averages[i] = math.NaN()
 			continue
 		}

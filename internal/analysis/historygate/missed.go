@@ -25,7 +25,7 @@ func (h *History) missedNights(m *comparison.Measured, roles []history.Role) []s
 	}
 	jobs := history.JobsOf(m.Invocations)
 	judged := h.judgedExperiments(roles)
-	withoutResult := moreslices.Filter(h.selected, func(r *comparison.Run) bool { return r.ComparedIn == nil })
+	withoutResult := moreslices.Filter(h.selected, func(r *comparison.ComparedRun) bool { return r.ComparedIn == nil })
 	for i, s := range h.Series {
 		last := FirstRunAt(s.Newest())
 		if last.Invocation == nil || roles[i] != history.Current && roles[i] != history.Absent {
@@ -35,7 +35,7 @@ func (h *History) missedNights(m *comparison.Measured, roles []history.Role) []s
 			if history.SameDefinition(invocation, *last.Invocation) && (judged[invocation.Experiment] || !m.SetupScope.Admits(invocation.Experiment)) {
 				return false
 			}
-			attempted := func(r *comparison.Run) bool { // the gate counts this run itself
+			attempted := func(r *comparison.ComparedRun) bool { // the gate counts this run itself
 				return r.Experiment == invocation.Experiment && r.Workload == s.Workload && r.Store == s.Store && seriesAdmits(s, r)
 			}
 			return m.JobScope.Admits(invocation.Experiment) && !slices.ContainsFunc(withoutResult, attempted)
@@ -65,7 +65,7 @@ func (h *History) judgedExperiments(roles []history.Role) map[int64]bool {
 }
 
 // adviceAfter returns a clause that says how to continue the series of a run, if an upgrade may have ended it.
-func adviceAfter(last *comparison.Run, newer record.Invocation) string {
+func adviceAfter(last *comparison.ComparedRun, newer record.Invocation) string {
 	old := last.Invocation
 	switch {
 	case design.SuiteSuccessor(old.Suite) != "":

@@ -23,7 +23,7 @@ func (h *History) analyze(loads []*comparison.Workload, margin float64) {
 			h.Omitted++
 		}
 		if r.Verified == record.Violated {
-			h.Violated = append(h.Violated, history.Run{Row: r, Run: r.Run})
+			h.Violated = append(h.Violated, history.KeyedRun{Row: r, Run: r.Run})
 		}
 	}
 	gated := slices.ContainsFunc(loads, func(w *comparison.Workload) bool { return w.InHistoryGate })
@@ -87,7 +87,7 @@ func historySetupsOf(loads []*comparison.Workload) (all []*history.SetupRuns) {
 				similar[i].Runs = append(similar[i].Runs, run)
 				continue
 			}
-			all = append(all, &history.SetupRuns{Run: run, Runs: []history.Run{run}, WorkloadRef: ref, Host: r.Host})
+			all = append(all, &history.SetupRuns{KeyedRun: run, Runs: []history.KeyedRun{run}, WorkloadRef: ref, Host: r.Host})
 			known[id] = append(similar, all[len(all)-1])
 			if first, seen := began[id.occasion]; !seen || r.StartedAt.Before(first) {
 				began[id.occasion] = r.StartedAt
@@ -95,7 +95,7 @@ func historySetupsOf(loads []*comparison.Workload) (all []*history.SetupRuns) {
 		}
 	}
 	for _, s := range all {
-		s.Time = began[occasionOf(s.Run.Run)]
+		s.Time = began[occasionOf(s.KeyedRun.Run)]
 	}
 	slices.SortStableFunc(all, history.CompareTimes)
 	return all

@@ -12,8 +12,8 @@ import (
 
 // Topic is a part of a history that one chart can show: the series of a workload, or a table of its sizings.
 type Topic struct {
-	Workload string         // without its version
-	Sizings  *history.Table // nil for series
+	Workload string               // without its version
+	Sizings  *history.ResultTable // nil for series
 
 	change   int // the index of its first listed change
 	repeated bool

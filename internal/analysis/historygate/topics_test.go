@@ -17,10 +17,10 @@ func TestAHistoryBeginsWithAChangeOrElseARepeat(t *testing.T) {
 		}
 		return s
 	}
-	sizings := func(workload string, days ...int64) *history.Table {
-		var results []*history.Result
+	sizings := func(workload string, days ...int64) *history.ResultTable {
+		var results []*history.Measurement
 		for _, day := range days {
-			results = append(results, &history.Result{Workload: workload + "@1", Started: time.Unix(day*86400, 0), Candidates: make([]history.Candidate, 1)})
+			results = append(results, &history.Measurement{Workload: workload + "@1", Started: time.Unix(day*86400, 0), Candidates: make([]history.Candidate, 1)})
 		}
 		return history.SideBySide(results)
 	}

@@ -49,7 +49,7 @@ func (h *History) upgradeNotes(series []*history.Series) (notes []string) {
 
 // adviceAt says how to measure what a command measured before an event, or that this is impossible.
 // It returns "" unless benchctl defines the thing that changed.
-func (h *History) adviceAt(e history.Event, before, after *comparison.Run) string {
+func (h *History) adviceAt(e history.Event, before, after *comparison.ComparedRun) string {
 	const toContinue = "To continue the earlier series, "
 	switch {
 	case after.InHistory().HasFairOption(e.Key) && before.Invocation != nil:
@@ -75,20 +75,20 @@ func (h *History) adviceAt(e history.Event, before, after *comparison.Run) strin
 }
 
 // andWorkload completes advice that changes a job's command, because a new command runs the newest version of its workload.
-func andWorkload(r *comparison.Run) string {
+func andWorkload(r *comparison.ComparedRun) string {
 	if r.Invocation != nil && r.Invocation.Suite != "" || !isSuperseded(r) {
 		return ""
 	}
 	return ", and " + nextcommand.PinWorkload(fmt.Sprintf("%s@%d", r.Workload, r.WorkloadVersion))
 }
 
-func isBuiltIn(r *comparison.Run) bool {
+func isBuiltIn(r *comparison.ComparedRun) bool {
 	d, err := workloads.Find(fmt.Sprintf("%s@%d", r.Workload, r.WorkloadVersion))
 	return err == nil && r.Origin == nil && d.SHA256() == r.WorkloadSHA256
 }
 
 // isSuperseded reports whether a run's workload is built in, and has a newer version.
-func isSuperseded(r *comparison.Run) bool {
+func isSuperseded(r *comparison.ComparedRun) bool {
 	newest, err := workloads.Find(r.Workload)
 	return err == nil && newest.Version > r.WorkloadVersion && isBuiltIn(r)
 }

@@ -18,7 +18,7 @@ import (
 // Of returns a text that is equal for two sets of runs if they ask the same question: they have the same workload,
 // load, hardware and targets. Stores, cluster sizes, guarantees, machines and the method do not count,
 // and neither do incomplete runs.
-func Of(runs []*comparison.Run, targets []string) string {
+func Of(runs []*comparison.ComparedRun, targets []string) string {
 	values := map[string][]string{"targets": slices.Sorted(slices.Values(targets))}
 	for _, key := range append(selection.KeysOf(runs), comparison.WorkloadHashKey) {
 		if !isAsked(key) {
@@ -37,20 +37,20 @@ func Of(runs []*comparison.Run, targets []string) string {
 
 // Includes reports whether some runs ask the same question as others in each workload of those, which must have a run.
 // A store that lacks an operation measures only some workloads of a suite.
-func Includes(all, some []*comparison.Run) bool {
+func Includes(all, some []*comparison.ComparedRun) bool {
 	asked := map[string]bool{}
 	for _, g := range selection.GroupBy(all, comparison.WorkloadHashKey) {
 		asked[Of(g.Rows, nil)] = true
 	}
-	isOther := func(g selection.Group[*comparison.Run]) bool { return !asked[Of(g.Rows, nil)] }
+	isOther := func(g selection.Group[*comparison.ComparedRun]) bool { return !asked[Of(g.Rows, nil)] }
 	return len(some) > 0 && !slices.ContainsFunc(selection.GroupBy(some, comparison.WorkloadHashKey), isOther)
 }
 
 // Differences returns the keys in which the setups of some runs differ, including the store, its version, its options and the
 // machine. If there are none, the runs are repeats of each other.
-func Differences(runs ...*comparison.Run) (keys []string) {
+func Differences(runs ...*comparison.ComparedRun) (keys []string) {
 	for _, key := range selection.KeysOf(runs) {
-		if slices.ContainsFunc(runs, func(r *comparison.Run) bool { return valueOf(r, key) != valueOf(runs[0], key) }) {
+		if slices.ContainsFunc(runs, func(r *comparison.ComparedRun) bool { return valueOf(r, key) != valueOf(runs[0], key) }) {
 			keys = append(keys, key)
 		}
 	}
@@ -67,7 +67,7 @@ func isAsked(key string) bool {
 }
 
 // valueOf returns a run's value of a key, or "" if the key describes neither its question nor its setup.
-func valueOf(r *comparison.Run, key string) string {
+func valueOf(r *comparison.ComparedRun, key string) string {
 	described, known := selection.Lookup(key)
 	label, isLabel := strings.CutPrefix(key, selection.LabelPrefix)
 	switch {

@@ -15,7 +15,7 @@ const versionKey = "store-version"
 
 // NameSetup returns the settings that tell a run from the other setups of its store in a table, and its machine if the table
 // has several. It omits the store, its version and its size, which every table has.
-func NameSetup(r *comparison.Run, table []*comparison.Run) string {
+func NameSetup(r *comparison.ComparedRun, table []*comparison.ComparedRun) string {
 	named := map[string]bool{}
 	for i, a := range table {
 		for _, b := range table[:i] {
@@ -57,7 +57,7 @@ func isImplied(key string, differing []string) bool {
 }
 
 // Comparable reports whether two runs have the same guarantees and transport, and clients that connect in the same way.
-func Comparable(a, b *comparison.Run) bool {
+func Comparable(a, b *comparison.ComparedRun) bool {
 	var own, other comparison.Conditions
 	own.Add(a)
 	other.Add(b)
@@ -65,14 +65,14 @@ func Comparable(a, b *comparison.Run) bool {
 }
 
 // SameClients reports whether the clients of two runs connect to the same nodes, and share as many connections.
-func SameClients(a, b *comparison.Run) bool {
+func SameClients(a, b *comparison.ComparedRun) bool {
 	return a.Value(dimension.Clients.Key) == b.Value(dimension.Clients.Key) && a.Value(dimension.SharingKey) == b.Value(dimension.SharingKey)
 }
 
 // StandsApart reports whether a run is unlike the largest group of stores in a row. If no group is the largest,
 // all runs stand apart.
-func StandsApart(r *comparison.Run, row []*comparison.Run, isAlike func(a, b *comparison.Run) bool) bool {
-	countStores := func(of *comparison.Run) int {
+func StandsApart(r *comparison.ComparedRun, row []*comparison.ComparedRun, isAlike func(a, b *comparison.ComparedRun) bool) bool {
+	countStores := func(of *comparison.ComparedRun) int {
 		stores := map[string]bool{of.Store: true}
 		for _, other := range row {
 			if isAlike(of, other) {
@@ -81,5 +81,7 @@ func StandsApart(r *comparison.Run, row []*comparison.Run, isAlike func(a, b *co
 		}
 		return len(stores)
 	}
-	return slices.ContainsFunc(row, func(other *comparison.Run) bool { return !isAlike(r, other) && countStores(other) >= countStores(r) })
+	return slices.ContainsFunc(row, func(other *comparison.ComparedRun) bool {
+		return !isAlike(r, other) && countStores(other) >= countStores(r)
+	})
 }

@@ -145,7 +145,7 @@ func forGateAgainst(c *comparison.Comparison) *comparison.Comparison {
 // builds returns the labels that are constant within each archive, such as a build ID. These are
 // expected to differ between the archives.
 func builds(c *comparison.Comparison) []string {
-	var both [2][]*comparison.Run
+	var both [2][]*comparison.ComparedRun
 	for _, w := range c.Workloads {
 		for _, r := range w.Runs {
 			both[difference.ArchiveSideOf(r.ID)] = append(both[difference.ArchiveSideOf(r.ID)], r)
@@ -226,7 +226,7 @@ func joined[K comparable, T any](a, b map[K]T) map[K]T {
 
 // originalsOf returns the ID in the baseline's archive of each run that the candidate shares with it.
 func originalsOf(c *comparison.Comparison) map[int64]int64 {
-	baseline := map[string]*comparison.Run{}
+	baseline := map[string]*comparison.ComparedRun{}
 	for _, r := range c.SelectedRuns {
 		if difference.ArchiveSideOf(r.ID) == 0 && r.UID != "" {
 			baseline[r.UID] = r
@@ -252,7 +252,7 @@ func copiedRuns(c *comparison.Comparison, originals map[int64]int64) map[int64]b
 			workloads[r.Workload] = true
 		}
 	}
-	var shared, own []*comparison.Run
+	var shared, own []*comparison.ComparedRun
 	for _, r := range c.SelectedRuns {
 		switch {
 		case difference.ArchiveSideOf(r.ID) == 0:
@@ -266,9 +266,9 @@ func copiedRuns(c *comparison.Comparison, originals map[int64]int64) map[int64]b
 		return nil
 	}
 	ends := difference.EndsOfExperiments(slices.Concat(shared, own))
-	order := func(a, b *comparison.Run) int { return difference.OlderFirst(ends, a, b) }
+	order := func(a, b *comparison.ComparedRun) int { return difference.OlderFirst(ends, a, b) }
 	newest := slices.MaxFunc(own, order)
-	repeated := map[*comparison.Run]bool{}
+	repeated := map[*comparison.ComparedRun]bool{}
 	for _, r := range own {
 		repeated[r.Configured()] = true
 	}

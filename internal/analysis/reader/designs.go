@@ -203,7 +203,7 @@ func (d designReader) sidesOf(plan comparison.ParsedPlan, used map[string]bool) 
 }
 
 // bind finds the workload of a planned run. After a merge, several workloads can have its name.
-func (d designReader) bind(r design.Run, used map[string]bool) boundLoad {
+func (d designReader) bind(r design.RunTerms, used map[string]bool) boundLoad {
 	var found record.Workload
 	for _, w := range d.workloads {
 		if !used[found.SHA256] && strings.HasPrefix(r.Workload, w.Name) && r.Workload == fmt.Sprintf("%s@%d", w.Name, w.Version) {

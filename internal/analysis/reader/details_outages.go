@@ -50,7 +50,7 @@ func faultCourses(ctx context.Context, w *comparison.Workload, from sizing.Detai
 }
 
 // outagesOf locates the outages of a run.
-func outagesOf(ctx context.Context, from sizing.Detailed, run *comparison.Run, phases []record.Phase) (outages []metric.LocatedOutage, _ error) {
+func outagesOf(ctx context.Context, from sizing.Detailed, run *comparison.ComparedRun, phases []record.Phase) (outages []metric.LocatedOutage, _ error) {
 	for _, faults := range selection.Partition(run.Faults, func(f record.Fault) string { return f.Phase }) {
 		index := slices.IndexFunc(phases, func(p record.Phase) bool { return p.Name == faults[0].Phase })
 		if index < 0 || !slices.ContainsFunc(faults, metric.StoppedWrites) {
@@ -67,11 +67,11 @@ func outagesOf(ctx context.Context, from sizing.Detailed, run *comparison.Run, p
 
 // medianOutage returns the run whose longest outage in a phase is the median, or the higher of two, and its measured
 // faults. An average of runs would smooth their outages away. It returns nil if the phase had no such fault.
-func medianOutage(runs []*comparison.Run, phase string) (*comparison.Run, []record.Fault) {
-	faultsOf := func(r *comparison.Run) []record.Fault {
+func medianOutage(runs []*comparison.ComparedRun, phase string) (*comparison.ComparedRun, []record.Fault) {
+	faultsOf := func(r *comparison.ComparedRun) []record.Fault {
 		return moreslices.Filter(r.Faults, func(f record.Fault) bool { return f.Phase == phase && f.Recovery != nil })
 	}
-	longest := func(r *comparison.Run) (outage time.Duration) {
+	longest := func(r *comparison.ComparedRun) (outage time.Duration) {
 		for _, f := range faultsOf(r) {
 			if f.Recovery.FirstAck == nil {
 				return math.MaxInt64
@@ -80,11 +80,11 @@ func medianOutage(runs []*comparison.Run, phase string) (*comparison.Run, []reco
 		}
 		return outage
 	}
-	runs = moreslices.Filter(runs, func(r *comparison.Run) bool { return len(faultsOf(r)) > 0 })
+	runs = moreslices.Filter(runs, func(r *comparison.ComparedRun) bool { return len(faultsOf(r)) > 0 })
 	if len(runs) == 0 {
 		return nil, nil
 	}
-	slices.SortStableFunc(runs, func(a, b *comparison.Run) int { return cmp.Compare(longest(a), longest(b)) })
+	slices.SortStableFunc(runs, func(a, b *comparison.ComparedRun) int { return cmp.Compare(longest(a), longest(b)) })
 	median := runs[len(runs)/2]
 	return median, faultsOf(median)
 }

@@ -43,11 +43,11 @@ func perSecond(ctx context.Context, w *comparison.Workload, from sizing.Detailed
 }
 
 // countersOf returns a counter for each phase of a run that can have a slowest second, by its index.
-func countersOf(w *comparison.Workload, run *comparison.Run, phases []record.Phase) map[int]*metric.SecondCounter {
+func countersOf(w *comparison.Workload, run *comparison.ComparedRun, phases []record.Phase) map[int]*metric.SecondCounter {
 	if w.Definition == nil || run.Origin != nil || run.Setup.Paired || run.State != record.Complete {
 		return nil
 	}
-	planned, err := comparison.PhasesOfRuns(w.Definition, []*comparison.Run{run})
+	planned, err := comparison.PhasesOfRuns(w.Definition, []*comparison.ComparedRun{run})
 	if err != nil { // it is unknown how the phases end
 		return nil
 	}

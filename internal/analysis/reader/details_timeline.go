@@ -73,7 +73,7 @@ var widths = []time.Duration{
 // widthOf returns the column width of a run's timeline: whole seconds, or less for a short
 // run. A column should hold enough operations to estimate a p99. If that would leave too
 // few columns, a column only has to hold enough operations to estimate a rate.
-func widthOf(w *comparison.Workload, run *comparison.Run, end time.Duration) time.Duration {
+func widthOf(w *comparison.Workload, run *comparison.ComparedRun, end time.Duration) time.Duration {
 	const maximum, forP99, forRate = 50, 150, 10
 	minimum, enough := end/maximum, end/15
 	if len(run.Faults) > 0 { // a wide column would average a short outage away
@@ -102,7 +102,7 @@ func timelines(ctx context.Context, w *comparison.Workload, from sizing.Detailed
 	if err != nil {
 		return nil, err
 	}
-	begins := map[*comparison.Run]time.Duration{}
+	begins := map[*comparison.ComparedRun]time.Duration{}
 	longest := time.Duration(0)
 	for _, run := range w.Runs {
 		begin, end := extent(phases[run.ID], func(p record.Phase) bool { return slices.Contains(w.Phases, p.Name) })

@@ -83,7 +83,7 @@ func rowsOf(e *selection.Expression) func(*comparison.Row) bool {
 		for i, key := range keys {
 			values[i] = r.Value(key)
 		}
-		return match(values) || matchesOtherVersion(r.Run, keys, values, match)
+		return match(values) || matchesOtherVersion(r.ComparedRun, keys, values, match)
 	}
 }
 
@@ -328,7 +328,7 @@ func SingleRun(ctx context.Context, from comparison.Source, run int64, needs dif
 
 // matchesOtherVersion reports whether a run is a bundled published result whose values match
 // under any workload version that it applies to. It overwrites the version in `values`.
-func matchesOtherVersion(r *comparison.Run, keys, values []string, match func([]string) bool) bool {
+func matchesOtherVersion(r *comparison.ComparedRun, keys, values []string, match func([]string) bool) bool {
 	result, ok := published.MatchOf(r.Run)
 	if !ok {
 		return false

@@ -46,14 +46,14 @@ func bisectCommand(ctx context.Context, from *archive.Archive, gate *gate.Gate) 
 	return ""
 }
 
-func serverOf(r *comparison.Run) nextcommand.Server {
+func serverOf(r *comparison.ComparedRun) nextcommand.Server {
 	return nextcommand.Server{Version: r.StoreVersion, Commit: r.Labels["commit"]}
 }
 
-var RunDimensions = dimension.FieldsOf[experiment.Run]()
+var RunDimensions = dimension.FieldsOf[experiment.PlannedRun]()
 
 // bisectionOf returns the settings that repeat a planned run with another server binary.
-func bisectionOf(plan *experiment.Plan, run experiment.Run) nextcommand.Bisection {
+func bisectionOf(plan *experiment.Plan, run experiment.PlannedRun) nextcommand.Bisection {
 	defaults, definition := experiment.Defaults(), run.Definition
 	b := nextcommand.Bisection{
 		Store: run.Store, Nodes: run.Nodes, Threads: run.Threads, Paired: plan.IsPaired(run),

@@ -37,7 +37,7 @@ func capacitiesOf(
 		if !slices.ContainsFunc(search.Steps, func(step experiment.Step) bool { return again.selects(step.Runs) }) {
 			continue
 		}
-		run := experiment.Masked([]experiment.Run{search.First()})[0]
+		run := experiment.Masked([]experiment.PlannedRun{search.First()})[0]
 		capacity := &sizing.Capacity{
 			Axis: search.Name, Workload: run.Workload, Store: run.Store, Setup: search.Series, Param: search.Param,
 			Unit: search.Unit(), Noun: search.Noun, Where: placeOf(run),
@@ -53,7 +53,7 @@ func capacitiesOf(
 }
 
 // placeOf returns the words with which a sentence says where a run's nodes are.
-func placeOf(run experiment.Run) string {
+func placeOf(run experiment.PlannedRun) string {
 	switch {
 	case len(run.Endpoints) > 0:
 		return "At " + strings.Join(run.Endpoints, ", ")

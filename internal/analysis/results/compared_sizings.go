@@ -19,7 +19,7 @@ func (r *Result) compareSizings(ctx context.Context, q Query, judged Judges) err
 		return nil
 	}
 	for _, d := range r.Differences {
-		var sizings []*history.Result
+		var sizings []*history.Measurement
 		for _, id := range sizingsOfSides(d) {
 			sizing, err := r.readSide(ctx, q, judged, id)
 			if err != nil {
@@ -38,7 +38,7 @@ func (r *Result) compareSizings(ctx context.Context, q Query, judged Judges) err
 		}
 		table := history.SideBySide(sizings)
 		noteUnlike(table)
-		compared := conclusion.ComparedSizings{Workload: d.Workload.Ref(), Table: table}
+		compared := conclusion.ComparedSizings{Workload: d.Workload.Ref(), ResultTable: table}
 		i := slices.IndexFunc(d.Workload.Rows, func(row *comparison.Row) bool { return !ramp.RoleOf(row.Phase).Added() })
 		compared.Step = d.Workload.Rows[max(i, 0)].Phase
 		r.ComparedSizings = append(r.ComparedSizings, compared)
@@ -53,7 +53,7 @@ func sizingsOfSides(d *difference.Differences) (all []int64) {
 	if ofStores || namesSteps(d.Workload.NamedKeys()) || namesSteps(d.By) {
 		return nil
 	}
-	disqualifies := func(r *comparison.Run) bool {
+	disqualifies := func(r *comparison.ComparedRun) bool {
 		return !r.OfSizing() || r.Origin != nil || slices.Contains(all, r.Experiment)
 	}
 	for _, side := range d.Sides {
@@ -67,7 +67,7 @@ func sizingsOfSides(d *difference.Differences) (all []int64) {
 
 // readSide returns the selected candidates of a sizing, which may be in the baseline's archive. It returns nil for
 // an experiment without the plan of a sizing, such as a run with its parameters.
-func (r *Result) readSide(ctx context.Context, q Query, judged Judges, id int64) (*history.Result, error) {
+func (r *Result) readSide(ctx context.Context, q Query, judged Judges, id int64) (*history.Measurement, error) {
 	var selected []int64
 	for _, run := range r.SelectedRuns {
 		if run.Experiment == id {

@@ -67,7 +67,7 @@ func simulate(t *testing.T, change func(*experiment.Spec)) *simulation {
 
 // execute replaces the runs by those of a new execution, which stops as the runner does. It
 // returns the last decisions.
-func (s *simulation) execute(throughput func(experiment.Run) float64) (decided []difference.Decided) {
+func (s *simulation) execute(throughput func(experiment.PlannedRun) float64) (decided []difference.Decided) {
 	s.measured = comparison.Measured{}
 	pairs := experiment.Pairs(s.plan)
 	for left := s.plan.Runs; len(left) > 0; {
@@ -241,7 +241,7 @@ func TestFalseVerdictsUntilDecided(t *testing.T) {
 			})
 			noise, n, wrong, runs := rand.New(rand.NewPCG(7, 1)), trials(8, c.long), 0, 0
 			for trial := range n {
-				decided := s.execute(func(r experiment.Run) float64 {
+				decided := s.execute(func(r experiment.PlannedRun) float64 {
 					return 1000 * (1 + map[string]float64{"b": c.lead}[r.Store]) * math.Exp(c.noise*noise.NormFloat64())
 				})
 				s.checkAgreement(decided, trial%2 == 1)
@@ -272,7 +272,7 @@ func TestLevelIsSharedByAllPairsAndOperations(t *testing.T) {
 func TestPartOfASequentialExperimentIsMarked(t *testing.T) {
 	s := simulate(t, func(spec *experiment.Spec) { spec.DecideWithin(0.05) })
 	noise := rand.New(rand.NewPCG(3, 1))
-	s.execute(func(r experiment.Run) float64 {
+	s.execute(func(r experiment.PlannedRun) float64 {
 		return map[string]float64{"a": 100, "b": 200}[r.Store] + noise.Float64()
 	})
 	d, cells := s.split(s.compare(func(r record.Run) bool { return r.Repeat > 1 }), "store", "a")
@@ -289,9 +289,9 @@ func TestPartOfASequentialExperimentIsMarked(t *testing.T) {
 
 // onClusters returns the throughput of identical stores, with 2 % noise for each run and an offset
 // for each cluster.
-func onClusters(noise *rand.Rand, spread float64, cluster func(experiment.Run) string) func(experiment.Run) float64 {
+func onClusters(noise *rand.Rand, spread float64, cluster func(experiment.PlannedRun) string) func(experiment.PlannedRun) float64 {
 	offsets := map[string]float64{}
-	return func(r experiment.Run) float64 {
+	return func(r experiment.PlannedRun) float64 {
 		if _, known := offsets[cluster(r)]; !known {
 			offsets[cluster(r)] = spread * noise.NormFloat64()
 		}
@@ -331,7 +331,7 @@ func TestFalseVerdictsOnReusedClusters(t *testing.T) {
 			for _, spread := range []float64{0, 0.01, 0.02, 0.05} {
 				wrong := 0
 				for range n {
-					s.execute(onClusters(noise, spread, func(r experiment.Run) string { return r.Deployment() + strconv.Itoa(r.Repeat/c.perCluster) }))
+					s.execute(onClusters(noise, spread, func(r experiment.PlannedRun) string { return r.Deployment() + strconv.Itoa(r.Repeat/c.perCluster) }))
 					s.replaceClusters(c.perCluster)
 					d, cells := s.split(s.compare(), c.key, c.baseline)
 					if slices.ContainsFunc(cells, differs) {
@@ -378,7 +378,7 @@ func TestWhichRunsShareACluster(t *testing.T) {
 				c.change(spec)
 			})
 			noise := rand.New(rand.NewPCG(6, 2))
-			s.execute(func(r experiment.Run) float64 {
+			s.execute(func(r experiment.PlannedRun) float64 {
 				return map[string]float64{"a": 100, "b": 200}[r.Store] + noise.Float64()
 			})
 			for i := range s.measured.Runs {
@@ -400,7 +400,7 @@ func TestReusedClustersAreNeverDecided(t *testing.T) {
 		spec.ReuseClusters, spec.Repeat = true, 13
 		spec.DecideWithin(0.05)
 	})
-	decided := s.execute(onClusters(rand.New(rand.NewPCG(6, 3)), 1, experiment.Run.Deployment))
+	decided := s.execute(onClusters(rand.New(rand.NewPCG(6, 3)), 1, experiment.PlannedRun.Deployment))
 	if _, cells := s.split(s.compare(), "store", "a"); decided[0].Decided || decided[0].Parts[0].NoData == "" || slices.ContainsFunc(cells, differs) {
 		t.Errorf("decided %+v, compared as %s", decided, cells[0].Outcome)
 	}

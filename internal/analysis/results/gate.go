@@ -116,7 +116,7 @@ func countUnfinished(plan *experiment.Plan, gate *gate.Gate, runs []record.Run, 
 			ended[r.Position] = true
 		}
 	}
-	var pending []experiment.Run
+	var pending []experiment.PlannedRun
 	for _, run := range plan.Runs {
 		if repeats[run.Workload] == nil {
 			repeats[run.Workload] = map[int]bool{}
@@ -136,7 +136,9 @@ func countUnfinished(plan *experiment.Plan, gate *gate.Gate, runs []record.Run, 
 	}
 	notes = []string{fmt.Sprintf("each workload was repeated until its results were decided, within a budget of %s: %s",
 		format.ExactDuration(plan.Gate.Budget), strings.Join(counts, ", "))}
-	unmeasured := func(run experiment.Run) bool { return gate.Undecided(run.Workload) || len(repeats[run.Workload]) == 0 }
+	unmeasured := func(run experiment.PlannedRun) bool {
+		return gate.Undecided(run.Workload) || len(repeats[run.Workload]) == 0
+	}
 	if len(needed) == 0 && slices.ContainsFunc(pending, unmeasured) {
 		notes = append(notes, "the budget ended before all results were decided: start the gate again with a larger budget")
 	}

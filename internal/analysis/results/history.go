@@ -112,7 +112,7 @@ func ForHistory(ctx context.Context, from *archive.Archive, ids []int64, e *sele
 	c.OverTime = source.overTime
 	searches, err := from.CapacitySearches(ctx)
 	hasSteps := func(w *conclusion.Workload) bool {
-		return slices.ContainsFunc(w.Runs, func(r *comparison.Run) bool { return slices.Contains(searches, r.Experiment) })
+		return slices.ContainsFunc(w.Runs, func(r *comparison.ComparedRun) bool { return slices.Contains(searches, r.Experiment) })
 	}
 	if err != nil || !slices.ContainsFunc(c.Workloads, hasSteps) {
 		return c, err
@@ -136,7 +136,7 @@ func (s *withoutSearches) hidAll(err error) bool {
 // asked for, and one that has a table is not left out. Named steps take the place of the tables.
 func (s *withoutSearches) settleSizings(ctx context.Context, ids []int64, e *selection.Expression) error {
 	if !s.hideSizings {
-		s.overTime = slices.DeleteFunc(s.overTime, (*history.Table).OfSizings)
+		s.overTime = slices.DeleteFunc(s.overTime, (*history.ResultTable).OfSizings)
 	}
 	s.omitted = slices.DeleteFunc(s.omitted, s.overTime.Has)
 	lone := slices.DeleteFunc(s.sizings, s.overTime.Has)
@@ -150,7 +150,7 @@ func (s *withoutSearches) settleSizings(ctx context.Context, ids []int64, e *sel
 	occasions = slices.DeleteFunc(occasions, func(o *occasion) bool { return !slices.Contains(lone, o.experiment) })
 	reader := newResultReader(s.Archive, e)
 	for i, o := range occasions {
-		var own []*history.Result
+		var own []*history.Measurement
 		if i < maxSizings {
 			own, err = reader.read(ctx, o)
 		}

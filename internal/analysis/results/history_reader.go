@@ -33,13 +33,13 @@ func (r *HistoryReader) RunCounts(experiment int64) []int {
 }
 
 // Each visits the results of an experiment, in the order of its sessions and then of the workloads' names.
-func (r *HistoryReader) Each(ctx context.Context, experiment int64, visit func(*history.Result)) error {
+func (r *HistoryReader) Each(ctx context.Context, experiment int64, visit func(*history.Measurement)) error {
 	for _, o := range r.occasions[experiment] {
 		all, err := r.reader.read(ctx, o)
 		if err != nil {
 			return err
 		}
-		slices.SortFunc(all, func(a, b *history.Result) int { return strings.Compare(a.Workload, b.Workload) })
+		slices.SortFunc(all, func(a, b *history.Measurement) int { return strings.Compare(a.Workload, b.Workload) })
 		for _, result := range all {
 			visit(result)
 		}

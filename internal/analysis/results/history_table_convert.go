@@ -28,19 +28,19 @@ import (
 
 // resultBuilder converts a workload whose runs belong to one experiment.
 type resultBuilder struct {
-	*history.Result
+	*history.Measurement
 	workload *conclusion.Workload
 	summary  *summary.Summary
-	figure   workload.Figure
+	figure   workload.MetricName
 	sideKey  string
 	setups   map[string]history.Setup // by the name of a series
 }
 
-func HistoryResultOf(w *conclusion.Workload, environments []record.Environment) *history.Result {
+func HistoryResultOf(w *conclusion.Workload, environments []record.Environment) *history.Measurement {
 	s := w.Summarize()
-	b := resultBuilder{Result: newResult(w), workload: w, summary: s, figure: workload.Figure(s.Metric.Name), sideKey: "store"}
+	b := resultBuilder{Measurement: newResult(w), workload: w, summary: s, figure: workload.MetricName(s.Metric.Name), sideKey: "store"}
 	b.Metric = metric.Of(s.Metric.Name)
-	b.Paired = !slices.ContainsFunc(w.Runs, func(r *comparison.Run) bool { return !r.Setup.Paired })
+	b.Paired = !slices.ContainsFunc(w.Runs, func(r *comparison.ComparedRun) bool { return !r.Setup.Paired })
 	if len(s.Invalid) > 0 {
 		b.Invalid = s.Invalid[0].Code
 		b.findInvalidRuns()
@@ -61,7 +61,7 @@ func HistoryResultOf(w *conclusion.Workload, environments []record.Environment) 
 	if s.Findings.Conditions.OnlyPremises() {
 		b.ignorePremises()
 	}
-	return b.Result
+	return b.Measurement
 }
 
 func (b *resultBuilder) findInvalidRuns() {
@@ -88,8 +88,8 @@ func (b *resultBuilder) ignorePremises() {
 }
 
 // newResult returns a result with the settings that all runs of a workload share.
-func newResult(w *conclusion.Workload) *history.Result {
-	r := &history.Result{Workload: w.Name + "@" + strconv.Itoa(w.Version), Settings: map[string]string{}}
+func newResult(w *conclusion.Workload) *history.Measurement {
+	r := &history.Measurement{Workload: w.Name + "@" + strconv.Itoa(w.Version), Settings: map[string]string{}}
 	for _, run := range w.Runs {
 		r.Runs = append(r.Runs, run.ID)
 	}
@@ -115,10 +115,10 @@ func isCondition(key string) bool {
 	return history.KindOf(key) != ""
 }
 
-func subjectOf(names storename.Names, side string, r *comparison.Run, environments []record.Environment) history.Subject {
+func subjectOf(names storename.Names, side string, r *comparison.ComparedRun, environments []record.Environment) history.Subject {
 	s := history.Subject{Side: side, Store: r.Store, Conditions: r.InHistory().Methods(), RunID: r.ID, Names: names}
 	s.Version = VersionOf(r.Run)
-	for _, key := range selection.KeysOf([]*comparison.Run{r}) {
+	for _, key := range selection.KeysOf([]*comparison.ComparedRun{r}) {
 		if isCondition(key) {
 			s.Conditions[key] = r.Value(key)
 		}
@@ -143,12 +143,12 @@ func VersionOf(r *record.Run) string {
 
 // findSetups describes the setup of each series by the keys that vary among the series of one side.
 func (b *resultBuilder) findSetups() {
-	runs := make([]*comparison.Run, len(b.workload.Series))
+	runs := make([]*comparison.ComparedRun, len(b.workload.Series))
 	for i, s := range b.workload.Series {
-		runs[i] = s.Rows[0].Run
+		runs[i] = s.Rows[0].ComparedRun
 	}
 	variesWithin := func(key string, groups ...string) bool {
-		return slices.ContainsFunc(selection.GroupBy(runs, groups...), func(g selection.Group[*comparison.Run]) bool { return selection.Varies(g.Rows, key) })
+		return slices.ContainsFunc(selection.GroupBy(runs, groups...), func(g selection.Group[*comparison.ComparedRun]) bool { return selection.Varies(g.Rows, key) })
 	}
 	isShared := func(key string) bool { return variesWithin(key, b.sideKey) || !selection.Varies(runs, key) }
 	settings := moreslices.Filter(b.workload.Keys, func(key string) bool { return variesWithin(key, b.sideKey, "nodes", "threads") })
@@ -197,7 +197,7 @@ func (b *resultBuilder) addValues(environments []record.Environment) {
 	const maxParts = 20 // imported benchmarks can have thousands
 	parts := b.workload.ResultsOf(b.figure)
 	for _, s := range b.workload.Series {
-		run := s.Rows[0].Run
+		run := s.Rows[0].ComparedRun
 		subject := subjectOf(b.workload.Names, run.Value(b.sideKey), run, environments)
 		for _, p := range parts[:min(len(parts), maxParts)] {
 			estimate := s.Answer(b.figure, p)

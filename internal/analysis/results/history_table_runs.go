@@ -77,7 +77,7 @@ func occasionsOf(ctx context.Context, from *archive.Archive, ids []int64) ([]*oc
 
 // tablesOverTime lines up the results of the experiments of some runs, whose ids must be sorted, or of all
 // runs. It returns nil unless two of them measured the same thing.
-func tablesOverTime(ctx context.Context, from *archive.Archive, ids []int64, e *selection.Expression) ([]*history.Table, error) {
+func tablesOverTime(ctx context.Context, from *archive.Archive, ids []int64, e *selection.Expression) ([]*history.ResultTable, error) {
 	occasions, err := occasionsOf(ctx, from, ids)
 	if err != nil {
 		return nil, err
@@ -85,7 +85,7 @@ func tablesOverTime(ctx context.Context, from *archive.Archive, ids []int64, e *
 	return tablesOf(ctx, from, occasions, e)
 }
 
-func tablesOf(ctx context.Context, from *archive.Archive, occasions []*occasion, e *selection.Expression) ([]*history.Table, error) {
+func tablesOf(ctx context.Context, from *archive.Archive, occasions []*occasion, e *selection.Expression) ([]*history.ResultTable, error) {
 	type kind struct {
 		workload string
 		search   bool
@@ -98,7 +98,7 @@ func tablesOf(ctx context.Context, from *archive.Archive, occasions []*occasion,
 	}
 	reader := newResultReader(from, e)
 	read := map[kind]int{}
-	var all []*history.Result
+	var all []*history.Measurement
 	var unread []string
 	for _, o := range occasions {
 		maximum := maxResults
@@ -177,7 +177,7 @@ func (r *Result) addExecutions(ctx context.Context, from *archive.Archive, id in
 	if err != nil {
 		return err
 	}
-	r.OverTime = slices.DeleteFunc(tables, func(t *history.Table) bool { return t.Newest().Experiment != id })
+	r.OverTime = slices.DeleteFunc(tables, func(t *history.ResultTable) bool { return t.Newest().Experiment != id })
 	r.OverTimeOfSuite = true
 	return r.addHistory(ctx, from, slices.Sorted(slices.Values(ids)), nil, difference.Criteria{})
 }
@@ -202,7 +202,7 @@ func executionsOf(invocations []record.Invocation) map[int64]bool {
 
 // addHistory sets OverTimeHistory. It reads the runs again only if the result has others.
 func (r *Result) addHistory(ctx context.Context, from *archive.Archive, ids []int64, e *selection.Expression, criteria difference.Criteria) error {
-	if !slices.ContainsFunc(r.OverTime, func(t *history.Table) bool { return !t.OfSizings() }) {
+	if !slices.ContainsFunc(r.OverTime, func(t *history.ResultTable) bool { return !t.OfSizings() }) {
 		return nil
 	}
 	c := r.Comparison

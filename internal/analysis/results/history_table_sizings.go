@@ -24,7 +24,7 @@ import (
 // This file copies a judged sizing into a plain value. It judges nothing itself.
 
 // resultOfSizing returns the candidates of a judged sizing that have one of some runs.
-func resultOfSizing(judged *Result, selected []int64, environments []record.Environment) *history.Result {
+func resultOfSizing(judged *Result, selected []int64, environments []record.Environment) *history.Measurement {
 	w := judged.Workloads[0]
 	s := judged.Verdict.Sizing
 	result := newResult(w)
@@ -35,9 +35,9 @@ func resultOfSizing(judged *Result, selected []int64, environments []record.Envi
 	result.Load = describeSizedQuestion(s)
 	result.Violated = s.Violated > 0
 	isWhole := len(selected) >= len(design.DeleteRepeatedVoids(slices.Clone(judged.runs)))
-	var shown []*comparison.Run
+	var shown []*comparison.ComparedRun
 	for _, c := range s.Candidates {
-		i := slices.IndexFunc(w.Runs, func(r *comparison.Run) bool {
+		i := slices.IndexFunc(w.Runs, func(r *comparison.ComparedRun) bool {
 			return slices.Contains(c.Positions, r.Position) && slices.Contains(selected, r.ID)
 		})
 		if i < 0 && !isWhole {
@@ -59,8 +59,8 @@ func resultOfSizing(judged *Result, selected []int64, environments []record.Envi
 }
 
 // addChoices adds a run's load, hardware and read mode to its conditions, because any two sizings can be compared.
-func addChoices(conditions map[string]string, r *comparison.Run) {
-	for _, name := range selection.KeysOf([]*comparison.Run{r}) {
+func addChoices(conditions map[string]string, r *comparison.ComparedRun) {
+	for _, name := range selection.KeysOf([]*comparison.ComparedRun{r}) {
 		isParam := strings.HasPrefix(name, selection.ParamPrefix)
 		if isParam && !runchoice.IsMethod(name) || dimension.Find(name) != nil {
 			conditions[name] = r.Value(name)
@@ -69,16 +69,16 @@ func addChoices(conditions map[string]string, r *comparison.Run) {
 }
 
 // noteUnlike says so if the candidates of a table differ in their guarantees, transports or clients.
-func noteUnlike(t *history.Table) {
-	var runs []*comparison.Run
+func noteUnlike(t *history.ResultTable) {
+	var runs []*comparison.ComparedRun
 	for _, row := range t.Rows {
 		for _, c := range row.Candidates {
 			if c.RunID != 0 {
-				runs = append(runs, c.Run.Row.(*comparison.Run))
+				runs = append(runs, c.Run.Row.(*comparison.ComparedRun))
 			}
 		}
 	}
-	if !slices.ContainsFunc(runs, func(r *comparison.Run) bool { return !question.Comparable(r, runs[0]) }) {
+	if !slices.ContainsFunc(runs, func(r *comparison.ComparedRun) bool { return !question.Comparable(r, runs[0]) }) {
 		return
 	}
 	var promises []string

@@ -266,12 +266,12 @@ func TestLawEveryViewStatesTheFindings(t *testing.T) {
 func checkViews(c *conclusion.Comparison) error {
 	w := c.Workloads[0]
 	s := w.Summary
-	page, err := page.New(page.Review{Comparison: c, Draw: func(*conclusion.Workload, string) ([]page.Figure, error) { return nil, nil }})
+	page, err := page.New(page.Review{Comparison: c, Draw: func(*conclusion.Workload, string) ([]page.Chart, error) { return nil, nil }})
 	if err != nil {
 		return err
 	}
 	var text, web, document strings.Builder
-	if err := errors.Join((terminal.Terminal{}).Print(&text, c), page.WriteHTML(&web), terminal.WriteJSON(&document, c)); err != nil {
+	if err := errors.Join((terminal.Printer{}).Print(&text, c), page.WriteHTML(&web), terminal.WriteJSON(&document, c)); err != nil {
 		return err
 	}
 	unescape := strings.NewReplacer(`\u003c`, "<", `\`, "")
@@ -301,7 +301,7 @@ func checkViews(c *conclusion.Comparison) error {
 }
 
 // sentencesOfTheAnswer returns the findings that decide between the stores or state an anomaly. The table has the rest.
-func sentencesOfTheAnswer(s *finding.Summary) (sentences []string) {
+func sentencesOfTheAnswer(s *finding.Findings) (sentences []string) {
 	if s.Metric.Aggregation == metric.Worst {
 		return s.Sentences()[:1]
 	}

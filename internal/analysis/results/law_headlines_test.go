@@ -65,7 +65,7 @@ func tableOf(c *conclusion.Comparison) (ratios []tableRatio, text string) {
 		}
 	}
 	var out strings.Builder
-	_ = terminal.Terminal{}.Print(&out, c) // a Builder never fails
+	_ = terminal.Printer{}.Print(&out, c) // a Builder never fails
 	text = out.String()
 	for _, sentence := range s.Sentences {
 		text = strings.ReplaceAll(text, sentence, "")

@@ -43,7 +43,7 @@ func pairIn(d *difference.Differences, r summary.Ranking, versus, side string) (
 	t := d.Table(d.Primary)
 	for _, row := range t.AllRows() {
 		if row.Part() == r.Row.Part() && slices.Equal(row.Values, r.Values) {
-			return judgedPair{row.Ratio(t.Metric, index(versus), index(side)), row.Pair(index(versus), index(side)).Incomparable()}, nil
+			return judgedPair{row.Ratio(t.RunMetric, index(versus), index(side)), row.Pair(index(versus), index(side)).Incomparable()}, nil
 		}
 	}
 	return judgedPair{}, fmt.Errorf("the table has no row for %s", r.Case)
@@ -99,8 +99,8 @@ func TestLawEveryViewShowsTheCellOfAPair(t *testing.T) {
 		c := drawn.compare(t)
 		w := c.Workloads[0]
 		var text, web, chart strings.Builder
-		testenv.Must(t, terminal.Terminal{}.Print(&text, c))
-		report, err := page.New(page.Review{Comparison: c, Draw: func(*conclusion.Workload, string) ([]page.Figure, error) { return nil, nil }})
+		testenv.Must(t, terminal.Printer{}.Print(&text, c))
+		report, err := page.New(page.Review{Comparison: c, Draw: func(*conclusion.Workload, string) ([]page.Chart, error) { return nil, nil }})
 		testenv.Must(t, err)
 		testenv.Must(t, report.WriteHTML(&web))
 		kind, _ := plot.Find("verdict")

@@ -26,7 +26,7 @@ func (r *Result) adviseExtensions(ctx context.Context, from *archive.Archive, ex
 		}
 		id := runs[0].Experiment
 		at := slices.IndexFunc(experiments, func(e record.Experiment) bool { return e.ID == id })
-		fromAnother := func(run *comparison.Run) bool { return run.Experiment != id }
+		fromAnother := func(run *comparison.ComparedRun) bool { return run.Experiment != id }
 		if at < 0 || w.Unfinished != nil || w.Summary.Command == "" || slices.ContainsFunc(runs, fromAnother) {
 			continue
 		}
@@ -44,7 +44,7 @@ func (r *Result) adviseExtensions(ctx context.Context, from *archive.Archive, ex
 func (r *Result) adviseGateExtension(from *archive.Archive, g *gate.Gate) []string {
 	repeats := 0
 	for _, d := range r.Differences {
-		open := func(result gate.Result) bool { return result.Of == d }
+		open := func(result gate.Check) bool { return result.Of == d }
 		tooFew := func(c difference.Compared) bool {
 			return c.Primary && c.Verdict == difference.TooFew && c.RepeatsNeeded > 0
 		}

@@ -54,7 +54,7 @@ func TestFalseVerdictsOfExtendedExperiments(t *testing.T) {
 			s := extended(t, repeats...)
 			noise, n, different, regressed := rand.New(rand.NewPCG(4, 3)), trials(10, 1000), 0, 0
 			for range n {
-				s.execute(func(experiment.Run) float64 { return 1000 * math.Exp(0.05*noise.NormFloat64()) })
+				s.execute(func(experiment.PlannedRun) float64 { return 1000 * math.Exp(0.05*noise.NormFloat64()) })
 				wrong, alarm := false, false
 				for _, seen := range repeats {
 					_, cells, g := s.look(seen)
@@ -75,7 +75,7 @@ func TestFalseVerdictsOfExtendedExperiments(t *testing.T) {
 
 func TestOnlyALookAtAVerdictIsSpent(t *testing.T) {
 	s, noise := extended(t, 3, 6, 9, 11), rand.New(rand.NewPCG(4, 4))
-	s.execute(func(r experiment.Run) float64 {
+	s.execute(func(r experiment.PlannedRun) float64 {
 		return map[string]float64{"a": 200, "b": 100}[r.Store] + noise.Float64()
 	})
 	var table, gated []float64
@@ -95,7 +95,7 @@ func TestOnlyALookAtAVerdictIsSpent(t *testing.T) {
 
 func TestAShortExtensionDoesNotPassAFailedGate(t *testing.T) {
 	s := extended(t, 6, 7)
-	s.execute(func(r experiment.Run) float64 {
+	s.execute(func(r experiment.PlannedRun) float64 {
 		if r.Store == "a" {
 			return 100
 		}
@@ -115,7 +115,7 @@ func TestFalseVerdictsOfExtensionsThatEndEarly(t *testing.T) {
 			s := extended(t, repeats...)
 			noise, n, different, refused := rand.New(rand.NewPCG(4, 5)), trials(5, 1000), 0, 0
 			for range n {
-				s.execute(func(experiment.Run) float64 { return 1000 * math.Exp(0.05*noise.NormFloat64()) })
+				s.execute(func(experiment.PlannedRun) float64 { return 1000 * math.Exp(0.05*noise.NormFloat64()) })
 				all, wrong, alarm := s.measured.Runs, false, false
 				for seen := repeats[0]; seen <= repeats[1]; seen++ {
 					s.measured.Runs = all[:2*seen]
@@ -137,7 +137,7 @@ func TestFalseVerdictsOfExtensionsThatEndEarly(t *testing.T) {
 
 func TestEarlyEndsShareTheLevelThatThePlannedEndLeaves(t *testing.T) {
 	s, noise := extended(t, 6, 11), rand.New(rand.NewPCG(4, 4))
-	s.execute(func(r experiment.Run) float64 {
+	s.execute(func(r experiment.PlannedRun) float64 {
 		return map[string]float64{"a": 200, "b": 100}[r.Store] + noise.Float64()
 	})
 	all := s.measured.Runs
@@ -156,7 +156,7 @@ func TestEarlyEndsShareTheLevelThatThePlannedEndLeaves(t *testing.T) {
 
 func TestEndingAnExtensionDoesNotPassAFailedGate(t *testing.T) {
 	s := extended(t, 6, 8)
-	s.execute(func(r experiment.Run) float64 {
+	s.execute(func(r experiment.PlannedRun) float64 {
 		return map[string]float64{"a": 100, "b": []float64{90, 98, 93, 95, 91, 97, 100, 100}[r.Repeat]}[r.Store]
 	})
 	s.measured.Runs = s.measured.Runs[:14]

@@ -79,12 +79,12 @@ func (j Judges) searchesOf(ctx context.Context, w *conclusion.Workload) ([]*verd
 }
 
 // conditionsOfSearch describes the settings of a search, apart from the steps that it happened to take.
-func conditionsOfSearch(runs []*comparison.Run, v *verdict.Verdict) string {
+func conditionsOfSearch(runs []*comparison.ComparedRun, v *verdict.Verdict) string {
 	steps := []string{selection.ParamPrefix + ramp.Param}
 	for _, search := range v.Capacities {
 		steps = append(steps, selection.ParamPrefix+search.Param)
 	}
-	if slices.ContainsFunc(runs, (*comparison.Run).Grouped) {
+	if slices.ContainsFunc(runs, (*comparison.ComparedRun).Grouped) {
 		steps = append(steps, "threads") // follows from the parameters
 	}
 	values := map[string][]string{}

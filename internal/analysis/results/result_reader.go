@@ -75,7 +75,7 @@ func (r *resultReader) RemoteHosts(ctx context.Context) (_ map[int64][]record.Ho
 func (*resultReader) Invocations(context.Context) ([]record.Invocation, error) { return nil, nil }
 
 // read returns a result for each workload of an occasion. A capacity search has none.
-func (r *resultReader) read(ctx context.Context, o *occasion) (all []*history.Result, err error) {
+func (r *resultReader) read(ctx context.Context, o *occasion) (all []*history.Measurement, err error) {
 	var ids []int64
 	for _, own := range o.runs {
 		ids = append(ids, own...)
@@ -99,7 +99,7 @@ func (r *resultReader) read(ctx context.Context, o *occasion) (all []*history.Re
 		return nil, err
 	}
 	for workload, runs := range o.runs {
-		result := &history.Result{Workload: workload}
+		result := &history.Measurement{Workload: workload}
 		for _, w := range c.Workloads {
 			if w.Name+"@"+strconv.Itoa(w.Version) == workload {
 				result = HistoryResultOf(w, environments)
@@ -120,7 +120,7 @@ func (r *resultReader) read(ctx context.Context, o *occasion) (all []*history.Re
 }
 
 // addImpliedOptions gives older results the defaults of the options that their drivers gained later.
-func (r *resultReader) addImpliedOptions(ctx context.Context, all []*history.Result) error {
+func (r *resultReader) addImpliedOptions(ctx context.Context, all []*history.Measurement) error {
 	subjects := map[int64][]history.Subject{}
 	for _, result := range all {
 		for _, c := range result.Cases {
@@ -153,7 +153,7 @@ func (r *resultReader) addImpliedOptions(ctx context.Context, all []*history.Res
 
 // hasUnevenRounds reports whether a result may be that of an experiment that was stopped between two runs.
 // It saves reading the plans of the others.
-func hasUnevenRounds(result *history.Result) bool {
+func hasUnevenRounds(result *history.Measurement) bool {
 	rounds := result.Cases[0].Values[0].Estimate.N
 	return rounds < design.FewestRounds(result.Paired) || slices.ContainsFunc(result.Cases, func(c history.Case) bool {
 		return slices.ContainsFunc(c.Values, func(v history.Value) bool { return v.Estimate.N != rounds })
@@ -191,7 +191,7 @@ func (s *attemptsSource) lacksResult(ids []int64) bool {
 	})
 }
 
-func (r *resultReader) readSizing(ctx context.Context, o *occasion, ids []int64, environments []record.Environment) ([]*history.Result, error) {
+func (r *resultReader) readSizing(ctx context.Context, o *occasion, ids []int64, environments []record.Environment) ([]*history.Measurement, error) {
 	e, err := r.Experiment(ctx, o.experiment)
 	if err != nil {
 		return nil, err
@@ -206,5 +206,5 @@ func (r *resultReader) readSizing(ctx context.Context, o *occasion, ids []int64,
 	}
 	result := resultOfSizing(judged, ids, environments)
 	result.Started = o.started
-	return []*history.Result{result}, nil
+	return []*history.Measurement{result}, nil
 }

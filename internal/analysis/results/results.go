@@ -98,7 +98,7 @@ type Query struct {
 	// showSearches keeps the steps of searches among other runs.
 	showSearches      bool
 	HideSearches      bool              // leaves the steps of searches out, even without sides
-	OneImport         bool              // the selection is a single import, which needs no history
+	OneImport         bool              // the selection is one import, which has no command to compare with others
 	JudgedExperiments map[int64]*Result // the experiments that a query with the same selection and targets has judged
 	// Needs is the data to read in addition to what the criteria need.
 	Needs difference.Needs

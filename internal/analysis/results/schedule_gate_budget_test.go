@@ -69,9 +69,9 @@ func (*gateSimulation) Costs(context.Context, ...int64) ([]record.Cost, error) {
 func (*gateSimulation) Failures(context.Context, ...int64) ([]record.Failure, error) { return nil, nil }
 
 // logRatio returns the logarithm of the candidate's throughput relative to the baseline's.
-type logRatio func(run experiment.Run, op string) float64
+type logRatio func(run experiment.PlannedRun, op string) float64
 
-func (g *gateSimulation) archive(runs []experiment.Run, shift logRatio) {
+func (g *gateSimulation) archive(runs []experiment.PlannedRun, shift logRatio) {
 	var records []comparisontest.Record
 	for i, run := range runs {
 		for _, op := range []string{"create", "set", "delete"} {
@@ -110,8 +110,8 @@ func (g *gateSimulation) executeGate(shift logRatio) (gated *gate.Gate) {
 			return g.analyze()
 		}
 		repeat := needed[0].Repeat
-		g.archive(slices.DeleteFunc(needed, func(r experiment.Run) bool { return r.Repeat != repeat }), shift)
-		if pending = moreslices.Filter(pending, func(r experiment.Run) bool { return r.Repeat > repeat }); repeat >= 5 {
+		g.archive(slices.DeleteFunc(needed, func(r experiment.PlannedRun) bool { return r.Repeat != repeat }), shift)
+		if pending = moreslices.Filter(pending, func(r experiment.PlannedRun) bool { return r.Repeat > repeat }); repeat >= 5 {
 			gated = g.analyze()
 		}
 	}
@@ -140,7 +140,7 @@ var noises = map[string]func(*rand.Rand) float64{
 func countAlarm(g *gate.Gate, ratio float64) int {
 	alarms := g.With(gate.Regressed)
 	if ratio == gateThreshold {
-		alarms = slices.DeleteFunc(alarms, func(r gate.Result) bool { return r.Difference.High >= gateThreshold-1 })
+		alarms = slices.DeleteFunc(alarms, func(r gate.Check) bool { return r.Difference.High >= gateThreshold-1 })
 	}
 	return min(1, len(alarms))
 }
@@ -156,7 +156,7 @@ func TestFalseVerdictsOfAdaptiveGatesAtAnyLook(t *testing.T) {
 				g, random, n, alarms, passed := simulateGate(t, time.Hour), rand.New(rand.NewPCG(4, 6)), trials(40, 1000), 0, 0
 				for range n {
 					g.measured = comparison.Measured{}
-					g.archive(g.plan.Runs, func(experiment.Run, string) float64 { return math.Log(ratio) + 0.04*noise(random) })
+					g.archive(g.plan.Runs, func(experiment.PlannedRun, string) float64 { return math.Log(ratio) + 0.04*noise(random) })
 					gated := g.analyze()
 					if len(gated.Results) != 12 {
 						t.Fatalf("%d results; not judged: %q", len(gated.Results), gated.Unjudged)
@@ -189,7 +189,7 @@ func TestFalseVerdictsAndPowerOfAdaptiveGates(t *testing.T) {
 		t.Run(c.name+", "+c.noise, func(t *testing.T) {
 			g, fixed := simulateGate(t, (8*fixedRepeats+1)*time.Second), simulateGate(t, 0)
 			random, n := rand.New(rand.NewPCG(4, 7)), trials(10, 200)
-			shift := func(run experiment.Run, op string) float64 {
+			shift := func(run experiment.PlannedRun, op string) float64 {
 				ratio, spread := c.all, map[string]float64{"w@1": 0.04, "x@1": 0.03, "y@1": 0.02, "z@1": 0.01}[run.Workload]
 				if run.Workload == "w@1" && op == "set" {
 					ratio = c.one
@@ -224,7 +224,7 @@ func TestFalseVerdictsAndPowerOfAdaptiveGates(t *testing.T) {
 }
 
 func TestAdaptiveGateGivesItsBudgetToTheOpenWorkload(t *testing.T) {
-	shift := func(run experiment.Run, _ string) float64 {
+	shift := func(run experiment.PlannedRun, _ string) float64 {
 		wobble := float64(2*(run.Repeat%2)-1) * (1 + float64(run.Repeat)/100)
 		return map[string]float64{"w@1": math.Log(gateThreshold) + 0.1*wobble, "x@1": -1 + 0.01*wobble, "y@1": 0.001 * wobble}[run.Workload]
 	}
@@ -262,7 +262,7 @@ func TestAdaptiveGateOnErrorRates(t *testing.T) {
 		for ref := range g.plan.Gate.FailOn {
 			g.plan.Gate.FailOn[ref] = []string{"error-rate>+0.1pp"}
 		}
-		g.archive(g.plan.Runs[:8*c.repeats], func(experiment.Run, string) float64 { return 0 })
+		g.archive(g.plan.Runs[:8*c.repeats], func(experiment.PlannedRun, string) float64 { return 0 })
 		for i, s := range g.measured.Summaries {
 			if g.plan.Runs[s.RunID-1].Setup == "candidate" {
 				g.measured.Summaries[i].Errors = int64(c.errors)
@@ -286,7 +286,7 @@ func TestLaterRepeatsOfADecidedResult(t *testing.T) {
 		"a pass yields to a later regression": {0, -2, gate.Regressed},
 	} {
 		g := simulateGate(t, time.Hour)
-		g.archive(g.plan.Runs, func(run experiment.Run, _ string) float64 {
+		g.archive(g.plan.Runs, func(run experiment.PlannedRun, _ string) float64 {
 			wobble := math.Sin(float64(run.Repeat))
 			if run.Repeat < 8 {
 				return c.early + 0.001*wobble

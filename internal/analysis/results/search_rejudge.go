@@ -45,7 +45,7 @@ func (r *Result) rejudge(ctx context.Context, from *archive.Archive, require []s
 
 func appliesTo(plan *experiment.Plan, text string) bool {
 	t, err := target.Parse(text)
-	return err == nil && slices.ContainsFunc(plan.Runs, func(run experiment.Run) bool {
+	return err == nil && slices.ContainsFunc(plan.Runs, func(run experiment.PlannedRun) bool {
 		_, err := t.Resolve(target.ClientsOf(run.Load, run.Threads))
 		return err == nil
 	})
@@ -64,7 +64,7 @@ func selectedPositions(c *conclusion.Comparison, id int64) map[int]bool {
 }
 
 // positions returns the positions of those planned runs that count.
-func (r *rejudging) positions(planned []experiment.Run) (positions []int) {
+func (r *rejudging) positions(planned []experiment.PlannedRun) (positions []int) {
 	for _, run := range planned {
 		if r == nil || r.measured == nil || r.measured[run.Position] {
 			positions = append(positions, run.Position)
@@ -74,6 +74,6 @@ func (r *rejudging) positions(planned []experiment.Run) (positions []int) {
 }
 
 // selects reports whether one of some planned runs is selected.
-func (r *rejudging) selects(planned []experiment.Run) bool {
-	return r == nil || r.selected == nil || slices.ContainsFunc(planned, func(run experiment.Run) bool { return r.selected[run.Position] })
+func (r *rejudging) selects(planned []experiment.PlannedRun) bool {
+	return r == nil || r.selected == nil || slices.ContainsFunc(planned, func(run experiment.PlannedRun) bool { return r.selected[run.Position] })
 }

@@ -206,14 +206,14 @@ func StoresWithout(key string, workloads []*conclusion.Workload) []string {
 	if !runchoice.IsSetting(key) {
 		return nil
 	}
-	var runs []*comparison.Run
+	var runs []*comparison.ComparedRun
 	for _, w := range workloads {
 		runs = append(runs, w.Selected().Runs...)
 	}
 	var stores []string
-	var others []*comparison.Run
+	var others []*comparison.ComparedRun
 	for _, g := range selection.GroupBy(runs, "store") {
-		if slices.ContainsFunc(g.Rows, func(r *comparison.Run) bool { return r.Value(key) != "" }) {
+		if slices.ContainsFunc(g.Rows, func(r *comparison.ComparedRun) bool { return r.Value(key) != "" }) {
 			others = append(others, g.Rows...)
 		} else {
 			stores = append(stores, g.Values[0])

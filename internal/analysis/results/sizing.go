@@ -17,7 +17,7 @@ import (
 )
 
 // noteRates sets the stated rates of a sizing experiment, and those that its runs measure instead.
-func noteRates(s *sizing.Sizing, run experiment.Run) error {
+func noteRates(s *sizing.Sizing, run experiment.PlannedRun) error {
 	params := maps.Clone(run.Params)
 	delete(params, ramp.MethodParam)
 	stated, _, err := run.Definition.Bind(params)
@@ -95,7 +95,7 @@ func (r *Result) judgeSizing(ctx context.Context, from *archive.Archive) error {
 	r.Attempts.Missing = len(s.Needed(func(int) bool { return true }))
 	r.Verdict = verdict.OfSizing(s, r.Attempts.Violated)
 	r.Verdict.Experiment = r.Experiment
-	smallest := slices.MinFunc(r.Plan.Runs, func(a, b experiment.Run) int { return a.Nodes - b.Nodes }).Nodes
+	smallest := slices.MinFunc(r.Plan.Runs, func(a, b experiment.PlannedRun) int { return a.Nodes - b.Nodes }).Nodes
 	if !slices.ContainsFunc(s.Candidates, func(c *sizing.Candidate) bool { return c.Nodes == smallest }) {
 		s.Recommendation = "" // the selection omits the clusters that it might have to name
 	}

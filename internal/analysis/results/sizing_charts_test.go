@@ -129,8 +129,8 @@ func TestSizingReportRepeatsTheSuitesAnswer(t *testing.T) {
 	c := sizedComparison(t, namedStores(resultstest.ModelledStore{Capacity: 0.7}, resultstest.ModelledStore{}), "p99<50ms")
 	var suite, later, notes bytes.Buffer
 	testenv.Must(t, page.OnePager{Comparison: c}.WriteText(&suite))
-	testenv.Must(t, terminal.Terminal{More: "--notes"}.PrintWithTargets(&later, c))
-	testenv.Must(t, terminal.Terminal{}.PrintWithTargets(&notes, c))
+	testenv.Must(t, terminal.Printer{More: "--notes"}.PrintWithTargets(&later, c))
+	testenv.Must(t, terminal.Printer{}.PrintWithTargets(&notes, c))
 	answer, _, _ := strings.Cut(suite.String(), "· `benchctl report")
 	if !strings.HasPrefix(later.String(), answer+"· add --notes") {
 		t.Errorf("the report is\n%s\nand the suite printed\n%s", &later, &suite)

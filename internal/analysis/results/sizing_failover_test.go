@@ -38,7 +38,7 @@ func TestSizingOfAStoreWithoutFailover(t *testing.T) {
 		t.Fatalf("the facts are %v", facts)
 	}
 	var answer bytes.Buffer
-	testenv.Must(t, terminal.Terminal{More: "--notes"}.PrintWithTargets(&answer, c))
+	testenv.Must(t, terminal.Printer{More: "--notes"}.PrintWithTargets(&answer, c))
 	texts := []string{answer.String()}
 	for _, f := range drawSlidesOf(t, w, plot.OfSizing()) {
 		texts = append(texts, f.Subtitle)

@@ -25,12 +25,12 @@ func CountRemaining(ctx context.Context, from *archive.Archive, id int64, plan *
 }
 
 // pending returns the planned runs that have not ended, whether or not they are needed.
-func (r *Result) pending() []experiment.Run {
+func (r *Result) pending() []experiment.PlannedRun {
 	ended := map[int]bool{}
 	for _, run := range r.runs {
 		ended[run.Position] = design.HasResult(run.State)
 	}
-	return moreslices.Filter(r.Plan.Runs, func(run experiment.Run) bool { return !ended[run.Position] })
+	return moreslices.Filter(r.Plan.Runs, func(run experiment.PlannedRun) bool { return !ended[run.Position] })
 }
 
 // CountRemaining reuses the result's comparison, if it has one.
@@ -64,7 +64,7 @@ func describeUnfinished(ctx context.Context, from *archive.Archive, id int64) *s
 func (r *Result) noteUnfinished(ctx context.Context, from *archive.Archive, experiments []record.Experiment) (headlineGoals, error) {
 	workloads := map[int64][]*conclusion.Workload{}
 	for _, w := range r.Workloads {
-		newest := slices.MaxFunc(w.Basis().Runs, func(a, b *comparison.Run) int { return cmp.Compare(a.Experiment, b.Experiment) })
+		newest := slices.MaxFunc(w.Basis().Runs, func(a, b *comparison.ComparedRun) int { return cmp.Compare(a.Experiment, b.Experiment) })
 		workloads[newest.Experiment] = append(workloads[newest.Experiment], w)
 	}
 	goals := headlineGoals{}

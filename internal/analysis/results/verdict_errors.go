@@ -53,7 +53,7 @@ func obstacles(v *verdict.Verdict) error {
 	return fmt.Errorf("%w: %s", ErrNotJudged, strings.Join(v.Obstacles, "; "))
 }
 
-func resultsError(kind error, results []gate.Result, others ...string) error {
+func resultsError(kind error, results []gate.Check, others ...string) error {
 	var described []string
 	for _, r := range results {
 		described = append(described, fmt.Sprintf("%s (%s)", r, r.Threshold))

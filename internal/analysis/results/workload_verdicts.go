@@ -74,7 +74,7 @@ func (j Judges) judgeWorkloads(ctx context.Context) error {
 	for _, whole := range j.selected.Workloads {
 		for _, w := range []*conclusion.Workload{whole, whole.Basis()} {
 			id := w.Runs[0].Experiment
-			if slices.ContainsFunc(w.Runs, func(r *comparison.Run) bool { return r.Experiment != id }) {
+			if slices.ContainsFunc(w.Runs, func(r *comparison.ComparedRun) bool { return r.Experiment != id }) {
 				continue
 			}
 			w.Verdict, err = j.VerdictOf(ctx, id)

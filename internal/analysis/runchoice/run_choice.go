@@ -44,7 +44,7 @@ type Cell struct {
 	// setup have the operations in the same order.
 	Results []Moments
 	Invalid bool // a result is invalid, even if only because most of its requests failed
-	Once    bool // see design.Run.Once
+	Once    bool // see design.RunTerms.Once
 	// Builds has the sorted hashes of the runs' plugins. A gate leaves it empty, because every upgrade
 	// of benchctl changes them, and that must not change an exit code.
 	Builds []string

@@ -30,7 +30,7 @@ type Cell struct {
 	// or their worst verdict, and Estimate is that of the worst.
 	Results *[]question.Result `json:"results,omitempty"`
 	// Run has the setup of a comparison's cell, or is nil.
-	Run *comparison.Run `json:"-"`
+	Run *comparison.ComparedRun `json:"-"`
 	// Undecided says why the first cell of a row has no clear lead, or is empty.
 	Undecided string `json:"-"`
 	// Marks is what the views show. [Cell.Marked] keeps the next three fields in step with it.
@@ -73,12 +73,12 @@ const (
 func emptyCell(state State) Cell { return Cell{State: state, Text: string(state)} }
 
 // ValueCell returns the cell of an estimate that has a value.
-func ValueCell(m comparison.Metric, e stats.Estimate) Cell {
+func ValueCell(m comparison.RunMetric, e stats.Estimate) Cell {
 	return Cell{State: Measured, Text: format.If(e.AtLeast, "≥ ") + m.Unit.Format(e.Value), Estimate: e}
 }
 
 // ResultCell returns a metric for a part of a series, or says why it has no value.
-func ResultCell(s *comparison.Series, m comparison.Metric, part comparison.Part) Cell {
+func ResultCell(s *comparison.Series, m comparison.RunMetric, part comparison.Part) Cell {
 	rows := s.RowsOf(m, part)
 	if len(rows) == 0 {
 		return emptyCell(NotMeasured)
@@ -86,12 +86,12 @@ func ResultCell(s *comparison.Series, m comparison.Metric, part comparison.Part)
 	isRate := m.Name == string(workload.FigureRate)
 	e := m.Estimate(rows)
 	if m.Fault || isRate { // the medians of these metrics include runs without a value
-		e = s.Answer(workload.Figure(m.Name), part)
+		e = s.Answer(workload.MetricName(m.Name), part)
 	}
 	switch r := rows[0]; {
 	case e.N == 0 && m.Fault && s.Fault(part).Unmeasured(m.Name) != "":
 		return emptyCell(NotMeasured)
-	case e.N == 0 && m.Fault && published.NoFailover(r.Run.Run, r.Setup, r.Guarantees):
+	case e.N == 0 && m.Fault && published.NoFailover(r.ComparedRun.Run, r.Setup, r.Guarantees):
 		return Cell{State: Measured, Text: finding.NoFailoverCell}
 	case e.N == 0 && m.Fault:
 		return Cell{State: Failed, Text: "no recovery"}
@@ -114,7 +114,7 @@ func ResultCell(s *comparison.Series, m comparison.Metric, part comparison.Part)
 }
 
 // whyNoValue explains why a complete run has no value of a metric.
-func whyNoValue(m comparison.Metric, r *comparison.Row) string {
+func whyNoValue(m comparison.RunMetric, r *comparison.Row) string {
 	leases := r.Warned(warning.LeasesNotMeasured.Code)
 	switch {
 	case metric.Of(m.Name).Group == metric.Latency && r.MaxNS > 0:

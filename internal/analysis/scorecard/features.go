@@ -42,7 +42,7 @@ var features = []feature{
 type FeatureRow struct {
 	Name, Interface, Field string
 	Capability             driver.Capability
-	Offered, Declared      func(*Run) bool // whether the run's driver has the interface, and the field
+	Offered, Declared      func(*DeclaredRun) bool // whether the run's driver has the interface, and the field
 }
 
 // FeatureRows describes every row that [Columns.Capabilities] can return.
@@ -53,24 +53,24 @@ func FeatureRows() (rows []FeatureRow) {
 			Interface:  f.offeredBy,
 			Field:      f.field,
 			Capability: f.capability,
-			Offered:    func(r *Run) bool { return f.cell([]*Run{r}).State == Declared },
-			Declared:   func(r *Run) bool { return f.supportIn([]*Run{r}) != "" },
+			Offered:    func(r *DeclaredRun) bool { return f.cell([]*DeclaredRun{r}).State == Declared },
+			Declared:   func(r *DeclaredRun) bool { return f.supportIn([]*DeclaredRun{r}) != "" },
 		})
 	}
 	return rows
 }
 
-// Run is a run with the guarantees that its plugin declared.
-type Run struct {
+// DeclaredRun is a run with the guarantees that its plugin declared.
+type DeclaredRun struct {
 	*record.Run
 	Guarantees *driver.Guarantees
 }
 
 // Columns holds the runs of each column.
-type Columns struct{ runs [][]*Run }
+type Columns struct{ runs [][]*DeclaredRun }
 
 // ColumnsOf returns columns that the caller has formed.
-func ColumnsOf(runs [][]*Run) *Columns { return &Columns{runs: runs} }
+func ColumnsOf(runs [][]*DeclaredRun) *Columns { return &Columns{runs: runs} }
 
 // Property is a row of words.
 type Property struct {
@@ -100,12 +100,12 @@ func (c *Columns) Capabilities() (rows []Property) {
 
 // cell describes the feature in a column. One run that has it is enough, because a setup may lack a
 // feature of its store.
-func (f feature) cell(runs []*Run) Cell {
-	offered := func(r *Run) bool {
+func (f feature) cell(runs []*DeclaredRun) Cell {
+	offered := func(r *DeclaredRun) bool {
 		return slices.ContainsFunc(r.Capabilities, func(c string) bool { return f.comesWith(driver.Capability(c)) })
 	}
-	withheld := func(r *Run) bool { return slices.ContainsFunc(r.Guarantees.Lacks, f.comesWith) }
-	described := func(r *Run) bool { return r.Capabilities != nil }
+	withheld := func(r *DeclaredRun) bool { return slices.ContainsFunc(r.Guarantees.Lacks, f.comesWith) }
+	described := func(r *DeclaredRun) bool { return r.Capabilities != nil }
 	switch {
 	case slices.ContainsFunc(runs, offered):
 		return Cell{State: Declared, Text: f.describe(runs)}
@@ -125,7 +125,7 @@ func (f feature) comesWith(c driver.Capability) bool {
 }
 
 // describe words a feature that the driver offers. Only a built-in one begins with "yes".
-func (f feature) describe(runs []*Run) string {
+func (f feature) describe(runs []*DeclaredRun) string {
 	text := "supported"
 	switch f.supportIn(runs) {
 	case driver.BuiltIn:
@@ -136,7 +136,7 @@ func (f feature) describe(runs []*Run) string {
 	if text == "yes" && f.comesWith(driver.CapabilityNativeLock) {
 		text += describeLockStorage(runs)
 	}
-	if f.capability == driver.CapabilityWatch && slices.ContainsFunc(runs, func(r *Run) bool { return r.Guarantees.WatchCoalesces }) {
+	if f.capability == driver.CapabilityWatch && slices.ContainsFunc(runs, func(r *DeclaredRun) bool { return r.Guarantees.WatchCoalesces }) {
 		text += ", may skip changes"
 	}
 	return text
@@ -144,11 +144,11 @@ func (f feature) describe(runs []*Run) string {
 
 // describeLockStorage qualifies native locks that are held in memory. It names the stored locks that the driver also
 // offers, because a comparison usually measures those.
-func describeLockStorage(runs []*Run) string {
+func describeLockStorage(runs []*DeclaredRun) string {
 	declares := func(storage driver.LockStorage) bool {
-		return slices.ContainsFunc(runs, func(r *Run) bool { return r.Guarantees.NativeLocks == storage })
+		return slices.ContainsFunc(runs, func(r *DeclaredRun) bool { return r.Guarantees.NativeLocks == storage })
 	}
-	hasRecipe := func(r *Run) bool {
+	hasRecipe := func(r *DeclaredRun) bool {
 		return slices.Contains(r.Capabilities, string(driver.CapabilityEphemeralSequential))
 	}
 	switch {
@@ -163,19 +163,21 @@ func describeLockStorage(runs []*Run) string {
 }
 
 // supportIn returns the weaker claim if the runs disagree, and "" if none makes a claim.
-func (f feature) supportIn(runs []*Run) driver.Support {
+func (f feature) supportIn(runs []*DeclaredRun) driver.Support {
 	for _, claim := range []driver.Support{driver.ByDriver, driver.BuiltIn} {
-		if slices.ContainsFunc(runs, func(r *Run) bool { return f.support(r.features()) == claim }) {
+		if slices.ContainsFunc(runs, func(r *DeclaredRun) bool { return f.support(r.features()) == claim }) {
 			return claim
 		}
 	}
 	return ""
 }
 
-func (r *Run) features() driver.Features { return published.Features(r.Run, r.Guarantees.Features) }
+func (r *DeclaredRun) features() driver.Features {
+	return published.Features(r.Run, r.Guarantees.Features)
+}
 
 // DeclaresReads reports whether the run has a value for both of the first rows of [Columns.ReadConsistency].
-func (r *Run) DeclaresReads() bool {
+func (r *DeclaredRun) DeclaresReads() bool {
 	return weakness(r.features().StrongestReads) >= 0 && weakness(r.features().DefaultReads) >= 0
 }
 
@@ -187,7 +189,7 @@ func (c *Columns) ReadConsistency() []Property {
 		return c.property(name, func(column int) Cell {
 			var all []string
 			for _, consistency := range driver.ReadConsistencies {
-				if slices.ContainsFunc(c.runs[column], func(r *Run) bool { return reads(r.features()) == consistency }) {
+				if slices.ContainsFunc(c.runs[column], func(r *DeclaredRun) bool { return reads(r.features()) == consistency }) {
 					all = append(all, string(consistency))
 				}
 			}
@@ -201,7 +203,7 @@ func (c *Columns) ReadConsistency() []Property {
 		declare("Strongest reads with failover", func(f driver.Features) driver.Consistency { return f.StrongestReads }),
 		declare("Default reads with failover", func(f driver.Features) driver.Consistency { return f.DefaultReads }),
 	)
-	if !slices.ContainsFunc(slices.Concat(c.runs...), (*Run).weakened) {
+	if !slices.ContainsFunc(slices.Concat(c.runs...), (*DeclaredRun).weakened) {
 		return rows
 	}
 	return append(rows, c.property("Reads weakened in these runs", func(column int) Cell { return describeWeakening(c.runs[column]) })...)
@@ -211,21 +213,23 @@ func (c *Columns) ReadConsistency() []Property {
 func weakness(c driver.Consistency) int { return slices.Index(driver.ReadConsistencies, c) }
 
 // weakened reports whether a run's reads are known to be weaker than its store's default.
-func (r *Run) weakened() bool {
+func (r *DeclaredRun) weakened() bool {
 	byDefault := weakness(r.features().DefaultReads)
 	return byDefault >= 0 && weakness(r.Guarantees.Reads) > byDefault
 }
 
-func describeWeakening(runs []*Run) Cell {
-	weakened := moreslices.Filter(runs, func(r *Run) bool { return r.weakened() })
-	unknown := func(r *Run) bool { return weakness(r.features().DefaultReads) < 0 || weakness(r.Guarantees.Reads) < 0 }
+func describeWeakening(runs []*DeclaredRun) Cell {
+	weakened := moreslices.Filter(runs, func(r *DeclaredRun) bool { return r.weakened() })
+	unknown := func(r *DeclaredRun) bool {
+		return weakness(r.features().DefaultReads) < 0 || weakness(r.Guarantees.Reads) < 0
+	}
 	switch {
 	case len(runs) == 0, len(weakened) == 0 && slices.ContainsFunc(runs, unknown):
 		return emptyCell(NotMeasured)
 	case len(weakened) == 0:
 		return Cell{State: Declared, Text: "no"}
 	}
-	weakest := slices.MaxFunc(weakened, func(a, b *Run) int { return weakness(a.Guarantees.Reads) - weakness(b.Guarantees.Reads) })
+	weakest := slices.MaxFunc(weakened, func(a, b *DeclaredRun) int { return weakness(a.Guarantees.Reads) - weakness(b.Guarantees.Reads) })
 	extent := "yes"
 	if len(weakened) < len(runs) {
 		extent = "partly"

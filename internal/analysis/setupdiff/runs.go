@@ -20,7 +20,7 @@ const (
 
 // Of returns what differs between the sides of a comparison. It omits the keys that distinguish the rows of its tables.
 func Of(d *difference.Differences) []Row {
-	sides := make([][]*comparison.Run, len(d.Sides))
+	sides := make([][]*comparison.ComparedRun, len(d.Sides))
 	for _, c := range d.Compared() {
 		for _, side := range []int{0, c.Side} {
 			for _, row := range c.RowsOf(side) {
@@ -39,10 +39,10 @@ func Of(d *difference.Differences) []Row {
 }
 
 // Between returns what differs between some groups of runs. Versions, options and plugins are compared only within a store.
-func Between(sides ...[]*comparison.Run) (rows []Row) {
+func Between(sides ...[]*comparison.ComparedRun) (rows []Row) {
 	all := slices.Concat(sides...)
 	stores := selection.ValuesOf(all, storeKey)
-	sameStores := !slices.ContainsFunc(sides, func(runs []*comparison.Run) bool {
+	sameStores := !slices.ContainsFunc(sides, func(runs []*comparison.ComparedRun) bool {
 		return len(runs) > 0 && !slices.Equal(selection.ValuesOf(runs, storeKey), stores)
 	})
 	var common, ofStore []string
@@ -89,15 +89,15 @@ func repeatsReads(rows []Row, promised Row) bool {
 	return slices.ContainsFunc(rows, func(row Row) bool { return row.Key == "reads" && slices.Equal(row.Raw, promised.Raw) })
 }
 
-func onlyStore(sides [][]*comparison.Run, store string) (narrowed [][]*comparison.Run) {
+func onlyStore(sides [][]*comparison.ComparedRun, store string) (narrowed [][]*comparison.ComparedRun) {
 	for _, runs := range sides {
-		narrowed = append(narrowed, moreslices.Filter(runs, func(r *comparison.Run) bool { return r.Store == store }))
+		narrowed = append(narrowed, moreslices.Filter(runs, func(r *comparison.ComparedRun) bool { return r.Store == store }))
 	}
 	return narrowed
 }
 
 // findAmong compares the sides that have runs.
-func findAmong(sides [][]*comparison.Run, keys []string) (rows []Row) {
+func findAmong(sides [][]*comparison.ComparedRun, keys []string) (rows []Row) {
 	all := make([]history.Settings, len(sides))
 	var present []history.Settings
 	for i, runs := range sides {
@@ -124,7 +124,7 @@ func findAmong(sides [][]*comparison.Run, keys []string) (rows []Row) {
 }
 
 // describeValues returns the values of one side for a reader. It counts many values, and gives their range if they have one.
-func describeValues(runs []*comparison.Run, key string) string {
+func describeValues(runs []*comparison.ComparedRun, key string) string {
 	raw := selection.ValuesOf(runs, key)
 	values := newRow(key, raw).Values
 	for i := range raw {
@@ -145,7 +145,7 @@ func describeValues(runs []*comparison.Run, key string) string {
 	}
 }
 
-func settingsOf(runs []*comparison.Run, keys []string) history.Settings {
+func settingsOf(runs []*comparison.ComparedRun, keys []string) history.Settings {
 	settings := history.Settings{}
 	for _, key := range keys {
 		values := selection.ValuesOf(runs, key)

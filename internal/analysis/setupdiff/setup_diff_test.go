@@ -74,7 +74,7 @@ func TestOf(t *testing.T) {
 }
 
 func TestManyValuesAreShortened(t *testing.T) {
-	side := func(values string) []*comparison.Run {
+	side := func(values string) []*comparison.ComparedRun {
 		var records []record
 		for i, value := range strings.Fields(values) {
 			labels := map[string]string{"build": value}

@@ -17,7 +17,7 @@ var keepsUp = mustParseTarget(fmt.Sprintf("achieved>=%g%%", 100*(1-judge.Tolerat
 
 // judgeBacklog withdraws the pass of a step whose operations piled up. Its targets cover only the
 // operations that started, and need not limit latency at all.
-func judgeBacklog(r *targetcheck.Run, run *CapacityRun) {
+func judgeBacklog(r *targetcheck.CheckedRun, run *CapacityRun) {
 	for _, w := range r.WarningDetails {
 		clients := moreslices.Filter(r.Clients, func(c target.Clients) bool { return c.Phase == w.Phase })
 		if w.Code != warning.RateNotReached.Code || len(clients) == 0 {

@@ -185,7 +185,7 @@ func JudgeCapacities(ctx context.Context, c *comparison.Comparison, from targetc
 	if err != nil {
 		return err
 	}
-	byPosition := map[int]*targetcheck.Run{}
+	byPosition := map[int]*targetcheck.CheckedRun{}
 	for _, load := range selection.GroupBy(c.SelectedRuns, comparison.WorkloadHashKey) {
 		runs, err := targetcheck.ReadRuns(ctx, from, load.Rows, c.Definitions[load.Values[0]])
 		if err == nil {
@@ -202,7 +202,7 @@ func JudgeCapacities(ctx context.Context, c *comparison.Comparison, from targetc
 	for _, search := range all {
 		search.Names = names
 		var omitted []record.Warning
-		var first *targetcheck.Run
+		var first *targetcheck.CheckedRun
 		for i := range search.Steps {
 			step := &search.Steps[i]
 			for _, position := range step.Positions {
@@ -231,16 +231,16 @@ func JudgeCapacities(ctx context.Context, c *comparison.Comparison, from targetc
 }
 
 // judge judges one run by its own targets and by those of `given` that apply to its workload.
-func (c *Capacity) judge(ctx context.Context, from targetcheck.Source, r *targetcheck.Run, d *workload.Definition, given []target.Target) (CapacityRun, error) {
+func (c *Capacity) judge(ctx context.Context, from targetcheck.Source, r *targetcheck.CheckedRun, d *workload.Definition, given []target.Target) (CapacityRun, error) {
 	run := CapacityRun{ID: r.ID, Values: map[string]float64{}, position: r.Position}
-	var primary []workload.Figure
+	var primary []workload.MetricName
 	if d != nil {
 		primary = d.Answers().Figures
 	}
 	targets := strictest(r, slices.Concat(r.Own, given))
 	var missed, unjudged []string
 	for _, t := range targets {
-		runs := []*targetcheck.Run{r}
+		runs := []*targetcheck.CheckedRun{r}
 		result, decision, err := targetcheck.JudgeOne(ctx, from, comparison.TargetResult{}, t, runs, targetcheck.UnexpectedFailures(t, targets, runs))
 		if err != nil {
 			return run, err
@@ -248,7 +248,7 @@ func (c *Capacity) judge(ctx context.Context, from targetcheck.Source, r *target
 		m := c.measure(CapacityMeasure{
 			Name: measureName(t, r), Metric: t.Metric.Name, Unit: result.Unit, Target: t.String(), Limit: &t.Limit,
 			higher:  t.Metric.Better == metric.Higher,
-			Primary: slices.Contains(primary, workload.Figure(t.Metric.Name)),
+			Primary: slices.Contains(primary, workload.MetricName(t.Metric.Name)),
 		})
 		if result.Worst != nil {
 			run.Values[m.Name] = *result.Worst
@@ -281,7 +281,7 @@ func (c *Capacity) judge(ctx context.Context, from targetcheck.Source, r *target
 
 // stepResult returns the result of a run, and its cause. `missed` and `unjudged` describe the
 // targets that did not pass.
-func stepResult(r *targetcheck.Run, missed, unjudged []string, targets int) (StepResult, string) {
+func stepResult(r *targetcheck.CheckedRun, missed, unjudged []string, targets int) (StepResult, string) {
 	e := judge.Evidence{Absolute: true, Position: judge.Within}
 	limit := r.Warned(warning.GeneratorLimit.Code)
 	harmless := r.Tails != nil && judge.OnlySlows(limit) // see sizingStep.disturbance
@@ -304,7 +304,7 @@ func stepResult(r *targetcheck.Run, missed, unjudged []string, targets int) (Ste
 }
 
 // describeFailure returns the most basic thing that went wrong in a run, or "".
-func describeFailure(r *targetcheck.Run, missed []string) string {
+func describeFailure(r *targetcheck.CheckedRun, missed []string) string {
 	switch {
 	case r.Verified == record.Violated:
 		return "verification failed"
@@ -322,7 +322,7 @@ func describeFailure(r *targetcheck.Run, missed []string) string {
 }
 
 // readEvidence adds the failures and events of a failed run to its account, for storeFailed.
-func readEvidence(ctx context.Context, r *targetcheck.Run, from targetcheck.Source) (err error) {
+func readEvidence(ctx context.Context, r *targetcheck.CheckedRun, from targetcheck.Source) (err error) {
 	if r.State != record.Failed {
 		return nil
 	}
@@ -335,7 +335,7 @@ func readEvidence(ctx context.Context, r *targetcheck.Run, from targetcheck.Sour
 
 // storeFailed reports whether a failed run has evidence against the store. Without any, the cause
 // may be a port in use or a plugin that crashed, which says nothing about capacity.
-func storeFailed(r *targetcheck.Run) bool {
+func storeFailed(r *targetcheck.CheckedRun) bool {
 	if r.FilledDataDir() {
 		return false
 	}
@@ -350,7 +350,7 @@ func storeFailed(r *targetcheck.Run) bool {
 
 // addUntargeted adds the values of the primary metrics of phases and faults that have no target.
 // The value of a phase's metric is that of the first measured phase.
-func (c *Capacity) addUntargeted(run *CapacityRun, r *targetcheck.Run, primary []workload.Figure, targets []target.Target) {
+func (c *Capacity) addUntargeted(run *CapacityRun, r *targetcheck.CheckedRun, primary []workload.MetricName, targets []target.Target) {
 	for _, name := range primary {
 		t, err := target.Parse(string(name) + "<=0")
 		limited := slices.ContainsFunc(targets, func(other target.Target) bool { return other.Metric.Name == string(name) })
@@ -377,7 +377,7 @@ func (c *Capacity) measure(m CapacityMeasure) CapacityMeasure {
 
 // strictest returns those of the targets that apply to the run. Of several that limit the same
 // measure, it keeps the strictest.
-func strictest(r *targetcheck.Run, all []target.Target) (targets []target.Target) {
+func strictest(r *targetcheck.CheckedRun, all []target.Target) (targets []target.Target) {
 	for _, t := range all {
 		if _, err := t.Resolve(r.Clients); err != nil {
 			continue

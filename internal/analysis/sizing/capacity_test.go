@@ -69,7 +69,7 @@ func TestFailedRunFailsItsStepOnlyWithEvidence(t *testing.T) {
 		c.account.State, c.account.Error = record.Failed, "cause\nlog"
 		compared := c.account.Run
 		compared.Error = "" // as in an archive
-		r := targetcheck.Run{Run: &comparison.Run{Run: &compared, Setup: &driver.Setup{}}, Account: &c.account}
+		r := targetcheck.CheckedRun{ComparedRun: &comparison.ComparedRun{Run: &compared, Setup: &driver.Setup{}}, Account: &c.account}
 		if got, cause := stepResult(&r, nil, nil, 1); got != c.want || cause != "cause" {
 			t.Errorf("%s: %s (%s), want %s", name, got, cause, c.want)
 		}
@@ -91,10 +91,10 @@ func TestSentenceQuotesTheWorstRun(t *testing.T) {
 func TestOwnSettingsDoNotFailAStep(t *testing.T) {
 	const fullHeap = "java.lang.OutOfMemoryError: Java heap space"
 	const fullQuota = "out of space: database space exceeded"
-	unchanged := func(*targetcheck.Run) {}
+	unchanged := func(*targetcheck.CheckedRun) {}
 	for name, c := range map[string]struct {
 		message string
-		change  func(*targetcheck.Run)
+		change  func(*targetcheck.CheckedRun)
 		want    StepResult
 	}{
 		"a crash":             {"signal: segmentation fault", unchanged, StepFail},
@@ -102,9 +102,9 @@ func TestOwnSettingsDoNotFailAStep(t *testing.T) {
 		"a nearly full heap":  {"java.lang.OutOfMemoryError: GC overhead limit exceeded", unchanged, StepNotJudged},
 		"open files":          {"java.io.IOException: Too many open files", unchanged, StepNotJudged},
 		"a full quota":        {fullQuota, unchanged, StepNotJudged},
-		"an existing cluster": {fullQuota, func(r *targetcheck.Run) { r.Setup.External = true }, StepFail},
-		"a bulk fill":         {fullHeap, func(r *targetcheck.Run) { r.Setup.Bulk = true }, StepFail},
-		"lost data":           {fullHeap, func(r *targetcheck.Run) { r.Verified = record.Violated }, StepFail},
+		"an existing cluster": {fullQuota, func(r *targetcheck.CheckedRun) { r.Setup.External = true }, StepFail},
+		"a bulk fill":         {fullHeap, func(r *targetcheck.CheckedRun) { r.Setup.Bulk = true }, StepFail},
+		"lost data":           {fullHeap, func(r *targetcheck.CheckedRun) { r.Verified = record.Violated }, StepFail},
 	} {
 		for _, state := range []record.State{record.Complete, record.Failed} {
 			r := targettest.RunAtRate(4, 0.1, time.Millisecond, time.Millisecond)
@@ -132,7 +132,7 @@ func TestAFullDataDirectoryIsNotTheStoresFailure(t *testing.T) {
 		if full {
 			warning.Add(archived, warning.DataDirFull.New(warning.String("part", "data"), warning.Detail("/data had 0 B left")))
 		}
-		r := &targetcheck.Run{Run: &comparison.Run{Run: archived, Setup: &driver.Setup{}, Guarantees: &driver.Guarantees{}}, Account: &record.Account{}}
+		r := &targetcheck.CheckedRun{ComparedRun: &comparison.ComparedRun{Run: archived, Setup: &driver.Setup{}, Guarantees: &driver.Guarantees{}}, Account: &record.Account{}}
 		if _, blamed := fatalPhase(r, []record.Phase{{Name: "load"}}); blamed == full {
 			t.Errorf("full %t: a sizing blames the store: %t", full, blamed)
 		}

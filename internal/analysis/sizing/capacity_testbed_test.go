@@ -19,51 +19,51 @@ func TestTargetsThatTheTestBedMissed(t *testing.T) {
 	const ms, pass, fail = time.Millisecond, targetcheck.Pass, targetcheck.Fail
 	cores := judge.SharedCores(1, 1).Remedy
 	threads := judge.TooFewThreads(1, 1, 1).Remedy
-	pinned := func(r *targetcheck.Run) { r.Setup.NodeCores = 1 }
-	failing := func(r *targetcheck.Run) {
+	pinned := func(r *targetcheck.CheckedRun) { r.Setup.NodeCores = 1 }
+	failing := func(r *targetcheck.CheckedRun) {
 		r.Account.Summaries[0].Errors = 10_000
 		r.Account.Summaries[0].Throughput = 500
 	}
-	timingOut := func(r *targetcheck.Run) {
+	timingOut := func(r *targetcheck.CheckedRun) {
 		failing(r)
 		r.TimedOut = []string{"p"}
 	}
-	embedded := func(r *targetcheck.Run) {
+	embedded := func(r *targetcheck.CheckedRun) {
 		r.Nodes = 1
 		r.Guarantees.Connections = 0
 	}
-	disturbed := func(r *targetcheck.Run) {
+	disturbed := func(r *targetcheck.CheckedRun) {
 		r.WarningDetails = []record.Warning{{Code: warning.BackgroundLoad.Code, Phase: "p", Numbers: map[string]float64{"fraction": 0.4}}}
 	}
-	pressure := func(waited time.Duration) func(*targetcheck.Run) {
-		return func(r *targetcheck.Run) {
+	pressure := func(waited time.Duration) func(*targetcheck.CheckedRun) {
+		return func(r *targetcheck.CheckedRun) {
 			r.Account.Phases = []record.Phase{{Name: "p", Ended: time.Second, Surroundings: &record.Surroundings{Pressure: waited}}}
 		}
 	}
-	stalling := func(r *targetcheck.Run) { r.Account.Summaries[0].ServiceMeanNS *= 10 }
-	closedLoop := func(r *targetcheck.Run) { r.Clients[0].Offered = 0 }
-	after := func(service time.Duration) func(*targetcheck.Run) {
-		return func(r *targetcheck.Run) { r.FirstStep = targettest.RunAtRate(4, 0.1, service, service) }
+	stalling := func(r *targetcheck.CheckedRun) { r.Account.Summaries[0].ServiceMeanNS *= 10 }
+	closedLoop := func(r *targetcheck.CheckedRun) { r.Clients[0].Offered = 0 }
+	after := func(service time.Duration) func(*targetcheck.CheckedRun) {
+		return func(r *targetcheck.CheckedRun) { r.FirstStep = targettest.RunAtRate(4, 0.1, service, service) }
 	}
-	pooled := func(r *targetcheck.Run) { r.Clients[0].Pooled = true }
-	oldPlugin := func(r *targetcheck.Run) {
+	pooled := func(r *targetcheck.CheckedRun) { r.Clients[0].Pooled = true }
+	oldPlugin := func(r *targetcheck.CheckedRun) {
 		pooled(r)
 		r.WarningDetails = []record.Warning{{Code: warning.PerThreadArrivals.Code}}
 	}
-	slowSyncs := func(native time.Duration) func(*targetcheck.Run) {
-		return func(r *targetcheck.Run) {
+	slowSyncs := func(native time.Duration) func(*targetcheck.CheckedRun) {
+		return func(r *targetcheck.CheckedRun) {
 			r.Params = map[string]string{ramp.Param: "1"}
 			numbers := map[string]float64{"fsync_ns": 3e6, "requested_ns": 1e6, "native_fsync_ns": float64(native)}
 			r.WarningDetails = []record.Warning{{Code: warning.FsyncSlower.Code, Numbers: numbers}}
 		}
 	}
-	inMemory := func(r *targetcheck.Run) {
+	inMemory := func(r *targetcheck.CheckedRun) {
 		slowSyncs(2 * ms)(r)
 		r.Fsync = 2 * time.Microsecond
 	}
 	for name, c := range map[string]struct {
-		run    *targetcheck.Run
-		change func(*targetcheck.Run)
+		run    *targetcheck.CheckedRun
+		change func(*targetcheck.CheckedRun)
 		target string
 		want   string // the result, or the remedy if the target is not judged
 	}{
@@ -114,7 +114,7 @@ func TestTargetsThatTheTestBedMissed(t *testing.T) {
 			if want != pass && want != fail {
 				want, remedy = targetcheck.NotJudged, c.want
 			}
-			got, decision, err := targetcheck.JudgeOne(t.Context(), nil, comparison.TargetResult{}, parsed, []*targetcheck.Run{c.run}, nil)
+			got, decision, err := targetcheck.JudgeOne(t.Context(), nil, comparison.TargetResult{}, parsed, []*targetcheck.CheckedRun{c.run}, nil)
 			if err != nil || got.Result != want || got.Remedy != remedy || got.Worst == nil || decision.Status.Fails() == (want == pass) {
 				t.Errorf("got %+v, %v; want %s", got, err, c.want)
 			}

@@ -58,7 +58,7 @@ func (m CapacityMeasure) FormatLimit() string {
 }
 
 // measureName names the metric of a target with the scope that the target gives it.
-func measureName(t target.Target, r *targetcheck.Run) string {
+func measureName(t target.Target, r *targetcheck.CheckedRun) string {
 	name := t.Metric.Short
 	if name == "achieved" {
 		name = "achieved rate"

@@ -65,15 +65,15 @@ func Combine(sizings map[int64]*Sizing) *Sizing {
 }
 
 // run returns a run that has the candidate's setup, or nil. A run that failed may lack the store's version.
-func (c *Candidate) run() *comparison.Run {
-	i := slices.IndexFunc(c.Runs, func(r *targetcheck.Run) bool { return r.State == record.Complete })
+func (c *Candidate) run() *comparison.ComparedRun {
+	i := slices.IndexFunc(c.Runs, func(r *targetcheck.CheckedRun) bool { return r.State == record.Complete })
 	if i < 0 {
-		i = slices.IndexFunc(c.Runs, func(r *targetcheck.Run) bool { return r.StoreVersion != "" })
+		i = slices.IndexFunc(c.Runs, func(r *targetcheck.CheckedRun) bool { return r.StoreVersion != "" })
 	}
 	if i < 0 {
 		return nil
 	}
-	return c.Runs[i].Run
+	return c.Runs[i].ComparedRun
 }
 
 // repeats reports whether the candidate has the setup of some results of other experiments.
@@ -232,7 +232,7 @@ func (c *Candidate) rename(settings string) {
 }
 
 // setups returns a run of each candidate that has one.
-func (s *Sizing) setups() (runs []*comparison.Run) {
+func (s *Sizing) setups() (runs []*comparison.ComparedRun) {
 	for _, c := range s.Candidates {
 		if c.run() != nil {
 			runs = append(runs, c.run())
@@ -243,8 +243,8 @@ func (s *Sizing) setups() (runs []*comparison.Run) {
 
 // SharesMachine reports whether two sizings have measured some candidates on the same machine.
 func (s *Sizing) SharesMachine(other *Sizing) bool {
-	return slices.ContainsFunc(s.setups(), func(r *comparison.Run) bool {
-		return slices.ContainsFunc(other.setups(), func(theirs *comparison.Run) bool { return r.Machine == theirs.Machine })
+	return slices.ContainsFunc(s.setups(), func(r *comparison.ComparedRun) bool {
+		return slices.ContainsFunc(other.setups(), func(theirs *comparison.ComparedRun) bool { return r.Machine == theirs.Machine })
 	})
 }
 

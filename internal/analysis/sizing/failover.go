@@ -49,7 +49,7 @@ func (j sizingJudge) noteFailover(c *Candidate, s sizingStep, run CapacityRun, t
 		if j.Pooled {
 			o, known = s.ProbedOutage(f)
 		} else {
-			o, known = sampledOutage(s.Run, f)
+			o, known = sampledOutage(s.CheckedRun, f)
 		}
 		if !known {
 			continue
@@ -57,7 +57,7 @@ func (j sizingJudge) noteFailover(c *Candidate, s sizingStep, run CapacityRun, t
 		o.Failure = failureOf(s.role)
 		limit := inTimeLimit(slices.Concat(j.given, s.Own))
 		if j.Pooled && !s.fatal && s.Counted != nil {
-			o.Clients = clientImpact(s.Run, f, o, limit)
+			o.Clients = clientImpact(s.CheckedRun, f, o, limit)
 		}
 		library, measured := s.Libraries[f.Number]
 		switch {
@@ -83,7 +83,7 @@ func (j sizingJudge) noteFailover(c *Candidate, s sizingStep, run CapacityRun, t
 }
 
 // sampledOutage returns the outage that the load saw.
-func sampledOutage(r *targetcheck.Run, f record.Fault) (o targetcheck.Outage, known bool) {
+func sampledOutage(r *targetcheck.CheckedRun, f record.Fault) (o targetcheck.Outage, known bool) {
 	if f.Recovery == nil || len(r.VoidingFaultImpact(f.Phase)) > 0 {
 		return o, false
 	}
@@ -111,7 +111,7 @@ func inTimeLimit(targets []target.Target) time.Duration {
 	return limit
 }
 
-func clientImpact(r *targetcheck.Run, f record.Fault, o targetcheck.Outage, limit time.Duration) *targetcheck.ClientImpact {
+func clientImpact(r *targetcheck.CheckedRun, f record.Fault, o targetcheck.Outage, limit time.Duration) *targetcheck.ClientImpact {
 	index := slices.IndexFunc(r.Counted.Failovers, func(own evidence.Failover) bool { return own.Fault == f.Number })
 	if index < 0 {
 		return nil
@@ -158,7 +158,7 @@ func lastDisturbed(clients evidence.Failover) (last time.Duration) {
 // lastOverdue returns the time until which some request hung, less one timeout. A lock may wait for many timeouts,
 // and the time at which it was due would hide that. A single request ends that late only if it has waited in the
 // load generator, where an application's would have timed out.
-func lastOverdue(r *targetcheck.Run, phase string, clients evidence.Failover) time.Duration {
+func lastOverdue(r *targetcheck.CheckedRun, phase string, clients evidence.Failover) time.Duration {
 	if r.Setup.Timeout <= 0 || hasOnlySingleRequests(r.Account.Summaries, phase) {
 		return 0
 	}
@@ -192,7 +192,7 @@ func servedShares(first time.Duration, timeline []evidence.Outcomes, limit time.
 }
 
 // noteTargetedFailures notes the failures to which the targets apply, even if the run omitted them.
-func (c *Candidate) noteTargetedFailures(r *targetcheck.Run, targets []target.Target) {
+func (c *Candidate) noteTargetedFailures(r *targetcheck.CheckedRun, targets []target.Target) {
 	for _, t := range targets {
 		scope, err := t.Resolve(r.Declared)
 		if err != nil {

@@ -22,11 +22,11 @@ func TestClientsAreNotBackWhileALockHangs(t *testing.T) {
 		"an unknown operation hangs":       {nil, 40 * time.Second, 35 * time.Second},
 		"a request waits in the generator": {[]string{"get", "set", "watch"}, 20 * time.Second, outage},
 	} {
-		r := &targetcheck.Run{Run: &comparison.Run{Run: &record.Run{}, Setup: &driver.Setup{Timeout: timeout}}, Account: &record.Account{}}
+		r := &targetcheck.CheckedRun{ComparedRun: &comparison.ComparedRun{Run: &record.Run{}, Setup: &driver.Setup{Timeout: timeout}}, Account: &record.Account{}}
 		for _, op := range c.ops {
 			r.Account.Summaries = append(r.Account.Summaries, record.Summary{Op: op})
 		}
-		r.Counted = &evidence.Run{Failovers: []evidence.Failover{{Observed: time.Minute, Disrupted: c.ended}}}
+		r.Counted = &evidence.Record{Failovers: []evidence.Failover{{Observed: time.Minute, Disrupted: c.ended}}}
 		got := clientImpact(r, record.Fault{}, targetcheck.Outage{Duration: outage}, time.Second)
 		if got.Back != c.back || got.AtLeast {
 			t.Errorf("%s: %+v, want back in %v", name, got, c.back)

@@ -27,7 +27,7 @@ var withdrawnCaveats = []string{
 }
 
 // readLibraries reads the reports on the clients of the store's own library, by the number of their fault.
-func readLibraries(ctx context.Context, r *targetcheck.Run, from targetcheck.Source) error {
+func readLibraries(ctx context.Context, r *targetcheck.CheckedRun, from targetcheck.Source) error {
 	detailed, ok := from.(Detailed)
 	if !ok || len(r.Account.Faults) == 0 {
 		return nil

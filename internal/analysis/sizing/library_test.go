@@ -53,8 +53,8 @@ func TestALibrarysStallDoesNotDependOnTheTarget(t *testing.T) {
 func TestAPlannedAdapterWithoutAReportKeepsItsRow(t *testing.T) {
 	unsettled := warning.LibraryUnmeasured.New(warning.Detail("requests still stalled"))
 	unsettled.Phase = "load_failover"
-	run := &comparison.Run{Run: &record.Run{WarningDetails: []record.Warning{unsettled}}}
-	c := Candidate{Runs: []*targetcheck.Run{{Run: run}}, Outages: []targetcheck.Outage{{Failure: LeaderCrash, Clients: &targetcheck.ClientImpact{}}}}
+	run := &comparison.ComparedRun{Run: &record.Run{WarningDetails: []record.Warning{unsettled}}}
+	c := Candidate{Runs: []*targetcheck.CheckedRun{{ComparedRun: run}}, Outages: []targetcheck.Outage{{Failure: LeaderCrash, Clients: &targetcheck.ClientImpact{}}}}
 	c.Adapters = []string{"/own/mine.py"}
 	rows := c.recovery(LeaderCrash).Adapters
 	if len(rows) != 1 || rows[0].Adapter != "mine.py" || rows[0].Unmeasured != unsettled.Message {

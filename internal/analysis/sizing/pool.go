@@ -57,7 +57,7 @@ func newPooledRun(run CapacityRun, s sizingStep, targets []target.Target) pooled
 	p := pooledRun{CapacityRun: run, step: s, rise: s.rise(targets), certain: s.fatal}
 	for _, t := range targets {
 		countsEvents := t.Metric.Name == "max" || t.Metric.Anomaly || t.Metric.Group == metric.Errors
-		p.certain = p.certain || countsEvents && slices.Contains(run.Missed, measureName(t, s.Run))
+		p.certain = p.certain || countsEvents && slices.Contains(run.Missed, measureName(t, s.CheckedRun))
 		for _, v := range s.Values(t) {
 			if v.Tail != nil {
 				p.tails = append(p.tails, v)
@@ -222,7 +222,7 @@ func (c pooledClass) count() SlowRequests {
 	t := c[0].Tail.Target
 	all := slices.Concat(c.blocks()...)
 	slow := SlowRequests{
-		Measure:  measureName(t, c[0].step.Run),
+		Measure:  measureName(t, c[0].step.CheckedRun),
 		Phase:    c[0].Phase,
 		Class:    c[0].Tail.Name,
 		Requests: all.Total().Requests,

@@ -8,7 +8,7 @@ import (
 )
 
 // noteSetup notes what a run's cluster has declared.
-func (c *Candidate) noteSetup(r *targetcheck.Run) {
+func (c *Candidate) noteSetup(r *targetcheck.CheckedRun) {
 	c.Nodes = r.Nodes // an existing cluster may have more members than endpoints
 	if r.NoFailover() {
 		c.noFailover = true

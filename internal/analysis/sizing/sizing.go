@@ -115,9 +115,9 @@ type Candidate struct {
 	longerCommand string // of its own experiment
 	Failovers            // set by [verdict.OfSizing]
 
-	Runs             []*targetcheck.Run      `json:"-"`
-	pooled           map[float64][]pooledRun // by multiple; nil unless the experiment is pooled
-	fatal            []float64               // the multiples at which a run failed or lost a node
+	Runs             []*targetcheck.CheckedRun `json:"-"`
+	pooled           map[float64][]pooledRun   // by multiple; nil unless the experiment is pooled
+	fatal            []float64                 // the multiples at which a run failed or lost a node
 	failoverFatal    bool
 	noFailover       bool                        // its store does not fail over by itself
 	targetedFailures []targetcheck.LeaderFailure // those to which a target applies
@@ -151,7 +151,7 @@ func Judge(ctx context.Context, c *comparison.Comparison, from targetcheck.Sourc
 	if err != nil {
 		return err
 	}
-	var runs []*targetcheck.Run
+	var runs []*targetcheck.CheckedRun
 	if len(c.SelectedRuns) > 0 {
 		runs, err = targetcheck.ReadRuns(ctx, from, c.SelectedRuns, c.Definitions[c.SelectedRuns[0].WorkloadSHA256])
 	}
@@ -166,10 +166,10 @@ func Judge(ctx context.Context, c *comparison.Comparison, from targetcheck.Sourc
 	names := storename.Of(c.SelectedRuns)
 	for _, candidate := range s.Candidates {
 		candidate.Names = names
-		owns := func(r *comparison.Run) bool { return slices.Contains(candidate.Positions, r.Position) }
-		candidate.Violated = slices.ContainsFunc(c.SelectedRuns, func(r *comparison.Run) bool { return owns(r) && r.Verified == record.Violated })
-		own := moreslices.Filter(runs, func(r *targetcheck.Run) bool {
-			return owns(r.Run) && (r.State == record.Complete || r.State == record.Failed)
+		owns := func(r *comparison.ComparedRun) bool { return slices.Contains(candidate.Positions, r.Position) }
+		candidate.Violated = slices.ContainsFunc(c.SelectedRuns, func(r *comparison.ComparedRun) bool { return owns(r) && r.Verified == record.Violated })
+		own := moreslices.Filter(runs, func(r *targetcheck.CheckedRun) bool {
+			return owns(r.ComparedRun) && (r.State == record.Complete || r.State == record.Failed)
 		})
 		err = j.judgeCandidate(ctx, candidate, own)
 		if err != nil {
@@ -305,7 +305,7 @@ func (c *Candidate) Needed(measures []CapacityMeasure, isPending func(position i
 	}
 	// A run without a result keeps the candidate from passing, so a resume always repeats it.
 	pending := moreslices.Filter(c.Positions, func(position int) bool {
-		return isPending(position) && !slices.ContainsFunc(c.Runs, func(r *targetcheck.Run) bool { return r.Position == position })
+		return isPending(position) && !slices.ContainsFunc(c.Runs, func(r *targetcheck.CheckedRun) bool { return r.Position == position })
 	})
 	search := c.search(measures, pending)
 	choices := search.Expected()

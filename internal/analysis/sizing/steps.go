@@ -31,7 +31,7 @@ type sizingJudge struct {
 
 // sizingStep is the part of a run that has one multiple of the load, or the failover.
 type sizingStep struct {
-	*targetcheck.Run
+	*targetcheck.CheckedRun
 	role  ramp.Role // without an origin
 	fatal bool      // the run failed or lost a node in this step
 
@@ -39,7 +39,7 @@ type sizingStep struct {
 	raised judge.Obstacle // set if the rates are higher than stated
 }
 
-func (j sizingJudge) judgeCandidate(ctx context.Context, c *Candidate, runs []*targetcheck.Run) error {
+func (j sizingJudge) judgeCandidate(ctx context.Context, c *Candidate, runs []*targetcheck.CheckedRun) error {
 	c.Unusable = map[int]string{}
 	c.failureRepeats = j.FailureRepeats
 	c.minRuns = j.MinRuns
@@ -70,7 +70,7 @@ func (j sizingJudge) judgeCandidate(ctx context.Context, c *Candidate, runs []*t
 	}
 	lightest := slices.MinFunc(steps, func(a, b sizingStep) int { return cmp.Compare(a.role.Multiple, b.role.Multiple) })
 	for _, s := range steps {
-		s.FirstStep = lightest.Run
+		s.FirstStep = lightest.CheckedRun
 		if j.RaisedWrites+j.RaisedReads > 0 {
 			s.raised = judge.RaisedRate()
 		}
@@ -83,16 +83,16 @@ func (j sizingJudge) judgeCandidate(ctx context.Context, c *Candidate, runs []*t
 }
 
 func (j sizingJudge) judgeStep(ctx context.Context, c *Candidate, s sizingStep) error {
-	targets := strictest(s.Run, slices.Concat(s.Own, j.given))
+	targets := strictest(s.CheckedRun, slices.Concat(s.Own, j.given))
 	for _, t := range targets {
-		j.targets[measureName(t, s.Run)] = t
+		j.targets[measureName(t, s.CheckedRun)] = t
 	}
 	measures := j.measures
 	if len(targets) == 0 && !s.role.Failover { // all targets are about the failover
 		targets = []target.Target{mustParseTarget("error-rate<=1%")}
 		measures = &Capacity{}
 	}
-	run, err := measures.judge(ctx, j.from, s.Run, nil, targets)
+	run, err := measures.judge(ctx, j.from, s.CheckedRun, nil, targets)
 	if err != nil {
 		return err
 	}
@@ -101,13 +101,13 @@ func (j sizingJudge) judgeStep(ctx context.Context, c *Candidate, s sizingStep) 
 		return nil
 	}
 	if !slices.ContainsFunc(targets, func(t target.Target) bool { return t.Metric.Group == metric.Latency }) {
-		err = noteLatency(ctx, s.Run, j.from, &run)
+		err = noteLatency(ctx, s.CheckedRun, j.from, &run)
 	}
 	if err != nil {
 		return err
 	}
 	if run.Result == StepPass {
-		judgeBacklog(s.Run, &run)
+		judgeBacklog(s.CheckedRun, &run)
 	}
 	run.SharedCores = run.Result == StepNotJudged && run.remedy != "" && !run.tooFar() && slices.ContainsFunc(s.Clients, func(c target.Clients) bool {
 		return s.SharedCoresLimit(c.Phase).Reason != ""
@@ -126,7 +126,7 @@ func (j sizingJudge) judgeStep(ctx context.Context, c *Candidate, s sizingStep) 
 	if s.fatal {
 		c.fatal = append(c.fatal, s.role.Multiple)
 	} else if !s.role.Added() {
-		c.noteUsage(s.Run)
+		c.noteUsage(s.CheckedRun)
 		c.Observed += s.length
 	}
 	return nil
@@ -136,7 +136,7 @@ func (j sizingJudge) judgeStep(ctx context.Context, c *Candidate, s sizingStep) 
 var unlimitedLatency = mustParseTarget(untargetedLatency.Name + "<1h")
 
 // noteLatency adds the value of [untargetedLatency] to a step, without changing its result.
-func noteLatency(ctx context.Context, r *targetcheck.Run, from targetcheck.Source, run *CapacityRun) error {
+func noteLatency(ctx context.Context, r *targetcheck.CheckedRun, from targetcheck.Source, run *CapacityRun) error {
 	measured, err := (&Capacity{}).judge(ctx, from, r, nil, []target.Target{unlimitedLatency})
 	maps.Copy(run.Values, measured.Values)
 	return err
@@ -153,7 +153,7 @@ func mustParseTarget(text string) target.Target {
 
 // sizingSteps divides a run into the steps that it executed. If the store broke down in a step, the
 // later steps are dropped. A run that failed for another reason has no steps.
-func sizingSteps(ctx context.Context, r *targetcheck.Run, from targetcheck.Source) (steps []sizingStep, err error) {
+func sizingSteps(ctx context.Context, r *targetcheck.CheckedRun, from targetcheck.Source) (steps []sizingStep, err error) {
 	phases, err := from.Phases(ctx, r.ID)
 	if err != nil {
 		return nil, err
@@ -190,7 +190,7 @@ func sizingSteps(ctx context.Context, r *targetcheck.Run, from targetcheck.Sourc
 
 // fatalPhase returns the phase in which the store broke down, or "" if it did not. The result `known`
 // is false if the run ended badly, and that cannot be attributed to the store in any phase.
-func fatalPhase(r *targetcheck.Run, begun []record.Phase) (name string, known bool) {
+func fatalPhase(r *targetcheck.CheckedRun, begun []record.Phase) (name string, known bool) {
 	switch {
 	case r.State == record.Complete && r.LostNodes == 0:
 		return "", true
@@ -211,7 +211,7 @@ func fatalPhase(r *targetcheck.Run, begun []record.Phase) (name string, known bo
 
 // step returns the run as if it had only the phases with a role. Unless the step is fatal, it had
 // ended and been verified before anything went wrong.
-func step(r *targetcheck.Run, role ramp.Role, fatal bool) sizingStep {
+func step(r *targetcheck.CheckedRun, role ramp.Role, fatal bool) sizingStep {
 	other := func(phase string) bool {
 		own := ramp.RoleOf(phase)
 		return own.Multiple != role.Multiple || own.Failover != role.Failover || own.Silent != role.Silent
@@ -226,15 +226,15 @@ func step(r *targetcheck.Run, role ramp.Role, fatal bool) sizingStep {
 	account.Faults = moreslices.Filter(account.Faults, func(f record.Fault) bool { return !other(f.Phase) })
 	view.Account = &account
 	if !fatal {
-		view.Run = asComplete(r.Run, func(phase string) bool {
+		view.ComparedRun = asComplete(r.ComparedRun, func(phase string) bool {
 			return other(phase) && slices.ContainsFunc(r.Declared, func(c target.Clients) bool { return c.Phase == phase })
 		})
 	}
-	return sizingStep{Run: &view, role: role, fatal: fatal}
+	return sizingStep{CheckedRun: &view, role: role, fatal: fatal}
 }
 
 // asComplete returns a run as if nothing had gone wrong in some other phases.
-func asComplete(r *comparison.Run, otherPhase func(string) bool) *comparison.Run {
+func asComplete(r *comparison.ComparedRun, otherPhase func(string) bool) *comparison.ComparedRun {
 	archived := *r.Run
 	archived.State = record.Complete
 	archived.LostNodes = 0

@@ -52,7 +52,7 @@ func (s *Sizing) Finding() finding.Sizing {
 
 // Unsteady reports whether some run's warm-up ended before the store's performance had settled.
 func (c *Candidate) Unsteady() bool {
-	isUnsteady := func(r *targetcheck.Run) bool { return r.WarmUpWarning().Code != "" }
+	isUnsteady := func(r *targetcheck.CheckedRun) bool { return r.WarmUpWarning().Code != "" }
 	return slices.ContainsFunc(c.Results(), func(own *Candidate) bool { return slices.ContainsFunc(own.Runs, isUnsteady) })
 }
 
@@ -71,7 +71,7 @@ func (s *Sizing) targetStatuses() (found finding.Targets) {
 	for _, m := range s.Measures {
 		found.Names = append(found.Names, s.Target(m))
 	}
-	var runs []*comparison.Run
+	var runs []*comparison.ComparedRun
 	for _, c := range s.Candidates {
 		if c.Result == StepNotRun || len(s.Measures) == 0 {
 			continue
@@ -91,7 +91,7 @@ func (s *Sizing) targetStatuses() (found finding.Targets) {
 		}
 		found.Candidates = append(found.Candidates, named)
 		for _, r := range c.Runs {
-			runs = append(runs, r.Run)
+			runs = append(runs, r.ComparedRun)
 		}
 	}
 	if len(runs) > 0 {
@@ -102,7 +102,7 @@ func (s *Sizing) targetStatuses() (found finding.Targets) {
 
 // Describe sets the details and the conditions.
 func (s *Sizing) Describe() {
-	var runs []*comparison.Run
+	var runs []*comparison.ComparedRun
 	for _, c := range s.Candidates {
 		if verdicts := c.describeVerdicts(); verdicts != "" {
 			s.Details = append(s.Details, verdicts)
@@ -111,7 +111,7 @@ func (s *Sizing) Describe() {
 	for _, c := range s.Results() {
 		s.Details = append(s.Details, c.details()...)
 		for _, r := range c.Runs {
-			runs = append(runs, r.Run)
+			runs = append(runs, r.ComparedRun)
 			for _, w := range r.OmittedPhases() {
 				s.noteOmitted(w)
 			}
@@ -132,11 +132,11 @@ func (s *Sizing) Describe() {
 
 // compareGuarantees finds the candidates that are not like for like. Other clients count only between experiments,
 // because within one they are the user's subject.
-func (s *Sizing) compareGuarantees(runs []*comparison.Run) {
+func (s *Sizing) compareGuarantees(runs []*comparison.ComparedRun) {
 	sentence, unlike := describeSizedGuarantees(runs)
 	s.Guarantees = sentence
 	s.unlikeIn = format.If(unlike, "guarantees")
-	otherClients := slices.ContainsFunc(runs, func(r *comparison.Run) bool { return !question.SameClients(r, runs[0]) })
+	otherClients := slices.ContainsFunc(runs, func(r *comparison.ComparedRun) bool { return !question.SameClients(r, runs[0]) })
 	if !unlike && otherClients && s.Experiments != nil {
 		s.unlikeIn = "clients"
 		s.Guarantees = "This is " + s.StateUnlike() + ". " + sentence
@@ -263,7 +263,7 @@ func defaultParams(d *workload.Definition) map[string]string {
 
 // describeSizedLoad states the workload, and the conditions that all runs share. It omits the
 // parameters that have the given defaults.
-func describeSizedLoad(runs []*comparison.Run, defaults map[string]string) string {
+func describeSizedLoad(runs []*comparison.ComparedRun, defaults map[string]string) string {
 	first := runs[0]
 	var params []string
 	for _, name := range slices.Sorted(maps.Keys(first.Params)) {
@@ -277,7 +277,7 @@ func describeSizedLoad(runs []*comparison.Run, defaults map[string]string) strin
 	}
 	for _, d := range dimension.All {
 		value := d.Of(first.Setup)
-		differs := slices.ContainsFunc(runs, func(r *comparison.Run) bool { return d.Of(r.Setup) != value })
+		differs := slices.ContainsFunc(runs, func(r *comparison.ComparedRun) bool { return d.Of(r.Setup) != value })
 		switch {
 		case differs || value == d.Default:
 		case d == dimension.NodeHosts && first.Bed != nil: // see Sizing.Machines
@@ -294,11 +294,11 @@ func describeSizedLoad(runs []*comparison.Run, defaults map[string]string) strin
 }
 
 // describeSizedGuarantees says whether the candidates are like for like.
-func describeSizedGuarantees(runs []*comparison.Run) (sentence string, unlike bool) {
-	declared := func(r *comparison.Run) comparison.DeclaredSetup {
+func describeSizedGuarantees(runs []*comparison.ComparedRun) (sentence string, unlike bool) {
+	declared := func(r *comparison.ComparedRun) comparison.DeclaredSetup {
 		return comparison.DeclaredSetup{Setup: *r.Setup, Guarantees: *r.Guarantees}
 	}
-	compared := moreslices.Filter(runs, func(r *comparison.Run) bool { return r.Promise != "" })
+	compared := moreslices.Filter(runs, func(r *comparison.ComparedRun) bool { return r.Promise != "" })
 	if len(compared) == 0 {
 		compared = runs
 	}

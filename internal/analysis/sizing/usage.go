@@ -22,7 +22,7 @@ func raisePeak(peak **float64, value float64) {
 }
 
 // noteUsage notes the resource usage at the stated load.
-func (c *Candidate) noteUsage(r *targetcheck.Run) {
+func (c *Candidate) noteUsage(r *targetcheck.CheckedRun) {
 	for _, clients := range r.Clients {
 		cost, known := r.Input.Costs[clients.Phase]
 		if cost.NodeCores != nil {
@@ -83,15 +83,17 @@ var (
 )
 
 // HasNodeLimit reports whether a run's nodes had a limit on their CPU or their memory.
-func HasNodeLimit(r *comparison.Run) bool { return r.Setup.NodeCPU != "" || r.Setup.NodeMemory != "" }
+func HasNodeLimit(r *comparison.ComparedRun) bool {
+	return r.Setup.NodeCPU != "" || r.Setup.NodeMemory != ""
+}
 
 // HasNodeLimits reports whether some candidate's nodes had a limit.
 func (s *Sizing) HasNodeLimits() bool {
-	return slices.ContainsFunc(s.Candidates, func(c *Candidate) bool { return len(c.Runs) > 0 && HasNodeLimit(c.Runs[0].Run) })
+	return slices.ContainsFunc(s.Candidates, func(c *Candidate) bool { return len(c.Runs) > 0 && HasNodeLimit(c.Runs[0].ComparedRun) })
 }
 
 // Limit returns the limit of each node in a run, or 0 if there is none.
-func (n NodeResource) Limit(r *comparison.Run) float64 {
+func (n NodeResource) Limit(r *comparison.ComparedRun) float64 {
 	return n.limit(hardware.ParseNodeLimits(r.Setup.NodeCPU, r.Setup.NodeMemory))
 }
 
@@ -100,11 +102,11 @@ func (n NodeResource) LimitOf(c *Candidate) float64 {
 	if len(c.Runs) == 0 {
 		return 0
 	}
-	return n.Limit(c.Runs[0].Run)
+	return n.Limit(c.Runs[0].ComparedRun)
 }
 
 // Metric returns the usage of the busiest node as a metric of a phase.
-func (n NodeResource) Metric() comparison.Metric {
+func (n NodeResource) Metric() comparison.RunMetric {
 	m, _ := comparison.FindMetric(metric.Memory)
 	m.Unit = n.Unit
 	m.Of = func(r *comparison.Row) (float64, bool) {

@@ -23,9 +23,9 @@ func TestTheBusiestNodeAgainstItsLimits(t *testing.T) {
 		"unknown usage": {record.Cost{}, driver.Setup{NodeCPU: "0.5", NodeMemory: "512MiB"}, ", "},
 	} {
 		t.Run(name, func(t *testing.T) {
-			run := &targetcheck.Run{Run: &comparison.Run{Setup: &c.setup}, Clients: []target.Clients{{Phase: "stated"}}}
+			run := &targetcheck.CheckedRun{ComparedRun: &comparison.ComparedRun{Setup: &c.setup}, Clients: []target.Clients{{Phase: "stated"}}}
 			run.Input.Costs = map[string]record.Cost{"stated": c.cost, "doubled": {NodeCores: new(9.0), NodeMemory: new(9e9)}}
-			candidate := &Candidate{Runs: []*targetcheck.Run{run}}
+			candidate := &Candidate{Runs: []*targetcheck.CheckedRun{run}}
 			candidate.noteUsage(run)
 			if got := NodeCPU.Format(candidate) + ", " + NodeMemory.Format(candidate); got != c.want {
 				t.Errorf("got %q, want %q", got, c.want)

@@ -55,7 +55,7 @@ func (s *Summary) anomalyCases(w *comparison.Workload) (cases []anomalyCase) {
 			for _, r := range series.InPhase(phase) {
 				who := w.Names.Series(shortName(series))
 				if bySide {
-					if at, sided := d.Index.Places[r.Run]; sided {
+					if at, sided := d.Index.Places[r.ComparedRun]; sided {
 						who = format.JoinNames(d.Label(int(at.Side)), who)
 					}
 				}
@@ -94,7 +94,7 @@ func getsAndWrites(rows []*comparison.Row) bool {
 // anomaly returns the finding about a metric whose worst run counts.
 func (s *Summary) anomaly(w *comparison.Workload, m metric.Metric) finding.Anomaly {
 	a, compared := finding.Anomaly{Metric: m}, comparison.MetricFromRegistry(m)
-	if m.Recorded && !slices.ContainsFunc(w.Runs, func(r *comparison.Run) bool { return r.PhaseValues != nil }) {
+	if m.Recorded && !slices.ContainsFunc(w.Runs, func(r *comparison.ComparedRun) bool { return r.PhaseValues != nil }) {
 		return a
 	}
 	measured := map[string]bool{} // by phase
@@ -117,7 +117,7 @@ func (s *Summary) anomaly(w *comparison.Workload, m metric.Metric) finding.Anoma
 
 // addAnomalies replaces the claim if the workload is about an anomaly. Any other anomaly that
 // occurred becomes a concern.
-func (s *Summary) addAnomalies(w *comparison.Workload, found *finding.Summary) {
+func (s *Summary) addAnomalies(w *comparison.Workload, found *finding.Findings) {
 	var claimed string
 	if found.Metric.Aggregation == metric.Worst {
 		found.Opening = []finding.Quote{s.anomaly(w, found.Metric)}
@@ -133,7 +133,7 @@ func (s *Summary) addAnomalies(w *comparison.Workload, found *finding.Summary) {
 		}
 		if a := s.anomaly(w, m); a.Occurred() {
 			found.Concerns.Anomalies = append(found.Concerns.Anomalies, a)
-		} else if claimed == "" && m.Group == metric.Stale && w.Answers.Has(workload.Figure(m.Name)) {
+		} else if claimed == "" && m.Group == metric.Stale && w.Answers.Has(workload.MetricName(m.Name)) {
 			found.Absent = append(found.Absent, a)
 		}
 	}

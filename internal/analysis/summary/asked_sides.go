@@ -24,7 +24,7 @@ func (s *Summary) nameSidesAsAsked() {
 	names := map[string]string{}
 	for i, side := range s.Differences.Sides {
 		for _, asked := range s.asked.Sides {
-			if slices.ContainsFunc(asked.RunList, func(r *comparison.Run) bool { return r.ID == side.RunList[0].ID }) {
+			if slices.ContainsFunc(asked.RunList, func(r *comparison.ComparedRun) bool { return r.ID == side.RunList[0].ID }) {
 				names[s.Differences.Name(i)] = asked.Name
 			}
 		}

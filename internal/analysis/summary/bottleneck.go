@@ -11,7 +11,7 @@ import (
 )
 
 // generatorLeads returns the results for [finding.Setups.GeneratorLeads].
-func (g setupGrid) generatorLeads(main finding.Setup) (all []finding.Pair) {
+func (g setupGrid) generatorLeads(main finding.NamedSetup) (all []finding.Pair) {
 	for _, r := range main.Results {
 		for _, p := range r.Pairs {
 			if p.Ahead != g.Stores[r.Case.Leader] || !p.Ratio.Behind() {

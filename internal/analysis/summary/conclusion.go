@@ -21,7 +21,7 @@ import (
 
 // conclude determines the summary's findings, and sets its texts.
 func (s *Summary) conclude(w *comparison.Workload) {
-	found := &finding.Summary{Metric: s.Metric.Definition(), Margin: s.Margin, Runs: w.Compared, LostNoWrite: w.LostNoWrite()}
+	found := &finding.Findings{Metric: s.Metric.Definition(), Margin: s.Margin, Runs: w.Compared, LostNoWrite: w.LostNoWrite()}
 	found.StoreNames = storename.Of(w.Runs)
 	for _, r := range w.Runs {
 		if r.Verified == record.Held && !r.IsSampled() {
@@ -42,7 +42,7 @@ func (s *Summary) conclude(w *comparison.Workload) {
 		if w.Grouped() { // its threads follow from its clients
 			size[finding.Threads] = ""
 		}
-		found.Where = size.Describe(slices.ContainsFunc(w.Runs, (*comparison.Run).HasNonVoters))
+		found.Where = size.Describe(slices.ContainsFunc(w.Runs, (*comparison.ComparedRun).HasNonVoters))
 	}
 	found.Opening, found.Impact = s.opening(w)
 	if len(s.Ranking) > 0 {
@@ -72,7 +72,7 @@ func isAboutUnlikeSides(c comparison.Caveat) bool {
 }
 
 // claimRanking sets the cases that the headline states, their conditions and the regressions that they hide.
-func (s *Summary) claimRanking(w *comparison.Workload, found *finding.Summary) {
+func (s *Summary) claimRanking(w *comparison.Workload, found *finding.Findings) {
 	d := s.Differences
 	places := newPlacer(d)
 	found.Axes = places.axes
@@ -92,7 +92,7 @@ func (s *Summary) claimRanking(w *comparison.Workload, found *finding.Summary) {
 }
 
 // claimCases lets the headline state every ranking, apart from those that only show the trend of a sweep.
-func (s *Summary) claimCases(w *comparison.Workload, found *finding.Summary, places placer) {
+func (s *Summary) claimCases(w *comparison.Workload, found *finding.Findings, places placer) {
 	deciding, _ := splitTrend(s.Ranking)
 	stated, trend := splitTrend(s.statedCases(w))
 	if w.Grouped() {
@@ -117,9 +117,9 @@ func (s *Summary) claimCases(w *comparison.Workload, found *finding.Summary, pla
 }
 
 // quoteUnranked sets the answer of a summary that ranks nothing.
-func (s *Summary) quoteUnranked(w *comparison.Workload, found *finding.Summary) {
+func (s *Summary) quoteUnranked(w *comparison.Workload, found *finding.Findings) {
 	if found.Opening == nil {
-		found.Opening = []finding.Quote{s.medians(w, workload.Figure(s.Metric.Name))}
+		found.Opening = []finding.Quote{s.medians(w, workload.MetricName(s.Metric.Name))}
 	}
 	switch {
 	case s.Differences == nil:
@@ -134,7 +134,7 @@ func (s *Summary) quoteUnranked(w *comparison.Workload, found *finding.Summary) 
 
 // notePairing records whether all sides were measured in alternating slices, and adds the note on that.
 func (s *Summary) notePairing(w *comparison.Workload) {
-	s.paired = !slices.ContainsFunc(w.Runs, func(r *comparison.Run) bool { return !r.Setup.Paired }) &&
+	s.paired = !slices.ContainsFunc(w.Runs, func(r *comparison.ComparedRun) bool { return !r.Setup.Paired }) &&
 		!slices.ContainsFunc(s.Differences.Sides[1:], func(side *difference.Side) bool { return side.Blocks == 0 })
 	note := "Ratios compare single runs, so they can differ from the ratios of the values."
 	if s.paired {
@@ -146,7 +146,7 @@ func (s *Summary) notePairing(w *comparison.Workload) {
 // nameSides returns the subject of each side.
 func nameSides(d *difference.Differences) (subjects []string) {
 	byVersion := slices.Equal(d.By, []string{"store-version"})
-	storeOf := func(side int, r *comparison.Run) string {
+	storeOf := func(side int, r *comparison.ComparedRun) string {
 		if byVersion { // each version counts as a store
 			return storename.Driver(r.Store) + "/" + strconv.Itoa(side)
 		}

@@ -27,7 +27,7 @@ type ExperimentFinding struct {
 	// Verdict is set by package results if the experiment has a gate or targets.
 	Verdict *verdict.Verdict `json:"verdict,omitempty"`
 
-	Findings *finding.Summary `json:"-"` // as in [Summary]
+	Findings *finding.Findings `json:"-"` // as in [Summary]
 }
 
 // Contradiction is the largest difference between two experiments that measured the same setup, and
@@ -129,7 +129,7 @@ func contradictions(w *comparison.Workload) (all []Contradiction) {
 func describeBasis(w *comparison.Workload) finding.Basis {
 	b := finding.Basis{Used: finding.ExperimentRuns{Experiments: comparison.ExperimentsOf(w.Runs), Runs: len(w.Runs)}, From: w.From, Until: w.Until}
 	for _, store := range selection.GroupBy(comparison.OnePerConfiguration(w.Runs), "store") {
-		wasRebuilt := func(series selection.Group[*comparison.Run]) bool {
+		wasRebuilt := func(series selection.Group[*comparison.ComparedRun]) bool {
 			return selection.Varies(series.Rows, comparison.PluginKey)
 		}
 		if slices.ContainsFunc(selection.GroupBy(store.Rows, w.Keys...), wasRebuilt) {
@@ -151,9 +151,9 @@ func describeBasis(w *comparison.Workload) finding.Basis {
 		used[r.ID] = true
 	}
 	all := w.Source.All
-	omitted := moreslices.Filter(all.Runs, func(r *comparison.Run) bool { return !used[r.ID] })
+	omitted := moreslices.Filter(all.Runs, func(r *comparison.ComparedRun) bool { return !used[r.ID] })
 	b.Omitted = finding.ExperimentRuns{Experiments: comparison.ExperimentsOf(omitted), Runs: len(omitted)}
-	b.EarlierSessions = !slices.ContainsFunc(omitted, func(r *comparison.Run) bool {
+	b.EarlierSessions = !slices.ContainsFunc(omitted, func(r *comparison.ComparedRun) bool {
 		return r.Origin == nil || !r.StartedAt.Before(w.From) || !slices.Contains(b.Used.Experiments, r.Experiment)
 	})
 	b.HasHistory = w.Source.Survey().Changed

@@ -37,7 +37,7 @@ type MatrixCell struct {
 // geometric mean over the operations of the primary metric, and the value is the geometric mean of
 // the runs. The throughputs of a mixed phase are added first. There is no estimate if any run lacks
 // a value, and no interval if it would be too wide to mean anything.
-func OverOperations(w *comparison.Workload, s *comparison.Series, f workload.Figure) stats.Estimate {
+func OverOperations(w *comparison.Workload, s *comparison.Series, f workload.MetricName) stats.Estimate {
 	runs, values := overOperations(w, s, f)
 	if m := comparison.MetricOf(f); m.Definition().Maximum {
 		return m.Combine(values, runs, nil)
@@ -47,7 +47,7 @@ func OverOperations(w *comparison.Workload, s *comparison.Series, f workload.Fig
 
 // overOperations returns one value for each run of a series, or nothing unless all runs have a
 // positive value for every operation.
-func overOperations(w *comparison.Workload, s *comparison.Series, f workload.Figure) (runs []*comparison.Run, values []float64) {
+func overOperations(w *comparison.Workload, s *comparison.Series, f workload.MetricName) (runs []*comparison.ComparedRun, values []float64) {
 	m := comparison.MetricOf(f)
 	if m.Of == nil || m.Fault {
 		return nil, nil
@@ -67,7 +67,7 @@ func overOperations(w *comparison.Workload, s *comparison.Series, f workload.Fig
 		}
 	}
 	runs = comparison.RunsOf(s.Rows)
-	of, cells := make(map[*comparison.Run][]float64, len(runs)), make([]float64, len(runs)*len(units))
+	of, cells := make(map[*comparison.ComparedRun][]float64, len(runs)), make([]float64, len(runs)*len(units))
 	for i, r := range runs {
 		of[r] = cells[i*len(units):][:len(units)]
 	}
@@ -80,11 +80,11 @@ func overOperations(w *comparison.Workload, s *comparison.Series, f workload.Fig
 		case !known:
 			return nil, nil
 		case f == workload.FigurePerThread:
-			of[r.Run][i] += r.PerThread()
+			of[r.ComparedRun][i] += r.PerThread()
 		case summed:
-			of[r.Run][i] += value
+			of[r.ComparedRun][i] += value
 		default:
-			of[r.Run][i] = value
+			of[r.ComparedRun][i] = value
 		}
 	}
 	for _, r := range runs {
@@ -115,7 +115,7 @@ func matrix(w *comparison.Workload, d *difference.Differences) *Matrix {
 		return nil
 	}
 	keys := append(slices.Clone(finding.MatrixKeys[:]), emulated...)
-	lacksSize := func(r *comparison.Run) bool { return r.Nodes == 0 || r.Threads == 0 }
+	lacksSize := func(r *comparison.ComparedRun) bool { return r.Nodes == 0 || r.Threads == 0 }
 	if len(selection.GroupBy(runs, keys...)) != len(w.Series) || slices.ContainsFunc(runs, lacksSize) {
 		return nil
 	}
@@ -141,7 +141,7 @@ func matrix(w *comparison.Workload, d *difference.Differences) *Matrix {
 			Store:    s.Store,
 			Nodes:    first.Nodes,
 			Threads:  first.Threads,
-			Estimate: OverOperations(w, s, workload.Figure(m.Name)),
+			Estimate: OverOperations(w, s, workload.MetricName(m.Name)),
 			Series:   s,
 			Disk:     first.Setup.Disk,
 			Fsync:    first.Setup.Fsync,

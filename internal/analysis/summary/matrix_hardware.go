@@ -25,7 +25,7 @@ func emulatedKeys(w *comparison.Workload) (keys []string) {
 			continue
 		}
 		runs := comparison.OnePerConfiguration(w.Runs)
-		varies := func(cell selection.Group[*comparison.Run]) bool { return selection.Varies(cell.Rows, key) }
+		varies := func(cell selection.Group[*comparison.ComparedRun]) bool { return selection.Varies(cell.Rows, key) }
 		if !slices.Contains(selection.ValuesOf(runs, key), "") && slices.ContainsFunc(selection.GroupBy(runs, finding.MatrixKeys[:]...), varies) {
 			keys = append(keys, key)
 		}
@@ -62,13 +62,13 @@ func byCondition(w *comparison.Workload) (parts []*comparison.Workload) {
 		return []*comparison.Workload{w}
 	}
 	for _, g := range selection.GroupBy(w.Runs, keys...) {
-		other := func(r *comparison.Run) bool {
+		other := func(r *comparison.ComparedRun) bool {
 			return !slices.EqualFunc(keys, g.Values, func(key, value string) bool { return r.Value(key) == value })
 		}
 		part := *w
 		part.Runs = g.Rows
-		part.Rows = moreslices.Filter(w.Rows, func(r *comparison.Row) bool { return !other(r.Run) })
-		part.Series = moreslices.Filter(w.Series, func(s *comparison.Series) bool { return !other(s.Rows[0].Run) })
+		part.Rows = moreslices.Filter(w.Rows, func(r *comparison.Row) bool { return !other(r.ComparedRun) })
+		part.Series = moreslices.Filter(w.Series, func(s *comparison.Series) bool { return !other(s.Rows[0].ComparedRun) })
 		parts = append(parts, &part)
 	}
 	slices.SortStableFunc(parts, func(a, b *comparison.Workload) int {
@@ -85,7 +85,7 @@ func conditionsHaveSameCells(w *comparison.Workload) bool {
 	return !slices.ContainsFunc(parts[1:], func(part *comparison.Workload) bool { return !maps.Equal(positionsOf(part.Runs), first) })
 }
 
-func positionsOf(runs []*comparison.Run) map[finding.Position]bool {
+func positionsOf(runs []*comparison.ComparedRun) map[finding.Position]bool {
 	cells := map[finding.Position]bool{}
 	for _, r := range runs {
 		cells[positionOf(r)] = true
@@ -115,17 +115,17 @@ type Wait struct {
 func waits(w *comparison.Workload) (all []Wait) {
 	keys, m := emulatedKeys(w), w.Primary()
 	closed := m.Definition().Group == metric.Throughput
-	if len(keys) == 0 || w.Grouped() || len(w.Faults) > 0 || w.LostNodes() || !closed && !workload.Figure(m.Name).OfLatency() ||
+	if len(keys) == 0 || w.Grouped() || len(w.Faults) > 0 || w.LostNodes() || !closed && !workload.MetricName(m.Name).OfLatency() ||
 		len(selection.GroupBy(comparison.OnePerConfiguration(w.Runs), append(keys, finding.MatrixKeys[:]...)...)) != len(w.Series) {
 		return nil
 	}
 	samples, rounds := map[finding.Position][]hardware.Sample{}, map[difference.Block]int{}
-	var cells []*comparison.Run
+	var cells []*comparison.ComparedRun
 	for _, s := range w.Series {
 		if closed && slices.ContainsFunc(s.Rows, func(r *comparison.Row) bool { return r.FixedRate(r.Phase, r.Group) > 0 }) {
 			return nil
 		}
-		runs, values := overOperations(w, s, workload.Figure(m.Name))
+		runs, values := overOperations(w, s, workload.MetricName(m.Name))
 		for i, r := range runs {
 			if _, known := rounds[difference.BlockOf(r)]; !known {
 				rounds[difference.BlockOf(r)] = len(rounds)
@@ -160,7 +160,7 @@ func waits(w *comparison.Workload) (all []Wait) {
 	return all
 }
 
-func positionOf(r *comparison.Run) (p finding.Position) {
+func positionOf(r *comparison.ComparedRun) (p finding.Position) {
 	for i, key := range finding.MatrixKeys {
 		p[i] = r.Value(key)
 	}

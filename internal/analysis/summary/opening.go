@@ -20,10 +20,10 @@ import (
 func (s *Summary) opening(w *comparison.Workload) (quotes []finding.Quote, impact *finding.Outage) {
 	outages := s.medians(w, workload.FigureOutage)
 	for _, m := range metric.Periods() {
-		if !w.Answers.Has(workload.Figure(m.Name)) || s.Metric.Name == outages.Metric.Name {
+		if !w.Answers.Has(workload.MetricName(m.Name)) || s.Metric.Name == outages.Metric.Name {
 			continue
 		}
-		medians := s.medians(w, workload.Figure(m.Name))
+		medians := s.medians(w, workload.MetricName(m.Name))
 		if len(medians.Results) > 0 {
 			quotes = append(quotes, medians)
 		}
@@ -48,7 +48,7 @@ func (s *Summary) opening(w *comparison.Workload) (quotes []finding.Quote, impac
 		rates.Quantity = "highest rate that meets " + cmp.Or(w.Bound, "the latency target")
 		quotes = append(quotes, rates)
 	case len(w.Faults) > 0 && w.Lead.Figure == "" && !w.AboutAnomalies() && !w.Grouped():
-		values := s.medians(w, workload.Figure(s.Metric.Name))
+		values := s.medians(w, workload.MetricName(s.Metric.Name))
 		values.Quantity = values.Metric.Phrasing().Quantity + " under the faults"
 		quotes = append(quotes, values)
 	}
@@ -58,35 +58,35 @@ func (s *Summary) opening(w *comparison.Workload) (quotes []finding.Quote, impac
 // leadingPeriods returns the results of the periods that precede the outage: see [metric.Metric.LeadsAfter].
 func (s *Summary) leadingPeriods(w *comparison.Workload) (periods []finding.Medians) {
 	for _, m := range metric.Periods() {
-		if !slices.ContainsFunc(w.Runs, func(r *comparison.Run) bool { return slices.ContainsFunc(r.Faults, m.LeadsAfter) }) {
+		if !slices.ContainsFunc(w.Runs, func(r *comparison.ComparedRun) bool { return slices.ContainsFunc(r.Faults, m.LeadsAfter) }) {
 			continue
 		}
-		if medians := s.medians(w, workload.Figure(m.Name)); len(medians.Results) > 0 {
+		if medians := s.medians(w, workload.MetricName(m.Name)); len(medians.Results) > 0 {
 			periods = append(periods, medians)
 		}
 	}
 	return periods
 }
 
-func (s *Summary) medians(w *comparison.Workload, f workload.Figure) finding.Medians {
+func (s *Summary) medians(w *comparison.Workload, f workload.MetricName) finding.Medians {
 	return finding.Medians{Metric: metric.Of(f), Results: s.results(w, f)}
 }
 
 // results returns one median of a metric per series, as in the workload's result tables. If a
 // series spans several sides, as in a comparison by experiment, results returns one median
 // per side.
-func (s *Summary) results(w *comparison.Workload, f workload.Figure) []finding.Result {
+func (s *Summary) results(w *comparison.Workload, f workload.MetricName) []finding.QuotedResult {
 	if len(s.Ranking) > 0 && s.splitsSeries() {
 		return s.resultsOfSides(f)
 	}
 	parts, shortName := w.ResultsOf(f), shortNames(w)
 	names := storename.Of(w.Runs)
-	var all []finding.Result
+	var all []finding.QuotedResult
 	for _, series := range w.Series {
 		name := names.Series(shortName(series))
 		for _, part := range parts {
 			if e := series.Answer(f, part); e.N > 0 || f.OfFaults() && series.Fault(part) != nil {
-				r := finding.Result{Name: name, Store: names.Name(series.Store), Estimate: e}
+				r := finding.QuotedResult{Name: name, Store: names.Name(series.Store), Estimate: e}
 				if len(parts) > 1 || !f.OfPhase() && !f.OfFaults() {
 					r.Name = format.JoinNames(name, part.Name)
 				}
@@ -132,7 +132,7 @@ func (s *Summary) splitsSeries() bool {
 	return false
 }
 
-func (s *Summary) resultsOfSides(f workload.Figure) []finding.Result {
+func (s *Summary) resultsOfSides(f workload.MetricName) []finding.QuotedResult {
 	t := s.Differences.Table(string(f))
 	if t == nil {
 		return nil
@@ -140,13 +140,13 @@ func (s *Summary) resultsOfSides(f workload.Figure) []finding.Result {
 	rows := moreslices.Filter(t.Rows, func(row *difference.Cells) bool { return t.Fault || row.Cells[1].Primary })
 	several := slices.ContainsFunc(rows, func(row *difference.Cells) bool { return row.Name != rows[0].Name })
 	names := storename.Of(s.Differences.Workload.Runs)
-	var all []finding.Result
+	var all []finding.QuotedResult
 	for _, row := range rows {
 		settings := selection.Name(s.Keys, names.Values(s.Keys, row.Values))
 		for side, cell := range row.Cells {
 			if cell.Ran {
 				name := format.JoinNames(names.Series(s.Differences.Name(side)), settings, format.If(several, row.Name))
-				all = append(all, finding.Result{Name: name, Store: names.Series(s.Differences.Name(side)), Estimate: cell.Estimate})
+				all = append(all, finding.QuotedResult{Name: name, Store: names.Series(s.Differences.Name(side)), Estimate: cell.Estimate})
 			}
 		}
 	}

@@ -57,7 +57,7 @@ func axisOf(key string) finding.Axis {
 	return finding.Axis{Noun: selection.Short(key), Preposition: "with"}
 }
 
-func nameValue(names storename.Names, key string, r *comparison.Run) string {
+func nameValue(names storename.Names, key string, r *comparison.ComparedRun) string {
 	switch {
 	case key == dimension.SharingKey && r.SharesConnections():
 		return dimension.DescribeSharing(r.Value(key))
@@ -78,7 +78,9 @@ func (p placer) caseOf(r Ranking) finding.Case {
 	return c
 }
 
-func (r Ranking) firstRun() *comparison.Run { return r.Row.Samples[r.Entries[0].SideIndex].Rows[0].Run }
+func (r Ranking) firstRun() *comparison.ComparedRun {
+	return r.Row.Samples[r.Entries[0].SideIndex].Rows[0].ComparedRun
+}
 
 // splitTrend separates the rankings at the default value of a workload's sweep from those of the other values,
 // which ran only once. Without the default value, all rankings decide.
@@ -98,14 +100,14 @@ func splitTrend(all []Ranking) (deciding, trend []Ranking) {
 
 // nameSwept names the value of a workload's sweep that some rankings share, as in "with 10 threads", or returns "".
 func nameSwept(w *comparison.Workload, claimed []Ranking) string {
-	if w.Answers.Over == "" || !slices.ContainsFunc(w.Runs, func(r *comparison.Run) bool { return r.ShowsTrend }) {
+	if w.Answers.Over == "" || !slices.ContainsFunc(w.Runs, func(r *comparison.ComparedRun) bool { return r.ShowsTrend }) {
 		return ""
 	}
 	key := w.Answers.Over
 	if key != workload.OverThreads {
 		key = selection.ParamPrefix + key
 	}
-	var runs []*comparison.Run
+	var runs []*comparison.ComparedRun
 	for _, r := range claimed {
 		runs = append(runs, r.firstRun())
 	}

@@ -71,7 +71,7 @@ func rankRows(d *difference.Differences, t *difference.Table, wanted func(*diffe
 		if !wanted(row) {
 			continue
 		}
-		r := rank(d, t.Metric, row)
+		r := rank(d, t.RunMetric, row)
 		if len(r.Entries) < 2 {
 			continue
 		}
@@ -89,7 +89,7 @@ func rankRows(d *difference.Differences, t *difference.Table, wanted func(*diffe
 }
 
 // rank orders the sides of a judged row that have a value.
-func rank(d *difference.Differences, m comparison.Metric, row *difference.Cells) Ranking {
+func rank(d *difference.Differences, m comparison.RunMetric, row *difference.Cells) Ranking {
 	r := Ranking{Case: d.RowName(row), Values: row.Values, Name: row.Name, Phase: row.Phase, Group: row.Group, Op: row.Op, Row: row}
 	for group, sides := range row.Groups(m) {
 		// Significance is not transitive: a noisy side may be the best although it measured less than a side that
@@ -112,7 +112,7 @@ func rank(d *difference.Differences, m comparison.Metric, row *difference.Cells)
 // assignRanks sets the ratios and ranks of the entries. A side shares first place unless it is
 // significantly behind the best. Any other side shares the rank of the side before it unless it
 // is significantly behind that side.
-func (r *Ranking) assignRanks(m comparison.Metric) {
+func (r *Ranking) assignRanks(m comparison.RunMetric) {
 	first := 0 // the best entry of the current group
 	for i := 1; i < len(r.Entries); i++ {
 		e := &r.Entries[i]
@@ -194,7 +194,7 @@ func PlainCases(rankings []Ranking) []finding.Case {
 }
 
 // MetricOf returns the metric by which a case is ranked.
-func (s *Summary) MetricOf(r Ranking) comparison.Metric {
+func (s *Summary) MetricOf(r Ranking) comparison.RunMetric {
 	if m, own := comparison.FindMetric(r.Metric); own {
 		return m
 	}

@@ -9,8 +9,8 @@ import (
 	"github.com/benchctl/benchctl/internal/moreslices"
 )
 
-// Result is a row of the judged table, with its case. The case has no rivals if the summary does not rank the row.
-type Result struct {
+// JudgedRow is a row of the judged table, with its case. The case has no rivals if the summary does not rank the row.
+type JudgedRow struct {
 	finding.Case
 	Series [][]string // the names of each side's series
 	// Parts are the results that the row covers. One without an operation stands for its phase or client group.
@@ -19,7 +19,7 @@ type Result struct {
 
 // Results returns the rows of a metric as a chart draws them, which is with one throughput for each phase or client group.
 // Only stores that are compared setup by setup are ranked in another metric than the primary one.
-func (s *Summary) Results(metric string) (all []Result) {
+func (s *Summary) Results(metric string) (all []JudgedRow) {
 	d := s.Differences
 	isPrimary := metric == s.Metric.Name
 	bySetup := s.Findings.BySetup.All != nil
@@ -30,12 +30,12 @@ func (s *Summary) Results(metric string) (all []Result) {
 	w := d.Workload
 	places := newPlacer(d)
 	add := func(row *difference.Cells, name string, parts []comparison.Part, ranked bool) {
-		ranking := rank(d, t.Metric, row)
+		ranking := rank(d, t.RunMetric, row)
 		if len(ranking.Entries) == 0 {
 			return
 		}
 		ranking.Name = name
-		r := Result{Case: places.caseOf(ranking), Parts: parts}
+		r := JudgedRow{Case: places.caseOf(ranking), Parts: parts}
 		r.Metric = metric
 		if len(parts) > 1 {
 			r.Place[slices.Index(places.axes, finding.OperationAxis)] = ""
@@ -54,9 +54,9 @@ func (s *Summary) Results(metric string) (all []Result) {
 			add(r.Cells, r.Label, partsOfResult(r, t.Definition().Additive), true)
 		}
 	}
-	isRanked := w.CoversPart(t.Metric)
+	isRanked := w.CoversPart(t.RunMetric)
 	if isPrimary {
-		isRanked = w.PrimaryFor(t.Metric)
+		isRanked = w.PrimaryFor(t.RunMetric)
 	}
 	for _, row := range t.AllRows() {
 		part := row.Part()
@@ -78,7 +78,7 @@ func (s *Summary) Results(metric string) (all []Result) {
 	return all
 }
 
-func partsOfResult(r *difference.Result, additive bool) (parts []comparison.Part) {
+func partsOfResult(r *difference.UnitResult, additive bool) (parts []comparison.Part) {
 	for _, op := range r.Operations {
 		part := comparison.Part{Phase: op.Phase}
 		if !additive {

@@ -22,7 +22,7 @@ import (
 type setupGrid struct {
 	*difference.Differences
 	*difference.SetupGrid
-	metric comparison.Metric // the primary one
+	metric comparison.RunMetric // the primary one
 }
 
 // variesOwnSettings reports whether a store has several versions, or varies a setting of its own
@@ -39,14 +39,14 @@ func variesOwnSettings(d *difference.Differences) bool {
 	})
 	runs := comparison.OnePerConfiguration(d.Workload.Runs)
 	stores := len(selection.ValuesOf(runs, "store"))
-	shared := func(g selection.Group[*comparison.Run]) bool {
+	shared := func(g selection.Group[*comparison.ComparedRun]) bool {
 		return len(selection.ValuesOf(g.Rows, "store")) == stores
 	}
 	return !slices.ContainsFunc(selection.GroupBy(runs, own...), shared)
 }
 
 // claimSetups ranks the stores in each setup, and reports whether the workload allows that.
-func (s *Summary) claimSetups(w *comparison.Workload, found *finding.Summary, places placer) bool {
+func (s *Summary) claimSetups(w *comparison.Workload, found *finding.Findings, places placer) bool {
 	d := s.Differences
 	if d.BySetup == nil || d.By[0] != "store" && s.Matrix == nil {
 		return false
@@ -119,7 +119,7 @@ func (s *Summary) claimSetups(w *comparison.Workload, found *finding.Summary, pl
 }
 
 // namePairs converts the pairs of a result. `names` has a name for each series.
-func namePairs(r *difference.Result, names []string) (all []finding.Pair) {
+func namePairs(r *difference.UnitResult, names []string) (all []finding.Pair) {
 	for _, c := range r.Pairs {
 		p := finding.Pair{Ahead: names[c.Versus], Behind: names[c.Side], Ratio: c.Ratio(), Incomparable: c.Incomparable()}
 		if p.Ratio.Value < 1 {
@@ -132,7 +132,7 @@ func namePairs(r *difference.Result, names []string) (all []finding.Pair) {
 }
 
 // describe names a setup and gives its values, without comparing its stores.
-func (g setupGrid) describe(row *difference.Setup) (setup finding.Setup) {
+func (g setupGrid) describe(row *difference.Setup) (setup finding.NamedSetup) {
 	emulated := emulatedKeys(g.Workload)
 	setup.Size = targetcheck.SizeOf(g.NodesOf(row.Run), row.Run.Threads)
 	setup.Voters = hasNonVoters(row)
@@ -205,7 +205,7 @@ func seriesNames(setup *difference.Setup) []string {
 	return names
 }
 
-func nameSettings(r *comparison.Run, keys []string) string {
+func nameSettings(r *comparison.ComparedRun, keys []string) string {
 	values := make([]string, len(keys))
 	for i, key := range keys {
 		values[i] = r.Value(key)

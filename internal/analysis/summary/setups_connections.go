@@ -15,7 +15,7 @@ import (
 
 // measuresBothWays reports whether the stores were measured with shared connections, and without them.
 func (g setupGrid) measuresBothWays() bool {
-	return slices.Contains(g.Settings, dimension.SharingKey) && slices.ContainsFunc(g.Workload.Runs, (*comparison.Run).SharesConnections)
+	return slices.Contains(g.Settings, dimension.SharingKey) && slices.ContainsFunc(g.Workload.Runs, (*comparison.ComparedRun).SharesConnections)
 }
 
 // commonSharing names the connections if all runs of several stores shared the same number.
@@ -40,7 +40,7 @@ func (g setupGrid) namedSettings() []string {
 func (g setupGrid) unplanned(row *difference.Setup) []bool {
 	lacks := make([]bool, len(g.Stores))
 	for i, store := range g.Stores {
-		shares := func(r *comparison.Run) bool {
+		shares := func(r *comparison.ComparedRun) bool {
 			return r.Store == store && r.Value(dimension.SharingKey) != dimension.NoSharing
 		}
 		lacks[i] = row.Series[i] == nil && !slices.ContainsFunc(g.Workload.SelectedRuns, shares)
@@ -49,12 +49,12 @@ func (g setupGrid) unplanned(row *difference.Setup) []bool {
 }
 
 // sharing returns a setup's counterpart with shared connections, or nil unless there is exactly one.
-func (g setupGrid) sharing(of *difference.Setup, described []finding.Setup) *finding.Sharing {
+func (g setupGrid) sharing(of *difference.Setup, described []finding.NamedSetup) *finding.Sharing {
 	both := g.Alongside(of, dimension.SharingKey)
 	if !g.measuresBothWays() || len(both) != 2 || both[0] != of || of.Run.SharesConnections() {
 		return nil
 	}
-	s := &finding.Sharing{Setup: described[slices.Index(g.Setups, both[1])], OnePerThread: true}
+	s := &finding.Sharing{NamedSetup: described[slices.Index(g.Setups, both[1])], OnePerThread: true}
 	for _, series := range of.Series {
 		if series == nil {
 			continue
@@ -70,7 +70,7 @@ func (g setupGrid) sharing(of *difference.Setup, described []finding.Setup) *fin
 }
 
 // otherSharing returns the results on shared connections of the other setups of the main size.
-func (g setupGrid) otherSharing(described []finding.Setup) map[int]*finding.Sharing {
+func (g setupGrid) otherSharing(described []finding.NamedSetup) map[int]*finding.Sharing {
 	all := map[int]*finding.Sharing{}
 	for _, row := range g.Alongside(g.Main, g.namedSettings()...) {
 		if row != g.Main {
@@ -84,7 +84,7 @@ func (g setupGrid) otherSharing(described []finding.Setup) map[int]*finding.Shar
 // A single store keeps them if it has several, because the connections are then what is compared.
 func withoutSharing(w *comparison.Workload) *comparison.Workload {
 	own := *w
-	own.Runs = moreslices.Filter(w.Runs, func(r *comparison.Run) bool { return !r.SharesConnections() })
+	own.Runs = moreslices.Filter(w.Runs, func(r *comparison.ComparedRun) bool { return !r.SharesConnections() })
 	if len(own.Runs) == 0 || len(own.Runs) == len(w.Runs) {
 		return w
 	}

@@ -14,7 +14,7 @@ import (
 )
 
 // replication returns the results of the main setup on each cluster size, or nil if no store has them on several.
-func (g setupGrid) replication(main finding.Setup) *finding.Replication {
+func (g setupGrid) replication(main finding.NamedSetup) *finding.Replication {
 	const maxPhases = 3
 	sizes := slices.DeleteFunc(g.Alongside(g.Main, "nodes"), func(s *difference.Setup) bool { return g.NodesOf(s.Run) == 0 })
 	var phases []string
@@ -30,7 +30,7 @@ func (g setupGrid) replication(main finding.Setup) *finding.Replication {
 		r.Nodes = append(r.Nodes, row.Run.Value("nodes"))
 	}
 	r.ByCost = comparison.SharedCores(g.Workload.Runs) > 0
-	leading := workload.Figure(g.metric.Name)
+	leading := workload.MetricName(g.metric.Name)
 	if r.ByCost {
 		leading = metric.NodeCPU
 	}
@@ -51,7 +51,7 @@ func (g setupGrid) replication(main finding.Setup) *finding.Replication {
 }
 
 // resultsBySize returns a metric of a part in some setups, of which any may be nil.
-func (g setupGrid) resultsBySize(sizes []*difference.Setup, name workload.Figure, part comparison.Part) finding.SizeResults {
+func (g setupGrid) resultsBySize(sizes []*difference.Setup, name workload.MetricName, part comparison.Part) finding.SizeResults {
 	operations := map[string]string{finding.Writes: finding.AWrite, finding.Reads: finding.ARead}
 	results := finding.SizeResults{Metric: metric.Of(name), Operation: cmp.Or(operations[part.Phase], part.Name, "operation")}
 	for store := range g.Stores {

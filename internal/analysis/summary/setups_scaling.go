@@ -14,7 +14,7 @@ import (
 
 // scaling compares the main setup with the lowest count of nodes or threads, for each store. If the
 // main setup has the lowest count, the highest takes its place.
-func (g setupGrid) scaling(dim finding.Dimension, main finding.Setup) (s finding.Scaling, tests []difference.Compared) {
+func (g setupGrid) scaling(dim finding.Dimension, main finding.NamedSetup) (s finding.Scaling, tests []difference.Compared) {
 	key := finding.MatrixKeys[dim]
 	rows := slices.DeleteFunc(g.Alongside(g.Main, key), func(setup *difference.Setup) bool {
 		return targetcheck.SizeOf(g.NodesOf(setup.Run), setup.Run.Threads)[dim] == ""
@@ -137,7 +137,7 @@ func omittedRuns(whole, narrowed *comparison.Series) (ids []int64) {
 		return nil
 	}
 	for _, run := range comparison.RunsOf(whole.Rows) {
-		if narrowed == nil || !slices.ContainsFunc(narrowed.Rows, func(r *comparison.Row) bool { return r.Run == run }) {
+		if narrowed == nil || !slices.ContainsFunc(narrowed.Rows, func(r *comparison.Row) bool { return r.ComparedRun == run }) {
 			ids = append(ids, run.ID)
 		}
 	}

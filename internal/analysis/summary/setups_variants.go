@@ -24,8 +24,8 @@ import (
 // variants holds one series for each store and combination of settings.
 type variants struct {
 	l      *comparison.Workload
-	runs   []*comparison.Run // one of each series
-	series map[*comparison.Run]*comparison.Series
+	runs   []*comparison.ComparedRun // one of each series
+	series map[*comparison.ComparedRun]*comparison.Series
 	stores []string
 	keys   []string
 }
@@ -54,12 +54,12 @@ func (s *Summary) addVariation(w *comparison.Workload) {
 
 // chooseVariants takes each combination of settings at the main size, or else at the best size that it has.
 func chooseVariants(w *comparison.Workload, claim finding.Setups) *variants {
-	v := &variants{l: w, series: map[*comparison.Run]*comparison.Series{}, stores: claim.Stores}
-	var all []*comparison.Run
+	v := &variants{l: w, series: map[*comparison.ComparedRun]*comparison.Series{}, stores: claim.Stores}
+	var all []*comparison.ComparedRun
 	// The first value is paired with other stores, so the typed order must not choose it.
 	untyped := func(a, b *comparison.Series) int { return w.OrderAs(storename.Sides{}, w.Keys, a.Values, b.Values) }
 	for _, s := range slices.SortedStableFunc(slices.Values(w.Series), untyped) {
-		r := s.Rows[0].Run
+		r := s.Rows[0].ComparedRun
 		if claim.Sharing == nil || !r.SharesConnections() { // otherwise the claim has the shared connections
 			v.series[r] = s
 			all = append(all, r)
@@ -70,18 +70,18 @@ func chooseVariants(w *comparison.Workload, claim finding.Setups) *variants {
 	}
 	implied := slices.Concat(difference.FollowsNodes, []string{selection.OptionPrefix + "binary"})
 	settings := varyingInAStore(all, difference.Distinguishing(all, w.Keys, implied))
-	rank := func(r *comparison.Run) design.Size {
+	rank := func(r *comparison.ComparedRun) design.Size {
 		size := design.Size{Nodes: r.Nodes, Threads: r.Threads, Once: r.Once}
 		if len(claim.All) > 0 && claim.MainSetup().Size.Contains(targetcheck.SizeOf(r.Nodes, r.Threads)) {
 			size.Stores = len(v.stores)
 		}
 		return size
 	}
-	chosen := map[*comparison.Run]bool{}
+	chosen := map[*comparison.ComparedRun]bool{}
 	for _, g := range selection.GroupBy(all, append([]string{"store"}, settings...)...) {
-		chosen[slices.MinFunc(g.Rows, func(a, b *comparison.Run) int { return design.MainFirst(rank(a), rank(b)) })] = true
+		chosen[slices.MinFunc(g.Rows, func(a, b *comparison.ComparedRun) int { return design.MainFirst(rank(a), rank(b)) })] = true
 	}
-	v.runs = slices.DeleteFunc(all, func(r *comparison.Run) bool { return !chosen[r] })
+	v.runs = slices.DeleteFunc(all, func(r *comparison.ComparedRun) bool { return !chosen[r] })
 	v.keys = slices.Concat(settings, varyingInAStore(v.runs, []string{"nodes", "threads"}))
 	return v
 }
@@ -92,10 +92,10 @@ func (v *variants) onlyAddsSharing() bool {
 	return slices.Equal(v.keys, []string{dimension.SharingKey}) && len(counts) == 2 && slices.Contains(counts, dimension.NoSharing)
 }
 
-func varyingInAStore(runs []*comparison.Run, keys []string) []string {
+func varyingInAStore(runs []*comparison.ComparedRun, keys []string) []string {
 	stores := selection.GroupBy(runs, "store")
 	return slices.DeleteFunc(keys, func(key string) bool {
-		return !slices.ContainsFunc(stores, func(g selection.Group[*comparison.Run]) bool { return selection.Varies(g.Rows, key) })
+		return !slices.ContainsFunc(stores, func(g selection.Group[*comparison.ComparedRun]) bool { return selection.Varies(g.Rows, key) })
 	})
 }
 
@@ -119,7 +119,7 @@ func (v *variants) rows() (rows []*difference.Setup) {
 	for _, store := range v.stores {
 		keys[store] = v.keysOf(store)
 	}
-	maxKeysFirst := func(a, b *comparison.Run) int { return cmp.Compare(len(keys[b.Store]), len(keys[a.Store])) }
+	maxKeysFirst := func(a, b *comparison.ComparedRun) int { return cmp.Compare(len(keys[b.Store]), len(keys[a.Store])) }
 	for _, r := range slices.SortedStableFunc(slices.Values(v.runs), maxKeysFirst) {
 		i := slices.IndexFunc(rows, func(row *difference.Setup) bool {
 			return !slices.ContainsFunc(keys[r.Store], func(key string) bool { return row.Run.Value(key) != r.Value(key) })
@@ -134,7 +134,7 @@ func (v *variants) rows() (rows []*difference.Setup) {
 }
 
 // name lists the values that a run has for the varied settings.
-func (v *variants) name(r *comparison.Run) string {
+func (v *variants) name(r *comparison.ComparedRun) string {
 	var words, emulated []string
 	for _, key := range v.keysOf(r.Store) {
 		value := r.Value(key)
@@ -163,8 +163,8 @@ func (v *variants) qualify(key string) string {
 	return format.If(len(stores) == 1 && len(v.stores) > 1, stores[0]+".") + selection.Short(key)
 }
 
-func (v *variants) describe(row *difference.Setup, m comparison.Metric) finding.Setup {
-	setup := finding.Setup{Settings: v.name(row.Run), Series: seriesNames(row)}
+func (v *variants) describe(row *difference.Setup, m comparison.RunMetric) finding.NamedSetup {
+	setup := finding.NamedSetup{Settings: v.name(row.Run), Series: seriesNames(row)}
 	setup.Shared = targetcheck.SharedEmulation(row.Run, v.l.Keys)
 	setup.Size = targetcheck.SizeOf(row.Run.Nodes, row.Run.Threads)
 	setup.Voters = hasNonVoters(row)
@@ -181,14 +181,14 @@ func (v *variants) describe(row *difference.Setup, m comparison.Metric) finding.
 		result := finding.SetupResult{Operations: unit}
 		result.Name = format.If(len(units) > 1, cmp.Or(format.If(len(unit) == 1, unit[0].Name), unit[0].Phase))
 		for _, s := range row.Series {
-			result.Estimates = append(result.Estimates, estimateIn(s, unit, workload.Figure(m.Name)))
+			result.Estimates = append(result.Estimates, estimateIn(s, unit, workload.MetricName(m.Name)))
 		}
 		setup.Results = append(setup.Results, result)
 	}
 	return setup
 }
 
-func estimateIn(s *comparison.Series, u difference.Unit, f workload.Figure) stats.Estimate {
+func estimateIn(s *comparison.Series, u difference.Unit, f workload.MetricName) stats.Estimate {
 	switch {
 	case s == nil:
 		return stats.Estimate{}

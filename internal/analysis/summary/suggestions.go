@@ -37,14 +37,14 @@ func (s *Summary) suggest(w *comparison.Workload, command string) {
 		add("To go on with more threads:", found.MoreThreads)
 	}
 	add(resembling(w))
-	unsuited := func(r *comparison.Run) bool { return !r.DeployedHere() || r.InProcess() || r.Fsync == 0 }
+	unsuited := func(r *comparison.ComparedRun) bool { return !r.DeployedHere() || r.InProcess() || r.Fsync == 0 }
 	if command == "" || len(s.Ranking) == 0 || len(s.Invalid) > 0 || len(w.Faults) > 0 || slices.ContainsFunc(w.Runs, unsuited) {
 		return
 	}
-	syncs := !slices.ContainsFunc(w.Runs, func(r *comparison.Run) bool {
+	syncs := !slices.ContainsFunc(w.Runs, func(r *comparison.ComparedRun) bool {
 		return r.Setup.Disk != "" || r.Setup.Fsync != "" || r.Guarantees.Durability != driver.DurableFsync
 	})
-	took := time.Duration(comparison.MedianOf(w.Runs, func(r *comparison.Run) float64 { return float64(r.Fsync) }))
+	took := time.Duration(comparison.MedianOf(w.Runs, func(r *comparison.ComparedRun) float64 { return float64(r.Fsync) }))
 	if syncs && w.Writes() && selection.Varies(w.Runs, "store") && took < hardware.FastestCloudDisk/2 {
 		add(fmt.Sprintf("An fsync takes only %s here, and the order may change on a cloud disk. To test that:", format.Duration(took)),
 			nextcommand.OnSlowerDisks(command))
@@ -59,14 +59,14 @@ func (s *Summary) suggest(w *comparison.Workload, command string) {
 // resembling returns the emulation that resembles the one existing cluster or set of remote hosts
 // of all runs. The command is empty if there is none, or if its disk was not measured.
 func resembling(w *comparison.Workload) (text, command string) {
-	elsewhere := func(r *comparison.Run) bool {
+	elsewhere := func(r *comparison.ComparedRun) bool {
 		return r.Origin == nil && (r.Setup.External || comparison.HasRemoteNodes(r.Setup))
 	}
-	anyHere := slices.ContainsFunc(w.Runs, func(r *comparison.Run) bool { return !elsewhere(r) })
+	anyHere := slices.ContainsFunc(w.Runs, func(r *comparison.ComparedRun) bool { return !elsewhere(r) })
 	if anyHere || len(selection.GroupBy(comparison.OnePerConfiguration(w.Runs), "endpoints", selection.NodeHosts)) > 1 {
 		return "", ""
 	}
-	disk := time.Duration(comparison.MedianOf(w.Runs, func(r *comparison.Run) float64 {
+	disk := time.Duration(comparison.MedianOf(w.Runs, func(r *comparison.ComparedRun) float64 {
 		if latency := r.MeanEvidence(metric.DiskLatency); latency > 0 || r.Setup.External {
 			return latency
 		}
@@ -75,7 +75,7 @@ func resembling(w *comparison.Workload) (text, command string) {
 	if disk == 0 {
 		return "", ""
 	}
-	roundTrip := time.Duration(comparison.MedianOf(w.Runs, func(r *comparison.Run) float64 { return r.MeanEvidence(metric.RoundTrip) }))
+	roundTrip := time.Duration(comparison.MedianOf(w.Runs, func(r *comparison.ComparedRun) float64 { return r.MeanEvidence(metric.RoundTrip) }))
 	text = "These nodes have an estimated disk latency of " + format.Duration(disk)
 	switch {
 	case roundTrip > 0 && w.Runs[0].Setup.External:

@@ -76,14 +76,14 @@ type Summary struct {
 	// empty unless a single command measured all runs, and the number is practical. If the sides are
 	// not like for like, it runs the experiment with the settings that make them so, if any are known.
 	// If the headline is decided but has missed its precision, it repeats the experiment with more rounds.
-	Command string              `json:"command,omitempty"`
-	Invalid []comparison.Caveat `json:"invalid,omitempty"` // the warnings that invalidate the conclusion
-	Caveat  *comparison.Caveat  `json:"caveat,omitempty"`  // the most severe of the other warnings about the conclusion
-	Metric  comparison.Metric   `json:"metric"`            // the primary metric
-	Margin  float64             `json:"margin,omitempty"`  // for equivalence, as a fraction
-	Keys    []string            `json:"keys,omitempty"`    // the keys that distinguish the rankings
-	Ranking []Ranking           `json:"ranking,omitempty"` // one per case; empty if nothing is compared
-	Matrix  *Matrix             `json:"matrix,omitempty"`  // set if at least two of store, nodes and threads vary
+	Command string               `json:"command,omitempty"`
+	Invalid []comparison.Caveat  `json:"invalid,omitempty"` // the warnings that invalidate the conclusion
+	Caveat  *comparison.Caveat   `json:"caveat,omitempty"`  // the most severe of the other warnings about the conclusion
+	Metric  comparison.RunMetric `json:"metric"`            // the primary metric
+	Margin  float64              `json:"margin,omitempty"`  // for equivalence, as a fraction
+	Keys    []string             `json:"keys,omitempty"`    // the keys that distinguish the rankings
+	Ranking []Ranking            `json:"ranking,omitempty"` // one per case; empty if nothing is compared
+	Matrix  *Matrix              `json:"matrix,omitempty"`  // set if at least two of store, nodes and threads vary
 	// Setups ranks the stores in each setup, over all operations where these agree. If it is set, the
 	// sentences state these rankings.
 	Setups []Ranking `json:"setups,omitempty"`
@@ -100,7 +100,7 @@ type Summary struct {
 	// Brief is the main finding in one short sentence, for a list of workloads.
 	Brief string `json:"-"`
 	// Findings holds the typed values from which the sentences are written.
-	Findings *finding.Summary `json:"-"`
+	Findings *finding.Findings `json:"-"`
 
 	of     *comparison.Workload    // the basis
 	asked  *difference.Differences // over all selected runs; nil for a default summary
@@ -143,7 +143,7 @@ func (s *Summary) Advise(w *comparison.Workload, given Circumstances) {
 	s.keepGoal(given.Previous)
 	used := cmp.Or(s.of, w)
 	command := commands[used.Runs[0].Experiment]
-	oneCommand := !slices.ContainsFunc(used.Runs, func(r *comparison.Run) bool { return commands[r.Experiment] != command || r.Origin != nil })
+	oneCommand := !slices.ContainsFunc(used.Runs, func(r *comparison.ComparedRun) bool { return commands[r.Experiment] != command || r.Origin != nil })
 	s.suggest(used, format.If(oneCommand, command))
 	if given.Unfinished != nil {
 		s.unfinished = given.Unfinished
@@ -213,7 +213,7 @@ func summarize(d *difference.Differences) *Summary {
 // summary summarizes judged differences, or the workload's series if d is nil.
 func summary(w *comparison.Workload, d *difference.Differences) *Summary {
 	basis := describeBasis(w)
-	s := &Summary{Workload: w.Ref(), Metric: w.Primary(), Differences: d, Basis: basis.String(), Findings: &finding.Summary{}, of: w}
+	s := &Summary{Workload: w.Ref(), Metric: w.Primary(), Differences: d, Basis: basis.String(), Findings: &finding.Findings{}, of: w}
 	s.Changes = contradictions(w)
 	s.Targets = strings.Join(targetcheck.Findings(w), " ")
 	caveats := w.Caveats

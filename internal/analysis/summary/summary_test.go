@@ -220,7 +220,7 @@ func TestAdvisesOnlyPracticalNumbersOfRepeats(t *testing.T) {
 		100: "A new experiment with about 100 repeats",
 		897: "More repeats are unlikely to settle it: use paired runs",
 	} {
-		if got := (&summary.Summary{RepeatsNeeded: repeats, Findings: &finding.Summary{}}).Advice(); !strings.HasPrefix(got, want) {
+		if got := (&summary.Summary{RepeatsNeeded: repeats, Findings: &finding.Findings{}}).Advice(); !strings.HasPrefix(got, want) {
 			t.Errorf("got %q, want %q", got, want)
 		}
 	}

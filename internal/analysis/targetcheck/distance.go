@@ -20,7 +20,7 @@ const nearby = time.Millisecond
 
 // DistanceLimit returns an obstacle if a value that misses its target might have met it with the load
 // next to the nodes.
-func (r *Run) DistanceLimit(t target.Target, v Value) judge.Obstacle {
+func (r *CheckedRun) DistanceLimit(t target.Target, v Value) judge.Obstacle {
 	distance := r.LoadDistance(r.Account.PhaseValues)
 	if distance > nearby && r.distanceExplains(float64(distance), t, v) {
 		return judge.DistantLoad(float64(distance))
@@ -29,7 +29,7 @@ func (r *Run) DistanceLimit(t target.Target, v Value) judge.Obstacle {
 }
 
 // unknownDistanceLimit returns an obstacle for a latency if the round trip to remote nodes was not measured.
-func (r *Run) unknownDistanceLimit(t target.Target) judge.Obstacle {
+func (r *CheckedRun) unknownDistanceLimit(t target.Target) judge.Obstacle {
 	if r.Bed == nil || len(r.Bed.Nodes) == 0 || t.Metric.Group != metric.Latency && t.Metric.Group != metric.ServiceTime {
 		return judge.Obstacle{}
 	}
@@ -39,7 +39,7 @@ func (r *Run) unknownDistanceLimit(t target.Target) judge.Obstacle {
 	return judge.UnknownDistance()
 }
 
-func (r *Run) distanceExplains(roundTrip float64, t target.Target, v Value) bool {
+func (r *CheckedRun) distanceExplains(roundTrip float64, t target.Target, v Value) bool {
 	const maxOfTime = 0.5
 	switch t.Metric.Group {
 	case metric.Latency, metric.ServiceTime:
@@ -78,7 +78,7 @@ func travel(roundTrip float64, s record.Summary) float64 {
 }
 
 // longestTravel returns the longest travel time of the operations that a latency describes.
-func (r *Run) longestTravel(roundTrip float64, v Value) (longest float64) {
+func (r *CheckedRun) longestTravel(roundTrip float64, v Value) (longest float64) {
 	if v.input.Summary != nil {
 		longest = travel(roundTrip, *v.input.Summary)
 	}
@@ -96,7 +96,7 @@ func (r *Run) longestTravel(roundTrip float64, v Value) (longest float64) {
 }
 
 // travelFraction returns the fraction of their service time that the clients of a value spent in round trips.
-func (r *Run) travelFraction(roundTrip float64, v Value) float64 {
+func (r *CheckedRun) travelFraction(roundTrip float64, v Value) float64 {
 	var travelled, busy float64
 	for _, c := range v.Clients {
 		for _, s := range r.rows(c, "") {

@@ -3,5 +3,5 @@
 // turns that evidence into a status.
 //
 // Start at [Judge], which judges the targets of a comparison. Package sizing judges single steps, with
-// [ReadRuns] and the methods of [Run].
+// [ReadRuns] and the methods of [CheckedRun].
 package targetcheck

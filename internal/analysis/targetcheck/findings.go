@@ -24,7 +24,7 @@ import (
 var LatencyKeys = []string{selection.Disk, selection.Fsync, selection.Distance}
 
 // AxesOf says which latencies the keys of [summary.emulatedKeys] stand for.
-func AxesOf(keys []string, r *comparison.Run) finding.Axes {
+func AxesOf(keys []string, r *comparison.ComparedRun) finding.Axes {
 	return finding.Axes{
 		Disk:     slices.Contains(keys, selection.Disk) || slices.Contains(keys, selection.Fsync),
 		Network:  slices.Contains(keys, selection.Distance),
@@ -38,7 +38,7 @@ func SizeOf(nodes, threads int) finding.Position {
 }
 
 // SharedEmulation names the emulated latencies of a run that are not among the keys that vary.
-func SharedEmulation(r *comparison.Run, varying []string) string {
+func SharedEmulation(r *comparison.ComparedRun, varying []string) string {
 	keys := slices.DeleteFunc(difference.WithoutKeys(LatencyKeys, varying...), func(key string) bool { return r.Value(key) == "" || r.Value(key) == "0s" })
 	if len(keys) == 0 {
 		return ""
@@ -70,7 +70,7 @@ func JudgeRequired(ctx context.Context, c *comparison.Comparison, from Source) e
 	required.Results = []comparison.TargetResult{}
 	for _, id := range slices.Sorted(maps.Keys(experiments)) {
 		own := &comparison.Comparison{Definitions: c.Definitions}
-		own.SelectedRuns = moreslices.Filter(c.SelectedRuns, func(r *comparison.Run) bool { return r.Experiment == id })
+		own.SelectedRuns = moreslices.Filter(c.SelectedRuns, func(r *comparison.ComparedRun) bool { return r.Experiment == id })
 		// The selection may omit the workload that a target applies to.
 		if err := Judge(ctx, own, from, comparison.TargetTexts(required.Planned[id])); err != nil && !errors.Is(err, difference.ErrTarget) {
 			return err
@@ -96,8 +96,8 @@ func Results(ctx context.Context, w *comparison.Workload, from Source) ([]compar
 	own := &comparison.Comparison{Definitions: map[string]*workload.Definition{w.SHA256: w.Definition}}
 	for _, series := range selection.GroupBy(w.SelectedRuns, w.Keys...) {
 		newest := slices.MaxFunc(series.Rows, compareStarts).Experiment
-		isOlder := func(r *comparison.Run) bool { return r.Experiment != newest && w.GivenTargets() == nil }
-		own.SelectedRuns = append(own.SelectedRuns, moreslices.Filter(series.Rows, func(r *comparison.Run) bool { return !isOlder(r) })...)
+		isOlder := func(r *comparison.ComparedRun) bool { return r.Experiment != newest && w.GivenTargets() == nil }
+		own.SelectedRuns = append(own.SelectedRuns, moreslices.Filter(series.Rows, func(r *comparison.ComparedRun) bool { return !isOlder(r) })...)
 	}
 	err := Judge(ctx, own, from, w.RequiredTargets())
 	if err != nil && !errors.Is(err, difference.ErrTarget) { // a target may apply only to another workload
@@ -109,12 +109,12 @@ func Results(ctx context.Context, w *comparison.Workload, from Source) ([]compar
 	return own.Targets, nil
 }
 
-func compareStarts(a, b *comparison.Run) int {
+func compareStarts(a, b *comparison.ComparedRun) int {
 	return cmp.Or(a.StartedAt.Compare(b.StartedAt), cmp.Compare(a.ID, b.ID))
 }
 
 // runsForTargets returns the newest run of each series, complete or not, if targets are required.
-func runsForTargets(w *comparison.Workload) (newest []*comparison.Run) {
+func runsForTargets(w *comparison.Workload) (newest []*comparison.ComparedRun) {
 	if w.Lead.Targets == nil {
 		return nil
 	}
@@ -138,7 +138,7 @@ func requiredResults(w *comparison.Workload) []comparison.TargetResult {
 		counted[r.ID] = true
 	}
 	return moreslices.Filter(w.Lead.Results, func(r comparison.TargetResult) bool {
-		return r.Required != "" && slices.ContainsFunc(r.JudgedRuns(), func(run *comparison.Run) bool { return counted[run.ID] })
+		return r.Required != "" && slices.ContainsFunc(r.JudgedRuns(), func(run *comparison.ComparedRun) bool { return counted[run.ID] })
 	})
 }
 
@@ -153,7 +153,7 @@ func Findings(w *comparison.Workload) []string {
 
 // Uncompared returns the runs that TargetFindings rests on although they are not compared,
 // such as failed runs.
-func Uncompared(w *comparison.Workload) (runs []*comparison.Run) {
+func Uncompared(w *comparison.Workload) (runs []*comparison.ComparedRun) {
 	for _, result := range requiredResults(w) {
 		for _, r := range result.JudgedRuns() {
 			if r.ComparedIn == nil && !slices.Contains(runs, r) {
@@ -165,10 +165,10 @@ func Uncompared(w *comparison.Workload) (runs []*comparison.Run) {
 }
 
 // noteRuns records what a finding needs to know about the result of a target.
-func noteRuns(r *comparison.TargetResult, runs []*Run, t target.Target, required []target.Target) {
-	var judged []*comparison.Run
+func noteRuns(r *comparison.TargetResult, runs []*CheckedRun, t target.Target, required []target.Target) {
+	var judged []*comparison.ComparedRun
 	for _, run := range runs {
-		judged = append(judged, run.Run)
+		judged = append(judged, run.ComparedRun)
 	}
 	r.Judged = &judged
 	r.Words = comparison.DescribeTarget(t)
@@ -179,7 +179,7 @@ func noteRuns(r *comparison.TargetResult, runs []*Run, t target.Target, required
 
 // FindingOf converts the results of required targets for one workload.
 func FindingOf(results []comparison.TargetResult) (found finding.Targets) {
-	var runs []*comparison.Run // one for each series
+	var runs []*comparison.ComparedRun // one for each series
 	for _, r := range results {
 		if !slices.Contains(found.Names, r.Required) {
 			found.Names = append(found.Names, r.Required)
@@ -215,15 +215,15 @@ func FindingOf(results []comparison.TargetResult) (found finding.Targets) {
 }
 
 // NoteSharedConditions adds the conditions of some runs that the finding must carry.
-func NoteSharedConditions(found *finding.Targets, runs []*comparison.Run) {
+func NoteSharedConditions(found *finding.Targets, runs []*comparison.ComparedRun) {
 	varying := moreslices.Filter(LatencyKeys, func(key string) bool { return selection.Varies(runs, key) })
 	found.Shared = SharedEmulation(runs[0], varying)
-	found.InMemory = slices.ContainsFunc(runs, (*comparison.Run).DataInMemory)
+	found.InMemory = slices.ContainsFunc(runs, (*comparison.ComparedRun).DataInMemory)
 }
 
 // distinguishingSettings returns the keys that tell the runs apart, in addition to store, nodes and
 // threads. It prefers the name of a setup to the settings that the name stands for.
-func distinguishingSettings(runs []*comparison.Run) []string {
+func distinguishingSettings(runs []*comparison.ComparedRun) []string {
 	const name = selection.LabelPrefix + selection.SetupLabel
 	count := func(keys []string) int {
 		return len(selection.GroupBy(runs, slices.Concat(finding.MatrixKeys[:], keys)...))

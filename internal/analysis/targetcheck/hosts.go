@@ -26,7 +26,7 @@ type hostUsage struct {
 	background  float64 // the fraction of them that other processes and CPU steal took
 }
 
-func (r *Run) hostUsages(phase string) (hosts []hostUsage) {
+func (r *CheckedRun) hostUsages(phase string) (hosts []hostUsage) {
 	all := r.Bed.Processes()
 	for _, p := range all {
 		if !slices.ContainsFunc(hosts, func(h hostUsage) bool { return h.name == p.Host.Host }) {
@@ -36,7 +36,7 @@ func (r *Run) hostUsages(phase string) (hosts []hostUsage) {
 	return hosts
 }
 
-func (r *Run) hostUsage(of testbed.Process, all []testbed.Process, phase string) hostUsage {
+func (r *CheckedRun) hostUsage(of testbed.Process, all []testbed.Process, phase string) hostUsage {
 	h := hostUsage{name: of.Host.Host, busy: r.busyOn(of.Host.Host, phase), background: r.BackgroundOn(of.Host.Host, phase)}
 	counted := map[string]bool{}
 	for _, p := range all {
@@ -59,7 +59,7 @@ func (r *Run) hostUsage(of testbed.Process, all []testbed.Process, phase string)
 	return h
 }
 
-func (r *Run) busyOn(host, phase string) float64 {
+func (r *CheckedRun) busyOn(host, phase string) float64 {
 	for _, v := range r.Account.PhaseValues {
 		if v.Phase == phase && v.Name == metric.CPUBusyOn(host) {
 			return v.Value
@@ -69,7 +69,7 @@ func (r *Run) busyOn(host, phase string) float64 {
 }
 
 // saturatedHostLimit returns an obstacle if a load generator lacked cores, or a node competed for them.
-func (r *Run) saturatedHostLimit(phase string) judge.Obstacle {
+func (r *CheckedRun) saturatedHostLimit(phase string) judge.Obstacle {
 	for _, h := range r.hostUsages(phase) {
 		shared := h.hasLoad || h.processes > 1
 		competes := shared || h.neighbours > 0 || h.background >= warning.BackgroundLoad.Grade.Caution
@@ -86,7 +86,7 @@ func (r *Run) saturatedHostLimit(phase string) judge.Obstacle {
 
 // unknownHostLimit returns an obstacle if the CPU usage of a host could excuse a miss, but is unknown.
 // Earlier releases archived it for no host, and warned about a saturated load generator instead.
-func (r *Run) unknownHostLimit(phase string) judge.Obstacle {
+func (r *CheckedRun) unknownHostLimit(phase string) judge.Obstacle {
 	if r.Bed == nil {
 		return judge.Obstacle{}
 	}

@@ -15,9 +15,9 @@ import (
 )
 
 // expectResult checks the result of a target, or its remedy if it is not judged.
-func expectResult(t *testing.T, r *targetcheck.Run, text, want string) {
+func expectResult(t *testing.T, r *targetcheck.CheckedRun, text, want string) {
 	t.Helper()
-	got, _, err := targetcheck.JudgeOne(t.Context(), nil, comparison.TargetResult{}, parseTarget(t, text), []*targetcheck.Run{r}, nil)
+	got, _, err := targetcheck.JudgeOne(t.Context(), nil, comparison.TargetResult{}, parseTarget(t, text), []*targetcheck.CheckedRun{r}, nil)
 	if err != nil || got.Result != want && got.Remedy != want {
 		t.Errorf("%s: got %s (%s), %v; want %s", text, got.Result, got.Reason, err, want)
 	}

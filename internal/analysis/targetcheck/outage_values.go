@@ -12,19 +12,19 @@ import (
 const outageMetric = "outage"
 
 // ProbedOutage returns the store's outage, if the fault's phase had a probe.
-func (r *Run) ProbedOutage(f record.Fault) (o Outage, known bool) {
+func (r *CheckedRun) ProbedOutage(f record.Fault) (o Outage, known bool) {
 	outage, atLeast, known := evidence.ProbedOutage(r.Account.PhaseValues, f.Phase)
 	return Outage{Run: r.ID, Duration: outage, AtLeast: atLeast || r.NoFailover()}, known
 }
 
 // hasProbe reports whether a probe measured the outage of a phase.
-func (r *Run) hasProbe(phase string) bool {
+func (r *CheckedRun) hasProbe(phase string) bool {
 	_, known := r.ProbedOutage(record.Fault{Phase: phase})
 	return known
 }
 
 // outageValue returns a fault's value for a target on the outage.
-func (r *Run) outageValue(f record.Fault) Value {
+func (r *CheckedRun) outageValue(f record.Fault) Value {
 	v := Value{Where: f.Phase + "/" + comparison.FaultName(f)}
 	probed, known := r.ProbedOutage(f)
 	switch {
@@ -50,7 +50,7 @@ func (r *Run) outageValue(f record.Fault) Value {
 
 // noFailoverValue returns the value of a held fault after which writes did not resume. That misses any limit if
 // the cluster cannot fail over. Otherwise it only misses a limit that the wait has exceeded.
-func (r *Run) noFailoverValue(f record.Fault) Value {
+func (r *CheckedRun) noFailoverValue(f record.Fault) Value {
 	v := Value{Where: f.Phase + "/" + comparison.FaultName(f), endless: true}
 	v.missing = "no failover after " + v.Where
 	if r.Nodes > 1 && !r.NoFailover() {
@@ -62,7 +62,7 @@ func (r *Run) noFailoverValue(f record.Fault) Value {
 
 // probedValue completes the value of an outage that a probe measured. The load's failures and backlog do
 // not affect it. A busy machine can only prolong it.
-func (r *Run) probedValue(v Value, phase string, o Outage) Value {
+func (r *CheckedRun) probedValue(v Value, phase string, o Outage) Value {
 	v.Value = float64(o.Duration)
 	if o.AtLeast {
 		v.cutShort = judge.OutageCutShort(v.Value)

@@ -13,7 +13,7 @@ import (
 )
 
 // SettingLimit returns an obstacle if nodes broke down at a limit with which benchctl had started them.
-func (r *Run) SettingLimit() judge.Obstacle {
+func (r *CheckedRun) SettingLimit() judge.Obstacle {
 	switch {
 	case r.Setup.External:
 	case r.brokeDownWith("too many open files"):
@@ -28,7 +28,7 @@ func (r *Run) SettingLimit() judge.Obstacle {
 }
 
 // reservationLimit returns an obstacle if a smaller heap might meet a missed target on memory.
-func (r *Run) reservationLimit(t target.Target) judge.Obstacle {
+func (r *CheckedRun) reservationLimit(t target.Target) judge.Obstacle {
 	if t.Metric.Name != metric.Memory || r.ReservedMemory() == "" {
 		return judge.Obstacle{}
 	}
@@ -37,7 +37,7 @@ func (r *Run) reservationLimit(t target.Target) judge.Obstacle {
 
 // brokeDownWith reports whether the run failed or lost a node with a message, given in lower case.
 // Only the servers' own words say why they did.
-func (r *Run) brokeDownWith(message string) bool {
+func (r *CheckedRun) brokeDownWith(message string) bool {
 	quotes := func(text string) bool { return strings.Contains(strings.ToLower(text), message) }
 	exited := func(w record.Warning) bool { return w.Code == warning.NodeExited.Code && quotes(w.Message) }
 	return r.State == record.Failed && quotes(r.Account.Error) || slices.ContainsFunc(r.WarningDetails, exited)

@@ -48,7 +48,7 @@ func Costs(ctx context.Context, from comparison.Source, ids []int64) (map[int64]
 }
 
 // LibraryError returns why a phase has no report on the library's clients, or "" if the driver has none.
-func (r *Run) LibraryError(phase string) string {
+func (r *CheckedRun) LibraryError(phase string) string {
 	for _, w := range r.WarningDetails {
 		if w.Code == warning.LibraryUnmeasured.Code && w.Phase == phase {
 			return cmp.Or(w.Strings["detail"], w.Message)
@@ -58,7 +58,7 @@ func (r *Run) LibraryError(phase string) string {
 }
 
 // WarmUpWarning returns the warning that the store was cold or not yet steady. Its code is empty if the run has neither.
-func (r *Run) WarmUpWarning() record.Warning {
+func (r *CheckedRun) WarmUpWarning() record.Warning {
 	cold := r.Warned(warning.ColdStore.Code)
 	if cold.Code != "" {
 		return cold
@@ -66,21 +66,21 @@ func (r *Run) WarmUpWarning() record.Warning {
 	return r.Warned(warning.WarmUpNotSteady.Code)
 }
 
-// Run is a run with the data that its targets are judged from.
-type Run struct {
-	*comparison.Run
+// CheckedRun is a run with the data that its targets are judged from.
+type CheckedRun struct {
+	*comparison.ComparedRun
 	Account  *record.Account
 	Clients  []target.Clients
 	Declared []target.Clients // also those of omitted phases
 	members  []load.Members
-	Own      []target.Target // the workload's targets
-	Input    metric.Input    // without a summary
-	Counted  *evidence.Run   // nil unless a target needs it and it is available
+	Own      []target.Target  // the workload's targets
+	Input    metric.Input     // without a summary
+	Counted  *evidence.Record // nil unless a target needs it and it is available
 
 	Libraries map[int]failover.LibraryReport // by fault; only in a sizing experiment
 
 	serverMetrics *comparison.ServerMetricValues // those that the targets name
-	FirstStep     *Run                           // the first run of the capacity search that the run belongs to, or nil
+	FirstStep     *CheckedRun                    // the first run of the capacity search that the run belongs to, or nil
 	// Tails is set, by target, only in a sizing step whose runs are judged together.
 	Tails map[string][]*ClassTail
 }
@@ -90,7 +90,7 @@ type RowName struct{ Phase, group, op string }
 
 // ReadRuns reads runs of one workload, whose definition is nil if it is unknown. It
 // omits the attempts that a resumed experiment has replaced.
-func ReadRuns(ctx context.Context, from Source, runs []*comparison.Run, d *workload.Definition) ([]*Run, error) {
+func ReadRuns(ctx context.Context, from Source, runs []*comparison.ComparedRun, d *workload.Definition) ([]*CheckedRun, error) {
 	ids := make([]int64, len(runs))
 	for i, run := range runs {
 		ids[i] = run.ID
@@ -120,7 +120,7 @@ func ReadRuns(ctx context.Context, from Source, runs []*comparison.Run, d *workl
 			counts[run.ID] = true
 		}
 	}
-	var all []*Run
+	var all []*CheckedRun
 	for _, run := range runs {
 		if byID[run.ID] == nil {
 			return nil, fmt.Errorf("%w: cannot read the results of run %d", comparison.ErrDocument, run.ID)
@@ -128,7 +128,7 @@ func ReadRuns(ctx context.Context, from Source, runs []*comparison.Run, d *workl
 		if !counts[run.ID] || run.Cancelled {
 			continue
 		}
-		r := &Run{Run: run, Account: byID[run.ID], Input: metric.Input{Run: run.Run, Offered: offered[run.ID], Costs: usage[run.ID]}}
+		r := &CheckedRun{ComparedRun: run, Account: byID[run.ID], Input: metric.Input{Run: run.Run, Offered: offered[run.ID], Costs: usage[run.ID]}}
 		r.Input.Values = slices.Concat(r.Account.PhaseValues, nodeCPU[run.ID])
 		if r.Input.Offered == nil {
 			r.Input.Offered = run.Offered // derived for the first release: see comparison.Measured.DeriveOffered
@@ -142,7 +142,7 @@ func ReadRuns(ctx context.Context, from Source, runs []*comparison.Run, d *workl
 }
 
 // ReadServers reads the server metrics that the runs' own targets and the given ones name.
-func ReadServers(ctx context.Context, from comparison.Source, runs []*Run, given []target.Target) error {
+func ReadServers(ctx context.Context, from comparison.Source, runs []*CheckedRun, given []target.Target) error {
 	var names []string
 	for _, r := range runs {
 		for _, t := range slices.Concat(r.Own, given) {
@@ -168,7 +168,7 @@ func ReadServers(ctx context.Context, from comparison.Source, runs []*Run, given
 }
 
 // bind determines the run's phases, groups and operations, and its workload's targets.
-func (r *Run) bind(d *workload.Definition) error {
+func (r *CheckedRun) bind(d *workload.Definition) error {
 	if d == nil || r.Origin != nil {
 		r.Clients = r.clientsOfSummaries()
 		return nil
@@ -191,7 +191,7 @@ func (r *Run) bind(d *workload.Definition) error {
 }
 
 // clientsOfSummaries returns the phases and operations that have results.
-func (r *Run) clientsOfSummaries() (clients []target.Clients) {
+func (r *CheckedRun) clientsOfSummaries() (clients []target.Clients) {
 	for _, s := range r.Account.Summaries {
 		if s.Warmup {
 			continue
@@ -208,24 +208,24 @@ func (r *Run) clientsOfSummaries() (clients []target.Clients) {
 
 // evidenceSource is a [Source] that stores evidence. With any other source, the samples are read.
 type evidenceSource interface {
-	Evidence(ctx context.Context, id int64) (*evidence.Run, error)
+	Evidence(ctx context.Context, id int64) (*evidence.Record, error)
 }
 
 // ReadCounted reads the evidence for some targets. It scans the samples unless they are pruned, or the
 // evidence of a sizing run is stored and fine enough for the limits.
-func (r *Run) ReadCounted(ctx context.Context, from Source, targets ...target.Target) (err error) {
+func (r *CheckedRun) ReadCounted(ctx context.Context, from Source, targets ...target.Target) (err error) {
 	if r.Origin != nil {
 		return nil
 	}
 	pruned := !r.Account.PrunedAt.IsZero()
-	if source, ok := from.(evidenceSource); ok && r.Counted == nil && (pruned || evidence.Pooled(r.Run.Run)) {
+	if source, ok := from.(evidenceSource); ok && r.Counted == nil && (pruned || evidence.Pooled(r.ComparedRun.Run)) {
 		r.Counted, err = source.Evidence(ctx, r.ID)
 	}
 	limits := evidence.LimitsOf(targets)
 	if err != nil || pruned || r.Counted != nil && r.Counted.Limits.Includes(limits) {
 		return err
 	}
-	facts := evidence.Facts{Run: r.Run.Run, Values: r.Account.PhaseValues, Faults: r.Account.Faults, Timeout: r.Setup.Timeout}
+	facts := evidence.Facts{Run: r.ComparedRun.Run, Values: r.Account.PhaseValues, Faults: r.Account.Faults, Timeout: r.Setup.Timeout}
 	facts.Summaries = r.Account.Summaries
 	facts.Phases, err = from.Phases(ctx, r.ID)
 	if err != nil {
@@ -236,7 +236,7 @@ func (r *Run) ReadCounted(ctx context.Context, from Source, targets ...target.Ta
 }
 
 // countedRow returns the evidence of a row, or nil.
-func (r *Run) countedRow(name RowName) *evidence.Row {
+func (r *CheckedRun) countedRow(name RowName) *evidence.Row {
 	if r.Counted == nil {
 		return nil
 	}
@@ -249,7 +249,7 @@ func (r *Run) countedRow(name RowName) *evidence.Row {
 }
 
 // PhaseValue returns a value that the run recorded for a phase, and whether it recorded one.
-func (r *Run) PhaseValue(phase, name string) (value float64, known bool) {
+func (r *CheckedRun) PhaseValue(phase, name string) (value float64, known bool) {
 	for _, v := range r.Account.PhaseValues {
 		if v.Phase == phase && v.Name == name {
 			return v.Value, true

@@ -24,7 +24,7 @@ type ClassTail struct {
 	Rise      string // describes a clear rise in latency, if there was one
 }
 
-func newClassTail(class target.Class, t target.Target, counted *evidence.Run) *ClassTail {
+func newClassTail(class target.Class, t target.Target, counted *evidence.Record) *ClassTail {
 	tail := &ClassTail{Class: class, Target: t}
 	threshold := t.TooSlow()
 	var byBlock []stats.Histogram
@@ -53,7 +53,7 @@ func newClassTail(class target.Class, t target.Target, counted *evidence.Run) *C
 }
 
 // TailsOf returns the classes of a step for a target. It counts them once.
-func (r *Run) TailsOf(t target.Target) []*ClassTail {
+func (r *CheckedRun) TailsOf(t target.Target) []*ClassTail {
 	tails, known := r.Tails[t.String()]
 	scope, err := t.Resolve(r.Clients)
 	if known || err != nil {
@@ -67,7 +67,7 @@ func (r *Run) TailsOf(t target.Target) []*ClassTail {
 }
 
 // tailValues returns the percentile of each class of a phase. The result is never empty.
-func (r *Run) tailValues(t target.Target, phase string) (values []Value) {
+func (r *CheckedRun) tailValues(t target.Target, phase string) (values []Value) {
 	if r.Counted == nil {
 		return []Value{{missing: "its samples were pruned, so its slow requests cannot be counted"}}
 	}
@@ -101,7 +101,7 @@ func tooManyDigits(t target.Target) string {
 }
 
 // commonest returns the summary of the most frequent operation of a class, or nil.
-func (r *Run) commonest(class target.Class) (summary *record.Summary) {
+func (r *CheckedRun) commonest(class target.Class) (summary *record.Summary) {
 	for _, op := range sample.Ops() {
 		if !class.Has(op) {
 			continue

@@ -20,7 +20,7 @@ import (
 
 // generatorLimit returns an obstacle if a value that misses its target might have met it with a
 // load generator that kept up.
-func (r *Run) generatorLimit(t target.Target, v Value) judge.Obstacle {
+func (r *CheckedRun) generatorLimit(t target.Target, v Value) judge.Obstacle {
 	isRate := t.Metric.Better == metric.Higher
 	isLatency := t.Metric.Group == metric.Latency || t.Metric.Group == metric.ServiceTime
 	for _, w := range r.WarningDetails {
@@ -78,7 +78,7 @@ func Judge(ctx context.Context, c *comparison.Comparison, from Source, require [
 		return err
 	}
 	c.Targets, c.Rejected = nil, nil
-	var all []*Run
+	var all []*CheckedRun
 	for _, load := range selection.GroupBy(c.SelectedRuns, "workload", "workload-version", comparison.WorkloadHashKey) {
 		d := c.Definitions[load.Rows[0].WorkloadSHA256]
 		if len(given) == 0 && (d == nil || !d.HasTargets()) {
@@ -112,7 +112,7 @@ func Judge(ctx context.Context, c *comparison.Comparison, from Source, require [
 				c.Targets = append(c.Targets, result)
 				if d.Rule == judge.InvalidRun {
 					for _, r := range series.Rows {
-						c.Rejected = append(c.Rejected, r.Run)
+						c.Rejected = append(c.Rejected, r.ComparedRun)
 					}
 				}
 			}
@@ -125,7 +125,7 @@ func Judge(ctx context.Context, c *comparison.Comparison, from Source, require [
 }
 
 // checkApplies rejects a target that applies to no run, because it is probably misspelled.
-func checkApplies(targets []target.Target, runs []*Run) error {
+func checkApplies(targets []target.Target, runs []*CheckedRun) error {
 	for _, t := range targets {
 		var err error
 		for _, r := range runs {
@@ -147,7 +147,7 @@ func JudgeOne(
 	from Source,
 	result comparison.TargetResult,
 	t target.Target,
-	runs []*Run,
+	runs []*CheckedRun,
 	failures []judge.Failures,
 ) (comparison.TargetResult, judge.Decision, error) {
 	result.Target, result.Metric, result.Unit, result.Limit, result.Runs = t.String(), t.Metric.Name, t.Metric.Unit, t.Limit, len(runs)
@@ -199,7 +199,7 @@ func JudgeOne(
 }
 
 // Evidence collects what is known about one of the run's values for a target.
-func (r *Run) Evidence(t target.Target, v Value) judge.Evidence {
+func (r *CheckedRun) Evidence(t target.Target, v Value) judge.Evidence {
 	e := judge.Evidence{Absolute: true, Missing: v.missing, Invalid: v.invalid}
 	switch {
 	case v.endless && v.cutShort.Reason != "" && t.Meets(v.Value):
@@ -226,6 +226,6 @@ func (r *Run) Evidence(t target.Target, v Value) judge.Evidence {
 }
 
 // Confounder returns a cause other than the store for a value that misses its target, if there is one.
-func (r *Run) Confounder(t target.Target, v Value) judge.Obstacle {
+func (r *CheckedRun) Confounder(t target.Target, v Value) judge.Obstacle {
 	return cmp.Or(r.generatorLimit(t, v), r.testbedLimit(t, v))
 }

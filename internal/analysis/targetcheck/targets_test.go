@@ -18,7 +18,7 @@ phases: [{name: p, for: 1s, groups: [{name: a, threads: 1, mix: {create: 1}, rat
 	if err != nil {
 		t.Fatal(err)
 	}
-	run := func(change func(*record.Account)) *Run {
+	run := func(change func(*record.Account)) *CheckedRun {
 		a := &record.Account{Run: record.Run{State: record.Complete, Threads: 2}, GroupSummaries: []record.Summary{
 			{Phase: "p", Group: "a", Op: "create", Ops: 90, Errors: 10, Throughput: 90, P50NS: 5, P99NS: 6},
 			{Phase: "p", Group: "b", Op: "create", Ops: 900, Throughput: 900, P50NS: 7, P99NS: 8},
@@ -26,11 +26,11 @@ phases: [{name: p, for: 1s, groups: [{name: a, threads: 1, mix: {create: 1}, rat
 		if change != nil {
 			change(a)
 		}
-		r := &Run{Run: &comparison.Run{Run: &a.Run}, Account: a, Input: metric.Input{Run: &a.Run}}
+		r := &CheckedRun{ComparedRun: &comparison.ComparedRun{Run: &a.Run}, Account: a, Input: metric.Input{Run: &a.Run}}
 		if err := r.bind(d); err != nil {
 			t.Fatal(err)
 		}
-		r.Counted = &evidence.Run{Rows: []evidence.Row{{Phase: "p", Group: "a", Op: sample.OpCreate, Deviation: metric.Deviation{Service: 2}}}}
+		r.Counted = &evidence.Record{Rows: []evidence.Row{{Phase: "p", Group: "a", Op: sample.OpCreate, Deviation: metric.Deviation{Service: 2}}}}
 		return r
 	}
 	for _, c := range []struct {
@@ -60,7 +60,7 @@ phases: [{name: p, for: 1s, groups: [{name: a, threads: 1, mix: {create: 1}, rat
 		if err != nil {
 			t.Fatal(err)
 		}
-		got, _, err := JudgeOne(t.Context(), nil, comparison.TargetResult{}, parsed, []*Run{run(nil), run(c.second)}, nil)
+		got, _, err := JudgeOne(t.Context(), nil, comparison.TargetResult{}, parsed, []*CheckedRun{run(nil), run(c.second)}, nil)
 		if err != nil || got.Result != c.result || got.Worst == nil || *got.Worst != c.worst || got.Met != c.met {
 			t.Errorf("%s: got %+v, %v; want %s, %v, %d met", c.target, got, err, c.result, c.worst, c.met)
 		}

@@ -20,7 +20,7 @@ import (
 
 // testbedLimit returns an obstacle if a value that misses its target might have met it with more
 // cores or threads, a faster disk, or a nearer load generator.
-func (r *Run) testbedLimit(t target.Target, v Value) judge.Obstacle {
+func (r *CheckedRun) testbedLimit(t target.Target, v Value) judge.Obstacle {
 	if !r.dependsOnSpeed(t, v) {
 		return judge.Obstacle{}
 	}
@@ -36,7 +36,7 @@ func (r *Run) testbedLimit(t target.Target, v Value) judge.Obstacle {
 }
 
 // dependsOnSpeed reports whether a faster test bed could repair a miss.
-func (r *Run) dependsOnSpeed(t target.Target, v Value) bool {
+func (r *CheckedRun) dependsOnSpeed(t target.Target, v Value) bool {
 	switch t.Metric.Group {
 	case metric.Latency, metric.ServiceTime, metric.Search:
 		return true
@@ -54,7 +54,7 @@ func (r *Run) dependsOnSpeed(t target.Target, v Value) bool {
 }
 
 // cpuBusy returns the fraction of the nodes' cores that the run used in a phase, or NaN.
-func (r *Run) cpuBusy(phase string) float64 {
+func (r *CheckedRun) cpuBusy(phase string) float64 {
 	for _, v := range r.Account.PhaseValues {
 		if v.Phase == phase && v.Name == metric.CPUBusy {
 			return v.Value
@@ -65,9 +65,9 @@ func (r *Run) cpuBusy(phase string) float64 {
 }
 
 // readPressure adds the phases, which hold the CPU pressure, to the runs whose CPU usage is known.
-func readPressure(ctx context.Context, from Source, runs []*Run) error {
+func readPressure(ctx context.Context, from Source, runs []*CheckedRun) error {
 	var ids []int64
-	byID := map[int64]*Run{}
+	byID := map[int64]*CheckedRun{}
 	for _, r := range runs {
 		if slices.ContainsFunc(r.Clients, func(c target.Clients) bool { return r.cpuBusy(c.Phase) > 0 }) {
 			ids = append(ids, r.ID)
@@ -87,7 +87,7 @@ func readPressure(ctx context.Context, from Source, runs []*Run) error {
 }
 
 // cpuPressure returns the fraction of a phase in which some task waited for a core of a host, or 0 if that is unknown.
-func (r *Run) cpuPressure(host, phase string) float64 {
+func (r *CheckedRun) cpuPressure(host, phase string) float64 {
 	for _, p := range r.Account.Phases {
 		if p.Name != phase || p.Ended <= p.Started {
 			continue
@@ -102,7 +102,7 @@ func (r *Run) cpuPressure(host, phase string) float64 {
 }
 
 // SharedCoresLimit returns an obstacle if the nodes shared saturated cores in a phase.
-func (r *Run) SharedCoresLimit(phase string) judge.Obstacle {
+func (r *CheckedRun) SharedCoresLimit(phase string) judge.Obstacle {
 	if r.Bed != nil {
 		return r.saturatedHostLimit(phase)
 	}
@@ -116,7 +116,7 @@ func (r *Run) SharedCoresLimit(phase string) judge.Obstacle {
 
 // TimeoutLimit returns an obstacle if every measured phase with failures had timeouts on saturated,
 // shared cores.
-func (r *Run) TimeoutLimit() (limit judge.Obstacle) {
+func (r *CheckedRun) TimeoutLimit() (limit judge.Obstacle) {
 	for _, s := range r.Account.Summaries {
 		if s.Warmup || s.Errors == 0 || r.HasFaultsIn(s.Phase) {
 			continue
@@ -134,7 +134,7 @@ const fastestDiskSync = 10 * time.Microsecond
 
 // realDiskLimit returns an obstacle if the real disk slowed the emulated disks of a sizing run. It did
 // not if its own syncs took under a quarter of the excess.
-func (r *Run) realDiskLimit() judge.Obstacle {
+func (r *CheckedRun) realDiskLimit() judge.Obstacle {
 	inMemory := r.Fsync > 0 && r.Fsync < fastestDiskSync // its syncs can still wait for a core
 	if inMemory || !r.OfSizing() {
 		return judge.Obstacle{}
@@ -149,13 +149,13 @@ func (r *Run) realDiskLimit() judge.Obstacle {
 }
 
 // pooled reports whether any idle thread of a group took the next arrival.
-func (r *Run) pooled(c target.Clients) bool {
+func (r *CheckedRun) pooled(c target.Clients) bool {
 	return c.Pooled && r.Warned(warning.PerThreadArrivals.Code).Code == ""
 }
 
 // oldPluginLimit returns an obstacle if threads that should have shared their arrivals did not, and
 // the service time alone does not miss a latency target.
-func (r *Run) oldPluginLimit(t target.Target, v Value) judge.Obstacle {
+func (r *CheckedRun) oldPluginLimit(t target.Target, v Value) judge.Obstacle {
 	unshared := slices.ContainsFunc(v.Clients, func(c target.Clients) bool { return c.Pooled && !r.pooled(c) })
 	if !unshared || t.Metric.Group != metric.Latency {
 		return judge.Obstacle{}
@@ -168,7 +168,7 @@ func (r *Run) oldPluginLimit(t target.Target, v Value) judge.Obstacle {
 }
 
 // threadLimit returns an obstacle if the wait for a free thread explains a miss at a fixed rate.
-func (r *Run) threadLimit(t target.Target, v Value) judge.Obstacle {
+func (r *CheckedRun) threadLimit(t target.Target, v Value) judge.Obstacle {
 	if hardware.Contended(r.cpuBusy(v.Phase)) { // more threads would only wait for the store's own cores
 		return judge.Obstacle{}
 	}
@@ -182,7 +182,7 @@ func (r *Run) threadLimit(t target.Target, v Value) judge.Obstacle {
 }
 
 // openLoop describes a group of clients, if it has a fixed rate and service times.
-func (r *Run) openLoop(c target.Clients) (_ hardware.OpenLoop, known bool) {
+func (r *CheckedRun) openLoop(c target.Clients) (_ hardware.OpenLoop, known bool) {
 	loop := hardware.OpenLoop{Threads: c.Threads, Rate: c.Offered, Pooled: r.pooled(c)}
 	if c.Search {
 		loop.Rate = r.Input.Offered[c.Phase].Rate
@@ -202,7 +202,7 @@ func (r *Run) openLoop(c target.Clients) (_ hardware.OpenLoop, known bool) {
 }
 
 // slowedDown reports whether the store was much slower than in the first step of a capacity search.
-func (r *Run) slowedDown(c target.Clients, loop hardware.OpenLoop) bool {
+func (r *CheckedRun) slowedDown(c target.Clients, loop hardware.OpenLoop) bool {
 	if r.FirstStep == nil {
 		return false
 	}

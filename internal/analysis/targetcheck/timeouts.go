@@ -20,7 +20,7 @@ import (
 // may have been too slow too, so the target cannot pass if that would decide it. Other failures do not count.
 
 // hasSlowFailures reports whether a request that a target is about failed after its limit.
-func (r *Run) hasSlowFailures(t target.Target) bool {
+func (r *CheckedRun) hasSlowFailures(t target.Target) bool {
 	if !t.LimitsTime() {
 		return false
 	}
@@ -35,7 +35,7 @@ func failedSlowly(t target.Target, s *record.Summary) bool {
 }
 
 // withFailures adds the failed requests of a row to the value of its successful ones.
-func (r *Run) withFailures(t target.Target, name RowName, v Value) Value {
+func (r *CheckedRun) withFailures(t target.Target, name RowName, v Value) Value {
 	s := v.input.Summary
 	if !t.LimitsTime() || s.Errors == 0 {
 		return v
@@ -159,7 +159,7 @@ func (w slowWaits) combinedWith(m metric.Metric, in metric.Input) float64 {
 
 // earlyTimeouts returns how many requests of a row timed out before the limit of a target. The archive counts
 // timeouts for all groups together, and they are taken to be the slowest failures.
-func (r *Run) earlyTimeouts(t target.Target, name RowName, s *record.Summary) int64 {
+func (r *CheckedRun) earlyTimeouts(t target.Target, name RowName, s *record.Summary) int64 {
 	var early int64
 	for _, f := range r.Timeouts {
 		if f.Phase == name.Phase && f.Op == name.op {
@@ -176,7 +176,7 @@ func (r *Run) earlyTimeouts(t target.Target, name RowName, s *record.Summary) in
 }
 
 // earlyTimeoutsDecide reports whether a class of a sizing step is within its target only without its early timeouts.
-func (r *Run) earlyTimeoutsDecide(tail *ClassTail) bool {
+func (r *CheckedRun) earlyTimeoutsDecide(tail *ClassTail) bool {
 	var early int64
 	for _, c := range tail.Clients {
 		for _, s := range r.rows(c, "") {

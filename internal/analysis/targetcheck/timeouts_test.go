@@ -71,7 +71,7 @@ func archiveWithFailures(t *testing.T, status sample.Status, waited time.Duratio
 // prunedEarlier has the evidence of a release that did not keep the waits of failed requests.
 type prunedEarlier struct{ *archive.Archive }
 
-func (e prunedEarlier) Evidence(ctx context.Context, id int64) (*evidence.Run, error) {
+func (e prunedEarlier) Evidence(ctx context.Context, id int64) (*evidence.Record, error) {
 	run, err := e.Archive.Evidence(ctx, id)
 	if err == nil {
 		run.Rows[0].Blocks = nil

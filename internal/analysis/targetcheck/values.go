@@ -31,7 +31,7 @@ func periodValue(m metric.Metric, f record.Fault) Value {
 }
 
 // unended returns the values of the periods in a target's scope that never ended.
-func (r *Run) unended(m metric.Metric, scope target.Scope) (values []Value) {
+func (r *CheckedRun) unended(m metric.Metric, scope target.Scope) (values []Value) {
 	for _, f := range r.Account.Faults {
 		inScope := slices.ContainsFunc(scope.Clients, func(c target.Clients) bool { return c.Phase == f.Phase })
 		if m.Actions != nil && m.AppliesTo(f) && f.Unended && inScope {
@@ -43,7 +43,7 @@ func (r *Run) unended(m metric.Metric, scope target.Scope) (values []Value) {
 
 // namedAsIn returns the run with the names that a target uses. An account has the stored names, so
 // it is renamed if the target does not apply to those.
-func (r *Run) namedAsIn(t target.Target) *Run {
+func (r *CheckedRun) namedAsIn(t target.Target) *CheckedRun {
 	if len(r.Renamings) == 0 {
 		return r
 	}
@@ -93,10 +93,10 @@ func (n RowName) String() string {
 }
 
 // Values returns the run's values for a target. The result is never empty.
-func (r *Run) Values(t target.Target) []Value { return r.values(t, false) }
+func (r *CheckedRun) Values(t target.Target) []Value { return r.values(t, false) }
 
 // values is like Values. With `despiteInvalid`, it also has the values that a warning invalidates.
-func (r *Run) values(t target.Target, despiteInvalid bool) (values []Value) {
+func (r *CheckedRun) values(t target.Target, despiteInvalid bool) (values []Value) {
 	r = r.namedAsIn(t)
 	scope, err := t.Resolve(r.Clients)
 	switch {
@@ -164,7 +164,7 @@ func aboutFailures(w record.Warning) bool {
 
 // UnexpectedFailures returns the error rates of the operations in a target's scope, except those
 // that are expected to fail.
-func UnexpectedFailures(t target.Target, all []target.Target, runs []*Run) (failures []judge.Failures) {
+func UnexpectedFailures(t target.Target, all []target.Target, runs []*CheckedRun) (failures []judge.Failures) {
 	counts := map[RowName]difference.FailureCount{}
 	var names []RowName
 	for _, r := range runs {
@@ -191,7 +191,7 @@ func UnexpectedFailures(t target.Target, all []target.Target, runs []*Run) (fail
 
 // ExpectsFailures reports whether a phase has faults, or a target limits an operation's
 // error rate.
-func (r *Run) ExpectsFailures(name RowName, targets []target.Target) bool {
+func (r *CheckedRun) ExpectsFailures(name RowName, targets []target.Target) bool {
 	if slices.ContainsFunc(r.Account.Faults, func(f record.Fault) bool { return f.Phase == name.Phase }) {
 		return true
 	}
@@ -204,7 +204,7 @@ func (r *Run) ExpectsFailures(name RowName, targets []target.Target) bool {
 
 // rows returns a group's summaries in a phase for the operation `op`, or for all
 // operations if `op` is empty.
-func (r *Run) rows(c target.Clients, op string) (rows []record.Summary) {
+func (r *CheckedRun) rows(c target.Clients, op string) (rows []record.Summary) {
 	all, group := r.Account.Summaries, ""
 	if len(r.members) > 1 {
 		all, group = r.Account.GroupSummaries, c.Group
@@ -219,7 +219,7 @@ func (r *Run) rows(c target.Clients, op string) (rows []record.Summary) {
 
 // groupValues returns the values of one group. Latencies are never pooled, so that a
 // frequent operation cannot hide a slow one.
-func (r *Run) groupValues(t target.Target, c target.Clients, op string) (values []Value) {
+func (r *CheckedRun) groupValues(t target.Target, c target.Clients, op string) (values []Value) {
 	m := t.Metric
 	if m.Group == metric.Arrivals {
 		return []Value{r.total(m, []target.Clients{c}, op)}
@@ -252,7 +252,7 @@ func (r *Run) groupValues(t target.Target, c target.Clients, op string) (values 
 }
 
 // total returns a metric of the operations of some groups in one phase, taken together.
-func (r *Run) total(m metric.Metric, clients []target.Clients, op string) Value {
+func (r *CheckedRun) total(m metric.Metric, clients []target.Clients, op string) Value {
 	name := RowName{Phase: clients[0].Phase, op: op}
 	if len(clients) == 1 && (m.Scope == metric.Operation || m.Group == metric.Arrivals) {
 		name.group = clients[0].Group
@@ -269,7 +269,7 @@ func (r *Run) total(m metric.Metric, clients []target.Clients, op string) Value 
 			if op != "" { // a total counts any operation that the target names
 				s.Op = ""
 			}
-			rows = append(rows, &comparison.Row{Run: r.Run, Summary: &s})
+			rows = append(rows, &comparison.Row{ComparedRun: r.ComparedRun, Summary: &s})
 		}
 	}
 	totals := comparison.Totals(rows)
@@ -302,7 +302,7 @@ func (r *Run) total(m metric.Metric, clients []target.Clients, op string) Value 
 }
 
 // serverValue returns the value of a server metric in one phase.
-func (r *Run) serverValue(t target.Target, phase string) Value {
+func (r *CheckedRun) serverValue(t target.Target, phase string) Value {
 	name := t.Metric.Name
 	value, missing := r.serverMetrics.Value(name, r.ID, phase)
 	switch unit := r.serverMetrics.Defined[name].Unit; {
@@ -317,7 +317,7 @@ func (r *Run) serverValue(t target.Target, phase string) Value {
 }
 
 // faultValues returns one value for each fault of a phase.
-func (r *Run) faultValues(m metric.Metric, phase string) (values []Value) {
+func (r *CheckedRun) faultValues(m metric.Metric, phase string) (values []Value) {
 	for _, f := range r.Account.Faults {
 		if f.Phase != phase || !m.AppliesTo(f) {
 			continue
@@ -349,7 +349,7 @@ func (r *Run) faultValues(m metric.Metric, phase string) (values []Value) {
 }
 
 // omits returns why the run omitted all phases that a target applies to, or "" if it did not.
-func (r *Run) omits(t target.Target) string {
+func (r *CheckedRun) omits(t target.Target) string {
 	if _, err := t.Resolve(r.Clients); err == nil {
 		return ""
 	}
@@ -365,7 +365,7 @@ func (r *Run) omits(t target.Target) string {
 
 // omittedBy reports whether a series has omitted the phases of a target. If all runs have, the
 // target stays and is not judged, because the user has asked for a check that nothing performed.
-func omittedBy(t target.Target, series, all []*Run) bool {
-	executed := func(r *Run) bool { return r.omits(t) == "" }
+func omittedBy(t target.Target, series, all []*CheckedRun) bool {
+	executed := func(r *CheckedRun) bool { return r.omits(t) == "" }
 	return !slices.ContainsFunc(series, executed) && slices.ContainsFunc(all, executed)
 }

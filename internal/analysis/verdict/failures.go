@@ -30,9 +30,9 @@ func (f OperationFailures) clause() string {
 
 // Failures lists the operations that failed, separately for each side of d, which may be nil.
 func Failures(w *comparison.Workload, d *difference.Differences) (all []OperationFailures) {
-	sideOf := func(*comparison.Run) string { return "" }
+	sideOf := func(*comparison.ComparedRun) string { return "" }
 	if d != nil && d.Index != nil {
-		sideOf = func(r *comparison.Run) string {
+		sideOf = func(r *comparison.ComparedRun) string {
 			if at, sided := d.Index.Places[r]; sided {
 				return d.Label(int(at.Side))
 			}
@@ -46,7 +46,7 @@ func Failures(w *comparison.Workload, d *difference.Differences) (all []Operatio
 			}
 			var sides []OperationFailures
 			for _, r := range o.Rows {
-				side := sideOf(r.Run)
+				side := sideOf(r.ComparedRun)
 				i := slices.IndexFunc(sides, func(f OperationFailures) bool { return f.Side == side })
 				if i < 0 {
 					i, sides = len(sides), append(sides, OperationFailures{Series: s, Side: side, Op: r.Part().Label()})

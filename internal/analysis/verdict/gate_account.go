@@ -26,7 +26,7 @@ func (j Judgement) selected() (all []judge.Selected) {
 	if workloads == nil {
 		workloads = c.Workloads
 	}
-	current := map[int64]*comparison.Run{}
+	current := map[int64]*comparison.ComparedRun{}
 	for _, w := range c.Workloads {
 		for _, r := range w.Runs {
 			current[r.ID] = r

@@ -75,7 +75,7 @@ func (v *Verdict) noteUngated(all []*difference.Differences, g *gate.Gate) (firs
 			if c.Verdict != difference.Worse || !c.BeyondMargin() || slices.ContainsFunc(g.Tests, gated) {
 				continue
 			}
-			v.Ungated = append(v.Ungated, gate.Result{Compared: c}.String())
+			v.Ungated = append(v.Ungated, gate.Check{Compared: c}.String())
 			first = cmp.Or(first, c.Subject())
 		}
 	}

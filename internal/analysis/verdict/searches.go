@@ -76,11 +76,11 @@ func OfSizing(s *sizing.Sizing, violated int) *Verdict {
 
 // WithCandidatesOf omits the candidates whose complete runs are all outside a selection. One that has no complete
 // run stays, so that no claim passes over a cluster that failed. No selection hides a violation.
-func (v *Verdict) WithCandidatesOf(selected []*comparison.Run) *Verdict {
-	isComplete := func(r *targetcheck.Run) bool { return r.State == record.Complete }
+func (v *Verdict) WithCandidatesOf(selected []*comparison.ComparedRun) *Verdict {
+	isComplete := func(r *targetcheck.CheckedRun) bool { return r.State == record.Complete }
 	narrowed := *v.Sizing
 	narrowed.Candidates = moreslices.Filter(narrowed.Candidates, func(c *sizing.Candidate) bool {
-		isOwn := func(r *comparison.Run) bool {
+		isOwn := func(r *comparison.ComparedRun) bool {
 			return r.Experiment == v.Experiment && slices.Contains(c.Positions, r.Position)
 		}
 		return !slices.ContainsFunc(c.Runs, isComplete) || slices.ContainsFunc(selected, isOwn)

@@ -105,8 +105,8 @@ type Verdict struct {
 
 	Gate *gate.Gate `json:"-"` // nil if there are only targets
 
-	rejected  []*comparison.Run   // by targets; see comparison.Comparison.RestoreSeverities
-	sentences map[string][]string // of the Findings that have several
+	rejected  []*comparison.ComparedRun // by targets; see comparison.Comparison.RestoreSeverities
+	sentences map[string][]string       // of the Findings that have several
 }
 
 // SentencesOf splits one of the verdict's lines, so that a view can lay it out without parsing it.
@@ -127,7 +127,7 @@ func (v *Verdict) addFinding(sentences []string) {
 }
 
 // Rejected returns the runs that were not judged because they are invalid. The verdict may be nil.
-func (v *Verdict) Rejected() []*comparison.Run {
+func (v *Verdict) Rejected() []*comparison.ComparedRun {
 	switch {
 	case v == nil:
 		return nil

@@ -19,7 +19,7 @@ import (
 
 // Style holds what an answer must know about the place where it is read.
 type Style struct {
-	More        string // see [terminal.Terminal]
+	More        string // see [terminal.Printer]
 	Bars        bool
 	ArchiveFlag string            // ends each suggested command
 	Warn        func(text string) // receives the problems that do not prevent an answer
@@ -38,7 +38,7 @@ func (s Style) Report(ctx context.Context, a Answer) (document.Document, error) 
 	if a.asksForOwnAnswers() {
 		a.Result.Review = nil
 	}
-	t, err := s.Terminal(ctx, a)
+	t, err := s.Printer(ctx, a)
 	if err != nil {
 		return nil, err
 	}
@@ -62,7 +62,7 @@ func (a Answer) asksForOwnAnswers() bool {
 
 // Comparison returns the answer of `compare`.
 func (s Style) Comparison(ctx context.Context, a Answer) (document.Document, error) {
-	t, err := s.Terminal(ctx, a)
+	t, err := s.Printer(ctx, a)
 	if err != nil {
 		return nil, err
 	}
@@ -70,17 +70,17 @@ func (s Style) Comparison(ctx context.Context, a Answer) (document.Document, err
 }
 
 // History completes the commands of a history's changes, and returns its printer.
-func (s Style) History(h *results.History) terminal.Terminal {
+func (s Style) History(h *results.History) terminal.Printer {
 	for _, c := range h.Changes {
 		c.AddFlags(nextcommand.MetricFlag(c.ExtraMetric) + s.ArchiveFlag)
 	}
 	plot := "benchctl plot history" + format.If(h.Selection != "", " "+escape.Shell(h.Selection)) + s.ArchiveFlag
-	return terminal.Terminal{More: s.More, Plot: plot}
+	return terminal.Printer{More: s.More, Plot: plot}
 }
 
-// Terminal returns the printer of an answer.
-func (s Style) Terminal(ctx context.Context, a Answer) (terminal.Terminal, error) {
-	t := terminal.Terminal{More: s.More, Bars: s.Bars, Metrics: a.Query.Criteria.Needs().Metrics}
+// Printer returns the printer of an answer.
+func (s Style) Printer(ctx context.Context, a Answer) (terminal.Printer, error) {
+	t := terminal.Printer{More: s.More, Bars: s.Bars, Metrics: a.Query.Criteria.Needs().Metrics}
 	scope, err := terminal.ScopeOf(ctx, a.From, a.Query, a.Result, a.Choice)
 	if err != nil || a.Query.Baseline != nil {
 		return t, err

@@ -87,7 +87,7 @@ func UnmeasuredMetrics(r *results.Result, names []string) (warnings []string) {
 func hasValues(w *comparison.Workload, name string) bool {
 	m, _ := comparison.FindMetric(name) // the name has been parsed
 	for _, part := range m.Parts(w) {
-		if slices.ContainsFunc(w.Series, func(s *comparison.Series) bool { return s.Answer(workload.Figure(name), part).N > 0 }) {
+		if slices.ContainsFunc(w.Series, func(s *comparison.Series) bool { return s.Answer(workload.MetricName(name), part).N > 0 }) {
 			return true
 		}
 	}

@@ -13,7 +13,7 @@ import (
 // track is the search for one result, such as the p99 of sets.
 type track struct {
 	*culprit.Search
-	metric comparison.Metric
+	metric comparison.RunMetric
 	part   comparison.Part
 	name   string
 
@@ -23,7 +23,7 @@ type track struct {
 	missing       bool               // some runs of the ends lack the result
 }
 
-func (s *search) newTrack(metric comparison.Metric, part comparison.Part, name string) *track {
+func (s *search) newTrack(metric comparison.RunMetric, part comparison.Part, name string) *track {
 	return &track{Search: culprit.New(len(s.revisions)), metric: metric, part: part, name: name, confirmations: map[[2]int][]int64{}}
 }
 

@@ -105,7 +105,7 @@ func (s *search) conclusion() (*track, culprit.Result) {
 	switch {
 	case t != nil:
 	case len(s.tracks) == 0:
-		t = s.newTrack(comparison.Metric{}, comparison.Part{}, cmp.Or(s.request.Metric, "the primary metric"))
+		t = s.newTrack(comparison.RunMetric{}, comparison.Part{}, cmp.Or(s.request.Metric, "the primary metric"))
 		if s.endsIdentical() {
 			t.Identical(s.last, 0)
 		}

@@ -25,7 +25,7 @@ import (
 type gateAnswer struct {
 	status      verdict.Status
 	causes      []string // of a rejection
-	regressions []gate.Result
+	regressions []gate.Check
 	moreRounds  int // that the gate needs to test every result
 }
 
@@ -203,7 +203,7 @@ func (s *search) repeatEnds(ctx context.Context, rounds int) error {
 }
 
 // redirect bisects a result that the gate has rejected, in new runs.
-func (s *search) redirect(ctx context.Context, r gate.Result) error {
+func (s *search) redirect(ctx context.Context, r gate.Check) error {
 	t, err := s.trackOf(ctx, r)
 	if err != nil {
 		return err
@@ -232,12 +232,12 @@ func (s *search) redirect(ctx context.Context, r gate.Result) error {
 }
 
 // follows reports whether a result of the gate is that of the track.
-func (t *track) follows(r gate.Result) bool {
+func (t *track) follows(r gate.Check) bool {
 	return r.Table.Name == t.metric.Name && r.Row.Phase == t.part.Phase && r.Row.Group == t.part.Group && r.Row.Op == t.part.Op
 }
 
 // trackOf returns a new search for a result of the gate.
-func (s *search) trackOf(ctx context.Context, r gate.Result) (*track, error) {
+func (s *search) trackOf(ctx context.Context, r gate.Check) (*track, error) {
 	all, err := s.readResults(ctx, r.Table.Name, s.evidence[s.ends()])
 	if err != nil {
 		return nil, err

@@ -51,7 +51,7 @@ type Result struct {
 	Notes       []string   `json:"notes,omitempty"`
 	Details     string     `json:"details,omitempty"` // a command that compares the runs behind Effect
 
-	metric    comparison.Metric
+	metric    comparison.RunMetric
 	name      string // of the result that was followed
 	good, bad int
 	strict    bool

@@ -198,7 +198,7 @@ type failureWatcher struct {
 
 var _ executor.RoundObserver = (*failureWatcher)(nil)
 
-func (w *failureWatcher) RoundStarted(runs []experiment.Run) {
+func (w *failureWatcher) RoundStarted(runs []experiment.PlannedRun) {
 	if o, ok := w.Observer.(executor.RoundObserver); ok {
 		o.RoundStarted(runs)
 		return
@@ -208,7 +208,7 @@ func (w *failureWatcher) RoundStarted(runs []experiment.Run) {
 	}
 }
 
-func (w *failureWatcher) RunEnded(run experiment.Run, id int64, state record.State, took time.Duration, failure error) {
+func (w *failureWatcher) RunEnded(run experiment.PlannedRun, id int64, state record.State, took time.Duration, failure error) {
 	w.Observer.RunEnded(run, id, state, took, failure)
 	w.mu.Lock()
 	defer w.mu.Unlock()

@@ -131,7 +131,7 @@ func (e *experiments) prepare(ctx context.Context, r runner.Runner, s step) (*ru
 	if err != nil {
 		return nil, &rejection{err}
 	}
-	if err := job.CheckServerMetrics(ctx, func(experiment.Run) []string { return []string{e.metric.Name()} }); err != nil {
+	if err := job.CheckServerMetrics(ctx, func(experiment.PlannedRun) []string { return []string{e.metric.Name()} }); err != nil {
 		job.Close()
 		return nil, err
 	}
@@ -240,14 +240,14 @@ func (p pooledSteps) Compared(ctx context.Context, ids ...int64) ([]record.Run, 
 // silent is the observer of a runner that has none.
 type silent struct{}
 
-func (silent) ExperimentStarted(int64, []experiment.Run)                          {}
-func (silent) RunStarted(experiment.Run)                                          {}
-func (silent) RunEnded(experiment.Run, int64, record.State, time.Duration, error) {}
-func (silent) Looked([]experiment.Run)                                            {}
-func (silent) Doing(string)                                                       {}
-func (silent) Left(string)                                                        {}
-func (silent) PhaseStarted(load.Phase)                                            {}
-func (silent) Progress(load.Phase, time.Duration, int64, int64)                   {}
+func (silent) ExperimentStarted(int64, []experiment.PlannedRun)                          {}
+func (silent) RunStarted(experiment.PlannedRun)                                          {}
+func (silent) RunEnded(experiment.PlannedRun, int64, record.State, time.Duration, error) {}
+func (silent) Looked([]experiment.PlannedRun)                                            {}
+func (silent) Doing(string)                                                              {}
+func (silent) Left(string)                                                               {}
+func (silent) PhaseStarted(load.Phase)                                                   {}
+func (silent) Progress(load.Phase, time.Duration, int64, int64)                          {}
 
 // withSetups returns a spec that has a copy of its only setup for each side.
 func withSetups(spec experiment.Spec, sides []side, rounds int) experiment.Spec {

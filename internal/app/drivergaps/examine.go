@@ -39,9 +39,9 @@ type Subject struct {
 type facts struct {
 	description protocol.Description
 	external    bool
-	run         *scorecard.Run // as a run of the driver would be archived
-	nodes       []driver.Node  // of a deployment that can fail over, or else of a single node
-	runsSizing  bool           // the driver supports the sizing's whole workload
+	run         *scorecard.DeclaredRun // as a run of the driver would be archived
+	nodes       []driver.Node          // of a deployment that can fail over, or else of a single node
+	runsSizing  bool                   // the driver supports the sizing's whole workload
 	interfaces  protocol.Interfaces
 
 	noInterfaces, noLeader        error // of the running store
@@ -50,7 +50,7 @@ type facts struct {
 
 // Examine returns the rows that a driver cannot fill. `sizingRun` is any run of the sizing suite. Examine
 // closes the cluster, because a plugin with running nodes must not be asked to provision more.
-func Examine(ctx context.Context, s Subject, sizingRun experiment.Run) ([]Gap, error) {
+func Examine(ctx context.Context, s Subject, sizingRun experiment.PlannedRun) ([]Gap, error) {
 	f := &facts{description: s.Description, external: s.Setup.External}
 	f.askStore(ctx, s)
 	if s.Cluster != nil {
@@ -59,7 +59,7 @@ func Examine(ctx context.Context, s Subject, sizingRun experiment.Run) ([]Gap, e
 			return nil, err
 		}
 	}
-	f.run = &scorecard.Run{
+	f.run = &scorecard.DeclaredRun{
 		Run:        &record.Run{Store: s.Description.Name, Capabilities: protocol.CapabilityNames(s.Description)},
 		Guarantees: &s.Guarantees,
 	}
@@ -90,7 +90,7 @@ func (f *facts) askStore(ctx context.Context, s Subject) {
 
 // planDeployment describes the first setup that the plugin accepts. Like the suites, it falls back on
 // weaker reads. It starts no node.
-func (f *facts) planDeployment(ctx context.Context, s Subject, sizingRun experiment.Run) error {
+func (f *facts) planDeployment(ctx context.Context, s Subject, sizingRun experiment.PlannedRun) error {
 	var refusal error
 	for _, nodes := range []int{3, 5, 1} {
 		if s.Description.Exceeds(nodes) {
@@ -121,7 +121,7 @@ func (f *facts) planDeployment(ctx context.Context, s Subject, sizingRun experim
 	return nil
 }
 
-func (f *facts) planFailures(ctx context.Context, s Subject, sizingRun experiment.Run, setup driver.Setup, ports int) (err error) {
+func (f *facts) planFailures(ctx context.Context, s Subject, sizingRun experiment.PlannedRun, setup driver.Setup, ports int) (err error) {
 	f.nodes, err = node.Describe(ctx, node.Deployment{
 		Dir: os.TempDir(), Name: "described", Setup: setup, Ports: ports, Provision: s.Plugin.Provision, Inside: s.Plugin,
 	})

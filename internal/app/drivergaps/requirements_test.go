@@ -27,7 +27,7 @@ func complete() *facts {
 	}
 	return &facts{
 		description: protocol.Description{Capabilities: []driver.Capability{driver.CapabilitySharedConnections, driver.CapabilityLibraryClients}},
-		run: &scorecard.Run{
+		run: &scorecard.DeclaredRun{
 			Run:        &record.Run{Capabilities: []string{"create-ephemeral", "create-sequential", "watch", "compare-and-set", "transaction", "ephemeral-sequential"}},
 			Guarantees: &driver.Guarantees{Features: features, FailureTimeout: time.Second, ClientLibrary: "client 1"},
 		},

@@ -32,7 +32,7 @@ var units = func() map[string]string {
 
 // unitOfMetric returns the benchfmt unit of any metric. Only the runs know the unit of a plugin's
 // own server metric.
-func unitOfMetric(m comparison.Metric) string {
+func unitOfMetric(m comparison.RunMetric) string {
 	if of := metric.Of(m.Name); of.Server == nil || of.Server.Curated.Kind != "" {
 		return of.Benchfmt
 	}
@@ -46,12 +46,12 @@ func unitOfMetric(m comparison.Metric) string {
 func WriteBenchfmt(to io.Writer, c *comparison.Comparison) (lines int64, err error) {
 	out := bufio.NewWriter(to)
 	w := benchfmt.NewWriter(out)
-	exported := make([][]comparison.Metric, len(c.Workloads))
+	exported := make([][]comparison.RunMetric, len(c.Workloads))
 	for i, wl := range c.Workloads {
 		exported[i] = exportedOf(wl)
 	}
 	for _, m := range slices.Backward(metric.All()) {
-		written := m.Exported || slices.ContainsFunc(slices.Concat(exported...), func(e comparison.Metric) bool { return e.Name == m.Name })
+		written := m.Exported || slices.ContainsFunc(slices.Concat(exported...), func(e comparison.RunMetric) bool { return e.Name == m.Name })
 		if !written || m.Better != metric.Higher {
 			continue
 		}
@@ -92,12 +92,12 @@ func WriteBenchfmt(to io.Writer, c *comparison.Comparison) (lines int64, err err
 
 // exportedOf returns the metrics to write: the standard metrics, the metrics used to
 // compare this workload, and the error rate if any operation failed.
-func exportedOf(w *comparison.Workload) []comparison.Metric {
+func exportedOf(w *comparison.Workload) []comparison.RunMetric {
 	compared := w.Metrics()
 	failed := slices.ContainsFunc(w.Rows, func(r *comparison.Row) bool { return r.Errors > 0 })
-	servers := moreslices.Filter(compared, func(m comparison.Metric) bool { return metric.Of(m.Name).Server != nil })
-	return slices.DeleteFunc(append(comparison.Metrics(), servers...), func(m comparison.Metric) bool {
-		wanted := slices.ContainsFunc(compared, func(c comparison.Metric) bool { return c.Name == m.Name })
+	servers := moreslices.Filter(compared, func(m comparison.RunMetric) bool { return metric.Of(m.Name).Server != nil })
+	return slices.DeleteFunc(append(comparison.Metrics(), servers...), func(m comparison.RunMetric) bool {
+		wanted := slices.ContainsFunc(compared, func(c comparison.RunMetric) bool { return c.Name == m.Name })
 		return !wanted && !metric.Of(m.Name).Exported && (!failed || units[m.Name] != unitFailed)
 	})
 }
@@ -105,7 +105,7 @@ func exportedOf(w *comparison.Workload) []comparison.Metric {
 // results returns one line per independent repeat of an operation, as benchstat assumes. The
 // runs on a reused cluster give one line with their medians. A metric is omitted if any run
 // has no value for it, because using only the other runs would bias the result.
-func results(o comparison.Operation, metrics []comparison.Metric) []*benchfmt.Result {
+func results(o comparison.Operation, metrics []comparison.RunMetric) []*benchfmt.Result {
 	name := benchfmt.Name(escape.BenchfmtName(o.Phase, o.Op))
 	if o.Group != "" {
 		name = fmt.Appendf(name, "/%s=%s", groupColumn.name, escape.BenchfmtPart(o.Group))
@@ -140,8 +140,8 @@ func results(o comparison.Operation, metrics []comparison.Metric) []*benchfmt.Re
 
 // faultResults returns the lines of the kinds of faults that have an exported restart time,
 // catch-up time or stall.
-func faultResults(w *comparison.Workload, s *comparison.Series, metrics []comparison.Metric) (all []*benchfmt.Result) {
-	periods := moreslices.Filter(metrics, func(m comparison.Metric) bool { return metric.Of(m.Name).Actions != nil })
+func faultResults(w *comparison.Workload, s *comparison.Series, metrics []comparison.RunMetric) (all []*benchfmt.Result) {
+	periods := moreslices.Filter(metrics, func(m comparison.RunMetric) bool { return metric.Of(m.Name).Actions != nil })
 	for _, part := range w.Faults {
 		of := comparison.Operation{Rows: comparison.FaultRowsOf(s.Rows, part)}
 		of.Phase, of.Op = part.Phase, part.Op

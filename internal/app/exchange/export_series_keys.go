@@ -29,8 +29,8 @@ func seriesValue(w *comparison.Workload, s *comparison.Series, key string) strin
 	if len(s.Rows) == 0 {
 		return ""
 	}
-	value := s.Rows[0].Run.Value(key)
-	if slices.ContainsFunc(s.Rows, func(r *comparison.Row) bool { return r.Run.Value(key) != value }) {
+	value := s.Rows[0].ComparedRun.Value(key)
+	if slices.ContainsFunc(s.Rows, func(r *comparison.Row) bool { return r.ComparedRun.Value(key) != value }) {
 		return ""
 	}
 	return value

@@ -70,7 +70,7 @@ func addExperiment(t *testing.T, a *archive.Archive, runs ...[]func(*draft)) {
 	testenv.Must(t, err)
 	load, _ := shipped("read-write@1")
 	testenv.Must(t, a.Workload(t.Context(), load))
-	plan, err := json.Marshal(design.Plan{Version: 1, Runs: make([]design.Run, len(runs))})
+	plan, err := json.Marshal(design.Plan{Version: 1, Runs: make([]design.RunTerms, len(runs))})
 	testenv.Must(t, err)
 	experiment, err := a.BeginExperiment(t.Context(), record.Experiment{Plan: plan, Command: "benchctl run"})
 	testenv.Must(t, err)

@@ -106,7 +106,7 @@ func withFewRepeats(w *conclusion.Workload) (ids []int64) {
 	}
 	for _, series := range w.Series {
 		repeats := map[result]int{}
-		rows := slices.SortedFunc(slices.Values(series.Rows), func(a, b *comparison.Row) int { return compareStarts(b.Run, a.Run) })
+		rows := slices.SortedFunc(slices.Values(series.Rows), func(a, b *comparison.Row) int { return compareStarts(b.ComparedRun, a.ComparedRun) })
 		for _, row := range rows {
 			if row.Origin == nil {
 				return nil
@@ -130,7 +130,7 @@ func applies(kind plot.Kind, w, probe *conclusion.Workload, hasSamples bool) boo
 	if err != nil && !errors.Is(err, plot.ErrSeveralRuns) { // Draw takes the newest run
 		return false
 	}
-	measured := func(run *comparison.Run) bool { return run.Origin == nil }
+	measured := func(run *comparison.ComparedRun) bool { return run.Origin == nil }
 	switch kind.Name {
 	case "history":
 		return false
@@ -153,9 +153,9 @@ func applies(kind plot.Kind, w, probe *conclusion.Workload, hasSamples bool) boo
 }
 
 func hasMetric(w *conclusion.Workload, name string) bool {
-	for _, part := range w.ResultsOf(workload.Figure(name)) {
+	for _, part := range w.ResultsOf(workload.MetricName(name)) {
 		for _, series := range w.Series {
-			if series.Answer(workload.Figure(name), part).N > 0 {
+			if series.Answer(workload.MetricName(name), part).N > 0 {
 				return true
 			}
 		}

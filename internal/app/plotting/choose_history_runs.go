@@ -85,7 +85,7 @@ func (r *Runs) readHistory(ctx context.Context, chosen plot.Chosen) (*conclusion
 }
 
 // sizingHistory reads the runs of a table of sizings, whose conditions the chart states, and builds the chart.
-func (r *Runs) sizingHistory(ctx context.Context, t *history.Table, chosen plot.Chosen) (chart.Figure, error) {
+func (r *Runs) sizingHistory(ctx context.Context, t *history.ResultTable, chosen plot.Chosen) (chart.Figure, error) {
 	var ids []int64
 	for _, row := range t.Rows {
 		for _, id := range row.Runs {

@@ -121,7 +121,7 @@ func parse(t *testing.T, text string) *selection.Expression {
 }
 
 // plotted returns the runs of a chart.
-func plotted(t *testing.T, from *archive.Archive, kind, selected string) (runs []*comparison.Run) {
+func plotted(t *testing.T, from *archive.Archive, kind, selected string) (runs []*comparison.ComparedRun) {
 	t.Helper()
 	e := parse(t, selected)
 	ids, _, err := reader.Find(t.Context(), from, e)
@@ -138,7 +138,7 @@ func plotted(t *testing.T, from *archive.Archive, kind, selected string) (runs [
 	if err != nil {
 		t.Fatal(err)
 	}
-	return moreslices.Filter(notes.Workload.Runs, func(run *comparison.Run) bool { return slices.Contains(drawn, run.UID) })
+	return moreslices.Filter(notes.Workload.Runs, func(run *comparison.ComparedRun) bool { return slices.Contains(drawn, run.UID) })
 }
 
 // answered returns the result of a query in the order of its answer, and its first line.
@@ -173,7 +173,7 @@ func TestLawsOfChoosingRuns(t *testing.T) {
 		if missing != nil {
 			r.Errorf("kv has both stores, but the answer begins with %q", missing)
 		}
-		for question, runs := range map[string][]*comparison.Run{
+		for question, runs := range map[string][]*comparison.ComparedRun{
 			"plot threads":          plotted(t, from, "threads", "store:a,b"),
 			"plot throughput":       plotted(t, from, "throughput", "store:a,b"),
 			"plot of one workload":  plotted(t, from, "threads", "store:a,b workload:kv"),

@@ -187,14 +187,16 @@ func (r *Runs) figure(ctx context.Context, chosen plot.Chosen, w *conclusion.Wor
 	return figure, err
 }
 
-func newestRun(w *conclusion.Workload) *comparison.Run { return slices.MaxFunc(w.Runs, compareStarts) }
+func newestRun(w *conclusion.Workload) *comparison.ComparedRun {
+	return slices.MaxFunc(w.Runs, compareStarts)
+}
 
-func compareStarts(a, b *comparison.Run) int {
+func compareStarts(a, b *comparison.ComparedRun) int {
 	return cmp.Or(a.StartedAt.Compare(b.StartedAt), cmp.Compare(a.ID, b.ID))
 }
 
 // nameExperiments names the experiments of some runs and their workload, with its version if another is selected too.
-func (r *Runs) nameExperiments(w *conclusion.Workload, runs []*comparison.Run) string {
+func (r *Runs) nameExperiments(w *conclusion.Workload, runs []*comparison.ComparedRun) string {
 	name := w.Name
 	if slices.ContainsFunc(r.all.Workloads, func(other *conclusion.Workload) bool { return other.Name == w.Name && other.SHA256 != w.SHA256 }) {
 		name = w.Ref()
@@ -207,7 +209,7 @@ func (r *Runs) describeChoice(c answerchoice.Candidate, w *conclusion.Workload, 
 	if r.isWhole(c) {
 		return ""
 	}
-	drawn := moreslices.Filter(w.Runs, func(run *comparison.Run) bool { return slices.Contains(figure.Provenance.Runs, run.UID) })
+	drawn := moreslices.Filter(w.Runs, func(run *comparison.ComparedRun) bool { return slices.Contains(figure.Provenance.Runs, run.UID) })
 	text := "drew " + r.nameExperiments(w, drawn)
 	if c.Reviewed {
 		text += ", as the report does"

@@ -44,7 +44,7 @@ func (r *Runs) readReview(ctx context.Context, ids []int64) (*results.Result, er
 // builds the review only for an experiment that may have any, because that takes longer than a chart.
 func (r *Runs) addDistrust(ctx context.Context, figure *chart.Figure, w *conclusion.Workload) error {
 	uids := figure.Provenance.Runs
-	i := slices.IndexFunc(w.Runs, func(run *comparison.Run) bool { return len(uids) > 0 && run.UID == uids[0] })
+	i := slices.IndexFunc(w.Runs, func(run *comparison.ComparedRun) bool { return len(uids) > 0 && run.UID == uids[0] })
 	if i < 0 {
 		return nil
 	}

@@ -93,7 +93,7 @@ func drawEntry(t *rapid.T) entry {
 }
 
 // printed returns the runs of the first candidate, and the answer as the terminal shows it.
-func printed(t *testing.T, from *archive.Archive, q results.Query) (runs []*comparison.Run, text string) {
+func printed(t *testing.T, from *archive.Archive, q results.Query) (runs []*comparison.ComparedRun, text string) {
 	t.Helper()
 	r, err := results.Of(t.Context(), from, q)
 	testenv.Must(t, err)
@@ -101,14 +101,14 @@ func printed(t *testing.T, from *archive.Archive, q results.Query) (runs []*comp
 	testenv.Must(t, err)
 	scope, err := terminal.ScopeOf(t.Context(), from, q, r, choice)
 	testenv.Must(t, err)
-	terminal := terminal.Terminal{More: "--notes"}
+	terminal := terminal.Printer{More: "--notes"}
 	terminal.Scope = scope
 	var out strings.Builder
 	testenv.Must(t, terminal.PrintDifferences(&out, r.Differences, r.Comparison))
 	return choice.Candidates[0].Basis.Runs, out.String()
 }
 
-func idsOf(runs []*comparison.Run) (ids []int64) {
+func idsOf(runs []*comparison.ComparedRun) (ids []int64) {
 	for _, run := range runs {
 		ids = append(ids, run.ID)
 	}

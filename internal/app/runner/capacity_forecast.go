@@ -39,9 +39,9 @@ const longestForecast = 365 * 24 * time.Hour
 
 // Forecast assumes that disk usage is proportional to the raised parameter, and that memory usage
 // keeps growing as it did between the last two steps.
-func (s stepScheduler) Forecast(ctx context.Context, id int64, run experiment.Run) (executor.Forecast, error) {
+func (s stepScheduler) Forecast(ctx context.Context, id int64, run experiment.PlannedRun) (executor.Forecast, error) {
 	stored := storedBytes(run.Load, run.Threads)
-	f := executor.Forecast{Took: s.plan.Estimate([]experiment.Run{run}), NodeMemory: memoryPerByte * stored, NodeDisk: diskPerByte * stored}
+	f := executor.Forecast{Took: s.plan.Estimate([]experiment.PlannedRun{run}), NodeMemory: memoryPerByte * stored, NodeDisk: diskPerByte * stored}
 	archived, err := s.from.RunsOf(ctx, id)
 	if err != nil {
 		return f, err
@@ -106,9 +106,9 @@ func forecastMemory(previous, last measuredStep, generator bool) float64 {
 
 // measuredSteps returns the latest run of each measured step that is no larger than the run's own,
 // in ascending order. Their accounts have no details.
-func (s stepScheduler) measuredSteps(run experiment.Run, archived []record.Run) (steps []measuredStep) {
-	has := func(position int) func(experiment.Run) bool {
-		return func(r experiment.Run) bool { return r.Position == position }
+func (s stepScheduler) measuredSteps(run experiment.PlannedRun, archived []record.Run) (steps []measuredStep) {
+	has := func(position int) func(experiment.PlannedRun) bool {
+		return func(r experiment.PlannedRun) bool { return r.Position == position }
 	}
 	for _, search := range s.plan.Searches() {
 		own := slices.IndexFunc(search.Steps, func(step experiment.Step) bool { return slices.ContainsFunc(step.Runs, has(run.Position)) })

@@ -28,9 +28,9 @@ func (j *Job) checkDataDir(ctx context.Context) error {
 
 // checkLogDirs fails if local nodes cannot keep their logs in a run's log directory, and warns of one in memory.
 func (j *Job) checkLogDirs(ctx context.Context) error {
-	for _, dir := range logDirs(j.Runs, experiment.Run.Here) {
+	for _, dir := range logDirs(j.Runs, experiment.PlannedRun.Here) {
 		log, err := host.This.Machine(ctx, dir)
-		limited := slices.ContainsFunc(j.Runs, func(r experiment.Run) bool { return r.LogDir == dir && r.NodeMemory != "" })
+		limited := slices.ContainsFunc(j.Runs, func(r experiment.PlannedRun) bool { return r.LogDir == dir && r.NodeMemory != "" })
 		switch {
 		case err != nil:
 			return hostcheck.UnusableLogDir(dir, err)
@@ -46,7 +46,7 @@ func (j *Job) checkLogDirs(ctx context.Context) error {
 }
 
 // logDirs returns the distinct log directories of the chosen runs.
-func logDirs(runs []experiment.Run, chosen func(experiment.Run) bool) (dirs []string) {
+func logDirs(runs []experiment.PlannedRun, chosen func(experiment.PlannedRun) bool) (dirs []string) {
 	for _, run := range runs {
 		if run.LogDir != "" && !slices.Contains(dirs, run.LogDir) && chosen(run) {
 			dirs = append(dirs, run.LogDir)
@@ -61,7 +61,7 @@ func (j *Job) checkDataInMemory(ctx context.Context) error {
 	if !j.deploys {
 		return nil
 	}
-	limited := slices.ContainsFunc(j.Runs, func(r experiment.Run) bool { return r.NodeMemory != "" })
+	limited := slices.ContainsFunc(j.Runs, func(r experiment.PlannedRun) bool { return r.NodeMemory != "" })
 	directory := executor.DataHere(j.Plan)
 	e, err := machine.Read(ctx, directory) // an unusable directory is reported later
 	switch inMemory := machine.KeptInMemory(e.Filesystem); {
@@ -83,7 +83,7 @@ func (c *hostCheck) checkDataDirs(ctx context.Context, members []*hostcheck.Memb
 		if m.Node {
 			c.tasks.Go(func() {
 				c.report.Add(hostcheck.DataDirectory, m.Host.About().Name, checkRemoteDataDir(ctx, m.Host, c.Plan.DataDir))
-				usesHost := func(run experiment.Run) bool { return slices.Contains(c.reached(run.NodeHosts, run.Nodes), m) }
+				usesHost := func(run experiment.PlannedRun) bool { return slices.Contains(c.reached(run.NodeHosts, run.Nodes), m) }
 				for _, dir := range logDirs(c.Runs, usesHost) {
 					_, err := m.Host.Machine(ctx, dir)
 					c.report.Add(hostcheck.DataDirectory, m.Host.About().Name, hostcheck.UnusableLogDir(dir, err))

@@ -24,7 +24,7 @@ func (j *Job) checkGate() error {
 	if err != nil {
 		return usererr.MarkUsage(err)
 	}
-	repeats, byWorkload := map[string]int{}, map[string][]experiment.Run{}
+	repeats, byWorkload := map[string]int{}, map[string][]experiment.PlannedRun{}
 	for _, run := range j.Plan.Runs {
 		if repeats[run.Workload] = max(repeats[run.Workload], run.Repeat+1); run.Repeat == 0 {
 			byWorkload[run.Workload] = append(byWorkload[run.Workload], run)
@@ -33,7 +33,7 @@ func (j *Job) checkGate() error {
 	for _, ref := range j.Plan.Workloads() {
 		runs := byWorkload[ref]
 		for _, t := range criteria.ByWorkload[ref] {
-			if !slices.ContainsFunc(runs, func(r experiment.Run) bool { return t.AppliesTo(r.Load, r.Threads) }) {
+			if !slices.ContainsFunc(runs, func(r experiment.PlannedRun) bool { return t.AppliesTo(r.Load, r.Threads) }) {
 				return usererr.Usagef("the threshold %s cannot be judged: workload %s measures nothing that it names", t, ref)
 			}
 		}
@@ -56,7 +56,7 @@ func (j *Job) checkGate() error {
 
 // onDifferentClusters reports whether all repeats of two combinations would compare the same two
 // clusters, of which benchctl deploys at least one.
-func (j *Job) onDifferentClusters(a, b experiment.Run) bool {
+func (j *Job) onDifferentClusters(a, b experiment.PlannedRun) bool {
 	return j.Plan.ReuseClusters && a.Deployment() != b.Deployment() && (len(a.Endpoints) == 0 || len(b.Endpoints) == 0)
 }
 
@@ -64,11 +64,11 @@ const oneRepeatPerCluster = "all runs on one cluster count as one repeat; run wi
 
 // checkSharedClusters rejects the runs of one workload if a run of the baseline has counterparts
 // only on other reused clusters.
-func (j *Job) checkSharedClusters(runs []experiment.Run) error {
+func (j *Job) checkSharedClusters(runs []experiment.PlannedRun) error {
 	gate := j.Plan.Gate
 	for _, baseline := range runs {
-		candidates := moreslices.Filter(runs, func(r experiment.Run) bool { return r.Setup == gate.Candidate })
-		sameCluster := func(r experiment.Run) bool { return !j.onDifferentClusters(baseline, r) }
+		candidates := moreslices.Filter(runs, func(r experiment.PlannedRun) bool { return r.Setup == gate.Candidate })
+		sameCluster := func(r experiment.PlannedRun) bool { return !j.onDifferentClusters(baseline, r) }
 		if baseline.Setup == gate.Baseline && len(candidates) > 0 && !slices.ContainsFunc(candidates, sameCluster) {
 			return usererr.Usagef("the thresholds of %s cannot be judged, because %s and %s would each keep one cluster, and %s",
 				baseline.Workload, gate.Baseline, gate.Candidate, oneRepeatPerCluster)
@@ -98,7 +98,7 @@ func (j *Job) checkDecidable() error {
 
 // checkAlike rejects the runs of one workload if a run of the baseline has no counterpart with
 // the same guarantees and transport.
-func (j *Job) checkAlike(criteria difference.Criteria, runs []experiment.Run) error {
+func (j *Job) checkAlike(criteria difference.Criteria, runs []experiment.PlannedRun) error {
 	g := j.Plan.Gate
 	for _, baseline := range runs {
 		if baseline.Setup != g.Baseline {

@@ -56,7 +56,7 @@ func storeWithOtherTimeout(own difference.PlannedRun, planned []difference.Plann
 }
 
 // plannedRuns returns checked runs with what their plugins have declared.
-func (j *Job) plannedRuns(runs []experiment.Run) (planned []difference.PlannedRun) {
+func (j *Job) plannedRuns(runs []experiment.PlannedRun) (planned []difference.PlannedRun) {
 	for _, run := range runs {
 		planned = append(planned, plannedRun(run, j.declared[run.Deployment()]))
 	}

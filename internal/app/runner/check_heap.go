@@ -16,7 +16,7 @@ import (
 const usableHeap = 0.75
 
 // heapBytes returns the heap that a run's keys take, or 0 if `heap` is nil. Nothing in it is compressed.
-func heapBytes(run experiment.Run, heap *driver.Heap) float64 {
+func heapBytes(run experiment.PlannedRun, heap *driver.Heap) float64 {
 	if heap == nil {
 		return 0
 	}
@@ -26,7 +26,7 @@ func heapBytes(run experiment.Run, heap *driver.Heap) float64 {
 // checkHeap rejects a run whose keys do not fit in the heap that the driver gives its servers. It
 // only warns if that depends on how many further writes the run executes. A bulk fill is exempt,
 // because it measures how much the servers can hold. `heap` may be nil.
-func checkHeap(run experiment.Run, heap *driver.Heap) (warning string, err error) {
+func checkHeap(run experiment.PlannedRun, heap *driver.Heap) (warning string, err error) {
 	l := run.Load
 	if heap == nil || l.Bulk() {
 		return "", nil

@@ -8,7 +8,7 @@ import (
 )
 
 // readWriteRun plans the workload read-write.
-func readWriteRun(t *testing.T, params map[string][]string) experiment.Run {
+func readWriteRun(t *testing.T, params map[string][]string) experiment.PlannedRun {
 	t.Helper()
 	spec, _, err := Load("read-write@2")
 	if err != nil {

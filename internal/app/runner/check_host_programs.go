@@ -31,7 +31,7 @@ type hostNeed struct {
 // which the check of the runs reports.
 func (j *Job) hostNeeds(ctx context.Context) (needs []hostNeed) {
 	remoteLoad := slices.ContainsFunc(j.Plan.Hosts, func(name string) bool { return name != experiment.Local })
-	var runs []experiment.Run
+	var runs []experiment.PlannedRun
 	seen := map[string]bool{}
 	for _, run := range j.Runs {
 		if (remoteLoad || hasRemoteNodes(run)) && !seen[run.Deployment()] {
@@ -54,7 +54,7 @@ func (j *Job) hostNeeds(ctx context.Context) (needs []hostNeed) {
 	return needs
 }
 
-func (j *Job) hostNeed(ctx context.Context, plugin executor.Plugin, run experiment.Run) (hostNeed, error) {
+func (j *Job) hostNeed(ctx context.Context, plugin executor.Plugin, run experiment.PlannedRun) (hostNeed, error) {
 	description, err := plugin.Setups.Describe(ctx)
 	if err != nil {
 		return hostNeed{}, err

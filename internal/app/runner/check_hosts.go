@@ -165,7 +165,7 @@ func (j *Job) warnOfMixedVersions() {
 }
 
 // checkHosts checks the hosts of the runs' load generators and nodes.
-func (j *Job) checkHosts(ctx context.Context, runs []experiment.Run) error {
+func (j *Job) checkHosts(ctx context.Context, runs []experiment.PlannedRun) error {
 	generators := 0
 	for _, name := range j.Plan.Hosts {
 		h, _ := launcher.ParseHosts(name) // invalid names are rejected below
@@ -176,7 +176,7 @@ func (j *Job) checkHosts(ctx context.Context, runs []experiment.Run) error {
 			return usererr.MarkUsage(err)
 		}
 	}
-	if slices.ContainsFunc(runs, experiment.Run.Networked) {
+	if slices.ContainsFunc(runs, experiment.PlannedRun.Networked) {
 		if err := j.reacher.CheckNetwork(ctx); err != nil {
 			return err
 		}

@@ -28,7 +28,7 @@ func (r Runner) withLibraries(ctx context.Context, spec experiment.Spec) (experi
 			if !given {
 				continue
 			}
-			plugin, err := r.describe(ctx, experiment.Run{Run: design.Run{Store: store, Env: setup.Env}})
+			plugin, err := r.describe(ctx, experiment.PlannedRun{RunTerms: design.RunTerms{Store: store, Env: setup.Env}})
 			if err != nil || experiment.LibraryOptionOf(plugin) {
 				continue // the check of the plan reports or skips a plugin that cannot start
 			}
@@ -46,8 +46,8 @@ func (r Runner) withLibraries(ctx context.Context, spec experiment.Spec) (experi
 }
 
 // describe asks a plugin before there is a plan.
-func (r Runner) describe(ctx context.Context, run experiment.Run) (protocol.Description, error) {
-	plan := &experiment.Plan{Runs: []experiment.Run{run}}
+func (r Runner) describe(ctx context.Context, run experiment.PlannedRun) (protocol.Description, error) {
+	plan := &experiment.Plan{Runs: []experiment.PlannedRun{run}}
 	probe, err := r.newJob(plan, plan.Runs)
 	if err != nil {
 		return protocol.Description{}, err
@@ -80,7 +80,7 @@ func checkLibraryPlaces(plan *experiment.Plan) error {
 
 // checkLibraries starts each adapter once. It follows the checks of the plugins, which omit the impossible failovers.
 func (j *Job) checkLibraries(ctx context.Context) error {
-	runs := moreslices.Filter(j.Runs, func(run experiment.Run) bool { return len(run.Libraries) > 0 })
+	runs := moreslices.Filter(j.Runs, func(run experiment.PlannedRun) bool { return len(run.Libraries) > 0 })
 	for _, run := range runs {
 		reason := j.whyNoLibraries(j.Plan.Runs[run.Position]) // with its options resolved
 		if reason != "" {
@@ -109,10 +109,10 @@ func (j *Job) checkLibraries(ctx context.Context) error {
 
 // whyNoLibraries returns why a run's libraries cannot be measured, or "". A run without a failover, such as that
 // of a single node, is accepted if another run measures them.
-func (j *Job) whyNoLibraries(run experiment.Run) string {
+func (j *Job) whyNoLibraries(run experiment.PlannedRun) string {
 	declared := j.declared[run.Deployment()]
 	plugin := declared.plugin.Of(declared.guarantees)
-	measures := func(other experiment.Run) bool {
+	measures := func(other experiment.PlannedRun) bool {
 		hasFailover := slices.ContainsFunc(other.Load.Phases, load.Phase.SizesFailover)
 		return hasFailover && other.Nodes > 1 && other.Store == run.Store && slices.Equal(other.Libraries, run.Libraries)
 	}
@@ -130,7 +130,7 @@ func (j *Job) whyNoLibraries(run experiment.Run) string {
 }
 
 // checkAdapter gives an adapter the environment that it will inherit from the plugin.
-func checkAdapter(ctx context.Context, run experiment.Run, name string) error {
+func checkAdapter(ctx context.Context, run experiment.PlannedRun, name string) error {
 	driverName := storename.Driver(run.Store)
 	env := process.MakeEnv(run.Env, driver.HomeVariable(driverName))
 	command, err := adapter.Command(ctx, driverName, name, env)

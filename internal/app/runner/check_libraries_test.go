@@ -12,18 +12,18 @@ import (
 func TestLibrariesNeedLocalLoadAndADeployedCluster(t *testing.T) {
 	for name, c := range map[string]struct {
 		hosts    []string
-		run      experiment.Run
+		run      experiment.PlannedRun
 		rejected bool
 	}{
 		"local generators": {hosts: []string{experiment.Local, experiment.Local}},
-		"emulated network": {run: experiment.Run{Run: design.Run{NodeHosts: []string{selection.OnNetwork}}}},
-		"remote nodes":     {run: experiment.Run{Run: design.Run{NodeHosts: []string{"ssh:node"}}}},
+		"emulated network": {run: experiment.PlannedRun{RunTerms: design.RunTerms{NodeHosts: []string{selection.OnNetwork}}}},
+		"remote nodes":     {run: experiment.PlannedRun{RunTerms: design.RunTerms{NodeHosts: []string{"ssh:node"}}}},
 		"remote load":      {hosts: []string{"ssh:load"}, rejected: true},
 		"load from pods":   {hosts: []string{"kube:1"}, rejected: true},
-		"existing cluster": {run: experiment.Run{Run: design.Run{Endpoints: []string{"node"}}}, rejected: true},
+		"existing cluster": {run: experiment.PlannedRun{RunTerms: design.RunTerms{Endpoints: []string{"node"}}}, rejected: true},
 	} {
 		t.Run(name, func(t *testing.T) {
-			plan := &experiment.Plan{Terms: design.Terms{Hosts: c.hosts}, Runs: []experiment.Run{c.run}}
+			plan := &experiment.Plan{Terms: design.Terms{Hosts: c.hosts}, Runs: []experiment.PlannedRun{c.run}}
 			err := checkLibraryPlaces(plan)
 			if err != nil {
 				t.Errorf("without libraries: %v", err)

@@ -55,7 +55,7 @@ func readCapacity(dataDir string) capacity {
 }
 
 // checkGenerator rejects a run whose threads do not fit in a load generator on this machine.
-func (c capacity) checkGenerator(hosts []string, run experiment.Run) error {
+func (c capacity) checkGenerator(hosts []string, run experiment.PlannedRun) error {
 	if slices.ContainsFunc(hosts, func(name string) bool { return name != experiment.Local }) {
 		return nil
 	}
@@ -80,7 +80,7 @@ func (c capacity) checkGenerator(hosts []string, run experiment.Run) error {
 // checkData rejects a run whose values do not fit on this machine, if the store is local.
 // A store that does not guarantee durability might still write to disk, so checkData only
 // warns if that store's data fits on disk but not in memory.
-func (c capacity) checkData(run experiment.Run, deployed bool, g driver.Guarantees) (warning string, err error) {
+func (c capacity) checkData(run experiment.PlannedRun, deployed bool, g driver.Guarantees) (warning string, err error) {
 	embedded := g.Connections == 0 && g.SharedConnections == 0 && g.Durability == driver.DurableMemory
 	if len(run.Endpoints) > 0 || !run.Here() || !deployed && !embedded {
 		return "", nil

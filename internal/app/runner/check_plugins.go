@@ -23,8 +23,8 @@ type declaration struct {
 }
 
 // byPluginProcess groups runs so that one plugin process can serve each group.
-func byPluginProcess(runs []experiment.Run) map[string][]experiment.Run {
-	groups := map[string][]experiment.Run{}
+func byPluginProcess(runs []experiment.PlannedRun) map[string][]experiment.PlannedRun {
+	groups := map[string][]experiment.PlannedRun{}
 	for _, run := range runs {
 		process := pluginProcess(run)
 		groups[process] = append(groups[process], run)
@@ -32,9 +32,9 @@ func byPluginProcess(runs []experiment.Run) map[string][]experiment.Run {
 	return groups
 }
 
-func pluginProcess(run experiment.Run) string { return fmt.Sprintf("%q %q", run.Store, run.Env) }
+func pluginProcess(run experiment.PlannedRun) string { return fmt.Sprintf("%q %q", run.Store, run.Env) }
 
-func (j *Job) describe(ctx context.Context, run experiment.Run) (protocol.Description, error) {
+func (j *Job) describe(ctx context.Context, run experiment.PlannedRun) (protocol.Description, error) {
 	plugin, err := j.launch(ctx, run)
 	if err != nil {
 		return protocol.Description{}, err
@@ -44,7 +44,7 @@ func (j *Job) describe(ctx context.Context, run experiment.Run) (protocol.Descri
 }
 
 // checkPairing rejects paired runs of a plugin that does not serve them, which the protocol allows.
-func (j *Job) checkPairing(ctx context.Context, plugin executor.Plugin, runs []experiment.Run) error {
+func (j *Job) checkPairing(ctx context.Context, plugin executor.Plugin, runs []experiment.PlannedRun) error {
 	remote, ok := plugin.Loads.(*launch.Plugin)
 	if ok && slices.ContainsFunc(runs, j.Plan.IsPaired) && remote.LacksPairing(ctx) {
 		return experiment.RefusePairing("plugin " + runs[0].Store + " does not support paired runs")
@@ -52,7 +52,7 @@ func (j *Job) checkPairing(ctx context.Context, plugin executor.Plugin, runs []e
 	return nil
 }
 
-func (j *Job) checkPlugin(ctx context.Context, runs []experiment.Run) error {
+func (j *Job) checkPlugin(ctx context.Context, runs []experiment.PlannedRun) error {
 	store := runs[0].Store
 	plugin, err := j.launch(ctx, runs[0])
 	if err != nil {

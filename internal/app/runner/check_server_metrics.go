@@ -24,7 +24,7 @@ func (j *Job) checkServerMetrics(ctx context.Context) error {
 	if err != nil {
 		return usererr.MarkUsage(err)
 	}
-	return j.CheckServerMetrics(ctx, func(r experiment.Run) []string {
+	return j.CheckServerMetrics(ctx, func(r experiment.PlannedRun) []string {
 		var thresholds []comparison.Threshold
 		if g := j.Plan.Gate; g != nil && (r.Setup == g.Baseline || r.Setup == g.Candidate) {
 			thresholds = criteria.ByWorkload[r.Workload]
@@ -36,7 +36,7 @@ func (j *Job) checkServerMetrics(ctx context.Context) error {
 
 // CheckServerMetrics rejects a server metric that a run cannot have, because its driver does not
 // declare it or collection is off. `wanted` returns the names of the metrics that a run needs.
-func (j *Job) CheckServerMetrics(ctx context.Context, wanted func(experiment.Run) []string) error {
+func (j *Job) CheckServerMetrics(ctx context.Context, wanted func(experiment.PlannedRun) []string) error {
 	checked := map[[2]string]bool{} // by store and metric
 	for _, run := range j.Plan.Runs {
 		declared, prepared := j.declared[run.Deployment()]
@@ -71,7 +71,7 @@ func (j *Job) CheckServerMetrics(ctx context.Context, wanted func(experiment.Run
 }
 
 // curatedMetrics asks a store's driver for its curated metrics, before any node exists.
-func (j *Job) curatedMetrics(ctx context.Context, run experiment.Run, setup driver.Setup) (curated []record.ServerMetric, err error) {
+func (j *Job) curatedMetrics(ctx context.Context, run experiment.PlannedRun, setup driver.Setup) (curated []record.ServerMetric, err error) {
 	plugin, err := j.launch(ctx, run)
 	if err != nil {
 		return nil, err

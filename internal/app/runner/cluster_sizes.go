@@ -43,7 +43,7 @@ func (r Runner) withSupportedSizes(ctx context.Context, spec experiment.Spec, pl
 	}
 	spec.DefaultNodes = false
 	ownSizes := func(w experiment.Workload) bool { return len(w.Nodes) > 0 }
-	runs := moreslices.Filter(plan.Runs, func(run experiment.Run) bool {
+	runs := moreslices.Filter(plan.Runs, func(run experiment.PlannedRun) bool {
 		return !isRepetition(run) && len(run.Endpoints) == 0 &&
 			slices.ContainsFunc(defaults, func(s *experiment.Setup) bool { return s.Name == run.Setup }) &&
 			slices.ContainsFunc(spec.Workloads, func(w experiment.Workload) bool { return w.Definition.Ref() == run.Workload && !ownSizes(w) })
@@ -53,7 +53,9 @@ func (r Runner) withSupportedSizes(ctx context.Context, spec experiment.Spec, pl
 		return spec, false, launcher.AsUsage(err)
 	}
 	// An existing cluster cannot shrink with the deployed stores, so those that support its size must keep it.
-	existing := slices.IndexFunc(plan.Runs, func(run experiment.Run) bool { return usesExistingCluster(run) && slices.Contains(sizes, run.Nodes) })
+	existing := slices.IndexFunc(plan.Runs, func(run experiment.PlannedRun) bool {
+		return usesExistingCluster(run) && slices.Contains(sizes, run.Nodes)
+	})
 	if existing >= 0 && len(stores) > 1 && len(spec.Setups) == 1 {
 		stores = append(stores, storeSizes{store: plan.Runs[existing].Store, accepted: sizes})
 	}
@@ -153,7 +155,7 @@ func describeSizes(sizes []int) string {
 
 // askSizes asks the plugins which sizes they accept for the setups of some runs. It omits a setup
 // that is rejected at every size, and a store without a plugin, because the size is not their problem.
-func (r Runner) askSizes(ctx context.Context, plan *experiment.Plan, runs []experiment.Run, sizes []int) (stores []storeSizes, err error) {
+func (r Runner) askSizes(ctx context.Context, plan *experiment.Plan, runs []experiment.PlannedRun, sizes []int) (stores []storeSizes, err error) {
 	probe, err := r.quiet().newJob(plan, runs)
 	if err != nil {
 		return nil, err
@@ -172,7 +174,7 @@ func (r Runner) askSizes(ctx context.Context, plan *experiment.Plan, runs []expe
 	return stores, nil
 }
 
-func (j *Job) askPluginSizes(ctx context.Context, runs []experiment.Run, sizes []int) (stores []storeSizes, err error) {
+func (j *Job) askPluginSizes(ctx context.Context, runs []experiment.PlannedRun, sizes []int) (stores []storeSizes, err error) {
 	plugin, err := j.launch(ctx, runs[0])
 	if err != nil {
 		return nil, err
@@ -182,7 +184,7 @@ func (j *Job) askPluginSizes(ctx context.Context, runs []experiment.Run, sizes [
 	if err != nil {
 		return nil, err
 	}
-	rejection := func(run experiment.Run, nodes int) (reason string, err error) {
+	rejection := func(run experiment.PlannedRun, nodes int) (reason string, err error) {
 		if description.Exceeds(nodes) {
 			return run.Store + " runs on at most " + format.Count(description.MaxNodes, "node"), nil
 		}
@@ -198,7 +200,7 @@ func (j *Job) askPluginSizes(ctx context.Context, runs []experiment.Run, sizes [
 		}
 		return "", err
 	}
-	planned := map[string][]experiment.Run{} // by setup, apart from its size
+	planned := map[string][]experiment.PlannedRun{} // by setup, apart from its size
 	for _, run := range runs {
 		other := run
 		other.Nodes = 0
@@ -218,10 +220,10 @@ func (j *Job) askPluginSizes(ctx context.Context, runs []experiment.Run, sizes [
 
 // acceptedSizes returns the default sizes that a setup accepts, or else the smallest size that it
 // accepts. The runs differ only in settings other than the setup, or in its size.
-func acceptedSizes(runs []experiment.Run, defaults []int, rejection func(experiment.Run, int) (string, error)) (storeSizes, error) {
+func acceptedSizes(runs []experiment.PlannedRun, defaults []int, rejection func(experiment.PlannedRun, int) (string, error)) (storeSizes, error) {
 	s, supported := storeSizes{store: runs[0].Store}, false
 	for _, n := range defaults {
-		if !slices.ContainsFunc(runs, func(r experiment.Run) bool { return r.Nodes == n }) {
+		if !slices.ContainsFunc(runs, func(r experiment.PlannedRun) bool { return r.Nodes == n }) {
 			s.accepted = append(s.accepted, n) // the user has excluded it
 			continue
 		}

@@ -14,7 +14,7 @@ import (
 	"github.com/benchctl/benchctl/internal/text/usererr"
 )
 
-func usesExistingCluster(run experiment.Run) bool { return len(run.Endpoints) > 0 }
+func usesExistingCluster(run experiment.PlannedRun) bool { return len(run.Endpoints) > 0 }
 
 // prepareWithClusterSizes asks the existing clusters of a spec for their sizes, and prepares the spec that has them.
 func (r Runner) prepareWithClusterSizes(ctx context.Context, spec experiment.Spec, plan *experiment.Plan) (*Job, error) {
@@ -23,7 +23,9 @@ func (r Runner) prepareWithClusterSizes(ctx context.Context, spec experiment.Spe
 		return nil, err
 	}
 	spec, err = spec.WithClusterSizes(func(store string, endpoints []string) int {
-		i := slices.IndexFunc(plan.Runs, func(run experiment.Run) bool { return run.Store == store && slices.Equal(run.Endpoints, endpoints) })
+		i := slices.IndexFunc(plan.Runs, func(run experiment.PlannedRun) bool {
+			return run.Store == store && slices.Equal(run.Endpoints, endpoints)
+		})
 		if i < 0 { // the store is excluded
 			return 0
 		}
@@ -36,7 +38,7 @@ func (r Runner) prepareWithClusterSizes(ctx context.Context, spec experiment.Spe
 }
 
 // askClusterSize returns 0 on any failure, which the checks of the runs then report.
-func (j *Job) askClusterSize(ctx context.Context, run experiment.Run) int {
+func (j *Job) askClusterSize(ctx context.Context, run experiment.PlannedRun) int {
 	plugin, err := j.launch(ctx, run)
 	if err != nil {
 		return 0
@@ -82,7 +84,7 @@ func (r Runner) prepareForExisting(ctx context.Context, spec experiment.Spec, pl
 }
 
 // admitWithAnyReads is like admit, for a run whose read mode is still to be chosen.
-func (j *Job) admitWithAnyReads(ctx context.Context, run experiment.Run) (a safety.Admission, err error) {
+func (j *Job) admitWithAnyReads(ctx context.Context, run experiment.PlannedRun) (a safety.Admission, err error) {
 	for _, reads := range driver.ReadConsistencies {
 		run.Reads = reads
 		a, err = j.admit(ctx, run)
@@ -94,7 +96,7 @@ func (j *Job) admitWithAnyReads(ctx context.Context, run experiment.Run) (a safe
 }
 
 // checkHazards rejects a plan before its first run if any run on an existing cluster lacks the consent to a hazard.
-func (j *Job) checkHazards(ctx context.Context, plugin executor.Plugin, runs []experiment.Run) error {
+func (j *Job) checkHazards(ctx context.Context, plugin executor.Plugin, runs []experiment.PlannedRun) error {
 	inspected := map[string]protocol.Inspection{}
 	for _, run := range runs {
 		run = j.Plan.Runs[run.Position] // with its options resolved
@@ -131,14 +133,14 @@ func (j *Job) tryInspect(ctx context.Context, plugin executor.Plugin, setup driv
 	return found
 }
 
-func clusterName(run experiment.Run) string {
+func clusterName(run experiment.PlannedRun) string {
 	return run.Store + " " + strings.Join(run.Endpoints, " ")
 }
 
 // identifyClusters lets the plan find out which of its existing clusters are the same, before any of
 // them gets a budget.
 func (j *Job) identifyClusters(ctx context.Context) {
-	named := map[string]experiment.Run{}
+	named := map[string]experiment.PlannedRun{}
 	for _, run := range j.Runs {
 		if usesExistingCluster(run) {
 			named[clusterName(run)] = j.Plan.Runs[run.Position] // with its options resolved
@@ -154,7 +156,7 @@ func (j *Job) identifyClusters(ctx context.Context) {
 
 // admit inspects a run's external cluster. Only the driver can check the protocol, the TLS
 // settings and the credentials.
-func (j *Job) admit(ctx context.Context, run experiment.Run) (a safety.Admission, err error) {
+func (j *Job) admit(ctx context.Context, run experiment.PlannedRun) (a safety.Admission, err error) {
 	plugin, err := j.launch(ctx, run)
 	if err != nil {
 		return a, err

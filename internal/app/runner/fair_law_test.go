@@ -301,7 +301,7 @@ func TestAnExistingClusterKeepsItsOptions(t *testing.T) {
 		run := readWriteRun(t, nil)
 		run.Store = store
 		run.Endpoints = []string{"existing"} // the search asks only for the driver's description
-		search := newFairSearch(&Job{Plan: &experiment.Plan{}}, []experiment.Run{run})
+		search := newFairSearch(&Job{Plan: &experiment.Plan{}}, []experiment.PlannedRun{run})
 		sets := search.optionSets(ctx, search.runs, []time.Duration{time.Minute})
 		if len(sets) != 1 || len(sets[0]) > 0 {
 			t.Errorf("%s: the search may try %v", store, sets)

@@ -25,14 +25,14 @@ const maxVariants = 64
 // knows no store: it asks the plugins for the guarantees of each variant of their setups.
 type fairSearch struct {
 	job       *Job
-	runs      []experiment.Run
-	freeReads func(experiment.Run) bool // whether the read mode of a run may change
+	runs      []experiment.PlannedRun
+	freeReads func(experiment.PlannedRun) bool // whether the read mode of a run may change
 	// remedy allows settings that only the user may choose: weaker durability, and other values for
 	// options that are set.
 	remedy bool
 
 	plugins  map[string]askedPlugin // by plugin process
-	declared map[string]declaration // by experiment.Run.Deployment
+	declared map[string]declaration // by experiment.PlannedRun.Deployment
 	rejected map[string]error       // likewise; asking again about an unreachable cluster would be slow
 }
 
@@ -57,7 +57,7 @@ type candidate struct {
 	variants []variant
 }
 
-func newFairSearch(j *Job, runs []experiment.Run) *fairSearch {
+func newFairSearch(j *Job, runs []experiment.PlannedRun) *fairSearch {
 	return &fairSearch{job: j, runs: runs, plugins: map[string]askedPlugin{}, declared: map[string]declaration{}, rejected: map[string]error{}}
 }
 
@@ -72,7 +72,7 @@ func (s *fairSearch) close() {
 // findRemedy returns the smallest change that makes all sides like for like.
 func (s *fairSearch) findRemedy(ctx context.Context) (_ design.Settings, confirmed bool) {
 	modes := []driver.Consistency{""}
-	if !slices.ContainsFunc(s.runs, func(run experiment.Run) bool { return run.Reads != s.runs[0].Reads }) {
+	if !slices.ContainsFunc(s.runs, func(run experiment.PlannedRun) bool { return run.Reads != s.runs[0].Reads }) {
 		modes = append(modes, driver.ReadConsistencies...)
 	}
 	best := cheapest(s.candidates(ctx, modes), func(c candidate) []int {
@@ -226,14 +226,14 @@ func (s *fairSearch) stores() (names []string) {
 	return slices.Compact(names)
 }
 
-func runsOf(runs []experiment.Run, store string) []experiment.Run {
-	return moreslices.Filter(runs, func(run experiment.Run) bool { return run.Store == store })
+func runsOf(runs []experiment.PlannedRun, store string) []experiment.PlannedRun {
+	return moreslices.Filter(runs, func(run experiment.PlannedRun) bool { return run.Store == store })
 }
 
 // variants returns the variants of one store's runs that differ in their guarantees, transport or premises,
 // each with the fewest changes that give it. There are none if the store rejects the read mode.
 // `timeouts` are the session timeouts of all stores.
-func (s *fairSearch) variants(ctx context.Context, runs []experiment.Run, mode driver.Consistency, timeouts []time.Duration) (found []variant) {
+func (s *fairSearch) variants(ctx context.Context, runs []experiment.PlannedRun, mode driver.Consistency, timeouts []time.Duration) (found []variant) {
 	unchanged, accepted := s.declare(ctx, runs, mode, nil)
 	if !accepted {
 		return nil
@@ -277,7 +277,7 @@ func changesWrites(before, after []difference.PlannedRun) bool {
 }
 
 // givenValues returns the distinct values that runs give to an option.
-func givenValues(runs []experiment.Run, option string) (values []string) {
+func givenValues(runs []experiment.PlannedRun, option string) (values []string) {
 	for _, run := range runs {
 		if value, given := run.Options[option]; given && !slices.Contains(values, value) {
 			values = append(values, value)
@@ -287,7 +287,7 @@ func givenValues(runs []experiment.Run, option string) (values []string) {
 }
 
 // mayChange reports whether the search may try other values of an option for one store's runs.
-func (s *fairSearch) mayChange(runs []experiment.Run, option string) bool {
+func (s *fairSearch) mayChange(runs []experiment.PlannedRun, option string) bool {
 	isTimeout := option == driver.OptionSessionTimeout
 	given := len(givenValues(runs, option))
 	switch {
@@ -295,14 +295,14 @@ func (s *fairSearch) mayChange(runs []experiment.Run, option string) bool {
 		return false
 	case slices.ContainsFunc(runs, usesExistingCluster): // options do not change its servers, but a client asks for its own timeout
 		return s.remedy && isTimeout
-	case isTimeout && slices.ContainsFunc(runs, func(run experiment.Run) bool { return run.Load.SessionTimeout > 0 }):
+	case isTimeout && slices.ContainsFunc(runs, func(run experiment.PlannedRun) bool { return run.Load.SessionTimeout > 0 }):
 		return s.remedy
 	}
 	return given == 0 || s.remedy
 }
 
 // optionSets returns the sets of options to try on one store's runs, the smallest first.
-func (s *fairSearch) optionSets(ctx context.Context, runs []experiment.Run, timeouts []time.Duration) []map[string]string {
+func (s *fairSearch) optionSets(ctx context.Context, runs []experiment.PlannedRun, timeouts []time.Duration) []map[string]string {
 	sets := []map[string]string{{}}
 	for _, option := range s.plugin(ctx, runs[0]).description.Options {
 		if !s.mayChange(runs, option.Name) {
@@ -365,7 +365,7 @@ func (s *fairSearch) syncWindows() (windows []time.Duration) {
 // declare asks a plugin about runs with another read mode and options. An error only rules out these
 // settings: the check of the final plan reports the errors that matter.
 func (s *fairSearch) declare(
-	ctx context.Context, runs []experiment.Run, mode driver.Consistency, options map[string]string,
+	ctx context.Context, runs []experiment.PlannedRun, mode driver.Consistency, options map[string]string,
 ) (planned []difference.PlannedRun, accepted bool) {
 	for _, run := range runs {
 		if mode != "" && s.freeReads(run) {
@@ -383,7 +383,7 @@ func (s *fairSearch) declare(
 	return planned, true
 }
 
-func (s *fairSearch) ask(ctx context.Context, run experiment.Run) (d declaration, err error) {
+func (s *fairSearch) ask(ctx context.Context, run experiment.PlannedRun) (d declaration, err error) {
 	if d, asked := s.declared[run.Deployment()]; asked {
 		return d, nil
 	}
@@ -406,7 +406,7 @@ func (s *fairSearch) ask(ctx context.Context, run experiment.Run) (d declaration
 }
 
 // plugin returns the plugin of a run, which it starts on first use.
-func (s *fairSearch) plugin(ctx context.Context, run experiment.Run) askedPlugin {
+func (s *fairSearch) plugin(ctx context.Context, run experiment.PlannedRun) askedPlugin {
 	process := pluginProcess(run)
 	if p, started := s.plugins[process]; started {
 		return p

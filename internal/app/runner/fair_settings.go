@@ -28,7 +28,7 @@ func (r Runner) withChosenSettings(ctx context.Context, spec experiment.Spec, pl
 	defer search.close()
 	var fair design.Settings
 	if spec.ChoosesSettings() {
-		search.freeReads = func(run experiment.Run) bool { return spec.ChoosesReads(run.Workload) }
+		search.freeReads = func(run experiment.PlannedRun) bool { return spec.ChoosesReads(run.Workload) }
 		fair = search.findFairest(ctx)
 	}
 	spec = r.withFairChoice(spec, fair)
@@ -68,7 +68,7 @@ func (r Runner) withFairChoice(spec experiment.Spec, fair design.Settings) exper
 func (s *fairSearch) findHeaps(ctx context.Context) (heaps design.Settings) {
 	for _, store := range s.stores() {
 		runs := runsOf(s.runs, store)
-		limited := slices.ContainsFunc(runs, func(run experiment.Run) bool { return run.NodeMemory != "" })
+		limited := slices.ContainsFunc(runs, func(run experiment.PlannedRun) bool { return run.NodeMemory != "" })
 		if !limited || slices.ContainsFunc(runs, usesExistingCluster) || len(givenValues(runs, storeoption.HeapOption)) > 0 {
 			continue
 		}
@@ -110,12 +110,12 @@ func withEntry[V any](m map[string]V, key string, value V) map[string]V {
 }
 
 // isRepetition reports whether an earlier run of the plan has the same combination.
-func isRepetition(run experiment.Run) bool { return run.Repeat > 0 && !run.Once }
+func isRepetition(run experiment.PlannedRun) bool { return run.Repeat > 0 && !run.Once }
 
 // combinationsOf returns the first run of each combination. The steps of a capacity search are not
 // compared with each other, so it keeps only one for each setup.
-func combinationsOf(plan *experiment.Plan) []experiment.Run {
-	runs := moreslices.Filter(plan.Runs, func(r experiment.Run) bool { return !isRepetition(r) })
+func combinationsOf(plan *experiment.Plan) []experiment.PlannedRun {
+	runs := moreslices.Filter(plan.Runs, func(r experiment.PlannedRun) bool { return !isRepetition(r) })
 	if plan.Capacity != nil {
 		return withOneLoad(runs)
 	}
@@ -123,8 +123,8 @@ func combinationsOf(plan *experiment.Plan) []experiment.Run {
 }
 
 // withOneLoad keeps, for each workload, the runs with the parameters and threads of its first run.
-func withOneLoad(runs []experiment.Run) (kept []experiment.Run) {
-	first := map[string]experiment.Run{}
+func withOneLoad(runs []experiment.PlannedRun) (kept []experiment.PlannedRun) {
+	first := map[string]experiment.PlannedRun{}
 	for _, run := range runs {
 		if _, seen := first[run.Workload]; !seen {
 			first[run.Workload] = run
@@ -136,7 +136,7 @@ func withOneLoad(runs []experiment.Run) (kept []experiment.Run) {
 	return kept
 }
 
-func plannedRun(run experiment.Run, d declaration) difference.PlannedRun {
+func plannedRun(run experiment.PlannedRun, d declaration) difference.PlannedRun {
 	d.setup.Nodes = run.Nodes // of an existing cluster, the driver counts only the endpoints
 	return difference.PlannedRun{
 		DeclaredSetup: comparison.DeclaredSetup{Setup: d.setup, Guarantees: d.guarantees},

@@ -98,4 +98,4 @@ func (r Runner) checkHostsFirst(ctx context.Context, spec experiment.Spec, plan 
 	return trial.checkHostsFirst(ctx, optional)
 }
 
-func hasRemoteNodes(run experiment.Run) bool { return !run.Here() }
+func hasRemoteNodes(run experiment.PlannedRun) bool { return !run.Here() }

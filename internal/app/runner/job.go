@@ -27,7 +27,7 @@ import (
 // Job is an experiment that has been checked and can be executed once.
 type Job struct {
 	Plan *experiment.Plan
-	Runs []experiment.Run // the runs to execute
+	Runs []experiment.PlannedRun // the runs to execute
 	// Earlier is the archived state of a resumed experiment.
 	Earlier experiment.Earlier
 
@@ -36,7 +36,7 @@ type Job struct {
 	reacher   launcher.Reacher
 	hosts     *hostSet
 	archive   *archive.Archive       // read-only until the runs start; nil before that for a new experiment
-	declared  map[string]declaration // by experiment.Run.Deployment
+	declared  map[string]declaration // by experiment.PlannedRun.Deployment
 	deploys   bool                   // some plugin starts nodes on this machine
 	extension extension
 
@@ -51,7 +51,7 @@ type Job struct {
 
 // newJob checks the plugins against the lock file, if the runner asks for that, before any of
 // them is started.
-func (r Runner) newJob(plan *experiment.Plan, runs []experiment.Run) (*Job, error) {
+func (r Runner) newJob(plan *experiment.Plan, runs []experiment.PlannedRun) (*Job, error) {
 	if r.hosts == nil {
 		r.hosts = r.newHostSet()
 	}
@@ -272,11 +272,11 @@ func (a runArchive) BeginRun(ctx context.Context, r record.Run, phases []record.
 // silent is the default observer.
 type silent struct{}
 
-func (silent) ExperimentStarted(int64, []experiment.Run)                          {}
-func (silent) RunStarted(experiment.Run)                                          {}
-func (silent) RunEnded(experiment.Run, int64, record.State, time.Duration, error) {}
-func (silent) Looked([]experiment.Run)                                            {}
-func (silent) Doing(string)                                                       {}
-func (silent) Left(string)                                                        {}
-func (silent) PhaseStarted(load.Phase)                                            {}
-func (silent) Progress(load.Phase, time.Duration, int64, int64)                   {}
+func (silent) ExperimentStarted(int64, []experiment.PlannedRun)                          {}
+func (silent) RunStarted(experiment.PlannedRun)                                          {}
+func (silent) RunEnded(experiment.PlannedRun, int64, record.State, time.Duration, error) {}
+func (silent) Looked([]experiment.PlannedRun)                                            {}
+func (silent) Doing(string)                                                              {}
+func (silent) Left(string)                                                               {}
+func (silent) PhaseStarted(load.Phase)                                                   {}
+func (silent) Progress(load.Phase, time.Duration, int64, int64)                          {}

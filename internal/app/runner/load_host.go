@@ -40,7 +40,7 @@ func (j *Job) loadHost(ctx context.Context) (host.Host, error) {
 }
 
 // startOnLoadHost starts a run's plugin on the host of the first load generator.
-func (j *Job) startOnLoadHost(ctx context.Context, run experiment.Run) (*launch.Plugin, error) {
+func (j *Job) startOnLoadHost(ctx context.Context, run experiment.PlannedRun) (*launch.Plugin, error) {
 	on, err := j.loadHost(ctx)
 	if err != nil {
 		return nil, err
@@ -70,7 +70,7 @@ func (j *Job) checkResumedPlugin(ctx context.Context, store string, local execut
 }
 
 // launch launches the plugin that checks a run, and other runs with the same store and environment.
-func (j *Job) launch(ctx context.Context, run experiment.Run) (executor.Plugin, error) {
+func (j *Job) launch(ctx context.Context, run experiment.PlannedRun) (executor.Plugin, error) {
 	plugin, err := j.plugins.Launch(ctx, run.Store, run.Env)
 	if err != nil || j.loadHostName() == "" {
 		return plugin, err
@@ -87,7 +87,7 @@ func (j *Job) launch(ctx context.Context, run experiment.Run) (executor.Plugin, 
 type remotePreparer struct {
 	executor.Preparer
 	job    *Job
-	run    experiment.Run
+	run    experiment.PlannedRun
 	remote *launch.Plugin
 }
 

@@ -80,7 +80,7 @@ func (o *Origin) Check(spec experiment.Spec, trusted bool) error {
 	return distrust(o.ID, outside)
 }
 
-func runsOfStores(all []experiment.Run, stores []string) (runs []experiment.Run) {
+func runsOfStores(all []experiment.PlannedRun, stores []string) (runs []experiment.PlannedRun) {
 	for _, store := range stores {
 		runs = append(runs, runsOf(all, store)...)
 	}
@@ -112,7 +112,7 @@ func (r Runner) prepareBesidePeers(ctx context.Context, spec experiment.Spec) (*
 	}
 	search := newFairSearch(probe, combinationsOf(plan))
 	defer search.close()
-	search.freeReads = func(experiment.Run) bool { return false }
+	search.freeReads = func(experiment.PlannedRun) bool { return false }
 	fair := search.findFairest(ctx)
 	maps.DeleteFunc(fair.Options, func(key, _ string) bool {
 		store, _, _ := strings.Cut(key, ".")

@@ -129,7 +129,7 @@ func parseResumedPlan(ctx context.Context, from *archive.Archive, id int64, docu
 }
 
 // missingRuns returns the runs that an experiment still needs. A new experiment needs no archive.
-func missingRuns(ctx context.Context, plan *experiment.Plan, earlier experiment.Earlier, from *archive.Archive) ([]experiment.Run, error) {
+func missingRuns(ctx context.Context, plan *experiment.Plan, earlier experiment.Earlier, from *archive.Archive) ([]experiment.PlannedRun, error) {
 	scheduler, err := results.NewScheduler(from, plan)
 	if err != nil {
 		return nil, err

@@ -25,7 +25,7 @@ func (r Runner) withSharingStores(ctx context.Context, spec experiment.Spec) (ex
 		return spec, err
 	}
 	for _, store := range spec.Stores {
-		runs := moreslices.Filter(runsOf(combinationsOf(plan), store), func(run experiment.Run) bool { return run.SharesConnections })
+		runs := moreslices.Filter(runsOf(combinationsOf(plan), store), func(run experiment.PlannedRun) bool { return run.SharesConnections })
 		if len(runs) > 0 && probe.canShare(ctx, runs[0]) && probe.checkPlugin(ctx, runs) == nil {
 			spec.SharingStores = append(spec.SharingStores, store)
 		}
@@ -36,7 +36,7 @@ func (r Runner) withSharingStores(ctx context.Context, spec experiment.Spec) (ex
 	return spec, ctx.Err()
 }
 
-func (j *Job) canShare(ctx context.Context, run experiment.Run) bool {
+func (j *Job) canShare(ctx context.Context, run experiment.PlannedRun) bool {
 	description, err := j.describe(ctx, run)
 	return err == nil && description.Has(driver.CapabilitySharedConnections)
 }

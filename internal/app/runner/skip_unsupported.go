@@ -58,7 +58,7 @@ func (j *Job) unsupported(ctx context.Context, store string) (skips []design.Ski
 	}
 	type process struct{ workload, env string }
 	var order []process
-	runs := map[process][]experiment.Run{}
+	runs := map[process][]experiment.PlannedRun{}
 	for _, run := range j.Plan.Runs {
 		if run.Store != store || isRepetition(run) {
 			continue

@@ -17,7 +17,7 @@ const (
 	shortTimeout = time.Millisecond
 )
 
-var runDimensions = dimension.FieldsOf[experiment.Run]()
+var runDimensions = dimension.FieldsOf[experiment.PlannedRun]()
 
 // implausibleDurations returns a warning for each of a plan's durations that may have the wrong unit.
 // It omits the lengths of phases, which the plan's estimated duration shows.

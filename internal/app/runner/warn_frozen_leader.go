@@ -20,7 +20,7 @@ func (j *Job) warnOfFreeze(check func() error) {
 }
 
 // silencesLocalLeader omits nodes on other hosts and on the emulated network, whose agents have their own privileges.
-func silencesLocalLeader(run experiment.Run) bool {
+func silencesLocalLeader(run experiment.PlannedRun) bool {
 	silences := func(p load.Phase) bool { return p.SizesFailover() && p.Faults[0].Do == load.Pause }
 	return len(run.NodeHosts)+len(run.Endpoints) == 0 && slices.ContainsFunc(run.Load.Phases, silences)
 }

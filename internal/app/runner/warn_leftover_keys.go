@@ -20,7 +20,7 @@ func (j *Job) noteLeftovers(ctx context.Context) {
 	seen := map[string]bool{}
 	for _, run := range j.Runs {
 		run = j.Plan.Runs[run.Position] // with its options resolved
-		cluster := run.Store + " at " + strings.Join(experiment.Masked([]experiment.Run{run})[0].Endpoints, ", ")
+		cluster := run.Store + " at " + strings.Join(experiment.Masked([]experiment.PlannedRun{run})[0].Endpoints, ", ")
 		if len(run.Endpoints) == 0 || seen[cluster] {
 			continue
 		}
@@ -37,7 +37,7 @@ func (j *Job) noteLeftovers(ctx context.Context) {
 	}
 }
 
-func (j *Job) leftovers(ctx context.Context, run experiment.Run, setup driver.Setup) ([]client.Leftover, error) {
+func (j *Job) leftovers(ctx context.Context, run experiment.PlannedRun, setup driver.Setup) ([]client.Leftover, error) {
 	plugin, err := j.startOnLoadHost(ctx, run)
 	if err != nil {
 		return nil, err

@@ -36,11 +36,11 @@ func (j *Job) warnOfUnlikeSides(ctx context.Context, fair bool) {
 }
 
 // findRemedy returns the settings that would make runs like for like, or nil if it finds none.
-func (j *Job) findRemedy(ctx context.Context, runs []experiment.Run) *design.Settings {
+func (j *Job) findRemedy(ctx context.Context, runs []experiment.PlannedRun) *design.Settings {
 	search := newFairSearch(j, runs)
 	defer search.close()
 	maps.Copy(search.declared, j.declared)
-	search.freeReads = func(experiment.Run) bool { return true }
+	search.freeReads = func(experiment.PlannedRun) bool { return true }
 	search.remedy = true
 	settings, confirmed := search.findRemedy(ctx)
 	if !confirmed {

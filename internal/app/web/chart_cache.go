@@ -18,7 +18,7 @@ const many = 2_000_000
 // cachedChart returns a run's chart, using the cache if the run has many samples. The cache is per user
 // rather than in the archive's directory, because cached charts are embedded unescaped and files
 // that come with an archive cannot be trusted.
-func (s *Server) cachedChart(a record.Account, kind string, draw func() ([]page.Figure, error)) ([]page.Figure, error) {
+func (s *Server) cachedChart(a record.Account, kind string, draw func() ([]page.Chart, error)) ([]page.Chart, error) {
 	samples := int64(0)
 	for _, p := range a.Phases {
 		samples += p.Samples
@@ -28,7 +28,7 @@ func (s *Server) cachedChart(a record.Account, kind string, draw func() ([]page.
 	}
 	of := fmt.Sprint(kind, s.Program, s.Archive.Path(), a.ID, a.UID, a.EndedAt, samples, a.PrunedAt)
 	file := filepath.Join(s.Cache, fmt.Sprintf("run-%x.figures", sha256.Sum256([]byte(of))))
-	var drawn []page.Figure
+	var drawn []page.Chart
 	if content, err := os.ReadFile(file); err == nil && gob.NewDecoder(bytes.NewReader(content)).Decode(&drawn) == nil {
 		return drawn, nil
 	}

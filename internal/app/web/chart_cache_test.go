@@ -20,9 +20,9 @@ func TestCachesExpensiveCharts(t *testing.T) {
 	}
 	defer of.Close()
 	s := &Server{Archive: of, Cache: filepath.Join(dir, "cache")}
-	one := []page.Figure{{Kind: "heatmap", Title: "Latency", Light: []byte("<svg/>"), Values: []tables.Named{{Name: "values"}}}}
+	one := []page.Chart{{Kind: "heatmap", Title: "Latency", Light: []byte("<svg/>"), Values: []tables.Named{{Name: "values"}}}}
 	drawn := 0
-	draw := func() ([]page.Figure, error) {
+	draw := func() ([]page.Chart, error) {
 		drawn++
 		return one, nil
 	}

@@ -39,7 +39,7 @@ type chartPage struct {
 	Tabs, More []chosenLink
 	Replaced   string // why this is not the chart that the user had before changing the filters
 	Nothing    string // why there is no chart
-	Figures    []page.Figure
+	Figures    []page.Chart
 	Downloads  []page.Link
 	Command    string
 	Notes      []string

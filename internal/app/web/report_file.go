@@ -32,7 +32,7 @@ type compared struct {
 // fileName returns the name of a download, which begins with the experiments that it shows.
 func (c compared) fileName(name string) string {
 	const maxNamed = 4
-	var drawn []*comparison.Run
+	var drawn []*comparison.ComparedRun
 	for _, w := range c.Workloads {
 		drawn = append(drawn, w.Basis().Runs...)
 	}

@@ -133,7 +133,7 @@ func (s *Server) streamCharts(w http.ResponseWriter, r *http.Request, a record.A
 		if err := flushWithProgress(w, "Drawing: "+name+"…"); err != nil {
 			return err
 		}
-		figures, err := s.cachedChart(a, name, func() ([]page.Figure, error) { return s.drawRunChart(r, a.ID, name) })
+		figures, err := s.cachedChart(a, name, func() ([]page.Chart, error) { return s.drawRunChart(r, a.ID, name) })
 		if err != nil {
 			return err
 		}
@@ -145,7 +145,7 @@ func (s *Server) streamCharts(w http.ResponseWriter, r *http.Request, a record.A
 }
 
 // drawRunChart draws one kind of chart for a run, if the run has the data for it.
-func (s *Server) drawRunChart(r *http.Request, run int64, name string) ([]page.Figure, error) {
+func (s *Server) drawRunChart(r *http.Request, run int64, name string) ([]page.Chart, error) {
 	kind, err := kindOf(name)
 	if err != nil {
 		return nil, err
@@ -161,7 +161,7 @@ func (s *Server) drawRunChart(r *http.Request, run int64, name string) ([]page.F
 }
 
 // figureSections wraps each figure in a section.
-func figureSections(figures []page.Figure) []page.Section {
+func figureSections(figures []page.Chart) []page.Section {
 	var sections []page.Section
 	for i := range figures {
 		f := &figures[i]

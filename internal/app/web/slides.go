@@ -25,7 +25,7 @@ type opening struct {
 	PDF         page.Link   // empty if there is no deck
 	Alerts      []block     // those of `report`, on the first page
 	Answer      *answerView // nil on the first page
-	Slides      []page.Figure
+	Slides      []page.Chart
 	Deferred    bool   // a script loads the slides
 	Nothing     string // why there is no result
 	Failed      string
@@ -100,13 +100,13 @@ func (s *Server) openingOf(ctx context.Context, c compared, maximum int) (openin
 	return o, err
 }
 
-func drawInline(slides []chart.Figure) (figures []page.Figure, _ error) {
+func drawInline(slides []chart.Figure) (figures []page.Chart, _ error) {
 	for _, slide := range slides {
 		light, dark, err := deck.InPage(slide, chart.SlidePreset)
 		if err != nil {
 			return nil, err
 		}
-		figures = append(figures, page.Figure{Light: light, Dark: dark})
+		figures = append(figures, page.Chart{Light: light, Dark: dark})
 	}
 	return figures, nil
 }

@@ -13,15 +13,15 @@ import (
 const version = 1
 
 // Encode returns the stored form. Equal evidence has equal bytes.
-func (r *Run) Encode() []byte {
+func (r *Record) Encode() []byte {
 	c := &codec{}
 	c.run(r)
 	return c.data
 }
 
 // Decode parses the stored form. The result refers to `data`.
-func Decode(data []byte) (*Run, error) {
-	r := &Run{}
+func Decode(data []byte) (*Record, error) {
+	r := &Record{}
 	c := &codec{data: data, decoding: true}
 	c.run(r)
 	if c.invalid || len(c.data) > 0 {
@@ -37,7 +37,7 @@ type codec struct {
 	invalid  bool
 }
 
-func (c *codec) run(r *Run) {
+func (c *codec) run(r *Record) {
 	stored := version
 	integer(c, &stored)
 	c.invalid = c.invalid || stored != version

@@ -16,7 +16,7 @@ import (
 const maxBlocks = 1 << 16
 
 // Collect computes the evidence of a run in one pass over its samples.
-func Collect(ctx context.Context, from Scanner, facts Facts, limits Limits) (*Run, error) {
+func Collect(ctx context.Context, from Scanner, facts Facts, limits Limits) (*Record, error) {
 	c := newCollector(facts, limits)
 	err := from.Scan(ctx, facts.Run.ID, []func(sample.Header, []sample.Sample){c.add})
 	if err != nil {
@@ -119,8 +119,8 @@ func (p *phaseCollector) blockOf(s sample.Sample, blocks int64) int64 {
 	return min(max(index, 0), blocks-1)
 }
 
-func (c *collector) finish() *Run {
-	run := &Run{Limits: c.limits}
+func (c *collector) finish() *Record {
+	run := &Record{Limits: c.limits}
 	for _, p := range c.phases {
 		for _, f := range p.failovers {
 			run.Failovers = append(run.Failovers, f.finish(c.limits))

@@ -17,15 +17,15 @@ import (
 	"github.com/benchctl/benchctl/internal/workload/target"
 )
 
-// Run is the evidence of one run.
-type Run struct {
+// Record is the evidence of one run.
+type Record struct {
 	Limits    Limits
 	Rows      []Row
 	Failovers []Failover
 }
 
 // HasBlocks reports whether any row has blocks.
-func (r *Run) HasBlocks() bool {
+func (r *Record) HasBlocks() bool {
 	return slices.ContainsFunc(r.Rows, func(row Row) bool { return len(row.Blocks) > 0 })
 }
 

@@ -50,7 +50,7 @@ func drawRequests(random *rand.Rand) (all requests) {
 }
 
 // stored returns the evidence as it is read from an archive.
-func (r requests) stored(t testing.TB, limits Limits) *Run {
+func (r requests) stored(t testing.TB, limits Limits) *Record {
 	t.Helper()
 	collected, err := Collect(t.Context(), r, Facts{
 		Run:    &record.Run{Params: map[string]string{ramp.MethodParam: "pooled"}},
@@ -111,7 +111,7 @@ func (r requests) count(duration func(sample.Sample) int64, threshold int64) (c 
 	return c
 }
 
-func (r *Run) count(of func(Block) Outcomes, threshold int64) (c counts, exact bool) {
+func (r *Record) count(of func(Block) Outcomes, threshold int64) (c counts, exact bool) {
 	var durations stats.Histogram
 	exact = true
 	for i, block := range r.Rows[0].Blocks {

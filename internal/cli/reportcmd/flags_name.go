@@ -34,7 +34,7 @@ func withSides(
 	if err != nil {
 		return nil, cmdenv.Usagef("invalid names in the chart's metadata: plot the chart without --from")
 	}
-	var runs []*comparison.Run
+	var runs []*comparison.ComparedRun
 	if len(names) > 0 {
 		runs, err = runsToName(ctx, from, e, ids)
 		if err != nil {
@@ -51,7 +51,7 @@ func withSides(
 }
 
 // runsToName reads the settings of the selected runs, including the failed ones, whose stores an answer names too.
-func runsToName(ctx context.Context, from *archive.Archive, e *selection.Expression, ids []int64) (runs []*comparison.Run, err error) {
+func runsToName(ctx context.Context, from *archive.Archive, e *selection.Expression, ids []int64) (runs []*comparison.ComparedRun, err error) {
 	if ids == nil {
 		ids, _, err = reader.Find(ctx, from, e)
 		if err != nil {
@@ -66,7 +66,7 @@ func runsToName(ctx context.Context, from *archive.Archive, e *selection.Express
 		return nil, &reader.NoRuns{}
 	}
 	for i, r := range records {
-		run := &comparison.Run{Run: &records[i], Setup: &driver.Setup{}}
+		run := &comparison.ComparedRun{Run: &records[i], Setup: &driver.Setup{}}
 		err = json.Unmarshal(r.Setup, run.Setup)
 		if err != nil {
 			return nil, fmt.Errorf("%w: the setup of run %d: %w", comparison.ErrDocument, r.ID, err)

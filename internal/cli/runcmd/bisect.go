@@ -161,7 +161,7 @@ type stepProgress struct {
 	shown *cmdenv.LineSet
 }
 
-func (p stepProgress) ExperimentStarted(id int64, runs []experiment.Run) {
+func (p stepProgress) ExperimentStarted(id int64, runs []experiment.PlannedRun) {
 	if p.verbose {
 		p.progress.ExperimentStarted(id, runs)
 		return
@@ -169,7 +169,7 @@ func (p stepProgress) ExperimentStarted(id int64, runs []experiment.Run) {
 	p.showBar(runs)
 }
 
-func (p stepProgress) RunEnded(run experiment.Run, id int64, state record.State, took time.Duration, failure error) {
+func (p stepProgress) RunEnded(run experiment.PlannedRun, id int64, state record.State, took time.Duration, failure error) {
 	if p.verbose {
 		p.progress.RunEnded(run, id, state, took, failure)
 		return

@@ -69,7 +69,7 @@ func printSafetyReviews(w io.Writer, reviews []safety.Review) {
 }
 
 // withClusterSizes returns the runs with the node counts that their existing clusters report.
-func withClusterSizes(runs []experiment.Run, reviews []safety.Review) []experiment.Run {
+func withClusterSizes(runs []experiment.PlannedRun, reviews []safety.Review) []experiment.PlannedRun {
 	runs = slices.Clone(runs)
 	for _, r := range reviews {
 		for i := range runs {

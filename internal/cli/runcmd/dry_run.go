@@ -53,7 +53,7 @@ func (e *execution) dryRun(ctx context.Context, job *runner.Job) error {
 			Seed: plan.Seed, ExpectedSeconds: total.Typical.Round(time.Second).Seconds(), Runs: runs, Faults: faultsOf(runs), Decisions: decisions,
 			DurationUnknown: !total.Known(),
 		}
-		if slices.ContainsFunc(runs, func(r experiment.Run) bool { return r.Load.WarmsUpUntilSteady() }) {
+		if slices.ContainsFunc(runs, func(r experiment.PlannedRun) bool { return r.Load.WarmsUpUntilSteady() }) {
 			document.LongestSeconds = longestDuration(plan, expected).Round(time.Second).Seconds()
 		}
 		if known {
@@ -97,7 +97,7 @@ func (e *execution) dryRun(ctx context.Context, job *runner.Job) error {
 	if e.continuable != nil {
 		fmt.Fprintln(a.Stdout, "if throughput still rises at the most threads, it goes on with more, within the same budget")
 	}
-	if slices.ContainsFunc(runs, func(r experiment.Run) bool { return !r.Here() }) {
+	if slices.ContainsFunc(runs, func(r experiment.PlannedRun) bool { return !r.Here() }) {
 		fmt.Fprintln(a.Stdout, "the hosts have passed their check")
 	}
 	if writesSlides(plan.Terms, f) {
@@ -111,9 +111,9 @@ func (e *execution) dryRun(ctx context.Context, job *runner.Job) error {
 	} else if total.Archived {
 		fmt.Fprintf(a.Stdout, "the estimate uses the durations of similar runs in %s\n", a.ArchivePath)
 	}
-	if paired := moreslices.Filter(runs, func(r experiment.Run) bool { return plan.IsPaired(r) }); len(paired) > 0 {
+	if paired := moreslices.Filter(runs, func(r experiment.PlannedRun) bool { return plan.IsPaired(r) }); len(paired) > 0 {
 		fmt.Fprintf(a.Stdout, "paired: %s; the runs of a round are deployed together and measured in alternating slices\n", describeRounds(plan, paired))
-		if guests := len(slices.DeleteFunc(paired, func(r experiment.Run) bool { return !r.Guest })); guests > 0 {
+		if guests := len(slices.DeleteFunc(paired, func(r experiment.PlannedRun) bool { return !r.Guest })); guests > 0 {
 			fmt.Fprintf(a.Stdout, "shared clusters: %s will use the cluster that a run with more threads has warmed up\n", format.Count(guests, "run"))
 		}
 	}
@@ -134,12 +134,12 @@ func (e *execution) dryRun(ctx context.Context, job *runner.Job) error {
 }
 
 // describeRounds counts the rounds of the listed paired runs. A plan that grows lists only the expected ones.
-func describeRounds(plan *experiment.Plan, listed []experiment.Run) string {
+func describeRounds(plan *experiment.Plan, listed []experiment.PlannedRun) string {
 	rounds := len(plan.Rounds(listed))
 	if !plan.Kind().Grows {
 		return atMost(plan) + format.Count(rounds, "round")
 	}
-	all := moreslices.Filter(plan.Runs, func(r experiment.Run) bool { return plan.IsPaired(r) })
+	all := moreslices.Filter(plan.Runs, func(r experiment.PlannedRun) bool { return plan.IsPaired(r) })
 	return fmt.Sprintf("probably %d of at most %s", rounds, format.Count(len(plan.Rounds(all)), "round"))
 }
 
@@ -160,7 +160,7 @@ func decisionsSoFar(ctx context.Context, job *runner.Job) (*terminal.Decisions, 
 }
 
 // faultsOf returns one line for each phase with faults, without duplicates.
-func faultsOf(runs []experiment.Run) (lines []string) {
+func faultsOf(runs []experiment.PlannedRun) (lines []string) {
 	seen := map[string]bool{}
 	for _, run := range runs {
 		for _, line := range run.Load.DescribeFaults() {
@@ -174,7 +174,7 @@ func faultsOf(runs []experiment.Run) (lines []string) {
 }
 
 // omittedPhases returns one line for each optional phase that a combination omits.
-func omittedPhases(runs []experiment.Run) (lines []string) {
+func omittedPhases(runs []experiment.PlannedRun) (lines []string) {
 	for _, run := range runs {
 		for _, w := range run.Omitted {
 			name := run.String()
@@ -191,7 +191,7 @@ func omittedPhases(runs []experiment.Run) (lines []string) {
 
 // crowdedPhases returns the phases in which recovery time cannot be measured, because the
 // faults are too close to each other or to the start or end of the phase.
-func crowdedPhases(runs []experiment.Run) (phases []string) {
+func crowdedPhases(runs []experiment.PlannedRun) (phases []string) {
 	for _, run := range runs {
 		answers := run.Definition.Answers()
 		if answers.Question != "" && !answers.Has(workload.FigureRecovery) && run.Params[workload.ParamFaults] == "" {
@@ -258,7 +258,7 @@ func describeStoppingRule(plan *experiment.Plan) string {
 	if strings.Contains(rule, "REPEATS") && repeats <= fewest {
 		rule = "it stops after " + format.Count(repeats, "repeat") + ", or when its budget of BUDGET ends"
 	}
-	focused := slices.ContainsFunc(plan.Runs, experiment.Run.IsFocused)
+	focused := slices.ContainsFunc(plan.Runs, experiment.PlannedRun.IsFocused)
 	if focused && plan.Precision > 0 && strings.Contains(rule, "GOAL") {
 		rule = strings.ReplaceAll(rule, "GOAL", design.DescribeGoal(0)) + "\n" + design.DescribeRefinement(plan.Precision, plan.Budget)
 	}

@@ -35,15 +35,17 @@ func estimatePower(ctx context.Context, a *cmdenv.App, plan *experiment.Plan, re
 		return difference.Foresight{}, false
 	}
 	planned := experiment.Masked(plan.Runs) // as they would be archived
-	return difference.Foresee(c, func(r *comparison.Run) bool {
+	return difference.Foresee(c, func(r *comparison.ComparedRun) bool {
 		return slices.Equal(r.Setup.Profile, plan.Profile) &&
-			slices.ContainsFunc(planned, func(run experiment.Run) bool { return r.Setup.Paired == plan.IsPaired(run) && matchesArchived(run, r) })
+			slices.ContainsFunc(planned, func(run experiment.PlannedRun) bool {
+				return r.Setup.Paired == plan.IsPaired(run) && matchesArchived(run, r)
+			})
 	}, repeats)
 }
 
 // matchesArchived reports whether an archived run matches a planned run. It compares only explicit
 // options, because defaults can differ between versions.
-func matchesArchived(run experiment.Run, r *comparison.Run) bool {
+func matchesArchived(run experiment.PlannedRun, r *comparison.ComparedRun) bool {
 	for name, value := range run.Options {
 		if r.Setup.Options[name] != value {
 			return false

@@ -25,49 +25,49 @@ const (
 type planColumn struct {
 	tables.Column
 	always bool // if false, the column is shown only when its values differ
-	cell   func(experiment.Run) string
+	cell   func(experiment.PlannedRun) string
 }
 
 // perRunColumns names the columns in which the repeats of a combination differ.
 var perRunColumns = []string{"run", "repeat", "seed"}
 
 var planColumns = slices.Concat([]planColumn{
-	{tables.Column{Name: "run", Right: true}, true, func(r experiment.Run) string { return fmt.Sprint(r.Position + 1) }},
-	{tables.Column{Name: "repeat", Right: true}, true, func(r experiment.Run) string { return fmt.Sprint(r.Repeat + 1) }},
-	{tables.Column{Name: "workload"}, false, func(r experiment.Run) string { return r.Workload }},
-	{tables.Column{Name: "store"}, true, func(r experiment.Run) string { return r.Store }},
-	{tables.Column{Name: "setup"}, false, func(r experiment.Run) string { return r.Setup }},
-	{tables.Column{Name: "nodes", Right: true}, true, func(r experiment.Run) string { return fmt.Sprint(r.Nodes) }},
+	{tables.Column{Name: "run", Right: true}, true, func(r experiment.PlannedRun) string { return fmt.Sprint(r.Position + 1) }},
+	{tables.Column{Name: "repeat", Right: true}, true, func(r experiment.PlannedRun) string { return fmt.Sprint(r.Repeat + 1) }},
+	{tables.Column{Name: "workload"}, false, func(r experiment.PlannedRun) string { return r.Workload }},
+	{tables.Column{Name: "store"}, true, func(r experiment.PlannedRun) string { return r.Store }},
+	{tables.Column{Name: "setup"}, false, func(r experiment.PlannedRun) string { return r.Setup }},
+	{tables.Column{Name: "nodes", Right: true}, true, func(r experiment.PlannedRun) string { return fmt.Sprint(r.Nodes) }},
 }, dimensionColumns(), []planColumn{
-	{tables.Column{Name: "options"}, false, func(r experiment.Run) string { return format.Pairs(r.Options) }},
-	{tables.Column{Name: "libraries"}, false, func(r experiment.Run) string { return strings.Join(r.Libraries, ",") }},
-	{tables.Column{Name: "env"}, false, func(r experiment.Run) string { return format.Pairs(r.Env) }},
-	{tables.Column{Name: "endpoints"}, false, func(r experiment.Run) string { return strings.Join(r.Endpoints, " ") }},
-	{tables.Column{Name: "threads", Right: true}, true, func(r experiment.Run) string { return fmt.Sprint(r.Threads) }},
-	{tables.Column{Name: "seed", Right: true}, true, func(r experiment.Run) string { return fmt.Sprint(r.Seed) }},
-	{tables.Column{Name: "parameters"}, true, func(r experiment.Run) string { return format.Pairs(declaredParams(r)) }},
+	{tables.Column{Name: "options"}, false, func(r experiment.PlannedRun) string { return format.Pairs(r.Options) }},
+	{tables.Column{Name: "libraries"}, false, func(r experiment.PlannedRun) string { return strings.Join(r.Libraries, ",") }},
+	{tables.Column{Name: "env"}, false, func(r experiment.PlannedRun) string { return format.Pairs(r.Env) }},
+	{tables.Column{Name: "endpoints"}, false, func(r experiment.PlannedRun) string { return strings.Join(r.Endpoints, " ") }},
+	{tables.Column{Name: "threads", Right: true}, true, func(r experiment.PlannedRun) string { return fmt.Sprint(r.Threads) }},
+	{tables.Column{Name: "seed", Right: true}, true, func(r experiment.PlannedRun) string { return fmt.Sprint(r.Seed) }},
+	{tables.Column{Name: "parameters"}, true, func(r experiment.PlannedRun) string { return format.Pairs(declaredParams(r)) }},
 })
 
 func dimensionColumns() (columns []planColumn) {
 	for _, d := range dimension.All {
 		columns = append(columns, planColumn{
 			Column: tables.Column{Name: strings.ReplaceAll(d.Key, "-", " "), Right: d.Numeric},
-			cell:   func(r experiment.Run) string { return strings.Join(runDimensions.List(&r, d), " ") },
+			cell:   func(r experiment.PlannedRun) string { return strings.Join(runDimensions.List(&r, d), " ") },
 		})
 	}
 	return columns
 }
 
-func (c planColumn) shown(runs []experiment.Run) bool {
+func (c planColumn) shown(runs []experiment.PlannedRun) bool {
 	d := dimension.Find(c.Name)
 	if d != nil && d.Preset || c.Name == "libraries" { // these are shown even if all runs have the same
-		return slices.ContainsFunc(runs, func(r experiment.Run) bool { return c.cell(r) != "" })
+		return slices.ContainsFunc(runs, func(r experiment.PlannedRun) bool { return c.cell(r) != "" })
 	}
-	return c.always || slices.ContainsFunc(runs, func(r experiment.Run) bool { return c.cell(r) != c.cell(runs[0]) })
+	return c.always || slices.ContainsFunc(runs, func(r experiment.PlannedRun) bool { return c.cell(r) != c.cell(runs[0]) })
 }
 
 // planTable returns a row for each run.
-func planTable(runs []experiment.Run) tables.Table {
+func planTable(runs []experiment.PlannedRun) tables.Table {
 	t := tables.Table{Rows: make([][]string, len(runs))}
 	for _, column := range planColumns {
 		if !column.shown(runs) {
@@ -90,7 +90,7 @@ type combination struct {
 
 // combinationsOf returns the columns that describe a combination of settings, and the runs'
 // combinations in ascending order.
-func combinationsOf(runs []experiment.Run, estimates []experiment.RunEstimate) (columns []tables.Column, all []combination) {
+func combinationsOf(runs []experiment.PlannedRun, estimates []experiment.RunEstimate) (columns []tables.Column, all []combination) {
 	t := planTable(runs)
 	var kept []int
 	var names []string
@@ -118,7 +118,7 @@ func combinationsOf(runs []experiment.Run, estimates []experiment.RunEstimate) (
 
 // printCombinations prints a row for each combination of settings or, if there are too many, a
 // line for each setting.
-func printCombinations(w io.Writer, runs []experiment.Run, estimates []experiment.RunEstimate) error {
+func printCombinations(w io.Writer, runs []experiment.PlannedRun, estimates []experiment.RunEstimate) error {
 	columns, all := combinationsOf(runs, estimates)
 	if len(all) > maxCombinationRows {
 		fmt.Fprintf(w, "%s of:\n", format.Count(len(all), "combination"))
@@ -137,7 +137,7 @@ func printCombinations(w io.Writer, runs []experiment.Run, estimates []experimen
 }
 
 // printSettings prints the values that each setting takes in the runs.
-func printSettings(w io.Writer, runs []experiment.Run) {
+func printSettings(w io.Writer, runs []experiment.PlannedRun) {
 	var names []string
 	values := map[string]map[string]bool{}
 	add := func(name, value string) {
@@ -195,7 +195,7 @@ func roughly(d time.Duration) string {
 }
 
 // declaredParams returns a run's parameters without those that the plan has derived.
-func declaredParams(run experiment.Run) map[string]string {
+func declaredParams(run experiment.PlannedRun) map[string]string {
 	params := maps.Clone(run.Params)
 	maps.DeleteFunc(params, func(name, _ string) bool { return !run.Definition.Takes(name) })
 	return params

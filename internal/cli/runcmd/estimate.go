@@ -19,7 +19,7 @@ import (
 const unknownDuration = "duration unknown"
 
 // totalEstimate adds up the estimates of a plan's runs. Only a capacity search cuts a run short for its budget.
-func totalEstimate(plan *experiment.Plan, runs []experiment.Run) (total experiment.RunEstimate) {
+func totalEstimate(plan *experiment.Plan, runs []experiment.PlannedRun) (total experiment.RunEstimate) {
 	for _, e := range plan.Estimates(runs) {
 		total = total.Add(e)
 	}
@@ -47,12 +47,12 @@ func budgetOf(plan *experiment.Plan) time.Duration {
 
 // awaitsFirstRepeat reports whether a budget limits the repeats of a plan, and its scheduler has chosen the
 // needed runs without knowing how long a repeat takes.
-func awaitsFirstRepeat(plan *experiment.Plan, needed []experiment.Run) bool {
+func awaitsFirstRepeat(plan *experiment.Plan, needed []experiment.PlannedRun) bool {
 	return (plan.Budget > 0 || plan.Adaptive()) && len(needed) > 0 && needed[0].Repeat == 0
 }
 
 // expectedRuns returns those of the needed runs that the plan's budget will allow.
-func expectedRuns(plan *experiment.Plan, needed []experiment.Run) []experiment.Run {
+func expectedRuns(plan *experiment.Plan, needed []experiment.PlannedRun) []experiment.PlannedRun {
 	if !awaitsFirstRepeat(plan, needed) {
 		return needed
 	}
@@ -61,7 +61,7 @@ func expectedRuns(plan *experiment.Plan, needed []experiment.Run) []experiment.R
 
 // simulateBudget returns the runs that a plan's stopping rule chooses if each takes its estimated time, and the
 // results are always decided, or never.
-func simulateBudget(plan *experiment.Plan, pending []experiment.Run, decided bool) (executed []experiment.Run) {
+func simulateBudget(plan *experiment.Plan, pending []experiment.PlannedRun, decided bool) (executed []experiment.PlannedRun) {
 	takes := map[int]time.Duration{}
 	for i, e := range plan.Estimates(pending) {
 		takes[pending[i].Position] = e.Typical
@@ -69,7 +69,7 @@ func simulateBudget(plan *experiment.Plan, pending []experiment.Run, decided boo
 	var archived []record.Run
 	var now time.Time
 	for {
-		var next []experiment.Run
+		var next []experiment.PlannedRun
 		if plan.Adaptive() {
 			next = experiment.WithinBudget(plan, pending, archived, func(string) bool { return !decided })
 		} else {
@@ -90,13 +90,13 @@ func simulateBudget(plan *experiment.Plan, pending []experiment.Run, decided boo
 		}
 		executed = append(executed, next...)
 		last := next[len(next)-1].Position
-		pending = pending[slices.IndexFunc(pending, func(r experiment.Run) bool { return r.Position == last })+1:]
+		pending = pending[slices.IndexFunc(pending, func(r experiment.PlannedRun) bool { return r.Position == last })+1:]
 	}
 }
 
 // firstRepeats returns those of some runs that belong to the first n repeats.
-func firstRepeats(runs []experiment.Run, n int) []experiment.Run {
-	return moreslices.Filter(runs, func(r experiment.Run) bool { return r.Repeat < n })
+func firstRepeats(runs []experiment.PlannedRun, n int) []experiment.PlannedRun {
+	return moreslices.Filter(runs, func(r experiment.PlannedRun) bool { return r.Repeat < n })
 }
 
 // describeDuration says how long the expected runs of a plan will take, if that can be known.
@@ -113,7 +113,7 @@ func describeDuration(plan *experiment.Plan, total experiment.RunEstimate) strin
 }
 
 // describePlannedRuns says how many runs are about to be executed, and how long they will take.
-func describePlannedRuns(plan *experiment.Plan, needed []experiment.Run) string {
+func describePlannedRuns(plan *experiment.Plan, needed []experiment.PlannedRun) string {
 	expected := expectedRuns(plan, needed)
 	count := atMost(plan) + formatRunCount(len(needed), len(plan.Runs))
 	if plan.Kind().Grows && len(plan.Runs) > 1 {
@@ -124,7 +124,7 @@ func describePlannedRuns(plan *experiment.Plan, needed []experiment.Run) string 
 
 // describeLeastTime says how long a plan with a budget needs for a verdict, or returns "". If the budget is
 // too small for that, it names one that is enough.
-func describeLeastTime(plan *experiment.Plan, needed []experiment.Run) string {
+func describeLeastTime(plan *experiment.Plan, needed []experiment.PlannedRun) string {
 	if !awaitsFirstRepeat(plan, needed) {
 		return ""
 	}
@@ -154,7 +154,7 @@ func describeLeastTime(plan *experiment.Plan, needed []experiment.Run) string {
 
 // describeWarmUps says which automatic warm-ups will probably reach their maximum, and how long the
 // needed runs take if all do. It returns "" if there is nothing to add to the estimate.
-func describeWarmUps(plan *experiment.Plan, needed []experiment.Run) string {
+func describeWarmUps(plan *experiment.Plan, needed []experiment.PlannedRun) string {
 	expected := expectedRuns(plan, needed)
 	var stores, lines []string
 	for i, e := range plan.Estimates(expected) {
@@ -174,7 +174,7 @@ func describeWarmUps(plan *experiment.Plan, needed []experiment.Run) string {
 }
 
 // longestDuration returns how long the expected runs take if every automatic warm-up runs to its maximum.
-func longestDuration(plan *experiment.Plan, expected []experiment.Run) time.Duration {
+func longestDuration(plan *experiment.Plan, expected []experiment.PlannedRun) time.Duration {
 	total := totalEstimate(plan, expected)
 	if budgetOf(plan) == 0 {
 		return total.Longest

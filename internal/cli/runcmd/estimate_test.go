@@ -36,12 +36,12 @@ workloads:
 }
 
 // executeAsEstimated asks the stopping rule before every run, and returns the runs that it chooses.
-func executeAsEstimated(plan *experiment.Plan) (executed []experiment.Run) {
+func executeAsEstimated(plan *experiment.Plan) (executed []experiment.PlannedRun) {
 	pending := slices.Clone(plan.Runs)
 	var archived []record.Run
 	var now time.Time
 	for {
-		var next []experiment.Run
+		var next []experiment.PlannedRun
 		if plan.Adaptive() {
 			next = experiment.WithinBudget(plan, pending, archived, func(string) bool { return true })
 		} else {
@@ -55,7 +55,7 @@ func executeAsEstimated(plan *experiment.Plan) (executed []experiment.Run) {
 		archived = append(archived, record.Run{Position: run.Position, State: record.Complete, StartedAt: now, EndedAt: end})
 		now = end
 		executed = append(executed, run)
-		pending = slices.DeleteFunc(pending, func(r experiment.Run) bool { return r.Position == run.Position })
+		pending = slices.DeleteFunc(pending, func(r experiment.PlannedRun) bool { return r.Position == run.Position })
 	}
 }
 

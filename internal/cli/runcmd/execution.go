@@ -98,7 +98,7 @@ func (e *execution) execute(ctx context.Context, job *runner.Job) error {
 
 // executeRuns executes a job, and lets [cli.abort] know meanwhile whether it could leave keys behind.
 func (e *execution) executeRuns(ctx context.Context, job *runner.Job) (*runner.Result, error) {
-	if slices.ContainsFunc(job.Runs, func(r experiment.Run) bool { return len(r.Endpoints) > 0 }) {
+	if slices.ContainsFunc(job.Runs, func(r experiment.PlannedRun) bool { return len(r.Endpoints) > 0 }) {
 		KeysOnCluster.Store(e.console)
 		defer KeysOnCluster.Store(nil)
 	}

@@ -14,7 +14,7 @@ import (
 
 var (
 	setupDimensions = dimension.FieldsOf[experiment.Setup]()
-	runDimensions   = dimension.FieldsOf[experiment.Run]()
+	runDimensions   = dimension.FieldsOf[experiment.PlannedRun]()
 )
 
 // dimensionFlags has a function for each dimension, which returns the items of its flag.

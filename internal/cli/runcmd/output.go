@@ -70,7 +70,7 @@ func printExperiment(ctx context.Context, a *cmdenv.App, from *archive.Archive, 
 	if err != nil {
 		return err
 	}
-	terminal, err := present.AnswerStyle(a).Terminal(ctx, answering.Answer{From: from, Result: r, Choice: choice})
+	terminal, err := present.AnswerStyle(a).Printer(ctx, answering.Answer{From: from, Result: r, Choice: choice})
 	if err != nil {
 		return err
 	}

@@ -56,7 +56,7 @@ func (p *progress) showThroughputs(ctx context.Context, from comparison.Source) 
 }
 
 // showBar starts the progress bar, which covers the given runs.
-func (p *progress) showBar(runs []experiment.Run) {
+func (p *progress) showBar(runs []experiment.PlannedRun) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	runs = expectedRuns(p.plan, runs)
@@ -69,7 +69,7 @@ func (p *progress) showBar(runs []experiment.Run) {
 	p.Animate(p.drawBar)
 }
 
-func (p *progress) ExperimentStarted(id int64, runs []experiment.Run) {
+func (p *progress) ExperimentStarted(id int64, runs []experiment.PlannedRun) {
 	p.showBar(runs)
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -86,7 +86,7 @@ func (p *progress) ExperimentStarted(id int64, runs []experiment.Run) {
 	}
 }
 
-func (p *progress) RunStarted(run experiment.Run) {
+func (p *progress) RunStarted(run experiment.PlannedRun) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.count.start(run)
@@ -97,7 +97,7 @@ func (p *progress) RunStarted(run experiment.Run) {
 	}
 }
 
-func (p *progress) RoundStarted(runs []experiment.Run) {
+func (p *progress) RoundStarted(runs []experiment.PlannedRun) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.count.start(runs...)
@@ -171,15 +171,15 @@ func (p *progress) drawBar(columns int) string {
 // longExperiment is the remaining time from which the permanent progress lines show it.
 const longExperiment = 2 * time.Minute
 
-func (p *progress) Looked(runs []experiment.Run) {
+func (p *progress) Looked(runs []experiment.PlannedRun) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if awaitsFirstRepeat(p.plan, runs) { // the estimate still knows best which further repeats will fit
-		runs = moreslices.Filter(runs, func(run experiment.Run) bool {
+		runs = moreslices.Filter(runs, func(run experiment.PlannedRun) bool {
 			return run.Position == runs[0].Position || p.timeLeft.expects(run)
 		})
 	}
-	more := slices.ContainsFunc(runs, func(run experiment.Run) bool { return !p.timeLeft.expects(run) })
+	more := slices.ContainsFunc(runs, func(run experiment.PlannedRun) bool { return !p.timeLeft.expects(run) })
 	p.timeLeft.plan(runs, p.plan.Estimates(runs))
 	if more && !p.timeLeft.unknown {
 		now := time.Now()
@@ -187,7 +187,7 @@ func (p *progress) Looked(runs []experiment.Run) {
 	}
 }
 
-func (p *progress) RunEnded(run experiment.Run, id int64, state record.State, took time.Duration, failure error) {
+func (p *progress) RunEnded(run experiment.PlannedRun, id int64, state record.State, took time.Duration, failure error) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	now := time.Now()
@@ -211,7 +211,7 @@ func (p *progress) RunEnded(run experiment.Run, id int64, state record.State, to
 }
 
 // describeEnd returns a run's progress line. That of a run without a valid result says where to look it up.
-func (p *progress) describeEnd(run experiment.Run, id int64, state record.State, took time.Duration) string {
+func (p *progress) describeEnd(run experiment.PlannedRun, id int64, state record.State, took time.Duration) string {
 	title := fmt.Sprintf("run %d of %s%d", p.count.number(), atMost(p.plan), p.count.total(p.plan))
 	full := fmt.Sprintf("%s (archived as %d): %s: %s in %s", title, id, run, state, format.Duration(took))
 	if state != record.Complete || p.readRun == nil {

@@ -14,7 +14,7 @@ import (
 type barLab struct {
 	t    *testing.T
 	now  time.Time
-	runs []experiment.Run
+	runs []experiment.PlannedRun
 	left timeLeft
 	bar  progressBar
 }
@@ -22,7 +22,7 @@ type barLab struct {
 func newBarLab(t *testing.T, estimates ...experiment.RunEstimate) *barLab {
 	l := &barLab{t: t, now: time.Unix(0, 0)}
 	for i := range estimates {
-		l.runs = append(l.runs, experiment.Run{Run: design.Run{Position: i}})
+		l.runs = append(l.runs, experiment.PlannedRun{RunTerms: design.RunTerms{Position: i}})
 	}
 	l.left.plan(l.runs, estimates)
 	l.bar = newProgressBar(l.now, l.left.at(l.now))
@@ -30,7 +30,7 @@ func newBarLab(t *testing.T, estimates ...experiment.RunEstimate) *barLab {
 }
 
 // execute lets a run take some time. It returns the largest step of the bar, and the largest rise of the time left.
-func (l *barLab) execute(run experiment.Run, took time.Duration) (step float64, rise time.Duration) {
+func (l *barLab) execute(run experiment.PlannedRun, took time.Duration) (step float64, rise time.Duration) {
 	l.t.Helper()
 	l.left.start(l.now, run)
 	for range took / cmdenv.RedrawEvery {
@@ -94,7 +94,7 @@ func TestTheBarIsSteadyOverUnequalRounds(t *testing.T) {
 func TestTheBarMakesRoomForAnotherRound(t *testing.T) {
 	l := newBarLab(t, lasting(180))
 	l.execute(l.runs[0], 3*time.Minute)
-	l.left.plan([]experiment.Run{{Run: design.Run{Position: 1}}}, []experiment.RunEstimate{lasting(60)})
+	l.left.plan([]experiment.PlannedRun{{RunTerms: design.RunTerms{Position: 1}}}, []experiment.RunEstimate{lasting(60)})
 	l.bar.extend(l.now, l.left.at(l.now))
 	if got, want := l.drawn(), "████████████░░░░ 60 s left    "; got != want {
 		t.Errorf("%q, want %q", got, want)

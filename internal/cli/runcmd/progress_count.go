@@ -10,7 +10,7 @@ type runCount struct {
 	positions map[int]bool // of the started runs
 }
 
-func (c *runCount) start(runs ...experiment.Run) {
+func (c *runCount) start(runs ...experiment.PlannedRun) {
 	if c.positions == nil {
 		c.positions = map[int]bool{}
 	}

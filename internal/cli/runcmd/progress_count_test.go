@@ -10,7 +10,7 @@ import (
 )
 
 func TestRunsAreNumberedAsTheyEnd(t *testing.T) {
-	plan := &experiment.Plan{Runs: make([]experiment.Run, 4)}
+	plan := &experiment.Plan{Runs: make([]experiment.PlannedRun, 4)}
 	for name, c := range map[string]struct {
 		earlier int
 		rounds  [][]int // positions
@@ -24,7 +24,7 @@ func TestRunsAreNumberedAsTheyEnd(t *testing.T) {
 		count := runCount{earlier: c.earlier}
 		var got [][2]int
 		for _, positions := range c.rounds {
-			round := make([]experiment.Run, len(positions))
+			round := make([]experiment.PlannedRun, len(positions))
 			for i, position := range positions {
 				round[i].Position = position
 			}

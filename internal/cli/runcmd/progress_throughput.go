@@ -51,7 +51,7 @@ func describeFailures(run *comparison.Comparison) (text string) {
 	var faults []string
 	for _, w := range run.Workloads {
 		for _, row := range w.Rows {
-			own := faultsOfPhase(row.Run, row.Phase)
+			own := faultsOfPhase(row.ComparedRun, row.Phase)
 			if own == nil {
 				unprovoked += int(row.Errors)
 			} else if row.Errors > 0 {
@@ -69,7 +69,7 @@ func describeFailures(run *comparison.Comparison) (text string) {
 	return text
 }
 
-func faultsOfPhase(run *comparison.Run, phase string) (faults []string) {
+func faultsOfPhase(run *comparison.ComparedRun, phase string) (faults []string) {
 	for _, f := range run.Faults {
 		if f.Phase == phase {
 			faults = append(faults, describeFault(f))
@@ -96,9 +96,11 @@ func describeInjected(faults []string) string {
 }
 
 // distinguishRun returns the parts of a run's name that not all runs share, each after a comma.
-func distinguishRun(run experiment.Run, all []experiment.Run) (text string) {
+func distinguishRun(run experiment.PlannedRun, all []experiment.PlannedRun) (text string) {
 	for part := range strings.SplitSeq(run.String(), ", ") {
-		lacks := func(other experiment.Run) bool { return !slices.Contains(strings.Split(other.String(), ", "), part) }
+		lacks := func(other experiment.PlannedRun) bool {
+			return !slices.Contains(strings.Split(other.String(), ", "), part)
+		}
 		if slices.ContainsFunc(all, lacks) {
 			text += ", " + part
 		}

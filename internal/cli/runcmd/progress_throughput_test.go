@@ -16,11 +16,11 @@ import (
 
 // runWithPhases returns a run whose nth phase has a throughput of n thousand.
 func runWithPhases(severity record.Severity, failed int64, phases ...string) *comparison.Comparison {
-	run := &comparison.Run{Run: &record.Run{ID: 12}}
+	run := &comparison.ComparedRun{Run: &record.Run{ID: 12}}
 	w := &comparison.Workload{}
 	for i, phase := range phases {
 		summary := &record.Summary{RunID: 12, Phase: phase, Op: "set", Errors: failed, Throughput: float64(1000 * (i + 1))}
-		w.Rows = append(w.Rows, &comparison.Row{Run: run, Summary: summary})
+		w.Rows = append(w.Rows, &comparison.Row{ComparedRun: run, Summary: summary})
 	}
 	caveat := comparison.Caveat{Warning: record.Warning{Code: "cpu-steal", Severity: severity}}
 	return &comparison.Comparison{Workloads: []*comparison.Workload{w}, Caveats: []comparison.Caveat{caveat}}

@@ -23,7 +23,7 @@ type timeLeft struct {
 
 	// The round in progress. A run that is not paired is a round of its own.
 	began   time.Time
-	runs    []experiment.Run
+	runs    []experiment.PlannedRun
 	round   experiment.RunEstimate
 	running int // its runs that have not ended
 	failed  bool
@@ -35,7 +35,7 @@ type pendingRun struct {
 }
 
 // plan sets the runs that remain.
-func (t *timeLeft) plan(runs []experiment.Run, estimates []experiment.RunEstimate) {
+func (t *timeLeft) plan(runs []experiment.PlannedRun, estimates []experiment.RunEstimate) {
 	if t.measured == nil {
 		t.measured = map[string]time.Duration{}
 	}
@@ -48,7 +48,7 @@ func (t *timeLeft) plan(runs []experiment.Run, estimates []experiment.RunEstimat
 }
 
 // expects reports whether a run is one of those that remain.
-func (t *timeLeft) expects(run experiment.Run) bool {
+func (t *timeLeft) expects(run experiment.PlannedRun) bool {
 	_, pending := t.pending[run.Position]
 	return pending
 }
@@ -73,7 +73,7 @@ func (t *timeLeft) sumPending() {
 }
 
 // start notes that a round begins.
-func (t *timeLeft) start(now time.Time, runs ...experiment.Run) {
+func (t *timeLeft) start(now time.Time, runs ...experiment.PlannedRun) {
 	t.began = now
 	t.runs = runs
 	t.running = len(runs)

@@ -14,10 +14,10 @@ import (
 )
 
 func TestTimeLeftFollowsThePace(t *testing.T) {
-	var runs []experiment.Run
+	var runs []experiment.PlannedRun
 	var estimates []experiment.RunEstimate
 	for i, minutes := range []time.Duration{1, 1, 1, 1, 6} {
-		runs, estimates = append(runs, experiment.Run{Run: design.Run{Position: i}}), append(estimates, experiment.RunEstimate{Typical: minutes * time.Minute})
+		runs, estimates = append(runs, experiment.PlannedRun{RunTerms: design.RunTerms{Position: i}}), append(estimates, experiment.RunEstimate{Typical: minutes * time.Minute})
 	}
 	var left timeLeft
 	now := time.Unix(0, 0)

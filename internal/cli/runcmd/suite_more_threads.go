@@ -23,7 +23,7 @@ func continuableSpec(plan *experiment.Plan, spec experiment.Spec) *experiment.Sp
 		return nil
 	}
 	// Others may depend on an existing cluster, and more load could miss a target that the first experiment met.
-	unsuited := func(r experiment.Run) bool { return r.Here() || len(r.Endpoints) > 0 }
+	unsuited := func(r experiment.PlannedRun) bool { return r.Here() || len(r.Endpoints) > 0 }
 	if slices.ContainsFunc(plan.Runs, unsuited) || len(plan.Require) > 0 {
 		return nil
 	}

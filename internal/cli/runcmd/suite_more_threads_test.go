@@ -9,7 +9,7 @@ import (
 
 func TestTheSuiteAddsNoThreadsOnAnExistingCluster(t *testing.T) {
 	spec := experiment.Spec{Origins: experiment.Origins{Threads: experiment.Default}}
-	plan := &experiment.Plan{Terms: spec.Terms, Runs: []experiment.Run{{Run: design.Run{NodeHosts: []string{"ssh:n1"}}}, {Run: design.Run{Endpoints: []string{"model"}}}}}
+	plan := &experiment.Plan{Terms: spec.Terms, Runs: []experiment.PlannedRun{{RunTerms: design.RunTerms{NodeHosts: []string{"ssh:n1"}}}, {RunTerms: design.RunTerms{Endpoints: []string{"model"}}}}}
 	if continuableSpec(plan, spec) != nil {
 		t.Error("the suite may add threads on an existing cluster")
 	}

@@ -23,7 +23,7 @@ func (d *Deployment) Close() error {
 }
 
 // NodeEvent is an event in a node's lifecycle.
-type NodeEvent = node.Event
+type NodeEvent = node.LifecycleEvent
 
 // deployWithin is the deployment timeout. It allows for a busy machine.
 const deployWithin = 3 * time.Minute

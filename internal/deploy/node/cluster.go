@@ -20,8 +20,8 @@ import (
 	"github.com/benchctl/benchctl/internal/deploy/host"
 )
 
-// Event is an event in a node's lifecycle.
-type Event struct {
+// LifecycleEvent is an event in a node's lifecycle.
+type LifecycleEvent struct {
 	At     time.Time
 	Kind   EventKind
 	Node   string
@@ -51,7 +51,7 @@ const (
 // Cluster is the set of nodes of one deployed store.
 type Cluster struct {
 	inside     Controller // controls nodes that run in the plugin's process
-	report     func(Event)
+	report     func(LifecycleEvent)
 	secret     string // see driver.Setup; may be empty
 	nodes      []*member
 	allocation *allocation
@@ -76,11 +76,11 @@ type Controller interface {
 // NewCluster returns a local cluster that is not yet started. The nodes' directories are
 // in dir. The controller `inside` runs the nodes that have no command. The callback
 // `report` is called for every event, from any goroutine.
-func NewCluster(dir string, nodes []driver.Node, places []driver.Place, inside Controller, report func(Event)) (*Cluster, error) {
+func NewCluster(dir string, nodes []driver.Node, places []driver.Place, inside Controller, report func(LifecycleEvent)) (*Cluster, error) {
 	return newCluster(here(dir, places), nodes, inside, report)
 }
 
-func newCluster(a *allocation, nodes []driver.Node, inside Controller, report func(Event)) (*Cluster, error) {
+func newCluster(a *allocation, nodes []driver.Node, inside Controller, report func(LifecycleEvent)) (*Cluster, error) {
 	if len(nodes) != len(a.places) {
 		return nil, fmt.Errorf("the plugin returned %d nodes, want %d", len(nodes), len(a.places))
 	}
@@ -289,5 +289,5 @@ func (c *Cluster) member(name string) (*member, error) {
 }
 
 func (c *Cluster) event(kind EventKind, node, detail string) {
-	c.report(Event{At: time.Now(), Kind: kind, Node: node, Detail: detail})
+	c.report(LifecycleEvent{At: time.Now(), Kind: kind, Node: node, Detail: detail})
 }

@@ -68,7 +68,7 @@ type events struct {
 	all []string
 }
 
-func (e *events) report(event Event) {
+func (e *events) report(event LifecycleEvent) {
 	e.mu.Lock()
 	defer e.mu.Unlock()
 	e.all = append(e.all, string(event.Kind)+" "+event.Node)

@@ -38,7 +38,7 @@ type Deployment struct {
 	// a leader probe.
 	FindLeader func(context.Context, driver.Setup) (int, error)
 	Inside     Controller // see NewCluster
-	Report     func(Event)
+	Report     func(LifecycleEvent)
 	Within     time.Duration // timeout for all nodes to become ready; 0 means ReadyWithin
 	Keep       bool          // never remove the directories
 	Disks      bool          // put the nodes' data on disks that support fault injection

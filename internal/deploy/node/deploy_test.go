@@ -181,7 +181,7 @@ func TestAnExitEndsTheStartUp(t *testing.T) {
 			kill := func() { _ = syscall.Kill(pid, syscall.SIGKILL) }
 			_, _, err := deploy(t, 2, provision, func(d *Deployment) {
 				d.Within = time.Hour
-				d.Report = func(e Event) {
+				d.Report = func(e LifecycleEvent) {
 					if e.Node == "b" && e.Kind == Started {
 						pid, _ = strconv.Atoi(strings.TrimPrefix(e.Detail, "process "))
 					}

@@ -19,7 +19,7 @@ type FaultSides struct {
 // FaultSidesOf returns the groups that a fault separates, given the fault's target nodes
 // (targetNodes). The targets can still reach each other. The exception is a fault that
 // targets all nodes, which isolates every node.
-func FaultSidesOf(f load.Fault, targetNodes []int, nodes int) FaultSides {
+func FaultSidesOf(f load.PlannedFault, targetNodes []int, nodes int) FaultSides {
 	s := FaultSides{nodes: targetNodes, direction: f.Way}
 	for i := range nodes {
 		if f.From != load.FromClients && (f.To == load.ToAll || !slices.Contains(targetNodes, i)) {

@@ -46,7 +46,7 @@ func ended(pid int) bool {
 func control(dir string) {
 	setup := driver.Setup{Nodes: 1, NodeCPU: os.Getenv("NODE_TEST_CPU"), NodeMemory: os.Getenv("NODE_TEST_MEMORY")}
 	c, err := Deploy(context.Background(), Deployment{
-		Dir: dir, Name: "cluster", Setup: setup, Ports: 1, Report: func(Event) {},
+		Dir: dir, Name: "cluster", Setup: setup, Ports: 1, Report: func(LifecycleEvent) {},
 		Provision: func(_ context.Context, _ driver.Setup, places []driver.Place) ([]driver.Node, error) {
 			address := Host + ":" + strconv.Itoa(places[0].Ports[0])
 			return []driver.Node{{

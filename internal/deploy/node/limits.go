@@ -130,13 +130,13 @@ func (m *member) awaitExit(p *nodeProcess) {
 
 // MemoryKill returns the event of a node that was killed for its memory limit. A client can notice such a kill
 // before the cluster has reported it.
-func (c *Cluster) MemoryKill() (_ Event, killed bool) {
+func (c *Cluster) MemoryKill() (_ LifecycleEvent, killed bool) {
 	for _, m := range c.nodes {
 		if m.limited.OutOfMemory() {
-			return Event{At: time.Now(), Kind: Exited, Node: m.Name, Detail: m.describeMemoryKill(), OutOfMemory: true}, true
+			return LifecycleEvent{At: time.Now(), Kind: Exited, Node: m.Name, Detail: m.describeMemoryKill(), OutOfMemory: true}, true
 		}
 	}
-	return Event{}, false
+	return LifecycleEvent{}, false
 }
 
 func (m *member) describeMemoryKill() string {

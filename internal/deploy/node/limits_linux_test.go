@@ -103,12 +103,12 @@ func TestEachNodeHasItsOwnCgroup(t *testing.T) {
 
 func TestAMemoryKillEndsTheWholeNode(t *testing.T) {
 	needCgroups(t)
-	exits := make(chan Event, 2)
+	exits := make(chan LifecycleEvent, 2)
 	c, _, err := deploy(t, 1, func(_ driver.Setup, places []driver.Place) []driver.Node {
 		return []driver.Node{serverAfter(t, "a", places[0], "(until rm grow; do sleep 0.05; done; "+hog+") &")}
 	}, func(d *Deployment) {
 		withLimits(d)
-		d.Report = func(e Event) {
+		d.Report = func(e LifecycleEvent) {
 			if e.Kind == Exited {
 				exits <- e
 			}

@@ -50,7 +50,7 @@ func TestInPluginNodeIsLostAfterKill(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	c, err := NewCluster(dir, []driver.Node{{Name: "a"}, {Name: "b"}}, places, &insider{dir: dir}, func(Event) {})
+	c, err := NewCluster(dir, []driver.Node{{Name: "a"}, {Name: "b"}}, places, &insider{dir: dir}, func(LifecycleEvent) {})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -250,7 +250,7 @@ func (c *Cluster) watch(m *member, p *nodeProcess) {
 	if p.name != mainProcess {
 		detail = p.name + ": " + detail
 	}
-	e := Event{At: time.Now(), Kind: Exited, Node: m.Name, Detail: detail, OutOfMemory: outOfMemory}
+	e := LifecycleEvent{At: time.Now(), Kind: Exited, Node: m.Name, Detail: detail, OutOfMemory: outOfMemory}
 	if outOfMemory {
 		e.Detail = m.describeMemoryKill()
 	} else {

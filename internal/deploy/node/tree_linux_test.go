@@ -96,7 +96,7 @@ func forkIdle() uintptr {
 func startScript(dir string, on host.Host, n driver.Node, keep bool) (*Cluster, error) {
 	n.Name = "a"
 	return Deploy(context.Background(), Deployment{
-		Dir: dir, Name: "cluster", Setup: driver.Setup{Nodes: 1}, Ports: 1, Report: func(Event) {}, Hosts: []host.Host{on}, Keep: keep,
+		Dir: dir, Name: "cluster", Setup: driver.Setup{Nodes: 1}, Ports: 1, Report: func(LifecycleEvent) {}, Hosts: []host.Host{on}, Keep: keep,
 		Provision: func(context.Context, driver.Setup, []driver.Place) ([]driver.Node, error) {
 			return []driver.Node{n}, nil
 		},

@@ -76,7 +76,7 @@ func TestUnreachableDirectoryStaysPrivate(t *testing.T) {
 	_, err := Deploy(t.Context(), Deployment{
 		Dir:    dir,
 		Setup:  driver.Setup{Nodes: 1},
-		Report: func(Event) {},
+		Report: func(LifecycleEvent) {},
 		Provision: func(_ context.Context, _ driver.Setup, places []driver.Place) ([]driver.Node, error) {
 			return []driver.Node{{Name: "node-1", User: "nobody", Command: []string{"ls", places[0].Dir}}}, nil
 		},

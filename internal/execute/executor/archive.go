@@ -56,7 +56,7 @@ type WarningWriter interface {
 }
 
 // warnOfRun archives warnings under the name of their run. It drops errors: see RunWriter.
-func warnOfRun(into RunWriter, run experiment.Run, warnings ...record.Warning) {
+func warnOfRun(into RunWriter, run experiment.PlannedRun, warnings ...record.Warning) {
 	if len(warnings) == 0 {
 		return
 	}

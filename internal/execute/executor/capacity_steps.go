@@ -22,7 +22,7 @@ import (
 type StepScheduler interface {
 	Scheduler
 	// Forecast estimates a run from the smaller steps of its search.
-	Forecast(ctx context.Context, experiment int64, run experiment.Run) (Forecast, error)
+	Forecast(ctx context.Context, experiment int64, run experiment.PlannedRun) (Forecast, error)
 }
 
 // Forecast is what a step is expected to need. Sizes are in bytes.
@@ -75,7 +75,7 @@ func (s *capacityScheduler) next(ctx context.Context, q *queue) (scheduledRound,
 	if err != nil {
 		return scheduledRound{}, err
 	}
-	return scheduledRound{runs: []experiment.Run{run}, step: step}, s.deployments.keepGrown(s.plan.SearchOf(run), run)
+	return scheduledRound{runs: []experiment.PlannedRun{run}, step: step}, s.deployments.keepGrown(s.plan.SearchOf(run), run)
 }
 
 // update ends the ascent of a search whose step was stopped.
@@ -86,7 +86,7 @@ func (s *capacityScheduler) update(ctx context.Context, q *queue, done scheduled
 	run := done.runs[0]
 	s.timeSpent[run.Store] += time.Since(s.began) - done.wasted
 	if done.step.stopped {
-		q.pending = moreslices.Filter(q.pending, func(other experiment.Run) bool {
+		q.pending = moreslices.Filter(q.pending, func(other experiment.PlannedRun) bool {
 			return s.plan.SearchOf(other) != s.plan.SearchOf(run) || s.plan.SizeOf(other) < s.plan.SizeOf(run)
 		})
 	}
@@ -99,9 +99,9 @@ func (s *capacityScheduler) update(ctx context.Context, q *queue, done scheduled
 
 // nextStep chooses among the searches. Each leaves an equal part of its store's budget for every
 // later search, and may use the rest only after those have had their turn.
-func (s *capacityScheduler) nextStep(ctx context.Context, q *queue) (experiment.Run, *capacityStep, error) {
+func (s *capacityScheduler) nextStep(ctx context.Context, q *queue) (experiment.PlannedRun, *capacityStep, error) {
 	budget, searches := s.plan.Capacity.Budget, selection.Partition(q.needed, s.plan.SearchOf)
-	ofStore := func(searches [][]experiment.Run, store string) (n time.Duration) {
+	ofStore := func(searches [][]experiment.PlannedRun, store string) (n time.Duration) {
 		for _, runs := range searches {
 			if runs[0].Store == store {
 				n++
@@ -128,7 +128,7 @@ func (s *capacityScheduler) nextStep(ctx context.Context, q *queue) (experiment.
 }
 
 // keepGrown closes the cluster of the previous step, unless a run can add its keys to it.
-func (ds *deployments) keepGrown(search string, run experiment.Run) error {
+func (ds *deployments) keepGrown(search string, run experiment.PlannedRun) error {
 	if d := ds.kept[run.Deployment()]; d != nil && d.grown.search == search && d.grown.keys < run.Load.Keys.Count {
 		return nil
 	}

@@ -18,7 +18,7 @@ import (
 
 // CheckFaults rejects a run whose faults cannot be injected into the nodes of its setup.
 // It does not start any node. `ports` is the number of ports that each node needs.
-func CheckFaults(ctx context.Context, r experiment.Run, plugin protocol.Description, nodes Provisioner, setup driver.Setup, ports int) error {
+func CheckFaults(ctx context.Context, r experiment.PlannedRun, plugin protocol.Description, nodes Provisioner, setup driver.Setup, ports int) error {
 	var described []driver.Node
 	describe := func() (err error) {
 		if described == nil && !setup.External && plugin.Has(driver.CapabilityProvision) {
@@ -62,7 +62,7 @@ func CheckFaults(ctx context.Context, r experiment.Run, plugin protocol.Descript
 
 // whyNotInjectable returns why a fault cannot be injected into a setup, however the nodes are
 // provisioned. It returns "" if there is no such reason.
-func whyNotInjectable(r experiment.Run, f load.Fault, plugin protocol.Description, setup driver.Setup) string {
+func whyNotInjectable(r experiment.PlannedRun, f load.PlannedFault, plugin protocol.Description, setup driver.Setup) string {
 	needs, _ := f.Do.Needs()
 	operator := faultHandlers[f.Do].operator
 	ours := !operator || faultHandlers[f.Do].takesDown // the fault needs nodes that benchctl started
@@ -100,7 +100,7 @@ func whyNotInjectable(r experiment.Run, f load.Fault, plugin protocol.Descriptio
 
 // whyNotOnNodes returns why a fault cannot be injected into the nodes of a cluster, or "" if it can be.
 // If the leader is unknown, the text ends in `retarget`.
-func whyNotOnNodes(f load.Fault, nodes []driver.Node, plugin protocol.Description, retarget string) string {
+func whyNotOnNodes(f load.PlannedFault, nodes []driver.Node, plugin protocol.Description, retarget string) string {
 	asks := len(nodes) > 1 && f.To.ByRole()
 	if asks && !findsLeader(nodes, plugin) {
 		return "the plugin cannot identify the leader" + retarget

@@ -32,7 +32,7 @@ func checkProfile(plugin protocol.Description, setup driver.Setup) error {
 func CheckFeatures(
 	ctx context.Context,
 	p *experiment.Plan,
-	r experiment.Run,
+	r experiment.PlannedRun,
 	plugin protocol.Description,
 	nodes Provisioner,
 	setup driver.Setup,
@@ -52,7 +52,7 @@ func CheckFeatures(
 
 // checkLeader rejects a run or client group that targets specific nodes if the cluster's leader
 // cannot be identified. It does not start any node.
-func checkLeader(ctx context.Context, r experiment.Run, plugin protocol.Description, nodes Provisioner, setup driver.Setup, ports int) error {
+func checkLeader(ctx context.Context, r experiment.PlannedRun, plugin protocol.Description, nodes Provisioner, setup driver.Setup, ports int) error {
 	const why = "cannot identify its leader"
 	if r.RefuseTarget(why) == nil {
 		return nil

@@ -27,7 +27,7 @@ func (c electedCluster) Leader(context.Context) (string, error) { return c.leade
 func TestLeaderBecomesTheFirstEndpoint(t *testing.T) {
 	for leader, want := range map[string][]string{"a": {"a", "b", "c"}, "b": {"b", "a", "c"}, "c": {"c", "a", "b"}} {
 		cluster := electedCluster{leader: leader}
-		r := &running{run: experiment.Run{Run: design.Run{Nodes: 3}, Load: &load.Load{}}, deployment: &deployment{cluster: cluster}}
+		r := &running{run: experiment.PlannedRun{RunTerms: design.RunTerms{Nodes: 3}, Load: &load.Load{}}, deployment: &deployment{cluster: cluster}}
 		p := prepared{setup: driver.Setup{Nodes: 3, ByRole: true, Endpoints: cluster.Names()}, guarantees: driver.Guarantees{Connections: 1}}
 		request := protocol.RunRequest{Setup: p.setup, Load: r.run.Load}
 		names, err := r.placeClients(t.Context(), p, &request)
@@ -42,7 +42,7 @@ func TestLeaderBecomesTheFirstEndpoint(t *testing.T) {
 
 func TestChosenPlacementNeedsALeader(t *testing.T) {
 	cause := errors.New("no probe")
-	r := &running{run: experiment.Run{Run: design.Run{Nodes: 3, Clients: "leader"}, Load: &load.Load{}}, deployment: &deployment{cluster: electedCluster{err: cause}}}
+	r := &running{run: experiment.PlannedRun{RunTerms: design.RunTerms{Nodes: 3, Clients: "leader"}, Load: &load.Load{}}, deployment: &deployment{cluster: electedCluster{err: cause}}}
 	p := prepared{setup: driver.Setup{Nodes: 3, ByRole: true}, guarantees: driver.Guarantees{Connections: 1}}
 	if _, err := r.placeClients(t.Context(), p, &protocol.RunRequest{}); !errors.Is(err, cause) {
 		t.Errorf("got %v", err)

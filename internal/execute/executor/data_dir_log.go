@@ -14,7 +14,7 @@ import (
 )
 
 // checkLogDir rejects a run whose log would stay with the data, or would escape its disk faults.
-func checkLogDir(r experiment.Run, plugin protocol.Description) error {
+func checkLogDir(r experiment.PlannedRun, plugin protocol.Description) error {
 	refuse := func(why string) error {
 		return &experiment.Refused{Reason: fmt.Sprintf("cannot put the log of %s into %s: %s", r.Store, r.LogDir, why)}
 	}
@@ -31,7 +31,7 @@ func checkLogDir(r experiment.Run, plugin protocol.Description) error {
 
 // addDisks notes the disks of one node host, given that of the data. `on` is nil for this machine.
 // Writes wait for the log, so the site gets the fsync time of the log's disk.
-func (e *execution) addDisks(ctx context.Context, s *site, run experiment.Run, on host.Host, name string, data host.Machine) error {
+func (e *execution) addDisks(ctx context.Context, s *site, run experiment.PlannedRun, on host.Host, name string, data host.Machine) error {
 	log := data
 	if run.LogDir != "" {
 		var err error

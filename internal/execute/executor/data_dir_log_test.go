@@ -43,7 +43,7 @@ func TestTheSiteDescribesTheDiskOfTheLog(t *testing.T) {
 		"data in memory": {memory, slow, warning.OnlyLogOnDisk.Code, false},
 	} {
 		s := site{writesAccurate: true}
-		if err := new(execution).addDisks(t.Context(), &s, experiment.Run{Run: design.Run{LogDir: "/log"}}, logHost{disk: c.log}, "n1", c.data); err != nil {
+		if err := new(execution).addDisks(t.Context(), &s, experiment.PlannedRun{RunTerms: design.RunTerms{LogDir: "/log"}}, logHost{disk: c.log}, "n1", c.data); err != nil {
 			t.Fatal(err)
 		}
 		codes := ""
@@ -59,16 +59,16 @@ func TestTheSiteDescribesTheDiskOfTheLog(t *testing.T) {
 func TestLogDirIsRefusedUnlessCovered(t *testing.T) {
 	declares := protocol.Description{SeparateLog: true, Capabilities: []driver.Capability{driver.CapabilityProvision}}
 	silent := protocol.Description{Capabilities: declares.Capabilities}
-	faulty := &load.Load{Phases: []load.Phase{{Faults: []load.Fault{{Do: load.SlowDisk}}}}}
+	faulty := &load.Load{Phases: []load.Phase{{Faults: []load.PlannedFault{{Do: load.SlowDisk}}}}}
 	for name, c := range map[string]struct {
-		run     experiment.Run
+		run     experiment.PlannedRun
 		plugin  protocol.Description
 		refused bool
 	}{
-		"declared":   {experiment.Run{Run: design.Run{LogDir: "/log"}, Load: &load.Load{}}, declares, false},
-		"undeclared": {experiment.Run{Run: design.Run{LogDir: "/log"}, Load: &load.Load{}}, silent, true},
-		"disk fault": {experiment.Run{Run: design.Run{LogDir: "/log"}, Load: faulty}, declares, true},
-		"not given":  {experiment.Run{Load: faulty}, silent, false},
+		"declared":   {experiment.PlannedRun{RunTerms: design.RunTerms{LogDir: "/log"}, Load: &load.Load{}}, declares, false},
+		"undeclared": {experiment.PlannedRun{RunTerms: design.RunTerms{LogDir: "/log"}, Load: &load.Load{}}, silent, true},
+		"disk fault": {experiment.PlannedRun{RunTerms: design.RunTerms{LogDir: "/log"}, Load: faulty}, declares, true},
+		"not given":  {experiment.PlannedRun{Load: faulty}, silent, false},
 	} {
 		err := checkLogDir(c.run, c.plugin)
 		if _, refused := errors.AsType[*experiment.Refused](err); refused != c.refused {

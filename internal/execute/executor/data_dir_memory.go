@@ -78,7 +78,7 @@ func maxWrittenBytes(l *load.Load, threads int) (bytes float64) {
 // DataHere returns the local data directory for nodes. If none is configured or all nodes are remote,
 // that is [machine.DefaultDataDir], or a directory in memory: see [EmulatesDisksInMemory].
 func DataHere(p *experiment.Plan) string {
-	here := slices.ContainsFunc(p.Runs, experiment.Run.Here)
+	here := slices.ContainsFunc(p.Runs, experiment.PlannedRun.Here)
 	if !here || p.DataDir == "" {
 		return cmp.Or(memoryDataDir(p), machine.DefaultDataDir())
 	}

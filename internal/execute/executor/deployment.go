@@ -35,9 +35,9 @@ type deployment struct {
 	borrowed bool
 
 	mu      sync.Mutex
-	report  func(node.Event) // event handler of the current run; nil between runs
-	unheard []node.Event     // events buffered between runs
-	guests  []*deployment    // receive the events too
+	report  func(node.LifecycleEvent) // event handler of the current run; nil between runs
+	unheard []node.LifecycleEvent     // events buffered between runs
+	guests  []*deployment             // receive the events too
 }
 
 // invite prepares another deployment to use this one's cluster, before that is started.
@@ -48,7 +48,7 @@ func (d *deployment) invite(guest *deployment) {
 }
 
 // attach sends node events to report, starting with any buffered events.
-func (d *deployment) attach(report func(node.Event)) {
+func (d *deployment) attach(report func(node.LifecycleEvent)) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	d.report = report
@@ -65,7 +65,7 @@ func (d *deployment) detach() {
 	d.report = nil
 }
 
-func (d *deployment) event(e node.Event) {
+func (d *deployment) event(e node.LifecycleEvent) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	for _, guest := range d.guests {
@@ -110,8 +110,8 @@ type deployments struct {
 	deploy   func(context.Context, node.Deployment) (Cluster, error)
 	network  func(ctx context.Context, names []string) (Network, error)
 	terms    design.Terms
-	kept     map[string]*deployment // for later runs, by experiment.Run.Deployment
-	// networks has a key for each experiment.Run.Cluster that runs of the current round share. The value is nil
+	kept     map[string]*deployment // for later runs, by experiment.PlannedRun.Deployment
+	// networks has a key for each experiment.PlannedRun.Cluster that runs of the current round share. The value is nil
 	// until an emulated network has been created for it.
 	networks map[string]*links
 	// maxNodes is the size of the plan's largest cluster with pinned cores.
@@ -120,7 +120,7 @@ type deployments struct {
 
 // take returns the deployment for a run. Its nodes may not have been started yet. A reused
 // cluster that has lost a node is closed and replaced, with a warning.
-func (ds *deployments) take(ctx context.Context, r experiment.Run) (_ *deployment, _ []record.Warning, err error) {
+func (ds *deployments) take(ctx context.Context, r experiment.PlannedRun) (_ *deployment, _ []record.Warning, err error) {
 	at := r.Deployment()
 	d := ds.kept[at]
 	if d == nil {
@@ -151,7 +151,7 @@ func (ds *deployments) take(ctx context.Context, r experiment.Run) (_ *deploymen
 	return fresh, []record.Warning{warning.ClusterReplaced.New(warning.Detail(strings.Join(lost, ", ")))}, nil
 }
 
-func (ds *deployments) launch(ctx context.Context, r experiment.Run) (*deployment, error) {
+func (ds *deployments) launch(ctx context.Context, r experiment.PlannedRun) (*deployment, error) {
 	if r.Networked() {
 		return ds.launchOnNetwork(ctx, r)
 	}
@@ -202,7 +202,7 @@ func (ds *deployments) Start(ctx context.Context, d *deployment, name string, p 
 
 // release closes a deployment after a run, or keeps it for reuse. A deployment is never
 // reused after a failed run.
-func (ds *deployments) release(d *deployment, r experiment.Run, failed bool) error {
+func (ds *deployments) release(d *deployment, r experiment.PlannedRun, failed bool) error {
 	if (ds.terms.ReuseClusters || d.grown.keys > 0) && !failed {
 		ds.kept[r.Deployment()] = d
 		return nil
@@ -213,7 +213,7 @@ func (ds *deployments) release(d *deployment, r experiment.Run, failed bool) err
 
 // keepFor closes each deployment that was kept for reuse, unless one of the given runs
 // will use it.
-func (ds *deployments) keepFor(runs []experiment.Run) error {
+func (ds *deployments) keepFor(runs []experiment.PlannedRun) error {
 	used := map[string]bool{}
 	for _, run := range runs {
 		used[run.Deployment()] = true

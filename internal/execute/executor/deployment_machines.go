@@ -31,7 +31,7 @@ type site struct {
 }
 
 // site inspects the machines that a run's nodes will be deployed on.
-func (e *execution) site(ctx context.Context, run experiment.Run) (s site, err error) {
+func (e *execution) site(ctx context.Context, run experiment.PlannedRun) (s site, err error) {
 	s = site{dir: e.dataDir, environment: e.environment, writesAccurate: true}
 	if run.Here() {
 		data := host.Machine{Environment: e.environment, CountsWrites: e.writesAccurate, Mount: e.mountHere(e.dataDir)}

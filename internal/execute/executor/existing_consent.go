@@ -27,7 +27,7 @@ import (
 func Admit(
 	ctx context.Context,
 	p *experiment.Plan,
-	run experiment.Run,
+	run experiment.PlannedRun,
 	description protocol.Description,
 	plugin Plugin,
 	setup driver.Setup,

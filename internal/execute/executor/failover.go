@@ -90,7 +90,7 @@ func (f *faults) limitBuffers(stage load.Stage, nodes []string) (release func())
 }
 
 // startOutageTimer starts the probe for a leader that is about to fail. Stop the timer before the probe is closed.
-func (f *faults) startOutageTimer(fault load.Fault, r record.Fault, leader string) *failover.OutageTimer {
+func (f *faults) startOutageTimer(fault load.PlannedFault, r record.Fault, leader string) *failover.OutageTimer {
 	return failover.StartOutageTimer(f.coming, f.zero.Add(r.Injected), fault.For, f.transit.generator, func(ctx context.Context) error {
 		return f.probe(ctx, protocol.ProbeWritten, leader)
 	})
@@ -99,7 +99,7 @@ func (f *faults) startOutageTimer(fault load.Fault, r record.Fault, leader strin
 // awaitFailover archives the store's outage, and returns when the leader may come back. If the store has
 // recovered, that is after the phase, because the leader's return would release the clients that wait for it.
 // The phase of a held fault ends at the fault's limit, so that fault always outlasts it.
-func (f *faults) awaitFailover(stage load.Stage, fault load.Fault, r record.Fault) {
+func (f *faults) awaitFailover(stage load.Stage, fault load.PlannedFault, r record.Fault) {
 	done := f.contact.timeOutage(f.zero.Add(r.Injected))
 	outage, ended, err := f.awaitWrites(fault)
 	done()
@@ -126,7 +126,7 @@ func (f *faults) awaitFailover(stage load.Stage, fault load.Fault, r record.Faul
 }
 
 // awaitWrites returns the results of the outage timer. A single node has none, because no other can take over.
-func (f *faults) awaitWrites(fault load.Fault) (outage time.Duration, ended bool, err error) {
+func (f *faults) awaitWrites(fault load.PlannedFault) (outage time.Duration, ended bool, err error) {
 	if f.outageTimer == nil {
 		return fault.For, false, nil
 	}

@@ -242,7 +242,7 @@ type fakeCluster struct {
 	*world
 	name    string
 	nodes   []string
-	report  func(node.Event)
+	report  func(node.LifecycleEvent)
 	closing func() error
 
 	mu      sync.Mutex
@@ -255,7 +255,7 @@ func (w *world) deploy(ctx context.Context, d node.Deployment) (Cluster, error) 
 	c := &fakeCluster{world: w, name: fmt.Sprintf("cluster %d", len(w.clusters)+1), report: d.Report, closing: func() error { return nil }}
 	for i := range d.Setup.Nodes {
 		c.nodes = append(c.nodes, fmt.Sprintf("node-%d", i+1))
-		c.report(node.Event{At: time.Now(), Kind: node.Serving, Node: c.nodes[i]})
+		c.report(node.LifecycleEvent{At: time.Now(), Kind: node.Serving, Node: c.nodes[i]})
 	}
 	c.running, c.leader, c.takes = slices.Clone(c.nodes), c.nodes[0], 100*time.Millisecond
 	w.clusters = append(w.clusters, c)
@@ -272,7 +272,7 @@ func (c *fakeCluster) lose(nodes ...string) {
 		c.mu.Lock()
 		c.running = slices.DeleteFunc(c.running, func(n string) bool { return n == name })
 		c.mu.Unlock()
-		c.report(node.Event{At: time.Now(), Kind: node.Exited, Node: name, Detail: "signal: killed"})
+		c.report(node.LifecycleEvent{At: time.Now(), Kind: node.Exited, Node: name, Detail: "signal: killed"})
 	}
 }
 
@@ -322,7 +322,7 @@ func (c *fakeCluster) down(ctx context.Context, verb string, kind node.EventKind
 		return err
 	}
 	c.hang(name)
-	c.report(node.Event{At: time.Now(), Kind: kind, Node: name})
+	c.report(node.LifecycleEvent{At: time.Now(), Kind: kind, Node: name})
 	return nil
 }
 
@@ -566,21 +566,21 @@ func (o fakeObserver) show(format string, args ...any) {
 	_ = o.call(context.Background(), "show "+format, args...)
 }
 
-func (o fakeObserver) ExperimentStarted(id int64, runs []experiment.Run) {
+func (o fakeObserver) ExperimentStarted(id int64, runs []experiment.PlannedRun) {
 	o.show("experiment %d, %s", id, format.Count(len(runs), "run"))
 }
-func (o fakeObserver) RunStarted(run experiment.Run) { o.show("run %d", run.Position) }
-func (o fakeObserver) Doing(what string)             { o.show("%s", what) }
-func (o fakeObserver) Left(string)                   { o.show("what is left") }
-func (o fakeObserver) PhaseStarted(phase load.Phase) { o.show("%s", phase.Name) }
+func (o fakeObserver) RunStarted(run experiment.PlannedRun) { o.show("run %d", run.Position) }
+func (o fakeObserver) Doing(what string)                    { o.show("%s", what) }
+func (o fakeObserver) Left(string)                          { o.show("what is left") }
+func (o fakeObserver) PhaseStarted(phase load.Phase)        { o.show("%s", phase.Name) }
 func (o fakeObserver) Progress(phase load.Phase, _ time.Duration, ops, failures int64) {
 	o.show("%s %d %d", phase.Name, ops, failures)
 }
 
-func (o fakeObserver) Looked(runs []experiment.Run) {
+func (o fakeObserver) Looked(runs []experiment.PlannedRun) {
 	o.show("%s left", format.Count(len(runs), "run"))
 }
 
-func (o fakeObserver) RunEnded(run experiment.Run, id int64, state record.State, _ time.Duration, failure error) {
+func (o fakeObserver) RunEnded(run experiment.PlannedRun, id int64, state record.State, _ time.Duration, failure error) {
 	o.show("run %d, archived as %d: %s (%v)", run.Position, id, state, failure)
 }

@@ -67,7 +67,7 @@ type faultHandler struct {
 	// do injects the fault. It returns the affected nodes and a function, `end`, that
 	// removes the fault and waits until the nodes are ready again. That function is nil if
 	// the action has already finished.
-	do func(ctx context.Context, t faultTarget, f load.Fault, nodes []string) (affected []string, end func(context.Context) error, err error)
+	do func(ctx context.Context, t faultTarget, f load.PlannedFault, nodes []string) (affected []string, end func(context.Context) error, err error)
 	// prepare, if set, is called before `end`. Its duration is not part of the nodes' recovery.
 	prepare func(ctx context.Context, t faultTarget, nodes []string) error
 	// takesDown is set if the nodes are down, or may go down, during the fault.
@@ -94,9 +94,9 @@ var faultHandlers = map[load.Action]faultHandler{
 		signals: true,
 	},
 	load.Power:      {do: toEach(Cluster.LosePower, Cluster.StartNode), takesDown: true, signals: true, lacks: lacksDisk},
-	load.SlowDisk:   {do: onDisks(func(f load.Fault) disk.Fault { return disk.Fault{On: disk.Fsync, Delay: f.By.Time} }), lacks: lacksDisk},
-	load.HangDisk:   {do: onDisks(func(load.Fault) disk.Fault { return disk.Fault{On: disk.Fsync, Hang: true} }), lacks: lacksDisk},
-	load.FailDisk:   {do: onDisks(func(load.Fault) disk.Fault { return disk.Fault{On: disk.Fsync, Error: syscall.EIO} }), takesDown: true, lacks: lacksDisk},
+	load.SlowDisk:   {do: onDisks(func(f load.PlannedFault) disk.Fault { return disk.Fault{On: disk.Fsync, Delay: f.By.Time} }), lacks: lacksDisk},
+	load.HangDisk:   {do: onDisks(func(load.PlannedFault) disk.Fault { return disk.Fault{On: disk.Fsync, Hang: true} }), lacks: lacksDisk},
+	load.FailDisk:   {do: onDisks(func(load.PlannedFault) disk.Fault { return disk.Fault{On: disk.Fsync, Error: syscall.EIO} }), takesDown: true, lacks: lacksDisk},
 	load.FullDisk:   {do: toEach(Cluster.FillDisk, Cluster.HealDisk), takesDown: true, lacks: lacksDisk},
 	load.Partition:  {do: injectLinkFault},
 	load.Delay:      {do: injectLinkFault},
@@ -178,8 +178,8 @@ func lacksHost(n driver.Node) string {
 }
 
 // onDisks returns a handler that injects a disk fault into each node.
-func onDisks(wrong func(load.Fault) disk.Fault) func(context.Context, faultTarget, load.Fault, []string) ([]string, func(context.Context) error, error) {
-	return func(ctx context.Context, t faultTarget, f load.Fault, nodes []string) ([]string, func(context.Context) error, error) {
+func onDisks(wrong func(load.PlannedFault) disk.Fault) func(context.Context, faultTarget, load.PlannedFault, []string) ([]string, func(context.Context) error, error) {
+	return func(ctx context.Context, t faultTarget, f load.PlannedFault, nodes []string) ([]string, func(context.Context) error, error) {
 		inject := func(c Cluster, _ context.Context, name string) error { return c.HarmDisk(name, wrong(f)) }
 		return toEach(inject, Cluster.HealDisk)(ctx, t, f, nodes)
 	}
@@ -197,8 +197,8 @@ func lacksDisk(n driver.Node) string {
 // later applies `undo` in the same way.
 func toEach(
 	do, undo func(Cluster, context.Context, string) error,
-) func(context.Context, faultTarget, load.Fault, []string) ([]string, func(context.Context) error, error) {
-	return func(ctx context.Context, t faultTarget, _ load.Fault, nodes []string) ([]string, func(context.Context) error, error) {
+) func(context.Context, faultTarget, load.PlannedFault, []string) ([]string, func(context.Context) error, error) {
+	return func(ctx context.Context, t faultTarget, _ load.PlannedFault, nodes []string) ([]string, func(context.Context) error, error) {
 		affected, err := all(nodes, func(name string) error { return do(t.cluster, ctx, name) })
 		return affected, func(ctx context.Context) error {
 			_, err := all(affected, func(name string) error { return undo(t.cluster, ctx, name) })
@@ -227,7 +227,7 @@ func addMembers(ctx context.Context, t faultTarget, lost []string) error {
 
 // operate asks the driver to run a maintenance operation on each node, or on the whole
 // store if the fault has no target.
-func operate(ctx context.Context, t faultTarget, f load.Fault, nodes []string) ([]string, func(context.Context) error, error) {
+func operate(ctx context.Context, t faultTarget, f load.PlannedFault, nodes []string) ([]string, func(context.Context) error, error) {
 	what := driver.Capability(f.Do)
 	if f.To == "" {
 		return nil, nil, t.plugin.Operate(ctx, t.setup, what, "")

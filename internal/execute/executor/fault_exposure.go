@@ -32,11 +32,11 @@ func (s shortfall) asWarning(kind *warning.Kind, metric string) record.Warning {
 // injection is an occurrence of a planned fault that is over.
 type injection struct {
 	record.Fault
-	planned load.Fault
+	planned load.PlannedFault
 }
 
 // skippedFault finds a planned fault that was never injected.
-func skippedFault(planned []load.Fault, injected []injection) shortfall {
+func skippedFault(planned []load.PlannedFault, injected []injection) shortfall {
 	for _, fault := range planned {
 		if !slices.ContainsFunc(injected, func(i injection) bool { return i.planned == fault }) {
 			return shortfall{"no-fault", fmt.Sprintf("%s was not injected, so schedule it within the phase, on nodes that have no other fault", fault)}
@@ -47,7 +47,7 @@ func skippedFault(planned []load.Fault, injected []injection) shortfall {
 
 // shortFault finds a planned fault that never lasted as long as a lease. A maintenance operation has no
 // duration to choose, so it only needs that much time before the end of the phase.
-func shortFault(planned []load.Fault, injected []injection, lease, phaseEnd time.Duration) shortfall {
+func shortFault(planned []load.PlannedFault, injected []injection, lease, phaseEnd time.Duration) shortfall {
 	for _, fault := range planned {
 		needs, _ := fault.Do.Needs()
 		var lasted, remained time.Duration

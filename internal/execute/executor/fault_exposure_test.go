@@ -27,7 +27,7 @@ func TestLawAPassCouldHaveFailed(t *testing.T) {
 		var injected []injection
 		var skipped, short bool
 		for i, needs := range rapid.SliceOfN(rapid.SampledFrom(load.Actions), 0, 2).Draw(t, "faults") {
-			fault := load.Fault{Do: needs.Action, At: time.Duration(i)}
+			fault := load.PlannedFault{Do: needs.Action, At: time.Duration(i)}
 			phase.Faults = append(phase.Faults, fault)
 			seconds := rapid.SliceOfN(rapid.IntRange(0, 12), 0, 3).Draw(t, "seconds of each injection")
 			for _, n := range seconds {

@@ -128,7 +128,7 @@ func upTo(n int) []int {
 }
 
 // partitionOf returns the groups that a fault on the named nodes separates.
-func (t faultTarget) partitionOf(f load.Fault, nodes []string) node.FaultSides {
+func (t faultTarget) partitionOf(f load.PlannedFault, nodes []string) node.FaultSides {
 	names := t.names()
 	places := make([]int, len(nodes))
 	for i, name := range nodes {
@@ -138,7 +138,7 @@ func (t faultTarget) partitionOf(f load.Fault, nodes []string) node.FaultSides {
 }
 
 // detail describes the magnitude of a fault and, for a network fault, the affected links.
-func (t faultTarget) detail(f load.Fault, nodes []string) string {
+func (t faultTarget) detail(f load.PlannedFault, nodes []string) string {
 	text := f.By.String()
 	if f.NeedsNetwork() {
 		text = strings.TrimSpace(text + " " + t.partitionOf(f, nodes).Describe(t.names()))
@@ -148,7 +148,7 @@ func (t faultTarget) detail(f load.Fault, nodes []string) string {
 
 // injectLinkFault injects a network fault. The returned function removes it and waits until the
 // nodes are ready.
-func injectLinkFault(ctx context.Context, t faultTarget, f load.Fault, nodes []string) ([]string, func(context.Context) error, error) {
+func injectLinkFault(ctx context.Context, t faultTarget, f load.PlannedFault, nodes []string) ([]string, func(context.Context) error, error) {
 	fault := &linkFault{directions: t.partitionOf(f, nodes).Directions(), shape: network.Shape{Delay: f.By.Time, Loss: f.By.Share, Rate: f.By.Rate}}
 	if err := t.links.begin(ctx, fault); err != nil {
 		return nil, nil, err

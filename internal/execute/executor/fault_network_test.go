@@ -85,18 +85,18 @@ func silent(l *links, traffic map[network.Way]network.Traffic) string {
 func TestPartitions(t *testing.T) {
 	l := wire(t, 3)
 	for name, c := range map[string]struct {
-		fault load.Fault
+		fault load.PlannedFault
 		nodes []int
 		want  string
 	}{
-		"one node from all":          {load.Fault{To: "1"}, []int{0}, "12 13 1c 21 31 c1"},
-		"a leader from followers":    {load.Fault{To: load.ToLeader, From: load.FromNodes}, []int{1}, "12 21 23 32"},
-		"clients from a node":        {load.Fault{To: load.ToAny, From: load.FromClients}, []int{2}, "3c c3"},
-		"two nodes from the rest":    {load.Fault{To: load.ToMajority}, []int{0, 1}, "13 1c 23 2c 31 32 c1 c2"},
-		"one that hears nothing":     {load.Fault{To: "1", Way: load.In}, []int{0}, "21 31 c1"},
-		"one that is not heard":      {load.Fault{To: "1", From: load.FromNodes, Way: load.Out}, []int{0}, "12 13"},
-		"all from each other":        {load.Fault{To: load.ToAll, From: load.FromNodes}, []int{0, 1, 2}, "12 13 21 23 31 32"},
-		"all, and from clients, too": {load.Fault{To: load.ToAll}, []int{0, 1, 2}, "12 13 1c 21 23 2c 31 32 3c c1 c2 c3"},
+		"one node from all":          {load.PlannedFault{To: "1"}, []int{0}, "12 13 1c 21 31 c1"},
+		"a leader from followers":    {load.PlannedFault{To: load.ToLeader, From: load.FromNodes}, []int{1}, "12 21 23 32"},
+		"clients from a node":        {load.PlannedFault{To: load.ToAny, From: load.FromClients}, []int{2}, "3c c3"},
+		"two nodes from the rest":    {load.PlannedFault{To: load.ToMajority}, []int{0, 1}, "13 1c 23 2c 31 32 c1 c2"},
+		"one that hears nothing":     {load.PlannedFault{To: "1", Way: load.In}, []int{0}, "21 31 c1"},
+		"one that is not heard":      {load.PlannedFault{To: "1", From: load.FromNodes, Way: load.Out}, []int{0}, "12 13"},
+		"all from each other":        {load.PlannedFault{To: load.ToAll, From: load.FromNodes}, []int{0, 1, 2}, "12 13 21 23 31 32"},
+		"all, and from clients, too": {load.PlannedFault{To: load.ToAll}, []int{0, 1, 2}, "12 13 1c 21 23 2c 31 32 3c c1 c2 c3"},
 	} {
 		f := &linkFault{directions: node.FaultSidesOf(c.fault, c.nodes, 3).Directions()}
 		if err := l.begin(t.Context(), f); err != nil {

@@ -200,7 +200,7 @@ func (f *faults) within(stage load.Stage, r record.Fault) (context.Context, cont
 }
 
 // warnUnmeasured says why a phase that waited for a fault did not measure the recovery.
-func (f *faults) warnUnmeasured(fault load.Fault, r record.Fault) {
+func (f *faults) warnUnmeasured(fault load.PlannedFault, r record.Fault) {
 	if r.EndsPhase && r.Unmeasured != "" {
 		f.warn(warning.RecoveryUnmeasured.New(warning.String("fault", fault.String()), warning.String("reason", r.Unmeasured)))
 	}

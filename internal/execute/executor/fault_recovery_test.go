@@ -62,10 +62,10 @@ func (k *faultKeeper) Fault(f record.Fault) error { k.last = f; return nil }
 func TestPhasesThatWaitForRecovery(t *testing.T) {
 	const s, ms, never = time.Second, time.Millisecond, time.Hour
 	type awaits = map[protocol.Condition]time.Duration
-	killAll, killOne := load.Fault{Do: load.Kill, To: load.ToAll, For: 2 * s}, load.Fault{Do: load.Kill, To: "1", For: 2 * s}
-	replace, defragment := load.Fault{Do: load.ReplaceMember, To: "1"}, load.Fault{Do: load.Defragment, To: "1"}
+	killAll, killOne := load.PlannedFault{Do: load.Kill, To: load.ToAll, For: 2 * s}, load.PlannedFault{Do: load.Kill, To: "1", For: 2 * s}
+	replace, defragment := load.PlannedFault{Do: load.ReplaceMember, To: "1"}, load.PlannedFault{Do: load.Defragment, To: "1"}
 	for name, c := range map[string]struct {
-		fault   load.Fault
+		fault   load.PlannedFault
 		store   slowStore
 		want    record.Fault
 		lasted  time.Duration
@@ -90,9 +90,9 @@ func TestPhasesThatWaitForRecovery(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
 				store, writer := &c.store, new(faultKeeper)
 				store.over = make(chan struct{})
-				l := &load.Load{Phases: []load.Phase{{Name: "p", For: 100 * ms, UntilRecovered: 120 * s, Faults: []load.Fault{c.fault}}}}
+				l := &load.Load{Phases: []load.Phase{{Name: "p", For: 100 * ms, UntilRecovered: 120 * s, Faults: []load.PlannedFault{c.fault}}}}
 				f := &faults{
-					run: experiment.Run{Load: l}, store: faultTarget{store, driver.Setup{Endpoints: store.Names(), Timeout: 5 * s}, store, nil}, loaders: []Loader{store},
+					run: experiment.PlannedRun{Load: l}, store: faultTarget{store, driver.Setup{Endpoints: store.Names(), Timeout: 5 * s}, store, nil}, loaders: []Loader{store},
 					writer: writer, back: time.Minute, running: t.Context(), freed: func() {}, faulted: map[string]bool{}, zero: time.Now(),
 				}
 				f.begin(l.Stages()[0], 0)

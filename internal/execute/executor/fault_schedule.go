@@ -12,7 +12,7 @@ import (
 
 // scheduledFault is a fault that is scheduled for its first or next injection.
 type scheduledFault struct {
-	load.Fault
+	load.PlannedFault
 	index  int           // index among the phase's faults
 	next   time.Duration // offset from the phase start
 	turn   int           // number of the next occurrence, from 1
@@ -23,7 +23,7 @@ type scheduledFault struct {
 // injectInOrder injects the faults of a phase in time order. Faults scheduled for the same time
 // pick their targets in the order of definition.
 func (f *faults) injectInOrder(stage load.Stage, began time.Time) {
-	if slices.ContainsFunc(stage.Faults, load.Fault.NeedsDisk) {
+	if slices.ContainsFunc(stage.Faults, load.PlannedFault.NeedsDisk) {
 		// Sync the disks first. Otherwise a newly created store could lose its initial
 		// files.
 		if err := f.store.cluster.SyncDisks(); err != nil {
@@ -36,18 +36,18 @@ func (f *faults) injectInOrder(stage load.Stage, began time.Time) {
 	}
 	var coming []*scheduledFault
 	for i, fault := range stage.Faults {
-		coming = append(coming, &scheduledFault{Fault: fault, index: i, next: max(fault.At, fault.Every), turn: 1})
+		coming = append(coming, &scheduledFault{PlannedFault: fault, index: i, next: max(fault.At, fault.Every), turn: 1})
 	}
 	for len(coming) > 0 {
 		next := slices.MinFunc(coming, func(a, b *scheduledFault) int { return cmp.Compare(a.next, b.next) })
-		early := headStart(f.transit, stage, next.Fault, f.store.names())
+		early := headStart(f.transit, stage, next.PlannedFault, f.store.names())
 		if f.store.finderFor(next.Do) != nil {
 			early += 2 * f.transit.toNodes(f.store.names()) // a round trip finds the processes
 		}
 		if !sleepUntil(f.coming, began.Add(next.next-early)) {
 			for _, fault := range coming {
 				if fault.turn == 1 {
-					f.skip(fault.Fault, "the phase had already ended")
+					f.skip(fault.PlannedFault, "the phase had already ended")
 				}
 			}
 			return
@@ -67,7 +67,7 @@ func (f *faults) inject(stage load.Stage, fault *scheduledFault) {
 	fault.on = true
 	f.mu.Unlock()
 	if on {
-		f.skip(fault.Fault, "its previous injection was still active")
+		f.skip(fault.PlannedFault, "its previous injection was still active")
 		return
 	}
 	names := f.store.names()
@@ -75,26 +75,26 @@ func (f *faults) inject(stage load.Stage, fault *scheduledFault) {
 	before := fault.before
 	fault.before++
 	injectInto := func(leader string) {
-		nodes, why := f.choose(fault.Fault, names, leader, order, before)
+		nodes, why := f.choose(fault.PlannedFault, names, leader, order, before)
 		f.each.Go(func() {
 			if why != "" {
-				f.skip(fault.Fault, why)
+				f.skip(fault.PlannedFault, why)
 			} else {
-				f.injectInto(stage, fault.Fault, nodes)
+				f.injectInto(stage, fault.PlannedFault, nodes)
 			}
 			f.mu.Lock()
 			defer f.mu.Unlock()
 			fault.on = false
 		})
 	}
-	if !looksUpLeader(fault.Fault, names) {
+	if !looksUpLeader(fault.PlannedFault, names) {
 		injectInto(names[0])
 		return
 	}
 	f.each.Go(func() {
 		leader, err := f.store.cluster.Leader(f.coming)
 		if err != nil {
-			f.skip(fault.Fault, "no leader was found: "+err.Error())
+			f.skip(fault.PlannedFault, "no leader was found: "+err.Error())
 			return
 		}
 		injectInto(leader)

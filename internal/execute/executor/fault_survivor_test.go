@@ -39,21 +39,21 @@ func (s *survivingStore) StartNode(_ context.Context, name string) error {
 
 func TestOnlyFaultsThatTookEffectAreArchived(t *testing.T) {
 	for name, c := range map[string]struct {
-		fault    load.Fault
+		fault    load.PlannedFault
 		survivor string
 		restarts int
 	}{
-		"no process survives":   {load.Fault{Do: load.Kill, To: "1", For: time.Second}, "", 1},
-		"the target survives":   {load.Fault{Do: load.Kill, To: "1", For: time.Second}, "a", 0},
-		"one of three survives": {load.Fault{Do: load.Kill, To: load.ToAll, For: time.Second}, "b", 2},
+		"no process survives":   {load.PlannedFault{Do: load.Kill, To: "1", For: time.Second}, "", 1},
+		"the target survives":   {load.PlannedFault{Do: load.Kill, To: "1", For: time.Second}, "a", 0},
+		"one of three survives": {load.PlannedFault{Do: load.Kill, To: load.ToAll, For: time.Second}, "b", 2},
 	} {
 		t.Run(name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
 				store := &survivingStore{survivor: c.survivor, restarted: make(chan string, 3)}
 				writer := new(faultKeeper)
-				l := &load.Load{Phases: []load.Phase{{Name: "p", For: time.Minute, Faults: []load.Fault{c.fault}}}}
+				l := &load.Load{Phases: []load.Phase{{Name: "p", For: time.Minute, Faults: []load.PlannedFault{c.fault}}}}
 				f := &faults{
-					run: experiment.Run{Load: l}, store: faultTarget{store, driver.Setup{Endpoints: store.Names()}, store, nil},
+					run: experiment.PlannedRun{Load: l}, store: faultTarget{store, driver.Setup{Endpoints: store.Names()}, store, nil},
 					writer: writer, back: time.Minute, running: t.Context(), freed: func() {}, faulted: map[string]bool{}, zero: time.Now(),
 				}
 				f.begin(l.Stages()[0], 0)

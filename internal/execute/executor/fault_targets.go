@@ -9,14 +9,14 @@ import (
 )
 
 // looksUpLeader reports whether a fault's target among the nodes depends on their roles.
-func looksUpLeader(fault load.Fault, nodes []string) bool {
+func looksUpLeader(fault load.PlannedFault, nodes []string) bool {
 	return len(nodes) > 1 && fault.To.ByRole()
 }
 
 // choose picks the target nodes of a fault and marks them as faulty. If no node can be
 // picked, it returns the reason. The argument `before` is the number of earlier injections
 // of this fault.
-func (f *faults) choose(fault load.Fault, names []string, leader string, order []int, before int) (nodes []string, why string) {
+func (f *faults) choose(fault load.PlannedFault, names []string, leader string, order []int, before int) (nodes []string, why string) {
 	if fault.To == "" {
 		return nil, ""
 	}

@@ -21,7 +21,7 @@ import (
 // faults injects the faults of a run's phases and archives their targets and times. Random
 // choices of nodes depend only on the run's seed.
 type faults struct {
-	run     experiment.Run
+	run     experiment.PlannedRun
 	store   faultTarget
 	writer  RunWriter
 	loaders []Loader      // the load generators
@@ -104,7 +104,7 @@ func (f *faults) mayEnd(name string) bool {
 }
 
 // skip records that a fault was skipped, unless the run is over.
-func (f *faults) skip(fault load.Fault, why string) {
+func (f *faults) skip(fault load.PlannedFault, why string) {
 	if f.running.Err() != nil {
 		return
 	}
@@ -120,7 +120,7 @@ func (f *faults) warn(w record.Warning) {
 }
 
 // injectInto injects a fault into nodes, waits for its duration and removes it.
-func (f *faults) injectInto(stage load.Stage, fault load.Fault, nodes []string) {
+func (f *faults) injectInto(stage load.Stage, fault load.PlannedFault, nodes []string) {
 	handler := handlerIn(stage, fault.Do)
 	defer f.release(nodes, handler.takesDown)
 	probed := stage.SizesFailover() || fault.Held && len(f.store.names()) > 1 // the probe needs a node without the fault
@@ -186,7 +186,7 @@ func (f *faults) injectInto(stage load.Stage, fault load.Fault, nodes []string) 
 
 // revert restores the nodes of a fault that did not take effect on all of its targets. Such a
 // fault is not archived, so it has no outage.
-func (f *faults) revert(stage load.Stage, fault load.Fault, r record.Fault, end func(context.Context) error) {
+func (f *faults) revert(stage load.Stage, fault load.PlannedFault, r record.Fault, end func(context.Context) error) {
 	if f.running.Err() != nil {
 		return
 	}
@@ -213,7 +213,7 @@ func (f *faults) injectedIn(phase string) []injection {
 
 // lift waits for the duration of a fault, and removes it by calling `end`. It returns the
 // completed record.
-func (f *faults) lift(stage load.Stage, fault load.Fault, r record.Fault, end func(context.Context) error) record.Fault {
+func (f *faults) lift(stage load.Stage, fault load.PlannedFault, r record.Fault, end func(context.Context) error) record.Fault {
 	early := false
 	delay := toUndo(f.transit, fault.Do, r.Nodes)
 	if stage.Failover {

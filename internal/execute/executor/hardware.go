@@ -24,7 +24,7 @@ var checkLimits = cgroup.Check
 func checkWrapping(
 	ctx context.Context,
 	p *experiment.Plan,
-	r experiment.Run,
+	r experiment.PlannedRun,
 	plugin protocol.Description,
 	nodes Provisioner,
 	setup driver.Setup,

@@ -20,7 +20,7 @@ import (
 // CheckReach rejects a run if any load generator cannot reach the store. That happens if
 // the store runs inside another load generator, or listens on another machine's loopback
 // interface.
-func CheckReach(p *experiment.Plan, r experiment.Run, g driver.Guarantees) error {
+func CheckReach(p *experiment.Plan, r experiment.PlannedRun, g driver.Guarantees) error {
 	refuse := func(format string, args ...any) error {
 		return usererr.Errorf(experiment.ErrHosts, "%w", &experiment.Refused{Reason: fmt.Sprintf(format, args...)})
 	}
@@ -57,7 +57,7 @@ func (d *deployment) generator() loadGenerator {
 
 // preparer returns the plugin to ask about a run's setup. A driver may connect to an existing
 // cluster to answer.
-func (d *deployment) preparer(r experiment.Run) Preparer {
+func (d *deployment) preparer(r experiment.PlannedRun) Preparer {
 	if len(r.Endpoints) > 0 {
 		return d.generator().Setups
 	}
@@ -65,7 +65,7 @@ func (d *deployment) preparer(r experiment.Run) Preparer {
 }
 
 // launchOnLoadHost launches another plugin process on the host of the first load generator.
-func (ds *deployments) launchOnLoadHost(ctx context.Context, r experiment.Run) (Plugin, error) {
+func (ds *deployments) launchOnLoadHost(ctx context.Context, r experiment.PlannedRun) (Plugin, error) {
 	if len(ds.terms.Hosts) == 0 || ds.terms.Hosts[0] == experiment.Local {
 		return ds.launcher.Launch(ctx, r.Store, r.Env)
 	}

@@ -29,10 +29,10 @@ type storeFailures struct {
 // crash is an unexpected exit of a node.
 type crash struct {
 	at    time.Time // a paired run's event has the time of its side's clock instead
-	event node.Event
+	event node.LifecycleEvent
 }
 
-func (f *storeFailures) addCrash(e node.Event) {
+func (f *storeFailures) addCrash(e node.LifecycleEvent) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	f.crashes = append(f.crashes, crash{time.Now(), e})

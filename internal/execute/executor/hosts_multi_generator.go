@@ -14,7 +14,7 @@ import (
 func (d *deployment) coordinated() bool { return len(d.generators) > 1 }
 
 // launchGenerators launches the load generators of a deployment, one on each host.
-func (ds *deployments) launchGenerators(ctx context.Context, d *deployment, r experiment.Run) error {
+func (ds *deployments) launchGenerators(ctx context.Context, d *deployment, r experiment.PlannedRun) error {
 	for _, name := range ds.terms.Hosts {
 		if name == experiment.Local {
 			if err := ds.addHere(ctx, d, r); err != nil {
@@ -52,7 +52,7 @@ func uniqueHostNames(name string, hosts []host.Host) []string {
 
 // addHere adds a load generator on this machine. The first local load generator is the
 // deployment's main plugin.
-func (ds *deployments) addHere(ctx context.Context, d *deployment, r experiment.Run) (err error) {
+func (ds *deployments) addHere(ctx context.Context, d *deployment, r experiment.PlannedRun) (err error) {
 	g := loadGenerator{Plugin: d.plugin, host: experiment.Local, on: host.This, own: true}
 	if slices.ContainsFunc(d.generators, func(other loadGenerator) bool { return other.own }) {
 		g.own = false

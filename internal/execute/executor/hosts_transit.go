@@ -97,7 +97,7 @@ func toUndo(t transit, action load.Action, nodes []string) time.Duration {
 }
 
 // headStart returns how early the work on a fault must begin for it to take effect on time.
-func headStart(t transit, stage load.Stage, fault load.Fault, nodes []string) time.Duration {
+func headStart(t transit, stage load.Stage, fault load.PlannedFault, nodes []string) time.Duration {
 	early := toInject(t, fault.Do, nodes)
 	if looksUpLeader(fault, nodes) {
 		early += 4 * t.toNodes(nodes) // one round trip connects, and one asks

@@ -38,10 +38,10 @@ func TestFaultTimesExcludeTransit(t *testing.T) {
 		synctest.Test(t, func(t *testing.T) {
 			store := &distantStore{slowStore: slowStore{start: s, over: make(chan struct{})}, delay: delay}
 			writer := new(faultKeeper)
-			kill := load.Fault{Do: load.Kill, To: load.ToLeader, At: s, For: 2 * s}
-			l := &load.Load{Phases: []load.Phase{{Name: "p", For: 2 * s, UntilRecovered: time.Minute, Faults: []load.Fault{kill}}}}
+			kill := load.PlannedFault{Do: load.Kill, To: load.ToLeader, At: s, For: 2 * s}
+			l := &load.Load{Phases: []load.Phase{{Name: "p", For: 2 * s, UntilRecovered: time.Minute, Faults: []load.PlannedFault{kill}}}}
 			f := &faults{
-				run:     experiment.Run{Load: l},
+				run:     experiment.PlannedRun{Load: l},
 				store:   faultTarget{cluster: store, setup: driver.Setup{Endpoints: store.Names()}, plugin: store},
 				loaders: []Loader{store},
 				writer:  writer,

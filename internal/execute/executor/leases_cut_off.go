@@ -54,7 +54,7 @@ func cutOffNodes(phase load.Phase, faults []record.Fault, nodes []string, pinned
 
 func periodsOutOfReach(phase load.Phase, faults []record.Fault, lease time.Duration) (periods []outOfReach) {
 	for _, f := range faults {
-		silent := load.Action(f.Action) == load.Pause || slices.ContainsFunc(phase.Faults, func(planned load.Fault) bool {
+		silent := load.Action(f.Action) == load.Pause || slices.ContainsFunc(phase.Faults, func(planned load.PlannedFault) bool {
 			return string(planned.Do) == f.Action && planned.Whom() == f.Target && blocksClients(planned, lease)
 		})
 		if !silent && !faultHandlers[load.Action(f.Action)].takesDown {
@@ -68,7 +68,7 @@ func periodsOutOfReach(phase load.Phase, faults []record.Fault, lease time.Durat
 }
 
 // blocksClients reports whether a network fault keeps renewals from arriving in time.
-func blocksClients(f load.Fault, lease time.Duration) bool {
+func blocksClients(f load.PlannedFault, lease time.Duration) bool {
 	return f.From != load.FromNodes && (f.Do == load.Partition || f.Do == load.Loss && f.By.Share >= 0.5 || f.Do == load.Delay && f.By.Time >= lease/4)
 }
 

@@ -18,7 +18,7 @@ func TestLostLeases(t *testing.T) {
 	}
 	stalled := func(r report, long time.Duration) report { r.Stalled = long; return r }
 	nodes := []string{"n1", "n2", "n3"}
-	phase := load.Phase{Name: "p", Faults: []load.Fault{{Do: load.Partition, To: "1"}, {Do: load.Partition, To: "1", From: load.FromNodes}}}
+	phase := load.Phase{Name: "p", Faults: []load.PlannedFault{{Do: load.Partition, To: "1"}, {Do: load.Partition, To: "1", From: load.FromNodes}}}
 	fault := func(action, target string, from, until time.Duration, nodes ...string) record.Fault {
 		return record.Fault{Phase: "p", Action: action, Target: target, Nodes: nodes, Injected: from * time.Second, Undone: until * time.Second}
 	}

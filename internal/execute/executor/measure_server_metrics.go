@@ -33,7 +33,7 @@ type metricsLocator interface {
 
 // scrapesUnderLoad reports whether a run's servers are scraped during its phases, which delays some
 // requests. A target on a gauge needs that, because only counters and histograms cover a whole phase.
-func scrapesUnderLoad(p *experiment.Plan, run experiment.Run) bool {
+func scrapesUnderLoad(p *experiment.Plan, run experiment.PlannedRun) bool {
 	if p.ScrapeUnderLoad || !p.Kind().ScrapesBetweenPhases {
 		return true
 	}
@@ -222,7 +222,7 @@ func (m *serverMetrics) endPriming() {
 	}
 }
 
-func (m *serverMetrics) nodeEvent(e node.Event) {
+func (m *serverMetrics) nodeEvent(e node.LifecycleEvent) {
 	if m != nil && e.Kind == node.Started {
 		m.collector.Restarted(e.Node)
 	}

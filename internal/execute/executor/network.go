@@ -23,7 +23,7 @@ type Network interface {
 }
 
 // launchOnNetwork launches the plugin on the last host of the run's emulated network.
-func (ds *deployments) launchOnNetwork(ctx context.Context, r experiment.Run) (_ *deployment, err error) {
+func (ds *deployments) launchOnNetwork(ctx context.Context, r experiment.PlannedRun) (_ *deployment, err error) {
 	d := &deployment{}
 	if d.links, err = ds.joinNetwork(ctx, r); err != nil {
 		return nil, &runFault{err}
@@ -36,7 +36,7 @@ func (ds *deployments) launchOnNetwork(ctx context.Context, r experiment.Run) (_
 
 // joinNetwork returns a network with one host per node and an extra host for plugins. It is new,
 // unless the run shares its cluster with a run that has been launched.
-func (ds *deployments) joinNetwork(ctx context.Context, r experiment.Run) (*links, error) {
+func (ds *deployments) joinNetwork(ctx context.Context, r experiment.PlannedRun) (*links, error) {
 	l, shared := ds.networks[r.Cluster()]
 	if l != nil && l.users > 0 {
 		l.users++

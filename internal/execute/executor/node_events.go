@@ -15,10 +15,10 @@ type journal struct {
 	mu    sync.Mutex
 	into  NoteWriter
 	zero  time.Time // run start; set by begin
-	early []node.Event
+	early []node.LifecycleEvent
 }
 
-func (j *journal) add(e node.Event) {
+func (j *journal) add(e node.LifecycleEvent) {
 	j.mu.Lock()
 	defer j.mu.Unlock()
 	if j.into == nil {
@@ -49,7 +49,7 @@ func (j *journal) begun() bool {
 	return j.into != nil
 }
 
-func (j *journal) archive(e node.Event) {
+func (j *journal) archive(e node.LifecycleEvent) {
 	// Finish reports any error: see RunWriter.
 	_ = j.into.Event(record.Event{At: e.At.Sub(j.zero), Kind: string(e.Kind), Node: e.Node, Detail: e.Detail})
 }
@@ -57,8 +57,8 @@ func (j *journal) archive(e node.Event) {
 // LogKept is the kind of event whose detail is the tail of a node's log.
 const LogKept node.EventKind = "node-log"
 
-func logKept(name, log string) node.Event {
-	return node.Event{At: time.Now(), Kind: LogKept, Node: name, Detail: log}
+func logKept(name, log string) node.LifecycleEvent {
+	return node.LifecycleEvent{At: time.Now(), Kind: LogKept, Node: name, Detail: log}
 }
 
 // keepLogs archives the tail of each node's log for a failed run.

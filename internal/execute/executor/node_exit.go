@@ -10,7 +10,7 @@ import (
 )
 
 // nodeEvent handles an event from one of the run's nodes.
-func (r *running) nodeEvent(e node.Event) {
+func (r *running) nodeEvent(e node.LifecycleEvent) {
 	e = r.side.onClock(e)
 	r.journal.add(e)
 	r.metrics.Load().nodeEvent(e)
@@ -75,7 +75,7 @@ const lastFailures = time.Second
 
 // failOnExit stops a run with a bulk fill when a node exits, because the cluster then does not
 // hold the data. Only a disk fault explains an exit whose log names a cause.
-func (r *running) failOnExit(e node.Event) {
+func (r *running) failOnExit(e node.LifecycleEvent) {
 	if r.exitExpected(e.Node) && (e.Cause == "" || r.run.NeedsDisks()) {
 		return
 	}

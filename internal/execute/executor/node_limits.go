@@ -35,7 +35,7 @@ func readThrottling(cluster *node.Cluster) throttledPeriods {
 
 // quotaWarnings warns unless the cores suffice for the quotas of all nodes and for the load generator,
 // which used `load` cores in its busiest phase. If that is unknown, and so NaN, one core must be left.
-func quotaWarnings(r experiment.Run, load, cores float64) []record.Warning {
+func quotaWarnings(r experiment.PlannedRun, load, cores float64) []record.Warning {
 	quotas := hardware.ParseNodeLimits(r.NodeCPU, "").Cores() * float64(r.Nodes)
 	needed := quotas + load
 	if math.IsNaN(load) {
@@ -48,7 +48,7 @@ func quotaWarnings(r experiment.Run, load, cores float64) []record.Warning {
 }
 
 // failOnMemoryKill stops a run when a node is killed at its memory limit, also during a fault.
-func (r *running) failOnMemoryKill(e node.Event) {
+func (r *running) failOnMemoryKill(e node.LifecycleEvent) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	if r.exited == nil {

@@ -17,7 +17,7 @@ import (
 )
 
 func (c *fakeCluster) killForMemory(name string) {
-	c.report(node.Event{At: time.Now(), Kind: node.Exited, Node: name, Detail: "killed", OutOfMemory: true})
+	c.report(node.LifecycleEvent{At: time.Now(), Kind: node.Exited, Node: name, Detail: "killed", OutOfMemory: true})
 }
 
 // allowLimits lets a test that is not parallel limit fake nodes, whether or not it may create cgroups.
@@ -86,7 +86,7 @@ func TestQuotasAndTheLoadMustFitTheCores(t *testing.T) {
 		"a core for an unknown load": {"0.2", math.NaN(), true},
 		"less for an unknown load":   {"0.3", math.NaN(), false},
 	} {
-		warnings := quotaWarnings(experiment.Run{Run: design.Run{Nodes: 5, NodeCPU: c.quota}}, c.load, 2)
+		warnings := quotaWarnings(experiment.PlannedRun{RunTerms: design.RunTerms{Nodes: 5, NodeCPU: c.quota}}, c.load, 2)
 		if (warnings == nil) != c.fits {
 			t.Errorf("%s: %v", name, warnings)
 		}

@@ -19,7 +19,7 @@ import (
 // OmitPhases returns the run without the optional phases whose faults cannot be injected into
 // its setup. A missing consent omits nothing: see [Admit]. It starts no node. `nodes` is nil
 // if the plugin's nodes are already running, and `ports` is the number of ports of each node.
-func OmitPhases(ctx context.Context, r experiment.Run, plugin protocol.Description, nodes Provisioner, setup driver.Setup, ports int) (experiment.Run, error) {
+func OmitPhases(ctx context.Context, r experiment.PlannedRun, plugin protocol.Description, nodes Provisioner, setup driver.Setup, ports int) (experiment.PlannedRun, error) {
 	if !slices.ContainsFunc(r.Load.Phases, func(p load.Phase) bool { return p.Optional }) {
 		return r, nil
 	}
@@ -52,7 +52,7 @@ func OmitPhases(ctx context.Context, r experiment.Run, plugin protocol.Descripti
 }
 
 // whyOmitted returns why a phase is omitted, or "" if it is executed.
-func whyOmitted(r experiment.Run, phase load.Phase, plugin protocol.Description, setup driver.Setup, describe func() ([]driver.Node, error)) (string, error) {
+func whyOmitted(r experiment.PlannedRun, phase load.Phase, plugin protocol.Description, setup driver.Setup, describe func() ([]driver.Node, error)) (string, error) {
 	if !phase.Optional {
 		return "", nil
 	}

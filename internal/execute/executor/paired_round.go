@@ -141,7 +141,7 @@ func (r *round) checkTrends() {
 }
 
 // begin launches the plugins and archives the start of each run.
-func (r *round) begin(ctx context.Context, e int64, runs []experiment.Run, longer longerWarmUps) (err error) {
+func (r *round) begin(ctx context.Context, e int64, runs []experiment.PlannedRun, longer longerWarmUps) (err error) {
 	networks := map[string]*links{}
 	for _, run := range runs {
 		if run.Guest {
@@ -307,7 +307,7 @@ func (s *side) prepareTurn(ctx context.Context, turn protocol.Turn) error {
 }
 
 // onClock sets the time of a new event from the side's clock. s may be nil.
-func (s *side) onClock(e node.Event) node.Event {
+func (s *side) onClock(e node.LifecycleEvent) node.LifecycleEvent {
 	if s == nil {
 		return e
 	}
@@ -338,7 +338,7 @@ func (r *running) cgroups() (groups []string) {
 }
 
 // sideNames names the runs of a round by the keys in which they differ.
-func sideNames(p *experiment.Plan, runs []experiment.Run) []string {
+func sideNames(p *experiment.Plan, runs []experiment.PlannedRun) []string {
 	rows := make([]experiment.Planned, len(runs))
 	for i, run := range runs {
 		rows[i] = run.Planned(p.Labels)

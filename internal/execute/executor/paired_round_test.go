@@ -204,7 +204,7 @@ func TestAnInterruptEndsAllSides(t *testing.T) {
 }
 
 func TestSliceWarnings(t *testing.T) {
-	one := &side{running: &running{run: experiment.Run{Run: design.Run{Threads: 1}}}}
+	one := &side{running: &running{run: experiment.PlannedRun{RunTerms: design.RunTerms{Threads: 1}}}}
 	for name, c := range map[string]struct {
 		tally tally
 		want  string

@@ -17,17 +17,17 @@ type NoticeObserver interface{ Notify(notice quota.Notice) }
 
 // Observer receives the progress of an experiment for display.
 type Observer interface {
-	ExperimentStarted(experiment int64, runs []experiment.Run) // `runs` lists the runs to be executed
-	RunStarted(run experiment.Run)
-	RunEnded(run experiment.Run, id int64, state record.State, took time.Duration, failure error)
-	Looked(runs []experiment.Run) // called after each interim analysis with the runs that remain
+	ExperimentStarted(experiment int64, runs []experiment.PlannedRun) // `runs` lists the runs to be executed
+	RunStarted(run experiment.PlannedRun)
+	RunEnded(run experiment.PlannedRun, id int64, state record.State, took time.Duration, failure error)
+	Looked(runs []experiment.PlannedRun) // called after each interim analysis with the runs that remain
 	RunObserver
 }
 
 // RoundObserver is an Observer that shows the runs of a paired round together. Its
 // RoundStarted is called instead of RunStarted.
 type RoundObserver interface {
-	RoundStarted(runs []experiment.Run)
+	RoundStarted(runs []experiment.PlannedRun)
 }
 
 // DetailObserver is an Observer that shows background, such as the outcome of a warm-up, only on

@@ -37,7 +37,7 @@ type runOutcome struct {
 // running is the state of a run in progress.
 type running struct {
 	execution  *execution
-	run        experiment.Run
+	run        experiment.PlannedRun
 	deployment *deployment
 	writer     RunWriter
 	keys       string // prefix of the run's keys

@@ -27,7 +27,7 @@ func (p *prepared) fitSessions() {
 
 // prepared holds the information about a run that is gathered before its load starts.
 type prepared struct {
-	run         experiment.Run
+	run         experiment.PlannedRun
 	setup       driver.Setup
 	guarantees  driver.Guarantees
 	description protocol.Description
@@ -52,7 +52,7 @@ type runFault struct{ error }
 func (f *runFault) Unwrap() error { return f.error }
 
 // prepare queries the plugin for everything that is archived before the load starts.
-func (e *execution) prepare(ctx context.Context, run experiment.Run, d *deployment) (prepared, error) {
+func (e *execution) prepare(ctx context.Context, run experiment.PlannedRun, d *deployment) (prepared, error) {
 	p, plugin := prepared{run: run, site: site{environment: e.environment}}, d.plugin
 	plugin.Setups = d.preparer(run)
 	if n := len(d.generators); n > 1 {

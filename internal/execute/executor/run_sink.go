@@ -19,7 +19,7 @@ import (
 // sink receives the output of a run's load, archives it and checks it for measurement
 // problems.
 type sink struct {
-	run      experiment.Run
+	run      experiment.PlannedRun
 	side     *side // nil: the run is not paired
 	stages   []load.Stage
 	writer   RunWriter

@@ -23,7 +23,7 @@ type scheduler interface {
 
 // scheduledRound is a paired round, or a single run.
 type scheduledRound struct {
-	runs []experiment.Run
+	runs []experiment.PlannedRun
 	step *capacityStep // nil unless the run is a step of a capacity search
 	ends []runOutcome  // set once the runs have been executed
 	// wasted is the time spent on void attempts and on reconnecting, which no budget pays for.
@@ -35,20 +35,20 @@ type scheduledRound struct {
 // queue holds the runs that an execution has yet to attempt.
 type queue struct {
 	experiment int64
-	pending    []experiment.Run // needed or not, in the plan's order
-	needed     []experiment.Run // to be executed if the results stay as they are
-	spared     int              // see Outcome.Spared
+	pending    []experiment.PlannedRun // needed or not, in the plan's order
+	needed     []experiment.PlannedRun // to be executed if the results stay as they are
+	spared     int                     // see Outcome.Spared
 }
 
 // remove removes executed runs.
-func (q *queue) remove(runs []experiment.Run) {
+func (q *queue) remove(runs []experiment.PlannedRun) {
 	q.pending, q.needed = withoutRuns(q.pending, runs), withoutRuns(q.needed, runs)
 }
 
 // withoutRuns does not modify its arguments, which an observer may have retained.
-func withoutRuns(all, runs []experiment.Run) []experiment.Run {
+func withoutRuns(all, runs []experiment.PlannedRun) []experiment.PlannedRun {
 	for _, run := range runs {
-		switch i := slices.IndexFunc(all, func(other experiment.Run) bool { return other.Position == run.Position }); {
+		switch i := slices.IndexFunc(all, func(other experiment.PlannedRun) bool { return other.Position == run.Position }); {
 		case i == 0:
 			all = all[1:]
 		case i > 0:

@@ -10,7 +10,7 @@ import (
 type Scheduler interface {
 	// Needed returns those of the pending runs that the gate would execute if its results stayed
 	// as they are: see [WithinBudget].
-	Needed(ctx context.Context, experiment int64, pending []experiment.Run) ([]experiment.Run, error)
+	Needed(ctx context.Context, experiment int64, pending []experiment.PlannedRun) ([]experiment.PlannedRun, error)
 }
 
 // budgetScheduler chooses the runs of a gate with a budget, or of a sizing experiment, again after

@@ -16,7 +16,7 @@ type Decider interface {
 // sequentialScheduler performs an interim analysis after every block.
 type sequentialScheduler struct {
 	fixedScheduler
-	failed []experiment.Run // did not complete, and an undecided pair needs them
+	failed []experiment.PlannedRun // did not complete, and an undecided pair needs them
 }
 
 func (s *sequentialScheduler) Start(ctx context.Context, q *queue) error {

@@ -58,7 +58,7 @@ func (p readerPlacement) judge(phase load.Phase, injected []injection, r protoco
 
 // asksForFreshness reports whether stale reads are among a workload's primary metrics.
 func asksForFreshness(d *workload.Definition) bool {
-	return slices.ContainsFunc(d.Answers().Figures, func(f workload.Figure) bool {
+	return slices.ContainsFunc(d.Answers().Figures, func(f workload.MetricName) bool {
 		return f == metric.StaleReads || metric.Of(f).DetailOf == metric.StaleReads
 	})
 }

@@ -29,7 +29,7 @@ func TestBriefSingleNode(t *testing.T) {
 				t.Fatal(err)
 			}
 			var sizes []string
-			for _, run := range slices.DeleteFunc(plan.Runs, func(r experiment.Run) bool { return r.Store != "a" }) {
+			for _, run := range slices.DeleteFunc(plan.Runs, func(r experiment.PlannedRun) bool { return r.Store != "a" }) {
 				p := prepared{run: run}
 				p.fitWarmUp(&deployment{})
 				size := fmt.Sprintf("%d×%d", run.Nodes, run.Threads)

@@ -50,7 +50,7 @@ func (e *earlyMeasurement) Error() string { return e.cause }
 // longerWarmUps has the raised minimums of automatic warm-ups, by the run's position and the phase's name.
 type longerWarmUps map[int]map[string]time.Duration
 
-func (l longerWarmUps) raise(run experiment.Run, phase string, minimum time.Duration) {
+func (l longerWarmUps) raise(run experiment.PlannedRun, phase string, minimum time.Duration) {
 	if l[run.Position] == nil {
 		l[run.Position] = map[string]time.Duration{}
 	}

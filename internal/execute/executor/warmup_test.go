@@ -15,7 +15,7 @@ import (
 
 func TestFitWarmUp(t *testing.T) {
 	asked, compiled := load.Auto{Min: time.Second}, load.Auto{Min: 15 * time.Second, Ops: 500}
-	run := experiment.Run{Run: design.Run{Workload: "w@1"}, Load: &load.Load{Phases: []load.Phase{{Warmup: true, For: time.Minute, Auto: &asked}}}}
+	run := experiment.PlannedRun{RunTerms: design.RunTerms{Workload: "w@1"}, Load: &load.Load{Phases: []load.Phase{{Warmup: true, For: time.Minute, Auto: &asked}}}}
 	description := protocol.Description{
 		Capabilities: []driver.Capability{driver.CapabilityProvision},
 		MinWarmUp:    driver.WarmUp{Time: compiled.Min, Ops: compiled.Ops},
@@ -25,7 +25,7 @@ func TestFitWarmUp(t *testing.T) {
 	kept := &deployment{}
 	for _, c := range []struct {
 		name     string
-		run      experiment.Run
+		run      experiment.PlannedRun
 		on       *deployment
 		external bool
 		want     load.Auto
@@ -50,7 +50,7 @@ func TestFitWarmUp(t *testing.T) {
 
 func TestARunRecordsThatItsStoreWasCold(t *testing.T) {
 	compiled := driver.WarmUp{Time: 15 * time.Second, Ops: 500}
-	plan := &experiment.Plan{Runs: []experiment.Run{{Run: design.Run{Store: "a"}}, {Run: design.Run{Store: "b"}}}}
+	plan := &experiment.Plan{Runs: []experiment.PlannedRun{{RunTerms: design.RunTerms{Store: "a"}}, {RunTerms: design.RunTerms{Store: "b"}}}}
 	mix := []load.Share{{Op: sample.OpSet}}
 	for name, c := range map[string]struct {
 		warmUp         time.Duration
@@ -67,7 +67,7 @@ func TestARunRecordsThatItsStoreWasCold(t *testing.T) {
 	} {
 		phases := []load.Phase{{Name: "warm-up", Warmup: true, For: c.warmUp, Auto: c.auto, Mix: mix}, {Name: "writes", For: time.Second, Mix: mix}}
 		p := prepared{
-			run:         experiment.Run{Run: design.Run{Threads: 1}, Load: &load.Load{Phases: phases}},
+			run:         experiment.PlannedRun{RunTerms: design.RunTerms{Threads: 1}, Load: &load.Load{Phases: phases}},
 			description: protocol.Description{Capabilities: []driver.Capability{driver.CapabilityProvision}, MinWarmUp: c.least},
 			setup:       driver.Setup{External: c.external},
 		}
@@ -80,7 +80,7 @@ func TestARunRecordsThatItsStoreWasCold(t *testing.T) {
 }
 
 func TestRunsOnAReusedClusterAreColdUntilTheyHaveWarmedIt(t *testing.T) {
-	plan := &experiment.Plan{Runs: []experiment.Run{{Run: design.Run{Store: "a"}}, {Run: design.Run{Store: "b"}}}}
+	plan := &experiment.Plan{Runs: []experiment.PlannedRun{{RunTerms: design.RunTerms{Store: "a"}}, {RunTerms: design.RunTerms{Store: "b"}}}}
 	d := &deployment{}
 	for i, c := range []struct {
 		op   sample.Op
@@ -88,7 +88,7 @@ func TestRunsOnAReusedClusterAreColdUntilTheyHaveWarmedIt(t *testing.T) {
 	}{{sample.OpSet, true}, {sample.OpSet, true}, {sample.OpSet, true}, {sample.OpSet, false}, {sample.OpGet, true}} {
 		phases := []load.Phase{{Name: "load", For: 5 * time.Second, Mix: []load.Share{{Op: c.op}}}}
 		p := prepared{
-			run:         experiment.Run{Run: design.Run{Threads: 1}, Load: &load.Load{Phases: phases}},
+			run:         experiment.PlannedRun{RunTerms: design.RunTerms{Threads: 1}, Load: &load.Load{Phases: phases}},
 			description: protocol.Description{Capabilities: []driver.Capability{driver.CapabilityProvision}, MinWarmUp: driver.WarmUp{Time: 15 * time.Second}},
 		}
 		p.warnIfCold(plan, d)

@@ -36,7 +36,7 @@ const loadSuffix = ":load"
 func SeparatePods(plan *experiment.Plan) []string {
 	names := slices.Clone(plan.Hosts)
 	for i, name := range names {
-		shared := slices.ContainsFunc(plan.Runs, func(run experiment.Run) bool { return slices.Contains(run.NodeHosts, name) })
+		shared := slices.ContainsFunc(plan.Runs, func(run experiment.PlannedRun) bool { return slices.Contains(run.NodeHosts, name) })
 		h, err := ParseHosts(name)
 		if err == nil && h.Pods > 0 && shared && !strings.HasSuffix(name, loadSuffix) {
 			names[i] += loadSuffix

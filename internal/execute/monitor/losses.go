@@ -22,7 +22,7 @@ type Losses struct {
 	on     bool // the load is running
 	zero   time.Time
 	phases []phaseStart
-	nodes  []node.Event // first loss event of each node
+	nodes  []node.LifecycleEvent // first loss event of each node
 }
 
 // phaseStart is a phase and its offset from the run start.
@@ -54,7 +54,7 @@ func (l *Losses) Phase(name string, at time.Duration) {
 
 // NoteExit records a node's exit and returns the number of lost nodes. The result `counts` is
 // false if the load is not running or the node was already lost.
-func (l *Losses) NoteExit(e node.Event) (n int, counts bool) {
+func (l *Losses) NoteExit(e node.LifecycleEvent) (n int, counts bool) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if !l.on || l.known(e.Node) {
@@ -65,7 +65,7 @@ func (l *Losses) NoteExit(e node.Event) (n int, counts bool) {
 }
 
 func (l *Losses) known(name string) bool {
-	return slices.ContainsFunc(l.nodes, func(e node.Event) bool { return e.Node == name })
+	return slices.ContainsFunc(l.nodes, func(e node.LifecycleEvent) bool { return e.Node == name })
 }
 
 // NoteUnresponsive records nodes that were unresponsive after the load, and returns the number of
@@ -75,7 +75,7 @@ func (l *Losses) NoteUnresponsive(names []string) (n int, counts bool) {
 	defer l.mu.Unlock()
 	for _, name := range names {
 		if !l.known(name) {
-			l.nodes, counts = append(l.nodes, node.Event{Node: name}), true
+			l.nodes, counts = append(l.nodes, node.LifecycleEvent{Node: name}), true
 		}
 	}
 	return len(l.nodes), counts
@@ -86,7 +86,7 @@ func (l *Losses) NoteUnresponsive(names []string) (n int, counts bool) {
 func (l *Losses) Explain(failure error, heap *driver.Heap) error {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	i := slices.IndexFunc(l.nodes, func(e node.Event) bool { return e.Cause != "" })
+	i := slices.IndexFunc(l.nodes, func(e node.LifecycleEvent) bool { return e.Cause != "" })
 	if failure == nil || i < 0 {
 		return failure
 	}

@@ -16,7 +16,7 @@ func TestFailureNamesTheCauseOfAnExit(t *testing.T) {
 		"no space left on device": "failed; n exited: no space left on device",
 		"Java heap space":         "failed; n exited: Java heap space; raise it",
 	} {
-		lost := Losses{nodes: []node.Event{{Node: "n", Cause: cause}}}
+		lost := Losses{nodes: []node.LifecycleEvent{{Node: "n", Cause: cause}}}
 		if got := lost.Explain(failure, heap); got.Error() != want || !errors.Is(got, failure) {
 			t.Errorf("got %q, want %q", got, want)
 		}

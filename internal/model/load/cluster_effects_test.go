@@ -16,7 +16,7 @@ func TestEveryActionHasAnEffect(t *testing.T) {
 		if !ok {
 			want = Effect(needs.Action)
 		}
-		l := Load{Phases: []Phase{{Faults: []Fault{{Do: needs.Action}}}}}
+		l := Load{Phases: []Phase{{Faults: []PlannedFault{{Do: needs.Action}}}}}
 		if essential, optional := l.Effects(); !slices.Equal(essential, []Effect{want}) || optional != nil {
 			t.Errorf("%s has the effects %v and %v, want %s", needs.Action, essential, optional, want)
 		}
@@ -37,7 +37,7 @@ func TestScheduledCompactionIsOptional(t *testing.T) {
 	if !l.Compacts() || !l.Without([]Effect{EffectSnapshot}).Compacts() {
 		t.Error("compaction was removed from the wrong load")
 	}
-	l.Phases[0].Faults = []Fault{{Do: Compact}, {Do: Compact}}
+	l.Phases[0].Faults = []PlannedFault{{Do: Compact}, {Do: Compact}}
 	if essential, optional := l.Effects(); optional != nil || !slices.Equal(essential, []Effect{EffectCompaction}) {
 		t.Errorf("with a fault, the effects are %v and %v", essential, optional)
 	}

@@ -7,9 +7,9 @@ import (
 	"time"
 )
 
-// Fault is a fault to inject during a measured phase. Its times are relative to the phase
-// start. Either [Fault.At] or [Fault.Every] schedules it.
-type Fault struct {
+// PlannedFault is a fault to inject during a measured phase. Its times are relative to the phase
+// start. Either [PlannedFault.At] or [PlannedFault.Every] schedules it.
+type PlannedFault struct {
 	Do    Action
 	By    Amount        // magnitude, for actions that have one
 	To    Target        // target nodes; empty if the action applies to the whole store
@@ -57,9 +57,9 @@ const (
 // the cluster must provide.
 type Needs struct {
 	Action Action
-	Target Need    // whether Fault.To is required
-	Time   Need    // whether Fault.For is required
-	By     Measure // the kind of Fault.By that is required; empty if none is allowed
+	Target Need    // whether PlannedFault.To is required
+	Time   Need    // whether PlannedFault.For is required
+	By     Measure // the kind of PlannedFault.By that is required; empty if none is allowed
 	Nodes  int     // minimum cluster size; 0 means any
 	Rest   bool    // the unaffected nodes must form a majority
 	Disk   bool    // needs fault-injecting disks
@@ -108,20 +108,20 @@ func (a Action) Needs() (Needs, bool) {
 }
 
 // NeedsDisk reports whether the fault needs fault-injecting disks.
-func (f Fault) NeedsDisk() bool {
+func (f PlannedFault) NeedsDisk() bool {
 	needs, _ := f.Do.Needs()
 	return needs.Disk
 }
 
 // NeedsNetwork reports whether the fault needs an emulated network.
-func (f Fault) NeedsNetwork() bool {
+func (f PlannedFault) NeedsNetwork() bool {
 	needs, _ := f.Do.Needs()
 	return needs.Links
 }
 
 // NeedsNetwork reports whether any fault of the load needs an emulated network.
 func (l *Load) NeedsNetwork() bool {
-	return slices.ContainsFunc(l.Phases, func(p Phase) bool { return slices.ContainsFunc(p.Faults, Fault.NeedsNetwork) })
+	return slices.ContainsFunc(l.Phases, func(p Phase) bool { return slices.ContainsFunc(p.Faults, PlannedFault.NeedsNetwork) })
 }
 
 // ActionNames lists the actions.
@@ -161,7 +161,7 @@ var Ways = Words[Way]{Both, In, Out}
 
 // Whom returns the fault's target in command-line syntax, such as "leader" or
 // "leader:clients:in".
-func (f Fault) Whom() string {
+func (f PlannedFault) Whom() string {
 	faultTarget := string(f.To)
 	if f.From != "" && f.From != FromAll {
 		faultTarget += ":" + string(f.From)
@@ -173,7 +173,7 @@ func (f Fault) Whom() string {
 }
 
 // String describes the fault, such as "kill leader at 5s for 3s".
-func (f Fault) String() string {
+func (f PlannedFault) String() string {
 	text := string(f.Do)
 	if f.By != (Amount{}) {
 		text += " by " + f.By.String()
@@ -228,7 +228,7 @@ func (l *Load) DescribeFaults() []string {
 }
 
 // Breach validates the fault for a phase and returns the first error, or nil.
-func (f Fault) Breach(p Phase) *Breach {
+func (f PlannedFault) Breach(p Phase) *Breach {
 	needs, known := f.Do.Needs()
 	if !known {
 		return rule(false, "do", "do: %q is not one of %s", f.Do, ActionNames())

@@ -27,9 +27,9 @@ func (p *Phase) Hold() {
 	}
 }
 
-// HoldsFault reports whether the phase has a fault with [Fault.Held].
+// HoldsFault reports whether the phase has a fault with [PlannedFault.Held].
 func (p Phase) HoldsFault() bool {
-	return slices.ContainsFunc(p.Faults, func(f Fault) bool { return f.Held })
+	return slices.ContainsFunc(p.Faults, func(f PlannedFault) bool { return f.Held })
 }
 
 // SizesFailover reports whether the phase is the failover of a sizing. Its paused leader stands for
@@ -39,7 +39,7 @@ func (p Phase) SizesFailover() bool { return p.Failover && !p.HoldsFault() }
 // EndsWithFaults reports whether the phase ends too soon after its faults to see throughput recover.
 func (p Phase) EndsWithFaults() bool { return p.UntilRecovered > 0 && !p.HoldsFault() }
 
-func (f Fault) validateHeld(p Phase) *Breach {
+func (f PlannedFault) validateHeld(p Phase) *Breach {
 	if !f.Held {
 		return nil
 	}

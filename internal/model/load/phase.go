@@ -36,7 +36,7 @@ type Phase struct {
 	// goes on until its faults are over and a write was acknowledged, but at most this long.
 	UntilRecovered time.Duration `json:"until_recovered_ns,omitempty"`
 	// Failover marks a phase with UntilRecovered whose one fault takes the leader down. The leader stays
-	// down until the store and then all threads have recovered. Fault.For limits the wait for the store.
+	// down until the store and then all threads have recovered. PlannedFault.For limits the wait for the store.
 	// A sizing adds such phases, and a workload gets one through [Phase.Hold].
 	Failover bool `json:"failover,omitempty"`
 
@@ -86,8 +86,8 @@ type Phase struct {
 
 	// Faults are injected by benchctl, not by the plugin. The plugin sees only the field
 	// Faulty, which tells it to wait after the phase until the cluster is healthy again.
-	Faults []Fault `json:"-"`
-	Faulty bool    `json:"faulty,omitempty"`
+	Faults []PlannedFault `json:"-"`
+	Faulty bool           `json:"faulty,omitempty"`
 
 	// Groups holds the mix, pace and watchers of each group that takes part. Each entry is
 	// named after its group. Read the entries with [Phase.Of] or [Phase.Each], which fill

@@ -21,7 +21,7 @@ func TestUntilRecovered(t *testing.T) {
 		"negative":            {func(p *Phase) { p.UntilRecovered = -1 }, false},
 		"with a ramp":         {func(p *Phase) { p.ActiveTo = 3 }, false},
 	} {
-		p := Phase{Mix: []Share{{Op: sample.OpSet, Weight: 1}}, For: time.Second, UntilRecovered: time.Minute, Faults: []Fault{{Do: Kill, To: ToAll}}}
+		p := Phase{Mix: []Share{{Op: sample.OpSet, Weight: 1}}, For: time.Second, UntilRecovered: time.Minute, Faults: []PlannedFault{{Do: Kill, To: ToAll}}}
 		c.change(&p)
 		l := &Load{Keys: Keys{Space: SpaceThread}, Phases: []Phase{p}}
 		if broken := p.Breach(l); (broken == nil) != c.valid || broken != nil && broken.Field != "until-recovered" {

@@ -131,7 +131,7 @@ func (s *store) bySimilarity(to run) []run {
 	return slices.Concat(sameLoad, sameNodes, others)
 }
 
-// plannedRun is the only part of design.Run that must be decoded here.
+// plannedRun is the only part of design.RunTerms that must be decoded here.
 type plannedRun struct{ Options map[string]string }
 
 // planReader reads each plan at most once.

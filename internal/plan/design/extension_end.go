@@ -30,7 +30,7 @@ func (p *Plan) EndAfter(repeats int) (end int, ok bool) {
 		return 0, false
 	}
 	// All series of a workload must keep the same repeats.
-	if slices.ContainsFunc(p.Runs[:end], func(r Run) bool { return r.Repeat >= repeats && r.Workload == p.Runs[end].Workload }) {
+	if slices.ContainsFunc(p.Runs[:end], func(r RunTerms) bool { return r.Repeat >= repeats && r.Workload == p.Runs[end].Workload }) {
 		return 0, false
 	}
 	return end, true

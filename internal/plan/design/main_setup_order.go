@@ -6,7 +6,7 @@ import "cmp"
 type Size struct {
 	Nodes, Threads int
 	Stores         int  // the number of stores for which the setup was planned
-	Once           bool // see [Run.Once]
+	Once           bool // see [RunTerms.Once]
 }
 
 // MainFirst orders setups by their claim to the headline. Among those that the most stores share,

@@ -50,7 +50,7 @@ func (p *Plan) Pace(archived []*record.Run) Pace {
 	pace := Pace{
 		Budget:    budget,
 		NeedsFlag: p.SoftBudget && p.Suite == nil,
-		focused:   p.Gate == nil && slices.ContainsFunc(p.Runs, Run.IsFocused),
+		focused:   p.Gate == nil && slices.ContainsFunc(p.Runs, RunTerms.IsFocused),
 	}
 	var repeated, single int
 	for _, r := range p.Runs {

@@ -8,11 +8,11 @@ import (
 )
 
 func TestTimeForTenRepeats(t *testing.T) {
-	single := []Run{{}, {Repeat: 1}, {Repeat: 2}}
-	paired := []Run{{}, {}}
-	swept := []Run{{}, {Repeat: 1}, {Repeat: 1, Once: true}, {Repeat: 1, Once: true}}
+	single := []RunTerms{{}, {Repeat: 1}, {Repeat: 2}}
+	paired := []RunTerms{{}, {}}
+	swept := []RunTerms{{}, {Repeat: 1}, {Repeat: 1, Once: true}, {Repeat: 1, Once: true}}
 	for name, c := range map[string]struct {
-		planned []Run
+		planned []RunTerms
 		ended   [][3]int64 // the position, and the seconds of the start and the end
 		seconds float64
 	}{

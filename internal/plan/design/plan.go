@@ -15,7 +15,7 @@ import (
 // FirstVersion is the lowest version of the plan format. Later versions only add fields.
 const FirstVersion = 1
 
-// defaultWarmUpVersion is the first version that has [Run.DefaultWarmUp].
+// defaultWarmUpVersion is the first version that has [RunTerms.DefaultWarmUp].
 const defaultWarmUpVersion = 9
 
 // recurringRunsVersion is the first version for which [Plan.ForecastsWholeRepeats] is false.
@@ -36,7 +36,7 @@ func LatestVersion() int {
 type Plan struct {
 	Version int `json:"version"`
 	Terms
-	Runs []Run `json:"runs"`
+	Runs []RunTerms `json:"runs"`
 	// WorkloadTexts is empty in the plans of 0.15.0 and earlier.
 	WorkloadTexts record.WorkloadTexts `json:"workload_texts,omitempty"`
 	// Secrets distinguishes the masked values of a setting. By variable, it lists the number of

@@ -7,10 +7,10 @@ import (
 	"github.com/benchctl/benchctl/internal/model/dimension"
 )
 
-var runDimensions = dimension.FieldsOf[Run]()
+var runDimensions = dimension.FieldsOf[RunTerms]()
 
-// Run is one planned run.
-type Run struct {
+// RunTerms is one planned run.
+type RunTerms struct {
 	Position  int                `json:"position"` // in the plan, from 0
 	Repeat    int                `json:"repeat"`   // from 0
 	Store     string             `json:"store"`
@@ -75,18 +75,18 @@ type Run struct {
 	Libraries []string `json:"libraries,omitempty"`
 }
 
-// WarmsUpCluster reports whether the run has a [Run.ClusterWarmUp].
-func (r Run) WarmsUpCluster() bool { return r.ClusterWarmUp != driver.WarmUp{} }
+// WarmsUpCluster reports whether the run has a [RunTerms.ClusterWarmUp].
+func (r RunTerms) WarmsUpCluster() bool { return r.ClusterWarmUp != driver.WarmUp{} }
 
-// IsFocused reports [Run.Focused] for a plan of any version.
-func (r Run) IsFocused() bool { return r.Focused || r.WarmUpFactor > 0 }
+// IsFocused reports [RunTerms.Focused] for a plan of any version.
+func (r RunTerms) IsFocused() bool { return r.Focused || r.WarmUpFactor > 0 }
 
 // ShowsTrend reports whether the run is the only one at another value of a workload's sweep. Unlike a brief single
 // node, it has another load than the repeated runs, so it cannot borrow their noise for a verdict.
-func (r Run) ShowsTrend() bool { return r.Once && !r.BriefWarmUp }
+func (r RunTerms) ShowsTrend() bool { return r.Once && !r.BriefWarmUp }
 
 // Canonical returns the run as a plan's document has it, which omits implied defaults.
-func (r Run) Canonical() Run {
+func (r RunTerms) Canonical() RunTerms {
 	runDimensions.OmitImplied(&r)
 	return r
 }

@@ -181,7 +181,7 @@ func (s Skip) String() string {
 }
 
 // Covers reports whether the skip applies to a run.
-func (s Skip) Covers(run Run) bool {
+func (s Skip) Covers(run RunTerms) bool {
 	return s.Store == run.Store && (s.Workload == "" || s.Workload == run.Workload)
 }
 

@@ -50,7 +50,7 @@ func (s Spec) Unpair(err error) (_ Spec, changed bool) {
 	return s, true
 }
 
-func isUnsliceable(run Run) bool { return run.whyUnsliceable() != "" }
+func isUnsliceable(run PlannedRun) bool { return run.whyUnsliceable() != "" }
 
 // adaptDuration restores the duration of a workload that cannot be paired, if the suite's is shorter.
 // Such a workload needs the time for its faults, or to get enough samples at its rate.
@@ -78,7 +78,7 @@ func (s *Spec) adaptDuration() {
 }
 
 // adaptToClients drops the thread counts and the cluster size that the workload's clients cannot use.
-func (s *Spec) adaptToClients(loads []Run) {
+func (s *Spec) adaptToClients(loads []PlannedRun) {
 	followers := slices.ContainsFunc(s.Setups, func(setup Setup) bool { return slices.Contains(setup.Clients, string(load.AimFollowers)) })
 	grouped, pooled := true, true
 	for _, run := range loads {
@@ -147,10 +147,10 @@ func (s Spec) KeepMainSizes(plan *Plan) (_ Spec, changed bool) {
 	if s.Origins.Nodes != Default || s.Paired && s.OtherSetupsFor > 0 || s.usesExistingClusters() {
 		return s, false
 	}
-	distance := func(r Run) int { return max(r.Nodes-usualNodes, usualNodes-r.Nodes) }
+	distance := func(r PlannedRun) int { return max(r.Nodes-usualNodes, usualNodes-r.Nodes) }
 	var sizes []int
-	for _, runs := range selection.Partition(plan.Runs, func(r Run) string { return r.Store + " " + r.Setup }) {
-		nearest := slices.MinFunc(runs, func(a, b Run) int { return cmp.Or(distance(a)-distance(b), b.Nodes-a.Nodes) })
+	for _, runs := range selection.Partition(plan.Runs, func(r PlannedRun) string { return r.Store + " " + r.Setup }) {
+		nearest := slices.MinFunc(runs, func(a, b PlannedRun) int { return cmp.Or(distance(a)-distance(b), b.Nodes-a.Nodes) })
 		sizes = append(sizes, nearest.Nodes)
 	}
 	slices.Sort(sizes)

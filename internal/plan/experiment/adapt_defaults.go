@@ -64,7 +64,7 @@ func (s Spec) LacksRivals() bool {
 }
 
 // validCombinations returns nothing for an invalid spec, whose error [NewPlan] reports.
-func (s Spec) validCombinations() []Run {
+func (s Spec) validCombinations() []PlannedRun {
 	if s.check() != nil {
 		return nil
 	}
@@ -76,10 +76,10 @@ func (s Spec) validCombinations() []Run {
 }
 
 // hasRivals reports whether different servers run with the same workload, parameters, threads and nodes.
-func hasRivals(combinations []Run) bool {
-	side := func(r Run) string { return fmt.Sprintf("%q %q %q %q", r.Store, r.Options, r.Env, r.Endpoints) }
-	hasSides := func(alike []Run) bool { return len(selection.Partition(alike, side)) > 1 }
-	return slices.ContainsFunc(selection.Partition(combinations, Run.ComparisonKey), hasSides)
+func hasRivals(combinations []PlannedRun) bool {
+	side := func(r PlannedRun) string { return fmt.Sprintf("%q %q %q %q", r.Store, r.Options, r.Env, r.Endpoints) }
+	hasSides := func(alike []PlannedRun) bool { return len(selection.Partition(alike, side)) > 1 }
+	return slices.ContainsFunc(selection.Partition(combinations, PlannedRun.ComparisonKey), hasSides)
 }
 
 // isPlainComparison reports whether the spec compares deployed stores, and leaves open how often.
@@ -91,11 +91,11 @@ func (s Spec) isPlainComparison() bool {
 		return false
 	}
 	combinations := s.validCombinations()
-	return hasRivals(combinations) && !slices.ContainsFunc(combinations, Run.hasOwnGoal)
+	return hasRivals(combinations) && !slices.ContainsFunc(combinations, PlannedRun.hasOwnGoal)
 }
 
 // hasOwnGoal reports whether the run's workload has targets, or searches for a rate.
-func (r Run) hasOwnGoal() bool {
+func (r PlannedRun) hasOwnGoal() bool {
 	targets, _ := r.Definition.Require(r.Params) // these parameters are already bound
 	return len(targets) > 0 || slices.ContainsFunc(r.Load.Phases, func(phase load.Phase) bool { return phase.Until != nil })
 }

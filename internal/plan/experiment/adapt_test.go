@@ -114,7 +114,7 @@ func TestDefaultSizesYieldToTheMainSetup(t *testing.T) {
 func TestOnlySizesThatThePlanHadAreCalledOmitted(t *testing.T) {
 	for _, hadSingleNodes := range []bool{true, false} {
 		spec, plan := adapted(t, "stores: [a, b], workloads: [lock]")
-		plan.Runs = slices.DeleteFunc(plan.Runs, func(r experiment.Run) bool { return r.Nodes == 1 && !hadSingleNodes })
+		plan.Runs = slices.DeleteFunc(plan.Runs, func(r experiment.PlannedRun) bool { return r.Nodes == 1 && !hadSingleNodes })
 		narrowed, _ := spec.KeepMainSizes(plan)
 		added := strings.Join(narrowed.Adapted[len(spec.Adapted):], "; ")
 		if strings.Contains(added, "1 node") != hadSingleNodes || (added != "") != hadSingleNodes {
@@ -135,7 +135,7 @@ func TestDefaultPairingYieldsToMemory(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			spec, plan := adapted(t, "stores: [a, b], workloads: [lock], setups: [{nodes: 3}], "+c.fields)
-			_, err := plan.FitRounds(c.memory, func(experiment.Run) experiment.Footprint { return experiment.Footprint{} })
+			_, err := plan.FitRounds(c.memory, func(experiment.PlannedRun) experiment.Footprint { return experiment.Footprint{} })
 			spec, changed := spec.Unpair(err)
 			if changed != c.unpairs || spec.Adapt().Paired == c.unpairs || (err != nil) != c.unpairs {
 				t.Errorf("paired is %t after the error %v", spec.Paired, err)

@@ -89,8 +89,8 @@ func (s Spec) pairedIfPossible() Spec {
 	return paired
 }
 
-// markTrend sets [design.Run.Once] for the values that withTrend has added.
-func (s Spec) markTrend(combinations []Run) {
+// markTrend sets [design.RunTerms.Once] for the values that withTrend has added.
+func (s Spec) markTrend(combinations []PlannedRun) {
 	if !s.Swept {
 		return
 	}

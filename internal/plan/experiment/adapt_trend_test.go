@@ -32,7 +32,7 @@ func plainRun(t *testing.T, fields string, change func(*experiment.Spec)) (exper
 	return spec, plan
 }
 
-func countOnce(runs []experiment.Run) (n int) {
+func countOnce(runs []experiment.PlannedRun) (n int) {
 	for _, run := range runs {
 		if run.Once {
 			n++
@@ -56,7 +56,7 @@ func TestLawOnlyTheDefaultOfASweepRepeats(t *testing.T) {
 				t.Errorf("%s: %d of %d runs are added to %d, want %d", fields, countOnce(plan.Runs), len(plan.Runs), len(ofFile.Runs), added)
 			}
 			for _, run := range plan.Runs {
-				same := func(other experiment.Run) bool { return other.Combination() == run.Combination() }
+				same := func(other experiment.PlannedRun) bool { return other.Combination() == run.Combination() }
 				if slices.ContainsFunc(ofFile.Runs, same) == run.Once {
 					t.Errorf("%s: once is %t for %s", fields, run.Once, run)
 				}
@@ -106,7 +106,7 @@ func TestAQuickLookAtThreadsDeploysEachStoreOnce(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	deployed := moreslices.Filter(plan.Runs, func(r experiment.Run) bool { return !r.Guest })
+	deployed := moreslices.Filter(plan.Runs, func(r experiment.PlannedRun) bool { return !r.Guest })
 	if len(plan.Runs) != 6 || len(deployed) != 2 {
 		t.Errorf("%d runs on %d clusters, want 6 on 2", len(plan.Runs), len(deployed))
 	}
@@ -127,7 +127,7 @@ func TestAnExtensionRepeatsOnlyTheDefault(t *testing.T) {
 		t.Fatal(err)
 	}
 	added := longer.Runs[len(plan.Runs):]
-	if len(added) != 4 || slices.ContainsFunc(added, func(r design.Run) bool { return r.Params["watchers"] != "10" }) {
+	if len(added) != 4 || slices.ContainsFunc(added, func(r design.RunTerms) bool { return r.Params["watchers"] != "10" }) {
 		t.Errorf("added %+v", added)
 	}
 }

@@ -35,8 +35,8 @@ func (p *Plan) Again(typed func(flag string) bool) (Spec, error) {
 		s.Origins.Budget = Default
 	}
 	runs := p.chosenRuns()
-	s.MaySweep = slices.ContainsFunc(p.Runs, Run.ShowsTrend)
-	s.Stores = distinct(runs, func(r Run) string { return r.Store })
+	s.MaySweep = slices.ContainsFunc(p.Runs, PlannedRun.ShowsTrend)
+	s.Stores = distinct(runs, func(r PlannedRun) string { return r.Store })
 	s.Required = s.Stores
 	s.Setups = setupsOf(runs)
 	s.setWorkloads(p, runs, typed)
@@ -93,16 +93,16 @@ func (p *Plan) inheritedTerms(labelsOfFile map[string]string) design.Terms {
 }
 
 // chosenRuns returns the plan's runs without those that the planner has added, in the order of the spec's lists.
-func (p *Plan) chosenRuns() (runs []Run) {
+func (p *Plan) chosenRuns() (runs []PlannedRun) {
 	listed := p.unshuffledPositions()
 	ordered := slices.Clone(p.Runs)
-	place := func(r Run) int {
+	place := func(r PlannedRun) int {
 		if at := slices.Index(listed, r.Position); at >= 0 {
 			return at
 		}
 		return len(listed)
 	}
-	slices.SortStableFunc(ordered, func(a, b Run) int { return cmp.Compare(place(a), place(b)) })
+	slices.SortStableFunc(ordered, func(a, b PlannedRun) int { return cmp.Compare(place(a), place(b)) })
 	for _, run := range ordered {
 		if !run.SharesConnections && !run.ShowsTrend() {
 			run.Paired = p.IsPaired(run)

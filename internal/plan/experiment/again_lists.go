@@ -20,7 +20,7 @@ import (
 // derivedParams are the parameters that the planner sets.
 var derivedParams = []string{ramp.Param, ramp.MethodParam, target.LimitParam, target.NoOutageParam}
 
-func distinct[T comparable](runs []Run, valueOf func(Run) T) (values []T) {
+func distinct[T comparable](runs []PlannedRun, valueOf func(PlannedRun) T) (values []T) {
 	for _, run := range runs {
 		values = including(values, valueOf(run))
 	}
@@ -35,11 +35,11 @@ func including[T comparable](list []T, value T) []T {
 }
 
 // setupsOf returns few setups that cover the runs. Each run joins the first group that its lists can describe.
-func setupsOf(runs []Run) (setups []Setup) {
-	var groups [][]Run
-	for _, same := range selection.Partition(runs, func(r Run) string { return r.Setup + " " + r.Deployment() }) {
+func setupsOf(runs []PlannedRun) (setups []Setup) {
+	var groups [][]PlannedRun
+	for _, same := range selection.Partition(runs, func(r PlannedRun) string { return r.Setup + " " + r.Deployment() }) {
 		run := same[0].offNetwork()
-		at := slices.IndexFunc(groups, func(group []Run) bool { return !slices.ContainsFunc(group, run.needsOtherSetup) })
+		at := slices.IndexFunc(groups, func(group []PlannedRun) bool { return !slices.ContainsFunc(group, run.needsOtherSetup) })
 		if at < 0 {
 			at = len(groups)
 			groups = append(groups, nil)
@@ -52,15 +52,15 @@ func setupsOf(runs []Run) (setups []Setup) {
 	return setups
 }
 
-// offNetwork is the inverse of [Run.onNetwork].
-func (r Run) offNetwork() Run {
+// offNetwork is the inverse of [PlannedRun.onNetwork].
+func (r PlannedRun) offNetwork() PlannedRun {
 	if r.Networked() && (r.Distance != "" || r.Load.NeedsNetwork()) {
 		r.NodeHosts = nil
 	}
 	return r
 }
 
-func (r Run) needsOtherSetup(other Run) bool {
+func (r PlannedRun) needsOtherSetup(other PlannedRun) bool {
 	if r.Setup != other.Setup || r.NoServerMetrics != other.NoServerMetrics || !maps.Equal(r.Env, other.Env) {
 		return true
 	}
@@ -76,13 +76,13 @@ func (r Run) needsOtherSetup(other Run) bool {
 	return r.Store == other.Store && (!sameOptions || !slices.Equal(r.Endpoints, other.Endpoints) || !slices.Equal(r.Libraries, other.Libraries))
 }
 
-func setupOf(runs []Run) Setup {
+func setupOf(runs []PlannedRun) Setup {
 	first := runs[0]
 	setup := Setup{
 		Name: first.Setup, Env: first.Env, NoServerMetrics: first.NoServerMetrics,
 		Options: map[string]map[string][]string{}, Endpoints: map[string][]string{}, Libraries: map[string][]string{},
 	}
-	var deployed []Run
+	var deployed []PlannedRun
 	for _, run := range runs {
 		for name, value := range run.Options {
 			if setup.Options[run.Store] == nil {
@@ -106,7 +106,7 @@ func setupOf(runs []Run) Setup {
 	setup.Nodes = nodesOf(deployed)
 	for _, d := range dimension.All {
 		values := runDimensions.List(&deployed[0], d)
-		swept := distinct(runs, func(r Run) string { return runDimensions.Value(&r, d) })
+		swept := distinct(runs, func(r PlannedRun) string { return runDimensions.Value(&r, d) })
 		if d.Arity == dimension.Swept && len(swept) > 1 {
 			values = swept
 		}
@@ -115,12 +115,12 @@ func setupOf(runs []Run) Setup {
 	return setup
 }
 
-func nodesOf(runs []Run) []int {
-	return slices.Sorted(slices.Values(distinct(runs, func(r Run) int { return r.Nodes })))
+func nodesOf(runs []PlannedRun) []int {
+	return slices.Sorted(slices.Values(distinct(runs, func(r PlannedRun) int { return r.Nodes })))
 }
 
 // chosenThreads returns a run's threads, or 0 if they follow from its workload.
-func (r Run) chosenThreads() int {
+func (r PlannedRun) chosenThreads() int {
 	if r.Load.GroupThreads() > 0 || r.Threads == r.Load.Pool {
 		return 0
 	}
@@ -128,14 +128,14 @@ func (r Run) chosenThreads() int {
 }
 
 // setWorkloads gives each workload its parameters, and the settings in which it differs from the first.
-func (s *Spec) setWorkloads(p *Plan, runs []Run, typed func(flag string) bool) {
-	entry := func(r Run) string {
+func (s *Spec) setWorkloads(p *Plan, runs []PlannedRun, typed func(flag string) bool) {
+	entry := func(r PlannedRun) string {
 		return fmt.Sprintf("%s %q %t %q", r.Workload, r.Axis, r.Paired, slices.Sorted(maps.Keys(r.chosenParams())))
 	}
 	entries := selection.Partition(runs, entry)
 	for i, own := range entries {
 		w := s.workloadOf(p, own, typed)
-		repeats := slices.MaxFunc(own, func(a, b Run) int { return a.Repeat - b.Repeat }).Repeat + 1
+		repeats := slices.MaxFunc(own, func(a, b PlannedRun) int { return a.Repeat - b.Repeat }).Repeat + 1
 		if i == 0 {
 			s.Repeat, s.Paired = repeats, own[0].Paired
 		}
@@ -148,7 +148,7 @@ func (s *Spec) setWorkloads(p *Plan, runs []Run, typed func(flag string) bool) {
 		if !slices.Equal(nodesOf(own), nodesOf(runs)) {
 			w.Nodes = nodesOf(own)
 		}
-		readsOf := func(r Run) driver.Consistency { return r.Reads }
+		readsOf := func(r PlannedRun) driver.Consistency { return r.Reads }
 		if reads := distinct(own, readsOf); len(reads) < len(distinct(runs, readsOf)) {
 			w.Reads = reads
 		}
@@ -159,23 +159,23 @@ func (s *Spec) setWorkloads(p *Plan, runs []Run, typed func(flag string) bool) {
 	}
 }
 
-func (r Run) chosenParams() map[string]string {
+func (r PlannedRun) chosenParams() map[string]string {
 	params := maps.Clone(r.Params)
 	maps.DeleteFunc(params, func(name, _ string) bool { return slices.Contains(derivedParams, name) })
 	return params
 }
 
-func (s *Spec) workloadOf(p *Plan, runs []Run, typed func(flag string) bool) Workload {
+func (s *Spec) workloadOf(p *Plan, runs []PlannedRun, typed func(flag string) bool) Workload {
 	first := runs[0]
 	w := Workload{Definition: first.Definition, Params: map[string][]string{}}
 	for name := range first.chosenParams() {
-		w.Params[name] = distinct(runs, func(r Run) string { return r.Params[name] })
+		w.Params[name] = distinct(runs, func(r PlannedRun) string { return r.Params[name] })
 	}
-	w.Threads = slices.Sorted(slices.Values(distinct(runs, Run.chosenThreads)))
+	w.Threads = slices.Sorted(slices.Values(distinct(runs, PlannedRun.chosenThreads)))
 	if w.Threads[0] == 0 {
 		w.Threads = nil
 		if first.Load.GroupThreads() == 0 && (typed("threads") || s.StatedThreads) {
-			w.Threads = slices.Sorted(slices.Values(distinct(runs, func(r Run) int { return r.Threads })))
+			w.Threads = slices.Sorted(slices.Values(distinct(runs, func(r PlannedRun) int { return r.Threads })))
 		}
 	}
 	if first.Axis != "" {
@@ -212,7 +212,7 @@ func (o omission) of(settings map[string]string) string {
 }
 
 // listedSettings returns the values that a run has from the lists of its spec. The keys of its store's begin with "store".
-func (r Run) listedSettings() map[string]string {
+func (r PlannedRun) listedSettings() map[string]string {
 	r = r.offNetwork()
 	settings := runDimensions.Values(&r)
 	settings["setup"] = r.Setup
@@ -235,7 +235,7 @@ func (r Run) listedSettings() map[string]string {
 
 // omitCombinations excludes the combinations that the archived runs lack, whether a file excluded them or a store could
 // not run them. What no store ran is omitted for a new store too. A combination with a new value is never omitted.
-func (s *Spec) omitCombinations(archived []Run) error {
+func (s *Spec) omitCombinations(archived []PlannedRun) error {
 	sized, _, err := s.withSizingPhases()
 	if err != nil || s.check() != nil {
 		return nil //nolint:nilerr // NewPlan reports the error, unless a flag repairs it.
@@ -272,13 +272,13 @@ func (s *Spec) omitCombinations(archived []Run) error {
 	return nil
 }
 
-func settingsOf(runs []Run) (all []map[string]string) {
-	for _, same := range selection.Partition(runs, Run.Combination) {
+func settingsOf(runs []PlannedRun) (all []map[string]string) {
+	for _, same := range selection.Partition(runs, PlannedRun.Combination) {
 		all = append(all, same[0].listedSettings())
 	}
 	return all
 }
 
-func (s Spec) omits(run Run) bool {
+func (s Spec) omits(run PlannedRun) bool {
 	return slices.ContainsFunc(s.omissions, func(o omission) bool { return len(o.absent) > 0 && o.absent[o.of(run.listedSettings())] })
 }

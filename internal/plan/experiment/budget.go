@@ -72,7 +72,7 @@ type budgetStep struct {
 	round  string
 }
 
-func budgetStepOf(r Run) budgetStep { return budgetStep{r.Repeat, r.Round()} }
+func budgetStepOf(r PlannedRun) budgetStep { return budgetStep{r.Repeat, r.Round()} }
 
 // timeSpent returns how long the archived runs have taken in total. For each step in which a run has ended, it
 // also returns the time that another repeat would need again. Interrupted runs do not count.
@@ -103,7 +103,7 @@ func timeSpent(p *Plan, archived []record.Run) (total time.Duration, steps map[b
 // is undecided, and if it fits into the budget even when it takes as long as its slowest repeat.
 // A repeat in which a run has ended is always completed. Times come from the archive, so a later
 // reader can tell a gate whose budget has ended from one that was interrupted.
-func WithinBudget(p *Plan, pending []Run, archived []record.Run, undecided func(workload string) bool) (needed []Run) {
+func WithinBudget(p *Plan, pending []PlannedRun, archived []record.Run, undecided func(workload string) bool) (needed []PlannedRun) {
 	spent, steps := timeSpent(p, archived)
 	slowest, repeats, chosen := map[string]time.Duration{}, map[string]int{}, map[budgetStep]bool{}
 	for s, took := range steps {
@@ -131,7 +131,7 @@ func WithinBudget(p *Plan, pending []Run, archived []record.Run, undecided func(
 // Runs that are not repeated, and attempts that were replaced, spend the budget but make no repeat slower.
 // Unless the experiment stops at its verdict, or is paired and has reached its precision, a decided headline still
 // gets the repeats that the confidence interval of a median needs, as far as they fit into half of the budget.
-func HeadlineRuns(p *Plan, pending []Run, archived []record.Run, decided bool) []Run {
+func HeadlineRuns(p *Plan, pending []PlannedRun, archived []record.Run, decided bool) []PlannedRun {
 	spent, steps := timeSpent(p, archived)
 	repeats := map[int]time.Duration{}
 	for s, took := range steps {
@@ -159,5 +159,5 @@ func HeadlineRuns(p *Plan, pending []Run, archived []record.Run, decided bool) [
 			spent += slowest
 		}
 	}
-	return moreslices.Filter(pending, func(run Run) bool { return chosen[run.Repeat] })
+	return moreslices.Filter(pending, func(run PlannedRun) bool { return chosen[run.Repeat] })
 }

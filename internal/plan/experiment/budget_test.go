@@ -86,7 +86,7 @@ func TestWithinBudget(t *testing.T) {
 				c.change(&archived[i])
 			}
 		}
-		pending := moreslices.Filter(plan.Runs, func(r experiment.Run) bool {
+		pending := moreslices.Filter(plan.Runs, func(r experiment.PlannedRun) bool {
 			return r.Position >= c.ended || archived[r.Position].State != record.Complete
 		})
 		if got := len(experiment.WithinBudget(plan, pending, archived, func(string) bool { return !c.decided })); got != c.want {
@@ -146,7 +146,7 @@ func TestHeadlineRuns(t *testing.T) {
 			}
 			pending := plan.Runs[c.ended:]
 			got := experiment.HeadlineRuns(&plan, pending, archived, c.decided)
-			if !slices.EqualFunc(got, pending[:c.want], func(a, b experiment.Run) bool { return a.Position == b.Position }) {
+			if !slices.EqualFunc(got, pending[:c.want], func(a, b experiment.PlannedRun) bool { return a.Position == b.Position }) {
 				t.Errorf("got %d runs, want the next %d", len(got), c.want)
 			}
 		})
@@ -158,7 +158,7 @@ func TestHeadlineRuns(t *testing.T) {
 func spendBudget(plan *experiment.Plan, attempts int) (repeats int, spent time.Duration) {
 	var archived []record.Run
 	for pending := plan.Runs; len(experiment.HeadlineRuns(plan, pending, archived, false)) > 0; repeats++ {
-		size := slices.IndexFunc(pending, func(r experiment.Run) bool { return r.Repeat > repeats })
+		size := slices.IndexFunc(pending, func(r experiment.PlannedRun) bool { return r.Repeat > repeats })
 		if size < 0 {
 			size = len(pending)
 		}

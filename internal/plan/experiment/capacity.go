@@ -30,8 +30,8 @@ type Search struct {
 
 // Step is one value of a raised parameter.
 type Step struct {
-	Size float64 // the number that the value stands for
-	Runs []Run   // the first run, and those that confirm it
+	Size float64      // the number that the value stands for
+	Runs []PlannedRun // the first run, and those that confirm it
 }
 
 // raise reads the field of that name: a parameter, or a mapping.
@@ -133,7 +133,7 @@ func (s Spec) checkAxis(w Workload) error {
 
 // planSearches checks the combinations of a capacity search, and adds their runs to a new plan.
 // The plan lists the runs of each search together, in ascending order.
-func (p *Plan) planSearches(spec Spec, combinations []Run) error {
+func (p *Plan) planSearches(spec Spec, combinations []PlannedRun) error {
 	p.Capacity = &design.Capacity{Budget: spec.Capacity.Budget}
 	for _, w := range spec.Workloads {
 		p.Capacity.Axes = append(p.Capacity.Axes, *w.Axis)
@@ -159,7 +159,7 @@ func (p *Plan) planSearches(spec Spec, combinations []Run) error {
 	return nil
 }
 
-func (p *Plan) checkStep(axis design.Axis, run Run) error {
+func (p *Plan) checkStep(axis design.Axis, run PlannedRun) error {
 	if axis.Grow && (run.Load.GroupThreads() > 0 || !run.Load.Phases[0].Fill) {
 		return fmt.Errorf("workload %s cannot `grow` a cluster: it must begin with a fill, and have no client groups", run.Workload)
 	}
@@ -172,7 +172,7 @@ func (p *Plan) checkStep(axis design.Axis, run Run) error {
 
 // StepEffects returns the effects of a step on an existing cluster that the user has not allowed.
 // Unlike other runs, a step needs consent even if the cluster holds no other data.
-func (p *Plan) StepEffects(run Run) []load.Effect {
+func (p *Plan) StepEffects(run PlannedRun) []load.Effect {
 	if p.Capacity == nil || len(run.Endpoints) == 0 {
 		return nil
 	}
@@ -181,7 +181,7 @@ func (p *Plan) StepEffects(run Run) []load.Effect {
 }
 
 // AxisOf returns the axis of a run, or the zero Axis.
-func (p *Plan) AxisOf(run Run) design.Axis {
+func (p *Plan) AxisOf(run PlannedRun) design.Axis {
 	if p.Capacity != nil {
 		if i := slices.IndexFunc(p.Capacity.Axes, func(a design.Axis) bool { return a.Name == run.Axis }); i >= 0 {
 			return p.Capacity.Axes[i]
@@ -191,14 +191,14 @@ func (p *Plan) AxisOf(run Run) design.Axis {
 }
 
 // SizeOf returns the number that the raised parameter of a run stands for, or 0.
-func (p *Plan) SizeOf(run Run) float64 {
+func (p *Plan) SizeOf(run PlannedRun) float64 {
 	param := p.AxisOf(run).Param
 	size, _ := run.Definition.ParamNumber(param, run.Params[param])
 	return size
 }
 
 // SearchOf returns a key that is equal for the runs of one search.
-func (p *Plan) SearchOf(run Run) string {
+func (p *Plan) SearchOf(run PlannedRun) string {
 	run.Params = maps.Clone(run.Params)
 	delete(run.Params, p.AxisOf(run).Param)
 	if run.Load.GroupThreads() > 0 { // the threads of client groups may follow from the parameter
@@ -209,7 +209,7 @@ func (p *Plan) SearchOf(run Run) string {
 
 // checkSearches rejects an archived plan whose runs do not belong to its axes.
 func (p *Plan) checkSearches() error {
-	if p.Capacity != nil && slices.ContainsFunc(p.Runs, func(run Run) bool { return p.SizeOf(run) <= 0 }) {
+	if p.Capacity != nil && slices.ContainsFunc(p.Runs, func(run PlannedRun) bool { return p.SizeOf(run) <= 0 }) {
 		return usererr.Errorf(ErrPlan, "read the plan: a run is not a step of any axis")
 	}
 	return nil
@@ -222,11 +222,11 @@ func (p *Plan) Searches() (searches []Search) {
 		return nil
 	}
 	for _, axis := range p.Capacity.Axes {
-		runs := moreslices.Filter(p.Runs, func(run Run) bool { return run.Axis == axis.Name })
+		runs := moreslices.Filter(p.Runs, func(run PlannedRun) bool { return run.Axis == axis.Name })
 		var own []Search
 		for _, group := range selection.Partition(runs, p.SearchOf) {
 			search := Search{Axis: axis}
-			for _, repeats := range selection.Partition(group, func(run Run) string { return run.Params[axis.Param] }) {
+			for _, repeats := range selection.Partition(group, func(run PlannedRun) string { return run.Params[axis.Param] }) {
 				search.Steps = append(search.Steps, Step{Size: p.SizeOf(repeats[0]), Runs: repeats})
 			}
 			slices.SortStableFunc(search.Steps, func(a, b Step) int { return cmp.Compare(a.Size, b.Size) })
@@ -239,7 +239,7 @@ func (p *Plan) Searches() (searches []Search) {
 }
 
 // First returns the first run of a search, which has the settings of all its runs.
-func (s Search) First() Run { return s.Steps[0].Runs[0] }
+func (s Search) First() PlannedRun { return s.Steps[0].Runs[0] }
 
 // nameSteps names each run by its store, setup and step.
 func (p *Plan) nameSteps() {
@@ -270,7 +270,7 @@ func (s Search) Unit() workload.Unit {
 func (p *Plan) nameSearches(searches []Search) {
 	rows := make([]Planned, len(searches))
 	for i, s := range searches {
-		rows[i] = Masked([]Run{s.First()})[0].Planned(p.Labels)
+		rows[i] = Masked([]PlannedRun{s.First()})[0].Planned(p.Labels)
 	}
 	for i, row := range rows {
 		searches[i].Series = nameSetup(row, rows, selection.ParamPrefix+searches[i].Param)

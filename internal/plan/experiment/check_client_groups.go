@@ -13,7 +13,7 @@ import (
 // checkGroups rejects a client group whose target needs more nodes than the cluster has.
 // It also rejects a thread count that would have no effect because the groups of every run
 // set their own thread counts.
-func (s Spec) checkGroups(runs []Run) error {
+func (s Spec) checkGroups(runs []PlannedRun) error {
 	for _, r := range runs {
 		if load.Aim(r.Clients) == load.AimFollowers && r.Nodes == 1 {
 			return usererr.With(usererr.ChangeNodes, usererr.Errorf(ErrNumber, "cannot place the clients on the followers: a cluster of 1 node has none"))
@@ -25,11 +25,11 @@ func (s Spec) checkGroups(runs []Run) error {
 			}
 		}
 	}
-	if slices.Equal(s.Threads, Defaults().Threads) || slices.ContainsFunc(runs, func(r Run) bool { return len(r.Load.Groups) == 0 }) {
+	if slices.Equal(s.Threads, Defaults().Threads) || slices.ContainsFunc(runs, func(r PlannedRun) bool { return len(r.Load.Groups) == 0 }) {
 		return nil
 	}
 	for _, threads := range s.Threads {
-		if !slices.ContainsFunc(runs, func(r Run) bool { return r.Threads == threads }) {
+		if !slices.ContainsFunc(runs, func(r PlannedRun) bool { return r.Threads == threads }) {
 			return usererr.Errorf(ErrNumber, "workload %s takes its %s from its groups, so it cannot run with %d: "+
 				"omit the thread count, and change the groups or their parameters",
 				runs[0].Workload, format.Count(runs[0].Threads, "thread"), threads)
@@ -40,7 +40,7 @@ func (s Spec) checkGroups(runs []Run) error {
 
 // RefuseTarget returns an error if the run or one of its client groups targets only part of a
 // multi-node cluster.
-func (r Run) RefuseTarget(why string) error {
+func (r PlannedRun) RefuseTarget(why string) error {
 	if r.Target() != load.AimAny {
 		return &Refused{fmt.Sprintf("cannot place the clients on the %s, because %s %s: spread them instead", r.Clients, r.Where(), why)}
 	}
@@ -53,4 +53,4 @@ func (r Run) RefuseTarget(why string) error {
 }
 
 // NeedsDisks reports whether nodes need disks that can lose power and fail.
-func (r Run) NeedsDisks() bool { return design.NeedsDisks(r.Load) }
+func (r PlannedRun) NeedsDisks() bool { return design.NeedsDisks(r.Load) }

@@ -15,7 +15,7 @@ const sampleMargin = 1.5
 
 // warnOfFewSamples returns a warning for each target on a percentile that a run cannot judge, because
 // its rate and duration give too few samples.
-func (p *Plan) warnOfFewSamples(run Run) (warnings []string) {
+func (p *Plan) warnOfFewSamples(run PlannedRun) (warnings []string) {
 	if run.Params[ramp.MethodParam] != "" {
 		return p.shortages
 	}

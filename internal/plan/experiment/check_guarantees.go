@@ -13,7 +13,7 @@ import (
 
 // CheckGuarantees rejects a run whose load needs an operation or size that the setup does
 // not support.
-func (r Run) CheckGuarantees(description protocol.Description, g driver.Guarantees) error {
+func (r PlannedRun) CheckGuarantees(description protocol.Description, g driver.Guarantees) error {
 	if err := r.RefuseTarget("shares connections among sessions"); err != nil && g.SharedConnections != 0 {
 		return err
 	}

@@ -33,11 +33,11 @@ func openFileLimit() int {
 // CheckOpenFiles rejects a run for which a load generator or a node on this machine needs more
 // file descriptors than it may open. The resulting errors would look like failures of the store.
 // `deployed` says whether the plugin can deploy nodes.
-func (p *Plan) CheckOpenFiles(run Run, deployed bool, g driver.Guarantees) error {
+func (p *Plan) CheckOpenFiles(run PlannedRun, deployed bool, g driver.Guarantees) error {
 	return checkOpenFiles(openFileLimit(), p.Hosts, run, deployed, g)
 }
 
-func checkOpenFiles(limit int, hosts []string, run Run, deployed bool, g driver.Guarantees) error {
+func checkOpenFiles(limit int, hosts []string, run PlannedRun, deployed bool, g driver.Guarantees) error {
 	l := run.Load
 	connections := connectionsOf(l, run.Threads, g)
 	who, need := "the load generator", 0
@@ -78,7 +78,7 @@ func connectionsOf(l *load.Load, threads int, g driver.Guarantees) int {
 }
 
 // PeakConnections returns driver.Setup.PeakConnections for a run, and for the other runs that may reuse its cluster.
-func (p *Plan) PeakConnections(run Run, g driver.Guarantees) int {
+func (p *Plan) PeakConnections(run PlannedRun, g driver.Guarantees) int {
 	each := driver.ConnectionLimit{PerLease: g.LeaseConnections, PerWatch: g.WatchConnections, Shared: g.SharedConnections}
 	peak := quota.Connections(each, run.Load, run.Threads, 1, len(p.Hosts))
 	for _, other := range p.Runs {
@@ -101,7 +101,7 @@ func timersOf(l *load.Load, threads int) (timers int) {
 
 // servingNodes returns the fewest nodes that share a run's connections. Client groups can target
 // one node, and a failover can move all sessions to one.
-func servingNodes(run Run) int {
+func servingNodes(run PlannedRun) int {
 	l := run.Load
 	hasFaults := slices.ContainsFunc(l.Phases, func(p load.Phase) bool { return len(p.Faults) > 0 })
 	if hasFaults || slices.ContainsFunc(l.Groups, load.Group.Aimed) {

@@ -28,7 +28,7 @@ func checkRunCount(n float64) error {
 
 // checkTotalDuration rejects an experiment whose timed phases add up to more than the
 // limit. Below the limit, no sum of a plan's durations overflows.
-func checkTotalDuration(combinations []Run) error {
+func checkTotalDuration(combinations []PlannedRun) error {
 	total := 0.0
 	for _, run := range combinations {
 		for _, phase := range run.Load.Phases {

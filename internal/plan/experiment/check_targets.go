@@ -11,7 +11,7 @@ import (
 
 // checkTargets rejects a target that cannot be judged for every run. In a capacity search, a
 // target needs to apply to only one axis.
-func (s Spec) checkTargets(runs []Run) error {
+func (s Spec) checkTargets(runs []PlannedRun) error {
 	if s.Sizing != nil && len(s.Require) == 0 && !runs[0].Definition.HasTargets() {
 		return usererr.With(usererr.GiveTarget, errors.New("sizing needs a target, such as p99<50ms"))
 	}

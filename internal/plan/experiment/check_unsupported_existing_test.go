@@ -11,7 +11,7 @@ import (
 )
 
 func TestRejectionIncludesExternalClusterNotes(t *testing.T) {
-	var run Run
+	var run PlannedRun
 	run.Endpoints, run.Load = []string{"a:1"}, &load.Load{Phases: []load.Phase{{Watchers: 1}}}
 	g := driver.Guarantees{Lacks: []driver.Capability{driver.CapabilityWatch}, Notes: []string{"turn notifications on"}}
 	err := run.CheckGuarantees(protocol.Description{Ops: []sample.Op{sample.OpWatch}}, g)

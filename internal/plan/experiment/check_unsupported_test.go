@@ -47,7 +47,7 @@ func TestRejectsOperationsUnsupportedBySetup(t *testing.T) {
 	}
 	plugin := protocol.Description{Name: "a", Ops: []sample.Op{sample.OpCreate, sample.OpSet, sample.OpTransaction}, Capabilities: []driver.Capability{driver.CapabilityTransaction}}
 	for _, c := range []struct {
-		run        experiment.Run
+		run        experiment.PlannedRun
 		guarantees driver.Guarantees
 		want       string
 	}{
@@ -179,7 +179,7 @@ func TestNativeLocksNeedNoRecipe(t *testing.T) {
 
 func TestRefusalQuotesOnlyTheNotesOnWhatIsLacking(t *testing.T) {
 	const fix, other = "no watches: grant them", "writes may be lost"
-	run := experiment.Run{Load: &load.Load{Phases: []load.Phase{{Mix: []load.Share{{Op: sample.OpLock, Weight: 1}}}}}}
+	run := experiment.PlannedRun{Load: &load.Load{Phases: []load.Phase{{Mix: []load.Share{{Op: sample.OpLock, Weight: 1}}}}}}
 	run.Endpoints = []string{"a:1"}
 	for want, notes := range map[string][]string{fix: {other, fix}, other: {other}} {
 		err := run.CheckGuarantees(protocol.Description{}, driver.Guarantees{Lacks: sample.OpLock.Needs(), Notes: notes})

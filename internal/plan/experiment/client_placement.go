@@ -6,7 +6,7 @@ import (
 )
 
 // Target returns the nodes to which the sessions without a target of their own connect.
-func (r Run) Target() load.Aim {
+func (r PlannedRun) Target() load.Aim {
 	if r.Nodes < 2 || r.Clients == "" || r.Clients == dimension.Clients.Default {
 		return load.AimAny
 	}
@@ -14,7 +14,7 @@ func (r Run) Target() load.Aim {
 }
 
 // UsedEndpoints returns the number of endpoints over which the run's sessions are spread.
-func (r Run) UsedEndpoints() int {
+func (r PlannedRun) UsedEndpoints() int {
 	switch r.Target() {
 	case load.AimLeader:
 		return 1

@@ -57,11 +57,11 @@ func (r *reading) excluded(e yamlfile.Entry) *selection.Expression {
 }
 
 // included returns the combinations that are neither excluded nor skipped.
-func (s Spec) included(combinations []Run) []Run {
+func (s Spec) included(combinations []PlannedRun) []PlannedRun {
 	excluded, _ := matchRuns(s.Exclude, combinations, s.Labels)
 	left := combinations[:0]
 	for i, run := range combinations {
-		if !excluded[i] && !s.omits(run) && !slices.ContainsFunc(s.Skipped, func(skip design.Skip) bool { return skip.Covers(run.Run) }) {
+		if !excluded[i] && !s.omits(run) && !slices.ContainsFunc(s.Skipped, func(skip design.Skip) bool { return skip.Covers(run.RunTerms) }) {
 			left = append(left, run)
 		}
 	}
@@ -70,6 +70,6 @@ func (s Spec) included(combinations []Run) []Run {
 
 // matchRuns reports for each run whether any expression selects it, and for each expression
 // whether it selects any run.
-func matchRuns(expressions []*selection.Expression, runs []Run, labels map[string]string) (selected, used []bool) {
+func matchRuns(expressions []*selection.Expression, runs []PlannedRun, labels map[string]string) (selected, used []bool) {
 	return selection.MatchAny(expressions, len(runs), func(i int, key string) string { return runs[i].Planned(labels).Value(key) })
 }

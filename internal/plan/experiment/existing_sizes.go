@@ -75,4 +75,4 @@ func (s Setup) clusterSize(store string) int {
 }
 
 // driverNodes returns the value of [driver.Setup.Nodes], which counts the endpoints of an existing cluster.
-func (r Run) driverNodes() int { return cmp.Or(len(r.Endpoints), r.Nodes) }
+func (r PlannedRun) driverNodes() int { return cmp.Or(len(r.Endpoints), r.Nodes) }

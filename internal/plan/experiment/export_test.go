@@ -23,4 +23,4 @@ func (s Spec) CheckKind() error { return s.checkKind() }
 
 func (p *Plan) CheckPaired(narrowed string) error { return p.checkPaired(narrowed) }
 
-func (r Run) OptionsFor(options []driver.Option) []driver.Option { return r.optionsFor(options) }
+func (r PlannedRun) OptionsFor(options []driver.Option) []driver.Option { return r.optionsFor(options) }

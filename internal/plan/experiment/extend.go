@@ -9,7 +9,7 @@ import (
 )
 
 // combinations returns the runs of the first repeat, in their order before shuffling.
-func (p *Plan) combinations() ([]Run, error) {
+func (p *Plan) combinations() ([]PlannedRun, error) {
 	first := p.firstRepeat()
 	positions, order := positionsOfRuns(first), p.unshuffledPositions()
 	if order == nil {
@@ -89,7 +89,7 @@ func (p *Plan) addRepeats(longer *design.Plan, repeats int, earlier Earlier) err
 	if err != nil {
 		return err
 	}
-	combinations = slices.DeleteFunc(combinations, func(run Run) bool { return run.Once })
+	combinations = slices.DeleteFunc(combinations, func(run PlannedRun) bool { return run.Once })
 	sides, planned, fewest, total := p.Sides(), make([]int, len(p.Runs)), len(p.Runs), 0.0
 	for _, side := range sides {
 		planned[side]++
@@ -129,7 +129,7 @@ func (p *Plan) addRepeats(longer *design.Plan, repeats int, earlier Earlier) err
 	return nil
 }
 
-// looksAfter returns the value of Run.EarlierLooks for runs that are added now, by the position of
+// looksAfter returns the value of PlannedRun.EarlierLooks for runs that are added now, by the position of
 // their combination in the first repeat.
 func (p *Plan) looksAfter(earlier Earlier) map[int][]int {
 	sides, looks, complete := p.Sides(), map[int][]int{}, map[int]int{}
@@ -157,6 +157,6 @@ func (p *Plan) CouldBePaired() bool {
 	}
 	paired := *p
 	paired.Paired, paired.Runs = true, p.firstRepeat()
-	_, err := paired.FitRounds(0, func(Run) Footprint { return Footprint{} })
+	_, err := paired.FitRounds(0, func(PlannedRun) Footprint { return Footprint{} })
 	return err == nil
 }

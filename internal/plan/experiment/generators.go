@@ -20,7 +20,7 @@ func NeedsCoordinator(hosts []string) bool {
 }
 
 // checkDivided rejects a run whose threads cannot be divided among the load generators.
-func (s Spec) checkDivided(r Run) error {
+func (s Spec) checkDivided(r PlannedRun) error {
 	if !NeedsCoordinator(s.Hosts) {
 		return nil
 	}
@@ -33,7 +33,7 @@ func (s Spec) checkDivided(r Run) error {
 // CheckGenerators rejects a run that has fewer threads than load generators. The number of
 // load generators, n, can exceed the number of host names in the plan, because several
 // pods share one name.
-func (r Run) CheckGenerators(n int) error {
+func (r PlannedRun) CheckGenerators(n int) error {
 	if r.Threads < n {
 		return usererr.With(usererr.FewerHosts, usererr.Errorf(ErrHosts, "%s cannot be divided among %d load generators", format.Count(r.Threads, "thread"), n))
 	}

@@ -15,13 +15,15 @@ import (
 // This file gives the nodes of a run their emulated latencies, their cores and their limits.
 
 // Latencies returns the run's emulated latencies. Those that are not emulated are 0.
-func (r Run) Latencies() hardware.Latencies { return hardware.Parse(r.Disk, r.Fsync, r.Distance) }
+func (r PlannedRun) Latencies() hardware.Latencies {
+	return hardware.Parse(r.Disk, r.Fsync, r.Distance)
+}
 
 // WrapsNodes reports whether the run's nodes must be started through another program.
-func (r Run) WrapsNodes() bool { return r.DelaysSyncs() || r.NodeCores > 0 || r.HasLimits() }
+func (r PlannedRun) WrapsNodes() bool { return r.DelaysSyncs() || r.NodeCores > 0 || r.HasLimits() }
 
 // HasLimits reports whether the run's nodes have a CPU quota or a memory limit.
-func (r Run) HasLimits() bool { return r.NodeCPU != "" || r.NodeMemory != "" }
+func (r PlannedRun) HasLimits() bool { return r.NodeCPU != "" || r.NodeMemory != "" }
 
 // hasLimits reports whether some run of the setup limits its nodes.
 func (s Setup) hasLimits() bool {
@@ -47,9 +49,9 @@ func (s Setup) emulates() (disk, distance bool) {
 }
 
 // onNamedHardware returns a copy of a run for each named condition, or the run itself if there is none.
-func (s Setup) onNamedHardware(run Run) (runs []Run) {
+func (s Setup) onNamedHardware(run PlannedRun) (runs []PlannedRun) {
 	if len(s.Hardware) == 0 {
-		return []Run{run}
+		return []PlannedRun{run}
 	}
 	_, delayed := s.emulates()
 	for _, l := range s.named() {
@@ -95,7 +97,7 @@ func (s Setup) checkHardware() error {
 }
 
 // DelaysSyncs reports whether the syncs of the run's nodes pass through a supervisor.
-func (r Run) DelaysSyncs() bool { return r.Disk != "" || r.Fsync != "" }
+func (r PlannedRun) DelaysSyncs() bool { return r.Disk != "" || r.Fsync != "" }
 
 // ShortestQuotaSlice is the shortest turn of a cluster with CPU quotas. A node starts each turn with the unused
 // quota of a whole period, which adds up to 5 % to a turn of this length.

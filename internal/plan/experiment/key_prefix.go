@@ -42,7 +42,7 @@ func ParseKeyPrefix(text string) (string, error) {
 
 // checkKeyPrefix rejects a prefix that is invalid or that gives a run's keys too many
 // parts.
-func checkKeyPrefix(keyPrefix string, runs []Run) error {
+func checkKeyPrefix(keyPrefix string, runs []PlannedRun) error {
 	if keyPrefix == "" {
 		return nil
 	}

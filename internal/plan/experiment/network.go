@@ -11,15 +11,15 @@ import (
 
 // Networked reports whether the run's nodes and load generator each get their own host on
 // an emulated network.
-func (r Run) Networked() bool { return slices.Contains(r.NodeHosts, selection.OnNetwork) }
+func (r PlannedRun) Networked() bool { return slices.Contains(r.NodeHosts, selection.OnNetwork) }
 
 // Here reports whether the nodes that benchctl starts for the run are on this machine.
-func (r Run) Here() bool { return len(r.NodeHosts) == 0 || r.Networked() }
+func (r PlannedRun) Here() bool { return len(r.NodeHosts) == 0 || r.Networked() }
 
 // onNetwork puts the run on an emulated network if the run's distance (round-trip time) or
 // faults need such a network. It does not do so for a run that specifies node hosts or
 // endpoints.
-func (r Run) onNetwork() Run {
+func (r PlannedRun) onNetwork() PlannedRun {
 	if asks := r.Distance != "" || r.Load.NeedsNetwork(); asks && len(r.NodeHosts)+len(r.Endpoints) == 0 {
 		r.NodeHosts = []string{selection.OnNetwork}
 	}

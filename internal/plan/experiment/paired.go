@@ -16,11 +16,11 @@ import (
 var maxSides = limits.PairedSides.Int()
 
 // IsPaired reports whether a run of the plan is measured in slices.
-func (p *Plan) IsPaired(run Run) bool { return p.Paired || run.Paired }
+func (p *Plan) IsPaired(run PlannedRun) bool { return p.Paired || run.Paired }
 
 // settlePairing reports whether the whole experiment is paired. If so, it clears the
 // Paired field of each run, because the plan records the pairing once for all runs.
-func (s Spec) settlePairing(combinations []Run) (all bool) {
+func (s Spec) settlePairing(combinations []PlannedRun) (all bool) {
 	sides := map[string]int{}
 	for _, run := range combinations {
 		sides[run.ComparisonKey()]++
@@ -41,14 +41,14 @@ func (s Spec) settlePairing(combinations []Run) (all bool) {
 // groupPairedSides reorders runs so that the sides of each paired comparison are adjacent, and
 // so are the comparisons of each round. In a gate, unpaired sides are adjacent too, which leaves
 // the machine less time to drift between them.
-func (p *Plan) groupPairedSides(block []Run) []Run {
-	return p.groupPaired(p.groupPaired(block, Run.ComparisonKey), Run.Round)
+func (p *Plan) groupPairedSides(block []PlannedRun) []PlannedRun {
+	return p.groupPaired(p.groupPaired(block, PlannedRun.ComparisonKey), PlannedRun.Round)
 }
 
 // groupPaired makes paired runs with the same key adjacent. They keep their relative order.
-func (p *Plan) groupPaired(block []Run, key func(Run) string) []Run {
+func (p *Plan) groupPaired(block []PlannedRun, key func(PlannedRun) string) []PlannedRun {
 	at := map[string]int{}
-	var groups [][]Run
+	var groups [][]PlannedRun
 	for _, run := range block {
 		id := key(run)
 		if _, known := at[id]; !known || !p.IsPaired(run) && p.Gate == nil {
@@ -61,7 +61,7 @@ func (p *Plan) groupPaired(block []Run, key func(Run) string) []Run {
 
 // FirstRound returns the leading runs that are executed together. Unless they are
 // paired, that is a single run.
-func (p *Plan) FirstRound(runs []Run) []Run {
+func (p *Plan) FirstRound(runs []PlannedRun) []PlannedRun {
 	n := 1
 	for n < len(runs) && p.IsPaired(runs[0]) && runs[n].Repeat == runs[0].Repeat && runs[n].Round() == runs[0].Round() {
 		n++
@@ -71,7 +71,7 @@ func (p *Plan) FirstRound(runs []Run) []Run {
 
 // Rounds divides the plan's runs into rounds, which are groups of runs that are executed
 // together. An unpaired run is a round of its own.
-func (p *Plan) Rounds(runs []Run) (rounds [][]Run) {
+func (p *Plan) Rounds(runs []PlannedRun) (rounds [][]PlannedRun) {
 	for len(runs) > 0 {
 		round := p.FirstRound(runs)
 		rounds, runs = append(rounds, round), runs[len(round):]
@@ -80,7 +80,7 @@ func (p *Plan) Rounds(runs []Run) (rounds [][]Run) {
 }
 
 // WholeRounds returns the runs of all rounds in which at least one run is wanted.
-func (p *Plan) WholeRounds(runs []Run, wanted func(Run) bool) (kept []Run) {
+func (p *Plan) WholeRounds(runs []PlannedRun, wanted func(PlannedRun) bool) (kept []PlannedRun) {
 	for _, round := range p.Rounds(runs) {
 		if slices.ContainsFunc(round, wanted) {
 			kept = append(kept, round...)
@@ -126,7 +126,7 @@ func (p *Plan) checkPaired(narrowed string) error {
 			cause, _, _ := strings.Cut(why, ", ") // the rest explains the consequence
 			return refuse(cause, "%s", why)
 		}
-		switch n := len(moreslices.Filter(round, func(r Run) bool { return !r.Guest })); {
+		switch n := len(moreslices.Filter(round, func(r PlannedRun) bool { return !r.Guest })); {
 		case len(round) == 1 && narrowed != "":
 			return refuse(p.whyAlone(round[0]),
 				"%s; %s then has no other store or setup in its round: name two stores or setups, or run unpaired", narrowed, round[0])
@@ -148,15 +148,15 @@ func (p *Plan) checkPaired(narrowed string) error {
 }
 
 // whyAlone returns why a run is the only one in its round.
-func (p *Plan) whyAlone(run Run) string {
-	if slices.ContainsFunc(p.Runs, func(other Run) bool { return other.Store != run.Store }) {
+func (p *Plan) whyAlone(run PlannedRun) string {
+	if slices.ContainsFunc(p.Runs, func(other PlannedRun) bool { return other.Store != run.Store }) {
 		return "the stores differ in their number of nodes or endpoints"
 	}
 	return "there is only one store"
 }
 
 // whyUnsliceable returns why a run's workload cannot be paired, or "".
-func (r Run) whyUnsliceable() string {
+func (r PlannedRun) whyUnsliceable() string {
 	for _, phase := range r.Load.Phases {
 		for _, own := range phase.Each() {
 			if why := unsliceable(own); why != "" {
@@ -202,7 +202,7 @@ func unsliceable(p load.Phase) string {
 }
 
 // sharedEndpoint returns an endpoint that two of the runs use, or "".
-func sharedEndpoint(runs []Run) string {
+func sharedEndpoint(runs []PlannedRun) string {
 	seen := map[string]bool{}
 	for _, run := range runs {
 		for _, endpoint := range run.Endpoints {

@@ -37,7 +37,7 @@ type Footprint struct {
 
 // Round returns a key that is equal for the runs of a repeat that are executed together if they
 // are paired.
-func (r Run) Round() string {
+func (r PlannedRun) Round() string {
 	switch r.Span {
 	case design.SpanMatrix:
 		r.Threads, r.Nodes = 0, 0
@@ -48,11 +48,11 @@ func (r Run) Round() string {
 }
 
 // loadKey returns a key that is equal for the runs of one workload with the same parameters.
-func (r Run) loadKey() string { return fmt.Sprintf("%q %q", r.Workload, r.Params) }
+func (r PlannedRun) loadKey() string { return fmt.Sprintf("%q %q", r.Workload, r.Params) }
 
 // Cluster returns a key that is equal for the runs of a round that differ only in threads, in
 // shared connections and in the values of emulated latencies.
-func (r Run) Cluster() string {
+func (r PlannedRun) Cluster() string {
 	r.Options = r.serverOptions()
 	r.Disk = format.If(r.Disk != "", "any")
 	r.Fsync = format.If(r.Fsync != "", "any")
@@ -61,7 +61,7 @@ func (r Run) Cluster() string {
 }
 
 // CompareAsOwner orders the runs on a cluster by how fast they warm it up.
-func CompareAsOwner(a, b Run) int {
+func CompareAsOwner(a, b PlannedRun) int {
 	// A run with shared connections has one option more than the main setup.
 	return cmp.Or(a.Threads-b.Threads, hardware.Compare(b.Latencies(), a.Latencies()), len(b.Options)-len(a.Options))
 }
@@ -70,20 +70,20 @@ func CompareAsOwner(a, b Run) int {
 // runs' footprints and this machine's memory in bytes (0 if unknown). It may reorder the runs of a
 // repeat. It returns a line for each reason why a round is smaller, or has more clusters, than
 // it could otherwise.
-func (p *Plan) FitRounds(memory int64, footprint func(Run) Footprint) (fallbacks []string, err error) {
+func (p *Plan) FitRounds(memory int64, footprint func(PlannedRun) Footprint) (fallbacks []string, err error) {
 	if !slices.ContainsFunc(p.Runs, p.IsPaired) {
 		return nil, nil
 	}
 	f := fitter{plan: p, memory: float64(memory), footprint: footprint}
-	var runs []Run
-	for _, block := range selection.Partition(p.Runs, func(r Run) string { return fmt.Sprint(r.Repeat) }) {
-		var paired []*Run
+	var runs []PlannedRun
+	for _, block := range selection.Partition(p.Runs, func(r PlannedRun) string { return fmt.Sprint(r.Repeat) }) {
+		var paired []*PlannedRun
 		for i := range block {
 			if p.IsPaired(block[i]) {
 				paired = append(paired, &block[i])
 			}
 		}
-		for _, matrix := range selection.Partition(paired, (*Run).loadKey) {
+		for _, matrix := range selection.Partition(paired, (*PlannedRun).loadKey) {
 			f.fit(matrix)
 		}
 		runs = append(runs, p.groupPairedSides(block)...)
@@ -125,7 +125,7 @@ func (f *fitter) whyTooLarge(memory float64) string {
 type fitter struct {
 	plan      *Plan
 	memory    float64
-	footprint func(Run) Footprint
+	footprint func(PlannedRun) Footprint
 	fallbacks []string
 	narrowed  string // the latest fallback to smaller rounds
 }
@@ -139,8 +139,8 @@ func (f *fitter) fallBack(format string, args ...any) string {
 }
 
 // fit sets the span of the runs that have one workload in one repeat, and lets them share clusters.
-func (f *fitter) fit(runs []*Run) {
-	sizes := selection.Partition(runs, func(r *Run) string { return fmt.Sprint(r.Nodes) })
+func (f *fitter) fit(runs []*PlannedRun) {
+	sizes := selection.Partition(runs, func(r *PlannedRun) string { return fmt.Sprint(r.Nodes) })
 	if len(sizes) > 1 {
 		why := f.join(runs, design.SpanMatrix)
 		if why == "" {
@@ -149,7 +149,7 @@ func (f *fitter) fit(runs []*Run) {
 		f.narrowed = f.fallBack("each cluster size is measured in rounds of its own, because %s", why)
 	}
 	for _, size := range sizes {
-		if !slices.ContainsFunc(size, func(r *Run) bool { return r.Threads != size[0].Threads }) {
+		if !slices.ContainsFunc(size, func(r *PlannedRun) bool { return r.Threads != size[0].Threads }) {
 			f.separate(size)
 		} else if why := f.join(size, design.SpanThreads); why != "" {
 			f.separate(size)
@@ -160,9 +160,9 @@ func (f *fitter) fit(runs []*Run) {
 
 // separate gives each comparison its own round. Only runs that differ in emulated latencies can
 // then share a cluster.
-func (f *fitter) separate(runs []*Run) {
-	for _, round := range selection.Partition(runs, (*Run).ComparisonKey) {
-		if len(selection.Partition(round, (*Run).Cluster)) < len(round) && f.join(round, "") == "" {
+func (f *fitter) separate(runs []*PlannedRun) {
+	for _, round := range selection.Partition(runs, (*PlannedRun).ComparisonKey) {
+		if len(selection.Partition(round, (*PlannedRun).Cluster)) < len(round) && f.join(round, "") == "" {
 			continue
 		}
 		for _, r := range round {
@@ -172,23 +172,23 @@ func (f *fitter) separate(runs []*Run) {
 }
 
 // join makes the runs one round, or returns why that does not work.
-func (f *fitter) join(runs []*Run, span design.Span) (why string) {
+func (f *fitter) join(runs []*PlannedRun, span design.Span) (why string) {
 	switch {
 	case f.plan.Gate != nil:
 		return "a gate judges the resource usage of each run's own cluster"
-	case slices.ContainsFunc(runs, func(r *Run) bool { return len(r.Endpoints) > 0 }):
+	case slices.ContainsFunc(runs, func(r *PlannedRun) bool { return len(r.Endpoints) > 0 }):
 		return "an existing cluster's storage budget covers one run at a time"
 	case len(runs) > maxRoundRuns:
 		return fmt.Sprintf("a round would have %d runs, and the limit is %d", len(runs), maxRoundRuns)
 	}
 	var unshared []string
 	clusters, memory := 0, 0.0
-	for _, cells := range selection.Partition(runs, (*Run).Cluster) {
-		owner := slices.MaxFunc(cells, func(a, b *Run) int { return CompareAsOwner(*a, *b) })
+	for _, cells := range selection.Partition(runs, (*PlannedRun).Cluster) {
+		owner := slices.MaxFunc(cells, func(a, b *PlannedRun) int { return CompareAsOwner(*a, *b) })
 		apart := f.unshareable(*owner)
 		if apart != "" && len(cells) > 1 {
 			each := "thread count"
-			if slices.ContainsFunc(cells, func(r *Run) bool { return r.Latencies() != owner.Latencies() }) {
+			if slices.ContainsFunc(cells, func(r *PlannedRun) bool { return r.Latencies() != owner.Latencies() }) {
 				each = "run"
 			}
 			unshared = append(unshared, fmt.Sprintf("%s is deployed and warmed up for each %s, because %s", owner.Store, each, apart))
@@ -213,7 +213,7 @@ func (f *fitter) join(runs []*Run, span design.Span) (why string) {
 }
 
 // unshareable returns why other runs cannot use a run's cluster, or "".
-func (f *fitter) unshareable(r Run) string {
+func (f *fitter) unshareable(r PlannedRun) string {
 	footprint := f.footprint(r)
 	largest, keys := 0.0, 0
 	for _, own := range r.Load.Each() {
@@ -238,7 +238,7 @@ func (f *fitter) unshareable(r Run) string {
 
 // limitsMemory reports whether one of a run's absolute targets is about the servers' memory, or
 // another gauge of the whole cluster.
-func (f *fitter) limitsMemory(r Run) bool {
+func (f *fitter) limitsMemory(r PlannedRun) bool {
 	own, _ := r.Definition.Require(r.Params) // the plan has already bound these parameters
 	return slices.ContainsFunc(slices.Concat(f.plan.Require, own), func(text string) bool {
 		parsed, err := target.Parse(text)
@@ -249,7 +249,7 @@ func (f *fitter) limitsMemory(r Run) bool {
 }
 
 // memoryOf estimates the memory that a run adds to its round on this machine.
-func (f *fitter) memoryOf(r Run) float64 {
+func (f *fitter) memoryOf(r PlannedRun) float64 {
 	footprint := f.footprint(r)
 	perNode := footprint.Bytes
 	switch {

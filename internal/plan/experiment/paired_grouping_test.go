@@ -19,7 +19,7 @@ import (
 func shapes(p *experiment.Plan) string {
 	var all []string
 	for _, round := range p.Rounds(p.Runs) {
-		owners := moreslices.Filter(round, func(r experiment.Run) bool { return !r.Guest })
+		owners := moreslices.Filter(round, func(r experiment.PlannedRun) bool { return !r.Guest })
 		all = append(all, fmt.Sprintf("%d/%d", len(round), len(owners)))
 	}
 	slices.Sort(all)
@@ -76,7 +76,7 @@ func TestRoundsFallBack(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			plan := plantest.Matrix(t, c.change)
-			reasons, err := plan.FitRounds(c.memory, func(experiment.Run) experiment.Footprint { return c.footprint })
+			reasons, err := plan.FitRounds(c.memory, func(experiment.PlannedRun) experiment.Footprint { return c.footprint })
 			if got := shapes(plan); err != nil || got != c.want || len(reasons) != c.reasons {
 				t.Errorf("rounds %s, want %s; %q, %v", got, c.want, reasons, err)
 			}
@@ -88,7 +88,7 @@ func TestRoundsFallBack(t *testing.T) {
 		})
 	}
 	alone := plantest.Matrix(t, stores("a"))
-	if _, err := alone.FitRounds(1, func(experiment.Run) experiment.Footprint { return experiment.Footprint{} }); !errors.As(err, new(*experiment.Refused)) {
+	if _, err := alone.FitRounds(1, func(experiment.PlannedRun) experiment.Footprint { return experiment.Footprint{} }); !errors.As(err, new(*experiment.Refused)) {
 		t.Errorf("rounds of one run: %v", err)
 	}
 }

@@ -16,9 +16,9 @@ const guestWarmUp = 500 * time.Millisecond
 // other paths through the servers.
 const sharingWarmUp = time.Second
 
-// PlannedLoad returns the load that the run is expected to execute. It differs from [Run.Load]
+// PlannedLoad returns the load that the run is expected to execute. It differs from [PlannedRun.Load]
 // only in a guest's shorter warm-up.
-func (r Run) PlannedLoad() *load.Load {
+func (r PlannedRun) PlannedLoad() *load.Load {
 	if !r.Guest {
 		return r.Load
 	}

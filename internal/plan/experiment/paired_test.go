@@ -14,7 +14,7 @@ import (
 func TestRoundsAreResumedAndSkippedAsAUnit(t *testing.T) {
 	plan := plantest.Paired(t, func(s *experiment.Spec) { s.Stores, s.Threads, s.Repeat = []string{"a", "b", "c"}, []int{1, 2}, 2 })
 	rounds := plan.Rounds(plan.Runs)
-	if len(rounds) != 2 || slices.ContainsFunc(rounds, func(runs []experiment.Run) bool { return len(runs) != 6 }) {
+	if len(rounds) != 2 || slices.ContainsFunc(rounds, func(runs []experiment.PlannedRun) bool { return len(runs) != 6 }) {
 		t.Fatalf("rounds: %v", rounds)
 	}
 	var earlier experiment.Earlier
@@ -41,7 +41,7 @@ func TestPlansThatCannotBePaired(t *testing.T) {
 		"two setups use the cluster": func(p *experiment.Plan) {
 			p.Runs[0].Endpoints, p.Runs[1].Endpoints = []string{"localhost:1"}, []string{"http://127.0.0.1:1"}
 		},
-		"injects faults":      phase(load.Phase{Warmup: true, Faults: []load.Fault{{}}}),
+		"injects faults":      phase(load.Phase{Warmup: true, Faults: []load.PlannedFault{{}}}),
 		"searches for a rate": phase(load.Phase{Rate: 1, Until: &load.Bound{}}),
 		"is an open loop":     phase(load.Phase{Rate: 1}),
 		"has think time":      phase(load.Phase{Think: 1}),

@@ -19,7 +19,7 @@ import (
 )
 
 // ExistingClusters holds what a plan has learned about its existing clusters. The name of a run's
-// cluster is [Run.Where].
+// cluster is [PlannedRun.Where].
 type ExistingClusters struct {
 	Names quota.Names
 	Found map[string]protocol.Inspection // the latest, by name
@@ -27,7 +27,7 @@ type ExistingClusters struct {
 
 // NeedsConsent reports whether a run has effects on an existing cluster that the user has not
 // allowed.
-func (p *Plan) NeedsConsent(run Run) bool {
+func (p *Plan) NeedsConsent(run PlannedRun) bool {
 	essential, optional := run.Load.Effects()
 	return len(run.Endpoints) > 0 && len(protocol.Inspection{}.Forbidden(slices.Concat(essential, optional), p.Allow)) > 0
 }
@@ -55,7 +55,7 @@ func (p *Plan) MaxPinnedNodes() (maximum int) {
 }
 
 // RemoteHosts returns the names of the remote hosts that the runs use.
-func (p *Plan) RemoteHosts(runs []Run) []string {
+func (p *Plan) RemoteHosts(runs []PlannedRun) []string {
 	names := moreslices.Filter(p.Hosts, func(name string) bool { return name != Local })
 	for _, run := range runs {
 		if !run.Here() {
@@ -67,7 +67,7 @@ func (p *Plan) RemoteHosts(runs []Run) []string {
 }
 
 // UsesController reports whether a node or a load generator of a run is on benchctl's own machine.
-func (p *Plan) UsesController(r Run) bool {
+func (p *Plan) UsesController(r PlannedRun) bool {
 	return len(p.Hosts) == 0 || slices.Contains(p.Hosts, Local) || slices.Contains(r.NodeHosts, Local)
 }
 
@@ -197,14 +197,14 @@ type Workload struct {
 // Plan is the ordered list of an experiment's runs.
 type Plan struct {
 	design.Terms
-	Runs []Run `json:"runs"`
+	Runs []PlannedRun `json:"runs"`
 
 	plugins    map[string]protocol.Description // by store; see NotePlugin
 	archived   map[[2]string][]archivedRun     // by store and workload hash; see NoteArchived
 	hashes     map[string]string               // of the workloads, by name@version; see NoteArchived
 	secrets    secretNumbers                   // of an archived plan
 	unshuffled []int                           // of an archived plan: see design.Plan
-	cancelled  []Run                           // follow Runs, if an extension was ended
+	cancelled  []PlannedRun                    // follow Runs, if an extension was ended
 	shortages  []string                        // see Spec.withSizingPhases
 	Clusters   ExistingClusters                `json:"-"` // see Admit
 
@@ -268,7 +268,7 @@ func newPlan(spec Spec) (*Plan, error) {
 		return nil, err
 	}
 	plan.name()
-	if _, err := plan.FitRounds(0, func(Run) Footprint { return Footprint{} }); err != nil {
+	if _, err := plan.FitRounds(0, func(PlannedRun) Footprint { return Footprint{} }); err != nil {
 		return nil, err
 	}
 	if err := plan.checkPairs(); err != nil {
@@ -305,7 +305,7 @@ func (s Spec) size() (runs float64) {
 }
 
 // combinations returns one run for each distinct combination, even if lists overlap.
-func (s Spec) combinations() ([]Run, error) {
+func (s Spec) combinations() ([]PlannedRun, error) {
 	// Workloads with the same settings are expanded together. If no workload has its own
 	// settings, a seed therefore gives the same run order as in earlier versions.
 	var batches []batch
@@ -324,10 +324,10 @@ func (s Spec) combinations() ([]Run, error) {
 			batches = append(batches, batch{s.of(w), bound, !w.hasSettings()})
 		}
 	}
-	var runs []Run
+	var runs []PlannedRun
 	var conflict error
 	index := map[string]int{}
-	add := func(run Run) {
+	add := func(run PlannedRun) {
 		id := run.Combination()
 		first, seen := index[id]
 		if !seen {
@@ -346,11 +346,11 @@ func (s Spec) combinations() ([]Run, error) {
 // batch holds workloads and the settings that they run with.
 type batch struct {
 	Spec
-	loads  []Run // only the workload fields are set
-	shared bool  // the settings are those of the experiment
+	loads  []PlannedRun // only the workload fields are set
+	shared bool         // the settings are those of the experiment
 }
 
-func (b batch) expand(add func(Run)) {
+func (b batch) expand(add func(PlannedRun)) {
 	for _, store := range b.Stores {
 		for _, run := range b.deployed(store) {
 			run.Paired, run.repeats = b.Paired, b.repeats()
@@ -368,13 +368,13 @@ func (b batch) expand(add func(Run)) {
 }
 
 // deployed returns one run for each deployment configuration of a store.
-func (s Spec) deployed(store string) []Run {
-	var runs []Run
+func (s Spec) deployed(store string) []PlannedRun {
+	var runs []PlannedRun
 	for _, setup := range s.Setups {
 		for _, nodes := range setup.Nodes {
 			for _, reads := range setup.readModes() {
 				for _, options := range products(setup.Options[store]) {
-					run := Run{Run: design.Run{
+					run := PlannedRun{RunTerms: design.RunTerms{
 						Store: store, Setup: setup.Name, Nodes: cmp.Or(setup.clusterSize(store), nodes), Reads: reads,
 						Options: options, Env: setup.Env, Endpoints: setup.Endpoints[store],
 						NoServerMetrics: setup.NoServerMetrics,
@@ -390,7 +390,7 @@ func (s Spec) deployed(store string) []Run {
 
 // PlainSetup returns the setup of a run whose plugin failed to describe itself. It uses
 // the options as given, without defaults.
-func (p *Plan) PlainSetup(run Run) (driver.Setup, error) {
+func (p *Plan) PlainSetup(run PlannedRun) (driver.Setup, error) {
 	unknown := protocol.Description{Name: run.Store, Ops: run.Load.Ops(), LoadFeatures: run.Load.Features()}
 	for name := range run.Options {
 		unknown.Options = append(unknown.Options, driver.Option{Name: name, Type: driver.String})

@@ -23,16 +23,16 @@ func (s Spec) choosesThreads() bool {
 }
 
 // fitThreads returns the runs of one workload with the derived threads that the experiment needs.
-func (s Spec) fitThreads(runs []Run) ([]Run, error) {
+func (s Spec) fitThreads(runs []PlannedRun) ([]PlannedRun, error) {
 	// An existing cluster gets no failover, and its connections are scarce.
 	if s.Sizing != nil && s.usesOnlyExistingClusters() {
 		var err error
-		runs, err = withThreadParam(runs, target.NoOutageParam, func(Run) string { return "true" })
+		runs, err = withThreadParam(runs, target.NoOutageParam, func(PlannedRun) string { return "true" })
 		if err != nil {
 			return nil, err
 		}
 	}
-	return withThreadParam(runs, target.LimitParam, func(run Run) string {
+	return withThreadParam(runs, target.LimitParam, func(run PlannedRun) string {
 		own, _ := run.Definition.Require(run.Params) // these parameters are already bound
 		limit := target.LatencyLimit(slices.Concat(own, s.Require), target.ClientsOf(run.Load, run.Load.GroupThreads()+run.Load.Pool))
 		if limit <= 0 {
@@ -53,7 +53,7 @@ func (s Spec) usesOnlyExistingClusters() bool {
 
 // withThreadParam sets a parameter of the derived threads in each run that has a value for it. If that
 // changes no thread count, the runs keep their parameters, and so stay comparable with other runs.
-func withThreadParam(runs []Run, name string, valueOf func(Run) string) ([]Run, error) {
+func withThreadParam(runs []PlannedRun, name string, valueOf func(PlannedRun) string) ([]PlannedRun, error) {
 	fitted := slices.Clone(runs)
 	changed := false
 	for i, run := range runs {
@@ -79,7 +79,7 @@ func withThreadParam(runs []Run, name string, valueOf func(Run) string) ([]Run, 
 }
 
 // WithSessionsOf returns the run with the sessions that a plugin opens for the workload's clients.
-func (r Run) WithSessionsOf(plugin protocol.Description) Run {
+func (r PlannedRun) WithSessionsOf(plugin protocol.Description) PlannedRun {
 	if r.Load.Clients == 0 {
 		return r
 	}

@@ -12,8 +12,8 @@ import (
 
 var (
 	setupDimensions = dimension.FieldsOf[Setup]()
-	runDimensions   = dimension.FieldsOf[Run]()
-	copyToDriver    = dimension.Copier[driver.Setup, Run]()
+	runDimensions   = dimension.FieldsOf[PlannedRun]()
+	copyToDriver    = dimension.Copier[driver.Setup, PlannedRun]()
 )
 
 // checkDimensions rejects the values that a new run may not have.
@@ -36,7 +36,7 @@ func (s Setup) checkDimensions() error {
 }
 
 // checkDimensions rejects an archived run with a value that benchctl cannot have planned.
-func (r *Run) checkDimensions() error {
+func (r *PlannedRun) checkDimensions() error {
 	for _, d := range dimension.All {
 		for _, value := range runDimensions.List(r, d) {
 			normal, err := d.Normalize(value)
@@ -62,7 +62,7 @@ func (s Setup) sweepSize() float64 {
 // sweep returns a copy of a run for each combination of the setup's named hardware and of the
 // dimensions that the run does not have yet. The order must not change, because a seed has to give
 // the same plan in every release.
-func (s Setup) sweep(run Run) []Run {
+func (s Setup) sweep(run PlannedRun) []PlannedRun {
 	runs := s.onNamedHardware(run)
 	for _, d := range slices.Backward(dimension.All) {
 		values := setupDimensions.List(&s, d)
@@ -79,7 +79,7 @@ func (s Setup) sweep(run Run) []Run {
 		if d.Arity == dimension.Swept {
 			perRun = 1
 		}
-		var expanded []Run
+		var expanded []PlannedRun
 		for _, r := range runs {
 			for value := range slices.Chunk(values, perRun) {
 				runDimensions.SetList(&r, d, value)

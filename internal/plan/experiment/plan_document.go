@@ -94,7 +94,7 @@ func ParsePlan(document []byte, archived func(ref string) (*workload.Definition,
 	}
 	plan := &Plan{Terms: read.Terms, secrets: read.Secrets, unshuffled: read.Unshuffled, wholeRepeats: read.ForecastsWholeRepeats()}
 	for _, run := range read.Runs {
-		plan.Runs = append(plan.Runs, Run{Run: run.Canonical()})
+		plan.Runs = append(plan.Runs, PlannedRun{RunTerms: run.Canonical()})
 	}
 	if plan.Timeout <= 0 || len(plan.Runs) == 0 {
 		return nil, usererr.Errorf(ErrPlan, "read the plan: the runs or the timeout are missing")
@@ -202,7 +202,7 @@ func (p *Plan) Outside() []string {
 func isPath(value string) bool { return strings.ContainsAny(value, `/\`) }
 
 // restore validates a run from an archived plan and binds its workload again.
-func (r *Run) restore(earlier []Run, find func(ref string) (*workload.Definition, error)) (err error) {
+func (r *PlannedRun) restore(earlier []PlannedRun, find func(ref string) (*workload.Definition, error)) (err error) {
 	switch {
 	case r.Position != len(earlier):
 		return usererr.Errorf(ErrPlan, "unexpected position number %d", r.Position)
@@ -234,7 +234,7 @@ func (r *Run) restore(earlier []Run, find func(ref string) (*workload.Definition
 	return nil
 }
 
-func (r Run) hasLoadOf(other Run) bool {
+func (r PlannedRun) hasLoadOf(other PlannedRun) bool {
 	sameLengths := r.MeasureFor == other.MeasureFor && r.ShortReads == other.ShortReads && r.ShortWarmUp == other.ShortWarmUp
 	return sameLengths && r.Definition == other.Definition && maps.Equal(r.Params, other.Params)
 }

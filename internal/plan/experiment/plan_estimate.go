@@ -24,7 +24,7 @@ const typicalAdapterStart = 2 * time.Second
 
 // estimateFailover assumes that some requests wait for their timeout, and that the clients of a
 // library do not recover from a silent leader.
-func (p *Plan) estimateFailover(run Run, phase load.Phase) time.Duration {
+func (p *Plan) estimateFailover(run PlannedRun, phase load.Phase) time.Duration {
 	fault := phase.Faults[0]
 	outage := typicalElection
 	clients := p.Timeout + load.FailoverCalm
@@ -45,7 +45,7 @@ func (p *Plan) estimateFailover(run Run, phase load.Phase) time.Duration {
 }
 
 // estimateHeldFault estimates a phase that waits for a failover, which a single node never has.
-func (p *Plan) estimateHeldFault(run Run, phase load.Phase) time.Duration {
+func (p *Plan) estimateHeldFault(run PlannedRun, phase load.Phase) time.Duration {
 	if run.Nodes == 1 {
 		return phase.UntilRecovered + typicalRecovery
 	}
@@ -107,7 +107,7 @@ func (e RunEstimate) Add(other RunEstimate) RunEstimate {
 func (e RunEstimate) Known() bool { return e.Guessed < max(time.Second, e.Typical/5) }
 
 // Estimate returns the typical duration of runs: the sum of their [Plan.Estimates].
-func (p *Plan) Estimate(runs []Run) (total time.Duration) {
+func (p *Plan) Estimate(runs []PlannedRun) (total time.Duration) {
 	for _, e := range p.Estimates(runs) {
 		total += e.Typical
 	}
@@ -117,7 +117,7 @@ func (p *Plan) Estimate(runs []Run) (total time.Duration) {
 // Estimates returns the duration of each run if the runs are executed in this order. It
 // includes deployment. A phase without a fixed duration takes as long as in similar archived
 // runs, or else as long as is typical for the driver on a small machine.
-func (p *Plan) Estimates(runs []Run) []RunEstimate {
+func (p *Plan) Estimates(runs []PlannedRun) []RunEstimate {
 	estimates := make([]RunEstimate, len(runs))
 	deployed := map[string]bool{} // the clusters that later runs reuse
 	for i, run := range runs {
@@ -158,7 +158,7 @@ func (p *Plan) Estimates(runs []Run) []RunEstimate {
 
 // estimateReadBacks returns the time for reading back the keys that timed closed loops create, after each phase.
 // Reading takes about half as long as creating. The keys of a fill count as a part of the deployment.
-func estimateReadBacks(run Run) (total time.Duration) {
+func estimateReadBacks(run PlannedRun) (total time.Duration) {
 	var creating time.Duration
 	for _, phase := range run.PlannedLoad().Phases {
 		if phase.Warmup {
@@ -173,12 +173,12 @@ func estimateReadBacks(run Run) (total time.Duration) {
 }
 
 // dependsOnSpeed reports whether a phase is a closed loop that ends after a count.
-func dependsOnSpeed(run Run, phase load.Phase) bool {
+func dependsOnSpeed(run PlannedRun, phase load.Phase) bool {
 	return phase.For == 0 && phase.Auto == nil && run.Load.Offered(phase, run.Threads) == 0
 }
 
 // durationOption returns a run's value of an option, or 0 if its driver lacks the option.
-func (p *Plan) durationOption(run Run, name string) time.Duration {
+func (p *Plan) durationOption(run PlannedRun, name string) time.Duration {
 	text := run.Options[name]
 	for _, option := range run.optionsFor(p.plugins[storename.Driver(run.Store)].Options) {
 		if option.Name == name {
@@ -190,7 +190,7 @@ func (p *Plan) durationOption(run Run, name string) time.Duration {
 }
 
 // expiryTime returns how long a thread waits for sessions to expire in a phase that ends after a count.
-func (p *Plan) expiryTime(run Run, phase load.Phase) (longest time.Duration) {
+func (p *Plan) expiryTime(run PlannedRun, phase load.Phase) (longest time.Duration) {
 	timeout := p.durationOption(run, driver.OptionSessionTimeout)
 	if timeout == 0 || phase.For > 0 {
 		return 0
@@ -210,7 +210,7 @@ func (p *Plan) expiryTime(run Run, phase load.Phase) (longest time.Duration) {
 }
 
 // guessedPart returns the part of a phase's estimate that rests on an assumed speed of the store.
-func (p *Plan) guessedPart(run Run, phase load.Phase, estimate time.Duration) time.Duration {
+func (p *Plan) guessedPart(run PlannedRun, phase load.Phase, estimate time.Duration) time.Duration {
 	if !dependsOnSpeed(run, phase) || estimate == phase.TimeLimit {
 		return 0
 	}
@@ -218,7 +218,7 @@ func (p *Plan) guessedPart(run Run, phase load.Phase, estimate time.Duration) ti
 }
 
 // thinkTime returns the longest time for which a thread pauses in a phase that ends after a count.
-func thinkTime(run Run, phase load.Phase) (longest time.Duration) {
+func thinkTime(run PlannedRun, phase load.Phase) (longest time.Duration) {
 	for _, own := range phase.Each() {
 		longest = max(longest, timeFor(float64(phase.OpsOf(0, run.Threads))*(own.Think+own.HoldFor).Seconds(), 1))
 	}
@@ -230,7 +230,7 @@ func timeFor(n, perSecond float64) time.Duration {
 	return time.Duration(min(n/perSecond, 24*time.Hour.Seconds()) * float64(time.Second))
 }
 
-func (p *Plan) estimatePhase(run Run, phase load.Phase, fresh bool) time.Duration {
+func (p *Plan) estimatePhase(run PlannedRun, phase load.Phase, fresh bool) time.Duration {
 	writing := func(keys float64) time.Duration {
 		return timeFor(keys*float64(run.Load.Values.Size), typicalBytesPerS)
 	}
@@ -265,8 +265,8 @@ func (p *Plan) estimatePhase(run Run, phase load.Phase, fresh bool) time.Duratio
 	return phase.For
 }
 
-// estimateWarmUp estimates an automatic warm-up of [Run.FitWarmUps] from what the driver declares.
-func (p *Plan) estimateWarmUp(run Run, phase load.Phase, fresh bool) time.Duration {
+// estimateWarmUp estimates an automatic warm-up of [PlannedRun.FitWarmUps] from what the driver declares.
+func (p *Plan) estimateWarmUp(run PlannedRun, phase load.Phase, fresh bool) time.Duration {
 	plugin := p.plugins[storename.Driver(run.Store)]
 	typical := typicalWarmUp
 	slowAtFirst := plugin.MinWarmUp != driver.WarmUp{}
@@ -293,7 +293,7 @@ func estimateFullSpeed(nodes int, f *load.FullSpeed) time.Duration {
 
 // closedLoopRate returns the typical operations per second of a closed loop. They are fewer if the
 // threads pause, or wait for each other.
-func closedLoopRate(run Run, phase load.Phase) float64 {
+func closedLoopRate(run PlannedRun, phase load.Phase) float64 {
 	rate := float64(typicalOpsPerSec)
 	switch {
 	case len(phase.Groups) > 0: // one fast group is enough

@@ -48,7 +48,7 @@ func (p *Plan) NoteArchived(runs []record.Run, phases []record.Phase) {
 
 // archivedDuration returns the mean duration of a phase in the archived runs that are most like
 // a planned run. It returns false if the phase has a fixed duration or no run is similar enough.
-func (p *Plan) archivedDuration(run Run, phase load.Phase) (_ time.Duration, found bool) {
+func (p *Plan) archivedDuration(run PlannedRun, phase load.Phase) (_ time.Duration, found bool) {
 	if phase.Auto == nil && phase.For > 0 && phase.UntilRecovered == 0 || phase.Auto != nil && run.Guest {
 		return 0, false
 	}
@@ -82,7 +82,7 @@ func (p *Plan) archivedDuration(run Run, phase load.Phase) (_ time.Duration, fou
 }
 
 // predicts reports whether the duration of an archived phase says anything about a planned one.
-func (a archivedRun) predicts(run Run, phase load.Phase, took time.Duration) bool {
+func (a archivedRun) predicts(run PlannedRun, phase load.Phase, took time.Duration) bool {
 	if a.setup.External != (len(run.Endpoints) > 0) {
 		return false
 	}
@@ -102,7 +102,7 @@ func (a archivedRun) predicts(run Run, phase load.Phase, took time.Duration) boo
 
 // archivedOverhead returns the time that the newest similar run spent outside its phases, or 0. It
 // applies to runs that measure a count of operations, whose keys can take as long to verify as to write.
-func (p *Plan) archivedOverhead(run Run) time.Duration {
+func (p *Plan) archivedOverhead(run PlannedRun) time.Duration {
 	phases := run.Load.Phases
 	counted := slices.IndexFunc(phases, func(phase load.Phase) bool { return !phase.Warmup && dependsOnSpeed(run, phase) })
 	if counted < 0 {
@@ -121,14 +121,14 @@ func (p *Plan) archivedOverhead(run Run) time.Duration {
 	return 0
 }
 
-func (a archivedRun) sameCluster(run Run) bool {
+func (a archivedRun) sameCluster(run PlannedRun) bool {
 	if a.setup.External {
 		return slices.Equal(a.setup.Endpoints, run.Endpoints)
 	}
 	return a.setup.Nodes == run.Nodes && a.sameHardware(run) && a.sameOptions(run)
 }
 
-func (a archivedRun) sameOptions(run Run) bool {
+func (a archivedRun) sameOptions(run PlannedRun) bool {
 	for name, value := range run.Options {
 		if a.setup.Options[name] != value {
 			return false
@@ -137,14 +137,14 @@ func (a archivedRun) sameOptions(run Run) bool {
 	return true
 }
 
-func (a archivedRun) sameHardware(run Run) bool {
+func (a archivedRun) sameHardware(run PlannedRun) bool {
 	return !slices.ContainsFunc(dimension.All, func(d *dimension.Dimension) bool {
 		return d.Preset && d.Of(&a.setup) != runDimensions.Value(&run, d)
 	})
 }
 
 // similarity returns a positive rank. Each setting outweighs all that follow it.
-func (a archivedRun) similarity(run Run) int {
+func (a archivedRun) similarity(run PlannedRun) int {
 	rank := 1
 	for _, same := range []bool{a.sameHardware(run), a.setup.Nodes == run.Nodes, a.sameOptions(run), a.Threads == run.Threads} {
 		if rank *= 2; same {

@@ -37,7 +37,7 @@ func (p *Plan) ResolveOptions(description protocol.Description) error {
 }
 
 // SettingWarnings returns the driver's findings about the options and variables that the user gave. A default needs none.
-func (r Run) SettingWarnings(g driver.Guarantees) (warnings []record.Warning) {
+func (r PlannedRun) SettingWarnings(g driver.Guarantees) (warnings []record.Warning) {
 	add := func(kind *warning.Kind, reasons map[string]string) {
 		for _, option := range slices.Sorted(maps.Keys(reasons)) {
 			if r.Options[option] != "" || r.Env[strings.TrimPrefix(option, storeoption.EnvPrefix)] != "" {
@@ -51,7 +51,7 @@ func (r Run) SettingWarnings(g driver.Guarantees) (warnings []record.Warning) {
 }
 
 // optionsFor returns a plugin's options with the defaults for a run.
-func (r Run) optionsFor(declared []driver.Option) []driver.Option {
+func (r PlannedRun) optionsFor(declared []driver.Option) []driver.Option {
 	options := driver.OptionsOn(r.driverNodes(), declared)
 	if len(r.Endpoints) > 0 { // an existing cluster has its own limits
 		return options
@@ -69,7 +69,7 @@ func (r Run) optionsFor(declared []driver.Option) []driver.Option {
 
 // fillOptions is like driver.FillOptions, but leaves the search for programs to the node hosts if
 // the plugin can search there.
-func (r Run) fillOptions(description protocol.Description, options []driver.Option) (map[string]string, error) {
+func (r PlannedRun) fillOptions(description protocol.Description, options []driver.Option) (map[string]string, error) {
 	if description.FindsServers && !r.Here() {
 		options = driver.WithoutLookup(options, r.Options)
 	}

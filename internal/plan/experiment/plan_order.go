@@ -8,10 +8,10 @@ import (
 )
 
 // repeated returns the runs of the combinations in the order of execution, without positions.
-func (p *Plan) repeated(combinations []Run) (runs []Run) {
+func (p *Plan) repeated(combinations []PlannedRun) (runs []PlannedRun) {
 	order := rand.New(rand.NewPCG(p.Seed, 0))
 	for repeat := 0; ; repeat++ {
-		block := moreslices.Filter(combinations, func(run Run) bool { return run.inRepeat(repeat) })
+		block := moreslices.Filter(combinations, func(run PlannedRun) bool { return run.inRepeat(repeat) })
 		if len(block) == 0 {
 			return runs
 		}
@@ -25,7 +25,7 @@ func (p *Plan) repeated(combinations []Run) (runs []Run) {
 }
 
 // addRuns fills a new plan with the repeats of its combinations.
-func (p *Plan) addRuns(combinations []Run) {
+func (p *Plan) addRuns(combinations []PlannedRun) {
 	for i := range combinations {
 		combinations[i].listed = i
 	}
@@ -37,19 +37,19 @@ func (p *Plan) addRuns(combinations []Run) {
 
 // unshuffledPositions returns the value of design.Plan.Unshuffled.
 func (p *Plan) unshuffledPositions() []int {
-	if !slices.ContainsFunc(p.Runs, func(r Run) bool { return r.listed > 0 }) {
+	if !slices.ContainsFunc(p.Runs, func(r PlannedRun) bool { return r.listed > 0 }) {
 		return p.unshuffled
 	}
 	first := p.firstRepeat()
-	slices.SortFunc(first, func(a, b Run) int { return a.listed - b.listed })
+	slices.SortFunc(first, func(a, b PlannedRun) int { return a.listed - b.listed })
 	return positionsOfRuns(first)
 }
 
-func (p *Plan) firstRepeat() []Run {
-	return moreslices.Filter(p.Runs, func(r Run) bool { return r.Repeat <= 0 })
+func (p *Plan) firstRepeat() []PlannedRun {
+	return moreslices.Filter(p.Runs, func(r PlannedRun) bool { return r.Repeat <= 0 })
 }
 
-func positionsOfRuns(runs []Run) []int {
+func positionsOfRuns(runs []PlannedRun) []int {
 	positions := make([]int, len(runs))
 	for i, run := range runs {
 		positions[i] = run.Position

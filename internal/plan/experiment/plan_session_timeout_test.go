@@ -28,7 +28,7 @@ func TestAWorkloadSetsTheSessionTimeoutOfDeployedStores(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		run := Run{Run: design.Run{Endpoints: c.endpoints}}
+		run := PlannedRun{RunTerms: design.RunTerms{Endpoints: c.endpoints}}
 		run.Load, _, err = d.Bind(c.params)
 		if err != nil {
 			t.Fatal(err)

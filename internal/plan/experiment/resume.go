@@ -32,12 +32,12 @@ type Completed struct {
 
 // Missing returns a plan's incomplete runs, in order. For a paired plan it returns all
 // runs of each round that has an incomplete run.
-func (e Earlier) Missing(plan *Plan) []Run {
+func (e Earlier) Missing(plan *Plan) []PlannedRun {
 	complete := map[int]bool{}
 	for _, c := range e.Complete {
 		complete[c.Position] = true
 	}
-	return plan.WholeRounds(plan.Runs, func(run Run) bool { return !complete[run.Position] })
+	return plan.WholeRounds(plan.Runs, func(run PlannedRun) bool { return !complete[run.Position] })
 }
 
 // ErrChangedPlugin matches the error for a plugin binary that differs from the binary used

@@ -22,13 +22,13 @@ import (
 )
 
 // HasFaults reports whether a phase of the run's load injects a fault.
-func (r Run) HasFaults() bool {
+func (r PlannedRun) HasFaults() bool {
 	return slices.ContainsFunc(r.Load.Phases, func(phase load.Phase) bool { return len(phase.Faults) > 0 })
 }
 
 // CheckFeatures rejects a plugin whose engine lacks a feature that the workload needs. It precedes
 // the checks of operations and capabilities, which would blame the store.
-func (r Run) CheckFeatures(plugin protocol.Description) error {
+func (r PlannedRun) CheckFeatures(plugin protocol.Description) error {
 	for _, feature := range r.Load.Features() {
 		if !slices.Contains(plugin.LoadFeatures, feature) {
 			return r.lacksFeature(plugin, feature)
@@ -37,19 +37,19 @@ func (r Run) CheckFeatures(plugin protocol.Description) error {
 	return nil
 }
 
-func (r Run) lacksFeature(plugin protocol.Description, feature load.Feature) error {
+func (r PlannedRun) lacksFeature(plugin protocol.Description, feature load.Feature) error {
 	return &Refused{fmt.Sprintf("workload %s needs the feature `%s`, which %s lacks: rebuild it with the current SDK",
 		r.Workload, feature, plugin.EngineName())}
 }
 
-// Run is a planned run together with its workload.
-type Run struct {
-	design.Run
+// PlannedRun is a planned run together with its workload.
+type PlannedRun struct {
+	design.RunTerms
 
 	repeats int // of the combination; known only while a plan is built
 	listed  int // the combination's index before shuffling; known only in a new plan
 
-	Name       string               `json:"-"` // see [Run.String]
+	Name       string               `json:"-"` // see [PlannedRun.String]
 	Definition *workload.Definition `json:"-"`
 	Load       *load.Load           `json:"-"` // what the run executes
 	// Omitted has a warning for each optional phase that Load lacks. Its field Phase names the phase.
@@ -58,16 +58,16 @@ type Run struct {
 
 // String names the run by the settings that distinguish it in its plan, ignoring the
 // repeat.
-func (r Run) String() string { return r.Name }
+func (r PlannedRun) String() string { return r.Name }
 
 // Deployment returns a key that is equal for runs that can share a cluster.
-func (r Run) Deployment() string { return r.ClusterKey(r.Load) }
+func (r PlannedRun) Deployment() string { return r.ClusterKey(r.Load) }
 
 // Combination returns a key that is unique among the runs of one repeat.
-func (r Run) Combination() string { return r.SeriesKey(r.Load) }
+func (r PlannedRun) Combination() string { return r.SeriesKey(r.Load) }
 
 // Labels returns the experiment's labels plus the name of the run's setup.
-func (r Run) Labels(common map[string]string) map[string]string {
+func (r PlannedRun) Labels(common map[string]string) map[string]string {
 	if r.Setup == "" {
 		return common
 	}
@@ -81,12 +81,12 @@ func (r Run) Labels(common map[string]string) map[string]string {
 
 // Planned adapts a run that has not been executed yet to package selection.
 type Planned struct {
-	Run
+	PlannedRun
 	all map[string]string // all labels of the run
 }
 
 // Planned returns the run as package selection sees it, given the experiment's labels.
-func (r Run) Planned(labels map[string]string) Planned { return Planned{r, r.Labels(labels)} }
+func (r PlannedRun) Planned(labels map[string]string) Planned { return Planned{r, r.Labels(labels)} }
 
 // Value returns the run's value for a selection key. Only values that are known before the
 // run is executed are available.
@@ -104,7 +104,7 @@ func (p Planned) Value(key string) string {
 		return strconv.Itoa(p.Definition.Version)
 	}
 	if d := dimension.Find(key); d != nil {
-		return runDimensions.Value(&p.Run, d)
+		return runDimensions.Value(&p.PlannedRun, d)
 	}
 	return p.Given().Value(key)
 }
@@ -142,9 +142,9 @@ func products(lists map[string][]string) []map[string]string {
 
 // bind returns one run for each combination of parameter values, with only the workload
 // fields set.
-func (w Workload) bind() ([]Run, error) {
+func (w Workload) bind() ([]PlannedRun, error) {
 	choices := products(w.Params)
-	runs := make([]Run, len(choices))
+	runs := make([]PlannedRun, len(choices))
 	for i, choice := range choices {
 		load, params, err := w.Definition.Bind(choice)
 		if err == nil {
@@ -153,7 +153,7 @@ func (w Workload) bind() ([]Run, error) {
 		if err != nil {
 			return nil, err
 		}
-		runs[i] = Run{Run: design.Run{Workload: w.Definition.Ref(), Params: params}, Definition: w.Definition, Load: load}
+		runs[i] = PlannedRun{RunTerms: design.RunTerms{Workload: w.Definition.Ref(), Params: params}, Definition: w.Definition, Load: load}
 		runs[i].DefaultWarmUp = choice[paramWarmUp] == "" || w.SuiteWarmUp && load.WarmsUpUntilSteady()
 		if w.Axis != nil {
 			runs[i].Axis = w.Axis.Name
@@ -186,7 +186,7 @@ func (p *Plan) Workloads() []string {
 
 // DriverSetup returns the setup to send to a run's plugin, with option defaults filled in.
 // It fails if the plugin cannot execute the run.
-func (p *Plan) DriverSetup(description protocol.Description, run Run) (driver.Setup, error) {
+func (p *Plan) DriverSetup(description protocol.Description, run PlannedRun) (driver.Setup, error) {
 	if err := run.CheckFeatures(description); err != nil {
 		return driver.Setup{}, err
 	}
@@ -200,7 +200,7 @@ func (p *Plan) DriverSetup(description protocol.Description, run Run) (driver.Se
 }
 
 // SetupOf is like [Plan.DriverSetup], but does not check that the plugin supports the workload.
-func (p *Plan) SetupOf(description protocol.Description, run Run) (driver.Setup, error) {
+func (p *Plan) SetupOf(description protocol.Description, run PlannedRun) (driver.Setup, error) {
 	options, err := run.fillOptions(description, run.optionsFor(description.Options))
 	if err != nil {
 		return driver.Setup{}, err
@@ -230,7 +230,7 @@ func (p *Plan) SetupOf(description protocol.Description, run Run) (driver.Setup,
 }
 
 // Where describes a run's store and deployment for messages.
-func (r Run) Where() string {
+func (r PlannedRun) Where() string {
 	r = r.masked(new(secret.Cache))
 	if len(r.Endpoints) > 0 {
 		return r.Store + " at " + strings.Join(r.Endpoints, ", ")

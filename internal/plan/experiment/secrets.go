@@ -17,7 +17,7 @@ import (
 
 // Masked returns a copy of the runs with the secrets in their options, environment and
 // endpoints masked, as they are archived. The copy is for display, and cannot be executed.
-func Masked(runs []Run) []Run {
+func Masked(runs []PlannedRun) []PlannedRun {
 	runs, cache := slices.Clone(runs), &secret.Cache{Set: secret.Input}
 	for i, run := range runs {
 		runs[i] = run.masked(cache)
@@ -25,7 +25,7 @@ func Masked(runs []Run) []Run {
 	return runs
 }
 
-func (r Run) masked(cache *secret.Cache) Run {
+func (r PlannedRun) masked(cache *secret.Cache) PlannedRun {
 	r.Options, r.Env, r.Endpoints = cache.Values(r.Options), cache.Values(r.Env), slices.Clone(r.Endpoints)
 	for i, endpoint := range r.Endpoints {
 		r.Endpoints[i] = cache.Value("endpoints", endpoint)
@@ -76,7 +76,7 @@ const (
 	endpointSetting = "endpoint"
 )
 
-func (r Run) settings() []setting {
+func (r PlannedRun) settings() []setting {
 	var all []setting
 	for name, value := range r.Env {
 		all = append(all, setting{kind: variableSetting, name: name, value: value})
@@ -207,7 +207,7 @@ func (s setting) restored(given string) string {
 
 // CheckSecrets returns a *[Refused] if any of the runs needs a secret that [ParsePlan] did not
 // find in the environment. The error names the variables to set.
-func (p *Plan) CheckSecrets(runs []Run) error {
+func (p *Plan) CheckSecrets(runs []PlannedRun) error {
 	missing := map[string]string{}
 	for _, run := range runs {
 		for _, s := range run.settings() {
@@ -239,7 +239,7 @@ func (p *Plan) CheckSecrets(runs []Run) error {
 var ErrMasked = errors.New("masked setting")
 
 // checkUnmasked rejects a mask that was copied from a report or an archived command.
-func checkUnmasked(runs []Run) error {
+func checkUnmasked(runs []PlannedRun) error {
 	for _, run := range runs {
 		for _, s := range run.settings() {
 			if s.isMasked() {

@@ -78,9 +78,9 @@ func (s Spec) checkSizing() error {
 
 // Candidate is one store and setup of a sizing experiment.
 type Candidate struct {
-	Setup    string // its size, and the settings that distinguish it from others of its store
-	Settings string // the same without its size
-	Runs     []Run  // in the order of their repeats
+	Setup    string       // its size, and the settings that distinguish it from others of its store
+	Settings string       // the same without its size
+	Runs     []PlannedRun // in the order of their repeats
 }
 
 // Candidates returns the candidates of a sizing experiment, ordered by store and setup.
@@ -89,7 +89,7 @@ func (p *Plan) Candidates() (candidates []Candidate) {
 		return nil
 	}
 	var rows []Planned
-	for _, runs := range selection.Partition(p.Runs, Run.Combination) {
+	for _, runs := range selection.Partition(p.Runs, PlannedRun.Combination) {
 		candidates = append(candidates, Candidate{Runs: runs})
 		rows = append(rows, Masked(runs[:1])[0].Planned(p.Labels))
 	}
@@ -110,12 +110,12 @@ func (p *Plan) Candidates() (candidates []Candidate) {
 
 // WithStepsAndFailures returns a run of a sizing experiment that measures the stated load, the given
 // multiples of it, and perhaps the leader's crash and its silence.
-func (r Run) WithStepsAndFailures(multiples []float64, crash, silence bool) Run {
+func (r PlannedRun) WithStepsAndFailures(multiples []float64, crash, silence bool) PlannedRun {
 	r.Load = ramp.Choice{Multiples: multiples, Failover: crash, Silence: silence}.Of(r.Load)
 	return r
 }
 
 // Overloads reports whether a phase exceeds the stated load on an existing cluster without consent.
-func (p *Plan) Overloads(run Run, phase load.Phase) bool {
+func (p *Plan) Overloads(run PlannedRun, phase load.Phase) bool {
 	return len(run.Endpoints) > 0 && ramp.RoleOf(phase.Name).Multiple > ramp.Stated && !slices.Contains(p.Allow, EffectOverload)
 }

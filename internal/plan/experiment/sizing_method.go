@@ -50,7 +50,7 @@ func (s Spec) fitMethod() (method ramp.Method, warnings []string, err error) {
 	}
 	first := runs[0]
 	method, shortages := target.FitMethod(method, first.Load, first.Threads, sharing, first.targets(s.Require))
-	existing := slices.IndexFunc(runs, func(r Run) bool { return len(r.Endpoints) > 0 })
+	existing := slices.IndexFunc(runs, func(r PlannedRun) bool { return len(r.Endpoints) > 0 })
 	for _, short := range shortages {
 		lack := fmt.Sprintf("at %.3g a second, the %s need a duration of %v for the target %s", short.Rate, short.Class, short.Needs, short.Target)
 		switch {
@@ -68,7 +68,7 @@ func (s Spec) fitMethod() (method ramp.Method, warnings []string, err error) {
 
 // targets returns the required targets and those of the run's workload. It omits malformed ones, which
 // checkTargets and the workload report.
-func (r Run) targets(required []string) (targets []target.Target) {
+func (r PlannedRun) targets(required []string) (targets []target.Target) {
 	own, _ := r.Definition.Require(r.Params)
 	for _, text := range slices.Concat(required, own) {
 		parsed, err := target.Parse(text)
@@ -80,7 +80,7 @@ func (r Run) targets(required []string) (targets []target.Target) {
 }
 
 // WithClimbLimits returns the load of a run, with the limits that end its ascent if it has one.
-func (p *Plan) WithClimbLimits(run Run) *load.Load {
+func (p *Plan) WithClimbLimits(run PlannedRun) *load.Load {
 	if !slices.ContainsFunc(run.Load.Phases, func(p load.Phase) bool { return p.Climbs }) {
 		return run.Load
 	}
@@ -94,7 +94,7 @@ const warmUpMargin = 1.1
 
 // withTypicalWarmUp ends the automatic warm-up of a quick sizing run after the time that the driver declares
 // as typical. The latency of an open loop is too noisy to show earlier that it is steady.
-func (r Run) withTypicalWarmUp(l *load.Load, plugin protocol.Description) *load.Load {
+func (r PlannedRun) withTypicalWarmUp(l *load.Load, plugin protocol.Description) *load.Load {
 	text, pooled := r.Params[ramp.MethodParam]
 	method, err := ramp.ParseMethod(text)
 	if !pooled || err != nil || method.Hold > 0 || plugin.TypicalWarmUp == 0 {

@@ -19,10 +19,10 @@ const usualNodes = 3
 
 // withFocus adds the runs with shared connections to the main setup of each paired workload, and
 // shortens the other setups.
-func (s Spec) withFocus(combinations []Run) []Run {
-	var sharing []Run
+func (s Spec) withFocus(combinations []PlannedRun) []PlannedRun {
+	var sharing []PlannedRun
 	spared := map[string]bool{} // by combination
-	for _, runs := range selection.Partition(pointersTo(combinations), (*Run).loadKey) {
+	for _, runs := range selection.Partition(pointersTo(combinations), (*PlannedRun).loadKey) {
 		if !runs[0].Paired || isUnsliceable(*runs[0]) {
 			continue
 		}
@@ -42,13 +42,13 @@ func (s Spec) withFocus(combinations []Run) []Run {
 		}
 	}
 	if len(spared) > 0 {
-		combinations = slices.DeleteFunc(combinations, func(r Run) bool { return spared[r.Combination()] })
+		combinations = slices.DeleteFunc(combinations, func(r PlannedRun) bool { return spared[r.Combination()] })
 	}
 	return append(combinations, sharing...)
 }
 
 // comparesSizes reports whether some runs are to decide between replicated clusters of several sizes.
-func (s Spec) comparesSizes(runs []*Run) bool {
+func (s Spec) comparesSizes(runs []*PlannedRun) bool {
 	sizes := map[int]bool{}
 	for _, run := range runs {
 		if run.Nodes > 1 && run.Paired {
@@ -59,16 +59,16 @@ func (s Spec) comparesSizes(runs []*Run) bool {
 }
 
 // spares reports whether a run only shows the effect of threads, which its store also shows on the main size.
-func (s Spec) spares(run *Run, main design.Size, runs []*Run) bool {
+func (s Spec) spares(run *PlannedRun, main design.Size, runs []*PlannedRun) bool {
 	chosen := s.Origins.Threads == Fixed
 	if s.OtherSizesFor == 0 || chosen || run.Nodes == main.Nodes || run.Threads == main.Threads || run.Threads == 1 {
 		return false
 	}
-	return slices.ContainsFunc(runs, func(r *Run) bool { return r.Store == run.Store && r.Nodes == main.Nodes })
+	return slices.ContainsFunc(runs, func(r *PlannedRun) bool { return r.Store == run.Store && r.Nodes == main.Nodes })
 }
 
-func pointersTo(runs []Run) []*Run {
-	pointers := make([]*Run, len(runs))
+func pointersTo(runs []PlannedRun) []*PlannedRun {
+	pointers := make([]*PlannedRun, len(runs))
 	for i := range runs {
 		pointers[i] = &runs[i]
 	}
@@ -76,16 +76,16 @@ func pointersTo(runs []Run) []*Run {
 }
 
 // mainSize returns the size of the setup that the headline of some runs will describe.
-func mainSize(runs []*Run) design.Size {
+func mainSize(runs []*PlannedRun) design.Size {
 	var sizes []design.Size
-	for _, own := range selection.Partition(runs, (*Run).ComparisonKey) {
-		stores := selection.Partition(own, func(r *Run) string { return r.Store })
+	for _, own := range selection.Partition(runs, (*PlannedRun).ComparisonKey) {
+		stores := selection.Partition(own, func(r *PlannedRun) string { return r.Store })
 		sizes = append(sizes, design.Size{Nodes: own[0].Nodes, Threads: own[0].Threads, Stores: len(stores)})
 	}
 	return slices.MinFunc(sizes, design.MainFirst)
 }
 
-func (s Spec) focus(run *Run, main design.Size, comparesSizes bool) {
+func (s Spec) focus(run *PlannedRun, main design.Size, comparesSizes bool) {
 	inMain := run.Nodes == main.Nodes && run.Threads == main.Threads
 	// A row of one round borrows its noise from the comparisons of the stores in the other rows.
 	canBorrow := s.Budget > 0 && len(s.Stores) > 1
@@ -108,8 +108,8 @@ func (s Spec) focus(run *Run, main design.Size, comparesSizes bool) {
 	run.Load = run.shorten(run.Load)
 }
 
-// shorten applies [Run.MeasureFor] and [Run.ShortReads] to a copy of a load.
-func (r Run) shorten(l *load.Load) *load.Load {
+// shorten applies [PlannedRun.MeasureFor] and [PlannedRun.ShortReads] to a copy of a load.
+func (r PlannedRun) shorten(l *load.Load) *load.Load {
 	if r.MeasureFor <= 0 && !r.ShortReads {
 		return l
 	}
@@ -133,7 +133,7 @@ func (r Run) shorten(l *load.Load) *load.Load {
 
 // inRepeat reports whether a combination has a run in a repeat. One that runs once waits for the second
 // repeat, so that the first gives the headline sooner.
-func (r Run) inRepeat(repeat int) bool {
+func (r PlannedRun) inRepeat(repeat int) bool {
 	if r.Once {
 		return repeat == min(1, r.repeats-1)
 	}
@@ -141,12 +141,12 @@ func (r Run) inRepeat(repeat int) bool {
 }
 
 // canShareConnections reports whether one connection for each node would be another setup of the same load.
-func (r Run) canShareConnections() bool {
+func (r PlannedRun) canShareConnections() bool {
 	_, chosen := r.Options[driver.OptionConnections]
 	return !chosen && r.Threads > r.Nodes && len(r.Endpoints) == 0
 }
 
-func (r Run) withSharedConnections() Run {
+func (r PlannedRun) withSharedConnections() PlannedRun {
 	options := map[string]string{driver.OptionConnections: strconv.Itoa(r.Nodes)}
 	maps.Copy(options, r.Options)
 	r.Options = options
@@ -155,7 +155,7 @@ func (r Run) withSharedConnections() Run {
 }
 
 // serverOptions returns the options that the run's cluster is deployed with.
-func (r Run) serverOptions() map[string]string {
+func (r PlannedRun) serverOptions() map[string]string {
 	if !r.SharesConnections {
 		return r.Options
 	}

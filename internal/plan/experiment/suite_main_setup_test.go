@@ -45,7 +45,7 @@ func focusedPlan(t *testing.T, change func(*experiment.Spec)) *experiment.Plan {
 // describeFocus lists each combination of a store with its measured time, its role and its repeats.
 func describeFocus(plan *experiment.Plan, store string) string {
 	var lines []string
-	for _, runs := range selection.Partition(plan.Runs, experiment.Run.Combination) {
+	for _, runs := range selection.Partition(plan.Runs, experiment.PlannedRun.Combination) {
 		run := runs[0]
 		if run.Store != store {
 			continue
@@ -117,7 +117,7 @@ func TestOnlyAJITCompiledStoreWarmsUpForLong(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			plan := focusedPlan(t, func(*experiment.Spec) {})
-			owner := plan.Runs[slices.IndexFunc(plan.Runs, func(r experiment.Run) bool { return !r.Guest && !r.BriefWarmUp })]
+			owner := plan.Runs[slices.IndexFunc(plan.Runs, func(r experiment.PlannedRun) bool { return !r.Guest && !r.BriefWarmUp })]
 			owner.WarmUpFactor = c.factor
 			phases := owner.FitWarmUps(describedAs("a", c.least), true).Phases
 			if *phases[1].Auto != c.want || *phases[3].Auto != c.want {

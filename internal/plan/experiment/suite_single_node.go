@@ -11,16 +11,16 @@ import (
 // withBriefSingleNode keeps the single nodes only at the most threads, and at one for [Spec.OtherSizesFor],
 // which also keeps the thread counts that the user chose. It shortens their warm-ups. It changes nothing in a
 // workload for which some store has no larger cluster, because single nodes are then where that store is compared.
-func (s Spec) withBriefSingleNode(combinations []Run) []Run {
+func (s Spec) withBriefSingleNode(combinations []PlannedRun) []PlannedRun {
 	if !s.BriefSingleNode {
 		return combinations
 	}
-	isSingle := func(r Run) bool { return r.Nodes == 1 }
-	isReplicated := func(r Run) bool { return r.Nodes > 1 }
+	isSingle := func(r PlannedRun) bool { return r.Nodes == 1 }
+	isReplicated := func(r PlannedRun) bool { return r.Nodes > 1 }
 	maxThreads := map[string]int{} // by load, if its single nodes are brief
-	for _, runs := range selection.Partition(combinations, Run.loadKey) {
-		stores := selection.Partition(runs, func(r Run) string { return r.Store })
-		if slices.ContainsFunc(stores, func(own []Run) bool { return !slices.ContainsFunc(own, isReplicated) }) {
+	for _, runs := range selection.Partition(combinations, PlannedRun.loadKey) {
+		stores := selection.Partition(runs, func(r PlannedRun) string { return r.Store })
+		if slices.ContainsFunc(stores, func(own []PlannedRun) bool { return !slices.ContainsFunc(own, isReplicated) }) {
 			continue
 		}
 		for _, run := range slices.DeleteFunc(runs, isReplicated) {
@@ -28,7 +28,7 @@ func (s Spec) withBriefSingleNode(combinations []Run) []Run {
 		}
 	}
 	chosen := s.Origins.Threads == Fixed
-	var kept []Run
+	var kept []PlannedRun
 	for _, run := range combinations {
 		maximum, brief := maxThreads[run.loadKey()]
 		run.BriefWarmUp = brief && isSingle(run) && len(run.Endpoints) == 0

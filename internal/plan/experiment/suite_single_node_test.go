@@ -21,7 +21,7 @@ func TestOnlyTheFirstBriefWarmUpKeepsTheStoresMinimum(t *testing.T) {
 		t.Fatal(err)
 	}
 	var got []load.Auto
-	run := experiment.Run{Load: planned}
+	run := experiment.PlannedRun{Load: planned}
 	run.BriefWarmUp = true
 	for _, phase := range run.FitWarmUps(describedAs("jvm", driver.WarmUp{Time: time.Minute, Ops: 100}), true).Phases {
 		if phase.Auto != nil {

@@ -115,9 +115,9 @@ func (p Planned) NameAmong(keys, values []string) string {
 
 // Pair is two combinations of a plan to compare. A is the baseline.
 type Pair struct {
-	A, B             Run    // each combination's run in the first block
-	NameOfA, NameOfB string // built from the settings that differ
-	Both             string // the settings that A and B share
+	A, B             PlannedRun // each combination's run in the first block
+	NameOfA, NameOfB string     // built from the settings that differ
+	Both             string     // the settings that A and B share
 }
 
 // Pairs returns the comparisons that are made while the plan executes. There is a pair for
@@ -138,7 +138,7 @@ func Pairs(p *Plan) []Pair {
 // pairOf builds a Pair and names the settings that differ and the settings that are
 // shared.
 func pairOf(a, b Planned, keys []string) Pair {
-	pair := Pair{A: a.Run, B: b.Run}
+	pair := Pair{A: a.PlannedRun, B: b.PlannedRun}
 	var apart, alike, valuesOfA, valuesOfB, values []string
 	for _, key := range keys {
 		if ofA, ofB := a.Value(key), b.Value(key); ofA != ofB {
@@ -155,10 +155,10 @@ func pairOf(a, b Planned, keys []string) Pair {
 // NeededByPairs filters runs down to those that at least one of the pairs needs. If one side of a
 // paired round is needed, all its sides are kept, so that all rounds of a comparison are
 // measured under the same conditions.
-func NeededByPairs(p *Plan, runs []Run, pairs []Pair) []Run {
+func NeededByPairs(p *Plan, runs []PlannedRun, pairs []Pair) []PlannedRun {
 	wanted := map[string]bool{}
 	for _, pair := range pairs {
 		wanted[pair.A.Combination()], wanted[pair.B.Combination()] = true, true
 	}
-	return p.WholeRounds(runs, func(run Run) bool { return wanted[run.Combination()] })
+	return p.WholeRounds(runs, func(run PlannedRun) bool { return wanted[run.Combination()] })
 }

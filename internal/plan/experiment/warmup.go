@@ -22,7 +22,7 @@ import (
 
 const paramWarmUp = "warmup"
 
-// Bounds of an automatic warm-up under [design.Run.ShortWarmUp].
+// Bounds of an automatic warm-up under [design.RunTerms.ShortWarmUp].
 const (
 	minShortWarmUp = 2 * time.Second
 	// shortWarmUpMostAtRate ends an open loop, whose few requests may never show that there is no trend.
@@ -39,13 +39,13 @@ const (
 // the user chose a warm-up. All stores then get a short warm-up of the workload, unless a suite states their bounds.
 // It must follow [Plan.NotePlugin].
 func (p *Plan) AddWarmUps() error {
-	var defaulted []*Run
+	var defaulted []*PlannedRun
 	for _, run := range pointersTo(p.Runs) {
 		if run.DefaultWarmUp && !run.Load.OnlyTakesOver() && !p.MeasuresDiskSize(*run) {
 			defaulted = append(defaulted, run)
 		}
 	}
-	for _, runs := range selection.Partition(defaulted, (*Run).loadKey) {
+	for _, runs := range selection.Partition(defaulted, (*PlannedRun).loadKey) {
 		warmsUp, usesExisting := false, false
 		for _, run := range runs {
 			plugin := p.plugins[storename.Driver(run.Store)]
@@ -71,13 +71,13 @@ func (p *Plan) AddWarmUps() error {
 
 // MeasuresDiskSize reports whether the size on disk is a primary metric or a target of a run. Such a run has no
 // warm-up at full speed, whose writes would stay in the log of only some stores.
-func (p *Plan) MeasuresDiskSize(r Run) bool {
+func (p *Plan) MeasuresDiskSize(r PlannedRun) bool {
 	limitsSize := func(t target.Target) bool { return t.Metric.Name == metric.DiskSize }
 	return r.Definition.Answers().Has(metric.DiskSize) || slices.ContainsFunc(r.targets(p.Require), limitsSize)
 }
 
-// shortenWarmUps sets [design.Run.ShortWarmUp] in the runs of one workload with the same parameters.
-func shortenWarmUps(runs []*Run) error {
+// shortenWarmUps sets [design.RunTerms.ShortWarmUp] in the runs of one workload with the same parameters.
+func shortenWarmUps(runs []*PlannedRun) error {
 	runs[0].ShortWarmUp = true
 	bound, _, err := runs[0].bind()
 	if err != nil {
@@ -92,13 +92,13 @@ func shortenWarmUps(runs []*Run) error {
 	return nil
 }
 
-func (r Run) omits(phase load.Phase) bool {
+func (r PlannedRun) omits(phase load.Phase) bool {
 	return slices.ContainsFunc(r.Omitted, func(w record.Warning) bool { return w.Phase == phase.Name })
 }
 
-// bind binds the run's workload, and applies [design.Run.ShortWarmUp]. That changes no parameter, so the run
+// bind binds the run's workload, and applies [design.RunTerms.ShortWarmUp]. That changes no parameter, so the run
 // stays in its series. Bounds that the workload states stay as they are.
-func (r Run) bind() (*load.Load, map[string]string, error) {
+func (r PlannedRun) bind() (*load.Load, map[string]string, error) {
 	l, params, err := r.Definition.Bind(r.Params)
 	if err != nil || !r.ShortWarmUp {
 		return l, params, err
@@ -125,7 +125,7 @@ func (r Run) bind() (*load.Load, map[string]string, error) {
 
 // FitWarmUps returns the run's load with the warm-up that its cluster needs. `cold` means that the cluster is
 // deployed, and has not executed the workload yet. `plugin` describes the run's setup.
-func (r Run) FitWarmUps(plugin protocol.Description, cold bool) *load.Load {
+func (r PlannedRun) FitWarmUps(plugin protocol.Description, cold bool) *load.Load {
 	l := r.Load
 	if r.DefaultWarmUp {
 		l = l.WithAutoWarmUps(r.awaitLatency)
@@ -151,7 +151,7 @@ func (r Run) FitWarmUps(plugin protocol.Description, cold bool) *load.Load {
 }
 
 // settle adapts an automatic warm-up that follows full speed. A maximum that the workload states is never raised.
-func (r Run) settle(phase *load.Phase) {
+func (r PlannedRun) settle(phase *load.Phase) {
 	short := phase.Auto.Brief
 	phase.Auto.Brief = true
 	if followsWarmUp(r.Load, *phase) {
@@ -164,7 +164,7 @@ func (r Run) settle(phase *load.Phase) {
 }
 
 // awaitLatency makes an automatic warm-up watch the workload's first metric, if that is a percentile of the latency.
-func (r Run) awaitLatency(phase *load.Phase) {
+func (r PlannedRun) awaitLatency(phase *load.Phase) {
 	answers := r.Definition.Answers()
 	first := metric.Of(answers.Leading(r.Load.Offered(*phase, r.Threads) > 0))
 	if first.Group != metric.Latency {
@@ -178,7 +178,7 @@ func (r Run) awaitLatency(phase *load.Phase) {
 
 // WatchedLatency returns the percentile that shows whether a measured phase is still improving, and the operations that
 // it covers. The percentile is 0 if throughput shows that. Any rate hides a gain in throughput, so the median then stands in.
-func (r Run) WatchedLatency(phase load.Phase) (percent float64, ops []sample.Op) {
+func (r PlannedRun) WatchedLatency(phase load.Phase) (percent float64, ops []sample.Op) {
 	const median, highest = 50, 99 // a higher percentile of a short window is its maximum
 	paced := slices.ContainsFunc(phase.Each(), func(own load.Phase) bool { return own.Rate > 0 })
 	answers := r.Definition.Answers()

@@ -28,7 +28,7 @@ const (
 
 // fullSpeed returns every kind of request that the workload measures, in a closed loop. Each node gets at most
 // one of the watchers, because more would only slow down the writes. `plugin` describes the run's setup.
-func (r Run) fullSpeed(plugin protocol.Description) *load.FullSpeed {
+func (r PlannedRun) fullSpeed(plugin protocol.Description) *load.FullSpeed {
 	threads := minFullSpeedThreads
 	phase := load.Phase{Name: "warm-up", Warmup: true, For: maxFullSpeedTime, Watchers: min(r.Load.Watchers(), r.Nodes)}
 	var measured []load.Phase

@@ -46,7 +46,7 @@ func executeFullSpeed(t *testing.T, store driver.Driver, definitions []*workload
 	}
 	seen := map[string]bool{}
 	for _, d := range definitions {
-		run := experiment.Run{Definition: d}
+		run := experiment.PlannedRun{Definition: d}
 		run.Load, _, err = d.Bind(nil)
 		if err != nil {
 			t.Fatal(err)

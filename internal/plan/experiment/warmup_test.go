@@ -49,8 +49,8 @@ func warmedPlan(t *testing.T, d *workload.Definition, change func(*experiment.Sp
 	return plan
 }
 
-func runOn(plan *experiment.Plan, store string) experiment.Run {
-	return plan.Runs[slices.IndexFunc(plan.Runs, func(r experiment.Run) bool { return r.Store == store })]
+func runOn(plan *experiment.Plan, store string) experiment.PlannedRun {
+	return plan.Runs[slices.IndexFunc(plan.Runs, func(r experiment.PlannedRun) bool { return r.Store == store })]
 }
 
 func ownWorkload(t *testing.T, phases string) *workload.Definition {
@@ -182,7 +182,7 @@ func checkWarmUpsResume(t *testing.T, plan *experiment.Plan, d *workload.Definit
 	for i, want := range plan.Runs {
 		got := resumed.Runs[i]
 		if got.ClusterWarmUp != want.ClusterWarmUp || !reflect.DeepEqual(got.Load, want.Load) || !reflect.DeepEqual(got.Params, want.Params) {
-			t.Errorf("%s resumes as %+v with %+v", want, got.Run, got.Load)
+			t.Errorf("%s resumes as %+v with %+v", want, got.RunTerms, got.Load)
 		}
 		if threads := got.Load.GroupThreads(); threads != 0 && threads != got.Threads {
 			t.Errorf("%s has %d threads, and its groups have %d", want, got.Threads, threads)
@@ -257,7 +257,7 @@ func TestALightLoadWarmsUpOnlyForSeconds(t *testing.T) {
 func TestTheEstimateOfAClusterWarmUpIgnoresTheWorkloadsPace(t *testing.T) {
 	estimate := func(pace string) time.Duration {
 		plan := warmedPlan(t, ownWorkload(t, "- {name: load, mix: {put: 1}, for: 1s"+pace+"}\n"), func(*experiment.Spec) {})
-		return plan.Estimate([]experiment.Run{runOn(plan, "jvm")}) - plan.Estimate([]experiment.Run{runOn(plan, "go")})
+		return plan.Estimate([]experiment.PlannedRun{runOn(plan, "jvm")}) - plan.Estimate([]experiment.PlannedRun{runOn(plan, "go")})
 	}
 	full, light := estimate(""), estimate(", rate: 5")
 	if full != light || full < jvmWarmUp.Time || full > 3*jvmWarmUp.Time {

@@ -29,7 +29,7 @@ func TestRerun(t *testing.T) {
 }
 
 func TestRunsThatAreNotRepeatedAreLengthenedOnce(t *testing.T) {
-	plan := &design.Plan{Runs: []design.Run{{}, {Once: true}, {Once: true}}}
+	plan := &design.Plan{Runs: []design.RunTerms{{}, {Once: true}, {Once: true}}}
 	plan.Budget = time.Second
 	got, want := plan.Pace(nil).BudgetFor(10, true), design.BudgetFor(12*30*time.Second)
 	if got != want {
@@ -42,7 +42,7 @@ func TestLawMoreRepeatsNeverGetASmallerBudget(t *testing.T) {
 	lawtest.Check(t, 200, func(rt *rapid.T) {
 		budget := time.Duration(rapid.IntRange(1, 60).Draw(rt, "minutes")) * time.Minute
 		each := time.Duration(rapid.IntRange(1, 600).Draw(rt, "seconds")) * time.Second
-		plan := &design.Plan{Runs: []design.Run{{}}}
+		plan := &design.Plan{Runs: []design.RunTerms{{}}}
 		usable := 1.0 // the fraction of the budget
 		switch rapid.SampledFrom([]string{"gate", "headline", "focused"}).Draw(rt, "kind") {
 		case "gate":

@@ -41,7 +41,7 @@ func TestCacheFitsDefaultConnectionLimits(t *testing.T) {
 
 func TestPlacementConcentratesConnections(t *testing.T) {
 	for clients, want := range map[string]int{"": 20, "spread": 20, "followers": 30, "leader": 60} {
-		run := experiment.Run{Run: design.Run{Nodes: 3, Clients: clients, Endpoints: []string{"a", "b", "c"}}, Load: &load.Load{}}
+		run := experiment.PlannedRun{RunTerms: design.RunTerms{Nodes: 3, Clients: clients, Endpoints: []string{"a", "b", "c"}}, Load: &load.Load{}}
 		_, own := Admission{Run: run}.connections()
 		run.Threads = 60
 		if _, need := (Admission{Run: run}).connections(); need-own != want {

@@ -50,7 +50,7 @@ func ParseEffects(names []string) (effects []load.Effect, err error) {
 
 // Admission is the decision on what a run may do to an existing cluster.
 type Admission struct {
-	Run     experiment.Run // without the omitted effects
+	Run     experiment.PlannedRun // without the omitted effects
 	Cluster protocol.Inspection
 	Omitted []load.Effect
 	Skipped []record.Warning // the optional phases that lack consent
@@ -64,7 +64,7 @@ type Admission struct {
 
 // NoteCluster records the inspection of a run's cluster. Names with a common endpoint are one
 // cluster too, because not every plugin reports an identity.
-func NoteCluster(p *experiment.Plan, run experiment.Run, found protocol.Inspection) {
+func NoteCluster(p *experiment.Plan, run experiment.PlannedRun, found protocol.Inspection) {
 	if p.Clusters.Names == nil {
 		p.Clusters = experiment.ExistingClusters{Names: quota.Names{}, Found: map[string]protocol.Inspection{}}
 		for _, planned := range p.Runs {
@@ -80,7 +80,7 @@ func NoteCluster(p *experiment.Plan, run experiment.Run, found protocol.Inspecti
 // CheckHazards returns the hazards of a run on an inspected cluster, or a [experiment.Refused] error unless the user has allowed them all.
 func CheckHazards(
 	p *experiment.Plan,
-	run experiment.Run,
+	run experiment.PlannedRun,
 	description protocol.Description,
 	setup driver.Setup,
 	cluster protocol.Inspection,
@@ -119,7 +119,7 @@ const NotableWrites = 1 << 20
 // WithoutForbiddenPhases returns the run without the optional phases whose faults lack consent. A
 // capacity search needs consent even if the cluster holds no other data, and so does a step above the
 // stated load of a sizing experiment.
-func WithoutForbiddenPhases(p *experiment.Plan, run experiment.Run, a Admission) experiment.Run {
+func WithoutForbiddenPhases(p *experiment.Plan, run experiment.PlannedRun, a Admission) experiment.PlannedRun {
 	if p.Capacity != nil {
 		a.Cluster = protocol.Inspection{}
 	}

@@ -35,7 +35,7 @@ type Review struct {
 }
 
 // Covers reports whether a run uses the reviewed cluster.
-func (r Review) Covers(run experiment.Run) bool {
+func (r Review) Covers(run experiment.PlannedRun) bool {
 	return r.Cluster == run.Where() || slices.Contains(r.OtherNames, run.Where())
 }
 

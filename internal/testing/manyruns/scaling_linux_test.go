@@ -166,7 +166,7 @@ func TestLargeArchives(t *testing.T) {
 			if err != nil {
 				return err
 			}
-			return terminal.Terminal{More: "--notes"}.Print(io.Discard, r.Comparison)
+			return terminal.Printer{More: "--notes"}.Print(io.Discard, r.Comparison)
 		}},
 	} {
 		from := usageOf(t, small, c.do)

@@ -16,7 +16,7 @@ import (
 )
 
 // RunAtRate returns a run of three local nodes that were offered 1,000 sets per second.
-func RunAtRate(threads int, cpu float64, service, p99 time.Duration) *targetcheck.Run {
+func RunAtRate(threads int, cpu float64, service, p99 time.Duration) *targetcheck.CheckedRun {
 	a := &record.Account{
 		Run:         record.Run{State: record.Complete, Nodes: 3, Threads: threads},
 		PhaseValues: []record.PhaseValue{{Phase: "p", Name: metric.CPUBusy, Value: cpu}, {Phase: "p", Name: metric.DiskSize, Value: 1 << 30}},
@@ -25,17 +25,17 @@ func RunAtRate(threads int, cpu float64, service, p99 time.Duration) *targetchec
 			ServiceMeanNS: int64(service), ServiceP90NS: int64(service), ServiceP99NS: int64(service),
 		}},
 	}
-	return &targetcheck.Run{
-		Run:     &comparison.Run{Run: &a.Run, Setup: &driver.Setup{}, Guarantees: &driver.Guarantees{Connections: 1}},
-		Account: a,
-		Input:   metric.Input{Run: &a.Run, Values: a.PhaseValues},
-		Clients: []target.Clients{{Phase: "p", Ops: []string{"set"}, Threads: threads, Offered: 1000}},
+	return &targetcheck.CheckedRun{
+		ComparedRun: &comparison.ComparedRun{Run: &a.Run, Setup: &driver.Setup{}, Guarantees: &driver.Guarantees{Connections: 1}},
+		Account:     a,
+		Input:       metric.Input{Run: &a.Run, Values: a.PhaseValues},
+		Clients:     []target.Clients{{Phase: "p", Ops: []string{"set"}, Threads: threads, Offered: 1000}},
 	}
 }
 
 // Place puts the load on the first of some hosts, and a node on each other. "a/1" is a pod with half
 // of the cores of machine a. A distance of 0 is unknown.
-func Place(r *targetcheck.Run, names string, distance time.Duration, busy map[string]float64) {
+func Place(r *targetcheck.CheckedRun, names string, distance time.Duration, busy map[string]float64) {
 	var hosts []record.Host
 	for i, name := range strings.Fields(names) {
 		h := record.Host{Process: fmt.Sprint("node-", i), Host: name, Environment: record.Environment{Cores: 4}}

@@ -26,14 +26,14 @@ type Section struct {
 	Differs  []Setting
 	Alerts   []Note         // what is violated, invalid, unlike, anomalous or not as the user asked
 	Finding  []string       // the verdict on the sides, with which the only section of an answer begins
-	Tables   []Table        // of faults and of operations
+	Tables   []ValueTable   // of faults and of operations
 	Appendix document.Block // the tables of other questions, such as targets
 	Warnings []Note
 	Further  string // names the warnings that are not shown
 	Footer   string // on the runs, their limits, failed requests and verification
 
 	// FooterOf returns the footer for the part of Tables that a terminal shows. It may be nil.
-	FooterOf func(shown []Table) string
+	FooterOf func(shown []ValueTable) string
 
 	// Headline stands for the section if a terminal is too short for several.
 	Headline string
@@ -57,15 +57,15 @@ const Unlike = "†"
 // Command is a next step.
 type Command struct{ Label, Line string }
 
-// Table has the values of one or more sides, and their changes from the first side.
-type Table struct {
+// ValueTable has the values of one or more sides, and their changes from the first side.
+type ValueTable struct {
 	Keys    []string // the headings of the keys; a terminal has a column for the last, and titles for the others
-	Subject string   // the heading of [Row.Op]
+	Subject string   // the heading of [ValueRow.Op]
 	By      string   // the keys whose values name the sides, unless the names speak for themselves
 	Sides   []string
 	Beside  []Column
 	ValueAt int // the number of Beside that precede the value
-	Rows    []Row
+	Rows    []ValueRow
 
 	Leads     bool // a change names the side that is ahead, and has no sign
 	Intervals bool // every value shows its confidence interval
@@ -88,21 +88,21 @@ const (
 	Kept
 )
 
-// Row is one metric of one operation, client group or fault in one setup.
-type Row struct {
+// ValueRow is one metric of one operation, client group or fault in one setup.
+type ValueRow struct {
 	Setup  []string // one value for each key
 	Title  string   // the values of all keys but the last, in words
 	Op     string
 	Metric metric.Metric
-	Cells  []Cell // one for each side
-	Marks  string // the symbols that hold for all cells
+	Cells  []ValueCell // one for each side
+	Marks  string      // the symbols that hold for all cells
 }
 
-// Cell is the result of one side in a row.
-type Cell struct {
+// ValueCell is the result of one side in a row.
+type ValueCell struct {
 	Ran    bool // the side has runs in the row's setup
 	Value  Value
-	Beside []Value // empty, or one for each of [Table.Beside]
+	Beside []Value // empty, or one for each of [ValueTable.Beside]
 	Change Change
 	Marks  string // the symbols and footnotes of this cell alone
 }

@@ -81,7 +81,7 @@ func (s Section) footer(width int) document.Block {
 	if width == 0 || s.FooterOf == nil {
 		return document.Paragraph(s.Footer)
 	}
-	return document.Paragraph(s.FooterOf(moreslices.Map(s.Tables, func(t Table) Table { return t.shownIn(width) })))
+	return document.Paragraph(s.FooterOf(moreslices.Map(s.Tables, func(t ValueTable) ValueTable { return t.shownIn(width) })))
 }
 
 func (n Note) String() string { return strings.TrimSpace(n.Mark + " " + n.Text) }

@@ -22,24 +22,24 @@ func TestTheFooterSeesWhatTheTerminalShows(t *testing.T) {
 	value := Value{Estimate: stats.Estimate{N: 4, Value: 1e9}, Applies: true}
 	marked := value
 	marked.Remark = remark
-	cell := Cell{Ran: true, Value: value, Beside: []Value{marked}}
+	cell := ValueCell{Ran: true, Value: value, Beside: []Value{marked}}
 	changed := cell
 	changed.Change = Change{Effect: "beta 1.6×", Interval: interval, Verdict: "unclear", Tested: true}
-	table := Table{
+	table := ValueTable{
 		Sides: []string{"alpha", "beta"}, Leads: true, Beside: []Column{{Metric: metric.Of(workload.FigureP50), Need: Usual}},
-		Rows: []Row{{Op: "set", Metric: metric.Of(workload.FigureP99), Cells: []Cell{cell, changed}}},
+		Rows: []ValueRow{{Op: "set", Metric: metric.Of(workload.FigureP99), Cells: []ValueCell{cell, changed}}},
 	}
 	for _, text := range []string{remark, interval} {
 		outcomes := map[bool]bool{}
 		for columns := 30; columns <= 120; columns += 3 {
 			explained := false
-			footerOf := func(shown []Table) string {
+			footerOf := func(shown []ValueTable) string {
 				c := shown[0].Rows[0].Cells[1]
 				explained = c.Beside[0].Remark == text || c.Change.Interval == text
 				return ""
 			}
 			out := &screen{columns: columns}
-			err := Answer{Sections: []Section{{Tables: []Table{table}, FooterOf: footerOf}}}.Document().Write(out, document.Text)
+			err := Answer{Sections: []Section{{Tables: []ValueTable{table}, FooterOf: footerOf}}}.Document().Write(out, document.Text)
 			if err != nil || strings.Contains(out.String(), text) != explained {
 				t.Errorf("the footer explains %s = %v, error %v:\n%s", text, explained, err, out)
 			}

@@ -13,7 +13,7 @@ import (
 
 // layout is one arrangement of a table.
 type layout struct {
-	Table
+	ValueTable
 	flat    bool // every key has a column, and every row is complete in itself
 	stacked bool // each side has a row
 	terse   bool // a lead that has a verdict in words has no interval
@@ -22,55 +22,55 @@ type layout struct {
 	min     Need // of the columns that are shown
 	bars    int  // their width
 
-	arrange func(Table) Table // is costly, so it applies only if the layout is tried; may be nil
+	arrange func(ValueTable) ValueTable // is costly, so it applies only if the layout is tried; may be nil
 }
 
 // line is a printed row. Unless the sides are stacked, it has the change of the last side.
 type line struct {
-	*Row
+	*ValueRow
 	side     int
-	previous *Row // that of the line above, or nil
+	previous *ValueRow // that of the line above, or nil
 }
 
 // Flat returns the table for Markdown or a page.
-func (t Table) Flat() document.Table {
-	return layout{Table: t, flat: true, stacked: len(t.Sides) > 2}.columns().Flat()
+func (t ValueTable) Flat() document.Table {
+	return layout{ValueTable: t, flat: true, stacked: len(t.Sides) > 2}.columns().Flat()
 }
 
 // Block returns the table for a terminal or for Markdown.
-func (t Table) Block() document.Block {
+func (t ValueTable) Block() document.Block {
 	return document.Alternative{Text: blocksOf(t.layouts()), Markdown: document.Lazy(t.Flat)}
 }
 
 // layouts returns the arrangements for ever narrower terminals. A narrow terminal loses the columns beside the value.
 // Then each side gets a row, then all keys become titles, and then the changes are wrapped. At last the names of the rows
 // become titles, and each column that must be kept gets a row.
-func (t Table) layouts() (steps []layout) {
+func (t ValueTable) layouts() (steps []layout) {
 	const longBar, shortBar = 12, 5
 	if t.Bars && len(t.Sides) == 1 && len(t.Keys) > 0 {
-		steps = []layout{{Table: t, bars: longBar}, {Table: t, bars: shortBar}}
+		steps = []layout{{ValueTable: t, bars: longBar}, {ValueTable: t, bars: shortBar}}
 	}
 	for _, stacked := range slices.Compact([]bool{len(t.Sides) > 2, len(t.Sides) > 1}) {
 		for minimum := Spare; minimum <= Kept; minimum++ {
-			steps = append(steps, layout{Table: t, stacked: stacked, min: minimum})
+			steps = append(steps, layout{ValueTable: t, stacked: stacked, min: minimum})
 			if t.Leads {
-				steps = append(steps, layout{Table: t, stacked: stacked, min: minimum, terse: true})
+				steps = append(steps, layout{ValueTable: t, stacked: stacked, min: minimum, terse: true})
 			}
 		}
 	}
 	for _, l := range []layout{{min: Usual}, {min: Kept}, {min: Kept, terse: true}} {
-		steps = append(steps, layout{Table: t, arrange: Table.withKeysAsTitles, stacked: len(t.Sides) > 2, min: l.min, terse: l.terse})
+		steps = append(steps, layout{ValueTable: t, arrange: ValueTable.withKeysAsTitles, stacked: len(t.Sides) > 2, min: l.min, terse: l.terse})
 	}
 	if len(t.Sides) == 2 {
-		short := func(t Table) Table { return t.withKeysAsTitles().withSharedWordAbove() }
-		steps = append(steps, layout{Table: t, arrange: short, min: Kept}, layout{Table: t, arrange: short, min: Kept, wrapped: true})
+		short := func(t ValueTable) ValueTable { return t.withKeysAsTitles().withSharedWordAbove() }
+		steps = append(steps, layout{ValueTable: t, arrange: short, min: Kept}, layout{ValueTable: t, arrange: short, min: Kept, wrapped: true})
 	}
 	several := len(t.Sides) > 1
 	if several {
-		steps = append(steps, layout{Table: t, arrange: Table.withKeysAsTitles, stacked: true, titled: true, min: Kept})
+		steps = append(steps, layout{ValueTable: t, arrange: ValueTable.withKeysAsTitles, stacked: true, titled: true, min: Kept})
 	}
-	narrowest := func(t Table) Table { return t.withKeptAsRows().withKeysAsTitles() }
-	return append(steps, layout{Table: t, arrange: narrowest, stacked: several, titled: several, wrapped: several, min: Kept})
+	narrowest := func(t ValueTable) ValueTable { return t.withKeptAsRows().withKeysAsTitles() }
+	return append(steps, layout{ValueTable: t, arrange: narrowest, stacked: several, titled: several, wrapped: several, min: Kept})
 }
 
 func blocksOf(layouts []layout) (blocks document.Layouts) {
@@ -85,12 +85,12 @@ func blocksOf(layouts []layout) (blocks document.Layouts) {
 }
 
 // shownIn returns the table without the columns and intervals that a terminal of some width omits.
-func (t Table) shownIn(width int) Table {
+func (t ValueTable) shownIn(width int) ValueTable {
 	layouts := t.layouts()
 	chosen, _ := blocksOf(layouts).Choose(width)
 	l := layouts[chosen]
-	t.Rows = moreslices.Map(t.Rows, func(r Row) Row {
-		r.Cells = moreslices.Map(r.Cells, func(c Cell) Cell {
+	t.Rows = moreslices.Map(t.Rows, func(r ValueRow) ValueRow {
+		r.Cells = moreslices.Map(r.Cells, func(c ValueCell) ValueCell {
 			c.Change.Interval = l.interval(c.Change, r.Metric)
 			c.Beside = slices.Clone(c.Beside)
 			for i := range c.Beside {
@@ -114,35 +114,35 @@ func (lay layout) interval(c Change, m metric.Metric) string {
 
 func (lay layout) text() document.Table {
 	if lay.arrange != nil {
-		lay.Table = lay.arrange(lay.Table)
+		lay.ValueTable = lay.arrange(lay.ValueTable)
 	}
-	name := Row.result
+	name := ValueRow.result
 	if lay.soleMetric() != "" && !lay.wrapped {
-		name = func(r Row) string { return r.Op }
+		name = func(r ValueRow) string { return r.Op }
 	}
 	return lay.columns().Text(func(l line) string {
-		return format.JoinNames(l.Title, format.If(lay.titled, words(name(*l.Row), l.Marks)))
+		return format.JoinNames(l.Title, format.If(lay.titled, words(name(*l.ValueRow), l.Marks)))
 	})
 }
 
-func (t Table) withKeysAsTitles() Table {
+func (t ValueTable) withKeysAsTitles() ValueTable {
 	if len(t.Keys) == 0 {
 		return t
 	}
 	last := len(t.Keys) - 1
 	places := map[string]int{}
-	t.Rows = moreslices.Map(t.Rows, func(r Row) Row {
+	t.Rows = moreslices.Map(t.Rows, func(r ValueRow) ValueRow {
 		r.Title = format.JoinNames(r.Title, words(t.Keys[last], r.Setup[last]))
 		places[r.Title] = cmp.Or(places[r.Title], len(places)+1)
 		return r
 	})
-	slices.SortStableFunc(t.Rows, func(a, b Row) int { return places[a.Title] - places[b.Title] })
+	slices.SortStableFunc(t.Rows, func(a, b ValueRow) int { return places[a.Title] - places[b.Title] })
 	t.Keys = nil
 	return t
 }
 
 // withSharedWordAbove moves the word with which the names of two sides begin, such as "experiment", above their columns.
-func (t Table) withSharedWordAbove() Table {
+func (t ValueTable) withSharedWordAbove() ValueTable {
 	word, first, _ := strings.Cut(t.Sides[0], " ")
 	second, isShared := strings.CutPrefix(t.Sides[1], word+" ")
 	if t.By != "" || first == "" || !isShared {
@@ -153,13 +153,13 @@ func (t Table) withSharedWordAbove() Table {
 	return t
 }
 
-func (t Table) withKeptAsRows() Table {
+func (t ValueTable) withKeptAsRows() ValueTable {
 	narrow := t
 	narrow.Beside = nil
 	narrow.ValueAt = 0
 	narrow.Rows = nil
-	add := func(r Row) {
-		if slices.ContainsFunc(r.Cells, func(c Cell) bool { return c.Value.Applies }) {
+	add := func(r ValueRow) {
+		if slices.ContainsFunc(r.Cells, func(c ValueCell) bool { return c.Value.Applies }) {
 			narrow.Rows = append(narrow.Rows, r)
 		}
 	}
@@ -168,7 +168,7 @@ func (t Table) withKeptAsRows() Table {
 		for i, column := range t.Beside {
 			own := r
 			own.Metric = column.Metric
-			own.Cells = moreslices.Map(r.Cells, func(c Cell) Cell { return Cell{Ran: c.Ran, Value: c.beside(i), Marks: c.Marks} })
+			own.Cells = moreslices.Map(r.Cells, func(c ValueCell) ValueCell { return ValueCell{Ran: c.Ran, Value: c.beside(i), Marks: c.Marks} })
 			if column.Need == Kept {
 				add(own)
 			}
@@ -177,7 +177,7 @@ func (t Table) withKeptAsRows() Table {
 	return narrow
 }
 
-func (c Cell) beside(i int) Value {
+func (c ValueCell) beside(i int) Value {
 	if i >= len(c.Beside) {
 		return Value{}
 	}
@@ -185,7 +185,7 @@ func (c Cell) beside(i int) Value {
 }
 
 func (lay layout) lines() (lines []line) {
-	var previous *Row
+	var previous *ValueRow
 	for i := range lay.Rows {
 		r := &lay.Rows[i]
 		if !slices.ContainsFunc(r.Cells, lay.showsAnything) {
@@ -202,7 +202,7 @@ func (lay layout) lines() (lines []line) {
 }
 
 // showsAnything reports whether a cell has a value in a column that the layout keeps.
-func (lay layout) showsAnything(c Cell) bool {
+func (lay layout) showsAnything(c ValueCell) bool {
 	for i, column := range lay.Beside {
 		if column.Need >= lay.min && c.beside(i).IsFilled() {
 			return true
@@ -212,12 +212,12 @@ func (lay layout) showsAnything(c Cell) bool {
 }
 
 // HasOneMetric reports whether no two rows differ in their metric.
-func (t Table) HasOneMetric() bool {
-	return !slices.ContainsFunc(t.Rows, func(r Row) bool { return r.Metric.Name != t.Rows[0].Metric.Name })
+func (t ValueTable) HasOneMetric() bool {
+	return !slices.ContainsFunc(t.Rows, func(r ValueRow) bool { return r.Metric.Name != t.Rows[0].Metric.Name })
 }
 
 // soleMetric returns the heading of the metric that all rows have, or "".
-func (t Table) soleMetric() string {
+func (t ValueTable) soleMetric() string {
 	if len(t.Rows) == 0 || !t.HasOneMetric() {
 		return ""
 	}
@@ -225,9 +225,9 @@ func (t Table) soleMetric() string {
 }
 
 // IsFilled reports whether any side has something in a column beside the value.
-func (t Table) IsFilled(column int) bool {
-	isFilled := func(c Cell) bool { return c.beside(column).IsFilled() }
-	return slices.ContainsFunc(t.Rows, func(r Row) bool { return slices.ContainsFunc(r.Cells, isFilled) })
+func (t ValueTable) IsFilled(column int) bool {
+	isFilled := func(c ValueCell) bool { return c.beside(column).IsFilled() }
+	return slices.ContainsFunc(t.Rows, func(r ValueRow) bool { return slices.ContainsFunc(r.Cells, isFilled) })
 }
 
 func (lay layout) shows(column int) bool {
@@ -252,15 +252,15 @@ func (lay layout) columns() *document.Columns[line] {
 			}
 			return lay.Sides[l.side]
 		})
-		lay.addValues(c, heading, func(l line) Cell { return l.Cells[l.side] })
+		lay.addValues(c, heading, func(l line) ValueCell { return l.Cells[l.side] })
 	case hasBeside || lay.soleMetric() != "":
 		for side, name := range lay.Sides {
-			c.Span(words(lay.By, name), func() { lay.addValues(c, heading, func(l line) Cell { return l.Cells[side] }) })
+			c.Span(words(lay.By, name), func() { lay.addValues(c, heading, func(l line) ValueCell { return l.Cells[side] }) })
 		}
 	default:
 		c.Span(lay.By, func() {
 			for side, name := range lay.Sides {
-				lay.addValues(c, name, func(l line) Cell { return l.Cells[side] })
+				lay.addValues(c, name, func(l line) ValueCell { return l.Cells[side] })
 			}
 		})
 	}
@@ -274,12 +274,12 @@ func (lay layout) addNames(c *document.Columns[line]) {
 	addKey := func(i int) {
 		heading := strings.Replace(lay.Keys[i], " ", "\n", 1)
 		cell := func(l line) (value, marks string) {
-			if !lay.flat && l.previous == l.Row {
+			if !lay.flat && l.previous == l.ValueRow {
 				return "", ""
 			}
 			return l.Setup[i], format.If(i == len(lay.Keys)-1, l.Marks)
 		}
-		if slices.ContainsFunc(lay.Rows, func(r Row) bool { return strings.IndexAny(r.Setup[i], "0123456789–") != 0 }) {
+		if slices.ContainsFunc(lay.Rows, func(r ValueRow) bool { return strings.IndexAny(r.Setup[i], "0123456789–") != 0 }) {
 			c.AddText(heading, func(l line) string { return words(cell(l)) })
 		} else {
 			c.AddValues(heading, cell)
@@ -289,15 +289,15 @@ func (lay layout) addNames(c *document.Columns[line]) {
 		addKey(i)
 	}
 	heading := format.If(lay.flat, "result")
-	name := Row.result
+	name := ValueRow.result
 	if lay.soleMetric() != "" {
 		heading = lay.Subject
-		name = func(r Row) string { return r.Op }
+		name = func(r ValueRow) string { return r.Op }
 	}
 	c.AddText(heading, func(l line) string {
-		repeats := l.previous != nil && l.previous.Title == l.Title && name(*l.previous) == name(*l.Row)
-		marks := format.If(len(lay.Keys) == 0 && (lay.flat || l.previous != l.Row), l.Marks)
-		return words(format.If(lay.flat || !repeats, name(*l.Row)), marks)
+		repeats := l.previous != nil && l.previous.Title == l.Title && name(*l.previous) == name(*l.ValueRow)
+		marks := format.If(len(lay.Keys) == 0 && (lay.flat || l.previous != l.ValueRow), l.Marks)
+		return words(format.If(lay.flat || !repeats, name(*l.ValueRow)), marks)
 	})
 	if len(lay.Keys) > 0 {
 		addKey(len(lay.Keys) - 1)
@@ -305,7 +305,7 @@ func (lay layout) addNames(c *document.Columns[line]) {
 }
 
 // addValues adds the value of one cell in each line, and the columns beside it.
-func (lay layout) addValues(columns *document.Columns[line], heading string, cellOf func(line) Cell) {
+func (lay layout) addValues(columns *document.Columns[line], heading string, cellOf func(line) ValueCell) {
 	addBeside := func(from, to int) {
 		for i := from; i < to; i++ {
 			column := lay.Beside[i]

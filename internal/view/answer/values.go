@@ -43,12 +43,12 @@ func (v Value) format(unit metric.Unit, withInterval bool) (value, suffix string
 
 // Heading names a metric above a column.
 func Heading(m metric.Metric) string {
-	headings := map[workload.Figure]string{workload.FigureThroughput: "ops/s", workload.FigurePerThread: "per thread"}
-	return cmp.Or(headings[workload.Figure(m.Name)], m.Heading, m.Name)
+	headings := map[workload.MetricName]string{workload.FigureThroughput: "ops/s", workload.FigurePerThread: "per thread"}
+	return cmp.Or(headings[workload.MetricName(m.Name)], m.Heading, m.Name)
 }
 
 // result names a row in a table of several metrics, such as "writes/s" or "write p99".
-func (r Row) result() string {
+func (r ValueRow) result() string {
 	if r.Metric.Name == string(workload.FigureThroughput) {
 		return r.Op + "/s"
 	}

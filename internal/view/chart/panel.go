@@ -31,15 +31,15 @@ type Panel struct {
 	// Row and Column place the panel in a [Trellis], which draws them in place of Title and Findings.
 	Row, Column string
 	// Results lists the drawn results, so that a figure has only their warnings. It is nil if they are not known.
-	Results []Result
+	Results []Quantity
 	// Unaffected holds those Warnings and Caveats of the figure that are about other panels.
 	Unaffected []string
 
 	series []int // indexes of the figure's series in this panel; nil means all
 }
 
-// Result identifies a metric of some operations. An empty Group or Op stands for all.
-type Result struct{ Metric, Phase, Group, Op string }
+// Quantity identifies a metric of some operations. An empty Group or Op stands for all.
+type Quantity struct{ Metric, Phase, Group, Op string }
 
 // firstMark returns a panel's first mark of a type, or else the zero value.
 func firstMark[T any](p Panel) (mark T, found bool) {

@@ -60,7 +60,7 @@ func (d *Drawing) writeDraft(slides []*deckSlide, asked Asked) draft {
 
 // redLines returns those that the text of a review states: a table's, and a chart's if it shows a violated guarantee.
 func (d *Drawing) redLines(s *deckSlide) []string {
-	isViolation := func(r *comparison.Run) bool { return r.Verified == record.Violated && s.shows(r.Experiment) }
+	isViolation := func(r *comparison.ComparedRun) bool { return r.Verified == record.Violated && s.shows(r.Experiment) }
 	if s.figure.Table != nil {
 		f := s.figure
 		f.Warnings = nil
@@ -150,13 +150,13 @@ func (d *Drawing) describeExperiments(s *deckSlide, noted map[int64]bool) string
 }
 
 // labelsOf returns the user's labels that all runs of an experiment have. The others tell its series apart.
-func labelsOf(runs []*comparison.Run, experiment int64) string {
-	first := runs[slices.IndexFunc(runs, func(r *comparison.Run) bool { return r.Experiment == experiment })]
+func labelsOf(runs []*comparison.ComparedRun, experiment int64) string {
+	first := runs[slices.IndexFunc(runs, func(r *comparison.ComparedRun) bool { return r.Experiment == experiment })]
 	labels := maps.Clone(first.Labels)
 	ofSuite := design.Suite{}.Labels()
 	maps.DeleteFunc(labels, func(key, value string) bool {
 		_, isSuites := ofSuite[key]
-		differs := func(r *comparison.Run) bool { return r.Experiment == experiment && r.Labels[key] != value }
+		differs := func(r *comparison.ComparedRun) bool { return r.Experiment == experiment && r.Labels[key] != value }
 		isBisections := strings.HasPrefix(key, selection.BisectionLabel)
 		return isSuites && first.Labels["suite"] != "" || isBisections || slices.ContainsFunc(runs, differs)
 	})

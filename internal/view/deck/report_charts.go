@@ -60,10 +60,10 @@ func (d *Drawing) errorText(err error) string {
 
 // Workload draws a page's charts for one workload. suffix is appended to the base name of
 // each file.
-func (d *Drawing) Workload(ctx context.Context, w *conclusion.Workload, suffix string) ([]page.Figure, error) {
+func (d *Drawing) Workload(ctx context.Context, w *conclusion.Workload, suffix string) ([]page.Chart, error) {
 	const maxSeries = 24
 	figures, err := d.Kinds(ctx, w, suffix, plot.ForPage(w)...)
-	ofLatency := func(f page.Figure) bool { return (f.Kind == "latency" || f.Kind == "cdf") && f.Missing == "" }
+	ofLatency := func(f page.Chart) bool { return (f.Kind == "latency" || f.Kind == "cdf") && f.Missing == "" }
 	if err != nil || w.AboutSizing() || slices.ContainsFunc(figures, ofLatency) || len(w.Basis().Series) > maxSeries {
 		return figures, err
 	}
@@ -75,15 +75,15 @@ func (d *Drawing) Workload(ctx context.Context, w *conclusion.Workload, suffix s
 
 // Kinds draws the given charts of a workload. It skips charts that do not apply to the
 // runs.
-func (d *Drawing) Kinds(ctx context.Context, w *conclusion.Workload, suffix string, some ...plot.Chosen) ([]page.Figure, error) {
-	var figures []page.Figure
+func (d *Drawing) Kinds(ctx context.Context, w *conclusion.Workload, suffix string, some ...plot.Chosen) ([]page.Chart, error) {
+	var figures []page.Chart
 	for _, chosen := range some {
 		if chosen.Fits(w) != nil {
 			continue
 		}
 		err := chosen.Read(ctx, d.From, w)
 		if errors.Is(err, archive.ErrPruned) {
-			figures = append(figures, page.Figure{Kind: chosen.Name, Title: "No " + chosen.Name, Missing: d.errorText(err)})
+			figures = append(figures, page.Chart{Kind: chosen.Name, Title: "No " + chosen.Name, Missing: d.errorText(err)})
 			continue
 		}
 		if err != nil {
@@ -100,7 +100,7 @@ func (d *Drawing) Kinds(ctx context.Context, w *conclusion.Workload, suffix stri
 			return nil, err
 		}
 		for _, picture := range figure.Pictures() {
-			var shown page.Figure
+			var shown page.Chart
 			if w.AboutSizing() {
 				shown, err = d.drawWhole(d.stampSlide(picture), chart.SlidePreset)
 			} else {
@@ -149,14 +149,14 @@ func (d *Drawing) stamp(figure *chart.Figure) {
 }
 
 // Draw renders a figure of a workload and the tables of its values.
-func (d *Drawing) Draw(figure chart.Figure, _ *conclusion.Workload) (page.Figure, error) {
+func (d *Drawing) Draw(figure chart.Figure, _ *conclusion.Workload) (page.Chart, error) {
 	d.stamp(&figure)
 	return d.drawWhole(figure, chart.Slide)
 }
 
 // describe returns a figure's texts and values.
-func (d *Drawing) describe(figure chart.Figure) page.Figure {
-	shown := page.Figure{Title: figure.Title, Alt: figure.Title + ": " + figure.Subtitle}
+func (d *Drawing) describe(figure chart.Figure) page.Chart {
+	shown := page.Chart{Title: figure.Title, Alt: figure.Title + ": " + figure.Subtitle}
 	if figure.Provenance.Picture > 1 { // all parts have the same title
 		shown.Title += fmt.Sprintf(" (part %d)", figure.Provenance.Picture)
 	}

@@ -116,7 +116,7 @@ func (d *Drawing) Appendix(
 	content := page.Review{
 		Comparison: c, Differences: differences, Versus: asked.Versus, Title: asked.Title, Archive: asked.Archive, Command: asked.Command,
 		Experiments: experiments, Files: files, Changes: changes,
-		Draw: func(w *conclusion.Workload, suffix string) ([]page.Figure, error) {
+		Draw: func(w *conclusion.Workload, suffix string) ([]page.Chart, error) {
 			source := condition.ReviewSource(c.Review, w, true)
 			if w.AboutSizing() && source != nil {
 				return d.drawSource(ctx, source, suffix, plot.OfSizing())
@@ -135,7 +135,7 @@ func (d *Drawing) Appendix(
 }
 
 // drawSource draws some charts of a review's source. Their provenance selects only its runs.
-func (d *Drawing) drawSource(ctx context.Context, source *conclusion.ReviewSource, suffix string, some []plot.Chosen) ([]page.Figure, error) {
+func (d *Drawing) drawSource(ctx context.Context, source *conclusion.ReviewSource, suffix string, some []plot.Chosen) ([]page.Chart, error) {
 	own := *d
 	own.Selection = d.selectionOf(source.Experiments)
 	return own.Kinds(ctx, source.Workload, suffix, some...)

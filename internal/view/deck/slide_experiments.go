@@ -103,7 +103,7 @@ func (d *Drawing) readSubjects(ctx context.Context, from *archive.Archive) (subj
 		}
 	}
 	for _, id := range experiments {
-		isOwn := func(r *comparison.Run) bool { return r.Experiment == id }
+		isOwn := func(r *comparison.ComparedRun) bool { return r.Experiment == id }
 		for _, w := range d.compared.Workloads {
 			i := slices.IndexFunc(sources, func(s *conclusion.ReviewSource) bool {
 				return slices.Contains(s.Experiments, id) && s.Workload.SHA256 == w.SHA256
@@ -129,7 +129,7 @@ func (d *Drawing) readSubjects(ctx context.Context, from *archive.Archive) (subj
 
 // addSource adds the subject of a source, unless that of another source whose rows it shares has its runs.
 func (d *Drawing) addSource(ctx context.Context, from *archive.Archive, subjects []subject, source *conclusion.ReviewSource) ([]subject, error) {
-	isOwn := func(r *comparison.Run) bool { return r.ID == source.Workload.Runs[0].ID }
+	isOwn := func(r *comparison.ComparedRun) bool { return r.ID == source.Workload.Runs[0].ID }
 	i := slices.IndexFunc(subjects, func(s subject) bool { return slices.ContainsFunc(s.Selected().Runs, isOwn) })
 	switch {
 	case i >= 0 && source.Sizing:
@@ -141,7 +141,7 @@ func (d *Drawing) addSource(ctx context.Context, from *archive.Archive, subjects
 		return append(subjects, subject{source.Workload, source.OnCharts}), nil
 	}
 	whole := slices.IndexFunc(d.compared.Workloads, func(w *conclusion.Workload) bool { return slices.ContainsFunc(w.Selected().Runs, isOwn) })
-	parts, err := d.readPart(ctx, from, d.compared.Workloads[whole], func(r *comparison.Run) bool { return slices.Contains(source.SharesRows, r.Experiment) })
+	parts, err := d.readPart(ctx, from, d.compared.Workloads[whole], func(r *comparison.ComparedRun) bool { return slices.Contains(source.SharesRows, r.Experiment) })
 	for _, part := range parts {
 		subjects = append(subjects, subject{part, source.OnCharts})
 	}
@@ -151,14 +151,14 @@ func (d *Drawing) addSource(ctx context.Context, from *archive.Archive, subjects
 // splitByFault separates the runs with a fault from those without. A sizing has a slide for each kind.
 func (d *Drawing) splitByFault(ctx context.Context, from *archive.Archive, w *conclusion.Workload) (parts []*conclusion.Workload, _ error) {
 	runs := w.Basis().Runs
-	hasFault := func(r *comparison.Run) bool { return len(r.Faults) > 0 }
-	differs := func(r *comparison.Run) bool { return hasFault(r) != hasFault(runs[0]) }
+	hasFault := func(r *comparison.ComparedRun) bool { return len(r.Faults) > 0 }
+	differs := func(r *comparison.ComparedRun) bool { return hasFault(r) != hasFault(runs[0]) }
 	if w.AboutSizing() || !slices.ContainsFunc(runs, differs) {
 		return []*conclusion.Workload{w}, nil
 	}
 	experiments := comparison.ExperimentsOf(runs)
 	for _, withFault := range []bool{false, true} {
-		part, err := d.readPart(ctx, from, w, func(r *comparison.Run) bool { // a failed run may not have reached its fault
+		part, err := d.readPart(ctx, from, w, func(r *comparison.ComparedRun) bool { // a failed run may not have reached its fault
 			return slices.Contains(experiments, r.Experiment) && (hasFault(r) == withFault || r.State != record.Complete)
 		})
 		if err != nil {
@@ -171,7 +171,7 @@ func (d *Drawing) splitByFault(ctx context.Context, from *archive.Archive, w *co
 
 // readPart reads some selected runs of a workload by themselves. It returns no workload if none of them has a result.
 func (d *Drawing) readPart(
-	ctx context.Context, from *archive.Archive, w *conclusion.Workload, wanted func(*comparison.Run) bool,
+	ctx context.Context, from *archive.Archive, w *conclusion.Workload, wanted func(*comparison.ComparedRun) bool,
 ) ([]*conclusion.Workload, error) {
 	var ids []int64
 	for _, r := range w.SelectedRuns {

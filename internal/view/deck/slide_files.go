@@ -139,7 +139,7 @@ func withSlidePreset(figure chart.Figure) chart.Figure {
 }
 
 // drawWhole renders a chart. The page shows it with all its text, as an audience would see it.
-func (d *Drawing) drawWhole(figure chart.Figure, theme chart.Theme) (page.Figure, error) {
+func (d *Drawing) drawWhole(figure chart.Figure, theme chart.Theme) (page.Chart, error) {
 	shown := d.describe(figure)
 	var err error
 	if !d.Inline {

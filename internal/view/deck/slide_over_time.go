@@ -57,7 +57,7 @@ func nameOverTime(n int) string { return "over-time" + format.If(n > 0, "-"+strc
 
 // figureOverTime builds the slide of a table from c's history. It reads the runs of the table's series again only
 // if they are not exactly one workload of `c`, as with the earlier executions of a suite.
-func (d *Drawing) figureOverTime(ctx context.Context, from *archive.Archive, c *conclusion.Comparison, t *history.Table) (figure chart.Figure, err error) {
+func (d *Drawing) figureOverTime(ctx context.Context, from *archive.Archive, c *conclusion.Comparison, t *history.ResultTable) (figure chart.Figure, err error) {
 	ids, experiments := runsOf(t.List)
 	if len(ids) == 0 {
 		return figure, chart.ErrEmpty

@@ -40,13 +40,13 @@ func documentsOf(t *testing.T, name, command string) map[string]string {
 	}
 	page, err := New(Review{
 		Comparison: c, Differences: differences, Title: name, Command: "benchctl report", Experiments: []record.Experiment{{Command: command}},
-		Draw: func(*conclusion.Workload, string) ([]Figure, error) { return nil, nil },
+		Draw: func(*conclusion.Workload, string) ([]Chart, error) { return nil, nil },
 	})
 	if err != nil {
 		t.Fatal(err)
 	}
 	return map[string]string{
-		"compare":    rendered(viewtest.Printed(t, func(w io.Writer) error { return terminal.Terminal{}.MarkdownDifferences(w, differences, c) })),
+		"compare":    rendered(viewtest.Printed(t, func(w io.Writer) error { return terminal.Printer{}.MarkdownDifferences(w, differences, c) })),
 		"index.html": viewtest.Printed(t, page.WriteHTML),
 	}
 }

@@ -312,7 +312,7 @@ func (r Review) planNotes() (notes []string) {
 		}
 		if plan.Kind() == design.HeadlineKind {
 			goal := design.DescribeGoal(plan.Precision)
-			if plan.Precision > 0 && slices.ContainsFunc(plan.Runs, design.Run.IsFocused) {
+			if plan.Precision > 0 && slices.ContainsFunc(plan.Runs, design.RunTerms.IsFocused) {
 				goal = design.DescribeGoal(0) + "; " + design.DescribeRefinement(plan.Precision, plan.Budget)
 			}
 			add(fmt.Sprintf("After %d repeats, an experiment with a budget may stop once its headline is %s. The rows share their estimate of the noise. "+

@@ -34,7 +34,7 @@ type Part struct {
 
 // Block is a chart, a picture, or else text.
 type Block struct {
-	Figure  *Figure
+	Figure  *Chart
 	Picture template.URL
 	Alt     string // of the picture
 	HTML    template.HTML
@@ -49,7 +49,7 @@ type Section struct {
 	Title  string
 	Under  bool // the section is a subsection of the preceding section
 	Text   []string
-	Figure *Figure
+	Figure *Chart
 	Tables []tables.Named
 	Groups []tables.Group // notes below the tables
 	Code   []string       // commands
@@ -69,8 +69,8 @@ func (s Section) Scorecard() *tables.Scorecard { return s.scorecard }
 // File is a text with a caption.
 type File struct{ Name, Text string }
 
-// Figure is a chart on a page.
-type Figure struct {
+// Chart is a chart on a page.
+type Chart struct {
 	Kind  string
 	Title string
 	File  string // the name of the SVG file in the page's directory
@@ -87,7 +87,7 @@ type Figure struct {
 type Link struct{ Name, Address string }
 
 // Write writes the figure's SVG file.
-func (f *Figure) Write(w io.Writer) error {
+func (f *Chart) Write(w io.Writer) error {
 	_, err := w.Write(f.SVG)
 	return err
 }

@@ -49,7 +49,7 @@ type Review struct {
 	Command     string // the command that generates the page
 	Files       []File // files that the commands refer to
 	// Draw renders a workload's charts, adding suffix to their file names.
-	Draw func(w *conclusion.Workload, suffix string) ([]Figure, error)
+	Draw func(w *conclusion.Workload, suffix string) ([]Chart, error)
 	// Changes holds the [OverTimeSections] of the comparison.
 	Changes []Section
 }
@@ -160,7 +160,7 @@ func (r Review) results(page *Page, w *conclusion.Workload) error {
 	if err != nil {
 		return err
 	}
-	take := func(wanted func(Figure) bool) *Figure {
+	take := func(wanted func(Chart) bool) *Chart {
 		i := slices.IndexFunc(figures, wanted)
 		if i < 0 {
 			return nil
@@ -169,11 +169,11 @@ func (r Review) results(page *Page, w *conclusion.Workload) error {
 		figures = slices.Delete(figures, i, i+1)
 		return &taken
 	}
-	var verdicts []*Figure
-	for isVerdict := func(f Figure) bool { return f.Kind == "verdict" }; slices.ContainsFunc(figures, isVerdict); {
+	var verdicts []*Chart
+	for isVerdict := func(f Chart) bool { return f.Kind == "verdict" }; slices.ContainsFunc(figures, isVerdict); {
 		verdicts = append(verdicts, take(isVerdict))
 	}
-	page.Sections[len(page.Sections)-1].Figure = take(func(f Figure) bool { return f.Missing == "" })
+	page.Sections[len(page.Sections)-1].Figure = take(func(f Chart) bool { return f.Missing == "" })
 	g := terminal.DetailedGrid(terminal.Subject{Workload: w})
 	results := tableSection(tableTitle(w), g.ResultsTable())
 	results.Under = len(r.Workloads) > 1
@@ -184,9 +184,9 @@ func (r Review) results(page *Page, w *conclusion.Workload) error {
 	if len(w.Faults) > 0 {
 		page.add(tableSection("Faults", g.Named(g.FaultMetrics())))
 	}
-	ofLatency := func(f Figure) bool { return f.Kind == "latency" || f.Kind == "cdf" || f.Kind == "tradeoff" }
-	ofUsage := func(f Figure) bool { return f.Kind == "cost" }
-	page.addFigures(figures, func(f Figure) bool { return !ofLatency(f) && !ofUsage(f) })
+	ofLatency := func(f Chart) bool { return f.Kind == "latency" || f.Kind == "cdf" || f.Kind == "tradeoff" }
+	ofUsage := func(f Chart) bool { return f.Kind == "cost" }
+	page.addFigures(figures, func(f Chart) bool { return !ofLatency(f) && !ofUsage(f) })
 	several := len(r.Workloads) > 1 // each workload is then a section, and these are its subsections
 	percentiles := g.Named(g.Only(workload.FigureP50, workload.FigureP90, workload.FigureP99, workload.FigureP999, workload.FigureMax))
 	page.addMetrics(Section{Title: "Latency", Under: several}, figures, ofLatency, percentiles,
@@ -212,7 +212,7 @@ func (r Review) results(page *Page, w *conclusion.Workload) error {
 }
 
 // addFigures adds a subsection for each wanted figure.
-func (p *Page) addFigures(figures []Figure, wanted func(Figure) bool) {
+func (p *Page) addFigures(figures []Chart, wanted func(Chart) bool) {
 	for i, f := range figures {
 		switch {
 		case !wanted(f):
@@ -225,7 +225,7 @@ func (p *Page) addFigures(figures []Figure, wanted func(Figure) bool) {
 }
 
 // addMetrics adds the section on a group of metrics, with the wanted figures and then the table.
-func (p *Page) addMetrics(s Section, figures []Figure, wanted func(Figure) bool, t tables.Named, legend string) {
+func (p *Page) addMetrics(s Section, figures []Chart, wanted func(Chart) bool, t tables.Named, legend string) {
 	t.Name = legend + " " + t.Name
 	numbers := tableSection(s.Title+" in numbers", t)
 	if !slices.ContainsFunc(figures, wanted) {
@@ -255,7 +255,7 @@ func (r Review) differences(w *conclusion.Workload) *difference.Differences {
 
 // tableTitle returns the section title for a workload's result table.
 func tableTitle(w *conclusion.Workload) string {
-	if slices.Equal(w.Answers.Figures, []workload.Figure{workload.FigurePerThread}) {
+	if slices.Equal(w.Answers.Figures, []workload.MetricName{workload.FigurePerThread}) {
 		return "Throughput"
 	}
 	return "Results"

@@ -28,7 +28,7 @@ func pageOf(t *testing.T, records []comparisontest.Record) string {
 	}
 	page, err := New(Review{Comparison: c, Differences: differences, Archive: "/tmp/a.db", Command: "benchctl report -o review",
 		Experiments: []record.Experiment{{ID: 3, Seed: 42, Command: "benchctl run --store a,b"}},
-		Draw:        func(*conclusion.Workload, string) ([]Figure, error) { return nil, nil }})
+		Draw:        func(*conclusion.Workload, string) ([]Chart, error) { return nil, nil }})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -59,13 +59,13 @@ func TestExplanations(t *testing.T) {
 		if err := difference.Explain(t.Context(), all, source, nil); err != nil {
 			t.Fatal(err)
 		}
-		page, err := New(Review{Comparison: compared, Differences: all, Draw: func(*conclusion.Workload, string) ([]Figure, error) { return nil, nil }})
+		page, err := New(Review{Comparison: compared, Differences: all, Draw: func(*conclusion.Workload, string) ([]Chart, error) { return nil, nil }})
 		if err != nil {
 			t.Fatal(err)
 		}
 		var text, markdown, document, html strings.Builder
 		for _, err := range []error{
-			terminal.Terminal{}.PrintDifferences(&text, all, compared), terminal.Terminal{}.MarkdownDifferences(&markdown, all, compared),
+			terminal.Printer{}.PrintDifferences(&text, all, compared), terminal.Printer{}.MarkdownDifferences(&markdown, all, compared),
 			terminal.WriteJSON(&document, terminal.NewDifferences(all, compared)), page.WriteHTML(&html),
 		} {
 			if err != nil {

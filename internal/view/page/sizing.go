@@ -47,7 +47,7 @@ func (r Review) pageWithSizing(sized []terminal.SizedWorkload, rest *conclusion.
 	if len(rest.Workloads) > 0 {
 		others := r
 		others.Comparison = rest
-		others.Draw = func(w *conclusion.Workload, _ string) ([]Figure, error) {
+		others.Draw = func(w *conclusion.Workload, _ string) ([]Chart, error) {
 			return r.Draw(w, FileSuffix(r.Comparison, w))
 		}
 		following, err := others.page()
@@ -86,7 +86,7 @@ func (r Review) sizingAnswer(w terminal.SizedWorkload) ([]Section, error) {
 	return append([]Section{verdict}, sizingSections(v.Experiment, figures)...), nil
 }
 
-func sizingSections(experiment int64, figures []Figure) (sections []Section) {
+func sizingSections(experiment int64, figures []Chart) (sections []Section) {
 	for i, f := range figures {
 		sections = append(sections, Section{
 			ID:     fmt.Sprintf("chart-%d-%d", experiment, i+1),

@@ -163,7 +163,7 @@ func (s Section) withAnswer(c *conclusion.Comparison, w *conclusion.Workload, sa
 		return s
 	}
 	s.Conclusion = conclusionOf(terminal.WithoutContest(w, summary), said)
-	b := terminal.Terminal{More: "the appendix"}.NewBuilder(c, nil)
+	b := terminal.Printer{More: "the appendix"}.NewBuilder(c, nil)
 	g := b.GridOf(b.SubjectOf(w, w.Summarize().AskedSides()))
 	own := b.Section(g)
 	stated := append(terminal.StateConcerns(summary), withFailover("", summary))

@@ -83,14 +83,14 @@ func viewsOf(t *testing.T, all []*difference.Differences, c *conclusion.Comparis
 		page = strings.NewReplacer(Style, "", Script, "").Replace(page)
 		return html.UnescapeString(htmlTag.ReplaceAllString(page, ""))
 	}
-	page, err := New(Review{Comparison: c, Differences: all, Draw: func(*conclusion.Workload, string) ([]Figure, error) { return nil, nil }})
+	page, err := New(Review{Comparison: c, Differences: all, Draw: func(*conclusion.Workload, string) ([]Chart, error) { return nil, nil }})
 	if err != nil {
 		t.Fatal(err)
 	}
 	return map[string]string{
-		"compare as text":     viewtest.Printed(t, func(w io.Writer) error { return terminal.Terminal{}.PrintDifferences(w, all, c) }),
-		"compare as Markdown": visible(rendered(viewtest.Printed(t, func(w io.Writer) error { return terminal.Terminal{}.MarkdownDifferences(w, all, c) }))),
-		"report as text":      viewtest.Printed(t, func(w io.Writer) error { return terminal.Terminal{}.Print(w, c) }),
+		"compare as text":     viewtest.Printed(t, func(w io.Writer) error { return terminal.Printer{}.PrintDifferences(w, all, c) }),
+		"compare as Markdown": visible(rendered(viewtest.Printed(t, func(w io.Writer) error { return terminal.Printer{}.MarkdownDifferences(w, all, c) }))),
+		"report as text":      viewtest.Printed(t, func(w io.Writer) error { return terminal.Printer{}.Print(w, c) }),
 		"report as HTML":      visible(viewtest.Printed(t, page.WriteHTML)),
 	}
 }

@@ -24,10 +24,10 @@ func isBeforeAndAfter(w *conclusion.Workload) bool {
 	if len(variantsOf(w, w.Keys).all) != 2 || selection.Varies(w.Runs, "store") {
 		return false
 	}
-	other := func(of workload.Figure) bool {
+	other := func(of workload.MetricName) bool {
 		return !isThroughput(of) && !of.OfLatency() && groupOf(of) != metric.Arrivals
 	}
-	primary := workload.Figure(w.Primary().Name)
+	primary := workload.MetricName(w.Primary().Name)
 	ranked := isThroughput(primary) || primary == workload.FigureP99
 	return ranked && !slices.ContainsFunc(w.Answers.Figures, other) && len(w.Faults) == 0 && !w.Grouped() && targetcheck.Findings(w.Workload) == nil
 }
@@ -46,7 +46,7 @@ func beforeAndAfterForm(w *conclusion.Workload, o Options) (form, error) {
 	store := w.Names.Name(w.Runs[0].Store)
 	f := form{
 		brief:       withMainSetup(w, moreslices.Filter(w.Keys, func(key string) bool { return v.determine(key) })...),
-		metrics:     []workload.Figure{workload.FigureThroughput, workload.FigureP99},
+		metrics:     []workload.MetricName{workload.FigureThroughput, workload.FigureP99},
 		parts:       everyPart(w.Answering()),
 		byOperation: true,
 		mark:        func(b *builder) { b.changes(d, store) },
@@ -112,7 +112,7 @@ func describeChanges(d *difference.Differences, store string) string {
 			clauses = append(clauses, row.Describe(store))
 		}
 	}
-	if clauses == nil && slices.ContainsFunc(d.Workload.Runs, func(r *comparison.Run) bool { return r.Setup.External || r.Origin != nil }) {
+	if clauses == nil && slices.ContainsFunc(d.Workload.Runs, func(r *comparison.ComparedRun) bool { return r.Setup.External || r.Origin != nil }) {
 		return "other settings may differ too, because benchctl did not start " + store
 	}
 	if clauses == nil {

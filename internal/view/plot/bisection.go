@@ -22,7 +22,7 @@ import (
 // of the bisection's JSON output, such as "culprit", "spread", "like-good" and "does-not-build".
 type Bisection struct {
 	Store, Workload string // the workload with its version
-	Metric          comparison.Metric
+	Metric          comparison.RunMetric
 	Part            string // the phase or operation, such as set; may be empty
 	Binaries        bool   // the revisions are ready binaries instead of commits
 

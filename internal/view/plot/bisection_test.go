@@ -17,7 +17,7 @@ import (
 	"github.com/benchctl/benchctl/internal/view/chart"
 )
 
-func bisectedMetric(name string) comparison.Metric {
+func bisectedMetric(name string) comparison.RunMetric {
 	m, _ := comparison.FindMetric(name)
 	return m
 }

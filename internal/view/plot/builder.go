@@ -30,10 +30,10 @@ type form struct {
 	brief, full *conclusion.Workload
 	rows        func(shown *conclusion.Workload) setupRows // replaces the default arrangement
 
-	metrics     []workload.Figure                       // unless the user names others
-	parts       func(workload.Figure) []comparison.Part // the default is [partsOf]
-	byOperation bool                                    // each operation has its own throughput, and not each phase
-	whole       bool                                    // the metrics share their panels, so that none is omitted for lack of room
+	metrics     []workload.MetricName                       // unless the user names others
+	parts       func(workload.MetricName) []comparison.Part // the default is [partsOf]
+	byOperation bool                                        // each operation has its own throughput, and not each phase
+	whole       bool                                        // the metrics share their panels, so that none is omitted for lack of room
 	// compared names the places, if each store's values are to be from the rounds that measured all of them.
 	compared string
 
@@ -41,7 +41,7 @@ type form struct {
 	extra func(*builder) error // adds values from other sources; may be nil
 
 	// ranks lists the metrics that may have leads and a claim. The first that is drawn and ranked has them.
-	ranks     []workload.Figure
+	ranks     []workload.MetricName
 	judged    *summary.Summary // has their cases; the default is the workload's
 	questions []string         // the titles if there is no claim, the best first
 	subtitle  string
@@ -62,7 +62,7 @@ type builder struct {
 	results []panelValues // those that are drawn
 	without missing
 
-	about workload.Figure // the metric of the cases
+	about workload.MetricName // the metric of the cases
 	cases []*shownCase
 	leads map[leadPlace]*shownCase
 
@@ -298,12 +298,12 @@ func (b *builder) chooseResults(limit int) {
 
 // ownParts returns the parts that a metric applies to, and the phases that it omits because a sizing has added them.
 // It omits nothing that the user has asked for.
-func (b *builder) ownParts(of workload.Figure) (own []comparison.Part, added []string) {
+func (b *builder) ownParts(of workload.MetricName) (own []comparison.Part, added []string) {
 	all := partsOf(b.l, of)
 	if b.parts != nil {
 		all = b.parts(of)
 	}
-	if slices.Contains(b.l.NamedKeys(), "phase") || !slices.ContainsFunc(b.l.Runs, (*comparison.Run).OfSizing) {
+	if slices.Contains(b.l.NamedKeys(), "phase") || !slices.ContainsFunc(b.l.Runs, (*comparison.ComparedRun).OfSizing) {
 		return all, nil
 	}
 	for _, part := range all {
@@ -320,7 +320,7 @@ func (b *builder) ownParts(of workload.Figure) (own []comparison.Part, added []s
 }
 
 // pooledValuesOf returns the values of a metric in one part. Phases never share a value, because their average was not measured.
-func (b *builder) pooledValuesOf(of workload.Figure, part comparison.Part) panelValues {
+func (b *builder) pooledValuesOf(of workload.MetricName, part comparison.Part) panelValues {
 	v := panelValues{figure: of, part: answered(of, part)[0]}
 	v.of = func(s *comparison.Series) stats.Estimate { return answer(s, of, part) }
 	if of != workload.FigureThroughput {
@@ -346,7 +346,7 @@ func (b *builder) pooledValuesOf(of workload.Figure, part comparison.Part) panel
 }
 
 // drawn returns the metrics of the results, and the parts of the latencies among them.
-func (b *builder) drawn() (figures []workload.Figure, parts []comparison.Part) {
+func (b *builder) drawn() (figures []workload.MetricName, parts []comparison.Part) {
 	for _, v := range b.results {
 		figures = appendOnce(figures, v.figure)
 		if v.figure.OfLatency() {
@@ -385,7 +385,7 @@ func (b *builder) noteMissing() {
 	for _, s := range b.shown.Series {
 		settings[setupOf(b.l, s).Settings] = true
 	}
-	setups.All = moreslices.Filter(setups.All, func(s finding.Setup) bool { return !b.o.Brief || settings[s.Settings] })
+	setups.All = moreslices.Filter(setups.All, func(s finding.NamedSetup) bool { return !b.o.Brief || settings[s.Settings] })
 	if text := setups.Omissions(); text != "" {
 		f.Missing = append(f.Missing, text)
 	}

@@ -25,7 +25,7 @@ import (
 
 // shownCase is a case of the summary that has a drawn series.
 type shownCase struct {
-	summary.Result
+	summary.JudgedRow
 	sides   []*comparison.Series // nil for a side that is not drawn
 	results []panelValues        // empty unless one place has all values of the case
 	isMain  bool
@@ -35,7 +35,7 @@ type shownCase struct {
 // leadPlace identifies the values of one place in one panel.
 type leadPlace struct {
 	place  int
-	figure workload.Figure
+	figure workload.MetricName
 	part   comparison.Part
 }
 
@@ -56,7 +56,7 @@ func (b *builder) findCases() {
 	b.leads = map[leadPlace]*shownCase{}
 	figures, _ := b.drawn()
 	for _, ranked := range b.ranks {
-		i := slices.IndexFunc(figures, func(of workload.Figure) bool { return comparison.MetricOf(of).Name == string(ranked) })
+		i := slices.IndexFunc(figures, func(of workload.MetricName) bool { return comparison.MetricOf(of).Name == string(ranked) })
 		if i >= 0 && len(b.leads) == 0 {
 			b.about = figures[i]
 			b.placeCases(b.judged.Results(string(ranked)))
@@ -68,7 +68,7 @@ func (b *builder) findCases() {
 }
 
 // placeCases keeps the cases that have a drawn series, and finds the values of those that can be read at one place.
-func (b *builder) placeCases(all []summary.Result) {
+func (b *builder) placeCases(all []summary.JudgedRow) {
 	series := map[string]*comparison.Series{}
 	places := map[*comparison.Series]int{}
 	for place := range b.table.names {
@@ -85,7 +85,7 @@ func (b *builder) placeCases(all []summary.Result) {
 	}
 	b.cases = nil
 	for _, r := range all {
-		c := &shownCase{Result: r, sides: make([]*comparison.Series, len(r.Series))}
+		c := &shownCase{JudgedRow: r, sides: make([]*comparison.Series, len(r.Series))}
 		drawn := map[*comparison.Series]bool{}
 		for side, names := range r.Series {
 			if len(names) == 1 && series[names[0]] != nil {
@@ -114,7 +114,7 @@ func (b *builder) placeCases(all []summary.Result) {
 }
 
 // resultsOfCase returns the drawn results that a case covers, or nil unless it has all of them.
-func (b *builder) resultsOfCase(r summary.Result) (results []panelValues) {
+func (b *builder) resultsOfCase(r summary.JudgedRow) (results []panelValues) {
 	covered := map[comparison.Part]bool{}
 	for _, v := range b.results {
 		part := v.part.Key()
@@ -274,9 +274,9 @@ func stateAnomaly(s *summary.Summary) string {
 }
 
 // countPanels counts the panels that show a metric.
-func countPanels(f chart.Figure, of workload.Figure) (n int) {
+func countPanels(f chart.Figure, of workload.MetricName) (n int) {
 	for _, p := range f.Panels {
-		if p.Set == string(of) || slices.ContainsFunc(p.Results, func(r chart.Result) bool { return r.Metric == string(of) }) {
+		if p.Set == string(of) || slices.ContainsFunc(p.Results, func(r chart.Quantity) bool { return r.Metric == string(of) }) {
 			n++
 		}
 	}

@@ -99,7 +99,7 @@ func (b *builder) isUnsupported(row, entry int) bool {
 // lines draws a panel for each result, with a line for each series.
 func (b *builder) lines() {
 	var labelled []int
-	deciding := moreslices.Filter(b.shown.Runs, func(r *comparison.Run) bool { return !r.ShowsTrend })
+	deciding := moreslices.Filter(b.shown.Runs, func(r *comparison.ComparedRun) bool { return !r.ShowsTrend })
 	values := selection.ValuesOf(deciding, b.axis)
 	if len(values) == 1 && len(b.table.names) > 1 && slices.Contains(b.table.names, values[0]) { // the other points only show a trend
 		labelled = []int{slices.Index(b.table.names, values[0])}
@@ -189,7 +189,7 @@ func (b *builder) pointsOf(x, y panelValues) (joined, apart chart.Points) {
 }
 
 // latencyPanel returns a panel for several percentiles of one operation.
-func (b *builder) latencyPanel(part comparison.Part, figures []workload.Figure) chart.Panel {
+func (b *builder) latencyPanel(part comparison.Part, figures []workload.MetricName) chart.Panel {
 	name, _ := b.nameOperations("", part)
 	p := chart.Panel{Title: "Latency of " + name, Set: string(b.about), Y: chart.Scale{Unit: chart.Time}}
 	for _, of := range figures {

@@ -14,7 +14,7 @@ import (
 // This file adds to a drawn value the results of listed experiments that are not pooled with it.
 
 // valuesOf is like pooledValuesOf, but each whisker covers the valid results of all listed experiments.
-func (b *builder) valuesOf(of workload.Figure, part comparison.Part) panelValues {
+func (b *builder) valuesOf(of workload.MetricName, part comparison.Part) panelValues {
 	pooled := b.pooledValuesOf(of, part)
 	v := pooled
 	v.of = func(s *comparison.Series) stats.Estimate {

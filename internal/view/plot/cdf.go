@@ -57,9 +57,9 @@ func (b *builder) distributions() {
 // distributionPanel draws some series, of which any may be nil. The panel has no x axis if none has a distribution.
 func (b *builder) distributionPanel(series []*comparison.Series, part comparison.Part) chart.Panel {
 	const fewCurves = 2 // more have no room for labels at their medians
-	labelled := []workload.Figure{b.about}
+	labelled := []workload.MetricName{b.about}
 	if len(series) <= fewCurves {
-		labelled = []workload.Figure{workload.FigureP50, workload.FigureP99}
+		labelled = []workload.MetricName{workload.FigureP50, workload.FigureP99}
 	}
 	panel := b.latencyPanel(part, labelled)
 	curves := chart.Curves{Series: make([][]chart.Point, len(series))}
@@ -114,7 +114,7 @@ func arrangeInRows(above, below []chart.Panel) (panels []chart.Panel, columns in
 // distribution returns the average across runs of each latency percentile. It stops at the first
 // percentile for which any run has too few samples, because an average of the remaining runs could
 // make the curve go backwards.
-func distribution(w *conclusion.Workload, s *comparison.Series, of comparison.Part, labelled []workload.Figure) []chart.Point {
+func distribution(w *conclusion.Workload, s *comparison.Series, of comparison.Part, labelled []workload.MetricName) []chart.Point {
 	o := s.Operation(of)
 	if o == nil {
 		return nil

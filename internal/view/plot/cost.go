@@ -23,11 +23,11 @@ func resourceUsage(w *conclusion.Workload, o Options) (chart.Figure, error) {
 		return chart.Figure{}, err
 	}
 	f := figure("", "", w)
-	metrics := moreslices.Filter(w.Metrics(), func(m comparison.Metric) bool {
-		return metric.Of(m.Name).Group == metric.Resources && (requested == nil || slices.Contains(requested, workload.Figure(m.Name)))
+	metrics := moreslices.Filter(w.Metrics(), func(m comparison.RunMetric) bool {
+		return metric.Of(m.Name).Group == metric.Resources && (requested == nil || slices.Contains(requested, workload.MetricName(m.Name)))
 	})
 	setups, unmeasured := setupRowsOf(w).divide(func(s *comparison.Series) bool {
-		return slices.ContainsFunc(metrics, func(m comparison.Metric) bool {
+		return slices.ContainsFunc(metrics, func(m comparison.RunMetric) bool {
 			return slices.ContainsFunc(m.Parts(w.Workload), func(p comparison.Part) bool { return m.Estimate(s.InPhase(p.Phase)).N > 0 })
 		})
 	})
@@ -36,7 +36,7 @@ func resourceUsage(w *conclusion.Workload, o Options) (chart.Figure, error) {
 		f.Caption = append(f.Caption, "not measured: "+strings.Join(unmeasured.names, "; "))
 	}
 	f.Series = setups.stores
-	draw := func(m comparison.Metric, heading string, annotate func(*chart.Panel, partRows)) {
+	draw := func(m comparison.RunMetric, heading string, annotate func(*chart.Panel, partRows)) {
 		rows := partRows{setups, m.Parts(w.Workload)}
 		panel, known := usageBars(rows, m, heading)
 		if !known {
@@ -53,13 +53,13 @@ func resourceUsage(w *conclusion.Workload, o Options) (chart.Figure, error) {
 		f.Title = "How much of its limits does the busiest node use?"
 		for _, resource := range sizing.NodeResources {
 			draw(resource.Metric(), resource.Name, func(p *chart.Panel, rows partRows) {
-				addLimits(p, resource, inPartRows(rows, func(s *comparison.Series, _ comparison.Part) float64 { return resource.Limit(s.Rows[0].Run) }))
+				addLimits(p, resource, inPartRows(rows, func(s *comparison.Series, _ comparison.Part) float64 { return resource.Limit(s.Rows[0].ComparedRun) }))
 			})
 		}
 	} else {
 		for _, m := range metrics {
 			draw(m, format.If(metric.Of(m.Name).Peak, "peak ")+m.Label(), func(p *chart.Panel, rows partRows) {
-				rows.addTargets(p, w, workload.Figure(m.Name))
+				rows.addTargets(p, w, workload.MetricName(m.Name))
 			})
 		}
 		f.Subtitle = joinSentences(format.If(!slices.Contains(requested, metric.NodeCPU), "totals of all nodes"), f.Subtitle)
@@ -74,7 +74,7 @@ func resourceUsage(w *conclusion.Workload, o Options) (chart.Figure, error) {
 }
 
 // usageBars returns a panel with a metric of each phase, or false if no run has a value.
-func usageBars(rows partRows, m comparison.Metric, heading string) (chart.Panel, bool) {
+func usageBars(rows partRows, m comparison.RunMetric, heading string) (chart.Panel, bool) {
 	var bars chart.Bars
 	marks := inPartRows(rows, func(s *comparison.Series, p comparison.Part) comparison.Marks { return s.Marks(m, p) })
 	for i, own := range inPartRows(rows, func(s *comparison.Series, p comparison.Part) stats.Estimate { return m.Estimate(s.InPhase(p.Phase)) }) {

@@ -68,7 +68,7 @@ func declared(w *conclusion.Workload) (kind Kind, over string) {
 	return kind, over
 }
 
-func isPruned(r *comparison.Run) bool { return !r.PrunedAt.IsZero() }
+func isPruned(r *comparison.ComparedRun) bool { return !r.PrunedAt.IsZero() }
 
 // declaredAxis returns the key of the sweep that a workload declares.
 func declaredAxis(w *conclusion.Workload) string {
@@ -112,5 +112,5 @@ func sweepOfHardware(w *conclusion.Workload) (kind Kind, over string) {
 
 // onlyPerThread reports whether throughput per thread is the only primary metric.
 func onlyPerThread(w *conclusion.Workload) bool {
-	return slices.Equal(w.Answers.Figures, []workload.Figure{workload.FigurePerThread})
+	return slices.Equal(w.Answers.Figures, []workload.MetricName{workload.FigurePerThread})
 }

@@ -16,7 +16,7 @@ import (
 
 // faultsForm has each series' writes after the faults of each phase, on one time axis. Without samples, it has bars.
 func faultsForm(w *conclusion.Workload, o Options) (form, error) {
-	f := form{metrics: []workload.Figure{workload.FigureOutage}, whole: true, mark: (*builder).faultStrips, subtitle: stateUndecided(w)}
+	f := form{metrics: []workload.MetricName{workload.FigureOutage}, whole: true, mark: (*builder).faultStrips, subtitle: stateUndecided(w)}
 	if primary := primaryOf(w); primary[0].OfFaults() {
 		f.metrics = slices.Compact(append(primary, workload.FigureOutage))
 		f.ranks = primaryOf(w)
@@ -25,8 +25,8 @@ func faultsForm(w *conclusion.Workload, o Options) (form, error) {
 	if o.Brief {
 		shown = withMainSetup(w)
 	}
-	if slices.ContainsFunc(shown.Runs, func(r *comparison.Run) bool { return slices.ContainsFunc(r.Faults, metric.StoppedWrites) }) {
-		f.questions = []string{stateOutages(shown, "Writes stopped for ", func(f *comparison.Fault) float64 { return f.Outage.Value })}
+	if slices.ContainsFunc(shown.Runs, func(r *comparison.ComparedRun) bool { return slices.ContainsFunc(r.Faults, metric.StoppedWrites) }) {
+		f.questions = []string{stateOutages(shown, "Writes stopped for ", func(f *comparison.FaultImpact) float64 { return f.Outage.Value })}
 	}
 	f.questions = append(f.questions, format.If(w.Answers.Chart == workload.ChartTimeline, w.Answers.Question))
 	if len(w.Details.FaultCourses) > 0 {
@@ -132,7 +132,7 @@ func (b *builder) stateImpact(s *comparison.Series, phase string) string {
 }
 
 // stateThreadWait returns a clause if single threads waited long, although the store accepted writes.
-func stateThreadWait(f *comparison.Fault) string {
+func stateThreadWait(f *comparison.FaultImpact) string {
 	text := ", but a thread waited " + formatNanoseconds(f.OfThread.Value) + format.If(f.OfThreadIsTimeout, " ("+clientTimeout+")")
 	if !f.LeftThreadsWaiting() {
 		return ""

@@ -56,13 +56,13 @@ func answersForm(w *conclusion.Workload, o Options) (form, error) {
 		f.extra = (*builder).addPublished
 	}
 	requested, err := requestedMetrics(w, o.Metric)
-	isPrimary := func(of workload.Figure) bool { return comparison.MetricOf(of).Name == w.Primary().Name }
+	isPrimary := func(of workload.MetricName) bool { return comparison.MetricOf(of).Name == w.Primary().Name }
 	f.questions = []string{format.If(requested == nil || slices.ContainsFunc(requested, isPrimary), w.Answers.Question), askOfStores(w)}
 	return f, err
 }
 
-func primaryOf(w *conclusion.Workload) []workload.Figure {
-	return []workload.Figure{workload.Figure(w.Primary().Name)}
+func primaryOf(w *conclusion.Workload) []workload.MetricName {
+	return []workload.MetricName{workload.MetricName(w.Primary().Name)}
 }
 
 // askOfStores returns the title of bars that answer no question of the workload. It names the stores and the workload, as far as they fit.
@@ -81,7 +81,7 @@ func askOfStores(w *conclusion.Workload) string {
 func boxplotForm(w *conclusion.Workload, _ Options) (form, error) {
 	f := form{metrics: primaryMetrics(w, Options{}), mark: (*builder).boxes, subtitle: "each dot is one run, and the number is their median"}
 	if onlyPerThread(w) {
-		f.metrics = []workload.Figure{workload.FigurePerThread, workload.FigureP99}
+		f.metrics = []workload.MetricName{workload.FigurePerThread, workload.FigureP99}
 	}
 	return f, nil
 }
@@ -101,7 +101,7 @@ func threadsForm(w *conclusion.Workload, _ Options) (form, error) {
 	f := alongForm(w, "threads")
 	f.full = underLowest(w)
 	if setupsOf(w) == nil {
-		f.metrics = []workload.Figure{workload.FigureThroughput}
+		f.metrics = []workload.MetricName{workload.FigureThroughput}
 	}
 	return f, nil
 }
@@ -128,7 +128,7 @@ func replicationForm(w *conclusion.Workload, o Options) (form, error) {
 		return f, nil
 	}
 	if leadsWithCost(w) {
-		f.metrics = []workload.Figure{metric.NodeCPU}
+		f.metrics = []workload.MetricName{metric.NodeCPU}
 		f.mark = (*builder).costBars
 		f.notes = append(f.notes, "CPU time is a cost, and predicts no throughput.")
 	}
@@ -138,7 +138,7 @@ func replicationForm(w *conclusion.Workload, o Options) (form, error) {
 	}
 	leading := f.metrics[0]
 	f.metrics = appendOnce(f.metrics, workload.FigureP50)
-	f.parts = func(of workload.Figure) []comparison.Part {
+	f.parts = func(of workload.MetricName) []comparison.Part {
 		if of == leading {
 			return partsOf(w, of)
 		}
@@ -204,9 +204,9 @@ func sweepForm(w *conclusion.Workload, o Options) (form, error) {
 	}
 	f := alongForm(w, key)
 	f.metrics = sweptMetrics(w)
-	usual := []workload.Figure{workload.FigureThroughput, workload.FigureP50, workload.FigureP99}
+	usual := []workload.MetricName{workload.FigureThroughput, workload.FigureP50, workload.FigureP99}
 	if slices.Equal(f.metrics, usual) && !needsMedian(w, w.Answering()) {
-		f.metrics = []workload.Figure{workload.FigureThroughput, workload.FigureP99}
+		f.metrics = []workload.MetricName{workload.FigureThroughput, workload.FigureP99}
 	}
 	if o.Brief && f.ranks[0].OfLatency() { // a hollow point shows a missed rate
 		f.metrics = slices.DeleteFunc(f.metrics, isThroughput)
@@ -224,7 +224,7 @@ func sweepForm(w *conclusion.Workload, o Options) (form, error) {
 
 // settingsForm has a bar for each store and each value of the varied settings, which need not have a scale.
 func settingsForm(w *conclusion.Workload, o Options) form {
-	f := form{metrics: []workload.Figure{leadingMetric(w, o)}, compared: "values", mark: (*builder).bars}
+	f := form{metrics: []workload.MetricName{leadingMetric(w, o)}, compared: "values", mark: (*builder).bars}
 	keys := sweptSettings(w.Runs)
 	f.brief = withMainSetup(w, keys...)
 	if varied := w.Summary.Findings.Variation; varied != nil {
@@ -252,7 +252,7 @@ func tradeoffForm(w *conclusion.Workload, o Options) (form, error) {
 		return form{}, err
 	}
 	requested, err := requestedMetrics(w, o.Metric)
-	if slices.ContainsFunc(requested, func(of workload.Figure) bool { return !of.OfLatency() }) {
+	if slices.ContainsFunc(requested, func(of workload.MetricName) bool { return !of.OfLatency() }) {
 		return form{}, fmt.Errorf("a tradeoff shows only latencies, such as p99: plot a sweep for %s", o.Metric)
 	}
 	f := alongForm(w, key)
@@ -264,16 +264,16 @@ func tradeoffForm(w *conclusion.Workload, o Options) (form, error) {
 	return f, err
 }
 
-func everyPart(parts []comparison.Part) func(workload.Figure) []comparison.Part {
-	return func(workload.Figure) []comparison.Part { return parts }
+func everyPart(parts []comparison.Part) func(workload.MetricName) []comparison.Part {
+	return func(workload.MetricName) []comparison.Part { return parts }
 }
 
 // percentiles are the places of a latency chart.
-var percentiles = []workload.Figure{workload.FigureP50, workload.FigureP90, workload.FigureP99, workload.FigureP999, workload.FigureMax}
+var percentiles = []workload.MetricName{workload.FigureP50, workload.FigureP90, workload.FigureP99, workload.FigureP999, workload.FigureMax}
 
 // percentilesForm has all percentiles of some operations, and ranks the stores by their p99, or else by their p50.
 func percentilesForm(w *conclusion.Workload, parts []comparison.Part, mark func(*builder)) form {
-	f := form{metrics: percentiles, parts: everyPart(parts), whole: true, mark: mark, ranks: []workload.Figure{workload.FigureP99, workload.FigureP50}}
+	f := form{metrics: percentiles, parts: everyPart(parts), whole: true, mark: mark, ranks: []workload.MetricName{workload.FigureP99, workload.FigureP50}}
 	var nouns []string
 	for _, p := range parts {
 		nouns = appendOnce(nouns, cmp.Or(metric.OpPlural(p.Op), finding.AccessOf(p.Op), p.Op))
@@ -308,7 +308,7 @@ func latencyForm(w *conclusion.Workload, o Options) (form, error) {
 		f.parts = nil
 		f.mark = (*builder).bars
 	case o.Brief:
-		f.metrics = []workload.Figure{workload.FigureP50, workload.FigureP99}
+		f.metrics = []workload.MetricName{workload.FigureP50, workload.FigureP99}
 		f.mark = (*builder).percentileBars
 	case len(setupRowsOf(w).names) == 1:
 		f.mark = (*builder).percentileBars

@@ -15,11 +15,11 @@ import (
 // This file chooses the metrics that a chart has unless the user names others.
 
 // primaryMetrics returns the metric that ranks the stores, and the workload's other `answers`.
-func primaryMetrics(w *conclusion.Workload, o Options) []workload.Figure {
+func primaryMetrics(w *conclusion.Workload, o Options) []workload.MetricName {
 	if o.Brief {
 		return briefMetrics(w, o)
 	}
-	figures := []workload.Figure{leadingMetric(w, o)}
+	figures := []workload.MetricName{leadingMetric(w, o)}
 	for _, of := range answersOf(w) {
 		configured := groupOf(of) == metric.Arrivals
 		if of != figures[0] && !configured {
@@ -30,7 +30,7 @@ func primaryMetrics(w *conclusion.Workload, o Options) []workload.Figure {
 }
 
 // leadingMetric returns the primary metric, or the outage if the results open with that and no target leads.
-func leadingMetric(w *conclusion.Workload, o Options) workload.Figure {
+func leadingMetric(w *conclusion.Workload, o Options) workload.MetricName {
 	switch {
 	case o.Brief && w.AboutOutages() && !primaryOf(w)[0].OfFaults() && w.Lead.Figure == "":
 		return workload.FigureOutage
@@ -48,10 +48,10 @@ const (
 // briefMetrics returns the leading metric, and the next of the workload's `answers`, the most important first.
 // It omits the throughput that the workload prescribes, the latencies that have a slide of their own,
 // and memory that an option sets.
-func briefMetrics(w *conclusion.Workload, o Options) []workload.Figure {
-	figures := []workload.Figure{leadingMetric(w, o)}
+func briefMetrics(w *conclusion.Workload, o Options) []workload.MetricName {
+	figures := []workload.MetricName{leadingMetric(w, o)}
 	if figures[0] == workload.FigureOutage {
-		figures = slices.Concat(figures, leadingPeriods(w), []workload.Figure{workload.FigureRecovery})
+		figures = slices.Concat(figures, leadingPeriods(w), []workload.MetricName{workload.FigureRecovery})
 	}
 	// The latency of a recipe includes its wait for other threads, which no throughput shows.
 	hasOwnSlide := setupsOf(w) != nil && isThroughput(primaryOf(w)[0]) && !slices.ContainsFunc(w.Answering(), isRecipe)
@@ -88,10 +88,10 @@ func isRecipe(p comparison.Part) bool {
 }
 
 // leadingPeriods returns the metrics that describe the workload's planned actions, such as the stall of a defragmentation.
-func leadingPeriods(w *conclusion.Workload) (figures []workload.Figure) {
+func leadingPeriods(w *conclusion.Workload) (figures []workload.MetricName) {
 	for _, m := range metric.Periods() {
-		if slices.ContainsFunc(w.Runs, func(r *comparison.Run) bool { return slices.ContainsFunc(r.Faults, m.LeadsAfter) }) {
-			figures = append(figures, workload.Figure(m.Name))
+		if slices.ContainsFunc(w.Runs, func(r *comparison.ComparedRun) bool { return slices.ContainsFunc(r.Faults, m.LeadsAfter) }) {
+			figures = append(figures, workload.MetricName(m.Name))
 		}
 	}
 	return figures
@@ -99,7 +99,7 @@ func leadingPeriods(w *conclusion.Workload) (figures []workload.Figure) {
 
 // defaultThroughput returns the total, unless the workload itself lists the throughput per
 // thread. Published results are per thread.
-func defaultThroughput(w *conclusion.Workload, o Options) workload.Figure {
+func defaultThroughput(w *conclusion.Workload, o Options) workload.MetricName {
 	asked := w.Answers.Declared && w.Answers.Has(workload.FigurePerThread)
 	known := !slices.Contains(selection.ValuesOf(w.Runs, "threads"), "") // an import may lack the thread count
 	if known && (asked || o.Published) {
@@ -110,11 +110,11 @@ func defaultThroughput(w *conclusion.Workload, o Options) workload.Figure {
 
 // sweptMetrics returns the primary metric and the other `answers`, with the latencies together.
 // If the only one is throughput per thread, it returns total throughput and p99 latency, which are more informative.
-func sweptMetrics(w *conclusion.Workload) (figures []workload.Figure) {
+func sweptMetrics(w *conclusion.Workload) (figures []workload.MetricName) {
 	if onlyPerThread(w) {
-		return []workload.Figure{workload.FigureThroughput, workload.FigureP99}
+		return []workload.MetricName{workload.FigureThroughput, workload.FigureP99}
 	}
-	var latencies []workload.Figure
+	var latencies []workload.MetricName
 	panels := 0
 	for _, of := range answersOf(w) {
 		switch {
@@ -135,7 +135,7 @@ func sweptMetrics(w *conclusion.Workload) (figures []workload.Figure) {
 	if primary.OfLatency() {
 		all = slices.Concat(latencies, figures)
 	}
-	return slices.Insert(slices.DeleteFunc(all, func(of workload.Figure) bool { return of == primary }), 0, primary)
+	return slices.Insert(slices.DeleteFunc(all, func(of workload.MetricName) bool { return of == primary }), 0, primary)
 }
 
 // maxPanels is the maximum number of panels in a row.
@@ -143,8 +143,8 @@ const maxPanels = 4
 
 // keyLatencies picks the most informative latency metrics: p50 and p99, or else the first in
 // the list.
-func keyLatencies(latencies []workload.Figure) []workload.Figure {
-	chosen := moreslices.Filter(latencies, func(f workload.Figure) bool { return f == workload.FigureP50 || f == workload.FigureP99 })
+func keyLatencies(latencies []workload.MetricName) []workload.MetricName {
+	chosen := moreslices.Filter(latencies, func(f workload.MetricName) bool { return f == workload.FigureP50 || f == workload.FigureP99 })
 	if len(chosen) == 0 {
 		return latencies[:min(len(latencies), 1)]
 	}
@@ -152,11 +152,11 @@ func keyLatencies(latencies []workload.Figure) []workload.Figure {
 }
 
 // lineLatencies returns the percentiles of a chart with lines.
-func lineLatencies(w *conclusion.Workload, parts []comparison.Part) []workload.Figure {
+func lineLatencies(w *conclusion.Workload, parts []comparison.Part) []workload.MetricName {
 	if needsMedian(w, parts) {
-		return []workload.Figure{workload.FigureP99, workload.FigureP50}
+		return []workload.MetricName{workload.FigureP99, workload.FigureP50}
 	}
-	return []workload.Figure{workload.FigureP99}
+	return []workload.MetricName{workload.FigureP99}
 }
 
 // needsMedian reports whether the median joins the p99: if both fit one row, if it ranks the stores or has a target, or if
@@ -169,7 +169,7 @@ func needsMedian(w *conclusion.Workload, parts []comparison.Part) bool {
 	return len(parts) == 1 || decides || slices.ContainsFunc(w.Series, lacksTail)
 }
 
-func hasFiniteValue(w *conclusion.Workload, figures []workload.Figure) bool {
+func hasFiniteValue(w *conclusion.Workload, figures []workload.MetricName) bool {
 	for _, of := range figures {
 		for _, part := range partsOf(w, of) {
 			if slices.ContainsFunc(w.Series, func(s *comparison.Series) bool { return answer(s, of, part).N > 0 && isFinite(answer(s, of, part)) }) {
@@ -180,6 +180,6 @@ func hasFiniteValue(w *conclusion.Workload, figures []workload.Figure) bool {
 	return false
 }
 
-func isThroughput(of workload.Figure) bool {
+func isThroughput(of workload.MetricName) bool {
 	return of == workload.FigureThroughput || of == workload.FigurePerThread
 }

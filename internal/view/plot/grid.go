@@ -92,7 +92,7 @@ const maxGrids = 3
 
 // gridAxes returns the keys of the x and y axes. `over` names them as X,Y. If `over` is
 // empty, exactly two keys must vary. The node count is ignored if two other keys vary.
-func gridAxes(runs []*comparison.Run, over string) (x, y string, err error) {
+func gridAxes(runs []*comparison.ComparedRun, over string) (x, y string, err error) {
 	var keys []string
 	if over != "" {
 		names := strings.Split(over, ",")
@@ -165,7 +165,7 @@ func sideKeys(w *conclusion.Workload, keys []string) []string {
 // plane places the values of a metric on a grid.
 type plane struct {
 	l             *conclusion.Workload
-	of            workload.Figure
+	of            workload.MetricName
 	x, y          string
 	columns, rows []string // the values of x and y
 	narrowed      bool     // l lacks some of the compared series
@@ -207,13 +207,15 @@ func (pl plane) sides(keys []string, part comparison.Part) (panels []chart.Panel
 	value := func(s *comparison.Series, key string) string { return valueOf(pl.l, s, key) }
 	sides := map[string]chart.Grid{}
 	v := variantsOf(pl.l, keys)
-	measuredFirst := func(a, b *comparison.Series) int { return v.index(a.Rows[0].Run) - v.index(b.Rows[0].Run) }
+	measuredFirst := func(a, b *comparison.Series) int {
+		return v.index(a.Rows[0].ComparedRun) - v.index(b.Rows[0].ComparedRun)
+	}
 	for _, s := range slices.SortedStableFunc(slices.Values(pl.l.Series), measuredFirst) {
 		values := valuesOf(pl.l, s, keys)
 		cells, known := sides[idOf(values)]
 		if !known {
 			var panel chart.Panel
-			name := v.series(s.Rows[0].Run, keys, values).Name()
+			name := v.series(s.Rows[0].ComparedRun, keys, values).Name()
 			panel, cells = pl.panel(cmp.Or(name, pl.l.Names.Name(s.Store)), scaleOf(definitionOf(pl.l, pl.of).Unit).Unit)
 			panel.Y.Of = string(definitionOf(pl.l, pl.of).Unit)
 			panels, sides[idOf(values)] = append(panels, panel), cells

@@ -84,7 +84,7 @@ func caveatsOfLines(whole *conclusion.Workload, lines timeseries.Group) *conclus
 	w.Series = nil
 	var kept claim
 	for _, s := range whole.Series {
-		run := s.Rows[0].Run
+		run := s.Rows[0].ComparedRun
 		hasSetup := func(l *timeseries.Line) bool {
 			return (l.Nodes == 0 || run.Nodes == l.Nodes) && (l.Threads == 0 || run.Threads == l.Threads)
 		}

@@ -47,7 +47,7 @@ func historyFilter(w *conclusion.Workload, h *historygate.History, o Options) (f
 }
 
 // historyKey returns the selection key for a history's x axis.
-func historyKey(runs []*comparison.Run, over string) (string, error) {
+func historyKey(runs []*comparison.ComparedRun, over string) (string, error) {
 	for _, name := range []string{over, selection.LabelPrefix + over} {
 		key, known := selection.Lookup(name)
 		if !known || key.Of == selection.Operations || !slices.Contains(append(selection.KeysOf(runs), "run", "experiment"), name) {
@@ -72,7 +72,7 @@ type gridCell struct {
 // arrange gives each line a cell, and returns the parts, the most important first. A part has a row for each
 // cluster size. A single setup has a column for each operation and metric instead.
 func (c *historyChart) arrange(lines timeseries.Group, by, over string) (parts []timeseries.Group) {
-	newest := func(l *timeseries.Line) *comparison.Run { return historygate.FirstRunAt(l.Series.Newest()) }
+	newest := func(l *timeseries.Line) *comparison.ComparedRun { return historygate.FirstRunAt(l.Series.Newest()) }
 	lines = slices.SortedStableFunc(slices.Values(lines), func(x, y *timeseries.Line) int { return compareTyped(c.load.Keys, newest(x), newest(y)) })
 	c.oneSetup = len(lines.BySetup()) == 1
 	c.cells = map[*timeseries.Line]gridCell{}
@@ -139,7 +139,7 @@ func (c *historyChart) measureOf(l *timeseries.Line) string {
 	case l.Metric.Name == string(workload.FigureThroughput):
 		return l.Operation() + " per second"
 	}
-	return label(c.load, workload.Figure(l.Metric.Name)) + " of " + l.Operation()
+	return label(c.load, workload.MetricName(l.Metric.Name)) + " of " + l.Operation()
 }
 
 // nameCount is like [format.Count], but returns "" for an unknown number, which is 0.

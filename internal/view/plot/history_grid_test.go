@@ -258,8 +258,8 @@ func TestOnlyDoubtfulResultsAreHollow(t *testing.T) {
 		}
 	}}.records())
 	h := historygate.Of(c.Comparison, 0)
-	h.OverTime = history.Tables([]*history.Table{{Rows: []history.Row{
-		{Result: &history.Result{Runs: []int64{10, 11, 12}, Incomplete: true, Failures: "37 % of set operations failed"}},
+	h.OverTime = history.Tables([]*history.ResultTable{{Rows: []history.Row{
+		{Measurement: &history.Measurement{Runs: []int64{10, 11, 12}, Incomplete: true, Failures: "37 % of set operations failed"}},
 	}}})
 	f, err := History(c, h, Options{})
 	if err != nil {

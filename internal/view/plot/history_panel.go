@@ -29,7 +29,7 @@ func (c *historyChart) panelsOf(lines timeseries.Group) []chart.Panel {
 	if first.Ratios != nil {
 		return []chart.Panel{asRatios(p, chart.Parity{})}
 	}
-	addTargets(&p, c.load, workload.Figure(first.Metric.Name), comparison.Part(first.Part))
+	addTargets(&p, c.load, workload.MetricName(first.Metric.Name), comparison.Part(first.Part))
 	if !c.oneSetup || len(tracks) != 2 || tracks[0].Series.Store == tracks[1].Series.Store {
 		return []chart.Panel{p}
 	}

@@ -21,7 +21,7 @@ import (
 type sizingsChart struct {
 	chart.Figure
 
-	table    *history.Table
+	table    *history.ResultTable
 	repeats  []history.Repeat
 	axis     *chart.Axis
 	hollow   bool
@@ -29,7 +29,7 @@ type sizingsChart struct {
 }
 
 // SizingHistory draws a table of sizings. The workload has their runs.
-func SizingHistory(w *conclusion.Workload, t *history.Table, o Options) (chart.Figure, error) {
+func SizingHistory(w *conclusion.Workload, t *history.ResultTable, o Options) (chart.Figure, error) {
 	b := &sizingsChart{Figure: figure("", "", w), table: t, repeats: t.Repeats()}
 	candidates, lone := b.candidates()
 	metrics, err := b.metrics(candidates, o)

@@ -49,7 +49,7 @@ func (k Kind) formFor(w *conclusion.Workload) Kind {
 	}
 	ordinary := *k.ordinary
 	ordinary.Name = k.Name
-	if len(w.Sizings()) > 0 && (slices.ContainsFunc(w.Basis().Runs, (*comparison.Run).OfSizing) || ordinary.Fits(w) != nil) {
+	if len(w.Sizings()) > 0 && (slices.ContainsFunc(w.Basis().Runs, (*comparison.ComparedRun).OfSizing) || ordinary.Fits(w) != nil) {
 		return k
 	}
 	return ordinary

@@ -23,7 +23,7 @@ func legend(w *conclusion.Workload) []chart.Series {
 	names := make([]chart.Series, len(w.Series))
 	v := variantsOf(w, w.Keys)
 	for i, s := range w.Series {
-		names[i] = v.series(s.Rows[0].Run, w.Keys, s.Values)
+		names[i] = v.series(s.Rows[0].ComparedRun, w.Keys, s.Values)
 	}
 	return names
 }
@@ -73,7 +73,7 @@ func joinWords(words ...string) string { return chart.Series{Words: words}.Name(
 // nameOperations names the operations of a panel, as in "writes", "local reads" or, for a rate, "locks". It lists
 // them as the workload does if one has no such noun, for example because other panels have writes too. A part
 // without an operation stands for its phase.
-func (b *builder) nameOperations(of workload.Figure, own comparison.Part) (title string, plural bool) {
+func (b *builder) nameOperations(of workload.MetricName, own comparison.Part) (title string, plural bool) {
 	all := b.l.Parts
 	if string(of) == b.l.Primary().Name && setupsOf(b.l) != nil { // these results omit the operations that are only background load
 		all = withAllOperations(b.l).Answering()
@@ -102,7 +102,7 @@ func (b *builder) nameOperations(of workload.Figure, own comparison.Part) (title
 }
 
 // pluralOf returns the noun that tells an operation from all others, or "".
-func (b *builder) pluralOf(of workload.Figure, p comparison.Part, all []comparison.Part) string {
+func (b *builder) pluralOf(of workload.MetricName, p comparison.Part, all []comparison.Part) string {
 	access := finding.AccessOf(p.Op)
 	alike := func(other comparison.Part) bool { return other != p && finding.SharesAccess(p.Op, other.Op) }
 	switch {

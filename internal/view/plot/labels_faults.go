@@ -62,7 +62,7 @@ func describeFault(name string) string {
 
 // headingWithoutOperation returns the heading of a metric that describes a fault or the state of the store, or else "".
 // It names the phase only if that tells panels apart.
-func headingWithoutOperation(w *conclusion.Workload, of workload.Figure, part comparison.Part) string {
+func headingWithoutOperation(w *conclusion.Workload, of workload.MetricName, part comparison.Part) string {
 	m := metric.Of(of)
 	heading := format.Capitalize(label(w, of))
 	inPhase := " in phase " + part.Phase

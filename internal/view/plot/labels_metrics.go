@@ -9,7 +9,7 @@ import (
 )
 
 // legendOf explains the metrics that the usual subtitles do not cover, or returns "".
-func legendOf(figures []workload.Figure) string {
+func legendOf(figures []workload.MetricName) string {
 	var legends []string
 	for _, f := range figures {
 		if legend := metric.Of(f).Legend(); legend != "" {
@@ -21,7 +21,7 @@ func legendOf(figures []workload.Figure) string {
 
 // label returns a metric's axis label. For a rate search, the label includes the latency
 // target. In an open loop, throughput is labelled "achieved".
-func label(w *conclusion.Workload, of workload.Figure) string {
+func label(w *conclusion.Workload, of workload.MetricName) string {
 	switch {
 	case groupOf(of) == metric.Throughput && w.Answers.Has(workload.FigureOffered):
 		return "ops/s achieved in total"

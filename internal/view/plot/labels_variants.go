@@ -31,7 +31,7 @@ type variants struct {
 	measured []runGroup // the same without the typed order, which must not change a shade
 }
 
-type runGroup = selection.Group[*comparison.Run]
+type runGroup = selection.Group[*comparison.ComparedRun]
 
 // variantsOf finds the variants among some keys. Each store's are in the typed order, or else in that of their measurement.
 func variantsOf(w *conclusion.Workload, keys []string) (v variants) {
@@ -73,8 +73,8 @@ func variantsOf(w *conclusion.Workload, keys []string) (v variants) {
 }
 
 // compareTyped orders two runs as the user typed their values of some keys.
-func compareTyped(keys []string, a, b *comparison.Run) (order int) {
-	typed := storename.SidesOf([]*comparison.Run{a})
+func compareTyped(keys []string, a, b *comparison.ComparedRun) (order int) {
+	typed := storename.SidesOf([]*comparison.ComparedRun{a})
 	for _, key := range keys {
 		order = cmp.Or(order, typed.Compare(key, a.Value(key), b.Value(key)))
 	}
@@ -82,16 +82,16 @@ func compareTyped(keys []string, a, b *comparison.Run) (order int) {
 }
 
 // storesShare reports whether several stores were given the same value of a key. They are then compared in that setup.
-func storesShare(runs []*comparison.Run, key string) bool {
+func storesShare(runs []*comparison.ComparedRun, key string) bool {
 	return slices.ContainsFunc(selection.GroupBy(runs, key), func(g runGroup) bool { return selection.Varies(g.Rows, "store") })
 }
 
 // inMeasuredOrder sorts groups by their first runs. Numbers keep their order if one experiment took turns between them.
 func inMeasuredOrder(groups []runGroup) []runGroup {
-	earlier := func(a, b *comparison.Run) int {
+	earlier := func(a, b *comparison.ComparedRun) int {
 		return cmp.Or(a.StartedAt.Compare(b.StartedAt), cmp.Compare(a.ID, b.ID))
 	}
-	first := func(g runGroup) *comparison.Run { return slices.MinFunc(g.Rows, earlier) }
+	first := func(g runGroup) *comparison.ComparedRun { return slices.MinFunc(g.Rows, earlier) }
 	isWord := func(value string) bool { return value != "" && !strings.ContainsFunc(value, unicode.IsDigit) }
 	precedes := func(a, b runGroup) bool { return slices.MaxFunc(a.Rows, earlier).StartedAt.Before(first(b).StartedAt) }
 	apart := func(g runGroup) bool {
@@ -112,14 +112,14 @@ func (v variants) determine(key string) bool {
 }
 
 // index returns the position of a run's variant, or -1 if there are none.
-func (v variants) index(r *comparison.Run) int {
+func (v variants) index(r *comparison.ComparedRun) int {
 	return slices.IndexFunc(v.all, func(g runGroup) bool {
 		return g.Rows[0].Store == r.Store && !slices.ContainsFunc(v.keys, func(key string) bool { return g.Rows[0].Value(key) != r.Value(key) })
 	})
 }
 
 // shade returns the [chart.Series.Shade] of a run's variant.
-func (v variants) shade(r *comparison.Run) float64 {
+func (v variants) shade(r *comparison.ComparedRun) float64 {
 	if len(v.all) == 0 {
 		return 0
 	}
@@ -138,7 +138,7 @@ func shadeAt(i, n int) float64 {
 }
 
 // series returns the legend entry of a run, which has some values of some keys.
-func (v variants) series(r *comparison.Run, keys, values []string) chart.Series {
+func (v variants) series(r *comparison.ComparedRun, keys, values []string) chart.Series {
 	names := words(v.names, keys, values)
 	for i, key := range keys {
 		switch {
@@ -153,7 +153,7 @@ func (v variants) series(r *comparison.Run, keys, values []string) chart.Series 
 }
 
 // word names a run's value of one of the keys. A version or a label such as "before" needs no key.
-func (v variants) word(r *comparison.Run, key string) string {
+func (v variants) word(r *comparison.ComparedRun, key string) string {
 	value := r.Value(key)
 	isLabel := strings.HasPrefix(key, selection.LabelPrefix)
 	likeStore := storename.Label(value) != value || slices.ContainsFunc(v.all, func(g runGroup) bool { return g.Rows[0].Store == value })
@@ -196,7 +196,7 @@ func (v variants) describeUnnamed(w *conclusion.Workload, store string) (clauses
 	if len(v.all) > maxDescribed {
 		return nil
 	}
-	var sides [][]*comparison.Run
+	var sides [][]*comparison.ComparedRun
 	for _, g := range v.all {
 		if g.Rows[0].Store == store {
 			sides = append(sides, g.Rows)
@@ -218,6 +218,6 @@ func (v variants) describeUnnamed(w *conclusion.Workload, store string) (clauses
 	return clauses
 }
 
-func variesInAStore(runs []*comparison.Run, key string) bool {
+func variesInAStore(runs []*comparison.ComparedRun, key string) bool {
 	return len(selection.GroupBy(runs, "store", key)) > len(selection.GroupBy(runs, "store"))
 }

@@ -41,7 +41,7 @@ func (b *builder) addFloor() error {
 	for i, s := range w.Series {
 		runs := comparison.RunsOf(s.Rows)
 		own := fsyncOf(runs)
-		if own == 0 || !slices.ContainsFunc(runs, func(r *comparison.Run) bool { return r.Guarantees.Durability == driver.DurableFsync }) {
+		if own == 0 || !slices.ContainsFunc(runs, func(r *comparison.ComparedRun) bool { return r.Guarantees.Durability == driver.DurableFsync }) {
 			continue
 		}
 		var said []string
@@ -63,7 +63,7 @@ func (b *builder) addFloor() error {
 }
 
 // fsyncOf returns the median of the fsync times measured before the runs, or 0.
-func fsyncOf(runs []*comparison.Run) time.Duration {
+func fsyncOf(runs []*comparison.ComparedRun) time.Duration {
 	var times []float64
 	for _, r := range runs {
 		if r.Fsync > 0 {

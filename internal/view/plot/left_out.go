@@ -31,7 +31,7 @@ func LeftOutNote(f *chart.Figure, selected *comparison.Comparison) {
 
 // WarnOfLaterViolations adds a red line if the figure omits a later experiment in which a store violated a guarantee.
 // The provenance records it too.
-func WarnOfLaterViolations(f *chart.Figure, selected []*comparison.Run) {
+func WarnOfLaterViolations(f *chart.Figure, selected []*comparison.ComparedRun) {
 	if f.Provenance.Violations == "" {
 		f.Provenance.Violations = describeLaterViolations(f.Provenance.Runs, selected)
 	}
@@ -41,18 +41,18 @@ func WarnOfLaterViolations(f *chart.Figure, selected []*comparison.Run) {
 	}
 }
 
-func describeLaterViolations(uids []string, selected []*comparison.Run) string {
+func describeLaterViolations(uids []string, selected []*comparison.ComparedRun) string {
 	drawn := runsWith(uids, selected)
 	if len(drawn) == 0 {
 		return ""
 	}
 	shown := comparison.ExperimentsOf(drawn)
-	measured := moreslices.Filter(drawn, func(r *comparison.Run) bool { return r.Origin == nil })
+	measured := moreslices.Filter(drawn, func(r *comparison.ComparedRun) bool { return r.Origin == nil })
 	if len(measured) > 0 { // a published result may be years old
 		drawn = measured
 	}
-	first := slices.MinFunc(drawn, func(a, b *comparison.Run) int { return a.StartedAt.Compare(b.StartedAt) })
-	var later []*comparison.Run
+	first := slices.MinFunc(drawn, func(a, b *comparison.ComparedRun) int { return a.StartedAt.Compare(b.StartedAt) })
+	var later []*comparison.ComparedRun
 	for _, r := range selected {
 		if r.Verified == record.Violated && !r.StartedAt.Before(first.StartedAt) && !slices.Contains(shown, r.Experiment) {
 			later = append(later, r)
@@ -65,17 +65,17 @@ func describeLaterViolations(uids []string, selected []*comparison.Run) string {
 }
 
 // runsWith returns the runs that have one of some UIDs.
-func runsWith(uids []string, all []*comparison.Run) []*comparison.Run {
+func runsWith(uids []string, all []*comparison.ComparedRun) []*comparison.ComparedRun {
 	wanted := map[string]bool{}
 	for _, uid := range uids {
 		wanted[uid] = true
 	}
-	return moreslices.Filter(all, func(r *comparison.Run) bool { return wanted[r.UID] })
+	return moreslices.Filter(all, func(r *comparison.ComparedRun) bool { return wanted[r.UID] })
 }
 
 // lacking names the stores that ran the workload of some runs, but are not among them.
 func lacking(uids []string, selected *comparison.Comparison) []string {
-	var all []*comparison.Run
+	var all []*comparison.ComparedRun
 	for _, w := range selected.Workloads {
 		all = append(all, w.Selected().Runs...)
 	}
@@ -84,7 +84,7 @@ func lacking(uids []string, selected *comparison.Comparison) []string {
 	if len(stores) < 2 {
 		return nil
 	}
-	all = slices.DeleteFunc(all, func(r *comparison.Run) bool { return r.Workload != drawn[0].Workload })
+	all = slices.DeleteFunc(all, func(r *comparison.ComparedRun) bool { return r.Workload != drawn[0].Workload })
 	others := slices.DeleteFunc(selection.ValuesOf(all, "store"), func(store string) bool { return slices.Contains(stores, store) })
 	return storename.Of(all).Each(others)
 }

@@ -162,13 +162,13 @@ func (k Kind) makeOf(whole, w *conclusion.Workload, o Options) (chart.Figure, er
 
 // build builds the figure of all runs of a workload.
 func (k Kind) build(w *conclusion.Workload, o Options) (f chart.Figure, err error) {
-	k.noOutages = k.noOutages && o.Metric == "" && !workload.Figure(w.Primary().Name).OfFaults()
+	k.noOutages = k.noOutages && o.Metric == "" && !workload.MetricName(w.Primary().Name).OfFaults()
 	k.noOutages = k.noOutages || k.Name == "failover" && !outageIsTimeout(w) // it marks the waits of threads itself
 	if k.Name == "throughput" && o.Metric == "" {
 		o.Metric = string(defaultThroughput(w, o)) // the provenance records the choice
 	}
 	requested, _ := requestedMetrics(w, o.Metric) // the chart itself reports an error
-	if k.Name == "cost" && slices.ContainsFunc(requested, func(of workload.Figure) bool { return groupOf(of) != metric.Resources }) {
+	if k.Name == "cost" && slices.ContainsFunc(requested, func(of workload.MetricName) bool { return groupOf(of) != metric.Resources }) {
 		k.form = answersForm
 	}
 	if k.form != nil {

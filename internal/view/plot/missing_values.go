@@ -24,7 +24,7 @@ type missing struct {
 
 // add records that a metric is absent from every series for one part. It skips searches
 // that found no rate, which have their own warning.
-func (m *missing) add(w *conclusion.Workload, f workload.Figure, of comparison.Part) {
+func (m *missing) add(w *conclusion.Workload, f workload.MetricName, of comparison.Part) {
 	name, group := shortLabel(f)+" of "+of.Name, groupOf(f)
 	searched := func(s *comparison.Series) bool { return s.Phase(of.Phase).Searches > 0 }
 	switch {
@@ -42,7 +42,7 @@ func (m *missing) add(w *conclusion.Workload, f workload.Figure, of comparison.P
 
 // addSparse records a percentile that is drawn for a part, if some series has too few samples
 // for it.
-func (m *missing) addSparse(w *conclusion.Workload, f workload.Figure, of comparison.Part) {
+func (m *missing) addSparse(w *conclusion.Workload, f workload.MetricName, of comparison.Part) {
 	lacks := func(s *comparison.Series) bool { return hasSamples(s, of) && s.Answer(f, of).N == 0 }
 	if f.OfLatency() && !slices.Contains(m.sparse, shortLabel(f)) && slices.ContainsFunc(w.Series, lacks) {
 		m.sparse = append(m.sparse, shortLabel(f))
@@ -168,11 +168,11 @@ func (index wordIndex) include(words []string) bool {
 }
 
 // shortLabel returns a metric's short display name.
-func shortLabel(f workload.Figure) string { return metric.Of(f).Short }
+func shortLabel(f workload.MetricName) string { return metric.Of(f).Short }
 
 // withoutSamples explains why a chart of single requests is empty, if all its runs are imported.
-func withoutSamples(runs []*comparison.Run) []string {
-	if slices.ContainsFunc(runs, func(r *comparison.Run) bool { return r.Origin == nil }) {
+func withoutSamples(runs []*comparison.ComparedRun) []string {
+	if slices.ContainsFunc(runs, func(r *comparison.ComparedRun) bool { return r.Origin == nil }) {
 		return nil
 	}
 	return []string{"imported results have no samples"}

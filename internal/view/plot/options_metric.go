@@ -23,11 +23,11 @@ func (k Kind) MetricsToRead(list string) string {
 }
 
 func isPerThread(name string) bool {
-	return workload.Figure(strings.TrimSpace(name)) == workload.FigurePerThread
+	return workload.MetricName(strings.TrimSpace(name)) == workload.FigurePerThread
 }
 
 // requestedMetrics parses [Options.Metric]. It returns each metric once, with aliases resolved.
-func requestedMetrics(w *conclusion.Workload, list string) (figures []workload.Figure, _ error) {
+func requestedMetrics(w *conclusion.Workload, list string) (figures []workload.MetricName, _ error) {
 	for word := range strings.SplitSeq(list, ",") {
 		names, err := comparison.ParseMetrics(word)
 		if isPerThread(word) {
@@ -35,11 +35,11 @@ func requestedMetrics(w *conclusion.Workload, list string) (figures []workload.F
 		} else if err != nil {
 			return nil, err
 		}
-		if len(names) > 0 && !slices.Contains(figures, workload.Figure(names[0])) {
-			figures = append(figures, workload.Figure(names[0]))
+		if len(names) > 0 && !slices.Contains(figures, workload.MetricName(names[0])) {
+			figures = append(figures, workload.MetricName(names[0]))
 		}
 	}
-	if slices.ContainsFunc(figures, workload.Figure.OfFaults) {
+	if slices.ContainsFunc(figures, workload.MetricName.OfFaults) {
 		return figures, withFaults(w)
 	}
 	return figures, nil
@@ -57,7 +57,7 @@ func withMetrics(w *conclusion.Workload, list string) (*conclusion.Workload, err
 }
 
 // oneMetric returns the requested metric, or else the primary one.
-func oneMetric(w *conclusion.Workload, list string) (workload.Figure, error) {
+func oneMetric(w *conclusion.Workload, list string) (workload.MetricName, error) {
 	figures, err := requestedMetrics(w, list)
 	switch {
 	case err != nil:
@@ -65,7 +65,7 @@ func oneMetric(w *conclusion.Workload, list string) (workload.Figure, error) {
 	case len(figures) > 1:
 		return "", fmt.Errorf("this chart shows one metric, but %d are requested: %s", len(figures), list)
 	case len(figures) == 0:
-		return workload.Figure(w.Primary().Name), nil
+		return workload.MetricName(w.Primary().Name), nil
 	}
 	return figures[0], nil
 }

@@ -36,16 +36,16 @@ const withoutWrites = "an outage is the longest time without an acknowledged wri
 // which the duration never ended.
 type faultCost struct {
 	name   string
-	figure workload.Figure // empty if no target can limit the duration
-	of     func(*comparison.Fault) (e stats.Estimate, endless int)
+	figure workload.MetricName // empty if no target can limit the duration
+	of     func(*comparison.FaultImpact) (e stats.Estimate, endless int)
 }
 
 const worstThread = "outage of the worst thread"
 
 var costsOfFaults = []faultCost{
-	{"outage", workload.FigureOutage, func(f *comparison.Fault) (stats.Estimate, int) { return f.Outage, f.Silent }},
-	{worstThread, "", func(f *comparison.Fault) (stats.Estimate, int) { return f.OfThread, f.Silent }},
-	{"until throughput recovered", workload.FigureRecovery, func(f *comparison.Fault) (stats.Estimate, int) {
+	{"outage", workload.FigureOutage, func(f *comparison.FaultImpact) (stats.Estimate, int) { return f.Outage, f.Silent }},
+	{worstThread, "", func(f *comparison.FaultImpact) (stats.Estimate, int) { return f.OfThread, f.Silent }},
+	{"until throughput recovered", workload.FigureRecovery, func(f *comparison.FaultImpact) (stats.Estimate, int) {
 		if f.LostOps.N == 0 && f.Silent == 0 { // without a pre-fault throughput, recovery is undefined
 			return f.Recovered, 0
 		}
@@ -60,26 +60,26 @@ func leadingCosts(w *conclusion.Workload) (costs []faultCost) {
 		return nil
 	}
 	for _, period := range impact.Periods {
-		costs = append(costs, costOf(workload.Figure(period.Metric.Name)))
+		costs = append(costs, costOf(workload.MetricName(period.Metric.Name)))
 	}
 	return costs
 }
 
 // costOf returns the duration behind a metric of faults.
-func costOf(of workload.Figure) faultCost {
+func costOf(of workload.MetricName) faultCost {
 	i := slices.IndexFunc(costsOfFaults, func(c faultCost) bool { return c.figure == of })
 	if i >= 0 {
 		return costsOfFaults[i]
 	}
 	m := metric.Of(of)
-	return faultCost{m.Label, of, func(f *comparison.Fault) (stats.Estimate, int) {
+	return faultCost{m.Label, of, func(f *comparison.FaultImpact) (stats.Estimate, int) {
 		unended := moreslices.Filter(f.All, func(one record.Fault) bool { return one.Unended && m.AppliesTo(one) })
 		return f.Period(m.Name), len(unended)
 	}}
 }
 
 // bar returns the duration after a fault, which may be nil, and any reason not to take it at face value.
-func (c faultCost) bar(f *comparison.Fault) (e stats.Estimate, remark string) {
+func (c faultCost) bar(f *comparison.FaultImpact) (e stats.Estimate, remark string) {
 	if f == nil {
 		return e, ""
 	}
@@ -120,7 +120,7 @@ func outage(w *conclusion.Workload, _ Options) (chart.Figure, error) {
 	chart.Align(f.Panels)
 	f.Title = "How long does a fault affect the store?"
 	if len(f.Panels) == len(costsOfFaults) {
-		f.Title = stateOutages(w, "Writes stopped for ", func(f *comparison.Fault) float64 { return f.Outage.Value })
+		f.Title = stateOutages(w, "Writes stopped for ", func(f *comparison.FaultImpact) float64 { return f.Outage.Value })
 	}
 	explainEndless(&f, "an arrow means no recovery in at least half of the runs")
 	explainWhiskers(&f)
@@ -140,7 +140,7 @@ func explainEndless(f *chart.Figure, note string) {
 }
 
 // stateOutages returns a title with the outage of each of one or two stores, or "" if that needs more words.
-func stateOutages(w *conclusion.Workload, opening string, of func(*comparison.Fault) float64) string {
+func stateOutages(w *conclusion.Workload, opening string, of func(*comparison.FaultImpact) float64) string {
 	if len(w.ComparedFaults()) != 1 || len(w.Faults) != 1 || len(w.Series) > min(2, len(selection.ValuesOf(w.Runs, "store"))) || !mayStateValues(w) {
 		return ""
 	}

@@ -19,14 +19,14 @@ type lines struct {
 	key    string
 	values []string // the key's values, in ascending order
 	keys   []string // the keys that distinguish the series
-	series []selection.Group[*comparison.Run]
+	series []selection.Group[*comparison.ComparedRun]
 
 	variants variants
 }
 
 func linesOver(w *conclusion.Workload, key string) lines {
 	// An imported run without a value for the key has no x position.
-	runs := moreslices.Filter(w.Runs, func(r *comparison.Run) bool { return r.Origin == nil || r.Value(key) != "" })
+	runs := moreslices.Filter(w.Runs, func(r *comparison.ComparedRun) bool { return r.Origin == nil || r.Value(key) != "" })
 	keys := moreslices.Filter(w.Keys, func(k string) bool { return k != key })
 	values := selection.ValuesOf(runs, key)
 	slices.SortStableFunc(values, func(a, b string) int { return w.Order([]string{key}, []string{a}, []string{b}) })
@@ -36,7 +36,7 @@ func linesOver(w *conclusion.Workload, key string) lines {
 }
 
 // group divides some runs into the series. Those of a store's variants follow the order of the variants.
-func (ls *lines) group(runs []*comparison.Run) {
+func (ls *lines) group(runs []*comparison.ComparedRun) {
 	ls.series = selection.GroupBy(runs, ls.keys...)
 	slices.SortStableFunc(ls.series, func(a, b runGroup) int {
 		return cmp.Or(ls.variants.index(a.Rows[0])-ls.variants.index(b.Rows[0]), compareTyped(ls.keys, a.Rows[0], b.Rows[0]))
@@ -73,12 +73,12 @@ func rowsAlong(w *conclusion.Workload, key string, main *conclusion.Workload) se
 	varied := w.Copy()
 	varied.Keys = moreslices.Filter(w.Keys, func(k string) bool { return k == "store" || k == key || variesApartFrom(w.Runs, k, key) })
 	over := linesOver(varied, key)
-	isMain := map[*comparison.Run]bool{}
+	isMain := map[*comparison.ComparedRun]bool{}
 	for _, r := range main.Runs {
 		isMain[r] = true
 	}
 	rank := func(line runGroup) int {
-		if slices.ContainsFunc(line.Rows, func(r *comparison.Run) bool { return isMain[r] }) {
+		if slices.ContainsFunc(line.Rows, func(r *comparison.ComparedRun) bool { return isMain[r] }) {
 			return 0
 		}
 		return 1
@@ -102,7 +102,7 @@ func rowsAlong(w *conclusion.Workload, key string, main *conclusion.Workload) se
 
 // variesApartFrom reports whether a key must tell lines apart. A setting that merely follows the cluster size, such as
 // the hosts, need not.
-func variesApartFrom(runs []*comparison.Run, key, axis string) bool {
+func variesApartFrom(runs []*comparison.ComparedRun, key, axis string) bool {
 	if axis == "nodes" && key != "threads" && key != versionKey && !strings.HasPrefix(key, selection.ParamPrefix) {
 		return len(selection.GroupBy(runs, "store", axis, key)) > len(selection.GroupBy(runs, "store", axis))
 	}

@@ -20,14 +20,14 @@ import (
 
 // panelValues supplies the values of one metric in one part.
 type panelValues struct {
-	figure workload.Figure
+	figure workload.MetricName
 	part   comparison.Part
 	of     func(*comparison.Series) stats.Estimate
 	marked bool // an earlier row has the marks of the same requests
 }
 
 // marksOf returns the marks of a metric in some parts of a series, which may be nil.
-func marksOf(s *comparison.Series, of workload.Figure, parts ...comparison.Part) comparison.Marks {
+func marksOf(s *comparison.Series, of workload.MetricName, parts ...comparison.Part) comparison.Marks {
 	return s.Marks(comparison.MetricOf(of), parts...)
 }
 
@@ -120,12 +120,14 @@ func (v panelValues) remark(s *comparison.Series) (text string) {
 }
 
 // stateTimeout returns a sentence if a latency is about as long as the timeout in a phase with failures, or "".
-func stateTimeout(w *conclusion.Workload, figures []workload.Figure, parts []comparison.Part) string {
+func stateTimeout(w *conclusion.Workload, figures []workload.MetricName, parts []comparison.Part) string {
 	var timeouts []string
 	for _, s := range w.Series {
 		timeout := s.Rows[0].Setup.Timeout
 		for _, part := range parts {
-			isNear := func(of workload.Figure) bool { return of.OfLatency() && isTimeout(s, part.Phase, s.Answer(of, part)) }
+			isNear := func(of workload.MetricName) bool {
+				return of.OfLatency() && isTimeout(s, part.Phase, s.Answer(of, part))
+			}
 			if slices.ContainsFunc(figures, isNear) {
 				timeouts = appendOnce(timeouts, format.ExactDuration(timeout))
 			}
@@ -138,7 +140,7 @@ func stateTimeout(w *conclusion.Workload, figures []workload.Figure, parts []com
 }
 
 // noteWorstRun names the worst run that a bar of zero hides, if the metric's worst run counts.
-func noteWorstRun(f *chart.Figure, w *conclusion.Workload, of workload.Figure) {
+func noteWorstRun(f *chart.Figure, w *conclusion.Workload, of workload.MetricName) {
 	definition := metric.Of(of)
 	m, known := comparison.FindMetric(definition.Name)
 	if !known || definition.Aggregation != metric.Worst {

@@ -20,11 +20,11 @@ type setupRows struct {
 }
 
 func setupRowsOf(w *conclusion.Workload) (rows setupRows) {
-	var runs []*comparison.Run
-	seriesOf := map[*comparison.Run]*comparison.Series{}
+	var runs []*comparison.ComparedRun
+	seriesOf := map[*comparison.ComparedRun]*comparison.Series{}
 	for _, s := range w.Series {
-		runs = append(runs, s.Rows[0].Run)
-		seriesOf[s.Rows[0].Run] = s
+		runs = append(runs, s.Rows[0].ComparedRun)
+		seriesOf[s.Rows[0].ComparedRun] = s
 	}
 	stores := lines{keys: []string{"store"}, variants: variantsOf(w, w.Keys)}
 	var keys []string
@@ -45,8 +45,8 @@ func setupRowsOf(w *conclusion.Workload) (rows setupRows) {
 		}
 	}
 	setups := selection.GroupBy(runs, keys...)
-	slices.SortStableFunc(setups, func(a, b selection.Group[*comparison.Run]) int { return w.Order(keys, a.Values, b.Values) })
-	rowOf := map[*comparison.Run]int{}
+	slices.SortStableFunc(setups, func(a, b selection.Group[*comparison.ComparedRun]) int { return w.Order(keys, a.Values, b.Values) })
+	rowOf := map[*comparison.ComparedRun]int{}
 	for i, setup := range setups {
 		rows.names = append(rows.names, nameRow(w.Names, keys, setup.Values))
 		for _, r := range setup.Rows {

@@ -42,7 +42,7 @@ func inPartRows[T any](r partRows, of func(*comparison.Series, comparison.Part) 
 }
 
 // addTargets draws the targets on a metric across the rows that they apply to.
-func (r partRows) addTargets(p *chart.Panel, w *conclusion.Workload, of workload.Figure) {
+func (r partRows) addTargets(p *chart.Panel, w *conclusion.Workload, of workload.MetricName) {
 	var byRow []comparison.Part
 	for _, part := range r.parts {
 		byRow = append(byRow, slices.Repeat(answered(of, part), len(r.names))...)

@@ -23,7 +23,7 @@ type placedLimit struct {
 }
 
 // placedLimits returns the targets on a metric of some parts, which are the x positions of a panel.
-func placedLimits(w *conclusion.Workload, of workload.Figure, parts []comparison.Part) (all []placedLimit) {
+func placedLimits(w *conclusion.Workload, of workload.MetricName, parts []comparison.Part) (all []placedLimit) {
 	for place, part := range parts {
 		for _, limit := range w.TargetLimits(of, part) {
 			i := slices.IndexFunc(all, func(other placedLimit) bool { return other.TargetLimit == limit })
@@ -44,7 +44,7 @@ func placedLimits(w *conclusion.Workload, of workload.Figure, parts []comparison
 
 // answered returns the parts that [comparison.Series.Answer] gives the values of. Its throughput is
 // the total of a phase or client group.
-func answered(of workload.Figure, parts ...comparison.Part) []comparison.Part {
+func answered(of workload.MetricName, parts ...comparison.Part) []comparison.Part {
 	parts = slices.Clone(parts)
 	if of == workload.FigureThroughput {
 		for i := range parts {
@@ -55,7 +55,7 @@ func answered(of workload.Figure, parts ...comparison.Part) []comparison.Part {
 }
 
 // addTargets draws the targets on a panel's metric. The panel shows one part, or has an x position for each.
-func addTargets(p *chart.Panel, w *conclusion.Workload, of workload.Figure, parts ...comparison.Part) {
+func addTargets(p *chart.Panel, w *conclusion.Workload, of workload.MetricName, parts ...comparison.Part) {
 	for _, limit := range placedLimits(w, of, parts) {
 		addTarget(p, limit)
 	}
@@ -63,7 +63,7 @@ func addTargets(p *chart.Panel, w *conclusion.Workload, of workload.Figure, part
 
 // addLatencyTargets draws the targets on some percentiles in a panel that shows all operations. The
 // label names the scope.
-func addLatencyTargets(p *chart.Panel, w *conclusion.Workload, figures ...workload.Figure) {
+func addLatencyTargets(p *chart.Panel, w *conclusion.Workload, figures ...workload.MetricName) {
 	for _, of := range figures {
 		for _, limit := range placedLimits(w, of, w.Parts) {
 			addTarget(p, placedLimit{TargetLimit: limit.TargetLimit})
@@ -86,7 +86,7 @@ func addTarget(p *chart.Panel, limit placedLimit) {
 }
 
 // addVerticalTargets draws the targets on the metric of a panel's x axis, and extends that axis to them.
-func addVerticalTargets(p *chart.Panel, w *conclusion.Workload, of workload.Figure, part comparison.Part) {
+func addVerticalTargets(p *chart.Panel, w *conclusion.Workload, of workload.MetricName, part comparison.Part) {
 	const margin = 1.1
 	for _, limit := range w.TargetLimits(of, part) {
 		if limit.Value == 0 && p.X.Log {
@@ -127,8 +127,8 @@ func stateTargets(f *chart.Figure, w *conclusion.Workload, titled bool) {
 }
 
 // targetedMetrics returns the measures of speed that have a target.
-func targetedMetrics(w *conclusion.Workload) []workload.Figure {
-	return slices.DeleteFunc(append([]workload.Figure{workload.FigureThroughput}, percentiles...), func(of workload.Figure) bool {
+func targetedMetrics(w *conclusion.Workload) []workload.MetricName {
+	return slices.DeleteFunc(append([]workload.MetricName{workload.FigureThroughput}, percentiles...), func(of workload.MetricName) bool {
 		return len(placedLimits(w, of, answered(of, partsOf(w, of)...))) == 0
 	})
 }

@@ -57,7 +57,7 @@ func explainMarks(f *chart.Figure, w *conclusion.Workload) {
 const minSpread = 0.01
 
 // explainCells states how far runs stray from the cells of a grid, which have no room for whiskers, and explains its asterisks.
-func explainCells(f *chart.Figure, w *conclusion.Workload, of workload.Figure) {
+func explainCells(f *chart.Figure, w *conclusion.Workload, of workload.MetricName) {
 	spread := 0.0
 	for _, s := range w.Series {
 		for _, part := range partsOf(w, of) {

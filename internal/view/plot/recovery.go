@@ -21,7 +21,7 @@ import (
 // spans are the durations that the recovery chart shows.
 var spans = [...]struct {
 	name   string
-	figure workload.Figure
+	figure workload.MetricName
 	of     func(record.Fault) (float64, bool)
 }{
 	{"outage", workload.FigureOutage, comparison.OutageOf},
@@ -30,7 +30,7 @@ var spans = [...]struct {
 
 // recovery shows the outage and recovery time of every fault: as distributions, or as bars if the faults are few.
 func recovery(w *conclusion.Workload, o Options) (chart.Figure, error) {
-	title := stateOutages(w, "The median outage is ", func(f *comparison.Fault) float64 { return medianOf(durationsOf(f, comparison.OutageOf)) })
+	title := stateOutages(w, "The median outage is ", func(f *comparison.FaultImpact) float64 { return medianOf(durationsOf(f, comparison.OutageOf)) })
 	f := figure(title, withoutWrites, w)
 	if slices.ContainsFunc(w.Series, distributed) {
 		drawDistributions(&f, w, o)
@@ -50,7 +50,7 @@ func drawEachFault(f *chart.Figure, w *conclusion.Workload, o Options) {
 	f.Series = rows.stores
 	addNotes(f, "each bar is one fault")
 	faults := inPartRows(rows, func(s *comparison.Series, part comparison.Part) []record.Fault {
-		return cmp.Or(s.Fault(part), &comparison.Fault{}).All
+		return cmp.Or(s.Fault(part), &comparison.FaultImpact{}).All
 	})
 	timeouts := inPartRows(rows, func(s *comparison.Series, part comparison.Part) float64 {
 		fault := s.Fault(part)
@@ -92,7 +92,7 @@ func drawEachFault(f *chart.Figure, w *conclusion.Workload, o Options) {
 }
 
 // nthDuration returns the bar of one fault. It is empty if there is no such fault, or if its recovery could not be observed.
-func nthDuration(faults []record.Fault, n int, figure workload.Figure, of func(record.Fault) (float64, bool)) stats.Estimate {
+func nthDuration(faults []record.Fault, n int, figure workload.MetricName, of func(record.Fault) (float64, bool)) stats.Estimate {
 	if n >= len(faults) {
 		return stats.Estimate{}
 	}
@@ -164,7 +164,7 @@ func separatePoints(times []float64) (points []chart.Point) {
 }
 
 // durationsOf returns a duration of each fault in ascending order. One that never ended is infinite.
-func durationsOf(f *comparison.Fault, of func(record.Fault) (float64, bool)) (times []float64) {
+func durationsOf(f *comparison.FaultImpact, of func(record.Fault) (float64, bool)) (times []float64) {
 	if f == nil {
 		return nil
 	}

@@ -73,7 +73,7 @@ const fewestDistributed = 5
 
 // distributed reports whether a series has enough faults of one kind to plot a distribution.
 func distributed(s *comparison.Series) bool {
-	return slices.ContainsFunc(s.Faults, func(f comparison.Fault) bool { return f.Faults >= fewestDistributed })
+	return slices.ContainsFunc(s.Faults, func(f comparison.FaultImpact) bool { return f.Faults >= fewestDistributed })
 }
 
 // countWithUsage returns the number of series whose resource usage is known.

@@ -34,13 +34,13 @@ func setupsOf(w *conclusion.Workload) *difference.SetupGrid {
 }
 
 // setupOf returns the setup of a series, which is empty unless the summary compares setups.
-func setupOf(w *conclusion.Workload, s *comparison.Series) finding.Setup {
+func setupOf(w *conclusion.Workload, s *comparison.Series) finding.NamedSetup {
 	for _, setup := range w.Summary.Findings.BySetup.All {
 		if slices.Contains(setup.Series, s.Name) {
 			return setup
 		}
 	}
-	return finding.Setup{}
+	return finding.NamedSetup{}
 }
 
 // withMainSetup narrows a workload to the series that differ from the main setup only in the store and in some keys.
@@ -75,7 +75,7 @@ func withSetups(w *conclusion.Workload, setups []*difference.Setup) *conclusion.
 // withVariants narrows a workload to one series for each store and each value of the varied settings.
 func withVariants(w *conclusion.Workload, v *finding.Variation) *conclusion.Workload {
 	return withSeries(w, func(s *comparison.Series) bool {
-		return slices.ContainsFunc(v.Variants, func(variant finding.Setup) bool { return slices.Contains(variant.Series, s.Name) })
+		return slices.ContainsFunc(v.Variants, func(variant finding.NamedSetup) bool { return slices.Contains(variant.Series, s.Name) })
 	})
 }
 
@@ -91,7 +91,7 @@ func mainSeries(w *conclusion.Workload) []*comparison.Series {
 	})
 }
 
-func mainSize(runs []*comparison.Run) design.Size {
+func mainSize(runs []*comparison.ComparedRun) design.Size {
 	var sizes []design.Size
 	for _, g := range selection.GroupBy(runs, "nodes", "threads") {
 		stores := len(selection.ValuesOf(g.Rows, "store"))
@@ -143,11 +143,11 @@ func withSeries(w *conclusion.Workload, keep func(*comparison.Series) bool) *con
 	narrowed := summarized(w).Copy()
 	narrowed.Series = series
 	narrowed.Runs = runsOfSeries(w.Runs, series)
-	kept := map[*comparison.Run]bool{}
+	kept := map[*comparison.ComparedRun]bool{}
 	for _, r := range narrowed.Runs {
 		kept[r] = true
 	}
-	narrowed.Rows = moreslices.Filter(w.Rows, func(r *comparison.Row) bool { return kept[r.Run] })
+	narrowed.Rows = moreslices.Filter(w.Rows, func(r *comparison.Row) bool { return kept[r.ComparedRun] })
 	narrowed.Compared = len(narrowed.Runs)
 	narrowed.Caveats = caveatsOfSeries(w, narrowed)
 	return narrowed
@@ -181,14 +181,14 @@ func cellsOfSeries(d *difference.Differences, groups [][]difference.Compared, se
 }
 
 // runsOfSeries returns those runs that some series have.
-func runsOfSeries(runs []*comparison.Run, series []*comparison.Series) []*comparison.Run {
-	kept := map[*comparison.Run]bool{}
+func runsOfSeries(runs []*comparison.ComparedRun, series []*comparison.Series) []*comparison.ComparedRun {
+	kept := map[*comparison.ComparedRun]bool{}
 	for _, s := range series {
 		for _, row := range s.Rows {
-			kept[row.Run] = true
+			kept[row.ComparedRun] = true
 		}
 	}
-	return moreslices.Filter(runs, func(r *comparison.Run) bool { return kept[r] })
+	return moreslices.Filter(runs, func(r *comparison.ComparedRun) bool { return kept[r] })
 }
 
 // withoutLonePoints omits the setups that were measured at a single count of threads or nodes, because they would be
@@ -197,13 +197,13 @@ func withoutLonePoints(w *conclusion.Workload, key string) *conclusion.Workload 
 	if key != "threads" && key != "nodes" {
 		return w
 	}
-	lone := map[*comparison.Run]bool{}
+	lone := map[*comparison.ComparedRun]bool{}
 	for _, line := range linesOver(w, key).series {
 		for _, r := range line.Rows {
 			lone[r] = !selection.Varies(line.Rows, key)
 		}
 	}
-	isLone := func(s *comparison.Series) bool { return lone[s.Rows[0].Run] }
+	isLone := func(s *comparison.Series) bool { return lone[s.Rows[0].ComparedRun] }
 	connected := withSeries(w, func(s *comparison.Series) bool { return !isLone(s) })
 	stores := w.Summarize().Findings.BySetup.Stores
 	if len(stores) == 0 || slices.ContainsFunc(mainSeries(w), isLone) || len(selection.ValuesOf(connected.Runs, "store")) < len(stores) {

@@ -52,7 +52,7 @@ func SlidesOf(w *conclusion.Workload) []Slide {
 
 // OfComparisonSuite reports whether some runs belong to the suite that has the [Slides].
 func OfComparisonSuite(w *conclusion.Workload) bool {
-	return slices.ContainsFunc(w.Runs, func(r *comparison.Run) bool {
+	return slices.ContainsFunc(w.Runs, func(r *comparison.ComparedRun) bool {
 		return strings.HasPrefix(r.Labels["suite"], nextcommand.ComparisonSuite+"@")
 	})
 }

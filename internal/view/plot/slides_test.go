@@ -65,15 +65,15 @@ func TestASlideNeedsItsSettingToVary(t *testing.T) {
 func TestOnlyLocalRunsAreSaidToShareAMachine(t *testing.T) {
 	_, all := matrixOf(threeStores[:2])
 	for name, c := range map[string]struct {
-		change func(*comparison.Run)
+		change func(*comparison.ComparedRun)
 		want   bool
 	}{
-		"local":               {func(*comparison.Run) {}, true},
-		"an existing cluster": {func(r *comparison.Run) { r.Setup.External = true }, false},
-		"remote nodes":        {func(r *comparison.Run) { r.Setup.NodeHosts = []string{"ssh:a"} }, false},
-		"remote load":         {func(r *comparison.Run) { r.Setup.Hosts = []string{"ssh:a"} }, false},
-		"imported":            {func(r *comparison.Run) { r.Origin = &record.Origin{} }, false},
-		"another machine":     {func(r *comparison.Run) { r.Environment = -1 }, false},
+		"local":               {func(*comparison.ComparedRun) {}, true},
+		"an existing cluster": {func(r *comparison.ComparedRun) { r.Setup.External = true }, false},
+		"remote nodes":        {func(r *comparison.ComparedRun) { r.Setup.NodeHosts = []string{"ssh:a"} }, false},
+		"remote load":         {func(r *comparison.ComparedRun) { r.Setup.Hosts = []string{"ssh:a"} }, false},
+		"imported":            {func(r *comparison.ComparedRun) { r.Origin = &record.Origin{} }, false},
+		"another machine":     {func(r *comparison.ComparedRun) { r.Environment = -1 }, false},
 	} {
 		w := comparisontest.Workload(t, all)
 		w.Details.Environments = []record.Environment{{ID: w.Runs[1].Environment, CPU: "Acme", Cores: 8}, {ID: -1, CPU: "Acme", Cores: 2}}

@@ -70,7 +70,7 @@ func sharedLabels(w *conclusion.Workload) (texts []string) {
 // of a sizing are omitted, because they concern only its failovers.
 func describeSharedFault(w *conclusion.Workload) string {
 	faults := selection.ValuesOf(w.Runs, selection.Fault)
-	isSizing := slices.ContainsFunc(w.Runs, (*comparison.Run).OfSizing)
+	isSizing := slices.ContainsFunc(w.Runs, (*comparison.ComparedRun).OfSizing)
 	if len(faults) != 1 || faults[0] == "" || isSizing || slices.Contains(w.Keys, selection.Fault) {
 		return ""
 	}
@@ -112,7 +112,7 @@ func stateThrottled(w *conclusion.Workload) string {
 
 // describeSetup returns the facts that all drawn runs share, and that their conditions do not state.
 func (b *builder) describeSetup(k Kind) []string {
-	shares := (*comparison.Run).SharesConnections
+	shares := (*comparison.ComparedRun).SharesConnections
 	return []string{
 		b.unstatedSettings(),
 		format.If(slices.ContainsFunc(b.l.Runs, shares) && !slices.ContainsFunc(b.shown.Runs, shares), "no shared connections"),

@@ -27,7 +27,7 @@ func (o Options) axis() string {
 
 // swept returns the key that `over` names for a sweep's x axis. Without a name, exactly one key other than the node
 // count must vary, or else only the node count.
-func swept(runs []*comparison.Run, over string) (string, error) {
+func swept(runs []*comparison.ComparedRun, over string) (string, error) {
 	keys := []string{"threads"} // all keys that can be swept
 	for _, key := range selection.KeysOf(runs) {
 		if strings.HasPrefix(key, selection.ParamPrefix) {
@@ -64,7 +64,7 @@ func swept(runs []*comparison.Run, over string) (string, error) {
 	i := slices.IndexFunc(keys, func(key string) bool { return over == key || over == nameOf(key) })
 	if i < 0 { // the name as --option takes it, or without a prefix
 		i = slices.IndexFunc(keys, func(key string) bool {
-			return over == selection.Short(key) || slices.ContainsFunc(runs, func(r *comparison.Run) bool { return over == r.Store+"."+selection.Short(key) })
+			return over == selection.Short(key) || slices.ContainsFunc(runs, func(r *comparison.ComparedRun) bool { return over == r.Store+"."+selection.Short(key) })
 		})
 	}
 	if i < 0 && isSetting(over) && slices.Contains(selection.KeysOf(runs), over) {
@@ -74,7 +74,7 @@ func swept(runs []*comparison.Run, over string) (string, error) {
 		return "", usererr.With(usererr.ChangeOver,
 			usererr.Errorf(ErrOver, "cannot plot over %s: the selected runs have no such parameter, only %s", over, nameAll(keys)))
 	}
-	lacking := slices.IndexFunc(runs, func(r *comparison.Run) bool { return r.Origin == nil && r.Value(keys[i]) == "" })
+	lacking := slices.IndexFunc(runs, func(r *comparison.ComparedRun) bool { return r.Origin == nil && r.Value(keys[i]) == "" })
 	if lacking >= 0 && isSetting(keys[i]) {
 		return "", usererr.Errorf(ErrOver, "cannot plot over %s: run %d of %s has no value for it; "+
 			"select only the runs that have one, as in 'NOT %s:\"\"'",
@@ -89,10 +89,10 @@ func swept(runs []*comparison.Run, over string) (string, error) {
 
 // sweptSettings returns the options and environment variables that differ between the runs of
 // one store. They are series of a chart unless the user asks to plot over them.
-func sweptSettings(runs []*comparison.Run) []string {
+func sweptSettings(runs []*comparison.ComparedRun) []string {
 	stores := selection.GroupBy(runs, "store")
 	return moreslices.Filter(selection.KeysOf(runs), func(key string) bool {
-		return isSetting(key) && slices.ContainsFunc(stores, func(store selection.Group[*comparison.Run]) bool { return selection.Differs(store.Rows, key) })
+		return isSetting(key) && slices.ContainsFunc(stores, func(store selection.Group[*comparison.ComparedRun]) bool { return selection.Differs(store.Rows, key) })
 	})
 }
 
@@ -102,8 +102,8 @@ func isSetting(key string) bool {
 
 // isSwept reports whether the runs were configured to differ in a key. With client groups,
 // the thread count never counts as swept, because it is derived from the parameters.
-func isSwept(runs []*comparison.Run, key string) bool {
-	return selection.Differs(runs, key) && (key != "threads" || !slices.ContainsFunc(runs, (*comparison.Run).Grouped))
+func isSwept(runs []*comparison.ComparedRun, key string) bool {
+	return selection.Differs(runs, key) && (key != "threads" || !slices.ContainsFunc(runs, (*comparison.ComparedRun).Grouped))
 }
 
 // The errors of a sweep.

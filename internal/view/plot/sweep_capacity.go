@@ -28,7 +28,7 @@ func searchesOf(w *conclusion.Workload, over string) (searches []*sizing.Capacit
 		return nil
 	}
 	selected := func(run sizing.CapacityRun) bool {
-		return slices.ContainsFunc(w.Runs, func(r *comparison.Run) bool { return r.ID == run.ID })
+		return slices.ContainsFunc(w.Runs, func(r *comparison.ComparedRun) bool { return r.ID == run.ID })
 	}
 	for _, c := range w.Verdict.Capacities {
 		if (over == "" || over == c.Param || over == selection.ParamPrefix+c.Param) &&

@@ -54,7 +54,7 @@ func targetsOfRuns(w *conclusion.Workload, _ Options) (chart.Figure, error) {
 		limit := results[0].Limit
 		f.Panels = append(f.Panels, chart.Panel{
 			Title:   name,
-			Results: resultsOf(workload.Figure(results[0].Metric), comparison.Part{}),
+			Results: resultsOf(workload.MetricName(results[0].Metric), comparison.Part{}),
 			Groups:  rows.names,
 			Y:       barScale(sizing.CapacityMeasure{Unit: results[0].Unit, Limit: &limit}, bars.Estimates),
 			Marks:   []chart.Mark{bars, chart.Target{At: limit, Label: strings.TrimSpace(targetLabel)}},
@@ -71,7 +71,7 @@ func targetsOfRuns(w *conclusion.Workload, _ Options) (chart.Figure, error) {
 }
 
 func isResultOf(r comparison.TargetResult, s *comparison.Series) bool {
-	return slices.ContainsFunc(s.Rows, func(row *comparison.Row) bool { return slices.Contains(r.JudgedRuns(), row.Run) })
+	return slices.ContainsFunc(s.Rows, func(row *comparison.Row) bool { return slices.Contains(r.JudgedRuns(), row.ComparedRun) })
 }
 
 func worstValue(r comparison.TargetResult) stats.Estimate {

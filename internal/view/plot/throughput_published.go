@@ -30,7 +30,7 @@ func (b *builder) addPublished() error {
 		}
 		threads := set.Results[0].Threads
 		known = append(known, fmt.Sprintf("throughput of %s with %d threads", name, threads))
-		if name != w.Name || !slices.ContainsFunc(w.Runs, func(r *comparison.Run) bool { return r.Threads == threads }) {
+		if name != w.Name || !slices.ContainsFunc(w.Runs, func(r *comparison.ComparedRun) bool { return r.Threads == threads }) {
 			continue
 		}
 		alike := inRows(b.table, func(s *comparison.Series) bool { return s.Rows[0].Threads == threads })

@@ -76,7 +76,7 @@ func (t timed) describeBands() string {
 }
 
 // waitedFor returns the timeout that explains a fault's outages.
-func waitedFor(run *comparison.Run, f record.Fault) time.Duration {
+func waitedFor(run *comparison.ComparedRun, f record.Fault) time.Duration {
 	ofRecipe := load.RecipeTimeoutMultiple * run.Setup.Timeout
 	if f.Recovery.ThreadOutage > ofRecipe/2 {
 		return ofRecipe
@@ -123,7 +123,7 @@ func (t timed) stateOutage(w *conclusion.Workload, store string) []string {
 
 func outageIsTimeout(w *conclusion.Workload) bool {
 	return slices.ContainsFunc(w.Series, func(s *comparison.Series) bool {
-		return slices.ContainsFunc(s.Faults, func(f comparison.Fault) bool { return f.OutageIsTimeout })
+		return slices.ContainsFunc(s.Faults, func(f comparison.FaultImpact) bool { return f.OutageIsTimeout })
 	})
 }
 

@@ -41,7 +41,7 @@ func buildOrdinary(whole, part *conclusion.Workload, build func(*conclusion.Work
 // returns nil if there is none, or if the user has selected steps in order to compare them.
 func searchBehind(whole, part *conclusion.Workload) *verdict.Verdict {
 	hasSteps := func(w *conclusion.Workload, v *verdict.Verdict) bool {
-		return slices.ContainsFunc(w.Runs, func(r *comparison.Run) bool { return r.Experiment == v.Experiment })
+		return slices.ContainsFunc(w.Runs, func(r *comparison.ComparedRun) bool { return r.Experiment == v.Experiment })
 	}
 	conclusion := whole.SearchVerdict()
 	if conclusion != nil && hasSteps(part, conclusion) {

@@ -51,7 +51,7 @@ func formatNanoseconds(x float64) string { return format.Duration(time.Duration(
 
 // definitionOf defines a metric as the workload's runs do, because only they know a plugin's own
 // server metrics.
-func definitionOf(w *conclusion.Workload, f workload.Figure) metric.Metric {
+func definitionOf(w *conclusion.Workload, f workload.MetricName) metric.Metric {
 	of := metric.Of(f)
 	if of.Server == nil {
 		return of
@@ -67,7 +67,7 @@ func definitionOf(w *conclusion.Workload, f workload.Figure) metric.Metric {
 	return of
 }
 
-func groupOf(f workload.Figure) metric.Group { return metric.Of(f).Group }
+func groupOf(f workload.MetricName) metric.Group { return metric.Of(f).Group }
 
 // withAllOperations widens the default `answers` of a workload, which single out an operation only to rank the stores.
 func withAllOperations(w *conclusion.Workload) *conclusion.Workload {
@@ -78,17 +78,19 @@ func withAllOperations(w *conclusion.Workload) *conclusion.Workload {
 	widened.Answers.Ops = nil
 	widened.Answers.Phases = nil
 	if !w.Answers.Has(workload.FigureThroughput) {
-		widened.Answers.Figures = slices.Concat([]workload.Figure{workload.FigureThroughput}, w.Answers.Figures)
+		widened.Answers.Figures = slices.Concat([]workload.MetricName{workload.FigureThroughput}, w.Answers.Figures)
 	}
 	return widened
 }
 
 // answersOf returns the metrics that a chart of a workload has by default.
-func answersOf(w *conclusion.Workload) []workload.Figure { return withAllOperations(w).Answers.Figures }
+func answersOf(w *conclusion.Workload) []workload.MetricName {
+	return withAllOperations(w).Answers.Figures
+}
 
 // partsOf lists the phases, operations or faults that a primary metric applies to. Watch
 // deliveries have no per-thread throughput.
-func partsOf(w *conclusion.Workload, of workload.Figure) []comparison.Part {
+func partsOf(w *conclusion.Workload, of workload.MetricName) []comparison.Part {
 	parts := withAllOperations(w).ResultsOf(of)
 	if groupOf(of) == metric.PerThread {
 		counted := w.Counted()
@@ -100,7 +102,7 @@ func partsOf(w *conclusion.Workload, of workload.Figure) []comparison.Part {
 // answer returns a series' estimate for a metric and part. N is 0 if there is nothing to draw,
 // such as a percentile with too few samples or a search that found no rate. An outage or a recovery that
 // never ended is [chart.Endless].
-func answer(s *comparison.Series, f workload.Figure, of comparison.Part) stats.Estimate {
+func answer(s *comparison.Series, f workload.MetricName, of comparison.Part) stats.Estimate {
 	e := s.Answer(f, of)
 	if groupOf(f) == metric.Search && e.Value == 0 {
 		return stats.Estimate{}

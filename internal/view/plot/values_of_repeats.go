@@ -10,7 +10,7 @@ import (
 )
 
 // repeats returns each run's value of a metric for one part.
-func repeats(f workload.Figure, of comparison.Part, rows []*comparison.Row) []float64 {
+func repeats(f workload.MetricName, of comparison.Part, rows []*comparison.Row) []float64 {
 	rows = rowsOfPart(f, of, rows)
 	var values []float64
 	switch f {
@@ -31,7 +31,7 @@ func repeats(f workload.Figure, of comparison.Part, rows []*comparison.Row) []fl
 }
 
 // rowsOfPart returns the rows that hold a metric's values for a part.
-func rowsOfPart(f workload.Figure, of comparison.Part, rows []*comparison.Row) []*comparison.Row {
+func rowsOfPart(f workload.MetricName, of comparison.Part, rows []*comparison.Row) []*comparison.Row {
 	if f.OfFaults() {
 		rows = comparison.FaultRowsOf(rows, of)
 	}

@@ -300,7 +300,7 @@ func sidesPanel(d *difference.Differences, cells []difference.Compared) chart.Pa
 	for i, c := range cells {
 		if i == 0 || c.Row != cells[i-1].Row {
 			panel.Groups = append(panel.Groups, resultName(d, c))
-			panel.Results = append(panel.Results, resultsOf(workload.Figure(table.Name), c.Row.Part())...)
+			panel.Results = append(panel.Results, resultsOf(workload.MetricName(table.Name), c.Row.Part())...)
 			for side, cell := range c.Row.Cells {
 				bars.Estimates[side] = append(bars.Estimates[side], cell.Estimate)
 				bars.Unjudged[side] = append(bars.Unjudged[side], side > 0 && cell.Verdict == difference.Same)

@@ -15,12 +15,12 @@ import (
 // This file finds the warnings that belong to the drawn results.
 
 // resultsOf describes a panel that shows a metric of some parts.
-func resultsOf(of workload.Figure, parts ...comparison.Part) (results []chart.Result) {
+func resultsOf(of workload.MetricName, parts ...comparison.Part) (results []chart.Quantity) {
 	for _, p := range parts {
 		if of.OfFaults() || metric.Of(of).Scope == metric.Phase {
 			p = comparison.Part{Phase: p.Phase}
 		}
-		results = append(results, chart.Result{Metric: string(of), Phase: p.Phase, Group: p.Group, Op: p.Op})
+		results = append(results, chart.Quantity{Metric: string(of), Phase: p.Phase, Group: p.Group, Op: p.Op})
 	}
 	return results
 }
@@ -31,7 +31,9 @@ func showsResult(panels []chart.Panel, w *conclusion.Workload, a comparison.Affe
 		a.Op = ""
 	}
 	isSelected := a.Phase == "" || slices.Contains(w.Phases, a.Phase)
-	covers := func(r chart.Result) bool { return a.Covers(comparison.Part{Phase: r.Phase, Group: r.Group, Op: r.Op}) }
+	covers := func(r chart.Quantity) bool {
+		return a.Covers(comparison.Part{Phase: r.Phase, Group: r.Group, Op: r.Op})
+	}
 	shows := func(p chart.Panel) bool { return p.Results == nil || slices.ContainsFunc(p.Results, covers) }
 	return isSelected && (len(panels) == 0 || slices.ContainsFunc(panels, shows))
 }
@@ -48,7 +50,7 @@ func drawnParts(panels []chart.Panel, w *conclusion.Workload) (parts []compariso
 
 func showsMetric(f chart.Figure, matches func(metric.Metric) bool) bool {
 	return slices.ContainsFunc(f.Panels, func(p chart.Panel) bool {
-		return slices.ContainsFunc(p.Results, func(r chart.Result) bool { return matches(metric.Of(r.Metric)) })
+		return slices.ContainsFunc(p.Results, func(r chart.Quantity) bool { return matches(metric.Of(r.Metric)) })
 	})
 }
 

@@ -96,7 +96,7 @@ func addCaveats(f *chart.Figure, w *conclusion.Workload, title claim, caveats []
 
 // warnOfViolations is for the charts of one experiment that do not have the caveat on incomplete runs.
 func warnOfViolations(f *chart.Figure, w *conclusion.Workload) {
-	own := moreslices.Filter(w.SelectedRuns, func(r *comparison.Run) bool { return r.Experiment == w.Runs[0].Experiment })
+	own := moreslices.Filter(w.SelectedRuns, func(r *comparison.ComparedRun) bool { return r.Experiment == w.Runs[0].Experiment })
 	text := describeViolations(own)
 	if text != "" {
 		f.Warnings = slices.Insert(f.Warnings, 0, text)

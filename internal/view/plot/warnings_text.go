@@ -141,9 +141,9 @@ func (t topic) sentence(drawn *conclusion.Workload, caveats []comparison.Caveat)
 }
 
 // describeViolations names the guarantees that each store violated in some runs, or returns "".
-func describeViolations(runs []*comparison.Run) string {
+func describeViolations(runs []*comparison.ComparedRun) string {
 	var sentences []string
-	violating := moreslices.Filter(runs, func(r *comparison.Run) bool { return r.Verified == record.Violated })
+	violating := moreslices.Filter(runs, func(r *comparison.ComparedRun) bool { return r.Verified == record.Violated })
 	for _, store := range selection.GroupBy(violating, "store") {
 		var guarantees []string
 		for _, r := range store.Rows {
@@ -230,7 +230,7 @@ func describeUnequal(w *conclusion.Workload) string {
 	series := map[string][]*comparison.Series{}
 	for _, s := range w.Series {
 		for _, row := range s.Rows {
-			promise := row.Run.Value("promise")
+			promise := row.ComparedRun.Value("promise")
 			if !slices.Contains(series[promise], s) {
 				promises = appendOnce(promises, promise)
 				series[promise] = append(series[promise], s)
@@ -248,7 +248,7 @@ func describeUnequal(w *conclusion.Workload) string {
 		text := cmp.Or(promise, "unknown guarantees")
 		own := series[promise]
 		rows := own[0].Rows
-		row := rows[slices.IndexFunc(rows, func(r *comparison.Row) bool { return r.Run.Value("promise") == promise })]
+		row := rows[slices.IndexFunc(rows, func(r *comparison.Row) bool { return r.ComparedRun.Value("promise") == promise })]
 		ofWrites, ofReads := row.Guarantees.PromiseParts()
 		switch {
 		case len(reads) == 1 && len(writes) > 1:

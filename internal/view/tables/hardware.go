@@ -60,7 +60,7 @@ func UsedFormerHardware(c *conclusion.Comparison, experiments []record.Experimen
 	for _, e := range experiments {
 		named[e.ID] = nextcommand.NamesHardware(e.Command)
 	}
-	former := func(r *comparison.Run) bool { return named[r.Experiment] && r.Setup.Fsync != "" }
+	former := func(r *comparison.ComparedRun) bool { return named[r.Experiment] && r.Setup.Fsync != "" }
 	return slices.ContainsFunc(c.Workloads, func(w *conclusion.Workload) bool { return slices.ContainsFunc(w.Runs, former) })
 }
 

@@ -14,8 +14,8 @@ import (
 )
 
 // OpeningOverTime omits the tables of experiments that merely have too few repeats, because the conclusion pools those.
-func OpeningOverTime(c *conclusion.Comparison) []*history.Table {
-	return slices.DeleteFunc(c.OverTime.ByFirstChange(), func(t *history.Table) bool {
+func OpeningOverTime(c *conclusion.Comparison) []*history.ResultTable {
+	return slices.DeleteFunc(c.OverTime.ByFirstChange(), func(t *history.ResultTable) bool {
 		flawed := slices.ContainsFunc(t.Rows, func(row history.Row) bool { return row.Invalid != "" || row.Incomplete })
 		return c.OverTimeOfSuite || !t.Tested() && !flawed && !t.Changed() || t.List != nil && t.List.Period == ""
 	})
@@ -28,18 +28,18 @@ func SincePrevious(c *conclusion.Comparison) document.Block {
 		return nil
 	}
 	tables := c.OverTime.ByFirstChange()
-	t := tables[max(0, slices.IndexFunc(tables, func(t *history.Table) bool { return t.NewestChange() >= 0 }))]
+	t := tables[max(0, slices.IndexFunc(tables, func(t *history.ResultTable) bool { return t.NewestChange() >= 0 }))]
 	return document.Paragraph(format.If(len(tables) > 1 && !t.Changed(), t.Workload+": ") + t.SincePrevious)
 }
 
 // OverTimeCaption explains the lines and the dates of a [Timeline].
-func OverTimeCaption(t *history.Table) string {
+func OverTimeCaption(t *history.ResultTable) string {
 	text := strings.TrimSpace("Each line has one experiment's own results of " + t.Title() + " " + t.Setup.String())
 	return text + format.If(t.Reference != "", ", with confidence intervals") + ". Dates are in " + format.Zones(t.Rows[0].Started, t.Newest().Started)
 }
 
 // Timeline has a line for each experiment.
-func Timeline(of *history.Table, typed storename.Sides) *document.Columns[int] {
+func Timeline(of *history.ResultTable, typed storename.Sides) *document.Columns[int] {
 	c := document.ColumnsOf(of.AllRows())
 	c.AddNumbers("date", of.ShortDate)
 	c.AddNumbers("exp", func(i int) string { return format.Integer(of.Rows[i].Experiment) })
@@ -59,7 +59,7 @@ func Timeline(of *history.Table, typed storename.Sides) *document.Columns[int] {
 	return c
 }
 
-func leadBetween(of *history.Table, c history.Case, rival string) string {
+func leadBetween(of *history.ResultTable, c history.Case, rival string) string {
 	side := of.Reference
 	r := c.Lead(side, rival)
 	if r.Flaw != "" {

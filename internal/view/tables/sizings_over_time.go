@@ -10,7 +10,7 @@ import (
 
 // SizingsOverTime has a line for each candidate of each sizing. Of several targets, it shows the values of the first, and
 // of those that moved or that some candidate missed.
-func SizingsOverTime(t *history.Table) Table {
+func SizingsOverTime(t *history.ResultTable) Table {
 	targets := shownTargets(t)
 	withHeadroom := anyCandidate(t, func(c history.Candidate) bool { return c.TellsHeadroom })
 	withFailover := anyCandidate(t, func(c history.Candidate) bool { return c.Crash != nil || c.Silence != nil })
@@ -44,11 +44,11 @@ func SizingsOverTime(t *history.Table) Table {
 	return table
 }
 
-func anyCandidate(t *history.Table, is func(history.Candidate) bool) bool {
+func anyCandidate(t *history.ResultTable, is func(history.Candidate) bool) bool {
 	return slices.ContainsFunc(t.Rows, func(row history.Row) bool { return slices.ContainsFunc(row.Candidates, is) })
 }
 
-func shownTargets(t *history.Table) (names []string) {
+func shownTargets(t *history.ResultTable) (names []string) {
 	moved := t.MovedSubjects()
 	for _, row := range t.Rows {
 		for _, c := range row.Candidates {
@@ -63,7 +63,7 @@ func shownTargets(t *history.Table) (names []string) {
 }
 
 // DescribeSizings returns the caption of [SizingsOverTime].
-func DescribeSizings(t *history.Table) string {
+func DescribeSizings(t *history.ResultTable) string {
 	last := t.Newest()
 	text := last.Load
 	if slices.ContainsFunc(t.Rows, func(row history.Row) bool { return row.Load != last.Load }) {
@@ -76,7 +76,7 @@ func DescribeSizings(t *history.Table) string {
 }
 
 // DatesOfSizings has a line for each sizing, with its date and what changed.
-func DatesOfSizings(t *history.Table) (lines []string) {
+func DatesOfSizings(t *history.ResultTable) (lines []string) {
 	for i, row := range t.Rows {
 		remarks := remarksOn(row)
 		lines = append(lines, "Experiment "+row.Name()+format.If(row.OfBaseline, " of the baseline")+", "+t.Date(i)+format.If(remarks != "", ": "+remarks))

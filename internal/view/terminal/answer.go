@@ -26,7 +26,7 @@ import (
 
 // Builder makes the one answer of `run`, `report`, `compare` and every gate. It judges nothing.
 type Builder struct {
-	Terminal
+	Printer
 	*conclusion.Comparison // has the workloads that get a section
 
 	selected           *conclusion.Comparison    // has all workloads
@@ -37,8 +37,8 @@ type Builder struct {
 }
 
 // NewBuilder prepares the answer about a comparison. `asked` has the sides that the user asked to compare, and may be nil.
-func (t Terminal) NewBuilder(c *conclusion.Comparison, asked []*difference.Differences) *Builder {
-	b := &Builder{Terminal: t, selected: c, asked: asked, scope: t.Scope}
+func (t Printer) NewBuilder(c *conclusion.Comparison, asked []*difference.Differences) *Builder {
+	b := &Builder{Printer: t, selected: c, asked: asked, scope: t.Scope}
 	if b.detailed() {
 		b.scope.Hidden = nil
 	}
@@ -50,7 +50,7 @@ func (t Terminal) NewBuilder(c *conclusion.Comparison, asked []*difference.Diffe
 }
 
 // detailed reports whether the answer has every workload, metric and warning.
-func (t Terminal) detailed() bool { return t.More == "" }
+func (t Printer) detailed() bool { return t.More == "" }
 
 func (b *Builder) askedOf(w *conclusion.Workload) *difference.Differences {
 	for _, d := range b.asked {
@@ -153,7 +153,7 @@ func (b *Builder) Section(g *Grid) (s answer.Section) {
 	}
 	s.Footer = g.footer(s.Tables, shown)
 	ofTables := *g // the appendix adds to g.shown
-	s.FooterOf = func(tables []answer.Table) string { return ofTables.footer(tables, shown) }
+	s.FooterOf = func(tables []answer.ValueTable) string { return ofTables.footer(tables, shown) }
 	s.Headline = g.Ref() + ": " + strings.TrimSpace(g.Concluded.Targets+" "+WithoutContest(g.Workload, g.Concluded).Brief)
 	s.Appendix = b.otherTables(g)
 	overTime := b.tablesOverTime(g.Whole)
@@ -180,9 +180,9 @@ func StateConcerns(s *summary.Summary) (sentences []string) {
 	return slices.Concat(sentences, s.Findings.StateAnomalies(), s.Findings.StateShortfalls())
 }
 
-func (t Terminal) namedMetrics() (figures []workload.Figure) {
+func (t Printer) namedMetrics() (figures []workload.MetricName) {
 	for _, name := range moreslices.Filter(strings.Split(t.Metrics, ","), isNotEmpty) {
-		figures = append(figures, workload.Figure(name))
+		figures = append(figures, workload.MetricName(name))
 	}
 	return figures
 }
@@ -267,11 +267,11 @@ func (g *Grid) stateThreadWaits() string {
 
 // tablesOverTime returns the tables that replace a workload's own. These need listed experiments, which have a
 // control store or number more than two.
-func (b *Builder) tablesOverTime(w *conclusion.Workload) []*history.Table {
+func (b *Builder) tablesOverTime(w *conclusion.Workload) []*history.ResultTable {
 	if !b.scope.Listed || b.detailed() || b.Metrics != "" {
 		return nil
 	}
-	return moreslices.Filter(tables.OpeningOverTime(b.Comparison), func(t *history.Table) bool {
+	return moreslices.Filter(tables.OpeningOverTime(b.Comparison), func(t *history.ResultTable) bool {
 		var covered []int64
 		for _, row := range t.Rows {
 			covered = append(covered, row.Experiment)
@@ -321,7 +321,7 @@ func (g *Grid) isWorthDrawing() bool {
 // This file prints the tables that say what changed between experiments.
 
 // changesDocument returns the list of changes for some tables of a comparison.
-func changesDocument(c *conclusion.Comparison, measured []*history.Table) (doc document.Document) {
+func changesDocument(c *conclusion.Comparison, measured []*history.ResultTable) (doc document.Document) {
 	if len(measured) > 0 {
 		list := ChangesIn(c.OverTimeHistory, measured...)
 		doc.Add(document.Paragraph(list.Headline+"."), list.document())

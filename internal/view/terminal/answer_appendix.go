@@ -58,7 +58,7 @@ func (b *Builder) appendix(grids []*Grid) (doc document.Document) {
 		}
 	}
 	facts := slices.Concat([]string{format.If(compared != nil, tables.DescribeTests(compared))}, b.Guarantees, b.Verified, b.Machines)
-	overTime := moreslices.Filter(tables.OpeningOverTime(b.Comparison), func(t *history.Table) bool { return !t.OfSizings() })
+	overTime := moreslices.Filter(tables.OpeningOverTime(b.Comparison), func(t *history.ResultTable) bool { return !t.OfSizings() })
 	return append(doc, changesDocument(b.Comparison, overTime), document.Notes(moreslices.Filter(facts, isNotEmpty), warnings))
 }
 

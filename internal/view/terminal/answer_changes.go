@@ -34,7 +34,7 @@ func (g *Grid) change(at position, side int, m metric.Metric) (change answer.Cha
 	c.Cell = c.Row.Pair(base, side)
 	c.Versus = base
 	c.Side = side
-	gated := moreslices.Filter(g.gated[c.Row], func(r gate.Result) bool { return r.Side == side })
+	gated := moreslices.Filter(g.gated[c.Row], func(r gate.Check) bool { return r.Side == side })
 	if len(gated) > 0 {
 		c = gated[0].Compared
 	}
@@ -73,7 +73,7 @@ func (g *Grid) noteChange(c difference.Compared, m metric.Metric) {
 // are fixed. Its own lead would add only the noise of those shares. An import may come from separate clients.
 func (g *Grid) repeatsLead(at position, m metric.Metric) bool {
 	isShare := m.Additive && at.Op != "" && !at.opensGroup
-	return g.asLeads && isShare && !slices.ContainsFunc(g.Runs, func(r *comparison.Run) bool { return r.Origin != nil })
+	return g.asLeads && isShare && !slices.ContainsFunc(g.Runs, func(r *comparison.ComparedRun) bool { return r.Origin != nil })
 }
 
 func (g *Grid) changeOfCell(c difference.Compared, m metric.Metric) (change answer.Change) {
@@ -152,7 +152,7 @@ func (g *Grid) leadInPoints(c difference.Compared, m metric.Metric) answer.Chang
 }
 
 // gateStatus returns the status of a cell for each of its thresholds, and those thresholds without their metric.
-func gateStatus(v *verdict.Verdict, results []gate.Result) (status, limit string) {
+func gateStatus(v *verdict.Verdict, results []gate.Check) (status, limit string) {
 	var statuses, limits []string
 	for _, r := range results {
 		text := v.Label(r.Status)

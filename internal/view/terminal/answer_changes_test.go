@@ -79,7 +79,7 @@ func TestTableOfChanges(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			all, compared := c.build.compare(t, c.threshold)
-			short := Terminal{More: "--notes", Metrics: c.metric}
+			short := Printer{More: "--notes", Metrics: c.metric}
 			for _, write := range []func(io.Writer, []*difference.Differences, *conclusion.Comparison) error{short.PrintDifferences, short.MarkdownDifferences} {
 				text := viewtest.Printed(t, func(w io.Writer) error { return write(w, all, compared) })
 				for _, want := range c.want {
@@ -115,7 +115,7 @@ func TestABaselineWithoutASharedSetupIsNamed(t *testing.T) {
 			t.Fatal(err)
 		}
 		c.Summarize(all, nil)
-		text := viewtest.Printed(t, func(w io.Writer) error { return Terminal{}.PrintDifferences(w, all, c) })
+		text := viewtest.Printed(t, func(w io.Writer) error { return Printer{}.PrintDifferences(w, all, c) })
 		if strings.Contains(text, "in common with the baseline, old,") != (threads != 4) {
 			t.Errorf("the baseline has %d and 8 threads, and the others 4:\n%s", threads, text)
 		}
@@ -175,8 +175,8 @@ func TestAnInconclusiveChangeSaysWhyItsIntervalExcludesZero(t *testing.T) {
 					cell.Verdict = difference.Same
 				}
 			}
-			a := Terminal{More: "--notes", Metrics: "p50"}.NewBuilder(c, all).build()
-			got := moreslices.Filter(rowsOfAnswer(a), func(r answer.Row) bool { return r.Metric.Name == "p50" })[0].Cells[1].Change
+			a := Printer{More: "--notes", Metrics: "p50"}.NewBuilder(c, all).build()
+			got := moreslices.Filter(rowsOfAnswer(a), func(r answer.ValueRow) bool { return r.Metric.Name == "p50" })[0].Cells[1].Change
 			if got.Verdict != want || strings.Contains(a.Sections[0].Footer, "number of tests") != (speed > 1) {
 				t.Errorf("by %s: %+v with the footer %q, want %s", key, got, a.Sections[0].Footer, want)
 			}

@@ -52,7 +52,7 @@ func (s *shownValues) addChange(c answer.Change, cell difference.Compared) {
 }
 
 // footer returns the paragraph below the tables of a section.
-func (g *Grid) footer(all []answer.Table, shown *conclusion.Workload) string {
+func (g *Grid) footer(all []answer.ValueTable, shown *conclusion.Workload) string {
 	found := g.Concluded.Findings
 	var limits []hardware.Limit
 	for _, s := range shown.Series {
@@ -86,7 +86,7 @@ func Paragraph(texts ...string) string {
 }
 
 // describeValues says how the values of some tables summarize their runs.
-func (g *Grid) describeValues(tables []answer.Table) string {
+func (g *Grid) describeValues(tables []answer.ValueTable) string {
 	var runs []int
 	var kinds stats.AverageKinds
 	intervals := false
@@ -115,9 +115,9 @@ func (g *Grid) describeValues(tables []answer.Table) string {
 	return kinds.Plural() + " of " + finding.CountRange(runs) + " " + noun + "s" + each + format.If(intervals, " with the "+g.Interval)
 }
 
-func (g *Grid) describeChanges(all []answer.Table) (sentences []string) {
+func (g *Grid) describeChanges(all []answer.ValueTable) (sentences []string) {
 	s := g.shown
-	hasInterval := anyCell(all, func(c answer.Cell) bool { return c.Change.Interval != "" })
+	hasInterval := anyCell(all, func(c answer.ValueCell) bool { return c.Change.Interval != "" })
 	if len(s.levels) > 0 && hasInterval {
 		levels := slices.Compact([]string{format.Confidence(slices.Min(s.levels)), format.Confidence(slices.Max(s.levels))})
 		widened := format.If(s.widened, ", which the gate widens in the rows with a limit")
@@ -147,7 +147,7 @@ func (g *Grid) describeChanges(all []answer.Table) (sentences []string) {
 }
 
 // legends explains the cells and headings that do not explain themselves.
-func (g *Grid) legends(tables []answer.Table) (legends []string) {
+func (g *Grid) legends(tables []answer.ValueTable) (legends []string) {
 	var metrics []metric.Metric
 	hasMean := false
 	for _, t := range tables {
@@ -165,8 +165,8 @@ func (g *Grid) legends(tables []answer.Table) (legends []string) {
 	}
 	watches := slices.ContainsFunc(g.Answering(), func(p comparison.Part) bool { return p.Op == sample.OpWatch.String() })
 	for _, m := range metrics {
-		legend := format.If(g.Answers.Has(workload.Figure(m.Name)), m.Legend())
-		switch f := workload.Figure(m.Name); {
+		legend := format.If(g.Answers.Has(workload.MetricName(m.Name)), m.Legend())
+		switch f := workload.MetricName(m.Name); {
 		case f == workload.FigureRate:
 			legend = "the sustained rate is the highest that met " + cmp.Or(g.Bound, "the latency target")
 		case f == workload.FigureOutage:
@@ -175,7 +175,7 @@ func (g *Grid) legends(tables []answer.Table) (legends []string) {
 			legend = "a fault that repeats within a run counts with its median"
 		case m.Name == threadOutage.Name && g.Sides != nil:
 			legend = "the thread outage is that of the thread that waited longest"
-		case f == workload.FigureRecovery && (g.detailed || anyFault(g.Workload, func(f *comparison.Fault) bool { return f.NotBack > f.Silent })):
+		case f == workload.FigureRecovery && (g.detailed || anyFault(g.Workload, func(f *comparison.FaultImpact) bool { return f.NotBack > f.Silent })):
 			legend = finding.RecoveryLegend
 		case f == workload.FigureMax && g.Compared > len(g.Series):
 			legend = "the max is the largest of all runs"
@@ -197,18 +197,18 @@ func (g *Grid) legends(tables []answer.Table) (legends []string) {
 	)
 }
 
-func anyCell(tables []answer.Table, holds func(answer.Cell) bool) bool {
-	return slices.ContainsFunc(tables, func(t answer.Table) bool {
-		return slices.ContainsFunc(t.Rows, func(r answer.Row) bool { return slices.ContainsFunc(r.Cells, holds) })
+func anyCell(tables []answer.ValueTable, holds func(answer.ValueCell) bool) bool {
+	return slices.ContainsFunc(tables, func(t answer.ValueTable) bool {
+		return slices.ContainsFunc(t.Rows, func(r answer.ValueRow) bool { return slices.ContainsFunc(r.Cells, holds) })
 	})
 }
 
-func hasTimeout(c answer.Cell) bool {
+func hasTimeout(c answer.ValueCell) bool {
 	isMarked := func(v answer.Value) bool { return v.Instead == "" && v.Remark == timeoutMark[1:] }
 	return isMarked(c.Value) || slices.ContainsFunc(c.Beside, isMarked)
 }
 
-func hasTooFewSamples(c answer.Cell) bool {
+func hasTooFewSamples(c answer.ValueCell) bool {
 	return slices.ContainsFunc(append([]answer.Value{c.Value}, c.Beside...), func(v answer.Value) bool { return v.Instead == tables.UnknownCell })
 }
 

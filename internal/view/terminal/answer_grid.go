@@ -35,8 +35,8 @@ type Grid struct {
 	Names    []string // of the sides
 	compares bool     // the sides have a setup in common
 	asLeads  bool
-	metrics  []comparison.Metric // those that the sides were compared in
-	gated    map[*difference.Cells][]gate.Result
+	metrics  []comparison.RunMetric // those that the sides were compared in
+	gated    map[*difference.Cells][]gate.Check
 	hasCells map[*comparison.Series]int // counts the sources that have runs of a series
 
 	unpooled conclusion.Unpooled
@@ -116,7 +116,7 @@ func (g *Grid) addJudged() {
 			rows = append(rows, difference.Compared{Of: g.Sides, Table: &g.Sides.Tables[i], Row: row})
 		}
 	}
-	g.gated = map[*difference.Cells][]gate.Result{}
+	g.gated = map[*difference.Cells][]gate.Check{}
 	for i := 0; g.gate != nil && i < len(g.gate.Gate.Results); i++ {
 		r := g.gate.Gate.Results[i]
 		if r.Of.Workload == g.Workload.Workload {
@@ -139,8 +139,8 @@ func (g *Grid) addJudged() {
 			hasLine[line] = true
 			g.addLine(line, c)
 		}
-		if !slices.ContainsFunc(g.metrics, func(m comparison.Metric) bool { return m.Name == c.Table.Name }) {
-			g.metrics = append(g.metrics, c.Table.Metric)
+		if !slices.ContainsFunc(g.metrics, func(m comparison.RunMetric) bool { return m.Name == c.Table.Name }) {
+			g.metrics = append(g.metrics, c.Table.RunMetric)
 		}
 		setup := g.place(setups, c)
 		for side := range g.Names {
@@ -190,15 +190,15 @@ func (g *Grid) addLine(line comparison.Part, c difference.Compared) {
 
 // unsharedSetups returns the setups of the series that the differences omit.
 func (g *Grid) unsharedSetups() (setups []*gridSetup) {
-	missing := map[*comparison.Run]*comparison.Series{}
+	missing := map[*comparison.ComparedRun]*comparison.Series{}
 	for _, s := range g.Series {
 		for i := 0; g.hasCells[s] == 0 && i < len(s.Rows); i++ {
-			missing[s.Rows[i].Run] = s
+			missing[s.Rows[i].ComparedRun] = s
 		}
 	}
 	known := map[string]*gridSetup{}
 	for side, of := range g.Sides.Sides {
-		runs := moreslices.Filter(of.Members(), func(r *comparison.Run) bool { return missing[r] != nil })
+		runs := moreslices.Filter(of.Members(), func(r *comparison.ComparedRun) bool { return missing[r] != nil })
 		for _, group := range selection.GroupBy(runs, g.keys...) {
 			id := strings.Join(group.Values, "\x00")
 			if known[id] == nil {
@@ -250,15 +250,15 @@ func (g *Grid) shownRuns() *conclusion.Workload {
 	if g.unshared == 0 {
 		return shown
 	}
-	hasRow := map[*comparison.Run]bool{}
+	hasRow := map[*comparison.ComparedRun]bool{}
 	for _, setup := range g.setups {
 		for _, s := range slices.Concat(setup.series...) {
 			for _, r := range s.Rows {
-				hasRow[r.Run] = true
+				hasRow[r.ComparedRun] = true
 			}
 		}
 	}
-	shown.Runs = moreslices.Filter(shown.Runs, func(r *comparison.Run) bool { return hasRow[r] })
-	shown.Series = moreslices.Filter(shown.Series, func(s *comparison.Series) bool { return hasRow[s.Rows[0].Run] })
+	shown.Runs = moreslices.Filter(shown.Runs, func(r *comparison.ComparedRun) bool { return hasRow[r] })
+	shown.Series = moreslices.Filter(shown.Series, func(s *comparison.Series) bool { return hasRow[s.Rows[0].ComparedRun] })
 	return shown
 }

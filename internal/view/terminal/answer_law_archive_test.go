@@ -189,12 +189,12 @@ func (a plantedArchive) ask(t *testing.T, q results.Query) reply {
 	testenv.Must(t, err)
 	scope, err := ScopeOf(t.Context(), a.Archive, q, r, choice)
 	testenv.Must(t, err)
-	build := func(terminal Terminal) answer.Answer {
+	build := func(terminal Printer) answer.Answer {
 		terminal.Scope = scope
 		return terminal.NewBuilder(tables.WithOneVerdict(r.Comparison), r.Differences).build()
 	}
-	short := build(Terminal{More: "--notes"})
-	return reply{short, build(Terminal{}), r, encoded, viewsOfAnswer(t, short)}
+	short := build(Printer{More: "--notes"})
+	return reply{short, build(Printer{}), r, encoded, viewsOfAnswer(t, short)}
 }
 
 func viewsOfAnswer(t *testing.T, a answer.Answer) (views []view) {

@@ -99,7 +99,7 @@ func printScreen(t *testing.T, records []comparisontest.Record, columns int) (*s
 	c := comparisontest.Compare(t, records)
 	c.Summarize(nil, []record.Experiment{{ID: 1, Command: "benchctl run --store etcd,zookeeper,raftembed --nodes 1,3 --threads 1,16 --paired"}})
 	out := &fixedWidth{columns: columns}
-	err := Terminal{More: "--notes"}.Print(out, c)
+	err := Printer{More: "--notes"}.Print(out, c)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -109,7 +109,7 @@ func printScreen(t *testing.T, records []comparisontest.Record, columns int) (*s
 func answerTo(t *testing.T, records []comparisontest.Record) answer.Answer {
 	c := comparisontest.Compare(t, records)
 	c.Summarize(nil, nil)
-	return Terminal{More: "--notes"}.NewBuilder(c, nil).build()
+	return Printer{More: "--notes"}.NewBuilder(c, nil).build()
 }
 
 func forSeeds(n uint64, law func(random *rand.Rand)) {
@@ -218,7 +218,7 @@ func TestLawEveryOperationHasARow(t *testing.T) {
 	forSeeds(lawSeeds/2, func(random *rand.Rand) {
 		all := rowsOfAnswer(answerTo(t, interacting(random, 2, random.IntN(2) == 0).records(random)))
 		for _, op := range plantedOps {
-			rows := moreslices.Filter(all, func(r answer.Row) bool { return r.Op == op })
+			rows := moreslices.Filter(all, func(r answer.ValueRow) bool { return r.Op == op })
 			if len(rows) != len(plantedSizes) {
 				t.Fatalf("%s has %d rows", op, len(rows))
 			}

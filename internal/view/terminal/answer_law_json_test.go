@@ -79,7 +79,7 @@ func (c lawCase) checkJSONAgrees(t *testing.T, query string, r reply) {
 }
 
 // isAbout reports whether a row has the setup and the operation of a result in JSON, which omits settings that do not vary.
-func isAbout(row answer.Row, values []string, op string) bool {
+func isAbout(row answer.ValueRow, values []string, op string) bool {
 	otherSize := func(value string) bool {
 		return slices.Contains([]string{"3", "5", "7"}, value) && value != nodesOf(row)
 	}
@@ -89,7 +89,7 @@ func isAbout(row answer.Row, values []string, op string) bool {
 	return strings.HasSuffix(row.Op, op) && !slices.ContainsFunc(values, otherSize)
 }
 
-func (d jsonDocument) cell(row answer.Row, side int) *difference.Cell {
+func (d jsonDocument) cell(row answer.ValueRow, side int) *difference.Cell {
 	for _, differences := range d.Differences {
 		for _, table := range differences.Tables {
 			for _, c := range table.Rows {
@@ -102,7 +102,7 @@ func (d jsonDocument) cell(row answer.Row, side int) *difference.Cell {
 	return nil
 }
 
-func (w jsonWorkload) value(row answer.Row, side, sides int) (e stats.Estimate, found bool) {
+func (w jsonWorkload) value(row answer.ValueRow, side, sides int) (e stats.Estimate, found bool) {
 	values := map[string]stats.Estimate{}
 	for _, s := range w.Series {
 		if sides > 1 && !slices.Contains(s.Values, sideNames[side]) {
@@ -126,7 +126,7 @@ func (w jsonWorkload) value(row answer.Row, side, sides int) (e stats.Estimate, 
 }
 
 // ratio says how many times worse a side is than the baseline. The summary's outcome takes precedence over the cell's.
-func (w jsonWorkload) ratio(row answer.Row, side int, cell difference.Cell) finding.Ratio {
+func (w jsonWorkload) ratio(row answer.ValueRow, side int, cell difference.Cell) finding.Ratio {
 	r := finding.Ratio{Value: 1 + cell.Difference.Effect, Outcome: cell.Outcome}
 	if row.Metric.Name == "throughput" {
 		r.Value = 1 / r.Value

@@ -176,7 +176,7 @@ func (c lawCase) checkFlawsAreShown(t *testing.T, query string, r reply) {
 			continue
 		}
 		expect(text, `Not shown: .*other@1`, true)
-		hasTryOut := slices.ContainsFunc(rowsOfAnswer(r.Answer), func(row answer.Row) bool { return nodesOf(row) == "7" })
+		hasTryOut := slices.ContainsFunc(rowsOfAnswer(r.Answer), func(row answer.ValueRow) bool { return nodesOf(row) == "7" })
 		expect(text, `Not shown: (1 run of experiment 1|1 setup)`, !hasTryOut)
 		for f, doubt := range doubtOf {
 			expect(text, "experiment 2 "+doubt, c.other.flaw == f)
@@ -184,7 +184,7 @@ func (c lawCase) checkFlawsAreShown(t *testing.T, query string, r reply) {
 	}
 }
 
-func rowsOfAnswer(a answer.Answer) (rows []answer.Row) {
+func rowsOfAnswer(a answer.Answer) (rows []answer.ValueRow) {
 	for _, table := range a.Sections[0].Tables {
 		rows = append(rows, table.Rows...)
 	}
@@ -192,7 +192,7 @@ func rowsOfAnswer(a answer.Answer) (rows []answer.Row) {
 }
 
 // nodesOf returns the only setting in which the rows of a [lawCase] differ.
-func nodesOf(row answer.Row) string {
+func nodesOf(row answer.ValueRow) string {
 	if len(row.Setup) == 0 {
 		return "3"
 	}
@@ -202,7 +202,7 @@ func nodesOf(row answer.Row) string {
 // cellsOf returns the values and changes of the main experiment by their row and side.
 func cellsOf(a answer.Answer) map[string]string {
 	cells := map[string]string{}
-	for _, row := range moreslices.Filter(rowsOfAnswer(a), func(row answer.Row) bool { return nodesOf(row) != "7" }) {
+	for _, row := range moreslices.Filter(rowsOfAnswer(a), func(row answer.ValueRow) bool { return nodesOf(row) != "7" }) {
 		for side, c := range row.Cells {
 			key := fmt.Sprintf("%s nodes, %s %s, side %d", nodesOf(row), row.Op, row.Metric.Name, side)
 			cells[key] = fmt.Sprintf("%.9g %s %s %s %s", c.Value.Value, c.Value.Instead, c.Change.Effect, c.Change.Interval, c.Change.Verdict)
@@ -252,14 +252,14 @@ func checkNotesKeepRows(t *testing.T, query string, r reply) {
 }
 
 // checkRowsArePrinted counts words, because a narrow table wraps its cells.
-func checkRowsArePrinted(t *testing.T, rows []answer.Row, views []view) {
+func checkRowsArePrinted(t *testing.T, rows []answer.ValueRow, views []view) {
 	for _, v := range views {
 		words := map[string]int{}
 		for word := range strings.FieldsSeq(v.prose()) {
 			words[strings.TrimRight(word, ",;")]++
 		}
 		for _, row := range rows {
-			for _, c := range moreslices.Filter(row.Cells, func(c answer.Cell) bool { return c.Value.N != 0 }) {
+			for _, c := range moreslices.Filter(row.Cells, func(c answer.ValueCell) bool { return c.Value.N != 0 }) {
 				for word := range strings.FieldsSeq(row.Metric.Unit.Format(c.Value.Value) + " " + c.Change.Effect + " " + c.Change.Verdict) {
 					word = strings.TrimRight(word, ",;")
 					if words[word] == 0 {

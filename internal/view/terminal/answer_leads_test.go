@@ -87,7 +87,7 @@ func TestALeadNeedsTwoRealValuesThatDiffer(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			compared := twoStores(t, shipped(t, c.workload), c.change)
-			section := Terminal{More: "--notes"}.NewBuilder(compared, nil).build().Sections[0]
+			section := Printer{More: "--notes"}.NewBuilder(compared, nil).build().Sections[0]
 			leads := leadsOf(section)
 			if !strings.HasPrefix(leads[c.row], c.want) {
 				t.Errorf("got %q, want %q in %q", leads, c.want, c.row)
@@ -111,7 +111,7 @@ func TestARepeatedFaultShowsItsLongestOutage(t *testing.T) {
 			r.Faults[faults-1].Recovery = &longest
 		})
 		var got bool
-		for _, row := range (Terminal{}).NewBuilder(compared, nil).build().Sections[0].Tables[0].Rows {
+		for _, row := range (Printer{}).NewBuilder(compared, nil).build().Sections[0].Tables[0].Rows {
 			got = got || row.Metric.Name == longestOutage.Name && row.Cells[0].Value.Value == float64(42*time.Second)
 		}
 		if got != want {
@@ -144,7 +144,7 @@ func TestAGateStillJudgesAnOutageThatIsATimeout(t *testing.T) {
 func TestOnlyTheTotalOfAMixGetsALeadInThroughput(t *testing.T) {
 	t.Parallel()
 	compared := twoStores(t, shipped(t, "service-discovery"), func(*comparisontest.Record) {})
-	leads := leadsOf(Terminal{More: "--notes"}.NewBuilder(compared, nil).build().Sections[0])
+	leads := leadsOf(Printer{More: "--notes"}.NewBuilder(compared, nil).build().Sections[0])
 	for row, lead := range leads {
 		if (lead != "") != (row == "all throughput") {
 			t.Errorf("%s has the lead %q", row, lead)
@@ -161,7 +161,7 @@ func TestAWorkloadWithoutAnswersShowsEveryOperation(t *testing.T) {
 	for answers, want := range map[string]bool{"": true, "answers: {figures: [p99], ops: [watch]},": false} {
 		d, err := workload.Parse("w", []byte("{name: w, version: 1, keys: {space: shared, count: 10}, values: {size: 10}, "+answers+phases+"}"))
 		testenv.Must(t, err)
-		tables := tablesAt80(t, Terminal{More: "--notes"}, twoStores(t, d, func(*comparisontest.Record) {}))
+		tables := tablesAt80(t, Printer{More: "--notes"}, twoStores(t, d, func(*comparisontest.Record) {}))
 		if strings.Contains(tables, "\nset ") != want || !strings.Contains(tables, "\nwatch ") {
 			t.Errorf("%q:\n%s", answers, tables)
 		}
@@ -174,7 +174,7 @@ func TestUnlocksDoNotHideThatAStoreFellBehindItsRate(t *testing.T) {
 	d, err := workload.Parse("w", []byte("{name: w, version: 1, keys: {space: shared, count: 1}, values: {size: 8}, "+phases+"}"))
 	testenv.Must(t, err)
 	for locks, isShown := range map[float64]bool{200: false, 110: true} {
-		tables := tablesAt80(t, Terminal{More: "--notes"}, twoStores(t, d, func(r *comparisontest.Record) { r.Throughput = locks }))
+		tables := tablesAt80(t, Printer{More: "--notes"}, twoStores(t, d, func(r *comparisontest.Record) { r.Throughput = locks }))
 		if perSecond.MatchString(tables) != isShown {
 			t.Errorf("%v locks per second:\n%s", locks, tables)
 		}
@@ -192,7 +192,7 @@ func TestAMedianThatIncludesATimeoutIsMarked(t *testing.T) {
 				r.Failures = []record.Failure{{Status: "timeout", Count: 1}}
 			}
 		})
-		cell := Terminal{More: "--notes"}.NewBuilder(compared, nil).build().Sections[0].Tables[0].Rows[0].Cells[0]
+		cell := Printer{More: "--notes"}.NewBuilder(compared, nil).build().Sections[0].Tables[0].Rows[0].Cells[0]
 		marked := moreslices.Filter(append(cell.Beside, cell.Value), func(v answer.Value) bool { return v.Remark != "" && v.Value >= float64(30*time.Second) })
 		if len(marked) != want || (cell.Value.Remark == "") != (want == 0) {
 			t.Errorf("%d timeouts: got %+v", timeouts, cell)
@@ -207,7 +207,7 @@ func TestAThroughputIsShownIfAWarningSaysThatItFellBehind(t *testing.T) {
 	testenv.Must(t, err)
 	for unstarted, isShown := range map[float64]bool{0.005: false, 0.04: true} {
 		w := warning.RateNotReached.New(warning.Phase("busy"), warning.Fraction(unstarted))
-		tables := tablesAt80(t, Terminal{More: "--notes"}, twoStores(t, d, func(r *comparisontest.Record) {
+		tables := tablesAt80(t, Printer{More: "--notes"}, twoStores(t, d, func(r *comparisontest.Record) {
 			r.Throughput = 200 * (1 - unstarted)
 			r.Warnings = []string{w.Text}
 			r.WarningDetails = []record.Warning{w}
@@ -253,7 +253,7 @@ func TestAVerdictSaysIfTheClustersDifferInSize(t *testing.T) {
 				r.Nodes = nodes
 			}
 		})
-		sentences := Terminal{}.NewBuilder(c, nil).build().Sections[0].Finding
+		sentences := Printer{}.NewBuilder(c, nil).build().Sections[0].Finding
 		got := slices.Contains(sentences, "The numbers of nodes differ: 3 for etcd and 1 for ZooKeeper.")
 		if got != want {
 			t.Errorf("with %d nodes of ZooKeeper: %q", nodes, sentences)

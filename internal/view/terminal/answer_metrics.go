@@ -42,7 +42,7 @@ var (
 )
 
 // metricOf returns a metric's definition. Only the workload knows the unit of a plugin's own server metric.
-func (g *Grid) metricOf(f workload.Figure) metric.Metric {
+func (g *Grid) metricOf(f workload.MetricName) metric.Metric {
 	m := metric.Of(f)
 	m.Name = cmp.Or(m.Name, string(f))
 	for _, own := range slices.Concat(g.Metrics(), g.metrics) {
@@ -57,7 +57,7 @@ func (g *Grid) metricOf(f workload.Figure) metric.Metric {
 func (g *Grid) choose(all []answer.Column, compared []string) (choice MetricChoice) {
 	seen := map[string]bool{}
 	for _, c := range all {
-		isJudged := slices.ContainsFunc(g.metrics, func(m comparison.Metric) bool { return m.Name == c.Name })
+		isJudged := slices.ContainsFunc(g.metrics, func(m comparison.RunMetric) bool { return m.Name == c.Name })
 		if g.detailed || slices.Contains(compared, c.Name) {
 			c.Need = answer.Kept
 		}
@@ -68,7 +68,7 @@ func (g *Grid) choose(all []answer.Column, compared []string) (choice MetricChoi
 				choice.valueAt = len(choice.beside)
 			}
 			choice.rows = append(choice.rows, c.Metric)
-		case c.Need > answer.Spare || g.Sides == nil || g.gate == nil && g.Answers.Declared && g.Answers.Has(workload.Figure(c.Name)):
+		case c.Need > answer.Spare || g.Sides == nil || g.gate == nil && g.Answers.Declared && g.Answers.Has(workload.MetricName(c.Name)):
 			choice.beside = append(choice.beside, c)
 		}
 		seen[c.Name] = true
@@ -76,15 +76,15 @@ func (g *Grid) choose(all []answer.Column, compared []string) (choice MetricChoi
 	for _, m := range g.metrics {
 		hasRows := slices.ContainsFunc(choice.rows, func(other metric.Metric) bool { return other.Name == m.Name })
 		if !hasRows && m.OfFaults() == (choice.rows[0].Scope == metric.Fault) {
-			choice.further = append(choice.further, g.metricOf(workload.Figure(m.Name)))
+			choice.further = append(choice.further, g.metricOf(workload.MetricName(m.Name)))
 		}
 	}
 	return choice
 }
 
 // operationMetrics chooses the metrics of the table of operations. The user has asked for the `named` ones.
-func (g *Grid) operationMetrics(named []workload.Figure) MetricChoice {
-	primary := workload.Figure(g.Primary().Name)
+func (g *Grid) operationMetrics(named []workload.MetricName) MetricChoice {
+	primary := workload.MetricName(g.Primary().Name)
 	if primary.OfFaults() {
 		primary = workload.FigureThroughput
 	}
@@ -92,12 +92,12 @@ func (g *Grid) operationMetrics(named []workload.Figure) MetricChoice {
 	if g.compares && !g.comparesProducts() {
 		compared = append(compared, string(workload.FigureThroughput), string(workload.FigureP99))
 	}
-	declared := moreslices.Filter(g.Answers.Figures, func(f workload.Figure) bool { return !metric.Of(f).AnswerOnly })
-	for _, f := range slices.Concat(named, moreslices.Filter(declared, func(f workload.Figure) bool { return !f.OfLatency() && !metric.Of(f).Additive })) {
+	declared := moreslices.Filter(g.Answers.Figures, func(f workload.MetricName) bool { return !metric.Of(f).AnswerOnly })
+	for _, f := range slices.Concat(named, moreslices.Filter(declared, func(f workload.MetricName) bool { return !f.OfLatency() && !metric.Of(f).Additive })) {
 		compared = append(compared, string(f))
 	}
 	var all []answer.Column
-	add := func(f workload.Figure, need answer.Need, wanted bool) {
+	add := func(f workload.MetricName, need answer.Need, wanted bool) {
 		if wanted && !f.OfFaults() {
 			all = append(all, answer.Column{Metric: g.metricOf(f), Need: need})
 		}
@@ -105,7 +105,7 @@ func (g *Grid) operationMetrics(named []workload.Figure) MetricChoice {
 	// A throughput that reached the offered rate only repeats the workload's setting.
 	g.shown.keptRate = g.omitsKeptRates(named) && primary != workload.FigureThroughput && g.keptEveryRate()
 	asked := g.askedFigures()
-	needOf := func(f workload.Figure, otherwise answer.Need) answer.Need { return max(asked[f], otherwise) }
+	needOf := func(f workload.MetricName, otherwise answer.Need) answer.Need { return max(asked[f], otherwise) }
 	add(workload.FigureRate, answer.Kept, g.Answers.Has(workload.FigureRate))
 	rateIsKey := slices.Contains(slices.Concat(g.keys, g.NamedBy), selection.ParamPrefix+"rate") && !g.Grouped()
 	add(workload.FigureOffered, answer.Usual, g.Answers.Has(workload.FigureOffered) && !rateIsKey && !g.shown.keptRate)
@@ -115,9 +115,9 @@ func (g *Grid) operationMetrics(named []workload.Figure) MetricChoice {
 	if g.failed() > 0 {
 		all = append(all, answer.Column{Metric: failedRequests, Need: answer.Kept})
 	}
-	wanted := slices.Concat(declared, named, []workload.Figure{primary, workload.FigureP50})
+	wanted := slices.Concat(declared, named, []workload.MetricName{primary, workload.FigureP50})
 	for _, m := range metric.All() {
-		f := workload.Figure(m.Name)
+		f := workload.MetricName(m.Name)
 		if f == workload.FigureThroughput || m.AnswerOnly {
 			continue
 		}
@@ -134,10 +134,10 @@ func (g *Grid) operationMetrics(named []workload.Figure) MetricChoice {
 
 // askedFigures returns how long a narrow table keeps the p99 and the first two of the workload's `answers`. Rates
 // that were only offered, or that every run reached, do not count.
-func (g *Grid) askedFigures() map[workload.Figure]answer.Need {
+func (g *Grid) askedFigures() map[workload.MetricName]answer.Need {
 	const maxAsked = 2
-	needs := map[workload.Figure]answer.Need{}
-	figures := moreslices.Filter(g.Answers.Figures, func(f workload.Figure) bool {
+	needs := map[workload.MetricName]answer.Need{}
+	figures := moreslices.Filter(g.Answers.Figures, func(f workload.MetricName) bool {
 		return f != workload.FigureOffered && (f != workload.FigureThroughput || !g.shown.keptRate)
 	})
 	for i, f := range figures[:min(maxAsked, len(figures))] {
@@ -165,7 +165,7 @@ func (g *Grid) hasOnlyFewTakeovers() bool {
 }
 
 // omitsKeptRates reports whether the table may omit a throughput that reached the offered rate.
-func (g *Grid) omitsKeptRates(named []workload.Figure) bool {
+func (g *Grid) omitsKeptRates(named []workload.MetricName) bool {
 	return !g.detailed && g.gate == nil && !slices.Contains(named, workload.FigureThroughput)
 }
 
@@ -240,7 +240,7 @@ func (g *Grid) FaultMetrics() MetricChoice {
 		compared = append(compared, m.Name)
 	}
 	all = append(all, answer.Column{Metric: threadOutage, Need: answer.Usual})
-	if anyFault(g.Workload, func(f *comparison.Fault) bool { return f.Done.N > 0 }) {
+	if anyFault(g.Workload, func(f *comparison.FaultImpact) bool { return f.Done.N > 0 }) {
 		all = append(all, answer.Column{Metric: doneAfter, Need: answer.Kept})
 	}
 	for _, m := range []metric.Metric{usualGap, timeLost, leaderChanges, faultCount} {
@@ -249,10 +249,10 @@ func (g *Grid) FaultMetrics() MetricChoice {
 		}
 	}
 	choice := g.choose(all, compared)
-	if g.gate == nil && anyFault(g.Workload, (*comparison.Fault).Repeated) {
+	if g.gate == nil && anyFault(g.Workload, (*comparison.FaultImpact).Repeated) {
 		choice.add(longestOutage, g.Sides != nil)
 	}
-	if g.gate == nil && anyFault(g.Workload, (*comparison.Fault).HasNoOutage) { // then only some threads notice the fault
+	if g.gate == nil && anyFault(g.Workload, (*comparison.FaultImpact).HasNoOutage) { // then only some threads notice the fault
 		choice.add(threadOutage, g.Sides != nil)
 	}
 	return choice
@@ -272,14 +272,14 @@ func (c *MetricChoice) add(m metric.Metric, inRows bool) {
 // periodsShown returns those of restart, catch-up and stall that are compared, or that lead the result.
 func periodsShown(w *conclusion.Workload) []metric.Metric {
 	return slices.DeleteFunc(metric.Periods(), func(m metric.Metric) bool {
-		leads := slices.ContainsFunc(w.Runs, func(r *comparison.Run) bool { return slices.ContainsFunc(r.Faults, m.LeadsAfter) })
-		return !leads && !slices.ContainsFunc(w.Metrics(), func(c comparison.Metric) bool { return c.Name == m.Name && len(c.Parts(w.Workload)) > 0 })
+		leads := slices.ContainsFunc(w.Runs, func(r *comparison.ComparedRun) bool { return slices.ContainsFunc(r.Faults, m.LeadsAfter) })
+		return !leads && !slices.ContainsFunc(w.Metrics(), func(c comparison.RunMetric) bool { return c.Name == m.Name && len(c.Parts(w.Workload)) > 0 })
 	})
 }
 
-func anyFault(w *conclusion.Workload, holds func(*comparison.Fault) bool) bool {
+func anyFault(w *conclusion.Workload, holds func(*comparison.FaultImpact) bool) bool {
 	return slices.ContainsFunc(w.Series, func(s *comparison.Series) bool {
-		return slices.ContainsFunc(s.Faults, func(f comparison.Fault) bool { return holds(&f) })
+		return slices.ContainsFunc(s.Faults, func(f comparison.FaultImpact) bool { return holds(&f) })
 	})
 }
 

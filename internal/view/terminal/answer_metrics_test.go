@@ -23,7 +23,7 @@ func TestANarrowTableHasTheThroughputPerThreadOnlyIfItsWorkloadListsIt(t *testin
 			}
 		}
 		out := fixedWidth{columns: 30}
-		err := Terminal{More: "--notes"}.Print(&out, comparisontest.Compare(t, records))
+		err := Printer{More: "--notes"}.Print(&out, comparisontest.Compare(t, records))
 		if err != nil || !strings.Contains(out.String(), "4,370") || strings.Contains(out.String(), " 437") != want {
 			t.Errorf("%q: %v\n%s", answers, err, &out)
 		}
@@ -47,7 +47,7 @@ func TestClientGroupsHaveTheOfferedRateOnlyIfOneMissedIt(t *testing.T) {
 			records = append(records, r)
 		}
 		out := fixedWidth{columns: 120}
-		err := Terminal{More: "--notes"}.Print(&out, comparisontest.Compare(t, records))
+		err := Printer{More: "--notes"}.Print(&out, comparisontest.Compare(t, records))
 		if err != nil || strings.Contains(out.String(), "offered/s") != want {
 			t.Errorf("%v of 200 requests a second: %v\n%s", achieved, err, &out)
 		}

@@ -25,7 +25,7 @@ import (
 func (b *Builder) omitted(grids []*Grid) (sentences []string) {
 	var parts, workloads, missing []string
 	found := doubts{}
-	var left, used []*comparison.Run
+	var left, used []*comparison.ComparedRun
 	unshared := 0
 	for _, w := range b.selected.Workloads {
 		i := slices.IndexFunc(grids, func(g *Grid) bool { return g.Whole == w })
@@ -85,7 +85,7 @@ func (b *Builder) omitted(grids []*Grid) (sentences []string) {
 
 // experimentsBeyond returns the selected experiments of which the answer shows no run.
 func (b *Builder) experimentsBeyond(grids []*Grid) []int64 {
-	var used []*comparison.Run
+	var used []*comparison.ComparedRun
 	for _, g := range grids {
 		used = slices.Concat(used, g.Runs, g.unpooled.Runs())
 		if len(b.tablesOverTime(g.Whole)) > 0 {
@@ -105,12 +105,12 @@ func inOwnArchive(ids []int64) []int64 {
 }
 
 // omittedRuns returns the selected runs of the workload that the grid does not have.
-func (g *Grid) omittedRuns() []*comparison.Run {
+func (g *Grid) omittedRuns() []*comparison.ComparedRun {
 	used := make(map[int64]bool, len(g.Runs))
 	for _, r := range slices.Concat(g.Runs, g.unpooled.Runs()) {
 		used[r.ID] = true
 	}
-	return moreslices.Filter(g.Whole.Selected().Runs, func(r *comparison.Run) bool { return !used[r.ID] })
+	return moreslices.Filter(g.Whole.Selected().Runs, func(r *comparison.ComparedRun) bool { return !used[r.ID] })
 }
 
 // doubts holds the omitted experiments by what is wrong with them.
@@ -138,9 +138,9 @@ func (d doubts) String() string {
 }
 
 // add notes what is wrong with the omitted runs of a workload, or contradicts its shown experiments.
-func (d doubts) add(w *conclusion.Workload, omitted []*comparison.Run, shown []int64) {
-	isOmitted := sync.OnceValue(func() map[*comparison.Run]bool {
-		all := make(map[*comparison.Run]bool, len(omitted))
+func (d doubts) add(w *conclusion.Workload, omitted []*comparison.ComparedRun, shown []int64) {
+	isOmitted := sync.OnceValue(func() map[*comparison.ComparedRun]bool {
+		all := make(map[*comparison.ComparedRun]bool, len(omitted))
 		for _, r := range omitted {
 			all[r] = w.SearchVerdict() == nil // a search overloads stores on purpose
 		}
@@ -148,7 +148,7 @@ func (d doubts) add(w *conclusion.Workload, omitted []*comparison.Run, shown []i
 	})
 	for _, r := range w.Selected().Rows {
 		switch {
-		case r.Errors == 0 && len(r.Warnings) == 0, !isOmitted()[r.Run]:
+		case r.Errors == 0 && len(r.Warnings) == 0, !isOmitted()[r.ComparedRun]:
 		case r.IsInvalid():
 			d[hadInvalid] = append(d[hadInvalid], r.Experiment)
 		case r.Errors > 0 && len(r.Faults) == 0:
@@ -175,7 +175,7 @@ func (d doubts) add(w *conclusion.Workload, omitted []*comparison.Run, shown []i
 
 // changedOverTime reports whether a grid's workload has a listed change that the answer does not show.
 func (b *Builder) changedOverTime(g *Grid) bool {
-	changed := func(t *history.Table) bool { return t.Workload == g.Whole.Ref() && t.Changed() }
+	changed := func(t *history.ResultTable) bool { return t.Workload == g.Whole.Ref() && t.Changed() }
 	pools := func(s *comparison.Series) bool { return g.hasCells[s] <= 1 && selection.Varies(s.Rows, "experiment") }
 	splitsExperiments := len(g.Runs) == len(g.Whole.Selected().Runs) && !slices.ContainsFunc(g.Series, pools)
 	if b.detailed() || splitsExperiments || len(b.tablesOverTime(g.Whole)) > 0 {

@@ -58,7 +58,7 @@ func TestASetupThatTheFirstSideLacksIsStillCompared(t *testing.T) {
 	t.Parallel()
 	a := planted(t, plantedExperiment{speeds: []float64{1, 2, 4}, nodes: []int{3}}, plantedExperiment{speeds: []float64{0, 2, 4}, nodes: []int{5}})
 	r := a.ask(t, results.Query{Selection: selecting(t, "experiment:1,2"), By: []string{"store"}, Versus: "alpha"})
-	var total answer.Row
+	var total answer.ValueRow
 	for _, row := range rowsOfAnswer(r.Answer) {
 		if nodesOf(row) == "5" && row.Op == "all" {
 			total = row

@@ -24,7 +24,7 @@ import (
 
 // tables returns the table of faults and that of operations, as far as they have rows. The one with the primary
 // metric comes first.
-func (g *Grid) tables(named []workload.Figure) (tables []answer.Table) {
+func (g *Grid) tables(named []workload.MetricName) (tables []answer.ValueTable) {
 	if len(g.faults) > 0 {
 		tables = append(tables, g.table(g.FaultMetrics()))
 	}
@@ -34,21 +34,21 @@ func (g *Grid) tables(named []workload.Figure) (tables []answer.Table) {
 	if !g.Primary().OfFaults() && g.Answers.Declared {
 		slices.Reverse(tables)
 	}
-	return moreslices.Filter(tables, func(t answer.Table) bool { return len(t.Rows) > 0 })
+	return moreslices.Filter(tables, func(t answer.ValueTable) bool { return len(t.Rows) > 0 })
 }
 
 // onlyAboutHeldFaults reports whether the operations are left to the details. The phase of a held fault lasts
 // as long as benchctl waits, which decides its throughput.
 func (g *Grid) onlyAboutHeldFaults() bool {
-	aboutLoad := slices.ContainsFunc(g.Answers.Figures, func(f workload.Figure) bool { return !f.OfFaults() })
+	aboutLoad := slices.ContainsFunc(g.Answers.Figures, func(f workload.MetricName) bool { return !f.OfFaults() })
 	if g.detailed || g.gate != nil || len(g.faults) == 0 || aboutLoad || !g.Answers.Declared {
 		return false
 	}
-	return !slices.ContainsFunc(g.Runs, func(r *comparison.Run) bool { return !r.HeldFault() })
+	return !slices.ContainsFunc(g.Runs, func(r *comparison.ComparedRun) bool { return !r.HeldFault() })
 }
 
 // operationsTable has metrics beside the value only if all rows have the same metric, which then heads its column.
-func (g *Grid) operationsTable(choice MetricChoice) answer.Table {
+func (g *Grid) operationsTable(choice MetricChoice) answer.ValueTable {
 	before := g.shown
 	t := g.table(choice)
 	if g.detailed || t.HasOneMetric() {
@@ -59,13 +59,13 @@ func (g *Grid) operationsTable(choice MetricChoice) answer.Table {
 }
 
 // withoutEmptyRows omits a row without any value, unless its operation would then have no row in that setup.
-func withoutEmptyRows(rows []answer.Row) []answer.Row {
-	lineOf := func(r answer.Row) string { return strings.Join(r.Setup, "\x00") + "\x00" + r.Op }
+func withoutEmptyRows(rows []answer.ValueRow) []answer.ValueRow {
+	lineOf := func(r answer.ValueRow) string { return strings.Join(r.Setup, "\x00") + "\x00" + r.Op }
 	hasRow := map[string]bool{}
 	for _, r := range rows {
 		hasRow[lineOf(r)] = hasRow[lineOf(r)] || !isEmpty(r)
 	}
-	return moreslices.Filter(rows, func(r answer.Row) bool {
+	return moreslices.Filter(rows, func(r answer.ValueRow) bool {
 		omitted := isEmpty(r) && hasRow[lineOf(r)]
 		hasRow[lineOf(r)] = true
 		return !omitted
@@ -73,14 +73,14 @@ func withoutEmptyRows(rows []answer.Row) []answer.Row {
 }
 
 // isEmpty reports whether a row has nothing but dashes, and counts of no failed request.
-func isEmpty(r answer.Row) bool {
+func isEmpty(r answer.ValueRow) bool {
 	hasValue := func(v answer.Value) bool { return v.IsFilled() && v.Instead != tables.UnknownCell && v.Instead != "0" }
-	return !slices.ContainsFunc(r.Cells, func(c answer.Cell) bool { return hasValue(c.Value) || slices.ContainsFunc(c.Beside, hasValue) })
+	return !slices.ContainsFunc(r.Cells, func(c answer.ValueCell) bool { return hasValue(c.Value) || slices.ContainsFunc(c.Beside, hasValue) })
 }
 
 // table returns rows by title, metric and line, and then by the key with the most values.
-func (g *Grid) table(choice MetricChoice) answer.Table {
-	t := answer.Table{Subject: "op", Sides: g.Names, Beside: choice.beside, ValueAt: choice.valueAt, Leads: g.asLeads, Intervals: g.detailed}
+func (g *Grid) table(choice MetricChoice) answer.ValueTable {
+	t := answer.ValueTable{Subject: "op", Sides: g.Names, Beside: choice.beside, ValueAt: choice.valueAt, Leads: g.asLeads, Intervals: g.detailed}
 	needsKey := func(name string) bool { return name == "none" || strings.IndexAny(name, "0123456789") == 0 }
 	if len(g.NamedBy) > 0 && g.NamedBy[0] != "store" && (!strings.HasPrefix(g.NamedBy[0], selection.LabelPrefix) || slices.ContainsFunc(g.Names, needsKey)) {
 		t.By = strings.Join(moreslices.Map(g.NamedBy, selection.Short), ", ")
@@ -240,10 +240,10 @@ func (g *Grid) changesAlike(setup *gridSetup, side int, verdict difference.Verdi
 }
 
 // appendRow adds a row, unless no side has anything to show in it.
-func (g *Grid) appendRow(rows []answer.Row, keys []string, at position, m metric.Metric, beside []answer.Column) []answer.Row {
+func (g *Grid) appendRow(rows []answer.ValueRow, keys []string, at position, m metric.Metric, beside []answer.Column) []answer.ValueRow {
 	names := g.Workload.Names
 	values := g.valuesOf(at.setup, keys)
-	row := answer.Row{Setup: make([]string, len(values)), Op: at.Name, Metric: m}
+	row := answer.ValueRow{Setup: make([]string, len(values)), Op: at.Name, Metric: m}
 	for i, value := range names.Values(keys, values) {
 		row.Setup[i] = cmp.Or(value, dimension.Unset(keys[i], "–"))
 	}
@@ -255,7 +255,7 @@ func (g *Grid) appendRow(rows []answer.Row, keys []string, at position, m metric
 	}
 	filled := false
 	for side := range g.Names {
-		cell := answer.Cell{Value: g.withUnpooled(at, side, m, true)}
+		cell := answer.ValueCell{Value: g.withUnpooled(at, side, m, true)}
 		if !g.unpooled.HasRange() {
 			cell.Change = g.change(at, side, m)
 		}

@@ -27,7 +27,7 @@ func TestLawTheTableAnswersEveryShippedWorkload(t *testing.T) {
 			for _, seed := range []int{i, i + 1, i + 2} {
 				shape := comparisontest.ShapeOf(seed)
 				c := comparisontest.Compare(t, comparisontest.ShippedRecords(t, d, shape, seed))
-				short := tablesAt80(t, Terminal{More: "--notes"}, c)
+				short := tablesAt80(t, Printer{More: "--notes"}, c)
 				checkAskedFigures(t, c.Workloads[0], shape, short)
 				checkNoRowIsEmpty(t, short)
 			}
@@ -36,7 +36,7 @@ func TestLawTheTableAnswersEveryShippedWorkload(t *testing.T) {
 }
 
 // tablesAt80 returns the tables of the first section, as a terminal of 80 columns prints them.
-func tablesAt80(t *testing.T, terminal Terminal, c *conclusion.Comparison) string {
+func tablesAt80(t *testing.T, terminal Printer, c *conclusion.Comparison) string {
 	out := &fixedWidth{columns: 80}
 	for _, table := range terminal.NewBuilder(c, nil).build().Sections[0].Tables {
 		testenv.Must(t, document.Document{table.Block()}.Write(out, document.Text))
@@ -49,10 +49,10 @@ var perSecond = regexp.MustCompile(`/s\s`)
 func checkAskedFigures(t *testing.T, w *conclusion.Workload, shape comparisontest.Shape, tables string) {
 	t.Helper()
 	keptRates := !shape.Behind && !slices.ContainsFunc(w.Answering(), func(p comparison.Part) bool { return !w.Series[0].KeptRate(p) })
-	figures := moreslices.Filter(w.Answers.Figures, func(f workload.Figure) bool {
+	figures := moreslices.Filter(w.Answers.Figures, func(f workload.MetricName) bool {
 		return f != workload.FigureOffered && (f != workload.FigureThroughput || !keptRates)
 	})
-	asked := []workload.Figure{workload.FigureP99}
+	asked := []workload.MetricName{workload.FigureP99}
 	if w.Answers.Declared {
 		asked = append(asked, figures[:min(2, len(figures))]...)
 	}

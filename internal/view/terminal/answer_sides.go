@@ -102,11 +102,11 @@ func gatedSides(v *verdict.Verdict, ref string) *difference.Differences {
 // defaultSides returns the store, or else the settings that were varied at most points of the axes. Runs
 // that lost a node are never compared.
 func defaultSides(w *conclusion.Workload) []string {
-	var runs []*comparison.Run
+	var runs []*comparison.ComparedRun
 	for _, s := range w.Series {
-		runs = append(runs, s.Rows[0].Run)
+		runs = append(runs, s.Rows[0].ComparedRun)
 	}
-	if slices.ContainsFunc(w.Runs, func(r *comparison.Run) bool { return r.LostNodes > 0 }) {
+	if slices.ContainsFunc(w.Runs, func(r *comparison.ComparedRun) bool { return r.LostNodes > 0 }) {
 		return nil
 	}
 	stores := len(selection.GroupBy(runs, "store"))
@@ -118,7 +118,7 @@ func defaultSides(w *conclusion.Workload) []string {
 	}
 	axes := moreslices.Filter(w.Keys, func(key string) bool { return condition.IsAxis(key) })
 	points := selection.GroupBy(runs, axes...)
-	varied := moreslices.Filter(points, func(g selection.Group[*comparison.Run]) bool { return len(g.Rows) != 1 })
+	varied := moreslices.Filter(points, func(g selection.Group[*comparison.ComparedRun]) bool { return len(g.Rows) != 1 })
 	if 2*len(varied) <= len(points) {
 		return nil
 	}
@@ -215,7 +215,7 @@ func selectionsOf(d *difference.Differences) (names []string) {
 func isNotEmpty(text string) bool { return text != "" }
 
 // inUserOrder returns a table whose sides after the baseline are in the order in which the user named them.
-func (g *Grid) inUserOrder(t answer.Table) answer.Table {
+func (g *Grid) inUserOrder(t answer.ValueTable) answer.ValueTable {
 	if len(t.Sides) < 3 {
 		return t
 	}

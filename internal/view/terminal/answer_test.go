@@ -56,7 +56,7 @@ func printPlanned(t *testing.T, records []comparisontest.Record, plan []byte) st
 	c := comparisontest.Compare(t, records)
 	c.Summarize(nil, []record.Experiment{{ID: 1, Command: "benchctl run --store etcd,zookeeper", Plan: plan}})
 	out := &fixedWidth{columns: screenColumns}
-	err := Terminal{More: "--notes", Bars: true, Plot: "benchctl plot threads 1"}.PrintWithTargets(out, c)
+	err := Printer{More: "--notes", Bars: true, Plot: "benchctl plot threads 1"}.PrintWithTargets(out, c)
 	if err != nil {
 		t.Fatal(err)
 	}

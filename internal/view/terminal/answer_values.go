@@ -21,7 +21,7 @@ import (
 
 // value returns one side's value. It is that of the judge if there is one, and else that of the series.
 func (g *Grid) value(at position, side int, m metric.Metric) answer.Value {
-	f := workload.Figure(m.Name)
+	f := workload.MetricName(m.Name)
 	series := at.setup.series[side]
 	v := answer.Value{Applies: appliesAt(at, m)}
 	judged := at.setup.judged[keyOf(m, at.Part)]
@@ -80,7 +80,7 @@ func (g *Grid) withUnpooled(at position, side int, m metric.Metric, isMain bool)
 
 // appliesAt reports whether a line can have a metric. The total of a mix has no latency.
 func appliesAt(at position, m metric.Metric) bool {
-	switch f := workload.Figure(m.Name); {
+	switch f := workload.MetricName(m.Name); {
 	case at.Part == meanLine:
 		return f == workload.FigureThroughput
 	case f == workload.FigureOffered:
@@ -93,7 +93,7 @@ func appliesAt(at position, m metric.Metric) bool {
 }
 
 func estimateOf(s *comparison.Series, part comparison.Part, m metric.Metric) stats.Estimate {
-	f := cmp.Or(s.Fault(part), &comparison.Fault{})
+	f := cmp.Or(s.Fault(part), &comparison.FaultImpact{})
 	switch m.Name {
 	case threadOutage.Name:
 		return f.OfThread
@@ -110,7 +110,7 @@ func estimateOf(s *comparison.Series, part comparison.Part, m metric.Metric) sta
 			return cmp.Or(s.Operation(part), &comparison.Operation{}).Throughput
 		}
 	}
-	return s.Answer(workload.Figure(m.Name), part)
+	return s.Answer(workload.MetricName(m.Name), part)
 }
 
 // formatFailed counts the failed requests of a side, or returns "" if it lacks the line.
@@ -123,7 +123,7 @@ func (g *Grid) formatFailed(at position, side int) string {
 }
 
 // rowsAt returns the rows behind a side's value. A comparison of experiments can split a series between the sides.
-func (g *Grid) rowsAt(at position, side int, m comparison.Metric) (rows []*comparison.Row) {
+func (g *Grid) rowsAt(at position, side int, m comparison.RunMetric) (rows []*comparison.Row) {
 	judged := at.setup.judged[keyOf(metric.Of(workload.FigureThroughput), at.Part)]
 	if judged.Row != nil && !m.Fault && !m.Phase {
 		return judged.RowsOf(side)
@@ -137,14 +137,14 @@ func (g *Grid) rowsAt(at position, side int, m comparison.Metric) (rows []*compa
 			rows = append(rows, s.RowsOf(m, part)...)
 		}
 		if g.hasCells[s] > 1 {
-			rows = moreslices.Filter(rows, func(r *comparison.Row) bool { return slices.Contains(g.Sides.Sides[side].RunList, r.Run) })
+			rows = moreslices.Filter(rows, func(r *comparison.Row) bool { return slices.Contains(g.Sides.Sides[side].RunList, r.ComparedRun) })
 		}
 	}
 	return rows
 }
 
 // addMarks gives a row the marks that all its sides have, and each cell its other marks and its footnotes.
-func (g *Grid) addMarks(row *answer.Row, at position) {
+func (g *Grid) addMarks(row *answer.ValueRow, at position) {
 	m := comparison.MetricFromRegistry(row.Metric)
 	judged := at.setup.judged[keyOf(row.Metric, at.Part)].Row
 	marks := make([]comparison.Marks, len(row.Cells))
@@ -183,7 +183,7 @@ const timeoutMark = " (timeout)"
 
 // explainValue adds what a bare number or a dash would hide. The value is `whole` if it covers all runs of its series.
 func (g *Grid) explainValue(v *answer.Value, s *comparison.Series, at position, m metric.Metric, whole bool) {
-	f := cmp.Or(s.Fault(at.Part), &comparison.Fault{})
+	f := cmp.Or(s.Fault(at.Part), &comparison.FaultImpact{})
 	unended := slices.ContainsFunc(f.All, func(one record.Fault) bool { return one.Unended && m.Actions != nil && m.AppliesTo(one) })
 	switch m.Name {
 	case string(workload.FigureRate):

@@ -21,7 +21,7 @@ import (
 func screenAt80(t *testing.T, c *conclusion.Comparison) (screen, opening string) {
 	t.Helper()
 	out := &fixedWidth{columns: 80}
-	testenv.Must(t, Terminal{More: "--notes"}.Print(out, c))
+	testenv.Must(t, Printer{More: "--notes"}.Print(out, c))
 	opening, _, _ = strings.Cut(out.String(), "\n\n")
 	return out.String(), strings.Join(strings.Fields(opening), " ")
 }
@@ -37,7 +37,7 @@ func TestLawAComparisonBeginsWithItsVerdictAndFitsOneScreen(t *testing.T) {
 				shape := comparisontest.Shape{Stores: []string{"etcd", "zookeeper"}, Repeats: repeats}
 				c := comparisontest.Compare(t, comparisontest.ShippedRecords(t, d, shape, seed))
 				screen, opening := screenAt80(t, c)
-				section := Terminal{More: "--notes"}.NewBuilder(c, nil).build().Sections[0]
+				section := Printer{More: "--notes"}.NewBuilder(c, nil).build().Sections[0]
 				if len(section.Finding) == 0 || !strings.HasPrefix(opening, strings.Join(strings.Fields(section.Finding[0]), " ")) {
 					t.Errorf("%d repeats: the answer does not begin with a verdict:\n%s", repeats, screen)
 				}
@@ -160,7 +160,7 @@ func TestLawManyFailuresGetNoLeadInLatencyOverFewer(t *testing.T) {
 				summary := compared.Workloads[0].Summarize()
 				asJSON, err := json.Marshal(summary.Ranking[0])
 				testenv.Must(t, err)
-				lead := leadsOf(Terminal{More: "--notes"}.NewBuilder(compared, nil).build().Sections[0])["create p50"]
+				lead := leadsOf(Printer{More: "--notes"}.NewBuilder(compared, nil).build().Sections[0])["create p50"]
 				_, opening := screenAt80(t, compared)
 				for _, text := range []string{lead, opening, summary.Headline, string(asJSON)} {
 					claim, _, _ := strings.Cut(strings.ReplaceAll(text, ". But ", ", but "), ", but ") // another metric may still have a ratio

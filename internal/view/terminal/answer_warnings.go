@@ -35,10 +35,10 @@ func (f footnote) affects(series string, part comparison.Part) bool {
 }
 
 // footnotes returns the numbers of the warnings that affect a cell.
-func (g *Grid) footnotes(at position, side int, m comparison.Metric) (marks string) {
+func (g *Grid) footnotes(at position, side int, m comparison.RunMetric) (marks string) {
 	for i, f := range g.notes {
 		hasWarning := func(r *comparison.Row) bool {
-			return slices.ContainsFunc(warning.OfRun(r.Run.Run), func(w record.Warning) bool {
+			return slices.ContainsFunc(warning.OfRun(r.ComparedRun.Run), func(w record.Warning) bool {
 				return w.Code == f.worst.Code && warning.Weight(w.Severity) >= warning.Weight(f.worst.Severity)
 			})
 		}
@@ -212,7 +212,7 @@ func (g *Grid) mainCaveat(notes []tables.Note) string {
 }
 
 // stateAlert returns the sentence of a warning that must precede the table, or "". It also reports whether values are invalid.
-func stateAlert(n tables.Note, runs []*comparison.Run) (text string, invalid bool) {
+func stateAlert(n tables.Note, runs []*comparison.ComparedRun) (text string, invalid bool) {
 	worst := n.Caveats[0]
 	switch {
 	case worst.Severity == record.SeverityInvalid:

@@ -25,5 +25,5 @@ func differenceTable(d *difference.Differences, t difference.Table) tables.Table
 	own.Tables = []difference.Table{t}
 	g := newGrid(Subject{Workload: conclusion.OfWorkload(d.Workload), Sides: &own}, false)
 	g.detailed = true
-	return g.Named(g.Only(workload.Figure(t.Name))).Table
+	return g.Named(g.Only(workload.MetricName(t.Name))).Table
 }

@@ -26,13 +26,13 @@ func NewHistory(h *historygate.History) History { return History{DocumentVersion
 
 // PrintHistory prints a history, and says how to see what did not fit the screen. A page
 // without a height gets every item of each list. If More is set, only the first change gets a table.
-func (t Terminal) PrintHistory(w io.Writer, h History) error {
+func (t Printer) PrintHistory(w io.Writer, h History) error {
 	page, isPage := w.(document.Page)
 	return tables.WriteText(w, t.HistoryDocument(h, isPage && page.Height() == 0), t.shortenedNotice())
 }
 
 // HistoryDocument returns a history. Its long lists have only their first items, unless `whole` is set.
-func (t Terminal) HistoryDocument(h History, whole bool) document.Document {
+func (t Printer) HistoryDocument(h History, whole bool) document.Document {
 	limit := tables.ShortList
 	if whole {
 		limit = slices.Clone
@@ -54,8 +54,8 @@ func (h History) ChangeDocument(number int) (doc document.Document) {
 	return doc
 }
 
-// MarkdownHistory is like [Terminal.PrintHistory], in Markdown.
-func (t Terminal) MarkdownHistory(w io.Writer, h History) error {
+// MarkdownHistory is like [Printer.PrintHistory], in Markdown.
+func (t Printer) MarkdownHistory(w io.Writer, h History) error {
 	doc := t.HistoryDocument(h, false)
 	if len(h.Series) > 0 { // a job's summary is read in other time zones
 		doc.Add(document.Paragraph("Dates are in " + format.Zones(h.From, h.Until) + "."))
@@ -64,7 +64,7 @@ func (t Terminal) MarkdownHistory(w io.Writer, h History) error {
 }
 
 // document returns the history. `limit` chooses the items of a list that may be long.
-func (h History) document(limit func([]string) []string, t Terminal) (doc document.Document) {
+func (h History) document(limit func([]string) []string, t Printer) (doc document.Document) {
 	if h.Verdict != nil {
 		v := *h.Verdict
 		v.Regressions = limit(v.Regressions)
@@ -113,7 +113,7 @@ func (h History) document(limit func([]string) []string, t Terminal) (doc docume
 	} else if t.detailed() || len(list.Entries)+len(list.Ends) == 0 {
 		doc.Add(optionalList(answer.RankTable, "Results so far:", limit(h.Values)))
 	}
-	measured := moreslices.Filter(all, func(t *history.Table) bool { return !t.OfSizings() })
+	measured := moreslices.Filter(all, func(t *history.ResultTable) bool { return !t.OfSizings() })
 	for i := 0; t.detailed() && i < len(measured); i++ {
 		doc.Add(columnsBlock(tables.Timeline(measured[i], storename.Sides{})), document.Paragraph(tables.OverTimeCaption(measured[i])+"."))
 	}
@@ -127,7 +127,7 @@ func (h History) document(limit func([]string) []string, t Terminal) (doc docume
 	return append(doc, t.plotAdvice(list.Period != "" && h.Verdict == nil))
 }
 
-func (t Terminal) plotAdvice(useful bool) document.Block {
+func (t Printer) plotAdvice(useful bool) document.Block {
 	if t.Plot == "" || !useful {
 		return nil
 	}
@@ -135,7 +135,7 @@ func (t Terminal) plotAdvice(useful bool) document.Block {
 }
 
 // sizingTopics returns those of some topics that are about sizings.
-func (t Terminal) sizingTopics(topics []historygate.Topic, titled bool) (doc document.Document) {
+func (t Printer) sizingTopics(topics []historygate.Topic, titled bool) (doc document.Document) {
 	for _, topic := range topics {
 		if topic.Sizings != nil {
 			doc.Add(t.sizingsAnswer(topic.Sizings, topic.Sizings.Sentences, titled))

@@ -22,7 +22,7 @@ func TestLeadsAroundAChange(t *testing.T) {
 		"no rival":     {better: metric.Higher},
 	} {
 		shift := func(side string, level [2]float64) *history.Shift {
-			l := &history.Line{Series: &history.Series{Side: side}, Metric: history.Metric{Better: c.better}}
+			l := &history.Line{Series: &history.Series{Side: side}, Metric: history.Scale{Better: c.better}}
 			l.Shifts = []*history.Shift{{Line: l, Before: level[0], After: level[1], Change: &history.Change{}}}
 			return l.Shifts[0]
 		}

@@ -26,10 +26,10 @@ type ChangeList struct {
 }
 
 // ChangesIn returns the list for some tables. The history is nil if all tables are about sizings.
-func ChangesIn(h *historygate.History, tables ...*history.Table) ChangeList {
+func ChangesIn(h *historygate.History, tables ...*history.ResultTable) ChangeList {
 	h = cmp.Or(h, &historygate.History{})
 	inTables := func(l *history.Line) bool {
-		return slices.ContainsFunc(tables, func(t *history.Table) bool { return t.List != nil && slices.Contains(t.List.Lines, l) })
+		return slices.ContainsFunc(tables, func(t *history.ResultTable) bool { return t.List != nil && slices.Contains(t.List.Lines, l) })
 	}
 	return ChangeList{List: h.List(inTables), of: h}
 }
@@ -228,7 +228,7 @@ type levelsRow struct {
 }
 
 // Notes returns the doubts about the changes, the outliers, and the limits of some tables.
-func (l ChangeList) Notes(tables ...*history.Table) (notes []string) {
+func (l ChangeList) Notes(tables ...*history.ResultTable) (notes []string) {
 	for i, e := range l.Entries {
 		own := moreslices.Filter(append([]string{format.If(i > 0, e.Claims[0].Typical.Doubt())}, e.Notes...), isNotEmpty)
 		notes = append(notes, format.If(len(own) > 0, fmt.Sprintf("Change %d: %s.", e.Number, strings.Join(own, "; "))))

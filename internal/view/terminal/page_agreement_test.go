@@ -76,7 +76,7 @@ func TestPageShowsOneFactorForOneResult(t *testing.T) {
 				c.Verdict = &verdict.Verdict{Gate: gate}
 			}
 			var out strings.Builder
-			if err := (terminal.Terminal{}).PrintDifferences(&out, all, c); err != nil {
+			if err := (terminal.Printer{}).PrintDifferences(&out, all, c); err != nil {
 				t.Fatal(err)
 			}
 			text := out.String()

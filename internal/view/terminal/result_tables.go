@@ -38,13 +38,13 @@ func DetailedGrid(s Subject) *Grid {
 // Named returns a table for a page. Its name explains its cells.
 func (g *Grid) Named(choice MetricChoice) tables.Named {
 	g.shown = shownValues{}
-	all := []answer.Table{g.table(choice)}
+	all := []answer.ValueTable{g.table(choice)}
 	name := Paragraph(slices.Concat([]string{g.describeValues(all)}, g.describeChanges(all), g.legends(all))...)
 	return tables.Named{Name: strings.TrimSuffix(name, "."), Table: FlatTable(all[0].Flat()), Folds: g.Sides != nil}
 }
 
 // Only chooses some metrics, of which the first has the rows.
-func (g *Grid) Only(figures ...workload.Figure) MetricChoice {
+func (g *Grid) Only(figures ...workload.MetricName) MetricChoice {
 	choice := MetricChoice{rows: []metric.Metric{g.metricOf(figures[0])}}
 	for _, f := range figures[1:] {
 		choice.beside = append(choice.beside, answer.Column{Metric: g.metricOf(f), Need: answer.Kept})
@@ -70,7 +70,7 @@ func resultsBlock(w *conclusion.Workload) (doc document.Document) {
 // TablesByMetric returns a table for each metric in which the sides were compared, beginning with `first`.
 func (g *Grid) TablesByMetric(first string) (tables []tables.Named) {
 	for _, m := range g.metrics {
-		t := g.Named(g.Only(workload.Figure(m.Name)))
+		t := g.Named(g.Only(workload.MetricName(m.Name)))
 		t.Name = m.Name + ": " + m.Help + ". " + t.Name
 		at := len(tables)
 		if m.Name == first {
@@ -84,7 +84,7 @@ func (g *Grid) TablesByMetric(first string) (tables []tables.Named) {
 // GatedResults returns a section for each workload that a gate has judged, with only the gated rows. The last explains the cells of all.
 func GatedResults(v *verdict.Verdict) (sections []answer.Section) {
 	var g *Grid
-	var all []answer.Table
+	var all []answer.ValueTable
 	var shown shownValues
 	seen := map[*comparison.Workload]bool{}
 	for _, r := range v.Gate.Results {
@@ -97,14 +97,14 @@ func GatedResults(v *verdict.Verdict) (sections []answer.Section) {
 		s := answer.Section{Heading: cmp.Or(r.Of.Ref, r.Of.Workload.Name)}
 		for _, ofFaults := range []bool{true, false} {
 			var choice MetricChoice
-			for _, m := range moreslices.Filter(g.metrics, func(m comparison.Metric) bool { return m.OfFaults() == ofFaults }) {
-				choice.further = append(choice.further, g.metricOf(workload.Figure(m.Name)))
+			for _, m := range moreslices.Filter(g.metrics, func(m comparison.RunMetric) bool { return m.OfFaults() == ofFaults }) {
+				choice.further = append(choice.further, g.metricOf(workload.MetricName(m.Name)))
 			}
 			if len(choice.further) > 0 {
 				s.Tables = append(s.Tables, g.table(choice))
 			}
 		}
-		s.Tables = moreslices.Filter(s.Tables, func(t answer.Table) bool { return len(t.Rows) > 0 })
+		s.Tables = moreslices.Filter(s.Tables, func(t answer.ValueTable) bool { return len(t.Rows) > 0 })
 		all = append(all, s.Tables...)
 		shown = g.shown
 		sections = append(sections, s)

@@ -68,12 +68,12 @@ func LeadsReview(v *verdict.Verdict, r *conclusion.Review) bool {
 }
 
 // EndsInReview reports whether the newest result of a table over time is one of a review's.
-func EndsInReview(t *history.Table, r *conclusion.Review) bool {
+func EndsInReview(t *history.ResultTable, r *conclusion.Review) bool {
 	return slices.Contains(r.Experiments, t.Newest().Experiment)
 }
 
 // review returns the review, which replaces the experiments' own answers, or precedes them in the full output.
-func (t Terminal) review(c *conclusion.Comparison) document.Block {
+func (t Printer) review(c *conclusion.Comparison) document.Block {
 	r := c.Review
 	doubts := tables.ShortList(condition.ReviewDoubts(r, r.Finding))
 	failover := document.Paragraph(condition.StateFailoverOfReview(r))

@@ -49,8 +49,10 @@ func DivideWorkloads(c *conclusion.Comparison) (d Division) {
 // setSearchesAside returns the answers of the sizings and the capacity searches, and leaves the other workloads to
 // the builder. A sizing whose sides the user compares has no answer of its own.
 func (b *Builder) setSearchesAside() (doc document.Document) {
-	ofOthers := func(t *history.Table) bool { return !t.OfSizings() || slices.Contains(b.scope.Hidden, t.Workload) }
-	doc.Add(b.sizingsDocument(moreslices.Filter(tables.OpeningOverTime(b.Comparison), func(t *history.Table) bool { return !ofOthers(t) })))
+	ofOthers := func(t *history.ResultTable) bool {
+		return !t.OfSizings() || slices.Contains(b.scope.Hidden, t.Workload)
+	}
+	doc.Add(b.sizingsDocument(moreslices.Filter(tables.OpeningOverTime(b.Comparison), func(t *history.ResultTable) bool { return !ofOthers(t) })))
 	d := DivideWorkloads(b.Comparison)
 	if b.asked == nil && len(d.Sized) > 0 {
 		doc.Add(b.sizings(b.Comparison, d.Sized, d.Unsized))
@@ -73,7 +75,7 @@ func (b *Builder) setSearchesAside() (doc document.Document) {
 
 // searches returns the verdicts of the workloads that are about a search, apart from the comparison's own
 // verdict, which precedes them. The full output adds the results of the steps, without ranking them.
-func (t Terminal) searches(c *conclusion.Comparison, searched []*conclusion.Workload) (doc document.Document) {
+func (t Printer) searches(c *conclusion.Comparison, searched []*conclusion.Workload) (doc document.Document) {
 	shown := map[int64]bool{}
 	for _, w := range searched {
 		v := w.SearchVerdict()

@@ -69,7 +69,7 @@ func SizingHeading(c *conclusion.Comparison, w SizedWorkload) string {
 }
 
 // sizings returns the verdicts of sizing experiments, and the heading of any other workloads.
-func (t Terminal) sizings(c *conclusion.Comparison, sized []SizedWorkload, rest *conclusion.Comparison) document.Block {
+func (t Printer) sizings(c *conclusion.Comparison, sized []SizedWorkload, rest *conclusion.Comparison) document.Block {
 	var doc document.Document
 	for _, w := range sized {
 		v := w.Judged

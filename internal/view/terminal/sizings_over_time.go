@@ -15,7 +15,7 @@ import (
 
 // sizingsDocument returns what moved between sizings, for an answer that goes on with their candidates. Only the full
 // output has each sizing's own results too.
-func (t Terminal) sizingsDocument(all history.Tables) (doc document.Document) {
+func (t Printer) sizingsDocument(all history.Tables) (doc document.Document) {
 	for _, of := range all.Sizings() {
 		sentences := withTitle(of, of.Sentences, len(all) > 1)
 		if t.detailed() {
@@ -28,20 +28,20 @@ func (t Terminal) sizingsDocument(all history.Tables) (doc document.Document) {
 }
 
 // withTitle puts the table's title before some sentences, if it is needed.
-func withTitle(t *history.Table, sentences []string, needed bool) document.Block {
+func withTitle(t *history.ResultTable, sentences []string, needed bool) document.Block {
 	titled := document.Sentences(slices.Clone(sentences))
 	titled[0] = format.If(needed, t.Title()+": ") + titled[0]
 	return optional(answer.RankHeadline, titled)
 }
 
-func sizingsTable(t *history.Table, opening document.Block) document.Document {
+func sizingsTable(t *history.ResultTable, opening document.Block) document.Document {
 	table := document.Compact{tables.SizingsOverTime(t).KeyedBlock(2), document.Paragraph(tables.DescribeSizings(t))}
 	notes := document.Facts(slices.Concat(tables.DatesOfSizings(t), t.Limits)...)
 	return document.Document{opening, optionalTable(answer.RankMainTable, table), optional(answer.RankFindings, notes)}
 }
 
 // sizingsAnswer adds the alerts and the doubts to a table, for an answer that lacks the sizings' own verdicts.
-func (t Terminal) sizingsAnswer(of *history.Table, sentences []string, titled bool) document.Block {
+func (t Printer) sizingsAnswer(of *history.ResultTable, sentences []string, titled bool) document.Block {
 	var doubts []string
 	for _, row := range slices.Backward(of.Rows) {
 		for _, doubt := range row.Doubts {
@@ -56,9 +56,9 @@ func (t Terminal) sizingsAnswer(of *history.Table, sentences []string, titled bo
 }
 
 // comparedSizings returns the answer for the workloads whose sides are sizings.
-func (t Terminal) comparedSizings(c *conclusion.Comparison) (doc document.Document) {
+func (t Printer) comparedSizings(c *conclusion.Comparison) (doc document.Document) {
 	for _, s := range c.ComparedSizings {
-		doc.Add(t.sizingsAnswer(s.Table, s.BeforeAndAfter(), len(c.Workloads) > 1))
+		doc.Add(t.sizingsAnswer(s.ResultTable, s.BeforeAndAfter(), len(c.Workloads) > 1))
 	}
 	advice := "To compare other metrics, add a step to each side, such as phase:" + c.ComparedSizings[0].Step + "."
 	next := document.Compact{document.Paragraph(advice + format.If(t.Plot != "", " To draw it:"))}

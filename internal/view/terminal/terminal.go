@@ -15,7 +15,7 @@ import (
 )
 
 // experimentNotes returns the leading notes, or all notes in the full output.
-func (t Terminal) experimentNotes(c *conclusion.Comparison, omitted []int64) document.Block {
+func (t Printer) experimentNotes(c *conclusion.Comparison, omitted []int64) document.Block {
 	if t.More == "" {
 		return tables.LiteralLines(tables.NoteLines(c, slices.Sorted(maps.Keys(c.ExperimentNotes))))
 	}
@@ -27,8 +27,8 @@ func (t Terminal) experimentNotes(c *conclusion.Comparison, omitted []int64) doc
 	return tables.LiteralLines(lines)
 }
 
-// Terminal prints the answer about some runs: the verdict, a section for each workload, and what was omitted.
-type Terminal struct {
+// Printer prints the answer about some runs: the verdict, a section for each workload, and what was omitted.
+type Printer struct {
 	// More names the option, or a page's control in quotes, that shows every workload, metric and warning.
 	// If it is empty, the answer has them all.
 	More string
@@ -43,18 +43,18 @@ type Terminal struct {
 }
 
 // Print prints the answer. Its sides are the stores, or else the settings that vary.
-func (t Terminal) Print(w io.Writer, c *conclusion.Comparison) error {
+func (t Printer) Print(w io.Writer, c *conclusion.Comparison) error {
 	return t.Document(c, nil, false).Write(w, document.Text)
 }
 
-// PrintWithTargets is like [Terminal.Print], and adds the table of [tables.PrintTargets].
-func (t Terminal) PrintWithTargets(w io.Writer, c *conclusion.Comparison) error {
+// PrintWithTargets is like [Printer.Print], and adds the table of [tables.PrintTargets].
+func (t Printer) PrintWithTargets(w io.Writer, c *conclusion.Comparison) error {
 	return t.Document(c, nil, true).Write(w, document.Text)
 }
 
 // PrintDecided prints the results of an experiment that ran until it was decided, followed by
 // its interim analyses.
-func (t Terminal) PrintDecided(w io.Writer, c *conclusion.Comparison, d *Decisions) error {
+func (t Printer) PrintDecided(w io.Writer, c *conclusion.Comparison, d *Decisions) error {
 	err := t.Print(w, c)
 	if err != nil {
 		return err
@@ -62,19 +62,19 @@ func (t Terminal) PrintDecided(w io.Writer, c *conclusion.Comparison, d *Decisio
 	return d.Print(w)
 }
 
-// PrintDifferences is like [Terminal.Print], for the sides of judged differences.
-func (t Terminal) PrintDifferences(w io.Writer, all []*difference.Differences, c *conclusion.Comparison) error {
+// PrintDifferences is like [Printer.Print], for the sides of judged differences.
+func (t Printer) PrintDifferences(w io.Writer, all []*difference.Differences, c *conclusion.Comparison) error {
 	return t.Document(c, all, false).Write(w, document.Text)
 }
 
-// MarkdownDifferences is like [Terminal.PrintDifferences] but prints Markdown, for example for a pull request. Without
-// differences, it has the sides and the targets of [Terminal.PrintWithTargets].
-func (t Terminal) MarkdownDifferences(w io.Writer, all []*difference.Differences, c *conclusion.Comparison) error {
+// MarkdownDifferences is like [Printer.PrintDifferences] but prints Markdown, for example for a pull request. Without
+// differences, it has the sides and the targets of [Printer.PrintWithTargets].
+func (t Printer) MarkdownDifferences(w io.Writer, all []*difference.Differences, c *conclusion.Comparison) error {
 	return t.Document(c, all, all == nil).Write(w, document.Markdown)
 }
 
 // Document returns the answer, or the review that takes its place, and the user's notes on the experiments.
-func (t Terminal) Document(c *conclusion.Comparison, asked []*difference.Differences, withTargets bool) (doc document.Document) {
+func (t Printer) Document(c *conclusion.Comparison, asked []*difference.Differences, withTargets bool) (doc document.Document) {
 	c = tables.WithOneVerdict(c)
 	reviewed := c.Review != nil && asked == nil
 	if reviewed {
@@ -95,8 +95,8 @@ func (t Terminal) Document(c *conclusion.Comparison, asked []*difference.Differe
 	return append(doc, t.shortenedNotice(), t.experimentNotes(c, omitted))
 }
 
-// askForMore tells the reader to use [Terminal.More].
-func (t Terminal) askForMore() string {
+// askForMore tells the reader to use [Printer.More].
+func (t Printer) askForMore() string {
 	if strings.HasPrefix(t.More, `"`) {
 		return "choose " + t.More
 	}
@@ -104,7 +104,7 @@ func (t Terminal) askForMore() string {
 }
 
 // shortenedNotice tells the reader how to see what a page had no room for.
-func (t Terminal) shortenedNotice() document.Block {
+func (t Printer) shortenedNotice() document.Block {
 	return document.IfShortened{Block: document.Paragraph("Shortened to fit the screen: " + t.askForMore() + ", or select fewer runs.")}
 }
 

@@ -33,8 +33,8 @@ func TestTerminalShowsTheMostSevereNotes(t *testing.T) {
 		t.Fatal(err)
 	}
 	var report, compare, full strings.Builder
-	short := Terminal{More: "MORE"}
-	for _, err := range []error{short.Print(&report, c), short.PrintDifferences(&compare, all, c), (Terminal{}).Print(&full, c)} {
+	short := Printer{More: "MORE"}
+	for _, err := range []error{short.Print(&report, c), short.PrintDifferences(&compare, all, c), (Printer{}).Print(&full, c)} {
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -76,7 +76,7 @@ func TestConclusionLeadsWithOutageOrRate(t *testing.T) {
 	} {
 		var b strings.Builder
 		records := comparisontest.Changed(viewtest.Measured(6, viewtest.Side{Store: "a", Factor: 1, Durability: driver.DurableFsync, Nodes: one}, viewtest.Side{Store: "b", Factor: 2, Durability: driver.DurableFsync, Nodes: one}), change)
-		if err := (Terminal{}).Print(&b, comparisontest.Compare(t, records)); err != nil || !strings.HasPrefix(b.String(), want) {
+		if err := (Printer{}).Print(&b, comparisontest.Compare(t, records)); err != nil || !strings.HasPrefix(b.String(), want) {
 			t.Errorf("%v:\n%s\nwant\n%s", err, &b, want)
 		}
 	}
@@ -110,14 +110,14 @@ func TestTerminalPrintsTheBasisOnce(t *testing.T) {
 	c.Summarize(nil, nil)
 	c.Workloads[0].Summary.Basis = basis
 	var out strings.Builder
-	if err := (Terminal{}).Print(&out, c); err != nil || strings.Count(out.String(), basis) != 1 {
+	if err := (Printer{}).Print(&out, c); err != nil || strings.Count(out.String(), basis) != 1 {
 		t.Errorf("%v:\n%s", err, &out)
 	}
 }
 
 func TestPrintsExclusionsIfNothingIsCompared(t *testing.T) {
 	var b bytes.Buffer
-	err := Terminal{}.Print(&b, comparisontest.Compare(t, []comparisontest.Record{{Run: 1, Store: "a", LostNodes: 1, Warnings: []string{"node-2 ended by itself"}, Op: "set", Ops: 1}}))
+	err := Printer{}.Print(&b, comparisontest.Compare(t, []comparisontest.Record{{Run: 1, Store: "a", LostNodes: 1, Warnings: []string{"node-2 ended by itself"}, Op: "set", Ops: 1}}))
 	want := "! skipped 1 run that lost a node: see `benchctl report lost:1..` [caution: runs-lost-nodes]\n! node-2 ended by itself [caution: unclassified]\n"
 	if err != nil || b.String() != want {
 		t.Errorf("%v:\n%s", err, b.String())
@@ -134,9 +134,9 @@ func TestPrintsSkippedWorkloadWithOtherTables(t *testing.T) {
 		t.Fatal(err)
 	}
 	for name, print := range map[string]func(io.Writer) error{
-		"report":   func(w io.Writer) error { return Terminal{}.Print(w, c) },
-		"compare":  func(w io.Writer) error { return Terminal{}.PrintDifferences(w, all, c) },
-		"markdown": func(w io.Writer) error { return Terminal{}.MarkdownDifferences(w, all, c) },
+		"report":   func(w io.Writer) error { return Printer{}.Print(w, c) },
+		"compare":  func(w io.Writer) error { return Printer{}.PrintDifferences(w, all, c) },
+		"markdown": func(w io.Writer) error { return Printer{}.MarkdownDifferences(w, all, c) },
 	} {
 		var b strings.Builder
 		if err := print(&b); err != nil || !strings.Contains(b.String(), " x@1 is not compared: skipped 1 run that lost a node") {

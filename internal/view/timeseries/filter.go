@@ -52,8 +52,8 @@ func (t *Trends) choose(w *comparison.Workload, lines Group, f Filter) {
 
 // primaryOrClaimed keeps the first primary metric that has values, and the metrics in which the list states a change.
 func (t *Trends) primaryOrClaimed(w *comparison.Workload, lines Group) (kept Group) {
-	metrics := slices.Concat([]workload.Figure{workload.Figure(w.Primary().Name)}, w.Answers.Figures, []workload.Figure{workload.FigureP99})
-	first := slices.IndexFunc(metrics, func(of workload.Figure) bool {
+	metrics := slices.Concat([]workload.MetricName{workload.MetricName(w.Primary().Name)}, w.Answers.Figures, []workload.MetricName{workload.FigureP99})
+	first := slices.IndexFunc(metrics, func(of workload.MetricName) bool {
 		return slices.ContainsFunc(lines, func(line *Line) bool { return line.Metric.Name == string(of) && line.results > 0 })
 	})
 	for _, g := range selection.Partition(lines, (*Line).subject) {

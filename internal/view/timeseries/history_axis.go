@@ -77,13 +77,13 @@ func (a *Axis) addTimes(series []*history.Series) {
 
 // addValues orders the values of the key by when they were first measured.
 func (a *Axis) addValues(series []*history.Series) {
-	var runs []history.Run
+	var runs []history.KeyedRun
 	for _, s := range series {
 		for _, p := range s.Points {
 			runs = append(runs, p.Runs...)
 		}
 	}
-	slices.SortStableFunc(runs, func(r, other history.Run) int { return r.StartedAt.Compare(other.StartedAt) })
+	slices.SortStableFunc(runs, func(r, other history.KeyedRun) int { return r.StartedAt.Compare(other.StartedAt) })
 	index := map[string]int{}
 	for _, r := range runs {
 		value := r.Value(a.key)

@@ -20,7 +20,7 @@ type Identity struct {
 
 // identify returns the identities of a workload's series. Their words omit one key, and the settings that all share.
 func identify(h *historygate.History, workload, omitted string) map[*history.Series]Identity {
-	var newest []*comparison.Run
+	var newest []*comparison.ComparedRun
 	for _, s := range h.Series {
 		if s.Workload == workload {
 			newest = append(newest, newestRun(s))
@@ -59,7 +59,7 @@ func identify(h *historygate.History, workload, omitted string) map[*history.Ser
 	return identities
 }
 
-func newestRun(s *history.Series) *comparison.Run { return historygate.FirstRunAt(s.Newest()) }
+func newestRun(s *history.Series) *comparison.ComparedRun { return historygate.FirstRunAt(s.Newest()) }
 
 // describeSharing names the connections that the threads of a series always shared, or returns "".
 func describeSharing(s *history.Series) string {

@@ -68,7 +68,7 @@ func TrendsOf(w *comparison.Workload, h *historygate.History, f Filter) *Trends 
 	return t
 }
 
-func (t *Trends) addDoubts(tables []*history.Table, selected map[int64]bool) {
+func (t *Trends) addDoubts(tables []*history.ResultTable, selected map[int64]bool) {
 	for _, table := range tables {
 		if slices.ContainsFunc(table.Newest().Runs, func(id int64) bool { return selected[id] }) {
 			t.Failures = cmp.Or(t.Failures, table.Newest().Failures)

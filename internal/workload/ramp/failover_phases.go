@@ -52,7 +52,7 @@ func (m Method) withFailure(origin load.Phase, suffix string, action load.Action
 	phase.Failover = true
 	phase.For = beforeFailure + load.FailoverCalm
 	phase.UntilRecovered = beforeFailure + wait + afterWait
-	phase.Faults = []load.Fault{{Do: action, To: load.ToLeader, At: beforeFailure, For: wait}}
+	phase.Faults = []load.PlannedFault{{Do: action, To: load.ToLeader, At: beforeFailure, For: wait}}
 	return phase
 }
 
@@ -103,7 +103,7 @@ func withLeaderKill(phase load.Phase) load.Phase {
 	phase.Ops = 0
 	phase.TotalOps = 0
 	phase.TimeLimit = 0
-	phase.Faults = []load.Fault{{Do: load.Kill, To: load.ToLeader, At: phase.For / 4, For: phase.For / 2}}
+	phase.Faults = []load.PlannedFault{{Do: load.Kill, To: load.ToLeader, At: phase.For / 4, For: phase.For / 2}}
 	phase.Faulty = true
 	phase.Optional = true
 	return phase

@@ -92,7 +92,7 @@ func TestExpandMultipliesEveryRate(t *testing.T) {
 
 func TestExpandRejects(t *testing.T) {
 	faulty := openLoop("load", 100, sets)
-	faulty.Faults = []load.Fault{{Do: load.Kill, To: load.ToAny, At: time.Second}}
+	faulty.Faults = []load.PlannedFault{{Do: load.Kill, To: load.ToAny, At: time.Second}}
 	search := openLoop("load", 100, sets)
 	search.Until = &load.Bound{Of: "p99", Below: time.Second}
 	for cause, phase := range map[string]load.Phase{

@@ -14,7 +14,7 @@ import (
 
 // DropUnjudged removes from the searches those attempts at pending runs that were not judged, and
 // returns their positions.
-func DropUnjudged(ctx context.Context, from *archive.Archive, id int64, searches []*sizing.Capacity, pending []experiment.Run) (dropped []int, err error) {
+func DropUnjudged(ctx context.Context, from *archive.Archive, id int64, searches []*sizing.Capacity, pending []experiment.PlannedRun) (dropped []int, err error) {
 	archived, err := from.RunsOf(ctx, id)
 	if err != nil {
 		return nil, err
@@ -43,7 +43,7 @@ func DropUnjudged(ctx context.Context, from *archive.Archive, id int64, searches
 }
 
 // CapacityRuns returns the pending runs that the searches need if all further steps pass.
-func (s *Scheduler) CapacityRuns(ctx context.Context, id int64, pending []experiment.Run) (needed []experiment.Run, err error) {
+func (s *Scheduler) CapacityRuns(ctx context.Context, id int64, pending []experiment.PlannedRun) (needed []experiment.PlannedRun, err error) {
 	searches, err := s.progress.Capacities(ctx, id)
 	if err != nil {
 		return nil, err
@@ -53,7 +53,7 @@ func (s *Scheduler) CapacityRuns(ctx context.Context, id int64, pending []experi
 	}
 	for _, search := range searches {
 		for _, position := range search.Needed() {
-			if i := slices.IndexFunc(pending, func(run experiment.Run) bool { return run.Position == position }); i >= 0 {
+			if i := slices.IndexFunc(pending, func(run experiment.PlannedRun) bool { return run.Position == position }); i >= 0 {
 				needed = append(needed, pending[i])
 			}
 		}

@@ -8,7 +8,7 @@ import (
 
 // GateRuns checks the budget of an adaptive gate on every call. It analyzes the results only when a
 // repeat has ended, because that takes time from the budget.
-func (s *Scheduler) GateRuns(ctx context.Context, id int64, pending []experiment.Run) ([]experiment.Run, error) {
+func (s *Scheduler) GateRuns(ctx context.Context, id int64, pending []experiment.PlannedRun) ([]experiment.PlannedRun, error) {
 	archived, err := s.from.RunsOf(ctx, id)
 	if err != nil {
 		return nil, err

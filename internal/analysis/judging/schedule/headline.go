@@ -14,13 +14,13 @@ import (
 
 // HeadlineRuns chooses the runs of an experiment that repeats until its headline is decided. It analyzes
 // the results only between repeats, so that all setups get equally many.
-func (s *Scheduler) HeadlineRuns(ctx context.Context, id int64, pending []experiment.Run) ([]experiment.Run, error) {
+func (s *Scheduler) HeadlineRuns(ctx context.Context, id int64, pending []experiment.PlannedRun) ([]experiment.PlannedRun, error) {
 	if id == 0 {
 		return experiment.HeadlineRuns(s.plan, pending, nil, false), nil
 	}
 	if len(s.needed) > 0 && len(pending) > 0 && pending[0].Repeat == s.needed[0].Repeat {
 		last := s.needed[len(s.needed)-1].Position
-		return moreslices.Filter(pending, func(run experiment.Run) bool { return run.Position <= last }), nil
+		return moreslices.Filter(pending, func(run experiment.PlannedRun) bool { return run.Position <= last }), nil
 	}
 	archived, err := s.progress.Runs(ctx, id)
 	if err != nil {
@@ -40,7 +40,7 @@ func (s *Scheduler) HeadlineRuns(ctx context.Context, id int64, pending []experi
 
 // furtherRuns applies the stopping rule. A plan that focuses on its main setup is meant to be quick, so
 // it spends only the first half of its budget on the precision of a decided headline.
-func (s *Scheduler) furtherRuns(pending []experiment.Run, archived []record.Run, summary *summary.Summary) []experiment.Run {
+func (s *Scheduler) furtherRuns(pending []experiment.PlannedRun, archived []record.Run, summary *summary.Summary) []experiment.PlannedRun {
 	decided := summary != nil && !summary.Findings.Undecided()
 	settled := decided && summary.Findings.Precise(s.plan.Precision)
 	if settled || !decided || !isFocused(s.plan) {
@@ -56,5 +56,5 @@ func (s *Scheduler) furtherRuns(pending []experiment.Run, archived []record.Run,
 }
 
 func isFocused(plan *experiment.Plan) bool {
-	return slices.ContainsFunc(plan.Runs, experiment.Run.IsFocused)
+	return slices.ContainsFunc(plan.Runs, experiment.PlannedRun.IsFocused)
 }

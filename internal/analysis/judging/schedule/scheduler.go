@@ -28,7 +28,7 @@ type Scheduler struct {
 
 	// These are the results of the latest interim analysis.
 	gate    *gate.Gate
-	needed  []experiment.Run
+	needed  []experiment.PlannedRun
 	limited []string // the candidates of a sizing experiment that exceed this machine
 
 	concluded int // the number of its candidates whose verdict was noted
@@ -49,7 +49,7 @@ type Progress interface {
 }
 
 // Rule is the stopping rule of a kind of experiment. It is one of the scheduler's methods, such as [Scheduler.HeadlineRuns].
-type Rule func(s *Scheduler, ctx context.Context, id int64, pending []experiment.Run) ([]experiment.Run, error)
+type Rule func(s *Scheduler, ctx context.Context, id int64, pending []experiment.PlannedRun) ([]experiment.PlannedRun, error)
 
 // New returns the scheduler of a plan.
 func New(from *archive.Archive, plan *experiment.Plan, progress Progress, rule Rule) (*Scheduler, error) {
@@ -59,7 +59,7 @@ func New(from *archive.Archive, plan *experiment.Plan, progress Progress, rule R
 
 // Needed returns those of the pending runs that the experiment would execute if its results stayed as
 // they are. The archive is not read if `id` is 0, which stands for a new experiment.
-func (s *Scheduler) Needed(ctx context.Context, id int64, pending []experiment.Run) ([]experiment.Run, error) {
+func (s *Scheduler) Needed(ctx context.Context, id int64, pending []experiment.PlannedRun) ([]experiment.PlannedRun, error) {
 	if id == 0 && !s.plan.Kind().Grows {
 		return pending, nil
 	}
@@ -67,6 +67,6 @@ func (s *Scheduler) Needed(ctx context.Context, id int64, pending []experiment.R
 }
 
 // AllRuns is the rule of an experiment that executes its whole plan.
-func (*Scheduler) AllRuns(_ context.Context, _ int64, pending []experiment.Run) ([]experiment.Run, error) {
+func (*Scheduler) AllRuns(_ context.Context, _ int64, pending []experiment.PlannedRun) ([]experiment.PlannedRun, error) {
 	return pending, nil
 }

@@ -13,14 +13,14 @@ import (
 
 // SizingRuns returns those of the pending runs that can still change the answer of a sizing
 // experiment, each with only the steps that it needs.
-func (s *Scheduler) SizingRuns(ctx context.Context, id int64, pending []experiment.Run) (needed []experiment.Run, err error) {
+func (s *Scheduler) SizingRuns(ctx context.Context, id int64, pending []experiment.PlannedRun) (needed []experiment.PlannedRun, err error) {
 	judged, violated, err := s.progress.Sizing(ctx, id)
 	if err != nil {
 		return nil, err
 	}
 	s.noteMachineLimits(judged)
 	index := func(position int) int {
-		return slices.IndexFunc(pending, func(run experiment.Run) bool { return run.Position == position })
+		return slices.IndexFunc(pending, func(run experiment.PlannedRun) bool { return run.Position == position })
 	}
 	for _, run := range judged.Needed(func(position int) bool { return index(position) >= 0 }) {
 		needed = append(needed, pending[index(run.Position)].WithStepsAndFailures(run.Multiples, run.Failover, run.Silence))

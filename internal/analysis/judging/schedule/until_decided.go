@@ -56,7 +56,7 @@ func (s *Scheduler) Undecided(ctx context.Context, id int64) (undecided []experi
 }
 
 // UndecidedRuns returns the pending runs of the pairs that are still undecided.
-func (s *Scheduler) UndecidedRuns(ctx context.Context, id int64, pending []experiment.Run) ([]experiment.Run, error) {
+func (s *Scheduler) UndecidedRuns(ctx context.Context, id int64, pending []experiment.PlannedRun) ([]experiment.PlannedRun, error) {
 	undecided, err := s.Undecided(ctx, id)
 	return experiment.NeededByPairs(s.plan, pending, undecided), err
 }

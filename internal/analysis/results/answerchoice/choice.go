@@ -53,19 +53,21 @@ type Candidate struct {
 	Reviewed   bool    // the review of the selection shows this experiment
 	Invalid    bool    // a run violated a guarantee, or has a warning that invalidates it
 
-	Workload *conclusion.Workload // with all selected runs
-	Basis    *conclusion.Workload // the runs to show; its summary has their sides
-	LeftOut  []*comparison.Run    // the runs of the workload that must not even stand in for those
-	Shown    bool                 // an answer shows it: it is the first, or the question asks for it too
+	Workload *conclusion.Workload      // with all selected runs
+	Basis    *conclusion.Workload      // the runs to show; its summary has their sides
+	LeftOut  []*comparison.ComparedRun // the runs of the workload that must not even stand in for those
+	Shown    bool                      // an answer shows it: it is the first, or the question asks for it too
 
 	named  namedSides
 	flaws  []bool // the reasons not to lead with it, the most serious first
 	lacks  int
-	newest *comparison.Run
+	newest *comparison.ComparedRun
 }
 
 // Lacks lists the named sides that some of the candidate's runs lack, or returns "".
-func (c Candidate) Lacks(runs []*comparison.Run) string { return listSome(c.named.lacking(runs)) }
+func (c Candidate) Lacks(runs []*comparison.ComparedRun) string {
+	return listSome(c.named.lacking(runs))
+}
 
 // chooser holds what the choice for one question knows.
 type chooser struct {
@@ -189,15 +191,15 @@ func (q Question) keyIn(workloads []*conclusion.Workload) string {
 func (c *chooser) partsInOrder(ctx context.Context) (parts []Candidate, err error) {
 	for _, w := range c.Workloads {
 		all := w.Selected().Runs
-		steps := moreslices.Filter(all, func(r *comparison.Run) bool { return slices.Contains(c.searches, r.Experiment) })
-		plain := moreslices.Filter(all, func(r *comparison.Run) bool {
+		steps := moreslices.Filter(all, func(r *comparison.ComparedRun) bool { return slices.Contains(c.searches, r.Experiment) })
+		plain := moreslices.Filter(all, func(r *comparison.ComparedRun) bool {
 			return !slices.Contains(c.searches, r.Experiment) && !slices.Contains(c.keyless, r.Store)
 		})
-		sets := [][]*comparison.Run{plain, steps}
+		sets := [][]*comparison.ComparedRun{plain, steps}
 		if c.asGiven || c.HasSides() || len(plain)+len(steps) == 0 { // the sides were formed from these runs
-			sets = [][]*comparison.Run{all}
+			sets = [][]*comparison.ComparedRun{all}
 		}
-		for _, runs := range slices.DeleteFunc(sets, func(runs []*comparison.Run) bool { return len(runs) == 0 }) {
+		for _, runs := range slices.DeleteFunc(sets, func(runs []*comparison.ComparedRun) bool { return len(runs) == 0 }) {
 			part, err := c.candidateOf(ctx, w, runs)
 			if err != nil {
 				return nil, err
@@ -214,7 +216,7 @@ func (c *chooser) partsInOrder(ctx context.Context) (parts []Candidate, err erro
 			ended[run.Experiment] = max(ended[run.Experiment], run.StartedAt.UnixMilli())
 		}
 	}
-	newerFirst := func(a, b *comparison.Run) int {
+	newerFirst := func(a, b *comparison.ComparedRun) int {
 		return cmp.Or(cmp.Compare(ended[b.Experiment], ended[a.Experiment]), cmp.Compare(b.Experiment, a.Experiment))
 	}
 	for i := range parts {
@@ -233,14 +235,14 @@ func (c *chooser) partsInOrder(ctx context.Context) (parts []Candidate, err erro
 }
 
 // candidateOf chooses among some runs of a workload, as if nothing else were selected.
-func (c *chooser) candidateOf(ctx context.Context, wl *conclusion.Workload, runs []*comparison.Run) (Candidate, error) {
+func (c *chooser) candidateOf(ctx context.Context, wl *conclusion.Workload, runs []*comparison.ComparedRun) (Candidate, error) {
 	part := Candidate{Workload: wl, named: c.named}
 	if len(runs) < len(wl.Selected().Runs) {
 		ids := map[int64]bool{}
 		for _, r := range runs {
 			ids[r.ID] = true
 		}
-		part.LeftOut = moreslices.Filter(wl.Selected().Runs, func(r *comparison.Run) bool { return !ids[r.ID] })
+		part.LeftOut = moreslices.Filter(wl.Selected().Runs, func(r *comparison.ComparedRun) bool { return !ids[r.ID] })
 		own, err := results.ForChart(ctx, c.from, slices.Sorted(maps.Keys(ids)), c.Selection, difference.Needs{Latency: true, Alike: c.Needs.Alike})
 		if err != nil || len(own.Workloads) == 0 {
 			return part, cmp.Or(err, fmt.Errorf("the runs of %s were removed while they were read", wl.Ref()))
@@ -259,9 +261,9 @@ func (c *chooser) candidateOf(ctx context.Context, wl *conclusion.Workload, runs
 		part.Basis = wl
 	}
 	part.lacks = len(c.named.lacking(part.Basis.Runs))
-	part.Sizing = slices.ContainsFunc(part.Basis.Runs, func(r *comparison.Run) bool { return slices.Contains(c.searches, r.Experiment) })
+	part.Sizing = slices.ContainsFunc(part.Basis.Runs, func(r *comparison.ComparedRun) bool { return slices.Contains(c.searches, r.Experiment) })
 	part.Invalid = slices.ContainsFunc(part.Basis.Caveats, func(caveat comparison.Caveat) bool { return caveat.Severity == record.SeverityInvalid }) ||
-		slices.ContainsFunc(part.Basis.Runs, func(r *comparison.Run) bool { return c.violated[r.Experiment] })
+		slices.ContainsFunc(part.Basis.Runs, func(r *comparison.ComparedRun) bool { return c.violated[r.Experiment] })
 	return part, nil
 }
 
@@ -277,7 +279,7 @@ func (c *chooser) flawsOf(ctx context.Context, part Candidate) ([]bool, error) {
 		part.Sizing,
 		runchoice.IsSetting(c.Along) && !hasSweep(w, c.Along),
 		part.Invalid,
-		slices.ContainsFunc(w.Runs, func(r *comparison.Run) bool { return r.Origin != nil }),
+		slices.ContainsFunc(w.Runs, func(r *comparison.ComparedRun) bool { return r.Origin != nil }),
 		unfinished,
 		c.named.areSeveral() && len(w.Runs) < 2*len(w.Series),
 	}, err
@@ -300,14 +302,14 @@ func (c *chooser) isUnfinished(ctx context.Context, part Candidate) (bool, error
 // hasSweep reports whether some runs of a workload differ only in a key.
 func hasSweep(w *conclusion.Workload, axis string) bool {
 	keys := moreslices.Filter(selection.KeysOf(w.Runs), func(key string) bool { return runchoice.SplitsSweep(key, axis) })
-	return slices.ContainsFunc(selection.GroupBy(w.Runs, keys...), func(g selection.Group[*comparison.Run]) bool { return selection.Differs(g.Rows, axis) })
+	return slices.ContainsFunc(selection.GroupBy(w.Runs, keys...), func(g selection.Group[*comparison.ComparedRun]) bool { return selection.Differs(g.Rows, axis) })
 }
 
 // markShown marks the first candidate, the others of its experiments, and any that the user named or that adds a
 // named value. A name without a version means one version.
 func (c *chooser) markShown(parts []Candidate) {
 	leading := map[int64]bool{}
-	var shown []*comparison.Run
+	var shown []*comparison.ComparedRun
 	for i, part := range parts {
 		runs := part.Workload.Runs
 		for _, run := range part.Basis.Runs {
@@ -315,11 +317,11 @@ func (c *chooser) markShown(parts []Candidate) {
 		}
 		isAsked := func(key string) bool {
 			if key == "workload" {
-				return !slices.ContainsFunc(shown, func(r *comparison.Run) bool { return r.Workload == part.Workload.Name })
+				return !slices.ContainsFunc(shown, func(r *comparison.ComparedRun) bool { return r.Workload == part.Workload.Name })
 			}
 			return key == "workload-version" || addsValue(key, shown, runs)
 		}
-		isLeading := slices.ContainsFunc(runs, func(r *comparison.Run) bool { return leading[r.Experiment] })
+		isLeading := slices.ContainsFunc(runs, func(r *comparison.ComparedRun) bool { return leading[r.Experiment] })
 		parts[i].Shown = c.asGiven || isLeading || slices.ContainsFunc(c.named.Named, isAsked)
 		if parts[i].Shown {
 			shown = append(shown, runs...)
@@ -328,7 +330,7 @@ func (c *chooser) markShown(parts []Candidate) {
 }
 
 // addsValue reports whether some runs have a value of a setting that no shown run has.
-func addsValue(key string, shown, runs []*comparison.Run) bool {
+func addsValue(key string, shown, runs []*comparison.ComparedRun) bool {
 	if !runchoice.IsSetting(key) {
 		return false
 	}
@@ -351,7 +353,7 @@ func (c *chooser) reviewedCandidates(ctx context.Context) (all []Candidate, err 
 			candidate.Runs = append(candidate.Runs, e.IDs...)
 		}
 		slices.Sort(candidate.Runs)
-		var runs []*comparison.Run
+		var runs []*comparison.ComparedRun
 		for _, w := range c.Workloads {
 			for _, r := range w.Selected().Runs {
 				if slices.Contains(candidate.Runs, r.ID) {
@@ -377,7 +379,7 @@ func (c *chooser) reviewLeads(reviewed, parts []Candidate) bool {
 	if parts[0].Sizing && len(reviewed) > 1 && c.ofAnswer && !c.Contrast { // its comparison lacks a side
 		return false
 	}
-	return !slices.ContainsFunc(parts[0].Basis.Runs, func(r *comparison.Run) bool {
+	return !slices.ContainsFunc(parts[0].Basis.Runs, func(r *comparison.ComparedRun) bool {
 		return !slices.ContainsFunc(reviewed, func(candidate Candidate) bool { return slices.Contains(candidate.Runs, r.ID) })
 	})
 }

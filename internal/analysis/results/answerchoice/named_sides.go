@@ -43,7 +43,7 @@ func sidesNamedBy(request runchoice.Request, workloads []*conclusion.Workload, e
 		}
 		var values []string
 		for _, w := range workloads {
-			runs := moreslices.Filter(w.Selected().Runs, func(r *comparison.Run) bool { return !slices.Contains(except, r.Store) })
+			runs := moreslices.Filter(w.Selected().Runs, func(r *comparison.ComparedRun) bool { return !slices.Contains(except, r.Store) })
 			values = append(values, selection.ValuesOf(runs, key)...)
 			for _, store := range selection.ValuesOf(runs, "store") {
 				n.stores[store] = w.Names.Name(store)
@@ -60,7 +60,7 @@ func (n namedSides) areSeveral() bool {
 	return slices.ContainsFunc(n.keys, func(key string) bool { return len(n.values[key]) > 1 })
 }
 
-func (n namedSides) lacking(runs []*comparison.Run) (names []string) {
+func (n namedSides) lacking(runs []*comparison.ComparedRun) (names []string) {
 	for _, key := range n.keys {
 		has := selection.ValuesOf(runs, key)
 		for _, value := range n.values[key] {
@@ -92,7 +92,9 @@ func (n namedSides) haveCommonSetup(w *conclusion.Workload) bool {
 	})
 	return !slices.ContainsFunc(n.keys, func(key string) bool {
 		values := len(selection.ValuesOf(w.Runs, key))
-		hasAll := func(g selection.Group[*comparison.Run]) bool { return len(selection.ValuesOf(g.Rows, key)) == values }
+		hasAll := func(g selection.Group[*comparison.ComparedRun]) bool {
+			return len(selection.ValuesOf(g.Rows, key)) == values
+		}
 		return key != results.SetupKey && !slices.ContainsFunc(selection.GroupBy(w.Runs, settings...), hasAll)
 	})
 }

@@ -68,7 +68,7 @@ func derive(ctx context.Context, into *archive.Archive, all bool, warn func(stri
 			continue
 		}
 		judged += len(sessions)
-		err = reader.Each(ctx, e.ID, func(r *history.Result) {
+		err = reader.Each(ctx, e.ID, func(r *history.Measurement) {
 			e.Leads = append(e.Leads, LeadRows(r)...)
 			e.Sizings = append(e.Sizings, sizingRows(r)...)
 		})
@@ -90,7 +90,7 @@ func derive(ctx context.Context, into *archive.Archive, all bool, warn func(stri
 	return nil
 }
 
-func sourceOf(r *history.Result) archive.DerivedSource {
+func sourceOf(r *history.Measurement) archive.DerivedSource {
 	name, number, _ := strings.CutLast(r.Workload, "@")
 	version, _ := strconv.Atoi(number) // a result's workload always ends with its version
 	settings := maps.Clone(r.Settings)
@@ -101,7 +101,7 @@ func sourceOf(r *history.Result) archive.DerivedSource {
 	}
 }
 
-func LeadRows(r *history.Result) (rows []archive.DerivedLead) {
+func LeadRows(r *history.Measurement) (rows []archive.DerivedLead) {
 	cases := moreslices.Filter(r.Cases, func(c history.Case) bool { return len(c.Leads) > 0 })
 	if len(cases) == 0 {
 		return nil
@@ -147,7 +147,7 @@ func finiteOrNil(value *float64) *float64 {
 	return value
 }
 
-func sizingRows(r *history.Result) (rows []archive.DerivedSizing) {
+func sizingRows(r *history.Measurement) (rows []archive.DerivedSizing) {
 	for _, c := range r.Candidates {
 		row := archive.DerivedSizing{
 			DerivedSource: sourceOf(r), Candidate: c.Side, Store: c.Store, Version: c.Version, Nodes: c.Nodes,

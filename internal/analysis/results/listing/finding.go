@@ -51,10 +51,10 @@ func briefFinding(w *conclusion.Workload, s *summary.Summary) string {
 		return found.Qualify(highestRates(w, w.Series))
 	}
 	primary := finding.Medians{Metric: found.Metric}
-	figure := workload.Figure(found.Metric.Name)
+	figure := workload.MetricName(found.Metric.Name)
 	for _, series := range w.Series {
 		for _, part := range w.ResultsOf(figure) {
-			primary.Results = append(primary.Results, finding.Result{Estimate: series.Answer(figure, part)})
+			primary.Results = append(primary.Results, finding.QuotedResult{Estimate: series.Answer(figure, part)})
 		}
 	}
 	return found.Qualify(found.Unranked(primary))
@@ -124,7 +124,7 @@ type ListedFinding struct {
 const maxJudgedRuns = 5000
 
 func (e *Listed) takeFindings(r *results.Result) {
-	var runs []*comparison.Run
+	var runs []*comparison.ComparedRun
 	for _, w := range r.Workloads {
 		runs = append(runs, w.Runs...)
 	}

@@ -260,7 +260,7 @@ func (e *Listed) describePlan(plan *experiment.Plan) {
 	if !plan.StopsEarly() {
 		e.Planned = len(plan.Runs)
 	}
-	firstOf := map[string]experiment.Run{} // by store
+	firstOf := map[string]experiment.PlannedRun{} // by store
 	for _, r := range plan.Runs {
 		if plan.Capacity == nil { // a search plans sizes that it never reaches
 			e.addConfiguration(r.Definition.Name, r.Store, "", r.Nodes, r.Threads)
@@ -298,7 +298,7 @@ func (e *Listed) addConfiguration(workload, store, setup string, nodes, threads 
 	e.Nodes, e.Threads = moreslices.InsertSorted(e.Nodes, nodes), moreslices.InsertSorted(e.Threads, threads)
 }
 
-func (e *Listed) addClients(r experiment.Run) {
+func (e *Listed) addClients(r experiment.PlannedRun) {
 	if r.Load == nil || r.Load.DescribingClients(r.Threads) == 0 {
 		e.threaded = true
 		return

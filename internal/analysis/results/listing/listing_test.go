@@ -14,11 +14,11 @@ func TestLawExperimentsThatDifferInADimensionLookDifferent(t *testing.T) {
 	for _, d := range dimension.All {
 		subjects := map[string]bool{}
 		for _, spellings := range d.Examples {
-			var run experiment.Run
+			var run experiment.PlannedRun
 			results.RunDimensions.SetList(&run, d, strings.Split(spellings[0], ","))
 			var e Listed
 			// The runs of a capacity search are described without their workload.
-			e.describePlan(&experiment.Plan{Runs: []experiment.Run{run}, Terms: design.Terms{Capacity: &design.Capacity{}}})
+			e.describePlan(&experiment.Plan{Runs: []experiment.PlannedRun{run}, Terms: design.Terms{Capacity: &design.Capacity{}}})
 			subjects[e.Subject()] = true
 		}
 		if len(subjects) != len(d.Examples) {

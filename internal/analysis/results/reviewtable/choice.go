@@ -36,10 +36,10 @@ type reviewedExperiment struct {
 	versions  map[string]string // by store, of its complete runs
 	runs      []record.Run      // all attempts
 	selected  []record.Run
-	violated  []record.Run      // selected or not, so that no selection hides a violation
-	own       *results.Result   // of the selected runs
-	compared  []*comparison.Run // those of the selected runs that have a result
-	joined    []int64           // see joinSizings
+	violated  []record.Run              // selected or not, so that no selection hides a violation
+	own       *results.Result           // of the selected runs
+	compared  []*comparison.ComparedRun // those of the selected runs that have a result
+	joined    []int64                   // see joinSizings
 }
 
 // experiments returns the experiments that the runs are from.
@@ -160,9 +160,9 @@ func (c *reviewChoice) comparisonsWith(first *reviewedExperiment) []*reviewedExp
 		if e == first || e.sizing || len(first.compared) == 0 {
 			continue
 		}
-		addsStore := slices.ContainsFunc(e.compared, func(r *comparison.Run) bool {
+		addsStore := slices.ContainsFunc(e.compared, func(r *comparison.ComparedRun) bool {
 			sameMachine := r.Machine == first.compared[0].Machine && r.Setup.External == first.compared[0].Setup.External
-			return sameMachine && !slices.ContainsFunc(runs, func(known *comparison.Run) bool { return known.Store == r.Store })
+			return sameMachine && !slices.ContainsFunc(runs, func(known *comparison.ComparedRun) bool { return known.Store == r.Store })
 		})
 		if !addsStore && !c.listed {
 			continue

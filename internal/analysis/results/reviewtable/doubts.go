@@ -97,14 +97,14 @@ type cellResult struct {
 }
 
 // qualified adds to a cell the marks of its own series and part, and the warning that it did other work than the rest.
-func (r questionRows) qualified(cell scorecard.Cell, series string, m comparison.Metric, part comparison.Part) scorecard.Cell {
+func (r questionRows) qualified(cell scorecard.Cell, series string, m comparison.RunMetric, part comparison.Part) scorecard.Cell {
 	w := r.part.Workload.Basis()
 	r.part.inCells = append(r.part.inCells, cellResult{series, part})
 	cell.Caution = cmp.Or(cell.Caution, unlikeWork(w, series, part))
 	for _, own := range w.Series {
 		if own.Name == series {
 			cell = cell.Marked(own.Marks(m, part))
-			cell.Run = own.Rows[0].Run
+			cell.Run = own.Rows[0].ComparedRun
 		}
 	}
 	if r.ranksStores() && r.summary.Differences.HasTooFewRuns(series, m, part) {

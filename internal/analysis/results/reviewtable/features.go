@@ -21,12 +21,12 @@ import (
 // addFeatures adds the rows on the stores' features and reads, and names the clients.
 func (b *reviewBuilder) addFeatures() {
 	b.group = "Features"
-	runs := make([][]*scorecard.Run, len(b.runs))
+	runs := make([][]*scorecard.DeclaredRun, len(b.runs))
 	libraries := map[int]scorecard.Cell{}
 	for column, own := range b.runs {
 		var names []string
 		for _, r := range own {
-			runs[column] = append(runs[column], &scorecard.Run{Run: r.Run, Guarantees: r.Guarantees})
+			runs[column] = append(runs[column], &scorecard.DeclaredRun{Run: r.Run, Guarantees: r.Guarantees})
 			if r.Guarantees.ClientLibrary != "" {
 				names = append(names, r.Guarantees.ClientLibrary)
 			}
@@ -60,9 +60,9 @@ func (b *reviewBuilder) markUnsupported() {
 }
 
 // lacksOperation reports whether all runs of a store declare that it lacks what some operation needs.
-func lacksOperation(runs []*comparison.Run, parts []comparison.Part) bool {
+func lacksOperation(runs []*comparison.ComparedRun, parts []comparison.Part) bool {
 	lacks := func(c driver.Capability) bool {
-		mayHave := func(r *comparison.Run) bool {
+		mayHave := func(r *comparison.ComparedRun) bool {
 			return !slices.Contains(r.Guarantees.Lacks, c) && (r.Capabilities == nil || slices.Contains(r.Capabilities, string(c)))
 		}
 		return len(runs) > 0 && !slices.ContainsFunc(runs, mayHave)

@@ -47,7 +47,7 @@ func (r questionRows) addFigures() {
 			return
 		}
 	}
-	parts := w.AnsweringOf(workload.Figure(m.Name))
+	parts := w.AnsweringOf(workload.MetricName(m.Name))
 	if !m.Fault {
 		isPrimary := w.PrimaryFor(m)
 		parts = moreslices.Filter(m.Parts(w.Workload), func(p comparison.Part) bool { return isPrimary(p) })
@@ -55,7 +55,7 @@ func (r questionRows) addFigures() {
 	r.addFigure(m, parts)
 }
 
-func (r questionRows) addFigure(m comparison.Metric, parts []comparison.Part) {
+func (r questionRows) addFigure(m comparison.RunMetric, parts []comparison.Part) {
 	for i, part := range parts[:min(len(parts), maxParts)] {
 		cells := map[int]scorecard.Cell{}
 		result := finding.SetupResult{Case: r.caseOf(m, part), Estimates: make([]stats.Estimate, len(r.claim.Stores))}
@@ -88,17 +88,17 @@ func (r questionRows) addFigure(m comparison.Metric, parts []comparison.Part) {
 // standsAlone reports whether the rows have other series, none of which is like for like with this one.
 func (r questionRows) standsAlone(series *comparison.Series) bool {
 	var own comparison.Conditions
-	own.Add(series.Rows[0].Run)
+	own.Add(series.Rows[0].ComparedRun)
 	isAlike := func(other *comparison.Series) bool {
 		var theirs comparison.Conditions
-		theirs.Add(other.Rows[0].Run)
+		theirs.Add(other.Rows[0].ComparedRun)
 		return other != series && comparison.Incomparable(own.Differ(theirs)) == ""
 	}
 	return len(r.part.series) > 1 && !slices.ContainsFunc(r.part.series, isAlike)
 }
 
 // caseOf returns the summary's ranking of the rows' series in a part, or nil.
-func (r questionRows) caseOf(m comparison.Metric, part comparison.Part) *finding.Case {
+func (r questionRows) caseOf(m comparison.RunMetric, part comparison.Part) *finding.Case {
 	for _, ranking := range r.summary.Ranking {
 		differs := func(series *comparison.Series) bool {
 			return !slices.EqualFunc(r.summary.Keys, ranking.Values, func(key, value string) bool { return series.Rows[0].Value(key) == value })
@@ -125,7 +125,7 @@ func (r questionRows) mainSettings() string {
 // addVariants adds the other values of the varied settings. Those in which the answer ranks the stores have its cells.
 func (r questionRows) addVariants() {
 	for _, variant := range r.variation.Variants {
-		ranked := slices.IndexFunc(r.claim.All, func(setup finding.Setup) bool { return slices.Equal(setup.Series, variant.Series) })
+		ranked := slices.IndexFunc(r.claim.All, func(setup finding.NamedSetup) bool { return slices.Equal(setup.Series, variant.Series) })
 		if ranked == r.claim.Main {
 			continue
 		}
@@ -141,7 +141,7 @@ func (r questionRows) addVariants() {
 }
 
 // addSetup adds the primary metric of a setup, and that on shared connections if it was measured.
-func (r questionRows) addSetup(setup finding.Setup, settings string, shared *finding.Sharing) {
+func (r questionRows) addSetup(setup finding.NamedSetup, settings string, shared *finding.Sharing) {
 	own := ""
 	if r.claim.Sharing != nil {
 		own = r.claim.Sharing.NameOwnConnections()
@@ -155,10 +155,10 @@ func (r questionRows) addSetup(setup finding.Setup, settings string, shared *fin
 		detail = useful
 	}
 	sharing := dimension.DescribeSharing(strconv.Itoa(shared.Connections))
-	r.addResults(detail, shared.Setup, format.JoinNames(settings, sharing))
+	r.addResults(detail, shared.NamedSetup, format.JoinNames(settings, sharing))
 }
 
-func (r questionRows) addResults(detail int, setup finding.Setup, settings string) {
+func (r questionRows) addResults(detail int, setup finding.NamedSetup, settings string) {
 	m := r.summary.Metric
 	if len(setup.Results) == 1 && setup.Results[0].Combined && r.withSameQuestion() != nil { // the operations may agree in only one experiment
 		setup.Results = r.resultsByUnit(setup.Series)
@@ -196,7 +196,7 @@ func (r questionRows) withSameQuestion() (others []*reviewPart) {
 	for _, other := range r.parts {
 		isAsked := func(theirs *comparison.Series) bool {
 			return slices.ContainsFunc(r.part.series, func(own *comparison.Series) bool {
-				return r.part.subjectOf(own.Rows[0].Run) == other.subjectOf(theirs.Rows[0].Run)
+				return r.part.subjectOf(own.Rows[0].ComparedRun) == other.subjectOf(theirs.Rows[0].ComparedRun)
 			})
 		}
 		if other != r.part && slices.ContainsFunc(other.series, isAsked) {
@@ -232,7 +232,7 @@ func (r questionRows) resultsByUnit(names []string) (results []finding.SetupResu
 }
 
 // nameFigure names a metric of an operation or a phase, such as "locks/s" or "get p99".
-func (r questionRows) nameFigure(m comparison.Metric, name, op string) string {
+func (r questionRows) nameFigure(m comparison.RunMetric, name, op string) string {
 	if m.Unit == metric.PerSecond {
 		name = cmp.Or(metric.OpPlural(name), name)
 	}
@@ -243,7 +243,7 @@ func (r questionRows) nameFigure(m comparison.Metric, name, op string) string {
 	return name + format.If(afterAck, ", after the ack") + format.If(asksPerThread, " of all threads")
 }
 
-func (r questionRows) addMeasured(detail int, figure, settings string, m comparison.Metric, parts []comparison.Part, cells map[int]scorecard.Cell) {
+func (r questionRows) addMeasured(detail int, figure, settings string, m comparison.RunMetric, parts []comparison.Part, cells map[int]scorecard.Cell) {
 	last := len(r.Rows)
 	r.addRow(detail, format.JoinNames(figure, settings), cells)
 	if last == len(r.Rows) {
@@ -264,7 +264,7 @@ func (r questionRows) addMeasured(detail int, figure, settings string, m compari
 
 // ranked adds to a store's cell its lead, or the reason why it has no rank. It is the best only if its rivals are all
 // other stores of the experiment.
-func (r questionRows) ranked(cell scorecard.Cell, m comparison.Metric, result finding.SetupResult, store int) scorecard.Cell {
+func (r questionRows) ranked(cell scorecard.Cell, m comparison.RunMetric, result finding.SetupResult, store int) scorecard.Cell {
 	c := result.Case
 	switch {
 	case c == nil || cell.Estimate.N == 0:

@@ -93,7 +93,7 @@ func symbolsIn(texts ...string) (symbols string) {
 }
 
 func marksInTerminal(c *conclusion.Comparison) (shown shownMarks) {
-	b := terminal.Terminal{More: "--all"}.NewBuilder(c, nil)
+	b := terminal.Printer{More: "--all"}.NewBuilder(c, nil)
 	table := b.Section(b.GridOf(b.SubjectOf(c.Workloads[0], nil))).Tables[0]
 	for _, row := range table.Rows {
 		for side, cell := range row.Cells {
@@ -205,7 +205,7 @@ func TestLawAPairHasOneSetOfMarksInAllViews(t *testing.T) {
 				r.Run = 0
 			}
 		})
-		b := terminal.Terminal{More: "--all"}.NewBuilder(c, nil)
+		b := terminal.Printer{More: "--all"}.NewBuilder(c, nil)
 		g := b.GridOf(b.SubjectOf(c.Workloads[0], nil))
 		for _, cell := range g.Sides.Compared() {
 			marks := cell.PairMarks()

@@ -397,7 +397,7 @@ func TestAnAnswerHasTheRangeOfListedExperimentsThatAreNotPooled(t *testing.T) {
 			read := conclusion.Of(difference.Reconciled(whole))
 			read.Summarize(nil, nil)
 			var text strings.Builder
-			testenv.Must(t, terminal.Terminal{More: "--notes"}.Print(&text, read))
+			testenv.Must(t, terminal.Printer{More: "--notes"}.Print(&text, read))
 			if strings.Contains(text.String(), "100–300") != c.ranged || strings.Contains(text.String(), "×") == c.ranged {
 				t.Errorf("got:\n%s", &text)
 			}

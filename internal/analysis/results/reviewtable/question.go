@@ -43,12 +43,12 @@ func variationOf(w *conclusion.Workload) finding.Variation {
 	if found == nil {
 		return finding.Variation{}
 	}
-	isFurtherPoint := func(variant finding.Setup) bool {
+	isFurtherPoint := func(variant finding.NamedSetup) bool {
 		ranOnce := func(s *comparison.Series) bool { return s.Rows[0].Once && slices.Contains(variant.Series, s.Name) }
 		return slices.ContainsFunc(w.Basis().Series, ranOnce)
 	}
 	variation := *found
-	variation.Variants = moreslices.Filter(found.Variants, func(s finding.Setup) bool { return !isFurtherPoint(s) })
+	variation.Variants = moreslices.Filter(found.Variants, func(s finding.NamedSetup) bool { return !isFurtherPoint(s) })
 	return variation
 }
 
@@ -158,7 +158,7 @@ func (b *reviewBuilder) addComparison(p *reviewPart) {
 		r.addSetup(r.claim.MainSetup(), r.mainSettings(), r.claim.Sharing)
 	case r.variation.Variants == nil && r.joinsRanking():
 		alone := []string{p.series[0].Name}
-		r.addResults(decisive, finding.Setup{Series: alone, Results: r.resultsByUnit(alone)}, "")
+		r.addResults(decisive, finding.NamedSetup{Series: alone, Results: r.resultsByUnit(alone)}, "")
 	case r.variation.Variants == nil:
 		r.addFigures()
 	}
@@ -255,7 +255,7 @@ func (r questionRows) addTargets() {
 	for _, series := range p.series {
 		column := p.columns[series.Store]
 		cell := cells[column]
-		cell.Run = cmp.Or(cell.Run, series.Rows[0].Run)
+		cell.Run = cmp.Or(cell.Run, series.Rows[0].ComparedRun)
 		cells[column] = cell
 	}
 	r.addRow(essential, "meets "+name, cells)

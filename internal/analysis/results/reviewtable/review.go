@@ -30,8 +30,8 @@ import (
 // reviewBuilder collects the rows of a review. All columns are known before the first row.
 type reviewBuilder struct {
 	*conclusion.Review
-	runs  [][]*comparison.Run // by column
-	parts []*reviewPart       // one for each source
+	runs  [][]*comparison.ComparedRun // by column
+	parts []*reviewPart               // one for each source
 
 	group string // the question of the next rows
 }
@@ -40,10 +40,10 @@ type reviewBuilder struct {
 type reviewPart struct {
 	*conclusion.ReviewSource
 	of           *reviewedExperiment
-	name         string               // in a sentence, such as "the sizing"
-	columns      map[string]int       // by the name of a store with its settings
-	runs         []*comparison.Run    // behind the rows
-	series       []*comparison.Series // of a comparison's main setup
+	name         string                    // in a sentence, such as "the sizing"
+	columns      map[string]int            // by the name of a store with its settings
+	runs         []*comparison.ComparedRun // behind the rows
+	series       []*comparison.Series      // of a comparison's main setup
 	inCells      []cellResult
 	finding      string
 	judged       bool                      // the finding says who meets a target
@@ -217,7 +217,7 @@ func (b *reviewBuilder) firstPartOf(e *reviewedExperiment) *reviewPart {
 }
 
 // addColumn adds the column of a store in the version of its runs, unless another source has done so. It returns its index.
-func (b *reviewBuilder) addColumn(name string, runs []*comparison.Run) int {
+func (b *reviewBuilder) addColumn(name string, runs []*comparison.ComparedRun) int {
 	var versions []string
 	for _, run := range runs {
 		versions = append(versions, results.VersionOf(run.Run))
@@ -454,7 +454,7 @@ func (b *reviewBuilder) askOfColumns() string {
 // commandForOtherRows returns the command of a suite whose rows some store lacks, or "".
 func (b *reviewBuilder) commandForOtherRows() string {
 	stores := b.stores()
-	needsFlags := func(r *comparison.Run) bool {
+	needsFlags := func(r *comparison.ComparedRun) bool {
 		return r.Setup.External || r.Origin != nil || strings.Contains(r.Store, "/")
 	}
 	if slices.ContainsFunc(slices.Concat(b.runs...), needsFlags) {

@@ -87,7 +87,7 @@ func (p *reviewPart) ownRows(rows []scorecard.Row) (own []*sharedRow) {
 }
 
 // subjectOf returns a text that is equal for runs of comparisons with the same question, cluster size and machine.
-func (p *reviewPart) subjectOf(runs ...*comparison.Run) string {
+func (p *reviewPart) subjectOf(runs ...*comparison.ComparedRun) string {
 	return fmt.Sprint(question.Of(runs, p.Workload.RequiredTargets()), selection.ValuesOf(runs, "nodes"), selection.ValuesOf(runs, history.MachineKey))
 }
 
@@ -95,19 +95,19 @@ func (p *reviewPart) subjectOf(runs ...*comparison.Run) string {
 func (p *reviewPart) subjectOfRow(row scorecard.Row) string {
 	runs := runsOfCells(row.Cells)
 	if row.Metric != "" && runs != nil {
-		return fmt.Sprint(p.subjectOf(runs...), row.Metric, row.Parts, slices.ContainsFunc(runs, (*comparison.Run).SharesConnections))
+		return fmt.Sprint(p.subjectOf(runs...), row.Metric, row.Parts, slices.ContainsFunc(runs, (*comparison.ComparedRun).SharesConnections))
 	}
 	if p.series == nil {
 		return ""
 	}
 	runs = nil
 	for _, s := range p.series { // the row covers them all
-		runs = append(runs, s.Rows[0].Run)
+		runs = append(runs, s.Rows[0].ComparedRun)
 	}
 	return p.subjectOf(runs...) + row.Name
 }
 
-func runsOfCells(cells []scorecard.Cell) (runs []*comparison.Run) {
+func runsOfCells(cells []scorecard.Cell) (runs []*comparison.ComparedRun) {
 	for _, c := range cells {
 		if c.Run != nil {
 			runs = append(runs, c.Run)
@@ -164,7 +164,7 @@ func (h *sharedHeading) add(p *reviewPart, rows []*sharedRow) {
 func (h *sharedHeading) rowFor(row *sharedRow, column int, result experimentCell) *sharedRow {
 	same := about(h.rows, row)
 	var free []*sharedRow
-	var setups []*comparison.Run
+	var setups []*comparison.ComparedRun
 	for _, other := range same {
 		taken := other.results[column]
 		if taken == nil {
@@ -248,8 +248,8 @@ func (r *sharedRow) joinCells() (cells []scorecard.Cell) {
 // markUnlike decides again which cells are like for like, because each experiment has only compared its own.
 func (r *sharedRow) markUnlike(cells []scorecard.Cell) {
 	runs := runsOfCells(cells)
-	m := comparison.MetricOf(workload.Figure(r.Metric))
-	isAlike := func(a, b *comparison.Run) bool {
+	m := comparison.MetricOf(workload.MetricName(r.Metric))
+	isAlike := func(a, b *comparison.ComparedRun) bool {
 		return question.Comparable(a, b) && a.Premise(m, r.Parts...).Against(b.Premise(m, r.Parts...)) == ""
 	}
 	for i, cell := range cells {

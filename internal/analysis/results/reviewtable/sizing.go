@@ -25,13 +25,13 @@ import (
 // This file adds the rows of a sizing to a review.
 
 // runsOfCandidate returns the selected runs of a candidate that are complete.
-func runsOfCandidate(w *conclusion.Workload, c *sizing.Candidate) []*comparison.Run {
-	return moreslices.Filter(w.Selected().Runs, func(r *comparison.Run) bool { return c.Owns(r.Run) })
+func runsOfCandidate(w *conclusion.Workload, c *sizing.Candidate) []*comparison.ComparedRun {
+	return moreslices.Filter(w.Selected().Runs, func(r *comparison.ComparedRun) bool { return c.Owns(r.Run) })
 }
 
 func (b *reviewBuilder) addSizedColumns(p *reviewPart) {
 	for _, sizes := range selection.Partition(p.Workload.ShownSizing().Verdict.Sizing.Candidates, (*sizing.Candidate).Variant) {
-		var runs []*comparison.Run
+		var runs []*comparison.ComparedRun
 		for _, c := range sizes {
 			runs = append(runs, runsOfCandidate(p.Workload, c)...)
 		}
