@@ -137,7 +137,7 @@ linters:
           list-mode: lax
           files: ["**/internal/cli/**", "!$test"]
           deny:
-            - {pkg: github.com/benchctl/benchctl/internal/analysis/judge, desc: "a command displays the verdict of internal/analysis/results, and judges nothing itself"}
+            - {pkg: github.com/benchctl/benchctl/internal/analysis/judging/judge, desc: "a command displays the verdict of internal/analysis/results, and judges nothing itself"}
         sqlite:
           list-mode: lax
           files: ["**/*.go", "!**/internal/archive/**", "!**/internal/testing/**", "!$test"]

@@ -66,7 +66,7 @@ demo: build
 # them as soon as its code or its tests start a goroutine, or use a channel or a lock, unless it is too slow for that.
 PACKAGES = ./... ./.ci/testrun
 SHARING  = ^[[:space:]]*go |<-|"sync|/sync/|AfterFunc|httptest|\.Parallel
-WATCHED  = text model loadgen deploy plan execute archive testing analysis/culprit analysis/finding analysis/history \
+WATCHED  = text model loadgen deploy plan execute archive testing analysis/judging/culprit analysis/wording/finding analysis/tracking/history \
 	app/catalog app/plotting app/revision
 TOO_SLOW = model/stats deploy/conformance deploy/emulate/disk
 RACING   = ./core/driver/... ./core/plugin \
@@ -117,7 +117,7 @@ endure:
 	go test -v -tags endure -timeout 120m -run 'TestRentedMachinesAtLength|TestEveryKindSurvivesALostHost' ./internal/cli
 	STATS_TEST_LONG=1 go test -v -timeout 30m ./internal/model/stats
 	STATS_TEST_LONG=1 go test -v -timeout 30m -run AdaptiveGates ./internal/analysis/results
-	STATS_TEST_LONG=1 go test -v -timeout 30m -run ErrorRatesWithSharedNoise ./internal/analysis/difference
+	STATS_TEST_LONG=1 go test -v -timeout 30m -run ErrorRatesWithSharedNoise ./internal/analysis/comparing/difference
 
 # Format, lint with the import rules, the controller's types on macOS, go.mod tidy,
 # generated code fresh. The linter and the compiler that it calls would spend much of their time collecting garbage.

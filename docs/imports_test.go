@@ -117,9 +117,9 @@ func TestTheOrderOfStages(t *testing.T) {
 		from, to string
 		allowed  bool
 	}{
-		{"internal/view/terminal", "internal/analysis/judge", true},
-		{"internal/analysis/results", "internal/analysis/comparison", true},
-		{"internal/workload", "internal/analysis/judge", false},
+		{"internal/view/compose", "internal/analysis/judging/judge", true},
+		{"internal/analysis/results", "internal/analysis/comparing/comparison", true},
+		{"internal/workload", "internal/analysis/judging/judge", false},
 		{"internal/loadgen/verify/journal", "internal/deploy/host/ssh", false},
 		{"core/driver", "internal/loadgen/engine", false},
 		{"internal/app/web", "core/results", false},

@@ -85,7 +85,7 @@ func TestAViewThatTestsIsFound(t *testing.T) {
 		"stats.Summarize(values)":          0,
 		"difference.Compared{}":            0,
 	} {
-		source := `package view; import ("` + module + `internal/model/stats"; "` + module + `internal/analysis/difference"); var _ = ` + code
+		source := `package view; import ("` + module + `internal/model/stats"; "` + module + `internal/analysis/comparing/difference"); var _ = ` + code
 		file, err := parser.ParseFile(token.NewFileSet(), "view.go", source, 0)
 		if err != nil {
 			t.Fatal(err)

@@ -20,63 +20,42 @@ const (
 
 // jsonDocuments are the types that commands print. The page also has every object within them.
 var jsonDocuments = []string{
-	"terminal.Document",
-	"terminal.Plan",
-	"safety.Review",
-	"conclusion.Comparison",
-	"terminal.Differences",
-	"terminal.Self",
-	"terminal.History",
-	"results.Listing",
-	"bisect.Result",
-	"bisect.Plan",
-	"conformance.Result",
+	"jsondoc.Runs",
+	"jsondoc.Plan",
+	"jsondoc.Results",
+	"jsondoc.Differences",
+	"jsondoc.SelfTest",
+	"jsondoc.History",
+	"jsondoc.ExperimentList",
+	"jsondoc.Bisection",
+	"jsondoc.BisectionPlan",
+	"jsondoc.CheckResult",
 	"record.Warning",
 }
 
-// jsonPackages declare the types of the documents.
+// jsonPackages declare the documents, the objects that they share with the archive, and the values of their strings.
 var jsonPackages = []string{
-	"internal/analysis/comparison",
-	"internal/analysis/conclusion",
-	"internal/analysis/culprit",
-	"internal/analysis/difference",
-	"internal/analysis/explain",
-	"internal/analysis/finding",
-	"internal/analysis/gate",
-	"internal/analysis/history",
-	"internal/analysis/historygate",
-	"internal/analysis/judge",
-	"internal/analysis/results",
-	"internal/analysis/question",
-	"internal/analysis/scorecard",
-	"internal/analysis/search",
-	"internal/analysis/sizing",
-	"internal/analysis/summary",
-	"internal/analysis/targetcheck",
-	"internal/analysis/verdict",
-	"internal/app/bisect",
+	"internal/view/jsondoc",
+	"internal/analysis/*/*",
 	"internal/deploy/conformance",
 	"internal/model/load",
 	"internal/model/record",
 	"internal/model/stats",
-	"internal/plan/experiment",
-	"internal/plan/safety",
-	"internal/view/terminal",
 	"internal/workload",
 }
 
 // describedTypes have their own JSON encoding, or are described in json.md.
 var describedTypes = map[string]string{
-	"record.Account":   "[run](json.md#runs)",
-	"stats.Estimate":   "[estimate](json.md#estimates)",
-	"stats.Difference": "[difference](json.md#estimates)",
-	"finding.Ratio":    "[ratio](json.md#estimates)",
-	"history.Tables":   "[tables](json.md#what-changed)",
-	"metric.Unit":      "string",
-	"sample.Op":        "string",
-	"workload.Figure":  "string",
-	"time.Time":        "time",
-	"time.Duration":    "number",
+	"record.Account":      "[run](json.md#runs)",
+	"stats.Estimate":      "[estimate](json.md#estimates)",
+	"stats.Difference":    "[difference](json.md#estimates)",
+	"jsondoc.Ratio":       "[ratio](json.md#estimates)",
+	"jsondoc.OverTime":    "[table](json.md#what-changed)",
+	"metric.Unit":         "string",
+	"sample.Op":           "string",
+	"workload.MetricName": "string",
+	"time.Time":           "time",
+	"time.Duration":       "number",
 }
 
 // TestJSONFieldsPage checks that the page has every field as its struct's comments describe it.
@@ -124,7 +103,7 @@ func (p *fieldsPage) writeObject(b *strings.Builder, object string) {
 	if len(fields) == 0 {
 		p.t.Fatalf("%s has no JSON fields", object)
 	}
-	fmt.Fprintf(b, "\n## %s\n\n%s", object, p.introduction(object))
+	fmt.Fprintf(b, "\n## %s\n\n%s", heading(object), p.introduction(object))
 	var described []string
 	var plain plainFields
 	for i, field := range fields {
@@ -155,8 +134,8 @@ func (p *fieldsPage) introduction(object string) string {
 		return ""
 	}
 	declared := p.source.types[object]
-	subject, doc, _ := strings.Cut(declared.doc, " ")
-	return subject + " " + p.prose(declared.pkg, object, doc) + "\n\n"
+	_, doc, _ := strings.Cut(declared.doc, " ")
+	return "It " + p.prose(declared.pkg, object, doc) + "\n\n"
 }
 
 // plainFields are the fields of an object that have no comment of their own.
@@ -203,8 +182,16 @@ func (p *fieldsPage) meaning(object string, field jsonField) string {
 	return ": " + comment
 }
 
+var wordStart = regexp.MustCompile(`([a-z])([A-Z])`)
+
+// heading names an object in words, such as "review row".
+func heading(object string) string {
+	_, name, _ := strings.Cut(object, ".")
+	return strings.ToLower(wordStart.ReplaceAllString(name, "$1 $2"))
+}
+
 func objectLink(object string) string {
-	return fmt.Sprintf("[%s](#%s)", object, punctuation.ReplaceAllString(strings.ToLower(object), ""))
+	return fmt.Sprintf("[%s](#%s)", heading(object), strings.ReplaceAll(heading(object), " ", "-"))
 }
 
 // typeName describes a type, and queues the structs in it for the page.
@@ -253,12 +240,6 @@ var (
 	goNil  = regexp.MustCompile(`\bnil\b`)
 	goName = regexp.MustCompile(`\b([a-z]+\.)?[A-Z]\w+(\.[A-Z]\w+)?`)
 	goLink = regexp.MustCompile(`\[((\w+\.)?[A-Z][\w.]*)\]`)
-	// goOnly matches the remarks that concern only callers in Go.
-	goOnly = regexp.MustCompile(strings.Join([]string{
-		`(^|[;:] )(see|set by) (\w+\.)*[A-Z]\w+(; )?`,
-		`(See|\w+ is set by) (package results|(\w+\.)+[A-Z]\w+)\.`,
-		` by (package results|[A-Z]\w+\.[A-Z]\w+,)`,
-	}, "|"))
 )
 
 // prose rewrites a comment of an object for readers of JSON. It replaces the names of fields with
@@ -267,7 +248,6 @@ var (
 func (p *fieldsPage) prose(pkg, object, comment string) string {
 	text := strings.Join(strings.Fields(comment), " ")
 	text = goLink.ReplaceAllString(text, "$1")
-	text = goOnly.ReplaceAllString(text, "")
 	text = goName.ReplaceAllStringFunc(text, func(name string) string {
 		owner := object
 		prefix := ""

@@ -13,9 +13,9 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"github.com/benchctl/benchctl/internal/analysis/sizing"
-	"github.com/benchctl/benchctl/internal/analysis/verdict"
+	"github.com/benchctl/benchctl/internal/analysis/judging/sizing"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
+	"github.com/benchctl/benchctl/internal/view/jsondoc"
 )
 
 // plainRows returns the rows of a query with one column, as another SQLite client reads them.
@@ -145,10 +145,10 @@ func TestDerivedRowsEqualTheAnswersAndSurviveMaintenance(t *testing.T) {
 	file := unpackArchive(t, recordedSizings)
 	archiveOutput(t, file, "archive", "upgrade")
 
-	var report struct{ Verdict verdict.Verdict }
+	var report struct{ Verdict jsondoc.Verdict }
 	testenv.Must(t, json.Unmarshal(archiveOutput(t, file, "report", "experiment:1", "--json"), &report))
 	c := report.Verdict.Sizing.Candidates[0]
-	candidate := []string{fmt.Sprintf("%s %s %.2f %d", c.Store, c.Result, *c.Headroom, c.WorstOutage(sizing.LeaderCrash).Duration)}
+	candidate := []string{fmt.Sprintf("%s %s %.2f %d", c.Store, c.Result, *c.Headroom, worstOutage(c, sizing.LeaderCrash))}
 	if diff := cmp.Diff(candidate, plainRows(t, file, "select format('%s %s %.2f %d', store, verdict, headroom, crash_outage_ns) from sizings where experiment = 1")); diff != "" {
 		t.Error(diff)
 	}

@@ -11,13 +11,13 @@ import (
 	"testing"
 
 	"github.com/benchctl/benchctl/core/driver"
-	"github.com/benchctl/benchctl/internal/analysis/comparison"
-	"github.com/benchctl/benchctl/internal/analysis/difference"
-	"github.com/benchctl/benchctl/internal/analysis/history"
-	"github.com/benchctl/benchctl/internal/analysis/reader"
+	"github.com/benchctl/benchctl/internal/analysis/choosing/reader"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/difference"
+	"github.com/benchctl/benchctl/internal/analysis/tracking/history"
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/model/stats"
-	"github.com/benchctl/benchctl/internal/view/terminal"
+	"github.com/benchctl/benchctl/internal/view/jsondoc"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 	"github.com/benchctl/benchctl/plugins/memory"
 )
@@ -84,20 +84,25 @@ func BenchmarkVerdicts(b *testing.B) {
 	spreads := map[string][]float64{}
 	for experiment := 1; b.Loop(); experiment++ {
 		run("run", filepath.Join(dir, "twins.yaml"), "--seed", fmt.Sprint(experiment))
-		var document terminal.Differences
+		var document jsondoc.Differences
 		if err := json.Unmarshal(run("compare", "--by", "label.setup", "--vs", "one", "--json", fmt.Sprintf("experiment:%d", experiment)), &document); err != nil {
 			b.Fatal(err)
 		}
-		for _, c := range document.Differences[0].Compared() {
-			worse := map[string]float64{"p50": 1, "throughput": -1}[c.Table.Name]
-			if worse == 0 {
-				continue
-			}
-			j := judged{c.Table.Name, c.Of.Sides[c.Side].Name}
-			of[j]++
-			spreads[j.figure] = append(spreads[j.figure], c.Difference.Spread)
-			if c.Difference.P <= comparison.Significance && (j.side == "other" || worse*c.Difference.Effect > 0) {
-				differ[j]++
+		d := document.Differences[0]
+		for _, table := range d.Tables {
+			worse := map[string]float64{"p50": 1, "throughput": -1}[table.Name]
+			for _, row := range table.Rows {
+				for side, c := range row.Cells {
+					if worse == 0 || c.Difference == nil {
+						continue
+					}
+					j := judged{table.Name, d.Sides[side].Name}
+					of[j]++
+					spreads[j.figure] = append(spreads[j.figure], c.Difference.Spread)
+					if c.Difference.P <= comparison.Significance && (j.side == "other" || worse*c.Difference.Effect > 0) {
+						differ[j]++
+					}
+				}
 			}
 		}
 	}

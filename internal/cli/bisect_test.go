@@ -11,11 +11,11 @@ import (
 	"testing"
 	"time"
 
-	"github.com/benchctl/benchctl/internal/app/bisect"
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
 	"github.com/benchctl/benchctl/internal/testing/gittest"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/internal/text/escape"
+	"github.com/benchctl/benchctl/internal/view/jsondoc"
 )
 
 // countedCreates has a fixed number of operations, so the error rate of store defective is exact.
@@ -80,9 +80,9 @@ func (b bisector) run(want int, args ...string) *started {
 // bisection is the part of the JSON document that the tests read.
 type bisection struct {
 	Bisection, Outcome, Reason, Direction, Details string
-	Culprit                                        bisect.Revision
+	Culprit                                        jsondoc.Revision
 	Effect                                         struct{ Effect, Low, High float64 }
-	Revisions                                      []bisect.Revision
+	Revisions                                      []jsondoc.Revision
 	Experiments                                    []int64
 }
 
@@ -248,7 +248,7 @@ func TestBisectDefaults(t *testing.T) {
 		{"read-write", 10, "500ms", true},
 	} {
 		args := append([]string{"bisect", "--store", "etcd", "--binaries", list, "--dry-run", "--json"}, strings.Fields(c.args)...)
-		var plan bisect.Plan
+		var plan jsondoc.BisectionPlan
 		testenv.Must(t, json.Unmarshal(b.finish(startIn(t, b.dir, nil, b.path("a.db"), args...), cmdenv.ExitDone).stdout.Bytes(), &plan))
 		if plan.Nodes != 1 || plan.Threads != c.threads || plan.Params["warmup"] != c.warmup || plan.Paired != c.paired {
 			t.Errorf("%s: %+v", c.args, plan)

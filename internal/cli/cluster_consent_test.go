@@ -15,8 +15,8 @@ import (
 	"github.com/benchctl/benchctl/internal/cli/runcmd"
 	"github.com/benchctl/benchctl/internal/deploy/conformance"
 	"github.com/benchctl/benchctl/internal/model/load"
-	"github.com/benchctl/benchctl/internal/plan/safety"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
+	"github.com/benchctl/benchctl/internal/view/jsondoc"
 	"github.com/benchctl/benchctl/workloads"
 )
 
@@ -100,7 +100,7 @@ func TestKubernetesCompactsOnlyWithConsent(t *testing.T) {
 			review := strings.Join(strings.Fields(c.runKubernetes("--dry-run").stdout.String()), " ")
 			expectMentions(t, review, " "+c.store+" "+members+" ", "/benchctl/", "without compaction", "--allow compaction")
 			var plan struct {
-				Clusters []safety.Review `json:"existing_clusters"`
+				Clusters []jsondoc.ExistingCluster `json:"existing_clusters"`
 			}
 			testenv.Must(t, json.Unmarshal(c.runKubernetes("--dry-run", "--json", "--allow", "compaction").stdout.Bytes(), &plan))
 			if len(plan.Clusters) != 1 {

@@ -14,8 +14,8 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/driver/drivertest"
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
-	"github.com/benchctl/benchctl/internal/plan/safety"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
+	"github.com/benchctl/benchctl/internal/view/jsondoc"
 )
 
 // forwardedAddress returns another address of a server, as a port-forward does.
@@ -65,7 +65,7 @@ func expectNamesPerCluster(t *testing.T, args string, want ...int) {
 	t.Helper()
 	s := exitsWith(t, cmdenv.ExitDone, "run --dry-run --json "+args)
 	var plan struct {
-		Clusters []safety.Review `json:"existing_clusters"`
+		Clusters []jsondoc.ExistingCluster `json:"existing_clusters"`
 	}
 	testenv.Must(t, json.Unmarshal(s.stdout.Bytes(), &plan))
 	var got []int

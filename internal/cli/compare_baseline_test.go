@@ -10,16 +10,16 @@ import (
 	"testing"
 	"time"
 
-	"github.com/benchctl/benchctl/internal/analysis/difference"
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
+	"github.com/benchctl/benchctl/internal/view/jsondoc"
 )
 
 // expectBaselines checks the baseline of each workload in the output of `compare --json`.
 func expectBaselines(t *testing.T, output string, want ...string) {
 	t.Helper()
 	var document struct {
-		Differences []struct{ Sides []difference.Side }
+		Differences []struct{ Sides []jsondoc.Side }
 	}
 	testenv.Must(t, json.NewDecoder(strings.NewReader(output[max(0, strings.Index(output, "{")):])).Decode(&document))
 	var got []string

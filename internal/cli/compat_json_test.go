@@ -17,15 +17,12 @@ import (
 	"github.com/rogpeppe/go-internal/txtar"
 
 	"github.com/benchctl/benchctl/core/driver"
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/scorecard"
-	"github.com/benchctl/benchctl/internal/app/bisect"
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/cli/archivecmd"
 	"github.com/benchctl/benchctl/internal/cli/reportcmd"
 	"github.com/benchctl/benchctl/internal/cli/runcmd"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
-	"github.com/benchctl/benchctl/internal/view/terminal"
+	"github.com/benchctl/benchctl/internal/view/jsondoc"
 )
 
 var recordRelease = flag.Bool("record-release", false, "write the JSON baselines of the newest release to "+compatDir)
@@ -168,11 +165,11 @@ func TestCompatJSONTypes(t *testing.T) {
 	t.Parallel()
 	documents := map[string][]byte{}
 	for commands, document := range map[string]any{
-		"run, runs, show":                      new(terminal.Document),
+		"run, runs, show":                      new(jsondoc.Runs),
 		"show, .runs[].setup":                  new(driver.Setup),
-		"run --dry-run":                        new(terminal.Plan),
-		"compare, and report as its .compared": new(terminal.Differences),
-		"compare --self":                       new(terminal.Self),
+		"run --dry-run":                        new(jsondoc.Plan),
+		"compare, and report as its .compared": new(jsondoc.Differences),
+		"compare --self":                       new(jsondoc.SelfTest),
 		"archive info":                         new(archive.Info),
 		"archive verify":                       new(archive.Verification),
 		"archive verify --repair, .repaired":   new(archive.Repaired),
@@ -188,13 +185,13 @@ func TestCompatJSONTypes(t *testing.T) {
 		"plugin check":                         new([]runcmd.CheckDocument),
 		"hosts clean":                          new([]runcmd.RemovedDocument),
 		"explain":                              new([]reportcmd.Explanation),
-		"report, .scorecard":                   new(scorecard.Scorecard),
+		"report, .scorecard":                   new(jsondoc.Review),
 		"suite list":                           new([]runcmd.SuiteDocument),
-		"report":                               new(conclusion.Comparison),
-		"history":                              new(terminal.History),
-		"bisect":                               new(bisect.Result),
-		"bisect --dry-run":                     new(bisect.Plan),
-		"experiments":                          new(reportcmd.ExperimentsDocument),
+		"report":                               new(jsondoc.Results),
+		"history":                              new(jsondoc.History),
+		"bisect":                               new(jsondoc.Bisection),
+		"bisect --dry-run":                     new(jsondoc.BisectionPlan),
+		"experiments":                          new(jsondoc.ExperimentList),
 		"clean, .runs":                         new([]runcmd.CleanedRun),
 	} {
 		populate(reflect.ValueOf(document).Elem(), nil)

@@ -10,10 +10,9 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/benchctl/benchctl/internal/analysis/history"
-	"github.com/benchctl/benchctl/internal/analysis/historygate"
-	"github.com/benchctl/benchctl/internal/analysis/verdict"
+	"github.com/benchctl/benchctl/internal/analysis/judging/verdict"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
+	"github.com/benchctl/benchctl/internal/view/jsondoc"
 )
 
 // This file continues the nightly jobs in testdata/nights.
@@ -76,7 +75,7 @@ func (s shell) slowDown(t *testing.T, after int) {
 }
 
 // expectGate checks the status of a history gate, and returns its history.
-func (s shell) expectGate(t *testing.T, selection string, want verdict.Status) (h historygate.History) {
+func (s shell) expectGate(t *testing.T, selection string, want verdict.Status) (h jsondoc.History) {
 	t.Helper()
 	stdout, stderr, _, err := s.run("benchctl history --json --fail-on 'throughput<-10%' " + selection)
 	testenv.Must(t, err)
@@ -170,7 +169,7 @@ func TestAHistoryContinuesAcrossARemovedSuite(t *testing.T) {
 					t.Errorf("%s has %d earlier results, want 8", series.Name, series.Results)
 				}
 			}
-			continues := slices.ContainsFunc(h.Series, func(series *history.Series) bool {
+			continues := slices.ContainsFunc(h.Series, func(series *jsondoc.HistorySeries) bool {
 				return series.Workload == "put-then-get" && series.Results == 9
 			})
 			if sameWorkload := release != "0.6.0"; continues != sameWorkload {

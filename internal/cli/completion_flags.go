@@ -16,7 +16,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/dimension"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 	"github.com/benchctl/benchctl/internal/plan/safety"
-	"github.com/benchctl/benchctl/internal/view/terminal"
+	"github.com/benchctl/benchctl/internal/view/queryrows"
 )
 
 // ofFlags returns the completions of flags that mean the same in every command, by
@@ -110,7 +110,7 @@ var ownCompletions = map[string]cobra.CompletionFunc{
 	"benchctl bisect --binary":        cobra.NoFileCompletions,
 	"benchctl compare --format":       completeWords("text", "markdown"),
 	"benchctl history --format":       completeWords("text", "markdown"),
-	"benchctl sql --format":           completeWords(terminal.RowFormats...),
+	"benchctl sql --format":           completeWords(queryrows.RowFormats...),
 	"benchctl export --format":        completeWords(archivecmd.ExportFormats()...),
 	"benchctl export --of":            completeWords("summaries", "seconds", "samples", "server-phases", "server-seconds"),
 	"benchctl export --output":        completeFiles(),

@@ -5,8 +5,8 @@ import (
 	"os"
 	"testing"
 
-	"github.com/benchctl/benchctl/internal/analysis/results/listing"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
+	"github.com/benchctl/benchctl/internal/view/jsondoc"
 )
 
 func TestExperimentStates(t *testing.T) {
@@ -21,7 +21,7 @@ func TestExperimentStates(t *testing.T) {
 	s.change(t, `update runs set state = 'failed', error = 'no quorum' where id = 3;
 		update runs set state = 'interrupted' where id = 6;
 		update experiments set plan = '{"version": 999}' where id = 4`)
-	var list listing.Listing
+	var list jsondoc.ExperimentList
 	if err := json.Unmarshal([]byte(s.must(t, "benchctl experiments --json")), &list); err != nil || len(list.Experiments) != len(want) {
 		t.Fatalf("%+v, %v", list, err)
 	}

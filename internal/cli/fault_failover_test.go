@@ -7,10 +7,11 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/driver/drivertest"
-	"github.com/benchctl/benchctl/internal/analysis/sizing"
+	"github.com/benchctl/benchctl/internal/analysis/judging/sizing"
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
 	"github.com/benchctl/benchctl/internal/deploy/host"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
+	"github.com/benchctl/benchctl/internal/view/jsondoc"
 	"github.com/benchctl/benchctl/plugins/consul"
 	"github.com/benchctl/benchctl/plugins/redis"
 )
@@ -23,7 +24,7 @@ func startFailovers(t *testing.T, flags string) *started {
 }
 
 // failoversOf waits for such an experiment, and returns its candidate, which must have `count` outages.
-func failoversOf(t *testing.T, s *started, count int) *sizing.Candidate {
+func failoversOf(t *testing.T, s *started, count int) *jsondoc.Candidate {
 	t.Helper()
 	s.ends("sizing", cmdenv.ExitDone, cmdenv.ExitThreshold)
 	result := sizingOf(t, s)

@@ -11,11 +11,11 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/driver/drivertest"
-	"github.com/benchctl/benchctl/internal/analysis/comparison"
-	"github.com/benchctl/benchctl/internal/analysis/targetcheck"
-	"github.com/benchctl/benchctl/internal/analysis/verdict"
+	"github.com/benchctl/benchctl/internal/analysis/judging/targetcheck"
+	"github.com/benchctl/benchctl/internal/analysis/judging/verdict"
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
+	"github.com/benchctl/benchctl/internal/view/jsondoc"
 	"github.com/benchctl/benchctl/plugins/etcd"
 )
 
@@ -73,7 +73,7 @@ func TestTargetIsNotMetByEtcdThatRejectsMostValues(t *testing.T) {
 	endpoints := strings.Join(drivertest.Deploy(t, limited, driver.Setup{}).Endpoints(), ",")
 	for _, args := range [][]string{{"run", "puts.yaml", "--store", "etcd", "--threads", "1", "--endpoints", endpoints}, {"report"}} {
 		document := g.benchctl(cmdenv.ExitThreshold, append(args, "--require", "p50<5s", "--json")...)
-		var d struct{ Targets []comparison.TargetResult }
+		var d struct{ Targets []jsondoc.Target }
 		if err := json.Unmarshal([]byte(document), &d); err != nil {
 			t.Fatal(err)
 		}

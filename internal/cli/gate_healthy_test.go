@@ -13,11 +13,12 @@ import (
 	"testing/synctest"
 	"time"
 
-	"github.com/benchctl/benchctl/internal/analysis/verdict"
+	"github.com/benchctl/benchctl/internal/analysis/judging/verdict"
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
 	"github.com/benchctl/benchctl/internal/execute/launcher"
 	"github.com/benchctl/benchctl/internal/loadgen/protocol"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
+	"github.com/benchctl/benchctl/internal/view/jsondoc"
 )
 
 // gatedJob is a CI job that measures the modelled stores alpha and beta, and then gates its archive.
@@ -70,13 +71,13 @@ func (j *gatedJob) runSuite(suite string) {
 	j.mustExecute("suite run " + suite + " --store alpha,beta --seed 1 --data-dir " + j.dir)
 }
 
-func (j *gatedJob) expectGate(flags string, want int) verdict.Verdict {
+func (j *gatedJob) expectGate(flags string, want int) jsondoc.Verdict {
 	j.t.Helper()
 	code, stdout, stderr := j.execute("compare --by store --vs alpha --fail-on throughput<-10% --json " + flags)
 	if code != want {
 		j.t.Fatalf("the gate with %s exits with %d, want %d\n%s", flags, code, want, stderr)
 	}
-	var document struct{ Verdict verdict.Verdict }
+	var document struct{ Verdict jsondoc.Verdict }
 	testenv.Must(j.t, json.Unmarshal(stdout.Bytes(), &document))
 	return document.Verdict
 }

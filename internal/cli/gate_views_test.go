@@ -14,9 +14,10 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/benchctl/benchctl/internal/analysis/verdict"
+	"github.com/benchctl/benchctl/internal/analysis/judging/verdict"
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
+	"github.com/benchctl/benchctl/internal/view/jsondoc"
 )
 
 // gateDir is a directory with an experiment file, its workload and its archive.
@@ -69,9 +70,9 @@ func (g gateDir) benchctl(code int, args ...string) string {
 }
 
 // verdictIn returns the verdict of a JSON document.
-func verdictIn(t *testing.T, document string) verdict.Verdict {
+func verdictIn(t *testing.T, document string) jsondoc.Verdict {
 	t.Helper()
-	var d struct{ Verdict verdict.Verdict }
+	var d struct{ Verdict jsondoc.Verdict }
 	if err := json.Unmarshal([]byte(document), &d); err != nil {
 		t.Fatalf("%v:\n%s", err, document)
 	}

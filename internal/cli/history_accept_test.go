@@ -8,9 +8,9 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/benchctl/benchctl/internal/analysis/historygate"
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
+	"github.com/benchctl/benchctl/internal/view/jsondoc"
 )
 
 func (s shell) expectExit(t *testing.T, command string, want int) string {
@@ -22,7 +22,7 @@ func (s shell) expectExit(t *testing.T, command string, want int) string {
 	return stdout
 }
 
-func (s shell) failingGate(t *testing.T, command string, want int) (h historygate.History) {
+func (s shell) failingGate(t *testing.T, command string, want int) (h jsondoc.History) {
 	t.Helper()
 	if err := json.Unmarshal([]byte(s.expectExit(t, command+" --json", want)), &h); err != nil {
 		t.Fatal(err)

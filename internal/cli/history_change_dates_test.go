@@ -13,9 +13,9 @@ import (
 	"testing"
 	"time"
 
-	"github.com/benchctl/benchctl/internal/analysis/historygate"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/view/jsondoc"
 )
 
 // plantedChanges describes one import of weekly results. An upgrade lets etcd's writes gain 45 % with 64 threads,
@@ -77,7 +77,7 @@ func TestLawEveryViewBeginsWithTheFirstChange(t *testing.T) {
 			s := historyShell(t)
 			s.env = append(s.env, "TZ=UTC")
 			p.importInto(t, s)
-			var h historygate.History
+			var h jsondoc.History
 			testenv.Must(t, json.Unmarshal([]byte(s.must(t, "benchctl history --json workload:kv")), &h))
 			if len(h.Changes) != 2 || !h.Changes[0].Time.Equal(weekStart(p.loss)) || !h.Changes[1].Time.Equal(weekStart(p.upgrade)) || h.Unconfirmed != nil {
 				t.Fatalf("want the loss and then the upgrade: %+v", h)
@@ -119,7 +119,7 @@ func TestLawEveryViewBeginsWithTheFirstChange(t *testing.T) {
 var statedDate = regexp.MustCompile(`(etcd|ZooKeeper)'s [\w ]+ (?:rose|fell) by [^']{1,80}? on (\d+ \w{3})`)
 
 // expectDatesOfTables checks that each marked comparison in `over_time` has the date of the change whose sentence it has.
-func expectDatesOfTables(t *testing.T, document string, h historygate.History) {
+func expectDatesOfTables(t *testing.T, document string, h jsondoc.History) {
 	t.Helper()
 	var answer struct {
 		OverTime []struct {

@@ -13,8 +13,8 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"github.com/benchctl/benchctl/internal/analysis/summary"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
+	"github.com/benchctl/benchctl/internal/view/jsondoc"
 )
 
 // inventedWeek describes an import in which beta is twice as fast as alpha, unless alpha's speed is not 1.
@@ -75,7 +75,7 @@ type tableOverTime struct {
 type answerOverTime struct {
 	OverTime  []tableOverTime `json:"over_time"`
 	Compared  json.RawMessage
-	Workloads []struct{ Summary summary.Summary }
+	Workloads []struct{ Summary jsondoc.Summary }
 }
 
 func readOverTime(t *testing.T, archive string, args ...string) (answer answerOverTime) {
@@ -158,7 +158,7 @@ func TestLawAnExperimentHasTheSameFiguresAmongOthers(t *testing.T) {
 		}
 		testenv.Must(t, json.Unmarshal(row.Cases, &cases))
 		alone := readOverTime(t, archive, "report", fmt.Sprint(row.Experiment)).Workloads[0].Summary
-		main := alone.Setups[slices.IndexFunc(alone.Setups, func(r summary.Ranking) bool { return r.Main })].Entries[1].Ratio
+		main := alone.Setups[slices.IndexFunc(alone.Setups, func(r jsondoc.Ranking) bool { return r.Main })].Entries[1].Ratio
 		if lead := cases[0].Leads[0]; fmt.Sprintf("%.9f", lead) != fmt.Sprintf("{%.9f %.9f %.9f}", main.Value, main.Low, main.High) {
 			t.Errorf("experiment %d has the lead %v, and %+v on its own", row.Experiment, lead, main)
 		}

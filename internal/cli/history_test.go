@@ -11,12 +11,11 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/benchctl/benchctl/internal/analysis/finding"
-	"github.com/benchctl/benchctl/internal/analysis/history"
-	"github.com/benchctl/benchctl/internal/analysis/historygate"
+	"github.com/benchctl/benchctl/internal/analysis/wording/finding"
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/internal/text/escape"
+	"github.com/benchctl/benchctl/internal/view/jsondoc"
 )
 
 // awkward is a label that a shell, a selection and Markdown would each misread.
@@ -55,9 +54,9 @@ func (s shell) importNights(t *testing.T, flags string, columns []string, change
 
 // onlyChange returns the single change of a history, after checking that the text and Markdown
 // outputs print its command.
-func (s shell) onlyChange(t *testing.T, arguments string) *history.Change {
+func (s shell) onlyChange(t *testing.T, arguments string) *jsondoc.Change {
 	t.Helper()
-	var h historygate.History
+	var h jsondoc.History
 	if out := s.must(t, "benchctl history --json "+arguments); json.Unmarshal([]byte(out), &h) != nil || len(h.Changes) != 1 {
 		t.Fatalf("want one change:\n%s", out)
 	}
@@ -74,7 +73,7 @@ func (s shell) onlyChange(t *testing.T, arguments string) *history.Change {
 }
 
 // pasteComparison runs a change's command, which must confirm its first effect.
-func (s shell) pasteComparison(t *testing.T, c *history.Change, before, after int) {
+func (s shell) pasteComparison(t *testing.T, c *jsondoc.Change, before, after int) {
 	t.Helper()
 	var document struct {
 		Differences []struct {

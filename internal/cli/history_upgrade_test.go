@@ -6,9 +6,9 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/benchctl/benchctl/internal/analysis/historygate"
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
+	"github.com/benchctl/benchctl/internal/view/jsondoc"
 )
 
 // Release 2021348d wrote the archive, with eight nights of each of these jobs. There, the second
@@ -33,7 +33,7 @@ func TestANightlyJobContinuesAfterAnUpgrade(t *testing.T) {
 				t.Helper()
 				stdout, _, _, err := s.run(gate + " --json")
 				testenv.Must(t, err)
-				var h historygate.History
+				var h jsondoc.History
 				testenv.Must(t, json.Unmarshal([]byte(stdout), &h))
 				if len(h.Series) != 1 || h.Series[0].Results != nights {
 					t.Fatalf("want one series of %d results:\n%s", nights, stdout)

@@ -7,10 +7,10 @@ import (
 	"path/filepath"
 	"testing"
 
-	"github.com/benchctl/benchctl/internal/analysis/historygate"
-	"github.com/benchctl/benchctl/internal/analysis/verdict"
+	"github.com/benchctl/benchctl/internal/analysis/judging/verdict"
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
+	"github.com/benchctl/benchctl/internal/view/jsondoc"
 )
 
 func TestATargetCountsALockOnce(t *testing.T) {
@@ -61,7 +61,7 @@ func TestAHistoryOfLocksContinuesAfterAnUpgrade(t *testing.T) {
 		t.Helper()
 		stdout, stderr, _, err := s.run("benchctl history --json --fail-on '" + threshold + "'")
 		testenv.Must(t, err)
-		var h historygate.History
+		var h jsondoc.History
 		if json.Unmarshal([]byte(stdout), &h) != nil || len(h.Series) != 1 {
 			t.Fatalf("%s: %s%s", threshold, stdout, stderr)
 		}

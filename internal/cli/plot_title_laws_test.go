@@ -9,11 +9,11 @@ import (
 	"testing"
 	"time"
 
-	"github.com/benchctl/benchctl/internal/analysis/scorecard"
 	"github.com/benchctl/benchctl/internal/model/stats"
 	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/internal/view/chart"
+	"github.com/benchctl/benchctl/internal/view/jsondoc"
 	"github.com/benchctl/benchctl/internal/view/plot"
 )
 
@@ -132,7 +132,7 @@ func TestAReviewOfAnyNumberOfStores(t *testing.T) {
 				t.Errorf("%d stores have the review %+v", count, r)
 			}
 			for _, row := range r.Rows {
-				if strings.Contains(row.Name, "shared") && slices.ContainsFunc(row.Cells, func(c scorecard.Cell) bool { return c.Best }) {
+				if strings.Contains(row.Name, "shared") && slices.ContainsFunc(row.Cells, func(c jsondoc.ReviewCell) bool { return c.Best }) {
 					t.Errorf("%s has a best store, although some stores cannot share connections", row.Name)
 				}
 			}

@@ -21,8 +21,8 @@ import (
 	"github.com/chromedp/chromedp/kb"
 
 	"github.com/benchctl/benchctl/core/driver"
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/difference"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/difference"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/testing/comparisontest"
@@ -86,7 +86,7 @@ func reportOfStores(t *testing.T, stores []string, moreWorkloads ...string) stri
 	made, err := page.New(page.Review{
 		Comparison: c, Differences: differences, Archive: "a.db", Command: "benchctl report -o " + strings.Repeat("folder/", 30),
 		Experiments: []record.Experiment{{ID: 7, Seed: 42, Command: "benchctl run --store etcd"}},
-		Draw: func(w *conclusion.Workload, suffix string) ([]page.Chart, error) {
+		Draw: func(w *concluded.Workload, suffix string) ([]page.Chart, error) {
 			return drawn.Workload(t.Context(), w, suffix)
 		},
 	})

@@ -8,7 +8,7 @@ import (
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
-	"github.com/benchctl/benchctl/internal/view/terminal"
+	"github.com/benchctl/benchctl/internal/view/jsondoc"
 )
 
 // threadSweep measures 9.83 operations per second with 1 thread, and 19.6 with 4, if it is the first experiment.
@@ -111,7 +111,7 @@ func TestShowTakesARunOrAnExperiment(t *testing.T) {
 		}
 	}
 	expectMentions(t, s.unwrapped(t, "show 2"), "experiment 1, run 2, complete")
-	var shown terminal.Document
+	var shown jsondoc.Runs
 	testenv.Must(t, json.Unmarshal([]byte(s.must(t, "benchctl show experiment:1 --json")), &shown))
 	if shown.Experiment != 1 || len(shown.Runs) != 2 {
 		t.Errorf("got %d runs of experiment %d, want 2 of experiment 1", len(shown.Runs), shown.Experiment)

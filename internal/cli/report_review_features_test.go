@@ -6,10 +6,10 @@ import (
 	"testing"
 
 	"github.com/benchctl/benchctl/core/driver"
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/archive/published"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
+	"github.com/benchctl/benchctl/internal/view/jsondoc"
 	"github.com/benchctl/benchctl/plugins/consul"
 	"github.com/benchctl/benchctl/plugins/doozer"
 	"github.com/benchctl/benchctl/plugins/etcd"
@@ -61,7 +61,7 @@ func TestTheReviewDescribesTheStoresOfAnOldArchive(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	archive := unpackArchive(t, "archives/both-suites-4-repeated.db.gz")
-	expect := func(r *conclusion.Review, rows map[string]string) {
+	expect := func(r *jsondoc.Review, rows map[string]string) {
 		t.Helper()
 		for name, want := range rows {
 			var texts []string

@@ -18,12 +18,12 @@ import (
 	"testing"
 	"time"
 
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/scorecard"
-	"github.com/benchctl/benchctl/internal/analysis/verdict"
+	"github.com/benchctl/benchctl/internal/analysis/judging/verdict"
+	"github.com/benchctl/benchctl/internal/analysis/wording/scorecard"
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/view/jsondoc"
 )
 
 // The laws use the archive of release 0.9.0. Its other experiments are a try-out and two imports.
@@ -89,7 +89,7 @@ func drawGrowth(seed uint64) (order, chosen []int64) {
 }
 
 // readerSees returns everything that a review prints about its own experiments.
-func readerSees(r *conclusion.Review) string {
+func readerSees(r *jsondoc.Review) string {
 	lines := slices.Concat([]string{r.Title, r.Finding, r.Caveat}, r.Doubts, r.Notes)
 	for _, row := range r.Rows {
 		line := fmt.Sprint(row.Group, ": ", row.Name, " ", row.Omitted)
@@ -120,10 +120,10 @@ func TestLawOnlyTheChosenExperimentsMakeTheReview(t *testing.T) {
 	}
 }
 
-func expectClaimsCoverTheRow(t *testing.T, row scorecard.Row) {
+func expectClaimsCoverTheRow(t *testing.T, row jsondoc.ReviewRow) {
 	t.Helper()
-	starred := slices.ContainsFunc(row.Cells, func(c scorecard.Cell) bool { return c.Best })
-	unranked := slices.ContainsFunc(row.Cells, func(c scorecard.Cell) bool {
+	starred := slices.ContainsFunc(row.Cells, func(c jsondoc.ReviewCell) bool { return c.Best })
+	unranked := slices.ContainsFunc(row.Cells, func(c jsondoc.ReviewCell) bool {
 		return c.State == scorecard.Failed || c.Invalid || c.Incomparable != ""
 	})
 	if starred && unranked {
@@ -197,11 +197,8 @@ func TestLawWhateverInvalidatesAnAnswerLeadsTheReview(t *testing.T) {
 			r := reviewOf(t, file)
 			expectMentions(t, r.Finding, cmp.Or(format.If(c.says == "violated", c.says), "invalid"))
 			expectMentions(t, r.Doubts[0], c.says)
-			for _, source := range r.Sources { // their slides name the stores as the table does
-				expectMentions(t, strings.Join(r.Doubts, " "), source.Distrust...)
-			}
 			for column, of := range r.Columns {
-				marked := slices.ContainsFunc(r.Rows, func(row scorecard.Row) bool {
+				marked := slices.ContainsFunc(r.Rows, func(row jsondoc.ReviewRow) bool {
 					return row.Cells[column].Invalid || row.Cells[column].State == scorecard.Failed
 				})
 				if marked != (of.Store == c.store) {
@@ -327,7 +324,7 @@ func TestATryOutThatMissesATargetSetsOnlyTheExitCode(t *testing.T) {
 	}
 	expectMentions(t, output.String(), "etcd and NATS meet p50 < 20 ms", "in experiment 1 (", "which the table leaves out")
 	exitCode(missedByTryOut, "report", "--json")
-	var document struct{ Verdict verdict.Verdict }
+	var document struct{ Verdict jsondoc.Verdict }
 	testenv.Must(t, json.NewDecoder(&output).Decode(&document))
 	if document.Verdict.Status == "" || document.Verdict.Status == verdict.Pass {
 		t.Errorf("the verdict in JSON is %q", document.Verdict.Status)

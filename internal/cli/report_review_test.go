@@ -12,14 +12,14 @@ import (
 	"testing"
 	"time"
 
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/scorecard"
+	"github.com/benchctl/benchctl/internal/analysis/wording/scorecard"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
+	"github.com/benchctl/benchctl/internal/view/jsondoc"
 )
 
-func reviewOf(t *testing.T, archive string, selected ...string) *conclusion.Review {
+func reviewOf(t *testing.T, archive string, selected ...string) *jsondoc.Review {
 	t.Helper()
-	var document struct{ Review *conclusion.Review }
+	var document struct{ Review *jsondoc.Review }
 	testenv.Must(t, json.Unmarshal(archiveOutput(t, archive, slices.Concat([]string{"report", "--json"}, selected)...), &document))
 	if document.Review == nil {
 		t.Fatalf("the report of %q has no review", selected)
@@ -28,7 +28,7 @@ func reviewOf(t *testing.T, archive string, selected ...string) *conclusion.Revi
 }
 
 // cellsOf returns the texts of a review's rows, by their group and name.
-func cellsOf(r *conclusion.Review) map[string]string {
+func cellsOf(r *jsondoc.Review) map[string]string {
 	rows := map[string]string{}
 	for _, row := range r.Rows {
 		var texts []string
@@ -66,7 +66,7 @@ func TestAReportBeginsWithOneTable(t *testing.T) {
 		t.Errorf("the commands are %q, %q and %q, and the columns %v", compared.Command, sized.Command, whole.Command, whole.Columns)
 	}
 	cells := cellsOf(whole)
-	for id, part := range map[string]*conclusion.Review{"1": compared, "2": sized} {
+	for id, part := range map[string]*jsondoc.Review{"1": compared, "2": sized} {
 		for name, texts := range cellsOf(part) {
 			if cells[name] != texts {
 				t.Errorf("%s is %q, and %q in the review of experiment %s", name, cells[name], texts, id)
@@ -81,7 +81,7 @@ func TestAReportBeginsWithOneTable(t *testing.T) {
 		expectMentions(t, own, first.Cells[0].Text, first.Cells[1].Text)
 	}
 	for _, row := range whole.Rows {
-		ahead := slices.IndexFunc(row.Cells, func(c scorecard.Cell) bool { return c.Best })
+		ahead := slices.IndexFunc(row.Cells, func(c jsondoc.ReviewCell) bool { return c.Best })
 		want, ranked := map[string]int{"What if the leader crashes?: store accepts writes after": -1, "What if the leader's process freezes?: store accepts writes after": 0}[row.Group+": "+row.Name]
 		if ranked && ahead != want || strings.HasPrefix(row.Name, "writes/s") && ahead != 1 {
 			t.Errorf("%s marks column %d: %+v", row.Name, ahead, row.Cells)

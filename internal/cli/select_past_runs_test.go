@@ -10,15 +10,15 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/benchctl/benchctl/internal/analysis/results/listing"
-	"github.com/benchctl/benchctl/internal/analysis/summary"
-	"github.com/benchctl/benchctl/internal/analysis/verdict"
+	"github.com/benchctl/benchctl/internal/analysis/judging/verdict"
+	"github.com/benchctl/benchctl/internal/analysis/wording/summary"
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
 	"github.com/benchctl/benchctl/internal/cli/present"
 	"github.com/benchctl/benchctl/internal/model/dimension"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
+	"github.com/benchctl/benchctl/internal/view/jsondoc"
 )
 
 // shellAfter returns a shell whose archive has the experiments, numbered from 1.
@@ -42,7 +42,7 @@ func twoStores() pastWork {
 
 // pastReport is the part of a JSON report that says which runs were used.
 type pastReport struct {
-	Verdict   *verdict.Verdict
+	Verdict   *jsondoc.Verdict
 	Workloads []struct {
 		Series  []struct{ Runs int }
 		Summary struct {
@@ -130,7 +130,7 @@ func TestBinaryImprovedInPlace(t *testing.T) {
 	improved := twoStores()
 	improved.speeds["etcd"] = 3
 	s := shellAfter(t, twoStores(), twoStores(), twoStores(), improved)
-	var list listing.Listing
+	var list jsondoc.ExperimentList
 	testenv.Must(t, json.Unmarshal([]byte(s.must(t, "benchctl experiments --json")), &list))
 	r := s.pastReport(t, "")
 	l := r.Workloads[0]
@@ -219,7 +219,7 @@ func TestListsOfExperimentsHideNothing(t *testing.T) {
 	disturbed.warnings = []record.Warning{{Code: "clock-jumped", Severity: record.SeverityInvalid, Text: "the clock jumped"}}
 	s := shellAfter(t, disturbed)
 	s.importNights(t, "", nil, func(int) []string { return nil })
-	var list listing.Listing
+	var list jsondoc.ExperimentList
 	testenv.Must(t, json.Unmarshal([]byte(s.must(t, "benchctl experiments --json")), &list))
 	invalid := list.Experiments[0].Findings[0].Invalid
 	if invalid == "" {

@@ -11,8 +11,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/benchctl/benchctl/internal/analysis/historygate"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
+	"github.com/benchctl/benchctl/internal/view/jsondoc"
 )
 
 // singleRuns describes an import with one run of two stores on each day.
@@ -75,7 +75,7 @@ func TestPoolsOfSingleRuns(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := c.shell(t)
-			var h historygate.History
+			var h jsondoc.History
 			testenv.Must(t, json.Unmarshal([]byte(s.must(t, "benchctl history --json")), &h))
 			if (len(h.Changes) > 0) != c.listed {
 				t.Fatalf("the history lists %d changes", len(h.Changes))

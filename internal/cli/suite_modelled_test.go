@@ -15,22 +15,21 @@ import (
 	"testing/synctest"
 	"time"
 
-	"github.com/benchctl/benchctl/internal/analysis/sizing"
-	"github.com/benchctl/benchctl/internal/analysis/summary"
-	"github.com/benchctl/benchctl/internal/analysis/targetcheck"
-	"github.com/benchctl/benchctl/internal/analysis/verdict"
+	"github.com/benchctl/benchctl/internal/analysis/judging/sizing"
+	"github.com/benchctl/benchctl/internal/analysis/judging/targetcheck"
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
 	"github.com/benchctl/benchctl/internal/cli/runcmd"
 	"github.com/benchctl/benchctl/internal/execute/launcher"
 	"github.com/benchctl/benchctl/internal/loadgen/protocol"
 	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
+	"github.com/benchctl/benchctl/internal/view/jsondoc"
 )
 
 // modelledAnswer is the output of a suite.
 type modelledAnswer struct {
-	Verdict  verdict.Verdict
-	Summary  []summary.Summary
+	Verdict  jsondoc.Verdict
+	Summary  []jsondoc.Summary
 	OverTime []tableOverTime `json:"over_time"`
 
 	archive string
@@ -108,12 +107,13 @@ func TestSizingOnModelledStores(t *testing.T) {
 	answer := runModelledSuite(t, "sizing", stores, "--param", "writes=50", "--param", "reads=50", "--param", "keys=50", "--require", "p99<100.01ms")
 	got := map[string]string{}
 	for _, c := range answer.Verdict.Sizing.Candidates {
-		got[c.Name()] = string(c.Result) + " " + c.FormatHeadroom()
+		name := c.Store + " (" + c.Setup + ")"
+		got[name] = string(c.Result) + " " + headroomOf(c)
 		outages := map[targetcheck.LeaderFailure]time.Duration{sizing.LeaderCrash: stores[c.Store].crash, sizing.LeaderSilence: stores[c.Store].silence}
 		for failure, want := range outages {
-			o := c.WorstOutage(failure)
-			if c.Result == sizing.StepPass && (o == nil || (o.Duration-want).Abs() > want/10) {
-				t.Errorf("%s, when %s: the outage is %+v, want %v", c.Name(), sizing.DescribeFailure(failure), o, want)
+			outage := worstOutage(c, failure)
+			if c.Result == sizing.StepPass && (outage-want).Abs() > want/10 {
+				t.Errorf("%s, when %s: the outage is %v, want %v", name, sizing.DescribeFailure(failure), outage, want)
 			}
 		}
 	}
@@ -158,7 +158,7 @@ func TestCompareStoresOnModelledStores(t *testing.T) {
 		leader string
 		ratio  float64
 	}{"writes": {"alpha", 2}, "reads": {"beta", 3}} {
-		rankings := moreslices.Filter(s.Ranking, func(r summary.Ranking) bool { return r.Phase == phase })
+		rankings := moreslices.Filter(s.Ranking, func(r jsondoc.Ranking) bool { return r.Phase == phase })
 		if len(rankings) < 4 {
 			t.Errorf("%s are ranked in %d setups, want at least four thread counts", phase, len(rankings))
 		}

@@ -13,7 +13,6 @@ import (
 	"testing/synctest"
 	"time"
 
-	"github.com/benchctl/benchctl/internal/analysis/summary"
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
 	"github.com/benchctl/benchctl/internal/deploy/host"
@@ -24,6 +23,7 @@ import (
 	"github.com/benchctl/benchctl/internal/loadgen/protocol"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
+	"github.com/benchctl/benchctl/internal/view/jsondoc"
 )
 
 // modelledHosts is a modelled machine with remote hosts, on which nothing is started or dialled.
@@ -176,7 +176,7 @@ func (l *threadsLab) expectAnswer(stdout string, experiment int64, notAtLimit ..
 	l.t.Helper()
 	var answer struct {
 		Experiment int64
-		Summary    []summary.Summary
+		Summary    []jsondoc.Summary
 	}
 	testenv.Must(l.t, json.Unmarshal([]byte(stdout), &answer))
 	if got := answer.Summary[0].NotAtLimit; answer.Experiment != experiment || !slices.Equal(got, notAtLimit) {

@@ -7,9 +7,10 @@ import (
 	"testing"
 
 	"github.com/benchctl/benchctl/core/driver/drivertest"
-	"github.com/benchctl/benchctl/internal/analysis/sizing"
+	"github.com/benchctl/benchctl/internal/analysis/judging/sizing"
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
+	"github.com/benchctl/benchctl/internal/view/jsondoc"
 	"github.com/benchctl/benchctl/plugins/kine"
 	"github.com/benchctl/benchctl/plugins/redis"
 )
@@ -18,14 +19,14 @@ import (
 const lightSizing = "suite run sizing --duration 1s --warmup 100ms --param reads=30 --param keys=10 --require p90<4s --json "
 
 // expectAllMeet checks that a sizing experiment passes the named candidates, and has no others.
-func expectAllMeet(t *testing.T, s *started, candidates string) *sizing.Sizing {
+func expectAllMeet(t *testing.T, s *started, candidates string) *jsondoc.Sizing {
 	t.Helper()
 	result := sizingOf(t, s)
 	var names []string
 	for _, c := range result.Candidates {
-		names = append(names, c.Name())
+		names = append(names, c.Store+" ("+c.Setup+")")
 		if c.Result != sizing.StepPass {
-			t.Errorf("%s has the result %q: %q\n%s", c.Name(), c.Result, result.Details, &s.stderr)
+			t.Errorf("%s has the result %q: %q\n%s", c.Store+" ("+c.Setup+")", c.Result, result.Details, &s.stderr)
 		}
 	}
 	if got := strings.Join(names, ", "); got != candidates || result.Recommendation == "" {

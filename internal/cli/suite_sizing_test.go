@@ -10,24 +10,39 @@ import (
 	"testing/synctest"
 	"time"
 
-	"github.com/benchctl/benchctl/internal/analysis/sizing"
-	"github.com/benchctl/benchctl/internal/analysis/verdict"
+	"github.com/benchctl/benchctl/internal/analysis/judging/sizing"
+	"github.com/benchctl/benchctl/internal/analysis/judging/targetcheck"
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
 	"github.com/benchctl/benchctl/internal/deploy/node"
 	"github.com/benchctl/benchctl/internal/execute/executor"
 	"github.com/benchctl/benchctl/internal/execute/launcher"
 	"github.com/benchctl/benchctl/internal/loadgen/protocol"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
+	"github.com/benchctl/benchctl/internal/view/jsondoc"
 )
 
-func sizingOf(t *testing.T, s *started) *sizing.Sizing {
+func sizingOf(t *testing.T, s *started) *jsondoc.Sizing {
 	t.Helper()
-	var document struct{ Verdict verdict.Verdict }
+	var document struct{ Verdict jsondoc.Verdict }
 	err := json.Unmarshal(s.stdout.Bytes(), &document)
 	if err != nil || document.Verdict.Sizing == nil {
 		t.Fatalf("no sizing in the output (%v):\n%s\n%s", err, &s.stdout, &s.stderr)
 	}
 	return document.Verdict.Sizing
+}
+
+func headroomOf(c *jsondoc.Candidate) string {
+	return (&sizing.Candidate{Headroom: c.Headroom, MissedAt: c.MissedAt}).FormatHeadroom()
+}
+
+// worstOutage returns the longest outage after one kind of failure, or 0.
+func worstOutage(c *jsondoc.Candidate, failure targetcheck.LeaderFailure) (worst time.Duration) {
+	for _, o := range c.Outages {
+		if o.Failure == failure {
+			worst = max(worst, o.Duration)
+		}
+	}
+	return worst
 }
 
 // interruptedMachine cancels a command when it deploys its second cluster.
@@ -92,9 +107,9 @@ func TestSizingFindsPlantedLimits(t *testing.T) {
 	}
 	for _, c := range candidates {
 		want := planted[c.Store]
-		t.Logf("%s: %s, headroom %s, failover %s", c.Store, c.Result, c.FormatHeadroom(), c.FormatOutages())
+		t.Logf("%s: %s, headroom %s, failover %+v", c.Store, c.Result, headroomOf(c), c.Outages)
 		if c.Headroom != nil && *c.Headroom > want.capacity || c.MissedAt != nil && *c.MissedAt < want.capacity {
-			t.Errorf("%s has the headroom %s, which excludes its capacity of %v", c.Store, c.FormatHeadroom(), want.capacity)
+			t.Errorf("%s has the headroom %s, which excludes its capacity of %v", c.Store, headroomOf(c), want.capacity)
 		}
 		if c.Result != want.result {
 			t.Errorf("%s has the result %q at a capacity of %v", c.Store, c.Result, want.capacity)

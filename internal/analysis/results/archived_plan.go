@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/plan/design"
@@ -75,7 +75,7 @@ func archivedWorkload(w record.Workload, ref string) (*workload.Definition, erro
 
 // newestJudged returns the newest experiment that has a gate or targets, and whose runs are
 // all selected. The id is 0 if there is none.
-func newestJudged(ctx context.Context, from *archive.Archive, c *conclusion.Comparison, experiments []record.Experiment) (int64, *experiment.Plan, error) {
+func newestJudged(ctx context.Context, from *archive.Archive, c *concluded.Comparison, experiments []record.Experiment) (int64, *experiment.Plan, error) {
 	selected := c.SelectedOf()
 	for _, e := range slices.Backward(experiments) {
 		// The targets of a workload are not in the plan, so they count only in a selection of

@@ -6,32 +6,32 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/difference"
-	"github.com/benchctl/benchctl/internal/analysis/reader"
-	"github.com/benchctl/benchctl/internal/analysis/sizing"
-	"github.com/benchctl/benchctl/internal/analysis/verdict"
+	"github.com/benchctl/benchctl/internal/analysis/choosing/reader"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/difference"
+	"github.com/benchctl/benchctl/internal/analysis/judging/sizing"
+	"github.com/benchctl/benchctl/internal/analysis/judging/verdict"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 )
 
 // Capacities judges the searches of a plan on the runs that its experiment has so far.
 func Capacities(ctx context.Context, from *archive.Archive, id int64, plan *experiment.Plan) ([]*sizing.Capacity, error) {
-	c, err := conclusion.OfRead(reader.Experiment(ctx, stepAttempts{from}, id, difference.Needs{Latency: true, Lost: true}))
+	c, err := concluded.OfRead(reader.Experiment(ctx, stepAttempts{from}, id, difference.Needs{Latency: true, Lost: true}))
 	if _, none := errors.AsType[*reader.NoRuns](err); none {
-		c = conclusion.Empty()
+		c = concluded.Empty()
 	} else if err != nil {
 		return nil, err
 	}
 	return capacitiesOf(ctx, from, c, plan, nil)
 }
 
-func (r *Result) readCapacity(ctx context.Context, from *archive.Archive) (*conclusion.Comparison, error) {
-	return conclusion.OfRead(reader.Experiment(ctx, stepAttempts{from}, r.Experiment, difference.Needs{Latency: true, Lost: true}))
+func (r *Result) readCapacity(ctx context.Context, from *archive.Archive) (*concluded.Comparison, error) {
+	return concluded.OfRead(reader.Experiment(ctx, stepAttempts{from}, r.Experiment, difference.Needs{Latency: true, Lost: true}))
 }
 
 func capacitiesOf(
-	ctx context.Context, from *archive.Archive, c *conclusion.Comparison, plan *experiment.Plan, again *rejudging,
+	ctx context.Context, from *archive.Archive, c *concluded.Comparison, plan *experiment.Plan, again *rejudging,
 ) (all []*sizing.Capacity, err error) {
 	for _, search := range plan.Searches() {
 		if !slices.ContainsFunc(search.Steps, func(step experiment.Step) bool { return again.selects(step.Runs) }) {

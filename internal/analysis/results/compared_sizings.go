@@ -4,11 +4,11 @@ import (
 	"context"
 	"slices"
 
-	"github.com/benchctl/benchctl/internal/analysis/comparison"
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/difference"
-	"github.com/benchctl/benchctl/internal/analysis/history"
-	"github.com/benchctl/benchctl/internal/analysis/runchoice"
+	"github.com/benchctl/benchctl/internal/analysis/choosing/runchoice"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/difference"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
+	"github.com/benchctl/benchctl/internal/analysis/tracking/history"
 	"github.com/benchctl/benchctl/internal/workload/ramp"
 )
 
@@ -38,7 +38,7 @@ func (r *Result) compareSizings(ctx context.Context, q Query, judged Judges) err
 		}
 		table := history.SideBySide(sizings)
 		noteUnlike(table)
-		compared := conclusion.ComparedSizings{Workload: d.Workload.Ref(), ResultTable: table}
+		compared := concluded.ComparedSizings{Workload: d.Workload.Ref(), ResultTable: table}
 		i := slices.IndexFunc(d.Workload.Rows, func(row *comparison.Row) bool { return !ramp.RoleOf(row.Phase).Added() })
 		compared.Step = d.Workload.Rows[max(i, 0)].Phase
 		r.ComparedSizings = append(r.ComparedSizings, compared)

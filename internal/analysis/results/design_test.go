@@ -10,13 +10,13 @@ import (
 	"testing"
 	"time"
 
-	"github.com/benchctl/benchctl/internal/analysis/comparison"
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/difference"
-	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/analysis/choosing/reader"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/difference"
 	"github.com/benchctl/benchctl/internal/analysis/judging/schedule"
-	"github.com/benchctl/benchctl/internal/analysis/reader"
-	"github.com/benchctl/benchctl/internal/analysis/summary"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
+	"github.com/benchctl/benchctl/internal/analysis/wording/finding"
+	"github.com/benchctl/benchctl/internal/analysis/wording/summary"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/moreslices"
@@ -99,7 +99,7 @@ func (s *simulation) execute(throughput func(experiment.PlannedRun) float64) (de
 }
 
 // compare compares the runs that satisfy all conditions.
-func (s *simulation) compare(conditions ...func(record.Run) bool) *conclusion.Comparison {
+func (s *simulation) compare(conditions ...func(record.Run) bool) *concluded.Comparison {
 	s.t.Helper()
 	var ids []int64
 	for _, r := range s.measured.Runs {
@@ -111,7 +111,7 @@ func (s *simulation) compare(conditions ...func(record.Run) bool) *conclusion.Co
 	if err != nil {
 		s.t.Fatal(err)
 	}
-	c, err := conclusion.OfRead(reader.Runs(s.t.Context(), s, ids, all, difference.Needs{Latency: true}))
+	c, err := concluded.OfRead(reader.Runs(s.t.Context(), s, ids, all, difference.Needs{Latency: true}))
 	if err != nil {
 		s.t.Fatal(err)
 	}
@@ -119,7 +119,7 @@ func (s *simulation) compare(conditions ...func(record.Run) bool) *conclusion.Co
 }
 
 // split judges the sides of a key as `compare` does, and returns the primary results.
-func (s *simulation) split(c *conclusion.Comparison, key, baseline string) (*difference.Differences, []difference.Compared) {
+func (s *simulation) split(c *concluded.Comparison, key, baseline string) (*difference.Differences, []difference.Compared) {
 	s.t.Helper()
 	all, err := difference.Criteria{}.Split(c.Comparison, []string{key}, baseline)
 	if err != nil {

@@ -6,13 +6,13 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/difference"
-	"github.com/benchctl/benchctl/internal/analysis/gate"
+	"github.com/benchctl/benchctl/internal/analysis/choosing/reader"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/difference"
+	"github.com/benchctl/benchctl/internal/analysis/judging/gate"
 	"github.com/benchctl/benchctl/internal/analysis/judging/schedule"
-	"github.com/benchctl/benchctl/internal/analysis/reader"
-	"github.com/benchctl/benchctl/internal/analysis/targetcheck"
-	"github.com/benchctl/benchctl/internal/analysis/verdict"
+	"github.com/benchctl/benchctl/internal/analysis/judging/targetcheck"
+	"github.com/benchctl/benchctl/internal/analysis/judging/verdict"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
@@ -47,7 +47,7 @@ func ofPlan(ctx context.Context, from *archive.Archive, id int64, plan *experime
 
 // OfArchivedRuns judges an experiment whose plan and runs have been read.
 func OfArchivedRuns(ctx context.Context, from *archive.Archive, id int64, plan *experiment.Plan, runs []record.Run) (*Result, error) {
-	r := &Result{Comparison: conclusion.Empty(), Experiment: id, Plan: plan, runs: runs}
+	r := &Result{Comparison: concluded.Empty(), Experiment: id, Plan: plan, runs: runs}
 	err := r.read(ctx, from)
 	if err == nil {
 		r.Remaining, err = r.countRemaining(ctx, from)
@@ -149,7 +149,7 @@ func (r *Result) hasEveryAttempt() bool {
 }
 
 // readAttempts includes the attempts that were repeated, so that no data loss is hidden.
-func (r *Result) readAttempts(ctx context.Context, from *archive.Archive, needs difference.Needs) (*conclusion.Comparison, error) {
+func (r *Result) readAttempts(ctx context.Context, from *archive.Archive, needs difference.Needs) (*concluded.Comparison, error) {
 	own, err := selection.Parse(fmt.Sprintf("experiment:%d", r.Experiment))
 	if err != nil {
 		return nil, err
@@ -158,11 +158,11 @@ func (r *Result) readAttempts(ctx context.Context, from *archive.Archive, needs 
 	for i, run := range r.runs {
 		ids[i] = run.ID
 	}
-	return conclusion.OfRead(reader.Runs(ctx, from, ids, own, needs))
+	return concluded.OfRead(reader.Runs(ctx, from, ids, own, needs))
 }
 
-func (r *Result) readLatest(ctx context.Context, from *archive.Archive) (*conclusion.Comparison, error) {
-	return conclusion.OfRead(reader.Experiment(ctx, withRuns{from, r}, r.Experiment, difference.Needs{Latency: true, Lost: true}))
+func (r *Result) readLatest(ctx context.Context, from *archive.Archive) (*concluded.Comparison, error) {
+	return concluded.OfRead(reader.Experiment(ctx, withRuns{from, r}, r.Experiment, difference.Needs{Latency: true, Lost: true}))
 }
 
 // withRuns is an archive that does not read the runs of a result again.
@@ -179,7 +179,7 @@ func (w withRuns) RunsOf(ctx context.Context, experiment int64) ([]record.Run, e
 	return w.Archive.RunsOf(ctx, experiment)
 }
 
-func (r *Result) readScorecard(ctx context.Context, from *archive.Archive) (*conclusion.Comparison, error) {
+func (r *Result) readScorecard(ctx context.Context, from *archive.Archive) (*concluded.Comparison, error) {
 	return r.readAttempts(ctx, from, difference.Needs{Latency: true, Costs: true})
 }
 

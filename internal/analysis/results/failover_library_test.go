@@ -8,9 +8,9 @@ import (
 	"time"
 	"unicode/utf8"
 
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/targetcheck"
-	"github.com/benchctl/benchctl/internal/analysis/verdict"
+	"github.com/benchctl/benchctl/internal/analysis/judging/targetcheck"
+	"github.com/benchctl/benchctl/internal/analysis/judging/verdict"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/internal/view/chart"
 	"github.com/benchctl/benchctl/internal/view/page"
@@ -33,7 +33,7 @@ func libraryImpact(name string, back time.Duration, share float64, lost int) *ta
 
 // sizeWithLibraries returns a sizing in which etcd is back first, but its library's clients are not. Only the
 // first two stores have a library.
-func sizeWithLibraries(t *testing.T, count int, change func(etcd []targetcheck.Outage)) *conclusion.Comparison {
+func sizeWithLibraries(t *testing.T, count int, change func(etcd []targetcheck.Outage)) *concluded.Comparison {
 	const ms = time.Millisecond
 	stores := []failingStore{{crash: 1400 * ms, silence: 1000 * ms}, {crash: 800 * ms, silence: 10700 * ms}, {crash: 2700 * ms, silence: 3000 * ms}, {crash: 5000 * ms, silence: 7000 * ms}}
 	c := sizeFailing(t, stores[:count], 1, "outage<20s")

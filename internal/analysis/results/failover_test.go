@@ -12,10 +12,10 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/sample"
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/sizing"
-	"github.com/benchctl/benchctl/internal/analysis/targetcheck"
-	"github.com/benchctl/benchctl/internal/analysis/verdict"
+	"github.com/benchctl/benchctl/internal/analysis/judging/sizing"
+	"github.com/benchctl/benchctl/internal/analysis/judging/targetcheck"
+	"github.com/benchctl/benchctl/internal/analysis/judging/verdict"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/warning"
@@ -125,7 +125,7 @@ func (a *sampledArchive) addFailover(store failingStore, phase, action string, o
 }
 
 // sizeFailing executes a pooled experiment on fast stores, each failure `repeats` times.
-func sizeFailing(t *testing.T, stores []failingStore, repeats int, target string) *conclusion.Comparison {
+func sizeFailing(t *testing.T, stores []failingStore, repeats int, target string) *concluded.Comparison {
 	a := newSampledArchive(t, 1)
 	setTimeout(t, &a.Template)
 	var names []string

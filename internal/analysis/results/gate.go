@@ -9,13 +9,13 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/benchctl/benchctl/internal/analysis/comparison"
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/difference"
-	"github.com/benchctl/benchctl/internal/analysis/gate"
-	"github.com/benchctl/benchctl/internal/analysis/reader"
-	"github.com/benchctl/benchctl/internal/analysis/targetcheck"
-	"github.com/benchctl/benchctl/internal/analysis/verdict"
+	"github.com/benchctl/benchctl/internal/analysis/choosing/reader"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/difference"
+	"github.com/benchctl/benchctl/internal/analysis/judging/gate"
+	"github.com/benchctl/benchctl/internal/analysis/judging/targetcheck"
+	"github.com/benchctl/benchctl/internal/analysis/judging/verdict"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/plan/design"
@@ -41,12 +41,12 @@ func CriteriaOf(g *design.Gate) (c difference.Criteria, err error) {
 	return c, gate.CheckAccept(g.Accept)
 }
 
-func (r *Result) readGate(ctx context.Context, from *archive.Archive) (*conclusion.Comparison, error) {
+func (r *Result) readGate(ctx context.Context, from *archive.Archive) (*concluded.Comparison, error) {
 	criteria, err := CriteriaOf(r.Plan.Gate)
 	if err != nil {
 		return nil, err
 	}
-	return conclusion.OfRead(reader.Experiment(ctx, from, r.Experiment, criteria.Needs(SetupKey)))
+	return concluded.OfRead(reader.Experiment(ctx, from, r.Experiment, criteria.Needs(SetupKey)))
 }
 
 func (r *Result) judgeGate(ctx context.Context, from *archive.Archive) error {

@@ -7,14 +7,14 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/benchctl/benchctl/internal/analysis/comparison"
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/difference"
-	"github.com/benchctl/benchctl/internal/analysis/finding"
-	"github.com/benchctl/benchctl/internal/analysis/history"
-	"github.com/benchctl/benchctl/internal/analysis/historygate"
-	"github.com/benchctl/benchctl/internal/analysis/reader"
-	"github.com/benchctl/benchctl/internal/analysis/verdict"
+	"github.com/benchctl/benchctl/internal/analysis/choosing/reader"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/difference"
+	"github.com/benchctl/benchctl/internal/analysis/judging/verdict"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
+	"github.com/benchctl/benchctl/internal/analysis/tracking/history"
+	"github.com/benchctl/benchctl/internal/analysis/tracking/historygate"
+	"github.com/benchctl/benchctl/internal/analysis/wording/finding"
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
@@ -92,15 +92,15 @@ func historyWithSteps(ctx context.Context, from *archive.Archive, e *selection.E
 
 // ForHistory is like [reader.Again], with the runs and tables of [HistoryOf]. If it has the steps of searches,
 // their workloads get the verdicts of the searches.
-func ForHistory(ctx context.Context, from *archive.Archive, ids []int64, e *selection.Expression, needs difference.Needs) (*conclusion.Comparison, error) {
+func ForHistory(ctx context.Context, from *archive.Archive, ids []int64, e *selection.Expression, needs difference.Needs) (*concluded.Comparison, error) {
 	sorted := slices.Sorted(slices.Values(ids))
 	source, err := historySource(ctx, from, sorted, e)
 	if err != nil {
 		return nil, err
 	}
-	c, err := conclusion.OfRead(reader.Runs(ctx, source, ids, e, needs))
+	c, err := concluded.OfRead(reader.Runs(ctx, source, ids, e, needs))
 	if source.hidAll(err) {
-		c = conclusion.Empty()
+		c = concluded.Empty()
 	} else if err != nil {
 		return nil, err
 	}
@@ -111,7 +111,7 @@ func ForHistory(ctx context.Context, from *archive.Archive, ids []int64, e *sele
 	c.OmittedSearches = source.omitted
 	c.OverTime = source.overTime
 	searches, err := from.CapacitySearches(ctx)
-	hasSteps := func(w *conclusion.Workload) bool {
+	hasSteps := func(w *concluded.Workload) bool {
 		return slices.ContainsFunc(w.Runs, func(r *comparison.ComparedRun) bool { return slices.Contains(searches, r.Experiment) })
 	}
 	if err != nil || !slices.ContainsFunc(c.Workloads, hasSteps) {

@@ -4,10 +4,10 @@ import (
 	"context"
 	"slices"
 
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/difference"
-	"github.com/benchctl/benchctl/internal/analysis/historygate"
-	"github.com/benchctl/benchctl/internal/analysis/reader"
+	"github.com/benchctl/benchctl/internal/analysis/choosing/reader"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/difference"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
+	"github.com/benchctl/benchctl/internal/analysis/tracking/historygate"
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
@@ -37,6 +37,6 @@ func (h withHistories) History(ctx context.Context, ids []int64, e *selection.Ex
 }
 
 // ForChart is like [reader.Again], and pools the same runs as [Of].
-func ForChart(ctx context.Context, from *archive.Archive, ids []int64, e *selection.Expression, needs difference.Needs) (*conclusion.Comparison, error) {
-	return conclusion.OfRead(reader.Runs(ctx, withHistories{&withoutSearches{Archive: from}}, ids, e, needs))
+func ForChart(ctx context.Context, from *archive.Archive, ids []int64, e *selection.Expression, needs difference.Needs) (*concluded.Comparison, error) {
+	return concluded.OfRead(reader.Runs(ctx, withHistories{&withoutSearches{Archive: from}}, ids, e, needs))
 }

@@ -6,12 +6,12 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/benchctl/benchctl/internal/analysis/comparison"
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/difference"
-	"github.com/benchctl/benchctl/internal/analysis/finding"
-	"github.com/benchctl/benchctl/internal/analysis/history"
-	"github.com/benchctl/benchctl/internal/analysis/summary"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/difference"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
+	"github.com/benchctl/benchctl/internal/analysis/tracking/history"
+	"github.com/benchctl/benchctl/internal/analysis/wording/finding"
+	"github.com/benchctl/benchctl/internal/analysis/wording/summary"
 	"github.com/benchctl/benchctl/internal/model/dimension"
 	"github.com/benchctl/benchctl/internal/model/hardware"
 	"github.com/benchctl/benchctl/internal/model/metric"
@@ -29,14 +29,14 @@ import (
 // resultBuilder converts a workload whose runs belong to one experiment.
 type resultBuilder struct {
 	*history.Measurement
-	workload *conclusion.Workload
+	workload *concluded.Workload
 	summary  *summary.Summary
 	figure   workload.MetricName
 	sideKey  string
 	setups   map[string]history.Setup // by the name of a series
 }
 
-func HistoryResultOf(w *conclusion.Workload, environments []record.Environment) *history.Measurement {
+func HistoryResultOf(w *concluded.Workload, environments []record.Environment) *history.Measurement {
 	s := w.Summarize()
 	b := resultBuilder{Measurement: newResult(w), workload: w, summary: s, figure: workload.MetricName(s.Metric.Name), sideKey: "store"}
 	b.Metric = metric.Of(s.Metric.Name)
@@ -88,7 +88,7 @@ func (b *resultBuilder) ignorePremises() {
 }
 
 // newResult returns a result with the settings that all runs of a workload share.
-func newResult(w *conclusion.Workload) *history.Measurement {
+func newResult(w *concluded.Workload) *history.Measurement {
 	r := &history.Measurement{Workload: w.Name + "@" + strconv.Itoa(w.Version), Settings: map[string]string{}}
 	for _, run := range w.Runs {
 		r.Runs = append(r.Runs, run.ID)

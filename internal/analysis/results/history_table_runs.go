@@ -10,11 +10,11 @@ import (
 	"strings"
 	"time"
 
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/difference"
-	"github.com/benchctl/benchctl/internal/analysis/history"
-	"github.com/benchctl/benchctl/internal/analysis/historygate"
-	"github.com/benchctl/benchctl/internal/analysis/reader"
+	"github.com/benchctl/benchctl/internal/analysis/choosing/reader"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/difference"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
+	"github.com/benchctl/benchctl/internal/analysis/tracking/history"
+	"github.com/benchctl/benchctl/internal/analysis/tracking/historygate"
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/workload/selection"
@@ -210,7 +210,7 @@ func (r *Result) addHistory(ctx context.Context, from *archive.Archive, ids []in
 	searches, err := from.CapacitySearches(ctx)
 	if err == nil && (e == nil || slices.ContainsFunc(searches, func(id int64) bool { return selected[id] > 0 })) {
 		e = newResultReader(from, e).selection
-		c, err = conclusion.OfRead(reader.Runs(ctx, &withoutSearches{Archive: from, hide: !namesRuns(e.Keys())}, ids, e, difference.Needs{Latency: true}))
+		c, err = concluded.OfRead(reader.Runs(ctx, &withoutSearches{Archive: from, hide: !namesRuns(e.Keys())}, ids, e, difference.Needs{Latency: true}))
 	}
 	if err != nil {
 		return err

@@ -3,8 +3,8 @@ package results
 import (
 	"context"
 
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/judging/schedule"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/plan/design"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
@@ -13,7 +13,7 @@ import (
 // rules is what a kind of experiment makes of its archived runs.
 type rules struct {
 	// read returns the runs that count.
-	read func(*Result, context.Context, *archive.Archive) (*conclusion.Comparison, error)
+	read func(*Result, context.Context, *archive.Archive) (*concluded.Comparison, error)
 	// judge sets the conclusion of a result whose runs have been read.
 	judge func(*Result, context.Context, *archive.Archive) error
 	// remaining chooses the runs that the experiment still needs.

@@ -15,21 +15,22 @@ import (
 
 	"pgregory.net/rapid"
 
-	"github.com/benchctl/benchctl/internal/analysis/comparison"
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/difference"
-	"github.com/benchctl/benchctl/internal/analysis/finding"
-	"github.com/benchctl/benchctl/internal/analysis/reader"
-	"github.com/benchctl/benchctl/internal/analysis/summary"
+	"github.com/benchctl/benchctl/internal/analysis/choosing/reader"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/difference"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
+	"github.com/benchctl/benchctl/internal/analysis/wording/finding"
+	"github.com/benchctl/benchctl/internal/analysis/wording/summary"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/stats"
 	"github.com/benchctl/benchctl/internal/testing/lawtest"
 	"github.com/benchctl/benchctl/internal/testing/resultstest"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
+	"github.com/benchctl/benchctl/internal/view/compose"
+	"github.com/benchctl/benchctl/internal/view/jsondoc"
 	"github.com/benchctl/benchctl/internal/view/page"
 	"github.com/benchctl/benchctl/internal/view/plot"
-	"github.com/benchctl/benchctl/internal/view/terminal"
 )
 
 // The laws in this file hold for the findings about every metric of the registry.
@@ -78,7 +79,7 @@ func (a answeringArchive) Workloads(ctx context.Context) ([]record.Workload, err
 	return all, err
 }
 
-func (c contest) compare(t *testing.T) *conclusion.Comparison {
+func (c contest) compare(t *testing.T) *concluded.Comparison {
 	scale := 1000.0 // makes it unlikely that two rounded values are tied
 	if metric.Of(c.Metric).Scope == metric.Fault {
 		scale *= 20 // a shorter pause is no outage
@@ -116,7 +117,7 @@ func (c contest) compare(t *testing.T) *conclusion.Comparison {
 	if c.Secondary {
 		from = a
 	}
-	compared, err := conclusion.OfRead(reader.Runs(t.Context(), from, ids, resultstest.Everything(t), difference.Needs{Latency: true}))
+	compared, err := concluded.OfRead(reader.Runs(t.Context(), from, ids, resultstest.Everything(t), difference.Needs{Latency: true}))
 	testenv.Must(t, err)
 	compared.Summarize(nil, nil)
 	return compared
@@ -263,15 +264,15 @@ func TestLawEveryViewStatesTheFindings(t *testing.T) {
 }
 
 // checkViews returns an error unless every view has the sentences of the summary, or a title that agrees with it.
-func checkViews(c *conclusion.Comparison) error {
+func checkViews(c *concluded.Comparison) error {
 	w := c.Workloads[0]
 	s := w.Summary
-	page, err := page.New(page.Review{Comparison: c, Draw: func(*conclusion.Workload, string) ([]page.Chart, error) { return nil, nil }})
+	page, err := page.New(page.Review{Comparison: c, Draw: func(*concluded.Workload, string) ([]page.Chart, error) { return nil, nil }})
 	if err != nil {
 		return err
 	}
 	var text, web, document strings.Builder
-	if err := errors.Join((terminal.Printer{}).Print(&text, c), page.WriteHTML(&web), terminal.WriteJSON(&document, c)); err != nil {
+	if err := errors.Join((compose.Printer{}).Print(&text, c), page.WriteHTML(&web), jsondoc.Write(&document, jsondoc.NewResults(c))); err != nil {
 		return err
 	}
 	unescape := strings.NewReplacer(`\u003c`, "<", `\`, "")

@@ -9,12 +9,12 @@ import (
 
 	"pgregory.net/rapid"
 
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/finding"
-	"github.com/benchctl/benchctl/internal/analysis/summary"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
+	"github.com/benchctl/benchctl/internal/analysis/wording/finding"
+	"github.com/benchctl/benchctl/internal/analysis/wording/summary"
 	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/testing/lawtest"
-	"github.com/benchctl/benchctl/internal/view/terminal"
+	"github.com/benchctl/benchctl/internal/view/compose"
 )
 
 // These laws read the findings as a person would, and check them against the table below them.
@@ -34,7 +34,7 @@ type tableRatio struct {
 }
 
 // tableOf returns the ratios of a summary, and the text of the tables that a report shows for them.
-func tableOf(c *conclusion.Comparison) (ratios []tableRatio, text string) {
+func tableOf(c *concluded.Comparison) (ratios []tableRatio, text string) {
 	s := c.Workloads[0].Summary
 	add := func(ahead, behind string, r finding.Ratio) {
 		ratios = append(ratios, tableRatio{ahead, behind, r.Factor(), r.Value, r.Behind()})
@@ -65,7 +65,7 @@ func tableOf(c *conclusion.Comparison) (ratios []tableRatio, text string) {
 		}
 	}
 	var out strings.Builder
-	_ = terminal.Printer{}.Print(&out, c) // a Builder never fails
+	_ = compose.Printer{}.Print(&out, c) // a Builder never fails
 	text = out.String()
 	for _, sentence := range s.Sentences {
 		text = strings.ReplaceAll(text, sentence, "")

@@ -7,13 +7,13 @@ import (
 	"testing"
 	"time"
 
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/difference"
-	"github.com/benchctl/benchctl/internal/analysis/gate"
-	"github.com/benchctl/benchctl/internal/analysis/reader"
-	"github.com/benchctl/benchctl/internal/analysis/sizing"
-	"github.com/benchctl/benchctl/internal/analysis/targetcheck"
-	"github.com/benchctl/benchctl/internal/analysis/verdict"
+	"github.com/benchctl/benchctl/internal/analysis/choosing/reader"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/difference"
+	"github.com/benchctl/benchctl/internal/analysis/judging/gate"
+	"github.com/benchctl/benchctl/internal/analysis/judging/sizing"
+	"github.com/benchctl/benchctl/internal/analysis/judging/targetcheck"
+	"github.com/benchctl/benchctl/internal/analysis/judging/verdict"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/plan/design"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
@@ -97,7 +97,7 @@ func (s scenario) shuffle(a *resultstest.LawArchive) {
 }
 
 // read adds the unselected runs to an archive, and compares the others.
-func (s scenario) read(t *testing.T, a *resultstest.LawArchive, needs difference.Needs) *conclusion.Comparison {
+func (s scenario) read(t *testing.T, a *resultstest.LawArchive, needs difference.Needs) *concluded.Comparison {
 	var ids []int64
 	for _, r := range a.Archived {
 		ids = append(ids, r.ID)
@@ -106,7 +106,7 @@ func (s scenario) read(t *testing.T, a *resultstest.LawArchive, needs difference
 		a.Add(3, i, i, "candidate", tr)
 	}
 	s.shuffle(a)
-	c, err := conclusion.OfRead(reader.Runs(t.Context(), a, ids, resultstest.Everything(t), needs))
+	c, err := concluded.OfRead(reader.Runs(t.Context(), a, ids, resultstest.Everything(t), needs))
 	testenv.Must(t, err)
 	return c
 }
@@ -159,7 +159,7 @@ func (s scenario) judgeNights(t *testing.T, nights [][]resultstest.Trial) *verdi
 	return h.Verdict
 }
 
-func (s scenario) readCandidate(t *testing.T) (*resultstest.LawArchive, *conclusion.Comparison) {
+func (s scenario) readCandidate(t *testing.T) (*resultstest.LawArchive, *concluded.Comparison) {
 	a := s.newArchive(t)
 	for i, tr := range s.Candidate {
 		a.Add(1, i, i, s.Prefix+"candidate", tr)

@@ -10,16 +10,16 @@ import (
 
 	"pgregory.net/rapid"
 
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/difference"
-	"github.com/benchctl/benchctl/internal/analysis/finding"
-	"github.com/benchctl/benchctl/internal/analysis/summary"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/difference"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
+	"github.com/benchctl/benchctl/internal/analysis/wording/finding"
+	"github.com/benchctl/benchctl/internal/analysis/wording/summary"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/testing/lawtest"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
+	"github.com/benchctl/benchctl/internal/view/compose"
 	"github.com/benchctl/benchctl/internal/view/page"
 	"github.com/benchctl/benchctl/internal/view/plot"
-	"github.com/benchctl/benchctl/internal/view/terminal"
 )
 
 // judgedPair is what a view may say about two sides.
@@ -99,8 +99,8 @@ func TestLawEveryViewShowsTheCellOfAPair(t *testing.T) {
 		c := drawn.compare(t)
 		w := c.Workloads[0]
 		var text, web, chart strings.Builder
-		testenv.Must(t, terminal.Printer{}.Print(&text, c))
-		report, err := page.New(page.Review{Comparison: c, Draw: func(*conclusion.Workload, string) ([]page.Chart, error) { return nil, nil }})
+		testenv.Must(t, compose.Printer{}.Print(&text, c))
+		report, err := page.New(page.Review{Comparison: c, Draw: func(*concluded.Workload, string) ([]page.Chart, error) { return nil, nil }})
 		testenv.Must(t, err)
 		testenv.Must(t, report.WriteHTML(&web))
 		kind, _ := plot.Find("verdict")

@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
+	"github.com/benchctl/benchctl/internal/analysis/wording/finding"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/stats"
 	"github.com/benchctl/benchctl/internal/plan/design"
@@ -13,7 +13,7 @@ import (
 )
 
 // headlineGoals holds the goal of each workload whose conclusion is that of one finished experiment.
-type headlineGoals map[*conclusion.Workload]finding.Goal
+type headlineGoals map[*concluded.Workload]finding.Goal
 
 // addToSummaries makes each summary say if its goal was missed.
 func (g headlineGoals) addToSummaries() {
@@ -27,7 +27,7 @@ func (g headlineGoals) addToSummaries() {
 
 // isBasisOf reports whether a conclusion rests on all results of the experiment, and on no others. Only
 // then is its headline the one for which the experiment had a goal.
-func (r *Result) isBasisOf(w *conclusion.Workload) bool {
+func (r *Result) isBasisOf(w *concluded.Workload) bool {
 	used := map[int]bool{}
 	for _, run := range w.Basis().Runs {
 		if run.Experiment != r.Experiment {

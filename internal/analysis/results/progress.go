@@ -5,14 +5,14 @@ import (
 	"errors"
 	"slices"
 
-	"github.com/benchctl/benchctl/internal/analysis/comparison"
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/difference"
-	"github.com/benchctl/benchctl/internal/analysis/gate"
+	"github.com/benchctl/benchctl/internal/analysis/choosing/reader"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/difference"
+	"github.com/benchctl/benchctl/internal/analysis/judging/gate"
 	"github.com/benchctl/benchctl/internal/analysis/judging/schedule"
-	"github.com/benchctl/benchctl/internal/analysis/reader"
-	"github.com/benchctl/benchctl/internal/analysis/sizing"
-	"github.com/benchctl/benchctl/internal/analysis/summary"
+	"github.com/benchctl/benchctl/internal/analysis/judging/sizing"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
+	"github.com/benchctl/benchctl/internal/analysis/wording/summary"
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
@@ -83,11 +83,11 @@ func (p progress) Runs(ctx context.Context, id int64) ([]record.Run, error) {
 }
 
 // compare returns the latest attempts, without those that lost a node.
-func (p progress) compare(ctx context.Context, id int64) (*conclusion.Comparison, error) {
+func (p progress) compare(ctx context.Context, id int64) (*concluded.Comparison, error) {
 	if p.read != nil && !slices.ContainsFunc(p.read.runs, func(run record.Run) bool { return run.LostNodes > 0 }) {
 		return p.read.Comparison, nil
 	}
-	return conclusion.OfRead(reader.Experiment(ctx, p.from, id, difference.Needs{Latency: true}))
+	return concluded.OfRead(reader.Experiment(ctx, p.from, id, difference.Needs{Latency: true}))
 }
 
 // readSizing returns the experiment as it is in the archive, without a verdict.
@@ -95,7 +95,7 @@ func (p progress) readSizing(ctx context.Context, id int64) (r *Result, err erro
 	if p.read != nil {
 		return p.read, nil
 	}
-	r = &Result{Comparison: conclusion.Empty(), Experiment: id, Plan: p.plan}
+	r = &Result{Comparison: concluded.Empty(), Experiment: id, Plan: p.plan}
 	if id == 0 {
 		return r, nil
 	}

@@ -5,10 +5,10 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/benchctl/benchctl/internal/analysis/comparison"
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/runchoice"
-	"github.com/benchctl/benchctl/internal/analysis/verdict"
+	"github.com/benchctl/benchctl/internal/analysis/choosing/runchoice"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/judging/verdict"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
 	"github.com/benchctl/benchctl/internal/workload/ramp"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
@@ -54,7 +54,7 @@ func (r *Result) judgeRequired(ctx context.Context, judged Judges) error {
 
 // searchesOf returns the verdict of the search that is a workload's conclusion, if there is one. It is followed
 // by those of the workload's other searches, unless a newer one had the same conditions.
-func (j Judges) searchesOf(ctx context.Context, w *conclusion.Workload) ([]*verdict.Verdict, error) {
+func (j Judges) searchesOf(ctx context.Context, w *concluded.Workload) ([]*verdict.Verdict, error) {
 	first := w.SearchVerdict()
 	if first == nil {
 		return nil, nil

@@ -8,10 +8,10 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/difference"
-	"github.com/benchctl/benchctl/internal/analysis/history"
-	"github.com/benchctl/benchctl/internal/analysis/reader"
+	"github.com/benchctl/benchctl/internal/analysis/choosing/reader"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/difference"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
+	"github.com/benchctl/benchctl/internal/analysis/tracking/history"
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/storeoption"
@@ -92,9 +92,9 @@ func (r *resultReader) read(ctx context.Context, o *occasion) (all []*history.Me
 		return r.readSizing(ctx, o, ids, environments)
 	}
 	source := &attemptsSource{resultReader: r}
-	c, err := conclusion.OfRead(reader.Runs(ctx, source, ids, r.selection, difference.Needs{Latency: true, NoScaling: true}))
+	c, err := concluded.OfRead(reader.Runs(ctx, source, ids, r.selection, difference.Needs{Latency: true, NoScaling: true}))
 	if _, corrupt := errors.AsType[*reader.NoRuns](err); corrupt {
-		c = conclusion.Empty()
+		c = concluded.Empty()
 	} else if err != nil {
 		return nil, err
 	}

@@ -14,15 +14,15 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/benchctl/benchctl/internal/analysis/comparison"
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/difference"
-	"github.com/benchctl/benchctl/internal/analysis/gate"
-	"github.com/benchctl/benchctl/internal/analysis/reader"
-	"github.com/benchctl/benchctl/internal/analysis/sizing"
-	"github.com/benchctl/benchctl/internal/analysis/summary"
-	"github.com/benchctl/benchctl/internal/analysis/targetcheck"
-	"github.com/benchctl/benchctl/internal/analysis/verdict"
+	"github.com/benchctl/benchctl/internal/analysis/choosing/reader"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/difference"
+	"github.com/benchctl/benchctl/internal/analysis/judging/gate"
+	"github.com/benchctl/benchctl/internal/analysis/judging/sizing"
+	"github.com/benchctl/benchctl/internal/analysis/judging/targetcheck"
+	"github.com/benchctl/benchctl/internal/analysis/judging/verdict"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
+	"github.com/benchctl/benchctl/internal/analysis/wording/summary"
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
@@ -33,7 +33,7 @@ import (
 // the warnings, the targets and the verdict. The verdict is nil if no threshold or target
 // applies.
 type Result struct {
-	*conclusion.Comparison
+	*concluded.Comparison
 	// Differences compares sides with a baseline. It is empty unless a gate or a query asks
 	// for sides.
 	Differences []*difference.Differences
@@ -53,20 +53,20 @@ type Result struct {
 	again      *rejudging                // nil unless a search is judged by other targets
 	sized      *sizing.Sizing            // the judged candidates of a sizing experiment, until they get a verdict
 	interim    *summary.Summary          // of the first workload, if counting the remaining runs needed it
-	states     map[int64]*Result // see StateOf; the workloads of a suite share their experiment
+	states     map[int64]*Result         // see StateOf; the workloads of a suite share their experiment
 
 	newest *verdict.Verdict // of an experiment that does not speak for the selection
 
 	// A [Reviewer] and the choice of an answer's runs use the following fields.
-	Failure error // what [Result.Err] returns
-	Reviewed      []ReviewedRuns // those of Review
-	OmittedStores []string       // the names of the selected stores that are no side
-	WholeVerdict *verdict.Verdict // set if Verdict covers only the experiments of a review
+	Failure       error            // what [Result.Err] returns
+	Reviewed      []ReviewedRuns   // those of Review
+	OmittedStores []string         // the names of the selected stores that are no side
+	WholeVerdict  *verdict.Verdict // set if Verdict covers only the experiments of a review
 }
 
 // ForJSON returns the comparison for a JSON document. If it has no verdict of its own, it gets the
 // newest verdict of a selected experiment, because scripts read that member.
-func (r *Result) ForJSON() *conclusion.Comparison {
+func (r *Result) ForJSON() *concluded.Comparison {
 	c := r.With(slices.Clone(r.Workloads))
 	c.Verdict = cmp.Or(r.WholeVerdict, c.Verdict)
 	if r.allTargets != nil {

@@ -12,7 +12,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/results/reviewtable"
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
-	"github.com/benchctl/benchctl/internal/view/terminal"
+	"github.com/benchctl/benchctl/internal/view/jsondoc"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
@@ -31,7 +31,7 @@ func TestAQueryWithoutASelectionSelectsAllRuns(t *testing.T) {
 			t.Fatalf("%+v selects no workload", q)
 		}
 		var document strings.Builder
-		testenv.Must(t, terminal.WriteJSON(&document, r.Comparison))
+		testenv.Must(t, jsondoc.Write(&document, jsondoc.NewResults(r.Comparison)))
 		return document.String()
 	}
 	all, err := selection.Parse("")

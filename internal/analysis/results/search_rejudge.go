@@ -4,7 +4,7 @@ import (
 	"context"
 	"slices"
 
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/plan/design"
@@ -20,7 +20,7 @@ type rejudging struct {
 }
 
 // rejudge judges the archived steps of a search by other targets, if any of them applies to its workloads.
-func (r *Result) rejudge(ctx context.Context, from *archive.Archive, require []string, selected *conclusion.Comparison) error {
+func (r *Result) rejudge(ctx context.Context, from *archive.Archive, require []string, selected *concluded.Comparison) error {
 	plan := *r.Plan
 	plan.Require = moreslices.Filter(require, func(text string) bool { return appliesTo(r.Plan, text) })
 	if len(plan.Require) == 0 {
@@ -51,7 +51,7 @@ func appliesTo(plan *experiment.Plan, text string) bool {
 	})
 }
 
-func selectedPositions(c *conclusion.Comparison, id int64) map[int]bool {
+func selectedPositions(c *concluded.Comparison, id int64) map[int]bool {
 	positions := map[int]bool{}
 	for _, w := range c.Workloads {
 		for _, run := range w.Selected().Runs {

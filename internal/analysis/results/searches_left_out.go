@@ -6,13 +6,13 @@ import (
 	"errors"
 	"slices"
 
-	"github.com/benchctl/benchctl/internal/analysis/comparison"
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/difference"
-	"github.com/benchctl/benchctl/internal/analysis/history"
-	"github.com/benchctl/benchctl/internal/analysis/historygate"
-	"github.com/benchctl/benchctl/internal/analysis/reader"
-	"github.com/benchctl/benchctl/internal/analysis/runchoice"
+	"github.com/benchctl/benchctl/internal/analysis/choosing/reader"
+	"github.com/benchctl/benchctl/internal/analysis/choosing/runchoice"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/difference"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
+	"github.com/benchctl/benchctl/internal/analysis/tracking/history"
+	"github.com/benchctl/benchctl/internal/analysis/tracking/historygate"
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/moreslices"
@@ -119,7 +119,7 @@ func (r *Result) compareOutsideSearches(ctx context.Context, from *archive.Archi
 		return err
 	}
 	r.Differences = all
-	r.Comparison = conclusion.Of(c)
+	r.Comparison = concluded.Of(c)
 	if len(q.By) == 1 && !q.HasCriteria() {
 		own.stores = StoresWithout(q.By[0], r.Workloads)
 	}
@@ -131,7 +131,7 @@ func (r *Result) compareOutsideSearches(ctx context.Context, from *archive.Archi
 		}
 		if err == nil { // otherwise only those stores have the baseline, or a second side
 			r.Differences = all
-			r.Comparison = conclusion.Of(c)
+			r.Comparison = concluded.Of(c)
 			for _, store := range own.stores {
 				r.OmittedStores = append(r.OmittedStores, names.Name(store))
 			}
@@ -160,7 +160,7 @@ func (r *Result) AddSearches(ctx context.Context, from *archive.Archive, q Query
 	}
 	compared := r.Workloads
 	isNew := func(w *comparison.Workload) bool {
-		return !slices.ContainsFunc(compared, func(other *conclusion.Workload) bool { return other.Ref() == w.Ref() })
+		return !slices.ContainsFunc(compared, func(other *concluded.Workload) bool { return other.Ref() == w.Ref() })
 	}
 	for _, w := range whole.Workloads {
 		if isNew(w.Workload) {
@@ -202,7 +202,7 @@ func (h *History) addSearches(ctx context.Context, from *archive.Archive, e *sel
 }
 
 // StoresWithout returns the stores that never have a setting, if the others have several values of it.
-func StoresWithout(key string, workloads []*conclusion.Workload) []string {
+func StoresWithout(key string, workloads []*concluded.Workload) []string {
 	if !runchoice.IsSetting(key) {
 		return nil
 	}

@@ -5,10 +5,10 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/difference"
-	"github.com/benchctl/benchctl/internal/analysis/sizing"
-	"github.com/benchctl/benchctl/internal/analysis/verdict"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/difference"
+	"github.com/benchctl/benchctl/internal/analysis/judging/sizing"
+	"github.com/benchctl/benchctl/internal/analysis/judging/verdict"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
@@ -33,7 +33,7 @@ func noteRates(s *sizing.Sizing, run experiment.PlannedRun) error {
 }
 
 // readSizing reads every attempt, because a violation counts even if its run was repeated.
-func (r *Result) readSizing(ctx context.Context, from *archive.Archive) (*conclusion.Comparison, error) {
+func (r *Result) readSizing(ctx context.Context, from *archive.Archive) (*concluded.Comparison, error) {
 	return r.readAttempts(ctx, from, difference.Needs{Latency: true, Lost: true})
 }
 

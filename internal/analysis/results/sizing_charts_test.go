@@ -10,25 +10,25 @@ import (
 	"testing"
 	"time"
 
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/difference"
-	"github.com/benchctl/benchctl/internal/analysis/reader"
-	"github.com/benchctl/benchctl/internal/analysis/sizing"
-	"github.com/benchctl/benchctl/internal/analysis/verdict"
+	"github.com/benchctl/benchctl/internal/analysis/choosing/reader"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/difference"
+	"github.com/benchctl/benchctl/internal/analysis/judging/sizing"
+	"github.com/benchctl/benchctl/internal/analysis/judging/verdict"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
 	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/testing/resultstest"
 	"github.com/benchctl/benchctl/internal/testing/slidetest"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/internal/view/chart"
+	"github.com/benchctl/benchctl/internal/view/compose"
 	"github.com/benchctl/benchctl/internal/view/page"
 	"github.com/benchctl/benchctl/internal/view/plot"
-	"github.com/benchctl/benchctl/internal/view/terminal"
 	"github.com/benchctl/benchctl/internal/workload/ramp"
 )
 
 // sizedComparison executes a sizing experiment on modelled stores, and returns its judged runs.
-func sizedComparison(t *testing.T, stores []resultstest.ModelledStore, target string) *conclusion.Comparison {
+func sizedComparison(t *testing.T, stores []resultstest.ModelledStore, target string) *concluded.Comparison {
 	t.Helper()
 	a := resultstest.NewSizingArchive(t)
 	v := size(t, a, unlimited, stores, target)
@@ -37,7 +37,7 @@ func sizedComparison(t *testing.T, stores []resultstest.ModelledStore, target st
 	for _, r := range a.Archived {
 		ids = append(ids, r.ID)
 	}
-	c, err := conclusion.OfRead(reader.Runs(t.Context(), a, ids, resultstest.Everything(t), difference.Needs{Latency: true, Lost: true}))
+	c, err := concluded.OfRead(reader.Runs(t.Context(), a, ids, resultstest.Everything(t), difference.Needs{Latency: true, Lost: true}))
 	testenv.Must(t, err)
 	c.Verdict = v
 	testenv.Must(t, c.Workloads[0].JudgeSizings(func(int64) (*verdict.Verdict, error) { return v, nil }))
@@ -55,7 +55,7 @@ func namedStores(stores ...resultstest.ModelledStore) []resultstest.ModelledStor
 
 // drawSlidesOf returns the figures of some slides, each of which must fit a slide. It keeps their
 // pictures in the directory CHART_PICTURES, if that is set.
-func drawSlidesOf(t *testing.T, w *conclusion.Workload, slides []plot.Chosen) (figures []chart.Figure) {
+func drawSlidesOf(t *testing.T, w *concluded.Workload, slides []plot.Chosen) (figures []chart.Figure) {
 	t.Helper()
 	for _, chosen := range slides {
 		testenv.Must(t, chosen.Fits(w))
@@ -129,8 +129,8 @@ func TestSizingReportRepeatsTheSuitesAnswer(t *testing.T) {
 	c := sizedComparison(t, namedStores(resultstest.ModelledStore{Capacity: 0.7}, resultstest.ModelledStore{}), "p99<50ms")
 	var suite, later, notes bytes.Buffer
 	testenv.Must(t, page.OnePager{Comparison: c}.WriteText(&suite))
-	testenv.Must(t, terminal.Printer{More: "--notes"}.PrintWithTargets(&later, c))
-	testenv.Must(t, terminal.Printer{}.PrintWithTargets(&notes, c))
+	testenv.Must(t, compose.Printer{More: "--notes"}.PrintWithTargets(&later, c))
+	testenv.Must(t, compose.Printer{}.PrintWithTargets(&notes, c))
 	answer, _, _ := strings.Cut(suite.String(), "· `benchctl report")
 	if !strings.HasPrefix(later.String(), answer+"· add --notes") {
 		t.Errorf("the report is\n%s\nand the suite printed\n%s", &later, &suite)

@@ -7,14 +7,14 @@ import (
 	"testing"
 	"time"
 
-	"github.com/benchctl/benchctl/internal/analysis/condition"
-	"github.com/benchctl/benchctl/internal/analysis/finding"
-	"github.com/benchctl/benchctl/internal/analysis/sizing"
-	"github.com/benchctl/benchctl/internal/analysis/targetcheck"
+	"github.com/benchctl/benchctl/internal/analysis/judging/sizing"
+	"github.com/benchctl/benchctl/internal/analysis/judging/targetcheck"
+	"github.com/benchctl/benchctl/internal/analysis/wording/condition"
+	"github.com/benchctl/benchctl/internal/analysis/wording/finding"
 	"github.com/benchctl/benchctl/internal/testing/resultstest"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
+	"github.com/benchctl/benchctl/internal/view/compose"
 	"github.com/benchctl/benchctl/internal/view/plot"
-	"github.com/benchctl/benchctl/internal/view/terminal"
 )
 
 // Both stores accept writes after a second. For the one without a failover, that cannot be its own doing.
@@ -38,7 +38,7 @@ func TestSizingOfAStoreWithoutFailover(t *testing.T) {
 		t.Fatalf("the facts are %v", facts)
 	}
 	var answer bytes.Buffer
-	testenv.Must(t, terminal.Printer{More: "--notes"}.PrintWithTargets(&answer, c))
+	testenv.Must(t, compose.Printer{More: "--notes"}.PrintWithTargets(&answer, c))
 	texts := []string{answer.String()}
 	for _, f := range drawSlidesOf(t, w, plot.OfSizing()) {
 		texts = append(texts, f.Subtitle)

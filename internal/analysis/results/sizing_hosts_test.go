@@ -8,9 +8,9 @@ import (
 	"testing"
 	"time"
 
-	"github.com/benchctl/benchctl/internal/analysis/judge"
-	"github.com/benchctl/benchctl/internal/analysis/sizing"
-	"github.com/benchctl/benchctl/internal/analysis/verdict"
+	"github.com/benchctl/benchctl/internal/analysis/judging/judge"
+	"github.com/benchctl/benchctl/internal/analysis/judging/sizing"
+	"github.com/benchctl/benchctl/internal/analysis/judging/verdict"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/internal/view/plot"

@@ -9,9 +9,9 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/sample"
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/sizing"
-	"github.com/benchctl/benchctl/internal/analysis/verdict"
+	"github.com/benchctl/benchctl/internal/analysis/judging/sizing"
+	"github.com/benchctl/benchctl/internal/analysis/judging/verdict"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/warning"
@@ -124,7 +124,7 @@ func (a *sampledArchive) execute(t *testing.T, store sampledStore, repeat int, p
 }
 
 // size executes the runs that the experiment still needs, and returns them with their verdict.
-func (a *sampledArchive) size(t *testing.T, stores []sampledStore, targets ...string) *conclusion.Comparison {
+func (a *sampledArchive) size(t *testing.T, stores []sampledStore, targets ...string) *concluded.Comparison {
 	t.Helper()
 	var names []string
 	for _, store := range stores {

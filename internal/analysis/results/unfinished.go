@@ -6,9 +6,9 @@ import (
 	"errors"
 	"slices"
 
-	"github.com/benchctl/benchctl/internal/analysis/comparison"
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/summary"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
+	"github.com/benchctl/benchctl/internal/analysis/wording/summary"
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/moreslices"
@@ -62,7 +62,7 @@ func describeUnfinished(ctx context.Context, from *archive.Archive, id int64) *s
 // noteUnfinished marks each workload whose conclusion rests on an unfinished experiment. Of pooled
 // experiments, only the newest counts. It returns the goals of the finished experiments.
 func (r *Result) noteUnfinished(ctx context.Context, from *archive.Archive, experiments []record.Experiment) (headlineGoals, error) {
-	workloads := map[int64][]*conclusion.Workload{}
+	workloads := map[int64][]*concluded.Workload{}
 	for _, w := range r.Workloads {
 		newest := slices.MaxFunc(w.Basis().Runs, func(a, b *comparison.ComparedRun) int { return cmp.Compare(a.Experiment, b.Experiment) })
 		workloads[newest.Experiment] = append(workloads[newest.Experiment], w)

@@ -4,10 +4,10 @@ import (
 	"context"
 	"slices"
 
-	"github.com/benchctl/benchctl/internal/analysis/comparison"
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/targetcheck"
-	"github.com/benchctl/benchctl/internal/analysis/verdict"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/judging/targetcheck"
+	"github.com/benchctl/benchctl/internal/analysis/judging/verdict"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/plan/design"
 )
@@ -15,12 +15,12 @@ import (
 // Judges judges the experiments of some selected runs, each at most once.
 type Judges struct {
 	from     *archive.Archive
-	selected *conclusion.Comparison
+	selected *concluded.Comparison
 	require  []string // replace the required targets of a search
 	Known    map[int64]*Result
 }
 
-func NewJudges(from *archive.Archive, selected *conclusion.Comparison, require []string) Judges {
+func NewJudges(from *archive.Archive, selected *concluded.Comparison, require []string) Judges {
 	return Judges{from, selected, require, map[int64]*Result{}}
 }
 
@@ -51,7 +51,7 @@ func (j Judges) VerdictOf(ctx context.Context, id int64) (*verdict.Verdict, erro
 
 // JudgeGates sets the verdict of each workload whose runs all belong to one gate or search, so that
 // its charts do not contradict that verdict. It also judges the required targets. [Of] does this too.
-func JudgeGates(ctx context.Context, from *archive.Archive, c *conclusion.Comparison) error {
+func JudgeGates(ctx context.Context, from *archive.Archive, c *concluded.Comparison) error {
 	err := targetcheck.JudgeRequired(ctx, c.Comparison, from)
 	if err != nil || len(c.Workloads) == 0 {
 		return err
@@ -72,7 +72,7 @@ func (j Judges) judgeWorkloads(ctx context.Context) error {
 		return err
 	}
 	for _, whole := range j.selected.Workloads {
-		for _, w := range []*conclusion.Workload{whole, whole.Basis()} {
+		for _, w := range []*concluded.Workload{whole, whole.Basis()} {
 			id := w.Runs[0].Experiment
 			if slices.ContainsFunc(w.Runs, func(r *comparison.ComparedRun) bool { return r.Experiment != id }) {
 				continue

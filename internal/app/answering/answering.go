@@ -12,14 +12,14 @@ import (
 	"github.com/benchctl/benchctl/internal/plan/nextcommand"
 	"github.com/benchctl/benchctl/internal/text/escape"
 	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/view/compose"
 	"github.com/benchctl/benchctl/internal/view/document"
 	"github.com/benchctl/benchctl/internal/view/plot"
-	"github.com/benchctl/benchctl/internal/view/terminal"
 )
 
 // Style holds what an answer must know about the place where it is read.
 type Style struct {
-	More        string // see [terminal.Printer]
+	More        string // see [compose.Printer]
 	Bars        bool
 	ArchiveFlag string            // ends each suggested command
 	Warn        func(text string) // receives the problems that do not prevent an answer
@@ -70,25 +70,25 @@ func (s Style) Comparison(ctx context.Context, a Answer) (document.Document, err
 }
 
 // History completes the commands of a history's changes, and returns its printer.
-func (s Style) History(h *results.History) terminal.Printer {
+func (s Style) History(h *results.History) compose.Printer {
 	for _, c := range h.Changes {
 		c.AddFlags(nextcommand.MetricFlag(c.ExtraMetric) + s.ArchiveFlag)
 	}
 	plot := "benchctl plot history" + format.If(h.Selection != "", " "+escape.Shell(h.Selection)) + s.ArchiveFlag
-	return terminal.Printer{More: s.More, Plot: plot}
+	return compose.Printer{More: s.More, Plot: plot}
 }
 
 // Printer returns the printer of an answer.
-func (s Style) Printer(ctx context.Context, a Answer) (terminal.Printer, error) {
-	t := terminal.Printer{More: s.More, Bars: s.Bars, Metrics: a.Query.Criteria.Needs().Metrics}
-	scope, err := terminal.ScopeOf(ctx, a.From, a.Query, a.Result, a.Choice)
+func (s Style) Printer(ctx context.Context, a Answer) (compose.Printer, error) {
+	t := compose.Printer{More: s.More, Bars: s.Bars, Metrics: a.Query.Criteria.Needs().Metrics}
+	scope, err := compose.ScopeOf(ctx, a.From, a.Query, a.Result, a.Choice)
 	if err != nil || a.Query.Baseline != nil {
 		return t, err
 	}
 	if s.More == "" {
 		scope.Hidden = nil
 	}
-	err = terminal.ReadShown(ctx, a.From, a.Result, scope)
+	err = compose.ReadShown(ctx, a.From, a.Result, scope)
 	if err != nil { // an unreadable plan must not cost the runs their answer
 		s.Warn("cannot name the options of the stores: " + err.Error())
 	}

@@ -5,8 +5,8 @@ import (
 	"context"
 	"slices"
 
-	"github.com/benchctl/benchctl/internal/analysis/comparison"
-	"github.com/benchctl/benchctl/internal/analysis/culprit"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/judging/culprit"
 	"github.com/benchctl/benchctl/internal/moreslices"
 )
 

@@ -6,12 +6,11 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/benchctl/benchctl/internal/analysis/comparison"
-	"github.com/benchctl/benchctl/internal/analysis/culprit"
-	"github.com/benchctl/benchctl/internal/analysis/verdict"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/judging/culprit"
+	"github.com/benchctl/benchctl/internal/analysis/judging/verdict"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/stats"
-	"github.com/benchctl/benchctl/internal/view/terminal"
 )
 
 // result concludes a search.
@@ -22,7 +21,7 @@ func (s *search) result(interrupted bool) *Result {
 		found = s.overrule(t, found)
 	}
 	r := &Result{
-		Version: terminal.DocumentVersion, Outcome: string(found.Outcome), Reason: string(found.Reason), Ends: found.Ends,
+		Outcome: string(found.Outcome), Reason: string(found.Reason), Ends: found.Ends,
 		Metric: t.metric.Name, Unit: t.metric.Unit, Phase: t.part.Phase, Group: t.part.Group, Op: t.part.Op,
 		Experiments: slices.Sorted(slices.Values(s.experiments)),
 		metric:      t.metric, name: t.name, good: found.Good, bad: found.Bad, strict: s.request.FailOnInconclusive,
@@ -65,11 +64,11 @@ func (s *search) result(interrupted bool) *Result {
 }
 
 // overrule replaces the answer of a search that has found no regression in runs that the gate rejects.
-func (s *search) overrule(t *track, found culprit.Result) culprit.Result {
+func (s *search) overrule(t *track, found culprit.Standing) culprit.Standing {
 	if found.Outcome == culprit.Culprit {
 		s.note("%s changed in %s, but these runs cannot show an improvement", t.name, s.revisions[found.Bad].Short)
 	}
-	r := culprit.Result{Outcome: culprit.EndsUndecided, Reason: culprit.Invalid, Bad: s.last, Ends: found.Ends, Revisions: found.Revisions}
+	r := culprit.Standing{Outcome: culprit.EndsUndecided, Reason: culprit.Invalid, Bad: s.last, Ends: found.Ends, Revisions: found.Revisions}
 	if i := slices.IndexFunc(s.verdict.regressions, t.follows); i >= 0 {
 		r.Outcome = culprit.Range
 		r.Reason = culprit.TooNoisy
@@ -100,7 +99,7 @@ func (s *search) noteVerdict(t *track, r *Result) {
 
 // conclusion returns the result that the bisection followed. If there is none, it returns the one
 // whose ends are furthest from being shown alike.
-func (s *search) conclusion() (*track, culprit.Result) {
+func (s *search) conclusion() (*track, culprit.Standing) {
 	t := s.followed
 	switch {
 	case t != nil:

@@ -8,12 +8,12 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/benchctl/benchctl/internal/analysis/comparison"
-	"github.com/benchctl/benchctl/internal/analysis/culprit"
-	"github.com/benchctl/benchctl/internal/analysis/difference"
-	"github.com/benchctl/benchctl/internal/analysis/gate"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/difference"
+	"github.com/benchctl/benchctl/internal/analysis/judging/culprit"
+	"github.com/benchctl/benchctl/internal/analysis/judging/gate"
+	"github.com/benchctl/benchctl/internal/analysis/judging/verdict"
 	"github.com/benchctl/benchctl/internal/analysis/results"
-	"github.com/benchctl/benchctl/internal/analysis/verdict"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/record"
 )
@@ -265,7 +265,7 @@ func (s *search) readResults(ctx context.Context, name string, runs []int64) ([]
 
 // judgeImprovement asks the gate about the runs that confirmed an improvement. The revision may owe
 // its speed to failures that a later revision has fixed.
-func (s *search) judgeImprovement(ctx context.Context, found culprit.Result) error {
+func (s *search) judgeImprovement(ctx context.Context, found culprit.Standing) error {
 	if found.Effect == nil {
 		return nil
 	}

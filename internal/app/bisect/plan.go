@@ -4,36 +4,34 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/benchctl/benchctl/internal/analysis/culprit"
+	"github.com/benchctl/benchctl/internal/analysis/judging/culprit"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 	"github.com/benchctl/benchctl/internal/text/format"
-	"github.com/benchctl/benchctl/internal/view/terminal"
 )
 
 // Plan says what a bisection will do.
 type Plan struct {
-	Version   int               `json:"version"`
-	Workload  string            `json:"workload"`
-	Store     string            `json:"store"`
-	Nodes     int               `json:"nodes"`
-	Threads   int               `json:"threads"`
-	Params    map[string]string `json:"params"`
-	Paired    bool              `json:"paired"`
-	Metric    string            `json:"metric,omitempty"`
-	Revisions []Revision        `json:"revisions"`
+	Workload  string
+	Store     string
+	Nodes     int
+	Threads   int
+	Params    map[string]string
+	Paired    bool
+	Metric    string
+	Revisions []Revision
 	// FewestRuns is the number of runs that a large, sudden change needs.
-	FewestRuns int      `json:"fewest_runs"`
-	RunSeconds float64  `json:"run_seconds"` // an estimate
-	Notes      []string `json:"notes,omitempty"`
+	FewestRuns int
+	RunSeconds float64 // an estimate
+	Notes      []string
 	// DurationUnknown means that the duration depends on the store's speed, so the estimate is only a guess.
-	DurationUnknown bool `json:"duration_unknown,omitempty"`
+	DurationUnknown bool
 }
 
 // Plan returns the bisection's plan.
 func (b *Bisection) Plan() Plan {
 	run := experiment.Masked(b.round.Runs)[0]
 	p := Plan{
-		Version: terminal.DocumentVersion, Workload: run.Workload, Store: run.Store, Nodes: run.Nodes, Threads: run.Threads, Params: run.Params,
+		Workload: run.Workload, Store: run.Store, Nodes: run.Nodes, Threads: run.Threads, Params: run.Params,
 		Paired: b.round.IsPaired(run), Metric: b.metric.String(), Notes: b.source.Notes(),
 		RunSeconds: (b.round.Estimate(b.round.Runs) / 2).Round(100 * time.Millisecond).Seconds(),
 	}

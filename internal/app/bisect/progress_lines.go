@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"math/bits"
 
-	"github.com/benchctl/benchctl/internal/analysis/culprit"
+	"github.com/benchctl/benchctl/internal/analysis/judging/culprit"
 	"github.com/benchctl/benchctl/internal/text/format"
 )
 

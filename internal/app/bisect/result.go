@@ -7,8 +7,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/benchctl/benchctl/internal/analysis/comparison"
-	"github.com/benchctl/benchctl/internal/analysis/difference"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/difference"
 	"github.com/benchctl/benchctl/internal/analysis/results"
 	"github.com/benchctl/benchctl/internal/app/revision"
 	"github.com/benchctl/benchctl/internal/archive"
@@ -19,60 +19,59 @@ import (
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
-// Result is the answer of a bisection, and its JSON document. docs/format/json.md lists the values
+// Result is the answer of a bisection. docs/format/json.md lists the values
 // of Outcome and Reason.
 type Result struct {
-	Version  int    `json:"version"`
-	ID       string `json:"bisection"` // identifies the bisection: see [Label]
-	Headline string `json:"headline"`
-	Outcome  string `json:"outcome"`
-	Reason   string `json:"reason,omitempty"`
+	ID       string // identifies the bisection: see [Label]
+	Headline string
+	Outcome  string
+	Reason   string
 	// Direction is "regression" or "improvement" if the ends differ.
-	Direction string `json:"direction,omitempty"`
+	Direction string
 
-	Workload string      `json:"workload"`
-	Store    string      `json:"store"`
-	Metric   string      `json:"metric,omitempty"`
-	Unit     metric.Unit `json:"unit,omitempty"`
-	Phase    string      `json:"phase,omitempty"`
-	Group    string      `json:"group,omitempty"`
-	Op       string      `json:"op,omitempty"`
+	Workload string
+	Store    string
+	Metric   string
+	Unit     metric.Unit
+	Phase    string
+	Group    string
+	Op       string
 
-	Culprit  *Revision  `json:"culprit,omitempty"`
-	Suspects []Revision `json:"suspects,omitempty"` // the revisions of a range
+	Culprit  *Revision
+	Suspects []Revision // the revisions of a range
 	// Ends is the change between the ends. Effect is the change across the culprit or the suspects,
 	// in runs that had no part in finding them. Both intervals allow for the repeated looks.
-	Ends     *stats.Difference     `json:"ends,omitempty"`
-	Effect   *stats.Difference     `json:"effect,omitempty"`
-	Evidence []difference.Evidence `json:"evidence,omitempty"`
+	Ends     *stats.Difference
+	Effect   *stats.Difference
+	Evidence []difference.Evidence
 
-	Revisions   []Revision `json:"revisions"` // from the good end to the bad end
-	Experiments []int64    `json:"experiments,omitempty"`
-	Notes       []string   `json:"notes,omitempty"`
-	Details     string     `json:"details,omitempty"` // a command that compares the runs behind Effect
+	Revisions   []Revision // from the good end to the bad end
+	Experiments []int64
+	Notes       []string
+	Details     string // a command that compares the runs behind Effect
 
 	metric    comparison.RunMetric
 	name      string // of the result that was followed
 	good, bad int
 	strict    bool
 
-	unexplained float64    // see culprit.Result
+	unexplained float64    // see culprit.Standing
 	rejection   gateAnswer // the gate's verdict, if it has overruled the search
 }
 
 // Revision is a commit or a ready binary.
 type Revision struct {
-	ID      string    `json:"id"` // the commit's hash, or the binary's SHA-256
-	Name    string    `json:"name"`
-	Subject string    `json:"subject"` // untrusted; the path of a ready binary
-	Date    time.Time `json:"date,omitzero"`
+	ID      string // the commit's hash, or the binary's SHA-256
+	Name    string
+	Subject string // untrusted; the path of a ready binary
+	Date    time.Time
 
-	State   string `json:"state,omitempty"`
-	Skipped string `json:"skipped,omitempty"` // does-not-build or not-measured
-	Cause   string `json:"cause,omitempty"`   // of the skip, in words
-	SameAs  string `json:"same_as,omitempty"` // the name of a revision with the same binary
+	State   string
+	Skipped string // does-not-build or not-measured
+	Cause   string // of the skip, in words
+	SameAs  string // the name of a revision with the same binary
 	// Level is the metric's value, corrected for drift. Its N is the number of rounds.
-	Level *stats.Estimate `json:"level,omitempty"`
+	Level *stats.Estimate
 }
 
 func revisionOf(r revision.Revision) Revision {

@@ -3,7 +3,7 @@ package exchange
 import (
 	"slices"
 
-	"github.com/benchctl/benchctl/internal/analysis/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
 )
 
 // seriesKeys returns the keys that distinguish the series of any workload. Readers group

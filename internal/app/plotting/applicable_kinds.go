@@ -6,11 +6,11 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/benchctl/benchctl/internal/analysis/comparison"
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/difference"
-	"github.com/benchctl/benchctl/internal/analysis/reader"
+	"github.com/benchctl/benchctl/internal/analysis/choosing/reader"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/difference"
 	"github.com/benchctl/benchctl/internal/analysis/results"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/stats"
 	"github.com/benchctl/benchctl/internal/view/plot"
@@ -32,7 +32,7 @@ func (r *Runs) Offer(ctx context.Context) (Offer, error) {
 	var offer Offer
 	needs := plot.NeedsOf(plot.All...)
 	needs.Metrics = strings.Join(comparison.MetricNames(), ",")
-	c, err := conclusion.OfRead(reader.Runs(ctx, r.From, r.IDs, r.Expression, needs))
+	c, err := concluded.OfRead(reader.Runs(ctx, r.From, r.IDs, r.Expression, needs))
 	if err != nil {
 		return offer, err
 	}
@@ -40,7 +40,7 @@ func (r *Runs) Offer(ctx context.Context) (Offer, error) {
 	if err != nil {
 		return offer, err
 	}
-	sampled := map[*conclusion.Workload]bool{}
+	sampled := map[*concluded.Workload]bool{}
 	for _, w := range c.Workloads {
 		newest, err := r.From.Run(ctx, newestRun(w).ID)
 		if err != nil {
@@ -54,12 +54,12 @@ func (r *Runs) Offer(ctx context.Context) (Offer, error) {
 		return offer, err
 	}
 	for _, kind := range plot.All {
-		if slices.ContainsFunc(c.Workloads, func(w *conclusion.Workload) bool { return applies(kind, w, probes[w], sampled[w]) }) {
+		if slices.ContainsFunc(c.Workloads, func(w *concluded.Workload) bool { return applies(kind, w, probes[w], sampled[w]) }) {
 			offer.Kinds = append(offer.Kinds, kind.Name)
 		}
 	}
 	for _, name := range append(comparison.MetricNames(), string(workload.FigurePerThread)) {
-		if slices.ContainsFunc(c.Workloads, func(w *conclusion.Workload) bool { return hasMetric(w, name) }) {
+		if slices.ContainsFunc(c.Workloads, func(w *concluded.Workload) bool { return hasMetric(w, name) }) {
 			offer.Metrics = append(offer.Metrics, name)
 		}
 	}
@@ -74,13 +74,13 @@ const probeRepeats = stats.FewestEach
 
 // probes returns, for each workload, the runs on which to try the charts. One import can hold years of repeats, and
 // building every chart of all of them would take several times as long as drawing one.
-func (r *Runs) probes(ctx context.Context, c *conclusion.Comparison, needs difference.Needs) (map[*conclusion.Workload]*conclusion.Workload, error) {
-	probes := map[*conclusion.Workload]*conclusion.Workload{}
+func (r *Runs) probes(ctx context.Context, c *concluded.Comparison, needs difference.Needs) (map[*concluded.Workload]*concluded.Workload, error) {
+	probes := map[*concluded.Workload]*concluded.Workload{}
 	for _, w := range c.Workloads {
 		probe := w
 		ids := withFewRepeats(w.Selected())
 		if len(ids) > 0 && len(ids) <= len(w.Selected().Runs)/2 {
-			fewer, err := conclusion.OfRead(reader.Runs(ctx, r.From, ids, r.Expression, needs))
+			fewer, err := concluded.OfRead(reader.Runs(ctx, r.From, ids, r.Expression, needs))
 			if err != nil {
 				return nil, err
 			}
@@ -98,7 +98,7 @@ func (r *Runs) probes(ctx context.Context, c *conclusion.Comparison, needs diffe
 
 // withFewRepeats returns the newest runs that have each result of each series. It returns nil if benchctl measured
 // any run, because a verdict may need all runs of its experiment.
-func withFewRepeats(w *conclusion.Workload) (ids []int64) {
+func withFewRepeats(w *concluded.Workload) (ids []int64) {
 	type result struct {
 		experiment       int64
 		phase, op        string
@@ -122,7 +122,7 @@ func withFewRepeats(w *conclusion.Workload) (ids []int64) {
 	return slices.Compact(ids)
 }
 
-func applies(kind plot.Kind, w, probe *conclusion.Workload, hasSamples bool) bool {
+func applies(kind plot.Kind, w, probe *concluded.Workload, hasSamples bool) bool {
 	if w.AboutSizing() && !isOfSizing(kind) && kind.Name != "timeline" { // the others have a panel for each step
 		return false
 	}
@@ -152,7 +152,7 @@ func applies(kind plot.Kind, w, probe *conclusion.Workload, hasSamples bool) boo
 	return len(figure.Panels) > 0 && len(figure.Series) > 0
 }
 
-func hasMetric(w *conclusion.Workload, name string) bool {
+func hasMetric(w *concluded.Workload, name string) bool {
 	for _, part := range w.ResultsOf(workload.MetricName(name)) {
 		for _, series := range w.Series {
 			if series.Answer(workload.MetricName(name), part).N > 0 {

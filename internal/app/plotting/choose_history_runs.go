@@ -6,13 +6,13 @@ import (
 	"errors"
 	"slices"
 
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/difference"
-	"github.com/benchctl/benchctl/internal/analysis/history"
-	"github.com/benchctl/benchctl/internal/analysis/historygate"
-	"github.com/benchctl/benchctl/internal/analysis/reader"
+	"github.com/benchctl/benchctl/internal/analysis/choosing/reader"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/difference"
+	"github.com/benchctl/benchctl/internal/analysis/judging/targetcheck"
 	"github.com/benchctl/benchctl/internal/analysis/results"
-	"github.com/benchctl/benchctl/internal/analysis/targetcheck"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
+	"github.com/benchctl/benchctl/internal/analysis/tracking/history"
+	"github.com/benchctl/benchctl/internal/analysis/tracking/historygate"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/text/usererr"
 	"github.com/benchctl/benchctl/internal/view/chart"
@@ -59,7 +59,7 @@ func describeTopic(topic historygate.Topic, figure chart.Figure) string {
 }
 
 // readHistory returns the runs that a history has besides its sizings, and that history.
-func (r *Runs) readHistory(ctx context.Context, chosen plot.Chosen) (*conclusion.Comparison, *historygate.History, error) {
+func (r *Runs) readHistory(ctx context.Context, chosen plot.Chosen) (*concluded.Comparison, *historygate.History, error) {
 	criteria, err := difference.WithMargin(chosen.Options.Margin)
 	if err != nil {
 		return nil, nil, usererr.MarkUsage(err)
@@ -95,7 +95,7 @@ func (r *Runs) sizingHistory(ctx context.Context, t *history.ResultTable, chosen
 		}
 	}
 	slices.Sort(ids)
-	c, err := conclusion.OfRead(reader.Runs(ctx, r.From, ids, r.Expression, r.Needs))
+	c, err := concluded.OfRead(reader.Runs(ctx, r.From, ids, r.Expression, r.Needs))
 	if err != nil {
 		return chart.Figure{}, err
 	}

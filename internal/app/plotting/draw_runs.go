@@ -9,13 +9,13 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/benchctl/benchctl/internal/analysis/comparison"
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/difference"
-	"github.com/benchctl/benchctl/internal/analysis/finding"
-	"github.com/benchctl/benchctl/internal/analysis/reader"
+	"github.com/benchctl/benchctl/internal/analysis/choosing/reader"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/difference"
 	"github.com/benchctl/benchctl/internal/analysis/results"
 	"github.com/benchctl/benchctl/internal/analysis/results/answerchoice"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
+	"github.com/benchctl/benchctl/internal/analysis/wording/finding"
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/view/chart"
@@ -39,11 +39,11 @@ type Runs struct {
 	AsInDeck   bool                  // the review's experiment comes first, even if only one workload is selected
 	Warn       func(absent []string) // receives the notes on selected runs that have no result
 
-	all      *conclusion.Comparison
+	all      *concluded.Comparison
 	chooser  *results.Result                      // of all; it reads the state of each experiment once
 	reviewed map[string]*results.Result           // by their runs
 	warned   bool                                 // of the named sides that are missing
-	judged   map[string]*conclusion.Comparison    // by the key of a candidate
+	judged   map[string]*concluded.Comparison     // by the key of a candidate
 	choices  map[axisQuestion]answerchoice.Choice // most kinds ask the same
 }
 
@@ -55,9 +55,9 @@ type axisQuestion struct {
 
 // Notes holds the remarks on a chart.
 type Notes struct {
-	Workload  *conclusion.Workload // nil for a history or a table
-	Choice    string               // says which of the selected runs the chart shows, unless it shows all
-	Omissions []string             // begins with the choice
+	Workload  *concluded.Workload // nil for a history or a table
+	Choice    string              // says which of the selected runs the chart shows, unless it shows all
+	Omissions []string            // begins with the choice
 	Warnings  []string
 }
 
@@ -71,7 +71,7 @@ func (r *Runs) Read(ctx context.Context) error {
 }
 
 // accept checks the result of reading all selected runs, and keeps the first.
-func (r *Runs) accept(c *conclusion.Comparison, err error) error {
+func (r *Runs) accept(c *concluded.Comparison, err error) error {
 	if err != nil {
 		return err
 	}
@@ -114,7 +114,7 @@ func (r *Runs) Draw(ctx context.Context, chosen plot.Chosen, write func(chart.Fi
 }
 
 // notesOf returns the notes on a figure. `choice` says which of the selected runs it shows, or is empty.
-func notesOf(figure chart.Figure, w *conclusion.Workload, choice string) Notes {
+func notesOf(figure chart.Figure, w *concluded.Workload, choice string) Notes {
 	omissions := append([]string{choice, figure.Provenance.Basis}, figure.Missing...)
 	omissions = slices.DeleteFunc(omissions, func(text string) bool { return text == "" || slices.Contains(figure.Warnings, text) })
 	inFooter := moreslices.Filter(figure.Caveats, func(text string) bool { return figure.Wordings[text] != "" })
@@ -167,7 +167,7 @@ func (r *Runs) drawFirst(ctx context.Context, chosen plot.Chosen, write func(cha
 }
 
 // figure builds the chart of one workload.
-func (r *Runs) figure(ctx context.Context, chosen plot.Chosen, w *conclusion.Workload) (chart.Figure, error) {
+func (r *Runs) figure(ctx context.Context, chosen plot.Chosen, w *concluded.Workload) (chart.Figure, error) {
 	if r.File == "" { // a file records the kind that was drawn
 		chosen = chosen.For(w)
 	}
@@ -187,7 +187,7 @@ func (r *Runs) figure(ctx context.Context, chosen plot.Chosen, w *conclusion.Wor
 	return figure, err
 }
 
-func newestRun(w *conclusion.Workload) *comparison.ComparedRun {
+func newestRun(w *concluded.Workload) *comparison.ComparedRun {
 	return slices.MaxFunc(w.Runs, compareStarts)
 }
 
@@ -196,16 +196,16 @@ func compareStarts(a, b *comparison.ComparedRun) int {
 }
 
 // nameExperiments names the experiments of some runs and their workload, with its version if another is selected too.
-func (r *Runs) nameExperiments(w *conclusion.Workload, runs []*comparison.ComparedRun) string {
+func (r *Runs) nameExperiments(w *concluded.Workload, runs []*comparison.ComparedRun) string {
 	name := w.Name
-	if slices.ContainsFunc(r.all.Workloads, func(other *conclusion.Workload) bool { return other.Name == w.Name && other.SHA256 != w.SHA256 }) {
+	if slices.ContainsFunc(r.all.Workloads, func(other *concluded.Workload) bool { return other.Name == w.Name && other.SHA256 != w.SHA256 }) {
 		name = w.Ref()
 	}
 	experiments := comparison.ExperimentsOf(runs)
 	return fmt.Sprintf("%s (%s)", finding.NameExperiments(experiments), name)
 }
 
-func (r *Runs) describeChoice(c answerchoice.Candidate, w *conclusion.Workload, figure chart.Figure) string {
+func (r *Runs) describeChoice(c answerchoice.Candidate, w *concluded.Workload, figure chart.Figure) string {
 	if r.isWhole(c) {
 		return ""
 	}
@@ -281,7 +281,7 @@ func (r *Runs) idsOf(ctx context.Context, c answerchoice.Candidate) (ids []int64
 }
 
 // judge returns the comparison of a candidate's runs, with the verdicts of their gates.
-func (r *Runs) judge(ctx context.Context, candidate answerchoice.Candidate) (c *conclusion.Comparison, err error) {
+func (r *Runs) judge(ctx context.Context, candidate answerchoice.Candidate) (c *concluded.Comparison, err error) {
 	var key string
 	if !r.isWhole(candidate) {
 		key = fmt.Sprint(candidate.Experiment, candidate.Workload.Ref(), candidate.Sizing, len(candidate.LeftOut))
@@ -306,16 +306,16 @@ func (r *Runs) judge(ctx context.Context, candidate answerchoice.Candidate) (c *
 		return nil, err
 	}
 	if r.judged == nil {
-		r.judged = map[string]*conclusion.Comparison{}
+		r.judged = map[string]*concluded.Comparison{}
 	}
 	r.judged[key] = c
 	return c, nil
 }
 
 // newestRunFigure builds the chart of a kind that shows a single run.
-func (r *Runs) newestRunFigure(ctx context.Context, chosen plot.Chosen, of *conclusion.Workload) (figure chart.Figure, choice string, err error) {
+func (r *Runs) newestRunFigure(ctx context.Context, chosen plot.Chosen, of *concluded.Workload) (figure chart.Figure, choice string, err error) {
 	run := newestRun(of)
-	c, err := conclusion.OfRead(reader.Runs(ctx, r.From, []int64{run.ID}, r.Expression, r.Needs))
+	c, err := concluded.OfRead(reader.Runs(ctx, r.From, []int64{run.ID}, r.Expression, r.Needs))
 	if err != nil {
 		return figure, "", err
 	}

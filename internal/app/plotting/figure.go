@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/difference"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/difference"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/text/usererr"
 	"github.com/benchctl/benchctl/internal/view/chart"
@@ -41,7 +41,7 @@ func IsInapplicable(err error) bool {
 // FigureOf builds a figure of the given kind, or returns a usage error if the kind does
 // not apply to the runs.
 func FigureOf(
-	ctx context.Context, from *archive.Archive, kind plot.Kind, load *conclusion.Workload, options plot.Options,
+	ctx context.Context, from *archive.Archive, kind plot.Kind, load *concluded.Workload, options plot.Options,
 ) (chart.Figure, error) {
 	if err := kind.Fits(load); err != nil {
 		return chart.Figure{}, usererr.MarkUsage(err)
@@ -61,7 +61,7 @@ func FigureOf(
 
 // OnlyWorkload returns the comparison's single workload. Runs of different workloads
 // cannot share a chart.
-func OnlyWorkload(c *conclusion.Comparison) (*conclusion.Workload, error) {
+func OnlyWorkload(c *concluded.Comparison) (*concluded.Workload, error) {
 	switch len(c.Workloads) {
 	case 0:
 		return nil, fmt.Errorf("there is nothing to draw: %s", c.WhyEmpty())

@@ -6,13 +6,13 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/benchctl/benchctl/internal/analysis/comparison"
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/condition"
-	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/judging/sizing"
 	"github.com/benchctl/benchctl/internal/analysis/results"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
 	"github.com/benchctl/benchctl/internal/analysis/results/reviewtable"
-	"github.com/benchctl/benchctl/internal/analysis/sizing"
+	"github.com/benchctl/benchctl/internal/analysis/wording/condition"
+	"github.com/benchctl/benchctl/internal/analysis/wording/finding"
 	"github.com/benchctl/benchctl/internal/text/usererr"
 	"github.com/benchctl/benchctl/internal/view/chart"
 	"github.com/benchctl/benchctl/internal/view/deck"
@@ -42,7 +42,7 @@ func (r *Runs) readReview(ctx context.Context, ids []int64) (*results.Result, er
 
 // addDistrust puts the review's doubts about a figure's experiment before its warnings, as on a slide. It
 // builds the review only for an experiment that may have any, because that takes longer than a chart.
-func (r *Runs) addDistrust(ctx context.Context, figure *chart.Figure, w *conclusion.Workload) error {
+func (r *Runs) addDistrust(ctx context.Context, figure *chart.Figure, w *concluded.Workload) error {
 	uids := figure.Provenance.Runs
 	i := slices.IndexFunc(w.Runs, func(run *comparison.ComparedRun) bool { return len(uids) > 0 && run.UID == uids[0] })
 	if i < 0 {
@@ -72,7 +72,7 @@ func (r *Runs) addDistrust(ctx context.Context, figure *chart.Figure, w *conclus
 	return nil
 }
 
-func selectedIDs(w *conclusion.Workload) (ids []int64) {
+func selectedIDs(w *concluded.Workload) (ids []int64) {
 	for _, run := range w.SelectedRuns {
 		ids = append(ids, run.ID)
 	}
@@ -80,7 +80,7 @@ func selectedIDs(w *conclusion.Workload) (ids []int64) {
 	return ids
 }
 
-func hasUnjudgedCandidate(w *conclusion.Workload) bool {
+func hasUnjudgedCandidate(w *concluded.Workload) bool {
 	isUnjudged := func(c *sizing.Candidate) bool { return c.Stated().Result == sizing.StepNotJudged }
 	return w.AboutSizing() && slices.ContainsFunc(w.ShownSizing().Verdict.Sizing.Candidates, isUnjudged)
 }

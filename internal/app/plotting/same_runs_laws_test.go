@@ -12,7 +12,7 @@ import (
 
 	"pgregory.net/rapid"
 
-	"github.com/benchctl/benchctl/internal/analysis/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/results"
 	"github.com/benchctl/benchctl/internal/analysis/results/answerchoice"
 	"github.com/benchctl/benchctl/internal/app/exchange"
@@ -20,7 +20,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/testing/lawtest"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
-	"github.com/benchctl/benchctl/internal/view/terminal"
+	"github.com/benchctl/benchctl/internal/view/compose"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
@@ -99,9 +99,9 @@ func printed(t *testing.T, from *archive.Archive, q results.Query) (runs []*comp
 	testenv.Must(t, err)
 	choice, err := answerchoice.Lead(t.Context(), r, from, q)
 	testenv.Must(t, err)
-	scope, err := terminal.ScopeOf(t.Context(), from, q, r, choice)
+	scope, err := compose.ScopeOf(t.Context(), from, q, r, choice)
 	testenv.Must(t, err)
-	terminal := terminal.Printer{More: "--notes"}
+	terminal := compose.Printer{More: "--notes"}
 	terminal.Scope = scope
 	var out strings.Builder
 	testenv.Must(t, terminal.PrintDifferences(&out, r.Differences, r.Comparison))

@@ -4,10 +4,10 @@ import (
 	"errors"
 	"testing"
 
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/judging/sizing"
+	"github.com/benchctl/benchctl/internal/analysis/judging/verdict"
 	"github.com/benchctl/benchctl/internal/analysis/results"
-	"github.com/benchctl/benchctl/internal/analysis/sizing"
-	"github.com/benchctl/benchctl/internal/analysis/verdict"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
 	"github.com/benchctl/benchctl/internal/execute/executor"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 )
@@ -28,7 +28,7 @@ func TestASizingFailsIfAFailedRunSaysNothingAboutItsStore(t *testing.T) {
 		job := Job{Plan: &experiment.Plan{}}
 		job.Plan.Sizing = []float64{1}
 		sized := &sizing.Sizing{Candidates: []*sizing.Candidate{{Result: sizing.StepPass}, {Unusable: c.unusable}}}
-		result := &Result{Result: &results.Result{Comparison: conclusion.Empty()}, Outcome: c.outcome}
+		result := &Result{Result: &results.Result{Comparison: concluded.Empty()}, Outcome: c.outcome}
 		result.Verdict = &verdict.Verdict{Sizing: sized}
 		result.Outcome.Failure = errors.New("a failure")
 		err := job.failure(t.Context(), result, nil)

@@ -9,10 +9,10 @@ import (
 	"github.com/benchctl/benchctl/internal/app/answering"
 	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/view/compose"
 	"github.com/benchctl/benchctl/internal/view/document"
 	"github.com/benchctl/benchctl/internal/view/plot"
 	"github.com/benchctl/benchctl/internal/view/tables"
-	"github.com/benchctl/benchctl/internal/view/terminal"
 )
 
 // Question holds the arguments of the command whose answer a page shows.
@@ -63,7 +63,7 @@ func hasSides(q results.Query) bool { return q.Other != nil || len(q.By) > 0 }
 // viewOf words an answer.
 func (s *Server) viewOf(ctx context.Context, a answering.Answer, notes bool) (*answerView, error) {
 	q := a.Query
-	otherBuilds, err := terminal.OtherBuilds(ctx, s.Archive, q.Selection, q.Other)
+	otherBuilds, err := compose.OtherBuilds(ctx, s.Archive, q.Selection, q.Other)
 	if err != nil {
 		return nil, err
 	}
@@ -80,7 +80,7 @@ func (s *Server) viewOf(ctx context.Context, a answering.Answer, notes bool) (*a
 	doc, err := build(ctx, a)
 	view.add(document.Warnings(a.Choice.Missing...), doc)
 	if a.Result.Verdict != nil && a.Result.Review == nil && len(a.Result.SelectedOf()) == 1 {
-		view.Tone = terminal.PanelOf(a.Result.Verdict).Tone
+		view.Tone = compose.PanelOf(a.Result.Verdict).Tone
 	}
 	return view, err
 }
@@ -117,7 +117,7 @@ func (v *answerView) add(blocks ...document.Block) {
 		case document.Lazy:
 			v.add(b())
 		case document.Table:
-			v.Blocks = append(v.Blocks, block{Table: &tables.Named{Table: terminal.FlatTable(b), Folds: true}})
+			v.Blocks = append(v.Blocks, block{Table: &tables.Named{Table: compose.FlatTable(b), Folds: true}})
 		case document.GroupedTable:
 			v.Blocks = append(v.Blocks, block{Grouped: &b})
 		case document.List:

@@ -12,16 +12,16 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/reader"
+	"github.com/benchctl/benchctl/internal/analysis/choosing/reader"
 	"github.com/benchctl/benchctl/internal/analysis/results"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
 	"github.com/benchctl/benchctl/internal/app/exchange"
 	"github.com/benchctl/benchctl/internal/app/plotting"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/chart"
+	"github.com/benchctl/benchctl/internal/view/jsondoc"
 	"github.com/benchctl/benchctl/internal/view/page"
 	"github.com/benchctl/benchctl/internal/view/plot"
-	"github.com/benchctl/benchctl/internal/view/terminal"
 )
 
 // files returns the download links for a chart.
@@ -67,7 +67,7 @@ func (s *Server) file(w http.ResponseWriter, r *http.Request) error {
 	}
 	if name == "comparison.json" {
 		attach(w, name, "application/json")
-		return terminal.WriteJSON(w, c.Comparison)
+		return jsondoc.Write(w, jsondoc.NewResults(c.Comparison))
 	}
 	page, err := s.review(r.Context(), c)
 	if err != nil {
@@ -162,7 +162,7 @@ func (s *Server) figureOfRun(ctx context.Context, asked chartRequest, run int64)
 	if !slices.Contains(plot.Names(), chosen.Name) {
 		return chart.Figure{}, badRequestf("The table %s cannot show a single run.", chosen.Name)
 	}
-	c, err := conclusion.OfRead(reader.SingleRun(ctx, s.Archive, run, needs))
+	c, err := concluded.OfRead(reader.SingleRun(ctx, s.Archive, run, needs))
 	if err == nil {
 		err = results.JudgeGates(ctx, s.Archive, c)
 	}

@@ -7,9 +7,9 @@ import (
 	"strconv"
 
 	"github.com/benchctl/benchctl/internal/analysis/results"
+	"github.com/benchctl/benchctl/internal/view/compose"
 	"github.com/benchctl/benchctl/internal/view/page"
 	"github.com/benchctl/benchctl/internal/view/plot"
-	"github.com/benchctl/benchctl/internal/view/terminal"
 )
 
 const historyPath = "/charts/history"
@@ -39,7 +39,7 @@ func (s *Server) historyParts(r *http.Request) ([]part, error) {
 	asked.Options = plot.Options{Margin: o.Margin, Metric: o.Metric}
 	view := &answerView{Warnings: describeUnmatched(h.Missing)}
 	printer := answerStyle(asked.Notes).History(h)
-	whole := terminal.NewHistory(h.History)
+	whole := compose.NewHistory(h.History)
 	if change := whole.ChangeDocument(o.Change); change != nil {
 		view.add(change)
 		asked.Notes = true // only then does the command print the table of each change

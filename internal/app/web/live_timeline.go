@@ -8,13 +8,13 @@ import (
 	"strings"
 	"time"
 
-	"github.com/benchctl/benchctl/internal/analysis/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/stats"
 	"github.com/benchctl/benchctl/internal/model/wallclock"
 	"github.com/benchctl/benchctl/internal/text/format"
-	"github.com/benchctl/benchctl/internal/view/terminal"
+	"github.com/benchctl/benchctl/internal/view/rundetails"
 )
 
 // timelineData is the timeline of a run in progress, in the form that course.js draws. A finished run has
@@ -90,7 +90,7 @@ func eventMarks(events []record.Event, faults []record.Fault) []mark {
 	const maxEvents = 12
 	marks := []mark{}
 	for _, e := range events {
-		if e.At >= 0 && e.Kind != terminal.LogKept && e.Kind != metric.LibraryEvent && e.Kind != wallclock.Event {
+		if e.At >= 0 && e.Kind != rundetails.LogKept && e.Kind != metric.LibraryEvent && e.Kind != wallclock.Event {
 			marks = append(marks, mark{Name: strings.TrimSpace(e.Kind + " " + e.Node), At: e.At.Seconds()})
 		}
 	}

@@ -8,11 +8,11 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/benchctl/benchctl/internal/analysis/comparison"
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/difference"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/difference"
 	"github.com/benchctl/benchctl/internal/analysis/results"
 	"github.com/benchctl/benchctl/internal/analysis/results/answerchoice"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
 	"github.com/benchctl/benchctl/internal/app/answering"
 	"github.com/benchctl/benchctl/internal/view/deck"
 	"github.com/benchctl/benchctl/internal/view/page"
@@ -22,7 +22,7 @@ import (
 
 // compared is the result behind the files of a report, with the request parameters that produced it.
 type compared struct {
-	*conclusion.Comparison
+	*concluded.Comparison
 	differences []*difference.Differences
 	selected    *selection.Expression
 	options     plot.Options

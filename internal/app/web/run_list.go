@@ -16,8 +16,8 @@ import (
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/page"
+	"github.com/benchctl/benchctl/internal/view/rundetails"
 	"github.com/benchctl/benchctl/internal/view/tables"
-	"github.com/benchctl/benchctl/internal/view/terminal"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
@@ -157,7 +157,7 @@ func (s *Server) newest(ctx context.Context, chosen []int64) ([]int64, error) {
 
 // listed returns the terminal's run list with links, timestamps and throughput sparklines.
 func listed(lines []record.Line) tables.Named {
-	t := tables.Named{Table: terminal.RunsTable(lines), Folds: true}
+	t := tables.Named{Table: rundetails.RunsTable(lines), Folds: true}
 	settings := takeSettings(&t.Table, lines)
 	const timelineData = "over time"
 	at := slices.IndexFunc(t.Columns, func(c tables.Column) bool { return c.Name == "ops" }) + 1

@@ -9,15 +9,15 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/reader"
+	"github.com/benchctl/benchctl/internal/analysis/choosing/reader"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/plan/design"
 	"github.com/benchctl/benchctl/internal/view/deck"
 	"github.com/benchctl/benchctl/internal/view/page"
 	"github.com/benchctl/benchctl/internal/view/plot"
-	"github.com/benchctl/benchctl/internal/view/terminal"
+	"github.com/benchctl/benchctl/internal/view/rundetails"
 )
 
 // run shows everything about a run.
@@ -32,7 +32,7 @@ func (s *Server) run(w http.ResponseWriter, r *http.Request) error {
 	}
 	p := page.NewAccount(account)
 	about := &p.Sections[0].Tables[0]
-	started, took := terminal.StartedRow(account)
+	started, took := rundetails.StartedRow(account)
 	about.Show = func(row, column int) template.HTML {
 		if column == 0 || about.Rows[row][0] != started {
 			return ""
@@ -150,11 +150,11 @@ func (s *Server) drawRunChart(r *http.Request, run int64, name string) ([]page.C
 	if err != nil {
 		return nil, err
 	}
-	c, err := conclusion.OfRead(reader.SingleRun(r.Context(), s.Archive, run, plot.NeedsOf(kind)))
+	c, err := concluded.OfRead(reader.SingleRun(r.Context(), s.Archive, run, plot.NeedsOf(kind)))
 	if err != nil || len(c.Workloads) == 0 {
 		return nil, err
 	}
-	d := &deck.Drawing{From: s.Archive, Program: s.Program, Inline: true, Link: func(chosen plot.Chosen, _ *conclusion.Workload) []page.Link {
+	d := &deck.Drawing{From: s.Archive, Program: s.Program, Inline: true, Link: func(chosen plot.Chosen, _ *concluded.Workload) []page.Link {
 		return files(chosen.Name, url.Values{"run": {strconv.FormatInt(run, 10)}})
 	}}
 	return d.Kinds(r.Context(), c.Workloads[0], "", plot.Chosen{Kind: kind})

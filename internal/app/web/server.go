@@ -1,6 +1,6 @@
 // Package web is the web UI. It shows an archive's runs, their results, and the run in
 // progress. It renders the same values and tables as the terminal, using the templates of
-// internal/view/terminal, and works without JavaScript.
+// internal/view/compose, and works without JavaScript.
 //
 // The server is read-only and serves only the local user or clients that have its token: see
 // access_control.go.

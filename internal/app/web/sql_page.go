@@ -15,8 +15,8 @@ import (
 	"github.com/benchctl/benchctl/internal/deploy/machine"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/page"
+	"github.com/benchctl/benchctl/internal/view/queryrows"
 	"github.com/benchctl/benchctl/internal/view/tables"
-	"github.com/benchctl/benchctl/internal/view/terminal"
 )
 
 // Query limits.
@@ -93,7 +93,7 @@ func (s *Server) sql(w http.ResponseWriter, r *http.Request) error {
 	var t tables.Table
 	var more bool
 	err = s.query(r.Context(), query, func(rows *archive.Rows) (err error) {
-		t, more, err = terminal.CollectRows(rows, maxRows, maxBytes)
+		t, more, err = queryrows.CollectRows(rows, maxRows, maxBytes)
 		return err
 	})
 	if err != nil {
@@ -131,7 +131,7 @@ func (s *Server) rows(w http.ResponseWriter, r *http.Request) error {
 		return badRequestf("The query is empty.")
 	}
 	return sendWhole(w, "rows.csv", func(file io.Writer) error {
-		return s.query(r.Context(), query, func(rows *archive.Rows) error { return terminal.WriteRows(file, rows, "csv") })
+		return s.query(r.Context(), query, func(rows *archive.Rows) error { return queryrows.WriteRows(file, rows, "csv") })
 	})
 }
 

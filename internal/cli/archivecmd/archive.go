@@ -10,8 +10,8 @@ import (
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/view/jsondoc"
 	"github.com/benchctl/benchctl/internal/view/tables"
-	"github.com/benchctl/benchctl/internal/view/terminal"
 )
 
 // Archive returns the command `benchctl archive`, with its subcommands.
@@ -38,7 +38,7 @@ func infoCommand(a *cmdenv.App) *cobra.Command {
 				return err
 			}
 			if asJSON {
-				return terminal.WriteJSON(a.JSON, info)
+				return jsondoc.Write(a.JSON, info)
 			}
 			return printInfo(a, info)
 		},

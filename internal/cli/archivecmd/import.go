@@ -21,8 +21,8 @@ import (
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/text/input"
 	"github.com/benchctl/benchctl/internal/text/usererr"
+	"github.com/benchctl/benchctl/internal/view/jsondoc"
 	"github.com/benchctl/benchctl/internal/view/tables"
-	"github.com/benchctl/benchctl/internal/view/terminal"
 	"github.com/benchctl/benchctl/workloads"
 )
 
@@ -123,7 +123,7 @@ that holds them.`,
 				Invalid: invalid,
 			}
 			if asJSON {
-				return terminal.WriteJSON(a.JSON, imported)
+				return jsondoc.Write(a.JSON, imported)
 			}
 			fmt.Fprintln(a.Stdout, imported.String()+skippedClause(runs))
 			return nil

@@ -13,8 +13,8 @@ import (
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/view/jsondoc"
 	"github.com/benchctl/benchctl/internal/view/tables"
-	"github.com/benchctl/benchctl/internal/view/terminal"
 )
 
 // ImportPreview is the result of `import --dry-run`.
@@ -66,7 +66,7 @@ func previewImport(ctx context.Context, a *cmdenv.App, files []string, runs []ar
 		}
 	}
 	if asJSON {
-		return terminal.WriteJSON(a.JSON, preview)
+		return jsondoc.Write(a.JSON, preview)
 	}
 	if err := previewTable(preview.Rows).Write(a.Stdout); err != nil {
 		return err

@@ -16,8 +16,8 @@ import (
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/text/usererr"
+	"github.com/benchctl/benchctl/internal/view/jsondoc"
 	"github.com/benchctl/benchctl/internal/view/tables"
-	"github.com/benchctl/benchctl/internal/view/terminal"
 )
 
 // lockReporter returns a callback that reports when the command waits for a locked archive.
@@ -72,7 +72,7 @@ restored, unless you add --skip-removed.`,
 				return err
 			}
 			if asJSON {
-				err = terminal.WriteJSON(a.JSON, merged)
+				err = jsondoc.Write(a.JSON, merged)
 			} else {
 				if dryRun {
 					fmt.Fprintf(a.Stdout, "dry run: would merge into %s:\n\n", a.ArchivePath)

@@ -13,16 +13,17 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/benchctl/benchctl/internal/analysis/difference"
-	"github.com/benchctl/benchctl/internal/analysis/history"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/difference"
 	"github.com/benchctl/benchctl/internal/analysis/results"
 	"github.com/benchctl/benchctl/internal/analysis/results/listing"
+	"github.com/benchctl/benchctl/internal/analysis/tracking/history"
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
 	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/view/jsondoc"
 	"github.com/benchctl/benchctl/internal/view/tables"
-	"github.com/benchctl/benchctl/internal/view/terminal"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
@@ -42,20 +43,21 @@ func acceptancesWithout(kept []record.Acceptance, h *results.History, experiment
 
 // Removal is the JSON output of `archive remove`.
 type Removal struct {
-	Experiments []listing.Listed    `json:"experiments"`
-	Runs        []int64             `json:"runs"`
-	Withdrawn   []record.Acceptance `json:"withdrawn"`
-	Shortened   []record.Acceptance `json:"shortened"`
-	Split       []int64             `json:"split"` // the experiments that stay because a date splits them
-	Freed       int64               `json:"freed"`
+	Experiments []jsondoc.Experiment `json:"experiments"`
+	Runs        []int64              `json:"runs"`
+	Withdrawn   []record.Acceptance  `json:"withdrawn"`
+	Shortened   []record.Acceptance  `json:"shortened"`
+	Split       []int64              `json:"split"` // the experiments that stay because a date splits them
+	Freed       int64                `json:"freed"`
 
+	listed   []listing.Listed
 	plan     *archive.Removal
 	labels   map[int64]string // by experiment
 	warnings []string
 }
 
 func (r *Removal) amount() string {
-	return format.Count(len(r.Experiments), "experiment") + " with " + format.Count(len(r.Runs), "run")
+	return format.Count(len(r.listed), "experiment") + " with " + format.Count(len(r.Runs), "run")
 }
 
 func removeCommand(a *cmdenv.App) *cobra.Command {
@@ -78,11 +80,11 @@ is kept.`,
 			if err != nil {
 				return err
 			}
-			deletes := !dryRun && len(r.Experiments) > 0
+			deletes := !dryRun && len(r.listed) > 0
 			switch {
 			case deletes && !yes:
 				err = confirmRemoval(cmd.Context(), a, cmd.InOrStdin(), r)
-			case asJSON || len(r.Experiments) == 0:
+			case asJSON || len(r.listed) == 0:
 				tables.WriteNotes(a.Stderr, "!", r.warnings)
 			default:
 				err = printRemoval(a, a.Stdout, r)
@@ -94,7 +96,8 @@ is kept.`,
 			case err != nil:
 				return err
 			case asJSON:
-				return terminal.WriteJSON(a.JSON, r)
+				r.Experiments = moreslices.Map(r.listed, jsondoc.NewExperiment)
+				return jsondoc.Write(a.JSON, r)
 			case dryRun:
 				fmt.Fprintln(a.Stdout, "would remove", r.amount())
 			default:
@@ -123,12 +126,12 @@ func planRemoval(ctx context.Context, a *cmdenv.App, words []string) (*Removal, 
 		return nil, err
 	}
 	r := &Removal{ // no list is nil, so that JSON shows empty ones
-		Experiments: []listing.Listed{},
-		Runs:        []int64{},
-		Withdrawn:   []record.Acceptance{},
-		Shortened:   []record.Acceptance{},
-		Split:       append([]int64{}, choice.split...),
-		labels:      map[int64]string{},
+		listed:    []listing.Listed{},
+		Runs:      []int64{},
+		Withdrawn: []record.Acceptance{},
+		Shortened: []record.Acceptance{},
+		Split:     append([]int64{}, choice.split...),
+		labels:    map[int64]string{},
 	}
 	for _, id := range choice.split {
 		r.warnings = append(r.warnings, fmt.Sprintf("experiment %d is kept, because the date selects only some of its runs", id))
@@ -143,7 +146,7 @@ func planRemoval(ctx context.Context, a *cmdenv.App, words []string) (*Removal, 
 	r.Runs = append(r.Runs, r.plan.Runs...)
 	r.Withdrawn = append(r.Withdrawn, r.plan.Withdrawn...)
 	for _, id := range choice.whole {
-		r.Experiments = append(r.Experiments, listing.Describe(ctx, from, id))
+		r.listed = append(r.listed, listing.Describe(ctx, from, id))
 		r.labels[id] = describeLabels(ctx, from, id)
 	}
 	from.OnDamage(func(archive.Problem) {}) // a history omits corrupt runs
@@ -177,7 +180,7 @@ func describeLabels(ctx context.Context, from *archive.Archive, experiment int64
 // warnOfLaterImports warns if an import is removed, because later imports skipped the rows that it held.
 // The warning does not depend on finding one: an import that skipped all its rows left no experiment.
 func (r *Removal) warnOfLaterImports(ctx context.Context, from *archive.Archive, removed []int64) {
-	first := slices.IndexFunc(r.Experiments, func(e listing.Listed) bool { return e.Kind == "import" })
+	first := slices.IndexFunc(r.listed, func(e listing.Listed) bool { return e.Kind == "import" })
 	if first < 0 {
 		return
 	}
@@ -185,7 +188,7 @@ func (r *Removal) warnOfLaterImports(ctx context.Context, from *archive.Archive,
 	err := from.Values(ctx, []string{"experiment", selection.Origin}, func(_ int64, values []string) {
 		id, _ := strconv.ParseInt(values[0], 10, 64) // the column is an integer
 		_, isRemoved := slices.BinarySearch(removed, id)
-		if id > r.Experiments[first].ID && !isRemoved && values[1] != selection.Measured {
+		if id > r.listed[first].ID && !isRemoved && values[1] != selection.Measured {
 			later[id] = true
 		}
 	})
@@ -240,7 +243,7 @@ func printRemoval(a *cmdenv.App, out io.Writer, r *Removal) error {
 		}
 		return lines
 	}
-	err := cmdenv.ExperimentTable(r.Experiments, a.Screen().Width(), a.CompleteCommands, describe).Write(out)
+	err := cmdenv.ExperimentTable(r.listed, a.Screen().Width(), a.CompleteCommands, describe).Write(out)
 	var notes []string
 	for _, one := range r.Withdrawn {
 		notes = append(notes, fmt.Sprintf("this withdraws acceptance %s for these runs' series: %s", one.ID, one.Reason))

@@ -15,7 +15,7 @@ import (
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
 	"github.com/benchctl/benchctl/internal/deploy/machine"
 	"github.com/benchctl/benchctl/internal/text/format"
-	"github.com/benchctl/benchctl/internal/view/terminal"
+	"github.com/benchctl/benchctl/internal/view/queryrows"
 )
 
 // rowsOutput returns the output stream for a format.
@@ -57,8 +57,8 @@ docs/format/archive.md.`,
 			return cobra.MaximumNArgs(1)(cmd, args)
 		},
 		RunE: func(cmd *cobra.Command, args []string) error {
-			if !slices.Contains(terminal.RowFormats, format) {
-				return cmdenv.Usagef("invalid --format %q: want one of %s", format, strings.Join(terminal.RowFormats, ", "))
+			if !slices.Contains(queryrows.RowFormats, format) {
+				return cmdenv.Usagef("invalid --format %q: want one of %s", format, strings.Join(queryrows.RowFormats, ", "))
 			}
 			if asJSON {
 				if cmd.Flags().Changed("format") && format != "json" {
@@ -100,7 +100,7 @@ docs/format/archive.md.`,
 			return err
 		},
 	}
-	cmd.Flags().StringVar(&format, "format", format, "output `FORMAT`: "+strings.Join(terminal.RowFormats, ", "))
+	cmd.Flags().StringVar(&format, "format", format, "output `FORMAT`: "+strings.Join(queryrows.RowFormats, ", "))
 	cmd.Flags().DurationVar(&timeout, "timeout", 0, "abort the query after `DURATION` (default: no limit)")
 	cmd.Flags().Int64Var(&memory, "memory", 0,
 		"abort the query if benchctl uses more than `MIB` mebibytes of memory (default: half of the memory available to it)")
@@ -118,7 +118,7 @@ func printQuery(ctx context.Context, a *cmdenv.App, from *archive.Archive, query
 	if rows.Warning != "" {
 		a.PrintWarning(rows.Warning)
 	}
-	err = terminal.WriteRows(rowsOutput(a, format), rows, format)
+	err = queryrows.WriteRows(rowsOutput(a, format), rows, format)
 	if errors.Is(err, cmdenv.ErrGone) {
 		return nil // cmdenv.App.Printed reports a real write error
 	}

@@ -9,7 +9,7 @@ import (
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
 	"github.com/benchctl/benchctl/internal/text/format"
-	"github.com/benchctl/benchctl/internal/view/terminal"
+	"github.com/benchctl/benchctl/internal/view/jsondoc"
 )
 
 func upgradeCommand(a *cmdenv.App) *cobra.Command {
@@ -43,7 +43,7 @@ This command also rebuilds the SQL tables leads and sizings from the runs.`,
 				return err
 			}
 			if asJSON {
-				return terminal.WriteJSON(a.JSON, struct {
+				return jsondoc.Write(a.JSON, struct {
 					Archive  string  `json:"archive"`
 					Schema   int64   `json:"schema"`
 					Finished []int64 `json:"finished"` // runs that were marked as interrupted

@@ -11,8 +11,8 @@ import (
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
 	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/view/jsondoc"
 	"github.com/benchctl/benchctl/internal/view/tables"
-	"github.com/benchctl/benchctl/internal/view/terminal"
 	"github.com/benchctl/benchctl/internal/workload"
 )
 
@@ -68,7 +68,7 @@ have no checksum, nor the tables leads and sizings, which archive upgrade rebuil
 				deriveAfterRepair(cmd.Context(), a)
 			}
 			if asJSON {
-				return errors.Join(terminal.WriteJSON(a.JSON, struct {
+				return errors.Join(jsondoc.Write(a.JSON, struct {
 					archive.Verification
 					Repaired *archive.Repaired `json:"repaired,omitempty"`
 				}{found, repaired}), damaged)

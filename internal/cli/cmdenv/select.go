@@ -9,14 +9,14 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/benchctl/benchctl/internal/analysis/reader"
+	"github.com/benchctl/benchctl/internal/analysis/choosing/reader"
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/escape"
 	"github.com/benchctl/benchctl/internal/text/usererr"
+	"github.com/benchctl/benchctl/internal/view/compose"
 	"github.com/benchctl/benchctl/internal/view/tables"
-	"github.com/benchctl/benchctl/internal/view/terminal"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 	"github.com/benchctl/benchctl/internal/workload/target"
 )
@@ -155,7 +155,7 @@ func ParseNumber(text string) (int64, error) {
 
 // NoteOtherBuilds names the builds of a selected store that some selections omit.
 func (a *App) NoteOtherBuilds(ctx context.Context, from *archive.Archive, selections ...*selection.Expression) {
-	notes, err := terminal.OtherBuilds(ctx, from, selections...)
+	notes, err := compose.OtherBuilds(ctx, from, selections...)
 	if err != nil { // a note must not change the exit code
 		tables.WriteNotes(a.Stderr, "!", []string{"cannot list the stores that the selection omits: " + err.Error()})
 	}

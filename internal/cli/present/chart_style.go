@@ -8,8 +8,8 @@ import (
 
 	"github.com/spf13/pflag"
 
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/results"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
 	"github.com/benchctl/benchctl/internal/app/plotting"
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/cli/buildinfo"
@@ -26,7 +26,7 @@ var Themes = map[string]chart.Theme{"slide": chart.Slide, "page": chart.Page}
 var Presets = map[string]chart.Theme{"slide": chart.SlidePreset, "column": chart.ColumnPreset}
 
 // JudgedWorkload returns the only workload of a comparison, with the verdict of its gate.
-func JudgedWorkload(ctx context.Context, from *archive.Archive, c *conclusion.Comparison) (*conclusion.Workload, error) {
+func JudgedWorkload(ctx context.Context, from *archive.Archive, c *concluded.Comparison) (*concluded.Workload, error) {
 	w, err := plotting.OnlyWorkload(c)
 	if err != nil {
 		return nil, err

@@ -7,9 +7,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/difference"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/difference"
 	"github.com/benchctl/benchctl/internal/analysis/results"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
 	"github.com/benchctl/benchctl/internal/model/storename"
@@ -185,7 +185,7 @@ func reportAgain(a *cmdenv.App, dir, title, versus, margin, metrics, selection s
 }
 
 // noteMissingSlides says why the review's sizing lacks a slide.
-func noteMissingSlides(a *cmdenv.App, c *conclusion.Comparison) {
+func noteMissingSlides(a *cmdenv.App, c *concluded.Comparison) {
 	if c.Review == nil {
 		return
 	}

@@ -10,8 +10,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/benchctl/benchctl/internal/analysis/difference"
-	"github.com/benchctl/benchctl/internal/analysis/gate"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/difference"
+	"github.com/benchctl/benchctl/internal/analysis/judging/gate"
 	"github.com/benchctl/benchctl/internal/analysis/results"
 	"github.com/benchctl/benchctl/internal/app/answering"
 	"github.com/benchctl/benchctl/internal/archive"
@@ -21,8 +21,8 @@ import (
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 	"github.com/benchctl/benchctl/internal/text/escape"
 	"github.com/benchctl/benchctl/internal/view/document"
+	"github.com/benchctl/benchctl/internal/view/jsondoc"
 	"github.com/benchctl/benchctl/internal/view/tables"
-	"github.com/benchctl/benchctl/internal/view/terminal"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
@@ -254,7 +254,7 @@ func printComparison(ctx context.Context, a *cmdenv.App, from *archive.Archive, 
 		if err != nil {
 			return err
 		}
-		return terminal.WriteJSON(a.JSON, terminal.NewDifferences(r.Differences, r.ForJSON()))
+		return jsondoc.Write(a.JSON, jsondoc.NewDifferences(r.Differences, r.ForJSON()))
 	}
 	choice, err := lead(ctx, a, from, q, r, a.Stdout, f.layout)
 	if err != nil {

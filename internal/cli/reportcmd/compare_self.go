@@ -4,11 +4,12 @@ import (
 	"context"
 	"fmt"
 
-	"github.com/benchctl/benchctl/internal/analysis/difference"
-	"github.com/benchctl/benchctl/internal/analysis/reader"
+	"github.com/benchctl/benchctl/internal/analysis/choosing/reader"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/difference"
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
+	"github.com/benchctl/benchctl/internal/moreslices"
+	"github.com/benchctl/benchctl/internal/view/jsondoc"
 	"github.com/benchctl/benchctl/internal/view/tables"
-	"github.com/benchctl/benchctl/internal/view/terminal"
 )
 
 // compareSelf runs an A/A test, which compares identical runs with each other.
@@ -39,7 +40,7 @@ func compareSelf(ctx context.Context, a *cmdenv.App, words []string, asJSON bool
 		tables.WriteNotes(a.Stderr, "!", []string{fmt.Sprintf("skipped %d series with fewer than %d runs", tooFew, difference.FewestForSelf)})
 	}
 	if asJSON {
-		return terminal.WriteJSON(a.JSON, terminal.Self{Version: terminal.DocumentVersion, Selection: c.Selection, Alarms: all})
+		return jsondoc.Write(a.JSON, jsondoc.SelfTest{Version: jsondoc.Version, Selection: c.Selection, Alarms: moreslices.Map(all, jsondoc.NewFalseAlarms)})
 	}
 	return tables.PrintFalsePositives(a.Stdout, all, c)
 }

@@ -10,19 +10,12 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/results/listing"
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
 	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/view/jsondoc"
 	"github.com/benchctl/benchctl/internal/view/tables"
-	"github.com/benchctl/benchctl/internal/view/terminal"
 )
 
 // listedExperiments is the number of experiments that a terminal shows without last:N.
 const listedExperiments = 20
-
-// ExperimentsDocument is the JSON output of `experiments`.
-type ExperimentsDocument struct {
-	Version int    `json:"version"`
-	Archive string `json:"archive"`
-	*listing.Listing
-}
 
 // Experiments returns the command `benchctl experiments`.
 func Experiments(a *cmdenv.App) *cobra.Command {
@@ -65,7 +58,7 @@ A terminal shows as many of the 20 newest experiments as fit, unless you pass
 			}
 			a.WarnOfUnmatched(cmd.Context(), from, list.Missing)
 			if asJSON {
-				err = terminal.WriteJSON(a.JSON, ExperimentsDocument{terminal.DocumentVersion, a.ArchivePath, list})
+				err = jsondoc.Write(a.JSON, jsondoc.NewExperimentList(a.ArchivePath, list))
 			} else {
 				page := a.Page(all || expression.Last() > 0)
 				page.DefaultWidth = cmdenv.UsualWidth // an entry has several lines anyway

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/benchctl/benchctl/internal/analysis/verdict"
+	"github.com/benchctl/benchctl/internal/analysis/judging/verdict"
 	"github.com/benchctl/benchctl/internal/text/format"
 )
 

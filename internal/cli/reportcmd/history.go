@@ -5,11 +5,12 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/benchctl/benchctl/internal/analysis/difference"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/difference"
 	"github.com/benchctl/benchctl/internal/analysis/results"
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
 	"github.com/benchctl/benchctl/internal/cli/present"
-	"github.com/benchctl/benchctl/internal/view/terminal"
+	"github.com/benchctl/benchctl/internal/view/compose"
+	"github.com/benchctl/benchctl/internal/view/jsondoc"
 )
 
 // History returns the command `benchctl history`, with its subcommands.
@@ -100,9 +101,9 @@ func history(ctx context.Context, a *cmdenv.App, words []string, criteria differ
 	noteAge(h.Verdict, h.Until)
 	setAcceptCommands(a, h.History, criteria)
 	t := present.AnswerStyle(a).History(h)
-	switch document := terminal.NewHistory(h.History); {
+	switch document := compose.NewHistory(h.History); {
 	case asJSON:
-		err = terminal.WriteJSON(a.JSON, document)
+		err = jsondoc.Write(a.JSON, jsondoc.NewHistory(h.History))
 	case layout == "markdown":
 		err = t.MarkdownHistory(a.Stdout, document)
 	default:

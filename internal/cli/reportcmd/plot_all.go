@@ -11,7 +11,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
 	"github.com/benchctl/benchctl/internal/app/plotting"
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
 	"github.com/benchctl/benchctl/internal/cli/present"
@@ -85,7 +85,7 @@ func drawAll(
 	write func(kind string, figure chart.Figure) (file string, err error),
 ) error {
 	var warnings, omissions []string
-	var load *conclusion.Workload
+	var load *concluded.Workload
 	omitting := map[string][]string{} // the kinds that each omission applies to
 	drawn := map[string]string{}      // the file of each kind
 	for _, kind := range plot.All {
@@ -130,7 +130,7 @@ func drawAll(
 
 // firstToShow returns the few files that summarize a workload: its default chart, and then the
 // first charts of its report.
-func firstToShow(load *conclusion.Workload, drawn map[string]string) (files []string) {
+func firstToShow(load *concluded.Workload, drawn map[string]string) (files []string) {
 	const maximum = 4
 	fitting, _ := plot.Fitting(load)
 	for _, chosen := range append([]plot.Chosen{{Kind: fitting}}, plot.ForPage(load)...) {

@@ -18,9 +18,9 @@ import (
 	"github.com/benchctl/benchctl/internal/cli/present"
 	"github.com/benchctl/benchctl/internal/text/escape"
 	"github.com/benchctl/benchctl/internal/view/document"
+	"github.com/benchctl/benchctl/internal/view/jsondoc"
 	"github.com/benchctl/benchctl/internal/view/plot"
 	"github.com/benchctl/benchctl/internal/view/tables"
-	"github.com/benchctl/benchctl/internal/view/terminal"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
@@ -182,7 +182,7 @@ func (f *reportFlags) report(cmd *cobra.Command, a *cmdenv.App, args []string) e
 		report := present.Report{Dir: f.output, Title: f.title, Margin: f.margin, Slides: f.slides, Missing: choice.Missing}
 		err = present.WriteReport(ctx, a, from, report, q, r)
 	case f.asJSON:
-		err = terminal.WriteJSON(a.JSON, r.ForJSON())
+		err = jsondoc.Write(a.JSON, jsondoc.NewResults(r.ForJSON()))
 	default:
 		err = printReport(ctx, a, from, q, r, choice, f.layout)
 	}

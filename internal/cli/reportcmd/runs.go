@@ -6,17 +6,18 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/benchctl/benchctl/internal/analysis/reader"
+	"github.com/benchctl/benchctl/internal/analysis/choosing/reader"
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
 	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/view/jsondoc"
+	"github.com/benchctl/benchctl/internal/view/rundetails"
 	"github.com/benchctl/benchctl/internal/view/tables"
-	"github.com/benchctl/benchctl/internal/view/terminal"
 )
 
 // printAccounts prints the details of runs as JSON.
 func printAccounts(a *cmdenv.App, accounts []record.Account) error {
-	return terminal.WriteJSON(a.JSON, terminal.Document{
-		Version: terminal.DocumentVersion, Archive: a.ArchivePath, Runs: accounts,
+	return jsondoc.Write(a.JSON, jsondoc.Runs{
+		Version: jsondoc.Version, Archive: a.ArchivePath, Runs: accounts,
 	})
 }
 
@@ -90,7 +91,7 @@ is complete, but has a warning that invalidates its results.`,
 			}
 			warnOfUnsummarized(a, uncounted...)
 			if all || !a.OnTerminal() {
-				return terminal.WriteRuns(a.Stdout, lines)
+				return rundetails.WriteRuns(a.Stdout, lines)
 			}
 			return printNewestRuns(a, lines, expression.Last())
 		},

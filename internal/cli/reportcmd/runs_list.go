@@ -12,8 +12,8 @@ import (
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/view/rundetails"
 	"github.com/benchctl/benchctl/internal/view/tables"
-	"github.com/benchctl/benchctl/internal/view/terminal"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
@@ -36,7 +36,7 @@ func printNewestRuns(a *cmdenv.App, lines iter.Seq[record.Line], wanted int) err
 	}
 	if len(shown) < total {
 		fmt.Fprintf(a.Stderr, "· the newest %d of %s; add --all for all runs and columns\n", len(shown), format.Count(total, "run"))
-	} else if omitted := len(terminal.RunsTable(shown).Columns) - len(table.Columns); omitted > 0 {
+	} else if omitted := len(rundetails.RunsTable(shown).Columns) - len(table.Columns); omitted > 0 {
 		fmt.Fprintf(a.Stderr, "· add --all for %s\n", format.Count(omitted, "more column"))
 	}
 	return nil
@@ -45,9 +45,9 @@ func printNewestRuns(a *cmdenv.App, lines iter.Seq[record.Line], wanted int) err
 // narrowRunTable keeps the most important columns of a run list that fit a width.
 func narrowRunTable(lines []record.Line, width int) tables.Table {
 	const gap = 2
-	t := terminal.RunsTable(lines)
+	t := rundetails.RunsTable(lines)
 	// An import may state no options, which would make every option of its store seem to vary.
-	withOptions := terminal.RunsTable(moreslices.Filter(lines, func(l record.Line) bool { return l.Origin == "" || len(l.Options) > 0 }))
+	withOptions := rundetails.RunsTable(moreslices.Filter(lines, func(l record.Line) bool { return l.Origin == "" || len(l.Options) > 0 }))
 	widths := make([]int, len(t.Columns))
 	ranks := make([]int, len(t.Columns))
 	order := make([]int, len(t.Columns))

@@ -7,7 +7,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/benchctl/benchctl/internal/analysis/reader"
+	"github.com/benchctl/benchctl/internal/analysis/choosing/reader"
 	"github.com/benchctl/benchctl/internal/analysis/results"
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
@@ -16,7 +16,7 @@ import (
 	"github.com/benchctl/benchctl/internal/plan/nextcommand"
 	"github.com/benchctl/benchctl/internal/text/escape"
 	"github.com/benchctl/benchctl/internal/view/document"
-	"github.com/benchctl/benchctl/internal/view/terminal"
+	"github.com/benchctl/benchctl/internal/view/rundetails"
 )
 
 // Show returns the command `benchctl show`.
@@ -62,7 +62,7 @@ func Show(a *cmdenv.App) *cobra.Command {
 			if asJSON {
 				return printAccounts(a, []record.Account{account})
 			}
-			return terminal.ShowRun(a.Stdout, account)
+			return rundetails.ShowRun(a.Stdout, account)
 		},
 	}
 	a.NotesFlag(cmd)

@@ -21,8 +21,8 @@ import (
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/chart"
+	"github.com/benchctl/benchctl/internal/view/jsondoc"
 	"github.com/benchctl/benchctl/internal/view/tables"
-	"github.com/benchctl/benchctl/internal/view/terminal"
 )
 
 // bisectAgain returns the current command line without --fresh.
@@ -114,7 +114,7 @@ func runBisection(ctx context.Context, a *cmdenv.App, f *bisectFlags, request bi
 
 func printBisectionPlan(a *cmdenv.App, plan bisect.Plan, asJSON bool) error {
 	if asJSON {
-		return terminal.WriteJSON(a.JSON, plan)
+		return jsondoc.Write(a.JSON, plan.Document())
 	}
 	total := time.Duration(float64(plan.FewestRuns) * plan.RunSeconds * float64(time.Second))
 	takes := "about " + roughly(total) + " plus the builds"
@@ -129,7 +129,7 @@ func printBisectionPlan(a *cmdenv.App, plan bisect.Plan, asJSON bool) error {
 func printBisection(a *cmdenv.App, result *bisect.Result, f *bisectFlags) error {
 	switch {
 	case f.asJSON:
-		return terminal.WriteJSON(a.JSON, result)
+		return jsondoc.Write(a.JSON, result.Document())
 	case f.layout == "markdown":
 		return result.WriteMarkdown(a.Stdout)
 	}

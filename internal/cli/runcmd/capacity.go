@@ -7,10 +7,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/reader"
+	"github.com/benchctl/benchctl/internal/analysis/choosing/reader"
+	"github.com/benchctl/benchctl/internal/analysis/judging/sizing"
 	"github.com/benchctl/benchctl/internal/analysis/results"
-	"github.com/benchctl/benchctl/internal/analysis/sizing"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
 	"github.com/benchctl/benchctl/internal/app/plotting"
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
@@ -50,7 +50,7 @@ func drawCapacities(ctx context.Context, a *cmdenv.App, from *archive.Archive, r
 	sweep, _ := plot.Find("sweep")
 	needs := plot.NeedsOf(sweep)
 	needs.Lost = true
-	c, err := conclusion.OfRead(reader.Experiment(ctx, from, r.Experiment, needs))
+	c, err := concluded.OfRead(reader.Experiment(ctx, from, r.Experiment, needs))
 	if err != nil {
 		return err
 	}

@@ -18,8 +18,8 @@ import (
 	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/view/jsondoc"
 	"github.com/benchctl/benchctl/internal/view/tables"
-	"github.com/benchctl/benchctl/internal/view/terminal"
 )
 
 // cleanFlags holds the flags of `clean`.
@@ -146,10 +146,10 @@ func clean(ctx context.Context, a *cmdenv.App, f *cleanFlags, named []string) er
 		runs[i].Removed = true
 	}
 	if f.asJSON {
-		return terminal.WriteJSON(a.JSON, struct {
+		return jsondoc.Write(a.JSON, struct {
 			Version int          `json:"version"`
 			Runs    []CleanedRun `json:"runs"`
-		}{terminal.DocumentVersion, runs})
+		}{jsondoc.Version, runs})
 	}
 	return printLeftovers(a, runs, root)
 }

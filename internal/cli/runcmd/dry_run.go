@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/benchctl/benchctl/internal/analysis/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/judging/schedule"
 	"github.com/benchctl/benchctl/internal/analysis/results"
 	"github.com/benchctl/benchctl/internal/app/runner"
@@ -17,10 +17,10 @@ import (
 	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/plan/design"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
-	"github.com/benchctl/benchctl/internal/plan/safety"
 	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/view/compose"
+	"github.com/benchctl/benchctl/internal/view/jsondoc"
 	"github.com/benchctl/benchctl/internal/view/tables"
-	"github.com/benchctl/benchctl/internal/view/terminal"
 	"github.com/benchctl/benchctl/internal/workload"
 )
 
@@ -48,22 +48,19 @@ func (e *execution) dryRun(ctx context.Context, job *runner.Job) error {
 	expected := expectedRuns(plan, job.Runs)
 	total := totalEstimate(plan, expected)
 	if f.asJSON {
-		document := terminal.Plan{
-			Version: terminal.DocumentVersion, Name: plan.Name, Experiment: resumed, Workload: strings.Join(plan.Workloads(), ", "),
-			Seed: plan.Seed, ExpectedSeconds: total.Typical.Round(time.Second).Seconds(), Runs: runs, Faults: faultsOf(runs), Decisions: decisions,
-			DurationUnknown: !total.Known(),
+		document := jsondoc.Plan{
+			Version: jsondoc.Version, Name: plan.Name, Experiment: resumed, Workload: strings.Join(plan.Workloads(), ", "),
+			Seed: plan.Seed, ExpectedSeconds: total.Typical.Round(time.Second).Seconds(), Runs: runs, Faults: faultsOf(runs),
+			Decisions: decisions.Document(), DurationUnknown: !total.Known(),
+			Clusters: moreslices.Map(reviews, jsondoc.NewExistingCluster), MayAddThreads: e.continuable != nil,
 		}
 		if slices.ContainsFunc(runs, func(r experiment.PlannedRun) bool { return r.Load.WarmsUpUntilSteady() }) {
 			document.LongestSeconds = longestDuration(plan, expected).Round(time.Second).Seconds()
 		}
 		if known {
-			document.Foresight = &foreseen
+			document.Foresight = new(jsondoc.NewForesight(foreseen))
 		}
-		return terminal.WriteJSON(a.JSON, struct {
-			terminal.Plan
-			Clusters      []safety.Review `json:"existing_clusters,omitempty"`
-			MayAddThreads bool            `json:"may_add_threads,omitempty"`
-		}{document, reviews, e.continuable != nil})
+		return jsondoc.Write(a.JSON, document)
 	}
 	listed := job.Runs
 	if plan.Kind().Grows {
@@ -144,19 +141,19 @@ func describeRounds(plan *experiment.Plan, listed []experiment.PlannedRun) strin
 }
 
 // decisionsSoFar returns the state of a job's sequential tests, or nil if it has none.
-func decisionsSoFar(ctx context.Context, job *runner.Job) (*terminal.Decisions, error) {
+func decisionsSoFar(ctx context.Context, job *runner.Job) (*compose.Decisions, error) {
 	deciding, err := schedule.Deciding(job.Plan)
 	if deciding == nil {
 		return nil, err
 	}
 	if job.Earlier.Experiment == 0 {
-		return terminal.NewDecisions(*deciding, deciding.Of(&comparison.Comparison{})), nil
+		return compose.NewDecisions(*deciding, deciding.Of(&comparison.Comparison{})), nil
 	}
 	r, err := results.OfExperiment(ctx, job.Archive(), job.Earlier.Experiment)
 	if err != nil {
 		return nil, err
 	}
-	return terminal.NewDecisions(*deciding, r.Decided), nil
+	return compose.NewDecisions(*deciding, r.Decided), nil
 }
 
 // faultsOf returns one line for each phase with faults, without duplicates.

@@ -14,7 +14,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/dimension"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
-	"github.com/benchctl/benchctl/internal/view/terminal"
+	"github.com/benchctl/benchctl/internal/view/rundetails"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 	"github.com/benchctl/benchctl/workloads"
 )
@@ -189,7 +189,7 @@ func TestDimensionsTellPlannedRunsApart(t *testing.T) {
 			t.Errorf("the plan's table is %v", rows)
 		}
 		first, second := record.Line{Dimensions: dimension.Values(setups[0])}, record.Line{Dimensions: dimension.Values(setups[1])}
-		different, equal := terminal.RunsTable([]record.Line{first, second}), terminal.RunsTable([]record.Line{first, first})
+		different, equal := rundetails.RunsTable([]record.Line{first, second}), rundetails.RunsTable([]record.Line{first, first})
 		if slices.Equal(different.Rows[0], different.Rows[1]) || len(different.Columns) != len(equal.Columns)+1 {
 			t.Errorf("the run list is %v", different)
 		}

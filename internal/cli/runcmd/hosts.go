@@ -14,8 +14,8 @@ import (
 	"github.com/benchctl/benchctl/internal/deploy/host/ssh"
 	"github.com/benchctl/benchctl/internal/execute/launcher"
 	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/view/jsondoc"
 	"github.com/benchctl/benchctl/internal/view/tables"
-	"github.com/benchctl/benchctl/internal/view/terminal"
 )
 
 // withHostNotes returns a context in which slow logins and uploads are reported on standard error.
@@ -90,7 +90,7 @@ func cleanHosts(ctx context.Context, a *cmdenv.App, names []string, asJSON bool)
 	case len(removed) == 0 && failed != nil:
 		return failed
 	case asJSON:
-		return errors.Join(failed, terminal.WriteJSON(a.JSON, removed))
+		return errors.Join(failed, jsondoc.Write(a.JSON, removed))
 	case len(removed) == 0:
 		fmt.Fprintln(a.Stderr, "there was nothing to remove")
 		return nil

@@ -6,24 +6,26 @@ import (
 	"path/filepath"
 	"strings"
 
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/reader"
+	"github.com/benchctl/benchctl/internal/analysis/choosing/reader"
 	"github.com/benchctl/benchctl/internal/analysis/results"
 	"github.com/benchctl/benchctl/internal/analysis/results/answerchoice"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
 	"github.com/benchctl/benchctl/internal/app/answering"
 	"github.com/benchctl/benchctl/internal/app/plotting"
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
 	"github.com/benchctl/benchctl/internal/cli/present"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/chart"
+	"github.com/benchctl/benchctl/internal/view/compose"
+	"github.com/benchctl/benchctl/internal/view/jsondoc"
 	"github.com/benchctl/benchctl/internal/view/plot"
 	"github.com/benchctl/benchctl/internal/view/tables"
-	"github.com/benchctl/benchctl/internal/view/terminal"
 )
 
 // WriteExperiment prints all runs of an experiment as JSON.
-func WriteExperiment(ctx context.Context, a *cmdenv.App, from *archive.Archive, id int64, c *conclusion.Comparison, decisions *terminal.Decisions) error {
+func WriteExperiment(ctx context.Context, a *cmdenv.App, from *archive.Archive, id int64, c *concluded.Comparison, decisions *compose.Decisions) error {
 	runs, err := from.RunsOf(ctx, id)
 	if err != nil || len(runs) == 0 {
 		return err
@@ -36,29 +38,29 @@ func WriteExperiment(ctx context.Context, a *cmdenv.App, from *archive.Archive, 
 	if err != nil {
 		return err
 	}
-	document := terminal.Document{
-		Version:    terminal.DocumentVersion,
+	document := jsondoc.Runs{
+		Version:    jsondoc.Version,
 		Experiment: id,
 		Archive:    a.ArchivePath,
-		Decisions:  decisions,
+		Decisions:  decisions.Document(),
 		Runs:       accounts,
-		Targets:    c.Targets,
-		Verdict:    c.Verdict,
+		Targets:    moreslices.Map(c.Targets, jsondoc.NewTarget),
+		Verdict:    jsondoc.NewVerdict(c.Verdict),
+		OverTime:   moreslices.Map(c.OverTime, jsondoc.NewOverTime),
 	}
-	document.OverTime = c.OverTime
 	for _, w := range c.Workloads {
 		if w.Summary != nil {
-			document.Summary = append(document.Summary, w.Conclusion())
+			document.Summary = append(document.Summary, jsondoc.NewSummary(w.Conclusion()))
 		}
 	}
-	return terminal.WriteJSON(a.JSON, document)
+	return jsondoc.Write(a.JSON, document)
 }
 
 // printExperiment prints an experiment's results.
 func printExperiment(ctx context.Context, a *cmdenv.App, from *archive.Archive, r *results.Result, asJSON bool) error {
-	var decisions *terminal.Decisions
+	var decisions *compose.Decisions
 	if r.Deciding != nil {
-		decisions = terminal.NewDecisions(*r.Deciding, r.Decided)
+		decisions = compose.NewDecisions(*r.Deciding, r.Decided)
 	}
 	switch {
 	case r.Selected == 0:
@@ -97,7 +99,7 @@ func plotExperiment(ctx context.Context, a *cmdenv.App, from *archive.Archive, i
 	}
 	needs := plot.NeedsOf(plot.All...)
 	needs.Lost = true
-	c, err := conclusion.OfRead(reader.Experiment(ctx, from, id, needs))
+	c, err := concluded.OfRead(reader.Experiment(ctx, from, id, needs))
 	if err != nil {
 		return err
 	}

@@ -11,8 +11,8 @@ import (
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
 	"github.com/benchctl/benchctl/internal/deploy/launch"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
+	"github.com/benchctl/benchctl/internal/view/jsondoc"
 	"github.com/benchctl/benchctl/internal/view/tables"
-	"github.com/benchctl/benchctl/internal/view/terminal"
 )
 
 // Plugin returns the command `benchctl plugin`, with its subcommands.
@@ -40,7 +40,7 @@ func Plugin(a *cmdenv.App) *cobra.Command {
 			}
 			d.Options = experiment.OptionsWithLibraries(d.Description)
 			if asJSON {
-				return terminal.WriteJSON(a.JSON, d)
+				return jsondoc.Write(a.JSON, d)
 			}
 			return printDescription(a, d, path)
 		},

@@ -12,7 +12,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/benchctl/benchctl/core/driver"
-	"github.com/benchctl/benchctl/internal/analysis/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
 	"github.com/benchctl/benchctl/internal/app/drivergaps"
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
 	"github.com/benchctl/benchctl/internal/deploy/client"
@@ -21,11 +21,12 @@ import (
 	"github.com/benchctl/benchctl/internal/deploy/node"
 	"github.com/benchctl/benchctl/internal/execute/launcher"
 	"github.com/benchctl/benchctl/internal/model/load"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/plan/safety"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/text/limits"
+	"github.com/benchctl/benchctl/internal/view/jsondoc"
 	"github.com/benchctl/benchctl/internal/view/tables"
-	"github.com/benchctl/benchctl/internal/view/terminal"
 )
 
 // checkFlags holds the flags of `plugin check`.
@@ -92,11 +93,12 @@ needs a consent that --allow does not give, as for compaction or watches.`,
 
 // CheckDocument holds the conformance results of one plugin.
 type CheckDocument struct {
-	Plugin  string               `json:"plugin"`
-	Results []conformance.Result `json:"results"`
+	Plugin  string                `json:"plugin"`
+	Results []jsondoc.CheckResult `json:"results"`
 	// Unfilled is nil unless every case ran and none failed.
 	Unfilled []drivergaps.Gap `json:"unfilled,omitzero"`
 
+	results  []conformance.Result
 	declared comparison.DeclaredSetup
 }
 
@@ -135,13 +137,14 @@ func check(ctx context.Context, a *cmdenv.App, f *checkFlags, names []string) er
 		if err := checkOne(ctx, a, console, plugins, f, &c); err != nil {
 			return launcher.AsUsage(err)
 		}
+		c.Results = moreslices.Map(c.results, jsondoc.NewCheckResult)
 		all = append(all, c)
-		failed += len(conformance.Violations(c.Results))
+		failed += len(conformance.Violations(c.results))
 	}
 	console.Clear()
 	switch f.format {
 	case "json":
-		err = terminal.WriteJSON(a.JSON, all)
+		err = jsondoc.Write(a.JSON, all)
 	case "markdown":
 		err = functionsTable(all).WriteMarkdown(a.Stdout)
 	default:
@@ -208,7 +211,7 @@ func checkOne(ctx context.Context, a *cmdenv.App, console *cmdenv.Console, plugi
 	}
 	console.Status("%s: running the first case", name)
 	c.declared = comparison.DeclaredSetup{Setup: setup, Guarantees: guarantees}
-	c.Results, err = suite.Check(ctx, f.cases, func(r *conformance.Result) {
+	c.results, err = suite.Check(ctx, f.cases, func(r *conformance.Result) {
 		console.Clear()
 		if r.Verdict == conformance.Failed {
 			err := drawFailure(a, r, filepath.Join(f.output, "check-"+name+"-"+r.Case+".html"))
@@ -228,9 +231,9 @@ func checkOne(ctx context.Context, a *cmdenv.App, console *cmdenv.Console, plugi
 		}
 	}
 	if err == nil && f.format == "table" {
-		fmt.Fprintf(a.Stdout, "  %s\n", countVerdicts(c.Results))
+		fmt.Fprintf(a.Stdout, "  %s\n", countVerdicts(c.results))
 	}
-	if err != nil || len(f.cases) > 0 || len(conformance.Violations(c.Results)) > 0 {
+	if err != nil || len(f.cases) > 0 || len(conformance.Violations(c.results)) > 0 {
 		return err
 	}
 	subject := drivergaps.Subject{Plugin: launched, Description: description, Setup: setup, Guarantees: guarantees, Cluster: cluster}
@@ -312,7 +315,7 @@ func functionsTable(all []CheckDocument) tables.Table {
 	for _, function := range conformance.Functions() {
 		row := []string{string(function)}
 		for _, c := range all {
-			row = append(row, conformance.Proven(c.Results, function))
+			row = append(row, conformance.Proven(c.results, function))
 		}
 		if row[1] != "" { // empty if none of the feature's cases ran
 			t.Rows = append(t.Rows, row)

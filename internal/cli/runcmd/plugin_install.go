@@ -15,8 +15,8 @@ import (
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
 	"github.com/benchctl/benchctl/internal/deploy/launch"
 	"github.com/benchctl/benchctl/internal/loadgen/protocol"
+	"github.com/benchctl/benchctl/internal/view/jsondoc"
 	"github.com/benchctl/benchctl/internal/view/tables"
-	"github.com/benchctl/benchctl/internal/view/terminal"
 )
 
 func pluginInstallCommand(a *cmdenv.App) *cobra.Command {
@@ -38,7 +38,7 @@ benchctl looks for plugins.`,
 				return err
 			}
 			if asJSON {
-				return terminal.WriteJSON(a.JSON, installed)
+				return jsondoc.Write(a.JSON, installed)
 			}
 			fmt.Fprintf(a.Stdout, "installed %s %s as %s\nsha256 %s\n", installed.Plugin, installed.Version, installed.Path, installed.SHA256)
 			if used, err := launch.NewSearch(a.Getenv).Find(installed.Plugin); err == nil && used != installed.Path {

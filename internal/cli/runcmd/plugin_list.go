@@ -17,8 +17,8 @@ import (
 	"github.com/benchctl/benchctl/internal/deploy/launch"
 	"github.com/benchctl/benchctl/internal/deploy/prereq"
 	"github.com/benchctl/benchctl/internal/loadgen/protocol"
+	"github.com/benchctl/benchctl/internal/view/jsondoc"
 	"github.com/benchctl/benchctl/internal/view/tables"
-	"github.com/benchctl/benchctl/internal/view/terminal"
 )
 
 // PluginDocument is the JSON form of a discovered plugin.
@@ -55,7 +55,7 @@ func pluginListCommand(a *cmdenv.App) *cobra.Command {
 			}
 			switch {
 			case asJSON:
-				return terminal.WriteJSON(a.JSON, found)
+				return jsondoc.Write(a.JSON, found)
 			case len(found) == 0:
 				return fmt.Errorf("no plugins found: put binaries named %sNAME in benchctl's directory, on PATH or in a directory in $BENCHCTL_PLUGIN_PATH",
 					protocol.BinaryPrefix)

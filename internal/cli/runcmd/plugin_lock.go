@@ -12,8 +12,8 @@ import (
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
 	"github.com/benchctl/benchctl/internal/deploy/launch"
 	"github.com/benchctl/benchctl/internal/deploy/prereq"
+	"github.com/benchctl/benchctl/internal/view/jsondoc"
 	"github.com/benchctl/benchctl/internal/view/tables"
-	"github.com/benchctl/benchctl/internal/view/terminal"
 )
 
 // lockedDocument is the JSON form of a locked plugin.
@@ -63,7 +63,7 @@ rejects any other binary. The file's entries for other plugins are kept.`,
 				return err
 			}
 			if asJSON {
-				return terminal.WriteJSON(a.JSON, locked)
+				return jsondoc.Write(a.JSON, locked)
 			}
 			fmt.Fprintln(a.Stderr, "wrote", launch.LockFile)
 			return t.Write(a.Stdout)

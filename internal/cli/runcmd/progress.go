@@ -8,9 +8,9 @@ import (
 	"sync"
 	"time"
 
-	"github.com/benchctl/benchctl/internal/analysis/comparison"
-	"github.com/benchctl/benchctl/internal/analysis/difference"
-	"github.com/benchctl/benchctl/internal/analysis/reader"
+	"github.com/benchctl/benchctl/internal/analysis/choosing/reader"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/difference"
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
 	"github.com/benchctl/benchctl/internal/execute/executor"
 	"github.com/benchctl/benchctl/internal/model/load"
@@ -18,7 +18,7 @@ import (
 	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 	"github.com/benchctl/benchctl/internal/text/format"
-	"github.com/benchctl/benchctl/internal/view/terminal"
+	"github.com/benchctl/benchctl/internal/view/compose"
 )
 
 // progress displays an experiment's progress.
@@ -236,10 +236,10 @@ func (p *progress) describeEnd(run experiment.PlannedRun, id int64, state record
 func printAnalyses(w io.Writer) func([]difference.Decided) {
 	printed := map[int]string{} // by pair
 	return func(decided []difference.Decided) {
-		names, _ := terminal.NamesOfPairs(decided)
+		names, _ := compose.NamesOfPairs(decided)
 		for i, pair := range decided {
 			analyzed := slices.ContainsFunc(pair.Parts, func(look difference.Look) bool { return look.Difference != nil })
-			if line := terminal.DescribeLook(names[i], pair); analyzed && line != printed[i] {
+			if line := compose.DescribeLook(names[i], pair); analyzed && line != printed[i] {
 				printed[i] = line
 				fmt.Fprintf(w, "look: %s\n", line)
 			}

@@ -5,8 +5,8 @@ import (
 
 	"github.com/benchctl/benchctl/internal/app/suites"
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
+	"github.com/benchctl/benchctl/internal/view/jsondoc"
 	"github.com/benchctl/benchctl/internal/view/tables"
-	"github.com/benchctl/benchctl/internal/view/terminal"
 )
 
 // SuiteDocument is the JSON form of a suite.
@@ -29,7 +29,7 @@ func listSuites(a *cmdenv.App, asJSON bool) error {
 		documents = append(documents, SuiteDocument{suite.Name, suite.Version, spec.Summary, suite.Arguments()})
 	}
 	if asJSON {
-		return terminal.WriteJSON(a.JSON, documents)
+		return jsondoc.Write(a.JSON, documents)
 	}
 	return t.Write(a.Stdout)
 }

@@ -13,8 +13,8 @@ import (
 	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/view/jsondoc"
 	"github.com/benchctl/benchctl/internal/view/tables"
-	"github.com/benchctl/benchctl/internal/view/terminal"
 	"github.com/benchctl/benchctl/internal/workload"
 	"github.com/benchctl/benchctl/workloads"
 )
@@ -96,7 +96,7 @@ func checkFile(ctx context.Context, a *cmdenv.App, ref string, asJSON bool) erro
 			return err
 		}
 		if asJSON {
-			return terminal.WriteJSON(a.JSON, documentOf(d))
+			return jsondoc.Write(a.JSON, documentOf(d))
 		}
 		fmt.Fprintf(a.Stdout, "%s is valid, sha256 %s\n", d.Ref(), d.SHA256())
 		return nil
@@ -111,7 +111,7 @@ func checkFile(ctx context.Context, a *cmdenv.App, ref string, asJSON bool) erro
 		return err
 	}
 	if asJSON {
-		return terminal.WriteJSON(a.JSON, struct {
+		return jsondoc.Write(a.JSON, struct {
 			Experiment string `json:"experiment"`
 			Runs       int    `json:"runs"`
 		}{plan.Name, len(plan.Runs)})
@@ -173,7 +173,7 @@ func showWorkload(ctx context.Context, a *cmdenv.App, ref string, asJSON bool) e
 	}
 	d := found[0]
 	if asJSON {
-		return terminal.WriteJSON(a.JSON, documentOf(d))
+		return jsondoc.Write(a.JSON, documentOf(d))
 	}
 	fmt.Fprintln(a.Stdout, d.Ref()+format.If(d.Summary != "", ": "+d.Summary)+format.If(d.Source != "", "\nsource: "+d.Source))
 	fmt.Fprintln(a.Stdout, "sha256:", d.SHA256())

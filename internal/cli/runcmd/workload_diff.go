@@ -8,8 +8,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
+	"github.com/benchctl/benchctl/internal/view/jsondoc"
 	"github.com/benchctl/benchctl/internal/view/tables"
-	"github.com/benchctl/benchctl/internal/view/terminal"
 	"github.com/benchctl/benchctl/internal/workload/workloaddiff"
 )
 
@@ -44,7 +44,7 @@ func diffWorkloads(ctx context.Context, a *cmdenv.App, refs []string, asJSON boo
 	before, after := found[0], found[1]
 	changes := workloaddiff.Between(before, after)
 	if asJSON {
-		return terminal.WriteJSON(a.JSON, DiffDocument{documentOf(before), documentOf(after), changes})
+		return jsondoc.Write(a.JSON, DiffDocument{documentOf(before), documentOf(after), changes})
 	}
 	names := []string{before.Ref(), after.Ref()}
 	if names[0] == names[1] {

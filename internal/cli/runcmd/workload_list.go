@@ -10,8 +10,8 @@ import (
 	"github.com/benchctl/benchctl/internal/execute/executor"
 	"github.com/benchctl/benchctl/internal/model/load"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
+	"github.com/benchctl/benchctl/internal/view/jsondoc"
 	"github.com/benchctl/benchctl/internal/view/tables"
-	"github.com/benchctl/benchctl/internal/view/terminal"
 	"github.com/benchctl/benchctl/workloads"
 )
 
@@ -65,7 +65,7 @@ func listWorkloads(ctx context.Context, a *cmdenv.App, stores []string, setup *s
 		documents = append(documents, document)
 	}
 	if format == "json" {
-		return terminal.WriteJSON(a.JSON, documents)
+		return jsondoc.Write(a.JSON, documents)
 	}
 	if format == "markdown" {
 		return t.WriteMarkdown(a.Stdout)

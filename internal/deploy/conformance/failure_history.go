@@ -111,13 +111,13 @@ func again(before, o client.Operation) bool {
 
 // Step is one operation of a history that shows a failure.
 type Step struct {
-	Session   int           `json:"session"`
-	From      time.Duration `json:"from_ns"` // since the store was opened
-	To        time.Duration `json:"to_ns"`
-	Operation string        `json:"operation"`
-	Key       string        `json:"key,omitempty"`
-	Value     string        `json:"value,omitempty"`
-	Answer    string        `json:"answer"`
+	Session   int
+	From      time.Duration // since the store was opened
+	To        time.Duration
+	Operation string
+	Key       string
+	Value     string
+	Answer    string
 }
 
 // steps formats operations as Steps, sorted by start time.

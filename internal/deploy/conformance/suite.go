@@ -41,15 +41,15 @@ const (
 
 // Result is the result of one case.
 type Result struct {
-	Case     string        `json:"case"`
-	Function Function      `json:"function"`
-	Verdict  Verdict       `json:"verdict"`
-	Proven   string        `json:"proven,omitempty"`  // short summary of the proven behaviour
-	Detail   string        `json:"detail,omitempty"`  // test details, or the reason for the failure
-	Suspect  string        `json:"suspect,omitempty"` // the driver's fields or methods to change after a failure
-	Took     time.Duration `json:"took_ns"`
-	History  []Step        `json:"history,omitempty"` // operations that show the failure
-	Picture  string        `json:"picture,omitempty"` // the file that shows the failure; set by Draw
+	Case     string
+	Function Function
+	Verdict  Verdict
+	Proven   string // short summary of the proven behaviour
+	Detail   string // test details, or the reason for the failure
+	Suspect  string // the driver's fields or methods to change after a failure
+	Took     time.Duration
+	History  []Step // operations that show the failure
+	Picture  string // the file that shows the failure; set by Draw
 
 	failure *failure
 }

@@ -101,7 +101,7 @@ type simulatedMachine struct {
 }
 
 // verdicts simulates six blocks of two sides in random order, and judges all operations
-// as one family, as internal/analysis/comparison does for the primary metric.
+// as one family, as internal/analysis/comparing/comparison does for the primary metric.
 func (m simulatedMachine) verdicts(n *noise, ops int, factor float64) []Decision {
 	sides := make([][2][]Value, ops)
 	speed := 0.0

@@ -10,14 +10,14 @@ import (
 	"testing"
 	"time"
 
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/difference"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/difference"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
 	"github.com/benchctl/benchctl/internal/testing/comparisontest"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/internal/view/chart"
+	"github.com/benchctl/benchctl/internal/view/compose"
 	"github.com/benchctl/benchctl/internal/view/page"
 	"github.com/benchctl/benchctl/internal/view/plot"
-	"github.com/benchctl/benchctl/internal/view/terminal"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
@@ -113,9 +113,9 @@ func renderViews(t *testing.T, seed uint64, records []comparisontest.Record, key
 	}
 	c := comparisontest.Compare(t, records)
 	c.Summarize(nil, nil)
-	add("screen", func(b *strings.Builder) error { return terminal.Printer{More: "--all"}.Print(b, c) })
-	add("text", func(b *strings.Builder) error { return terminal.Printer{}.Print(b, c) })
-	noCharts := func(*conclusion.Workload, string) ([]page.Chart, error) { return nil, nil }
+	add("screen", func(b *strings.Builder) error { return compose.Printer{More: "--all"}.Print(b, c) })
+	add("text", func(b *strings.Builder) error { return compose.Printer{}.Print(b, c) })
+	noCharts := func(*concluded.Workload, string) ([]page.Chart, error) { return nil, nil }
 	page, err := page.New(page.Review{Comparison: c, Draw: noCharts})
 	if err != nil {
 		t.Fatal(err)
@@ -128,7 +128,7 @@ func renderViews(t *testing.T, seed uint64, records []comparisontest.Record, key
 			t.Fatal(err)
 		}
 		difference.Criteria{}.Judge(sides)
-		add("sides", func(b *strings.Builder) error { return terminal.Printer{}.PrintDifferences(b, sides, c) })
+		add("sides", func(b *strings.Builder) error { return compose.Printer{}.PrintDifferences(b, sides, c) })
 	}
 	for i, name := range []string{"throughput", "answers", "grid", "history", "latency", "sweep", "threads", "tradeoff", "verdict"} {
 		kind, _ := plot.Find(name)

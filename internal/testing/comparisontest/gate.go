@@ -3,11 +3,11 @@ package comparisontest
 import (
 	"testing"
 
-	"github.com/benchctl/benchctl/internal/analysis/comparison"
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/difference"
-	"github.com/benchctl/benchctl/internal/analysis/gate"
-	"github.com/benchctl/benchctl/internal/analysis/verdict"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/difference"
+	"github.com/benchctl/benchctl/internal/analysis/judging/gate"
+	"github.com/benchctl/benchctl/internal/analysis/judging/verdict"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
 )
 
 // GateOf compares the stores, and applies a threshold to each workload of the records and to those in `moreRefs`.
@@ -34,7 +34,7 @@ func CheckThresholds(all []*difference.Differences, thresholds []comparison.Thre
 }
 
 // VerdictByStore returns the verdict of the threshold throughput<-10% on the stores of a comparison.
-func VerdictByStore(t *testing.T, c *conclusion.Comparison) *verdict.Verdict {
+func VerdictByStore(t *testing.T, c *concluded.Comparison) *verdict.Verdict {
 	t.Helper()
 	threshold, err := difference.ParseThreshold("throughput<-10%")
 	if err != nil {

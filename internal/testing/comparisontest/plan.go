@@ -4,8 +4,8 @@ import (
 	"math"
 	"time"
 
-	"github.com/benchctl/benchctl/internal/analysis/comparison"
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
 	"github.com/benchctl/benchctl/internal/model/record"
 )
 
@@ -76,7 +76,7 @@ func InOrder(plans ...Plan) (records []Record) {
 }
 
 // ExperimentsIn returns the experiments of a workload's runs.
-func ExperimentsIn(w *conclusion.Workload) []int64 {
+func ExperimentsIn(w *concluded.Workload) []int64 {
 	return comparison.ExperimentsOf(w.Runs)
 }
 

@@ -9,9 +9,9 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/driver"
-	"github.com/benchctl/benchctl/internal/analysis/comparison"
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/reader"
+	"github.com/benchctl/benchctl/internal/analysis/choosing/reader"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/workload"
 )
@@ -184,9 +184,9 @@ func run(t testing.TB, r Record) record.Run {
 }
 
 // Compare compares records.
-func Compare(t testing.TB, records []Record) *conclusion.Comparison {
+func Compare(t testing.TB, records []Record) *concluded.Comparison {
 	t.Helper()
-	c, err := conclusion.OfRead(reader.Of(Measured(t, records)))
+	c, err := concluded.OfRead(reader.Of(Measured(t, records)))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -194,7 +194,7 @@ func Compare(t testing.TB, records []Record) *conclusion.Comparison {
 }
 
 // Workload compares records of one workload.
-func Workload(t testing.TB, records []Record) *conclusion.Workload {
+func Workload(t testing.TB, records []Record) *concluded.Workload {
 	t.Helper()
 	c := Compare(t, records)
 	if len(c.Workloads) != 1 {

@@ -5,9 +5,9 @@ import (
 	"testing"
 	"time"
 
-	"github.com/benchctl/benchctl/internal/analysis/comparison"
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/reader"
+	"github.com/benchctl/benchctl/internal/analysis/choosing/reader"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
 )
 
 // SuiteSetups are the nodes and threads of compare-stores. The last is the main setup.
@@ -46,7 +46,7 @@ func SuiteRecords(logs [][SuiteRows]float64) (records []Record) {
 }
 
 // SuiteWorkload compares the runs of an experiment whose budget holds some rounds.
-func SuiteWorkload(t *testing.T, records []Record, rounds int) *conclusion.Workload {
+func SuiteWorkload(t *testing.T, records []Record, rounds int) *concluded.Workload {
 	t.Helper()
 	m := Measured(t, records)
 	m.Latency = false
@@ -54,7 +54,7 @@ func SuiteWorkload(t *testing.T, records []Record, rounds int) *conclusion.Workl
 		m.Runs[i].EndedAt = m.Runs[i].StartedAt.Add(RoundTakes)
 	}
 	RepeatUntilHeadline(&m, time.Duration(rounds)*RoundTakes, 10)
-	c, err := conclusion.OfRead(reader.Of(m))
+	c, err := concluded.OfRead(reader.Of(m))
 	if err != nil {
 		t.Fatal(err)
 	}

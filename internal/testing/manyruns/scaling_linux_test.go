@@ -17,14 +17,15 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/benchctl/benchctl/internal/analysis/comparison"
-	"github.com/benchctl/benchctl/internal/analysis/reader"
+	"github.com/benchctl/benchctl/internal/analysis/choosing/reader"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/results"
 	"github.com/benchctl/benchctl/internal/app/web"
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/testing/manyruns"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
-	"github.com/benchctl/benchctl/internal/view/terminal"
+	"github.com/benchctl/benchctl/internal/view/compose"
+	"github.com/benchctl/benchctl/internal/view/rundetails"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
@@ -136,7 +137,7 @@ func TestLargeArchives(t *testing.T) {
 			if err != nil {
 				return err
 			}
-			return terminal.WriteRuns(io.Discard, lines)
+			return rundetails.WriteRuns(io.Discard, lines)
 		}
 	}
 	for _, c := range []struct {
@@ -166,7 +167,7 @@ func TestLargeArchives(t *testing.T) {
 			if err != nil {
 				return err
 			}
-			return terminal.Printer{More: "--notes"}.Print(io.Discard, r.Comparison)
+			return compose.Printer{More: "--notes"}.Print(io.Discard, r.Comparison)
 		}},
 	} {
 		from := usageOf(t, small, c.do)

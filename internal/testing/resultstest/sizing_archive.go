@@ -7,11 +7,11 @@ import (
 	"testing"
 	"time"
 
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/difference"
-	"github.com/benchctl/benchctl/internal/analysis/reader"
-	"github.com/benchctl/benchctl/internal/analysis/sizing"
-	"github.com/benchctl/benchctl/internal/analysis/targetcheck"
+	"github.com/benchctl/benchctl/internal/analysis/choosing/reader"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/difference"
+	"github.com/benchctl/benchctl/internal/analysis/judging/sizing"
+	"github.com/benchctl/benchctl/internal/analysis/judging/targetcheck"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/warning"
@@ -125,16 +125,16 @@ func PlannedSizing(stores []string, multiples []float64) *sizing.Sizing {
 }
 
 // JudgePlanned judges a planned experiment by its runs so far.
-func JudgePlanned(t *testing.T, from targetcheck.Source, runs []record.Account, s *sizing.Sizing, targets []string) *conclusion.Comparison {
+func JudgePlanned(t *testing.T, from targetcheck.Source, runs []record.Account, s *sizing.Sizing, targets []string) *concluded.Comparison {
 	t.Helper()
 	var ids []int64
 	for _, r := range runs {
 		ids = append(ids, r.ID)
 	}
-	c := conclusion.Empty()
+	c := concluded.Empty()
 	var err error
 	if len(ids) > 0 {
-		c, err = conclusion.OfRead(reader.Runs(t.Context(), from, ids, Everything(t), difference.Needs{Latency: true, Lost: true}))
+		c, err = concluded.OfRead(reader.Runs(t.Context(), from, ids, Everything(t), difference.Needs{Latency: true, Lost: true}))
 	}
 	testenv.Must(t, err)
 	testenv.Must(t, sizing.Judge(t.Context(), c.Comparison, from, s, targets))

@@ -7,17 +7,17 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/benchctl/benchctl/internal/analysis/comparison"
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/verdict"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/judging/verdict"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/plan/design"
 	"github.com/benchctl/benchctl/internal/text/escape"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/chart"
+	"github.com/benchctl/benchctl/internal/view/compose"
 	"github.com/benchctl/benchctl/internal/view/reviewfile"
 	"github.com/benchctl/benchctl/internal/view/slide"
-	"github.com/benchctl/benchctl/internal/view/terminal"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
@@ -78,9 +78,9 @@ func (d *Drawing) redLines(s *deckSlide) []string {
 }
 
 // failedGates returns the verdict of each gate or target that did not pass.
-func failedGates(c *conclusion.Comparison) (lines []string) {
+func failedGates(c *concluded.Comparison) (lines []string) {
 	var verdicts []*verdict.Verdict
-	if c.Review == nil || terminal.LeadsReview(c.Verdict, c.Review) {
+	if c.Review == nil || compose.LeadsReview(c.Verdict, c.Review) {
 		verdicts = append(verdicts, c.Verdict)
 	}
 	if c.Review != nil {
@@ -106,7 +106,7 @@ func failedGates(c *conclusion.Comparison) (lines []string) {
 }
 
 // otherFailedGates returns a paragraph for each failed gate or target of a selected experiment that no slide speaks for.
-func otherFailedGates(c *conclusion.Comparison) (blocks []string) {
+func otherFailedGates(c *concluded.Comparison) (blocks []string) {
 	onSlide := failedGates(c)
 	for _, w := range c.Workloads {
 		for _, e := range w.Summarize().Experiments {
@@ -191,7 +191,7 @@ func (d *draft) addSection(name string, f chart.Figure, experiments string, warn
 }
 
 // omittedResults offers the rows and the doubts that did not fit the decision's slide, so that the author need not retype them.
-func omittedResults(r *conclusion.Review) (blocks []string) {
+func omittedResults(r *concluded.Review) (blocks []string) {
 	shown, omitted := fitResults(r)
 	if len(omitted) > 0 {
 		blocks = append(blocks, "These further results are on no slide.", tableText(tableFigure(r, omitted).SlideTable()))

@@ -10,10 +10,10 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/condition"
-	"github.com/benchctl/benchctl/internal/analysis/difference"
-	"github.com/benchctl/benchctl/internal/analysis/sizing"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/difference"
+	"github.com/benchctl/benchctl/internal/analysis/judging/sizing"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
+	"github.com/benchctl/benchctl/internal/analysis/wording/condition"
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/view/chart"
 	"github.com/benchctl/benchctl/internal/view/page"
@@ -37,16 +37,16 @@ type Drawing struct {
 	// Say formats an error for readers. If it is nil, the error's own text is used.
 	Say func(error) string
 	// Link returns the links shown with a chart. It may be nil.
-	Link func(plot.Chosen, *conclusion.Workload) []page.Link
+	Link func(plot.Chosen, *concluded.Workload) []page.Link
 
-	onlyDeck   bool                   // see [Drawing.Deck]
-	compared   *conclusion.Comparison // of the page
-	review     *conclusion.Review     // of the page, or nil
-	stores     []string               // of the page, so that each has one colour in all charts
-	values     []chart.Values         // of the previous chart
-	changes    []*deckSlide           // the slides on what changed
-	deck       []chart.Figure         // the pages of the PDF
-	missing    []string               // see [Drawing.MissingSlides]
+	onlyDeck   bool                  // see [Drawing.Deck]
+	compared   *concluded.Comparison // of the page
+	review     *concluded.Review     // of the page, or nil
+	stores     []string              // of the page, so that each has one colour in all charts
+	values     []chart.Values        // of the previous chart
+	changes    []*deckSlide          // the slides on what changed
+	deck       []chart.Figure        // the pages of the PDF
+	missing    []string              // see [Drawing.MissingSlides]
 	files      []*File
 	background *errgroup.Group
 }
@@ -60,7 +60,7 @@ func (d *Drawing) errorText(err error) string {
 
 // Workload draws a page's charts for one workload. suffix is appended to the base name of
 // each file.
-func (d *Drawing) Workload(ctx context.Context, w *conclusion.Workload, suffix string) ([]page.Chart, error) {
+func (d *Drawing) Workload(ctx context.Context, w *concluded.Workload, suffix string) ([]page.Chart, error) {
 	const maxSeries = 24
 	figures, err := d.Kinds(ctx, w, suffix, plot.ForPage(w)...)
 	ofLatency := func(f page.Chart) bool { return (f.Kind == "latency" || f.Kind == "cdf") && f.Missing == "" }
@@ -75,7 +75,7 @@ func (d *Drawing) Workload(ctx context.Context, w *conclusion.Workload, suffix s
 
 // Kinds draws the given charts of a workload. It skips charts that do not apply to the
 // runs.
-func (d *Drawing) Kinds(ctx context.Context, w *conclusion.Workload, suffix string, some ...plot.Chosen) ([]page.Chart, error) {
+func (d *Drawing) Kinds(ctx context.Context, w *concluded.Workload, suffix string, some ...plot.Chosen) ([]page.Chart, error) {
 	var figures []page.Chart
 	for _, chosen := range some {
 		if chosen.Fits(w) != nil {
@@ -124,7 +124,7 @@ func (d *Drawing) Kinds(ctx context.Context, w *conclusion.Workload, suffix stri
 }
 
 // makeChart builds a chart of a page. Its title leaves it to the review to say who meets the targets of a sizing.
-func (d *Drawing) makeChart(w *conclusion.Workload, chosen plot.Chosen) (chart.Figure, error) {
+func (d *Drawing) makeChart(w *concluded.Workload, chosen plot.Chosen) (chart.Figure, error) {
 	if chosen.Name == "history" && d.compared != nil {
 		return plot.History(withWorkload(d.compared, w.Name), d.compared.History(0), chosen.Options)
 	}
@@ -149,7 +149,7 @@ func (d *Drawing) stamp(figure *chart.Figure) {
 }
 
 // Draw renders a figure of a workload and the tables of its values.
-func (d *Drawing) Draw(figure chart.Figure, _ *conclusion.Workload) (page.Chart, error) {
+func (d *Drawing) Draw(figure chart.Figure, _ *concluded.Workload) (page.Chart, error) {
 	d.stamp(&figure)
 	return d.drawWhole(figure, chart.Slide)
 }

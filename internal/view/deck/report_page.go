@@ -8,9 +8,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/condition"
-	"github.com/benchctl/benchctl/internal/analysis/difference"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/difference"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
+	"github.com/benchctl/benchctl/internal/analysis/wording/condition"
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/storename"
@@ -35,14 +35,14 @@ type Asked struct {
 // Page builds the draft and the appendix for a comparison and the differences between its groups, with their
 // explanations if they have any.
 func Page(
-	ctx context.Context, from *archive.Archive, c *conclusion.Comparison, differences []*difference.Differences, asked Asked, d *Drawing,
+	ctx context.Context, from *archive.Archive, c *concluded.Comparison, differences []*difference.Differences, asked Asked, d *Drawing,
 ) (page.Page, error) {
 	p, err := d.draftAndAppendix(ctx, from, c, differences, asked)
 	return p, d.finish(err)
 }
 
 // Deck returns the slides of a draft, and a page with only its title and its lead. It is much quicker than [Page].
-func (d *Drawing) Deck(ctx context.Context, from *archive.Archive, c *conclusion.Comparison,
+func (d *Drawing) Deck(ctx context.Context, from *archive.Archive, c *concluded.Comparison,
 	differences []*difference.Differences, missing []string) (page.Page, []chart.Figure, error) {
 	own := *d
 	own.Inline = true
@@ -52,7 +52,7 @@ func (d *Drawing) Deck(ctx context.Context, from *archive.Archive, c *conclusion
 }
 
 func (d *Drawing) draftAndAppendix(
-	ctx context.Context, from *archive.Archive, c *conclusion.Comparison, differences []*difference.Differences, asked Asked,
+	ctx context.Context, from *archive.Archive, c *concluded.Comparison, differences []*difference.Differences, asked Asked,
 ) (page.Page, error) {
 	p, err := d.Appendix(ctx, from, c, differences, asked)
 	if err != nil {
@@ -96,7 +96,7 @@ func (d *Drawing) withColours(o reviewfile.Origin) reviewfile.Origin {
 
 // Appendix builds a page without its review.
 func (d *Drawing) Appendix(
-	ctx context.Context, from *archive.Archive, c *conclusion.Comparison, differences []*difference.Differences, asked Asked,
+	ctx context.Context, from *archive.Archive, c *concluded.Comparison, differences []*difference.Differences, asked Asked,
 ) (page.Page, error) {
 	experiments, err := from.Experiments(ctx, c.Experiments()...)
 	if err != nil {
@@ -116,7 +116,7 @@ func (d *Drawing) Appendix(
 	content := page.Review{
 		Comparison: c, Differences: differences, Versus: asked.Versus, Title: asked.Title, Archive: asked.Archive, Command: asked.Command,
 		Experiments: experiments, Files: files, Changes: changes,
-		Draw: func(w *conclusion.Workload, suffix string) ([]page.Chart, error) {
+		Draw: func(w *concluded.Workload, suffix string) ([]page.Chart, error) {
 			source := condition.ReviewSource(c.Review, w, true)
 			if w.AboutSizing() && source != nil {
 				return d.drawSource(ctx, source, suffix, plot.OfSizing())
@@ -135,7 +135,7 @@ func (d *Drawing) Appendix(
 }
 
 // drawSource draws some charts of a review's source. Their provenance selects only its runs.
-func (d *Drawing) drawSource(ctx context.Context, source *conclusion.ReviewSource, suffix string, some []plot.Chosen) ([]page.Chart, error) {
+func (d *Drawing) drawSource(ctx context.Context, source *concluded.ReviewSource, suffix string, some []plot.Chosen) ([]page.Chart, error) {
 	own := *d
 	own.Selection = d.selectionOf(source.Experiments)
 	return own.Kinds(ctx, source.Workload, suffix, some...)
@@ -143,7 +143,7 @@ func (d *Drawing) drawSource(ctx context.Context, source *conclusion.ReviewSourc
 
 // filesOf returns the files needed to repeat the experiments: experiment files, and
 // workloads that are not built in.
-func filesOf(ctx context.Context, from *archive.Archive, c *conclusion.Comparison, experiments []record.Experiment) ([]page.File, error) {
+func filesOf(ctx context.Context, from *archive.Archive, c *concluded.Comparison, experiments []record.Experiment) ([]page.File, error) {
 	var files []page.File
 	var ids []int64
 	for _, e := range experiments {

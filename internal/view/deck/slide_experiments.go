@@ -10,12 +10,12 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/benchctl/benchctl/internal/analysis/comparison"
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/condition"
-	"github.com/benchctl/benchctl/internal/analysis/difference"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/difference"
+	"github.com/benchctl/benchctl/internal/analysis/judging/sizing"
 	"github.com/benchctl/benchctl/internal/analysis/results"
-	"github.com/benchctl/benchctl/internal/analysis/sizing"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
+	"github.com/benchctl/benchctl/internal/analysis/wording/condition"
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/moreslices"
@@ -30,7 +30,7 @@ import (
 
 // subject holds the runs of one workload that share a slide.
 type subject struct {
-	*conclusion.Workload
+	*concluded.Workload
 	distrust []string // precedes the slide's warnings
 }
 
@@ -38,7 +38,7 @@ func (s subject) isSuite() bool { return s.AboutSizing() || plot.OfComparisonSui
 
 // listedExperiments returns the experiments that must have a slide: those that the user has listed, in that order,
 // or the only one.
-func listedExperiments(c *conclusion.Comparison) []int64 {
+func listedExperiments(c *concluded.Comparison) []int64 {
 	selected := slices.Sorted(maps.Keys(c.SelectedOf()))
 	if len(selected) == 1 {
 		return selected
@@ -84,9 +84,9 @@ func (d *Drawing) MissingSlides() []string { return d.missing }
 // or else those of the page. A subject with rows is their source, so that its slide agrees with the table.
 func (d *Drawing) readSubjects(ctx context.Context, from *archive.Archive) (subjects []subject, err error) {
 	experiments := listedExperiments(d.compared)
-	var sources []*conclusion.ReviewSource
+	var sources []*concluded.ReviewSource
 	if d.review != nil {
-		sources = moreslices.Filter(d.review.Sources, func(s *conclusion.ReviewSource) bool { return s.Workload != nil })
+		sources = moreslices.Filter(d.review.Sources, func(s *concluded.ReviewSource) bool { return s.Workload != nil })
 	}
 	if experiments == nil && d.review != nil {
 		for _, source := range sources {
@@ -105,7 +105,7 @@ func (d *Drawing) readSubjects(ctx context.Context, from *archive.Archive) (subj
 	for _, id := range experiments {
 		isOwn := func(r *comparison.ComparedRun) bool { return r.Experiment == id }
 		for _, w := range d.compared.Workloads {
-			i := slices.IndexFunc(sources, func(s *conclusion.ReviewSource) bool {
+			i := slices.IndexFunc(sources, func(s *concluded.ReviewSource) bool {
 				return slices.Contains(s.Experiments, id) && s.Workload.SHA256 == w.SHA256
 			})
 			if i >= 0 {
@@ -128,7 +128,7 @@ func (d *Drawing) readSubjects(ctx context.Context, from *archive.Archive) (subj
 }
 
 // addSource adds the subject of a source, unless that of another source whose rows it shares has its runs.
-func (d *Drawing) addSource(ctx context.Context, from *archive.Archive, subjects []subject, source *conclusion.ReviewSource) ([]subject, error) {
+func (d *Drawing) addSource(ctx context.Context, from *archive.Archive, subjects []subject, source *concluded.ReviewSource) ([]subject, error) {
 	isOwn := func(r *comparison.ComparedRun) bool { return r.ID == source.Workload.Runs[0].ID }
 	i := slices.IndexFunc(subjects, func(s subject) bool { return slices.ContainsFunc(s.Selected().Runs, isOwn) })
 	switch {
@@ -140,7 +140,7 @@ func (d *Drawing) addSource(ctx context.Context, from *archive.Archive, subjects
 	case source.SharesRows == nil:
 		return append(subjects, subject{source.Workload, source.OnCharts}), nil
 	}
-	whole := slices.IndexFunc(d.compared.Workloads, func(w *conclusion.Workload) bool { return slices.ContainsFunc(w.Selected().Runs, isOwn) })
+	whole := slices.IndexFunc(d.compared.Workloads, func(w *concluded.Workload) bool { return slices.ContainsFunc(w.Selected().Runs, isOwn) })
 	parts, err := d.readPart(ctx, from, d.compared.Workloads[whole], func(r *comparison.ComparedRun) bool { return slices.Contains(source.SharesRows, r.Experiment) })
 	for _, part := range parts {
 		subjects = append(subjects, subject{part, source.OnCharts})
@@ -149,12 +149,12 @@ func (d *Drawing) addSource(ctx context.Context, from *archive.Archive, subjects
 }
 
 // splitByFault separates the runs with a fault from those without. A sizing has a slide for each kind.
-func (d *Drawing) splitByFault(ctx context.Context, from *archive.Archive, w *conclusion.Workload) (parts []*conclusion.Workload, _ error) {
+func (d *Drawing) splitByFault(ctx context.Context, from *archive.Archive, w *concluded.Workload) (parts []*concluded.Workload, _ error) {
 	runs := w.Basis().Runs
 	hasFault := func(r *comparison.ComparedRun) bool { return len(r.Faults) > 0 }
 	differs := func(r *comparison.ComparedRun) bool { return hasFault(r) != hasFault(runs[0]) }
 	if w.AboutSizing() || !slices.ContainsFunc(runs, differs) {
-		return []*conclusion.Workload{w}, nil
+		return []*concluded.Workload{w}, nil
 	}
 	experiments := comparison.ExperimentsOf(runs)
 	for _, withFault := range []bool{false, true} {
@@ -171,8 +171,8 @@ func (d *Drawing) splitByFault(ctx context.Context, from *archive.Archive, w *co
 
 // readPart reads some selected runs of a workload by themselves. It returns no workload if none of them has a result.
 func (d *Drawing) readPart(
-	ctx context.Context, from *archive.Archive, w *conclusion.Workload, wanted func(*comparison.ComparedRun) bool,
-) ([]*conclusion.Workload, error) {
+	ctx context.Context, from *archive.Archive, w *concluded.Workload, wanted func(*comparison.ComparedRun) bool,
+) ([]*concluded.Workload, error) {
 	var ids []int64
 	for _, r := range w.SelectedRuns {
 		if wanted(r) {
@@ -183,7 +183,7 @@ func (d *Drawing) readPart(
 	case !slices.ContainsFunc(w.Selected().Runs, wanted):
 		return nil, nil
 	case len(ids) == len(w.SelectedRuns):
-		return []*conclusion.Workload{w}, nil
+		return []*concluded.Workload{w}, nil
 	}
 	slices.Sort(ids)
 	e, err := selection.Parse(d.compared.Selection)
@@ -282,7 +282,7 @@ func (d *Drawing) planChart(ctx context.Context, s subject, slide plot.Slide) (*
 	if len(experiments) == 1 || s.AboutSizing() {
 		figure.Provenance.Selection = d.selectionOf(experiments)
 	}
-	planned := &deckSlide{name: slide.Topic, experiment: slices.Max(experiments), figure: figure, workloads: []*conclusion.Workload{basis}}
+	planned := &deckSlide{name: slide.Topic, experiment: slices.Max(experiments), figure: figure, workloads: []*concluded.Workload{basis}}
 	return planned, condition.Read(ctx, d.From, basis)
 }
 
@@ -306,7 +306,7 @@ func sizingSlides() (slides []plot.Slide) {
 	return slides
 }
 
-func makeSlide(ctx context.Context, from sizing.Detailed, w *conclusion.Workload, slide plot.Slide) (chart.Figure, error) {
+func makeSlide(ctx context.Context, from sizing.Detailed, w *concluded.Workload, slide plot.Slide) (chart.Figure, error) {
 	if slide.Fits(w) != nil {
 		return chart.Figure{}, plot.ErrBrief
 	}

@@ -6,9 +6,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/condition"
-	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
+	"github.com/benchctl/benchctl/internal/analysis/wording/condition"
+	"github.com/benchctl/benchctl/internal/analysis/wording/finding"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/chart"
 )
@@ -154,7 +154,7 @@ func (p *smallPrint) addConditions(s *deckSlide) {
 }
 
 // describeStore returns the settings of a store, and what a reader must know about it.
-func describeStore(w *conclusion.Workload, stated condition.Statement, store string) []string {
+func describeStore(w *concluded.Workload, stated condition.Statement, store string) []string {
 	texts := condition.Departures(w, store)
 	for _, f := range stated.Only(condition.Settings, condition.Members, condition.Writes, condition.Reads, condition.Failover) {
 		if f.Store == store {

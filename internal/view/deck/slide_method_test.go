@@ -9,8 +9,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/benchctl/benchctl/internal/analysis/comparison"
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
 	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/testing/lawtest"
 	"github.com/benchctl/benchctl/internal/testing/slidetest"
@@ -37,7 +37,7 @@ func drawDraft(t *testing.T, d *Drawing, deck []*deckSlide) map[string][]chart.F
 }
 
 func drawingWithoutRuns() *Drawing {
-	return &Drawing{compared: &conclusion.Comparison{Comparison: &comparison.Comparison{}}}
+	return &Drawing{compared: &concluded.Comparison{Comparison: &comparison.Comparison{}}}
 }
 
 func TestOnlyAnInvalidResultIsRedInADeck(t *testing.T) {

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/benchctl/benchctl/internal/analysis/comparison"
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/text/usererr"
 	"github.com/benchctl/benchctl/internal/view/chart"
@@ -31,7 +31,7 @@ type deckSlide struct {
 	experiment int64  // tells it from an earlier slide with the same name; 0 if it is no experiment's
 	onRequest  bool   // the deck has it only if it is named
 	figure     chart.Figure
-	workloads  []*conclusion.Workload // whose conditions the method states for it
+	workloads  []*concluded.Workload // whose conditions the method states for it
 }
 
 // shows reports whether the slide is that of an experiment, alone or with others.
@@ -138,7 +138,7 @@ func choose[S *deckSlide | reviewfile.Section](all []S, nameOf func(S) string, n
 }
 
 // coverSources gives the decision the conditions of those rows that have no slide of their own.
-func coverSources(deck []*deckSlide, r *conclusion.Review) {
+func coverSources(deck []*deckSlide, r *concluded.Review) {
 	i := slices.IndexFunc(deck, func(s *deckSlide) bool { return s.name == decisionName })
 	for _, source := range r.Sources {
 		hasSlide := slices.ContainsFunc(deck, func(s *deckSlide) bool { return s.shows(source.Experiment) })

@@ -7,16 +7,16 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/history"
-	"github.com/benchctl/benchctl/internal/analysis/reader"
+	"github.com/benchctl/benchctl/internal/analysis/choosing/reader"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
+	"github.com/benchctl/benchctl/internal/analysis/tracking/history"
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/chart"
+	"github.com/benchctl/benchctl/internal/view/compose"
 	"github.com/benchctl/benchctl/internal/view/page"
 	"github.com/benchctl/benchctl/internal/view/plot"
-	"github.com/benchctl/benchctl/internal/view/terminal"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
@@ -24,7 +24,7 @@ import (
 const maxOverTime = 4
 
 // drawOverTime returns the sections that say what changed between experiments, with their slides.
-func (d *Drawing) drawOverTime(ctx context.Context, from *archive.Archive, c *conclusion.Comparison) ([]page.Section, error) {
+func (d *Drawing) drawOverTime(ctx context.Context, from *archive.Archive, c *concluded.Comparison) ([]page.Section, error) {
 	sections := page.OverTimeSections(c.OverTime, c.OverTimeHistory)
 	drawn := 0
 	for i, t := range c.OverTime.ByFirstChange() {
@@ -46,7 +46,7 @@ func (d *Drawing) drawOverTime(ctx context.Context, from *archive.Archive, c *co
 		}
 		// The experiments that a user lists have their own slides, but a suite's earlier executions do not, nor do the
 		// earlier days of one import.
-		inDeck := (c.OverTimeOfSuite || len(listedExperiments(c)) <= 1) && (c.Review == nil || terminal.EndsInReview(t, c.Review))
+		inDeck := (c.OverTimeOfSuite || len(listedExperiments(c)) <= 1) && (c.Review == nil || compose.EndsInReview(t, c.Review))
 		d.changes = append(d.changes, &deckSlide{name: nameOverTime(drawn), figure: figure, onRequest: !inDeck || figure.Placeholder})
 		drawn++
 	}
@@ -57,7 +57,7 @@ func nameOverTime(n int) string { return "over-time" + format.If(n > 0, "-"+strc
 
 // figureOverTime builds the slide of a table from c's history. It reads the runs of the table's series again only
 // if they are not exactly one workload of `c`, as with the earlier executions of a suite.
-func (d *Drawing) figureOverTime(ctx context.Context, from *archive.Archive, c *conclusion.Comparison, t *history.ResultTable) (figure chart.Figure, err error) {
+func (d *Drawing) figureOverTime(ctx context.Context, from *archive.Archive, c *concluded.Comparison, t *history.ResultTable) (figure chart.Figure, err error) {
 	ids, experiments := runsOf(t.List)
 	if len(ids) == 0 {
 		return figure, chart.ErrEmpty
@@ -77,7 +77,7 @@ func (d *Drawing) figureOverTime(ctx context.Context, from *archive.Archive, c *
 		selected = narrow(format.If(runs > len(ids), selected), "experiment:"+strings.Join(experiments, ","))
 		e, err := selection.Parse(selected)
 		if err == nil {
-			own, err = conclusion.OfRead(reader.Runs(ctx, from, ids, e, plot.NeedsOf(kind)))
+			own, err = concluded.OfRead(reader.Runs(ctx, from, ids, e, plot.NeedsOf(kind)))
 		}
 		if err != nil {
 			return figure, err
@@ -117,8 +117,8 @@ func runsOf(list *history.List) (ids []int64, experiments []string) {
 }
 
 // withWorkload narrows a comparison to the versions of one workload.
-func withWorkload(c *conclusion.Comparison, name string) *conclusion.Comparison {
-	return c.With(moreslices.Filter(c.Workloads, func(w *conclusion.Workload) bool { return w.Name == name }))
+func withWorkload(c *concluded.Comparison, name string) *concluded.Comparison {
+	return c.With(moreslices.Filter(c.Workloads, func(w *concluded.Workload) bool { return w.Name == name }))
 }
 
 // narrow adds a term to a selection. One that cannot be narrowed stays as it is.

@@ -6,11 +6,11 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/condition"
-	"github.com/benchctl/benchctl/internal/analysis/finding"
-	"github.com/benchctl/benchctl/internal/analysis/scorecard"
-	"github.com/benchctl/benchctl/internal/analysis/targetcheck"
+	"github.com/benchctl/benchctl/internal/analysis/judging/targetcheck"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
+	"github.com/benchctl/benchctl/internal/analysis/wording/condition"
+	"github.com/benchctl/benchctl/internal/analysis/wording/finding"
+	"github.com/benchctl/benchctl/internal/analysis/wording/scorecard"
 	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/text/format"
@@ -21,7 +21,7 @@ import (
 // This file builds the slides of a review's table.
 
 // Table builds the slide "review", which has a review's results, or the slide "features".
-func Table(ctx context.Context, r *conclusion.Review, name string) chart.Figure {
+func Table(ctx context.Context, r *concluded.Review, name string) chart.Figure {
 	var f chart.Figure
 	if name == featuresName {
 		f = featuresFigure(r)
@@ -34,7 +34,7 @@ func Table(ctx context.Context, r *conclusion.Review, name string) chart.Figure 
 }
 
 // provenanceOf records a table's runs. A table without a complete run cannot be redrawn, and has no kind.
-func provenanceOf(r *conclusion.Review, kind string) (p chart.Provenance) {
+func provenanceOf(r *concluded.Review, kind string) (p chart.Provenance) {
 	var targets []string
 	for _, source := range r.Sources {
 		w := source.Workload
@@ -62,7 +62,7 @@ const maxRows = 12
 
 // fitResults omits the details, then the loads that other slides state, and then further rows, until the rest fits
 // one slide. Every question keeps a row.
-func fitResults(r *conclusion.Review) (_ chart.Figure, omitted []scorecard.Row) {
+func fitResults(r *concluded.Review) (_ chart.Figure, omitted []scorecard.Row) {
 	rows := slices.DeleteFunc(condition.ReviewRows(r), func(row scorecard.Row) bool { return row.Experiment == 0 })
 	maximum := maxRows + condition.ReviewAdapters(r) // the user asked for these rows in addition
 	for shortened := false; ; {
@@ -102,7 +102,7 @@ func fitResults(r *conclusion.Review) (_ chart.Figure, omitted []scorecard.Row) 
 }
 
 // describedTable returns the first slide with some rows.
-func describedTable(r *conclusion.Review, rows []scorecard.Row) chart.Figure {
+func describedTable(r *concluded.Review, rows []scorecard.Row) chart.Figure {
 	f := tableFigure(r, rows)
 	f.Title = cmp.Or(strings.TrimSuffix(r.Finding, "."), "How do the stores compare?")
 	subtitle := []string{condition.ReviewLoad(r), condition.StateFailoverOfReview(r)}
@@ -126,7 +126,7 @@ func describedTable(r *conclusion.Review, rows []scorecard.Row) chart.Figure {
 
 // addDoubts gives the red line to all violations and the first invalid result, and a mark to the next doubt. It counts the
 // rest, because the cells have their own marks.
-func addDoubts(f *chart.Figure, r *conclusion.Review) {
+func addDoubts(f *chart.Figure, r *concluded.Review) {
 	var distrust []string
 	for _, source := range r.Sources {
 		for _, text := range source.Distrust {
@@ -159,7 +159,7 @@ func addDoubts(f *chart.Figure, r *conclusion.Review) {
 	f.Notes = slices.DeleteFunc(f.Notes, func(text string) bool { return text == "" })
 }
 
-func featuresFigure(r *conclusion.Review) chart.Figure {
+func featuresFigure(r *concluded.Review) chart.Figure {
 	f := tableFigure(r, slices.DeleteFunc(condition.ReviewRows(r), func(row scorecard.Row) bool { return row.Experiment != 0 }))
 	f.Title = "What does each store offer?"
 	f.Subtitle = "The drivers declare these features; they were not measured."
@@ -177,7 +177,7 @@ func featuresFigure(r *conclusion.Review) chart.Figure {
 	return f
 }
 
-func tableFigure(r *conclusion.Review, rows []scorecard.Row) chart.Figure {
+func tableFigure(r *concluded.Review, rows []scorecard.Row) chart.Figure {
 	f := chart.Figure{Table: [][]string{{""}}, Brief: &chart.Brief{Loads: map[int]string{}, Numbers: map[[2]int]chart.Number{}}}
 	for _, c := range r.Columns {
 		name := condition.ReviewNames(r).Side(c.Name, c.Version)

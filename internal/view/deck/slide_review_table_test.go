@@ -5,9 +5,9 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/benchctl/benchctl/internal/analysis/comparison"
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/scorecard"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
+	"github.com/benchctl/benchctl/internal/analysis/wording/scorecard"
 	"github.com/benchctl/benchctl/internal/model/warning"
 )
 
@@ -25,7 +25,7 @@ func TestTheSlideHasTheMarksOfEveryRow(t *testing.T) {
 		"row|1|1|1 (not like for like)": {plain, plain, unlike},
 		"row|1|1* (2×)|–":               {plain, built, absent},
 	} {
-		f := tableFigure(&conclusion.Review{}, []scorecard.Row{{Name: "row", Cells: cells}})
+		f := tableFigure(&concluded.Review{}, []scorecard.Row{{Name: "row", Cells: cells}})
 		got := strings.Join(f.Table[1], "|")
 		if got != want || strings.Contains(got, "*") != slices.Contains(f.Notes, "* Built by the driver") {
 			t.Errorf("got %q, want %q", got, want)

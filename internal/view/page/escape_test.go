@@ -10,14 +10,14 @@ import (
 
 	"github.com/russross/blackfriday/v2"
 
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/difference"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/difference"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/testing/comparisontest"
 	"github.com/benchctl/benchctl/internal/testing/lawtest"
 	"github.com/benchctl/benchctl/internal/testing/viewtest"
 	"github.com/benchctl/benchctl/internal/text/format"
-	"github.com/benchctl/benchctl/internal/view/terminal"
+	"github.com/benchctl/benchctl/internal/view/compose"
 )
 
 // rendered converts Markdown to HTML.
@@ -40,13 +40,13 @@ func documentsOf(t *testing.T, name, command string) map[string]string {
 	}
 	page, err := New(Review{
 		Comparison: c, Differences: differences, Title: name, Command: "benchctl report", Experiments: []record.Experiment{{Command: command}},
-		Draw: func(*conclusion.Workload, string) ([]Chart, error) { return nil, nil },
+		Draw: func(*concluded.Workload, string) ([]Chart, error) { return nil, nil },
 	})
 	if err != nil {
 		t.Fatal(err)
 	}
 	return map[string]string{
-		"compare":    rendered(viewtest.Printed(t, func(w io.Writer) error { return terminal.Printer{}.MarkdownDifferences(w, differences, c) })),
+		"compare":    rendered(viewtest.Printed(t, func(w io.Writer) error { return compose.Printer{}.MarkdownDifferences(w, differences, c) })),
 		"index.html": viewtest.Printed(t, page.WriteHTML),
 	}
 }

@@ -13,8 +13,8 @@ import (
 
 	"github.com/benchctl/benchctl/internal/text/escape"
 	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/view/compose"
 	"github.com/benchctl/benchctl/internal/view/tables"
-	"github.com/benchctl/benchctl/internal/view/terminal"
 )
 
 var (
@@ -52,7 +52,7 @@ var pageTemplate = template.Must(template.New("page").Funcs(template.FuncMap{
 	"notes":  func(p Page) []string { return p.notes },
 
 	"repeatsChart": func(s Section) bool { return s.Figure != nil && s.Figure.Title == s.Title },
-	"verdict":      func(s Section) *terminal.VerdictPanel { return s.verdict },
+	"verdict":      func(s Section) *compose.VerdictPanel { return s.verdict },
 
 	"columnClasses": columnClasses,
 	"rankingPlace":  rankingPlace,

@@ -7,17 +7,17 @@ import (
 	"strings"
 	"time"
 
-	"github.com/benchctl/benchctl/internal/analysis/comparison"
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
+	"github.com/benchctl/benchctl/internal/analysis/wording/finding"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/stats"
 	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/plan/design"
 	"github.com/benchctl/benchctl/internal/plan/nextcommand"
 	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/view/compose"
 	"github.com/benchctl/benchctl/internal/view/tables"
-	"github.com/benchctl/benchctl/internal/view/terminal"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
@@ -43,7 +43,7 @@ func (r Review) method() []string {
 			notes = append(notes, tables.Sentence(of+"each put was sent as "+requests+"."))
 		}
 		if w.Pipelining != "" {
-			notes = append(notes, tables.Sentence(of+terminal.DescribePipelining(w)))
+			notes = append(notes, tables.Sentence(of+compose.DescribePipelining(w)))
 		}
 	}
 	if measured := r.measured(); len(measured) > 0 {
@@ -59,7 +59,7 @@ func (r Review) method() []string {
 }
 
 // repeated describes how often each series was run.
-func repeated(w *conclusion.Workload) string {
+func repeated(w *concluded.Workload) string {
 	minimum, maximum := w.Series[0].Runs, w.Series[0].Runs
 	for _, s := range w.Series {
 		minimum, maximum = min(minimum, s.Runs), max(maximum, s.Runs)
@@ -78,7 +78,7 @@ func times(n int) string {
 }
 
 // describeDurations describes the actual and requested durations of the phases that benchctl measured, or returns "".
-func describeDurations(w *conclusion.Workload) string {
+func describeDurations(w *concluded.Workload) string {
 	var phases []string
 	seconds := map[string][]float64{}
 	for _, row := range w.Rows {
@@ -163,7 +163,7 @@ func (r Review) where() string {
 		}
 	}
 	text := "The load generator ran in the store's plugin process"
-	if !slices.ContainsFunc(r.Workloads, func(w *conclusion.Workload) bool { return w.Pipelining != "" }) {
+	if !slices.ContainsFunc(r.Workloads, func(w *concluded.Workload) bool { return w.Pipelining != "" }) {
 		text += ", with one session per thread unless a store's note says otherwise"
 	}
 	if deployed {

@@ -5,12 +5,12 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/benchctl/benchctl/internal/analysis/history"
-	"github.com/benchctl/benchctl/internal/analysis/historygate"
+	"github.com/benchctl/benchctl/internal/analysis/tracking/history"
+	"github.com/benchctl/benchctl/internal/analysis/tracking/historygate"
 	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/view/compose"
 	"github.com/benchctl/benchctl/internal/view/tables"
-	"github.com/benchctl/benchctl/internal/view/terminal"
 )
 
 // OverTimeSections returns a section for each table of an answer, in the same order. It has the
@@ -24,14 +24,14 @@ func OverTimeSections(a history.Tables, h *historygate.History) (sections []Sect
 			Title:      "What changed" + format.If(len(all) > 1, " in "+t.Title()),
 			Conclusion: &Conclusion{Findings: []Finding{{Text: t.Headline + "."}}},
 		}
-		list := terminal.ChangesIn(h, t)
+		list := compose.ChangesIn(h, t)
 		var dates []string
 		if t.OfSizings() {
 			s.Conclusion.Findings[0].Aside = strings.Join(t.Sentences[1:], " ")
 			s.Tables = []tables.Named{{Name: tables.DescribeSizings(t), Table: tables.SizingsOverTime(t), Folds: true}}
 			dates = tables.DatesOfSizings(t)
 		} else {
-			timeline := terminal.FlatTable(tables.Timeline(t, sidesOverTime(h)).Flat())
+			timeline := compose.FlatTable(tables.Timeline(t, sidesOverTime(h)).Flat())
 			s.Tables = append(list.Named(), tables.Named{Name: tables.OverTimeCaption(t), Table: timeline, Folds: true})
 		}
 		ignored := format.If(list.Ignored != "", list.Ignored+".")

@@ -6,8 +6,8 @@ import (
 	"io"
 	"slices"
 
+	"github.com/benchctl/benchctl/internal/view/compose"
 	"github.com/benchctl/benchctl/internal/view/tables"
-	"github.com/benchctl/benchctl/internal/view/terminal"
 )
 
 // Page is a report for a design review. Its HTML form is a single file that works without
@@ -60,7 +60,7 @@ type Section struct {
 
 	opens     bool              // the section precedes the table of contents
 	scorecard *tables.Scorecard // unexported, because the web UI caches sections with gob
-	verdict   *terminal.VerdictPanel
+	verdict   *compose.VerdictPanel
 }
 
 // Scorecard returns the table of a review's section, or nil.

@@ -7,18 +7,18 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/condition"
-	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
+	"github.com/benchctl/benchctl/internal/analysis/wording/condition"
+	"github.com/benchctl/benchctl/internal/analysis/wording/finding"
 	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/view/compose"
 	"github.com/benchctl/benchctl/internal/view/tables"
-	"github.com/benchctl/benchctl/internal/view/terminal"
 )
 
 // reviewConclusion returns what precedes the table.
-func reviewConclusion(r *conclusion.Review) *Conclusion {
+func reviewConclusion(r *concluded.Review) *Conclusion {
 	text := strings.TrimSpace(r.Recommendation + " " + r.Finding + " " + condition.StateFailoverOfReview(r))
-	c := &Conclusion{Findings: []Finding{{Text: text}}, Basis: terminal.StateLeftOut(r)}
+	c := &Conclusion{Findings: []Finding{{Text: text}}, Basis: compose.StateLeftOut(r)}
 	for _, doubt := range tables.ShortList(condition.ReviewDoubts(r, r.Finding)) {
 		c.Alerts = append(c.Alerts, Alert{Text: doubt})
 	}
@@ -52,7 +52,7 @@ func (r Review) Heading() Page {
 func (r Review) addReview(page *Page) {
 	var first, rest []Section
 	for _, s := range page.Sections {
-		s.opens = s.ID == verdictID && terminal.LeadsReview(r.Verdict, r.Review)
+		s.opens = s.ID == verdictID && compose.LeadsReview(r.Verdict, r.Review)
 		if s.opens {
 			first = append(first, s)
 		} else {

@@ -7,8 +7,8 @@ import (
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/view/rundetails"
 	"github.com/benchctl/benchctl/internal/view/tables"
-	"github.com/benchctl/benchctl/internal/view/terminal"
 )
 
 // NewAccount builds a run's details page, with the same content as Show.
@@ -19,7 +19,7 @@ func NewAccount(r record.Account) Page {
 		s.ID, s.Title = id, title
 		p.Sections = append(p.Sections, s)
 	}
-	what := Section{Tables: []tables.Named{{Table: terminal.RunFacts(r)}}}
+	what := Section{Tables: []tables.Named{{Table: rundetails.RunFacts(r)}}}
 	if r.Error != "" {
 		why := "Why it failed"
 		if r.State == record.Interrupted {
@@ -31,7 +31,7 @@ func NewAccount(r record.Account) Page {
 		what.Groups = append(what.Groups, tables.Group{Name: "Warnings", Notes: warning.Lines(warning.OfRun(&r.Run))})
 	}
 	add("run", "Configuration", what)
-	for _, part := range terminal.RunParts(r) {
+	for _, part := range rundetails.RunParts(r) {
 		s := Section{Tables: []tables.Named{{Table: part.Table}}}
 		if part.Text != "" {
 			s.Text = []string{part.Text}
@@ -41,7 +41,7 @@ func NewAccount(r record.Account) Page {
 		}
 		add(part.ID, part.Title, s)
 	}
-	results := terminal.MainResults(r)
+	results := rundetails.MainResults(r)
 	if len(results.Rows) > 0 {
 		add("results", "Results", Section{Tables: []tables.Named{{Table: results}}})
 	}
@@ -67,7 +67,7 @@ func logs(r record.Account) []File {
 	var files []File
 	for _, e := range r.Events {
 		switch {
-		case e.Kind != terminal.LogKept:
+		case e.Kind != rundetails.LogKept:
 		case strings.TrimSpace(e.Detail) == "":
 			files = append(files, File{e.Node + " has logged nothing", ""})
 		default:

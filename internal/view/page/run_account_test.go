@@ -8,7 +8,7 @@ import (
 
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/view/page"
-	"github.com/benchctl/benchctl/internal/view/terminal"
+	"github.com/benchctl/benchctl/internal/view/rundetails"
 )
 
 // A run's page has the same sections as the terminal output.
@@ -37,7 +37,7 @@ func TestRunDetailsPage(t *testing.T) {
 		t.Errorf("the history is %v", files)
 	}
 	var shown strings.Builder
-	if err := terminal.ShowRun(&shown, a); err != nil {
+	if err := rundetails.ShowRun(&shown, a); err != nil {
 		t.Fatal(err)
 	}
 	for _, s := range page.Sections {

@@ -10,21 +10,21 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/sample"
-	"github.com/benchctl/benchctl/internal/analysis/comparison"
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/difference"
-	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/difference"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
+	"github.com/benchctl/benchctl/internal/analysis/wording/finding"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/view/compose"
 	"github.com/benchctl/benchctl/internal/view/tables"
-	"github.com/benchctl/benchctl/internal/view/terminal"
 	"github.com/benchctl/benchctl/internal/workload"
 )
 
 // addExperimentNotes puts the leading notes below the title, and any others into a last section.
-func (p *Page) addExperimentNotes(c *conclusion.Comparison) {
+func (p *Page) addExperimentNotes(c *concluded.Comparison) {
 	newest, _ := tables.NotedExperiments(c)
 	p.notes = tables.NoteLines(c, newest)
 	others := tables.Table{Columns: []tables.Column{{Name: "experiment", Right: true}, {Name: "note"}}}
@@ -40,7 +40,7 @@ func (p *Page) addExperimentNotes(c *conclusion.Comparison) {
 
 // Review is the input of a design review page.
 type Review struct {
-	*conclusion.Comparison
+	*concluded.Comparison
 	Differences []*difference.Differences // already judged; at most one per workload
 	Versus      string                    // the requested baseline
 	Experiments []record.Experiment       // the experiments that the runs belong to
@@ -49,7 +49,7 @@ type Review struct {
 	Command     string // the command that generates the page
 	Files       []File // files that the commands refer to
 	// Draw renders a workload's charts, adding suffix to their file names.
-	Draw func(w *conclusion.Workload, suffix string) ([]Chart, error)
+	Draw func(w *concluded.Workload, suffix string) ([]Chart, error)
 	// Changes holds the [OverTimeSections] of the comparison.
 	Changes []Section
 }
@@ -59,7 +59,7 @@ type Review struct {
 func New(r Review) (page Page, err error) {
 	r.Summarize(r.Differences, r.Experiments)
 	r.Comparison = tables.WithOneVerdict(r.Comparison)
-	d := terminal.DivideWorkloads(r.Comparison)
+	d := compose.DivideWorkloads(r.Comparison)
 	if len(d.Sized) > 0 {
 		page, err = r.pageWithSizing(d.Sized, d.Unsized)
 	} else {
@@ -126,7 +126,7 @@ func (r Review) title() string {
 
 // isMix reports whether a parameter of the workload sets the fraction of an operation, so that its name
 // may suggest operations that were not measured.
-func isMix(w *conclusion.Workload) bool {
+func isMix(w *concluded.Workload) bool {
 	for _, p := range w.Params {
 		if p.Unit == workload.UnitPercent || p.Unit == workload.UnitWeight {
 			return true
@@ -146,7 +146,7 @@ func (r Review) lead() string {
 
 // FileSuffix returns the suffix that makes a workload's chart file names unique in a comparison.
 // It is empty if there is only one workload.
-func FileSuffix(c *conclusion.Comparison, w *conclusion.Workload) string {
+func FileSuffix(c *concluded.Comparison, w *concluded.Workload) string {
 	if len(c.Workloads) == 1 {
 		return ""
 	}
@@ -155,7 +155,7 @@ func FileSuffix(c *conclusion.Comparison, w *conclusion.Workload) string {
 
 // results adds the sections that support a workload's conclusion. The conclusion must be
 // the last section of the page so far.
-func (r Review) results(page *Page, w *conclusion.Workload) error {
+func (r Review) results(page *Page, w *concluded.Workload) error {
 	figures, err := r.Draw(w, FileSuffix(r.Comparison, w))
 	if err != nil {
 		return err
@@ -174,7 +174,7 @@ func (r Review) results(page *Page, w *conclusion.Workload) error {
 		verdicts = append(verdicts, take(isVerdict))
 	}
 	page.Sections[len(page.Sections)-1].Figure = take(func(f Chart) bool { return f.Missing == "" })
-	g := terminal.DetailedGrid(terminal.Subject{Workload: w})
+	g := compose.DetailedGrid(compose.Subject{Workload: w})
 	results := tableSection(tableTitle(w), g.ResultsTable())
 	results.Under = len(r.Workloads) > 1
 	if w.Question != "" {
@@ -246,7 +246,7 @@ func (p *Page) addMetrics(s Section, figures []Chart, wanted func(Chart) bool, t
 }
 
 // differences returns the differences of a workload, or nil.
-func (r Review) differences(w *conclusion.Workload) *difference.Differences {
+func (r Review) differences(w *concluded.Workload) *difference.Differences {
 	if i := slices.IndexFunc(r.Differences, func(d *difference.Differences) bool { return d.Workload == w.Workload }); i >= 0 {
 		return r.Differences[i]
 	}
@@ -254,7 +254,7 @@ func (r Review) differences(w *conclusion.Workload) *difference.Differences {
 }
 
 // tableTitle returns the section title for a workload's result table.
-func tableTitle(w *conclusion.Workload) string {
+func tableTitle(w *concluded.Workload) string {
 	if slices.Equal(w.Answers.Figures, []workload.MetricName{workload.FigurePerThread}) {
 		return "Throughput"
 	}
@@ -262,7 +262,7 @@ func tableTitle(w *conclusion.Workload) string {
 }
 
 // days formats the range of dates on which the runs started.
-func days(c *conclusion.Comparison) string {
+func days(c *concluded.Comparison) string {
 	when := format.LocalTime(c.From).Format(time.DateOnly)
 	if until := format.LocalTime(c.Until).Format(time.DateOnly); until != when {
 		when += " to " + until
@@ -295,7 +295,7 @@ func setupsTable(names storename.Names, setups []comparison.Setup) tables.Table 
 // tableSection returns a subsection with one table, which is hidden if it is long.
 func tableSection(title string, t tables.Named) Section {
 	const maxRows = 12
-	s := Section{Title: title, Under: true, Text: []string{terminal.Paragraph(t.Name)}, Tables: []tables.Named{{Table: t.Table}}}
+	s := Section{Title: title, Under: true, Text: []string{compose.Paragraph(t.Name)}, Tables: []tables.Named{{Table: t.Table}}}
 	s.Collapsed = format.If(len(t.Rows) > maxRows, "Show "+format.Count(len(t.Rows), "row"))
 	return s
 }
@@ -328,7 +328,7 @@ func (p *Page) addExplanations(d *difference.Differences) {
 }
 
 // addTargets adds the results of absolute targets to a page, if there are any.
-func (p *Page) addTargets(c *conclusion.Comparison) {
+func (p *Page) addTargets(c *concluded.Comparison) {
 	if len(c.Targets) == 0 {
 		return
 	}

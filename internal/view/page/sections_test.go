@@ -9,8 +9,8 @@ import (
 	"testing"
 
 	"github.com/benchctl/benchctl/core/driver"
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/difference"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/difference"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/testing/comparisontest"
@@ -28,7 +28,7 @@ func pageOf(t *testing.T, records []comparisontest.Record) string {
 	}
 	page, err := New(Review{Comparison: c, Differences: differences, Archive: "/tmp/a.db", Command: "benchctl report -o review",
 		Experiments: []record.Experiment{{ID: 3, Seed: 42, Command: "benchctl run --store a,b"}},
-		Draw:        func(*conclusion.Workload, string) ([]Chart, error) { return nil, nil }})
+		Draw:        func(*concluded.Workload, string) ([]Chart, error) { return nil, nil }})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -5,11 +5,12 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/difference"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/difference"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/testing/comparisontest"
-	"github.com/benchctl/benchctl/internal/view/terminal"
+	"github.com/benchctl/benchctl/internal/view/compose"
+	"github.com/benchctl/benchctl/internal/view/jsondoc"
 )
 
 // commits holds the backend commits of each run.
@@ -59,14 +60,14 @@ func TestExplanations(t *testing.T) {
 		if err := difference.Explain(t.Context(), all, source, nil); err != nil {
 			t.Fatal(err)
 		}
-		page, err := New(Review{Comparison: compared, Differences: all, Draw: func(*conclusion.Workload, string) ([]Chart, error) { return nil, nil }})
+		page, err := New(Review{Comparison: compared, Differences: all, Draw: func(*concluded.Workload, string) ([]Chart, error) { return nil, nil }})
 		if err != nil {
 			t.Fatal(err)
 		}
 		var text, markdown, document, html strings.Builder
 		for _, err := range []error{
-			terminal.Printer{}.PrintDifferences(&text, all, compared), terminal.Printer{}.MarkdownDifferences(&markdown, all, compared),
-			terminal.WriteJSON(&document, terminal.NewDifferences(all, compared)), page.WriteHTML(&html),
+			compose.Printer{}.PrintDifferences(&text, all, compared), compose.Printer{}.MarkdownDifferences(&markdown, all, compared),
+			jsondoc.Write(&document, jsondoc.NewDifferences(all, compared)), page.WriteHTML(&html),
 		} {
 			if err != nil {
 				t.Fatal(err)

@@ -5,10 +5,10 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
 	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/view/compose"
 	"github.com/benchctl/benchctl/internal/view/tables"
-	"github.com/benchctl/benchctl/internal/view/terminal"
 )
 
 // sizingTopics has the heading for each kind of slide. The slide's own title states the finding.
@@ -19,7 +19,7 @@ var sizingTopics = map[string]string{
 }
 
 // pageWithSizing builds a page that opens with the answers of sizing experiments.
-func (r Review) pageWithSizing(sized []terminal.SizedWorkload, rest *conclusion.Comparison) (Page, error) {
+func (r Review) pageWithSizing(sized []compose.SizedWorkload, rest *concluded.Comparison) (Page, error) {
 	page := r.Heading()
 	var steps []Section
 	for _, w := range sized {
@@ -31,7 +31,7 @@ func (r Review) pageWithSizing(sized []terminal.SizedWorkload, rest *conclusion.
 		v := w.Judged
 		table := tables.SizingSteps(v.Sizing)
 		title := "All steps"
-		heading := terminal.SizingHeading(r.Comparison, w)
+		heading := compose.SizingHeading(r.Comparison, w)
 		if heading != "" {
 			title += ": " + heading
 		}
@@ -47,7 +47,7 @@ func (r Review) pageWithSizing(sized []terminal.SizedWorkload, rest *conclusion.
 	if len(rest.Workloads) > 0 {
 		others := r
 		others.Comparison = rest
-		others.Draw = func(w *conclusion.Workload, _ string) ([]Chart, error) {
+		others.Draw = func(w *concluded.Workload, _ string) ([]Chart, error) {
 			return r.Draw(w, FileSuffix(r.Comparison, w))
 		}
 		following, err := others.page()
@@ -59,11 +59,11 @@ func (r Review) pageWithSizing(sized []terminal.SizedWorkload, rest *conclusion.
 		page.Sections = append(page.Sections, following.Sections...)
 		return page, err
 	}
-	method := slices.Concat([]string{terminal.SizingRunsNote, r.where()}, r.Guarantees, r.Verified)
+	method := slices.Concat([]string{compose.SizingRunsNote, r.where()}, r.Guarantees, r.Verified)
 	page.add(Section{Title: "Method", Groups: []tables.Group{{Notes: method}}})
 	warnings := slices.Concat(r.Absent, r.RunWarnings)
 	if len(warnings) > 0 {
-		page.add(Section{Title: "Warnings", Text: []string{terminal.SizingWarningsNote}, Groups: []tables.Group{{Notes: warnings}}})
+		page.add(Section{Title: "Warnings", Text: []string{compose.SizingWarningsNote}, Groups: []tables.Group{{Notes: warnings}}})
 	}
 	page.add(r.environmentSection())
 	page.add(r.reproduceSection())
@@ -71,7 +71,7 @@ func (r Review) pageWithSizing(sized []terminal.SizedWorkload, rest *conclusion.
 }
 
 // sizingAnswer returns the sections with the verdict of a workload's newest sizing experiment and its charts.
-func (r Review) sizingAnswer(w terminal.SizedWorkload) ([]Section, error) {
+func (r Review) sizingAnswer(w compose.SizedWorkload) ([]Section, error) {
 	v := w.Judged
 	figures, err := r.Draw(w.Workload, FileSuffix(r.Comparison, w.Workload))
 	if err != nil {
@@ -79,9 +79,9 @@ func (r Review) sizingAnswer(w terminal.SizedWorkload) ([]Section, error) {
 	}
 	verdict := VerdictSection(v)
 	verdict.opens = true
-	if heading := terminal.SizingHeading(r.Comparison, w); heading != "" {
+	if heading := compose.SizingHeading(r.Comparison, w); heading != "" {
 		verdict.ID = fmt.Sprintf("sizing-%d", v.Experiment)
-		verdict.Text = slices.Concat([]string{"This is " + heading + "."}, terminal.OtherExperiments(w.Workload, v))
+		verdict.Text = slices.Concat([]string{"This is " + heading + "."}, compose.OtherExperiments(w.Workload, v))
 	}
 	return append([]Section{verdict}, sizingSections(v.Experiment, figures)...), nil
 }

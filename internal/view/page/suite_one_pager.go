@@ -4,23 +4,23 @@ import (
 	"io"
 	"slices"
 
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/gate"
-	"github.com/benchctl/benchctl/internal/analysis/verdict"
+	"github.com/benchctl/benchctl/internal/analysis/judging/gate"
+	"github.com/benchctl/benchctl/internal/analysis/judging/verdict"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/plan/nextcommand"
 	"github.com/benchctl/benchctl/internal/view/answer"
+	"github.com/benchctl/benchctl/internal/view/compose"
 	"github.com/benchctl/benchctl/internal/view/document"
 	"github.com/benchctl/benchctl/internal/view/tables"
-	"github.com/benchctl/benchctl/internal/view/terminal"
 )
 
 // OnePager is the short report that ends a suite: a scorecard, or the verdict of a gate or
 // a capacity search.
 type OnePager struct {
 	Title      string
-	Comparison *conclusion.Comparison // nil if no run is complete
-	Review     *conclusion.Review
+	Comparison *concluded.Comparison // nil if no run is complete
+	Review     *concluded.Review
 	Gate       *gate.Gate
 	Evidence   []string // for the causes of the gate's regressions and suspect results
 	Missing    int      // planned runs that have no result
@@ -85,7 +85,7 @@ func (p OnePager) WriteText(w io.Writer) error {
 	doc := p.document()
 	v := p.verdict()
 	if v != nil && v.Sizing != nil {
-		doc = document.Document{terminal.BriefSizing(v, "`"+nextcommand.LookClosely(v.Experiment)+"` shows all steps, clients and conditions")}
+		doc = document.Document{compose.BriefSizing(v, "`"+nextcommand.LookClosely(v.Experiment)+"` shows all steps, clients and conditions")}
 	}
 	return document.Document{doc, tables.SincePrevious(p.Comparison)}.Write(w, document.Text)
 }
@@ -98,20 +98,20 @@ func (p OnePager) WriteMarkdown(w io.Writer) error {
 func (p OnePager) document() (doc document.Document) {
 	v := p.verdict()
 	if v != nil && v.Sizing != nil {
-		return document.Document{terminal.VerdictWithNotes(v)}
+		return document.Document{compose.VerdictWithNotes(v)}
 	}
 	if v == nil {
 		doc.Add(document.Heading(2, p.Title))
 	} else {
-		doc.Add(terminal.VerdictBlock(v))
+		doc.Add(compose.VerdictBlock(v))
 	}
 	switch {
 	case v != nil && v.Gate != nil:
-		doc.Add(answer.Answer{Sections: terminal.GatedResults(v)}.Document())
+		doc.Add(answer.Answer{Sections: compose.GatedResults(v)}.Document())
 	case v != nil && v.Capacities != nil:
 		doc.Add(tables.CapacitySteps(v.Capacities))
 	case p.Review != nil:
-		doc.Add(document.Paragraph(p.Review.Finding), document.Warnings(tables.ShortList(p.Review.Doubts)...), terminal.ReviewDocument(p.Review))
+		doc.Add(document.Paragraph(p.Review.Finding), document.Warnings(tables.ShortList(p.Review.Doubts)...), compose.ReviewDocument(p.Review))
 	default:
 		doc.Add(document.Paragraph("There is no scorecard: it needs results of several workloads."))
 	}

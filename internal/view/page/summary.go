@@ -4,14 +4,14 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/benchctl/benchctl/internal/analysis/comparison"
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/condition"
-	"github.com/benchctl/benchctl/internal/analysis/finding"
-	"github.com/benchctl/benchctl/internal/analysis/summary"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
+	"github.com/benchctl/benchctl/internal/analysis/wording/condition"
+	"github.com/benchctl/benchctl/internal/analysis/wording/finding"
+	"github.com/benchctl/benchctl/internal/analysis/wording/summary"
 	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/view/compose"
 	"github.com/benchctl/benchctl/internal/view/tables"
-	"github.com/benchctl/benchctl/internal/view/terminal"
 )
 
 // Conclusion is the opening of a section: findings, the warnings about them, and a ranking.
@@ -58,9 +58,9 @@ func (a Alert) Label() string {
 
 // SummarySection returns a section with the conclusion about a comparison. For one
 // workload, the section has the ranking. For several workloads, it has one line per
-// workload. Call SummarySection after [conclusion.Comparison.Summarize],
+// workload. Call SummarySection after [concluded.Comparison.Summarize],
 // and render the section with the "sections" template.
-func SummarySection(c *conclusion.Comparison) Section {
+func SummarySection(c *concluded.Comparison) Section {
 	s := Section{ID: "summary", Title: "Summary"}
 	if len(c.Workloads) == 1 {
 		return s.withAnswer(c, c.Workloads[0], tables.TargetsInVerdict(c))
@@ -74,7 +74,7 @@ func SummarySection(c *conclusion.Comparison) Section {
 			summary.Invalid = nil
 			summary.Caveat = nil
 		} else {
-			summary = terminal.WithoutContest(w, summary)
+			summary = compose.WithoutContest(w, summary)
 		}
 		if w.Unfinished != nil {
 			s.Conclusion.Advice = w.Unfinished.Advice()
@@ -155,24 +155,24 @@ func alerts(invalid, main []comparison.Caveat) []Alert {
 
 // withAnswer gives a section the conclusion about a workload, with the warnings and the tables of its answer. It does
 // not rank the steps of a search.
-func (s Section) withAnswer(c *conclusion.Comparison, w *conclusion.Workload, said []string) Section {
+func (s Section) withAnswer(c *concluded.Comparison, w *concluded.Workload, said []string) Section {
 	summary := w.Conclusion()
 	if w.SearchVerdict() != nil {
 		main := Finding{Text: withFailover(summary.Brief, summary), Aside: summary.Guarantees}
 		s.Conclusion = &Conclusion{Findings: []Finding{main}, Basis: summary.Basis, Others: summary.OtherFindings()}
 		return s
 	}
-	s.Conclusion = conclusionOf(terminal.WithoutContest(w, summary), said)
-	b := terminal.Printer{More: "the appendix"}.NewBuilder(c, nil)
+	s.Conclusion = conclusionOf(compose.WithoutContest(w, summary), said)
+	b := compose.Printer{More: "the appendix"}.NewBuilder(c, nil)
 	g := b.GridOf(b.SubjectOf(w, w.Summarize().AskedSides()))
 	own := b.Section(g)
-	stated := append(terminal.StateConcerns(summary), withFailover("", summary))
-	for _, n := range slices.Concat(b.Alerts([]*terminal.Grid{g}), own.Alerts, own.Warnings) {
+	stated := append(compose.StateConcerns(summary), withFailover("", summary))
+	for _, n := range slices.Concat(b.Alerts([]*compose.Grid{g}), own.Alerts, own.Warnings) {
 		if !slices.Contains(stated, n.Text) {
 			s.Conclusion.Alerts = append(s.Conclusion.Alerts, Alert{Invalid: n.Invalid, Text: strings.TrimSuffix(n.String(), ".") + "."})
 		}
 	}
-	tables := terminal.PageTables(own)
+	tables := compose.PageTables(own)
 	if len(tables) > 0 {
 		s.Conclusion.Ranking = tables[0]
 		s.Tables = tables[1:]

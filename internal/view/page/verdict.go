@@ -3,24 +3,24 @@ package page
 import (
 	"slices"
 
-	"github.com/benchctl/benchctl/internal/analysis/verdict"
+	"github.com/benchctl/benchctl/internal/analysis/judging/verdict"
+	"github.com/benchctl/benchctl/internal/view/compose"
 	"github.com/benchctl/benchctl/internal/view/tables"
-	"github.com/benchctl/benchctl/internal/view/terminal"
 )
 
 const verdictID = "verdict"
 
 // VerdictSection returns the section with which a page opens if thresholds or targets apply.
 func VerdictSection(v *verdict.Verdict) Section {
-	title, _ := terminal.TitleAndLines(v)
-	s := Section{ID: verdictID, Title: title, verdict: terminal.PanelOf(v)}
+	title, _ := compose.TitleAndLines(v)
+	s := Section{ID: verdictID, Title: title, verdict: compose.PanelOf(v)}
 	if len(v.Notes) > 0 {
 		s.Groups = []tables.Group{{Name: "Notes", Notes: v.Notes}}
 	}
 	if v.Gate != nil && len(v.Gate.Results) > 0 {
 		s.Collapsed = "All gated results, and notes"
-		for _, own := range terminal.GatedResults(v) {
-			s.Tables = append(s.Tables, terminal.PageTables(own)...)
+		for _, own := range compose.GatedResults(v) {
+			s.Tables = append(s.Tables, compose.PageTables(own)...)
 		}
 	}
 	if v.Sizing != nil {

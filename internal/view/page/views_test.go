@@ -13,17 +13,18 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/benchctl/benchctl/core/driver"
-	"github.com/benchctl/benchctl/internal/analysis/comparison"
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/difference"
-	"github.com/benchctl/benchctl/internal/analysis/gate"
-	"github.com/benchctl/benchctl/internal/analysis/verdict"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/difference"
+	"github.com/benchctl/benchctl/internal/analysis/judging/gate"
+	"github.com/benchctl/benchctl/internal/analysis/judging/verdict"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/testing/comparisontest"
 	"github.com/benchctl/benchctl/internal/testing/lawtest"
 	"github.com/benchctl/benchctl/internal/testing/viewtest"
-	"github.com/benchctl/benchctl/internal/view/terminal"
+	"github.com/benchctl/benchctl/internal/view/compose"
+	"github.com/benchctl/benchctl/internal/view/jsondoc"
 )
 
 const pipelinedWorkload = `{name: w, version: 1, summary: s, source: s, keys: {space: shared, count: 10}, values: {size: 10},
@@ -38,7 +39,7 @@ type gatedRuns struct {
 	Paired, Pipelined, Confounded bool
 }
 
-func (g gatedRuns) judge(t *testing.T) ([]*difference.Differences, *conclusion.Comparison) {
+func (g gatedRuns) judge(t *testing.T) ([]*difference.Differences, *concluded.Comparison) {
 	one := []int{1}
 	records := viewtest.Measured(g.Repeats, viewtest.Side{Store: "a", Factor: 1, Durability: driver.DurableFsync, Nodes: one}, viewtest.Side{Store: "b", Factor: g.Speed, Durability: driver.DurableFsync, Nodes: one})
 	c := comparisontest.Compare(t, comparisontest.Changed(records, func(r *comparisontest.Record) {
@@ -78,19 +79,19 @@ var (
 )
 
 // viewsOf returns the text that a reader sees in each view.
-func viewsOf(t *testing.T, all []*difference.Differences, c *conclusion.Comparison) map[string]string {
+func viewsOf(t *testing.T, all []*difference.Differences, c *concluded.Comparison) map[string]string {
 	visible := func(page string) string {
 		page = strings.NewReplacer(Style, "", Script, "").Replace(page)
 		return html.UnescapeString(htmlTag.ReplaceAllString(page, ""))
 	}
-	page, err := New(Review{Comparison: c, Differences: all, Draw: func(*conclusion.Workload, string) ([]Chart, error) { return nil, nil }})
+	page, err := New(Review{Comparison: c, Differences: all, Draw: func(*concluded.Workload, string) ([]Chart, error) { return nil, nil }})
 	if err != nil {
 		t.Fatal(err)
 	}
 	return map[string]string{
-		"compare as text":     viewtest.Printed(t, func(w io.Writer) error { return terminal.Printer{}.PrintDifferences(w, all, c) }),
-		"compare as Markdown": visible(rendered(viewtest.Printed(t, func(w io.Writer) error { return terminal.Printer{}.MarkdownDifferences(w, all, c) }))),
-		"report as text":      viewtest.Printed(t, func(w io.Writer) error { return terminal.Printer{}.Print(w, c) }),
+		"compare as text":     viewtest.Printed(t, func(w io.Writer) error { return compose.Printer{}.PrintDifferences(w, all, c) }),
+		"compare as Markdown": visible(rendered(viewtest.Printed(t, func(w io.Writer) error { return compose.Printer{}.MarkdownDifferences(w, all, c) }))),
+		"report as text":      viewtest.Printed(t, func(w io.Writer) error { return compose.Printer{}.Print(w, c) }),
 		"report as HTML":      visible(viewtest.Printed(t, page.WriteHTML)),
 	}
 }
@@ -99,7 +100,7 @@ func viewsOf(t *testing.T, all []*difference.Differences, c *conclusion.Comparis
 func (g gatedRuns) disagreements(t *testing.T) (found []string) {
 	all, c := g.judge(t)
 	var doc struct {
-		Verdict     verdict.Verdict
+		Verdict     jsondoc.Verdict
 		Differences []struct{ Caveats []record.Warning }
 		Compared    struct {
 			Workloads []struct {
@@ -111,7 +112,7 @@ func (g gatedRuns) disagreements(t *testing.T) (found []string) {
 			}
 		}
 	}
-	encoded := viewtest.Printed(t, func(w io.Writer) error { return terminal.WriteJSON(w, terminal.NewDifferences(all, c)) })
+	encoded := viewtest.Printed(t, func(w io.Writer) error { return jsondoc.Write(w, jsondoc.NewDifferences(all, c)) })
 	if err := json.Unmarshal([]byte(encoded), &doc); err != nil {
 		t.Fatal(err)
 	}

@@ -8,8 +8,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/benchctl/benchctl/internal/analysis/comparison"
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/warning"
@@ -20,7 +20,7 @@ import (
 // This file tests that a chart says what the terminal's answer says about the same runs.
 
 // defaultSweep returns the runs of a plain command over threads or a parameter. ZooKeeper leads, and only the value 16 is repeated.
-func defaultSweep(t *testing.T, key string, edit func(*testRecord)) *conclusion.Workload {
+func defaultSweep(t *testing.T, key string, edit func(*testRecord)) *concluded.Workload {
 	t.Helper()
 	all := withWinners(rand.New(rand.NewPCG(1, 2)), []string{"etcd", "zookeeper"}, func(string) string { return "zookeeper" })
 	all = edited(only(all, func(r testRecord) bool { return r.Op == "put" && (r.Threads == 16 || r.Repeat == 1) }), edit)
@@ -38,7 +38,7 @@ func defaultSweep(t *testing.T, key string, edit func(*testRecord)) *conclusion.
 	return w
 }
 
-func drawKind(t *testing.T, name string, w *conclusion.Workload, o Options) chart.Figure {
+func drawKind(t *testing.T, name string, w *concluded.Workload, o Options) chart.Figure {
 	t.Helper()
 	k, _ := Find(name)
 	f, err := k.Make(w, o)
@@ -97,7 +97,7 @@ func TestACautionOnOneDrawnRunReachesTheChart(t *testing.T) {
 }
 
 // killedLeaders returns the runs of two stores, with outages in seconds.
-func killedLeaders(t *testing.T, outages ...[]float64) *conclusion.Workload {
+func killedLeaders(t *testing.T, outages ...[]float64) *concluded.Workload {
 	t.Helper()
 	const definition = "name: w\nversion: 1\nsummary: s\nsource: s\nanswers: {figures: [outage]}\nkeys: {space: shared, count: 10}\n" +
 		"values: {size: 1}\nphases: [{name: mix, mix: {set: 1}, for: 60s, faults: [{do: kill, to: leader, at: 10s, for: 30s}]}]"

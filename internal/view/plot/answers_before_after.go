@@ -4,12 +4,12 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/benchctl/benchctl/internal/analysis/comparison"
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/difference"
-	"github.com/benchctl/benchctl/internal/analysis/finding"
-	"github.com/benchctl/benchctl/internal/analysis/setupdiff"
-	"github.com/benchctl/benchctl/internal/analysis/targetcheck"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/difference"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/setupdiff"
+	"github.com/benchctl/benchctl/internal/analysis/judging/targetcheck"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
+	"github.com/benchctl/benchctl/internal/analysis/wording/finding"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
@@ -20,7 +20,7 @@ import (
 
 // isBeforeAndAfter reports whether the runs are of two variants of one store, and the throughput and the p99 can
 // stand for all primary metrics and targets.
-func isBeforeAndAfter(w *conclusion.Workload) bool {
+func isBeforeAndAfter(w *concluded.Workload) bool {
 	if len(variantsOf(w, w.Keys).all) != 2 || selection.Varies(w.Runs, "store") {
 		return false
 	}
@@ -34,7 +34,7 @@ func isBeforeAndAfter(w *conclusion.Workload) bool {
 
 // beforeAndAfterForm has the throughput and the p99 of two variants of one store, with the signed change of each
 // result. It has no mark if the variants cannot be compared.
-func beforeAndAfterForm(w *conclusion.Workload, o Options) (form, error) {
+func beforeAndAfterForm(w *concluded.Workload, o Options) (form, error) {
 	v := variantsOf(w, w.Keys)
 	if len(setupRowsOf(w).stores) != 2 {
 		return form{}, nil
@@ -54,7 +54,7 @@ func beforeAndAfterForm(w *conclusion.Workload, o Options) (form, error) {
 		judged:      w.SummaryOf(d),
 		questions:   []string{"What changed for " + store + " with " + d.Label(1) + "?", "What changed for " + store + "?"},
 	}
-	f.rows = func(shown *conclusion.Workload) setupRows {
+	f.rows = func(shown *concluded.Workload) setupRows {
 		rows := setupRowsOf(w)
 		if v.index(d.Sides[0].Members()[0]) > 0 { // the baseline has the first bar
 			slices.Reverse(rows.stores)

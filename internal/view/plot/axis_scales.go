@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
 	"github.com/benchctl/benchctl/internal/model/dimension"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/stats"
@@ -31,7 +31,7 @@ func LinearScale(unit metric.Unit) chart.Scale {
 }
 
 // onScale replaces the names of presets with their numbers, unless two values would coincide.
-func onScale(w *conclusion.Workload, key string, values []string) []string {
+func onScale(w *concluded.Workload, key string, values []string) []string {
 	numbers := slices.Clone(values)
 	for i, value := range values {
 		if x, ok := w.OnScale(key, value); ok {
@@ -48,7 +48,7 @@ func onScale(w *conclusion.Workload, key string, values []string) []string {
 }
 
 // unitOf returns the unit of a key that is a parameter or a size.
-func unitOf(w *conclusion.Workload, key string) (unit workload.Unit) {
+func unitOf(w *concluded.Workload, key string) (unit workload.Unit) {
 	if key == dimension.NodeMemory.Key {
 		return workload.UnitBytes
 	}

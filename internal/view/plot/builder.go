@@ -6,12 +6,12 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/benchctl/benchctl/internal/analysis/comparison"
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/condition"
-	"github.com/benchctl/benchctl/internal/analysis/difference"
-	"github.com/benchctl/benchctl/internal/analysis/finding"
-	"github.com/benchctl/benchctl/internal/analysis/summary"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/difference"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
+	"github.com/benchctl/benchctl/internal/analysis/wording/condition"
+	"github.com/benchctl/benchctl/internal/analysis/wording/finding"
+	"github.com/benchctl/benchctl/internal/analysis/wording/summary"
 	"github.com/benchctl/benchctl/internal/model/stats"
 	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/moreslices"
@@ -27,8 +27,8 @@ type form struct {
 	axis string // the key along which the places lie, or "" for a row for each setup
 	// brief and full have the series of the brief and the full chart. The default of the first is the main setup along the
 	// axis, and that of the second is all series.
-	brief, full *conclusion.Workload
-	rows        func(shown *conclusion.Workload) setupRows // replaces the default arrangement
+	brief, full *concluded.Workload
+	rows        func(shown *concluded.Workload) setupRows // replaces the default arrangement
 
 	metrics     []workload.MetricName                       // unless the user names others
 	parts       func(workload.MetricName) []comparison.Part // the default is [partsOf]
@@ -53,11 +53,11 @@ type builder struct {
 	form
 	f     chart.Figure
 	o     Options
-	l     *conclusion.Workload
-	shown *conclusion.Workload // has the series that are drawn, with the rounds that are drawn
+	l     *concluded.Workload
+	shown *concluded.Workload // has the series that are drawn, with the rounds that are drawn
 	table setupRows
 
-	unpooled conclusion.Unpooled
+	unpooled concluded.Unpooled
 
 	results []panelValues // those that are drawn
 	without missing
@@ -78,13 +78,13 @@ const (
 
 // drawForm builds the figure of a kind that has a form. If it has too many parts, it loses its last metrics, and then
 // the last panels of its first. It never loses a setup.
-func (k Kind) drawForm(w *conclusion.Workload, o Options) (chart.Figure, error) {
+func (k Kind) drawForm(w *concluded.Workload, o Options) (chart.Figure, error) {
 	if o.inDeck {
 		if err := k.checkSlide(w); err != nil {
 			return chart.Figure{}, err
 		}
 	}
-	k.omits = func(wl *conclusion.Workload, c comparison.Caveat) bool {
+	k.omits = func(wl *concluded.Workload, c comparison.Caveat) bool {
 		labelled := c.Code == warning.MixedTLS.Code && k.Name == "sweep" && slices.Contains(sweptSettings(wl.Runs), selection.OptionPrefix+"tls")
 		return labelled || isOfIntervals(wl, c)
 	}
@@ -144,7 +144,7 @@ func (b *builder) shorterCounts() (counts []int) {
 }
 
 // draw builds a figure with at most some number of results.
-func (k Kind) draw(w *conclusion.Workload, o Options, described form, results int) (*builder, error) {
+func (k Kind) draw(w *concluded.Workload, o Options, described form, results int) (*builder, error) {
 	b := &builder{form: described, f: figure("", described.subtitle, w), o: o, l: w, unpooled: w.Unpooled()}
 	b.f.Notes = slices.Clone(described.notes)
 	requested, err := requestedMetrics(w, o.Metric)

@@ -4,15 +4,15 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/condition"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
+	"github.com/benchctl/benchctl/internal/analysis/wording/condition"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/chart"
 )
 
 // figure returns a figure with the caption that all kinds share. The title is a claim, or "" for the kind's
 // question. `shows` follows the conditions in the subtitle.
-func figure(title, shows string, w *conclusion.Workload) chart.Figure {
+func figure(title, shows string, w *concluded.Workload) chart.Figure {
 	data := w.Ref() + " · " + format.Count(w.Compared, "run")
 	dates := condition.Dates(w)
 	if dates != "" {
@@ -26,7 +26,7 @@ func figure(title, shows string, w *conclusion.Workload) chart.Figure {
 }
 
 // sources lists the sources of imported results.
-func sources(w *conclusion.Workload) []string {
+func sources(w *concluded.Workload) []string {
 	var all []string
 	for _, r := range w.Runs {
 		if r.Origin != nil {

@@ -5,9 +5,9 @@ import (
 	"math"
 	"slices"
 
-	"github.com/benchctl/benchctl/internal/analysis/comparison"
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/reader"
+	"github.com/benchctl/benchctl/internal/analysis/choosing/reader"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
 	"github.com/benchctl/benchctl/internal/model/stats"
 	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
@@ -15,7 +15,7 @@ import (
 	"github.com/benchctl/benchctl/internal/workload"
 )
 
-func cdfForm(w *conclusion.Workload, _ Options) (form, error) {
+func cdfForm(w *concluded.Workload, _ Options) (form, error) {
 	return percentilesForm(w, w.Parts, (*builder).distributions), nil
 }
 
@@ -114,7 +114,7 @@ func arrangeInRows(above, below []chart.Panel) (panels []chart.Panel, columns in
 // distribution returns the average across runs of each latency percentile. It stops at the first
 // percentile for which any run has too few samples, because an average of the remaining runs could
 // make the curve go backwards.
-func distribution(w *conclusion.Workload, s *comparison.Series, of comparison.Part, labelled []workload.MetricName) []chart.Point {
+func distribution(w *concluded.Workload, s *comparison.Series, of comparison.Part, labelled []workload.MetricName) []chart.Point {
 	o := s.Operation(of)
 	if o == nil {
 		return nil

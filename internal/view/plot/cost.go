@@ -4,9 +4,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/benchctl/benchctl/internal/analysis/comparison"
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/sizing"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/judging/sizing"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/stats"
 	"github.com/benchctl/benchctl/internal/moreslices"
@@ -17,7 +17,7 @@ import (
 
 // resourceUsage shows the servers' resource usage by setup and phase: CPU time and bytes written per
 // successful operation, and total peak memory. With node limits, it shows the busiest node against them instead.
-func resourceUsage(w *conclusion.Workload, o Options) (chart.Figure, error) {
+func resourceUsage(w *concluded.Workload, o Options) (chart.Figure, error) {
 	requested, err := requestedMetrics(w, o.Metric)
 	if err != nil {
 		return chart.Figure{}, err

@@ -4,9 +4,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/benchctl/benchctl/internal/analysis/comparison"
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/targetcheck"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/judging/targetcheck"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
 	"github.com/benchctl/benchctl/internal/model/dimension"
 	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
@@ -17,7 +17,7 @@ import (
 // Fitting returns the default chart for a workload, with its options. A sizing and a capacity search have
 // their own. Other runs get the form that the workload declares if they allow it, or else lines over
 // what the user has swept, or else bars.
-func Fitting(w *conclusion.Workload) (Kind, Options) {
+func Fitting(w *concluded.Workload) (Kind, Options) {
 	if w.AboutSizing() {
 		return OfSizing()[0].Kind, Options{}
 	}
@@ -47,7 +47,7 @@ func Fitting(w *conclusion.Workload) (Kind, Options) {
 
 // declared returns the kind that draws the form of a workload's chart, and the axis of a sweep. The kind has no name
 // if the form is bars, or if the runs do not allow the form.
-func declared(w *conclusion.Workload) (kind Kind, over string) {
+func declared(w *concluded.Workload) (kind Kind, over string) {
 	var name string
 	switch form := w.Answers.Chart; {
 	case form == workload.ChartSweep && selection.Differs(w.Runs, declaredAxis(w)) && !variesHardware(w):
@@ -71,12 +71,12 @@ func declared(w *conclusion.Workload) (kind Kind, over string) {
 func isPruned(r *comparison.ComparedRun) bool { return !r.PrunedAt.IsZero() }
 
 // declaredAxis returns the key of the sweep that a workload declares.
-func declaredAxis(w *conclusion.Workload) string {
+func declaredAxis(w *concluded.Workload) string {
 	return format.If(w.Answers.Over != workload.OverThreads, selection.ParamPrefix) + w.Answers.Over
 }
 
 // sweptAxes returns the parameters and the emulated latencies that vary.
-func sweptAxes(w *conclusion.Workload) []string {
+func sweptAxes(w *concluded.Workload) []string {
 	return moreslices.Filter(w.Keys, func(key string) bool {
 		return strings.HasPrefix(key, selection.ParamPrefix) || slices.Contains(dimension.AxisKeys(), key)
 	})
@@ -84,7 +84,7 @@ func sweptAxes(w *conclusion.Workload) []string {
 
 // For returns the chart to draw of a workload. The kind "answers" has the form that the workload declares,
 // unless the user asks for certain bars, or for the change between two variants of a store, or the form would omit a setup.
-func (c Chosen) For(w *conclusion.Workload) Chosen {
+func (c Chosen) For(w *concluded.Workload) Chosen {
 	if c.Name != "answers" || c.Bars || c.Options.Metric != "" || c.Options.Published || w.AboutSizing() || isBeforeAndAfter(w.Basis()) {
 		return c
 	}
@@ -101,7 +101,7 @@ func (c Chosen) For(w *conclusion.Workload) Chosen {
 }
 
 // sweepOfHardware returns the sweep over the only emulated latency that varies. The kind has no name if several do.
-func sweepOfHardware(w *conclusion.Workload) (kind Kind, over string) {
+func sweepOfHardware(w *concluded.Workload) (kind Kind, over string) {
 	keys := moreslices.Filter(targetcheck.LatencyKeys, func(key string) bool { return selection.Differs(w.Runs, key) })
 	if len(keys) != 1 {
 		return Kind{}, ""
@@ -111,6 +111,6 @@ func sweepOfHardware(w *conclusion.Workload) (kind Kind, over string) {
 }
 
 // onlyPerThread reports whether throughput per thread is the only primary metric.
-func onlyPerThread(w *conclusion.Workload) bool {
+func onlyPerThread(w *concluded.Workload) bool {
 	return slices.Equal(w.Answers.Figures, []workload.MetricName{workload.FigurePerThread})
 }

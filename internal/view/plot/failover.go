@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/finding"
-	"github.com/benchctl/benchctl/internal/analysis/sizing"
+	"github.com/benchctl/benchctl/internal/analysis/judging/sizing"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
+	"github.com/benchctl/benchctl/internal/analysis/wording/finding"
 	"github.com/benchctl/benchctl/internal/model/stats"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/chart"
@@ -15,7 +15,7 @@ import (
 
 func hasOutages(c *sizing.Candidate) bool { return len(c.Outages) > 0 }
 
-func withFailover(w *conclusion.Workload) error {
+func withFailover(w *concluded.Workload) error {
 	err := withSizing(w)
 	if err != nil || slices.ContainsFunc(w.ShownSizing().Verdict.Sizing.Candidates, hasOutages) {
 		return err
@@ -24,7 +24,7 @@ func withFailover(w *conclusion.Workload) error {
 }
 
 // failover draws what the clients went through. If that is unknown, it draws each candidate's longest outage.
-func failover(w *conclusion.Workload, o Options) (chart.Figure, error) {
+func failover(w *concluded.Workload, o Options) (chart.Figure, error) {
 	s := w.Verdict.Sizing
 	if len(s.FailoverExamples()) > 0 {
 		return failoverOfClients(w, o.Brief), nil

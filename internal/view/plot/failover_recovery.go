@@ -5,11 +5,11 @@ import (
 	"slices"
 	"time"
 
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/condition"
-	"github.com/benchctl/benchctl/internal/analysis/finding"
-	"github.com/benchctl/benchctl/internal/analysis/sizing"
-	"github.com/benchctl/benchctl/internal/analysis/targetcheck"
+	"github.com/benchctl/benchctl/internal/analysis/judging/sizing"
+	"github.com/benchctl/benchctl/internal/analysis/judging/targetcheck"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
+	"github.com/benchctl/benchctl/internal/analysis/wording/condition"
+	"github.com/benchctl/benchctl/internal/analysis/wording/finding"
 	"github.com/benchctl/benchctl/internal/model/stats"
 	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
@@ -22,7 +22,7 @@ import (
 const failoverQuestion = "How long do clients wait when the leader fails?"
 
 // failoverOfClients shows when each group of clients had recovered. A brief chart has only these times.
-func failoverOfClients(w *conclusion.Workload, brief bool) chart.Figure {
+func failoverOfClients(w *concluded.Workload, brief bool) chart.Figure {
 	s := w.Verdict.Sizing
 	examples := s.FailoverExamples()
 	found := finding.FailuresOf(examples)

@@ -5,9 +5,9 @@ import (
 	"strings"
 	"time"
 
-	"github.com/benchctl/benchctl/internal/analysis/comparison"
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
+	"github.com/benchctl/benchctl/internal/analysis/wording/finding"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/chart"
@@ -15,7 +15,7 @@ import (
 )
 
 // faultsForm has each series' writes after the faults of each phase, on one time axis. Without samples, it has bars.
-func faultsForm(w *conclusion.Workload, o Options) (form, error) {
+func faultsForm(w *concluded.Workload, o Options) (form, error) {
 	f := form{metrics: []workload.MetricName{workload.FigureOutage}, whole: true, mark: (*builder).faultStrips, subtitle: stateUndecided(w)}
 	if primary := primaryOf(w); primary[0].OfFaults() {
 		f.metrics = slices.Compact(append(primary, workload.FigureOutage))

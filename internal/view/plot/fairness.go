@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/benchctl/benchctl/internal/analysis/comparison"
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
 	"github.com/benchctl/benchctl/internal/model/stats"
 	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
@@ -19,7 +19,7 @@ import (
 
 // fairness shows two things for each operation: each thread's successful operations
 // relative to an equal share, and each thread's p99 latency.
-func fairness(w *conclusion.Workload, _ Options) (chart.Figure, error) {
+func fairness(w *concluded.Workload, _ Options) (chart.Figure, error) {
 	w, alone := multiThreaded(w)
 	axis, starts := threadAxis(w)
 	var shares, slowest []chart.Panel
@@ -84,7 +84,7 @@ func stateShares(panels []chart.Panel) string {
 }
 
 // severalThreads rejects a workload whose runs all have one thread.
-func severalThreads(w *conclusion.Workload) error {
+func severalThreads(w *concluded.Workload) error {
 	if wl, _ := multiThreaded(w); len(wl.Series) == 0 {
 		err := usererr.Errorf(ErrOneThread, "all selected runs have one thread, but fairness needs runs with several threads")
 		return usererr.With(usererr.RunThreadCounts, err)
@@ -97,7 +97,7 @@ var ErrOneThread = errors.New("one thread")
 
 // multiThreaded returns the workload without its single-threaded series, and the number of series
 // removed.
-func multiThreaded(w *conclusion.Workload) (some *conclusion.Workload, alone int) {
+func multiThreaded(w *concluded.Workload) (some *concluded.Workload, alone int) {
 	of := w.Copy()
 	of.Series = moreslices.Filter(w.Series, func(s *comparison.Series) bool {
 		return slices.ContainsFunc(s.Rows, func(r *comparison.Row) bool { return r.Threads > 1 })
@@ -112,7 +112,7 @@ func hasThreadP99(p chart.Panel) bool {
 
 // threadAxis gives each series its own stretch of the axis with one label, so that no series hides another. It returns
 // the position of each series' first thread.
-func threadAxis(w *conclusion.Workload) (axis *chart.Axis, starts []float64) {
+func threadAxis(w *concluded.Workload) (axis *chart.Axis, starts []float64) {
 	lasts := make([]int, len(w.Series))
 	for i, s := range w.Series {
 		for _, r := range s.Rows {
@@ -136,7 +136,7 @@ func threadAxis(w *conclusion.Workload) (axis *chart.Axis, starts []float64) {
 type byThread struct{ share, p99 []chart.Point }
 
 // threadsOf computes a series' per-thread points. The first thread is at `start`.
-func threadsOf(w *conclusion.Workload, s *comparison.Series, of comparison.Part, start float64) byThread {
+func threadsOf(w *concluded.Workload, s *comparison.Series, of comparison.Part, start float64) byThread {
 	var shares, p99s [][]float64 // by thread, and then by run
 	for _, totals := range totalsOf(w, s, of) {
 		ops := int64(0)
@@ -165,7 +165,7 @@ func threadsOf(w *conclusion.Workload, s *comparison.Series, of comparison.Part,
 }
 
 // totalsOf returns the per-thread totals of each run in which any operation succeeded.
-func totalsOf(w *conclusion.Workload, s *comparison.Series, of comparison.Part) [][]comparison.ThreadTotal {
+func totalsOf(w *concluded.Workload, s *comparison.Series, of comparison.Part) [][]comparison.ThreadTotal {
 	o := s.Operation(of)
 	if o == nil {
 		return nil
@@ -191,7 +191,7 @@ func jain(totals []comparison.ThreadTotal) float64 {
 }
 
 // stateJain puts the lowest Jain fairness index into the subtitle, and that of each series into the caption.
-func stateJain(f *chart.Figure, w *conclusion.Workload, parts []comparison.Part) {
+func stateJain(f *chart.Figure, w *concluded.Workload, parts []comparison.Part) {
 	type index struct {
 		name  string
 		value float64

@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/benchctl/benchctl/internal/analysis/comparison"
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/condition"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
+	"github.com/benchctl/benchctl/internal/analysis/wording/condition"
 	"github.com/benchctl/benchctl/internal/model/stats"
 	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
@@ -15,14 +15,14 @@ import (
 )
 
 // useBriefFooter makes a finished figure a slide. Its subtitle has some kinds of conditions.
-func useBriefFooter(f *chart.Figure, drawn *conclusion.Workload, stated ...condition.Kind) {
+func useBriefFooter(f *chart.Figure, drawn *concluded.Workload, stated ...condition.Kind) {
 	f.Brief = cmp.Or(f.Brief, &chart.Brief{})
 	f.Finding = nil
 	writeFooter(f, drawn, stated...)
 }
 
 // writeFooter adds the origin, the test bed and the date to a figure whose subtitle has some kinds of conditions.
-func writeFooter(f *chart.Figure, drawn *conclusion.Workload, stated ...condition.Kind) {
+func writeFooter(f *chart.Figure, drawn *concluded.Workload, stated ...condition.Kind) {
 	for _, text := range []string{condition.StateOrigin(drawn.Runs), condition.StateFailover(drawn.Runs)} {
 		if text != "" { // it may begin with a store's name, which keeps its case
 			f.Subtitle = strings.TrimSpace(asSentence(f.Subtitle) + " " + text)
@@ -61,7 +61,7 @@ func setWording(f *chart.Figure, text, sentence string) {
 }
 
 // describeAverages says how the runs were combined.
-func (k Kind) describeAverages(f chart.Figure, drawn *conclusion.Workload) string {
+func (k Kind) describeAverages(f chart.Figure, drawn *concluded.Workload) string {
 	if f.Single() || len(drawn.Runs) == len(drawn.Series) {
 		return "Each value is from one run."
 	}
@@ -69,7 +69,7 @@ func (k Kind) describeAverages(f chart.Figure, drawn *conclusion.Workload) strin
 }
 
 // countRuns is like runsPerSeries, and names a cluster size that alone was measured only once.
-func countRuns(w *conclusion.Workload) string {
+func countRuns(w *concluded.Workload) string {
 	i := slices.IndexFunc(w.Series, func(s *comparison.Series) bool { return s.Runs == 1 })
 	if i < 0 {
 		return runsPerSeries(w)
@@ -84,7 +84,7 @@ func countRuns(w *conclusion.Workload) string {
 }
 
 // averagesIn returns the kinds of average that a figure shows.
-func (k Kind) averagesIn(f chart.Figure, w *conclusion.Workload) stats.AverageKinds {
+func (k Kind) averagesIn(f chart.Figure, w *concluded.Workload) stats.AverageKinds {
 	kinds := stats.AverageKindsOf(f.Estimates()...)
 	if k.Name == "cdf" || k.Name == "grid" || k.Name == "verdict" && f.Tables == nil { // their marks keep no averages
 		kinds = stats.AverageKindsOf()
@@ -98,7 +98,7 @@ func (k Kind) averagesIn(f chart.Figure, w *conclusion.Workload) stats.AverageKi
 }
 
 // runsPerSeries formats the number of runs in a series, as in "6 runs" or "4 to 6 runs".
-func runsPerSeries(w *conclusion.Workload) string {
+func runsPerSeries(w *concluded.Workload) string {
 	var counts []int
 	for _, s := range w.Series {
 		counts = append(counts, s.Runs)

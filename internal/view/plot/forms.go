@@ -7,11 +7,11 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/benchctl/benchctl/internal/analysis/comparison"
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/condition"
-	"github.com/benchctl/benchctl/internal/analysis/finding"
-	"github.com/benchctl/benchctl/internal/analysis/summary"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
+	"github.com/benchctl/benchctl/internal/analysis/wording/condition"
+	"github.com/benchctl/benchctl/internal/analysis/wording/finding"
+	"github.com/benchctl/benchctl/internal/analysis/wording/summary"
 	"github.com/benchctl/benchctl/internal/model/dimension"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/moreslices"
@@ -26,7 +26,7 @@ import (
 // This file describes the kinds that the builder draws.
 
 // answersForm has bars of a workload's primary metrics. The brief chart has the main setup, also with shared connections.
-func answersForm(w *conclusion.Workload, o Options) (form, error) {
+func answersForm(w *concluded.Workload, o Options) (form, error) {
 	if o.Metric == "" && !o.Published && !o.inDeck && isBeforeAndAfter(w) {
 		change, err := beforeAndAfterForm(w, o)
 		if change.mark != nil || err != nil {
@@ -44,7 +44,7 @@ func answersForm(w *conclusion.Workload, o Options) (form, error) {
 	if o.Brief && !hasFiniteValue(f.brief, f.metrics) { // every run has a throughput
 		f.metrics = appendOnce(f.metrics, workload.FigureThroughput)
 	}
-	f.rows = func(shown *conclusion.Workload) setupRows {
+	f.rows = func(shown *concluded.Workload) setupRows {
 		const barsOnPage = 15
 		rows := setupRowsOf(shown)
 		if len(rows.names)*len(rows.stores) > barsOnPage { // the first part has the main setup
@@ -61,12 +61,12 @@ func answersForm(w *conclusion.Workload, o Options) (form, error) {
 	return f, err
 }
 
-func primaryOf(w *conclusion.Workload) []workload.MetricName {
+func primaryOf(w *concluded.Workload) []workload.MetricName {
 	return []workload.MetricName{workload.MetricName(w.Primary().Name)}
 }
 
 // askOfStores returns the title of bars that answer no question of the workload. It names the stores and the workload, as far as they fit.
-func askOfStores(w *conclusion.Workload) string {
+func askOfStores(w *concluded.Workload) string {
 	stores := w.Names.Each(w.Names.Sorted(selection.ValuesOf(w.Runs, "store")))
 	named := "How do " + finding.List(stores) + " compare"
 	counted := "How do " + format.Count(len(stores), "store") + " compare"
@@ -78,7 +78,7 @@ func askOfStores(w *conclusion.Workload) string {
 }
 
 // boxplotForm has the repeats of each series in the workload's primary metrics, or in throughput per thread and p99 latency.
-func boxplotForm(w *conclusion.Workload, _ Options) (form, error) {
+func boxplotForm(w *concluded.Workload, _ Options) (form, error) {
 	f := form{metrics: primaryMetrics(w, Options{}), mark: (*builder).boxes, subtitle: "each dot is one run, and the number is their median"}
 	if onlyPerThread(w) {
 		f.metrics = []workload.MetricName{workload.FigurePerThread, workload.FigureP99}
@@ -87,7 +87,7 @@ func boxplotForm(w *conclusion.Workload, _ Options) (form, error) {
 }
 
 // alongForm has a line of the primary metric for each store and setting, over the values of a key.
-func alongForm(w *conclusion.Workload, key string) form {
+func alongForm(w *concluded.Workload, key string) form {
 	f := form{axis: key, metrics: primaryOf(w), compared: "values", mark: (*builder).lines, ranks: primaryOf(w)}
 	if key == "threads" || key == "nodes" {
 		f.compared = strings.TrimSuffix(key, "s") + " counts"
@@ -97,7 +97,7 @@ func alongForm(w *conclusion.Workload, key string) form {
 
 const threadsQuestion = "What do more threads change?"
 
-func threadsForm(w *conclusion.Workload, _ Options) (form, error) {
+func threadsForm(w *concluded.Workload, _ Options) (form, error) {
 	f := alongForm(w, "threads")
 	f.full = underLowest(w)
 	if setupsOf(w) == nil {
@@ -111,7 +111,7 @@ var ErrOneNumber = errors.New("one number")
 
 // replicationForm has bars for each cluster size. On shared cores, the busiest node's CPU time leads, because throughput
 // would mostly show how the cores were divided. The median latency of writes follows, because a cost omits all waiting.
-func replicationForm(w *conclusion.Workload, o Options) (form, error) {
+func replicationForm(w *concluded.Workload, o Options) (form, error) {
 	if !selection.Differs(w.Runs, "nodes") {
 		return form{}, usererr.With(usererr.RunNodeCounts,
 			usererr.Errorf(ErrOneNumber, "all selected runs have %s, but this chart needs several cluster sizes", format.Count(w.Runs[0].Nodes, "node")))
@@ -150,7 +150,7 @@ func replicationForm(w *conclusion.Workload, o Options) (form, error) {
 }
 
 // leadsWithCost reports whether the nodes shared their cores, and their CPU time is known.
-func leadsWithCost(w *conclusion.Workload) bool {
+func leadsWithCost(w *concluded.Workload) bool {
 	found := w.Summary.Findings
 	if setupsOf(w) != nil {
 		return found.BySetup.Replication != nil && found.BySetup.Replication.ByCost
@@ -193,7 +193,7 @@ func (b *builder) addLoneWrites() error {
 }
 
 // sweepForm has the primary metrics over a parameter, an emulated latency, the thread count, the node count or an option.
-func sweepForm(w *conclusion.Workload, o Options) (form, error) {
+func sweepForm(w *concluded.Workload, o Options) (form, error) {
 	varied := w.Summary.Findings.Variation
 	if o.ofSettings() && (varied != nil || len(sweptSettings(w.Runs)) > 0) {
 		return settingsForm(w, o), nil
@@ -223,7 +223,7 @@ func sweepForm(w *conclusion.Workload, o Options) (form, error) {
 }
 
 // settingsForm has a bar for each store and each value of the varied settings, which need not have a scale.
-func settingsForm(w *conclusion.Workload, o Options) form {
+func settingsForm(w *concluded.Workload, o Options) form {
 	f := form{metrics: []workload.MetricName{leadingMetric(w, o)}, compared: "values", mark: (*builder).bars}
 	keys := sweptSettings(w.Runs)
 	f.brief = withMainSetup(w, keys...)
@@ -244,7 +244,7 @@ func askOfSettings(keys []string) string {
 }
 
 // tradeoffForm has latency against throughput, with a point for each thread count or value of a parameter.
-func tradeoffForm(w *conclusion.Workload, o Options) (form, error) {
+func tradeoffForm(w *concluded.Workload, o Options) (form, error) {
 	key, err := swept(w.Runs, o.Over)
 	if errors.Is(err, ErrNothingSwept) || err == nil && o.Over == "" && key == "nodes" {
 		key = "threads" // one point per series
@@ -272,7 +272,7 @@ func everyPart(parts []comparison.Part) func(workload.MetricName) []comparison.P
 var percentiles = []workload.MetricName{workload.FigureP50, workload.FigureP90, workload.FigureP99, workload.FigureP999, workload.FigureMax}
 
 // percentilesForm has all percentiles of some operations, and ranks the stores by their p99, or else by their p50.
-func percentilesForm(w *conclusion.Workload, parts []comparison.Part, mark func(*builder)) form {
+func percentilesForm(w *concluded.Workload, parts []comparison.Part, mark func(*builder)) form {
 	f := form{metrics: percentiles, parts: everyPart(parts), whole: true, mark: mark, ranks: []workload.MetricName{workload.FigureP99, workload.FigureP50}}
 	var nouns []string
 	for _, p := range parts {
@@ -286,7 +286,7 @@ func percentilesForm(w *conclusion.Workload, parts []comparison.Part, mark func(
 }
 
 // latencyForm has bars for one setup, and lines against the thread count for a matrix. Other setups have lines through their percentiles.
-func latencyForm(w *conclusion.Workload, o Options) (form, error) {
+func latencyForm(w *concluded.Workload, o Options) (form, error) {
 	parts := w.Parts
 	if o.Brief && !o.Floor {
 		parts = withAllOperations(w).Answering()
@@ -317,7 +317,7 @@ func latencyForm(w *conclusion.Workload, o Options) (form, error) {
 }
 
 // hardwareForm has the main setup under each emulated latency, as lines or, in the brief chart, as bars with their leads.
-func hardwareForm(w *conclusion.Workload, o Options) (form, error) {
+func hardwareForm(w *concluded.Workload, o Options) (form, error) {
 	axes, setups := w.Summary.OverHardware()
 	if setups == nil {
 		return form{}, usererr.Errorf(ErrBrief, "this chart needs several stores under several emulated latencies")
@@ -326,7 +326,7 @@ func hardwareForm(w *conclusion.Workload, o Options) (form, error) {
 	main := withSetups(w, setups)
 	f := form{brief: main, full: main, metrics: primaryOf(w), mark: (*builder).bars, ranks: primaryOf(w)}
 	f.questions = []string{format.If(o.Metric == "", w.Answers.Question)}
-	f.rows = func(*conclusion.Workload) setupRows { return hardwareRows(main, axes, setups) }
+	f.rows = func(*concluded.Workload) setupRows { return hardwareRows(main, axes, setups) }
 	if !o.Brief {
 		f.mark = func(b *builder) { b.hardwareLines(axes, setups) }
 	}

@@ -4,8 +4,8 @@ import (
 	"slices"
 
 	"github.com/benchctl/benchctl/core/sample"
-	"github.com/benchctl/benchctl/internal/analysis/comparison"
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/workload"
@@ -15,7 +15,7 @@ import (
 // This file chooses the metrics that a chart has unless the user names others.
 
 // primaryMetrics returns the metric that ranks the stores, and the workload's other `answers`.
-func primaryMetrics(w *conclusion.Workload, o Options) []workload.MetricName {
+func primaryMetrics(w *concluded.Workload, o Options) []workload.MetricName {
 	if o.Brief {
 		return briefMetrics(w, o)
 	}
@@ -30,7 +30,7 @@ func primaryMetrics(w *conclusion.Workload, o Options) []workload.MetricName {
 }
 
 // leadingMetric returns the primary metric, or the outage if the results open with that and no target leads.
-func leadingMetric(w *conclusion.Workload, o Options) workload.MetricName {
+func leadingMetric(w *concluded.Workload, o Options) workload.MetricName {
 	switch {
 	case o.Brief && w.AboutOutages() && !primaryOf(w)[0].OfFaults() && w.Lead.Figure == "":
 		return workload.FigureOutage
@@ -48,7 +48,7 @@ const (
 // briefMetrics returns the leading metric, and the next of the workload's `answers`, the most important first.
 // It omits the throughput that the workload prescribes, the latencies that have a slide of their own,
 // and memory that an option sets.
-func briefMetrics(w *conclusion.Workload, o Options) []workload.MetricName {
+func briefMetrics(w *concluded.Workload, o Options) []workload.MetricName {
 	figures := []workload.MetricName{leadingMetric(w, o)}
 	if figures[0] == workload.FigureOutage {
 		figures = slices.Concat(figures, leadingPeriods(w), []workload.MetricName{workload.FigureRecovery})
@@ -88,7 +88,7 @@ func isRecipe(p comparison.Part) bool {
 }
 
 // leadingPeriods returns the metrics that describe the workload's planned actions, such as the stall of a defragmentation.
-func leadingPeriods(w *conclusion.Workload) (figures []workload.MetricName) {
+func leadingPeriods(w *concluded.Workload) (figures []workload.MetricName) {
 	for _, m := range metric.Periods() {
 		if slices.ContainsFunc(w.Runs, func(r *comparison.ComparedRun) bool { return slices.ContainsFunc(r.Faults, m.LeadsAfter) }) {
 			figures = append(figures, workload.MetricName(m.Name))
@@ -99,7 +99,7 @@ func leadingPeriods(w *conclusion.Workload) (figures []workload.MetricName) {
 
 // defaultThroughput returns the total, unless the workload itself lists the throughput per
 // thread. Published results are per thread.
-func defaultThroughput(w *conclusion.Workload, o Options) workload.MetricName {
+func defaultThroughput(w *concluded.Workload, o Options) workload.MetricName {
 	asked := w.Answers.Declared && w.Answers.Has(workload.FigurePerThread)
 	known := !slices.Contains(selection.ValuesOf(w.Runs, "threads"), "") // an import may lack the thread count
 	if known && (asked || o.Published) {
@@ -110,7 +110,7 @@ func defaultThroughput(w *conclusion.Workload, o Options) workload.MetricName {
 
 // sweptMetrics returns the primary metric and the other `answers`, with the latencies together.
 // If the only one is throughput per thread, it returns total throughput and p99 latency, which are more informative.
-func sweptMetrics(w *conclusion.Workload) (figures []workload.MetricName) {
+func sweptMetrics(w *concluded.Workload) (figures []workload.MetricName) {
 	if onlyPerThread(w) {
 		return []workload.MetricName{workload.FigureThroughput, workload.FigureP99}
 	}
@@ -152,7 +152,7 @@ func keyLatencies(latencies []workload.MetricName) []workload.MetricName {
 }
 
 // lineLatencies returns the percentiles of a chart with lines.
-func lineLatencies(w *conclusion.Workload, parts []comparison.Part) []workload.MetricName {
+func lineLatencies(w *concluded.Workload, parts []comparison.Part) []workload.MetricName {
 	if needsMedian(w, parts) {
 		return []workload.MetricName{workload.FigureP99, workload.FigureP50}
 	}
@@ -161,7 +161,7 @@ func lineLatencies(w *conclusion.Workload, parts []comparison.Part) []workload.M
 
 // needsMedian reports whether the median joins the p99: if both fit one row, if it ranks the stores or has a target, or if
 // some series has too few samples for the p99.
-func needsMedian(w *conclusion.Workload, parts []comparison.Part) bool {
+func needsMedian(w *concluded.Workload, parts []comparison.Part) bool {
 	lacksTail := func(s *comparison.Series) bool {
 		return slices.ContainsFunc(parts, func(p comparison.Part) bool { return s.Operation(p) != nil && s.Answer(workload.FigureP99, p).N == 0 })
 	}
@@ -169,7 +169,7 @@ func needsMedian(w *conclusion.Workload, parts []comparison.Part) bool {
 	return len(parts) == 1 || decides || slices.ContainsFunc(w.Series, lacksTail)
 }
 
-func hasFiniteValue(w *conclusion.Workload, figures []workload.MetricName) bool {
+func hasFiniteValue(w *concluded.Workload, figures []workload.MetricName) bool {
 	for _, of := range figures {
 		for _, part := range partsOf(w, of) {
 			if slices.ContainsFunc(w.Series, func(s *comparison.Series) bool { return answer(s, of, part).N > 0 && isFinite(answer(s, of, part)) }) {

@@ -8,10 +8,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/benchctl/benchctl/internal/analysis/comparison"
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/difference"
-	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/difference"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
+	"github.com/benchctl/benchctl/internal/analysis/wording/finding"
 	"github.com/benchctl/benchctl/internal/model/dimension"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/moreslices"
@@ -25,7 +25,7 @@ import (
 // grid shows one metric against two swept keys. Any other keys that vary define the sides.
 // Each side has a panel of values. Each store except the baseline also has a panel of ratios for
 // each setup. For a per-operation metric, each operation gets a row of these panels.
-func grid(w *conclusion.Workload, o Options) (chart.Figure, error) {
+func grid(w *concluded.Workload, o Options) (chart.Figure, error) {
 	x, y, err := gridAxes(w.Runs, o.Over)
 	if err != nil {
 		return chart.Figure{}, err
@@ -128,7 +128,7 @@ func gridAxes(runs []*comparison.ComparedRun, over string) (x, y string, err err
 }
 
 // gridSides compares the sides that the keys define. It returns nil if there is only one side.
-func gridSides(w *conclusion.Workload, keys []string, o Options) (*difference.Differences, error) {
+func gridSides(w *concluded.Workload, keys []string, o Options) (*difference.Differences, error) {
 	switch {
 	case len(keys) == 0 && o.Versus != "":
 		return nil, usererr.Errorf(ErrBy, "cannot compare with %s: the selected runs differ only along the grid's axes", o.Versus)
@@ -151,7 +151,7 @@ func gridSides(w *conclusion.Workload, keys []string, o Options) (*difference.Di
 
 // sideKeys returns the keys whose values are compared in otherwise equal setups: the store and the keys that only follow
 // it, or else the variants of the only store, or else all keys that leave the load unchanged.
-func sideKeys(w *conclusion.Workload, keys []string) []string {
+func sideKeys(w *concluded.Workload, keys []string) []string {
 	if slices.Contains(keys, "store") {
 		return moreslices.Filter(keys, func(key string) bool { return !variesInAStore(w.Runs, key) })
 	}
@@ -164,7 +164,7 @@ func sideKeys(w *conclusion.Workload, keys []string) []string {
 
 // plane places the values of a metric on a grid.
 type plane struct {
-	l             *conclusion.Workload
+	l             *concluded.Workload
 	of            workload.MetricName
 	x, y          string
 	columns, rows []string // the values of x and y

@@ -4,18 +4,18 @@ import (
 	"errors"
 	"slices"
 
-	"github.com/benchctl/benchctl/internal/analysis/comparison"
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/difference"
-	"github.com/benchctl/benchctl/internal/analysis/finding"
-	"github.com/benchctl/benchctl/internal/analysis/targetcheck"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/difference"
+	"github.com/benchctl/benchctl/internal/analysis/judging/targetcheck"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
+	"github.com/benchctl/benchctl/internal/analysis/wording/finding"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/chart"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
 // variesHardware reports whether the main setup was measured under several emulated latencies.
-func variesHardware(w *conclusion.Workload) bool {
+func variesHardware(w *concluded.Workload) bool {
 	if !slices.ContainsFunc(targetcheck.LatencyKeys, func(key string) bool { return slices.Contains(w.Keys, key) }) {
 		return false
 	}
@@ -23,7 +23,7 @@ func variesHardware(w *conclusion.Workload) bool {
 	return setups != nil
 }
 
-func withHardware(w *conclusion.Workload) error {
+func withHardware(w *concluded.Workload) error {
 	if !variesHardware(w.Basis()) {
 		return errors.New("this chart needs several stores that were each measured with the same emulated disks, fsync latencies or distances; " +
 			"plot a sweep for one store")
@@ -32,7 +32,7 @@ func withHardware(w *conclusion.Workload) error {
 }
 
 // hardwareRows has a row for each emulated latency.
-func hardwareRows(w *conclusion.Workload, axes finding.Axes, setups []*difference.Setup) (rows setupRows) {
+func hardwareRows(w *concluded.Workload, axes finding.Axes, setups []*difference.Setup) (rows setupRows) {
 	for _, setup := range setups {
 		rows.names = append(rows.names, format.Capitalize(axes.Name(setup.Run.Latencies())))
 	}
@@ -81,7 +81,7 @@ func (b *builder) hardwareLines(axes finding.Axes, setups []*difference.Setup) {
 }
 
 // underLowest narrows a matrix that varies the hardware to the lowest emulated latencies.
-func underLowest(w *conclusion.Workload) *conclusion.Workload {
+func underLowest(w *concluded.Workload) *concluded.Workload {
 	if !variesHardware(w) {
 		return w
 	}

@@ -5,9 +5,9 @@ import (
 	"math"
 	"slices"
 
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/finding"
-	"github.com/benchctl/benchctl/internal/analysis/sizing"
+	"github.com/benchctl/benchctl/internal/analysis/judging/sizing"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
+	"github.com/benchctl/benchctl/internal/analysis/wording/finding"
 	"github.com/benchctl/benchctl/internal/model/stats"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/chart"
@@ -16,7 +16,7 @@ import (
 )
 
 // headroom draws each candidate's worst values over the multiples of the load that were measured. A line never joins two experiments.
-func headroom(w *conclusion.Workload, _ Options) (chart.Figure, error) {
+func headroom(w *concluded.Workload, _ Options) (chart.Figure, error) {
 	s := w.Verdict.Sizing
 	var steps []sizing.CapacityStep
 	axis := &chart.Axis{Unit: chart.Count}
@@ -57,7 +57,7 @@ func headroom(w *conclusion.Workload, _ Options) (chart.Figure, error) {
 }
 
 // headroomTitle states the load that all clusters are known to carry, if that is more than the required one.
-func headroomTitle(w *conclusion.Workload, drawn []sizing.CapacityMeasure) string {
+func headroomTitle(w *concluded.Workload, drawn []sizing.CapacityMeasure) string {
 	targets := nameDrawnTargets(w.Verdict.Sizing, drawn)
 	minimum := math.Inf(1)
 	for _, c := range w.Verdict.Sizing.Candidates {

@@ -3,7 +3,7 @@ package plot
 import (
 	"testing"
 
-	"github.com/benchctl/benchctl/internal/analysis/sizing"
+	"github.com/benchctl/benchctl/internal/analysis/judging/sizing"
 )
 
 func TestACloseStepHidesNoHigherPass(t *testing.T) {

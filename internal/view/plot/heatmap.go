@@ -5,8 +5,8 @@ import (
 	"slices"
 	"time"
 
-	"github.com/benchctl/benchctl/internal/analysis/comparison"
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
 	"github.com/benchctl/benchctl/internal/model/stats"
 	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/view/chart"
@@ -15,7 +15,7 @@ import (
 
 // heatmap shows latency over time. Each series, or each of its client groups, has one panel,
 // which counts the operations of all the series' runs by end time and latency.
-func heatmap(w *conclusion.Workload, _ Options) (chart.Figure, error) {
+func heatmap(w *concluded.Workload, _ Options) (chart.Figure, error) {
 	f := figure("", "", w)
 	axis := &chart.Axis{Unit: chart.Time}
 	edges := rowsOf(w)
@@ -75,7 +75,7 @@ type heat struct {
 }
 
 // heatsOf returns the timeline of each series, split by client group.
-func heatsOf(w *conclusion.Workload) (all []heat) {
+func heatsOf(w *concluded.Workload) (all []heat) {
 	titles := distinctNames(legend(w))
 	for i, s := range w.Series {
 		c := w.Details.Courses[s]
@@ -117,7 +117,7 @@ const (
 
 // rowsOf returns logarithmically spaced row edges that cover all latencies, with as many rows
 // per doubling as fit. The edges are aligned to histogram bucket boundaries.
-func rowsOf(w *conclusion.Workload) []float64 {
+func rowsOf(w *concluded.Workload) []float64 {
 	low, high := int64(math.MaxInt64), int64(0)
 	for _, c := range w.Details.Courses {
 		for _, p := range c.Parts {
@@ -174,7 +174,7 @@ func cells(c *comparison.Course, edges []float64) chart.Cells {
 }
 
 // phaseMarkers returns a line at the start of each phase, if there are several.
-func phaseMarkers(w *conclusion.Workload, c *comparison.Course) (rules chart.Rules) {
+func phaseMarkers(w *concluded.Workload, c *comparison.Course) (rules chart.Rules) {
 	for _, p := range c.Phases {
 		if p.Begun && len(w.Phases) > 1 && slices.Contains(w.Phases, p.Name) {
 			rules.X = append(rules.X, chart.Rule{At: float64(p.Started), Label: p.Name})

@@ -4,8 +4,8 @@ import (
 	"errors"
 	"slices"
 
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/historygate"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
+	"github.com/benchctl/benchctl/internal/analysis/tracking/historygate"
 	"github.com/benchctl/benchctl/internal/text/usererr"
 	"github.com/benchctl/benchctl/internal/view/chart"
 )
@@ -16,13 +16,13 @@ var ErrHistory = errors.New("history over")
 const historyQuestion = "What changed over time?"
 
 // History is like [HistoryOf], for the first of [historygate.History.Topics] that the comparison has.
-func History(c *conclusion.Comparison, h *historygate.History, o Options) (chart.Figure, error) {
+func History(c *concluded.Comparison, h *historygate.History, o Options) (chart.Figure, error) {
 	if len(c.Workloads) == 0 {
 		return chart.Figure{}, usererr.Errorf(ErrHistory, "there is nothing to draw: %s", c.WhyEmpty())
 	}
 	name := c.Workloads[0].Name
 	for _, topic := range slices.Backward(h.Topics()) {
-		if topic.Sizings == nil && slices.ContainsFunc(c.Workloads, func(w *conclusion.Workload) bool { return w.Name == topic.Workload }) {
+		if topic.Sizings == nil && slices.ContainsFunc(c.Workloads, func(w *concluded.Workload) bool { return w.Name == topic.Workload }) {
 			name = topic.Workload
 		}
 	}
@@ -31,11 +31,11 @@ func History(c *conclusion.Comparison, h *historygate.History, o Options) (chart
 
 // HistoryOf draws the series of the history h that have runs of one workload of the comparison c. Unlike [Kind.Make], it
 // continues them across the versions of the workload. [Options.Change] chooses its own workload.
-func HistoryOf(name string, c *conclusion.Comparison, h *historygate.History, o Options) (chart.Figure, error) {
+func HistoryOf(name string, c *concluded.Comparison, h *historygate.History, o Options) (chart.Figure, error) {
 	if o.Change > 0 && o.Change <= len(h.Changes) {
 		name = h.Changes[o.Change-1].Effects[0].Workload
 	}
-	var all, versions []*conclusion.Workload
+	var all, versions []*concluded.Workload
 	for _, w := range c.Workloads {
 		whole := w.Copy()
 		if len(w.Selected().Runs) > len(w.Runs) {
@@ -51,13 +51,13 @@ func HistoryOf(name string, c *conclusion.Comparison, h *historygate.History, o 
 		return chart.Figure{}, usererr.Errorf(ErrHistory, "there is nothing to draw: no complete run of %s is selected", name)
 	}
 	wl := joinVersions(versions)
-	f, err := buildOrdinary(wl, wl, func(w *conclusion.Workload) (chart.Figure, error) { return drawGrid(w, h, o) })
+	f, err := buildOrdinary(wl, wl, func(w *concluded.Workload) (chart.Figure, error) { return drawGrid(w, h, o) })
 	f.Provenance = provenance("history", wl, o, all...) // the other workloads affect the significance level
 	return f, err
 }
 
 // historyOfWorkload draws a workload for a caller that has no history.
-func historyOfWorkload(w *conclusion.Workload, o Options) (chart.Figure, error) {
+func historyOfWorkload(w *concluded.Workload, o Options) (chart.Figure, error) {
 	h, err := w.History(o.Margin)
 	if err != nil {
 		return chart.Figure{}, err
@@ -66,7 +66,7 @@ func historyOfWorkload(w *conclusion.Workload, o Options) (chart.Figure, error) 
 }
 
 // joinVersions returns the last version of a workload, with the runs and caveats of all versions.
-func joinVersions(versions []*conclusion.Workload) *conclusion.Workload {
+func joinVersions(versions []*concluded.Workload) *concluded.Workload {
 	w := versions[len(versions)-1].Copy()
 	for _, wl := range versions[:len(versions)-1] {
 		w.Runs, w.Compared = slices.Concat(w.Runs, wl.Runs), w.Compared+wl.Compared

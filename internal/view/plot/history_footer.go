@@ -4,10 +4,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/benchctl/benchctl/internal/analysis/comparison"
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/history"
-	"github.com/benchctl/benchctl/internal/analysis/historygate"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
+	"github.com/benchctl/benchctl/internal/analysis/tracking/history"
+	"github.com/benchctl/benchctl/internal/analysis/tracking/historygate"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/stats"
 	"github.com/benchctl/benchctl/internal/model/warning"
@@ -79,7 +79,7 @@ func (c *historyChart) addDoubts(doubts []string, heading, short string) {
 }
 
 // caveatsOfLines narrows a workload to the setups of some lines, and to the caveats that apply to their history.
-func caveatsOfLines(whole *conclusion.Workload, lines timeseries.Group) *conclusion.Workload {
+func caveatsOfLines(whole *concluded.Workload, lines timeseries.Group) *concluded.Workload {
 	w := whole.Copy()
 	w.Series = nil
 	var kept claim
@@ -132,7 +132,7 @@ func (c *historyChart) omissions(h *historygate.History, drawn timeseries.Group)
 }
 
 // stateNoHistory says that no series has a second result, and what to do.
-func stateNoHistory(w *conclusion.Workload) (claim, advice string) {
+func stateNoHistory(w *concluded.Workload) (claim, advice string) {
 	repeat := func(command string) string { return "To add a point, repeat " + command + " with the same flags." }
 	switch {
 	case selection.Varies(w.Runs, "experiment"):

@@ -4,9 +4,9 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/benchctl/benchctl/internal/analysis/comparison"
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/historygate"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
+	"github.com/benchctl/benchctl/internal/analysis/tracking/historygate"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/text/usererr"
 	"github.com/benchctl/benchctl/internal/view/chart"
@@ -30,7 +30,7 @@ func isByThreads(by string) bool {
 }
 
 // historyFilter checks the options, and returns the filter that they stand for.
-func historyFilter(w *conclusion.Workload, h *historygate.History, o Options) (f timeseries.Filter, err error) {
+func historyFilter(w *concluded.Workload, h *historygate.History, o Options) (f timeseries.Filter, err error) {
 	if o.Change < 0 || o.Change > len(h.Changes) {
 		return f, usererr.Errorf(ErrHistory, "there is no change %d: the history of the selected runs lists %s",
 			o.Change, format.Count(len(h.Changes), "change"))

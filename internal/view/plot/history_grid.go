@@ -4,9 +4,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/history"
-	"github.com/benchctl/benchctl/internal/analysis/historygate"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
+	"github.com/benchctl/benchctl/internal/analysis/tracking/history"
+	"github.com/benchctl/benchctl/internal/analysis/tracking/historygate"
 	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/chart"
@@ -25,7 +25,7 @@ const (
 // historyChart builds every chart over time. The options only choose its lines and their cells.
 type historyChart struct {
 	chart.Figure
-	load     *conclusion.Workload
+	load     *concluded.Workload
 	trends   *timeseries.Trends
 	axis     *timeseries.Axis
 	names    storename.Names
@@ -41,7 +41,7 @@ type historyChart struct {
 }
 
 // drawGrid draws the history of the workload w.
-func drawGrid(w *conclusion.Workload, h *historygate.History, o Options) (chart.Figure, error) {
+func drawGrid(w *concluded.Workload, h *historygate.History, o Options) (chart.Figure, error) {
 	filter, err := historyFilter(w, h, o)
 	if err != nil {
 		return chart.Figure{}, err

@@ -6,9 +6,9 @@ import (
 	"strings"
 	"time"
 
-	"github.com/benchctl/benchctl/internal/analysis/comparison"
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/history"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
+	"github.com/benchctl/benchctl/internal/analysis/tracking/history"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/stats"
 	"github.com/benchctl/benchctl/internal/text/format"
@@ -29,7 +29,7 @@ type sizingsChart struct {
 }
 
 // SizingHistory draws a table of sizings. The workload has their runs.
-func SizingHistory(w *conclusion.Workload, t *history.ResultTable, o Options) (chart.Figure, error) {
+func SizingHistory(w *concluded.Workload, t *history.ResultTable, o Options) (chart.Figure, error) {
 	b := &sizingsChart{Figure: figure("", "", w), table: t, repeats: t.Repeats()}
 	candidates, lone := b.candidates()
 	metrics, err := b.metrics(candidates, o)
@@ -218,7 +218,7 @@ func (c *sizingsChart) movedTo(row int, side, subject string) string {
 	return ""
 }
 
-func (c *sizingsChart) describe(w *conclusion.Workload) {
+func (c *sizingsChart) describe(w *concluded.Workload) {
 	t := c.table
 	c.Title = c.title()
 	c.Subtitle = strings.TrimSpace(c.stateVerdicts() + " " + t.Newest().Load)

@@ -4,13 +4,13 @@ import (
 	"context"
 	"slices"
 
-	"github.com/benchctl/benchctl/internal/analysis/comparison"
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/condition"
-	"github.com/benchctl/benchctl/internal/analysis/difference"
-	"github.com/benchctl/benchctl/internal/analysis/reader"
-	"github.com/benchctl/benchctl/internal/analysis/sizing"
-	"github.com/benchctl/benchctl/internal/analysis/targetcheck"
+	"github.com/benchctl/benchctl/internal/analysis/choosing/reader"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/difference"
+	"github.com/benchctl/benchctl/internal/analysis/judging/sizing"
+	"github.com/benchctl/benchctl/internal/analysis/judging/targetcheck"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
+	"github.com/benchctl/benchctl/internal/analysis/wording/condition"
 	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/view/chart"
 )
@@ -22,14 +22,14 @@ type Kind struct {
 	Flags []string // in addition to the flags that all kinds take
 	Needs []Input
 
-	question string                                             // the title if the figure has no claim that fits one line
-	says     string                                             // explains the values in the footer; empty for averages
-	omits    func(*conclusion.Workload, comparison.Caveat) bool // reports whether a warning does not apply to this kind
-	fits     func(*conclusion.Workload) error                   // rejects unsuitable workloads; nil accepts all
+	question string                                            // the title if the figure has no claim that fits one line
+	says     string                                            // explains the values in the footer; empty for averages
+	omits    func(*concluded.Workload, comparison.Caveat) bool // reports whether a warning does not apply to this kind
+	fits     func(*concluded.Workload) error                   // rejects unsuitable workloads; nil accepts all
 	make     maker
 
 	// form replaces make in the kinds that the [builder] draws.
-	form func(*conclusion.Workload, Options) (form, error)
+	form func(*concluded.Workload, Options) (form, error)
 
 	ordinary *Kind // replaces a kind that is ofSizing for the runs of other experiments
 
@@ -40,10 +40,10 @@ type Kind struct {
 	noOutages bool // the kind shows no outage, unless Options.Metric names one
 }
 
-type maker func(*conclusion.Workload, Options) (chart.Figure, error)
+type maker func(*concluded.Workload, Options) (chart.Figure, error)
 
 // formFor returns the form of a kind that draws a workload.
-func (k Kind) formFor(w *conclusion.Workload) Kind {
+func (k Kind) formFor(w *concluded.Workload) Kind {
 	if k.ordinary == nil {
 		return k
 	}
@@ -57,7 +57,7 @@ func (k Kind) formFor(w *conclusion.Workload) Kind {
 
 // Fits returns an error if the kind cannot show the workload. Call it before Read to avoid
 // needless reading.
-func (k Kind) Fits(w *conclusion.Workload) error {
+func (k Kind) Fits(w *concluded.Workload) error {
 	k = k.formFor(w)
 	if k.fits == nil {
 		return nil
@@ -66,7 +66,7 @@ func (k Kind) Fits(w *conclusion.Workload) error {
 }
 
 // Read reads the per-run data that the kind needs in addition to the comparison.
-func (k Kind) Read(ctx context.Context, from sizing.Detailed, w *conclusion.Workload) error {
+func (k Kind) Read(ctx context.Context, from sizing.Detailed, w *concluded.Workload) error {
 	if err := condition.Read(ctx, from, w); err != nil {
 		return err
 	}
@@ -348,7 +348,7 @@ func withBriefFlag(all []Kind) []Kind {
 
 // isOfIntervals recognizes the warning about too few repeats, which does not apply to charts without
 // confidence intervals of averages.
-func isOfIntervals(_ *conclusion.Workload, c comparison.Caveat) bool {
+func isOfIntervals(_ *concluded.Workload, c comparison.Caveat) bool {
 	return c.Code == warning.FewRepeats.Code
 }
 

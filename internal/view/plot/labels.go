@@ -5,10 +5,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/benchctl/benchctl/internal/analysis/comparison"
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/condition"
-	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
+	"github.com/benchctl/benchctl/internal/analysis/wording/condition"
+	"github.com/benchctl/benchctl/internal/analysis/wording/finding"
 	"github.com/benchctl/benchctl/internal/model/dimension"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/storename"
@@ -19,7 +19,7 @@ import (
 )
 
 // legend returns the legend entries for a workload's series.
-func legend(w *conclusion.Workload) []chart.Series {
+func legend(w *concluded.Workload) []chart.Series {
 	names := make([]chart.Series, len(w.Series))
 	v := variantsOf(w, w.Keys)
 	for i, s := range w.Series {
@@ -54,7 +54,7 @@ func keyPhrase(key string) string {
 }
 
 // keyLabel returns the axis label of a swept key.
-func keyLabel(w *conclusion.Workload, key string) string {
+func keyLabel(w *concluded.Workload, key string) string {
 	if key == "threads" || key == "nodes" {
 		return key
 	}

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/benchctl/benchctl/internal/analysis/comparison"
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
 	"github.com/benchctl/benchctl/internal/model/load"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/moreslices"
@@ -62,7 +62,7 @@ func describeFault(name string) string {
 
 // headingWithoutOperation returns the heading of a metric that describes a fault or the state of the store, or else "".
 // It names the phase only if that tells panels apart.
-func headingWithoutOperation(w *conclusion.Workload, of workload.MetricName, part comparison.Part) string {
+func headingWithoutOperation(w *concluded.Workload, of workload.MetricName, part comparison.Part) string {
 	m := metric.Of(of)
 	heading := format.Capitalize(label(w, of))
 	inPhase := " in phase " + part.Phase

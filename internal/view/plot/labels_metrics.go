@@ -3,7 +3,7 @@ package plot
 import (
 	"strings"
 
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/workload"
 )
@@ -21,7 +21,7 @@ func legendOf(figures []workload.MetricName) string {
 
 // label returns a metric's axis label. For a rate search, the label includes the latency
 // target. In an open loop, throughput is labelled "achieved".
-func label(w *conclusion.Workload, of workload.MetricName) string {
+func label(w *concluded.Workload, of workload.MetricName) string {
 	switch {
 	case groupOf(of) == metric.Throughput && w.Answers.Has(workload.FigureOffered):
 		return "ops/s achieved in total"

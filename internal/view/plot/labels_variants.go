@@ -6,10 +6,10 @@ import (
 	"strings"
 	"unicode"
 
-	"github.com/benchctl/benchctl/internal/analysis/comparison"
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/condition"
-	"github.com/benchctl/benchctl/internal/analysis/setupdiff"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/setupdiff"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
+	"github.com/benchctl/benchctl/internal/analysis/wording/condition"
 	"github.com/benchctl/benchctl/internal/model/dimension"
 	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/moreslices"
@@ -34,7 +34,7 @@ type variants struct {
 type runGroup = selection.Group[*comparison.ComparedRun]
 
 // variantsOf finds the variants among some keys. Each store's are in the typed order, or else in that of their measurement.
-func variantsOf(w *conclusion.Workload, keys []string) (v variants) {
+func variantsOf(w *concluded.Workload, keys []string) (v variants) {
 	v.names = w.Names
 	count := func(keys ...string) int { return len(selection.GroupBy(w.Runs, append([]string{"store"}, keys...)...)) }
 	isLoad := func(key string) bool {
@@ -175,7 +175,7 @@ func (v variants) word(r *comparison.ComparedRun, key string) string {
 }
 
 // describeVariants names the only store of a chart of its variants, and the settings that their short names omit.
-func describeVariants(f chart.Figure, w *conclusion.Workload) string {
+func describeVariants(f chart.Figure, w *concluded.Workload) string {
 	v := variantsOf(w, w.Keys)
 	if len(v.all) == 0 {
 		return ""
@@ -192,7 +192,7 @@ func describeVariants(f chart.Figure, w *conclusion.Workload) string {
 }
 
 // describeUnnamed returns a clause for each variant of a store that differs from the others in more than its name says.
-func (v variants) describeUnnamed(w *conclusion.Workload, store string) (clauses []string) {
+func (v variants) describeUnnamed(w *concluded.Workload, store string) (clauses []string) {
 	if len(v.all) > maxDescribed {
 		return nil
 	}

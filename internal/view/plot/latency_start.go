@@ -5,15 +5,15 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/core/sample"
-	"github.com/benchctl/benchctl/internal/analysis/comparison"
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
 )
 
 const fromRequest = "from request to reply"
 
 // measuredFrom describes when the latency measurement of the parts starts and ends. This
 // depends on the operation, and on whether the load is an open or a closed loop.
-func measuredFrom(w *conclusion.Workload, parts []comparison.Part) string {
+func measuredFrom(w *concluded.Workload, parts []comparison.Part) string {
 	const answered, due = fromRequest, "from intended start to reply"
 	const gone = "from session loss until its key is deleted"
 	told := "from intended start of the write to watch event"
@@ -51,6 +51,6 @@ func measuredFrom(w *conclusion.Workload, parts []comparison.Part) string {
 }
 
 // open reports whether a part's client group or phase was an open loop in any run.
-func open(w *conclusion.Workload, of comparison.Part) bool {
+func open(w *concluded.Workload, of comparison.Part) bool {
 	return slices.ContainsFunc(w.Series, func(s *comparison.Series) bool { return s.Load(of).Offered.N > 0 })
 }

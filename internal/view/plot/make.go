@@ -7,10 +7,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/benchctl/benchctl/internal/analysis/comparison"
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/runchoice"
-	"github.com/benchctl/benchctl/internal/analysis/targetcheck"
+	"github.com/benchctl/benchctl/internal/analysis/choosing/runchoice"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/judging/targetcheck"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/model/warning"
@@ -24,7 +24,7 @@ import (
 // Make builds the figure for a workload. If the runs belong to several experiments, it draws the first
 // comparison among them that allows the chart. It fills in the provenance except for Program and
 // Selection.
-func (k Kind) Make(w *conclusion.Workload, o Options) (chart.Figure, error) {
+func (k Kind) Make(w *concluded.Workload, o Options) (chart.Figure, error) {
 	k = k.formFor(w)
 	if k.needsRunData() {
 		return k.makeOf(w, k.charted(w), o)
@@ -53,7 +53,7 @@ func (k Kind) needsRunData() bool {
 }
 
 // charted returns the first candidate that the kind accepts, or else the last.
-func (k Kind) charted(w *conclusion.Workload) (part *conclusion.Workload) {
+func (k Kind) charted(w *concluded.Workload) (part *concluded.Workload) {
 	for part = range k.candidates(w, Options{}) {
 		if k.fits == nil || k.fits(part) == nil {
 			break
@@ -63,8 +63,8 @@ func (k Kind) charted(w *conclusion.Workload) (part *conclusion.Workload) {
 }
 
 // candidates yields the parts of a workload that a chart may show, in order of preference.
-func (k Kind) candidates(w *conclusion.Workload, o Options) iter.Seq[*conclusion.Workload] {
-	return func(yield func(*conclusion.Workload) bool) {
+func (k Kind) candidates(w *concluded.Workload, o Options) iter.Seq[*concluded.Workload] {
+	return func(yield func(*concluded.Workload) bool) {
 		if k.ofSizing {
 			yield(w.ShownSizing())
 			return
@@ -82,7 +82,7 @@ func (k Kind) candidates(w *conclusion.Workload, o Options) iter.Seq[*conclusion
 
 // spansComparisons reports whether the chart prefers all current runs to one comparison. A grid may
 // be built from several commands, and published results are imported to be drawn with measured ones.
-func (k Kind) spansComparisons(w *conclusion.Workload) bool {
+func (k Kind) spansComparisons(w *concluded.Workload) bool {
 	switch k.Name {
 	case "grid":
 		return !slices.ContainsFunc(w.Keys, runchoice.IsCondition) && !slices.Contains(w.Current().Keys, versionKey)
@@ -99,7 +99,7 @@ func (k Kind) spansComparisons(w *conclusion.Workload) bool {
 }
 
 // axes returns the keys that a chart compares by, or nil if any comparison will do.
-func (k Kind) axes(w *conclusion.Workload, o Options) (keys []string) {
+func (k Kind) axes(w *concluded.Workload, o Options) (keys []string) {
 	switch {
 	case o.By != "":
 		return strings.Split(o.By, ",")
@@ -119,7 +119,7 @@ func (k Kind) axes(w *conclusion.Workload, o Options) (keys []string) {
 
 // noteBasis says which of the selected runs a figure omits, and warns of sides that were not
 // measured together. It returns the first of these texts.
-func noteBasis(f *chart.Figure, w *conclusion.Workload, o Options) string {
+func noteBasis(f *chart.Figure, w *concluded.Workload, o Options) string {
 	s := w.Summarize()
 	text := cmp.Or(o.Basis, s.Basis)
 	if s.Differences == nil || !selection.Varies(w.Runs, "experiment") {
@@ -135,7 +135,7 @@ func noteBasis(f *chart.Figure, w *conclusion.Workload, o Options) string {
 
 // makeOf builds the figure of `w`, which is a part of the selected runs. Only a search's own charts state
 // its verdict. Any other chart of its steps says what it shows, and draws no conclusion.
-func (k Kind) makeOf(whole, w *conclusion.Workload, o Options) (chart.Figure, error) {
+func (k Kind) makeOf(whole, w *concluded.Workload, o Options) (chart.Figure, error) {
 	if w.Details.Environments == nil && whole.Details.Environments != nil { // Read describes the testbed of all selected runs
 		narrowed := w.Copy()
 		narrowed.Details.Environments = whole.Details.Environments
@@ -157,11 +157,11 @@ func (k Kind) makeOf(whole, w *conclusion.Workload, o Options) (chart.Figure, er
 		warnOfViolations(&f, w)
 		return f, err
 	}
-	return buildOrdinary(whole, w, func(wl *conclusion.Workload) (chart.Figure, error) { return k.build(wl, o) })
+	return buildOrdinary(whole, w, func(wl *concluded.Workload) (chart.Figure, error) { return k.build(wl, o) })
 }
 
 // build builds the figure of all runs of a workload.
-func (k Kind) build(w *conclusion.Workload, o Options) (f chart.Figure, err error) {
+func (k Kind) build(w *concluded.Workload, o Options) (f chart.Figure, err error) {
 	k.noOutages = k.noOutages && o.Metric == "" && !workload.MetricName(w.Primary().Name).OfFaults()
 	k.noOutages = k.noOutages || k.Name == "failover" && !outageIsTimeout(w) // it marks the waits of threads itself
 	if k.Name == "throughput" && o.Metric == "" {
@@ -187,7 +187,7 @@ func (k Kind) build(w *conclusion.Workload, o Options) (f chart.Figure, err erro
 }
 
 // drawOwn builds the figure of a kind that makes its panels itself.
-func (k Kind) drawOwn(w *conclusion.Workload, o Options) (f chart.Figure, err error) {
+func (k Kind) drawOwn(w *concluded.Workload, o Options) (f chart.Figure, err error) {
 	selected := w
 	if o.Brief && !k.ofSizing && k.Name != "history" && k.Name != "target" { // those choose their setups themselves
 		w = withMainSetup(w, k.sweptKeys(w, o)...)
@@ -235,7 +235,7 @@ func (k Kind) drawOwn(w *conclusion.Workload, o Options) (f chart.Figure, err er
 }
 
 // finish adds the warnings and the conditions to a figure that has its panels and its title.
-func (k Kind) finish(f *chart.Figure, w *conclusion.Workload, o Options, title claim, facts ...string) {
+func (k Kind) finish(f *chart.Figure, w *concluded.Workload, o Options, title claim, facts ...string) {
 	drawn := cmp.Or(title.drawn, w)
 	f.Provenance.Basis = noteBasis(f, w, o)
 	k.footerOf(f, w, title)
@@ -243,7 +243,7 @@ func (k Kind) finish(f *chart.Figure, w *conclusion.Workload, o Options, title c
 }
 
 // provenance describes a chart of the workload w that was computed from the runs of some workloads.
-func provenance(kind string, w *conclusion.Workload, o Options, from ...*conclusion.Workload) chart.Provenance {
+func provenance(kind string, w *concluded.Workload, o Options, from ...*concluded.Workload) chart.Provenance {
 	p := chart.Provenance{Kind: kind, Options: storename.SidesOf(w.Runs).Record(o.given()), Workload: w.Ref(), SHA256: w.SHA256}
 	if given := w.GivenTargets(); given != nil {
 		p.Options["require"] = strings.Join(given, " ")

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/benchctl/benchctl/internal/analysis/comparison"
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/view/chart"
 	"github.com/benchctl/benchctl/internal/workload"
@@ -24,7 +24,7 @@ type missing struct {
 
 // add records that a metric is absent from every series for one part. It skips searches
 // that found no rate, which have their own warning.
-func (m *missing) add(w *conclusion.Workload, f workload.MetricName, of comparison.Part) {
+func (m *missing) add(w *concluded.Workload, f workload.MetricName, of comparison.Part) {
 	name, group := shortLabel(f)+" of "+of.Name, groupOf(f)
 	searched := func(s *comparison.Series) bool { return s.Phase(of.Phase).Searches > 0 }
 	switch {
@@ -42,7 +42,7 @@ func (m *missing) add(w *conclusion.Workload, f workload.MetricName, of comparis
 
 // addSparse records a percentile that is drawn for a part, if some series has too few samples
 // for it.
-func (m *missing) addSparse(w *conclusion.Workload, f workload.MetricName, of comparison.Part) {
+func (m *missing) addSparse(w *concluded.Workload, f workload.MetricName, of comparison.Part) {
 	lacks := func(s *comparison.Series) bool { return hasSamples(s, of) && s.Answer(f, of).N == 0 }
 	if f.OfLatency() && !slices.Contains(m.sparse, shortLabel(f)) && slices.ContainsFunc(w.Series, lacks) {
 		m.sparse = append(m.sparse, shortLabel(f))
@@ -64,7 +64,7 @@ func (v panelValues) isSparse(s *comparison.Series) bool {
 }
 
 // latency records that no series has the named latency result for a part.
-func (m *missing) latency(w *conclusion.Workload, name string, of comparison.Part) {
+func (m *missing) latency(w *concluded.Workload, name string, of comparison.Part) {
 	succeeded, measured := false, false
 	for _, s := range w.Series {
 		if o := s.Operation(of); o != nil {
@@ -104,7 +104,7 @@ func (m *missing) lines() []string {
 
 // emptySeriesNotes returns caption lines that name the series in which no operation succeeded, and any
 // other series without a value.
-func emptySeriesNotes(w *conclusion.Workload, all, empty []chart.Series) []string {
+func emptySeriesNotes(w *concluded.Workload, all, empty []chart.Series) []string {
 	var failed, others []string
 	succeeded := succeededSeries(w)
 	isEmpty := map[string]bool{}
@@ -141,7 +141,7 @@ func anySucceeded(s *comparison.Series) bool {
 type wordIndex map[string][][]string
 
 // succeededSeries indexes the series in which any operation succeeded.
-func succeededSeries(w *conclusion.Workload) wordIndex {
+func succeededSeries(w *concluded.Workload) wordIndex {
 	index := wordIndex{}
 	for _, s := range w.Series {
 		if anySucceeded(s) {

@@ -5,7 +5,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
 	"github.com/benchctl/benchctl/internal/text/secret"
 	"github.com/benchctl/benchctl/internal/view/chart"
 )
@@ -35,9 +35,9 @@ type Options struct {
 	// Selection is the text that selected the runs. It has no effect.
 	Selection string
 
-	servers *servers             // set by Read
-	inDeck  bool                 // the chart is one of the [Slides]
-	drawn   *conclusion.Workload // the series that a brief verdict or grid shows
+	servers *servers            // set by Read
+	inDeck  bool                // the chart is one of the [Slides]
+	drawn   *concluded.Workload // the series that a brief verdict or grid shows
 }
 
 // given returns the options that are set, by name.

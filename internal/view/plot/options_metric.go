@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/benchctl/benchctl/internal/analysis/comparison"
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
 	"github.com/benchctl/benchctl/internal/workload"
 )
 
@@ -27,7 +27,7 @@ func isPerThread(name string) bool {
 }
 
 // requestedMetrics parses [Options.Metric]. It returns each metric once, with aliases resolved.
-func requestedMetrics(w *conclusion.Workload, list string) (figures []workload.MetricName, _ error) {
+func requestedMetrics(w *concluded.Workload, list string) (figures []workload.MetricName, _ error) {
 	for word := range strings.SplitSeq(list, ",") {
 		names, err := comparison.ParseMetrics(word)
 		if isPerThread(word) {
@@ -46,7 +46,7 @@ func requestedMetrics(w *conclusion.Workload, list string) (figures []workload.M
 }
 
 // withMetrics returns the workload with the listed metrics in place of its `answers`.
-func withMetrics(w *conclusion.Workload, list string) (*conclusion.Workload, error) {
+func withMetrics(w *concluded.Workload, list string) (*concluded.Workload, error) {
 	figures, err := requestedMetrics(w, list)
 	if err != nil || len(figures) == 0 {
 		return w, err
@@ -57,7 +57,7 @@ func withMetrics(w *conclusion.Workload, list string) (*conclusion.Workload, err
 }
 
 // oneMetric returns the requested metric, or else the primary one.
-func oneMetric(w *conclusion.Workload, list string) (workload.MetricName, error) {
+func oneMetric(w *concluded.Workload, list string) (workload.MetricName, error) {
 	figures, err := requestedMetrics(w, list)
 	switch {
 	case err != nil:

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/benchctl/benchctl/internal/analysis/comparison"
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/stats"
@@ -23,7 +23,7 @@ import (
 var ErrNoFaults = errors.New("no faults")
 
 // withFaults rejects a workload that has no fault with a measured impact.
-func withFaults(w *conclusion.Workload) error {
+func withFaults(w *concluded.Workload) error {
 	if len(w.Faults) == 0 {
 		return usererr.With(usererr.RunFaults, usererr.Errorf(ErrNoFaults, "no fault was injected in the selected runs"))
 	}
@@ -54,7 +54,7 @@ var costsOfFaults = []faultCost{
 }
 
 // leadingCosts returns the durations that precede the outage, such as the stall of a defragmentation.
-func leadingCosts(w *conclusion.Workload) (costs []faultCost) {
+func leadingCosts(w *concluded.Workload) (costs []faultCost) {
 	impact := w.Summarize().Findings.Impact
 	if impact == nil {
 		return nil
@@ -98,7 +98,7 @@ func (c faultCost) bar(f *comparison.FaultImpact) (e stats.Estimate, remark stri
 }
 
 // outage has a panel for each duration, and a row for each kind of fault and setup.
-func outage(w *conclusion.Workload, _ Options) (chart.Figure, error) {
+func outage(w *concluded.Workload, _ Options) (chart.Figure, error) {
 	f := figure("", joinSentences(stateUndecided(w), withoutWrites), w)
 	rows := partRows{setupRowsOf(w), w.ComparedFaults()}
 	f.Series = rows.stores
@@ -140,7 +140,7 @@ func explainEndless(f *chart.Figure, note string) {
 }
 
 // stateOutages returns a title with the outage of each of one or two stores, or "" if that needs more words.
-func stateOutages(w *conclusion.Workload, opening string, of func(*comparison.FaultImpact) float64) string {
+func stateOutages(w *concluded.Workload, opening string, of func(*comparison.FaultImpact) float64) string {
 	if len(w.ComparedFaults()) != 1 || len(w.Faults) != 1 || len(w.Series) > min(2, len(selection.ValuesOf(w.Runs, "store"))) || !mayStateValues(w) {
 		return ""
 	}
@@ -156,7 +156,7 @@ func stateOutages(w *conclusion.Workload, opening string, of func(*comparison.Fa
 }
 
 // stateUndecided returns the headline of a repeated comparison of faults that has no leader, or "".
-func stateUndecided(w *conclusion.Workload) string {
+func stateUndecided(w *concluded.Workload) string {
 	if !w.PrimaryFigure().OfFaults() || len(w.Runs) == len(w.Series) {
 		return ""
 	}

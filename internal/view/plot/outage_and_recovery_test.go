@@ -12,9 +12,9 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/reader"
+	"github.com/benchctl/benchctl/internal/analysis/choosing/reader"
 	"github.com/benchctl/benchctl/internal/analysis/results"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/testing/comparisontest"
 	"github.com/benchctl/benchctl/internal/view/chart"
@@ -204,7 +204,7 @@ func TestRecoveryDrawsADistributionOnlyOfManyFaults(t *testing.T) {
 
 func TestFailoverHasAPanelForEachLibrary(t *testing.T) {
 	o := openArchive(t, "archives/both-suites-5-adapters.db.gz")
-	c, err := conclusion.OfRead(reader.Experiment(o.Context(), o.archive, 2, NeedsOf(All...)))
+	c, err := concluded.OfRead(reader.Experiment(o.Context(), o.archive, 2, NeedsOf(All...)))
 	o.must(err)
 	o.must(results.JudgeGates(o.Context(), o.archive, c))
 	var got []string

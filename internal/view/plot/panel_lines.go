@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/benchctl/benchctl/internal/analysis/comparison"
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
 	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/view/chart"
 	"github.com/benchctl/benchctl/internal/workload/selection"
@@ -24,7 +24,7 @@ type lines struct {
 	variants variants
 }
 
-func linesOver(w *conclusion.Workload, key string) lines {
+func linesOver(w *concluded.Workload, key string) lines {
 	// An imported run without a value for the key has no x position.
 	runs := moreslices.Filter(w.Runs, func(r *comparison.ComparedRun) bool { return r.Origin == nil || r.Value(key) != "" })
 	keys := moreslices.Filter(w.Keys, func(k string) bool { return k != key })
@@ -54,14 +54,14 @@ func (ls lines) legend() []chart.Series {
 
 // valueOf returns a series' value of a key. With client groups, the thread count may not
 // be one of the workload's keys, but it is still the same in all runs of a series.
-func valueOf(w *conclusion.Workload, s *comparison.Series, key string) string {
+func valueOf(w *concluded.Workload, s *comparison.Series, key string) string {
 	if i := slices.Index(w.Keys, key); i >= 0 {
 		return s.Values[i]
 	}
 	return s.Rows[0].Value(key)
 }
 
-func valuesOf(w *conclusion.Workload, s *comparison.Series, keys []string) []string {
+func valuesOf(w *concluded.Workload, s *comparison.Series, keys []string) []string {
 	return moreslices.Map(keys, func(key string) string { return valueOf(w, s, key) })
 }
 
@@ -69,7 +69,7 @@ func valuesOf(w *conclusion.Workload, s *comparison.Series, keys []string) []str
 func idOf(values []string) string { return fmt.Sprintf("%q", values) }
 
 // rowsAlong arranges the series of a workload as lines over the values of a key. The lines of the main setup come first.
-func rowsAlong(w *conclusion.Workload, key string, main *conclusion.Workload) setupRows {
+func rowsAlong(w *concluded.Workload, key string, main *concluded.Workload) setupRows {
 	varied := w.Copy()
 	varied.Keys = moreslices.Filter(w.Keys, func(k string) bool { return k == "store" || k == key || variesApartFrom(w.Runs, k, key) })
 	over := linesOver(varied, key)

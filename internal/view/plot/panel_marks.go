@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/benchctl/benchctl/internal/analysis/comparison"
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/stats"
 	"github.com/benchctl/benchctl/internal/model/warning"
@@ -65,7 +65,7 @@ func addBar(bars *chart.Bars, series int, value stats.Estimate, remark string, m
 }
 
 // noteMarks names the marked series of a chart that has no mark for each result.
-func noteMarks(f *chart.Figure, w *conclusion.Workload) {
+func noteMarks(f *chart.Figure, w *concluded.Workload) {
 	names, marks := summarizeMarks(f, w)
 	switch {
 	case len(names) > 1:
@@ -76,7 +76,7 @@ func noteMarks(f *chart.Figure, w *conclusion.Workload) {
 }
 
 // summarizeMarks returns the names of the marked series, and words that hold for each of their drawn results with a mark.
-func summarizeMarks(f *chart.Figure, w *conclusion.Workload) (names []string, text string) {
+func summarizeMarks(f *chart.Figure, w *concluded.Workload) (names []string, text string) {
 	var all comparison.Marks
 	for _, s := range w.Series {
 		marks := marksOf(s, workload.FigureThroughput, drawnParts(f.Panels, w)...)
@@ -120,7 +120,7 @@ func (v panelValues) remark(s *comparison.Series) (text string) {
 }
 
 // stateTimeout returns a sentence if a latency is about as long as the timeout in a phase with failures, or "".
-func stateTimeout(w *conclusion.Workload, figures []workload.MetricName, parts []comparison.Part) string {
+func stateTimeout(w *concluded.Workload, figures []workload.MetricName, parts []comparison.Part) string {
 	var timeouts []string
 	for _, s := range w.Series {
 		timeout := s.Rows[0].Setup.Timeout
@@ -140,7 +140,7 @@ func stateTimeout(w *conclusion.Workload, figures []workload.MetricName, parts [
 }
 
 // noteWorstRun names the worst run that a bar of zero hides, if the metric's worst run counts.
-func noteWorstRun(f *chart.Figure, w *conclusion.Workload, of workload.MetricName) {
+func noteWorstRun(f *chart.Figure, w *concluded.Workload, of workload.MetricName) {
 	definition := metric.Of(of)
 	m, known := comparison.FindMetric(definition.Name)
 	if !known || definition.Aggregation != metric.Worst {

@@ -3,8 +3,8 @@ package plot
 import (
 	"slices"
 
-	"github.com/benchctl/benchctl/internal/analysis/comparison"
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
 	"github.com/benchctl/benchctl/internal/model/dimension"
 	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/view/chart"
@@ -19,7 +19,7 @@ type setupRows struct {
 	series [][]*comparison.Series // by store and row; nil if the store lacks the setup
 }
 
-func setupRowsOf(w *conclusion.Workload) (rows setupRows) {
+func setupRowsOf(w *concluded.Workload) (rows setupRows) {
 	var runs []*comparison.ComparedRun
 	seriesOf := map[*comparison.ComparedRun]*comparison.Series{}
 	for _, s := range w.Series {

@@ -3,8 +3,8 @@ package plot
 import (
 	"slices"
 
-	"github.com/benchctl/benchctl/internal/analysis/comparison"
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/view/chart"
 	"github.com/benchctl/benchctl/internal/workload"
@@ -42,7 +42,7 @@ func inPartRows[T any](r partRows, of func(*comparison.Series, comparison.Part) 
 }
 
 // addTargets draws the targets on a metric across the rows that they apply to.
-func (r partRows) addTargets(p *chart.Panel, w *conclusion.Workload, of workload.MetricName) {
+func (r partRows) addTargets(p *chart.Panel, w *concluded.Workload, of workload.MetricName) {
 	var byRow []comparison.Part
 	for _, part := range r.parts {
 		byRow = append(byRow, slices.Repeat(answered(of, part), len(r.names))...)

@@ -4,9 +4,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/benchctl/benchctl/internal/analysis/comparison"
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/targetcheck"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/judging/targetcheck"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
 	"github.com/benchctl/benchctl/internal/view/chart"
 	"github.com/benchctl/benchctl/internal/view/slide"
 	"github.com/benchctl/benchctl/internal/workload"
@@ -23,7 +23,7 @@ type placedLimit struct {
 }
 
 // placedLimits returns the targets on a metric of some parts, which are the x positions of a panel.
-func placedLimits(w *conclusion.Workload, of workload.MetricName, parts []comparison.Part) (all []placedLimit) {
+func placedLimits(w *concluded.Workload, of workload.MetricName, parts []comparison.Part) (all []placedLimit) {
 	for place, part := range parts {
 		for _, limit := range w.TargetLimits(of, part) {
 			i := slices.IndexFunc(all, func(other placedLimit) bool { return other.TargetLimit == limit })
@@ -55,7 +55,7 @@ func answered(of workload.MetricName, parts ...comparison.Part) []comparison.Par
 }
 
 // addTargets draws the targets on a panel's metric. The panel shows one part, or has an x position for each.
-func addTargets(p *chart.Panel, w *conclusion.Workload, of workload.MetricName, parts ...comparison.Part) {
+func addTargets(p *chart.Panel, w *concluded.Workload, of workload.MetricName, parts ...comparison.Part) {
 	for _, limit := range placedLimits(w, of, parts) {
 		addTarget(p, limit)
 	}
@@ -63,7 +63,7 @@ func addTargets(p *chart.Panel, w *conclusion.Workload, of workload.MetricName, 
 
 // addLatencyTargets draws the targets on some percentiles in a panel that shows all operations. The
 // label names the scope.
-func addLatencyTargets(p *chart.Panel, w *conclusion.Workload, figures ...workload.MetricName) {
+func addLatencyTargets(p *chart.Panel, w *concluded.Workload, figures ...workload.MetricName) {
 	for _, of := range figures {
 		for _, limit := range placedLimits(w, of, w.Parts) {
 			addTarget(p, placedLimit{TargetLimit: limit.TargetLimit})
@@ -86,7 +86,7 @@ func addTarget(p *chart.Panel, limit placedLimit) {
 }
 
 // addVerticalTargets draws the targets on the metric of a panel's x axis, and extends that axis to them.
-func addVerticalTargets(p *chart.Panel, w *conclusion.Workload, of workload.MetricName, part comparison.Part) {
+func addVerticalTargets(p *chart.Panel, w *concluded.Workload, of workload.MetricName, part comparison.Part) {
 	const margin = 1.1
 	for _, limit := range w.TargetLimits(of, part) {
 		if limit.Value == 0 && p.X.Log {
@@ -102,7 +102,7 @@ func hasTarget(p chart.Panel) bool { return p.HasTarget }
 
 // stateTargets explains the target lines of a figure. If `titled` is set, it also makes the finding
 // about the targets the title, if [mayConclude].
-func stateTargets(f *chart.Figure, w *conclusion.Workload, titled bool) {
+func stateTargets(f *chart.Figure, w *concluded.Workload, titled bool) {
 	const longestRest = 140
 	if !slices.ContainsFunc(f.Panels, hasTarget) {
 		return
@@ -127,7 +127,7 @@ func stateTargets(f *chart.Figure, w *conclusion.Workload, titled bool) {
 }
 
 // targetedMetrics returns the measures of speed that have a target.
-func targetedMetrics(w *conclusion.Workload) []workload.MetricName {
+func targetedMetrics(w *concluded.Workload) []workload.MetricName {
 	return slices.DeleteFunc(append([]workload.MetricName{workload.FigureThroughput}, percentiles...), func(of workload.MetricName) bool {
 		return len(placedLimits(w, of, answered(of, partsOf(w, of)...))) == 0
 	})

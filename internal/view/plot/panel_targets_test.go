@@ -5,16 +5,16 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/reader"
-	"github.com/benchctl/benchctl/internal/analysis/targetcheck"
+	"github.com/benchctl/benchctl/internal/analysis/choosing/reader"
+	"github.com/benchctl/benchctl/internal/analysis/judging/targetcheck"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/internal/view/chart"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
 // withTarget reads the runs of the archive that have no emulated disk, with one required target.
-func (o sqlOracle) withTarget(target string) *conclusion.Workload {
+func (o sqlOracle) withTarget(target string) *concluded.Workload {
 	var ids []int64
 	for _, id := range o.column("select id from kept where emulated = '0s'") {
 		ids = append(ids, int64(id))
@@ -23,7 +23,7 @@ func (o sqlOracle) withTarget(target string) *conclusion.Workload {
 	o.must(err)
 	needs := NeedsOf(All...)
 	needs.Targets = target
-	c, err := conclusion.OfRead(reader.Runs(o.Context(), o.archive, ids, all, needs))
+	c, err := concluded.OfRead(reader.Runs(o.Context(), o.archive, ids, all, needs))
 	o.must(err)
 	o.must(targetcheck.JudgeRequired(o.Context(), c.Comparison, o.archive))
 	return c.Workloads[0]

@@ -5,7 +5,7 @@ import (
 	"math"
 	"slices"
 
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
 	"github.com/benchctl/benchctl/internal/model/stats"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/chart"
@@ -17,7 +17,7 @@ func scatters(e stats.Estimate) bool { return e.Min < e.Max }
 const whiskersAreRanges = "whiskers show the runs' range"
 
 // explainMarks names the whiskers of a figure, and the marks of its lines and points, whose labels may find no room.
-func explainMarks(f *chart.Figure, w *conclusion.Workload) {
+func explainMarks(f *chart.Figure, w *concluded.Workload) {
 	var ranged []stats.Estimate
 	hollow, ringed := false, false
 	for _, p := range f.Panels {
@@ -57,7 +57,7 @@ func explainMarks(f *chart.Figure, w *conclusion.Workload) {
 const minSpread = 0.01
 
 // explainCells states how far runs stray from the cells of a grid, which have no room for whiskers, and explains its asterisks.
-func explainCells(f *chart.Figure, w *conclusion.Workload, of workload.MetricName) {
+func explainCells(f *chart.Figure, w *concluded.Workload, of workload.MetricName) {
 	spread := 0.0
 	for _, s := range w.Series {
 		for _, part := range partsOf(w, of) {

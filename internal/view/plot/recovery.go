@@ -6,8 +6,8 @@ import (
 	"math"
 	"slices"
 
-	"github.com/benchctl/benchctl/internal/analysis/comparison"
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
 	"github.com/benchctl/benchctl/internal/archive/published"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/record"
@@ -29,7 +29,7 @@ var spans = [...]struct {
 }
 
 // recovery shows the outage and recovery time of every fault: as distributions, or as bars if the faults are few.
-func recovery(w *conclusion.Workload, o Options) (chart.Figure, error) {
+func recovery(w *concluded.Workload, o Options) (chart.Figure, error) {
 	title := stateOutages(w, "The median outage is ", func(f *comparison.FaultImpact) float64 { return medianOf(durationsOf(f, comparison.OutageOf)) })
 	f := figure(title, withoutWrites, w)
 	if slices.ContainsFunc(w.Series, distributed) {
@@ -45,7 +45,7 @@ func recovery(w *conclusion.Workload, o Options) (chart.Figure, error) {
 }
 
 // drawEachFault draws a bar for each fault, in the order of their injection.
-func drawEachFault(f *chart.Figure, w *conclusion.Workload, o Options) {
+func drawEachFault(f *chart.Figure, w *concluded.Workload, o Options) {
 	rows := partRows{setupRowsOf(w), w.ComparedFaults()}
 	f.Series = rows.stores
 	addNotes(f, "each bar is one fault")
@@ -108,7 +108,7 @@ func nthDuration(faults []record.Fault, n int, figure workload.MetricName, of fu
 }
 
 // drawDistributions draws a panel for each duration and kind of fault. A series with few faults has a point for each.
-func drawDistributions(f *chart.Figure, w *conclusion.Workload, o Options) {
+func drawDistributions(f *chart.Figure, w *concluded.Workload, o Options) {
 	f.Series = legend(w)
 	f.XLabel = "share of the faults, from the shortest"
 	f.Columns = len(spans)
@@ -209,7 +209,7 @@ func killsLeaders(part comparison.Part) bool { return part.Op == "kill:leader" }
 
 // ofOthers cites the sources of the published election times. These times apply only to
 // runs that kill the leader.
-func ofOthers(f chart.Figure, w *conclusion.Workload) (chart.Figure, error) {
+func ofOthers(f chart.Figure, w *concluded.Workload) (chart.Figure, error) {
 	if !slices.ContainsFunc(w.Faults, killsLeaders) {
 		return f, usererr.Errorf(ErrPublished, "no published result is comparable with these runs: results exist only for kill:leader")
 	}

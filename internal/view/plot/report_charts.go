@@ -3,9 +3,9 @@ package plot
 import (
 	"slices"
 
-	"github.com/benchctl/benchctl/internal/analysis/comparison"
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/difference"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/difference"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
 	"github.com/benchctl/benchctl/internal/model/stats"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
@@ -25,7 +25,7 @@ const (
 
 // ForPage chooses the charts for a workload's report page, based on what varies between its
 // runs.
-func ForPage(w *conclusion.Workload) []Chosen {
+func ForPage(w *concluded.Workload) []Chosen {
 	if w.AboutSizing() {
 		return OfSizing()
 	}
@@ -77,7 +77,7 @@ func distributed(s *comparison.Series) bool {
 }
 
 // countWithUsage returns the number of series whose resource usage is known.
-func countWithUsage(w *conclusion.Workload) int {
+func countWithUsage(w *concluded.Workload) int {
 	n := 0
 	for _, s := range w.Series {
 		if slices.ContainsFunc(w.Phases, func(phase string) bool { return s.Cost(phase).Known() }) {

@@ -4,11 +4,11 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/benchctl/benchctl/internal/analysis/comparison"
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/difference"
-	"github.com/benchctl/benchctl/internal/analysis/finding"
-	"github.com/benchctl/benchctl/internal/analysis/summary"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/difference"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
+	"github.com/benchctl/benchctl/internal/analysis/wording/finding"
+	"github.com/benchctl/benchctl/internal/analysis/wording/summary"
 	"github.com/benchctl/benchctl/internal/model/dimension"
 	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/plan/design"
@@ -18,14 +18,14 @@ import (
 )
 
 // summarized returns a copy of a workload that keeps its summary, which is slow to compute.
-func summarized(w *conclusion.Workload) *conclusion.Workload {
+func summarized(w *concluded.Workload) *concluded.Workload {
 	own := w.Copy()
 	own.Summary = w.Summarize()
 	return own
 }
 
 // setupsOf returns the judged setups of a workload. There are none with faults, with client groups, and for a sweep of one store.
-func setupsOf(w *conclusion.Workload) *difference.SetupGrid {
+func setupsOf(w *concluded.Workload) *difference.SetupGrid {
 	s := w.Summarize()
 	if s.Findings.BySetup.All == nil {
 		return nil
@@ -34,7 +34,7 @@ func setupsOf(w *conclusion.Workload) *difference.SetupGrid {
 }
 
 // setupOf returns the setup of a series, which is empty unless the summary compares setups.
-func setupOf(w *conclusion.Workload, s *comparison.Series) finding.NamedSetup {
+func setupOf(w *concluded.Workload, s *comparison.Series) finding.NamedSetup {
 	for _, setup := range w.Summary.Findings.BySetup.All {
 		if slices.Contains(setup.Series, s.Name) {
 			return setup
@@ -44,7 +44,7 @@ func setupOf(w *conclusion.Workload, s *comparison.Series) finding.NamedSetup {
 }
 
 // withMainSetup narrows a workload to the series that differ from the main setup only in the store and in some keys.
-func withMainSetup(w *conclusion.Workload, free ...string) *conclusion.Workload {
+func withMainSetup(w *concluded.Workload, free ...string) *concluded.Workload {
 	if len(w.Series) < 2 {
 		return w
 	}
@@ -60,7 +60,7 @@ func withMainSetup(w *conclusion.Workload, free ...string) *conclusion.Workload 
 	return withSeries(w, func(s *comparison.Series) bool { return main[idOf(valuesOf(w, s, fixed))] })
 }
 
-func withSetups(w *conclusion.Workload, setups []*difference.Setup) *conclusion.Workload {
+func withSetups(w *concluded.Workload, setups []*difference.Setup) *concluded.Workload {
 	names := map[string]bool{}
 	for _, setup := range setups {
 		for _, s := range setup.Series {
@@ -73,14 +73,14 @@ func withSetups(w *conclusion.Workload, setups []*difference.Setup) *conclusion.
 }
 
 // withVariants narrows a workload to one series for each store and each value of the varied settings.
-func withVariants(w *conclusion.Workload, v *finding.Variation) *conclusion.Workload {
+func withVariants(w *concluded.Workload, v *finding.Variation) *concluded.Workload {
 	return withSeries(w, func(s *comparison.Series) bool {
 		return slices.ContainsFunc(v.Variants, func(variant finding.NamedSetup) bool { return slices.Contains(variant.Series, s.Name) })
 	})
 }
 
 // mainSeries returns the series of the main setup. If the summary compares no setups, these are all series of the main size.
-func mainSeries(w *conclusion.Workload) []*comparison.Series {
+func mainSeries(w *concluded.Workload) []*comparison.Series {
 	compared := w.Summarize().Findings.BySetup
 	if len(compared.All) > 0 {
 		return moreslices.Filter(w.Series, func(s *comparison.Series) bool { return slices.Contains(compared.MainSetup().Series, s.Name) })
@@ -102,7 +102,7 @@ func mainSize(runs []*comparison.ComparedRun) design.Size {
 
 // ofMainSize narrows the brief form of a sizing's chart to the clusters of the main size.
 func ofMainSize(build maker) maker {
-	return func(w *conclusion.Workload, o Options) (chart.Figure, error) {
+	return func(w *concluded.Workload, o Options) (chart.Figure, error) {
 		if !o.Brief || len(w.Runs) == 0 {
 			return build(w, o)
 		}
@@ -135,7 +135,7 @@ func ofMainSize(build maker) maker {
 
 // withSeries returns a workload with only some series, their runs and their caveats. It keeps the summary of all series,
 // and must not be judged again.
-func withSeries(w *conclusion.Workload, keep func(*comparison.Series) bool) *conclusion.Workload {
+func withSeries(w *concluded.Workload, keep func(*comparison.Series) bool) *concluded.Workload {
 	series := moreslices.Filter(w.Series, func(s *comparison.Series) bool { return keep(s) })
 	if len(series) == len(w.Series) || len(series) == 0 {
 		return w
@@ -154,7 +154,7 @@ func withSeries(w *conclusion.Workload, keep func(*comparison.Series) bool) *con
 }
 
 // sweptKeys returns the keys that a chart needs to vary, even if it is narrowed to the main setup.
-func (k Kind) sweptKeys(w *conclusion.Workload, o Options) []string {
+func (k Kind) sweptKeys(w *concluded.Workload, o Options) []string {
 	if k.Name == "grid" {
 		x, y, _ := gridAxes(w.Runs, o.Over) // the chart itself reports an error
 		return []string{x, y}
@@ -193,7 +193,7 @@ func runsOfSeries(runs []*comparison.ComparedRun, series []*comparison.Series) [
 
 // withoutLonePoints omits the setups that were measured at a single count of threads or nodes, because they would be
 // unconnected dots. It omits nothing if the main setup is among them, or if a store would have no line.
-func withoutLonePoints(w *conclusion.Workload, key string) *conclusion.Workload {
+func withoutLonePoints(w *concluded.Workload, key string) *concluded.Workload {
 	if key != "threads" && key != "nodes" {
 		return w
 	}
@@ -214,7 +214,7 @@ func withoutLonePoints(w *conclusion.Workload, key string) *conclusion.Workload 
 
 // isMatrix reports whether a workload is a matrix in which the thread count varies, and whose
 // primary metric can be summarized over the selected operations.
-func isMatrix(w *conclusion.Workload) bool {
+func isMatrix(w *concluded.Workload) bool {
 	if !selection.Differs(w.Runs, "threads") {
 		return false
 	}

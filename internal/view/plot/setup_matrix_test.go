@@ -13,8 +13,8 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/sample"
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/sizing"
+	"github.com/benchctl/benchctl/internal/analysis/judging/sizing"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/testing/comparisontest"
@@ -137,7 +137,7 @@ func TestEveryKindKeepsTheLimitsForAMatrix(t *testing.T) {
 }
 
 // checkLimits checks that a chart's pictures are readable, and together show everything.
-func checkLimits(t *testing.T, kind Kind, details sizing.Detailed, w *conclusion.Workload) {
+func checkLimits(t *testing.T, kind Kind, details sizing.Detailed, w *concluded.Workload) {
 	t.Helper()
 	if err := kind.Read(t.Context(), details, w); err != nil {
 		t.Fatal(err)

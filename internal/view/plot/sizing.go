@@ -9,11 +9,11 @@ import (
 	"strings"
 	"time"
 
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/condition"
-	"github.com/benchctl/benchctl/internal/analysis/finding"
-	"github.com/benchctl/benchctl/internal/analysis/sizing"
-	"github.com/benchctl/benchctl/internal/analysis/verdict"
+	"github.com/benchctl/benchctl/internal/analysis/judging/sizing"
+	"github.com/benchctl/benchctl/internal/analysis/judging/verdict"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
+	"github.com/benchctl/benchctl/internal/analysis/wording/condition"
+	"github.com/benchctl/benchctl/internal/analysis/wording/finding"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/stats"
 	"github.com/benchctl/benchctl/internal/model/storename"
@@ -35,7 +35,7 @@ func OfSizing() (chosen []Chosen) {
 	return chosen
 }
 
-func withSizing(w *conclusion.Workload) error {
+func withSizing(w *concluded.Workload) error {
 	if len(w.Sizings()) == 0 {
 		return errors.New("the selected runs are not from a sizing experiment, such as the suite sizing")
 	}
@@ -43,7 +43,7 @@ func withSizing(w *conclusion.Workload) error {
 }
 
 // sizingSlide returns a figure with the conditions and the doubts of a sizing experiment.
-func sizingSlide(w *conclusion.Workload, title, shows string) chart.Figure {
+func sizingSlide(w *concluded.Workload, title, shows string) chart.Figure {
 	s := w.Verdict.Sizing
 	f := figure(title, strings.TrimSpace(asSentence(shows)+" "+asSentence(s.BriefLoad())), w)
 	f.Caption = s.Conditions
@@ -73,12 +73,12 @@ func sizingSlide(w *conclusion.Workload, title, shows string) chart.Figure {
 }
 
 // isUsable reports whether a title may state a sizing's results. They need not meet the targets.
-func isUsable(w *conclusion.Workload) bool {
+func isUsable(w *concluded.Workload) bool {
 	return w.Verdict.Status != verdict.Violated
 }
 
 // useSizingFooter finishes a sizing's slide. The first two sentences of the method are never omitted.
-func useSizingFooter(f *chart.Figure, w *conclusion.Workload, method ...string) {
+func useSizingFooter(f *chart.Figure, w *concluded.Workload, method ...string) {
 	s := w.Verdict.Sizing
 	if s.RaisedWrites+s.RaisedReads > 0 {
 		f.Notes = append(f.Notes, finding.StateRaised(s.RaisedWrites, s.RaisedReads))

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/benchctl/benchctl/internal/analysis/comparison"
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
 	"github.com/benchctl/benchctl/internal/plan/nextcommand"
 	"github.com/benchctl/benchctl/internal/text/usererr"
 	"github.com/benchctl/benchctl/internal/workload/selection"
@@ -37,7 +37,7 @@ func Slides() []Slide {
 
 // SlidesOf returns the [Slides], after one of throughput over time if the workload asks for the slowest second.
 // If a setting varies, its slide follows that of the stores.
-func SlidesOf(w *conclusion.Workload) []Slide {
+func SlidesOf(w *concluded.Workload) []Slide {
 	slides := Slides()
 	if needsSettingsSlide(w.Basis()) {
 		settings := slideOf("settings", "sweep")
@@ -51,7 +51,7 @@ func SlidesOf(w *conclusion.Workload) []Slide {
 }
 
 // OfComparisonSuite reports whether some runs belong to the suite that has the [Slides].
-func OfComparisonSuite(w *conclusion.Workload) bool {
+func OfComparisonSuite(w *concluded.Workload) bool {
 	return slices.ContainsFunc(w.Runs, func(r *comparison.ComparedRun) bool {
 		return strings.HasPrefix(r.Labels["suite"], nextcommand.ComparisonSuite+"@")
 	})
@@ -61,14 +61,14 @@ func OfComparisonSuite(w *conclusion.Workload) bool {
 var ErrBrief = errors.New("no brief chart")
 
 // isPlainSweep reports whether one store was measured with several thread counts, node counts or values of a parameter.
-func isPlainSweep(w *conclusion.Workload) bool {
+func isPlainSweep(w *concluded.Workload) bool {
 	_, err := swept(w.Runs, "")
 	several := selection.Varies(w.Runs, "store") || slices.Contains(w.Keys, versionKey)
 	return !several && !errors.Is(err, ErrNothingSwept) && len(w.Faults) == 0 && !w.Grouped() && len(searchesOf(w, "")) == 0
 }
 
 // needsSettingsSlide reports whether a workload has slides, and varies a setting that the hardware's slide does not show.
-func needsSettingsSlide(w *conclusion.Workload) bool {
+func needsSettingsSlide(w *concluded.Workload) bool {
 	w = summarized(w)
 	v := w.Summary.Findings.Variation
 	if v == nil || setupsOf(w) == nil && !OfComparisonSuite(w) && !isPlainSweep(w) {
@@ -79,7 +79,7 @@ func needsSettingsSlide(w *conclusion.Workload) bool {
 }
 
 // checkSlide returns [ErrBrief] if the runs lack the comparison that the kind's slide shows.
-func (k Kind) checkSlide(w *conclusion.Workload) error {
+func (k Kind) checkSlide(w *concluded.Workload) error {
 	comparesSetups := setupsOf(w) != nil
 	ofSuite := OfComparisonSuite(w) && (k.Name == "answers" || k.Name == "sweep")
 	key := map[string]string{"threads": "threads", "replication": "nodes"}[k.Name]

@@ -8,8 +8,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/benchctl/benchctl/internal/analysis/comparison"
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/stats"
 	"github.com/benchctl/benchctl/internal/model/warning"
@@ -42,7 +42,7 @@ func ownedRatiosOf(f chart.Figure) string {
 }
 
 // expectAgreement compares each slide of a workload with its full chart, and returns the slides' topics.
-func expectAgreement(t *testing.T, name string, w *conclusion.Workload) (topics []string) {
+func expectAgreement(t *testing.T, name string, w *concluded.Workload) (topics []string) {
 	t.Helper()
 	for _, s := range SlidesOf(w) {
 		brief, err := s.Make(w, s.Options)

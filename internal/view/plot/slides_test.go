@@ -6,9 +6,9 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/benchctl/benchctl/internal/analysis/comparison"
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/condition"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
+	"github.com/benchctl/benchctl/internal/analysis/wording/condition"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/testing/comparisontest"
@@ -17,7 +17,7 @@ import (
 )
 
 // slidesOf returns the slides that apply to a workload, by topic.
-func slidesOf(t *testing.T, w *conclusion.Workload) map[string]chart.Figure {
+func slidesOf(t *testing.T, w *concluded.Workload) map[string]chart.Figure {
 	t.Helper()
 	figures := map[string]chart.Figure{}
 	for _, slide := range Slides() {

@@ -6,9 +6,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/reader"
+	"github.com/benchctl/benchctl/internal/analysis/choosing/reader"
 	"github.com/benchctl/benchctl/internal/analysis/results"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
 	"github.com/benchctl/benchctl/internal/view/chart"
 )
 
@@ -17,7 +17,7 @@ const sizingArchive = "archives/sizing-1.db.gz"
 
 // sizingFigures returns the charts of the archive's first experiment, by kind.
 func sizingFigures(o sqlOracle) map[string]chart.Figure {
-	c, err := conclusion.OfRead(reader.Experiment(o.Context(), o.archive, 1, NeedsOf(All...)))
+	c, err := concluded.OfRead(reader.Experiment(o.Context(), o.archive, 1, NeedsOf(All...)))
 	o.must(err)
 	o.must(results.JudgeGates(o.Context(), o.archive, c))
 	w := c.Workloads[0]

@@ -12,8 +12,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/reader"
+	"github.com/benchctl/benchctl/internal/analysis/choosing/reader"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/internal/view/chart"
@@ -85,7 +85,7 @@ func (o sqlOracle) drawWith(name, table string, options Options) chart.Figure {
 	all, err := selection.Parse("state:complete")
 	o.must(err)
 	kind, _ := Find(name)
-	c, err := conclusion.OfRead(reader.Runs(o.Context(), o.archive, ids, all, NeedsOf(kind)))
+	c, err := concluded.OfRead(reader.Runs(o.Context(), o.archive, ids, all, NeedsOf(kind)))
 	o.must(err)
 	o.must(kind.Read(o.Context(), o.archive, c.Workloads[0]))
 	f, err := kind.Make(c.Workloads[0], options)

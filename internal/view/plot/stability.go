@@ -7,9 +7,9 @@ import (
 	"slices"
 	"time"
 
-	"github.com/benchctl/benchctl/internal/analysis/comparison"
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
+	"github.com/benchctl/benchctl/internal/analysis/wording/finding"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/text/format"
@@ -18,7 +18,7 @@ import (
 )
 
 // withSeconds rejects a workload in which no run can have a slowest second.
-func withSeconds(w *conclusion.Workload) error {
+func withSeconds(w *concluded.Workload) error {
 	suits := func(r *comparison.Row) bool {
 		return r.Origin == nil && !r.Setup.Paired && r.Seconds >= metric.FewestSeconds
 	}
@@ -29,7 +29,7 @@ func withSeconds(w *conclusion.Workload) error {
 }
 
 // aboutStability reports whether the slowest second is among the primary metrics, and can be drawn.
-func aboutStability(w *conclusion.Workload) bool {
+func aboutStability(w *concluded.Workload) bool {
 	known := func(s *comparison.Series) bool {
 		return slices.ContainsFunc(w.Parts, func(p comparison.Part) bool { return s.Answer(metric.SlowestSecond, p).N > 0 })
 	}
@@ -37,7 +37,7 @@ func aboutStability(w *conclusion.Workload) bool {
 }
 
 // stability draws each series' throughput over time, and marks its slowest second.
-func stability(w *conclusion.Workload, _ Options) (chart.Figure, error) {
+func stability(w *concluded.Workload, _ Options) (chart.Figure, error) {
 	f := figure(format.If(w.Answers.Chart == workload.ChartTimeline && len(w.Faults) == 0, w.Answers.Question), describeFailed(w), w)
 	f.Series = legend(w)
 	f.Columns = 1
@@ -69,7 +69,7 @@ func stability(w *conclusion.Workload, _ Options) (chart.Figure, error) {
 
 // addStability adds a panel with the throughput of a phase, and one with its failures if there were any.
 // It reports whether any line includes a drain.
-func addStability(f *chart.Figure, w *conclusion.Workload, phase string, axis *chart.Axis) (drains bool) {
+func addStability(f *chart.Figure, w *concluded.Workload, phase string, axis *chart.Axis) (drains bool) {
 	loaded := chart.Curves{Series: make([][]chart.Point, len(w.Series))}
 	whole := chart.Curves{Series: make([][]chart.Point, len(w.Series)), Thin: true}
 	failed := chart.Curves{Series: make([][]chart.Point, len(w.Series))}
@@ -114,7 +114,7 @@ func addStability(f *chart.Figure, w *conclusion.Workload, phase string, axis *c
 
 // medianRun returns the seconds of the run with the median slowest second, or of the lower of two.
 // An average of runs would smooth their stalls away. It returns nil unless every run has a slowest second.
-func medianRun(w *conclusion.Workload, s *comparison.Series, phase string) []metric.Second {
+func medianRun(w *concluded.Workload, s *comparison.Series, phase string) []metric.Second {
 	var runs [][]metric.Second
 	for _, r := range comparison.RunsOf(s.Rows) {
 		seconds := w.Details.PerSecond[r.ID][phase]
@@ -150,7 +150,7 @@ func stateSlowest(f chart.Figure, names storename.Names) string {
 }
 
 // describeFailed counts the failed operations of all runs, including those that are not drawn.
-func describeFailed(w *conclusion.Workload) string {
+func describeFailed(w *concluded.Workload) string {
 	var failed int64
 	for _, row := range w.Rows {
 		failed += row.Errors

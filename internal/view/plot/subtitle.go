@@ -5,11 +5,11 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/benchctl/benchctl/internal/analysis/comparison"
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/condition"
-	"github.com/benchctl/benchctl/internal/analysis/finding"
-	"github.com/benchctl/benchctl/internal/analysis/targetcheck"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/judging/targetcheck"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
+	"github.com/benchctl/benchctl/internal/analysis/wording/condition"
+	"github.com/benchctl/benchctl/internal/analysis/wording/finding"
 	"github.com/benchctl/benchctl/internal/model/dimension"
 	"github.com/benchctl/benchctl/internal/model/hardware"
 	"github.com/benchctl/benchctl/internal/model/metric"
@@ -24,13 +24,13 @@ var loadInSubtitle = []condition.Kind{condition.Connections, condition.Coordinat
 
 // describe finishes a figure that has its warnings. It begins the subtitle with the conditions that all drawn runs
 // share. The `method` precedes the figure's notes.
-func describe(f *chart.Figure, drawn *conclusion.Workload, method ...string) {
+func describe(f *chart.Figure, drawn *concluded.Workload, method ...string) {
 	f.Subtitle = joinSentences(describeVariants(*f, drawn), f.Subtitle)
 	describeConditions(f, drawn, nil, method...)
 }
 
 // describeConditions is like describe, for a subtitle that already says how the variants differ. It states further `facts`.
-func describeConditions(f *chart.Figure, drawn *conclusion.Workload, facts []string, method ...string) {
+func describeConditions(f *chart.Figure, drawn *concluded.Workload, facts []string, method ...string) {
 	stated := condition.Of(drawn)
 	var size []string
 	for _, kind := range []condition.Kind{condition.Nodes, condition.Threads} {
@@ -57,7 +57,7 @@ func describeConditions(f *chart.Figure, drawn *conclusion.Workload, facts []str
 }
 
 // sharedLabels returns the labels and faults that are part of the name of every series. No condition states them.
-func sharedLabels(w *conclusion.Workload) (texts []string) {
+func sharedLabels(w *concluded.Workload) (texts []string) {
 	for i, key := range w.Keys {
 		if len(w.Series) > 0 && (key == selection.Fault || strings.HasPrefix(key, selection.LabelPrefix)) && !selection.Varies(w.Runs, key) {
 			texts = append(texts, words(w.Names, w.Keys, w.Series[0].Values)[i])
@@ -68,7 +68,7 @@ func sharedLabels(w *conclusion.Workload) (texts []string) {
 
 // describeSharedFault names the fault that all runs had, which changes the meaning of all their values. The faults
 // of a sizing are omitted, because they concern only its failovers.
-func describeSharedFault(w *conclusion.Workload) string {
+func describeSharedFault(w *concluded.Workload) string {
 	faults := selection.ValuesOf(w.Runs, selection.Fault)
 	isSizing := slices.ContainsFunc(w.Runs, (*comparison.ComparedRun).OfSizing)
 	if len(faults) != 1 || faults[0] == "" || isSizing || slices.Contains(w.Keys, selection.Fault) {
@@ -97,7 +97,7 @@ func joinSentences(texts ...string) (joined string) {
 }
 
 // stateThrottled names the stores whose CPU quota limited them, or returns "".
-func stateThrottled(w *conclusion.Workload) string {
+func stateThrottled(w *concluded.Workload) string {
 	var stores []string
 	for _, s := range w.Series {
 		if w.Summary.Limits[s.Name] == string(hardware.Quota) {

@@ -6,9 +6,9 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/benchctl/benchctl/internal/analysis/comparison"
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/sizing"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/judging/sizing"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/stats"
 	"github.com/benchctl/benchctl/internal/model/warning"
@@ -23,7 +23,7 @@ const maxCapacityPanels = 6
 
 // searchesOf returns the capacity searches over a key that the workload's runs belong to, or
 // those over the first such key if `over` is empty.
-func searchesOf(w *conclusion.Workload, over string) (searches []*sizing.Capacity) {
+func searchesOf(w *concluded.Workload, over string) (searches []*sizing.Capacity) {
 	if w.Verdict == nil {
 		return nil
 	}
@@ -41,7 +41,7 @@ func searchesOf(w *conclusion.Workload, over string) (searches []*sizing.Capacit
 
 // capacitySweep is the sweep of capacity searches. It draws the values that their steps were judged
 // by, with each target as a line.
-func capacitySweep(w *conclusion.Workload, searches []*sizing.Capacity) chart.Figure {
+func capacitySweep(w *concluded.Workload, searches []*sizing.Capacity) chart.Figure {
 	const maxStated = 3
 	first := searches[0]
 	f := figure(slide.Title(format.If(isUsable(w), stateCapacities(searches)), "How much does a cluster carry?"), "", w)
@@ -105,7 +105,7 @@ func stateCapacities(searches []*sizing.Capacity) string {
 
 // isUnrelatedToSteps recognizes the warnings that do not concern the values of a capacity search: notes,
 // the overload that it causes on purpose, and those about intervals, outages and percentiles that it does not show.
-func isUnrelatedToSteps(w *conclusion.Workload, c comparison.Caveat) bool {
+func isUnrelatedToSteps(w *concluded.Workload, c comparison.Caveat) bool {
 	return isOfIntervals(w, c) || c.Severity == record.SeverityNote || c.Code == warning.OutageIsTimeout.Code || c.Code == warning.RateNotReached.Code
 }
 

@@ -3,10 +3,10 @@ package plot
 import (
 	"slices"
 
-	"github.com/benchctl/benchctl/internal/analysis/comparison"
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/finding"
-	"github.com/benchctl/benchctl/internal/analysis/sizing"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/judging/sizing"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
+	"github.com/benchctl/benchctl/internal/analysis/wording/finding"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
@@ -15,7 +15,7 @@ import (
 )
 
 // againstTarget draws each candidate's worst value at the stated load as a bar.
-func againstTarget(w *conclusion.Workload, _ Options) (chart.Figure, error) {
+func againstTarget(w *concluded.Workload, _ Options) (chart.Figure, error) {
 	s := w.Verdict.Sizing
 	var stated []sizing.CapacityStep
 	for _, c := range s.Results() {
@@ -80,7 +80,7 @@ func failsOnlyInFailover(c *sizing.Candidate) bool {
 }
 
 // targetTitle says which clusters meet the drawn targets.
-func targetTitle(w *conclusion.Workload, drawn []sizing.CapacityMeasure) string {
+func targetTitle(w *concluded.Workload, drawn []sizing.CapacityMeasure) string {
 	s := w.Verdict.Sizing
 	targets := nameDrawnTargets(s, drawn)
 	if targets == "" {

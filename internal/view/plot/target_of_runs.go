@@ -6,10 +6,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/benchctl/benchctl/internal/analysis/comparison"
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/sizing"
-	"github.com/benchctl/benchctl/internal/analysis/targetcheck"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/judging/sizing"
+	"github.com/benchctl/benchctl/internal/analysis/judging/targetcheck"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
 	"github.com/benchctl/benchctl/internal/model/stats"
 	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
@@ -18,7 +18,7 @@ import (
 	"github.com/benchctl/benchctl/internal/workload"
 )
 
-func withTargets(w *conclusion.Workload) error {
+func withTargets(w *concluded.Workload) error {
 	if w.RequiredTargets() == nil && (w.Definition == nil || !w.Definition.HasTargets()) {
 		return errors.New("the selected runs have no target, and are not from a sizing experiment, such as the suite sizing")
 	}
@@ -29,7 +29,7 @@ func withTargets(w *conclusion.Workload) error {
 var resultWords = map[string]string{targetcheck.Pass: "meets", targetcheck.Fail: "misses", targetcheck.NotJudged: "not judged"}
 
 // targetsOfRuns has a panel for each target, with the worst value of each series as a bar.
-func targetsOfRuns(w *conclusion.Workload, _ Options) (chart.Figure, error) {
+func targetsOfRuns(w *concluded.Workload, _ Options) (chart.Figure, error) {
 	f := figure(format.If(w.Answers.Chart == workload.ChartTargets, w.Answers.Question), "", w)
 	rows := setupRowsOf(w)
 	f.Series = rows.stores

@@ -7,9 +7,9 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/sample"
-	"github.com/benchctl/benchctl/internal/analysis/comparison"
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/reader"
+	"github.com/benchctl/benchctl/internal/analysis/choosing/reader"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/stats"
@@ -27,7 +27,7 @@ var ErrSeveralRuns = errors.New("timeline of several runs")
 // oneRun returns an error if the workload has more than one run. The events and nodes of
 // several runs could not be distinguished in one chart, and a median would smooth away the
 // interesting events.
-func oneRun(w *conclusion.Workload) error {
+func oneRun(w *concluded.Workload) error {
 	if w.Compared == 1 {
 		return nil
 	}
@@ -37,7 +37,7 @@ func oneRun(w *conclusion.Workload) error {
 
 // timeline shows one run over time, in strips that share the time axis. The upper strips show the load, and
 // the lower strips the processes' resource usage, or the requested server metrics.
-func timeline(w *conclusion.Workload, o Options) (chart.Figure, error) {
+func timeline(w *concluded.Workload, o Options) (chart.Figure, error) {
 	run, c := w.Runs[0], w.Details.Courses[w.Series[0]]
 	t := timed{runTimeline: c, nodes: nodesOf(c), faults: run.Faults}
 	f := figure("", "", w)
@@ -100,7 +100,7 @@ func isWrite(operation string) bool {
 
 // flowsOf adds up the operations of a run. Each keeps its own line if a sum would mislead: client groups have
 // loads of their own, watch events are not requests, and a target applies to each operation.
-func flowsOf(w *conclusion.Workload) (flows []flow) {
+func flowsOf(w *concluded.Workload) (flows []flow) {
 	var targets chart.Panel
 	addLatencyTargets(&targets, w, workload.FigureP50, workload.FigureP99)
 	for _, part := range w.Parts {
@@ -118,7 +118,7 @@ func flowsOf(w *conclusion.Workload) (flows []flow) {
 }
 
 // addLoad adds the strips of throughput and latency.
-func (t timed) addLoad(to *strips, w *conclusion.Workload) {
+func (t timed) addLoad(to *strips, w *concluded.Workload) {
 	rate := func(c *comparison.Tally, seconds float64) float64 { return float64(c.Latency.N()) / seconds }
 	var rates, latencies []curve
 	flows := flowsOf(w)
@@ -190,7 +190,7 @@ func belowPeak(usual float64, rates []float64) *float64 {
 }
 
 // offered returns the rate of the open-loop phases, unless only some of their operations are drawn.
-func (t timed) offered(w *conclusion.Workload) curve {
+func (t timed) offered(w *concluded.Workload) curve {
 	line := curve{name: "offered", hue: chart.Grey, thin: true}
 	for _, p := range t.runTimeline.Phases {
 		var drawn int64

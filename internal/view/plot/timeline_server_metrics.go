@@ -9,7 +9,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/text/usererr"
@@ -25,7 +25,7 @@ type ServerMetricsReader interface {
 
 // Read reads the data that the options add to a chart of the workload. Call it before
 // Kind.Make if ServerMetric is set.
-func (o *Options) Read(ctx context.Context, from ServerMetricsReader, w *conclusion.Workload) (err error) {
+func (o *Options) Read(ctx context.Context, from ServerMetricsReader, w *concluded.Workload) (err error) {
 	if o.ServerMetric == "" {
 		return nil
 	}

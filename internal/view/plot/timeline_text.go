@@ -6,9 +6,9 @@ import (
 	"slices"
 	"time"
 
-	"github.com/benchctl/benchctl/internal/analysis/comparison"
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/condition"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
+	"github.com/benchctl/benchctl/internal/analysis/wording/condition"
 	"github.com/benchctl/benchctl/internal/model/load"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/record"
@@ -19,7 +19,7 @@ import (
 )
 
 // describe writes the texts of a timeline.
-func (t timed) describe(f *chart.Figure, w *conclusion.Workload) {
+func (t timed) describe(f *chart.Figure, w *concluded.Workload) {
 	run := w.Runs[0]
 	var total comparison.Tally
 	for _, p := range t.runTimeline.Parts {
@@ -93,7 +93,7 @@ func (t timed) recoveryTime() (ns float64, recovered bool) {
 }
 
 // stateOutage returns some wordings of the longest outage, or none if one is unknown or only reflects the timeout.
-func (t timed) stateOutage(w *conclusion.Workload, store string) []string {
+func (t timed) stateOutage(w *concluded.Workload, store string) []string {
 	unknown := func(f record.Fault) bool { return f.Recovery == nil }
 	if len(t.faults) == 0 || slices.ContainsFunc(t.faults, unknown) || outageIsTimeout(w) || !slices.ContainsFunc(w.Parts, allWrites.includes) {
 		return nil
@@ -121,7 +121,7 @@ func (t timed) stateOutage(w *conclusion.Workload, store string) []string {
 	}
 }
 
-func outageIsTimeout(w *conclusion.Workload) bool {
+func outageIsTimeout(w *concluded.Workload) bool {
 	return slices.ContainsFunc(w.Series, func(s *comparison.Series) bool {
 		return slices.ContainsFunc(s.Faults, func(f comparison.FaultImpact) bool { return f.OutageIsTimeout })
 	})
@@ -129,17 +129,17 @@ func outageIsTimeout(w *conclusion.Workload) bool {
 
 // isUnrelatedToCourse recognizes the warnings about values that no chart of a run's course has: confidence
 // intervals, and the outages of single threads.
-func isUnrelatedToCourse(w *conclusion.Workload, c comparison.Caveat) bool {
+func isUnrelatedToCourse(w *concluded.Workload, c comparison.Caveat) bool {
 	return isOfIntervals(w, c) || c.Code == warning.OutageIsTimeout.Code && !outageIsTimeout(w)
 }
 
 // isShownByTimeline adds the warnings about the requests that a fault made fail, which are a timeline's result.
-func isShownByTimeline(w *conclusion.Workload, c comparison.Caveat) bool {
+func isShownByTimeline(w *concluded.Workload, c comparison.Caveat) bool {
 	return isUnrelatedToCourse(w, c) || c.Code == warning.OperationsFailed.Code && len(w.Runs[0].Faults) > 0
 }
 
 // mayStateValues reports whether a title may repeat the measured values.
-func mayStateValues(w *conclusion.Workload) bool {
+func mayStateValues(w *concluded.Workload) bool {
 	voids := func(c comparison.Caveat) bool { return invalidates(c, w) || len(condition.Voided(w.Runs, c)) > 0 }
 	return mayConclude(w) && !slices.ContainsFunc(w.Caveats, voids)
 }

@@ -3,10 +3,10 @@ package plot
 import (
 	"slices"
 
-	"github.com/benchctl/benchctl/internal/analysis/comparison"
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/finding"
-	"github.com/benchctl/benchctl/internal/analysis/verdict"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/judging/verdict"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
+	"github.com/benchctl/benchctl/internal/analysis/wording/finding"
 	"github.com/benchctl/benchctl/internal/view/chart"
 )
 
@@ -15,7 +15,7 @@ import (
 
 // buildOrdinary builds a chart of a part of a workload. If that part has steps of a search, the chart
 // states no finding, and its subtitle refers to the search.
-func buildOrdinary(whole, part *conclusion.Workload, build func(*conclusion.Workload) (chart.Figure, error)) (chart.Figure, error) {
+func buildOrdinary(whole, part *concluded.Workload, build func(*concluded.Workload) (chart.Figure, error)) (chart.Figure, error) {
 	search := searchBehind(whole, part)
 	if search == nil {
 		return build(part)
@@ -39,8 +39,8 @@ func buildOrdinary(whole, part *conclusion.Workload, build func(*conclusion.Work
 
 // searchBehind returns the verdict of the search whose steps are in the charted part of a workload. It
 // returns nil if there is none, or if the user has selected steps in order to compare them.
-func searchBehind(whole, part *conclusion.Workload) *verdict.Verdict {
-	hasSteps := func(w *conclusion.Workload, v *verdict.Verdict) bool {
+func searchBehind(whole, part *concluded.Workload) *verdict.Verdict {
+	hasSteps := func(w *concluded.Workload, v *verdict.Verdict) bool {
 		return slices.ContainsFunc(w.Runs, func(r *comparison.ComparedRun) bool { return r.Experiment == v.Experiment })
 	}
 	conclusion := whole.SearchVerdict()

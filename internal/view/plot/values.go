@@ -5,8 +5,8 @@ import (
 	"slices"
 	"time"
 
-	"github.com/benchctl/benchctl/internal/analysis/comparison"
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/stats"
 	"github.com/benchctl/benchctl/internal/text/format"
@@ -51,7 +51,7 @@ func formatNanoseconds(x float64) string { return format.Duration(time.Duration(
 
 // definitionOf defines a metric as the workload's runs do, because only they know a plugin's own
 // server metrics.
-func definitionOf(w *conclusion.Workload, f workload.MetricName) metric.Metric {
+func definitionOf(w *concluded.Workload, f workload.MetricName) metric.Metric {
 	of := metric.Of(f)
 	if of.Server == nil {
 		return of
@@ -70,7 +70,7 @@ func definitionOf(w *conclusion.Workload, f workload.MetricName) metric.Metric {
 func groupOf(f workload.MetricName) metric.Group { return metric.Of(f).Group }
 
 // withAllOperations widens the default `answers` of a workload, which single out an operation only to rank the stores.
-func withAllOperations(w *conclusion.Workload) *conclusion.Workload {
+func withAllOperations(w *concluded.Workload) *concluded.Workload {
 	if w.Answers.Declared || len(w.Answers.Ops) == 0 || len(w.Answering()) == len(w.Parts) {
 		return w
 	}
@@ -84,13 +84,13 @@ func withAllOperations(w *conclusion.Workload) *conclusion.Workload {
 }
 
 // answersOf returns the metrics that a chart of a workload has by default.
-func answersOf(w *conclusion.Workload) []workload.MetricName {
+func answersOf(w *concluded.Workload) []workload.MetricName {
 	return withAllOperations(w).Answers.Figures
 }
 
 // partsOf lists the phases, operations or faults that a primary metric applies to. Watch
 // deliveries have no per-thread throughput.
-func partsOf(w *conclusion.Workload, of workload.MetricName) []comparison.Part {
+func partsOf(w *concluded.Workload, of workload.MetricName) []comparison.Part {
 	parts := withAllOperations(w).ResultsOf(of)
 	if groupOf(of) == metric.PerThread {
 		counted := w.Counted()

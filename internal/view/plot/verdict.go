@@ -7,12 +7,12 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/benchctl/benchctl/internal/analysis/comparison"
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/condition"
-	"github.com/benchctl/benchctl/internal/analysis/difference"
-	"github.com/benchctl/benchctl/internal/analysis/finding"
-	"github.com/benchctl/benchctl/internal/analysis/summary"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/difference"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
+	"github.com/benchctl/benchctl/internal/analysis/wording/condition"
+	"github.com/benchctl/benchctl/internal/analysis/wording/finding"
+	"github.com/benchctl/benchctl/internal/analysis/wording/summary"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/stats"
 	"github.com/benchctl/benchctl/internal/model/warning"
@@ -30,7 +30,7 @@ var ErrBy = errors.New("compared by")
 
 // verdictFigure draws the sides of a comparison as bars of the primary metric, with their leads.
 // [Options.Metric] adds a panel for each further metric.
-func verdictFigure(w *conclusion.Workload, o Options) (chart.Figure, error) {
+func verdictFigure(w *concluded.Workload, o Options) (chart.Figure, error) {
 	keys := strings.Split(o.By, ",")
 	if o.By == "" {
 		keys = []string{difference.Contrast(w.Workload)}
@@ -57,7 +57,7 @@ func verdictFigure(w *conclusion.Workload, o Options) (chart.Figure, error) {
 const verdictQuestion = "How large are the differences?"
 
 // verdictOfSides draws judged differences.
-func verdictOfSides(w *conclusion.Workload, d *difference.Differences, o Options) (chart.Figure, error) {
+func verdictOfSides(w *concluded.Workload, d *difference.Differences, o Options) (chart.Figure, error) {
 	requested, err := comparison.ParseMetrics(o.Metric)
 	if err != nil {
 		return chart.Figure{}, err
@@ -154,7 +154,7 @@ func sideSeries(byName map[string]chart.Series, d *difference.Differences, rows 
 }
 
 // titleVerdict chooses the first claim that fits. A verdict that is not a pass replaces all claims.
-func titleVerdict(f *chart.Figure, w *conclusion.Workload, s *summary.Summary, claims ...string) {
+func titleVerdict(f *chart.Figure, w *concluded.Workload, s *summary.Summary, claims ...string) {
 	if len(s.Invalid) > 0 {
 		claims = nil
 	} else if mayConclude(w) {

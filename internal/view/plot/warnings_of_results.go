@@ -3,8 +3,8 @@ package plot
 import (
 	"slices"
 
-	"github.com/benchctl/benchctl/internal/analysis/comparison"
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/warning"
@@ -26,7 +26,7 @@ func resultsOf(of workload.MetricName, parts ...comparison.Part) (results []char
 }
 
 // showsResult reports whether some panels have any of the affected results. One that lists none has all selected phases.
-func showsResult(panels []chart.Panel, w *conclusion.Workload, a comparison.Affected) bool {
+func showsResult(panels []chart.Panel, w *concluded.Workload, a comparison.Affected) bool {
 	if !slices.ContainsFunc(w.Parts, func(p comparison.Part) bool { return p.Op == a.Op }) { // a fault affects its whole phase
 		a.Op = ""
 	}
@@ -39,7 +39,7 @@ func showsResult(panels []chart.Panel, w *conclusion.Workload, a comparison.Affe
 }
 
 // drawnParts returns the operations that some panels show.
-func drawnParts(panels []chart.Panel, w *conclusion.Workload) (parts []comparison.Part) {
+func drawnParts(panels []chart.Panel, w *concluded.Workload) (parts []comparison.Part) {
 	for _, p := range w.Parts {
 		if showsResult(panels, w, comparison.Affected{Phase: p.Phase, Group: p.Group, Op: p.Op}) {
 			parts = append(parts, p)
@@ -56,7 +56,7 @@ func showsMetric(f chart.Figure, matches func(metric.Metric) bool) bool {
 
 // caveatsOfSeries returns the caveats of a workload that are about the series of a narrower one. A caveat that
 // invalidates any result stays, because it is the reason why no slide states a finding.
-func caveatsOfSeries(w, narrowed *conclusion.Workload) (caveats []comparison.Caveat) {
+func caveatsOfSeries(w, narrowed *concluded.Workload) (caveats []comparison.Caveat) {
 	isShown := func(a comparison.Affected) bool {
 		return a.Series == "" || slices.ContainsFunc(narrowed.Series, func(s *comparison.Series) bool { return s.Name == a.Series })
 	}

@@ -5,11 +5,11 @@ import (
 	"math"
 	"slices"
 
-	"github.com/benchctl/benchctl/internal/analysis/comparison"
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/condition"
-	"github.com/benchctl/benchctl/internal/analysis/finding"
-	"github.com/benchctl/benchctl/internal/analysis/summary"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
+	"github.com/benchctl/benchctl/internal/analysis/wording/condition"
+	"github.com/benchctl/benchctl/internal/analysis/wording/finding"
+	"github.com/benchctl/benchctl/internal/analysis/wording/summary"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/warning"
@@ -18,12 +18,12 @@ import (
 )
 
 // footer adds a workload's caveats to a figure that has its final title.
-func (k Kind) footer(f *chart.Figure, w *conclusion.Workload) {
+func (k Kind) footer(f *chart.Figure, w *concluded.Workload) {
 	k.footerOf(f, w, claimOf(*f))
 }
 
 // footerOf is like footer, for a title that makes the given claim.
-func (k Kind) footerOf(f *chart.Figure, w *conclusion.Workload, title claim) {
+func (k Kind) footerOf(f *chart.Figure, w *concluded.Workload, title claim) {
 	title.ofFaults = k.drawsFaults()
 	var kept []comparison.Caveat
 	for _, c := range cmp.Or(title.drawn, w).Caveats {
@@ -44,7 +44,7 @@ func (k Kind) drawsFaults() bool {
 }
 
 // addCaveats adds the caveats about a figure's results that it does not have yet, the most serious first. Those on one topic share a sentence.
-func addCaveats(f *chart.Figure, w *conclusion.Workload, title claim, caveats []comparison.Caveat) {
+func addCaveats(f *chart.Figure, w *concluded.Workload, title claim, caveats []comparison.Caveat) {
 	title.drawn = cmp.Or(title.drawn, w).Copy()
 	title.drawn.Parts = drawnParts(f.Panels, w)
 	var topics []topic
@@ -95,7 +95,7 @@ func addCaveats(f *chart.Figure, w *conclusion.Workload, title claim, caveats []
 }
 
 // warnOfViolations is for the charts of one experiment that do not have the caveat on incomplete runs.
-func warnOfViolations(f *chart.Figure, w *conclusion.Workload) {
+func warnOfViolations(f *chart.Figure, w *concluded.Workload) {
 	own := moreslices.Filter(w.SelectedRuns, func(r *comparison.ComparedRun) bool { return r.Experiment == w.Runs[0].Experiment })
 	text := describeViolations(own)
 	if text != "" {
@@ -107,17 +107,17 @@ func warnOfViolations(f *chart.Figure, w *conclusion.Workload) {
 const invalidResult = "Invalid result: "
 
 // invalidates reports whether a caveat makes any result of the workload unusable.
-func invalidates(c comparison.Caveat, w *conclusion.Workload) bool {
+func invalidates(c comparison.Caveat, w *concluded.Workload) bool {
 	return c.Severity == record.SeverityInvalid && slices.ContainsFunc(w.Series, func(s *comparison.Series) bool { return invalidatesSeries(c, w, s) })
 }
 
 // withholdsTitle reports whether a caveat is the reason why no chart of the workload states a finding.
-func withholdsTitle(c comparison.Caveat, w *conclusion.Workload) bool {
+func withholdsTitle(c comparison.Caveat, w *concluded.Workload) bool {
 	hasItsCode := func(other comparison.Caveat) bool { return other.Code == c.Code }
 	return c.Severity == record.SeverityInvalid && slices.ContainsFunc(w.Summarize().Invalid, hasItsCode)
 }
 
-func invalidatesSeries(c comparison.Caveat, w *conclusion.Workload, s *comparison.Series) bool {
+func invalidatesSeries(c comparison.Caveat, w *concluded.Workload, s *comparison.Series) bool {
 	return slices.ContainsFunc(w.Parts, func(p comparison.Part) bool { return c.SeverityFor(w.Ref(), s.Name, p) == record.SeverityInvalid })
 }
 
@@ -135,7 +135,7 @@ func (k Kind) isUnshown(f chart.Figure, c comparison.Caveat) bool {
 }
 
 // nameSubstitute returns the words that say what a series' value measures instead of a native operation, or "".
-func nameSubstitute(w *conclusion.Workload, s *comparison.Series, parts []comparison.Part) string {
+func nameSubstitute(w *concluded.Workload, s *comparison.Series, parts []comparison.Part) string {
 	var remarks []string
 	for _, c := range w.Caveats {
 		remark := warning.KindOf(c.Warning).Remark
@@ -153,8 +153,8 @@ type claim struct {
 	lead   float64  // see [warning.Threatens]
 	// included has the codes of the cautions whose effect lies within the confidence intervals that are shown.
 	included []string
-	drawn    *conclusion.Workload // has the series that are drawn; nil for all
-	ofFaults bool                 // the figure shows what faults did, so failed requests are expected
+	drawn    *concluded.Workload // has the series that are drawn; nil for all
+	ofFaults bool                // the figure shows what faults did, so failed requests are expected
 }
 
 // describesValues is the claim of a title that states no comparison.
@@ -245,7 +245,7 @@ var concernByKind = map[*warning.Kind]concern{
 	warning.RunsIncomplete:          ofDoubt,
 }
 
-func (cl claim) concernOf(c comparison.Caveat, wl *conclusion.Workload) concern {
+func (cl claim) concernOf(c comparison.Caveat, wl *concluded.Workload) concern {
 	kind := warning.Lookup(c.Code)
 	own, listed := concernByKind[kind]
 	affected := affectedSeries(cl.drawn, c)
@@ -275,7 +275,7 @@ func (cl claim) concernOf(c comparison.Caveat, wl *conclusion.Workload) concern 
 }
 
 // isInAnswer reports whether the terminal's short answer spells out a caveat.
-func isInAnswer(c comparison.Caveat, w *conclusion.Workload) bool {
+func isInAnswer(c comparison.Caveat, w *concluded.Workload) bool {
 	isMain := w.Summary != nil && w.Summary.Caveat != nil && w.Summary.Caveat.Code == c.Code
 	return isMain || warning.KindOf(c.Warning).Prominence >= warning.Essential
 }

@@ -5,10 +5,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/benchctl/benchctl/internal/analysis/comparison"
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/condition"
-	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
+	"github.com/benchctl/benchctl/internal/analysis/wording/condition"
+	"github.com/benchctl/benchctl/internal/analysis/wording/finding"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/model/warning"
@@ -47,7 +47,7 @@ type topic struct {
 	code    string
 }
 
-func (cl claim) topicOf(c comparison.Caveat, w *conclusion.Workload) topic {
+func (cl claim) topicOf(c comparison.Caveat, w *concluded.Workload) topic {
 	t := topic{cl.concernOf(c, w), c.Code}
 	if t.concern == ofWarmUp {
 		t.code = ""
@@ -62,7 +62,7 @@ func (cl claim) topicOf(c comparison.Caveat, w *conclusion.Workload) topic {
 }
 
 // affectedSeries returns the series for which some caveats are more than a note.
-func affectedSeries(w *conclusion.Workload, caveats ...comparison.Caveat) (affected []*comparison.Series) {
+func affectedSeries(w *concluded.Workload, caveats ...comparison.Caveat) (affected []*comparison.Series) {
 	names := map[string]bool{} // "" stands for all
 	for _, c := range caveats {
 		if len(c.Affects) == 0 && c.Severity != record.SeverityNote {
@@ -81,7 +81,7 @@ func affectedSeries(w *conclusion.Workload, caveats ...comparison.Caveat) (affec
 }
 
 // sentence words the caveats on a topic, or returns "" if the chart does not show them.
-func (t topic) sentence(drawn *conclusion.Workload, caveats []comparison.Caveat) string {
+func (t topic) sentence(drawn *concluded.Workload, caveats []comparison.Caveat) string {
 	if t.concern == ofNothing {
 		return ""
 	}
@@ -157,7 +157,7 @@ func describeViolations(runs []*comparison.ComparedRun) string {
 }
 
 // withSubject completes the message of a kind that is a [warning.Kind.Predicate]. Its numbers are those of the worst run.
-func withSubject(w *conclusion.Workload, affected []*comparison.Series, message string) string {
+func withSubject(w *concluded.Workload, affected []*comparison.Series, message string) string {
 	if len(affected) == 0 { // it is only a note
 		affected = w.Series
 	}
@@ -165,7 +165,7 @@ func withSubject(w *conclusion.Workload, affected []*comparison.Series, message 
 }
 
 // describeFailures states the highest error rate among the operations of some series, and names only those that had it.
-func describeFailures(w *conclusion.Workload, series []*comparison.Series) string {
+func describeFailures(w *concluded.Workload, series []*comparison.Series) string {
 	worst := highestErrorRate(w.Parts, series...)
 	isLower := func(s *comparison.Series) bool { return highestErrorRate(w.Parts, s).text != worst.text }
 	highest := moreslices.Filter(series, func(s *comparison.Series) bool { return !isLower(s) })
@@ -211,7 +211,7 @@ func highestErrorRate(parts []comparison.Part, series ...*comparison.Series) (hi
 }
 
 // describeObstacles says why the sides are not like for like. A premise comes first, because it decides the values.
-func describeObstacles(w *conclusion.Workload, caveats []comparison.Caveat) string {
+func describeObstacles(w *concluded.Workload, caveats []comparison.Caveat) string {
 	var premises, guarantees []string
 	for _, c := range caveats {
 		if warning.UnequalPremise(c.Code) {
@@ -224,7 +224,7 @@ func describeObstacles(w *conclusion.Workload, caveats []comparison.Caveat) stri
 }
 
 // describeUnequal names every side with the part of its guarantees in which the sides differ, if a line can hold that.
-func describeUnequal(w *conclusion.Workload) string {
+func describeUnequal(w *concluded.Workload) string {
 	writes, reads := map[string]bool{}, map[string]bool{}
 	var promises []string
 	series := map[string][]*comparison.Series{}
@@ -267,7 +267,7 @@ func describeUnequal(w *conclusion.Workload) string {
 }
 
 // nameSeries names some series of a workload by as few keys as set them apart from the others, or else counts them.
-func nameSeries(w *conclusion.Workload, some []*comparison.Series) string {
+func nameSeries(w *concluded.Workload, some []*comparison.Series) string {
 	const maxNamed, maxStores = 4, 12
 	if len(some) == 0 {
 		return "a setup that is not drawn"

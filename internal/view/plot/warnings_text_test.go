@@ -10,11 +10,11 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/driver"
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/condition"
-	"github.com/benchctl/benchctl/internal/analysis/reader"
+	"github.com/benchctl/benchctl/internal/analysis/choosing/reader"
+	"github.com/benchctl/benchctl/internal/analysis/judging/sizing"
 	"github.com/benchctl/benchctl/internal/analysis/results"
-	"github.com/benchctl/benchctl/internal/analysis/sizing"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
+	"github.com/benchctl/benchctl/internal/analysis/wording/condition"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/testing/comparisontest"
@@ -40,19 +40,19 @@ func visibleText(t *testing.T, picture chart.Figure) string {
 }
 
 // workloadFor returns a workload that a kind can draw, and the source of its per-run data.
-func workloadFor(t *testing.T, k Kind) (*conclusion.Workload, sizing.Detailed) {
+func workloadFor(t *testing.T, k Kind) (*concluded.Workload, sizing.Detailed) {
 	t.Helper()
 	switch {
 	case k.Name == "stability":
 		o := openArchive(t, "compat/2ea75c2/archive.db")
 		complete, err := selection.Parse("state:complete")
 		o.must(err)
-		c, err := conclusion.OfRead(reader.Runs(t.Context(), o.archive, []int64{7}, complete, NeedsOf(k)))
+		c, err := concluded.OfRead(reader.Runs(t.Context(), o.archive, []int64{7}, complete, NeedsOf(k)))
 		o.must(err)
 		return c.Workloads[0], o.archive
 	case k.ofSizing:
 		o := openArchive(t, sizingArchive)
-		c, err := conclusion.OfRead(reader.Experiment(t.Context(), o.archive, 1, NeedsOf(All...)))
+		c, err := concluded.OfRead(reader.Experiment(t.Context(), o.archive, 1, NeedsOf(All...)))
 		o.must(err)
 		o.must(results.JudgeGates(t.Context(), o.archive, c))
 		return c.Workloads[0], o.archive

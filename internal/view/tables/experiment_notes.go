@@ -5,7 +5,7 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
 	"github.com/benchctl/benchctl/internal/view/document"
 )
 
@@ -14,7 +14,7 @@ const leadingNotes = 3
 
 // NotedExperiments returns the newest experiments with a note that an answer uses, and the number of earlier ones.
 // An answer without a review does not use the `omitted` ones.
-func NotedExperiments(c *conclusion.Comparison, omitted ...int64) (newest []int64, earlier int) {
+func NotedExperiments(c *concluded.Comparison, omitted ...int64) (newest []int64, earlier int) {
 	if len(c.ExperimentNotes) == 0 {
 		return nil, 0
 	}
@@ -30,7 +30,7 @@ func NotedExperiments(c *conclusion.Comparison, omitted ...int64) (newest []int6
 }
 
 // NoteLines returns a line with the user's note on each of the experiments.
-func NoteLines(c *conclusion.Comparison, experiments []int64) (lines []string) {
+func NoteLines(c *concluded.Comparison, experiments []int64) (lines []string) {
 	for _, id := range experiments {
 		lines = append(lines, fmt.Sprintf("Note on experiment %d: %s", id, c.ExperimentNotes[id]))
 	}

@@ -4,9 +4,9 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/benchctl/benchctl/internal/analysis/comparison"
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/summary"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
+	"github.com/benchctl/benchctl/internal/analysis/wording/summary"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/plan/nextcommand"
@@ -55,13 +55,13 @@ func formatWait(w summary.Wait) string {
 }
 
 // UsedFormerHardware reports whether repeating an experiment's command would emulate another disk.
-func UsedFormerHardware(c *conclusion.Comparison, experiments []record.Experiment) bool {
+func UsedFormerHardware(c *concluded.Comparison, experiments []record.Experiment) bool {
 	named := map[int64]bool{}
 	for _, e := range experiments {
 		named[e.ID] = nextcommand.NamesHardware(e.Command)
 	}
 	former := func(r *comparison.ComparedRun) bool { return named[r.Experiment] && r.Setup.Fsync != "" }
-	return slices.ContainsFunc(c.Workloads, func(w *conclusion.Workload) bool { return slices.ContainsFunc(w.Runs, former) })
+	return slices.ContainsFunc(c.Workloads, func(w *concluded.Workload) bool { return slices.ContainsFunc(w.Runs, former) })
 }
 
 // SuggestionsDocument returns the text and the command of each suggestion.

@@ -3,8 +3,8 @@ package tables
 import (
 	"testing"
 
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/reader"
+	"github.com/benchctl/benchctl/internal/analysis/choosing/reader"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/testing/comparisontest"
 )
@@ -24,7 +24,7 @@ func TestFormerNamedHardwareIsRecognized(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if got := UsedFormerHardware(conclusion.Of(compared), []record.Experiment{{ID: 1, Command: c.command}}); got != c.want {
+		if got := UsedFormerHardware(concluded.Of(compared), []record.Experiment{{ID: 1, Command: c.command}}); got != c.want {
 			t.Errorf("%+v: got %t", c, got)
 		}
 	}

@@ -4,9 +4,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/finding"
-	"github.com/benchctl/benchctl/internal/analysis/history"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
+	"github.com/benchctl/benchctl/internal/analysis/tracking/history"
+	"github.com/benchctl/benchctl/internal/analysis/wording/finding"
 	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/answer"
@@ -14,7 +14,7 @@ import (
 )
 
 // OpeningOverTime omits the tables of experiments that merely have too few repeats, because the conclusion pools those.
-func OpeningOverTime(c *conclusion.Comparison) []*history.ResultTable {
+func OpeningOverTime(c *concluded.Comparison) []*history.ResultTable {
 	return slices.DeleteFunc(c.OverTime.ByFirstChange(), func(t *history.ResultTable) bool {
 		flawed := slices.ContainsFunc(t.Rows, func(row history.Row) bool { return row.Invalid != "" || row.Incomplete })
 		return c.OverTimeOfSuite || !t.Tested() && !flawed && !t.Changed() || t.List != nil && t.List.Period == ""
@@ -23,7 +23,7 @@ func OpeningOverTime(c *conclusion.Comparison) []*history.ResultTable {
 
 // SincePrevious returns the sentence that ends the answer of an experiment that has run before. Of several
 // workloads, it is about the worst change of a newest result, if there is one.
-func SincePrevious(c *conclusion.Comparison) document.Block {
+func SincePrevious(c *concluded.Comparison) document.Block {
 	if c == nil || len(c.OverTime) == 0 || !c.OverTimeOfSuite {
 		return nil
 	}

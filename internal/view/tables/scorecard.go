@@ -6,11 +6,11 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/condition"
-	"github.com/benchctl/benchctl/internal/analysis/finding"
-	"github.com/benchctl/benchctl/internal/analysis/scorecard"
-	"github.com/benchctl/benchctl/internal/analysis/summary"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
+	"github.com/benchctl/benchctl/internal/analysis/wording/condition"
+	"github.com/benchctl/benchctl/internal/analysis/wording/finding"
+	"github.com/benchctl/benchctl/internal/analysis/wording/scorecard"
+	"github.com/benchctl/benchctl/internal/analysis/wording/summary"
 	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/text/escape"
 	"github.com/benchctl/benchctl/internal/text/format"
@@ -45,7 +45,7 @@ func (s Scorecard) Names() storename.Names {
 const toAddRows = "To add the other rows, run:"
 
 // NextSteps returns the commands that would sharpen or complete a review.
-func NextSteps(r *conclusion.Review) (steps []summary.Suggestion) {
+func NextSteps(r *concluded.Review) (steps []summary.Suggestion) {
 	for _, source := range r.Sources {
 		if source.Sizing || source.Workload == nil || source.Workload.Summary == nil {
 			continue
@@ -73,12 +73,12 @@ func (s Scorecard) ReviewNotes() (conditions, sentences []string) {
 
 // Scorecard prints the table of a review.
 type Scorecard struct {
-	*conclusion.Review
+	*concluded.Review
 	Rows []scorecard.Row // those that are printed
 }
 
 // ScorecardOf returns the printed table of a review.
-func ScorecardOf(r *conclusion.Review) *Scorecard {
+func ScorecardOf(r *concluded.Review) *Scorecard {
 	return &Scorecard{Review: r, Rows: condition.ReviewRows(r)}
 }
 

@@ -5,18 +5,18 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/benchctl/benchctl/internal/analysis/comparison"
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/scorecard"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
+	"github.com/benchctl/benchctl/internal/analysis/wording/scorecard"
+	"github.com/benchctl/benchctl/internal/view/compose"
 	"github.com/benchctl/benchctl/internal/view/document"
 	"github.com/benchctl/benchctl/internal/view/page"
 	"github.com/benchctl/benchctl/internal/view/tables"
-	"github.com/benchctl/benchctl/internal/view/terminal"
 )
 
 func TestScorecardForms(t *testing.T) {
 	const measured = scorecard.Measured
-	r := &conclusion.Review{Scorecard: scorecard.Scorecard{
+	r := &concluded.Review{Scorecard: scorecard.Scorecard{
 		Columns:    []scorecard.Column{{Name: "a"}, {Name: "<b>|"}},
 		Conditions: "3 nodes",
 		Rows: []scorecard.Row{
@@ -28,7 +28,7 @@ func TestScorecardForms(t *testing.T) {
 	}}
 	var markdown, text strings.Builder
 	html, err := tables.ScorecardOf(r).HTML()
-	doc := terminal.ReviewDocument(r)
+	doc := compose.ReviewDocument(r)
 	err = errors.Join(err, doc.Write(&markdown, document.Markdown), doc.Write(&text, document.Text))
 	if err != nil {
 		t.Fatal(err)
@@ -54,7 +54,7 @@ type narrowScreen struct{ strings.Builder }
 func (*narrowScreen) Width() int { return 110 }
 
 func TestOnePagerOfSingleRunsAndManyStores(t *testing.T) {
-	r := &conclusion.Review{}
+	r := &concluded.Review{}
 	r.Rows = []scorecard.Row{
 		{Group: "How fast?", Name: "set/s", Conditions: "reads=90"},
 		{Group: "Features", Name: "sequential keys"},

@@ -6,11 +6,11 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/benchctl/benchctl/internal/analysis/comparison"
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/condition"
-	"github.com/benchctl/benchctl/internal/analysis/targetcheck"
-	"github.com/benchctl/benchctl/internal/analysis/verdict"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/judging/targetcheck"
+	"github.com/benchctl/benchctl/internal/analysis/judging/verdict"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
+	"github.com/benchctl/benchctl/internal/analysis/wording/condition"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/answer"
@@ -68,7 +68,7 @@ func TargetsBlock(results []comparison.TargetResult) document.Block {
 }
 
 // WithOneVerdict returns the comparison without its verdict, if that is only about targets and the review judges them.
-func WithOneVerdict(c *conclusion.Comparison) *conclusion.Comparison {
+func WithOneVerdict(c *concluded.Comparison) *concluded.Comparison {
 	v := c.Verdict
 	if v == nil || v.Sizing != nil || v.Gate != nil || v.Capacities != nil || v.Status == verdict.Violated ||
 		!condition.ReviewJudges(c.Review, v.Required) {
@@ -80,7 +80,7 @@ func WithOneVerdict(c *conclusion.Comparison) *conclusion.Comparison {
 }
 
 // TargetsInReview returns the summaries' findings about targets that the review judges instead.
-func TargetsInReview(c *conclusion.Comparison) (said []string) {
+func TargetsInReview(c *concluded.Comparison) (said []string) {
 	for _, w := range c.Workloads {
 		if condition.ReviewJudges(c.Review, w.RequiredTargets()) {
 			said = append(said, w.Summarize().Targets)
@@ -91,7 +91,7 @@ func TargetsInReview(c *conclusion.Comparison) (said []string) {
 
 // TargetsInVerdict returns the summaries' findings about targets that the verdict or the review covers. The
 // verdict of a query covers all selected runs, and therefore all summaries.
-func TargetsInVerdict(c *conclusion.Comparison) (said []string) {
+func TargetsInVerdict(c *concluded.Comparison) (said []string) {
 	said = TargetsInReview(c)
 	v := c.Verdict
 	if v == nil || len(v.Findings) == 0 {

@@ -1,7 +1,7 @@
 package timeseries
 
 import (
-	"github.com/benchctl/benchctl/internal/analysis/history"
+	"github.com/benchctl/benchctl/internal/analysis/tracking/history"
 	"github.com/benchctl/benchctl/internal/text/format"
 )
 

@@ -12,13 +12,13 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/benchctl/benchctl/internal/analysis/comparison"
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/condition"
-	"github.com/benchctl/benchctl/internal/analysis/difference"
+	"github.com/benchctl/benchctl/internal/analysis/choosing/runchoice"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/difference"
 	"github.com/benchctl/benchctl/internal/analysis/results"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
 	"github.com/benchctl/benchctl/internal/analysis/results/reviewtable"
-	"github.com/benchctl/benchctl/internal/analysis/runchoice"
+	"github.com/benchctl/benchctl/internal/analysis/wording/condition"
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/moreslices"
@@ -53,8 +53,8 @@ type Candidate struct {
 	Reviewed   bool    // the review of the selection shows this experiment
 	Invalid    bool    // a run violated a guarantee, or has a warning that invalidates it
 
-	Workload *conclusion.Workload      // with all selected runs
-	Basis    *conclusion.Workload      // the runs to show; its summary has their sides
+	Workload *concluded.Workload       // with all selected runs
+	Basis    *concluded.Workload       // the runs to show; its summary has their sides
 	LeftOut  []*comparison.ComparedRun // the runs of the workload that must not even stand in for those
 	Shown    bool                      // an answer shows it: it is the first, or the question asks for it too
 
@@ -147,7 +147,7 @@ func Lead(ctx context.Context, r *results.Result, from *archive.Archive, q resul
 	place := func(w *comparison.Workload) int {
 		return slices.IndexFunc(choice.Candidates, func(c Candidate) bool { return c.Workload.Workload == w })
 	}
-	r.SetWorkloads(slices.SortedFunc(slices.Values(r.Workloads), func(a, b *conclusion.Workload) int { return place(a.Workload) - place(b.Workload) }))
+	r.SetWorkloads(slices.SortedFunc(slices.Values(r.Workloads), func(a, b *concluded.Workload) int { return place(a.Workload) - place(b.Workload) }))
 	slices.SortStableFunc(r.Differences, func(a, b *difference.Differences) int { return place(a.Workload) - place(b.Workload) })
 	return choice, nil
 }
@@ -170,7 +170,7 @@ func omitSearches(ctx context.Context, r *results.Result, from *archive.Archive,
 }
 
 // keyIn returns the full name of the key that should vary, or "" if it varies in no workload.
-func (q Question) keyIn(workloads []*conclusion.Workload) string {
+func (q Question) keyIn(workloads []*concluded.Workload) string {
 	name := q.Along
 	if len(q.By) == 1 {
 		name = cmp.Or(name, q.By[0])
@@ -180,7 +180,7 @@ func (q Question) keyIn(workloads []*conclusion.Workload) string {
 	}
 	for _, key := range []string{name, selection.ParamPrefix + name, selection.OptionPrefix + name} {
 		isKey := runchoice.IsSetting(key) || len(q.By) > 0
-		if isKey && slices.ContainsFunc(workloads, func(w *conclusion.Workload) bool { return selection.Varies(w.Selected().Runs, key) }) {
+		if isKey && slices.ContainsFunc(workloads, func(w *concluded.Workload) bool { return selection.Varies(w.Selected().Runs, key) }) {
 			return key
 		}
 	}
@@ -235,7 +235,7 @@ func (c *chooser) partsInOrder(ctx context.Context) (parts []Candidate, err erro
 }
 
 // candidateOf chooses among some runs of a workload, as if nothing else were selected.
-func (c *chooser) candidateOf(ctx context.Context, wl *conclusion.Workload, runs []*comparison.ComparedRun) (Candidate, error) {
+func (c *chooser) candidateOf(ctx context.Context, wl *concluded.Workload, runs []*comparison.ComparedRun) (Candidate, error) {
 	part := Candidate{Workload: wl, named: c.named}
 	if len(runs) < len(wl.Selected().Runs) {
 		ids := map[int64]bool{}
@@ -300,7 +300,7 @@ func (c *chooser) isUnfinished(ctx context.Context, part Candidate) (bool, error
 }
 
 // hasSweep reports whether some runs of a workload differ only in a key.
-func hasSweep(w *conclusion.Workload, axis string) bool {
+func hasSweep(w *concluded.Workload, axis string) bool {
 	keys := moreslices.Filter(selection.KeysOf(w.Runs), func(key string) bool { return runchoice.SplitsSweep(key, axis) })
 	return slices.ContainsFunc(selection.GroupBy(w.Runs, keys...), func(g selection.Group[*comparison.ComparedRun]) bool { return selection.Differs(g.Rows, axis) })
 }

@@ -5,11 +5,11 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/benchctl/benchctl/internal/analysis/comparison"
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/analysis/choosing/runchoice"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/results"
-	"github.com/benchctl/benchctl/internal/analysis/runchoice"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
+	"github.com/benchctl/benchctl/internal/analysis/wording/finding"
 	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
@@ -35,7 +35,7 @@ type namedSides struct {
 }
 
 // sidesNamedBy returns the selected values of the named keys, without those of some stores.
-func sidesNamedBy(request runchoice.Request, workloads []*conclusion.Workload, except []string) namedSides {
+func sidesNamedBy(request runchoice.Request, workloads []*concluded.Workload, except []string) namedSides {
 	n := namedSides{Request: request, values: map[string][]string{}, stores: map[string]string{}}
 	for _, key := range slices.Compact(slices.Sorted(slices.Values(request.Named))) {
 		if key != "store" && key != "store-version" && !strings.HasPrefix(key, selection.LabelPrefix) {
@@ -85,7 +85,7 @@ func listSome(names []string) string {
 }
 
 // haveCommonSetup reports whether the values that a workload has of each named key were measured with the same load and size.
-func (n namedSides) haveCommonSetup(w *conclusion.Workload) bool {
+func (n namedSides) haveCommonSetup(w *concluded.Workload) bool {
 	settings := moreslices.Filter(w.Keys, func(key string) bool {
 		isLabel := strings.HasPrefix(key, selection.LabelPrefix)
 		return !runchoice.Follows(key, "store") && !runchoice.IsCondition(key) && !isLabel && !slices.Contains(n.Named, key)
@@ -100,13 +100,13 @@ func (n namedSides) haveCommonSetup(w *conclusion.Workload) bool {
 }
 
 // missingFrom returns a sentence if no workload has all named values in a common setup.
-func (n namedSides) missingFrom(workloads []*conclusion.Workload) []string {
+func (n namedSides) missingFrom(workloads []*concluded.Workload) []string {
 	if len(n.keys) == 0 || len(workloads) == 0 || n.Listed {
 		return nil
 	}
-	lacking := func(w *conclusion.Workload) []string { return n.lacking(w.Selected().Runs) }
+	lacking := func(w *concluded.Workload) []string { return n.lacking(w.Selected().Runs) }
 	var complete, gaps []string
-	for _, w := range slices.SortedStableFunc(slices.Values(workloads), func(a, b *conclusion.Workload) int { return len(lacking(a)) - len(lacking(b)) }) {
+	for _, w := range slices.SortedStableFunc(slices.Values(workloads), func(a, b *concluded.Workload) int { return len(lacking(a)) - len(lacking(b)) }) {
 		switch {
 		case len(lacking(w)) > 0:
 			gaps = append(gaps, w.Ref()+" lacks "+listSome(lacking(w)))

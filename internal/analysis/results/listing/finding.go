@@ -5,13 +5,13 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/benchctl/benchctl/internal/analysis/comparison"
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/condition"
-	"github.com/benchctl/benchctl/internal/analysis/difference"
-	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/difference"
 	"github.com/benchctl/benchctl/internal/analysis/results"
-	"github.com/benchctl/benchctl/internal/analysis/summary"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
+	"github.com/benchctl/benchctl/internal/analysis/wording/condition"
+	"github.com/benchctl/benchctl/internal/analysis/wording/finding"
+	"github.com/benchctl/benchctl/internal/analysis/wording/summary"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/moreslices"
@@ -20,7 +20,7 @@ import (
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
-func findingOf(w *conclusion.Workload) ListedFinding {
+func findingOf(w *concluded.Workload) ListedFinding {
 	s := w.Summarize()
 	f := ListedFinding{Workload: w.Ref(), Headline: s.Headline, brief: briefFinding(w.Basis(), s)}
 	if len(s.Invalid) > 0 {
@@ -37,7 +37,7 @@ func findingOf(w *conclusion.Workload) ListedFinding {
 
 // briefFinding returns the headline if stores or settings were compared. Amounts of load and hardware are
 // axes, and single runs decide nothing, so their results are stated without a ranking.
-func briefFinding(w *conclusion.Workload, s *summary.Summary) string {
+func briefFinding(w *concluded.Workload, s *summary.Summary) string {
 	found := s.Findings
 	key := difference.Contrast(w.Workload)
 	byThroughput := found.Metric.Group == metric.Throughput && len(w.Faults) == 0 && len(w.Answering()) <= maxRates
@@ -66,7 +66,7 @@ const maxRates = 4
 var requestNouns = map[string]string{"create": "creates", "set": "sets", "delete": "deletes", "put": "writes", "get": "reads"}
 
 // highestRates states the highest throughput of each operation in some series.
-func highestRates(w *conclusion.Workload, series []*comparison.Series) string {
+func highestRates(w *concluded.Workload, series []*comparison.Series) string {
 	var rates []string
 	for _, part := range metric.CountedOps(w.Answering(), func(p comparison.Part) string { return p.Op }) {
 		var values []float64
@@ -86,7 +86,7 @@ func highestRates(w *conclusion.Workload, series []*comparison.Series) string {
 }
 
 // ratesByStore states the highest throughput of each store. That of a mix is its total, because the mix fixes the shares.
-func ratesByStore(w *conclusion.Workload) string {
+func ratesByStore(w *concluded.Workload) string {
 	var texts, totals []string
 	stores := selection.ValuesOf(w.Runs, "store")
 	isMix := w.Mixed() && len(w.Counted()) > 1 && len(w.Answering()) == len(w.Parts) && len(w.Executed()) == len(w.Parts)
@@ -112,9 +112,9 @@ func ratesByStore(w *conclusion.Workload) string {
 
 // ListedFinding is the headline of an experiment's verdict, or of one workload's summary.
 type ListedFinding struct {
-	Workload string `json:"workload,omitempty"` // empty for a verdict
-	Headline string `json:"headline"`
-	Invalid  string `json:"invalid,omitempty"` // the code of a warning that invalidates the finding
+	Workload string // empty for a verdict
+	Headline string
+	Invalid  string // the code of a warning that invalidates the finding
 
 	brief  string // replaces the headline in a list for people
 	failed int    // requests

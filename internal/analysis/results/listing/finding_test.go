@@ -5,8 +5,8 @@ import (
 	"testing"
 
 	"github.com/benchctl/benchctl/core/driver"
-	"github.com/benchctl/benchctl/internal/analysis/comparison"
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
 	"github.com/benchctl/benchctl/internal/testing/comparisontest"
 )
 
@@ -26,7 +26,7 @@ func TestAListedFindingSaysIfItIsNotLikeForLike(t *testing.T) {
 	}
 }
 
-func summarized(t *testing.T, setups []comparisontest.Record) *conclusion.Workload {
+func summarized(t *testing.T, setups []comparisontest.Record) *concluded.Workload {
 	t.Helper()
 	c := comparisontest.Compare(t, comparisontest.PairedRounds(1, setups))
 	c.Summarize(nil, nil)

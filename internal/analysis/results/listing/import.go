@@ -6,11 +6,11 @@ import (
 	"slices"
 	"time"
 
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/difference"
-	"github.com/benchctl/benchctl/internal/analysis/history"
-	"github.com/benchctl/benchctl/internal/analysis/historygate"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/difference"
 	"github.com/benchctl/benchctl/internal/analysis/results"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
+	"github.com/benchctl/benchctl/internal/analysis/tracking/history"
+	"github.com/benchctl/benchctl/internal/analysis/tracking/historygate"
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/workload/selection"
@@ -46,7 +46,7 @@ func (e *Listed) readImport(ctx context.Context, from *archive.Archive, runs []r
 	}
 	if !hasSeveralSessions(runs) {
 		for _, w := range r.Workloads {
-			e.addImportedFindings(historygate.OfWorkload(w.Workload, 0), []*conclusion.Workload{w})
+			e.addImportedFindings(historygate.OfWorkload(w.Workload, 0), []*concluded.Workload{w})
 		}
 		return nil
 	}
@@ -74,7 +74,7 @@ func hasSeveralSessions(runs []record.Run) bool {
 }
 
 // addImportedFindings adds the changes of a history, and the summary of each workload that has none.
-func (e *Listed) addImportedFindings(h *historygate.History, workloads []*conclusion.Workload) {
+func (e *Listed) addImportedFindings(h *historygate.History, workloads []*concluded.Workload) {
 	changed := map[string]bool{}
 	for _, c := range h.Changes {
 		lead := c.Effects[0].Typical

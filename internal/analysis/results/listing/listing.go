@@ -12,11 +12,11 @@ import (
 	"strings"
 	"time"
 
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/reader"
+	"github.com/benchctl/benchctl/internal/analysis/choosing/reader"
+	"github.com/benchctl/benchctl/internal/analysis/choosing/runchoice"
+	"github.com/benchctl/benchctl/internal/analysis/judging/verdict"
 	"github.com/benchctl/benchctl/internal/analysis/results"
-	"github.com/benchctl/benchctl/internal/analysis/runchoice"
-	"github.com/benchctl/benchctl/internal/analysis/verdict"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/model/dimension"
 	"github.com/benchctl/benchctl/internal/model/memo"
@@ -29,48 +29,48 @@ import (
 
 // Listing is a list of experiments, the oldest first.
 type Listing struct {
-	Total       int      `json:"total"` // the experiments that match, including those beyond the limit
-	Experiments []Listed `json:"experiments"`
+	Total       int // the experiments that match, including those beyond the limit
+	Experiments []Listed
 
-	Missing []selection.Missing `json:"-"` // the terms that match no run
+	Missing []selection.Missing // the terms that match no run
 }
 
 // Listed describes one experiment of a [Listing].
 type Listed struct {
-	ID        int64     `json:"id"`
-	UID       string    `json:"uid,omitempty"`
-	CreatedAt time.Time `json:"created_at,omitzero"`
-	Command   string    `json:"command,omitempty"`
-	Note      string    `json:"note,omitempty"` // from `archive note`
+	ID        int64
+	UID       string
+	CreatedAt time.Time
+	Command   string
+	Note      string // from `archive note`
 	// Kind is benchmark, suite, gate, capacity search, sizing, bisection or import.
-	Kind string `json:"kind,omitempty"`
-	Name string `json:"name,omitempty"`
+	Kind string
+	Name string
 	// State is complete, failed, interrupted, running, imported, or unknown if the experiment
 	// cannot be read.
-	State    string `json:"state"`
-	Runs     int    `json:"runs"`
-	Complete int    `json:"complete"`
-	Planned  int    `json:"planned,omitempty"` // 0 if the results decide the number of runs
+	State    string
+	Runs     int
+	Complete int
+	Planned  int // 0 if the results decide the number of runs
 
-	Workloads []string `json:"workloads,omitempty"`
-	Stores    []string `json:"stores,omitempty"`
-	Setups    []string `json:"setups,omitempty"`
-	Nodes     []int    `json:"nodes,omitempty"`
-	Threads   []int    `json:"threads,omitempty"`
+	Workloads []string
+	Stores    []string
+	Setups    []string
+	Nodes     []int
+	Threads   []int
 	// Varied holds the other keys whose values differ between runs, such as param.size.
-	Varied []string `json:"varied,omitempty"`
+	Varied []string
 	// Dimensions holds the values of settings such as the emulated disk, unless all are the default.
-	Dimensions map[string][]string `json:"dimensions,omitempty"`
+	Dimensions map[string][]string
 
-	Verdict  verdict.Status  `json:"verdict,omitempty"`
-	Findings []ListedFinding `json:"findings,omitempty"`
+	Verdict  verdict.Status
+	Findings []ListedFinding
 	// Error says why the experiment failed, or why it could not be read or judged.
-	Error string `json:"error,omitempty"`
+	Error string
 
 	// FailedRun is the run whose error is in Error, or 0.
-	FailedRun int64 `json:"-"`
+	FailedRun int64
 	// StartedAt is the start of the earliest run, which a selection finds, or else CreatedAt.
-	StartedAt time.Time `json:"-"`
+	StartedAt time.Time
 
 	names    storename.Names
 	faults   []string
@@ -213,7 +213,7 @@ func (e *Listed) read(ctx context.Context, from *archive.Archive, plans *planCac
 	}
 	e.describePlan(plan)
 	e.addGivenSettings(plan)
-	r := &results.Result{Comparison: conclusion.Empty(), Plan: plan}
+	r := &results.Result{Comparison: concluded.Empty(), Plan: plan}
 	if e.Runs <= maxJudgedRuns {
 		judged, err := results.OfArchivedRuns(ctx, from, e.ID, plan, runs)
 		if _, none := errors.AsType[*reader.NoRuns](err); err != nil && !none {

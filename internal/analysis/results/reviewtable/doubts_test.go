@@ -3,8 +3,8 @@ package reviewtable
 import (
 	"testing"
 
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/results"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/testing/comparisontest"
@@ -23,9 +23,9 @@ func TestAnInvalidValueKeepsItsLeadButGetsNoStar(t *testing.T) {
 		}
 		c := comparisontest.Compare(t, records)
 		c.Summarize(nil, nil)
-		p := &reviewPart{ReviewSource: &conclusion.ReviewSource{Workload: c.Workloads[0]}, columns: map[string]int{}}
+		p := &reviewPart{ReviewSource: &concluded.ReviewSource{Workload: c.Workloads[0]}, columns: map[string]int{}}
 		p.of = &reviewedExperiment{own: &results.Result{Comparison: c}}
-		b := reviewBuilder{Review: &conclusion.Review{}, parts: []*reviewPart{p}}
+		b := reviewBuilder{Review: &concluded.Review{}, parts: []*reviewPart{p}}
 		b.addComparedColumns(p)
 		b.addRows(p)
 		cell := b.Rows[0].Cells[1]

@@ -4,13 +4,13 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/results"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
 	"github.com/benchctl/benchctl/internal/model/storename"
 )
 
 // ReviewOfExperiments returns the review of some experiments without an archive. Each comparison has the runs of one, or of sizings that share their rows.
-func ReviewOfExperiments(all ...*conclusion.Comparison) *conclusion.Review {
+func ReviewOfExperiments(all ...*concluded.Comparison) *concluded.Review {
 	var chosen []*reviewedExperiment
 	for _, c := range all {
 		e := &reviewedExperiment{own: &results.Result{Comparison: c}, sizing: c.Workloads[0].AboutSizing(), joined: slices.Sorted(maps.Keys(c.SelectedOf()))}
@@ -21,7 +21,7 @@ func ReviewOfExperiments(all ...*conclusion.Comparison) *conclusion.Review {
 		e.selected = e.runs
 		chosen = append(chosen, e)
 	}
-	b := reviewBuilder{Review: &conclusion.Review{}}
+	b := reviewBuilder{Review: &concluded.Review{}}
 	b.addExperiments(chosen, storename.Sides{})
 	b.shareRows()
 	b.finish()
@@ -29,7 +29,7 @@ func ReviewOfExperiments(all ...*conclusion.Comparison) *conclusion.Review {
 }
 
 // ShownWithNewest returns the comparisons that a review without a list shows with the last of some experiments.
-func ShownWithNewest(all ...*conclusion.Comparison) (ids []int64) {
+func ShownWithNewest(all ...*concluded.Comparison) (ids []int64) {
 	var choice reviewChoice
 	for _, c := range slices.Backward(all) {
 		e := &reviewedExperiment{compared: c.Workloads[0].Runs}
@@ -43,10 +43,10 @@ func ShownWithNewest(all ...*conclusion.Comparison) (ids []int64) {
 }
 
 // ReviewOfWorkload returns the review of a comparison that has one workload, and no archive.
-func ReviewOfWorkload(c *conclusion.Comparison) *conclusion.Review {
-	p := &reviewPart{ReviewSource: &conclusion.ReviewSource{Experiment: 1, Workload: c.Workloads[0]}, columns: map[string]int{}}
+func ReviewOfWorkload(c *concluded.Comparison) *concluded.Review {
+	p := &reviewPart{ReviewSource: &concluded.ReviewSource{Experiment: 1, Workload: c.Workloads[0]}, columns: map[string]int{}}
 	p.of = &reviewedExperiment{own: &results.Result{Comparison: c}}
-	b := reviewBuilder{Review: &conclusion.Review{}, parts: []*reviewPart{p}}
+	b := reviewBuilder{Review: &concluded.Review{}, parts: []*reviewPart{p}}
 	b.addComparedColumns(p)
 	b.addRows(p)
 	return b.Review

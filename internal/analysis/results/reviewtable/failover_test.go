@@ -5,10 +5,10 @@ import (
 	"testing"
 	"time"
 
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
 	"github.com/benchctl/benchctl/internal/analysis/results/derivedtables"
-	"github.com/benchctl/benchctl/internal/analysis/scorecard"
+	"github.com/benchctl/benchctl/internal/analysis/wording/finding"
+	"github.com/benchctl/benchctl/internal/analysis/wording/scorecard"
 )
 
 func silentFor(name string, outage, timeout time.Duration) finding.FailingStore {
@@ -18,7 +18,7 @@ func silentFor(name string, outage, timeout time.Duration) finding.FailingStore 
 }
 
 func failureRows(f finding.LeaderFailures, silence bool, columns int) []scorecard.Row {
-	b := reviewBuilder{Review: &conclusion.Review{}}
+	b := reviewBuilder{Review: &concluded.Review{}}
 	b.Columns = make([]scorecard.Column, columns)
 	sized := map[string]int{}
 	for column, name := range []string{"alpha", "beta", "gamma"}[:columns] {

@@ -7,10 +7,10 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/sample"
-	"github.com/benchctl/benchctl/internal/analysis/comparison"
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/scorecard"
-	"github.com/benchctl/benchctl/internal/analysis/sizing"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/judging/sizing"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
+	"github.com/benchctl/benchctl/internal/analysis/wording/scorecard"
 	"github.com/benchctl/benchctl/internal/loadgen/protocol"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/text/format"
@@ -85,7 +85,7 @@ const watchDelayRow = "watch delay, p99 of worst run"
 
 // watchDelay returns the highest p99 of the watch delay in a candidate's runs at the stated load. It
 // returns "" if they had no watchers.
-func watchDelay(w *conclusion.Workload, c *sizing.Candidate) (text string, value *float64) {
+func watchDelay(w *concluded.Workload, c *sizing.Candidate) (text string, value *float64) {
 	runs := c.Stated().Runs
 	measuredRuns := map[int64]bool{}
 	var rows []*comparison.Row
@@ -113,7 +113,7 @@ func watchDelay(w *conclusion.Workload, c *sizing.Candidate) (text string, value
 }
 
 // unlikeWatches returns the code of the warning that only some stores have native watches, if a store has none, or "".
-func unlikeWatches(w *conclusion.Workload, store string) (code string) {
+func unlikeWatches(w *concluded.Workload, store string) (code string) {
 	for _, s := range w.Series {
 		if s.Store == store {
 			code = cmp.Or(code, unlikeWork(w, s.Name, comparison.Part{Op: sample.OpWatch.String()}))

@@ -8,18 +8,18 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/driver"
-	"github.com/benchctl/benchctl/internal/analysis/comparison"
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
 	"github.com/benchctl/benchctl/internal/analysis/results/reviewtable"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/testing/comparisontest"
 	"github.com/benchctl/benchctl/internal/view/chart"
+	"github.com/benchctl/benchctl/internal/view/compose"
 	"github.com/benchctl/benchctl/internal/view/deck"
 	"github.com/benchctl/benchctl/internal/view/page"
 	"github.com/benchctl/benchctl/internal/view/plot"
 	"github.com/benchctl/benchctl/internal/view/tables"
-	"github.com/benchctl/benchctl/internal/view/terminal"
 )
 
 // Each operation has its own phase, in which the other store leads.
@@ -33,7 +33,7 @@ var (
 type shownMarks [2][2]string
 
 // drawMarked returns a comparison whose results have random marks. A change omits a record by clearing its run.
-func drawMarked(t *testing.T, seed uint64, changes ...func(*comparisontest.Record)) (c *conclusion.Comparison, want shownMarks) {
+func drawMarked(t *testing.T, seed uint64, changes ...func(*comparisontest.Record)) (c *concluded.Comparison, want shownMarks) {
 	const definition = "name: w\nversion: 1\nsummary: s\nsource: s\nanswers: {figures: [p99]}\nkeys: {space: shared, count: 10}\nvalues: {size: 1}\n" +
 		"phases: [{name: get, mix: {get: 1}, for: 1s, rate: 5000}, {name: set, mix: {set: 1}, for: 1s, rate: 5000}]"
 	random := rand.New(rand.NewPCG(seed, 0))
@@ -92,8 +92,8 @@ func symbolsIn(texts ...string) (symbols string) {
 	return symbols
 }
 
-func marksInTerminal(c *conclusion.Comparison) (shown shownMarks) {
-	b := terminal.Printer{More: "--all"}.NewBuilder(c, nil)
+func marksInTerminal(c *concluded.Comparison) (shown shownMarks) {
+	b := compose.Printer{More: "--all"}.NewBuilder(c, nil)
 	table := b.Section(b.GridOf(b.SubjectOf(c.Workloads[0], nil))).Tables[0]
 	for _, row := range table.Rows {
 		for side, cell := range row.Cells {
@@ -106,7 +106,7 @@ func marksInTerminal(c *conclusion.Comparison) (shown shownMarks) {
 	return shown
 }
 
-func marksOnPage(c *conclusion.Comparison) (shown shownMarks) {
+func marksOnPage(c *concluded.Comparison) (shown shownMarks) {
 	table := page.SummarySection(c).Conclusion.Ranking
 	for _, row := range table.Rows {
 		op := slices.Index(markedOps, strings.Fields(row[0])[0])
@@ -125,7 +125,7 @@ func marksOnPage(c *conclusion.Comparison) (shown shownMarks) {
 	return shown
 }
 
-func drawAnswers(t *testing.T, w *conclusion.Workload) chart.Figure {
+func drawAnswers(t *testing.T, w *concluded.Workload) chart.Figure {
 	kind, _ := plot.Find("answers")
 	f, err := kind.Make(w, plot.Options{Metric: "p99"})
 	if err != nil {
@@ -143,7 +143,7 @@ func marksInChart(f chart.Figure) (shown shownMarks) {
 	return shown
 }
 
-func marksInReview(t *testing.T, r *conclusion.Review) (inTable, onSlide shownMarks) {
+func marksInReview(t *testing.T, r *concluded.Review) (inTable, onSlide shownMarks) {
 	card := tables.ScorecardOf(r)
 	slide := deck.Table(t.Context(), r, "review").Table[2:]
 	for i, row := range card.Rows {
@@ -205,7 +205,7 @@ func TestLawAPairHasOneSetOfMarksInAllViews(t *testing.T) {
 				r.Run = 0
 			}
 		})
-		b := terminal.Printer{More: "--all"}.NewBuilder(c, nil)
+		b := compose.Printer{More: "--all"}.NewBuilder(c, nil)
 		g := b.GridOf(b.SubjectOf(c.Workloads[0], nil))
 		for _, cell := range g.Sides.Compared() {
 			marks := cell.PairMarks()

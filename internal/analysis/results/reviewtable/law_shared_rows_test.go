@@ -13,25 +13,26 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/driver"
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/difference"
-	"github.com/benchctl/benchctl/internal/analysis/finding"
-	"github.com/benchctl/benchctl/internal/analysis/reader"
+	"github.com/benchctl/benchctl/internal/analysis/choosing/reader"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/difference"
+	"github.com/benchctl/benchctl/internal/analysis/judging/sizing"
+	"github.com/benchctl/benchctl/internal/analysis/judging/verdict"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
 	"github.com/benchctl/benchctl/internal/analysis/results/reviewtable"
-	"github.com/benchctl/benchctl/internal/analysis/scorecard"
-	"github.com/benchctl/benchctl/internal/analysis/sizing"
-	"github.com/benchctl/benchctl/internal/analysis/verdict"
+	"github.com/benchctl/benchctl/internal/analysis/wording/finding"
+	"github.com/benchctl/benchctl/internal/analysis/wording/scorecard"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/testing/comparisontest"
 	"github.com/benchctl/benchctl/internal/testing/resultstest"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/internal/view/chart"
+	"github.com/benchctl/benchctl/internal/view/compose"
 	"github.com/benchctl/benchctl/internal/view/deck"
 	"github.com/benchctl/benchctl/internal/view/document"
+	"github.com/benchctl/benchctl/internal/view/jsondoc"
 	"github.com/benchctl/benchctl/internal/view/plot"
 	"github.com/benchctl/benchctl/internal/view/tables"
-	"github.com/benchctl/benchctl/internal/view/terminal"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
@@ -66,7 +67,7 @@ func resultIn(all []ownResult, experiment int64) ownResult {
 }
 
 // comparedAlone returns the comparison of one experiment, whose workload mixes two operations.
-func comparedAlone(t *testing.T, plan comparisontest.Plan, experiment int64) *conclusion.Comparison {
+func comparedAlone(t *testing.T, plan comparisontest.Plan, experiment int64) *concluded.Comparison {
 	t.Helper()
 	records := plan.Records(experiment, int(experiment))
 	for i, r := range records {
@@ -75,14 +76,14 @@ func comparedAlone(t *testing.T, plan comparisontest.Plan, experiment int64) *co
 		r.Op = "get"
 		records = append(records, r)
 	}
-	c, err := conclusion.OfRead(reader.Of(comparisontest.Measured(t, records)))
+	c, err := concluded.OfRead(reader.Of(comparisontest.Measured(t, records)))
 	testenv.Must(t, err)
 	c.Summarize(nil, nil)
 	return c
 }
 
 // sizedTogether executes a sizing for each list of setups in one archive, and reads them as a selection does.
-func sizedTogether(t *testing.T, selected string, measured [][]sharedSetup, bySetup map[sharedSetup][]ownResult, targets ...string) *conclusion.Comparison {
+func sizedTogether(t *testing.T, selected string, measured [][]sharedSetup, bySetup map[sharedSetup][]ownResult, targets ...string) *concluded.Comparison {
 	t.Helper()
 	a := resultstest.NewSizingArchive(t)
 	verdicts := map[int64]*verdict.Verdict{}
@@ -123,14 +124,14 @@ func sizedTogether(t *testing.T, selected string, measured [][]sharedSetup, bySe
 	}
 	e, err := selection.Parse(selected)
 	testenv.Must(t, err)
-	c, err := conclusion.OfRead(reader.Runs(t.Context(), a, ids, e, difference.Needs{Latency: true, Lost: true}))
+	c, err := concluded.OfRead(reader.Runs(t.Context(), a, ids, e, difference.Needs{Latency: true, Lost: true}))
 	testenv.Must(t, err)
 	testenv.Must(t, c.Workloads[0].JudgeSizings(func(id int64) (*verdict.Verdict, error) { return verdicts[id], nil }))
 	return c
 }
 
 // cellsBySetup returns the cells of the only row with a name, and checks that each setup has one column.
-func cellsBySetup(t *testing.T, r *conclusion.Review, name string) map[sharedSetup]scorecard.Cell {
+func cellsBySetup(t *testing.T, r *concluded.Review, name string) map[sharedSetup]scorecard.Cell {
 	t.Helper()
 	rows := moreslices.Filter(r.Rows, func(row scorecard.Row) bool { return row.Name == name })
 	if len(rows) != 1 {
@@ -175,13 +176,13 @@ func expectRange(t *testing.T, cell scorecard.Cell, own []ownResult, unit metric
 }
 
 // expectSameInAllViews checks that the text, the JSON, the page and the slide have the cells of a row in the same order.
-func expectSameInAllViews(t *testing.T, r *conclusion.Review, name string) {
+func expectSameInAllViews(t *testing.T, r *concluded.Review, name string) {
 	t.Helper()
 	var text strings.Builder
-	testenv.Must(t, terminal.ReviewDocument(r).Write(&text, document.Text))
+	testenv.Must(t, compose.ReviewDocument(r).Write(&text, document.Text))
 	page, err := tables.ScorecardOf(r).HTML()
 	testenv.Must(t, err)
-	encoded, err := json.Marshal(r.Rows)
+	encoded, err := json.Marshal(moreslices.Map(r.Rows, jsondoc.NewReviewRow))
 	testenv.Must(t, err)
 	views := map[string]string{"text": text.String(), "page": string(page), "JSON": string(encoded), "slide": fmt.Sprint(deck.Table(t.Context(), r, "review").Table)}
 	row := r.Rows[slices.IndexFunc(r.Rows, func(row scorecard.Row) bool { return row.Name == name })]
@@ -200,7 +201,7 @@ func TestLawComparisonsOfOneQuestionShareTheirRows(t *testing.T) {
 	random := rand.New(rand.NewPCG(178, 1))
 	for range 12 {
 		bySetup, measured := drawExperiments(random)
-		var all []*conclusion.Comparison
+		var all []*concluded.Comparison
 		for i, setups := range append(measured, []sharedSetup{{"x", "1.0"}, {"y", "1.0"}}) { // the last one always ranks its stores
 			id := int64(i + 1)
 			byStore := map[string]sharedSetup{}
@@ -394,10 +395,10 @@ func TestAnAnswerHasTheRangeOfListedExperimentsThatAreNotPooled(t *testing.T) {
 			m.Requested.Add(e)
 			whole, err := reader.Of(m)
 			testenv.Must(t, err)
-			read := conclusion.Of(difference.Reconciled(whole))
+			read := concluded.Of(difference.Reconciled(whole))
 			read.Summarize(nil, nil)
 			var text strings.Builder
-			testenv.Must(t, terminal.Printer{More: "--notes"}.Print(&text, read))
+			testenv.Must(t, compose.Printer{More: "--notes"}.Print(&text, read))
 			if strings.Contains(text.String(), "100–300") != c.ranged || strings.Contains(text.String(), "×") == c.ranged {
 				t.Errorf("got:\n%s", &text)
 			}

@@ -6,13 +6,13 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/benchctl/benchctl/internal/analysis/comparison"
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/condition"
-	"github.com/benchctl/benchctl/internal/analysis/finding"
-	"github.com/benchctl/benchctl/internal/analysis/scorecard"
-	"github.com/benchctl/benchctl/internal/analysis/summary"
-	"github.com/benchctl/benchctl/internal/analysis/targetcheck"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/judging/targetcheck"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
+	"github.com/benchctl/benchctl/internal/analysis/wording/condition"
+	"github.com/benchctl/benchctl/internal/analysis/wording/finding"
+	"github.com/benchctl/benchctl/internal/analysis/wording/scorecard"
+	"github.com/benchctl/benchctl/internal/analysis/wording/summary"
 	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/plan/design"
 	"github.com/benchctl/benchctl/internal/text/format"
@@ -32,13 +32,13 @@ type questionRows struct {
 }
 
 // setupsOf returns a workload's comparison of setups, which is empty if its answer makes another claim.
-func setupsOf(w *conclusion.Workload) finding.Setups {
+func setupsOf(w *concluded.Workload) finding.Setups {
 	claim := w.Summarize().Findings.BySetup
 	return claim
 }
 
 // variationOf omits the further points of a workload's own sweep, because only its default value decides.
-func variationOf(w *conclusion.Workload) finding.Variation {
+func variationOf(w *concluded.Workload) finding.Variation {
 	found := w.Summarize().Findings.Variation
 	if found == nil {
 		return finding.Variation{}
@@ -53,7 +53,7 @@ func variationOf(w *conclusion.Workload) finding.Variation {
 }
 
 // questionOf returns the label of a workload's rows.
-func questionOf(w *conclusion.Workload) string {
+func questionOf(w *concluded.Workload) string {
 	return cmp.Or(w.Answers.Question, w.Question, w.Name)
 }
 
@@ -89,7 +89,7 @@ func (b *reviewBuilder) addComparedColumns(p *reviewPart) {
 }
 
 // mainSeries names the series of each store that has the main size, or else the best size that the store has.
-func mainSeries(w *conclusion.Workload) (names []string) {
+func mainSeries(w *concluded.Workload) (names []string) {
 	stores := map[design.Size]int{}
 	runs := comparison.OnePerConfiguration(w.Runs)
 	for _, g := range selection.GroupBy(runs, "store", "nodes", "threads") {

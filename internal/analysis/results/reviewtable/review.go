@@ -9,13 +9,13 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/benchctl/benchctl/internal/analysis/comparison"
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/condition"
-	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/judging/sizing"
 	"github.com/benchctl/benchctl/internal/analysis/results"
-	"github.com/benchctl/benchctl/internal/analysis/scorecard"
-	"github.com/benchctl/benchctl/internal/analysis/sizing"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
+	"github.com/benchctl/benchctl/internal/analysis/wording/condition"
+	"github.com/benchctl/benchctl/internal/analysis/wording/finding"
+	"github.com/benchctl/benchctl/internal/analysis/wording/scorecard"
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/storename"
@@ -29,7 +29,7 @@ import (
 
 // reviewBuilder collects the rows of a review. All columns are known before the first row.
 type reviewBuilder struct {
-	*conclusion.Review
+	*concluded.Review
 	runs  [][]*comparison.ComparedRun // by column
 	parts []*reviewPart               // one for each source
 
@@ -38,7 +38,7 @@ type reviewBuilder struct {
 
 // reviewPart is a source with what the builder knows about it.
 type reviewPart struct {
-	*conclusion.ReviewSource
+	*concluded.ReviewSource
 	of           *reviewedExperiment
 	name         string                    // in a sentence, such as "the sizing"
 	columns      map[string]int            // by the name of a store with its settings
@@ -65,7 +65,7 @@ type reviewPart struct {
 }
 
 // OfExperiment returns the table of one experiment, or nil if it has only one workload.
-func OfExperiment(ctx context.Context, from *archive.Archive, experiment int64) (*conclusion.Review, error) {
+func OfExperiment(ctx context.Context, from *archive.Archive, experiment int64) (*concluded.Review, error) {
 	own, err := selection.Parse(fmt.Sprintf("experiment:%d", experiment))
 	if err != nil {
 		return nil, err
@@ -113,7 +113,7 @@ func (c *reviewChoice) addTo(ctx context.Context, r *results.Result, q results.Q
 	if err != nil {
 		return err
 	}
-	b := reviewBuilder{Review: &conclusion.Review{Listed: c.listed}}
+	b := reviewBuilder{Review: &concluded.Review{Listed: c.listed}}
 	b.addExperiments(joined, storename.SidesFrom(ctx))
 	if len(b.Rows) == 0 {
 		return nil
@@ -188,8 +188,8 @@ func (b *reviewBuilder) addSources(e *reviewedExperiment) {
 }
 
 // addSource adds a workload and its columns. The workload is nil if it has no result.
-func (b *reviewBuilder) addSource(e *reviewedExperiment, name string, w *conclusion.Workload) {
-	source := &conclusion.ReviewSource{
+func (b *reviewBuilder) addSource(e *reviewedExperiment, name string, w *concluded.Workload) {
+	source := &concluded.ReviewSource{
 		Experiment:  e.Experiment,
 		Experiments: e.experiments(),
 		Suite:       e.Suite,

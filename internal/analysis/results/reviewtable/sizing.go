@@ -5,15 +5,15 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/benchctl/benchctl/internal/analysis/comparison"
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/condition"
-	"github.com/benchctl/benchctl/internal/analysis/finding"
-	"github.com/benchctl/benchctl/internal/analysis/judge"
-	"github.com/benchctl/benchctl/internal/analysis/question"
-	"github.com/benchctl/benchctl/internal/analysis/scorecard"
-	"github.com/benchctl/benchctl/internal/analysis/sizing"
-	"github.com/benchctl/benchctl/internal/analysis/verdict"
+	"github.com/benchctl/benchctl/internal/analysis/choosing/question"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/judging/judge"
+	"github.com/benchctl/benchctl/internal/analysis/judging/sizing"
+	"github.com/benchctl/benchctl/internal/analysis/judging/verdict"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
+	"github.com/benchctl/benchctl/internal/analysis/wording/condition"
+	"github.com/benchctl/benchctl/internal/analysis/wording/finding"
+	"github.com/benchctl/benchctl/internal/analysis/wording/scorecard"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/storename"
@@ -25,7 +25,7 @@ import (
 // This file adds the rows of a sizing to a review.
 
 // runsOfCandidate returns the selected runs of a candidate that are complete.
-func runsOfCandidate(w *conclusion.Workload, c *sizing.Candidate) []*comparison.ComparedRun {
+func runsOfCandidate(w *concluded.Workload, c *sizing.Candidate) []*comparison.ComparedRun {
 	return moreslices.Filter(w.Selected().Runs, func(r *comparison.ComparedRun) bool { return c.Owns(r.Run) })
 }
 
@@ -174,7 +174,7 @@ func compareCandidates(a, b *sizing.Candidate) int {
 
 // addLoad names each store's best cluster. The other rows compare clusters of one size, which is the largest of
 // those, unless a store lacks that size or has another result there.
-func (b *reviewBuilder) addLoad(w *conclusion.Workload, s *sizing.Sizing, candidates map[int][]*sizing.Candidate) {
+func (b *reviewBuilder) addLoad(w *concluded.Workload, s *sizing.Sizing, candidates map[int][]*sizing.Candidate) {
 	b.group = questionOfLoad
 	b.note(format.If(s.RaisedWrites+s.RaisedReads > 0, finding.StateRaised(s.RaisedWrites, s.RaisedReads)))
 	shown := map[int]*sizing.Candidate{}
@@ -264,7 +264,7 @@ func candidateCell(c *sizing.Candidate, of sizing.Figure) scorecard.Cell {
 }
 
 // nodeMemory also names the setting that reserves the memory, because the value mostly reflects it.
-func nodeMemory(w *conclusion.Workload, c *sizing.Candidate) scorecard.Cell {
+func nodeMemory(w *concluded.Workload, c *sizing.Candidate) scorecard.Cell {
 	setting := runsOfCandidate(w, c)[0].ReservedMemory()
 	cell := candidateCell(c, sizing.NodeMemory.Usage)
 	if cell.Text != "" && setting != "" {

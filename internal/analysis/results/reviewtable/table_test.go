@@ -11,11 +11,11 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/driver"
-	"github.com/benchctl/benchctl/internal/analysis/comparison"
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/reader"
+	"github.com/benchctl/benchctl/internal/analysis/choosing/reader"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/results"
-	"github.com/benchctl/benchctl/internal/analysis/scorecard"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
+	"github.com/benchctl/benchctl/internal/analysis/wording/scorecard"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/model/warning"
@@ -27,23 +27,23 @@ import (
 type testRun = comparisontest.Record
 
 // tableOf returns the table of one experiment.
-func tableOf(t *testing.T, records []testRun) *conclusion.Review {
+func tableOf(t *testing.T, records []testRun) *concluded.Review {
 	t.Helper()
 	return tableOfMeasured(t, comparisontest.Measured(t, records))
 }
 
-func tableOfMeasured(t *testing.T, m comparison.Measured) *conclusion.Review {
+func tableOfMeasured(t *testing.T, m comparison.Measured) *concluded.Review {
 	t.Helper()
 	e := &reviewedExperiment{runs: slices.Clone(m.Runs), selected: slices.Clone(m.Runs)}
 	e.Experiment = 1
 	e.violated = moreslices.Filter(m.Runs, func(run record.Run) bool { return m.Verified[run.ID] == record.Violated })
-	c, err := conclusion.OfRead(reader.Of(m))
+	c, err := concluded.OfRead(reader.Of(m))
 	if err != nil {
 		t.Fatal(err)
 	}
 	c.Summarize(nil, nil)
 	e.own = &results.Result{Comparison: c}
-	b := reviewBuilder{Review: &conclusion.Review{}}
+	b := reviewBuilder{Review: &concluded.Review{}}
 	var typed storename.Sides
 	b.addExperiments([]*reviewedExperiment{e}, typed)
 	b.shareRows()
@@ -52,7 +52,7 @@ func tableOfMeasured(t *testing.T, m comparison.Measured) *conclusion.Review {
 }
 
 // describeRow describes the cells of the last row with a name.
-func describeRow(t *testing.T, r *conclusion.Review, name string) (cells string, row scorecard.Row) {
+func describeRow(t *testing.T, r *concluded.Review, name string) (cells string, row scorecard.Row) {
 	t.Helper()
 	for _, row := range slices.Backward(r.Rows) {
 		if row.Name != name {
@@ -88,7 +88,7 @@ func describeCell(c scorecard.Cell) string {
 	return c.Text
 }
 
-func expectRow(t *testing.T, r *conclusion.Review, name, want string) {
+func expectRow(t *testing.T, r *concluded.Review, name, want string) {
 	t.Helper()
 	got, _ := describeRow(t, r, name)
 	if got != want {

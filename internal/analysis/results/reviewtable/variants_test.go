@@ -8,11 +8,11 @@ import (
 	"testing"
 
 	"github.com/benchctl/benchctl/core/driver"
-	"github.com/benchctl/benchctl/internal/analysis/comparison"
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/condition"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/results"
-	"github.com/benchctl/benchctl/internal/analysis/scorecard"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
+	"github.com/benchctl/benchctl/internal/analysis/wording/condition"
+	"github.com/benchctl/benchctl/internal/analysis/wording/scorecard"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/testbed"
 	"github.com/benchctl/benchctl/internal/testing/comparisontest"
@@ -21,14 +21,14 @@ import (
 )
 
 // speedViews returns a comparison with its printed rows, and its slides by topic.
-func speedViews(t *testing.T, records []comparisontest.Record) (*conclusion.Workload, []scorecard.Row, map[string]chart.Figure) {
+func speedViews(t *testing.T, records []comparisontest.Record) (*concluded.Workload, []scorecard.Row, map[string]chart.Figure) {
 	t.Helper()
 	c := comparisontest.Compare(t, records)
 	c.Summarize(nil, nil)
 	w := c.Workloads[0]
-	p := &reviewPart{ReviewSource: &conclusion.ReviewSource{Workload: w}, columns: map[string]int{}}
+	p := &reviewPart{ReviewSource: &concluded.ReviewSource{Workload: w}, columns: map[string]int{}}
 	p.of = &reviewedExperiment{own: &results.Result{Comparison: c}}
-	b := reviewBuilder{Review: &conclusion.Review{}}
+	b := reviewBuilder{Review: &concluded.Review{}}
 	b.addComparedColumns(p)
 	b.addComparison(p)
 	slides := map[string]chart.Figure{}
@@ -101,7 +101,7 @@ func TestLawEveryValueOfAVariedSettingIsNamedWithItsResults(t *testing.T) {
 	}
 }
 
-func expectSeriesNamed(t *testing.T, w *conclusion.Workload, s *comparison.Series, rows []scorecard.Row, slides map[string]chart.Figure) {
+func expectSeriesNamed(t *testing.T, w *concluded.Workload, s *comparison.Series, rows []scorecard.Row, slides map[string]chart.Figure) {
 	t.Helper()
 	writes := s.Operation(w.Parts[0])
 	var places []string
@@ -250,7 +250,7 @@ func TestNodesAreCalledVotersBesideObservers(t *testing.T) {
 			{Store: "zookeeper", Nodes: 3, Threads: 16, Notes: []string{testbed.MembersNote(make([]driver.Member, count))}},
 		}
 		w, _, slides := speedViews(t, comparisontest.PairedRounds(1, setups))
-		load := strings.Join(condition.LoadOfSource(&conclusion.ReviewSource{Shown: w}), ", ")
+		load := strings.Join(condition.LoadOfSource(&concluded.ReviewSource{Shown: w}), ", ")
 		alone, _, _ := speedViews(t, comparisontest.PairedRounds(1, setups[1:]))
 		for _, text := range []string{w.Summary.Text(), alone.Summary.Text(), load, slides["stores"].Subtitle} {
 			if !strings.Contains(text, want) {

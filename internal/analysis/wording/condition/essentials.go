@@ -1,0 +1,147 @@
+package condition
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
+	"github.com/benchctl/benchctl/internal/analysis/wording/finding"
+	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/model/warning"
+	"github.com/benchctl/benchctl/internal/moreslices"
+	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/workload/selection"
+)
+
+// This file has the conditions without which a result must not be shown.
+
+// weakenedBy lists the kinds that can state a weakened guarantee, each with the test of a run.
+var weakenedBy = map[Kind]func(*comparison.ComparedRun) bool{
+	Settings: skipsFsync,
+	Writes:   func(r *comparison.ComparedRun) bool { return skipsReplication(r) || isContradicted(r) },
+	Memory:   inMemory,
+	Reads:    mayReadStale,
+}
+
+// essentialKinds orders the sentences.
+var essentialKinds = []Kind{Settings, Writes, Memory, Reads, Values}
+
+func skipsFsync(r *comparison.ComparedRun) bool {
+	return r.Guarantees.Durability == driver.DurableMemory || r.Guarantees.Durability == driver.DurableInterval
+}
+
+func skipsReplication(r *comparison.ComparedRun) bool {
+	return r.Guarantees.HeldBy == driver.Primary || r.Guarantees.HeldBy == driver.OneNode
+}
+
+func isContradicted(r *comparison.ComparedRun) bool {
+	return slices.ContainsFunc(r.WarningDetails, func(w record.Warning) bool {
+		return w.Code == warning.DurabilityContradicted.Code || w.Code == warning.ReplicationContradicted.Code
+	})
+}
+
+func mayReadStale(r *comparison.ComparedRun) bool {
+	return r.Guarantees.Reads == driver.Sequential || r.Guarantees.Reads == driver.Stale
+}
+
+func weakens(kind Kind, runs []*comparison.ComparedRun) bool {
+	return weakenedBy[kind] != nil && slices.ContainsFunc(runs, weakenedBy[kind])
+}
+
+// describeWeakWrites returns "" if a majority holds each write, or if that is unknown.
+func describeWeakWrites(runs []*comparison.ComparedRun) string {
+	var texts []string
+	if slices.ContainsFunc(runs, skipsReplication) {
+		replicates := func(r *comparison.ComparedRun) bool { return r.Nodes > 1 && !skipsReplication(r) }
+		texts = append(texts, "writes are acknowledged before replication"+format.If(slices.ContainsFunc(runs, replicates), " in some runs"))
+	}
+	if slices.ContainsFunc(runs, isContradicted) {
+		texts = append(texts, "server metrics contradict the declared guarantees")
+	}
+	return finding.List(texts)
+}
+
+// Essential returns the facts that state a weakened guarantee, and all those of some further kinds.
+func (s Statement) Essential(further ...Kind) (essential Statement) {
+	for _, f := range s.Only(essentialKinds...) {
+		if f.Weakens || slices.Contains(further, f.Kind) {
+			essential = append(essential, f)
+		}
+	}
+	return essential
+}
+
+// Sentences returns a sentence for each kind of [Statement.Essential] facts.
+func (s Statement) Sentences() (sentences []string) {
+	for _, kind := range essentialKinds {
+		if text := s.opening(kind); text != "" {
+			sentences = append(sentences, text+".")
+		}
+	}
+	return sentences
+}
+
+// clause joins the facts of a kind, and names the stores with equal facts together.
+func (s Statement) clause(kind Kind) string {
+	return strings.Join(s.Only(kind).merged().Texts(kind), "; ")
+}
+
+// opening is like clause, for the start of a sentence. A store's name keeps its case.
+func (s Statement) opening(kind Kind) string {
+	if facts := s.Only(kind); len(facts) > 0 && facts[0].Store == "" {
+		return format.Capitalize(s.clause(kind))
+	}
+	return s.clause(kind)
+}
+
+// WeakenedInReview states the weakened guarantees of a review's rows. A sentence names its sources, unless it holds for all.
+func WeakenedInReview(r *concluded.Review) (sentences []string) {
+	sources := moreslices.Filter(r.Sources, func(s *concluded.ReviewSource) bool { return s.Shown != nil })
+	facts := map[*concluded.ReviewSource]Statement{}
+	for _, source := range sources {
+		facts[source] = OfSource(r, source).Essential()
+	}
+	for _, kind := range essentialKinds {
+		weakened := moreslices.Filter(sources, func(s *concluded.ReviewSource) bool { return facts[s].Only(kind) != nil })
+		groups := selection.Partition(weakened, func(s *concluded.ReviewSource) string { return facts[s].clause(kind) })
+		if kind == Reads && len(groups) > 1 { // each store's way of reading would fill a footer
+			sentences = append(sentences, "In "+nameSources(weakened, sources)+": reads can be stale.")
+			continue
+		}
+		for _, group := range groups {
+			if len(group) == len(sources) {
+				sentences = append(sentences, facts[group[0]].opening(kind)+".")
+			} else {
+				sentences = append(sentences, "In "+nameSources(group, sources)+": "+facts[group[0]].clause(kind)+".")
+			}
+		}
+	}
+	return sentences
+}
+
+// nameSources names some sources by their workloads, and by their experiments where that would include others. It counts many.
+func nameSources(some, all []*concluded.ReviewSource) string {
+	var names []string
+	for _, source := range some {
+		name := source.Name
+		if source.Sizing {
+			name = "the sizing"
+		}
+		isMistaken := func(other *concluded.ReviewSource) bool {
+			return other.Sizing == source.Sizing && (other.Sizing || other.Name == source.Name) && !slices.Contains(some, other)
+		}
+		if slices.ContainsFunc(all, isMistaken) {
+			name = fmt.Sprintf("%s (experiment %d)", name, source.Experiment)
+		}
+		if !slices.Contains(names, name) {
+			names = append(names, name)
+		}
+	}
+	if len(names) > maxListed {
+		return fmt.Sprintf("%d of %d experiments", len(some), len(all))
+	}
+	return finding.List(names)
+}
