@@ -103,7 +103,7 @@ func (p *fieldsPage) writeObject(b *strings.Builder, object string) {
 	if len(fields) == 0 {
 		p.t.Fatalf("%s has no JSON fields", object)
 	}
-	fmt.Fprintf(b, "\n## %s\n\n%s", heading(object), p.introduction(object))
+	fmt.Fprintf(b, "\n## %s\n\n%s", objectName(object), p.introduction(object))
 	var described []string
 	var plain plainFields
 	for i, field := range fields {
@@ -184,14 +184,14 @@ func (p *fieldsPage) meaning(object string, field jsonField) string {
 
 var wordStart = regexp.MustCompile(`([a-z])([A-Z])`)
 
-// heading names an object in words, such as "review row".
-func heading(object string) string {
+// objectName names an object in words, such as "review row".
+func objectName(object string) string {
 	_, name, _ := strings.Cut(object, ".")
 	return strings.ToLower(wordStart.ReplaceAllString(name, "$1 $2"))
 }
 
 func objectLink(object string) string {
-	return fmt.Sprintf("[%s](#%s)", heading(object), strings.ReplaceAll(heading(object), " ", "-"))
+	return fmt.Sprintf("[%s](#%s)", objectName(object), strings.ReplaceAll(objectName(object), " ", "-"))
 }
 
 // typeName describes a type, and queues the structs in it for the page.

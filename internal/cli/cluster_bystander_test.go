@@ -106,7 +106,7 @@ func TestBystanderNoticesNothing(t *testing.T) {
 			t.Parallel()
 			deployed := store.deploy(t)
 			other := store.enter(t, deployed.Endpoints())
-			ran := store.runCatalogue(t, deployed.Endpoints())
+			ran := runCatalogue(t, store, deployed.Endpoints())
 			t.Logf("%d workloads ran", ran)
 			if ran < store.atLeast {
 				t.Errorf("want at least %d", store.atLeast)
@@ -118,7 +118,7 @@ func TestBystanderNoticesNothing(t *testing.T) {
 
 // runCatalogue tries every shipped workload, and returns how many ran. Those that are expected
 // to run share one experiment, which is much faster than a process for each.
-func (s sharedStore) runCatalogue(t *testing.T, endpoints []string) (ran int) {
+func runCatalogue(t *testing.T, s sharedStore, endpoints []string) (ran int) {
 	definitions, err := workloads.All()
 	testenv.Must(t, err)
 	var together []*workload.Definition
@@ -128,9 +128,9 @@ func (s sharedStore) runCatalogue(t *testing.T, endpoints []string) (ran int) {
 		if runsOnSharedCluster(l, s.Driver) {
 			together = append(together, d)
 		} else if alone := s.startBriefly(t, endpoints, d); alone.wait() == cmdenv.ExitUsage {
-			alone.expectNoRun()
+			expectNoRun(alone)
 		} else {
-			ran += alone.expectComplete(1)
+			ran += expectComplete(alone, 1)
 		}
 	}
 	all := s.startBriefly(t, endpoints, together...)
@@ -138,7 +138,7 @@ func (s sharedStore) runCatalogue(t *testing.T, endpoints []string) (ran int) {
 	if verifiedWithBystander(s.Driver) {
 		all.expectVerified()
 	}
-	return ran + all.expectComplete(len(together))
+	return ran + expectComplete(all, len(together))
 }
 
 // runsOnSharedCluster reports whether a load must run on any existing cluster of a store, without consent.
@@ -185,7 +185,7 @@ func (s sharedStore) startBriefly(t *testing.T, endpoints []string, definitions 
 }
 
 // expectNoRun checks that benchctl has not even created the archive.
-func (s *started) expectNoRun() {
+func expectNoRun(s *started) {
 	s.t.Helper()
 	if _, err := os.Stat(s.archive); !os.IsNotExist(err) {
 		s.t.Errorf("the experiment was refused only after it began (%v):\n%s", err, &s.stderr)
@@ -194,7 +194,7 @@ func (s *started) expectNoRun() {
 
 // expectComplete checks that a finished experiment has the given number of complete runs with
 // successful operations, and returns their actual number.
-func (s *started) expectComplete(want int) int {
+func expectComplete(s *started, want int) int {
 	s.t.Helper()
 	got, _ := strconv.Atoi(s.ask("select count(*) from runs where state = 'complete' and id in (select run_id from summaries where ops > 0)"))
 	// Such short runs on a busy machine may miss the targets of a workload.

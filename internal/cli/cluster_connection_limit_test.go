@@ -34,7 +34,7 @@ func TestARefusedConnectionEndsTheExperiment(t *testing.T) {
 				defer session.Close()
 			}
 			reads := c.workload("mix: {list: 1}")
-			c.run(c.Endpoints(), reads, "--threads", "3").expectComplete(2)
+			expectComplete(c.run(c.Endpoints(), reads, "--threads", "3"), 2)
 
 			stopped := start(t, filepath.Join(t.TempDir(), "a.db"), "run", reads, "--threads", "24", "--repeat", "3", "--store", store.Info().Name, "--endpoints", c.Endpoints()[0])
 			stopped.ends("the experiment", cmdenv.ExitFailed)

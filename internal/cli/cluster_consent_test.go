@@ -153,7 +153,7 @@ func TestMaintenanceIsRefusedWithoutConsent(t *testing.T) {
 		c.exits(cmdenv.ExitUsage, "run", file),
 	} {
 		expectMentions(t, refused.stderr.String(), "--allow compaction")
-		refused.expectNoRun()
+		expectNoRun(refused)
 	}
 	// Consent to the compaction also lets the run write its history.
 	expectMentions(t, c.run(cmdenv.ExitUsage, "compact-under-load", "--threads", "64").stderr.String(), "--allow compaction", "MiB of values")
@@ -162,8 +162,8 @@ func TestMaintenanceIsRefusedWithoutConsent(t *testing.T) {
 		"params: {warmup: {default: 1s, help: h}}\nphases: [{name: w, warmup: true, mix: {create: 1}, for: $warmup}, {name: p, mix: {create: 1}, for: 1s, faults: [{do: compact, at: 10%}]}]\n"), 0o600))
 	expectMentions(t, c.run(cmdenv.ExitUsage, closedLoop).stderr.String(), "--allow compaction", "as many values of up to 300 B")
 	testenv.Must(t, os.WriteFile(file, []byte(text+"allow: [compaction]\n"), 0o600))
-	c.exits(cmdenv.ExitWorkload, "run", file).expectNoRun()
-	c.run(cmdenv.ExitUsage, append(compactUnderLoad, "--allow", "everything")...).expectNoRun()
+	expectNoRun(c.exits(cmdenv.ExitWorkload, "run", file))
+	expectNoRun(c.run(cmdenv.ExitUsage, append(compactUnderLoad, "--allow", "everything")...))
 	c.runKubernetes("--fault", "snapshot:any@100ms").expect("select setup ->> '$.without[0]', (select count(*) from faults) from runs", "compaction,1")
 	other.expectUndisturbed(t)
 

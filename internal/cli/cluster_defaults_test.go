@@ -81,7 +81,7 @@ func TestBystanderOnDefaultServers(t *testing.T) {
 			for _, name := range []string{"watch-fanout", "lock", "session-churn", "ephemeral"} {
 				s := c.begin("run", name, "--threads", "20", "--duration", "200ms", "--warmup", "50ms")
 				if s.wait() != cmdenv.ExitUsage { // otherwise the store lacks an operation, or the connections
-					s.expectComplete(1)
+					expectComplete(s, 1)
 				} else if s.is("exists (select 1 from runs)") {
 					t.Errorf("%s was refused only after it began:\n%s", name, &s.stderr)
 				}

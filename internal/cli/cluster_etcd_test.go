@@ -53,7 +53,7 @@ func startUsersEtcd(t *testing.T, nodes, quota int) *usersEtcd {
 }
 
 // proxy starts the program that command returns for a free address, and returns the address.
-func (e *usersEtcd) proxy(command func(address, dir string) *exec.Cmd) string {
+func proxy(e *usersEtcd, command func(address, dir string) *exec.Cmd) string {
 	t := e.t
 	t.Helper()
 	ports, err := host.This.TakePorts(t.Context(), 1)
@@ -79,7 +79,7 @@ func (e *usersEtcd) proxy(command func(address, dir string) *exec.Cmd) string {
 func (e *usersEtcd) behindNginx() string {
 	e.t.Helper()
 	program := testenv.NeedProgram(e.t, testenv.Nginx, "/usr/sbin/nginx")
-	return e.proxy(func(address, dir string) *exec.Cmd {
+	return proxy(e, func(address, dir string) *exec.Cmd {
 		config := fmt.Sprintf(`daemon off; master_process off; pid pid; events {}
 http {
 	access_log off; client_max_body_size 0;
@@ -218,13 +218,13 @@ func TestMembersBehindOneAddress(t *testing.T) {
 	e := startUsersEtcd(t, 3, 30_000_000)
 	small := e.workload(100, "mix: {create: 1}, ops: 5")
 	address := e.behindNginx() // passes only gRPC, so the members' health is unknown
-	e.run(cmdenv.ExitUsage, address, small, "--threads", "2").expectRefusal("degraded-cluster")
+	expectRefusal(e.run(cmdenv.ExitUsage, address, small, "--threads", "2"), "degraded-cluster")
 	s := e.run(0, address, small, "--threads", "2", "--allow", "degraded-cluster")
 	s.expect("select nodes from runs", "3")
 	s.expectWarning("members-without-endpoint", true)
 
 	// etcd's own proxy lists itself as the only member.
-	proxy := e.proxy(func(address, dir string) *exec.Cmd {
+	proxy := proxy(e, func(address, dir string) *exec.Cmd {
 		return exec.Command("etcd", "grpc-proxy", "start", "--endpoints", strings.Join(e.members, ","), "--listen-addr", address, "--advertise-client-url", address, "--data-dir", dir)
 	})
 	s = e.run(0, proxy, small, "--threads", "2")

@@ -58,12 +58,12 @@ func (c *hazardCluster) run(endpoints []string, args ...string) *started {
 }
 
 // expectRefusal checks that a command asked for the consent to an effect before it began.
-func (s *started) expectRefusal(effect string) {
+func expectRefusal(s *started, effect string) {
 	s.t.Helper()
 	if code := s.cmd.ProcessState.ExitCode(); code != cmdenv.ExitUsage || !strings.Contains(s.stderr.String(), "--allow "+effect) {
 		s.t.Errorf("exit code %d, want a request for %s:\n%s", code, effect, &s.stderr)
 	}
-	s.expectNoRun()
+	expectNoRun(s)
 }
 
 func TestDegradedClusterNeedsConsent(t *testing.T) {
@@ -92,13 +92,13 @@ func TestDegradedClusterNeedsConsent(t *testing.T) {
 			case "zookeeper": // only the leader knows the followers, so it must be among the listed endpoints
 				all = c.leaderFirst()
 				followers := c.run(all[1:], reads)
-				followers.expectRefusal("degraded-cluster")
+				expectRefusal(followers, "degraded-cluster")
 				expectMentions(t, followers.stderr.String(), "every member in --endpoints")
 			}
 			listed := all[:test.listed]
 			for _, endpoints := range [][]string{all, listed} {
 				healthy := c.run(endpoints, reads)
-				healthy.expectComplete(1)
+				expectComplete(healthy, 1)
 				healthy.expect("select count(*) from runs where warnings like '%lost a member%'", "0")
 			}
 
@@ -108,13 +108,13 @@ func TestDegradedClusterNeedsConsent(t *testing.T) {
 					break // the other members have noticed the loss
 				}
 			}
-			c.run(listed, reads).expectRefusal("degraded-cluster")
+			expectRefusal(c.run(listed, reads), "degraded-cluster")
 			allowed := c.run(listed, reads, "--allow", "degraded-cluster")
-			allowed.expectComplete(1)
+			expectComplete(allowed, 1)
 			expectMentions(t, allowed.stderr.String(), "cluster-degraded")
 			if name == "etcd" || name == "nats" {
-				c.run(all, reads).expectRefusal("degraded-cluster")
-				c.run(all, reads, "--allow", "degraded-cluster").expectComplete(1)
+				expectRefusal(c.run(all, reads), "degraded-cluster")
+				expectComplete(c.run(all, reads, "--allow", "degraded-cluster"), 1)
 			}
 		})
 	}
@@ -154,8 +154,8 @@ func TestPostgresHazardsNeedConsent(t *testing.T) {
 	reads, writes := c.workload("mix: {list: 1}"), c.workload("mix: {put: 1}")
 
 	watches := c.workload("mix: {put: 1}, watchers: 1")
-	c.run(at, watches).expectRefusal("watches")
-	c.run(at, watches, "--allow", "watches").expectComplete(1)
+	expectRefusal(c.run(at, watches), "watches")
+	expectComplete(c.run(at, watches, "--allow", "watches"), 1)
 	sizing := start(t, filepath.Join(t.TempDir(), "a.db"),
 		append([]string{"suite", "run", "sizing", "--require", "p99<1s", "--dry-run", "--endpoints", at[0]}, c.flags...)...)
 	sizing.wait()
@@ -178,14 +178,14 @@ func TestPostgresHazardsNeedConsent(t *testing.T) {
 		exec("ALTER ROLE bench IN DATABASE postgres RESET ALL; ALTER ROLE bench IN DATABASE postgres SET " + test.setting)
 		for file, logged := range map[string]bool{reads: test.logsReads, writes: test.logsWrites} {
 			if logged {
-				c.run(at, file).expectRefusal("statement-logging")
+				expectRefusal(c.run(at, file), "statement-logging")
 			} else {
-				c.run(at, file).expectComplete(1)
+				expectComplete(c.run(at, file), 1)
 			}
 		}
 	}
-	c.run(at, reads, "--allow", "statement-logging").expectComplete(1)
-	c.run(at, writes, "--option", "postgres.database=other").expectComplete(1)
+	expectComplete(c.run(at, reads, "--allow", "statement-logging"), 1)
+	expectComplete(c.run(at, writes, "--option", "postgres.database=other"), 1)
 	exec("ALTER ROLE bench IN DATABASE postgres RESET ALL")
 
 	exec("SELECT pg_create_logical_replication_slot('cdc', 'test_decoding')")
@@ -194,9 +194,9 @@ func TestPostgresHazardsNeedConsent(t *testing.T) {
 		testenv.Must(t, admin.QueryRow(t.Context(), query).Scan(&rows))
 		return rows
 	}
-	c.run(at, writes).expectRefusal("logical-replication")
-	c.run(at, reads).expectComplete(1)
-	c.run(at, writes, "--option", "postgres.database=other").expectComplete(1)
+	expectRefusal(c.run(at, writes), "logical-replication")
+	expectComplete(c.run(at, reads), 1)
+	expectComplete(c.run(at, writes, "--option", "postgres.database=other"), 1)
 	args := append([]string{"plugin", "check", "postgres", "--case", "create", "--endpoints", at[0]}, c.flags[2:]...)
 	check := start(t, filepath.Join(t.TempDir(), "a.db"), args...)
 	check.wait()
@@ -204,7 +204,7 @@ func TestPostgresHazardsNeedConsent(t *testing.T) {
 	if rows := decodedRows(); rows > 0 {
 		t.Errorf("the slot received %d rows without consent", rows)
 	}
-	c.run(at, writes, "--allow", "logical-replication").expectComplete(1)
+	expectComplete(c.run(at, writes, "--allow", "logical-replication"), 1)
 	if decodedRows() == 0 {
 		t.Error("the slot received no rows with consent")
 	}

@@ -47,7 +47,7 @@ func TestThreadCountsShareTheBudgetOfAnExistingCluster(t *testing.T) {
 	t.Parallel()
 	e := startUsersEtcd(t, 1, 30_000_000)
 	address := e.behindNginx()
-	e.run(cmdenv.ExitUsage, address, e.workload(1, "mix: {create: 1}, ops: 1"), "--threads", "1,2", "--paired").expectNoRun()
+	expectNoRun(e.run(cmdenv.ExitUsage, address, e.workload(1, "mix: {create: 1}, ops: 1"), "--threads", "1,2", "--paired"))
 
 	// The runs need 3, 6 and 9 MB, and more in flight, so each alone would fit into the budget of 16 MiB.
 	file := e.file("two.yaml", fmt.Sprintf(`{name: two, paired: true, stores: etcd, threads: [1, 2, 3], timeout: 1m, workloads: [%q],

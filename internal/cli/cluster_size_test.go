@@ -13,11 +13,11 @@ func TestStoresAreComparedAtTheSizeThatAClusterReports(t *testing.T) {
 
 	compared := start(t, filepath.Join(t.TempDir(), "a.db"), "run", reads, "--threads", "1", "--store", "etcd,raftembed,memory", "--endpoints", "etcd="+one[0])
 	compared.wait()
-	compared.expectComplete(3)
+	expectComplete(compared, 3)
 	compared.expect(sizes, "etcd,3,1\nmemory,1,1\nraftembed,3,3")
 
 	for _, nodes := range []string{"1", "3"} { // the setup stays the same, and so does the series
 		c.run(one, reads, "--nodes", nodes).expect(sizes, "etcd,3,1")
 	}
-	c.run(one, reads, "--nodes", "5").expectNoRun()
+	expectNoRun(c.run(one, reads, "--nodes", "5"))
 }

@@ -68,7 +68,7 @@ func (s shell) steadyNights(t *testing.T, jobs int) {
 }
 
 // slowDown makes the experiments after the given one 1,000 times slower, except for their baseline.
-func (s shell) slowDown(t *testing.T, after int) {
+func slowDown(t *testing.T, s shell, after int) {
 	t.Helper()
 	s.change(t, fmt.Sprintf(`update summaries set seconds = seconds * 1000, throughput = throughput / 1000, throughput_per_thread = throughput_per_thread / 1000
 		where run_id in (select id from runs where experiment > %d and labels not like '%%baseline%%')`, after))
@@ -121,7 +121,7 @@ func TestTheNightlyJobsOfEveryReleaseAreJudged(t *testing.T) {
 					}
 				}
 			}
-			s.slowDown(t, 8*len(jobs))
+			slowDown(t, s, 8*len(jobs))
 			for _, selection := range selections {
 				s.expectGate(t, selection, verdict.Regression)
 			}
@@ -179,7 +179,7 @@ func TestAHistoryContinuesAcrossARemovedSuite(t *testing.T) {
 			// The other job is judged as before.
 			const otherJob = "label.setup:baseline,candidate"
 			s.expectGate(t, otherJob, verdict.Pass)
-			s.slowDown(t, 8*len(jobs))
+			slowDown(t, s, 8*len(jobs))
 			s.expectGate(t, otherJob, verdict.Regression)
 		})
 	}

@@ -237,7 +237,7 @@ func TestDocumentedCommandLines(t *testing.T) {
 			continue
 		}
 		tried[d.line] = true
-		t.Run(d.at+": "+d.line, func(t *testing.T) { s.try(t, d.line) })
+		t.Run(d.at+": "+d.line, func(t *testing.T) { try(t, s, d.line) })
 	}
 }
 
@@ -250,7 +250,7 @@ var (
 	unjudgedGate   = regexp.MustCompile(`cannot be judged|too few results|cannot pass: not judged: `)
 )
 
-func (s shell) try(t *testing.T, line string) {
+func try(t *testing.T, s shell, line string) {
 	switch {
 	case readersCluster.MatchString(line): // never executed, because a real cluster may answer there
 		s.synopsis(t, line)
@@ -312,9 +312,9 @@ func (s shell) try(t *testing.T, line string) {
 		}
 		s.must(t, withoutComment(line)+" --dry-run")
 	case runs.MatchString(line):
-		s.tryRun(t, line)
+		tryRun(t, s, line)
 	case strings.Contains(line, "benchctl serve"):
-		s.tryServe(t, line)
+		tryServe(t, s, line)
 	case strings.Contains(line, "plot cost"):
 		// The archived phases are too short to have resource usage samples.
 		_, stderr, code, err := s.run(line)
@@ -334,7 +334,7 @@ func (s shell) try(t *testing.T, line string) {
 }
 
 // tryServe runs a serve command on a free port until it prints its address.
-func (s shell) tryServe(t *testing.T, line string) {
+func tryServe(t *testing.T, s shell, line string) {
 	line = strings.ReplaceAll(withoutComment(line), ":7070", ":0")
 	if !strings.Contains(line, "--listen") {
 		line += " --listen 127.0.0.1:0"
@@ -365,7 +365,7 @@ func withoutComment(line string) string {
 
 // tryRun does a dry run of a run command. If the plan is small and its stores need nothing
 // installed, it also executes the plan with short phases.
-func (s shell) tryRun(t *testing.T, line string) {
+func tryRun(t *testing.T, s shell, line string) {
 	line = withoutComment(line)
 	plan := s.must(t, line+" --dry-run --json")
 	var planned struct{ Runs []struct{ Store string } }

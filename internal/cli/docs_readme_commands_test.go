@@ -81,14 +81,14 @@ func TestREADMEFromTopToBottom(t *testing.T) {
 	// No assertion depends on a measured value, so a short stall need not void a run (see TestMain).
 	s.env = append(s.env, testenv.StageVariable+"=")
 	s.must(t, makeDemo)
-	s.typeLines(t, queries...)
+	typeLines(t, s, queries...)
 	s.must(t, "test ! -e benchctl.db && rm -r review *.svg *.png")
-	s.typeLines(t, lines...)
-	s.typeLines(t, "benchctl report", "benchctl runs", "benchctl compare etcd zookeeper")
+	typeLines(t, s, lines...)
+	typeLines(t, s, "benchctl report", "benchctl runs", "benchctl compare etcd zookeeper")
 }
 
 // typeLines expects each line to succeed, and each query to give a short answer.
-func (s shell) typeLines(t *testing.T, lines ...string) {
+func typeLines(t *testing.T, s shell, lines ...string) {
 	t.Helper()
 	for _, line := range lines {
 		began := time.Now()

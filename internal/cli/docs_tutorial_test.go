@@ -54,7 +54,7 @@ func followTutorial(t *testing.T, text string) {
 		}
 		for _, step := range strings.Split("\n"+content, "\n$ ")[1:] {
 			line, shown, _ := strings.Cut(step, "\n")
-			s = s.follow(t, line, shown)
+			s = follow(t, s, line, shown)
 			commands++
 		}
 	}
@@ -71,7 +71,7 @@ func followTutorial(t *testing.T, text string) {
 
 // follow runs a tutorial's command, and compares its output with the lines that the page shows.
 // It returns the shell for the next command, which `cd` and `export` change.
-func (s shell) follow(t *testing.T, line, shown string) shell {
+func follow(t *testing.T, s shell, line, shown string) shell {
 	t.Helper()
 	if dir, ok := strings.CutPrefix(line, "cd "); ok {
 		s.dir = filepath.Join(s.dir, dir)

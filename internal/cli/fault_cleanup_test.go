@@ -108,7 +108,7 @@ var kindsOfFaults = [][]string{{"partition:1@50ms+", "loss=20%:2@50ms+"}, {"hang
 
 // awaitFault waits until one node has been killed and restarted, and faults are active on
 // the others.
-func (s *started) awaitFault() {
+func awaitFault(s *started) {
 	s.t.Helper()
 	defer func() {
 		if s.t.Failed() {
@@ -117,7 +117,7 @@ func (s *started) awaitFault() {
 	}()
 	// If root opened the archive before benchctl did, SQLite would briefly create side
 	// files owned by root.
-	eventually(s.t, "nodes run", func() bool { return len(s.nodes(raftembedSubject)) > 0 })
+	eventually(s.t, "nodes run", func() bool { return len(nodes(s, raftembedSubject)) > 0 })
 	eventually(s.t, "nodes suffer", func() bool {
 		return s.is("count(*) = 3 and sum(undone_ns is null) = 2 and sum(action = 'kill' and undone_ns is not null) = 1 from faults")
 	})
@@ -159,7 +159,7 @@ func TestNothingIsLeftOfRunsWithFaults(t *testing.T) {
 			s.ends("success", cmdenv.ExitDone)
 
 			s = who.runWithFaults(t, next(), "50s", "60s")
-			s.awaitFault()
+			awaitFault(s)
 			for pid, name := range s.processes() {
 				if strings.HasSuffix(name, " node") {
 					_ = syscall.Kill(pid, syscall.SIGKILL) // the process may have exited
@@ -168,7 +168,7 @@ func TestNothingIsLeftOfRunsWithFaults(t *testing.T) {
 			s.ends("all nodes exited", cmdenv.ExitFailed)
 
 			s = who.runWithFaults(t, next(), "50s", "60s")
-			s.awaitFault()
+			awaitFault(s)
 			if err := s.cmd.Process.Signal(syscall.SIGINT); err != nil {
 				t.Fatal(err)
 			}

@@ -152,7 +152,7 @@ func underLoad(t *testing.T, store subject, end string) *started {
 }
 
 // nodes returns the processes of the store's nodes.
-func (s *started) nodes(store subject) []int {
+func nodes(s *started, store subject) []int {
 	var pids []int
 	for pid, name := range s.processes() {
 		if name == store.node {
@@ -171,7 +171,7 @@ func TestTheLeaderIsKilledMidRun(t *testing.T) {
 			s := underLoad(t, store, "ops: 400") // a fixed count, so that a slow election extends the phase
 			leader := 0
 			eventually(t, "a node leads", func() bool {
-				for _, pid := range s.nodes(store) {
+				for _, pid := range nodes(s, store) {
 					if store.leads(fmt.Sprintf("/proc/%d/cwd", pid), arguments(pid)) {
 						leader = pid
 					}
@@ -208,7 +208,7 @@ func TestAllNodesAreKilledMidRun(t *testing.T) {
 		t.Run(store.name(), func(t *testing.T) {
 			t.Parallel()
 			s := underLoad(t, store, "for: 20s")
-			for _, pid := range s.nodes(store) {
+			for _, pid := range nodes(s, store) {
 				if err := syscall.Kill(pid, syscall.SIGKILL); err != nil {
 					t.Error(err)
 				}

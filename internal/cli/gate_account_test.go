@@ -28,9 +28,9 @@ func TestExperimentsThatDifferAreAllJudged(t *testing.T) {
 	}
 	s.expectDrawn(t, "answers experiment:1,2", 64)
 
-	s.importCSV(t, "store,nodes,threads,workload,op,throughput\nredis,1,1,other,set,5\n")
+	importCSVShell(t, s, "store,nodes,threads,workload,op,throughput\nredis,1,1,other,set,5\n")
 	s.expectExit(t, gate+"NOT workload:other", cmdenv.ExitDone)
 	s.expectExit(t, gate, cmdenv.ExitDone)
-	obstacles := s.failingGate(t, gate+"--fail-on-inconclusive ", cmdenv.ExitThreshold).Verdict.Obstacles
+	obstacles := failingGate(t, s, gate+"--fail-on-inconclusive ", cmdenv.ExitThreshold).Verdict.Obstacles
 	expectMentions(t, strings.Join(obstacles, "\n"), "other", "experiment 4")
 }

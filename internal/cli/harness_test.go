@@ -21,8 +21,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/rogpeppe/go-internal/testscript"
-
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
@@ -326,13 +324,6 @@ func mounted(directory string) string {
 		}
 	}
 	return ""
-}
-
-// noneLeft is the testscript version of started.noneLeft.
-func noneLeft(ts *testscript.TestScript, _ bool, _ []string) {
-	if left := remains(ts.Getenv("TMPDIR")); left != "" {
-		ts.Fatalf("left behind: %s", left)
-	}
 }
 
 func (s *started) verify() {

@@ -22,7 +22,7 @@ func (s shell) expectExit(t *testing.T, command string, want int) string {
 	return stdout
 }
 
-func (s shell) failingGate(t *testing.T, command string, want int) (h jsondoc.History) {
+func failingGate(t *testing.T, s shell, command string, want int) (h jsondoc.History) {
 	t.Helper()
 	if err := json.Unmarshal([]byte(s.expectExit(t, command+" --json", want)), &h); err != nil {
 		t.Fatal(err)
@@ -30,7 +30,7 @@ func (s shell) failingGate(t *testing.T, command string, want int) (h jsondoc.Hi
 	return h
 }
 
-func (s shell) importCSV(t *testing.T, text string) {
+func importCSVShell(t *testing.T, s shell, text string) {
 	t.Helper()
 	if err := os.WriteFile(filepath.Join(s.dir, "more.csv"), []byte(text), 0o600); err != nil {
 		t.Fatal(err)
@@ -44,7 +44,7 @@ func TestAcceptanceSurvivesMaintenanceUntilItIsWithdrawn(t *testing.T) {
 	s := historyShell(t)
 	s.importNights(t, "", nil, func(int) []string { return nil })
 	const gate, reason = "benchctl history --fail-on 'p99>+20%'", "fsync is on"
-	command := s.failingGate(t, gate, cmdenv.ExitThreshold).AcceptCommand
+	command := failingGate(t, s, gate, cmdenv.ExitThreshold).AcceptCommand
 	s.expectExit(t, command, cmdenv.ExitUsage)
 	id := regexp.MustCompile(`withdraw (\w+)`).FindStringSubmatch(s.must(t, strings.Replace(command, "REASON", "'"+reason+"'", 1)))[1]
 	s.expectExit(t, "benchctl history accept --fail-on 'p99>+20%' --reason again", cmdenv.ExitFailed)
@@ -68,11 +68,11 @@ func TestHistoryGatesOnlyTheNightlySeries(t *testing.T) {
 	s := historyShell(t)
 	s.importNights(t, "", nil, func(int) []string { return nil })
 	const gate, header = "benchctl history --fail-on 'p99>+80%'", "store,nodes,threads,op,ops,throughput,p99_ns,started_at"
-	s.importCSV(t, header+",label.bisection\netcd,3,10,set,10000,4000,99000000,2026-11-20T12:00:00Z,b\netcd,3,10,set,10000,4000,99000000,2026-11-20T15:00:00Z,b\n")
+	importCSVShell(t, s, header+",label.bisection\netcd,3,10,set,10000,4000,99000000,2026-11-20T12:00:00Z,b\netcd,3,10,set,10000,4000,99000000,2026-11-20T15:00:00Z,b\n")
 	s.expectExit(t, gate, cmdenv.ExitDone)
 	s.expectExit(t, gate+" label.bisection:b", cmdenv.ExitFailed)
-	s.importCSV(t, header+"\netcd,3,10,set,10000,4000,27000000,2026-11-21\n")
-	command := s.failingGate(t, gate, cmdenv.ExitFailed).RetireCommand
+	importCSVShell(t, s, header+"\netcd,3,10,set,10000,4000,27000000,2026-11-21\n")
+	command := failingGate(t, s, gate, cmdenv.ExitFailed).RetireCommand
 	s.must(t, strings.Replace(command, "REASON", "unused", 1))
 	s.expectExit(t, gate, cmdenv.ExitDone)
 }

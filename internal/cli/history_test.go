@@ -73,7 +73,7 @@ func (s shell) onlyChange(t *testing.T, arguments string) *jsondoc.Change {
 }
 
 // pasteComparison runs a change's command, which must confirm its first effect.
-func (s shell) pasteComparison(t *testing.T, c *jsondoc.Change, before, after int) {
+func pasteComparison(t *testing.T, s shell, c *jsondoc.Change, before, after int) {
 	t.Helper()
 	var document struct {
 		Differences []struct {
@@ -119,7 +119,7 @@ func TestHistoryOfImportedResults(t *testing.T) {
 		if e := c.Events[0]; e.From != "3.5.15" || e.To != "3.5.16" || c.Time.Day() != 13 || !c.Regression || len(c.Effects[0].Series) != 2 {
 			t.Errorf("%q: %+v", selection, c)
 		}
-		s.pasteComparison(t, c, 12-strings.Count(selection, "last"), 8)
+		pasteComparison(t, s, c, 12-strings.Count(selection, "last"), 8)
 	}
 	for arguments, want := range map[string]int{
 		"--fail-on 'p99>+20%'":                  cmdenv.ExitThreshold,
@@ -174,5 +174,5 @@ func TestHistoryOfMeasuredRuns(t *testing.T) {
 	if len(c.Events) != 1 || c.Events[0].Key != "label.build" || !strings.HasSuffix(c.Events[0].To, "6") {
 		t.Errorf("%+v", c)
 	}
-	s.pasteComparison(t, c, 6, 6)
+	pasteComparison(t, s, c, 6, 6)
 }

@@ -231,7 +231,7 @@ func TestManyHostsExecuteOneLoad(t *testing.T) {
 						at[thread][i] -= ahead
 					}
 				}
-				s.expectClocks(at)
+				expectClocks(s, at)
 			}
 			s.verify()
 			s.noneLeft()
@@ -250,7 +250,7 @@ const glance = 20 * time.Microsecond
 // expectClocks checks that the sample times from two load generators differ from the true
 // times by no more than the archived bounds, and that both wait for each phase's common start.
 // The second load generator starts at thread 2.
-func (s *started) expectClocks(at map[int][]time.Duration) {
+func expectClocks(s *started, at map[int][]time.Duration) {
 	s.t.Helper()
 	zero := time.Duration(s.rows("select zero_unix_ns from runs")[0][0]) - sinceMonotonicZero()
 	var off, began [2][countedPhases]time.Duration // per load generator: the largest difference and the earliest start
@@ -365,7 +365,7 @@ func TestCleanupOnManyHosts(t *testing.T) {
 				t.Logf("nothing was left on %s after %.1f s", faultTarget.Name, time.Since(began).Seconds())
 			})
 			if c.code == cmdenv.ExitInterrupted {
-				s.interruptAfterVoidRun()
+				interruptAfterVoidRun(s)
 			}
 			code := s.wait()
 			t.Logf("benchctl had ended after %.1f s", time.Since(began).Seconds())
@@ -406,7 +406,7 @@ func killAgent(t *testing.T, server *sshtest.Server) {
 }
 
 // interruptAfterVoidRun spares a test the wait for the host and for the repeat.
-func (s *started) interruptAfterVoidRun() {
+func interruptAfterVoidRun(s *started) {
 	s.t.Helper()
 	eventually(s.t, "a void run", func() bool {
 		return s.is("exists (select 1 from runs where state = 'interrupted' and warning_details like '%host-lost%')")

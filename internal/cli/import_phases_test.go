@@ -14,7 +14,7 @@ import (
 )
 
 // importAsRelease8 imports a month of puts and gets for each throughput, and stores them as 0.8.0 did without a phase.
-func (s shell) importAsRelease8(t *testing.T, throughputs ...int) {
+func importAsRelease8(t *testing.T, s shell, throughputs ...int) {
 	t.Helper()
 	text := "store,nodes,threads,workload,op,ops,throughput,p99_ns,started_at\n"
 	for i, throughput := range throughputs {
@@ -32,7 +32,7 @@ func TestAnOldImportIsSelectedByEitherPhase(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	s := historyShell(t)
-	s.importAsRelease8(t, 8000, 4000)
+	importAsRelease8(t, s, 8000, 4000)
 	for selection, want := range map[string]verdict.Status{
 		"phase:put":            verdict.Regression,
 		"phase:writes":         verdict.Regression,
@@ -57,9 +57,9 @@ func TestCommandsTakeEitherPhaseOfAnOldImport(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	baseline := historyShell(t)
-	baseline.importAsRelease8(t, 8000)
+	importAsRelease8(t, baseline, 8000)
 	s := historyShell(t)
-	s.importAsRelease8(t, 4000)
+	importAsRelease8(t, s, 4000)
 	against := " --accept durability,held-by,reads --baseline " + filepath.Join(baseline.dir, "benchctl.db")
 	for command, want := range map[string]int{
 		"runs phase:PHASE":                cmdenv.ExitDone,

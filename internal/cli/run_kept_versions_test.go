@@ -16,7 +16,7 @@ import (
 )
 
 // expectVersion checks that a command has the plan of a version, and whether one line says that it was kept.
-func (s shell) expectVersion(t *testing.T, command, ref string, noted bool) {
+func expectVersion(t *testing.T, s shell, command, ref string, noted bool) {
 	t.Helper()
 	command += " --dry-run --json"
 	plan, stderr, code, err := s.run(command)
@@ -37,7 +37,7 @@ func (s shell) expectVersion(t *testing.T, command, ref string, noted bool) {
 const releaseJob = "benchctl suite run etcd-release bundled bundled --repeat 1"
 
 // recordJob gives the experiments that meet an SQL condition another command and suite.
-func (s shell) recordJob(t *testing.T, condition, command, ref string) {
+func recordJob(t *testing.T, s shell, condition, command, ref string) {
 	t.Helper()
 	s.change(t, fmt.Sprintf(`update experiments set command = '%s', plan = json_set(plan, '$.suite.ref', '%s') where %s`,
 		strings.ReplaceAll(command, "'", "''"), ref, condition))
@@ -47,8 +47,8 @@ func TestABareNameKeepsTheArchivedVersion(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	s := nightsShell(t, "0.7.0")
-	s.recordJob(t, "id = 2", releaseJob, "etcd-release@3")
-	s.expectVersion(t, releaseJob, "etcd-release@3", true)
+	recordJob(t, s, "id = 2", releaseJob, "etcd-release@3")
+	expectVersion(t, s, releaseJob, "etcd-release@3", true)
 	for _, other := range []string{" --threads 3", " --archive absent.db"} {
 		_, stderr, code, err := s.run(releaseJob + other + " --dry-run")
 		if err != nil || code != cmdenv.ExitDone || strings.Contains(stderr, "keeping") {
@@ -62,17 +62,17 @@ func TestACommandWithOtherOptionsKeepsTheVersion(t *testing.T) {
 	t.Parallel()
 	const option = " --option etcd.heartbeat=10ms"
 	s := nightsShell(t, "0.7.0")
-	s.recordJob(t, "id = 2", releaseJob, "etcd-release@3")
-	s.expectVersion(t, releaseJob+option, "etcd-release@3", true)
+	recordJob(t, s, "id = 2", releaseJob, "etcd-release@3")
+	expectVersion(t, s, releaseJob+option, "etcd-release@3", true)
 
 	// A later job with an option and another version does not move the first job.
-	s.recordJob(t, "id = 4", releaseJob+option, "etcd-release@4")
-	s.expectVersion(t, releaseJob, "etcd-release@3", true)
+	recordJob(t, s, "id = 4", releaseJob+option, "etcd-release@4")
+	expectVersion(t, s, releaseJob, "etcd-release@3", true)
 
 	// A new command follows the last of those jobs.
-	s.recordJob(t, "id = 2", releaseJob, "etcd-release@4")
-	s.recordJob(t, "id = 4", releaseJob+option, "etcd-release@3")
-	s.expectVersion(t, releaseJob+" --option etcd.election=2s", "etcd-release@3", true)
+	recordJob(t, s, "id = 2", releaseJob, "etcd-release@4")
+	recordJob(t, s, "id = 4", releaseJob+option, "etcd-release@3")
+	expectVersion(t, s, releaseJob+" --option etcd.election=2s", "etcd-release@3", true)
 }
 
 func TestAWorkloadWithOtherOptionsKeepsTheVersion(t *testing.T) {
@@ -81,7 +81,7 @@ func TestAWorkloadWithOtherOptionsKeepsTheVersion(t *testing.T) {
 	const flags = " --store etcd --nodes 1"
 	s := nightsShell(t, "0.7.0")
 	s.change(t, `update experiments set command = 'benchctl run put-then-get`+flags+`' where id = 2`)
-	s.expectVersion(t, "benchctl run put-then-get"+flags+" --option etcd.heartbeat=50ms", "put-then-get@1", true)
+	expectVersion(t, s, "benchctl run put-then-get"+flags+" --option etcd.heartbeat=50ms", "put-then-get@1", true)
 }
 
 func TestAJobThatKeptARemovedSuiteIsToldThatItMovesOn(t *testing.T) {
@@ -97,8 +97,8 @@ func TestAJobThatKeptARemovedSuiteIsToldThatItMovesOn(t *testing.T) {
 		newest, err := suites.Find(name)
 		testenv.Must(t, err)
 		command := "benchctl suite run " + name + " " + arguments
-		s.recordJob(t, "id = 2", command, removed)
-		s.expectVersion(t, command, newest.Ref(), false)
+		recordJob(t, s, "id = 2", command, removed)
+		expectVersion(t, s, command, newest.Ref(), false)
 		_, stderr, _, err := s.run(command + " --dry-run")
 		testenv.Must(t, err)
 		expectMentions(t, stderr, removed, newest.Ref(), "benchctl history")

@@ -110,11 +110,11 @@ func TestLawsOfKinds(t *testing.T) {
 // copied returns a directory with the same archive and input files.
 func (m measuredExample) copied() gateDir {
 	g := exampleDir(m.t, m.kind)
-	m.execSQL("vacuum into ?", g.path("a.db"))
+	execSQL(m.gateDir, "vacuum into ?", g.path("a.db"))
 	return g
 }
 
-func (g gateDir) execSQL(statement string, args ...any) {
+func execSQL(g gateDir, statement string, args ...any) {
 	g.t.Helper()
 	db, err := sql.Open("sqlite3", g.path("a.db"))
 	testenv.Must(g.t, err)
@@ -233,7 +233,7 @@ func (m measuredExample) checkOneConclusion() {
 }
 
 // slidesOf returns the PNG files in the report that a command wrote, and checks that it named their deck.
-func (g gateDir) slidesOf(s *started) map[string]string {
+func slidesOf(g gateDir, s *started) map[string]string {
 	index := regexp.MustCompile(`wrote (.*)/index.html`).FindStringSubmatch(s.stderr.String())
 	if index == nil {
 		return nil
@@ -255,14 +255,14 @@ func (g gateDir) slidesOf(s *started) map[string]string {
 }
 
 func (m measuredExample) checkSlides() {
-	written := m.slidesOf(m.run)
+	written := slidesOf(m.gateDir, m.run)
 	if m.kind.Slides != (len(written) > 0) {
 		m.t.Fatalf("the command wrote %d slides:\n%s", len(written), &m.run.stderr)
 	}
 	if !m.kind.Slides {
 		return
 	}
-	again := m.slidesOf(m.ended("report", "1", "-o", m.path("again")))
+	again := slidesOf(m.gateDir, m.ended("report", "1", "-o", m.path("again")))
 	if !maps.Equal(written, again) {
 		m.t.Errorf("the slides %v differ from those of report, %v", slices.Sorted(maps.Keys(written)), slices.Sorted(maps.Keys(again)))
 	}
@@ -299,7 +299,7 @@ func (m measuredExample) checkEveryStop() {
 		"after the first round": "delete from runs where id > " + secondComplete,
 	} {
 		g := m.copied()
-		g.execSQL(statement)
+		execSQL(g, statement)
 		g.checkRemaining(when, true)
 	}
 }

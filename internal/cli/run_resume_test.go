@@ -49,16 +49,16 @@ func startedExperiment(t *testing.T) *started {
 }
 
 // completeRuns returns the data of the complete runs. Resuming must not change this data.
-func (s *started) completeRuns() string {
+func completeRuns(s *started) string {
 	return s.ask(`select id, position, started_at, ended_at, warnings,
 		(select sum(ops) from summaries where run_id = runs.id), (select sum(length(data)) from chunks where run_id = runs.id)
 		from runs where state = 'complete' order by id`)
 }
 
 // resumed checks an experiment that was interrupted and then resumed.
-func (s *started) resumed(before string) {
+func resumed(s *started, before string) {
 	s.t.Helper()
-	after := s.completeRuns()
+	after := completeRuns(s)
 	if !regexp.MustCompile(`^\d+,\d+,`).MatchString(before) {
 		s.t.Errorf("no complete runs before: %q", before)
 	}
@@ -108,7 +108,7 @@ func TestResumeAfterAnInterrupt(t *testing.T) {
 	if hint == nil {
 		t.Fatalf("no command to resume in\n%s", s.stderr.String())
 	}
-	before := s.completeRuns()
+	before := completeRuns(s)
 	cmd := exec.Command("sh", "-c", hint[1])
 	cmd.Env = append(os.Environ(), "PATH="+s.bin+":"+os.Getenv("PATH"))
 	out, err := cmd.CombinedOutput()
@@ -125,7 +125,7 @@ func TestResumeAfterAnInterrupt(t *testing.T) {
 			t.Errorf("no %q in\n%s", want, out)
 		}
 	}
-	s.resumed(before)
+	resumed(s, before)
 }
 
 func TestResumeAfterBenchctlWasKilled(t *testing.T) {
@@ -136,16 +136,16 @@ func TestResumeAfterBenchctlWasKilled(t *testing.T) {
 		t.Fatal(err)
 	}
 	s.wait()
-	before := s.completeRuns()
+	before := completeRuns(s)
 	again := start(t, s.archive, "run", "--resume", "1")
 	if code := again.wait(); code != cmdenv.ExitDone {
 		t.Fatalf("exit code %d:\n%s", code, again.stderr.String())
 	}
-	s.resumed(before)
+	resumed(s, before)
 	if code := start(t, s.archive, "run", "--resume", "1").wait(); code != cmdenv.ExitDone {
 		t.Errorf("resumed once more: exit code %d", code)
 	}
-	s.resumed(before)
+	resumed(s, before)
 }
 
 func TestRunningExperimentIsNotResumed(t *testing.T) {
