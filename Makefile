@@ -111,10 +111,10 @@ stress:
 endure:
 	ARCHIVE_TEST_LONG=1 go test -v -timeout 30m -run 'Killed|AllAtOnce|LockedArchive|NothingDamaged' ./internal/archive
 	POWER_TEST_LONG=1 go test -v -timeout 60m -tags endure -run 'TestPowerLoss|TestRealFilesystems' ./internal/deploy/emulate/disk ./plugins/...
-	KILLED_TEST_LONG=1 go test -v -timeout 30m -run TestNothingIsLeftOfRunsWithFaults ./internal/cli
-	go test -v -tags endure -timeout 30m -run 'AgainstAnIndependentClient|TestFailovers' ./internal/cli
-	.ci/kubernetes go test -v -tags endure -timeout 3h -run TestDefaultSuitesInPods ./internal/cli
-	go test -v -tags endure -timeout 120m -run 'TestRentedMachinesAtLength|TestEveryKindSurvivesALostHost' ./internal/cli
+	KILLED_TEST_LONG=1 go test -v -timeout 30m -run TestNothingIsLeftOfRunsWithFaults ./internal/e2e/clusters
+	go test -v -tags endure -timeout 30m -run 'AgainstAnIndependentClient|TestFailovers' ./internal/e2e/clusters
+	.ci/kubernetes go test -v -tags endure -timeout 3h -run TestDefaultSuitesInPods ./internal/e2e/clusters
+	go test -v -tags endure -timeout 120m -run 'TestRentedMachinesAtLength|TestEveryKindSurvivesALostHost' ./internal/e2e/clusters
 	STATS_TEST_LONG=1 go test -v -timeout 30m ./internal/model/stats
 	STATS_TEST_LONG=1 go test -v -timeout 30m -run AdaptiveGates ./internal/analysis/results
 	STATS_TEST_LONG=1 go test -v -timeout 30m -run ErrorRatesWithSharedNoise ./internal/analysis/comparing/difference
@@ -137,16 +137,16 @@ check: $(TOOLS)/tools
 # load generator with other tools, in pairs, and take several minutes.
 bench: build
 	go test -run '^$$' -bench . ./core/sample ./internal/model/load ./internal/loadgen/engine/... ./internal/archive
-	go test -run '^$$' -bench Archive -benchtime 3x -timeout 40m ./internal/cli
-	go test -run '^$$' -bench 'ChartsPage|Import' -benchtime 1x ./internal/cli
+	go test -run '^$$' -bench Archive -benchtime 3x -timeout 40m ./internal/e2e/benchmarks
+	go test -run '^$$' -bench 'ChartsPage|Import' -benchtime 1x ./internal/e2e/benchmarks
 	go test -run '^$$' -bench BlockDevice -benchtime 3x -timeout 20m -p 1 ./internal/deploy/emulate/syncdelay ./internal/app/runner
-	go test -run '^$$' -bench LongRun -benchtime 1x ./internal/cli
-	go test -run '^$$' -bench Providers -benchtime 7x ./internal/cli
-	go test -run '^$$' -bench Against -benchtime 11x -timeout 40m ./internal/cli
+	go test -run '^$$' -bench LongRun -benchtime 1x ./internal/e2e/benchmarks
+	go test -run '^$$' -bench Providers -benchtime 7x ./internal/e2e/benchmarks
+	go test -run '^$$' -bench Against -benchtime 11x -timeout 40m ./internal/e2e/benchmarks
 
 # Error rates of comparisons and histories on this machine, against a store with known behaviour.
 verdicts:
-	go test -run '^$$' -bench 'Verdicts|Changes' -benchtime 20x -timeout 60m ./internal/cli
+	go test -run '^$$' -bench 'Verdicts|Changes' -benchtime 20x -timeout 60m ./internal/e2e/benchmarks
 
 generate: $(TOOLS)/tools
 	PATH="$(TOOLS):$$PATH" $(TOOLS)/buf generate

@@ -9,9 +9,6 @@ import (
 	"time"
 )
 
-// scriptPackage is the directory of the package whose TestScripts runs testdata/*.txtar.
-const scriptPackage = "internal/cli"
-
 // repeatChanged runs the tests that differ between a commit and the working tree, in rounds.
 func (r *runner) repeatChanged(ctx context.Context, commit string, patterns []string) error {
 	if r.rounds < 1 {
@@ -134,13 +131,13 @@ func committedTests(ctx context.Context, commit string) (map[string][]testSource
 }
 
 func isScript(file string) bool {
-	return filepath.Dir(file) == scriptPackage+"/testdata" && filepath.Ext(file) == ".txtar"
+	return isEndToEnd(file) && filepath.Ext(file) == ".txtar"
 }
 
 // runs reports whether the package's test binary runs the tests in a file.
 func (p pkg) runs(file string) bool {
 	if isScript(file) {
-		return p.Dir == scriptPackage
+		return p.Dir+"/testdata" == filepath.Dir(file)
 	}
 	return filepath.Dir(file) == p.Dir && slices.Contains(p.files(), filepath.Base(file))
 }

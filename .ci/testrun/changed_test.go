@@ -10,6 +10,8 @@ import (
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
+const scriptPackage = endToEnd + "runs"
+
 func TestOnlyChangedTestsAreRepeated(t *testing.T) {
 	testenv.NeedProgram(t, testenv.Git, "git")
 	t.Chdir(t.TempDir())

@@ -35,6 +35,11 @@ type pkg struct {
 
 func (p pkg) files() []string { return slices.Concat(p.TestGoFiles, p.XTestGoFiles) }
 
+// endToEnd holds the packages whose tests run whole commands. The TestScripts of each runs its testdata/*.txtar.
+const endToEnd = "internal/e2e/"
+
+func isEndToEnd(path string) bool { return strings.HasPrefix(path, endToEnd) }
+
 // shortTag omits the test files that are constrained by `//go:build !short`.
 const shortTag = "-tags=short"
 
@@ -218,7 +223,7 @@ func (r *runner) buildAll(ctx context.Context, jobs []job) error {
 	return errors.Join(err, r.build(ctx, jobs, false), r.build(ctx, jobs, true))
 }
 
-// runAll runs jobs that have been built. Tests that decline the race detector then run without it.
+// runAll runs jobs that have been built.
 func (r *runner) runAll(ctx context.Context, jobs []job) ([]result, error) {
 	if len(jobs) == 0 {
 		return nil, nil
@@ -229,30 +234,47 @@ func (r *runner) runAll(ctx context.Context, jobs []job) ([]result, error) {
 	byJob := make([][]result, len(jobs))
 	var group errgroup.Group
 	group.SetLimit(cmp.Or(r.atOnce, packages))
+	// One package of end-to-end tests starts as many servers as the machine can carry, so they take turns.
+	group.Go(func() (err error) {
+		for i, j := range jobs {
+			if isEndToEnd(j.Dir) && err == nil {
+				byJob[i], err = r.runWhole(ctx, j)
+			}
+		}
+		return err
+	})
 	for i, j := range jobs {
-		group.Go(func() error {
-			results, err := r.run(ctx, j)
-			plain := job{pkg: j.pkg, short: j.short, cluster: j.cluster}
-			for _, res := range results {
-				if res.Action == "skip" && res.Needs == testenv.NoRace {
-					plain.tests = append(plain.tests, res.Test)
-				} else {
-					byJob[i] = append(byJob[i], res)
-				}
-			}
-			if err != nil || len(plain.tests) == 0 {
+		if !isEndToEnd(j.Dir) {
+			group.Go(func() (err error) {
+				byJob[i], err = r.runWhole(ctx, j)
 				return err
-			}
-			if err := r.build(ctx, []job{plain}, false); err != nil {
-				return err
-			}
-			results, err = r.run(ctx, plain)
-			byJob[i] = append(byJob[i], results...)
-			return err
-		})
+			})
+		}
 	}
 	err := group.Wait()
 	return slices.Concat(byJob...), err
+}
+
+// runWhole runs a job that has been built. Tests that decline the race detector then run without it.
+func (r *runner) runWhole(ctx context.Context, j job) (all []result, err error) {
+	results, err := r.run(ctx, j)
+	plain := job{pkg: j.pkg, short: j.short, cluster: j.cluster}
+	for _, res := range results {
+		if res.Action == "skip" && res.Needs == testenv.NoRace {
+			plain.tests = append(plain.tests, res.Test)
+		} else {
+			all = append(all, res)
+		}
+	}
+	if err != nil || len(plain.tests) == 0 {
+		return all, err
+	}
+	err = r.build(ctx, []job{plain}, false)
+	if err != nil {
+		return all, err
+	}
+	results, err = r.run(ctx, plain)
+	return append(all, results...), err
 }
 
 // binaries returns the directory for a package's test binary. A binary has only its package's name,

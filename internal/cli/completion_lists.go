@@ -10,9 +10,9 @@ import (
 
 const newestShown = 30 // number of runs or experiments offered
 
-// describeWithin is how long completion waits for plugins. It is short because the user is
+// DescribeWithin is how long completion waits for plugins. It is short because the user is
 // waiting.
-var describeWithin = 2 * time.Second
+var DescribeWithin = 2 * time.Second
 
 // completeWords completes from a fixed list.
 func completeWords(all ...string) cobra.CompletionFunc {

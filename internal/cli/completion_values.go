@@ -105,7 +105,7 @@ func (c completer) options(cmd *cobra.Command, args []string, begun string) ([]s
 		names = []string{store}
 	}
 	names = slices.Compact(slices.Sorted(slices.Values(names))) // cobra parses the flags twice, which duplicates their values
-	ctx, cancel := context.WithTimeout(cmd.Context(), describeWithin)
+	ctx, cancel := context.WithTimeout(cmd.Context(), DescribeWithin)
 	defer cancel()
 	var found []string
 	for _, d := range runcmd.DescribePlugins(ctx, c.App, names) {

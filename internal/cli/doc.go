@@ -1,5 +1,5 @@
 // Package cli is benchctl's command line. It has the root command, the help, shell completion, and the
-// errors and suggestions for a wrong command line. Start at [Main], and at newRoot, which lists the commands.
+// errors and suggestions for a wrong command line. Start at [Main], and at NewRoot, which lists the commands.
 //
 // The commands are in runcmd, reportcmd and archivecmd, which do not import each other. All of them build on
 // cmdenv, and the first two show their results through present.

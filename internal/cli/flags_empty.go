@@ -15,14 +15,14 @@ func emptyFlagError(name string) error {
 	return cmdenv.Usagef("--%s is empty: give it a value or omit it, and check for an unset shell variable", name)
 }
 
-// layoutFlags change only how output looks, so an empty value can safely mean their default.
-var layoutFlags = []string{"title", "preset", "theme", "size", "y-range", "format"}
+// LayoutFlags change only how output looks, so an empty value can safely mean their default.
+var LayoutFlags = []string{"title", "preset", "theme", "size", "y-range", "format"}
 
-// checkEmptyFlags rejects empty values, which mostly come from unset shell variables. Without
+// CheckEmptyFlags rejects empty values, which mostly come from unset shell variables. Without
 // endpoints, for example, benchctl would deploy a cluster instead of using the intended one.
-func checkEmptyFlags(cmd *cobra.Command, _ []string) (err error) {
+func CheckEmptyFlags(cmd *cobra.Command, _ []string) (err error) {
 	cmd.Flags().Visit(func(flag *pflag.Flag) {
-		if err == nil && !slices.Contains(layoutFlags, flag.Name) {
+		if err == nil && !slices.Contains(LayoutFlags, flag.Name) {
 			err = checkNotEmpty(flag)
 		}
 	})

@@ -27,12 +27,12 @@ var flagHeadings = map[string][]runcmd.FlagHeading{
 
 // A flagGroup is a heading with the flags listed under it.
 type flagGroup struct {
-	title string
-	flags *pflag.FlagSet
+	Title string
+	Flags *pflag.FlagSet
 }
 
-// flagGroups returns a command's own flags by heading. Flags without a heading come last.
-func flagGroups(cmd *cobra.Command) []flagGroup {
+// FlagGroups returns a command's own flags by heading. Flags without a heading come last.
+func FlagGroups(cmd *cobra.Command) []flagGroup {
 	local := cmd.LocalFlags()
 	var groups []flagGroup
 	var grouped []string
@@ -40,7 +40,7 @@ func flagGroups(cmd *cobra.Command) []flagGroup {
 		group := flagGroup{heading.Title, &pflag.FlagSet{}} // unsorted, to keep the order in flagHeadings
 		for name := range strings.FieldsSeq(heading.Flags) {
 			if flag := local.Lookup(name); flag != nil { // rerun lacks some flags of run
-				group.flags.AddFlag(flag)
+				group.Flags.AddFlag(flag)
 				grouped = append(grouped, name)
 			}
 		}
@@ -48,11 +48,11 @@ func flagGroups(cmd *cobra.Command) []flagGroup {
 	}
 	rest := flagGroup{"Flags", &pflag.FlagSet{}}
 	if len(groups) > 0 {
-		rest.title = "Other flags"
+		rest.Title = "Other flags"
 	}
 	local.VisitAll(func(flag *pflag.Flag) {
 		if !slices.Contains(grouped, flag.Name) {
-			rest.flags.AddFlag(flag)
+			rest.Flags.AddFlag(flag)
 		}
 	})
 	return append(groups, rest)
@@ -92,9 +92,9 @@ func printUsage(cmd *cobra.Command) error {
 			}
 		}
 	}
-	for _, group := range append(flagGroups(cmd), flagGroup{"Global flags", cmd.InheritedFlags()}) {
-		if group.flags.HasAvailableFlags() {
-			fmt.Fprintf(&b, "\n%s:\n%s", group.title, flagUsages(group.flags))
+	for _, group := range append(FlagGroups(cmd), flagGroup{"Global flags", cmd.InheritedFlags()}) {
+		if group.Flags.HasAvailableFlags() {
+			fmt.Fprintf(&b, "\n%s:\n%s", group.Title, flagUsages(group.Flags))
 		}
 	}
 	if cmd.HasAvailableSubCommands() {

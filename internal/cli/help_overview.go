@@ -14,8 +14,8 @@ import (
 	"github.com/benchctl/benchctl/internal/cli/runcmd"
 )
 
-// commandGroups lists the top-level commands by purpose. Every command belongs to one group.
-var commandGroups = []struct{ title, commands string }{
+// CommandGroups lists the top-level commands by purpose. Every command belongs to one group.
+var CommandGroups = []struct{ title, Commands string }{
 	{"Run benchmarks", "run rerun suite bisect workload clean"},
 	{"Query results", "experiments runs show compare history sql"},
 	{"Make charts and reports", "plot report serve"},
@@ -49,8 +49,8 @@ var helpTopics = map[string]func(root *cobra.Command) string{
 	"exit-codes": func(*cobra.Command) string { return exitCodesHelp + "\n" },
 }
 
-// flagSummaries describes flags in one line, for the output of -h.
-var flagSummaries = map[string]string{
+// FlagSummaries describes flags in one line, for the output of -h.
+var FlagSummaries = map[string]string{
 	"all":             "print the whole list on a terminal too",
 	"axis":            "limits to find: data, keys, clients or kubernetes",
 	"bad":             "the revision after the change",
@@ -108,8 +108,8 @@ var flagSummaries = map[string]string{
 func overview(root *cobra.Command) string {
 	var b strings.Builder
 	fmt.Fprintf(&b, "%s\n\nExamples:\n%s\n\nCommands:\n", root.Long, root.Example)
-	for _, group := range commandGroups {
-		fmt.Fprintf(&b, "  %-24s %s\n", group.title, strings.ReplaceAll(group.commands, " ", ", "))
+	for _, group := range CommandGroups {
+		fmt.Fprintf(&b, "  %-24s %s\n", group.title, strings.ReplaceAll(group.Commands, " ", ", "))
 	}
 	fmt.Fprintf(&b, "\nGlobal flags:\n%s", flagUsages(root.PersistentFlags()))
 	b.WriteString("\nMore: benchctl COMMAND -h, benchctl help commands, benchctl help exit-codes\n")
@@ -123,9 +123,9 @@ func describeCommands(root *cobra.Command) string {
 		summaries[cmd.Name()] = cmd.Short
 	}
 	var groups []string
-	for _, group := range commandGroups {
+	for _, group := range CommandGroups {
 		text := group.title + ":\n"
-		for name := range strings.FieldsSeq(group.commands) {
+		for name := range strings.FieldsSeq(group.Commands) {
 			text += fmt.Sprintf("  %-11s %s\n", name, summaries[name])
 		}
 		groups = append(groups, text)
@@ -139,7 +139,7 @@ func withShortHelp(full func(*cobra.Command, []string)) func(*cobra.Command, []s
 	return func(cmd *cobra.Command, args []string) {
 		// The help command passes no arguments.
 		onlyShortFlag := len(args) > 0 && !slices.ContainsFunc(args, func(arg string) bool { return strings.HasPrefix(arg, "--help") })
-		brief, hasBrief := briefHelps[cmd.CommandPath()]
+		brief, hasBrief := BriefHelps[cmd.CommandPath()]
 		switch {
 		case !cmd.HasParent():
 			_, _ = io.WriteString(cmd.OutOrStdout(), overview(cmd)) // the output keeps its first error
@@ -164,7 +164,7 @@ func completeHelp(cmd *cobra.Command, args []string, begun string) ([]string, co
 
 // helpSubjects returns the words that may follow a command's path after `benchctl help`.
 func helpSubjects(of *cobra.Command) []string {
-	names := subcommands(of)
+	names := Subcommands(of)
 	if !of.HasParent() {
 		for topic := range helpTopics {
 			names = append(names, topic)
@@ -184,7 +184,7 @@ func briefSuiteHelp(cmd *cobra.Command) string {
 	}
 	_, _ = suite.SetWorkload(&spec, cmd.Flags().Args()[1:], catalog.Catalog{}) // an unknown workload leaves the suite's own
 	command := cmd.CommandPath() + " " + suite.Name
-	guide := suiteGuides[suite.Name]
+	guide := SuiteGuides[suite.Name]
 	var b strings.Builder
 	cmdenv.WriteHelpRow(&b, suite.Ref()+": ", spec.Summary+".")
 	fmt.Fprintf(&b, "\nUsage and example:\n  %s %s\n", command, strings.Join(slices.Concat(suite.Arguments(), []string{"[flags]"}), " "))
@@ -194,8 +194,8 @@ func briefSuiteHelp(cmd *cobra.Command) string {
 	if suite.MixedWorkload != "" && cmd.Flags().NArg() == 1 {
 		cmdenv.WriteHelpRow(&rest, fmt.Sprintf("  %-18s  ", suites.MixParam), "measure one mix with this percentage of reads instead")
 	}
-	briefHelp{flags: guide.Flags + " thorough dry-run", defaults: map[string]string{"store": strings.Join(spec.Stores, ",")}}.writeFlags(&rest, cmd)
-	if strings.Count(b.String()+parameters.String()+rest.String(), "\n") > briefHelpLines {
+	briefHelp{Flags: guide.Flags + " thorough dry-run", defaults: map[string]string{"store": strings.Join(spec.Stores, ",")}}.writeFlags(&rest, cmd)
+	if strings.Count(b.String()+parameters.String()+rest.String(), "\n") > BriefHelpLines {
 		parameters.Reset()
 		parameters.WriteString("\nParameters (--param KEY=VALUE; benchctl workload show explains them):\n")
 		cmdenv.WriteHelpRow(&parameters, "  ", strings.Join(settings, " "))

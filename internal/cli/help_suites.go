@@ -13,9 +13,9 @@ import (
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 )
 
-// suiteGuides holds the parts of each suite's help that its file does not have: the arguments of an
+// SuiteGuides holds the parts of each suite's help that its file does not have: the arguments of an
 // example, and the flags that matter most.
-var suiteGuides = map[string]struct{ Example, Flags string }{
+var SuiteGuides = map[string]struct{ Example, Flags string }{
 	"capacity":       {"--store etcd,zookeeper --axis data", "store axis require budget"},
 	"choose-a-store": {"--store etcd,zookeeper --repeat 6", "store repeat hardware report"},
 	"compare-stores": {"--store etcd,zookeeper --param reads=90", "store nodes threads hardware budget"},

@@ -12,19 +12,19 @@ import (
 )
 
 // A trial is a command line that was parsed but not executed. It shows whether advice would work.
-type trial struct {
-	app  *cmdenv.App
-	cmd  *cobra.Command
-	spec *experiment.Spec // nil unless the command starts a new experiment
-	plan *experiment.Plan // nil unless that experiment is valid
+type Trial struct {
+	App  *cmdenv.App
+	Cmd  *cobra.Command
+	Spec *experiment.Spec // nil unless the command starts a new experiment
+	Plan *experiment.Plan // nil unless that experiment is valid
 }
 
-// tryArguments parses a command line with a new command tree, and plans its experiment if it has one.
+// TryArguments parses a command line with a new command tree, and plans its experiment if it has one.
 // It starts no plugin and contacts no host.
-func tryArguments(args []string, getenv func(string) string) (trial, error) {
-	root, a := newRoot(cmdenv.Environment{Args: args, Stdout: io.Discard, Stderr: io.Discard, Getenv: getenv})
+func TryArguments(args []string, getenv func(string) string) (Trial, error) {
+	root, a := NewRoot(cmdenv.Environment{Args: args, Stdout: io.Discard, Stderr: io.Discard, Getenv: getenv})
 	cmd, rest, err := root.Find(a.Args)
-	t := trial{app: a, cmd: cmd}
+	t := Trial{App: a, Cmd: cmd}
 	if err != nil {
 		return t, err
 	}
@@ -48,7 +48,7 @@ func tryArguments(args []string, getenv func(string) string) (trial, error) {
 		return t, err
 	}
 	spec = spec.Adapt()
-	t.spec = &spec
-	t.plan, err = experiment.NewPlan(spec)
+	t.Spec = &spec
+	t.Plan, err = experiment.NewPlan(spec)
 	return t, err
 }

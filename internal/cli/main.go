@@ -20,10 +20,10 @@ import (
 )
 
 // Main executes the command line and exits.
-func Main() { os.Exit(runProcess(os.Stdout, os.Stderr)) }
+func Main() { os.Exit(RunProcess(os.Stdout, os.Stderr)) }
 
-// runProcess sets up the process, executes its command line and returns the exit code.
-func runProcess(stdout, stderr io.Writer) int {
+// RunProcess sets up the process, executes its command line and returns the exit code.
+func RunProcess(stdout, stderr io.Writer) int {
 	absoluteTemporary()
 	signals := shutdownSignals()
 	ctx, stop := signal.NotifyContext(context.Background(), signals...)
@@ -36,7 +36,7 @@ func runProcess(stdout, stderr io.Writer) int {
 	}()
 	// Make a closed pipe a write error instead of a signal that kills the experiment.
 	signal.Notify(make(chan os.Signal, 1), syscall.SIGPIPE)
-	return run(ctx, cmdenv.Environment{
+	return Run(ctx, cmdenv.Environment{
 		Args:   os.Args[1:],
 		Stdout: stdout,
 		Stderr: stderr,
@@ -71,11 +71,11 @@ func shutdownSignals() []os.Signal {
 	return slices.DeleteFunc([]os.Signal{os.Interrupt, syscall.SIGTERM, syscall.SIGHUP}, signal.Ignored)
 }
 
-// run executes the command line and returns the exit code.
-func run(ctx context.Context, env cmdenv.Environment) int {
+// Run executes the command line and returns the exit code.
+func Run(ctx context.Context, env cmdenv.Environment) int {
 	secret.Input.Args(env.Args) // errors and logs may repeat any argument
 	secret.Input.Environment(os.Environ())
-	root, a := newRoot(env)
+	root, a := NewRoot(env)
 	root.SetArgs(archivecmd.ProtectQuery(root, a.Args))
 	root.SetOut(a.Stdout)
 	root.SetErr(a.Stderr)

@@ -14,8 +14,8 @@ import (
 	"github.com/benchctl/benchctl/internal/text/secret"
 )
 
-// newRoot returns the root command and the state that its subcommands share.
-func newRoot(env cmdenv.Environment) (*cobra.Command, *cmdenv.App) {
+// NewRoot returns the root command and the state that its subcommands share.
+func NewRoot(env cmdenv.Environment) (*cobra.Command, *cmdenv.App) {
 	a := &cmdenv.App{
 		Environment: env, Now: time.Now,
 		Stdout: cmdenv.NewText(env.Stdout), Stderr: cmdenv.NewText(env.Stderr),
@@ -91,7 +91,7 @@ func newRoot(env cmdenv.Environment) (*cobra.Command, *cmdenv.App) {
 
 // prepare rejects the flag values that no command accepts, and chooses the archive.
 func prepare(a *cmdenv.App, cmd *cobra.Command, args []string) error {
-	err := checkEmptyFlags(cmd, args)
+	err := CheckEmptyFlags(cmd, args)
 	if err != nil {
 		return err
 	}
@@ -113,7 +113,7 @@ func usageArgs(a *cmdenv.App, cmd *cobra.Command) {
 	}
 	if cmd.HasSubCommands() && cmd.Run == nil && cmd.RunE == nil {
 		cmd.RunE = func(cmd *cobra.Command, args []string) error {
-			names := strings.Join(subcommands(cmd), ", ")
+			names := strings.Join(Subcommands(cmd), ", ")
 			if len(args) == 0 {
 				return cmdenv.Usagef("%s needs one of: %s", cmd.CommandPath(), names)
 			}
@@ -123,7 +123,7 @@ func usageArgs(a *cmdenv.App, cmd *cobra.Command) {
 	}
 }
 
-func subcommands(cmd *cobra.Command) []string {
+func Subcommands(cmd *cobra.Command) []string {
 	var names []string
 	for _, sub := range cmd.Commands() {
 		if !sub.Hidden {

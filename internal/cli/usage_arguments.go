@@ -10,8 +10,8 @@ import (
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
 )
 
-// argumentAdvice holds the advice for a wrong number of arguments, by command path.
-var argumentAdvice = map[string]string{
+// ArgumentAdvice holds the advice for a wrong number of arguments, by command path.
+var ArgumentAdvice = map[string]string{
 	"benchctl run":              "name one workload or file, and the stores either after it or in --store, as in `benchctl run read-write etcd`",
 	"benchctl rerun":            "give an experiment's number or \"last\", as in `benchctl rerun last`; `benchctl experiments` lists them",
 	"benchctl suite run":        "name a suite, as in `benchctl suite run choose-a-store`; `benchctl suite list` lists them",
@@ -52,15 +52,15 @@ func checkArguments(check cobra.PositionalArgs) cobra.PositionalArgs {
 		}
 		switch {
 		case len(args) == 0:
-			return cmdenv.Usagef("%s needs an argument: %s", path, argumentAdvice[path])
+			return cmdenv.Usagef("%s needs an argument: %s", path, ArgumentAdvice[path])
 		case check(cmd, append(slices.Clone(args), "")) == nil:
-			return cmdenv.Usagef("%s needs another argument: %s", path, argumentAdvice[path])
+			return cmdenv.Usagef("%s needs another argument: %s", path, ArgumentAdvice[path])
 		case maximum == 0:
 			return cmdenv.Usagef("%s takes no arguments: remove %s", path, strings.Join(quoted(args), " "))
 		}
 		accepted := strings.Join(quoted(args[:maximum]), " ")
 		surplus := strings.Join(quoted(args[maximum:]), " ")
-		return cmdenv.Usagef("%s has too many arguments: after %s, remove %s; %s", path, accepted, surplus, argumentAdvice[path])
+		return cmdenv.Usagef("%s has too many arguments: after %s, remove %s; %s", path, accepted, surplus, ArgumentAdvice[path])
 	}
 }
 

@@ -13,16 +13,16 @@ import (
 
 // benchmarkFlag is a flag of etcd's `benchmark` tool, and what replaces it. N stands for its value.
 type benchmarkFlag struct {
-	name    string
-	instead string
+	Name    string
+	Instead string
 	// tried lists the flags that may replace it, the best first. `instead` describes the last.
 	tried []string
 	// example holds arguments of `run` with which the last of `tried` works.
 	example string
 }
 
-// benchmarkFlags is also a table in docs/stores/etcd.md.
-var benchmarkFlags = []benchmarkFlag{
+// BenchmarkFlags is also a table in docs/stores/etcd.md.
+var BenchmarkFlags = []benchmarkFlag{
 	{"clients", "`--threads N`", []string{"--param clients=N", "--threads N"}, "read-write"},
 	{"conns", "`--option etcd.connections=N`", []string{"--option etcd.connections=N"}, "--store etcd"},
 	{"total", "`--duration 10s`, or `total-ops: N` in a workload file", []string{"--duration 10s"}, "read-write"},
@@ -36,9 +36,9 @@ var benchmarkFlags = []benchmarkFlag{
 // translate returns the replacement that a command line accepts, or else a whole command that accepts it.
 func (f benchmarkFlag) translate(value string, accepts func(flag string) bool) string {
 	if !isNumber(value) {
-		return f.instead
+		return f.Instead
 	}
-	instead := strings.ReplaceAll(f.instead, "N", value)
+	instead := strings.ReplaceAll(f.Instead, "N", value)
 	for i, pattern := range f.tried {
 		flag := strings.ReplaceAll(pattern, "N", value)
 		accepted := accepts(flag)
@@ -65,20 +65,20 @@ func translateBenchmarkFlags(a *cmdenv.App, cmd *cobra.Command) string {
 	if cmd.Flags().Lookup("threads") == nil {
 		return ""
 	}
-	values, own := splitBenchmarkFlags(a.Args)
-	without, otherMistake := tryArguments(own, a.Getenv)
+	values, own := SplitBenchmarkFlags(a.Args)
+	without, otherMistake := TryArguments(own, a.Getenv)
 	accepts := func(flag string) bool {
-		_, err := tryArguments(slices.Concat(own, strings.Fields(flag)), a.Getenv)
+		_, err := TryArguments(slices.Concat(own, strings.Fields(flag)), a.Getenv)
 		return err == nil || otherMistake != nil && err.Error() == otherMistake.Error()
 	}
 	var advice []string
-	for _, f := range benchmarkFlags {
-		value, given := values[f.name]
-		if without.spec == nil {
+	for _, f := range BenchmarkFlags {
+		value, given := values[f.Name]
+		if without.Spec == nil {
 			f.tried = nil // no trial can tell the replacements apart
 		}
 		if given {
-			advice = append(advice, "for --"+f.name+" use "+f.translate(value, accepts))
+			advice = append(advice, "for --"+f.Name+" use "+f.translate(value, accepts))
 		}
 	}
 	if advice == nil {
@@ -87,8 +87,8 @@ func translateBenchmarkFlags(a *cmdenv.App, cmd *cobra.Command) string {
 	return "etcd's benchmark tool has other flags than benchctl: " + strings.Join(advice, "; ")
 }
 
-// splitBenchmarkFlags returns the values of the flags of etcd's tool by name, and the other arguments.
-func splitBenchmarkFlags(args []string) (values map[string]string, own []string) {
+// SplitBenchmarkFlags returns the values of the flags of etcd's tool by name, and the other arguments.
+func SplitBenchmarkFlags(args []string) (values map[string]string, own []string) {
 	values = map[string]string{}
 	for i := 0; i < len(args); i++ {
 		name, value, joined := strings.Cut(args[i], "=")
@@ -97,7 +97,7 @@ func splitBenchmarkFlags(args []string) (values map[string]string, own []string)
 			last++
 			value = args[last]
 		}
-		foreign := slices.ContainsFunc(benchmarkFlags, func(f benchmarkFlag) bool { return "--"+f.name == name })
+		foreign := slices.ContainsFunc(BenchmarkFlags, func(f benchmarkFlag) bool { return "--"+f.Name == name })
 		if !foreign || name == "--"+dimension.Clients.Key && !isNumber(value) {
 			own = append(own, args[i])
 			continue

@@ -34,7 +34,7 @@ func explainFlagError(a *cmdenv.App, cmd *cobra.Command, err error) error {
 	if words := cmd.Flags().Args(); ok && cmd.Name() == "archive" && len(words) > 0 {
 		return cmd.RunE(cmd, words) // reports the unknown subcommand, to which the flag may belong
 	}
-	isBenchmarkFlag := ok && slices.ContainsFunc(benchmarkFlags, func(f benchmarkFlag) bool { return f.name == unknown.GetSpecifiedName() })
+	isBenchmarkFlag := ok && slices.ContainsFunc(BenchmarkFlags, func(f benchmarkFlag) bool { return f.Name == unknown.GetSpecifiedName() })
 	if isBenchmarkFlag {
 		if advice := translateBenchmarkFlags(a, cmd); advice != "" {
 			return cmdenv.Usagef("%v: %s", err, advice)

@@ -44,8 +44,8 @@ func paramsAsFlags(a *cmdenv.App, cmd *cobra.Command) string {
 		name, _, _ := strings.Cut(setting, "=")
 		takes := func(w experiment.Workload) bool { return w.Definition.Takes(name) }
 		for _, args := range [][]string{positional, slices.Concat(positional, []string{"--param", setting})} { // a parameter can choose a suite's workload
-			t, _ := tryArguments(args, a.Getenv) // the command may lack other flags that it needs
-			if t.spec != nil && slices.ContainsFunc(t.spec.Workloads, takes) {
+			t, _ := TryArguments(args, a.Getenv) // the command may lack other flags that it needs
+			if t.Spec != nil && slices.ContainsFunc(t.Spec.Workloads, takes) {
 				flags = append(flags, "--param "+escape.Shell(setting))
 				break
 			}

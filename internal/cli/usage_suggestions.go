@@ -120,11 +120,11 @@ func scanArguments(cmd *cobra.Command, args []string) (words []int, flags map[st
 }
 
 // A synonym holds the names that other tools have for something, and what benchctl has instead.
-type synonym struct{ names, instead string }
+type synonym struct{ names, Instead string }
 
 var (
 	removeSynonyms  = []string{"remove", "rm", "delete", "del", "drop", "forget"}
-	commandSynonyms = []synonym{
+	CommandSynonyms = []synonym{
 		{"list ls log status", "experiments"},
 		{"results summary", "report"},
 		{"diff", "compare"},
@@ -138,7 +138,7 @@ var (
 		{"suites", "suite list"},
 		{"ui web", "serve"},
 	}
-	runFlagSynonyms = []synonym{ // of hey, wrk, vegeta and hyperfine
+	RunFlagSynonyms = []synonym{ // of hey, wrk, vegeta and hyperfine
 		{"c t concurrency workers", "--threads N"},
 		{"z d time", "--duration 10s"},
 		{"n requests", "--duration 10s for a run's length, --repeat N or --nodes N"},
@@ -147,7 +147,7 @@ var (
 		{"q qps", "the workload latency-at-rate with --param rate=N"},
 		{"o output format csv export-csv export-json", "--json, --plot FILE, or `benchctl export last -o runs.csv` afterwards"},
 	}
-	selectionFlagSynonyms = []synonym{
+	SelectionFlagSynonyms = []synonym{
 		{"n limit last", "a selection such as last:5"},
 		{"since after", "a selection such as since:yesterday"},
 		{"until before", "a selection such as until:yesterday"},
@@ -159,7 +159,7 @@ var (
 func insteadOf(name string, synonyms []synonym) string {
 	for _, s := range synonyms {
 		if slices.Contains(strings.Fields(s.names), name) {
-			return s.instead
+			return s.Instead
 		}
 	}
 	return ""
@@ -179,10 +179,10 @@ func commandMeant(a *cmdenv.App, cmd *cobra.Command, word string) string {
 	case noWorkload == nil || runcmd.NamesStores(a, word):
 		command = "run " + word
 	default:
-		command = insteadOf(word, commandSynonyms)
+		command = insteadOf(word, CommandSynonyms)
 	}
 	if command == "" {
-		return usererr.DidYouMean(word, subcommands(cmd))
+		return usererr.DidYouMean(word, Subcommands(cmd))
 	}
 	return " (did you mean `benchctl " + command + "`?)"
 }
@@ -191,9 +191,9 @@ func commandMeant(a *cmdenv.App, cmd *cobra.Command, word string) string {
 func flagInstead(a *cmdenv.App, cmd *cobra.Command, name string) string {
 	switch {
 	case a.SpecSources[cmd] != nil:
-		return insteadOf(name, runFlagSynonyms)
+		return insteadOf(name, RunFlagSynonyms)
 	case cmd.Annotations[cmdenv.Selects] != "":
-		return insteadOf(name, selectionFlagSynonyms)
+		return insteadOf(name, SelectionFlagSynonyms)
 	}
 	return ""
 }

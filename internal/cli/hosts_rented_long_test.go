@@ -1,8 +1,0 @@
-//go:build endure
-
-package cli
-
-import "testing"
-
-// TestRentedMachinesAtLength runs the cases that take minutes, or need an idle machine.
-func TestRentedMachinesAtLength(t *testing.T) { runRentedCases(t, "testdata/rented/endure") }

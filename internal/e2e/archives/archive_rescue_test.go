@@ -1,0 +1,35 @@
+package archives_test
+
+import (
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/benchctl/benchctl/internal/cli/cmdenv"
+	"github.com/benchctl/benchctl/internal/testing/clitest"
+)
+
+func TestArchiveRemovedDuringRun(t *testing.T) {
+	t.Parallel()
+	dir, archives := t.TempDir(), t.TempDir()
+	s := clitest.StartIn(t, dir, nil, filepath.Join(archives, "a.db"), "run", "latency-at-rate", "--store", "memory", "--nodes", "1", "--threads", "1",
+		"--param", "rate=200", "--warmup", "10ms", "--duration", "300ms", "--repeat", "500")
+	s.Measuring()
+	if err := os.RemoveAll(archives); err != nil {
+		t.Fatal(err)
+	}
+	code := s.Wait()
+	saved, _ := filepath.Glob(filepath.Join(dir, "a-rescued-*.db"))
+	if code != cmdenv.ExitArchive || len(saved) != 1 {
+		t.Fatalf("exit code %d, saved %v\n%s", code, saved, &s.Stderr)
+	}
+	name := filepath.Base(saved[0])
+	for _, want := range []string{"a.db was removed or renamed during the experiment; all of its runs are saved in " + name, "--resume 1 --archive " + name} {
+		if !strings.Contains(s.Stderr.String(), want) {
+			t.Errorf("no %q in\n%s", want, &s.Stderr)
+		}
+	}
+	s.Archive = saved[0]
+	s.Expect("select distinct state from runs", "complete")
+}

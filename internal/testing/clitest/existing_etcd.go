@@ -1,0 +1,215 @@
+package clitest
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/go-zookeeper/zk"
+	clientv3 "go.etcd.io/etcd/client/v3"
+	"go.uber.org/zap"
+	"golang.org/x/sync/errgroup"
+
+	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/core/driver/drivertest"
+	"github.com/benchctl/benchctl/internal/cli/cmdenv"
+	"github.com/benchctl/benchctl/internal/deploy/host"
+	"github.com/benchctl/benchctl/internal/loadgen/quota"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
+	"github.com/benchctl/benchctl/plugins/etcd"
+)
+
+// UsersEtcd is a cluster of the installed etcd, which benchctl treats as an existing one.
+// Before 3.6, etcd publishes its quota only at /metrics.
+type UsersEtcd struct {
+	T       *testing.T
+	Members []string
+	Admin   *clientv3.Client
+}
+
+func StartUsersEtcd(t *testing.T, nodes, quota int) *UsersEtcd {
+	t.Helper()
+	binary := testenv.NeedProgram(t, testenv.Etcd, "etcd")
+	testenv.WithoutRace(t)
+	servers := drivertest.Provisioned{Driver: etcd.Driver(), By: func(ctx context.Context, own driver.Provisioner, setup driver.Setup, places []driver.Place) ([]driver.Node, error) {
+		nodes, err := own.Provision(ctx, setup, places)
+		for i := range nodes {
+			nodes[i].Command = append(nodes[i].Command, fmt.Sprint("--quota-backend-bytes=", quota), "--bcrypt-cost=4")
+		}
+		return nodes, err
+	}}
+	members := drivertest.Deploy(t, servers, driver.Setup{Nodes: nodes, Timeout: time.Minute, Options: map[string]string{"binary": binary}}).Endpoints()
+	admin, err := clientv3.New(clientv3.Config{Endpoints: members, Logger: zap.NewNop()})
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { admin.Close() })
+	return &UsersEtcd{t, members, admin}
+}
+
+// Proxy starts the program that command returns for a free address, and returns the address.
+func Proxy(e *UsersEtcd, command func(address, dir string) *exec.Cmd) string {
+	t := e.T
+	t.Helper()
+	ports, err := host.This.TakePorts(t.Context(), 1)
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { host.This.ReleasePorts(ports...) })
+	address := fmt.Sprint("127.0.0.1:", ports[0])
+	cmd := command(address, t.TempDir())
+	cmd.Stderr = t.Output()
+	if err := cmd.Start(); err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() {
+		_ = cmd.Process.Kill()
+		_ = cmd.Wait()
+	})
+	Eventually(t, "the proxy listens", func() bool { return Accepts(address) })
+	return address
+}
+
+// BehindNginx returns an address that balances gRPC over all members, and has no /metrics.
+func (e *UsersEtcd) BehindNginx() string {
+	e.T.Helper()
+	program := testenv.NeedProgram(e.T, testenv.Nginx, "/usr/sbin/nginx")
+	return Proxy(e, func(address, dir string) *exec.Cmd {
+		config := fmt.Sprintf(`daemon off; master_process off; pid pid; events {}
+http {
+	access_log off; client_max_body_size 0;
+	client_body_temp_path temp; proxy_temp_path temp; fastcgi_temp_path temp; uwsgi_temp_path temp; scgi_temp_path temp;
+	upstream etcd { server %s; }
+	server { listen %s http2; location / { grpc_pass grpc://etcd; } }
+}`, strings.Join(e.Members, "; server "), address)
+		return exec.Command(program, "-p", dir, "-c", e.File("nginx.conf", config), "-e", "stderr")
+	})
+}
+
+func (e *UsersEtcd) File(name, text string) string {
+	e.T.Helper()
+	path := filepath.Join(e.T.TempDir(), name)
+	if err := os.WriteFile(path, []byte(text), 0o600); err != nil {
+		e.T.Fatal(err)
+	}
+	return path
+}
+
+// Workload returns a workload file with one phase.
+func (e *UsersEtcd) Workload(valueSize int, phase string) string {
+	return e.File("fill.yaml", fmt.Sprintf("name: fill\nversion: 1\nsummary: test\nsource: test\nkeys: {space: thread}\nvalues: {size: %d}\nphases:\n  - {name: load, %s}\n", valueSize, phase))
+}
+
+// Prepare returns a run that has not started.
+func (e *UsersEtcd) Prepare(endpoint string, args ...string) *Process {
+	e.T.Helper()
+	dir := e.T.TempDir()
+	return Prepared(e.T, dir, nil, filepath.Join(dir, "a.db"), append([]string{"run", "--store", "etcd", "--endpoints", endpoint, "--timeout", "1m"}, args...)...)
+}
+
+func (e *UsersEtcd) Run(want int, endpoint string, args ...string) *Process {
+	e.T.Helper()
+	s := e.Prepare(endpoint, args...)
+	s.Begin()
+	if code := s.Wait(); code != want {
+		e.T.Fatalf("%v: exit code %d, want %d\n%s%s", args, code, want, &s.Stdout, &s.Stderr)
+	}
+	return s
+}
+
+// State returns the cluster's revision, and how many keys, leases and alarms it has.
+func (e *UsersEtcd) State() (state struct{ Revision, Keys, Leases, Alarms int }) {
+	e.T.Helper()
+	ctx := e.T.Context()
+	keys, err1 := e.Admin.Get(ctx, "\x00", clientv3.WithFromKey(), clientv3.WithCountOnly())
+	leases, err2 := e.Admin.Leases(ctx)
+	alarms, err3 := e.Admin.AlarmList(ctx)
+	if err := errors.Join(err1, err2, err3); err != nil {
+		e.T.Fatal(err)
+	}
+	state.Revision, state.Keys, state.Leases, state.Alarms = int(keys.Header.Revision), int(keys.Count), len(leases.Leases), len(alarms.Alarms)
+	return state
+}
+
+func (e *UsersEtcd) ExpectUnharmed() {
+	e.T.Helper()
+	if s := e.State(); s.Keys+s.Leases+s.Alarms > 0 {
+		e.T.Errorf("left behind: %+v", s)
+	}
+}
+
+func (s *Process) ExpectWarning(code string, want bool) {
+	s.T.Helper()
+	if s.Is("exists (select 1 from runs, json_each(warning_details) where value ->> 'code' = '"+code+"')") != want {
+		s.T.Errorf("want the warning %s: %v; got\n%s", code, want, s.Ask("select warnings from runs"))
+	}
+}
+
+// Shell executes a command, with the server's process ID in place of PID.
+func (c *OwnCluster) Shell(command string) string {
+	c.T.Helper()
+	output, err := exec.CommandContext(c.T.Context(), "sh", "-c", strings.ReplaceAll(command, "PID", fmt.Sprint(c.PID))).Output()
+	testenv.Must(c.T, err)
+	return strings.TrimSpace(string(output))
+}
+
+// FillHeap writes other clients' data. The values shrink, so that the server's copies of its last 500
+// writes always fit into the space that remains to be filled.
+func (c *OwnCluster) FillHeap(bytes int) {
+	client, _, err := zk.Connect([]string{c.Address}, time.Minute, zk.WithLogger(SilentLogger{}))
+	testenv.Must(c.T, err)
+	defer client.Close()
+	var writes errgroup.Group
+	writes.SetLimit(64)
+	for bytes > 0 {
+		value := make([]byte, bytes/1200+500)
+		bytes -= len(value)
+		writes.Go(func() error {
+			_, err := client.Create("/data", value, zk.FlagSequence, zk.WorldACL(zk.PermAll))
+			return err
+		})
+	}
+	testenv.Must(c.T, writes.Wait())
+}
+
+var LookupCommand = regexp.MustCompile("([a-z-]+) is the output of `([^`]+)`")
+
+// FollowAdvice executes the commands in a message, and returns the value for --storage-limit.
+func (c *OwnCluster) FollowAdvice(message string) (statement string, sizes map[string]int64) {
+	var pairs []string
+	for _, lookup := range LookupCommand.FindAllStringSubmatch(message, -1) {
+		size := c.Shell(lookup[2])
+		if lookup[1] == "memory-limit" && size == "" { // the server has the machine's memory
+			size = "2g"
+		}
+		pairs = append(pairs, lookup[1]+"="+size)
+	}
+	statement = strings.Join(pairs, ",")
+	sizes, err := quota.ParseNamed(statement)
+	testenv.Must(c.T, err)
+	return statement, sizes
+}
+
+// FillBudget runs the largest fill that benchctl accepts, and returns its size in MB, or 0.
+func (c *OwnCluster) FillBudget(statement string) int {
+	for megabytes := 16; megabytes > 0; megabytes = megabytes * 2 / 3 {
+		const command = "run data-size --threads 4 --timeout 1m --option zookeeper.session-timeout=40s --param value-size=1kB --param size=%dMB --storage-limit %s" + Briefly
+		s := c.Begin(strings.Fields(fmt.Sprintf(command, megabytes, statement))...)
+		if s.Wait() != cmdenv.ExitUsage {
+			s.ExpectResult()
+			return megabytes
+		}
+		ExpectMentions(c.T, s.Stderr.String(), "of storage")
+	}
+	return 0
+}
+
+// AmpleStorage raises the budget of every store.
+const AmpleStorage = "quota-backend-bytes=2.5g,heap=4.25g,used-heap=0,memory-limit=8g,max_file_store=2.5g,used-max_file_store=0,unused-memory=2g,unused-disk=2g"

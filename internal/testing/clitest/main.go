@@ -1,0 +1,135 @@
+package clitest
+
+import (
+	"errors"
+	"flag"
+	"fmt"
+	"os"
+	"os/signal"
+	"strings"
+	"syscall"
+	"testing"
+
+	_ "github.com/mattn/go-sqlite3"
+	"github.com/rogpeppe/go-internal/testscript"
+
+	"github.com/benchctl/benchctl/core/driver/drivertest"
+	"github.com/benchctl/benchctl/core/plugin"
+	"github.com/benchctl/benchctl/internal/deploy/emulate/cgroup"
+	"github.com/benchctl/benchctl/internal/deploy/emulate/network"
+	"github.com/benchctl/benchctl/internal/deploy/host/agent"
+	"github.com/benchctl/benchctl/internal/deploy/hostcheck"
+	"github.com/benchctl/benchctl/internal/loadgen/foreign"
+	"github.com/benchctl/benchctl/internal/model/hardware"
+	"github.com/benchctl/benchctl/internal/testing/advicetest"
+	"github.com/benchctl/benchctl/internal/testing/buggystore"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
+	"github.com/benchctl/benchctl/internal/testing/teststores"
+	"github.com/benchctl/benchctl/plugins/consul"
+	"github.com/benchctl/benchctl/plugins/doozer"
+	"github.com/benchctl/benchctl/plugins/etcd"
+	"github.com/benchctl/benchctl/plugins/kine"
+	"github.com/benchctl/benchctl/plugins/nats"
+	"github.com/benchctl/benchctl/plugins/postgres"
+	"github.com/benchctl/benchctl/plugins/raftembed"
+	"github.com/benchctl/benchctl/plugins/redis"
+	"github.com/benchctl/benchctl/plugins/zookeeper"
+)
+
+func Main(m *testing.M) {
+	network.Main()
+	fixCalendar()
+	if !testenv.Alone() { // concurrent tests can stall a host for seconds
+		hostcheck.StallLimit = agent.Silence
+		hostcheck.FaultStallLimit = agent.Silence
+	}
+	drivertest.Commands(etcd.Driver())
+	drivertest.Commands(nats.Driver())
+	drivertest.Commands(postgres.Driver())
+	serveBuggyRaftembed()
+	drivertest.Commands(raftembed.Driver())
+	testscript.Main(suite{m}, map[string]func(){
+		"benchctl":                  advicetest.MainTryingAdvice,
+		"benchctl-agent":            func() { os.Exit(agent.Main(os.Args[1:], os.Stderr)) },
+		"benchctl-engine":           foreign.Serve,
+		"benchctl-plugin-consul":    func() { plugin.Serve(consul.Driver()) },
+		"benchctl-plugin-doozer":    func() { plugin.Serve(doozer.Driver()) },
+		"benchctl-plugin-etcd":      func() { plugin.Serve(teststores.Noting(onTakenPorts(teststores.ProbelessIfAsked(etcd.Driver())))) },
+		"benchctl-plugin-kine":      func() { plugin.Serve(kine.Driver()) },
+		"benchctl-plugin-nats":      func() { plugin.Serve(nats.Driver()) },
+		"benchctl-plugin-postgres":  func() { plugin.Serve(postgres.Driver()) },
+		"benchctl-plugin-redis":     func() { plugin.Serve(redis.Driver()) },
+		"benchctl-plugin-zookeeper": func() { plugin.Serve(teststores.Noting(onTakenPorts(zookeeper.Driver()))) },
+
+		// the example plugin in docs/plugins.md
+		"benchctl-plugin-mystore": func() { plugin.Serve(teststores.NewFaulty("mystore", func(*teststores.FaultySession) {})) },
+
+		"benchctl-plugin-steering":  func() { plugin.Serve(teststores.NewSteering()) },
+		"benchctl-plugin-lossy":     func() { plugin.Serve(teststores.NewFaulty("lossy", teststores.Lossy)) },
+		"benchctl-plugin-stale":     func() { plugin.Serve(teststores.NewFaulty("stale", teststores.Stale)) },
+		"benchctl-plugin-repeating": func() { plugin.Serve(teststores.NewFaulty("repeating", teststores.Repeating)) },
+		"benchctl-plugin-deaf":      func() { plugin.Serve(teststores.NewFaulty("deaf", teststores.Deaf)) },
+		"benchctl-plugin-panicking": func() { plugin.Serve(teststores.NewFaulty("panicking", teststores.Panicking)) },
+		"benchctl-plugin-aging":     func() { plugin.Serve(teststores.NewAging()) },
+		"benchctl-plugin-planted":   func() { plugin.Serve(buggystore.Driver()) },
+
+		"benchctl-plugin-small": func() { plugin.Serve(teststores.NewLimited("small")) },
+		"benchctl-plugin-lone":  func() { plugin.Serve(teststores.NewLone()) },
+
+		"benchctl-plugin-single": func() { plugin.Serve(teststores.NewSized("single", 1)) },
+		"benchctl-plugin-quorum": func() { plugin.Serve(teststores.NewSized("quorum", 5)) },
+
+		"benchctl-plugin-defective":     func() { plugin.Serve(teststores.NewDefective()) },
+		teststores.DefectiveNodeCommand: teststores.RunDefectiveNode,
+
+		"benchctl-plugin-burning":     func() { plugin.Serve(teststores.NewBurning()) },
+		teststores.BurningNodeCommand: teststores.RunBurningNode,
+
+		"benchctl-plugin-misbehaving": teststores.ServeMisbehaving,
+		"benchctl-plugin-indiscreet":  func() { plugin.Serve(teststores.NewIndiscreet("indiscreet")) },
+		"benchctl-plugin-talkative":   func() { plugin.Serve(teststores.Talkative{teststores.NewIndiscreet("talkative")}) },
+
+		BareLoopCommand: runBareLoopCommand,
+	})
+}
+
+// NeedCgroups skips a test unless it can limit the CPU and memory of nodes.
+func NeedCgroups(t testing.TB) {
+	t.Helper()
+	testenv.Need(t, testenv.Root, func() error { return cgroup.Check(hardware.ParseNodeLimits("0.5", "64MiB")) })
+}
+
+func NeedSeccomp(t testing.TB) {
+	t.Helper()
+	testenv.Need(t, testenv.Seccomp, func() error {
+		actions, err := os.ReadFile("/proc/sys/kernel/seccomp/actions_avail")
+		if err == nil && !strings.Contains(string(actions), "user_notif") {
+			err = errors.New("the kernel has no seccomp listeners")
+		}
+		return err
+	})
+}
+
+func NeedNamespaces(t testing.TB) {
+	t.Helper()
+	testenv.Need(t, testenv.Namespaces, func() error { return network.Check(t.Context(), "") })
+}
+
+// suite runs all tests and then removes the binaries that they built.
+type suite struct{ *testing.M }
+
+func (s suite) Run() int {
+	defer func() { os.RemoveAll(bin) }()
+	for _, s := range []os.Signal{os.Interrupt, syscall.SIGHUP} {
+		if signal.Ignored(s) { // as under nohup or &; child processes would inherit the ignored signal
+			signal.Notify(make(chan os.Signal, 1), s)
+		}
+	}
+	flag.Parse() // for testing.Short
+	if err := buildRealPrograms(); err != nil {
+		fmt.Fprintln(os.Stderr, err)
+		return 1
+	}
+	_ = os.Setenv("COLUMNS", unwrappedColumns) // the name and the value are valid
+	return s.M.Run()
+}

@@ -1,0 +1,30 @@
+package clitest
+
+import (
+	"os"
+	"testing"
+
+	"github.com/benchctl/benchctl/internal/testing/testenv"
+)
+
+const (
+	ImagesDir    = "docs/images"
+	UpdateImages = "UPDATE=1 go test -run 'TestImagesAreFresh|FirstSlide|Screenshot' ./internal/e2e/..."
+	// FirstSlideImage is drawn by `benchctl report`.
+	FirstSlideImage = "review.svg"
+	// Screenshot shows the web UI.
+	Screenshot = "web-charts.png"
+	// ManualArchive has the README's two suites. Replace it whenever these experiments are run again.
+	ManualArchive = "archives/both-suites-5-adapters.db.gz"
+	// MainOfTwoStores selects one setup of two stores in archives/fsync-matrix.db.gz.
+	MainOfTwoStores = "store:etcd,zookeeper nodes:3 threads:16 fsync:0s"
+)
+
+func DocPage(t *testing.T, path string) string {
+	t.Helper()
+	text, err := os.ReadFile(testenv.Path("docs/" + path))
+	if err != nil {
+		t.Fatal(err)
+	}
+	return string(text)
+}

@@ -1,0 +1,136 @@
+package clitest
+
+import (
+	"bytes"
+	"encoding/json"
+	"image/png"
+	"maps"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/benchctl/benchctl/internal/analysis/judging/targetcheck"
+	"github.com/benchctl/benchctl/internal/cli"
+	"github.com/benchctl/benchctl/internal/cli/cmdenv"
+	"github.com/benchctl/benchctl/internal/cli/runcmd"
+	"github.com/benchctl/benchctl/internal/execute/launcher"
+	"github.com/benchctl/benchctl/internal/loadgen/protocol"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
+	"github.com/benchctl/benchctl/internal/view/jsondoc"
+)
+
+// StartFailovers starts a sizing experiment whose one run consists mostly of the two failovers.
+func StartFailovers(t *testing.T, flags string) *Process {
+	t.Helper()
+	args := strings.Fields("suite run sizing " + flags + " --nodes 3 --repeat 1 --duration 500ms --warmup 500ms --param keys=20 --json")
+	return Start(t, filepath.Join(t.TempDir(), "a.db"), args...)
+}
+
+// FailoversOf waits for such an experiment, and returns its candidate, which must have `count` outages.
+func FailoversOf(t *testing.T, s *Process, count int) *jsondoc.Candidate {
+	t.Helper()
+	s.Ends("sizing", cmdenv.ExitDone, cmdenv.ExitThreshold)
+	result := SizingOf(t, s)
+	if len(result.Candidates[0].Outages) != count {
+		t.Fatalf("the outages are %+v, want %d: %q\n%s", result.Candidates[0].Outages, count, result.Details, &s.Stderr)
+	}
+	return result.Candidates[0]
+}
+
+const FewClients = " --param clients=6 --param writes=10 --param reads=100"
+
+func TryComparison(args string) (cli.Trial, error) {
+	return cli.TryArguments(strings.Fields("suite run compare-stores "+args), os.Getenv)
+}
+
+// ModelledAnswer is the output of a suite.
+type ModelledAnswer struct {
+	Verdict  jsondoc.Verdict
+	Summary  []jsondoc.Summary
+	OverTime []TableOverTime `json:"over_time"`
+
+	Archive string
+	dir     string // of the report
+}
+
+// RunModelledSuite runs the newest version of a suite in virtual time.
+func RunModelledSuite(t *testing.T, name string, stores map[string]StoreModel, flags ...string) ModelledAnswer {
+	t.Helper()
+	dir := t.ArtifactDir()
+	names := slices.Sorted(maps.Keys(stores))
+	for _, store := range names { // a suite skips stores that are not installed
+		testenv.Must(t, os.WriteFile(filepath.Join(dir, protocol.BinaryPrefix+store), nil, 0o700))
+	}
+	archive := filepath.Join(dir, "a.db")
+	if i := slices.Index(flags, "--archive"); i >= 0 {
+		archive = flags[i+1]
+	}
+	variables := map[string]string{"BENCHCTL_PLUGIN_PATH": dir, "BENCHCTL_ARCHIVE": archive}
+	var stdout, stderr bytes.Buffer
+	synctest.Test(t, func(t *testing.T) {
+		machine := &ModelledMachine{T: t, Stores: stores, Clusters: map[string]*ModelledCluster{}}
+		code := cli.Run(launcher.WithModel(t.Context(), machine), cmdenv.Environment{
+			Args:   append([]string{"suite", "run", name, "--store", strings.Join(names, ","), "--seed", "1", "--data-dir", dir, "--json"}, flags...),
+			Stdout: &stdout,
+			Stderr: &stderr,
+			Getenv: func(name string) string { return variables[name] },
+		})
+		if code != cmdenv.ExitDone {
+			t.Fatalf("exit code %d:\n%s", code, &stderr)
+		}
+	})
+	newest, _, err := runcmd.FindSuite(name, false)
+	testenv.Must(t, err)
+	ExpectMentions(t, string(ArchiveOutput(t, archive, "sql", "select plan ->> '$.suite.ref' from experiments")), newest.Ref())
+	if !slices.Contains(flags, "--archive") && !ExpectShortAnswer(t, archive, "1") {
+		t.Error("the experiment has no answer")
+	}
+	answer := ModelledAnswer{Archive: archive, dir: filepath.Join(filepath.Dir(archive), "a-"+name)}
+	testenv.Must(t, json.Unmarshal(stdout.Bytes(), &answer))
+	return answer
+}
+
+func (a ModelledAnswer) Read(t *testing.T, file string) string {
+	t.Helper()
+	content, err := os.ReadFile(filepath.Join(a.dir, file))
+	testenv.Must(t, err)
+	return string(content)
+}
+
+// ExpectSlides checks that the slides were written, and that the page opens with them.
+func (a ModelledAnswer) ExpectSlides(t *testing.T, stems ...string) {
+	t.Helper()
+	for _, stem := range stems {
+		_, err := png.DecodeConfig(strings.NewReader(a.Read(t, stem+".png")))
+		testenv.Must(t, err)
+		ExpectMentions(t, a.Read(t, stem+".svg"), "alpha", "beta")
+	}
+	opening, _, _ := strings.Cut(a.Read(t, "index.html"), `<details id="appendix">`)
+	if shown := strings.Count(opening, "<figure>"); shown != len(stems) {
+		t.Errorf("the page opens with %d charts, want only the %d slides", shown, len(stems))
+	}
+}
+
+func SizingOf(t *testing.T, s *Process) *jsondoc.Sizing {
+	t.Helper()
+	var document struct{ Verdict jsondoc.Verdict }
+	err := json.Unmarshal(s.Stdout.Bytes(), &document)
+	if err != nil || document.Verdict.Sizing == nil {
+		t.Fatalf("no sizing in the output (%v):\n%s\n%s", err, &s.Stdout, &s.Stderr)
+	}
+	return document.Verdict.Sizing
+}
+
+// WorstOutage returns the longest outage after one kind of failure, or 0.
+func WorstOutage(c *jsondoc.Candidate, failure targetcheck.LeaderFailure) (worst time.Duration) {
+	for _, o := range c.Outages {
+		if o.Failure == failure {
+			worst = max(worst, o.Duration)
+		}
+	}
+	return worst
+}

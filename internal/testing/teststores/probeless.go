@@ -1,0 +1,46 @@
+package teststores
+
+import (
+	"context"
+	"os"
+
+	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/core/driver/drivertest"
+)
+
+// probeless is a driver whose nodes have no leader probe.
+type probeless struct {
+	drivertest.Provisioned
+	driver.LeaderFinder
+}
+
+func WithoutProbes(d driver.Driver) probeless {
+	provision := func(ctx context.Context, own driver.Provisioner, setup driver.Setup, places []driver.Place) ([]driver.Node, error) {
+		nodes, err := own.Provision(ctx, setup, places)
+		for i := range nodes {
+			nodes[i].Leads = driver.Probe{}
+		}
+		return nodes, err
+	}
+	return probeless{drivertest.Provisioned{Driver: d, By: provision}, d.(driver.LeaderFinder)}
+}
+
+// ProbelessIfAsked removes a driver's leader probes if the variable FINDER is set. Its value says what
+// remains: the driver's own LeaderFinder, a wrong one, or none.
+func ProbelessIfAsked(d driver.Driver) driver.Driver {
+	switch os.Getenv("FINDER") {
+	case "own":
+		return WithoutProbes(d)
+	case "wrong":
+		return probeless{WithoutProbes(d).Provisioned, wrongFinder{}}
+	case "none":
+		return WithoutProbes(d).Provisioned
+	}
+	return d
+}
+
+type wrongFinder struct{}
+
+func (wrongFinder) Leader(_ context.Context, setup driver.Setup) (int, error) {
+	return len(setup.Endpoints), nil
+}
