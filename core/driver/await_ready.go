@@ -35,7 +35,8 @@ func (s Setup) Await(ctx context.Context, store, servers string, knock func(cont
 	unusable := 0     // consecutive errors that retrying does not fix
 	for {
 		err := knock(ctx)
-		if unusable++; !s.External || !misconfigured(err) {
+		unusable++
+		if !s.External || !misconfigured(err) {
 			unusable = 0
 		}
 		switch {

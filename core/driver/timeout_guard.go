@@ -134,7 +134,8 @@ func (g *Guard) fired() {
 	defer g.mu.Unlock()
 	left := time.Until(g.deadline)
 	expired := g.running && left <= 0
-	if g.armed = g.running && !expired; g.armed {
+	g.armed = g.running && !expired
+	if g.armed {
 		g.timer.Reset(left)
 	}
 	if expired {

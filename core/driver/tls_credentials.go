@@ -54,7 +54,9 @@ func variable(store string) string { return strings.ToUpper(strings.ReplaceAll(s
 
 // TLS returns the TLS configuration from the options, or nil if they do not enable TLS.
 func (s Setup) TLS() (*tls.Config, error) {
-	ca, certificate, key := s.Option(optionCA), s.Option(optionCertificate), s.Option(optionKey)
+	ca := s.Option(optionCA)
+	certificate := s.Option(optionCertificate)
+	key := s.Option(optionKey)
 	serverName, skipVerify := s.Option(optionServerName), s.Bool(OptionSkipVerify)
 	hasFiles := ca != "" || certificate != "" || key != ""
 	switch {

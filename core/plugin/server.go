@@ -201,7 +201,8 @@ func (s *server) Run(request *driverpb.RunRequest, stream driverpb.Driver_RunSer
 	}
 	ctx, stop := context.WithCancel(stream.Context())
 	defer stop()
-	if p.Proceed = s.begin(stop); p.Proceed == nil {
+	p.Proceed = s.begin(stop)
+	if p.Proceed == nil {
 		return status.Error(codes.FailedPrecondition, "this plugin is already executing a run")
 	}
 	defer s.end()

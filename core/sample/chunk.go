@@ -97,7 +97,9 @@ func appendColumns(b []byte, samples []Sample) []byte {
 	b = binary.AppendVarint(b, samples[0].Start)
 
 	for i := 0; i < len(samples); {
-		op, status, first := samples[i].Op, samples[i].Status, i
+		op := samples[i].Op
+		status := samples[i].Status
+		first := i
 		for i < len(samples) && samples[i].Op == op && samples[i].Status == status {
 			i++
 		}
@@ -284,7 +286,8 @@ func (d *Decoder) Latencies(chunk []byte) (Latencies, error) {
 	for range count {
 		latency := int64(r.uvarint())
 		all.Min, all.Max = min(all.Min, latency), max(all.Max, latency)
-		if all.Sum += latency; latency < 0 || all.Sum < 0 {
+		all.Sum += latency
+		if latency < 0 || all.Sum < 0 {
 			return Latencies{}, fmt.Errorf("%w: the sum of latencies overflows", ErrDamaged)
 		}
 	}

@@ -38,7 +38,9 @@ func (a *Archive) Accept(ctx context.Context, reason string, all []record.Accept
 	return id, a.commitDurably(ctx, "store the acceptance", func(tx *sql.Tx) error {
 		rows := make([]archivedAcceptance, len(all))
 		for i, one := range all {
-			one.ID, one.Reason, one.CreatedAt = id, reason, now
+			one.ID = id
+			one.Reason = reason
+			one.CreatedAt = now
 			rows[i].Acceptance = one
 			if err := tx.QueryRowContext(ctx, "select uid from runs where id = ?", one.Run).Scan(&rows[i].runUID); err != nil {
 				return err

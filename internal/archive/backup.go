@@ -120,7 +120,8 @@ func synced(path string) error {
 }
 
 func (a *Archive) explainBackup(path string, err error) error {
-	if err = explain(a.path, "back up", err); errors.Is(err, ErrFull) {
+	err = explain(a.path, "back up", err)
+	if errors.Is(err, ErrFull) {
 		return archiveErrorf(ErrFull, "back up archive %s: the disk for %s is full; free some space or choose another path", a.path, path)
 	}
 	return err

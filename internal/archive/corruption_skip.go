@@ -93,7 +93,8 @@ func (a *Archive) leaveOut(ctx context.Context, ids []int64, read func(ids ...in
 // gives up when the attempts in *tries are used up, or when `read` fails for a reason
 // other than corruption.
 func findCorrupt(ids []int64, read func(ids ...int64) error, tries *int) (damaged []Problem, ok bool) {
-	if *tries--; *tries < 0 {
+	*tries--
+	if *tries < 0 {
 		return nil, false
 	}
 	err := read(ids...)

@@ -55,7 +55,8 @@ func readLog(path string) (logDamage, error) {
 	before, err := scanLog(name)
 	for before != (logDamage{}) && err == nil {
 		var again logDamage
-		if again, err = scanLog(name); again == before {
+		again, err = scanLog(name)
+		if again == before {
 			return again, err
 		}
 		before = again
@@ -106,7 +107,8 @@ func scanLog(name string) (found logDamage, err error) {
 		case whole:
 			sum.add(order, frame[:8])
 			sum.add(order, frame[frameHeader:])
-			if whole = ours && sum.is(frame[16:24]); whole {
+			whole = ours && sum.is(frame[16:24])
+			if whole {
 				finished = commit > 0
 				continue
 			}

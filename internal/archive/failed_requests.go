@@ -67,7 +67,9 @@ func (w *RunWriter) Failure(phase int, f record.Failure) error {
 	if err := w.checkPhase(phase); err != nil {
 		return err
 	}
-	f.RunID, f.Phase, f.Warmup = w.id, w.totals.phases[phase].Name, w.totals.phases[phase].Warmup
+	f.RunID = w.id
+	f.Phase = w.totals.phases[phase].Name
+	f.Warmup = w.totals.phases[phase].Warmup
 	f.Error = secret.Input.Hide(f.Error)
 	return w.put(entry{change: func(ctx context.Context, tx *sql.Tx) error {
 		return failureTable.insertAll(ctx, tx, []record.Failure{f})

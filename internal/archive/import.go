@@ -311,7 +311,9 @@ func insertImported(ctx context.Context, tx *sql.Tx, runs []External, identity s
 	blankSeal := strings.Repeat("0", digits*len(parts)) // SQLite updates a row in place if it keeps its size
 	for _, r := range runs {
 		run := r.Run
-		run.ID, run.Position, run.State = 0, -1, record.Complete
+		run.ID = 0
+		run.Position = -1
+		run.State = record.Complete
 		if warning.IsSkipped(&run) {
 			run.State = record.Failed
 		}

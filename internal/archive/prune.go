@@ -46,7 +46,9 @@ func (a *Archive) Prunable(ctx context.Context, before time.Time, ids ...int64) 
 		if err := readRow(rows, &run, &samples, &bytes, &profiles); err != nil {
 			return p, explain(a.path, doing, err)
 		}
-		p.Runs, p.Samples, p.Bytes = append(p.Runs, run), p.Samples+samples, p.Bytes+bytes
+		p.Runs = append(p.Runs, run)
+		p.Samples = p.Samples + samples
+		p.Bytes = p.Bytes + bytes
 		p.ProfileBytes += profiles
 	}
 	return p, explain(a.path, doing, rows.Err())
@@ -142,7 +144,8 @@ func (a *Archive) shrink(ctx context.Context, progress func(doing string, done, 
 		if err := a.commit(ctx, shrinking, func(tx *sql.Tx) error { return vacuum(ctx, tx) }); err != nil {
 			return err
 		}
-		if left, _, err = a.freePages(ctx); left >= before {
+		left, _, err = a.freePages(ctx)
+		if left >= before {
 			break // incremental vacuum is off, because [Archive.rewrite] was skipped
 		}
 		progress("reclaiming disk space", int(all-left), int(all))
@@ -194,7 +197,8 @@ func (a *Archive) rewrite(ctx context.Context) (err error) {
 	if _, err = db.ExecContext(ctx, "pragma auto_vacuum = incremental"); err == nil {
 		_, err = db.ExecContext(ctx, "vacuum")
 	}
-	if err = explain(a.path, shrinking, err); errors.Is(err, ErrFull) {
+	err = explain(a.path, shrinking, err)
+	if errors.Is(err, ErrFull) {
 		return archiveErrorf(ErrFull, "the data was deleted, but there is not enough disk space to shrink archive %s; "+
 			"its disk and the temporary directory each need as much free space as the remaining data: "+
 			"free some space and prune again, or let later runs reuse the space", a.path)

@@ -92,7 +92,8 @@ func (a *Archive) Glimpse(ctx context.Context, run, after, maximum int64, take f
 	var samples []sample.Sample
 	due := int64(0) // the sample budget so far, multiplied by `total`
 	for _, c := range chunks {
-		if due += c.count * maximum; total > maximum && due < c.count*total {
+		due += c.count * maximum
+		if total > maximum && due < c.count*total {
 			continue
 		}
 		due -= c.count * total

@@ -103,14 +103,16 @@ func (a *Archive) entriesWithoutResults(ctx context.Context, ids []int64, expect
 		&invalid}
 	found, shared := listWithCapacity[listEntry](expected), map[commonFields]*record.Line{}
 	err := eachRow(ctx, a.reader, "select "+columns+" from runs r"+whereIn("id", ids)+" order by id", values(ids), fields, func() error {
-		if common.uncounted = owner != ""; common.uncounted {
+		common.uncounted = owner != ""
+		if common.uncounted {
 			if err := a.settled(ctx, e.id, owner, &common.state); err != nil {
 				return err
 			}
 		}
 		e.started, common.warnings = started.UnixMilli(), len(warnings)
 		common.invalid = invalid != 0
-		if e.shared = shared[common]; e.shared == nil {
+		e.shared = shared[common]
+		if e.shared == nil {
 			e.shared = common.line()
 			shared[common] = e.shared
 		}
@@ -231,7 +233,8 @@ func entryFinder(entries []listEntry) func(id int64) int {
 			}
 		}
 		i, found := slices.BinarySearchFunc(entries, id, func(e listEntry, id int64) int { return cmp.Compare(e.id, id) })
-		if at = i; !found {
+		at = i
+		if !found {
 			return -1
 		}
 		return i

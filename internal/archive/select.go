@@ -52,7 +52,9 @@ func (a *Archive) valuesOf(ctx context.Context, keys []string, ids []int64, take
 	var run, last, operations int64
 	var owner string
 	row := make([]string, len(keys))
-	columns, fields, from := []string{"r.id"}, []any{&run}, "runs r"
+	columns := []string{"r.id"}
+	fields := []any{&run}
+	from := "runs r"
 	count := "" // the number of operations, if summaries are read
 	state := -1
 	var args []any

@@ -45,7 +45,8 @@ func (d *distribution) Step(x any) error {
 func bucketOf(v float64) bucket {
 	b := bucket{decade: int(math.Floor(math.Log10(v)))}
 	for b.end() < v { // also corrects rounding errors in the logarithm
-		if b.step++; b.step == len(steps) {
+		b.step++
+		if b.step == len(steps) {
 			b = bucket{decade: b.decade + 1}
 		}
 	}
@@ -75,7 +76,8 @@ func (d *distribution) Done() any {
 			left--
 		}
 		add(b.end(), count)
-		if b.step++; b.step == len(steps) {
+		b.step++
+		if b.step == len(steps) {
 			b = bucket{decade: b.decade + 1}
 		}
 	}
@@ -122,7 +124,8 @@ func (m *merged) Step(hdr, percent any) error {
 	if err != nil {
 		return fmt.Errorf("hdr_percentile: %w", err)
 	}
-	if m.percent = q; m.sum == nil {
+	m.percent = q
+	if m.sum == nil {
 		m.sum = h
 		return nil
 	}

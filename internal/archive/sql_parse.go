@@ -37,7 +37,9 @@ func isWordByte(b byte) bool {
 func tokenize(statement string) []token {
 	var tokens []token
 	for i := 0; i < len(statement); {
-		first, end, name := statement[i], i+1+quoted(statement[i:]), ""
+		first := statement[i]
+		end := i + 1 + quoted(statement[i:])
+		name := ""
 		switch {
 		case isWordByte(first):
 			for end < len(statement) && isWordByte(statement[end]) {
@@ -118,7 +120,9 @@ func scanSelects(tokens []token) (references []reference, results []resultColumn
 	}
 	stack := []nesting{{}}
 	for i := 0; i <= len(tokens); i++ {
-		t, previous, here := at(i), at(i-1), &stack[len(stack)-1]
+		t := at(i)
+		previous := at(i - 1)
+		here := &stack[len(stack)-1]
 		beginsFrom := t.is("from") && !previous.is("distinct") // not "is distinct from"
 		if here.clause == "select" && (beginsFrom || t.is(",", ")") || t.is(afterFrom...) || t.is(afterSelect...)) {
 			column := resultColumn{here.first, i - 1, here.scope}

@@ -301,8 +301,13 @@ func (o *opTotals) summary(seconds float64, threads int) (record.Summary, error)
 	}
 	s.MeanNS, s.MaxNS = divide(o.latency.sum, o.ops), o.latency.max
 	s.P50NS, s.P90NS, s.P95NS, s.P99NS, s.P999NS = o.latency.percentiles()
-	s.ServiceMeanNS, s.ServiceP50NS, s.ServiceP90NS, s.ServiceP95NS = s.MeanNS, s.P50NS, s.P90NS, s.P95NS
-	s.ServiceP99NS, s.ServiceP999NS, s.ServiceMaxNS = s.P99NS, s.P999NS, s.MaxNS
+	s.ServiceMeanNS = s.MeanNS
+	s.ServiceP50NS = s.P50NS
+	s.ServiceP90NS = s.P90NS
+	s.ServiceP95NS = s.P95NS
+	s.ServiceP99NS = s.P99NS
+	s.ServiceP999NS = s.P999NS
+	s.ServiceMaxNS = s.MaxNS
 	if o.service != nil {
 		s.ServiceMeanNS, s.ServiceMaxNS = divide(o.service.sum, o.ops), o.service.max
 		s.ServiceP50NS, s.ServiceP90NS, s.ServiceP95NS, s.ServiceP99NS, s.ServiceP999NS = o.service.percentiles()

@@ -98,13 +98,15 @@ func (o optional[T]) ScanInteger(v int64) error { return scanInteger(o.at, v) }
 // scan assigns a non-null database value to the field of an optional column.
 func scan(at, value any) error {
 	if text, ok := at.(*string); ok {
-		if *text, ok = value.(string); !ok {
+		*text, ok = value.(string)
+		if !ok {
 			return fmt.Errorf("%v is not text", value)
 		}
 		return nil
 	}
 	if number, ok := at.(*float64); ok {
-		if *number, ok = value.(float64); !ok {
+		*number, ok = value.(float64)
+		if !ok {
 			return fmt.Errorf("%v is not a real number", value)
 		}
 		return nil
@@ -159,7 +161,8 @@ func (d duration) Value() (driver.Value, error) {
 }
 
 func (d duration) Scan(value any) error {
-	if *d.come = value != nil; !*d.come {
+	*d.come = value != nil
+	if !*d.come {
 		*d.at = 0
 		return nil
 	}

@@ -14,7 +14,8 @@ import (
 func (w *RunWriter) Warn(texts ...string) error {
 	return w.addWarnings(func(run *record.Run) {
 		for _, text := range texts {
-			if text = secret.Input.Hide(text); !slices.Contains(run.Warnings, text) {
+			text = secret.Input.Hide(text)
+			if !slices.Contains(run.Warnings, text) {
 				run.Warnings = append(run.Warnings, text)
 			}
 		}

@@ -276,7 +276,8 @@ func (w *RunWriter) Finish(ctx context.Context, state record.State, failure stri
 		e := ending{state: state, at: w.now(), failure: failure}
 		doing := fmt.Sprintf("finish run %d", w.id)
 		var written error
-		if w.totals.faults, written = w.archive.costs(ctx, w.id); written == nil {
+		w.totals.faults, written = w.archive.costs(ctx, w.id)
+		if written == nil {
 			written = w.archive.commitDurably(ctx, doing, func(tx *sql.Tx) error {
 				if err := claim(ctx, tx, w.id); err != nil {
 					return err

@@ -19,7 +19,8 @@ func (a *Archive) Environment(ctx context.Context, e record.Environment) (id int
 	err = a.commit(ctx, "archive the environment", func(tx *sql.Tx) error {
 		err := environmentTable.each(ctx, tx, "order by id desc", nil, func(known *record.Environment) error {
 			same := *known
-			if same.ID = 0; same == e {
+			same.ID = 0
+			if same == e {
 				id = known.ID
 			}
 			return nil

@@ -36,7 +36,8 @@ func (w *RunWriter) put(e entry) error {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	for w.held >= heldBytes && w.err == nil && !w.closed && !w.full {
-		if w.full = w.locked; !w.full {
+		w.full = w.locked
+		if !w.full {
 			w.room.Wait()
 		}
 	}
@@ -68,7 +69,9 @@ func (w *RunWriter) work() {
 	)
 	commit := func() {
 		w.commit(batch, size)
-		batch, size, due = nil, 0, nil
+		batch = nil
+		size = 0
+		due = nil
 	}
 	for stopping := false; !stopping; {
 		select {

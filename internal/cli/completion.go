@@ -59,7 +59,8 @@ func complete(a *cmdenv.App, root *cobra.Command) {
 	flags, arguments := c.ofFlags(), c.ofArguments()
 	var visit func(cmd *cobra.Command)
 	visit = func(cmd *cobra.Command) {
-		if cmd.ValidArgsFunction = arguments[cmd.CommandPath()]; cmd.ValidArgsFunction == nil {
+		cmd.ValidArgsFunction = arguments[cmd.CommandPath()]
+		if cmd.ValidArgsFunction == nil {
 			cmd.ValidArgsFunction = cobra.NoFileCompletions
 		}
 		register := func(flag *pflag.Flag) {

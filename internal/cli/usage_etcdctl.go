@@ -51,7 +51,9 @@ func explainFlagError(a *cmdenv.App, cmd *cobra.Command, err error) error {
 	if !ok || etcdctlFlags[unknown.GetSpecifiedName()] == "" || cmd.Flags().Lookup("endpoints") == nil {
 		return flagError(cmd, err)
 	}
-	given, options, note := []string{}, []string{}, ""
+	given := []string{}
+	options := []string{}
+	note := ""
 	store := "etcd"
 	for i, arg := range a.Args {
 		name, value, joined := strings.Cut(arg, "=")

@@ -81,7 +81,8 @@ func (d *Definition) missingKeys(l *load.Load) (fatal, partial []*Error) {
 		succeeds := false
 		for _, a := range actors {
 			problem, all := a.problem(exists, filled)
-			if succeeds = succeeds || !all; problem != "" {
+			succeeds = succeeds || !all
+			if problem != "" {
 				found = append(found, d.aboutMix(a, problem))
 			}
 		}

@@ -66,7 +66,9 @@ func parseFault(word string) (faultDefinition, error) {
 		}
 		fault.fields[name] = field{text: of, given: true}
 	}
-	how, moment, lasts := parts[5], parts[6], parts[7]
+	how := parts[5]
+	moment := parts[6]
+	lasts := parts[7]
 	if by := parts[2]; by != "" {
 		var err error
 		known.By, err = load.ParseAmount(by)

@@ -56,7 +56,8 @@ func (b *binder) validKeys(fs fields, whole place) load.Keys {
 	}
 	for _, broken := range b.violations(fs, unknown, func(valid fields) *load.Breach {
 		reduced := b.bindKeys(valid)
-		if reduced.Space = k.Space; k.Space == load.SpaceShared {
+		reduced.Space = k.Space
+		if k.Space == load.SpaceShared {
 			reduced.Count = k.Count
 		}
 		return reduced.Breach()
@@ -121,7 +122,8 @@ func (fs fields) canonicalKeys() canonicalKeys {
 		Length:  fs.used("length", "0"),
 		Total:   fs.text("total-size", ""),
 	}
-	if form.Depth = fs.used("depth", "0"); form.Depth != "" {
+	form.Depth = fs.used("depth", "0")
+	if form.Depth != "" {
 		form.FanOut = fs.text("fan-out", strconv.Itoa(defaultFanOut))
 	}
 	return form

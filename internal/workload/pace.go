@@ -58,7 +58,8 @@ func (r *reading) readPace(fs fields) {
 }
 
 func (b *binder) pace(fs fields, p *load.Phase) {
-	if p.Think = b.duration(fs, "think"); p.Think < 0 {
+	p.Think = b.duration(fs, "think")
+	if p.Think < 0 {
 		b.fail(fs["think"].place, "%s: %v is negative", b.what("think", fs["think"]), p.Think)
 	}
 	p.Rate = b.number(fs, "rate", load.Limits.Rate)

@@ -123,7 +123,8 @@ func (b *binder) phase(p phaseDefinition, l *load.Load) load.Phase {
 	}
 	phase.Ops = b.integer(p.fields, "ops", load.Limits.Ops)
 	phase.TotalOps = b.integer(p.fields, "total-ops", load.Limits.Ops)
-	if phase.TimeLimit = b.duration(p.fields, "time-limit"); p.fields["time-limit"].given && phase.TimeLimit <= 0 {
+	phase.TimeLimit = b.duration(p.fields, "time-limit")
+	if p.fields["time-limit"].given && phase.TimeLimit <= 0 {
 		b.fail(p.fields["time-limit"].place, "%s: want a duration above 0", b.what("time-limit", p.fields["time-limit"]))
 	}
 	if p.endUnread || b.turnedOff(p) || slices.ContainsFunc(endFields, func(name string) bool { return b.invalid(p.fields[name]) }) {

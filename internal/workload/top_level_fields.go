@@ -53,7 +53,8 @@ func (r *reading) header(top map[string]yamlfile.Entry) {
 	r.Field(top, "name", func(e yamlfile.Entry) { r.Name = r.name(e) })
 	r.Field(top, "version", func(e yamlfile.Entry) { r.Version = int(r.Whole(e, 1, 1_000_000)) })
 	r.Field(top, "summary", func(e yamlfile.Entry) {
-		if r.Summary = r.TextOf(e); r.Summary == "" || strings.Contains(r.Summary, "\n") {
+		r.Summary = r.TextOf(e)
+		if r.Summary == "" || strings.Contains(r.Summary, "\n") {
 			r.Fail(r.At(e.Value), "summary should be one line")
 		}
 	})

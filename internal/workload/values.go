@@ -33,7 +33,8 @@ func (r *reading) readValues(e yamlfile.Entry) (v valuesDefinition) {
 	if histogram {
 		v.sizesPlace = weighed.At
 		before := r.Errors()
-		if r.Try(func() { v.sizes = r.readSizes(weighed) }); r.Errors() > before {
+		r.Try(func() { v.sizes = r.readSizes(weighed) })
+		if r.Errors() > before {
 			r.unread[weighed.At] = true
 		}
 	}

@@ -36,7 +36,8 @@ func (s *store) probePath() string { return "/v1/kv" + s.setup.Root() + "/~probe
 func (s *store) checkReady(ctx context.Context) error {
 	errs := make([]error, len(s.setup.Endpoints))
 	for i := range errs {
-		if errs[i] = s.checkEndpoint(ctx, i); errs[i] == nil {
+		errs[i] = s.checkEndpoint(ctx, i)
+		if errs[i] == nil {
 			s.first = i
 			return nil
 		}
@@ -105,7 +106,8 @@ func inspect(ctx context.Context, setup driver.Setup, g *driver.Guarantees) erro
 	var asking sync.WaitGroup
 	for i := range errs {
 		asking.Go(func() {
-			if errs[i] = s.checkEndpoint(ctx, i); errs[i] == nil {
+			errs[i] = s.checkEndpoint(ctx, i)
+			if errs[i] == nil {
 				errs[i] = s.only(i).get(ctx, peersPath, &voters[i])
 			}
 		})

@@ -37,7 +37,8 @@ func (s *session) DeleteVersion(ctx context.Context, key []byte, version int64) 
 func (s *session) ifVersion(ctx context.Context, key []byte, write step) (int64, error) {
 	var version uint64
 	err := s.do(ctx, func(ctx context.Context) (err error) {
-		if version, err = s.transact(ctx, present(key), write); !errors.Is(err, driver.ErrConflict) {
+		version, err = s.transact(ctx, present(key), write)
+		if !errors.Is(err, driver.ErrConflict) {
 			return err
 		}
 		r, err := s.connection.send(ctx, http.MethodGet, "/v1/kv"+string(key)+"?raw&consistent", nil)

@@ -46,7 +46,8 @@ func (s *session) createSequential(ctx context.Context, prefix []byte, write fun
 				if err != nil {
 					return err
 				}
-				if seen = 0; r.status == http.StatusOK {
+				seen = 0
+				if r.status == http.StatusOK {
 					seen = r.index
 				}
 			}

@@ -208,7 +208,8 @@ func (s *session) connected(ctx context.Context) (*connection, error) {
 		s.store.Tell(driver.SessionLost, c.node, "")
 	}
 	next, index, err := s.store.reachAny(ctx, s.index)
-	if s.index = index; err != nil {
+	s.index = index
+	if err != nil {
 		return nil, err
 	}
 	s.connection.Store(next)

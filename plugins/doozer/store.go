@@ -72,7 +72,8 @@ func (s *store) reachAny(ctx context.Context, index int) (c *connection, next in
 		if err == nil {
 			break
 		}
-		if index++; ctx.Err() != nil {
+		index++
+		if ctx.Err() != nil {
 			break
 		}
 	}

@@ -26,7 +26,9 @@ func (s *session) CompactHistory(ctx context.Context, prefix []byte) (bool, erro
 // Share returns a handle with the session's connection and lease.
 func (s *session) Share() (driver.Session, error) {
 	handle := newHandle(s.store, s.connection)
-	handle.shared, handle.kubernetes, handle.lease = true, s.kubernetes, s.lease
+	handle.shared = true
+	handle.kubernetes = s.kubernetes
+	handle.lease = s.lease
 	handle.lifetime, handle.leave = context.WithCancel(s.lifetime)
 	return handle, nil
 }

@@ -77,7 +77,9 @@ func newSession(s *store, c *connection) *session {
 
 // monitorConnection reports an incident when the connection is lost or restored.
 func (s *session) monitorConnection() {
-	conn, reached, lost := s.client.ActiveConnection(), false, false
+	conn := s.client.ActiveConnection()
+	reached := false
+	lost := false
 	endpoint := "" // saved because s.at may already hold the next endpoint when the loss is noticed
 	for state := conn.GetState(); ; state = conn.GetState() {
 		switch {

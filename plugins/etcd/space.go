@@ -146,7 +146,8 @@ func (g *gauge) read(ctx context.Context, s *store, endpoint string) (driver.Spa
 		return spaceOf(status.DbSize, status.DbSizeQuota, nil), nil
 	case g.quota == 0 && g.quotaErr == nil:
 		var page metrics
-		if page, g.quotaErr = g.metrics(ctx, s, endpoint); g.quotaErr == nil {
+		page, g.quotaErr = g.metrics(ctx, s, endpoint)
+		if g.quotaErr == nil {
 			g.quota, g.quotaErr = page.bytes(quotaMetric)
 		}
 	}

@@ -69,7 +69,9 @@ func (s *session) Share() (driver.Session, error) {
 
 // monitorConnection reports an incident when the connection is lost or restored.
 func (s *session) monitorConnection() {
-	conn, reached, lost := s.client.ActiveConnection(), false, false
+	conn := s.client.ActiveConnection()
+	reached := false
+	lost := false
 	endpoint := "" // gRPC does not reveal which of several endpoints it uses
 	if endpoints := s.store.setup.Endpoints; len(endpoints) == 1 {
 		endpoint = endpoints[0]
@@ -143,7 +145,8 @@ func (s *session) atCurrentVersion(ctx context.Context, key []byte, write func(v
 		return err
 	}
 	for {
-		if version, err = write(version); !errors.Is(err, driver.ErrConflict) {
+		version, err = write(version)
+		if !errors.Is(err, driver.ErrConflict) {
 			return err
 		}
 		if time.Now().After(deadline) {

@@ -49,7 +49,8 @@ func (l *link) Dial(network, address string) (net.Conn, error) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	l.dials++
-	if l.dialErr = err; err == nil {
+	l.dialErr = err
+	if err == nil {
 		socket = rawsocket.Wrap(socket) // the library adds TLS on top
 		l.socket, l.address = socket, address
 	} else if l.failures++; l.failures >= l.endpoints {
@@ -110,7 +111,9 @@ func (l *link) unblock(again bool) {
 // because the new server is then not to blame.
 func (l *link) run(ctx context.Context, operation func(context.Context) error) (net.Conn, error) {
 	l.mu.Lock()
-	settled, socket, alive := l.settled, l.socket, l.alive
+	settled := l.settled
+	socket := l.socket
+	alive := l.alive
 	l.mu.Unlock()
 	if alive.Err() != nil {
 		began := time.Now()
@@ -138,9 +141,16 @@ func (l *link) run(ctx context.Context, operation func(context.Context) error) (
 func (s *store) connect(servers []string, timeout time.Duration) (*nats.Conn, *link, error) {
 	l := newLink(timeout, len(servers))
 	options := nats.GetDefaultOptions()
-	options.Servers, options.NoRandomize, options.IgnoreDiscoveredServers = servers, true, true
-	options.User, options.Password, options.TLSConfig, options.Secure = s.user, s.password, s.tls, s.tls != nil
-	options.Timeout, options.CustomDialer, options.SkipHostLookup = timeout, l, true
+	options.Servers = servers
+	options.NoRandomize = true
+	options.IgnoreDiscoveredServers = true
+	options.User = s.user
+	options.Password = s.password
+	options.TLSConfig = s.tls
+	options.Secure = s.tls != nil
+	options.Timeout = timeout
+	options.CustomDialer = l
+	options.SkipHostLookup = true
 	options.MaxReconnect, options.ReconnectWait = -1, driver.ReconnectPause
 	options.ReconnectJitter, options.ReconnectJitterTLS = 0, 0
 	options.ReconnectBufSize = -1 // without a connection, fail requests instead of buffering them

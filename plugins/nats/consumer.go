@@ -41,7 +41,10 @@ func consumerName(inbox string) string { return "benchctl-" + inbox[len(nats.Inb
 
 func (s *session) consume(ctx context.Context, config jetstream.ConsumerConfig) (*consumer, error) {
 	config.DeliverSubject, config.IdleHeartbeat = s.conn.NewInbox(), heartbeat
-	config.AckPolicy, config.Replicas, config.MemoryStorage, config.InactiveThreshold = jetstream.AckNonePolicy, 1, true, inactiveThreshold
+	config.AckPolicy = jetstream.AckNonePolicy
+	config.Replicas = 1
+	config.MemoryStorage = true
+	config.InactiveThreshold = inactiveThreshold
 	messages, err := s.conn.SubscribeSync(config.DeliverSubject)
 	if err != nil {
 		return nil, err
@@ -122,7 +125,8 @@ func (c *consumer) next(ctx context.Context) (*nats.Msg, error) {
 		if err != nil {
 			return nil, err
 		}
-		if c.read++; metadata.Sequence.Consumer != c.read {
+		c.read++
+		if metadata.Sequence.Consumer != c.read {
 			return nil, errDropped
 		}
 		c.pending, c.last = metadata.NumPending, metadata.Sequence.Stream

@@ -71,7 +71,8 @@ func (s *session) change(ctx context.Context, present bool, message *nats.Msg) e
 		case !found.present && present:
 			return driver.ErrNotFound
 		}
-		if _, err = s.write(ctx, onRevision(message, found.revision)); !errors.Is(err, errChanged) {
+		_, err = s.write(ctx, onRevision(message, found.revision))
+		if !errors.Is(err, errChanged) {
 			return err
 		}
 	}

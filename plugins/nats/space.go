@@ -50,10 +50,14 @@ type usageMeter struct {
 func (m *usageMeter) space(bucket *jetstream.StreamInfo, account *jetstream.AccountInfo) (driver.Space, error) {
 	own, replicas := int64(bucket.State.Bytes), int64(max(bucket.Config.Replicas, 1))
 	tier, scale := tierOf(account, int(replicas))
-	inTier, inAccount, limit := int64(tier.Store), int64(account.Store), tier.Limits.MaxStore
+	inTier := int64(tier.Store)
+	inAccount := int64(account.Store)
+	limit := tier.Limits.MaxStore
 	setting, serverSetting := "max_storage", "max_file_store"
 	if bucket.Config.Storage == jetstream.MemoryStorage {
-		inTier, inAccount, limit = int64(tier.Memory), int64(account.Memory), tier.Limits.MaxMemory
+		inTier = int64(tier.Memory)
+		inAccount = int64(account.Memory)
+		limit = tier.Limits.MaxMemory
 		setting, serverSetting = "max_memory", "max_memory_store"
 	}
 	if limit == 0 { // no limit is -1
@@ -70,7 +74,8 @@ func (m *usageMeter) space(bucket *jetstream.StreamInfo, account *jetstream.Acco
 		Unknown: "neither the bucket nor the account has a limit, and only the system account can see the server's " + serverSetting,
 	}
 	if limit > 0 {
-		if space = (driver.Space{Used: own + inTier/replicas, Limit: max(limit*scale/replicas, 1), Setting: setting}); scale != replicas {
+		space = (driver.Space{Used: own + inTier/replicas, Limit: max(limit*scale/replicas, 1), Setting: setting})
+		if scale != replicas {
 			space.Setting += fmt.Sprintf(" divided by %d replicas", replicas)
 		}
 	}

@@ -83,7 +83,8 @@ func (s *store) checkReady(ctx context.Context) error {
 		return err
 	}
 	for i, server := range servers {
-		if err = server.do(ctx, server.takesWrites); errors.Is(err, driver.ErrNoSpace) {
+		err = server.do(ctx, server.takesWrites)
+		if errors.Is(err, driver.ErrNoSpace) {
 			err = driver.Refused(err)
 		}
 		if err != nil {

@@ -53,7 +53,8 @@ func (s *store) survey(ctx context.Context) (primary *node, others []*node, err 
 	var inspections sync.WaitGroup
 	for i, endpoint := range s.setup.Endpoints {
 		inspections.Go(func() {
-			if nodes[i] = s.inspect(ctx, endpoint); nodes[i].primary {
+			nodes[i] = s.inspect(ctx, endpoint)
+			if nodes[i].primary {
 				time.AfterFunc(stragglerWait, cancel)
 			}
 		})

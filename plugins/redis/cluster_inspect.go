@@ -115,7 +115,8 @@ var errOtherKey = errors.New("found another client's key")
 func (s *store) HoldsOtherData(ctx context.Context) (bool, error) {
 	var seen int64
 	err := scan(ctx, s.shared, "", func(keys []string) error {
-		if seen += int64(len(keys)); slices.ContainsFunc(keys, s.isForeign) {
+		seen += int64(len(keys))
+		if slices.ContainsFunc(keys, s.isForeign) {
 			return errOtherKey
 		}
 		return nil

@@ -119,7 +119,9 @@ func (l *link) report(on bool) {
 // dial is called by the client library for every connection.
 func (l *link) dial(context.Context, string, *net.Dialer, *tls.Config) (net.Conn, error) {
 	l.mu.Lock()
-	within, address, again := l.within, l.address, l.dialled
+	within := l.within
+	address := l.address
+	again := l.dialled
 	l.mu.Unlock()
 	if again && l.next != nil {
 		address = l.next(within, address)

@@ -77,7 +77,8 @@ func (s *store) listen(ctx context.Context, channel, prefix string) (*subscripti
 	if within.Err() != nil || errors.Is(err, context.DeadlineExceeded) {
 		err = driver.ErrTimeout
 	}
-	if err = classify(err); driver.Classify(err) != driver.Other {
+	err = classify(err)
+	if driver.Classify(err) != driver.Other {
 		s.suspectPrimary()
 	}
 	return nil, err

@@ -131,7 +131,8 @@ func scan(ctx context.Context, client rueidis.Client, prefix string, each func([
 				return err
 			}
 		}
-		if cursor = found.Cursor; cursor == 0 {
+		cursor = found.Cursor
+		if cursor == 0 {
 			return nil
 		}
 	}

@@ -102,7 +102,8 @@ func lowestLimit(replicas []*node) (lowest memoryLimit, known int64) {
 		if err != nil {
 			continue
 		}
-		if known++; bytes > 0 && (lowest.bytes == 0 || bytes < lowest.bytes) {
+		known++
+		if bytes > 0 && (lowest.bytes == 0 || bytes < lowest.bytes) {
 			lowest = memoryLimit{bytes, n.endpoint}
 		}
 	}

@@ -155,7 +155,8 @@ func (w *watch) handle(m rueidis.PubSubMessage) *driver.WatchEvent {
 	case m.Message == set && event == nil:
 		w.wait(driver.WatchEvent{Type: driver.Changed, Key: key})
 	case m.Message == set:
-		if event.Missed++; event.Missed > 0 {
+		event.Missed++
+		if event.Missed > 0 {
 			event.Type = driver.Changed
 		}
 	}

@@ -43,7 +43,8 @@ func (s *store) status(ctx context.Context, endpoint string) (string, error) {
 	case err != nil && !connlimit.HungUp(err) && !errors.As(err, new(tls.RecordHeaderError)):
 		return "", err
 	case s.tls != nil:
-		if resp, _ = srvr(ctx, endpoint, nil); fromZooKeeper(resp) {
+		resp, _ = srvr(ctx, endpoint, nil)
+		if fromZooKeeper(resp) {
 			return "", driver.Refused(errNoTLS)
 		} else if resp != "" {
 			return "", otherProtocol(resp)

@@ -60,7 +60,9 @@ func (s *store) Space(ctx context.Context) (driver.Space, error) {
 	if err != nil {
 		space.Unknown = err.Error()
 	} else {
-		space.Limit, space.Setting, space.Estimated = heap/4*3, "three quarters of the JVM heap, -Xmx", true
+		space.Limit = heap / 4 * 3
+		space.Setting = "three quarters of the JVM heap, -Xmx"
+		space.Estimated = true
 	}
 	return space, nil
 }

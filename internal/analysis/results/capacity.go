@@ -79,7 +79,8 @@ func (r *Result) judgeCapacity(ctx context.Context, from *archive.Archive) error
 	}
 	r.Verdict = verdict.OfCapacities(Title(r.Plan), all, r.Attempts.Violated)
 	r.Verdict.Experiment = r.Experiment
-	if r.Failure = ViolationError(r.Attempts); r.Failure == nil && len(without) > 0 {
+	r.Failure = ViolationError(r.Attempts)
+	if r.Failure == nil && len(without) > 0 {
 		r.Failure = noStep{strings.Join(without, ", ")}
 	}
 	return nil

@@ -28,7 +28,9 @@ func CriteriaOf(g *design.Gate) (c difference.Criteria, err error) {
 	if g == nil {
 		return c, nil
 	}
-	c.ByWorkload, c.Accept, c.FailOnInconclusive = map[string][]comparison.Threshold{}, g.Accept, g.FailOnInconclusive
+	c.ByWorkload = map[string][]comparison.Threshold{}
+	c.Accept = g.Accept
+	c.FailOnInconclusive = g.FailOnInconclusive
 	for _, ref := range slices.Sorted(maps.Keys(g.FailOn)) {
 		for _, text := range g.FailOn[ref] {
 			threshold, err := difference.ParseThreshold(text)

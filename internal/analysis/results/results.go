@@ -192,7 +192,8 @@ func Of(ctx context.Context, from *archive.Archive, q Query) (*Result, error) {
 		if err != nil {
 			return nil, err
 		}
-		if r.Verdict = whole.Verdict; r.Verdict != nil && len(r.SelectedOf()) > 1 {
+		r.Verdict = whole.Verdict
+		if r.Verdict != nil && len(r.SelectedOf()) > 1 {
 			r.Verdict.Headline += fmt.Sprintf(onlyExperiment, id)
 		}
 	}
@@ -299,7 +300,9 @@ func (q Query) split(ctx context.Context, from comparison.Source) (all []*differ
 	needs.Latency = true // a summary names a regression in latency too
 	if sided {
 		needs = q.Criteria.Needs(q.By...)
-		needs.Params, needs.Lost, needs.Alone = q.Needs.Params, q.Needs.Lost, q.Needs.Alone
+		needs.Params = q.Needs.Params
+		needs.Lost = q.Needs.Lost
+		needs.Alone = q.Needs.Alone
 	}
 	needs.SinceUpgrade = len(q.Criteria.Thresholds) == 0
 	if q.IDs != nil {

@@ -114,7 +114,8 @@ func (b *Bisection) explain(ctx context.Context, r *Result, experiments []int64)
 	}
 	for _, d := range compared.Differences {
 		for _, e := range d.Explanations {
-			if r.Evidence = append(r.Evidence, e.Evidence...); e.Note != "" {
+			r.Evidence = append(r.Evidence, e.Evidence...)
+			if e.Note != "" {
 				r.Notes = append(r.Notes, e.Note)
 			}
 		}

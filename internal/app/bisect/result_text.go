@@ -157,7 +157,8 @@ func (r *Result) table() document.Table {
 		case known.Skipped != "":
 			state = strings.ReplaceAll(known.Skipped, "-", " ")
 		case e != nil:
-			if level, rounds = number(e.Value), format.Integer(e.N); !math.IsInf(e.Low, 0) && !math.IsInf(e.High, 0) {
+			level, rounds = number(e.Value), format.Integer(e.N)
+			if !math.IsInf(e.Low, 0) && !math.IsInf(e.High, 0) {
 				interval = "[" + number(e.Low) + ", " + number(e.High) + "]"
 			}
 		case !suspect || len(r.Suspects) > maxSuspects:

@@ -93,7 +93,8 @@ func (b *Bisection) openExperiments(ctx context.Context) (*experiments, error) {
 		if !own || badAttempt != nil || badID != nil {
 			return
 		}
-		if latest = max(latest, attempt); steps[attempt] == nil {
+		latest = max(latest, attempt)
+		if steps[attempt] == nil {
 			steps[attempt] = map[key][]int64{}
 		}
 		if k := (key{values[2], values[3]}); !slices.Contains(steps[attempt][k], id) {
@@ -200,7 +201,8 @@ func (e *experiments) read(ctx context.Context, id int64, s step) (*measurement,
 	for _, repeat := range slices.Sorted(maps.Keys(byRepeat)) {
 		m.rounds = append(m.rounds, byRepeat[repeat])
 	}
-	if e.rounds += len(m.rounds); len(runs) == 0 {
+	e.rounds += len(m.rounds)
+	if len(runs) == 0 {
 		return m, nil
 	}
 	c, err := reader.Experiment(ctx, from, id, e.metric.Needs())

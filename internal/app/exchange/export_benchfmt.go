@@ -146,7 +146,8 @@ func faultResults(w *comparison.Workload, s *comparison.Series, metrics []compar
 		of := comparison.Operation{Rows: comparison.FaultRowsOf(s.Rows, part)}
 		of.Phase, of.Op = part.Phase, part.Op
 		for _, result := range results(of, periods) {
-			if result.Iters = 1; len(result.Values) > 0 {
+			result.Iters = 1
+			if len(result.Values) > 0 {
 				all = append(all, result)
 			}
 		}

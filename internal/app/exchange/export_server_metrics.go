@@ -69,7 +69,8 @@ func writeServerRows(ctx context.Context, from source, ids []int64, of Of, to wr
 			m.row()
 			counter, ofScrapes := strings.CutSuffix(name, metric.ScrapeSuffix)
 			own := byName[counter]
-			if own.Name = name; ofScrapes {
+			own.Name = name
+			if ofScrapes {
 				own.Label += " caused by scrapes"
 			}
 			values = more(serverMetricColumns.append(append(values[:0], ofRun...), &own))

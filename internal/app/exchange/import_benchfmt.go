@@ -130,7 +130,8 @@ func lineOfError(text []byte, result int, err error) int {
 	}
 	found, number := result, 0
 	for line := range bytes.Lines(text) {
-		if number++; number == result {
+		number++
+		if number == result {
 			break
 		}
 		if key, _, ok := bytes.Cut(line, []byte(": ")); ok && configColumns[string(key)] == bad.column {
@@ -232,7 +233,8 @@ func splitName(name benchfmt.Name, params map[string]string) (phase, op string) 
 			path, op = path[:last], path[last]
 		}
 	}
-	if phase = strings.Join(path, "/"); op == "" {
+	phase = strings.Join(path, "/")
+	if op == "" {
 		op = phase
 	}
 	return phase, op

@@ -201,7 +201,9 @@ func (t *csvTable) settleRivals(i int) error {
 		}
 		t.missing.Add(fmt.Sprintf("columns %s and %s both mean %s", input.Quote(earlier.title), input.Quote(c.title), c.meaning()), answer)
 		suggested := columnOf(answer.Text) // the rows are tried with that answer
-		suggested.title, suggested.source, suggested.omitted = loser.title, byUser, suggested.name == ""
+		suggested.title = loser.title
+		suggested.source = byUser
+		suggested.omitted = suggested.name == ""
 		*loser = suggested
 		return nil
 	}

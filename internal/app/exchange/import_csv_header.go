@@ -48,7 +48,9 @@ var separatorLine = regexp.MustCompile(`(?i)^"?sep=([,;\t|])"?[,; \t]*\n`)
 func findHeader(text []byte, isKnown func(title string) bool) (best csvHeader) {
 	separators, skipped := ",;\t", 0
 	if m := separatorLine.FindSubmatch(text); m != nil {
-		separators, text, skipped = string(m[1]), text[len(m[0]):], 1
+		separators = string(m[1])
+		text = text[len(m[0]):]
+		skipped = 1
 	}
 	for above := 0; len(text) > 0 && skipped < headerSearch; skipped++ {
 		line, rest, _ := bytes.Cut(text, []byte("\n"))

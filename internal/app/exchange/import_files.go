@@ -90,7 +90,8 @@ func (im *Importer) Add(name string, from io.Reader, format Format, origin recor
 	if err := identifyBinary(data); err != nil {
 		return inFile(name, err)
 	}
-	if im.size += int64(len(data)); im.size > limits.ImportSize.Max {
+	im.size += int64(len(data))
+	if im.size > limits.ImportSize.Max {
 		// Prefer to report an overlong line, because that error is more specific and has a
 		// line number.
 		if line := firstLongLine(data); line == 1 && !bytes.Contains(data, []byte("\r")) || line > 1 {
@@ -120,7 +121,8 @@ func (im *Importer) Add(name string, from io.Reader, format Format, origin recor
 		format = im.detectFormat(name, text)
 	}
 	if format == Benchfmt {
-		if im.size += repeatedConfigSize(text); im.size > limits.ImportSize.Max {
+		im.size += repeatedConfigSize(text)
+		if im.size > limits.ImportSize.Max {
 			return inFile(name, fmt.Errorf("%w (configuration lines count once for each result that they apply to)", limits.ImportSize.Exceeded()))
 		}
 	}
@@ -132,7 +134,8 @@ func (im *Importer) Add(name string, from io.Reader, format Format, origin recor
 func firstLongLine(text []byte) int {
 	number, limit := 0, limits.ImportLineLength.Int()
 	for line := range bytes.Lines(text) {
-		if number++; len(line) > limit && len(bytes.TrimSuffix(line, []byte("\n"))) > limit {
+		number++
+		if len(line) > limit && len(bytes.TrimSuffix(line, []byte("\n"))) > limit {
 			return number
 		}
 	}

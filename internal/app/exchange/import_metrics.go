@@ -12,7 +12,9 @@ import (
 
 // summary reads the metrics of a row, and derives the missing ones.
 func (in *cellReader) summary(threads int) (record.Summary, error) {
-	phase, group, op := in.name("phase"), in.name(groupColumn.name), in.name("op")
+	phase := in.name("phase")
+	group := in.name(groupColumn.name)
+	op := in.name("op")
 	s := record.Summary{
 		Phase: cmp.Or(phase, op), Op: cmp.Or(op, phase), Warmup: in.boolean("warmup"),
 		Ops: in.limited("ops", limits.ImportCount), Errors: in.limited("errors", limits.ImportCount),

@@ -124,7 +124,9 @@ func (im *Importer) SetValue(name, value string) error {
 	case slices.ContainsFunc(im.options.values, c.sameAs):
 		return fmt.Errorf("%s already has a value", name)
 	default:
-		c.value, c.source, c.keepsText = value, byUser, true
+		c.value = value
+		c.source = byUser
+		c.keepsText = true
 		im.options.values = append(im.options.values, c)
 	}
 	return nil

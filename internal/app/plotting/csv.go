@@ -232,7 +232,9 @@ func (c *csvWriter) addTable() {
 func (c *csvWriter) add(line csvLine) {
 	p := c.panel
 	e := line.y
-	value, low, high := finite(e.Value), finite(e.Low), finite(e.High)
+	value := finite(e.Value)
+	low := finite(e.Low)
+	high := finite(e.High)
 	switch {
 	case math.IsInf(e.Value, 1):
 		line.texts = append(line.texts, "not recovered")

@@ -168,7 +168,8 @@ func (c *cache) prune(now time.Time, limit int64) {
 	}
 	var total int64
 	for _, e := range c.entries() {
-		if total += e.size; total <= limit && now.Sub(e.used) <= maxAge {
+		total += e.size
+		if total <= limit && now.Sub(e.used) <= maxAge {
 			continue
 		}
 		lock, err := lockFile(filepath.Join(e.dir, "sha256"), os.O_RDWR, unix.LOCK_EX|unix.LOCK_NB)

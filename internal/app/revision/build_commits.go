@@ -71,7 +71,8 @@ func (c *commits) Notes() []string       { return c.notes }
 func (c *commits) Close() error {
 	c.cache.close()
 	tree := c.tree
-	if c.tree = nil; tree == nil {
+	c.tree = nil
+	if tree == nil {
 		return nil
 	}
 	return tree.remove()

@@ -36,7 +36,8 @@ func openOrigin(ctx context.Context, dir string) (*origin, error) {
 		return nil, fmt.Errorf("open repository: %w", err)
 	}
 	o := &origin{git: git{dir: physical, readOnly: true}}
-	if o.gitDir, err = o.run(ctx, "rev-parse", "--git-common-dir"); exitedWith(err, 128) {
+	o.gitDir, err = o.run(ctx, "rev-parse", "--git-common-dir")
+	if exitedWith(err, 128) {
 		return nil, usererr.Usagef("open repository %s: %w", dir, err)
 	} else if err != nil {
 		return nil, fmt.Errorf("open repository %s: %w", dir, err)

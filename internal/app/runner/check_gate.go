@@ -26,7 +26,8 @@ func (j *Job) checkGate() error {
 	}
 	repeats, byWorkload := map[string]int{}, map[string][]experiment.PlannedRun{}
 	for _, run := range j.Plan.Runs {
-		if repeats[run.Workload] = max(repeats[run.Workload], run.Repeat+1); run.Repeat == 0 {
+		repeats[run.Workload] = max(repeats[run.Workload], run.Repeat+1)
+		if run.Repeat == 0 {
 			byWorkload[run.Workload] = append(byWorkload[run.Workload], run)
 		}
 	}

@@ -38,7 +38,9 @@ func (r Runner) withSupportedSizes(ctx context.Context, spec experiment.Spec, pl
 	spec.Setups = slices.Clone(spec.Setups)
 	for i := range spec.Setups {
 		if setup := &spec.Setups[i]; spec.DefaultNodes || setup.DefaultNodes || ownSizesPerStore(spec) {
-			defaults, sizes, setup.DefaultNodes = append(defaults, setup), setup.Nodes, false
+			defaults = append(defaults, setup)
+			sizes = setup.Nodes
+			setup.DefaultNodes = false
 		}
 	}
 	spec.DefaultNodes = false

@@ -122,7 +122,8 @@ func (j *Job) Execute(ctx context.Context) (*Result, error) {
 	}
 	result.Finished = err == nil && ctx.Err() == nil
 	var readErr, verdict error
-	if result.Result, readErr = results.OfExperiment(reading, j.archive, result.Outcome.Experiment); readErr == nil && result.Finished {
+	result.Result, readErr = results.OfExperiment(reading, j.archive, result.Outcome.Experiment)
+	if readErr == nil && result.Finished {
 		verdict = result.Err()
 	}
 	if err = j.failure(ctx, result, errors.Join(err, readErr)); err != nil && errors.Is(verdict, results.ErrTargetMissed) {

@@ -105,7 +105,9 @@ func eventMarks(events []record.Event, faults []record.Fault) []mark {
 // usedBy bins a process's per-second usage into columns of `width` seconds.
 func usedBy(name string, seconds []record.NodeSecond, width, columns int) processUsage {
 	u := processUsage{name, unknown(columns), unknown(columns), unknown(columns)}
-	long, processors, written := make([]float64, columns), make([]float64, columns), make([]float64, columns)
+	long := make([]float64, columns)
+	processors := make([]float64, columns)
+	written := make([]float64, columns)
 	for _, s := range seconds {
 		i := s.Second / width
 		if s.Second < 0 || s.Seconds <= 0 || i >= columns {

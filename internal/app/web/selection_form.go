@@ -33,7 +33,8 @@ func (s *Server) selected(r *http.Request) (*selection.Expression, error) {
 
 // parseSelection parses a selection from a request.
 func (s *Server) parseSelection(r *http.Request, text string) (*selection.Expression, error) {
-	if text = strings.TrimSpace(text); len(text) > longest {
+	text = strings.TrimSpace(text)
+	if len(text) > longest {
 		return nil, badRequestf("The selection is longer than %d characters.", longest)
 	}
 	open := func() (*archive.Archive, error) { return s.Archive, nil }

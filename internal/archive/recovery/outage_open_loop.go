@@ -26,7 +26,8 @@ func (t *thread) write(s *sample.Sample, windows []*window) {
 			break
 		}
 	}
-	if t.failing = s.Status != sample.OK; t.failing {
+	t.failing = s.Status != sample.OK
+	if t.failing {
 		t.failed = end
 	} else {
 		t.since = end

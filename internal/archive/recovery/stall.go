@@ -59,7 +59,8 @@ func Stalls(operations []record.Fault, all Samples) ([]Stall, error) {
 				take(wait{from: w.from, to: w.to + s.End() - s.Intended})
 				w.from = s.Intended
 			}
-			if w.to, w.open = s.End(), unanswered; !w.open {
+			w.to, w.open = s.End(), unanswered
+			if !w.open {
 				take(w)
 			}
 		}

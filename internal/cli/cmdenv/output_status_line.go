@@ -105,7 +105,8 @@ func (c *Console) draw() {
 func cut(line string, columns int) string {
 	used := 0
 	for i, r := range line {
-		if used += pretty.RuneWidth(r); used > columns {
+		used += pretty.RuneWidth(r)
+		if used > columns {
 			return line[:i]
 		}
 	}

@@ -113,7 +113,9 @@ func (a *App) ExplainNoRuns(ctx context.Context, from *archive.Archive, err erro
 	case none.Of == 0:
 		return fmt.Errorf("%s has no runs yet: make some with `benchctl run`", cmp.Or(none.In, a.ArchivePath))
 	}
-	in, both, list := "", "", "`benchctl runs`"
+	in := ""
+	both := ""
+	list := "`benchctl runs`"
 	if none.In != "" {
 		in, both, list = " of "+none.In, ", which must match runs in both archives", fmt.Sprintf("`benchctl runs --archive %s`", escape.Shell(none.In))
 	}

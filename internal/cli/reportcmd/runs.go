@@ -82,7 +82,8 @@ is complete, but has a warning that invalidates its results.`,
 			var uncounted []int64
 			none := true
 			for l := range lines {
-				if none = false; l.Uncounted && l.State == record.Interrupted {
+				none = false
+				if l.Uncounted && l.State == record.Interrupted {
 					uncounted = append(uncounted, l.ID)
 				}
 			}

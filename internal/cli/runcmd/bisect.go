@@ -96,7 +96,8 @@ func runBisection(ctx context.Context, a *cmdenv.App, f *bisectFlags, request bi
 		return printBisectionPlan(a, b.Plan(), f.asJSON)
 	}
 	result, err := b.Run(ctx)
-	if e.console.Clear(); result == nil {
+	e.console.Clear()
+	if result == nil {
 		return err
 	}
 	if result.Details != "" {

@@ -27,7 +27,9 @@ import (
 // dryRun checks what it can without executing a job, and prints the job's plan.
 func (e *execution) dryRun(ctx context.Context, job *runner.Job) error {
 	a, f := e.App, e.flags
-	plan, runs, resumed := job.Plan, experiment.Masked(job.Runs), job.Earlier.Experiment
+	plan := job.Plan
+	runs := experiment.Masked(job.Runs)
+	resumed := job.Earlier.Experiment
 	reviews, err := job.Check(ctx)
 	if err != nil {
 		return err

@@ -96,7 +96,9 @@ func combinationsOf(runs []experiment.PlannedRun, estimates []experiment.RunEsti
 	var names []string
 	for i, column := range t.Columns {
 		if !slices.Contains(perRunColumns, column.Name) {
-			kept, names, columns = append(kept, i), append(names, column.Name), append(columns, column)
+			kept = append(kept, i)
+			names = append(names, column.Name)
+			columns = append(columns, column)
 		}
 	}
 	at := map[string]int{}

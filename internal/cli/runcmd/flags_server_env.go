@@ -27,7 +27,8 @@ func parseEnv(given []string) (map[string]string, error) {
 	for _, g := range given {
 		name, value, ok := strings.Cut(g, "=")
 		if !ok {
-			if value, ok = os.LookupEnv(name); !ok {
+			value, ok = os.LookupEnv(name)
+			if !ok {
 				return nil, cmdenv.Usagef("--env %s: the variable is not set: write --env NAME=VALUE", escape.Shell(g))
 			}
 			secret.Input.PassOn(name)

@@ -78,7 +78,8 @@ func cleanHosts(ctx context.Context, a *cmdenv.App, names []string, asJSON bool)
 	var failed error // an unreachable host must not stop the others from being cleaned
 	for i, name := range names {
 		programs, err := ssh.Clean(withHostNotes(ctx, a), targets[i])
-		if failed = errors.Join(failed, err); err != nil && ctx.Err() != nil {
+		failed = errors.Join(failed, err)
+		if err != nil && ctx.Err() != nil {
 			break
 		}
 		for _, p := range programs {

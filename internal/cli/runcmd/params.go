@@ -39,7 +39,8 @@ func (f *runFlags) applyParams(all []experiment.Workload, given func(flag string
 	}
 	for _, p := range f.params {
 		name, values, ok := strings.Cut(p, "=")
-		if name = input.Trim(name); !ok || name == "" || values == "" {
+		name = input.Trim(name)
+		if !ok || name == "" || values == "" {
 			return cmdenv.Usagef("--param %q should be name=value or name=value,value,…", p)
 		}
 		err := f.addSweep("--param "+name, name, values)

@@ -79,7 +79,8 @@ var (
 // required returns how a new plugin's go.mod refers to benchctl: by a released version or
 // by a source directory.
 func required(source string) (version, directory string, err error) {
-	if version = cmdenv.BuildVersion(); source == "" && release.MatchString(version) {
+	version = cmdenv.BuildVersion()
+	if source == "" && release.MatchString(version) {
 		return version, "", nil
 	}
 	if source == "" {

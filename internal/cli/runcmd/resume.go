@@ -43,7 +43,8 @@ func CheckResumeFlags(flags *pflag.FlagSet, args []string) error {
 func resume(ctx context.Context, a *cmdenv.App, f *runFlags, extend bool) (err error) {
 	repeat := 0
 	if extend {
-		if repeat = f.repeat; repeat < 1 {
+		repeat = f.repeat
+		if repeat < 1 {
 			return cmdenv.Usagef("invalid number of repeats %d: want at least 1; change --repeat", repeat)
 		}
 	}

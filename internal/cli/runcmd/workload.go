@@ -92,7 +92,8 @@ func checkFile(ctx context.Context, a *cmdenv.App, ref string, asJSON bool) erro
 	if !fromFile {
 		d := spec.Workloads[0].Definition
 		warnings, err := d.Check(nil)
-		if tables.WriteNotes(a.Stderr, "!", warnings); err != nil {
+		tables.WriteNotes(a.Stderr, "!", warnings)
+		if err != nil {
 			return err
 		}
 		if asJSON {
@@ -107,7 +108,8 @@ func checkFile(ctx context.Context, a *cmdenv.App, ref string, asJSON bool) erro
 		return &cmdenv.UsageError{Err: err}
 	}
 	warnings, err := plan.CheckWorkloads()
-	if tables.WriteNotes(a.Stderr, "!", warnings); err != nil {
+	tables.WriteNotes(a.Stderr, "!", warnings)
+	if err != nil {
 		return err
 	}
 	if asJSON {

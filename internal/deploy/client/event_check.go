@@ -118,7 +118,8 @@ func (i *inspector) inspect(event *driverpb.RunEvent) error {
 	case started == nil && !i.started && event.GetLiveClients() == nil && event.GetIncident().GetKind() != string(driver.SessionRefused):
 		return violationf("%s arrived before Started", nameOf(event))
 	case event.GetChunk() == nil:
-		if i.notes++; i.notes > maxNotes+notesOfPhase*int64(len(i.stages))+notesASecond*int64(i.now().Seconds()) {
+		i.notes++
+		if i.notes > maxNotes+notesOfPhase*int64(len(i.stages))+notesASecond*int64(i.now().Seconds()) {
 			return violationf("more than %d non-sample events arrived per second", notesASecond)
 		}
 	}
@@ -293,7 +294,10 @@ func (i *inspector) end(e *driverpb.PhaseEnded) error {
 		}
 	}
 	i.samples += inspected.samples
-	i.on, i.offered, i.next, i.since = false, false, i.next+1, e.AtNs
+	i.on = false
+	i.offered = false
+	i.next = i.next + 1
+	i.since = e.AtNs
 	return nil
 }
 
@@ -334,7 +338,8 @@ func (i *inspector) progress(e *driverpb.Progress) error {
 var kinds = regexp.MustCompile(`^(session|search|space|warm-up|history|version|fill)-[a-z-]{1,40}$`)
 
 func (i *inspector) incident(e *driverpb.Incident) error {
-	if i.incidents++; i.incidents > int64(maxIncidents+2*len(i.stages)+3) {
+	i.incidents++
+	if i.incidents > int64(maxIncidents+2*len(i.stages)+3) {
 		return violationf("more than %d incidents arrived", maxIncidents)
 	}
 	if !kinds.MatchString(e.Kind) {
@@ -356,7 +361,8 @@ func (i *inspector) verdict(e *driverpb.Verdict) error {
 	if !properties.MatchString(e.Property) || !slices.Contains(results, record.Result(e.Result)) || e.Checked < 0 {
 		return violationf("a Verdict of phase %s is invalid: property %.40q, result %.40q, %d checks", i.stages[e.Phase].Name, e.Property, e.Result, e.Checked)
 	}
-	if i.phase.verdicts++; i.phase.verdicts > maxVerdicts {
+	i.phase.verdicts++
+	if i.phase.verdicts > maxVerdicts {
 		return violationf("more than %d verdicts of phase %s arrived", maxVerdicts, i.stages[e.Phase].Name)
 	}
 	if err := within("Verdict", "history", e.History, maxHistory); err != nil {

@@ -227,7 +227,9 @@ func (s *Session) UpdateLeased(ctx context.Context, key, value []byte, version i
 func (s *Session) Multi(ctx context.Context, steps []driver.Step) error {
 	i := &driverpb.Instruction{Verb: driverpb.Instruction_VERB_MULTI}
 	for _, step := range steps {
-		i.Kinds, i.Keys, i.Values = append(i.Kinds, int32(step.Kind)), append(i.Keys, step.Key), append(i.Values, step.Value)
+		i.Kinds = append(i.Kinds, int32(step.Kind))
+		i.Keys = append(i.Keys, step.Key)
+		i.Values = append(i.Values, step.Value)
 	}
 	_, err := s.ask(ctx, i)
 	return err

@@ -54,7 +54,9 @@ func (w wait) goesOn(within time.Duration) {
 }
 
 func await(t *trial) (string, string) {
-	s, other, key := t.session(), t.session(), t.key("a")
+	s := t.session()
+	other := t.session()
+	key := t.key("a")
 	t.until(t.ctx, "a wait for the absence of an absent key", s, absent, key).ended()
 	w := t.until(t.ctx, "a wait for a key to be present", s, present, key)
 	w.goesOn(quiet)
@@ -108,7 +110,9 @@ func awaitMany(t *trial) (string, string) {
 // deletes and recreates the key several times, because it cannot know when the wait became
 // active.
 func awaitRecreated(t *trial) (string, string) {
-	s, other, key := t.session(), t.session(), t.key("a")
+	s := t.session()
+	other := t.session()
+	key := t.key("a")
 	t.must("create", other.Create(t.ctx, key, nil))
 	w := t.until(t.ctx, "a wait for the absence of a key that is immediately recreated", s, absent, key)
 	w.goesOn(quiet)
@@ -128,7 +132,9 @@ func awaitRecreated(t *trial) (string, string) {
 // awaitCancelled checks that cancelling the context ends a wait and leaves the session
 // usable.
 func awaitCancelled(t *trial) (string, string) {
-	s, other, key := t.session(), t.session(), t.key("a")
+	s := t.session()
+	other := t.session()
+	key := t.key("a")
 	for round := range 3 {
 		ctx, cancel := context.WithCancel(t.ctx)
 		w := t.until(ctx, "a wait", s, present, key)
@@ -160,7 +166,9 @@ func awaitLong(t *trial) (string, string) {
 	setup.Timeout = min(setup.Timeout, 5*time.Second)
 	t.store.HangUp()
 	t.open(setup)
-	s, other, key := t.session(), t.session(), t.key("a")
+	s := t.session()
+	other := t.session()
+	key := t.key("a")
 	w := t.until(t.ctx, fmt.Sprintf("a wait with an operation timeout of %v", setup.Timeout), s, present, key)
 	w.goesOn(setup.Timeout + time.Second)
 	t.must("create", other.Create(t.ctx, key, nil))

@@ -16,8 +16,12 @@ import (
 const vanishWithin = 10 * time.Second
 
 func ephemeralVanishes(t *trial) (string, string) {
-	observer, closing, living := t.session(), t.session(), t.session()
-	mine, others, lasting := t.key("mine"), t.key("others"), t.key("lasting")
+	observer := t.session()
+	closing := t.session()
+	living := t.session()
+	mine := t.key("mine")
+	others := t.key("others")
+	lasting := t.key("lasting")
 	t.must("create ephemeral", closing.CreateEphemeral(t.ctx, mine, []byte("1")))
 	t.must("create ephemeral", living.CreateEphemeral(t.ctx, others, []byte("2")))
 	t.want("create ephemeral of a present key", living.CreateEphemeral(t.ctx, mine, nil), driver.ErrExists)
@@ -35,7 +39,9 @@ func ephemeralVanishes(t *trial) (string, string) {
 // ephemeralReplaced checks that a key created in place of a deleted ephemeral key is not
 // removed when the original key's session closes.
 func ephemeralReplaced(t *trial) (string, string) {
-	observer, closing, living := t.session(), t.session(), t.session()
+	observer := t.session()
+	closing := t.session()
+	living := t.session()
 	last := t.key("last")
 	replaced := map[string]func(key []byte) error{
 		"own":     func(key []byte) error { return closing.Create(t.ctx, key, []byte("2")) },
@@ -80,7 +86,9 @@ func ephemeralStays(t *trial) (string, string) {
 // with persistent sequential keys.
 func ephemeralSequence(t *trial) (string, string) {
 	const rounds = 4
-	observer, leaving, living := t.session(), t.session(), t.session()
+	observer := t.session()
+	leaving := t.session()
+	living := t.session()
 	numbers := t.numbers(t.key("s-"))
 	var left, kept []string
 	numbered := func(create func(ctx context.Context, prefix, value []byte) (string, error)) string {
@@ -126,7 +134,10 @@ func abandon(t *trial) (string, string) {
 	if !ok {
 		t.failf("the driver must declare the option session-timeout, which sets the lifetime of an abandoned session: see Abandoner")
 	}
-	observer, dying, living, idle := t.session(), t.session(), t.session(), t.session()
+	observer := t.session()
+	dying := t.session()
+	living := t.session()
+	idle := t.session()
 	mine, others := t.key("mine"), t.key("others")
 	t.must("create ephemeral", living.CreateEphemeral(t.ctx, others, []byte("2")))
 	t.must("create", dying.Create(t.ctx, t.key("lasting"), []byte("3")))

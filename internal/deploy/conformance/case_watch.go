@@ -114,7 +114,9 @@ func watchBurst(t *trial) (string, string) {
 		made = append(made, driver.WatchEvent{Type: kind, Key: string(key), Value: value})
 	}
 	for i := range keys {
-		key, one, count := t.key(fmt.Sprintf("w/%03d", i)), []byte("1"), []byte(fmt.Sprint(i))
+		key := t.key(fmt.Sprintf("w/%03d", i))
+		one := []byte("1")
+		count := []byte(fmt.Sprint(i))
 		change(driver.Created, key, nil, writer.Create(t.ctx, key, nil))
 		change(driver.Changed, key, one, writer.Set(t.ctx, key, one))
 		change(driver.Changed, t.key("w/a"), count, writer.Set(t.ctx, t.key("w/a"), count))

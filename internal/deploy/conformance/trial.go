@@ -108,7 +108,8 @@ func (t *trial) together(all []*client.Session, act func(i int, s *client.Sessio
 			defer func() {
 				if reason := recover(); reason != nil {
 					var ok bool
-					if found[i], ok = reason.(*failure); !ok {
+					found[i], ok = reason.(*failure)
+					if !ok {
 						panic(reason)
 					}
 				}

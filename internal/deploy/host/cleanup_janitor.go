@@ -46,7 +46,9 @@ func startJanitor(dir string, env, command []string, waits *janitor) (*janitor, 
 	}
 	defer stdin.Close()
 	cmd := exec.Command("/bin/sh", append([]string{"-c", janitorScript, "janitor"}, command...)...)
-	cmd.Dir, cmd.Env, cmd.Stdin = dir, env, stdin
+	cmd.Dir = dir
+	cmd.Env = env
+	cmd.Stdin = stdin
 	cmd.SysProcAttr = survivor()
 	if waits != nil {
 		cmd.ExtraFiles = []*os.File{waits.stdin}

@@ -52,7 +52,9 @@ func (l *local) Start(_ context.Context, c Command) (Process, error) {
 	}
 	cmd := exec.Command(c.Args[0], c.Args[1:]...)
 	cmd.Dir, cmd.Env = c.Dir, append(process.MakeEnv(nil), c.Env...)
-	cmd.Stdout, cmd.Stderr, cmd.WaitDelay = c.Stdout, c.Stderr, lastWords
+	cmd.Stdout = c.Stdout
+	cmd.Stderr = c.Stderr
+	cmd.WaitDelay = lastWords
 	cmd.SysProcAttr = attributes()
 	p := &localProcess{
 		cmd:    cmd,

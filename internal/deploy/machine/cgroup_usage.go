@@ -13,7 +13,8 @@ func GroupUsage(path string) (u Usage, ok bool) { return here.groupUsage(path) }
 func (s system) groupUsage(path string) (u Usage, ok bool) {
 	read := func(file string, directories ...string) (text string) {
 		for _, directory := range directories {
-			if text = s.read(groupsRoot, directory, path, file); text != "" {
+			text = s.read(groupsRoot, directory, path, file)
+			if text != "" {
 				break
 			}
 		}

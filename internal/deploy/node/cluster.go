@@ -184,7 +184,8 @@ func (c *Cluster) startAll(ctx context.Context, serves func(*member)) error {
 			mine := outcomes[m]
 			defer close(mine.known)
 			for _, before := range m.after {
-				if <-outcomes[before].known; !outcomes[before].serves {
+				<-outcomes[before].known
+				if !outcomes[before].serves {
 					return nil // the dependency reports the error
 				}
 			}

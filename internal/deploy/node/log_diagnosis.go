@@ -77,7 +77,8 @@ func (c *Cluster) withLog(m *member, p *nodeProcess, failure error) (explained b
 	case text == "":
 		err = fmt.Errorf("%w; its log is empty", failure)
 	default:
-		if explained, err = explainLog(c.hide(text), failure); explained {
+		explained, err = explainLog(c.hide(text), failure)
+		if explained {
 			return true, m.withLogDirHint(err)
 		}
 	}

@@ -64,7 +64,9 @@ func (m *member) begin() error {
 	case m.running:
 		return errors.New("it is already running")
 	}
-	m.processes, m.lost, m.paused = nil, nil, false
+	m.processes = nil
+	m.lost = nil
+	m.paused = false
 	return nil
 }
 

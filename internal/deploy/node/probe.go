@@ -145,7 +145,8 @@ func (a asker) text(ctx context.Context, p driver.Probe, address string, secure 
 	buffer := make([]byte, 4096)
 	for len(answer) < maxAnswer {
 		n, err := conn.Read(buffer)
-		if answer = append(answer, buffer[:n]...); bytes.Contains(answer, []byte(p.Expect)) {
+		answer = append(answer, buffer[:n]...)
+		if bytes.Contains(answer, []byte(p.Expect)) {
 			return nil
 		}
 		if err != nil {
@@ -207,7 +208,8 @@ func expectField(document []byte, path, want string) error {
 			value, there = of[name]
 		case []any:
 			i, err := strconv.Atoi(name)
-			if there = err == nil && 0 <= i && i < len(of); there {
+			there = err == nil && 0 <= i && i < len(of)
+			if there {
 				value = of[i]
 			}
 		}

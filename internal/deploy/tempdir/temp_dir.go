@@ -117,7 +117,8 @@ func (f *Folder) own() error {
 	lock, err := unix.Open(beginning, unix.O_CREAT|unix.O_RDWR|unix.O_EXCL|unix.O_CLOEXEC, 0o600)
 	if err == nil {
 		f.lock = lock
-		if err = unix.Flock(lock, unix.LOCK_EX|unix.LOCK_NB); errors.Is(err, unix.ENOTSUP) || errors.Is(err, unix.ENOLCK) || errors.Is(err, unix.ENOSYS) {
+		err = unix.Flock(lock, unix.LOCK_EX|unix.LOCK_NB)
+		if errors.Is(err, unix.ENOTSUP) || errors.Is(err, unix.ENOLCK) || errors.Is(err, unix.ENOSYS) {
 			return os.Remove(beginning) // the filesystem has no locks, so leave the directory unmarked
 		}
 		if err == nil {

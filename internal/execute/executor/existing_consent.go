@@ -74,7 +74,8 @@ func Admit(
 	if refused := a.Cluster.Forbidden(essential, p.Allow); len(refused) > 0 {
 		reason := fmt.Sprintf("workload %s %s, and %s", run.Workload, safety.Consequences(refused), a.Shared())
 		var v safety.WriteVolume
-		if v.Add(run.Load, run.Threads); v.Bytes >= safety.NotableWrites || v.Unlimited > 0 {
+		v.Add(run.Load, run.Threads)
+		if v.Bytes >= safety.NotableWrites || v.Unlimited > 0 {
 			reason += "; the writes of each run: " + v.String()
 		}
 		return a, usererr.WithValue(usererr.AllowEffects, safety.JoinEffects(refused), &experiment.Refused{Reason: reason})

@@ -37,7 +37,8 @@ func (l *links) load() int { return len(l.Hosts()) - 1 }
 
 // leave closes the network once its last deployment has left.
 func (l *links) leave() error {
-	if l.users--; l.users > 0 {
+	l.users--
+	if l.users > 0 {
 		return nil
 	}
 	return l.Close()

@@ -62,7 +62,9 @@ func (f *faults) begin(stage load.Stage, at time.Duration) {
 		return
 	}
 	f.coming, f.over = context.WithCancel(f.running)
-	f.warnings, f.skipped, f.faultCounts = nil, map[skip]int{}, map[string]int{}
+	f.warnings = nil
+	f.skipped = map[skip]int{}
+	f.faultCounts = map[string]int{}
 	f.began = f.zero.Add(at)
 	f.each.Go(func() { f.injectInOrder(stage, f.began) })
 	if stage.UntilRecovered > 0 {

@@ -84,7 +84,8 @@ func checkWrapping(
 	if !r.DelaysSyncs() {
 		return nil
 	}
-	if err = checkSyncDelay(); errors.Is(err, syncdelay.ErrUnavailable) {
+	err = checkSyncDelay()
+	if errors.Is(err, syncdelay.ErrUnavailable) {
 		return &experiment.Refused{Reason: err.Error() + ": use Linux 5.19 or later and allow seccomp filters in the container, or run without the emulation"}
 	}
 	return err

@@ -270,7 +270,9 @@ func (p *slicedPhase) nextTurns(until time.Duration) (turns []protocol.Turn) {
 		// would understate the sides with the highest latency.
 		latency := cmp.Or(slowest(p.tallies), p.expected, (until-p.granted)/latenciesInSlice)
 		turn := nextSlice(p.shortest, latency, p.length, max(p.phase.For, p.phase.TimeLimit), p.granted)
-		turns, p.length, p.granted = append(turns, turn), turn.Slice, p.granted+turn.Slice
+		turns = append(turns, turn)
+		p.length = turn.Slice
+		p.granted = p.granted + turn.Slice
 		if turn.Last || p.granted+turn.Slice/2 >= until {
 			return turns
 		}

@@ -83,7 +83,9 @@ func (p place) interferenceWarnings(s record.Surroundings, took time.Duration, e
 		return nil
 	}
 	cores, seconds := float64(p.environment.Cores), took.Seconds()
-	used, stolen, maximum := s.ForeignCPUSeconds/seconds, s.StolenCPUSeconds/seconds, cores*(1+roundingError)
+	used := s.ForeignCPUSeconds / seconds
+	stolen := s.StolenCPUSeconds / seconds
+	maximum := cores * (1 + roundingError)
 	switch {
 	case used > maximum || stolen > maximum:
 		warnings = append(warnings, warning.CPUAccounting.New(warning.Cores(cores), warning.String("host", p.name)))

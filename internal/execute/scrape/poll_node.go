@@ -143,7 +143,10 @@ func (t *target) countFrom(state page) {
 		t.second = page{}
 	}
 	now := t.clock()
-	t.totals, t.stale, t.from, t.to = state, false, t.from+now-t.to, now
+	t.totals = state
+	t.stale = false
+	t.from = t.from + now - t.to
+	t.to = now
 	t.restarted.Store(false)
 }
 

@@ -79,7 +79,8 @@ func (w *worker) createBulk(ctx context.Context, key []byte) error {
 	for unanswered(err) && ctx.Err() == nil && time.Since(w.zero) < now+bulkTimeouts*w.setup.Timeout {
 		time.Sleep(unavailablePause)
 		w.bulk.retries++
-		if err = create(w, ctx, key); driver.Classify(err) == sample.Exists {
+		err = create(w, ctx, key)
+		if driver.Classify(err) == sample.Exists {
 			return nil // only this thread creates the key, so an earlier attempt has succeeded
 		}
 	}

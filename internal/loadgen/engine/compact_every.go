@@ -25,7 +25,8 @@ func (e *engine) openCompactor(ctx context.Context, store driver.Store) error {
 	if err != nil {
 		return fmt.Errorf("open the session for compaction: %w", err)
 	}
-	if e.compactor = session; !slices.Contains(driver.CapabilitiesOf(session), driver.CapabilityCompactHistory) {
+	e.compactor = session
+	if !slices.Contains(driver.CapabilitiesOf(session), driver.CapabilityCompactHistory) {
 		return errors.New("the driver's sessions do not support `compact-every`")
 	}
 	// The first call only notes the revision, so that the first tick can already compact.
@@ -62,7 +63,8 @@ func (e *engine) compactDuring(ctx context.Context, phase load.Phase) (stop func
 			case ctx.Err() != nil:
 				return
 			case err != nil:
-				if failures++; first == nil {
+				failures++
+				if first == nil {
 					first = err
 				}
 			case compacted:

@@ -116,7 +116,8 @@ func (w *worker) runAhead(ctx context.Context, l *phaseLoop) {
 		if l.arrivals == nil && l.deadline > 0 && end >= l.deadline {
 			return
 		}
-		if size = 2 * n; len(executed) < sent || cut {
+		size = 2 * n
+		if len(executed) < sent || cut {
 			w.coming.Follow(w.operations)
 			size = n
 		}

@@ -69,7 +69,8 @@ func (e *engine) openLiveClients(ctx context.Context, index int, stage load.Stag
 	if e.live != nil && e.live.all == stage.LiveClients {
 		return nil
 	}
-	if e.closeLiveClients(); stage.LiveClients == 0 {
+	e.closeLiveClients()
+	if stage.LiveClients == 0 {
 		if stage.HoldsLeases() && ctx.Err() == nil {
 			e.markThreadLeases(ctx, index)
 		}
@@ -118,7 +119,9 @@ func (e *engine) connectionsOf(n int) int {
 
 // connectLiveClients opens the sessions and creates their keys. It stops at the first error.
 func (e *engine) connectLiveClients(run context.Context) error {
-	c, began, busy := e.live, time.Now(), cpuTime()
+	c := e.live
+	began := time.Now()
+	busy := cpuTime()
 	defer func() { c.opening = time.Since(began) }()
 	limit := protocol.LiveClientsTimeout(len(c.sessions))
 	group, ctx := errgroup.WithContext(run)
@@ -133,7 +136,8 @@ func (e *engine) connectLiveClients(run context.Context) error {
 		if took := time.Since(began); took > limit {
 			err = fmt.Errorf("opening them took more than %v", limit)
 			saturated := (cpuTime() - busy).Seconds() > 0.9*took.Seconds()*float64(runtime.GOMAXPROCS(0))
-			if c.monitor.stop(); saturated || c.monitor.delayed() > took/4 {
+			c.monitor.stop()
+			if saturated || c.monitor.delayed() > took/4 {
 				err = &limitError{protocol.ResourceCPU, err.Error()}
 			}
 		}
@@ -291,7 +295,8 @@ func (e *engine) listLiveKeys(ctx context.Context, node int) (missing []int, err
 // stops responding, the remaining sessions are all closed together, without waiting for them.
 func (e *engine) closeLiveClients() {
 	c := e.live
-	if e.live = nil; c == nil {
+	e.live = nil
+	if c == nil {
 		return
 	}
 	c.monitor.stop()

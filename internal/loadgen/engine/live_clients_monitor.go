@@ -57,7 +57,8 @@ func startMonitor() *generatorMonitor {
 			if long := now.Sub(due); long >= minDelay {
 				m.delays = append(m.delays, delay{due, long})
 			}
-			if due = now.Add(monitorEvery); wakeUps%monitorProbeEvery == 0 {
+			due = now.Add(monitorEvery)
+			if wakeUps%monitorProbeEvery == 0 {
 				m.probe()
 			}
 		}

@@ -134,7 +134,8 @@ func neverWorked(phase string, failed failures, worked uint64) []record.Warning 
 	var warnings []record.Warning
 	for _, f := range failed { // sorted by time, so each operation's earliest error is used
 		n := counts[f.op]
-		if delete(counts, f.op); n > 0 && worked&(1<<f.op) == 0 {
+		delete(counts, f.op)
+		if n > 0 && worked&(1<<f.op) == 0 {
 			warnings = append(warnings, warning.OperationNeverSucceeded.New(
 				warning.Phase(phase), warning.Ops(f.op.String()), warning.Int("failed", n), warning.Detail(f.String())))
 		}

@@ -140,7 +140,8 @@ func (w *worker) claimArrival(l *phaseLoop, done int64) (time.Duration, bool) {
 // abandon counts the arrivals that the deadline has cut off. The thread has executed `done`
 // operations, and has drawn `waiting` more arrivals.
 func (l *phaseLoop) abandon(waiting, done int64) {
-	if l.unstarted = waiting + remaining(l.arrivals); l.ops > 0 {
+	l.unstarted = waiting + remaining(l.arrivals)
+	if l.ops > 0 {
 		l.unstarted = min(l.unstarted, l.ops-done)
 	}
 }

@@ -138,7 +138,8 @@ func (s *slicer) through(ctx context.Context, i int, w *worker, l *phaseLoop) {
 				l.ops -= n
 			}
 			// A thread executes at least one operation in a slice, unless it has none left.
-			if done = n == 0 || counted && l.ops == 0; done {
+			done = n == 0 || counted && l.ops == 0
+			if done {
 				s.left.Add(-1)
 			}
 		}

@@ -98,7 +98,8 @@ func (o *Outbox) Take() (*driverpb.RunEvent, error) {
 	if len(o.memory) > 0 {
 		event := o.memory[0]
 		o.memory[0] = nil
-		if o.memory = o.memory[1:]; len(o.memory) == 0 {
+		o.memory = o.memory[1:]
+		if len(o.memory) == 0 {
 			o.memory = nil
 		}
 		o.bytes -= proto.Size(event)

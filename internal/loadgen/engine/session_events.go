@@ -52,7 +52,10 @@ type incidents struct {
 func (i *incidents) begin(zero time.Time, outbox *Outbox) {
 	i.mu.Lock()
 	defer i.mu.Unlock()
-	i.zero, i.outbox, i.counts, i.lost = zero, outbox, map[driver.IncidentKind]int{}, map[string]int{}
+	i.zero = zero
+	i.outbox = outbox
+	i.counts = map[driver.IncidentKind]int{}
+	i.lost = map[string]int{}
 }
 
 // countFrom changes the origin of incident times.
@@ -73,7 +76,8 @@ func (i *incidents) tell(incident driver.Incident) {
 	if _, known := i.lost[incident.Node]; incident.Kind == driver.SessionLost && (known || len(i.lost) < endpointsKept) {
 		i.lost[incident.Node]++
 	}
-	if i.total++; i.total > incidentsKept {
+	i.total++
+	if i.total > incidentsKept {
 		return
 	}
 	at := time.Since(i.zero)

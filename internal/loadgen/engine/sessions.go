@@ -132,7 +132,8 @@ func (e *engine) openThreads(ctx context.Context, store driver.Store, number, fi
 	}
 	workers := e.workers[first-e.own.First:][:n]
 	workers[0], err = e.newWorker(store, first, session)
-	if workers[0].opened = number; err != nil || n == 1 {
+	workers[0].opened = number
+	if err != nil || n == 1 {
 		return err
 	}
 	if !slices.Contains(driver.CapabilitiesOf(session), driver.CapabilityShare) {

@@ -110,7 +110,8 @@ func (s *stallTracker) percentile(percent int64) time.Duration {
 		all += n
 	}
 	for length, n := range s.latencies {
-		if below += n; 100*below >= percent*all {
+		below += n
+		if 100*below >= percent*all {
 			return 1 << min(length, 62)
 		}
 	}

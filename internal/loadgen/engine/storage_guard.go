@@ -99,7 +99,8 @@ func (e *engine) guardSpace(ctx context.Context, store driver.Store) (end func()
 // if benchctl has not inspected the cluster.
 func (g *spaceGuard) begin(ctx context.Context, terms *protocol.StorageTerms) (*driver.Space, error) {
 	space, err := g.poll(ctx)
-	if g.terms.Space = space; terms != nil {
+	g.terms.Space = space
+	if terms != nil {
 		g.terms = *terms
 	}
 	g.stated = quota.Decide(g.terms.Space, g.terms.Limit)
@@ -196,7 +197,8 @@ func (e *engine) noteLiveClients(n int) {
 func (g *spaceGuard) fail(err error) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
-	if g.failing, g.failures = err, g.failures+1; g.firstFail == nil {
+	g.failing, g.failures = err, g.failures+1
+	if g.firstFail == nil {
 		g.firstFail = err
 	}
 }

@@ -53,11 +53,13 @@ func (w *worker) noteAnswer(op sample.Op, status sample.Status, start, end time.
 			if op == sample.OpMulti {
 				// A failed operation does not report which step failed, and a step that
 				// only checks a key returns no value.
-				if o.Op = w.operations.Step(op, i); !o.Op.Writes() || status != sample.OK && !uncertain(status) {
+				o.Op = w.operations.Step(op, i)
+				if !o.Op.Writes() || status != sample.OK && !uncertain(status) {
 					continue
 				}
 			}
-			if o.Wrote = ophistory.Nothing; o.Op.TakesValue() {
+			o.Wrote = ophistory.Nothing
+			if o.Op.TakesValue() {
 				o.Wrote = ophistory.ValueOf(values[i])
 			}
 			w.history.Record(key, o)
@@ -94,7 +96,9 @@ func (v *verifier) linearizable(ctx context.Context) record.Verdict {
 		recorders = append(recorders, m.history)
 	}
 	found := ophistory.Check(ctx, recorders, historyWithin)
-	verdict.Checked, verdict.Detail, verdict.History = int64(found.Operations), found.Detail, found.History
+	verdict.Checked = int64(found.Operations)
+	verdict.Detail = found.Detail
+	verdict.History = found.History
 	if v.readsLate() {
 		verdict.Detail += fmt.Sprintf("; only writes were checked, as the driver declares only %s reads, which may be stale", v.guarantees.Reads)
 	}

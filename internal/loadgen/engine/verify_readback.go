@@ -48,7 +48,8 @@ type findings struct {
 }
 
 func (f *findings) violate(text string) {
-	if f.violations++; f.violation == "" {
+	f.violations++
+	if f.violation == "" {
 		f.violation = text
 	}
 }
@@ -189,7 +190,8 @@ func (b *readBack) readKeys(ctx context.Context) journal.Totals {
 		if batches[turn] == nil {
 			batches[turn] = make([]journal.Key, 0, readBatch)
 		}
-		if batches[turn] = append(batches[turn], key); len(batches[turn]) == readBatch {
+		batches[turn] = append(batches[turn], key)
+		if len(batches[turn]) == readBatch {
 			queues[turn] <- batches[turn]
 			batches[turn] = nil
 		}

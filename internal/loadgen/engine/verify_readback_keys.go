@@ -49,7 +49,8 @@ func (r *reader) readAll(ctx context.Context, keys []journal.Key, deadline time.
 			continue
 		}
 		var again []journal.Key
-		if keys, again = r.readPipelined(ctx, keys); len(again) > 0 {
+		keys, again = r.readPipelined(ctx, keys)
+		if len(again) > 0 {
 			keys, pipeline = slices.Concat(again, keys), false
 		}
 	}

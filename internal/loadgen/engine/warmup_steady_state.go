@@ -63,14 +63,20 @@ func fitLine(speeds []float64, scale func(float64) float64) (_ slope, mean float
 	for i, speed := range speeds {
 		if speed > 0 {
 			x, y := float64(i)/float64(len(speeds)), scale(speed)
-			count, sumX, sumY = count+1, sumX+x, sumY+y
-			sumXX, sumXY, sumYY = sumXX+x*x, sumXY+x*y, sumYY+y*y
+			count = count + 1
+			sumX = sumX + x
+			sumY = sumY + y
+			sumXX = sumXX + x*x
+			sumXY = sumXY + x*y
+			sumYY = sumYY + y*y
 		}
 	}
 	if count < steadyPoints {
 		return slope{err: math.Inf(1)}, 1
 	}
-	xx, xy, yy := sumXX-sumX*sumX/count, sumXY-sumX*sumY/count, sumYY-sumY*sumY/count
+	xx := sumXX - sumX*sumX/count
+	xy := sumXY - sumX*sumY/count
+	yy := sumYY - sumY*sumY/count
 	residual := max(yy-xy*xy/xx, 0) / (count - 2)
 	return slope{gain: xy / xx, err: math.Sqrt(residual / xx), noise: math.Sqrt(residual)}, sumY / count
 }

@@ -73,7 +73,12 @@ func (w *watcher) watch(ctx context.Context, hasFaults bool) error {
 	w.told.Store(0)
 	w.missed.Store(0)
 	w.broke.Store(false)
-	w.waiting, w.disorder, w.last, w.over, w.latest, w.watchResume = nil, "", nil, make(chan struct{}), 0, nil
+	w.waiting = nil
+	w.disorder = ""
+	w.last = nil
+	w.over = make(chan struct{})
+	w.latest = 0
+	w.watchResume = nil
 	if hasFaults {
 		w.watchResume = w.newWatchResume(ctx, keyPrefix)
 	}

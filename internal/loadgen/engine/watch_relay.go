@@ -122,7 +122,8 @@ func (r *relay) take(m protocol.Memory) error {
 		l.Widen(m.Unsure)
 		r.ledgers[news.First+i] = l
 	}
-	if r.missing -= len(news.Threads); r.missing == 0 {
+	r.missing -= len(news.Threads)
+	if r.missing == 0 {
 		close(r.complete)
 	}
 	return nil

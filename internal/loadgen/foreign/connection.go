@@ -129,7 +129,9 @@ func (c *connection) read() (kind byte, body []byte, err error) {
 		if size > largest {
 			return 0, nil, noAnswer{fmt.Errorf("the frame has %d bytes, more than %d", size, largest)}
 		}
-		c.begun, c.kind, c.have = true, head[4], 0
+		c.begun = true
+		c.kind = head[4]
+		c.have = 0
 		c.body = slices.Grow(c.body[:0], int(size))[:size]
 		_, _ = c.in.Discard(frameHead) // cannot fail after Peek
 	}

@@ -78,7 +78,8 @@ func cutResult(body []byte) (r result, rest []byte, err error) {
 		return r, nil, errShort
 	}
 	size := uint64(order.Uint32(body[17:]))
-	if rest = body[resultHead:]; uint64(len(rest)) < size {
+	rest = body[resultHead:]
+	if uint64(len(rest)) < size {
 		return r, nil, errShort
 	}
 	r = result{
@@ -102,7 +103,8 @@ func cutChange(body []byte) (e driver.WatchEvent, rest []byte, err error) {
 		return e, nil, errShort
 	}
 	key, value := uint64(order.Uint16(body[5:])), uint64(order.Uint32(body[7:]))
-	if rest = body[changeHead:]; uint64(len(rest)) < key+value {
+	rest = body[changeHead:]
+	if uint64(len(rest)) < key+value {
 		return e, nil, errShort
 	}
 	if int(body[0]) >= len(changeTypes) {

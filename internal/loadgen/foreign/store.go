@@ -68,7 +68,8 @@ func (s *store) Hops() int64 { return s.hops.Load() }
 func (s *store) OnFault(tell func(error)) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if s.fault = tell; s.first != nil {
+	s.fault = tell
+	if s.first != nil {
 		tell(s.first)
 	}
 }
@@ -79,7 +80,8 @@ func (s *store) faulted(err error) {
 	if s.first != nil {
 		return
 	}
-	if s.first = err; s.fault != nil {
+	s.first = err
+	if s.fault != nil {
 		s.fault(err)
 	}
 }

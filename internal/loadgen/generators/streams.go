@@ -182,7 +182,9 @@ func (s *stream) endPhase(phase int, at time.Duration, samples, unstarted int64)
 	defer s.mu.Unlock()
 	j := &s.phase
 	j.ended++
-	j.at, j.samples, j.unstarted = max(j.at, at), j.samples+samples, j.unstarted+unstarted
+	j.at = max(j.at, at)
+	j.samples = j.samples + samples
+	j.unstarted = j.unstarted + unstarted
 	if j.ended < len(s.members) {
 		return j.whole, nil
 	}

@@ -24,7 +24,9 @@ func ConnectionLimit(found *driver.ConnectionLimit, given int) (limit driver.Con
 		limit = *found
 	}
 	if given > 0 && (limit.Assumed || limit.Max <= 0 || given < limit.Max) {
-		limit.Max, limit.Assumed, limit.Setting = given, false, "the limit that you gave"
+		limit.Max = given
+		limit.Assumed = false
+		limit.Setting = "the limit that you gave"
 	}
 	return limit
 }

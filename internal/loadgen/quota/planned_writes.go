@@ -56,7 +56,8 @@ func (w Writer) Volume() (v Volume) {
 			} else {
 				held = max(held+ops*growth, 0)
 			}
-			if writes += ops; !known {
+			writes += ops
+			if !known {
 				writes = math.Inf(1)
 			}
 			largest = max(largest, bytes)
@@ -123,10 +124,13 @@ func (w Writer) perOperation(own load.Phase, m load.Members, autoWarmUp bool) (g
 	var all float64
 	for _, share := range own.Mix {
 		op := share.Op
-		if all += share.Weight; !op.Writes() {
+		all += share.Weight
+		if !op.Writes() {
 			continue
 		}
-		keys, one, bytes := 1.0, stored, key
+		keys := 1.0
+		one := stored
+		bytes := key
 		if op.Several() {
 			keys = float64(own.KeysPerTransaction)
 		}

@@ -108,7 +108,8 @@ func (e Evidence) Limit() Limit {
 func Prevailing(limits []Limit) Limit {
 	counts := map[Limit]int{}
 	for _, l := range limits {
-		if counts[l]++; 2*counts[l] > len(limits) {
+		counts[l]++
+		if 2*counts[l] > len(limits) {
 			return l
 		}
 	}

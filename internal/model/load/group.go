@@ -110,8 +110,15 @@ func (p Phase) Of(group string) (Phase, bool) {
 	if i >= 0 {
 		own = p.Groups[i]
 	}
-	own.Name, own.Warmup, own.For, own.Ops, own.Fill, own.Auto = p.Name, p.Warmup, p.For, p.Ops, p.Fill, p.Auto
-	own.Native, own.Faults, own.Faulty = p.Native, p.Faults, p.Faulty
+	own.Name = p.Name
+	own.Warmup = p.Warmup
+	own.For = p.For
+	own.Ops = p.Ops
+	own.Fill = p.Fill
+	own.Auto = p.Auto
+	own.Native = p.Native
+	own.Faults = p.Faults
+	own.Faulty = p.Faulty
 	own.CompactEvery, own.LiveClients = p.CompactEvery, p.LiveClients
 	own.UntilRecovered = p.UntilRecovered
 	return own, i >= 0
@@ -133,7 +140,9 @@ func (p Phase) Each() []Phase {
 // WithGroups returns a copy of the phase that has the given groups. The copy's mix
 // combines the groups' mixes, and its watcher count is the total of all groups.
 func (p Phase) WithGroups(groups []Phase) Phase {
-	p.Groups, p.Mix, p.Watchers = groups, nil, 0
+	p.Groups = groups
+	p.Mix = nil
+	p.Watchers = 0
 	for _, phase := range groups {
 		p.Watchers += phase.Watchers
 		for _, share := range phase.Mix {

@@ -52,7 +52,9 @@ func (c Choice) Ranked() bool {
 
 // Breach validates the key settings and returns the first error, or nil.
 func (k Keys) Breach() *Breach {
-	shared, ranked, hotspot := k.Space == SpaceShared, k.Choose.Ranked(), k.Choose == ChooseHotspot
+	shared := k.Space == SpaceShared
+	ranked := k.Choose.Ranked()
+	hotspot := k.Choose == ChooseHotspot
 	return cmp.Or(
 		oneOf("space", k.Space, Spaces),
 		oneOf("choose", k.Choose, Choices),

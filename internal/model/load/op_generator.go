@@ -61,7 +61,8 @@ func NewGenerator(whole *Load, seed uint64, thread, threads int, prefix string) 
 	if group.Owner != "" {
 		g.owner = "-" + group.Owner
 	}
-	if g.deletion = sample.OpDelete; whole.Versioned() {
+	g.deletion = sample.OpDelete
+	if whole.Versioned() {
 		g.deletion = sample.OpConditionalDelete
 	}
 	g.source = rand.NewPCG(seed, uint64(thread))
@@ -87,7 +88,9 @@ func NewGenerator(whole *Load, seed uint64, thread, threads int, prefix string) 
 func (g *Generator) StartPhase(index int) {
 	phase := g.load.Phases[index]
 	g.source.Seed(g.seed, uint64(g.thread)<<16|uint64(index+1))
-	g.ops, g.thresholds, g.creates = g.ops[:0], g.thresholds[:0], false
+	g.ops = g.ops[:0]
+	g.thresholds = g.thresholds[:0]
+	g.creates = false
 	sum := 0.0
 	for _, share := range phase.Mix {
 		sum += share.Weight
@@ -95,7 +98,8 @@ func (g *Generator) StartPhase(index int) {
 		g.thresholds = appendThreshold(g.thresholds, sum)
 		g.creates = g.creates || share.Op.Target() == sample.TargetNewKey
 	}
-	if g.fill = phase.Fill; g.fill {
+	g.fill = phase.Fill
+	if g.fill {
 		f := g.whole.filler(g.whole.Phases[index], int(g.thread), int(g.threads))
 		g.filled, g.fillers = f.rank, f.of
 	}
@@ -108,7 +112,9 @@ func (g *Generator) StartPhase(index int) {
 	if phase.Auto != nil {
 		g.maxKeys = g.keys.next - g.keys.head + int64(max(warmUpKeys, 2*phase.KeysPerTransaction))
 	}
-	g.phase, g.rounds, g.transaction.first = index, 0, 0
+	g.phase = index
+	g.rounds = 0
+	g.transaction.first = 0
 	g.transaction.keys = g.transaction.keys[:phase.KeysPerTransaction]
 }
 
@@ -116,9 +122,16 @@ func (g *Generator) StartPhase(index int) {
 func (g *Generator) Follow(other *Generator) {
 	g.StartPhase(other.phase)
 	*g.source = *other.source
-	g.steady.head, g.steady.next, g.steady.cursor = other.steady.head, other.steady.next, other.steady.cursor
-	g.warmup.head, g.warmup.next, g.warmup.cursor = other.warmup.head, other.warmup.next, other.warmup.cursor
-	g.filled, g.expires, g.rounds, g.writes = other.filled, other.expires, other.rounds, other.writes
+	g.steady.head = other.steady.head
+	g.steady.next = other.steady.next
+	g.steady.cursor = other.steady.cursor
+	g.warmup.head = other.warmup.head
+	g.warmup.next = other.warmup.next
+	g.warmup.cursor = other.warmup.cursor
+	g.filled = other.filled
+	g.expires = other.expires
+	g.rounds = other.rounds
+	g.writes = other.writes
 	g.maxKeys, g.transaction.first = other.maxKeys, other.transaction.first
 }
 

@@ -47,7 +47,9 @@ var (
 func (b Bound) String() string { return fmt.Sprintf("%s < %v", b.Of, b.Below) }
 
 func (p Phase) validatePace() *Breach {
-	open, ramp, search := p.Rate != 0, p.RateTo != 0, p.Until != nil
+	open := p.Rate != 0
+	ramp := p.RateTo != 0
+	search := p.Until != nil
 	return cmp.Or(
 		within("rate", p.Rate, Limits.Rate),
 		within("rate-to", p.RateTo, Limits.Rate),
@@ -100,7 +102,10 @@ func (p Phase) Searches() bool { return p.Until != nil }
 
 // At returns the constant-rate phase with which a search tries the given rate.
 func (p Phase) At(rate float64) Phase {
-	p.Rate, p.RateTo, p.Steps, p.Until = rate, 0, 0, nil
+	p.Rate = rate
+	p.RateTo = 0
+	p.Steps = 0
+	p.Until = nil
 	return p
 }
 

@@ -18,7 +18,11 @@ const (
 
 // period fills in a metric that only some fault actions have.
 func period(m Metric, of func(record.Fault) time.Duration, actions ...string) Metric {
-	m.Group, m.Unit, m.Better, m.Scope, m.Actions = Faults, Nanoseconds, Lower, Fault, actions
+	m.Group = Faults
+	m.Unit = Nanoseconds
+	m.Better = Lower
+	m.Scope = Fault
+	m.Actions = actions
 	m.OfFault = func(f record.Fault) (float64, bool) { return float64(of(f)), of(f) > 0 && !f.Unended }
 	return m
 }

@@ -5,7 +5,9 @@ import "strings"
 // recorded completes a metric whose values are archived as a record.PhaseValue under the
 // metric's name. `needs` says what a run must have to get a value: see Metric.Needs.
 func recorded(m Metric, needs string) Metric {
-	m.Scope, m.Recorded, m.Needs = Phase, true, needs
+	m.Scope = Phase
+	m.Recorded = true
+	m.Needs = needs
 	m.Value = func(in Input) (float64, bool) {
 		for _, v := range in.Values {
 			if v.Phase == in.Phase && v.Name == m.Name {

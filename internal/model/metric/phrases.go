@@ -30,12 +30,21 @@ func (m Metric) Phrasing() Phrases {
 	p.Noun = cmp.Or(p.Noun, m.Label)
 	p.ChartNoun, p.Quantity = cmp.Or(p.ChartNoun, p.Noun), cmp.Or(p.Quantity, p.Noun)
 
-	than, best, worse, better := "lower", "lowest", "higher", "lower"
+	than := "lower"
+	best := "lowest"
+	worse := "higher"
+	better := "lower"
 	switch {
 	case m.Scope == Fault:
-		than, best, worse, better = "less", "shortest", "longer", "shorter"
+		than = "less"
+		best = "shortest"
+		worse = "longer"
+		better = "shorter"
 	case m.Better == Higher:
-		than, best, worse, better = "higher", "highest", "lower", "higher"
+		than = "higher"
+		best = "highest"
+		worse = "lower"
+		better = "higher"
 	}
 	p.Verb, p.PluralVerb = cmp.Or(p.Verb, "has"), cmp.Or(p.PluralVerb, "have")
 	p.Than = cmp.Or(p.Than, than+" "+p.Noun+" than")

@@ -178,7 +178,9 @@ func (l *levels) farthest(from, to int) (at, until int, ok bool) {
 		return 0, 0, false
 	}
 	// For each cut, the sums of pairwise distances before, across and after it.
-	before, across, after := make([]float64, n), make([]float64, n), make([]float64, n)
+	before := make([]float64, n)
+	across := make([]float64, n)
+	after := make([]float64, n)
 	greatest := math.Inf(-1)
 	for last, v := range values {
 		toAll := 0.0
@@ -193,7 +195,9 @@ func (l *levels) farthest(from, to int) (at, until int, ok bool) {
 			if cut >= shortestLevel && b >= shortestLevel {
 				energy := a * b / (a + b) * (2*across[cut]/(a*b) - before[cut]/(a*(a-1)/2) - after[cut]/(b*(b-1)/2))
 				if energy > greatest {
-					at, until, greatest = from+cut, from+last+1, energy
+					at = from + cut
+					until = from + last + 1
+					greatest = energy
 				}
 			}
 			toBefore += math.Abs(v - earlier)

@@ -19,7 +19,8 @@ func poolOutliers(all []*levels) {
 	const lowest = 2.5 // in median steps
 	shared := &outliers{}
 	for _, l := range all {
-		if l.outliers = shared; !l.scale.logarithmic {
+		l.outliers = shared
+		if !l.scale.logarithmic {
 			l.outliers = &outliers{}
 		}
 		l.outliers.values += len(l.values) - 2
@@ -43,9 +44,13 @@ func (l *levels) chanceOfOutliers(from, at, to int, t tested) float64 {
 	if l.outliers == nil {
 		return 0
 	}
-	short, own, other := l.values[from:at], t.before, t.after
+	short := l.values[from:at]
+	own := t.before
+	other := t.after
 	if to-at < at-from {
-		short, own, other = l.values[at:to], t.after, t.before
+		short = l.values[at:to]
+		own = t.after
+		other = t.before
 	}
 	apart := 0
 	for _, v := range short {

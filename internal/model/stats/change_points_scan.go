@@ -26,7 +26,10 @@ func (l *levels) scan(from, to int) (start, at, until int) {
 			for a := shortestLevel; a <= size-shortestLevel; a++ {
 				excess := sums[first+a] - sums[first] - float64(a)*mean
 				if score := excess * excess * float64(size) / float64(a*(size-a)); score > greatest {
-					start, at, until, greatest = from+first, from+first+a, from+first+size, score
+					start = from + first
+					at = from + first + a
+					until = from + first + size
+					greatest = score
 				}
 			}
 		}
@@ -72,7 +75,8 @@ func resolutionOf(values []float64) float64 {
 	unit := 1e12
 	for _, v := range values {
 		for finite(v) && math.Mod(v, unit) != 0 {
-			if unit /= 10; unit < 1 {
+			unit /= 10
+			if unit < 1 {
 				return 0
 			}
 		}

@@ -19,7 +19,8 @@ func CompareLogRatios(logs []float64, level float64) Difference {
 		return d
 	}
 	standardError := moremath.StdDev(logs) / math.Sqrt(float64(n))
-	if d.P = 1; mean != 0 {
+	d.P = 1
+	if mean != 0 {
 		d.P = studentP(mean/standardError, pairedFreedom(n))
 	}
 	half := studentModel(n, level).critical * standardError
@@ -32,7 +33,8 @@ func CompareLogRatios(logs []float64, level float64) Difference {
 func GeometricMean(values []float64) Estimate {
 	logs := make([]float64, len(values))
 	for i, v := range values {
-		if logs[i] = math.Log(v); !finite(logs[i]) {
+		logs[i] = math.Log(v)
+		if !finite(logs[i]) {
 			return Estimate{}
 		}
 	}

@@ -88,7 +88,8 @@ func (h *Histogram) Percentile(percent float64) int64 {
 			continue
 		}
 		for step, n := range counts {
-			if rank -= n; n > 0 && rank <= 0 {
+			rank -= n
+			if n > 0 && rank <= 0 {
 				return min(edge(octave, step+1)-1, h.max)
 			}
 		}

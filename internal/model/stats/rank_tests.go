@@ -81,7 +81,9 @@ func sortedBySize(values []float64) []float64 {
 	if !slices.IsSorted(values) {
 		values = slices.Sorted(slices.Values(values))
 	}
-	bySize, low, high := make([]float64, len(values)), 0, len(values)-1
+	bySize := make([]float64, len(values))
+	low := 0
+	high := len(values) - 1
 	for i := len(values) - 1; i >= 0; i-- { // the largest remaining value is at one of the ends
 		if math.Abs(values[low]) > math.Abs(values[high]) {
 			bySize[i], low = values[low], low+1
@@ -122,7 +124,8 @@ func signedRankCut(n int, tail float64) int {
 	}
 	below := 0.0
 	for sum, chance := range signedSums(ranks) {
-		if below += chance; below > tail {
+		below += chance
+		if below > tail {
 			return sum - 1
 		}
 	}
@@ -167,7 +170,10 @@ func tiedRankSum(a, b []float64) float64 {
 		twice[all[first]] = first + 1 + next
 		ranks = append(ranks, slices.Repeat([]int{first + 1 + next}, next-first)...)
 	}
-	sum, below, above, of := 0, 0.0, 0.0, 0.0
+	sum := 0
+	below := 0.0
+	above := 0.0
+	of := 0.0
 	for _, v := range a {
 		sum += twice[v]
 	}

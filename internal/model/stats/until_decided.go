@@ -140,7 +140,9 @@ func minPs(at []int, rankedFrom int) []float64 {
 	}
 	minimum, shifts := make([]float64, paths), make([]float64, at[len(at)-1])
 	for path := range minimum {
-		sum, look, p := 0, 0, 1.0
+		sum := 0
+		look := 0
+		p := 1.0
 		for i := range shifts {
 			shifts[i] = noise.NormFloat64()
 			for _, earlier := range shifts[:i+1] {

@@ -133,7 +133,8 @@ func fill(part string, texts map[string]string) (text string, complete bool) {
 	complete = true
 	for {
 		before, rest, found := strings.Cut(part, "{")
-		if text += before; !found {
+		text += before
+		if !found {
 			return text, complete
 		}
 		var name string

@@ -105,7 +105,9 @@ func timeSpent(p *Plan, archived []record.Run) (total time.Duration, steps map[b
 // reader can tell a gate whose budget has ended from one that was interrupted.
 func WithinBudget(p *Plan, pending []PlannedRun, archived []record.Run, undecided func(workload string) bool) (needed []PlannedRun) {
 	spent, steps := timeSpent(p, archived)
-	slowest, repeats, chosen := map[string]time.Duration{}, map[string]int{}, map[budgetStep]bool{}
+	slowest := map[string]time.Duration{}
+	repeats := map[string]int{}
+	chosen := map[budgetStep]bool{}
 	for s, took := range steps {
 		slowest[s.round], chosen[s] = max(slowest[s.round], took), true
 		repeats[s.round]++

@@ -151,7 +151,9 @@ func (p *Plan) planSearches(spec Spec, combinations []PlannedRun) error {
 				return err
 			}
 			for repeat := range max(run.repeats, fewestDecidingRuns) {
-				run.Position, run.Repeat, run.Seed = len(p.Runs), repeat, p.Seed+uint64(repeat)
+				run.Position = len(p.Runs)
+				run.Repeat = repeat
+				run.Seed = p.Seed + uint64(repeat)
 				p.Runs = append(p.Runs, run)
 			}
 		}

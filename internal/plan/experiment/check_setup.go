@@ -76,7 +76,8 @@ func Address(endpoint string) string {
 		rest = rest[:end]
 	}
 	rest = rest[strings.LastIndexByte(rest, '@')+1:]
-	if rest = strings.TrimRight(rest, "/"); strings.Trim(rest, ":[]") == "" {
+	rest = strings.TrimRight(rest, "/")
+	if strings.Trim(rest, ":[]") == "" {
 		return ""
 	}
 	host, port, err := net.SplitHostPort(rest)
@@ -86,7 +87,8 @@ func Address(endpoint string) string {
 	if n, err := strconv.Atoi(port); err == nil {
 		port = strconv.Itoa(n)
 	}
-	if host = strings.TrimSuffix(host, "."); host == "localhost" {
+	host = strings.TrimSuffix(host, ".")
+	if host == "localhost" {
 		host = "127.0.0.1"
 	}
 	if ip, err := netip.ParseAddr(host); err == nil {

@@ -90,7 +90,10 @@ func (p *Plan) addRepeats(longer *design.Plan, repeats int, earlier Earlier) err
 		return err
 	}
 	combinations = slices.DeleteFunc(combinations, func(run PlannedRun) bool { return run.Once })
-	sides, planned, fewest, total := p.Sides(), make([]int, len(p.Runs)), len(p.Runs), 0.0
+	sides := p.Sides()
+	planned := make([]int, len(p.Runs))
+	fewest := len(p.Runs)
+	total := 0.0
 	for _, side := range sides {
 		planned[side]++
 	}
@@ -117,7 +120,10 @@ func (p *Plan) addRepeats(longer *design.Plan, repeats int, earlier Earlier) err
 			continue
 		}
 		run := longer.Runs[side]
-		run.Position, run.Repeat, run.Seed, run.EarlierLooks = len(longer.Runs), next.Repeat, next.Seed, looks[side]
+		run.Position = len(longer.Runs)
+		run.Repeat = next.Repeat
+		run.Seed = next.Seed
+		run.EarlierLooks = looks[side]
 		longer.Runs = append(longer.Runs, run)
 		for variable, numbers := range longer.Secrets {
 			if len(numbers) != run.Position {
@@ -132,7 +138,9 @@ func (p *Plan) addRepeats(longer *design.Plan, repeats int, earlier Earlier) err
 // looksAfter returns the value of PlannedRun.EarlierLooks for runs that are added now, by the position of
 // their combination in the first repeat.
 func (p *Plan) looksAfter(earlier Earlier) map[int][]int {
-	sides, looks, complete := p.Sides(), map[int][]int{}, map[int]int{}
+	sides := p.Sides()
+	looks := map[int][]int{}
+	complete := map[int]int{}
 	for _, c := range earlier.Complete {
 		if c.Position >= 0 && c.Position < len(sides) {
 			complete[sides[c.Position]]++

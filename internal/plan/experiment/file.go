@@ -79,7 +79,8 @@ func (r *reading) experiment(root yamlfile.Node) {
 	}
 	r.Field(top, "name", func(e yamlfile.Entry) { r.Name = r.name(e) })
 	r.Field(top, "summary", func(e yamlfile.Entry) {
-		if r.Summary = r.TextOf(e); r.Summary == "" || strings.Contains(r.Summary, "\n") {
+		r.Summary = r.TextOf(e)
+		if r.Summary == "" || strings.Contains(r.Summary, "\n") {
 			r.Fail(r.At(e.Value), "summary should be one line")
 		}
 	})
@@ -164,7 +165,8 @@ func (r *reading) terms(top map[string]yamlfile.Entry) {
 	r.Field(top, "repeat", func(e yamlfile.Entry) { r.Repeat = r.upTo(limits.Runs)(e) })
 	r.Field(top, "timeout", func(e yamlfile.Entry) { r.Timeout = r.duration(e) })
 	r.Field(top, "verify", func(e yamlfile.Entry) {
-		if r.Verify = load.Verify(r.TextOf(e)); !slices.Contains(load.Verifications, r.Verify) {
+		r.Verify = load.Verify(r.TextOf(e))
+		if !slices.Contains(load.Verifications, r.Verify) {
 			r.Fail(r.At(e.Value), "verify: invalid value %q: want one of %s", r.Verify, verifications())
 		}
 	})

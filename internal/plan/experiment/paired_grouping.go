@@ -194,7 +194,8 @@ func (f *fitter) join(runs []*PlannedRun, span design.Span) (why string) {
 			unshared = append(unshared, fmt.Sprintf("%s is deployed and warmed up for each %s, because %s", owner.Store, each, apart))
 		}
 		for _, r := range cells {
-			if r.Span, r.Guest = span, r != owner && apart == ""; !r.Guest {
+			r.Span, r.Guest = span, r != owner && apart == ""
+			if !r.Guest {
 				clusters++
 			}
 			memory += f.memoryOf(*r)

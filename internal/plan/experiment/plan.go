@@ -357,7 +357,10 @@ func (b batch) expand(add func(PlannedRun)) {
 			for _, threads := range b.Threads {
 				for _, load := range b.loads {
 					run.Threads = cmp.Or(b.ownThreads(load.Load), threads)
-					run.Workload, run.Params, run.Definition, run.Load = load.Workload, load.Params, load.Definition, load.Load
+					run.Workload = load.Workload
+					run.Params = load.Params
+					run.Definition = load.Definition
+					run.Load = load.Load
 					run.Axis = load.Axis
 					run.DefaultWarmUp = load.DefaultWarmUp
 					add(run.onNetwork())

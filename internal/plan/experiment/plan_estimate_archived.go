@@ -67,7 +67,9 @@ func (p *Plan) archivedDuration(run PlannedRun, phase load.Phase) (_ time.Durati
 		}
 		switch like := old.similarity(run); {
 		case like > best:
-			best, sum, n = like, took, 1
+			best = like
+			sum = took
+			n = 1
 		case like == best:
 			sum, n = sum+took, n+1
 		}
@@ -147,7 +149,8 @@ func (a archivedRun) sameHardware(run PlannedRun) bool {
 func (a archivedRun) similarity(run PlannedRun) int {
 	rank := 1
 	for _, same := range []bool{a.sameHardware(run), a.setup.Nodes == run.Nodes, a.sameOptions(run), a.Threads == run.Threads} {
-		if rank *= 2; same {
+		rank *= 2
+		if same {
 			rank++
 		}
 	}

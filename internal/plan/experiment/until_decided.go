@@ -142,7 +142,9 @@ func pairOf(a, b Planned, keys []string) Pair {
 	var apart, alike, valuesOfA, valuesOfB, values []string
 	for _, key := range keys {
 		if ofA, ofB := a.Value(key), b.Value(key); ofA != ofB {
-			apart, valuesOfA, valuesOfB = append(apart, key), append(valuesOfA, ofA), append(valuesOfB, ofB)
+			apart = append(apart, key)
+			valuesOfA = append(valuesOfA, ofA)
+			valuesOfB = append(valuesOfB, ofB)
 		} else {
 			alike, values = append(alike, key), append(values, ofA)
 		}

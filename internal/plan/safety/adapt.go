@@ -93,7 +93,9 @@ func fitConnections(s *experiment.Spec, admitted []Admission) {
 
 // fitStorage lowers the thread counts and the repeats until the runs fit into every cluster.
 func fitStorage(s *experiment.Spec, admitted []Admission) {
-	threads, repeats, limiting := "", "", ""
+	threads := ""
+	repeats := ""
+	limiting := ""
 	for _, cluster := range selection.Partition(admitted, Admission.ClusterKey) {
 		chosen := largestExtent(*s, cluster)
 		if !slices.Equal(chosen.Threads, s.Threads) {

@@ -63,7 +63,9 @@ func ReviewOf(admitted []Admission) Review {
 			review.Effects = append(review.Effects, effect)
 		}
 	}
-	sessions, duration, untimed := 0, time.Duration(0), false
+	sessions := 0
+	duration := time.Duration(0)
+	untimed := false
 	for _, a := range admitted {
 		timed, others := a.Run.Load.Duration()
 		sessions = max(sessions, a.Sides()*quota.Sessions(a.Run.Load, a.Run.Threads))

@@ -92,14 +92,16 @@ func (s *session) write(ctx context.Context, kind string, apply func() error, re
 			return err
 		}
 	}
-	if s.writes++; s.timeouts > 0 && s.writes%s.timeouts == 0 {
+	s.writes++
+	if s.timeouts > 0 && s.writes%s.timeouts == 0 {
 		if s.writes/s.timeouts%2 == 0 {
 			_ = apply() // the client never learns the result
 		}
 		return driver.ErrTimeout
 	}
 	if kind == s.lose {
-		if s.ofKind++; s.ofKind == s.at {
+		s.ofKind++
+		if s.ofKind == s.at {
 			return nil
 		}
 	}

@@ -48,7 +48,8 @@ func JoinKine(t *testing.T, endpoints []string) *bystander {
 			txn = txn.Else(clientv3.OpGet(key))
 		}
 		reply, err := txn.Commit()
-		if testenv.Must(t, err); !reply.Succeeded {
+		testenv.Must(t, err)
+		if !reply.Succeeded {
 			t.Fatalf("someone else has changed %s", key)
 		}
 		revisions[key] = reply.Header.Revision
@@ -91,7 +92,9 @@ func JoinKine(t *testing.T, endpoints []string) *bystander {
 }
 
 func JoinEtcd(t *testing.T, endpoints []string) *bystander {
-	b, c, ctx := JoinKine(t, endpoints), BystanderEtcdClient(t, endpoints), t.Context()
+	b := JoinKine(t, endpoints)
+	c := BystanderEtcdClient(t, endpoints)
+	ctx := t.Context()
 	keys := b.state
 	b.state = func() map[string]string {
 		state := keys()
@@ -183,7 +186,8 @@ func JoinConsul(t *testing.T, endpoints []string) *bystander {
 		testenv.Must(t, err)
 		defer response.Body.Close()
 		text, err := io.ReadAll(response.Body)
-		if testenv.Must(t, err); response.StatusCode != http.StatusOK {
+		testenv.Must(t, err)
+		if response.StatusCode != http.StatusOK {
 			t.Fatalf("%s %s: %s: %s", method, resource, response.Status, text)
 		}
 		return string(text), response.Header.Get("X-Consul-Index")

@@ -134,7 +134,10 @@ func (e *UsersEtcd) State() (state struct{ Revision, Keys, Leases, Alarms int })
 	if err := errors.Join(err1, err2, err3); err != nil {
 		e.T.Fatal(err)
 	}
-	state.Revision, state.Keys, state.Leases, state.Alarms = int(keys.Header.Revision), int(keys.Count), len(leases.Leases), len(alarms.Alarms)
+	state.Revision = int(keys.Header.Revision)
+	state.Keys = int(keys.Count)
+	state.Leases = len(leases.Leases)
+	state.Alarms = len(alarms.Alarms)
 	return state
 }
 

@@ -96,7 +96,8 @@ func (s *Process) Ask(query string) string {
 		return string(out)
 	}
 	_, rows, _ := strings.Cut(string(out), "\n")
-	if rows = strings.TrimSpace(rows); rows == `""` { // CSV for a row of one null
+	rows = strings.TrimSpace(rows)
+	if rows == `""` { // CSV for a row of one null
 		return ""
 	}
 	return rows

@@ -117,7 +117,9 @@ func Measured(t testing.TB, records []Record) comparison.Measured {
 			}
 		}
 		for _, f := range r.Failures {
-			f.RunID, f.Phase, f.Op = r.Run, r.Phase, r.Op
+			f.RunID = r.Run
+			f.Phase = r.Phase
+			f.Op = r.Op
 			m.Failures = append(m.Failures, f)
 		}
 		m.Summaries = append(m.Summaries, record.Summary{
@@ -133,7 +135,8 @@ func Measured(t testing.TB, records []Record) comparison.Measured {
 func environment(known map[int64]record.Environment, r Record) int64 {
 	e := record.Environment{CPU: r.Machine, Cores: 2, Filesystem: r.Folder}
 	for id, one := range known {
-		if e.ID = id; one == e {
+		e.ID = id
+		if one == e {
 			return id
 		}
 	}

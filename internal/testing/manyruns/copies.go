@@ -77,7 +77,9 @@ func plan(ctx context.Context, tx *sql.Tx, rng *rand.Rand, originals []original,
 		for position := range min(size, runs-made) {
 			id, made = id+1, made+1
 			started := began.Add(time.Duration(position) * 9 * time.Second)
-			state, failure, warnings := "complete", any(nil), "[]"
+			state := "complete"
+			failure := any(nil)
+			warnings := "[]"
 			switch chance := rng.IntN(100); {
 			case chance < 2:
 				state, failure = "failed", "node node-1 ended before it served (exit status 1)"

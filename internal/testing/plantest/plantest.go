@@ -20,7 +20,10 @@ func Spec(t *testing.T) experiment.Spec {
 	}
 	s := experiment.Defaults()
 	s.Workloads = []experiment.Workload{{Definition: d, Params: map[string][]string{"size": {"1", "2"}}}}
-	s.Stores, s.Threads, s.Repeat, s.Seed = []string{"a", "b"}, []int{1, 10}, 4, 9
+	s.Stores = []string{"a", "b"}
+	s.Threads = []int{1, 10}
+	s.Repeat = 4
+	s.Seed = 9
 	return s
 }
 
@@ -28,8 +31,13 @@ func Spec(t *testing.T) experiment.Spec {
 func Plan(t *testing.T, change func(*experiment.Spec)) *experiment.Plan {
 	t.Helper()
 	s := Spec(t)
-	s.Stores, s.Threads, s.Repeat, s.Setups[0].Nodes = []string{"a"}, []int{1}, 1, []int{3}
-	s.Workloads[0].Params, s.DataDir, s.Timeout = nil, "/data", time.Second
+	s.Stores = []string{"a"}
+	s.Threads = []int{1}
+	s.Repeat = 1
+	s.Setups[0].Nodes = []int{3}
+	s.Workloads[0].Params = nil
+	s.DataDir = "/data"
+	s.Timeout = time.Second
 	change(&s)
 	plan, err := experiment.NewPlan(s)
 	if err != nil {
@@ -50,7 +58,9 @@ func Paired(t *testing.T, change func(*experiment.Spec)) *experiment.Plan {
 		t.Fatal(err)
 	}
 	return Plan(t, func(s *experiment.Spec) {
-		s.Paired, s.Stores, s.Workloads = true, []string{"a", "b"}, []experiment.Workload{{Definition: definition}}
+		s.Paired = true
+		s.Stores = []string{"a", "b"}
+		s.Workloads = []experiment.Workload{{Definition: definition}}
 		change(s)
 	})
 }
@@ -59,7 +69,9 @@ func Paired(t *testing.T, change func(*experiment.Spec)) *experiment.Plan {
 func Matrix(t *testing.T, change func(*experiment.Spec)) *experiment.Plan {
 	t.Helper()
 	return Paired(t, func(s *experiment.Spec) {
-		s.Setups[0].Nodes, s.Threads, s.Repeat = []int{1, 3}, []int{1, 16, 4}, 1
+		s.Setups[0].Nodes = []int{1, 3}
+		s.Threads = []int{1, 16, 4}
+		s.Repeat = 1
 		change(s)
 	})
 }

@@ -84,11 +84,16 @@ func (a *LawArchive) Add(experiment int64, position, repeat int, setup string, t
 		a.Add(experiment, position, repeat, setup, Trial{Slowdown: 100, Anomalies: 1, Failed: 0.9, Flaw: LostHost})
 	}
 	run, id := a.Template, int64(len(a.Archived)+1)
-	run.ID, run.Experiment, run.Position, run.Repeat = id, experiment, position, repeat
+	run.ID = id
+	run.Experiment = experiment
+	run.Position = position
+	run.Repeat = repeat
 	run.StartedAt, run.Labels = time.Unix(experiment*86400+int64(position), 0), map[string]string{"setup": setup}
 	a.addFlaw(&run, tr.Flaw)
 
-	size, rate, failed := int64(Typical*tr.Slowdown), Typical/tr.Slowdown, int64(tr.Failed*operations)
+	size := int64(Typical * tr.Slowdown)
+	rate := Typical / tr.Slowdown
+	failed := int64(tr.Failed * operations)
 	summary := record.Summary{RunID: id, Phase: "p", Op: "get", Ops: operations - failed, Errors: failed, Seconds: 1, Throughput: rate}
 	for field, value := range reflect.ValueOf(&summary).Elem().Fields() {
 		if strings.HasSuffix(field.Name, "NS") {

@@ -47,7 +47,9 @@ func (s *faultyStore) Session(ctx context.Context, thread int) (driver.Session, 
 		return nil, err
 	}
 	session := &FaultySession{Session: opened, store: s, thread: thread}
-	session.create, session.set, session.get = opened.Create, opened.Set, opened.Get
+	session.create = opened.Create
+	session.set = opened.Set
+	session.get = opened.Get
 	session.number = opened.(driver.SequentialCreator).CreateSequential
 	session.watch = opened.(driver.Watcher).Watch
 	s.wrap(session)
@@ -115,7 +117,8 @@ func Stale(s *FaultySession) {
 		return nil
 	}
 	s.get = func(ctx context.Context, key []byte) ([]byte, error) {
-		if s.calls++; s.calls%10 == 0 {
+		s.calls++
+		if s.calls%10 == 0 {
 			if old, ok := s.store.before.Load(string(key)); ok {
 				return old.([]byte), nil
 			}
@@ -128,7 +131,8 @@ func Stale(s *FaultySession) {
 func Repeating(s *FaultySession) {
 	number, last := s.number, ""
 	s.number = func(ctx context.Context, prefix, value []byte) (string, error) {
-		if s.calls++; s.calls%10 == 0 && last != "" {
+		s.calls++
+		if s.calls%10 == 0 && last != "" {
 			return last, nil
 		}
 		var err error
@@ -150,7 +154,8 @@ func Deaf(s *FaultySession) {
 			defer close(receivedEvents)
 			n := 0
 			for e := range events {
-				if n++; n != 50 {
+				n++
+				if n != 50 {
 					receivedEvents <- e
 				}
 			}

@@ -19,7 +19,9 @@ func NewSized(name string, nodes int) driver.Driver { return sized{memory.Driver
 
 func (s sized) Info() driver.Info {
 	info := s.Driver.Info()
-	info.Name, info.MaxNodes, info.Options = s.name, 0, nil
+	info.Name = s.name
+	info.MaxNodes = 0
+	info.Options = nil
 	return info
 }
 

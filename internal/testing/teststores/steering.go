@@ -27,7 +27,10 @@ func NewSteering() driver.Driver {
 
 func (d steeringDriver) Info() driver.Info {
 	info := d.Driver.Info()
-	info.Name, info.Version, info.Summary, info.StoreVersion = "steering", "1"+Steering, "a summary"+Steering, "3"+Steering
+	info.Name = "steering"
+	info.Version = "1" + Steering
+	info.Summary = "a summary" + Steering
+	info.StoreVersion = "3" + Steering
 	info.Options = append(info.Options, driver.Option{Name: "o", Type: driver.String, Default: "x", Help: "help" + Steering})
 	return info
 }

@@ -54,7 +54,8 @@ func benchfmtBase(phase string) string {
 		return r
 	}, phase)
 	first, size := utf8.DecodeRuneInString(name)
-	if first = unicode.ToUpper(first); name == "" || unicode.IsLower(first) {
+	first = unicode.ToUpper(first)
+	if name == "" || unicode.IsLower(first) {
 		return "Of-" + name
 	}
 	return string(first) + name[size:]

@@ -35,7 +35,8 @@ func Date(text string) (t time.Time, assumedUTC bool, err error) {
 	layout := "2006-01-02 15:04:05Z07:00"
 	if m := timeOfDay.FindStringSubmatch(text); m != nil {
 		text = strings.Replace(text, m[0], " ", 1)
-		if clock = m[1] + m[2]; m[2] == "" {
+		clock = m[1] + m[2]
+		if m[2] == "" {
 			clock += ":00"
 		}
 		if m[3] != "" {

@@ -94,7 +94,9 @@ func (c *Cache) JSON(document json.RawMessage) json.RawMessage {
 // the text instead of decoding it, because a plan can have 100,000 runs.
 func rewrite(text string, selects func(parent, name string) bool, mask func(parent, name, value string) string) string {
 	var out strings.Builder
-	parents, name, copied := []string{""}, "", 0
+	parents := []string{""}
+	name := ""
+	copied := 0
 	for i := 0; i < len(text); i++ {
 		switch text[i] {
 		case '{', '[':

@@ -48,7 +48,9 @@ func (s *Set) argument(previous, arg string) string {
 	}
 	if prefix == "" && slices.Contains(settingFlags, previous) { // a mistake such as --env NAME:VALUE, which an error will repeat
 		if at := strings.IndexAny(arg, ": ="); at > 0 {
-			prefix, name, value = arg[:at+1], arg[:at], arg[at+1:]
+			prefix = arg[:at+1]
+			name = arg[:at]
+			value = arg[at+1:]
 		}
 	}
 	if previous == "--label" || previous == "--param" {
@@ -66,7 +68,8 @@ func (s *Set) Command(line string) string {
 			arg = shellQuoted.ReplaceAllStringFunc(word, unquote)
 		}
 		masked := s.argument(previous, arg)
-		if previous = arg; masked == arg {
+		previous = arg
+		if masked == arg {
 			return word
 		}
 		return escape.Shell(masked)

@@ -70,7 +70,9 @@ func (p *placer) place(size, wanted vg.Point, allowed func(centre vg.Point) bool
 			box, padded := around(centre, vg.Point{}), around(centre, vg.Point{X: gap, Y: gap})
 			inside := box.Min.X >= p.Min.X && box.Max.X <= p.Max.X && box.Min.Y >= p.Min.Y+gap && box.Max.Y <= p.Max.Y+size.Y/2
 			if distance < minimum && inside && allowed(centre) && p.isFree(padded, near) {
-				best, minimum, found = box, distance, true
+				best = box
+				minimum = distance
+				found = true
 			}
 		}
 	}

@@ -59,7 +59,9 @@ func (c *pdfCanvas) SetLineDash(dashes []vg.Length, offset vg.Length) {
 // SetColor sets the colour for subsequent drawing.
 func (c *pdfCanvas) SetColor(with color.Color) {
 	plain := color.NRGBAModel.Convert(with).(color.NRGBA)
-	r, g, b := int(plain.R), int(plain.G), int(plain.B)
+	r := int(plain.R)
+	g := int(plain.G)
+	b := int(plain.B)
 	c.doc.SetDrawColor(r, g, b)
 	c.doc.SetFillColor(r, g, b)
 	c.doc.SetTextColor(r, g, b)

@@ -96,7 +96,9 @@ func compressPixels(picture *image.RGBA) ([]byte, error) {
 		clear(line[1:])
 		changed := !bytes.Equal(row, above)
 		for x := 0; changed && x < width; x++ {
-			to, now, before := line[1+3*x:][:3], row[4*x:][:3], above[4*x:][:3]
+			to := line[1+3*x:][:3]
+			now := row[4*x:][:3]
+			before := above[4*x:][:3]
 			to[0] = now[0] - before[0]
 			to[1] = now[1] - before[1]
 			to[2] = now[2] - before[2]

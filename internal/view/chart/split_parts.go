@@ -368,7 +368,10 @@ func groupSeries(series []Series, compared []string) (by []int, groups [][]int, 
 			cost += 8 * len(series)
 		}
 		if groups == nil || cost < minimum {
-			by, groups, cut, minimum = candidate, fitting, isCut, cost
+			by = candidate
+			groups = fitting
+			cut = isCut
+			minimum = cost
 		}
 	}
 	return by, groups, cut

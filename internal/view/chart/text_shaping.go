@@ -92,7 +92,9 @@ func phrases(text string) []string {
 		case classOf(r) == classes.L:
 			reversed = false
 		case reversed && phraseEnd.MatchString(text[i:]):
-			all, start, reversed = append(all, text[start:i]), i, false
+			all = append(all, text[start:i])
+			start = i
+			reversed = false
 		}
 	}
 	return append(all, text[start:])

@@ -90,7 +90,10 @@ func (d *Drawing) Kinds(ctx context.Context, w *concluded.Workload, suffix strin
 			return nil, err
 		}
 		if chosen.Name == "verdict" {
-			chosen.Options.By, chosen.Options.Versus, chosen.Options.Margin, chosen.Options.Metric = d.By, d.Versus, d.Margin, d.Metric
+			chosen.Options.By = d.By
+			chosen.Options.Versus = d.Versus
+			chosen.Options.Margin = d.Margin
+			chosen.Options.Metric = d.Metric
 		}
 		figure, err := d.makeChart(w, chosen)
 		if errors.Is(err, plot.ErrBy) || errors.Is(err, difference.ErrSides) {

@@ -115,7 +115,8 @@ func (r Review) title() string {
 	for _, w := range r.Workloads {
 		names = append(names, w.Name)
 	}
-	if names = slices.Compact(names); len(names) > 2 {
+	names = slices.Compact(names)
+	if len(names) > 2 {
 		return fmt.Sprintf("%s in %s", strings.Join(r.Names().Each(r.Stores()), ", "), format.Count(len(r.Workloads), "workload"))
 	}
 	if len(r.Workloads) == 1 && isMix(r.Workloads[0]) && r.Workloads[0].SoleOperation() != "" {

@@ -36,7 +36,9 @@ func VerdictSection(v *verdict.Verdict) Section {
 		}
 	}
 	if all := tables.Capacities(v.Capacities); len(all) > 0 {
-		s.Collapsed, s.Tables, s.Text = "All steps", all, []string{tables.CapacityCaption}
+		s.Collapsed = "All steps"
+		s.Tables = all
+		s.Text = []string{tables.CapacityCaption}
 	}
 	return s
 }

@@ -82,7 +82,10 @@ func (t timed) usedTable() chart.Values {
 			}
 		}
 		for some := range slices.Chunk(seconds, each) {
-			long, processors, memory, disk := 0.0, 0.0, int64(0), 0.0
+			long := 0.0
+			processors := 0.0
+			memory := int64(0)
+			disk := 0.0
 			for _, n := range some {
 				long, processors, memory, disk = long+n.Seconds, processors+n.CPUSeconds, max(memory, n.RSSBytes), disk+written(n)
 			}

@@ -371,7 +371,9 @@ func oneScale(panels []chart.Panel, label string) {
 	}
 	for _, p := range panels {
 		cells := p.Marks[0].(chart.Grid)
-		cells.Low, cells.High, cells.Of = low, high, label
+		cells.Low = low
+		cells.High = high
+		cells.Of = label
 		p.Marks[0] = cells
 	}
 }

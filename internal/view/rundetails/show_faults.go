@@ -103,7 +103,10 @@ func faultImpactCells(f record.Fault, settings comparison.OutageSettings) []stri
 		}
 		return format.Duration(outage)
 	}
-	outage, ofThread, back, lost := marked(r.Outage), marked(r.ThreadOutage), "–", "–"
+	outage := marked(r.Outage)
+	ofThread := marked(r.ThreadOutage)
+	back := "–"
+	lost := "–"
 	if r.FirstAck == nil { // the outage had not ended
 		outage, ofThread = "> "+outage, "> "+ofThread
 	}

@@ -24,7 +24,9 @@ func hosts(r record.Account) tables.Table {
 		{Name: "RTT to furthest node", Right: true},
 	}}
 	for _, h := range r.Hosts {
-		threads, nearest, furthest := "–", "–", "–"
+		threads := "–"
+		nearest := "–"
+		furthest := "–"
 		if of := h.Threads; of != nil {
 			threads = fmt.Sprintf("%d to %d", of.First, of.First+of.Count-1)
 		}

@@ -15,13 +15,17 @@ import (
 // DescribeTests describes the tests and corrections that were applied to the differences.
 func DescribeTests(all []*difference.Differences) string {
 	var tests, primary []string
-	compared, paired, margin := 0, false, 0.0
+	compared := 0
+	paired := false
+	margin := 0.0
 	for _, d := range all {
 		for _, c := range d.Compared() {
 			if math.IsNaN(c.Adjusted) {
 				continue
 			}
-			compared, paired, margin = compared+1, paired || c.Difference.Paired, d.Margin
+			compared = compared + 1
+			paired = paired || c.Difference.Paired
+			margin = d.Margin
 			test := cmp.Or(c.Test, c.Difference.Test())
 			if !slices.Contains(tests, test) {
 				tests = append(tests, test)

@@ -25,7 +25,9 @@ func Targets(results []comparison.TargetResult) (t Table, reasons []string) {
 	several := slices.ContainsFunc(results, func(r comparison.TargetResult) bool { return r.Workload != results[0].Workload })
 	t.Columns = []Column{{"series", false}, {"target", false}, {"result", false}, {"measured", true}, {"in", false}, {"runs met", true}}
 	for _, r := range results {
-		series, result, measured := r.Label, r.Result, "–"
+		series := r.Label
+		result := r.Result
+		measured := "–"
 		if several {
 			series = r.Workload + " " + series
 		}

@@ -197,7 +197,8 @@ func (s *Scope) narrow(m metric.Metric) error {
 	var needs string
 	switch {
 	case m.Scope == metric.Fault:
-		if needs = m.FaultPhases(); m.Actions == nil && slices.ContainsFunc(s.Clients, func(c Clients) bool { return len(c.Faults) > 0 }) {
+		needs = m.FaultPhases()
+		if m.Actions == nil && slices.ContainsFunc(s.Clients, func(c Clients) bool { return len(c.Faults) > 0 }) {
 			needs += " and without `until-recovered`; otherwise, use the metric outage"
 		}
 		s.Clients = slices.DeleteFunc(s.Clients, func(c Clients) bool { return !slices.ContainsFunc(c.Faults, m.AppliesTo) })

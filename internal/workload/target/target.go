@@ -41,7 +41,9 @@ func parse(text string) (t Target, err error) {
 	if parts == nil {
 		return t, errors.New("want one limit, such as p99<50ms, get:p99<10ms or throughput>=1000")
 	}
-	name, sign, limit := strings.TrimSpace(parts[2]), parts[3], strings.TrimSpace(parts[5])
+	name := strings.TrimSpace(parts[2])
+	sign := parts[3]
+	limit := strings.TrimSpace(parts[5])
 	if t.Metric, err = findMetric(name); err != nil {
 		return t, err
 	}
@@ -57,7 +59,8 @@ func parse(text string) (t Target, err error) {
 	if t.Limit, err = parseLimit(limit, t.Metric.Unit); err != nil {
 		return t, err
 	}
-	if t.OrEqual = parts[4] != ""; !t.Meets(0) && sign == "<" {
+	t.OrEqual = parts[4] != ""
+	if !t.Meets(0) && sign == "<" {
 		return t, errors.New("no value is below 0: use <=")
 	}
 	t.text = t.Metric.Name + sign + parts[4] + strings.Join(strings.Fields(limit), "")

@@ -107,7 +107,8 @@ var notInName = regexp.MustCompile(`[^a-z0-9]+`)
 // nameOf derives a workload name from a file name.
 func nameOf(path string) string {
 	name := strings.TrimSuffix(strings.ToLower(filepath.Base(path)), ".properties")
-	if name = strings.Trim(notInName.ReplaceAllString(name, "-"), "-"); name == "" || name[0] <= '9' {
+	name = strings.Trim(notInName.ReplaceAllString(name, "-"), "-")
+	if name == "" || name[0] <= '9' {
 		name = "ycsb-" + name
 	}
 	return strings.TrimRight(name[:min(len(name), 60)], "-")

@@ -52,7 +52,9 @@ type Config struct {
 // New returns the requests of one session.
 func New(config Config) *Requests {
 	r := &Requests{config: config}
-	r.compare.Target, r.compare.Result, r.compare.TargetUnion = pb.Compare_MOD, pb.Compare_EQUAL, &r.modified
+	r.compare.Target = pb.Compare_MOD
+	r.compare.Result = pb.Compare_EQUAL
+	r.compare.TargetUnion = &r.modified
 	r.txn.Compare = []*pb.Compare{&r.compare}
 	r.puts = []*pb.RequestOp{{Request: &pb.RequestOp_RequestPut{RequestPut: &r.put}}}
 	r.deletes = []*pb.RequestOp{{Request: &pb.RequestOp_RequestDeleteRange{RequestDeleteRange: &r.delete}}}
@@ -111,7 +113,9 @@ func (r *Requests) CreateVersioned(ctx context.Context, key, value []byte) (int6
 }
 
 func (r *Requests) create(ctx context.Context, key, value []byte, lease int64) (int64, error) {
-	r.put.Key, r.put.Value, r.put.Lease = key, value, lease
+	r.put.Key = key
+	r.put.Value = value
+	r.put.Lease = lease
 	resp, err := r.commit(ctx, key, 0, r.puts, nil)
 	switch {
 	case err != nil:
@@ -125,7 +129,9 @@ func (r *Requests) create(ctx context.Context, key, value []byte, lease int64) (
 // Update puts the key if it has the given mod revision, and otherwise reads it. The put
 // detaches the key from its lease.
 func (r *Requests) Update(ctx context.Context, key, value []byte, version int64) (int64, error) {
-	r.put.Key, r.put.Value, r.put.Lease = key, value, 0
+	r.put.Key = key
+	r.put.Value = value
+	r.put.Lease = 0
 	return r.change(ctx, key, version, r.puts)
 }
 

@@ -69,7 +69,9 @@ func (r *Requests) UpdateLeased(ctx context.Context, key, value []byte, version 
 	if err != nil {
 		return 0, err
 	}
-	r.put.Key, r.put.Value, r.put.Lease = key, value, id
+	r.put.Key = key
+	r.put.Value = value
+	r.put.Lease = id
 	return r.change(ctx, key, version, r.puts)
 }
 

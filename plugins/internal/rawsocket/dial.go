@@ -20,7 +20,8 @@ func Dial(ctx context.Context, address string, timeout time.Duration, config *tl
 	if err != nil {
 		return nil, err
 	}
-	if conn = Wrap(conn); config == nil {
+	conn = Wrap(conn)
+	if config == nil {
 		return conn, nil
 	}
 	if config.ServerName == "" {

@@ -53,7 +53,9 @@ func (s *rawSocket) Read(b []byte) (int, error) {
 	c := &s.read
 	c.Lock()
 	defer c.Unlock()
-	c.b, c.n, c.errno = b, 0, 0
+	c.b = b
+	c.n = 0
+	c.errno = 0
 	err := s.raw.Read(c.try)
 	c.b = nil
 	if c.n == 0 && err == nil && c.errno == 0 {
@@ -71,7 +73,9 @@ func (s *rawSocket) Write(b []byte) (int, error) {
 	c := &s.write
 	c.Lock()
 	defer c.Unlock()
-	c.b, c.n, c.errno = b, 0, 0
+	c.b = b
+	c.n = 0
+	c.errno = 0
 	err := s.raw.Write(c.try)
 	c.b = nil
 	return c.n, s.failure("write", err, c.errno)

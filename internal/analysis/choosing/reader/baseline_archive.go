@@ -160,7 +160,9 @@ func builds(c *comparison.Comparison) []string {
 func offsetIDs(m comparison.Measured, by int64) comparison.Measured {
 	for i := range m.Runs {
 		r := &m.Runs[i]
-		r.ID, r.Experiment, r.Environment = r.ID+by, r.Experiment+by, r.Environment+by
+		r.ID = r.ID + by
+		r.Experiment = r.Experiment + by
+		r.Environment = r.Environment + by
 	}
 	for i := range m.Summaries {
 		m.Summaries[i].RunID += by
@@ -202,7 +204,9 @@ func renumbered[T any](of map[int64]T, by int64) map[int64]T {
 
 // with merges the data of another archive, whose IDs must not collide with those of m.
 func with(m comparison.Measured, more comparison.Measured) comparison.Measured {
-	m.Runs, m.Summaries, m.Failures = append(m.Runs, more.Runs...), append(m.Summaries, more.Summaries...), append(m.Failures, more.Failures...)
+	m.Runs = append(m.Runs, more.Runs...)
+	m.Summaries = append(m.Summaries, more.Summaries...)
+	m.Failures = append(m.Failures, more.Failures...)
 	m.Faults, m.Corrupt = append(m.Faults, more.Faults...), append(m.Corrupt, more.Corrupt...)
 	m.Verified, m.Offered, m.Costs = joined(m.Verified, more.Verified), joined(m.Offered, more.Offered), joined(m.Costs, more.Costs)
 	m.Sampled, m.Unsettled = joined(m.Sampled, more.Sampled), joined(m.Unsettled, more.Unsettled)

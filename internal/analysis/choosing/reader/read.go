@@ -223,7 +223,8 @@ func complete(ctx context.Context, m *comparison.Measured, from comparison.Sourc
 	for _, t := range m.Required.All() {
 		want.add(t.Metric.Name)
 	}
-	if m.Latency = want.percentiles; want.percentiles != have.percentiles || len(want.columns) > len(have.columns) {
+	m.Latency = want.percentiles
+	if want.percentiles != have.percentiles || len(want.columns) > len(have.columns) {
 		if m.Summaries, err = want.summaries(ctx, from, ids); err != nil {
 			return err
 		}

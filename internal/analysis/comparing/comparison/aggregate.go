@@ -23,7 +23,9 @@ func Aggregate(m Measured) (*Comparison, error) {
 	runs := make([]*ComparedRun, len(m.Runs))
 	at := make(map[int64]*ComparedRun, len(runs))
 	environments := withoutBootNoise(m.Environments)
-	decoder, machines, configured := NewDecoder(), machineNumbers(environments), configurations{}
+	decoder := NewDecoder()
+	machines := machineNumbers(environments)
+	configured := configurations{}
 	unknownHost := &history.Host{}
 	hosts := make(map[int64]*history.Host, len(environments))
 	for id, e := range environments {
@@ -37,17 +39,22 @@ func Aggregate(m Measured) (*Comparison, error) {
 		if err != nil {
 			return nil, err
 		}
-		run.Machine, run.Offered, run.Costs = machines[r.Environment], m.Offered[r.ID], m.Costs[r.ID]
+		run.Machine = machines[r.Environment]
+		run.Offered = m.Offered[r.ID]
+		run.Costs = m.Costs[r.ID]
 		run.shown = m.ShownAs
 		run.controller = run.Machine
-		run.Unsettled, run.groups, run.Servers = m.Unsettled[r.ID], m.Groups[r.ID], servers
+		run.Unsettled = m.Unsettled[r.ID]
+		run.groups = m.Groups[r.ID]
+		run.Servers = servers
 		run.PhaseValues = m.Values[r.ID]
 		run.nodeCPU = m.NodeCPU[r.ID]
 		run.impliedOptions = m.impliedOptions[r.ID]
 		run.Violations = m.Violations[r.ID]
 		run.Renamings = m.Renamings[r.ID]
 		run.leaderChanges = m.leaderChanges[r.ID]
-		if run.evidence = m.evidence[r.ID]; m.evidence == nil {
+		run.evidence = m.evidence[r.ID]
+		if m.evidence == nil {
 			run.evidence = run.PhaseValues
 		}
 		run.Host = cmp.Or(hosts[r.Environment], unknownHost)
@@ -92,7 +99,9 @@ func Aggregate(m Measured) (*Comparison, error) {
 			run.GroupIndex = i
 		}
 	}
-	rows, used, ops := make([][]*Row, len(workloads)), make([]Usage, len(workloads)), usages{}
+	rows := make([][]*Row, len(workloads))
+	used := make([]Usage, len(workloads))
+	ops := usages{}
 	all := make([]Row, 0, len(m.Summaries)) // one allocation for all rows
 	counts := make([]int, len(workloads))
 	m.notePhases(at)
@@ -111,7 +120,8 @@ func Aggregate(m Measured) (*Comparison, error) {
 		run.measured = true
 		run.noteThroughput(s)
 		run.noteMethods(s)
-		if all = append(all, Row{run, s}); m.Keep == nil || m.Keep(&all[len(all)-1]) {
+		all = append(all, Row{run, s})
+		if m.Keep == nil || m.Keep(&all[len(all)-1]) {
 			counts[run.GroupIndex]++
 		} else {
 			all = all[:len(all)-1]
@@ -231,7 +241,9 @@ func (c *Comparison) NoteExcluded(workload string, left []string) {
 // loadsOf aggregates each workload that has rows. Workloads share no runs, so they are
 // aggregated concurrently.
 func (m Measured) loadsOf(rows [][]*Row) ([]*Workload, []repeats) {
-	loads, counted, failures := make([]*Workload, len(rows)), make([]repeats, len(rows)), indexFailures(m.Failures)
+	loads := make([]*Workload, len(rows))
+	counted := make([]repeats, len(rows))
+	failures := indexFailures(m.Failures)
 	var computing sync.WaitGroup
 	for i := range rows {
 		if len(rows[i]) > 0 {
@@ -282,7 +294,9 @@ func (m Measured) loadOf(rows []*Row, failures failureIndex) (*Workload, repeats
 	for i, g := range series {
 		name := selection.Name(w.Keys, g.Values)
 		for _, run := range g.Rows {
-			run.GroupIndex, run.ComparedIn, run.Series = i, w, name
+			run.GroupIndex = i
+			run.ComparedIn = w
+			run.Series = name
 		}
 		w.Series = append(w.Series, &Series{Name: name, Label: Label(w.Names, w.Keys, g.Values), Store: g.Values[0], Values: g.Values, Runs: len(g.Rows)})
 	}

@@ -35,7 +35,8 @@ func (known configurations) assign(r *ComparedRun) {
 	if r.Origin != nil {
 		c.origin = "imported " + r.Origin.Kind
 	}
-	if r.prototype = known[c]; r.prototype == nil {
+	r.prototype = known[c]
+	if r.prototype == nil {
 		r.prototype, known[c] = r, r
 	}
 }

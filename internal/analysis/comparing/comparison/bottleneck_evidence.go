@@ -128,7 +128,9 @@ func (w *Workload) SaturatesCores() bool {
 	if !w.HasEvidence() {
 		return false
 	}
-	maximum, all, limited := w.MaxNodes(), 0, 0
+	maximum := w.MaxNodes()
+	all := 0
+	limited := 0
 	for _, s := range w.Series {
 		if s.Rows[0].Nodes != maximum {
 			continue

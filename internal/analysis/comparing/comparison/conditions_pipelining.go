@@ -48,7 +48,8 @@ func (m Measured) pipelining(w *Workload) string {
 		}
 		parts = append(parts, text)
 	}
-	if slices.Sort(connections); len(connections) > 0 {
+	slices.Sort(connections)
+	if len(connections) > 0 {
 		parts = append(parts, "one shared session for each named connection ("+strings.Join(slices.Compact(connections), ", ")+")")
 	}
 	return strings.Join(parts, "; ")

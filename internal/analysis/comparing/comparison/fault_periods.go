@@ -85,7 +85,8 @@ func (s *Series) recoveredIn(phase string) (recovered bool) {
 		if f.Phase != phase {
 			continue
 		}
-		if recovered = f.Silent == 0 && f.All[0].FillsPhase(); !recovered {
+		recovered = f.Silent == 0 && f.All[0].FillsPhase()
+		if !recovered {
 			break
 		}
 	}

@@ -174,7 +174,8 @@ func (m RunMetric) Each(rows []*Row, take func(row int, value float64)) (all, so
 			}
 		}
 		value, is := m.Of(r)
-		if all, some = all && is, some || is; is {
+		all, some = all && is, some || is
+		if is {
 			take(i, value)
 		}
 	}

@@ -122,7 +122,9 @@ func DefineServerMetrics(names []string, readings ServerReadings) *ServerMetricV
 // likeForLike makes a counter include the cost of scrapes, unless some run has a cost to remove. In
 // that case, the runs that did not measure the cost have no value.
 func (s *ServerMetricValues) likeForLike(m metric.Metric, phases []*metric.Servers) metric.Metric {
-	serverMetric, measured, recorded := m.Server.Curated, false, false
+	serverMetric := m.Server.Curated
+	measured := false
+	recorded := false
 	if m.Server.Statistic != metric.Usual || !metric.CountsScrapes(serverMetric) {
 		return m
 	}
@@ -192,7 +194,8 @@ func (w *Workload) requestedServerMetrics() (all []RunMetric) {
 func (m RunMetric) WhyNoServerValue(rows []*Row) (why metric.Missing) {
 	for _, r := range rows {
 		_, missing := r.Servers.Value(m.Name, r.ID, r.Phase)
-		if why = cmp.Or(missing, why); why != "" && why != metric.NothingToMeasure {
+		why = cmp.Or(missing, why)
+		if why != "" && why != metric.NothingToMeasure {
 			break
 		}
 	}

@@ -75,10 +75,13 @@ func (c Ceiling) Bound(m RunMetric, e stats.Estimate) stats.Estimate {
 // ceilingWarnings warns of rate searches that ended at their ceiling.
 func ceilingWarnings(wl *Workload) []Caveat {
 	var affects []Affected
-	limited, searches, highest := 0, 0, 0.0
+	limited := 0
+	searches := 0
+	highest := 0.0
 	for _, s := range wl.Series {
 		for _, p := range s.Phases {
-			if searches += p.Searches; p.AtCeiling == 0 {
+			searches += p.Searches
+			if p.AtCeiling == 0 {
 				continue
 			}
 			limited, affects = limited+p.AtCeiling, append(affects, Affected{Series: s.Name, Phase: p.Name})

@@ -32,7 +32,9 @@ func (m *Measured) DeriveOffered(ctx context.Context, from Source) error {
 		if err != nil {
 			continue // treat it like a workload that cannot be parsed, which has no primary metrics
 		}
-		open, searches, offered := false, 0, map[string]record.Offered{}
+		open := false
+		searches := 0
+		offered := map[string]record.Offered{}
 		for _, phase := range bound.Phases {
 			open = open || phase.Rate > 0
 			var result record.Offered

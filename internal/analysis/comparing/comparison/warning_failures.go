@@ -153,7 +153,8 @@ func (m *Measured) incomplete(runs []*ComparedRun) []Caveat {
 			if run.Verified != record.Violated {
 				continue
 			}
-			if broken++; broken == 1 {
+			broken++
+			if broken == 1 {
 				first = mentionStore(storename.Of(runs), run.Store).after(fmt.Sprintf("run %d of ", run.ID))
 			}
 		}

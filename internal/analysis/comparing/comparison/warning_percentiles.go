@@ -52,7 +52,8 @@ func sparseTails(w *Workload) []Caveat {
 				if low, _ := trueRanks(of.Percent, n); 100-low <= 2*(100-of.Percent) {
 					continue
 				}
-				if cases++; cases == 1 || of.Percent < worst.metric.Percent || of.Percent == worst.metric.Percent && n < worst.samples {
+				cases++
+				if cases == 1 || of.Percent < worst.metric.Percent || of.Percent == worst.metric.Percent && n < worst.samples {
 					worst.metric, worst.samples, worst.op = of, n, o.Rows[0].Part().Label()
 				}
 				affects = append(affects, Affected{Series: s.Name, Phase: o.Phase, Group: o.Group, Op: o.Op})

@@ -338,7 +338,9 @@ func (c *Cells) fill(m comparison.RunMetric, sides []SideRows) bool {
 // between sets the cell to the difference of a side from a baseline. Both must have values.
 func (c *Cell) between(unit metric.Unit, baseline, side Sampled) {
 	values, merged := independentValues(baseline, side)
-	c.Difference, c.values, c.Merged = &stats.Difference{}, &values, merged
+	c.Difference = &stats.Difference{}
+	c.values = &values
+	c.Merged = merged
 	c.largest = [2]float64{baseline.largest, side.largest}
 	c.compare(unit, comparison.Significance)
 	c.Confidence, c.Unsettled = stats.Confidence, baseline.Under.Unsettled || side.Under.Unsettled

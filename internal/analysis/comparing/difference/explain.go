@@ -169,7 +169,13 @@ func (e explainer) where(values []string, phase string) string {
 
 func evidenceOf(f explain.Finding, place Evidence) Evidence {
 	e := place
-	e.Topic, e.Text, e.Unit, e.Before, e.After, e.P, e.Consequence = f.Topic, f.Text, f.Unit, f.Before, f.After, f.P, f.Consequence
+	e.Topic = f.Topic
+	e.Text = f.Text
+	e.Unit = f.Unit
+	e.Before = f.Before
+	e.After = f.After
+	e.P = f.P
+	e.Consequence = f.Consequence
 	if f.Function {
 		e.Function = f.Name
 	} else {
@@ -230,8 +236,13 @@ func (e explainer) phasesOf(ctx context.Context, r *comparison.ComparedRun) (map
 		return nil, err
 	}
 	for phase, run := range phases {
-		run.Block, run.Catalog, run.Cost, run.Profiles = int(e.places[r].Block), catalog, r.Costs[phase], map[string]profiles.Table{}
-		run.Ops, run.Reads, run.Writes = counted[phase].Ops, counted[phase].Reads, counted[phase].Writes
+		run.Block = int(e.places[r].Block)
+		run.Catalog = catalog
+		run.Cost = r.Costs[phase]
+		run.Profiles = map[string]profiles.Table{}
+		run.Ops = counted[phase].Ops
+		run.Reads = counted[phase].Reads
+		run.Writes = counted[phase].Writes
 		run.Readings = moreslices.Filter(readings, func(p record.ServerPhase) bool { return p.Phase == phase })
 		for _, p := range captured {
 			if _, done := run.Profiles[p.Kind]; done || p.Phase != phase || p.Format != profiles.Pprof {

@@ -53,7 +53,8 @@ func (d *Differences) noteGaps(m comparison.RunMetric, row *Cells) {
 		case !cell.Ran:
 			reason = "no complete run of " + name + " measured it"
 		case m.Server:
-			if reason = d.whyNoServerValue(m, row, side); reason == "" {
+			reason = d.whyNoServerValue(m, row, side)
+			if reason == "" {
 				continue
 			}
 		case cell.Estimate.N == 0:

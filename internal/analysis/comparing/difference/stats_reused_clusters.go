@@ -23,7 +23,8 @@ func ClustersOf(runs []*comparison.ComparedRun) map[int64]bool {
 func independentValues(a, b Sampled) (values [2][]stats.Value, merged bool) {
 	sides := [2]Sampled{a, b}
 	for i, s := range sides {
-		if values[i] = s.Values; s.reusing != nil && len(s.Values) > 0 {
+		values[i] = s.Values
+		if s.reusing != nil && len(s.Values) > 0 {
 			values[i] = comparison.PerCluster(s.Values, s.reusing, ClustersOf(sides[1-i].reusing))
 			merged = merged || len(values[i]) < len(s.Values)
 		}

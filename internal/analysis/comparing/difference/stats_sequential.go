@@ -20,11 +20,15 @@ import (
 // the experiment uses the same significance level.
 func TestsPerPair(d *workload.Definition, l *load.Load, threads int) int {
 	answers := d.Answers()
-	all, asked, grouped, phases := 0, 0, false, map[string]bool{}
+	all := 0
+	asked := 0
+	grouped := false
+	phases := map[string]bool{}
 	for _, clients := range target.ClientsOf(l, threads) {
 		grouped = grouped || clients.Group != ""
 		for _, op := range clients.Ops {
-			if all++; answers.Of(clients.Phase, op) {
+			all++
+			if answers.Of(clients.Phase, op) {
 				asked, phases[clients.Phase] = asked+1, true
 			}
 		}

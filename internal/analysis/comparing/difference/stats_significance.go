@@ -53,7 +53,9 @@ func (c *Cell) respectCeilings() {
 		return
 	}
 	c.Difference.Low, c.Difference.High, c.Adjusted = math.Inf(-1), math.Inf(1), math.NaN()
-	c.Outcome, c.Verdict, c.RepeatsNeeded = finding.Inconclusive, Same, 0
+	c.Outcome = finding.Inconclusive
+	c.Verdict = Same
+	c.RepeatsNeeded = 0
 }
 
 // respectCeilings withdraws the sequential decision that a pair is equal, if a higher ceiling
@@ -66,7 +68,9 @@ func (d Deciding) respectCeilings(look *Look, w *comparison.Workload, m comparis
 		return r.Phase == look.Phase && r.Position >= 0 && r.Position < len(d.Sides) && (d.Sides[r.Position] == p.A || d.Sides[r.Position] == p.B)
 	})
 	if comparison.CeilingOf(m, rows).Reached {
-		look.Decision, look.Difference, look.NoData = Undecided, nil, "a rate search ended at its ceiling"
+		look.Decision = Undecided
+		look.Difference = nil
+		look.NoData = "a rate search ended at its ceiling"
 	}
 }
 
@@ -171,7 +175,8 @@ func judgeFamily(cells []Compared, rate float64) {
 			level = rate / float64(tests) // what the first look spent is known only for a fixed level
 		}
 		c.Adjusted = p
-		if c.conclude(level); extended {
+		c.conclude(level)
+		if extended {
 			c.Adjusted = min(1, c.Difference.P*comparison.Significance/(1-c.Confidence))
 		}
 	}
@@ -180,7 +185,8 @@ func judgeFamily(cells []Compared, rate float64) {
 // conclude computes the interval at a significance level, and the verdict that follows.
 func (c Compared) conclude(level float64) {
 	d := c.Difference
-	if level = c.looks().Level(d, level); c.Adaptive > 0 {
+	level = c.looks().Level(d, level)
+	if c.Adaptive > 0 {
 		level = c.levelPerLook(level)
 	}
 	switch {

@@ -127,7 +127,9 @@ func (a *analysis) stateOfProbe(revision int) State {
 	}
 	position, standardError := a.position(revision)
 	df := a.noise.df
-	state, near, far := LikeGood, position, 1-position
+	state := LikeGood
+	near := position
+	far := 1 - position
 	if position > 0.5 {
 		state, near, far = LikeBad, far, near
 	}
@@ -173,9 +175,13 @@ func (a *analysis) level(revision int) Revision {
 	middle := estimateOf(a.each(rounds, func(v [3]float64) float64 { return (v[0] + v[1]) / 2 })).mean
 	switch revision {
 	case 0:
-		column, e.mean, e.variance = 0, -e.mean/2, e.variance/4
+		column = 0
+		e.mean = -e.mean / 2
+		e.variance = e.variance / 4
 	case a.last:
-		column, e.mean, e.variance = 1, e.mean/2, e.variance/4
+		column = 1
+		e.mean = e.mean / 2
+		e.variance = e.variance / 4
 	default:
 		rounds, e = a.probes[revision], a.pooledOffset(revision)
 	}

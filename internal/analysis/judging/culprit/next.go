@@ -107,7 +107,8 @@ func (a *analysis) probe(revision int) Step {
 func (a *analysis) nearest(from, direction int, state State) int {
 	i := from
 	for i+direction >= 0 && i+direction <= a.last {
-		if i += direction; a.state(i) == state && a.original[i] != a.original[from] {
+		i += direction
+		if a.state(i) == state && a.original[i] != a.original[from] {
 			break
 		}
 	}
@@ -135,7 +136,8 @@ func (a *analysis) nextProbe(p pair) (revision int, found bool) {
 		if rounds > 0 {
 			return i, true
 		}
-		if stretch++; stretch > longest {
+		stretch++
+		if stretch > longest {
 			longest, revision = stretch, i-stretch/2
 		}
 	}

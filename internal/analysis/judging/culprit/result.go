@@ -81,7 +81,9 @@ func (s *Search) Result() Standing {
 	r.Revisions = make([]Revision, s.last+1)
 	for i := range r.Revisions {
 		r.Revisions[i] = a.level(s.original[i])
-		r.Revisions[i].State, r.Revisions[i].Skipped, r.Revisions[i].SameAs = a.state(i), s.skipped[s.original[i]], s.original[i]
+		r.Revisions[i].State = a.state(i)
+		r.Revisions[i].Skipped = s.skipped[s.original[i]]
+		r.Revisions[i].SameAs = s.original[i]
 	}
 	return r
 }

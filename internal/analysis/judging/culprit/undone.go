@@ -100,7 +100,9 @@ func (a *analysis) nextCheck(p pair) (revision int, found bool) {
 			stretch = 0
 		}
 		if stretch > longest {
-			longest, revision, found = stretch, i-stretch/2, true
+			longest = stretch
+			revision = i - stretch/2
+			found = true
 		}
 	}
 	return revision, found

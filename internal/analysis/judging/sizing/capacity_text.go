@@ -201,7 +201,9 @@ func (c *Capacity) describeGrowth(m CapacityMeasure) []string {
 	if len(worst) == 0 {
 		return nil
 	}
-	first, last, top := sizes[0], sizes[len(sizes)-1], worst[len(worst)-1]
+	first := sizes[0]
+	last := sizes[len(sizes)-1]
+	top := worst[len(worst)-1]
 	text := fmt.Sprintf("%s is %s at %s", format.Capitalize(m.Name), m.Format(top), c.Size(last))
 	if len(worst) < search.FewestForGrowth {
 		return []string{text + "."}

@@ -111,7 +111,9 @@ func ReadRuns(ctx context.Context, from Source, runs []*comparison.ComparedRun, 
 	if err != nil {
 		return nil, err
 	}
-	byID, byExperiment, counts := map[int64]*record.Account{}, map[int64][]record.Run{}, map[int64]bool{}
+	byID := map[int64]*record.Account{}
+	byExperiment := map[int64][]record.Run{}
+	counts := map[int64]bool{}
 	for i, a := range accounts {
 		byID[a.ID], byExperiment[a.Experiment] = &accounts[i], append(byExperiment[a.Experiment], a.Run)
 	}

@@ -172,7 +172,9 @@ func JudgeOne(
 		}
 		for _, v := range values {
 			if v.Known() && (result.Worst == nil || t.Worse(v.Value, *result.Worst)) {
-				result.Worst, result.Where, result.AtLeast = &v.Value, v.Where, v.atLeast || v.cutShort.Reason != ""
+				result.Worst = &v.Value
+				result.Where = v.Where
+				result.AtLeast = v.atLeast || v.cutShort.Reason != ""
 			}
 			d := judge.Judge(r.Evidence(t, v))
 			ofRun = judge.Worst(ofRun, d.Status)

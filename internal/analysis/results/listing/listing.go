@@ -176,7 +176,9 @@ func (e *Listed) read(ctx context.Context, from *archive.Archive, plans *planCac
 	if err != nil {
 		return err
 	}
-	e.UID, e.CreatedAt, e.Command = archived.UID, archived.CreatedAt, archived.Command
+	e.UID = archived.UID
+	e.CreatedAt = archived.CreatedAt
+	e.Command = archived.Command
 	e.Note = archived.Note
 	e.StartedAt = e.CreatedAt
 	runs, err := from.RunsOf(ctx, e.ID)

@@ -77,7 +77,9 @@ type ramp struct {
 
 // fit fits a ramp to the results [from, until) by least squares.
 func (t *trend) fit(from, first, last, until int) ramp {
-	n, length, tail := float64(until-from), float64(last-first), float64(until-last)
+	n := float64(until - from)
+	length := float64(last - first)
+	tail := float64(until - last)
 	sumX := length*(length-1)/2 + tail*length
 	sumXX := (length-1)*length*(2*length-1)/6 + tail*length*length
 	sumY := t.y[until] - t.y[from]
@@ -129,7 +131,9 @@ func (t *trend) jumps(r ramp, from, at, until int) bool {
 // than they do, by the Bayesian information criterion.
 func (t *trend) driftOf(shifts []*Shift, rule driftRule) *Shift {
 	const prior = 4 // in favour of steps, because they have causes to name
-	l, from, until := shifts[0].Line, t.rank(shifts[0].From), t.rank(shifts[len(shifts)-1].Until)
+	l := shifts[0].Line
+	from := t.rank(shifts[0].From)
+	until := t.rank(shifts[len(shifts)-1].Until)
 	if until-from <= rule.shortest {
 		return nil
 	}

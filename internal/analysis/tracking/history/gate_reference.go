@@ -316,7 +316,9 @@ func (r *replay) release(n int) {
 		return n-size > r.since && median(r.scores[n-size:n])-r.reference < r.failed-r.uncertainty(n-size, n)
 	}
 	if r.alarm == Recurring || slices.ContainsFunc(windows, better) || median(r.scores[n-clean:n]) <= r.reference {
-		r.alarm, r.growing, r.floor = NoAlarm, false, n-clean
+		r.alarm = NoAlarm
+		r.growing = false
+		r.floor = n - clean
 		for !r.beyond(r.floor - 1) {
 			r.floor--
 		}
@@ -398,7 +400,9 @@ func (r *replay) newestBad() (bad Level) {
 	var values []float64
 	for i := len(r.values) - 1; i >= r.since && len(values) < FewestInLevel; i-- {
 		if r.beyond(i) {
-			values, bad.First, bad.Last = append(values, r.values[i]), r.points[i], max(bad.Last, r.points[i])
+			values = append(values, r.values[i])
+			bad.First = r.points[i]
+			bad.Last = max(bad.Last, r.points[i])
 		}
 	}
 	bad.Results, bad.Value = len(values), median(values)

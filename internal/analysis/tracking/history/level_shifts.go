@@ -196,7 +196,9 @@ func (s *Shift) canMoveTo(at int) bool {
 // moveTo moves the shift to another point, if it can.
 func (s *Shift) moveTo(at int) {
 	if s.canMoveTo(at) {
-		s.At, s.earliest, s.latest = at, min(s.earliest, at), max(s.latest, at)
+		s.At = at
+		s.earliest = min(s.earliest, at)
+		s.latest = max(s.latest, at)
 	}
 }
 

@@ -39,7 +39,8 @@ func (h *History) placeAcceptances() {
 					} else if a.Metric != "" || at < len(s.Points)-1 {
 						continue
 					}
-					if s.Acceptances = append(s.Acceptances, placed); shown {
+					s.Acceptances = append(s.Acceptances, placed)
+					if shown {
 						continue
 					}
 					if byID[a.ID] == nil {

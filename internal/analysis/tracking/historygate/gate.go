@@ -266,7 +266,9 @@ func (g *historyGate) verdict(newest *comparison.Comparison, corrupt []compariso
 	}
 	v.Conclude(tally, finding.Verdict{OverTime: true, Suspects: len(v.Suspects)})
 	v.Summary = "No result could be judged."
-	regressed, passed, inconclusive := tally.Count(judge.Regressed), tally.Count(judge.Passed), tally.Count(judge.Inconclusive)
+	regressed := tally.Count(judge.Regressed)
+	passed := tally.Count(judge.Passed)
+	inconclusive := tally.Count(judge.Inconclusive)
 	if judged := regressed + passed + inconclusive; judged > 0 {
 		v.Summary = fmt.Sprintf("Of %s, %d regressed, %d stayed within the threshold and %d had an interval that includes it.",
 			format.Count(judged, "gated result"), regressed, passed, inconclusive)
@@ -287,7 +289,9 @@ func (g *historyGate) attempts(newest *comparison.Comparison, corrupt []comparis
 		experiment int64
 		position   int
 	}
-	a, ended, oldest := verdict.CountAttempts(newest, 0), map[slot]bool{}, int64(math.MaxInt64)
+	a := verdict.CountAttempts(newest, 0)
+	ended := map[slot]bool{}
+	oldest := int64(math.MaxInt64)
 	for _, r := range newest.SelectedRuns {
 		g.newest[r.ID], oldest = r, min(oldest, r.ID)
 		if r.State == record.Complete || r.State == record.Failed {

@@ -138,7 +138,8 @@ func waits(w *comparison.Workload) (all []Wait) {
 				sample.Sync = took
 			}
 			at := positionOf(r)
-			if samples[at] = append(samples[at], sample); len(samples[at]) == 1 {
+			samples[at] = append(samples[at], sample)
+			if len(samples[at]) == 1 {
 				cells = append(cells, r)
 			}
 		}

@@ -35,7 +35,8 @@ type tally struct {
 func (t *tally) add(ino uint64, n int) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	if t.links[ino] += n; t.links[ino] == 0 {
+	t.links[ino] += n
+	if t.links[ino] == 0 {
 		delete(t.links, ino)
 	}
 }
@@ -65,7 +66,8 @@ func (j *journal) add(c change) {
 	number := j.first + uint64(len(j.changes))
 	for _, ino := range c.about {
 		m := j.marks[ino]
-		if m.last = number; ino == c.makes {
+		m.last = number
+		if ino == c.makes {
 			m.made = number
 		}
 		j.marks[ino] = m

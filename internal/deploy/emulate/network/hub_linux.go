@@ -161,7 +161,9 @@ func (h *hub) start(c *conversation, r run, files []*os.File) (*exec.Cmd, error)
 	cmd := exec.Command("/proc/self/exe")
 	cmd.Args = append([]string{hostName, r.Clock.String(), strconv.Itoa(len(files) - 3)}, r.Args...)
 	cmd.Env, cmd.Dir = r.Env, r.Dir
-	cmd.Stdin, cmd.Stdout, cmd.Stderr = files[0], files[1], files[2]
+	cmd.Stdin = files[0]
+	cmd.Stdout = files[1]
+	cmd.Stderr = files[2]
 	cmd.ExtraFiles = append([]*os.File{theirs}, files[3:]...)
 	cmd.SysProcAttr = &syscall.SysProcAttr{Cloneflags: syscall.CLONE_NEWPID | syscall.CLONE_NEWNS}
 	return cmd, h.host(r.Host).inside(cmd.Start)

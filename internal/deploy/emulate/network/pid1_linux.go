@@ -74,7 +74,9 @@ func begin(clock, files string, args []string) (pid int, err error) {
 		return 0, err
 	}
 	cmd := exec.Command(args[0], args[1:]...)
-	cmd.Stdin, cmd.Stdout, cmd.Stderr = os.Stdin, os.Stdout, os.Stderr
+	cmd.Stdin = os.Stdin
+	cmd.Stdout = os.Stdout
+	cmd.Stderr = os.Stderr
 	more, err := strconv.Atoi(files)
 	if err != nil {
 		return 0, err

@@ -54,10 +54,14 @@ func Check(recorders []*Recorder) (result Result) {
 				continue
 			}
 			w, later := recorders[got.Value.Thread].find(got), byKey[got.Key]
-			result.Checked, result.Contended, all = result.Checked+1, result.Contended || later != nil, all+weight
+			result.Checked = result.Checked + 1
+			result.Contended = result.Contended || later != nil
+			all = all + weight
 			if since := later.after(w.Ack); since < got.Start {
 				age := got.Start - since
-				result.Stale, stale, ages = result.Stale+1, stale+weight, append(ages, weightedAge{age, weight})
+				result.Stale = result.Stale + 1
+				stale = stale + weight
+				ages = append(ages, weightedAge{age, weight})
 				if age > result.Max {
 					result.Max, result.Worst = age, Anomaly{thread, got.Start, got.Value}
 				}
@@ -66,7 +70,8 @@ func Check(recorders []*Recorder) (result Result) {
 			case !known || w.Start > seen:
 				newest[got.Key] = w.Start
 			case w.Ack < seen:
-				if result.Backward, backward = result.Backward+1, backward+weight; result.Stale == 0 {
+				result.Backward, backward = result.Backward+1, backward+weight
+				if result.Stale == 0 {
 					result.Worst = Anomaly{thread, got.Start, got.Value}
 				}
 			}
@@ -126,7 +131,8 @@ func (o overwrites) after(ack time.Duration) time.Duration {
 func ageAt(ages []weightedAge, rank float64) time.Duration {
 	slices.SortFunc(ages, func(a, b weightedAge) int { return cmp.Compare(a.age, b.age) })
 	for _, a := range ages {
-		if rank -= a.weight; rank <= 0 {
+		rank -= a.weight
+		if rank <= 0 {
 			return a.age
 		}
 	}

@@ -65,8 +65,14 @@ func New(salt uint64, writes, reads int) *Recorder {
 // Begin starts a phase, whose first write will have the given number. Unless the phase is
 // measured, the recorder only notes the writes that were not acknowledged.
 func (r *Recorder) Begin(first int64, measured bool) {
-	r.Writes, r.Reads, r.KeyLimit, r.Halvings, r.AllReads = r.Writes[:0], r.Reads[:0], math.MaxUint64, 0, 0
-	r.Settled, r.First, r.active = r.nextSettled, first, measured
+	r.Writes = r.Writes[:0]
+	r.Reads = r.Reads[:0]
+	r.KeyLimit = math.MaxUint64
+	r.Halvings = 0
+	r.AllReads = 0
+	r.Settled = r.nextSettled
+	r.First = first
+	r.active = measured
 }
 
 func (r *Recorder) keys() keysample.Choice { return keysample.Below(r.Salt, r.KeyLimit) }
@@ -117,7 +123,8 @@ func (r *Recorder) samples(start time.Duration) bool {
 func (r *Recorder) Widen(by time.Duration) {
 	for i := range r.Writes {
 		w := &r.Writes[i]
-		if w.Start -= by; w.Ack != Unacknowledged {
+		w.Start -= by
+		if w.Ack != Unacknowledged {
 			w.Ack += by
 		}
 	}

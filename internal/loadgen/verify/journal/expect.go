@@ -97,7 +97,8 @@ func (w *walk) enter(thread int) {
 // step counts a unit of work and reports whether to continue.
 func (w *walk) step() bool {
 	const between = 1 << 12
-	if w.steps++; w.steps%between == 0 && !w.proceed() {
+	w.steps++
+	if w.steps%between == 0 && !w.proceed() {
 		w.stopped = true
 	}
 	return !w.stopped

@@ -170,7 +170,8 @@ func (p *page) merge(i int, c cell) {
 			rivals = append(rivals, c)
 		}
 		p.extras += len(rivals)
-		if p.rivals[i] = rivals; len(rivals) == 0 {
+		p.rivals[i] = rivals
+		if len(rivals) == 0 {
 			delete(p.rivals, i)
 		}
 	}

@@ -56,10 +56,12 @@ func (w *walk) replay(thread int) iter.Seq[change] {
 				}
 				c := change{op: op, leases: g.Leases(op), outcome: outcome(), stage: index, write: g.LastWrite() - int64(len(keys))}
 				for i, key := range keys {
-					if c.key = key; op.Several() {
+					c.key = key
+					if op.Several() {
 						c.op = g.Step(op, i)
 					}
-					if c.write++; c.op.Effect() != sample.EffectNone && !yield(c) {
+					c.write++
+					if c.op.Effect() != sample.EffectNone && !yield(c) {
 						return
 					}
 				}

@@ -40,7 +40,8 @@ func (s *Sequence) add(prefix []byte, key string) {
 	if err != nil || !padded || key[:len(prefix)] != string(prefix) {
 		s.Malformed = key
 	}
-	if s.Closed = s.Closed || s.Malformed != "" || !hasRoom(s.Deltas); !s.Closed {
+	s.Closed = s.Closed || s.Malformed != "" || !hasRoom(s.Deltas)
+	if !s.Closed {
 		s.Deltas = binary.AppendVarint(s.Deltas, number-s.Last)
 	}
 	s.Last = number
@@ -59,7 +60,9 @@ type cursor struct {
 
 func (c *cursor) next() bool {
 	delta, size := binary.Varint(c.deltas)
-	c.deltas, c.number, c.valid = c.deltas[size:], c.number+delta, size > 0
+	c.deltas = c.deltas[size:]
+	c.number = c.number + delta
+	c.valid = size > 0
 	return c.valid
 }
 
@@ -86,7 +89,8 @@ func Duplicate(journals []*Journal) (number, compared int64) {
 		var seen [window]bool
 		for i := range cursors {
 			for c := &cursors[i]; c.valid && c.number-base < window; c.next() {
-				if compared++; seen[c.number-base] {
+				compared++
+				if seen[c.number-base] {
 					return c.number, compared
 				}
 				seen[c.number-base] = true

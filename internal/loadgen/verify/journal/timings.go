@@ -35,7 +35,8 @@ func (t *Timings) slot(number int64) *Timing {
 		if timing := &t.Slots[i]; timing.Key == 0 || timing.Key == number+1 {
 			return timing
 		}
-		if i++; i == uint64(len(t.Slots)) {
+		i++
+		if i == uint64(len(t.Slots)) {
 			i = 0
 		}
 	}

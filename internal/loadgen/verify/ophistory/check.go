@@ -137,7 +137,9 @@ func (c checker) checkKey(h history) (left int, tangled bool, refused *history) 
 func (h history) parts(minimum int) (parts []history) {
 	operations := narrowed(h)
 	slices.SortStableFunc(operations, earlier)
-	start, begin, ended := h.start, 0, int64(-1)
+	start := h.start
+	begin := 0
+	ended := int64(-1)
 	for i, o := range operations {
 		alone := o.from > ended && (i+1 == len(operations) || operations[i+1].from > o.to)
 		ended = max(ended, o.to)

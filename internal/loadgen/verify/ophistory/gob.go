@@ -40,7 +40,9 @@ func (r *Recorder) GobDecode(data []byte) error {
 		return err
 	}
 	*r = *New(c.Salt, len(c.Entries), c.Stride)
-	r.choice, r.ends, r.kept = keysample.Below(c.Salt, c.Limit), c.Ends, len(c.Entries)
+	r.choice = keysample.Below(c.Salt, c.Limit)
+	r.ends = c.Ends
+	r.kept = len(c.Entries)
 	for i, s := range c.Entries {
 		r.entries[i] = entry{s.Operation, r.choice.Hash(s.Key), copy(r.keys[i*r.stride:], s.Key)}
 	}

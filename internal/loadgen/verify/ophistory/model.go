@@ -127,7 +127,8 @@ func (c checker) search(h history, readers map[Value]int) Result {
 	model := porcupine.NondeterministicModel{
 		Init: func() []any { return []any{state{value: h.start}} },
 		Step: func(before, input, _ any) []any {
-			if steps++; steps%clockEvery == 0 {
+			steps++
+			if steps%clockEvery == 0 {
 				gaveUp = gaveUp || c.over()
 			}
 			o := input.(*operation)

@@ -54,7 +54,9 @@ func newMachine() *machine {
 }
 
 func (m *machine) clear() {
-	m.revision, m.floor, m.held = 0, 0, 0
+	m.revision = 0
+	m.floor = 0
+	m.held = 0
 	m.byKey = map[string]*entry{}
 	m.ordered = btree.NewG(32, before)
 	m.sessions = map[uint64]*sessionState{}

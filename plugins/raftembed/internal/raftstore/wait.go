@@ -45,7 +45,8 @@ func (m *machine) drop(key string, which func(*wait) bool) {
 	if !ok {
 		return
 	}
-	if waits = slices.DeleteFunc(waits, which); len(waits) == 0 {
+	waits = slices.DeleteFunc(waits, which)
+	if len(waits) == 0 {
 		delete(m.waits, key)
 		return
 	}

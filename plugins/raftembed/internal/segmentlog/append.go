@@ -64,7 +64,9 @@ func (l *Log) append(logs []*raft.Log) error {
 	if err := l.reserve(size); err != nil {
 		return err
 	}
-	at, number, stamp := l.end, l.active().number, l.stamp()
+	at := l.end
+	number := l.active().number
+	stamp := l.stamp()
 	for _, log := range logs {
 		start := len(l.buffer)
 		l.buffer = seal(appendEntry(begin(l.buffer), log), start, number, kindEntry, stamp)
@@ -131,7 +133,8 @@ func (l *Log) reserve(size int) error {
 	if size > maxRecord {
 		return fmt.Errorf("segmentlog: append of %d bytes is too large", size)
 	}
-	if l.buffer = l.buffer[:0]; cap(l.buffer) > keptBuffer {
+	l.buffer = l.buffer[:0]
+	if cap(l.buffer) > keptBuffer {
 		l.buffer = nil
 	}
 	if int64(l.end)+int64(size) <= l.options.SegmentBytes {
