@@ -1,5 +1,5 @@
 // Package answer holds the answer of `run`, `report`, `compare` and every gate, and prints it as text, as Markdown
-// and for pages. Package terminal builds it. This package imports no analysis, so it cannot recognize a case, and every
+// and for pages. Package compose builds it. This package imports no analysis, so it cannot recognize a case, and every
 // rule of the layout holds for all answers.
 package answer
 

@@ -50,11 +50,12 @@ func (t ValueTable) layouts() (steps []layout) {
 	if t.Bars && len(t.Sides) == 1 && len(t.Keys) > 0 {
 		steps = []layout{{ValueTable: t, bars: longBar}, {ValueTable: t, bars: shortBar}}
 	}
+	// Two sides are tried next to each other, and then stacked. One side is never stacked, and more than two always are.
 	for _, stacked := range slices.Compact([]bool{len(t.Sides) > 2, len(t.Sides) > 1}) {
-		for minimum := Spare; minimum <= Kept; minimum++ {
-			steps = append(steps, layout{ValueTable: t, stacked: stacked, min: minimum})
+		for minNeed := Spare; minNeed <= Kept; minNeed++ {
+			steps = append(steps, layout{ValueTable: t, stacked: stacked, min: minNeed})
 			if t.Leads {
-				steps = append(steps, layout{ValueTable: t, stacked: stacked, min: minimum, terse: true})
+				steps = append(steps, layout{ValueTable: t, stacked: stacked, min: minNeed, terse: true})
 			}
 		}
 	}
@@ -246,7 +247,11 @@ func (lay layout) columns() *document.Columns[line] {
 	heading := cmp.Or(lay.soleMetric(), "value")
 	switch {
 	case lay.stacked || len(lay.Sides) == 1:
-		c.AddText(cmp.Or(lay.By, format.If(lay.Leads, "store"), "side"), func(l line) string {
+		kind := "side"
+		if lay.Leads {
+			kind = "store"
+		}
+		c.AddText(cmp.Or(lay.By, kind), func(l line) string {
 			if !lay.stacked {
 				return ""
 			}

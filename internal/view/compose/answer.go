@@ -37,20 +37,23 @@ type Builder struct {
 }
 
 // NewBuilder prepares the answer about a comparison. `asked` has the sides that the user asked to compare, and may be nil.
-func (t Printer) NewBuilder(c *concluded.Comparison, asked []*difference.Differences) *Builder {
-	b := &Builder{Printer: t, selected: c, asked: asked, scope: t.Scope}
+func (p Printer) NewBuilder(c *concluded.Comparison, asked []*difference.Differences) *Builder {
+	b := &Builder{Printer: p, selected: c, asked: asked, scope: p.Scope}
 	if b.detailed() {
 		b.scope.Hidden = nil
 	}
 	shown := moreslices.Filter(c.Workloads, func(w *concluded.Workload) bool {
-		return !slices.Contains(b.scope.Hidden, w.Ref()) && (asked == nil || b.askedOf(w) != nil || w.SearchVerdict() != nil)
+		if slices.Contains(b.scope.Hidden, w.Ref()) {
+			return false
+		}
+		return asked == nil || b.askedOf(w) != nil || w.SearchVerdict() != nil
 	})
 	b.Comparison = c.With(shown)
 	return b
 }
 
 // detailed reports whether the answer has every workload, metric and warning.
-func (t Printer) detailed() bool { return t.More == "" }
+func (p Printer) detailed() bool { return p.More == "" }
 
 func (b *Builder) askedOf(w *concluded.Workload) *difference.Differences {
 	for _, d := range b.asked {
@@ -87,7 +90,7 @@ func (b *Builder) GridOf(s Subject) *Grid {
 	return g
 }
 
-// verdict omits the lists of results that the tables have.
+// verdict returns the verdict. If the tables show the results of a gate, the verdict does not list them again.
 func (b *Builder) verdict(grids []*Grid) document.Block {
 	if !slices.ContainsFunc(grids, func(g *Grid) bool { return g.gate != nil }) {
 		return document.Document{VerdictWithNotes(b.Verdict), tables.ThresholdsBlock(b.Verdict)}
@@ -138,7 +141,7 @@ func (b *Builder) Section(g *Grid) (s answer.Section) {
 	s.Warnings = moreslices.Filter(s.Warnings, func(n answer.Note) bool { return !g.explainsNoCell(n) })
 	s.Finding = b.finding(g)
 	var facts []string
-	if !g.statesVerdict() { // which has them
+	if !g.statesVerdict() { // otherwise the verdict states the concerns
 		facts = StateConcerns(g.Concluded)
 	}
 	if g.Sides != nil && !g.compares {
@@ -152,8 +155,8 @@ func (b *Builder) Section(g *Grid) (s answer.Section) {
 		s.Tables[i].Bars = b.Bars
 	}
 	s.Footer = g.footer(s.Tables, shown)
-	ofTables := *g // the appendix adds to g.shown
-	s.FooterOf = func(tables []answer.ValueTable) string { return ofTables.footer(tables, shown) }
+	snapshot := *g // a copy, because the appendix adds to g.shown
+	s.FooterOf = func(tables []answer.ValueTable) string { return snapshot.footer(tables, shown) }
 	s.Headline = g.Ref() + ": " + strings.TrimSpace(g.Concluded.Targets+" "+WithoutContest(g.Workload, g.Concluded).Brief)
 	s.Appendix = b.otherTables(g)
 	overTime := b.tablesOverTime(g.Whole)
@@ -180,8 +183,8 @@ func StateConcerns(s *summary.Summary) (sentences []string) {
 	return slices.Concat(sentences, s.Findings.StateAnomalies(), s.Findings.StateShortfalls())
 }
 
-func (t Printer) namedMetrics() (figures []workload.MetricName) {
-	for _, name := range moreslices.Filter(strings.Split(t.Metrics, ","), isNotEmpty) {
+func (p Printer) namedMetrics() (figures []workload.MetricName) {
+	for _, name := range moreslices.Filter(strings.Split(p.Metrics, ","), isNotEmpty) {
 		figures = append(figures, workload.MetricName(name))
 	}
 	return figures
@@ -223,7 +226,8 @@ func (b *Builder) finding(g *Grid) (sentences []string) {
 		isScaling := st.Topic == finding.Nodes.Topic() || st.Topic == finding.Threads.Topic()
 		inTable := st.Topic == finding.TopicValues || st.Topic == finding.TopicOmitted
 		inHeading := st.Topic == finding.TopicConditions && len(g.setups) == 1
-		if g.statesVerdict() && !isScaling && (!inTable && !inHeading || g.statesFinding()) {
+		isRedundant := inTable || inHeading
+		if g.statesVerdict() && !isScaling && (!isRedundant || g.statesFinding()) {
 			sentences = append(sentences, st.Text)
 		}
 	}
@@ -265,8 +269,8 @@ func (g *Grid) stateThreadWaits() string {
 	return ""
 }
 
-// tablesOverTime returns the tables that replace a workload's own. These need listed experiments, which have a
-// control store or number more than two.
+// tablesOverTime returns the tables over time that replace a workload's own tables. There are none unless the user
+// has listed the experiments. A table must cover all of them, and have a control store or more than two experiments.
 func (b *Builder) tablesOverTime(w *concluded.Workload) []*history.ResultTable {
 	if !b.scope.Listed || b.detailed() || b.Metrics != "" {
 		return nil
@@ -276,8 +280,12 @@ func (b *Builder) tablesOverTime(w *concluded.Workload) []*history.ResultTable {
 		for _, row := range t.Rows {
 			covered = append(covered, row.Experiment)
 		}
-		lacksSome := len(moreslices.Filter(comparison.ExperimentsOf(w.Selected().Runs), func(s int64) bool { return !slices.Contains(covered, s) })) > 0
-		return t.Workload == w.Ref() && !t.OfSizings() && !lacksSome && (t.Reference != "" || len(comparison.ExperimentsOf(w.Selected().Runs)) > 2)
+		selected := comparison.ExperimentsOf(w.Selected().Runs)
+		lacksSome := slices.ContainsFunc(selected, func(id int64) bool { return !slices.Contains(covered, id) })
+		if t.Workload != w.Ref() || t.OfSizings() || lacksSome {
+			return false
+		}
+		return t.Reference != "" || len(selected) > 2
 	})
 }
 
@@ -288,13 +296,15 @@ func (b *Builder) nextSteps(grids []*Grid) (steps []answer.Command) {
 		return answer.Command{Label: text, Line: escape.ShellLine(line)}
 	}
 	// The advice with the most repeats also settles the other workloads of its experiment.
-	for _, g := range slices.SortedStableFunc(slices.Values(grids), func(x, y *Grid) int { return y.Concluded.RepeatsNeeded - x.Concluded.RepeatsNeeded }) {
+	mostRepeatsFirst := func(x, y *Grid) int { return y.Concluded.RepeatsNeeded - x.Concluded.RepeatsNeeded }
+	for _, g := range slices.SortedStableFunc(slices.Values(grids), mostRepeatsFirst) {
 		s := g.Concluded
 		if g.Whole.Unfinished != nil {
 			return []answer.Command{command(g.Whole.Unfinished.Advice(), g.Whole.Unfinished.Command)}
 		}
 		isUseful := s.Command != "" || g.shown.tested || b.detailed()
-		if len(steps) == 0 && s.Advice() != "" && isUseful && g.Sides != nil && (g.isSummarized() || !ranksAxis(s)) {
+		fitsSides := g.Sides != nil && (g.isSummarized() || !ranksAxis(s))
+		if len(steps) == 0 && s.Advice() != "" && isUseful && fitsSides {
 			steps = append(steps, command(s.Advice(), s.Command))
 			if !g.shown.tested && s.LikeForLike() && !s.Findings.MakesFair && !b.detailed() {
 				steps[0].Label = "For a verdict" + format.If(s.Findings.Longer != "", ", with "+s.Findings.Longer) + ":"
@@ -317,8 +327,6 @@ func (b *Builder) nextSteps(grids []*Grid) (steps []answer.Command) {
 func (g *Grid) isWorthDrawing() bool {
 	return g.compares || g.Asked == nil && len(g.Series)+len(g.faults) > 1
 }
-
-// This file prints the tables that say what changed between experiments.
 
 // changesDocument returns the list of changes for some tables of a comparison.
 func changesDocument(c *concluded.Comparison, measured []*history.ResultTable) (doc document.Document) {

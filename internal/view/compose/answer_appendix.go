@@ -67,7 +67,7 @@ func (b *Builder) warningsOfNoSection() []string {
 	var warnings []string
 	for _, c := range b.Caveats {
 		ofNoSection := c.Workload == "" && c.Runs == 0 || len(b.selected.Workloads) == 0 && b.LeftOut != ""
-		lacksSide := c.Code == warning.WorkloadNotCompared.Code && b.hasResults(c.Strings["workload"]) // which the omissions say
+		lacksSide := c.Code == warning.WorkloadNotCompared.Code && b.hasResults(c.Strings["workload"]) // the sentence on omitted results says so too
 		if ofNoSection && (!lacksSide || b.detailed() || len(b.scope.Hidden) == 0) {
 			warnings = append(warnings, c.String())
 		}

@@ -28,7 +28,9 @@ func (g *Grid) change(at position, side int, m metric.Metric) (change answer.Cha
 	// In a setup that the first side lacks, the next one is the baseline.
 	base := max(0, slices.IndexFunc(at.setup.series, func(series []*comparison.Series) bool { return len(series) > 0 }))
 	c := at.setup.judged[keyOf(m, at.Part)]
-	if side <= base || base > 0 && !g.asLeads || c.Row == nil || c.Row.Pair(base, side) == nil || !appliesAt(at, m) || g.repeatsLead(at, m) {
+	hasBaseline := side > base && (base == 0 || g.asLeads)
+	hasPair := hasBaseline && c.Row != nil && c.Row.Pair(base, side) != nil
+	if !hasPair || !appliesAt(at, m) || g.repeatsLead(at, m) {
 		return change
 	}
 	c.Cell = c.Row.Pair(base, side)
@@ -89,7 +91,7 @@ func (g *Grid) changeOfCell(c difference.Compared, m metric.Metric) (change answ
 		change = answer.Change{Effect: cmp.Or(effect, tables.UnknownCell), Interval: interval}
 	}
 	change.Tested = !c.PairMarks().Has(comparison.TooFewRuns)
-	change.Unlike = c.PairMarks().Has(comparison.Unlike) && c.ReservedBy == "" // whose verdict names its own reason
+	change.Unlike = c.PairMarks().Has(comparison.Unlike) && c.ReservedBy == "" // otherwise the verdict names the reason
 	switch {
 	case c.ReservedBy != "":
 		change.Verdict = "set by " + c.ReservedBy
@@ -137,7 +139,7 @@ func (g *Grid) lead(c difference.Compared, m metric.Metric) answer.Change {
 func (g *Grid) leadInPoints(c difference.Compared, m metric.Metric) answer.Change {
 	d := *c.Absolute
 	ahead := g.Names[c.Versus]
-	if d.Effect > 0 == (m.Better == metric.Higher) {
+	if (d.Effect > 0) == (m.Better == metric.Higher) {
 		ahead = g.Names[c.Side]
 	}
 	if d.Effect < 0 {

@@ -216,7 +216,10 @@ func hasTooFewSamples(c answer.ValueCell) bool {
 // were left out or imported.
 func (g *Grid) describeChecks() string {
 	complete := len(g.LeftOut) == 0
-	checks := cmp.Or(strings.Join(g.Verified, "; "), format.If(!condition.HasImports(g.Runs), "nothing was verified"))
+	checks := strings.Join(g.Verified, "; ")
+	if checks == "" && !condition.HasImports(g.Runs) {
+		checks = "nothing was verified"
+	}
 	if complete && g.Concluded.Findings.Verified == len(g.Runs) && g.Concluded.Findings.Runs == len(g.Runs) {
 		checks = "verification passed"
 	}

@@ -31,13 +31,13 @@ type Grid struct {
 	faults   []comparison.Part
 
 	differs  []setupdiff.Row
-	NamedBy  []string // the keys whose values are the names
-	Names    []string // of the sides
-	compares bool     // the sides have a setup in common
-	asLeads  bool
+	NamedBy  []string               // the keys whose values are the names
+	Names    []string               // of the sides
+	compares bool                   // the sides have a setup in common
+	asLeads  bool                   // a change names the store that is ahead, instead of having a sign
 	metrics  []comparison.RunMetric // those that the sides were compared in
 	gated    map[*difference.Cells][]gate.Check
-	hasCells map[*comparison.Series]int // counts the sources that have runs of a series
+	hasCells map[*comparison.Series]int // counts the cells, each one side of one setup, that have runs of a series
 
 	unpooled concluded.Unpooled
 

@@ -190,9 +190,9 @@ func (a plantedArchive) ask(t *testing.T, q results.Query) reply {
 	testenv.Must(t, err)
 	scope, err := ScopeOf(t.Context(), a.Archive, q, r, choice)
 	testenv.Must(t, err)
-	build := func(terminal Printer) answer.Answer {
-		terminal.Scope = scope
-		return terminal.NewBuilder(tables.WithOneVerdict(r.Comparison), r.Differences).build()
+	build := func(p Printer) answer.Answer {
+		p.Scope = scope
+		return p.NewBuilder(tables.WithOneVerdict(r.Comparison), r.Differences).build()
 	}
 	short := build(Printer{More: "--notes"})
 	return reply{short, build(Printer{}), r, encoded, viewsOfAnswer(t, short)}

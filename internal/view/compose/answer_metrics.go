@@ -61,6 +61,7 @@ func (g *Grid) choose(all []answer.Column, compared []string) (choice MetricChoi
 		if g.detailed || slices.Contains(compared, c.Name) {
 			c.Need = answer.Kept
 		}
+		isDeclared := g.gate == nil && g.Answers.Declared && g.Answers.Has(workload.MetricName(c.Name))
 		switch {
 		case seen[c.Name]:
 		case c.Name == compared[0], isJudged && (g.detailed || slices.Contains(compared, c.Name)):
@@ -68,7 +69,7 @@ func (g *Grid) choose(all []answer.Column, compared []string) (choice MetricChoi
 				choice.valueAt = len(choice.beside)
 			}
 			choice.rows = append(choice.rows, c.Metric)
-		case c.Need > answer.Spare || g.Sides == nil || g.gate == nil && g.Answers.Declared && g.Answers.Has(workload.MetricName(c.Name)):
+		case c.Need > answer.Spare || g.Sides == nil || isDeclared:
 			choice.beside = append(choice.beside, c)
 		}
 		seen[c.Name] = true
@@ -93,7 +94,8 @@ func (g *Grid) operationMetrics(named []workload.MetricName) MetricChoice {
 		compared = append(compared, string(workload.FigureThroughput), string(workload.FigureP99))
 	}
 	declared := moreslices.Filter(g.Answers.Figures, func(f workload.MetricName) bool { return !metric.Of(f).AnswerOnly })
-	for _, f := range slices.Concat(named, moreslices.Filter(declared, func(f workload.MetricName) bool { return !f.OfLatency() && !metric.Of(f).Additive })) {
+	otherDeclared := moreslices.Filter(declared, func(f workload.MetricName) bool { return !f.OfLatency() && !metric.Of(f).Additive })
+	for _, f := range slices.Concat(named, otherDeclared) {
 		compared = append(compared, string(f))
 	}
 	var all []answer.Column
@@ -116,13 +118,14 @@ func (g *Grid) operationMetrics(named []workload.MetricName) MetricChoice {
 		all = append(all, answer.Column{Metric: failedRequests, Need: answer.Kept})
 	}
 	wanted := slices.Concat(declared, named, []workload.MetricName{primary, workload.FigureP50})
+	showsMax := len(g.Series) == 1 && len(g.Faults) == 0 && g.Sides == nil
 	for _, m := range metric.All() {
 		f := workload.MetricName(m.Name)
 		if f == workload.FigureThroughput || m.AnswerOnly {
 			continue
 		}
 		add(f, asked[f], asked[f] > answer.Spare)
-		add(f, answer.Spare, slices.Contains(wanted, f) || f == workload.FigureMax && len(g.Series) == 1 && len(g.Faults) == 0 && g.Sides == nil)
+		add(f, answer.Spare, slices.Contains(wanted, f) || f == workload.FigureMax && showsMax)
 	}
 	for _, f := range wanted {
 		add(f, asked[f], metric.Of(f).Server != nil)

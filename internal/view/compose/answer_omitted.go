@@ -52,7 +52,8 @@ func (b *Builder) omitted(grids []*Grid) (sentences []string) {
 		}
 	}
 	if len(left) > 0 {
-		stores := moreslices.Filter(selection.ValuesOf(left, "store"), func(s string) bool { return !slices.Contains(selection.ValuesOf(used, "store"), s) })
+		isOmitted := func(store string) bool { return !slices.Contains(selection.ValuesOf(used, "store"), store) }
+		stores := moreslices.Filter(selection.ValuesOf(left, "store"), isOmitted)
 		omitted := finding.ExperimentRuns{Experiments: inOwnArchive(comparison.ExperimentsOf(left)), Runs: len(left)}
 		runs := omitted.Besides(inOwnArchive(comparison.ExperimentsOf(used)))
 		parts = append(parts, runs+format.If(len(stores) > 0, ", including all of "+finding.List(b.selected.Names().Each(stores))))
@@ -66,7 +67,7 @@ func (b *Builder) omitted(grids []*Grid) (sentences []string) {
 	}
 	parts = moreslices.Filter(append(parts, finding.List(workloads)), isNotEmpty)
 	if len(grids) > 0 {
-		found[violatedGuarantee] = moreslices.Filter(b.scope.Violated, func(s int64) bool { return !slices.Contains(comparison.ExperimentsOf(used), s) })
+		found[violatedGuarantee] = moreslices.Filter(b.scope.Violated, func(id int64) bool { return !slices.Contains(comparison.ExperimentsOf(used), id) })
 	}
 	if len(parts) > 0 {
 		sentences = append(sentences, "Not shown: "+strings.Join(parts, "; ")+format.If(!b.detailed(), " ("+b.More+")")+".")
@@ -97,9 +98,10 @@ func (b *Builder) experimentsBeyond(grids []*Grid) []int64 {
 			used = append(used, w.Runs...)
 		}
 	}
-	return moreslices.Filter(b.selected.Experiments(), func(s int64) bool { return !slices.Contains(comparison.ExperimentsOf(used), s) })
+	return moreslices.Filter(b.selected.Experiments(), func(id int64) bool { return !slices.Contains(comparison.ExperimentsOf(used), id) })
 }
 
+// inOwnArchive returns the sorted, distinct IDs that some experiments have in their own archives.
 func inOwnArchive(ids []int64) []int64 {
 	return slices.Compact(slices.Sorted(slices.Values(moreslices.Map(ids, func(id int64) int64 { return id % runchoice.BaselineOffset }))))
 }

@@ -82,7 +82,8 @@ func isEmpty(r answer.ValueRow) bool {
 func (g *Grid) table(choice MetricChoice) answer.ValueTable {
 	t := answer.ValueTable{Subject: "op", Sides: g.Names, Beside: choice.beside, ValueAt: choice.valueAt, Leads: g.asLeads, Intervals: g.detailed}
 	needsKey := func(name string) bool { return name == "none" || strings.IndexAny(name, "0123456789") == 0 }
-	if len(g.NamedBy) > 0 && g.NamedBy[0] != "store" && (!strings.HasPrefix(g.NamedBy[0], selection.LabelPrefix) || slices.ContainsFunc(g.Names, needsKey)) {
+	namedBySetting := len(g.NamedBy) > 0 && g.NamedBy[0] != "store"
+	if namedBySetting && (!strings.HasPrefix(g.NamedBy[0], selection.LabelPrefix) || slices.ContainsFunc(g.Names, needsKey)) {
 		t.By = strings.Join(moreslices.Map(g.NamedBy, selection.Short), ", ")
 	}
 	isGiven := func(r storename.Rename) bool { return slices.Contains(g.Names, r.Name) }
@@ -110,7 +111,8 @@ func (g *Grid) table(choice MetricChoice) answer.ValueTable {
 					at.setup = setup
 					// A row of its own for throughput adds nothing if it is the offered rate, or a share of the total.
 					isShare := i > 0 && at.Op != "" && !at.opensGroup && g.asLeads
-					repeatsRate := choice.omitsKeptRates && m.Additive && len(beside) == 0 && (isShare || keptRate(at))
+					mayOmit := choice.omitsKeptRates && m.Additive && len(beside) == 0
+					repeatsRate := mayOmit && (isShare || keptRate(at))
 					if !repeatsRate && g.hasRow(at, m, i < len(choice.rows), choice.rows) {
 						t.Rows = g.appendRow(t.Rows, keys, at, m, beside)
 					}
@@ -172,7 +174,7 @@ func (g *Grid) shownKeys() (keys []string) {
 			last = key
 		}
 	}
-	return append(moreslices.Filter(keys, func(s string) bool { return s != last }), last)
+	return append(moreslices.Filter(keys, func(key string) bool { return key != last }), last)
 }
 
 func (g *Grid) valuesOf(setup *gridSetup, keys []string) []string {

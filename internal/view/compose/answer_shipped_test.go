@@ -36,9 +36,9 @@ func TestLawTheTableAnswersEveryShippedWorkload(t *testing.T) {
 }
 
 // tablesAt80 returns the tables of the first section, as a terminal of 80 columns prints them.
-func tablesAt80(t *testing.T, terminal Printer, c *concluded.Comparison) string {
+func tablesAt80(t *testing.T, printer Printer, c *concluded.Comparison) string {
 	out := &fixedWidth{columns: 80}
-	for _, table := range terminal.NewBuilder(c, nil).build().Sections[0].Tables {
+	for _, table := range printer.NewBuilder(c, nil).build().Sections[0].Tables {
 		testenv.Must(t, document.Document{table.Block()}.Write(out, document.Text))
 	}
 	return out.String()

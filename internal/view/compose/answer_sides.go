@@ -46,9 +46,11 @@ func (b *Builder) SubjectOf(w *concluded.Workload, asked *difference.Differences
 	used := s.Concluded.Differences
 	whole := slices.Contains(b.scope.Whole, w.Ref())
 	// Stores without a common setup are ranked together with their settings.
-	bySettings := used != nil && len(used.By) > 1 && used.By[0] == "store" && (asked == nil || !slices.Equal(used.By, asked.By))
+	byStoreAndMore := used != nil && len(used.By) > 1 && used.By[0] == "store"
+	bySettings := byStoreAndMore && (asked == nil || !slices.Equal(used.By, asked.By))
+	hasGate := b.Verdict != nil && b.Verdict.Gate != nil
 	switch {
-	case s.Asked != nil && b.Verdict != nil && b.Verdict.Gate != nil && (b.Verdict.Experiment == 0 || s.Asked != asked):
+	case s.Asked != nil && hasGate && (b.Verdict.Experiment == 0 || s.Asked != asked):
 		s.Sides = s.Asked
 		s.gate = b.Verdict
 	case asked != nil && (whole || len(asked.Explanations) > 0):
@@ -116,16 +118,18 @@ func defaultSides(w *concluded.Workload) []string {
 	if stores > 1 {
 		return []string{"store"}
 	}
-	axes := moreslices.Filter(w.Keys, func(key string) bool { return condition.IsAxis(key) })
+	axes := moreslices.Filter(w.Keys, condition.IsAxis)
 	points := selection.GroupBy(runs, axes...)
 	varied := moreslices.Filter(points, func(g selection.Group[*comparison.ComparedRun]) bool { return len(g.Rows) != 1 })
 	if 2*len(varied) <= len(points) {
 		return nil
 	}
-	settings := moreslices.Filter(w.Keys, func(s string) bool { return !condition.IsAxis(s) })
-	for _, key := range slices.Backward(slices.Concat([]string{setupKey}, moreslices.Filter(settings, func(s string) bool { return s != setupKey }))) {
-		fewer := moreslices.Filter(settings, func(s string) bool { return s != key })
-		if len(selection.GroupBy(runs, slices.Concat(axes, fewer)...)) == len(runs) { // the others imply it
+	settings := moreslices.Filter(w.Keys, func(key string) bool { return !condition.IsAxis(key) })
+	// Drop each setting that the others imply. The setup's label is tried last, so it is the most likely to stay.
+	others := moreslices.Filter(settings, func(key string) bool { return key != setupKey })
+	for _, key := range slices.Backward(slices.Concat([]string{setupKey}, others)) {
+		fewer := moreslices.Filter(settings, func(other string) bool { return other != key })
+		if len(selection.GroupBy(runs, slices.Concat(axes, fewer)...)) == len(runs) {
 			settings = fewer
 		}
 	}

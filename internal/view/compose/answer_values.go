@@ -212,12 +212,14 @@ func (g *Grid) explainValue(v *answer.Value, s *comparison.Series, at position, 
 	isImpact := m.Scope == metric.Fault && m.Actions == nil && !slices.Contains(unaffected, m.Name)
 	isRate := m.Name == string(workload.FigureThroughput) || m.Name == string(workload.FigurePerThread)
 	waitedOnly := !slices.ContainsFunc(s.Rows, func(r *comparison.Row) bool { return !r.LacksFailoverIn(at.Phase) })
-	if isImpact && v.N == 0 && f.LacksFailover() || isRate && waitedOnly {
+	lacksImpact := isImpact && v.N == 0 && f.LacksFailover()
+	if lacksImpact || isRate && waitedOnly {
 		v.Estimate = stats.Estimate{}
 		v.Instead = finding.NoFailoverCell
 	}
 	o := s.Operation(at.Part)
-	if v.N == 0 && m.Group == metric.Latency && o != nil && o.Latency != nil && o.Rows[0].Origin == nil {
+	lacksLatency := v.N == 0 && m.Group == metric.Latency
+	if lacksLatency && o != nil && o.Latency != nil && o.Rows[0].Origin == nil { // it was measured, but had too few samples
 		v.Instead = tables.UnknownCell
 	}
 	if limit := o.NotTakenOverWithin(); limit > 0 && (m.Group == metric.Latency || m.Group == metric.ServiceTime) {

@@ -80,9 +80,11 @@ func (g *Grid) mark(n tables.Note, shown []*comparison.Series) string {
 		parts = g.Parts
 	}
 	for _, s := range shown {
+		// If several cells share a series, a warning about only some of its runs may spare one of the cells.
+		maySpareCell := g.hasCells[s] > 1 && 0 < f.worst.Runs && f.worst.Runs < s.Runs
 		for _, part := range parts {
 			affected = affected || f.affects(s.Name, part)
-			spared = spared || !f.affects(s.Name, part) || g.hasCells[s] > 1 && 0 < f.worst.Runs && f.worst.Runs < s.Runs
+			spared = spared || !f.affects(s.Name, part) || maySpareCell
 		}
 	}
 	if !affected || !spared || len(g.notes) == maxMarks {
@@ -130,7 +132,9 @@ func (g *Grid) addWarnings(s *answer.Section, shown *concluded.Workload, more st
 		alert, _ := stateAlert(n, shown.Runs)
 		return alert != ""
 	}
-	notes = append(moreslices.Filter(notes, func(n tables.Note) bool { return isAlert(n) }), moreslices.Filter(notes, func(n tables.Note) bool { return !isAlert(n) })...) // in the order of their marks
+	alerts := moreslices.Filter(notes, isAlert)
+	others := moreslices.Filter(notes, func(n tables.Note) bool { return !isAlert(n) })
+	notes = append(alerts, others...) // the alerts are printed first, so they get the first marks
 	var further []string
 	for _, n := range notes {
 		worst := n.Caveats[0]
@@ -149,7 +153,9 @@ func (g *Grid) addWarnings(s *answer.Section, shown *concluded.Workload, more st
 		case g.detailed:
 		case prominence == warning.Essential || worst.Code == main:
 			s.Warnings = append(s.Warnings, answer.Note{Mark: g.mark(n, shown.Series), Text: n.Line()})
-			main = format.If(worst.Code != main, main) // unrelated warnings can share a code
+			if worst.Code == main {
+				main = "" // only the first is the main caveat, because unrelated warnings can share a code
+			}
 		case worst.Severity != record.SeverityNote:
 			further = append(further, worst.Code)
 		}

@@ -23,18 +23,18 @@ func NewHistory(h *historygate.History) History { return History{h} }
 
 // PrintHistory prints a history, and says how to see what did not fit the screen. A page
 // without a height gets every item of each list. If More is set, only the first change gets a table.
-func (t Printer) PrintHistory(w io.Writer, h History) error {
+func (p Printer) PrintHistory(w io.Writer, h History) error {
 	page, isPage := w.(document.Page)
-	return tables.WriteText(w, t.HistoryDocument(h, isPage && page.Height() == 0), t.shortenedNotice())
+	return tables.WriteText(w, p.HistoryDocument(h, isPage && page.Height() == 0), p.shortenedNotice())
 }
 
 // HistoryDocument returns a history. Its long lists have only their first items, unless `whole` is set.
-func (t Printer) HistoryDocument(h History, whole bool) document.Document {
+func (p Printer) HistoryDocument(h History, whole bool) document.Document {
 	limit := tables.ShortList
 	if whole {
 		limit = slices.Clone
 	}
-	return h.document(limit, t)
+	return h.document(limit, p)
 }
 
 // ChangeDocument returns the details of the change with a number, or nil if the history has none.
@@ -52,8 +52,8 @@ func (h History) ChangeDocument(number int) (doc document.Document) {
 }
 
 // MarkdownHistory is like [Printer.PrintHistory], in Markdown.
-func (t Printer) MarkdownHistory(w io.Writer, h History) error {
-	doc := t.HistoryDocument(h, false)
+func (p Printer) MarkdownHistory(w io.Writer, h History) error {
+	doc := p.HistoryDocument(h, false)
 	if len(h.Series) > 0 { // a job's summary is read in other time zones
 		doc.Add(document.Paragraph("Dates are in " + format.Zones(h.From, h.Until) + "."))
 	}
@@ -61,7 +61,7 @@ func (t Printer) MarkdownHistory(w io.Writer, h History) error {
 }
 
 // document returns the history. `limit` chooses the items of a list that may be long.
-func (h History) document(limit func([]string) []string, t Printer) (doc document.Document) {
+func (h History) document(limit func([]string) []string, p Printer) (doc document.Document) {
 	if h.Verdict != nil {
 		v := *h.Verdict
 		v.Regressions = limit(v.Regressions)
@@ -80,68 +80,72 @@ func (h History) document(limit func([]string) []string, t Printer) (doc documen
 	for leading < len(topics) && topics[leading].Sizings != nil {
 		leading++
 	}
-	unrepeated, onlySizings := unrepeatedWorkloads(topics)
-	onlySizings = onlySizings && leading > 0 && (len(unrepeated) == 0 || topics[0].Repeated() && !t.detailed() && h.Violation == "")
+	unrepeated, allUnrepeated := unrepeatedWorkloads(topics)
+	onlySizings := allUnrepeated && leading > 0
+	if onlySizings && len(unrepeated) > 0 { // a short answer about repeated sizings may omit the other workloads
+		onlySizings = topics[0].Repeated() && !p.detailed() && h.Violation == ""
+	}
 	if onlySizings {
 		notes := h.Notes
 		if len(unrepeated) > 0 {
-			notes = append(notes, "Not shown, because nothing was measured twice: "+format.JoinFew(unrepeated, ", ")+" ("+t.More+").")
+			notes = append(notes, "Not shown, because nothing was measured twice: "+format.JoinFew(unrepeated, ", ")+" ("+p.More+").")
 		}
-		doc.Add(t.sizingTopics(topics, len(h.OverTime.Sizings()) > 1), optionalList(answer.RankFurtherFindings, "", notes))
-		return append(doc, t.plotAdvice(topics[0].Repeated()))
+		doc.Add(p.sizingTopics(topics, len(h.OverTime.Sizings()) > 1), optionalList(answer.RankFurtherFindings, "", notes))
+		return append(doc, p.plotAdvice(topics[0].Repeated()))
 	}
-	doc.Add(t.sizingTopics(topics[:leading], true))
+	doc.Add(p.sizingTopics(topics[:leading], true))
 	if leading > 0 {
 		doc.Add(document.Heading(2, "Other workloads"))
 	}
 	all := h.OverTime.ByFirstChange()
-	list := ChangeList{h.List(nil), h.History, t.detailed()}
+	list := ChangeList{h.List(nil), h.History, p.detailed()}
 	doc.Add(document.Paragraph(h.Headline + "."))
 	if h.Violation != "" {
 		doc.Add(document.Warnings(h.Violation + "."))
 	}
 	doc.Add(list.document())
-	if command := list.command(); command != "" && !t.detailed() {
+	if command := list.command(); command != "" && !p.detailed() {
 		doc.Add(optional(answer.RankNextStep, document.Command(command)))
 	}
 	first := h.firstResults()
 	if len(first) > 0 && h.Verdict == nil {
 		doc.Add(first)
-	} else if t.detailed() || len(list.Entries)+len(list.Ends) == 0 {
+	} else if p.detailed() || len(list.Entries)+len(list.Ends) == 0 {
 		doc.Add(optionalList(answer.RankTable, "Results so far:", limit(h.Values)))
 	}
 	measured := moreslices.Filter(all, func(t *history.ResultTable) bool { return !t.OfSizings() })
-	for i := 0; t.detailed() && i < len(measured); i++ {
+	for i := 0; p.detailed() && i < len(measured); i++ {
 		doc.Add(columnsBlock(tables.Timeline(measured[i], storename.Sides{})), document.Paragraph(tables.OverTimeCaption(measured[i])+"."))
 	}
+	isNoAlert := func(note string) bool { return !slices.Contains(h.Alerts(), note) }
 	doc.Add(
 		optionalList(answer.RankFindings, "Bad results that recur:", limit(h.Recurring)),
 		optionalList(answer.RankFindings, "Too recent to tell from an outlier:", limit(h.Unconfirmed)),
-		optionalList(answer.RankFindings, "", append(list.Notes(measured...), moreslices.Filter(h.Notes, func(s string) bool { return !slices.Contains(h.Alerts(), s) })...)),
+		optionalList(answer.RankFindings, "", append(list.Notes(measured...), moreslices.Filter(h.Notes, isNoAlert)...)),
 		document.Paragraph(list.Footer()),
-		t.sizingTopics(topics[leading:], true),
+		p.sizingTopics(topics[leading:], true),
 	)
-	return append(doc, t.plotAdvice(list.Period != "" && h.Verdict == nil))
+	return append(doc, p.plotAdvice(list.Period != "" && h.Verdict == nil))
 }
 
-func (t Printer) plotAdvice(useful bool) document.Block {
-	if t.Plot == "" || !useful {
+func (p Printer) plotAdvice(useful bool) document.Block {
+	if p.Plot == "" || !useful {
 		return nil
 	}
-	return optional(answer.RankNextStep, tables.SuggestionsDocument([]summary.Suggestion{{Text: "To draw it:", Command: t.Plot}}))
+	return optional(answer.RankNextStep, tables.SuggestionsDocument([]summary.Suggestion{{Text: "To draw it:", Command: p.Plot}}))
 }
 
 // sizingTopics returns those of some topics that are about sizings.
-func (t Printer) sizingTopics(topics []historygate.Topic, titled bool) (doc document.Document) {
+func (p Printer) sizingTopics(topics []historygate.Topic, titled bool) (doc document.Document) {
 	for _, topic := range topics {
 		if topic.Sizings != nil {
-			doc.Add(t.sizingsAnswer(topic.Sizings, topic.Sizings.Sentences, titled))
+			doc.Add(p.sizingsAnswer(topic.Sizings, topic.Sizings.Sentences, titled))
 		}
 	}
 	return doc
 }
 
-// unrepeatedWorkloads returns the workloads with series, or false if one of them has a history.
+// unrepeatedWorkloads names the workloads that are no sizings. It returns nil and false if any of them was repeated.
 func unrepeatedWorkloads(topics []historygate.Topic) (names []string, all bool) {
 	for _, topic := range topics {
 		if topic.Sizings == nil && topic.Repeated() {

@@ -15,14 +15,14 @@ import (
 )
 
 // experimentNotes returns the leading notes, or all notes in the full output.
-func (t Printer) experimentNotes(c *concluded.Comparison, omitted []int64) document.Block {
-	if t.More == "" {
+func (p Printer) experimentNotes(c *concluded.Comparison, omitted []int64) document.Block {
+	if p.detailed() {
 		return tables.LiteralLines(tables.NoteLines(c, slices.Sorted(maps.Keys(c.ExperimentNotes))))
 	}
 	newest, earlier := tables.NotedExperiments(c, omitted...)
 	lines := tables.NoteLines(c, newest)
 	if earlier > 0 {
-		lines = append(lines, format.Capitalize(t.askForMore())+" for the notes on earlier experiments.")
+		lines = append(lines, format.Capitalize(p.askForMore())+" for the notes on earlier experiments.")
 	}
 	return tables.LiteralLines(lines)
 }
@@ -43,19 +43,19 @@ type Printer struct {
 }
 
 // Print prints the answer. Its sides are the stores, or else the settings that vary.
-func (t Printer) Print(w io.Writer, c *concluded.Comparison) error {
-	return t.Document(c, nil, false).Write(w, document.Text)
+func (p Printer) Print(w io.Writer, c *concluded.Comparison) error {
+	return p.Document(c, nil, false).Write(w, document.Text)
 }
 
 // PrintWithTargets is like [Printer.Print], and adds the table of [tables.PrintTargets].
-func (t Printer) PrintWithTargets(w io.Writer, c *concluded.Comparison) error {
-	return t.Document(c, nil, true).Write(w, document.Text)
+func (p Printer) PrintWithTargets(w io.Writer, c *concluded.Comparison) error {
+	return p.Document(c, nil, true).Write(w, document.Text)
 }
 
 // PrintDecided prints the results of an experiment that ran until it was decided, followed by
 // its interim analyses.
-func (t Printer) PrintDecided(w io.Writer, c *concluded.Comparison, d *Decisions) error {
-	err := t.Print(w, c)
+func (p Printer) PrintDecided(w io.Writer, c *concluded.Comparison, d *Decisions) error {
+	err := p.Print(w, c)
 	if err != nil {
 		return err
 	}
@@ -63,49 +63,51 @@ func (t Printer) PrintDecided(w io.Writer, c *concluded.Comparison, d *Decisions
 }
 
 // PrintDifferences is like [Printer.Print], for the sides of judged differences.
-func (t Printer) PrintDifferences(w io.Writer, all []*difference.Differences, c *concluded.Comparison) error {
-	return t.Document(c, all, false).Write(w, document.Text)
+func (p Printer) PrintDifferences(w io.Writer, all []*difference.Differences, c *concluded.Comparison) error {
+	return p.Document(c, all, false).Write(w, document.Text)
 }
 
 // MarkdownDifferences is like [Printer.PrintDifferences] but prints Markdown, for example for a pull request. Without
 // differences, it has the sides and the targets of [Printer.PrintWithTargets].
-func (t Printer) MarkdownDifferences(w io.Writer, all []*difference.Differences, c *concluded.Comparison) error {
-	return t.Document(c, all, all == nil).Write(w, document.Markdown)
+func (p Printer) MarkdownDifferences(w io.Writer, all []*difference.Differences, c *concluded.Comparison) error {
+	return p.Document(c, all, all == nil).Write(w, document.Markdown)
 }
 
 // Document returns the answer, or the review that takes its place, and the user's notes on the experiments.
-func (t Printer) Document(c *concluded.Comparison, asked []*difference.Differences, withTargets bool) (doc document.Document) {
+func (p Printer) Document(c *concluded.Comparison, asked []*difference.Differences, withTargets bool) (doc document.Document) {
 	c = tables.WithOneVerdict(c)
 	reviewed := c.Review != nil && asked == nil
 	if reviewed {
-		doc.Add(t.review(c))
+		doc.Add(p.review(c))
 	}
 	rest := c
 	if asked != nil && len(c.ComparedSizings) > 0 {
-		doc.Add(t.comparedSizings(c))
+		doc.Add(p.comparedSizings(c))
 		rest = c.WithoutComparedSizings()
 	}
 	var omitted []int64
-	if (!reviewed || t.detailed() || t.Metrics != "") && (rest == c || len(rest.Workloads) > 0) {
-		b := t.NewBuilder(rest, asked)
+	needsAnswer := !reviewed || p.detailed() || p.Metrics != ""
+	onlySizings := rest != c && len(rest.Workloads) == 0
+	if needsAnswer && !onlySizings {
+		b := p.NewBuilder(rest, asked)
 		b.targets = withTargets
 		doc.Add(b.build().Document(), tables.SincePrevious(c))
 		omitted = b.omittedExperiments
 	}
-	return append(doc, t.shortenedNotice(), t.experimentNotes(c, omitted))
+	return append(doc, p.shortenedNotice(), p.experimentNotes(c, omitted))
 }
 
 // askForMore tells the reader to use [Printer.More].
-func (t Printer) askForMore() string {
-	if strings.HasPrefix(t.More, `"`) {
-		return "choose " + t.More
+func (p Printer) askForMore() string {
+	if strings.HasPrefix(p.More, `"`) {
+		return "choose " + p.More
 	}
-	return "add " + t.More
+	return "add " + p.More
 }
 
 // shortenedNotice tells the reader how to see what a page had no room for.
-func (t Printer) shortenedNotice() document.Block {
-	return document.IfShortened{Block: document.Paragraph("Shortened to fit the screen: " + t.askForMore() + ", or select fewer runs.")}
+func (p Printer) shortenedNotice() document.Block {
+	return document.IfShortened{Block: document.Paragraph("Shortened to fit the screen: " + p.askForMore() + ", or select fewer runs.")}
 }
 
 func optional(rank int, block document.Block) document.Block {

@@ -50,16 +50,16 @@ func ReviewDocument(r *concluded.Review) document.Document {
 
 // StateLeftOut names the selected experiments that a review does not show, or returns "".
 func StateLeftOut(r *concluded.Review) string {
-	const maximum = 4
+	const maxCommands = 4
 	var commands []string
-	for _, id := range r.LeftOut[:min(len(r.LeftOut), maximum)] {
+	for _, id := range r.LeftOut[:min(len(r.LeftOut), maxCommands)] {
 		commands = append(commands, fmt.Sprintf("`benchctl report %d`", id))
 	}
 	if len(commands) == 0 {
 		return ""
 	}
 	text := "The table leaves out " + format.Count(len(r.LeftOut), "other experiment") + ": see " + strings.Join(commands, ", ")
-	return text + format.If(len(r.LeftOut) > maximum, ", and `benchctl experiments` for the rest") + "."
+	return text + format.If(len(r.LeftOut) > maxCommands, ", and `benchctl experiments` for the rest") + "."
 }
 
 // LeadsReview reports whether a verdict precedes the review, because no row has it.
@@ -73,7 +73,7 @@ func EndsInReview(t *history.ResultTable, r *concluded.Review) bool {
 }
 
 // review returns the review, which replaces the experiments' own answers, or precedes them in the full output.
-func (t Printer) review(c *concluded.Comparison) document.Block {
+func (p Printer) review(c *concluded.Comparison) document.Block {
 	r := c.Review
 	doubts := tables.ShortList(condition.ReviewDoubts(r, r.Finding))
 	failover := document.Paragraph(condition.StateFailoverOfReview(r))
@@ -85,7 +85,7 @@ func (t Printer) review(c *concluded.Comparison) document.Block {
 		document.Warnings(doubts...),
 	}
 	doc := document.Document{document.Headline(r.Title), opening, ReviewDocument(r), document.Paragraph(StateLeftOut(r))}
-	if t.More == "" {
+	if p.detailed() {
 		return doc
 	}
 	if r.Unfinished != nil {
@@ -102,6 +102,6 @@ func (t Printer) review(c *concluded.Comparison) document.Block {
 		commands = append(commands, fmt.Sprintf("`benchctl report %d`", id))
 	}
 	others := len(r.LeftOut) > 0 || len(c.OverTime) > 0
-	details := "details: " + strings.Join(commands, ", ") + format.If(others, ", or "+t.askForMore()+" for all experiments")
+	details := "details: " + strings.Join(commands, ", ") + format.If(others, ", or "+p.askForMore()+" for all experiments")
 	return append(doc, optional(answer.RankNextStep, document.Facts(details)))
 }

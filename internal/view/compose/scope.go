@@ -15,9 +15,9 @@ import (
 	"github.com/benchctl/benchctl/internal/view/answer"
 )
 
-// This file prepares the chosen runs for the printer of an answer. It chooses none: see [results.Result.Choose].
+// This file prepares the chosen runs for the printer of an answer. It chooses none: see [answerchoice.Choose].
 
-// ScopeOf returns the scope of the answer to a query, after [results.Result.Lead].
+// ScopeOf returns the scope of the answer to a query, after [answerchoice.Lead].
 func ScopeOf(ctx context.Context, from *archive.Archive, q results.Query, r *results.Result, choice answerchoice.Choice) (s answer.Scope, _ error) {
 	if q.Baseline != nil || len(r.Workloads) == 0 {
 		return s, nil

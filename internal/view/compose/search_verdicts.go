@@ -49,10 +49,10 @@ func DivideWorkloads(c *concluded.Comparison) (d Division) {
 // setSearchesAside returns the answers of the sizings and the capacity searches, and leaves the other workloads to
 // the builder. A sizing whose sides the user compares has no answer of its own.
 func (b *Builder) setSearchesAside() (doc document.Document) {
-	ofOthers := func(t *history.ResultTable) bool {
-		return !t.OfSizings() || slices.Contains(b.scope.Hidden, t.Workload)
+	isShownSizing := func(t *history.ResultTable) bool {
+		return t.OfSizings() && !slices.Contains(b.scope.Hidden, t.Workload)
 	}
-	doc.Add(b.sizingsDocument(moreslices.Filter(tables.OpeningOverTime(b.Comparison), func(t *history.ResultTable) bool { return !ofOthers(t) })))
+	doc.Add(b.sizingsDocument(moreslices.Filter(tables.OpeningOverTime(b.Comparison), isShownSizing)))
 	d := DivideWorkloads(b.Comparison)
 	if b.asked == nil && len(d.Sized) > 0 {
 		doc.Add(b.sizings(b.Comparison, d.Sized, d.Unsized))
@@ -67,7 +67,8 @@ func (b *Builder) setSearchesAside() (doc document.Document) {
 	}
 	doc.Add(b.searches(b.Comparison, d.searched))
 	if b.targets {
-		doc.Add(optionalTable(answer.RankNextStep, tables.TargetsBlock(moreslices.Filter(b.Targets, func(r comparison.TargetResult) bool { return !slices.Contains(d.Ranked.Targets, r) }))))
+		ofSearches := moreslices.Filter(b.Targets, func(r comparison.TargetResult) bool { return !slices.Contains(d.Ranked.Targets, r) })
+		doc.Add(optionalTable(answer.RankNextStep, tables.TargetsBlock(ofSearches)))
 	}
 	b.Comparison = d.Ranked
 	return doc
@@ -75,25 +76,25 @@ func (b *Builder) setSearchesAside() (doc document.Document) {
 
 // searches returns the verdicts of the workloads that are about a search, apart from the comparison's own
 // verdict, which precedes them. The full output adds the results of the steps, without ranking them.
-func (t Printer) searches(c *concluded.Comparison, searched []*concluded.Workload) (doc document.Document) {
+func (p Printer) searches(c *concluded.Comparison, searched []*concluded.Workload) (doc document.Document) {
 	shown := map[int64]bool{}
 	for _, w := range searched {
 		v := w.SearchVerdict()
 		if !shown[v.Experiment] && v != c.Verdict {
 			doc.Add(searchSection(c, fmt.Sprintf("Experiment %d", v.Experiment), v))
 		}
-		if !shown[v.Experiment] && (t.More == "" || len(c.SelectedOf()) == 1) {
+		if !shown[v.Experiment] && (p.detailed() || len(c.SelectedOf()) == 1) {
 			doc.Add(optionalTable(answer.RankTable, tables.CapacitySteps(v.Capacities)))
 		}
 		shown[v.Experiment] = true
 		doc.Add(optional(answer.RankFurtherFindings, document.Sentences(OtherExperiments(w, v))))
-		if t.More == "" {
+		if p.detailed() {
 			doc.Add(document.Heading(2, w.Ref()), resultsBlock(w))
 		}
 	}
 	if len(searched) < len(c.Workloads) {
 		doc.Add(document.Heading(2, "Other workloads"))
-	} else if t.More == "" {
+	} else if p.detailed() {
 		doc.Add(document.Notes(slices.Concat(c.Guarantees, c.Verified, c.Machines), slices.Concat(c.Absent, c.RunWarnings)))
 	}
 	return doc

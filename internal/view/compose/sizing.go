@@ -69,22 +69,22 @@ func SizingHeading(c *concluded.Comparison, w SizedWorkload) string {
 }
 
 // sizings returns the verdicts of sizing experiments, and the heading of any other workloads.
-func (t Printer) sizings(c *concluded.Comparison, sized []SizedWorkload, rest *concluded.Comparison) document.Block {
+func (p Printer) sizings(c *concluded.Comparison, sized []SizedWorkload, rest *concluded.Comparison) document.Block {
 	var doc document.Document
 	for _, w := range sized {
 		v := w.Judged
 		own := searchSection(c, SizingHeading(c, w), v)
-		if t.More != "" && len(v.Experiments()) == len(c.SelectedOf()) {
-			own = BriefSizing(v, t.askForMore()+" to see all steps, clients and conditions")
+		if !p.detailed() && len(v.Experiments()) == len(c.SelectedOf()) {
+			own = BriefSizing(v, p.askForMore()+" to see all steps, clients and conditions")
 		}
 		doc.Add(own, optional(answer.RankFurtherFindings, document.Sentences(OtherExperiments(w.Workload, v))))
-		if t.More == "" {
+		if p.detailed() {
 			doc.Add(tables.FailoverBlock(v.Sizing, v.Sizing.Candidates, true))
 			doc.Add(document.Paragraph(tables.DescribeSizingSteps(v.Sizing)), tables.SizingSteps(v.Sizing).KeyedBlock(2), resultsBlock(w.Workload))
 		}
 	}
 	if len(rest.Workloads) == 0 {
-		if t.More == "" {
+		if p.detailed() {
 			notes := document.Notes(slices.Concat(c.Guarantees, c.Verified, c.Machines), slices.Concat(c.Absent, c.RunWarnings))
 			doc.Add(document.Paragraph(SizingWarningsNote), notes)
 		}

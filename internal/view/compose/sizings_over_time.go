@@ -15,10 +15,10 @@ import (
 
 // sizingsDocument returns what moved between sizings, for an answer that goes on with their candidates. Only the full
 // output has each sizing's own results too.
-func (t Printer) sizingsDocument(all history.Tables) (doc document.Document) {
+func (p Printer) sizingsDocument(all history.Tables) (doc document.Document) {
 	for _, of := range all.Sizings() {
 		sentences := withTitle(of, of.Sentences, len(all) > 1)
-		if t.detailed() {
+		if p.detailed() {
 			doc.Add(sizingsTable(of, sentences))
 		} else {
 			doc.Add(document.Compact{sentences, optional(answer.RankFindings, document.Facts(of.Limits...))})
@@ -41,14 +41,14 @@ func sizingsTable(t *history.ResultTable, opening document.Block) document.Docum
 }
 
 // sizingsAnswer adds the alerts and the doubts to a table, for an answer that lacks the sizings' own verdicts.
-func (t Printer) sizingsAnswer(of *history.ResultTable, sentences []string, titled bool) document.Block {
+func (p Printer) sizingsAnswer(of *history.ResultTable, sentences []string, titled bool) document.Block {
 	var doubts []string
 	for _, row := range slices.Backward(of.Rows) {
 		for _, doubt := range row.Doubts {
 			doubts = append(doubts, format.If(len(of.Rows) > 1, "Experiment "+row.Name()+": ")+doubt)
 		}
 	}
-	if !t.detailed() {
+	if !p.detailed() {
 		doubts = tables.ShortList(doubts)
 	}
 	opening := document.Compact{withTitle(of, sentences, titled), document.Warnings(of.SizingAlerts()...)}
@@ -56,14 +56,14 @@ func (t Printer) sizingsAnswer(of *history.ResultTable, sentences []string, titl
 }
 
 // comparedSizings returns the answer for the workloads whose sides are sizings.
-func (t Printer) comparedSizings(c *concluded.Comparison) (doc document.Document) {
+func (p Printer) comparedSizings(c *concluded.Comparison) (doc document.Document) {
 	for _, s := range c.ComparedSizings {
-		doc.Add(t.sizingsAnswer(s.ResultTable, s.BeforeAndAfter(), len(c.Workloads) > 1))
+		doc.Add(p.sizingsAnswer(s.ResultTable, s.BeforeAndAfter(), len(c.Workloads) > 1))
 	}
 	advice := "To compare other metrics, add a step to each side, such as phase:" + c.ComparedSizings[0].Step + "."
-	next := document.Compact{document.Paragraph(advice + format.If(t.Plot != "", " To draw it:"))}
-	if t.Plot != "" {
-		next = append(next, document.Command(t.Plot))
+	next := document.Compact{document.Paragraph(advice + format.If(p.Plot != "", " To draw it:"))}
+	if p.Plot != "" {
+		next = append(next, document.Command(p.Plot))
 	}
 	return append(doc, optional(answer.RankNextStep, next))
 }

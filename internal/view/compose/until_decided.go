@@ -212,7 +212,7 @@ func DescribeLook(name string, pair difference.Decided) string {
 	return fmt.Sprintf("%s is inconclusive %s: %s; decided: %s", name, after, strings.Join(open, ", "), strings.Join(decided, ", "))
 }
 
-// Document returns the decisions for --json. It is nil if they are.
+// Document returns the decisions for --json. It returns nil if d is nil.
 func (d *Decisions) Document() *jsondoc.Decisions {
 	if d == nil {
 		return nil

@@ -13,14 +13,14 @@ import (
 // findingsOf returns the lists that explain a verdict, each with its heading. The regressions
 // have the verdict's summary instead. The cause of the verdict comes first.
 func findingsOf(v *verdict.Verdict) (groups []tables.Group) {
-	stated := func(target string) bool { return slices.Contains(v.Required, target) }
+	isUnstated := func(target string) bool { return !slices.Contains(v.Required, target) }
 	all := []tables.Group{
 		{Name: "Missing or unreliable results:", Notes: v.Obstacles},
 		{Name: v.Summary, Notes: v.Regressions},
 		{Name: "Significantly worse, but possibly within the threshold:", Notes: v.Suspects},
 		{Name: "Significantly worse, but without a threshold:", Notes: tables.ShortList(v.Ungated)},
 		{Name: "Failed operations, which throughput and latency exclude:", Notes: tables.ShortList(v.Failures)},
-		{Name: "Targets that were missed, or could not be judged:", Notes: moreslices.Filter(v.Missed, func(s string) bool { return !stated(s) })},
+		{Name: "Targets that were missed, or could not be judged:", Notes: moreslices.Filter(v.Missed, isUnstated)},
 		{Name: "What changed on the servers (evidence, not proof):", Notes: v.Evidence},
 	}
 	if v.Status == verdict.Regression {

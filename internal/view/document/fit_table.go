@@ -21,15 +21,15 @@ func (t Table) fit(width int) Block {
 	if totalWidth(widths) <= width {
 		return t
 	}
-	minimum := t.minWidths(widths)
+	narrowest := t.minWidths(widths)
 	keys := max(t.Keys, 1)
-	if totalWidth(minimum) <= width || len(t.Columns) <= keys {
+	if totalWidth(narrowest) <= width || len(t.Columns) <= keys {
 		return t.wrapped(width)
 	}
 	var parts Document
 	for from := keys; from < len(t.Columns); {
 		to := from + 1
-		for to < len(t.Columns) && totalWidth(slices.Concat(widths[:keys], minimum[from:to+1])) <= width {
+		for to < len(t.Columns) && totalWidth(slices.Concat(widths[:keys], narrowest[from:to+1])) <= width {
 			to++
 		}
 		parts.Add(t.columns(keys, from, to).wrapped(width))
@@ -41,23 +41,23 @@ func (t Table) fit(width int) Block {
 // minWidths returns the widths to which the columns can shrink. Numbers are never wrapped.
 func (t Table) minWidths(widths []int) []int {
 	const readable = 16
-	minimum := slices.Clone(widths)
+	narrowest := slices.Clone(widths)
 	for i, c := range t.Columns {
 		if c.Right {
 			continue
 		}
-		minimum[i] = min(widths[i], readable)
+		narrowest[i] = min(widths[i], readable)
 		texts := []string{c.Name}
 		for _, row := range t.Rows {
 			texts = append(texts, cellAt(row, i))
 		}
 		for _, text := range texts {
 			for _, word := range words(plain(text)) {
-				minimum[i] = max(minimum[i], min(widthOf(word), widths[i]))
+				narrowest[i] = max(narrowest[i], min(widthOf(word), widths[i]))
 			}
 		}
 	}
-	return minimum
+	return narrowest
 }
 
 func cellAt(row []string, column int) string {
@@ -70,11 +70,11 @@ func cellAt(row []string, column int) string {
 // wrapped narrows the widest text columns until the table fits, or none can shrink further.
 func (t Table) wrapped(width int) Table {
 	widths := t.Widths(nil)
-	minimum := t.minWidths(widths)
+	narrowest := t.minWidths(widths)
 	for totalWidth(widths) > width {
 		widest := -1
 		for i, w := range widths {
-			if w > minimum[i] && (widest < 0 || w > widths[widest]) {
+			if w > narrowest[i] && (widest < 0 || w > widths[widest]) {
 				widest = i
 			}
 		}

@@ -220,7 +220,8 @@ func words(line string) (all []string) {
 	for word := range strings.FieldsSeq(line) {
 		last := len(all) - 1
 		quoted := last >= 0 && strings.Count(all[last], "`") == 1 && len(all[last]+word) < longestQuote
-		if quoted || last >= 0 && (all[last] == "±" || slices.Contains(units, strings.TrimRight(word, ".,;:)]"))) {
+		continuesNumber := !quoted && last >= 0 && (all[last] == "±" || slices.Contains(units, strings.TrimRight(word, ".,;:)]")))
+		if quoted || continuesNumber {
 			all[last] += " " + word
 		} else {
 			all = append(all, word)
@@ -270,7 +271,8 @@ func breakCommand(text string, width int) string {
 	for word := range strings.SplitSeq(command, " ") {
 		last := len(parts) - 1
 		argument := last >= 0 && strings.HasPrefix(word, "'") && !strings.HasPrefix(parts[last], "-")
-		if last < 0 || (argument || strings.HasPrefix(word, "-")) && strings.Count(parts[last], "'")%2 == 0 {
+		mayBreak := argument || strings.HasPrefix(word, "-")
+		if last < 0 || mayBreak && strings.Count(parts[last], "'")%2 == 0 { // an odd count means that a quote is open
 			parts = append(parts, word)
 		} else {
 			parts[last] += " " + word

@@ -2,5 +2,5 @@
 //
 // Start at [New], which builds the [Page] of a [Review]. [NewAccount] builds the page of one run, and a [OnePager]
 // sums up a suite. The web UI embeds single sections, such as [SummarySection]. The tables come from packages
-// tables and terminal.
+// tables and compose.
 package page

@@ -60,14 +60,14 @@ func (r Review) method() []string {
 
 // repeated describes how often each series was run.
 func repeated(w *concluded.Workload) string {
-	minimum, maximum := w.Series[0].Runs, w.Series[0].Runs
+	minRuns, maxRuns := w.Series[0].Runs, w.Series[0].Runs
 	for _, s := range w.Series {
-		minimum, maximum = min(minimum, s.Runs), max(maximum, s.Runs)
+		minRuns, maxRuns = min(minRuns, s.Runs), max(maxRuns, s.Runs)
 	}
-	if minimum == maximum {
-		return fmt.Sprintf("%s series, each run %s.", format.Integer(len(w.Series)), times(minimum))
+	if minRuns == maxRuns {
+		return fmt.Sprintf("%s series, each run %s.", format.Integer(len(w.Series)), times(minRuns))
 	}
-	return fmt.Sprintf("%s series, each run %s to %s.", format.Integer(len(w.Series)), format.Integer(minimum), times(maximum))
+	return fmt.Sprintf("%s series, each run %s to %s.", format.Integer(len(w.Series)), format.Integer(minRuns), times(maxRuns))
 }
 
 func times(n int) string {
@@ -198,7 +198,8 @@ func (r Review) limits() []tables.Group {
 				c.Text = "unequal guarantees (listed above): no setup is called better than one with other guarantees"
 			}
 			if text := of + c.String(); !seen[text] {
-				compared, seen[text] = append(compared, text), true
+				seen[text] = true
+				compared = append(compared, text)
 			}
 		}
 	}

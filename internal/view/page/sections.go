@@ -171,7 +171,8 @@ func (r Review) results(page *Page, w *concluded.Workload) error {
 		return &taken
 	}
 	var verdicts []*Chart
-	for isVerdict := func(f Chart) bool { return f.Kind == "verdict" }; slices.ContainsFunc(figures, isVerdict); {
+	isVerdict := func(f Chart) bool { return f.Kind == "verdict" }
+	for slices.ContainsFunc(figures, isVerdict) {
 		verdicts = append(verdicts, take(isVerdict))
 	}
 	page.Sections[len(page.Sections)-1].Figure = take(func(f Chart) bool { return f.Missing == "" })

@@ -90,7 +90,8 @@ func SummarySection(c *concluded.Comparison) Section {
 		if !slices.Contains(said, summary.Targets) {
 			f.Text = strings.TrimSpace(summary.Targets + " " + f.Text)
 		}
-		s.Conclusion.Findings, invalid = append(s.Conclusion.Findings, f), append(invalid, summary.Invalid...)
+		s.Conclusion.Findings = append(s.Conclusion.Findings, f)
+		invalid = append(invalid, summary.Invalid...)
 		if summary.Caveat != nil {
 			main = append(main, *summary.Caveat)
 		}
@@ -99,7 +100,7 @@ func SummarySection(c *concluded.Comparison) Section {
 	return s
 }
 
-// conclusionOf omits the finding about the targets if it is in `said`.
+// conclusionOf converts a summary for a page. It omits the finding about the targets if `said` has it.
 func conclusionOf(s *summary.Summary, said []string) *Conclusion {
 	c := &Conclusion{
 		Findings:    []Finding{{Text: strings.Join(s.Sentences, " "), Aside: s.Guarantees}},

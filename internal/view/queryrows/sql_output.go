@@ -1,3 +1,5 @@
+// Package queryrows formats the rows of an SQL query. [WriteRows] streams them as a table, CSV, JSON or Markdown,
+// and [CollectRows] reads a limited number of them into a table for a page.
 package queryrows
 
 import (
@@ -68,15 +70,15 @@ func each(rows Rows, columns int, visit func([]any) error) error {
 	return rows.Err()
 }
 
-// maxOfCell is the maximum number of bytes that a page shows in a cell.
-const maxOfCell = 4 << 10
+// maxCellBytes is the maximum number of bytes that a page shows in a cell.
+const maxCellBytes = 4 << 10
 
 // errEnough stops the iteration once enough rows have been read.
 var errEnough = errors.New("enough")
 
-// CollectRows reads rows into a table until the table has `maximum` rows or its size reaches
+// CollectRows reads rows into a table until the table has `maxRows` rows or its size reaches
 // `bytes`. It reports whether more rows remain.
-func CollectRows(rows Rows, maximum, bytes int) (t tables.Table, more bool, err error) {
+func CollectRows(rows Rows, maxRows, bytes int) (t tables.Table, more bool, err error) {
 	names, err := rows.Columns()
 	if err != nil {
 		return t, false, err
@@ -85,14 +87,14 @@ func CollectRows(rows Rows, maximum, bytes int) (t tables.Table, more bool, err 
 		t.Columns = append(t.Columns, tables.Column{Name: name, Right: true})
 	}
 	err = each(rows, len(names), func(values []any) error {
-		if len(t.Rows) == maximum || bytes <= 0 {
+		if len(t.Rows) == maxRows || bytes <= 0 {
 			return errEnough
 		}
 		cells := make([]string, len(values))
 		for i, v := range values {
 			cells[i] = shown(v)
-			if len(cells[i]) > maxOfCell {
-				cells[i] = strings.ToValidUTF8(cells[i][:maxOfCell], "") + "…"
+			if len(cells[i]) > maxCellBytes {
+				cells[i] = strings.ToValidUTF8(cells[i][:maxCellBytes], "") + "…"
 			}
 			bytes -= len(cells[i])
 			t.Columns[i].Right = t.Columns[i].Right && (v == nil || numeral(v))

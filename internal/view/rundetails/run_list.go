@@ -96,10 +96,13 @@ func runList(lines iter.Seq[record.Line]) (tables.Table, func(row []string, l re
 	start, started := time.Time{}, format.LocalTime(time.Time{}).Format(time.DateTime)
 	return t, func(row []string, l record.Line) []string {
 		if !l.StartedAt.Equal(start) {
-			start, started = l.StartedAt, format.LocalTime(l.StartedAt).Format(time.DateTime)
+			start = l.StartedAt
+			started = format.LocalTime(l.StartedAt).Format(time.DateTime)
 		}
 		if l.Workload != previous.Workload || l.WorkloadVersion != previous.WorkloadVersion || l.Experiment != previous.Experiment {
-			previous, ref, experiment = l, l.Workload+"@"+strconv.Itoa(l.WorkloadVersion), format.Integer(l.Experiment)
+			previous = l
+			ref = l.Workload + "@" + strconv.Itoa(l.WorkloadVersion)
+			experiment = format.Integer(l.Experiment)
 		}
 		ops, failed := known(l.Ops, l.Origin), format.Integer(l.Errors)
 		if l.Uncounted {

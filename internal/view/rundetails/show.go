@@ -84,9 +84,9 @@ func ShowRun(w io.Writer, r record.Account) error {
 
 // MainResults returns the columns of the measured phases that fit a screen.
 func MainResults(r record.Account) tables.Table {
-	isWarmup := func(s record.Summary) bool { return s.Warmup }
-	r.Summaries = moreslices.Filter(r.Summaries, func(s record.Summary) bool { return !isWarmup(s) })
-	r.GroupSummaries = moreslices.Filter(r.GroupSummaries, func(s record.Summary) bool { return !isWarmup(s) })
+	isMeasured := func(s record.Summary) bool { return !s.Warmup }
+	r.Summaries = moreslices.Filter(r.Summaries, isMeasured)
+	r.GroupSummaries = moreslices.Filter(r.GroupSummaries, isMeasured)
 	all := summaries(r)
 	t := tables.Table{Rows: make([][]string, len(all.Rows))}
 	for _, name := range []string{"phase", "op", "ops/s", "failed", "p50", "p99", "max"} {
@@ -226,8 +226,8 @@ func summaries(r record.Account) tables.Table {
 		{Name: "p99.9", Right: true},
 		{Name: "max", Right: true},
 	}}
-	late := r.Origin == nil && slices.ContainsFunc(r.Summaries, func(s record.Summary) bool { return s.MeanNS != s.ServiceMeanNS })
-	if late {
+	hasServiceTimes := r.Origin == nil && slices.ContainsFunc(r.Summaries, func(s record.Summary) bool { return s.MeanNS != s.ServiceMeanNS })
+	if hasServiceTimes {
 		t.Columns = append(t.Columns,
 			tables.Column{Name: "service p50", Right: true},
 			tables.Column{Name: "p99", Right: true},
@@ -271,7 +271,7 @@ func summaries(r record.Account) tables.Table {
 			}
 			row = append(row, percentile(s, latency.percent, latency.ns))
 		}
-		if late {
+		if hasServiceTimes {
 			row = append(row, percentile(s, 50, s.ServiceP50NS), percentile(s, 99, s.ServiceP99NS), percentile(s, 0, s.ServiceMaxNS))
 		}
 		t.Rows = append(t.Rows, row)

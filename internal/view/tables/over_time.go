@@ -13,11 +13,16 @@ import (
 	"github.com/benchctl/benchctl/internal/view/document"
 )
 
-// OpeningOverTime omits the tables of experiments that merely have too few repeats, because the conclusion pools those.
+// OpeningOverTime returns the tables over time with which an answer may open. It omits the tables of experiments that
+// merely have too few repeats, because the conclusion pools those.
 func OpeningOverTime(c *concluded.Comparison) []*history.ResultTable {
 	return slices.DeleteFunc(c.OverTime.ByFirstChange(), func(t *history.ResultTable) bool {
+		if c.OverTimeOfSuite {
+			return true
+		}
 		flawed := slices.ContainsFunc(t.Rows, func(row history.Row) bool { return row.Invalid != "" || row.Incomplete })
-		return c.OverTimeOfSuite || !t.Tested() && !flawed && !t.Changed() || t.List != nil && t.List.Period == ""
+		onlyLacksRepeats := !t.Tested() && !flawed && !t.Changed()
+		return onlyLacksRepeats || t.List != nil && t.List.Period == ""
 	})
 }
 

@@ -66,12 +66,12 @@ func (all loads) common(describe func(*load.Load) string) string {
 // count states the highest number of something in any phase, if that is the same in all loads and not 0.
 func (all loads) count(noun string, in func(*load.Load, load.Phase) int) string {
 	return all.common(func(l *load.Load) string {
-		maximum := 0
+		highest := 0
 		for _, phase := range l.Phases {
-			maximum = max(maximum, in(l, phase))
+			highest = max(highest, in(l, phase))
 		}
-		if maximum > 0 {
-			return format.Count(maximum, noun)
+		if highest > 0 {
+			return format.Count(highest, noun)
 		}
 		return ""
 	})
@@ -178,10 +178,10 @@ func describeLockStorage(w *concluded.Workload) string {
 			others = append(others, r)
 		}
 	}
-	if inMemory == nil || others == nil {
-		if inMemory == nil {
-			return ""
-		}
+	if inMemory == nil {
+		return ""
+	}
+	if others == nil {
 		return text
 	}
 	for _, key := range append([]string{"store"}, w.Keys...) {
@@ -229,7 +229,7 @@ func locks(l *load.Load, phase load.Phase) (n int) {
 }
 
 // listedKeys returns the number of keys with which the largest listed directory of a shared space begins.
-func listedKeys(l *load.Load, phase load.Phase) (maximum int) {
+func listedKeys(l *load.Load, phase load.Phase) (maxKeys int) {
 	for _, group := range l.Members(1) {
 		p, _ := phase.Of(group.Name)
 		if !hasTarget(p, sample.TargetFolder) {
@@ -240,9 +240,9 @@ func listedKeys(l *load.Load, phase load.Phase) (maximum int) {
 		if p.Limit > 0 {
 			n = min(n, p.Limit)
 		}
-		maximum = max(maximum, n)
+		maxKeys = max(maxKeys, n)
 	}
-	return maximum
+	return maxKeys
 }
 
 // describeGroups gives the rate of each client group, or its threads if it has no fixed rate. It returns ""

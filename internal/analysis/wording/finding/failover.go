@@ -51,7 +51,7 @@ func (w Wait) String() string {
 		return w.ranged(Wait.String)
 	}
 	digits := 1
-	if w.Time < 950*time.Millisecond {
+	if w.Time < 950*time.Millisecond { // a longer time rounds to at least 1.0 s
 		digits = 2
 	}
 	return format.If(w.AtLeast, "> ") + strconv.FormatFloat(w.Time.Seconds(), 'f', digits, 64) + " s"
@@ -63,7 +63,7 @@ func (w Wait) Brief() string {
 		return w.ranged(Wait.Brief)
 	}
 	text := strconv.FormatFloat(w.Time.Seconds(), 'f', 1, 64)
-	if w.Time >= 9950*time.Millisecond {
+	if w.Time >= 9950*time.Millisecond { // it would round to at least 10.0
 		text = strconv.FormatFloat(w.Time.Seconds(), 'f', 0, 64)
 	}
 	if w.AtLeast {

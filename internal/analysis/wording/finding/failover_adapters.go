@@ -58,10 +58,10 @@ func (s FailingStore) labelAdapter(index int) string {
 }
 
 // shortLine makes an adapter's text fit a line of some length.
-func shortLine(text string, maximum int) string {
+func shortLine(text string, maxLength int) string {
 	letters := []rune(format.Plain(strings.Join(strings.Fields(text), " ")))
-	if len(letters) > maximum {
-		return string(letters[:maximum-1]) + "…"
+	if len(letters) > maxLength {
+		return string(letters[:maxLength-1]) + "…"
 	}
 	return string(letters)
 }

@@ -272,7 +272,10 @@ func (f LeaderFailures) Remedies() string {
 		switch {
 		case l == nil || l.Remedy == "":
 		case remedied != nil:
-			condition := cmp.Or(format.If(remedied.Caveat != l.Caveat, remedied.Caveat), "clients that only watch may wait longer")
+			condition := remedied.Caveat
+			if condition == "" || condition == l.Caveat {
+				condition = "clients that only watch may wait longer"
+			}
 			sentences = append(sentences, "For "+s.Label+", "+l.RemedyName+" means "+l.Remedy+"; "+condition+".")
 		case slices.ContainsFunc(s.recoveries(), (*Recovery).harmedOwnLibrary):
 			clients := format.Capitalize(format.If(f.HasAdapters(), driverLanguage+" ") + "clients of ")

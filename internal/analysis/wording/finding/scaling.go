@@ -1,7 +1,6 @@
 package finding
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 
@@ -94,7 +93,10 @@ func (s Scaling) pairsOf(operation string) []Pair {
 // nameOperations names the operation of all pairs, or else the subject of the setups.
 func (s Scaling) nameOperations() string {
 	first := s.Pairs[0].Operation
-	return cmp.Or(format.If(len(s.pairsOf(first)) == len(s.Pairs), first), s.Setups[0].Subject)
+	if first != "" && len(s.pairsOf(first)) == len(s.Pairs) {
+		return first
+	}
+	return s.Setups[0].Subject
 }
 
 // distinguish names a pair by its store, unless the other pair has the same, and by its operation.

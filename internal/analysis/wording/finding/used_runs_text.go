@@ -37,8 +37,8 @@ func (e ExperimentRuns) String() string {
 // Besides describes omitted runs, and says which of their experiments are partly used.
 func (e ExperimentRuns) Besides(used []int64) string {
 	isUsed := func(id int64) bool { return slices.Contains(used, id) }
-	whole := moreslices.Filter(e.Experiments, func(s int64) bool { return !isUsed(s) })
-	partly := moreslices.Filter(e.Experiments, func(id int64) bool { return isUsed(id) })
+	whole := moreslices.Filter(e.Experiments, func(id int64) bool { return !isUsed(id) })
+	partly := moreslices.Filter(e.Experiments, isUsed)
 	switch {
 	case len(partly) == 0:
 		return e.String()
@@ -50,8 +50,8 @@ func (e ExperimentRuns) Besides(used []int64) string {
 
 // NameExperiments lists a few experiments, and counts more.
 func NameExperiments(experiments []int64) string {
-	const maximum = 4
-	if len(experiments) > maximum {
+	const maxIDs = 4
+	if len(experiments) > maxIDs {
 		return format.Count(len(experiments), "experiment")
 	}
 	ids := make([]string, len(experiments))
@@ -107,8 +107,8 @@ func (b Basis) DescribeUsed() string {
 }
 
 func listOrCount(names []string, noun string) string {
-	const maximum = 3
-	if len(names) > maximum {
+	const maxNames = 3
+	if len(names) > maxNames {
 		return format.Count(len(names), noun)
 	}
 	return List(names)

@@ -105,6 +105,7 @@ func (t Targets) groups(status judge.Status) (groups []targetGroup) {
 			groups[i].stores = append(groups[i].stores, c.Store)
 		}
 	}
+	// The key is 0 for a group that covers all setups, and 1 for any other.
 	slices.SortStableFunc(groups, func(a, b targetGroup) int { return min(len(a.where), 1) - min(len(b.where), 1) })
 	return groups
 }
@@ -159,9 +160,15 @@ func (t Targets) clauses() (clauses []string) {
 	for _, v := range targetVerbs {
 		groups := t.groups(v.status)
 		for _, g := range groups[:min(len(groups), maxClauses)] {
-			targets := v.before + t.name(g.targets)
-			if slices.Equal(g.targets, last) {
-				targets = format.If(v.before == "", cmp.Or(format.If(len(last) == 1, "it"), "them"))
+			var targets string
+			switch {
+			case !slices.Equal(g.targets, last):
+				targets = v.before + t.name(g.targets)
+			case v.before != "": // the verb needs no object
+			case len(last) == 1:
+				targets = "it"
+			default:
+				targets = "them"
 			}
 			last = g.targets
 			clauses = append(clauses, join(" ", joinFewNames(g.stores), v.verbs[min(len(g.stores)-1, 1)], targets, g.where))

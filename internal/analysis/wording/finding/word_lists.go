@@ -34,8 +34,8 @@ func ListAlternatives(words []string) string {
 
 // CountRange formats the range of some counts, as in "6" or "4 to 6".
 func CountRange(counts []int) string {
-	minimum, maximum := slices.Min(counts), slices.Max(counts)
-	return format.If(minimum < maximum, format.Integer(minimum)+" to ") + format.Integer(maximum)
+	low, high := slices.Min(counts), slices.Max(counts)
+	return format.If(low < high, format.Integer(low)+" to ") + format.Integer(high)
 }
 
 func beginsWithName(text string, names []string) bool {

@@ -70,7 +70,7 @@ func WithShortLoads(rows []Row) []Row {
 			return !slices.ContainsFunc(rows, lacksIt)
 		}
 		if row.Ref != "" {
-			short[i].SetConditions(moreslices.Filter(row.Facts, func(s string) bool { return !isCommon(s) }))
+			short[i].SetConditions(moreslices.Filter(row.Facts, func(fact string) bool { return !isCommon(fact) }))
 		}
 	}
 	return short

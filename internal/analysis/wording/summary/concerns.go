@@ -40,10 +40,18 @@ func (s *Summary) hiddenRegressions(d *difference.Differences, claim finding.Set
 			all = append(all, r)
 		}
 	}
-	weight := func(r regression) int {
-		return slices.Index([]bool{r.requested && r.isLoss(), r.requested, r.isLoss(), true}, true)
+	priority := func(r regression) int {
+		switch {
+		case r.requested && r.isLoss():
+			return 0
+		case r.requested:
+			return 1
+		case r.isLoss():
+			return 2
+		}
+		return 3
 	}
-	slices.SortStableFunc(all, func(a, b regression) int { return cmp.Or(weight(a)-weight(b), cmp.Compare(b.ratio.Low, a.ratio.Low)) })
+	slices.SortStableFunc(all, func(a, b regression) int { return cmp.Or(priority(a)-priority(b), cmp.Compare(b.ratio.Low, a.ratio.Low)) })
 	for _, r := range all {
 		hidden = append(hidden, finding.Regression{
 			Result:  r.nameIn(claim),
@@ -133,5 +141,6 @@ func (r regression) relateTo(s finding.Setups) (behind float64, news bool) {
 	// The total of a mixed phase can hide an operation that separate clients run.
 	ranked := r.Primary && (!r.Table.Definition().Additive || !r.Of.Workload.Mixed())
 	// Several setups have hundreds of results, so chance findings need a stricter level.
-	return behind, main && !ranked && (differ || len(s.All) == 1 || r.Adjusted <= detailLevel)
+	credible := differ || len(s.All) == 1 || r.Adjusted <= detailLevel
+	return behind, main && !ranked && credible
 }

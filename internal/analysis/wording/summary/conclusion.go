@@ -244,11 +244,11 @@ func MostFrequent(mix []Ranking) Ranking {
 // ratios differ by no more than a random mix of operations would explain. The rankings can
 // disagree if separate clients run the operations.
 func (r Ranking) agrees(other Ranking) bool {
-	const apart = 1.15
+	const maxFactor = 1.15
 	return r.asCase().Outcome() == other.asCase().Outcome() && slices.EqualFunc(r.Entries, other.Entries, func(a, b Entry) bool {
 		if a.Ratio == nil || b.Ratio == nil {
 			return a.SideIndex == b.SideIndex && a.Ratio == b.Ratio
 		}
-		return a.SideIndex == b.SideIndex && max(a.Ratio.Value/b.Ratio.Value, b.Ratio.Value/a.Ratio.Value) <= apart
+		return a.SideIndex == b.SideIndex && max(a.Ratio.Value/b.Ratio.Value, b.Ratio.Value/a.Ratio.Value) <= maxFactor
 	})
 }

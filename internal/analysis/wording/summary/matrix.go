@@ -67,7 +67,8 @@ func overOperations(w *comparison.Workload, s *comparison.Series, f workload.Met
 		}
 	}
 	runs = comparison.RunsOf(s.Rows)
-	of, cells := make(map[*comparison.ComparedRun][]float64, len(runs)), make([]float64, len(runs)*len(units))
+	of := make(map[*comparison.ComparedRun][]float64, len(runs)) // each run's value in each unit
+	cells := make([]float64, len(runs)*len(units))               // one allocation for all runs
 	for i, r := range runs {
 		of[r] = cells[i*len(units):][:len(units)]
 	}

@@ -62,13 +62,13 @@ func byCondition(w *comparison.Workload) (parts []*comparison.Workload) {
 		return []*comparison.Workload{w}
 	}
 	for _, g := range selection.GroupBy(w.Runs, keys...) {
-		other := func(r *comparison.ComparedRun) bool {
-			return !slices.EqualFunc(keys, g.Values, func(key, value string) bool { return r.Value(key) == value })
+		inGroup := func(r *comparison.ComparedRun) bool {
+			return slices.EqualFunc(keys, g.Values, func(key, value string) bool { return r.Value(key) == value })
 		}
 		part := *w
 		part.Runs = g.Rows
-		part.Rows = moreslices.Filter(w.Rows, func(r *comparison.Row) bool { return !other(r.ComparedRun) })
-		part.Series = moreslices.Filter(w.Series, func(s *comparison.Series) bool { return !other(s.Rows[0].ComparedRun) })
+		part.Rows = moreslices.Filter(w.Rows, func(r *comparison.Row) bool { return inGroup(r.ComparedRun) })
+		part.Series = moreslices.Filter(w.Series, func(s *comparison.Series) bool { return inGroup(s.Rows[0].ComparedRun) })
 		parts = append(parts, &part)
 	}
 	slices.SortStableFunc(parts, func(a, b *comparison.Workload) int {
@@ -115,8 +115,14 @@ type Wait struct {
 func waits(w *comparison.Workload) (all []Wait) {
 	keys, m := emulatedKeys(w), w.Primary()
 	closed := m.Definition().Group == metric.Throughput
-	if len(keys) == 0 || w.Grouped() || len(w.Faults) > 0 || w.LostNodes() || !closed && !workload.MetricName(m.Name).OfLatency() ||
-		len(selection.GroupBy(comparison.OnePerConfiguration(w.Runs), append(keys, finding.MatrixKeys[:]...)...)) != len(w.Series) {
+	if len(keys) == 0 || w.Grouped() || len(w.Faults) > 0 || w.LostNodes() {
+		return nil
+	}
+	if !closed && !workload.MetricName(m.Name).OfLatency() {
+		return nil
+	}
+	combinations := selection.GroupBy(comparison.OnePerConfiguration(w.Runs), append(keys, finding.MatrixKeys[:]...)...)
+	if len(combinations) != len(w.Series) { // another setting varies too
 		return nil
 	}
 	samples, rounds := map[finding.Position][]hardware.Sample{}, map[difference.Block]int{}

@@ -31,7 +31,8 @@ func (s *Summary) opening(w *comparison.Workload) (quotes []finding.Quote, impac
 	switch {
 	case len(quotes) > 0:
 	case len(outages.Results) > 0 && w.AboutOutages():
-		fault := format.If(!slices.ContainsFunc(w.Faults, func(p comparison.Part) bool { return p.Op != w.Faults[0].Op }), w.Faults[0].Op)
+		severalKinds := slices.ContainsFunc(w.Faults, func(p comparison.Part) bool { return p.Op != w.Faults[0].Op })
+		fault := format.If(!severalKinds, w.Faults[0].Op)
 		impact = &finding.Outage{Outages: outages.After(fault)}
 		for _, period := range s.leadingPeriods(w) {
 			impact.Periods = append(impact.Periods, period.After(fault))

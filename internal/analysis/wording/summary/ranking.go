@@ -210,7 +210,8 @@ func (s *Summary) addGroupRankings(w *comparison.Workload) {
 	for _, m := range w.Primaries()[1:] {
 		if t := s.Differences.Table(m.Name); t != nil {
 			for _, r := range Rankings(s.Differences, t) {
-				r.Metric, r.Case = m.Name, fmt.Sprintf("%s (%s)", r.Case, m.Name)
+				r.Metric = m.Name
+				r.Case = fmt.Sprintf("%s (%s)", r.Case, m.Name)
 				s.Ranking = append(s.Ranking, r)
 			}
 		}

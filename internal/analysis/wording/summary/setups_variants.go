@@ -179,7 +179,13 @@ func (v *variants) describe(row *difference.Setup, m comparison.RunMetric) findi
 			unit[0].Name = []string{finding.Writes, finding.Reads}[i]
 		}
 		result := finding.SetupResult{Operations: unit}
-		result.Name = format.If(len(units) > 1, cmp.Or(format.If(len(unit) == 1, unit[0].Name), unit[0].Phase))
+		switch {
+		case len(units) == 1: // the only result needs no name
+		case len(unit) == 1:
+			result.Name = cmp.Or(unit[0].Name, unit[0].Phase)
+		default:
+			result.Name = unit[0].Phase
+		}
 		for _, s := range row.Series {
 			result.Estimates = append(result.Estimates, estimateIn(s, unit, workload.MetricName(m.Name)))
 		}

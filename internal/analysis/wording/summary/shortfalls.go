@@ -62,9 +62,13 @@ func missedRates(w *comparison.Workload) (all []finding.MissedRate) {
 			if !fellBehind {
 				continue
 			}
+			load := part.Group
+			if load == "" && len(w.Phases) > 1 {
+				load = "phase " + part.Phase
+			}
 			missed = append(missed, finding.MissedRate{
 				On:       format.If(len(w.Series) > 1, names.Series(shortName(s))),
-				Load:     cmp.Or(part.Group, format.If(len(w.Phases) > 1, "phase "+part.Phase)),
+				Load:     load,
 				Achieved: achieved,
 				Offered:  s.Load(part).Offered.Value,
 				Repeated: s.Runs > 1,

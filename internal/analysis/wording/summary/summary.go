@@ -65,7 +65,7 @@ type Summary struct {
 	// Changes lists the experiments that contradict each other, the newest first.
 	Changes []Contradiction
 	// Experiments holds the findings of the selected experiments that the conclusion does not speak
-	// for, the newest first. It is set by comparison.Comparison.Summarize.
+	// for, the newest first. It is set by concluded.Comparison.Summarize.
 	Experiments []ExperimentFinding
 	// Notes are sentences of background: how the results were measured and summarized.
 	Notes []string
@@ -90,7 +90,7 @@ type Summary struct {
 	// Limits names the resource that limited each series, where that is known. See [comparison.Series.Limit].
 	Limits      map[string]string
 	Waits       []Wait       // set if emulated latencies vary
-	Suggestions []Suggestion // set by comparison.Comparison.Summarize
+	Suggestions []Suggestion // set by concluded.Comparison.Summarize
 	// NotAtLimit names the stores whose throughput still rose at the main setup's thread count. Only an
 	// experiment that repeats until its headline is decided has it.
 	NotAtLimit []string

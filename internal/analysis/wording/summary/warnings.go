@@ -13,9 +13,9 @@ import (
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
-// This file picks the warnings of a summary, and finds what changes the meaning of a headline about the stores in a main setup.
+// This file picks the warnings of a summary, and finds what changes the meaning of its headline.
 
-// headlineSeries returns the names of the series on which such a headline rests, or nil for another headline.
+// headlineSeries names the series on which the headline rests. It returns nil unless the headline compares stores in a main setup.
 func (s *Summary) headlineSeries() []string {
 	claim := s.Findings.BySetup
 	if len(claim.Stores) < 2 {
@@ -53,13 +53,13 @@ func concernsOneRun(w *comparison.Workload, c comparison.Caveat, series []string
 	if c.Code != warning.NotSteady.Code && c.Code != warning.ThroughputRising.Code && c.Code != warning.StillImproving.Code {
 		return c.Runs == 1 && c.Severity == record.SeverityCaution
 	}
-	maximum := 0
+	maxUnsettled := 0
 	for _, g := range selection.GroupBy(w.Runs, w.Keys...) {
 		if series == nil || slices.Contains(series, selection.Name(w.Keys, g.Values)) {
-			maximum = max(maximum, comparison.CountUnsettled(g.Rows))
+			maxUnsettled = max(maxUnsettled, comparison.CountUnsettled(g.Rows))
 		}
 	}
-	return maximum == 1 || maximum == 0 && series != nil
+	return maxUnsettled == 1 || maxUnsettled == 0 && series != nil
 }
 
 // addMainLimit names a limit of the main setup other than the shared cores, or else those cores.
@@ -97,8 +97,9 @@ func (s *Summary) pickCaveats(w *comparison.Workload, caveats []comparison.Cavea
 		if concernsOneRun(w, c, nil) {
 			found.OfOneRun = append(found.OfOneRun, c.Code)
 		}
-		stated := warning.KindOf(c.Warning).Prominence == warning.Unlike || warning.UnlikeWork(c.Code) && s.Guarantees != "" ||
-			c.Code == warning.FewRepeats.Code && len(s.Ranking) > 0 // ratios have their own intervals
+		inGuarantees := warning.UnlikeWork(c.Code) && s.Guarantees != ""
+		inIntervals := c.Code == warning.FewRepeats.Code && len(s.Ranking) > 0 // ratios have their own intervals
+		stated := warning.KindOf(c.Warning).Prominence == warning.Unlike || inGuarantees || inIntervals
 		switch {
 		case c.Severity == record.SeverityInvalid && reach(c, w, parts, record.SeverityInvalid) > 0:
 			s.Invalid = append(s.Invalid, c)
