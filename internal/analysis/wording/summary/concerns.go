@@ -51,7 +51,9 @@ func (s *Summary) hiddenRegressions(d *difference.Differences, claim finding.Set
 		}
 		return 3
 	}
-	slices.SortStableFunc(all, func(a, b regression) int { return cmp.Or(priority(a)-priority(b), cmp.Compare(b.ratio.Low, a.ratio.Low)) })
+	slices.SortStableFunc(all, func(a, b regression) int {
+		return cmp.Or(priority(a)-priority(b), cmp.Compare(b.ratio.Low, a.ratio.Low))
+	})
 	for _, r := range all {
 		hidden = append(hidden, finding.Regression{
 			Result:  r.nameIn(claim),
