@@ -80,7 +80,6 @@ func (b *binder) alwaysIdle(g groupDefinition) (idle bool) {
 	return idle
 }
 
-// readThreads reads the top-level field `threads`.
 func (r *reading) readThreads(e yamlfile.Entry) {
 	switch {
 	case r.TextOf(e) != autoThreads:

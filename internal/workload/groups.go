@@ -100,7 +100,8 @@ func (r *reading) declareGroup(own phaseDefinition, entries map[string]yamlfile.
 		} else {
 			g.keys, g.keysOf = nil, r.scalar(e)
 		}
-		keep("keys", before.keys == nil && !before.keysOf.given || reflect.DeepEqual(before.canonical(), g.canonical()))
+		isFirst := before.keys == nil && !before.keysOf.given
+		keep("keys", isFirst || reflect.DeepEqual(before.canonical(), g.canonical()))
 	}
 	if e, ok := entries["values"]; ok {
 		before := *g
@@ -124,6 +125,7 @@ func (r *reading) checkGroups() {
 	before := r.Errors()
 	for _, g := range r.groups {
 		owner := r.group(g.keysOf.text)
+		inheritsValues := r.values.fields != nil || owner != nil && owner.values.fields != nil
 		switch {
 		case !g.fields["threads"].given:
 			r.Report(g.place, "group %s needs `threads`", g.name)
@@ -133,7 +135,7 @@ func (r *reading) checkGroups() {
 			r.Report(g.keysOf.place, "keys: group %s declares no keys: name the group that does", owner.name)
 		case !g.keysOf.given && g.keys == nil && r.keys == nil:
 			r.Report(g.place, "group %s needs `keys`: set it in the group, or at the top of the file", g.name)
-		case g.values.fields == nil && r.values.fields == nil && (owner == nil || owner.values.fields == nil) && r.writes(g.name):
+		case g.values.fields == nil && !inheritsValues && r.writes(g.name):
 			r.Report(g.place, "group %s writes, so it needs `values`: set it in the group, or at the top of the file", g.name)
 		}
 	}

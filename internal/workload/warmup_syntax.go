@@ -25,12 +25,12 @@ func parseAuto(text string) (autoBounds, error) {
 		return defaultBounds, nil
 	}
 	from, to, _ := strings.Cut(strings.TrimPrefix(text, Auto+":"), "-")
-	minimum, errLeast := input.Duration(from)
-	maximum, errMost := input.Duration(to)
-	if errLeast != nil || errMost != nil || minimum <= 0 || maximum < minimum {
+	shortest, errShortest := input.Duration(from)
+	longest, errLongest := input.Duration(to)
+	if errShortest != nil || errLongest != nil || shortest <= 0 || longest < shortest {
 		return autoBounds{}, fmt.Errorf("invalid automatic warm-up %q: want auto, or auto:MIN-MAX with 0 < MIN <= MAX, such as auto:10s-2m", text)
 	}
-	return autoBounds{minimum, maximum}, nil
+	return autoBounds{shortest, longest}, nil
 }
 
 func (a autoBounds) String() string {
@@ -57,5 +57,6 @@ func (b *binder) length(fs fields, phase *load.Phase) {
 	if err != nil {
 		b.fail(f.place, "%s: %v", b.what("for", f), err)
 	}
-	phase.For, phase.Auto = b.limited("for", f, bounds.max), &load.Auto{Min: bounds.min}
+	phase.For = b.limited("for", f, bounds.max)
+	phase.Auto = &load.Auto{Min: bounds.min}
 }

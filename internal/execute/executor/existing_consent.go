@@ -20,7 +20,7 @@ import (
 // called again before every run, because a cluster can gain data.
 //
 // If [protocol.Inspection.Forbidden] forbids an optional effect or phase, the run omits it. If it
-// forbids an essential effect, or if the user has not allowed a hazard, the run is rejected with a [Refused] error.
+// forbids an essential effect, or if the user has not allowed a hazard, the run is rejected with a [experiment.Refused] error.
 //
 // The plan remembers the identity that the cluster reports. If it names several clusters, admit a run on
 // each before the first one starts, so that all names of one cluster share its resources from the start.
@@ -87,7 +87,7 @@ func Admit(
 	return a, nil
 }
 
-// admit applies [Plan.Admit] to a run that is about to start on an existing cluster. It shows
+// admit applies [Admit] to a run that is about to start on an existing cluster. It shows
 // each new caveat before the run writes anything.
 func (e *execution) admit(ctx context.Context, p *prepared, plugin Plugin) error {
 	a, err := Admit(ctx, e.plan, p.run, p.description.Of(p.guarantees), plugin, p.setup)

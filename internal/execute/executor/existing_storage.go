@@ -60,7 +60,8 @@ func (r *running) executeWithinStorage(ctx context.Context, p prepared, request 
 		terms.Limit = policy.Limit
 	}
 	allowed := max(policy.Budget-r.execution.spent.Add(a, 0), 0) / int64(a.Sides())
-	terms.Spent, request.Storage = policy.Budget-allowed, &terms
+	terms.Spent = policy.Budget - allowed // the other sides' parts of the remaining budget count as spent
+	request.Storage = &terms
 
 	s := &storageSink{sink: into, announced: &r.execution.announced}
 	err := r.execute(ctx, request, s)

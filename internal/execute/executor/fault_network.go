@@ -59,7 +59,6 @@ func (l *links) separate(ctx context.Context, distance time.Duration) error {
 	return nil
 }
 
-// begin activates a network fault.
 func (l *links) begin(ctx context.Context, f *linkFault) error {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -77,11 +76,15 @@ func (l *links) end(ctx context.Context, f *linkFault) error {
 
 // apply reconfigures the links of a fault that has just begun or ended.
 func (l *links) apply(ctx context.Context, f *linkFault) error {
-	cut := map[bool][]network.Way{}
+	var cut, healed []network.Way
 	shaped := map[network.Shape][]network.Way{}
 	for _, direction := range f.directions {
 		shape, isCut := l.state(direction)
-		cut[isCut] = append(cut[isCut], direction)
+		if isCut {
+			cut = append(cut, direction)
+		} else {
+			healed = append(healed, direction)
+		}
 		shaped[shape] = append(shaped[shape], direction)
 	}
 	var errs []error
@@ -91,11 +94,11 @@ func (l *links) apply(ctx context.Context, f *linkFault) error {
 		}
 		return errors.Join(errs...)
 	}
-	if len(cut[true]) > 0 {
-		errs = append(errs, l.Cut(ctx, cut[true]...))
+	if len(cut) > 0 {
+		errs = append(errs, l.Cut(ctx, cut...))
 	}
-	if len(cut[false]) > 0 {
-		errs = append(errs, l.Heal(ctx, cut[false]...))
+	if len(healed) > 0 {
+		errs = append(errs, l.Heal(ctx, healed...))
 	}
 	return errors.Join(errs...)
 }

@@ -39,12 +39,12 @@ func (f *faults) injectInOrder(stage load.Stage, began time.Time) {
 		coming = append(coming, &scheduledFault{PlannedFault: fault, index: i, next: max(fault.At, fault.Every), turn: 1})
 	}
 	for len(coming) > 0 {
-		next := slices.MinFunc(coming, func(a, b *scheduledFault) int { return cmp.Compare(a.next, b.next) })
-		early := headStart(f.transit, stage, next.PlannedFault, f.store.names())
-		if f.store.finderFor(next.Do) != nil {
+		due := slices.MinFunc(coming, func(a, b *scheduledFault) int { return cmp.Compare(a.next, b.next) })
+		early := headStart(f.transit, stage, due.PlannedFault, f.store.names())
+		if f.store.finderFor(due.Do) != nil {
 			early += 2 * f.transit.toNodes(f.store.names()) // a round trip finds the processes
 		}
-		if !sleepUntil(f.coming, began.Add(next.next-early)) {
+		if !sleepUntil(f.coming, began.Add(due.next-early)) {
 			for _, fault := range coming {
 				if fault.turn == 1 {
 					f.skip(fault.PlannedFault, "the phase had already ended")
@@ -52,10 +52,11 @@ func (f *faults) injectInOrder(stage load.Stage, began time.Time) {
 			}
 			return
 		}
-		f.inject(stage, next)
-		next.turn, next.next = next.turn+1, next.next+next.Every
-		if next.Every == 0 || stage.For > 0 && next.next >= stage.For {
-			coming = slices.DeleteFunc(coming, func(fault *scheduledFault) bool { return fault == next })
+		f.inject(stage, due)
+		due.turn++
+		due.next += due.Every
+		if due.Every == 0 || stage.For > 0 && due.next >= stage.For {
+			coming = slices.DeleteFunc(coming, func(fault *scheduledFault) bool { return fault == due })
 		}
 	}
 }
@@ -71,7 +72,8 @@ func (f *faults) inject(stage load.Stage, fault *scheduledFault) {
 		return
 	}
 	names := f.store.names()
-	order := rand.New(rand.NewPCG(f.run.Seed, uint64(stage.Of)<<48|uint64(fault.index)<<32|uint64(fault.turn))).Perm(len(names))
+	stream := uint64(stage.Of)<<48 | uint64(fault.index)<<32 | uint64(fault.turn) // each occurrence gets its own random order
+	order := rand.New(rand.NewPCG(f.run.Seed, stream)).Perm(len(names))
 	before := fault.before
 	fault.before++
 	injectInto := func(leader string) {

@@ -77,7 +77,7 @@ func (m *serverMetrics) incident(at time.Duration, i driver.Incident) {
 
 // consecutiveWrites returns the most successful writes of one thread of which each began
 // after the previous one was acknowledged. No two of them can share an fsync.
-func (p *phaseClaims) consecutiveWrites(decoder *sample.Decoder) (maximum int) {
+func (p *phaseClaims) consecutiveWrites(decoder *sample.Decoder) (maxWrites int) {
 	var samples []sample.Sample
 	for _, chunks := range p.chunks {
 		writes, acknowledged := 0, int64(p.from)
@@ -89,9 +89,9 @@ func (p *phaseClaims) consecutiveWrites(decoder *sample.Decoder) (maximum int) {
 				}
 			}
 		}
-		maximum = max(maximum, writes)
+		maxWrites = max(maxWrites, writes)
 	}
-	return maximum
+	return maxWrites
 }
 
 // actions returns the maintenance operations that completed while the phase's server

@@ -52,7 +52,11 @@ func (r *running) inspectServers(ctx context.Context, p *prepared) error {
 	}
 	preloads := storeoption.EnvOf(p.setup)["LD_PRELOAD"] != ""
 	library, err := cluster.FsyncOverride(ctx, preloads)
-	if p.guarantees.Durability != driver.DurableMemory && (err == nil && library != "" || err != nil && preloads) {
+	overridden := library != ""
+	if err != nil { // the check failed, so any preloaded library is suspect
+		overridden = preloads
+	}
+	if overridden && p.guarantees.Durability != driver.DurableMemory {
 		p.weaken(driver.Guarantees{Durability: driver.NotKnown, HeldBy: p.guarantees.HeldBy}, "a preloaded library may have replaced fsync")
 	}
 	writer, canRecord := r.writer.(guaranteesWriter)
@@ -164,7 +168,8 @@ func (r *running) checkEvictions(ctx context.Context, p prepared) bool {
 func (p prepared) hasOpaqueSettings() bool {
 	for name, value := range p.run.Options {
 		understood := slices.ContainsFunc(p.description.Options, func(o driver.Option) bool {
-			return o.Name == name && (len(o.Allowed) > 0 || o.Type == driver.Int || o.Type == driver.Bool || o.Type == driver.Duration)
+			isTyped := o.Type == driver.Int || o.Type == driver.Bool || o.Type == driver.Duration
+			return o.Name == name && (isTyped || len(o.Allowed) > 0)
 		})
 		if value != "" && !understood {
 			return true

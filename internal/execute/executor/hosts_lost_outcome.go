@@ -52,7 +52,9 @@ func (f *storeFailures) before(broke time.Time) (crashes int, failure error) {
 	for _, c := range f.crashes {
 		if broke.Sub(c.at) > shutdownTime {
 			crashes++
-			failure = cmp.Or(failure, fmt.Errorf("%s exited: %s", c.event.Node, cmp.Or(c.event.Cause, c.event.Detail)))
+			if failure == nil {
+				failure = fmt.Errorf("%s exited: %s", c.event.Node, cmp.Or(c.event.Cause, c.event.Detail))
+			}
 		}
 	}
 	return crashes, failure

@@ -102,7 +102,9 @@ func (p *leasePhase) merged() (all protocol.LiveClientsReport) {
 	}
 	for _, r := range p.reports {
 		all.Opened, all.Missing = add(all.Opened, r.Opened), add(all.Missing, r.Missing)
-		all.Lease, all.Opening, all.Error = r.Lease, max(all.Opening, r.Opening), cmp.Or(all.Error, r.Error)
+		all.Lease = r.Lease
+		all.Opening = max(all.Opening, r.Opening)
+		all.Error = cmp.Or(all.Error, r.Error)
 		if r.Connections < 0 || all.Connections < 0 {
 			all.Connections = -1
 		} else {

@@ -47,7 +47,8 @@ func cutOffNodes(phase load.Phase, faults []record.Fault, nodes []string, pinned
 			}
 		}
 		moved := slices.ContainsFunc(faults, func(f record.Fault) bool { return f.Injected < last })
-		cut[name], all = true, all || moved || !pinned
+		cut[name] = true
+		all = all || moved || !pinned
 	}
 	return func(node int) bool { return all || node < len(nodes) && cut[nodes[node]] }
 }
@@ -69,7 +70,9 @@ func periodsOutOfReach(phase load.Phase, faults []record.Fault, lease time.Durat
 
 // blocksClients reports whether a network fault keeps renewals from arriving in time.
 func blocksClients(f load.PlannedFault, lease time.Duration) bool {
-	return f.From != load.FromNodes && (f.Do == load.Partition || f.Do == load.Loss && f.By.Share >= 0.5 || f.Do == load.Delay && f.By.Time >= lease/4)
+	heavyLoss := f.Do == load.Loss && f.By.Share >= 0.5
+	longDelay := f.Do == load.Delay && f.By.Time >= lease/4
+	return f.From != load.FromNodes && (f.Do == load.Partition || heavyLoss || longDelay)
 }
 
 // longestOutOfReach returns the longest time in which all of the nodes were out of reach.

@@ -109,7 +109,10 @@ func (r *running) archiveLimits(p prepared, servers *serverMetrics) error {
 				writePhaseValue(r.writer, record.PhaseValue{Phase: stage.Name, Name: name, Value: value})
 			}
 		}
-		unsynced = unsynced || used.wall >= shortestUsage && used.syncs.Syncs == 0 && len(stage.Faults) == 0 && mustSync(stage.Phase, p.guarantees)
+		expectsSyncs := used.wall >= shortestUsage && len(stage.Faults) == 0 && mustSync(stage.Phase, p.guarantees)
+		if expectsSyncs && used.syncs.Syncs == 0 {
+			unsynced = true
+		}
 	}
 	r.warn(quotaWarnings(r.run, loadCores, testbed.UsableCores(r.execution.environment))...)
 	if d := r.deployment.disk; d != nil {

@@ -115,9 +115,9 @@ func (t throttledPeriods) share(of time.Duration) float64 {
 	if len(t) == 0 {
 		return math.NaN()
 	}
-	var maximum int64
+	var maxPeriods int64
 	for _, count := range t {
-		maximum = max(maximum, count)
+		maxPeriods = max(maxPeriods, count)
 	}
-	return min(1, float64(maximum)*hardware.QuotaPeriod.Seconds()/of.Seconds())
+	return min(1, float64(maxPeriods)*hardware.QuotaPeriod.Seconds()/of.Seconds())
 }

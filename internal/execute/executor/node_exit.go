@@ -9,7 +9,6 @@ import (
 	"github.com/benchctl/benchctl/internal/model/warning"
 )
 
-// nodeEvent handles an event from one of the run's nodes.
 func (r *running) nodeEvent(e node.LifecycleEvent) {
 	e = r.side.onClock(e)
 	r.journal.add(e)

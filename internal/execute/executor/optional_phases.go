@@ -16,10 +16,13 @@ import (
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 )
 
-// OmitPhases returns the run without the optional phases whose faults cannot be injected into
-// its setup. A missing consent omits nothing: see [Admit]. It starts no node. `nodes` is nil
-// if the plugin's nodes are already running, and `ports` is the number of ports of each node.
-func OmitPhases(ctx context.Context, r experiment.PlannedRun, plugin protocol.Description, nodes Provisioner, setup driver.Setup, ports int) (experiment.PlannedRun, error) {
+// OmitPhases returns the run without the optional phases whose faults cannot be injected into its setup.
+// It starts no node. It does not check the user's consent, which is the job of [Admit].
+//
+// `nodes` is nil if the plugin's nodes are already running. `ports` is the number of ports of each node.
+func OmitPhases(
+	ctx context.Context, r experiment.PlannedRun, plugin protocol.Description, nodes Provisioner, setup driver.Setup, ports int,
+) (experiment.PlannedRun, error) {
 	if !slices.ContainsFunc(r.Load.Phases, func(p load.Phase) bool { return p.Optional }) {
 		return r, nil
 	}
@@ -31,7 +34,8 @@ func OmitPhases(ctx context.Context, r experiment.PlannedRun, plugin protocol.De
 			Dir: os.TempDir(), Name: "described", Setup: setup, Ports: ports, Provision: nodes.Provision, Inside: nodes, Disks: r.NeedsDisks(),
 		})
 	})
-	reduced, omitted := *r.Load, slices.Clone(r.Omitted)
+	omitted := slices.Clone(r.Omitted)
+	reduced := *r.Load
 	reduced.Phases = nil
 	for _, phase := range r.Load.Phases {
 		why, err := whyOmitted(r, phase, plugin, setup, describe)
@@ -46,27 +50,30 @@ func OmitPhases(ctx context.Context, r experiment.PlannedRun, plugin protocol.De
 	}
 	// If nothing would be measured, the phases stay and CheckFaults rejects the run.
 	if slices.ContainsFunc(reduced.Phases, func(p load.Phase) bool { return !p.Warmup }) {
-		r.Load, r.Omitted = &reduced, omitted
+		r.Load = &reduced
+		r.Omitted = omitted
 	}
 	return r, nil
 }
 
 // whyOmitted returns why a phase is omitted, or "" if it is executed.
-func whyOmitted(r experiment.PlannedRun, phase load.Phase, plugin protocol.Description, setup driver.Setup, describe func() ([]driver.Node, error)) (string, error) {
+func whyOmitted(
+	r experiment.PlannedRun, phase load.Phase, plugin protocol.Description, setup driver.Setup, describe func() ([]driver.Node, error),
+) (string, error) {
 	if !phase.Optional {
 		return "", nil
 	}
 	for _, f := range phase.Faults {
 		if why := whyNotInjectable(r, f, plugin, setup); why != "" {
-			why, _, _ = strings.Cut(why, ": ") // the remedy is to remove the fault
+			why, _, _ = strings.Cut(why, ": ") // drop the advice after the colon, because the fault is omitted anyway
 			return why, nil
 		}
 		described, err := describe()
-		if errors.Is(err, node.ErrNoDisks) {
-			if f.NeedsDisk() {
-				return err.Error(), nil
-			}
-		} else if err != nil {
+		noDisks := errors.Is(err, node.ErrNoDisks)
+		if noDisks && f.NeedsDisk() {
+			return err.Error(), nil
+		}
+		if err != nil && !noDisks { // the other faults work without disks
 			return "", err
 		}
 		if why := whyNotOnNodes(f, described, plugin, ""); why != "" {

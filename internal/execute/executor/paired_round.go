@@ -119,7 +119,8 @@ func (e *execution) executeRound(ctx context.Context, experiment int64, schedule
 		}
 		end, archiving := s.finish(ctx, began, s.failure, stopped)
 		observer.RunEnded(s.run, s.writer.ID(), end.state, time.Since(began), end.failure)
-		ends, err = append(ends, end), cmp.Or(err, archiving)
+		ends = append(ends, end)
+		err = cmp.Or(err, archiving)
 	}
 	if o, ok := observer.(DetailObserver); ok && measured {
 		o.Detail(r.took.describe(time.Since(began)))

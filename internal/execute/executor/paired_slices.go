@@ -355,8 +355,8 @@ func (sched *schedule) show(phase load.Phase, tallies []*tally) {
 	if len(measured) == 0 || time.Since(sched.shown) < statusEvery {
 		return
 	}
-	maximum := slices.MaxFunc(measured, func(a, b *tally) int { return a.run.Threads - b.run.Threads }).run.Threads
-	measured = slices.DeleteFunc(measured, func(t *tally) bool { return t.run.Threads < maximum })
+	maxThreads := slices.MaxFunc(measured, func(a, b *tally) int { return a.run.Threads - b.run.Threads }).run.Threads
+	measured = slices.DeleteFunc(measured, func(t *tally) bool { return t.run.Threads < maxThreads })
 	t := measured[sched.updates%len(measured)]
 	sched.shown = time.Now()
 	sched.updates++

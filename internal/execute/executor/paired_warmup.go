@@ -120,12 +120,12 @@ func (sched *schedule) warmUpInTurn(ctx context.Context, phase load.Phase, sides
 // clustersAtFullSpeed returns how many of the round's clusters can be under load without slowing
 // each other down.
 func (r *round) clustersAtFullSpeed() int {
-	maximum := 0
+	maxNodes := 0
 	for _, s := range r.sides {
 		if !s.prepared.deployed() || !s.run.Here() || s.run.NodeCores > 0 {
 			return 1
 		}
-		maximum = max(maximum, s.run.Nodes)
+		maxNodes = max(maxNodes, s.run.Nodes)
 	}
-	return max(1, r.cores()/(coresPerProcess*(maximum+1)))
+	return max(1, r.cores()/(coresPerProcess*(maxNodes+1))) // each cluster also has a load generator
 }

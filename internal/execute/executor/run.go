@@ -28,7 +28,6 @@ const (
 	endTimeout   = 30 * time.Second // to archive a run's end after an interrupt
 )
 
-// runOutcome is the outcome of a run.
 type runOutcome struct {
 	state   record.State
 	failure error // why it failed or is void, or nil
@@ -317,7 +316,6 @@ func (r *running) nodesLost(ctx context.Context, failure error) {
 	}
 }
 
-// request builds the run request for the plugin.
 func (r *running) request(p prepared) protocol.RunRequest {
 	l := r.execution.plan.WithClimbLimits(r.run).WithThreads(r.run.Threads)
 	return protocol.RunRequest{

@@ -9,7 +9,7 @@ import (
 // Scheduler chooses the runs of an experiment with a budget.
 type Scheduler interface {
 	// Needed returns those of the pending runs that the gate would execute if its results stayed
-	// as they are: see [WithinBudget].
+	// as they are: see [experiment.WithinBudget].
 	Needed(ctx context.Context, experiment int64, pending []experiment.PlannedRun) ([]experiment.PlannedRun, error)
 }
 

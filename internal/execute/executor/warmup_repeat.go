@@ -104,10 +104,10 @@ func checkTrends(round []*running) *earlyMeasurement {
 				continue
 			}
 			early.cause = cmp.Or(early.cause, warning.Named(r.run.String(), w).Text)
-			minimum := p.warmUp.took + min(max(p.warmUp.took+2*p.For, minAddedWarmUp), maxAddedWarmUp)
+			added := min(max(p.warmUp.took+2*p.For, minAddedWarmUp), maxAddedWarmUp)
 			for _, other := range round {
 				if other == r || !other.side.isGuest() { // every cluster gets the same chance
-					early.longer.raise(other.run, p.warmUp.name, minimum)
+					early.longer.raise(other.run, p.warmUp.name, p.warmUp.took+added)
 				}
 			}
 		}

@@ -85,9 +85,9 @@ func (p place) interferenceWarnings(s record.Surroundings, took time.Duration, e
 	cores, seconds := float64(p.environment.Cores), took.Seconds()
 	used := s.ForeignCPUSeconds / seconds
 	stolen := s.StolenCPUSeconds / seconds
-	maximum := cores * (1 + roundingError)
+	maxCores := cores * (1 + roundingError)
 	switch {
-	case used > maximum || stolen > maximum:
+	case used > maxCores || stolen > maxCores:
 		warnings = append(warnings, warning.CPUAccounting.New(warning.Cores(cores), warning.String("host", p.name)))
 	case used <= foreignBusy*cores:
 	case external:

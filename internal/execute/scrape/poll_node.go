@@ -123,7 +123,9 @@ func (t *target) scrape(ctx context.Context, all bool) bool {
 			continue
 		}
 		change, fell := s.since(before)
-		changes[name], t.totals[name], reset = change, s, reset || fell
+		changes[name] = change
+		t.totals[name] = s
+		reset = reset || fell
 	}
 	t.second.extend(t.catalog.curate(changes))
 	if t.phase != nil {

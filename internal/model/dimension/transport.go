@@ -16,7 +16,9 @@ func InProcess(g *driver.Guarantees) bool {
 
 // Encrypted reports whether the driver declared TLS, or the setup asked for it.
 func Encrypted(s *driver.Setup, g *driver.Guarantees) bool {
-	return g.TLS || s.Option("tls-ca") != "" || s.Option("tls-cert") != "" ||
-		s.Option("tls-server-name") != "" || s.Bool(driver.OptionSkipVerify) ||
-		s.External && slices.ContainsFunc(s.Endpoints, func(e string) bool { return strings.HasPrefix(e, "https://") })
+	isSet := func(option string) bool { return s.Option(option) != "" }
+	if g.TLS || isSet("tls-ca") || isSet("tls-cert") || isSet("tls-server-name") || s.Bool(driver.OptionSkipVerify) {
+		return true
+	}
+	return s.External && slices.ContainsFunc(s.Endpoints, func(e string) bool { return strings.HasPrefix(e, "https://") })
 }

@@ -55,7 +55,7 @@ func TestActivity(t *testing.T) {
 	}
 }
 
-// agree checks that Activity and ActiveAt agree at the exact start and end of every
+// agree checks that Activity and activeAt agree at the exact start and end of every
 // thread's activity.
 func agree(t *testing.T, p Phase, threads int) {
 	t.Helper()

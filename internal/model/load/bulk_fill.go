@@ -12,7 +12,6 @@ func (l *Load) Bulk() bool {
 	return slices.ContainsFunc(l.Phases, func(p Phase) bool { return p.Bulk })
 }
 
-// validateFlags checks the fields Bulk and Optional.
 func (p Phase) validateFlags(l *Load) *Breach {
 	return cmp.Or(
 		rule(!p.Bulk || p.Fill, "bulk", "`bulk` needs `fill: true`"),

@@ -8,11 +8,11 @@ import (
 )
 
 // LiveClients returns the most live clients that any phase has.
-func (l *Load) LiveClients() (maximum int) {
+func (l *Load) LiveClients() (clients int) {
 	for _, p := range l.Phases {
-		maximum = max(maximum, p.LiveClients)
+		clients = max(clients, p.LiveClients)
 	}
-	return maximum
+	return clients
 }
 
 // HoldsLeases reports whether lost leases are counted after the phase. Those are the leases of its
@@ -23,7 +23,6 @@ func (p Phase) HoldsLeases() bool {
 	})
 }
 
-// validateLiveClients checks the field `live-clients`.
 func (p Phase) validateLiveClients() *Breach {
 	return cmp.Or(
 		within("live-clients", p.LiveClients, LiveClientsLimit),

@@ -76,17 +76,17 @@ func (l *Load) Writes() bool {
 
 // Watchers returns how many watchers the load needs in addition to its threads.
 func (l *Load) Watchers() int {
-	maximum := 0
+	watchers := 0
 	if len(l.Groups) > 0 {
 		for _, m := range l.Members(0) {
-			maximum += m.Watchers
+			watchers += m.Watchers
 		}
-		return maximum
+		return watchers
 	}
 	for _, phase := range l.Phases {
-		maximum = max(maximum, phase.Watchers)
+		watchers = max(watchers, phase.Watchers)
 	}
-	return maximum
+	return watchers
 }
 
 // Duration returns the total duration of the timed phases, and whether there are untimed

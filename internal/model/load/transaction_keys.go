@@ -22,14 +22,14 @@ type transaction struct {
 // newTransaction allocates buffers for the load's largest transaction.
 func newTransaction(l *Load, keys *keySpace, contents *contents) transaction {
 	var t transaction
-	maximum := 0
+	maxKeys := 0
 	for _, phase := range l.Phases {
 		if phase.Transacts() {
-			maximum = max(maximum, phase.KeysPerTransaction)
+			maxKeys = max(maxKeys, phase.KeysPerTransaction)
 		}
 	}
-	t.chosen, t.values = make([]int64, 0, maximum), make([][]byte, maximum)
-	for range maximum {
+	t.chosen, t.values = make([]int64, 0, maxKeys), make([][]byte, maxKeys)
+	for range maxKeys {
 		t.keys = append(t.keys, make([]byte, 0, keys.room()))
 		t.buffers = append(t.buffers, contents.buffer())
 	}

@@ -6,8 +6,8 @@ import (
 	"sync"
 )
 
-// maximum bounds the memory of a long-running process, such as the web UI.
-const maximum = 1 << 14
+// defaultMax bounds the memory of a long-running process, such as the web UI.
+const defaultMax = 1 << 14
 
 // Table holds results by their arguments. Its zero value is empty, and it is safe for concurrent use.
 type Table[K comparable, V any] struct {
@@ -39,7 +39,7 @@ func (t *Table[K, V]) Lookup(key K) (value V, known bool) {
 func (t *Table[K, V]) Put(key K, value V) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	if t.values == nil || len(t.values) >= cmp.Or(t.Max, maximum) {
+	if t.values == nil || len(t.values) >= cmp.Or(t.Max, defaultMax) {
 		t.values = map[K]V{}
 	}
 	t.values[key] = value

@@ -143,7 +143,11 @@ func latency(m Metric, statistic string, percent float64, ns func(Input) int64) 
 		m.Label = m.Name + " latency"
 	}
 	m.Help, m.Percent = statistic+" latency of successful operations", percent
-	m.Group, m.Unit, m.Better, m.Scope, m.Columns = Latency, Nanoseconds, Lower, Operation, []string{"ops", columnOf(m.Name)}
+	m.Group = Latency
+	m.Unit = Nanoseconds
+	m.Better = Lower
+	m.Scope = Operation
+	m.Columns = []string{"ops", columnOf(m.Name)}
 	// 0 means that an imported run has no such value, or that an optional column was not
 	// read.
 	standard := slices.Contains(Percentiles, columnOf(m.Name))
@@ -163,7 +167,8 @@ func Uncounted(r *record.Run, s *record.Summary) bool {
 // ErrorsUnknown reports whether a result was imported without its number of failed operations, which is then stored as 0.
 // The view `results` has the same rule in SQL.
 func ErrorsUnknown(r *record.Run, s *record.Summary) bool {
-	return s.Errors == 0 && r != nil && r.Origin != nil && (s.Ops == 0 || warning.ErrorsUnknown.IsIn(r))
+	imported := r != nil && r.Origin != nil
+	return s.Errors == 0 && imported && (s.Ops == 0 || warning.ErrorsUnknown.IsIn(r))
 }
 
 // NeedsCount reports whether a metric of an [Uncounted] result cannot be judged.

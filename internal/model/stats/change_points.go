@@ -297,13 +297,14 @@ func (l *levels) test(from, at, to int) tested {
 // outliers among four values do not form a new level.
 func (l *levels) level(sorted []float64, other float64) (mean, squares float64) {
 	lower, upper := sorted[(len(sorted)-1)/2], sorted[len(sorted)/2]
-	middle, maximum := min(max(other, lower), upper), great*l.step
-	if maximum == 0 {
-		maximum = math.Inf(1)
+	middle := min(max(other, lower), upper)
+	maxDeviation := great * l.step
+	if maxDeviation == 0 {
+		maxDeviation = math.Inf(1)
 	}
 	near := make([]float64, len(sorted))
 	for i, v := range sorted {
-		near[i] = min(max(v, middle-maximum), middle+maximum)
+		near[i] = min(max(v, middle-maxDeviation), middle+maxDeviation)
 	}
 	mean = moremath.Mean(near)
 	for _, v := range near {

@@ -54,9 +54,9 @@ func SegmentTogether(all []Sequence) (found []Segments, level float64) {
 // typical value. The estimate from a dozen values is so noisy that it hides large steps.
 func poolDependence(all []*levels) {
 	const (
-		typical = 0.15
-		weight  = 40 // number of values at which a sequence's own estimate counts half
-		maximum = 4  // the sequences share their noise, so they count as at most this many
+		typical      = 0.15
+		weight       = 40 // number of values at which a sequence's own estimate counts half
+		maxSequences = 4  // the sequences share their noise, so they count as at most this many
 	)
 	correlation := func(l *levels) float64 { return (l.dependence - 1) / (l.dependence + 1) }
 	var sum, count float64
@@ -64,7 +64,7 @@ func poolDependence(all []*levels) {
 		n := float64(len(l.values))
 		sum, count = sum+n*correlation(l), count+n
 	}
-	share := min(1, maximum/float64(max(len(all), 1)))
+	share := min(1, maxSequences/float64(max(len(all), 1)))
 	common := (share*sum + weight*typical) / (share*count + weight)
 	for _, l := range all {
 		n := float64(len(l.values))

@@ -49,11 +49,11 @@ func (l *levels) locate(from, cut, to int) (best, earliest, latest int) {
 	t := l.test(from, cut, to)
 	a, b := float64(cut-from), float64(to-cut)
 	variance := t.deviation * t.deviation / (1/a + 1/b)
-	maximum := max((t.after-t.before)*(t.after-t.before), great*great*l.step*l.step)
+	maxLoss := max((t.after-t.before)*(t.after-t.before), great*great*l.step*l.step)
 	loss := make([]float64, to-from) // relative to a change at `from`
 	best = cut
 	for i, v := range l.values[from : to-1] {
-		loss[i+1] = loss[i] + min((v-t.before)*(v-t.before), maximum) - min((v-t.after)*(v-t.after), maximum)
+		loss[i+1] = loss[i] + min((v-t.before)*(v-t.before), maxLoss) - min((v-t.after)*(v-t.after), maxLoss)
 	}
 	for at := from + 1; at < to; at++ {
 		if loss[at-from] < loss[best-from] {

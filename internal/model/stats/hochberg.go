@@ -18,10 +18,10 @@ func Hochberg(p []float64) []float64 {
 	}
 	slices.SortFunc(order, func(a, b int) int { return cmp.Compare(p[b], p[a]) })
 	adjusted := slices.Clone(p)
-	minimum := 1.0
+	minP := 1.0
 	for larger, i := range order {
-		minimum = min(minimum, p[i]*float64(larger+1))
-		adjusted[i] = minimum
+		minP = min(minP, p[i]*float64(larger+1))
+		adjusted[i] = minP
 	}
 	return adjusted
 }

@@ -13,10 +13,10 @@ import (
 // few repeats to reach significance.
 func Adjust(p []float64) []float64 {
 	adjusted, order := slices.Clone(p), ascending(p)
-	minimum := 1.0
+	minP := 1.0
 	for rank, i := range slices.Backward(order) {
-		minimum = min(minimum, p[i]*float64(len(order))/float64(rank+1))
-		adjusted[i] = minimum
+		minP = min(minP, p[i]*float64(len(order))/float64(rank+1))
+		adjusted[i] = minP
 	}
 	return adjusted
 }

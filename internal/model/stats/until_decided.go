@@ -48,19 +48,19 @@ const (
 
 // PlanLooks plans the interim analyses for at most the given number of blocks: after 8
 // blocks, then whenever the number has grown by a third, and after the last block.
-func PlanLooks(maximum int) (Looks, error) { return PlanLooksFor(maximum, 1) }
+func PlanLooks(maxBlocks int) (Looks, error) { return PlanLooksFor(maxBlocks, 1) }
 
 // PlanLooksFor is like [PlanLooks] for several tests, which share the 5% equally (Bonferroni).
 // It omits the early looks that have too few blocks to reach the level.
-func PlanLooksFor(maximum, tests int) (Looks, error) {
-	if maximum < FewestBlocks || maximum > MaxLooks {
-		return Looks{}, fmt.Errorf("cannot plan for %d blocks: want %d (the minimum for a verdict) to %d", maximum, FewestBlocks, MaxLooks)
+func PlanLooksFor(maxBlocks, tests int) (Looks, error) {
+	if maxBlocks < FewestBlocks || maxBlocks > MaxLooks {
+		return Looks{}, fmt.Errorf("cannot plan for %d blocks: want %d (the minimum for a verdict) to %d", maxBlocks, FewestBlocks, MaxLooks)
 	}
 	var at []int
-	for n := firstLook; n < maximum; n += max(2, n/3) {
+	for n := firstLook; n < maxBlocks; n += max(2, n/3) {
 		at = append(at, n)
 	}
-	at = append(at, maximum)
+	at = append(at, maxBlocks)
 	level := levelOf(at, 0, alpha/float64(max(tests, 1)))
 	for len(at) > 1 && !Reachable(at[0], level) {
 		at = at[1:]
@@ -69,18 +69,18 @@ func PlanLooksFor(maximum, tests int) (Looks, error) {
 }
 
 // LevelPerLookFrom returns the significance level at which [CompareAt] may be applied after every
-// block from `first` to `maximum`, so that all looks together keep the given level. Such a
+// block from `first` to `last`, so that all looks together keep the given level. Such a
 // comparison can end after any block without discarding one. The t-test of the early looks
 // assumes normal noise. `first` must be at least [FewestPaired].
-func LevelPerLookFrom(first, maximum int, level float64) float64 {
-	if maximum <= first {
+func LevelPerLookFrom(first, last int, level float64) float64 {
+	if last <= first {
 		return level
 	}
-	if maximum > MaxLooks {
-		return level / float64(maximum-first+1)
+	if last > MaxLooks {
+		return level / float64(last-first+1)
 	}
 	var at []int
-	for n := first; n <= maximum; n++ {
+	for n := first; n <= last; n++ {
 		at = append(at, n)
 	}
 	return levelOf(at, fewestRanked, level)
@@ -118,16 +118,16 @@ func levelOf(at []int, rankedFrom int, rate float64) float64 {
 		cached = slices.Sorted(slices.Values(minPs(at, rankedFrom)))
 		simulated.Store(key, cached)
 	}
-	minimum, _ := cached.([]float64)
+	sortedPs, _ := cached.([]float64)
 	within := int((rate - 3*math.Sqrt(rate*(1-rate)/paths)) * paths)
-	for within > 0 && minimum[within-1] == minimum[within] {
+	for within > 0 && sortedPs[within-1] == sortedPs[within] {
 		within-- // equal p-values must fall on the same side of the level
 	}
 	divided := rate / float64(len(at))
 	if within <= 0 {
 		return divided
 	}
-	return max(minimum[within-1], divided)
+	return max(sortedPs[within-1], divided)
 }
 
 // minPs simulates many comparisons with no true difference. For each comparison, it
@@ -138,8 +138,8 @@ func minPs(at []int, rankedFrom int) []float64 {
 	for i, n := range at {
 		ps[i] = untiedP(n)
 	}
-	minimum, shifts := make([]float64, paths), make([]float64, at[len(at)-1])
-	for path := range minimum {
+	smallestPs, shifts := make([]float64, paths), make([]float64, at[len(at)-1])
+	for path := range smallestPs {
 		sum := 0
 		look := 0
 		p := 1.0
@@ -160,9 +160,9 @@ func minPs(at []int, rankedFrom int) []float64 {
 			}
 			look++
 		}
-		minimum[path] = p
+		smallestPs[path] = p
 	}
-	return minimum
+	return smallestPs
 }
 
 // untiedP returns a function that gives the two-sided p-value of a rank sum of n untied

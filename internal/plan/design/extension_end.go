@@ -47,7 +47,9 @@ func (p *Plan) EarliestEnd(archived []record.Run) (repeats int) {
 	}
 	for position := max(first, 1); position < p.Len(); position++ {
 		run, previous := p.Runs[position], p.Runs[position-1]
-		if len(run.EarlierLooks) == 0 || len(previous.EarlierLooks) > 0 && previous.Repeat == run.Repeat {
+		isAdded := len(run.EarlierLooks) > 0 // by an extension
+		continuesRepeat := len(previous.EarlierLooks) > 0 && previous.Repeat == run.Repeat
+		if !isAdded || continuesRepeat {
 			continue
 		}
 		if end, _ := p.EndAfter(run.Repeat); end == position {

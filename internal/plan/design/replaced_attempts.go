@@ -6,15 +6,15 @@ import (
 	"github.com/benchctl/benchctl/internal/model/record"
 )
 
-// Attempts finds the complete runs that a later complete attempt at the same planned run replaces,
-// as when a resume repeats a paired round. The zero value is ready to use.
+// Attempts finds the runs that have been replaced. A planned run can complete more than once, as when a
+// resume repeats a paired round, and then only its latest attempt counts. The zero value is ready to use.
 type Attempts struct {
 	latest   map[slot]attempt
 	replaced map[int64]bool
 }
 
-// slot identifies a planned run. A library user who archives runs without a plan may leave every
-// position at 0, so attempts must also have the same settings and different start times.
+// slot identifies a planned run. It includes the settings, because a library user who archives
+// runs without a plan may leave every position at 0.
 type slot struct {
 	experiment                       int64
 	position, repeat, nodes, threads int
@@ -34,13 +34,14 @@ func (a *Attempts) Add(r *record.Run) {
 	if a.latest == nil {
 		a.latest, a.replaced = map[slot]attempt{}, map[int64]bool{}
 	}
-	at := slot{r.Experiment, r.Position, r.Repeat, r.Nodes, r.Threads, r.Store, r.WorkloadSHA256}
-	if earlier, found := a.latest[at]; found && !earlier.started.Equal(r.StartedAt) {
+	key := slot{r.Experiment, r.Position, r.Repeat, r.Nodes, r.Threads, r.Store, r.WorkloadSHA256}
+	// Two runs that started at the same time are different runs without a plan, and neither replaces the other.
+	if earlier, found := a.latest[key]; found && !earlier.started.Equal(r.StartedAt) {
 		a.replaced[earlier.id] = true
 	}
-	a.latest[at] = attempt{r.ID, r.StartedAt}
-	if r.LostNodes > 0 { // like a failed run, it remains as evidence of the failure
-		delete(a.latest, at)
+	a.latest[key] = attempt{r.ID, r.StartedAt}
+	if r.LostNodes > 0 { // a run that lost nodes is evidence of a failure, so no later attempt replaces it
+		delete(a.latest, key)
 	}
 }
 

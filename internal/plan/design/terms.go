@@ -58,7 +58,7 @@ type Terms struct {
 	// executed.
 	UntilDecided float64 `json:"until_decided,omitempty"`
 	// Budget, unless it is 0, repeats the experiment only until its headline is decided, and only within
-	// this time: see executor.HeadlineRuns. A gate and a capacity search have budgets of their own.
+	// this time: see experiment.HeadlineRuns. A gate and a capacity search have budgets of their own.
 	Budget time.Duration `json:"budget_ns,omitempty"`
 	// Precision, unless it is 0, also repeats such an experiment until the confidence intervals of its
 	// headline are within this fraction of their ratios.

@@ -122,8 +122,10 @@ func (s *Spec) keepMethod(p *Plan, file Spec, typed func(flag string) bool) {
 			*origin = Fixed
 		}
 	}
-	plansItself := len(s.Workloads) == 1 && (p.Kind() == design.HeadlineKind || p.Kind() == design.PlainKind && s.Repeat == 1)
-	if plansItself && !typed("repeat") && (p.SoftBudget || p.Budget == 0 || p.Source != "") {
+	ranOnce := p.Kind() == design.PlainKind && s.Repeat == 1
+	plansItself := len(s.Workloads) == 1 && (p.Kind() == design.HeadlineKind || ranOnce)
+	budgetWithoutFile := p.Budget != 0 && !p.SoftBudget && p.Source == ""
+	if plansItself && !typed("repeat") && !budgetWithoutFile {
 		s.Repeat = file.Repeat
 	}
 	switch {

@@ -153,7 +153,9 @@ func (s *Spec) setWorkloads(p *Plan, runs []PlannedRun, typed func(flag string) 
 			w.Reads = reads
 		}
 		if len(entries) == 1 && len(w.Threads) > 0 {
-			s.Threads, s.StatedThreads, w.Threads = w.Threads, true, nil
+			s.Threads = w.Threads
+			s.StatedThreads = true
+			w.Threads = nil
 		}
 		s.Workloads = append(s.Workloads, w)
 	}
@@ -211,7 +213,8 @@ func (o omission) of(settings map[string]string) string {
 	return strings.Join(values, " ")
 }
 
-// listedSettings returns the values that a run has from the lists of its spec. The keys of its store's begin with "store".
+// listedSettings returns the values that a run has from the lists of its spec. A key begins with "store" if
+// the setting is specific to the run's store.
 func (r PlannedRun) listedSettings() map[string]string {
 	r = r.offNetwork()
 	settings := runDimensions.Values(&r)

@@ -109,14 +109,16 @@ func WithinBudget(p *Plan, pending []PlannedRun, archived []record.Run, undecide
 	repeats := map[string]int{}
 	chosen := map[budgetStep]bool{}
 	for s, took := range steps {
-		slowest[s.round], chosen[s] = max(slowest[s.round], took), true
+		slowest[s.round] = max(slowest[s.round], took)
+		chosen[s] = true
 		repeats[s.round]++
 	}
 	for _, run := range pending {
 		s := budgetStepOf(run)
 		wanted := repeats[s.round] < stats.FirstLookEach || undecided(run.Workload)
 		if !chosen[s] && wanted && spent+slowest[s.round] < p.Gate.Budget {
-			chosen[s], spent = true, spent+slowest[s.round]
+			chosen[s] = true
+			spent += slowest[s.round]
 		}
 		if chosen[s] {
 			needed = append(needed, run)
@@ -150,13 +152,13 @@ func HeadlineRuns(p *Plan, pending []PlannedRun, archived []record.Run, decided 
 	if p.StopAtVerdict || p.Paired && p.Precision > 0 {
 		wanted = fewest
 	}
-	limit, maximum := p.Budget, max(wanted, len(chosen)+1)
+	limit, maxRepeats := p.Budget, max(wanted, len(chosen)+1)
 	if decided && len(chosen) >= fewest {
-		limit, maximum = p.Budget/2, wanted
+		limit, maxRepeats = p.Budget/2, wanted
 	}
 	for _, run := range pending {
 		allowed := spent+slowest < limit || p.SoftBudget && len(chosen) < fewest
-		if !chosen[run.Repeat] && len(chosen) < maximum && allowed {
+		if !chosen[run.Repeat] && len(chosen) < maxRepeats && allowed {
 			chosen[run.Repeat] = true
 			spent += slowest
 		}

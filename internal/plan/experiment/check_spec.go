@@ -60,12 +60,12 @@ func CheckRepeat(n int) error {
 	return checkNumber("repeats", usererr.ChangeRepeat, n, limits.Runs.Int())
 }
 
-func checkNumber(of string, remedy usererr.Remedy, n, maximum int) error {
+func checkNumber(noun string, remedy usererr.Remedy, n, limit int) error {
 	switch {
 	case n < 1:
-		return usererr.With(remedy, usererr.Errorf(ErrNumber, "invalid number of %s %d: want at least 1", of, n))
-	case n > maximum:
-		return usererr.With(remedy, usererr.Errorf(ErrNumber, "invalid number of %s %d: want at most %d", of, n, maximum))
+		return usererr.With(remedy, usererr.Errorf(ErrNumber, "invalid number of %s %d: want at least 1", noun, n))
+	case n > limit:
+		return usererr.With(remedy, usererr.Errorf(ErrNumber, "invalid number of %s %d: want at most %d", noun, n, limit))
 	}
 	return nil
 }

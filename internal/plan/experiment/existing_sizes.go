@@ -31,7 +31,8 @@ func (s Spec) WithClusterSizes(ask func(store string, endpoints []string) int) (
 			endpoints := setup.Endpoints[store]
 			size := len(endpoints)
 			differs := func(nodes int) bool { return nodes != len(endpoints) && nodes != size }
-			if len(s.Stores)+len(s.Setups) > 2 || slices.ContainsFunc(stated, differs) {
+			isCompared := len(s.Stores)+len(s.Setups) > 2 // there is a second store or setup
+			if isCompared || slices.ContainsFunc(stated, differs) {
 				size = cmp.Or(ask(store, endpoints), size)
 			}
 			onlyForOthers := s.Adapts() && !s.usesOnlyExistingClusters()

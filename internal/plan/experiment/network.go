@@ -20,7 +20,8 @@ func (r PlannedRun) Here() bool { return len(r.NodeHosts) == 0 || r.Networked() 
 // faults need such a network. It does not do so for a run that specifies node hosts or
 // endpoints.
 func (r PlannedRun) onNetwork() PlannedRun {
-	if asks := r.Distance != "" || r.Load.NeedsNetwork(); asks && len(r.NodeHosts)+len(r.Endpoints) == 0 {
+	needsNetwork := r.Distance != "" || r.Load.NeedsNetwork()
+	if needsNetwork && len(r.NodeHosts) == 0 && len(r.Endpoints) == 0 {
 		r.NodeHosts = []string{selection.OnNetwork}
 	}
 	return r

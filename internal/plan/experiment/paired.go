@@ -52,7 +52,8 @@ func (p *Plan) groupPaired(block []PlannedRun, key func(PlannedRun) string) []Pl
 	for _, run := range block {
 		id := key(run)
 		if _, known := at[id]; !known || !p.IsPaired(run) && p.Gate == nil {
-			at[id], groups = len(groups), append(groups, nil)
+			at[id] = len(groups)
+			groups = append(groups, nil)
 		}
 		groups[at[id]] = append(groups[at[id]], run)
 	}
@@ -126,16 +127,17 @@ func (p *Plan) checkPaired(narrowed string) error {
 			cause, _, _ := strings.Cut(why, ", ") // the rest explains the consequence
 			return refuse(cause, "%s", why)
 		}
-		switch n := len(moreslices.Filter(round, func(r PlannedRun) bool { return !r.Guest })); {
+		clusters := len(moreslices.Filter(round, func(r PlannedRun) bool { return !r.Guest }))
+		switch {
 		case len(round) == 1 && narrowed != "":
 			return refuse(p.whyAlone(round[0]),
 				"%s; %s then has no other store or setup in its round: name two stores or setups, or run unpaired", narrowed, round[0])
 		case len(round) == 1:
 			return refuse(p.whyAlone(round[0]),
 				"%s has no other store or setup in its round: name two stores, setups, cluster sizes or thread counts", round[0])
-		case n > maxSides:
+		case clusters > maxSides:
 			return refuse(fmt.Sprintf("a round holds at most %d clusters", maxSides),
-				"%d clusters would be deployed together, and the limit is %d: name fewer stores or setups", n, maxSides)
+				"%d clusters would be deployed together, and the limit is %d: name fewer stores or setups", clusters, maxSides)
 		case len(round) > maxRoundRuns:
 			return refuse(fmt.Sprintf("a round holds at most %d runs", maxRoundRuns), "a round has %d runs, and the limit is %d", len(round), maxRoundRuns)
 		}

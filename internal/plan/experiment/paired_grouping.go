@@ -185,16 +185,17 @@ func (f *fitter) join(runs []*PlannedRun, span design.Span) (why string) {
 	clusters, memory := 0, 0.0
 	for _, cells := range selection.Partition(runs, (*PlannedRun).Cluster) {
 		owner := slices.MaxFunc(cells, func(a, b *PlannedRun) int { return CompareAsOwner(*a, *b) })
-		apart := f.unshareable(*owner)
-		if apart != "" && len(cells) > 1 {
+		whyNotShared := f.unshareable(*owner)
+		if whyNotShared != "" && len(cells) > 1 {
 			each := "thread count"
 			if slices.ContainsFunc(cells, func(r *PlannedRun) bool { return r.Latencies() != owner.Latencies() }) {
 				each = "run"
 			}
-			unshared = append(unshared, fmt.Sprintf("%s is deployed and warmed up for each %s, because %s", owner.Store, each, apart))
+			unshared = append(unshared, fmt.Sprintf("%s is deployed and warmed up for each %s, because %s", owner.Store, each, whyNotShared))
 		}
 		for _, r := range cells {
-			r.Span, r.Guest = span, r != owner && apart == ""
+			r.Span = span
+			r.Guest = r != owner && whyNotShared == ""
 			if !r.Guest {
 				clusters++
 			}
@@ -240,12 +241,10 @@ func (f *fitter) unshareable(r PlannedRun) string {
 // limitsMemory reports whether one of a run's absolute targets is about the servers' memory, or
 // another gauge of the whole cluster.
 func (f *fitter) limitsMemory(r PlannedRun) bool {
-	own, _ := r.Definition.Require(r.Params) // the plan has already bound these parameters
-	return slices.ContainsFunc(slices.Concat(f.plan.Require, own), func(text string) bool {
-		parsed, err := target.Parse(text)
-		server := parsed.Metric.Server
-		return err == nil && (parsed.Metric.Name == "memory" ||
-			server != nil && server.Curated.Kind != record.Counter && server.Curated.Kind != record.Histogram)
+	return slices.ContainsFunc(r.targets(f.plan.Require), func(t target.Target) bool {
+		server := t.Metric.Server
+		isGauge := server != nil && server.Curated.Kind != record.Counter && server.Curated.Kind != record.Histogram
+		return t.Metric.Name == "memory" || isGauge
 	})
 }
 

@@ -43,8 +43,11 @@ func (r PlannedRun) PlannedLoad() *load.Load {
 // onlyWarmsUp reports whether a phase can be shortened without changing the data on which
 // later phases work.
 func onlyWarmsUp(l *load.Load, phase load.Phase) bool {
-	if !phase.Warmup || phase.For == 0 || phase.Auto != nil {
-		return phase.Auto != nil
+	if phase.Auto != nil {
+		return true
+	}
+	if !phase.Warmup || phase.For == 0 {
+		return false
 	}
 	paced := slices.ContainsFunc(phase.Each(), func(p load.Phase) bool { return p.Rate > 0 || p.Active > 0 })
 	sharesKeys := slices.ContainsFunc(l.Each(), func(own *load.Load) bool { return own.Keys.Space != load.SpaceThread })

@@ -45,13 +45,13 @@ func EffectNames(effects []load.Effect) []string {
 const EffectOverload load.Effect = "overload"
 
 // MaxPinnedNodes returns the size of the largest cluster whose nodes are pinned to cores, or 0.
-func (p *Plan) MaxPinnedNodes() (maximum int) {
+func (p *Plan) MaxPinnedNodes() (nodes int) {
 	for _, run := range p.Runs {
 		if run.NodeCores > 0 {
-			maximum = max(maximum, run.Nodes)
+			nodes = max(nodes, run.Nodes)
 		}
 	}
-	return maximum
+	return nodes
 }
 
 // RemoteHosts returns the names of the remote hosts that the runs use.
@@ -83,50 +83,61 @@ type Spec struct {
 	// decided (see [Spec.Adapt]), and any other experiment runs once.
 	Repeat  int
 	Exclude []*selection.Expression
-	// SkipUnsupported asks the caller to list the combinations that cannot run in Skipped,
-	// instead of failing. If only one side of a paired workload remains, that side runs
-	// unpaired.
+	// SkipUnsupported skips the combinations that cannot run, instead of failing. Package runner lists them
+	// in Skipped. If only one side of a paired workload remains, that side runs unpaired.
 	SkipUnsupported bool
 	// Origins says which settings are defaults, which [Spec.Adapt] may change.
 	Origins Origins
 	// Required lists the stores that must not be skipped as a whole.
 	Required []string
-	// DefaultNodes means that the user did not choose the cluster sizes, so the caller may replace
+	// DefaultNodes means that the user did not choose the cluster sizes, so package runner may replace
 	// those that a store cannot deploy.
 	DefaultNodes bool
 	// StatedThreads means that Threads were chosen, even if they equal the default. A workload can replace only the default.
 	StatedThreads bool
-	// Fair asks the caller to make several stores like for like, with the read mode and the options that the
-	// spec leaves unset. FairAlways means that the user has asked for that: see [Spec.ChoosesSettings].
-	Fair       bool
+	// Fair lets package runner choose the read mode and the options that the spec leaves unset, so that
+	// the stores are compared like for like.
+	Fair bool
+	// FairAlways means that the user has asked for Fair explicitly: see [Spec.ChoosesSettings].
 	FairAlways bool
-	// SizingPooled makes a sizing experiment judge the runs of each step together. Its first SizingRuns
-	// runs, or two, then measure the stated load for at least SizingHold in all, unless the workload is given a duration.
+
+	// SizingPooled makes a sizing experiment judge the runs of each step together.
 	SizingPooled bool
-	SizingHold   time.Duration
-	SizingRuns   int
+	// SizingHold is the minimum total time for which a pooled sizing experiment measures the stated load.
+	// It is ignored if the workload is given a duration.
+	SizingHold time.Duration
+	// SizingRuns is the number of runs among which SizingHold is divided. The default is two.
+	SizingRuns int
+
 	// BriefSingleNode measures single nodes only to show what replication costs: with the most threads,
 	// and after a brief warm-up. It applies if every store also has a larger cluster.
 	BriefSingleNode bool
-	// OtherSetupsFor, unless it is 0, spends the time of a paired comparison on its main setup. The measured phases
-	// of the other setups last at most this long, and the main setup's reads half as long as its writes. Brief single
-	// nodes run in one repeat, and only JIT-compiled servers get a long warm-up.
+	// OtherSetupsFor limits the duration of each measured phase outside the main setup of a paired comparison.
+	// 0 means no limit. Setting a limit also saves time in three other ways:
+	//   - The main setup measures reads for half as long as writes.
+	//   - Brief single nodes run in only one repeat.
+	//   - Only JIT-compiled servers get a long warm-up.
 	OtherSetupsFor time.Duration
-	// OtherSizesFor, unless it is 0, replaces OtherSetupsFor for the other cluster sizes with the main setup's threads.
-	// These sizes also run with one thread if Threads has it. Larger clusters get
-	// the other thread counts only if the user chose them. Single nodes run in every repeat if two sizes are larger.
+	// OtherSizesFor replaces the limit OtherSetupsFor in the runs that have the main setup's thread count but
+	// another cluster size. 0 keeps that limit. Any other value also changes which runs the other sizes get:
+	//   - They also run with one thread, if Threads lists 1.
+	//   - They run with the remaining thread counts only if the user chose those.
+	//   - Single nodes run in every repeat if there are at least two larger sizes.
 	OtherSizesFor time.Duration
-	// ShareConnections asks the caller to list the stores whose threads can share connections in SharingStores.
-	// These also run the main setup of a paired comparison with one connection for each node.
-	ShareConnections bool
-	SharingStores    []string
-	// ShareIfCompared asks the caller to leave SharingStores empty if it would list only one of several stores.
-	ShareIfCompared bool
-	// MaySweep lets [Spec.Adapt] add the values that the workload lists for its sweep. Swept means that it has.
-	MaySweep bool
-	Swept    bool
 
-	// Peers is set by [Spec.ReplaceStores]. The caller chooses fair settings with them.
+	// ShareConnections makes package runner fill SharingStores with the stores whose threads can share connections.
+	ShareConnections bool
+	// SharingStores lists the stores that also run the main setup of a paired comparison with one connection for each node.
+	SharingStores []string
+	// ShareIfCompared leaves SharingStores empty if only one of several stores can share connections.
+	ShareIfCompared bool
+
+	// MaySweep lets [Spec.Adapt] add the values that the workload lists for its sweep.
+	MaySweep bool
+	// Swept means that [Spec.Adapt] has added those values.
+	Swept bool
+
+	// Peers lists stores that are not measured, but that count when fair settings are chosen. [Spec.ReplaceStores] sets it.
 	Peers     []Peer
 	omissions []omission // see Plan.Again
 }
@@ -234,37 +245,37 @@ func newPlan(spec Spec) (*Plan, error) {
 	if err != nil {
 		return nil, err
 	}
-	left := spec.withFocus(spec.withBriefSingleNode(spec.included(combinations)))
-	if len(left) == 0 {
+	included := spec.withFocus(spec.withBriefSingleNode(spec.included(combinations)))
+	if len(included) == 0 {
 		return nil, errors.New("every run is excluded: nothing is left to run")
 	}
-	spec.markTrend(left)
-	for _, run := range left {
+	spec.markTrend(included)
+	for _, run := range included {
 		if err := spec.checkDivided(run); err != nil {
 			return nil, err
 		}
 	}
-	if err := spec.checkGroups(left); err != nil {
+	if err := spec.checkGroups(included); err != nil {
 		return nil, err
 	}
-	if err := spec.checkTargets(left); err != nil {
+	if err := spec.checkTargets(included); err != nil {
 		return nil, err
 	}
-	if err := checkKeyPrefix(spec.KeyPrefix, left); err != nil {
+	if err := checkKeyPrefix(spec.KeyPrefix, included); err != nil {
 		return nil, err
 	}
-	if err := checkTotalDuration(left); err != nil {
+	if err := checkTotalDuration(included); err != nil {
 		return nil, err
 	}
-	if err := checkUnmasked(left); err != nil {
+	if err := checkUnmasked(included); err != nil {
 		return nil, err
 	}
 	plan := &Plan{Terms: maskTerms(spec.Terms), shortages: shortages}
 	plan.mayUnpair = spec.Origins.Pairing == Default
-	plan.Paired = spec.settlePairing(left)
+	plan.Paired = spec.settlePairing(included)
 	if spec.Capacity == nil {
-		plan.addRuns(left)
-	} else if err := plan.planSearches(spec, left); err != nil {
+		plan.addRuns(included)
+	} else if err := plan.planSearches(spec, included); err != nil {
 		return nil, err
 	}
 	plan.name()
@@ -293,7 +304,8 @@ func (s Spec) repeats() int { return cmp.Or(s.Repeat, 1) }
 // could overflow an integer.
 func (s Spec) size() (runs float64) {
 	for _, w := range s.Workloads {
-		own, deployed := s.of(w), 0.0
+		own := s.of(w)
+		deployed := 0.0
 		for _, setup := range own.Setups {
 			for _, store := range s.Stores {
 				deployed += float64(len(setup.Nodes)) * choices(setup.Options[store]) * setup.sweepSize()
@@ -321,7 +333,7 @@ func (s Spec) combinations() ([]PlannedRun, error) {
 		if last := len(batches) - 1; last >= 0 && batches[last].shared && !w.hasSettings() {
 			batches[last].loads = append(batches[last].loads, bound...)
 		} else {
-			batches = append(batches, batch{s.of(w), bound, !w.hasSettings()})
+			batches = append(batches, batch{Spec: s.of(w), loads: bound, shared: !w.hasSettings()})
 		}
 	}
 	var runs []PlannedRun

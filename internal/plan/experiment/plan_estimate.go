@@ -125,7 +125,8 @@ func (p *Plan) Estimates(runs []PlannedRun) []RunEstimate {
 		fresh := !run.Guest && len(run.Endpoints) == 0 && (!described || plugin.Has(driver.CapabilityProvision))
 		if fresh && p.ReuseClusters && !p.IsPaired(run) {
 			at := run.Deployment()
-			fresh, deployed[at] = !deployed[at], true
+			fresh = !deployed[at]
+			deployed[at] = true
 		}
 		e := RunEstimate{Typical: typicalPerGuest}
 		if fresh {
@@ -144,9 +145,11 @@ func (p *Plan) Estimates(runs []PlannedRun) []RunEstimate {
 				took = p.estimatePhase(run, phase, fresh)
 				e.Guessed += p.guessedPart(run, phase, took)
 			}
-			e.Typical, e.Archived = e.Typical+took, e.Archived || archived
+			e.Typical += took
+			e.Archived = e.Archived || archived
 			if phase.Auto != nil {
-				e.FullWarmUp = e.FullWarmUp || !run.Guest && phase.For > phase.Auto.Min && took >= phase.For
+				reachesMaximum := !run.Guest && phase.For > phase.Auto.Min && took >= phase.For
+				e.FullWarmUp = e.FullWarmUp || reachesMaximum
 				took = phase.For
 			}
 			e.Longest += took

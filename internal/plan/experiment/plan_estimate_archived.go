@@ -35,7 +35,8 @@ func (p *Plan) NoteArchived(runs []record.Run, phases []record.Phase) {
 	}
 	p.archived = map[[2]string][]archivedRun{}
 	for _, run := range slices.Backward(runs) {
-		old, key := archivedRun{Run: run, phases: took[run.ID]}, [2]string{run.Store, run.WorkloadSHA256}
+		old := archivedRun{Run: run, phases: took[run.ID]}
+		key := [2]string{run.Store, run.WorkloadSHA256}
 		if run.State == record.Complete && len(p.archived[key]) < maxArchivedRuns && json.Unmarshal(run.Setup, &old.setup) == nil {
 			p.archived[key] = append(p.archived[key], old)
 		}
@@ -49,10 +50,10 @@ func (p *Plan) NoteArchived(runs []record.Run, phases []record.Phase) {
 // archivedDuration returns the mean duration of a phase in the archived runs that are most like
 // a planned run. It returns false if the phase has a fixed duration or no run is similar enough.
 func (p *Plan) archivedDuration(run PlannedRun, phase load.Phase) (_ time.Duration, found bool) {
-	if phase.Auto == nil && phase.For > 0 && phase.UntilRecovered == 0 || phase.Auto != nil && run.Guest {
+	if phase.Auto == nil && phase.For > 0 && phase.UntilRecovered == 0 { // the duration is fixed
 		return 0, false
 	}
-	if phase.Auto != nil && (run.ShortWarmUp || run.WarmsUpCluster()) { // an archived run may have had a long one
+	if phase.Auto != nil && (run.Guest || run.ShortWarmUp || run.WarmsUpCluster()) { // an archived run may have had a longer warm-up
 		return 0, false
 	}
 	if phase.Failover && len(run.Libraries) > 0 { // an archived setup does not say which libraries it had

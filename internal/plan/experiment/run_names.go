@@ -8,7 +8,6 @@ import (
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
-// name gives every run its name.
 func (p *Plan) name() {
 	if p.Capacity != nil {
 		p.nameSteps()

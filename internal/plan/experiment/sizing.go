@@ -17,7 +17,6 @@ const sizingRepeats = 3
 
 const maxSizingRuns = 100
 
-// sizing reads the field of that name.
 func (r *reading) sizing(top map[string]yamlfile.Entry) {
 	r.Field(top, "sizing", func(e yamlfile.Entry) {
 		if yamlfile.IsMapping(e.Value) {

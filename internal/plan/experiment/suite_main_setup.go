@@ -58,7 +58,8 @@ func (s Spec) comparesSizes(runs []*PlannedRun) bool {
 	return s.OtherSizesFor > 0 && len(sizes) > 1
 }
 
-// spares reports whether a run only shows the effect of threads, which its store also shows on the main size.
+// spares reports whether a run can be omitted. It can if it would only show the effect of the thread count,
+// which its store already shows on the main cluster size.
 func (s Spec) spares(run *PlannedRun, main design.Size, runs []*PlannedRun) bool {
 	chosen := s.Origins.Threads == Fixed
 	if s.OtherSizesFor == 0 || chosen || run.Nodes == main.Nodes || run.Threads == main.Threads || run.Threads == 1 {
@@ -85,6 +86,7 @@ func mainSize(runs []*PlannedRun) design.Size {
 	return slices.MinFunc(sizes, design.MainFirst)
 }
 
+// focus shortens a run according to [Spec.OtherSetupsFor] and [Spec.OtherSizesFor].
 func (s Spec) focus(run *PlannedRun, main design.Size, comparesSizes bool) {
 	inMain := run.Nodes == main.Nodes && run.Threads == main.Threads
 	// A row of one round borrows its noise from the comparisons of the stores in the other rows.

@@ -8,9 +8,9 @@ import (
 
 // This file implements Spec.BriefSingleNode.
 
-// withBriefSingleNode keeps the single nodes only at the most threads, and at one for [Spec.OtherSizesFor],
-// which also keeps the thread counts that the user chose. It shortens their warm-ups. It changes nothing in a
-// workload for which some store has no larger cluster, because single nodes are then where that store is compared.
+// withBriefSingleNode shortens the warm-ups of single nodes, and keeps only their runs with the most threads.
+// With [Spec.OtherSizesFor], it also keeps the runs with one thread or with a thread count that the user chose.
+// It skips a workload in which some store has no larger cluster, because that store is compared on single nodes.
 func (s Spec) withBriefSingleNode(combinations []PlannedRun) []PlannedRun {
 	if !s.BriefSingleNode {
 		return combinations
@@ -30,9 +30,10 @@ func (s Spec) withBriefSingleNode(combinations []PlannedRun) []PlannedRun {
 	chosen := s.Origins.Threads == Fixed
 	var kept []PlannedRun
 	for _, run := range combinations {
-		maximum, brief := maxThreads[run.loadKey()]
+		highest, brief := maxThreads[run.loadKey()]
 		run.BriefWarmUp = brief && isSingle(run) && len(run.Endpoints) == 0
-		if !run.BriefWarmUp || run.Threads == maximum || (run.Threads == 1 || chosen) && s.OtherSizesFor > 0 {
+		keptForOtherSizes := s.OtherSizesFor > 0 && (run.Threads == 1 || chosen)
+		if !run.BriefWarmUp || run.Threads == highest || keptForOtherSizes {
 			kept = append(kept, run)
 		}
 	}

@@ -145,7 +145,10 @@ func (r PlannedRun) FitWarmUps(plugin protocol.Description, cold bool) *load.Loa
 			phase.Auto.Min = max(phase.Auto.Min, least.Time)
 			phase.Auto.Ops = max(phase.Auto.Ops, least.Ops*int64(max(r.WarmUpFactor, 1)))
 		}
-		phase.Auto.Brief = phase.Auto.Brief || r.BriefWarmUp || r.IsFocused() && least == driver.WarmUp{}
+		hasMinimum := least != driver.WarmUp{}
+		if r.BriefWarmUp || r.IsFocused() && !hasMinimum {
+			phase.Auto.Brief = true
+		}
 	})
 	return r.withTypicalWarmUp(l, plugin)
 }

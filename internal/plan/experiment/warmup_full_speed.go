@@ -103,12 +103,13 @@ func warmUpOps(op sample.Op, space load.Space, native bool, plugin protocol.Desc
 // evenMix gives reads and writes equal shares, and each operation an equal part of its share. It also
 // returns how many of those two kinds there are.
 func evenMix(ops []sample.Op) (mix []load.Share, kinds int) {
-	counts := map[bool]int{} // by whether an operation only reads
+	isRead := func(op sample.Op) bool { return op.DependsOn() == sample.OnReads }
+	counts := map[bool]int{} // the reads under true, and the writes under false
 	for _, op := range ops {
-		counts[op.DependsOn() == sample.OnReads]++
+		counts[isRead(op)]++
 	}
 	for _, op := range ops {
-		alike := counts[op.DependsOn() == sample.OnReads]
+		alike := counts[isRead(op)]
 		mix = append(mix, load.Share{Op: op, Weight: 1 / float64(len(counts)*alike)})
 	}
 	return mix, len(counts)

@@ -30,6 +30,7 @@ const storageHeadroom = 10
 func extents(s experiment.Spec) (preferred, lastResorts []extent) {
 	const usefulThreads = 16
 	e := extent{s.Threads, s.Repeat}
+	// capped lowers e, so each call continues from the result of the one before.
 	capped := func(threads, repeat int) extent {
 		if s.Origins.Threads == experiment.Default {
 			e.Threads = []int{min(slices.Max(e.Threads), threads)}
@@ -39,9 +40,9 @@ func extents(s experiment.Spec) (preferred, lastResorts []extent) {
 		}
 		return e
 	}
-	maximum := slices.Max(s.Threads)
+	maxThreads := slices.Max(s.Threads)
 	preferred = []extent{e}
-	preferred = append(preferred, capped(maximum, s.Repeat), capped(maximum, stats.Enough), capped(usefulThreads, stats.Enough))
+	preferred = append(preferred, capped(maxThreads, s.Repeat), capped(maxThreads, stats.Enough), capped(usefulThreads, stats.Enough))
 	lastResorts = []extent{e}
 	for threads := usefulThreads; threads > 0; threads /= 2 {
 		lastResorts = append(lastResorts, capped(threads, stats.FewestPaired))
@@ -70,10 +71,10 @@ func AdaptToExisting(s experiment.Spec, admitted []Admission) experiment.Spec {
 // fitConnections halves the highest thread count until every cluster has enough connections for it.
 func fitConnections(s *experiment.Spec, admitted []Admission) {
 	limiting := ""
-	for maximum := slices.Max(s.Threads); maximum > 0; maximum /= 2 {
+	for maxThreads := slices.Max(s.Threads); maxThreads > 0; maxThreads /= 2 {
 		i := slices.IndexFunc(admitted, func(a Admission) bool {
-			a.Run.Threads = maximum
-			if maximum > 1 {
+			a.Run.Threads = maxThreads
+			if maxThreads > 1 {
 				a.Run.Threads += spareConnections
 			}
 			return a.checkConnections() != nil
@@ -83,9 +84,9 @@ func fitConnections(s *experiment.Spec, admitted []Admission) {
 			continue
 		}
 		if limiting != "" {
-			fewer := moreslices.Filter(s.Threads, func(n int) bool { return n < maximum })
-			s.Threads = slices.Concat(fewer, []int{maximum})
-			s.NoteAdaptation(fmt.Sprintf("at most %s, to fit the connection limit of %s", format.Count(maximum, "thread"), limiting))
+			fewer := moreslices.Filter(s.Threads, func(n int) bool { return n < maxThreads })
+			s.Threads = slices.Concat(fewer, []int{maxThreads})
+			s.NoteAdaptation(fmt.Sprintf("at most %s, to fit the connection limit of %s", format.Count(maxThreads, "thread"), limiting))
 		}
 		return
 	}

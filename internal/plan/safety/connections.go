@@ -52,13 +52,13 @@ func (a Admission) checkConnections() error {
 
 // reviewConnections describes the connections of the runs on one cluster, if it limits them.
 func reviewConnections(admitted []Admission) string {
-	limit, maximum := admitted[0].connections()
+	limit, maxNeed := admitted[0].connections()
 	if limit.Max <= 0 {
 		return ""
 	}
 	for _, a := range admitted {
 		_, need := a.connections()
-		maximum = max(maximum, need)
+		maxNeed = max(maxNeed, need)
 	}
-	return fmt.Sprintf("up to %s to one server; benchctl takes %s", format.Integer(maximum), describeConnectionLimit(limit))
+	return fmt.Sprintf("up to %s to one server; benchctl takes %s", format.Integer(maxNeed), describeConnectionLimit(limit))
 }

@@ -18,7 +18,7 @@ import (
 // ErrGuard matches the failure of a run that was stopped to protect a cluster's storage or connections.
 var ErrGuard = errors.New("stopped to protect the cluster")
 
-// GuardStop is a run's failure that matches errGuard.
+// GuardStop is a run's failure that matches [ErrGuard].
 type GuardStop struct{ Err error }
 
 func (s GuardStop) Error() string { return s.Err.Error() }
@@ -52,7 +52,12 @@ func Allowance(admitted []Admission) (int64, error) {
 		reason := first.Run.Where() + " is nearly full: " + policy.Usage(*space)
 		return 0, &experiment.Refused{Reason: reason + first.Reclaim()}
 	}
-	var lasting, peak, minimum, flexible float64
+	var (
+		lasting   float64 // the bytes that stay in use after the runs
+		peak      float64 // the most bytes that are in use only during a run or round
+		minPerRun float64 // the bytes that a run needs for its phases that can be shortened
+		flexible  float64 // the number of runs that share the spare space
+	)
 	together := 1.0 // the runs that hold their space at the same time, although it is freed afterwards
 	for _, a := range admitted {
 		w := a.writer()
@@ -61,21 +66,25 @@ func Allowance(admitted []Admission) (int64, error) {
 			sides := float64(a.Sides())
 			together = max(together, sides)
 			peak = max(peak, sides*(v.Fixed+v.Transient))
-		} else if lasting, peak = lasting+v.Fixed, max(peak, v.Transient); v.Min > 0 {
-			flexible++
+		} else {
+			lasting += v.Fixed
+			peak = max(peak, v.Transient)
+			if v.Min > 0 {
+				flexible++
+			}
 		}
-		minimum = max(minimum, v.Min)
+		minPerRun = max(minPerRun, v.Min)
 	}
 	flexible = max(flexible, together)
 	room := float64(policy.Room(space))
-	if need := lasting + peak + flexible*minimum; need > room {
+	if need := lasting + peak + flexible*minPerRun; need > room {
 		return 0, first.SuggestLimit(&experiment.Refused{Reason: first.tooLittleRoom(len(admitted), need, lasting > 0)})
 	}
-	if minimum == 0 {
+	if minPerRun == 0 {
 		return 0, nil
 	}
 	spare := policy.Spare(space, lasting+peak)
-	return int64(max(spare/flexible, minimum)), nil
+	return int64(max(spare/flexible, minPerRun)), nil
 }
 
 // strictest returns the admission with the least room. The names of one cluster can have different

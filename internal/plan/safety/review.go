@@ -161,11 +161,13 @@ func (v *WriteVolume) Add(l *load.Load, threads int) {
 		closedLoop, filled := false, map[string]bool{}
 		for _, m := range l.Members(threads) {
 			own, takesPart := phase.Of(m.Name)
-			perOp, ops := writesPerOperation(own), 0.0
+			perOp := writesPerOperation(own)
+			ops := 0.0
 			switch {
 			case !takesPart || perOp == 0:
 			case own.Fill && m.Keys.Space == load.SpaceShared && !filled[m.Owner]:
-				ops, filled[m.Owner] = float64(m.Keys.Count), true
+				ops = float64(m.Keys.Count)
+				filled[m.Owner] = true
 			case own.TotalOps > 0:
 				ops = float64(own.TotalOps)
 			case own.Ops > 0:
@@ -173,9 +175,11 @@ func (v *WriteVolume) Add(l *load.Load, threads int) {
 			case own.Rate > 0:
 				ops = own.Offered(m.Threads) * own.Duration().Seconds()
 			case own.For > 0:
-				closedLoop, v.largest = true, max(v.largest, m.Values.Largest())
+				closedLoop = true
+				v.largest = max(v.largest, m.Values.Largest())
 			}
-			v.Writes, v.Bytes = v.Writes+ops*perOp, v.Bytes+ops*perOp*m.Values.MeanSize()
+			v.Writes += ops * perOp
+			v.Bytes += ops * perOp * m.Values.MeanSize()
 		}
 		v.Writes += float64(phase.LiveClients)
 		if closedLoop {

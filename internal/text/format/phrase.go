@@ -21,7 +21,9 @@ func If(needed bool, text string) string {
 // Capitalize capitalizes a text, unless it starts with a percentile such as p99. It must not start
 // with the name of a store or setup, which keeps its case.
 func Capitalize(text string) string {
-	if text == "" || text[0] < 'a' || text[0] > 'z' || len(text) > 1 && text[1] >= '0' && text[1] <= '9' {
+	startsLowerCase := text != "" && 'a' <= text[0] && text[0] <= 'z'
+	isPercentile := len(text) > 1 && '0' <= text[1] && text[1] <= '9'
+	if !startsLowerCase || isPercentile {
 		return text
 	}
 	return strings.ToUpper(text[:1]) + text[1:]
@@ -34,9 +36,9 @@ func JoinNames(names ...string) string {
 
 // JoinFew joins the first few names, and counts the others.
 func JoinFew(names []string, between string) string {
-	const maximum = 6
-	if more := len(names) - maximum; more > 1 {
-		names = append(slices.Clone(names[:maximum]), "and "+Integer(more)+" more")
+	const maxNames = 6
+	if more := len(names) - maxNames; more > 1 {
+		names = append(slices.Clone(names[:maxNames]), "and "+Integer(more)+" more")
 	}
 	return strings.Join(names, between)
 }

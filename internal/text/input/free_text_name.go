@@ -41,7 +41,9 @@ func Name(kind, s string) (string, error) {
 // isControl reports whether r is a control character. This includes the Unicode line
 // separators and the characters that override the text direction.
 func isControl(r rune) bool {
-	return unicode.IsControl(r) || '\u2028' <= r && r <= '\u202E' || '\u2066' <= r && r <= '\u2069'
+	separatesOrOverrides := '\u2028' <= r && r <= '\u202E'
+	isolatesDirection := '\u2066' <= r && r <= '\u2069'
+	return unicode.IsControl(r) || separatesOrOverrides || isolatesDirection
 }
 
 // Trim removes spaces of every kind from both ends of s, including no-break

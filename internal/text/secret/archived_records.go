@@ -28,8 +28,8 @@ func (c *Cache) Labels(labels map[string]string) map[string]string { return repl
 func cached(results *map[[2]string]string, mask func(name, value string) string, name, value string) string {
 	masked, ok := (*results)[[2]string{name, value}]
 	if !ok {
-		const maximum = 1 << 16 // an import can have millions of different values
-		if *results == nil || len(*results) >= maximum {
+		const maxResults = 1 << 16 // an import can have millions of different values
+		if *results == nil || len(*results) >= maxResults {
 			*results = map[[2]string]string{}
 		}
 		masked = mask(name, value)
@@ -76,7 +76,9 @@ func (c *Cache) JSON(document json.RawMessage) json.RawMessage {
 	})
 	// Free text comes second, because it may repeat the secrets of the settings.
 	text = rewrite(text, func(parent, name string) bool {
-		return parent == "" && (name == "source" || name == "summary") || parent == "notes" || parent == "skipped" && name == "reason"
+		isOwnText := parent == "" && (name == "source" || name == "summary")
+		isSkipReason := parent == "skipped" && name == "reason"
+		return isOwnText || isSkipReason || parent == "notes"
 	}, func(_, name, value string) string {
 		if name == "source" {
 			return c.Set.YAML(value)

@@ -222,13 +222,18 @@ func (l literal) replace(text string) string {
 		at += from
 		end := at + len(l.text)
 		out.WriteString(text[from:at])
-		if l.word && (isAlphanumeric(text, at-1) && isAlphanumeric(text, at) || isAlphanumeric(text, end-1) && isAlphanumeric(text, end)) {
+		if l.word && (splitsWord(text, at) || splitsWord(text, end)) {
 			out.WriteString(l.text)
 		} else {
 			out.WriteString(l.masked)
 		}
 		from = end
 	}
+}
+
+// splitsWord reports whether an offset lies between two letters or digits.
+func splitsWord(text string, at int) bool {
+	return isAlphanumeric(text, at-1) && isAlphanumeric(text, at)
 }
 
 func isAlphanumeric(text string, at int) bool {

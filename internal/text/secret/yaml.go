@@ -41,7 +41,9 @@ func (s *Set) YAML(text string) string {
 			if end < len(line) {
 				rest, open, column, wrapped = s.fields(line[end:], depth, false)
 			}
-			lines[i], line, continues = line[:indent]+s.Value(name, line[indent:end])+rest, line[end:], false
+			lines[i] = line[:indent] + s.Value(name, line[indent:end]) + rest
+			line = line[end:]
+			continues = false
 		case continues:
 			lines[i] = item + s.scalar(open, line[len(item):])
 		default:

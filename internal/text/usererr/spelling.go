@@ -22,10 +22,11 @@ func NearestWord(word string, known []string) string {
 			return other
 		}
 	}
-	best, minimum := "", max(1, len([]rune(word))/3)+1
+	best := ""
+	bestDistance := max(1, len([]rune(word))/3) + 1 // one more than the largest distance that is accepted
 	for _, other := range known {
-		if d := distance([]rune(word), []rune(other)); d < minimum {
-			best, minimum = other, d
+		if d := distance([]rune(word), []rune(other)); d < bestDistance {
+			best, bestDistance = other, d
 		}
 	}
 	return best

@@ -78,7 +78,9 @@ func (f *File) failPasted(last int) {
 func (f *File) failControl() {
 	for n, line := range strings.Split(f.Text, "\n") {
 		for i, r := range []rune(line) {
-			if unicode.IsControl(r) && r != '\t' && r != '\u0085' || r == '\ufffe' || r == '\uffff' {
+			isAllowed := r == '\t' || r == '\u0085'
+			isNoncharacter := r == '\ufffe' || r == '\uffff'
+			if unicode.IsControl(r) && !isAllowed || isNoncharacter {
 				f.Fail(Place{n + 1, i + 1}, "found a control character (%U): delete it", r)
 			}
 		}

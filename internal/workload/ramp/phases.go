@@ -2,7 +2,7 @@
 // its own rates and then kills the leader, all on one cluster.
 //
 // A run warms up a fresh cluster at the stated load, and then measures steps. A step multiplies the
-// rates, and keeps the numbers of clients and keys. Package headroom judges the steps.
+// rates, and keeps the numbers of clients and keys. Package search judges the steps.
 package ramp
 
 import (

@@ -80,10 +80,8 @@ func isImported[R Row](row R) bool {
 func Name(keys, values []string) string {
 	var parts []string
 	for i, key := range keys {
-		if values[i] == "" || key == Origin && values[i] == Measured || key == Profile && values[i] == NotProfiled {
-			continue // unset for this series, or the default
-		}
-		if dimension.OmitsSharing(keys, values, i) {
+		isDefault := key == Origin && values[i] == Measured || key == Profile && values[i] == NotProfiled
+		if values[i] == "" || isDefault || dimension.OmitsSharing(keys, values, i) {
 			continue
 		}
 		switch key {

@@ -96,7 +96,8 @@ func (s Shorthand) expand(text string, baseline *baselineText) (Expansion, error
 	for e.scan.rest != "" {
 		gap := e.skipSigns()
 		if strings.TrimSpace(gap) != "" {
-			open, negated = "", strings.HasSuffix(strings.TrimSpace(gap), "-")
+			open = ""
+			negated = strings.HasSuffix(strings.TrimSpace(gap), "-")
 		}
 		before := e.scan.rest
 		key, sign, values, ok := e.scanTerm()
@@ -128,7 +129,8 @@ func (s Shorthand) expand(text string, baseline *baselineText) (Expansion, error
 		if joined {
 			gap, term = ",", strings.TrimPrefix(term, key+":")
 		}
-		if key != "" && !negated && (joined || len(values) > 1) && !slices.Contains(e.Lists, key) {
+		isList := key != "" && (joined || len(values) > 1)
+		if isList && !negated && !slices.Contains(e.Lists, key) {
 			e.Lists = append(e.Lists, key)
 		}
 		out.WriteString(gap + term)

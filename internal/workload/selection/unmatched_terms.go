@@ -79,8 +79,10 @@ func (s *Seen) Missing() []Missing {
 		seen := s.values[i]
 		key := s.keys[c.keys[0]]
 		m := Missing{Text: c.text}
-		switch _, given := Lookup(key); {
-		case len(seen) == 0 || c.exact && seen[c.value], slices.ContainsFunc(c.aliases, func(alias string) bool { return seen[alias] }):
+		_, given := Lookup(key)
+		matched := c.exact && seen[c.value] || slices.ContainsFunc(c.aliases, func(alias string) bool { return seen[alias] })
+		switch {
+		case len(seen) == 0, matched:
 			continue
 		case given && strings.Contains(key, ".") && len(seen) == 1 && seen[""]:
 			m.Key = key

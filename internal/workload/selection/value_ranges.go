@@ -11,19 +11,20 @@ import (
 	"github.com/benchctl/benchctl/internal/text/format"
 )
 
-// span is an inclusive range. One end may be unbounded.
+// span is an inclusive range. One end may be the zero quantity, which leaves that end unbounded.
 type span struct{ from, to quantity }
 
 // quantity is a number, duration or timestamp.
 type quantity struct {
 	unit unit
 	size float64
-	// wallClock marks a reading of the local clock, whose size is counted as if that clock showed UTC. It
-	// is no instant, because daylight saving time skips some readings, even midnight, and repeats others.
+	// wallClock marks a local time without a zone. Its size is computed as if it were in UTC. It is not converted
+	// to an instant, because daylight saving time skips some local times, even midnight, and repeats others.
 	wallClock bool
 }
 
-// sizeLike returns the size of q in a form that can be compared with that of another quantity.
+// sizeLike returns the size of q for a comparison with other. If only other is a wall-clock time, it
+// converts the instant q to the local wall-clock time.
 func (q quantity) sizeLike(other quantity) float64 {
 	if q.wallClock || !other.wallClock {
 		return q.size
@@ -68,10 +69,15 @@ func momentOf(at time.Time) quantity {
 func (s span) holds(value string) bool { return s.contains(quantityOf(value)) }
 
 func (s span) contains(q quantity) bool {
-	unit := cmp.Or(s.from.unit, s.to.unit)
-	return q.unit == unit && (!s.from.known() || q.sizeLike(s.from) >= s.from.size) && (!s.to.known() || q.sizeLike(s.to) <= s.to.size)
+	if q.unit != cmp.Or(s.from.unit, s.to.unit) { // an unbounded end has no unit
+		return false
+	}
+	meetsFrom := !s.from.known() || q.sizeLike(s.from) >= s.from.size
+	meetsTo := !s.to.known() || q.sizeLike(s.to) <= s.to.size
+	return meetsFrom && meetsTo
 }
 
+// ordered returns an error if the span ends before it begins. The message quotes the term key:text.
 func (s span) ordered(key, text string) error {
 	if s.from.known() && s.to.known() && s.from.sizeLike(s.to) > s.to.sizeLike(s.from) {
 		return fmt.Errorf("range %s:%s ends before it begins: write the lower bound first", key, text)

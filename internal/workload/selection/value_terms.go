@@ -87,7 +87,10 @@ func (v value) meaning(key string) (s span, ranged bool, err error) {
 		return s, false, nil
 	}
 	s.from, s.to = quantityOf(normalForm(key, from)), quantityOf(normalForm(key, to))
-	if from == "" && to == "" || from != "" && !s.from.known() || to != "" && !s.to.known() || from != "" && to != "" && s.from.unit != s.to.unit {
+	noEnds := from == "" && to == ""
+	invalidEnd := from != "" && !s.from.known() || to != "" && !s.to.known()
+	mixedUnits := from != "" && to != "" && s.from.unit != s.to.unit
+	if noEnds || invalidEnd || mixedUnits {
 		if slices.Contains(numbers, key) {
 			return s, false, fmt.Errorf("invalid range %s:%s: write %s:10..50, %s:10.. or %s:..50", key, v.text, key, key, key)
 		}

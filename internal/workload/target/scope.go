@@ -170,7 +170,8 @@ func (t Target) Select(all []Clients) (Scope, error) {
 	case t.Metric.Group == metric.Arrivals:
 		finest = groupName
 	}
-	s, kind := Scope{Clients: slices.Clone(all)}, finest
+	s := Scope{Clients: slices.Clone(all)}
+	kind := finest // the names are matched from right to left, each to a coarser kind than the one before
 	for _, name := range slices.Backward(t.names) {
 		for kind >= 0 && name != wildcard && !slices.Contains(namesOf(all, kind), name) {
 			kind--

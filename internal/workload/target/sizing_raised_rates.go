@@ -51,7 +51,7 @@ func FitMethod(m ramp.Method, l *load.Load, threads, runs int, targets []Target)
 				rate += rates[clients.Group]
 			}
 			samples := math.Round(enoughSlow / ramp.Allowed(t.Metric.Percent))
-			lack := samples / (rate * phase.For.Seconds() * float64(runs))
+			lack := samples / (rate * phase.For.Seconds() * float64(runs)) // the needed samples as a multiple of the expected ones
 			if lack > 1 {
 				short := Shortage{Target: t, Class: class.Name, Rate: rate, Needs: wholeSeconds(lack * phase.For.Seconds())}
 				factor := math.Ceil(raiseMargin * lack)

@@ -25,7 +25,11 @@ type Target struct {
 	text  string
 }
 
+// pattern captures the scope, the metric, the sign, an optional "=" and the limit.
 var pattern = regexp.MustCompile(`^(?:([^:<>]+):)?([^:<>=]+)([<>])(=?)([^<>=]+)$`)
+
+// passingSigns gives the sign that a target needs, by the direction in which its metric is better.
+var passingSigns = map[string]string{metric.Lower: "<", metric.Higher: ">"}
 
 // Parse parses [SCOPE:]METRIC<LIMIT. The comparison can also be <=, > or >=.
 func Parse(text string) (Target, error) {
@@ -41,31 +45,35 @@ func parse(text string) (t Target, err error) {
 	if parts == nil {
 		return t, errors.New("want one limit, such as p99<50ms, get:p99<10ms or throughput>=1000")
 	}
+	scope := parts[1]
 	name := strings.TrimSpace(parts[2])
-	sign := parts[3]
+	sign, equals := parts[3], parts[4]
 	limit := strings.TrimSpace(parts[5])
 	if t.Metric, err = findMetric(name); err != nil {
 		return t, err
 	}
-	if t.Metric.Server != nil { // the target says which direction passes
-		t.Metric.Better = map[string]string{"<": metric.Lower, ">": metric.Higher}[sign]
-		if t.Metric.Server.Curated.Kind == "" {
+	if t.Metric.Server != nil { // for a server metric, the sign says which direction is better
+		t.Metric.Better = metric.Lower
+		if sign == ">" {
+			t.Metric.Better = metric.Higher
+		}
+		if t.Metric.Server.Curated.Kind == "" { // a plugin's own metric, whose unit is not known yet
 			t.Metric.Unit = unitOf(limit)
 		}
 	}
-	if want := map[string]string{metric.Lower: "<", metric.Higher: ">"}[t.Metric.Better]; sign != want {
+	if want := passingSigns[t.Metric.Better]; sign != want {
 		return t, fmt.Errorf("a target states what passes, and %s is better for %s: use %s or %[3]s=", t.Metric.Better, name, want)
 	}
 	if t.Limit, err = parseLimit(limit, t.Metric.Unit); err != nil {
 		return t, err
 	}
-	t.OrEqual = parts[4] != ""
+	t.OrEqual = equals != ""
 	if !t.Meets(0) && sign == "<" {
 		return t, errors.New("no value is below 0: use <=")
 	}
-	t.text = t.Metric.Name + sign + parts[4] + strings.Join(strings.Fields(limit), "")
-	if parts[1] != "" {
-		for name := range strings.SplitSeq(parts[1], "/") {
+	t.text = t.Metric.Name + sign + equals + strings.Join(strings.Fields(limit), "")
+	if scope != "" {
+		for name := range strings.SplitSeq(scope, "/") {
 			t.names = append(t.names, strings.TrimSpace(name))
 		}
 		t.text = strings.Join(t.names, "/") + ":" + t.text
@@ -121,22 +129,23 @@ func parseLimit(text string, unit metric.Unit) (float64, error) {
 	if parts == nil {
 		return 0, invalid
 	}
+	number, suffix := parts[1], parts[2]
 	if unit == metric.Nanoseconds {
-		d, err := input.Duration(parts[1] + parts[2])
+		d, err := input.Duration(number + suffix)
 		if err != nil {
 			return 0, invalid
 		}
 		return float64(d), nil
 	}
-	x, err := strconv.ParseFloat(parts[1], 64)
-	factor, known := units[unit].factors[parts[2]]
+	x, err := strconv.ParseFloat(number, 64)
+	factor, known := units[unit].factors[suffix]
 	if unit == metric.Bytes {
-		factor, known = input.ByteUnit(parts[2])
+		factor, known = input.ByteUnit(suffix)
 	}
 	switch {
-	case err == nil && x == 0 && parts[2] == "":
+	case err == nil && x == 0 && suffix == "":
 		return 0, nil // zero is the same in every unit
-	case err != nil || !known || unit == metric.Fraction && x > 100:
+	case err != nil, !known, unit == metric.Fraction && x > 100:
 		return 0, invalid
 	case unit == metric.Fraction:
 		return x / 100, nil
