@@ -48,7 +48,8 @@ func cleanPersistently(ctx context.Context, store driver.Store, prefix []byte, r
 	for {
 		err := clean(ctx, store, prefix)
 		class := driver.Classify(err)
-		if class != driver.Timeout && class != driver.Unavailable || !progressed.Swap(false) || ctx.Err() != nil {
+		unanswered := class == driver.Timeout || class == driver.Unavailable
+		if !unanswered || !progressed.Swap(false) || ctx.Err() != nil {
 			return err
 		}
 	}

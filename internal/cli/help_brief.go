@@ -26,7 +26,7 @@ type briefHelp struct {
 
 const selectionNote = "SELECT is a store, a workload, an experiment's number, last, previous, or terms such as nodes:3 and since:30d."
 
-// BriefHelps is keyed by the command's path. Any other command prints its whole help.
+// BriefHelps holds the output of -h by command path. Any other command prints its whole help.
 var BriefHelps = map[string]briefHelp{
 	"benchctl bisect": {
 		usage: "benchctl bisect WORKLOAD --store NAME [flags]",

@@ -11,7 +11,7 @@ import (
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 )
 
-// A trial is a command line that was parsed but not executed. It shows whether advice would work.
+// A Trial is a command line that was parsed but not executed. It shows whether advice would work.
 type Trial struct {
 	App  *cmdenv.App
 	Cmd  *cobra.Command

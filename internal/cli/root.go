@@ -123,6 +123,7 @@ func usageArgs(a *cmdenv.App, cmd *cobra.Command) {
 	}
 }
 
+// Subcommands returns the names of the subcommands that are not hidden.
 func Subcommands(cmd *cobra.Command) []string {
 	var names []string
 	for _, sub := range cmd.Commands() {

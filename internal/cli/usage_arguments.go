@@ -44,10 +44,10 @@ func checkArguments(check cobra.PositionalArgs) cobra.PositionalArgs {
 			return nil
 		}
 		path := cmd.CommandPath()
-		maximum := 0
+		maxArgs := 0
 		for n := range args {
 			if check(cmd, args[:n+1]) == nil {
-				maximum = n + 1
+				maxArgs = n + 1
 			}
 		}
 		switch {
@@ -55,11 +55,11 @@ func checkArguments(check cobra.PositionalArgs) cobra.PositionalArgs {
 			return cmdenv.Usagef("%s needs an argument: %s", path, ArgumentAdvice[path])
 		case check(cmd, append(slices.Clone(args), "")) == nil:
 			return cmdenv.Usagef("%s needs another argument: %s", path, ArgumentAdvice[path])
-		case maximum == 0:
+		case maxArgs == 0:
 			return cmdenv.Usagef("%s takes no arguments: remove %s", path, strings.Join(quoted(args), " "))
 		}
-		accepted := strings.Join(quoted(args[:maximum]), " ")
-		surplus := strings.Join(quoted(args[maximum:]), " ")
+		accepted := strings.Join(quoted(args[:maxArgs]), " ")
+		surplus := strings.Join(quoted(args[maxArgs:]), " ")
 		return cmdenv.Usagef("%s has too many arguments: after %s, remove %s; %s", path, accepted, surplus, ArgumentAdvice[path])
 	}
 }

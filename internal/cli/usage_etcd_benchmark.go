@@ -15,13 +15,13 @@ import (
 type benchmarkFlag struct {
 	Name    string
 	Instead string
-	// tried lists the flags that may replace it, the best first. `instead` describes the last.
+	// tried lists the flags that may replace it, the best first. Instead describes the last.
 	tried []string
 	// example holds arguments of `run` with which the last of `tried` works.
 	example string
 }
 
-// BenchmarkFlags is also a table in docs/stores/etcd.md.
+// BenchmarkFlags lists the flags of etcd's `benchmark` tool that get advice. docs/stores/etcd.md has the same table.
 var BenchmarkFlags = []benchmarkFlag{
 	{"clients", "`--threads N`", []string{"--param clients=N", "--threads N"}, "read-write"},
 	{"conns", "`--option etcd.connections=N`", []string{"--option etcd.connections=N"}, "--store etcd"},

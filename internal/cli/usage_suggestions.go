@@ -123,7 +123,8 @@ func scanArguments(cmd *cobra.Command, args []string) (words []int, flags map[st
 type synonym struct{ names, Instead string }
 
 var (
-	removeSynonyms  = []string{"remove", "rm", "delete", "del", "drop", "forget"}
+	removeSynonyms = []string{"remove", "rm", "delete", "del", "drop", "forget"}
+	// CommandSynonyms suggests a command in place of an unknown one.
 	CommandSynonyms = []synonym{
 		{"list ls log status", "experiments"},
 		{"results summary", "report"},
@@ -138,7 +139,8 @@ var (
 		{"suites", "suite list"},
 		{"ui web", "serve"},
 	}
-	RunFlagSynonyms = []synonym{ // of hey, wrk, vegeta and hyperfine
+	// RunFlagSynonyms suggests replacements for the flags of hey, wrk, vegeta and hyperfine.
+	RunFlagSynonyms = []synonym{
 		{"c t concurrency workers", "--threads N"},
 		{"z d time", "--duration 10s"},
 		{"n requests", "--duration 10s for a run's length, --repeat N or --nodes N"},
@@ -147,6 +149,7 @@ var (
 		{"q qps", "the workload latency-at-rate with --param rate=N"},
 		{"o output format csv export-csv export-json", "--json, --plot FILE, or `benchctl export last -o runs.csv` afterwards"},
 	}
+	// SelectionFlagSynonyms suggests a selection in place of an unknown flag.
 	SelectionFlagSynonyms = []synonym{
 		{"n limit last", "a selection such as last:5"},
 		{"since after", "a selection such as since:yesterday"},

@@ -158,14 +158,14 @@ func (s *store) checkSessions(ctx context.Context, g *driver.Guarantees) error {
 	if r.status == 0 {
 		return fmt.Errorf("check the permission to create sessions: %w", err)
 	}
-	minimum := minTTL
+	serverMinTTL := minTTL
 	if found := ttlRange.FindSubmatch(r.body); found != nil {
 		if granted, err := time.ParseDuration(string(found[1])); err == nil {
-			minimum = granted
+			serverMinTTL = granted
 		}
 	}
-	if ttl(s.setup) < minimum {
-		return fmt.Errorf("consul.session-timeout should be at least %v, twice the servers' session_ttl_min", 2*minimum)
+	if ttl(s.setup) < serverMinTTL {
+		return fmt.Errorf("consul.session-timeout should be at least %v, twice the servers' session_ttl_min", 2*serverMinTTL)
 	}
 	return nil
 }

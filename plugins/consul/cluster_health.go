@@ -72,7 +72,8 @@ func lostFormerPeers(peers []raftPeer, pool []gossipMember) (lost []string) {
 	}
 	for _, m := range pool {
 		isPeer := slices.ContainsFunc(peers, m.isServer)
-		if m.Tags.Role == "consul" && !isPeer && (m.Status == gossipFailed || m.Status != gossipAlive && voters%2 == 0) {
+		seemsDead := m.Status == gossipFailed || m.Status != gossipAlive && voters%2 == 0
+		if m.Tags.Role == "consul" && !isPeer && seemsDead {
 			lost = append(lost, fmt.Sprintf("the server %s (if you have retired it, run `consul force-leave -prune %[1]s`)", m.Name))
 		}
 	}

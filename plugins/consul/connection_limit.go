@@ -19,12 +19,12 @@ func (s *store) ConnectionLimit(ctx context.Context) (driver.ConnectionLimit, er
 	limit := driver.ConnectionLimit{Setting: limitSetting, PerAddress: true, PerLease: 1, PerWatch: 1}
 	for i := range s.setup.Endpoints {
 		var found agent
-		maximum, assumed := defaultMaxConnsPerClient, true
+		maxConnections, assumed := defaultMaxConnsPerClient, true
 		if err := s.only(i).get(ctx, agentPath, &found); err == nil && found.DebugConfig.HTTPMaxConnsPerClient != nil {
-			maximum, assumed = *found.DebugConfig.HTTPMaxConnsPerClient, false
+			maxConnections, assumed = *found.DebugConfig.HTTPMaxConnsPerClient, false
 		}
-		if maximum > 0 && (limit.Max == 0 || maximum < limit.Max) {
-			limit.Max, limit.Assumed = maximum, assumed
+		if maxConnections > 0 && (limit.Max == 0 || maxConnections < limit.Max) {
+			limit.Max, limit.Assumed = maxConnections, assumed
 		}
 	}
 	return limit, nil

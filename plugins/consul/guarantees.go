@@ -54,10 +54,10 @@ func (consul) Guarantees(ctx context.Context, setup driver.Setup) (driver.Guaran
 	if err != nil {
 		return g, err
 	}
-	const minimum = 2 * time.Second
+	const minTimeout = 2 * time.Second
 	switch timeout := setup.Duration(driver.OptionSessionTimeout); {
-	case timeout < minimum, timeout > 2*maxTTL:
-		return g, fmt.Errorf("consul.session-timeout should be at least %v and at most %v", minimum, 2*maxTTL)
+	case timeout < minTimeout, timeout > 2*maxTTL:
+		return g, fmt.Errorf("consul.session-timeout should be at least %v and at most %v", minTimeout, 2*maxTTL)
 	case setup.Duration(driver.OptionLockDelay) < 0, setup.Duration(driver.OptionLockDelay) > maxLockDelay:
 		return g, fmt.Errorf("consul.lock-delay should be at least 0s and at most %v", maxLockDelay)
 	case setup.Int(optionMultiplier) < 1 || setup.Int(optionMultiplier) > 10:

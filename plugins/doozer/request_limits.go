@@ -13,8 +13,8 @@ const (
 
 // fits returns an error for a write that is large enough to halt the cluster.
 func fits(path, value []byte) error {
-	if maximum := packet - packetOverhead - len(path); len(value) > maximum {
-		return fmt.Errorf("value too large: doozer accepts at most %d bytes for this key, got %d", maximum, len(value))
+	if maxBytes := packet - packetOverhead - len(path); len(value) > maxBytes {
+		return fmt.Errorf("value too large: doozer accepts at most %d bytes for this key, got %d", maxBytes, len(value))
 	}
 	return nil
 }

@@ -53,7 +53,10 @@ func (l *link) Dial(network, address string) (net.Conn, error) {
 	if err == nil {
 		socket = rawsocket.Wrap(socket) // the library adds TLS on top
 		l.socket, l.address = socket, address
-	} else if l.failures++; l.failures >= l.endpoints {
+		return socket, nil
+	}
+	l.failures++
+	if l.failures >= l.endpoints {
 		l.settle() // no server is up, so operations fail immediately
 	}
 	return socket, err

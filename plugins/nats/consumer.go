@@ -134,8 +134,8 @@ func (c *consumer) next(ctx context.Context) (*nats.Msg, error) {
 	}
 }
 
-func (c *consumer) within(ctx context.Context, maximum time.Duration) (*nats.Msg, error) {
-	ctx, cancel := context.WithTimeout(ctx, maximum)
+func (c *consumer) within(ctx context.Context, maxWait time.Duration) (*nats.Msg, error) {
+	ctx, cancel := context.WithTimeout(ctx, maxWait)
 	defer cancel()
 	return c.messages.NextMsgWithContext(ctx)
 }

@@ -104,7 +104,10 @@ func survey(ctx context.Context, setup driver.Setup) (t topology, err error) {
 		}
 	}
 	if t.primary.endpoint == "" {
-		return t, cmp.Or(cmp.Or(failures...), driver.Refused(errors.New("every endpoint is a standby, which accepts no writes: add the primary")))
+		if failure := cmp.Or(failures...); failure != nil {
+			return t, failure
+		}
+		return t, driver.Refused(errors.New("every endpoint is a standby, which accepts no writes: add the primary"))
 	}
 	for _, standby := range t.standbys {
 		if standby.systemID != "" && t.primary.systemID != "" && standby.systemID != t.primary.systemID {
@@ -116,16 +119,16 @@ func survey(ctx context.Context, setup driver.Setup) (t topology, err error) {
 
 // nodes counts the primary and the standbys that are, or stream from, an endpoint. It returns 0 if that is unknown.
 func (t topology) nodes() int {
-	minimum, maximum := t.primary.replaying, t.primary.replaying+t.primary.hidden
+	minStandbys, maxStandbys := t.primary.replaying, t.primary.replaying+t.primary.hidden
 	for _, standby := range t.standbys {
-		minimum += standby.replaying
-		maximum += standby.replaying + standby.hidden
+		minStandbys += standby.replaying
+		maxStandbys += standby.replaying + standby.hidden
 	}
-	minimum = max(minimum, len(t.standbys))
-	if minimum < maximum {
+	minStandbys = max(minStandbys, len(t.standbys))
+	if minStandbys < maxStandbys {
 		return 0
 	}
-	return 1 + minimum
+	return 1 + minStandbys
 }
 
 // standbyDurability returns the weakest durability of the standbys that may confirm a commit.

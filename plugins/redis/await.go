@@ -61,7 +61,8 @@ func (s *session) awaitOnce(ctx context.Context, key string, present bool) (err 
 	for {
 		select {
 		case m := <-sub.messages:
-			if m.Channel == keyspace+key && (present && m.Message == set || !present && gone[m.Message]) {
+			awaited := present && m.Message == set || !present && gone[m.Message]
+			if m.Channel == keyspace+key && awaited {
 				return nil
 			}
 		case <-sub.broken: //nolint:errcheck // the cause of the failure does not matter

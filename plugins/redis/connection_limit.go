@@ -17,8 +17,8 @@ func (s *store) ConnectionLimit(ctx context.Context) (driver.ConnectionLimit, er
 	limit := driver.ConnectionLimit{Max: defaultMaxClients, Setting: limitSetting, Assumed: true, OneServer: true, PerWatch: 1}
 	fields, _ := info(ctx, s.shared, "clients") // without the permission, the default applies
 	primary := &node{info: fields}
-	if maximum, err := primary.number(limitSetting); err == nil {
-		limit.Max, limit.Assumed = int(maximum), false
+	if maxConnections, err := primary.number(limitSetting); err == nil {
+		limit.Max, limit.Assumed = int(maxConnections), false
 	}
 	if connected, err := primary.number("connected_clients"); err == nil {
 		limit.InUse = int(connected)

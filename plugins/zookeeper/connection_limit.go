@@ -27,12 +27,12 @@ func (s *store) ConnectionLimit(ctx context.Context) (driver.ConnectionLimit, er
 		if fields(resp)[keeperForceSync] != "" {
 			continue // ClickHouse Keeper has no maxClientCnxns
 		}
-		maximum, err := strconv.Atoi(fields(resp)[limit.Setting])
+		maxConnections, err := strconv.Atoi(fields(resp)[limit.Setting])
 		if err != nil {
-			maximum = defaultMaxClientCnxns
+			maxConnections = defaultMaxClientCnxns
 		}
-		if maximum > 0 && (limit.Max == 0 || maximum < limit.Max) {
-			limit.Max, limit.Assumed = maximum, err != nil
+		if maxConnections > 0 && (limit.Max == 0 || maxConnections < limit.Max) {
+			limit.Max, limit.Assumed = maxConnections, err != nil
 		}
 	}
 	if !answered {

@@ -44,14 +44,14 @@ func (s *session) CreateEphemeralSequential(ctx context.Context, prefix, value [
 }
 
 func (s *session) createEphemeral(ctx context.Context, key string, value []byte, flags int32) (string, error) {
-	maximum := loggedSize(key) + sequenceLength
+	maxSize := loggedSize(key) + sequenceLength
 	s.owning.Lock()
-	owner, err := s.ownerFor(ctx, maximum)
+	owner, err := s.ownerFor(ctx, maxSize)
 	if err != nil {
 		s.owning.Unlock()
 		return "", err
 	}
-	owner.owned.size += maximum // reserved, because other handles may create znodes meanwhile
+	owner.owned.size += maxSize // reserved, because other handles may create znodes meanwhile
 	s.owning.Unlock()
 	if s.handle && owner != s {
 		owner = owner.newHandle()
@@ -60,7 +60,7 @@ func (s *session) createEphemeral(ctx context.Context, key string, value []byte,
 	created, err := owner.create(ctx, key, value, flags)
 	s.owning.Lock()
 	defer s.owning.Unlock()
-	owner.owned.size -= maximum
+	owner.owned.size -= maxSize
 	switch {
 	case err == nil:
 		if _, counted := owner.owned.paths[created]; !counted {
@@ -69,7 +69,7 @@ func (s *session) createEphemeral(ctx context.Context, key string, value []byte,
 		}
 	case errors.Is(err, driver.ErrTimeout), errors.Is(err, driver.ErrUnavailable), ctx.Err() != nil:
 		if !errors.Is(err, errOffline) {
-			owner.owned.size += maximum
+			owner.owned.size += maxSize
 		}
 	}
 	return created, err

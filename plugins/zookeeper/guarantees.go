@@ -55,10 +55,12 @@ func (zookeeper) Guarantees(ctx context.Context, setup driver.Setup) (driver.Gua
 	timeout, tick := setup.Duration(driver.OptionSessionTimeout), setup.Duration("tick-time")
 	shortest := time.Duration(configInt(setup, "minSessionTimeout", int(2*tick.Milliseconds()))) * time.Millisecond
 	longest := time.Duration(configInt(setup, "maxSessionTimeout", int(longestSession(setup).Milliseconds()))) * time.Millisecond
+	outOfBounds := timeout < shortest || timeout > longest
+	customBounds := shortest != 2*tick || longest != longestSession(setup)
 	switch {
 	case tick < 100*time.Millisecond:
 		return g, errors.New("zookeeper.tick-time should be at least 100ms")
-	case (timeout < shortest || timeout > longest) && (shortest != 2*tick || longest != longestSession(setup)) && tick%time.Millisecond == 0:
+	case outOfBounds && customBounds && tick%time.Millisecond == 0: // a fractional tick gets its own error below
 		return g, fmt.Errorf("zookeeper.session-timeout should be between %v and %v (minSessionTimeout, maxSessionTimeout)", shortest, longest)
 	case !setup.External && timeout < shortest:
 		return g, fmt.Errorf("zookeeper.session-timeout should be at least twice zookeeper.tick-time (%v), the least that the servers allow", tick)

@@ -41,7 +41,11 @@ func jvmSettings(setup driver.Setup) (settings []serverconfig.Setting) {
 			settings = append(settings, serverconfig.Setting{Option: option, Key: key, Value: value})
 		}
 	}
-	add("sync", "-Dzookeeper.forceSync="+map[bool]string{true: "yes", false: "no"}[setup.Bool("sync")])
+	forceSync := "no"
+	if setup.Bool("sync") {
+		forceSync = "yes"
+	}
+	add("sync", "-Dzookeeper.forceSync="+forceSync)
 	add("env.JAVA_TOOL_OPTIONS", setup.Env["JAVA_TOOL_OPTIONS"])
 	add("env.JDK_JAVA_OPTIONS", setup.Env["JDK_JAVA_OPTIONS"])
 	if setup.Option("heap") != heapAuto {

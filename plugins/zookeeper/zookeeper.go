@@ -69,7 +69,7 @@ func (zookeeper) Info() driver.Info {
 		WatchCoalesces: true, // see Guarantees
 		// The JVM's JIT compiler optimises a method after about 15,000 calls, and each
 		// kind of request has methods of its own. The compiler runs in the background, so
-		// the warm-up needs some time as well as operations. Package provenance repeats these
+		// the warm-up needs some time as well as operations. published.MinWarmUp repeats these
 		// numbers, because no archive records them.
 		MinWarmUp:     driver.WarmUp{Time: 15 * time.Second, Ops: 50_000},
 		TypicalWarmUp: 40 * time.Second, // 31 s on one node and 48 s on three, with two cores

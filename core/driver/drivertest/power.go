@@ -168,8 +168,11 @@ func createUntil(ctx context.Context, d driver.Driver, setup driver.Setup, prefi
 				mu.Lock()
 				if err != nil {
 					last = err
-				} else if acknowledged = append(acknowledged, key); len(acknowledged) == enough {
-					close(filled)
+				} else {
+					acknowledged = append(acknowledged, key)
+					if len(acknowledged) == enough {
+						close(filled)
+					}
 				}
 				mu.Unlock()
 			}

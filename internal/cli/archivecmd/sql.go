@@ -84,16 +84,16 @@ docs/format/archive.md.`,
 				ctx, cancel = context.WithTimeout(ctx, timeout)
 			}
 			defer cancel()
-			maximum := memory << 20
-			if maximum <= 0 {
-				maximum = machine.Memory() / 2
+			maxBytes := memory << 20
+			if maxBytes <= 0 {
+				maxBytes = machine.Memory() / 2
 			}
-			ctx, stop := machine.WithMemory(ctx, maximum)
+			ctx, stop := machine.WithMemory(ctx, maxBytes)
 			defer stop()
 			err = printQuery(ctx, a, from, query, format)
 			switch {
 			case err != nil && errors.Is(context.Cause(ctx), machine.ErrMemory):
-				return tooLargeError(maximum)
+				return tooLargeError(maxBytes)
 			case errors.Is(err, context.DeadlineExceeded):
 				return fmt.Errorf("the query took longer than %s: filter by run, or raise --timeout", timeout)
 			}
@@ -125,6 +125,6 @@ func printQuery(ctx context.Context, a *cmdenv.App, from *archive.Archive, query
 	return err
 }
 
-func tooLargeError(maximum int64) error {
-	return fmt.Errorf("the query took more than %s of memory: filter by run, or raise --memory", format.Size(maximum))
+func tooLargeError(maxBytes int64) error {
+	return fmt.Errorf("the query took more than %s of memory: filter by run, or raise --memory", format.Size(maxBytes))
 }

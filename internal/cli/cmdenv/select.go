@@ -54,11 +54,11 @@ func metricAsKey(text, name string) error {
 // WarnOfUnmatched warns about selection terms that match no run. Such a term may be misspelled,
 // even if other terms match.
 func (a *App) WarnOfUnmatched(ctx context.Context, from *archive.Archive, missing []selection.Missing) {
-	const maximum = 10
+	const maxNotes = 10
 	var notes []string
 	for i, m := range missing {
-		if i == maximum {
-			notes = append(notes, fmt.Sprintf("other values that match no run: %d", len(missing)-maximum))
+		if i == maxNotes {
+			notes = append(notes, fmt.Sprintf("other values that match no run: %d", len(missing)-maxNotes))
 			break
 		}
 		notes = append(notes, describeUnmatched(ctx, from, m))

@@ -48,11 +48,11 @@ A terminal shows as many of the 20 newest experiments as fit, unless you pass
 			if err != nil {
 				return err
 			}
-			maximum := listedExperiments
+			maxRows := listedExperiments
 			if all || asJSON || !a.OnTerminal() {
-				maximum = math.MaxInt32
+				maxRows = math.MaxInt32
 			}
-			list, err := listing.List(cmd.Context(), from, expression, maximum)
+			list, err := listing.List(cmd.Context(), from, expression, maxRows)
 			if err != nil {
 				return a.ExplainNoRuns(cmd.Context(), from, err)
 			}

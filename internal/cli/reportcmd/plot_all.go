@@ -131,10 +131,10 @@ func drawAll(
 // firstToShow returns the few files that summarize a workload: its default chart, and then the
 // first charts of its report.
 func firstToShow(load *concluded.Workload, drawn map[string]string) (files []string) {
-	const maximum = 4
+	const maxFiles = 4
 	fitting, _ := plot.Fitting(load)
 	for _, chosen := range append([]plot.Chosen{{Kind: fitting}}, plot.ForPage(load)...) {
-		if file := drawn[chosen.Name]; file != "" && len(files) < maximum && !slices.Contains(files, file) {
+		if file := drawn[chosen.Name]; file != "" && len(files) < maxFiles && !slices.Contains(files, file) {
 			files = append(files, file)
 		}
 	}

@@ -84,7 +84,7 @@ func redrawPart(a *cmdenv.App, figure chart.Figure, drawn chart.Provenance, file
 // line.
 func restoreFlags(flags *pflag.FlagSet, options map[string]string) error {
 	for name, value := range options {
-		if name == storename.SidesOption { // see cmdenv.App.WithSides
+		if name == storename.SidesOption { // withSides restores it
 			continue
 		}
 		known := name == "require" || slices.Contains(lookFlags, name) ||

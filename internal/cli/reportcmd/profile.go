@@ -122,7 +122,8 @@ func (f profileFiles) workload(ctx context.Context, from *archive.Archive, w *co
 			if err != nil {
 				return err
 			}
-			of, diff := subject{s.Store, first.Phase, first.Kind, s.Rows[0].Nodes, s.Rows[0].Threads}, ""
+			of := subject{s.Store, first.Phase, first.Kind, s.Rows[0].Nodes, s.Rows[0].Threads}
+			diff := ""
 			if base, ok := bases[of]; ok {
 				diff = "-diff_base " + escape.Shell(base) + " "
 			} else {

@@ -22,13 +22,13 @@ import (
 func printNewestRuns(a *cmdenv.App, lines iter.Seq[record.Line], wanted int) error {
 	const headerAndNote = 3
 	page := a.Page(false)
-	maximum := cmp.Or(wanted, page.Height()-headerAndNote)
+	maxRows := cmp.Or(wanted, page.Height()-headerAndNote)
 	var shown []record.Line
 	total := 0
 	for line := range lines {
 		total++
 		shown = append(shown, line)
-		shown = shown[max(0, len(shown)-maximum):]
+		shown = shown[max(0, len(shown)-maxRows):]
 	}
 	table := narrowRunTable(shown, page.Width())
 	if err := table.Write(page); err != nil {

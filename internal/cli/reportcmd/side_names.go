@@ -129,7 +129,8 @@ func check(r storename.Rename, earlier []storename.Rename, sides []side) error {
 		}
 	}
 	for _, other := range sides {
-		if other.Side() != r.Side() && (other.Key == r.Key || other.Key == "store") && other.isSpelled(r.Name) {
+		confusable := other.Key == r.Key || other.Key == "store"
+		if other.Side() != r.Side() && confusable && other.isSpelled(r.Name) {
 			return fmt.Errorf("%q already means %s: choose another name for %s", r.Name, other.Side(), r.Side())
 		}
 	}

@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"path/filepath"
 	"strings"
 	"time"
 
@@ -67,7 +66,8 @@ The exit code is 6 if the bad end is significantly worse than the good end.`,
 
 // runBisection runs a bisection and prints its result, or prints its plan in a dry run.
 func runBisection(ctx context.Context, a *cmdenv.App, f *bisectFlags, request bisect.Request) (err error) {
-	e, shown := newExecution(a, &f.runFlags), &cmdenv.LineSet{}
+	e := newExecution(a, &f.runFlags)
+	shown := &cmdenv.LineSet{}
 	warn := e.runner.Warn
 	e.runner.Warn = func(text string) { shown.Once(text, warn) }
 	e.runner.Observe = func(ctx context.Context, job *runner.Job) (executor.Observer, error) {
@@ -145,7 +145,7 @@ func plotBisection(a *cmdenv.App, result *bisect.Result, f *bisectFlags) error {
 	} else if err != nil {
 		return err
 	}
-	file := cmp.Or(f.plot, strings.TrimSuffix(a.ArchivePath, filepath.Ext(a.ArchivePath))+"-bisect-"+result.ID+".svg")
+	file := cmp.Or(f.plot, archiveStem(a)+"-bisect-"+result.ID+".svg")
 	theme, badPreset := present.WithPreset(chart.Slide, f.preset)
 	picture, badFormat := chart.ParseFormat(file)
 	if err := errors.Join(badPreset, badFormat); err != nil {

@@ -134,7 +134,8 @@ func clean(ctx context.Context, a *cmdenv.App, f *cleanFlags, named []string) er
 	runs := make([]CleanedRun, len(found))
 	for i, run := range found {
 		runs[i].Leftover = run
-		if !f.remove || run.State == client.LeftoverLive || run.State == client.LeftoverUnknown && len(named) == 0 {
+		protected := run.State == client.LeftoverLive || run.State == client.LeftoverUnknown && len(named) == 0
+		if !f.remove || protected {
 			continue
 		}
 		err := plugin.Clean(ctx, setup, run.Prefix+"/")

@@ -109,7 +109,8 @@ func combinationsOf(runs []experiment.PlannedRun, estimates []experiment.RunEsti
 		}
 		id := fmt.Sprintf("%q", cells)
 		if _, known := at[id]; !known {
-			at[id], all = len(all), append(all, combination{cells: cells})
+			at[id] = len(all)
+			all = append(all, combination{cells: cells})
 		}
 		all[at[id]].runs++
 		all[at[id]].takes = all[at[id]].takes.Add(estimates[i])
@@ -144,9 +145,15 @@ func printSettings(w io.Writer, runs []experiment.PlannedRun) {
 	values := map[string]map[string]bool{}
 	add := func(name, value string) {
 		if values[name] == nil {
-			names, values[name] = append(names, name), map[string]bool{}
+			names = append(names, name)
+			values[name] = map[string]bool{}
 		}
 		values[name][value] = true
+	}
+	addPairs := func(prefix string, pairs map[string]string) {
+		for name, value := range pairs {
+			add(prefix+name, value)
+		}
 	}
 	for _, column := range planColumns {
 		if slices.Contains(perRunColumns, column.Name) || !column.shown(runs) {
@@ -154,12 +161,17 @@ func printSettings(w io.Writer, runs []experiment.PlannedRun) {
 		}
 		first := len(names)
 		for _, run := range runs {
-			pairs, isMap := map[string]map[string]string{"options": run.Options, "env": run.Env, "parameters": declaredParams(run)}[column.Name]
-			for name, value := range pairs {
-				add(map[string]string{"options": "option " + run.Store + ".", "env": "env ", "parameters": "param "}[column.Name]+name, value)
-			}
-			if cell := column.cell(run); !isMap && cell != "" {
-				add(column.Name, cell)
+			switch column.Name {
+			case "options":
+				addPairs("option "+run.Store+".", run.Options)
+			case "env":
+				addPairs("env ", run.Env)
+			case "parameters":
+				addPairs("param ", declaredParams(run))
+			default:
+				if cell := column.cell(run); cell != "" {
+					add(column.Name, cell)
+				}
 			}
 		}
 		slices.Sort(names[first:])

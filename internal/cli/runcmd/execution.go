@@ -96,7 +96,7 @@ func (e *execution) execute(ctx context.Context, job *runner.Job) error {
 	return e.conclude(ctx, job, result)
 }
 
-// executeRuns executes a job, and lets [cli.abort] know meanwhile whether it could leave keys behind.
+// executeRuns executes a job. On an existing cluster it sets [KeysOnCluster], so that a second Ctrl-C warns of leftover keys.
 func (e *execution) executeRuns(ctx context.Context, job *runner.Job) (*runner.Result, error) {
 	if slices.ContainsFunc(job.Runs, func(r experiment.PlannedRun) bool { return len(r.Endpoints) > 0 }) {
 		KeysOnCluster.Store(e.console)

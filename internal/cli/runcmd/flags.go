@@ -74,7 +74,7 @@ type runFlags struct {
 	command        string // is archived in place of the command line, unless it is empty
 }
 
-// register gives a command all flags but some.
+// register adds the flags to a command, except those named in `except`.
 func (f *runFlags) register(cmd *cobra.Command, except ...string) {
 	defaults := experiment.Defaults()
 	setup := defaults.Setups[0]

@@ -317,7 +317,8 @@ func (f *runFlags) applyConsent(terms *design.Terms) error {
 		return cmdenv.Usagef("--allow: %w", err)
 	}
 	for fault := range strings.FieldsSeq(strings.Join(f.faults, " ")) {
-		action := load.Action(fault[:strings.IndexAny(fault+"@", ":=@/")])
+		end := strings.IndexAny(fault+"@", ":=@/") // the added @ ends a fault that is only an action
+		action := load.Action(fault[:end])
 		if needs, _ := action.Needs(); needs.Effect != "" {
 			allowed = append(allowed, needs.Effect)
 		}
@@ -329,11 +330,11 @@ func (f *runFlags) applyConsent(terms *design.Terms) error {
 // replaceStores sets the list of stores, and deletes the options and endpoints of other
 // stores.
 func replaceStores(spec *experiment.Spec, stores []string) {
-	left := func(store string) bool { return slices.Contains(stores, store) }
+	remains := func(store string) bool { return slices.Contains(stores, store) }
 	spec.Stores = stores
 	for _, setup := range spec.Setups {
-		maps.DeleteFunc(setup.Options, func(store string, _ map[string][]string) bool { return !left(store) })
-		maps.DeleteFunc(setup.Endpoints, func(store string, _ []string) bool { return !left(store) })
+		maps.DeleteFunc(setup.Options, func(store string, _ map[string][]string) bool { return !remains(store) })
+		maps.DeleteFunc(setup.Endpoints, func(store string, _ []string) bool { return !remains(store) })
 	}
 }
 

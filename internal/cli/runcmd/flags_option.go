@@ -34,14 +34,15 @@ func parseOptions(given []string) (map[string]map[string][]string, error) {
 
 // splitSweep splits a list of values at its commas, except those after a backslash or inside balanced brackets or braces.
 func splitSweep(text string) (values []string) {
-	var commas, open []int
+	var commas, open []int // offsets of the separating commas, and of the brackets that are not closed yet
 	for i, c := range text {
-		switch last := len(open) - 1; {
+		last := len(open) - 1
+		switch {
 		case c == ',' && !strings.HasSuffix(text[:i], `\`):
 			commas = append(commas, i)
 		case c == '[' || c == '{':
 			open = append(open, i)
-		case last >= 0 && (c == ']' && text[open[last]] == '[' || c == '}' && text[open[last]] == '{'):
+		case last >= 0 && closesBracket(c, text[open[last]]):
 			commas = slices.DeleteFunc(commas, func(at int) bool { return at > open[last] })
 			open = open[:last]
 		}
@@ -52,4 +53,8 @@ func splitSweep(text string) (values []string) {
 		start = end + 1
 	}
 	return values
+}
+
+func closesBracket(c rune, opening byte) bool {
+	return opening == '[' && c == ']' || opening == '{' && c == '}'
 }

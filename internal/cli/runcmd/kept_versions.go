@@ -20,12 +20,12 @@ import (
 )
 
 // keptVersions holds the versions that the same command last ran in the archive. A name without a
-// version keeps them, so that an upgrade of benchctl does not change what a job measures. A new command
-// takes them from one that differs only by its options, so that the two can be compared.
+// version keeps them, so that an upgrade of benchctl does not change what a job measures. A new command takes
+// the versions of an earlier command that differs only by its options, so that the two can be compared.
 type keptVersions struct {
 	suite     string // name@version
 	workloads runner.Versions
-	// otherOptions means that they are those of a command with other options.
+	// otherOptions means that the versions come from a command with other options.
 	otherOptions bool
 }
 

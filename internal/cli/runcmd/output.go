@@ -3,7 +3,6 @@ package runcmd
 import (
 	"context"
 	"fmt"
-	"path/filepath"
 	"strings"
 
 	"github.com/benchctl/benchctl/internal/analysis/choosing/reader"
@@ -72,14 +71,14 @@ func printExperiment(ctx context.Context, a *cmdenv.App, from *archive.Archive, 
 	if err != nil {
 		return err
 	}
-	terminal, err := present.AnswerStyle(a).Printer(ctx, answering.Answer{From: from, Result: r, Choice: choice})
+	printer, err := present.AnswerStyle(a).Printer(ctx, answering.Answer{From: from, Result: r, Choice: choice})
 	if err != nil {
 		return err
 	}
 	if decisions == nil {
-		return terminal.PrintWithTargets(a.Screen(), r.Comparison)
+		return printer.PrintWithTargets(a.Screen(), r.Comparison)
 	}
-	err = terminal.PrintDecided(a.Screen(), r.Comparison, decisions)
+	err = printer.PrintDecided(a.Screen(), r.Comparison, decisions)
 	if err != nil {
 		return err
 	}
@@ -143,8 +142,7 @@ func writeHistories(ctx context.Context, a *cmdenv.App, from *archive.Archive, i
 		if v.History == "" {
 			continue
 		}
-		stem := strings.TrimSuffix(a.ArchivePath, filepath.Ext(a.ArchivePath))
-		name := fmt.Sprintf("%s-run-%d-%s-%s.txt", stem, v.RunID, format.FileName(v.Phase), format.FileName(v.Property))
+		name := fmt.Sprintf("%s-run-%d-%s-%s.txt", archiveStem(a), v.RunID, format.FileName(v.Phase), format.FileName(v.Property))
 		text := fmt.Sprintf("run %d, phase %s: %s %s: %s\n\n%s\n", v.RunID, v.Phase, v.Property, v.Result, v.Detail, strings.TrimSpace(v.History))
 		written, err := a.WriteOwn(name, cmdenv.Writing([]byte(text)))
 		if err != nil {

@@ -84,7 +84,11 @@ func listed(ctx context.Context, a *cmdenv.App, f launch.Found, lock launch.Lock
 		p.Summary = "not usable: " + strings.ReplaceAll(err.Error(), "\n", " ")
 		return p
 	}
-	p.Version, p.Summary, p.Usable, p.Protocol, p.SHA256 = d.Version, d.Summary, true, d.ProtocolVersion, launched.SHA256()
+	p.Version = d.Version
+	p.Summary = d.Summary
+	p.Usable = true
+	p.Protocol = d.ProtocolVersion
+	p.SHA256 = launched.SHA256()
 	p.Capabilities = append(p.Capabilities, d.Capabilities...)
 	p.Locked = lock.Check(f.Name, p.SHA256) == nil
 	var defaults setupFlags
@@ -123,7 +127,10 @@ func printPlugins(out io.Writer, found []PluginDocument) error {
 		for some := range slices.Chunk(p.Capabilities, 3) { // three per line
 			capabilities = append(capabilities, strings.Trim(strings.ReplaceAll(fmt.Sprint(some), " ", ", "), "[]"))
 		}
-		locked := map[bool]string{true: "yes", false: "no"}[p.Locked]
+		locked := "no"
+		if p.Locked {
+			locked = "yes"
+		}
 		t.Rows = append(t.Rows, []string{p.Plugin, p.Version, fmt.Sprint(p.Protocol), locked, strings.Join(capabilities, ",\n"), p.Path})
 	}
 	if len(t.Rows) > 0 {

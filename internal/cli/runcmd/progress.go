@@ -210,7 +210,7 @@ func (p *progress) RunEnded(run experiment.PlannedRun, id int64, state record.St
 	}
 }
 
-// describeEnd returns a run's progress line. That of a run without a valid result says where to look it up.
+// describeEnd returns a run's progress line. If the run has no valid result, the line has its number in the archive.
 func (p *progress) describeEnd(run experiment.PlannedRun, id int64, state record.State, took time.Duration) string {
 	title := fmt.Sprintf("run %d of %s%d", p.count.number(), atMost(p.plan), p.count.total(p.plan))
 	full := fmt.Sprintf("%s (archived as %d): %s: %s in %s", title, id, run, state, format.Duration(took))

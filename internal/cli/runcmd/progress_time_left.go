@@ -14,7 +14,7 @@ type timeLeft struct {
 	pending   map[int]pendingRun       // by position: the runs of the rounds that have not ended
 	measured  map[string]time.Duration // by combination: replaces an unknown duration
 	remaining experiment.RunEstimate   // of the pending runs
-	unknown   bool                     // too much of that is guessed
+	unknown   bool                     // too much of `remaining` is guessed
 	prior     time.Duration            // a mean run; it keeps one unusual run from setting the pace
 	deadline  time.Time                // of a capacity search with a budget; otherwise zero
 
@@ -116,7 +116,7 @@ func (t *timeLeft) at(now time.Time) time.Duration {
 	if t.unknown {
 		return 0
 	}
-	pace := float64(t.took+t.prior+1) / float64(t.expected+t.prior+1)
+	pace := float64(t.took+t.prior+1) / float64(t.expected+t.prior+1) // the added nanosecond avoids 0/0
 	scaled := func(d time.Duration) time.Duration { return time.Duration(pace * float64(d)) }
 	ofRound := max(scaled(t.round.Typical)-now.Sub(t.began), 0)
 	left := ofRound + scaled(t.remaining.Typical-t.round.Typical)

@@ -50,12 +50,21 @@ func checkReport(a *cmdenv.App, terms design.Terms, f *runFlags) error {
 // reportDirectory returns the directory for an experiment's HTML report and slides.
 func reportDirectory(a *cmdenv.App, plan *experiment.Plan, f *runFlags) string {
 	if k := plan.Kind(); k.OnePager { // --report names that page
-		return strings.TrimSuffix(a.ArchivePath, filepath.Ext(a.ArchivePath)) + "-" + format.FileName(k.Listed)
+		return archiveStem(a) + "-" + format.FileName(k.Listed)
 	}
 	return cmp.Or(f.report, strings.TrimSuffix(reportFile(a, plan, f), ".md"))
 }
 
 // reportFile returns the file for the report of a gate or scorecard.
 func reportFile(a *cmdenv.App, plan *experiment.Plan, f *runFlags) string {
-	return cmp.Or(f.report, strings.TrimSuffix(a.ArchivePath, filepath.Ext(a.ArchivePath))+"-"+format.FileName(cmp.Or(plan.Name, "capacity"))+".md")
+	if f.report != "" {
+		return f.report
+	}
+	name := cmp.Or(plan.Name, "capacity")
+	return archiveStem(a) + "-" + format.FileName(name) + ".md"
+}
+
+// archiveStem returns the archive's path without its extension. Default output files begin with it.
+func archiveStem(a *cmdenv.App) string {
+	return strings.TrimSuffix(a.ArchivePath, filepath.Ext(a.ArchivePath))
 }

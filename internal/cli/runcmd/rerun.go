@@ -45,7 +45,7 @@ See docs/guides/again.md.`,
 	f.register(cmd, WorkloadFlag, "resume", "allow-changed-plugin")
 	registerKube(a, cmd.Flags())
 	a.NotesFlag(cmd)
-	cmd.Flags().VisitAll(func(flag *pflag.Flag) { // the experiment has the defaults
+	cmd.Flags().VisitAll(func(flag *pflag.Flag) { // the defaults come from the experiment, and pflag prints no default for a zero value
 		flag.DefValue = map[string]string{"bool": "false", "int": "0", "uint64": "0", "duration": "0s", "string": ""}[flag.Value.Type()]
 		if _, isList := flag.Value.(pflag.SliceValue); isList {
 			flag.DefValue = "[]"

@@ -36,7 +36,7 @@ type continuation struct {
 	command string
 }
 
-// planContinuation returns the experiment that follows a successful one, which took some time, or nil.
+// planContinuation returns the experiment that follows a successful one, or nil. `took` is the duration of the successful one.
 func (e *execution) planContinuation(result *runner.Result, took time.Duration) *continuation {
 	if e.continuable == nil || result.Verdict != nil || len(result.Workloads) != 1 {
 		return nil

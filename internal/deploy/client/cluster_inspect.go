@@ -52,8 +52,8 @@ func (c *Client) inspect(ctx context.Context, setup driver.Setup, otherData bool
 	if len(found.Members) > protocol.MaxNodes {
 		return protocol.Inspection{}, Failf(nil, "plugin %s reports %d members: the limit is %d", c.store, len(found.Members), protocol.MaxNodes)
 	}
-	if maximum := 2 * protocol.MaxNodes; len(found.ClusterIDs) > maximum {
-		return protocol.Inspection{}, Failf(nil, "plugin %s reports %d cluster IDs: the limit is %d", c.store, len(found.ClusterIDs), maximum)
+	if maxIDs := 2 * protocol.MaxNodes; len(found.ClusterIDs) > maxIDs {
+		return protocol.Inspection{}, Failf(nil, "plugin %s reports %d cluster IDs: the limit is %d", c.store, len(found.ClusterIDs), maxIDs)
 	}
 	for _, text := range []*string{&found.MembersError, &found.OtherDataError, &found.SpaceError} {
 		*text = protocol.Line(*text)

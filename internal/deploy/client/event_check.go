@@ -282,8 +282,8 @@ func (i *inspector) end(e *driverpb.PhaseEnded) error {
 	if e.Samples != inspected.samples {
 		return violationf("%s counts %d samples, but %d arrived", of, e.Samples, inspected.samples)
 	}
-	if maximum := i.arrivals(stage.Phase); e.Unstarted < 0 || float64(e.Unstarted) > maximum {
-		return violationf("%s counts %d arrivals that were not started, but at most %.0f were scheduled", of, e.Unstarted, maximum)
+	if maxArrivals := i.arrivals(stage.Phase); e.Unstarted < 0 || float64(e.Unstarted) > maxArrivals {
+		return violationf("%s counts %d arrivals that were not started, but at most %.0f were scheduled", of, e.Unstarted, maxArrivals)
 	}
 	// If the run is stopped early, hung threads are only partly counted, so these
 	// violations are deferred.
@@ -296,23 +296,23 @@ func (i *inspector) end(e *driverpb.PhaseEnded) error {
 	i.samples += inspected.samples
 	i.on = false
 	i.offered = false
-	i.next = i.next + 1
+	i.next++
 	i.since = e.AtNs
 	return nil
 }
 
 // arrivals returns a generous upper bound for the number of arrivals in a phase.
-func (i *inspector) arrivals(phase load.Phase) (maximum float64) {
+func (i *inspector) arrivals(phase load.Phase) (maxArrivals float64) {
 	for _, p := range phase.Each() {
 		rate := max(p.Rate, p.RateTo)
 		if p.Per == load.PerThread {
 			rate *= float64(i.threads)
 		}
 		if rate > 0 {
-			maximum += 1000 + 2*rate*p.Longest().Seconds()
+			maxArrivals += 1000 + 2*rate*p.Longest().Seconds()
 		}
 	}
-	return maximum
+	return maxArrivals
 }
 
 // paced reports whether all threads of a phase run in an open loop.
@@ -407,12 +407,12 @@ func (i *inspector) finish(e *driverpb.Finished) error {
 	return nil
 }
 
-// checkTime rejects a timestamp that is earlier than `minimum` or lies in the future. The upper
+// checkTime rejects a timestamp that is earlier than `earliest` or lies in the future. The upper
 // bound assumes that the run cannot have started before benchctl requested it.
-func (i *inspector) checkTime(what string, at, minimum int64) error {
+func (i *inspector) checkTime(what string, at, earliest int64) error {
 	switch {
-	case at < minimum:
-		return violationf("%s is at t=%v, before the preceding event at t=%v", what, time.Duration(at), time.Duration(minimum))
+	case at < earliest:
+		return violationf("%s is at t=%v, before the preceding event at t=%v", what, time.Duration(at), time.Duration(earliest))
 	case at > int64(i.now()):
 		return violationf("%s is at t=%v, ahead of benchctl's clock", what, time.Duration(at))
 	}

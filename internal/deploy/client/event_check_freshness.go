@@ -10,10 +10,15 @@ func (i *inspector) freshness(e *driverpb.Freshness) error {
 	}
 	i.freshnessReported = phase + 1
 	agree := func(count int64, fraction float64) bool {
-		return count == 0 && fraction == 0 || count > 0 && count <= e.Checked && fraction > 0 && fraction <= 1
+		if count == 0 {
+			return fraction == 0
+		}
+		return count > 0 && count <= e.Checked && fraction > 0 && fraction <= 1
 	}
-	if e.Checked <= 0 && e.Unmeasured == "" || e.Checked > e.Reads || !agree(e.Stale, e.StaleFraction) || !agree(e.Backward, e.BackwardFraction) ||
-		e.P99Ns < 0 || e.MaxNs < e.P99Ns || (e.Stale > 0) != (e.MaxNs > 0) {
+	validChecked := (e.Checked > 0 || e.Unmeasured != "") && e.Checked <= e.Reads
+	validFractions := agree(e.Stale, e.StaleFraction) && agree(e.Backward, e.BackwardFraction)
+	validAges := 0 <= e.P99Ns && e.P99Ns <= e.MaxNs && (e.Stale > 0) == (e.MaxNs > 0)
+	if !validChecked || !validFractions || !validAges {
 		return violationf("Freshness of phase %s has impossible counts or ages", i.stages[phase].Name)
 	}
 	return within("Freshness", "text", e.Unmeasured, maxText)

@@ -14,7 +14,8 @@ import (
 func (i *inspector) liveClients(e *driverpb.LiveClients) error {
 	phase := int(e.Phase)
 	failed := phase == i.next && (e.Refused || e.Limit != "")
-	if i.on || phase < i.liveReported || phase >= len(i.stages) || !failed && phase != i.next-1 || !i.stages[phase].HoldsLeases() {
+	timely := !i.on && (failed || phase == i.next-1)
+	if !timely || phase < i.liveReported || phase >= len(i.stages) || !i.stages[phase].HoldsLeases() {
 		return violationf("LiveClients of phase %d arrived twice, at the wrong time, or for a phase without live clients", phase)
 	}
 	i.liveReported = phase + 1
@@ -23,13 +24,17 @@ func (i *inspector) liveClients(e *driverpb.LiveClients) error {
 	if i.stages[phase].LiveClients == 0 { // the clients are the threads, which may share sessions
 		fewest, own = 0, i.threads
 	}
-	valid := len(e.Opened) <= protocol.MaxNodes && e.LeaseNs >= 0 && e.OpeningNs >= 0 && e.StalledNs >= 0 && e.Connections >= -1 &&
-		(e.Error == "" && len(e.Missing) == len(e.Opened) && e.Limit == "" && !e.Refused || e.Error != "" && len(e.Missing) == 0) &&
+	validTimes := e.LeaseNs >= 0 && e.OpeningNs >= 0 && e.StalledNs >= 0
+	validConnections := e.Connections >= -1 // -1 means unknown
+	isResult := e.Error == "" && len(e.Missing) == len(e.Opened) && e.Limit == "" && !e.Refused
+	isError := e.Error != "" && len(e.Missing) == 0
+	valid := len(e.Opened) <= protocol.MaxNodes && validTimes && validConnections && (isResult || isError) &&
 		!slices.ContainsFunc(e.Opened, func(n int64) bool { return n < 0 || n > int64(own) })
 	for node := 0; valid && node < len(e.Missing); node++ {
 		valid = e.Missing[node] >= 0 && e.Missing[node] <= e.Opened[node]
 	}
-	if opened, _ := (protocol.LiveClientsReport{Opened: e.Opened}).Total(); !valid || opened > int64(own) || !failed && opened < int64(fewest) {
+	opened, _ := protocol.LiveClientsReport{Opened: e.Opened}.Total()
+	if !valid || opened > int64(own) || !failed && opened < int64(fewest) {
 		return violationf("LiveClients of phase %s has counts or times that are impossible for %d clients", i.stages[phase].Name, own)
 	}
 	return within("LiveClients", "text", e.Limit+e.Error, maxText)

@@ -45,12 +45,13 @@ func (i *inspector) chunk(e *driverpb.Chunk) error {
 	if !watches {
 		inspected.last = max(inspected.last, thread.end)
 	}
-	maximum := (thread.end-inspected.began)/int64(fastest) + sample.MaxCount
+	maxSamples := (thread.end-inspected.began)/int64(fastest) + sample.MaxCount
 	if ops := i.stages[i.next].Ops; ops > 0 && !watches {
-		maximum = min(maximum, max(ops, 2*ops)) // a recipe has two samples; max guards against overflow
+		maxSamples = min(maxSamples, max(ops, 2*ops)) // a recipe has two samples; max guards against overflow
 	}
-	if thread.samples > maximum {
-		return violationf("%d samples of phase %s arrived from thread %d, but that thread can have executed at most %d", thread.samples, name, e.Thread, maximum)
+	if thread.samples > maxSamples {
+		return violationf("%d samples of phase %s arrived from thread %d, but that thread can have executed at most %d",
+			thread.samples, name, e.Thread, maxSamples)
 	}
 	return nil
 }

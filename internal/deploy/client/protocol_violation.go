@@ -25,9 +25,9 @@ func (c *Client) blame(err error) error {
 	return err
 }
 
-func within(name, field, text string, maximum int) error {
-	if len(text) > maximum {
-		return violationf("%s has a %s of %d bytes, more than %d", name, field, len(text), maximum)
+func within(name, field, text string, maxBytes int) error {
+	if len(text) > maxBytes {
+		return violationf("%s has a %s of %d bytes, more than %d", name, field, len(text), maxBytes)
 	}
 	return nil
 }

@@ -101,10 +101,10 @@ func (p *proxied) nodeOf(s *client.Session) *proxy {
 	}
 	p.write(s, anyTimeouts, "it connected")
 	var node *proxy
-	maximum := int64(len(p.value)) - 1
+	maxReceived := int64(len(p.value)) - 1
 	for i, proxy := range p.proxies {
-		if n := proxy.received.Load() - before[i]; n > maximum {
-			node, maximum = proxy, n
+		if n := proxy.received.Load() - before[i]; n > maxReceived {
+			node, maxReceived = proxy, n
 		}
 	}
 	return node

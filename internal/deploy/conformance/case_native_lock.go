@@ -80,8 +80,8 @@ func (m mutex) take(t *trial, s *client.Session, prefix []byte, when string) gra
 // excludes checks mutual exclusion, the hand-over and the fencing tokens.
 func (m mutex) excludes(t *trial) (string, string) {
 	// A lock that is re-entrant on a connection fails only if two contenders share one.
-	const fewest, maximum = 3, 33
-	all := t.sessions(min(max(t.claims.guarantees.SharedConnections+1, fewest), maximum))
+	const minSessions, maxSessions = 3, 33
+	all := t.sessions(min(max(t.claims.guarantees.SharedConnections+1, minSessions), maxSessions))
 	prefix := t.key("a/")
 	holder := m.take(t, all[0], prefix, "without a holder")
 	strayRelease := m.release(all[1], t.ctx, prefix)

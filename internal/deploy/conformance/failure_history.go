@@ -91,9 +91,11 @@ const maxSteps = 20
 func (h *history) of(key string) []client.Operation {
 	var some []client.Operation
 	for _, o := range h.all() {
-		concerns := key == "" || len(o.Keys) == 0 && o.Name != "sync" && o.Name != "open-session"
+		mayAffectAnyKey := len(o.Keys) == 0 && o.Name != "sync" && o.Name != "open-session"
+		concerns := key == "" || mayAffectAnyKey
 		for _, k := range slices.Concat(o.Keys, o.Listed) {
-			concerns = concerns || k == key || strings.HasSuffix(k, "/") && strings.HasPrefix(key, k)
+			isAncestor := strings.HasSuffix(k, "/") && strings.HasPrefix(key, k)
+			concerns = concerns || k == key || isAncestor
 		}
 		if last := len(some) - 1; concerns && last >= 0 && again(some[last], o) {
 			some[last] = o
@@ -154,8 +156,8 @@ func answer(o client.Operation) string {
 
 // shown formats a value for display.
 func shown(value []byte) string {
-	const maximum = 24
-	if len(value) > maximum || !utf8.Valid(value) || bytes.ContainsAny(value, "\x00") {
+	const maxBytes = 24
+	if len(value) > maxBytes || !utf8.Valid(value) || bytes.ContainsAny(value, "\x00") {
 		return fmt.Sprintf("%d bytes", len(value))
 	}
 	return strconv.Quote(string(value))

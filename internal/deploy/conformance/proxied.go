@@ -91,9 +91,9 @@ func (p *proxied) accepted() (n int) {
 }
 
 // write retries a write until it succeeds, and returns the number of timeouts. It gives up
-// as soon as there are more than `maximum` timeouts.
-func (p *proxied) write(s *client.Session, maximum int, after string) (timeouts int) {
-	for deadline := time.Now().Add(failoverWithin); timeouts <= maximum; time.Sleep(minPause) {
+// as soon as there are more than `maxTimeouts` timeouts.
+func (p *proxied) write(s *client.Session, maxTimeouts int, after string) (timeouts int) {
+	for deadline := time.Now().Add(failoverWithin); timeouts <= maxTimeouts; time.Sleep(minPause) {
 		err := s.Set(p.ctx, p.key("a"), p.value)
 		switch {
 		case err == nil:

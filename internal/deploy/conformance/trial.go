@@ -252,9 +252,9 @@ func difference(got, want []string) (key, how string) {
 
 // some formats the first few keys.
 func some(keys []string) string {
-	const maximum = 3
-	if more := len(keys) - maximum; more > 0 {
-		return fmt.Sprintf("%s and %d more", strings.Join(keys[:maximum], ", "), more)
+	const maxKeys = 3
+	if more := len(keys) - maxKeys; more > 0 {
+		return fmt.Sprintf("%s and %d more", strings.Join(keys[:maxKeys], ", "), more)
 	}
 	return strings.Join(keys, ", ")
 }

@@ -87,8 +87,8 @@ type Files interface {
 	// directories as needed.
 	WriteFile(ctx context.Context, path string, content []byte) error
 	// ReadFile returns a file's data, starting at the offset `from`. If that data is
-	// longer than `maximum` bytes, only the last `maximum` bytes are returned.
-	ReadFile(ctx context.Context, path string, from int64, maximum int) ([]byte, error)
+	// longer than `maxBytes`, only the last `maxBytes` are returned.
+	ReadFile(ctx context.Context, path string, from int64, maxBytes int) ([]byte, error)
 	// PlaceProgram makes a local program available at path on the host. Uploads are cached
 	// by SHA-256.
 	PlaceProgram(ctx context.Context, p *Program, path string) error

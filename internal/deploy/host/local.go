@@ -220,7 +220,7 @@ func (l *local) WriteFile(_ context.Context, path string, content []byte) error 
 	return os.WriteFile(path, content, 0o600)
 }
 
-func (l *local) ReadFile(_ context.Context, path string, from int64, maximum int) ([]byte, error) {
+func (l *local) ReadFile(_ context.Context, path string, from int64, maxBytes int) ([]byte, error) {
 	if strings.HasPrefix(path, "/proc/") { // such a file has no size
 		return os.ReadFile(path)
 	}
@@ -233,7 +233,7 @@ func (l *local) ReadFile(_ context.Context, path string, from int64, maximum int
 	if err != nil {
 		return nil, fmt.Errorf("read %s: %w", path, err)
 	}
-	content := make([]byte, max(0, min(size-from, int64(maximum))))
+	content := make([]byte, max(0, min(size-from, int64(maxBytes))))
 	if _, err := file.ReadAt(content, size-int64(len(content))); err != nil {
 		return nil, fmt.Errorf("read %s: %w", path, err)
 	}

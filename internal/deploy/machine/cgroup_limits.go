@@ -16,21 +16,21 @@ func CPUQuota() float64 {
 // and their ancestors. 0 means no limit. A memory limit above the machine's memory is
 // ignored.
 func (s system) limits(memory int64) (cores float64, bytes int64) {
-	minimum := 0.0
 	for _, dir := range s.groups("cpu") {
-		if n, ok := s.quota(dir); ok && (minimum == 0 || n < minimum) {
-			minimum = n
+		if n, ok := s.quota(dir); ok && (cores == 0 || n < cores) {
+			cores = n
 		}
 	}
 	for _, dir := range s.groups("memory") {
 		for _, file := range []string{"memory.max", "memory.limit_in_bytes"} {
 			n, ok := number(s.read(dir, file))
-			if ok && n > 0 && n < float64(memory) && (bytes == 0 || int64(n) < bytes) {
+			isLimit := ok && n > 0 && n < float64(memory)
+			if isLimit && (bytes == 0 || int64(n) < bytes) {
 				bytes = int64(n)
 			}
 		}
 	}
-	return minimum, bytes
+	return cores, bytes
 }
 
 // quota returns a cgroup's CPU quota in cores.

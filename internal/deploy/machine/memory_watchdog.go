@@ -17,11 +17,11 @@ func Used() int64 {
 }
 
 // WithMemory returns a context that is cancelled when this process's resident memory,
-// including SQLite's, exceeds `maximum` bytes. 0 means no limit.
-func WithMemory(ctx context.Context, maximum int64) (context.Context, context.CancelFunc) {
+// including SQLite's, exceeds `maxBytes`. 0 means no limit.
+func WithMemory(ctx context.Context, maxBytes int64) (context.Context, context.CancelFunc) {
 	ctx, cancel := context.WithCancelCause(ctx)
 	stop := func() { cancel(nil) }
-	if maximum == 0 {
+	if maxBytes == 0 {
 		return ctx, stop
 	}
 	go func() {
@@ -33,7 +33,7 @@ func WithMemory(ctx context.Context, maximum int64) (context.Context, context.Ca
 			case <-ctx.Done():
 				return
 			case <-look.C:
-				if processes.Usage(self)[self].RSSBytes > maximum {
+				if processes.Usage(self)[self].RSSBytes > maxBytes {
 					cancel(ErrMemory)
 				}
 			}

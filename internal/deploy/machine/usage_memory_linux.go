@@ -120,9 +120,9 @@ func (f *family) proportionalBytes(s system) int64 {
 			anonymous += set.anonymous * page
 		}
 	}
-	minimum := f.shared * page
+	minMapped := f.shared * page
 	if f.aliased && sharedMemory > 0 {
-		minimum = f.largestMapper().statusBytes(s, "RssFile:") + max(sharedMemory, f.largestMapper().memfdBytes(s))
+		minMapped = f.largestMapper().statusBytes(s, "RssFile:") + max(sharedMemory, f.largestMapper().memfdBytes(s))
 	}
-	return anonymous + max(mapped, minimum)
+	return anonymous + max(mapped, minMapped)
 }

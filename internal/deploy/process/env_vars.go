@@ -25,7 +25,7 @@ const locale = "LC_ALL=C.UTF-8"
 // directory. Variables that end in _HOME are treated the same way.
 var paths = []string{"HOME", "PATH", "TMPDIR"}
 
-// MakeEnv returns an environment with the variables in [InheritedEnv] and those named in `more`,
+// MakeEnv returns an environment with the variables in [inheritedEnv] and those named in `more`,
 // followed by the variables in `added`. Inherited paths are made absolute.
 func MakeEnv(added map[string]string, more ...string) []string {
 	made := []string{locale}

@@ -114,12 +114,12 @@ func parseGreeting(line string) (driver.Library, error) {
 	}, nil
 }
 
-func shorten(text string, maximum int) string {
+func shorten(text string, maxRunes int) string {
 	runes := []rune(text)
-	if len(runes) <= maximum {
+	if len(runes) <= maxRunes {
 		return text
 	}
-	return string(runes[:maximum-1]) + "…"
+	return string(runes[:maxRunes-1]) + "…"
 }
 
 // deliver hands a reply to its request.

@@ -43,7 +43,8 @@ func (f *bulkFill) crawling(now time.Duration) error {
 	if length < crawlWindow {
 		return nil
 	}
-	rate, earlier := float64(f.created-f.beforeWindow)/length.Seconds(), f.window-f.began
+	rate := float64(f.created-f.beforeWindow) / length.Seconds()
+	earlier := f.window - f.began
 	if earlier > 0 && rate*crawlFactor < float64(f.beforeWindow)/earlier.Seconds() {
 		return fmt.Errorf("the store has been over %d times slower than before for %s, as when it runs out of memory", crawlFactor, format.Duration(length))
 	}
@@ -95,7 +96,7 @@ func (e *engine) filled(phase load.Phase, ended ending) error {
 	var created, retries, keys int64
 	for _, w := range e.workers {
 		created, retries = created+w.bulk.created, retries+w.bulk.retries
-		keys += int64((e.Load.Keys.Count - w.thread + e.Threads - 1) / e.Threads)
+		keys += int64((e.Load.Keys.Count - w.thread + e.Threads - 1) / e.Threads) // the thread's part of the keys
 	}
 	if retries > 0 {
 		e.incidents.tell(driver.Incident{

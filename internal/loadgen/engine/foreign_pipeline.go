@@ -143,8 +143,11 @@ func (w *worker) awaitArrival(ctx context.Context, l *phaseLoop, due *dues, done
 
 // send fills the next batch and returns the number of operations in it. The result `cut`
 // means that one more operation was generated, but there was no space for it.
-func (w *worker) send(due *dues, maximum int, until time.Duration) (n int, cut bool) {
-	for room := true; room && n < maximum && due.has(n) && (n == 0 || due.at(n) < until); n++ {
+func (w *worker) send(due *dues, maxOps int, until time.Duration) (n int, cut bool) {
+	for room := true; room && n < maxOps && due.has(n); n++ {
+		if n > 0 && due.at(n) >= until { // the first operation is sent however late it is due
+			break
+		}
 		op, ok := w.coming.Next()
 		if !ok {
 			break

@@ -56,6 +56,7 @@ func (e *engine) borrow(store driver.Store, owner driver.Sharer, thread int) err
 		return fmt.Errorf("share a session with thread %d: %w", thread, err)
 	}
 	w, err := e.newWorker(store, thread, handle)
-	w.borrows, e.workers[thread-e.own.First] = true, w
+	w.borrows = true
+	e.workers[thread-e.own.First] = w
 	return err
 }

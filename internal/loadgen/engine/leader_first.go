@@ -69,7 +69,7 @@ func (e *engine) sessionNumber(aim load.Aim, thread int) int {
 	case nodes > 1 && aim == load.AimLeader:
 		return thread*nodes + e.leader
 	case nodes > 1 && aim == load.AimFollowers:
-		return thread*nodes + (e.leader+1+thread%(nodes-1))%nodes
+		return thread*nodes + (e.leader+1+thread%(nodes-1))%nodes // the threads take the followers in turn
 	case e.Setup.ByRole:
 		return thread + e.leader
 	}

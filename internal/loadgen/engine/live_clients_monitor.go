@@ -85,7 +85,7 @@ func (m *generatorMonitor) delayed() (total time.Duration) {
 }
 
 // stalledWithin returns the longest total time of the stalls that overlap one window.
-func (m *generatorMonitor) stalledWithin(window time.Duration) (maximum time.Duration) {
+func (m *generatorMonitor) stalledWithin(window time.Duration) (worst time.Duration) {
 	for i, first := range m.delays {
 		var total time.Duration
 		for _, d := range m.delays[i:] {
@@ -96,9 +96,9 @@ func (m *generatorMonitor) stalledWithin(window time.Duration) (maximum time.Dur
 				total += d.long
 			}
 		}
-		maximum = max(maximum, total)
+		worst = max(worst, total)
 	}
-	return maximum
+	return worst
 }
 
 // latencyWarnings warns if the load generator's own delays explain the tail latency of a phase:
@@ -108,7 +108,8 @@ func (m *generatorMonitor) latencyWarnings(phase string, from, until time.Time, 
 	for _, d := range m.delays {
 		if d.from.Add(d.long).After(from) && d.from.Before(until) {
 			long := min(d.long, d.from.Add(d.long).Sub(from))
-			late, longest = late+max(long-max(minDelay, tail/2), 0), max(longest, long)
+			late += max(long-max(minDelay, tail/2), 0)
+			longest = max(longest, long)
 		}
 	}
 	if late <= until.Sub(from)/100 {

@@ -25,7 +25,8 @@ type meeting struct {
 	rounds    sync.Map     // by prefix, the *barrierRound of each barrier that is in progress or broken
 
 	holds time.Duration // see load.Load.QueuedHolds
-	// If the lock is unordered, rivals can overtake a waiter for the phase's duration, and so until a time since the run start.
+	// Rivals can overtake the waiter of an unordered lock for the whole phase. `overtaking` is the phase's
+	// duration, and `overtakingEnds` is its end since the run start. Both are 0 for an ordered lock.
 	overtaking, overtakingEnds time.Duration
 
 	nativeLock, nativeElection bool       // use the store's native implementation
@@ -44,7 +45,8 @@ func (e *engine) newMeeting(phase load.Phase) *meeting {
 		m.overtaking = phase.For
 		m.overtakingEnds = time.Since(e.zero) + phase.For
 	}
-	if (phase.Native || phase.LongestHold() > 0) && !phase.Warmup && e.Verify != load.VerifyNone && e.own.First == 0 {
+	verifies := !phase.Warmup && e.Verify != load.VerifyNone && e.own.First == 0 // only the first load generator does
+	if (phase.Native || phase.LongestHold() > 0) && verifies {
 		m.exclusion = newExclusion()
 	}
 	return m

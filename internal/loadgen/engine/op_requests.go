@@ -73,7 +73,7 @@ var requests = [sample.OpLimit]func(w *worker, ctx context.Context, key []byte) 
 // readModifyWrite reads a key with its version, and writes it if the version is unchanged.
 // It retries on conflict until the operation timeout.
 func (w *worker) readModifyWrite(ctx context.Context, key []byte) error {
-	give := time.Since(w.zero) + w.setup.Timeout
+	giveUp := time.Since(w.zero) + w.setup.Timeout
 	for {
 		value, version, err := w.able.compareAndSetter.GetVersion(ctx, key)
 		w.noteRead(value, err)
@@ -81,7 +81,7 @@ func (w *worker) readModifyWrite(ctx context.Context, key []byte) error {
 			return err
 		}
 		_, err = w.able.compareAndSetter.CompareAndSet(ctx, key, w.operations.Value(), version)
-		if !errors.Is(err, driver.ErrConflict) || time.Since(w.zero) > give {
+		if !errors.Is(err, driver.ErrConflict) || time.Since(w.zero) > giveUp {
 			return err
 		}
 	}

@@ -89,7 +89,8 @@ func (w *worker) writeVersioned(ctx context.Context, op sample.Op, key []byte) (
 func (e *engine) reportConflicts(phase string) {
 	var n int64
 	for _, w := range e.workers {
-		n, w.conflicts = n+w.conflicts, 0
+		n += w.conflicts
+		w.conflicts = 0
 	}
 	if n > 0 {
 		e.incidents.tell(driver.Incident{

@@ -30,8 +30,9 @@ func (e *engine) newLoop(w *worker, index int, phase load.Phase, stop *atomic.Bo
 	l := &phaseLoop{bounds: limits}
 	l.begins, l.ends, l.active = own.Activity(thread, threads)
 	present = present && (own.TotalOps == 0 || l.ops > 0)
-	l.active, l.ahead = l.active && present, canBeSentAhead(own) && w.versions == nil // a batch returns no versions
-	if own.Rate > 0 && !w.group.Pooled {                                              // otherwise see shareSchedules
+	l.active = l.active && present
+	l.ahead = canBeSentAhead(own) && w.versions == nil // a batch returns no versions
+	if own.Rate > 0 && !w.group.Pooled {               // otherwise see shareSchedules
 		// Each group needs its own seed, or the Poisson arrivals of two groups would coincide.
 		l.arrivals = load.NewArrivals(own, e.Seed^uint64(w.group.First)<<32, index, thread, threads)
 	}

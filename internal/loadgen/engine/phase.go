@@ -36,7 +36,8 @@ func (e *engine) phase(ctx context.Context, index int, stage load.Stage, phase l
 	for i, w := range e.workers {
 		ready.Add(1)
 		l := e.newLoop(w, stage.Of, phase, &stop)
-		loops[i], w.backlog = l, newBacklog(phase, w.group.Name, l)
+		loops[i] = l
+		w.backlog = newBacklog(phase, w.group.Name, l)
 		go func() {
 			w.operations.StartPhase(stage.Of)
 			w.phase, _ = phase.Of(w.group.Name)
@@ -46,8 +47,11 @@ func (e *engine) phase(ctx context.Context, index int, stage load.Stage, phase l
 			if w.freshness != nil {
 				w.freshness.Begin(w.operations.LastWrite()+1, measuresFreshness(phase))
 			}
-			w.failed, w.worked, w.priming = w.failed[:0], 0, e.newPriming(phase, w.thread)
-			w.meeting, w.remembers = meeting, e.remembers(e.Load.Phases[stage.Of], w.group.Keys)
+			w.failed = w.failed[:0]
+			w.worked = 0
+			w.priming = e.newPriming(phase, w.thread)
+			w.meeting = meeting
+			w.remembers = e.remembers(e.Load.Phases[stage.Of], w.group.Keys)
 			w.onFailure = e.stopWhenFull(phase)
 			ready.Done()
 			<-release

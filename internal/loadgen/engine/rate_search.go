@@ -99,7 +99,11 @@ func (s *search) end(rate float64, unstarted int64) (kept bool, why string) {
 			value = max(value, s.value(s.ends))
 		}
 		kept = value < int64(s.phase.Until.Below)
-		why = fmt.Sprintf("%s %.4g ms: %s", s.phase.Until.Of, float64(value)/1e6, map[bool]string{true: "target met", false: "target missed"}[kept])
+		outcome := "target missed"
+		if kept {
+			outcome = "target met"
+		}
+		why = fmt.Sprintf("%s %.4g ms: %s", s.phase.Until.Of, float64(value)/1e6, outcome)
 	}
 	if kept {
 		s.kept = max(s.kept, rate)
@@ -119,7 +123,7 @@ func (s *search) value(latencies *hdrhistogram.Histogram) int64 {
 	switch {
 	case !ok:
 		return int64(latencies.Mean())
-	case percentile < 100 && float64(latencies.TotalCount())*(100-percentile) < 100-1e-6:
+	case percentile < 100 && float64(latencies.TotalCount())*(100-percentile) < 100-1e-6: // less than one sample lies above it
 		s.few = true
 		return latencies.Max()
 	}

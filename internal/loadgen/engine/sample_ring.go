@@ -47,12 +47,12 @@ type slots struct {
 }
 
 func newRing(threads int) *ring {
-	maximum := maxRing
-	for maximum > minRing && maximum*threads > ringTotal {
-		maximum /= 2
+	maxSlots := maxRing
+	for maxSlots > minRing && maxSlots*threads > ringTotal {
+		maxSlots /= 2
 	}
 	s := &slots{samples: make([]sample.Sample, minRing)}
-	return &ring{max: maximum, from: s, into: s, room: minRing}
+	return &ring{max: maxSlots, from: s, into: s, room: minRing}
 }
 
 // push adds a sample. A full ring grows. If the ring is already at its maximum size, push
@@ -74,7 +74,7 @@ func (r *ring) makeRoom() {
 		larger := &slots{samples: make([]sample.Sample, min(ringGrows*size, r.max)), first: r.next}
 		r.into.larger.Store(larger)
 		r.into = larger
-		r.hasRoom()
+		r.hasRoom() // updates r.room
 		return
 	}
 	r.stalls++

@@ -19,8 +19,8 @@ type opener struct {
 	fastest  time.Duration
 }
 
-func newOpener(maximum int, timeout time.Duration) *opener {
-	o := &opener{max: maximum, quick: min(timeout/10, 500*time.Millisecond), window: 1}
+func newOpener(maxWindow int, timeout time.Duration) *opener {
+	o := &opener{max: maxWindow, quick: min(timeout/10, 500*time.Millisecond), window: 1}
 	o.changed.L = &o.mu
 	return o
 }

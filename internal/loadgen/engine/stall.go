@@ -120,12 +120,12 @@ func (s *stallTracker) percentile(percent int64) time.Duration {
 
 // find returns the stalls of the load generator, and those of the store or the network.
 func (s *stallTracker) find() (client, store []gap) {
-	minimum := max(stallMinDuration, stallFactor*s.median()) + s.hold
+	minLength := max(stallMinDuration, stallFactor*s.median()) + s.hold
 	if len(s.late) > 0 {
 		idle := s.runs(func(word int) uint64 { return ^s.ended[word] }, briefStall)
 		client = slices.DeleteFunc(idle, func(g gap) bool { return s.overslept(g) <= g.long()/2 })
 	}
-	for _, g := range s.runs(func(word int) uint64 { return s.due[word] &^ s.ended[word] }, minimum) {
+	for _, g := range s.runs(func(word int) uint64 { return s.due[word] &^ s.ended[word] }, minLength) {
 		if !slices.ContainsFunc(client, func(c gap) bool { return c.from <= g.from && g.until <= c.until }) {
 			store = append(store, g)
 		}
@@ -143,8 +143,8 @@ func (s *stallTracker) overslept(g gap) (total time.Duration) {
 }
 
 // runs returns the periods in which every step has its bit set. It omits periods shorter
-// than `minimum`.
-func (s *stallTracker) runs(bit func(word int) uint64, minimum time.Duration) (gaps []gap) {
+// than `minLength`.
+func (s *stallTracker) runs(bit func(word int) uint64, minLength time.Duration) (gaps []gap) {
 	from := -1
 	for step := range 64*len(s.ended) + 1 {
 		if step < 64*len(s.ended) && bit(step/64)>>(step%64)&1 == 1 {
@@ -154,7 +154,7 @@ func (s *stallTracker) runs(bit func(word int) uint64, minimum time.Duration) (g
 			continue
 		}
 		g := gap{s.began + time.Duration(max(from, 0))*stallStep, s.began + time.Duration(step)*stallStep}
-		if from >= 0 && g.long() >= minimum {
+		if from >= 0 && g.long() >= minLength {
 			gaps = append(gaps, g)
 		}
 		from = -1

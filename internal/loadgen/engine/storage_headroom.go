@@ -38,8 +38,10 @@ func (h *headroom) add(r spaceReading) (reserve float64) {
 		h.readings = h.readings[1:]
 	}
 	oldest, last := h.readings[0], h.readings[len(h.readings)-1]
-	balance := h.unreported + max(r.held-last.held, -max(h.unreported, 0)) - max(r.used-last.used, 0)
-	step := max(-balance-r.open, 0)
+	written := max(r.held-last.held, -max(h.unreported, 0)) // deletions can cancel only unreported writes
+	reported := max(r.used-last.used, 0)
+	balance := h.unreported + written - reported
+	step := max(-balance-r.open, 0) // the growth that not even the writes in flight explain
 	r.unexplained = last.unexplained + step
 	h.unreported = balance + step
 	if r.at.Sub(oldest.at) >= spaceLag {

@@ -52,7 +52,8 @@ func (e *engine) allot(stage load.Stage, end func()) (settle func(ending)) {
 	left := max(g.share*float64(g.terms.Allowance)-float64(g.spent), 0)
 	began := e.began
 	g.endPhase = end
-	g.endAt.Store(before + 1 + int64(left*weight/quota.Weights(g.cost, e.Load, e.Load.Phases[stage.Of:])))
+	allotted := int64(left * weight / quota.Weights(g.cost, e.Load, e.Load.Phases[stage.Of:]))
+	g.endAt.Store(before + 1 + allotted) // the 1 keeps it above 0, which means no limit
 	return func(ended ending) {
 		g.endAt.Store(0)
 		spend(ended)

@@ -74,20 +74,21 @@ func newBacklog(phase load.Phase, group string, l *phaseLoop) *backlog {
 }
 
 // settled reports whether a phase may end. Its faults were over at the time `over`, and it must
-// last until `minimum`. Every operation that was due by then must have finished, so that no stall is
+// last until `earliestEnd`. Every operation that was due by then must have finished, so that no stall is
 // cut short, and a later write must have been acknowledged. A store that has rejected all writes
 // for a whole timeout, as with a full quota, is not waited for.
-func settled(threads []*backlog, now, over, minimum, timeout time.Duration) bool {
-	minimum = max(minimum, over)
+func settled(threads []*backlog, now, over, earliestEnd, timeout time.Duration) bool {
+	earliestEnd = max(earliestEnd, over)
 	writes, written := false, false
 	for _, b := range threads {
-		if b.due.Load() < int64(minimum) {
+		if b.due.Load() < int64(earliestEnd) {
 			return false
 		}
 		writes = writes || b.writes
-		written = written || b.acked.Load() >= int64(over) || b.answered.Load() >= int64(over) && now >= over+timeout
+		written = written || b.acked.Load() >= int64(over)
+		written = written || b.answered.Load() >= int64(over) && now >= over+timeout // the store rejects the writes
 	}
-	return now >= minimum && (written || !writes)
+	return now >= earliestEnd && (written || !writes)
 }
 
 // lastDisruption returns `now` if an operation is stalled, and otherwise the start of the latest that failed.
@@ -116,7 +117,8 @@ func (e *engine) endWhenRecovered(stage int, phase load.Phase, stop *atomic.Bool
 	for i, w := range e.workers {
 		threads[i] = w.backlog
 	}
-	zero, minimum := e.zero, e.began+phase.For
+	zero := e.zero
+	earliestEnd := e.began + phase.For
 	done, result := make(chan struct{}), make(chan bool, 1)
 	wait := func() bool {
 		for of := -1; of != stage; { // the report for an earlier stage may have come too late
@@ -135,10 +137,10 @@ func (e *engine) endWhenRecovered(stage int, phase load.Phase, stop *atomic.Bool
 		for {
 			now := time.Since(zero)
 			if phase.Failover {
-				minimum = max(minimum, lastDisruption(threads, now)+load.FailoverCalm)
+				earliestEnd = max(earliestEnd, lastDisruption(threads, now)+load.FailoverCalm)
 			}
 			givesUp := phase.Failover && now > over+2*e.Setup.Timeout+failoverDrain
-			if givesUp || settled(threads, now, over, minimum, e.Setup.Timeout) {
+			if givesUp || settled(threads, now, over, earliestEnd, e.Setup.Timeout) {
 				break
 			}
 			select {

@@ -57,7 +57,8 @@ func (f *findings) violate(text string) {
 func (f *findings) add(other findings) {
 	f.checked += other.checked
 	f.violations += other.violations
-	f.violation, f.failure = cmp.Or(f.violation, other.violation), cmp.Or(f.failure, other.failure)
+	f.violation = cmp.Or(f.violation, other.violation)
+	f.failure = cmp.Or(f.failure, other.failure)
 }
 
 // readBack is one comparison of the acknowledged keys with the store's contents. It reads
@@ -83,7 +84,8 @@ func (v *verifier) readBack(ctx context.Context, index int) record.Verdict {
 	totals := b.readKeys(ctx)
 	found := b.findings()
 	listed := 0
-	if found.violations == 0 && found.checked == b.due && b.due > 0 && (b.skipped == 0 || !v.Load.Bulk()) {
+	allPassed := found.violations == 0 && found.checked == b.due && b.due > 0
+	if allPassed && (b.skipped == 0 || !v.Load.Bulk()) {
 		listed = b.listDirectories(ctx, totals.Directories)
 		found = b.findings()
 	}

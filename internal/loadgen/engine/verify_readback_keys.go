@@ -259,12 +259,12 @@ func nameValue(value []byte) string {
 
 // nameWrites names the last acknowledged writes of a key.
 func nameWrites(key journal.Key) string {
-	const maximum = 4
+	const maxNames = 4
 	var names []string
-	for _, w := range key.Values[:min(key.Acknowledged, maximum)] {
+	for _, w := range key.Values[:min(key.Acknowledged, maxNames)] {
 		names = append(names, fmt.Sprintf("thread %d's write %d", w.Thread, w.Number))
 	}
-	if key.Acknowledged > maximum {
+	if key.Acknowledged > maxNames {
 		names = append(names, "another concurrent write")
 	}
 	return strings.Join(names, " or ")

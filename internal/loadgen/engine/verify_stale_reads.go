@@ -46,7 +46,8 @@ func (e *engine) capacityByGroup(total int, recorded func(sample.Op) bool) map[s
 			own, _ := p.Of(m.Name)
 			return measuresFreshness(p) && slices.ContainsFunc(own.Mix, func(s load.Share) bool { return recorded(s.Op) })
 		}) {
-			capacities[m.Name], threads = 0, threads+m.Threads
+			capacities[m.Name] = 0 // set below, once the threads are counted
+			threads += m.Threads
 		}
 	}
 	for name := range capacities {

@@ -56,31 +56,31 @@ func (on *watching) received() *received {
 	}
 	expected := ledger.Expect(on.ledgers())
 	var of *audience
-	var minimum, maximum int64
+	var minEvents, maxEvents int64
 	for i, w := range on.watchers {
 		if w.audience != of {
 			of = w.audience
 			changes := on.changes(of)
-			minimum, maximum = changes.Acknowledged, changes.Acknowledged+changes.Doubtful
+			minEvents, maxEvents = changes.Acknowledged, changes.Acknowledged+changes.Doubtful
 		}
-		r.Uneven = r.Uneven || i > 0 && minimum != r.Changes
-		r.Changes = max(r.Changes, minimum)
+		r.Uneven = r.Uneven || i > 0 && minEvents != r.Changes
+		r.Changes = max(r.Changes, minEvents)
 		told, missed := w.told.Load(), w.missed.Load()
 		r.Told, r.Missed = r.Told+told, r.Missed+missed
-		short := !coalesces && told+missed < minimum
+		short := !coalesces && told+missed < minEvents
 		key := w.behind(expected)
 		switch {
 		case w.disorder != "":
 			violate("watcher %d: %s", w.number, w.disorder)
-		case told+missed > maximum:
-			violate("watcher %d received %d events and missed %d, but there were only %d changes", w.number, told, missed, maximum)
+		case told+missed > maxEvents:
+			violate("watcher %d received %d events and missed %d, but there were only %d changes", w.number, told, missed, maxEvents)
 		case on.hasFaults && w.broke.Load(): // the driver reported the end; the gap already counts as missed events
 			continue
 		case w.broke.Load() && (short || key != ""): // the store owes no events to a watch that has ended
-			r.Ended = fmt.Sprintf("watcher %d lost its connection, or the store cancelled its watch, after %d of %d events", w.number, told, minimum)
+			r.Ended = fmt.Sprintf("watcher %d lost its connection, or the store cancelled its watch, after %d of %d events", w.number, told, minEvents)
 			continue
 		case short:
-			violate("watcher %d received %d events and is known to have missed %d, but %d changes were acknowledged", w.number, told, missed, minimum)
+			violate("watcher %d received %d events and is known to have missed %d, but %d changes were acknowledged", w.number, told, missed, minEvents)
 		}
 		if key != "" {
 			violate("watcher %d did not receive the last change of %s", w.number, key)

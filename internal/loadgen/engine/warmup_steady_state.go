@@ -63,12 +63,12 @@ func fitLine(speeds []float64, scale func(float64) float64) (_ slope, mean float
 	for i, speed := range speeds {
 		if speed > 0 {
 			x, y := float64(i)/float64(len(speeds)), scale(speed)
-			count = count + 1
-			sumX = sumX + x
-			sumY = sumY + y
-			sumXX = sumXX + x*x
-			sumXY = sumXY + x*y
-			sumYY = sumYY + y*y
+			count++
+			sumX += x
+			sumY += y
+			sumXX += x * x
+			sumXY += x * y
+			sumYY += y * y
 		}
 	}
 	if count < steadyPoints {
@@ -84,7 +84,10 @@ func fitLine(speeds []float64, scale func(float64) float64) (_ slope, mean float
 // levelled reports whether the series has stopped improving.
 func (s slope) levelled() bool {
 	climb := max(steadyClimb, steadyNoisyClimb*s.noise) * float64(s.windows)
-	return s.err <= steadyErr && -steadyDrop <= s.gain && s.gain <= steadyGain && climb*(climb/2-s.gain) >= steadyEvidence*s.err*s.err
+	flat := -steadyDrop <= s.gain && s.gain <= steadyGain
+	// The log-likelihood ratio of a constant speed against that climb is the left side divided by err².
+	rulesOutClimb := climb*(climb/2-s.gain) >= steadyEvidence*s.err*s.err
+	return s.err <= steadyErr && flat && rulesOutClimb
 }
 
 // constant reports whether the change is both small and precisely known.

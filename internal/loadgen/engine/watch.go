@@ -154,7 +154,8 @@ func (w *watcher) take(e driver.WatchEvent, at time.Duration) {
 	before, seen := w.last[e.Key]
 	// A write that timed out may take effect after later ones, for example when a paused node resumes.
 	overtaken := before.write > write && !w.engine.acks[thread].failed(write)
-	if seen && before.thread == thread && (overtaken || before.write == write) && w.disorder == "" {
+	outOfOrder := before.thread == thread && (overtaken || before.write == write)
+	if seen && outOfOrder && w.disorder == "" {
 		w.disorder = fmt.Sprintf("%s: thread %d's write %d was received after that thread's write %d", e.Key, thread, write, before.write)
 	}
 	w.last[e.Key] = now

@@ -52,7 +52,7 @@ type LibraryReport struct {
 	BackIsDue bool `json:"back_is_due,omitempty"`
 	// HasBaseline means that the fault waited for the [Baseline]; benchctl sets it.
 	HasBaseline bool `json:"has_baseline,omitempty"`
-	// BaselineError is that of the last request that failed before the fault: see [LibraryReport.Unmeasured].
+	// BaselineError is the error of the last request that failed before the fault: see [LibraryReport.Unmeasured].
 	BaselineError string `json:"baseline_error,omitempty"`
 	// LeaderAccepted means that the silent leader still accepted connections.
 	LeaderAccepted bool           `json:"leader_accepted,omitempty"`
@@ -103,8 +103,8 @@ func (l *Library) observeAfter(ctx context.Context, r LibraryRequest, failed tim
 	return report, err
 }
 
-func (l *Library) observe(ctx context.Context, r LibraryRequest, failed time.Time, minimum time.Duration, present presence) (LibraryReport, error) {
-	report, err := l.awaitRecovery(ctx, r, failed, minimum)
+func (l *Library) observe(ctx context.Context, r LibraryRequest, failed time.Time, minObservation time.Duration, present presence) (LibraryReport, error) {
+	report, err := l.awaitRecovery(ctx, r, failed, minObservation)
 	if err != nil {
 		return report, err
 	}
@@ -115,8 +115,8 @@ func (l *Library) observe(ctx context.Context, r LibraryRequest, failed time.Tim
 	return report, nil
 }
 
-func (l *Library) awaitRecovery(ctx context.Context, r LibraryRequest, failed time.Time, minimum time.Duration) (LibraryReport, error) {
-	limit := r.Outage + max(Observation(l.about.SessionTimeout, l.timeout), minimum)
+func (l *Library) awaitRecovery(ctx context.Context, r LibraryRequest, failed time.Time, minObservation time.Duration) (LibraryReport, error) {
+	limit := r.Outage + max(Observation(l.about.SessionTimeout, l.timeout), minObservation)
 	report := LibraryReport{Library: l.about, Members: len(l.members), BackIsDue: true}
 	for {
 		observed := time.Since(failed)
@@ -164,7 +164,8 @@ func (l *Library) lastDisruptionExcept(failed time.Time, excused func(due time.T
 	return due, ended
 }
 
-// noteLatencies stops at the first request in flight. Of the later ones, only the quick have ended.
+// noteLatencies adds the latencies to the report, up to the first request in flight. Later requests would
+// bias the report, because only the quick ones have ended.
 func (l *Library) noteLatencies(report *LibraryReport, failed time.Time) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -202,7 +203,7 @@ func (r *LibraryReport) countRequests() {
 	}
 }
 
-// Correct gives Back today's meaning. `outage` is the store's.
+// Correct recomputes Back for a report from before 0.9.0: see BackIsDue. `outage` is the store's outage.
 func (r *LibraryReport) Correct(outage time.Duration) {
 	if r.BackIsDue || len(r.Latencies) == 0 {
 		return

@@ -21,25 +21,28 @@ func TimeOutage(
 	limit, transit time.Duration,
 	await func(context.Context) error,
 ) (outage time.Duration, ended bool, err error) {
+	// A wait is timed as the plugin sees it, so neither the request's nor the reply's transit counts as outage.
 	since := failed
+	longestWait := limit + attemptEvery // one more attempt may begin at the limit
 	for range 1 + confirmations {
+		giveUpAt := since.Add(longestWait + transit) // leaves time for the reply
 		// A deadline would travel to the plugin, whose copy could expire first.
 		waiting, cancel := context.WithCancel(ctx)
-		timer := time.AfterFunc(time.Until(since.Add(limit+attemptEvery+transit)), cancel)
+		timer := time.AfterFunc(time.Until(giveUpAt), cancel)
 		err = await(waiting)
-		waited := time.Since(since) - transit
+		waited := time.Since(since) - transit // until the plugin sent its reply
 		gaveUp := waiting.Err() != nil
 		timer.Stop()
 		cancel()
 		switch {
 		case err != nil && gaveUp:
-			return max(outage, min(waited, limit+attemptEvery)), false, nil
+			return max(outage, min(waited, longestWait)), false, nil
 		case err != nil:
 			return 0, false, err
 		}
 		outage = max(outage, waited)
 		time.Sleep(confirmEvery)
-		since = time.Now().Add(transit)
+		since = time.Now().Add(transit) // when the next request reaches the plugin
 	}
 	return outage, true, nil
 }

@@ -89,8 +89,8 @@ func (c *Clients) add(s sample.Sample) {
 // WithoutReads returns the longest time in which a read was due and none was served. It returns false
 // if the load had no reads.
 func (c *Clients) WithoutReads() (longest time.Duration, known bool) {
-	due := time.Duration(math.MaxInt64) // the earliest of the reads that ended after the current step
-	next := time.Duration(len(c.steps)) * readStep
+	due := time.Duration(math.MaxInt64)            // the earliest of the reads that ended after the current step
+	next := time.Duration(len(c.steps)) * readStep // the next step in which a read was served, or the end
 	for i, step := range slices.Backward(c.steps) {
 		if step.served {
 			at := time.Duration(i) * readStep

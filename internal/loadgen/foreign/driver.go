@@ -24,8 +24,8 @@ var aheadOption = driver.Option{
 	Help: "maximum number of operations pipelined to the driver process; 1 disables pipelining, so every latency includes the IPC overhead",
 }
 
-// maximum is the upper limit of aheadOption.
-const maximum = 256
+// maxAhead is the upper limit of aheadOption.
+const maxAhead = 256
 
 // foreign is the driver.Driver that forwards calls to another process.
 type foreign struct {
@@ -99,8 +99,8 @@ type prepared struct {
 }
 
 func (f *foreign) prepare(ctx context.Context, setup driver.Setup) (p prepared, err error) {
-	if n := setup.Int(aheadOption.Name); n < 1 || n > maximum {
-		return p, fmt.Errorf("%s is %d, want 1 to %d", aheadOption.Name, n, maximum)
+	if n := setup.Int(aheadOption.Name); n < 1 || n > maxAhead {
+		return p, fmt.Errorf("%s is %d, want 1 to %d", aheadOption.Name, n, maxAhead)
 	}
 	err = f.ask(ctx, question{Ask: "prepare", Setup: f.setup(setup)}, &p)
 	if err == nil && p.Guarantees == nil {

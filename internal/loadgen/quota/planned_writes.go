@@ -36,8 +36,9 @@ func (w Writer) Volume() (v Volume) {
 	var held, writes, largest float64
 	weights := Weights(w.Cost, w.Load, w.Load.Phases)
 	for _, phase := range w.Load.Phases {
-		weight, filled := Weight(w.Cost, w.Load, phase), map[string]bool{}
-		var minimum, inFlight float64
+		weight := Weight(w.Cost, w.Load, phase)
+		filled := map[string]bool{}
+		var minBytes, inFlight float64
 		for _, m := range w.Load.Members(w.Threads) {
 			own, takesPart := phase.Of(m.Name)
 			growth, bytes := w.perOperation(own, m, phase.Auto != nil)
@@ -51,7 +52,7 @@ func (w Writer) Volume() (v Volume) {
 			}
 			filled[m.Owner] = filled[m.Owner] || own.Fill
 			if weight > 0 {
-				minimum += max(ops, fewestOps*threads) * max(growth, 1)
+				minBytes += max(ops, fewestOps*threads) * max(growth, 1)
 				held += 2 * threads * max(growth, 0) // each thread may write again before the phase has ended
 			} else {
 				held = max(held+ops*growth, 0)
@@ -64,13 +65,14 @@ func (w Writer) Volume() (v Volume) {
 			inFlight += threads * (w.Cost.Copies*bytes + float64(w.Cost.Overhead))
 		}
 		if weight > 0 {
-			v.Min = max(v.Min, minimum*weights/weight)
+			v.Min = max(v.Min, minBytes*weights/weight) // the allowance at which this phase gets minBytes
 		}
 		if weight == 0 { // otherwise the renewals are a part of the allowance
 			held += float64(phase.LiveClients+ThreadLeases(w.Load, w.Threads)) * w.Cost.LeasePerSecond * plannedTime(phase).Seconds()
 		}
 		leases := 2 * float64(phase.LiveClients) * w.space(float64(len(w.Root)+keyName))
-		v.Fixed, v.Transient = max(v.Fixed, held+leases), max(v.Transient, inFlight)
+		v.Fixed = max(v.Fixed, held+leases)
+		v.Transient = max(v.Transient, inFlight)
 	}
 	v.Transient += min(writes, float64(w.Cost.Recent)) * w.Cost.RecentCopies * largest
 	return v
@@ -150,7 +152,8 @@ func (w Writer) perOperation(own load.Phase, m load.Members, autoWarmUp bool) (g
 		case op.Effect() == sample.EffectNone: // a recipe creates a key and deletes it
 			one += w.space(key)
 		}
-		growth, largest = growth+share.Weight*keys*one, max(largest, keys*bytes)
+		growth += share.Weight * keys * one
+		largest = max(largest, keys*bytes)
 	}
 	if all == 0 {
 		return 0, 0

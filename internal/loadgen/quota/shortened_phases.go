@@ -30,14 +30,17 @@ func Grows(cost driver.WriteCost, op sample.Op, keys load.Keys, autoWarmUp bool)
 // unless the phase takes more space the longer it lasts, and may end early. A phase with a rate,
 // a ramp or faults means something else if it is cut short.
 func Weight(cost driver.WriteCost, l *load.Load, phase load.Phase) float64 {
-	if phase.For == 0 && phase.TimeLimit == 0 || phase.Faulty || len(phase.Faults) > 0 || phase.Searches() {
+	timed := phase.For != 0 || phase.TimeLimit != 0
+	if !timed || phase.Faulty || len(phase.Faults) > 0 || phase.Searches() {
 		return 0
 	}
 	for _, m := range l.Members(1) {
 		own, takesPart := phase.Of(m.Name)
 		grows := slices.ContainsFunc(own.Mix, func(s load.Share) bool { return Grows(cost, s.Op, m.Keys, phase.Auto != nil) })
+		ramps := own.ActiveTo > 0
+		paced := own.Rate > 0 && phase.Auto == nil // an automatic warm-up may end early even with a rate
 		switch {
-		case !takesPart || !grows || own.ActiveTo > 0 || own.Rate > 0 && phase.Auto == nil:
+		case !takesPart || !grows || ramps || paced:
 		case phase.Warmup:
 			return 0.5
 		default:

@@ -25,9 +25,9 @@ func Name(name, module string) string {
 }
 
 // CheckSetting validates an option that is a duration, or empty for the library's default.
-func CheckSetting(setup driver.Setup, store, option string, minimum time.Duration) error {
-	if setup.Option(option) != "" && setup.Duration(option) < minimum {
-		return fmt.Errorf("invalid %s.%s %q: want a duration of at least %v", store, option, setup.Option(option), minimum)
+func CheckSetting(setup driver.Setup, store, option string, minDuration time.Duration) error {
+	if setup.Option(option) != "" && setup.Duration(option) < minDuration {
+		return fmt.Errorf("invalid %s.%s %q: want a duration of at least %v", store, option, setup.Option(option), minDuration)
 	}
 	return nil
 }

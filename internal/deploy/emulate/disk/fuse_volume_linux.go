@@ -155,7 +155,10 @@ func (v *volume) describe(st *syscall.Stat_t, out *fuse.Attr) {
 // release frees a node that is unused and has no undo data. Directories stay open as long
 // as they exist, because undoing their changes needs the descriptor.
 func (v *volume) release(n *node) {
-	if n.lookups > 0 || n.handles > 0 || !n.gone && (n.directory || n.content.changed.Load()) {
+	if n.lookups > 0 || n.handles > 0 {
+		return
+	}
+	if !n.gone && (n.directory || n.content.changed.Load()) {
 		return
 	}
 	n.content.close()

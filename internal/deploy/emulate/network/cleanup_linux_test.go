@@ -134,7 +134,7 @@ func TestAsAnOrdinaryUser(t *testing.T) {
 }
 
 // refused simulates a machine that denies user namespaces. As root of a user namespace, it
-// sets the limit on further user namespaces to 0, and then runs [Check] as another
+// sets the limit on further user namespaces to 0, and then runs [network.Check] as another
 // user.
 func refused() error {
 	if os.Getuid() == 0 {

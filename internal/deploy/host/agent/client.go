@@ -160,8 +160,8 @@ func (r *remote) WriteFile(ctx context.Context, path string, content []byte) err
 	return r.ask(ctx, callWriteFile, written{path, content}, nil)
 }
 
-func (r *remote) ReadFile(ctx context.Context, path string, from int64, maximum int) (content []byte, err error) {
-	err = r.ask(ctx, callReadFile, read{path, from, maximum}, &content)
+func (r *remote) ReadFile(ctx context.Context, path string, from int64, maxBytes int) (content []byte, err error) {
+	err = r.ask(ctx, callReadFile, read{path, from, maxBytes}, &content)
 	return content, err
 }
 

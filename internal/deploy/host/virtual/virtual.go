@@ -90,8 +90,8 @@ func (v *virtual) WriteFile(ctx context.Context, path string, content []byte) er
 	return v.here.WriteFile(ctx, path, content)
 }
 
-func (v *virtual) ReadFile(ctx context.Context, path string, from int64, maximum int) ([]byte, error) {
-	return v.here.ReadFile(ctx, path, from, maximum)
+func (v *virtual) ReadFile(ctx context.Context, path string, from int64, maxBytes int) ([]byte, error) {
+	return v.here.ReadFile(ctx, path, from, maxBytes)
 }
 
 // PlaceProgram creates a hard link. If that fails, for example across filesystems, it

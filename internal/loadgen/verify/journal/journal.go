@@ -109,8 +109,8 @@ type Journal struct {
 // New returns an empty journal for one thread of a run. If the load has groups, pass the
 // run that [Run.Of] returns for the thread's group.
 func New(r Run) *Journal {
-	const minimum = 64 // minimum size in bytes or entries, however many threads there are
-	share := func(limit int) int { return max(limit/r.Threads, minimum) }
+	const minSize = 64 // minimum size in bytes or entries, however many threads there are
+	share := func(limit int) int { return max(limit/r.Threads, minSize) }
 	j := &Journal{Outcomes: make([]byte, 0, share(r.Limits.Outcomes)), shared: int64(r.Load.Keys.Count)}
 	for _, stage := range r.Load.Stages() {
 		j.Ops, j.tracks = append(j.Ops, 0), append(j.tracks, r.tracks(stage))

@@ -132,9 +132,9 @@ func (c checker) checkKey(h history) (left int, tangled bool, refused *history) 
 
 // parts splits a history into parts. It splits only at an operation that determines the
 // key's value and overlaps no other operation. Each part except the last has at least
-// `minimum` operations, and each part begins with the last operation of the previous part.
+// `minOperations` operations, and each part begins with the last operation of the previous part.
 // The history is linearizable if all its parts are.
-func (h history) parts(minimum int) (parts []history) {
+func (h history) parts(minOperations int) (parts []history) {
 	operations := narrowed(h)
 	slices.SortStableFunc(operations, earlier)
 	start := h.start
@@ -143,7 +143,8 @@ func (h history) parts(minimum int) (parts []history) {
 	for i, o := range operations {
 		alone := o.from > ended && (i+1 == len(operations) || operations[i+1].from > o.to)
 		ended = max(ended, o.to)
-		if alone && !o.maybe && (o.Status == sample.OK || o.Status == sample.NotFound) && i-begin >= minimum {
+		determinesValue := !o.maybe && (o.Status == sample.OK || o.Status == sample.NotFound)
+		if alone && determinesValue && i-begin >= minOperations {
 			parts = append(parts, history{start, h.before(operations[begin : i+1])})
 			start, begin = anything, i
 		}

@@ -125,7 +125,7 @@ type Recorder struct {
 	kept    int
 	keys    []byte
 	stride  int   // bytes reserved per key
-	ends    int64 // call time of the first operation that did not fit
+	ends    int64 // call time of the first operation that did not fit; `forever` until then
 }
 
 type entry struct {
@@ -140,14 +140,17 @@ type entry struct {
 func New(salt uint64, room, stride int) *Recorder {
 	return &Recorder{
 		choice: keysample.New(salt), entries: make([]entry, room),
-		keys: make([]byte, room*stride), stride: stride, ends: math.MaxInt64,
+		keys: make([]byte, room*stride), stride: stride, ends: forever,
 	}
 }
 
 // Record adds an operation that has ended.
 func (r *Recorder) Record(key []byte, o Operation) {
 	hash := r.choice.Hash(key)
-	if !r.choice.Has(hash) || r.ends != math.MaxInt64 || len(key) > r.stride || !o.tells() || r.WritesOnly && !o.effect() {
+	if !r.choice.Has(hash) || r.ends != forever || len(key) > r.stride {
+		return
+	}
+	if !o.tells() || r.WritesOnly && !o.effect() {
 		return
 	}
 	for r.kept == len(r.entries) {
