@@ -51,7 +51,7 @@ func AgainstArchive(ctx context.Context, criteria difference.Criteria, baseline,
 	if err != nil {
 		return nil, nil, fmt.Errorf("%s: %w", baseline.Name, err)
 	}
-	of := with(both[1], offsetIDs(both[0], runchoice.BaselineOffset))
+	of := mergeMeasured(both[1], offsetIDs(both[0], runchoice.BaselineOffset))
 	err = of.ReadImpliedOptions(ctx, from.Source, baseline.Source)
 	if err != nil {
 		return nil, nil, err
@@ -79,7 +79,7 @@ func AgainstArchive(ctx context.Context, criteria difference.Criteria, baseline,
 	return all, c, err
 }
 
-// restoreNones does for the runs of two archives what each archive does for its own: see package importnone.
+// restoreNones applies [imported.FindNones] to the runs of two archives together. Each archive does that only for its own runs.
 func restoreNones(ctx context.Context, m *comparison.Measured, from comparison.PlanSources) error {
 	var runs []imported.NoneRun
 	imports := map[int64]imported.NoneImport{} // by experiment
@@ -128,7 +128,7 @@ func forGateAgainst(c *comparison.Comparison) *comparison.Comparison {
 	copied := copiedRuns(c, originals)
 	c = difference.ForGate(c, nil, func(run int64) int {
 		if copied[run] && difference.ArchiveSideOf(run) > 0 {
-			return 2 // so that it adds no repeats to a newer result
+			return 2 // a third side, so that the copy adds no repeats to a newer result
 		}
 		return difference.ArchiveSideOf(run)
 	})
@@ -202,8 +202,8 @@ func renumbered[T any](of map[int64]T, by int64) map[int64]T {
 	return moved
 }
 
-// with merges the data of another archive, whose IDs must not collide with those of m.
-func with(m comparison.Measured, more comparison.Measured) comparison.Measured {
+// mergeMeasured merges the data of another archive, whose IDs must not collide with those of m.
+func mergeMeasured(m comparison.Measured, more comparison.Measured) comparison.Measured {
 	m.Runs = append(m.Runs, more.Runs...)
 	m.Summaries = append(m.Summaries, more.Summaries...)
 	m.Failures = append(m.Failures, more.Failures...)

@@ -141,7 +141,10 @@ func (d designReader) read(archived record.Design) error {
 		}
 		if plan.Kind().Sequential {
 			of.Planned = side
-			side.Partial = side.Partial || d.omitted[r.ID] && r.State == record.Complete && r.LostNodes == 0 && !attempts.Replaced(r.ID)
+			intact := r.State == record.Complete && r.LostNodes == 0
+			if d.omitted[r.ID] && intact && !attempts.Replaced(r.ID) {
+				side.Partial = true
+			}
 		} else if plan.Kind().StopsEarly && !plan.Kind().Search {
 			of.Adaptive = side.Repeats
 			of.Budget = plan.Budget
@@ -173,7 +176,9 @@ func replacedCluster(r *record.Run) bool {
 // experiment's workloads.
 func (d designReader) sidesOf(plan comparison.ParsedPlan, used map[string]bool) []*comparison.PlannedSide {
 	test := &comparison.SequentialTest{Margin: plan.UntilDecided}
-	sides, known, rivals := make([]*comparison.PlannedSide, len(plan.Runs)), map[string]*comparison.PlannedSide{}, map[string]int{}
+	sides := make([]*comparison.PlannedSide, len(plan.Runs))
+	known := map[string]*comparison.PlannedSide{} // by series
+	rivals := map[string]int{}                    // the sides so far, by comparison; each forms a pair with a further side
 	tests, countable := 0, true
 	for position, r := range plan.Runs {
 		test.Max = max(test.Max, r.Repeat+1)

@@ -74,20 +74,21 @@ var widths = []time.Duration{
 // run. A column should hold enough operations to estimate a p99. If that would leave too
 // few columns, a column only has to hold enough operations to estimate a rate.
 func widthOf(w *comparison.Workload, run *comparison.ComparedRun, end time.Duration) time.Duration {
-	const maximum, forP99, forRate = 50, 150, 10
-	minimum, enough := end/maximum, end/15
+	const maxColumns, minColumnsForP99 = 50, 15
+	const opsForP99, opsForRate = 150, 10
+	minWidth, maxWidthForP99 := end/maxColumns, end/minColumnsForP99
 	if len(run.Faults) > 0 { // a wide column would average a short outage away
-		minimum /= 2
-		enough = minimum
+		minWidth /= 2
+		maxWidthForP99 = minWidth
 	}
 	for _, r := range w.Rows {
 		if r.RunID == run.ID && r.Throughput > 0 {
-			each := time.Duration(float64(time.Second) / r.Throughput)
-			minimum = max(minimum, forRate*each, min(forP99*each, enough))
+			perOp := time.Duration(float64(time.Second) / r.Throughput)
+			minWidth = max(minWidth, opsForRate*perOp, min(opsForP99*perOp, maxWidthForP99))
 		}
 	}
 	for _, width := range widths {
-		if width >= minimum {
+		if width >= minWidth {
 			return width
 		}
 	}
@@ -109,7 +110,8 @@ func timelines(ctx context.Context, w *comparison.Workload, from sizing.Detailed
 		begins[run] = begin
 		longest = max(longest, end-begin)
 	}
-	columns := min(max(maxMoments/int(math.Ceil(math.Sqrt(float64(len(w.Series))))), maxMoments/4), timelineColumns(w))
+	panelsPerRow := int(math.Ceil(math.Sqrt(float64(len(w.Series)))))
+	columns := min(max(maxMoments/panelsPerRow, maxMoments/4), timelineColumns(w))
 	rows := rowsBy(w)
 	timelines := map[*comparison.Series]*comparison.Course{}
 	for _, s := range w.Series {
@@ -149,16 +151,16 @@ func timelines(ctx context.Context, w *comparison.Workload, from sizing.Detailed
 // timelineColumns returns the number of columns that the operations of the busiest series can
 // fill.
 func timelineColumns(w *comparison.Workload) int {
-	const each, fewest = 6, 24
-	maximum := int64(0)
+	const opsPerColumn, minColumns = 6, 24
+	maxOps := int64(0)
 	for _, s := range w.Series {
 		ops := int64(0)
 		for _, r := range s.Rows {
 			ops += r.Ops
 		}
-		maximum = max(maximum, ops)
+		maxOps = max(maxOps, ops)
 	}
-	return max(int(maximum/each), fewest)
+	return max(int(maxOps/opsPerColumn), minColumns)
 }
 
 // extent returns the earliest start and the latest end of the matching phases.

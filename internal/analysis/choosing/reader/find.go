@@ -105,15 +105,15 @@ type recentSource interface {
 // if all runs have to be searched, because matches are rare, a term may be misspelled or a read
 // failed. That search then skips corrupt runs or reports the error.
 func findRecent(ctx context.Context, from comparison.Source, e *selection.Expression) []int64 {
-	const maximum = 1 << 14
+	const maxSearched = 1 << 14
 	source, ok := from.(recentSource)
 	n := e.Last()
-	if !ok || n == 0 || n >= maximum {
+	if !ok || n == 0 || n >= maxSearched {
 		return nil
 	}
 	var found []int64
 	seen, match := e.Seen(), e.Matcher()
-	for done, more := 0, n+1; done+more <= maximum; done, more = done+more, 4*more {
+	for done, more := 0, n+1; done+more <= maxSearched; done, more = done+more, 4*more {
 		newest, err := source.NewestRuns(ctx, done, more)
 		if err != nil || len(newest) < more {
 			return nil

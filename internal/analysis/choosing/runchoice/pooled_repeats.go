@@ -57,7 +57,10 @@ func (c *Candidates) addPools(experiments []*Experiment) {
 			c.changes = append(c.changes, change)
 		}
 		rebuilt := wanted && !slices.EqualFunc(older[0].Cells, experiments[0].Cells, sameBuilds)
-		changed := contradicts || rebuilt || wanted && !listed && c.changedSince(older[0], experiments[0], p.runs())
+		changed := contradicts || rebuilt
+		if !changed && wanted && !listed { // this is checked last, because it computes a history
+			changed = c.changedSince(older[0], experiments[0], p.runs())
+		}
 		if changed {
 			p.inherits = !c.request.Listed && !slices.ContainsFunc(older, (*Experiment).standsAlone) && poolOf(older).weight.repeated
 		}

@@ -38,7 +38,7 @@ func (c *Candidates) sortComparisons() {
 	})
 }
 
-// standing is like the grade of a pool, but to be finished counts for more than to have enough repeats.
+// standing ranks a pool like Weight.grade, but a finished experiment outranks a stopped one even if that has enough repeats.
 func (p *pool) standing() int {
 	return rank(p.weight.valid, p.weight.measured, !p.experiments[0].Stopped, p.weight.repeated)
 }

@@ -136,7 +136,10 @@ func Follows(key, other string) bool {
 	if key == "endpoints" && other == "nodes" || key == hardware.MountKey && other == dimension.LogDir.Key {
 		return true
 	}
-	return belongsToStore(key) && (other == storeKey || belongsToStore(other) || strings.HasPrefix(other, selection.LabelPrefix))
+	if !belongsToStore(key) {
+		return false
+	}
+	return other == storeKey || belongsToStore(other) || strings.HasPrefix(other, selection.LabelPrefix)
 }
 
 // tunesServer reports whether a key is an option or a variable that does not choose the server.
@@ -147,7 +150,8 @@ func tunesServer(key string) bool {
 // SplitsSweep reports whether runs that differ in a key belong to different sweeps along an axis. Labels often only name the change.
 func SplitsSweep(key, axis string) bool {
 	otherServer := tunesServer(axis) && (key == versionKey || key == "endpoints")
-	return otherServer || IsSetting(key) && !Follows(key, axis) && !isLabel(key) && key != selection.Paired
+	independent := IsSetting(key) && !Follows(key, axis) && !isLabel(key) && key != selection.Paired
+	return otherServer || independent
 }
 
 // independentOf returns the keys that follow none of the given keys.

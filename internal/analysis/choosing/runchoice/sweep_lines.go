@@ -21,8 +21,8 @@ func (c *Candidates) onSweptLines() *Candidates {
 	if len(c.axes) != 1 || !tunesServer(c.setups.Keys[c.axes[0]]) {
 		return c
 	}
-	mayDiffer := func(key string) bool { return !SplitsSweep(key, c.setups.Keys[c.axes[0]]) }
-	keys := c.setups.indexes(moreslices.Filter(c.setups.Keys, func(s string) bool { return !mayDiffer(s) })...)
+	splits := func(key string) bool { return SplitsSweep(key, c.setups.Keys[c.axes[0]]) }
+	keys := c.setups.indexes(moreslices.Filter(c.setups.Keys, splits)...)
 	values := map[string]map[string]bool{}
 	for _, m := range choiceOf(c.pools...) {
 		if m.weight.valid {
@@ -149,8 +149,8 @@ func (c *Candidates) along(choice Choice) Choice {
 	if len(c.axes) == 0 {
 		return choice
 	}
-	isUnlabelled := func(m member) bool { return c.setups.labelsOf(m.setup(), nil) == c.setups.labelsOf(m.setup(), c.axes) }
-	labelled := moreslices.Filter(choice, func(m member) bool { return !isUnlabelled(m) })
+	hasAxisLabel := func(m member) bool { return c.setups.labelsOf(m.setup(), nil) != c.setups.labelsOf(m.setup(), c.axes) }
+	labelled := moreslices.Filter(choice, hasAxisLabel)
 	if len(c.setups.distinct(labelled, c.axes)) > 1 {
 		choice = labelled
 	}
@@ -163,7 +163,7 @@ func (c *Candidates) along(choice Choice) Choice {
 		}
 	}
 	loose := moreslices.Filter(cases, func(key int) bool { return !isLabel(c.setups.Keys[key]) })
-	attempts := [][]int{strict, cases, loose, loose}
+	attempts := [][]int{strict, cases, loose, loose} // the last attempt also ignores which labels a run has
 	for i, keys := range attempts {
 		keys = moreslices.Filter(keys, func(key int) bool { return c.setups.Keys[key] != selection.Paired })
 		lineOf := func(m member) string {

@@ -199,15 +199,15 @@ func (m Measured) workloads(runs []*ComparedRun) []selection.Group[*ComparedRun]
 	}
 	loads := map[string]string{} // by SHA-256 of the definition
 	for _, run := range runs {
-		of, known := loads[run.WorkloadSHA256]
+		load, known := loads[run.WorkloadSHA256]
 		if !known {
-			of = run.WorkloadSHA256
-			if d := m.Definitions[of]; d != nil {
-				of = d.WithoutFaults()
+			load = run.WorkloadSHA256
+			if d := m.Definitions[run.WorkloadSHA256]; d != nil {
+				load = d.WithoutFaults()
 			}
-			loads[run.WorkloadSHA256] = of
+			loads[run.WorkloadSHA256] = load
 		}
-		run.load = of
+		run.load = load
 	}
 	return selection.GroupBy(runs, loadKey)
 }
@@ -327,7 +327,7 @@ func (m Measured) loadOf(rows []*Row, failures failureIndex) (*Workload, repeats
 	w.addFaults()
 	distinct := OnePerConfiguration(runs)
 	counted := repeatsOf(w)
-	mixture := warnPooledExperiments(w)
+	pooled := warnPooledExperiments(w)
 	w.Interval = counted.name()
 	w.computed = slices.Concat(
 		counted.warnings(w),
@@ -343,7 +343,7 @@ func (m Measured) loadOf(rows []*Row, failures failureIndex) (*Workload, repeats
 		unequalPremises(w),
 		unequalEffects(w.Names, distinct),
 		unlikeWork(w),
-		mixture,
+		pooled,
 		drift(w),
 		m.warnShortPhases(w),
 		reusedClusters(w),
@@ -391,9 +391,10 @@ func stoppedEarly(w *Workload) []Caveat {
 	if len(blocks) == 0 {
 		return nil
 	}
-	maximum := 0
+	maxBlocks := 0
 	for side := range blocks {
-		maximum = max(maximum, side.Test.Max)
+		maxBlocks = max(maxBlocks, side.Test.Max)
 	}
-	return NewCaveat(warning.StoppedEarly.New(warning.String("repeats", finding.CountRange(slices.Collect(maps.Values(blocks)))), warning.Int("most", maximum)))
+	repeatRange := finding.CountRange(slices.Collect(maps.Values(blocks)))
+	return NewCaveat(warning.StoppedEarly.New(warning.String("repeats", repeatRange), warning.Int("most", maxBlocks)))
 }

@@ -79,7 +79,7 @@ func LimitsOf(rows []*Row) (limits []hardware.Limit, measured bool) {
 	for _, r := range rows {
 		at := phase{r.ComparedRun, r.Phase}
 		switch {
-		case IsWatchDelivery(r.Op) || r.HasFaultsIn(r.Phase):
+		case IsWatchDelivery(r.Op) || r.HasFaultsIn(r.Phase): // these rows say nothing about a limit
 		case r.FixedRate(r.Phase, r.Group) == 0 || r.overloadedIn(r.Phase):
 			throughput[at] += r.Throughput
 		case hardware.DelaysRequests(r.evidenceOf(r.Phase, metric.CPUThrottled)): // the latency is the result
@@ -128,11 +128,11 @@ func (w *Workload) SaturatesCores() bool {
 	if !w.HasEvidence() {
 		return false
 	}
-	maximum := w.MaxNodes()
+	maxNodes := w.MaxNodes()
 	all := 0
 	limited := 0
 	for _, s := range w.Series {
-		if s.Rows[0].Nodes != maximum {
+		if s.Rows[0].Nodes != maxNodes {
 			continue
 		}
 		all++

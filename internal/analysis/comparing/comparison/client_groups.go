@@ -175,7 +175,8 @@ func GroupTotals(parts []Part, rows []*Row) (all []Part, sums []*Row) {
 		same := func(j int) bool {
 			return j >= 0 && j < len(parts) && parts[j].Phase == p.Phase && parts[j].Group == p.Group
 		}
-		if !same(i-1) || same(i+1) {
+		endsGroupOfSeveral := same(i-1) && !same(i+1)
+		if !endsGroupOfSeveral {
 			continue
 		}
 		name := p.Group + "/all"
@@ -184,7 +185,8 @@ func GroupTotals(parts []Part, rows []*Row) (all []Part, sums []*Row) {
 		}
 		all = append(all, Part{Phase: p.Phase, Group: p.Group, Name: name})
 		for _, sum := range Totals(moreslices.Filter(rows, func(r *Row) bool { return r.Phase == p.Phase && r.Group == p.Group })) {
-			sum.Group, sums = p.Group, append(sums, sum)
+			sum.Group = p.Group
+			sums = append(sums, sum)
 		}
 	}
 	return all, sums

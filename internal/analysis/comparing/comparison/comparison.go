@@ -24,7 +24,7 @@ type Comparison struct {
 	From        time.Time           // From and Until are the start times of the first and last selected runs
 	Until       time.Time
 	Interval    string      // names the interval that is shown with the values
-	Workloads   []*Workload // package conclusion prints them with their summaries
+	Workloads   []*Workload // package concluded adds their summaries
 	Setups      []Setup
 	Guarantees  []string
 	Verified    []string

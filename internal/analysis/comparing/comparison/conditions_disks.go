@@ -42,10 +42,18 @@ func separateDisks(runs []*ComparedRun) {
 		}
 	}
 	for _, r := range runs {
-		if len(several) > 0 && r.Origin == nil && several[subjectOf(r, anyStore)] {
-			r.severalMounts = true
-			r.mount = cmp.Or(r.mount, cmp.Or(first[subjectOf(r, r.Store)], first[subjectOf(r, anyStore)]).mount)
+		if len(several) == 0 || r.Origin != nil || !several[subjectOf(r, anyStore)] {
+			continue
 		}
+		r.severalMounts = true
+		if r.mount != "" {
+			continue
+		}
+		earliest := first[subjectOf(r, r.Store)]
+		if earliest == nil {
+			earliest = first[subjectOf(r, anyStore)]
+		}
+		r.mount = earliest.mount
 	}
 }
 
@@ -68,7 +76,10 @@ func disksOf(runs []*ComparedRun) (disks []*diskUse) {
 		if r.Fsync == 0 {
 			continue
 		}
-		data := format.If(len(known) > 1, cmp.Or(r.Guarantees.DataMount, "an unknown disk"))
+		data := ""
+		if len(known) > 1 {
+			data = cmp.Or(r.Guarantees.DataMount, "an unknown disk")
+		}
 		log := cmp.Or(r.Guarantees.LogMount, r.Setup.LogDir)
 		i := slices.IndexFunc(disks, func(d *diskUse) bool { return d.data == data && d.log == log })
 		if i < 0 {

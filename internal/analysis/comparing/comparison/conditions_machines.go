@@ -106,10 +106,10 @@ func machineNote(e record.Environment) string {
 
 // spread formats the median of some durations, and their range if it is wide.
 func spread(times []time.Duration) string {
-	minimum, greatest := slices.Min(times), slices.Max(times)
+	shortest, longest := slices.Min(times), slices.Max(times)
 	middle := medianTime(times)
-	if greatest < 2*minimum {
+	if longest < 2*shortest {
 		return format.Duration(middle)
 	}
-	return fmt.Sprintf("%s (%s to %s)", format.Duration(middle), format.Duration(minimum), format.Duration(greatest))
+	return fmt.Sprintf("%s (%s to %s)", format.Duration(middle), format.Duration(shortest), format.Duration(longest))
 }

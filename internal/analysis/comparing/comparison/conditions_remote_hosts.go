@@ -49,7 +49,7 @@ func usesRemoteHosts(s *driver.Setup) bool { return len(s.Hosts) > 0 || HasRemot
 func (m *Measured) ReadRemoteHosts(ctx context.Context, from Source) (err error) {
 	setups := map[string]*driver.Setup{}
 	isRemote := func(r record.Run) bool {
-		setup, invalid := decode(setups, r.Setup) // Of reports the error
+		setup, invalid := decode(setups, r.Setup) // Aggregate reports the error
 		return invalid == nil && usesRemoteHosts(setup)
 	}
 	if source, ok := from.(remoteSource); ok && slices.ContainsFunc(m.Runs, isRemote) {

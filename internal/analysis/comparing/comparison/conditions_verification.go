@@ -81,7 +81,8 @@ func verified(runs []*ComparedRun) []string {
 		coverage.Of += r.Sample.Of
 		totalKnown = totalKnown && r.Sample.Of > 0
 	}
-	if len(runs) == counts[""] {
+	unverified := counts[""]
+	if unverified == len(runs) {
 		return nil
 	}
 	if !totalKnown {
@@ -96,7 +97,7 @@ func verified(runs []*ComparedRun) []string {
 		{counts[record.Held], "verification passed"},
 		{sampled, "a check of a sample (" + format.Coverage(coverage.Checked, coverage.Of) + ") found no violation"},
 		{counts[record.Undecided], "verification was inconclusive"},
-		{counts[""], "nothing was verified"},
+		{unverified, "nothing was verified"},
 	} {
 		if outcome.runs > 0 {
 			clauses = append(clauses, fmt.Sprintf("%s in %s of %s", outcome.text, format.Integer(outcome.runs), format.Count(len(runs), "run")))

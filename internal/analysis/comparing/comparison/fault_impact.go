@@ -95,7 +95,7 @@ func FaultName(f record.Fault) string {
 // stopped. It is longer than any run, but finite so that medians can be computed.
 const endless = 1e18
 
-// ended reports whether a median is unaffected by [endless] values.
+// ended reports whether a median is unaffected by [endless] values. A median of medians can halve such a value twice.
 func ended(median float64) bool { return median < endless/4 }
 
 // OutageOf returns the longest time without an acknowledged write after a fault, and whether the
@@ -268,6 +268,7 @@ func estimated(times []float64) stats.Estimate {
 	return e
 }
 
+// median returns the median of a measurement of some faults. A fault without a value counts as [endless].
 func median(faults []record.Fault, figure func(record.Fault) (float64, bool)) float64 {
 	values := make([]float64, len(faults))
 	for i, f := range faults {
@@ -337,7 +338,8 @@ func warnUnrecovered(wl *Workload) (caveats []Caveat) {
 				if lack.of(f) == 0 {
 					continue
 				}
-				if len(cases) == 0 || lack.of(f)*worst.Faults > lack.of(worst)*f.Faults {
+				hasLargerFraction := lack.of(f)*worst.Faults > lack.of(worst)*f.Faults
+				if len(cases) == 0 || hasLargerFraction {
 					worst, name = f, s.Label
 				}
 				cases = append(cases, Affected{Series: s.Name, Phase: f.Phase, Op: f.Fault})

@@ -49,7 +49,9 @@ func (r *ComparedRun) NeededLeader(f record.Fault) bool {
 		}
 	}
 	// A write can slip through between the start of the injection and its effect.
-	return first >= down || first < outage/2 && outage >= down-down/20
+	slippedThrough := first < outage/2
+	lastedUntilLifted := outage >= down-down/20 // with a tolerance of 5 %
+	return first >= down || slippedThrough && lastedUntilLifted
 }
 
 // warnOfNoFailover warns of the outages that ended only once the leader was back.
@@ -70,7 +72,8 @@ func warnOfNoFailover(w *Workload) []Caveat {
 				affects = append(affects, Affected{Series: s.Name, Phase: f.Phase, Op: f.Fault})
 				r := s.Rows[0].ComparedRun
 				down := judge.DownTime(f.FailureDetection, f.All)
-				if down > longest && r.Guarantees.HeldBy != driver.Primary && !r.NoFailover() && w.Definition != nil && w.united == "" {
+				hasOneDefinition := w.Definition != nil && w.united == ""
+				if down > longest && r.Guarantees.HeldBy != driver.Primary && !r.NoFailover() && hasOneDefinition {
 					longest = down
 					flags = nextcommand.ParamFlags(w.Definition.LongerFault(r.Params, f.Phase, f.Fault, down))
 				}

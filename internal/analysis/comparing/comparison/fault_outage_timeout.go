@@ -23,8 +23,8 @@ type OutageSettings struct {
 
 	timeout  time.Duration // the operation timeout
 	timedOut []string      // the phases in which operations timed out
-	waited   []string      // those in which a recipe, such as a lock, timed out
-	holds    time.Duration // what the holds of locks add to the timeout of those recipes
+	waited   []string      // the phases in which a recipe, such as a lock, timed out
+	holds    time.Duration // the time that queued lock holders add to the timeout of such a recipe
 }
 
 // OutageSettingsOf returns the settings of an archived run. They are empty if its documents
@@ -125,7 +125,7 @@ func middle[T any](all []T, value func(T) float64) []T {
 // RecoveryIsTimeout reports whether the recovery ended together with an outage that is a timeout.
 // After a held fault, the outage is the probe's, and the load's wait is that of its threads.
 func (f *FaultImpact) RecoveryIsTimeout() bool {
-	const together = 1.1
+	const together = 1.1 // two durations count as equal up to this ratio
 	if len(f.All) > 0 && f.All[0].Held && f.OfThreadIsTimeout && f.Recovered.N > 0 {
 		return f.recoveredAtTimeout && f.Recovered.Value > together*f.Outage.Value && f.Recovered.Value <= together*f.OfThread.Value
 	}

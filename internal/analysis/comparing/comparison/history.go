@@ -15,7 +15,7 @@ import (
 
 // This file describes runs to a history, including the methods by which benchctl measured them.
 
-// noteMethods takes the run's summaries, selected or not, in the order of their phases.
+// noteMethods notes how a summary was measured. It must be called for all summaries of the run, selected or not, in the order of their phases.
 func (r *ComparedRun) noteMethods(s *record.Summary) {
 	r.groupTimes.note(s)
 	r.noteWatchStart(s)

@@ -85,10 +85,10 @@ func joinMentions(all []mention, separator string) mention {
 
 // joinFewMentions shortens the label more than the name, because a short answer has a few lines for a warning.
 func joinFewMentions(all []mention) mention {
-	const maximum = 2
+	const maxListed = 2
 	m := listMentions(all, func(texts []string) string { return format.JoinFew(texts, "; ") })
-	if more := len(all) - maximum; more > 1 {
-		m.label = joinMentions(all[:maximum], "; ").label + "; and " + format.Integer(more) + " more"
+	if more := len(all) - maxListed; more > 1 {
+		m.label = joinMentions(all[:maxListed], "; ").label + "; and " + format.Integer(more) + " more"
 	}
 	return m
 }

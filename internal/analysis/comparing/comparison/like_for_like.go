@@ -129,7 +129,8 @@ func (c *Conditions) Add(r *ComparedRun) {
 		c.Drivers = append(c.Drivers, storename.Driver(r.Store))
 	}
 	c.Unknown, c.Unsettled = c.Unknown || !r.known, c.Unsettled || r.Unsettled
-	c.InProcess, c.Sockets = c.InProcess || r.InProcess(), c.Sockets || !r.InProcess() && !r.Encrypted()
+	c.InProcess = c.InProcess || r.InProcess()
+	c.Sockets = c.Sockets || !r.InProcess() && !r.Encrypted()
 	c.TLS = c.TLS || r.Encrypted()
 }
 
@@ -137,8 +138,10 @@ func (c *Conditions) Add(r *ComparedRun) {
 // their transports. Unknown guarantees differ, unless both sides are the same store.
 func (c Conditions) Differ(other Conditions) (guarantees, transports bool) {
 	oneStore := len(c.Drivers) == 1 && slices.Equal(c.Drivers, other.Drivers)
-	return (c.Unknown || other.Unknown) && !oneStore || !slices.Equal(c.Promises, other.Promises),
-		c.InProcess != other.InProcess || c.Sockets != other.Sockets || c.TLS != other.TLS
+	unknown := c.Unknown || other.Unknown
+	guarantees = unknown && !oneStore || !slices.Equal(c.Promises, other.Promises)
+	transports = c.InProcess != other.InProcess || c.Sockets != other.Sockets || c.TLS != other.TLS
+	return guarantees, transports
 }
 
 // Incomparable returns the reason why neither side can be called better, or "".

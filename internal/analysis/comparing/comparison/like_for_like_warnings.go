@@ -51,7 +51,8 @@ func describeIPCOverhead(times []time.Duration) string {
 // UnequalGuarantees is the result of difference.Cell.Incomparable for sides whose guarantees differ.
 const UnequalGuarantees = "unequal guarantees"
 
-// HasDifference is false if a caveat of a wider selection warns of a difference that the workload's runs do not have.
+// HasDifference reports whether the workload's runs have the difference of which c warns. The caveat may come from a
+// wider selection. The result is true for a caveat that is not about a difference.
 func (w *Workload) HasDifference(c Caveat) bool {
 	check := map[string]func(storename.Names, []*ComparedRun) []Caveat{
 		warning.UnequalGuarantees.Code:   unequal,

@@ -65,7 +65,8 @@ type Measured struct {
 	Requested    runchoice.Request
 	UserOrder    UserOrder
 	Gated        bool // the thresholds of a query apply
-	// TwoSelections means that package results adds no history, so the survey checks whether a contradiction is a listed change.
+	// TwoSelections is set if two selections are compared. Package results then adds no history, so the survey
+	// itself checks whether a contradiction between experiments is a change that a history lists.
 	TwoSelections bool
 	// JobScope and SetupScope are those of a history gate's selection, for the keys of history.NamesJob
 	// and history.NamesSetup.

@@ -6,7 +6,6 @@ import (
 
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/storeoption"
-	"github.com/benchctl/benchctl/internal/text/format"
 )
 
 // A JVM fills the heap that it is given, whatever its data needs. This file keeps such memory usage
@@ -51,8 +50,11 @@ func ReservationOf(name string, rows []*Row) Reservation {
 	if name != metric.Memory || len(rows) == 0 {
 		return Reservation{}
 	}
-	setting := rows[0].ReservedMemory()
-	return Reservation{rows[0].Store, format.If(setting != "", rows[0].Store+"."+setting)}
+	r := Reservation{store: rows[0].Store}
+	if setting := rows[0].ReservedMemory(); setting != "" {
+		r.option = r.store + "." + setting
+	}
+	return r
 }
 
 // Group is equal for the sides that can be ranked against each other.

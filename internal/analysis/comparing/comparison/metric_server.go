@@ -110,7 +110,8 @@ func DefineServerMetrics(names []string, readings ServerReadings) *ServerMetricV
 		}
 		for _, servers := range phases {
 			if declared, found := m.In(servers.Catalog); found {
-				m, s.declared[m.Name] = s.likeForLike(declared, phases), true
+				s.declared[m.Name] = true
+				m = s.likeForLike(declared, phases)
 				break
 			}
 		}
@@ -133,7 +134,8 @@ func (s *ServerMetricValues) likeForLike(m metric.Metric, phases []*metric.Serve
 		if cost > 0 {
 			return m
 		}
-		measured, recorded = measured || cost == 0, recorded || !math.IsNaN(servers.Value(serverMetric, metric.Raw))
+		measured = measured || cost == 0
+		recorded = recorded || !math.IsNaN(servers.Value(serverMetric, metric.Raw))
 	}
 	if recorded && !measured {
 		s.Uncorrected = append(s.Uncorrected, m.Name)
@@ -305,13 +307,13 @@ func (m *Measured) ReadLeaderChanges(ctx context.Context, from Source) error {
 
 // maxLeaderChanges returns the highest number of leader changes in a phase, or nil unless all runs have one.
 func maxLeaderChanges(runs []*ComparedRun, phase string) *int {
-	maximum := 0
+	maxChanges := 0
 	for _, r := range runs {
 		changes, known := metric.CountLeaderChanges(r.leaderChanges, r.Faults, phase)
 		if !known {
 			return nil
 		}
-		maximum = max(maximum, changes)
+		maxChanges = max(maxChanges, changes)
 	}
-	return &maximum
+	return &maxChanges
 }

@@ -61,9 +61,8 @@ func CeilingOf(m RunMetric, rows []*Row) (c Ceiling) {
 		return c
 	}
 	rates := slices.Sorted(slices.Values(MetricOf(workload.FigureRate).Values(rows)))
-	return Ceiling{true, len(rates) > 0 && slices.ContainsFunc(rows, func(r *Row) bool {
-		return r.atCeiling() && r.Offered[r.Phase].Rate <= rates[len(rates)/2]
-	})}
+	limitsMedian := func(r *Row) bool { return r.atCeiling() && r.Offered[r.Phase].Rate <= rates[len(rates)/2] }
+	return Ceiling{Reached: true, Median: len(rates) > 0 && slices.ContainsFunc(rows, limitsMedian)}
 }
 
 // Bound marks the median of the rates as a lower bound, if it is one.
@@ -84,7 +83,8 @@ func ceilingWarnings(wl *Workload) []Caveat {
 			if p.AtCeiling == 0 {
 				continue
 			}
-			limited, affects = limited+p.AtCeiling, append(affects, Affected{Series: s.Name, Phase: p.Name})
+			limited += p.AtCeiling
+			affects = append(affects, Affected{Series: s.Name, Phase: p.Name})
 			for _, r := range s.InPhase(p.Name) {
 				if r.atCeiling() {
 					highest = max(highest, r.Offered[p.Name].Rate)

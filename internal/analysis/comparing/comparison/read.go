@@ -99,7 +99,8 @@ func (m *Measured) ReadPhaseValues(ctx context.Context, from Source, ids []int64
 	return err
 }
 
-// ReadImpliedOptions takes the source of the runs, followed by that of a baseline archive if they include its runs.
+// ReadImpliedOptions reads the defaults of the options that the runs' drivers gained later. `from` is the source of the
+// runs, followed by the baseline archive if some runs come from it.
 func (m *Measured) ReadImpliedOptions(ctx context.Context, from ...Source) (err error) {
 	m.impliedOptions, err = storeoption.Implied(ctx, PlanSources(from), m.Runs)
 	return err

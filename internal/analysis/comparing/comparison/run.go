@@ -36,7 +36,7 @@ type ComparedRun struct {
 	Machine       int64                  // the lowest ID among environments that differ only in the filesystem, or bed.Number
 	Bed           *testbed.Bed           // nil unless the run used a remote host
 	Host          *history.Host          // describes the machine
-	cores         int                    // that the machine lets benchctl use; 0 if unknown
+	cores         int                    // the number of cores that benchctl could use; 0 if unknown
 	Filesystem    string                 // the filesystem of the nodes' data; empty if no node stores any
 	GroupIndex    int                    // scratch index of the run's current group
 	Sample        *record.Coverage       // nil unless read-back checked only a sample
@@ -54,7 +54,7 @@ type ComparedRun struct {
 	distrusted    bool            // see distrustViolators
 	controller    int64           // the number of the machine that ran benchctl
 	rejected      bool            // see Comparison.RestoreSeverities
-	Copied        bool            // see difference.CopiedRuns
+	Copied        bool            // both archives of a gate have the run, and the candidate has newer ones
 	InBaseline    bool            // a gate's candidate shares the run with the baseline's archive
 	Unsettled     bool            // the run was not measured at steady state
 	measured      bool            // the run is compared, and has an operation in a measured phase

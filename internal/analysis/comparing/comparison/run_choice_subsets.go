@@ -20,7 +20,7 @@ func (c *Comparison) SelectedIDs() map[int64]bool {
 // Restricted aggregates some of the comparison's runs again. They must include a run of each workload.
 func (c *Comparison) Restricted(all *Measured, runs map[int64]bool) *Comparison {
 	current, err := Aggregate(all.only(runs))
-	if err != nil { // impossible, because Of has decoded these runs before
+	if err != nil { // impossible, because Aggregate has decoded these runs before
 		return c
 	}
 	for i, w := range current.Workloads {
@@ -82,7 +82,7 @@ func (m *mixture) subset(key string, choice runchoice.Choice, list func() map[in
 	input.Corrupt = nil
 	input.Damaged = nil
 	c, err := Aggregate(input)
-	if err != nil { // impossible, because Of has decoded these runs before
+	if err != nil { // impossible, because Aggregate has decoded these runs before
 		return m.All
 	}
 	c.RestoreSeverities(rejected)
@@ -103,7 +103,7 @@ func (m *Measured) only(runs map[int64]bool) Measured {
 	some.Runs = make([]record.Run, 0, len(runs))
 	some.Summaries = make([]record.Summary, 0, len(runs)*len(m.Summaries)/len(m.Runs))
 	some.Designs = map[int64]RunDesign{}
-	sides := map[*PlannedSide]*PlannedSide{} // Of adds its runs to them, so they cannot be shared
+	sides := map[*PlannedSide]*PlannedSide{} // Aggregate adds its runs to them, so they cannot be shared
 	for _, r := range m.Runs {
 		if !runs[r.ID] {
 			continue

@@ -17,8 +17,8 @@ import (
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
-// mixture holds what a workload with runs of several experiments needs to aggregate some of those
-// runs again. Package runchoice chooses them.
+// mixture holds the runs of a workload that come from several experiments, so that subsets of them can be
+// aggregated again. Package runchoice chooses the subsets.
 type mixture struct {
 	Input  *Measured
 	All    *Workload // with every selected run
@@ -151,7 +151,7 @@ func (m *mixture) surveyExperiments() *Survey {
 	})
 	found.Candidates = runchoice.New(found.Settings, found.Experiments, request)
 	if m.Input.TwoSelections && !request.Pooled && len(found.Changes()) > 0 {
-		request.Periods()
+		request.Periods() // sets found.Changed
 	}
 	return found
 }
@@ -175,7 +175,11 @@ func (w *Workload) DescribeExperiments(side func(run int64) int) *Survey {
 	setupOf := func(r *ComparedRun) *surveyedSetup { return found.Setups[groupOf[r.Configured()]] }
 	if side != nil {
 		setups = runchoice.Setups{Keys: append(setups.Keys, runchoice.SideKey)}
-		known := map[[3]int]*surveyedSetup{}
+		type sidedSetup struct {
+			group, side int
+			excused     bool
+		}
+		known := map[sidedSetup]*surveyedSetup{}
 		repeated := map[int]time.Time{} // the newest run of each group that its plan repeats
 		for _, r := range w.Runs {
 			if group := groupOf[r.Configured()]; !r.Once && r.StartedAt.After(repeated[group]) {
@@ -183,13 +187,12 @@ func (w *Workload) DescribeExperiments(side func(run int64) int) *Survey {
 			}
 		}
 		setupOf = func(r *ComparedRun) *surveyedSetup {
-			id := [3]int{groupOf[r.Configured()], side(r.ID)}
-			if r.Once && r.StartedAt.After(repeated[id[0]]) {
-				id[2] = 1 // a gate excuses this run, so it must not supersede a result that can be judged
-			}
+			id := sidedSetup{group: groupOf[r.Configured()], side: side(r.ID)}
+			// A gate excuses a newer run that was planned only once, so it must not supersede a result that can be judged.
+			id.excused = r.Once && r.StartedAt.After(repeated[id.group])
 			if known[id] == nil {
 				known[id] = &surveyedSetup{number: len(known), indexes: map[surveyedPart]int{}}
-				setups.Values = append(setups.Values, append(slices.Clone(groups[id[0]].Values), strconv.Itoa(id[1])))
+				setups.Values = append(setups.Values, append(slices.Clone(groups[id.group].Values), strconv.Itoa(id.side)))
 			}
 			return known[id]
 		}

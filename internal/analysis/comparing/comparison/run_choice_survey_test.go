@@ -146,7 +146,7 @@ func TestGateConcludesFromAllRuns(t *testing.T) {
 	}
 }
 
-// drawIncomparable draws an experiment that contradicts every matrixPlan, usually with another setting.
+// drawIncomparable draws an experiment that contradicts every plan of a matrix, usually with another setting.
 func drawIncomparable(t *rapid.T) comparisontest.Plan {
 	p := comparisontest.Plan{
 		Stores:  rapid.SampledFrom([]string{"a", "b", "ab", "abc", "bz"}).Draw(t, "stores"),

@@ -18,7 +18,7 @@ type RunDesign struct {
 	Budget time.Duration
 	// Pace is set if the experiment had a budget for its repeats.
 	Pace *design.Pace
-	// MeasureFor, Once and ShowsTrend are those of the planned run.
+	// MeasureFor, Once and ShowsTrend are copied from the plan: see design.RunTerms.
 	MeasureFor time.Duration
 	Once       bool
 	ShowsTrend bool

@@ -43,7 +43,8 @@ func averageOfRuns(values []float64, runs []*ComparedRun, geometric bool) stats.
 	return e
 }
 
-// UsesGeometricMean excludes the metrics that can be zero, endless or bounded by a search.
+// UsesGeometricMean reports whether the metric's values in the rows are summarized by their geometric mean. That never
+// holds for a metric that can be zero, endless or bounded by a search.
 func (m RunMetric) UsesGeometricMean(rows []*Row) bool {
 	if !usesGeometricMean(rows) {
 		return false

@@ -48,7 +48,7 @@ func drift(w *Workload) []Caveat {
 			}
 		}
 	}
-	maximum := 0.0
+	maxDrift := 0.0
 	repeats := map[int64][][]float64{} // relative throughputs by experiment, repeat and series
 	for at, values := range relative {
 		if len(values) >= driftSeries && len(values) == series[at.experiment] {
@@ -63,12 +63,12 @@ func drift(w *Workload) []Caveat {
 		for _, values := range of {
 			speeds = append(speeds, stats.Summarize(values).Value)
 		}
-		maximum = max(maximum, slices.Max(speeds)/slices.Min(speeds))
+		maxDrift = max(maxDrift, slices.Max(speeds)/slices.Min(speeds))
 	}
-	if maximum < driftFactor {
+	if maxDrift < driftFactor {
 		return nil
 	}
-	return NewCaveat(warning.Drift.New(warning.Fraction(maximum-1)), Everything)
+	return NewCaveat(warning.Drift.New(warning.Fraction(maxDrift-1)), Everything)
 }
 
 // ranksAgree reports whether the series rank the repeats more consistently than chance would, by

@@ -21,12 +21,12 @@ import (
 // most frequent error.
 func failed(wl *Workload, why failureIndex) []Caveat {
 	const few = 6
-	type of struct {
+	type failedOp struct {
 		series *Series
 		op     *Operation
 		share  float64
 	}
-	var all []of
+	var all []failedOp
 	worst := 0
 	for _, s := range wl.Series {
 		for i := range s.Operations {
@@ -34,7 +34,7 @@ func failed(wl *Workload, why failureIndex) []Caveat {
 			if o.Errors == 0 || o.NotTakenOverWithin() > 0 {
 				continue
 			}
-			all = append(all, of{s, o, float64(o.Errors) / float64(o.Ops+o.Errors)})
+			all = append(all, failedOp{s, o, float64(o.Errors) / float64(o.Ops+o.Errors)})
 			if all[len(all)-1].share > all[worst].share {
 				worst = len(all) - 1
 			}
@@ -69,7 +69,8 @@ func failed(wl *Workload, why failureIndex) []Caveat {
 			w.Severity = record.SeverityCaution
 		}
 		at := Affected{Series: o.series.Name, Phase: o.op.Phase, Group: o.op.Group, Op: o.op.Op, Severity: w.Severity}
-		caveats, affects = append(caveats, NewCaveat(warning.Named(o.series.Label, w), at)...), append(affects, at)
+		caveats = append(caveats, NewCaveat(warning.Named(o.series.Label, w), at)...)
+		affects = append(affects, at)
 	}
 	if len(all) > few {
 		return NewCaveat(caveats[worst].Warning, affects...)
@@ -123,7 +124,10 @@ func (i failureIndex) total(row *Row) (n int64) {
 
 // compares reports whether a run is compared.
 func (m *Measured) compares(run *ComparedRun) bool {
-	return m.Incomplete || run.State == record.Complete && !run.Replaced && (run.LostNodes == 0 || m.Lost)
+	if m.Incomplete {
+		return true
+	}
+	return run.State == record.Complete && !run.Replaced && (run.LostNodes == 0 || m.Lost)
 }
 
 // incomplete warns of runs that are excluded because they did not complete. A run that was merely

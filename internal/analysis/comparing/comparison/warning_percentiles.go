@@ -46,7 +46,8 @@ func sparseTails(w *Workload) []Caveat {
 						n = min(n, r.Ops)
 					}
 				}
-				if float64(n)*(100-of.Percent)/100 >= plenty || !requested && !w.Answers.Of(o.Phase, o.Op) || len(m.Values(o.Rows)) == 0 {
+				samplesAbove := float64(n) * (100 - of.Percent) / 100
+				if samplesAbove >= plenty || !requested && !w.Answers.Of(o.Phase, o.Op) || len(m.Values(o.Rows)) == 0 {
 					continue
 				}
 				if low, _ := trueRanks(of.Percent, n); 100-low <= 2*(100-of.Percent) {

@@ -19,7 +19,7 @@ func RepeatsUntilHeadline(rows []*Row) bool {
 
 // repeats counts the results that have too few repeats for a confidence interval.
 type repeats struct {
-	few, groups int
+	few, groups int        // the results with too few repeats, and all results
 	fewRuns     int        // those of the few that would have too few even without reused clusters
 	min         int        // the lowest repeat count among them
 	medians     bool       // some of the few are medians

@@ -268,7 +268,8 @@ func warnPooledExperiments(w *Workload) []Caveat {
 		}
 		slices.Sort(ids)
 		if n := len(slices.Compact(ids)); n > 1 {
-			mixed, experiments = append(mixed, Affected{Series: s.Name}), max(experiments, n)
+			mixed = append(mixed, Affected{Series: s.Name})
+			experiments = max(experiments, n)
 		}
 	}
 	if len(mixed) == 0 {

@@ -49,7 +49,7 @@ type Workload struct {
 	// Pipelining describes the requests in flight per session, if threads shared sessions.
 	Pipelining string
 
-	Details Details // filled in by Detail
+	Details Details // filled in by reader.Details
 
 	// Names names the stores for a reader. A copy with fewer runs keeps them.
 	Names storename.Names
@@ -65,9 +65,12 @@ type Workload struct {
 
 	Definition *workload.Definition // nil if it cannot be parsed
 
-	Experiments *mixture         // nil unless the runs belong to several experiments; see Workload.Basis
-	Source      *mixture         // set if the workload has only some of the selected runs, or is reconciled
-	Choice      runchoice.Choice // those runs, if package runchoice chose them
+	// Experiments holds all selected runs, from which [Workload.Basis] chooses. It is nil unless they belong to several experiments.
+	Experiments *mixture
+	// Source is the Experiments field of the workload from which this one was aggregated again, for example without
+	// superseded runs. It is nil in the original workload.
+	Source *mixture
+	Choice runchoice.Choice // the runs that were taken from Source, if package runchoice chose them
 
 	GatedResults map[int64]int // nil unless a query's thresholds apply; see runchoice.ForGate
 
@@ -97,11 +100,11 @@ func (w *Workload) AnsweringOf(f workload.MetricName) []Part {
 	if !f.OfFaults() {
 		return w.Answering()
 	}
-	of := func(p Part) bool { return len(w.Answers.Phases) == 0 || slices.Contains(w.Answers.Phases, p.Phase) }
-	if !slices.ContainsFunc(w.ComparedFaults(), of) { // the listed phases are meant for the other metrics
+	inListedPhase := func(p Part) bool { return len(w.Answers.Phases) == 0 || slices.Contains(w.Answers.Phases, p.Phase) }
+	if !slices.ContainsFunc(w.ComparedFaults(), inListedPhase) { // the listed phases are meant for the other metrics
 		return w.ComparedFaults()
 	}
-	return moreslices.Filter(w.FaultsWith(string(f), w.ComparedFaults()), func(p Part) bool { return of(p) })
+	return moreslices.Filter(w.FaultsWith(string(f), w.ComparedFaults()), inListedPhase)
 }
 
 // Executed returns the parts that threads executed. It excludes watch deliveries, which have no

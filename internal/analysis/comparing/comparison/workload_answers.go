@@ -103,7 +103,7 @@ func partsOf(rows []*Row, phases []string) []Part {
 // endingsLast puts an operation that ends another, such as close-session, after the ones that count.
 func endingsLast(ops []string) []string {
 	endings := moreslices.Filter(ops, func(op string) bool { return metric.OpEnds(op) })
-	return append(moreslices.Filter(ops, func(s string) bool { return !metric.OpEnds(s) }), endings...)
+	return append(moreslices.Filter(ops, func(op string) bool { return !metric.OpEnds(op) }), endings...)
 }
 
 // withPhases prefixes an operation's name with its phase if the operation occurs in

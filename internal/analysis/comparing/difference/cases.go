@@ -26,7 +26,7 @@ func (s *SideRows) Add(r *comparison.Row, block int32) {
 
 // caseKey identifies a row of a table.
 type caseKey struct {
-	series int32           // an index in caseIndex.series
+	series int32           // an index in CaseIndex.series
 	part   comparison.Part // see comparison.Part.Key; only the phase for a per-phase metric
 }
 
@@ -42,12 +42,12 @@ type CaseIndex struct {
 	sides         []*Side
 	Places        map[*comparison.ComparedRun]RunPlace
 	series        [][]string // the values of Differences.Keys, in order
-	Rows          [][]int32  // in a gate, the series of each side in each row; see Differences.pairResults
+	Rows          [][]int32  // in a gate, the series of each side in each row, or -1; see Differences.pairResults
 	byOp, byPhase Cases      // computed on demand
 	totals        Cases
 }
 
-// NewCaseIndex also sets Side.Blocks. `keys` are the keys that distinguish the rows of tables.
+// NewCaseIndex indexes the runs of the sides, and sets Side.Blocks. `keys` are the keys that distinguish the rows of tables.
 func NewCaseIndex(w *comparison.Workload, sides []*Side, keys []string) *CaseIndex {
 	index := &CaseIndex{workload: w, sides: sides, Places: PlacesOf(sides)}
 	var distinct []*comparison.ComparedRun

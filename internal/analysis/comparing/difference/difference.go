@@ -190,10 +190,11 @@ type Cell struct {
 	// "still improving", "mostly failed", "over 1 % failed" or "lock timer".
 	NoLead string
 
-	values    *[2][]stats.Value     // the values of the baseline and of this side
-	ceilings  [2]comparison.Ceiling // of the baseline and of this side
-	fixed     bool                  // the workload's request rate determines the value on both sides
-	Ran, some bool                  // ran: the side has runs in this row; some: at least one of those runs has a value
+	values   *[2][]stats.Value     // the values of the baseline and of this side
+	ceilings [2]comparison.Ceiling // of the baseline and of this side
+	fixed    bool                  // the workload's request rate determines the value on both sides
+	Ran      bool                  // the side has runs in this row
+	some     bool                  // at least one of those runs has a value
 
 	standings    [2]standing // of the baseline and of this side
 	largest      [2]float64  // see Sampled.largest
@@ -210,7 +211,7 @@ type Cell struct {
 
 	untilHeadline bool         // the adaptive experiment is not a gate
 	ratios        *roundRatios // nil unless such an experiment has enough rounds for a verdict
-	onlyRound     *roundRatios // set if it planned a side for one round: see lendNoise
+	onlyRound     *roundRatios // set if the experiment planned a side for only one round: see lendNoise
 }
 
 // Verdict is the conclusion drawn from a difference.
@@ -317,7 +318,8 @@ func (c *Cells) fill(m comparison.RunMetric, sides []SideRows) bool {
 		values, some := m.RepeatsAt(own.Rows, func(i int) int { return int(own.blocks[i]) })
 		c.Samples[side].Values, c.Samples[side].Rows = values, own.Rows
 		c.Samples[side].fixed = m.Name == string(workload.FigureThroughput) && len(values) > 0 && comparison.AchievedRate(own.Rows)
-		measured, c.partly = measured || some, c.partly || some && values == nil
+		measured = measured || some
+		c.partly = c.partly || some && values == nil
 		c.Samples[side].ceiling = comparison.CeilingOf(m, own.Rows)
 		c.Samples[side].reusing = m.ReusingRuns(own.Rows)
 		c.Samples[side].noteSequential(m)
@@ -346,7 +348,8 @@ func (c *Cell) between(unit metric.Unit, baseline, side Sampled) {
 	c.Confidence, c.Unsettled = stats.Confidence, baseline.Under.Unsettled || side.Under.Unsettled
 	c.fixed = baseline.fixed && side.fixed
 	c.standings = [2]standing{baseline.standing, side.standing}
-	c.ceilings, c.AtCeiling = [2]comparison.Ceiling{baseline.ceiling, side.ceiling}, baseline.ceiling.Reached || side.ceiling.Reached
+	c.ceilings = [2]comparison.Ceiling{baseline.ceiling, side.ceiling}
+	c.AtCeiling = baseline.ceiling.Reached || side.ceiling.Reached
 	c.Unequal, c.OtherTransport = baseline.Under.Differ(side.Under)
 	c.UnknownGuarantees = baseline.Under.Unknown || side.Under.Unknown
 	c.ReservedBy = baseline.Reserved.Against(side.Reserved)

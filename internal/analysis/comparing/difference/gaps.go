@@ -41,8 +41,11 @@ func (d *Differences) noteGaps(m comparison.RunMetric, row *Cells) {
 	if !baseline.Ran {
 		return
 	}
-	if m.Phase && !m.Server && !baseline.some && (!slices.Contains(d.Workload.Requested, m.Name) || !ExpectedIn(m, row.Samples[0].Rows)) {
-		return
+	if m.Phase && !m.Server && !baseline.some {
+		expected := slices.Contains(d.Workload.Requested, m.Name) && ExpectedIn(m, row.Samples[0].Rows)
+		if !expected {
+			return
+		}
 	}
 	for side := 1; side < len(row.Cells); side++ {
 		cell, name := row.Cells[side], d.Sides[side].Name
@@ -186,7 +189,9 @@ func noteAbsent(c *comparison.Comparison, all []*Differences, sidesOf func(*comp
 		}
 		for _, name := range slices.Concat(others, attempted(w, by)) {
 			if !seen[name] {
-				pair, names, seen[name] = append(pair, &Side{Name: name, ofStore: by.beginWithStore()}), append(names, name), true
+				seen[name] = true
+				pair = append(pair, &Side{Name: name, ofStore: by.beginWithStore()})
+				names = append(names, name)
 				labels = append(labels, pair[len(pair)-1].spell(c.Names(), name))
 			}
 		}
@@ -194,7 +199,7 @@ func noteAbsent(c *comparison.Comparison, all []*Differences, sidesOf func(*comp
 			continue
 		}
 		first.Absent = append(first.Absent, tabulate(w, w.Metrics(), pair, first.By))
-		if len(sides) > 1 || len(w.LeftOut) == 0 { // otherwise comparison.Comparison.lacks has reported it
+		if len(sides) > 1 || len(w.LeftOut) == 0 { // otherwise comparison.Comparison.NoteExcluded has reported it
 			c.NoteSkipped(warning.WorkloadNotCompared.New(
 				warning.String("workload", w.Ref()), warning.String("sides", strings.Join(names, ", ")).As(strings.Join(labels, ", ")),
 				warning.String("reason", "no complete run")))

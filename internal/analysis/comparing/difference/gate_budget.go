@@ -13,26 +13,27 @@ import (
 
 // An adaptive gate is a gate with a time budget. It looks at its results after every repeat, and
 // stops repeating a workload when they are all decided. The intervals of all looks hold jointly
-// (see stats.LevelPerLook), so they are valid whenever and why ever the repeats end.
+// (see stats.LevelPerLookFrom), so they are valid whenever and why ever the repeats end.
 
 // maxRepeatsOf returns the most repeats that an adaptive gate allowed for the rows of two sides,
 // or 0 unless both sides come from the same gate.
-func maxRepeatsOf(a, b []*comparison.Row) (maximum int) {
+func maxRepeatsOf(a, b []*comparison.Row) (maxRepeats int) {
 	for _, r := range a {
-		if r.ComparedRun != nil && r.Adaptive > maximum && slices.ContainsFunc(b, func(other *comparison.Row) bool { return other.ComparedRun != nil && other.Experiment == r.Experiment }) {
-			maximum = r.Adaptive
+		sameExperiment := func(other *comparison.Row) bool { return other.ComparedRun != nil && other.Experiment == r.Experiment }
+		if r.ComparedRun != nil && r.Adaptive > maxRepeats && slices.ContainsFunc(b, sameExperiment) {
+			maxRepeats = r.Adaptive
 		}
 	}
-	return maximum
+	return maxRepeats
 }
 
 // levelPerLook returns the part of a significance level that each look of an adaptive gate gets.
 func (c Compared) levelPerLook(level float64) float64 {
-	maximum := max(c.Adaptive, min(len(c.values[0]), len(c.values[1]))) // more if several experiments are pooled
-	if c.Table.Unit == metric.Fraction {                                // its rank-sum test is not simulated
-		return level / float64(max(maximum-c.firstLook()+1, 1))
+	maxRepeats := max(c.Adaptive, min(len(c.values[0]), len(c.values[1]))) // more if several experiments are pooled
+	if c.Table.Unit == metric.Fraction {                                   // its rank-sum test is not simulated
+		return level / float64(max(maxRepeats-c.firstLook()+1, 1))
 	}
-	return stats.LevelPerLookFrom(c.firstLook(), maximum, level)
+	return stats.LevelPerLookFrom(c.firstLook(), maxRepeats, level)
 }
 
 // ConcludeGated is like conclude for a cell with a threshold. It returns the level at which the
@@ -113,16 +114,16 @@ func (c Compared) lookAt(t comparison.Threshold, values *[2][]stats.Value, stric
 	wide.compare(c.Table.Unit, strict)
 	c.Absolute = wide.Absolute
 	couldRegress, needed := wide.Difference.Enough, wide.Difference.Needed
-	for _, d := range [][2]*stats.Difference{{wide.Difference, narrow.Difference}, {wide.Absolute, narrow.Absolute}} {
+	for _, d := range []struct{ wide, narrow *stats.Difference }{{wide.Difference, narrow.Difference}, {wide.Absolute, narrow.Absolute}} {
 		switch {
-		case d[0] == nil:
-		case !d[0].Enough: // a rank test can pass a result with fewer blocks than it needs to fail one
-			*d[0] = *d[1]
-			d[0].Low, d[0].High = min(d[0].Low, 0), max(d[0].High, 0)
-		case math.Signbit(t.Share):
-			d[0].Low = max(d[0].Low, min(d[1].Low, 0))
+		case d.wide == nil:
+		case !d.wide.Enough: // a rank test can pass a result with fewer blocks than it needs to fail one
+			*d.wide = *d.narrow
+			d.wide.Low, d.wide.High = min(d.wide.Low, 0), max(d.wide.High, 0)
+		case math.Signbit(t.Share): // the threshold limits a decrease
+			d.wide.Low = max(d.wide.Low, min(d.narrow.Low, 0))
 		default:
-			d[0].High = min(d[0].High, max(d[1].High, 0))
+			d.wide.High = min(d.wide.High, max(d.narrow.High, 0))
 		}
 	}
 	d := InUnitOf(t, c)
@@ -139,7 +140,9 @@ func (c Compared) lookAt(t comparison.Threshold, values *[2][]stats.Value, stric
 
 // withdrawInterval marks a difference as having fewer repeats than it needs.
 func withdrawInterval(d *stats.Difference, needed int) {
-	d.Low, d.High, d.Enough, d.Needed = math.Inf(-1), math.Inf(1), false, max(d.Needed, needed)
+	d.Low, d.High = math.Inf(-1), math.Inf(1)
+	d.Enough = false
+	d.Needed = max(d.Needed, needed)
 }
 
 // sharedBlocks returns the values of the blocks that both sides of an adaptive gate have, in the

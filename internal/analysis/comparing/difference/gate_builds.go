@@ -84,7 +84,7 @@ func (p *resultPairs) canReplace(newer, older sideResult) bool {
 
 // settingsOf is like [resultPairs.caseOf], but is equal for all builds.
 func (p *resultPairs) settingsOf(r sideResult) string {
-	return p.caseOf(r.newest, moreslices.Filter(p.Keys, func(s string) bool { return !runchoice.NamesBuild(s) }))
+	return p.caseOf(r.newest, moreslices.Filter(p.Keys, func(key string) bool { return !runchoice.NamesBuild(key) }))
 }
 
 func (p *resultPairs) isCopy(r sideResult) bool { return r.side > 0 && r.newest.Copied }
@@ -94,7 +94,7 @@ func (p *resultPairs) isRepeated(r sideResult) bool { return p.Workload.GatedRes
 
 // closestBuild returns the baseline for a result, or -1. It prefers those that have enough repeats.
 func (p *resultPairs) closestBuild(own sideResult, baselines []int32) int32 {
-	settings := moreslices.Filter(p.owned, func(s string) bool { return !runchoice.NamesBuild(s) })
+	settings := moreslices.Filter(p.owned, func(key string) bool { return !runchoice.NamesBuild(key) })
 	baselines = moreslices.Filter(baselines, func(i int32) bool {
 		return p.comparable(own, p.results[i], settings) && slices.ContainsFunc(own.parts, p.results[i].has)
 	})

@@ -128,7 +128,7 @@ func newResultPairs(d *Differences) *resultPairs {
 			at := places[r]
 			id := [2]int{int(at.Series), d.Workload.GatedResults[r.ID]}
 			if side > 0 && r.Copied {
-				id[1] = -1
+				id[1] = -1 // copies are not pooled with the candidate's own runs
 			}
 			i, seen := known[id]
 			if !seen {
@@ -175,9 +175,10 @@ func (p *resultPairs) counterpart(of int32, side int) int32 {
 // and then the nearest in time.
 func (p *resultPairs) closest(own sideResult, among []int32) int32 {
 	best := int32(-1)
-	var minimum []int64
+	var minDistance []int64
 	for _, i := range among {
 		other := p.results[i]
+		// The elements are 1 for another experiment, the number of differing keys, and the time between the runs.
 		distance := []int64{0, 0, int64(own.newest.StartedAt.Sub(other.newest.StartedAt).Abs())}
 		if other.newest.Experiment != own.newest.Experiment {
 			distance[0]++
@@ -187,9 +188,9 @@ func (p *resultPairs) closest(own sideResult, among []int32) int32 {
 				distance[1]++
 			}
 		}
-		if best < 0 || slices.Compare(distance, minimum) < 0 {
+		if best < 0 || slices.Compare(distance, minDistance) < 0 {
 			best = i
-			minimum = distance
+			minDistance = distance
 		}
 	}
 	return best

@@ -80,9 +80,10 @@ func flawOfFault(m comparison.RunMetric, rows []*comparison.Row) finding.Flaw {
 	return ""
 }
 
-// decidingFlaw returns the flaw that withholds the lead between a baseline and a side, which differs from it by `effect`. A timeout, a timer, a missing
-// failover or a missing steady state does so on either side, and a missing outage only on both. The other flaws do so only on the side that is ahead,
-// because they can flatter a value but never explain a loss away.
+// decidingFlaw returns the flaw that withholds the lead between a baseline and a side, which differs from it by `effect`.
+//   - A timeout, a timer, a missing failover or a missing steady state counts on either side.
+//   - A missing outage counts only if both sides lack one.
+//   - Any other flaw counts only on the side that is ahead, because it can flatter a value but never explain a loss.
 func decidingFlaw(m comparison.RunMetric, baseline, side standing, effect float64) finding.Flaw {
 	switch {
 	case baseline.flaw == finding.Timeout, side.flaw == finding.Timeout:
@@ -97,7 +98,7 @@ func decidingFlaw(m comparison.RunMetric, baseline, side standing, effect float6
 		return ""
 	case effect == 0:
 		return cmp.Or(baseline.flaw, side.flaw)
-	case effect > 0 == (m.Better == metric.Higher):
+	case (effect > 0) == (m.Better == metric.Higher): // the side is ahead
 		return side.flawAgainst(baseline)
 	}
 	return baseline.flawAgainst(side)

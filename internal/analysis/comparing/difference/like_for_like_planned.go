@@ -140,7 +140,7 @@ func unlessShared(results []comparison.PremisedResult) []comparison.PremisedResu
 func premiseOutsiders(results []comparison.PremisedResult) int {
 	all := map[string]bool{}
 	holders := map[comparison.Premise]map[string]bool{}
-	maximum := 0
+	maxHolders := 0
 	for _, r := range results {
 		settings := comparison.Premise{Timeout: r.Timeout, Locks: r.Locks}
 		if holders[settings] == nil {
@@ -148,9 +148,9 @@ func premiseOutsiders(results []comparison.PremisedResult) int {
 		}
 		holders[settings][r.Driver] = true
 		all[r.Driver] = true
-		maximum = max(maximum, len(holders[settings]))
+		maxHolders = max(maxHolders, len(holders[settings]))
 	}
-	return len(all) - maximum
+	return len(all) - maxHolders
 }
 
 // configuresStore reports whether a key is a setting with which users choose a store's guarantees.
@@ -182,7 +182,7 @@ func plannedWorkload(planned []PlannedRun) *comparison.Workload {
 }
 
 // fairestChoice picks one run for each side of a case, so that as many sides as possible are like for
-// like. It returns their conditions, and the number of the other sides. comparison.Run.group is a run's side.
+// like. It returns their conditions, and the number of the other sides. A run's GroupIndex must be its side.
 func fairestChoice(runs []*comparison.ComparedRun, sides int) (best []*comparison.Conditions, outsiders int) {
 	own := make([]comparison.Conditions, len(runs))
 	for i, r := range runs {

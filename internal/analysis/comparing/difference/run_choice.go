@@ -143,7 +143,7 @@ func Reconciled(c *comparison.Comparison, by ...string) *comparison.Comparison {
 // then its other comparisons, and last [comparison.Workload.Current]. `base` names a side that the basis must
 // have, or is empty.
 func Alternatives(w *comparison.Workload, keys []string, base string) iter.Seq[*comparison.Workload] {
-	const maximum = 20
+	const maxTried = 20
 	return func(yield func(*comparison.Workload) bool) {
 		first := w.BasisFor(runchoice.Question{By: keys, Base: valuesOfSide(w, keys, base)})
 		if !yield(first) || w.Experiments == nil {
@@ -155,7 +155,7 @@ func Alternatives(w *comparison.Workload, keys []string, base string) iter.Seq[*
 				return
 			}
 			tried++
-			if tried == maximum {
+			if tried == maxTried {
 				break
 			}
 		}

@@ -31,9 +31,10 @@ func InSameRounds(w *comparison.Workload, all []*comparison.Series) []*compariso
 		}
 		measured++
 	}
+	inSharedExperiment := func(r *comparison.Row) bool { return inExperiment[r.Experiment] == measured }
 	narrowed := slices.Clone(all)
 	for i, s := range all {
-		if s != nil && !s.Rows[0].ShowsTrend && slices.ContainsFunc(s.Rows, func(r *comparison.Row) bool { return inExperiment[r.Experiment] == measured }) {
+		if s != nil && !s.Rows[0].ShowsTrend && slices.ContainsFunc(s.Rows, inSharedExperiment) {
 			narrowed[i] = withoutRows(w, s, func(r *comparison.Row) bool { return inRound[BlockOf(r.ComparedRun)] < measured })
 		}
 	}

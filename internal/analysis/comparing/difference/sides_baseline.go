@@ -53,8 +53,13 @@ func hasValue(key, value string) func(*comparison.ComparedRun) bool {
 
 // preferring returns an order in which the runs with some property come first.
 func preferring(has func(*comparison.ComparedRun) bool) func(a, b *comparison.ComparedRun) int {
-	place := map[bool]int{false: 1}
-	return func(a, b *comparison.ComparedRun) int { return place[has(a)] - place[has(b)] }
+	place := func(r *comparison.ComparedRun) int {
+		if has(r) {
+			return 0
+		}
+		return 1
+	}
+	return func(a, b *comparison.ComparedRun) int { return place(a) - place(b) }
 }
 
 // moveBaselineToFront chooses the baseline among the runs of a basis, because an answer shows only those.

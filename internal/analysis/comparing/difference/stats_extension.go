@@ -86,8 +86,12 @@ func (t ThresholdTest) EarlierRegression(c Compared, level float64) string {
 		for side, n := range [2]int{look.A, look.B} {
 			values[side] = slices.SortedStableFunc(slices.Values(c.values[side]), func(a, b stats.Value) int { return a.Block - b.Block })[:n]
 		}
-		cell, then := *c.Cell, c
-		cell.Difference, cell.values, cell.extended, cell.Confidence = &stats.Difference{Paired: c.Difference.Paired}, &values, new(c.looks()[:i]), 0
+		cell := *c.Cell
+		cell.Difference = &stats.Difference{Paired: c.Difference.Paired}
+		cell.values = &values
+		cell.extended = new(c.looks()[:i])
+		cell.Confidence = 0 // makes conclude compute the interval again
+		then := c
 		then.Cell = &cell
 		then.conclude(level)
 		if IsClearLoss(t.Threshold, then) || Locate(t.Threshold, then) == judge.Beyond {

@@ -1,7 +1,6 @@
 package difference
 
 import (
-	"math"
 	"slices"
 
 	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
@@ -91,7 +90,11 @@ func (s *Sampled) noteSequential(m comparison.RunMetric) {
 // experiment. A fixed-sample test is not valid for data that decided when to stop.
 func (c *Cell) replay(unit metric.Unit, baseline, side Sampled) {
 	a, b := baseline.planned, side.planned
-	if a == nil || b == nil || a == b || a.Test != b.Test || a.Comparison != b.Comparison || a.Deployment != b.Deployment {
+	if a == nil || b == nil || a == b {
+		return
+	}
+	isPair := a.Test == b.Test && a.Comparison == b.Comparison && a.Deployment == b.Deployment
+	if !isPair {
 		return
 	}
 	difference, decision, blocks := analyze(baseline.blocks, side.blocks, a.Test.Looks, a.Test.Margin)
@@ -120,7 +123,7 @@ func analyze(a, b []inBlock, looks stats.Looks, margin float64) (d stats.Differe
 	}
 	if blocks < looks.At[0] {
 		d, _ = looks.Decide(valuesOfA, valuesOfB, margin)
-		d.Low, d.High, d.Enough, d.Needed = math.Inf(-1), math.Inf(1), false, max(d.Needed, looks.At[0])
+		withdrawInterval(&d, looks.At[0])
 		return d, stats.Undecided, blocks
 	}
 	for _, n := range looks.At {

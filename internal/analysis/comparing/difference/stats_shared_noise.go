@@ -82,12 +82,12 @@ func tookTurns(a, b []*comparison.Row) bool {
 }
 
 // maxRounds returns how many rounds the experiments of some rows could have had within their budgets.
-func maxRounds(rows []*comparison.Row) (maximum int) {
+func maxRounds(rows []*comparison.Row) (rounds int) {
 	for _, r := range rows {
 		took := max(r.EndedAt.Sub(r.StartedAt), 1)
-		maximum = max(maximum, min(r.Adaptive, int(r.Budget/took)))
+		rounds = max(rounds, min(r.Adaptive, int(r.Budget/took)))
 	}
-	return maximum
+	return rounds
 }
 
 // freedom returns the degrees of freedom of the ratios' variance. Sides that ran one after the other

@@ -20,7 +20,7 @@ import (
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
-// A focused suite has the rows of suiteSetups, and then the main setup's two with shared connections.
+// A focused suite has the rows of an ordinary suite, and then the main setup's two with shared connections.
 const (
 	focusedRows = comparisontest.SuiteRows + 2
 	onceRound   = 1 // of the single nodes

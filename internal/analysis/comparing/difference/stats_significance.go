@@ -11,13 +11,20 @@ import (
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/stats"
 	"github.com/benchctl/benchctl/internal/moreslices"
-	"github.com/benchctl/benchctl/internal/text/format"
 )
 
 // Incomparable returns UnequalGuarantees, DifferentTransports, SetBy or "reserved memory" if the cell's side
 // cannot be called better or worse than the baseline, and otherwise "".
 func (c Cell) Incomparable() string {
-	return cmp.Or(comparison.Incomparable(c.Unequal, c.OtherTransport), c.SetBy, format.If(c.ReservedBy != "", comparison.ReservedMemory))
+	switch {
+	case c.Unequal || c.OtherTransport:
+		return comparison.Incomparable(c.Unequal, c.OtherTransport)
+	case c.SetBy != "":
+		return c.SetBy
+	case c.ReservedBy != "":
+		return comparison.ReservedMemory
+	}
+	return ""
 }
 
 // ignorePremises makes the sides comparable whatever their premises, as they are for a gate.
@@ -65,7 +72,8 @@ func (d Deciding) respectCeilings(look *Look, w *comparison.Workload, m comparis
 		return
 	}
 	rows := moreslices.Filter(w.Rows, func(r *comparison.Row) bool {
-		return r.Phase == look.Phase && r.Position >= 0 && r.Position < len(d.Sides) && (d.Sides[r.Position] == p.A || d.Sides[r.Position] == p.B)
+		side, planned := d.plannedSide(r.ComparedRun)
+		return r.Phase == look.Phase && planned && (side == p.A || side == p.B)
 	})
 	if comparison.CeilingOf(m, rows).Reached {
 		look.Decision = Undecided
@@ -143,7 +151,10 @@ func judgeUngated(cells []Compared) {
 // leaveUntested keeps the measured effect and drops the result of the statistical test.
 func (c *Cell) leaveUntested() {
 	c.Difference.Low, c.Difference.High = math.Inf(-1), math.Inf(1)
-	c.Outcome, c.Verdict, c.Adjusted, c.Confidence, c.RepeatsNeeded = finding.NotTested, Same, math.NaN(), 0, 0
+	c.Outcome, c.Verdict = finding.NotTested, Same
+	c.Adjusted = math.NaN()
+	c.Confidence = 0
+	c.RepeatsNeeded = 0
 }
 
 // judgeFamily computes the intervals of all cells at one significance level, and derives
@@ -170,7 +181,8 @@ func judgeFamily(cells []Compared, rate float64) {
 		if math.IsNaN(p) {
 			level = comparison.Significance / float64(len(cells)) // the strictest level, so that Difference.Needed does not depend on the other results
 		}
-		c, extended := cells[i], !math.IsNaN(p) && (cells[i].FollowsVerdict() || cells[i].Adaptive > 0)
+		c := cells[i]
+		extended := !math.IsNaN(p) && (c.FollowsVerdict() || c.Adaptive > 0)
 		if extended {
 			level = rate / float64(tests) // what the first look spent is known only for a fixed level
 		}
@@ -216,7 +228,7 @@ func (c Compared) setVerdict(decision stats.Decision, repeats func() int) {
 		c.Outcome, c.Verdict = finding.Differs, Worse
 		if c.Incomparable() != "" || c.Table.Server && c.Table.Better == "" {
 			c.Verdict = Different
-		} else if d.Low > 0 == (c.Table.Better == "higher") {
+		} else if (d.Low > 0) == (c.Table.Better == "higher") {
 			c.Verdict = Better
 		}
 	case stats.Equal:

@@ -16,6 +16,14 @@ type Deciding struct {
 	Margin float64 // the equivalence margin, as a fraction
 }
 
+// plannedSide returns the side of a run, and whether the plan has the run's position.
+func (d Deciding) plannedSide(r *comparison.ComparedRun) (side int, planned bool) {
+	if r.Position < 0 || r.Position >= len(d.Sides) {
+		return 0, false
+	}
+	return d.Sides[r.Position], true
+}
+
 // Pair is two sides of a sequential experiment. B is compared with A.
 type Pair struct {
 	A, B             int // values of Deciding.Sides
@@ -134,10 +142,10 @@ func (d Deciding) noteIncomparable(w *comparison.Workload, decided []Decided) {
 	sides := map[int]*comparison.Conditions{}
 	premises := map[int]comparison.Premise{}
 	for _, r := range w.Runs {
-		if r.Position < 0 || r.Position >= len(d.Sides) {
+		side, planned := d.plannedSide(r)
+		if !planned {
 			continue
 		}
-		side := d.Sides[r.Position]
 		if sides[side] == nil {
 			sides[side] = &comparison.Conditions{}
 			premises[side] = r.Premise(w.Primary(), w.RankedParts()...)
@@ -161,12 +169,12 @@ func (d Deciding) rowsOf(w *comparison.Workload, m comparison.RunMetric, part co
 		rows = comparison.FaultRows(w.Runs, part)
 	}
 	for _, r := range rows {
-		planned := r.Position >= 0 && r.Position < len(d.Sides)
-		if !planned || r.Phase != part.Phase || !m.Phase && r.Part() != part.Key() || seen[r.ComparedRun] {
+		side, planned := d.plannedSide(r.ComparedRun)
+		inPart := r.Phase == part.Phase && (m.Phase || r.Part() == part.Key())
+		if !planned || !inPart || seen[r.ComparedRun] {
 			continue
 		}
 		seen[r.ComparedRun] = true
-		side := d.Sides[r.Position]
 		bySide[side] = append(bySide[side], r)
 	}
 	return bySide

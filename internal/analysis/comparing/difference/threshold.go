@@ -31,25 +31,26 @@ func ParseThreshold(text string) (comparison.Threshold, error) {
 	if m == nil {
 		return fail("want a metric, then > or <, then a percentage")
 	}
-	share, err := strconv.ParseFloat(m[5], 64)
+	scope, name, operator, sign, number, unit := m[1], m[2], m[3], m[4], m[5], m[6]
+	share, err := strconv.ParseFloat(number, 64)
 	if err != nil || math.IsInf(share, 0) {
 		return fail("the percentage is not a number")
 	}
-	named, known := comparison.FindMetric(m[2])
+	named, known := comparison.FindMetric(name)
 	if !known {
-		return fail(comparison.DescribeUnknownMetric(m[2]))
+		return fail(comparison.DescribeUnknownMetric(name))
 	}
-	t := comparison.Threshold{Text: strings.TrimSpace(text), Op: m[1], Metric: named.Name, Share: share / 100, Points: m[6] == "pp"}
+	t := comparison.Threshold{Text: strings.TrimSpace(text), Op: scope, Metric: named.Name, Share: share / 100, Points: unit == "pp"}
 	if t.Points && named.Unit != metric.Fraction {
 		return fail(named.Name + " is not a percentage, so it has no percentage points (pp)")
 	}
 	if t.Points && share >= 100 {
 		return fail("no difference can exceed 100 percentage points")
 	}
-	if (m[3] == "<") != (m[4] == "-") {
+	if (operator == "<") != (sign == "-") {
 		return fail("use > with + for an increase, or < with - for a decrease")
 	}
-	if m[3] == "<" {
+	if operator == "<" {
 		t.Share = -t.Share
 	}
 	return t, nil

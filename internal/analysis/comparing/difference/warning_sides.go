@@ -96,12 +96,14 @@ func warnConfounders(names storename.Names, sides []*Side, keys, asked []string)
 				baselineValues[name] = selection.ValuesOf(baseline, name)
 			}
 			a, b := baselineValues[name], selection.ValuesOf(own, name)
+			unset := slices.Contains(a, "") || slices.Contains(b, "")
+			describesStore := name == "store" || name == "endpoints" || key.Role == selection.Property
 			switch {
 			case slices.Equal(a, b):
 				continue
-			case stores && (name == "store" || name == "endpoints" || key.Role == selection.Property || slices.Contains(slices.Concat(a, b), "")):
+			case stores && (describesStore || unset):
 				continue // expected to differ between stores
-			case workloads && strings.HasPrefix(name, selection.ParamPrefix) && slices.Contains(slices.Concat(a, b), ""):
+			case workloads && strings.HasPrefix(name, selection.ParamPrefix) && unset:
 				continue // expected to differ between workloads
 			case workloads && name == "workload-version":
 				continue // each workload numbers its own versions
@@ -112,7 +114,6 @@ func warnConfounders(names storename.Names, sides []*Side, keys, asked []string)
 			case name == "durability" || name == "promised" || name == SetupKey:
 				continue // guarantees have their own warning, and a setup's name has no effect
 			}
-			unset := slices.Contains(a, "") || slices.Contains(b, "")
 			of = append(of, fmt.Sprintf("%s (%s and %s)", name, listed(a, unset), listed(b, unset)))
 		}
 		if len(of) > 0 {

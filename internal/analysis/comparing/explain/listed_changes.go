@@ -36,7 +36,8 @@ func changed(cases []Case, signals []signal) []Finding {
 	// keeps the test valid (Bourgon et al. 2010).
 	signals = moreslices.Filter(signals, func(s signal) bool {
 		all := slices.Concat(s.values[0], s.values[1])
-		return !(slices.Max(all)+s.floor < minRatio*(slices.Min(all)+s.floor))
+		constant := slices.Max(all)+s.floor < minRatio*(slices.Min(all)+s.floor)
+		return !constant
 	})
 	shifts := make([]shift, len(signals))
 	p := make([]float64, len(signals))
@@ -49,7 +50,8 @@ func changed(cases []Case, signals []signal) []Finding {
 		s := signals[i]
 		moved := shifts[i]
 		before, after := median(s.values[0]), median(s.values[1])
-		if adjusted > 1-stats.Confidence || math.Abs(moved.effect) < math.Log(minRatio) || (after-before)*moved.effect <= 0 {
+		mediansDisagree := (after-before)*moved.effect <= 0
+		if adjusted > 1-stats.Confidence || math.Abs(moved.effect) < math.Log(minRatio) || mediansDisagree {
 			continue
 		}
 		load := loadOf(cases[s.of])
@@ -87,7 +89,8 @@ func byTopic(ranked []Finding) []Finding {
 		}
 		t := &topics[i]
 		same := func(other Finding) bool { return other.Name == f.Name }
-		if t.Case == f.Case && t.Consequence == f.Consequence && len(t.Related) < maxRelated && !same(*t) && !slices.ContainsFunc(t.Related, same) {
+		isListed := same(*t) || slices.ContainsFunc(t.Related, same)
+		if t.Case == f.Case && t.Consequence == f.Consequence && len(t.Related) < maxRelated && !isListed {
 			t.Related = append(t.Related, f)
 		}
 	}

@@ -169,9 +169,11 @@ func functionsOf(index int, c Case) []signal {
 		for _, name := range slices.Sorted(maps.Keys(large)) {
 			own := func(r Phase) float64 { return float64(r.Profiles[profile].Functions[name].Cumulative) }
 			if values, ok := collect(c, func(r Phase) float64 { return scale * own(r) / r.Ops }); ok {
+				beforeTypeArguments, _, _ := strings.Cut(name, "[")
+				withoutImportPath := name[strings.LastIndex(beforeTypeArguments, "/")+1:]
 				signals = append(signals, signal{
 					of: index, kind: function, name: name, topic: profile + " profile", unit: unit, values: values,
-					label: what + " per operation in " + name[strings.LastIndex(strings.Split(name, "[")[0], "/")+1:],
+					label: what + " per operation in " + withoutImportPath,
 					floor: min(totals[0], totals[1]) / 50, // profiles are sampled
 					share: medians(c, func(r Phase) float64 { return own(r) / float64(r.Profiles[profile].Total) }),
 				})
