@@ -146,7 +146,7 @@ func TestBisectRepository(t *testing.T) {
 		t.Errorf("the chart does not name the culprit safely: %v", err)
 	}
 	clitest.ExpectMentions(t, found.Details, "--metric error-rate")
-	clitest.Shell{b.dir, os.Environ()}.Must(t, found.Details)
+	clitest.Shell{Dir: b.dir, Env: os.Environ()}.Must(t, found.Details)
 
 	runs := s.Ask("select count(*) from runs")
 	clitest.ExpectMentions(t, b.run(cmdenv.ExitThreshold, between(gittest.Good, gittest.Bad)...).Stdout.String(), gittest.OddSubject)

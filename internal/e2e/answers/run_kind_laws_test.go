@@ -64,7 +64,7 @@ func TestLawsOfKinds(t *testing.T) {
 			g.CheckRemaining("after an interrupt", strings.Contains(first.Stderr.String(), "to resume: "))
 			run := g.Ended("run", "--resume", "1")
 			for name, check := range laws {
-				t.Run(name, func(t *testing.T) { check(measuredExample{clitest.GateDir{t, g.Dir}, k, run}) })
+				t.Run(name, func(t *testing.T) { check(measuredExample{clitest.GateDir{T: t, Dir: g.Dir}, k, run}) })
 			}
 		})
 	}

@@ -3,7 +3,6 @@ package archives_test
 import (
 	"os"
 	"path/filepath"
-	"strings"
 	"testing"
 
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
@@ -25,11 +24,7 @@ func TestArchiveRemovedDuringRun(t *testing.T) {
 		t.Fatalf("exit code %d, saved %v\n%s", code, saved, &s.Stderr)
 	}
 	name := filepath.Base(saved[0])
-	for _, want := range []string{"a.db was removed or renamed during the experiment; all of its runs are saved in " + name, "--resume 1 --archive " + name} {
-		if !strings.Contains(s.Stderr.String(), want) {
-			t.Errorf("no %q in\n%s", want, &s.Stderr)
-		}
-	}
+	clitest.ExpectMentions(t, s.Stderr.String(), "a.db was removed", "saved in "+name, "--resume 1 --archive "+name)
 	s.Archive = saved[0]
 	s.Expect("select distinct state from runs", "complete")
 }

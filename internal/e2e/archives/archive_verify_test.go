@@ -19,7 +19,7 @@ func TestCommandsOnCorruptArchives(t *testing.T) {
 	t.Parallel()
 	testenv.Slow(t)
 	dir := t.TempDir()
-	s := clitest.Shell{dir, append(os.Environ(), "BENCHCTL_ARCHIVE=a.db", "TMPDIR="+dir)}
+	s := clitest.Shell{Dir: dir, Env: append(os.Environ(), "BENCHCTL_ARCHIVE=a.db", "TMPDIR="+dir)}
 	s.Must(t, "benchctl run --store memory --nodes 1 --threads 1 --repeat 2 --duration 20ms --warmup 20ms")
 	whole, err := os.ReadFile(filepath.Join(dir, "a.db"))
 	if err != nil {

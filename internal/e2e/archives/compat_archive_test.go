@@ -77,7 +77,7 @@ func TestCompatArchivesSurviveADump(t *testing.T) {
 			t.Parallel()
 			file := clitest.ReleaseArchive(t, release)
 			clitest.ArchiveOutput(t, file, "archive", "upgrade")
-			s := clitest.Shell{filepath.Dir(file), os.Environ()}
+			s := clitest.Shell{Dir: filepath.Dir(file), Env: os.Environ()}
 			if got := s.Must(t, "sqlite3 benchctl.db 'pragma integrity_check; pragma foreign_key_check'"); got != "ok\n" {
 				t.Errorf("integrity check: %s", got)
 			}

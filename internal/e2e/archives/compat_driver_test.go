@@ -23,7 +23,7 @@ func TestCompatLibraryProgram(t *testing.T) {
 	t.Parallel()
 	testenv.Slow(t)
 	dir := buildOutsideModule(t, "program", string(clitest.ReleaseFile(t, newestRelease, "library/main.go")))
-	s := clitest.Shell{dir, append(os.Environ(), "TMPDIR="+dir)}
+	s := clitest.Shell{Dir: dir, Env: append(os.Environ(), "TMPDIR="+dir)}
 	got := s.Must(t, "./program")
 	want := "Regression: gate\ntrue\nRegression: gate\nRegression: gate\n"
 	if got != want {
@@ -49,7 +49,7 @@ func buildOutsideModule(t *testing.T, name, source string) string {
 func expectWorkingPlugin(t *testing.T, source string) clitest.Shell {
 	t.Helper()
 	dir := buildOutsideModule(t, "benchctl-plugin-minimal", source)
-	s := clitest.Shell{dir, append(os.Environ(), "BENCHCTL_ARCHIVE=benchctl.db", "BENCHCTL_PLUGIN_PATH="+dir, "TMPDIR="+dir)}
+	s := clitest.Shell{Dir: dir, Env: append(os.Environ(), "BENCHCTL_ARCHIVE=benchctl.db", "BENCHCTL_PLUGIN_PATH="+dir, "TMPDIR="+dir)}
 	s.Must(t, "benchctl plugin check minimal --case guarantees,create,set,get,delete,list")
 	s.Must(t, "benchctl run create-set-delete --store minimal --nodes 1 --threads 2 --duration 50ms --warmup 20ms")
 	got := s.Must(t, `benchctl sql --format csv "select store, state, guarantees ->> 'held_by' as held_by,

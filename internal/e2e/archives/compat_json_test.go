@@ -47,7 +47,7 @@ func TestCompatJSONCommands(t *testing.T) {
 	for name, content := range files {
 		testenv.Must(t, os.WriteFile(filepath.Join(dir, name), content, 0o600))
 	}
-	s := clitest.Shell{dir, append(os.Environ(), "BENCHCTL_ARCHIVE=benchctl.db", "TMPDIR="+dir, "XDG_DATA_HOME="+dir)}
+	s := clitest.Shell{Dir: dir, Env: append(os.Environ(), "BENCHCTL_ARCHIVE=benchctl.db", "TMPDIR="+dir, "XDG_DATA_HOME="+dir)}
 	documents := map[string][]byte{}
 	for _, line := range []string{
 		"version",

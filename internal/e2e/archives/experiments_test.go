@@ -14,7 +14,7 @@ func TestExperimentStates(t *testing.T) {
 	t.Parallel()
 	testenv.Slow(t)
 	dir := t.TempDir()
-	s := clitest.Shell{dir, append(os.Environ(), "BENCHCTL_ARCHIVE=benchctl.db", "TMPDIR="+dir)}
+	s := clitest.Shell{Dir: dir, Env: append(os.Environ(), "BENCHCTL_ARCHIVE=benchctl.db", "TMPDIR="+dir)}
 	want := []string{"complete", "failed", "interrupted", "unknown"}
 	for range want {
 		s.Must(t, "benchctl run --store memory --nodes 1 --threads 1,2 --duration 20ms --warmup 20ms")

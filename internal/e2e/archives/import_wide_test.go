@@ -20,7 +20,7 @@ func TestAWideTableIsReadInAGigabyte(t *testing.T) {
 	echo "store,threads,op,ops,throughput$(seq -f ,param.p%%.0f %[1]d | tr -d '\n')$(printf ',c%%s' $(seq 190))"
 	seq 49999 | sed "s/.*/a,8,put,1000,&$(seq %[1]d | sed 's/.*/,\&.0/' | tr -d '\n')$(printf ',1%%.0s' $(seq 190))/"
 } >t.csv && ulimit -d 1000000 && benchctl import t.csv --column '*=ignore' --dry-run`
-	s := clitest.Shell{t.TempDir(), append(os.Environ(), "BENCHCTL_ARCHIVE=a.db")}
+	s := clitest.Shell{Dir: t.TempDir(), Env: append(os.Environ(), "BENCHCTL_ARCHIVE=a.db")}
 	for _, c := range []struct {
 		params, code int
 		mention      string

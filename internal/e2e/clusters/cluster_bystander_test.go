@@ -26,8 +26,19 @@ import (
 
 var (
 	// The long election timeout keeps the leader in place on a busy machine.
-	sharedEtcd = clitest.SharedStore{etcd.Driver(), driver.Setup{Nodes: 3, Options: map[string]string{"sync": "false", "election": "5s"}}, "3s", clitest.JoinEtcd, 30}
-	sharedKine = clitest.SharedStore{kine.Driver(), driver.Setup{Options: map[string]string{"sync": "false"}}, "", clitest.JoinKine, 22}
+	sharedEtcd = clitest.SharedStore{
+		Driver:  etcd.Driver(),
+		Setup:   driver.Setup{Nodes: 3, Options: map[string]string{"sync": "false", "election": "5s"}},
+		Session: "3s",
+		Join:    clitest.JoinEtcd,
+		AtLeast: 30,
+	}
+	sharedKine = clitest.SharedStore{
+		Driver:  kine.Driver(),
+		Setup:   driver.Setup{Options: map[string]string{"sync": "false"}},
+		Join:    clitest.JoinKine,
+		AtLeast: 22,
+	}
 )
 
 // TestBystanderNoticesNothing runs every shipped workload on a cluster that another client
@@ -37,10 +48,33 @@ func TestBystanderNoticesNothing(t *testing.T) {
 	for _, store := range []clitest.SharedStore{
 		sharedEtcd,
 		sharedKine,
-		{zookeeper.Driver(), driver.Setup{Options: map[string]string{"sync": "false", "tick-time": "500ms", "jvm-flags": clitest.ForSeconds}}, "3s", clitest.JoinZooKeeper, 25},
-		{consul.Driver(), driver.Setup{Options: map[string]string{"session-timeout": "4s"}}, "4s", clitest.JoinConsul, 26},
-		{nats.Driver(), driver.Setup{Options: map[string]string{"sync-interval": "2m"}}, "", clitest.JoinNATS, 19},
-		{redis.Driver(), driver.Setup{Options: map[string]string{"appendfsync": "no"}}, "3s", clitest.JoinRedis, 24},
+		{
+			Driver:  zookeeper.Driver(),
+			Setup:   driver.Setup{Options: map[string]string{"sync": "false", "tick-time": "500ms", "jvm-flags": clitest.ForSeconds}},
+			Session: "3s",
+			Join:    clitest.JoinZooKeeper,
+			AtLeast: 25,
+		},
+		{
+			Driver:  consul.Driver(),
+			Setup:   driver.Setup{Options: map[string]string{"session-timeout": "4s"}},
+			Session: "4s",
+			Join:    clitest.JoinConsul,
+			AtLeast: 26,
+		},
+		{
+			Driver:  nats.Driver(),
+			Setup:   driver.Setup{Options: map[string]string{"sync-interval": "2m"}},
+			Join:    clitest.JoinNATS,
+			AtLeast: 19,
+		},
+		{
+			Driver:  redis.Driver(),
+			Setup:   driver.Setup{Options: map[string]string{"appendfsync": "no"}},
+			Session: "3s",
+			Join:    clitest.JoinRedis,
+			AtLeast: 24,
+		},
 	} {
 		t.Run(store.Info().Name, func(t *testing.T) {
 			t.Parallel()

@@ -107,7 +107,7 @@ func TestBareCommandBehindNginx(t *testing.T) {
 	t.Parallel()
 	c := clitest.DefaultEtcd.Start(t)
 	other := c.Share()
-	proxied := &clitest.OwnCluster{clitest.DefaultEtcd, t, (&clitest.UsersEtcd{T: t, Members: []string{c.Address}}).BehindNginx(), c.PID}
+	proxied := &clitest.OwnCluster{DefaultServer: clitest.DefaultEtcd, T: t, Address: (&clitest.UsersEtcd{T: t, Members: []string{c.Address}}).BehindNginx(), PID: c.PID}
 	s := proxied.Exits(cmdenv.ExitDone, "run", "--duration", "4m", "--param", "size=1000") // no machine is slow enough for that to fit
 	s.ExpectResult()
 	s.ExpectWarning("phase-shortened", true)

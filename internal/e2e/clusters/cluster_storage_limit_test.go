@@ -36,7 +36,7 @@ func TestFreeSpaceOfTheMachineDoesNoHarm(t *testing.T) {
 			cluster := c.server.Start(t, c.settings...)
 			other := cluster.Share()
 			if c.proxied {
-				cluster = &clitest.OwnCluster{c.server, t, (&clitest.UsersEtcd{T: t, Members: []string{cluster.Address}}).BehindNginx(), cluster.PID}
+				cluster = &clitest.OwnCluster{DefaultServer: c.server, T: t, Address: (&clitest.UsersEtcd{T: t, Members: []string{cluster.Address}}).BehindNginx(), PID: cluster.PID}
 			}
 			for _, wrong := range []string{"--free-space 78000MiB", "--free-space 23000MiB", "--storage-limit 78000MiB"} {
 				cluster.Refuses("data-size "+wrong, "of storage")

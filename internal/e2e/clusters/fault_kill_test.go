@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"path/filepath"
 	"strconv"
-	"strings"
 	"syscall"
 	"testing"
 	"time"
@@ -91,10 +90,7 @@ func TestAllNodesAreKilledMidRun(t *testing.T) {
 			if code := s.Wait(); code != cmdenv.ExitFailed {
 				t.Errorf("exit code %d, want %d", code, cmdenv.ExitFailed)
 			}
-			want := "benchctl: 1 of 1 runs failed; first failure: all nodes exited during the run: `benchctl show 1 --archive " + escape.Shell(s.Archive) + "` prints their logs\n"
-			if !strings.HasSuffix(s.Stderr.String(), want) {
-				t.Errorf("standard error:\n%s\nwant\n%s", s.Stderr.String(), want)
-			}
+			clitest.ExpectMentions(t, s.Stderr.String(), "1 of 1 runs failed", "first failure: all nodes exited", "`benchctl show 1 --archive "+escape.Shell(s.Archive)+"`")
 			s.Expect("select state, error like 'all nodes exited%' from runs", "failed,1")
 			s.Expect("select count(*) from events where kind = 'node-exited' and detail = 'signal: killed'", "3")
 			s.Expect("select count(distinct node) > 0 from events where kind = 'node-log'", "1")

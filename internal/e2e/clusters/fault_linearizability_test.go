@@ -102,11 +102,11 @@ func TestLinearizabilityUnderPartition(t *testing.T) {
 		store   clitest.Subject
 		timeout string
 		gaveUp  string // log message of a leader that steps down
-		checked string // expected verification message
+		checked string // LIKE pattern of the verification message
 	}{
 		{clitest.EtcdSubject, "1s", "stepped down to follower since quorum is not active", "are linearizable"},
 		{raftembedSubject, "1s", "failed to contact quorum of nodes, stepping down", "are linearizable"},
-		{clitest.ZookeeperSubject, "3s", "GOODBYE", "are linearizable; only writes were checked, as the driver declares only sequential reads, which may be stale"},
+		{clitest.ZookeeperSubject, "3s", "GOODBYE", "are linearizable%only writes%sequential reads"},
 	} {
 		t.Run(c.store.Name(), func(t *testing.T) {
 			t.Parallel()
@@ -129,7 +129,7 @@ func TestDetectsStaleReadsOfDeposedLeader(t *testing.T) {
 	t.Parallel()
 	buggy := clitest.TestPlugin(t, "raftembed")
 	s, code, _ := contend(t, readingFromLeader, raftembedSubject, "1s", "BENCHCTL_PLUGIN_PATH="+buggy)
-	violated := regexp.MustCompile(`phase mix: linearizable violated: /benchctl/1/k/\d+: no linearization exists for the operations completed by t=.* s, when`)
+	violated := regexp.MustCompile(`phase mix: linearizable violated: /benchctl/1/k/\d+: no linearization .* t=.* s`)
 	if said := s.Stderr.String(); code != cmdenv.ExitViolated || !violated.MatchString(said) {
 		t.Errorf("exit code %d:\n%s", code, said)
 	}

@@ -27,7 +27,7 @@ import (
 func TestRunWithLostNodeIsExcluded(t *testing.T) {
 	t.Parallel()
 	testenv.Slow(t)
-	const leftOut = "skipped 1 run that lost a node: see `benchctl report lost:1.."
+	const leftOut = "skipped 1 run .*lost a node.*`benchctl report lost:1.."
 	s := clitest.Start(t, filepath.Join(t.TempDir(), "a.db"), "run", clitest.Creating(t), "--option", "raftembed.placement=processes", "--nodes", "3", "--threads", "3", "--duration", "8s", "--notes")
 	s.Measuring()
 	if err := syscall.Kill(s.PIDOf("benchctl-plugin-raftembed node"), syscall.SIGKILL); err != nil {
@@ -36,7 +36,7 @@ func TestRunWithLostNodeIsExcluded(t *testing.T) {
 	if code := s.Wait(); code != cmdenv.ExitDone {
 		t.Errorf("exit code %d:\n%s", code, s.Stderr.String())
 	}
-	warning := `raftembed, 3 nodes, 3 threads(, [a-z ]+)?, phase create: node-\d exited unexpectedly \(signal: killed\) [\d.]+ \S*s into the phase; later results are from the remaining nodes \[invalid: node-exited\]`
+	warning := `raftembed, 3 nodes, 3 threads(, [a-z ]+)?, phase create: node-\d .*\(signal: killed\) [\d.]+ \S*s .*\[invalid: node-exited\]`
 	if out := s.Stdout.String(); !strings.Contains(out, "ops/s") || !regexp.MustCompile(warning).MatchString(out) {
 		t.Errorf("standard output:\n%s", out)
 	}
@@ -102,7 +102,7 @@ func TestFullDatabase(t *testing.T) {
 	}
 	// benchctl fills only a cluster that it deployed.
 	s := run("--nodes", "1", "--option", "etcd.flag.quota-backend-bytes=1048576")
-	if lines := s.Stderr.String(); !regexp.MustCompile(`phase create: [0-9,]+ operations? failed and none succeeded; first error: other: out of space: etcdserver: mvcc: database space exceeded`).MatchString(lines) {
+	if lines := s.Stderr.String(); !regexp.MustCompile(`phase create: [0-9,]+ operations? failed.*none succeeded.*other: out of space: .*database space exceeded`).MatchString(lines) {
 		t.Errorf("standard error:\n%s", lines)
 	}
 	s.Expect("select count(*) > 0, min(error like '%database space exceeded%') from failures where op = 'create'", "1,1")

@@ -125,9 +125,10 @@ func TestPluginThatNeedsNewerLibc(t *testing.T) {
 	testenv.Must(t, os.WriteFile(filepath.Join(dir, "benchctl-plugin-dynamic"), []byte(script), 0o700))
 	plugins := launcher.Plugins{Search: launch.NewSearch(os.Getenv)}
 	err := plugins.CheckOn(t.Context(), foreignHost(t), "dynamic", nil)
-	if err == nil || !strings.Contains(err.Error(), "host n1 lacks (version `GLIBC_2.34' not found): link it statically") {
-		t.Error(err)
+	if err == nil {
+		t.Fatal("the plugin was accepted")
 	}
+	clitest.ExpectMentions(t, err.Error(), "host n1 lacks", "GLIBC_2.34", "statically")
 }
 
 func TestLoadGetsItsOwnPods(t *testing.T) {

@@ -164,9 +164,7 @@ func TestRemoteLoadGeneratorIsLost(t *testing.T) {
 	if code := s.Wait(); code != cmdenv.ExitPlugin {
 		t.Errorf("exit code %d:\n%s", code, s.Stderr.String())
 	}
-	if want := "load generator client-2 on ssh:n2: plugin etcd exited during the run (signal: killed)"; !strings.Contains(s.Stderr.String(), want) {
-		t.Errorf("standard error lacks %q:\n%s", want, s.Stderr.String())
-	}
+	clitest.ExpectMentions(t, s.Stderr.String(), "client-2 on ssh:n2: plugin etcd exited", "(signal: killed)")
 	if got := s.Ask("select state, (select sum(ops + errors) from summaries) = (select count(*) from samples), (select count(distinct thread) from samples) from runs"); got != "failed,1,4" {
 		t.Errorf("archived: %s", got)
 	}

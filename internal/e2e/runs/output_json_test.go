@@ -21,7 +21,7 @@ func TestEveryCommandThatPrintsResultsPrintsJSON(t *testing.T) {
 	t.Parallel()
 	testenv.Slow(t)
 	dir := t.TempDir()
-	s := clitest.Shell{dir, append(os.Environ(), "BENCHCTL_ARCHIVE=a.db", "TMPDIR="+dir, "XDG_DATA_HOME="+dir)}
+	s := clitest.Shell{Dir: dir, Env: append(os.Environ(), "BENCHCTL_ARCHIVE=a.db", "TMPDIR="+dir, "XDG_DATA_HOME="+dir)}
 	s.Must(t, "benchctl run --store memory --nodes 1 --threads 1,2 --duration 20ms --warmup 20ms")
 	s.Must(t, "benchctl workload show lock > /dev/null; cp a.db b.db; cat > w.yaml <<EOF\nname: e\nstores: memory\nsetups: [{nodes: 1}]\nworkloads: [lock]\nEOF")
 	lines := map[string]string{ // text expected in each command's JSON

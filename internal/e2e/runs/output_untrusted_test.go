@@ -33,7 +33,7 @@ func TestUntrustedTextIsEscaped(t *testing.T) {
 	t.Parallel()
 	testenv.Slow(t)
 	dir := t.TempDir()
-	s := clitest.Shell{dir, append(os.Environ(), "BENCHCTL_ARCHIVE=a.db", "TMPDIR="+dir, "X="+teststores.Steering)}
+	s := clitest.Shell{Dir: dir, Env: append(os.Environ(), "BENCHCTL_ARCHIVE=a.db", "TMPDIR="+dir, "X="+teststores.Steering)}
 	const short = " --nodes 1 --threads 1 --duration 20ms --warmup 20ms"
 	for _, line := range []string{
 		"benchctl run --verbose --store steering" + short + ` --label "host=$X"`,
@@ -117,7 +117,7 @@ func TestClosedOutputDoesNotAbortRun(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			dir := t.TempDir()
-			s := clitest.Shell{dir, append(os.Environ(), "BENCHCTL_ARCHIVE=a.db", "TMPDIR="+dir,
+			s := clitest.Shell{Dir: dir, Env: append(os.Environ(), "BENCHCTL_ARCHIVE=a.db", "TMPDIR="+dir,
 				"RUN=run --store memory --nodes 1 --threads 1 --repeat 2 --duration 20ms --warmup 20ms")}
 			s.Must(t, line)
 			if out := s.Must(t, `benchctl sql --format csv "select state, count(*) from runs group by 1"`); out != "state,count(*)\ncomplete,2\n" {

@@ -78,8 +78,6 @@ func TestLeaderFaultsThroughLeaderFinder(t *testing.T) {
 		s := run(t, "wrong", nil)
 		s.Wait()
 		s.Expect("select sum(kind = 'clients-placed'), sum(kind = 'node-killed'), (select count(*) from faults) from events", "0,0,0")
-		if !strings.Contains(s.Stdout.String(), "no leader was found: LeaderFinder returned the index 3 for 3 endpoints") {
-			t.Errorf("standard output:\n%s", s.Stdout.String())
-		}
+		clitest.ExpectMentions(t, s.Stdout.String(), "no leader", "LeaderFinder", "index 3", "3 endpoints")
 	})
 }

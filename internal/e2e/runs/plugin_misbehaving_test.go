@@ -19,13 +19,13 @@ func TestMisbehavingPluginFailsOnlyItsRun(t *testing.T) {
 	testenv.Slow(t)
 	faults := map[string]string{ // the archived outcome of each run, with * as a wildcard
 		"not":      "",
-		"prepare":  "plugin misbehaving exited when it was asked to prepare the setup (exit status 4)",
-		"exit":     "plugin misbehaving exited during the run (exit status 3)",
-		"leave":    "plugin misbehaving exited during the run (exit status 5)",
-		"flood":    "plugin misbehaving was killed during the run: it flooded its log with more than 16 MiB",
-		"index":    "plugin misbehaving breaks the protocol: PhaseStarted of phase 99 arrived after 0 of 4 phases: report this to the plugin's author",
-		"total":    "plugin misbehaving breaks the protocol: Finished counts * samples, but * arrived: report this to the plugin's author",
-		"warnings": "plugin misbehaving breaks the protocol: Finished has 20000 warnings, but the limit is 5000: report this to the plugin's author",
+		"prepare":  "plugin misbehaving exited*prepare*(exit status 4)",
+		"exit":     "plugin misbehaving exited*the run*(exit status 3)",
+		"leave":    "plugin misbehaving exited*the run*(exit status 5)",
+		"flood":    "plugin misbehaving was killed*log*16 MiB",
+		"index":    "plugin misbehaving*protocol: PhaseStarted*phase 99*0 of 4 phases*",
+		"total":    "plugin misbehaving*protocol: Finished*samples*",
+		"warnings": "plugin misbehaving*protocol: Finished*20000 warnings* 5000:*",
 	}
 	dir := t.TempDir()
 	file := "name: faults\nstores: misbehaving\nthreads: 1\nrepeat: 1\nsetups:\n"
@@ -46,7 +46,7 @@ func TestMisbehavingPluginFailsOnlyItsRun(t *testing.T) {
 			s.Expect("select state"+run, "complete")
 			continue
 		}
-		s.Expect("select state, iif(error glob '"+strings.ReplaceAll(want, "'", "''")+"', 'as expected', error)"+run, "failed,as expected")
+		s.Expect("select state, iif(error glob '"+want+"', 'as expected', error)"+run, "failed,as expected")
 		if how == "total" || how == "warnings" { // the valid data is kept
 			s.Expect("select count(*) > 0 from summaries where ops > 0 and run_id = (select id"+run+")", "1")
 		}

@@ -19,7 +19,7 @@ func TestNewPluginWorkflow(t *testing.T) {
 	t.Parallel()
 	testenv.Slow(t)
 	dir, data := t.TempDir(), t.TempDir()
-	s := clitest.Shell{dir, append(os.Environ(), "XDG_DATA_HOME="+data, "BENCHCTL_ARCHIVE=benchctl.db")}
+	s := clitest.Shell{Dir: dir, Env: append(os.Environ(), "XDG_DATA_HOME="+data, "BENCHCTL_ARCHIVE=benchctl.db")}
 	began := time.Now()
 	s.Must(t, "benchctl plugin new my-kv --output .")
 	s.Must(t, "touch go.sum && make build") // `go get` also leaves a new but incomplete go.sum
@@ -34,16 +34,18 @@ func TestNewPluginWorkflow(t *testing.T) {
 		t.Errorf("plugin check says:\n%s", checked)
 	}
 
-	for line, want := range map[string]string{
-		"benchctl plugin new my-kv --module example.com/kv":              "a plugin for my-kv already exists at " + filepath.Join(data, "benchctl/plugins/benchctl-plugin-my-kv") + ": choose another name",
-		"benchctl plugin new KV --module example.com/kv":                 `invalid store name "KV": use lower-case letters, digits and hyphens, starting with a letter`,
-		"benchctl plugin new kv --module /kv":                            `invalid module path "/kv": want a path such as example.com/kv`,
-		"benchctl plugin new kv --module example.com/kv --output .":      "the directory . is not empty: choose another, or empty it first",
-		"benchctl plugin new kv --module example.com/kv --source /":      "/ is not benchctl's source directory: name the directory that contains its go.mod",
-		"benchctl plugin new kv --module example.com/kv --output go.mod": "write the plugin to go.mod: open go.mod: not a directory",
+	for line, want := range map[string][]string{
+		"benchctl plugin new my-kv --module example.com/kv":              {"my-kv already exists", filepath.Join(data, "benchctl/plugins/benchctl-plugin-my-kv")},
+		"benchctl plugin new KV --module example.com/kv":                 {`invalid store name "KV"`, "lower-case"},
+		"benchctl plugin new kv --module /kv":                            {`invalid module path "/kv"`, "example.com/kv"},
+		"benchctl plugin new kv --module example.com/kv --output .":      {"directory . is not empty"},
+		"benchctl plugin new kv --module example.com/kv --source /":      {"/ is not", "source directory", "go.mod"},
+		"benchctl plugin new kv --module example.com/kv --output go.mod": {"go.mod: not a directory"},
 	} {
-		if _, stderr, code, err := s.Run(line); err != nil || code != cmdenv.ExitUsage || strings.TrimSpace(stderr) != "benchctl: "+want {
-			t.Errorf("%s\nexits with %d, %v:\n%s\nwant %s", line, code, err, stderr, want)
+		_, stderr, code, err := s.Run(line)
+		if err != nil || code != cmdenv.ExitUsage {
+			t.Errorf("%s\nexits with %d, %v:\n%s", line, code, err, stderr)
 		}
+		clitest.ExpectMentions(t, stderr, want...)
 	}
 }

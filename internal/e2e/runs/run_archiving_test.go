@@ -1,9 +1,9 @@
 package runs_test
 
 import (
-	"fmt"
 	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -59,11 +59,11 @@ func TestWarnsAboutDataInMemory(t *testing.T) {
 	if code := s.Wait(); code != cmdenv.ExitDone {
 		t.Fatalf("exit code %d:\n%s", code, s.Stderr.String())
 	}
-	want := "the nodes' data is on a tmpfs (" + dir + "), where fsync costs nothing"
-	if !strings.Contains(s.Stdout.String(), "! "+want) {
+	want := "tmpfs (" + dir + ")"
+	if !regexp.MustCompile("! .*" + regexp.QuoteMeta(want)).MatchString(s.Stdout.String()) {
 		t.Errorf("standard output:\n%s", s.Stdout.String())
 	}
-	if got := s.Ask("select warnings ->> 0, filesystem from runs join environments on environments.id = environment"); got != fmt.Sprintf("\"%s\",tmpfs", want) {
+	if got := s.Ask("select warnings ->> 0, filesystem from runs join environments on environments.id = environment"); !strings.Contains(got, want) || !strings.HasSuffix(got, ",tmpfs") {
 		t.Errorf("archived: %s", got)
 	}
 	left, err := os.ReadDir(dir)

@@ -131,7 +131,7 @@ func TestAnIgnoredHangUpStaysIgnored(t *testing.T) {
 	t.Parallel()
 	testenv.Slow(t)
 	dir := t.TempDir()
-	s := clitest.Shell{dir, append(os.Environ(), "BENCHCTL_ARCHIVE=a.db", "TMPDIR="+dir)}
+	s := clitest.Shell{Dir: dir, Env: append(os.Environ(), "BENCHCTL_ARCHIVE=a.db", "TMPDIR="+dir)}
 	s.Must(t, `trap '' HUP
 		benchctl run --store memory --nodes 1 --threads 1 --duration 1s --warmup 100ms & pid=$!
 		while kill -HUP $pid 2>/dev/null; do sleep 0.05; done

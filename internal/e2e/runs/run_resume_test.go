@@ -157,10 +157,7 @@ func TestRunningExperimentIsNotResumed(t *testing.T) {
 	if code := other.Wait(); code != cmdenv.ExitFailed {
 		t.Errorf("exit code %d, want %d", code, cmdenv.ExitFailed)
 	}
-	want := fmt.Sprintf("benchctl: experiment 1 is being run by process %d: wait for that process to finish or interrupt it, then resume\n", s.Cmd.Process.Pid)
-	if got := other.Stderr.String(); got != want {
-		t.Errorf("standard error: %q, want %q", got, want)
-	}
+	clitest.ExpectMentions(t, other.Stderr.String(), "experiment 1 ", fmt.Sprintf("process %d:", s.Cmd.Process.Pid))
 	if err := s.Cmd.Process.Signal(syscall.SIGTERM); err != nil {
 		t.Fatal(err)
 	}

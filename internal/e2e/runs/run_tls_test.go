@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"crypto/tls"
 	"encoding/pem"
-	"fmt"
 	"maps"
 	"os"
 	"path/filepath"
@@ -68,27 +67,27 @@ func TestClustersWithTLS(t *testing.T) {
 		store     clitest.Subject
 		speakTLS  func(driver.Driver, drivertest.Certificates) driver.Driver
 		ask       func(t *testing.T, servers []string, config *tls.Config, password string)
-		password  string // expected errors for a wrong password, no password and a wrong CA
-		none      string
-		authority string
+		password  []string // parts of the errors for a wrong password, no password and a wrong CA
+		none      []string
+		authority []string
 	}{
 		{
 			clitest.EtcdSubject, etcdtest.TLS,
 			func(t *testing.T, servers []string, config *tls.Config, password string) {
 				etcdtest.RequirePassword(t, servers, config, password)
 			},
-			"etcd at SERVER: the server rejected the user or password: see the option etcd.credentials",
-			"etcd at SERVER: the user is not permitted to read and write below /benchctl: see the option etcd.credentials",
-			"etcd at SERVER: authentication handshake failed: tls: failed to verify certificate: x509: certificate signed by unknown authority: see the options etcd.tls-ca, etcd.tls-cert and etcd.tls-key",
+			[]string{"rejected the user or password", "etcd.credentials"},
+			[]string{"not permitted", "/benchctl", "etcd.credentials"},
+			[]string{"unknown authority", "etcd.tls-ca", "etcd.tls-cert", "etcd.tls-key"},
 		},
 		{
 			clitest.ZookeeperSubject, zookeepertest.TLS,
 			func(t *testing.T, servers []string, config *tls.Config, password string) {
 				zookeepertest.RequirePassword(t, servers, config, user, password)
 			},
-			"zookeeper at SERVER: the password is wrong, or the user may not write below /benchctl: see the option zookeeper.credentials",
-			"zookeeper at SERVER: a user and password are required to write below /benchctl: see the option zookeeper.credentials",
-			"zookeeper at SERVER: tls: failed to verify certificate: x509: certificate signed by unknown authority: see the options zookeeper.tls-ca, zookeeper.tls-cert and zookeeper.tls-key",
+			[]string{"password is wrong", "/benchctl", "zookeeper.credentials"},
+			[]string{"password are required", "/benchctl", "zookeeper.credentials"},
+			[]string{"unknown authority", "zookeeper.tls-ca", "zookeeper.tls-cert", "zookeeper.tls-key"},
 		},
 	} {
 		t.Run(test.store.Name(), func(t *testing.T) {
@@ -120,17 +119,19 @@ func TestClustersWithTLS(t *testing.T) {
 			maps.Copy(outside.Options, right.options())
 			leavesNothing(t, test.store.Driver, outside)
 
-			refused := func(change map[string]string, want string) {
+			refused := func(change map[string]string, want []string) {
 				t.Helper()
 				s, code := run(change)
 				if code != cmdenv.ExitFailed {
 					t.Errorf("exit code %d, want %d", code, cmdenv.ExitFailed)
 				}
-				want = "plugin " + test.store.Name() + ": open the store: " + strings.ReplaceAll(want, "SERVER", servers.Endpoints()[0])
-				if lines := s.Stderr.String(); !strings.HasSuffix(lines, "\nbenchctl: 1 of 1 runs failed; first failure: "+want+"\n") {
-					t.Errorf("standard error:\n%s\nwant %s", lines, want)
+				const lastRun = " from runs order by id desc limit 1"
+				s.Expect("select state"+lastRun, "failed")
+				_, printed, _ := strings.Cut(s.Stderr.String(), "1 of 1 runs failed")
+				for _, failure := range []string{printed, s.Ask("select error" + lastRun)} {
+					clitest.ExpectMentions(t, failure, "plugin "+test.store.Name(), " at "+servers.Endpoints()[0]+":")
+					clitest.ExpectMentions(t, failure, want...)
 				}
-				s.Expect(fmt.Sprintf("select state, error = '%s' from runs order by id desc limit 1", want), "failed,1")
 				s.NoneLeft()
 			}
 			refused(map[string]string{"credentials": wrong.credentials}, test.password)

@@ -100,11 +100,11 @@ func TestComparisonOfRunningServers(t *testing.T) {
 	}
 	clitest.ExpectMentions(t, compare(cmdenv.ExitUsage, "--threads 64"), "to leave room for other clients")
 
-	const lowered = "at most 32 threads, to fit the connection limit of zookeeper"
-	clitest.ExpectMentions(t, compare(cmdenv.ExitDone, "--repeat 1 --param keys=10 --warmup 50ms --duration 100ms --timeout 1m"), lowered)
+	const lowered, cause = "at most 32 threads", "connection limit of zookeeper"
+	clitest.ExpectMentions(t, compare(cmdenv.ExitDone, "--repeat 1 --param keys=10 --warmup 50ms --duration 100ms --timeout 1m"), lowered, cause)
 	report, err := os.ReadFile(filepath.Join(dir, "a-compare-stores", "index.html"))
 	testenv.Must(t, err)
-	clitest.ExpectMentions(t, string(report), storename.Names{}.InArchivedText(lowered), "etcd on 3 nodes and ZooKeeper on 1 node", "slides/stores", "slides/threads")
+	clitest.ExpectMentions(t, string(report), lowered, storename.Names{}.InArchivedText(cause), "etcd on 3 nodes and ZooKeeper on 1 node", "slides/stores", "slides/threads")
 }
 
 func TestRepeatedStoreInEndpointsIsOneCluster(t *testing.T) {

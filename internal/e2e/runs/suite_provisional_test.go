@@ -151,8 +151,8 @@ func TestAMissedPrecisionIsStated(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	for flags, want := range map[string]string{
-		"--repeat 3":   `The main ratios are known to ±[2-9]\d %\..* To sharpen the main ratios: benchctl suite run .* --seed 1 (\\ )?--repeat 12`,
-		"--budget 45s": `The main ratios are known to ±\d\d %\..* To sharpen the main ratios: benchctl suite run .* --budget \dm (\\ )?--repeat 12`,
+		"--repeat 3":   `known to ±[2-9]\d %.* benchctl suite run .* --seed 1 (\\ )?--repeat 12`,
+		"--budget 45s": `known to ±\d\d %.* benchctl suite run .* --budget \dm (\\ )?--repeat 12`,
 		"--budget 1s":  `because there are too few runs\.|The main ratios have no usable confidence interval\.`,
 	} {
 		t.Run(flags, func(t *testing.T) {

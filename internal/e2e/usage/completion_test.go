@@ -97,7 +97,7 @@ func TestCompletionOffersExistingValues(t *testing.T) {
 	defer func(before time.Duration) { cli.DescribeWithin = before }(cli.DescribeWithin)
 	cli.DescribeWithin = time.Minute // the test machine may be busy
 	dir := t.TempDir()
-	s := clitest.Shell{dir, append(os.Environ(), "BENCHCTL_ARCHIVE=a.db", "TMPDIR="+dir)}
+	s := clitest.Shell{Dir: dir, Env: append(os.Environ(), "BENCHCTL_ARCHIVE=a.db", "TMPDIR="+dir)}
 	s.Must(t, "benchctl run --store memory --nodes 1 --threads 1,3 --duration 20ms --warmup 20ms --label host=x1 --label 'rack=a b' --env GOGC=150")
 	archive := filepath.Join(dir, "a.db")
 	for line, want := range map[string]string{

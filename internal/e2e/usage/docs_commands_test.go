@@ -147,7 +147,7 @@ func documentedShell(t *testing.T) clitest.Shell {
 			t.Fatal(err)
 		}
 	}
-	s := clitest.Shell{dir, append(os.Environ(), "BENCHCTL_ARCHIVE=benchctl.db", "TMPDIR="+dir, "BENCHCTL_PLUGIN_PATH="+filepath.Join(dir, "plugins", "pymap"))}
+	s := clitest.Shell{Dir: dir, Env: append(os.Environ(), "BENCHCTL_ARCHIVE=benchctl.db", "TMPDIR="+dir, "BENCHCTL_PLUGIN_PATH="+filepath.Join(dir, "plugins", "pymap"))}
 	s.Must(t, "benchctl run latency-at-rate --nodes 3 --threads 2 --param rate=200 --param keys=10 --fault kill:leader@100ms --duration 1500ms --warmup 20ms --option raftembed.heartbeat=100ms --option raftembed.election=100ms")
 	for _, name := range []string{"leader-kill --param down=50ms", "leader-pause --param pause=50ms"} {
 		s.Must(t, "benchctl run "+name+" --nodes 3 --threads 2 --param keys=10 --duration 500ms --warmup 20ms --option raftembed.placement=processes")

@@ -26,7 +26,7 @@ func newcomerShell(t *testing.T, script string) clitest.Shell {
 	t.Helper()
 	dir := t.TempDir()
 	makefile := testenv.Path("Makefile")
-	s := clitest.Shell{dir, append(os.Environ(),
+	s := clitest.Shell{Dir: dir, Env: append(os.Environ(),
 		"PATH="+filepath.Join(dir, "bin")+":"+os.Getenv("PATH"),
 		"REAL="+filepath.Join(clitest.Installed(t), "benchctl"),
 		"SCRIPT=#!/bin/sh\n"+script,

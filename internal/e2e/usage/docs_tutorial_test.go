@@ -42,7 +42,7 @@ var (
 //   - A run or a suite gets short phases, and may miss a target, because that depends on the machine.
 //   - The commands must write a file with the name of each picture on the page, in any directory.
 func followTutorial(t *testing.T, text string) {
-	s := clitest.Shell{t.TempDir(), append(os.Environ(), "XDG_DATA_HOME="+t.TempDir(), "BENCHCTL_ARCHIVE=benchctl.db")}
+	s := clitest.Shell{Dir: t.TempDir(), Env: append(os.Environ(), "XDG_DATA_HOME="+t.TempDir(), "BENCHCTL_ARCHIVE=benchctl.db")}
 	s.Env = append(s.Env, "CGO_ENABLED=1") // a generated plugin then reuses the packages compiled for the tests
 	commands := 0
 	for _, block := range tutorialBlock.FindAllStringSubmatch(text, -1) {

@@ -25,7 +25,7 @@ func TestDimensionsTellArchivedRunsApart(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	dir := t.TempDir()
-	s := clitest.Shell{dir, append(os.Environ(), "BENCHCTL_ARCHIVE=a.db", "TMPDIR="+dir)}
+	s := clitest.Shell{Dir: dir, Env: append(os.Environ(), "BENCHCTL_ARCHIVE=a.db", "TMPDIR="+dir)}
 	output := func(t *testing.T, command string) string {
 		t.Helper()
 		stdout, stderr, code, err := s.Run("benchctl " + command)

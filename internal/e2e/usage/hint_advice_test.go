@@ -17,8 +17,8 @@ import (
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
-// This file checks that printed advice works. In a script, benchctl tries the advice in its own output
-// before it exits, while the directory, the archive and the environment are as the user would find them.
+// These tests check package advicetest, and the advice in fixed texts. In a script, benchctl tries the advice in its
+// own output before it exits, while the directory, the archive and the environment are as the user would find them.
 
 func TestAdviceWithHostsGetsNoDryRun(t *testing.T) {
 	for flags, want := range map[string]bool{

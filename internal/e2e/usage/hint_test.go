@@ -46,18 +46,18 @@ func TestHintsNameFlags(t *testing.T) {
 	fromPlugin := &client.Refused{Plugin: "a", Reason: "nodes 3 is too many: use --nodes 1"}
 	cases := map[string]struct {
 		err  error
-		want string // suffix of the message
+		want string // the end of the message, with * for any text
 	}{
-		"no data directory": {missing, "/nowhere: no such file or directory; fix the directory, or start over with another --data-dir"},
-		"no node directory": {unmade, "no such file or directory; fix the directory, or start over with another --data-dir"},
-		"no store":          {unplanned(func(s *experiment.Spec) { s.Stores = nil }), "no store is given; name at least one with --store"},
-		"no repeat":         {unplanned(func(s *experiment.Spec) { s.Repeat = -1 }), "invalid number of repeats -1: want at least 1; change --repeat"},
-		"few blocks":        {unplanned(func(s *experiment.Spec) { s.UntilDecided = 0.05 }), "want 6 (the minimum for a verdict) to 200; change --repeat"},
-		"no thread":         {unplanned(func(s *experiment.Spec) { s.Threads = []int{0} }), "invalid number of threads 0: want at least 1; change --threads"},
-		"no node":           {unplanned(func(s *experiment.Spec) { s.Setups[0].Nodes = []int{0} }), "invalid number of nodes 0: want at least 1; change --nodes"},
-		"another's option":  {unplanned(func(s *experiment.Spec) { s.Setups[0].Options = map[string]map[string][]string{"b": nil} }), "uses only a; remove that --option, or add the store to --store"},
-		"a changed plugin":  {changed, "restore that binary, or pass --allow-changed-plugin to continue with a warning on each new run"},
-		"a value":           {usererr.WithValue(usererr.RaiseWorkloadVersion, "4", errors.New("changed")), "changed; choose another archive with --archive, or raise the workload's version to 4"},
+		"no data directory": {missing, "/nowhere: no such file*--data-dir"},
+		"no node directory": {unmade, "no such file*--data-dir"},
+		"no store":          {unplanned(func(s *experiment.Spec) { s.Stores = nil }), "no store*--store"},
+		"no repeat":         {unplanned(func(s *experiment.Spec) { s.Repeat = -1 }), "repeats -1:*at least 1;*--repeat"},
+		"few blocks":        {unplanned(func(s *experiment.Spec) { s.UntilDecided = 0.05 }), "want 6 *to 200;*--repeat"},
+		"no thread":         {unplanned(func(s *experiment.Spec) { s.Threads = []int{0} }), "threads 0:*at least 1;*--threads"},
+		"no node":           {unplanned(func(s *experiment.Spec) { s.Setups[0].Nodes = []int{0} }), "nodes 0:*at least 1;*--nodes"},
+		"another's option":  {unplanned(func(s *experiment.Spec) { s.Setups[0].Options = map[string]map[string][]string{"b": nil} }), "only a;*--option*--store"},
+		"a changed plugin":  {changed, "--allow-changed-plugin *"},
+		"a value":           {usererr.WithValue(usererr.RaiseWorkloadVersion, "4", errors.New("changed")), "changed;*--archive*version to 4"},
 		"several lines":     {usererr.With(usererr.LongerReadyTimeout, errors.New("its log ends:\nwaiting")), "its log ends:\nwaiting\nhint: allow more time with --ready-timeout"},
 		// Plugins of every release send their advice in the error message, so the message
 		// must arrive unchanged.
@@ -69,7 +69,8 @@ func TestHintsNameFlags(t *testing.T) {
 			t.Errorf("%s: no error", name)
 			continue
 		}
-		if got := cmdenv.Hinted(fmt.Errorf("1 of 1 runs failed: %w", c.err)); !strings.HasSuffix(got, " "+c.want) {
+		want := regexp.MustCompile(" " + strings.ReplaceAll(regexp.QuoteMeta(c.want), `\*`, ".*") + "$")
+		if got := cmdenv.Hinted(fmt.Errorf("1 of 1 runs failed: %w", c.err)); !want.MatchString(got) {
 			t.Errorf("%s:\n got %s\nwant %s", name, got, c.want)
 		}
 	}

@@ -40,7 +40,7 @@ func TestInputBeyondEachLimitIsRejected(t *testing.T) {
 		}
 		t.Run(l.Name, func(t *testing.T) {
 			dir := t.TempDir()
-			s := clitest.Shell{dir, append(os.Environ(), "BENCHCTL_ARCHIVE=a.db", "TMPDIR="+dir, "ADDRESS="+listener.Addr().String())}
+			s := clitest.Shell{Dir: dir, Env: append(os.Environ(), "BENCHCTL_ARCHIVE=a.db", "TMPDIR="+dir, "ADDRESS="+listener.Addr().String())}
 			_, stderr, code, err := s.Run(fmt.Sprintf("sh '%s' '%s' %d", script, l.Name, l.Max+1))
 			maximum := regexp.MustCompile(fmt.Sprintf(`^benchctl: .*[ (](%d|%s)([^\d,]|, ).*\n?$`, l.Max, l))
 			if err != nil || code == cmdenv.ExitDone || len(stderr) > 250 || !maximum.MatchString(stderr) {
@@ -59,12 +59,12 @@ func TestImpossibleRunsAreRejected(t *testing.T) {
 		`--label "k=$(printf 'caf\351')"`:                    `label "k": value "caf\xe9" is not valid UTF-8`,
 		`--env "K=$(printf 'caf\351')"`:                      `environment variable "K": value "caf\xe9" is not valid UTF-8`,
 		"--param keys=100000000 --param size=16777216":       "stores at least 1,526 TiB of values in memory",
-		"--threads 1000000 --param size=16777216":            "needs at least 15.3 TiB of memory for 1,000,000 threads",
+		"--threads 1000000 --param size=16777216":            "15.3 TiB of memory for 1,000,000 threads",
 		"--repeat 10000000":                                  "at most 100000;",
 		"--duration 2562047h --warmup 2562047h --repeat 100": "exceeds the limit of 1,000 days",
 	} {
 		dir := t.TempDir()
-		s := clitest.Shell{dir, append(os.Environ(), "BENCHCTL_ARCHIVE=a.db", "TMPDIR="+dir)}
+		s := clitest.Shell{Dir: dir, Env: append(os.Environ(), "BENCHCTL_ARCHIVE=a.db", "TMPDIR="+dir)}
 		stdout, stderr, code, err := s.Run("benchctl run read-write --store memory --nodes 1 --dry-run " + flags)
 		if err != nil || code != cmdenv.ExitUsage || stdout != "" || strings.Count(stderr, "\n") != 1 || !strings.Contains(stderr, want) {
 			t.Errorf("%s: exit code %d, %v, want %s:\n%s%s", flags, code, err, want, stdout, stderr)

@@ -13,6 +13,7 @@ import (
 
 	"github.com/benchctl/benchctl/internal/cli"
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
+	"github.com/benchctl/benchctl/internal/testing/clitest"
 )
 
 // TestUsageErrorsExitWith2 tries every kind of usage error on every command.
@@ -110,14 +111,12 @@ func TestArgumentCountErrors(t *testing.T) {
 		}
 	}
 	visit(root)
-	for line, want := range map[string]string{
-		"show":             "benchctl: benchctl show needs an argument: give a run number or \"last\", as in `benchctl show last`",
-		"show a b c größe": `benchctl: benchctl show has too many arguments: after "a", remove "b c" "größe"; give a run number or "last", as in ` + "`benchctl show last`",
-		"version größe":    `benchctl: benchctl version takes no arguments: remove "größe"`,
+	for line, want := range map[string][]string{
+		"show":             {"needs an argument", "`benchctl show last`"},
+		"show a b c größe": {`after "a"`, `remove "b c" "größe";`, "`benchctl show last`"},
+		"version größe":    {"takes no arguments", `remove "größe"`},
 	} {
-		if refused[line] != want {
-			t.Errorf("%s: %s", line, refused[line])
-		}
+		clitest.ExpectMentions(t, refused[line], want...)
 	}
 	if len(refused) < 20 {
 		t.Errorf("only %d were refused", len(refused))

@@ -5,15 +5,15 @@ import (
 	"strings"
 )
 
-// This file finds the advice in printed text.
-
-type advice struct {
+// Advice is a suggestion in benchctl's output.
+type Advice struct {
 	Kind adviceKind
 	Text string
 }
 
 type adviceKind string
 
+// The kinds of advice.
 const (
 	CommandAdvice   adviceKind = "command"
 	ExampleAdvice   adviceKind = "example" // a command that may name files or runs which the user does not have
@@ -41,7 +41,7 @@ var (
 )
 
 // AdviceIn returns the advice that a text gives.
-func AdviceIn(text string) (all []advice) {
+func AdviceIn(text string) (all []Advice) {
 	text = strings.ReplaceAll(text, " \\\n", " ")
 	text = strings.ReplaceAll(text, "benchctl: benchctl ", "") // an error that begins with the command's name
 	for _, match := range quotedCommand.FindAllStringSubmatch(text, -1) {
@@ -49,13 +49,13 @@ func AdviceIn(text string) (all []advice) {
 		if match[1] != "" {
 			kind = ExampleAdvice
 		}
-		all = append(all, advice{kind, match[2]})
+		all = append(all, Advice{kind, match[2]})
 	}
 	for _, match := range lineCommand.FindAllStringSubmatch(text, -1) {
-		all = append(all, advice{CommandAdvice, strings.Join(match[1:], "")})
+		all = append(all, Advice{CommandAdvice, strings.Join(match[1:], "")})
 	}
 	for _, match := range advisedFlags.FindAllStringSubmatch(text, -1) {
-		all = append(all, advice{flagAdvice, strings.Join(match[1:], "")})
+		all = append(all, Advice{flagAdvice, strings.Join(match[1:], "")})
 	}
 	text = lineCommand.ReplaceAllString(quotedCommand.ReplaceAllString(text, ""), "")
 	for _, clause := range advisingClause.FindAllString(text, -1) {
@@ -64,14 +64,14 @@ func AdviceIn(text string) (all []advice) {
 		}
 		for _, match := range advisedTerm.FindAllStringSubmatch(clause, -1) {
 			if !otherNotation.MatchString(match[1]) {
-				all = append(all, advice{SelectionAdvice, withoutPunctuation(match[1])})
+				all = append(all, Advice{SelectionAdvice, withoutPunctuation(match[1])})
 			}
 		}
 	}
 	for _, match := range meantWords.FindAllStringSubmatch(text, -1) {
 		for word := range strings.SplitSeq(match[1], " or ") {
 			if !advisedTerm.MatchString(word) {
-				all = append(all, advice{spellingAdvice, word})
+				all = append(all, Advice{spellingAdvice, word})
 			}
 		}
 	}

@@ -1,3 +1,5 @@
+// Package advicetest checks that the advice which benchctl prints works. It finds the suggested commands,
+// flags, selections and spellings in a text, and tries them.
 package advicetest
 
 import (
@@ -22,6 +24,7 @@ const AdviceLogVariable = "TEST_ADVICE_LOG"
 
 const adviceFailed = "advice does not work: "
 
+// WatchAdvice makes benchctl try its own advice in a script. Advice that does not work fails the script.
 func WatchAdvice(e *testscript.Env) {
 	e.Setenv(AdviceLogVariable, NewAdviceLog(e.T().(testing.TB)))
 }
@@ -48,12 +51,15 @@ type Transcript struct {
 	Text bytes.Buffer
 }
 
+// Write appends to the text. It is safe for concurrent use.
 func (t *Transcript) Write(b []byte) (int, error) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	return t.Text.Write(b)
 }
 
+// MainTryingAdvice is benchctl's main function in tests. If [AdviceLogVariable] names a log, it tries the
+// advice that it has printed before it exits, and logs the results.
 func MainTryingAdvice() {
 	// There is no log outside scripts, or in a sandbox that hides it.
 	log, err := os.OpenFile(os.Getenv(AdviceLogVariable), os.O_APPEND|os.O_CREATE|os.O_RDWR, 0o600)

@@ -22,13 +22,12 @@ import (
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
-// This file tries advice, without changing the user's files or contacting another machine.
-
 // ErrNotApplicable is the error for a spelling that corrects no word of the command line, but one in a file.
 var ErrNotApplicable = errors.New("the command line has no such word")
 
-// Try tries the advice that the command line `after` has printed.
-func (a advice) Try(after []string) error {
+// Try tries the advice that the command line `after` has printed. It changes none of the user's files, and
+// contacts no other machine.
+func (a Advice) Try(after []string) error {
 	switch a.Kind {
 	case flagAdvice:
 		return tryFlags(after, a.Text)

@@ -72,7 +72,8 @@ func ArchiveOutput(t *testing.T, file string, args ...string) []byte {
 func archiveOutputWith(t *testing.T, variables map[string]string, file string, args ...string) []byte {
 	t.Helper()
 	var stdout, stderr bytes.Buffer
-	env := cmdenv.Environment{Args: append(args, "--archive", file), Stdout: &stdout, Stderr: &stderr, Getenv: func(name string) string { return variables[name] }}
+	getenv := func(name string) string { return variables[name] }
+	env := cmdenv.Environment{Args: append(args, "--archive", file), Stdout: &stdout, Stderr: &stderr, Getenv: getenv}
 	if code := cli.Run(t.Context(), env); code != cmdenv.ExitDone {
 		t.Fatalf("benchctl %q: exit code %d\n%s%s", args, code, &stdout, &stderr)
 	}
@@ -121,13 +122,7 @@ func UnpackArchive(t testing.TB, name string) string {
 	return file
 }
 
-func FileBytes(t *testing.T, path string) []byte {
-	t.Helper()
-	data, err := os.ReadFile(path)
-	testenv.Must(t, err)
-	return data
-}
-
+// ExitCodeOn runs a command on an archive in this process, logs its output, and returns its exit code.
 func ExitCodeOn(t *testing.T, file string, args ...string) int {
 	t.Helper()
 	var output bytes.Buffer

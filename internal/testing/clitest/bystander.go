@@ -16,9 +16,9 @@ import (
 	"github.com/benchctl/benchctl/internal/workload"
 )
 
-// bystander is another client of a cluster, which shares no code with benchctl's driver. It
+// Bystander is another client of a cluster, which shares no code with benchctl's driver. It
 // holds keys with history, a lease and a watch, as far as the store has them.
-type bystander struct {
+type Bystander struct {
 	// state returns all that the client can see: every key of the cluster, its own old
 	// revisions, all leases, the members and the leader.
 	state func() map[string]string
@@ -31,7 +31,7 @@ type bystander struct {
 }
 
 // ExpectUndisturbed fails the test if anything has changed or was left behind.
-func (b *bystander) ExpectUndisturbed(t *testing.T) {
+func (b *Bystander) ExpectUndisturbed(t *testing.T) {
 	t.Helper()
 	if diff := cmp.Diff(b.before, b.state()); diff != "" {
 		t.Errorf("the cluster has changed (-before +after):\n%.4000s", diff)
@@ -49,7 +49,7 @@ type SharedStore struct {
 	driver.Driver
 	Setup   driver.Setup // of the deployment
 	Session string       // the session timeout of benchctl's clients, if the store has one
-	Join    func(t *testing.T, endpoints []string) *bystander
+	Join    func(t *testing.T, endpoints []string) *Bystander
 	AtLeast int // the number of workloads that must run
 }
 
@@ -63,7 +63,7 @@ func (s SharedStore) Deploy(t *testing.T) *drivertest.Deployment {
 }
 
 // Enter connects the bystander.
-func (s SharedStore) Enter(t *testing.T, endpoints []string) *bystander {
+func (s SharedStore) Enter(t *testing.T, endpoints []string) *Bystander {
 	t.Helper()
 	b := s.Join(t, endpoints)
 	b.before = b.state()
@@ -86,7 +86,8 @@ func (s SharedStore) StartBriefly(t *testing.T, endpoints []string, definitions 
 		options = name + ".session-timeout: " + s.Session
 	}
 	plan := &strings.Builder{}
-	fmt.Fprintf(plan, "name: all\nstores: [%s]\nthreads: 3\nsetups: [{endpoints: {%[1]s: ['%s']}, options: {%s}}]\nworkloads:\n", name, strings.Join(endpoints, "', '"), options)
+	fmt.Fprintf(plan, "name: all\nstores: [%s]\nthreads: 3\nsetups: [{endpoints: {%[1]s: ['%s']}, options: {%s}}]\nworkloads:\n",
+		name, strings.Join(endpoints, "', '"), options)
 	for _, d := range definitions {
 		var params []string
 		for _, p := range d.Params {

@@ -31,15 +31,16 @@ var bystanderKeys = []string{WatchedKey, "/benchctl/theirs", "/benchctl2/theirs"
 
 var bystanderValues = []string{"first", "second", "third"}
 
+// BystanderEtcdClient returns an etcd client that is closed when the test ends.
 func BystanderEtcdClient(t *testing.T, endpoints []string) *clientv3.Client {
 	c, err := clientv3.New(clientv3.Config{Endpoints: endpoints, Logger: zap.NewNop()})
 	testenv.Must(t, err)
-	t.Cleanup(func() { c.Close() })
+	t.Cleanup(func() { _ = c.Close() })
 	return c
 }
 
 // JoinKine returns a client that sends only the requests of kube-apiserver.
-func JoinKine(t *testing.T, endpoints []string) *bystander {
+func JoinKine(t *testing.T, endpoints []string) *Bystander {
 	c, ctx := BystanderEtcdClient(t, endpoints), t.Context()
 	revisions := map[string]int64{}
 	put := func(key, value string, options ...clientv3.OpOption) {
@@ -74,7 +75,7 @@ func JoinKine(t *testing.T, endpoints []string) *bystander {
 		}
 		return string(reply.Events[0].Kv.Value)
 	}
-	return &bystander{
+	return &Bystander{
 		Write: func(value string) { put(WatchedKey, value) },
 		Next:  func() string { return firstValue(events) },
 		state: func() map[string]string {
@@ -91,7 +92,8 @@ func JoinKine(t *testing.T, endpoints []string) *bystander {
 	}
 }
 
-func JoinEtcd(t *testing.T, endpoints []string) *bystander {
+// JoinEtcd is like [JoinKine], and also observes the number of keys, the leases, the members, the alarms and the leader.
+func JoinEtcd(t *testing.T, endpoints []string) *Bystander {
 	b := JoinKine(t, endpoints)
 	c := BystanderEtcdClient(t, endpoints)
 	ctx := t.Context()
@@ -115,11 +117,14 @@ func JoinEtcd(t *testing.T, endpoints []string) *bystander {
 	return b
 }
 
+// SilentLogger is a logger for the ZooKeeper client.
 type SilentLogger struct{}
 
+// Printf discards the message.
 func (SilentLogger) Printf(string, ...any) {}
 
-func JoinZooKeeper(t *testing.T, endpoints []string) *bystander {
+// JoinZooKeeper returns a client that holds an ephemeral key, and observes the whole tree.
+func JoinZooKeeper(t *testing.T, endpoints []string) *Bystander {
 	c, _, err := zk.Connect(endpoints, time.Minute, zk.WithLogger(SilentLogger{}))
 	testenv.Must(t, err)
 	t.Cleanup(c.Close)
@@ -154,7 +159,7 @@ func JoinZooKeeper(t *testing.T, endpoints []string) *bystander {
 			walk(state, path.Join(key, child))
 		}
 	}
-	return &bystander{
+	return &Bystander{
 		Write: func(value string) {
 			if len(events) > 0 {
 				t.Errorf("the watch has fired: %+v", <-events)
@@ -176,11 +181,13 @@ func JoinZooKeeper(t *testing.T, endpoints []string) *bystander {
 	}
 }
 
-func JoinConsul(t *testing.T, endpoints []string) *bystander {
+// JoinConsul returns a client that holds a session, and observes the keys, the sessions, the peers and the leader.
+func JoinConsul(t *testing.T, endpoints []string) *Bystander {
 	client := &http.Client{Transport: &http.Transport{}}
 	t.Cleanup(client.CloseIdleConnections)
 	call := func(method, resource, body string) (reply, index string) {
-		request, err := http.NewRequestWithContext(t.Context(), method, "http://"+strings.TrimPrefix(endpoints[0], "http://")+"/v1/"+resource, strings.NewReader(body))
+		address := "http://" + strings.TrimPrefix(endpoints[0], "http://") + "/v1/" + resource
+		request, err := http.NewRequestWithContext(t.Context(), method, address, strings.NewReader(body))
 		testenv.Must(t, err)
 		response, err := client.Do(request)
 		testenv.Must(t, err)
@@ -202,7 +209,7 @@ func JoinConsul(t *testing.T, endpoints []string) *bystander {
 	testenv.Must(t, json.Unmarshal([]byte(reply), &session))
 	call(http.MethodPut, "kv"+leasedKey+"?acquire="+session.ID, "leased")
 	_, index := call(http.MethodGet, "kv"+WatchedKey, "")
-	return &bystander{
+	return &Bystander{
 		Write: func(value string) { call(http.MethodPut, "kv"+WatchedKey, value) },
 		Next: func() (value string) { // a watch is a blocking query from the last index
 			value, index = call(http.MethodGet, "kv"+WatchedKey+"?raw&index="+index, "")
@@ -219,7 +226,7 @@ func JoinConsul(t *testing.T, endpoints []string) *bystander {
 }
 
 // JoinNATS uses a bucket of its own, and keeps its keys in benchctl's bucket as well.
-func JoinNATS(t *testing.T, endpoints []string) *bystander {
+func JoinNATS(t *testing.T, endpoints []string) *Bystander {
 	c, err := natsclient.Connect(endpoints[0])
 	testenv.Must(t, err)
 	t.Cleanup(c.Close)
@@ -241,7 +248,7 @@ func JoinNATS(t *testing.T, endpoints []string) *bystander {
 	}
 	watcher, err := shared.Watch(ctx, name(WatchedKey), jetstream.UpdatesOnly())
 	testenv.Must(t, err)
-	return &bystander{
+	return &Bystander{
 		Write: func(value string) {
 			_, err := shared.PutString(ctx, name(WatchedKey), value)
 			testenv.Must(t, err)
@@ -269,7 +276,8 @@ func JoinNATS(t *testing.T, endpoints []string) *bystander {
 	}
 }
 
-func JoinRedis(t *testing.T, endpoints []string) *bystander {
+// JoinRedis returns a client that holds an expiring key, and observes the keys, the settings and the server's role.
+func JoinRedis(t *testing.T, endpoints []string) *Bystander {
 	c, err := rueidis.NewClient(rueidis.ClientOption{InitAddress: endpoints, ForceSingleClient: true, DisableCache: true, DisableRetry: true})
 	testenv.Must(t, err)
 	t.Cleanup(c.Close)
@@ -289,7 +297,7 @@ func JoinRedis(t *testing.T, endpoints []string) *bystander {
 	events := make(chan string, 100)
 	subscriber.SetPubSubHooks(rueidis.PubSubHooks{OnMessage: func(m rueidis.PubSubMessage) { events <- m.Message }})
 	testenv.Must(t, subscriber.Do(ctx, subscriber.B().Subscribe().Channel("__keyspace@0__:"+WatchedKey).Build()).Error())
-	return &bystander{
+	return &Bystander{
 		Write: func(value string) { do("SET", WatchedKey, value) },
 		Next: func() string {
 			if event := receive(t, events); event != "set" {

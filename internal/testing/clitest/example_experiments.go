@@ -20,8 +20,11 @@ const (
 	exampleStores = "name: example, threads: 1, stores: [memory, planted], setups: [{nodes: 1, options: {memory.delay: 3ms}}], "
 	exampleGate   = "name: example, threads: 1, stores: memory, setups: [{name: slow, nodes: 1, options: {memory.delay: 3ms}}, {name: fast, nodes: 1}], " +
 		"workloads: [{workload: creates.yaml, fail_on: ['p50>+10%']}], "
-	ExampleTarget = "max<1min"
+	raisedWorkload = "{workload: creates.yaml, params: {ops: [10, 20, 40]}, raise: ops}"
 )
+
+// ExampleTarget is the target of the example experiments that need one.
+const ExampleTarget = "max<1min"
 
 // kindExamples holds the fields of a small experiment of each kind.
 var kindExamples = map[*design.Kind]string{
@@ -32,10 +35,11 @@ var kindExamples = map[*design.Kind]string{
 	design.DecidedScorecardKind: exampleStores + "repeat: 8, scorecard: true, until_decided: 5%, workloads: [creates.yaml, large.yaml]",
 	design.GateKind:             exampleGate + "repeat: 6",
 	design.AdaptiveGateKind:     exampleGate + "repeat: 7, budget: 1h",
-	design.CapacityKind:         exampleStores + "require: [" + ExampleTarget + "], workloads: [{workload: creates.yaml, params: {ops: [10, 20, 40]}, raise: ops}]",
+	design.CapacityKind:         exampleStores + "require: [" + ExampleTarget + "], workloads: [" + raisedWorkload + "]",
 	design.SizingKind:           exampleStores + "require: [" + ExampleTarget + "], sizing: [1, 2], workloads: [paced.yaml]",
 }
 
+// ExampleDir returns a directory with example.yaml, a small experiment of the given kind, and its workloads.
 func ExampleDir(t *testing.T, k *design.Kind) GateDir {
 	g := NewGateDir(t, map[string]string{"example.yaml": "{" + kindExamples[k] + "}"})
 	testenv.Must(t, os.CopyFS(g.Dir, os.DirFS(testenv.Fixture("kinds"))))
@@ -59,8 +63,8 @@ func decodeOutput[T any](s *Process) (document T) {
 	return document
 }
 
-// conclusionOf is the part of a JSON document that states a conclusion.
-type conclusionOf struct {
+// Conclusion is the part of a JSON document that states a conclusion.
+type Conclusion struct {
 	Review    *struct{ Finding string }
 	Verdict   *verdict.Verdict
 	Workloads []struct {
@@ -72,7 +76,8 @@ type conclusionOf struct {
 	}
 }
 
-func (c conclusionOf) Headlines() (all []string) {
+// Headlines returns the headline of the verdict, or else that of each workload.
+func (c Conclusion) Headlines() (all []string) {
 	if c.Verdict != nil {
 		return []string{c.Verdict.Headline}
 	}
@@ -82,18 +87,21 @@ func (c conclusionOf) Headlines() (all []string) {
 	return all
 }
 
-func (g GateDir) Reported(args ...string) conclusionOf {
+// Reported runs `report` or `compare` with --json, and returns its conclusion.
+func (g GateDir) Reported(args ...string) Conclusion {
 	s := g.Ended(append(args, "--json")...)
 	if args[0] == "compare" {
-		return decodeOutput[struct{ Compared conclusionOf }](s).Compared
+		return decodeOutput[struct{ Compared Conclusion }](s).Compared
 	}
-	return decodeOutput[conclusionOf](s)
+	return decodeOutput[Conclusion](s)
 }
 
+// Listed returns the first experiment that `experiments` lists.
 func (g GateDir) Listed() listing.Listed {
 	return decodeOutput[listing.Listing](g.Ended("experiments", "--json")).Experiments[0]
 }
 
+// ExperimentPage returns the web UI's page of experiment 1, with its HTML entities decoded.
 func (g GateDir) ExperimentPage() string {
 	return html.UnescapeString(PageAt(g.T, strings.TrimSuffix(Served(g.T, g.Path("a.db")), "/")+"/experiments/1"))
 }

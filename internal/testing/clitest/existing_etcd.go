@@ -7,21 +7,16 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"regexp"
 	"strings"
 	"testing"
 	"time"
 
-	"github.com/go-zookeeper/zk"
 	clientv3 "go.etcd.io/etcd/client/v3"
 	"go.uber.org/zap"
-	"golang.org/x/sync/errgroup"
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/driver/drivertest"
-	"github.com/benchctl/benchctl/internal/cli/cmdenv"
 	"github.com/benchctl/benchctl/internal/deploy/host"
-	"github.com/benchctl/benchctl/internal/loadgen/quota"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/plugins/etcd"
 )
@@ -34,23 +29,25 @@ type UsersEtcd struct {
 	Admin   *clientv3.Client
 }
 
+// StartUsersEtcd starts a cluster with a storage quota in bytes.
 func StartUsersEtcd(t *testing.T, nodes, quota int) *UsersEtcd {
 	t.Helper()
 	binary := testenv.NeedProgram(t, testenv.Etcd, "etcd")
 	testenv.WithoutRace(t)
-	servers := drivertest.Provisioned{Driver: etcd.Driver(), By: func(ctx context.Context, own driver.Provisioner, setup driver.Setup, places []driver.Place) ([]driver.Node, error) {
+	provision := func(ctx context.Context, own driver.Provisioner, setup driver.Setup, places []driver.Place) ([]driver.Node, error) {
 		nodes, err := own.Provision(ctx, setup, places)
 		for i := range nodes {
 			nodes[i].Command = append(nodes[i].Command, fmt.Sprint("--quota-backend-bytes=", quota), "--bcrypt-cost=4")
 		}
 		return nodes, err
-	}}
+	}
+	servers := drivertest.Provisioned{Driver: etcd.Driver(), By: provision}
 	members := drivertest.Deploy(t, servers, driver.Setup{Nodes: nodes, Timeout: time.Minute, Options: map[string]string{"binary": binary}}).Endpoints()
 	admin, err := clientv3.New(clientv3.Config{Endpoints: members, Logger: zap.NewNop()})
 	if err != nil {
 		t.Fatal(err)
 	}
-	t.Cleanup(func() { admin.Close() })
+	t.Cleanup(func() { _ = admin.Close() })
 	return &UsersEtcd{t, members, admin}
 }
 
@@ -93,6 +90,7 @@ http {
 	})
 }
 
+// File writes a temporary file, and returns its path.
 func (e *UsersEtcd) File(name, text string) string {
 	e.T.Helper()
 	path := filepath.Join(e.T.TempDir(), name)
@@ -104,16 +102,19 @@ func (e *UsersEtcd) File(name, text string) string {
 
 // Workload returns a workload file with one phase.
 func (e *UsersEtcd) Workload(valueSize int, phase string) string {
-	return e.File("fill.yaml", fmt.Sprintf("name: fill\nversion: 1\nsummary: test\nsource: test\nkeys: {space: thread}\nvalues: {size: %d}\nphases:\n  - {name: load, %s}\n", valueSize, phase))
+	const text = "name: fill\nversion: 1\nsummary: test\nsource: test\nkeys: {space: thread}\nvalues: {size: %d}\nphases:\n  - {name: load, %s}\n"
+	return e.File("fill.yaml", fmt.Sprintf(text, valueSize, phase))
 }
 
 // Prepare returns a run that has not started.
 func (e *UsersEtcd) Prepare(endpoint string, args ...string) *Process {
 	e.T.Helper()
 	dir := e.T.TempDir()
-	return Prepared(e.T, dir, nil, filepath.Join(dir, "a.db"), append([]string{"run", "--store", "etcd", "--endpoints", endpoint, "--timeout", "1m"}, args...)...)
+	command := []string{"run", "--store", "etcd", "--endpoints", endpoint, "--timeout", "1m"}
+	return Prepared(e.T, dir, nil, filepath.Join(dir, "a.db"), append(command, args...)...)
 }
 
+// Run runs an experiment against an endpoint, and checks its exit code.
 func (e *UsersEtcd) Run(want int, endpoint string, args ...string) *Process {
 	e.T.Helper()
 	s := e.Prepare(endpoint, args...)
@@ -141,78 +142,10 @@ func (e *UsersEtcd) State() (state struct{ Revision, Keys, Leases, Alarms int })
 	return state
 }
 
+// ExpectUnharmed checks that the cluster has no keys, leases or alarms.
 func (e *UsersEtcd) ExpectUnharmed() {
 	e.T.Helper()
 	if s := e.State(); s.Keys+s.Leases+s.Alarms > 0 {
 		e.T.Errorf("left behind: %+v", s)
 	}
 }
-
-func (s *Process) ExpectWarning(code string, want bool) {
-	s.T.Helper()
-	if s.Is("exists (select 1 from runs, json_each(warning_details) where value ->> 'code' = '"+code+"')") != want {
-		s.T.Errorf("want the warning %s: %v; got\n%s", code, want, s.Ask("select warnings from runs"))
-	}
-}
-
-// Shell executes a command, with the server's process ID in place of PID.
-func (c *OwnCluster) Shell(command string) string {
-	c.T.Helper()
-	output, err := exec.CommandContext(c.T.Context(), "sh", "-c", strings.ReplaceAll(command, "PID", fmt.Sprint(c.PID))).Output()
-	testenv.Must(c.T, err)
-	return strings.TrimSpace(string(output))
-}
-
-// FillHeap writes other clients' data. The values shrink, so that the server's copies of its last 500
-// writes always fit into the space that remains to be filled.
-func (c *OwnCluster) FillHeap(bytes int) {
-	client, _, err := zk.Connect([]string{c.Address}, time.Minute, zk.WithLogger(SilentLogger{}))
-	testenv.Must(c.T, err)
-	defer client.Close()
-	var writes errgroup.Group
-	writes.SetLimit(64)
-	for bytes > 0 {
-		value := make([]byte, bytes/1200+500)
-		bytes -= len(value)
-		writes.Go(func() error {
-			_, err := client.Create("/data", value, zk.FlagSequence, zk.WorldACL(zk.PermAll))
-			return err
-		})
-	}
-	testenv.Must(c.T, writes.Wait())
-}
-
-var LookupCommand = regexp.MustCompile("([a-z-]+) is the output of `([^`]+)`")
-
-// FollowAdvice executes the commands in a message, and returns the value for --storage-limit.
-func (c *OwnCluster) FollowAdvice(message string) (statement string, sizes map[string]int64) {
-	var pairs []string
-	for _, lookup := range LookupCommand.FindAllStringSubmatch(message, -1) {
-		size := c.Shell(lookup[2])
-		if lookup[1] == "memory-limit" && size == "" { // the server has the machine's memory
-			size = "2g"
-		}
-		pairs = append(pairs, lookup[1]+"="+size)
-	}
-	statement = strings.Join(pairs, ",")
-	sizes, err := quota.ParseNamed(statement)
-	testenv.Must(c.T, err)
-	return statement, sizes
-}
-
-// FillBudget runs the largest fill that benchctl accepts, and returns its size in MB, or 0.
-func (c *OwnCluster) FillBudget(statement string) int {
-	for megabytes := 16; megabytes > 0; megabytes = megabytes * 2 / 3 {
-		const command = "run data-size --threads 4 --timeout 1m --option zookeeper.session-timeout=40s --param value-size=1kB --param size=%dMB --storage-limit %s" + Briefly
-		s := c.Begin(strings.Fields(fmt.Sprintf(command, megabytes, statement))...)
-		if s.Wait() != cmdenv.ExitUsage {
-			s.ExpectResult()
-			return megabytes
-		}
-		ExpectMentions(c.T, s.Stderr.String(), "of storage")
-	}
-	return 0
-}
-
-// AmpleStorage raises the budget of every store.
-const AmpleStorage = "quota-backend-bytes=2.5g,heap=4.25g,used-heap=0,memory-limit=8g,max_file_store=2.5g,used-max_file_store=0,unused-memory=2g,unused-disk=2g"

@@ -17,6 +17,7 @@ import (
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
+// ExpectMentions checks that a text contains each of the words.
 func ExpectMentions(t *testing.T, text string, words ...string) {
 	t.Helper()
 	for _, word := range words {
@@ -26,6 +27,7 @@ func ExpectMentions(t *testing.T, text string, words ...string) {
 	}
 }
 
+// ExitsWith runs benchctl on a new archive, checks its exit code, and checks for leftovers.
 func ExitsWith(t *testing.T, want int, args string) *Process {
 	t.Helper()
 	s := Start(t, filepath.Join(t.TempDir(), "a.db"), strings.Fields(args)...)
@@ -43,17 +45,18 @@ func ScreenOf(t *testing.T, file string, args ...string) string {
 func HelpOf(t *testing.T, args ...string) string {
 	t.Helper()
 	var out, failure strings.Builder
-	if code := cli.Run(t.Context(), cmdenv.Environment{Args: append([]string{}, args...), Stdout: &out, Stderr: &failure, Getenv: func(string) string { return "" }}); code != cmdenv.ExitDone {
+	env := cmdenv.Environment{Args: append([]string{}, args...), Stdout: &out, Stderr: &failure, Getenv: func(string) string { return "" }}
+	if code := cli.Run(t.Context(), env); code != cmdenv.ExitDone {
 		t.Fatalf("%v: exit code %d:\n%s", args, code, &failure)
 	}
 	return out.String()
 }
 
 // ExpectFits checks that a command's output has at most 80 columns and the given number of lines.
-func ExpectFits(t *testing.T, command, output string, maximum int) {
+func ExpectFits(t *testing.T, command, output string, maxLines int) {
 	t.Helper()
-	if lines := strings.Count(output, "\n"); lines > maximum {
-		t.Errorf("%s: %d lines, want at most %d:\n%s", command, lines, maximum, output)
+	if lines := strings.Count(output, "\n"); lines > maxLines {
+		t.Errorf("%s: %d lines, want at most %d:\n%s", command, lines, maxLines, output)
 	}
 	for line := range strings.SplitSeq(output, "\n") {
 		unbreakable := strings.HasPrefix(line, "    '") // one quoted argument of a command
@@ -81,6 +84,7 @@ func (s Shell) MustOnTerminal(t *testing.T, line string) string {
 	return stdout
 }
 
+// TextsOfChart returns the texts of an SVG file.
 func TextsOfChart(t *testing.T, file string) (texts []string) {
 	t.Helper()
 	svg, err := os.ReadFile(file)
@@ -118,7 +122,7 @@ func ExpectShortAnswer(t *testing.T, archive, experiment string) bool {
 		firstLine, _, _ = strings.Cut(answer, "\n")
 	}
 	if conditionsLine.MatchString(firstLine) { // the finding follows, and pages begin with it
-		var document conclusionOf
+		var document Conclusion
 		testenv.Must(t, json.Unmarshal([]byte(report("--json")), &document))
 		firstLine = strings.Join(document.Workloads[0].Summary.Sentences, " ")
 	}

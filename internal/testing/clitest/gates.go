@@ -2,9 +2,7 @@ package clitest
 
 import (
 	"fmt"
-	"io"
 	"maps"
-	"net/http"
 	"os"
 	"path/filepath"
 	"slices"
@@ -18,6 +16,7 @@ import (
 // Columns holds the values in which imported rows differ from those of the baseline.
 type Columns map[string]string
 
+// With returns a copy in which `more` adds or replaces values.
 func (c Columns) With(more Columns) Columns {
 	all := Columns{}
 	maps.Copy(all, c)
@@ -32,11 +31,13 @@ type GatedBuilds struct {
 	days              int
 }
 
+// NewGatedBuilds chooses temporary paths for the archive and the baseline.
 func NewGatedBuilds(t *testing.T) *GatedBuilds {
 	dir := t.TempDir()
 	return &GatedBuilds{T: t, Archive: filepath.Join(dir, "new.db"), Baseline: filepath.Join(dir, "release.db")}
 }
 
+// Measure imports the next day's experiment into the archive `file`. Each setup has a throughput of about `rate`.
 func (b *GatedBuilds) Measure(file string, rate, repeats int, setups ...Columns) {
 	b.days++
 	usual := Columns{
@@ -58,10 +59,13 @@ func (b *GatedBuilds) Measure(file string, rate, repeats int, setups ...Columns)
 	ExpectExit(b.T, cmdenv.ExitDone, file, "import", file+".csv")
 }
 
+// BackUp copies the archive to the baseline.
 func (b *GatedBuilds) BackUp() {
 	ExpectExit(b.T, cmdenv.ExitDone, b.Archive, "archive", "backup", b.Baseline)
 }
 
+// ExpectGate runs a gate on throughput, checks its exit code, and returns its output. `sides` holds the
+// arguments that choose the sides. If it is just "--baseline", the baseline's path is added.
 func (b *GatedBuilds) ExpectGate(sides string, want int) string {
 	b.T.Helper()
 	args := strings.Fields("compare --accept durability,held-by,reads --fail-on throughput<-10% " + sides)
@@ -77,6 +81,7 @@ type GateDir struct {
 	Dir string
 }
 
+// NewGateDir returns a temporary directory with the files, which are given by name.
 func NewGateDir(t *testing.T, files map[string]string) GateDir {
 	t.Helper()
 	g := GateDir{t, t.TempDir()}
@@ -86,8 +91,10 @@ func NewGateDir(t *testing.T, files map[string]string) GateDir {
 	return g
 }
 
+// Path returns the path of a file in the directory.
 func (g GateDir) Path(name string) string { return filepath.Join(g.Dir, name) }
 
+// Write writes an executable file in the directory.
 func (g GateDir) Write(name, text string) {
 	g.T.Helper()
 	if err := os.WriteFile(g.Path(name), []byte(text), 0o700); err != nil {
@@ -95,6 +102,7 @@ func (g GateDir) Write(name, text string) {
 	}
 }
 
+// Read returns the content of a file in the directory.
 func (g GateDir) Read(name string) string {
 	g.T.Helper()
 	text, err := os.ReadFile(g.Path(name))
@@ -118,18 +126,4 @@ func (g GateDir) Benchctl(code int, args ...string) string {
 		g.T.Errorf("%v: exit code %d, want %d:\n%s\n%s", args, got, code, &s.Stdout, &s.Stderr)
 	}
 	return s.Stdout.String()
-}
-
-func PageAt(t *testing.T, address string) string {
-	t.Helper()
-	response, err := http.Get(address)
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer response.Body.Close()
-	body, err := io.ReadAll(response.Body)
-	if err != nil || response.StatusCode != http.StatusOK {
-		t.Fatalf("%s: %s, %v:\n%s", address, response.Status, err, body)
-	}
-	return string(body)
 }

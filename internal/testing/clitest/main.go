@@ -1,26 +1,31 @@
+// Package clitest is the harness of the end-to-end tests in internal/e2e. It installs benchctl and its plugins,
+// runs commands and scripts, starts servers, and provides archives and modelled stores. A package that uses
+// it must call [Main] from its TestMain.
 package clitest
 
 import (
-	"errors"
+	"context"
 	"flag"
 	"fmt"
+	"net"
 	"os"
 	"os/signal"
-	"strings"
+	"path/filepath"
+	"slices"
+	"strconv"
 	"syscall"
 	"testing"
 
-	_ "github.com/mattn/go-sqlite3"
+	_ "github.com/mattn/go-sqlite3" // lets tests open an archive without benchctl
 	"github.com/rogpeppe/go-internal/testscript"
 
+	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/driver/drivertest"
 	"github.com/benchctl/benchctl/core/plugin"
-	"github.com/benchctl/benchctl/internal/deploy/emulate/cgroup"
 	"github.com/benchctl/benchctl/internal/deploy/emulate/network"
 	"github.com/benchctl/benchctl/internal/deploy/host/agent"
 	"github.com/benchctl/benchctl/internal/deploy/hostcheck"
 	"github.com/benchctl/benchctl/internal/loadgen/foreign"
-	"github.com/benchctl/benchctl/internal/model/hardware"
 	"github.com/benchctl/benchctl/internal/testing/advicetest"
 	"github.com/benchctl/benchctl/internal/testing/buggystore"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
@@ -32,10 +37,13 @@ import (
 	"github.com/benchctl/benchctl/plugins/nats"
 	"github.com/benchctl/benchctl/plugins/postgres"
 	"github.com/benchctl/benchctl/plugins/raftembed"
+	"github.com/benchctl/benchctl/plugins/raftembed/raftembedtest"
 	"github.com/benchctl/benchctl/plugins/redis"
 	"github.com/benchctl/benchctl/plugins/zookeeper"
 )
 
+// Main runs the tests with benchctl and the plugins on the PATH. If the test binary was started under the name
+// of one of these programs, it acts as that program instead.
 func Main(m *testing.M) {
 	network.Main()
 	fixCalendar()
@@ -87,39 +95,17 @@ func Main(m *testing.M) {
 
 		"benchctl-plugin-misbehaving": teststores.ServeMisbehaving,
 		"benchctl-plugin-indiscreet":  func() { plugin.Serve(teststores.NewIndiscreet("indiscreet")) },
-		"benchctl-plugin-talkative":   func() { plugin.Serve(teststores.Talkative{teststores.NewIndiscreet("talkative")}) },
+		"benchctl-plugin-talkative":   func() { plugin.Serve(teststores.Talkative{Indiscreet: teststores.NewIndiscreet("talkative")}) },
 
 		BareLoopCommand: runBareLoopCommand,
 	})
-}
-
-// NeedCgroups skips a test unless it can limit the CPU and memory of nodes.
-func NeedCgroups(t testing.TB) {
-	t.Helper()
-	testenv.Need(t, testenv.Root, func() error { return cgroup.Check(hardware.ParseNodeLimits("0.5", "64MiB")) })
-}
-
-func NeedSeccomp(t testing.TB) {
-	t.Helper()
-	testenv.Need(t, testenv.Seccomp, func() error {
-		actions, err := os.ReadFile("/proc/sys/kernel/seccomp/actions_avail")
-		if err == nil && !strings.Contains(string(actions), "user_notif") {
-			err = errors.New("the kernel has no seccomp listeners")
-		}
-		return err
-	})
-}
-
-func NeedNamespaces(t testing.TB) {
-	t.Helper()
-	testenv.Need(t, testenv.Namespaces, func() error { return network.Check(t.Context(), "") })
 }
 
 // suite runs all tests and then removes the binaries that they built.
 type suite struct{ *testing.M }
 
 func (s suite) Run() int {
-	defer func() { os.RemoveAll(bin) }()
+	defer func() { _ = os.RemoveAll(bin) }()
 	for _, s := range []os.Signal{os.Interrupt, syscall.SIGHUP} {
 		if signal.Ignored(s) { // as under nohup or &; child processes would inherit the ignored signal
 			signal.Notify(make(chan os.Signal, 1), s)
@@ -132,4 +118,40 @@ func (s suite) Run() int {
 	}
 	_ = os.Setenv("COLUMNS", unwrappedColumns) // the name and the value are valid
 	return s.M.Run()
+}
+
+// onTakenPorts wraps a driver so that one of a node's ports is already in use. With
+// TAKE_PORT=early, the port is taken before the nodes start. With TAKE_PORT=late, it is
+// taken later, so that the server itself fails to bind. Without the variable, the driver
+// is unchanged.
+func onTakenPorts(d driver.Driver) driver.Driver {
+	when := os.Getenv("TAKE_PORT")
+	if when == "" {
+		return d
+	}
+	provision := func(ctx context.Context, own driver.Provisioner, setup driver.Setup, places []driver.Place) ([]driver.Node, error) {
+		port := 0 // any free port
+		if when == "early" {
+			port = places[0].Ports[0]
+		}
+		listener, err := net.Listen("tcp", net.JoinHostPort("127.0.0.1", strconv.Itoa(port)))
+		if err != nil {
+			return nil, err
+		}
+		places = slices.Clone(places)
+		places[0].Ports = slices.Clone(places[0].Ports)
+		places[0].Ports[0] = listener.Addr().(*net.TCPAddr).Port
+		return own.Provision(ctx, setup, places)
+	}
+	return drivertest.Provisioned{Driver: d, By: provision}
+}
+
+// serveBuggyRaftembed serves a raftembed plugin whose deposed leader still answers reads,
+// if the test binary was started as that plugin.
+func serveBuggyRaftembed() {
+	if filepath.Base(os.Args[0]) == "benchctl-plugin-raftembed" {
+		raftembedtest.AnswerWhenDeposed()
+		plugin.Serve(raftembed.Driver())
+		os.Exit(0)
+	}
 }

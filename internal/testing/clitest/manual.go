@@ -8,7 +8,9 @@ import (
 )
 
 const (
-	ImagesDir    = "docs/images"
+	// ImagesDir has the images of the manual.
+	ImagesDir = "docs/images"
+	// UpdateImages is the command that draws them again.
 	UpdateImages = "UPDATE=1 go test -run 'TestImagesAreFresh|FirstSlide|Screenshot' ./internal/e2e/..."
 	// FirstSlideImage is drawn by `benchctl report`.
 	FirstSlideImage = "review.svg"
@@ -20,6 +22,7 @@ const (
 	MainOfTwoStores = "store:etcd,zookeeper nodes:3 threads:16 fsync:0s"
 )
 
+// DocPage returns the text of a page, whose path is relative to docs.
 func DocPage(t *testing.T, path string) string {
 	t.Helper()
 	text, err := os.ReadFile(testenv.Path("docs/" + path))

@@ -16,7 +16,7 @@ import (
 func Measured(b *testing.B, name string, args ...string) time.Duration {
 	b.Helper()
 	var took, used []time.Duration
-	var maximum int64
+	var maxRSS int64
 	for b.Loop() {
 		cmd := exec.Command(name, args...)
 		var said strings.Builder
@@ -27,7 +27,7 @@ func Measured(b *testing.B, name string, args ...string) time.Duration {
 		}
 		took = append(took, time.Since(began))
 		used = append(used, cmd.ProcessState.UserTime()+cmd.ProcessState.SystemTime())
-		maximum = max(maximum, MaxRSS(cmd.ProcessState))
+		maxRSS = max(maxRSS, MaxRSS(cmd.ProcessState))
 	}
 	slices.Sort(took)
 	slices.Sort(used)
@@ -35,7 +35,7 @@ func Measured(b *testing.B, name string, args ...string) time.Duration {
 	b.ReportMetric(0, "ns/op")
 	b.ReportMetric(float64(median.Microseconds())/1e3, "ms")
 	b.ReportMetric(float64(used[len(used)/2].Microseconds())/1e3, "cpu-ms")
-	b.ReportMetric(float64(maximum)/(1<<20), "MiB")
+	b.ReportMetric(float64(maxRSS)/(1<<20), "MiB")
 	return median
 }
 
@@ -48,9 +48,8 @@ func MaxRSS(ended *os.ProcessState) int64 {
 	return int64(usage.Maxrss) << 10 //nolint:unconvert // kilobytes; of 32 bits on some systems
 }
 
-// These benchmarks compare the load generator with peer tools on the same cluster: etcd's
-// benchmark command, go-ycsb and a bare go-zookeeper loop. Each iteration measures one
-// pair, benchctl and the peer.
+// The peer tools and the settings of the benchmarks in internal/e2e/benchmarks, which compare the load
+// generator with etcd's benchmark command, go-ycsb and a bare go-zookeeper loop.
 const (
 	EtcdBenchmark = "go.etcd.io/etcd/v3/tools/benchmark@v3.6.8"
 	Ycsb          = "github.com/pingcap/go-ycsb/cmd/go-ycsb@v1.0.3"
@@ -64,11 +63,4 @@ type Rate struct {
 	Ops float64 // per second
 	CPU float64 // the load generator's CPU seconds per operation; 0 if no whole second was sampled
 	P99 float64 // in seconds; 0 if it is not compared
-}
-
-func WriteFile(b testing.TB, name, text string) {
-	b.Helper()
-	if err := os.WriteFile(name, []byte(text), 0o600); err != nil {
-		b.Fatal(err)
-	}
 }

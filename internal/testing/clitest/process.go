@@ -10,13 +10,16 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
+	"slices"
 	"strconv"
 	"strings"
+	"syscall"
 	"testing"
 	"time"
 )
 
-// Process is a running benchctl process.
+// Process is a benchctl process, with its archive and its output.
 type Process struct {
 	T         *testing.T
 	Cmd       *exec.Cmd
@@ -33,7 +36,7 @@ func Start(t *testing.T, archive string, args ...string) *Process {
 	return StartIn(t, "", nil, archive, args...)
 }
 
-// StartIn is like start, with a working directory and extra environment variables.
+// StartIn is like [Start], with a working directory and extra environment variables.
 func StartIn(t *testing.T, dir string, env []string, archive string, args ...string) *Process {
 	t.Helper()
 	s := Prepared(t, dir, env, archive, args...)
@@ -41,7 +44,7 @@ func StartIn(t *testing.T, dir string, env []string, archive string, args ...str
 	return s
 }
 
-// Prepared is like StartIn, but does not start the process.
+// Prepared is like [StartIn], but does not start the process.
 func Prepared(t *testing.T, dir string, env []string, archive string, args ...string) *Process {
 	t.Helper()
 	s := &Process{T: t, Bin: Installed(t), Temporary: t.TempDir(), Archive: archive}
@@ -52,6 +55,7 @@ func Prepared(t *testing.T, dir string, env []string, archive string, args ...st
 	return s
 }
 
+// Begin starts a prepared process, which is killed when the test ends.
 func (s *Process) Begin() {
 	s.T.Helper()
 	if err := s.Cmd.Start(); err != nil {
@@ -71,6 +75,7 @@ func (s *Process) Wait() int {
 	return s.WaitWithin(5 * time.Minute)
 }
 
+// WaitWithin returns the exit code. It ends the test if the process outlasts the time limit.
 func (s *Process) WaitWithin(timeLimit time.Duration) int {
 	s.T.Helper()
 	done := make(chan error, 1)
@@ -146,6 +151,7 @@ func (s *Process) Measuring() {
 	})
 }
 
+// Verify checks that `archive verify` accepts the archive.
 func (s *Process) Verify() {
 	s.T.Helper()
 	out, err := exec.CommandContext(context.Background(), filepath.Join(s.Bin, "benchctl"), "archive", "verify", "--archive", s.Archive).CombinedOutput()
@@ -174,6 +180,7 @@ func Accepts(address string) bool {
 	return err == nil && connection.Close() == nil
 }
 
+// Integer parses a decimal integer, which may have spaces around it.
 func Integer(t *testing.T, text string) int64 {
 	t.Helper()
 	n, err := strconv.ParseInt(strings.TrimSpace(text), 10, 64)
@@ -194,4 +201,68 @@ func (s *Process) Rows(query string) (rows [][]int64) {
 		rows = append(rows, row)
 	}
 	return rows
+}
+
+// Ends waits for benchctl to exit with one of the given codes, and checks for leftovers.
+func (s *Process) Ends(how string, codes ...int) {
+	s.T.Helper()
+	if code := s.Wait(); !slices.Contains(codes, code) {
+		s.T.Errorf("%s: exit code %d, want %v:\n%s", how, code, codes, s.Stderr.String())
+	}
+	if left := Remains(s.Temporary); left != "" {
+		s.T.Errorf("left behind after %s: %s", how, left)
+	}
+}
+
+// Says runs benchctl on the archive. It checks the exit code, and checks that the output
+// matches the pattern.
+func (s *Process) Says(pattern string, code int, args ...string) {
+	s.T.Helper()
+	cmd := exec.Command(filepath.Join(s.Bin, "benchctl"), append(args, "--archive", s.Archive)...)
+	out, _ := cmd.CombinedOutput() // the exit code is checked below
+	if got := cmd.ProcessState.ExitCode(); got != code || !regexp.MustCompile(pattern).Match(out) {
+		s.T.Errorf("%v: exit code %d, want %d and %s:\n%s", args, got, code, pattern, out)
+	}
+}
+
+// ExpectResult checks that every run is complete, and has measured each of its phases.
+func (s *Process) ExpectResult() {
+	s.T.Helper()
+	s.Expect("select min(state = 'complete'), (select min(ops) > 0 from summaries where not warmup) from runs", "1,1")
+}
+
+// ExpectVerified checks that every kind of operation has succeeded, that every verification has
+// passed, that the archive is intact, and that no process or file is left.
+func (s *Process) ExpectVerified() {
+	s.T.Helper()
+	const failed = "select group_concat(distinct workload || ': ' || op || ' ' || errors) " +
+		"from runs join summaries on run_id = runs.id where not warmup and ops = 0"
+	if got := s.Ask(failed); got != "" {
+		s.T.Errorf("operations of which none succeeded: %s", got)
+	}
+	const unverified = "select group_concat(workload || ': ' || property || ' ' || result || ': ' || detail) " +
+		"from runs join verdicts on run_id = runs.id where result <> 'held'"
+	if got := s.Ask(unverified); got != "" {
+		s.T.Errorf("verdicts: %s", got)
+	}
+	s.ExpectSums()
+	s.Verify()
+	s.NoneLeft()
+}
+
+// Briefly holds the flags that shorten a run.
+const Briefly = " --duration 200ms --warmup 50ms"
+
+// As makes a command run as the given user.
+func As(id int, cmd *exec.Cmd) *exec.Cmd {
+	cmd.SysProcAttr = &syscall.SysProcAttr{Credential: &syscall.Credential{Uid: uint32(id), Gid: uint32(id)}}
+	return cmd
+}
+
+// ExpectWarning checks whether any run has a warning with the code.
+func (s *Process) ExpectWarning(code string, want bool) {
+	s.T.Helper()
+	if s.Is("exists (select 1 from runs, json_each(warning_details) where value ->> 'code' = '"+code+"')") != want {
+		s.T.Errorf("want the warning %s: %v; got\n%s", code, want, s.Ask("select warnings from runs"))
+	}
 }

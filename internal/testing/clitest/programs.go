@@ -111,3 +111,6 @@ func TestPlugin(t testing.TB, store string) string {
 	testenv.Must(t, os.Link(filepath.Join(Installed(t), "benchctl"), filepath.Join(dir, "benchctl-plugin-"+store)))
 	return dir
 }
+
+// AgentImage is the image available in the cluster that .ci/kubernetes starts.
+const AgentImage = "benchctl-agent:test"

@@ -32,14 +32,16 @@ func NightsShell(t *testing.T, name string) Shell {
 func (s Shell) SteadyNights(t *testing.T, jobs int) {
 	t.Helper()
 	day := func(column, experiment string) string {
-		return fmt.Sprintf("%s = strftime('%%Y-%%m-%%dT%%H:%%M:%%fZ', '2020-01-01', ((%[2]s - 1) / %[3]d) || ' days', %[2]s || ' minutes')", column, experiment, jobs)
+		return fmt.Sprintf("%s = strftime('%%Y-%%m-%%dT%%H:%%M:%%fZ', '2020-01-01', ((%[2]s - 1) / %[3]d) || ' days', %[2]s || ' minutes')",
+			column, experiment, jobs)
 	}
 	s.Change(t, `update experiments set `+day("created_at", "id")+`;
 		update runs set `+day("started_at", "experiment")+`, `+day("ended_at", "experiment")+`,
 			environment = (select environment from runs where id = 1), warnings = '[]', warning_details = null, client_cpu_seconds = 0, client_stalls = 0;
 		update runs set store_version = (select store_version from runs where store = 'etcd' order by id limit 1) where store = 'etcd';
 		update phases set foreign_cpu_seconds = 0;
-		update summaries set throughput = 1000 + run_id % 7, throughput_per_thread = (1000 + run_id % 7) / 2.0, seconds = ops / (1000.0 + run_id % 7) where ops > 0`)
+		update summaries set throughput = 1000 + run_id % 7, throughput_per_thread = (1000 + run_id % 7) / 2.0,
+			seconds = ops / (1000.0 + run_id % 7) where ops > 0`)
 }
 
 // ExpectGate checks the status of a history gate, and returns its history.

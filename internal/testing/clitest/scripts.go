@@ -27,6 +27,7 @@ func noneLeft(ts *testscript.TestScript, _ bool, _ []string) {
 	}
 }
 
+// RunScripts runs the testscript files in the calling package's testdata directory.
 func RunScripts(t *testing.T) {
 	t.Parallel()
 	testscript.Run(t, testscript.Params{

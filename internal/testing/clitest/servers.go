@@ -2,7 +2,6 @@ package clitest
 
 import (
 	"fmt"
-	"io"
 	"math/rand/v2"
 	"net"
 	"net/http"
@@ -10,13 +9,10 @@ import (
 	"os/exec"
 	"path/filepath"
 	"strings"
-	"sync"
 	"syscall"
 	"testing"
 	"time"
 
-	"github.com/benchctl/benchctl/core/driver/drivertest"
-	"github.com/benchctl/benchctl/internal/cli/cmdenv"
 	"github.com/benchctl/benchctl/internal/deploy/host"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/plugins/consul"
@@ -39,6 +35,7 @@ type DefaultServer struct {
 
 const http2Preface = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n\x00\x00\x00\x04\x00\x00\x00\x00\x00"
 
+// The default servers of the stores.
 var (
 	DefaultEtcd      = DefaultServer{SharedStore{Driver: etcd.Driver(), Join: JoinEtcd}, etcdCommand, "GET /version HTTP/1.0\r\n\r\n", " 200 "}
 	DefaultKine      = DefaultServer{SharedStore{Driver: kine.Driver(), Join: JoinKine}, kineCommand, http2Preface, "\x04"}
@@ -48,6 +45,7 @@ var (
 	DefaultRedis     = DefaultServer{SharedStore{Driver: redis.Driver(), Join: JoinRedis}, redisCommand, "PING\r\n", "+PONG"}
 )
 
+// FreePorts reserves n ports until the test ends.
 func FreePorts(t *testing.T, n int) []int {
 	ports, err := host.This.TakePorts(t.Context(), n)
 	testenv.Must(t, err)
@@ -55,6 +53,7 @@ func FreePorts(t *testing.T, n int) []int {
 	return ports
 }
 
+// Loopback returns the address of a port on 127.0.0.1.
 func Loopback(port int) string { return fmt.Sprint("127.0.0.1:", port) }
 
 func etcdCommand(t *testing.T, dir string, extra []string) ([]string, string) {
@@ -87,11 +86,12 @@ func ZooKeeperCommand(t *testing.T, dir string, extra []string) ([]string, strin
 	testenv.Must(t, err)
 	server := &http.Server{Handler: http.NotFoundHandler(), ReadHeaderTimeout: time.Minute}
 	go func() { _ = server.Serve(admin) }()
-	t.Cleanup(func() { server.Close() })
+	t.Cleanup(func() { _ = server.Close() })
 	config = fmt.Appendf(config, "\ndataDir=%s\nclientPortAddress=%s\nclientPort=%d\nadmin.enableServer=false\n%s\n", dir, ip, port, strings.Join(extra, "\n"))
 	file := filepath.Join(dir, "zoo.cfg")
 	testenv.Must(t, os.WriteFile(file, config, 0o600))
-	return []string{"java", "-Xmx256m", QuickCompiler, "-cp", "/usr/share/java/zookeeper.jar", "org.apache.zookeeper.server.quorum.QuorumPeerMain", file}, fmt.Sprint(ip, ":", port)
+	args := []string{"java", "-Xmx256m", QuickCompiler, "-cp", "/usr/share/java/zookeeper.jar", "org.apache.zookeeper.server.quorum.QuorumPeerMain", file}
+	return args, fmt.Sprint(ip, ":", port)
 }
 
 func consulCommand(t *testing.T, dir string, _ []string) ([]string, string) {
@@ -128,108 +128,10 @@ func StartProcess(t *testing.T, dir string, args ...string) (pid int) {
 	t.Cleanup(func() {
 		_ = syscall.Kill(-cmd.Process.Pid, syscall.SIGKILL)
 		_ = cmd.Wait()
-		log.Close()
+		_ = log.Close()
 		if text, _ := os.ReadFile(log.Name()); t.Failed() {
 			t.Logf("%s said:\n%s", args[0], text[max(len(text)-1000, 0):])
 		}
 	})
 	return cmd.Process.Pid
-}
-
-// OwnCluster is a running DefaultServer.
-type OwnCluster struct {
-	DefaultServer
-	T       *testing.T
-	Address string
-	PID     int
-}
-
-// Launch starts the server without waiting for it.
-func (s DefaultServer) Launch(t *testing.T, extra ...string) *OwnCluster {
-	t.Helper()
-	drivertest.Needs(t, s.Driver)
-	testenv.Slow(t)
-	testenv.WithoutRace(t)
-	dir := t.TempDir()
-	args, address := s.Command(t, dir, extra)
-	pid := StartProcess(t, dir, args...)
-	return &OwnCluster{s, t, address, pid}
-}
-
-func (s DefaultServer) Start(t *testing.T, extra ...string) *OwnCluster {
-	t.Helper()
-	c := s.Launch(t, extra...)
-	Eventually(t, "the server is ready", func() bool { return c.Greet() == nil })
-	return c
-}
-
-// Greet opens a new connection, and checks that the server answers on it.
-func (c *OwnCluster) Greet() error {
-	conn, err := net.DialTimeout("tcp", c.Address, time.Minute)
-	if err != nil {
-		return err
-	}
-	defer conn.Close()
-	_ = conn.SetDeadline(time.Now().Add(time.Minute))
-	_, err = io.WriteString(conn, c.hello)
-	var got []byte
-	for part := make([]byte, 4096); !strings.Contains(string(got), c.answer); {
-		if err != nil {
-			return fmt.Errorf("%w after %.200q", err, got)
-		}
-		var n int
-		n, err = conn.Read(part)
-		got = append(got, part[:n]...)
-	}
-	return nil
-}
-
-// Share connects a bystander, which also keeps opening new connections until the test ends.
-func (c *OwnCluster) Share() *bystander {
-	b, done := c.Enter(c.T, []string{c.Address}), make(chan struct{})
-	var connecting sync.WaitGroup
-	connecting.Go(func() {
-		for {
-			select {
-			case <-done:
-				return
-			case <-time.After(100 * time.Millisecond):
-			}
-			if err := c.Greet(); err != nil {
-				c.T.Errorf("the bystander's new connection failed: %v", err)
-				return
-			}
-		}
-	})
-	c.T.Cleanup(func() { close(done); connecting.Wait() })
-	return b
-}
-
-// Begin starts a command on the cluster, with a new archive.
-func (c *OwnCluster) Begin(args ...string) *Process {
-	c.T.Helper()
-	return Start(c.T, filepath.Join(c.T.TempDir(), "a.db"), append(args, "--store", c.Info().Name, "--endpoints", c.Address)...)
-}
-
-// Exits runs a command on the cluster, checks its exit code, and logs its output.
-func (c *OwnCluster) Exits(want int, args ...string) *Process {
-	c.T.Helper()
-	s := c.Begin(args...)
-	if code := s.Wait(); code != want && (want != cmdenv.ExitDone || code != cmdenv.ExitThreshold) { // a busy machine may miss a target
-		c.T.Fatalf("%v: exit code %d, want %d:\n%s%s", args, code, want, &s.Stderr, &s.Stdout)
-	}
-	c.T.Logf("%v:\n%s%s", args, &s.Stderr, &s.Stdout)
-	return s
-}
-
-// Refuses checks that a run and its dry run are both rejected, with the given words.
-func (c *OwnCluster) Refuses(args string, words ...string) {
-	c.T.Helper()
-	for _, more := range []string{"", " --dry-run"} {
-		s := c.Exits(cmdenv.ExitUsage, strings.Fields("run "+args+more)...)
-		ExpectMentions(c.T, s.Stderr.String(), words...)
-		if strings.Contains(s.Stderr.String(), "--free-space") || s.Is("exists (select 1 from runs)") {
-			c.T.Errorf("%s: a run began, or the advice is unsafe:\n%s", args, &s.Stderr)
-		}
-	}
 }

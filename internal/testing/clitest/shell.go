@@ -29,6 +29,7 @@ type Shell struct {
 	Env []string
 }
 
+// Run runs a line with sh. A non-zero exit code is not an error.
 func (s Shell) Run(line string) (stdout, stderr string, code int, err error) {
 	cmd := exec.Command("sh", "-c", line)
 	cmd.Dir, cmd.Env = s.Dir, s.Env
@@ -51,7 +52,7 @@ func (s Shell) Must(t *testing.T, line string) string {
 	return stdout
 }
 
-// Change edits the archive so that its runs match the docs.
+// Change edits the archive with an SQL statement, and removes the checksums of its runs.
 func (s Shell) Change(t *testing.T, statement string) {
 	t.Helper()
 	db, err := sql.Open("sqlite3", filepath.Join(s.Dir, "benchctl.db"))
@@ -78,6 +79,7 @@ func (s Shell) Synopsis(t *testing.T, line string) {
 	}
 }
 
+// ExpectExit runs a command line, checks its exit code, and returns its standard output.
 func (s Shell) ExpectExit(t *testing.T, command string, want int) string {
 	t.Helper()
 	stdout, stderr, code, err := s.Run(command)
@@ -97,6 +99,7 @@ type TableOverTime struct {
 	}
 }
 
+// HistoryShell returns a shell in a new directory, whose archive is benchctl.db.
 func HistoryShell(t *testing.T) Shell {
 	t.Helper()
 	dir := t.TempDir()
@@ -148,6 +151,7 @@ func (s Shell) OnlyChange(t *testing.T, arguments string) *jsondoc.Change {
 	return c
 }
 
+// Unwrapped runs a benchctl command, and returns its output on one line, with single spaces.
 func (s Shell) Unwrapped(t *testing.T, command string) string {
 	t.Helper()
 	return strings.Join(strings.Fields(s.Must(t, "benchctl "+command)), " ")
@@ -183,12 +187,14 @@ type PastReport struct {
 	}
 }
 
+// PastReport returns the JSON report on a selection.
 func (s Shell) PastReport(t *testing.T, selection string) (r PastReport) {
 	t.Helper()
 	testenv.Must(t, json.Unmarshal([]byte(s.Must(t, "benchctl report --json "+selection)), &r))
 	return r
 }
 
+// Ranked returns the sides of the first workload's first ranking, in order.
 func (r PastReport) Ranked() (sides []string) {
 	for _, e := range r.Workloads[0].Summary.Ranking[0].Entries {
 		sides = append(sides, e.Side)

@@ -43,6 +43,7 @@ type ModelledMachine struct {
 	Clusters map[string]*ModelledCluster // by endpoint
 }
 
+// Launch serves the plugin of a modelled store in this process.
 func (m *ModelledMachine) Launch(store string) executor.Plugin {
 	var d driver.Driver = modelledDriver{m, store}
 	if m.Stores[store].Shared > 0 {
@@ -58,6 +59,7 @@ func (m *ModelledMachine) Launch(store string) executor.Plugin {
 	}
 }
 
+// Install makes an executor use the model instead of the real machine.
 func (m *ModelledMachine) Install(e *executor.Executor) {
 	e.Deploy = m.Deploy
 	e.Machine = func(context.Context, string) (record.Environment, error) {
@@ -71,6 +73,7 @@ func (m *ModelledMachine) Install(e *executor.Executor) {
 	e.Sample = func(context.Context, time.Time, executor.Cluster, host.Host, []int, func(record.NodeSecond)) {}
 }
 
+// Deploy returns a new modelled cluster. It starts no process.
 func (m *ModelledMachine) Deploy(ctx context.Context, d node.Deployment) (executor.Cluster, error) {
 	nodes, err := d.Provision(ctx, d.Setup, make([]driver.Place, d.Setup.Nodes))
 	if err != nil {
@@ -95,6 +98,7 @@ func (m *ModelledMachine) Deploy(ctx context.Context, d node.Deployment) (execut
 	return c, nil
 }
 
+// ModelledCluster is a deployment of a [StoreModel]. It implements [executor.Cluster].
 type ModelledCluster struct {
 	executor.Sufferer // nil: only the faults below are modelled
 
@@ -112,38 +116,58 @@ type ModelledCluster struct {
 	kills   int
 }
 
-func (c *ModelledCluster) Endpoints() []string                   { return slices.Clone(c.endpoints) }
-func (c *ModelledCluster) Names() []string                       { return slices.Clone(c.names) }
-func (*ModelledCluster) Secret() string                          { return "" }
-func (*ModelledCluster) Cgroups() []string                       { return nil }
-func (*ModelledCluster) Lost(context.Context) []string           { return nil }
-func (*ModelledCluster) Close(bool) error                        { return nil }
-func (*ModelledCluster) Logs() map[string]string                 { return nil }
+// Endpoints returns the endpoint of each node.
+func (c *ModelledCluster) Endpoints() []string { return slices.Clone(c.endpoints) }
+
+// Names returns the name of each node.
+func (c *ModelledCluster) Names() []string { return slices.Clone(c.names) }
+
+// Secret returns no secret.
+func (*ModelledCluster) Secret() string { return "" }
+
+// Cgroups returns no cgroups.
+func (*ModelledCluster) Cgroups() []string { return nil }
+
+// Lost returns no nodes, because none exits unexpectedly.
+func (*ModelledCluster) Lost(context.Context) []string { return nil }
+
+// Close does nothing.
+func (*ModelledCluster) Close(bool) error { return nil }
+
+// Logs returns no logs.
+func (*ModelledCluster) Logs() map[string]string { return nil }
+
+// AwaitNode returns immediately.
 func (*ModelledCluster) AwaitNode(context.Context, string) error { return nil }
 
+// Running returns the names of all nodes except a killed one.
 func (c *ModelledCluster) Running() []string {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	return slices.DeleteFunc(c.Names(), func(name string) bool { return name == c.killed })
 }
 
+// Leader returns the name of the leader.
 func (c *ModelledCluster) Leader(context.Context) (string, error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	return c.names[c.leader], nil
 }
 
+// KillNode marks a node as killed. If it leads, the outage after a crash begins.
 func (c *ModelledCluster) KillNode(_ context.Context, name string) error {
 	c.setKilled(name)
 	c.failOver(name, c.model.Crash)
 	return nil
 }
 
+// PauseNode begins the outage after a silent failure, if the node leads.
 func (c *ModelledCluster) PauseNode(name string) error {
 	c.failOver(name, c.model.Silence)
 	return nil
 }
 
+// StartNode restarts the killed node.
 func (c *ModelledCluster) StartNode(context.Context, string) error {
 	c.setKilled("")
 	return nil

@@ -20,7 +20,7 @@ func OpenTerminal(t *testing.T) (screen, tty *os.File) {
 	if err != nil {
 		t.Skip("no pseudo-terminals here: " + err.Error())
 	}
-	t.Cleanup(func() { screen.Close() })
+	t.Cleanup(func() { _ = screen.Close() })
 	if err := unix.IoctlSetPointerInt(int(screen.Fd()), unix.TIOCSPTLCK, 0); err != nil {
 		t.Fatal(err)
 	}
@@ -31,7 +31,7 @@ func OpenTerminal(t *testing.T) (screen, tty *os.File) {
 	if tty, err = os.OpenFile(fmt.Sprintf("/dev/pts/%d", number), os.O_RDWR|unix.O_NOCTTY, 0); err != nil {
 		t.Fatal(err)
 	}
-	t.Cleanup(func() { tty.Close() })
+	t.Cleanup(func() { _ = tty.Close() })
 	return screen, tty
 }
 

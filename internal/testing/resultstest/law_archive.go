@@ -29,6 +29,7 @@ type Trial struct {
 // Flaw is a reason not to trust a run.
 type Flaw string
 
+// The flaws that a run can have.
 const (
 	GeneratorLimit Flaw = "generator limit"
 	BusyMachine    Flaw = "busy machine"
@@ -53,6 +54,7 @@ type LawArchive struct {
 	verified map[int64]record.Result
 }
 
+// NewLawArchive returns an empty archive, whose runs will measure the metric on the store.
 func NewLawArchive(t *testing.T, m metric.Metric, store string) *LawArchive {
 	template := comparisontest.Measured(t, []comparisontest.Record{{Store: store, Nodes: 3, Threads: 1, Connections: 1}}).Runs[0]
 	return &LawArchive{Metric: m, Store: store, Template: template, offered: map[int64]map[string]record.Offered{}, verified: map[int64]record.Result{}}
@@ -123,6 +125,7 @@ func (a *LawArchive) Add(experiment int64, position, repeat int, setup string, t
 	a.Archived = append(a.Archived, account)
 }
 
+// Recorded returns a trial's value of the archive's metric, if that is recorded for a whole phase.
 func (a *LawArchive) Recorded(tr Trial) float64 {
 	switch {
 	case a.Metric.Better == metric.Higher:
@@ -163,35 +166,43 @@ func collect[T any](a *LawArchive, ids []int64, part func(record.Account) []T) (
 	return all, nil
 }
 
+// Accounts returns the details of the runs with the ids, or of all runs.
 func (a *LawArchive) Accounts(_ context.Context, ids ...int64) ([]record.Account, error) {
 	return collect(a, ids, func(r record.Account) []record.Account { return []record.Account{r} })
 }
 
+// Compared returns the runs with the ids, or all runs.
 func (a *LawArchive) Compared(_ context.Context, ids ...int64) ([]record.Run, error) {
 	return collect(a, ids, func(r record.Account) []record.Run { return []record.Run{r.Run} })
 }
 
+// RunsOf returns the runs of an experiment.
 func (a *LawArchive) RunsOf(ctx context.Context, experiment int64) ([]record.Run, error) {
 	runs, err := a.Compared(ctx)
 	return slices.DeleteFunc(runs, func(r record.Run) bool { return r.Experiment != experiment }), err
 }
 
+// Figures returns the summaries of the runs.
 func (a *LawArchive) Figures(_ context.Context, _ bool, ids ...int64) ([]record.Summary, error) {
 	return collect(a, ids, func(r record.Account) []record.Summary { return r.Summaries })
 }
 
+// Faults returns the faults of the runs.
 func (a *LawArchive) Faults(_ context.Context, ids ...int64) ([]record.Fault, error) {
 	return collect(a, ids, func(r record.Account) []record.Fault { return r.Faults })
 }
 
+// Phases returns the phases of the runs.
 func (a *LawArchive) Phases(_ context.Context, ids ...int64) ([]record.Phase, error) {
 	return collect(a, ids, func(r record.Account) []record.Phase { return r.Phases })
 }
 
+// PhaseValues returns the values that the runs recorded for whole phases.
 func (a *LawArchive) PhaseValues(_ context.Context, ids ...int64) ([]record.PhaseValue, error) {
 	return collect(a, ids, func(r record.Account) []record.PhaseValue { return r.PhaseValues })
 }
 
+// Designs returns the design of experiment 1, if the archive has a plan.
 func (a *LawArchive) Designs(ctx context.Context, _ ...int64) ([]record.Design, error) {
 	if a.Plan == nil {
 		return nil, nil
@@ -204,22 +215,28 @@ func (a *LawArchive) Designs(ctx context.Context, _ ...int64) ([]record.Design, 
 	return []record.Design{d}, err
 }
 
+// Workloads returns the only workload, which suits the archive's metric.
 func (a *LawArchive) Workloads(context.Context) ([]record.Workload, error) {
 	return []record.Workload{{Name: "w", Version: 1, SHA256: "w", Source: a.source()}}, nil
 }
 
+// Verified returns a violation for each run that lost data.
 func (a *LawArchive) Verified(context.Context, ...int64) (map[int64]record.Result, error) {
 	return a.verified, nil
 }
 
+// Offered returns the rates that searches found, by run and phase.
 func (a *LawArchive) Offered(context.Context, ...int64) (map[int64]map[string]record.Offered, error) {
 	return a.offered, nil
 }
 
+// Costs returns the resource usage of all runs.
 func (a *LawArchive) Costs(context.Context, ...int64) ([]record.Cost, error) { return a.costs, nil }
 
+// Failures returns no failures.
 func (*LawArchive) Failures(context.Context, ...int64) ([]record.Failure, error) { return nil, nil }
 
+// Environments returns no environments.
 func (*LawArchive) Environments(context.Context, ...int64) ([]record.Environment, error) {
 	return nil, nil
 }

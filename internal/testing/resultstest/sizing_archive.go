@@ -19,6 +19,7 @@ import (
 	"github.com/benchctl/benchctl/internal/workload/ramp"
 )
 
+// SizingMultiples holds the multiples of the stated load that a modelled sizing plans.
 var SizingMultiples = []float64{0.25, 0.5, 1, 2, 4}
 
 const sizingRepeats = 3
@@ -38,14 +39,17 @@ type ModelledStore struct {
 	FirstFlaw  Flaw // of its first run
 }
 
+// SizingArchive is an archive in memory for the runs of a sizing experiment.
 type SizingArchive struct{ *LawArchive }
 
+// Workloads returns the only workload, which writes at a fixed rate.
 func (SizingArchive) Workloads(context.Context) ([]record.Workload, error) {
 	const source = `{name: w, version: 1, summary: s, source: s, keys: {space: shared, count: 10}, values: {size: 10}, phases: [
   {name: fill, warmup: true, mix: {create: 1}, fill: true}, {name: p, mix: {set: 1}, rate: 100, for: 10s}]}`
 	return []record.Workload{{Name: "w", Version: 1, SHA256: "w", Source: source}}, nil
 }
 
+// Exceeds reports whether a multiple is above a limit. A limit of 0 means none.
 func Exceeds(multiple, limit float64) bool { return limit > 0 && multiple > limit }
 
 // Execute archives one run of a store.
@@ -74,7 +78,9 @@ func (a SizingArchive) Execute(store ModelledStore, planned sizing.NeededRun) {
 			account.PhaseValues = append(account.PhaseValues, record.PhaseValue{RunID: run.ID, Phase: phase, Name: metric.CPUBusy, Value: 0.99})
 		}
 		if Exceeds(multiple, store.Backlog) {
-			warning.Add(&run, warning.RateNotReached.New(warning.Phase(phase), warning.Int("unstarted", 500), warning.Count("arrivals", 1000, "operation"), warning.Fraction(0.5)))
+			warning.Add(&run, warning.RateNotReached.New(
+				warning.Phase(phase), warning.Int("unstarted", 500), warning.Count("arrivals", 1000, "operation"), warning.Fraction(0.5),
+			))
 		}
 		if Exceeds(multiple, store.Crash) && run.LostNodes == 0 {
 			run.LostNodes = 1
@@ -141,6 +147,7 @@ func JudgePlanned(t *testing.T, from targetcheck.Source, runs []record.Account, 
 	return c
 }
 
+// NewSizingArchive returns an empty archive.
 func NewSizingArchive(t *testing.T) SizingArchive {
 	return SizingArchive{NewLawArchive(t, metric.Of("p99"), "store")}
 }

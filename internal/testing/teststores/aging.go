@@ -13,6 +13,7 @@ import (
 // after a system upgrade. A file in the home directory sets its latency.
 type aging struct{ driver.Driver }
 
+// NewAging returns a memory store whose latency is the duration in the file $HOME/delay.
 func NewAging() driver.Driver { return aging{memory.Driver()} }
 
 func (a aging) Info() driver.Info {

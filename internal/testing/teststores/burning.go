@@ -27,8 +27,10 @@ const (
 	deferredFor   = 30 * time.Millisecond
 )
 
+// BurningNodeCommand is the name under which [RunBurningNode] must be installed.
 const BurningNodeCommand = "benchctl-burning-node"
 
+// NewBurning returns a memory store whose nodes use a known CPU time for each create.
 func NewBurning() driver.Driver { return burning{memory.Driver()} }
 
 func (b burning) Info() driver.Info {
@@ -56,7 +58,8 @@ func (burning) Provision(_ context.Context, _ driver.Setup, places []driver.Plac
 			role = "leader"
 		}
 		address := place.Address(0)
-		nodes = append(nodes, driver.Node{Name: driver.NodeName(i), Endpoint: address, Command: []string{program, address, role}, Ready: driver.Probe{Address: address}})
+		command := []string{program, address, role}
+		nodes = append(nodes, driver.Node{Name: driver.NodeName(i), Endpoint: address, Command: command, Ready: driver.Probe{Address: address}})
 	}
 	return nodes, err
 }

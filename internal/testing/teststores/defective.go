@@ -28,14 +28,16 @@ const (
 	LostWrite = "lost-write"
 )
 
+// NewDefective returns a memory store whose options plant failed operations, a failed run, a lost node or a lost write.
 func NewDefective() driver.Driver { return defective{memory.Driver()} }
 
 func (d defective) Info() driver.Info {
 	info := d.Driver.Info()
 	info.Name, info.Session, info.MaxNodes = "defective", (*defectiveSession)(nil), 2
+	defects := []string{"none", FailedRun, LostNode, LostWrite}
 	info.Options = append(info.Options,
 		driver.Option{Name: "failures", Type: driver.Int, Default: "0", Help: "the percentage of creates that fail"},
-		driver.Option{Name: "defect", Type: driver.String, Default: "none", Allowed: []string{"none", FailedRun, LostNode, LostWrite}, Help: "the defect of one run"},
+		driver.Option{Name: "defect", Type: driver.String, Default: "none", Allowed: defects, Help: "the defect of one run"},
 		driver.Option{Name: "armed", Type: driver.String, Help: "a file; the run that removes it has the defect"},
 		driver.Option{Name: "binary", Type: driver.Program, Help: "a wrapper of the node; with --failures, it prints the value of that option"},
 	)
@@ -53,11 +55,13 @@ func (defective) Provision(_ context.Context, setup driver.Setup, places []drive
 	program, err := exec.LookPath(cmp.Or(setup.Option("binary"), DefectiveNodeCommand))
 	for i, place := range places {
 		address := place.Address(0)
-		nodes = append(nodes, driver.Node{Name: driver.NodeName(i), Endpoint: address, Command: []string{program, address}, Ready: driver.Probe{Address: address}})
+		command := []string{program, address}
+		nodes = append(nodes, driver.Node{Name: driver.NodeName(i), Endpoint: address, Command: command, Ready: driver.Probe{Address: address}})
 	}
 	return nodes, err
 }
 
+// DefectiveNodeCommand is the name under which [RunDefectiveNode] must be installed.
 const DefectiveNodeCommand = "benchctl-defective-node"
 
 // RunDefectiveNode accepts connections, and exits when one of them sends anything.

@@ -10,7 +10,7 @@ import (
 )
 
 // faulty is raftembed with sessions that violate one of its declared guarantees.
-// The script verification.txtar runs each variant.
+// The script internal/e2e/runs/testdata/verification.txtar runs each variant.
 type faulty struct {
 	driver.Driver
 	driver.NodeController
@@ -18,6 +18,7 @@ type faulty struct {
 	wrap func(*FaultySession)
 }
 
+// NewFaulty returns raftembed under another name. It calls wrap, such as [Lossy], to plant a bug in each session.
 func NewFaulty(name string, wrap func(*FaultySession)) driver.Driver {
 	sound := raftembed.Driver()
 	return faulty{sound, sound.(driver.NodeController), name, wrap}
@@ -69,20 +70,25 @@ type FaultySession struct {
 	watch       func(ctx context.Context, prefix []byte) (<-chan driver.WatchEvent, error)
 }
 
+// Create calls the replaceable create operation.
 func (s *FaultySession) Create(ctx context.Context, key, value []byte) error {
 	return s.create(ctx, key, value)
 }
 
+// Set calls the replaceable set operation.
 func (s *FaultySession) Set(ctx context.Context, key, value []byte) error {
 	return s.set(ctx, key, value)
 }
 
+// Get calls the replaceable get operation.
 func (s *FaultySession) Get(ctx context.Context, key []byte) ([]byte, error) { return s.get(ctx, key) }
 
+// CreateSequential calls the replaceable operation that creates a sequential key.
 func (s *FaultySession) CreateSequential(ctx context.Context, prefix, value []byte) (string, error) {
 	return s.number(ctx, prefix, value)
 }
 
+// Watch calls the replaceable watch operation.
 func (s *FaultySession) Watch(ctx context.Context, prefix []byte) (<-chan driver.WatchEvent, error) {
 	return s.watch(ctx, prefix)
 }

@@ -23,6 +23,7 @@ type Indiscreet struct {
 	name string
 }
 
+// Info declares options that can hold a password.
 func (i Indiscreet) Info() driver.Info {
 	info := i.Driver.Info()
 	info.Name, info.Session = i.name, (*indiscreetSession)(nil)
@@ -46,6 +47,7 @@ func passwords(setup driver.Setup) string {
 	return strings.Join(found, " ")
 }
 
+// Guarantees repeats the passwords in the log and in a note.
 func (i Indiscreet) Guarantees(ctx context.Context, setup driver.Setup) (driver.Guarantees, error) {
 	if err := setup.CheckExternal(i.name); err != nil {
 		return driver.Guarantees{}, err
@@ -58,6 +60,7 @@ func (i Indiscreet) Guarantees(ctx context.Context, setup driver.Setup) (driver.
 	return g, err
 }
 
+// Open writes the passwords to the file $RECEIVED. If that does not exist, it returns them in an error.
 func (i Indiscreet) Open(ctx context.Context, setup driver.Setup) (driver.Store, error) {
 	said, file := passwords(setup), os.Getenv("RECEIVED")
 	if _, err := os.Stat(file); err != nil {
@@ -94,8 +97,10 @@ func (s *indiscreetSession) Set(ctx context.Context, key, value []byte) error {
 // Talkative deploys a server that logs its password and exits.
 type Talkative struct{ Indiscreet }
 
+// Ports asks for one port.
 func (Talkative) Ports(context.Context, driver.Setup) (int, error) { return 1, nil }
 
+// Provision returns one node, which prints $PGPASSWORD, writes it to the file $RECEIVED, and exits.
 func (Talkative) Provision(_ context.Context, _ driver.Setup, places []driver.Place) ([]driver.Node, error) {
 	return []driver.Node{{
 		Name: "a", Command: []string{"/bin/sh", "-c", `echo "server got $PGPASSWORD"; printf %s "$PGPASSWORD" >"$RECEIVED"; exit 1`},
@@ -103,4 +108,5 @@ func (Talkative) Provision(_ context.Context, _ driver.Setup, places []driver.Pl
 	}}, nil
 }
 
+// NewIndiscreet returns an [Indiscreet] driver with the given name.
 func NewIndiscreet(name string) Indiscreet { return Indiscreet{memory.Driver(), name} }

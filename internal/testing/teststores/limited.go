@@ -24,6 +24,7 @@ type limited struct {
 	resumes   time.Time // when the last outage ends
 }
 
+// NewLimited returns a memory store whose options set its capacity, and its outage after a node is killed.
 func NewLimited(name string) driver.Driver {
 	return &limited{Driver: memory.Driver(), name: name, addresses: map[string]string{}, listeners: map[string]net.Listener{}}
 }
@@ -165,6 +166,7 @@ func (s *limitedSession) Set(ctx context.Context, key, value []byte) error {
 // lone is a driver that declares a limit of one node, but leaves it to benchctl to keep to that.
 type lone struct{ *limited }
 
+// NewLone is like [NewLimited], for a store that declares a limit of one node.
 func NewLone() driver.Driver { return lone{NewLimited("lone").(*limited)} }
 
 func (l lone) Info() driver.Info {

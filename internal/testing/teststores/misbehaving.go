@@ -105,6 +105,7 @@ func (misbehavingPlugin) GRPCClient(context.Context, *goplugin.GRPCBroker, *grpc
 	return nil, errors.New("a plugin is no client")
 }
 
+// ServeMisbehaving serves a plugin that exits, floods its log or violates the protocol, as its option "how" selects.
 func ServeMisbehaving() {
 	goplugin.Serve(&goplugin.ServeConfig{
 		HandshakeConfig:  goplugin.HandshakeConfig{MagicCookieKey: protocol.CookieKey, MagicCookieValue: protocol.CookieValue},

@@ -8,13 +8,14 @@ import (
 	"github.com/benchctl/benchctl/core/driver/drivertest"
 )
 
-// probeless is a driver whose nodes have no leader probe.
-type probeless struct {
+// Probeless is a driver whose nodes have no leader probe.
+type Probeless struct {
 	drivertest.Provisioned
 	driver.LeaderFinder
 }
 
-func WithoutProbes(d driver.Driver) probeless {
+// WithoutProbes removes the leader probes of a driver, which must be a [driver.LeaderFinder].
+func WithoutProbes(d driver.Driver) Probeless {
 	provision := func(ctx context.Context, own driver.Provisioner, setup driver.Setup, places []driver.Place) ([]driver.Node, error) {
 		nodes, err := own.Provision(ctx, setup, places)
 		for i := range nodes {
@@ -22,7 +23,7 @@ func WithoutProbes(d driver.Driver) probeless {
 		}
 		return nodes, err
 	}
-	return probeless{drivertest.Provisioned{Driver: d, By: provision}, d.(driver.LeaderFinder)}
+	return Probeless{drivertest.Provisioned{Driver: d, By: provision}, d.(driver.LeaderFinder)}
 }
 
 // ProbelessIfAsked removes a driver's leader probes if the variable FINDER is set. Its value says what
@@ -32,7 +33,7 @@ func ProbelessIfAsked(d driver.Driver) driver.Driver {
 	case "own":
 		return WithoutProbes(d)
 	case "wrong":
-		return probeless{WithoutProbes(d).Provisioned, wrongFinder{}}
+		return Probeless{WithoutProbes(d).Provisioned, wrongFinder{}}
 	case "none":
 		return WithoutProbes(d).Provisioned
 	}

@@ -15,6 +15,7 @@ type sized struct {
 	nodes int
 }
 
+// NewSized returns a memory store that accepts only the given number of nodes.
 func NewSized(name string, nodes int) driver.Driver { return sized{memory.Driver(), name, nodes} }
 
 func (s sized) Info() driver.Info {

@@ -20,6 +20,7 @@ type steeringDriver struct {
 	driver.NodeController
 }
 
+// NewSteering returns raftembed with [Steering] in every text that a plugin controls.
 func NewSteering() driver.Driver {
 	sound := raftembed.Driver()
 	return steeringDriver{sound, sound.(driver.NodeController)}

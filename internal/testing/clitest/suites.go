@@ -30,7 +30,7 @@ func StartFailovers(t *testing.T, flags string) *Process {
 	return Start(t, filepath.Join(t.TempDir(), "a.db"), args...)
 }
 
-// FailoversOf waits for such an experiment, and returns its candidate, which must have `count` outages.
+// FailoversOf waits for an experiment from [StartFailovers], and returns its candidate, which must have `count` outages.
 func FailoversOf(t *testing.T, s *Process, count int) *jsondoc.Candidate {
 	t.Helper()
 	s.Ends("sizing", cmdenv.ExitDone, cmdenv.ExitThreshold)
@@ -41,8 +41,10 @@ func FailoversOf(t *testing.T, s *Process, count int) *jsondoc.Candidate {
 	return result.Candidates[0]
 }
 
+// FewClients holds the flags that give a sizing experiment a light load.
 const FewClients = " --param clients=6 --param writes=10 --param reads=100"
 
+// TryComparison parses and plans `suite run compare-stores` with the arguments, but does not run it.
 func TryComparison(args string) (cli.Trial, error) {
 	return cli.TryArguments(strings.Fields("suite run compare-stores "+args), os.Getenv)
 }
@@ -94,6 +96,7 @@ func RunModelledSuite(t *testing.T, name string, stores map[string]StoreModel, f
 	return answer
 }
 
+// Read returns the content of a file of the suite's report.
 func (a ModelledAnswer) Read(t *testing.T, file string) string {
 	t.Helper()
 	content, err := os.ReadFile(filepath.Join(a.dir, file))
@@ -115,6 +118,7 @@ func (a ModelledAnswer) ExpectSlides(t *testing.T, stems ...string) {
 	}
 }
 
+// SizingOf returns the sizing in the JSON output of a process that has ended.
 func SizingOf(t *testing.T, s *Process) *jsondoc.Sizing {
 	t.Helper()
 	var document struct{ Verdict jsondoc.Verdict }
