@@ -40,24 +40,33 @@ func All() ([]*workload.Definition, error) {
 // name@version.
 func Find(ref string) (*workload.Definition, error) {
 	name, _, versioned := strings.Cut(ref, "@")
-	meant := ""
-	if shipped := names(); !slices.Contains(shipped, name) {
-		meant = usererr.DidYouMean(name, shipped)
-	} else if d, err := parse(name); err != nil || !versioned || ref == d.Ref() {
-		return d, err
-	} else if _, err := fs.Stat(files, ref+".yaml"); err == nil {
-		return parse(ref)
-	} else if ref == name+"@1" {
-		second, err := Find(name + "@2")
-		if err != nil {
-			return nil, err
-		}
-		return workload.Parse(ref+".yaml", []byte(withFixedWarmUp.Replace(string(second.Text()))))
+	shipped := names()
+	if !slices.Contains(shipped, name) {
+		return nil, notShipped(ref, usererr.DidYouMean(name, shipped))
 	}
-	return nil, fmt.Errorf("no workload %q is shipped%s: `benchctl workload list` shows those that are; a file's name ends in .yaml", ref, meant)
+	current, err := parse(name)
+	if err != nil || !versioned || ref == current.Ref() {
+		return current, err
+	}
+	if _, err := fs.Stat(files, ref+".yaml"); err == nil {
+		return parse(ref)
+	}
+	if ref != name+"@1" {
+		return nil, notShipped(ref, "")
+	}
+	second, err := Find(name + "@2") // a version 1 without a file is derived from version 2
+	if err != nil {
+		return nil, err
+	}
+	return workload.Parse(ref+".yaml", []byte(withFixedWarmUp.Replace(string(second.Text()))))
 }
 
-// Fallback returns the version that replaces a workload for stores without an operation that it has gained, or nil.
+func notShipped(ref, suggestion string) error {
+	return fmt.Errorf("no workload %q is shipped%s: `benchctl workload list` shows those that are; a file's name ends in .yaml", ref, suggestion)
+}
+
+// Fallback returns an older version of a workload, for stores that do not support an operation that version d added.
+// It returns nil if d has no fallback.
 func Fallback(d *workload.Definition) (*workload.Definition, error) {
 	older, has := fallbacks[d.Ref()]
 	if !has {

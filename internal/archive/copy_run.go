@@ -258,20 +258,21 @@ func (m *merger) copyRows(ctx context.Context, from queryer, tx *sql.Tx, tables 
 // whole checks that a copied run is complete and returns its number of samples. A corrupt
 // page can lose rows without causing a read error.
 func (m *merger) whole(ctx context.Context, tx *sql.Tx, run int64) (samples int64, err error) {
-	var said, summarised int64
-	var dropped bool
+	var inPhases, summarised int64
+	var pruned bool
 	var sealed string
 	err = tx.QueryRowContext(ctx, `
 		select (select coalesce(sum(count), 0) from chunks where run_id = ?1), (select coalesce(sum(samples), 0) from phases where run_id = ?1),
 		       (select coalesce(sum(ops + errors), 0) from summaries where run_id = ?1), pruned_at is not null, coalesce(seal, '')
-		from runs where id = ?1`, run).Scan(&samples, &said, &summarised, &dropped, &sealed)
+		from runs where id = ?1`, run).Scan(&samples, &inPhases, &summarised, &pruned, &sealed)
 	if err != nil {
 		return 0, err
 	}
-	if said > 0 && (said != summarised || said != samples && !dropped) {
-		return 0, m.theirs(unreadablef("sample counts differ: %d in the run, %d in its summaries, %d in its chunks", said, summarised, samples))
+	chunksDiffer := inPhases != samples && !pruned
+	if inPhases > 0 && (inPhases != summarised || chunksDiffer) {
+		return 0, m.theirs(unreadablef("sample counts differ: %d in the run, %d in its summaries, %d in its chunks", inPhases, summarised, samples))
 	}
-	other, err := changed(ctx, tx, run, sealed, dropped)
+	other, err := changed(ctx, tx, run, sealed, pruned)
 	var bad *unreadable
 	switch {
 	case errors.As(err, &bad):

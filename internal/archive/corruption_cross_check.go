@@ -74,7 +74,10 @@ type counted struct {
 
 // add counts a phase. It reports whether the number of samples is possible.
 func (c *counted) add(phase, samples, warmup int64) bool {
-	*c = counted{c.all + samples, c.measured + samples*(1-warmup), c.phases + 1, max(c.last, phase)}
+	c.all += samples
+	c.measured += samples * (1 - warmup) // warmup is 0 or 1
+	c.phases++
+	c.last = max(c.last, phase)
 	return samples >= 0 && c.all >= 0
 }
 

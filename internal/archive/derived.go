@@ -3,7 +3,7 @@ package archive
 import "time"
 
 // This file defines the rows of the tables leads and sizings, which copy the conclusions of experiments
-// for SQL. Package results computes them and package archive stores them. No verdict reads them.
+// for SQL. Package derivedtables computes them and package archive stores them. No verdict reads them.
 // migrations/README.md describes the columns.
 
 // DerivedExperiment is an experiment whose rows are to be written.

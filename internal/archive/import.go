@@ -141,7 +141,8 @@ func (a *Archive) Import(ctx context.Context, command string, runs []External) (
 	return ids, nil
 }
 
-// withoutKnown returns copies of the runs that are neither in an archive, which holds the given bundled results, nor earlier in the list.
+// withoutKnown returns copies of the runs that are neither in the archive nor earlier in the list.
+// `results` holds the archive's bundled published results.
 func withoutKnown(ctx context.Context, tx *sql.Tx, runs []External, results resultSet) ([]External, error) {
 	known, err := holdersOf(ctx, tx, runs)
 	return moreslices.Filter(runs, func(r External) bool {

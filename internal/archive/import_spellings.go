@@ -13,7 +13,7 @@ import (
 )
 
 // spelledOrigin holds the members that runs.origin has in addition to those of record.Origin, if the file of a run
-// had numbers that were not spelled plainly. Package importspelling explains their use.
+// had numbers that were not spelled plainly. imported/spelling.go explains their use.
 type spelledOrigin struct {
 	Spellings map[string]imported.SpellNumber `json:"spellings,omitempty"` // by parameter
 	Aliases   []string                        `json:"aliases,omitempty"`   // the run's UIDs with other spellings, or those that 0.13.0 gave to a skipped row

@@ -125,7 +125,7 @@ const underivedQuery = `
 
 // Underived returns the experiments whose rows in the tables leads and sizings are missing or outdated, or all
 // experiments, the newest first. It omits those that another process is executing. They have an internal
-// type, and are meant for package results.
+// type, and are meant for package derivedtables.
 func (a *Archive) Underived(ctx context.Context, all bool) ([]DerivedExperiment, error) {
 	_, me, err := self(ctx)
 	if err != nil {

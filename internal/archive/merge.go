@@ -194,7 +194,8 @@ func (m *merger) compare(ctx context.Context, here *index, tx *sql.Tx) (err erro
 	reread := here.readings.match(readings, func(r *reading) bool { return isImported(r.id) })
 	for _, r := range readings {
 		own, found := here.findImport(imports[r.id])
-		if found && !slices.ContainsFunc(own, func(other *reading) bool { return !r.addsTo(other) }) {
+		hasAllValues := func(other *reading) bool { return !r.addsTo(other) }
+		if found && !slices.ContainsFunc(own, hasAllValues) {
 			reread[r.id] = addsValues
 		}
 	}
@@ -302,8 +303,8 @@ func (m *merger) copyShared(ctx context.Context, here *index, tx *sql.Tx) (err e
 	return err
 }
 
-// omitExperiments marks empty imports and the experiments that are listed as not needed as present, so that they
-// are not copied without their runs.
+// omitExperiments keeps experiments from being copied without their runs, by marking them as present in `here`.
+// It omits the empty imports, and the experiments whose entry in `needed` is false.
 func (m *merger) omitExperiments(ctx context.Context, here *index, needed map[int64]bool) error {
 	empty, err := readEmptyImports(ctx, m.from.reader)
 	if err != nil && !errors.Is(m.theirs(err), ErrDamaged) { // a corrupt run is reported when it is copied
@@ -326,10 +327,10 @@ func (m *merger) omitExperiments(ctx context.Context, here *index, needed map[in
 }
 
 // bringShared copies the missing rows of a shared table, such as experiments, and returns
-// the number of rows copied. `where` restricts the source's rows. `tell` returns a pointer to
+// the number of rows copied. `where` restricts the source's rows. `idAndKey` returns a pointer to
 // a row's id, and the row's key. `numbers` receives the mapping from source ids to destination ids.
 func bringShared[T any, K comparable](ctx context.Context, m *merger, tx *sql.Tx, from table[T], where string,
-	here map[K]int64, numbers map[int64]int64, tell func(*T) (*int64, K),
+	here map[K]int64, numbers map[int64]int64, idAndKey func(*T) (*int64, K),
 ) (lacking int, err error) {
 	var rows []T
 	err = from.each(ctx, m.from.reader, where, nil, func(row *T) error {
@@ -340,8 +341,8 @@ func bringShared[T any, K comparable](ctx context.Context, m *merger, tx *sql.Tx
 		return 0, m.theirs(err)
 	}
 	for i := range rows {
-		id, key := tell(&rows[i])
-		there := *id
+		id, key := idAndKey(&rows[i])
+		sourceID := *id
 		number, present := here[key]
 		if !present {
 			lacking++
@@ -353,7 +354,7 @@ func bringShared[T any, K comparable](ctx context.Context, m *merger, tx *sql.Tx
 			}
 			here[key] = number
 		}
-		numbers[there] = number
+		numbers[sourceID] = number
 	}
 	return lacking, nil
 }

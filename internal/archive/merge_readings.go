@@ -71,9 +71,15 @@ func (rs readings) match(source []*reading, isPresent func(*reading) bool) map[i
 		for _, t := range r.times {
 			candidates := rs[readingKey{r.required, t}]
 			i := slices.IndexFunc(candidates, func(other *reading) bool {
+				if taken[other.uid] {
+					return false
+				}
 				// Equal rates alone prove nothing: a load at a fixed rate has them every night.
-				isSameFile := r.file == other.file
-				return !taken[other.uid] && (other.extends(r) && (isSameFile || t != 0) || r.extends(other) && isSameFile)
+				if r.file == other.file {
+					return other.extends(r) || r.extends(other)
+				}
+				isDated := t != 0
+				return isDated && other.extends(r)
 			})
 			if i >= 0 {
 				taken[candidates[i].uid] = true

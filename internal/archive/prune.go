@@ -47,8 +47,8 @@ func (a *Archive) Prunable(ctx context.Context, before time.Time, ids ...int64) 
 			return p, explain(a.path, doing, err)
 		}
 		p.Runs = append(p.Runs, run)
-		p.Samples = p.Samples + samples
-		p.Bytes = p.Bytes + bytes
+		p.Samples += samples
+		p.Bytes += bytes
 		p.ProfileBytes += profiles
 	}
 	return p, explain(a.path, doing, rows.Err())
@@ -187,11 +187,11 @@ func (a *Archive) rewrite(ctx context.Context) (err error) {
 	defer func() { err = errors.Join(err, db.Close()) }()
 	const incremental = 2
 	var mode int
-	var recorded bool
+	var inProgress bool
 	if err := errors.Join(
 		db.QueryRowContext(ctx, "pragma auto_vacuum").Scan(&mode),
-		db.QueryRowContext(ctx, "select exists (select 1 from runs where state = 'running')").Scan(&recorded),
-	); err != nil || mode == incremental || recorded {
+		db.QueryRowContext(ctx, "select exists (select 1 from runs where state = 'running')").Scan(&inProgress),
+	); err != nil || mode == incremental || inProgress {
 		return explain(a.path, shrinking, err)
 	}
 	if _, err = db.ExecContext(ctx, "pragma auto_vacuum = incremental"); err == nil {

@@ -243,13 +243,13 @@ func (a *Archive) Histograms(ctx context.Context, take func(record.Summary) erro
 }
 
 func (a *Archive) histograms(ctx context.Context, from table[record.Summary], take func(record.Summary) error, ids []int64) error {
-	var taken error
+	var takeErr error
 	err := from.each(ctx, a.reader, whereIn("run_id", ids)+summaryOrder, values(ids), func(s *record.Summary) error {
-		taken = take(*s)
-		return taken
+		takeErr = take(*s)
+		return takeErr
 	})
-	if taken != nil {
-		return taken
+	if takeErr != nil {
+		return takeErr
 	}
 	return explain(a.path, "read histograms", err)
 }

@@ -64,10 +64,10 @@ func (a *Archive) NodeSecondsFrom(ctx context.Context, run int64, from int) ([]r
 
 // Glimpse calls `take` with the samples of a run's chunks, one chunk at a time. It
 // considers only chunks with an id greater than `after`. If these chunks hold more than
-// `maximum` samples, Glimpse picks evenly spaced chunks that hold about `maximum` samples in
+// `maxSamples` samples, Glimpse picks evenly spaced chunks that hold about `maxSamples` samples in
 // total. It returns the last chunk id, which the caller passes as `after` in the next
 // call.
-func (a *Archive) Glimpse(ctx context.Context, run, after, maximum int64, take func([]sample.Sample)) (last int64, err error) {
+func (a *Archive) Glimpse(ctx context.Context, run, after, maxSamples int64, take func([]sample.Sample)) (last int64, err error) {
 	const doing = "read the samples of a run"
 	// A unary + stops SQLite from using a column's index. The first call searches by run,
 	// and later calls scan the end of the table by id.
@@ -92,8 +92,8 @@ func (a *Archive) Glimpse(ctx context.Context, run, after, maximum int64, take f
 	var samples []sample.Sample
 	due := int64(0) // the sample budget so far, multiplied by `total`
 	for _, c := range chunks {
-		due += c.count * maximum
-		if total > maximum && due < c.count*total {
+		due += c.count * maxSamples
+		if total > maxSamples && due < c.count*total {
 			continue
 		}
 		due -= c.count * total

@@ -13,7 +13,7 @@ import (
 var publishedRunTable = runTable.only("id", "started_at", "store", "store_version", "nodes", "threads", "workload", "workload_version", "origin")
 
 // publishedRuns returns the runs with published results. It fills in only the fields that
-// package provenance reads.
+// package published reads.
 func publishedRuns(ctx context.Context, from queryer) (runs []record.Run, err error) {
 	err = publishedRunTable.each(ctx, from, "where origin is not null and origin like '%published%' order by id", nil, func(r *archivedRun) error {
 		runs = append(runs, r.Run)
@@ -49,13 +49,15 @@ func (s resultSet) read(ctx context.Context, from queryer) error {
 // underAllVersions wraps the callback of [Archive.Values], so that it receives a bundled
 // published result once for each workload version that the result counts for.
 func (a *Archive) underAllVersions(ctx context.Context, keys []string, take func(int64, []string)) (func(int64, []string), error) {
-	at := slices.Index(keys, "workload-version")
-	if at < 0 {
+	versionIndex := slices.Index(keys, "workload-version")
+	if versionIndex < 0 {
 		return take, nil
 	}
 	runs, err := publishedRuns(ctx, a.reader)
-	// In a lenient archive, the caller's own read finds and skips the corrupt runs.
-	if err = explain(a.path, "read published results", err); err != nil && (a.onDamage == nil || !errors.Is(err, ErrDamaged)) {
+	err = explain(a.path, "read published results", err)
+	// After a call of OnDamage, the caller's own read finds and skips the corrupt runs.
+	tolerated := a.onDamage != nil && errors.Is(err, ErrDamaged)
+	if err != nil && !tolerated {
 		return nil, err
 	}
 	others := map[int64][]int{}
@@ -65,7 +67,7 @@ func (a *Archive) underAllVersions(ctx context.Context, keys []string, take func
 	return func(run int64, values []string) {
 		take(run, values)
 		for _, version := range others[run] {
-			values[at] = strconv.Itoa(version)
+			values[versionIndex] = strconv.Itoa(version)
 			take(run, values)
 		}
 	}, nil

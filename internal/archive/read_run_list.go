@@ -214,7 +214,9 @@ func (a *Archive) addOperations(ctx context.Context, doing string, entries []lis
 	})
 	for i := 0; err == nil && i < len(entries); i++ {
 		e, c := &entries[i], said[i]
-		if err = a.noPhaseMissing(doing, e.id, c); err == nil && (c.phases == 0 || c.measured != e.ops+e.errors+omitted[e.id]) {
+		err = a.noPhaseMissing(doing, e.id, c)
+		suspect := c.phases == 0 || c.measured != e.ops+e.errors+omitted[e.id]
+		if err == nil && suspect {
 			err = a.agreed(ctx, doing, e.id)
 		}
 	}
@@ -293,7 +295,7 @@ func (a *Archive) eachVerdict(ctx context.Context, doing string, ids []int64, ta
 	var result record.Result
 	err := eachRow(ctx, a.reader, "select run_id, result from verdicts"+whereIn("run_id", ids), values(ids), []any{&run, &result}, func() error {
 		verdict := slices.Index(verdictOrder, result)
-		if verdict < 1 {
+		if verdict < 1 { // index 0 stands for no verdict
 			return unreadablef("run %d has the unknown verdict %q", run, result)
 		}
 		take(run, verdict)

@@ -119,7 +119,7 @@ func (v *verifier) removals(ctx context.Context) error {
 				return err
 			}
 			list := strings.Join(ranges, ", ")
-			if !strings.Contains(list, " ") {
+			if !strings.Contains(list, " ") { // a single number takes the singular
 				name = strings.TrimSuffix(name, "s")
 			}
 			if list != "" {

@@ -14,11 +14,13 @@ import (
 // labels that any run has, such as param.size.
 func (a *Archive) GivenKeys(ctx context.Context) ([]string, error) {
 	const doing = "read the parameter and label names of runs"
-	var documents []string // union removes duplicates, since many runs share a document
+	var selects []string // each yields a prefix, and every run's JSON object of the keys with that prefix
 	for prefix, at := range keyDocuments {
-		documents = append(documents, "select '"+prefix+".' as prefix, "+at.column+" -> '"+strings.TrimSuffix(at.path, ".")+"' as document from runs r")
+		document := at.column + " -> '" + strings.TrimSuffix(at.path, ".") + "'"
+		selects = append(selects, "select '"+prefix+".' as prefix, "+document+" as document from runs r")
 	}
-	rows, err := a.reader.QueryContext(ctx, "select distinct prefix || key from ("+strings.Join(documents, " union ")+"), json_each(document) order by 1")
+	documents := strings.Join(selects, " union ") // union removes duplicates, since many runs share a document
+	rows, err := a.reader.QueryContext(ctx, "select distinct prefix || key from ("+documents+"), json_each(document) order by 1")
 	if err != nil {
 		return nil, explain(a.path, doing, err)
 	}
@@ -46,7 +48,8 @@ func (a *Archive) withDerivedValues(ctx context.Context, keys []string, take fun
 	return a.withImpliedOptions(ctx, keys, take)
 }
 
-// withImpliedOptions gives a run the default of an option that its driver gained later, as tables do.
+// withImpliedOptions wraps the callback of [Archive.Values]. A run that is older than an option of its driver has
+// no value for that option, so the wrapper supplies the option's default. Comparison tables do the same.
 func (a *Archive) withImpliedOptions(ctx context.Context, keys []string, take func(int64, []string)) (func(int64, []string), error) {
 	mayBeImplied := func(key string) bool {
 		return strings.HasPrefix(key, storeoption.KeyPrefix) && key != dimension.SharingKey

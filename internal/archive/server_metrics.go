@@ -76,17 +76,17 @@ func (c compressed[T]) Scan(value any) error {
 
 // gunzip decompresses text. It is also the SQL function of that name.
 func gunzip(data []byte) (string, error) {
-	const maximum = 64 << 20 // limits the output, because the archive may be untrusted
+	const maxBytes = 64 << 20 // limits the output, because the archive may be untrusted
 	r, err := gzip.NewReader(bytes.NewReader(data))
 	if err != nil {
 		return "", fmt.Errorf("gunzip: %w", err)
 	}
-	text, err := io.ReadAll(io.LimitReader(r, maximum+1))
+	text, err := io.ReadAll(io.LimitReader(r, maxBytes+1))
 	switch {
 	case err != nil:
 		return "", fmt.Errorf("gunzip: %w", err)
-	case len(text) > maximum:
-		return "", fmt.Errorf("gunzip: the text is larger than %d MiB", maximum>>20)
+	case len(text) > maxBytes:
+		return "", fmt.Errorf("gunzip: the text is larger than %d MiB", maxBytes>>20)
 	}
 	return string(text), nil
 }

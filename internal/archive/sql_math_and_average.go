@@ -11,7 +11,7 @@ import (
 )
 
 // addFunctions registers the mathematical and statistical functions that SQLite does not
-// have. Package sqlaggregates adds those that must be fast.
+// have. Package sqlext adds those that must be fast.
 func addFunctions(c *sqlite3.SQLiteConn) error {
 	var errs []error
 	for name, f := range ofNumber {

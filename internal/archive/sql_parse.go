@@ -3,6 +3,7 @@ package archive
 import (
 	"slices"
 	"strings"
+	"unicode/utf8"
 )
 
 // token is a word, a quoted name, a literal or a punctuation mark of an SQL statement.
@@ -29,8 +30,14 @@ func (t token) isOperator() bool {
 	return len(t.text) == 1 && strings.ContainsAny(t.text, "+-*/%<>=|&~")
 }
 
+func (t token) precedesExpression() bool {
+	return t.isOperator() || t.is(beforeExpression...) || t.is("from")
+}
+
 func isWordByte(b byte) bool {
-	return b == '_' || b == '$' || b >= 0x80 || '0' <= b && b <= '9' || 'a' <= b|0x20 && b|0x20 <= 'z'
+	isDigit := '0' <= b && b <= '9'
+	isLetter := 'a' <= b && b <= 'z' || 'A' <= b && b <= 'Z'
+	return isDigit || isLetter || b == '_' || b == '$' || b >= utf8.RuneSelf
 }
 
 // tokenize splits a statement into tokens, and omits spaces and comments.
@@ -124,12 +131,14 @@ func scanSelects(tokens []token) (references []reference, results []resultColumn
 		previous := at(i - 1)
 		here := &stack[len(stack)-1]
 		beginsFrom := t.is("from") && !previous.is("distinct") // not "is distinct from"
-		if here.clause == "select" && (beginsFrom || t.is(",", ")") || t.is(afterFrom...) || t.is(afterSelect...)) {
+		endsColumn := beginsFrom || t.is(",", ")") || t.is(afterFrom...) || t.is(afterSelect...)
+		if here.clause == "select" && endsColumn {
 			column := resultColumn{here.first, i - 1, here.scope}
 			if column.last > column.first && !column.unnamedExpression(tokens) && !at(i-2).is(".") {
 				here.scope.aliases = append(here.scope.aliases, previous.name)
 			}
-			results, here.first = append(results, column), i+1
+			results = append(results, column)
+			here.first = i + 1
 		}
 		isSource := here.clause == "from" && previous.is("from", "join", ",", "(") && !at(i-2).is("distinct")
 		switch {
@@ -172,7 +181,7 @@ func scanSelects(tokens []token) (references []reference, results []resultColumn
 			here.scope.sources = append(here.scope.sources, from)
 		case here.clause == "order" && previous.is("by", ",") && !at(i+1).isOperator() && slices.Contains(here.scope.aliases, t.name):
 			// In ORDER BY, the alias of a result column takes precedence.
-		case t.name != "" && !at(i+1).is(".", "(") && (previous.isOperator() || previous.is(beforeExpression...) || previous.is("from")):
+		case t.name != "" && !at(i+1).is(".", "(") && previous.precedesExpression():
 			references = append(references, reference{i, here.scope})
 		}
 	}

@@ -8,7 +8,7 @@ import (
 
 // Passing a sample through SQLite as a row costs more than decoding the sample. Some
 // queries only count samples or aggregate latencies per run, phase or thread. This file
-// rewrites such queries to use the per-chunk totals of package samplestable.
+// rewrites such queries to use the per-chunk totals of package sqlext.
 
 var (
 	overSamples = regexp.MustCompile(`(?is)^(\s*select\s)(.+?)(\sfrom\s+samples\b)(.*)$`)

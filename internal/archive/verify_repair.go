@@ -75,7 +75,7 @@ func keep(path string) (kept string, err error) {
 			continue
 		}
 		err := copyWithLogs(resolveLinks(path), kept)
-		if err != nil && !errors.Is(err, os.ErrExist) { // which is another repair's copy
+		if err != nil && !errors.Is(err, os.ErrExist) { // an existing file is another repair's copy, and must stay
 			err = errors.Join(err, remove(kept))
 		}
 		return kept, err

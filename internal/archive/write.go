@@ -275,26 +275,26 @@ func (w *RunWriter) Finish(ctx context.Context, state record.State, failure stri
 		}
 		e := ending{state: state, at: w.now(), failure: failure}
 		doing := fmt.Sprintf("finish run %d", w.id)
-		var written error
-		w.totals.faults, written = w.archive.costs(ctx, w.id)
-		if written == nil {
-			written = w.archive.commitDurably(ctx, doing, func(tx *sql.Tx) error {
+		var writeErr error
+		w.totals.faults, writeErr = w.archive.costs(ctx, w.id)
+		if writeErr == nil {
+			writeErr = w.archive.commitDurably(ctx, doing, func(tx *sql.Tx) error {
 				if err := claim(ctx, tx, w.id); err != nil {
 					return err
 				}
 				return e.write(ctx, tx, w.totals)
 			})
 		}
-		if errors.Is(written, errSettled) { // another process presumed this one dead and stored partial results
-			written = w.archive.settle(ctx, w.id, e)
+		if errors.Is(writeErr, errSettled) { // another process presumed this one dead and stored partial results
+			writeErr = w.archive.settle(ctx, w.id, e)
 		}
-		if written == nil && err == nil && w.pooled {
+		if writeErr == nil && err == nil && w.pooled {
 			return w.archive.addEvidence(ctx, w.id)
 		}
-		if written == nil {
+		if writeErr == nil {
 			return err
 		}
-		err = written
+		err = writeErr
 	}
 	if w.lost > 0 {
 		err = fmt.Errorf("%w; %d measured samples are lost", err, w.lost)
@@ -302,8 +302,8 @@ func (w *RunWriter) Finish(ctx context.Context, state record.State, failure stri
 	if failure == "" || state == record.Complete {
 		state, failure = record.Failed, err.Error()
 	}
-	settled := w.archive.settle(ctx, w.id, ending{state: state, at: w.now(), failure: failure})
-	if settled != nil {
+	settleErr := w.archive.settle(ctx, w.id, ending{state: state, at: w.now(), failure: failure})
+	if settleErr != nil {
 		return fmt.Errorf("%w (run %d could not be finished: it will be shown as interrupted)", err, w.id)
 	}
 	return err

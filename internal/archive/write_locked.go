@@ -29,10 +29,12 @@ func (a *Archive) begin(ctx context.Context, conn *sql.Conn, locked func()) (*sq
 		tx, err := conn.BeginTx(context.WithoutCancel(ctx), nil)
 		var lite sqlite3.Error
 		busy := errors.As(err, &lite) && (lite.Code == sqlite3.ErrBusy || lite.Code == sqlite3.ErrLocked)
-		if busy && !told && locked != nil {
+		beginsWait := busy && !told
+		endsWait := told && err == nil
+		if beginsWait && locked != nil {
 			locked()
 		}
-		if told != busy && a.tell != nil && (busy || err == nil) {
+		if a.tell != nil && (beginsWait || endsWait) {
 			a.tell(busy)
 		}
 		switch {

@@ -83,7 +83,8 @@ func (w *RunWriter) work() {
 		}
 		for _, e := range w.takeQueue() {
 			w.fail(w.count(e))
-			batch, size = append(batch, e), size+e.size()
+			batch = append(batch, e)
+			size += e.size()
 			if size >= batchBytes {
 				commit()
 			}

@@ -25,7 +25,7 @@ type Style struct {
 	Warn        func(text string) // receives the problems that do not prevent an answer
 }
 
-// Answer is the result of a query after [results.Result.Lead].
+// Answer is the result of a query after [answerchoice.Lead].
 type Answer struct {
 	From   *archive.Archive
 	Query  results.Query

@@ -19,7 +19,7 @@ type track struct {
 
 	invalid       string             // a warning that invalidates some of the values
 	confirmations map[[2]int][]int64 // the experiments, by the positions that they compare
-	chosen        bool               // from several results, by runs that the search does not have
+	chosen        bool               // the result was chosen from several, by earlier runs that this search does not count
 	missing       bool               // some runs of the ends lack the result
 }
 
@@ -31,7 +31,12 @@ func (s *search) newTrack(metric comparison.RunMetric, part comparison.Part, nam
 // change counts, because the user has called that end bad.
 func (t *track) regressed() bool {
 	ends := t.Result().Ends
-	return ends != nil && (t.metric.Better == "" || ends.Effect > 0 != (t.metric.Better == "higher"))
+	if ends == nil {
+		return false
+	}
+	rose := ends.Effect > 0
+	higherIsBetter := t.metric.Better == "higher"
+	return t.metric.Better == "" || rose != higherIsBetter
 }
 
 // differs reports whether the search has shown that the ends differ.
@@ -59,7 +64,8 @@ func (s *search) followResults(ctx context.Context) error {
 		if i := s.clearest(); i >= 0 {
 			pilot := s.tracks[i]
 			t := s.newTrack(pilot.metric, pilot.part, pilot.name)
-			t.chosen, s.tracks[i] = true, t
+			t.chosen = true
+			s.tracks[i] = t
 			s.progress("following %s, the clearest of %d results%s; comparing the ends again with new runs",
 				t.name, len(s.judged()), changed("it", pilot.Result().Ends))
 			if differs, err := s.try(ctx, t); differs || err != nil {
@@ -110,7 +116,8 @@ func (s *search) clearest() int {
 	for i, t := range s.tracks {
 		r := t.Result()
 		// This only screens the results, so it needs no correction for the repeated looks.
-		promising := r.Outcome == culprit.Range || r.Reason == culprit.Unfinished && r.Ends != nil && r.Ends.P < comparison.Significance/float64(len(s.tracks))
+		significant := r.Ends != nil && r.Ends.P < comparison.Significance/float64(len(s.tracks))
+		promising := r.Outcome == culprit.Range || r.Reason == culprit.Unfinished && significant
 		switch {
 		case t.chosen || !promising:
 		case best < 0, t.regressed() && !s.tracks[best].regressed():

@@ -24,9 +24,9 @@ import (
 // gateAnswer is the gate's answer for two revisions.
 type gateAnswer struct {
 	status      verdict.Status
-	causes      []string // of a rejection
+	causes      []string // why the gate rejects the runs; the regressions come first
 	regressions []gate.Check
-	moreRounds  int // that the gate needs to test every result
+	moreRounds  int // the number of further rounds that the gate needs to test every result
 }
 
 // rejects reports whether the verdict rules out an improvement and the absence of a difference.
@@ -34,7 +34,12 @@ func (a gateAnswer) rejects() bool {
 	return a.status != "" && a.status != verdict.Pass && a.status != verdict.Inconclusive
 }
 
-func (a gateAnswer) firstCause() string { return cmp.Or(cmp.Or(a.causes...), string(a.status)) }
+func (a gateAnswer) firstCause() string {
+	if cause := cmp.Or(a.causes...); cause != "" {
+		return cause
+	}
+	return string(a.status)
+}
 
 // errOtherResult ends the search for a result, because the gate has found a regression in another.
 var errOtherResult = errors.New("another result has regressed")

@@ -145,7 +145,8 @@ func (r *Result) table() document.Table {
 	}}
 	number := r.Unit.Format
 	for i, known := range r.Revisions {
-		suspect, mark := r.Direction != "" && r.good < i && i <= r.bad, ""
+		suspect := r.Direction != "" && r.good < i && i <= r.bad
+		mark := ""
 		if suspect {
 			mark = "→"
 		}
@@ -175,9 +176,9 @@ func (r *Result) table() document.Table {
 }
 
 func shortened(subject string) string {
-	const maximum = 60
-	if runes := []rune(subject); len(runes) > maximum {
-		return string(runes[:maximum-1]) + "…"
+	const maxRunes = 60
+	if runes := []rune(subject); len(runes) > maxRunes {
+		return string(runes[:maxRunes-1]) + "…"
 	}
 	return subject
 }

@@ -163,7 +163,12 @@ func (e *experiments) measure(ctx context.Context, s step) (*measurement, error)
 	}
 	result, err := job.Execute(running)
 	job.Close()
-	if result == nil || !result.Finished && running.Err() == nil || result.Archive != r.Archive || errors.Is(err, archive.ErrArchive) {
+	if result == nil {
+		return nil, err
+	}
+	aborted := !result.Finished && running.Err() == nil // neither the caller nor the watcher stopped it
+	archiveFailed := result.Archive != r.Archive || errors.Is(err, archive.ErrArchive)
+	if aborted || archiveFailed {
 		return nil, err
 	}
 	m, err := e.read(context.WithoutCancel(ctx), result.Outcome.Experiment, s)

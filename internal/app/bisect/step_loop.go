@@ -21,10 +21,10 @@ type search struct {
 	source    revision.Source
 	measurer  measurer
 	revisions []revision.Revision
-	last      int // the bad end
+	last      int // the index of the bad end
 
 	binaries    map[int]revision.Binary
-	skipped     map[int]string // the causes
+	skipped     map[int]string // why each revision was skipped
 	notes       []string
 	experiments []int64
 

@@ -78,18 +78,21 @@ func (m *measurement) valuesOf(part comparison.Part, name string, sides int) val
 			case run.LostNodes > 0:
 				cause = "lost a node"
 			case !known:
-				problems.lacking, cause = true, "has no "+name+" (too few successful operations, or not recorded)"
+				problems.lacking = true
+				cause = "has no " + name + " (too few successful operations, or not recorded)"
 			case value.Failed != "":
 				cause = "is invalid: " + value.Failed
 			default:
-				numbers, invalid = append(numbers, value.Value), cmp.Or(invalid, value.Invalid)
+				numbers = append(numbers, value.Value)
+				invalid = cmp.Or(invalid, value.Invalid)
 				continue
 			}
 			problems.runs++
 			problems.cause = cmp.Or(problems.cause, fmt.Sprintf("run %d %s", run.ID, cause))
 		}
 		if len(numbers) == sides {
-			v.rounds, v.invalid = append(v.rounds, numbers), cmp.Or(v.invalid, invalid)
+			v.rounds = append(v.rounds, numbers)
+			v.invalid = cmp.Or(v.invalid, invalid)
 		}
 	}
 	return v

@@ -18,7 +18,7 @@ import (
 
 // Catalog finds a workload in a file, among the built-in ones or in an archive, in that order. The zero value has no archive.
 type Catalog struct {
-	Versions map[string]int // that the bare names of built-in workloads stand for
+	Versions map[string]int // the version that the bare name of a built-in workload stands for
 	Archived *Archived
 }
 

@@ -153,7 +153,8 @@ func (f *facts) gaps() []Gap {
 			needs = r.frames
 		}
 		err := r.check(f)
-		if err == nil || needs == "" || r.replicated && len(f.nodes) < 2 {
+		tooFewNodes := r.replicated && len(f.nodes) < 2
+		if err == nil || needs == "" || tooFewNodes {
 			continue
 		}
 		if len(gaps) == 0 || gaps[len(gaps)-1].Rows != r.rows {

@@ -3,9 +3,9 @@ package exchange
 import (
 	"fmt"
 	"regexp"
-	"slices"
 	"strings"
 
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/input"
 )
 
@@ -38,21 +38,29 @@ func unitIn(title string) string {
 		return parts[2]
 	}
 	parts := finalToken.FindStringSubmatch(title)
-	if parts == nil || perSecond.MatchString(input.Fold(title)) || perTime.MatchString(input.Fold(title)) && wholeTime.MatchString(keyOf(parts[1])) {
+	if parts == nil || perSecond.MatchString(input.Fold(title)) {
 		return ""
 	}
-	if key := keyOf(parts[1]); wholeTime.MatchString(key) || dataUnit.MatchString(key) && len(key) > 1 || wholeRate.MatchString(key) && key != "ops" {
+	key := keyOf(parts[1])
+	isTime := wholeTime.MatchString(key)
+	if isTime && perTime.MatchString(input.Fold(title)) { // the time is the denominator of a rate
+		return ""
+	}
+	isData := dataUnit.MatchString(key) && len(key) > 1
+	if isTime || isData || namesRateUnit(key) {
 		return parts[1]
 	}
 	return ""
 }
 
+// namesRateUnit reports whether a word of a heading is a unit of a rate. A bare "ops" may be a count.
+func namesRateUnit(key string) bool { return wholeRate.MatchString(key) && key != "ops" }
+
 // innerUnit returns the only word of a heading that is a unit of a latency or a rate, as in read_ms_tail, or "".
 func innerUnit(column, title string) string {
-	units := slices.DeleteFunc(word.FindAllString(title, -1), func(unit string) bool {
+	units := moreslices.Filter(word.FindAllString(title, -1), func(unit string) bool {
 		key := keyOf(unit)
-		suits := isLatencyColumn(column) && wholeTime.MatchString(key) || isRate(column) && wholeRate.MatchString(key) && key != "ops"
-		return !suits
+		return isLatencyColumn(column) && wholeTime.MatchString(key) || isRate(column) && namesRateUnit(key)
 	})
 	if len(units) != 1 {
 		return ""
@@ -149,7 +157,7 @@ func ratePerSecond(key string) float64 {
 	return scale
 }
 
-// cellScale is like [Scale] for a cell's unit in a column whose heading has a unit too, or has "".
+// cellScale is like [unitScale] for a cell that has its own unit. `ofHeading` is the unit in the column's heading, or "".
 func cellScale(column, ofHeading, ofCell string) (float64, error) {
 	scale, err := unitScale(column, ofCell)
 	if err != nil || ofHeading == "" {

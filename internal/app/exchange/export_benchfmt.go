@@ -98,7 +98,8 @@ func exportedOf(w *comparison.Workload) []comparison.RunMetric {
 	servers := moreslices.Filter(compared, func(m comparison.RunMetric) bool { return metric.Of(m.Name).Server != nil })
 	return slices.DeleteFunc(append(comparison.Metrics(), servers...), func(m comparison.RunMetric) bool {
 		wanted := slices.ContainsFunc(compared, func(c comparison.RunMetric) bool { return c.Name == m.Name })
-		return !wanted && !metric.Of(m.Name).Exported && (!failed || units[m.Name] != unitFailed)
+		showsFailures := failed && units[m.Name] == unitFailed
+		return !wanted && !metric.Of(m.Name).Exported && !showsFailures
 	})
 }
 

@@ -7,7 +7,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/warning"
 )
 
-// invalidColumn ends every row, and is that of the view `results`.
+// invalidColumn is the last column of every row. It has the same meaning as in the SQL view `results`.
 var invalidColumn = described{"invalid", integer}
 
 // result identifies a result of a run. Without a phase it stands for the whole run, and without an operation for the phase.

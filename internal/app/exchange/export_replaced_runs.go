@@ -21,5 +21,5 @@ func omitReplaced(ctx context.Context, from *archive.Archive, ids []int64) ([]in
 			attempts.Add(&runs[i])
 		}
 	}
-	return moreslices.Filter(ids, func(s int64) bool { return !attempts.Replaced(s) }), nil
+	return moreslices.Filter(ids, func(id int64) bool { return !attempts.Replaced(id) }), nil
 }

@@ -201,8 +201,7 @@ func (t *csvTable) orderDate(c *csvColumn, cell string) string {
 	if !yearLast.MatchString(cell) || c.value != "" {
 		return cell
 	}
-	_, _, asWritten := input.Date(cell)
-	if asWritten != nil {
+	if _, _, err := input.Date(cell); err != nil {
 		problem := fmt.Sprintf("the date %s in line %d needs the order of day and month, dmy or mdy", input.Quote(cell), t.line)
 		t.missing.Add(problem, Answer{Heading: c.title, Text: "started_at:ORDER"})
 		return "" // the row is only tried

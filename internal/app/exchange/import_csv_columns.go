@@ -56,7 +56,8 @@ func columnOf(title string) csvColumn {
 		c.omitted, c.skipped = true, "archives do not store that statistic"
 	case meaning.Column != "":
 		c.described = cmp.Or(importColumns[headerKey(meaning.Column)], described{errorRateColumn, float})
-		c.unit, c.source = meaning.Unit, commonly
+		c.unit = meaning.Unit
+		c.source = commonly
 		if meaning.Vague {
 			c.source = vaguely
 		}
@@ -302,8 +303,9 @@ func (t *csvTable) report() {
 	skipped := map[string][]string{}
 	for i, c := range t.columns[:t.width] {
 		derived := exported && slices.ContainsFunc(variantColumns, func(d described) bool { return d.name == c.title })
+		interpreted := c.name != "" && c.source != exactly && c.title != c.meaning()
 		switch {
-		case c.name != "" && c.source != exactly && c.title != c.meaning(), t.assumedUnit[c.name], c.source == byUser && c.unit != "", c.givesUnits:
+		case interpreted, t.assumedUnit[c.name], c.source == byUser && c.unit != "", c.givesUnits:
 			read = append(read, t.describe(c))
 		case c.name != "", c.source == byUser, derived:
 		case c.title == "":

@@ -84,7 +84,8 @@ func (h csvHeader) isSufficient() bool {
 	has := func(names ...string) bool {
 		return slices.ContainsFunc(h.cells, func(title string) bool { return slices.Contains(names, importColumns[headerKey(title)].name) })
 	}
-	return has("store") && has("op", "phase") && (has("throughput", "throughput_per_thread", "errors") || has("ops") && has("seconds"))
+	hasRate := has("throughput", "throughput_per_thread", "errors") || has("ops") && has("seconds")
+	return has("store") && has("op", "phase") && hasRate
 }
 
 // headerOf finds a file's header. Exact headings win over common ones.

@@ -57,10 +57,14 @@ func (t *csvTable) findNumericParams() error {
 			continue
 		}
 		cells := map[string]bool{}
-		keepsMarks := t.isName(c, "-")
+		keepsMarks := t.isName(c, "-") // marks for a missing value are ordinary values in this column
 		for _, row := range t.rows {
 			cell := row.cell(i)
-			if cell != "" && (keepsMarks || !isMissingCell(cell)) && (!labelsSummaryRow(cell) || t.kindOf(t.unpack(row)) != totalRow) {
+			if cell == "" || !keepsMarks && isMissingCell(cell) {
+				continue
+			}
+			labelsTotal := labelsSummaryRow(cell) && t.kindOf(t.unpack(row)) == totalRow
+			if !labelsTotal {
 				cells[cell] = true
 			}
 		}
@@ -105,14 +109,18 @@ func (t *csvTable) spellNumbers(cells map[string]bool) map[string]string {
 	for cell := range cells {
 		decimal.Observe(cell)
 	}
-	if decimal == input.Point|input.Comma || decimal == input.Comma && t.decimal == 0 && t.commaSeparated {
+	usesBothMarks := decimal == input.Point|input.Comma
+	mayBeLists := decimal == input.Comma && t.decimal == 0 && t.commaSeparated // nothing else in the file has a decimal comma
+	if usesBothMarks || mayBeLists {
 		return nil
 	}
 	spellings := map[string]string{}
 	for cell := range cells {
 		x, err := decimal.Number(cell)
 		spellings[cell] = strconv.FormatFloat(x, 'f', -1, 64)
-		if err != nil || significantDigits(cell) > exactDigits || len(spellings[cell]) > 2*exactDigits || x == 0 && strings.ContainsAny(cell, "123456789") {
+		tooLong := significantDigits(cell) > exactDigits || len(spellings[cell]) > 2*exactDigits
+		underflows := x == 0 && strings.ContainsAny(cell, "123456789")
+		if err != nil || tooLong || underflows {
 			return nil
 		}
 	}

@@ -42,7 +42,7 @@ func (t *csvTable) findUnitColumns() {
 	t.unitColumns = slices.Concat(own, general)
 }
 
-// unitColumnAt returns a column without targets unless the column's heading or its cells show that it holds units.
+// unitColumnAt reads column i as a column of units. The result has no targets if neither the heading nor the cells show units.
 func (t *csvTable) unitColumnAt(i int) unitColumn {
 	c := t.columns[i]
 	u := unitColumn{index: i}
@@ -73,9 +73,12 @@ func (t *csvTable) unitColumnAt(i int) unitColumn {
 	if filled == 0 || isUsersSetting && rates+times == 0 {
 		return u
 	}
-	named := slices.IndexFunc(t.columns, func(other csvColumn) bool {
-		return saysUnit && subject != "" && (keyOf(other.title) == subject || other.name != "" && other.name == parseKey(subject).Column)
-	})
+	named := -1 // the column that the heading names, as in "p99 unit"
+	if saysUnit && subject != "" {
+		named = slices.IndexFunc(t.columns, func(other csvColumn) bool {
+			return keyOf(other.title) == subject || other.name != "" && other.name == parseKey(subject).Column
+		})
+	}
 	ofLatencies := saysUnit && slices.Contains([]string{"time", "latency", "lat", "responsetime"}, subject)
 	ofResults := subject == "" || slices.Contains([]string{"score", "value", "result", "rate", "metric", "measurement"}, subject) || rates == filled
 	u.isOwn = named >= 0 && !ofLatencies

@@ -29,9 +29,9 @@ func (e *IncompleteError) Add(problem string, answer Answer) {
 }
 
 func (e *IncompleteError) Error() string {
-	const maximum = 6
-	if len(e.Problems) > maximum {
-		return fmt.Sprintf("%s; and %d more", strings.Join(e.Problems[:maximum], "; "), len(e.Problems)-maximum)
+	const maxListed = 6
+	if len(e.Problems) > maxListed {
+		return fmt.Sprintf("%s; and %d more", strings.Join(e.Problems[:maxListed], "; "), len(e.Problems)-maxListed)
 	}
 	return strings.Join(e.Problems, "; ")
 }

@@ -77,7 +77,8 @@ func (in *cellReader) countFailures(s *record.Summary) error {
 	t, rate := in.table, in.float(errorRateColumn)
 	choice := in.options.settings[failures]
 	hasExactRate := !t.has("ops") && t.isExact("throughput") && t.header.isSufficient()
-	asExported := rate == 0 && choice == "" && t.isExact("errors") && (t.isExact("ops") || hasExactRate || t.allExact)
+	hasExportedHeadings := t.isExact("errors") && (t.isExact("ops") || hasExactRate || t.allExact)
+	asExported := rate == 0 && choice == "" && hasExportedHeadings // an export counts only successful operations
 	switch {
 	case in.err != nil, s.Errors == 0 && rate == 0, asExported:
 		return in.err

@@ -114,7 +114,8 @@ func (c *collector) take(row cells) error {
 	if repeat < len(group.runs) {
 		r = group.runs[repeat]
 	} else {
-		group.runs, c.runs = append(group.runs, r), append(c.runs, r)
+		group.runs = append(group.runs, r)
+		c.runs = append(c.runs, r)
 	}
 	c.rows[key]++
 	switch warmup, known := c.warmup[phaseKey{r, s.Phase}]; {

@@ -35,8 +35,8 @@ func (o importOptions) isEmpty() bool { return len(o.named)+len(o.values)+len(o.
 func (im *Importer) NameColumn(title, meaning string) error {
 	title = input.Trim(title)
 	name, unit, _ := strings.Cut(input.Trim(meaning), ":")
-	if name == "text" {
-		name, unit = title, name
+	if name == "text" { // short for HEADING:text
+		name, unit = title, "text"
 	}
 	c := columnOf(name)
 	switch {
@@ -65,27 +65,28 @@ func (im *Importer) NameColumn(title, meaning string) error {
 	return nil
 }
 
-// settleUnit takes a column's unit from its name, its heading or the user. Those that state one must agree.
+// settleUnit sets c.unit. A unit can come from the heading `title`, from the user (`given`), or from the column's
+// name, as in p99_ns, in which case c.unit holds it already. It is an error if these units disagree.
 func (c *csvColumn) settleUnit(title, given string) error {
 	stated := ""
 	if takesUnit(c.name) {
 		stated = cmp.Or(parseHeading(title).Unit, unitIn(title))
 	}
-	if stated+given+c.unit == "" {
+	if stated == "" && given == "" && c.unit == "" {
 		stated = innerUnit(c.name, title)
 	}
-	if c.name == "seconds" && stated+given != "" { // the name of this column is no statement about the file
+	if c.name == "seconds" && (stated != "" || given != "") { // "seconds" names any duration, so another unit overrides it
 		c.unit = ""
 	}
 	units := slices.DeleteFunc([]string{stated, given, c.unit}, func(unit string) bool { return unit == "" })
-	var first float64
+	var firstScale float64
 	for _, unit := range units {
 		scale, err := unitScale(c.name, unit)
 		if err != nil {
 			return fmt.Errorf("column %s %w", input.Quote(title), err)
 		}
-		first = cmp.Or(first, scale)
-		if scale != first {
+		firstScale = cmp.Or(firstScale, scale)
+		if scale != firstScale {
 			return fmt.Errorf("column %s cannot be in both %s and %s", input.Quote(title), units[0], unit)
 		}
 		c.unit = unit
@@ -160,19 +161,21 @@ func (im *Importer) checkOptions() error {
 	if len(unused) == 0 || len(im.files) == 0 {
 		return nil
 	}
-	title := unused[slices.Min(slices.Collect(maps.Keys(unused)))].title
-	return inFile(im.files[len(im.files)-1].name, fmt.Errorf("no column has the heading %s; the headings are %s", input.Quote(title), quoteAll(header.cells)))
+	firstUnused := slices.Min(slices.Collect(maps.Keys(unused)))
+	title := unused[firstUnused].title
+	lastFile := im.files[len(im.files)-1] // header belongs to this file
+	return inFile(lastFile.name, fmt.Errorf("no column has the heading %s; the headings are %s", input.Quote(title), quoteAll(header.cells)))
 }
 
 // quoteAll quotes the first few of some texts.
 func quoteAll(texts []string) string {
-	const maximum = 25
+	const maxListed = 25
 	var quoted []string
-	for _, text := range texts[:min(len(texts), maximum)] {
+	for _, text := range texts[:min(len(texts), maxListed)] {
 		quoted = append(quoted, input.Quote(text))
 	}
-	if len(texts) > maximum {
-		quoted = append(quoted, fmt.Sprintf("and %d more", len(texts)-maximum))
+	if len(texts) > maxListed {
+		quoted = append(quoted, fmt.Sprintf("and %d more", len(texts)-maxListed))
 	}
 	return strings.Join(quoted, ", ")
 }

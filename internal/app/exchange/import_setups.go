@@ -140,7 +140,8 @@ func (g *setupGuard) hasEqualRepeats(column partition) bool {
 	for _, size := range groups.sizes() {
 		rows[size] += size
 	}
-	return 4*slices.Max(slices.Collect(maps.Values(rows))) >= 3*len(groups)
+	rowsOfCommonestSize := slices.Max(slices.Collect(maps.Values(rows)))
+	return 4*rowsOfCommonestSize >= 3*len(groups) // at least three quarters of all rows
 }
 
 // settingScore counts the signs that a column's values were chosen, and not measured.
@@ -148,8 +149,10 @@ func (t *csvTable) settingScore(c *unknownCells) int {
 	const shortSweep = 12
 	values := c.values()
 	sizes := slices.Collect(maps.Values(values.sizes()))
-	recurs := 2*len(sizes) <= len(values)
-	isBalanced := (recurs || len(sizes) <= shortSweep) && 8*slices.Min(sizes) >= 7*slices.Max(sizes) && t.guard.hasEqualRepeats(values)
+	recurs := 2*len(sizes) <= len(values) // on average, a value occurs at least twice
+	mayBeSweep := recurs || len(sizes) <= shortSweep
+	// In a balanced column, the rarest value occurs at least 7/8 as often as the most common one.
+	isBalanced := mayBeSweep && 8*slices.Min(sizes) >= 7*slices.Max(sizes) && t.guard.hasEqualRepeats(values)
 	precedesRate := !slices.ContainsFunc(t.columns[:c.index], func(other csvColumn) bool { return other.name == "throughput" })
 	score := settingScore(t.columns[c.index].title)
 	for _, sign := range []bool{recurs, isBalanced, precedesRate, !c.hasUneven, recurs && !c.hasNumber} {

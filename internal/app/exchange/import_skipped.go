@@ -38,7 +38,8 @@ func (t *csvTable) hasResult(row []string) bool {
 		}
 		return false
 	}
-	return has("throughput") || has("throughput_per_thread") || has("ops") && has("seconds") || has("errors") || has(errorRateColumn)
+	hasRate := has("throughput") || has("throughput_per_thread") || has("ops") && has("seconds")
+	return hasRate || has("errors") || has(errorRateColumn)
 }
 
 func (t *csvTable) cellOf(row []string, column int) string {
@@ -59,7 +60,8 @@ func (t *csvTable) kindOf(row []string) rowKind {
 			continue
 		}
 		hasStore = hasStore || c.name == "store"
-		hasOp = hasOp || c.name == "op" || c.name == "phase" && (cell != c.value || !t.has("op")) // a total gets the given phase too
+		phaseNamesOp := c.name == "phase" && (cell != c.value || !t.has("op")) // a total gets the given phase too
+		hasOp = hasOp || c.name == "op" || phaseNamesOp
 		if cell == c.value {
 			continue
 		}
@@ -70,17 +72,20 @@ func (t *csvTable) kindOf(row []string) rowKind {
 		}
 		labelled = true
 		marksTotals := c.name == "op" && c.source != exactly || c.name == "store" && !t.archived[[2]string{c.name, cell}]
-		if marksTotals && isTotalCell(cell) && len(t.rows) > 1 || c.isNumeric() && !c.isResult() || c.name == "started_at" {
+		namesTotal := marksTotals && isTotalCell(cell) && len(t.rows) > 1
+		takesNoWords := c.isNumeric() && !c.isResult() || c.name == "started_at"
+		if namesTotal || takesNoWords {
 			return totalRow
 		}
 	}
 	named := hasStore && hasOp && strings.ContainsFunc(strings.Join(row, ""), isAlphanumeric) // a rule or a Markdown fence names nothing
+	anonymous := !hasStore && !hasOp
 	switch {
-	case labelled && !named, !hasStore && !hasOp && !hasSetup && t.has("store") && t.hasResult(row):
+	case labelled && !named, anonymous && !hasSetup && t.has("store") && t.hasResult(row):
 		return totalRow
 	case t.hasResult(row):
 		return resultRow
-	case !named && filled <= 1 && row[0] != "", !hasStore && !hasOp, areUnits(row):
+	case !named && filled <= 1 && row[0] != "", anonymous, areUnits(row):
 		return noteRow
 	}
 	return failedRow
@@ -96,7 +101,10 @@ func (t *csvTable) skipRow(kind rowKind, row []string) error {
 	t.skipped.lines[kind] = append(t.skipped.lines[kind], t.line)
 	for i, c := range t.columns[:t.width] {
 		unit := strings.Trim(row[i], "()[]")
-		if kind != noteRow || !c.isResult() || isUnitless(unit) || !isUnit(unit) && i == 0 {
+		if kind != noteRow || !c.isResult() || isUnitless(unit) {
+			continue
+		}
+		if i == 0 && !isUnit(unit) { // the first cell may hold the text of a note
 			continue
 		}
 		assumed := "ops/s"
@@ -114,7 +122,7 @@ func (t *csvTable) skipRow(kind rowKind, row []string) error {
 
 // reportSkipped lists the skipped rows, and fails if there are no others.
 func (t *csvTable) reportSkipped() error {
-	const maximum = 50
+	const maxListed = 50
 	for _, kind := range []rowKind{failedRow, totalRow, noteRow} {
 		lines := slices.Compact(t.skipped.lines[kind])
 		if len(lines) == 0 {
@@ -125,11 +133,11 @@ func (t *csvTable) reportSkipped() error {
 			return at(t.file, lines[0], fmt.Errorf("the file has no result, but %s", rows))
 		}
 		var listed []string
-		for _, line := range lines[:min(len(lines), maximum)] {
+		for _, line := range lines[:min(len(lines), maxListed)] {
 			listed = append(listed, "line "+strconv.Itoa(line))
 		}
-		if len(lines) > maximum {
-			listed = append(listed, fmt.Sprintf("and %d more", len(lines)-maximum))
+		if len(lines) > maxListed {
+			listed = append(listed, fmt.Sprintf("and %d more", len(lines)-maxListed))
 		}
 		t.warn("skipped rows", "%s: skipped %s: %s", t.file, rows, strings.Join(listed, ", "))
 	}

@@ -19,8 +19,8 @@ import (
 	"github.com/benchctl/benchctl/internal/view/plot"
 )
 
-// history builds the chart of the first topic of the history to which the options apply, but never passes over
-// one with a history for one without. If there is none, it returns the first one's reason.
+// history builds the chart of the first topic to which the options apply. If the first topic was measured repeatedly,
+// it does not fall back to a topic that was not. If no topic can be drawn, it returns the first topic's error.
 func (r *Runs) history(ctx context.Context, chosen plot.Chosen) (figure chart.Figure, choice string, err error) {
 	if r.File == "" { // a file keeps the options that it recorded
 		chosen.Options.By = cmp.Or(chosen.Options.By, "setup")

@@ -12,6 +12,9 @@ import (
 	"github.com/benchctl/benchctl/internal/text/usererr"
 )
 
+// gitFatalStatus is git's exit status after a fatal error.
+const gitFatalStatus = 128
+
 // origin is the user's repository, which is only read.
 type origin struct {
 	git
@@ -37,7 +40,7 @@ func openOrigin(ctx context.Context, dir string) (*origin, error) {
 	}
 	o := &origin{git: git{dir: physical, readOnly: true}}
 	o.gitDir, err = o.run(ctx, "rev-parse", "--git-common-dir")
-	if exitedWith(err, 128) {
+	if exitedWith(err, gitFatalStatus) {
 		return nil, usererr.Usagef("open repository %s: %w", dir, err)
 	} else if err != nil {
 		return nil, fmt.Errorf("open repository %s: %w", dir, err)
@@ -67,7 +70,7 @@ func (o *origin) resolve(ctx context.Context, end, name string) (string, error) 
 	for _, suffix := range []string{"", "^{commit}"} {
 		out, err := o.runWithInput(ctx, id+suffix+"\n", "cat-file", "--batch-check=%(objectname)")
 		switch {
-		case exitedWith(err, 128): // as for the upstream of a branch that has none
+		case exitedWith(err, gitFatalStatus): // as for the upstream of a branch that has none
 			return "", usererr.Usagef("resolve the %s revision %q: %w", end, name, err)
 		case err != nil:
 			return "", err

@@ -57,7 +57,8 @@ func (s stepScheduler) Forecast(ctx context.Context, id int64, run experiment.Pl
 		}
 	}
 	f.Took = forecastDuration(last)
-	f.NodeMemory, f.GeneratorMemory = max(f.NodeMemory, forecastMemory(previous, last, false)), forecastMemory(previous, last, true)
+	f.NodeMemory = max(f.NodeMemory, forecastMemory(previous, last, false))
+	f.GeneratorMemory = forecastMemory(previous, last, true)
 	f.NodeMemoryBefore = last.peakMemory(false)
 	for _, v := range last.PhaseValues {
 		if v.Name == "disk-size" {
@@ -73,7 +74,7 @@ type measuredStep struct {
 	size float64 // as a fraction of the step that is forecast
 }
 
-// peakMemory returns that of the largest node or load generator.
+// peakMemory returns the highest peak memory among the nodes, or among the load generators if `generator` is set.
 func (s measuredStep) peakMemory(generator bool) (bytes float64) {
 	for _, p := range s.Processes {
 		if record.IsClient(p.Name) == generator {

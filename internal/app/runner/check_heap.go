@@ -41,19 +41,19 @@ func checkHeap(run experiment.PlannedRun, heap *driver.Heap) (warning string, er
 		}
 	}
 	stored := heapBytes(run, heap)
-	minimum := (stored + created*heap.RecentCopies) / usableHeap
-	maximum := (stored + rewritten*(heap.RecentCopies+1)) / usableHeap // an overwritten value is no longer among the stored ones
+	minNeeded := (stored + created*heap.RecentCopies) / usableHeap
+	maxNeeded := (stored + rewritten*(heap.RecentCopies+1)) / usableHeap // an overwritten value is no longer among the stored ones
 	limit := float64(heap.Bytes)
-	needs := "at least " + byteSize(minimum)
-	if maximum > minimum {
-		needs = "up to " + byteSize(maximum)
+	needs := "at least " + byteSize(minNeeded)
+	if maxNeeded > minNeeded {
+		needs = "up to " + byteSize(maxNeeded)
 	}
 	text := fmt.Sprintf("workload %s needs %s of heap in %s for its keys, the copies of recent writes and garbage collection, but %s",
 		run.Workload, needs, run.Store, heap.Advice)
 	switch {
-	case minimum > limit:
+	case minNeeded > limit:
 		return "", usererr.Usagef("%s", text)
-	case maximum > limit:
+	case maxNeeded > limit:
 		return text, nil
 	}
 	return "", nil

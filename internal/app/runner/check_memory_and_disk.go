@@ -82,7 +82,8 @@ func (c capacity) checkGenerator(hosts []string, run experiment.PlannedRun) erro
 // warns if that store's data fits on disk but not in memory.
 func (c capacity) checkData(run experiment.PlannedRun, deployed bool, g driver.Guarantees) (warning string, err error) {
 	embedded := g.Connections == 0 && g.SharedConnections == 0 && g.Durability == driver.DurableMemory
-	if len(run.Endpoints) > 0 || !run.Here() || !deployed && !embedded {
+	isLocal := len(run.Endpoints) == 0 && run.Here() && (deployed || embedded)
+	if !isLocal {
 		return "", nil
 	}
 	need := storedBytes(run.Load, run.Threads)
@@ -114,7 +115,7 @@ func sumOverKeys(l *load.Load, threads int, size func(load.Values) float64) (byt
 		own := groupKeys(group, m.Threads) * size(group.Values)
 		if m.Keys.Space != load.SpaceShared {
 			bytes += own
-		} else if minimum, ok := shared[m.Owner]; own > 0 && (!ok || own < minimum) {
+		} else if smallest, ok := shared[m.Owner]; own > 0 && (!ok || own < smallest) {
 			shared[m.Owner] = own
 		}
 	}
@@ -143,12 +144,12 @@ func byteSize(bytes float64) string { return format.Size(int64(min(bytes, 1<<62)
 
 // warnOfQuotas warns before the first run if the CPU quotas of a cluster leave no core to the load.
 func (j *Job) warnOfQuotas() {
-	var maximum float64
+	var maxQuotas float64
 	for _, run := range j.Runs {
-		maximum = max(maximum, float64(run.Nodes)*hardware.ParseNodeLimits(run.NodeCPU, "").Cores())
+		maxQuotas = max(maxQuotas, float64(run.Nodes)*hardware.ParseNodeLimits(run.NodeCPU, "").Cores())
 	}
 	cores := min(float64(runtime.NumCPU()), cmp.Or(machine.CPUQuota(), math.Inf(1)))
-	if maximum >= cores {
-		j.runner.warn(warning.QuotasExceedCores.New(warning.Float("quotas", maximum), warning.Cores(cores)).Message)
+	if maxQuotas >= cores {
+		j.runner.warn(warning.QuotasExceedCores.New(warning.Float("quotas", maxQuotas), warning.Cores(cores)).Message)
 	}
 }

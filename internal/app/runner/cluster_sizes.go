@@ -66,7 +66,7 @@ func (r Runner) withSupportedSizes(ctx context.Context, spec experiment.Spec, pl
 		all = append(all, s.accepted...)
 	}
 	all = slices.Compact(slices.Sorted(slices.Values(all)))
-	chosen := moreslices.Filter(all, func(n int) bool {
+	chosen := moreslices.Filter(all, func(n int) bool { // the sizes that every store accepts
 		return !slices.ContainsFunc(stores, func(s storeSizes) bool { return !slices.Contains(s.accepted, n) })
 	})
 	using := func(storeSizes) []int { return chosen }
@@ -78,7 +78,8 @@ func (r Runner) withSupportedSizes(ctx context.Context, spec experiment.Spec, pl
 		if len(spec.Setups) > 1 || slices.ContainsFunc(spec.Workloads, ownSizes) {
 			return spec, false, nil // an exclusion could remove runs that the user asked for
 		}
-		chosen, using = all, func(s storeSizes) []int { return s.accepted }
+		chosen = all
+		using = func(s storeSizes) []int { return s.accepted }
 		if spec.Exclude, err = excludeRejected(spec.Exclude, stores, all); err != nil {
 			return spec, false, err
 		}
@@ -234,7 +235,8 @@ func acceptedSizes(runs []experiment.PlannedRun, defaults []int, rejection func(
 			return s, err
 		}
 		if reason == "" {
-			s.accepted, supported = append(s.accepted, n), true
+			s.accepted = append(s.accepted, n)
+			supported = true
 		} else {
 			s.reason = reason
 		}

@@ -106,7 +106,7 @@ func (s *fairSearch) findFairest(ctx context.Context) design.Settings {
 				weakerReads++
 			}
 		}
-		mixedTransports := min(inProcess, len(planned)-inProcess, 1)
+		mixedTransports := min(inProcess, len(planned)-inProcess, 1) // 1 if only some runs are in process, else 0
 		return []int{
 			weakerReads,
 			foreseen.outsiders,
@@ -180,7 +180,7 @@ func cheapest[T any](items []T, costs func(T) []int) (best T) {
 // that match it best. It omits the modes that fewer stores accept than another mode.
 func (s *fairSearch) candidates(ctx context.Context, modes []driver.Consistency) (all []candidate) {
 	runs := withOneLoad(s.runs)
-	maximum := 0
+	maxStores := 0
 	for _, mode := range modes {
 		var timeouts []time.Duration
 		for _, store := range s.stores() {
@@ -195,12 +195,12 @@ func (s *fairSearch) candidates(ctx context.Context, modes []driver.Consistency)
 				byStore = append(byStore, variants)
 			}
 		}
-		maximum = max(maximum, len(byStore))
+		maxStores = max(maxStores, len(byStore))
 		for _, anchor := range slices.Concat(byStore...) {
 			all = append(all, candidate{mode, matching(anchor, byStore)})
 		}
 	}
-	return slices.DeleteFunc(all, func(c candidate) bool { return len(c.variants) < maximum })
+	return slices.DeleteFunc(all, func(c candidate) bool { return len(c.variants) < maxStores })
 }
 
 // matching returns the anchor, and the variant of each other store that is most like it.

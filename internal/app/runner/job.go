@@ -259,7 +259,7 @@ func failuresAreResults(result *Result) bool {
 	return !slices.ContainsFunc(result.Verdict.Sizing.Candidates, lacksResults)
 }
 
-// runArchive adapts an archive to the interface that package experiment needs.
+// runArchive adapts an archive to the interface that package executor needs.
 type runArchive struct{ *archive.Archive }
 
 func (a runArchive) BeginRun(ctx context.Context, r record.Run, phases []record.Phase) (executor.RunWriter, error) {

@@ -90,7 +90,8 @@ func (v *answerView) alerts() (alerts []block) {
 	leads := true
 	for _, b := range v.Blocks {
 		leads = leads && b.Table == nil && b.Grouped == nil
-		if b.Kind == "alert" || leads && b.Kind == "list" && b.Items[0].Bullet == "!" {
+		isLeadingWarning := leads && b.Kind == "list" && b.Items[0].Bullet == "!"
+		if b.Kind == "alert" || isLeadingWarning {
 			alerts = append(alerts, b)
 		}
 	}

@@ -135,8 +135,8 @@ func (s *Server) offer(
 	runs := plotting.Runs{From: s.Archive, Expression: e, IDs: ids}
 	i := slices.IndexFunc(entries, func(e *experimentEntry) bool { return e.id == experiment })
 	if i >= 0 {
-		unselected := func(id int64) bool { return ids != nil && !slices.Contains(ids, id) }
-		runs.IDs = moreslices.Filter(entries[i].runs, func(s int64) bool { return !unselected(s) })
+		selected := func(id int64) bool { return ids == nil || slices.Contains(ids, id) }
+		runs.IDs = moreslices.Filter(entries[i].runs, selected)
 		if len(runs.IDs) == 0 {
 			return plotting.Offer{}, nil
 		}
@@ -219,8 +219,8 @@ func (p *chartPage) addFields(name string, o plot.Options, offer plotting.Offer)
 			if offer.Primary == "throughput" && name == "threads" {
 				usual = offer.Primary
 			}
-			rejected := func(metric string) bool { return metric == usual || !takesMetric(name, metric) }
-			f.Lists = append(f.Lists, dropDown(flag, usual, o.Metric, moreslices.Filter(offer.Metrics, func(s string) bool { return !rejected(s) })))
+			isAlternative := func(metric string) bool { return metric != usual && takesMetric(name, metric) }
+			f.Lists = append(f.Lists, dropDown(flag, usual, o.Metric, moreslices.Filter(offer.Metrics, isAlternative)))
 		case flag == "over" && (name == "sweep" || name == "tradeoff"):
 			var axes []string
 			for _, group := range f.Groups {

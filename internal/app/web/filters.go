@@ -61,7 +61,7 @@ type filters struct {
 	Lists       []filter // drop-down lists
 	Groups      []filter
 
-	invalid error   // that of the typed selection
+	invalid error   // the error in the typed selection, if any
 	scope   string  // selects the runs whose values are listed
 	ids     []int64 // those runs, or nil for all
 }

@@ -18,7 +18,7 @@ import (
 // activity changes whenever the state of the experiment that ran last can change.
 type activity struct {
 	experiment, run int64
-	alive           bool // the experiment's process
+	alive           bool // the experiment's process is still running
 }
 
 // idle returns the view while no run is in progress. It judges an experiment only once.

@@ -225,11 +225,11 @@ func (f *follower) read(ctx context.Context) error {
 			f.nodes[n.Node] = append(of, n)
 		}
 	}
-	maximum := int64(maxSamples)
+	sampleBudget := int64(maxSamples)
 	if f.chunk == 0 {
-		maximum = firstSamples
+		sampleBudget = firstSamples
 	}
-	f.chunk, err = f.archive.Glimpse(ctx, f.run.ID, f.chunk, maximum, f.take)
+	f.chunk, err = f.archive.Glimpse(ctx, f.run.ID, f.chunk, sampleBudget, f.take)
 	return err
 }
 
@@ -338,12 +338,12 @@ func (f *follower) heat(columns int) heat {
 	}
 	low = 1 << int(math.Log2(float64(low)))
 	h.Low = float64(low) / 1e6
-	counts, maximum := make([][rows]int64, columns), int64(1)
+	counts, maxCount := make([][rows]int64, columns), int64(1)
 	for i := range columns {
 		f.latencies[i].Each(func(from, _, n int64) {
 			row := min(max(int(math.Log2(float64(max(from, 1))/float64(low))), 0), rows-1)
 			counts[i][row] += n
-			maximum = max(maximum, counts[i][row])
+			maxCount = max(maxCount, counts[i][row])
 		})
 	}
 	for i := range columns {
@@ -351,7 +351,8 @@ func (f *follower) heat(columns int) heat {
 		for row, n := range counts[i] {
 			digits[row] = ' '
 			if n > 0 {
-				digits[row] = "123456789ABCDEF"[int(14*math.Log(float64(n))/math.Log(float64(max(maximum, 2))))]
+				shade := int(14 * math.Log(float64(n)) / math.Log(float64(max(maxCount, 2)))) // from 0 to 14, on a logarithmic scale
+				digits[row] = "123456789ABCDEF"[shade]
 			}
 		}
 		h.Columns = append(h.Columns, string(digits))

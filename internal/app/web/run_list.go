@@ -248,8 +248,8 @@ func (s *Server) sparkline(w http.ResponseWriter, r *http.Request) error {
 	for _, of := range seconds {
 		last = max(last, of.Second)
 	}
-	const width, height, maximum = 80.0, 16.0, 80
-	each := last/maximum + 1 // seconds per column
+	const width, height, maxColumns = 80.0, 16.0, 80
+	each := last/maxColumns + 1 // seconds per column
 	ops, highest := make([]float64, last/each+1), 1.0
 	for _, of := range seconds {
 		if of.Second >= 0 && metric.OpInTotal(of.Op) {

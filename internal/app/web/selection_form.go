@@ -1,7 +1,6 @@
 package web
 
 import (
-	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -17,7 +16,6 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/results"
 	"github.com/benchctl/benchctl/internal/archive"
-	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/text/limits"
 	"github.com/benchctl/benchctl/internal/view/tables"
 	"github.com/benchctl/benchctl/internal/workload/selection"
@@ -82,7 +80,11 @@ func explainNoRuns(err error) error {
 // describeUnmatched returns a sentence for each of the first terms that match no run.
 func describeUnmatched(missing []selection.Missing) (sentences []string) {
 	for _, m := range missing {
-		sentences = append(sentences, "No run has "+m.Text+cmp.Or(format.If(m.Meant != "", ": did you mean "+m.Meant+"?"), "."))
+		ending := "."
+		if m.Meant != "" {
+			ending = ": did you mean " + m.Meant + "?"
+		}
+		sentences = append(sentences, "No run has "+m.Text+ending)
 	}
 	return tables.ShortList(sentences)
 }

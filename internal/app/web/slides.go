@@ -73,8 +73,8 @@ func (s *Server) deck(w http.ResponseWriter, r *http.Request) error {
 	return chart.RenderDeck(w, page.Title, slides)
 }
 
-// openingOf draws at most `maximum` slides of a comparison.
-func (s *Server) openingOf(ctx context.Context, c compared, maximum int) (opening, error) {
+// openingOf draws at most `maxSlides` slides of a comparison.
+func (s *Server) openingOf(ctx context.Context, c compared, maxSlides int) (opening, error) {
 	p, slides, err := s.deckOf(ctx, c)
 	if err != nil {
 		return opening{}, err
@@ -91,12 +91,12 @@ func (s *Server) openingOf(ctx context.Context, c compared, maximum int) (openin
 	if len(slides) == 1 {
 		o.PDF.Name = "The slide as PDF"
 	}
-	if len(slides) > maximum { // the first slide has the main values of these two
+	if len(slides) > maxSlides { // the first slide has the main values of these two
 		slides = slices.DeleteFunc(slides, func(f chart.Figure) bool {
 			return f.Provenance.Kind == "target" || f.Provenance.Kind == "headroom"
 		})
 	}
-	o.Slides, err = drawInline(slides[:min(len(slides), maximum)])
+	o.Slides, err = drawInline(slides[:min(len(slides), maxSlides)])
 	return o, err
 }
 

@@ -153,7 +153,8 @@ func (tl *timeline) addLoad(to *lull, s *sample.Sample, due int64) {
 // outage returns the part of a lull that counts within the given bounds.
 func (l *lull) outage(bounds span, loadEnd int64) gap {
 	last := l.to == math.MaxInt64
-	if last || loadEnd-l.failing.cover(l.waiting).cover(l.reading).from < established {
+	loaded := l.failing.cover(l.waiting).cover(l.reading)
+	if last || loadEnd-loaded.from < established {
 		bounds.to = min(bounds.to, loadEnd)
 	}
 	failing, waiting := l.failing.within(bounds), l.waiting.within(bounds)

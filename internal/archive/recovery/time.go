@@ -15,8 +15,8 @@ const (
 const (
 	lasting = int(int64(After) / step) // the constant [After], in steps
 
-	enough  = 0.95 // fraction of the baseline rate that counts as recovered
-	minimum = 0.75 // fraction of the baseline rate that the running average must not fall below
+	enough      = 0.95 // fraction of the baseline rate that counts as recovered
+	minFraction = 0.75 // fraction of the baseline rate that the running average must not fall below
 )
 
 // calm computes the baseline rate, starting at the step `from`.
@@ -44,7 +44,7 @@ func (w *window) whenBack(before float64) int {
 	each := before / float64(aSecond) // operations per step
 	sum := w.succeeded(0, lasting)
 	for i := 0; ; i++ {
-		if float64(sum) >= enough*each*float64(lasting) && !w.behind(i, minimum*each) {
+		if float64(sum) >= enough*each*float64(lasting) && !w.behind(i, minFraction*each) {
 			return i
 		}
 		if i+lasting >= w.whole() {
