@@ -23,6 +23,7 @@ func ParsePlan(ctx context.Context, from *archive.Archive, id int64, archived []
 	return ParsePlanOf(ctx, from, id, archived, runs)
 }
 
+// ParsePlanOf is like [ParsePlan], for a caller that has already read the experiment's runs.
 func ParsePlanOf(ctx context.Context, from *archive.Archive, id int64, archived []byte, runs []record.Run) (*experiment.Plan, error) {
 	definitions, err := from.WorkloadsAsRun(ctx, id)
 	if err != nil {

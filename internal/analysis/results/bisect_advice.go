@@ -50,6 +50,7 @@ func serverOf(r *comparison.ComparedRun) nextcommand.Server {
 	return nextcommand.Server{Version: r.StoreVersion, Commit: r.Labels["commit"]}
 }
 
+// RunDimensions reads and sets the fields of a planned run that are dimensions.
 var RunDimensions = dimension.FieldsOf[experiment.PlannedRun]()
 
 // bisectionOf returns the settings that repeat a planned run with another server binary.

@@ -90,8 +90,8 @@ func historyWithSteps(ctx context.Context, from *archive.Archive, e *selection.E
 	return &History{History: h, Missing: missing, acceptsInconclusive: !c.FailOnInconclusive, omitsSearches: len(source.omitted) > 0}, nil
 }
 
-// ForHistory is like [reader.Again], with the runs and tables of [HistoryOf]. If it has the steps of searches,
-// their workloads get the verdicts of the searches.
+// ForHistory reads the runs with the given ids for a chart over time, with the same runs and tables as [HistoryOf].
+// If the steps of searches remain among them, their workloads get the verdicts of those searches.
 func ForHistory(ctx context.Context, from *archive.Archive, ids []int64, e *selection.Expression, needs difference.Needs) (*concluded.Comparison, error) {
 	sorted := slices.Sorted(slices.Values(ids))
 	source, err := historySource(ctx, from, sorted, e)
@@ -132,8 +132,9 @@ func (s *withoutSearches) hidAll(err error) bool {
 	return empty && len(s.sizings) > 0
 }
 
-// settleSizings accounts for the sizings, once the runs have been read. One that nothing repeats gets a table if it was
-// asked for, and one that has a table is not left out. Named steps take the place of the tables.
+// settleSizings updates the tables and the omitted experiments, once the runs have been read.
+// If the selection names steps, they replace the tables of sizings. An experiment with a table does not count
+// as omitted. A selected sizing that no other repeats gets a table of its own.
 func (s *withoutSearches) settleSizings(ctx context.Context, ids []int64, e *selection.Expression) error {
 	if !s.hideSizings {
 		s.overTime = slices.DeleteFunc(s.overTime, (*history.ResultTable).OfSizings)

@@ -9,17 +9,20 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
 	"github.com/benchctl/benchctl/internal/analysis/tracking/historygate"
 	"github.com/benchctl/benchctl/internal/archive"
+	"github.com/benchctl/benchctl/internal/model/stats"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
-// withHistories is an archive whose comparisons pool no runs across a change that [HistoryOf] lists.
+// withHistories is an archive that also gives package reader the history of the runs. A comparison then does
+// not pool the runs before and after a change that [HistoryOf] lists.
 type withHistories struct{ *withoutSearches }
 
 var _ reader.HistorySource = withHistories{}
 
-// History reads the runs again, so that their changes do not depend on the metrics that a command needs.
+// History implements [reader.HistorySource]. It reads the runs again with a fixed set of metrics, so that every
+// command finds the same changes.
 func (h withHistories) History(ctx context.Context, ids []int64, e *selection.Expression) (*historygate.History, error) {
-	e = newResultReader(h.Archive, e).selection
+	e = orAll(e)
 	occasions, err := occasionsOf(ctx, h.Archive, ids)
 	if err != nil {
 		return nil, err
@@ -29,14 +32,15 @@ func (h withHistories) History(ctx context.Context, ids []int64, e *selection.Ex
 	if err != nil {
 		return nil, err
 	}
-	c, err := reader.Runs(ctx, &withoutSearches{Archive: h.Archive, hide: !namesRuns(e.Keys())}, ids, e, difference.Needs{Latency: true})
+	source := &withoutSearches{Archive: h.Archive, hide: !namesRuns(e.Keys())}
+	c, err := reader.Runs(ctx, source, ids, e, difference.Needs{Latency: true})
 	if err != nil {
 		return nil, err
 	}
-	return historygate.OfComparison(0, c, tables, nil), nil
+	return historygate.OfComparison(stats.DefaultMargin, c, tables, nil), nil
 }
 
-// ForChart is like [reader.Again], and pools the same runs as [Of].
+// ForChart reads the runs with the given ids for a chart. Unlike [reader.Runs], it pools the same runs as [Of].
 func ForChart(ctx context.Context, from *archive.Archive, ids []int64, e *selection.Expression, needs difference.Needs) (*concluded.Comparison, error) {
 	return concluded.OfRead(reader.Runs(ctx, withHistories{&withoutSearches{Archive: from}}, ids, e, needs))
 }

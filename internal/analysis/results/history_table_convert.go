@@ -36,6 +36,7 @@ type resultBuilder struct {
 	setups   map[string]history.Setup // by the name of a series
 }
 
+// HistoryResultOf returns the result of a workload for a table over time. Its runs must belong to one experiment.
 func HistoryResultOf(w *concluded.Workload, environments []record.Environment) *history.Measurement {
 	s := w.Summarize()
 	b := resultBuilder{Measurement: newResult(w), workload: w, summary: s, figure: workload.MetricName(s.Metric.Name), sideKey: "store"}
@@ -302,6 +303,7 @@ func (b *resultBuilder) addSetupsClaim() {
 			}
 		}
 	}
-	others := moreslices.Filter(b.Cases, func(c history.Case) bool { return c.Setup != main })
-	b.Cases = append(slices.DeleteFunc(b.Cases, func(c history.Case) bool { return c.Setup != main }), others...)
+	isOther := func(c history.Case) bool { return c.Setup != main }
+	others := moreslices.Filter(b.Cases, isOther)
+	b.Cases = append(slices.DeleteFunc(b.Cases, isOther), others...) // the main setup comes first
 }

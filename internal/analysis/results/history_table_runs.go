@@ -48,9 +48,11 @@ func occasionsOf(ctx context.Context, from *archive.Archive, ids []int64) ([]*oc
 	keys := []string{"experiment", selection.Started, "workload", "workload-version", selection.Origin, selection.LabelPrefix + selection.BisectionLabel}
 	err := from.Values(ctx, keys, func(id int64, values []string) {
 		_, selected := slices.BinarySearch(ids, id)
-		experiment, notNumber := strconv.ParseInt(values[0], 10, 64)
-		started, notTime := time.Parse(time.RFC3339Nano, values[1])
-		if (selected || ids == nil) && notNumber == nil && notTime == nil && values[5] == "" {
+		wanted := selected || ids == nil
+		ofBisection := values[5] != ""
+		experiment, numberErr := strconv.ParseInt(values[0], 10, 64)
+		started, timeErr := time.Parse(time.RFC3339Nano, values[1])
+		if wanted && !ofBisection && numberErr == nil && timeErr == nil {
 			runs = append(runs, run{id, experiment, started, values[2] + "@" + values[3], values[4] != selection.Measured})
 		}
 	})
@@ -101,14 +103,14 @@ func tablesOf(ctx context.Context, from *archive.Archive, occasions []*occasion,
 	var all []*history.Measurement
 	var unread []string
 	for _, o := range occasions {
-		maximum := maxResults
+		limit := maxResults
 		if o.search {
-			maximum = maxSizings
+			limit = maxSizings
 		}
 		for workload := range o.runs {
 			k := kind{workload, o.search}
 			read[k]++
-			if total[k] < 2 || read[k] > maximum {
+			if total[k] < 2 || read[k] > limit {
 				delete(o.runs, workload)
 			}
 		}
@@ -209,7 +211,7 @@ func (r *Result) addHistory(ctx context.Context, from *archive.Archive, ids []in
 	selected := r.SelectedOf()
 	searches, err := from.CapacitySearches(ctx)
 	if err == nil && (e == nil || slices.ContainsFunc(searches, func(id int64) bool { return selected[id] > 0 })) {
-		e = newResultReader(from, e).selection
+		e = orAll(e)
 		c, err = concluded.OfRead(reader.Runs(ctx, &withoutSearches{Archive: from, hide: !namesRuns(e.Keys())}, ids, e, difference.Needs{Latency: true}))
 	}
 	if err != nil {

@@ -3,8 +3,8 @@
 // pages only display a [Result], so they cannot disagree.
 //
 // Start at [Of] for a [Query], at [OfExperiment] for one experiment and its plan, and at [HistoryOf] for results
-// over time. kinds.go says how each kind of experiment is read, judged and scheduled. The packages below
-// this one build on its results.
+// over time. kinds.go says how each kind of experiment is read, judged and scheduled. Package concluded
+// holds the types that it fills in, and the other packages below this one build on its results.
 package results
 
 import (
@@ -57,9 +57,9 @@ type Result struct {
 
 	newest *verdict.Verdict // of an experiment that does not speak for the selection
 
-	// A [Reviewer] and the choice of an answer's runs use the following fields.
+	// Packages reviewtable and answerchoice use the following fields.
 	Failure       error            // what [Result.Err] returns
-	Reviewed      []ReviewedRuns   // those of Review
+	Reviewed      []ReviewedRuns   // the runs that the review shows
 	OmittedStores []string         // the names of the selected stores that are no side
 	WholeVerdict  *verdict.Verdict // set if Verdict covers only the experiments of a review
 }
@@ -375,7 +375,8 @@ func (r *Result) reviseSummaries(experiments []record.Experiment) {
 func (r *Result) judgeThresholds(ctx context.Context, from *archive.Archive, criteria difference.Criteria, id int64, plan *experiment.Plan) error {
 	attempts := verdict.CountAttempts(r.Comparison.Comparison, 0)
 	if plan != nil && plan.Gate != nil && len(r.SelectedOf()) == 1 {
-		attempts, criteria.Accept = verdict.CountAttempts(r.Comparison.Comparison, len(plan.Runs)), slices.Concat(criteria.Accept, plan.Gate.Accept)
+		attempts = verdict.CountAttempts(r.Comparison.Comparison, len(plan.Runs))
+		criteria.Accept = slices.Concat(criteria.Accept, plan.Gate.Accept)
 		if plan.Adaptive() { // its own thresholds say which runs it needs
 			whole, err := ofPlan(ctx, from, id, plan)
 			if err != nil {
@@ -395,6 +396,7 @@ func (r *Result) judgeThresholds(ctx context.Context, from *archive.Archive, cri
 	return err
 }
 
+// IsBare reports whether the query's selection is empty, and so selects all runs.
 func (q Query) IsBare() bool { return q.Selection == nil || q.Selection.String() == "" }
 
 // HasCriteria reports whether the query is a gate or checks targets.
@@ -402,4 +404,5 @@ func (q Query) HasCriteria() bool {
 	return q.Baseline != nil || len(q.Criteria.Thresholds)+len(q.Require) > 0
 }
 
+// HasSides reports whether the query names its sides itself. The default sides of Contrast do not count.
 func (q Query) HasSides() bool { return q.Other != nil || q.Baseline != nil || len(q.By) > 0 }

@@ -33,7 +33,7 @@ func (r *Result) pending() []experiment.PlannedRun {
 	return moreslices.Filter(r.Plan.Runs, func(run experiment.PlannedRun) bool { return !ended[run.Position] })
 }
 
-// CountRemaining reuses the result's comparison, if it has one.
+// countRemaining is like [CountRemaining], but reuses the result's comparison if it has one.
 func (r *Result) countRemaining(ctx context.Context, from *archive.Archive) (int, error) {
 	pending := r.pending()
 	if len(pending) == 0 {

@@ -81,6 +81,7 @@ func missingRuns(a verdict.Attempts) error {
 	return fmt.Errorf("%w: %s", ErrNotJudged, strings.Join(a.Obstacles(), "; "))
 }
 
+// ViolationError returns an error that matches [experiment.ErrViolated] if any run failed verification, or else nil.
 func ViolationError(a verdict.Attempts) error {
 	if a.Violated == 0 {
 		return nil

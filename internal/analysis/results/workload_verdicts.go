@@ -20,6 +20,7 @@ type Judges struct {
 	Known    map[int64]*Result
 }
 
+// NewJudges returns judges that know no experiment yet. The targets in `require` replace those of a search.
 func NewJudges(from *archive.Archive, selected *concluded.Comparison, require []string) Judges {
 	return Judges{from, selected, require, map[int64]*Result{}}
 }

@@ -47,7 +47,8 @@ func (s *Search) analyse() *analysis {
 	a.noise.df = a.change.df
 	for _, i := range probed {
 		e := a.offset(i)
-		squares, a.noise.df = squares+e.variance*e.df, a.noise.df+e.df
+		squares += e.variance * e.df
+		a.noise.df += e.df
 	}
 	a.noise.variance = squares / max(a.noise.df, 1)
 
@@ -75,7 +76,7 @@ func (a *analysis) scaled(v float64) float64 {
 	return v
 }
 
-// each estimates a function of the scaled values of a round.
+// each applies a function to the scaled values of each round. In a probe, they are those of the good end, the bad end and the revision.
 func (a *analysis) each(rounds [][]float64, of func(v [3]float64) float64) []float64 {
 	values := make([]float64, len(rounds))
 	for i, round := range rounds {
@@ -115,7 +116,8 @@ func (a *analysis) classify(probed []int) {
 		if afterBad && state != LikeBad && !a.undoesChange(i) {
 			state = Unknown
 		}
-		a.states[i], afterBad = state, afterBad || state == LikeBad
+		a.states[i] = state
+		afterBad = afterBad || state == LikeBad
 	}
 }
 

@@ -116,7 +116,15 @@ func (s *Search) Skip(revision int, why Reason) { s.skipped[s.original[revision]
 // measurements and their state.
 func (s *Search) Identical(revision, other int) {
 	from, to := s.original[revision], s.original[other]
-	if from == 0 || from == s.last && to != 0 || len(s.probes[from]) > len(s.probes[to]) && to != 0 && to != s.last {
+	// The shared original is the good end, or else the bad end, or else the revision with more measurements.
+	keepFrom := len(s.probes[from]) > len(s.probes[to])
+	switch {
+	case from == 0 || to == 0:
+		keepFrom = from == 0
+	case from == s.last || to == s.last:
+		keepFrom = from == s.last
+	}
+	if keepFrom {
 		from, to = to, from
 	}
 	for i, original := range s.original {

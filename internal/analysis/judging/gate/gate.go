@@ -128,7 +128,7 @@ func Of(criteria difference.Criteria, all []*difference.Differences) *Gate {
 		var unjudged []string
 		var uncompared []judge.Selected
 		for _, c := range t.Cells {
-			cell, difference := *c.Cell, *c.Difference
+			cell, difference := *c.Cell, *c.Difference // copies, so that the tables stay unchanged
 			cell.Difference, c.Cell = &difference, &cell
 			c.ConcludeGated(t.Threshold, t.LevelOf(c, level))
 			if t.Shares(c) && (c.FollowsVerdict() || c.Adaptive > 0) {

@@ -75,7 +75,10 @@ func precedesInSetup(d comparison.Decoder, result, skipped *record.Run) bool {
 	}
 	differs := func(key string) bool {
 		isNone := func(r *comparison.ComparedRun) bool { return r.Value(key) == "" || imported.IsNone(r.Value(key)) }
-		return describesSetup(key) && !slices.Contains(placeKeys, key) && a.Value(key) != b.Value(key) && (!isNone(a) || !isNone(b))
+		if !describesSetup(key) || slices.Contains(placeKeys, key) {
+			return false
+		}
+		return a.Value(key) != b.Value(key) && (!isNone(a) || !isNone(b))
 	}
 	return b.MayFollow(a) && !slices.ContainsFunc(selection.KeysOf([]*comparison.ComparedRun{a, b}), differs)
 }

@@ -19,16 +19,16 @@ func Deciding(plan *experiment.Plan) (*difference.Deciding, error) {
 		return nil, nil
 	}
 	d := &difference.Deciding{Sides: plan.Sides(), Margin: plan.UntilDecided}
-	maximum, tests := 0, 0
+	maxRepeats, tests := 0, 0
 	for _, run := range plan.Runs {
-		maximum = max(maximum, run.Repeat+1)
+		maxRepeats = max(maxRepeats, run.Repeat+1)
 	}
 	for _, p := range experiment.Pairs(plan) {
 		d.Pairs = append(d.Pairs, difference.Pair{A: p.A.Position, B: p.B.Position, NameOfA: p.NameOfA, NameOfB: p.NameOfB, Both: p.Both})
 		tests += difference.TestsPerPair(p.A.Definition, p.A.Load, p.A.Threads)
 	}
 	var err error
-	if d.Looks, err = stats.PlanLooksFor(maximum, tests); err != nil {
+	if d.Looks, err = stats.PlanLooksFor(maxRepeats, tests); err != nil {
 		return nil, fmt.Errorf("check whether the comparison is decided: %w", err)
 	}
 	return d, nil

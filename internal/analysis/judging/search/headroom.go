@@ -138,7 +138,9 @@ func (s Headroom) lowerMultiples() (multiples []float64) {
 		if step.Fatal {
 			break
 		}
-		if i > best && len(step.Runs) == 0 || i == best && len(step.Runs) < ramp.ConfirmingRuns && !borderline {
+		unmeasured := len(step.Runs) == 0
+		unconfirmed := len(step.Runs) < ramp.ConfirmingRuns && !borderline
+		if i > best && unmeasured || i == best && unconfirmed {
 			multiples = append(multiples, step.Multiple)
 		}
 	}

@@ -50,9 +50,9 @@ func (t Tail) Bounds() (low, high float64) {
 	}
 	low = minProbability(total.Slow, total.Requests, requestError)
 	high = maxProbability(total.Slow, total.Requests, requestError)
-	fewest, maximum := t.layeredBounds()
+	lowCount, highCount := t.layeredBounds()
 	perBlock := float64(total.Requests) / float64(len(t))
-	return min(low, fewest/perBlock), min(max(high, maximum/perBlock), 1)
+	return min(low, lowCount/perBlock), min(max(high, highCount/perBlock), 1)
 }
 
 // layeredBounds bounds the mean number of slow requests in a block. That mean is the sum, over all n,

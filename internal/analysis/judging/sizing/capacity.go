@@ -17,7 +17,6 @@ import (
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/model/warning"
-	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/workload"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 	"github.com/benchctl/benchctl/internal/workload/target"
@@ -286,7 +285,10 @@ func stepResult(r *targetcheck.CheckedRun, missed, unjudged []string, targets in
 	limit := r.Warned(warning.GeneratorLimit.Code)
 	harmless := r.Tails != nil && judge.OnlySlows(limit) // see sizingStep.disturbance
 	if r.Verified != record.Violated {                   // the test bed cannot excuse data loss
-		e.Confounder.Reason = cmp.Or(format.If(!harmless, limit.Message), r.SettingLimit().Reason)
+		e.Confounder.Reason = r.SettingLimit().Reason
+		if !harmless && limit.Message != "" {
+			e.Confounder.Reason = limit.Message
+		}
 	}
 	failure := describeFailure(r, missed)
 	switch {

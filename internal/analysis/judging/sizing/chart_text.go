@@ -42,7 +42,8 @@ func (s *Sizing) Failovers() []string {
 			byStore[c.StoreLabel()] = append(byStore[c.StoreLabel()], c.Outages...)
 		}
 		other, seen := survives[c.Nodes]
-		alike = alike && c.Survives != nil && c.sharedHosts() == "" && (!seen || other == *c.Survives)
+		agrees := c.Survives != nil && (!seen || other == *c.Survives)
+		alike = alike && agrees && c.sharedHosts() == ""
 		if alike {
 			survives[c.Nodes] = *c.Survives
 		}

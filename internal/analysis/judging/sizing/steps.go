@@ -167,8 +167,8 @@ func sizingSteps(ctx context.Context, r *targetcheck.CheckedRun, from targetchec
 	if err != nil {
 		return nil, err
 	}
-	fatal, blamed := fatalPhase(r, phases)
-	if !blamed {
+	fatal, known := fatalPhase(r, phases)
+	if !known {
 		return nil, nil
 	}
 	stated := ramp.Role{Multiple: ramp.Stated}

@@ -227,7 +227,8 @@ func (c *Candidate) details() (details []string) {
 // needsCause reports whether a run did not pass for a reason that neither its values nor the sentences
 // on the test bed give.
 func needsCause(r CapacityRun) bool {
-	return r.Result != StepPass && !r.SharedCores && !r.tooFar() && (len(r.Missed) == 0 || len(r.Values) == 0)
+	valuesShowCause := len(r.Missed) > 0 && len(r.Values) > 0
+	return r.Result != StepPass && !r.SharedCores && !r.tooFar() && !valuesShowCause
 }
 
 func describeSizingStep(s CapacityStep) string {

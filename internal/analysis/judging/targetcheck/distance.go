@@ -68,13 +68,13 @@ func travel(roundTrip float64, s record.Summary) float64 {
 		maxOfOthers = 5
 		jitter      = 1.1 // the round trip was measured at another time
 	)
-	maximum := float64(maxOfOthers)
+	maxTrips := float64(maxOfOthers)
 	switch s.Op {
 	case sample.OpCreate.String(), sample.OpSet.String(), sample.OpPut.String(), sample.OpGet.String(), sample.OpDelete.String():
-		maximum = maxOfPlain
+		maxTrips = maxOfPlain
 	}
 	fitting := math.Floor(jitter * float64(s.ServiceP50NS) / roundTrip)
-	return roundTrip * min(max(fitting, 1), maximum)
+	return roundTrip * min(max(fitting, 1), maxTrips)
 }
 
 // longestTravel returns the longest travel time of the operations that a latency describes.

@@ -151,7 +151,7 @@ func Findings(w *comparison.Workload) []string {
 	return sentences
 }
 
-// Uncompared returns the runs that TargetFindings rests on although they are not compared,
+// Uncompared returns the runs that [Findings] rests on although they are not compared,
 // such as failed runs.
 func Uncompared(w *comparison.Workload) (runs []*comparison.ComparedRun) {
 	for _, result := range requiredResults(w) {

@@ -208,7 +208,8 @@ func (r *CheckedRun) slowedDown(c target.Clients, loop hardware.OpenLoop) bool {
 	}
 	origin := cmp.Or(c.Origin, c.Phase)
 	for _, first := range r.FirstStep.Clients { // the steps of a sizing run have their own phases
-		if first.Phase != c.Phase && first.Group == c.Group && cmp.Or(first.Origin, first.Phase) == origin && (first.StandsIn || c.StandsIn) {
+		sameClients := first.Group == c.Group && cmp.Or(first.Origin, first.Phase) == origin
+		if sameClients && first.Phase != c.Phase && (first.StandsIn || c.StandsIn) {
 			c = first
 			break
 		}

@@ -197,8 +197,11 @@ func (r *CheckedRun) ExpectsFailures(name RowName, targets []target.Target) bool
 	}
 	return slices.ContainsFunc(targets, func(t target.Target) bool {
 		scope, err := t.Resolve(r.Clients)
-		return t.Metric.Name == metric.ErrorRate && err == nil && (scope.Op == "" || scope.Op == name.op) &&
-			slices.ContainsFunc(scope.Clients, func(c target.Clients) bool { return c.Phase == name.Phase && c.Group == name.group })
+		if err != nil || t.Metric.Name != metric.ErrorRate {
+			return false
+		}
+		coversOp := scope.Op == "" || scope.Op == name.op
+		return coversOp && slices.ContainsFunc(scope.Clients, func(c target.Clients) bool { return c.Phase == name.Phase && c.Group == name.group })
 	})
 }
 

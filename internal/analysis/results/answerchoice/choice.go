@@ -60,7 +60,7 @@ type Candidate struct {
 
 	named  namedSides
 	flaws  []bool // the reasons not to lead with it, the most serious first
-	lacks  int
+	lacks  int    // the number of named sides that it lacks
 	newest *comparison.ComparedRun
 }
 
@@ -78,11 +78,11 @@ type chooser struct {
 	searches []int64
 	violated map[int64]bool
 	keyless  []string // the stores that are no side
-	asGiven  bool     // listed experiments, gates and targets keep all runs, and an answer their order
+	asGiven  bool     // keep all runs, and in an answer also their order: the question lists experiments, has criteria, or selects one experiment
 }
 
 // Choose returns the candidates for a question in order. The result needs only its comparison of the selected runs.
-// An answer shows the first candidate (see [Result.Lead]), and a chart the first that it can draw.
+// An answer shows the first candidate (see [Lead]), and a chart the first that it can draw.
 func Choose(ctx context.Context, r *results.Result, from *archive.Archive, q Question) (choice Choice, err error) {
 	c := chooser{Question: q, Result: r, from: from}
 	c.Along = q.keyIn(r.Workloads)
@@ -226,12 +226,22 @@ func (c *chooser) partsInOrder(ctx context.Context) (parts []Candidate, err erro
 			return nil, err
 		}
 	}
-	order := map[bool]int{true: 1}
 	slices.SortStableFunc(parts, func(a, b Candidate) int { // the workloads of one experiment keep their order
-		flaws := slices.CompareFunc(a.flaws, b.flaws, func(x, y bool) int { return order[x] - order[y] })
-		return cmp.Or(order[a.flaws[0]]-order[b.flaws[0]], a.lacks-b.lacks, flaws, newerFirst(a.newest, b.newest))
+		byWorstFlaw := falseFirst(a.flaws[0], b.flaws[0])
+		byAllFlaws := slices.CompareFunc(a.flaws, b.flaws, falseFirst)
+		return cmp.Or(byWorstFlaw, a.lacks-b.lacks, byAllFlaws, newerFirst(a.newest, b.newest))
 	})
 	return parts, nil
+}
+
+func falseFirst(a, b bool) int {
+	switch {
+	case a == b:
+		return 0
+	case a:
+		return 1
+	}
+	return -1
 }
 
 // candidateOf chooses among some runs of a workload, as if nothing else were selected.
@@ -370,10 +380,11 @@ func (c *chooser) reviewedCandidates(ctx context.Context) (all []Candidate, err 
 	return all, nil
 }
 
-// reviewLeads reports whether the review answers the question. Unless nothing or whole experiments were
-// selected, and no key must vary, it needs to have all runs of the first candidate.
+// reviewLeads reports whether the review answers the question. For a narrow selection, or if a setting must vary,
+// the review needs to have all runs of the first candidate.
 func (c *chooser) reviewLeads(reviewed, parts []Candidate) bool {
-	if len(parts) == 0 || c.HasCriteria() || c.Sizing || (c.IsBare() || c.asGiven) && !runchoice.IsSetting(c.Along) {
+	isBroad := (c.IsBare() || c.asGiven) && !runchoice.IsSetting(c.Along)
+	if len(parts) == 0 || c.HasCriteria() || c.Sizing || isBroad {
 		return true
 	}
 	if parts[0].Sizing && len(reviewed) > 1 && c.ofAnswer && !c.Contrast { // its comparison lacks a side

@@ -77,9 +77,9 @@ func (n namedSides) lacking(runs []*comparison.ComparedRun) (names []string) {
 }
 
 func listSome(names []string) string {
-	const maximum = 5
-	if len(names) > maximum {
-		names = append(names[:maximum-1:maximum-1], fmt.Sprintf("%d more", len(names)-maximum+1))
+	const maxNames = 5
+	if len(names) > maxNames {
+		names = append(names[:maxNames-1:maxNames-1], fmt.Sprintf("%d more", len(names)-maxNames+1))
 	}
 	return finding.List(names)
 }
@@ -120,6 +120,6 @@ func (n namedSides) missingFrom(workloads []*concluded.Workload) []string {
 	if len(complete) > 0 {
 		return []string{fmt.Sprintf("No workload has %s in a common setup: their settings differ in %s.", all, listSome(complete))}
 	}
-	const maximum = 3
-	return []string{fmt.Sprintf("No workload has runs of %s: %s.", all, strings.Join(gaps[:min(len(gaps), maximum)], "; "))}
+	const maxGaps = 3
+	return []string{fmt.Sprintf("No workload has runs of %s: %s.", all, strings.Join(gaps[:min(len(gaps), maxGaps)], "; "))}
 }

@@ -1,4 +1,4 @@
-// Package conclusion attaches conclusions to the results that they were drawn from: a summary and verdicts to each
+// Package concluded attaches conclusions to the results that they were drawn from: a summary and verdicts to each
 // workload, and a verdict and a review to the whole comparison. Package results fills them in, and the views display them.
 //
 // Start with [Of], which wraps aggregated results in a [Comparison] with one [Workload] for each of their workloads.

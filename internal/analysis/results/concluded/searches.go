@@ -88,7 +88,7 @@ func (c *Comparison) SplitSearches() (searched []*Workload, rest *Comparison) {
 }
 
 func (c *Comparison) split(isSearch func(*Workload) bool) (searched []*Workload, rest *Comparison) {
-	searched = moreslices.Filter(c.Workloads, func(w *Workload) bool { return isSearch(w) })
+	searched = moreslices.Filter(c.Workloads, isSearch)
 	if len(searched) == 0 {
 		return nil, c
 	}

@@ -101,6 +101,7 @@ func sourceOf(r *history.Measurement) archive.DerivedSource {
 	}
 }
 
+// LeadRows returns a result's rows for the SQL table leads.
 func LeadRows(r *history.Measurement) (rows []archive.DerivedLead) {
 	cases := moreslices.Filter(r.Cases, func(c history.Case) bool { return len(c.Leads) > 0 })
 	if len(cases) == 0 {

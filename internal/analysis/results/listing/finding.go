@@ -41,7 +41,10 @@ func briefFinding(w *concluded.Workload, s *summary.Summary) string {
 	found := s.Findings
 	key := difference.Contrast(w.Workload)
 	byThroughput := found.Metric.Group == metric.Throughput && len(w.Faults) == 0 && len(w.Answering()) <= maxRates
-	unlike := format.If(!s.LikeForLike(), " ("+comparison.Unlike.String()+format.If(found.Outsiders() != "", ": "+found.Outsiders())+")")
+	unlike := ""
+	if !s.LikeForLike() {
+		unlike = " (" + comparison.Unlike.String() + format.If(found.Outsiders() != "", ": "+found.Outsiders()) + ")"
+	}
 	switch {
 	case key == "store" && byThroughput && w.Compared == len(w.Series):
 		return found.Qualify(ratesByStore(w)) + unlike

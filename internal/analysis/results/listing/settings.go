@@ -213,9 +213,9 @@ func (e *Listed) storeNames() (names []string) {
 
 // abridged returns the first few terms, and counts the others.
 func (s *listedSettings) abridged() []string {
-	const maximum = 8
-	if len(s.terms) <= maximum+1 {
+	const maxTerms = 8
+	if len(s.terms) <= maxTerms+1 {
 		return s.terms
 	}
-	return append(s.terms[:maximum:maximum], format.Count(len(s.terms)-maximum, "more setting"))
+	return append(s.terms[:maxTerms:maxTerms], format.Count(len(s.terms)-maxTerms, "more setting"))
 }

@@ -13,13 +13,13 @@ import (
 
 // Headlines returns the first few findings of an experiment, as every list shows them.
 func (e *Listed) Headlines() (lines []string) {
-	const maximum = 3
+	const maxFindings = 3
 	details := fmt.Sprintf("`benchctl report %d`", e.ID)
 	if len(e.Findings) == 0 && e.Complete > 0 && e.Error == "" {
 		return []string{"see " + details}
 	}
 	for i, f := range e.Findings {
-		if i >= maximum && len(e.Findings) > maximum+1 && f.Invalid == "" && f.failed == 0 {
+		if i >= maxFindings && len(e.Findings) > maxFindings+1 && f.Invalid == "" && f.failed == 0 {
 			continue
 		}
 		text := cmp.Or(f.brief, f.Headline)
@@ -145,9 +145,9 @@ func formatSizes(smaller []int) string {
 
 // abridge joins the first few names, and counts the others.
 func abridge(names []string) string {
-	const maximum = 4
-	if len(names) <= maximum+1 {
+	const maxNames = 4
+	if len(names) <= maxNames+1 {
 		return finding.List(names)
 	}
-	return fmt.Sprintf("%s and %d more", strings.Join(names[:maximum], ", "), len(names)-maximum)
+	return fmt.Sprintf("%s and %d more", strings.Join(names[:maxNames], ", "), len(names)-maxNames)
 }

@@ -42,7 +42,6 @@ type reviewedExperiment struct {
 	joined    []int64                   // see joinSizings
 }
 
-// experiments returns the experiments that the runs are from.
 func (e *reviewedExperiment) experiments() []int64 {
 	if e.joined == nil {
 		return []int64{e.Experiment}
@@ -57,18 +56,24 @@ type topic struct {
 }
 
 // leads reports whether an experiment has a table even by itself.
-func (e *reviewedExperiment) leads() bool { return e.precedence() < 2 }
+func (e *reviewedExperiment) leads() bool { return e.precedence() != otherExperiment }
 
-// precedence is 0 for an execution of one of the two suites, 1 for any other sizing, and 2 for the rest.
+// The precedences of experiments. The lowest comes first.
+const (
+	suiteExecution = iota // of the comparison suite or of a suite that sizes
+	otherSizing
+	otherExperiment
+)
+
 func (e *reviewedExperiment) precedence() int {
 	suite, _, _ := strings.Cut(e.Suite, "@")
 	switch {
 	case suite == nextcommand.ComparisonSuite, e.sizing && suite != "":
-		return 0
+		return suiteExecution
 	case e.sizing:
-		return 1
+		return otherSizing
 	}
-	return 2
+	return otherExperiment
 }
 
 // reviewChoice holds the selected experiments.
@@ -237,8 +242,8 @@ func joinSizings(ctx context.Context, from *archive.Archive, q results.Query, al
 }
 
 // withResults returns the first experiments that have a result.
-func (c *reviewChoice) withResults(ctx context.Context, all []*reviewedExperiment, maximum int) (chosen []*reviewedExperiment, _ error) {
-	for i := 0; i < len(all) && len(chosen) < maximum; i++ {
+func (c *reviewChoice) withResults(ctx context.Context, all []*reviewedExperiment, limit int) (chosen []*reviewedExperiment, _ error) {
+	for i := 0; i < len(all) && len(chosen) < limit; i++ {
 		hasResult, err := c.readRuns(ctx, all[i])
 		if err != nil {
 			return nil, err

@@ -155,7 +155,8 @@ func (b *reviewBuilder) addGroups(f finding.LeaderFailures, silence bool, column
 			details[name] = minor
 		}
 		cells[name][column] = groupCell(line, silence)
-		if silence || line.First() || line.Recovery != nil && (line.Back().AtLeast || line.LostSome()) {
+		recoveredBadly := line.Recovery != nil && (line.Back().AtLeast || line.LostSome())
+		if silence || line.First() || recoveredBadly {
 			details[name] = decisive
 		}
 		if line.Remedied { // the default clients' row would mislead without it

@@ -24,8 +24,7 @@ import (
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
-// This file builds the table with which a report begins. A cell has the same value as in its experiment's own
-// answer. The table judges nothing.
+// A cell has the same value as in its experiment's own answer. The table judges nothing.
 
 // reviewBuilder collects the rows of a review. All columns are known before the first row.
 type reviewBuilder struct {
@@ -97,7 +96,6 @@ func addEvenOfOneStore(ctx context.Context, from *archive.Archive, q results.Que
 	return choice.addTo(ctx, r, q)
 }
 
-// addTo chooses the experiments, and builds their table.
 func (c *reviewChoice) addTo(ctx context.Context, r *results.Result, q results.Query) error {
 	chosen, err := c.choose(ctx, q)
 	if err != nil {
@@ -155,7 +153,6 @@ func (e *reviewedExperiment) selectedRuns() results.ReviewedRuns {
 	return results.ReviewedRuns{Experiment: e.Experiment, Sizing: e.sizing, IDs: idsOfRuns(e.selected)}
 }
 
-// addExperiments adds the columns of all experiments, and then their rows.
 func (b *reviewBuilder) addExperiments(chosen []*reviewedExperiment, typed storename.Sides) {
 	for _, e := range chosen {
 		b.addSources(e)

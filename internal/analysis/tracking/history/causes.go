@@ -180,7 +180,6 @@ func CompareCauses(a, b string) int {
 	return slices.Index(eventKinds, KindOf(a)) - slices.Index(eventKinds, KindOf(b))
 }
 
-// withText returns the event with its text.
 func (e Event) withText(store string) Event {
 	subject := cmp.Or(methodOf(e.Key).subject, selection.Short(e.Key))
 	unset := "none"

@@ -74,14 +74,15 @@ func (h *History) group(shifts []*Shift) {
 }
 
 func (g *shiftGroup) add(s *Shift) {
-	g.shifts, g.points[s.Line.Series] = append(g.shifts, s), s.At
+	g.shifts = append(g.shifts, s)
+	g.points[s.Line.Series] = s.At
 }
 
 // join adds the shift to the first group that fits it, and reports whether there is one.
 func (s *Shift) join(groups []*shiftGroup, support int) bool {
 	series := s.Line.Series
 	cause, rare := series.causeAt(s.At)
-	fixed := slices.Contains(series.Breaks, s.At)
+	atBreak := slices.Contains(series.Breaks, s.At)
 	after, until := series.Points[max(s.earliest-2, 0)].Time, series.Points[min(s.latest+1, len(series.Points)-1)].Time
 	for _, g := range groups {
 		if g.until.Before(after) || g.after.After(until) {
@@ -94,7 +95,9 @@ func (s *Shift) join(groups []*shiftGroup, support int) bool {
 			slack = 1
 		}
 		at, found := g.pointIn(series)
-		if found && (at == s.At || !fixed && at >= s.earliest-slack && at <= s.latest+slack && (!rare || g.rare) && s.canMoveTo(at)) {
+		isPlausible := s.earliest-slack <= at && at <= s.latest+slack
+		mustStay := atBreak || rare && !g.rare // a shift leaves a rare event only for another
+		if found && (at == s.At || isPlausible && !mustStay && s.canMoveTo(at)) {
 			s.moveTo(at)
 			g.add(s)
 			return true
@@ -216,7 +219,8 @@ func effectsOf(shifts []*Shift) (effects []Effect) {
 		id := direction{s.Line.subject(), s.Worse}
 		i, known := index[id]
 		if !known {
-			i, index[id] = len(effects), len(effects)
+			i = len(effects)
+			index[id] = i
 			effects = append(effects, Effect{})
 		}
 		effects[i].Shifts = append(effects[i].Shifts, s)

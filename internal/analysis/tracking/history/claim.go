@@ -78,15 +78,17 @@ func (e Effect) bySide() (parts []Effect) {
 	for _, side := range SidesOf(e.Shifts) {
 		parts = append(parts, effectsOf(moreslices.Filter(e.Shifts, func(s *Shift) bool { return s.Line.Series.Side == side }))...)
 	}
-	if !slices.ContainsFunc(parts, func(effect Effect) bool {
-		return !e.Typical.resembles(effect.Typical) || 3*len(effect.Shifts) < 2*len(setupsOf(e.Shifts))
-	}) {
+	standsApart := func(part Effect) bool {
+		return !e.Typical.resembles(part.Typical) || 3*len(part.Shifts) < 2*len(setupsOf(e.Shifts))
+	}
+	if !slices.ContainsFunc(parts, standsApart) {
 		return []Effect{e}
 	}
 	slices.SortStableFunc(parts, func(a, b Effect) int { return cmp.Compare(b.weight(), a.weight()) })
 	return parts
 }
 
+// resembles reports whether two shifts have the same direction, and their sizes differ by at most a third of the larger.
 func (s *Shift) resembles(other *Shift) bool {
 	return s.rose() == other.rose() && 3*math.Abs(s.size()-other.size()) <= max(s.size(), other.size())
 }

@@ -89,7 +89,8 @@ func groupsOfPeers(lines []*Line) (groups [][]*Line) {
 	return groups
 }
 
-// findUsablePoints omits the repeats within a session of an import, which have points of their own if it is the only session.
+// findUsablePoints sets l.usable, given the occasion of each point. It omits the repeats within a session of an
+// import. Those have points of their own if the import has only one session.
 func (l *Line) findUsablePoints(occasions []int) {
 	l.usable = map[int]int{}
 	for at, v := range l.Measured {
@@ -212,7 +213,8 @@ func groupsOfPairs[K comparable](pairs []pair, key func(*Line) K) [][]int {
 	return selection.Partition(indexes, func(k int) K { return key(pairs[k].own) })
 }
 
-// moderate sets the variances of some ratios of one experiment. Each borrows from the others, because three runs say little by themselves.
+// moderate sets the variances of the ratios at the indexes in `members`, which are of one experiment. It shrinks
+// each towards their pooled variance, because three runs give a poor estimate.
 func moderate(all []ratio, members []int) {
 	const priorDegrees = 4
 	var sum, degrees, worst float64

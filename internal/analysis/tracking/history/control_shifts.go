@@ -12,19 +12,21 @@ import (
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
-// A step shows only that the ratio of two sides moved. This file decides which side gets the shift.
+// A step shows only that the ratio of two sides moved. This file decides which side moved, and adds a shift to its line.
+// control_contrasts.go explains the test against controls as a whole.
 
 // minMove is the smallest logarithm of a side's own change that can explain a step.
 var minMove = math.Log(1.05)
 
 // controlled is what the test against controls knows about a shift.
 type controlled struct {
-	size     float64 // as a logarithm
+	size     float64 // the logarithm of the ratio of the two levels
 	relative bool    // the store did not follow the others, and size is its distance from them
-	upgraded bool
+	upgraded bool    // the store's version or setup changed at the shift
 }
 
-// testAgainstControls adds and returns the shifts that the search has not found.
+// testAgainstControls compares each line with those of the other stores. It adds the shifts that the
+// search for change points has missed, and returns them.
 func (h *History) testAgainstControls() (added []*Shift) {
 	for _, series := range selection.Partition(h.Series, func(s *Series) string { return s.Workload }) {
 		for _, c := range contrastsOf(series) {
@@ -41,7 +43,8 @@ func (h *History) testAgainstControls() (added []*Shift) {
 	}
 	for _, l := range h.lines() {
 		l.dropUnconfirmed(outliers[l.Series.Workload])
-		if slices.ContainsFunc(l.Shifts, (*Shift).isControlled) && l.drifts == nil && !slices.ContainsFunc(l.Shifts, (*Shift).leftOthers) {
+		mayBeDrift := slices.ContainsFunc(l.Shifts, (*Shift).isControlled) && !slices.ContainsFunc(l.Shifts, (*Shift).leftOthers)
+		if mayBeDrift && l.drifts == nil {
 			l.findDrifts(shortDrift)
 		}
 		for _, s := range l.Shifts {
@@ -68,9 +71,9 @@ func (t *stepTest) noteTested() {
 
 // levels holds the occasions around a step.
 type levels struct {
-	earlier, later int   // next to the step
-	before, after  []int // those that the levels average
-	from, until    int   // the bounds of all occasions between the adjacent steps
+	earlier, later int   // the last occasion before the step, and the first one after it
+	before, after  []int // the occasions that the two levels average
+	from, until    int   // [from, until) has all occasions between the previous step and the next
 }
 
 // move is the change of a line between two levels.
@@ -84,20 +87,26 @@ type move struct {
 type candidate struct {
 	move
 	control  float64 // the size of the control's move
-	relative bool
+	relative bool    // the control moved further than the line, so the line did not follow it
 }
 
 // addShifts gives each pair's step to the side that moved.
 func (t *stepTest) addShifts(s step) {
 	around := t.levelsOf(s)
-	moved := map[bool][]bool{false: t.moved(s, false), true: t.moved(s, true)} // by whether the side was upgraded
+	// The limit depends on whether the side that moved was upgraded, and that side is not known yet.
+	movedIfUnchanged := t.moved(s, false)
+	movedIfUpgraded := t.moved(s, true)
 	var candidates []candidate
 	for k, p := range t.pairs {
-		if !moved[false][k] && !moved[true][k] {
+		if !movedIfUnchanged[k] && !movedIfUpgraded[k] {
 			continue
 		}
 		c, found := p.explain(around)
-		if found && moved[c.upgraded][k] {
+		moved := movedIfUnchanged[k]
+		if c.upgraded {
+			moved = movedIfUpgraded[k]
+		}
+		if found && moved {
 			candidates = append(candidates, c)
 		}
 	}
@@ -106,10 +115,11 @@ func (t *stepTest) addShifts(s step) {
 	}
 }
 
-// levelsOf omits the results in which the machine was unusually slow or fast. They would change the size of the
-// step, or make the control seem to have moved.
+// levelsOf returns the occasions on both sides of a step. It omits those on which the machine was unusually slow
+// or fast, because they would change the size of the step, or make the control seem to have moved.
 func (t *stepTest) levelsOf(s step) levels {
-	const minTolerance, medians = 0.1, 4.5 // the latter is three standard deviations
+	const minTolerance = 0.1
+	const toleranceInMedians = 4.5 // about three standard deviations
 	speeds := map[int]float64{}
 	var differences []float64
 	for i := s.from; i < s.until; i++ {
@@ -120,8 +130,9 @@ func (t *stepTest) levelsOf(s step) levels {
 	}
 	tolerance := minTolerance
 	if len(differences) >= fewestForScatter {
-		tolerance = max(tolerance, medians*median(differences))
+		tolerance = max(tolerance, toleranceInMedians*median(differences))
 	}
+	// The usual speed of a level is the median of the three results next to the step, or else the nearest result.
 	usualBefore, usualAfter := speeds[s.at-1], speeds[s.at]
 	if s.at-s.from >= 3 {
 		usualBefore = median([]float64{speeds[s.at-3], speeds[s.at-2], speeds[s.at-1]})
@@ -161,7 +172,8 @@ func (t *stepTest) speedAt(at int) float64 {
 	return stat.Mean(logs, nil)
 }
 
-// moveBetween reports false if the line lacks a result next to the step, or in one of the levels.
+// moveBetween returns the line's change from one level to the other. It reports false if the line lacks a result
+// next to the step, or has none in one of the levels.
 func (l *Line) moveBetween(around levels) (move, bool) {
 	mean := func(occasions []int) float64 {
 		var logs []float64
@@ -176,10 +188,11 @@ func (l *Line) moveBetween(around levels) (move, bool) {
 	if math.IsNaN(size) || !l.isUsableOn(around.earlier) || !l.isUsableOn(around.later) {
 		return move{}, false
 	}
-	return move{l, size, slices.ContainsFunc(l.eventsBetween(around.earlier, around.later), Event.changesStore)}, true
+	upgraded := slices.ContainsFunc(l.eventsBetween(around.earlier, around.later), Event.changesStore)
+	return move{line: l, size: size, upgraded: upgraded}, true
 }
 
-// explain returns the move that explains a pair's step, if that is a move of one of its lines.
+// explain returns the move that caused a pair's step. It reports false if neither of the pair's lines is the cause.
 func (p pair) explain(around levels) (candidate, bool) {
 	var moves []move
 	for _, l := range p.own.peers {
@@ -189,45 +202,51 @@ func (p pair) explain(around levels) (candidate, bool) {
 		}
 	}
 	own, _ := p.own.moveBetween(around)
-	if p.control == nil { // two upgrades can do the same harm, which no ratio shows
+	if p.control == nil {
+		// A line with peers counts by itself only after an upgrade, because two upgrades can do the same harm, which no
+		// ratio shows. If an unchanged peer moved in the same direction, the machine may be the cause.
+		hasNoPeer := len(moves) == 1
 		movedAlong := func(m move) bool { return !m.upgraded && m.size*own.size > 0 }
-		return candidate{move: own}, len(moves) == 1 || own.upgraded && !slices.ContainsFunc(moves, movedAlong)
+		return candidate{move: own}, hasNoPeer || own.upgraded && !slices.ContainsFunc(moves, movedAlong)
 	}
 	control, _ := p.control.moveBetween(around)
 	steady := steadiest(moves)
-	if steady.line == own.line {
+	if steady.line == own.line { // either line of a pair can be the control
 		own, control = control, own
 	}
 	c := candidate{move: own, control: control.size, relative: math.Abs(own.size) < math.Abs(control.size)}
 	return c, steady.line == control.line && (c.relative || math.Abs(own.size) >= minMove)
 }
 
-// steadiest returns the move that is closest to the machine's. That is the movement which several unchanged sides
-// share. A single one may have moved by itself, so then it is the movement that all sides share.
+// steadiest returns the move that is closest to the change in the machine's speed. That change is estimated from
+// the unchanged sides if there are several. A single one may have moved by itself, so otherwise all sides count.
 func steadiest(moves []move) move {
-	var all, unchanged []float64
+	var sizes, unchanged []float64
 	for _, m := range moves {
-		all = append(all, m.size)
+		sizes = append(sizes, m.size)
 		if !m.upgraded {
 			unchanged = append(unchanged, m.size)
 		}
 	}
 	if len(unchanged) > 1 {
-		all = unchanged
+		sizes = unchanged
 	}
-	machine := min(max(0, slices.Min(all)), slices.Max(all))
+	// The machine explains only what the sides share: the size nearest to zero, or zero if their directions differ.
+	machine := min(max(0, slices.Min(sizes)), slices.Max(sizes))
 	return slices.MinFunc(moves, func(a, b move) int { return cmp.Compare(math.Abs(a.size-machine), math.Abs(b.size-machine)) })
 }
 
-// withoutMirrors omits the unclear moves of the side that has fewer. When one side and the machine move, noise
-// makes the other side seem to have moved further in a few pairs.
+// withoutMirrors omits the candidates that may only mirror a move of the other side. When one side and the machine
+// move, noise makes the other side seem to have moved further in a few pairs. So the side with fewer candidates
+// keeps only those that moved much further than their control.
 func withoutMirrors(all []candidate) (kept []candidate) {
 	sides := selection.Partition(all, func(c candidate) string { return c.line.Series.Side })
 	if len(sides) < 2 {
 		return all
 	}
-	if len(sides[1]) > len(sides[0]) || len(sides[1]) == len(sides[0]) && sides[1][0].upgraded {
-		slices.Reverse(sides)
+	isTie := len(sides[1]) == len(sides[0])
+	if len(sides[1]) > len(sides[0]) || isTie && sides[1][0].upgraded {
+		slices.Reverse(sides) // the side that keeps all its candidates comes first
 	}
 	isUnclear := func(c candidate) bool { return math.Abs(c.size) < 3*math.Abs(c.control) }
 	return append(sides[0], slices.DeleteFunc(sides[1], isUnclear)...)
@@ -240,7 +259,7 @@ func (l *Line) addControlled(c candidate, around levels) {
 	}
 	at := l.usable[around.later]
 	s := &Shift{Line: l, At: at, earliest: l.usable[around.earlier] + 1, latest: at, found: byControls}
-	s.controlled = controlled{c.size, c.relative, c.upgraded}
+	s.controlled = controlled{size: c.size, relative: c.relative, upgraded: c.upgraded}
 	if c.relative {
 		s.controlled.size -= c.control
 	}
@@ -249,9 +268,12 @@ func (l *Line) addControlled(c candidate, around levels) {
 		if known.found == byControls && known.earliest <= at && at < known.At { // its control lacked the first result of the new level
 			known.moveTo(at)
 		}
-		known.found = max(known.found, byBoth)
+		if known.found == bySearch {
+			known.found = byBoth
+		}
 		return
 	}
+	// A level of a single result may be an outlier. That explains the step if it has more than half the step's size.
 	var outlier *Shift
 	if len(around.after) == 1 {
 		outlier = l.outlierAt(at)
@@ -282,17 +304,20 @@ func (l *Line) shiftLike(s *Shift) *Shift {
 		if known.found != byControls { // the search may have dated it differently
 			earliest, latest = known.At-FewestInLevel+1, known.At+FewestInLevel-1
 		}
-		if known.At == s.At || earliest <= s.latest && s.earliest <= latest && known.rose() == (s.controlled.size > 0) {
+		datesOverlap := earliest <= s.latest && s.earliest <= latest
+		sameDirection := known.rose() == (s.controlled.size > 0)
+		if known.At == s.At || datesOverlap && sameDirection {
 			return known
 		}
 	}
 	return nil
 }
 
-// omittedBy returns the times of the line's results that some levels do not average, and those of its peers on the same occasions.
+// omittedBy returns the times of the results that [stepTest.levelsOf] has omitted, for the line and its peers.
 func (l *Line) omittedBy(around levels) (times []time.Time) {
 	for occasion := range l.usable {
-		if occasion < around.from || occasion >= around.until || slices.Contains(around.before, occasion) || slices.Contains(around.after, occasion) {
+		inRange := around.from <= occasion && occasion < around.until
+		if !inRange || slices.Contains(around.before, occasion) || slices.Contains(around.after, occasion) {
 			continue
 		}
 		for _, peer := range l.peers {
@@ -304,15 +329,18 @@ func (l *Line) omittedBy(around levels) (times []time.Time) {
 	return times
 }
 
-// dropUnconfirmed drops the shifts of the test against controls that the line's own levels do not bear out, or that may be outliers too.
+// dropUnconfirmed checks the shifts that only the test against controls has found. It drops one if the line's own
+// levels do not confirm it, or if it may be one more of the workload's outliers.
 func (l *Line) dropUnconfirmed(outliers []*Shift) {
 	for i, s := range l.Shifts {
 		if s.found != byControls {
 			continue
 		}
 		s.measure()
-		isBorneOut := s.leftOthers() || s.rose() == (s.controlled.size > 0) && 2*s.size() >= math.Abs(s.controlled.size)
-		if !isBorneOut || s.mayBeAmong(outliers) {
+		sameDirection := s.rose() == (s.controlled.size > 0)
+		atLeastHalf := 2*s.size() >= math.Abs(s.controlled.size)
+		confirmed := s.leftOthers() || sameDirection && atLeastHalf
+		if !confirmed || s.mayBeAmong(outliers) {
 			l.Shifts = slices.Delete(l.Shifts, i, i+1)
 			l.dropUnconfirmed(outliers) // the adjacent levels have grown
 			return
@@ -333,7 +361,9 @@ func (s *Shift) mayBeAmong(outliers []*Shift) bool {
 			times[other.Line.Series.Points[other.At].Time.Unix()] = true
 		}
 	}
-	return math.Pow(float64(len(times))/float64(len(s.Line.Values)), float64(results)) > unlikely
+	outlierRate := float64(len(times)) / float64(len(s.Line.Values))
+	chanceOfOnlyOutliers := math.Pow(outlierRate, float64(results))
+	return chanceOfOnlyOutliers > unlikely
 }
 
 // addDepartures adds the lines whose newest results left their level on a date that the test against controls has found.
@@ -353,6 +383,7 @@ func (h *History) addDepartures(g *shiftGroup) {
 	}
 }
 
+// isControlled reports whether the test against controls found the shift, whether or not the search did too.
 func (s *Shift) isControlled() bool { return s.found != bySearch }
 
 // leftOthers reports whether the shift is listed because the other stores moved without it, whatever its own size.

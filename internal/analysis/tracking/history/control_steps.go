@@ -11,7 +11,8 @@ import (
 
 // This file finds the steps of a contrast. docs/guides/trust.md describes the method.
 
-// These are standard deviations of a throughput's logarithm between experiments. Other metrics get twice the first two.
+// These are standard deviations of a throughput's logarithm between experiments.
+// For other metrics, sharedVariation and rowVariation are doubled.
 const (
 	sharedVariation     = 0.02  // at least this much is shared by all setups and operations
 	rowVariation        = 0.015 // at least this much is each one's own
@@ -29,9 +30,9 @@ const (
 // interval says what was recorded between a result and the one before it.
 type interval struct {
 	upgraded bool // a side has another version or setup
-	recorded bool // that, or other conditions
-	machine  bool
-	workload bool
+	recorded bool // anything but a label or a plugin changed
+	machine  bool // the machine changed
+	workload bool // the workload, the suite or the emulated hardware changed
 }
 
 func (c *contrast) intervals() []interval {
@@ -84,13 +85,13 @@ type moments struct{ count, sum, squares float64 }
 func newStepTest(c *contrast) *stepTest {
 	n := len(c.occasions)
 	t := &stepTest{contrast: c, between: c.intervals(), anyDate: quantile(historyRate / float64(n-1)), knownDate: quantile(historyRate)}
-	plain := 0
+	uneventful := 0
 	for _, i := range t.between[1:] {
 		if !i.recorded {
-			plain++
+			uneventful++
 		}
 	}
-	t.rare = n < fewestForScatter || 3*plain >= n-1
+	t.rare = n < fewestForScatter || 3*uneventful >= n-1 // at least a third of the intervals
 	metrics := groupsOfPairs(c.pairs, func(l *Line) string { return l.Metric.Name })
 	limit := quantile(testRate * float64(len(metrics)) / float64(len(c.pairs)))
 	for k := range c.pairs {
@@ -107,7 +108,8 @@ func newStepTest(c *contrast) *stepTest {
 // quantile returns the number of standard deviations that a normal variable exceeds in either direction at some rate.
 func quantile(rate float64) float64 { return distuv.UnitNormal.Quantile(1 - rate/2) }
 
-// addMean measures the scatter by the differences between neighbours. It omits rare recorded changes, and steps that stand out.
+// addMean adds the mean ratio of the pairs with the indexes in `members`. Its scatter comes from the differences
+// between consecutive results, except for those at a rare recorded change and those that stand out as steps.
 func (t *stepTest) addMean(members []int, limit float64) {
 	const deviations, medians, fewestForMedian = 2.5, 5, 4
 	n := len(t.occasions)
@@ -169,7 +171,7 @@ func (m *meanRatio) scatter(at, until int) (variance, degrees float64) {
 // deviation returns the standard deviation of the difference between a result and the one before it.
 // It reads later results only if single runs need them, so that they rarely withdraw a step.
 func (t *stepTest) deviation(m *meanRatio, at int) float64 {
-	scale := 4.0 // of a variance
+	scale := 4.0 // twice the standard deviation is four times the variance
 	if t.pairs[m.members[0]].own.group() == metric.Throughput {
 		scale = 1
 	}
@@ -263,7 +265,8 @@ func (t *stepTest) canCompare(at int) bool {
 	return !t.between[at].workload && (t.hasControl() || !t.between[at].machine)
 }
 
-// moved reports for each pair whether it moved at a step: by itself, or by its own part in a mean that moved.
+// moved reports for each pair whether it moved at a step. That needs a mean with the pair whose step exceeds
+// the noise, and a significant move of the pair itself in the same direction.
 func (t *stepTest) moved(s step, upgraded bool) []bool {
 	const ownPart = 1.64 // standard deviations
 	moved := make([]bool, len(t.pairs))

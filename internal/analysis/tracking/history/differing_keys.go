@@ -24,12 +24,14 @@ func DifferingKeys(sides ...Settings) []string {
 		}
 		return values
 	}
-	return moreslices.Filter(slices.Sorted(maps.Keys(all)), func(key string) bool { return differs(key, valuesOf(key)...) && !isImplied(key, valuesOf) })
+	keys := slices.Sorted(maps.Keys(all))
+	return moreslices.Filter(keys, func(key string) bool { return differs(key, valuesOf(key)...) && !isImplied(key, valuesOf) })
 }
 
-// differs reports whether the values of a key are a difference between their sides.
+// differs reports whether some sides differ in a key, given the value of each side.
 func differs(key string, values ...string) bool {
-	// A store that writes nothing to disk has no filesystem, on any machine, and a method need not affect a run.
+	// For these keys, an empty value is no difference. A store that writes nothing to disk has no filesystem on any
+	// machine, and a run has no value for a method of measuring (see methods.go) that does not affect it.
 	if key == "filesystem" || key == hardware.MountKey || IsMethod(key) {
 		return varies(slices.DeleteFunc(values, func(value string) bool { return value == "" }))
 	}
@@ -40,12 +42,12 @@ func varies(values []string) bool {
 	return slices.ContainsFunc(values, func(value string) bool { return value != values[0] })
 }
 
-// isImplied reports whether a key that varies says nothing beyond the other keys.
+// isImplied reports whether the difference in a key only follows from the difference in another key.
 func isImplied(key string, valuesOf func(key string) []string) bool {
 	switch key {
-	case selection.OptionPrefix + "binary": // that is how the version was chosen
+	case selection.OptionPrefix + "binary": // another version needs another binary
 		return varies(valuesOf("store-version"))
-	case KernelKey:
+	case KernelKey: // another machine has its own kernel
 		return varies(valuesOf(MachineKey))
 	}
 	return false

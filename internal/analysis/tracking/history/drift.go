@@ -25,8 +25,8 @@ var (
 // be fitted to any range in constant time.
 type trend struct {
 	points     []int
-	y, iy, ySq []float64
-	step       float64 // the median difference between consecutive values
+	y, iy, ySq []float64 // the sums of each logarithm, of its product with its index, and of its square
+	step       float64   // the median difference between consecutive values
 }
 
 // trendOf returns nil if a value is not positive.
@@ -38,7 +38,8 @@ func trendOf(l *Line) *trend {
 			return nil
 		}
 		if !math.IsNaN(v) {
-			t.points, logs = append(t.points, at), append(logs, math.Log(v))
+			t.points = append(t.points, at)
+			logs = append(logs, math.Log(v))
 		}
 	}
 	for i := 1; i < len(logs); i++ {
@@ -53,11 +54,14 @@ func trendOf(l *Line) *trend {
 				y = min(max(y, low), high)
 			}
 		}
-		t.y, t.iy, t.ySq = append(t.y, t.y[i]+y), append(t.iy, t.iy[i]+float64(i)*y), append(t.ySq, t.ySq[i]+y*y)
+		t.y = append(t.y, t.y[i]+y)
+		t.iy = append(t.iy, t.iy[i]+float64(i)*y)
+		t.ySq = append(t.ySq, t.ySq[i]+y*y)
 	}
 	return t
 }
 
+// rank returns the number of known values before a point.
 func (t *trend) rank(point int) int {
 	i, _ := slices.BinarySearch(t.points, point)
 	return i
@@ -152,11 +156,11 @@ func (t *trend) driftOf(shifts []*Shift, rule driftRule) *Shift {
 	}
 	length := float64(r.last - r.first)
 	total := r.slope * length
-	half := 2 * math.Sqrt(max(r.error, 0)/(n-4)*total*total/(t.flat(from, until)-r.error))
+	halfInterval := 2 * math.Sqrt(max(r.error, 0)/(n-4)*total*total/(t.flat(from, until)-r.error))
 	shift := &Shift{
 		Line: l, From: shifts[0].From, At: t.points[r.first+1], End: t.points[r.last], Until: shifts[len(shifts)-1].Until,
-		Before: math.Exp(r.start), After: math.Exp(r.start + total), Effect: math.Expm1(total), Low: math.Expm1(total - half), High: math.Expm1(total + half),
-		Rate: math.Expm1(r.slope), Worse: shifts[0].Worse,
+		Before: math.Exp(r.start), After: math.Exp(r.start + total), Effect: math.Expm1(total),
+		Low: math.Expm1(total - halfInterval), High: math.Expm1(total + halfInterval), Rate: math.Expm1(r.slope), Worse: shifts[0].Worse,
 	}
 	shift.earliest, shift.latest = shift.At, shift.At
 	return shift
@@ -177,13 +181,17 @@ func (l *Line) findDrifts(rule driftRule) {
 	}
 	for i := 0; i < len(l.Shifts); i++ {
 		end := i
-		for end < len(l.Shifts) && !slices.Contains(l.Series.Breaks, l.Shifts[end].At) && l.Shifts[end].rose() == l.Shifts[i].rose() &&
-			(end == i || l.Shifts[end-1].Until == l.Shifts[end].At) {
-			end++
+		for ; end < len(l.Shifts); end++ {
+			next := l.Shifts[end]
+			adjacent := end == i || l.Shifts[end-1].Until == next.At
+			if !adjacent || next.rose() != l.Shifts[i].rose() || slices.Contains(l.Series.Breaks, next.At) {
+				break
+			}
 		}
 		for ; end > i; end-- {
 			if s := t.driftOf(l.Shifts[i:end], rule); s != nil {
-				l.drifts, i = append(l.drifts, s), end-1
+				l.drifts = append(l.drifts, s)
+				i = end - 1
 				break
 			}
 		}
@@ -212,7 +220,8 @@ func (h *History) driftGroups() (groups []*shiftGroup) {
 				return g.shifts[0].Worse == s.Worse && g.after.Before(until) && from.Before(g.until)
 			})
 			if i < 0 {
-				i, groups = len(groups), append(groups, &shiftGroup{after: from, until: until})
+				i = len(groups)
+				groups = append(groups, &shiftGroup{after: from, until: until})
 			}
 			groups[i].shifts = append(groups[i].shifts, s)
 		}
@@ -220,5 +229,4 @@ func (h *History) driftGroups() (groups []*shiftGroup) {
 	return groups
 }
 
-// rate formats the slope of a drift.
 func (s *Shift) rate() string { return fmt.Sprintf("%+.2g %% per result", 100*s.Rate) }

@@ -170,7 +170,8 @@ func (r *replay) noise(until int) float64 {
 	sum := 0.0
 	for i := max(1, until-longestReference); i < until; i++ {
 		step := math.Abs(r.scores[i] - r.scores[i-1])
-		steps, sum = append(steps, step), sum+step
+		steps = append(steps, step)
+		sum += step
 	}
 	if len(steps) == 0 {
 		return 0
@@ -281,17 +282,17 @@ func (r *replay) unlikelyStreak(n int) bool {
 	}
 	gross := max(grossExcess, 2*r.limit)
 	for from := n - 2; from >= max(r.floor, n-lasting) && r.beyond(from); from-- {
-		minimum := slices.Min(r.scores[from:n]) - r.reference
-		if minimum <= r.limit+r.noise(from) {
+		mildest := slices.Min(r.scores[from:n]) - r.reference
+		if mildest <= r.limit+r.noise(from) {
 			return false
 		}
 		similar := 0
 		for _, spike := range r.spikes {
-			if 3*spike >= minimum {
+			if 3*spike >= mildest {
 				similar++
 			}
 		}
-		if minimum > gross || math.Pow(float64(similar)/float64(n), float64(n-from)) <= rare {
+		if mildest > gross || math.Pow(float64(similar)/float64(n), float64(n-from)) <= rare {
 			return true
 		}
 	}

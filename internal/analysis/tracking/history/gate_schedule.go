@@ -55,7 +55,8 @@ func (s schedule) interval() time.Duration {
 // job cannot pass on the results of a series that it has replaced.
 func (s schedule) overtakenBy(other schedule, interval time.Duration) bool {
 	lag := other.last().Sub(s.last())
-	if lag <= 0 || !other.regular() && (len(other) < 3 || 2*other.last().Sub(other[0]) < 3*interval) {
+	tooNew := !other.regular() && (len(other) < 3 || 2*other.last().Sub(other[0]) < 3*interval)
+	if lag <= 0 || tooNew {
 		return false
 	}
 	return lag > interval-min(interval, other.interval())/4

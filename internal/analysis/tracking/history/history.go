@@ -79,7 +79,6 @@ func (h *History) Alerts() []string {
 	return slices.DeleteFunc([]string{h.Violation, h.Ignored}, func(text string) bool { return text == "" })
 }
 
-// lines returns the lines of all series.
 func (h *History) lines() (all []*Line) {
 	for _, s := range h.Series {
 		all = append(all, s.Lines...)

@@ -59,27 +59,30 @@ func (h *History) describeIgnored(lines []*Line) string {
 	var times []time.Time
 	var newest time.Time
 	why := ""
-	maximum := 0
+	maxIgnored := 0
 	for _, l := range lines {
 		last := l.ignored[len(l.ignored)-1]
 		times = append(times, l.Series.Points[l.ignored[0]].Time, l.Series.Points[last].Time)
-		maximum = max(maximum, len(l.ignored))
+		maxIgnored = max(maxIgnored, len(l.ignored))
 		if l.Series.Points[last].Time.After(newest) {
 			newest = l.Series.Points[last].Time
 			why = l.WhyInvalid(last)
 		}
 	}
-	if maximum == 0 {
+	if maxIgnored == 0 {
 		return ""
 	}
 	first := slices.MinFunc(times, time.Time.Compare)
 	sides := distinct(lines, func(l *Line) string { return l.Series.Side })
-	count := format.Count(maximum, "invalid result")
+	count := format.Count(maxIgnored, "invalid result")
 	for _, l := range lines {
 		if !slices.Equal(l.ignored, lines[0].ignored) || len(l.Values) != len(lines[0].Values) {
 			count = "invalid results" // their number differs between the series
 		}
 	}
-	return subject + " ignore " + count + " of " + finding.List(sides) + format.If(h.Date(first) == h.Date(newest), " on ") +
-		format.If(h.Date(first) != h.Date(newest), " from ") + h.period(first, newest) + ": " + why
+	preposition := " from "
+	if h.Date(first) == h.Date(newest) {
+		preposition = " on "
+	}
+	return subject + " ignore " + count + " of " + finding.List(sides) + preposition + h.period(first, newest) + ": " + why
 }

@@ -40,15 +40,14 @@ type Shift struct {
 type finder int
 
 const (
-	bySearch finder = iota
+	bySearch finder = iota // only the search for change points
 	byBoth
-	byControls
+	byControls // only the test against controls
 )
 
 // FewestInLevel is the number of results that make a level.
 const FewestInLevel = stats.FewestForChanges / 2
 
-// detect finds the shifts of all lines.
 func (h *History) detect() (shifts []*Shift) {
 	lines := h.lines()
 	sequences := make([]stats.Sequence, len(lines))
@@ -70,7 +69,8 @@ func (h *History) detect() (shifts []*Shift) {
 func (l *Line) findShifts(level float64) {
 	s, start := l.Series, 0
 	for _, end := range append(slices.Clone(s.Breaks), len(l.Values)) {
-		l.Searched, start = l.Searched || l.Segments.Known(start, end) >= stats.FewestForChanges, end
+		l.Searched = l.Searched || l.Segments.Known(start, end) >= stats.FewestForChanges
+		start = end
 	}
 	if l.Fixed {
 		return
@@ -205,9 +205,10 @@ func (s *Shift) moveTo(at int) {
 // preferEvent moves the shift to the nearest point at which something rare happened, if the values
 // allow that.
 func (s *Shift) preferEvent() {
+	distance := func(at int) int { return max(at-s.At, s.At-at) }
 	best := -1
 	for _, e := range s.Line.Series.eventsIn(s.earliest, s.latest) {
-		if !e.Routine && (best < 0 || max(e.At-s.At, s.At-e.At) < max(best-s.At, s.At-best)) {
+		if !e.Routine && (best < 0 || distance(e.At) < distance(best)) {
 			best = e.At
 		}
 	}
@@ -235,8 +236,9 @@ func (l *Line) finish(level, margin float64) {
 	l.insertDrifts()
 	for i, s := range l.Shifts {
 		for _, next := range l.Shifts[i+1:] {
-			if from, _ := slices.BinarySearch(l.Series.Breaks, s.At+1); from < len(l.Series.Breaks) && l.Series.Breaks[from] <= next.At {
-				break
+			nextBreak, _ := slices.BinarySearch(l.Series.Breaks, s.At+1)
+			if nextBreak < len(l.Series.Breaks) && l.Series.Breaks[nextBreak] <= next.At {
+				break // a shift under other conditions undoes nothing
 			}
 			if s.undoneBy(next, margin) {
 				s.Undone = max(next.At, next.End)
@@ -271,14 +273,15 @@ func rangeOf(values []float64, trimmed bool) (low, high float64) {
 
 // undoneBy reports whether a later shift returns to about the level before this one, or passes it.
 func (s *Shift) undoneBy(next *Shift, margin float64) bool {
-	left := next.After - s.Before
+	remaining := next.After - s.Before // the part of the shift that is not undone
 	if !s.rose() {
-		left = -left
+		remaining = -remaining
 	}
 	if s.found == byControls || next.found == byControls { // their levels can be too short for more precision
-		left /= 2
+		remaining /= 2
 	}
-	return !s.leftOthers() && next.rose() != s.rose() && left <= max(margin*math.Abs(s.Before), math.Abs(s.After-s.Before)/10)
+	tolerance := max(margin*math.Abs(s.Before), math.Abs(s.After-s.Before)/10)
+	return !s.leftOthers() && next.rose() != s.rose() && remaining <= tolerance
 }
 
 // wentBack reports whether an undone shift was followed by a level near the earlier one, and not far beyond it.
@@ -304,7 +307,9 @@ func (l *Line) Departure(level, margin float64) *Shift {
 		if mildest < low {
 			mildest = slices.Max(l.Values[at:])
 		}
-		if s := l.Between(from, at, n); s.Step.P <= level && s.Exceeds(margin) && 2*math.Abs(mildest-s.Before) >= math.Abs(s.After-s.Before) {
+		s := l.Between(from, at, n)
+		allMovedHalfway := 2*math.Abs(mildest-s.Before) >= math.Abs(s.After-s.Before)
+		if s.Step.P <= level && s.Exceeds(margin) && allMovedHalfway {
 			s.Low, s.High = s.Interval(1 - stats.Confidence)
 			return s
 		}

@@ -97,7 +97,7 @@ func (h *History) countResults(lines []*Line) (results, dates string) {
 	lines = moreslices.Filter(lines, func(l *Line) bool { return len(l.Values) >= 2 && (!anyListed || l.Listed()) })
 	var times []time.Time
 	var compared []*Line
-	maximum := 0
+	maxKnown := 0
 	fewest := math.MaxInt
 	for _, l := range lines {
 		known := 0
@@ -107,7 +107,7 @@ func (h *History) countResults(lines []*Line) (results, dates string) {
 				times = append(times, l.Series.Points[at].Time)
 			}
 		}
-		maximum = max(maximum, known)
+		maxKnown = max(maxKnown, known)
 		if known > 1 {
 			compared = append(compared, l)
 		}
@@ -115,16 +115,16 @@ func (h *History) countResults(lines []*Line) (results, dates string) {
 			fewest = min(fewest, known)
 		}
 	}
-	if maximum == 0 {
+	if maxKnown == 0 {
 		return "", ""
 	}
 	dates = " from " + h.period(slices.MinFunc(times, time.Time.Compare), slices.MaxFunc(times, time.Time.Compare))
 	if !slices.ContainsFunc(lines, (*Line).hasIgnored) {
-		return format.Count(maximum, "result"), dates
+		return format.Count(maxKnown, "result"), dates
 	}
 	side := func(l *Line) string { return l.Series.Side }
 	sides := distinct(compared, side)
-	results = format.If(fewest < maximum, format.Integer(fewest)+" to ") + format.Count(maximum, "valid result")
+	results = format.If(fewest < maxKnown, format.Integer(fewest)+" to ") + format.Count(maxKnown, "valid result")
 	return results + format.If(len(sides) > 0 && len(sides) < len(distinct(lines, side)), " of "+finding.List(sides)), dates
 }
 
@@ -197,7 +197,7 @@ func (h *History) describeEnds(ends []*Shift) string {
 
 // nameEvents lists the first few events. It omits routine events that follow a rare one, and those that follow from another.
 func nameEvents(events []Event) string {
-	const maximum = 2
+	const maxEvents = 2
 	valuesOf := func(key string) []string {
 		if i := slices.IndexFunc(events, func(e Event) bool { return e.Key == key }); i >= 0 {
 			return []string{events[i].From, events[i].To}
@@ -206,12 +206,13 @@ func nameEvents(events []Event) string {
 	}
 	var texts []string
 	for _, e := range events {
-		if (!e.Routine || e.Breaks() || events[0].Routine) && !isImplied(e.Key, valuesOf) && !slices.Contains(texts, e.Text) {
+		isMinor := e.Routine && !e.Breaks() && !events[0].Routine
+		if !isMinor && !isImplied(e.Key, valuesOf) && !slices.Contains(texts, e.Text) {
 			texts = append(texts, e.Text)
 		}
 	}
-	if len(texts) > maximum {
-		texts = append(texts[:maximum], "more changed")
+	if len(texts) > maxEvents {
+		texts = append(texts[:maxEvents], "more changed")
 	}
 	return finding.List(texts)
 }

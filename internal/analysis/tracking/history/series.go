@@ -165,7 +165,8 @@ func separate(lane setupLane, keys []string) (lanes []setupLane) {
 	best, fewest := "", 0
 	for _, key := range keys {
 		count, concurrent := sideBySide(lane.setups, key)
-		if concurrent && key != PlacementKey && (best == "" || count < fewest || count == fewest && key == setupLabel) {
+		isBetter := best == "" || count < fewest || count == fewest && key == setupLabel
+		if concurrent && key != PlacementKey && isBetter {
 			best, fewest = key, count
 		}
 	}
@@ -209,11 +210,11 @@ func sideBySide(setups []*SetupRuns, key string) (values int, concurrent bool) {
 func lanesBy(setups []*SetupRuns, key string) (lanes [][]*SetupRuns) {
 	groups := selection.GroupBy(setups, key)
 	slices.SortStableFunc(groups, func(a, b selection.Group[*SetupRuns]) int { return a.Rows[0].Time.Compare(b.Rows[0].Time) })
-	kind := KindOf(key)
-	succeeds := key != setupLabel && (kind == EventVersion || kind == EventLabel || kind == EventPlugin || kind == EventKernel)
+	isBuild := slices.Contains([]EventKind{EventVersion, EventLabel, EventPlugin, EventKernel}, KindOf(key))
+	continuesLanes := isBuild && key != setupLabel
 	for i, g := range groups {
 		best, longest := -1, -1
-		for j := 0; succeeds && j < len(lanes); j++ {
+		for j := 0; continuesLanes && j < len(lanes); j++ {
 			last := lanes[j][len(lanes[j])-1]
 			if !last.Time.Before(g.Rows[0].Time) {
 				continue
@@ -253,7 +254,6 @@ func commonPrefix(a, b string) (n int) {
 	return n
 }
 
-// laneName names a lane by its values of a key.
 func laneName(setups []*SetupRuns, key string) string {
 	first, last := setups[0].displayValue(key), setups[len(setups)-1].displayValue(key)
 	switch {

@@ -120,13 +120,13 @@ var plainValue = regexp.MustCompile(`^\w[\w.+-]*$`)
 // termOf returns a selection term for the runs' values of a key, or "" if none is needed or
 // possible. Many values are abbreviated to a pattern that matches any value.
 func termOf(runs []KeyedRun, key string) string {
-	const maximum = 3
+	const maxValues = 3
 	values := selection.ValuesOf(runs, key)
 	unset := slices.Contains(values, "") && (key == "nodes" || selection.ValuesOfKey(key) != nil) // these keys reject ""
 	switch {
 	case key == KernelKey, unset && len(values) == 1:
 		return ""
-	case unset, len(values) > maximum:
+	case unset, len(values) > maxValues:
 		return QuotedWord(key) + ":/.*/"
 	}
 	for i, v := range values {

@@ -212,8 +212,8 @@ func (t *ResultTable) chooseSetup() {
 	if slices.ContainsFunc(setups, func(s Setup) bool { return compared[s] > 1 }) {
 		counts = compared
 	}
-	maximum := slices.Max(slices.Collect(maps.Values(counts)))
-	setups = slices.DeleteFunc(setups, func(s Setup) bool { return 2*counts[s] <= maximum })
+	highestCount := slices.Max(slices.Collect(maps.Values(counts)))
+	setups = slices.DeleteFunc(setups, func(s Setup) bool { return 2*counts[s] <= highestCount })
 	for _, row := range slices.Backward(t.Rows) {
 		if row.Incomplete {
 			continue
@@ -230,12 +230,12 @@ func (t *ResultTable) chooseSetup() {
 
 // chooseOperations takes the names from the rows that compare the most, as these know writes from reads.
 func (t *ResultTable) chooseOperations() {
-	const maximum = 3
+	const maxOperations = 3
 	rows := slices.Clone(t.Rows)
 	slices.SortStableFunc(rows, func(a, b Row) int { return len(b.Cases) - len(a.Cases) })
 	for _, row := range rows {
 		for _, c := range row.Cases {
-			if c.Setup == t.Setup && len(t.Operations) < maximum && !slices.ContainsFunc(t.Operations, c.Is) {
+			if c.Setup == t.Setup && len(t.Operations) < maxOperations && !slices.ContainsFunc(t.Operations, c.Is) {
 				t.Operations = append(t.Operations, c.Operation)
 			}
 		}

@@ -56,12 +56,12 @@ func (t *ResultTable) NewestChange() int {
 }
 
 func listChanges(changes []Recorded) string {
-	const maximum = 2
+	const maxChanges = 2
 	var texts []string
-	for _, r := range changes[:min(len(changes), maximum)] {
+	for _, r := range changes[:min(len(changes), maxChanges)] {
 		texts = append(texts, r.Text)
 	}
-	if len(changes) > maximum {
+	if len(changes) > maxChanges {
 		texts = append(texts, "more changed")
 	}
 	return finding.List(texts)

@@ -112,7 +112,7 @@ func (g *historyGate) acrossBreaks(t lineTest, points []int, level float64) stri
 // worsenedItself reports whether a shift of the ratio to the baseline is also in the line's own values.
 func (t lineTest) worsenedItself(s *history.Shift) bool {
 	level := func(from, until int) history.Level {
-		known := moreslices.Filter(t.line.Averages[from:until], func(s float64) bool { return !math.IsNaN(s) })
+		known := moreslices.Filter(t.line.Averages[from:until], func(v float64) bool { return !math.IsNaN(v) })
 		return history.Level{Value: stats.Summarize(known).Value}
 	}
 	own := history.Standing{Reference: level(s.From, s.At), Newest: level(s.At, s.Until)}

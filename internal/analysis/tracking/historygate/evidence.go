@@ -48,7 +48,6 @@ type lineStanding struct {
 	description string // replaces that of the Standing
 }
 
-// evidence collects what is known about a line.
 func (g *historyGate) evidence(t lineTest, level float64) (e judge.Evidence, s lineStanding) {
 	if t.dormant {
 		return g.dormantEvidence(t)
@@ -58,16 +57,22 @@ func (g *historyGate) evidence(t lineTest, level float64) (e judge.Evidence, s l
 	if accepted > 0 {
 		start = max(start, points[0])
 	}
-	e, s.points = g.newestEvidence(t, start), points
+	e = g.newestEvidence(t, start)
+	s.points = points
 	if accepted == 0 && len(points) < stats.FewestForChanges {
-		scope := format.If(start > 0, " on this machine and workload version"+format.If(l.baseline != nil, ", and with this baseline"))
+		scope := ""
+		if start > 0 {
+			scope = " on this machine and workload version" + format.If(l.baseline != nil, ", and with this baseline")
+		}
 		e.TooFew = fmt.Sprintf("too few results%s: %d of %d needed", scope, len(points), stats.FewestForChanges)
 		e.Unlike = g.unlike(l, s.Standing)
 		g.carry(t, &e, &s)
 		return e, s
 	}
 	s.Standing = l.Stand(points, accepted, t.threshold.Limit())
-	e.Position, e.EstimateBeyond, e.Unlike = s.Position, t.threshold.Limit().ExceededBy(t.change(s.Standing)), g.unlike(l, s.Standing)
+	e.Position = s.Position
+	e.EstimateBeyond = t.threshold.Limit().ExceededBy(t.change(s.Standing))
+	e.Unlike = g.unlike(l, s.Standing)
 	if s.Alarm != history.NoAlarm {
 		e.ClearLoss = true
 		e.Confounder = comparison.GeneratorLimitOf(comparison.RunsOf(slices.Concat(l.rows[s.Newest.First:]...)), l.Measure, comparison.Part(l.Part))
@@ -111,7 +116,6 @@ func (g *historyGate) unlike(l *MeasuredLine, s history.Standing) (differing []s
 	return unaccepted
 }
 
-// newestEvidence collects what is known about the newest point of a line.
 func (g *historyGate) newestEvidence(t lineTest, start int) judge.Evidence {
 	l, last := t.line, len(t.line.Averages)-1
 	e := judge.Evidence{Implied: t.threshold.Implied, OverTime: true, AtCeiling: comparison.CeilingOf(l.Measure, l.rows[last]).Reached}

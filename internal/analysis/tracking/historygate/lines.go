@@ -141,7 +141,7 @@ func (l *MeasuredLine) fill(gated bool) bool {
 	l.Averages = make([]float64, len(l.rows))
 	var values []float64
 	some := false
-	maximum := l.Measure.Definition().Maximum
+	isMaximum := l.Measure.Definition().Maximum
 	for i, rows := range l.rows {
 		values = values[:0]
 		for _, r := range rows {
@@ -155,7 +155,7 @@ func (l *MeasuredLine) fill(gated bool) bool {
 			l.Averages[i] = math.NaN()
 			continue
 		}
-		if maximum {
+		if isMaximum {
 			l.Averages[i] = slices.Max(values)
 			continue
 		}

@@ -37,7 +37,7 @@ func (h *History) followRatios(series []*history.Series) {
 // divideBy sets the values that are analyzed to the ratios to a baseline. It multiplies them by the
 // baseline's median, so that they keep the metric's unit.
 func (l *MeasuredLine) divideBy(baseline *MeasuredLine) {
-	known := moreslices.Filter(baseline.Averages, func(s float64) bool { return !math.IsNaN(s) })
+	known := moreslices.Filter(baseline.Averages, func(v float64) bool { return !math.IsNaN(v) })
 	if len(known) == 0 || slices.Min(known) <= 0 {
 		return
 	}

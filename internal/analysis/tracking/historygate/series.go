@@ -44,7 +44,6 @@ func (h *History) analyze(loads []*comparison.Workload, margin float64) {
 	h.OverTime.Describe(&h.History)
 }
 
-// addSeries adds the series of one workload's versions.
 func (h *History) addSeries(loads []*comparison.Workload) {
 	series := history.SeriesOf(historySetupsOf(loads), slices.ContainsFunc(loads, (*comparison.Workload).Grouped))
 	history.FindBaselines(series)

@@ -20,7 +20,7 @@ type Topic struct {
 	newest   time.Time // of the repeated results, if there are any
 }
 
-// Topics has the one rule for what a history begins with, as text and as a chart. The workloads with a listed change come
+// Topics returns the topics in the order in which both text and charts show them. The workloads with a listed change come
 // first, in the order of the list. Then come those in which something was measured twice, and then the others, each the newest first.
 func (h *History) Topics() (topics []Topic) {
 	for _, s := range h.Series {
@@ -34,9 +34,14 @@ func (h *History) Topics() (topics []Topic) {
 		name, _, _ := strings.Cut(t.Workload, "@")
 		topics = append(topics, Topic{Workload: name, Sizings: t, change: math.MaxInt, repeated: len(t.Repeats()) > 0, newest: t.Newest().Started})
 	}
-	order := map[bool]int{false: 1}
+	rank := func(t Topic) int {
+		if t.repeated {
+			return 0
+		}
+		return 1
+	}
 	slices.SortStableFunc(topics, func(a, b Topic) int {
-		return cmp.Or(cmp.Compare(a.change, b.change), order[a.repeated]-order[b.repeated], b.newest.Compare(a.newest))
+		return cmp.Or(cmp.Compare(a.change, b.change), rank(a)-rank(b), b.newest.Compare(a.newest))
 	})
 	var distinct []Topic
 	for _, t := range topics {
