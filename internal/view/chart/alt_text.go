@@ -53,7 +53,8 @@ func (f Figure) description() string {
 	var panels, names []string
 	labels := numbering{}
 	for _, p := range f.Panels {
-		if label := p.named(); labels.number(label) == len(panels) {
+		label := p.named()
+		if labels.number(label) == len(panels) { // only a new label gets the next number
 			panels = append(panels, label)
 		}
 	}

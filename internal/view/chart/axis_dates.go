@@ -65,10 +65,10 @@ func (s calendarStep) layout(t time.Time, first bool) string {
 
 // calendarTicks returns the possible sets of ticks for a [Date] axis, the densest first.
 func calendarTicks(of scale) [][]tick {
-	const maximum = 13
+	const maxSteps = 13
 	var lists [][]tick
 	for _, step := range calendarSteps {
-		if (of.high-of.low)/step.seconds() > maximum {
+		if (of.high-of.low)/step.seconds() > maxSteps {
 			continue
 		}
 		var ticks []tick

@@ -48,7 +48,8 @@ func (u Unit) roundLabels(ticks []float64) func(float64) string {
 	m := u.common(ticks, u == Bytes && exact)
 	for _, binary := range multiplesOf[u] { // see sizeScale
 		uneven := func(x float64) bool { return x != 0 && math.Abs(math.Remainder(100*x/binary.size, 1)) > 1e-9 }
-		if u == Bytes && binary.size > 1 && len(ticks) > 1 && ticks[0] == 0 && ticks[len(ticks)-1] >= 0.75*binary.size && !slices.ContainsFunc(ticks, uneven) {
+		reachesUnit := len(ticks) > 1 && ticks[0] == 0 && ticks[len(ticks)-1] >= 0.75*binary.size
+		if u == Bytes && binary.size > 1 && reachesUnit && !slices.ContainsFunc(ticks, uneven) {
 			m, exact = binary, true
 		}
 	}
@@ -72,10 +73,11 @@ func (u Unit) common(values []float64, quarters bool) multiple {
 			low, high = min(low, math.Abs(x)), max(high, math.Abs(x))
 		}
 	}
+	middle := math.Sqrt(low * high) // the geometric mean
 	best := multiplesOf[u][0]
 	for _, m := range multiplesOf[u] {
 		uneven := func(x float64) bool { return math.Mod(x, m.size/4) != 0 }
-		if high >= m.size && 4*math.Sqrt(low*high) >= m.size && (!quarters || !slices.ContainsFunc(values, uneven)) {
+		if high >= m.size && 4*middle >= m.size && (!quarters || !slices.ContainsFunc(values, uneven)) {
 			best = m
 		}
 	}

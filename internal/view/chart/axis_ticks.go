@@ -136,8 +136,8 @@ func (s scale) round(n int) []float64 {
 		}
 		if len(values) > 1 {
 			return values
-		} // a logarithmic scale this short is nearly linear
-		values = nil
+		}
+		values = nil // a logarithmic scale this short is nearly linear
 	}
 	step := niceStep((s.high - s.low) / float64(n))
 	for i := math.Ceil(s.low/step - 1e-9); i*step <= s.high+step*1e-9; i++ {
@@ -166,8 +166,8 @@ func (s scale) at(v float64, bottom, top vg.Length) vg.Length {
 // unclamped.
 func (s scale) share(v float64) float64 {
 	if s.log {
-		const minimum = 1e-9 // stands in for values that have no logarithm
-		return math.Log(max(v/s.low, minimum)) / math.Log(s.high/s.low)
+		const minFactor = 1e-9 // stands in for values that have no logarithm
+		return math.Log(max(v/s.low, minFactor)) / math.Log(s.high/s.low)
 	}
 	return (v - s.low) / (s.high - s.low)
 }

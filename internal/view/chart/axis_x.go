@@ -42,7 +42,7 @@ func (a *Axis) IsQuantity() bool { return a.Names == nil || a.Unit != Count }
 // label marks an axis of values as logarithmic. One with a tick for each setting shows that by itself.
 func (a *Axis) label(text string) string {
 	if a != nil && a.Log && len(a.Places) == 0 {
-		return said(text)
+		return withLogSuffix(text)
 	}
 	return text
 }

@@ -109,8 +109,8 @@ func (f Figure) withoutEmptyPanels() Figure {
 	return f
 }
 
-// said marks an axis label as logarithmic.
-func said(label string) string {
+// withLogSuffix marks an axis label as logarithmic.
+func withLogSuffix(label string) string {
 	if label == "" {
 		return logarithmic
 	}

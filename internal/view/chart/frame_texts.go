@@ -195,7 +195,7 @@ func (f Figure) FitsFooter(footer []string) bool {
 	return linesOf(SlidePreset.Caption, footer) <= f.footerRoom(f.marks())
 }
 
-// fit returns the sentences that fit some lines, together with those at the `end`.
+// fit returns those candidates that fit maxLines lines if the sentences of `end` follow them. The result excludes `end`.
 func fit(style draw.TextStyle, maxLines int, candidates, end []string) (kept []string) {
 	for _, text := range candidates {
 		if linesOf(style, slices.Concat(kept, []string{text}, end)) <= maxLines {
@@ -214,7 +214,8 @@ func (f Figure) statesConditions() bool { return f.Provenance.Kind != "" }
 
 // sharedWords returns a sentence with the words that the labels omit because all series have them, or "".
 func (f Figure) sharedWords() string {
-	if f.statesConditions() && !f.limited || !slices.ContainsFunc(f.Panels, func(p Panel) bool { return !p.hasRows() && p.Rows == nil }) {
+	hasLineLabels := func(p Panel) bool { return !p.hasRows() && p.Rows == nil }
+	if (f.statesConditions() && !f.limited) || !slices.ContainsFunc(f.Panels, hasLineLabels) {
 		return ""
 	}
 	common, _ := f.labels()

@@ -56,7 +56,8 @@ func (p Panel) endLabels(theme Theme, looks []look, names []string) (labels []en
 			label.values = nil
 		}
 		label.name = cmp.Or(textAt(p.key(), i), names[look.entry], look.name)
-		if label.mark != nil && (label.name != "" && label.name != p.Row || label.values != nil) {
+		hasOwnName := label.name != "" && label.name != p.Row
+		if label.mark != nil && (hasOwnName || label.values != nil) {
 			labels = append(labels, label)
 		}
 	}
@@ -223,7 +224,7 @@ func wrapName(style draw.TextStyle, name string, width vg.Length) (lines []strin
 	return lines
 }
 
-// needsSymbol reports whether a label's line has company. The place of a label identifies no line, because labels push each other aside.
+// needsSymbol reports whether other lines have labels too. Labels push each other aside, so a position alone identifies no line.
 func (l endLabel) needsSymbol(all []endLabel) bool {
 	return l.mark != nil && slices.ContainsFunc(all, func(other endLabel) bool { return other.mark != nil && other.look.entry != l.look.entry })
 }
@@ -251,7 +252,7 @@ func (c labelColumn) lastWidth(l endLabel) vg.Length {
 
 // draw draws the labels in the order of their values, between two heights.
 func (c labelColumn) draw(a area, bottom, top vg.Length) {
-	slices.SortStableFunc(c.labels, func(label, l endLabel) int { return cmp.Compare(l.at, label.at) })
+	slices.SortStableFunc(c.labels, func(x, y endLabel) int { return cmp.Compare(y.at, x.at) })
 	left := a.Max.X + labelGap
 	for i, y := range c.tops(a, bottom, top) {
 		l := c.labels[i]

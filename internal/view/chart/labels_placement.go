@@ -61,7 +61,7 @@ func (p *placer) place(size, wanted vg.Point, allowed func(centre vg.Point) bool
 	}
 	reach := around(wanted, vg.Point{X: 2*across*step + gap, Y: up*step + gap})
 	near := moreslices.Filter(p.lines, func(s segment) bool { return s.crosses(reach) })
-	minimum := math.Inf(1)
+	bestDistance := math.Inf(1)
 	for i := -across; i <= across; i++ {
 		for j := -up; j <= up; j++ {
 			centre := wanted.Add(vg.Point{X: 2 * step * vg.Length(i), Y: step * vg.Length(j)})
@@ -69,9 +69,9 @@ func (p *placer) place(size, wanted vg.Point, allowed func(centre vg.Point) bool
 			distance := math.Hypot(float64(i), 1.5*float64(j))
 			box, padded := around(centre, vg.Point{}), around(centre, vg.Point{X: gap, Y: gap})
 			inside := box.Min.X >= p.Min.X && box.Max.X <= p.Max.X && box.Min.Y >= p.Min.Y+gap && box.Max.Y <= p.Max.Y+size.Y/2
-			if distance < minimum && inside && allowed(centre) && p.isFree(padded, near) {
+			if distance < bestDistance && inside && allowed(centre) && p.isFree(padded, near) {
 				best = box
-				minimum = distance
+				bestDistance = distance
 				found = true
 			}
 		}
@@ -135,7 +135,6 @@ func (a area) whiskerStroke(e stats.Estimate, x vg.Length) segment {
 	return segment{vg.Point{X: x, Y: a.height(e.Low)}, vg.Point{X: x, Y: a.height(e.High)}, 1}
 }
 
-// polyline joins points by segments.
 func polyline(points []vg.Point, reach vg.Length) (lines []segment) {
 	for i, p := range points {
 		lines = append(lines, segment{points[max(i-1, 0)], p, reach})

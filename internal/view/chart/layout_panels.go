@@ -71,7 +71,9 @@ func (f Figure) arranged(theme Theme, room vg.Point) arrangement {
 	var tried []arrangement
 	for _, columns := range f.columnCounts(room.X) {
 		for form := range oncePerFigure {
-			if base.strips && len(f.Panels) > 2 && form == valueBelow || form == oncePerRow && !base.canShareLabels() {
+			tooTall := form == valueBelow && base.strips && len(f.Panels) > 2
+			ambiguous := form == oncePerRow && !base.canShareLabels()
+			if tooTall || ambiguous {
 				continue
 			}
 			a := base.tiled(columns, form)
@@ -92,7 +94,8 @@ func (f Figure) arranged(theme Theme, room vg.Point) arrangement {
 			tried = append(tried, base.tiled(columns, oncePerFigure))
 		}
 	}
-	return slices.MinFunc(tried, func(a, b arrangement) int { return cmp.Compare(a.cost(comfortable), b.cost(comfortable)) }).grown(comfortable)
+	best := slices.MinFunc(tried, func(a, b arrangement) int { return cmp.Compare(a.cost(comfortable), b.cost(comfortable)) })
+	return best.grown(comfortable)
 }
 
 // cost ranks layouts by the height that they lack. A cramped one is the last resort.
@@ -111,21 +114,21 @@ func (a arrangement) grown(plot vg.Length) arrangement {
 // columnCounts returns the numbers of panels in a row that are worth trying, the best first.
 func (f Figure) columnCounts(width vg.Length) (counts []int) {
 	n := len(f.Panels)
-	maximum := max(min(n, int(width/narrowestTile)), 1)
-	set := slices.IndexFunc(f.Panels, func(p Panel) bool { return p.Set != f.Panels[0].Set })
+	maxColumns := max(min(n, int(width/narrowestTile)), 1)
+	firstSetSize := slices.IndexFunc(f.Panels, func(p Panel) bool { return p.Set != f.Panels[0].Set })
 	switch {
 	case f.Columns == 1:
 		return []int{1}
 	case f.Columns > 1:
-		counts = []int{min(f.Columns, maximum)}
-	case set > 1 && set <= maximum && n%set == 0:
-		counts = []int{set}
+		counts = []int{min(f.Columns, maxColumns)}
+	case firstSetSize > 1 && firstSetSize <= maxColumns && n%firstSetSize == 0:
+		counts = []int{firstSetSize}
 	case n == 4:
 		counts = []int{2}
 	}
-	for columns := maximum; columns > 0; columns-- {
+	for columns := maxColumns; columns > 0; columns-- {
 		rows := (n + columns - 1) / columns
-		even := (columns-1)*rows < n
+		even := (columns-1)*rows < n // one column less would need more rows
 		if (even || columns == 1) && !slices.Contains(counts, columns) {
 			counts = append(counts, columns)
 		}
@@ -239,19 +242,19 @@ func (a arrangement) shareLabels() (width vg.Length) {
 }
 
 // rowHeights returns the heights above, of and below the plot areas of a row.
-func rowHeights(row []tile, minimum vg.Length) (above, plot, below vg.Length) {
+func rowHeights(row []tile, minPlot vg.Length) (above, plot, below vg.Length) {
 	for _, t := range row {
 		above = max(above, t.above)
-		plot = max(plot, t.min, t.weight*minimum)
+		plot = max(plot, t.min, t.weight*minPlot)
 		below = max(below, t.below)
 	}
 	return above, plot, below
 }
 
-// height returns the height of the layout if no plot area is lower than `minimum`.
-func (a arrangement) height(minimum vg.Length) (total vg.Length) {
+// height returns the height of the layout if no plot area is lower than `minPlot`.
+func (a arrangement) height(minPlot vg.Length) (total vg.Length) {
 	for _, row := range a.rows {
-		above, plot, below := rowHeights(row, minimum)
+		above, plot, below := rowHeights(row, minPlot)
 		total += above + plot + below
 	}
 	for _, t := range a.tiles {
@@ -275,7 +278,6 @@ func (a arrangement) plotAreas(in vg.Rectangle) (areas []vg.Rectangle) {
 	return areas
 }
 
-// dataArea returns the total size of the plot areas.
 func (a arrangement) dataArea() (total vg.Length) {
 	for _, plot := range a.plotAreas(vg.Rectangle{Max: a.size}) {
 		total += plot.Size().X * plot.Size().Y

@@ -68,12 +68,12 @@ func (f Figure) stacked(theme Theme) (stack, error) {
 	if theme.narrow {
 		zoom = 1
 	}
-	minimum := min(zoom, minZoom)
+	lowestZoom := min(zoom, minZoom)
 	if theme.shrinks {
-		minimum /= 3
+		lowestZoom /= 3
 	}
 	frame := f.frame()
-	for ; zoom >= minimum && zoom > 0; zoom *= 0.9 {
+	for ; zoom >= lowestZoom && zoom > 0; zoom *= 0.9 {
 		s := stack{theme: theme.unzoomed(zoom), height: theme.Height}
 		var room vg.Point
 		s.head, s.foot, room = frame.layOut(s.theme)

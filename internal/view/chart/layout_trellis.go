@@ -114,20 +114,20 @@ func (f Figure) layOutTrellis(theme Theme, room vg.Point) trellisLayout {
 		width -= ticks
 	}
 	l.plot.X = max(width/vg.Length(len(l.ticks)), lowestPlot)
-	minimum := vg.Length(legiblePlot)
+	minHeight := vg.Length(legiblePlot)
 	if !theme.sized {
-		minimum += trellisGap
+		minHeight += trellisGap
 	}
 	fixed := tickGap + pitch(theme.Label) - trellisGap
 	for _, row := range l.rows {
-		minimum = max(minimum, row.labels.height-trellisGap+labelGap/2)
+		minHeight = max(minHeight, row.labels.height-trellisGap+labelGap/2)
 		fixed += trellisGap
 		if row.first {
 			fixed += l.head
 		}
 	}
 	rows := vg.Length(len(l.rows))
-	l.plot.Y = max((room.Y-fixed)/rows, minimum)
+	l.plot.Y = max((room.Y-fixed)/rows, minHeight)
 	l.size.Y = fixed + rows*l.plot.Y
 	return l
 }
@@ -223,7 +223,8 @@ func (l trellisLayout) drawRow(c draw.Canvas, index int, top vg.Length) {
 			continue
 		}
 		hasPanel := func(other trellisRow) bool { return j < len(other.tiles) && other.tiles[j].exists() }
-		if !slices.ContainsFunc(l.rows[index-index%len(l.Rows):index], hasPanel) {
+		headedRow := index - index%len(l.Rows) // the nearest row with the columns' headings above it
+		if !slices.ContainsFunc(l.rows[headedRow:index], hasPanel) {
 			t.drawLetters(plot, l.theme)
 		}
 		t.ticks = l.ticks[j]
@@ -248,7 +249,7 @@ func (l trellisLayout) drawHeading(plot draw.Canvas, first, column int) {
 	heading := l.rows[first].columns[column]
 	style := l.theme.Panel
 	if p.Y.Log && !p.hasParity() {
-		heading = said(heading)
+		heading = withLogSuffix(heading)
 	}
 	if widest(style, heading) > plot.Size().X {
 		style.Font.Size = l.theme.Caption.Font.Size

@@ -78,7 +78,6 @@ func (es Estimates) ranges() Estimates {
 	return all
 }
 
-// only returns the estimates of the given series.
 func (es Estimates) only(series []int) Estimates { return chosen(es, series) }
 
 // chosen returns the elements at the given indexes.
@@ -129,7 +128,6 @@ func (a Alerts) at(series, place int) string {
 	return a[series][place]
 }
 
-// ring draws a ring around a flagged value.
 func (a area) ring(at vg.Point, radius vg.Length) {
 	a.DrawGlyphNoClip(draw.GlyphStyle{Color: a.theme.Warning.Color, Radius: radius, Shape: thickRing{}}, at)
 }

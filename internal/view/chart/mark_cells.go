@@ -74,7 +74,6 @@ func (c Cells) colours() colourScale {
 	return colourScale{low: 1, high: c.Max, of: c.Of}
 }
 
-// heat returns the colour level for a count.
 func (c Cells) heat(n float64) int {
 	return int(math.Round(min(max(shareOf(n, c.Max), 0), 1) * (heats - 1)))
 }
@@ -87,10 +86,10 @@ func addRectangle(to *vg.Path, r vg.Rectangle) {
 	to.Close()
 }
 
-// shareOf returns the position of n between 1 and most, on a logarithmic scale.
-func shareOf(n, maximum float64) float64 {
-	if maximum <= 1 {
+// shareOf returns the position of n between 1 and maxCount, on a logarithmic scale.
+func shareOf(n, maxCount float64) float64 {
+	if maxCount <= 1 {
 		return 1
 	}
-	return math.Log(max(n, 1)) / math.Log(maximum)
+	return math.Log(max(n, 1)) / math.Log(maxCount)
 }

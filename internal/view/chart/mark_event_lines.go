@@ -37,7 +37,6 @@ func (Rules) layer() layer { return over }
 
 func (r Rules) only([]int) Mark { return r }
 
-// ruleLine returns the line style of rules.
 func ruleLine(theme Theme) draw.LineStyle {
 	return draw.LineStyle{Color: theme.Axis, Width: 1.5, Dashes: []vg.Length{6, 5}}
 }

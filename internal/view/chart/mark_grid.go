@@ -34,7 +34,8 @@ func (g Grid) span() span {
 	s := nothing
 	for _, column := range g.Values {
 		for row, value := range column {
-			if y := float64(row); !math.IsNaN(value) {
+			if !math.IsNaN(value) {
+				y := float64(row)
 				s = s.with(y, y, y)
 			}
 		}
@@ -117,7 +118,8 @@ func inkOn(background slide.Ink) (ink slide.Ink) {
 	linear := func(v uint8) float64 { return math.Pow(float64(v)/255, 2.2) }
 	for i := range ink {
 		c := background.On(i == 1)
-		if 0.2126*linear(c.R)+0.7152*linear(c.G)+0.0722*linear(c.B) <= 0.18 {
+		luminance := 0.2126*linear(c.R) + 0.7152*linear(c.G) + 0.0722*linear(c.B)
+		if luminance <= 0.18 {
 			ink[i] = 0xffffff
 		}
 	}

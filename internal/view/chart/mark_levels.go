@@ -52,7 +52,7 @@ type levelLabel struct {
 }
 
 // labels places each label near the start of its level: above it after a rise, and below it after
-// a fall. A label is omitted if there is no free space .
+// a fall. A label is omitted if there is no free space.
 func (l Levels) labels(a area) (placed []levelLabel) {
 	free := a.placer()
 	for i, look := range a.looks {

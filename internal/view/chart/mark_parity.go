@@ -47,12 +47,12 @@ var roundRatios = [][2]float64{
 func parityScale(low, high float64, log, mirrored bool, ticks int) scale {
 	const minReach, labelShare, margin = 0.1, 0.4, 0.08 // of logarithms
 	up, down := max(math.Log(high), 0), max(-math.Log(low), 0)
-	minimum := max(minReach, labelShare*up, labelShare*down)
+	neededReach := max(minReach, labelShare*up, labelShare*down)
 	if up > 0 || down == 0 {
-		up = max(up, minimum)
+		up = max(up, neededReach)
 	}
 	if down > 0 {
-		down = max(down, minimum)
+		down = max(down, neededReach)
 	}
 	pad := margin * (up + down)
 	s := scale{low: math.Exp(-down - pad), high: math.Exp(up + pad), log: log}

@@ -28,7 +28,6 @@ func (r References) only([]int) Mark { return r }
 
 func (References) draw(area) {} // see [Panel.limits]
 
-// overlap reports whether two rectangles overlap.
 func overlap(a, b vg.Rectangle) bool {
 	return a.Min.X < b.Max.X && b.Min.X < a.Max.X && a.Min.Y < b.Max.Y && b.Min.Y < a.Max.Y
 }

@@ -45,6 +45,7 @@ func (t Target) draw(a area) {
 func (t Target) drawLabels(a area) {
 	style := a.theme.tick()
 	free := a.placer()
+	// The first pass stays near the line. The second searches the whole panel, and the third does so ignoring other lines.
 	for _, reach := range []vg.Length{pitch(style), a.Size().Y, a.Size().Y} {
 		for _, label := range []string{t.Label, t.Short} {
 			lines := wrapped(style, label, a.Size().X-labelGap, maxTextLines)

@@ -44,7 +44,8 @@ type trend struct {
 func (t Trends) trend(a area, series int) (of trend) {
 	for j, e := range t.Estimates[series] {
 		if e.N > 0 {
-			of.places, of.line = append(of.places, j), append(of.line, vg.Point{X: a.at(j), Y: a.beyond(e.Value)})
+			of.places = append(of.places, j)
+			of.line = append(of.line, vg.Point{X: a.at(j), Y: a.beyond(e.Value)})
 		}
 	}
 	if apart := a.Size().X / vg.Length(max(len(of.line), 1)); apart >= minMarked {

@@ -60,7 +60,6 @@ func (p Panel) entry(i int) int {
 	return p.series[i]
 }
 
-// seriesOf returns the series of a panel.
 func (f Figure) seriesOf(p Panel) []Series {
 	if p.series == nil {
 		return f.Series
@@ -87,7 +86,7 @@ type Scale struct {
 func (p Panel) heading() string {
 	text := p.Title + format.If(p.Title != "" && p.YLabel != "", ": ") + p.YLabel
 	if p.Y.Log && !p.hasParity() && len(p.Rows) == 0 {
-		return said(text)
+		return withLogSuffix(text)
 	}
 	return text
 }
@@ -114,7 +113,6 @@ func (p Panel) tick(y scale, at float64) string {
 	return p.Y.Unit.roundLabels(y.ticks)(at)
 }
 
-// marks draws the marks of a layer.
 func (p Panel) marks(inside area, of layer) {
 	for _, m := range p.Marks {
 		if m.layer() == of {

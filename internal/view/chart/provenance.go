@@ -164,8 +164,8 @@ func (p Provenance) check() error {
 		return usererr.Errorf(ErrProvenance, "cannot redraw the chart: its metadata does not list the runs that it shows")
 	}
 	for _, uid := range p.Runs {
-		plain := func(r rune) bool { return r == '-' || '0' <= r && r <= '9' || 'a' <= r && r <= 'z' }
-		if uid == "" || len(uid) > 64 || strings.ContainsFunc(uid, func(r rune) bool { return !plain(r) }) {
+		isForeign := func(r rune) bool { return !strings.ContainsRune("-0123456789abcdefghijklmnopqrstuvwxyz", r) }
+		if uid == "" || len(uid) > 64 || strings.ContainsFunc(uid, isForeign) {
 			return usererr.Errorf(ErrProvenance, "invalid run UID %.70q in the chart's metadata: the file was modified", uid)
 		}
 	}

@@ -41,7 +41,6 @@ var markers = []draw.GlyphDrawer{
 	draw.CircleGlyph{}, diamond{}, draw.BoxGlyph{}, draw.PyramidGlyph{}, funnel{}, plus{},
 }
 
-// point draws the series marker.
 func (l look) point(c draw.Canvas, backdrop color.Color, at vg.Point, radius vg.Length) {
 	c.DrawGlyphNoClip(draw.GlyphStyle{Color: l.color, Radius: radius, Shape: l.marker}, at)
 	if l.open {
@@ -56,7 +55,7 @@ const faintestLine = 0.35
 // in their dashes and markers, for readers who cannot tell the colours apart.
 func (f Figure) looks() []look {
 	hues := slide.Hues(f.allStores())
-	unused := map[string]int{} // the first such style, by key
+	unused := map[string]int{} // by key, the first style that no series has
 	looks := make([]look, len(f.Series))
 	for i, keys := range f.keysOfSeries() {
 		style := 0

@@ -46,8 +46,9 @@ func (f Figure) Pictures() []Figure {
 		figure := &pictures[i]
 		figure.number = fmt.Sprintf("%d of %d", i+1, len(pictures))
 		figure.Subtitle = figure.partSubtitle()
-		figure.Warnings = moreslices.Filter(figure.Warnings, func(s string) bool { return !figure.isElsewhere(s) })
-		figure.Caveats = moreslices.Filter(figure.Caveats, func(s string) bool { return !figure.isElsewhere(s) })
+		applies := func(warning string) bool { return !figure.isElsewhere(warning) }
+		figure.Warnings = moreslices.Filter(figure.Warnings, applies)
+		figure.Caveats = moreslices.Filter(figure.Caveats, applies)
 		figure.Provenance.Picture = i + 1
 		if i > 0 {
 			figure.Tables = nil
@@ -133,7 +134,8 @@ func (f Figure) withThinnedPanels() Figure {
 		each := 1
 		for i := range f.seriesOf(p) {
 			if n := p.linesOf(i); n > 0 {
-				drawn, each = append(drawn, i), max(each, n)
+				drawn = append(drawn, i)
+				each = max(each, n)
 			}
 		}
 		chunks := evenChunks(drawn, max(maxInPanel/each, 1))
@@ -143,7 +145,8 @@ func (f Figure) withThinnedPanels() Figure {
 		}
 		for i, some := range chunks {
 			other := p.withSeries(some)
-			other.series, other.YLabel = some, fmt.Sprintf("%s (%d of %d)", p.YLabel, i+1, len(chunks))
+			other.series = some
+			other.YLabel = fmt.Sprintf("%s (%d of %d)", p.YLabel, i+1, len(chunks))
 			f.Panels = append(f.Panels, other)
 		}
 	}
@@ -193,7 +196,7 @@ func (f Figure) bySeries() []subfigure {
 		isTitled := func(group []int) bool {
 			return slices.ContainsFunc(chosen(f.Series, group), func(s Series) bool { return s.Titled })
 		}
-		titled := moreslices.Filter(groups, func(group []int) bool { return isTitled(group) })
+		titled := moreslices.Filter(groups, isTitled)
 		groups = slices.Concat(titled, slices.DeleteFunc(groups, isTitled))
 	}
 	together := max(maxPanels/len(f.Panels), 1)
@@ -209,7 +212,8 @@ func (f Figure) bySeries() []subfigure {
 			part.trimXAxes()
 		} else {
 			undivided := part.Figure
-			part.undivided, part.Columns = &undivided, 0
+			part.undivided = &undivided
+			part.Columns = 0
 			part.name = part.commonWords(by)
 			part.Figure = part.multiples(by)
 			part.unflatten()
@@ -338,7 +342,7 @@ func groupSeries(series []Series, compared []string) (by []int, groups [][]int, 
 			candidates = append(candidates, []int{word, other})
 		}
 	}
-	minimum := 0
+	bestCost := 0
 	for _, candidate := range candidates {
 		var named, fitting [][]int
 		names := numbering{}
@@ -365,13 +369,13 @@ func groupSeries(series []Series, compared []string) (by []int, groups [][]int, 
 			return !slices.ContainsFunc(chosen(series, fitting[0]), func(s Series) bool { return s.Store == store })
 		}
 		if len(compared) > 1 && (isCut || slices.ContainsFunc(compared, lacks)) {
-			cost += 8 * len(series)
+			cost += 8 * len(series) // outweighs the other costs
 		}
-		if groups == nil || cost < minimum {
+		if groups == nil || cost < bestCost {
 			by = candidate
 			groups = fitting
 			cut = isCut
-			minimum = cost
+			bestCost = cost
 		}
 	}
 	return by, groups, cut
@@ -403,14 +407,14 @@ func (f Figure) byPanels() (pictures [][]Panel) {
 	for _, set := range sets {
 		chunks := evenChunks(set, maxPanels)
 		if f.Columns > 0 && f.Columns <= maxPanels {
-			chunks = slices.Collect(slices.Chunk(set, maxPanels/f.Columns*f.Columns))
+			chunks = slices.Collect(slices.Chunk(set, maxPanels/f.Columns*f.Columns)) // whole rows
 		}
 		last := len(pictures) - 1
-		maximum := maxPanels
+		panelLimit := maxPanels
 		if last == 0 || f.OnePerStore { // the title is about the first set, so its panels get the whole height
-			maximum /= 2
+			panelLimit /= 2
 		}
-		if last >= 0 && len(pictures[last])+len(set) <= maximum && !set[0].Alone && !pictures[last][0].Alone {
+		if last >= 0 && len(pictures[last])+len(set) <= panelLimit && !set[0].Alone && !pictures[last][0].Alone {
 			pictures[last] = slices.Concat(pictures[last], set)
 		} else {
 			pictures = append(pictures, chunks...)
@@ -419,9 +423,9 @@ func (f Figure) byPanels() (pictures [][]Panel) {
 	return pictures
 }
 
-// evenChunks cuts a slice into the fewest chunks of at most `maximum` elements, of similar lengths.
-func evenChunks[T any](all []T, maximum int) (chunks [][]T) {
-	for left := (len(all) + maximum - 1) / maximum; left > 0; left-- {
+// evenChunks cuts a slice into the fewest chunks of at most `maxSize` elements, of similar lengths.
+func evenChunks[T any](all []T, maxSize int) (chunks [][]T) {
+	for left := (len(all) + maxSize - 1) / maxSize; left > 0; left-- {
 		n := (len(all) + left - 1) / left
 		chunks, all = append(chunks, all[:n:n]), all[n:]
 	}

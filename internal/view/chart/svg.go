@@ -167,13 +167,12 @@ func (c *svgCanvas) FillString(face font.Face, at vg.Point, text string) {
 	c.texts = append(c.texts, placed{face, vg.Point{X: at.X, Y: c.theme.Height - at.Y}, text, c.color, c.current.series})
 }
 
-// write writes the SVG document.
 func (c *svgCanvas) write(w io.Writer, f Figure) error {
 	provenance, err := f.Provenance.xml()
 	if err != nil {
 		return err
 	}
-	c.typed()
+	c.writeTexts()
 	c.body.WriteString("</svg>\n")
 	var head bytes.Buffer
 	fmt.Fprintf(&head, `<?xml version="1.0"?>
@@ -186,8 +185,8 @@ func (c *svgCanvas) write(w io.Writer, f Figure) error {
 	return err
 }
 
-// typed writes all texts. Each is stretched to its measured width, because the viewer may have another font.
-func (c *svgCanvas) typed() {
+// writeTexts writes all texts. Each is stretched to its measured width, because the viewer may have another font.
+func (c *svgCanvas) writeTexts() {
 	b := &c.body
 	b.WriteString(`<g font-family="'Liberation Sans',Arial,Helvetica,sans-serif">` + "\n")
 	for _, p := range c.texts {
@@ -229,7 +228,6 @@ func rgb(c color.Color) uint32 {
 	return r>>8<<16 | g>>8<<8 | b>>8
 }
 
-// inXML escapes text for XML.
 func inXML(text string) string {
 	var b strings.Builder
 	_ = xml.EscapeText(&b, []byte(format.Plain(text))) // a strings.Builder never fails

@@ -151,7 +151,7 @@ func (f Figure) RenderLive(light, dark *bytes.Buffer, theme Theme) error {
 		return err
 	}
 	c := newSVG(page, theme)
-	c.typed()
+	c.writeTexts()
 	c.writeValues(&c.body)
 	c.body.WriteString("</svg>\n")
 	head := fmt.Sprintf("<svg xmlns=\"http://www.w3.org/2000/svg\"%s role=\"img\" aria-label=\"%s\" viewBox=\"0 0 %s %s\">\n",

@@ -79,48 +79,50 @@ func maxThatFit(limit int, fit func(n int) bool) int {
 	return sort.Search(min(bound, limit), func(n int) bool { return !fit(n + 1) })
 }
 
-// wrapped breaks text into lines that fit a width. If the text needs more than `maximum`
+// wrapped breaks text into lines that fit a width. If the text needs more than `maxLines`
 // lines, the last line ends in an ellipsis.
-func wrapped(style draw.TextStyle, text string, width vg.Length, maximum int) []string {
-	if strings.TrimSpace(text) == "" || maximum < 1 {
+func wrapped(style draw.TextStyle, text string, width vg.Length, maxLines int) []string {
+	if strings.TrimSpace(text) == "" || maxLines < 1 {
 		return nil
 	}
 	var lines []string
-	line, long := "", vg.Length(0)
+	line, length := "", vg.Length(0)
 	space := lineLength(style, " ")
 	text = written(style, text)
-	for at := 0; at < len(text) && len(lines) < maximum; {
+	for at := 0; at < len(text) && len(lines) < maxLines; {
 		word := firstWord(style, text[at:], width)
 		end := at + len(word)
 		at = end + 1
 		more := lineLength(style, word)
-		if line != "" && long+space+more <= width {
-			line, long = text[end-len(word)-1-len(line):end], long+space+more
+		if line != "" && length+space+more <= width {
+			start := end - len(word) - 1 - len(line) // slicing the text avoids an allocation
+			line = text[start:end]
+			length = length + space + more
 			continue
 		}
 		if line != "" {
 			lines = append(lines, line)
 		}
-		line, long = word, more
-		for long > width && len(line) > 1 && len(lines) < maximum { // a word that is longer than a line
+		line, length = word, more
+		for length > width && len(line) > 1 && len(lines) < maxLines { // a word that is longer than a line
 			head := fitting(style, line, width)
 			if slash := strings.LastIndexAny(head, "/-"); slash > 0 {
 				head = head[:slash+1] // as in group/operation
 			}
 			lines, line = append(lines, head), line[len(head):]
-			long = lineLength(style, line)
+			length = lineLength(style, line)
 		}
 	}
 	lines = append(lines, line)
-	if len(lines) > maximum {
-		runes := []rune(lines[maximum-1])
+	if len(lines) > maxLines {
+		runes := []rune(lines[maxLines-1])
 		short := func(keep int) string {
 			if keep == len(runes) {
 				return string(runes) + ellipsis
 			}
 			return strings.TrimRight(string(runes[:keep]), " ,;:") + ellipsis
 		}
-		lines = append(lines[:maximum-1], short(maxThatFit(len(runes), func(n int) bool { return lineLength(style, short(n)) <= width })))
+		lines = append(lines[:maxLines-1], short(maxThatFit(len(runes), func(n int) bool { return lineLength(style, short(n)) <= width })))
 	}
 	return lines
 }
@@ -154,12 +156,10 @@ func bold(style draw.TextStyle, theme Theme) draw.TextStyle {
 // pitch returns the distance between lines of text.
 func pitch(style draw.TextStyle) vg.Length { return style.Font.Size * 1.15 }
 
-// heightOf returns the height of some lines of text.
 func heightOf(style draw.TextStyle, lines []string) vg.Length {
 	return pitch(style) * vg.Length(len(lines))
 }
 
-// widest returns the width of the widest text.
 func widest(style draw.TextStyle, texts ...string) (width vg.Length) {
 	for _, text := range texts {
 		width = max(width, lineLength(style, written(style, text)))

@@ -98,9 +98,9 @@ func (f Figure) FirstSlide() (first Figure, whole bool) {
 
 // firstColumns returns the first panels of bars that have the same metric and rows, and can stand side by side.
 func firstColumns(panels []Panel) []Panel {
-	const maximum = 3
+	const maxColumns = 3
 	n := 1
-	for n < min(len(panels), maximum) && panels[n].Set == panels[0].Set && slices.Equal(panels[n].Groups, panels[0].Groups) {
+	for n < min(len(panels), maxColumns) && panels[n].Set == panels[0].Set && slices.Equal(panels[n].Groups, panels[0].Groups) {
 		n++
 	}
 	return panels[:n]

@@ -176,7 +176,10 @@ func (p Panel) rowScale() scale {
 		if !s.log && s.low == 0 {
 			_, high := p.span().within(false)
 			high = cmp.Or(max(high, p.Y.High), 1)
-			return scale{high: *cmp.Or(p.Y.To, &high)}
+			if p.Y.To != nil {
+				high = *p.Y.To
+			}
+			return scale{high: high}
 		}
 	}
 	return s

@@ -58,7 +58,8 @@ func (d *Drawing) writeDraft(slides []*deckSlide, asked Asked) draft {
 	return text
 }
 
-// redLines returns those that the text of a review states: a table's, and a chart's if it shows a violated guarantee.
+// redLines returns the warnings of a slide that the review's text repeats. These are all warnings of a table except its
+// cautions, and those of a chart only if it shows a violated guarantee.
 func (d *Drawing) redLines(s *deckSlide) []string {
 	isViolation := func(r *comparison.ComparedRun) bool { return r.Verified == record.Violated && s.shows(r.Experiment) }
 	if s.figure.Table != nil {

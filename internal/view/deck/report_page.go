@@ -25,7 +25,7 @@ import (
 // Asked holds the user's options for a report.
 type Asked struct {
 	Title   string   // heads the first slide
-	Versus  string   // the baseline group; see conclusion.Comparison.Contrasts for the default
+	Versus  string   // the baseline group, or "" for the default
 	Archive string   // the archive's name
 	Command string   // the command line that produces the report
 	Missing []string // sentences on what the selected runs lack
@@ -86,7 +86,8 @@ func (d *Drawing) withColours(o reviewfile.Origin) reviewfile.Origin {
 	o.Columns = map[string]string{}
 	if d.review != nil {
 		for _, c := range d.review.Columns {
-			if name := condition.ReviewNames(d.review).Side(c.Name, c.Version); !strings.HasPrefix(name, storename.Label(c.Store)) {
+			name := condition.ReviewNames(d.review).Side(c.Name, c.Version)
+			if !strings.HasPrefix(name, storename.Label(c.Store)) {
 				o.Columns[name] = c.Store
 			}
 		}

@@ -26,7 +26,8 @@ import (
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
-// This file gives each experiment one slide, which it shares with those whose rows it shares. A deck of only suites has their own slides instead.
+// This file gives each experiment one slide. Experiments that share rows of the review's table also share their slide.
+// If all experiments are suites, the deck has all slides of those suites instead.
 
 // subject holds the runs of one workload that share a slide.
 type subject struct {
@@ -127,7 +128,8 @@ func (d *Drawing) readSubjects(ctx context.Context, from *archive.Archive) (subj
 	return subjects, nil
 }
 
-// addSource adds the subject of a source, unless that of another source whose rows it shares has its runs.
+// addSource appends the subject of a source. If an earlier subject already has the source's runs, it only adds the
+// source's warnings to that one.
 func (d *Drawing) addSource(ctx context.Context, from *archive.Archive, subjects []subject, source *concluded.ReviewSource) ([]subject, error) {
 	isOwn := func(r *comparison.ComparedRun) bool { return r.ID == source.Workload.Runs[0].ID }
 	i := slices.IndexFunc(subjects, func(s subject) bool { return slices.ContainsFunc(s.Selected().Runs, isOwn) })
@@ -141,7 +143,8 @@ func (d *Drawing) addSource(ctx context.Context, from *archive.Archive, subjects
 		return append(subjects, subject{source.Workload, source.OnCharts}), nil
 	}
 	whole := slices.IndexFunc(d.compared.Workloads, func(w *concluded.Workload) bool { return slices.ContainsFunc(w.Selected().Runs, isOwn) })
-	parts, err := d.readPart(ctx, from, d.compared.Workloads[whole], func(r *comparison.ComparedRun) bool { return slices.Contains(source.SharesRows, r.Experiment) })
+	sharesRows := func(r *comparison.ComparedRun) bool { return slices.Contains(source.SharesRows, r.Experiment) }
+	parts, err := d.readPart(ctx, from, d.compared.Workloads[whole], sharesRows)
 	for _, part := range parts {
 		subjects = append(subjects, subject{part, source.OnCharts})
 	}
@@ -191,7 +194,8 @@ func (d *Drawing) readPart(
 		return nil, err
 	}
 	needs := plot.NeedsOf(plot.All...)
-	for _, needs.Targets = range []string{strings.Join(w.GivenTargets(), "\n"), ""} {
+	for _, targets := range []string{strings.Join(w.GivenTargets(), "\n"), ""} { // the second attempt has no targets
+		needs.Targets = targets
 		own, err := results.ForChart(ctx, from, ids, e, needs)
 		if err == nil {
 			err = results.JudgeGates(ctx, from, own)
@@ -206,8 +210,8 @@ func (d *Drawing) readPart(
 	return nil, nil
 }
 
-// planSubject returns the one slide of some runs, and the others that they have on request. That of a suite is its first,
-// and a sizing also keeps its failovers.
+// planSubject returns the slides of a subject, the main one first. A suite's main slide is the first of its own. The
+// others are shown only on request, except for a sizing's failover slide, or if `onlySuites` is set.
 func (d *Drawing) planSubject(ctx context.Context, s subject, onlySuites bool) (slides []*deckSlide, _ error) {
 	var offered []plot.Slide
 	switch {

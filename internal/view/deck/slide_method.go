@@ -43,8 +43,8 @@ func (p *smallPrint) add(s *deckSlide, r remark) {
 	}
 }
 
-// divideSmallPrint sets the footers and the method. A slide keeps its marks. Its footer has what concerns only that slide, as far
-// as it fits, and the method has the rest.
+// divideSmallPrint fills the footers and the method's slide. A remark that concerns only one slide goes into its footer
+// if it fits. The method gets all other remarks. The marks of a slide do not move.
 func divideSmallPrint(deck []*deckSlide) {
 	method := slices.IndexFunc(deck, func(s *deckSlide) bool { return s.name == methodName })
 	p := smallPrint{slides: map[remark][]*deckSlide{}}

@@ -28,7 +28,11 @@ func (d *Drawing) drawOverTime(ctx context.Context, from *archive.Archive, c *co
 	sections := page.OverTimeSections(c.OverTime, c.OverTimeHistory)
 	drawn := 0
 	for i, t := range c.OverTime.ByFirstChange() {
-		if drawn == maxOverTime || t.OfSizings() || t.Reference == "" && !c.OverTimeOfSuite && !t.Changed() {
+		if drawn == maxOverTime || t.OfSizings() {
+			continue
+		}
+		worthDrawing := t.Reference != "" || c.OverTimeOfSuite || t.Changed()
+		if !worthDrawing {
 			continue
 		}
 		figure, err := d.figureOverTime(ctx, from, c, t)
@@ -74,7 +78,10 @@ func (d *Drawing) figureOverTime(ctx context.Context, from *archive.Archive, c *
 	}
 	kind, _ := plot.Find("history")
 	if runs != len(ids) {
-		selected = narrow(format.If(runs > len(ids), selected), "experiment:"+strings.Join(experiments, ","))
+		if runs < len(ids) { // the selection excludes some of the table's runs
+			selected = ""
+		}
+		selected = narrow(selected, "experiment:"+strings.Join(experiments, ","))
 		e, err := selection.Parse(selected)
 		if err == nil {
 			own, err = concluded.OfRead(reader.Runs(ctx, from, ids, e, plot.NeedsOf(kind)))

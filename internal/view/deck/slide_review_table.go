@@ -64,14 +64,15 @@ const maxRows = 12
 // one slide. Every question keeps a row.
 func fitResults(r *concluded.Review) (_ chart.Figure, omitted []scorecard.Row) {
 	rows := slices.DeleteFunc(condition.ReviewRows(r), func(row scorecard.Row) bool { return row.Experiment == 0 })
-	maximum := maxRows + condition.ReviewAdapters(r) // the user asked for these rows in addition
-	for shortened := false; ; {
+	rowLimit := maxRows + condition.ReviewAdapters(r) // the user asked for these rows in addition
+	shortened := false
+	for {
 		finest := 0
 		for _, row := range rows {
 			finest = max(finest, row.Detail)
 		}
 		mayShorten := !shortened && finest <= scorecard.Decisive
-		if mayShorten || finest == 0 || len(rows) <= maximum { // otherwise, the slow layout would decide nothing
+		if mayShorten || finest == 0 || len(rows) <= rowLimit { // otherwise, the slow layout would decide nothing
 			f := describedTable(r, rows)
 			fits := len(f.Pictures()) == 1
 			if !fits && mayShorten {
@@ -79,7 +80,7 @@ func fitResults(r *concluded.Review) (_ chart.Figure, omitted []scorecard.Row) {
 				shortened = true
 				continue
 			}
-			if finest == 0 || len(rows) <= maximum && fits {
+			if finest == 0 || len(rows) <= rowLimit && fits {
 				return f, omitted
 			}
 		}

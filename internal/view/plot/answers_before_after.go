@@ -24,12 +24,14 @@ func isBeforeAndAfter(w *concluded.Workload) bool {
 	if len(variantsOf(w, w.Keys).all) != 2 || selection.Varies(w.Runs, "store") {
 		return false
 	}
-	other := func(of workload.MetricName) bool {
+	isOtherMetric := func(of workload.MetricName) bool {
 		return !isThroughput(of) && !of.OfLatency() && groupOf(of) != metric.Arrivals
 	}
 	primary := workload.MetricName(w.Primary().Name)
-	ranked := isThroughput(primary) || primary == workload.FigureP99
-	return ranked && !slices.ContainsFunc(w.Answers.Figures, other) && len(w.Faults) == 0 && !w.Grouped() && targetcheck.Findings(w.Workload) == nil
+	if !isThroughput(primary) && primary != workload.FigureP99 {
+		return false
+	}
+	return !slices.ContainsFunc(w.Answers.Figures, isOtherMetric) && len(w.Faults) == 0 && !w.Grouped() && targetcheck.Findings(w.Workload) == nil
 }
 
 // beforeAndAfterForm has the throughput and the p99 of two variants of one store, with the signed change of each
@@ -45,7 +47,7 @@ func beforeAndAfterForm(w *concluded.Workload, o Options) (form, error) {
 	}
 	store := w.Names.Name(w.Runs[0].Store)
 	f := form{
-		brief:       withMainSetup(w, moreslices.Filter(w.Keys, func(key string) bool { return v.determine(key) })...),
+		brief:       withMainSetup(w, moreslices.Filter(w.Keys, v.determine)...),
 		metrics:     []workload.MetricName{workload.FigureThroughput, workload.FigureP99},
 		parts:       everyPart(w.Answering()),
 		byOperation: true,

@@ -93,7 +93,7 @@ func prefersLogAxis(places []float64) bool {
 	if len(places) < 2 || places[0] <= 0 {
 		return false
 	}
-	minimum := func(of func(float64) float64) float64 {
+	smallestGap := func(of func(float64) float64) float64 {
 		whole := of(places[len(places)-1]) - of(places[0])
 		distance := math.Inf(1)
 		for i := range len(places) - 1 {
@@ -101,7 +101,7 @@ func prefersLogAxis(places []float64) bool {
 		}
 		return distance / whole
 	}
-	return minimum(math.Log) > much*minimum(func(x float64) float64 { return x })
+	return smallestGap(math.Log) > much*smallestGap(func(x float64) float64 { return x })
 }
 
 // parsed parses all values, or returns nil if any is invalid or not finite.
@@ -175,7 +175,7 @@ func suitOneScale(panels []chart.Panel) bool {
 	shortest := math.Inf(1)
 	for _, p := range panels {
 		own := 0.0
-		bars := moreslices.Filter(chart.Figure{Panels: []chart.Panel{p}}.Estimates(), func(e stats.Estimate) bool { return isFinite(e) })
+		bars := moreslices.Filter(chart.Figure{Panels: []chart.Panel{p}}.Estimates(), isFinite)
 		for _, e := range bars {
 			own = max(own, e.Value)
 		}

@@ -29,7 +29,7 @@ type Bisection struct {
 	Revisions []BisectionRevision // all revisions from the good to the bad end, including those not measured
 
 	Outcome, Reason string
-	Good, Bad       int               // the change lies after Revisions[Good], up to and including Revisions[Bad]
+	Good, Bad       int               // indexes in Revisions; the change lies after Good, up to and including Bad
 	Ends, Effect    *stats.Difference // the changes between the ends, and from Good to Bad; nil if not measured
 }
 
@@ -174,9 +174,12 @@ func hasLevel(e stats.Estimate) bool {
 func (b Bisection) places() (places []int) {
 	skipping := false
 	for i, r := range b.Revisions {
-		bound := i == 0 || i == len(b.Revisions)-1 || b.located() && (i == b.Good || i == b.Bad)
-		if bound || hasLevel(r.Level) || r.Skipped != "" && !skipping {
-			places, skipping = append(places, i), r.Skipped != ""
+		isEnd := i == 0 || i == len(b.Revisions)-1
+		boundsChange := b.located() && (i == b.Good || i == b.Bad)
+		beginsSkip := r.Skipped != "" && !skipping
+		if isEnd || boundsChange || beginsSkip || hasLevel(r.Level) {
+			places = append(places, i)
+			skipping = r.Skipped != ""
 		}
 	}
 	return places
@@ -191,7 +194,8 @@ func (b Bisection) points(places []int) (series []chart.Series, points [][]chart
 	}{{culprit.LikeGood, "like good", 1}, {culprit.LikeBad, "like bad", 2}, {culprit.Between, "in between", 3}, {culprit.Unknown, "inconclusive", chart.Grey}}
 	byState := make([][]chart.Point, len(states))
 	for x, i := range places {
-		r, entry := b.Revisions[i], len(states)-1
+		r := b.Revisions[i]
+		entry := len(states) - 1 // any other state counts as inconclusive
 		for j, s := range states {
 			if r.State == string(s.state) {
 				entry = j
@@ -203,7 +207,8 @@ func (b Bisection) points(places []int) (series []chart.Series, points [][]chart
 	}
 	for j, s := range states {
 		if len(byState[j]) > 0 {
-			series, points = append(series, chart.Series{Words: []string{s.name}, Store: b.Store, Hue: s.hue}), append(points, byState[j])
+			series = append(series, chart.Series{Words: []string{s.name}, Store: b.Store, Hue: s.hue})
+			points = append(points, byState[j])
 		}
 	}
 	return series, points
@@ -239,8 +244,8 @@ func (b Bisection) backdrop(places []int) (marks []chart.Mark, rules chart.Rules
 	if b.located() {
 		from, to := float64(slices.Index(places, b.Good))+0.5, float64(slices.Index(places, b.Bad))+0.5
 		label := "range of " + b.count(b.Bad-b.Good)
-		if r := b.Revisions[b.Bad]; b.is(culprit.Culprit) {
-			label = r.Name
+		if b.is(culprit.Culprit) {
+			label = b.Revisions[b.Bad].Name
 		}
 		marks = append(marks, chart.Bands{{From: from, To: to}})
 		rules.X = []chart.Rule{{At: from, Label: label}}

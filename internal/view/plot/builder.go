@@ -34,15 +34,16 @@ type form struct {
 	parts       func(workload.MetricName) []comparison.Part // the default is [partsOf]
 	byOperation bool                                        // each operation has its own throughput, and not each phase
 	whole       bool                                        // the metrics share their panels, so that none is omitted for lack of room
-	// compared names the places, if each store's values are to be from the rounds that measured all of them.
+	// compared is the plural noun for the places, such as "thread counts". If it is set, each store's values come only
+	// from the rounds that measured all places.
 	compared string
 
 	mark  func(*builder)       // draws the results
 	extra func(*builder) error // adds values from other sources; may be nil
 
-	// ranks lists the metrics that may have leads and a claim. The first that is drawn and ranked has them.
+	// ranks lists the metrics that may have leads and a claim. Only the first one that is drawn and ranked gets them.
 	ranks     []workload.MetricName
-	judged    *summary.Summary // has their cases; the default is the workload's
+	judged    *summary.Summary // supplies the judged cases; the default is the workload's
 	questions []string         // the titles if there is no claim, the best first
 	subtitle  string
 	notes     []string
@@ -53,7 +54,7 @@ type builder struct {
 	form
 	f     chart.Figure
 	o     Options
-	l     *concluded.Workload
+	l     *concluded.Workload // has all series, drawn or not
 	shown *concluded.Workload // has the series that are drawn, with the rounds that are drawn
 	table setupRows
 
@@ -119,7 +120,8 @@ func (k Kind) drawForm(w *concluded.Workload, o Options) (chart.Figure, error) {
 	return b.f, nil
 }
 
-// shorterCounts returns the numbers of results to which the chart may be cut, the largest first.
+// shorterCounts returns the numbers of results to which the chart may be cut, the largest first. A cut drops either
+// whole metrics, or panels of the first metric. Only a brief chart may drop a result that the user asked for.
 func (b *builder) shorterCounts() (counts []int) {
 	if b.whole || b.o.Metric != "" || b.o.Published {
 		return nil
@@ -132,19 +134,24 @@ func (b *builder) shorterCounts() (counts []int) {
 		omitted := b.results[n]
 		ofFirst := omitted.figure == b.results[0].figure
 		hasTarget := len(b.l.TargetLimits(omitted.figure, omitted.part)) > 0
-		isNamed := ofFirst && namesParts || hasTarget && (!ofFirst || b.l.GivenTargets() != nil)
-		if !b.o.Brief && (isNamed || ofFirst && n < minPanels) {
+		needed := hasTarget
+		if ofFirst {
+			hasGivenTarget := hasTarget && b.l.GivenTargets() != nil
+			needed = namesParts || hasGivenTarget || n < minPanels
+		}
+		if needed && !b.o.Brief {
 			break
 		}
-		if omitted.figure != b.results[n-1].figure || ofFirst && n <= maxPanelsTried {
+		beginsMetric := omitted.figure != b.results[n-1].figure
+		if beginsMetric || (ofFirst && n <= maxPanelsTried) {
 			counts = append(counts, n)
 		}
 	}
 	return counts
 }
 
-// draw builds a figure with at most some number of results.
-func (k Kind) draw(w *concluded.Workload, o Options, described form, results int) (*builder, error) {
+// draw builds a figure with at most maxResults results.
+func (k Kind) draw(w *concluded.Workload, o Options, described form, maxResults int) (*builder, error) {
 	b := &builder{form: described, f: figure("", described.subtitle, w), o: o, l: w, unpooled: w.Unpooled()}
 	b.f.Notes = slices.Clone(described.notes)
 	requested, err := requestedMetrics(w, o.Metric)
@@ -156,7 +163,7 @@ func (k Kind) draw(w *concluded.Workload, o Options, described form, results int
 	}
 	b.chooseSeries()
 	b.arrange()
-	b.chooseResults(results)
+	b.chooseResults(maxResults)
 	b.findCases()
 
 	b.f.Series = b.table.stores
@@ -223,7 +230,8 @@ func (b *builder) arrange() {
 	default:
 		b.table = setupRowsOf(b.shown)
 	}
-	if b.axis == "" && b.compared == "" || len(b.l.Faults) > 0 || b.l.Grouped() { // a narrowed series has no faults or client groups
+	comparesPlaces := b.axis != "" || b.compared != ""
+	if !comparesPlaces || len(b.l.Faults) > 0 || b.l.Grouped() { // a narrowed series has no faults or client groups
 		return
 	}
 	lines := b.table.series
@@ -256,7 +264,7 @@ func (b *builder) arrange() {
 	b.shown.Runs = runsOfSeries(b.shown.Runs, b.shown.Series)
 }
 
-// chooseResults takes the first results that have a value, in the workload's own phases. It says what it omits.
+// chooseResults takes the first `limit` results that have a value, in the workload's own phases. It names the others in Figure.Missing.
 func (b *builder) chooseResults(limit int) {
 	var steps, metrics []string
 	panels := 0

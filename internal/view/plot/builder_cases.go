@@ -99,10 +99,12 @@ func (b *builder) placeCases(all []summary.JudgedRow) {
 		}
 		b.cases = append(b.cases, c)
 		first := cmp.Or(c.sides...)
+		// A lead is printed at one place, so all its sides must be there. Per thread, they also need the same thread count.
 		isApart := func(s *comparison.Series) bool {
 			return s != nil && (places[s] != places[first] || b.about == workload.FigurePerThread && s.Rows[0].Threads != first.Rows[0].Threads)
 		}
-		if len(c.Rivals) == 0 || len(drawn) < len(slices.Concat(r.Series...)) || slices.ContainsFunc(c.sides, isApart) {
+		allDrawn := len(drawn) >= len(slices.Concat(r.Series...))
+		if len(c.Rivals) == 0 || !allDrawn || slices.ContainsFunc(c.sides, isApart) {
 			continue
 		}
 		c.results = b.resultsOfCase(r)
@@ -203,8 +205,8 @@ func (b *builder) explainLead(c *shownCase) {
 	}
 }
 
-// setTitle takes the first clause of the headline's rule for the drawn cases if that fits, or else a question. A part of
-// the figure asks the question unless it has all the evidence.
+// setTitle uses the first claim about the drawn cases that fits one line, or else a question. `general` is the question
+// of last resort. If the figure is split into parts, only a part with all the evidence keeps the claim.
 func (b *builder) setTitle(general string) {
 	f := &b.f
 	question := slide.Title(append(slices.Clone(b.questions), general)...)
@@ -222,7 +224,8 @@ func (b *builder) setTitle(general string) {
 			f.Series[i].Titled = slices.ContainsFunc(own, isMain)
 		}
 	}
-	if whole := *f; f.Title != question {
+	if f.Title != question {
+		whole := *f
 		f.Finding = func(part chart.Figure) string {
 			if len(part.Series) < len(whole.Series) || countPanels(part, b.about) < countPanels(whole, b.about) {
 				return question
@@ -257,11 +260,13 @@ func (b *builder) claims() []string {
 			return nil
 		}
 	}
-	printsLeads := slices.ContainsFunc(b.f.Panels, func(p chart.Panel) bool {
-		_, isBars := p.Marks[0].(chart.Bars)
-		return isBars
-	})
+	printsLeads := slices.ContainsFunc(b.f.Panels, isBarPanel)
 	return b.judged.Findings.Titles(shown, printsLeads)
+}
+
+func isBarPanel(p chart.Panel) bool {
+	_, isBars := p.Marks[0].(chart.Bars)
+	return isBars
 }
 
 // stateAnomaly returns the headline if the sides clearly differ in an anomaly, which it quotes in place of a ranking. Otherwise it returns "".
@@ -283,14 +288,16 @@ func countPanels(f chart.Figure, of workload.MetricName) (n int) {
 	return n
 }
 
-// qualify adds what the answer says together with its ranking, if the chart shows that.
+// qualify adds the summary's reservations about its ranking, if the chart shows the ranked metric. `claimed` means
+// that the title is a claim, and not a question.
 func (b *builder) qualify(claimed bool) {
 	found := b.judged.Findings
 	if b.about == "" || comparison.MetricOf(b.about).Name != b.judged.Metric.Name {
 		return
 	}
 	prependMark(&b.f, found.StateTimer())
-	if (claimed || len(found.BySetup.Stores) > 1) && (b.o.Brief || targetcheck.Findings(b.l.Workload) == nil) { // otherwise the title is about the targets
+	ranksStores := claimed || len(found.BySetup.Stores) > 1
+	if ranksStores && (b.o.Brief || targetcheck.Findings(b.l.Workload) == nil) { // otherwise the title is about the targets
 		prependMark(&b.f, found.StateConcerns())
 	}
 	if len(b.shown.Series) < len(b.l.Series) {

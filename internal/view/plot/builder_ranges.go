@@ -7,7 +7,6 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/choosing/question"
 	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
 	"github.com/benchctl/benchctl/internal/model/stats"
-	"github.com/benchctl/benchctl/internal/view/chart"
 	"github.com/benchctl/benchctl/internal/workload"
 )
 
@@ -55,11 +54,12 @@ func (b *builder) describeRange(v panelValues, s *comparison.Series) string {
 
 // describeUnpooled returns the sentence that replaces the one on omitted runs, or "" if the chart still omits some.
 func (b *builder) describeUnpooled() string {
-	hasBars := slices.ContainsFunc(b.f.Panels, func(p chart.Panel) bool {
-		_, isBars := p.Marks[0].(chart.Bars)
-		return isBars
-	})
-	if len(b.unpooled) == 0 || !hasBars && !b.unpooled.HasRange() || len(b.l.Runs)+len(b.unpooled.Runs()) < len(b.l.Source.All.Runs) {
+	hasBars := slices.ContainsFunc(b.f.Panels, isBarPanel)
+	if len(b.unpooled) == 0 || (!hasBars && !b.unpooled.HasRange()) {
+		return ""
+	}
+	drawnRuns := len(b.l.Runs) + len(b.unpooled.Runs())
+	if drawnRuns < len(b.l.Source.All.Runs) {
 		return ""
 	}
 	return asSentence(b.unpooled.Describe())

@@ -25,7 +25,6 @@ func figure(title, shows string, w *concluded.Workload) chart.Figure {
 	}
 }
 
-// sources lists the sources of imported results.
 func sources(w *concluded.Workload) []string {
 	var all []string
 	for _, r := range w.Runs {

@@ -87,7 +87,7 @@ func usageBars(rows partRows, m comparison.RunMetric, heading string) (chart.Pan
 		panel.Y.RangeUnit = 1 << 20
 	}
 	panel.Marks = []chart.Mark{bars}
-	return panel, anyOf(bars.Estimates)
+	return panel, anyEstimate(bars.Estimates)
 }
 
 // addLimits draws the limits of a resource, which are given by series and then by place.

@@ -51,7 +51,6 @@ func (t timed) loadTable() chart.Values {
 	return table
 }
 
-// summed adds up columns.
 func summed(columns []comparison.Tally) comparison.Tally {
 	var sum comparison.Tally
 	for i := range columns {
@@ -82,16 +81,19 @@ func (t timed) usedTable() chart.Values {
 			}
 		}
 		for some := range slices.Chunk(seconds, each) {
-			long := 0.0
-			processors := 0.0
+			elapsed := 0.0
+			cpuSeconds := 0.0
 			memory := int64(0)
 			disk := 0.0
 			for _, n := range some {
-				long, processors, memory, disk = long+n.Seconds, processors+n.CPUSeconds, max(memory, n.RSSBytes), disk+written(n)
+				elapsed += n.Seconds
+				cpuSeconds += n.CPUSeconds
+				memory = max(memory, n.RSSBytes)
+				disk += written(n)
 			}
-			row := []string{node, fmt.Sprintf("%d s", some[0].Second), format.Number(processors / long), format.Number(float64(memory) / mebi), "–"}
+			row := []string{node, fmt.Sprintf("%d s", some[0].Second), format.Number(cpuSeconds / elapsed), format.Number(float64(memory) / mebi), "–"}
 			if !math.IsNaN(disk) {
-				row[4] = format.Number(disk / long)
+				row[4] = format.Number(disk / elapsed)
 			}
 			table.Rows = append(table.Rows, row)
 		}
@@ -100,9 +102,9 @@ func (t timed) usedTable() chart.Values {
 }
 
 // latencies returns a series' rows for a heat map's data table.
-func latencies(c *comparison.Course, name string, maximum int) [][]string {
+func latencies(c *comparison.Course, name string, rowLimit int) [][]string {
 	var rows [][]string
-	each := columnsPerRow(c.Columns, max(maximum, 4))
+	each := columnsPerRow(c.Columns, max(rowLimit, 4))
 	for first := 0; first < c.Columns; first += each {
 		var sum comparison.Tally
 		for _, p := range c.Parts {

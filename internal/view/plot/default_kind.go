@@ -82,8 +82,8 @@ func sweptAxes(w *concluded.Workload) []string {
 	})
 }
 
-// For returns the chart to draw of a workload. The kind "answers" has the form that the workload declares,
-// unless the user asks for certain bars, or for the change between two variants of a store, or the form would omit a setup.
+// For returns the chart to draw of a workload. It replaces the kind "answers" with the form that the workload declares.
+// The bars stay if the user asked for certain ones, if the runs are two variants of one store, or if the form would omit a setup.
 func (c Chosen) For(w *concluded.Workload) Chosen {
 	if c.Name != "answers" || c.Bars || c.Options.Metric != "" || c.Options.Published || w.AboutSizing() || isBeforeAndAfter(w.Basis()) {
 		return c

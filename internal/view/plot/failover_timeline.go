@@ -109,7 +109,8 @@ func (b *builder) stateImpact(s *comparison.Series, phase string) string {
 		for _, of := range b.metrics {
 			fault := s.Fault(part)
 			e, remark := costOf(of).bar(fault)
-			switch name := metric.Of(of).Label; {
+			name := metric.Of(of).Label
+			switch {
 			case part.Phase != phase || e.N == 0:
 			case of == workload.FigureOutage && fault.HasNoOutage():
 				values = append(values, "no outage"+stateThreadWait(fault))

@@ -105,7 +105,6 @@ func multiThreaded(w *concluded.Workload) (some *concluded.Workload, alone int) 
 	return of, len(w.Series) - len(of.Series)
 }
 
-// hasThreadP99 reports whether any thread in a panel has a p99.
 func hasThreadP99(p chart.Panel) bool {
 	return slices.ContainsFunc(p.Marks[0].(chart.Points).Series, func(points []chart.Point) bool { return len(points) > 0 })
 }
@@ -198,7 +197,7 @@ func stateJain(f *chart.Figure, w *concluded.Workload, parts []comparison.Part) 
 	}
 	var all []index
 	for _, s := range w.Series {
-		least := index{s.Label, 2}
+		least := index{s.Label, 2} // no index exceeds 1, so 2 means that there is none
 		for _, p := range parts {
 			var values []float64
 			for _, totals := range totalsOf(w, s, p) {

@@ -14,14 +14,15 @@ import (
 	"github.com/benchctl/benchctl/internal/view/chart"
 )
 
-// useBriefFooter makes a finished figure a slide. Its subtitle has some kinds of conditions.
+// useBriefFooter turns a finished figure into a slide, and calls [writeFooter].
 func useBriefFooter(f *chart.Figure, drawn *concluded.Workload, stated ...condition.Kind) {
 	f.Brief = cmp.Or(f.Brief, &chart.Brief{})
 	f.Finding = nil
 	writeFooter(f, drawn, stated...)
 }
 
-// writeFooter adds the origin, the test bed and the date to a figure whose subtitle has some kinds of conditions.
+// writeFooter puts the test bed and the dates of the drawn runs into the footer, and their origin into the subtitle.
+// The footer omits the `stated` kinds of conditions, because the subtitle already has them.
 func writeFooter(f *chart.Figure, drawn *concluded.Workload, stated ...condition.Kind) {
 	for _, text := range []string{condition.StateOrigin(drawn.Runs), condition.StateFailover(drawn.Runs)} {
 		if text != "" { // it may begin with a store's name, which keeps its case
@@ -33,8 +34,8 @@ func writeFooter(f *chart.Figure, drawn *concluded.Workload, stated ...condition
 	f.Conditions = conditions.Footer(stated...)
 	f.Essentials = conditions.Essential().Sentences()
 	for _, text := range conditions.Essential().Only(condition.Reads).Sentences() {
-		const longest = 60 // each store may have its own way of reading
-		if len(text) > longest {
+		const maxLength = 60 // the sentence gets long if each store has its own read mode
+		if len(text) > maxLength {
 			setWording(f, text, "Some reads can be stale.")
 		}
 	}
@@ -48,11 +49,12 @@ func writeFooter(f *chart.Figure, drawn *concluded.Workload, stated ...condition
 	f.Notes = slices.DeleteFunc(f.Notes, isEmpty)
 }
 
-// addNotes adds a sentence to the footer for each clause. No clause may begin with a store's name, which keeps its case.
+// addNotes adds each clause to the notes as a sentence. It capitalizes them, so none may begin with a store's name.
 func addNotes(f *chart.Figure, clauses ...string) {
 	f.Notes = append(f.Notes, moreslices.Map(clauses, asSentence)...)
 }
 
+// setWording makes the picture show `sentence` in place of `text`. See [chart.Figure.Wordings].
 func setWording(f *chart.Figure, text, sentence string) {
 	if f.Wordings == nil {
 		f.Wordings = map[string]string{}
@@ -68,30 +70,36 @@ func (k Kind) describeAverages(f chart.Figure, drawn *concluded.Workload) string
 	return asSentence(k.averagesIn(f, drawn).Plural() + " of " + countRuns(drawn))
 }
 
-// countRuns is like runsPerSeries, and names a cluster size that alone was measured only once.
+// countRuns is like runsPerSeries, but if the series with a single run are exactly those of one cluster size, it
+// names that size, as in "6 runs; on 5 nodes, one run".
 func countRuns(w *concluded.Workload) string {
 	i := slices.IndexFunc(w.Series, func(s *comparison.Series) bool { return s.Runs == 1 })
 	if i < 0 {
 		return runsPerSeries(w)
 	}
 	nodes := w.Series[i].Rows[0].Nodes
-	if slices.ContainsFunc(w.Series, func(s *comparison.Series) bool { return (s.Runs == 1) != (s.Rows[0].Nodes == nodes) }) {
-		return runsPerSeries(w)
+	for _, s := range w.Series {
+		ranOnce := s.Runs == 1
+		hasThatSize := s.Rows[0].Nodes == nodes
+		if ranOnce != hasThatSize {
+			return runsPerSeries(w)
+		}
 	}
 	repeated := w.Copy()
 	repeated.Series = moreslices.Filter(w.Series, func(s *comparison.Series) bool { return s.Runs != 1 })
 	return runsPerSeries(repeated) + "; on " + format.Count(nodes, "node") + ", one run"
 }
 
-// averagesIn returns the kinds of average that a figure shows.
+// averagesIn returns the kinds of average that a figure shows. If its marks hold no estimates, the throughputs stand in for them.
 func (k Kind) averagesIn(f chart.Figure, w *concluded.Workload) stats.AverageKinds {
-	kinds := stats.AverageKindsOf(f.Estimates()...)
-	if k.Name == "cdf" || k.Name == "grid" || k.Name == "verdict" && f.Tables == nil { // their marks keep no averages
-		kinds = stats.AverageKindsOf()
-		for _, s := range w.Series {
-			for _, o := range s.Operations {
-				kinds.Add(o.Throughput)
-			}
+	lacksEstimates := k.Name == "cdf" || k.Name == "grid" || (k.Name == "verdict" && f.Tables == nil)
+	if !lacksEstimates {
+		return stats.AverageKindsOf(f.Estimates()...)
+	}
+	kinds := stats.AverageKindsOf()
+	for _, s := range w.Series {
+		for _, o := range s.Operations {
+			kinds.Add(o.Throughput)
 		}
 	}
 	return kinds

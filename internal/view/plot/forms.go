@@ -34,7 +34,8 @@ func answersForm(w *concluded.Workload, o Options) (form, error) {
 		}
 	}
 	f := form{brief: withMainSetup(w), metrics: primaryMetrics(w, o), mark: (*builder).bars, ranks: primaryOf(w)}
-	switch sharing := w.Summary.Findings.BySetup.Sharing; {
+	sharing := w.Summary.Findings.BySetup.Sharing
+	switch {
 	case sharing != nil && len(sharing.Cases()) > 0:
 		f.brief = withMainSetup(w, dimension.SharingKey)
 		f.notes = []string{asSentence(format.If(o.Brief, sharing.StateLibraries()))}
@@ -143,7 +144,8 @@ func replicationForm(w *concluded.Workload, o Options) (form, error) {
 			return partsOf(w, of)
 		}
 		parts := w.Answering()
-		write := max(slices.IndexFunc(parts, func(p comparison.Part) bool { return finding.AccessOf(p.Op) == finding.Writes }), 0)
+		isWriting := func(p comparison.Part) bool { return finding.AccessOf(p.Op) == finding.Writes }
+		write := max(slices.IndexFunc(parts, isWriting), 0) // without a write, the first part stands in
 		return parts[write:min(write+1, len(parts))]
 	}
 	return f, nil

@@ -59,7 +59,7 @@ func briefMetrics(w *concluded.Workload, o Options) []workload.MetricName {
 	if len(w.Answering()) == 1 {
 		maxLatencies = maxBriefMetrics
 	}
-	closedLoop := func(p comparison.Part) bool { return !open(w, p) }
+	closedLoop := func(p comparison.Part) bool { return !isOpenLoop(w, p) }
 	prescribed := len(w.Faults) == 0 && !slices.ContainsFunc(w.Answering(), closedLoop)
 	latencies := 0
 	if figures[0].OfLatency() {

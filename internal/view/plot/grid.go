@@ -75,7 +75,8 @@ func grid(w *concluded.Workload, o Options) (chart.Figure, error) {
 				row[i].Title = part.Name + ": " + row[i].Title
 			}
 		}
-		f.Panels, f.Columns = append(f.Panels, row...), min(len(row), maxGrids)
+		f.Panels = append(f.Panels, row...)
+		f.Columns = min(len(row), maxGrids)
 	}
 	f.Missing = without.lines()
 	if d != nil {
@@ -136,7 +137,8 @@ func gridSides(w *concluded.Workload, keys []string, o Options) (*difference.Dif
 		return nil, nil
 	}
 	by := sideKeys(w, keys)
-	if o.Versus == "" || strings.Count(o.Versus, ",") < len(by) { // otherwise the baseline names a setup
+	namesSetup := o.Versus != "" && strings.Count(o.Versus, ",") >= len(by) // the baseline has more values than `by` has keys
+	if !namesSetup {
 		keys = by
 	}
 	if len(keys) == 0 {
@@ -149,8 +151,9 @@ func gridSides(w *concluded.Workload, keys []string, o Options) (*difference.Dif
 	return d, err
 }
 
-// sideKeys returns the keys whose values are compared in otherwise equal setups: the store and the keys that only follow
-// it, or else the variants of the only store, or else all keys that leave the load unchanged.
+// sideKeys returns the keys whose values are compared in otherwise equal setups. With several stores, these are the
+// keys that are constant within each store. With one store, they are the keys of its variants, or else all keys that
+// leave the load unchanged.
 func sideKeys(w *concluded.Workload, keys []string) []string {
 	if slices.Contains(keys, "store") {
 		return moreslices.Filter(keys, func(key string) bool { return !variesInAStore(w.Runs, key) })
@@ -218,7 +221,8 @@ func (pl plane) sides(keys []string, part comparison.Part) (panels []chart.Panel
 			name := v.series(s.Rows[0].ComparedRun, keys, values).Name()
 			panel, cells = pl.panel(cmp.Or(name, pl.l.Names.Name(s.Store)), scaleOf(definitionOf(pl.l, pl.of).Unit).Unit)
 			panel.Y.Of = string(definitionOf(pl.l, pl.of).Unit)
-			panels, sides[idOf(values)] = append(panels, panel), cells
+			panels = append(panels, panel)
+			sides[idOf(values)] = cells
 		}
 		column, row := slices.Index(pl.columns, value(s, pl.x)), slices.Index(pl.rows, value(s, pl.y))
 		if e := answer(s, pl.of, part); e.N > 0 && column >= 0 && row >= 0 {
@@ -351,7 +355,6 @@ func place(d *difference.Differences, row *difference.Cells, key string, values 
 
 func filled(p chart.Panel) bool { return cellsIn(p) > 0 }
 
-// cellsIn counts the values of a panel.
 func cellsIn(p chart.Panel) int {
 	return len(slices.DeleteFunc(slices.Concat(p.Marks[0].(chart.Grid).Values...), math.IsNaN))
 }

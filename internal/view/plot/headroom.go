@@ -59,24 +59,23 @@ func headroom(w *concluded.Workload, _ Options) (chart.Figure, error) {
 // headroomTitle states the load that all clusters are known to carry, if that is more than the required one.
 func headroomTitle(w *concluded.Workload, drawn []sizing.CapacityMeasure) string {
 	targets := nameDrawnTargets(w.Verdict.Sizing, drawn)
-	minimum := math.Inf(1)
+	minHeadroom := math.Inf(1)
 	for _, c := range w.Verdict.Sizing.Candidates {
-		minimum = min(minimum, *cmp.Or(c.Headroom, new(0.0)))
+		minHeadroom = min(minHeadroom, *cmp.Or(c.Headroom, new(0.0)))
 	}
 	const question = "How much more load does a cluster carry?"
-	if !isUsable(w) || targets == "" || minimum <= ramp.Stated {
+	if !isUsable(w) || targets == "" || minHeadroom <= ramp.Stated {
 		return question
 	}
 	subject := "Every cluster"
 	if len(w.Verdict.Sizing.Candidates) == 1 {
 		subject = "The cluster"
 	}
-	return slide.Title(subject+" still meets "+targets+" at "+finding.StateMultiple(minimum), question)
+	return slide.Title(subject+" still meets "+targets+" at "+finding.StateMultiple(minHeadroom), question)
 }
 
-// drawnSteps returns the steps of a candidate up to the first from the stated load on that did not pass,
-// whatever the reason.
-// A step that is too close to call does not hide a higher one that passed.
+// drawnSteps returns the steps of a candidate that are drawn. They end with the first step, at or above the stated load,
+// that did not pass. A step that is too close to call does not end them if a higher one passed.
 func drawnSteps(s *sizing.Sizing, c *sizing.Candidate) []sizing.CapacityStep {
 	highestPass := 0.0
 	for _, step := range c.Steps {

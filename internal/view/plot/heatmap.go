@@ -19,7 +19,7 @@ func heatmap(w *concluded.Workload, _ Options) (chart.Figure, error) {
 	f := figure("", "", w)
 	axis := &chart.Axis{Unit: chart.Time}
 	edges := rowsOf(w)
-	maximum := 0.0
+	maxCount := 0.0
 	table := chart.Values{Title: "latency over time", Columns: []string{"series", "from", "operations", "p50", "p99", "max"}}
 	all := heatsOf(w)
 	for _, h := range all {
@@ -30,7 +30,7 @@ func heatmap(w *concluded.Workload, _ Options) (chart.Figure, error) {
 		table.Rows = append(table.Rows, latencies(c, h.title, maxRowsOfTable/len(all))...)
 		counts := cells(c, edges)
 		for _, column := range counts.Counts {
-			maximum = max(maximum, slices.Max(column))
+			maxCount = max(maxCount, slices.Max(column))
 		}
 		axis.Low = float64(c.Begin)
 		axis.High = max(axis.High, counts.X[c.Columns])
@@ -41,7 +41,7 @@ func heatmap(w *concluded.Workload, _ Options) (chart.Figure, error) {
 	}
 	for _, p := range f.Panels { // all panels share one colour scale and one colour bar
 		counts := p.Marks[0].(chart.Cells)
-		counts.Max = maximum
+		counts.Max = maxCount
 		counts.Of = "requests per cell"
 		p.Marks[0] = counts
 	}
@@ -132,13 +132,13 @@ func rowsOf(w *concluded.Workload) []float64 {
 	if high == 0 {
 		return nil
 	}
-	maximum := float64(maxRows)
+	rowLimit := float64(maxRows)
 	if len(w.Series) > 2 {
-		maximum = fewRows
+		rowLimit = fewRows
 	}
 	doublings := math.Log2(float64(high)/float64(low)) + 1
 	each := 16.0 // rows per doubling
-	for each > 1 && doublings*each > maximum {
+	for each > 1 && doublings*each > rowLimit {
 		each /= 2
 	}
 	var edges []float64

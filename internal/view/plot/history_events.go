@@ -71,13 +71,13 @@ func (c *historyChart) markersOf(events []timeseries.Event) []marker {
 // chooseMarkers returns the most important markers in time order, and notches for the others.
 // Routine events get a letter only if they coincide with a change.
 func (c *historyChart) chooseMarkers(ranked []marker) (lettered []marker, notches chart.Notches) {
-	const maximum = 8
-	unlettered := timeseries.RankRoutine
-	if len(ranked) > maximum && ranked[maximum].rank < timeseries.RankRoutine { // an arbitrary few would look important
-		unlettered = timeseries.RankRare
+	const maxLetters = 8
+	firstUnlettered := timeseries.RankRoutine
+	if len(ranked) > maxLetters && ranked[maxLetters].rank < timeseries.RankRoutine { // an arbitrary few would look important
+		firstUnlettered = timeseries.RankRare
 	}
 	for i, m := range ranked {
-		if i < maximum && m.rank < unlettered {
+		if i < maxLetters && m.rank < firstUnlettered {
 			lettered = append(lettered, m)
 			continue
 		}
@@ -93,7 +93,7 @@ func (c *historyChart) chooseMarkers(ranked []marker) (lettered []marker, notche
 
 // describe words a marker's changes, its rare events or else its routine events, and its notes.
 func (m marker) describe() string {
-	const maximum = 3
+	const maxRecorded = 3
 	var changes, recorded, routine, notes []string
 	for _, e := range m.events {
 		switch {
@@ -110,8 +110,8 @@ func (m marker) describe() string {
 	if recorded == nil {
 		recorded = routine
 	}
-	if len(recorded) > maximum {
-		recorded = append(recorded[:maximum], "and more")
+	if len(recorded) > maxRecorded {
+		recorded = append(recorded[:maxRecorded], "and more")
 	}
 	return strings.Join(slices.Concat(changes, recorded, notes), "; ")
 }

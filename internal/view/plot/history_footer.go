@@ -62,13 +62,15 @@ func (c *historyChart) describe(h *historygate.History, drawn timeseries.Group) 
 		}
 	}
 	useBriefFooter(&c.Figure, w)
-	if !slices.ContainsFunc(h.Series, func(s *history.Series) bool { return s.Workload != w.Name }) { // or the doubts may be about another
+	hasOtherWorkloads := slices.ContainsFunc(h.Series, func(s *history.Series) bool { return s.Workload != w.Name })
+	if !hasOtherWorkloads { // otherwise the doubts may be about one of those
 		c.addDoubts(h.Unconfirmed, "too recent to tell from an outlier: ", "Some of the newest results differ, but may be outliers; see `benchctl history`.")
 		c.addDoubts(h.Recurring, "bad results recur: ", "Bad results recur; see `benchctl history`.")
 	}
 }
 
-// addDoubts draws only a short sentence, because a figure that is no listed change would pass for one.
+// addDoubts lists the doubts in the file's description, and draws only the sentence `short`. A reader would take the
+// numbers of a doubt for those of a listed change.
 func (c *historyChart) addDoubts(doubts []string, heading, short string) {
 	if len(doubts) > 0 {
 		text := heading + format.JoinFew(doubts, "; ")
@@ -128,7 +130,7 @@ func (c *historyChart) omissions(h *historygate.History, drawn timeseries.Group)
 	}
 	add("not shown", omitted...)
 	isInSubtitle := func(note string) bool { return slices.Contains(h.Alerts(), note) }
-	return append(texts, moreslices.Filter(h.Notes, func(s string) bool { return !isInSubtitle(s) })...)
+	return append(texts, moreslices.Filter(h.Notes, func(note string) bool { return !isInSubtitle(note) })...)
 }
 
 // stateNoHistory says that no series has a second result, and what to do.

@@ -103,7 +103,7 @@ func (c *historyChart) arrange(lines timeseries.Group, by, over string) (parts [
 	return parts
 }
 
-// divide keeps each part within the limits of a grid.
+// divide splits lines into parts that each stay within the limits on rows, columns, and lines in a panel.
 func (c *historyChart) divide(lines timeseries.Group) []timeseries.Group {
 	rows, columns := c.headings(lines)
 	width := min(len(columns), maxGridPanels/min(len(rows), gridSide))

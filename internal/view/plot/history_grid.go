@@ -40,7 +40,6 @@ type historyChart struct {
 	notched []string // the keys of the events without a letter
 }
 
-// drawGrid draws the history of the workload w.
 func drawGrid(w *concluded.Workload, h *historygate.History, o Options) (chart.Figure, error) {
 	filter, err := historyFilter(w, h, o)
 	if err != nil {
@@ -121,7 +120,10 @@ func (c *historyChart) stateFinding(part timeseries.Group, claims []history.Clai
 			claim = claim.Headline()
 		}
 		title = slide.Title(claim.Title, claim.Clause, claim.What, historyQuestion)
-		detail = format.If(claim.Typical.End == 0, "That was ") + format.If(claim.Typical.End > 0, "That happened ") + claim.Detail
+		detail = "That was " + claim.Detail
+		if claim.Typical.End > 0 { // a drift has a period in place of a date
+			detail = "That happened " + claim.Detail
+		}
 		if title != claim.Title || claim.Typical.Undone > 0 { // the date must not pass for that of the recovery
 			detail = claim.Sentence
 		}

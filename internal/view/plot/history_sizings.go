@@ -57,8 +57,8 @@ func SizingHistory(w *concluded.Workload, t *history.ResultTable, o Options) (ch
 	return b.Figure, nil
 }
 
-// candidates returns one result of each candidate that is drawn, by its size, and the labels of the others. If any
-// candidate was measured twice, all drawn ones were.
+// candidates returns the first result of each drawn candidate, by ascending node count, and the labels of the others.
+// A candidate with a single result is drawn only if the table has a single row.
 func (c *sizingsChart) candidates() (drawn []history.Candidate, lone []string) {
 	for _, side := range c.table.Sides {
 		var results []history.Candidate
@@ -104,7 +104,9 @@ func (c *sizingsChart) metrics(candidates []history.Candidate, o Options) (names
 			}
 		}
 	}
-	if o.Over != "" || o.Change != 0 || !slices.Contains([]string{"", bySetup, byStore}, o.By) || len(requested) > 0 && len(names) == 0 {
+	hasOtherAxes := o.Over != "" || o.Change != 0 || !slices.Contains([]string{"", bySetup, byStore}, o.By)
+	lacksRequested := len(requested) > 0 && len(names) == 0
+	if hasOtherAxes || lacksRequested {
 		return nil, usererr.Errorf(ErrHistory,
 			"a history of sizings has only the results of their candidates by date: for other metrics or axes, add a step to the selection with phase:NAME")
 	}

@@ -42,7 +42,7 @@ type Kind struct {
 
 type maker func(*concluded.Workload, Options) (chart.Figure, error)
 
-// formFor returns the form of a kind that draws a workload.
+// formFor returns k.ordinary if the workload is to be drawn as ordinary runs and not as a sizing. Otherwise it returns k.
 func (k Kind) formFor(w *concluded.Workload) Kind {
 	if k.ordinary == nil {
 		return k

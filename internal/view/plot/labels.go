@@ -18,7 +18,6 @@ import (
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
-// legend returns the legend entries for a workload's series.
 func legend(w *concluded.Workload) []chart.Series {
 	names := make([]chart.Series, len(w.Series))
 	v := variantsOf(w, w.Keys)
@@ -82,7 +81,12 @@ func (b *builder) nameOperations(of workload.MetricName, own comparison.Part) (t
 	ofPhase := own.Op == "" || metric.Of(of).Scope == metric.Phase
 	var names, nouns []string
 	for _, p := range all {
-		if own.Phase == p.Phase && (own.Group == "" || own.Group == p.Group) && (own.Op == p.Op && !ofPhase || ofPhase && slices.Contains(counted, p)) {
+		inScope := own.Phase == p.Phase && (own.Group == "" || own.Group == p.Group)
+		included := own.Op == p.Op
+		if ofPhase {
+			included = slices.Contains(counted, p)
+		}
+		if inScope && included {
 			names = append(names, p.Name)
 			nouns = append(nouns, b.pluralOf(of, p, all))
 		}

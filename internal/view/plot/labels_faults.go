@@ -70,7 +70,8 @@ func headingWithoutOperation(w *concluded.Workload, of workload.MetricName, part
 		repeated := slices.ContainsFunc(partsOf(w, of), func(p comparison.Part) bool { return p.Op == part.Op && p.Phase != part.Phase })
 		return heading + " after " + describeFault(part.Op) + format.If(repeated, inPhase)
 	}
-	if m.Scope != metric.Phase || !m.Recorded && !m.Peak {
+	describesState := m.Scope == metric.Phase && (m.Recorded || m.Peak)
+	if !describesState {
 		return ""
 	}
 	faults := moreslices.Filter(w.Faults, func(p comparison.Part) bool { return p.Phase == part.Phase })

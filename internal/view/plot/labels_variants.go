@@ -40,13 +40,17 @@ func variantsOf(w *concluded.Workload, keys []string) (v variants) {
 	isLoad := func(key string) bool {
 		return condition.IsAxis(key) || key == dimension.SharingKey || !slices.Contains(keys, key)
 	}
-	loads := moreslices.Filter(w.Keys, func(key string) bool { return isLoad(key) })
+	// splits reports whether a key divides the runs further than the store and some other keys do.
+	splits := func(key string, others []string) bool {
+		return count(slices.Concat(others, []string{key})...) > count(others...)
+	}
+	loads := moreslices.Filter(w.Keys, isLoad)
 	for _, prefix := range []string{selection.LabelPrefix, versionKey, selection.OptionPrefix, selection.EnvPrefix} {
 		for _, key := range keys {
-			if !strings.HasPrefix(key, prefix) || isLoad(key) || count(slices.Concat(v.keys, []string{key})...) == count(v.keys...) {
+			if !strings.HasPrefix(key, prefix) || isLoad(key) || !splits(key, v.keys) {
 				continue
 			}
-			if key == versionKey || !storesShare(w.Runs, key) && count(slices.Concat(loads, []string{key})...) > count(loads...) {
+			if key == versionKey || (!storesShare(w.Runs, key) && splits(key, loads)) {
 				v.keys = append(v.keys, key)
 			}
 		}
@@ -105,7 +109,7 @@ func inMeasuredOrder(groups []runGroup) []runGroup {
 	return groups
 }
 
-// determine reports whether there are variants, and each has one value of a key that is not the load.
+// determine reports whether a key is constant within each variant. It is false for a key of the load, and without variants.
 func (v variants) determine(key string) bool {
 	varies := func(g runGroup) bool { return selection.Varies(g.Rows, key) }
 	return len(v.all) > 0 && !condition.IsAxis(key) && key != dimension.SharingKey && !slices.ContainsFunc(v.all, varies)
@@ -123,12 +127,12 @@ func (v variants) shade(r *comparison.ComparedRun) float64 {
 	if len(v.all) == 0 {
 		return 0
 	}
-	other := func(g runGroup) bool { return g.Rows[0].Store != r.Store }
-	own := variants{keys: v.keys, all: moreslices.Filter(v.measured, func(g runGroup) bool { return !other(g) })}
+	ofSameStore := func(g runGroup) bool { return g.Rows[0].Store == r.Store }
+	own := variants{keys: v.keys, all: moreslices.Filter(v.measured, ofSameStore)}
 	return shadeAt(own.index(r), len(own.all))
 }
 
-// shadeAt orders some shades from faint to strong. The second of two is the store's own colour.
+// shadeAt returns the ith of n shades, which go from faint to strong. The second of two is the store's own colour.
 func shadeAt(i, n int) float64 {
 	const faintest = 0.5
 	if n <= 2 {
@@ -137,7 +141,7 @@ func shadeAt(i, n int) float64 {
 	return faintest * (1 - 2*float64(i)/float64(n-1))
 }
 
-// series returns the legend entry of a run, which has some values of some keys.
+// series returns the legend entry of the run r, which has `values` for `keys`.
 func (v variants) series(r *comparison.ComparedRun, keys, values []string) chart.Series {
 	names := words(v.names, keys, values)
 	for i, key := range keys {

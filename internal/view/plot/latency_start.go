@@ -14,7 +14,7 @@ const fromRequest = "from request to reply"
 // measuredFrom describes when the latency measurement of the parts starts and ends. This
 // depends on the operation, and on whether the load is an open or a closed loop.
 func measuredFrom(w *concluded.Workload, parts []comparison.Part) string {
-	const answered, due = fromRequest, "from intended start to reply"
+	const fromIntendedStart = "from intended start to reply"
 	const gone = "from session loss until its key is deleted"
 	told := "from intended start of the write to watch event"
 	if w.WatchStart == comparison.FromAcknowledgement {
@@ -23,7 +23,7 @@ func measuredFrom(w *concluded.Workload, parts []comparison.Part) string {
 	type kind struct{ op, from string }
 	var kinds []kind
 	for _, p := range parts {
-		k := kind{from: answered}
+		k := kind{from: fromRequest}
 		switch {
 		case p.Op == sample.OpWatch.String():
 			k = kind{p.Op, told}
@@ -31,13 +31,14 @@ func measuredFrom(w *concluded.Workload, parts []comparison.Part) string {
 			k = kind{p.Op, gone}
 		case p.Op == sample.OpCrashTakeover.String(), p.Op == sample.OpSilenceTakeover.String():
 			k = kind{"takeovers", "from the holder's failure until the waiter has the lock"}
-		case open(w, p):
-			k.from = due
+		case isOpenLoop(w, p):
+			k.from = fromIntendedStart
 		}
 		kinds = appendOnce(kinds, k)
 	}
-	if slices.Contains(kinds, kind{from: due}) { // in a closed loop the intended start is when the request is sent, so one phrase covers both loops
-		kinds = slices.DeleteFunc(kinds, func(k kind) bool { return k.from == answered })
+	// In a closed loop, the intended start is when the request is sent, so one phrase covers both loops.
+	if slices.Contains(kinds, kind{from: fromIntendedStart}) {
+		kinds = slices.DeleteFunc(kinds, func(k kind) bool { return k.from == fromRequest })
 	}
 	slices.SortStableFunc(kinds, func(a, b kind) int { return strings.Compare(a.op, b.op) })
 	var said []string
@@ -50,7 +51,7 @@ func measuredFrom(w *concluded.Workload, parts []comparison.Part) string {
 	return strings.Join(said, ", ")
 }
 
-// open reports whether a part's client group or phase was an open loop in any run.
-func open(w *concluded.Workload, of comparison.Part) bool {
+// isOpenLoop reports whether a part's client group or phase was an open loop in any run.
+func isOpenLoop(w *concluded.Workload, of comparison.Part) bool {
 	return slices.ContainsFunc(w.Series, func(s *comparison.Series) bool { return s.Load(of).Offered.N > 0 })
 }

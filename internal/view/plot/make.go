@@ -117,8 +117,8 @@ func (k Kind) axes(w *concluded.Workload, o Options) (keys []string) {
 	return slices.DeleteFunc(keys, func(key string) bool { return !selection.Varies(w.Runs, key) })
 }
 
-// noteBasis says which of the selected runs a figure omits, and warns of sides that were not
-// measured together. It returns the first of these texts.
+// noteBasis returns the sentence on the selected runs that a figure omits. It also adds a warning to the figure if the
+// sides were not measured together.
 func noteBasis(f *chart.Figure, w *concluded.Workload, o Options) string {
 	s := w.Summarize()
 	text := cmp.Or(o.Basis, s.Basis)
@@ -143,7 +143,8 @@ func (k Kind) makeOf(whole, w *concluded.Workload, o Options) (chart.Figure, err
 		narrowed.Details.Undated = whole.Details.Undated
 		w = narrowed
 	}
-	if searches := searchesOf(w, o.axis()); k.Name == "sweep" && o.Metric == "" && len(searches) > 0 {
+	searches := searchesOf(w, o.axis())
+	if k.Name == "sweep" && o.Metric == "" && len(searches) > 0 {
 		if o.inDeck {
 			return chart.Figure{}, usererr.Errorf(ErrBrief, "the steps of a search have no brief chart")
 		}

@@ -167,7 +167,6 @@ func (index wordIndex) include(words []string) bool {
 	})
 }
 
-// shortLabel returns a metric's short display name.
 func shortLabel(f workload.MetricName) string { return metric.Of(f).Short }
 
 // withoutSamples explains why a chart of single requests is empty, if all its runs are imported.

@@ -83,12 +83,12 @@ func (c faultCost) bar(f *comparison.FaultImpact) (e stats.Estimate, remark stri
 	if f == nil {
 		return e, ""
 	}
-	e, open := c.of(f)
+	e, unended := c.of(f)
 	switch {
-	case e.N == 0 && open > 0:
+	case e.N == 0 && unended > 0:
 		return chart.Endless(f.Runs), ""
-	case open > 0 && !math.IsInf(e.Value, 1):
-		remark = format.Integer(open) + " unended"
+	case unended > 0 && !math.IsInf(e.Value, 1):
+		remark = format.Integer(unended) + " unended"
 	}
 	isTimeout := c.figure == workload.FigureOutage && f.OutageIsTimeout || c.figure == workload.FigureRecovery && f.RecoveryIsTimeout()
 	if isTimeout || c.name == worstThread && f.OfThreadIsTimeout {
@@ -141,7 +141,9 @@ func explainEndless(f *chart.Figure, note string) {
 
 // stateOutages returns a title with the outage of each of one or two stores, or "" if that needs more words.
 func stateOutages(w *concluded.Workload, opening string, of func(*comparison.FaultImpact) float64) string {
-	if len(w.ComparedFaults()) != 1 || len(w.Faults) != 1 || len(w.Series) > min(2, len(selection.ValuesOf(w.Runs, "store"))) || !mayStateValues(w) {
+	oneFault := len(w.ComparedFaults()) == 1 && len(w.Faults) == 1
+	onePerStore := len(w.Series) <= len(selection.ValuesOf(w.Runs, "store"))
+	if !oneFault || !onePerStore || len(w.Series) > 2 || !mayStateValues(w) {
 		return ""
 	}
 	var clauses []string

@@ -43,7 +43,6 @@ func (ls *lines) group(runs []*comparison.ComparedRun) {
 	})
 }
 
-// legend returns the legend entries for the series.
 func (ls lines) legend() []chart.Series {
 	names := make([]chart.Series, len(ls.series))
 	for i, s := range ls.series {

@@ -112,12 +112,12 @@ func stateTargets(f *chart.Figure, w *concluded.Workload, titled bool) {
 	if !titled || len(sentences) == 0 || !mayConclude(w) {
 		return
 	}
-	n := 1
-	if slide.Title(sentences[0], "") == "" {
-		n = 0
+	f.Title = strings.TrimSuffix(sentences[0], ".")
+	rest := sentences[1:]
+	if slide.Title(sentences[0], "") == "" { // it does not fit one line
+		f.Title = ""
+		rest = sentences
 	}
-	f.Title = strings.TrimSuffix(strings.Join(sentences[:n], " "), ".")
-	rest := sentences[n:]
 	if len(strings.Join(rest, " ")) <= longestRest {
 		f.Subtitle = joinSentences(f.Subtitle, joinSentences(rest...))
 	} else {

@@ -14,6 +14,8 @@ import (
 
 func scatters(e stats.Estimate) bool { return e.Min < e.Max }
 
+func hasAlert(alerts chart.Alerts) bool { return cmp.Or(slices.Concat(alerts...)...) != "" }
+
 const whiskersAreRanges = "whiskers show the runs' range"
 
 // explainMarks names the whiskers of a figure, and the marks of its lines and points, whose labels may find no room.
@@ -27,7 +29,7 @@ func explainMarks(f *chart.Figure, w *concluded.Workload) {
 				ranged = append(ranged, slices.Concat(m.Estimates...)...)
 			case chart.Lines:
 				ranged = append(ranged, slices.Concat(m.Estimates...)...)
-				hollow = hollow || cmp.Or(slices.Concat(m.Alerts...)...) != ""
+				hollow = hollow || hasAlert(m.Alerts)
 			case chart.Curves:
 				for _, point := range slices.Concat(m.Series...) {
 					ranged = append(ranged, point.Up)
@@ -70,7 +72,7 @@ func explainCells(f *chart.Figure, w *concluded.Workload, of workload.MetricName
 	if spread >= minSpread {
 		addNotes(f, "runs differ from their cell by up to "+format.Share(spread))
 	}
-	marked := func(p chart.Panel) bool { return cmp.Or(slices.Concat(p.Marks[0].(chart.Grid).Alerts...)...) != "" }
+	marked := func(p chart.Panel) bool { return hasAlert(p.Marks[0].(chart.Grid).Alerts) }
 	if slices.ContainsFunc(f.Panels, marked) {
 		_, marks := summarizeMarks(f, w)
 		addNotes(f, "cells with *: "+marks)

@@ -32,14 +32,14 @@ var spans = [...]struct {
 func recovery(w *concluded.Workload, o Options) (chart.Figure, error) {
 	title := stateOutages(w, "The median outage is ", func(f *comparison.FaultImpact) float64 { return medianOf(durationsOf(f, comparison.OutageOf)) })
 	f := figure(title, withoutWrites, w)
-	if slices.ContainsFunc(w.Series, distributed) {
+	if slices.ContainsFunc(w.Series, hasDistribution) {
 		drawDistributions(&f, w, o)
 	} else {
 		drawEachFault(&f, w, o)
 	}
 	addNotes(&f, w.FailureDetection()...)
 	if o.Published {
-		return ofOthers(f, w)
+		return citeElections(f, w)
 	}
 	return f, nil
 }
@@ -66,12 +66,12 @@ func drawEachFault(f *chart.Figure, w *concluded.Workload, o Options) {
 		bars := chart.Bars{Estimates: make(chart.Estimates, len(faults)), Remarks: make([][]string, len(faults))}
 		var parts []comparison.Part
 		for row, name := range names {
-			maximum := 0
+			maxFaults := 0
 			for _, own := range faults {
-				maximum = max(maximum, len(own[row]))
+				maxFaults = max(maxFaults, len(own[row]))
 			}
-			for n := range maximum {
-				panel.Groups = append(panel.Groups, joinWords(name, format.If(maximum > 1, "fault "+format.Integer(n+1))))
+			for n := range maxFaults {
+				panel.Groups = append(panel.Groups, joinWords(name, format.If(maxFaults > 1, "fault "+format.Integer(n+1))))
 				parts = append(parts, rows.parts[row/len(rows.names)])
 				for i, own := range faults {
 					e := nthDuration(own[row], n, span.figure, span.of)
@@ -191,7 +191,7 @@ func steps(times []float64) (points []chart.Point) {
 			points = append(points, chart.Point{X: float64(i) / float64(n), Y: t}, chart.Point{X: float64(i+1) / float64(n), Y: t})
 		}
 	}
-	if len(points) > n {
+	if len(points) > n { // each duration has two points, so more than half of them ended
 		median := medianOf(times)
 		points = slices.Insert(points, n, chart.Point{X: 0.5, Y: median, Label: formatNanoseconds(median)})
 	}
@@ -207,9 +207,9 @@ func publishedElections() (rules chart.Rules) {
 
 func killsLeaders(part comparison.Part) bool { return part.Op == "kill:leader" }
 
-// ofOthers cites the sources of the published election times. These times apply only to
+// citeElections cites the sources of the published election times. These times apply only to
 // runs that kill the leader.
-func ofOthers(f chart.Figure, w *concluded.Workload) (chart.Figure, error) {
+func citeElections(f chart.Figure, w *concluded.Workload) (chart.Figure, error) {
 	if !slices.ContainsFunc(w.Faults, killsLeaders) {
 		return f, usererr.Errorf(ErrPublished, "no published result is comparable with these runs: results exist only for kill:leader")
 	}

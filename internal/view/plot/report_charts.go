@@ -29,7 +29,8 @@ func ForPage(w *concluded.Workload) []Chosen {
 	if w.AboutSizing() {
 		return OfSizing()
 	}
-	experiments, setups := len(selection.ValuesOf(w.Selected().Runs, "experiment")), len(selection.GroupBy(w.Runs, "store", "nodes", "threads"))
+	experiments := len(selection.ValuesOf(w.Selected().Runs, "experiment"))
+	setups := len(selection.GroupBy(w.Runs, "store", "nodes", "threads"))
 	w = w.Basis()
 	fitting, options := Fitting(w)
 	varies := func(key string) bool { return selection.Differs(w.Runs, key) }
@@ -37,6 +38,7 @@ func ForPage(w *concluded.Workload) []Chosen {
 	emulated := fitting.Name == "hardware"
 	matrix := (fitting.Name == "threads" || emulated) && isMatrix(w)
 	contrast := difference.Contrast(w.Workload)
+	needsReplication := varies("nodes") && options.Over != "nodes" // a sweep over the nodes already shows it
 	var chosen []Chosen
 	for _, c := range []struct {
 		name    string
@@ -52,8 +54,8 @@ func ForPage(w *concluded.Workload) []Chosen {
 		{"stability", fitting.Name != "stability" && aboutStability(w), Options{}},
 		{"latency", matrix, Options{}},
 		{"sweep", matrix && !emulated && !onlyPerThread(w), Options{Over: "threads"}},
-		{"recovery", slices.ContainsFunc(w.Series, distributed) && len(w.Series) <= maxOnPage, Options{}},
-		{"replication", varies("nodes") && options.Over != "nodes" && (emulated && matrix || lines("nodes") <= maxOnPage), Options{}},
+		{"recovery", slices.ContainsFunc(w.Series, hasDistribution) && len(w.Series) <= maxOnPage, Options{}},
+		{"replication", needsReplication && ((emulated && matrix) || lines("nodes") <= maxOnPage), Options{}},
 		{"tradeoff", fitting.Name == "threads" && lines("threads") <= maxOnPage, Options{Over: "threads"}},
 		{"cdf", len(w.Series) <= maxOnPage, Options{}},
 		{"cost", countWithUsage(w) > 1 && len(w.Series) <= maxOnPage, Options{}},
@@ -71,8 +73,8 @@ func ForPage(w *concluded.Workload) []Chosen {
 // fewestDistributed is the number of faults of one kind from which a series has a distribution.
 const fewestDistributed = 5
 
-// distributed reports whether a series has enough faults of one kind to plot a distribution.
-func distributed(s *comparison.Series) bool {
+// hasDistribution reports whether a series has enough faults of one kind to plot a distribution.
+func hasDistribution(s *comparison.Series) bool {
 	return slices.ContainsFunc(s.Faults, func(f comparison.FaultImpact) bool { return f.Faults >= fewestDistributed })
 }
 

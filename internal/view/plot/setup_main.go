@@ -43,7 +43,7 @@ func setupOf(w *concluded.Workload, s *comparison.Series) finding.NamedSetup {
 	return finding.NamedSetup{}
 }
 
-// withMainSetup narrows a workload to the series that differ from the main setup only in the store and in some keys.
+// withMainSetup narrows a workload to the series that differ from the main setup only in the store and in the `free` keys.
 func withMainSetup(w *concluded.Workload, free ...string) *concluded.Workload {
 	if len(w.Series) < 2 {
 		return w
@@ -136,7 +136,7 @@ func ofMainSize(build maker) maker {
 // withSeries returns a workload with only some series, their runs and their caveats. It keeps the summary of all series,
 // and must not be judged again.
 func withSeries(w *concluded.Workload, keep func(*comparison.Series) bool) *concluded.Workload {
-	series := moreslices.Filter(w.Series, func(s *comparison.Series) bool { return keep(s) })
+	series := moreslices.Filter(w.Series, keep)
 	if len(series) == len(w.Series) || len(series) == 0 {
 		return w
 	}

@@ -107,8 +107,8 @@ func describeObserved(steps []sizing.CapacityStep, mark string) string {
 	return "Each " + mark + " was measured for " + finding.StateLengths(slices.Min(lengths), slices.Max(lengths)) + "."
 }
 
-// noteUnsteady names the candidates whose warm-up was not steady. A cold store looks slower than it is, so
-// that is a warning only if one of its drawn steps did not pass, unless the machine ended its headroom.
+// noteUnsteady names the candidates whose warm-up was not steady. A cold store looks slower than it is, so this is a
+// warning only if a drawn step did not pass. An unjudged step does not count if the machine limited the headroom.
 func noteUnsteady(f *chart.Figure, s *sizing.Sizing, steps func(*sizing.Candidate) []sizing.CapacityStep) {
 	var doubtful, passed []string
 	for _, c := range s.Candidates {
@@ -131,14 +131,14 @@ func noteUnsteady(f *chart.Figure, s *sizing.Sizing, steps func(*sizing.Candidat
 
 // sizingMeasures returns the latency, and other measures that explain a miss in some steps.
 func sizingMeasures(s *sizing.Sizing, steps []sizing.CapacityStep) []sizing.CapacityMeasure {
-	const maximum = 3
+	const maxMeasures = 3
 	shown := []sizing.CapacityMeasure{s.Latency()}
 	for _, m := range s.Measures {
 		explains := func(step sizing.CapacityStep) bool {
 			_, known := step.Worst(m)
 			return known && step.Misses(m) && !slices.ContainsFunc(shown, step.Misses)
 		}
-		if len(shown) < maximum && slices.ContainsFunc(steps, explains) {
+		if len(shown) < maxMeasures && slices.ContainsFunc(steps, explains) {
 			shown = append(shown, m)
 		}
 	}
@@ -201,6 +201,7 @@ func rangeBars(layout barLayout, of sizing.Figure) chart.Bars {
 	return chart.Bars{Ranges: true, Estimates: eachBar(layout, func(c *sizing.Candidate) stats.Estimate {
 		var values []float64
 		for _, result := range c.Each(of) {
+			// A valid candidate shows its valid results, and an invalid one its invalid results.
 			if result.Value != nil && result.Invalid != c.Valid() {
 				values = append(values, *result.Value)
 			}
@@ -285,7 +286,8 @@ func barScale(m sizing.CapacityMeasure, values chart.Estimates) chart.Scale {
 	if drawn == nil || m.Limit == nil || *m.Limit <= 0 {
 		return scale
 	}
-	top := max(aboveTarget**m.Limit, aboveLowest*slices.Min(drawn))
+	limit := *m.Limit
+	top := max(aboveTarget*limit, aboveLowest*slices.Min(drawn))
 	if slices.Max(drawn) > top {
 		scale.To = &top
 	}

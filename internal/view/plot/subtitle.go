@@ -113,10 +113,14 @@ func stateThrottled(w *concluded.Workload) string {
 // describeSetup returns the facts that all drawn runs share, and that their conditions do not state.
 func (b *builder) describeSetup(k Kind) []string {
 	shares := (*comparison.ComparedRun).SharesConnections
+	faults := condition.Of(b.shown).Phrase(condition.Faults)
+	if faults == "" && !k.drawsFaults() {
+		faults = describeSharedFault(b.shown)
+	}
 	return []string{
 		b.unstatedSettings(),
 		format.If(slices.ContainsFunc(b.l.Runs, shares) && !slices.ContainsFunc(b.shown.Runs, shares), "no shared connections"),
-		cmp.Or(condition.Of(b.shown).Phrase(condition.Faults), format.If(!k.drawsFaults(), describeSharedFault(b.shown))),
+		faults,
 	}
 }
 
@@ -135,7 +139,10 @@ func (b *builder) unstatedSettings() string {
 		}
 	}
 	run := drawn.Runs[0]
-	settings := format.If(keys != nil, "with "+cmp.Or(run.Label(b.l.Names, keys), "the default settings"))
+	var settings string
+	if keys != nil {
+		settings = "with " + cmp.Or(run.Label(b.l.Names, keys), "the default settings")
+	}
 	if emulated == nil {
 		return settings
 	}

@@ -68,7 +68,8 @@ func swept(runs []*comparison.ComparedRun, over string) (string, error) {
 		})
 	}
 	if i < 0 && isSetting(over) && slices.Contains(selection.KeysOf(runs), over) {
-		keys, i = append(keys, over), len(keys)
+		i = len(keys)
+		keys = append(keys, over)
 	}
 	if i < 0 {
 		return "", usererr.With(usererr.ChangeOver,

@@ -31,9 +31,10 @@ func searchesOf(w *concluded.Workload, over string) (searches []*sizing.Capacity
 		return slices.ContainsFunc(w.Runs, func(r *comparison.ComparedRun) bool { return r.ID == run.ID })
 	}
 	for _, c := range w.Verdict.Capacities {
-		if (over == "" || over == c.Param || over == selection.ParamPrefix+c.Param) &&
-			slices.ContainsFunc(c.Steps, func(s sizing.CapacityStep) bool { return slices.ContainsFunc(s.Runs, selected) }) {
-			searches, over = append(searches, c), c.Param
+		isOverKey := over == "" || over == c.Param || over == selection.ParamPrefix+c.Param
+		if isOverKey && slices.ContainsFunc(c.Steps, func(s sizing.CapacityStep) bool { return slices.ContainsFunc(s.Runs, selected) }) {
+			searches = append(searches, c)
+			over = c.Param // later searches must have the same key
 		}
 	}
 	return searches
@@ -85,12 +86,12 @@ func capacitySweep(w *concluded.Workload, searches []*sizing.Capacity) chart.Fig
 
 // stateCapacities states the size that every search passed, or returns "" if there is none.
 func stateCapacities(searches []*sizing.Capacity) string {
-	minimum := math.Inf(1)
+	minCarried := math.Inf(1)
 	for _, c := range searches {
 		if c.Carries == nil {
 			return ""
 		}
-		minimum = min(minimum, *c.Carries)
+		minCarried = min(minCarried, *c.Carries)
 	}
 	first := searches[0]
 	subject := "Every cluster"
@@ -98,9 +99,9 @@ func stateCapacities(searches []*sizing.Capacity) string {
 		subject = first.Names.Name(first.Store)
 	}
 	if first.Noun == "" {
-		return subject + " carries at least " + first.Param + "=" + first.Size(minimum)
+		return subject + " carries at least " + first.Param + "=" + first.Size(minCarried)
 	}
-	return subject + " carries at least " + first.Size(minimum) + " " + first.Noun
+	return subject + " carries at least " + first.Size(minCarried) + " " + first.Noun
 }
 
 // isUnrelatedToSteps recognizes the warnings that do not concern the values of a capacity search: notes,
@@ -146,7 +147,8 @@ func capacityPanel(searches []*sizing.Capacity, m sizing.CapacityMeasure, axis *
 		for _, s := range c.Steps {
 			if value, known := s.Worst(m); known {
 				at := slices.Index(axis.Places, s.Size)
-				estimates[at], flags[at] = stats.Estimate{Value: value, Low: math.Inf(-1), High: math.Inf(1), N: len(s.Runs)}, s.Misses(m)
+				estimates[at] = stats.Estimate{Value: value, Low: math.Inf(-1), High: math.Inf(1), N: len(s.Runs)}
+				flags[at] = s.Misses(m)
 			}
 		}
 		lines.Estimates, lines.Flags = append(lines.Estimates, estimates), append(lines.Flags, flags)

@@ -182,7 +182,8 @@ func belowPeak(usual float64, rates []float64) *float64 {
 	if usual == 0 || len(rates) == 0 {
 		return nil
 	}
-	top := room * max(usual, slices.Sorted(slices.Values(rates))[len(rates)*3/4]) // a faster phase is not a peak
+	upperQuartile := slices.Sorted(slices.Values(rates))[len(rates)*3/4]
+	top := room * max(usual, upperQuartile) // a faster phase is not a peak
 	if slices.Max(rates) <= top {
 		return nil
 	}
@@ -233,7 +234,7 @@ func (t timed) addUsage(to *strips) {
 // cluster only the nodes that a fault hit first keep theirs.
 func (t timed) processCurves(processes []string, lines [][]chart.Point) (curves []curve) {
 	const maxNames = 3
-	named := moreslices.Filter(processes, func(s string) bool { return !record.IsClient(s) })
+	named := moreslices.Filter(processes, func(process string) bool { return !record.IsClient(process) })
 	if len(named) > maxNames {
 		named = nil
 		for _, f := range t.faults {
@@ -327,7 +328,9 @@ func (t timed) used(of func(record.NodeSecond) float64) [][]chart.Point {
 		i := slices.Index(t.nodes, n.Node)
 		from := time.Duration(n.Second) * time.Second
 		to := min(from+time.Second, t.end())
-		if before, seen := last[n.Node]; seen && float64(n.Second-before)-n.Seconds > 0.5 {
+		before, seen := last[n.Node]
+		unobserved := float64(n.Second-before) - n.Seconds
+		if seen && unobserved > 0.5 {
 			curves[i] = append(curves[i], chart.Point{X: float64(from), Y: math.NaN()})
 		}
 		last[n.Node] = n.Second
@@ -364,13 +367,13 @@ func (t timed) phases() (spans chart.Spans) {
 			spans = append(spans, span)
 		}
 	}
-	if len(spans) > 0 && slices.IndexFunc(spans, func(s chart.Span) bool { return s.Label != warmUp }) == len(spans)-1 {
+	firstMeasured := slices.IndexFunc(spans, func(s chart.Span) bool { return s.Label != warmUp })
+	if len(spans) > 0 && firstMeasured == len(spans)-1 {
 		return spans[:len(spans)-1]
 	}
 	return spans
 }
 
-// outages returns a band for each outage.
 func (t timed) outages() (bands chart.Bands) {
 	for _, outage := range t.runTimeline.Outages {
 		bands = append(bands, chart.Band{From: float64(outage.From), To: float64(outage.To)})

@@ -102,9 +102,11 @@ func (s *servers) panel(m record.ServerMetric, end float64) (_ chart.Panel, line
 	p.Y.Of = cmp.Or(m.Unit, "count")
 	switch m.Unit {
 	case "seconds":
-		p.Y.Unit, scale = chart.Time, float64(time.Second)
+		p.Y.Unit = chart.Time
+		scale = float64(time.Second)
 	case "bytes":
-		p.YLabel, scale = p.YLabel+", MiB", 1.0/mebi
+		p.YLabel += ", MiB"
+		scale = 1.0 / mebi
 		p.Y.Of = "MiB"
 	}
 	if m.Kind == record.Counter {
@@ -160,7 +162,8 @@ func (s *servers) longestRegularInterval() float64 {
 		lengths = append(lengths, second.Seconds)
 	}
 	slices.Sort(lengths)
-	return 3 * max(lengths[len(lengths)/2], 1)
+	median := lengths[len(lengths)/2]
+	return 3 * max(median, 1)
 }
 
 // serverValue returns a counter's rate, a histogram's mean or a gauge's value.

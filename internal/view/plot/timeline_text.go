@@ -18,7 +18,6 @@ import (
 	"github.com/benchctl/benchctl/internal/view/slide"
 )
 
-// describe writes the texts of a timeline.
 func (t timed) describe(f *chart.Figure, w *concluded.Workload) {
 	run := w.Runs[0]
 	var total comparison.Tally
@@ -31,7 +30,10 @@ func (t timed) describe(f *chart.Figure, w *concluded.Workload) {
 		completed += sum.Latency.N()
 	}
 	store := w.Names.Name(run.Store)
-	failed := cmp.Or(format.If(total.Errors > 0, format.Integer(total.Errors)), "none")
+	failed := "none"
+	if total.Errors > 0 {
+		failed = format.Integer(total.Errors)
+	}
 	claims := t.stateOutage(w, store)
 	if len(t.faults) == 0 {
 		claims = []string{fmt.Sprintf("%s completed %s, and %s failed", store, format.Count(int(completed), "operation"), failed)}

@@ -36,11 +36,11 @@ func rowsOfPart(f workload.MetricName, of comparison.Part, rows []*comparison.Ro
 		rows = comparison.FaultRowsOf(rows, of)
 	}
 	return moreslices.Filter(rows, func(r *comparison.Row) bool {
-		return r.Phase == of.Phase && (of.Group == "" || r.Group == of.Group) && (f.OfPhase() || r.Op == of.Op)
+		inScope := r.Phase == of.Phase && (of.Group == "" || r.Group == of.Group)
+		return inScope && (f.OfPhase() || r.Op == of.Op)
 	})
 }
 
-// anyOf reports whether there is any estimate.
-func anyOf(of [][]stats.Estimate) bool {
+func anyEstimate(of [][]stats.Estimate) bool {
 	return slices.ContainsFunc(slices.Concat(of...), func(e stats.Estimate) bool { return e.N > 0 })
 }

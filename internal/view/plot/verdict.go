@@ -56,7 +56,6 @@ func verdictFigure(w *concluded.Workload, o Options) (chart.Figure, error) {
 
 const verdictQuestion = "How large are the differences?"
 
-// verdictOfSides draws judged differences.
 func verdictOfSides(w *concluded.Workload, d *difference.Differences, o Options) (chart.Figure, error) {
 	requested, err := comparison.ParseMetrics(o.Metric)
 	if err != nil {
@@ -114,8 +113,9 @@ func repeatsLead(d *difference.Differences, cells []difference.Compared, c diffe
 	return slices.ContainsFunc(cells, func(total difference.Compared) bool { return leadsFor(d, total, c) })
 }
 
-// leadsFor reports whether a total has the lead in place of an operation of its mix, whose shares are fixed. As in an
-// answer's table, that holds only between stores, and not for an import, which may come from separate clients.
+// leadsFor reports whether the lead of `total` stands for that of c, an operation of the same mix. The shares of a mix
+// are fixed, so both leads are equal. This applies only between stores, and not to an import, whose operations may
+// come from separate clients.
 func leadsFor(d *difference.Differences, total, c difference.Compared) bool {
 	isTotal := total.Row.Op == "" && !total.Row.RepeatsOperation() && metric.Of(total.Table.Name).Additive
 	isShare := c.Row.Op != "" && c.Table == total.Table && c.Row.Phase == total.Row.Phase && c.Row.Group == total.Row.Group
@@ -171,7 +171,8 @@ func titleVerdict(f *chart.Figure, w *concluded.Workload, s *summary.Summary, cl
 
 // sideTitles returns the summary's claims about the drawn cells. They have factors only if the chart prints those.
 func sideTitles(s *summary.Summary, d *difference.Differences, cells []difference.Compared) []string {
-	if s.Differences == nil || s.Differences.Workload != d.Workload || !slices.Equal(s.Differences.By, d.By) || cells[0].Table.Name != d.Primary {
+	sameSides := s.Differences != nil && s.Differences.Workload == d.Workload && slices.Equal(s.Differences.By, d.By)
+	if !sameSides || cells[0].Table.Name != d.Primary {
 		return nil
 	}
 	drawn := map[string]bool{}

@@ -202,7 +202,8 @@ func leadOfRankings(s *summary.Summary) float64 {
 	return lead
 }
 
-// concern is what a caveat means for the drawn results. Those before ofDoubt are red.
+// concern is what a caveat means for the drawn results, the most serious first. Those before ofDoubt are red warnings.
+// From ofUnequal on, these invalidate nothing, and so are also [chart.Figure.Cautions].
 type concern int
 
 const (

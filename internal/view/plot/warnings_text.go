@@ -169,7 +169,7 @@ func describeFailures(w *concluded.Workload, series []*comparison.Series) string
 	worst := highestErrorRate(w.Parts, series...)
 	isLower := func(s *comparison.Series) bool { return highestErrorRate(w.Parts, s).text != worst.text }
 	highest := moreslices.Filter(series, func(s *comparison.Series) bool { return !isLower(s) })
-	lower := moreslices.Filter(series, func(s *comparison.Series) bool { return isLower(s) })
+	lower := moreslices.Filter(series, isLower)
 	requests := strings.TrimSpace(highestErrorRate(w.Parts, highest...).only + " requests")
 	text := "of the " + requests + " to " + nameSeries(w, highest) + ", " + cmp.Or(worst.text, "some failed")
 	if len(lower) > 0 {
@@ -266,7 +266,8 @@ func describeUnequal(w *concluded.Workload) string {
 	return text
 }
 
-// nameSeries names some series of a workload by as few keys as set them apart from the others, or else counts them.
+// nameSeries names the series `some` by as few keys as set them apart from the workload's others. It tries the store
+// alone, then the store with one key, then all keys. If every such list is too long, it counts the series.
 func nameSeries(w *concluded.Workload, some []*comparison.Series) string {
 	const maxNamed, maxStores = 4, 12
 	if len(some) == 0 {
@@ -309,7 +310,8 @@ func nameSeries(w *concluded.Workload, some []*comparison.Series) string {
 			texts = append(texts, text)
 			named += len(setups[store])
 		}
-		if (keys == nil && named <= maxStores || named <= maxNamed) && !slices.ContainsFunc(w.Series, isMistaken) {
+		isShort := named <= maxNamed || (keys == nil && named <= maxStores)
+		if isShort && !slices.ContainsFunc(w.Series, isMistaken) {
 			return finding.List(texts)
 		}
 	}

@@ -78,7 +78,8 @@ var errUnclosedComment = errors.New("this comment hides what follows: end it wit
 
 func (r *reader) readComment(parent ast.Node, comment string) error {
 	origin, err := parseOrigin(comment)
-	switch name := nameComment.FindStringSubmatch(comment); {
+	name := nameComment.FindStringSubmatch(comment)
+	switch {
 	case err != nil:
 		return err
 	case strings.Count(comment, "<!--") > 1:

@@ -103,14 +103,15 @@ func chooseLayout(on *sheet, area box, panels []Panel, across int) barLayout {
 		if n == maxAcross && len(panels) == n+1 { // one would be left alone
 			continue
 		}
-		if n < len(panels) && panels[n].Set == panels[n-1].Set && panels[n].Set != panels[0].Set {
+		if n < len(panels) && panels[n].Set == panels[n-1].Set && panels[n].Set != panels[0].Set { // a later set would be split
 			continue
 		}
 		alike := !slices.ContainsFunc(panels[:n], func(p Panel) bool { return !slices.EqualFunc(p.Groups, panels[0].Groups, Group.alike) })
 		stack := newBarLayout(on, area, panels[:n], false)
 		few := len(stack.rows) <= fewRows && stack.height(stack.pitch) <= area.height()
 		several := slices.ContainsFunc(stack.rows, func(r barRow) bool { return r.bars > 1 })
-		if few && (several && panels[0].Lead == "" || !alike) && stack.fits(on) {
+		prefersStack := !alike || (several && panels[0].Lead == "")
+		if few && prefersStack && stack.fits(on) {
 			return stack
 		}
 		if alike {
@@ -231,7 +232,7 @@ func (l *barLayout) measureColumns(on *sheet) {
 
 // coloursSuffice reports whether all rows have the same few bars, each in its own colour.
 func (l barLayout) coloursSuffice() bool {
-	const maximum = 3
+	const maxColours = 3
 	groups := l.panels[0].Groups
 	inks := map[Ink]bool{}
 	for _, bar := range groups[0].Bars {
@@ -240,7 +241,7 @@ func (l barLayout) coloursSuffice() bool {
 	differs := func(g Group) bool {
 		return !slices.EqualFunc(g.Bars, groups[0].Bars, func(a, b Bar) bool { return a.Label == b.Label && a.Ink == b.Ink })
 	}
-	return len(inks) == len(groups[0].Bars) && len(inks) <= maximum && !slices.ContainsFunc(groups, differs)
+	return len(inks) == len(groups[0].Bars) && len(inks) <= maxColours && !slices.ContainsFunc(groups, differs)
 }
 
 func (l *barLayout) measureRows(on *sheet, rows []barRow, room float64) {
@@ -265,9 +266,10 @@ func (l *barLayout) measureRows(on *sheet, rows []barRow, room float64) {
 		alone := *l
 		alone.rows = []barRow{r}
 		total := r.bars
-		maximum := max(total-int((alone.height(l.pitch)-room)/l.pitch+1), 1)
-		for ; r.first < total; r.first += maximum {
-			r.bars = min(maximum, total-r.first)
+		excessBars := int((alone.height(l.pitch)-room)/l.pitch + 1)
+		barsPerPage := max(total-excessBars, 1)
+		for ; r.first < total; r.first += barsPerPage {
+			r.bars = min(barsPerPage, total-r.first)
 			l.rows = append(l.rows, r)
 		}
 	}
@@ -410,6 +412,7 @@ func (l barLayout) paginate(room float64) []barLayout {
 	return l.divide(room)
 }
 
+// divide gives each part as many rows as fit the height `room`, but at least one.
 func (l barLayout) divide(room float64) (parts []barLayout) {
 	for rest := l.rows; len(rest) > 0; rest = rest[len(l.rows):] {
 		l.rows = rest[:1]

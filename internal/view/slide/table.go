@@ -93,6 +93,7 @@ func (l tableLayout) loadFace() face { return face{size: TickSize, ink: grey} }
 // layOut returns the lowest of a few layouts, and reports whether its cells stay legible.
 func (t Table) layOut(on *sheet, room float64, size tableType) (best tableLayout, fits bool) {
 	natural, longestWord := tableLayout{Table: t, tableType: size}.measureColumns(on)
+	// Each pair limits the widths of the group and of the name, as multiples of the width of a cell.
 	for i, labelShares := range [][2]float64{{1, 2.2}, {2, 1.5}, {2, 2}, {2.7, 1.5}, {3.4, 1.5}, {3.4, 2.2}} {
 		l := tableLayout{Table: t, tableType: size}
 		legible := l.setWidths(natural, longestWord, room, labelShares)
@@ -129,15 +130,15 @@ func (l *tableLayout) setWidths(natural, longestWord []float64, room float64, la
 	for limit := room; total > room && limit >= narrowestCell; limit -= 4 {
 		total = 0
 		for c := range natural {
-			maximum := limit
+			maxWidth := limit
 			if c < len(labelShares) {
-				maximum *= labelShares[c]
+				maxWidth *= labelShares[c]
 			}
-			l.widths[c] = min(natural[c], max(maximum, min(longestWord[c], room/3)))
+			l.widths[c] = min(natural[c], max(maxWidth, min(longestWord[c], room/3)))
 			total += l.widths[c]
 		}
 	}
-	first := 1
+	first := 1 // the first column that gets a share of the spare width
 	if slices.ContainsFunc(l.Rows, func(r Row) bool { return r.Load != nil }) {
 		first = 0
 	}
@@ -192,7 +193,11 @@ func wrapCell(on *sheet, f face, text Text, room float64) []Line {
 // heightOf returns the height of a row. The last row of a group or a page grows until the group's heading fits.
 func (l tableLayout) heightOf(row int, endsPage bool) float64 {
 	height := l.heightOfCells(row)
-	if row == 0 || !endsPage && row < len(l.Rows) && !l.startsGroup(row+1) {
+	if row == 0 {
+		return height
+	}
+	isLast := endsPage || row >= len(l.Rows) || l.startsGroup(row+1)
+	if !isLast {
 		return height
 	}
 	above := 0.0
@@ -200,7 +205,8 @@ func (l tableLayout) heightOf(row int, endsPage bool) float64 {
 		row--
 		above += l.heightOfCells(row)
 	}
-	return max(height, l.line*float64(len(l.lines[row][0]))+loadLine*float64(len(l.loads[row]))+l.padding-above)
+	groupHeading := l.line*float64(len(l.lines[row][0])) + loadLine*float64(len(l.loads[row])) + l.padding
+	return max(height, groupHeading-above)
 }
 
 func (l tableLayout) heightOfCells(row int) float64 {

@@ -88,7 +88,8 @@ func (t *Trends) mainSetup(lines Group) Group {
 	size := func(g Group) design.Size {
 		return design.Size{Nodes: g[0].Nodes, Threads: g[0].Threads, Once: newestRun(g[0].Series).Once}
 	}
-	setups = slices.DeleteFunc(setups, func(g Group) bool { return 2*results(g) <= results(first) })
+	hasFewResults := func(g Group) bool { return 2*results(g) <= results(first) } // `first` has the longest history
+	setups = slices.DeleteFunc(setups, hasFewResults)
 	return slices.MinFunc(setups, func(a, b Group) int {
 		return cmp.Or(design.MainFirst(size(a), size(b)), cmp.Compare(a[0].Settings, b[0].Settings))
 	})

@@ -15,7 +15,7 @@ type Group []*Line
 
 // Where returns the lines that meet a condition.
 func (g Group) Where(keep func(*Line) bool) Group {
-	return moreslices.Filter(g, func(l *Line) bool { return keep(l) })
+	return moreslices.Filter(g, keep)
 }
 
 // BySetup divides lines by their nodes, threads and settings.
@@ -48,7 +48,8 @@ func (t *Trends) MaxImportantFirst(a, b Group) int {
 
 const unclaimed = math.MaxInt
 
-// rank is lowest for the lines with the stated shift of the first claim, followed by those with its other shifts.
+// rank returns a lower number for a group that shows an earlier claim, or `unclaimed`. Each claim has two ranks: the
+// first for a group with the shift that it states, and the second for a group with one of its other shifts.
 func (t *Trends) rank(g Group) (rank int) {
 	for _, e := range t.entries {
 		for _, c := range e.Claims {

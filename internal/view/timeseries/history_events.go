@@ -15,7 +15,7 @@ type Event struct {
 	Occurrence int
 }
 
-// The ranks of events. A change has its index in the list.
+// The ranks of events, the most important first. The rank of a change is its index among the claims, so these start far above.
 const (
 	RankNote = 1<<20 + iota
 	RankMajor

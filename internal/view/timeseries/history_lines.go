@@ -26,7 +26,7 @@ func newTrack(series chart.Series, places int) *Track {
 	return &Track{Series: series, Values: make([]stats.Estimate, places), Doubtful: make([]bool, places), Runs: make([][]chart.Run, places)}
 }
 
-// set leaves it to the scatter of the points to show the noise, which includes the machine's drift.
+// set stores a finite value without its confidence interval. The scatter of the points shows the noise, including the machine's drift.
 func (t *Track) set(place int, e stats.Estimate) {
 	if e.N > 0 && !math.IsInf(e.Value, 0) {
 		e.Low, e.High = math.Inf(-1), math.Inf(1)
@@ -67,7 +67,8 @@ func OfLines(axis *Axis, series chart.Series, lines Group, doubtful map[int64]bo
 	for place, pooled := range ratios {
 		t.set(place, stats.Summarize(pooled))
 	}
-	if e := t.Values[0]; len(rows) == 1 && rows[0] != nil && e.N > 0 {
+	e := t.Values[0]
+	if len(rows) == 1 && rows[0] != nil && e.N > 0 {
 		t.Levels = []chart.Level{{Value: e.Value, Label: lines[0].Metric.Unit.Format(e.Value)}}
 	}
 	return t

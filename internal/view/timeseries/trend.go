@@ -96,7 +96,7 @@ func linesOf(measured *historygate.MeasuredLine, id Identity) []*Line {
 }
 
 func known(values []float64) []float64 {
-	return moreslices.Filter(values, func(s float64) bool { return !math.IsNaN(s) })
+	return moreslices.Filter(values, func(value float64) bool { return !math.IsNaN(value) })
 }
 
 // List returns the history's list, as far as it concerns some lines.

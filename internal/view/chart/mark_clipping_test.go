@@ -77,7 +77,7 @@ func TestSimplifiedLineKeepsItsShape(t *testing.T) {
 	for i := range 300 {
 		line = append(line, vg.Point{X: vg.Length(i), Y: vg.Length(50 * math.Sin(float64(i)/30))})
 	}
-	kept := fewer(line)
+	kept := simplified(line)
 	if len(kept) > 100 || kept[0] != line[0] || kept[len(kept)-1] != line[299] {
 		t.Errorf("%d points are left of 300", len(kept))
 	}

@@ -69,13 +69,13 @@ func (a area) beyond(value float64) vg.Length {
 
 // stroke draws the parts of a line that lie within the frame.
 func (a area) stroke(style draw.LineStyle, line []vg.Point) {
-	a.StrokeLines(style, a.ClipLinesY(fewer(line))...)
+	a.StrokeLines(style, a.ClipLinesY(simplified(line))...)
 }
 
-// fewer simplifies a polyline by dropping points that are nearly collinear with their
+// simplified returns a polyline without the points that are nearly collinear with their
 // neighbours.
-func fewer(line []vg.Point) []vg.Point {
-	const seen = 0.1 // the largest allowed deviation, in points
+func simplified(line []vg.Point) []vg.Point {
+	const maxDeviation = 0.1 // in points
 	if len(line) < 3 {
 		return line
 	}
@@ -86,8 +86,11 @@ func fewer(line []vg.Point) []vg.Point {
 		length := vg.Length(math.Hypot(float64(segmentVector.X), float64(segmentVector.Y)))
 		for _, p := range line[from+1 : i+1] {
 			off := p.Sub(line[from])
-			if length == 0 || max(segmentVector.X*off.Y-segmentVector.Y*off.X, segmentVector.Y*off.X-segmentVector.X*off.Y) > seen*length {
-				kept, from = append(kept, line[i]), i
+			// The absolute cross product is p's distance from the segment, times the segment's length.
+			cross := max(segmentVector.X*off.Y-segmentVector.Y*off.X, segmentVector.Y*off.X-segmentVector.X*off.Y)
+			if length == 0 || cross > maxDeviation*length {
+				kept = append(kept, line[i])
+				from = i
 				break
 			}
 		}
