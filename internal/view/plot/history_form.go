@@ -99,7 +99,7 @@ func (c *historyChart) arrange(lines timeseries.Group, by, over string) (parts [
 	for _, group := range selection.Partition(lines, func(l *timeseries.Line) string { return c.cells[l].shows }) {
 		parts = append(parts, c.divide(group)...)
 	}
-	slices.SortStableFunc(parts, c.trends.MaxImportantFirst)
+	slices.SortStableFunc(parts, c.trends.MostImportantFirst)
 	return parts
 }
 

@@ -47,7 +47,7 @@ func (t *Trends) choose(w *comparison.Workload, lines Group, f Filter) {
 		lines = main
 	}
 	t.Groups = selection.Partition(lines, (*Line).subject)
-	slices.SortStableFunc(t.Groups, t.MaxImportantFirst)
+	slices.SortStableFunc(t.Groups, t.MostImportantFirst)
 }
 
 // primaryOrClaimed keeps the first primary metric that has values, and the metrics in which the list states a change.
@@ -80,7 +80,7 @@ func (t *Trends) withoutLone(lines Group) Group {
 // main setup to the setups with many results.
 func (t *Trends) mainSetup(lines Group) Group {
 	setups := lines.BySetup()
-	first := slices.MinFunc(setups, t.MaxImportantFirst)
+	first := slices.MinFunc(setups, t.MostImportantFirst)
 	if t.rank(first) != unclaimed {
 		return first
 	}

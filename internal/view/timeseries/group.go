@@ -41,8 +41,8 @@ func (g Group) LineOf(s *history.Shift) *Line {
 	return g[i]
 }
 
-// MaxImportantFirst orders groups by the first change that they show, and then by the length of their history.
-func (t *Trends) MaxImportantFirst(a, b Group) int {
+// MostImportantFirst orders groups by the first change that they show, and then by the length of their history.
+func (t *Trends) MostImportantFirst(a, b Group) int {
 	return cmp.Or(cmp.Compare(t.rank(a), t.rank(b)), b.laterResults()-a.laterResults(), len(b)-len(a))
 }
 

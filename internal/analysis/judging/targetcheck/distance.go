@@ -40,7 +40,7 @@ func (r *CheckedRun) unknownDistanceLimit(t target.Target) judge.Obstacle {
 }
 
 func (r *CheckedRun) distanceExplains(roundTrip float64, t target.Target, v Value) bool {
-	const maxOfTime = 0.5
+	const dominantShare = 0.5
 	switch t.Metric.Group {
 	case metric.Latency, metric.ServiceTime:
 		// Operations that travel also occupy their threads for longer, which makes others wait.
@@ -49,11 +49,11 @@ func (r *CheckedRun) distanceExplains(roundTrip float64, t target.Target, v Valu
 	case metric.Search, metric.Arrivals:
 		// A store that cannot keep up makes requests wait. If they mostly travel instead, it is the
 		// distance that keeps the threads from starting the next ones.
-		return r.travelFraction(roundTrip, v) >= maxOfTime
+		return r.travelFraction(roundTrip, v) >= dominantShare
 	case metric.Throughput, metric.PerThread:
 		fraction := r.travelFraction(roundTrip, v)
 		if len(v.Clients) > 0 && v.Clients[0].Offered > 0 {
-			return fraction >= maxOfTime && r.threadLimit(t, v).Reason != ""
+			return fraction >= dominantShare && r.threadLimit(t, v).Reason != ""
 		}
 		return t.Meets(v.Value / (1 - fraction))
 	}
