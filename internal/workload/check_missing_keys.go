@@ -80,8 +80,8 @@ func (d *Definition) missingKeys(l *load.Load) (fatal, partial []*Error) {
 		var found []*Error
 		succeeds := false
 		for _, a := range actors {
-			problem, all := a.problem(exists, filled)
-			succeeds = succeeds || !all
+			problem, allFail := a.problem(exists, filled)
+			succeeds = succeeds || !allFail
 			if problem != "" {
 				found = append(found, d.aboutMix(a, problem))
 			}
@@ -114,7 +114,8 @@ func (a actor) problem(exists, filled map[keySet]bool) (problem string, all bool
 		chooses := target == sample.TargetKey || target == sample.TargetSeveralKeys
 		switch {
 		case chooses && a.sharesKeys():
-			if !exists[a.shared] && (a.group.Keys.Choose != load.ChooseLatest || !exists[a.own]) {
+			choosesOwn := a.group.Keys.Choose == load.ChooseLatest && exists[a.own]
+			if !exists[a.shared] && !choosesOwn {
 				needShared = append(needShared, share.Op.String())
 			}
 		case target == sample.TargetOldestKey && a.sharesKeys() && a.Has(sample.OpMulti): // multi creates keys

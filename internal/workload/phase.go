@@ -88,7 +88,8 @@ func (r *reading) readPhase(number int, node yamlfile.Node) phaseDefinition {
 	r.Field(entries, "bulk", func(e yamlfile.Entry) { phase.bulk = r.Boolean(e) })
 	r.Field(entries, "optional", func(e yamlfile.Entry) { phase.optional = r.Boolean(e) })
 	r.Field(entries, "faults", func(e yamlfile.Entry) { phase.faults = r.readFaults(e) })
-	phase.endUnread = !r.Field(entries, "fill", func(e yamlfile.Entry) { phase.fill = r.Boolean(e) }) || !r.Try(func() { r.oneEnd(phase) })
+	fillRead := r.Field(entries, "fill", func(e yamlfile.Entry) { phase.fill = r.Boolean(e) })
+	phase.endUnread = !fillRead || !r.Try(func() { r.oneEnd(phase) })
 	return phase
 }
 
@@ -142,7 +143,9 @@ func (b *binder) phase(p phaseDefinition, l *load.Load) load.Phase {
 	phase.Native = p.native && slices.ContainsFunc(phase.Mix, func(s load.Share) bool { return s.Op.Locks() })
 	b.faults(p, &phase)
 	b.untilRecovered(p, &phase)
-	phase.Bulk, phase.Optional = p.bulk && !p.endUnread, p.optional && len(phase.Faults) >= len(p.faults) // an invalid field has its own error
+	// Each flag is dropped if a field that it depends on is invalid, because that field has its own error.
+	phase.Bulk = p.bulk && !p.endUnread
+	phase.Optional = p.optional && len(phase.Faults) >= len(p.faults)
 	return phase
 }
 

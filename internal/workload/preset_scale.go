@@ -115,7 +115,7 @@ func (s *scale) at(x float64, setting string) string {
 	}
 	to := s.values[min(i, len(s.values)-1)]
 	y := base + (to[setting]-base)*(x-from)/(to[s.Setting]-from)
-	y, _ = finite(strconv.FormatFloat(y, 'g', 12, 64)) // a rounding error must not be rounded up
+	y, _ = finite(strconv.FormatFloat(y, 'g', 12, 64)) // keep 12 digits, so that Ceil does not round up a floating-point error
 	if s.whole[setting] {
 		y = math.Ceil(y)
 	}

@@ -29,8 +29,8 @@ var valueFields = []fieldType{
 func (r *reading) readValues(e yamlfile.Entry) (v valuesDefinition) {
 	entries := r.Fields(e.Value, "values", append(names(valueFields), "sizes")...)
 	v.fields = r.typedFields(entries, valueFields)
-	weighed, histogram := entries["sizes"]
-	if histogram {
+	weighed, hasSizes := entries["sizes"]
+	if hasSizes {
 		v.sizesPlace = weighed.At
 		before := r.Errors()
 		r.Try(func() { v.sizes = r.readSizes(weighed) })
@@ -39,12 +39,12 @@ func (r *reading) readValues(e yamlfile.Entry) (v valuesDefinition) {
 		}
 	}
 	switch size, to := v.fields["size"], v.fields["size-to"]; {
-	case !size.given && !histogram:
+	case !size.given && !hasSizes:
 		r.Report(e.At, "`values` needs `size` (in bytes) or `sizes`, such as {100: 90, 1000: 10}")
 		v.fields["size"] = r.unreadField(e.At)
-	case size.given && histogram:
+	case size.given && hasSizes:
 		r.reject(field{place: weighed.At}, "`size` and `sizes` cannot be combined: remove one")
-	case to.given && histogram:
+	case to.given && hasSizes:
 		r.reject(to, "`size-to` needs `size`: use `size` instead of `sizes`, or remove `size-to`")
 	}
 	return v

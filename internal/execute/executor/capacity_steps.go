@@ -101,7 +101,7 @@ func (s *capacityScheduler) update(ctx context.Context, q *queue, done scheduled
 // later search, and may use the rest only after those have had their turn.
 func (s *capacityScheduler) nextStep(ctx context.Context, q *queue) (experiment.PlannedRun, *capacityStep, error) {
 	budget, searches := s.plan.Capacity.Budget, selection.Partition(q.needed, s.plan.SearchOf)
-	ofStore := func(searches [][]experiment.PlannedRun, store string) (n time.Duration) {
+	countFor := func(searches [][]experiment.PlannedRun, store string) (n time.Duration) {
 		for _, runs := range searches {
 			if runs[0].Store == store {
 				n++
@@ -117,12 +117,13 @@ func (s *capacityScheduler) nextStep(ctx context.Context, q *queue) (experiment.
 			return run, nil, err
 		}
 		steps[i] = &capacityStep{Forecast: forecast, left: time.Duration(float64(budget)*(1-stopMargin)) - s.timeSpent[run.Store]}
-		reserved := budget / ofStore(all, run.Store) * ofStore(searches[i+1:], run.Store)
+		reserved := budget / countFor(all, run.Store) * countFor(searches[i+1:], run.Store)
 		if budget == 0 || forecast.Took <= steps[i].left-reserved {
 			steps[i].left -= reserved
 			return run, steps[i], nil
 		}
 	}
+	// No step fits beside the reserves. Take the first that fits without them, or else the first of all, which loadStep stops.
 	i := max(0, slices.IndexFunc(steps, func(step *capacityStep) bool { return step.Took <= step.left }))
 	return searches[i][0], steps[i], nil
 }
@@ -206,12 +207,14 @@ func (r *running) lacksRoom(ctx context.Context, p prepared) string {
 			at := i % len(hosts)
 			known := slices.IndexFunc(needs, func(n *need) bool { return n.name == p.site.names[at] })
 			if known < 0 {
-				known, needs = len(needs), append(needs, &need{on: hosts[at], name: p.site.names[at], dir: p.site.dir})
+				known = len(needs)
+				needs = append(needs, &need{on: hosts[at], name: p.site.names[at], dir: p.site.dir})
 			}
 			n = needs[known]
 		}
-		// A grown cluster already occupies a part of its disk space. That forecast was generous.
-		n.memory, n.disk = n.memory+step.NodeMemory, n.disk+step.NodeDisk-held.NodeDisk/2
+		n.memory += step.NodeMemory
+		// A grown cluster already occupies disk space. Only half of the previous forecast is deducted, because it was generous.
+		n.disk = n.disk + step.NodeDisk - held.NodeDisk/2
 	}
 	for _, n := range needs {
 		m, err := n.on.Machine(ctx, n.dir)

@@ -48,8 +48,6 @@ func CheckFaults(ctx context.Context, r experiment.PlannedRun, plugin protocol.D
 				if err := describe(); err != nil {
 					return err
 				}
-			}
-			if why == "" {
 				why = whyNotOnNodes(f, described, plugin, `: use the target "any" or a node number`)
 			}
 			if why != "" {
@@ -65,13 +63,13 @@ func CheckFaults(ctx context.Context, r experiment.PlannedRun, plugin protocol.D
 func whyNotInjectable(r experiment.PlannedRun, f load.PlannedFault, plugin protocol.Description, setup driver.Setup) string {
 	needs, _ := f.Do.Needs()
 	operator := faultHandlers[f.Do].operator
-	ours := !operator || faultHandlers[f.Do].takesDown // the fault needs nodes that benchctl started
+	needsDeployedNodes := !operator || faultHandlers[f.Do].takesDown
 	switch {
 	case operator && !plugin.Has(driver.Capability(f.Do)):
 		return fmt.Sprintf("the plugin does not support %s: remove the fault, or choose a store that supports it", f.Do)
-	case ours && !plugin.Has(driver.CapabilityProvision):
+	case needsDeployedNodes && !plugin.Has(driver.CapabilityProvision):
 		return "the plugin starts no nodes: remove the fault, or choose a store whose nodes benchctl starts"
-	case ours && setup.External:
+	case needsDeployedNodes && setup.External:
 		return "the cluster is external: remove the endpoints so that benchctl starts the nodes, or remove the fault"
 	case needs.Disk && !r.Here():
 		return "disk faults need nodes on this machine: remove the node hosts or the fault"
@@ -101,8 +99,8 @@ func whyNotInjectable(r experiment.PlannedRun, f load.PlannedFault, plugin proto
 // whyNotOnNodes returns why a fault cannot be injected into the nodes of a cluster, or "" if it can be.
 // If the leader is unknown, the text ends in `retarget`.
 func whyNotOnNodes(f load.PlannedFault, nodes []driver.Node, plugin protocol.Description, retarget string) string {
-	asks := len(nodes) > 1 && f.To.ByRole()
-	if asks && !findsLeader(nodes, plugin) {
+	needsLeader := len(nodes) > 1 && f.To.ByRole()
+	if needsLeader && !findsLeader(nodes, plugin) {
 		return "the plugin cannot identify the leader" + retarget
 	}
 	for _, n := range nodes {

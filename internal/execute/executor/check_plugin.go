@@ -54,7 +54,7 @@ func CheckFeatures(
 // cannot be identified. It does not start any node.
 func checkLeader(ctx context.Context, r experiment.PlannedRun, plugin protocol.Description, nodes Provisioner, setup driver.Setup, ports int) error {
 	const why = "cannot identify its leader"
-	if r.RefuseTarget(why) == nil {
+	if r.RefuseTarget(why) == nil { // no client targets specific nodes
 		return nil
 	}
 	finds := plugin.FindsLeader

@@ -40,7 +40,8 @@ func mayBeLackOfSpace(f record.Failure, faulty bool) bool {
 	return f.Status == sample.Other.String() || unanswered && !faulty
 }
 
-// checkSpace returns the failure of a run, given that of its load, which may be nil.
+// checkSpace stops the watch, and returns the run's failure. That is the load's `failure`, which may be nil, unless
+// a data or log directory has filled up: then the run fails with that cause.
 func (r *running) checkSpace(ctx context.Context, space spaceWatch, s *sink, failure error) error {
 	troubled := failure != nil && ctx.Err() == nil || s.troubled || len(r.losses.Warnings()) > 0
 	for _, low := range space.stop() {

@@ -29,7 +29,7 @@ func checkLogDir(r experiment.PlannedRun, plugin protocol.Description) error {
 	return nil
 }
 
-// addDisks notes the disks of one node host, given that of the data. `on` is nil for this machine.
+// addDisks adds the data disk and the log disk of one node host to the site. `on` is nil for this machine.
 // Writes wait for the log, so the site gets the fsync time of the log's disk.
 func (e *execution) addDisks(ctx context.Context, s *site, run experiment.PlannedRun, on host.Host, name string, data host.Machine) error {
 	log := data
@@ -64,7 +64,7 @@ func (e *execution) inspectDir(ctx context.Context, on host.Host, dir string) (m
 	return m, err
 }
 
-// mountHere returns "" if the executor has its own way to deploy nodes, which need not use this machine's disks.
+// mountHere returns the mount point of a local directory, or "" with a custom Executor.Deploy, which need not use this machine's disks.
 func (e *execution) mountHere(dir string) string {
 	if !e.deploysHere {
 		return ""

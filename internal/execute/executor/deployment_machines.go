@@ -98,9 +98,9 @@ func (m machineNotes) add(about host.About, e record.Environment) {
 
 // of returns one note for each kind of machine. Each note starts with the
 // given prefix.
-func (m machineNotes) of(there string) (notes []string) {
+func (m machineNotes) of(prefix string) (notes []string) {
 	for _, what := range slices.Sorted(maps.Keys(m)) {
-		notes = append(notes, fmt.Sprintf("%s %s: %s", there, strings.Join(m[what], ", "), what))
+		notes = append(notes, fmt.Sprintf("%s %s: %s", prefix, strings.Join(m[what], ", "), what))
 	}
 	return notes
 }

@@ -19,7 +19,8 @@ const endpointTimeout = 3 * time.Second
 func remoteAddress(endpoint string) string {
 	address := experiment.Address(endpoint)
 	name, port, _ := net.SplitHostPort(address) // the port is empty after an error
-	if port == "" || strings.HasPrefix(endpoint, "unix") && strings.Contains(endpoint, "://") || net.ParseIP(name).IsLoopback() {
+	isUnixSocket := strings.HasPrefix(endpoint, "unix") && strings.Contains(endpoint, "://")
+	if port == "" || isUnixSocket || net.ParseIP(name).IsLoopback() {
 		return ""
 	}
 	return address

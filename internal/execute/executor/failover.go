@@ -55,8 +55,8 @@ type packetDropper interface{ DropPackets(name string) error }
 
 var _ packetDropper = (*node.Cluster)(nil)
 
-// dropPackets turns a paused leader into one without power, and returns the fault's detail. Where that is
-// impossible, the detail has the cause, and the results speak of a frozen process.
+// dropPackets drops the packets of a paused leader, as if its machine had lost power, and returns the fault's detail.
+// If that fails, the detail has the cause, and the results speak of a frozen process.
 func (f *faults) dropPackets(leader string) string {
 	dropper, ok := f.store.cluster.(packetDropper)
 	if !ok {
@@ -76,7 +76,7 @@ type bufferLimiter interface {
 var _ bufferLimiter = (*node.Cluster)(nil)
 
 // limitBuffers keeps loopback's large socket buffers from hiding that some nodes are paused. Where that is
-// impossible, the phase lacks the value, and the results name loopback as a condition.
+// impossible, the phase lacks the value metric.SendBuffer, and the results name loopback as a condition.
 func (f *faults) limitBuffers(stage load.Stage, nodes []string) (release func()) {
 	limiter, ok := f.store.cluster.(bufferLimiter)
 	if !ok {

@@ -108,7 +108,8 @@ func (f *faults) observeLibrary(r record.Fault, outage time.Duration, storeBack 
 			completeReport(a.Report)
 		}
 	}
-	detail, _ := json.Marshal(report)                                                                   // it has only strings and numbers
+	// Marshal cannot fail, because the report has only strings and numbers.
+	detail, _ := json.Marshal(report)
 	_ = f.writer.Event(record.Event{At: r.Injected, Kind: metric.LibraryEvent, Detail: string(detail)}) // see RunWriter
 }
 

@@ -178,9 +178,11 @@ func lacksHost(n driver.Node) string {
 }
 
 // onDisks returns a handler that injects a disk fault into each node.
-func onDisks(wrong func(load.PlannedFault) disk.Fault) func(context.Context, faultTarget, load.PlannedFault, []string) ([]string, func(context.Context) error, error) {
+func onDisks(
+	diskFault func(load.PlannedFault) disk.Fault,
+) func(context.Context, faultTarget, load.PlannedFault, []string) ([]string, func(context.Context) error, error) {
 	return func(ctx context.Context, t faultTarget, f load.PlannedFault, nodes []string) ([]string, func(context.Context) error, error) {
-		inject := func(c Cluster, _ context.Context, name string) error { return c.HarmDisk(name, wrong(f)) }
+		inject := func(c Cluster, _ context.Context, name string) error { return c.HarmDisk(name, diskFault(f)) }
 		return toEach(inject, Cluster.HealDisk)(ctx, t, f, nodes)
 	}
 }

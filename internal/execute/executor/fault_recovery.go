@@ -83,6 +83,7 @@ func has(r record.Fault, name string) bool { return metric.Of(name).AppliesTo(r)
 func (f *faults) undo(ctx context.Context, r *record.Fault, end func(context.Context) error) error {
 	var period *time.Duration
 	var await func(context.Context) error // nil if the period ends when the nodes are ready
+	// unknown is the reason to archive if the plugin cannot time the period. It stays empty if the fault has no period.
 	unknown := ""
 	switch {
 	case has(*r, metric.CatchUp):
@@ -97,7 +98,7 @@ func (f *faults) undo(ctx context.Context, r *record.Fault, end func(context.Con
 			await = func(ctx context.Context) error { return f.store.awaitAnyWrite(ctx, r.Nodes) }
 		}
 	default:
-		period = new(time.Duration)
+		period = new(time.Duration) // the fault has no such period, so the time is discarded
 	}
 
 	awaiting, cancel := context.WithCancel(ctx)
@@ -156,7 +157,7 @@ func expired(ctx context.Context) bool {
 func (f *faults) watchStall(nodes []string) (longest func(succeeded bool) time.Duration) {
 	timeout := f.store.setup.Timeout
 	interval := max(timeout/50, driver.RecoveryPoll)
-	operating, over := context.WithCancel(f.running)
+	operating, stopWriting := context.WithCancel(f.running)
 	awaiting, giveUp := context.WithCancel(f.running)
 	stalls := make([]time.Duration, len(nodes)+1)
 	var watchers sync.WaitGroup
@@ -174,7 +175,7 @@ func (f *faults) watchStall(nodes []string) (longest func(succeeded bool) time.D
 		})
 	}
 	return func(succeeded bool) time.Duration {
-		over()
+		stopWriting()
 		defer giveUp()
 		if !succeeded {
 			giveUp()

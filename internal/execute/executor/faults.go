@@ -28,16 +28,16 @@ type faults struct {
 	back    time.Duration // timeout for a node to become ready again
 	transit transit
 	contact *contact
-	running context.Context
-	freed   func() // called when the nodes that a fault took down have either recovered or been lost
+	running context.Context // canceled when the run ends
+	freed   func()          // called when the nodes that a fault took down have either recovered or been lost
 
 	zero time.Time // run start
 
 	// State of the current phase.
-	coming context.Context // canceled when the phase ends
-	over   context.CancelFunc
+	coming context.Context    // canceled when the phase ends
+	over   context.CancelFunc // cancels coming; nil outside a phase with faults
 	began  time.Time
-	each   sync.WaitGroup
+	each   sync.WaitGroup // the goroutines that inject faults
 	report sync.WaitGroup // see reportOver
 
 	hasLibrary  bool                  // the clients of the store's own library are open
@@ -137,9 +137,10 @@ func (f *faults) injectInto(stage load.Stage, fault load.PlannedFault, nodes []s
 	r := record.Fault{Phase: stage.Name, Action: string(fault.Do), Target: fault.Whom(), EndsPhase: stage.EndsWithFaults()}
 	doing, cancel := f.within(stage, r)
 	defer cancel()
-	stalls, stalled := has(r, metric.Stall), func(bool) time.Duration { return 0 }
-	if stalls {
-		stalled = f.watchStall(nodes)
+	measuresStall := has(r, metric.Stall)
+	longestStall := func(bool) time.Duration { return 0 }
+	if measuresStall {
+		longestStall = f.watchStall(nodes)
 	}
 	if finder := f.store.finderFor(fault.Do); finder != nil {
 		_, _ = all(nodes, finder.FindProcesses) // the fault searches again, and reports a failure
@@ -154,9 +155,9 @@ func (f *faults) injectInto(stage load.Stage, fault load.PlannedFault, nodes []s
 	done := max(time.Since(f.zero)-delay, r.Injected)
 	if err != nil && f.running.Err() == nil {
 		f.warn(warning.FaultFailed.New(warning.String("fault", fault.String()), warning.Detail(err.Error())))
-		r.Unended = stalls && expired(doing)
+		r.Unended = measuresStall && expired(doing)
 	}
-	r.Stall = stalled(err == nil)
+	r.Stall = longestStall(err == nil)
 	r.Nodes, r.Detail = affected, f.store.detail(fault, affected)
 	if err == nil && stage.Failover && fault.Do == load.Pause {
 		defer f.limitBuffers(stage, nodes)()

@@ -114,12 +114,12 @@ func (o observation) idleNodes() (idle []string) {
 	return idle
 }
 
-// tooFewFsyncs relies on each consecutive write needing an fsync of its own on each of the
-// required nodes. A test for zero would not do, because etcd without fsync still counts one
-// for each new WAL file.
+// tooFewFsyncs returns the nodes' fsyncs, and reports whether they are too few for durable writes. Each
+// consecutive write needs an fsync of its own on each of the required nodes. A test for zero would not
+// do, because etcd without fsync still counts one for each new WAL file.
 func (o observation) tooFewFsyncs(required, writes int) (fsyncs int, tooFew bool) {
 	each := float64(writes)
-	useful := float64(o.size) * each
+	useful := float64(o.size) * each // at most one fsync counts per write and node; a node without the metric counts in full
 	for _, node := range o.nodes {
 		if metric, n := firstReading(node, fsyncMetrics); metric != "" {
 			fsyncs += int(n)
@@ -136,7 +136,9 @@ func (o observation) tooFewFsyncs(required, writes int) (fsyncs int, tooFew bool
 func (o observation) checkActions(actions []record.Fault) (warnings []record.Warning) {
 	warned := map[string]bool{}
 	for _, f := range actions {
-		if warned[f.Action] || len(o.nodes) < o.size && (o.external || len(f.Nodes) == 0) {
+		// A node without metrics may have counted the action.
+		inconclusive := len(o.nodes) < o.size && (o.external || len(f.Nodes) == 0)
+		if warned[f.Action] || inconclusive {
 			continue
 		}
 		candidates := f.Nodes
@@ -147,7 +149,8 @@ func (o observation) checkActions(actions []record.Fault) (warnings []record.War
 		var without []string
 		for _, name := range candidates {
 			if found, n := firstReading(o.nodes[name], actionMetrics[load.Action(f.Action)]); found != "" && n == 0 {
-				metric, without = found, append(without, name)
+				metric = found
+				without = append(without, name)
 			}
 		}
 		// Each target must count its action. For an action on the whole cluster, one node is enough.

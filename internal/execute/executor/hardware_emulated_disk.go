@@ -40,7 +40,7 @@ func (d *emulatedDisk) release() error {
 	return errors.Join(d.Close(), host.This.RemoveFolder(context.Background(), d.dir))
 }
 
-// An emulated sync is too slow if its mean exceeds the request by both of these margins together.
+// An emulated sync is too slow if its mean exceeds the requested time by more than the sum of these margins.
 const (
 	syncSlackShare = 0.25
 	syncSlack      = 100 * time.Microsecond

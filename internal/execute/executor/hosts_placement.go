@@ -124,7 +124,8 @@ func meanRoundTrip(nodes []*placed) time.Duration {
 	var sum, n time.Duration
 	for _, node := range nodes {
 		for _, took := range node.RoundTrips {
-			sum, n = sum+took, n+1
+			sum += took
+			n++
 		}
 	}
 	return sum / max(n, 1)

@@ -79,7 +79,7 @@ func (e *execution) reach(ctx context.Context, names []string, lastContact time.
 	if len(names) == 0 || e.executor.Hosts == nil || e.unreachable != nil {
 		return nil, e.unreachable
 	}
-	var deadline time.Time
+	var deadline time.Time // zero until reconnecting has begun
 	announce := func() {
 		deadline = time.Now().Add(reconnectTimeout)
 		e.executor.Observer.Left("reconnecting to the hosts, for up to " + format.ExactDuration(reconnectTimeout))
@@ -95,7 +95,7 @@ func (e *execution) reach(ctx context.Context, names []string, lastContact time.
 		switch {
 		case ctx.Err() != nil:
 			return nil, ctx.Err()
-		case !errors.Is(err, host.ErrLost) && (err == nil || deadline.IsZero()):
+		case !errors.Is(err, host.ErrLost) && (err == nil || deadline.IsZero()): // connected, or a host has never been reached
 			if !deadline.IsZero() {
 				e.forgetLostHosts(ctx) // the pods of one name are replaced together
 			}

@@ -24,7 +24,7 @@ type nodeCPUMeter struct {
 	compiles bool // the nodes have a JIT compiler
 
 	waits    bool          // the load waits at the edges of the current phase
-	began    time.Duration // if it does not
+	began    time.Duration // the start of the current phase; set only if the load does not wait
 	lateness time.Duration // of the first reading
 	ops      int64         // the successful operations of the current phase
 }
@@ -85,7 +85,8 @@ func (m *nodeCPUMeter) phaseEnded(stage load.Stage, zero time.Time, at time.Dura
 	}
 	busiest, err := m.run.cpu.End(m.ctx)
 	lateness := m.lateness + (time.Since(zero) - at).Abs()
-	if err != nil || float64(lateness) <= maxLateness*float64(at-m.began) { // or else the archive derives a value
+	onTime := float64(lateness) <= maxLateness*float64(at-m.began)
+	if err != nil || onTime { // after late readings, the archive derives a value instead
 		m.archive(stage, at, busiest, err)
 	}
 }

@@ -72,8 +72,8 @@ func (e *execution) costOfDistance(ctx context.Context) (record.Warning, error) 
 		e.networkCost = &cost
 	}
 	c := *e.networkCost
-	added := max(c.Shaped.RoundTrip-2*c.Delay-c.Link.RoundTrip, 0)
-	return warning.EmulatedNetwork.New(warning.Duration("base_ns", c.Link.RoundTrip), warning.Duration("overhead_ns", added)), nil
+	overhead := max(c.Shaped.RoundTrip-2*c.Delay-c.Link.RoundTrip, 0)
+	return warning.EmulatedNetwork.New(warning.Duration("base_ns", c.Link.RoundTrip), warning.Duration("overhead_ns", overhead)), nil
 }
 
 // hosts returns the hosts for the nodes. These are the emulated network's hosts if there

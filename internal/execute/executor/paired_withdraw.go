@@ -18,8 +18,8 @@ func (s *side) withdraw() {
 		}
 	}
 	// A kill at a memory limit is the result of its side, with which the others are compared.
-	hasNoResult := func(s *side) bool { return s.withdrawn() && !s.killedForMemory() }
-	if len(moreslices.Filter(s.round.sides, func(s *side) bool { return !hasNoResult(s) })) < fewestSides {
+	hasResult := func(other *side) bool { return !other.withdrawn() || other.killedForMemory() }
+	if len(moreslices.Filter(s.round.sides, hasResult)) < fewestSides {
 		s.round.abort()
 	}
 }

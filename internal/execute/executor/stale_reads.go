@@ -22,7 +22,7 @@ const readsChecked = "reads-checked"
 func (s *sink) Freshness(phase int, r protocol.FreshnessReport) error {
 	name := s.stages[phase].Name
 	unmeasured, warnings := s.readers.judge(s.stages[phase].Phase, s.faults.injectedIn(name), r)
-	if unmeasured == "" || asksForFreshness(s.run.Definition) { // or the event is enough
+	if unmeasured == "" || asksForFreshness(s.run.Definition) { // otherwise the event below is enough
 		s.warn(inPhase(name, warnings)...)
 	}
 	detail := "stale reads were not measured: " + unmeasured

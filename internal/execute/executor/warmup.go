@@ -19,7 +19,7 @@ func (p *prepared) fitWarmUp(d *deployment) error {
 	return p.run.CheckFeatures(p.description)
 }
 
-// firstWarmUp notes a warm-up, and reports whether the cluster has had none with that name.
+// firstWarmUp records that the named workload warms up the cluster, and reports whether it does so for the first time.
 func (d *deployment) firstWarmUp(name string) bool {
 	first := !slices.Contains(d.warmUps, name)
 	if first {

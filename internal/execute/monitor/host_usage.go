@@ -79,7 +79,7 @@ func (u *HostUsage) Values(from, until time.Duration) map[string]float64 {
 		}
 		busy := min(1, cpu[h.Host]/capacity)
 		values[metric.CPUBusyOn(h.Host)] = busy
-		if role == metric.GeneratorBusy { // without the nodes on its host
+		if role == metric.GeneratorBusy { // count only the generator's own CPU time, not that of nodes on its host
 			own, _ := u.within(h.Process, from, until)
 			busy = min(1, own/capacity)
 		}

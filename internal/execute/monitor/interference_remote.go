@@ -91,7 +91,7 @@ func (m *otherMachine) activityIn(phase time.Duration, groups []string) hostActi
 
 // End returns the interference on each machine during the phase, by name, and any warnings
 // about it. Machines without measurements are omitted.
-func (interference *RemoteInterference) End(at time.Duration) (did map[string]record.Surroundings, warnings []record.Warning) {
+func (interference *RemoteInterference) End(at time.Duration) (byMachine map[string]record.Surroundings, warnings []record.Warning) {
 	took := at - interference.began
 	found := make([]hostActivity, len(interference.machines))
 	var asking sync.WaitGroup
@@ -99,7 +99,7 @@ func (interference *RemoteInterference) End(at time.Duration) (did map[string]re
 		asking.Go(func() { found[i] = m.activityIn(took, interference.groups) })
 	}
 	asking.Wait()
-	did = map[string]record.Surroundings{}
+	byMachine = map[string]record.Surroundings{}
 	for i, m := range interference.machines {
 		if !found[i].answered && took >= ShortestPeriod {
 			warnings = append(warnings, warning.HostUnobserved.New(warning.String("host", m.name)))
@@ -114,10 +114,10 @@ func (interference *RemoteInterference) End(at time.Duration) (did map[string]re
 				s.ForeignCPUSeconds = max(s.ForeignCPUSeconds-found[j].own, 0)
 			}
 		}
-		did[m.name] = *s
+		byMachine[m.name] = *s
 		warnings = append(warnings, m.interferenceWarnings(*s, took, interference.external)...)
 	}
-	return did, warnings
+	return byMachine, warnings
 }
 
 // HostID returns the value of [record.Environment.HostID].

@@ -28,7 +28,7 @@ type Trend struct {
 	began      time.Duration
 	planned    time.Duration // 0 unless the phase is timed
 	took       time.Duration
-	ticks      []int32 // the operations that ended in each
+	ticks      []int32 // the number of operations that ended in each trendTick
 	histograms [trendWindows]stats.Histogram
 }
 
@@ -81,8 +81,8 @@ func (t *Trend) Rise() (rise float64, known bool) {
 	return halves[1]/halves[0] - 1, true
 }
 
-// Rising reports whether the phase began below its final throughput. That is a hint, which the noise of a machine can
-// give too: see [Trend.Improvement]. `warm` has the trends of warm stores over the same time. A rise that they share does not count.
+// Rising reports whether the phase began below its final throughput. This is only a hint, because a noisy machine can
+// cause it too: see [Trend.Improvement]. `warm` has the trends of warm stores over the same time. A rise that they share does not count.
 func (t *Trend) Rising(warm ...*Trend) bool {
 	if t.took < minTrend {
 		return false

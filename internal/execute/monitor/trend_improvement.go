@@ -5,7 +5,7 @@ import (
 	"time"
 )
 
-// This file decides whether a phase was clearly still improving. That costs a round, so it takes an improvement that is
+// This file decides whether a phase was clearly still improving. Its round is then repeated, so the improvement must be
 // large, lasting and far above the noise. Medians of windows ignore a single stall.
 
 const (
@@ -15,7 +15,7 @@ const (
 	minWindowOps = 10
 	// minGain is the least factor between the speeds of the first and the last quarter.
 	minGain = 1.5
-	// minDisturbedGain replaces it if the machine was disturbed, and no rival shows its speed.
+	// minDisturbedGain replaces minGain if the machine was disturbed, and no rival shows its speed.
 	minDisturbedGain = 3
 	// minGainInNoise is the least gain in standard deviations of a window. A factor of certainGain is beyond any noise.
 	minGainInNoise = 3.5
@@ -47,6 +47,7 @@ func (t *Trend) Improvement(closed bool, rivals ...*Trend) (found Improvement, i
 	return Improvement{}, false
 }
 
+// clearGain returns the logarithm of the phase's gain in speed, and reports whether the gain is clear.
 func (t *Trend) clearGain(speedsOf func(*Trend) speeds, rivals []*Trend) (gain float64, isClear bool) {
 	own := speedsOf(t)
 	if own == nil {

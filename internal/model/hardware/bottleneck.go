@@ -23,7 +23,8 @@ const GeneratorBusy = 0.9
 
 const (
 	// Processes that wait for each other leave gaps on saturated cores, and the kernel's work is not
-	// counted. The cores are the limit from coresSaturated, or from coresBusy if no wait exceeds that.
+	// counted. So the cores are the limit once they are busy for coresSaturated of the time, or for
+	// coresBusy if no wait for the disk or the network dominates.
 	coresSaturated = 0.85
 	coresBusy      = 0.75
 	coresHalfBusy  = 0.5

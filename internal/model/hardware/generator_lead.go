@@ -18,7 +18,7 @@ func GeneratorExplains(faster, slower Usage) (factor float64, explains bool) {
 	cheap := faster.Generator / faster.Throughput
 	costly := slower.Generator / slower.Throughput
 	total := slower.Limiting / slower.Throughput
-	gain := total / (total - costly + cheap)
+	gain := total / (total - costly + cheap) // the slower store's speedup with the cheap client
 	lead := faster.Throughput / slower.Throughput
-	return costly / cheap, cheap > 0 && lead > 1 && gain > math.Sqrt(lead)
+	return costly / cheap, cheap > 0 && lead > 1 && gain > math.Sqrt(lead) // the root is half of the lead on a logarithmic scale
 }

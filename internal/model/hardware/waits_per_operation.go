@@ -54,8 +54,9 @@ func RoundTripWaits(samples []Sample) (waits []float64, from, to time.Duration) 
 		func(low, high Sample) float64 { return float64(high.Distance - low.Distance) })
 }
 
-// slopes uses the highest latencies, because at low ones the cores hide some of the waits. The
-// other latency is held at its lowest value that allows a slope.
+// slopes returns, for each round, the growth of an operation's latency divided by `growth`, between the two highest
+// values of the emulated latency x. At low values, the cores hide some of the waits. The other emulated
+// latency is held at its lowest value that allows a slope.
 func slopes(
 	samples []Sample,
 	requested func(Sample) (x, other time.Duration),

@@ -148,7 +148,8 @@ func (p Phase) WithGroups(groups []Phase) Phase {
 		for _, share := range phase.Mix {
 			i := slices.IndexFunc(p.Mix, func(s Share) bool { return s.Op == share.Op })
 			if i < 0 {
-				i, p.Mix = len(p.Mix), append(p.Mix, Share{Op: share.Op})
+				i = len(p.Mix)
+				p.Mix = append(p.Mix, Share{Op: share.Op})
 			}
 			p.Mix[i].Weight += share.Weight / float64(len(groups))
 		}

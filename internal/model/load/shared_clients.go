@@ -27,8 +27,8 @@ func (l *Load) ClientThreads(threads int) (numbers []int) {
 	return numbers
 }
 
-// DescribingClients returns the clients by which a run with the given threads is described, because those threads
-// only follow from its rates. It returns 0 if the threads describe the run.
+// DescribingClients returns the number of clients if results should name that number instead of the threads. That is
+// so if the threads were derived from the load's rates. Otherwise it returns 0.
 func (l *Load) DescribingClients(threads int) int {
 	if !l.Pooled() || l.Pool > 0 && l.Pool != threads {
 		return 0

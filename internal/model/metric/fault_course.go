@@ -22,7 +22,8 @@ type FaultCourse struct {
 // Stretch is a range of time.
 type Stretch struct{ From, To time.Duration }
 
-// NewFaultCourse takes the faults of a phase that have a Recovery, and the sorted times of its acknowledged writes. Neither may be empty.
+// NewFaultCourse counts a phase's writes by column. `faults` has those of its faults that have a Recovery, and `acks`
+// the sorted times of its acknowledged writes. Neither may be empty.
 func NewFaultCourse(phase record.Phase, faults []record.Fault, acks []time.Duration) FaultCourse {
 	const columns, writesInColumn = 120, 10
 	faults = inOrder(faults)
@@ -30,7 +31,8 @@ func NewFaultCourse(phase record.Phase, faults []record.Fault, acks []time.Durat
 	after := phase.Ended - zero
 	usualGap := (phase.Ended - phase.Started) / time.Duration(len(acks))
 	c := FaultCourse{Phase: phase.Name, Width: max(after/columns, min(writesInColumn*usualGap, time.Second), time.Millisecond)}
-	c.Begin = -min(max(after/10, time.Second), zero-phase.Started).Truncate(c.Width)
+	leadIn := min(max(after/10, time.Second), zero-phase.Started) // the time that is shown before the fault
+	c.Begin = -leadIn.Truncate(c.Width)
 	for at := zero + c.Begin; at+c.Width <= phase.Ended; at += c.Width {
 		c.Rates = append(c.Rates, float64(countBefore(acks, at+c.Width)-countBefore(acks, at))/c.Width.Seconds())
 	}
@@ -67,7 +69,7 @@ func LocateOutages(phase record.Phase, faults []record.Fault, acks []time.Durati
 		}
 		until = max(until, f.Injected)
 		gap := longestGap(f.Injected, acks[countBefore(acks, f.Injected):countBefore(acks, until)], until)
-		outage := Stretch{max(gap.To-f.Recovery.Outage, gap.From), gap.To} // earlier, no write may have been due
+		outage := Stretch{max(gap.To-f.Recovery.Outage, gap.From), gap.To} // the gap can be longer than the outage, if no write was due at first
 		if f.Probed() && gap.From < f.Injected+f.Recovery.Outage {
 			outage = Stretch{gap.From, gap.From + f.Recovery.Outage}
 		}

@@ -234,7 +234,7 @@ func OfTargets() []Metric {
 }
 
 var (
-	complete = withDefaults(registry)
+	complete = withDefaults(registry) // includes the metrics that are TargetOnly
 	all      = moreslices.Filter(complete, func(m Metric) bool { return !m.TargetOnly })
 )
 

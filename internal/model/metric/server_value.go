@@ -128,7 +128,8 @@ func (s *Servers) Over(metric string, combine func(a, b float64) float64, value 
 		if reading.Metric != metric {
 			continue
 		}
-		if v := value(reading); math.IsNaN(all) {
+		v := value(reading)
+		if math.IsNaN(all) {
 			all = v
 		} else if !math.IsNaN(v) {
 			all = combine(all, v)

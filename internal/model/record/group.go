@@ -22,5 +22,7 @@ type Group struct {
 // Has reports whether the given thread number, as recorded in samples, belongs to the
 // group.
 func (g Group) Has(thread int) bool {
-	return thread >= g.FirstThread && thread-g.FirstThread < g.Threads || thread >= g.FirstWatcher && thread-g.FirstWatcher < g.Watchers
+	isThread := thread >= g.FirstThread && thread-g.FirstThread < g.Threads
+	isWatcher := thread >= g.FirstWatcher && thread-g.FirstWatcher < g.Watchers
+	return isThread || isWatcher
 }

@@ -26,6 +26,7 @@ func (d Difference) RepeatsToDecide(margin float64) int {
 	}
 	low, high := scaled(d.Low), scaled(d.High)
 	middle := (low + high) / 2
+	// room is the largest half-width with which the interval would exclude zero, or fit within the margin.
 	room := max(math.Abs(middle), min(scaled(margin)-middle, middle-scaled(-margin)))
 	freedom := func(n int) int {
 		if d.Paired {
@@ -33,6 +34,7 @@ func (d Difference) RepeatsToDecide(margin float64) int {
 		}
 		return max(1, 2*n-2)
 	}
+	// deviation is the noise of one repeat, which is recovered from the interval's width.
 	deviation := (high - low) / 2 / student(float64(freedom(have)), 1-d.level/2) * math.Sqrt(float64(have))
 	return have + 1 + sort.Search(MaxRepeats-have, func(more int) bool {
 		n := have + 1 + more

@@ -6,7 +6,7 @@ import (
 )
 
 var (
-	// wordOrLiteral matches a word, or a text that must stay: a quotation, a flag with its value, or a command.
+	// wordOrLiteral matches a word, or a text that must not be renamed: a quotation, a flag with its value, or a command.
 	wordOrLiteral = regexp.MustCompile("`[^`]*`" + `|"[^"]*"|--\S+ \S+|benchctl (?:stores|plugin \S+) \S+|etcd's fio|ZooKeeper's Java|[^\s(]+`)
 	// mention matches a word that is only a name with its punctuation, unlike an option, a selection or a path.
 	mention = regexp.MustCompile(`^(` + Pattern + `)(?:'s)?[.,;:?)]*$`)

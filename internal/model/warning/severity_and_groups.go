@@ -16,7 +16,7 @@ func Weight(s record.Severity) int {
 
 // Compare returns a positive number if warning a is worse than warning b. A warning is
 // worse if it is more severe or, for warnings with the same code, if the number named by
-// Kind.Rank is greater.
+// Kind.Rank is greater. That number is first divided by the one named by Kind.RankPer, if that exceeds 1.
 func Compare(a, b record.Warning) int {
 	order := Weight(a.Severity) - Weight(b.Severity)
 	if k := Lookup(a.Code); order == 0 && k != nil && a.Code == b.Code {

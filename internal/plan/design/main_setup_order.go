@@ -14,9 +14,9 @@ type Size struct {
 // the nearest replicated size, with the most threads.
 func MainFirst(a, b Size) int {
 	const usual = 3
-	replicas := func(s Size) int { return min(s.Nodes, 2) }
+	replicas := func(s Size) int { return min(s.Nodes, 2) } // equal for all replicated clusters
 	distance := func(s Size) int { return max(s.Nodes-usual, usual-s.Nodes) }
-	aside := func(s Size) int {
+	runsOnce := func(s Size) int {
 		if s.Once {
 			return 1
 		}
@@ -24,7 +24,7 @@ func MainFirst(a, b Size) int {
 	}
 	return cmp.Or(
 		b.Stores-a.Stores,
-		aside(a)-aside(b),
+		runsOnce(a)-runsOnce(b),
 		replicas(b)-replicas(a),
 		distance(a)-distance(b),
 		b.Nodes-a.Nodes,

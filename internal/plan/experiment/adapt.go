@@ -28,7 +28,8 @@ func (s Spec) Adapt() Spec {
 	}
 	s.adaptToClients(loads)
 	existing := s.usesExistingClusters()
-	if NeedsCoordinator(s.Hosts) || slices.ContainsFunc(loads, isUnsliceable) || existing && !s.usesOnlyExistingClusters() {
+	partlyExisting := existing && !s.usesOnlyExistingClusters()
+	if NeedsCoordinator(s.Hosts) || slices.ContainsFunc(loads, isUnsliceable) || partlyExisting {
 		s.keepMostThreads()
 	}
 	_, err = NewPlan(s)

@@ -128,10 +128,11 @@ func (s Spec) withComparisonDefaults() Spec {
 	return s
 }
 
-// markDefaultSizes lets the cluster sizes yield to the main setup, unless someone chose them.
+// markDefaultSizes marks the cluster sizes as defaults unless the user chose them, so that [Spec.KeepMainSizes] may reduce them.
 func (s *Spec) markDefaultSizes() {
 	hasOwnSizes := func(setup Setup) bool {
-		return !s.DefaultNodes && !setup.DefaultNodes || !slices.Equal(setup.Nodes, Defaults().Setups[0].Nodes)
+		isDefault := s.DefaultNodes || setup.DefaultNodes
+		return !isDefault || !slices.Equal(setup.Nodes, Defaults().Setups[0].Nodes)
 	}
 	if s.Origins.Nodes == Stated && len(s.Workloads[0].Nodes) == 0 && !slices.ContainsFunc(s.Setups, hasOwnSizes) {
 		s.Origins.Nodes = Default

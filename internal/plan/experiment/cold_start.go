@@ -56,7 +56,7 @@ func (h ColdStartHistory) With(l *load.Load) ColdStartHistory {
 	return h
 }
 
-// LeavesCold reports whether a load is [UnreportedColdStarts], and the earlier runs were no sufficient warm-up for it either.
+// LeavesCold reports whether [UnreportedColdStarts] holds for a load, and the earlier runs did not warm the store up for it either.
 func (h ColdStartHistory) LeavesCold(l *load.Load, threads int, least driver.WarmUp) bool {
 	whole := *l
 	whole.Phases = slices.Concat(h, l.Phases)
@@ -75,7 +75,7 @@ func ColdStartWarning(store string, least driver.WarmUp) record.Warning {
 // FirstColdPhase returns the first measured phase whose writes or reads follow no sufficient warm-up, or "".
 // It also reports whether they follow one that is too short.
 func FirstColdPhase(l *load.Load, threads int, least driver.WarmUp) (name string, tooShort bool) {
-	var tried, warm sample.Dependency
+	var tried, warm sample.Dependency // the kinds of operation whose warm-up was too short, and those whose warm-up sufficed
 	for _, phase := range l.Phases {
 		var kinds sample.Dependency
 		for _, share := range phase.Mix {
@@ -93,7 +93,7 @@ func FirstColdPhase(l *load.Load, threads int, least driver.WarmUp) (name string
 			return phase.Name, false
 		case !phase.Warmup && cold != 0:
 			return phase.Name, true
-		case !phase.Warmup || phase.For == 0:
+		case !phase.Warmup || phase.For == 0: // only a timed warm-up counts
 		case phase.For >= enough:
 			warm |= kinds
 		default:

@@ -41,7 +41,7 @@ func (s Setup) named() (all []hardware.Latencies) {
 	return all
 }
 
-// emulates reports whether the setup has an emulated disk, and emulated round trips.
+// emulates reports whether the setup emulates a disk, and whether it emulates a round-trip time.
 func (s Setup) emulates() (disk, distance bool) {
 	disk = len(s.Disk)+len(s.Fsync)+len(s.Hardware) > 0
 	distance = len(s.Distance) > 0 || slices.ContainsFunc(s.named(), func(l hardware.Latencies) bool { return l.Distance > 0 })
@@ -85,7 +85,7 @@ func (s Setup) checkHardware() error {
 	case len(s.Disk) > 0 && len(s.Fsync) > 0:
 		return errors.New("`disk` and `fsync` both set how long a sync takes: " +
 			"give only `disk` to emulate a real disk, or only `fsync` to delay every sync alike")
-	case !disk && s.NodeCores == 0 && !s.hasLimits():
+	case !disk && s.NodeCores == 0 && !s.hasLimits(): // nothing needs local nodes
 	case len(s.Endpoints) > 0:
 		return fmt.Errorf("cannot %s in an existing cluster: let benchctl deploy the store", what)
 	case len(s.NodeHosts) > 0 && strings.HasPrefix(s.NodeHosts[0], "kube:") && s.hasLimits():

@@ -134,7 +134,8 @@ func ParsePlan(document []byte, archived func(ref string) (*workload.Definition,
 	if err := plan.checkPairs(); err != nil {
 		return nil, fmt.Errorf("read the plan: %w", err)
 	}
-	plan.Runs, plan.cancelled = slices.Clip(plan.Runs[:read.Len()]), plan.Runs[read.Len():]
+	plan.cancelled = plan.Runs[read.Len():]
+	plan.Runs = slices.Clip(plan.Runs[:read.Len()])
 	return plan, nil
 }
 

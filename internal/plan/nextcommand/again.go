@@ -47,13 +47,13 @@ func (p commandPart) setting() string {
 
 // replaces reports whether a new flag takes the place of an archived one.
 func (p commandPart) replaces(old commandPart) bool {
-	isPreset := func(flag string) bool { return flag == "disk" || flag == "fsync" || flag == "distance" }
+	isSetByHardware := func(flag string) bool { return flag == "disk" || flag == "fsync" || flag == "distance" }
 	switch {
 	case p.flag == "store" && old.flag == "option":
 		store, _, _ := strings.Cut(old.value, ".")
 		isMeant := func(listed string) bool { return listed == store || storename.Driver(listed) == store }
 		return !slices.ContainsFunc(strings.Split(p.value, ","), isMeant)
-	case p.flag == "hardware" && isPreset(old.flag), isPreset(p.flag) && old.flag == "hardware":
+	case p.flag == "hardware" && isSetByHardware(old.flag), isSetByHardware(p.flag) && old.flag == "hardware":
 		return true
 	}
 	return p.setting() == old.setting()
@@ -76,7 +76,7 @@ func Equivalent(archived string, refs, flags []string, unset ...string) string {
 	for _, p := range partsOf(archived) {
 		replaced := slices.ContainsFunc(added, func(flag commandPart) bool { return flag.replaces(p) })
 		switch {
-		case p.flag == "" && len(arguments) == 1:
+		case p.flag == "" && len(arguments) == 1: // `run` without a workload
 			words = append(words, p.value, withVersion(DefaultWorkload, refs))
 		case p.flag == "":
 			words = append(words, withVersion(p.words[0], refs))

@@ -52,7 +52,7 @@ func (d Decimal) Number(text string) (float64, error) {
 	small, large := min(point, comma), max(point, comma)
 	fraction := strconv.FormatFloat(small, 'f', -1, 64)
 	if _, decimals, _ := strings.Cut(fraction, "."); len(decimals) == 3 {
-		fraction += "0"
+		fraction += "0" // three decimals would look like a group of thousands again
 	}
 	return 0, fmt.Errorf("is ambiguous: write %s or %s", strconv.FormatFloat(large, 'f', -1, 64), fraction)
 }

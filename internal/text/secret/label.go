@@ -34,7 +34,8 @@ func (s *Set) Label(name, value string) string {
 
 // fingerprint returns the suffix that identifies a masked value. Archives store it, so it must never change.
 func fingerprint(setting, value string) string {
-	const iterations = 2048                                                                                 // to slow down guessing
+	// The iterations slow down guessing.
+	const iterations = 2048
 	digest, _ := pbkdf2.Key(sha256.New, value, []byte("benchctl masked "+setting), iterations, sha256.Size) // the parameters are valid
 	return fmt.Sprintf("#%x", digest[:6])
 }

@@ -53,8 +53,9 @@ func (s *Set) nestedBy(find rule, text string, form textForm) string {
 			from += len(piece)
 			continue
 		}
-		group := 2 + slices.IndexFunc(match[2:], func(at int) bool { return at >= 0 })
-		nameAt, name := from+match[group], text[from+match[group]:from+match[group+1]]
+		group := 2 + slices.IndexFunc(match[2:], func(at int) bool { return at >= 0 }) // the one group that matched
+		nameAt := from + match[group]
+		name := text[nameAt : from+match[group+1]]
 		from += match[1]
 		if kindOf(name) == ordinary {
 			continue
@@ -180,8 +181,8 @@ func (s *Set) addresses(text string) string {
 	return out.String() + text[copied:]
 }
 
-// beforeNextComma returns at least one byte. A match of namePattern has a separator and no comma, so the
-// slow search can skip the long lists of numbers in a plugin's report.
+// beforeNextComma returns the text up to the next comma after its first byte. A match of namePattern has a separator
+// and no comma, so the slow search can skip the long lists of numbers in a plugin's report.
 func beforeNextComma(text string) string {
 	before, _, _ := strings.Cut(text[1:], ",")
 	return text[:1+len(before)]

@@ -73,8 +73,8 @@ func atPeak(phase load.Phase) load.Phase {
 // Failures counts the failovers of each kind that a candidate still needs.
 type Failures struct{ Crashes, Silences int }
 
-// Take returns the failures of the next run, and deducts them. If another run is certain to follow, the
-// last of each kind get a cluster each.
+// Take returns the failures of the next run, and deducts them. If only one crash and one silence are left and
+// another run is certain to follow, the silence is left to that run, so that each gets its own cluster.
 func (f *Failures) Take(anotherFollows bool) (crash, silence bool) {
 	crash = f.Crashes > 0
 	deferred := anotherFollows && f.Crashes == 1 && f.Silences == 1

@@ -22,7 +22,7 @@ func dates(key, text string) (s span, err error) {
 		from, to = "", text
 	case key == Started && !ranged:
 		to = text
-	case key == Started && (from != "" || to != ""):
+	case key == Started && (from != "" || to != ""): // a range with at least one end
 	default:
 		return s, fmt.Errorf("%s:%s: write a date, such as %s:2026-01-31 or %s:2026-01-31T15:04", key, text, key, key)
 	}

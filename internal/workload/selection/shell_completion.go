@@ -38,7 +38,7 @@ func Complete(before []string, begun string, known Known, plain func(string) boo
 			}
 		}
 	}
-	listed := values[:strings.LastIndex(values, ",")+1]
+	listed := values[:strings.LastIndex(values, ",")+1] // the values that are complete, with their commas
 	taken := strings.Split(listed, ",")
 	var found []Completion
 	for _, value := range slices.Sorted(maps.Keys(seen)) {
@@ -90,7 +90,7 @@ func completeKey(before []string, begun string, known Known, plain func(string) 
 		add(word+":", "")
 	}
 	if len(found) == 0 { // a name alone is also a term, but only keys are offered while any matches
-		for _, key := range namedBy[0] {
+		for _, key := range namedBy[0] { // stores and workloads
 			for _, name := range known.Values(key) {
 				if inList(name) && plain(name) && !strings.Contains(name, ":") {
 					add(name, key)

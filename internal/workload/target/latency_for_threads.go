@@ -32,7 +32,8 @@ func LatencyLimit(texts []string, all []Clients) (highest time.Duration) {
 		limit := time.Duration(t.Limit)
 		for _, c := range scope.Clients {
 			for _, op := range c.Ops {
-				if c.Pooled && op != sample.OpWatch.String() && cmp.Or(scope.Op, op) == op {
+				inScope := scope.Op == "" || scope.Op == op
+				if c.Pooled && op != sample.OpWatch.String() && inScope {
 					key := operation{c.Phase, c.Group, op}
 					limits[key] = min(cmp.Or(limits[key], limit), limit)
 				}

@@ -15,7 +15,7 @@ var bareMinutes = regexp.MustCompile(`[<=]([\d.e+-]+)m$`)
 func CheckUnit(text string) error {
 	t, err := Parse(text)
 	limit := bareMinutes.FindStringSubmatch(t.text)
-	if ambiguous := err == nil && limit != nil && t.takesLessThanMinutes(); !ambiguous {
+	if err != nil || limit == nil || !t.takesLessThanMinutes() {
 		return nil
 	}
 	note := ""
