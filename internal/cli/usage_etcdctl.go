@@ -51,6 +51,7 @@ func explainFlagError(a *cmdenv.App, cmd *cobra.Command, err error) error {
 	if !ok || etcdctlFlags[unknown.GetSpecifiedName()] == "" || cmd.Flags().Lookup("endpoints") == nil {
 		return flagError(cmd, err)
 	}
+	// Translate all of etcdctl's flags on the command line, and not only the first unknown one.
 	given := []string{}
 	options := []string{}
 	note := ""

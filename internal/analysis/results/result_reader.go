@@ -132,7 +132,7 @@ func (r *resultReader) addImpliedOptions(ctx context.Context, all []*history.Mea
 			subjects[c.RunID] = append(subjects[c.RunID], c.Subject)
 		}
 	}
-	delete(subjects, 0)
+	delete(subjects, 0) // the subjects without a run
 	if len(subjects) == 0 {
 		return nil
 	}

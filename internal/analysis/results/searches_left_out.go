@@ -29,9 +29,9 @@ type withoutSearches struct {
 	hide    bool
 	invert  bool     // hide the other runs instead
 	omitted []int64  // the experiments whose runs were hidden
-	stores  []string // their runs are hidden too
+	stores  []string // the stores whose runs are hidden too
 
-	oneImport bool // it has no command to compare with others
+	oneImport bool // the selection is one import, which has no command to compare with others
 	overTime  history.Tables
 
 	// hideSizings also hides the steps of the sizings that `hide` would keep, and notes these in `sizings`.

@@ -20,7 +20,7 @@ func Shorthand(ctx context.Context, open func() (*archive.Archive, error), now t
 				return nil, err
 			}
 			if key == "run" {
-				return from.NewestRuns(ctx, 0, 2)
+				return from.NewestRuns(ctx, 0, 2) // for `last` and `previous`
 			}
 			ids, err := from.NewestExperiments(ctx)
 			if err != nil {

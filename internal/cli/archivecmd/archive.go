@@ -73,9 +73,9 @@ func printInfo(a *cmdenv.App, info archive.Info) error {
 		return err
 	}
 	fmt.Fprintln(a.Stdout)
-	tables := tables.Table{Columns: []tables.Column{{Name: "table"}, {Name: "rows", Right: true}, {Name: "size", Right: true}}}
+	sizes := tables.Table{Columns: []tables.Column{{Name: "table"}, {Name: "rows", Right: true}, {Name: "size", Right: true}}}
 	for _, t := range info.Tables {
-		tables.Rows = append(tables.Rows, []string{t.Name, format.Integer(t.Rows), format.Size(t.Bytes)})
+		sizes.Rows = append(sizes.Rows, []string{t.Name, format.Integer(t.Rows), format.Size(t.Bytes)})
 	}
-	return tables.Write(a.Stdout)
+	return sizes.Write(a.Stdout)
 }

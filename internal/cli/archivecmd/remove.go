@@ -213,7 +213,7 @@ func nameNumbers(noun string, ids []int64) string {
 
 // shortenAcceptances takes the experiments' results out of the accepted levels that remain.
 func (r *Removal) shortenAcceptances(ctx context.Context, from *archive.Archive, experiments []int64) error {
-	criteria := difference.Criteria{Nightly: true}
+	criteria := difference.Criteria{Nightly: true} // the levels are those that the gate accepted
 	for _, kept := range r.plan.Kept {
 		if kept.Run != 0 && kept.Results > 1 && !slices.Contains(criteria.Metrics, kept.Metric) {
 			criteria.Metrics = append(criteria.Metrics, kept.Metric)
@@ -226,7 +226,6 @@ func (r *Removal) shortenAcceptances(ctx context.Context, from *archive.Archive,
 	if err != nil {
 		return err
 	}
-	criteria.Nightly = true // the levels are those that the gate accepted
 	h, err := results.HistoryOf(ctx, from, everything, criteria)
 	if err != nil {
 		return fmt.Errorf("read the accepted levels: %w", err)

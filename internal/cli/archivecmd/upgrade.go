@@ -37,7 +37,7 @@ This command also rebuilds the SQL tables leads and sizings from the runs.`,
 			if err != nil {
 				return err
 			}
-			defer into.Archive.Close() // the rebuild replaces the update
+			defer into.Archive.Close() // into.Close would update the derived tables, which are rebuilt here
 			err = derivedtables.Rebuild(cmd.Context(), into.Archive, a.PrintWarning)
 			if err != nil {
 				return err

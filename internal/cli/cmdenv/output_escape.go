@@ -131,7 +131,7 @@ func (o *Output) escaped(b []byte) []byte {
 }
 
 func inJSON(r rune) string {
-	if r > 0xffff {
+	if r > 0xffff { // JSON needs a UTF-16 surrogate pair
 		r -= 0x10000
 		return fmt.Sprintf(`\u%04x\u%04x`, 0xd800+r>>10, 0xdc00+r&0x3ff)
 	}

@@ -177,7 +177,8 @@ func MakeOutputDir(dir string) error {
 // does not exist yet. It returns false for paths under /dev and /proc, because they can
 // refer to open file descriptors.
 func plainFile(path string) (target string, plain bool) {
-	for range 40 {
+	const maxLinks = 40 // as in Linux
+	for range maxLinks {
 		of, err := filepath.Abs(path)
 		device := strings.HasPrefix(of, "/dev/") && !strings.HasPrefix(of, "/dev/shm/")
 		if err != nil || device || strings.HasPrefix(of, "/proc/") {

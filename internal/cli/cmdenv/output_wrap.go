@@ -13,7 +13,8 @@ func wrapHanging(text string, width int) (lines []string) {
 		case line == "":
 			line = word
 		case len([]rune(line+" "+word)) > width:
-			lines, line = append(lines, line), "  "+word
+			lines = append(lines, line)
+			line = "  " + word
 		default:
 			line += " " + word
 		}

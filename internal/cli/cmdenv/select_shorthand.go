@@ -145,7 +145,7 @@ func (a *App) ExpandSides(ctx context.Context, args []string, sidesChosen, twoAr
 	switch {
 	case sidesChosen:
 		return sides, nil
-	case len(expanded) == 2 && (len(expanded[0].Lists) != 1 || !restricts(expanded[1].Text, expanded[0].Lists[0])):
+	case len(expanded) == 2 && (len(expanded[0].Lists) != 1 || !restricts(expanded[1].Text, expanded[0].Lists[0])): // each is one side
 		return sides, nil
 	case len(expanded[0].Lists) == 1:
 		sides.ListKey = expanded[0].Lists[0]

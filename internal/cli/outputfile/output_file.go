@@ -41,8 +41,9 @@ func stateOf(path string) state {
 	sums, listed := m[filepath.Base(path)]
 	// A job may empty a report, so that it cannot post a stale one. Replacing that loses nothing.
 	empty := sha256.Sum256(nil)
+	emptied := listed && sum == hex.EncodeToString(empty[:])
 	switch {
-	case slices.Contains(sums, sum), listed && sum == hex.EncodeToString(empty[:]), reviewfile.IsDraft(readReview(path)):
+	case slices.Contains(sums, sum), emptied, reviewfile.IsDraft(readReview(path)):
 		return unchanged
 	case !recognizes(path):
 		return foreign

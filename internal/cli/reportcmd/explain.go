@@ -137,7 +137,8 @@ func listWarnings(a *cmdenv.App, asJSON bool) error {
 		for _, s := range e.Severities {
 			severities = append(severities, string(s))
 		}
-		all, t.Rows = append(all, e), append(t.Rows, []string{code, string(e.Scope), strings.Join(severities, ", ")})
+		all = append(all, e)
+		t.Rows = append(t.Rows, []string{code, string(e.Scope), strings.Join(severities, ", ")})
 	}
 	if asJSON {
 		return json.NewEncoder(a.JSON).Encode(all)

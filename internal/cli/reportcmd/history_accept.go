@@ -45,7 +45,7 @@ selected missing series until they are measured again.`,
 			if reason == "" || reason == reasonPlaceholder {
 				return cmdenv.Usagef("say why the change is acceptable with --reason")
 			}
-			if retire == (len(failOn) > 0) {
+			if retire == (len(failOn) > 0) { // both or neither
 				return cmdenv.Usagef("give either the gate's thresholds with --fail-on, or --retire")
 			}
 			criteria, err := cmdenv.GateCriteria("", nil, failOn, accept)

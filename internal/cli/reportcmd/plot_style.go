@@ -35,8 +35,8 @@ func (s *chartStyle) flags(flags *pflag.FlagSet) {
 
 // The limits of a chart's width and height, in points.
 var (
-	minSize      = 240
-	greatestSize = limits.ChartSize.Int()
+	minSize = 240
+	maxSize = limits.ChartSize.Int()
 )
 
 // chartTheme returns the theme that the flags select.
@@ -58,8 +58,8 @@ func (s *chartStyle) chartTheme() (chart.Theme, error) {
 	width, height, _ := strings.Cut(s.size, "x")
 	w, errW := strconv.Atoi(width)
 	h, errH := strconv.Atoi(height)
-	if errW != nil || errH != nil || min(w, h) < minSize || max(w, h) > greatestSize {
-		return theme, cmdenv.Usagef("--size %q: write WIDTHxHEIGHT in points, such as 1280x720, each from %d to %d", s.size, minSize, greatestSize)
+	if errW != nil || errH != nil || min(w, h) < minSize || max(w, h) > maxSize {
+		return theme, cmdenv.Usagef("--size %q: write WIDTHxHEIGHT in points, such as 1280x720, each from %d to %d", s.size, minSize, maxSize)
 	}
 	return theme.Sized(float64(w), float64(h)), nil
 }

@@ -73,7 +73,8 @@ func (p OnePager) invalidating() (notes []string) {
 	for _, w := range p.Comparison.Workloads {
 		for _, c := range w.Caveats {
 			if c.Severity == record.SeverityInvalid && !seen[c.Code] {
-				seen[c.Code], notes = true, append(notes, w.Name+": "+c.String())
+				seen[c.Code] = true
+				notes = append(notes, w.Name+": "+c.String())
 			}
 		}
 	}

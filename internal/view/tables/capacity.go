@@ -34,7 +34,8 @@ func Capacities(all []*sizing.Capacity) (tables []Named) {
 			for _, r := range s.Runs {
 				each = append(each, string(r.Result))
 			}
-			t.Columns, results = append(t.Columns, Column{c.Size(s.Size), true}), append(results, strings.Join(each, ", "))
+			t.Columns = append(t.Columns, Column{c.Size(s.Size), true})
+			results = append(results, strings.Join(each, ", "))
 		}
 		t.Rows = [][]string{results}
 		for _, m := range c.Measures {

@@ -23,7 +23,7 @@ func DescribeTests(all []*difference.Differences) string {
 			if math.IsNaN(c.Adjusted) {
 				continue
 			}
-			compared = compared + 1
+			compared++
 			paired = paired || c.Difference.Paired
 			margin = d.Margin
 			test := cmp.Or(c.Test, c.Difference.Test())

@@ -39,7 +39,7 @@ func Waits(s *summary.Summary) (tables []Named) {
 				named.Rows = append(named.Rows, append([]string{store, format.Integer(w.Nodes)}, slices.Repeat([]string{"–"}, len(threads))...))
 			}
 			if at := slices.Index(threads, w.Threads); at >= 0 && w.From == waits[0].From && w.To == waits[0].To {
-				named.Rows[len(named.Rows)-1][2+at] = formatWait(w)
+				named.Rows[len(named.Rows)-1][2+at] = formatWait(w) // after the store and the nodes
 			}
 		}
 		tables = append(tables, named)

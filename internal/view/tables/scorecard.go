@@ -23,7 +23,7 @@ func WithCodeSpans(text string) template.HTML {
 	text, command := document.CutCommand(text)
 	for i, part := range escape.Commands(text) {
 		part = template.HTMLEscapeString(part)
-		if i%2 == 1 {
+		if i%2 == 1 { // text and commands alternate
 			part = "<code>" + part + "</code>"
 		}
 		b.WriteString(part)

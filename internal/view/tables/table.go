@@ -66,7 +66,7 @@ func (t Table) WriteMarkdown(w io.Writer) error {
 // Block returns the table as a block whose first column identifies the rows.
 func (t Table) Block() document.Block { return t.KeyedBlock(1) }
 
-// KeyedBlock is like block, for a table whose rows are identified by its first columns.
+// KeyedBlock is like [Table.Block], for a table whose rows are identified by its first columns.
 func (t Table) KeyedBlock(keys int) document.Block {
 	text := t.WithIntervalsJoined(true)
 	text.Keys = keys

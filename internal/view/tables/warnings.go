@@ -58,16 +58,16 @@ func (n Note) Text(nameWorkload bool) string {
 	} else if worst.Runs > 0 {
 		text += ", in " + format.Count(worst.Runs, "run")
 	}
-	same := false
+	inOtherWorkloads := false
 	similar := map[string]bool{}
 	for _, c := range n.Caveats[1:] {
 		if c.Message != worst.Message {
 			similar[c.Message] = true
 		} else if c.Workload != worst.Workload {
-			same = true
+			inOtherWorkloads = true
 		}
 	}
-	if nameWorkload && worst.Workload != "" && !same {
+	if nameWorkload && worst.Workload != "" && !inOtherWorkloads {
 		text = worst.Workload + ": " + text
 	}
 	if len(similar) > 0 {

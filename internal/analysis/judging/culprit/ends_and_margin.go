@@ -51,16 +51,17 @@ func (s *Search) compareEnds() comparison {
 func (a *analysis) confirmation(p pair) comparison {
 	returned := slices.Contains(a.refuted, p)
 	return confirmLooks.test(a.confirms[p], func(c *comparison, rounds [][]float64) bool {
-		c.significant = c.significant && c.difference.Effect > 0 == a.increased
+		sameDirection := (c.difference.Effect > 0) == a.increased
+		c.significant = c.significant && sameDirection
 		e := estimateOf(a.differences(rounds))
 		// excess returns how far the effect exceeds a share of the change, and the standard error.
 		excess := func(share float64) (by, standardError float64) {
 			return math.Copysign(1, a.change.mean) * (e.mean - share*a.change.mean), math.Hypot(e.standardError(), share*a.change.standardError())
 		}
 		overHalf, halfError := excess(0.5)
-		maxOver, maxError := excess(1 - likeShare)
-		c.confirmed = c.significant && maxOver >= 0 && overHalf >= halfError*stats.PooledCritical(e.df, 0.1)
-		tooSmall := func(level float64) bool { return maxOver < -maxError*stats.PooledCritical(e.df, level) }
+		overMost, mostError := excess(1 - likeShare)
+		c.confirmed = c.significant && overMost >= 0 && overHalf >= halfError*stats.PooledCritical(e.df, 0.1)
+		tooSmall := func(level float64) bool { return overMost < -mostError*stats.PooledCritical(e.df, level) }
 		c.partial = c.significant && tooSmall(confirmLooks.level)
 		return c.confirmed || tooSmall(confirmLooks.level) || !returned && tooSmall(0.05)
 	})

@@ -84,7 +84,8 @@ func (a *analysis) narrow(r *Standing) Step {
 		return Step{Kind: Confirm, Revision: p.bad, Against: []int{p.good}, Rounds: c.more}
 	case !c.confirmed:
 		// Either bound may be wrong, so the range extends to the next decided revisions.
-		r.Good, r.Bad, r.Reason = a.nearest(p.good, -1, LikeGood), a.nearest(p.bad, +1, LikeBad), NotConfirmed
+		r.Good, r.Bad = a.nearest(p.good, -1, LikeGood), a.nearest(p.bad, +1, LikeBad)
+		r.Reason = NotConfirmed
 		if c.partial {
 			r.Reason = Spread
 		}

@@ -29,8 +29,8 @@ func benchmarkOf(r *comparison.ComparedRun, part comparison.Part) benchmark {
 
 // UnpairedResults describes the results of a candidate that have no baseline, for [judge.Excuse].
 type UnpairedResults struct {
-	sides     map[int64]string // by run; empty for the baseline
-	drivers   map[string][]string
+	sides     map[int64]string                        // by run; empty for the baseline
+	drivers   map[string][]string                     // by the name in sides
 	runs      map[benchmark][]*comparison.ComparedRun // one for each configuration and experiment
 	baselines map[int64]*comparison.ComparedRun       // a run with which a run of a candidate was compared
 	ends      map[*comparison.ComparedRun]time.Time
@@ -128,8 +128,8 @@ func (u *UnpairedResults) describe(r *comparison.ComparedRun, part comparison.Pa
 	return facts
 }
 
-// extendsSweep reports whether a run differs from a judged run of its experiment in planned settings, of
-// which that experiment has every value that the baseline's experiment has.
+// extendsSweep reports whether r only adds a value to a sweep. For that, r must differ from `judged` in a planned setting.
+// Their experiment must also cover every value that the baseline's experiment has for those settings.
 func (u *UnpairedResults) extendsSweep(r, judged *comparison.ComparedRun, experiment, baseline []*comparison.ComparedRun) bool {
 	counterpart := u.baselines[judged.ID]
 	if counterpart == nil || r.StoreVersion != judged.StoreVersion {

@@ -64,8 +64,8 @@ func (t Tally) Status() Status {
 		switch {
 		case d.Status == Inconclusive && t.FailOnInconclusive:
 			statuses = append(statuses, FailedInconclusive)
-		case d.Implied && !d.Status.Fails():
-		case d.Status == Inconclusive && somePassed && !d.EstimateBeyond:
+		case d.Implied && !d.Status.Fails(): // a default limit is no evidence for a pass
+		case d.Status == Inconclusive && somePassed && !d.EstimateBeyond: // it does not prevent the pass
 		default:
 			statuses = append(statuses, d.Status)
 		}

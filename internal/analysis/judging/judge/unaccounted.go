@@ -23,7 +23,8 @@ func (t Tally) Unaccounted() (all []Selected) {
 	excused := t.newest(func(s Selected) bool { return s.Excused })
 	for _, s := range t.Selected {
 		repeated, seen := judged[s.Conditions]
-		superseded := seen && !repeated.Before(s.Time) || excused[s.Conditions].After(s.Time)
+		judgedSince := seen && !repeated.Before(s.Time)
+		superseded := judgedSince || excused[s.Conditions].After(s.Time)
 		if !s.Judged && !superseded {
 			all = append(all, s)
 		}

@@ -22,7 +22,7 @@ func Growth(sizes, values []float64, top float64) (slope float64, isClear bool) 
 	return slope, stat.RSquared(sizes, values, nil, offset, slope) >= minFit && rise >= minRise*top
 }
 
-// RoundSize returns a round size that is no larger than the given one.
+// RoundSize rounds a size down to a power of ten. A size in bytes becomes a power of ten of its binary unit, such as 10 MiB.
 func RoundSize(size float64, inBytes bool) float64 {
 	unit := 1.0
 	for inBytes && unit*1024 <= size {

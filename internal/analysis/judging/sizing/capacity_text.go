@@ -65,10 +65,11 @@ func measureName(t target.Target, r *targetcheck.CheckedRun) string {
 	}
 	scope := strings.TrimSuffix(strings.TrimSuffix(t.ScopeText(), "/*"), "/*")
 	severalPhases := slices.ContainsFunc(r.Clients, func(c target.Clients) bool { return c.Phase != r.Clients[0].Phase })
-	switch {
-	case scope == "" || t.Metric.Scope == metric.Fault && !slices.ContainsFunc(r.Own, func(other target.Target) bool {
+	hasOtherScope := func(other target.Target) bool {
 		return other.Metric.Name == t.Metric.Name && other.ScopeText() != scope
-	}):
+	}
+	switch {
+	case scope == "", t.Metric.Scope == metric.Fault && !slices.ContainsFunc(r.Own, hasOtherScope):
 		return name
 	case severalPhases && slices.ContainsFunc(r.Clients, func(c target.Clients) bool { return c.Phase == scope }):
 		return name + " in phase " + scope
@@ -176,12 +177,13 @@ func (c *Capacity) describeRemedy(s CapacityStep) []string {
 // the step's worst value, which is the value in the table.
 func (c *Capacity) quotedRun(s CapacityStep, result StepResult) CapacityRun {
 	runs := moreslices.Filter(s.Runs, func(r CapacityRun) bool { return r.Result == result })
-	return runs[max(0, slices.IndexFunc(runs, func(r CapacityRun) bool {
+	preferred := slices.IndexFunc(runs, func(r CapacityRun) bool {
 		return len(r.Missed) == 0 || slices.ContainsFunc(c.Measures, func(m CapacityMeasure) bool {
 			worst, _ := s.Worst(m)
 			return m.Name == r.Missed[0] && r.Values[m.Name] == worst
 		})
-	}))]
+	})
+	return runs[max(0, preferred)]
 }
 
 // describeGrowth returns a sentence about a measure's value at the largest step that has one,

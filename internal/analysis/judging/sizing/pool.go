@@ -120,7 +120,8 @@ func poolStep(runs []pooledRun) pooledResult {
 	case search.Confirms(len(quiet), len(runs)):
 		return pool(quiet)
 	}
-	all.undecided = all.undecided || !all.SharedCores && (len(quiet) > 0 || len(runs) == 1)
+	nextMayBeQuiet := !all.SharedCores && (len(quiet) > 0 || len(runs) == 1)
+	all.undecided = all.undecided || nextMayBeQuiet
 	return all
 }
 
@@ -256,11 +257,11 @@ func (c pooledClass) judge(slow SlowRequests) (result CapacityRun, undecided boo
 			clean = append(clean, own)
 		}
 	}
-	stands := e.Position == judge.Beyond && search.Confirms(len(clean), len(c)) && search.Locate(clean.blocks(), slow.Allowed) == judge.Beyond
-	confirmed := len(excused) > 1 && search.IsMost(len(excused), len(c))
+	missesWithoutExcused := e.Position == judge.Beyond && search.Confirms(len(clean), len(c)) && search.Locate(clean.blocks(), slow.Allowed) == judge.Beyond
+	mostlyExcused := len(excused) > 1 && search.IsMost(len(excused), len(c))
 	sharedCores := false
 	switch {
-	case e.Position == judge.Beyond && !stands, e.Position == judge.Across && confirmed:
+	case e.Position == judge.Beyond && !missesWithoutExcused, e.Position == judge.Across && mostlyExcused:
 		e.Confounder = excused[0].excuse()
 		sharedCores = e.Confounder == excused[0].step.SharedCoresLimit(slow.Phase)
 	case e.Position == judge.Across && slow.Requests < search.FewestRequests(slow.Allowed):

@@ -15,7 +15,9 @@ func (c *Candidate) noteSetup(r *targetcheck.CheckedRun) {
 		c.Survives = new(0)
 		return
 	}
-	if r.Nodes == 1 && !r.Setup.External || r.Guarantees.HeldBy == driver.Majority && r.Warned(warning.ClusterSizeUnknown.Code).Code == "" {
+	singleNode := r.Nodes == 1 && !r.Setup.External
+	knownMajority := r.Guarantees.HeldBy == driver.Majority && r.Warned(warning.ClusterSizeUnknown.Code).Code == ""
+	if singleNode || knownMajority {
 		survives := (r.Nodes - 1) / 2
 		if r.Bed != nil && len(r.Bed.Nodes) > 0 {
 			survives = r.Bed.SpareMachines(survives)

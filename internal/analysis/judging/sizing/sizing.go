@@ -206,7 +206,7 @@ func (c *Candidate) conclude(measures []CapacityMeasure) {
 	case c.ChangedHosts():
 		c.Result = StepNotJudged
 		return
-	case len(c.targetedFailures) == 0 || failover == StepPass || c.Result == StepFail || c.Result == StepNotRun:
+	case len(c.targetedFailures) == 0 || failover == StepPass || c.Result == StepFail || c.Result == StepNotRun: // the failover changes nothing
 	case failover == StepFail || failover == StepMixed:
 		c.Result = StepFail
 	case c.Result == StepPass:

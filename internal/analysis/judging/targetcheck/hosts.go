@@ -91,7 +91,7 @@ func (r *CheckedRun) unknownHostLimit(phase string) judge.Obstacle {
 		return judge.Obstacle{}
 	}
 	hosts := r.hostUsages(phase)
-	archived := slices.ContainsFunc(hosts, func(h hostUsage) bool { return h.busy >= 0 })
+	archived := slices.ContainsFunc(hosts, func(h hostUsage) bool { return h.busy >= 0 }) // false for NaN
 	for _, h := range hosts {
 		if math.IsNaN(h.busy) && (h.processes+h.neighbours > 1 || h.hasLoad && archived) {
 			return judge.UnknownHostUsage(h.name)

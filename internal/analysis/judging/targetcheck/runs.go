@@ -113,13 +113,14 @@ func ReadRuns(ctx context.Context, from Source, runs []*comparison.ComparedRun, 
 	}
 	byID := map[int64]*record.Account{}
 	byExperiment := map[int64][]record.Run{}
-	counts := map[int64]bool{}
+	isLatest := map[int64]bool{}
 	for i, a := range accounts {
-		byID[a.ID], byExperiment[a.Experiment] = &accounts[i], append(byExperiment[a.Experiment], a.Run)
+		byID[a.ID] = &accounts[i]
+		byExperiment[a.Experiment] = append(byExperiment[a.Experiment], a.Run)
 	}
 	for _, attempts := range byExperiment {
 		for _, run := range LatestAttempts(attempts) {
-			counts[run.ID] = true
+			isLatest[run.ID] = true
 		}
 	}
 	var all []*CheckedRun
@@ -127,7 +128,7 @@ func ReadRuns(ctx context.Context, from Source, runs []*comparison.ComparedRun, 
 		if byID[run.ID] == nil {
 			return nil, fmt.Errorf("%w: cannot read the results of run %d", comparison.ErrDocument, run.ID)
 		}
-		if !counts[run.ID] || run.Cancelled {
+		if !isLatest[run.ID] || run.Cancelled {
 			continue
 		}
 		r := &CheckedRun{ComparedRun: run, Account: byID[run.ID], Input: metric.Input{Run: run.Run, Offered: offered[run.ID], Costs: usage[run.ID]}}

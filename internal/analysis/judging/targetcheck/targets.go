@@ -150,7 +150,11 @@ func JudgeOne(
 	runs []*CheckedRun,
 	failures []judge.Failures,
 ) (comparison.TargetResult, judge.Decision, error) {
-	result.Target, result.Metric, result.Unit, result.Limit, result.Runs = t.String(), t.Metric.Name, t.Metric.Unit, t.Limit, len(runs)
+	result.Target = t.String()
+	result.Metric = t.Metric.Name
+	result.Unit = t.Metric.Unit
+	result.Limit = t.Limit
+	result.Runs = len(runs)
 	if t.Metric.Server != nil && t.Limit == 0 { // zero has no unit
 		result.Unit = runs[0].serverMetrics.Defined[t.Metric.Name].Unit
 	}

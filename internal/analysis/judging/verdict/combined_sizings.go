@@ -7,9 +7,9 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/judging/sizing"
 )
 
-// SharingRows returns the verdicts of those sizings that are shown in one table with `first`, the newest first. If the user
-// has listed them, these are all that ask its question. Otherwise they must have its machine, and an older one must
-// have ended, and add a candidate.
+// SharingRows returns the verdicts of those sizings that are shown in one table with `first`, the newest first. All must ask
+// the same question. Unless the user has `listed` them, each must add a candidate. Any but `first` must then also
+// have ended, and share a machine with `first`.
 func SharingRows(first *Verdict, all []*Verdict, listed bool) (shown []*Verdict) {
 	newerFirst := func(a, b *Verdict) int { return cmp.Compare(b.Experiment, a.Experiment) }
 	var covered []*sizing.Candidate

@@ -49,10 +49,12 @@ func Failures(w *comparison.Workload, d *difference.Differences) (all []Operatio
 				side := sideOf(r.ComparedRun)
 				i := slices.IndexFunc(sides, func(f OperationFailures) bool { return f.Side == side })
 				if i < 0 {
-					i, sides = len(sides), append(sides, OperationFailures{Series: s, Side: side, Op: r.Part().Label()})
+					i = len(sides)
+					sides = append(sides, OperationFailures{Series: s, Side: side, Op: r.Part().Label()})
 				}
 				f := &sides[i]
-				f.Failed, f.Total = f.Failed+r.Errors, f.Total+r.Ops+r.Errors
+				f.Failed += r.Errors
+				f.Total += r.Ops + r.Errors
 				f.Expected = f.Expected || r.HasFaultsIn(r.Phase)
 			}
 			for _, f := range sides {

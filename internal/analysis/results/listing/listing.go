@@ -207,7 +207,7 @@ func (e *Listed) read(ctx context.Context, from *archive.Archive, plans *planCac
 		parsed, _ := results.ParsePlanOf(ctx, from, e.ID, archived.Plan, runs) // its error names the experiment
 		return parsed
 	})
-	if plan == nil {
+	if plan == nil { // the cache holds no errors, so parse it again for this experiment's
 		plan, err = results.ParsePlanOf(ctx, from, e.ID, archived.Plan, runs)
 	}
 	if err != nil {
@@ -296,8 +296,11 @@ func (e *Listed) addDimensions(setup map[string]string) {
 }
 
 func (e *Listed) addConfiguration(workload, store, setup string, nodes, threads int) {
-	e.Workloads, e.Stores, e.Setups = moreslices.InsertSorted(e.Workloads, workload), moreslices.InsertSorted(e.Stores, store), moreslices.InsertSorted(e.Setups, setup)
-	e.Nodes, e.Threads = moreslices.InsertSorted(e.Nodes, nodes), moreslices.InsertSorted(e.Threads, threads)
+	e.Workloads = moreslices.InsertSorted(e.Workloads, workload)
+	e.Stores = moreslices.InsertSorted(e.Stores, store)
+	e.Setups = moreslices.InsertSorted(e.Setups, setup)
+	e.Nodes = moreslices.InsertSorted(e.Nodes, nodes)
+	e.Threads = moreslices.InsertSorted(e.Threads, threads)
 }
 
 func (e *Listed) addClients(r experiment.PlannedRun) {

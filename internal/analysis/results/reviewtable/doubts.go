@@ -237,9 +237,9 @@ func (b *reviewBuilder) stateLoads() {
 	isOwn := func(text string) bool {
 		return slices.ContainsFunc(b.parts, func(p *reviewPart) bool { return !slices.Contains(loads[p], text) })
 	}
-	b.Conditions = format.JoinNames(moreslices.Filter(loads[b.parts[0]], func(s string) bool { return !isOwn(s) })...)
+	b.Conditions = format.JoinNames(moreslices.Filter(loads[b.parts[0]], func(text string) bool { return !isOwn(text) })...)
 	for _, p := range b.parts {
-		own := moreslices.Filter(loads[p], func(text string) bool { return isOwn(text) })
+		own := moreslices.Filter(loads[p], isOwn)
 		p.facts = own
 		for i := p.firstRow; i < p.endRow && b.Rows[i].Group == b.Rows[p.firstRow].Group; i++ {
 			b.Rows[i].SetConditions(own)

@@ -22,7 +22,8 @@ const questionOfLoad = "Which clusters carry your load?"
 // questionOfFailure heads the rows on a failure of the leader, such as "the leader crashes".
 func questionOfFailure(failure string) string { return "What if " + failure + "?" }
 
-// addFinding lets a sizing speak for the table, or else a comparison with targets, or else all comparisons.
+// addFinding sets the review's finding. It takes that of a sizing, or else that of a comparison with targets.
+// Otherwise it counts the leads in all comparisons.
 func (b *reviewBuilder) addFinding() {
 	speakers := moreslices.Filter(b.parts, func(p *reviewPart) bool { return p.finding != "" })
 	i := slices.IndexFunc(speakers, func(p *reviewPart) bool { return p.Sizing })

@@ -33,8 +33,7 @@ type questionRows struct {
 
 // setupsOf returns a workload's comparison of setups, which is empty if its answer makes another claim.
 func setupsOf(w *concluded.Workload) finding.Setups {
-	claim := w.Summarize().Findings.BySetup
-	return claim
+	return w.Summarize().Findings.BySetup
 }
 
 // variationOf omits the further points of a workload's own sweep, because only its default value decides.
@@ -48,7 +47,7 @@ func variationOf(w *concluded.Workload) finding.Variation {
 		return slices.ContainsFunc(w.Basis().Series, ranOnce)
 	}
 	variation := *found
-	variation.Variants = moreslices.Filter(found.Variants, func(s finding.NamedSetup) bool { return !isFurtherPoint(s) })
+	variation.Variants = moreslices.Filter(found.Variants, func(variant finding.NamedSetup) bool { return !isFurtherPoint(variant) })
 	return variation
 }
 

@@ -116,7 +116,7 @@ func runsOfCells(cells []scorecard.Cell) (runs []*comparison.ComparedRun) {
 	return runs
 }
 
-// about returns the rows that have the subject of another.
+// about returns those of `rows` that have the same subject as `row`.
 func about(rows []*sharedRow, row *sharedRow) (same []*sharedRow) {
 	for _, other := range rows {
 		if row.subject != "" && other.subject == row.subject {
@@ -126,6 +126,7 @@ func about(rows []*sharedRow, row *sharedRow) (same []*sharedRow) {
 	return same
 }
 
+// answers reports whether the heading already has a row with the subject of one of `rows`.
 func (h *sharedHeading) answers(rows []*sharedRow) bool {
 	return slices.ContainsFunc(rows, func(row *sharedRow) bool { return about(h.rows, row) != nil })
 }

@@ -64,7 +64,7 @@ func describeWeakWrites(runs []*comparison.ComparedRun) string {
 	return finding.List(texts)
 }
 
-// Essential returns the facts that state a weakened guarantee, and all those of some further kinds.
+// Essential returns the facts that state a weakened guarantee. Of the kinds in `further`, it returns every fact.
 func (s Statement) Essential(further ...Kind) (essential Statement) {
 	for _, f := range s.Only(essentialKinds...) {
 		if f.Weakens || slices.Contains(further, f.Kind) {
@@ -122,7 +122,8 @@ func WeakenedInReview(r *concluded.Review) (sentences []string) {
 	return sentences
 }
 
-// nameSources names some sources by their workloads, and by their experiments where that would include others. It counts many.
+// nameSources names some sources by their workloads. It adds the experiment if another source has the same name.
+// If there are too many names to list, it returns a count.
 func nameSources(some, all []*concluded.ReviewSource) string {
 	var names []string
 	for _, source := range some {
@@ -130,10 +131,10 @@ func nameSources(some, all []*concluded.ReviewSource) string {
 		if source.Sizing {
 			name = "the sizing"
 		}
-		isMistaken := func(other *concluded.ReviewSource) bool {
+		isNamesake := func(other *concluded.ReviewSource) bool {
 			return other.Sizing == source.Sizing && (other.Sizing || other.Name == source.Name) && !slices.Contains(some, other)
 		}
-		if slices.ContainsFunc(all, isMistaken) {
+		if slices.ContainsFunc(all, isNamesake) {
 			name = fmt.Sprintf("%s (experiment %d)", name, source.Experiment)
 		}
 		if !slices.Contains(names, name) {

@@ -35,7 +35,7 @@ func runsOfStore(w *concluded.Workload, store string) []*comparison.ComparedRun 
 	return moreslices.Filter(w.Runs, func(r *comparison.ComparedRun) bool { return r.Store == store })
 }
 
-// NamesExperiments reports whether the [Heading] has the experiments of each store, because they differ.
+// NamesExperiments reports whether the [Heading] names each store's experiments, which it does if they differ between stores.
 func NamesExperiments(w *concluded.Workload) bool {
 	stores := groupByStore(w.Runs)
 	differs := func(g selection.Group[*comparison.ComparedRun]) bool {

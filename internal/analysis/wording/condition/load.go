@@ -68,8 +68,8 @@ func defaultsOf(definition *workload.Definition) map[string]string {
 	return defaults
 }
 
-// describeMix states the parameters that set the mix or the rate. The client groups stand for their rates, and the
-// writes of the mix for a parameter of that name, which may be the share of each of several operations.
+// describeMix states the parameters that set the mix or the rate. If the client groups are described, their rates are
+// not repeated. For the parameter `writes` it gives the total share of writes, because the value may apply to each of several operations.
 func describeMix(w *concluded.Workload, bound loads) []string {
 	groups := format.If(!w.AboutSizing(), bound.common(describeGroups))
 	texts := []string{groups}

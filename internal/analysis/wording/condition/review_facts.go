@@ -49,7 +49,7 @@ func ReviewDoubts(r *concluded.Review, stated string) []string {
 
 // ReviewNotes splits the notes into the conditions of the rows and the rest.
 func ReviewNotes(r *concluded.Review) (conditions, others []string) {
-	n := len(r.Sources)
+	n := len(r.Sources) // the notes begin with one for each source, and one for the shared conditions
 	if len(SharedInReview(r)) > 0 {
 		n++
 	}
@@ -177,7 +177,7 @@ func OfAllRows(r *concluded.Review) (shared Statement) {
 		if i == 0 {
 			shared = own
 		}
-		shared = shared.Without(shared.Without(own))
+		shared = shared.Without(shared.Without(own)) // the intersection
 		versions = append(versions, own.Only(Version).Without(versions)...)
 	}
 	shared = slices.Concat(versions, shared.Without(versions))

@@ -201,8 +201,8 @@ func (s Statement) LoadBeyond(stated ...Kind) []string {
 	return s.Texts(slices.DeleteFunc([]Kind{Load, Mix, Values, Emulated}, func(kind Kind) bool { return slices.Contains(stated, kind) })...)
 }
 
-// Footer returns the sentences of a chart's footer. Its marks have the [Statement.Essential] facts, and its subtitle
-// states some kinds of facts about the load.
+// Footer returns the sentences of a chart's footer. It omits the [Statement.Essential] facts, which the chart's marks show,
+// and the facts about the load whose kinds are in `stated`, which the subtitle shows.
 func (s Statement) Footer(stated ...Kind) (sentences []string) {
 	s = s.Without(s.Essential())
 	for _, text := range s.Texts(Origin) {

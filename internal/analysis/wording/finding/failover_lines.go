@@ -29,7 +29,7 @@ type FailoverLine struct {
 // NoReport is the cause for clients on which a failover has recorded nothing.
 const NoReport = "the failover has no report on these clients"
 
-// Lines returns the same groups of clients for either failure.
+// Lines returns a line for each group of clients after a silent leader, or else after a crash. Both have the same groups.
 func (f LeaderFailures) Lines(silence bool) (lines []FailoverLine) {
 	for i, s := range f.Stores {
 		r := s.After(silence)
@@ -92,7 +92,7 @@ func (f LeaderFailures) HasFigures() bool {
 
 // WithOwnClients returns a copy whose lines have benchctl's clients where those of the library were not measured.
 func (f LeaderFailures) WithOwnClients() (own LeaderFailures) {
-	forget := func(r *Recovery) *Recovery {
+	withoutLibraryError := func(r *Recovery) *Recovery {
 		if r == nil {
 			return nil
 		}
@@ -101,8 +101,8 @@ func (f LeaderFailures) WithOwnClients() (own LeaderFailures) {
 		return &copied
 	}
 	for _, s := range f.Stores {
-		s.Crash = forget(s.Crash)
-		s.Silence = forget(s.Silence)
+		s.Crash = withoutLibraryError(s.Crash)
+		s.Silence = withoutLibraryError(s.Silence)
 		own.Stores = append(own.Stores, s)
 	}
 	return own

@@ -274,8 +274,8 @@ func (s *Findings) StateDependence() string {
 	return "the lead depends on " + cmp.Or(List(slices.Compact(nouns)), "the setup")
 }
 
-// decidingAxes names each axis on which alone a case that a side leads differs from one that it loses. The operations
-// of one client group are not those of another, so the group alone then counts.
+// decidingAxes names each axis that is the only difference between a case in `led` and one in `lost`.
+// Two client groups also differ in their operations, so that counts as a difference in the group alone.
 func (s *Findings) decidingAxes(led, lost []Case) (nouns []string) {
 	for _, a := range led {
 		for _, b := range lost {

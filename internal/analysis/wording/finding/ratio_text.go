@@ -56,12 +56,12 @@ func LowerBound(x float64) string {
 // formatRatio rounds a ratio. If the ratio is significant it is never rounded to 1, which
 // would contradict the verdict.
 func formatRatio(x float64, significant bool) string {
-	const fewest, maximum = 2, 9
-	if math.Round(100*x) >= 1000 || x < 0.1 {
+	const minDecimals, maxDecimals = 2, 9
+	if math.Round(100*x) >= 1000 || x < 0.1 { // the former rounds to 10 or more
 		return format.Number(x)
 	}
-	decimals := fewest
-	for significant && decimals < maximum && math.Abs(x-1) <= math.Pow10(-decimals)/2 {
+	decimals := minDecimals
+	for significant && decimals < maxDecimals && math.Abs(x-1) <= math.Pow10(-decimals)/2 {
 		decimals++
 	}
 	return strconv.FormatFloat(x, 'f', decimals, 64)

@@ -52,9 +52,10 @@ func placesOf(cases []Case) (places []Place) {
 	return places
 }
 
-// describePlaces names some of all places. It begins with the values of one axis that only they have. It names the
-// rest by the values that they share, if no other place has those. Otherwise it names those next to the first of all
-// places, and counts the others. It returns "" for all places.
+// describePlaces names the places in `some`, which is a subset of `all`. It returns "" if the two are equal.
+//
+// It first names the values of one axis that occur only in `some`. If the remaining places share values that no other
+// place has, it names those too. Otherwise it counts them, after trying those that differ from all[0] on a single axis.
 func describePlaces(axes []Axis, some, all []Place) string {
 	if len(some) == len(all) {
 		return ""
@@ -104,7 +105,7 @@ func exclusiveAxis(axes []Axis, some, all []Place) (phrase string, rest []Place)
 	return phrase, rest
 }
 
-// nameShared names the values that some places share, apart from those that all have, and from one axis.
+// nameShared names the values that the places in `some` share, unless `all` do too. It skips the axis `except`, which may be -1.
 func nameShared(axes []Axis, some, all []Place, except int) string {
 	var words []string
 	for i, axis := range axes {
@@ -128,8 +129,8 @@ func countSharing(models, all []Place) int {
 	return len(matching)
 }
 
-// exclusiveValues returns the values of a property that only some of all items have, and those of these items that
-// have other values. It returns no values if there are too many to name.
+// exclusiveValues returns the values of a property that occur only in `some`, which is a subset of `all`. `rest` has the
+// items of `some` with other values. It returns no values if there are too many to name.
 func exclusiveValues[T any](some, all []T, property func(T) string) (values []string, rest []T) {
 	others := map[string]int{}
 	for _, one := range all {

@@ -42,7 +42,7 @@ func signedPoints(fraction float64) string {
 // signedPercent gives a small change one decimal, because thresholds are often a few percent.
 func signedPercent(fraction float64) string {
 	size := strings.TrimSuffix(format.Share(math.Abs(fraction)), " %")
-	if math.Abs(fraction) < 0.0995 {
+	if math.Abs(fraction) < 0.0995 { // it rounds to less than 10 %
 		size = strconv.FormatFloat(100*math.Abs(fraction), 'f', 1, 64)
 	}
 	switch {

@@ -48,7 +48,10 @@ func StateFailovers(stores []Failover, all string, bothFailures bool) string {
 func StateSurvival(nodes, survives []int) string {
 	var clauses []string
 	for i, n := range nodes {
-		verb := [2]string{" survives ", " survive "}[min(max(n-1, 0), 1)]
+		verb := " survives "
+		if n > 1 {
+			verb = " survive "
+		}
 		clauses = append(clauses, format.Count(n, "node")+verb+format.Count(survives[i], "failed node"))
 	}
 	return "By the stores' guarantees, " + List(clauses) + "."

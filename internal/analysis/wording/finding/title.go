@@ -2,9 +2,9 @@ package finding
 
 import "slices"
 
-// Titles applies the headline's rule to the cases that a chart shows. It returns the first clause with its factors, if
-// they are wanted, and then without them. The same follows for the cases that one axis can name, whose scope is shorter.
-// It returns none unless a case is decided. A case without rivals only limits the scope.
+// Titles returns alternative titles for a chart of the `shown` cases, or none if no case is decided. Each is the first clause
+// of a headline, with its factors if `withFactors` is set, and then without them. Shorter titles follow, which cover only
+// the cases that one axis can name. A case without rivals only limits the scope.
 func (s *Findings) Titles(shown []Case, withFactors bool) []string {
 	ranked := selectCases(shown, func(c Case) bool { return len(c.Rivals) > 0 && !c.Incomparable })
 	if len(ranked) == 0 {

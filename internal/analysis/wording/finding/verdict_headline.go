@@ -60,7 +60,7 @@ var verdictOpenings = map[judge.Status]string{
 
 func (v Verdict) opening() string {
 	switch {
-	case v.Criterion == ByCapacity && v.Status > judge.Incomplete: // a search is meant to miss its targets
+	case v.Criterion == ByCapacity && v.Status > judge.Incomplete: // a greater status is better; a search is meant to miss its targets
 		return "Capacity"
 	case v.Status != judge.Passed:
 		return verdictOpenings[v.Status]

@@ -12,7 +12,7 @@ func AccessOf(operation string) string {
 	return accessOf(op)
 }
 
-// SharesAccess reports whether a reader could take [AccessOf] an operation to include another one too.
+// SharesAccess reports whether the word that [AccessOf] returns for `operation` would also describe `other`.
 func SharesAccess(operation, other string) bool {
 	op, err := sample.ParseOp(other)
 	return err == nil && accessOf(op) == AccessOf(operation)

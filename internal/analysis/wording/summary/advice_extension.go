@@ -20,12 +20,14 @@ func (s *Summary) AdviseExtension(w *comparison.Workload, e difference.Extension
 		return
 	}
 	s.couldBePaired = e.CouldBePaired && !w.Answers.Has(metric.SlowestSecond) // paired runs have none
-	if n := max(s.repeatsToExtendTo(), e.Repeats+1); s.Findings.Longer == "" && n <= practicalRepeats {
-		s.extendTo, s.Command = n, nextcommand.WithRepeats(e.Resume, n)
+	repeats := max(s.repeatsToExtendTo(), e.Repeats+1)
+	if s.Findings.Longer == "" && repeats <= practicalRepeats {
+		s.extendTo = repeats
+		s.Command = nextcommand.WithRepeats(e.Resume, repeats)
 	}
 }
 
-// repeatsToExtendTo is like RepeatsNeeded, but allows for the present look.
+// repeatsToExtendTo is like RepeatsNeeded, but allows for the present analysis, which an extension turns into an interim one.
 func (s *Summary) repeatsToExtendTo() int {
 	n := max(s.RepeatsNeeded, stats.FewestBlocks)
 	if s.Differences == nil {
@@ -39,7 +41,8 @@ func (s *Summary) repeatsToExtendTo() int {
 	for _, c := range primary {
 		if c.Outcome == finding.Inconclusive {
 			looks := append(slices.Clone(c.PastLooks()), stats.Sizes{A: c.Difference.A, B: c.Difference.B})
-			return max(n, stats.RepeatsAt(s.RepeatsNeeded, 1-c.Confidence, looks.Level(c.Difference, comparison.Significance/float64(len(primary)))))
+			nextLevel := looks.Level(c.Difference, comparison.Significance/float64(len(primary)))
+			return max(n, stats.RepeatsAt(s.RepeatsNeeded, 1-c.Confidence, nextLevel))
 		}
 	}
 	return n

@@ -61,7 +61,8 @@ func (s *Summary) anomalyCases(w *comparison.Workload) (cases []anomalyCase) {
 				}
 				i := slices.IndexFunc(cases[first:], func(c anomalyCase) bool { return c.name == who })
 				if i < 0 {
-					i, cases = len(cases)-first, append(cases, anomalyCase{name: who, phase: phase})
+					i = len(cases) - first
+					cases = append(cases, anomalyCase{name: who, phase: phase})
 				}
 				cases[first+i].rows = append(cases[first+i].rows, r)
 			}

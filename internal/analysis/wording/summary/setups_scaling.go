@@ -19,7 +19,7 @@ func (g setupGrid) scaling(dim finding.Dimension, main finding.NamedSetup) (s fi
 	rows := slices.DeleteFunc(g.Alongside(g.Main, key), func(setup *difference.Setup) bool {
 		return targetcheck.SizeOf(g.NodesOf(setup.Run), setup.Run.Threads)[dim] == ""
 	})
-	line := rows
+	line := rows // keeps the counts above the main setup's, which rows drops
 	if at := slices.Index(rows, g.Main); at > 0 {
 		rows = rows[:at+1]
 	}
@@ -55,7 +55,7 @@ func (g setupGrid) scaling(dim finding.Dimension, main finding.NamedSetup) (s fi
 	}
 	if dim == finding.Nodes {
 		s.SharedCores = comparison.SharedCores(g.Workload.Runs)
-		s.Saturated = 2*saturated >= measured
+		s.Saturated = 2*saturated >= measured // at least half of the stores
 	}
 	return s, tests
 }

@@ -40,27 +40,28 @@ type weightedAge struct {
 func Check(recorders []*Recorder) (result Result) {
 	keys := recorders[0].keys()
 	for _, r := range recorders {
-		keys, result.Reads = keys.Common(r.keys()), result.Reads+r.AllReads
+		keys = keys.Common(r.keys())
+		result.Reads += r.AllReads
 	}
 	result.KeysSampled = keys.Share() < 1
 	byKey := overwritesOf(recorders)
 	var ages []weightedAge
 	var all, stale, backward float64
 	for thread, r := range recorders {
-		weight := math.Ldexp(1, r.Halvings)
+		weight := math.Ldexp(1, r.Halvings)  // each kept read stands for 2^Halvings reads
 		newest := map[uint64]time.Duration{} // by key, the latest start of a write that the thread has read
 		for _, got := range r.Reads {
 			if !keys.Has(got.Key) || got.Value.Thread >= len(recorders) {
 				continue
 			}
 			w, later := recorders[got.Value.Thread].find(got), byKey[got.Key]
-			result.Checked = result.Checked + 1
+			result.Checked++
 			result.Contended = result.Contended || later != nil
-			all = all + weight
+			all += weight
 			if since := later.after(w.Ack); since < got.Start {
 				age := got.Start - since
-				result.Stale = result.Stale + 1
-				stale = stale + weight
+				result.Stale++
+				stale += weight
 				ages = append(ages, weightedAge{age, weight})
 				if age > result.Max {
 					result.Max, result.Worst = age, Anomaly{thread, got.Start, got.Value}
@@ -70,7 +71,8 @@ func Check(recorders []*Recorder) (result Result) {
 			case !known || w.Start > seen:
 				newest[got.Key] = w.Start
 			case w.Ack < seen:
-				result.Backward, backward = result.Backward+1, backward+weight
+				result.Backward++
+				backward += weight
 				if result.Stale == 0 {
 					result.Worst = Anomaly{thread, got.Start, got.Value}
 				}
@@ -78,7 +80,9 @@ func Check(recorders []*Recorder) (result Result) {
 		}
 	}
 	if all > 0 {
-		result.StaleFraction, result.BackwardFraction, result.P99 = stale/all, backward/all, ageAt(ages, 0.99*stale)
+		result.StaleFraction = stale / all
+		result.BackwardFraction = backward / all
+		result.P99 = ageAt(ages, 0.99*stale)
 	}
 	return result
 }

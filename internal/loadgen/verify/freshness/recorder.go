@@ -101,7 +101,8 @@ func (r *Recorder) Read(key []byte, value Stamp, start time.Duration) {
 		return
 	}
 	const maxHalvings = 40
-	for r.AllReads++; r.Halvings < maxHalvings && r.samples(start); {
+	r.AllReads++
+	for r.Halvings < maxHalvings && r.samples(start) {
 		if len(r.Reads) < cap(r.Reads) {
 			r.Reads = append(r.Reads, read{r.keys().Hash(key), value, start})
 			return

@@ -96,9 +96,9 @@ func (w *walk) enter(thread int) {
 
 // step counts a unit of work and reports whether to continue.
 func (w *walk) step() bool {
-	const between = 1 << 12
+	const stepsPerCheck = 1 << 12
 	w.steps++
-	if w.steps%between == 0 && !w.proceed() {
+	if w.steps%stepsPerCheck == 0 && !w.proceed() {
 		w.stopped = true
 	}
 	return !w.stopped

@@ -61,7 +61,7 @@ type cursor struct {
 func (c *cursor) next() bool {
 	delta, size := binary.Varint(c.deltas)
 	c.deltas = c.deltas[size:]
-	c.number = c.number + delta
+	c.number += delta
 	c.valid = size > 0
 	return c.valid
 }

@@ -122,7 +122,7 @@ func (c checker) check(h history) Result {
 
 // search runs porcupine on a history until time or memory runs out.
 func (c checker) search(h history, readers map[Value]int) Result {
-	left := c.memory / (len(h.operations)/8 + stateBytes)
+	left := c.memory / (len(h.operations)/8 + stateBytes) // the states that still fit into memory
 	steps, gaveUp := 0, false
 	model := porcupine.NondeterministicModel{
 		Init: func() []any { return []any{state{value: h.start}} },

@@ -26,14 +26,14 @@ func narrowed(h history) []operation {
 		again = false
 		for i := range operations {
 			o := &operations[i]
-			operation := writers[o.Read]
-			if operation == nil || operation == o || o.maybe || !o.reads() || operation.from > o.to {
+			writer := writers[o.Read]
+			if writer == nil || writer == o || o.maybe || !o.reads() || writer.from > o.to {
 				continue // the read is uncertain, or no write can have produced its value
 			}
-			o.from = max(o.from, operation.from)
-			operation.to = min(operation.to, o.to)
-			again = again || operation.maybe // operation is now known to have taken effect, so the value that operation read can narrow other operations
-			operation.maybe, operation.seen = false, true
+			o.from = max(o.from, writer.from)
+			writer.to = min(writer.to, o.to)
+			again = again || writer.maybe // the writer is now known to have taken effect, so the value that it read can narrow other operations
+			writer.maybe, writer.seen = false, true
 		}
 	}
 	markIdle(operations)

@@ -25,9 +25,8 @@ func (c checker) untilFirst(h history) history {
 		}
 	}
 	slices.Sort(ends)
-	return h.until(ends[sort.Search(len(ends)-1, func(i int) bool {
-		return c.check(h.until(ends[i])) == Violated
-	})])
+	first := sort.Search(len(ends)-1, func(i int) bool { return c.check(h.until(ends[i])) == Violated })
+	return h.until(ends[first])
 }
 
 // sinceLatest returns the shortest suffix of a history that is not linearizable.
