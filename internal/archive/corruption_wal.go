@@ -79,28 +79,29 @@ func scanLog(name string) (found logDamage, err error) {
 		return found, unlessEnded(err) // nothing was written yet
 	}
 	var order binary.ByteOrder = binary.LittleEndian
-	magic, size := binary.BigEndian.Uint32(header[:]), binary.BigEndian.Uint32(header[8:])
-	if magic&1 == 1 {
+	magic, pageSize := binary.BigEndian.Uint32(header[:]), binary.BigEndian.Uint32(header[8:])
+	if magic&1 == 1 { // the lowest bit gives the checksums' byte order
 		order = binary.BigEndian
 	}
 	var sum checksum
 	sum.add(order, header[:24])
-	if magic&^1 != 0x377f0682 || size < 512 || size > 1<<16 || !sum.is(header[24:]) {
+	if magic&^1 != 0x377f0682 || pageSize < 512 || pageSize > 1<<16 || !sum.is(header[24:]) {
 		_, err := in.ReadByte()
 		found.header = err == nil
 		return found, unlessEnded(err)
 	}
-	frame := make([]byte, frameHeader+size)
-	whole, finished := true, true
+	frame := make([]byte, frameHeader+pageSize)
+	whole := true       // every frame so far is valid
+	finished := true    // the last valid frame ends a transaction
 	commits := int64(0) // 1 if the first invalid frame is a commit
 	for {
 		if _, err := io.ReadFull(in, frame); err != nil {
 			found.last = found.last || !finished && found.lost == 0
 			return found, unlessEnded(err)
 		}
-		ours := string(frame[8:16]) == string(header[16:24])
+		ours := string(frame[8:16]) == string(header[16:24]) // a frame left from an earlier log has other salts
 		commit := int64(0)
-		if binary.BigEndian.Uint32(frame[4:]) != 0 {
+		if binary.BigEndian.Uint32(frame[4:]) != 0 { // only a commit frame states the size of the database
 			commit = 1
 		}
 		switch {

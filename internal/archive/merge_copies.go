@@ -71,6 +71,7 @@ func (c runCopy) isLongerThan(other runCopy) bool {
 // contradicts reports whether neither copy can be the beginning of the other.
 func (c runCopy) contradicts(other runCopy) bool {
 	if c.partial || other.partial {
+		// The longer copy must have at least the samples of the shorter one.
 		return c.isLongerThan(other) && c.samples < other.samples || other.isLongerThan(c) && other.samples < c.samples
 	}
 	return c.state != other.state || c.seal != "" && other.seal != "" && c.seal != other.seal

@@ -110,8 +110,8 @@ func newPool(c driver.Connector, connections int) *sql.DB {
 // a writable connection can remove them. The log is empty, so the archive does not change.
 // Errors are ignored because the files are harmless.
 func tidy(path string) {
-	waiting, err := os.Stat(path + "-wal")
-	if err != nil || waiting.Size() > 0 || hasHotJournal(resolveLinks(path)) || !writable(path) || !writable(filepath.Dir(path)) {
+	wal, err := os.Stat(path + "-wal")
+	if err != nil || wal.Size() > 0 || hasHotJournal(resolveLinks(path)) || !writable(path) || !writable(filepath.Dir(path)) {
 		return
 	}
 	db, err := connect(path, "mode=rw", 1)

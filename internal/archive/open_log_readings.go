@@ -26,8 +26,8 @@ func readAlone(ctx context.Context, path string) (*logReading, error) {
 	})
 }
 
-// readReplayed needs no copy for a write-ahead log, which a read-only connection replays only in its index. A
-// journal can only be rolled back by writing.
+// readReplayed opens an archive with its log replayed. A read-only connection replays a write-ahead log only in its
+// index, but a journal can only be rolled back by writing, so that is done on a copy.
 func readReplayed(ctx context.Context, path string) (*logReading, error) {
 	file := resolveLinks(path)
 	if !hasHotJournal(file) {

@@ -57,8 +57,8 @@ func hasHotJournal(file string) bool {
 	return !errors.Is(err, io.EOF) && (err != nil || first[0] != 0)
 }
 
-// compareReadings accepts a replay that adds no corruption, and keeps or has removed each finished run that is
-// intact in the file alone.
+// compareReadings returns an error if replaying the log adds corruption, or loses a finished run that is intact
+// in the file alone. A run that the log has removed on purpose is not lost.
 func compareReadings(ctx context.Context, path string) error {
 	alone, err := readAlone(ctx, path)
 	if err != nil {

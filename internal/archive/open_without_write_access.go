@@ -96,8 +96,8 @@ func (c guestConnector) openShared() (driver.Conn, error) {
 	conn, err := c.lite.Open(c.name + "&readonly_shm=1")
 	if err != nil {
 		// If the last writer has just removed its log, SQLite has created an empty one.
-		log, missing := os.Stat(c.path + "-wal")
-		if missing == nil && log.Size() == 0 && fileOwner(log) == os.Geteuid() {
+		log, statErr := os.Stat(c.path + "-wal")
+		if statErr == nil && log.Size() == 0 && fileOwner(log) == os.Geteuid() {
 			_ = os.Remove(c.path + "-wal") // if it stays, checkSideFiles tells the owner
 		}
 	}

@@ -57,19 +57,19 @@ func cleaningGroups(w record.Workload, paramsJSON, name string) (groups []string
 	if err != nil {
 		return nil
 	}
-	l, _, err := definition.Bind(params)
+	runLoad, _, err := definition.Bind(params)
 	if err != nil {
 		return nil
 	}
-	phases := l.Phases // the steps of a search have names of their own
+	phases := runLoad.Phases // the steps of a search have names of their own
 	if i := slices.IndexFunc(phases, func(p load.Phase) bool { return p.Name == name }); i >= 0 {
 		phases = phases[i : i+1]
 	}
 	if onlyCleansUp(phases) {
 		groups = append(groups, "")
 	}
-	for _, g := range l.Groups {
-		own := (&load.Load{Groups: l.Groups, Phases: phases}).Of(g)
+	for _, g := range runLoad.Groups {
+		own := (&load.Load{Groups: runLoad.Groups, Phases: phases}).Of(g)
 		if onlyCleansUp(own.Phases) {
 			groups = append(groups, g.Name)
 		}

@@ -95,7 +95,7 @@ func (t table[T]) insertAll(ctx context.Context, tx *sql.Tx, records []T) error 
 	defer statement.Close()
 	var row T
 	fields := t.fields(&row)
-	for _, row = range records {
+	for _, row = range records { // assigns the variable that `fields` points into
 		if _, err := statement.ExecContext(ctx, fields...); err != nil {
 			return err
 		}
@@ -149,7 +149,7 @@ func (t table[T]) eachOfMany(ctx context.Context, db *sql.DB, rest string, args 
 // eachRow is like [rowbatch.Each], and treats a scan error as corruption.
 func eachRow(ctx context.Context, db *sql.DB, query string, args, fields []any, take func() error) error {
 	err := rowbatch.Each(ctx, db, query, args, fields, take)
-	if scan := (*rowbatch.ScanError)(nil); errors.As(err, &scan) {
+	if scan, ok := errors.AsType[*rowbatch.ScanError](err); ok {
 		return &unreadable{scan}
 	}
 	return err

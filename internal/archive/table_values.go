@@ -149,20 +149,20 @@ func integer(value any) (int64, error) {
 
 // duration stores a duration, or null if a separate flag marks it as unset.
 type duration struct {
-	at   *time.Duration
-	come *bool
+	at    *time.Duration
+	isSet *bool
 }
 
 func (d duration) Value() (driver.Value, error) {
-	if !*d.come {
+	if !*d.isSet {
 		return nil, nil
 	}
 	return d.at.Nanoseconds(), nil
 }
 
 func (d duration) Scan(value any) error {
-	*d.come = value != nil
-	if !*d.come {
+	*d.isSet = value != nil
+	if !*d.isSet {
 		*d.at = 0
 		return nil
 	}

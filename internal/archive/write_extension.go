@@ -124,8 +124,8 @@ func (m *merger) mergeExtensions(ctx context.Context, here *index, tx *sql.Tx) (
 			shared++
 		}
 		switch {
-		case shared == len(source.Runs) && source.Len() <= own.Len():
-		case shared == len(source.Runs), shared == len(own.Runs):
+		case shared == len(source.Runs) && source.Len() <= own.Len(): // the source adds nothing
+		case shared == len(source.Runs), shared == len(own.Runs): // one continues the other
 			if e.extension, err = joinExtensions(own, source); err != nil {
 				return nil, err
 			}

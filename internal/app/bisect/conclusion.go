@@ -44,7 +44,7 @@ func (s *search) result(interrupted bool) *Result {
 		if t.regressed() || overruled {
 			r.Direction = regression
 		}
-		if found.Reason != culprit.Unfinished { // or the confirmation has not ended
+		if found.Reason != culprit.Unfinished { // an unfinished confirmation has no final effect
 			r.Effect = found.Effect
 		}
 		if found.Outcome == culprit.Culprit {
@@ -109,6 +109,7 @@ func (s *search) conclusion() (*track, culprit.Standing) {
 			t.Identical(s.last, 0)
 		}
 	default:
+		// doubt ranks an unfinished track highest, and a track that shows no difference lowest.
 		doubt := func(t *track) (rank int, effect float64) {
 			r := t.Result()
 			if r.Ends != nil {

@@ -14,40 +14,41 @@ type Progress func(done, of int, rows int64)
 
 // meter tracks the progress of an export.
 type meter struct {
-	tell   Progress // may be nil
-	done   int
-	of     int // total number of runs
-	passes int // times that each run is read
-	rows   int64
+	progress Progress // may be nil
+	done     int
+	of       int // total number of runs
+	passes   int // times that each run is read
+	rows     int64
 }
 
-func newMeter(tell Progress, runs, passes int) *meter {
-	return &meter{tell: tell, of: runs, passes: passes}
+func newMeter(progress Progress, runs, passes int) *meter {
+	return &meter{progress: progress, of: runs, passes: passes}
 }
 
 // run counts a finished run.
 func (m *meter) run() {
 	m.done++
-	m.say()
+	m.report()
 }
 
 func (m *meter) row() {
+	const rowsPerReport = 1 << 16
 	m.rows++
-	if m.rows%(1<<16) == 0 {
-		m.say()
+	if m.rows%rowsPerReport == 0 {
+		m.report()
 	}
 }
 
-func (m *meter) say() {
-	if m.tell != nil {
-		m.tell(m.done/m.passes, m.of, m.rows)
+func (m *meter) report() {
+	if m.progress != nil {
+		m.progress(m.done/m.passes, m.of, m.rows)
 	}
 }
 
 // Include chooses the data that an export omits by default.
 type Include struct {
-	Warmups bool // in summaries as CSV or JSON Lines, because users tend to average all rows
-	Invalid bool // results, in the formats that cannot mark them
+	Warmups bool // summaries as CSV or JSON Lines omit them, because users tend to average all rows
+	Invalid bool // the formats that cannot mark invalid results omit them
 }
 
 // Written is the result of Write.
@@ -137,10 +138,11 @@ func writeRows(ctx context.Context, from source, ids []int64, of Of, warmups boo
 	}
 	var values []value
 	return eachRun(ctx, from, ids, m, func(r *run) error {
-		beside := r.values(nil, of)
+		runValues := r.values(nil, of)
 		put := func(in result, more func([]value) []value) error {
 			m.row()
-			values = append(more(append(values[:0], beside...)), groupValue(in.group))
+			values = append(values[:0], runValues...)
+			values = append(more(values), groupValue(in.group))
 			values = r.appendLastColumns(values, in)
 			return to.row(values)
 		}

@@ -73,7 +73,7 @@ func (l *hdrLog) write(ctx context.Context, from source, ids []int64, of Of) err
 			return err
 		}
 		delete(starts, r.ID)
-		for len(waiting) > 0 && starts[waiting[0]].IsZero() {
+		for len(waiting) > 0 && starts[waiting[0]].IsZero() { // drop the runs that are done
 			waiting = waiting[1:]
 		}
 		if len(waiting) > 0 {
@@ -99,7 +99,8 @@ func inOrderOfStart(ctx context.Context, from source, ids []int64) (begun []int6
 		}
 		for i := range runs {
 			if r := &runs[i]; !r.Zero.IsZero() {
-				begun, starts[r.ID] = append(begun, r.ID), r.Zero
+				begun = append(begun, r.ID)
+				starts[r.ID] = r.Zero
 			}
 		}
 	}

@@ -93,7 +93,7 @@ func (w *parquetWriter) packed(column int, v value) parquet.Value {
 	var p parquet.Value
 	switch v.kind {
 	case absent:
-		return p.Level(0, 0, column)
+		return p.Level(0, 0, column) // definition level 0 means null
 	case integer, moment:
 		p = parquet.Int64Value(v.n)
 	case float:

@@ -42,11 +42,11 @@ func Lay(ctx context.Context, from *archive.Archive, ids []int64, of Of, dir str
 		return laid, fmt.Errorf("create directory %s: %w", dir, cause(err))
 	}
 	tempdir.Sweep(dir) // remove the leftovers of killed exports
-	begun, err := tempdir.Make(dir, "export")
+	staging, err := tempdir.Make(dir, "export")
 	if err != nil {
 		return laid, fmt.Errorf("write into %s: %w", dir, cause(err))
 	}
-	defer func() { err = errors.Join(err, begun.Remove()) }()
+	defer func() { err = errors.Join(err, staging.Remove()) }()
 	ids, err = omitReplaced(ctx, from, ids)
 	if err != nil {
 		return laid, err
@@ -58,7 +58,7 @@ func Lay(ctx context.Context, from *archive.Archive, ids []int64, of Of, dir str
 	m := newMeter(progress, len(ids), 1)
 	err = eachRun(ctx, runs, ids, m, func(r *run) error {
 		file := fileOf(r.Run, of, dir)
-		_, missing := os.Lstat(file)
+		_, statErr := os.Lstat(file)
 		switch {
 		case r.UID == "":
 			laid.Unnamed++
@@ -66,15 +66,15 @@ func Lay(ctx context.Context, from *archive.Archive, ids []int64, of Of, dir str
 		case r.EndedAt.IsZero():
 			laid.Running++
 			return nil
-		case missing == nil:
+		case statErr == nil:
 			laid.Kept++
 			return nil
 		case Parquet.readsSamples(of) && !r.PrunedAt.IsZero():
 			laid.Pruned++
 			return nil
 		}
-		beginning := filepath.Join(begun.Path, string(of)+".parquet")
-		rows, err := writeRun(ctx, runs, r.ID, of, beginning, m)
+		staged := filepath.Join(staging.Path, string(of)+".parquet")
+		rows, err := writeRun(ctx, runs, r.ID, of, staged, m)
 		switch {
 		case err != nil:
 			return fmt.Errorf("write %s: %w; earlier files are intact, so repeat the export to resume", file, cause(err))
@@ -85,8 +85,9 @@ func Lay(ctx context.Context, from *archive.Archive, ids []int64, of Of, dir str
 		if err := os.MkdirAll(filepath.Dir(file), 0o755); err != nil {
 			return err
 		}
-		laid.Written, laid.Rows = laid.Written+1, m.rows
-		return os.Rename(beginning, file)
+		laid.Written++
+		laid.Rows = m.rows
+		return os.Rename(staged, file)
 	})
 	return laid, err
 }
@@ -132,7 +133,8 @@ func newPartWriter(to io.Writer, columns []described) *partWriter {
 	var rest []described
 	for i, d := range columns {
 		if !slices.Contains(partitions, d.name) {
-			w.kept, rest = append(w.kept, i), append(rest, d)
+			w.kept = append(w.kept, i)
+			rest = append(rest, d)
 		}
 	}
 	w.writer = newParquetWriter(to, rest)

@@ -95,6 +95,7 @@ func alignLabels(items []perfdashItem) {
 		for n := 2; taken[fmt.Sprintf("%q", labels)]; n++ {
 			labels["Operation"] = fmt.Sprintf("%s (%d)", item.Labels["Operation"], n)
 		}
-		items[i].Labels, taken[fmt.Sprintf("%q", labels)] = labels, true
+		items[i].Labels = labels
+		taken[fmt.Sprintf("%q", labels)] = true
 	}
 }

@@ -14,7 +14,8 @@ func seriesKeys(c *comparison.Comparison) []string {
 	for _, w := range c.Workloads {
 		for _, key := range w.Keys {
 			if !seen[key] {
-				keys, seen[key] = append(keys, key), true
+				keys = append(keys, key)
+				seen[key] = true
 			}
 		}
 	}

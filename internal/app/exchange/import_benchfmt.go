@@ -243,7 +243,7 @@ func splitName(name benchfmt.Name, params map[string]string) (phase, op string) 
 // setValues copies a result's values to a row, and warns of the units that have no column.
 func setValues(r *benchfmt.Result, row cells, omitted map[string]bool) error {
 	row["ops"] = strconv.Itoa(r.Iters)
-	var each, failed float64
+	var nsPerOp, failed float64
 	statesFailed := false
 	for _, v := range r.Values {
 		value, unit := v.Value, v.Unit
@@ -253,7 +253,7 @@ func setValues(r *benchfmt.Result, row cells, omitted map[string]bool) error {
 		name, latency := strings.CutSuffix(unit, "-ns")
 		switch {
 		case unit == unitTime:
-			each = value
+			nsPerOp = value
 		case unit == unitFailed:
 			failed = value
 			statesFailed = true
@@ -265,14 +265,14 @@ func setValues(r *benchfmt.Result, row cells, omitted map[string]bool) error {
 			omitted[unit] = true
 		}
 	}
-	if !(failed >= 0 && failed <= 1) {
+	if !(failed >= 0 && failed <= 1) { // also rejects NaN
 		return fmt.Errorf("%v %s is not a fraction between 0 and 1", failed, unitFailed)
 	}
-	if statesFailed && failed < 1 {
+	if statesFailed && failed < 1 { // Iters counts only the successes, and failed is a fraction of all operations
 		row["errors"] = exact(math.Round(float64(r.Iters) * failed / (1 - failed)))
 	}
-	if row["throughput"] == "" && each > 0 {
-		row["throughput"] = exact(1e9 / each)
+	if row["throughput"] == "" && nsPerOp > 0 {
+		row["throughput"] = exact(1e9 / nsPerOp)
 	}
 	if row["throughput"] == "" && (failed == 0 || failed == 1) {
 		return fmt.Errorf("the result needs a positive value in %s or %s", unitTime, unitThroughput)

@@ -17,7 +17,7 @@ import (
 
 const csvHeader = "panel,series,at,text,value,low,high,unit,whiskers,n,x,x_low,x_high,x_unit,warning"
 
-// unitNames lacks [chart.Count], whose scale or axis names its unit.
+// unitNames holds the values of the unit columns. It omits [chart.Count], whose scale or axis names its unit.
 var unitNames = map[chart.Unit]string{
 	chart.Time:   "ns",
 	chart.Bytes:  "bytes",
@@ -248,7 +248,7 @@ func (c *csvWriter) add(line csvLine) {
 	default:
 		line.whiskers = "confidence interval"
 	}
-	x := make([]string, 4)
+	x := make([]string, 4) // the columns x, x_low, x_high and x_unit
 	if line.x != nil {
 		x = []string{finite(line.x.Value), finite(line.x.Low), finite(line.x.High), cmp.Or(unitNames[p.X.Unit], c.figure.XLabel)}
 	}

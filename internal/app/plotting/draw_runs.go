@@ -40,11 +40,11 @@ type Runs struct {
 	Warn       func(absent []string) // receives the notes on selected runs that have no result
 
 	all      *concluded.Comparison
-	chooser  *results.Result                      // of all; it reads the state of each experiment once
+	chooser  *results.Result                      // wraps `all`, and is kept so that each experiment's state is read once
 	reviewed map[string]*results.Result           // by their runs
-	warned   bool                                 // of the named sides that are missing
+	warned   bool                                 // Warn has received the named sides that are missing
 	judged   map[string]*concluded.Comparison     // by the key of a candidate
-	choices  map[axisQuestion]answerchoice.Choice // most kinds ask the same
+	choices  map[axisQuestion]answerchoice.Choice // cached, because most kinds ask the same question
 }
 
 // axisQuestion has the parts of a [answerchoice.Question] that depend on the chart.
@@ -253,7 +253,10 @@ func (r *Runs) candidatesFor(ctx context.Context, chosen plot.Chosen) ([]answerc
 
 // isWhole reports whether a candidate has all selected runs.
 func (r *Runs) isWhole(c answerchoice.Candidate) bool {
-	return c.Workload == nil || !c.Reviewed && len(r.all.Workloads) == 1 && len(c.LeftOut) == 0
+	if c.Workload == nil {
+		return true
+	}
+	return !c.Reviewed && len(r.all.Workloads) == 1 && len(c.LeftOut) == 0
 }
 
 // idsOf returns the selected runs of a candidate, complete or not.
@@ -272,7 +275,7 @@ func (r *Runs) idsOf(ctx context.Context, c answerchoice.Candidate) (ids []int64
 	}
 	err := r.From.Values(ctx, keys, func(id int64, values []string) {
 		_, selected := slices.BinarySearch(r.IDs, id)
-		if (selected || r.IDs == nil) && wanted[[2]string(values)] && !leftOut[[2]string(values[2:])] {
+		if (selected || r.IDs == nil) && wanted[[2]string(values[:2])] && !leftOut[[2]string(values[2:])] {
 			ids = append(ids, id)
 		}
 	})
@@ -282,7 +285,7 @@ func (r *Runs) idsOf(ctx context.Context, c answerchoice.Candidate) (ids []int64
 
 // judge returns the comparison of a candidate's runs, with the verdicts of their gates.
 func (r *Runs) judge(ctx context.Context, candidate answerchoice.Candidate) (c *concluded.Comparison, err error) {
-	var key string
+	var key string // empty for a candidate with all selected runs
 	if !r.isWhole(candidate) {
 		key = fmt.Sprint(candidate.Experiment, candidate.Workload.Ref(), candidate.Sizing, len(candidate.LeftOut))
 	}

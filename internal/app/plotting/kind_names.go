@@ -17,7 +17,7 @@ type SlideKind struct {
 	Help string
 }
 
-// SlideKinds lists those slides.
+// SlideKinds lists the slides that can be drawn by name, like a kind of chart.
 var SlideKinds = []SlideKind{
 	{"review", "", "the table with which a report begins"},
 	{"features", "", "the table of each store's features"},

@@ -31,7 +31,7 @@ func (j *Job) checkRuns(ctx context.Context) error {
 		}
 	}
 	var lines []string
-	for i, run := range j.Runs { // those of a resumed experiment are copies
+	for i, run := range j.Runs { // in a resumed experiment, these are copies of the plan's runs
 		resolved := j.Plan.Runs[run.Position]
 		lines = append(lines, warning.Lines(resolved.SettingWarnings(j.declared[resolved.Deployment()].guarantees))...)
 		if len(resolved.Omitted) > 0 {
@@ -101,7 +101,7 @@ func (j *Job) Check(ctx context.Context) (reviews []safety.Review, err error) {
 		admitted = append(admitted, a)
 	}
 	j.noteLeftovers(ctx)
-	for len(admitted) > 0 {
+	for len(admitted) > 0 { // each round reviews the runs of one cluster
 		cluster := safety.ReviewOf(admitted[:1])
 		own := moreslices.Filter(admitted, func(a safety.Admission) bool { return cluster.Covers(a.Run) })
 		admitted = slices.DeleteFunc(admitted, func(a safety.Admission) bool { return cluster.Covers(a.Run) })

@@ -65,7 +65,7 @@ func (j *Job) checkDataInMemory(ctx context.Context) error {
 	directory := executor.DataHere(j.Plan)
 	e, err := machine.Read(ctx, directory) // an unusable directory is reported later
 	switch inMemory := machine.KeptInMemory(e.Filesystem); {
-	case err != nil || inMemory == executor.EmulatesDisksInMemory(j.Plan):
+	case err != nil || inMemory == executor.EmulatesDisksInMemory(j.Plan): // the data is where the plan wants it, or that is unknown
 	case !inMemory:
 		j.runner.warn(fmt.Sprintf("/dev/shm is unusable or too small for the emulated disks, so they will keep their data in %s, "+
 			"where a stall of the real disk can cause a miss", directory))

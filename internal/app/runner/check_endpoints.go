@@ -14,8 +14,7 @@ import (
 	"github.com/benchctl/benchctl/internal/deploy/host"
 )
 
-// answerWithin is the timeout for connecting to an endpoint.
-const answerWithin = 2 * time.Second
+const dialTimeout = 2 * time.Second
 
 // checkEndpoints connects to each endpoint of a store. It warns if some are unreachable,
 // and fails if all are.
@@ -29,7 +28,7 @@ func (j *Job) checkEndpoints(ctx context.Context, store string, endpoints []stri
 		where = " from " + j.loadHostName()
 	}
 	failures := dialEndpoints(ctx, from, endpoints)
-	if !slices.Contains(failures, nil) {
+	if !slices.Contains(failures, nil) { // every endpoint has failed
 		return fmt.Errorf("%s does not answer at %s%s: %w", store, strings.Join(endpoints, ", "), where, failures[0])
 	}
 	for i, err := range failures {
@@ -57,7 +56,7 @@ func dialEndpoint(ctx context.Context, from host.Host, endpoint string) error {
 		return nil // the driver checks the socket
 	}
 	address := endpoint
-	if !strings.Contains(endpoint, "://") { // the last of a URL's several hosts has its path
+	if !strings.Contains(endpoint, "://") { // parse it too, because the last host of a URL with several hosts keeps the path
 		endpoint = "//" + endpoint
 	}
 	if u, err := url.Parse(endpoint); err == nil && u.Host != "" {
@@ -66,7 +65,7 @@ func dialEndpoint(ctx context.Context, from host.Host, endpoint string) error {
 	if _, _, err := net.SplitHostPort(address); err != nil {
 		return nil // only the driver knows the default port
 	}
-	ctx, cancel := context.WithTimeout(ctx, answerWithin)
+	ctx, cancel := context.WithTimeout(ctx, dialTimeout)
 	defer cancel()
 	connection, err := from.Dial(ctx, "tcp", address)
 	if err != nil {

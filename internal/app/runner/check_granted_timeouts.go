@@ -37,7 +37,8 @@ func (j *Job) checkGrantedTimeouts(ctx context.Context) error {
 	return nil
 }
 
-// storeWithOtherTimeout returns a store that never runs a workload with the session timeout that decides one run, or "".
+// storeWithOtherTimeout returns a store of another driver that runs the workload of `own`, but never with the session
+// timeout that decides the result of `own`. It returns "" if there is no such store.
 func storeWithOtherTimeout(own difference.PlannedRun, planned []difference.PlannedRun) string {
 	premise := own.Premise()
 	for _, other := range planned {

@@ -113,7 +113,7 @@ func (c *hostCheck) connect(ctx context.Context) error {
 // allHosts is the limit that selects every host.
 const allHosts = -1
 
-// reached returns those of the first `limit` hosts of some names that could be reached.
+// reached takes the first `limit` hosts that the names stand for, and returns the reachable ones among them.
 func (c *hostCheck) reached(names []string, limit int) (members []*hostcheck.Member) {
 	for _, name := range names {
 		members = append(members, c.members[name]...)

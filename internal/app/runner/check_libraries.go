@@ -55,12 +55,13 @@ func (r Runner) describe(ctx context.Context, run experiment.PlannedRun) (protoc
 	return probe.describe(ctx, run)
 }
 
-// rejectLibraries does not return an [experiment.Refused], for which a suite would skip the store.
+// rejectLibraries returns a usage error. It is not an [experiment.Refused], because a suite would then skip the store.
 func rejectLibraries(store, reason string) error {
 	return usererr.Usagef("option %s.%s: %s", store, experiment.LibraryOption, reason)
 }
 
-// checkLibraryPlaces needs no plugin, so it can precede the first contact with a host or a cluster.
+// checkLibraryPlaces rejects libraries on an existing cluster or with remote load generators. It needs no plugin,
+// so it can precede the first contact with a host or a cluster.
 func checkLibraryPlaces(plan *experiment.Plan) error {
 	isRemote := func(host string) bool { return host != experiment.Local }
 	remote := slices.ContainsFunc(plan.Hosts, isRemote)
@@ -129,7 +130,7 @@ func (j *Job) whyNoLibraries(run experiment.PlannedRun) string {
 	return ""
 }
 
-// checkAdapter gives an adapter the environment that it will inherit from the plugin.
+// checkAdapter starts an adapter once, with the environment that it will inherit from the plugin.
 func checkAdapter(ctx context.Context, run experiment.PlannedRun, name string) error {
 	driverName := storename.Driver(run.Store)
 	env := process.MakeEnv(run.Env, driver.HomeVariable(driverName))

@@ -86,27 +86,28 @@ func (j *Job) checkPlugin(ctx context.Context, runs []experiment.PlannedRun) err
 	var heapWarnings []string
 	for _, run := range runs {
 		run = j.Plan.Runs[run.Position] // with its options resolved
-		j.deploys = j.deploys || len(run.Endpoints) == 0 && run.Here() && description.Has(driver.CapabilityProvision)
+		deploysHere := !usesExistingCluster(run) && run.Here() && description.Has(driver.CapabilityProvision)
+		j.deploys = j.deploys || deploysHere
 		setup, err := j.Plan.DriverSetup(description, run)
 		if err != nil {
 			return err
 		}
-		of, asked := j.declared[run.Deployment()]
+		declared, asked := j.declared[run.Deployment()]
 		if !asked {
-			of.plugin = description
-			of.setup = setup
-			of.guarantees, of.ports, err = plugin.Setups.Prepare(ctx, setup)
+			declared.plugin = description
+			declared.setup = setup
+			declared.guarantees, declared.ports, err = plugin.Setups.Prepare(ctx, setup)
 			if err != nil {
 				return err
 			}
-			j.declared[run.Deployment()] = of
+			j.declared[run.Deployment()] = declared
 		}
-		run, err = executor.OmitPhases(ctx, run, description, plugin.Nodes, setup, of.ports)
+		run, err = executor.OmitPhases(ctx, run, description, plugin.Nodes, setup, declared.ports)
 		if err != nil {
 			return err
 		}
 		j.Plan.Runs[run.Position] = run
-		j.declared[run.Deployment()] = of
+		j.declared[run.Deployment()] = declared
 		if j.Plan.NeedsConsent(run) {
 			side := sides[run.Position]
 			if _, asked := admitted[side]; !asked {
@@ -117,19 +118,19 @@ func (j *Job) checkPlugin(ctx context.Context, runs []experiment.PlannedRun) err
 			}
 			run = admitted[side].Run
 		}
-		if err := run.CheckGuarantees(description, of.guarantees); err != nil {
+		if err := run.CheckGuarantees(description, declared.guarantees); err != nil {
 			return err
 		}
-		if err := executor.CheckFeatures(ctx, j.Plan, run, description, plugin.Nodes, setup, of.ports); err != nil {
+		if err := executor.CheckFeatures(ctx, j.Plan, run, description, plugin.Nodes, setup, declared.ports); err != nil {
 			return err
 		}
-		if err := executor.CheckFaults(ctx, run, description, plugin.Nodes, setup, of.ports); err != nil {
+		if err := executor.CheckFaults(ctx, run, description, plugin.Nodes, setup, declared.ports); err != nil {
 			return err
 		}
-		if err := executor.CheckReach(j.Plan, run, of.guarantees); err != nil {
+		if err := executor.CheckReach(j.Plan, run, declared.guarantees); err != nil {
 			return err
 		}
-		heapAboveLimit := checkHeapLimit(run.Store, setup, of.guarantees.Heap)
+		heapAboveLimit := checkHeapLimit(run.Store, setup, declared.guarantees.Heap)
 		if heapAboveLimit != "" && !slices.Contains(heapWarnings, heapAboveLimit) {
 			heapWarnings = append(heapWarnings, heapAboveLimit)
 			j.runner.warn(heapAboveLimit)
@@ -140,15 +141,15 @@ func (j *Job) checkPlugin(ctx context.Context, runs []experiment.PlannedRun) err
 		if err := here.checkGenerator(j.Plan.Hosts, run); err != nil {
 			return err
 		}
-		withSessions := run.WithSessionsOf(description.Of(of.guarantees))
-		if err := j.Plan.CheckOpenFiles(withSessions, description.Has(driver.CapabilityProvision), of.guarantees); err != nil {
+		withSessions := run.WithSessionsOf(description.Of(declared.guarantees))
+		if err := j.Plan.CheckOpenFiles(withSessions, description.Has(driver.CapabilityProvision), declared.guarantees); err != nil {
 			return err
 		}
-		tight, err := here.checkData(run, description.Has(driver.CapabilityProvision), of.guarantees)
+		tight, err := here.checkData(run, description.Has(driver.CapabilityProvision), declared.guarantees)
 		if err != nil {
 			return err
 		}
-		smallHeap, err := checkHeap(run, of.guarantees.Heap)
+		smallHeap, err := checkHeap(run, declared.guarantees.Heap)
 		if err != nil {
 			return err
 		}

@@ -46,11 +46,12 @@ func (j *Job) CheckServerMetrics(ctx context.Context, wanted func(experiment.Pla
 		var names []string
 		for _, name := range wanted(run) {
 			switch key := [2]string{run.Store, name}; {
-			case comparison.CheckServerMetric(name, nil) == nil: // another kind of metric
+			case comparison.CheckServerMetric(name, nil) == nil: // without curated metrics, only a name that is no server metric passes
 			case declared.setup.NoServerMetrics:
 				return usererr.Usagef("%s cannot be judged, because the collection of server metrics is turned off", name)
 			case !checked[key]:
-				checked[key], names = true, append(names, name)
+				checked[key] = true
+				names = append(names, name)
 			}
 		}
 		if len(names) == 0 {

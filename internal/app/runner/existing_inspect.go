@@ -16,7 +16,7 @@ import (
 
 func usesExistingCluster(run experiment.PlannedRun) bool { return len(run.Endpoints) > 0 }
 
-// prepareWithClusterSizes asks the existing clusters of a spec for their sizes, and prepares the spec that has them.
+// prepareWithClusterSizes asks the existing clusters of a spec for their sizes, and prepares the spec with those sizes.
 func (r Runner) prepareWithClusterSizes(ctx context.Context, spec experiment.Spec, plan *experiment.Plan) (*Job, error) {
 	probe, err := r.quiet().newJob(plan, plan.Runs)
 	if err != nil {
@@ -103,13 +103,13 @@ func (j *Job) checkHazards(ctx context.Context, plugin executor.Plugin, runs []e
 		if !usesExistingCluster(run) {
 			continue
 		}
-		of := j.declared[run.Deployment()]
+		declared := j.declared[run.Deployment()]
 		cluster, known := inspected[run.Deployment()]
 		if !known {
-			cluster = j.tryInspect(ctx, plugin, of.setup)
+			cluster = j.tryInspect(ctx, plugin, declared.setup)
 			inspected[run.Deployment()] = cluster
 		}
-		if _, err := safety.CheckHazards(j.Plan, run, of.plugin.Of(of.guarantees), of.setup, cluster); err != nil {
+		if _, err := safety.CheckHazards(j.Plan, run, declared.plugin.Of(declared.guarantees), declared.setup, cluster); err != nil {
 			return err
 		}
 	}
@@ -123,7 +123,7 @@ func (j *Job) tryInspect(ctx context.Context, plugin executor.Plugin, setup driv
 		return protocol.Inspection{}
 	}
 	from, err := j.loadHost(ctx)
-	if err != nil || !slices.Contains(dialEndpoints(ctx, from, setup.Endpoints), nil) { // a driver would wait for the servers
+	if err != nil || !slices.Contains(dialEndpoints(ctx, from, setup.Endpoints), nil) { // no endpoint answers, and a driver would wait
 		return protocol.Inspection{}
 	}
 	found, err := inspector.Inspect(ctx, setup, false)

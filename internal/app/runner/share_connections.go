@@ -30,7 +30,8 @@ func (r Runner) withSharingStores(ctx context.Context, spec experiment.Spec) (ex
 			spec.SharingStores = append(spec.SharingStores, store)
 		}
 	}
-	if spec.ShareIfCompared && len(spec.SharingStores) == 1 && len(runsOf(plan.Runs, spec.SharingStores[0])) < len(plan.Runs) {
+	onlyOneOfSeveral := len(spec.SharingStores) == 1 && len(runsOf(plan.Runs, spec.SharingStores[0])) < len(plan.Runs)
+	if spec.ShareIfCompared && onlyOneOfSeveral {
 		spec.SharingStores = nil
 	}
 	return spec, ctx.Err()

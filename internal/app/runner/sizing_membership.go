@@ -41,7 +41,7 @@ func (r Runner) withSharedMembership(ctx context.Context, spec experiment.Spec, 
 	return reduced, true, nil
 }
 
-// whyRejected tells the stores that cannot run a workload from those that only lack the user's consent.
+// whyRejected explains why stores were skipped: either they cannot run the workload, or they lack the user's consent.
 func whyRejected(skips []design.Skip, workload string) string {
 	var unable, causes []string
 	for _, skip := range skips {

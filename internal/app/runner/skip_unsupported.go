@@ -90,7 +90,8 @@ func (j *Job) unsupported(ctx context.Context, store string) (skips []design.Ski
 			return nil, nil, err
 		}
 	}
-	if len(skips) < len(slices.CompactFunc(order, func(a, b process) bool { return a.workload == b.workload })) {
+	workloadCount := len(slices.CompactFunc(order, func(a, b process) bool { return a.workload == b.workload }))
+	if len(skips) < workloadCount { // the store can run some workload
 		cause = nil
 	}
 	return skips, cause, nil

@@ -19,7 +19,8 @@ func (j *Job) warnOfFreeze(check func() error) {
 	}
 }
 
-// silencesLocalLeader omits nodes on other hosts and on the emulated network, whose agents have their own privileges.
+// silencesLocalLeader reports whether a run silences a leader on this machine. It ignores nodes on other hosts
+// and on the emulated network, whose agents have their own privileges.
 func silencesLocalLeader(run experiment.PlannedRun) bool {
 	silences := func(p load.Phase) bool { return p.SizesFailover() && p.Faults[0].Do == load.Pause }
 	return len(run.NodeHosts)+len(run.Endpoints) == 0 && slices.ContainsFunc(run.Load.Phases, silences)

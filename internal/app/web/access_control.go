@@ -33,23 +33,23 @@ func (s *Server) guarded(next http.Handler) http.Handler {
 		case r.Method != http.MethodGet && r.Method != http.MethodHead:
 			h.Set("Allow", "GET, HEAD")
 			http.Error(w, "The web UI is read-only: use GET.", http.StatusMethodNotAllowed)
-		case !s.named(r.Host):
+		case !s.isOwnHost(r.Host):
 			advice := "Unknown host name: use this machine's address. A proxy must send the address that benchctl listens on as the Host header."
 			http.Error(w, advice, http.StatusMisdirectedRequest)
 		case isCrossSite(r):
 			http.Error(w, "Cross-site requests are forbidden.", http.StatusForbidden)
 		case strings.Contains(r.URL.Path, ".."):
 			http.Error(w, "Invalid path: it must not contain two consecutive dots.", http.StatusBadRequest)
-		case s.Token != "" && !s.known(w, r):
+		case s.Token != "" && !s.authenticate(w, r): // it has written the response
 		default:
 			next.ServeHTTP(w, r)
 		}
 	})
 }
 
-// named reports whether a Host header refers to this machine: an IP address, which cannot be
+// isOwnHost reports whether a Host header refers to this machine: an IP address, which cannot be
 // rebound, or a known host name.
-func (s *Server) named(host string) bool {
+func (s *Server) isOwnHost(host string) bool {
 	if name, _, err := net.SplitHostPort(host); err == nil {
 		host = name
 	}
@@ -73,11 +73,11 @@ func isCrossSite(r *http.Request) bool {
 		from, err := url.Parse(origin)
 		return err != nil || !strings.EqualFold(from.Host, r.Host)
 	}
-	return linked(r) && (r.Header.Get("Sec-Fetch-Mode") != "navigate" || r.Header.Get("Sec-Fetch-Dest") != "document")
+	followsLink := r.Header.Get("Sec-Fetch-Mode") == "navigate" && r.Header.Get("Sec-Fetch-Dest") == "document"
+	return fromOtherSite(r) && !followsLink
 }
 
-// linked reports whether a request comes from another site.
-func linked(r *http.Request) bool {
+func fromOtherSite(r *http.Request) bool {
 	site := r.Header.Get("Sec-Fetch-Site")
 	return site == "cross-site" || site == "same-site"
 }
@@ -89,10 +89,10 @@ const (
 	tokenLife = 30 * 24 * time.Hour
 )
 
-// known reports whether a request has a valid cookie. If not, it writes the response
+// authenticate reports whether a request has a valid cookie. If not, it writes the response
 // itself. If the URL has the token, the response is a redirect that sets the cookie.
 // Otherwise it is an error.
-func (s *Server) known(w http.ResponseWriter, r *http.Request) bool {
+func (s *Server) authenticate(w http.ResponseWriter, r *http.Request) bool {
 	_, port, _ := net.SplitHostPort(r.Host)
 	name := "benchctl" + port // cookies are not scoped by port
 	if cookie, err := r.Cookie(name); err == nil && constantTimeEqual(cookie.Value, s.digest()) {

@@ -12,8 +12,8 @@ import (
 	"github.com/benchctl/benchctl/internal/view/page"
 )
 
-// many is the minimum number of samples for which a run's charts are cached.
-const many = 2_000_000
+// minCachedSamples is the minimum number of samples for which a run's charts are cached.
+const minCachedSamples = 2_000_000
 
 // cachedChart returns a run's chart, using the cache if the run has many samples. The cache is per user
 // rather than in the archive's directory, because cached charts are embedded unescaped and files
@@ -23,11 +23,11 @@ func (s *Server) cachedChart(a record.Account, kind string, draw func() ([]page.
 	for _, p := range a.Phases {
 		samples += p.Samples
 	}
-	if samples < many || s.Cache == "" {
+	if samples < minCachedSamples || s.Cache == "" {
 		return draw()
 	}
-	of := fmt.Sprint(kind, s.Program, s.Archive.Path(), a.ID, a.UID, a.EndedAt, samples, a.PrunedAt)
-	file := filepath.Join(s.Cache, fmt.Sprintf("run-%x.figures", sha256.Sum256([]byte(of))))
+	key := fmt.Sprint(kind, s.Program, s.Archive.Path(), a.ID, a.UID, a.EndedAt, samples, a.PrunedAt)
+	file := filepath.Join(s.Cache, fmt.Sprintf("run-%x.figures", sha256.Sum256([]byte(key))))
 	var drawn []page.Chart
 	if content, err := os.ReadFile(file); err == nil && gob.NewDecoder(bytes.NewReader(content)).Decode(&drawn) == nil {
 		return drawn, nil
@@ -48,12 +48,13 @@ func writeCache(file string, content []byte) {
 	if os.MkdirAll(filepath.Dir(file), 0o700) != nil {
 		return
 	}
-	beside, err := os.CreateTemp(filepath.Dir(file), "*.tmp")
+	temp, err := os.CreateTemp(filepath.Dir(file), "*.tmp")
 	if err != nil {
 		return
 	}
-	_, err = beside.Write(content)
-	if closed := beside.Close(); err != nil || closed != nil || os.Rename(beside.Name(), file) != nil {
-		_ = os.Remove(beside.Name()) // a leftover temporary file is never read
+	_, err = temp.Write(content)
+	closeErr := temp.Close()
+	if err != nil || closeErr != nil || os.Rename(temp.Name(), file) != nil {
+		_ = os.Remove(temp.Name()) // a leftover temporary file is never read
 	}
 }

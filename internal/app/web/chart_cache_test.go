@@ -30,7 +30,7 @@ func TestCachesExpensiveCharts(t *testing.T) {
 		samples int64
 		uid     string
 		want    int // the total number of draws so far
-	}{{many, "a", 1}, {many, "a", 1}, {many, "b", 2}, {many - 1, "c", 3}, {many - 1, "c", 4}} {
+	}{{minCachedSamples, "a", 1}, {minCachedSamples, "a", 1}, {minCachedSamples, "b", 2}, {minCachedSamples - 1, "c", 3}, {minCachedSamples - 1, "c", 4}} {
 		found, err := s.cachedChart(record.Account{Run: record.Run{ID: 1, UID: c.uid}, Phases: []record.Phase{{Samples: c.samples}}}, "heatmap", draw)
 		if err != nil || !reflect.DeepEqual(found, one) {
 			t.Errorf("%v, %v", found, err)

@@ -35,18 +35,19 @@ func (s *Server) redirectDifference(w http.ResponseWriter, r *http.Request) erro
 	return redirect(w, r, address(comparePath, r.URL.Query()))
 }
 
-// compare shows the answer of `compare` for a baseline or a key, and without either that of `report`.
+// compare shows the answer of `compare` if the request has a baseline or a key. Otherwise it shows the answer of `report`.
 func (s *Server) compare(w http.ResponseWriter, r *http.Request) error {
 	o := options(r)
 	if r.Form.Has("experiment") {
 		return s.redirectTicked(w, r)
 	}
 	asked := Question{Command: "compare", Baseline: r.FormValue("baseline"), Selection: r.FormValue("select"), Notes: r.FormValue("notes") != ""}
-	if asked.Baseline+o.By == "" && o.Versus+o.Margin != "" { // they need sides, and the stores are the default
+	needsSides := o.Versus != "" || o.Margin != ""
+	if needsSides && asked.Baseline == "" && o.By == "" { // the stores are the default sides
 		o.By = "store"
 		r.Form.Set("by", o.By)
 	}
-	if asked.Baseline+o.By == "" {
+	if asked.Baseline == "" && o.By == "" {
 		asked.Command = "report"
 	}
 	asked.Options = plot.Options{By: o.By, Versus: o.Versus, Margin: o.Margin, Metric: o.Metric}
@@ -102,7 +103,7 @@ func (s *Server) compareParts(r *http.Request, asked Question) ([]part, error) {
 	return append(parts, part{"lone-chart", drawn}), err
 }
 
-// sidesField returns the field that has the last word on the sides.
+// sidesField returns the form field that decides the sides of a comparison, and so displays an error about them.
 func (q Question) sidesField() string {
 	switch {
 	case q.Options.Versus != "":

@@ -124,7 +124,7 @@ func writePicture(w http.ResponseWriter, figure chart.Figure, name string, as ch
 		if !errors.Is(err, chart.ErrSmall) {
 			return err
 		}
-		part = "1" // it says how many parts there are
+		part = "1" // send only the first part, which says how many there are
 	}
 	pictures := figure.Pictures()
 	number, err := strconv.Atoi(part)
@@ -139,7 +139,7 @@ func writePicture(w http.ResponseWriter, figure chart.Figure, name string, as ch
 // drawFile builds the figure of a file, and passes it to `write`.
 func (s *Server) drawFile(r *http.Request, asked chartRequest, write func(chart.Figure) error) error {
 	run, err := strconv.ParseInt(r.FormValue("run"), 10, 64)
-	if err != nil {
+	if err != nil { // the request names no single run
 		asked.ids, err = s.find(r.Context(), asked.expression)
 		if err == nil {
 			_, err = s.draw(r.Context(), asked, write)
@@ -193,8 +193,8 @@ func (f *boundedFile) Write(b []byte) (int, error) {
 	return f.file.Write(b)
 }
 
-// sendWhole finishes a CSV file before it sends the first byte. A failure then gets an error page, a slow
-// transfer counts against no limit, and the length reveals a broken one, even behind a proxy.
+// sendWhole finishes a CSV file before it sends the first byte, so that a failure gets an error page and a slow
+// transfer does not block other requests. Content-Length reveals a broken transfer, even behind a proxy.
 func sendWhole(w http.ResponseWriter, name string, write func(io.Writer) error) error {
 	file, err := os.CreateTemp("", "benchctl-download-")
 	if err != nil {

@@ -48,8 +48,11 @@ func (s *Server) experiments(w http.ResponseWriter, r *http.Request) error {
 
 func (s *Server) experimentsParts(r *http.Request) ([]part, error) {
 	all, err := s.searchExperiments(r)
-	if err != nil || len(all) == 0 {
-		return nil, cmp.Or[error](err, &notFound{"The archive has no experiments yet: start one with `benchctl run`."})
+	if err != nil {
+		return nil, err
+	}
+	if len(all) == 0 {
+		return nil, &notFound{"The archive has no experiments yet: start one with `benchctl run`."}
 	}
 	some, pager := paged(r, all, "experiments")
 	list, err := s.describeExperiments(r, some)
@@ -77,7 +80,9 @@ func (s *Server) searchExperiments(r *http.Request) ([]int64, error) {
 	if err != nil {
 		return nil, inField("select", explainNoRuns(err))
 	}
-	ids = ids[:min(len(ids), cmp.Or(expression.Last(), len(ids)))]
+	if last := expression.Last(); last != 0 {
+		ids = ids[:min(len(ids), last)]
+	}
 	if len(words) == 0 {
 		return ids, nil
 	}
@@ -101,7 +106,7 @@ func hasTwoTicks(r *http.Request) bool {
 // baseline.
 func (s *Server) redirectTicked(w http.ResponseWriter, r *http.Request) error {
 	ticked := r.Form["experiment"]
-	slices.SortFunc(ticked, func(a, b string) int { return cmp.Or(len(a)-len(b), strings.Compare(a, b)) })
+	slices.SortFunc(ticked, func(a, b string) int { return cmp.Or(len(a)-len(b), strings.Compare(a, b)) }) // in numeric order
 	at := url.Values{"select": {term("experiment", ticked...)}, "by": {"experiment"}}
 	if len(ticked) == 2 {
 		at = url.Values{"baseline": {term("experiment", ticked[0])}, "select": {term("experiment", ticked[1])}}

@@ -76,11 +76,11 @@ func choicesOfHistory(h *results.History, selected string, o plot.Options) []cho
 	charts := choice{Name: "Chart of change"}
 	comparisons := choice{Name: "Compare before and after change"}
 	workloads := choice{Name: "Workloads"}
-	drawn := o.Change
+	shownChange := o.Change // 0 if the chart shows all changes
 	for i, c := range h.Changes[:min(len(h.Changes), maxChoices)] {
 		o.Change = i + 1
 		number := strconv.Itoa(o.Change)
-		charts.Links = append(charts.Links, chosenLink{page.Link{Name: number, Address: address(historyPath, query(selected, o))}, o.Change == drawn})
+		charts.Links = append(charts.Links, chosenLink{page.Link{Name: number, Address: address(historyPath, query(selected, o))}, o.Change == shownChange})
 		at := query("("+c.Before+") OR ("+c.After+")", plot.Options{})
 		if c.Comparable {
 			at = query(c.After, plot.Options{Metric: c.ExtraMetric})
@@ -89,7 +89,7 @@ func choicesOfHistory(h *results.History, selected string, o plot.Options) []cho
 		comparisons.Links = append(comparisons.Links, chosenLink{Link: page.Link{Name: number, Address: address(comparePath, at)}})
 	}
 	o.Change = 0
-	if drawn != 0 {
+	if shownChange != 0 {
 		charts.Links = append(charts.Links, chosenLink{Link: page.Link{Name: "all", Address: address(historyPath, query(selected, o))}})
 	}
 	for _, topic := range h.Topics() {

@@ -17,11 +17,11 @@ import (
 // The live view polls the archive, to which a run commits every half second. It therefore works
 // for a run in any process, and the load generator is unaware of viewers.
 const (
-	every   = time.Second
-	seldom  = 10 * time.Second // the longest poll interval, used on a busy machine
-	share   = 100              // polling may take at most 1/share of the elapsed time
-	viewers = 200
-	give    = 10 * time.Second // the write timeout for one view
+	minPollInterval = time.Second
+	maxPollInterval = 10 * time.Second // reached on a busy machine
+	pollBackoff     = 100              // the pause after a poll is this many times as long as the poll
+	maxViewers      = 200
+	viewTimeout     = 10 * time.Second // the write timeout for one view
 )
 
 // hub polls the run in progress on behalf of all viewers, for as long as at least one
@@ -33,8 +33,8 @@ type hub struct {
 	mu      sync.Mutex
 	viewers map[chan []byte]bool
 	latest  []byte // nil before the first poll
-	follows bool
-	over    bool // the last view has been sent
+	follows bool   // a goroutine is running follow
+	over    bool   // the last view has been sent
 }
 
 // errCrowded is returned when the viewer limit is reached.
@@ -45,7 +45,7 @@ var errCrowded = errors.New("too many live viewers")
 func (h *hub) join() (chan []byte, error) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	if len(h.viewers) == viewers {
+	if len(h.viewers) == maxViewers {
 		return nil, errCrowded
 	}
 	mine := make(chan []byte, 1)
@@ -82,7 +82,7 @@ func (h *hub) follow() {
 		select {
 		case <-h.ctx.Done():
 			return
-		case <-time.After(min(max(every, share*time.Since(began)), seldom)):
+		case <-time.After(min(max(minPollInterval, pollBackoff*time.Since(began)), maxPollInterval)):
 		}
 	}
 }
@@ -127,7 +127,7 @@ func (s *Server) events(w http.ResponseWriter, r *http.Request) {
 	unbuffered(w)
 	out := http.NewResponseController(w)
 	send := func(document []byte) bool {
-		_ = out.SetWriteDeadline(time.Now().Add(give)) // test recorders do not support deadlines
+		_ = out.SetWriteDeadline(time.Now().Add(viewTimeout)) // test recorders do not support deadlines
 		_, err := fmt.Fprintf(w, "id: %d\ndata: %s\n\n", time.Now().UnixMilli(), document)
 		return err == nil && out.Flush() == nil
 	}

@@ -105,16 +105,16 @@ func eventMarks(events []record.Event, faults []record.Fault) []mark {
 // usedBy bins a process's per-second usage into columns of `width` seconds.
 func usedBy(name string, seconds []record.NodeSecond, width, columns int) processUsage {
 	u := processUsage{name, unknown(columns), unknown(columns), unknown(columns)}
-	long := make([]float64, columns)
-	processors := make([]float64, columns)
+	elapsed := make([]float64, columns)
+	cpuSeconds := make([]float64, columns)
 	written := make([]float64, columns)
 	for _, s := range seconds {
 		i := s.Second / width
 		if s.Second < 0 || s.Seconds <= 0 || i >= columns {
 			continue
 		}
-		long[i] += s.Seconds
-		processors[i] += s.CPUSeconds
+		elapsed[i] += s.Seconds
+		cpuSeconds[i] += s.CPUSeconds
 		if memory := float64(s.RSSBytes) / (1 << 20); !(u.Memory[i] >= memory) { // also true for the initial NaN
 			u.Memory[i] = memory
 		}
@@ -125,8 +125,8 @@ func usedBy(name string, seconds []record.NodeSecond, width, columns int) proces
 		}
 	}
 	for i := range columns {
-		if long[i] > 0 {
-			u.CPU[i], u.Written[i] = processors[i]/long[i], written[i]/long[i]
+		if elapsed[i] > 0 {
+			u.CPU[i], u.Written[i] = cpuSeconds[i]/elapsed[i], written[i]/elapsed[i]
 		}
 	}
 	return u

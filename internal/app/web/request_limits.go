@@ -8,11 +8,10 @@ import (
 	"time"
 )
 
-// Request limits.
 const (
-	atOnce      = 4               // pages computed concurrently
-	pageTimeout = time.Minute     // the timeout for computing a page
-	writeTime   = 2 * time.Minute // the timeout for sending each piece of a response
+	maxConcurrentPages = 4
+	pageTimeout        = time.Minute     // the timeout for computing a page
+	writeTime          = 2 * time.Minute // the timeout for sending each piece of a response
 )
 
 // limited applies the concurrency limit and the timeouts to a handler, and renders its errors.

@@ -121,15 +121,15 @@ func relatedLinks(a record.Account) []page.Link {
 	return links
 }
 
-// ofRun lists the chart kinds on a run's page.
-var ofRun = []string{"timeline", "heatmap", "cdf", "fairness"}
+// runChartKinds lists the chart kinds on a run's page.
+var runChartKinds = []string{"timeline", "heatmap", "cdf", "fairness"}
 
 // streamCharts streams a run's charts as they are drawn.
 func (s *Server) streamCharts(w http.ResponseWriter, r *http.Request, a record.Account) error {
 	if a.State == record.Running || a.Origin != nil {
 		return nil
 	}
-	for _, name := range ofRun {
+	for _, name := range runChartKinds {
 		if err := flushWithProgress(w, "Drawing: "+name+"…"); err != nil {
 			return err
 		}

@@ -59,7 +59,8 @@ func serverTable(phase string, metrics []record.ServerMetric, values []record.Se
 		}
 	}
 	for _, m := range metrics {
-		row, used := []string{m.Topic, m.Label, "mean"}, false
+		row := []string{m.Topic, m.Label, "mean"}
+		nonzero := false
 		if m.Kind == record.Counter {
 			row[2] = "total"
 		}
@@ -67,11 +68,12 @@ func serverTable(phase string, metrics []record.ServerMetric, values []record.Se
 			reading, known := readings[[2]string{node, m.Name}]
 			cell := "–"
 			if known && (m.Kind != record.Histogram || reading.Count > 0) {
-				cell, used = serverCell(m, reading), used || reading.Value != 0
+				cell = serverCell(m, reading)
+				nonzero = nonzero || reading.Value != 0
 			}
 			row = append(row, cell)
 		}
-		if used {
+		if nonzero {
 			table.Rows = append(table.Rows, row)
 		}
 	}

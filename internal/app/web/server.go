@@ -43,7 +43,7 @@ type Server struct {
 
 // Handler returns the HTTP handler. Its background work stops when ctx is cancelled.
 func (s *Server) Handler(ctx context.Context) http.Handler {
-	s.busy = make(chan struct{}, atOnce)
+	s.busy = make(chan struct{}, maxConcurrentPages)
 	s.live = &hub{ctx: ctx, server: s, viewers: map[chan []byte]bool{}}
 	mux := http.NewServeMux()
 	for pattern, answer := range map[string]func(http.ResponseWriter, *http.Request) error{
@@ -76,7 +76,7 @@ func (s *Server) Handler(ctx context.Context) http.Handler {
 }
 
 // Await is like [Server.Handler] for an archive that does not exist yet. Each request tries to open it, and
-// until that succeeds, gets a page that goes on to the live page.
+// until that succeeds, gets a waiting page that redirects to the live page.
 func (s *Server) Await(ctx context.Context, path string, open func() (*archive.Archive, error)) http.Handler {
 	var mu sync.Mutex
 	var pages http.Handler

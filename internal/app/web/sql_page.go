@@ -51,14 +51,14 @@ var examples = []struct{ name, query string }{
 
 // requestedQuery returns a request's query and whether to run it. A link from another site may fill
 // in the form but may not run the query, because a query could keep the machine busy.
-func requestedQuery(r *http.Request) (query string, ask bool) {
+func requestedQuery(r *http.Request) (query string, mayRun bool) {
 	query = strings.TrimSpace(r.FormValue("query"))
-	return query, query != "" && !linked(r)
+	return query, query != "" && !fromOtherSite(r)
 }
 
 // sql shows the query form and the query's result.
 func (s *Server) sql(w http.ResponseWriter, r *http.Request) error {
-	query, ask := requestedQuery(r)
+	query, mayRun := requestedQuery(r)
 	columns, err := s.Archive.Columns(r.Context())
 	if err != nil {
 		return err
@@ -80,7 +80,7 @@ func (s *Server) sql(w http.ResponseWriter, r *http.Request) error {
 	switch {
 	case query == "":
 		return s.end(w)
-	case !ask:
+	case !mayRun:
 		if err := execute(w, "nothing", "This query came from another site: review it before you run it."); err != nil {
 			return err
 		}
@@ -126,8 +126,8 @@ func tableOfColumns(columns map[string][]string) tables.Named {
 
 // rows serves a query's result as a CSV download.
 func (s *Server) rows(w http.ResponseWriter, r *http.Request) error {
-	query, ask := requestedQuery(r)
-	if !ask {
+	query, mayRun := requestedQuery(r)
+	if !mayRun {
 		return badRequestf("The query is empty.")
 	}
 	return sendWhole(w, "rows.csv", func(file io.Writer) error {

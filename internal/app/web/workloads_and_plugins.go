@@ -85,15 +85,15 @@ func (s *Server) workloads(w http.ResponseWriter, r *http.Request) error {
 		case column == 0:
 			return link("/workloads/"+d.sha256, d.Ref())
 		case column == 2 && d.runs > 0:
-			return link(to("/runs", of(d)), t.Rows[row][column])
+			return link(to("/runs", workloadSelection(d)), t.Rows[row][column])
 		}
 		return ""
 	}
 	return s.page(w, frame{Title: "Workloads", Lead: "Built-in workloads and those used by archived runs.", Here: "Workloads"}, part{"table", t})
 }
 
-// of returns the selection that matches a workload's runs.
-func of(d definition) string {
+// workloadSelection returns the selection that matches a workload's runs.
+func workloadSelection(d definition) string {
 	return fmt.Sprintf("%s workload-version:%d", term("workload", d.Name), d.Version)
 }
 
@@ -129,8 +129,8 @@ func (s *Server) workload(w http.ResponseWriter, r *http.Request) error {
 	parts := []part{{"sections", sections}}
 	if d.runs > 0 {
 		parts = append([]part{{"links", []page.Link{
-			{Name: "Its " + format.Count(d.runs, "run"), Address: to("/runs", of(d))},
-			{Name: "Compare them", Address: to("/compare", of(d))},
+			{Name: "Its " + format.Count(d.runs, "run"), Address: to("/runs", workloadSelection(d))},
+			{Name: "Compare them", Address: to("/compare", workloadSelection(d))},
 		}}}, parts...)
 	}
 	return s.page(w, frame{Title: d.Ref(), Lead: d.Summary, Here: "Workloads"}, parts...)
