@@ -13,8 +13,8 @@ import (
 // LeftoverSilence is how long a heartbeat must stay unchanged before its run counts as dead.
 const LeftoverSilence = 15 * time.Second
 
-// LeftoverWatch sets the state of each run that has a heartbeat. That takes [LeftoverSilence] if any is dead. A
-// heartbeat that disappears belongs to a live run, which is removing its keys. A value that
+// LeftoverWatch sets the state of each run that has a heartbeat. It takes [LeftoverSilence] if any run is dead.
+// A heartbeat that disappears belongs to a live run, which is removing its keys. A value that
 // benchctl did not write can show that a directory is in use, but never that it is dead.
 func LeftoverWatch(ctx context.Context, from LeftoverReader, runs []Leftover) error {
 	silent := map[*Leftover]string{}

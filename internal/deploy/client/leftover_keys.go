@@ -56,7 +56,7 @@ func ConnectLeftoverReader(ctx context.Context, plugin *Client, setup driver.Set
 	}, nil
 }
 
-// ListLeftovers returns the runs that have keys below the setup's key prefix, all in the state Unknown.
+// ListLeftovers returns the runs that have keys below the setup's key prefix, all in the state [LeftoverUnknown].
 func ListLeftovers(ctx context.Context, from LeftoverReader, setup driver.Setup) ([]Leftover, error) {
 	keys, err := from.List(ctx, []byte(setup.Root()+"/"))
 	if err != nil {

@@ -17,12 +17,12 @@ const Grace = 30 * time.Second
 var checking = 30 * time.Second // tests shorten it
 
 const (
-	// requests is the time allowed for an operation that is not a recipe, as a multiple of
+	// maxTimeoutsPerOp is the time allowed for an operation that is not a recipe, as a multiple of
 	// the request timeout. The slowest such operation is read-modify-write, which retries
 	// until one timeout has elapsed and may then make two more requests.
-	requests = 3
-	// gaps is the longest expected gap between two arrivals, as a multiple of the mean.
-	gaps = 30
+	maxTimeoutsPerOp = 3
+	// maxArrivalGap is the longest expected gap between two arrivals, as a multiple of the mean.
+	maxArrivalGap = 30
 )
 
 // timeLimit returns how long the plugin may stay silent in the run's current state.
@@ -65,15 +65,16 @@ func (i *inspector) overdue(waited time.Duration) string {
 	}
 	inspected, stage := &i.phase, i.stages[i.next]
 	inspected.waited += waited
-	late := longest(stage.Phase, i.timeout) + i.load.QueuedHolds(stage.Phase, i.threads) + i.client.grace
+	allowed := longest(stage.Phase, i.timeout) + i.load.QueuedHolds(stage.Phase, i.threads) + i.client.grace
 	if stage.TakesOver() {
-		late += load.LatestDeath(i.sessionTimeout) + load.TakeoverLimit(i.sessionTimeout, i.lockDelay)
+		allowed += load.LatestDeath(i.sessionTimeout) + load.TakeoverLimit(i.sessionTimeout, i.lockDelay)
 	}
 	// Every slice lasts until its operations have ended, so the slices add up to more than
 	// the planned duration.
-	if sliced := i.paired && !stage.Warmup; stage.For > 0 && !sliced {
-		if inspected.waited > stage.Longest()+late {
-			return fmt.Sprintf("phase %s should last %v but is still running %v after that", stage.Name, stage.Longest(), late)
+	sliced := i.paired && !stage.Warmup
+	if stage.For > 0 && !sliced {
+		if inspected.waited > stage.Longest()+allowed {
+			return fmt.Sprintf("phase %s should last %v but is still running %v after that", stage.Name, stage.Longest(), allowed)
 		}
 		return ""
 	}
@@ -81,13 +82,14 @@ func (i *inspector) overdue(waited time.Duration) string {
 		inspected.done, inspected.waited = done, 0
 	}
 	for _, own := range stage.Each() {
-		late += own.Think
+		allowed += own.Think
 		if own.Rate > 0 {
-			late += time.Duration(min(gaps/own.Rate, 1e6) * float64(time.Second))
+			gapSeconds := min(maxArrivalGap/own.Rate, 1e6) // the cap prevents an overflow
+			allowed += time.Duration(gapSeconds * float64(time.Second))
 		}
 	}
-	if inspected.waited > late {
-		return fmt.Sprintf("no operation of phase %s has ended for %v", stage.Name, late)
+	if inspected.waited > allowed {
+		return fmt.Sprintf("no operation of phase %s has ended for %v", stage.Name, allowed)
 	}
 	return ""
 }
@@ -98,5 +100,5 @@ func longest(p load.Phase, timeout time.Duration) time.Duration {
 	if slices.ContainsFunc(p.Mix, func(s load.Share) bool { return s.Op.Recipe() }) {
 		return 2 * protocol.RecipeTimeouts * timeout // at a barrier, another round may follow
 	}
-	return requests * timeout
+	return maxTimeoutsPerOp * timeout
 }

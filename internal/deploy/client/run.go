@@ -38,6 +38,7 @@ func (c *Client) Run(ctx context.Context, r protocol.RunRequest, sink protocol.S
 	if err != nil {
 		return err
 	}
+	// The call uses `running`, which outlasts `wanted`, so that the last samples arrive after a stop.
 	wanted, giveUp := context.WithCancelCause(ctx)
 	defer giveUp(nil)
 	running, cancel := context.WithCancel(context.WithoutCancel(ctx))

@@ -28,7 +28,7 @@ func (c *Client) checkServerEnv(setup driver.Setup, guarantees driver.Guarantees
 			return fmt.Errorf("option %s: %w", option, err)
 		case setup.External:
 			return fmt.Errorf("%s applies only to clusters that benchctl deploys: omit it", option)
-		case setup.OnNodeHost: // it has servers, but declares no guarantees if they are not installed
+		case setup.OnNodeHost: // the setup has servers, though it declares no guarantees if they are not installed
 		case dimension.InProcess(&guarantees), !c.description().Has(driver.CapabilityProvision):
 			return fmt.Errorf("%s would have no effect, because this setup has no server process", option)
 		}

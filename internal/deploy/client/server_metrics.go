@@ -30,8 +30,8 @@ func (c *Client) ServerMetrics(ctx context.Context, setup driver.Setup, places [
 // holds validates the Held events of a run. Each event must refer to a later phase start
 // or phase end than the previous event.
 type holds struct {
-	boundaries int // 0 if the run did not ask for holds
-	next       int
+	boundaries int // number of phase starts and ends; 0 if the run did not ask for holds
+	next       int // the earliest boundary at which the plugin may wait; phase i starts at 2*i and ends at 2*i+1
 }
 
 // take passes a Held event to the sink, and then lets the run continue.

@@ -157,7 +157,7 @@ func failureOf(o *driverpb.Outcome) error {
 	switch class := sample.Status(o.Status); {
 	case o.Status == int32(sample.OK):
 		return nil
-	case int32(class) != o.Status || !class.Known():
+	case int32(class) != o.Status || !class.Known(): // the conversion may have truncated the status
 		return fmt.Errorf("the operation ended with the unknown status %d: %s", o.Status, o.Error)
 	default:
 		return driver.Classed(class, errors.New(o.Error))

@@ -20,7 +20,7 @@ import (
 // user named the wrong store. Its probes only read, and carry no credentials.
 
 const (
-	allWithin    = 4 * time.Second
+	allWithin    = 4 * time.Second        // for all probes of one endpoint
 	answerWithin = 500 * time.Millisecond // a server of another protocol may wait for more input
 	longestReply = 4096
 	maxEndpoints = 9 // the first few show whether the cluster is another store
@@ -150,7 +150,7 @@ func (e *wrongStore) Error() string { return e.text }
 func (e *wrongStore) Unwrap() error { return e.cause }
 
 // explainWrongStore takes the error with which a store's driver failed to use some endpoints. If another
-// store answers there, the returned error says so. Otherwise Explain returns `failure`.
+// store answers there, the returned error says so. Otherwise it returns `failure`.
 func explainWrongStore(ctx context.Context, store string, endpoints []string, failure error) error {
 	found := make([]string, min(len(endpoints), maxEndpoints))
 	var probing sync.WaitGroup

@@ -24,7 +24,7 @@ func PutReplacement(l *load.Load) (sample.Op, error) {
 				return 0, errors.New("no operation can replace put on both shared and new keys")
 			}
 			op = replacementFor(g.Keys)
-			err := check(l, phase, g)
+			err := checkReplaceable(l, phase, g)
 			if err != nil {
 				return 0, fmt.Errorf("%s cannot replace put in phase %s, because %w", op, phase.Name, err)
 			}
@@ -66,8 +66,8 @@ func replacementFor(keys load.Keys) sample.Op {
 	return sample.OpCreate
 }
 
-// check returns the reason why a group's puts in a phase cannot be replaced, or nil.
-func check(l *load.Load, phase load.Phase, g load.Group) error {
+// checkReplaceable returns the reason why a group's puts in a phase cannot be replaced, or nil.
+func checkReplaceable(l *load.Load, phase load.Phase, g load.Group) error {
 	if replacementFor(g.Keys) == sample.OpCreate {
 		// A thread that finds no key for an operation creates one if its mix creates keys. With
 		// put instead, the phase would end.

@@ -50,7 +50,7 @@ func compareAndSetContended(t *trial) (string, string) {
 	t.together(all, func(_ int, s *client.Session) {
 		for n := 0; n < counts; {
 			text, version, err := s.GetVersion(t.ctx, key)
-			if t.claims.back() && driver.Classify(err) == sample.NotFound {
+			if t.claims.nonMonotonic() && driver.Classify(err) == sample.NotFound {
 				continue // a stale read from before the key was created
 			}
 			t.must("get-version", err)

@@ -60,7 +60,7 @@ func rangeSnapshot(t *trial) (string, string) {
 	var done atomic.Bool
 	t.together(all, func(i int, s *client.Session) {
 		defer done.Store(true)
-		for count := 1; i == 0 && !done.Load(); count++ {
+		for count := 1; i == 0 && !done.Load(); count++ { // session 0 writes until the other session has read its ranges
 			for _, key := range keys {
 				t.must("set", s.Set(t.ctx, key, fmt.Appendf(nil, "%09d", count)))
 			}

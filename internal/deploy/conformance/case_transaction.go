@@ -69,7 +69,7 @@ func (t *trial) ephemeralInTransaction(s *client.Session, keys [][]byte) {
 
 // transactionReaders checks that readers never see a partly applied transaction.
 func transactionReaders(t *trial) (string, string) {
-	if t.claims.back() {
+	if t.claims.nonMonotonic() {
 		return "", "not checked with concurrent readers, because reads may be stale"
 	}
 	keys := [][]byte{t.key("0"), t.key("1"), t.key("2"), t.key("3")}[:min(4, t.claims.largestTransaction())]

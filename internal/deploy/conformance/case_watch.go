@@ -125,7 +125,10 @@ func watchBurst(t *trial) (string, string) {
 		}
 	}
 	if t.claims.coalesces() {
-		seen, missed := t.gather(events, func(seen []driver.WatchEvent, _ int) bool { _, wrong := outOfOrder(made, seen); return wrong == "" })
+		seen, missed := t.gather(events, func(seen []driver.WatchEvent, _ int) bool {
+			_, wrong := outOfOrder(made, seen)
+			return wrong == ""
+		})
 		if key, wrong := outOfOrder(made, seen); wrong != "" {
 			t.failAt(key, "%s", wrong)
 		}

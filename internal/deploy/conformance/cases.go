@@ -16,8 +16,8 @@ type testCase struct {
 	run      func(t *trial) (proven, detail string)
 	waits    bool // the case is mostly idle, so it can run in parallel
 
-	effects []load.Effect    // outside the key prefix
-	watches bool             // although its function is not Watch
+	effects []load.Effect    // the case's effects outside the key prefix
+	watches bool             // the case starts a watch, although its function is not Watch
 	large   func(claims) int // the size of a very large value that the case writes; may be nil
 }
 

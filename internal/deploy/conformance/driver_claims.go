@@ -35,12 +35,14 @@ func (c claims) has(capability driver.Capability) bool { return c.description.Ha
 
 func (c claims) reads() driver.Consistency { return c.guarantees.Reads }
 
-// late reports whether reads may be stale and the driver has no sync operation to bring
+// staleWithoutSync reports whether reads may be stale and the driver has no sync operation to bring
 // them up to date.
-func (c claims) late() bool { return c.reads() != driver.Linearizable && !c.has(driver.CapabilitySync) }
+func (c claims) staleWithoutSync() bool {
+	return c.reads() != driver.Linearizable && !c.has(driver.CapabilitySync)
+}
 
-// back reports whether a session's reads may be non-monotonic.
-func (c claims) back() bool {
+// nonMonotonic reports whether a session's reads may be non-monotonic.
+func (c claims) nonMonotonic() bool {
 	return c.reads() != driver.Linearizable && c.reads() != driver.Sequential
 }
 

@@ -17,8 +17,8 @@ const (
 	fullPercent    = 80        // of a known limit
 )
 
-// harm inspects an existing cluster, and returns why a case must not run there, or "".
-func (t *trial) harm(c testCase, allowed []load.Effect) string {
+// reasonToSkip inspects an existing cluster, and returns why a case must not run there, or "".
+func (t *trial) reasonToSkip(c testCase, allowed []load.Effect) string {
 	if !t.claims.setup.External {
 		return ""
 	}

@@ -249,7 +249,7 @@ func (s *Suite) Try(ctx context.Context, name string) (result Result) {
 			t.store.HangUp()
 		}
 	}()
-	if why := t.harm(c, s.subject.Allow); why != "" {
+	if why := t.reasonToSkip(c, s.subject.Allow); why != "" {
 		result.Verdict, result.Detail = Skipped, why
 		return result
 	}

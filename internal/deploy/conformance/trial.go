@@ -140,7 +140,7 @@ const (
 // current makes the sessions see all acknowledged writes. Call it before checking that a
 // key is unchanged, because a stale read would hide a change.
 func (t *trial) current(all ...*client.Session) {
-	if t.claims.late() {
+	if t.claims.staleWithoutSync() {
 		_, ended := t.history.lastWrite()
 		time.Sleep(time.Until(ended.Add(settles)))
 		return
@@ -153,7 +153,7 @@ func (t *trial) current(all ...*client.Session) {
 // sync makes a session see all acknowledged writes, if the driver supports that. It skips
 // a session that has already seen all writes, unless its reads are non-monotonic.
 func (t *trial) sync(s *client.Session) {
-	if t.claims.reads() == driver.Linearizable || t.claims.late() || !t.claims.back() && t.history.seen(s) {
+	if t.claims.reads() == driver.Linearizable || t.claims.staleWithoutSync() || !t.claims.nonMonotonic() && t.history.seen(s) {
 		return
 	}
 	writes, _ := t.history.lastWrite()
@@ -171,7 +171,7 @@ func (t *trial) look(s *client.Session, see func() (key, wrong string)) {
 		switch {
 		case wrong == "":
 			return
-		case !t.claims.late():
+		case !t.claims.staleWithoutSync():
 			t.failAt(key, "%s", wrong)
 		case time.Since(began) > lateWithin || t.ctx.Err() != nil:
 			t.failAt(key, "%s, %v after the last write", wrong, time.Since(began).Round(time.Second))

@@ -31,7 +31,7 @@ type Low struct {
 
 	known       bool
 	least, last Reading
-	fall        Reading // the largest between two readings
+	fall        Reading // the largest decrease between two readings
 }
 
 func (l *Low) add(r Reading, err error) {

@@ -17,35 +17,35 @@ import (
 	"github.com/benchctl/benchctl/internal/deploy/prereq"
 )
 
-// given holds the ports that this process has reserved.
-var given = struct {
+// reservations holds the ports that this process has reserved.
+var reservations = struct {
 	sync.Mutex
 	claims map[int]io.Closer
 }{claims: map[int]io.Closer{}}
 
-// give reserves a port for the caller, and reports false if it is already reserved.
-func give(port int) bool {
-	given.Lock()
-	defer given.Unlock()
-	if given.claims[port] != nil {
+// reservePort reserves a port for the caller, and reports false if it is already reserved.
+func reservePort(port int) bool {
+	reservations.Lock()
+	defer reservations.Unlock()
+	if reservations.claims[port] != nil {
 		return false
 	}
 	claimed, err := claim(port)
 	if err != nil {
 		return false
 	}
-	given.claims[port] = claimed
+	reservations.claims[port] = claimed
 	return true
 }
 
 // release releases ports that no node will use again.
 func release(ports ...int) {
-	given.Lock()
-	defer given.Unlock()
+	reservations.Lock()
+	defer reservations.Unlock()
 	for _, port := range ports {
-		if claimed := given.claims[port]; claimed != nil {
+		if claimed := reservations.claims[port]; claimed != nil {
 			_ = claimed.Close() // the socket only marks a reservation, so no data can be lost
-			delete(given.claims, port)
+			delete(reservations.claims, port)
 		}
 	}
 }
@@ -66,11 +66,12 @@ func (l *local) TakePorts(_ context.Context, n int) ([]int, error) {
 	}()
 	var ports []int
 	for tries := 0; len(ports) < n; tries++ {
+		// Try random ports below the ephemeral range, unless too few are there or too many tries have failed.
 		if end := firstOutgoing(); tries < 10*n+100 && end > firstPort+10*n {
 			// Reserve the port before listening on it, so that this process never binds a
 			// port reserved by another process, even briefly.
 			port := firstPort + rand.IntN(end-firstPort)
-			if !give(port) {
+			if !reservePort(port) {
 				continue
 			}
 			listener, err := l.listen(port)
@@ -87,7 +88,7 @@ func (l *local) TakePorts(_ context.Context, n int) ([]int, error) {
 			return nil, l.unlistenable(err)
 		}
 		listeners = append(listeners, listener) // keep it open even if the port is reserved, so that the kernel picks another
-		if port := listener.Addr().(*net.TCPAddr).Port; give(port) {
+		if port := listener.Addr().(*net.TCPAddr).Port; reservePort(port) {
 			ports = append(ports, port)
 		}
 	}

@@ -16,7 +16,7 @@ func TestPortsAreFreeAndOutsideEphemeralRange(t *testing.T) {
 	defer l.ReleasePorts(ports...)
 	seen := map[int]bool{}
 	for _, port := range ports {
-		if give(port) {
+		if reservePort(port) {
 			t.Errorf("port %d is given to somebody else too", port)
 		}
 		if claimed, err := claim(port); err == nil && runtime.GOOS == "linux" {
@@ -42,7 +42,7 @@ func TestPortsAreFreeAndOutsideEphemeralRange(t *testing.T) {
 	if err := l.Close(); err != nil {
 		t.Error(err)
 	}
-	if !give(ports[0]) {
+	if !reservePort(ports[0]) {
 		t.Errorf("port %d was released and is not to be had", ports[0])
 	}
 	release(ports[0])

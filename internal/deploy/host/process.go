@@ -199,7 +199,8 @@ func (p *localProcess) tidy(command []string) {
 	cmd := exec.CommandContext(ctx, command[0], command[1:]...)
 	cmd.Dir, cmd.Env = p.cmd.Dir, p.cmd.Env
 	said, err := cmd.CombinedOutput()
-	if log, opened := os.OpenFile(p.log, os.O_APPEND|os.O_WRONLY, 0); err != nil && opened == nil {
+	log, openErr := os.OpenFile(p.log, os.O_APPEND|os.O_WRONLY, 0)
+	if err != nil && openErr == nil {
 		fmt.Fprintf(log, "%s: %v: %s\n", command[0], err, said)
 		log.Close()
 	}

@@ -30,7 +30,7 @@ func (l *local) startTree(p *localProcess, c Command) (err error) {
 // sharesReaper reports whether the process's reaper holds no pipe that belongs to this process alone.
 func (p *localProcess) sharesReaper() bool { return p.log != "" && p.janitor == nil }
 
-// takeIdleReaper returns nil if there is none. The caller holds l.mu.
+// takeIdleReaper removes and returns an idle reaper of a janitor's directory, or returns nil. The caller holds l.mu.
 func (l *local) takeIdleReaper(keeper *janitor) *process.Reaper {
 	for reaper, held := range l.idleReapers {
 		if held == keeper && reaper.Idle() {

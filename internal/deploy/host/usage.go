@@ -7,14 +7,14 @@ import (
 	"github.com/benchctl/benchctl/internal/deploy/machine"
 )
 
-// forgotten is how long cached process information stays valid. The cache must expire
+// processCacheTTL is how long cached process information stays valid. The cache must expire
 // because process IDs are reused.
-const forgotten = 5 * time.Second
+const processCacheTTL = 5 * time.Second
 
 func (l *local) Usage(_ context.Context, processes []int, groups []string) (Usage, error) {
 	l.usage.Lock()
 	defer l.usage.Unlock()
-	if l.usage.of == nil || time.Since(l.usage.looked) > forgotten {
+	if l.usage.of == nil || time.Since(l.usage.looked) > processCacheTTL {
 		l.usage.of = machine.NewProcesses()
 	}
 	u := Usage{Processes: l.usage.of.Usage(processes...), Groups: map[string]machine.Usage{}}

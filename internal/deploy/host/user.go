@@ -12,7 +12,7 @@ import (
 
 // User is the ordinary user as whom a process runs if the host's own user is root. That needs Linux.
 type User struct {
-	Name string `json:"name"` // nobody replaces an account that the host does not have
+	Name string `json:"name"` // if the host has no such account, the user "nobody" is used
 	// Args is the number of arguments at the end of [Command.Args] that run as the user. Those before
 	// them are wrappers, which need root.
 	Args int `json:"args"`

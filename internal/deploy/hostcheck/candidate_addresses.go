@@ -84,6 +84,7 @@ func candidates(members []*Member) []assignment {
 	byKind := func(a, b assignment) int { return cmp.Compare(a.kind(), b.kind()) }
 	best := slices.MinFunc(all, byKind).kind()
 	for _, routed := range []assignment{acrossSubnets(members, false), acrossSubnets(members, true)} {
+		// Routed addresses are tried only if they improve on a tunnel or a public network.
 		if routed != nil && best >= tunnelNetwork && routed.kind() < best {
 			all = append(all, routed)
 		}
@@ -102,8 +103,8 @@ func sharedNetworks(members []*Member) (shared []assignment) {
 	return shared
 }
 
-// assignOn returns nil unless every machine has an address of its own on the network. Equal
-// addresses show that each machine has a separate network with that prefix.
+// assignOn gives each member its address on a network. It returns nil unless every machine has an address of its own there.
+// Equal addresses show that each machine has a separate network with that prefix.
 func assignOn(network netip.Prefix, members []*Member) assignment {
 	a := assignment{}
 	for _, m := range members {

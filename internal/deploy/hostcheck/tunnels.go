@@ -23,9 +23,9 @@ func (m *Member) interfaceAt(address netip.Addr) host.Interface {
 	return host.Interface{}
 }
 
-// acrossSubnets gives each node host its lowest private address that is in a tunnel, or that is not. A
-// provider may route between subnets, and a tunnel may give each host a single address. It returns nil if a
-// host has no such address of its own.
+// acrossSubnets gives each node host its lowest private address in a tunnel if inTunnel is set, and otherwise its lowest outside tunnels.
+// The addresses need not share a network, because a provider may route between subnets, and a tunnel may give each host a single address.
+// It returns nil if a host has no such address of its own.
 func acrossSubnets(members []*Member, inTunnel bool) assignment {
 	a := assignment{}
 	for _, m := range members {

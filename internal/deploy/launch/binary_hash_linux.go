@@ -16,15 +16,15 @@ var byDescriptor = true // tests turn it off
 // os.Executable.
 const ownDescriptor = "/proc/self/fd/3"
 
-// written is how long to wait for a newly written file to be closed for writing. A forked
+// writeSettleTime is how long to wait for a newly written file to be closed for writing. A forked
 // child holds the writer's descriptor until the child calls exec.
-const written = time.Second
+const writeSettleTime = time.Second
 
 // hold takes a read lease, which blocks writers until letGo is called. This is best
 // effort: some filesystems have no leases, and only the file's owner can take a lease. The
 // kernel protects running binaries from writes, but does not protect scripts.
 func hold(file *os.File) {
-	for late := time.Now().Add(written); time.Now().Before(late); time.Sleep(written / 100) {
+	for late := time.Now().Add(writeSettleTime); time.Now().Before(late); time.Sleep(writeSettleTime / 100) {
 		if _, err := unix.FcntlInt(file.Fd(), unix.F_SETLEASE, unix.F_RDLCK); !errors.Is(err, unix.EAGAIN) {
 			return
 		}
@@ -48,5 +48,5 @@ func contentOf(file *os.File) (c content, known bool) {
 	if !byDescriptor || unix.Fstat(int(file.Fd()), &stat) != nil {
 		return c, false
 	}
-	return content{stat.Dev, stat.Ino, stat.Ctim}, time.Since(time.Unix(stat.Ctim.Unix())) > written
+	return content{stat.Dev, stat.Ino, stat.Ctim}, time.Since(time.Unix(stat.Ctim.Unix())) > writeSettleTime
 }

@@ -65,11 +65,11 @@ type Plugin struct {
 	address string  // socket address
 	frames  string  // address of a plugin without an engine
 	driver  *Plugin // if this is an engine, the plugin that it drives
-	// stranger is set if the plugin announced an address that must not be used.
-	stranger bool
-	closed   sync.Once
-	gone     chan struct{} // closed when the process is no longer needed
-	fault    atomic.Value  // holds a string that says why benchctl killed the process
+	// addressRejected is set if the plugin announced an address that must not be used.
+	addressRejected bool
+	closed          sync.Once
+	gone            chan struct{} // closed when the process is no longer needed
+	fault           atomic.Value  // holds a string that says why benchctl killed the process
 }
 
 // Launch starts the plugin at path for a store and checks that the protocol versions
@@ -210,7 +210,7 @@ func (p *Plugin) connect() error {
 		check = p.process.remoteProcess.check
 	}
 	if err := check(addr); err != nil {
-		p.stranger = true
+		p.addressRejected = true
 		return err
 	}
 	p.address = addr.String()

@@ -188,7 +188,7 @@ func parse(line []byte) entry {
 			_, e.text, _ = strings.Cut(e.text, word)
 			e.level, e.text = level, strings.TrimSpace(e.text)
 		}
-		if i == 1 {
+		if i == 1 { // a level after the second field is part of the text
 			break
 		}
 	}

@@ -29,15 +29,16 @@ func checkTrust(path string, file fs.FileInfo) error {
 		return client.Failf(err, "read plugin %s: %v", path, err)
 	}
 	for _, path := range slices.Compact([]string{path, followed}) {
-		for directory, above := filepath.Dir(path), ""; directory != above; directory, above = filepath.Dir(directory), directory {
+		// Walk up to the root, which is its own parent.
+		for directory, child := filepath.Dir(path), ""; directory != child; directory, child = filepath.Dir(directory), directory {
 			info, err := os.Stat(directory)
 			if err != nil {
 				return client.Failf(err, "read plugin %s: %v", path, err)
 			}
 			// Check the owner of the immediate parent only. In a rootless container, /
 			// belongs to the user "nobody".
-			who := admitted(info)
-			if above == "" && who == "" && info.Mode()&fs.ModeSticky == 0 {
+			who := otherWriter(info)
+			if child == "" && who == "" && info.Mode()&fs.ModeSticky == 0 {
 				who = owner(info)
 			}
 			if who != "" {
@@ -56,15 +57,15 @@ func distrust(path, who, where string) error {
 // writer describes an untrusted user or group that can write to a file. It returns "" if
 // there is none.
 func writer(info fs.FileInfo) string {
-	if who := admitted(info); who != "" {
+	if who := otherWriter(info); who != "" {
 		return who
 	}
 	return owner(info)
 }
 
-// admitted describes who has write permission besides the owner. It returns "" if nobody
+// otherWriter describes who has write permission besides the owner. It returns "" if nobody
 // does.
-func admitted(info fs.FileInfo) string {
+func otherWriter(info fs.FileInfo) string {
 	mode := info.Mode()
 	group := info.Sys().(*syscall.Stat_t).Gid
 	switch {
@@ -81,14 +82,14 @@ func admitted(info fs.FileInfo) string {
 // owner describes a file's owner. It returns "" if the owner is trusted.
 func owner(info fs.FileInfo) string {
 	uid := info.Sys().(*syscall.Stat_t).Uid
-	if uid == 0 || int(uid) == os.Geteuid() || uid == ofBenchctl() {
+	if uid == 0 || int(uid) == os.Geteuid() || uid == benchctlOwner() {
 		return ""
 	}
 	return "the user " + nameOf(user.LookupId, uid, func(u *user.User) string { return u.Username })
 }
 
-// ofBenchctl returns the user ID that owns benchctl's binary.
-func ofBenchctl() uint32 {
+// benchctlOwner returns the user ID that owns benchctl's binary.
+func benchctlOwner() uint32 {
 	if self, err := os.Executable(); err == nil {
 		if info, err := os.Stat(self); err == nil {
 			return info.Sys().(*syscall.Stat_t).Uid

@@ -40,7 +40,7 @@ func (s Search) Builds(store string) map[string]string {
 	return builds
 }
 
-// checkBuild applies the checks of a launch, because nodes run a build without one.
+// checkBuild checks a build as [Launch] checks a plugin, because nodes run that build without a launch.
 func checkBuild(path string) error {
 	info, err := os.Stat(path)
 	if err != nil {

@@ -29,7 +29,7 @@ func newRemoteProcess(ctx context.Context, on host.Host, runs *binary) (*remoteP
 	directory, err := on.MakeFolder(ctx, host.Folder{Name: "plugin"})
 	if err == nil && len(filepath.Join(directory, socketName)) > longestSocket {
 		if err = on.RemoveFolder(ctx, directory); err == nil {
-			directory, err = on.MakeFolder(ctx, host.Folder{In: everywhere, Name: "plugin"})
+			directory, err = on.MakeFolder(ctx, host.Folder{In: fallbackTempDir, Name: "plugin"})
 		}
 	}
 	if err != nil {

@@ -17,7 +17,7 @@ func (p *Plugin) Close() error {
 			if p.frames != "" {
 				p.awaitEnd(endTimeout) // go-plugin cannot request a shutdown over this protocol
 			}
-			if p.stranger { // go-plugin would send the shutdown request to the rejected address
+			if p.addressRejected { // go-plugin would send the shutdown request to the rejected address
 				p.process.kill()
 				<-p.process.ended
 				return

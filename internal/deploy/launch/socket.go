@@ -18,8 +18,8 @@ const (
 	longestSocket = 103
 	// socketName is the longest socket name that go-plugin generates.
 	socketName = "plugin4294967295"
-	// everywhere is the fallback temporary directory.
-	everywhere = "/tmp"
+	// fallbackTempDir is the fallback temporary directory.
+	fallbackTempDir = "/tmp"
 )
 
 // socket is the directory for a plugin's socket. benchctl connects only to sockets in this
@@ -44,9 +44,9 @@ func newSocket(ctx context.Context) (s socket, err error) {
 	if err := s.remove(); err != nil {
 		return s, client.Failf(err, "remove the directory for the plugin's socket: %v", err)
 	}
-	if s.directory, err = host.This.MakeFolder(ctx, host.Folder{In: everywhere, Name: "plugin"}); err != nil {
+	if s.directory, err = host.This.MakeFolder(ctx, host.Folder{In: fallbackTempDir, Name: "plugin"}); err != nil {
 		return s, client.Failf(err, "the path of %s is too long for a plugin's socket, and %s cannot be used instead: %v: "+
-			"set TMPDIR to a directory with a shorter path", dir, everywhere, err)
+			"set TMPDIR to a directory with a shorter path", dir, fallbackTempDir, err)
 	}
 	return s, nil
 }

@@ -53,16 +53,16 @@ func Watch(groups ...string) func() *record.Surroundings {
 // CPU steal, throttling and pressure. It returns nil if the system does not provide the
 // data.
 func (a Activity) Until(b Activity) *record.Surroundings {
-	whole := (b.At - a.At).Seconds() * float64(a.Processors)
+	capacity := (b.At - a.At).Seconds() * float64(a.Processors)
 	// Sandboxes that fake /proc/stat do not advance its counters.
-	if a.Processors == 0 || a.Processors != b.Processors || b.All-a.All < whole/2 {
+	if a.Processors == 0 || a.Processors != b.Processors || b.All-a.All < capacity/2 {
 		return nil
 	}
 	// Idle time is exact to the microsecond but busy time is sampled by ticks, so derive
 	// busy time from idle time.
 	// The counters of I/O wait and CPU steal can decrease, which must not count as load.
 	stolen := max(b.Stolen-a.Stolen, 0)
-	used := whole - max(b.Unused-a.Unused, 0) - stolen
+	used := capacity - max(b.Unused-a.Unused, 0) - stolen
 	for id, threads := range b.Kernel {
 		used -= max(threads-a.Kernel[id], 0)
 	}

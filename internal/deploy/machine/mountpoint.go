@@ -21,7 +21,8 @@ func MountPoint(dir string) string {
 	})
 }
 
-// firstMountPoint skips the mounts that others hide, and those of single files, such as a container's /etc/hosts.
+// firstMountPoint returns the first mount point of dir's device. It skips the mounts that others hide,
+// and those of single files, such as a container's /etc/hosts.
 func firstMountPoint(mounts []Mount, dir string, isDir func(string) bool) string {
 	own := mountOf(mounts, dir)
 	if KeptInMemory(own.Kind) {

@@ -28,7 +28,7 @@ func (s system) preciseSeconds(p processEntry) float64 {
 	}
 	const schedulerClock = 2 // CPUCLOCK_SCHED; clock_getcpuclockid(3) returns the same ID
 	var own unix.Timespec
-	err := unix.ClockGettime(int32(^p.id<<3|schedulerClock), &own)
+	err := unix.ClockGettime(int32(^p.id<<3|schedulerClock), &own) // the kernel's MAKE_PROCESS_CPUCLOCK
 	if err != nil {
 		return p.used
 	}

@@ -32,11 +32,11 @@ func NewProcesses() *Processes { return &Processes{system: here, self: os.Getpid
 // The usage of an exited process is lost unless another process in the same tree reaped
 // it.
 func (p *Processes) Usage(roots ...int) map[int]Usage {
-	living := map[int]bool{} // true for unrelated processes
+	unrelated := map[int]bool{} // has an entry for every living process
 	trees := p.system.trees()
 	all := p.system.processes(func(id int) bool {
-		living[id] = p.strangers[id] && trees[id] == 0
-		return !living[id]
+		unrelated[id] = p.strangers[id] && trees[id] == 0
+		return !unrelated[id]
 	})
 	adopt(all, trees)
 	// Include this process's children, because a later call may ask for them.
@@ -44,7 +44,7 @@ func (p *Processes) Usage(roots ...int) map[int]Usage {
 	found := map[int]*family{}
 	for _, proc := range all {
 		root, ours := of[proc.id]
-		living[proc.id] = !ours
+		unrelated[proc.id] = !ours
 		if !ours || trees[proc.id] == process.NoRoot || !slices.Contains(roots, root) {
 			continue
 		}
@@ -53,7 +53,7 @@ func (p *Processes) Usage(roots ...int) map[int]Usage {
 		}
 		found[root].add(p.system, proc)
 	}
-	p.strangers = living
+	p.strangers = unrelated
 
 	usages := map[int]Usage{}
 	memory := map[int]memoryReading{}

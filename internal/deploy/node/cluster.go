@@ -26,7 +26,7 @@ type LifecycleEvent struct {
 	Kind   EventKind
 	Node   string
 	Detail string
-	Cause  string // of an exit: the line of the node's log that shows a known cause, if any
+	Cause  string // for an exit, the line of the node's log that shows a known cause, if any
 	// OutOfMemory is set for an exit after the kernel killed a process for the node's own memory limit.
 	OutOfMemory bool
 }
@@ -77,7 +77,7 @@ type Controller interface {
 // in dir. The controller `inside` runs the nodes that have no command. The callback
 // `report` is called for every event, from any goroutine.
 func NewCluster(dir string, nodes []driver.Node, places []driver.Place, inside Controller, report func(LifecycleEvent)) (*Cluster, error) {
-	return newCluster(here(dir, places), nodes, inside, report)
+	return newCluster(localAllocation(dir, places), nodes, inside, report)
 }
 
 func newCluster(a *allocation, nodes []driver.Node, inside Controller, report func(LifecycleEvent)) (*Cluster, error) {
@@ -116,7 +116,7 @@ func (c *Cluster) add(m *member) error {
 		}
 		m.after = append(m.after, before)
 	}
-	names := map[string]bool{"": true, mainProcess: true}
+	names := map[string]bool{"": true, mainProcess: true} // those that a helper must not have
 	for _, p := range m.Helpers {
 		if names[p.Name] || filepath.Base(p.Name) != p.Name || len(p.Command) == 0 {
 			return fmt.Errorf("has a helper %q without a command or a valid, unique name", p.Name)
@@ -266,17 +266,17 @@ func (c *Cluster) Close(keep bool) error {
 				_ = c.inside.KillNode(ctx, m.Name) // fails if the plugin has already exited
 			}
 		}
-		survivors := kill(all)
-		if survivors != nil {
-			survivors = fmt.Errorf("stop the nodes: %w", survivors)
+		stopErr := kill(all)
+		if stopErr != nil {
+			stopErr = fmt.Errorf("stop the nodes: %w", stopErr)
 		}
 		for _, m := range c.nodes {
 			m.removeAttachSockets(ctx)
-			survivors = errors.Join(survivors, m.limited.Close())
+			stopErr = errors.Join(stopErr, m.limited.Close())
 		}
 		err = c.closeDisks()
 		c.logs = c.readLogs()
-		err = errors.Join(survivors, err, c.allocation.leave(keep))
+		err = errors.Join(stopErr, err, c.allocation.leave(keep))
 	})
 	return err
 }

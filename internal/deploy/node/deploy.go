@@ -131,7 +131,7 @@ func (d Deployment) describe(ctx context.Context) (*Cluster, error) {
 	if len(hosts) == 0 {
 		hosts = []host.Host{host.This}
 	}
-	a, err := take(ctx, hosts, host.Folder{In: d.Dir, Name: d.Name, Keep: d.Keep, Data: true}, d.Setup.Nodes, d.Ports)
+	a, err := allocate(ctx, hosts, host.Folder{In: d.Dir, Name: d.Name, Keep: d.Keep, Data: true}, d.Setup.Nodes, d.Ports)
 	if err != nil {
 		return nil, err
 	}

@@ -173,8 +173,8 @@ func (c *Cluster) FillDisk(_ context.Context, name string) error {
 	return d.Fill(0)
 }
 
-// unaided is how long a node has to recover without a restart after its disk is healed.
-const unaided = 10 * time.Second
+// recoverWithin is how long a node has to recover without a restart after its disk is healed.
+const recoverWithin = 10 * time.Second
 
 // HealDisk removes all faults from a node's disk and waits until the node is ready. Like
 // an operator, it restarts a node that has exited or does not recover.
@@ -193,7 +193,7 @@ func (c *Cluster) HealDisk(ctx context.Context, name string) error {
 	processes, running := m.state()
 	if running {
 		p := processes[len(processes)-1]
-		timeoutCtx, cancel := context.WithTimeout(ctx, unaided)
+		timeoutCtx, cancel := context.WithTimeout(ctx, recoverWithin)
 		defer cancel()
 		if err := c.awaitReady(timeoutCtx, m, p, m.Ready); err == nil || ctx.Err() != nil {
 			return err
@@ -202,7 +202,7 @@ func (c *Cluster) HealDisk(ctx context.Context, name string) error {
 		case <-p.Ended():
 			c.watch(m, p) // the watching goroutine may not have recorded the exit yet
 		default:
-			c.event(Restarted, name, fmt.Sprintf("it was not ready within %v after its disk had recovered", unaided))
+			c.event(Restarted, name, fmt.Sprintf("it was not ready within %v after its disk had recovered", recoverWithin))
 			if err := c.StopNode(ctx, name); err != nil {
 				return err
 			}

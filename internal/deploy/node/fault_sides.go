@@ -9,7 +9,8 @@ import (
 	"github.com/benchctl/benchctl/internal/model/record"
 )
 
-// FaultSides is the two groups of hosts that a network fault separates. The nodes come first, and then the load generator.
+// FaultSides is the two groups of hosts that a network fault separates. Hosts are given by their index.
+// The nodes come first, so the load generator's index is the number of nodes.
 type FaultSides struct {
 	nodes     []int // the target nodes
 	others    []int // the hosts on the other side: nodes, the load generator or both

@@ -48,7 +48,7 @@ func (c *Cluster) Fetch(ctx context.Context, node string, request driver.Probe, 
 	return f.Fetch(ctx, limit)
 }
 
-// Places returns the nodes' places, in the order of their names.
+// Places returns the nodes' places, in the same order as [Cluster.Names].
 func (c *Cluster) Places() []driver.Place {
 	var places []driver.Place
 	for _, m := range c.nodes {

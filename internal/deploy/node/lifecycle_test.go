@@ -213,7 +213,7 @@ func TestSamplingContinuesWhileNodeIsStopped(t *testing.T) {
 	go func() { stopped <- c.StopNode(context.Background(), "a") }() // takes the whole grace period
 	processes, _ := c.nodes[0].state()
 	p := processes[0]
-	eventually(t, "the node has been told to end", p.told.Load)
+	eventually(t, "the node has been told to end", p.exitRequested.Load)
 	for len(sampled) > 0 { // discard earlier samples
 		<-sampled
 	}

@@ -33,6 +33,7 @@ type cause struct {
 	ofSetting bool // the error matches ErrRefused
 }
 
+// progressLevels are the log levels at which a server reports its normal progress.
 var progressLevels = []string{"trace", "debug", "debu", "dbg", "info", "inf"}
 
 var causes = []cause{
@@ -150,9 +151,10 @@ func (c *Cluster) StartupWarning(key, value string) string {
 // messagesOf returns the lines of a log without stack traces.
 func messagesOf(text string) []string {
 	lines := strings.Split(colorCode.ReplaceAllString(text, ""), "\n")
-	if messages := moreslices.Filter(lines, func(line string) bool {
+	messages := moreslices.Filter(lines, func(line string) bool {
 		return strings.TrimSpace(line) != "" && !stackFrame.MatchString(line)
-	}); len(messages) > 0 {
+	})
+	if len(messages) > 0 {
 		return messages
 	}
 	return lines
@@ -160,7 +162,8 @@ func messagesOf(text string) []string {
 
 func explainLog(text string, failure error) (explained bool, _ error) {
 	lines := messagesOf(text)
-	if found, line := findCause(lines, !errors.Is(failure, ErrNotReady)); found != nil {
+	exited := !errors.Is(failure, ErrNotReady)
+	if found, line := findCause(lines, exited); found != nil {
 		failure = fmt.Errorf("%s: %w; its log says: %s", found.name, failure, excerpt(line, found.pattern))
 		if found.ofSpace {
 			failure = usererr.With(usererr.FreeDataDir, failure)

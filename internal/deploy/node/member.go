@@ -103,20 +103,20 @@ func (m *member) lose(p *nodeProcess) (left []*nodeProcess, first bool) {
 	return moreslices.Filter(m.processes, func(other *nodeProcess) bool { return other != p }), true
 }
 
-// first returns the process that exited unexpectedly, or nil.
-func (m *member) first() *nodeProcess {
+// lostProcess returns the process that exited unexpectedly, or nil.
+func (m *member) lostProcess() *nodeProcess {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	return m.lost
 }
 
-// exited is like first, but also returns a process whose exit has yet to be recorded.
+// exited is like lostProcess, but also returns a process whose exit has yet to be recorded.
 func (m *member) exited() *nodeProcess {
 	processes, _ := m.state()
 	for _, p := range processes {
 		select {
 		case <-p.Ended():
-			return cmp.Or(m.first(), p)
+			return cmp.Or(m.lostProcess(), p)
 		default:
 		}
 	}
@@ -145,8 +145,8 @@ func (m *member) answers() bool {
 	return m.running && !m.paused
 }
 
-// rest records that the node has stopped.
-func (m *member) rest() {
+// markStopped records that the node has stopped.
+func (m *member) markStopped() {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	m.running = false
@@ -193,7 +193,7 @@ func (c *Cluster) launch(ctx context.Context, m *member) (*nodeProcess, error) {
 	if err != nil {
 		processes, _ := m.state()
 		_ = kill(processes) // Close reports a survivor
-		m.rest()
+		m.markStopped()
 	}
 	return p, err
 }
@@ -239,7 +239,7 @@ func (c *Cluster) launchProcesses(ctx context.Context, m *member) (p *nodeProces
 // processes and reports an event.
 func (c *Cluster) watch(m *member, p *nodeProcess) {
 	m.awaitExit(p)
-	if p.told.Load() {
+	if p.exitRequested.Load() {
 		return
 	}
 	outOfMemory := m.limited.OutOfMemory() // before a restart can reset it

@@ -35,9 +35,9 @@ type hostDir struct {
 	ofLog bool // it holds the nodes' write-ahead logs
 }
 
-// take assigns nodes to hosts round-robin. On each host it creates a directory with one
+// allocate assigns nodes to hosts round-robin. On each host it creates a directory with one
 // subdirectory per node, and reserves the nodes' ports.
-func take(ctx context.Context, hosts []host.Host, f host.Folder, n, ports int) (*allocation, error) {
+func allocate(ctx context.Context, hosts []host.Host, f host.Folder, n, ports int) (*allocation, error) {
 	if err := checkAddresses(hosts); err != nil {
 		return nil, err
 	}
@@ -141,8 +141,8 @@ func (a *allocation) leave(keep bool) error {
 	return errors.Join(errs...)
 }
 
-// here returns the directories and ports of a local cluster in dir.
-func here(dir string, places []driver.Place) *allocation {
+// localAllocation returns the directories and ports of a local cluster in dir.
+func localAllocation(dir string, places []driver.Place) *allocation {
 	return &allocation{
 		places:   places,
 		hosts:    slices.Repeat([]host.Host{host.This}, len(places)),

@@ -16,8 +16,9 @@ var (
 	cLibrary      = regexp.MustCompile(`/(libc|libpthread|ld-musl)(-[^/]*)?\.so[.0-9]*$`)
 )
 
-// FsyncOverride returns a loaded library that replaces the C library's fsync or fdatasync, or "". It asks the first
-// node's processes, because a wrapper may preload one. It downloads remote libraries only if `preloads` is set.
+// FsyncOverride returns a loaded library that replaces the C library's fsync or fdatasync, or "". It inspects the first
+// node's processes, because a wrapper may preload such a library.
+// It downloads remote libraries only if `preloads` is set.
 func (c *Cluster) FsyncOverride(ctx context.Context, preloads bool) (string, error) {
 	m := c.nodes[0]
 	if !preloads && !m.host.About().Here {

@@ -2,7 +2,6 @@ package node
 
 import (
 	"bytes"
-	"cmp"
 	"context"
 	"crypto/tls"
 	"crypto/x509"
@@ -180,7 +179,8 @@ func (a asker) http(ctx context.Context, p driver.Probe, secure *tls.Config) err
 	if err != nil {
 		return err
 	}
-	if response.StatusCode != p.Status && (p.Status != 0 || response.StatusCode/100 != 2) {
+	defaultSuccess := p.Status == 0 && response.StatusCode/100 == 2 // without a status, the probe accepts any 2xx
+	if response.StatusCode != p.Status && !defaultSuccess {
 		return fmt.Errorf("it answered %s: %.60q", response.Status, answer)
 	}
 	if p.Field != "" {
@@ -225,7 +225,7 @@ func expectField(document []byte, path, want string) error {
 		}
 		text = string(written)
 	}
-	if text != cmp.Or(want, text) {
+	if want != "" && text != want {
 		return fmt.Errorf("its field %s is %.60s", path, text)
 	}
 	return nil

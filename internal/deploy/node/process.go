@@ -15,9 +15,9 @@ import (
 // nodeProcess is a process of a node.
 type nodeProcess struct {
 	host.Process
-	name string      // unique within the node
-	at   time.Time   // start time
-	told atomic.Bool // the process was asked to exit
+	name          string      // unique within the node
+	at            time.Time   // start time
+	exitRequested atomic.Bool // the process was asked to exit
 }
 
 // start starts a process in the node's directory and logs its output there.

@@ -173,10 +173,10 @@ func (m *member) fetchProfile(ctx context.Context, path string, end <-chan struc
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	context.AfterFunc(ctx, func() { conn.Close() })
-	half, cuts := conn.(interface{ CloseWrite() error })
+	half, canEndEarly := conn.(interface{ CloseWrite() error })
 	if end != nil {
 		part := shortPart
-		if cuts {
+		if canEndEarly {
 			part = longPart
 		}
 		request.URL.RawQuery = fmt.Sprintf("seconds=%.0f", part.Seconds())
@@ -184,7 +184,7 @@ func (m *member) fetchProfile(ctx context.Context, path string, end <-chan struc
 	if err := request.Write(conn); err != nil {
 		return nil, err
 	}
-	if cuts {
+	if canEndEarly {
 		go func() {
 			select {
 			case <-end:

@@ -25,7 +25,8 @@ var ErrRefused = errors.New("refused to start")
 func (c *Cluster) awaitReady(ctx context.Context, m *member, p *nodeProcess, ready driver.Probe) error {
 	tick := time.NewTicker(readyEvery)
 	defer tick.Stop()
-	who, ended := "node "+m.Name, (<-chan struct{})(nil)
+	who := "node " + m.Name
+	var ended <-chan struct{} // stays nil, and so blocks, for a node without a process
 	if p != nil {
 		ended = p.Ended()
 		if p.name != mainProcess {
@@ -43,7 +44,7 @@ func (c *Cluster) awaitReady(ctx context.Context, m *member, p *nodeProcess, rea
 		}
 		select {
 		case <-ended:
-			first := cmp.Or(m.first(), p)
+			first := cmp.Or(m.lostProcess(), p)
 			err = fmt.Errorf("%s exited before it was ready (%s)", who, p.How())
 			if first != p {
 				err = fmt.Errorf("%s was stopped before it was ready because its process %s exited (%s)", who, first.name, first.How())

@@ -49,11 +49,11 @@ func (c *Cluster) end(ctx context.Context, name string, kind EventKind) error {
 	}
 	if err != nil {
 		if len(m.Command) > 0 {
-			m.rest() // its other processes have ended
+			m.markStopped() // its other processes have ended
 		}
 		return fmt.Errorf("stop node %s: %w", name, err)
 	}
-	m.rest()
+	m.markStopped()
 	c.event(kind, name, "")
 	return nil
 }
@@ -134,7 +134,7 @@ func (c *Cluster) ResumeNode(ctx context.Context, name string) error {
 // survives, also if that was known before.
 func kill(processes []*nodeProcess) error {
 	for _, p := range processes {
-		p.told.Store(true)
+		p.exitRequested.Store(true)
 	}
 	return concurrently(processes, func(p *nodeProcess) error {
 		err := p.deliver(syscall.SIGKILL)
@@ -147,7 +147,7 @@ func kill(processes []*nodeProcess) error {
 
 // stop shuts the process down gracefully, and kills it if it does not exit in time.
 func (p *nodeProcess) stop() error {
-	p.told.Store(true)
+	p.exitRequested.Store(true)
 	p.Signal(syscall.SIGTERM)
 	p.Signal(syscall.SIGCONT) // a paused process cannot handle SIGTERM
 	select {

@@ -90,7 +90,7 @@ func (a *Accounts) total(run int64, name string) usage {
 	if total, found := a.totals[run][name]; found {
 		return total
 	}
-	return usage{Usage: nothing(), group: nothing(), pid: -1, sent: new(int64), received: new(int64)}
+	return usage{Usage: zeroUsage(), group: zeroUsage(), pid: -1, sent: new(int64), received: new(int64)}
 }
 
 // plus returns the sum of two counters, or nil if either is unknown.

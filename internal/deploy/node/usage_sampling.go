@@ -30,8 +30,8 @@ type usage struct {
 // ended during that second. It is longer if the machine was too busy to sample on time.
 func Sample(ctx context.Context, zero time.Time, cluster *Cluster, on host.Host, client []int, report func(record.NodeSecond)) {
 	// Read the wall clock only once, because it may be set during the run.
-	late, began := time.Since(zero), time.Now()
-	SampleBy(ctx, func() time.Duration { return late + time.Since(began) }, cluster, on, client, report)
+	offset, began := time.Since(zero), time.Now()
+	SampleBy(ctx, func() time.Duration { return offset + time.Since(began) }, cluster, on, client, report)
 }
 
 // stoppedClockPoll is how often SampleBy checks a clock that has stopped just before a full second.
@@ -69,7 +69,7 @@ func sampleReadings(ctx context.Context, elapsed func() time.Duration, report fu
 			})
 		}
 	}
-	look(-1)
+	look(-1) // takes the first reading, and reports nothing
 	for second := 0; ; second++ {
 		// A paired run's clock is set back if the reply to a turn was delayed.
 		second = max(second, int(elapsed()/time.Second))
@@ -95,7 +95,7 @@ func readUsage(ctx context.Context, nodes map[string]started) map[string]usage {
 // after returns how much a node's counters have grown since an earlier reading, if one was seen.
 func (u usage) after(before usage, seen bool) usage {
 	if !seen {
-		before.group = nothing()
+		before.group = zeroUsage()
 	}
 	if before.pid != u.pid { // the process started in between
 		before.Usage = before.group
@@ -196,13 +196,15 @@ func ask(ctx context.Context, nodes map[string]started) map[host.Host]host.Usage
 	return answers
 }
 
-// nothing returns the usage of a process that has just started.
-func nothing() machine.Usage { return machine.Usage{WrittenBytes: new(int64), HandedBytes: new(int64)} }
+// zeroUsage returns the usage of a process that has just started.
+func zeroUsage() machine.Usage {
+	return machine.Usage{WrittenBytes: new(int64), HandedBytes: new(int64)}
+}
 
 // usage sums the usage of a node's processes. The result `lives` is false if any of the
 // processes has exited.
 func (s started) usage(used host.Usage) (u usage, lives bool) {
-	u = usage{Usage: nothing(), group: nothing(), pid: s.pid, started: s.at, sent: used.SentBytes, received: used.ReceivedBytes}
+	u = usage{Usage: zeroUsage(), group: zeroUsage(), pid: s.pid, started: s.at, sent: used.SentBytes, received: used.ReceivedBytes}
 	for _, pid := range s.processes {
 		of, lives := used.Processes[pid]
 		if !lives {

@@ -28,7 +28,7 @@ func PlatformFromUname(system, machine string) string {
 	return strings.ToLower(system) + "-" + cmp.Or(architectures[machine], machine)
 }
 
-// IsLocalPlatform reports whether a platform runs this machine's programs. So does the empty platform.
+// IsLocalPlatform reports whether a platform runs this machine's programs. The empty platform counts as local.
 func IsLocalPlatform(platform string) bool { return platform == "" || platform == LocalPlatform }
 
 // PlatformFileName returns the name of a program's build for a platform.

@@ -116,15 +116,17 @@ func (t *Tree) addHiddenIf(id int, belongs func(entry) bool) {
 	_ = e.handle.Release() // cannot fail on Unix
 }
 
-// provesHidden asks the kernel for a process's parent. If it does not tell, only the process group
-// is a proof, and a process that may be a member all the same leaves a doubt.
+// provesHidden reports whether a hidden process provably belongs to the tree. It asks the kernel for the
+// process's parent. If the kernel does not provide that, only the process group is a proof.
+// It sets t.doubt if the process could be a member although there is no proof.
 func (t *Tree) provesHidden(e entry, newer idRange) bool {
 	if t.reaper.id == 0 {
 		return t.proves(e, t.members)
 	}
 	parent, known := parentOf(e)
 	if known {
-		return parent == t.reaper.id && t.reaper.exists() || t.members[parent].exists()
+		childOfReaper := parent == t.reaper.id && t.reaper.exists()
+		return childOfReaper || t.members[parent].exists()
 	}
 	if t.members[e.group].exists() {
 		return true
@@ -149,7 +151,7 @@ func (t *Tree) checkComplete() error {
 
 // isOpenGroup reports whether a process group is that of a reaper, of its guard or of its root.
 func isOpenGroup(group int) bool {
-	for reaper, tree := range open.Range {
+	for reaper, tree := range openTrees.Range {
 		t := tree.(*Tree)
 		if group == t.root || group == t.reaper.id || group == reaper.(*Reaper).guard.Process.Pid {
 			return true
@@ -201,7 +203,7 @@ func (r idRange) all(yield func(int) bool) {
 	}
 }
 
-// holdsID is [process.exists] for a hidden process.
+// holdsID is [entry.exists] for a hidden process.
 func (e entry) holdsID() bool {
 	err := e.handle.Signal(syscall.Signal(0))
 	if err != nil && !errors.Is(err, syscall.EPERM) {

@@ -103,7 +103,7 @@ func (a *Account) own(dir string) error {
 	})
 }
 
-// checkReaches asks the kernel, because access control lists also decide who may enter a directory.
+// checkReaches fails if the account cannot enter dir. It asks the kernel, because access control lists also decide who may enter a directory.
 func (a *Account) checkReaches(dir string) error {
 	enter := exec.Command("/bin/sh", "-c", ":")
 	enter.Dir = dir

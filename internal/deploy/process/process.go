@@ -34,7 +34,8 @@ func readFile(id int, name string) []byte {
 	return content
 }
 
-// readProcess rejects an entry that it cannot read in full. A zero would pass for a parent, a group or a start time.
+// readProcess reads a process's entry from /proc. An entry that cannot be read in full counts as not found,
+// because a zero would pass for a parent, a group or a start time.
 func readProcess(id int) (e entry, found bool) {
 	proc, err := procfs.NewProc(id)
 	if err != nil {
@@ -58,7 +59,7 @@ func (e entry) exists() bool {
 	return found && now.is(e)
 }
 
-// signal never reaches a later process with the same ID: the handle is a pidfd, and the
+// signal sends a signal to the process. It never reaches a later process with the same ID: the handle is a pidfd, and the
 // start time is checked after it was opened.
 func (e entry) signal(s syscall.Signal) error {
 	handle := e.handle
@@ -114,5 +115,8 @@ func (e entry) stopped() bool {
 	if states == "D" {
 		return e.signal(syscall.SIGSTOP) == nil // it may not have been signalled yet
 	}
-	return strings.Trim(states, "ZX") == "" || strings.ContainsAny(states, "Tt") && strings.Trim(states, "TtDZX") == ""
+	allExited := strings.Trim(states, "ZX") == ""
+	someStopped := strings.ContainsAny(states, "Tt")
+	noneRunnable := strings.Trim(states, "TtDZX") == ""
+	return allExited || (someStopped && noneRunnable)
 }

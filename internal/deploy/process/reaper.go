@@ -111,7 +111,7 @@ func (r *Reaper) Start(root *exec.Cmd, log string) error {
 	r.Tree = newTree(started.Root, started.Reaper)
 	r.Ended = make(chan struct{})
 	r.status = make(chan syscall.WaitStatus, 1)
-	open.Store(r, r.Tree)
+	openTrees.Store(r, r.Tree)
 	go r.listen()
 	return nil
 }
@@ -152,7 +152,7 @@ func (r *Reaper) AwaitRoot() string {
 
 // Close ends the reaper and its tree. It fails unless the kernel has told the reaper that no member is left.
 func (r *Reaper) Close() error {
-	open.Delete(r)
+	openTrees.Delete(r)
 	defer r.pipe.Close()
 	r.stdin.Close()
 	_ = r.guard.Process.Signal(syscall.SIGCONT) // a stopped guard would never exit

@@ -72,7 +72,7 @@ func (t *Tree) enforce(s syscall.Signal, done func(entry) bool, within time.Dura
 		grew := t.search()
 		left := slices.DeleteFunc(t.oldestFirst(), done)
 		var failure error
-		quiet := true
+		quiet := true // no member is left that a signal can still reach
 		for _, e := range left {
 			err := e.signal(s)
 			if err == nil || errors.Is(err, os.ErrProcessDone) {

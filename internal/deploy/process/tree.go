@@ -27,21 +27,21 @@ const unrelatedFor = 2 * time.Second
 // It is safe for concurrent use.
 type Tree struct {
 	root    int
-	started uint64 // no member is older
+	started uint64 // a start time in clock ticks; no member is older
 	reaper  entry  // zero if there is none
-	visible bool
-	hides   bool // /proc may hide members
+	visible bool   // the members can be searched in /proc
+	hides   bool   // /proc may hide members
 
 	mu        sync.Mutex
 	reaped    bool // the root's ID may belong to another process
 	members   map[int]entry
-	unrelated map[int]bool
+	unrelated map[int]bool // IDs that the last search found to be outside the tree
 	searched  time.Time
 	doubt     error // why the last search may have missed the child of a hidden process
 }
 
-// open maps each reaper that is not yet closed to its newest tree.
-var open sync.Map
+// openTrees maps each reaper that is not yet closed to its newest tree.
+var openTrees sync.Map
 
 // Visible reports whether Linux's /proc exists, and shows this process's PID namespace.
 func Visible() bool {
@@ -105,7 +105,7 @@ const NoRoot = -1
 // Roots maps the processes below this process's reapers to their roots, which are omitted themselves.
 func Roots() map[int]int {
 	roots := map[int]int{}
-	for reaper, tree := range open.Range {
+	for reaper, tree := range openTrees.Range {
 		t := tree.(*Tree)
 		t.mu.Lock()
 		t.searchVisible()
@@ -161,7 +161,7 @@ func (t *Tree) searchVisible() (grew bool) {
 		}
 		e, found := readProcess(id)
 		switch {
-		case !found, e.is(t.reaper), members[id].id != 0:
+		case !found, e.is(t.reaper), members[id].id != 0: // it has exited, is the reaper, or was added above
 		case e.is(t.members[id]):
 			members[id] = e
 		case e.started < t.started:

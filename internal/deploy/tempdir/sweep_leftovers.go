@@ -45,8 +45,9 @@ func sweep(directory string) {
 		locked.Ino != there.Ino || locked.Dev != there.Dev || locked.Mode&unix.S_IFMT != unix.S_IFREG {
 		return // removed in the meantime
 	}
-	if about, err := os.ReadFile(filepath.Join(directory, realPathFile)); err == nil && strings.HasPrefix(filepath.Base(string(about)), prefix) {
-		sweep(string(about))
+	realPath, err := os.ReadFile(filepath.Join(directory, realPathFile))
+	if err == nil && strings.HasPrefix(filepath.Base(string(realPath)), prefix) { // the directory is a note
+		sweep(string(realPath))
 	}
 	_ = os.RemoveAll(directory)
 }

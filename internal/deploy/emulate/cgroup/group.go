@@ -164,7 +164,7 @@ func (g *Group) Close() error {
 	return g.remove()
 }
 
-// remove needs mu.
+// remove removes the cgroup, and ends the janitor after the last one. The caller must hold mu.
 func (g *Group) remove() error {
 	g.oom.close()
 	for _, dir := range g.dirs {

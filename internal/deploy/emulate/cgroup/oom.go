@@ -119,7 +119,7 @@ func (g *Group) Thrashed() bool {
 	return c.refaults*int64(os.Getpagesize()) > 10*g.Limits.Memory
 }
 
-// countRefaults needs c.mu.
+// countRefaults updates c.refaults. The caller must hold c.mu.
 func (c *oomCounter) countRefaults() {
 	if n, found := counter(read(c.dir, "memory.stat"), "workingset_refault_file"); found {
 		c.refaults = n

@@ -41,7 +41,7 @@ type system struct {
 	parents map[string]parent
 }
 
-// here is read once, because this process may later move into a leaf.
+// here returns the parents on this machine. They are read once, because this process may later move into a leaf.
 var here = sync.OnceValue(func() system { return readSystem("/proc") })
 
 func readSystem(proc string) system {
@@ -55,7 +55,8 @@ func readSystem(proc string) system {
 	return s
 }
 
-// findParent fails if no mount shows this process's cgroup: any other directory could escape its limits.
+// findParent returns this process's cgroup for a controller. It fails if no mount shows that cgroup,
+// because any other directory could escape its limits.
 func (s system) findParent(controller string) (_ parent, found bool) {
 	path, kind := "", "cgroup2"
 	for line := range strings.Lines(read(s.proc, "self/cgroup")) {

@@ -93,7 +93,7 @@ func (v *volume) concerns(pattern string, n *node) bool {
 		return true
 	}
 	name, err := os.Readlink(n.path())
-	root, rootErr := os.Readlink(v.node(1).path())
+	root, rootErr := os.Readlink(v.node(1).path()) // node 1 is the root
 	if err != nil || rootErr != nil {
 		return false
 	}

@@ -130,19 +130,19 @@ func (v *volume) Fallocate(_ <-chan struct{}, in *fuse.FallocateIn) fuse.Status 
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	from, to := int64(in.Offset), int64(in.Offset+in.Length)
-	length, changed := to, from // by default no existing data changes
+	length, changedEnd := to, from // by default no existing data changes
 	switch in.Mode {
 	case 0:
 	case unix.FALLOC_FL_KEEP_SIZE:
 		length = 0
 	case unix.FALLOC_FL_ZERO_RANGE:
-		changed = to
+		changedEnd = to
 	case unix.FALLOC_FL_ZERO_RANGE | unix.FALLOC_FL_KEEP_SIZE, unix.FALLOC_FL_PUNCH_HOLE | unix.FALLOC_FL_KEEP_SIZE:
-		length, changed = 0, to
+		length, changedEnd = 0, to
 	default:
 		return fuse.Status(unix.EOPNOTSUPP)
 	}
-	if err := v.prepare(c, from, changed, length); err != nil {
+	if err := v.prepare(c, from, changedEnd, length); err != nil {
 		return fuse.ToStatus(err)
 	}
 	return fuse.ToStatus(unix.Fallocate(int(c.fd.Load()), in.Mode, from, to-from))

@@ -90,7 +90,8 @@ func (c *content) takeBack(s Survival, chance *rand.Rand) (bytes int64, err erro
 		first = chance.IntN(len(pages) + 1)
 	}
 	for i, at := range pages {
-		if i < first || s == AnyPages && chance.IntN(2) == 0 {
+		survives := i < first || (s == AnyPages && chance.IntN(2) == 0)
+		if survives {
 			size = max(size, min(length, at+page))
 			continue
 		}

@@ -166,14 +166,14 @@ func (l *links) change(c change) error {
 	return nil
 }
 
-// asMany is GSO_MAX_SEGS, the maximum number of segments that a host can send as one
+// gsoMaxSegments is GSO_MAX_SEGS, the maximum number of segments that a host can send as one
 // frame.
-const asMany = 65535
+const gsoMaxSegments = 65535
 
 // cutIntoFrames disables segmentation offload on a host while any of its outgoing links
 // has loss or a rate limit, so that the loss and the limit apply to individual frames.
 func (l *links) cutIntoFrames(host int) error {
-	segments := asMany
+	segments := gsoMaxSegments
 	for w, s := range l.state {
 		if w.From == host && s.shaped() && (s.shape.Loss > 0 || s.shape.Rate > 0) {
 			segments = 1

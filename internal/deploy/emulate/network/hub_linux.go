@@ -23,7 +23,7 @@ func Main() {
 	case hubName:
 		err = serve()
 	case hostName:
-		err = first()
+		err = runInit()
 	default:
 		return
 	}

@@ -34,12 +34,12 @@ type Shape struct {
 	Rate float64
 }
 
-// refuse returns an error if the shape is invalid.
-func (s Shape) refuse() error {
+// validate returns an error if the shape is invalid.
+func (s Shape) validate() error {
 	switch {
 	case s.Delay < 0:
 		return fmt.Errorf("invalid delay %v: want 0 or more", s.Delay)
-	case !(s.Loss >= 0 && s.Loss <= 1):
+	case !(s.Loss >= 0 && s.Loss <= 1): // the negated comparisons also reject NaN
 		return fmt.Errorf("invalid packet loss %v: want a fraction from 0 to 1", s.Loss)
 	case !(s.Rate >= 0):
 		return fmt.Errorf("invalid rate %v bit/s: want 0 or more", s.Rate)
@@ -69,7 +69,7 @@ func (n *Network) Heal(ctx context.Context, directions ...Way) error {
 
 // Shape sets the traffic shaping of the given directions.
 func (n *Network) Shape(ctx context.Context, s Shape, directions ...Way) error {
-	if err := s.refuse(); err != nil {
+	if err := s.validate(); err != nil {
 		return err
 	}
 	return n.change(ctx, change{Ways: directions, Shape: &s})

@@ -13,12 +13,12 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// first runs as PID 1 of a command's PID namespace. It starts the command and reaps
+// runInit runs as PID 1 of a command's PID namespace. It starts the command and reaps
 // orphans. When it exits, the kernel kills all other processes in the namespace.
 //
 // Its arguments are the clock offset, the number of extra files for the command, and the
 // command line. Descriptor 3 is the conversation, and the extra files follow.
-func first() error {
+func runInit() error {
 	c, err := converse(os.NewFile(passed, "conversation"))
 	if err != nil {
 		return err

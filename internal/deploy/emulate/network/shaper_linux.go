@@ -52,9 +52,9 @@ type held struct {
 }
 
 const (
-	virtual       = 10                     // size of a virtio_net_hdr
-	header        = virtual + 14           // adds the Ethernet header; like the bridge, the shaper counts only the payload
-	large         = 68 << 10               // maximum size of a GSO frame
+	virtioHeader  = 10                     // size of a virtio_net_hdr
+	header        = virtioHeader + 14      // adds the Ethernet header; like the bridge, the shaper counts only the payload
+	maxFrame      = 68 << 10               // maximum size of a GSO frame
 	maxHeld       = 32 << 20               // maximum queued bytes per direction
 	maxQueueDelay = 100 * time.Millisecond // maximum queueing delay under a rate limit
 	atOnce        = 64                     // frames to read before delivering those that are due
@@ -62,7 +62,7 @@ const (
 )
 
 func newShaper(ports []int) (s *shaper, err error) {
-	s = &shaper{ports: ports, pipes: map[Way]*pipe{}, frame: make([]byte, large), control: make([]byte, 64)}
+	s = &shaper{ports: ports, pipes: map[Way]*pipe{}, frame: make([]byte, maxFrame), control: make([]byte, 64)}
 	if s.out, err = packetSocket(); err != nil {
 		return nil, err
 	}
@@ -183,21 +183,21 @@ func (s *shaper) next() ([]unix.PollFd, time.Duration) {
 // It uses a raw system call. With an ordinary call, the Go scheduler would check the
 // thread every 20 µs and hand off the thread's P, and that work would be a quarter of the
 // cost per frame. The scheduler can still preempt the thread with a signal. If GODEBUG
-// disables such preemption, the wait is capped at the duration `moment`. While no link is
+// disables such preemption, the wait is capped at maxWait. While no link is
 // shaped, await uses an ordinary system call.
 func await(files []unix.PollFd, atMost time.Duration) syscall.Errno {
 	if atMost == forever && len(files) == 1 {
 		_, _ = unix.Ppoll(files, nil, nil) // fails only with EINTR
 		return 0
 	}
-	wait := unix.NsecToTimespec(int64(min(atMost, moment)))
+	wait := unix.NsecToTimespec(int64(min(atMost, maxWait)))
 	_, _, err := syscall.RawSyscall6(syscall.SYS_PPOLL, uintptr(unsafe.Pointer(&files[0])), uintptr(len(files)), uintptr(unsafe.Pointer(&wait)), 0, 0, 0)
 	return err
 }
 
 const (
 	forever = time.Duration(math.MaxInt64)
-	moment  = 100 * time.Millisecond
+	maxWait = 100 * time.Millisecond
 )
 
 // read queues a batch of frames from a tap, and reports whether there may be more.
@@ -212,7 +212,9 @@ func (s *shaper) read(t *tap) bool {
 		}
 		sent := sentAt(s.control[:of])
 		for _, p := range t.pipes {
-			if to := s.frame[virtual:]; to[0]&1 == 1 || to[5] == hardware(p.direction.To)[5] {
+			to := s.frame[virtioHeader:] // begins with the destination MAC address, whose last byte identifies a host
+			multicast := to[0]&1 == 1
+			if multicast || to[5] == hardware(p.direction.To)[5] {
 				s.hold(p, s.frame[:n], sent)
 			}
 		}
@@ -237,7 +239,8 @@ func (s *shaper) hold(p *pipe, frame []byte, sent time.Time) {
 		return
 	}
 	if p.shape.Rate > 0 {
-		begin = begin.Add(time.Duration(float64(size.Bytes) * 8 / p.shape.Rate * 1e9))
+		transmission := time.Duration(float64(size.Bytes) * 8 / p.shape.Rate * 1e9)
+		begin = begin.Add(transmission)
 		p.free = begin
 	}
 	due := begin.Add(p.shape.Delay)

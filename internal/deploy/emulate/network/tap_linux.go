@@ -50,7 +50,7 @@ func (t *tap) choose() error {
 	for i, p := range t.pipes {
 		program = append(program, bpf.JumpIf{Cond: bpf.JumpEqual, Val: uint32(hardware(p.direction.To)[5]), SkipTrue: uint8(len(t.pipes) - i)})
 	}
-	program = append(program, bpf.RetConstant{Val: 0}, bpf.RetConstant{Val: large})
+	program = append(program, bpf.RetConstant{Val: 0}, bpf.RetConstant{Val: maxFrame})
 	raw, err := bpf.Assemble(program)
 	if err != nil {
 		return err

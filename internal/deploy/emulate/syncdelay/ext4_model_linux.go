@@ -100,7 +100,9 @@ func (f *file) updateAttributes(fd int, stat *unix.Statx_t, kind syncKind) (w wo
 		return w
 	}
 	w.data = stat.Size > 0 && (kind.write || changed != f.changed || mayBeDirty(fd))
-	w.metadata = f.changed == 0 || stat.Size != f.size || kind.timestamps && changed/timestampTick != f.changed/timestampTick
+	firstSync := f.changed == 0
+	newTimestamp := changed/timestampTick != f.changed/timestampTick
+	w.metadata = firstSync || stat.Size != f.size || (kind.timestamps && newTimestamp)
 	if stat.Size < f.size {
 		f.written = coverage{}
 	}

@@ -63,7 +63,9 @@ func filter(reserved uint32) instructions {
 	program := instructions{load(archOffset), jump(unix.BPF_JEQ, auditArch(), 1, 0), allow, load(numberOffset)}
 	add := func(body instructions, numbers ...uint32) {
 		for _, number := range numbers {
-			program = append(append(append(program, jump(unix.BPF_JEQ, number, 0, len(body)+1)), body...), allow)
+			program = append(program, jump(unix.BPF_JEQ, number, 0, len(body)+1)) // other system calls skip the body
+			program = append(program, body...)
+			program = append(program, allow)
 		}
 	}
 	add(ifReserved, unix.SYS_WRITE, unix.SYS_WRITEV, unix.SYS_PWRITE64, unix.SYS_PWRITEV)
@@ -71,6 +73,7 @@ func filter(reserved uint32) instructions {
 	add(instructions{notify}, unix.SYS_FSYNC, unix.SYS_FDATASYNC, unix.SYS_SYNC, unix.SYS_SYNCFS, unix.SYS_IO_SETUP, unix.SYS_IO_URING_SETUP)
 	add(ifFlag(2, unix.MS_SYNC), unix.SYS_MSYNC)
 	add(ifFlag(2, unix.O_DSYNC), unix.SYS_OPENAT) // O_SYNC includes this flag
+	// Only some architectures have open(2).
 	if isLegacyOpen(legacyOpen) {
 		add(ifFlag(1, unix.O_DSYNC), legacyOpen)
 	}

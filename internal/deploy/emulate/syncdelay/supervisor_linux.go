@@ -118,7 +118,7 @@ type listener struct {
 	fd        int
 	volume    volume
 	idle      atomic.Int32 // threads that wait for a call
-	undelayed atomic.Int64 // syncs
+	undelayed atomic.Int64 // counts the syncs that had no delay
 }
 
 // call is the kernel's struct seccomp_notif.
@@ -171,7 +171,8 @@ const timeEvery = 31
 // passes reports whether a call is a sync that needs neither a delay nor a measurement. The caller's
 // own thread then executes it, which costs the least CPU time.
 func (l *listener) passes(c *call) bool {
-	return *l.delay.Load() == Delay{} && (c.number == unix.SYS_FSYNC || c.number == unix.SYS_FDATASYNC) && l.undelayed.Add(1)%timeEvery != 1
+	isFileSync := c.number == unix.SYS_FSYNC || c.number == unix.SYS_FDATASYNC
+	return *l.delay.Load() == Delay{} && isFileSync && l.undelayed.Add(1)%timeEvery != 1
 }
 
 // serve handles calls on a thread of its own. While it executes one, another thread is waiting, so

@@ -72,7 +72,7 @@ type (
 		Dir    string   `json:"dir"`
 		Except []string `json:"except,omitempty"`
 	}
-	// If the reply to a `program` request reports a cache miss, a reply with an PartialUpload follows.
+	// If the reply to a `program` request reports a cache miss, a reply with a PartialUpload follows.
 	// The client then sends the offset at which it continues, and the rest of the file as a zstd
 	// stream. A last reply ends the call.
 	program struct {

@@ -97,29 +97,29 @@ func (c *cache) take(p program, call io.ReadWriter) error {
 		return err
 	}
 	defer directory.Remove() //nolint:errcheck // what is left is removed by the next
-	beginning := filepath.Join(directory.Path, "program")
+	partial := filepath.Join(directory.Path, "program")
 	kept := filepath.Join(c.directory, p.SHA256+".part")
-	_ = os.Rename(kept, beginning) // if it exists; other agents may share the cache, and only one gets it
-	err = receiveProgram(call, p, beginning)
+	_ = os.Rename(kept, partial) // if it exists; other agents may share the cache, and only one gets it
+	err = receiveProgram(call, p, partial)
 	if errors.Is(err, errInterrupted) {
-		_ = os.Rename(beginning, kept) // otherwise the next upload starts from the beginning
+		_ = os.Rename(partial, kept) // otherwise the next upload starts from the beginning
 	}
 	if err != nil {
 		return err
 	}
-	sum, err := sumOf(beginning)
+	sum, err := sumOf(partial)
 	if err != nil {
 		return err
 	}
 	if sum != p.SHA256 {
 		return fmt.Errorf("corrupt upload: received %d bytes with SHA-256 %s", p.Size, sum)
 	}
-	awaitWritten(beginning)
+	awaitWritten(partial)
 	path := filepath.Join(c.directory, p.SHA256, filepath.Base(p.Name))
 	if err := os.MkdirAll(filepath.Dir(path), 0o700); err != nil {
 		return err
 	}
-	if err := os.Rename(beginning, path); err != nil {
+	if err := os.Rename(partial, path); err != nil {
 		return err
 	}
 	c.whole[p.SHA256] = path

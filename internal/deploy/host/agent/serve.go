@@ -193,7 +193,7 @@ func missing(program string, err error) error {
 	if !errors.Is(err, fs.ErrNotExist) && !errors.Is(err, exec.ErrNotFound) {
 		return err
 	}
-	if _, gone := os.Stat(program); gone == nil {
+	if _, statErr := os.Stat(program); statErr == nil {
 		return err
 	}
 	where := "under the same path"
@@ -210,8 +210,9 @@ func (s *server) dial(ctx context.Context, call *yamux.Stream, of json.RawMessag
 		return reply(call, nil, err)
 	}
 	conn, err := s.Dial(ctx, d.Network, d.Address)
-	if said := reply(call, struct{}{}, err); err != nil {
-		return said
+	replyErr := reply(call, struct{}{}, err)
+	if err != nil {
+		return replyErr
 	}
 	join(call, conn, d.Compressed)
 	return nil

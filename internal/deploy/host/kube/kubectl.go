@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"os/exec"
 	"regexp"
+	"slices"
 	"strings"
 	"syscall"
 	"time"
@@ -54,7 +55,7 @@ func InCurrentContext(ctx context.Context, o Options) Options {
 // command returns a kubectl command in its own process group, so that Ctrl-C reaches only
 // benchctl, which then shuts down gracefully.
 func (k *kubectl) command(ctx context.Context, args ...string) *exec.Cmd {
-	cmd := exec.CommandContext(ctx, k.path, append(k.args[:len(k.args):len(k.args)], args...)...)
+	cmd := exec.CommandContext(ctx, k.path, slices.Concat(k.args, args)...)
 	cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
 	cmd.WaitDelay = time.Second // a credential plugin may keep its output open
 	return cmd

@@ -122,7 +122,8 @@ func (j *job) await(ctx context.Context, pods int, timeout time.Duration) ([]*po
 			return false, fmt.Errorf("pod %s did not start: %w", p.Metadata.Name, err)
 		}
 		waits[p.Metadata.Name] = why
-		if i, err := strconv.Atoi(p.Metadata.Annotations["batch.kubernetes.io/job-completion-index"]); runs && err == nil && i < pods {
+		i, err := strconv.Atoi(p.Metadata.Annotations["batch.kubernetes.io/job-completion-index"])
+		if runs && err == nil && i < pods {
 			running[i] = p
 		}
 		return !slices.Contains(running, nil), nil

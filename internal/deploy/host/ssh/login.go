@@ -33,8 +33,9 @@ type login struct {
 // beginLogin waits for a turn.
 func beginLogin(ctx context.Context) (*login, error) {
 	l := &login{weight: 1, terminal: openTerminal()}
-	if l.terminal != nil || os.Getenv("SSH_ASKPASS")+os.Getenv("DISPLAY")+os.Getenv("WAYLAND_DISPLAY") != "" {
-		l.weight = loginsAtOnce
+	mayUseAskpass := os.Getenv("SSH_ASKPASS")+os.Getenv("DISPLAY")+os.Getenv("WAYLAND_DISPLAY") != ""
+	if l.terminal != nil || mayUseAskpass {
+		l.weight = loginsAtOnce // excludes all other logins
 	}
 	err := logins.Acquire(ctx, l.weight)
 	if err != nil {
@@ -59,7 +60,7 @@ func (l *login) end() {
 
 // follow adds an ssh process to the login.
 func (l *login) follow(pid int) {
-	if l.weight < loginsAtOnce {
+	if l.weight < loginsAtOnce { // this login cannot prompt
 		return
 	}
 	p, err := process.NewProcess(int32(pid))
@@ -129,8 +130,8 @@ func prompts(p *process.Process) bool {
 	files, _ := p.OpenFiles() // it may have exited
 	command, _ := p.Cmdline()
 	askpass := os.Getenv("SSH_ASKPASS")
-	return strings.Contains(command, "askpass") || askpass != "" && strings.Contains(command, askpass) ||
-		slices.ContainsFunc(files, func(f process.OpenFilesStat) bool { return f.Path == terminalPath })
+	isAskpass := strings.Contains(command, "askpass") || (askpass != "" && strings.Contains(command, askpass))
+	return isAskpass || slices.ContainsFunc(files, func(f process.OpenFilesStat) bool { return f.Path == terminalPath })
 }
 
 // abandon kills the login's processes, so that none is left to read from the terminal.

@@ -41,7 +41,7 @@ func (t *terminal) save() {
 	}
 }
 
-// restore also discards unread input, because the shell would echo half a passphrase.
+// restore restores the saved modes. It also discards unread input, because the shell would echo half a passphrase.
 func (t *terminal) restore() {
 	if t.inForeground() && t.modes != nil {
 		_ = unix.IoctlSetTermios(t.fd, flushAndSetModes, t.modes) // it fails only if the terminal is gone

@@ -49,7 +49,7 @@ func (l *local) Listen(_ context.Context, address string) (Listeners, error) {
 // listenFrom opens a test listener on the first free port, counting up or down.
 func (l *local) listenFrom(at Listeners, port, step int) (int, error) {
 	for ; at.First <= port && port <= at.Last; port += step {
-		if !give(port) {
+		if !reservePort(port) {
 			continue
 		}
 		listener, err := net.Listen("tcp", net.JoinHostPort(at.Address, strconv.Itoa(port)))

@@ -218,7 +218,8 @@ func (c *call) parts() (parts []unix.RemoteIovec, size int) {
 	}
 	for ; len(table) > 0; table = table[each:] {
 		length := int(min(binary.NativeEndian.Uint64(table[8:]), maxBytes+1))
-		parts, size = append(parts, unix.RemoteIovec{Base: uintptr(binary.NativeEndian.Uint64(table)), Len: length}), size+length
+		parts = append(parts, unix.RemoteIovec{Base: uintptr(binary.NativeEndian.Uint64(table)), Len: length})
+		size += length
 	}
 	return parts, size
 }
