@@ -31,7 +31,7 @@ func (s Setup) Await(ctx context.Context, store, servers string, knock func(cont
 		defer cancel()
 	}
 	at := strings.Join(s.Endpoints, ", ")
-	var telling error // the last error that says more than ctx.Err()
+	var lastErr error // the last error that says more than ctx.Err()
 	unusable := 0     // consecutive errors that retrying does not fix
 	for {
 		err := knock(ctx)
@@ -44,12 +44,12 @@ func (s Setup) Await(ctx context.Context, store, servers string, knock func(cont
 			return nil
 		case IsRefused(err), unusable >= max(len(s.Endpoints), 1): // knock may try one endpoint at a time
 			return fmt.Errorf("%s at %s: %w", store, at, err)
-		case ctx.Err() == nil || telling == nil:
-			telling = err
+		case ctx.Err() == nil || lastErr == nil:
+			lastErr = err
 		}
 		select {
 		case <-ctx.Done():
-			return fmt.Errorf("no %s is ready at %s: %w: %s", servers, at, telling, s.diagnose(ctx))
+			return fmt.Errorf("no %s is ready at %s: %w: %s", servers, at, lastErr, s.diagnose(ctx))
 		case <-time.After(knockEvery):
 		}
 	}

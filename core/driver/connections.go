@@ -1,7 +1,8 @@
 package driver
 
 // OptionConnections names the option of a [ConnectionSharer]. It is an [Int]. The value 0 gives each
-// session a connection of its own. The default is 0 or, to continue the history of a released driver, empty.
+// session a connection of its own. The default is 0. In a driver that was first released without
+// the option, the default is empty, so that its history continues.
 const OptionConnections = "connections"
 
 // CapabilitySharedConnections belongs to a driver that is a [ConnectionSharer].

@@ -93,7 +93,8 @@ func FillOptions(store string, options []Option, given map[string]string) (map[s
 	}
 	for _, name := range slices.Sorted(maps.Keys(given)) {
 		family := slices.IndexFunc(options, func(o Option) bool { _, ok := member(o.Name, name); return ok })
-		if _, ok := filled[name]; ok || family >= 0 && given[name] == "" {
+		emptyMember := family >= 0 && given[name] == "" // it counts as not given
+		if _, ok := filled[name]; ok || emptyMember {
 			continue
 		}
 		if family < 0 {
@@ -113,11 +114,11 @@ func FillOptions(store string, options []Option, given map[string]string) (map[s
 	return filled, nil
 }
 
-// ownName matches a store's own name for a setting in the help of an option: in camel case, and with the
-// prefix of a family if it is an example of one.
+// ownName matches a store's own camel-case name for a setting, such as tickTime, in the help of an option.
+// If the name is an example of a family of options, the first group is that family's prefix.
 var ownName = regexp.MustCompile(`\b([a-z]+\.)?([A-Za-z][a-z]+(?:[A-Z][a-z]+)+)\b`)
 
-// optionInHelp returns the option whose help has a name, however that is written, or "".
+// optionInHelp returns the option whose help mentions `name`, or "". It ignores case, hyphens and underscores in `name`.
 func optionInHelp(name string, options []Option) string {
 	name = strings.NewReplacer("-", "", "_", "").Replace(name)
 	for _, o := range options {

@@ -83,7 +83,7 @@ func (s Setup) TLS() (*tls.Config, error) {
 		}
 	}
 	if (certificate == "") != (key == "") {
-		// A key store holds both, so its format is the real mistake.
+		// Only one of the two paths is set. If it names a key store, which holds both, its format is the real mistake.
 		if _, err := readFile(certificate + key); errors.Is(err, errKeyFormat) {
 			return nil, fmt.Errorf("%s, %s: %w", optionCertificate, optionKey, err)
 		}
@@ -107,7 +107,8 @@ func (s Setup) Credentials(store string) (user, password string, err error) {
 		return "", "", err
 	}
 	user, password, ok := strings.Cut(text, ":")
-	if !ok || user == "" || source == s.Option(optionCredentials) && strings.ContainsAny(text, "\r\n") {
+	fromFile := source == s.Option(optionCredentials)
+	if !ok || user == "" || (fromFile && strings.ContainsAny(text, "\r\n")) {
 		return "", "", errors.New(source + " must contain user:password on one line, and nothing else")
 	}
 	return user, password, nil
@@ -144,8 +145,8 @@ func (s Setup) readCredentials(store string) (text, source string, err error) {
 	return strings.TrimSpace(string(content)), file, nil
 }
 
-// longest is the maximum size of a certificate or credentials file, in bytes.
-const longest = 1 << 20
+// maxFileBytes is the maximum size of a certificate or credentials file, in bytes.
+const maxFileBytes = 1 << 20
 
 // readFile reads a file named by an option. The file must not be a pipe, because the
 // plugin reads it again for every run.
@@ -156,8 +157,8 @@ func readFile(path string) ([]byte, error) {
 		return nil, err
 	case !info.Mode().IsRegular():
 		return nil, fmt.Errorf("%s is not a regular file: it is read again for every run, so it cannot be a directory, pipe or device", path)
-	case info.Size() > longest:
-		return nil, fmt.Errorf("%s is too large: %d bytes, but the limit is %d", path, info.Size(), longest)
+	case info.Size() > maxFileBytes:
+		return nil, fmt.Errorf("%s is too large: %d bytes, but the limit is %d", path, info.Size(), maxFileBytes)
 	}
 	content, err := os.ReadFile(path)
 	if err != nil {

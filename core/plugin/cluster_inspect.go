@@ -81,8 +81,8 @@ func (s *server) Inspect(ctx context.Context, request *driverpb.InspectRequest) 
 	return &driverpb.InspectReply{InspectionJson: document}, err
 }
 
-// checkHealth returns why a cluster must be treated as degraded, or "". If a driver has no health check,
-// a working endpoint for each member proves the cluster's health.
+// checkHealth returns why a cluster must be treated as degraded, or "". `checked` reports whether the health could be
+// determined. If a driver has no health check, a working endpoint for each member proves the cluster's health.
 func (s *server) checkHealth(ctx context.Context, store driver.Store, setup driver.Setup, members int) (degraded string, checked bool) {
 	const harm = ", and a load could take down a cluster that has lost a member"
 	setup.Inspecting = true
@@ -96,7 +96,8 @@ func (s *server) checkHealth(ctx context.Context, store driver.Store, setup driv
 	case err != nil && members > len(setup.Endpoints):
 		return fmt.Sprintf("benchctl cannot tell whether all %d members are up (%v), and not every member has an endpoint", members, err), false
 	}
-	return "", err == nil || errors.Is(err, errNotImplemented) && members > 0
+	provenByEndpoints := errors.Is(err, errNotImplemented) && members > 0
+	return "", err == nil || provenByEndpoints
 }
 
 func inspectDeployed(ctx context.Context, d driver.DurabilityInspector, setup driver.Setup, servers driver.ServerState) (*driverpb.InspectReply, error) {

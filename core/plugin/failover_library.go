@@ -38,7 +38,7 @@ func (s *server) serveLibrary(ctx context.Context, d driver.LibraryOpener, reque
 }
 
 func (p *prober) openLibrary(ctx context.Context, store driver.Driver, d driver.LibraryOpener, setup driver.Setup, r failover.LibraryRequest) (err error) {
-	p.closeLibrary() // that of a fault that was skipped
+	p.closeLibrary() // a fault that was skipped may have left its clients open
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.library, err = failover.OpenLibraries(ctx, store, d, setup, r)

@@ -17,7 +17,8 @@ type prober struct {
 	library *failover.Libraries
 }
 
-// await serves one of the probe's conditions.
+// await serves one of the probe's conditions. ProbeWritten waits for a write. ProbeClosed closes the probe, and
+// ProbeOpened replaces it with a new one.
 func (p *prober) await(ctx context.Context, d driver.Driver, c protocol.Condition, setup driver.Setup, leader string) (err error) {
 	p.mu.Lock()
 	defer p.mu.Unlock()

@@ -66,7 +66,7 @@ func (e *Encoder) Append(dst []byte, samples []Sample) []byte {
 	begin := len(dst)
 	dst = append(dst, encodingZstd, 0, 0, 0, 0)
 	dst = e.zstd.EncodeAll(e.columns, dst)
-	if len(dst)-begin-prefixSize >= len(e.columns) {
+	if len(dst)-begin-prefixSize >= len(e.columns) { // compression saved nothing
 		dst = append(dst[:begin], encodingPlain, 0, 0, 0, 0)
 		dst = append(dst, e.columns...)
 	}
@@ -110,7 +110,7 @@ func appendColumns(b []byte, samples []Sample) []byte {
 	for i := range samples {
 		gap := samples[i].Start - end
 		if flags&flagOverlap != 0 {
-			gap = gap<<1 ^ gap>>63
+			gap = gap<<1 ^ gap>>63 // zigzag encoding, because a gap may be negative
 		}
 		b = binary.AppendUvarint(b, uint64(gap))
 		end = samples[i].Start + samples[i].Latency
@@ -241,7 +241,7 @@ func decodeColumns(dst []Sample, columns []byte) ([]Sample, error) {
 		s := &samples[i]
 		gap := s.Start
 		if overlap {
-			gap = int64(uint64(gap)>>1) ^ -(gap & 1)
+			gap = int64(uint64(gap)>>1) ^ -(gap & 1) // undoes the zigzag encoding
 		}
 		s.Latency = int64(r.uvarint())
 		s.Start = end + gap
@@ -348,7 +348,7 @@ func (r *reader) uvarint() uint64 {
 	return v
 }
 
-// skip passes over n varints, each of which ends with a byte below 0x80.
+// skip passes over n varints, each of which ends with a byte below 0x80. While it can, it counts those bytes eight at a time.
 func (r *reader) skip(n int) {
 	for ; n >= 8 && r.at+8 <= len(r.data); r.at += 8 {
 		n -= bits.OnesCount64(^binary.LittleEndian.Uint64(r.data[r.at:]) & 0x8080808080808080)

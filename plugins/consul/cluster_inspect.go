@@ -87,7 +87,7 @@ func (s *store) HoldsOtherData(ctx context.Context) (bool, error) {
 	return false, s.checkSeesAll(ctx)
 }
 
-// holdsOtherKeys lists one level at a time, down to the root, which keeps the responses small.
+// holdsOtherKeys lists one level at a time, from / down to the key prefix, which keeps the responses small.
 func (s *store) holdsOtherKeys(ctx context.Context) (bool, error) {
 	root := s.setup.Root() + "/"
 	for dir := "/"; dir != ""; {
@@ -101,8 +101,8 @@ func (s *store) holdsOtherKeys(ctx context.Context) (bool, error) {
 			key := "/" + name
 			_, own := s.setup.RunPrefix(key)
 			switch {
-			case own, key == dir && dir == root, key == s.counterOf([]byte(root)):
-			case key != dir && strings.HasSuffix(key, "/") && strings.HasPrefix(root, key):
+			case own, key == dir && dir == root, key == s.counterOf([]byte(root)): // it belongs to benchctl
+			case key != dir && strings.HasSuffix(key, "/") && strings.HasPrefix(root, key): // the root or one of its parents
 				next = key
 			default:
 				return true, nil

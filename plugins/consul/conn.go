@@ -26,7 +26,7 @@ type connection struct {
 	route    *route
 	notifies bool // whether losing and restoring the connection are reported as incidents
 
-	visit   *visit // the one during which the connection was opened
+	visit   *visit // the session's visit to the endpoint at which the connection was opened
 	host    string // address of the current agent
 	lost    bool   // the previous connection failed
 	unused  bool   // the agent has not responded on this connection yet

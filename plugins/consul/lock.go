@@ -126,7 +126,7 @@ func (s *session) Unlock(ctx context.Context, prefix []byte) error {
 	return nil
 }
 
-// unlockAll precedes the end of the Consul session, which would start the lock delay.
+// unlockAll releases all locks. Call it before the Consul session ends, because that would start their lock delay.
 func (s *session) unlockAll(ctx context.Context) error {
 	for prefix := range s.claims {
 		err := s.Unlock(ctx, []byte(prefix))

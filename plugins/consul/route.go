@@ -6,7 +6,7 @@ import (
 )
 
 // route chooses the endpoint for all connections of a session. Only a timeout reveals a frozen agent, so the
-// first connection that fails spares the others that wait.
+// first connection that fails moves all of them to the next endpoint, and the others need not time out too.
 type route struct {
 	endpoints []string
 	current   atomic.Pointer[visit]

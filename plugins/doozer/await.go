@@ -36,11 +36,12 @@ func (c *connection) await(path []byte, present bool) error {
 		return err
 	}
 	found, err := c.call(request{verb: verbGet, path: path, rev: rev})
-	for is := found.rev != absent; err == nil && is != present; {
+	exists := found.rev != absent
+	for err == nil && exists != present {
 		var change response
 		change, err = c.call(request{verb: verbWait, path: path, rev: rev + 1})
 		rev = change.rev
-		is = change.flags&wasSet != 0
+		exists = change.flags&wasSet != 0
 	}
 	if errors.Is(err, tooLate) {
 		return c.await(path, present)

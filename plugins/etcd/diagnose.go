@@ -85,7 +85,7 @@ func (s *store) diagnose(ctx context.Context, index int, err error) error {
 	conn, handshake := probe.DialContext(ctx, "tcp", strings.TrimRight(address, "/"))
 	if handshake == nil {
 		_ = conn.Close() // nothing was sent
-	} else if _, certified := errors.AsType[*tls.CertificateVerificationError](handshake); !certified {
+	} else if _, speaksTLS := errors.AsType[*tls.CertificateVerificationError](handshake); !speaksTLS {
 		return err
 	}
 	return driver.Refused(errors.New("the server requires TLS: use https:// and see the option etcd.tls-ca"))

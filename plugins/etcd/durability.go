@@ -146,7 +146,7 @@ var (
 // mayAckBeforeSync reports whether a one-node cluster of the given version may acknowledge
 // a write just before the write is synced.
 func mayAckBeforeSync(v *semver.Version) bool {
-	return v.LessThan(*syncsFirst34) || v.Major == 3 && v.Minor == 5 && v.LessThan(*syncsFirst35)
+	return v.LessThan(*syncsFirst34) || (v.Major == 3 && v.Minor == 5 && v.LessThan(*syncsFirst35))
 }
 
 // singleNodeDurability returns the durability of a one-node cluster of the given version.

@@ -167,7 +167,8 @@ func (s *session) doubt(ctx context.Context, prefix []byte, err error) {
 	s.queues[string(prefix)] = queueState{inDoubt: true, retired: s.queues[string(prefix)].retired}
 }
 
-// dequeued is called with the outcome of deleting the session's key. It retires a key that is gone, but in doubt.
+// dequeued records `err`, the outcome of deleting the session's key. If the key is gone but an earlier write
+// of it may still take effect, dequeued retires the key.
 func (s *session) dequeued(ctx context.Context, prefix, key []byte, err error) {
 	if err != nil && !errors.Is(err, driver.ErrNotFound) {
 		s.doubt(ctx, prefix, err)

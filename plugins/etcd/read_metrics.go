@@ -83,7 +83,7 @@ func (m metrics) sample(name string) (labels string, value float64, err error) {
 	return found[0][1], value, nil
 }
 
-// bytes returns a size, which cannot be 0.
+// bytes returns a metric that is a size. It rejects 0, returns -1 for any negative value, and caps a value that would overflow.
 func (m metrics) bytes(name string) (int64, error) {
 	_, value, err := m.sample(name)
 	switch {
@@ -95,7 +95,7 @@ func (m metrics) bytes(name string) (int64, error) {
 	return int64(max(-1, min(value, 1<<62))), nil
 }
 
-// label returns the value of the label in which the metric etcd_NAME publishes a text.
+// label returns the value of the label `name` of the metric etcd_NAME, which is how etcd publishes its ID and version.
 func (m metrics) label(name string) (string, error) {
 	labels, _, err := m.sample("etcd_" + name)
 	if err != nil {

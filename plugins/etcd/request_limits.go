@@ -30,7 +30,7 @@ type limits struct {
 }
 
 func deployedLimits(setup driver.Setup) limits {
-	return limits{transaction: defaultTxnOps, lease: ceilSeconds(setup.Duration("election") * 3 / 2)}
+	return limits{transaction: defaultTxnOps, lease: ceilSeconds(setup.Duration("election") * 3 / 2)} // etcd's shortest lease is 1.5 election timeouts
 }
 
 // largestTransaction finds the server's --max-txn-ops setting by trying read-only

@@ -70,7 +70,7 @@ func (s *store) Space(ctx context.Context) (driver.Space, error) {
 				failure = r.err
 			case fullest == nil && !first:
 				fullest, enough = &r.Space, time.After(stragglerWait)
-			case fullest == nil || cmp.Or(cmp.Compare(free(*fullest), free(r.Space)), cmp.Compare(r.Used, fullest.Used)) > 0:
+			case fullest == nil || isFuller(r.Space, *fullest):
 				fullest = &r.Space
 			}
 		}
@@ -84,6 +84,11 @@ func (s *store) Space(ctx context.Context) (driver.Space, error) {
 	fullest.Recover = "the cluster rejects all writes until `etcdctl alarm disarm`: " +
 		"run that once the database is below its quota, and only if `etcdctl alarm list` shows nothing but NOSPACE"
 	return *fullest, nil
+}
+
+// isFuller reports whether a has less free space than b. If both have the same, the larger database is fuller.
+func isFuller(a, b driver.Space) bool {
+	return cmp.Or(cmp.Compare(free(b), free(a)), cmp.Compare(a.Used, b.Used)) > 0
 }
 
 // free returns the free space by which members are ranked.
@@ -165,9 +170,9 @@ func (g *gauge) metrics(ctx context.Context, s *store, endpoint string) (metrics
 	if err != nil {
 		return "", err
 	}
-	id, unlabelled := page.label("server_id")
-	members, hidden := listMembers(ctx, g.client)
-	if unlabelled == nil && hidden == nil && !slices.ContainsFunc(members, func(m *pb.Member) bool { return memberID(m) == id }) {
+	id, labelErr := page.label("server_id")
+	members, listErr := listMembers(ctx, g.client)
+	if labelErr == nil && listErr == nil && !slices.ContainsFunc(members, func(m *pb.Member) bool { return memberID(m) == id }) {
 		return "", errOtherMetrics
 	}
 	return page, nil

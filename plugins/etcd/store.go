@@ -121,7 +121,7 @@ func (s *store) checkReady(ctx context.Context, index int) error {
 	}
 	defer client.Close()
 	_, err = pb.NewKVClient(client.ActiveConnection()).Txn(ctx, s.noopWrite())
-	if err == nil || s.setup.External && errors.Is(rpctypes.Error(err), rpctypes.ErrNoSpace) { // see CheckAccess
+	if err == nil || (s.setup.External && errors.Is(rpctypes.Error(err), rpctypes.ErrNoSpace)) { // see CheckAccess
 		return nil
 	}
 	return s.explain(err)

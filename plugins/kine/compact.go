@@ -64,7 +64,8 @@ func (s *session) tick(ctx context.Context, key []byte) (target, current int64, 
 		return s.Tick(ctx, []byte(kuberequest.CompactKey))
 	}
 	previous := s.lastTick
-	switch s.lastTick, err = s.Update(ctx, key, nil, previous); {
+	s.lastTick, err = s.Update(ctx, key, nil, previous)
+	switch {
 	case err == nil:
 		return previous, s.lastTick, nil
 	case errors.Is(err, driver.ErrNotFound):

@@ -25,7 +25,7 @@ func (s *session) await(ctx context.Context, key []byte, present bool) error {
 		switch class := driver.Classify(err); {
 		case err == nil:
 			return nil
-		case ctx.Err() == nil && (class == driver.Unavailable || class == driver.Timeout):
+		case ctx.Err() == nil && (class == driver.Unavailable || class == driver.Timeout): // retry after the pause
 		case s.lifetime.Err() != nil:
 			return driver.ErrUnavailable
 		default:

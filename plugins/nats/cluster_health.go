@@ -51,7 +51,7 @@ func lostReplicas(streams []*jetstream.StreamInfo) (lost []string, err error) {
 		}
 		for _, replica := range info.Cluster.Replicas {
 			err = nil
-			// A new leader has no time for a replica that has not answered it, such as the lost leader.
+			// Active is 0 if a replica, such as the lost leader, has never answered the current leader. The stream's age then applies.
 			silent := cmp.Or(replica.Active, time.Since(info.Created))
 			if replica.Offline || silent > silentAfter {
 				lost = append(lost, replica.Name)

@@ -122,18 +122,18 @@ func (s *store) HoldsOtherData(ctx context.Context) (other bool, err error) {
 			streams += tier.Streams
 		}
 		streams = max(streams, account.Streams)
-		for _, own := range [][2]string{{stream, subjects}, {counters, counterSubjects}} {
+		for _, own := range []struct{ name, subjects string }{{stream, subjects}, {counters, counterSubjects}} {
 			if streams == 0 || other {
 				return nil
 			}
-			found, err := js.Stream(ctx, own[0])
+			found, err := js.Stream(ctx, own.name)
 			if errors.Is(err, jetstream.ErrStreamNotFound) {
 				continue
 			} else if err != nil {
 				return err
 			}
 			streams--
-			if other, err = s.holdsOtherKeys(ctx, found, own[1]); err != nil {
+			if other, err = s.holdsOtherKeys(ctx, found, own.subjects); err != nil {
 				return err
 			}
 		}

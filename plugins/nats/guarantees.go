@@ -115,7 +115,10 @@ func checkNodes(setup driver.Setup) error {
 // guarantees returns the guarantees of the streams, given the durability of the servers.
 func (l *layout) guarantees(setup driver.Setup, durability driver.Durability) driver.Guarantees {
 	b := l.bucket
-	largest := min(l.maxPayload, cmp.Or(max(int(b.MaxMsgSize), 0), l.maxPayload))
+	largest := l.maxPayload
+	if b.MaxMsgSize > 0 { // otherwise the stream has no limit of its own
+		largest = min(largest, int(b.MaxMsgSize))
+	}
 	g := driver.Guarantees{
 		Durability: durability, HeldBy: driver.Majority, Reads: driver.Linearizable,
 		Connections: 1, WatchCoalesces: true, LargestValue: max(largest-headerBytes, largest/2),

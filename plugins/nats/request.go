@@ -166,7 +166,8 @@ func (s *session) write(ctx context.Context, message *nats.Msg) (uint64, error) 
 
 // writeAll publishes messages as one atomic batch.
 func (s *session) writeAll(ctx context.Context, messages []*nats.Msg) error {
-	batch, last := nats.NewInbox()[len(nats.InboxPrefix):], len(messages)-1
+	batch := nats.NewInbox()[len(nats.InboxPrefix):] // a unique ID
+	last := len(messages) - 1
 	for i, message := range messages {
 		message.Header.Set("Nats-Batch-Id", batch)
 		message.Header.Set("Nats-Batch-Sequence", strconv.Itoa(i+1))
@@ -196,7 +197,7 @@ func classify(err error) error {
 		return driver.Classed(driver.Other, fmt.Errorf("%w: %w", driver.ErrNoSpace, err))
 	}
 	var apiErr *jetstream.APIError
-	if errors.As(err, &apiErr) && apiErr.Code == 503 { // for example, there is no leader
+	if errors.As(err, &apiErr) && apiErr.Code == statusUnavailable { // for example, there is no leader
 		return driver.Classed(driver.Unavailable, err)
 	}
 	return err

@@ -67,14 +67,14 @@ func (m *usageMeter) space(bucket *jetstream.StreamInfo, account *jetstream.Acco
 	// streams therefore never count as smaller than at first.
 	inTier, inAccount = max(inTier-own*replicas, m.inTier), max(inAccount-own*replicas, m.inAccount)
 	if !m.started {
-		*m = usageMeter{true, inTier, inAccount}
+		*m = usageMeter{started: true, inTier: inTier, inAccount: inAccount}
 	}
 	space := driver.Space{
 		Used: own + inAccount, Setting: serverSetting,
 		Unknown: "neither the bucket nor the account has a limit, and only the system account can see the server's " + serverSetting,
 	}
 	if limit > 0 {
-		space = (driver.Space{Used: own + inTier/replicas, Limit: max(limit*scale/replicas, 1), Setting: setting})
+		space = driver.Space{Used: own + inTier/replicas, Limit: max(limit*scale/replicas, 1), Setting: setting}
 		if scale != replicas {
 			space.Setting += fmt.Sprintf(" divided by %d replicas", replicas)
 		}

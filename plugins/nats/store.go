@@ -22,6 +22,12 @@ import (
 // independent of the timeout of measured operations, which may be very short.
 const controlTimeout = 3 * time.Second
 
+// These are values of jetstream.APIError.Code, which follow HTTP.
+const (
+	statusBadRequest  = 400
+	statusUnavailable = 503
+)
+
 // store holds the client settings for one cluster.
 type store struct {
 	driver.Incidents
@@ -121,7 +127,7 @@ func (s *store) adopt(ctx context.Context, server *session) (err error) {
 		}
 		_, err := server.js.CreateStream(ctx, config)
 		var rejected *jetstream.APIError
-		if errors.As(err, &rejected) && (rejected.Code != 503 || outOfSpace(err)) && !errors.Is(err, jetstream.ErrStreamNameAlreadyInUse) {
+		if errors.As(err, &rejected) && (rejected.Code != statusUnavailable || outOfSpace(err)) && !errors.Is(err, jetstream.ErrStreamNameAlreadyInUse) {
 			err = driver.Refused(err)
 		}
 		if err != nil {
@@ -142,7 +148,8 @@ func (s *session) takesWrites(ctx context.Context) error {
 	for _, probe := range probes {
 		_, err := s.write(ctx, probe)
 		var rejected *jetstream.APIError
-		if !errors.Is(err, errChanged) && (!errors.As(err, &rejected) || rejected.Code != 400) {
+		reachedStream := errors.Is(err, errChanged) || (errors.As(err, &rejected) && rejected.Code == statusBadRequest)
+		if !reachedStream {
 			return err
 		}
 	}

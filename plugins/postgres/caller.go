@@ -43,7 +43,7 @@ type caller struct {
 func newCaller(timeout time.Duration) *caller {
 	const never = 100 * 365 * 24 * time.Hour
 	c := &caller{}
-	interrupt := func(bool) { c.setDeadline(time.Unix(1, 0)) }
+	interrupt := func(bool) { c.setDeadline(time.Unix(1, 0)) } // a past deadline fails the read or write in progress
 	c.requests = driver.NewGuard(timeout, interrupt)
 	c.waits = driver.NewGuard(never, interrupt)
 	return c
@@ -92,7 +92,7 @@ func (c *caller) end(guard *driver.Guard) error {
 	return over
 }
 
-// wait is called by the work of a call. It suspends the timeout while the function `read` runs, and then restarts it.
+// wait suspends the timeout while the function `read` runs, and then restarts it. Use it only inside [caller.call].
 func (c *caller) wait(ctx context.Context, read func() error) error {
 	_ = c.end(c.requests) // the last request was answered
 	defer c.requests.Begin(ctx)
@@ -107,13 +107,13 @@ func (c *caller) wait(ctx context.Context, read func() error) error {
 	return err
 }
 
-// restart is called by the work of a call, to give its next request a timeout of its own.
+// restart gives the next request a timeout of its own. Use it only inside [caller.call].
 func (c *caller) restart(ctx context.Context) error {
 	_ = c.end(c.requests) // the last request was answered
 	return c.requests.Begin(ctx).Err()
 }
 
-// detach is called by the work of a call, to keep any further interruption from the connection.
+// detach protects the connection from any further interruption. Use it only inside [caller.call].
 func (c *caller) detach() {
 	_ = c.end(c.requests) // the call reports it
 	c.active.Store(nil)

@@ -39,7 +39,7 @@ type link struct {
 	server *server
 	bind   pgproto3.Bind
 
-	prepared, preparing uint64 // sets of statements
+	prepared, preparing uint64 // bit sets of the statements that are prepared, and that the request in flight prepares
 	unanswered          int    // transactions whose end the server has not reported
 	inTransaction       bool
 	matched             bool            // the last statement returned or changed a row
@@ -155,10 +155,10 @@ func (c *conn) receiveMessage(row rowFunc) (reported, err error) {
 			row(m.Values)
 		}
 	case *pgproto3.CommandComplete:
-		c.matched = !bytes.HasSuffix(m.CommandTag, []byte(" 0"))
+		c.matched = !bytes.HasSuffix(m.CommandTag, []byte(" 0")) // a tag ends with the number of rows
 	case *pgproto3.ReadyForQuery:
 		c.unanswered--
-		c.inTransaction = m.TxStatus != 'I'
+		c.inTransaction = m.TxStatus != 'I' // I stands for idle
 	case *pgproto3.NotificationResponse:
 		c.notifications = append(c.notifications, m.Payload)
 	case *pgproto3.ErrorResponse:

@@ -92,7 +92,7 @@ func connConfig(setup driver.Setup, endpoint string) (*pgx.ConnConfig, error) {
 func explainLogin(err error) error {
 	var advice string
 	switch code := sqlState(err); {
-	case code == "28P01":
+	case code == "28P01": // a wrong password
 		advice = "see the option postgres.credentials"
 	case strings.HasPrefix(code, "28"): // an unknown role, or no matching line of pg_hba.conf
 		advice = "see the option postgres.credentials and, if the server requires a client certificate, postgres.tls-ca and postgres.tls-cert"

@@ -44,7 +44,7 @@ func durabilityOf(settings map[string]string, nodes int) driver.Guarantees {
 	switch {
 	case fsync == off:
 		g.Durability = driver.DurableMemory
-	case fsync == "" || level == "":
+	case fsync == "" || level == "": // a setting is missing or invalid
 	case level != off:
 		g.Durability = driver.DurableFsync
 	case delay > 0:
@@ -60,8 +60,8 @@ func durabilityOf(settings map[string]string, nodes int) driver.Guarantees {
 	case level == remoteWrite && fsync != off:
 		g.HeldBy = driver.Primary
 		g.Notes = append(g.Notes, fmt.Sprintf("an acknowledged write is also in the memory of %d of the standbys", awaited))
-	case nodes == 0:
-	case 2*(awaited+1) > nodes:
+	case nodes == 0: // the size of a majority is unknown
+	case 2*(awaited+1) > nodes: // the primary and the awaited standbys are a majority
 		g.HeldBy = driver.Majority
 	default:
 		g.HeldBy = driver.Primary

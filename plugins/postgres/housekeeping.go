@@ -16,8 +16,8 @@ const (
 	searchPause = 250 * time.Millisecond
 )
 
-// keepHouse does what other stores' servers do: it deletes what has expired, whoever owns it. It also follows
-// the failovers of an existing cluster.
+// keepHouse deletes the expired leases and keys of all clients, which in other stores is the servers' job. It also
+// follows the failovers of an existing cluster.
 func (s *store) keepHouse() {
 	caller := newCaller(s.setup.Timeout)
 	defer caller.release()

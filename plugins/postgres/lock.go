@@ -28,7 +28,7 @@ var lockCapabilities = []driver.Capability{driver.CapabilityNativeLock, driver.C
 
 var errSharedLock = errors.New("advisory locks are re-entrant, so they cannot exclude the sessions of a shared connection")
 
-// lockID returns the second key of a prefix's advisory lock, as an int. Two prefixes with the same checksum share a lock.
+// lockID returns the second key of a prefix's advisory lock, as a 4-byte int. Two prefixes with the same checksum share a lock.
 func (s *session) lockID(prefix []byte) []byte {
 	return s.numbers[0].of(int64(crc32.ChecksumIEEE(prefix)))[4:]
 }

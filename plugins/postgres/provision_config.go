@@ -120,8 +120,8 @@ func (postgres) InspectDurability(ctx context.Context, setup driver.Setup) (g dr
 	return g, nil
 }
 
-// InspectServers implements driver.ServerInspector. A server respells the words that it has taken from
-// the file, so only numbers and overridden settings are compared. A number is read as it was given: with or without a unit.
+// InspectServers implements driver.ServerInspector. It compares only numbers and overridden settings, because a
+// server respells the words in its configuration file. It reads a number without a unit if the user gave it without one.
 func (postgres) InspectServers(ctx context.Context, setup driver.Setup) (state driver.ServerState) {
 	var withoutUnit []string
 	for key, value := range serverConfig.Literals(setup, unquote) {

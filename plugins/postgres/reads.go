@@ -63,7 +63,7 @@ func (s *session) Range(ctx context.Context, prefix []byte, limit, pageSize int,
 			c.queue(sqlBeginSnapshot)
 		}
 		for {
-			full := count + min(pageSize, limit-count)
+			full := count + min(pageSize, limit-count) // the value of count after a full page
 			c.queue(sqlPage, s.value, s.endOf(prefix), s.numbers[0].of(int64(full-count)))
 			if full == limit && pageSize < limit {
 				c.queue(sqlCommit)

@@ -48,8 +48,8 @@ func expectTrue(ctx context.Context, conn *pgx.Conn, otherwise, query string, ar
 	return err
 }
 
-// visitPrimary calls the function `use` with a new connection to the primary of a deployed cluster. That is the first
-// node for good, and it also comes first in endpoints that are ordered by role.
+// visitPrimary calls the function `use` with a new connection to the primary of a deployed cluster. The primary is always
+// the first node, and it also comes first in endpoints that are ordered by role.
 func visitPrimary(ctx context.Context, setup driver.Setup, use func(*pgx.Conn) error) error {
 	return visit(ctx, setup, setup.Endpoints[0], use)
 }

@@ -40,7 +40,7 @@ func schemaName(setup driver.Setup) string {
 	return fmt.Sprintf("benchctl_%x", digest[:6])
 }
 
-// placeOf returns the schema of the driver's objects, and the prefix of their names. They have one only in the user's schema.
+// placeOf returns the schema of the driver's objects, and the prefix of their names. The prefix is empty in the driver's own schema.
 func placeOf(setup driver.Setup) (schema, prefix string) {
 	given := setup.Option(schemaOption.Name)
 	if given == "" {

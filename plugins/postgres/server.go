@@ -59,12 +59,12 @@ func (s *server) connect(ctx context.Context, primary bool, settings string) (*p
 		return nil, ctx.Err()
 	}
 	latest := s.failure.Load()
-	if latest == nil {
+	if latest == nil { // the server is back, so attempts need not take turns
 		<-s.turn
 		return s.attempt(ctx, primary, settings)
 	}
 	defer func() { <-s.turn }()
-	if latest != seen {
+	if latest != seen { // another session has made the attempt meanwhile
 		return nil, latest.err
 	}
 	pause(ctx, time.Until(latest.at.Add(driver.ReconnectPause)))

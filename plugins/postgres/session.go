@@ -30,7 +30,7 @@ type session struct {
 	ended    bool
 }
 
-// member is the connections that one index contributes to the pools.
+// member holds the pools to which openMember has added a connection each. Without stale reads, they are the same pool.
 type member struct{ writer, reader pool }
 
 // Close closes any one connection of each pool, because they are interchangeable.
@@ -127,7 +127,7 @@ func (s *session) exec(ctx context.Context, p pool, unmatched error, row rowFunc
 // unlessBehind ignores the error of a standby that has yet to replay the creation of the schema, and so has no keys.
 // An inspection does not create the schema, so any server may be without it.
 func (c *conn) unlessBehind(err error) error {
-	mayLack := c.store.setup.Inspecting || c.server != c.store.current.Load() && c.standby != toPrimary
+	mayLack := c.store.setup.Inspecting || (c.server != c.store.current.Load() && c.standby != toPrimary)
 	if err != nil && mayLack && sqlState(err) == undefinedTable {
 		return nil
 	}

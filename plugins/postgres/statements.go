@@ -34,18 +34,18 @@ const (
 	afterMicro = "now() + interval '1 microsecond' * "
 )
 
-// conditional returns the version that a write returns. If the write changed nothing, the result is the
-// negated current version, or NULL for an absent key.
+// conditional declares a statement whose result is the version that `write` returns. If the write changed nothing,
+// the result is the negated current version, or NULL for an absent key.
 func conditional(write string) statement {
 	return declare("WITH w AS (" + write + ") SELECT coalesce((SELECT * FROM w), -{schema}.version_of($1))")
 }
 
-// required aborts the transaction unless a step returns a row.
+// required declares a statement that aborts the transaction unless `step` returns a row.
 func required(step string) statement {
 	return declare("WITH s AS (" + step + ") SELECT {schema}.not_found() WHERE NOT EXISTS (SELECT FROM s)")
 }
 
-// expiring deletes a batch of a table's expired rows, and returns the microseconds until the next row expires.
+// expiring declares a statement that deletes a batch of a table's expired rows, and returns the microseconds until the next row expires.
 func expiring(table, id, batch string) statement {
 	return declare("WITH gone AS (DELETE FROM " + table + " WHERE " + id + " = ANY (ARRAY(" +
 		"SELECT " + id + " FROM " + table + " WHERE expires <= now() LIMIT " + batch + " FOR UPDATE SKIP LOCKED))) " +

@@ -96,7 +96,8 @@ func withoutTLS(config *pgx.ConnConfig) *pgx.ConnConfig {
 func negotiate[C any](ctx context.Context, config *pgx.ConnConfig, preferred bool, login func(context.Context, *pgx.ConnConfig) (C, error)) (C, error) {
 	conn, err := login(ctx, config)
 	rejected := sqlState(err) == loginRejected
-	if !preferred || !rejected && !offersNoTLS(err) {
+	retryPlain := preferred && (rejected || offersNoTLS(err))
+	if !retryPlain {
 		return conn, err
 	}
 	conn, plainErr := login(ctx, withoutTLS(config))
@@ -113,7 +114,7 @@ func negotiate[C any](ctx context.Context, config *pgx.ConnConfig, preferred boo
 	return conn, errClearPassword
 }
 
-// pgx has no types for these two errors.
+// offersNoTLS and asksForClearPassword inspect the text, because pgx has no types for these errors.
 
 func offersNoTLS(err error) bool {
 	return err != nil && strings.Contains(err.Error(), "server refused TLS")

@@ -77,6 +77,7 @@ func (s *session) await(ctx context.Context, key []byte, present bool) error {
 			if err != nil {
 				return err
 			}
+			// Unless the key is already in the awaited state, listen until an event puts it there.
 			if c.matched != present {
 				err = c.listen(ctx, s.caller, func(event driver.WatchEvent) bool { return (event.Type == driver.Deleted) == present })
 			}
@@ -150,15 +151,17 @@ func decodePayload(payload string, event *driver.WatchEvent) (complete bool, err
 	if len(fields) < 5 || watchTypes[fields[0]] == "" {
 		return false, fmt.Errorf("invalid notification %.40q", payload)
 	}
-	if fields[3] == "0" {
-		*event = driver.WatchEvent{Type: watchTypes[fields[0]], Key: strings.Clone(fields[1])}
+	// A large value arrives in several chunks. length is that of the whole value.
+	operation, key, length, offset, chunk := fields[0], fields[1], fields[2], fields[3], fields[4]
+	if offset == "0" {
+		*event = driver.WatchEvent{Type: watchTypes[operation], Key: strings.Clone(key)}
 		if event.Type != driver.Deleted {
 			event.Value = []byte{}
 		}
 	}
-	if fields[1] != event.Key || fields[3] != strconv.Itoa(len(event.Value)) {
+	if key != event.Key || offset != strconv.Itoa(len(event.Value)) {
 		return false, fmt.Errorf("notification %.40q is out of order", payload)
 	}
-	event.Value, err = base64.StdEncoding.AppendDecode(event.Value, []byte(fields[4]))
-	return err == nil && fields[2] == strconv.Itoa(len(event.Value)), err
+	event.Value, err = base64.StdEncoding.AppendDecode(event.Value, []byte(chunk))
+	return err == nil && length == strconv.Itoa(len(event.Value)), err
 }

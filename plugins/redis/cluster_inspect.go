@@ -83,11 +83,11 @@ func (n *node) lostReplicas() (lost []string, err error) {
 			continue
 		}
 		replica := n.info[field]
-		lag, unreadable := strconv.Atoi(attribute(replica, "lag"))
+		lag, lagErr := strconv.Atoi(attribute(replica, "lag"))
 		switch {
 		case attribute(replica, "state") != "online", lag > longestLag:
 			lost = append(lost, replicaAddress(replica))
-		case unreadable != nil:
+		case lagErr != nil:
 			err = fmt.Errorf("INFO does not give the lag of the replica %s", replicaAddress(replica))
 		}
 	}
@@ -157,8 +157,8 @@ func otherKeys(keyspace map[string]string, seen int64) (other bool, err error) {
 		if !databaseField.MatchString(field) {
 			continue
 		}
-		switch keys, invalid := strconv.ParseInt(attribute(value, "keys"), 10, 64); {
-		case invalid != nil:
+		switch keys, parseErr := strconv.ParseInt(attribute(value, "keys"), 10, 64); {
+		case parseErr != nil:
 			err = fmt.Errorf("INFO has the invalid %s %.40q", field, value)
 		case field != "db0" && keys > 0:
 			return true, nil

@@ -21,7 +21,7 @@ type buffers struct{ bytes, ringScale int }
 
 // smallBuffers suit a connection that is not shared. The library's default of 512 KiB is meant for
 // many concurrent requests.
-var smallBuffers = buffers{32 << 10, 8}
+var smallBuffers = buffers{bytes: 32 << 10, ringScale: 8}
 
 // link is a client whose connections can be cut from another goroutine. After a failure,
 // the client library reconnects on the next request, and the link chooses the server.

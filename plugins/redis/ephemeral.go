@@ -98,7 +98,7 @@ func (e *ephemeral) extendAll() {
 				break // retry on the next tick
 			}
 			e.forget(gone)
-			expired = expired || len(gone) > 0 && time.Since(last) > e.timeout
+			expired = expired || (len(gone) > 0 && time.Since(last) > e.timeout) // before the timeout, a missing key was deleted
 			last = time.Now()
 		}
 		if expired {

@@ -81,7 +81,8 @@ func (redis) Guarantees(ctx context.Context, setup driver.Setup) (driver.Guarant
 	replicas := max(setup.Nodes-1, 0)
 	servers := replicaSet{primary: fsync, replicas: slices.Repeat([]string{fsync}, replicas), online: int64(replicas)}
 	if setup.External {
-		switch servers, err = inspectExternal(ctx, setup, &g); {
+		servers, err = inspectExternal(ctx, setup, &g)
+		switch {
 		case driver.IsRefused(err):
 			return g, fmt.Errorf("%s at %s: %w", name, strings.Join(setup.Endpoints, ", "), err)
 		case err != nil: // Open waits for servers that do not answer yet
@@ -93,7 +94,7 @@ func (redis) Guarantees(ctx context.Context, setup driver.Setup) (driver.Guarant
 	}
 	servers.declareWrites(setup, &g)
 	switch {
-	case servers.online == 0 && replicas == 0 && !servers.uncounted:
+	case servers.online == 0 && replicas == 0 && !servers.uncounted: // a single server has no failover to describe
 	case setup.External:
 		g.Reads = driver.Sequential
 		g.Notes = append(g.Notes, "after a failover a deposed primary may serve stale reads, and acknowledged writes may be lost")

@@ -148,7 +148,8 @@ func (s *store) enableNotifications(ctx context.Context) (err error) {
 // that the driver uses. The alias A includes all of their classes except n.
 func sendsEvents(setting string) bool {
 	setting = strings.ReplaceAll(setting, "A", "$gxe")
-	return !strings.ContainsFunc("K$gxn", func(class rune) bool { return !strings.ContainsRune(setting, class) })
+	isMissing := func(class rune) bool { return !strings.ContainsRune(setting, class) }
+	return !strings.ContainsFunc("K$gxn", isMissing)
 }
 
 // probeNotifications checks that the server sends notifications and that the user may receive

@@ -73,7 +73,8 @@ func (n *node) space(replica memoryLimit) (driver.Space, error) {
 	if n.evicts() {
 		space.Recover = "check evicted_keys in INFO stats, because Redis may have evicted the keys of other clients"
 	}
-	switch space.Limit, err = n.number("maxmemory"); {
+	space.Limit, err = n.number("maxmemory")
+	switch {
 	case err != nil:
 		space.Unknown = err.Error()
 	case replica.bytes > 0 && (space.Limit == 0 || replica.bytes < space.Limit):
@@ -110,8 +111,8 @@ func lowestLimit(replicas []*node) (lowest memoryLimit, known int64) {
 	return lowest, known
 }
 
-// checkMemory rejects a full server, where even a probe could evict a key. It notes in g what
-// the storage guard does not show.
+// checkMemory rejects a full server, where even a probe could evict a key. It adds notes to g if the
+// primary may evict keys, or if the limit of a replica is unknown.
 func checkMemory(primary *node, replicas []*node, g *driver.Guarantees) error {
 	lowest, known := lowestLimit(replicas)
 	space, err := primary.space(lowest)

@@ -127,7 +127,7 @@ func (w *watch) requestValues(ctx context.Context, conn rueidis.DedicatedClient)
 // handle processes a notification or a published value, and returns an event if one is
 // complete.
 func (w *watch) handle(m rueidis.PubSubMessage) *driver.WatchEvent {
-	if m.Pattern == "" {
+	if m.Pattern == "" { // a published value, because notifications arrive through a pattern
 		key, text, _ := strings.Cut(m.Message, "\n")
 		event := w.pending[key]
 		if event == nil {
@@ -151,7 +151,7 @@ func (w *watch) handle(m rueidis.PubSubMessage) *driver.WatchEvent {
 		}
 		return deleted
 	case m.Message == created:
-		w.wait(driver.WatchEvent{Type: driver.Created, Key: key, Missed: -1})
+		w.wait(driver.WatchEvent{Type: driver.Created, Key: key, Missed: -1}) // the "set" event that always follows raises Missed to 0
 	case m.Message == set && event == nil:
 		w.wait(driver.WatchEvent{Type: driver.Changed, Key: key})
 	case m.Message == set:

@@ -137,8 +137,8 @@ func checkMembers(members []member) error {
 			// Two addresses of the same server are allowed. They are recognised by session
 			// IDs that are close together: a server's IDs count up from a base, and the
 			// bits of that base above the lowest 16 hold the server's start time.
-			apart := max(m.sessionID-other.sessionID, other.sessionID-m.sessionID) >= 1<<15
-			if m.mode == "standalone" && m.sessionID != 0 && other.sessionID != 0 && apart {
+			farApart := max(m.sessionID-other.sessionID, other.sessionID-m.sessionID) >= 1<<15
+			if m.mode == "standalone" && m.sessionID != 0 && other.sessionID != 0 && farApart {
 				return fmt.Errorf("%s is a standalone server and shares no data with %s: name the servers of one ensemble", m.endpoint, other.endpoint)
 			}
 		}

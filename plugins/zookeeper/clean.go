@@ -74,7 +74,7 @@ func (s *session) empty(ctx context.Context, dir string) error {
 			}
 		}
 		longest := len(slices.MaxFunc(children, func(a, b string) int { return len(a) - len(b) }))
-		fit := s.store.transactionLimit / (len(dir) + 1 + longest + deleteOverhead)
+		fit := s.store.transactionLimit / (len(dir) + 1 + longest + deleteOverhead) // deletes that fit in one request
 		for some := range slices.Chunk(children, max(1, min(cleanBatchSize, fit))) {
 			var requests []any
 			for _, child := range some {

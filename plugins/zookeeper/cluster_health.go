@@ -8,8 +8,8 @@ import (
 	"strconv"
 )
 
-// LostMembers finds the voting servers that are not serving at an endpoint. If there are any, only
-// the leader knows how many of them follow it.
+// LostMembers counts the voting servers that are down. If some voter does not answer at any of the
+// endpoints, it asks the leader how many servers follow it.
 func (s *store) LostMembers(ctx context.Context) ([]string, error) {
 	all, err := s.Members(ctx)
 	if err != nil || len(all) == 1 {
@@ -42,7 +42,8 @@ func (s *store) LostMembers(ctx context.Context) ([]string, error) {
 		return nil, errors.New("the leader does not report synced_followers")
 	}
 	nonVoting, _ := strconv.Atoi(metrics["synced_non_voting_followers"]) // older servers have none
-	if lost := voters - 1 - (followers - nonVoting); lost > 0 {
+	serving := 1 + followers - nonVoting                                 // the leader and its voting followers
+	if lost := voters - serving; lost > 0 {
 		return []string{fmt.Sprintf("%d of its %d voting servers", lost, voters)}, nil
 	}
 	return nil, nil

@@ -91,7 +91,8 @@ func (c *connection) peekHandshake() error {
 
 func (c *connection) Read(b []byte) (n int, err error) {
 	if c.opening {
-		c.opening, err = false, c.peekHandshake()
+		err = c.peekHandshake()
+		c.opening = false
 	}
 	if err == nil {
 		n, err = c.ahead.Read(b)

@@ -38,7 +38,7 @@ func (s *store) status(ctx context.Context, endpoint string) (string, error) {
 		return resp, driver.Refused(errReadOnly)
 	case fromZooKeeper(resp):
 		return resp, nil
-	case resp != "" && !strings.HasPrefix(resp, "\x15\x03"): // a TLS alert
+	case resp != "" && !strings.HasPrefix(resp, "\x15\x03"): // that prefix would be a TLS alert
 		return "", otherProtocol(resp)
 	case err != nil && !connlimit.HungUp(err) && !errors.As(err, new(tls.RecordHeaderError)):
 		return "", err
@@ -88,6 +88,7 @@ func srvr(ctx context.Context, endpoint string, config *tls.Config) (string, err
 	return string(first[:n]) + string(rest), nil
 }
 
+// fromZooKeeper recognizes a response to srvr. "eeper" matches both Zookeeper and ClickHouse Keeper.
 func fromZooKeeper(resp string) bool {
 	return slices.ContainsFunc([]string{"eeper version: ", "not currently serving", notWhitelisted}, func(text string) bool {
 		return strings.Contains(resp, text)

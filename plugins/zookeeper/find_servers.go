@@ -107,8 +107,8 @@ func findJars(setup driver.Setup) (string, error) {
 	return strings.Join(jars, string(os.PathListSeparator)), nil
 }
 
-// optionBinary names an installation. It has the type of a program, so that a value without a slash, which
-// a resumed plan may have without the user's consent, never refers to the working directory.
+// optionBinary names an installation. It has the type of a program, so that a value without a slash never refers
+// to the working directory. That matters because a resumed plan may have such a value without the user's consent.
 const optionBinary = "binary"
 
 // namedHome returns the directory of the jars that an option or a variable refers to.
@@ -133,8 +133,8 @@ func checkHome(setting, home string) error {
 	return nil
 }
 
-// findHome returns the first of the installation that the setup names, $ZOOKEEPER_HOME, the directory of
-// Debian's package, and that of an unpacked release.
+// findHome returns the directory of ZooKeeper's jars. It tries the option `binary`, $ZOOKEEPER_HOME,
+// Debian's package and an unpacked release, in that order.
 func findHome(setup driver.Setup) (string, error) {
 	if named := setup.Option(optionBinary); named != "" {
 		return namedHome(name+"."+optionBinary, named)

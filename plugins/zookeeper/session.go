@@ -395,7 +395,7 @@ func (s *session) disconnect() {
 // which it has no error value.
 const quotaExceeded = "unknown error: -125"
 
-// authenticationRequired is the same for the code SESSIONCLOSEDREQUIRESASLAUTH.
+// authenticationRequired is how the client library reports the code SESSIONCLOSEDREQUIRESASLAUTH.
 const authenticationRequired = "unknown error: -124"
 
 var errNeedsSASL = errors.New("the server requires SASL, which benchctl does not support, " +

@@ -110,7 +110,7 @@ func (w *watch) touched(e zk.Event) {
 	w.mu.Lock()
 	if e.Type == zk.EventNotWatching {
 		w.all = true
-	} else if known, ok := w.dirty[e.Path]; !ok || known != zk.EventNodeDataChanged {
+	} else if known, ok := w.dirty[e.Path]; !ok || known != zk.EventNodeDataChanged { // gone must still see a data change
 		w.dirty[e.Path] = e.Type
 	}
 	w.mu.Unlock()
@@ -220,7 +220,7 @@ func (w *watch) readDir(dir string) ([]driver.WatchEvent, error) {
 	w.dirs[dir] = now
 
 	var events []driver.WatchEvent
-	explained := int32(0)
+	explained := int32(0) // creations and deletions that this read has observed
 	for name := range before.children {
 		if now.children[name] {
 			continue
@@ -237,7 +237,7 @@ func (w *watch) readDir(dir string) ([]driver.WatchEvent, error) {
 		case !before.children[name]:
 			explained++
 			seen, err = w.appeared(znode, first)
-		case w.keys[znode] != nil && w.keys[znode].created == 0:
+		case w.keys[znode] != nil && w.keys[znode].created == 0: // it vanished before its first read, and exists again
 			seen, err = w.readKey(znode, zk.EventNodeCreated)
 		}
 		events = append(events, seen...)

@@ -84,7 +84,7 @@ func (r *Requests) Range(ctx context.Context, prefix []byte, limit, pageSize int
 	}
 	for {
 		request.Limit = int64(pageSize)
-		if left := limit - count; limit > 0 && (pageSize == 0 || left < pageSize) {
+		if left := limit - count; limit > 0 && (pageSize == 0 || left < pageSize) { // the last page is limited to the keys still wanted
 			request.Limit = int64(left)
 		}
 		page, err := r.config.KV.Range(r.config.Begin(ctx), request)
@@ -103,7 +103,7 @@ func (r *Requests) Range(ctx context.Context, prefix []byte, limit, pageSize int
 		if request.Revision == 0 {
 			request.Revision = page.Header.Revision
 		}
-		request.Key = slices.Concat(page.Kvs[len(page.Kvs)-1].Key, []byte{0})
+		request.Key = slices.Concat(page.Kvs[len(page.Kvs)-1].Key, []byte{0}) // the first possible key after this page
 	}
 }
 

@@ -81,7 +81,7 @@ func (r *Requests) lease(ctx context.Context, key []byte, ttl time.Duration) (in
 	id := r.config.Leases.take(ttl, now)
 	if id == 0 {
 		reuse := min(maxReuse, ttl/reuseDivisor)
-		seconds := int64((ttl + reuse + time.Second - 1) / time.Second)
+		seconds := int64((ttl + reuse + time.Second - 1) / time.Second) // rounded up
 		if r.config.LeaseID != nil {
 			var err error
 			if id, err = r.config.LeaseID(ctx, key); err != nil {

@@ -36,8 +36,8 @@ func Find(setup driver.Setup, store, option string) (string, error) {
 	newest := 0
 	for _, entry := range versions {
 		major, _ := strconv.Atoi(entry.Name()) // 0 for other names
-		path, absent := exec.LookPath(filepath.Join(Installations, entry.Name(), "bin", "postgres"))
-		if absent == nil && major > newest {
+		path, lookErr := exec.LookPath(filepath.Join(Installations, entry.Name(), "bin", "postgres"))
+		if lookErr == nil && major > newest {
 			found, newest = path, major
 			err = nil
 		}
@@ -73,6 +73,7 @@ func (s Server) Process() (p driver.Process, err error) {
 	}
 	p.Command = append(p.Command, s.Arguments...)
 	// The probe is a startup message. A server asks for the password only once it accepts connections.
+	// It consists of its length in four bytes, the protocol version 3.0, and the name of the user.
 	parameters := "\x00\x03\x00\x00user\x00" + s.Role + "\x00\x00"
 	p.Ready = driver.Probe{Address: s.Address, Send: fmt.Sprintf("\x00\x00\x00%c%s", 4+len(parameters), parameters), Expect: "SCRAM-SHA-256"}
 	p.Finally = []string{self, commandRelease}

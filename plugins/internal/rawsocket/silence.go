@@ -72,7 +72,7 @@ func takeSocket(conn net.Conn) (net.Conn, error) {
 	return net.FileConn(file)
 }
 
-// mute stops the kernel from speaking for the client.
+// mute stops the kernel from sending keep-alives and acknowledgements on the client's behalf.
 func mute(socket net.Conn) error {
 	tcp, ok := socket.(*net.TCPConn)
 	if !ok {

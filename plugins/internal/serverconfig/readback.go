@@ -23,8 +23,9 @@ var (
 	binary   = strings.NewReplacer("ib", "b", "i", "b")
 )
 
-// Ignored returns the effective value of each option that a server reports otherwise than the user gave it. Names
-// match whatever their case and separators. `renames` has pairs of a part of a key and the server's name for it.
+// Ignored returns the options whose value in a server's report differs from the user's, each with the reported value.
+// Names match regardless of case and separators. `renames` has old and new strings, as for strings.NewReplacer,
+// that turn a key into the server's name for it.
 func (f Family) Ignored(setup driver.Setup, report map[string]string, renames ...string) map[string]string {
 	ignored := map[string]string{}
 	for key, given := range setup.Family(f.Option) {
@@ -38,7 +39,7 @@ func (f Family) Ignored(setup driver.Setup, report map[string]string, renames ..
 	return ignored
 }
 
-// differs compares two numbers, two booleans or two words. A server may respell any other value, so that proves nothing.
+// differs compares two numbers, two booleans or two words. It returns false for other values, which a server may have respelled.
 func differs(given, effective string) bool {
 	given = strings.ToLower(strings.Trim(given, `"' `))
 	effective = strings.ToLower(effective)

@@ -9,8 +9,8 @@ import (
 
 const maxConnections = 10_000
 
-// Option declares driver.OptionConnections. Its default must be "" in a driver that was released without
-// the option, and otherwise stay as it was released: a history would take any other for a change of the setup.
+// Option declares driver.OptionConnections. `byDefault` must never change, because a history would take a new default
+// for a change of the setup. It is "" in a driver that was first released without the option.
 func Option(byDefault string) driver.Option {
 	return driver.Option{
 		Name: driver.OptionConnections, Type: driver.Int, Default: byDefault,

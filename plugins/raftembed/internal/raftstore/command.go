@@ -46,7 +46,7 @@ type command struct {
 	kind    kind
 	key     []byte
 	value   []byte // for kindSetAll, the keys and values; see appendPairs
-	version int64  // for compare-and-set, the expected version; for watches and waits, the starting revision
+	version int64  // for compare-and-set, the expected version; for watches and waits, the starting revision; for reads, see [local]
 	session uint64 // owner of ephemeral keys
 }
 

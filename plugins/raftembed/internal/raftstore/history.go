@@ -39,7 +39,8 @@ func (m *machine) record(c change) {
 	m.revision++
 	c.revision = m.revision
 	m.held += c.size()
-	for m.floor < m.revision-historyLength || m.held > historyBytes && m.floor < m.revision-1 {
+	// Evict while there are too many changes or too many bytes, but always keep the new change.
+	for m.floor < m.revision-historyLength || (m.held > historyBytes && m.floor < m.revision-1) {
 		m.floor++
 		oldest := &m.history[m.floor%historyLength]
 		m.held -= oldest.size()

@@ -46,7 +46,7 @@ func (l *Log) append(logs []*raft.Log) error {
 		return nil
 	}
 	if len(l.positions) > 0 && logs[0].Index > l.last()+1 {
-		if err := l.appendBounds(logs[0].Index, 0); err != nil {
+		if err := l.appendBounds(logs[0].Index, 0); err != nil { // an empty range, which deletes all entries
 			return err
 		}
 	}
@@ -111,7 +111,7 @@ func (l *Log) DeleteRange(from, to uint64) error {
 }
 
 func (l *Log) appendBounds(first, last uint64) error {
-	if err := l.reserve(paddedSize(16)); err != nil {
+	if err := l.reserve(paddedSize(16)); err != nil { // the payload is two 8-byte indexes
 		return err
 	}
 	l.buffer = seal(appendBounds(begin(l.buffer), first, last), 0, l.active().number, kindBounds, l.stamp())
@@ -156,6 +156,7 @@ func (l *Log) write() error {
 	}
 	before := l.end
 	l.moveEnd(before + uint32(len(l.buffer)))
+	// Prepare the next segment in the background once this one is half full.
 	if half := uint32(l.options.SegmentBytes / 2); before <= half && l.end > half {
 		l.tasks.Go(func() { _ = l.ensureSpare() }) // on failure, takeSpare tries again and reports the error
 	}

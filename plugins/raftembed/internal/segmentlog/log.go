@@ -79,7 +79,7 @@ func Open(dirPath string, options Options) (*Log, error) {
 
 func (l *Log) path(name string) string { return filepath.Join(l.dirPath, name) }
 
-// The methods add and keep update the in-memory index of entries.
+// add appends an entry to the in-memory index.
 func (l *Log) add(index uint64, p position) {
 	if len(l.positions) == 0 {
 		l.first = index
@@ -87,7 +87,9 @@ func (l *Log) add(index uint64, p position) {
 	l.positions = append(l.positions, p)
 }
 
+// keep removes all entries from the in-memory index, except those with first <= index <= last.
 func (l *Log) keep(first, last uint64) {
+	// The kept entries are l.positions[from:to].
 	from := min(max(first, l.first)-l.first, uint64(len(l.positions)))
 	to := from
 	if last >= l.first+from {

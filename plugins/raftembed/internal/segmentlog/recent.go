@@ -21,7 +21,7 @@ func (r *recent) slot(index uint64) *raft.Log { return &r.slots[index%uint64(len
 
 func (r *recent) add(log *raft.Log) {
 	if log.Index != r.next {
-		r.keep(0, 0)
+		r.keep(0, 0) // evicts all entries
 		r.first, r.next = log.Index, log.Index
 	}
 	if r.next-r.first == uint64(len(r.slots)) {

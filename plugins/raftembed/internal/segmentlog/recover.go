@@ -83,7 +83,7 @@ func (l *Log) replay(content []byte, number uint32) (end int, err error) {
 		if !ok {
 			return end, nil
 		}
-		if (end == 0) != (r.kind == kindBegin) {
+		if (end == 0) != (r.kind == kindBegin) { // the first record must be a kindBegin, and no other may be
 			return 0, errMalformed
 		}
 		if err := l.replayRecord(r, position{number, uint32(end), uint32(size)}); err != nil {
