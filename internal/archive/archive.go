@@ -25,11 +25,11 @@ type Archive struct {
 	writer  *sql.DB // one connection; nil if opened read-only
 	reader  *sql.DB
 	changes Changes
-	schema  int64 // the file's version, which is older than Schema only if opened read-only
-	tidy    bool  // readers may have created -wal and -shm files
-	tell    func(locked bool)
-	alive   io.Closer // a lock that tells processes in other containers that this process is alive
-	writing io.Closer // a lock that tells other processes that the log has a writer
+	schema  int64             // the file's version, which is older than Schema only if opened read-only
+	tidy    bool              // readers may have created -wal and -shm files
+	tell    func(locked bool) // is told when a wait for another writer begins and ends
+	alive   io.Closer         // a lock that tells processes in other containers that this process is alive
+	writing io.Closer         // a lock that tells other processes that the log has a writer
 	lost    string
 	watched *watchedFile // nil until WatchFile
 
@@ -235,7 +235,7 @@ func (a *Archive) checkpoint() {
 		if err := a.writer.QueryRow("pragma wal_checkpoint(passive)").Scan(&busy, &frames, &moved); err != nil {
 			return
 		}
-		if target < 0 || busy == 0 && frames < target {
+		if target < 0 || busy == 0 && frames < target { // the log is shorter after it has been restarted
 			target = frames
 		}
 		if busy == 0 && moved >= target {

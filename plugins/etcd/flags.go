@@ -45,7 +45,8 @@ func checkVariables(setup driver.Setup) error {
 		case "listen-metrics-urls": // the clients' address still serves the metrics
 			return !slices.ContainsFunc(strings.Split(value, ","), func(address string) bool {
 				u, err := url.Parse(strings.TrimSpace(address))
-				return err != nil || !strings.HasPrefix(u.Scheme, "unix") && !serverconfig.IsLoopback(u.Hostname())
+				isLocal := err == nil && (strings.HasPrefix(u.Scheme, "unix") || serverconfig.IsLoopback(u.Hostname()))
+				return !isLocal
 			})
 		case "force-new-cluster", "auto-tls", "peer-auto-tls":
 			return off
@@ -143,6 +144,10 @@ func intSetting(setup driver.Setup, flag string, fallback int) int {
 
 // synced reports whether deployed servers fsync their logs. The user's flag or variable overrides the option `sync`.
 func synced(setup driver.Setup) bool {
-	unsafe, _ := strconv.ParseBool(setting(setup, noFsync)) // etcd does not start with an invalid value
-	return !unsafe && (setting(setup, noFsync) != "" || setup.Bool("sync"))
+	given := setting(setup, noFsync)
+	if given == "" {
+		return setup.Bool("sync")
+	}
+	unsafe, _ := strconv.ParseBool(given) // etcd does not start with an invalid value
+	return !unsafe
 }

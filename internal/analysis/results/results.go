@@ -55,7 +55,7 @@ type Result struct {
 	interim    *summary.Summary          // of the first workload, if counting the remaining runs needed it
 	states     map[int64]*Result         // see StateOf; the workloads of a suite share their experiment
 
-	newest *verdict.Verdict // of an experiment that does not speak for the selection
+	newest *verdict.Verdict // of the newest judged experiment, if it is not the verdict of the whole selection: see isAbout
 
 	// Packages reviewtable and answerchoice use the following fields.
 	Failure       error            // what [Result.Err] returns
@@ -244,7 +244,8 @@ func (r *Result) isAbout(experiment int64) bool {
 	return true
 }
 
-// addVerdicts adds verdicts to the findings of single experiments. The newest verdict is always shown.
+// addVerdicts adds verdicts to the findings of single experiments. The newest verdict is added too, unless it is already
+// that of the whole selection.
 func (r *Result) addVerdicts(ctx context.Context, from *archive.Archive, newest int64, experiments []record.Experiment) error {
 	shown := map[int64]bool{newest: !r.isAbout(newest)}
 	for _, w := range r.Workloads {
@@ -322,7 +323,7 @@ func (q Query) split(ctx context.Context, from comparison.Source) (all []*differ
 }
 
 func (q Query) explain(ctx context.Context, all []*difference.Differences, from *archive.Archive) error {
-	if q.Baseline == nil {
+	if q.Baseline == nil { // a nil pointer would become an interface that is not nil
 		return difference.Explain(ctx, all, from, nil)
 	}
 	return difference.Explain(ctx, all, from, q.Baseline)

@@ -29,7 +29,7 @@ type gateAnswer struct {
 	moreRounds  int // the number of further rounds that the gate needs to test every result
 }
 
-// rejects reports whether the verdict rules out an improvement and the absence of a difference.
+// rejects reports whether the verdict forbids the answers "improvement" and "no difference".
 func (a gateAnswer) rejects() bool {
 	return a.status != "" && a.status != verdict.Pass && a.status != verdict.Inconclusive
 }
@@ -75,7 +75,7 @@ func (s *search) criteria() (criteria difference.Criteria, err error) {
 	var texts []string
 	for _, r := range s.scope {
 		name, sign := s.request.Metric, ">+"
-		if len(strings.Fields(name)) < 2 {
+		if len(strings.Fields(name)) < 2 { // the requested metric names no operation
 			name = scopeOf(r.Part) + " " + r.Metric.Name
 		}
 		if r.Metric.Better == metric.Higher {
@@ -279,7 +279,7 @@ func (s *search) judgeImprovement(ctx context.Context, found culprit.Standing) e
 		return err
 	}
 	s.verdict = gateAnswer{status: a.status}
-	if a.status == verdict.Regression { // but not of the bad end
+	if a.status == verdict.Regression { // the regression is not that of the bad end
 		s.verdict.status = verdict.NotJudged
 	}
 	for _, cause := range a.causes {

@@ -30,7 +30,7 @@ func settingScore(title string) int {
 	isStatistic := statisticWord.MatchString(words)
 	switch {
 	case rowName.MatchString(words), isStatistic && !isSetting:
-		return -4
+		return -4 // outweighs the weaker signs of a setting
 	case isSetting && !isStatistic:
 		return 1
 	case isStatistic, quantityWord.MatchString(words):

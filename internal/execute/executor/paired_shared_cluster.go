@@ -45,7 +45,9 @@ func (r *round) shareClusters() {
 			}
 			s.run.Load = s.run.PlannedLoad()
 			s.prepared.run = s.run
-			s.shared, c.owner.shared, c.guests = c, c, append(c.guests, s)
+			s.shared = c
+			c.owner.shared = c
+			c.guests = append(c.guests, s)
 			c.owner.deployment.invite(s.deployment)
 		}
 	}

@@ -171,13 +171,13 @@ func (p page) readMntr(text string) {
 		lines.addText(name, value)
 	}
 	for name, s := range lines {
-		statistic, of, _ := strings.Cut(strings.TrimPrefix(name, "zk_"), "_")
-		count, summary := lines["zk_cnt_"+of]
+		statistic, family, _ := strings.Cut(strings.TrimPrefix(name, "zk_"), "_") // as in zk_sum_fsynctime
+		count, isSummary := lines["zk_cnt_"+family]
 		switch {
-		case !summary:
+		case !isSummary:
 			p.add("", s)
 		case statistic == "sum": // the other statistics cover the server's whole life
-			p.add("", series{family: "zk_" + of, kind: record.Histogram, value: s.value, count: count.value})
+			p.add("", series{family: "zk_" + family, kind: record.Histogram, value: s.value, count: count.value})
 		}
 	}
 }

@@ -109,7 +109,8 @@ func (l *Library) observe(ctx context.Context, r LibraryRequest, failed time.Tim
 		return report, err
 	}
 	outlasted := time.Since(failed) >= r.Outage+l.about.SessionTimeout+expirySlack
-	if len(l.members) > 0 && r.StoreBack && (!report.AtLeast || outlasted) {
+	recovered := !report.AtLeast
+	if len(l.members) > 0 && r.StoreBack && (recovered || outlasted) {
 		report.MembersLost = l.lostMembers(ctx, present)
 	}
 	return report, nil
@@ -124,8 +125,8 @@ func (l *Library) awaitRecovery(ctx context.Context, r LibraryRequest, failed ti
 		settled := observed >= max(ended, r.Outage)+load.FailoverCalm
 		report.Back = max(due, r.Outage)
 		// Disturbed requests may still wait for their timeout, while all later ones are served.
-		calm := observed >= report.Back+load.FailoverStall+load.FailoverCalm
-		report.AtLeast = !r.StoreBack || !settled && !calm
+		servedSinceBack := observed >= report.Back+load.FailoverStall+load.FailoverCalm
+		report.AtLeast = !r.StoreBack || !settled && !servedSinceBack
 		if !r.StoreBack || settled || observed >= limit {
 			break
 		}
@@ -233,7 +234,7 @@ func (l *Library) lostMembers(ctx context.Context, present presence) *int {
 	}
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	if lost > 0 && l.paused >= l.about.SessionTimeout/3 {
+	if lost > 0 && l.paused >= l.about.SessionTimeout/3 { // libraries renew a session after a third of its timeout
 		return nil
 	}
 	return &lost

@@ -24,9 +24,9 @@ func cdfForm(w *concluded.Workload, _ Options) (form, error) {
 func (b *builder) distributions() {
 	f := &b.f
 	parts, _ := b.ownParts(workload.FigureP50)
-	b.without = missing{} // a curve ends where its samples do
+	b.without = missing{} // forget the missing values, because a curve simply ends where its samples do
 	rows := b.table.startingWith(b.brief.Series)
-	if len(rows.stores) == 1 { // its setups are compared instead
+	if len(rows.stores) == 1 { // one row, in which each setup takes the place of a store
 		rows = setupRows{stores: legend(b.shown), names: []string{""}, series: slices.Collect(slices.Chunk(b.shown.Series, 1))}
 	}
 	f.Series = rows.stores
@@ -123,8 +123,8 @@ func distribution(w *concluded.Workload, s *comparison.Series, of comparison.Par
 	var points []chart.Point
 	for i, percent := range reader.Percentiles {
 		tooFew := func(r *comparison.Row) bool {
-			const slower = 10 // beyond the percentiles of the tables, single requests must not shape the curve
-			return !stats.Carries(r.Ops, percent) || percent > 99.9 && !stats.Carries(r.Ops/slower, percent)
+			const tailFactor = 10 // beyond the percentiles of the tables, single requests must not shape the curve
+			return !stats.Carries(r.Ops, percent) || percent > 99.9 && !stats.Carries(r.Ops/tailFactor, percent)
 		}
 		if len(rows) == 0 || slices.ContainsFunc(rows, tooFew) {
 			break

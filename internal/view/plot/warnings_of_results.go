@@ -25,9 +25,10 @@ func resultsOf(of workload.MetricName, parts ...comparison.Part) (results []char
 	return results
 }
 
-// showsResult reports whether some panels have any of the affected results. One that lists none has all selected phases.
+// showsResult reports whether some panels have any of the affected results. A panel that lists no results
+// counts as showing all selected phases.
 func showsResult(panels []chart.Panel, w *concluded.Workload, a comparison.Affected) bool {
-	if !slices.ContainsFunc(w.Parts, func(p comparison.Part) bool { return p.Op == a.Op }) { // a fault affects its whole phase
+	if !slices.ContainsFunc(w.Parts, func(p comparison.Part) bool { return p.Op == a.Op }) { // a.Op names a fault, which affects its whole phase
 		a.Op = ""
 	}
 	isSelected := a.Phase == "" || slices.Contains(w.Phases, a.Phase)
@@ -66,8 +67,8 @@ func caveatsOfSeries(w, narrowed *concluded.Workload) (caveats []comparison.Cave
 			c, affects = narrowed.Narrow(c, isShown)
 			affects = affects && narrowed.HasDifference(c)
 		}
-		ofValues := c.Code == warning.FewRepeats.Code && c.Severity == record.SeverityNote // the ratios have their intervals
-		if affects && !ofValues {
+		onlyLacksIntervals := c.Code == warning.FewRepeats.Code && c.Severity == record.SeverityNote
+		if affects && !onlyLacksIntervals {
 			caveats = append(caveats, c)
 		}
 	}

@@ -22,7 +22,9 @@ func Series[R Row](rows []R) []string {
 		switch {
 		case key.Role == Always:
 			keys = append(keys, name)
-		case key.Role == Choice && Differs(rows, name), name == Origin && slices.ContainsFunc(rows, isImported[R]): // imported results always show their origin
+		case key.Role == Choice && Differs(rows, name):
+			keys = append(keys, name)
+		case name == Origin && slices.ContainsFunc(rows, isImported[R]): // imported results always show their origin
 			keys = append(keys, name)
 		case key.Role == Property:
 			if stores == nil {
@@ -66,7 +68,10 @@ func Differs[R Row](rows []R, key string) bool {
 		first = value
 		seen = true
 	}
-	return omitted != nil && first != "" && slices.ContainsFunc(rows, func(row R) bool {
+	if omitted == nil || first == "" { // no row omits the key, or none has a value
+		return false
+	}
+	return slices.ContainsFunc(rows, func(row R) bool {
 		return row.Value(key) != "" && omitted[source{row.Value("store"), row.Value(Origin)}]
 	})
 }

@@ -25,10 +25,10 @@ func (r *remote) sendProgram(ctx context.Context, stream io.ReadWriter, file Upl
 	return file.Send(from, r.meter, func(part io.Reader) error {
 		err := c.copyFrom(part)
 		// This call follows the part on the link, so its reply shows that the part has arrived.
-		arrival := r.CheckPorts(ctx)
-		if err != nil && !errors.Is(arrival, host.ErrLost) {
+		arrivalErr := r.CheckPorts(ctx)
+		if err != nil && !errors.Is(arrivalErr, host.ErrLost) {
 			return r.failed(ctx, err)
 		}
-		return arrival
+		return arrivalErr
 	})
 }
