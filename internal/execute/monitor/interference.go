@@ -105,7 +105,7 @@ func (p place) interferenceWarnings(s record.Surroundings, took time.Duration, e
 			warning.String("host", p.name),
 		))
 	}
-	if stolen > stolenBusy*cores && stolen <= maximum {
+	if stolen > stolenBusy*cores && stolen <= maxCores {
 		warnings = append(warnings, warning.CPUSteal.New(
 			warning.Float("stolen", stolen),
 			warning.Cores(cores),

@@ -52,11 +52,11 @@ type form struct {
 // builder turns a form and the judged table into a figure.
 type builder struct {
 	form
-	f     chart.Figure
-	o     Options
-	l     *concluded.Workload // has all series, drawn or not
-	shown *concluded.Workload // has the series that are drawn, with the rounds that are drawn
-	table setupRows
+	f        chart.Figure
+	o        Options
+	workload *concluded.Workload // has all series, drawn or not
+	shown    *concluded.Workload // has the series that are drawn, with the rounds that are drawn
+	table    setupRows
 
 	unpooled concluded.Unpooled
 
@@ -126,17 +126,17 @@ func (b *builder) shorterCounts() (counts []int) {
 	if b.whole || b.o.Metric != "" || b.o.Published {
 		return nil
 	}
-	namesParts := slices.ContainsFunc(b.l.NamedKeys(), func(name string) bool {
+	namesParts := slices.ContainsFunc(b.workload.NamedKeys(), func(name string) bool {
 		key, _ := selection.Lookup(name)
 		return key.Of == selection.Operations
 	})
 	for n := len(b.results) - 1; n > 0; n-- {
 		omitted := b.results[n]
 		ofFirst := omitted.figure == b.results[0].figure
-		hasTarget := len(b.l.TargetLimits(omitted.figure, omitted.part)) > 0
+		hasTarget := len(b.workload.TargetLimits(omitted.figure, omitted.part)) > 0
 		needed := hasTarget
 		if ofFirst {
-			hasGivenTarget := hasTarget && b.l.GivenTargets() != nil
+			hasGivenTarget := hasTarget && b.workload.GivenTargets() != nil
 			needed = namesParts || hasGivenTarget || n < minPanels
 		}
 		if needed && !b.o.Brief {
@@ -152,7 +152,7 @@ func (b *builder) shorterCounts() (counts []int) {
 
 // draw builds a figure with at most maxResults results.
 func (k Kind) draw(w *concluded.Workload, o Options, described form, maxResults int) (*builder, error) {
-	b := &builder{form: described, f: figure("", described.subtitle, w), o: o, l: w, unpooled: w.Unpooled()}
+	b := &builder{form: described, f: figure("", described.subtitle, w), o: o, workload: w, unpooled: w.Unpooled()}
 	b.f.Notes = slices.Clone(described.notes)
 	requested, err := requestedMetrics(w, o.Metric)
 	if err != nil {
@@ -197,23 +197,23 @@ func (k Kind) draw(w *concluded.Workload, o Options, described form, maxResults 
 // chooseSeries sets the drawn series. A full chart names the setups that it cannot place.
 func (b *builder) chooseSeries() {
 	if b.brief == nil {
-		b.brief = withMainSetup(b.l, b.axis)
+		b.brief = withMainSetup(b.workload, b.axis)
 	}
 	if b.o.Brief {
 		b.shown = b.brief
 		b.f.Brief = &chart.Brief{}
 		return
 	}
-	b.shown = withoutLonePoints(cmp.Or(b.full, b.l), b.axis)
-	if len(b.shown.Series) == len(b.l.Series) {
+	b.shown = withoutLonePoints(cmp.Or(b.full, b.workload), b.axis)
+	if len(b.shown.Series) == len(b.workload.Series) {
 		return
 	}
 	var omitted []string
-	for _, key := range b.l.Keys {
+	for _, key := range b.workload.Keys {
 		drawn := selection.ValuesOf(b.shown.Runs, key)
-		for _, value := range selection.ValuesOf(b.l.Runs, key) {
+		for _, value := range selection.ValuesOf(b.workload.Runs, key) {
 			if !slices.Contains(drawn, value) {
-				omitted = append(omitted, nameRow(b.l.Names, []string{key}, []string{value}))
+				omitted = append(omitted, nameRow(b.workload.Names, []string{key}, []string{value}))
 			}
 		}
 	}
@@ -231,7 +231,7 @@ func (b *builder) arrange() {
 		b.table = setupRowsOf(b.shown)
 	}
 	comparesPlaces := b.axis != "" || b.compared != ""
-	if !comparesPlaces || len(b.l.Faults) > 0 || b.l.Grouped() { // a narrowed series has no faults or client groups
+	if !comparesPlaces || len(b.workload.Faults) > 0 || b.workload.Grouped() { // a narrowed series has no faults or client groups
 		return
 	}
 	lines := b.table.series
@@ -240,7 +240,7 @@ func (b *builder) arrange() {
 	}
 	narrowed := map[*comparison.Series]*comparison.Series{}
 	for _, line := range lines {
-		aligned := difference.InSameRounds(b.l.Workload, line)
+		aligned := difference.InSameRounds(b.workload.Workload, line)
 		switch {
 		case slices.Equal(aligned, line):
 		case b.compared == "":
@@ -307,11 +307,11 @@ func (b *builder) chooseResults(limit int) {
 // ownParts returns the parts that a metric applies to, and the phases that it omits because a sizing has added them.
 // It omits nothing that the user has asked for.
 func (b *builder) ownParts(of workload.MetricName) (own []comparison.Part, added []string) {
-	all := partsOf(b.l, of)
+	all := partsOf(b.workload, of)
 	if b.parts != nil {
 		all = b.parts(of)
 	}
-	if slices.Contains(b.l.NamedKeys(), "phase") || !slices.ContainsFunc(b.l.Runs, (*comparison.ComparedRun).OfSizing) {
+	if slices.Contains(b.workload.NamedKeys(), "phase") || !slices.ContainsFunc(b.workload.Runs, (*comparison.ComparedRun).OfSizing) {
 		return all, nil
 	}
 	for _, part := range all {
@@ -341,8 +341,8 @@ func (b *builder) pooledValuesOf(of workload.MetricName, part comparison.Part) p
 		}
 		return v
 	}
-	grid := setupsOf(b.l)
-	if grid == nil || b.l.Primary().Name != string(of) {
+	grid := setupsOf(b.workload)
+	if grid == nil || b.workload.Primary().Name != string(of) {
 		return v
 	}
 	for _, unit := range grid.Units { // as in the judged table, without the operations that are only background load
@@ -388,10 +388,10 @@ func (b *builder) noteMissing() {
 		_, empty := f.WithoutEmpty()
 		f.Missing = append(f.Missing, emptySeriesNotes(b.shown, empty, empty)...)
 	}
-	setups := b.l.Summary.Findings.BySetup
+	setups := b.workload.Summary.Findings.BySetup
 	settings := map[string]bool{}
 	for _, s := range b.shown.Series {
-		settings[setupOf(b.l, s).Settings] = true
+		settings[setupOf(b.workload, s).Settings] = true
 	}
 	setups.All = moreslices.Filter(setups.All, func(s finding.NamedSetup) bool { return !b.o.Brief || settings[s.Settings] })
 	if text := setups.Omissions(); text != "" {

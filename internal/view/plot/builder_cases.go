@@ -47,12 +47,12 @@ func mayConclude(w *concluded.Workload) bool {
 
 // mayClaim reports whether the results allow a claim or a lead.
 func (b *builder) mayClaim() bool {
-	return len(b.l.Summary.Invalid) == 0 && mayConclude(b.l) && !b.unpooled.HasRange()
+	return len(b.workload.Summary.Invalid) == 0 && mayConclude(b.workload) && !b.unpooled.HasRange()
 }
 
 // findCases finds the cases of the first of the form's metrics that has any.
 func (b *builder) findCases() {
-	b.judged = cmp.Or(b.judged, b.l.Summary)
+	b.judged = cmp.Or(b.judged, b.workload.Summary)
 	b.leads = map[leadPlace]*shownCase{}
 	figures, _ := b.drawn()
 	for _, ranked := range b.ranks {
@@ -80,7 +80,7 @@ func (b *builder) placeCases(all []summary.JudgedRow) {
 		}
 	}
 	main := map[string]bool{}
-	for _, s := range mainSeries(b.l) {
+	for _, s := range mainSeries(b.workload) {
 		main[s.Name] = true
 	}
 	b.cases = nil
@@ -233,14 +233,14 @@ func (b *builder) setTitle(general string) {
 			return whole.Title
 		}
 	}
-	stateTargets(f, b.l, true)
+	stateTargets(f, b.workload, true)
 	f.Title = slide.Title(f.Title, question)
 }
 
 // claims returns the titles for the drawn cases, with factors only if the chart prints its leads. There are none if
 // the judged table lacks a drawn value.
 func (b *builder) claims() []string {
-	if len(b.cases) == 0 && string(b.about) == b.judged.Metric.Name && len(b.shown.Series) == len(b.l.Series) {
+	if len(b.cases) == 0 && string(b.about) == b.judged.Metric.Name && len(b.shown.Series) == len(b.workload.Series) {
 		return []string{stateAnomaly(b.judged)}
 	}
 	var shown []finding.Case
@@ -297,10 +297,10 @@ func (b *builder) qualify(claimed bool) {
 	}
 	prependMark(&b.f, found.StateTimer())
 	ranksStores := claimed || len(found.BySetup.Stores) > 1
-	if ranksStores && (b.o.Brief || targetcheck.Findings(b.l.Workload) == nil) { // otherwise the title is about the targets
+	if ranksStores && (b.o.Brief || targetcheck.Findings(b.workload.Workload) == nil) { // otherwise the title is about the targets
 		prependMark(&b.f, found.StateConcerns())
 	}
-	if len(b.shown.Series) < len(b.l.Series) {
+	if len(b.shown.Series) < len(b.workload.Series) {
 		b.note(found.StateDependence())
 	}
 	b.f.Notes = append(b.f.Notes, found.Qualifiers()...)
@@ -308,7 +308,7 @@ func (b *builder) qualify(claimed bool) {
 
 // claim returns what a warning could overturn: the leads of the main setup, and those that are in doubt.
 func (b *builder) claim() claim {
-	title := claim{lead: math.Inf(1), drawn: b.shown, included: b.l.Summary.Findings.OfOneRun}
+	title := claim{lead: math.Inf(1), drawn: b.shown, included: b.workload.Summary.Findings.OfOneRun}
 	basis := b.brief
 	if slices.ContainsFunc(b.f.Panels, hasTarget) { // a target must hold in every run, so any disturbance counts
 		title.lead = 1

@@ -22,20 +22,20 @@ func (b *builder) panel(v panelValues, mark chart.Mark) chart.Panel {
 	title, plural := b.nameOperations(of, v.part)
 	p := chart.Panel{Title: format.Capitalize(title), Set: string(of), Results: resultsOf(of, v.part), Marks: []chart.Mark{mark}}
 	p.Groups = b.table.names
-	p.Y = LinearScale(definitionOf(b.l, of).Unit)
-	heading := headingWithoutOperation(b.l, of, v.part)
+	p.Y = LinearScale(definitionOf(b.workload, of).Unit)
+	heading := headingWithoutOperation(b.workload, of, v.part)
 	switch {
 	case heading != "":
 		p.Title = heading
 	case isThroughput(of):
-		isOperation := slices.ContainsFunc(b.l.Parts, func(p comparison.Part) bool { return p.Name == title })
+		isOperation := slices.ContainsFunc(b.workload.Parts, func(p comparison.Part) bool { return p.Name == title })
 		ofClients := v.part.Group != "" || title == v.part.Phase && !isOperation
 		unit := format.If(ofClients, ":") + " requests" // the name of a client group or a phase is no adjective
 		p.Title += format.If(!plural, unit) + " per second" + format.If(of == workload.FigurePerThread, " and thread")
 	default:
-		p.YLabel = label(b.l, of)
+		p.YLabel = label(b.workload, of)
 	}
-	addTargets(&p, b.l, of, v.part)
+	addTargets(&p, b.workload, of, v.part)
 	return p
 }
 
@@ -80,7 +80,7 @@ func (b *builder) addRow(bars *chart.Bars, row int, v panelValues) *shownCase {
 		case c != nil && len(c.Outsiders) > 0 && c.SetsApart(slices.Index(c.sides, s)):
 			remark = comparison.Unlike.String()
 		}
-		addBar(bars, i, value, joinWords(b.describeRange(v, s), v.remark(s), remark, nameSubstitute(b.l, s, []comparison.Part{v.part})), v.marks(s))
+		addBar(bars, i, value, joinWords(b.describeRange(v, s), v.remark(s), remark, nameSubstitute(b.workload, s, []comparison.Part{v.part})), v.marks(s))
 	}
 	if c == nil || !b.mayClaim() || c.results[len(c.results)-1].part != v.part { // results that share a lead have it after the last
 		return nil
@@ -90,9 +90,9 @@ func (b *builder) addRow(bars *chart.Bars, row int, v panelValues) *shownCase {
 
 // isUnsupported reports whether a store lacks a row because it cannot share connections.
 func (b *builder) isUnsupported(row, entry int) bool {
-	store := slices.Index(b.l.Summary.Findings.BySetup.Stores, b.table.stores[entry].Store)
+	store := slices.Index(b.workload.Summary.Findings.BySetup.Stores, b.table.stores[entry].Store)
 	return store >= 0 && slices.ContainsFunc(b.table.at(row), func(s *comparison.Series) bool {
-		return s != nil && setupOf(b.l, s).Unplanned != nil && setupOf(b.l, s).Unplanned[store]
+		return s != nil && setupOf(b.workload, s).Unplanned != nil && setupOf(b.workload, s).Unplanned[store]
 	})
 }
 
@@ -107,10 +107,10 @@ func (b *builder) lines() {
 	for _, v := range b.results {
 		panel := b.linePanel(v, labelled)
 		panel.Groups = moreslices.Map(b.table.names, func(value string) string { return cmp.Or(value, dimension.Unset(b.axis, "")) })
-		panel.X = axisOf(onScale(b.l, b.axis, b.table.names), unitOf(b.l, b.axis))
+		panel.X = axisOf(onScale(b.workload, b.axis, b.table.names), unitOf(b.workload, b.axis))
 		b.f.Panels = append(b.f.Panels, panel)
 	}
-	b.f.XLabel = keyLabel(b.l, b.axis)
+	b.f.XLabel = keyLabel(b.workload, b.axis)
 	if b.axis == "threads" && len(b.table.names) == 1 {
 		b.note("these runs have only one thread count, so they do not show scaling")
 	}
@@ -160,7 +160,7 @@ func (b *builder) points() {
 		panel = withOwnScale(panel)
 		panel.Groups = nil
 		panel.X = throughputAxis(slices.Concat(joined.Series, apart.Series))
-		addVerticalTargets(&panel, b.l, throughput.figure, throughput.part)
+		addVerticalTargets(&panel, b.workload, throughput.figure, throughput.part)
 		b.f.Panels = append(b.f.Panels, panel)
 	}
 }
@@ -172,7 +172,7 @@ func (b *builder) pointsOf(x, y panelValues) (joined, apart chart.Points) {
 		across := chart.WithRange(x.of(s))
 		up := chart.WithRange(y.of(s))
 		alert := y.alert(s)
-		name := joinWords(format.If(joined.Joined, valueOf(b.l, s, b.axis)), alert)
+		name := joinWords(format.If(joined.Joined, valueOf(b.workload, s, b.axis)), alert)
 		return chart.Point{X: across.Value, Y: up.Value, Across: across, Up: up, Flagged: alert != "", Label: name}
 	})
 	apart.Series = make([][]chart.Point, len(joined.Series))
@@ -211,7 +211,7 @@ func (b *builder) percentileBars() {
 				v := b.valuesOf(of, part)
 				v.marked = i > 0
 				leads = append(leads, b.addRow(&bars, row, v))
-				for _, limit := range b.l.TargetLimits(of, part) {
+				for _, limit := range b.workload.TargetLimits(of, part) {
 					addTarget(&panel, placedLimit{limit, []int{len(panel.Groups)}})
 				}
 				panel.Groups = append(panel.Groups, joinWords(setup, shortLabel(of)))
@@ -242,7 +242,7 @@ func (b *builder) percentileLines() {
 		}
 		panel.Marks = []chart.Mark{mark}
 		for _, of := range b.metrics {
-			addTargets(&panel, b.l, of, own[0].part)
+			addTargets(&panel, b.workload, of, own[0].part)
 		}
 		b.f.Panels = append(b.f.Panels, withOwnScale(panel))
 	}

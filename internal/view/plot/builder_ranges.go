@@ -40,7 +40,7 @@ func (b *builder) describeRange(v panelValues, s *comparison.Series) string {
 		e := v.of(own)
 		if e.N > 0 && isFinite(e) {
 			invalid := marksOf(own, v.figure, v.part).Has(comparison.Invalid)
-			results = append(results, question.Result{Text: definitionOf(b.l, v.figure).Unit.Format(e.Value), Value: &e.Value, Invalid: invalid})
+			results = append(results, question.Result{Text: definitionOf(b.workload, v.figure).Unit.Format(e.Value), Value: &e.Value, Invalid: invalid})
 		}
 	}
 	switch {
@@ -58,8 +58,8 @@ func (b *builder) describeUnpooled() string {
 	if len(b.unpooled) == 0 || (!hasBars && !b.unpooled.HasRange()) {
 		return ""
 	}
-	drawnRuns := len(b.l.Runs) + len(b.unpooled.Runs())
-	if drawnRuns < len(b.l.Source.All.Runs) {
+	drawnRuns := len(b.workload.Runs) + len(b.unpooled.Runs())
+	if drawnRuns < len(b.workload.Source.All.Runs) {
 		return ""
 	}
 	return asSentence(b.unpooled.Describe())

@@ -67,7 +67,7 @@ func (b *builder) distributionPanel(series []*comparison.Series, part comparison
 	var upperHalf []float64
 	for i, s := range series {
 		if s != nil {
-			curves.Series[i] = distribution(b.l, s, part, labelled)
+			curves.Series[i] = distribution(b.workload, s, part, labelled)
 		}
 		for _, p := range curves.Series[i] {
 			reach = max(reach, p.X)
@@ -89,7 +89,7 @@ func (b *builder) distributionPanel(series []*comparison.Series, part comparison
 	}
 	panel.Marks = []chart.Mark{curves}
 	for _, of := range percentiles {
-		addTargets(&panel, b.l, of, part)
+		addTargets(&panel, b.workload, of, part)
 	}
 	return panel
 }

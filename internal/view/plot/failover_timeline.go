@@ -48,16 +48,16 @@ func (b *builder) faultStrips() {
 	axis := &chart.Axis{Unit: chart.Count}
 	var waiting []string
 	for i, s := range b.shown.Series {
-		for _, course := range b.l.Details.FaultCourses[s] {
+		for _, course := range b.workload.Details.FaultCourses[s] {
 			f.Panels = append(f.Panels, b.faultStrip(i, course, axis))
 			if course.Waited {
-				waiting = appendOnce(waiting, b.l.Names.Name(s.Store))
+				waiting = appendOnce(waiting, b.workload.Names.Name(s.Store))
 			}
 		}
-		f.Columns = max(f.Columns, len(b.l.Details.FaultCourses[s]))
+		f.Columns = max(f.Columns, len(b.workload.Details.FaultCourses[s]))
 	}
 	f.XLabel = "seconds after the first fault"
-	if faults := b.l.ComparedFaults(); len(faults) == 1 {
+	if faults := b.workload.ComparedFaults(); len(faults) == 1 {
 		f.XLabel = "seconds after " + describeFault(faults[0].Op)
 	}
 	appendMark(f, "The lines show the writes per second, and the longest gap after a fault is shaded.")
@@ -103,7 +103,7 @@ func (b *builder) faultStrip(series int, c metric.FaultCourse, axis *chart.Axis)
 // stateImpact gives a series' results for each kind of fault in a phase.
 func (b *builder) stateImpact(s *comparison.Series, phase string) string {
 	var texts []string
-	faults := b.l.ComparedFaults()
+	faults := b.workload.ComparedFaults()
 	for _, part := range faults {
 		var values []string
 		for _, of := range b.metrics {

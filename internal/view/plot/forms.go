@@ -169,7 +169,7 @@ func (b *builder) costBars() {
 	singular := map[string]string{finding.Writes: finding.AWrite, finding.Reads: finding.ARead}
 	for i, v := range b.results {
 		if v.figure == metric.NodeCPU {
-			name := summary.RowName(b.l.Workload, b.l.SoleOperationIn(v.part.Phase))
+			name := summary.RowName(b.workload.Workload, b.workload.SoleOperationIn(v.part.Phase))
 			b.f.Panels[i].Title = "CPU time per " + cmp.Or(singular[name], name, "operation in phase "+v.part.Phase)
 			b.f.Panels[i].YLabel = ""
 		}
@@ -178,7 +178,7 @@ func (b *builder) costBars() {
 
 // addLoneWrites adds the latency of one thread's writes from the table of cluster sizes, if that has it.
 func (b *builder) addLoneWrites() error {
-	setups := b.l.Summary.Findings.BySetup
+	setups := b.workload.Summary.Findings.BySetup
 	sizes := cmp.Or(setups.Replication, &finding.Replication{})
 	i := slices.IndexFunc(sizes.Results, func(r finding.SizeResults) bool { return r.OneThread })
 	if i < 0 {

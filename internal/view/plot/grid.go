@@ -35,7 +35,7 @@ func grid(w *concluded.Workload, o Options) (chart.Figure, error) {
 		return chart.Figure{}, err
 	}
 	drawn := cmp.Or(o.drawn, w)
-	pl := plane{l: drawn, of: of, x: x, y: y, columns: selection.ValuesOf(drawn.Runs, x), rows: selection.ValuesOf(drawn.Runs, y)}
+	pl := plane{workload: drawn, of: of, x: x, y: y, columns: selection.ValuesOf(drawn.Runs, x), rows: selection.ValuesOf(drawn.Runs, y)}
 	pl.narrowed = len(drawn.Series) < len(w.Series)
 	keys := moreslices.Filter(w.Keys, func(k string) bool { return k != x && k != y && selection.Differs(w.Runs, k) })
 	d, err := gridSides(w, keys, o)
@@ -167,7 +167,7 @@ func sideKeys(w *concluded.Workload, keys []string) []string {
 
 // plane places the values of a metric on a grid.
 type plane struct {
-	l             *concluded.Workload
+	workload      *concluded.Workload
 	of            workload.MetricName
 	x, y          string
 	columns, rows []string // the values of x and y
@@ -177,7 +177,7 @@ type plane struct {
 // shows reports whether the grid has the values of one side of a difference.
 func (pl plane) shows(d *difference.Differences, c difference.Compared, side int) bool {
 	isOfSide := func(s *comparison.Series) bool { return slices.Contains(d.SeriesOf(c.Row, side), s.Name) }
-	return !pl.narrowed || slices.ContainsFunc(pl.l.Series, isOfSide)
+	return !pl.narrowed || slices.ContainsFunc(pl.workload.Series, isOfSide)
 }
 
 // panel returns a panel whose cells are all empty, and its cells.
@@ -192,14 +192,14 @@ func (pl plane) panel(title string, unit chart.Unit) (chart.Panel, chart.Grid) {
 	}
 	var rows []string
 	for _, value := range pl.rows {
-		rows = append(rows, comparison.LabelOfValue(pl.l.Names, pl.y, value))
+		rows = append(rows, comparison.LabelOfValue(pl.workload.Names, pl.y, value))
 	}
 	return chart.Panel{Title: title, Groups: pl.names(pl.x, pl.columns), Rows: rows, Marks: []chart.Mark{cells}}, cells
 }
 
 // names returns the labels of a key's values.
 func (pl plane) names(key string, values []string) []string {
-	if axis := axisOf(values, unitOf(pl.l, key)); axis != nil && axis.Unit != chart.Count {
+	if axis := axisOf(values, unitOf(pl.workload, key)); axis != nil && axis.Unit != chart.Count {
 		return axis.Unit.Labels(axis.Places)
 	}
 	return values
@@ -207,20 +207,20 @@ func (pl plane) names(key string, values []string) []string {
 
 // sides returns a panel of values for each side.
 func (pl plane) sides(keys []string, part comparison.Part) (panels []chart.Panel) {
-	value := func(s *comparison.Series, key string) string { return valueOf(pl.l, s, key) }
+	value := func(s *comparison.Series, key string) string { return valueOf(pl.workload, s, key) }
 	sides := map[string]chart.Grid{}
-	v := variantsOf(pl.l, keys)
+	v := variantsOf(pl.workload, keys)
 	measuredFirst := func(a, b *comparison.Series) int {
 		return v.index(a.Rows[0].ComparedRun) - v.index(b.Rows[0].ComparedRun)
 	}
-	for _, s := range slices.SortedStableFunc(slices.Values(pl.l.Series), measuredFirst) {
-		values := valuesOf(pl.l, s, keys)
+	for _, s := range slices.SortedStableFunc(slices.Values(pl.workload.Series), measuredFirst) {
+		values := valuesOf(pl.workload, s, keys)
 		cells, known := sides[idOf(values)]
 		if !known {
 			var panel chart.Panel
 			name := v.series(s.Rows[0].ComparedRun, keys, values).Name()
-			panel, cells = pl.panel(cmp.Or(name, pl.l.Names.Name(s.Store)), scaleOf(definitionOf(pl.l, pl.of).Unit).Unit)
-			panel.Y.Of = string(definitionOf(pl.l, pl.of).Unit)
+			panel, cells = pl.panel(cmp.Or(name, pl.workload.Names.Name(s.Store)), scaleOf(definitionOf(pl.workload, pl.of).Unit).Unit)
+			panel.Y.Of = string(definitionOf(pl.workload, pl.of).Unit)
 			panels = append(panels, panel)
 			sides[idOf(values)] = cells
 		}
@@ -244,11 +244,11 @@ func (pl plane) compared(d *difference.Differences, part comparison.Part) []diff
 func (pl plane) explainLeads(d *difference.Differences, cells []difference.Compared, part comparison.Part) (notes []string) {
 	drawn := func(c difference.Compared, side int) float64 {
 		names := d.SeriesOf(c.Row, side)
-		i := slices.IndexFunc(pl.l.Series, func(s *comparison.Series) bool { return slices.Contains(names, s.Name) })
+		i := slices.IndexFunc(pl.workload.Series, func(s *comparison.Series) bool { return slices.Contains(names, s.Name) })
 		if i < 0 {
 			return math.NaN()
 		}
-		return answer(pl.l.Series[i], pl.of, part).Value
+		return answer(pl.workload.Series[i], pl.of, part).Value
 	}
 	for _, c := range cells {
 		switch {
@@ -264,7 +264,7 @@ func (pl plane) explainLeads(d *difference.Differences, cells []difference.Compa
 // ratios returns a panel for each side except the baseline, in each setup that the keys define.
 func (pl plane) ratios(d *difference.Differences, keys []string, cells []difference.Compared) (panels []chart.Panel) {
 	setupOf := func(c difference.Compared) (setup string) {
-		for i, word := range words(pl.l.Names, d.Keys, c.Row.Values) {
+		for i, word := range words(pl.workload.Names, d.Keys, c.Row.Values) {
 			if slices.Contains(keys, d.Keys[i]) {
 				setup = joinWords(setup, word)
 			}
@@ -339,7 +339,7 @@ func (pl plane) covers(row *difference.Cells, part comparison.Part) bool {
 	if row.Group != part.Group || row.RepeatsOperation() {
 		return false
 	}
-	if groupOf(pl.of) == metric.Throughput && slices.ContainsFunc(pl.l.Counted(), other) {
+	if groupOf(pl.of) == metric.Throughput && slices.ContainsFunc(pl.workload.Counted(), other) {
 		return row.Op == ""
 	}
 	return row.Op == "" || row.Op == part.Op

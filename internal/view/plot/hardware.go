@@ -69,12 +69,12 @@ func (b *builder) hardwareLines(axes finding.Axes, setups []*difference.Setup) {
 		b.f.Panels = append(b.f.Panels, panel)
 	}
 	switch {
-	case !axes.Network && b.l.Runs[0].Setup.Disk != "":
-		b.f.XLabel = keyLabel(b.l, selection.Disk)
+	case !axes.Network && b.workload.Runs[0].Setup.Disk != "":
+		b.f.XLabel = keyLabel(b.workload, selection.Disk)
 	case !axes.Network:
-		b.f.XLabel = keyLabel(b.l, selection.Fsync)
+		b.f.XLabel = keyLabel(b.workload, selection.Fsync)
 	case !axes.Disk:
-		b.f.XLabel = "emulated " + keyLabel(b.l, selection.Distance)
+		b.f.XLabel = "emulated " + keyLabel(b.workload, selection.Distance)
 	default:
 		b.f.XLabel = "emulated disk and network"
 	}

@@ -73,11 +73,11 @@ func joinWords(words ...string) string { return chart.Series{Words: words}.Name(
 // them as the workload does if one has no such noun, for example because other panels have writes too. A part
 // without an operation stands for its phase.
 func (b *builder) nameOperations(of workload.MetricName, own comparison.Part) (title string, plural bool) {
-	all := b.l.Parts
-	if string(of) == b.l.Primary().Name && setupsOf(b.l) != nil { // these results omit the operations that are only background load
-		all = withAllOperations(b.l).Answering()
+	all := b.workload.Parts
+	if string(of) == b.workload.Primary().Name && setupsOf(b.workload) != nil { // these results omit the operations that are only background load
+		all = withAllOperations(b.workload).Answering()
 	}
-	counted := b.l.Counted()
+	counted := b.workload.Counted()
 	ofPhase := own.Op == "" || metric.Of(of).Scope == metric.Phase
 	var names, nouns []string
 	for _, p := range all {
@@ -95,7 +95,7 @@ func (b *builder) nameOperations(of workload.MetricName, own comparison.Part) (t
 	switch {
 	case len(names) == 0 || own.Group != "":
 		return own.Name, false
-	case len(names) > maxNamed && isThroughput(of) && len(b.l.Phases) == 1:
+	case len(names) > maxNamed && isThroughput(of) && len(b.workload.Phases) == 1:
 		return "requests", true
 	case len(names) > maxNamed:
 		return own.Name, false

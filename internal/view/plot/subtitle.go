@@ -119,7 +119,7 @@ func (b *builder) describeSetup(k Kind) []string {
 	}
 	return []string{
 		b.unstatedSettings(),
-		format.If(slices.ContainsFunc(b.l.Runs, shares) && !slices.ContainsFunc(b.shown.Runs, shares), "no shared connections"),
+		format.If(slices.ContainsFunc(b.workload.Runs, shares) && !slices.ContainsFunc(b.shown.Runs, shares), "no shared connections"),
 		faults,
 	}
 }
@@ -129,8 +129,8 @@ func (b *builder) unstatedSettings() string {
 	drawn := b.shown
 	stated := slices.Concat(finding.MatrixKeys[:], targetcheck.LatencyKeys, []string{dimension.SharingKey, selection.Fault})
 	var keys, emulated []string
-	for _, key := range b.l.Keys {
-		isShared := !selection.Varies(drawn.Runs, key) && variesInAStore(b.l.Runs, key)
+	for _, key := range b.workload.Keys {
+		isShared := !selection.Varies(drawn.Runs, key) && variesInAStore(b.workload.Runs, key)
 		if isShared && !slices.Contains(stated, key) && !strings.HasPrefix(key, selection.LabelPrefix) && !b.statesParam(key) {
 			keys = append(keys, key)
 		}
@@ -141,7 +141,7 @@ func (b *builder) unstatedSettings() string {
 	run := drawn.Runs[0]
 	var settings string
 	if keys != nil {
-		settings = "with " + cmp.Or(run.Label(b.l.Names, keys), "the default settings")
+		settings = "with " + cmp.Or(run.Label(b.workload.Names, keys), "the default settings")
 	}
 	if emulated == nil {
 		return settings
@@ -153,15 +153,15 @@ func (b *builder) unstatedSettings() string {
 // name, so only a series with another value shows whether it changes them.
 func (b *builder) statesParam(key string) bool {
 	conditionsOf := func(own *comparison.Series) condition.Statement {
-		return condition.Of(withSeries(b.l, func(s *comparison.Series) bool { return s == own })).Only(loadInSubtitle...)
+		return condition.Of(withSeries(b.workload, func(s *comparison.Series) bool { return s == own })).Only(loadInSubtitle...)
 	}
 	drawn := b.shown.Series[0]
-	others := moreslices.Filter(b.l.Keys, func(other string) bool { return other != key })
+	others := moreslices.Filter(b.workload.Keys, func(other string) bool { return other != key })
 	changesThem := func(s *comparison.Series) bool {
-		differsOnlyInKey := s != drawn && slices.Equal(valuesOf(b.l, s, others), valuesOf(b.l, drawn, others))
+		differsOnlyInKey := s != drawn && slices.Equal(valuesOf(b.workload, s, others), valuesOf(b.workload, drawn, others))
 		return differsOnlyInKey && len(conditionsOf(drawn).Without(conditionsOf(s))) > 0
 	}
-	return strings.HasPrefix(key, selection.ParamPrefix) && slices.ContainsFunc(b.l.Series, changesThem)
+	return strings.HasPrefix(key, selection.ParamPrefix) && slices.ContainsFunc(b.workload.Series, changesThem)
 }
 
 // explainMetrics adds the definitions that the headings of the drawn metrics need, and what limits their meaning.
@@ -172,14 +172,14 @@ func (b *builder) explainMetrics() {
 	if slices.Contains(figures, workload.FigureRecovery) {
 		b.note(finding.RecoveryLegend)
 	}
-	if slices.Contains(figures, workload.FigureOutage) && b.l.LostNoWrite() {
+	if slices.Contains(figures, workload.FigureOutage) && b.workload.LostNoWrite() {
 		b.f.Subtitle = joinSentences(b.f.Subtitle, finding.NoLostWrite)
 	}
-	from := measuredFrom(b.l, parts)
+	from := measuredFrom(b.workload, parts)
 	if from != fromRequest && from != "" && !condition.HasImports(b.shown.Runs) {
 		b.note("latency is measured " + from)
 	}
-	if b.axis != "" && b.metrics[0] != metric.NodeCPU && b.l.Summary.Findings.SharedCores > 0 && selection.Differs(b.shown.Runs, "nodes") {
+	if b.axis != "" && b.metrics[0] != metric.NodeCPU && b.workload.Summary.Findings.SharedCores > 0 && selection.Differs(b.shown.Runs, "nodes") {
 		appendMark(&b.f, "all cluster sizes had the same cores")
 	}
 }

@@ -23,11 +23,11 @@ import (
 
 // variants holds one series for each store and combination of settings.
 type variants struct {
-	l      *comparison.Workload
-	runs   []*comparison.ComparedRun // one of each series
-	series map[*comparison.ComparedRun]*comparison.Series
-	stores []string
-	keys   []string
+	workload *comparison.Workload
+	runs     []*comparison.ComparedRun // one of each series
+	series   map[*comparison.ComparedRun]*comparison.Series
+	stores   []string
+	keys     []string
 }
 
 // addVariation adds the results under each value of the varied settings, if there are any.
@@ -54,7 +54,7 @@ func (s *Summary) addVariation(w *comparison.Workload) {
 
 // chooseVariants takes each combination of settings at the main size, or else at the best size that it has.
 func chooseVariants(w *comparison.Workload, claim finding.Setups) *variants {
-	v := &variants{l: w, series: map[*comparison.ComparedRun]*comparison.Series{}, stores: claim.Stores}
+	v := &variants{workload: w, series: map[*comparison.ComparedRun]*comparison.Series{}, stores: claim.Stores}
 	var all []*comparison.ComparedRun
 	// The first value is paired with other stores, so the typed order must not choose it.
 	untyped := func(a, b *comparison.Series) int { return w.OrderAs(storename.Sides{}, w.Keys, a.Values, b.Values) }
@@ -139,7 +139,7 @@ func (v *variants) name(r *comparison.ComparedRun) string {
 	for _, key := range v.keysOf(r.Store) {
 		value := r.Value(key)
 		switch {
-		case slices.Contains(emulatedKeys(v.l), key):
+		case slices.Contains(emulatedKeys(v.workload), key):
 			emulated = append(emulated, key)
 		case key == dimension.SharingKey && value == dimension.NoSharing:
 			words = append(words, "no shared connections")
@@ -165,7 +165,7 @@ func (v *variants) qualify(key string) string {
 
 func (v *variants) describe(row *difference.Setup, m comparison.RunMetric) finding.NamedSetup {
 	setup := finding.NamedSetup{Settings: v.name(row.Run), Series: seriesNames(row)}
-	setup.Shared = targetcheck.SharedEmulation(row.Run, v.l.Keys)
+	setup.Shared = targetcheck.SharedEmulation(row.Run, v.workload.Keys)
 	setup.Size = targetcheck.SizeOf(row.Run.Nodes, row.Run.Threads)
 	setup.Voters = hasNonVoters(row)
 	for dim, key := range finding.MatrixKeys {
@@ -173,9 +173,9 @@ func (v *variants) describe(row *difference.Setup, m comparison.RunMetric) findi
 			setup.Size[dim] = ""
 		}
 	}
-	units := difference.UnitsOf(v.l, m)
+	units := difference.UnitsOf(v.workload, m)
 	for i, unit := range units {
-		if difference.SplitsWritesAndReads(v.l, units) {
+		if difference.SplitsWritesAndReads(v.workload, units) {
 			unit[0].Name = []string{finding.Writes, finding.Reads}[i]
 		}
 		result := finding.SetupResult{Operations: unit}
