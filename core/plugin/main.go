@@ -55,11 +55,9 @@ func serve(d driver.Driver, args []string) error {
 		debug.SetGCPercent(gcPercent)
 	}
 	plugin.Serve(&plugin.ServeConfig{
-		HandshakeConfig: plugin.HandshakeConfig{
-			ProtocolVersion:  protocol.Version,
-			MagicCookieKey:   protocol.CookieKey,
-			MagicCookieValue: protocol.CookieValue,
-		},
+		ProtocolVersion:  protocol.Version,
+		MagicCookieKey:   protocol.CookieKey,
+		MagicCookieValue: protocol.CookieValue,
 		VersionedPlugins: map[int]plugin.PluginSet{
 			protocol.Version: {protocol.PluginName: &grpcPlugin{driver: d}},
 		},

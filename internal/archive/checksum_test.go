@@ -44,7 +44,7 @@ func fewRows(t *testing.T, runs int, phases ...record.Phase) string {
 			w.Host(record.Host{Process: "client", Host: "local", Threads: &record.Threads{Count: 2}, Environment: record.Environment{CPU: "Able"}}),
 			w.Clock(record.Clock{Process: "client", At: 1, Min: -2, Max: 3, RoundTrip: 4}),
 			w.ServerMetrics([]record.ServerMetric{{Name: "fsync", Kind: record.Histogram, Unit: "seconds", Topic: "disk", Label: "fsync time"}}),
-			w.ServerSeconds([]record.ServerSecond{{Node: "node-1", Metric: "fsync", At: 1, Seconds: 1, Reading: record.Reading{Value: 1, Count: 2}}}),
+			w.ServerSeconds([]record.ServerSecond{{Node: "node-1", Metric: "fsync", At: 1, Seconds: 1, Value: 1, Count: 2}}),
 			w.ServerPhases([]record.ServerPhase{{Phase: phases[0].Name, Node: "node-1", Metric: "fsync", Buckets: []record.Bucket{{Le: 1, Count: 2}}}}),
 			w.ServerScrape(record.ServerScrape{Phase: phases[0].Name, Node: "node-1", Series: []record.ServerSeries{{Name: "a", Kind: record.Gauge}}}),
 			w.Profile(record.Profile{Phase: phases[0].Name, Node: "node-1", Kind: "cpu", Format: "pprof", Data: []byte("data")}),

@@ -69,13 +69,11 @@ func (a *Archive) Import(ctx context.Context, command string, runs []External) (
 	}
 	uid := newUID()
 	experiment := archivedExperiment{
-		Experiment: record.Experiment{
-			UID:       uid,
-			CreatedAt: time.Now(),
-			Plan:      json.RawMessage(importPlan),
-			Command:   secret.Input.Command(command),
-		},
-		owner: identity,
+		UID:       uid,
+		CreatedAt: time.Now(),
+		Plan:      json.RawMessage(importPlan),
+		Command:   secret.Input.Command(command),
+		owner:     identity,
 	}
 	err = a.commitDurably(ctx, doing, func(tx *sql.Tx) (err error) {
 		// The driver starts a goroutine for each statement that can be cancelled, so only the loop below checks for that.

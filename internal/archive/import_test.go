@@ -14,16 +14,12 @@ import (
 
 func importable(uid string) External {
 	return External{
-		Account: record.Account{
-			Run: record.Run{
-				UID: uid, StartedAt: time.Now(), EndedAt: time.Now(), Store: "s", Threads: 1, Setup: []byte("{}"), Guarantees: []byte("{}"),
-				Workload: uid, WorkloadSHA256: uid, Origin: &record.Origin{Kind: record.External},
-			},
-			Environment: &record.Environment{CPU: uid},
-			Phases:      []record.Phase{{Name: "get"}},
-			Summaries:   []record.Summary{{Phase: "get", Op: "get", Throughput: 5}},
-		},
-		Load: record.Workload{Name: uid, SHA256: uid, Definition: []byte("{}")},
+		UID: uid, StartedAt: time.Now(), EndedAt: time.Now(), Store: "s", Threads: 1, Setup: []byte("{}"), Guarantees: []byte("{}"),
+		Workload: uid, WorkloadSHA256: uid, Origin: &record.Origin{Kind: record.External},
+		Environment: &record.Environment{CPU: uid},
+		Phases:      []record.Phase{{Name: "get"}},
+		Summaries:   []record.Summary{{Phase: "get", Op: "get", Throughput: 5}},
+		Load:        record.Workload{Name: uid, SHA256: uid, Definition: []byte("{}")},
 	}
 }
 

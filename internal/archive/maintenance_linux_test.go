@@ -48,8 +48,8 @@ func external(t *testing.T, path string) []External {
 		}
 		run.UID, run.Origin = fmt.Sprint("other-", run.ID), &record.Origin{Kind: record.External, Source: "other.csv"}
 		figures = append(figures, External{
-			Account: record.Account{Run: run, Environment: &record.Environment{}, Phases: phases, Summaries: summaries},
-			Load:    record.Workload{Name: run.Workload, Version: run.WorkloadVersion, SHA256: run.WorkloadSHA256, Definition: []byte("{}")},
+			Run: run, Environment: &record.Environment{}, Phases: phases, Summaries: summaries,
+			Load: record.Workload{Name: run.Workload, Version: run.WorkloadVersion, SHA256: run.WorkloadSHA256, Definition: []byte("{}")},
 		})
 	}
 	return figures

@@ -143,24 +143,22 @@ type merger struct {
 func newMerger(from *Archive, options MergeOptions) *merger {
 	return &merger{
 		// No list is nil, so that JSON shows empty ones.
-		Merged: Merged{
-			From:             from.path,
-			LeftOut:          []LeftOut{},
-			Replaced:         []int64{},
-			RestoredSamples:  []int64{},
-			SkippedSamples:   []int64{},
-			Restored:         []RemovedExperiment{},
-			Skipped:          []RemovedExperiment{},
-			PossiblyRestored: []int64{},
-			Notes:            []MergedNote{},
-		},
-		from:         from,
-		experiments:  map[int64]int64{},
-		environments: map[int64]int64{},
-		killed:       map[int64]bool{},
-		options:      options,
-		skippedUIDs:  map[string]bool{},
-		omitted:      map[int64]bool{},
+		From:             from.path,
+		LeftOut:          []LeftOut{},
+		Replaced:         []int64{},
+		RestoredSamples:  []int64{},
+		SkippedSamples:   []int64{},
+		Restored:         []RemovedExperiment{},
+		Skipped:          []RemovedExperiment{},
+		PossiblyRestored: []int64{},
+		Notes:            []MergedNote{},
+		from:             from,
+		experiments:      map[int64]int64{},
+		environments:     map[int64]int64{},
+		killed:           map[int64]bool{},
+		options:          options,
+		skippedUIDs:      map[string]bool{},
+		omitted:          map[int64]bool{},
 	}
 }
 

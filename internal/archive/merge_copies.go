@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"strings"
 
 	"github.com/benchctl/benchctl/internal/model/record"
 )
@@ -32,14 +33,15 @@ const runCopyQuery = `select state, coalesce(seal, ''), state = 'running' or err
 
 // recordedQuery omits the tables that change when a killed run is summarized or pruned.
 var recordedQuery = func() string {
-	query := "select (select count(started_ns) + count(ended_ns) from phases where run_id = ?1)"
+	var query strings.Builder
+	query.WriteString("select (select count(started_ns) + count(ended_ns) from phases where run_id = ?1)")
 	for _, name := range []string{
 		eventTable.name, verdictTable.name, nodeSecondTable.name, hostTable.name, clockTable.name, phaseValueTable.name,
 		serverMetricTable.name, serverSecondTable.name, serverPhaseTable.name, serverScrapeTable.name,
 	} {
-		query += " + (select count(*) from " + name + " where run_id = ?1)"
+		query.WriteString(" + (select count(*) from " + name + " where run_id = ?1)")
 	}
-	return query
+	return query.String()
 }()
 
 func (p runPlace) readCopy(ctx context.Context) (c runCopy, err error) {

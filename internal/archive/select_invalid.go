@@ -17,11 +17,12 @@ const unconfirmedByText = "instr(r.warnings, '" + warning.UnconfirmedText + "') 
 
 // anyInvalidWarning is about a run. It searches the text first, which is faster than parsing it.
 func (c cleanups) anyInvalidWarning() string {
-	mentions := `instr(r.warning_details, '"severity":"invalid"')`
+	var mentions strings.Builder
+	mentions.WriteString(`instr(r.warning_details, '"severity":"invalid"')`)
 	for _, code := range warning.Regraded {
-		mentions += " or instr(r.warning_details, '" + code + "')"
+		mentions.WriteString(" or instr(r.warning_details, '" + code + "')")
 	}
-	return unconfirmedByText + " or iif(" + mentions + ", exists (select 1 from json_each(r.warning_details) where " + c.invalidWarning() + "), 0)"
+	return unconfirmedByText + " or iif(" + mentions.String() + ", exists (select 1 from json_each(r.warning_details) where " + c.invalidWarning() + "), 0)"
 }
 
 // invalidWarning is about an element of r.warning_details.

@@ -60,7 +60,7 @@ func earlierResults(name string, columns []string, present []definition) userObj
 	if slices.ContainsFunc(present, func(d definition) bool { return strings.EqualFold(d.name, name) && d.statement != statement }) {
 		return earlierResults(name+"_", columns, present)
 	}
-	return userObject{definition: definition{kind: "view", name: name, statement: statement}}
+	return userObject{kind: "view", name: name, statement: statement}
 }
 
 // mayBeChangedBy reports whether the object has one of the only three ways to reach an added column: its

@@ -124,11 +124,12 @@ func describeCommands(root *cobra.Command) string {
 	}
 	var groups []string
 	for _, group := range CommandGroups {
-		text := group.title + ":\n"
+		var text strings.Builder
+		text.WriteString(group.title + ":\n")
 		for name := range strings.FieldsSeq(group.Commands) {
-			text += fmt.Sprintf("  %-11s %s\n", name, summaries[name])
+			text.WriteString(fmt.Sprintf("  %-11s %s\n", name, summaries[name]))
 		}
-		groups = append(groups, text)
+		groups = append(groups, text.String())
 	}
 	return strings.Join(groups, "\n")
 }

@@ -54,7 +54,7 @@ func (b *binder) addedBounds() autoBounds {
 		bounds.min, _ = input.Duration(text)
 		bounds.max = bounds.min
 	}
-	b.limited(paramWarmUp, field{place: place{Line: 1, Column: 1}}, bounds.max)
+	b.limited(paramWarmUp, field{Line: 1, Column: 1}, bounds.max)
 	return bounds
 }
 

@@ -187,25 +187,26 @@ func (b *binder) timeOf(of faultDefinition, name string, phase *load.Phase) time
 
 // word formats the fault as parseFault accepts it.
 func (f faultDefinition) word() string {
-	word := f.fields.text("do", "")
+	var word strings.Builder
+	word.WriteString(f.fields.text("do", ""))
 	if by := f.fields.text("by", ""); by != "" {
-		word += "=" + by
+		word.WriteString("=" + by)
 	}
 	for _, target := range []string{f.fields.text("to", ""), f.fields.used("from", string(load.FromAll)), f.fields.used("way", string(load.Both))} {
 		if target != "" {
-			word += ":" + target
+			word.WriteString(":" + target)
 		}
 	}
 	if at := f.fields.text("at", ""); at != "" {
-		word += "@" + at
+		word.WriteString("@" + at)
 	}
 	if every := f.fields.text("every", ""); every != "" {
-		word += "/" + every
+		word.WriteString("/" + every)
 	}
 	if lasts := f.fields.used("for", "0s"); lasts != "" {
-		word += "+" + lasts
+		word.WriteString("+" + lasts)
 	}
-	return word
+	return word.String()
 }
 
 // spell formats faults as parseFaults accepts them.

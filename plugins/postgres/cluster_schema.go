@@ -242,13 +242,13 @@ func (c *schemaClaim) dropUnused(ctx context.Context, conn *pgx.Conn) error {
 			marked[o.Kind] = append(marked[o.Kind], o.Identity)
 		}
 	}
-	script := ""
+	var script strings.Builder
 	for _, kind := range []string{"TABLE", "FUNCTION", "SCHEMA"} {
 		if len(marked[kind]) > 0 {
-			script += "DROP " + kind + " " + strings.Join(marked[kind], ", ") + ";"
+			script.WriteString("DROP " + kind + " " + strings.Join(marked[kind], ", ") + ";")
 		}
 	}
-	_, err = conn.Exec(ctx, script)
+	_, err = conn.Exec(ctx, script.String())
 	return err
 }
 

@@ -3,6 +3,7 @@ package redis
 import (
 	"context"
 	"fmt"
+	"strings"
 
 	"github.com/benchctl/benchctl/core/driver"
 )
@@ -29,20 +30,21 @@ func (redis) Provision(_ context.Context, setup driver.Setup, places []driver.Pl
 	var nodes []driver.Node
 	for i, place := range places {
 		address := place.Address(0)
-		config := fmt.Sprintf(settings, place.Host, place.Ports[0], setup.Option("appendfsync"))
+		var config strings.Builder
+		config.WriteString(fmt.Sprintf(settings, place.Host, place.Ports[0], setup.Option("appendfsync")))
 		for _, key := range serverConfig.Keys(setup) { // the last line for a key wins
-			config += key + " " + serverConfig.Value(setup, key) + "\n"
+			config.WriteString(key + " " + serverConfig.Value(setup, key) + "\n")
 		}
 		ready := "role:master"
 		if i > 0 {
-			config += fmt.Sprintf("replicaof %s %d\n", places[0].Host, places[0].Ports[0])
+			config.WriteString(fmt.Sprintf("replicaof %s %d\n", places[0].Host, places[0].Ports[0]))
 			ready = "master_link_status:up"
 		}
 		nodes = append(nodes, driver.Node{
 			Name:     driver.NodeName(i),
 			Endpoint: address,
 			Command:  []string{binary, "redis.conf"},
-			Files:    map[string]string{"redis.conf": config},
+			Files:    map[string]string{"redis.conf": config.String()},
 			Ready:    replication(address, ready),
 			Leads:    replication(address, "role:master"),
 		})

@@ -104,7 +104,7 @@ func describeSizedQuestion(s *sizing.Sizing) string {
 
 func candidateOf(s *sizing.Sizing, c *sizing.Candidate) history.Candidate {
 	candidate := history.Candidate{
-		Subject:       history.Subject{Side: c.Name(), Store: c.Store, Names: c.Names},
+		Side: c.Name(), Store: c.Store, Names: c.Names,
 		Nodes:         c.Nodes,
 		Setup:         c.Setup,
 		Result:        string(c.Result),

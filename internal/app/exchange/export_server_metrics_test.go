@@ -14,8 +14,8 @@ func TestServerPhaseRows(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, p := range []record.ServerPhase{
-		{Phase: "put", Node: "node-1", Reading: record.Reading{Value: 0.5, Count: 2}, Buckets: []record.Bucket{{Le: 1, Count: 2}}},
-		{Phase: "put", Node: "node-2", Reading: record.Reading{Value: 3}, Peak: 4},
+		{Phase: "put", Node: "node-1", Value: 0.5, Count: 2, Buckets: []record.Bucket{{Le: 1, Count: 2}}},
+		{Phase: "put", Node: "node-2", Value: 3, Peak: 4},
 	} {
 		if err := w.row(serverPhaseColumns.append(nil, &p)); err != nil {
 			t.Fatal(err)

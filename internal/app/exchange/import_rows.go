@@ -76,10 +76,8 @@ type importedRun struct {
 func (im *Importer) newCollector(file string) *collector {
 	return &collector{
 		Importer: im, file: file, once: map[string]bool{}, workloads: map[string]record.Workload{},
-		grouping: grouping{
-			groups: map[groupKey]*repeats{}, uids: map[string]groupKey{}, rows: map[rowKey]int{}, warmup: map[phaseKey]bool{},
-			byLine: map[int]*pendingRun{},
-		},
+		groups: map[groupKey]*repeats{}, uids: map[string]groupKey{}, rows: map[rowKey]int{}, warmup: map[phaseKey]bool{},
+		byLine: map[int]*pendingRun{},
 	}
 }
 

@@ -76,11 +76,9 @@ func addExperiment(t *testing.T, a *archive.Archive, runs ...[]func(*draft)) {
 	testenv.Must(t, err)
 	for position, changes := range runs {
 		d := draft{
-			Run: record.Run{
-				Experiment: experiment, Position: position, Store: "etcd", StoreVersion: "1", PluginVersion: "0.1", PluginSHA256: "def",
-				Nodes: 3, Threads: 2, Environment: environment, Params: map[string]string{"reads": "50"},
-				Workload: load.Name, WorkloadVersion: load.Version, WorkloadSHA256: load.SHA256,
-			},
+			Experiment: experiment, Position: position, Store: "etcd", StoreVersion: "1", PluginVersion: "0.1", PluginSHA256: "def",
+			Nodes: 3, Threads: 2, Environment: environment, Params: map[string]string{"reads": "50"},
+			Workload: load.Name, WorkloadVersion: load.Version, WorkloadSHA256: load.SHA256,
 			setup:      driver.Setup{Reads: driver.Linearizable, Options: map[string]string{"connections": "0", "sync": "true"}},
 			guarantees: driver.Guarantees{Durability: driver.DurableFsync, HeldBy: driver.Majority, Connections: 1},
 			rate:       100,

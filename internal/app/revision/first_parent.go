@@ -38,7 +38,7 @@ func openOrigin(ctx context.Context, dir string) (*origin, error) {
 	if err != nil {
 		return nil, fmt.Errorf("open repository: %w", err)
 	}
-	o := &origin{git: git{dir: physical, readOnly: true}}
+	o := &origin{dir: physical, readOnly: true}
 	o.gitDir, err = o.run(ctx, "rev-parse", "--git-common-dir")
 	if exitedWith(err, gitFatalStatus) {
 		return nil, usererr.Usagef("open repository %s: %w", dir, err)

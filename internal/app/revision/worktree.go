@@ -33,7 +33,7 @@ func newWorkTree(ctx context.Context, parent string, from *origin) (*workTree, e
 		} else if err != nil {
 			return nil, err
 		}
-		w := &workTree{git: git{dir: dir}, lock: lock}
+		w := &workTree{dir: dir, lock: lock}
 		if err := w.create(ctx, from); err != nil {
 			return nil, errors.Join(err, w.remove())
 		}
@@ -50,7 +50,7 @@ func sweepWorkTrees(parent string) {
 		}
 		dir := filepath.Join(parent, entry.Name())
 		if lock, err := lockFile(dir+".lock", os.O_RDWR, unix.LOCK_EX|unix.LOCK_NB); err == nil {
-			_ = (&workTree{git: git{dir: dir}, lock: lock}).remove()
+			_ = (&workTree{dir: dir, lock: lock}).remove()
 		}
 	}
 }

@@ -13,7 +13,6 @@ import (
 	"github.com/benchctl/benchctl/internal/model/load"
 	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/moreslices"
-	"github.com/benchctl/benchctl/internal/plan/design"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 	"github.com/benchctl/benchctl/internal/text/usererr"
 )
@@ -28,7 +27,7 @@ func (r Runner) withLibraries(ctx context.Context, spec experiment.Spec) (experi
 			if !given {
 				continue
 			}
-			plugin, err := r.describe(ctx, experiment.PlannedRun{RunTerms: design.RunTerms{Store: store, Env: setup.Env}})
+			plugin, err := r.describe(ctx, experiment.PlannedRun{Store: store, Env: setup.Env})
 			if err != nil || experiment.LibraryOptionOf(plugin) {
 				continue // the check of the plan reports or skips a plugin that cannot start
 			}

@@ -23,7 +23,7 @@ func TestLibrariesNeedLocalLoadAndADeployedCluster(t *testing.T) {
 		"existing cluster": {run: experiment.PlannedRun{RunTerms: design.RunTerms{Endpoints: []string{"node"}}}, rejected: true},
 	} {
 		t.Run(name, func(t *testing.T) {
-			plan := &experiment.Plan{Terms: design.Terms{Hosts: c.hosts}, Runs: []experiment.PlannedRun{c.run}}
+			plan := &experiment.Plan{Hosts: c.hosts, Runs: []experiment.PlannedRun{c.run}}
 			err := checkLibraryPlaces(plan)
 			if err != nil {
 				t.Errorf("without libraries: %v", err)

@@ -8,7 +8,6 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/core/driver"
-	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/comparing/difference"
 	"github.com/benchctl/benchctl/internal/model/storeoption"
 	"github.com/benchctl/benchctl/internal/moreslices"
@@ -139,12 +138,12 @@ func withOneLoad(runs []experiment.PlannedRun) (kept []experiment.PlannedRun) {
 func plannedRun(run experiment.PlannedRun, d declaration) difference.PlannedRun {
 	d.setup.Nodes = run.Nodes // of an existing cluster, the driver counts only the endpoints
 	return difference.PlannedRun{
-		DeclaredSetup: comparison.DeclaredSetup{Setup: d.setup, Guarantees: d.guarantees},
-		Store:         run.Store,
-		SetupName:     run.Setup,
-		Threads:       run.Threads,
-		Params:        run.Params,
-		Definition:    run.Definition,
-		Load:          run.Load,
+		Setup: d.setup, Guarantees: d.guarantees,
+		Store:      run.Store,
+		SetupName:  run.Setup,
+		Threads:    run.Threads,
+		Params:     run.Params,
+		Definition: run.Definition,
+		Load:       run.Load,
 	}
 }

@@ -31,7 +31,7 @@ func TestCachesExpensiveCharts(t *testing.T) {
 		uid     string
 		want    int // the total number of draws so far
 	}{{minCachedSamples, "a", 1}, {minCachedSamples, "a", 1}, {minCachedSamples, "b", 2}, {minCachedSamples - 1, "c", 3}, {minCachedSamples - 1, "c", 4}} {
-		found, err := s.cachedChart(record.Account{Run: record.Run{ID: 1, UID: c.uid}, Phases: []record.Phase{{Samples: c.samples}}}, "heatmap", draw)
+		found, err := s.cachedChart(record.Account{ID: 1, UID: c.uid, Phases: []record.Phase{{Samples: c.samples}}}, "heatmap", draw)
 		if err != nil || !reflect.DeepEqual(found, one) {
 			t.Errorf("%v, %v", found, err)
 		}

@@ -86,15 +86,15 @@ func choicesOfHistory(h *results.History, selected string, o plot.Options) []cho
 			at = query(c.After, plot.Options{Metric: c.ExtraMetric})
 			at.Set("baseline", c.Before)
 		}
-		comparisons.Links = append(comparisons.Links, chosenLink{Link: page.Link{Name: number, Address: address(comparePath, at)}})
+		comparisons.Links = append(comparisons.Links, chosenLink{Name: number, Address: address(comparePath, at)})
 	}
 	o.Change = 0
 	if shownChange != 0 {
-		charts.Links = append(charts.Links, chosenLink{Link: page.Link{Name: "all", Address: address(historyPath, query(selected, o))}})
+		charts.Links = append(charts.Links, chosenLink{Name: "all", Address: address(historyPath, query(selected, o))})
 	}
 	for _, topic := range h.Topics() {
 		own := withTerm(selected, term("workload", topic.Workload))
-		link := chosenLink{Link: page.Link{Name: topic.Workload, Address: address(historyPath, query(own, o))}}
+		link := chosenLink{Name: topic.Workload, Address: address(historyPath, query(own, o))}
 		if !slices.Contains(workloads.Links, link) {
 			workloads.Links = append(workloads.Links, link)
 		}

@@ -161,9 +161,9 @@ func (s *Server) watch(w http.ResponseWriter, r *http.Request) error {
 
 // Recent returns the latest columns as a table, the text alternative to the charts.
 func (v view) Recent() tables.Named {
-	t := tables.Named{Name: "Recent seconds", Table: tables.Table{Columns: []tables.Column{
+	t := tables.Named{Name: "Recent seconds", Columns: []tables.Column{
 		{Name: "from", Right: true}, {Name: "ops/s", Right: true}, {Name: "failed ops/s", Right: true}, {Name: "p50", Right: true}, {Name: "p99", Right: true},
-	}}}
+	}}
 	t.Rows = v.Table
 	return t
 }

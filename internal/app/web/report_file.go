@@ -7,6 +7,7 @@ import (
 	"net/http"
 	"slices"
 	"strconv"
+	"strings"
 
 	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/comparing/difference"
@@ -48,11 +49,12 @@ func (c compared) fileName(name string) string {
 	case len(ids) > maxNamed:
 		return fmt.Sprintf("experiments-%d-to-%d-%s", ids[0], ids[len(ids)-1], name)
 	}
-	prefix := "experiments-"
+	var prefix strings.Builder
+	prefix.WriteString("experiments-")
 	for _, id := range ids {
-		prefix += strconv.FormatInt(id, 10) + "-"
+		prefix.WriteString(strconv.FormatInt(id, 10) + "-")
 	}
-	return prefix + name
+	return prefix.String() + name
 }
 
 // read compares the selected runs as `report -o` does, or by the requested keys.

@@ -15,10 +15,10 @@ func TestServerMetricsTable(t *testing.T) {
 		{Name: "elections", Kind: record.Counter},
 		{Name: "fsync", Kind: record.Histogram, Unit: "seconds", Topic: "disk", Label: "WAL fsync time"},
 	}, []record.ServerPhase{
-		{Phase: "get", Node: "node-3", Metric: "elections", Reading: record.Reading{Value: 1}},
-		{Phase: "put", Node: "node-1", Metric: "commits", Reading: record.Reading{Value: 12}},
+		{Phase: "get", Node: "node-3", Metric: "elections", Value: 1},
+		{Phase: "put", Node: "node-1", Metric: "commits", Value: 12},
 		{Phase: "put", Node: "node-1", Metric: "elections"},
-		{Phase: "put", Node: "node-1", Metric: "fsync", Reading: record.Reading{Value: 1, Count: 4}},
+		{Phase: "put", Node: "node-1", Metric: "fsync", Value: 1, Count: 4},
 		{Phase: "put", Node: "node-2", Metric: "commits"},
 		{Phase: "put", Node: "node-2", Metric: "fsync"},
 	})

@@ -186,7 +186,7 @@ func (s *Server) formPage(w http.ResponseWriter, title frame, form selectionForm
 
 // Keys returns the help table of selection keys.
 func (selectionForm) Keys() tables.Named {
-	t := tables.Named{Folds: true, Table: tables.Table{Columns: []tables.Column{{Name: "key"}, {Name: "meaning"}}}}
+	t := tables.Named{Folds: true, Columns: []tables.Column{{Name: "key"}, {Name: "meaning"}}}
 	for _, k := range selection.Keys {
 		t.Rows = append(t.Rows, []string{k.Name, k.Help})
 	}

@@ -117,7 +117,7 @@ func (s *Server) sql(w http.ResponseWriter, r *http.Request) error {
 
 // tableOfColumns lists the tables with their columns.
 func tableOfColumns(columns map[string][]string) tables.Named {
-	t := tables.Named{Folds: true, Table: tables.Table{Columns: []tables.Column{{Name: "table"}, {Name: "columns"}}}}
+	t := tables.Named{Folds: true, Columns: []tables.Column{{Name: "table"}, {Name: "columns"}}}
 	for _, name := range slices.Sorted(maps.Keys(columns)) {
 		t.Rows = append(t.Rows, []string{name, strings.Join(columns[name], ", ")})
 	}

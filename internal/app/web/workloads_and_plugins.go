@@ -76,7 +76,7 @@ func (s *Server) workloads(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	columns := []tables.Column{{Name: "workload"}, {Name: "description"}, {Name: "runs", Right: true}, {Name: "stores"}}
-	t := tables.Named{Folds: true, Table: tables.Table{Columns: columns}}
+	t := tables.Named{Folds: true, Columns: columns}
 	for _, d := range all {
 		t.Rows = append(t.Rows, []string{d.Ref(), d.Summary, format.Integer(d.runs), strings.Join(d.stores, ", ")})
 	}
@@ -152,10 +152,10 @@ func (s *Server) plugins(w http.ResponseWriter, r *http.Request) error {
 	case len(proven) == 0:
 		return s.page(w, title, part{"nothing", "The archive has only imported results, from " + format.Count(runs, "run") + ", and those name no plugin."})
 	}
-	t := tables.Named{Folds: true, Table: tables.Table{Columns: []tables.Column{
+	t := tables.Named{Folds: true, Columns: []tables.Column{
 		{Name: "store"}, {Name: "plugin"}, {Name: "sha256"}, {Name: "runs", Right: true}, {Name: "complete", Right: true}, {Name: "failed", Right: true},
 		{Name: "checks passed", Right: true}, {Name: "violated", Right: true}, {Name: "inconclusive", Right: true}, {Name: "last run"},
-	}}}
+	}}
 	var stores []string
 	for _, p := range proven {
 		t.Rows = append(t.Rows, []string{

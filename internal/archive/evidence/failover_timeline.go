@@ -72,11 +72,11 @@ func newFailoverCollectors(facts Facts, phase record.Phase) (all []*failoverColl
 		}
 		intervals := (before + max(observed, 0)) / Interval
 		all = append(all, &failoverCollector{
-			Failover: Failover{Fault: f.Number, Observed: observed, First: -before},
-			begins:   f.Injected - before,
-			clients:  failover.NewClients(f.Injected, f.Injected+observed, outage, facts.Timeout),
-			writes:   make([]outcomesCollector, intervals),
-			reads:    make([]outcomesCollector, intervals),
+			Fault: f.Number, Observed: observed, First: -before,
+			begins:  f.Injected - before,
+			clients: failover.NewClients(f.Injected, f.Injected+observed, outage, facts.Timeout),
+			writes:  make([]outcomesCollector, intervals),
+			reads:   make([]outcomesCollector, intervals),
 
 			countsAllEnds: facts.CountsAllEnds,
 		})

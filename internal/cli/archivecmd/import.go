@@ -265,13 +265,14 @@ func (f importFlags) applyTo(importer *exchange.Importer) error {
 
 // completeImport lists a table's headings, and repeats the command with the flags that it still needs.
 func completeImport(a *cmdenv.App, missing *exchange.IncompleteError) string {
-	command := a.Command()
+	var command strings.Builder
+	command.WriteString(a.Command())
 	advice := "check the added flags, and run:"
 	for _, answer := range missing.Answers {
 		if answer.Heading == "" {
-			command += " --set " + escape.Shell(answer.Text)
+			command.WriteString(" --set " + escape.Shell(answer.Text))
 		} else {
-			command += " --column " + escape.Shell(answer.Heading+"="+answer.Text)
+			command.WriteString(" --column " + escape.Shell(answer.Heading+"="+answer.Text))
 		}
 		if answer.Text != strings.ToLower(answer.Text) || answer.Heading == "HEADING" {
 			advice = "fill in the words in capitals, and run:"
@@ -286,7 +287,7 @@ func completeImport(a *cmdenv.App, missing *exchange.IncompleteError) string {
 	if missing.LacksThreads {
 		lines = append(lines, "the file has no thread count; unless it is 1, also add --set threads=N")
 	}
-	return strings.Join(append(lines, advice, "  "+command), "\n")
+	return strings.Join(append(lines, advice, "  "+command.String()), "\n")
 }
 
 // unversionedWarnings names the imported workloads that are unknown, although the archive has a

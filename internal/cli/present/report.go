@@ -47,14 +47,15 @@ func (r Report) drawingOf(ctx context.Context, a *cmdenv.App, from *archive.Arch
 		Say:        cmdenv.Hinted,
 		SlideNames: r.Slides,
 	}
-	again := reportAgain(a, r.Dir, r.Title, q.Versus, r.Margin, metrics, result.Selection, q.Require)
+	var again strings.Builder
+	again.WriteString(reportAgain(a, r.Dir, r.Title, q.Versus, r.Margin, metrics, result.Selection, q.Require))
 	if len(r.Slides) > 0 {
-		again += " --slides " + escape.Shell(strings.Join(r.Slides, ","))
+		again.WriteString(" --slides " + escape.Shell(strings.Join(r.Slides, ",")))
 	}
 	for _, rename := range storename.SidesFrom(ctx).Renames {
-		again += " --name " + escape.Shell(rename.Side()+"="+rename.Name)
+		again.WriteString(" --name " + escape.Shell(rename.Side()+"="+rename.Name))
 	}
-	asked := deck.Asked{Title: r.Title, Versus: q.Versus, Archive: a.ArchivePath, Command: again, Missing: r.Missing}
+	asked := deck.Asked{Title: r.Title, Versus: q.Versus, Archive: a.ArchivePath, Command: again.String(), Missing: r.Missing}
 	return drawing, asked, difference.Explain(ctx, result.Differences, from, nil)
 }
 

@@ -18,13 +18,14 @@ import (
 type commands struct{ *cmdenv.App }
 
 func (c commands) line(words ...string) string {
-	line := "benchctl"
+	var line strings.Builder
+	line.WriteString("benchctl")
 	for _, word := range words {
 		if word != "" {
-			line += " " + escape.Shell(word)
+			line.WriteString(" " + escape.Shell(word))
 		}
 	}
-	return nextcommand.InArchive(line, c.ArchivePath)
+	return nextcommand.InArchive(line.String(), c.ArchivePath)
 }
 
 func (c commands) Runs(selection string) string { return c.line("runs", selection) }

@@ -138,14 +138,15 @@ func (f profileFiles) workload(ctx context.Context, from *archive.Archive, w *co
 // shortName names a series by its store, and by the values that distinguish it from the
 // store's other series.
 func shortName(w *comparison.Workload, s *comparison.Series) string {
-	name := strings.ReplaceAll(s.Store, "/", "-") // a named cluster
+	var name strings.Builder
+	name.WriteString(strings.ReplaceAll(s.Store, "/", "-")) // a named cluster
 	for i, key := range w.Keys {
 		differs := func(other *comparison.Series) bool { return other.Store == s.Store && other.Values[i] != s.Values[i] }
 		if s.Values[i] != "" && slices.ContainsFunc(w.Series, differs) {
-			name += "_" + selection.Short(key) + "-" + filepath.Base(s.Values[i])
+			name.WriteString("_" + selection.Short(key) + "-" + filepath.Base(s.Values[i]))
 		}
 	}
-	return name
+	return name.String()
 }
 
 // recordings writes Java Flight Recorder files. It decompresses them, because Java's tools

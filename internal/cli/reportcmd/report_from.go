@@ -55,7 +55,7 @@ func reportFrom(cmd *cobra.Command, a *cmdenv.App, file string, slides []string)
 	case !errors.Is(err, archive.ErrMissing) || cmd.Flags().Changed("archive"):
 		return err
 	}
-	edited := present.EditedReview{Review: review, Report: present.Report{Dir: filepath.Dir(file), Slides: slides}}
+	edited := present.EditedReview{Review: review, Dir: filepath.Dir(file), Slides: slides}
 	err = reviewCharts{app: a, from: from, root: root}.read(ctx, &edited)
 	if err == nil {
 		ctx, err = readAppendix(ctx, a, from, &edited)

@@ -40,7 +40,7 @@ type CleanedRun struct {
 
 // Clean returns the command `benchctl clean`.
 func Clean(a *cmdenv.App) *cobra.Command {
-	f := &cleanFlags{setupFlags: setupFlags{nodes: 1, reads: string(driver.Linearizable)}}
+	f := &cleanFlags{nodes: 1, reads: string(driver.Linearizable)}
 	cmd := &cobra.Command{
 		Use:   "clean [DIRECTORY…]",
 		Short: "List or remove the keys that dead runs left on an existing cluster",

@@ -51,8 +51,8 @@ var planColumns = slices.Concat([]planColumn{
 func dimensionColumns() (columns []planColumn) {
 	for _, d := range dimension.All {
 		columns = append(columns, planColumn{
-			Column: tables.Column{Name: strings.ReplaceAll(d.Key, "-", " "), Right: d.Numeric},
-			cell:   func(r experiment.PlannedRun) string { return strings.Join(runDimensions.List(&r, d), " ") },
+			Name: strings.ReplaceAll(d.Key, "-", " "), Right: d.Numeric,
+			cell: func(r experiment.PlannedRun) string { return strings.Join(runDimensions.List(&r, d), " ") },
 		})
 	}
 	return columns

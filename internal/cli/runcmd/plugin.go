@@ -90,11 +90,12 @@ func printDescription(a *cmdenv.App, d DescriptionDocument, path string) error {
 		if len(o.Allowed) > 0 {
 			kind = strings.Join(o.Allowed, " or ")
 		}
-		value := o.Default
+		var value strings.Builder
+		value.WriteString(o.Default)
 		for _, from := range slices.Sorted(maps.Keys(o.Defaults)) {
-			value += fmt.Sprintf("; with %d or more nodes: %s", from, o.Defaults[from])
+			value.WriteString(fmt.Sprintf("; with %d or more nodes: %s", from, o.Defaults[from]))
 		}
-		t.Rows = append(t.Rows, []string{d.Name + "." + o.Name, kind, value, o.Help})
+		t.Rows = append(t.Rows, []string{d.Name + "." + o.Name, kind, value.String(), o.Help})
 	}
 	fmt.Fprintln(a.Stdout)
 	return t.Write(a.Stdout)

@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
-	"github.com/benchctl/benchctl/internal/plan/design"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 )
 
@@ -22,7 +21,7 @@ type barLab struct {
 func newBarLab(t *testing.T, estimates ...experiment.RunEstimate) *barLab {
 	l := &barLab{t: t, now: time.Unix(0, 0)}
 	for i := range estimates {
-		l.runs = append(l.runs, experiment.PlannedRun{RunTerms: design.RunTerms{Position: i}})
+		l.runs = append(l.runs, experiment.PlannedRun{Position: i})
 	}
 	l.left.plan(l.runs, estimates)
 	l.bar = newProgressBar(l.now, l.left.at(l.now))
@@ -94,7 +93,7 @@ func TestTheBarIsSteadyOverUnequalRounds(t *testing.T) {
 func TestTheBarMakesRoomForAnotherRound(t *testing.T) {
 	l := newBarLab(t, lasting(180))
 	l.execute(l.runs[0], 3*time.Minute)
-	l.left.plan([]experiment.PlannedRun{{RunTerms: design.RunTerms{Position: 1}}}, []experiment.RunEstimate{lasting(60)})
+	l.left.plan([]experiment.PlannedRun{{Position: 1}}, []experiment.RunEstimate{lasting(60)})
 	l.bar.extend(l.now, l.left.at(l.now))
 	if got, want := l.drawn(), "████████████░░░░ 60 s left    "; got != want {
 		t.Errorf("%q, want %q", got, want)

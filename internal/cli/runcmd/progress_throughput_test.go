@@ -22,7 +22,7 @@ func runWithPhases(severity record.Severity, failed int64, phases ...string) *co
 		summary := &record.Summary{RunID: 12, Phase: phase, Op: "set", Errors: failed, Throughput: float64(1000 * (i + 1))}
 		w.Rows = append(w.Rows, &comparison.Row{ComparedRun: run, Summary: summary})
 	}
-	caveat := comparison.Caveat{Warning: record.Warning{Code: "cpu-steal", Severity: severity}}
+	caveat := comparison.Caveat{Code: "cpu-steal", Severity: severity}
 	return &comparison.Comparison{Workloads: []*comparison.Workload{w}, Caveats: []comparison.Caveat{caveat}}
 }
 

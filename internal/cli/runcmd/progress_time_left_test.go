@@ -7,7 +7,6 @@ import (
 
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
 	"github.com/benchctl/benchctl/internal/model/record"
-	"github.com/benchctl/benchctl/internal/plan/design"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/workloads"
@@ -17,7 +16,7 @@ func TestTimeLeftFollowsThePace(t *testing.T) {
 	var runs []experiment.PlannedRun
 	var estimates []experiment.RunEstimate
 	for i, minutes := range []time.Duration{1, 1, 1, 1, 6} {
-		runs, estimates = append(runs, experiment.PlannedRun{RunTerms: design.RunTerms{Position: i}}), append(estimates, experiment.RunEstimate{Typical: minutes * time.Minute})
+		runs, estimates = append(runs, experiment.PlannedRun{Position: i}), append(estimates, experiment.RunEstimate{Typical: minutes * time.Minute})
 	}
 	var left timeLeft
 	now := time.Unix(0, 0)

@@ -48,7 +48,7 @@ func runnableSuite(a *cmdenv.App, suite suites.Suite, nodeHosts []string) suites
 
 // checkDiskFaults returns why disk faults cannot be injected into nodes on the given hosts.
 func checkDiskFaults(nodeHosts []string) error {
-	if !(experiment.PlannedRun{RunTerms: design.RunTerms{NodeHosts: nodeHosts}}).Here() {
+	if !(experiment.PlannedRun{NodeHosts: nodeHosts}).Here() {
 		return errors.New("the nodes are on other hosts")
 	}
 	dir, err := os.MkdirTemp("", "benchctl-disk-")

@@ -141,11 +141,9 @@ func launch(ctx context.Context, store string, open func(directory string) (*bin
 		dialling = append(dialling, on.dialer(func() string { return p.address }))
 	}
 	p.client = plugin.NewClient(&plugin.ClientConfig{
-		HandshakeConfig: plugin.HandshakeConfig{
-			ProtocolVersion:  protocol.Version,
-			MagicCookieKey:   protocol.CookieKey,
-			MagicCookieValue: protocol.CookieValue,
-		},
+		ProtocolVersion:  protocol.Version,
+		MagicCookieKey:   protocol.CookieKey,
+		MagicCookieValue: protocol.CookieValue,
 		VersionedPlugins: map[int]plugin.PluginSet{
 			protocol.Version: {protocol.PluginName: grpcPlugin{}},
 		},

@@ -242,7 +242,7 @@ func (barePlugin) GRPCClient(context.Context, *goplugin.GRPCBroker, *grpc.Client
 
 func serveBare() {
 	goplugin.Serve(&goplugin.ServeConfig{
-		HandshakeConfig:  goplugin.HandshakeConfig{MagicCookieKey: protocol.CookieKey, MagicCookieValue: protocol.CookieValue},
+		MagicCookieKey: protocol.CookieKey, MagicCookieValue: protocol.CookieValue,
 		VersionedPlugins: map[int]goplugin.PluginSet{protocol.Version: {protocol.PluginName: barePlugin{}}},
 		GRPCServer:       goplugin.DefaultGRPCServer,
 	})

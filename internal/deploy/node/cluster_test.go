@@ -330,7 +330,7 @@ func TestPauseNode(t *testing.T) {
 func TestFindsLeaderWhileAnotherNodeHangs(t *testing.T) {
 	c, _, _ := one(t)
 	c.nodes[0].Leads = driver.Probe{Address: "127.0.0.1:1"}
-	hung := &member{Node: driver.Node{Name: "b", Leads: c.nodes[0].Ready}, place: c.nodes[0].place, host: host.This, running: true}
+	hung := &member{Name: "b", Leads: c.nodes[0].Ready, place: c.nodes[0].place, host: host.This, running: true}
 	c.nodes = append(c.nodes, hung)
 	defer func() { c.nodes = c.nodes[:1] }()
 	if err := c.start(t.Context(), c.nodes[0]); err != nil {

@@ -26,7 +26,7 @@ type Fetcher struct {
 // NewFetcher returns a Fetcher that connects from a host. It uses only the fields Address,
 // Send and TLS of the request.
 func NewFetcher(from host.Host, request driver.Probe) *Fetcher {
-	return &Fetcher{asker: asker{host: from}, request: request}
+	return &Fetcher{host: from, request: request}
 }
 
 // Fetcher returns a Fetcher that connects from a node's own host.

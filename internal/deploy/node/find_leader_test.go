@@ -8,8 +8,6 @@ import (
 	"testing"
 	"testing/synctest"
 	"time"
-
-	"github.com/benchctl/benchctl/core/driver"
 )
 
 func TestLeaderWithoutProbes(t *testing.T) {
@@ -47,7 +45,7 @@ func TestLeaderWithoutProbes(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
 				cluster := &Cluster{findLeader: c.find, secret: "hunter2"}
 				for _, name := range []string{"a", "b", "c"} {
-					cluster.nodes = append(cluster.nodes, &member{Node: driver.Node{Name: name, Endpoint: name + ":1"}, running: true, paused: name == "a"})
+					cluster.nodes = append(cluster.nodes, &member{Name: name, Endpoint: name + ":1", running: true, paused: name == "a"})
 				}
 				ctx, cancel := context.WithTimeout(t.Context(), 10*time.Second)
 				defer cancel()

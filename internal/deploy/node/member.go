@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"path/filepath"
 	"slices"
+	"strings"
 	"sync"
 	"syscall"
 	"time"
@@ -212,7 +213,7 @@ func (c *Cluster) launchProcesses(ctx context.Context, m *member) (p *nodeProces
 		m.watchers.Go(func() { c.watch(m, watched) })
 		return nil
 	}
-	details := ""
+	var details strings.Builder
 	for _, process := range m.Helpers {
 		if err := start(process); err != nil {
 			return nil, err
@@ -220,18 +221,18 @@ func (c *Cluster) launchProcesses(ctx context.Context, m *member) (p *nodeProces
 		if err := c.awaitReady(ctx, m, p, process.Ready); err != nil {
 			return nil, err
 		}
-		details += fmt.Sprintf(", %s %d", process.Name, p.ID())
+		details.WriteString(fmt.Sprintf(", %s %d", process.Name, p.ID()))
 	}
 	if err := start(driver.Process{Name: mainProcess, Command: m.command(), Env: m.Env, Finally: m.Finally}); err != nil {
 		return nil, err
 	}
 	if m.uploaded != "" {
-		details += ", " + m.uploaded
+		details.WriteString(", " + m.uploaded)
 	}
 	if about := m.host.About(); about.Name != "" {
-		details += fmt.Sprintf(" on %s (%s)", about.Name, about.Address)
+		details.WriteString(fmt.Sprintf(" on %s (%s)", about.Name, about.Address))
 	}
-	c.event(Started, m.Name, fmt.Sprintf("process %d%s", p.ID(), details))
+	c.event(Started, m.Name, fmt.Sprintf("process %d%s", p.ID(), details.String()))
 	return p, nil
 }
 

@@ -3,8 +3,6 @@ package node
 import (
 	"strings"
 	"testing"
-
-	"github.com/benchctl/benchctl/core/driver"
 )
 
 func TestStartupWarning(t *testing.T) {
@@ -15,7 +13,7 @@ func TestStartupWarning(t *testing.T) {
 {"level":"info","ts":"2027-01-04","msg":"starting","warning-apply-duration":"1s","error":"none","snapshot-count":5}
 [main] WARN org.apache.zookeeper.FilePadding - 16M is not a valid value for preAllocSize
 2027-01-04 [WARN]  agent: The 'ui' field is deprecated`
-	c := &Cluster{nodes: []*member{{Node: driver.Node{Name: "a"}}}}
+	c := &Cluster{nodes: []*member{{Name: "a"}}}
 	c.readStartup.Do(func() { c.startupLogs = map[string]string{"a": log} })
 	for setting, want := range map[string]bool{
 		"tcp-backlog=8192": true,

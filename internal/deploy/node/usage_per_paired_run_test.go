@@ -3,14 +3,12 @@ package node
 import (
 	"context"
 	"testing"
-
-	"github.com/benchctl/benchctl/internal/deploy/machine"
 )
 
 func TestAccountsChargeEachRunForItsOwnTurns(t *testing.T) {
 	var now usage
 	reach := func(pid int, cpu float64) {
-		now = usage{Usage: machine.Usage{CPUSeconds: cpu, RSSBytes: int64(cpu), WrittenBytes: new(int64(10 * cpu))}, group: zeroUsage(), pid: pid}
+		now = usage{CPUSeconds: cpu, RSSBytes: int64(cpu), WrittenBytes: new(int64(10 * cpu)), group: zeroUsage(), pid: pid}
 	}
 	a := newAccounts(func(context.Context) map[string]usage { return map[string]usage{"node-1": now} })
 	reach(7, 100) // the node's startup belongs to no run

@@ -101,10 +101,8 @@ func (u usage) after(before usage, seen bool) usage {
 		before.Usage = before.group
 	}
 	return usage{
-		Usage: machine.Usage{
-			CPUSeconds: max(u.CPUSeconds-before.CPUSeconds, 0), ReadBytes: max(u.ReadBytes-before.ReadBytes, 0),
-			WrittenBytes: since(u.WrittenBytes, before.WrittenBytes), HandedBytes: since(u.HandedBytes, before.HandedBytes),
-		},
+		CPUSeconds: max(u.CPUSeconds-before.CPUSeconds, 0), ReadBytes: max(u.ReadBytes-before.ReadBytes, 0),
+		WrittenBytes: since(u.WrittenBytes, before.WrittenBytes), HandedBytes: since(u.HandedBytes, before.HandedBytes),
 		sent: since(u.sent, before.sent), received: since(u.received, before.received),
 	}
 }

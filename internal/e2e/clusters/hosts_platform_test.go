@@ -14,7 +14,6 @@ import (
 	"github.com/benchctl/benchctl/internal/deploy/host/agent"
 	"github.com/benchctl/benchctl/internal/deploy/launch"
 	"github.com/benchctl/benchctl/internal/execute/launcher"
-	"github.com/benchctl/benchctl/internal/plan/design"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 	"github.com/benchctl/benchctl/internal/testing/clitest"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
@@ -132,7 +131,7 @@ func TestPluginThatNeedsNewerLibc(t *testing.T) {
 }
 
 func TestLoadGetsItsOwnPods(t *testing.T) {
-	plan := &experiment.Plan{Runs: []experiment.PlannedRun{{RunTerms: design.RunTerms{NodeHosts: []string{"ssh:n1"}}}, {RunTerms: design.RunTerms{NodeHosts: []string{"kube:1"}}}}}
+	plan := &experiment.Plan{Runs: []experiment.PlannedRun{{NodeHosts: []string{"ssh:n1"}}, {NodeHosts: []string{"kube:1"}}}}
 	plan.Hosts = []string{"local", "ssh:n1", "kube:1", "kube:2"}
 	want := []string{"local", "ssh:n1", "kube:1:load", "kube:2"}
 	for range 2 { // a printed command repeats the new names

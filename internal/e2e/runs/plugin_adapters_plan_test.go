@@ -17,7 +17,6 @@ import (
 	"github.com/benchctl/benchctl/internal/execute/executor"
 	"github.com/benchctl/benchctl/internal/execute/launcher"
 	"github.com/benchctl/benchctl/internal/loadgen/protocol"
-	"github.com/benchctl/benchctl/internal/plan/design"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 	"github.com/benchctl/benchctl/internal/plan/nextcommand"
 	"github.com/benchctl/benchctl/internal/testing/clitest"
@@ -130,7 +129,7 @@ func TestOnlyShippedAdaptersNeedNoTrust(t *testing.T) {
 		{"zookeeper", "java,mine,kazoo", 1},
 		{"zookeeper", "./kazoo,java,/bin/java", 2},
 	} {
-		plan := experiment.Plan{Runs: []experiment.PlannedRun{{RunTerms: design.RunTerms{Store: c.store, Libraries: strings.Split(c.list, ",")}}}}
+		plan := experiment.Plan{Runs: []experiment.PlannedRun{{Store: c.store, Libraries: strings.Split(c.list, ",")}}}
 		outside := plan.Outside()
 		if len(outside) != c.outside {
 			t.Errorf("%s with %s uses %q, want %d programs", c.store, c.list, outside, c.outside)

@@ -22,7 +22,6 @@ import (
 	"github.com/benchctl/benchctl/internal/execute/executor"
 	"github.com/benchctl/benchctl/internal/execute/launcher"
 	"github.com/benchctl/benchctl/internal/loadgen/protocol"
-	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/testing/clitest"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/internal/view/jsondoc"
@@ -57,7 +56,7 @@ func (*modelledHost) Close() error                             { return nil }
 func (*modelledHost) CheckPorts(context.Context, ...int) error { return nil }
 
 func (*modelledHost) Machine(context.Context, string) (host.Machine, error) {
-	return host.Machine{Environment: record.Environment{CPU: "Model", Cores: 8, MemoryBytes: 64 << 30, Filesystem: "ext4"}, Fsync: time.Millisecond}, nil
+	return host.Machine{CPU: "Model", Cores: 8, MemoryBytes: 64 << 30, Filesystem: "ext4", Fsync: time.Millisecond}, nil
 }
 
 // TakePorts fails, so that the load generator probes no port.

@@ -11,7 +11,6 @@ import (
 	"github.com/benchctl/benchctl/internal/loadgen/protocol"
 	"github.com/benchctl/benchctl/internal/model/load"
 	"github.com/benchctl/benchctl/internal/model/warning"
-	"github.com/benchctl/benchctl/internal/plan/design"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 )
 
@@ -25,8 +24,8 @@ func (h logHost) Machine(context.Context, string) (host.Machine, error) { return
 
 func TestTheSiteDescribesTheDiskOfTheLog(t *testing.T) {
 	disk := func(filesystem, mount string, fsync time.Duration) host.Machine {
-		m := host.Machine{Mount: mount, Fsync: fsync, CountsWrites: filesystem != "tmpfs"}
-		m.Filesystem = filesystem
+		m := host.Machine{Mount: mount, Fsync: fsync, CountsWrites: filesystem != "tmpfs",
+			Filesystem: filesystem}
 		return m
 	}
 	slow := disk("ext4", "/slow", 3*time.Millisecond)
@@ -43,7 +42,7 @@ func TestTheSiteDescribesTheDiskOfTheLog(t *testing.T) {
 		"data in memory": {memory, slow, warning.OnlyLogOnDisk.Code, false},
 	} {
 		s := site{writesAccurate: true}
-		if err := new(execution).addDisks(t.Context(), &s, experiment.PlannedRun{RunTerms: design.RunTerms{LogDir: "/log"}}, logHost{disk: c.log}, "n1", c.data); err != nil {
+		if err := new(execution).addDisks(t.Context(), &s, experiment.PlannedRun{LogDir: "/log"}, logHost{disk: c.log}, "n1", c.data); err != nil {
 			t.Fatal(err)
 		}
 		codes := ""
@@ -65,9 +64,9 @@ func TestLogDirIsRefusedUnlessCovered(t *testing.T) {
 		plugin  protocol.Description
 		refused bool
 	}{
-		"declared":   {experiment.PlannedRun{RunTerms: design.RunTerms{LogDir: "/log"}, Load: &load.Load{}}, declares, false},
-		"undeclared": {experiment.PlannedRun{RunTerms: design.RunTerms{LogDir: "/log"}, Load: &load.Load{}}, silent, true},
-		"disk fault": {experiment.PlannedRun{RunTerms: design.RunTerms{LogDir: "/log"}, Load: faulty}, declares, true},
+		"declared":   {experiment.PlannedRun{LogDir: "/log", Load: &load.Load{}}, declares, false},
+		"undeclared": {experiment.PlannedRun{LogDir: "/log", Load: &load.Load{}}, silent, true},
+		"disk fault": {experiment.PlannedRun{LogDir: "/log", Load: faulty}, declares, true},
 		"not given":  {experiment.PlannedRun{Load: faulty}, silent, false},
 	} {
 		err := checkLogDir(c.run, c.plugin)

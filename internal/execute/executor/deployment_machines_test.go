@@ -12,7 +12,6 @@ import (
 	"github.com/benchctl/benchctl/internal/deploy/host"
 	"github.com/benchctl/benchctl/internal/deploy/machine"
 	"github.com/benchctl/benchctl/internal/deploy/node"
-	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 	"github.com/benchctl/benchctl/internal/testing/plantest"
 )
@@ -91,7 +90,7 @@ type disturbed struct {
 }
 
 func (*disturbed) Machine(context.Context, string) (host.Machine, error) {
-	return host.Machine{Environment: record.Environment{CPU: "Able", Cores: 2, Filesystem: "ext4"}}, nil
+	return host.Machine{CPU: "Able", Cores: 2, Filesystem: "ext4"}, nil
 }
 
 func (d *disturbed) Activity(context.Context, []string) (machine.Activity, error) {

@@ -77,7 +77,7 @@ func TestUnreadNodes(t *testing.T) {
 		phase := load.Phase{Groups: []load.Phase{{Name: "readers", Mix: onlyGets}, {Name: "writers", Mix: []load.Share{{Op: sample.OpSet}}}}}
 		l := &load.Load{Leader: 2, Groups: []load.Group{{Name: "writers", Threads: 4}, c.readers}, Phases: []load.Phase{phase}}
 		p := readerPlacement{load: l, nodes: []string{"n1", "n2", "n3"}, shared: c.shared}
-		if got := p.unreadNodes(phase, []injection{{Fault: record.Fault{Nodes: c.faulty}}}); got.exists() != c.unread {
+		if got := p.unreadNodes(phase, []injection{{Nodes: c.faulty}}); got.exists() != c.unread {
 			t.Errorf("%s: got %+v", name, got)
 		}
 	}

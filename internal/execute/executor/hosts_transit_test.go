@@ -36,7 +36,7 @@ func TestFaultTimesExcludeTransit(t *testing.T) {
 	const s = time.Second
 	for _, delay := range []time.Duration{0, 40 * time.Millisecond, 150 * time.Millisecond} {
 		synctest.Test(t, func(t *testing.T) {
-			store := &distantStore{slowStore: slowStore{start: s, over: make(chan struct{})}, delay: delay}
+			store := &distantStore{start: s, over: make(chan struct{}), delay: delay}
 			writer := new(faultKeeper)
 			kill := load.PlannedFault{Do: load.Kill, To: load.ToLeader, At: s, For: 2 * s}
 			l := &load.Load{Phases: []load.Phase{{Name: "p", For: 2 * s, UntilRecovered: time.Minute, Faults: []load.PlannedFault{kill}}}}

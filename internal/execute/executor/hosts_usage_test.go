@@ -7,7 +7,6 @@ import (
 
 	"github.com/benchctl/benchctl/internal/deploy/host"
 	"github.com/benchctl/benchctl/internal/model/record"
-	"github.com/benchctl/benchctl/internal/plan/design"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 )
 
@@ -19,7 +18,7 @@ func TestOnlyAControllerThatTakesPartIsWatched(t *testing.T) {
 		load    []string
 		watched bool
 	}{{nil, true}, {[]string{"ssh:load", experiment.Local}, true}, {[]string{"ssh:load"}, false}} {
-		r := running{execution: &execution{executor: busy, plan: &experiment.Plan{Terms: design.Terms{Hosts: c.load}}}, deployment: &deployment{}}
+		r := running{execution: &execution{executor: busy, plan: &experiment.Plan{Hosts: c.load}}, deployment: &deployment{}}
 		if got := r.watch()(); (got != nil) != c.watched {
 			t.Errorf("with load from %v, the controller's interference is %v", c.load, got)
 		}

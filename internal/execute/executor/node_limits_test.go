@@ -11,7 +11,6 @@ import (
 
 	"github.com/benchctl/benchctl/internal/deploy/node"
 	"github.com/benchctl/benchctl/internal/model/hardware"
-	"github.com/benchctl/benchctl/internal/plan/design"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 	"github.com/benchctl/benchctl/internal/testing/plantest"
 )
@@ -86,7 +85,7 @@ func TestQuotasAndTheLoadMustFitTheCores(t *testing.T) {
 		"a core for an unknown load": {"0.2", math.NaN(), true},
 		"less for an unknown load":   {"0.3", math.NaN(), false},
 	} {
-		warnings := quotaWarnings(experiment.PlannedRun{RunTerms: design.RunTerms{Nodes: 5, NodeCPU: c.quota}}, c.load, 2)
+		warnings := quotaWarnings(experiment.PlannedRun{Nodes: 5, NodeCPU: c.quota}, c.load, 2)
 		if (warnings == nil) != c.fits {
 			t.Errorf("%s: %v", name, warnings)
 		}

@@ -224,7 +224,7 @@ func TestSliceWarnings(t *testing.T) {
 func TestSlicesExcludeTheBoundariesOfAPhase(t *testing.T) {
 	const ms = time.Millisecond
 	r := &running{side: &side{}}
-	stage := load.Stage{Phase: load.Phase{Name: "p"}}
+	stage := load.Stage{Name: "p"}
 	meter := r.phaseMeter(t.Context())
 	if _, known := r.used.elapsed("p", 100*ms); known {
 		t.Error("a phase that has not begun has a duration")

@@ -15,7 +15,7 @@ import (
 
 func TestFitWarmUp(t *testing.T) {
 	asked, compiled := load.Auto{Min: time.Second}, load.Auto{Min: 15 * time.Second, Ops: 500}
-	run := experiment.PlannedRun{RunTerms: design.RunTerms{Workload: "w@1"}, Load: &load.Load{Phases: []load.Phase{{Warmup: true, For: time.Minute, Auto: &asked}}}}
+	run := experiment.PlannedRun{Workload: "w@1", Load: &load.Load{Phases: []load.Phase{{Warmup: true, For: time.Minute, Auto: &asked}}}}
 	description := protocol.Description{
 		Capabilities: []driver.Capability{driver.CapabilityProvision},
 		MinWarmUp:    driver.WarmUp{Time: compiled.Min, Ops: compiled.Ops},
@@ -50,7 +50,7 @@ func TestFitWarmUp(t *testing.T) {
 
 func TestARunRecordsThatItsStoreWasCold(t *testing.T) {
 	compiled := driver.WarmUp{Time: 15 * time.Second, Ops: 500}
-	plan := &experiment.Plan{Runs: []experiment.PlannedRun{{RunTerms: design.RunTerms{Store: "a"}}, {RunTerms: design.RunTerms{Store: "b"}}}}
+	plan := &experiment.Plan{Runs: []experiment.PlannedRun{{Store: "a"}, {Store: "b"}}}
 	mix := []load.Share{{Op: sample.OpSet}}
 	for name, c := range map[string]struct {
 		warmUp         time.Duration
@@ -80,7 +80,7 @@ func TestARunRecordsThatItsStoreWasCold(t *testing.T) {
 }
 
 func TestRunsOnAReusedClusterAreColdUntilTheyHaveWarmedIt(t *testing.T) {
-	plan := &experiment.Plan{Runs: []experiment.PlannedRun{{RunTerms: design.RunTerms{Store: "a"}}, {RunTerms: design.RunTerms{Store: "b"}}}}
+	plan := &experiment.Plan{Runs: []experiment.PlannedRun{{Store: "a"}, {Store: "b"}}}
 	d := &deployment{}
 	for i, c := range []struct {
 		op   sample.Op

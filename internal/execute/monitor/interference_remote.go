@@ -33,7 +33,7 @@ func NewRemoteInterference(cgroups func() []string, external bool) *RemoteInterf
 
 // AddMachine adds a machine to those that are measured.
 func (interference *RemoteInterference) AddMachine(name string, environment record.Environment, on host.Host) {
-	interference.machines = append(interference.machines, &otherMachine{place: place{name: name, environment: environment}, on: on})
+	interference.machines = append(interference.machines, &otherMachine{name: name, environment: environment, on: on})
 }
 
 type otherMachine struct {

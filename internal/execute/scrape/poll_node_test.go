@@ -43,7 +43,7 @@ func TestCountersAcrossRestarts(t *testing.T) {
 	} {
 		node := &target{
 			Collector: &Collector{catalog: testCatalog(t), clock: func() time.Duration { return 0 }},
-			Source:    Source{Format: driver.MetricsPrometheus, Fetcher: &test.pages},
+			Format:    driver.MetricsPrometheus, Fetcher: &test.pages,
 		}
 		node.beginPhase(t.Context())
 		node.scrape(t.Context(), false)

@@ -93,7 +93,7 @@ func TestAnIndexSurvivesARestart(t *testing.T) {
 	} {
 		node := &target{
 			Collector: &Collector{catalog: c, clock: func() time.Duration { return 0 }},
-			Source:    Source{Format: driver.MetricsPrometheus, Fetcher: &pages},
+			Format:    driver.MetricsPrometheus, Fetcher: &pages,
 		}
 		node.beginPhase(t.Context())
 		for len(pages) > 0 {

@@ -37,7 +37,7 @@ func TestProductionOperationsAllocateNothing(t *testing.T) {
 	w := &worker{
 		able: abilitiesOf(accepting{}), operations: load.NewGenerator(l, 1, 0, 2, "/t"), acks: newAcks(1, minAcks),
 		versions: &versions{make([]atomic.Int64, 10), make([]atomic.Int64, 10)},
-		memory:   memory{journal: journal.New(journal.Run{Load: l, Threads: 2, Limits: journal.DefaultLimits})},
+		journal:  journal.New(journal.Run{Load: l, Threads: 2, Limits: journal.DefaultLimits}),
 	}
 	w.operations.StartPhase(0)
 	w.journal.Begin(0)

@@ -7,7 +7,6 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/sample"
-	"github.com/benchctl/benchctl/internal/loadgen/protocol"
 	"github.com/benchctl/benchctl/internal/model/load"
 )
 
@@ -22,9 +21,8 @@ func TestASlowReaderSlowsNoThread(t *testing.T) {
 	}
 	outbox := NewOutbox(t.TempDir(), 20_000)
 	defer outbox.Release()
-	err := Run(t.Context(), Plan{Driver: instant{}, RunRequest: protocol.RunRequest{
-		Setup: driver.Setup{Nodes: 1}, Load: load, Threads: threads, Seed: 1, StartTimeout: time.Minute,
-	}}, outbox)
+	err := Run(t.Context(), Plan{Driver: instant{},
+		Setup: driver.Setup{Nodes: 1}, Load: load, Threads: threads, Seed: 1, StartTimeout: time.Minute}, outbox)
 	if err != nil {
 		t.Fatal(err)
 	}

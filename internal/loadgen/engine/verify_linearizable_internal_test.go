@@ -26,7 +26,7 @@ func TestHistoriesAllocateNothing(t *testing.T) {
 	}
 	w := &worker{
 		operations: load.NewGenerator(mixed, 1, 0, 1, "/t"),
-		memory:     memory{history: ophistory.New(1, 1000, keyRoom), freshness: freshness.New(1, 1000, 1000)},
+		history:    ophistory.New(1, 1000, keyRoom), freshness: freshness.New(1, 1000, 1000),
 	}
 	w.operations.StartPhase(0)
 	w.freshness.Begin(0, true)

@@ -86,7 +86,7 @@ func (e *engine) newFullSpeedEngine() *engine {
 		Verify:    load.VerifyNone,
 	}
 	return &engine{
-		Plan:        Plan{RunRequest: request, Driver: e.Driver},
+		RunRequest: request, Driver: e.Driver,
 		outbox:      NewOutbox(e.SpillDir, OutboxMemory),
 		atFullSpeed: true,
 		store:       e.store,

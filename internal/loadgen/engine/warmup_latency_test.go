@@ -61,7 +61,7 @@ func TestABriefOpenLoopOutwaitsNoiseButNotATrend(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			ended := false
-			w := &warmUp{Auto: load.Auto{Min: load.MinWarmUp, Brief: true}, open: true, width: steadyWindow, weight: 1, end: func() { ended = true }}
+			w := &warmUp{Min: load.MinWarmUp, Brief: true, open: true, width: steadyWindow, weight: 1, end: func() { ended = true }}
 			var at time.Duration
 			for ; !ended && at < patience+time.Second; at += steadyWindow {
 				noise := []float64{1, 3}[at/steadyWindow%2]

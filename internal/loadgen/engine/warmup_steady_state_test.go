@@ -196,7 +196,7 @@ func TestNoisyWarmUpIsAcceptedOnlyIfItAchievesAFixedRate(t *testing.T) {
 		{"getting faster", true, 0, 0.4, record.WarmUpNotSteady, "speed (1 / service time) changed by +"},
 		{"closed loop", false, 0, 0, record.WarmUpNotSteady, "throughput changed by"},
 	} {
-		w := &warmUp{Auto: load.Auto{Min: 4 * time.Second}, width: steadyWindow, weight: 1, open: c.open, end: func() {}}
+		w := &warmUp{Min: 4 * time.Second, width: steadyWindow, weight: 1, open: c.open, end: func() {}}
 		for at := time.Duration(0); at < length; at += steadyWindow {
 			noise := []float64{1, 20}[at/steadyWindow%2]
 			latency := int64(1e6 * noise * math.Exp(-c.speedUp*at.Seconds()))
@@ -210,7 +210,7 @@ func TestNoisyWarmUpIsAcceptedOnlyIfItAchievesAFixedRate(t *testing.T) {
 
 func TestAWarmUpThatOnlyFailsEndsAtItsMinimum(t *testing.T) {
 	ended := false
-	w := &warmUp{Auto: load.Auto{Min: time.Second}, width: steadyWindow, weight: 1, end: func() { ended = true }}
+	w := &warmUp{Min: time.Second, width: steadyWindow, weight: 1, end: func() { ended = true }}
 	w.observe([]sample.Sample{{Latency: 1, Op: sample.OpSet, Status: sample.Timeout}})
 	w.advance(time.Second)
 	if got := w.outcome(time.Second); !ended || got.Kind != record.WarmUpNotSteady || !strings.HasSuffix(got.Detail, "no operation succeeded") {

@@ -14,7 +14,7 @@ import (
 
 // reportOn returns a report from 3 s before the fault until 10 s after it.
 func reportOn(name string, fails func(due time.Duration, write bool) bool) LibraryReport {
-	r := LibraryReport{Library: driver.Library{Name: name}, AtLeast: true, BackIsDue: true, First: -3 * time.Second, Every: requestEvery}
+	r := LibraryReport{Name: name, AtLeast: true, BackIsDue: true, First: -3 * time.Second, Every: requestEvery}
 	for n := 0; r.Due(n) < 10*time.Second; n++ {
 		latency := int64(1000)
 		if fails(r.Due(n), n%writeEvery == 0) {

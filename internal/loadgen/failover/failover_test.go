@@ -236,7 +236,7 @@ func (s *sharing) Open(ctx context.Context, setup driver.Setup) (driver.Store, e
 
 func TestProbeSharesNoConnections(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		s := &sharing{planted: planted{from: time.Now().Add(time.Hour)}, connections: -1}
+		s := &sharing{from: time.Now().Add(time.Hour), connections: -1}
 		setup := threeNodes
 		setup.Options = map[string]string{driver.OptionConnections: "3"}
 		probe, err := Open(t.Context(), s, setup, "a")

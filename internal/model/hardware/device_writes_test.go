@@ -26,7 +26,7 @@ func TestDeviceWriteWaits(t *testing.T) {
 	// An operation waits for two syncs of three writes each.
 	sample := func(disk, realWrite time.Duration) Sample {
 		sync := 3 * float64(max(DeviceWrite(disk), realWrite))
-		return Sample{Latencies: Latencies{Disk: disk}, Sync: sync, Latency: 2*sync + float64(ms)}
+		return Sample{Disk: disk, Sync: sync, Latency: 2*sync + float64(ms)}
 	}
 	for _, low := range []time.Duration{0, ms} {
 		if waits, _, _ := DeviceWriteWaits([]Sample{sample(low, ms/10), sample(3*ms, ms/10)}); len(waits) != 1 || math.Abs(waits[0]-6) > 0.01 {

@@ -139,9 +139,9 @@ func TestWaitsUseTheAchievedLatency(t *testing.T) {
 	const ms = time.Millisecond
 	samples := func(low, high time.Duration) []Sample {
 		return []Sample{
-			{Latencies: Latencies{Fsync: ms}, Sync: float64(low), Latency: float64(2*low + ms)},
-			{Latencies: Latencies{Fsync: 3 * ms}, Sync: float64(high), Latency: float64(2*high + ms)},
-			{Latencies: Latencies{Fsync: 3 * ms}, Round: 1, Latency: 1},
+			{Fsync: ms, Sync: float64(low), Latency: float64(2*low + ms)},
+			{Fsync: 3 * ms, Sync: float64(high), Latency: float64(2*high + ms)},
+			{Fsync: 3 * ms, Round: 1, Latency: 1},
 		}
 	}
 	if waits, _, _ := SyncWaits(samples(3*ms/2, 3*ms)); !slices.Equal(waits, []float64{2}) {

@@ -70,7 +70,7 @@ func (l *Load) GroupThreads() (n int) {
 // unnamed group that has all of the run's threads.
 func (l *Load) Members(threads int) []Members {
 	if len(l.Groups) == 0 {
-		return []Members{{Group: Group{Threads: threads, Keys: l.Keys, Values: l.Values, Pooled: l.Pool > 0}, Watchers: l.Watchers()}}
+		return []Members{{Threads: threads, Keys: l.Keys, Values: l.Values, Pooled: l.Pool > 0, Watchers: l.Watchers()}}
 	}
 	var all []Members
 	thread, watcher := 0, 0

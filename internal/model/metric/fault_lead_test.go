@@ -7,7 +7,7 @@ import (
 )
 
 func TestLeaderChangesComeFromUnaffectedNodes(t *testing.T) {
-	readings := []record.ServerPhase{{Phase: "p", Node: "a", Reading: record.Reading{Value: 1}}, {Phase: "p", Node: "b"}}
+	readings := []record.ServerPhase{{Phase: "p", Node: "a", Value: 1}, {Phase: "p", Node: "b"}}
 	for name, c := range map[string]struct {
 		action  string
 		nodes   []string

@@ -36,7 +36,7 @@ func TestServerNames(t *testing.T) {
 
 func TestServerValues(t *testing.T) {
 	reading := func(node, name string, value, count float64) record.ServerPhase {
-		return record.ServerPhase{Node: node, Metric: name, Reading: record.Reading{Value: value, Count: count}, Peak: 2 * value}
+		return record.ServerPhase{Node: node, Metric: name, Value: value, Count: count, Peak: 2 * value}
 	}
 	tail := reading("a", "apply", 1, 100)
 	tail.Buckets = []record.Bucket{{Le: 1, Count: 98}, {Le: 8, Count: 2}}

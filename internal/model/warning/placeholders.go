@@ -113,18 +113,18 @@ func Node(name string) Value {
 
 // render fills in a Kind.Template.
 func render(template string, texts map[string]string) string {
-	var message string
+	var message strings.Builder
 	for template != "" {
 		var required, optional string
 		required, template, _ = strings.Cut(template, "[")
 		optional, template, _ = strings.Cut(template, "]")
 		required, _ = fill(required, texts)
-		message += required
+		message.WriteString(required)
 		if text, complete := fill(optional, texts); complete {
-			message += text
+			message.WriteString(text)
 		}
 	}
-	return strings.ToValidUTF8(message, "\uFFFD")
+	return strings.ToValidUTF8(message.String(), "\uFFFD")
 }
 
 // fill replaces each name in braces with its text, and reports whether every name had a

@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/internal/model/load"
-	"github.com/benchctl/benchctl/internal/plan/design"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 	"github.com/benchctl/benchctl/internal/testing/plantest"
 	"github.com/benchctl/benchctl/internal/workload"
@@ -36,7 +35,7 @@ func TestAGuestShortensOnlyWarmUpsThatLeaveNoData(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		short := experiment.PlannedRun{RunTerms: design.RunTerms{Guest: true}, Load: l.WithMinimumWarmUp(time.Minute, 50_000)}.PlannedLoad()
+		short := experiment.PlannedRun{Guest: true, Load: l.WithMinimumWarmUp(time.Minute, 50_000)}.PlannedLoad()
 		warm := short.Phases[0]
 		if warm.For != c.want || short.Phases[1].For != 2*time.Second || warm.Auto != nil && *warm.Auto != (load.Auto{Min: experiment.GuestWarmUp}) {
 			t.Errorf("%s in a %s space: %+v", c.phase, c.keys, short.Phases)
@@ -53,7 +52,7 @@ func TestAGuestShortensAWarmUpThatOverwritesFilledKeys(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	got := experiment.PlannedRun{RunTerms: design.RunTerms{Guest: true}, Load: l}.PlannedLoad().Phases[1].For
+	got := experiment.PlannedRun{Guest: true, Load: l}.PlannedLoad().Phases[1].For
 	if got != experiment.GuestWarmUp {
 		t.Errorf("the guest warms up for %v", got)
 	}

@@ -389,12 +389,11 @@ func (s Spec) deployed(store string) []PlannedRun {
 		for _, nodes := range setup.Nodes {
 			for _, reads := range setup.readModes() {
 				for _, options := range products(setup.Options[store]) {
-					run := PlannedRun{RunTerms: design.RunTerms{
+					run := PlannedRun{
 						Store: store, Setup: setup.Name, Nodes: cmp.Or(setup.clusterSize(store), nodes), Reads: reads,
 						Options: options, Env: setup.Env, Endpoints: setup.Endpoints[store],
 						NoServerMetrics: setup.NoServerMetrics,
-						Libraries:       setup.Libraries[store],
-					}}
+						Libraries:       setup.Libraries[store]}
 					runs = append(runs, setup.sweep(run)...)
 				}
 			}

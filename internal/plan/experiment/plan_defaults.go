@@ -7,7 +7,6 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/internal/deploy/node"
 	"github.com/benchctl/benchctl/internal/model/load"
-	"github.com/benchctl/benchctl/internal/plan/design"
 	"github.com/benchctl/benchctl/internal/workload"
 )
 
@@ -24,7 +23,7 @@ func defaultTimeout(workloads []Workload, usual time.Duration) (longest time.Dur
 // Defaults returns a Spec with the default settings and no stores or workloads.
 func Defaults() Spec {
 	return Spec{
-		Terms:   design.Terms{Labels: map[string]string{}, Timeout: 5 * time.Second, ReadyTimeout: node.ReadyWithin, Verify: load.VerifyReadBack},
+		Labels: map[string]string{}, Timeout: 5 * time.Second, ReadyTimeout: node.ReadyWithin, Verify: load.VerifyReadBack,
 		Setups:  []Setup{{Nodes: []int{1, 3}}},
 		Threads: []int{workload.DefaultThreads},
 		Fair:    true,

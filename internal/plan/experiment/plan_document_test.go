@@ -8,7 +8,6 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"github.com/benchctl/benchctl/internal/plan/design"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 	"github.com/benchctl/benchctl/internal/testing/plantest"
 	"github.com/benchctl/benchctl/internal/workload"
@@ -31,15 +30,15 @@ func FuzzParsePlan(f *testing.F) {
 }
 
 func TestOutside(t *testing.T) {
-	plan := &experiment.Plan{Terms: design.Terms{DataDir: "/data"}, Runs: []experiment.PlannedRun{
-		{RunTerms: design.RunTerms{Store: "etcd", Options: map[string]string{"binary": "./x", "quota": "5"}, Env: map[string]string{"LD_PRELOAD": "x.so"}}},
-		{RunTerms: design.RunTerms{Store: "etcd", Endpoints: []string{"10.0.0.1:2379"}, Options: map[string]string{"binary": "./x"}}},
+	plan := &experiment.Plan{DataDir: "/data", Runs: []experiment.PlannedRun{
+		{Store: "etcd", Options: map[string]string{"binary": "./x", "quota": "5"}, Env: map[string]string{"LD_PRELOAD": "x.so"}},
+		{Store: "etcd", Endpoints: []string{"10.0.0.1:2379"}, Options: map[string]string{"binary": "./x"}},
 	}}
 	want := []string{"LD_PRELOAD=x.so in the environment of etcd", "etcd at 10.0.0.1:2379", "etcd.binary=./x", "the data directory /data"}
 	if diff := cmp.Diff(want, plan.Outside()); diff != "" {
 		t.Error(diff)
 	}
-	if got := (&experiment.Plan{Runs: []experiment.PlannedRun{{RunTerms: design.RunTerms{Store: "etcd", Options: map[string]string{"quota": "5"}}}}}).Outside(); len(got) > 0 {
+	if got := (&experiment.Plan{Runs: []experiment.PlannedRun{{Store: "etcd", Options: map[string]string{"quota": "5"}}}}).Outside(); len(got) > 0 {
 		t.Error(got)
 	}
 }

@@ -4,7 +4,6 @@ import (
 	"testing"
 
 	"github.com/benchctl/benchctl/core/driver"
-	"github.com/benchctl/benchctl/internal/plan/design"
 	"github.com/benchctl/benchctl/workloads"
 )
 
@@ -28,7 +27,7 @@ func TestAWorkloadSetsTheSessionTimeoutOfDeployedStores(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		run := PlannedRun{RunTerms: design.RunTerms{Endpoints: c.endpoints}}
+		run := PlannedRun{Endpoints: c.endpoints}
 		run.Load, _, err = d.Bind(c.params)
 		if err != nil {
 			t.Fatal(err)

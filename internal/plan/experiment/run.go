@@ -153,7 +153,7 @@ func (w Workload) bind() ([]PlannedRun, error) {
 		if err != nil {
 			return nil, err
 		}
-		runs[i] = PlannedRun{RunTerms: design.RunTerms{Workload: w.Definition.Ref(), Params: params}, Definition: w.Definition, Load: load}
+		runs[i] = PlannedRun{Workload: w.Definition.Ref(), Params: params, Definition: w.Definition, Load: load}
 		runs[i].DefaultWarmUp = choice[paramWarmUp] == "" || w.SuiteWarmUp && load.WarmsUpUntilSteady()
 		if w.Axis != nil {
 			runs[i].Axis = w.Axis.Name

@@ -67,11 +67,12 @@ func Equivalent(archived string, refs, flags []string, unset ...string) string {
 	if subjectOf(arguments) == nil {
 		return ""
 	}
-	line := "benchctl"
+	var line strings.Builder
+	line.WriteString("benchctl")
 	for _, word := range flags {
-		line += " " + escape.Shell(word)
+		line.WriteString(" " + escape.Shell(word))
 	}
-	added := partsOf(line)
+	added := partsOf(line.String())
 	words := []string{"benchctl"}
 	for _, p := range partsOf(archived) {
 		replaced := slices.ContainsFunc(added, func(flag commandPart) bool { return flag.replaces(p) })
@@ -84,7 +85,7 @@ func Equivalent(archived string, refs, flags []string, unset ...string) string {
 			words = append(words, p.words...)
 		}
 	}
-	return strings.Join(words, " ") + strings.TrimPrefix(line, "benchctl")
+	return strings.Join(words, " ") + strings.TrimPrefix(line.String(), "benchctl")
 }
 
 func withVersion(name string, refs []string) string {

@@ -7,7 +7,6 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/internal/loadgen/protocol"
 	"github.com/benchctl/benchctl/internal/model/load"
-	"github.com/benchctl/benchctl/internal/plan/design"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 	"github.com/benchctl/benchctl/internal/testing/plantest"
 )
@@ -41,7 +40,7 @@ func TestCacheFitsDefaultConnectionLimits(t *testing.T) {
 
 func TestPlacementConcentratesConnections(t *testing.T) {
 	for clients, want := range map[string]int{"": 20, "spread": 20, "followers": 30, "leader": 60} {
-		run := experiment.PlannedRun{RunTerms: design.RunTerms{Nodes: 3, Clients: clients, Endpoints: []string{"a", "b", "c"}}, Load: &load.Load{}}
+		run := experiment.PlannedRun{Nodes: 3, Clients: clients, Endpoints: []string{"a", "b", "c"}, Load: &load.Load{}}
 		_, own := Admission{Run: run}.connections()
 		run.Threads = 60
 		if _, need := (Admission{Run: run}).connections(); need-own != want {

@@ -51,14 +51,15 @@ func VerdictOf(t *testing.T, archive string, args ...string) string {
 // ImportNight imports one experiment, in which alpha has the given throughput.
 func ImportNight(t *testing.T, file string, night, throughput int) {
 	t.Helper()
-	text := "store,nodes,threads,workload,op,ops,throughput,started_at\n"
+	var text strings.Builder
+	text.WriteString("store,nodes,threads,workload,op,ops,throughput,started_at\n")
 	for repeat := range 3 {
 		started := fmt.Sprintf("2026-01-%02dT10:0%d:00Z", night, repeat)
-		text += fmt.Sprintf("alpha,3,4,kv,put,100000,%d,%s\n", throughput+night*7%23+repeat, started)
-		text += fmt.Sprintf("beta,3,4,kv,put,100000,%d,%s\n", 9000+night*5%17+repeat, started)
+		text.WriteString(fmt.Sprintf("alpha,3,4,kv,put,100000,%d,%s\n", throughput+night*7%23+repeat, started))
+		text.WriteString(fmt.Sprintf("beta,3,4,kv,put,100000,%d,%s\n", 9000+night*5%17+repeat, started))
 	}
 	csv := filepath.Join(filepath.Dir(file), "night.csv")
-	testenv.Must(t, os.WriteFile(csv, []byte(text), 0o600))
+	testenv.Must(t, os.WriteFile(csv, []byte(text.String()), 0o600))
 	ArchiveOutput(t, file, "import", csv)
 }
 

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"os"
 	"strconv"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -51,14 +52,14 @@ func newBareLoop(endpoint string, threads int) *bareLoop {
 	for thread := range threads {
 		conn, _, err := zk.Connect([]string{endpoint}, 10*time.Second, zk.WithLogInfo(false))
 		must(err)
-		directory := ""
+		var directory strings.Builder
 		for _, name := range []string{"benchctl", run, fmt.Sprintf("t%03d", thread)} {
-			directory += "/" + name
-			if _, err := conn.Create(directory, nil, zk.FlagPersistent, bareACL); !errors.Is(err, zk.ErrNodeExists) {
+			directory.WriteString("/" + name)
+			if _, err := conn.Create(directory.String(), nil, zk.FlagPersistent, bareACL); !errors.Is(err, zk.ErrNodeExists) {
 				must(err)
 			}
 		}
-		l.conns, l.completeDirs = append(l.conns, conn), append(l.completeDirs, directory)
+		l.conns, l.completeDirs = append(l.conns, conn), append(l.completeDirs, directory.String())
 	}
 	return l
 }

@@ -45,17 +45,18 @@ func (b *GatedBuilds) Measure(file string, rate, repeats int, setups ...Columns)
 		"label.build": "a", "label.role": "old", "param.size": "100", "cpu": "Able", "cores": "2", "filesystem": "ext4",
 	}
 	names := slices.Sorted(maps.Keys(usual))
-	rows := strings.Join(names, ",") + ",ops,throughput,started_at\n"
+	var rows strings.Builder
+	rows.WriteString(strings.Join(names, ",") + ",ops,throughput,started_at\n")
 	for repeat := range repeats {
 		for _, setup := range setups {
 			values := usual.With(setup)
 			for _, name := range names {
-				rows += values[name] + ","
+				rows.WriteString(values[name] + ",")
 			}
-			rows += fmt.Sprintf("100000,%d,2026-03-%02dT10:0%d:00Z\n", rate+7*repeat+b.days, b.days, repeat)
+			rows.WriteString(fmt.Sprintf("100000,%d,2026-03-%02dT10:0%d:00Z\n", rate+7*repeat+b.days, b.days, repeat))
 		}
 	}
-	testenv.Must(b.T, os.WriteFile(file+".csv", []byte(rows), 0o600))
+	testenv.Must(b.T, os.WriteFile(file+".csv", []byte(rows.String()), 0o600))
 	ExpectExit(b.T, cmdenv.ExitDone, file, "import", file+".csv")
 }
 

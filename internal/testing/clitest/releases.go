@@ -7,6 +7,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/benchctl/benchctl/internal/analysis/judging/verdict"
@@ -120,10 +121,11 @@ func DecodeExact(t *testing.T, data []byte, into any) {
 // ImportPuts imports ten nights of rows without a phase.
 func (s Shell) ImportPuts(t *testing.T, month, throughput int) {
 	t.Helper()
-	text := "store,nodes,threads,workload,op,ops,throughput,started_at\n"
+	var text strings.Builder
+	text.WriteString("store,nodes,threads,workload,op,ops,throughput,started_at\n")
 	for day := 10; day < 20; day++ {
-		text += fmt.Sprintf("alpha,3,16,put-then-get@2,put,100000,%d,2026-%02d-%d\n", throughput+day*7%23, month, day)
+		text.WriteString(fmt.Sprintf("alpha,3,16,put-then-get@2,put,100000,%d,2026-%02d-%d\n", throughput+day*7%23, month, day))
 	}
-	testenv.Must(t, os.WriteFile(filepath.Join(s.Dir, "puts.csv"), []byte(text), 0o600))
+	testenv.Must(t, os.WriteFile(filepath.Join(s.Dir, "puts.csv"), []byte(text.String()), 0o600))
 	s.Must(t, "benchctl import puts.csv")
 }

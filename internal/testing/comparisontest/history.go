@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"math"
 	"math/rand/v2"
+	"strings"
 	"testing"
 	"time"
 
@@ -92,15 +93,16 @@ func SlowTail(r *Record, factor float64) {
 
 // DescribeChange reduces a change to its night, first effect, number of series and event keys.
 func DescribeChange(c *history.Change) string {
-	text := fmt.Sprintf("night %d %s×%d", int(c.Time.Sub(FirstNight).Hours()/24), c.Effects[0].Name, len(c.Effects[0].Series))
+	var text strings.Builder
+	text.WriteString(fmt.Sprintf("night %d %s×%d", int(c.Time.Sub(FirstNight).Hours()/24), c.Effects[0].Name, len(c.Effects[0].Series)))
 	for _, e := range c.Events {
-		text += " " + e.Key
+		text.WriteString(" " + e.Key)
 	}
 	switch {
 	case c.Conditions:
-		return text + ": conditions"
+		return text.String() + ": conditions"
 	case c.Regression:
-		return text + ": regression"
+		return text.String() + ": regression"
 	}
-	return text + ": improvement"
+	return text.String() + ": improvement"
 }

@@ -92,8 +92,8 @@ func serveImage(b *testing.B) (file *image, path string) {
 	dir := b.TempDir()
 	root := &fs.Inode{}
 	server, err := fs.Mount(dir, root, &fs.Options{
-		AttrTimeout:  new(time.Hour),
-		MountOptions: fuse.MountOptions{DirectMount: true, DisableXAttrs: true, MaxBackground: 128, MaxWrite: 1 << 20, ExtraCapabilities: fuse.CAP_ASYNC_DIO},
+		AttrTimeout: new(time.Hour),
+		DirectMount: true, DisableXAttrs: true, MaxBackground: 128, MaxWrite: 1 << 20, ExtraCapabilities: fuse.CAP_ASYNC_DIO,
 		OnAdd: func(ctx context.Context) {
 			root.AddChild("image", root.NewPersistentInode(ctx, file, fs.StableAttr{}), false)
 		},

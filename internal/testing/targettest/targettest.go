@@ -18,7 +18,7 @@ import (
 // RunAtRate returns a run of three local nodes that were offered 1,000 sets per second.
 func RunAtRate(threads int, cpu float64, service, p99 time.Duration) *targetcheck.CheckedRun {
 	a := &record.Account{
-		Run:         record.Run{State: record.Complete, Nodes: 3, Threads: threads},
+		State: record.Complete, Nodes: 3, Threads: threads,
 		PhaseValues: []record.PhaseValue{{Phase: "p", Name: metric.CPUBusy, Value: cpu}, {Phase: "p", Name: metric.DiskSize, Value: 1 << 30}},
 		Summaries: []record.Summary{{
 			Phase: "p", Op: "set", Ops: 10_000, Throughput: min(1000, float64(threads)/service.Seconds()), P99NS: int64(p99),

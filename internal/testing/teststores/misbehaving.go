@@ -108,7 +108,7 @@ func (misbehavingPlugin) GRPCClient(context.Context, *goplugin.GRPCBroker, *grpc
 // ServeMisbehaving serves a plugin that exits, floods its log or violates the protocol, as its option "how" selects.
 func ServeMisbehaving() {
 	goplugin.Serve(&goplugin.ServeConfig{
-		HandshakeConfig:  goplugin.HandshakeConfig{MagicCookieKey: protocol.CookieKey, MagicCookieValue: protocol.CookieValue},
+		MagicCookieKey: protocol.CookieKey, MagicCookieValue: protocol.CookieValue,
 		VersionedPlugins: map[int]goplugin.PluginSet{protocol.Version: {protocol.PluginName: misbehavingPlugin{}}},
 		GRPCServer: func(options []grpc.ServerOption) *grpc.Server {
 			return grpc.NewServer(append(options, plugin.ServerOptions()...)...)

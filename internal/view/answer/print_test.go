@@ -5,7 +5,6 @@ import (
 	"testing"
 
 	"github.com/benchctl/benchctl/internal/model/metric"
-	"github.com/benchctl/benchctl/internal/model/stats"
 	"github.com/benchctl/benchctl/internal/view/document"
 	"github.com/benchctl/benchctl/internal/workload"
 )
@@ -19,7 +18,7 @@ func (s *screen) Width() int { return s.columns }
 
 func TestTheFooterSeesWhatTheTerminalShows(t *testing.T) {
 	const remark, interval = "(timeout)", "(0.61–4.5)"
-	value := Value{Estimate: stats.Estimate{N: 4, Value: 1e9}, Applies: true}
+	value := Value{N: 4, Value: 1e9, Applies: true}
 	marked := value
 	marked.Remark = remark
 	cell := ValueCell{Ran: true, Value: value, Beside: []Value{marked}}

@@ -211,7 +211,7 @@ func (l trellisLayout) drawRow(c draw.Canvas, index int, top vg.Length) {
 	for j, t := range row.tiles {
 		left += l.ticks[j]
 		corner := vg.Point{X: left, Y: top - l.plot.Y}
-		plot := draw.Canvas{Canvas: c.Canvas, Rectangle: vg.Rectangle{Min: corner, Max: corner.Add(l.plot)}}
+		plot := draw.Canvas{Canvas: c.Canvas, Min: corner, Max: corner.Add(l.plot)}
 		left += l.plot.X
 		if row.first {
 			l.drawHeading(plot, index, j)

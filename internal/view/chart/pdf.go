@@ -129,11 +129,12 @@ func (c *pdfCanvas) FillString(face font.Face, at vg.Point, text string) {
 	// Shaped text is drawn as outlines. Invisible dots cover it and carry the characters, so
 	// that it can be searched and copied.
 	fillShaped(c, face, at, text)
-	actual := "FEFF"
+	var actual strings.Builder
+	actual.WriteString("FEFF")
 	for _, unit := range utf16.Encode([]rune(text)) {
-		actual += fmt.Sprintf("%04X", unit)
+		actual.WriteString(fmt.Sprintf("%04X", unit))
 	}
-	c.doc.RawWriteStr("/Span <</ActualText <" + actual + ">>> BDC 3 Tr")
+	c.doc.RawWriteStr("/Span <</ActualText <" + actual.String() + ">>> BDC 3 Tr")
 	c.doc.Text(x, y, strings.Repeat(".", max(1, int(textWidth(face.Font, text)/face.Width(".")))))
 	c.doc.RawWriteStr("0 Tr EMC")
 }

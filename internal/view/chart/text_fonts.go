@@ -72,12 +72,13 @@ func drawable(face font.Face, r rune) bool {
 // MissingGlyphs returns the characters of the figure's words, rows and series that no installed font has.
 // PNG and PDF files show them as escape sequences.
 func (f Figure) MissingGlyphs() (missing string) {
-	all := f.Title + f.Subtitle + strings.Join(f.authored(), "")
+	var all strings.Builder
+	all.WriteString(f.Title + f.Subtitle + strings.Join(f.authored(), ""))
 	for _, s := range f.Series {
-		all += s.Name()
+		all.WriteString(s.Name())
 	}
 	face := font.DefaultCache.Lookup(Slide.Title.Font, Slide.Title.Font.Size)
-	for _, r := range format.Plain(all) {
+	for _, r := range format.Plain(all.String()) {
 		if !unicode.IsSpace(r) && !drawable(face, r) && !strings.ContainsRune(missing, r) {
 			missing += string(r)
 		}

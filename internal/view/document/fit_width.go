@@ -129,7 +129,7 @@ func (l *layout) fit(block Block) Block {
 		l.choices = append(l.choices, c)
 		return c
 	case IfShortened:
-		c := &choice{Optional: Optional{Short: l.fit(b.Block)}}
+		c := &choice{Short: l.fit(b.Block)}
 		l.notices = append(l.notices, c)
 		return c
 	case Layouts:

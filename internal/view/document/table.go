@@ -184,17 +184,18 @@ func plain(cell string) string {
 // flush of a buffered writer.
 func WriteMarkdownHeader(out io.StringWriter, columns []Column) {
 	var names []string
-	rule := "|"
+	var rule strings.Builder
+	rule.WriteString("|")
 	for _, c := range columns {
 		names = append(names, c.Name)
 		if c.Right {
-			rule += " ---:|"
+			rule.WriteString(" ---:|")
 		} else {
-			rule += " --- |"
+			rule.WriteString(" --- |")
 		}
 	}
 	_ = WriteMarkdownRow(out, names)
-	_, _ = out.WriteString(rule + "\n")
+	_, _ = out.WriteString(rule.String() + "\n")
 }
 
 // WriteMarkdownRow writes a row of a Markdown table.

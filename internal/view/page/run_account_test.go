@@ -14,10 +14,8 @@ import (
 // A run's page has the same sections as the terminal output.
 func TestRunDetailsPage(t *testing.T) {
 	a := record.Account{
-		Run: record.Run{
-			ID: 7, Experiment: 2, State: record.Failed, Error: "read-back violated", Store: "lossy", Nodes: 1, Threads: 4, Workload: "w", WorkloadVersion: 1,
-			Setup: json.RawMessage("{}"), Guarantees: json.RawMessage("{}"), Warnings: []string{"a warning"},
-		},
+		ID: 7, Experiment: 2, State: record.Failed, Error: "read-back violated", Store: "lossy", Nodes: 1, Threads: 4, Workload: "w", WorkloadVersion: 1,
+		Setup: json.RawMessage("{}"), Guarantees: json.RawMessage("{}"), Warnings: []string{"a warning"},
 		Summaries: []record.Summary{{Phase: "set", Op: "set", Ops: 10, Seconds: 1, Throughput: 10}},
 		Verdicts:  []record.Verdict{{Phase: "set", Property: "read-back", Result: record.Violated, Detail: "a key is lost", History: "thread 1: set a\nthread 2: get a: not found\n"}},
 		Events:    []record.Event{{Kind: "node-log", Node: "node-1", Detail: "its last line"}},

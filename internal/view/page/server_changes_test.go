@@ -24,7 +24,7 @@ func (c commits) ServerPhases(_ context.Context, ids ...int64) ([]record.ServerP
 	if c[ids[0]] == 0 {
 		return nil, nil
 	}
-	return []record.ServerPhase{{Phase: "load", Metric: "commits", Reading: record.Reading{Value: c[ids[0]]}}}, nil
+	return []record.ServerPhase{{Phase: "load", Metric: "commits", Value: c[ids[0]]}}, nil
 }
 
 func (commits) Profiles(context.Context, ...int64) ([]record.Profile, error) { return nil, nil }

@@ -27,7 +27,7 @@ func drawServed(f *chart.Figure, found finding.LeaderFailures, examples []*sizin
 	var hasCrash, hasSilence bool
 	for i, crash := range found.Lines(false) {
 		panel := servedPanel{
-			Panel:     chart.Panel{Title: nameClients(found, crash), X: axis, Y: chart.Scale{Unit: chart.Share, High: 1}},
+			Title: nameClients(found, crash), X: axis, Y: chart.Scale{Unit: chart.Share, High: 1},
 			found:     found,
 			candidate: examples[crash.Store],
 			curves:    chart.Curves{Series: make([][]chart.Point, len(f.Series)), Stepped: true},

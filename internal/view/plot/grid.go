@@ -96,8 +96,8 @@ const maxGrids = 3
 func gridAxes(runs []*comparison.ComparedRun, over string) (x, y string, err error) {
 	var keys []string
 	if over != "" {
-		names := strings.Split(over, ",")
-		for _, name := range names {
+		names := strings.SplitSeq(over, ",")
+		for name := range names {
 			key, err := swept(runs, cmp.Or(strings.TrimSpace(name), `""`))
 			if err != nil {
 				return "", "", err

@@ -12,7 +12,7 @@ import (
 
 func TestServerMetricPanels(t *testing.T) {
 	at := func(seconds int, node, metric string, value, count float64) record.ServerSecond {
-		return record.ServerSecond{Node: node, Metric: metric, At: time.Duration(seconds) * time.Second, Seconds: 2, Reading: record.Reading{Value: value, Count: count}}
+		return record.ServerSecond{Node: node, Metric: metric, At: time.Duration(seconds) * time.Second, Seconds: 2, Value: value, Count: count}
 	}
 	s := &servers{
 		metrics: []record.ServerMetric{
@@ -60,7 +60,7 @@ func TestServerMetricHasAGapWhileItsNodeIsDown(t *testing.T) {
 	var at time.Duration
 	for _, length := range []time.Duration{time.Second, 12 * time.Second, time.Second} {
 		at += length
-		s.seconds = append(s.seconds, record.ServerSecond{Node: "a", Metric: "m", At: at, Seconds: length.Seconds(), Reading: record.Reading{Value: 5}})
+		s.seconds = append(s.seconds, record.ServerSecond{Node: "a", Metric: "m", At: at, Seconds: length.Seconds(), Value: 5})
 	}
 	line := s.line("a", record.ServerMetric{Name: "m", Kind: record.Counter}, 1, float64(at))
 	if line[0].Y != 5 || !math.IsNaN(line[1].Y) || line[2].Y != 5 {

@@ -53,7 +53,7 @@ func TestTitleStatesOnlyWhatTheVerdictsShow(t *testing.T) {
 func TestInvalidatingWarningComesFirstAndWithholdsTheFinding(t *testing.T) {
 	w := comparisontest.Workload(t, only(at("90"), func(r testRecord) bool { return r.Repeat < 5 }))
 	busy := comparison.Caveat{
-		Warning: record.Warning{Code: "background-load", Severity: record.SeverityInvalid, Text: "other processes were busy"}, Runs: 1,
+		Code: "background-load", Severity: record.SeverityInvalid, Text: "other processes were busy", Runs: 1,
 		Affects: []comparison.Affected{{Series: w.Series[0].Name, Severity: record.SeverityInvalid}},
 	}
 	w.Caveats = append(w.Caveats, busy)
@@ -73,7 +73,7 @@ func TestAnInvalidResultNamesOnlyTheInvalidSeries(t *testing.T) {
 	} {
 		w := comparisontest.Workload(t, at("90"))
 		w.Caveats = append(w.Caveats, comparison.Caveat{
-			Warning: record.Warning{Code: "background-load", Severity: record.SeverityInvalid, Text: "other processes were busy"}, Runs: 2,
+			Code: "background-load", Severity: record.SeverityInvalid, Text: "other processes were busy", Runs: 2,
 			Affects: []comparison.Affected{{Series: w.Series[0].Name, Severity: record.SeverityInvalid}, {Series: w.Series[1].Name, Severity: other}},
 		})
 		kind, _ := Find("throughput")

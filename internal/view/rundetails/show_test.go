@@ -13,7 +13,7 @@ import (
 func TestShowListsOperationErrors(t *testing.T) {
 	var b bytes.Buffer
 	err := ShowRun(&b, record.Account{
-		Run: record.Run{ID: 3, State: record.Failed},
+		ID: 3, State: record.Failed,
 		Failures: []record.Failure{
 			{Phase: "warm-up", Warmup: true, Op: "set", Status: "timeout", Count: 1, First: 1500 * time.Millisecond},
 			{Phase: "set", Op: "set", Status: "other", Count: 1234, First: 2 * time.Second, Error: "größer als erlaubt"},
@@ -91,7 +91,7 @@ client   2.00 s       0.200          0 B   0 B  4.00 KiB           1.00 KiB
 func TestShowPrintsRemoteHostInterference(t *testing.T) {
 	var b bytes.Buffer
 	err := ShowRun(&b, record.Account{
-		Run: record.Run{Generators: 2},
+		Generators: 2,
 		Phases: []record.Phase{{Name: "set", Ended: 10 * time.Second, Surroundings: &record.Surroundings{}, Hosts: map[string]record.Surroundings{
 			"ssh:n2": {ForeignCPUSeconds: 2}, "ssh:n1": {Pressure: time.Second},
 		}}},

@@ -16,7 +16,7 @@ import (
 
 func TestScorecardForms(t *testing.T) {
 	const measured = scorecard.Measured
-	r := &concluded.Review{Scorecard: scorecard.Scorecard{
+	r := &concluded.Review{
 		Columns:    []scorecard.Column{{Name: "a"}, {Name: "<b>|"}},
 		Conditions: "3 nodes",
 		Rows: []scorecard.Row{
@@ -24,8 +24,7 @@ func TestScorecardForms(t *testing.T) {
 				{State: measured, Text: "20", Best: true, Lead: "2×"}, {State: measured, Text: "10"}}},
 			{Group: "How fast?", Name: "lock/s", Conditions: "8 threads", Cells: []scorecard.Cell{
 				scorecard.Cell{State: measured, Text: "5"}.With(comparison.Invalid), {State: measured, Text: "6", Caution: "native-lock"}}},
-		},
-	}}
+		}}
 	var markdown, text strings.Builder
 	html, err := tables.ScorecardOf(r).HTML()
 	doc := compose.ReviewDocument(r)

@@ -55,11 +55,12 @@ func (e *Expression) Seen() *Seen {
 // in order.
 func (s *Seen) Add(values []string) {
 	for i, c := range s.choices {
-		value := values[c.keys[0]]
+		var value strings.Builder
+		value.WriteString(values[c.keys[0]])
 		for _, key := range c.keys[1:] {
-			value += versionSign + values[key]
+			value.WriteString(versionSign + values[key])
 		}
-		s.note(i, value)
+		s.note(i, value.String())
 		for _, key := range c.otherKeys {
 			s.note(i, values[key])
 		}

@@ -35,11 +35,12 @@ func Enable(node *driver.Node, setup driver.Setup, place driver.Place) {
 		return
 	}
 	address := place.Loopback(len(place.Ports) - 1)
-	value := address
+	var value strings.Builder
+	value.WriteString(address)
 	for _, kind := range setup.Profile {
-		value += " " + string(kind)
+		value.WriteString(" " + string(kind))
 	}
-	node.Env = append(node.Env, variable+"="+value)
+	node.Env = append(node.Env, variable+"="+value.String())
 	node.Profile.Pprof = "http://" + address + "/debug/pprof"
 }
 

@@ -78,7 +78,7 @@ func scraped(t *testing.T, m record.ServerMetric, history bool, sides ...scraped
 			m.RunID = id
 			s.readings.Metrics = append(s.readings.Metrics, m)
 			add := func(name string, value float64) {
-				s.readings.Phases = append(s.readings.Phases, record.ServerPhase{RunID: id, Phase: "load", Node: "n", Metric: name, Reading: record.Reading{Value: value}})
+				s.readings.Phases = append(s.readings.Phases, record.ServerPhase{RunID: id, Phase: "load", Node: "n", Metric: name, Value: value})
 			}
 			if add(m.Name, side.work*(1+float64(id%5)/1000)+side.scrapes); !side.uncorrected {
 				add(m.Name+".scrapes", side.scrapes)

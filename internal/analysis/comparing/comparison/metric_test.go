@@ -110,7 +110,7 @@ func TestOnlyTheColumnsOfRequestedMetricsAreRead(t *testing.T) {
 		t.Fatal(err)
 	}
 	for metrics, want := range map[string][]string{"": nil, "error-rate": nil, "p95,service-mean": {"p95_ns", "service_mean_ns"}} {
-		s := &columnSource{LenientSource: comparisontest.LenientSource{Source: &comparisontest.Source{Measured: comparisontest.Measured(t, comparisontest.Blocks(2, 1))}}}
+		s := &columnSource{Source: &comparisontest.Source{Measured: comparisontest.Measured(t, comparisontest.Blocks(2, 1))}}
 		if _, err := reader.Select(t.Context(), s, everything, difference.Needs{Metrics: metrics}); err != nil {
 			t.Fatal(err)
 		}

@@ -150,11 +150,12 @@ func profiled(kinds []driver.ProfileKind) string {
 	if len(kinds) == 0 {
 		return selection.NotProfiled
 	}
-	text := string(kinds[0])
+	var text strings.Builder
+	text.WriteString(string(kinds[0]))
 	for _, kind := range kinds[1:] {
-		text += "+" + string(kind)
+		text.WriteString("+" + string(kind))
 	}
-	return text
+	return text.String()
 }
 
 // placement says how the run's clients were assigned to its nodes.

@@ -51,18 +51,19 @@ type Evidence struct {
 
 // String describes the evidence in one line.
 func (e Evidence) String() string {
-	line := e.Topic
+	var line strings.Builder
+	line.WriteString(e.Topic)
 	if e.Where != "" {
-		line += " (" + e.Where + ")"
+		line.WriteString(" (" + e.Where + ")")
 	}
-	line += ": " + e.Text
+	line.WriteString(": " + e.Text)
 	for _, related := range e.Related {
-		line += "; " + related.Text
+		line.WriteString("; " + related.Text)
 	}
 	if e.Consequence {
-		line += " (may follow from the change in throughput)"
+		line.WriteString(" (may follow from the change in throughput)")
 	}
-	return line
+	return line.String()
 }
 
 // maxExplained bounds the runs that are read for one side of one configuration.

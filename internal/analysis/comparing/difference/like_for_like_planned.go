@@ -84,10 +84,10 @@ func ForeseePremises(planned []PlannedRun) (obstacles []string, outsiders int) {
 	for _, run := range planned {
 		p := run.Premise()
 		if p.Timeout != 0 {
-			timed = append(timed, comparison.PremisedResult{Premise: comparison.Premise{Driver: p.Driver, Timeout: p.Timeout}, Store: run.Store})
+			timed = append(timed, comparison.PremisedResult{Driver: p.Driver, Timeout: p.Timeout, Store: run.Store})
 		}
 		if p.Locks != "" {
-			locked = append(locked, comparison.PremisedResult{Premise: comparison.Premise{Driver: p.Driver, Locks: p.Locks}, Store: run.Store})
+			locked = append(locked, comparison.PremisedResult{Driver: p.Driver, Locks: p.Locks, Store: run.Store})
 		}
 	}
 	outsiders = premiseOutsiders(timed) + premiseOutsiders(locked)

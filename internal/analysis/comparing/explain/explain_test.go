@@ -27,7 +27,7 @@ func (s server) run(random *rand.Rand, block int, drift float64) Phase {
 	r := Phase{Block: block, Ops: ops, Writes: ops, Seconds: 2, Mean: 20 / ops, P99: 60 / ops}
 	add := func(kind record.MetricKind, topic, name, label, unit string, value, count float64) {
 		r.Catalog = append(r.Catalog, record.ServerMetric{Name: name, Kind: kind, Unit: unit, Topic: topic, Label: label})
-		r.Readings = append(r.Readings, record.ServerPhase{Node: "n1", Metric: name, Reading: record.Reading{Value: value, Count: count}})
+		r.Readings = append(r.Readings, record.ServerPhase{Node: "n1", Metric: name, Value: value, Count: count})
 	}
 	add(record.Histogram, "disk", "wal_fsync", "WAL fsync time", seconds, ops/5*s.fsync*noise()/speed, ops/5)
 	add(record.Counter, "batching", "backend_commits", "backend commits", "", 20+ops*s.commitsPerWrite, 0)
@@ -121,8 +121,8 @@ func TestNodesAndFolding(t *testing.T) {
 				{Name: "pages", Kind: record.Counter, Topic: "disk", Label: "pages"},
 			}}
 			for _, fsync := range []float64{0.001, slowest} {
-				r.Readings = append(r.Readings, record.ServerPhase{Metric: "fsync", Reading: record.Reading{Value: 90 * fsync, Count: 90}},
-					record.ServerPhase{Metric: "pages", Reading: record.Reading{Value: float64(100 + 100*side)}})
+				r.Readings = append(r.Readings, record.ServerPhase{Metric: "fsync", Value: 90 * fsync, Count: 90},
+					record.ServerPhase{Metric: "pages", Value: float64(100 + 100*side)})
 			}
 			c.Sides[side] = append(c.Sides[side], r)
 		}
@@ -155,7 +155,7 @@ func TestCountersPerOperation(t *testing.T) {
 		"read indexes":               {[]record.ServerMetric{counter("consensus", "slow_read_indexes", "slow read indexes")}, 300. / 300},
 	} {
 		r := Phase{Ops: 400, Writes: 100, Reads: 300, Seconds: 1, Catalog: test.catalog}
-		r.Readings = slices.Repeat([]record.ServerPhase{{Metric: test.catalog[0].Name, Reading: record.Reading{Value: 100}}}, 3)
+		r.Readings = slices.Repeat([]record.ServerPhase{{Metric: test.catalog[0].Name, Value: 100}}, 3)
 		if signals := metricsOf(0, Case{Sides: [2][]Phase{{r}, {r}}}); len(signals) != 1 || signals[0].values[0][0] != test.want {
 			t.Errorf("%s: %+v, want the value %v", name, signals, test.want)
 		}
@@ -174,7 +174,7 @@ func TestCompactionWithoutGaps(t *testing.T) {
 			r := Phase{Block: block, Ops: 4000, Seconds: 8, Mean: 0.01}
 			for i, name := range []string{"compaction_pause", "compaction_duration"} {
 				r.Catalog = append(r.Catalog, record.ServerMetric{Name: name, Kind: record.Histogram, Unit: seconds, Topic: "compaction"})
-				r.Readings = append(r.Readings, record.ServerPhase{Metric: name, Reading: record.Reading{Value: took[i], Count: []float64{84, 1}[i]}})
+				r.Readings = append(r.Readings, record.ServerPhase{Metric: name, Value: took[i], Count: []float64{84, 1}[i]})
 			}
 			c.Sides[side] = append(c.Sides[side], r)
 		}

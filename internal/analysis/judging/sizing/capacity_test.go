@@ -63,7 +63,7 @@ func TestFailedRunFailsItsStepOnlyWithEvidence(t *testing.T) {
 		"port in use":           {record.Account{}, StepNotJudged},
 		"failures from a fault": {record.Account{Failures: failed, Faults: []record.Fault{{Phase: "p"}}}, StepNotJudged},
 		"failed operations":     {record.Account{Failures: failed}, StepFail},
-		"node exited":           {record.Account{Run: record.Run{LostNodes: 1}}, StepFail},
+		"node exited":           {record.Account{LostNodes: 1}, StepFail},
 		"no restart":            {record.Account{Faults: []record.Fault{{Phase: "p", Unended: true}}}, StepFail},
 	} {
 		c.account.State, c.account.Error = record.Failed, "cause\nlog"

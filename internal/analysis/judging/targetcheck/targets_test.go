@@ -19,7 +19,7 @@ phases: [{name: p, for: 1s, groups: [{name: a, threads: 1, mix: {create: 1}, rat
 		t.Fatal(err)
 	}
 	run := func(change func(*record.Account)) *CheckedRun {
-		a := &record.Account{Run: record.Run{State: record.Complete, Threads: 2}, GroupSummaries: []record.Summary{
+		a := &record.Account{State: record.Complete, Threads: 2, GroupSummaries: []record.Summary{
 			{Phase: "p", Group: "a", Op: "create", Ops: 90, Errors: 10, Throughput: 90, P50NS: 5, P99NS: 6},
 			{Phase: "p", Group: "b", Op: "create", Ops: 900, Throughput: 900, P50NS: 7, P99NS: 8},
 		}}

@@ -18,7 +18,7 @@ func TestLawExperimentsThatDifferInADimensionLookDifferent(t *testing.T) {
 			results.RunDimensions.SetList(&run, d, strings.Split(spellings[0], ","))
 			var e Listed
 			// The runs of a capacity search are described without their workload.
-			e.describePlan(&experiment.Plan{Runs: []experiment.PlannedRun{run}, Terms: design.Terms{Capacity: &design.Capacity{}}})
+			e.describePlan(&experiment.Plan{Runs: []experiment.PlannedRun{run}, Capacity: &design.Capacity{}})
 			subjects[e.Subject()] = true
 		}
 		if len(subjects) != len(d.Examples) {

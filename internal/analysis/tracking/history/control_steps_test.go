@@ -102,13 +102,13 @@ func (s shape) execution(random *rand.Rand, number int, speed, p99 float64) resu
 	}
 	for i := range 2 * s.setups {
 		op := []string{"writes", "reads"}[i%2]
-		r.Cases = append(r.Cases, history.Case{Setup: history.Setup{Nodes: 3, Threads: 1 << (i / 2)}, Operation: history.Operation{Phase: op, Name: op}})
+		r.Cases = append(r.Cases, history.Case{Nodes: 3, Threads: 1 << (i / 2), Phase: op, Name: op})
 	}
 	for _, store := range storeNames[:s.stores] {
 		level := math.Exp(s.store * random.NormFloat64())
 		version := fmt.Sprint(speed * p99)
 		for i, c := range r.Cases {
-			v := history.Value{Subject: history.Subject{Side: store, Store: store, Version: version, Conditions: map[string]string{history.VersionKey: version}}}
+			v := history.Value{Side: store, Store: store, Version: version, Conditions: map[string]string{history.VersionKey: version}}
 			v.Estimate, r.runs[place{store, c.Name, "throughput", c.Threads}] = measure(1000 * level * speed)
 			v.P99, r.runs[place{store, c.Name, "p99", c.Threads}] = measure(1e7 / level * p99)
 			r.Cases[i].Values = append(r.Cases[i].Values, v)

@@ -57,7 +57,7 @@ func (w week) result(number int, noise func(setup int) float64) result {
 			if w.slowDisk && op == "writes" {
 				w.machine /= 2
 			}
-			c := history.Case{Setup: history.Setup{Nodes: 3, Threads: threads}, Operation: history.Operation{Phase: op, Name: op}}
+			c := history.Case{Nodes: 3, Threads: threads, Phase: op, Name: op}
 			w.addStore(r, &c, "alpha", w.version, w.alpha*math.Exp(noise(i)))
 			if !w.alone {
 				w.addStore(r, &c, "beta", "5.0", 2)

@@ -103,7 +103,7 @@ func (l *MeasuredLine) lastAccepted() int {
 // retirementOf returns the acceptance that retires a series after its newest point.
 func retirementOf(s *history.Series, subject string) history.Acceptance {
 	last := len(s.Points) - 1
-	return history.Acceptance{Acceptance: record.Acceptance{Run: s.Points[last].Runs[0].ID}, Subject: subject, At: last}
+	return history.Acceptance{Run: s.Points[last].Runs[0].ID, Subject: subject, At: last}
 }
 
 // propose records how to accept the newest results of a line.

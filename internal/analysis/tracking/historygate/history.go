@@ -69,7 +69,7 @@ func Of(c *comparison.Comparison, margin float64) *History {
 
 // OfWorkload is like [Of], for one workload.
 func OfWorkload(w *comparison.Workload, margin float64) *History {
-	h := &History{History: history.History{From: w.From, Until: w.Until}, selected: w.SelectedRuns}
+	h := &History{From: w.From, Until: w.Until, selected: w.SelectedRuns}
 	h.analyze([]*comparison.Workload{w}, margin)
 	return h
 }
@@ -81,7 +81,7 @@ func (h *History) LevelChanges() comparison.LevelChanges {
 
 // ChangesIn finds the changes of level in a workload's results, without a margin. Gates choose their runs by it, so it only searches.
 func ChangesIn(w *comparison.Workload) comparison.LevelChanges {
-	h := &History{History: history.History{From: w.From, Until: w.Until, SearchOnly: true}, selected: w.SelectedRuns}
+	h := &History{From: w.From, Until: w.Until, SearchOnly: true, selected: w.SelectedRuns}
 	h.analyze([]*comparison.Workload{w}, 0)
 	return h.LevelChanges()
 }

@@ -101,7 +101,7 @@ func withTables(c *comparison.Comparison, margin float64, overTime history.Table
 	for _, w := range c.Workloads {
 		loads = append(loads, w.Selected())
 	}
-	h := &History{History: history.History{Selection: c.Selection, From: c.From, Until: c.Until}, OverTime: overTime, selected: c.SelectedRuns}
+	h := &History{Selection: c.Selection, From: c.From, Until: c.Until, OverTime: overTime, selected: c.SelectedRuns}
 	h.analyze(loads, margin)
 	return h
 }

@@ -6,7 +6,6 @@ import (
 	"testing"
 
 	"github.com/benchctl/benchctl/internal/model/metric"
-	"github.com/benchctl/benchctl/internal/model/stats"
 )
 
 // ledBy returns a case of two sides at a thread count. A lead of 1 is inconclusive.
@@ -62,8 +61,8 @@ func TestTheCostOfAFaultPrecedesTheRanking(t *testing.T) {
 	s.Metric = metric.Of("outage")
 	s.LostNoWrite = true
 	s.Opening = []Quote{Medians{Metric: s.Metric, Results: []QuotedResult{
-		{Name: "alpha", Estimate: stats.Estimate{Value: 1e9, N: 3}},
-		{Name: "beta", Estimate: stats.Estimate{Value: 3e9, N: 3}},
+		{Name: "alpha", Value: 1e9, N: 3},
+		{Name: "beta", Value: 3e9, N: 3},
 	}}}
 	for _, text := range []string{s.Headline(), strings.Join(s.Sentences(), " ")} {
 		if cost := strings.Index(text, "3.00 s for beta"); cost < 0 || cost > strings.Index(text, "3.0×") {

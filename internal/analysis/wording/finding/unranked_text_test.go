@@ -5,12 +5,11 @@ import (
 	"testing"
 
 	"github.com/benchctl/benchctl/internal/model/metric"
-	"github.com/benchctl/benchctl/internal/model/stats"
 	"github.com/benchctl/benchctl/internal/workload"
 )
 
 func TestAValueIsNeverGivenToASideThatHasNone(t *testing.T) {
-	resumed := QuotedResult{Name: "Consul", Estimate: stats.Estimate{Value: 2.66e9, N: 1}}
+	resumed := QuotedResult{Name: "Consul", Value: 2.66e9, N: 1}
 	for name, c := range map[string]struct {
 		results []QuotedResult
 		want    string

@@ -7,6 +7,7 @@ import (
 	"io"
 	"net"
 	"slices"
+	"strings"
 	"time"
 )
 
@@ -26,14 +27,14 @@ type Passage struct {
 }
 
 func (c Cost) String() string {
-	text := ""
+	var text strings.Builder
 	for _, p := range []struct {
 		name string
 		Passage
 	}{{"loopback", c.Loopback}, {"a link", c.Link}, {fmt.Sprintf("a link shaped to %v", c.Delay), c.Shaped}} {
-		text += fmt.Sprintf("%s: RTT %v, %.2f GB/s\n", p.name, p.RoundTrip.Round(100*time.Nanosecond), p.Throughput/1e9)
+		text.WriteString(fmt.Sprintf("%s: RTT %v, %.2f GB/s\n", p.name, p.RoundTrip.Round(100*time.Nanosecond), p.Throughput/1e9))
 	}
-	return text + fmt.Sprintf("CPU time per shaped frame: %v\n", c.Processor.Round(100*time.Nanosecond))
+	return text.String() + fmt.Sprintf("CPU time per shaped frame: %v\n", c.Processor.Round(100*time.Nanosecond))
 }
 
 const (

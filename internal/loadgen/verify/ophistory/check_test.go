@@ -388,9 +388,8 @@ func TestCheckRespectsTimeLimit(t *testing.T) {
 func TestLongViolationsAreTruncated(t *testing.T) {
 	var h history
 	for i := range int64(5000) {
-		h.operations = append(h.operations, operation{thread: 1000 + int(i), Operation: Operation{
-			Op: sample.OpCompareAndSet, Read: Made(1000, 1e9+i), Wrote: Made(1000, 2e9+i), Call: 1e14 + i, Return: 1e14 + 5000,
-		}})
+		h.operations = append(h.operations, operation{thread: 1000 + int(i),
+			Op: sample.OpCompareAndSet, Read: Made(1000, 1e9+i), Wrote: Made(1000, 2e9+i), Call: 1e14 + i, Return: 1e14 + 5000})
 	}
 	text := lines(strings.Repeat("k", 96), h.operations)
 	if n := strings.Count(text, "\n"); n != maxLines+2 || !strings.HasPrefix(text, "4800 earlier operations omitted\nthread ") {

@@ -204,10 +204,10 @@ func TestInFlightWriteNeedNotBeVisible(t *testing.T) {
 func TestMemoryIsBounded(t *testing.T) {
 	var h history
 	for i := range 10 {
-		h.operations = append(h.operations, operation{Operation: Operation{Op: sample.OpPut, Wrote: Made(i, 0)}, from: 1, to: 2})
+		h.operations = append(h.operations, operation{Op: sample.OpPut, Wrote: Made(i, 0), from: 1, to: 2})
 	}
 	for i := range int64(2) {
-		h.operations = append(h.operations, operation{Operation: Operation{Op: sample.OpGet, Read: Made(int(i), 0)}, from: 3 + 2*i, to: 4 + 2*i})
+		h.operations = append(h.operations, operation{Op: sample.OpGet, Read: Made(int(i), 0), from: 3 + 2*i, to: 4 + 2*i})
 	}
 	c := checkerFor(t)
 	if found := c.search(h, nil); found != Violated {

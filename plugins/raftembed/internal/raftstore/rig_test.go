@@ -131,7 +131,7 @@ func (r *rig) session(index int) *Session {
 func (r *rig) elect() {
 	r.t.Helper()
 	n := r.nodes.at(0)
-	now := raft.TimeoutNowRequest{RPCHeader: raft.RPCHeader{ProtocolVersion: raft.ProtocolVersionMax}}
+	now := raft.TimeoutNowRequest{ProtocolVersion: raft.ProtocolVersionMax}
 	err := n.transport.TimeoutNow(raft.ServerID(n.Name), raft.ServerAddress(n.Raft), &now, &raft.TimeoutNowResponse{})
 	if err != nil {
 		r.t.Fatal(err)

@@ -26,7 +26,7 @@ func TestCloseWaitsForAHeartbeat(t *testing.T) {
 	var sending sync.WaitGroup
 	defer sending.Wait()
 	sending.Go(func() {
-		heartbeat := raft.AppendEntriesRequest{RPCHeader: raft.RPCHeader{Addr: []byte("leader")}, Term: 1}
+		heartbeat := raft.AppendEntriesRequest{Addr: []byte("leader"), Term: 1}
 		_ = own.AppendEntries("self", own.LocalAddr(), &heartbeat, &raft.AppendEntriesResponse{}) // the handler never responds
 	})
 	<-arrived
