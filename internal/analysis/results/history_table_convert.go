@@ -149,7 +149,9 @@ func (b *resultBuilder) findSetups() {
 		runs[i] = s.Rows[0].ComparedRun
 	}
 	variesWithin := func(key string, groups ...string) bool {
-		return slices.ContainsFunc(selection.GroupBy(runs, groups...), func(g selection.Group[*comparison.ComparedRun]) bool { return selection.Varies(g.Rows, key) })
+		return slices.ContainsFunc(selection.GroupBy(runs, groups...), func(g selection.Group[*comparison.ComparedRun]) bool {
+			return selection.Varies(g.Rows, key)
+		})
 	}
 	isShared := func(key string) bool { return variesWithin(key, b.sideKey) || !selection.Varies(runs, key) }
 	settings := moreslices.Filter(b.workload.Keys, func(key string) bool { return variesWithin(key, b.sideKey, "nodes", "threads") })

@@ -227,9 +227,11 @@ func (r *Runs) candidatesFor(ctx context.Context, chosen plot.Chosen) ([]answerc
 	if err != nil || r.File != "" {
 		return []answerchoice.Candidate{{}}, err
 	}
-	q := answerchoice.Question{Sizing: isOfSizing(chosen.Kind),
+	q := answerchoice.Question{
+		Sizing:     isOfSizing(chosen.Kind),
 		Query:      results.Query{Selection: r.Expression, IDs: r.IDs, Needs: r.Needs},
-		WithReview: len(r.all.Workloads) > 1 || r.AsInDeck && len(r.all.SelectedOf()) > 1}
+		WithReview: len(r.all.Workloads) > 1 || r.AsInDeck && len(r.all.SelectedOf()) > 1,
+	}
 	ownKeys := map[string]string{"replication": "nodes", "threads": "threads"}
 	q.Along = cmp.Or(ownKeys[chosen.Name], chosen.Options.By, chosen.Options.Over)
 	asked := axisQuestion{q.Sizing, q.Along}

@@ -44,8 +44,10 @@ func (s *Server) serverSections(ctx context.Context, a record.Account) ([]page.S
 
 // serverTable returns a phase's table, with a row for each metric and a column for each node.
 func serverTable(phase string, metrics []record.ServerMetric, values []record.ServerPhase) tables.Named {
-	table := tables.Named{Name: "Server metrics in phase " + phase,
-		Columns: []tables.Column{{Name: "topic"}, {Name: "metric"}, {Name: "statistic"}}}
+	table := tables.Named{
+		Name:    "Server metrics in phase " + phase,
+		Columns: []tables.Column{{Name: "topic"}, {Name: "metric"}, {Name: "statistic"}},
+	}
 	var nodes []string
 	readings := map[[2]string]record.Reading{} // by node and metric
 	for _, p := range values {

@@ -35,7 +35,9 @@ const (
 )
 
 // drawingOf returns how to draw the report of a result.
-func (r Report) drawingOf(ctx context.Context, a *cmdenv.App, from *archive.Archive, q results.Query, result *results.Result) (*deck.Drawing, deck.Asked, error) {
+func (r Report) drawingOf(
+	ctx context.Context, a *cmdenv.App, from *archive.Archive, q results.Query, result *results.Result,
+) (*deck.Drawing, deck.Asked, error) {
 	metrics := strings.Join(q.Criteria.Metrics, ",")
 	drawing := &deck.Drawing{
 		From:       from,

@@ -25,7 +25,9 @@ import (
 )
 
 // lead arranges a result for its answer, and says what the chosen runs lack.
-func lead(ctx context.Context, a *cmdenv.App, from *archive.Archive, q results.Query, r *results.Result, w io.Writer, layout string) (answerchoice.Choice, error) {
+func lead(
+	ctx context.Context, a *cmdenv.App, from *archive.Archive, q results.Query, r *results.Result, w io.Writer, layout string,
+) (answerchoice.Choice, error) {
 	a.NoteOtherBuilds(ctx, from, q.Selection, q.Other)
 	choice, err := answerchoice.Lead(ctx, r, from, q)
 	if err == nil && layout == "markdown" && len(choice.Missing) > 0 {
@@ -193,7 +195,9 @@ func (f *reportFlags) report(cmd *cobra.Command, a *cmdenv.App, args []string) e
 }
 
 // printReport prints a comparison as text or as Markdown.
-func printReport(ctx context.Context, a *cmdenv.App, from *archive.Archive, q results.Query, r *results.Result, choice answerchoice.Choice, layout string) error {
+func printReport(
+	ctx context.Context, a *cmdenv.App, from *archive.Archive, q results.Query, r *results.Result, choice answerchoice.Choice, layout string,
+) error {
 	doc, err := present.AnswerStyle(a).Report(ctx, answering.Answer{From: from, Query: q, Result: r, Choice: choice})
 	if err != nil {
 		return err

@@ -193,7 +193,8 @@ func checkOne(ctx context.Context, a *cmdenv.App, console *cmdenv.Console, plugi
 		console.Status("%s: starting %s", name, format.Count(setup.Nodes, "node"))
 		cluster, err = node.Deploy(ctx, node.Deployment{
 			Dir: f.dataDir, Name: "check-" + name, Setup: setup, Ports: ports,
-			Provision: launched.Provision, Own: launched.Own(), Initiate: launched.Initiate, Inside: launched, Report: func(node.LifecycleEvent) {}, Within: f.ready,
+			Provision: launched.Provision, Own: launched.Own(), Initiate: launched.Initiate, Inside: launched,
+			Report: func(node.LifecycleEvent) {}, Within: f.ready,
 			FindLeader: launched.Leader,
 		})
 		if err != nil {

@@ -46,7 +46,9 @@ func newRemoteProcess(ctx context.Context, on host.Host, runs *binary) (*remoteP
 // start runs the program.
 func (p *remoteProcess) start(ctx context.Context, process *pluginProcess) error {
 	read, write := io.Pipe()
-	started, err := p.host.Start(ctx, host.Command{Args: []string{p.program}, Env: process.cmd.Env, Dir: p.directory, Stdout: write, Stderr: process.cmd.Stderr})
+	started, err := p.host.Start(ctx, host.Command{
+		Args: []string{p.program}, Env: process.cmd.Env, Dir: p.directory, Stdout: write, Stderr: process.cmd.Stderr,
+	})
 	if err != nil {
 		return err
 	}

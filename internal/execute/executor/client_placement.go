@@ -49,7 +49,9 @@ func (r *running) placeClients(ctx context.Context, p prepared, request *protoco
 		request.Setup.ByRole = false
 		return names, r.withoutLeader(ctx, err)
 	}
-	r.journal.add(r.side.onClock(node.LifecycleEvent{At: time.Now(), Kind: clientsPlaced, Node: name, Detail: "the leader; clients: " + dimension.Clients.Of(&p.setup)}))
+	r.journal.add(r.side.onClock(node.LifecycleEvent{
+		At: time.Now(), Kind: clientsPlaced, Node: name, Detail: "the leader; clients: " + dimension.Clients.Of(&p.setup),
+	}))
 	leader := slices.Index(names, name)
 	if !p.inGenerator() {
 		names = movedToFront(names, leader)

@@ -24,8 +24,10 @@ func (h logHost) Machine(context.Context, string) (host.Machine, error) { return
 
 func TestTheSiteDescribesTheDiskOfTheLog(t *testing.T) {
 	disk := func(filesystem, mount string, fsync time.Duration) host.Machine {
-		m := host.Machine{Mount: mount, Fsync: fsync, CountsWrites: filesystem != "tmpfs",
-			Filesystem: filesystem}
+		m := host.Machine{
+			Mount: mount, Fsync: fsync, CountsWrites: filesystem != "tmpfs",
+			Filesystem: filesystem,
+		}
 		return m
 	}
 	slow := disk("ext4", "/slow", 3*time.Millisecond)

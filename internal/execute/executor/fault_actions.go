@@ -93,10 +93,12 @@ var faultHandlers = map[load.Action]faultHandler{
 		lacks:   lacksProcess,
 		signals: true,
 	},
-	load.Power:      {do: toEach(Cluster.LosePower, Cluster.StartNode), takesDown: true, signals: true, lacks: lacksDisk},
-	load.SlowDisk:   {do: onDisks(func(f load.PlannedFault) disk.Fault { return disk.Fault{On: disk.Fsync, Delay: f.By.Time} }), lacks: lacksDisk},
-	load.HangDisk:   {do: onDisks(func(load.PlannedFault) disk.Fault { return disk.Fault{On: disk.Fsync, Hang: true} }), lacks: lacksDisk},
-	load.FailDisk:   {do: onDisks(func(load.PlannedFault) disk.Fault { return disk.Fault{On: disk.Fsync, Error: syscall.EIO} }), takesDown: true, lacks: lacksDisk},
+	load.Power:    {do: toEach(Cluster.LosePower, Cluster.StartNode), takesDown: true, signals: true, lacks: lacksDisk},
+	load.SlowDisk: {do: onDisks(func(f load.PlannedFault) disk.Fault { return disk.Fault{On: disk.Fsync, Delay: f.By.Time} }), lacks: lacksDisk},
+	load.HangDisk: {do: onDisks(func(load.PlannedFault) disk.Fault { return disk.Fault{On: disk.Fsync, Hang: true} }), lacks: lacksDisk},
+	load.FailDisk: {do: onDisks(func(load.PlannedFault) disk.Fault {
+		return disk.Fault{On: disk.Fsync, Error: syscall.EIO}
+	}), takesDown: true, lacks: lacksDisk},
 	load.FullDisk:   {do: toEach(Cluster.FillDisk, Cluster.HealDisk), takesDown: true, lacks: lacksDisk},
 	load.Partition:  {do: injectLinkFault},
 	load.Delay:      {do: injectLinkFault},

@@ -179,8 +179,10 @@ func TestNativeLocksNeedNoRecipe(t *testing.T) {
 
 func TestRefusalQuotesOnlyTheNotesOnWhatIsLacking(t *testing.T) {
 	const fix, other = "no watches: grant them", "writes may be lost"
-	run := experiment.PlannedRun{Load: &load.Load{Phases: []load.Phase{{Mix: []load.Share{{Op: sample.OpLock, Weight: 1}}}}},
-		Endpoints: []string{"a:1"}}
+	run := experiment.PlannedRun{
+		Load:      &load.Load{Phases: []load.Phase{{Mix: []load.Share{{Op: sample.OpLock, Weight: 1}}}}},
+		Endpoints: []string{"a:1"},
+	}
 	for want, notes := range map[string][]string{fix: {other, fix}, other: {other}} {
 		err := run.CheckGuarantees(protocol.Description{}, driver.Guarantees{Lacks: sample.OpLock.Needs(), Notes: notes})
 		if !strings.HasSuffix(fmt.Sprint(err), " ("+want+")") {

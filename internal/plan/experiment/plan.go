@@ -393,7 +393,8 @@ func (s Spec) deployed(store string) []PlannedRun {
 						Store: store, Setup: setup.Name, Nodes: cmp.Or(setup.clusterSize(store), nodes), Reads: reads,
 						Options: options, Env: setup.Env, Endpoints: setup.Endpoints[store],
 						NoServerMetrics: setup.NoServerMetrics,
-						Libraries:       setup.Libraries[store]}
+						Libraries:       setup.Libraries[store],
+					}
 					runs = append(runs, setup.sweep(run)...)
 				}
 			}

@@ -21,8 +21,10 @@ func TestOnlyTheFirstBriefWarmUpKeepsTheStoresMinimum(t *testing.T) {
 		t.Fatal(err)
 	}
 	var got []load.Auto
-	run := experiment.PlannedRun{Load: planned,
-		BriefWarmUp: true}
+	run := experiment.PlannedRun{
+		Load:        planned,
+		BriefWarmUp: true,
+	}
 	for _, phase := range run.FitWarmUps(describedAs("jvm", driver.WarmUp{Time: time.Minute, Ops: 100}), true).Phases {
 		if phase.Auto != nil {
 			got = append(got, *phase.Auto)

@@ -351,7 +351,9 @@ func WithoutContest(w *concluded.Workload, s *summary.Summary) *summary.Summary 
 	found := *s.Findings
 	found.Concerns.Regressions = nil
 	stated := *s
-	stated.Sentences = moreslices.Filter([]string{"A sweep over " + SideKeys(s.Differences) + ", whose steps are not ranked.", found.StateConcerns()}, isNotEmpty)
+	stated.Sentences = moreslices.Filter([]string{
+		"A sweep over " + SideKeys(s.Differences) + ", whose steps are not ranked.", found.StateConcerns(),
+	}, isNotEmpty)
 	stated.Brief = strings.Join(stated.Sentences, " ")
 	stated.Ranking = nil
 	if w.Part(s.Differences.Workload).Unfinished == nil && s.LikeForLike() {

@@ -187,8 +187,10 @@ func TestReportIncludesInputFiles(t *testing.T) {
 func TestReportIsSelfContained(t *testing.T) {
 	const hostile = "<script>alert(1)</script>`<img src=x onerror=alert(2)>`"
 	page := Page{Title: hostile, Lead: hostile}
-	page.add(Section{Title: hostile, Text: []string{hostile}, Groups: []tables.Group{{Name: hostile, Notes: []string{hostile}}}, Code: []string{hostile},
-		Tables: []tables.Named{{Name: hostile, Columns: []tables.Column{{Name: hostile, Right: false}}, Rows: [][]string{{hostile}}, Folds: true}}})
+	page.add(Section{
+		Title: hostile, Text: []string{hostile}, Groups: []tables.Group{{Name: hostile, Notes: []string{hostile}}}, Code: []string{hostile},
+		Tables: []tables.Named{{Name: hostile, Columns: []tables.Column{{Name: hostile, Right: false}}, Rows: [][]string{{hostile}}, Folds: true}},
+	})
 	var b bytes.Buffer
 	if err := page.WriteHTML(&b); err != nil {
 		t.Fatal(err)

@@ -64,7 +64,9 @@ func swept(runs []*comparison.ComparedRun, over string) (string, error) {
 	i := slices.IndexFunc(keys, func(key string) bool { return over == key || over == nameOf(key) })
 	if i < 0 { // the name as --option takes it, or without a prefix
 		i = slices.IndexFunc(keys, func(key string) bool {
-			return over == selection.Short(key) || slices.ContainsFunc(runs, func(r *comparison.ComparedRun) bool { return over == r.Store+"."+selection.Short(key) })
+			return over == selection.Short(key) || slices.ContainsFunc(runs, func(r *comparison.ComparedRun) bool {
+				return over == r.Store+"."+selection.Short(key)
+			})
 		})
 	}
 	if i < 0 && isSetting(over) && slices.Contains(selection.KeysOf(runs), over) {
@@ -93,7 +95,9 @@ func swept(runs []*comparison.ComparedRun, over string) (string, error) {
 func sweptSettings(runs []*comparison.ComparedRun) []string {
 	stores := selection.GroupBy(runs, "store")
 	return moreslices.Filter(selection.KeysOf(runs), func(key string) bool {
-		return isSetting(key) && slices.ContainsFunc(stores, func(store selection.Group[*comparison.ComparedRun]) bool { return selection.Differs(store.Rows, key) })
+		return isSetting(key) && slices.ContainsFunc(stores, func(store selection.Group[*comparison.ComparedRun]) bool {
+			return selection.Differs(store.Rows, key)
+		})
 	})
 }
 

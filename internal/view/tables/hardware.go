@@ -26,10 +26,12 @@ func Waits(s *summary.Summary) (tables []Named) {
 		}
 		byThreads := func(a, b summary.Wait) int { return a.Threads - b.Threads }
 		threads := slices.Compact([]int{slices.MinFunc(waits, byThreads).Threads, slices.MaxFunc(waits, byThreads).Threads})
-		named := Named{Name: fmt.Sprintf("%s that an operation waits for, from its latency at %s and %s (median and range of the repeats)",
-			map[string]string{selection.Disk: "Device writes", selection.Fsync: "Fsyncs", selection.Distance: "Round trips"}[key],
-			format.ExactDuration(waits[0].From), format.ExactDuration(waits[0].To)),
-			Columns: []Column{{"store", false}, {"nodes", true}}}
+		named := Named{
+			Name: fmt.Sprintf("%s that an operation waits for, from its latency at %s and %s (median and range of the repeats)",
+				map[string]string{selection.Disk: "Device writes", selection.Fsync: "Fsyncs", selection.Distance: "Round trips"}[key],
+				format.ExactDuration(waits[0].From), format.ExactDuration(waits[0].To)),
+			Columns: []Column{{"store", false}, {"nodes", true}},
+		}
 		for _, n := range threads {
 			named.Columns = append(named.Columns, Column{format.Count(n, "thread"), false})
 		}

@@ -16,8 +16,10 @@ func Replication(s *summary.Summary) []Named {
 		return nil
 	}
 	rounds := format.If(r.StateRounds() != "", ", in the same rounds")
-	n := Named{Name: "Cluster sizes with " + format.JoinNames(finding.Threads.Name(r.Threads), r.Settings) + rounds + format.If(r.ByCost, ". "+r.Explanation()),
-		Columns: []Column{{Name: "result"}, {Name: "store"}}}
+	n := Named{
+		Name:    "Cluster sizes with " + format.JoinNames(finding.Threads.Name(r.Threads), r.Settings) + rounds + format.If(r.ByCost, ". "+r.Explanation()),
+		Columns: []Column{{Name: "result"}, {Name: "store"}},
+	}
 	for _, nodes := range r.Nodes {
 		n.Columns = append(n.Columns, Column{finding.Nodes.Name(nodes), true})
 	}

@@ -112,7 +112,8 @@ func mixedTransports(names storename.Names, runs []*ComparedRun) []Caveat {
 
 // mixedTLS warns if only some of the runs over sockets use TLS.
 func mixedTLS(names storename.Names, runs []*ComparedRun) []Caveat {
-	if !slices.ContainsFunc(runs, (*ComparedRun).Encrypted) || !slices.ContainsFunc(runs, func(r *ComparedRun) bool { return !r.Encrypted() && !r.InProcess() }) {
+	if !slices.ContainsFunc(runs, (*ComparedRun).Encrypted) ||
+		!slices.ContainsFunc(runs, func(r *ComparedRun) bool { return !r.Encrypted() && !r.InProcess() }) {
 		return nil
 	}
 	encrypted := moreslices.Filter(runs, func(r *ComparedRun) bool { return r.Encrypted() })

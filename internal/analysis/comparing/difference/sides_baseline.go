@@ -65,7 +65,9 @@ func preferring(has func(*comparison.ComparedRun) bool) func(a, b *comparison.Co
 // moveBaselineToFront chooses the baseline among the runs of a basis, because an answer shows only those.
 func moveBaselineToFront(sides []*Side, keys []string, basis *comparison.Workload) {
 	order := SideOrder(basis, keys)
-	first := slices.MinFunc(selection.GroupBy(basis.Runs, keys...), func(a, b selection.Group[*comparison.ComparedRun]) int { return order(a.Rows[0], b.Rows[0]) })
+	first := slices.MinFunc(selection.GroupBy(basis.Runs, keys...), func(a, b selection.Group[*comparison.ComparedRun]) int {
+		return order(a.Rows[0], b.Rows[0])
+	})
 	moveSideOfRunToFront(sides, keys, first.Rows[0])
 }
 

@@ -14,7 +14,9 @@ import (
 var measuredOnce = judge.Uncompared{PlannedOnce: true}
 
 // excuse is [judge.Excuse] for a result of some runs. `paired` says whether the gate's sides took turns.
-func excuse(facts judge.Uncompared, paired bool, m comparison.RunMetric, part comparison.Part, runs ...*comparison.ComparedRun) (_ judge.Obstacle, excused bool) {
+func excuse(
+	facts judge.Uncompared, paired bool, m comparison.RunMetric, part comparison.Part, runs ...*comparison.ComparedRun,
+) (_ judge.Obstacle, excused bool) {
 	for _, r := range runs {
 		for _, w := range r.VoidingOf(m, part) {
 			if !paired || r.InComparison(w).Severity == record.SeverityInvalid {
@@ -89,7 +91,8 @@ func unsupported(t difference.ThresholdTest, c difference.Compared) bool {
 	if len(stores) != 1 || !everyRun(baseline, func(r *comparison.ComparedRun) bool { return r.Store != stores[0] }) {
 		return false
 	}
-	if everyRun(baseline, (*comparison.ComparedRun).SharesConnections) && everyRun(side.RunList, func(r *comparison.ComparedRun) bool { return !r.SharesConnections() }) {
+	if everyRun(baseline, (*comparison.ComparedRun).SharesConnections) &&
+		everyRun(side.RunList, func(r *comparison.ComparedRun) bool { return !r.SharesConnections() }) {
 		return true
 	}
 	omitsPhase := func(r *comparison.ComparedRun) bool {

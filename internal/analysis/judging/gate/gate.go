@@ -239,7 +239,9 @@ func gaps(t difference.ThresholdTest) (gaps []string, expected []judge.Selected)
 
 // evidence collects what is known about a cell that has the gate's interval.
 func evidence(criteria difference.Criteria, t difference.ThresholdTest, c difference.Compared, level float64) judge.Evidence {
-	e := judge.Evidence{Position: difference.Locate(t.Threshold, c), Implied: t.Threshold.Implied, Unlike: criteria.Unaccepted(unlike(c)), AtCeiling: c.AtCeiling}
+	e := judge.Evidence{
+		Position: difference.Locate(t.Threshold, c), Implied: t.Threshold.Implied, Unlike: criteria.Unaccepted(unlike(c)), AtCeiling: c.AtCeiling,
+	}
 	e.ClearLoss = difference.IsClearLoss(t.Threshold, c)
 	e.Invalid, e.SharedLoad = c.InvalidWarnings()
 	if m := c.Table.RunMetric; CountsRareEvents(m) {

@@ -14,7 +14,9 @@ import (
 
 // DropUnjudged removes from the searches those attempts at pending runs that were not judged, and
 // returns their positions.
-func DropUnjudged(ctx context.Context, from *archive.Archive, id int64, searches []*sizing.Capacity, pending []experiment.PlannedRun) (dropped []int, err error) {
+func DropUnjudged(
+	ctx context.Context, from *archive.Archive, id int64, searches []*sizing.Capacity, pending []experiment.PlannedRun,
+) (dropped []int, err error) {
 	archived, err := from.RunsOf(ctx, id)
 	if err != nil {
 		return nil, err

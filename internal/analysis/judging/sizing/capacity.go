@@ -230,7 +230,9 @@ func JudgeCapacities(ctx context.Context, c *comparison.Comparison, from targetc
 }
 
 // judge judges one run by its own targets and by those of `given` that apply to its workload.
-func (c *Capacity) judge(ctx context.Context, from targetcheck.Source, r *targetcheck.CheckedRun, d *workload.Definition, given []target.Target) (CapacityRun, error) {
+func (c *Capacity) judge(
+	ctx context.Context, from targetcheck.Source, r *targetcheck.CheckedRun, d *workload.Definition, given []target.Target,
+) (CapacityRun, error) {
 	run := CapacityRun{ID: r.ID, Values: map[string]float64{}, position: r.Position}
 	var primary []workload.MetricName
 	if d != nil {

@@ -312,7 +312,9 @@ func (c *chooser) isUnfinished(ctx context.Context, part Candidate) (bool, error
 // hasSweep reports whether some runs of a workload differ only in a key.
 func hasSweep(w *concluded.Workload, axis string) bool {
 	keys := moreslices.Filter(selection.KeysOf(w.Runs), func(key string) bool { return runchoice.SplitsSweep(key, axis) })
-	return slices.ContainsFunc(selection.GroupBy(w.Runs, keys...), func(g selection.Group[*comparison.ComparedRun]) bool { return selection.Differs(g.Rows, axis) })
+	return slices.ContainsFunc(selection.GroupBy(w.Runs, keys...), func(g selection.Group[*comparison.ComparedRun]) bool {
+		return selection.Differs(g.Rows, axis)
+	})
 }
 
 // markShown marks the first candidate, the others of its experiments, and any that the user named or that adds a

@@ -20,8 +20,10 @@ type sized struct {
 func sizingOf(id int64, candidates ...sized) *history.Measurement {
 	r := &history.Measurement{Experiment: id, Started: time.Unix(id*1e6, 0), Workload: "w@1"}
 	for _, s := range candidates {
-		c := history.Candidate{Cells: history.CandidateCells{Meets: s.meets},
-			Subject: history.Subject{Side: s.side, Store: "etcd", Version: s.version, Conditions: map[string]string{history.VersionKey: s.version}}}
+		c := history.Candidate{
+			Cells:   history.CandidateCells{Meets: s.meets},
+			Subject: history.Subject{Side: s.side, Store: "etcd", Version: s.version, Conditions: map[string]string{history.VersionKey: s.version}},
+		}
 		if s.p99 > 0 {
 			c.Metrics = []history.CandidateMetric{{Name: "p99", Value: s.p99, AtLeast: s.atLeast, Text: strconv.Itoa(int(s.p99)) + " ms"}}
 		}

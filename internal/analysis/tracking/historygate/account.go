@@ -39,8 +39,8 @@ func (g *historyGate) selectedOfNewest() (all []judge.Selected) {
 			Name:    fmt.Sprintf("%s in experiment %d", cmp.Or(names[r], r.Workload+" ["+storename.Of(g.selected).Name(r.Store)+"]"), r.Experiment),
 			Judged:  decided[r.ID] && (someJudged || r.ComparedIn == nil),
 			Excused: someJudged,
-
-			Reason: fmt.Sprintf("a new series needs %d results", stats.FewestForChanges)}
+			Reason:  fmt.Sprintf("a new series needs %d results", stats.FewestForChanges),
+		}
 		switch {
 		case r.ComparedIn == nil:
 			s.Reason = "a run has no result"

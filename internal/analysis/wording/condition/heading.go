@@ -117,5 +117,7 @@ func withUnits(w *concluded.Workload) *concluded.Workload {
 
 // groupByStore returns the runs of each store, in the order in which the stores are shown.
 func groupByStore(runs []*comparison.ComparedRun) []selection.Group[*comparison.ComparedRun] {
-	return storename.ByStore(storename.SidesOf(runs), selection.GroupBy(runs, "store"), func(g selection.Group[*comparison.ComparedRun]) string { return g.Values[0] })
+	return storename.ByStore(storename.SidesOf(runs), selection.GroupBy(runs, "store"), func(g selection.Group[*comparison.ComparedRun]) string {
+		return g.Values[0]
+	})
 }
