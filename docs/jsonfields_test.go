@@ -41,6 +41,7 @@ var jsonPackages = []string{
 	"internal/model/load",
 	"internal/model/record",
 	"internal/model/stats",
+	"internal/plan/safety",
 	"internal/workload",
 }
 

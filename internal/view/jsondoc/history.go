@@ -81,6 +81,9 @@ type Change struct {
 	Effects    []Effect `json:"effects"`    // the most important first
 	Notes      []string `json:"notes,omitempty"`
 	// Before and `after` select the runs around the typical shift of the first effect.
+	// Before, `after`, `effect`, `low` and `high` are those of the typical shift. The last three are fractions of the
+	// earlier level, and are omitted if that is zero. For the error rate they are absolute differences. `low` and `high`
+	// are omitted if a level has fewer than four results.
 	Before string `json:"before"`
 	After  string `json:"after"`
 	// Comparable is false if `before` and `after` have different workloads, which are never compared.

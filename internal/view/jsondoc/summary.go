@@ -184,9 +184,10 @@ type MatrixCell struct {
 	Nodes    int            `json:"nodes"`
 	Threads  int            `json:"threads"`
 	Estimate stats.Estimate `json:"estimate"` // the primary metric
-	Disk     string         `json:"disk,omitempty"`
-	Fsync    string         `json:"fsync,omitempty"`
-	Distance string         `json:"distance,omitempty"`
+	// Disk, `fsync` and `distance` are the emulated latencies, if any.
+	Disk     string `json:"disk,omitempty"`
+	Fsync    string `json:"fsync,omitempty"`
+	Distance string `json:"distance,omitempty"`
 }
 
 func newMatrixCell(c summary.MatrixCell) MatrixCell {
