@@ -18,7 +18,7 @@ import (
 const module = "github.com/benchctl/benchctl/"
 
 // stageLine matches a stage in the tree of architecture.md, with the packages of core that belong to it.
-var stageLine = regexp.MustCompile(`(?m)^  ([a-z]+)/ .*?(?:\(core: (.*)\))?$`)
+var stageLine = regexp.MustCompile(`(?m)^  ([a-z0-9]+)/ .*?(?:\(core: (.*)\))?$`)
 
 // stages is the tree in architecture.md.
 type stages struct {

@@ -38,7 +38,7 @@ func bisectCommand(ctx context.Context, from *archive.Archive, gate *gate.Gate) 
 	}
 	for _, run := range plan.Runs {
 		if run.Position == bad.Position {
-			b := bisectionOf(plan, run)
+			b := BisectionOf(plan, run)
 			b.Metric, b.Good, b.Bad = regression.Metric.String(), serverOf(regression.Good), serverOf(bad)
 			return b.Command()
 		}
@@ -53,8 +53,8 @@ func serverOf(r *comparison.ComparedRun) nextcommand.Server {
 // RunDimensions reads and sets the fields of a planned run that are dimensions.
 var RunDimensions = dimension.FieldsOf[experiment.PlannedRun]()
 
-// bisectionOf returns the settings that repeat a planned run with another server binary.
-func bisectionOf(plan *experiment.Plan, run experiment.PlannedRun) nextcommand.Bisection {
+// BisectionOf returns the settings that repeat a planned run with another server binary.
+func BisectionOf(plan *experiment.Plan, run experiment.PlannedRun) nextcommand.Bisection {
 	defaults, definition := experiment.Defaults(), run.Definition
 	b := nextcommand.Bisection{
 		Store: run.Store, Nodes: run.Nodes, Threads: run.Threads, Paired: plan.IsPaired(run),

@@ -1,8 +1,9 @@
-package results
+package results_test
 
 import (
 	"testing"
 
+	"github.com/benchctl/benchctl/internal/analysis/results"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 	"github.com/benchctl/benchctl/workloads"
 )
@@ -22,7 +23,7 @@ func TestBisectionOmitsDefaults(t *testing.T) {
 	}
 	const want = "benchctl bisect compact-under-load@1 --store etcd --nodes 3 --threads 10 --param duration=7s " +
 		"--good GOOD_REVISION --bad BAD_REVISION --repo REPOSITORY --build 'BUILD_COMMAND' --binary BUILT_FILE"
-	if got := bisectionOf(plan, plan.Runs[0]).Command(); got != want {
+	if got := results.BisectionOf(plan, plan.Runs[0]).Command(); got != want {
 		t.Errorf("got  %s\nwant %s", got, want)
 	}
 }

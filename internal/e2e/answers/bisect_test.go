@@ -206,6 +206,7 @@ func TestBisectBinaries(t *testing.T) {
 
 func TestBisectRejectsBeforeMeasuring(t *testing.T) {
 	t.Parallel()
+	testenv.Slow(t)
 	b := newBisector(t)
 	list := b.binaries(failingServer(2, ""), failingServer(2, ""))
 	for mention, args := range map[string][]string{

@@ -19,6 +19,7 @@ var ageOfResults = regexp.MustCompile(`· the newest selected result is .*\n`)
 // These files pin the layout of answers, so that other tests need not. UPDATE=1 rewrites them.
 func TestAnswerScreens(t *testing.T) {
 	t.Parallel()
+	testenv.Slow(t)
 	for _, c := range []struct {
 		name, archive, command string
 		code                   int

@@ -68,6 +68,7 @@ func TestAPrintedDateSelectsItsNight(t *testing.T) {
 
 func TestAGateSaysTheAgeOfOldResults(t *testing.T) {
 	t.Parallel()
+	testenv.Slow(t)
 	s := importVersions(t, "00:00:00")
 	for command, want := range map[string]int{
 		"history --fail-on 'p99>+80%'":                                                             cmdenv.ExitDone,

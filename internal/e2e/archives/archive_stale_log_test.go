@@ -18,6 +18,7 @@ import (
 
 func TestCommandsRefuseAStaleLogUntilTheirAdviceIsFollowed(t *testing.T) {
 	t.Parallel()
+	testenv.Slow(t)
 	dir := t.TempDir()
 	path := filepath.Join(dir, "a.db")
 	table := filepath.Join(dir, "a.csv")

@@ -146,6 +146,7 @@ func (c leakCheck) age() {
 
 func TestDeclaredSecretsStaySecret(t *testing.T) {
 	t.Parallel()
+	testenv.Slow(t)
 	c := newLeakCheck(t)
 	file := filepath.Join(t.TempDir(), "e.yaml")
 	c.write(file, "name: e\nstores: [indiscreet]\nthreads: 1\nworkloads: ["+filepath.Join(c.dir, "w.yaml")+"]\n"+

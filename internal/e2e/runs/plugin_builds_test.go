@@ -43,6 +43,7 @@ func TestTwoBuildsOfAPluginAreToldApart(t *testing.T) {
 // Each night alone has too few runs for a verdict, so a gate must keep pooling them.
 func TestAnUpgradeOfThePluginsChangesNoExitCode(t *testing.T) {
 	t.Parallel()
+	testenv.Slow(t)
 	threshold := []string{"--fail-on", "throughput<-20%"}
 	for speed, want := range map[float64]int{10: cmdenv.ExitDone, 5: cmdenv.ExitThreshold} {
 		for _, builds := range []struct{ baseline, candidate string }{{"aaa", "aaa"}, {"aaa", "bbb"}, {"aab", "bbc"}} {

@@ -14,10 +14,12 @@ import (
 	"github.com/benchctl/benchctl/internal/cli"
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
 	"github.com/benchctl/benchctl/internal/testing/clitest"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 // TestUsageErrorsExitWith2 tries every kind of usage error on every command.
 func TestUsageErrorsExitWith2(t *testing.T) {
+	testenv.Slow(t)
 	t.Chdir(t.TempDir())
 	tried := 0
 	mistaken := func(words ...string) {

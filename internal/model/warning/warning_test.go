@@ -75,7 +75,8 @@ func TestProducersMatchTheCatalogue(t *testing.T) {
 	})
 	placeholder := regexp.MustCompile(`\{(\w+)\}`)
 	check := func(path, source string) {
-		if !strings.Contains(source, `/internal/model/warning"`) {
+		isFixture := strings.Contains(path, "/testing/resultstest/") // its warnings are never worded
+		if isFixture || !strings.Contains(source, `/internal/model/warning"`) {
 			return
 		}
 		file, err := parser.ParseFile(token.NewFileSet(), path, source, 0)

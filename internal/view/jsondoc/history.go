@@ -81,9 +81,6 @@ type Change struct {
 	Effects    []Effect `json:"effects"`    // the most important first
 	Notes      []string `json:"notes,omitempty"`
 	// Before and `after` select the runs around the typical shift of the first effect.
-	// Before, `after`, `effect`, `low` and `high` are those of the typical shift. The last three are fractions of the
-	// earlier level, and are omitted if that is zero. For the error rate they are absolute differences. `low` and `high`
-	// are omitted if a level has fewer than four results.
 	Before string `json:"before"`
 	After  string `json:"after"`
 	// Comparable is false if `before` and `after` have different workloads, which are never compared.
@@ -119,12 +116,15 @@ type Effect struct {
 	Unit     metric.Unit `json:"unit"`
 	Better   string      `json:"better"` // higher or lower; empty if that is unknown
 	Part     HistoryPart `json:"part"`
-	Before   float64     `json:"before"`
-	After    float64     `json:"after"`
-	Effect   *float64    `json:"effect,omitempty"`
-	Low      *float64    `json:"low,omitempty"`
-	High     *float64    `json:"high,omitempty"`
-	Worse    bool        `json:"worse"`
+	// Before, `after`, `effect`, `low` and `high` are those of the typical shift. The last three are fractions of the
+	// earlier level, and are omitted if that is zero. For the error rate they are absolute differences. `low` and `high`
+	// are omitted if a level has fewer than four results.
+	Before float64  `json:"before"`
+	After  float64  `json:"after"`
+	Effect *float64 `json:"effect,omitempty"`
+	Low    *float64 `json:"low,omitempty"`
+	High   *float64 `json:"high,omitempty"`
+	Worse  bool     `json:"worse"`
 	// Drift is the relative change from one result to the next, if the change was gradual.
 	Drift  float64  `json:"drift,omitempty"`
 	Series []string `json:"series"` // the first is that of the typical shift

@@ -31,7 +31,7 @@ func AgainstArchive(ctx context.Context, criteria difference.Criteria, baseline,
 		ids, lacking, err := Find(ctx, archive, cmp.Or(archive.Selection, e))
 		if err == nil {
 			both[i].Latency = true
-			err = read(ctx, &both[i], archive.Source, criteria.Needs(), ids) // unwrap: Archived does not implement lenientSource
+			err = read(ctx, &both[i], archive.Source, criteria.Needs(), ids) // unwrap: Archived does not implement LenientSource
 		}
 		for n := range both[i].Corrupt {
 			both[i].Corrupt[n].Archive = archive.Name

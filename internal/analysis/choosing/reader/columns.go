@@ -10,9 +10,9 @@ import (
 	"github.com/benchctl/benchctl/internal/model/record"
 )
 
-// columnSource is a [comparison.Source] that can read arbitrary columns of summaries. With any other
+// ColumnSource is a [comparison.Source] that can read arbitrary columns of summaries. With any other
 // source, a metric has no value if it needs a column that comparison.Source.Figures does not return.
-type columnSource interface {
+type ColumnSource interface {
 	FiguresWith(ctx context.Context, columns []string, ids ...int64) ([]record.Summary, error)
 }
 
@@ -58,7 +58,7 @@ func (in *inputs) add(name string) {
 // summaries reads the summaries of the runs with these ids, or of all runs if ids is
 // empty.
 func (in inputs) summaries(ctx context.Context, from comparison.Source, ids []int64) ([]record.Summary, error) {
-	s, ok := from.(columnSource)
+	s, ok := from.(ColumnSource)
 	switch {
 	case !ok || len(in.columns) == 0:
 		return from.Figures(ctx, in.percentiles, ids...)

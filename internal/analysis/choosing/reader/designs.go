@@ -17,9 +17,9 @@ import (
 	"github.com/benchctl/benchctl/internal/workload"
 )
 
-// designSource is a Source that knows which experiments could stop early, were extended or reused
+// DesignSource is a Source that knows which experiments could stop early, were extended or reused
 // their clusters. Without it, every run counts as an independent repeat of a fixed number.
-type designSource interface {
+type DesignSource interface {
 	Designs(ctx context.Context, experiments ...int64) ([]record.Design, error)
 }
 
@@ -31,7 +31,7 @@ func readDesigns(ctx context.Context, m *comparison.Measured, from comparison.So
 	if err != nil {
 		return err
 	}
-	source, ok := from.(designSource)
+	source, ok := from.(DesignSource)
 	if !ok {
 		return nil
 	}

@@ -11,8 +11,8 @@ import (
 	"github.com/benchctl/benchctl/internal/model/stats"
 )
 
-// groupQuantileSource is a [sizing.Detailed] that has the latency distributions of client groups.
-type groupQuantileSource interface {
+// GroupQuantileSource is a [sizing.Detailed] that has the latency distributions of client groups.
+type GroupQuantileSource interface {
 	GroupQuantiles(ctx context.Context, percentiles []float64, take func(record.Summary, []int64) error, ids ...int64) error
 }
 
@@ -123,7 +123,7 @@ func quantiles(ctx context.Context, w *comparison.Workload, from sizing.Detailed
 	rows := rowsBy(w)
 	read := map[*comparison.Row][]int64{}
 	quantiles := from.Quantiles
-	if split, ok := from.(groupQuantileSource); ok && w.Grouped() {
+	if split, ok := from.(GroupQuantileSource); ok && w.Grouped() {
 		quantiles = split.GroupQuantiles
 	}
 	err := quantiles(ctx, Percentiles, func(s record.Summary, at []int64) error {

@@ -95,8 +95,8 @@ func matching(ctx context.Context, from comparison.Source, e *selection.Expressi
 	return ids, runs, err
 }
 
-// recentSource is a Source that can read its newest runs without reading the others.
-type recentSource interface {
+// RecentSource is a Source that can read its newest runs without reading the others.
+type RecentSource interface {
 	NewestRuns(ctx context.Context, skip, n int) ([]int64, error)
 	ValuesOf(ctx context.Context, ids []int64, keys []string, take func(run int64, values []string)) error
 }
@@ -106,7 +106,7 @@ type recentSource interface {
 // failed. That search then skips corrupt runs or reports the error.
 func findRecent(ctx context.Context, from comparison.Source, e *selection.Expression) []int64 {
 	const maxSearched = 1 << 14
-	source, ok := from.(recentSource)
+	source, ok := from.(RecentSource)
 	n := e.Last()
 	if !ok || n == 0 || n >= maxSearched {
 		return nil

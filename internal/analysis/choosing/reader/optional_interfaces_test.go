@@ -1,17 +1,18 @@
-package reader
+package reader_test
 
 import (
+	"github.com/benchctl/benchctl/internal/analysis/choosing/reader"
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/model/storeoption"
 )
 
 // These interfaces are satisfied only through type assertions, which fail silently.
 var (
-	_ columnSource        = (*archive.Archive)(nil)
-	_ designSource        = (*archive.Archive)(nil)
-	_ groupQuantileSource = (*archive.Archive)(nil)
-	_ lenientSource       = (*archive.Archive)(nil)
-	_ storeoption.Source  = (*archive.Archive)(nil)
-	_ recentSource        = (*archive.Archive)(nil)
-	_ renamingSource      = (*archive.Archive)(nil)
+	_ reader.ColumnSource        = (*archive.Archive)(nil)
+	_ reader.DesignSource        = (*archive.Archive)(nil)
+	_ reader.GroupQuantileSource = (*archive.Archive)(nil)
+	_ reader.LenientSource       = (*archive.Archive)(nil)
+	_ storeoption.Source         = (*archive.Archive)(nil)
+	_ reader.RecentSource        = (*archive.Archive)(nil)
+	_ reader.RenamingSource      = (*archive.Archive)(nil)
 )

@@ -23,8 +23,8 @@ import (
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
-// lenientSource is a Source that skips corrupt runs instead of failing.
-type lenientSource interface {
+// LenientSource is a Source that skips corrupt runs instead of failing.
+type LenientSource interface {
 	LeftOut() []int64 // the runs skipped so far
 }
 
@@ -110,7 +110,7 @@ func read(ctx context.Context, m *comparison.Measured, from comparison.Source, n
 	if err := complete(ctx, m, from, needs, ids); err != nil {
 		return err
 	}
-	if l, ok := from.(lenientSource); ok {
+	if l, ok := from.(LenientSource); ok {
 		m.DropCorrupt(l.LeftOut(), ids)
 	}
 	if needs.Gated {
@@ -297,13 +297,13 @@ func compare(m *comparison.Measured, needs difference.Needs) (*comparison.Compar
 	return c, nil
 }
 
-// renamingSource is a Source that renames imported results.
-type renamingSource interface {
+// RenamingSource is a Source that renames imported results.
+type RenamingSource interface {
 	Renamings(ctx context.Context, ids ...int64) (map[int64]map[[2]string][2]string, error)
 }
 
 func readRenamings(ctx context.Context, m *comparison.Measured, from comparison.Source, ids []int64) error {
-	source, ok := from.(renamingSource)
+	source, ok := from.(RenamingSource)
 	if !ok || !slices.ContainsFunc(m.Runs, func(r record.Run) bool { return r.Origin != nil }) {
 		return nil
 	}

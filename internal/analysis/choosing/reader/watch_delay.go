@@ -28,7 +28,7 @@ func readWatchDelays(ctx context.Context, m *comparison.Measured, from compariso
 			watches[partOf(s)] = s
 		}
 	}
-	source, ok := from.(columnSource)
+	source, ok := from.(ColumnSource)
 	if !ok || len(ids) == 0 {
 		return nil
 	}

@@ -132,7 +132,7 @@ type Sampled struct {
 	ceiling  comparison.Ceiling
 	Reserved comparison.Reservation
 	Premise  comparison.Premise
-	standing standing
+	standing Standing
 	largest  float64 // 0 unless the metric is a maximum
 
 	reusing []*comparison.ComparedRun // the run of each value; nil unless a cluster was reused
@@ -196,7 +196,7 @@ type Cell struct {
 	Ran      bool                  // the side has runs in this row
 	some     bool                  // at least one of those runs has a value
 
-	standings    [2]standing // of the baseline and of this side
+	standings    [2]Standing // of the baseline and of this side
 	largest      [2]float64  // see Sampled.largest
 	hasThreshold bool
 	needsMargin  bool // a lead counts only if it exceeds the margin
@@ -327,7 +327,7 @@ func (c *Cells) fill(m comparison.RunMetric, sides []SideRows) bool {
 		if m.Definition().Maximum {
 			c.Samples[side].largest = estimate.Value
 		}
-		c.Samples[side].standing = standingOf(m, own.Rows)
+		c.Samples[side].standing = StandingOf(m, own.Rows)
 		cell := Cell{Estimate: c.Samples[side].ceiling.Bound(m, estimate), Marks: comparison.MarksOf(m, own.Rows), Ran: len(own.Rows) > 0, some: some}
 		if side > 0 && len(c.Samples[0].Values) > 0 && len(values) > 0 {
 			cell.between(m.Unit, c.Samples[0], c.Samples[side])
@@ -347,7 +347,7 @@ func (c *Cell) between(unit metric.Unit, baseline, side Sampled) {
 	c.compare(unit, comparison.Significance)
 	c.Confidence, c.Unsettled = stats.Confidence, baseline.Under.Unsettled || side.Under.Unsettled
 	c.fixed = baseline.fixed && side.fixed
-	c.standings = [2]standing{baseline.standing, side.standing}
+	c.standings = [2]Standing{baseline.standing, side.standing}
 	c.ceilings = [2]comparison.Ceiling{baseline.ceiling, side.ceiling}
 	c.AtCeiling = baseline.ceiling.Reached || side.ceiling.Reached
 	c.Unequal, c.OtherTransport = baseline.Under.Differ(side.Under)

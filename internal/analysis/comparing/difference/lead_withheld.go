@@ -12,14 +12,15 @@ import (
 
 // A lead needs two values that describe the stores. This file finds the values that do not.
 
-// standing holds what decides whether a side's value can lead.
-type standing struct {
-	flaw    finding.Flaw
+// Standing holds what decides whether a side's value can lead.
+type Standing struct {
+	Flaw    finding.Flaw
 	omitted FailureCount // the failed requests, if the value is a latency of the successful ones
 }
 
-func standingOf(m comparison.RunMetric, rows []*comparison.Row) standing {
-	s := standing{flaw: flawOf(m, rows)}
+// StandingOf returns what may keep the value of some rows from giving a lead.
+func StandingOf(m comparison.RunMetric, rows []*comparison.Row) Standing {
+	s := Standing{Flaw: flawOf(m, rows)}
 	group := m.Definition().Group
 	if group == metric.Latency || group == metric.ServiceTime {
 		s.omitted = CountFailures(rows)
@@ -28,11 +29,11 @@ func standingOf(m comparison.RunMetric, rows []*comparison.Row) standing {
 }
 
 // flawAgainst returns why the value cannot lead that of a rival, or "".
-func (s standing) flawAgainst(rival standing) finding.Flaw {
-	if s.flaw == "" && s.omitted.Many() && s.omitted.Rate() > rival.omitted.Rate() {
+func (s Standing) flawAgainst(rival Standing) finding.Flaw {
+	if s.Flaw == "" && s.omitted.Many() && s.omitted.Rate() > rival.omitted.Rate() {
 		return finding.ManyFailed
 	}
-	return s.flaw
+	return s.Flaw
 }
 
 // flawOf returns why a side's value cannot lead, or "".
@@ -80,24 +81,24 @@ func flawOfFault(m comparison.RunMetric, rows []*comparison.Row) finding.Flaw {
 	return ""
 }
 
-// decidingFlaw returns the flaw that withholds the lead between a baseline and a side, which differs from it by `effect`.
+// DecidingFlaw returns the flaw that withholds the lead between a baseline and a side, which differs from it by `effect`.
 //   - A timeout, a timer, a missing failover or a missing steady state counts on either side.
 //   - A missing outage counts only if both sides lack one.
 //   - Any other flaw counts only on the side that is ahead, because it can flatter a value but never explain a loss.
-func decidingFlaw(m comparison.RunMetric, baseline, side standing, effect float64) finding.Flaw {
+func DecidingFlaw(m comparison.RunMetric, baseline, side Standing, effect float64) finding.Flaw {
 	switch {
-	case baseline.flaw == finding.Timeout, side.flaw == finding.Timeout:
+	case baseline.Flaw == finding.Timeout, side.Flaw == finding.Timeout:
 		return finding.Timeout
-	case baseline.flaw == finding.NotReplaced, side.flaw == finding.NotReplaced:
+	case baseline.Flaw == finding.NotReplaced, side.Flaw == finding.NotReplaced:
 		return finding.NotReplaced
-	case baseline.flaw == finding.AtTimer, side.flaw == finding.AtTimer:
+	case baseline.Flaw == finding.AtTimer, side.Flaw == finding.AtTimer:
 		return finding.AtTimer
-	case baseline.flaw == finding.StillImproving, side.flaw == finding.StillImproving:
+	case baseline.Flaw == finding.StillImproving, side.Flaw == finding.StillImproving:
 		return finding.StillImproving
-	case (baseline.flaw == finding.NoOutage) != (side.flaw == finding.NoOutage):
+	case (baseline.Flaw == finding.NoOutage) != (side.Flaw == finding.NoOutage):
 		return ""
 	case effect == 0:
-		return cmp.Or(baseline.flaw, side.flaw)
+		return cmp.Or(baseline.Flaw, side.Flaw)
 	case (effect > 0) == (m.Better == metric.Higher): // the side is ahead
 		return side.flawAgainst(baseline)
 	}
@@ -110,7 +111,7 @@ func (c Compared) withholdLead() {
 	if c.hasThreshold { // a gate has its own rules for such values
 		return
 	}
-	c.NoLead = string(decidingFlaw(c.Table.RunMetric, c.standings[0], c.standings[1], cmp.Or(c.Absolute, c.Difference).Effect))
+	c.NoLead = string(DecidingFlaw(c.Table.RunMetric, c.standings[0], c.standings[1], cmp.Or(c.Absolute, c.Difference).Effect))
 	if c.NoLead == "" {
 		return
 	}
@@ -122,6 +123,6 @@ func (c Compared) withholdLead() {
 // withholdLead applies the same rule to the interim analyses of two sides.
 func (l *Look) withholdLead(m comparison.RunMetric, baseline, side []*comparison.Row) {
 	if l.Difference != nil {
-		l.NoLead = string(decidingFlaw(m, standingOf(m, baseline), standingOf(m, side), l.Difference.Effect))
+		l.NoLead = string(DecidingFlaw(m, StandingOf(m, baseline), StandingOf(m, side), l.Difference.Effect))
 	}
 }

@@ -1,9 +1,10 @@
-package difference
+package difference_test
 
 import (
 	"testing"
 
 	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/difference"
 	"github.com/benchctl/benchctl/internal/analysis/wording/finding"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/warning"
@@ -37,10 +38,10 @@ func TestASideThatStillImprovesGivesNoLead(t *testing.T) {
 			rows = append(rows, &comparison.Row{ComparedRun: run, Summary: &record.Summary{Phase: "load", Ops: 1}})
 		}
 		m := comparison.MetricOf(workload.FigureP99)
-		side := standingOf(m, rows)
+		side := difference.StandingOf(m, rows)
 		for _, effect := range []float64{-0.5, 0.5} {
-			if decidingFlaw(m, standing{}, side, effect) != c.want || decidingFlaw(m, side, standing{}, effect) != c.want {
-				t.Errorf("%s, with an effect of %v: the flaw is %q, want %q", name, effect, side.flaw, c.want)
+			if difference.DecidingFlaw(m, difference.Standing{}, side, effect) != c.want || difference.DecidingFlaw(m, side, difference.Standing{}, effect) != c.want {
+				t.Errorf("%s, with an effect of %v: the flaw is %q, want %q", name, effect, side.Flaw, c.want)
 			}
 		}
 	}

@@ -1,8 +1,11 @@
-package targetcheck
+package targetcheck_test
 
-import "github.com/benchctl/benchctl/internal/archive"
+import (
+	"github.com/benchctl/benchctl/internal/analysis/judging/targetcheck"
+	"github.com/benchctl/benchctl/internal/archive"
+)
 
 // These interfaces are satisfied only through type assertions, which fail silently.
 var (
-	_ evidenceSource = (*archive.Archive)(nil)
+	_ targetcheck.EvidenceSource = (*archive.Archive)(nil)
 )

@@ -136,7 +136,7 @@ func ReadRuns(ctx context.Context, from Source, runs []*comparison.ComparedRun, 
 		if r.Input.Offered == nil {
 			r.Input.Offered = run.Offered // derived for the first release: see comparison.Measured.DeriveOffered
 		}
-		if err := r.bind(d); err != nil {
+		if err := r.Bind(d); err != nil {
 			return nil, fmt.Errorf("%w: the workload of run %d: %w", comparison.ErrDocument, run.ID, err)
 		}
 		all = append(all, r)
@@ -170,8 +170,8 @@ func ReadServers(ctx context.Context, from comparison.Source, runs []*CheckedRun
 	return err
 }
 
-// bind determines the run's phases, groups and operations, and its workload's targets.
-func (r *CheckedRun) bind(d *workload.Definition) error {
+// Bind determines the run's phases, groups and operations, and its workload's targets.
+func (r *CheckedRun) Bind(d *workload.Definition) error {
 	if d == nil || r.Origin != nil {
 		r.Clients = r.clientsOfSummaries()
 		return nil
@@ -209,8 +209,8 @@ func (r *CheckedRun) clientsOfSummaries() (clients []target.Clients) {
 	return clients
 }
 
-// evidenceSource is a [Source] that stores evidence. With any other source, the samples are read.
-type evidenceSource interface {
+// EvidenceSource is a [Source] that stores evidence. With any other source, the samples are read.
+type EvidenceSource interface {
 	Evidence(ctx context.Context, id int64) (*evidence.Record, error)
 }
 
@@ -221,7 +221,7 @@ func (r *CheckedRun) ReadCounted(ctx context.Context, from Source, targets ...ta
 		return nil
 	}
 	pruned := !r.Account.PrunedAt.IsZero()
-	if source, ok := from.(evidenceSource); ok && r.Counted == nil && (pruned || evidence.Pooled(r.ComparedRun.Run)) {
+	if source, ok := from.(EvidenceSource); ok && r.Counted == nil && (pruned || evidence.Pooled(r.ComparedRun.Run)) {
 		r.Counted, err = source.Evidence(ctx, r.ID)
 	}
 	limits := evidence.LimitsOf(targets)

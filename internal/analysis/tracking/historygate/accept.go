@@ -11,14 +11,14 @@ import (
 	"github.com/benchctl/benchctl/internal/text/format"
 )
 
-// acceptanceSource is a Source that stores acceptances.
-type acceptanceSource interface {
+// AcceptanceSource is a Source that stores acceptances.
+type AcceptanceSource interface {
 	Acceptances(ctx context.Context) ([]record.Acceptance, error)
 }
 
 // ReadAcceptances adds the levels that users have accepted to m, if the source keeps them.
 func ReadAcceptances(ctx context.Context, m *comparison.Measured, from comparison.Source) (err error) {
-	if source, ok := from.(acceptanceSource); ok {
+	if source, ok := from.(AcceptanceSource); ok {
 		m.Acceptances, err = source.Acceptances(ctx)
 	}
 	return err

@@ -14,8 +14,8 @@ import (
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
-// searchSource is a Source that knows which experiments are capacity searches.
-type searchSource interface {
+// SearchSource is a Source that knows which experiments are capacity searches.
+type SearchSource interface {
 	CapacitySearches(ctx context.Context) ([]int64, error)
 }
 
@@ -26,7 +26,7 @@ func OmitSearches(ctx context.Context, m *comparison.Measured, from comparison.S
 		return 0, nil
 	}
 	var searches []int64
-	if source, ok := from.(searchSource); ok {
+	if source, ok := from.(SearchSource); ok {
 		if searches, err = source.CapacitySearches(ctx); err != nil {
 			return 0, err
 		}

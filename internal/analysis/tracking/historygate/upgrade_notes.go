@@ -15,14 +15,14 @@ import (
 
 // This file tells a nightly job that an upgrade of benchctl changed what its command measures.
 
-// invocationSource is a Source that knows the commands of its experiments.
-type invocationSource interface {
+// InvocationSource is a Source that knows the commands of its experiments.
+type InvocationSource interface {
 	Invocations(ctx context.Context) ([]record.Invocation, error)
 }
 
 // ReadInvocations adds the archived invocations of benchctl to m, if the source keeps them.
 func ReadInvocations(ctx context.Context, m *comparison.Measured, from comparison.Source) (err error) {
-	if source, ok := from.(invocationSource); ok {
+	if source, ok := from.(InvocationSource); ok {
 		m.Invocations, err = source.Invocations(ctx)
 	}
 	return err

@@ -26,12 +26,12 @@ func (s *Summary) WithSearchVerdict(w *comparison.Workload, v *verdict.Verdict) 
 		}
 	}
 	own.Brief = strings.Join(own.Sentences, " ")
-	own.Invalid = moreslices.Filter(s.Invalid, func(c comparison.Caveat) bool { return !judgedDespite(v, c, cmp.Or(s.of, w)) })
+	own.Invalid = moreslices.Filter(s.Invalid, func(c comparison.Caveat) bool { return !JudgedDespite(v, c, cmp.Or(s.of, w)) })
 	return &own
 }
 
-// judgedDespite reports whether a search has judged every step that a warning of a workload invalidates.
-func judgedDespite(v *verdict.Verdict, c comparison.Caveat, w *comparison.Workload) bool {
+// JudgedDespite reports whether a search has judged every step that a warning of a workload invalidates.
+func JudgedDespite(v *verdict.Verdict, c comparison.Caveat, w *comparison.Workload) bool {
 	for _, affected := range c.Affects {
 		if affected.Severity != record.SeverityInvalid {
 			continue

@@ -1,4 +1,4 @@
-package summary
+package summary_test
 
 import (
 	"testing"
@@ -6,6 +6,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/judging/sizing"
 	"github.com/benchctl/benchctl/internal/analysis/judging/verdict"
+	"github.com/benchctl/benchctl/internal/analysis/wording/summary"
 	"github.com/benchctl/benchctl/internal/model/record"
 )
 
@@ -35,7 +36,7 @@ func TestAWarningInvalidatesASearchUnlessItsStepsWereJudged(t *testing.T) {
 		{"capacity step that was not judged", "etcd", "load", searched(sizing.StepNotJudged), false},
 	} {
 		warned := comparison.Caveat{Affects: []comparison.Affected{{Series: c.series, Phase: c.phase, Severity: record.SeverityInvalid}}}
-		if got := judgedDespite(c.verdict, warned, w); got != c.judged {
+		if got := summary.JudgedDespite(c.verdict, warned, w); got != c.judged {
 			t.Errorf("%s: judged is %t", c.name, got)
 		}
 	}
