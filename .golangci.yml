@@ -34,6 +34,7 @@ linters:
           files: ["**/core/sample/*.go", "**/core/protocol/driverpb/*.go", "**/internal/model/record/*.go", "**/internal/text/usererr/*.go", "**/internal/loadgen/verify/keysample/*.go", "**/internal/deploy/emulate/disk/*.go", "!$test"]
           deny:
             - {pkg: github.com/benchctl/benchctl, desc: "this package may import only those that its rule allows"}
+          allow: [github.com/benchctl/benchctl/internal/moreslices$]
         files:
           list-mode: lax
           files: ["**/internal/text/yamlfile/*.go", "!$test"]
@@ -87,7 +88,7 @@ linters:
             - {pkg: github.com/benchctl/benchctl, desc: "this package may import only those that its rule allows"}
             - {pkg: github.com/goccy/go-yaml, desc: "YAML stays out of plugins"}
             - {pkg: go.yaml.in/yaml, desc: "YAML stays out of plugins"}
-          allow: [github.com/benchctl/benchctl/core/driver$, github.com/benchctl/benchctl/core/protocol/driverpb$, github.com/benchctl/benchctl/core/sample$, github.com/benchctl/benchctl/internal/loadgen/protocol$, github.com/benchctl/benchctl/internal/loadgen/quota$, github.com/benchctl/benchctl/internal/loadgen/verify/, github.com/benchctl/benchctl/internal/model/load$, github.com/benchctl/benchctl/internal/model/record$, github.com/benchctl/benchctl/internal/model/warning$, github.com/benchctl/benchctl/internal/text/format$]
+          allow: [github.com/benchctl/benchctl/core/driver$, github.com/benchctl/benchctl/core/protocol/driverpb$, github.com/benchctl/benchctl/core/sample$, github.com/benchctl/benchctl/internal/loadgen/protocol$, github.com/benchctl/benchctl/internal/loadgen/quota$, github.com/benchctl/benchctl/internal/loadgen/verify/, github.com/benchctl/benchctl/internal/model/load$, github.com/benchctl/benchctl/internal/model/record$, github.com/benchctl/benchctl/internal/model/warning$, github.com/benchctl/benchctl/internal/text/format$, github.com/benchctl/benchctl/internal/moreslices$]
         plugin:
           list-mode: lax
           files: ["**/core/plugin/*.go", "!$test"]
@@ -107,14 +108,14 @@ linters:
           files: ["**/internal/deploy/client/*.go", "!$test"]
           deny:
             - {pkg: github.com/benchctl/benchctl, desc: "this package may import only those that its rule allows"}
-          allow: [github.com/benchctl/benchctl/core/driver$, github.com/benchctl/benchctl/core/protocol/driverpb$, github.com/benchctl/benchctl/core/sample$, github.com/benchctl/benchctl/internal/deploy/process$, github.com/benchctl/benchctl/internal/loadgen/protocol$, github.com/benchctl/benchctl/internal/model/dimension$, github.com/benchctl/benchctl/internal/model/load$, github.com/benchctl/benchctl/internal/model/record$, github.com/benchctl/benchctl/internal/model/storeoption$, github.com/benchctl/benchctl/internal/text/secret$, github.com/benchctl/benchctl/internal/text/usererr$]
+          allow: [github.com/benchctl/benchctl/core/driver$, github.com/benchctl/benchctl/core/protocol/driverpb$, github.com/benchctl/benchctl/core/sample$, github.com/benchctl/benchctl/internal/deploy/process$, github.com/benchctl/benchctl/internal/loadgen/protocol$, github.com/benchctl/benchctl/internal/model/dimension$, github.com/benchctl/benchctl/internal/model/load$, github.com/benchctl/benchctl/internal/model/record$, github.com/benchctl/benchctl/internal/model/storeoption$, github.com/benchctl/benchctl/internal/text/secret$, github.com/benchctl/benchctl/internal/text/usererr$, github.com/benchctl/benchctl/internal/moreslices$]
         conformance:
           list-mode: lax
           files: ["**/internal/deploy/conformance/*.go", "!$test"]
           deny:
             - {pkg: github.com/benchctl/benchctl, desc: "this package may import only those that its rule allows"}
             - {pkg: testing, desc: "benchctl runs the suite too"}
-          allow: [github.com/benchctl/benchctl/internal/deploy/client$, github.com/benchctl/benchctl/core/driver$, github.com/benchctl/benchctl/internal/model/load$, github.com/benchctl/benchctl/internal/deploy/node$, github.com/benchctl/benchctl/internal/loadgen/protocol$, github.com/benchctl/benchctl/internal/model/record$, github.com/benchctl/benchctl/internal/model/warning$, github.com/benchctl/benchctl/core/sample$, github.com/benchctl/benchctl/internal/text/usererr$]
+          allow: [github.com/benchctl/benchctl/internal/deploy/client$, github.com/benchctl/benchctl/core/driver$, github.com/benchctl/benchctl/internal/model/load$, github.com/benchctl/benchctl/internal/deploy/node$, github.com/benchctl/benchctl/internal/loadgen/protocol$, github.com/benchctl/benchctl/internal/model/record$, github.com/benchctl/benchctl/internal/model/warning$, github.com/benchctl/benchctl/core/sample$, github.com/benchctl/benchctl/internal/text/usererr$, github.com/benchctl/benchctl/internal/moreslices$]
         drivertest:
           list-mode: lax
           files: ["**/core/driver/drivertest/*.go", "!$test"]

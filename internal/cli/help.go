@@ -25,19 +25,19 @@ var flagHeadings = map[string][]runcmd.FlagHeading{
 	"benchctl suite run": runcmd.RunFlagHeadings,
 }
 
-// A flagGroup is a heading with the flags listed under it.
-type flagGroup struct {
+// A FlagGroup is a heading with the flags listed under it.
+type FlagGroup struct {
 	Title string
 	Flags *pflag.FlagSet
 }
 
 // FlagGroups returns a command's own flags by heading. Flags without a heading come last.
-func FlagGroups(cmd *cobra.Command) []flagGroup {
+func FlagGroups(cmd *cobra.Command) []FlagGroup {
 	local := cmd.LocalFlags()
-	var groups []flagGroup
+	var groups []FlagGroup
 	var grouped []string
 	for _, heading := range flagHeadings[cmd.CommandPath()] {
-		group := flagGroup{heading.Title, &pflag.FlagSet{}} // unsorted, to keep the order in flagHeadings
+		group := FlagGroup{heading.Title, &pflag.FlagSet{}} // unsorted, to keep the order in flagHeadings
 		for name := range strings.FieldsSeq(heading.Flags) {
 			if flag := local.Lookup(name); flag != nil { // rerun lacks some flags of run
 				group.Flags.AddFlag(flag)
@@ -46,7 +46,7 @@ func FlagGroups(cmd *cobra.Command) []flagGroup {
 		}
 		groups = append(groups, group)
 	}
-	rest := flagGroup{"Flags", &pflag.FlagSet{}}
+	rest := FlagGroup{"Flags", &pflag.FlagSet{}}
 	if len(groups) > 0 {
 		rest.Title = "Other flags"
 	}
@@ -92,7 +92,7 @@ func printUsage(cmd *cobra.Command) error {
 			}
 		}
 	}
-	for _, group := range append(FlagGroups(cmd), flagGroup{"Global flags", cmd.InheritedFlags()}) {
+	for _, group := range append(FlagGroups(cmd), FlagGroup{"Global flags", cmd.InheritedFlags()}) {
 		if group.Flags.HasAvailableFlags() {
 			fmt.Fprintf(&b, "\n%s:\n%s", group.Title, flagUsages(group.Flags))
 		}

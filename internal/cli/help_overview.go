@@ -127,7 +127,7 @@ func describeCommands(root *cobra.Command) string {
 		var text strings.Builder
 		text.WriteString(group.title + ":\n")
 		for name := range strings.FieldsSeq(group.Commands) {
-			text.WriteString(fmt.Sprintf("  %-11s %s\n", name, summaries[name]))
+			fmt.Fprintf(&text, "  %-11s %s\n", name, summaries[name])
 		}
 		groups = append(groups, text.String())
 	}

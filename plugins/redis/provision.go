@@ -31,13 +31,13 @@ func (redis) Provision(_ context.Context, setup driver.Setup, places []driver.Pl
 	for i, place := range places {
 		address := place.Address(0)
 		var config strings.Builder
-		config.WriteString(fmt.Sprintf(settings, place.Host, place.Ports[0], setup.Option("appendfsync")))
+		fmt.Fprintf(&config, settings, place.Host, place.Ports[0], setup.Option("appendfsync"))
 		for _, key := range serverConfig.Keys(setup) { // the last line for a key wins
 			config.WriteString(key + " " + serverConfig.Value(setup, key) + "\n")
 		}
 		ready := "role:master"
 		if i > 0 {
-			config.WriteString(fmt.Sprintf("replicaof %s %d\n", places[0].Host, places[0].Ports[0]))
+			fmt.Fprintf(&config, "replicaof %s %d\n", places[0].Host, places[0].Ports[0])
 			ready = "master_link_status:up"
 		}
 		nodes = append(nodes, driver.Node{

@@ -93,7 +93,7 @@ func printDescription(a *cmdenv.App, d DescriptionDocument, path string) error {
 		var value strings.Builder
 		value.WriteString(o.Default)
 		for _, from := range slices.Sorted(maps.Keys(o.Defaults)) {
-			value.WriteString(fmt.Sprintf("; with %d or more nodes: %s", from, o.Defaults[from]))
+			fmt.Fprintf(&value, "; with %d or more nodes: %s", from, o.Defaults[from])
 		}
 		t.Rows = append(t.Rows, []string{d.Name + "." + o.Name, kind, value.String(), o.Help})
 	}

@@ -221,7 +221,7 @@ func (c *Cluster) launchProcesses(ctx context.Context, m *member) (p *nodeProces
 		if err := c.awaitReady(ctx, m, p, process.Ready); err != nil {
 			return nil, err
 		}
-		details.WriteString(fmt.Sprintf(", %s %d", process.Name, p.ID()))
+		fmt.Fprintf(&details, ", %s %d", process.Name, p.ID())
 	}
 	if err := start(driver.Process{Name: mainProcess, Command: m.command(), Env: m.Env, Finally: m.Finally}); err != nil {
 		return nil, err
@@ -230,7 +230,7 @@ func (c *Cluster) launchProcesses(ctx context.Context, m *member) (p *nodeProces
 		details.WriteString(", " + m.uploaded)
 	}
 	if about := m.host.About(); about.Name != "" {
-		details.WriteString(fmt.Sprintf(" on %s (%s)", about.Name, about.Address))
+		fmt.Fprintf(&details, " on %s (%s)", about.Name, about.Address)
 	}
 	c.event(Started, m.Name, fmt.Sprintf("process %d%s", p.ID(), details.String()))
 	return p, nil

@@ -63,9 +63,9 @@ func (u *phaseUsages) add(phase string, from, to usageReading) phaseUsage {
 		u.of = map[string]phaseUsage{}
 	}
 	sum := u.of[phase]
-	sum.wall = sum.wall + more.wall
-	sum.nodes = sum.nodes + more.nodes
-	sum.generator = sum.generator + more.generator
+	sum.wall += more.wall
+	sum.nodes += more.nodes
+	sum.generator += more.generator
 	sum.syncs.AddGrowth(from.syncs, to.syncs)
 	sum.throttled = sum.throttled.withGrowth(from.throttled, to.throttled)
 	u.of[phase], u.missed, u.failure = sum, to.syncs.Missed, cmp.Or(u.failure, from.failure, to.failure)

@@ -272,7 +272,7 @@ func (p *slicedPhase) nextTurns(until time.Duration) (turns []protocol.Turn) {
 		turn := nextSlice(p.shortest, latency, p.length, max(p.phase.For, p.phase.TimeLimit), p.granted)
 		turns = append(turns, turn)
 		p.length = turn.Slice
-		p.granted = p.granted + turn.Slice
+		p.granted += turn.Slice
 		if turn.Last || p.granted+turn.Slice/2 >= until {
 			return turns
 		}

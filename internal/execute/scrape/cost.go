@@ -20,7 +20,7 @@ const costSamples = 8
 // An idle server does too little other work to tell it from the noise of a scrape within a short
 // pause.
 func (t *target) scrapeCosts(ctx context.Context, scrapes int, rows []record.ServerPhase) (costs []record.ServerPhase) {
-	counters := moreslices.Filter(t.catalog.records(), func(m record.ServerMetric) bool { return metric.CountsScrapes(m) })
+	counters := moreslices.Filter(t.catalog.records(), metric.CountsScrapes)
 	if len(counters) == 0 {
 		return nil
 	}

@@ -183,8 +183,8 @@ func (s *stream) endPhase(phase int, at time.Duration, samples, unstarted int64)
 	j := &s.phase
 	j.ended++
 	j.at = max(j.at, at)
-	j.samples = j.samples + samples
-	j.unstarted = j.unstarted + unstarted
+	j.samples += samples
+	j.unstarted += unstarted
 	if j.ended < len(s.members) {
 		return j.whole, nil
 	}

@@ -55,8 +55,8 @@ func ImportNight(t *testing.T, file string, night, throughput int) {
 	text.WriteString("store,nodes,threads,workload,op,ops,throughput,started_at\n")
 	for repeat := range 3 {
 		started := fmt.Sprintf("2026-01-%02dT10:0%d:00Z", night, repeat)
-		text.WriteString(fmt.Sprintf("alpha,3,4,kv,put,100000,%d,%s\n", throughput+night*7%23+repeat, started))
-		text.WriteString(fmt.Sprintf("beta,3,4,kv,put,100000,%d,%s\n", 9000+night*5%17+repeat, started))
+		fmt.Fprintf(&text, "alpha,3,4,kv,put,100000,%d,%s\n", throughput+night*7%23+repeat, started)
+		fmt.Fprintf(&text, "beta,3,4,kv,put,100000,%d,%s\n", 9000+night*5%17+repeat, started)
 	}
 	csv := filepath.Join(filepath.Dir(file), "night.csv")
 	testenv.Must(t, os.WriteFile(csv, []byte(text.String()), 0o600))

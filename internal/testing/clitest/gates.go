@@ -53,7 +53,7 @@ func (b *GatedBuilds) Measure(file string, rate, repeats int, setups ...Columns)
 			for _, name := range names {
 				rows.WriteString(values[name] + ",")
 			}
-			rows.WriteString(fmt.Sprintf("100000,%d,2026-03-%02dT10:0%d:00Z\n", rate+7*repeat+b.days, b.days, repeat))
+			fmt.Fprintf(&rows, "100000,%d,2026-03-%02dT10:0%d:00Z\n", rate+7*repeat+b.days, b.days, repeat)
 		}
 	}
 	testenv.Must(b.T, os.WriteFile(file+".csv", []byte(rows.String()), 0o600))

@@ -124,7 +124,7 @@ func (s Shell) ImportPuts(t *testing.T, month, throughput int) {
 	var text strings.Builder
 	text.WriteString("store,nodes,threads,workload,op,ops,throughput,started_at\n")
 	for day := 10; day < 20; day++ {
-		text.WriteString(fmt.Sprintf("alpha,3,16,put-then-get@2,put,100000,%d,2026-%02d-%d\n", throughput+day*7%23, month, day))
+		fmt.Fprintf(&text, "alpha,3,16,put-then-get@2,put,100000,%d,2026-%02d-%d\n", throughput+day*7%23, month, day)
 	}
 	testenv.Must(t, os.WriteFile(filepath.Join(s.Dir, "puts.csv"), []byte(text.String()), 0o600))
 	s.Must(t, "benchctl import puts.csv")

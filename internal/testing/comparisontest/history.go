@@ -94,7 +94,7 @@ func SlowTail(r *Record, factor float64) {
 // DescribeChange reduces a change to its night, first effect, number of series and event keys.
 func DescribeChange(c *history.Change) string {
 	var text strings.Builder
-	text.WriteString(fmt.Sprintf("night %d %s×%d", int(c.Time.Sub(FirstNight).Hours()/24), c.Effects[0].Name, len(c.Effects[0].Series)))
+	fmt.Fprintf(&text, "night %d %s×%d", int(c.Time.Sub(FirstNight).Hours()/24), c.Effects[0].Name, len(c.Effects[0].Series))
 	for _, e := range c.Events {
 		text.WriteString(" " + e.Key)
 	}

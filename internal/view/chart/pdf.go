@@ -132,7 +132,7 @@ func (c *pdfCanvas) FillString(face font.Face, at vg.Point, text string) {
 	var actual strings.Builder
 	actual.WriteString("FEFF")
 	for _, unit := range utf16.Encode([]rune(text)) {
-		actual.WriteString(fmt.Sprintf("%04X", unit))
+		fmt.Fprintf(&actual, "%04X", unit)
 	}
 	c.doc.RawWriteStr("/Span <</ActualText <" + actual.String() + ">>> BDC 3 Tr")
 	c.doc.Text(x, y, strings.Repeat(".", max(1, int(textWidth(face.Font, text)/face.Width(".")))))

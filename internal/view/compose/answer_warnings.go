@@ -38,7 +38,7 @@ func (f footnote) affects(series string, part comparison.Part) bool {
 func (g *Grid) footnotes(at position, side int, m comparison.RunMetric) (marks string) {
 	for i, f := range g.notes {
 		hasWarning := func(r *comparison.Row) bool {
-			return slices.ContainsFunc(warning.OfRun(r.ComparedRun.Run), func(w record.Warning) bool {
+			return slices.ContainsFunc(warning.OfRun(r.Run), func(w record.Warning) bool {
 				return w.Code == f.worst.Code && warning.Weight(w.Severity) >= warning.Weight(f.worst.Severity)
 			})
 		}
@@ -134,7 +134,7 @@ func (g *Grid) addWarnings(s *answer.Section, shown *concluded.Workload, more st
 	}
 	alerts := moreslices.Filter(notes, isAlert)
 	others := moreslices.Filter(notes, func(n tables.Note) bool { return !isAlert(n) })
-	notes = append(alerts, others...) // the alerts are printed first, so they get the first marks
+	notes = slices.Concat(alerts, others) // the alerts are printed first, so they get the first marks
 	var further []string
 	for _, n := range notes {
 		worst := n.Caveats[0]

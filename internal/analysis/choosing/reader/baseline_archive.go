@@ -160,9 +160,9 @@ func builds(c *comparison.Comparison) []string {
 func offsetIDs(m comparison.Measured, by int64) comparison.Measured {
 	for i := range m.Runs {
 		r := &m.Runs[i]
-		r.ID = r.ID + by
-		r.Experiment = r.Experiment + by
-		r.Environment = r.Environment + by
+		r.ID += by
+		r.Experiment += by
+		r.Environment += by
 	}
 	for i := range m.Summaries {
 		m.Summaries[i].RunID += by

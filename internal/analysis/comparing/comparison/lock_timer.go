@@ -26,7 +26,7 @@ func LimitingTimer(m RunMetric, rows []*Row) time.Duration {
 	if len(rows) == 0 || rows[0].Guarantees == nil {
 		return 0
 	}
-	period := published.LockTimer(rows[0].ComparedRun.Run, rows[0].Guarantees)
+	period := published.LockTimer(rows[0].Run, rows[0].Guarantees)
 	if period == 0 || !dependsOnTurns(m, rows[0].Op) {
 		return 0
 	}

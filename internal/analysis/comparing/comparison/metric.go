@@ -42,7 +42,7 @@ var allMetrics = func() (all []RunMetric) {
 // MetricFromRegistry returns a metric of the registry in the form that computes its value from a row.
 func MetricFromRegistry(m metric.Metric) RunMetric {
 	of := func(r *Row) (float64, bool) {
-		return m.Value(metric.Input{Summary: r.Summary, Run: r.ComparedRun.Run, Offered: r.Offered, Costs: r.Costs, Values: r.PhaseValues})
+		return m.Value(metric.Input{Summary: r.Summary, Run: r.Run, Offered: r.Offered, Costs: r.Costs, Values: r.PhaseValues})
 	}
 	if m.Name == metric.NodeCPU {
 		of = func(r *Row) (float64, bool) {

@@ -63,14 +63,14 @@ func (r *Row) PerThread() float64 {
 
 // HadLiveClients reports whether the row's phase opened live clients, or tried to.
 func (r *Row) HadLiveClients() bool {
-	return slices.ContainsFunc(warning.OfRun(r.ComparedRun.Run), func(w record.Warning) bool {
+	return slices.ContainsFunc(warning.OfRun(r.Run), func(w record.Warning) bool {
 		return w.Phase == r.Phase && (w.Code == warning.LiveClients.Code || w.Code == warning.SessionsRefused.Code || w.Code == warning.GeneratorLimit.Code)
 	})
 }
 
 // ErrorsUnknown reports whether the row's source does not state how many operations failed.
 func (r *Row) ErrorsUnknown() bool {
-	return r.ComparedRun != nil && metric.ErrorsUnknown(r.ComparedRun.Run, r.Summary)
+	return r.ComparedRun != nil && metric.ErrorsUnknown(r.Run, r.Summary)
 }
 
 // Part returns the phase, client group and operation of the row.

@@ -112,7 +112,7 @@ func operation(of Part, rows []*Row, latency bool) Operation {
 
 // statesLatency reports whether a row was imported with a latency, but without a number of operations.
 func statesLatency(r *Row) bool {
-	return r.ComparedRun != nil && metric.Uncounted(r.ComparedRun.Run, r.Summary) && max(r.MeanNS, r.P50NS, r.P90NS, r.P95NS, r.P99NS, r.P999NS, r.MaxNS) > 0
+	return r.ComparedRun != nil && metric.Uncounted(r.Run, r.Summary) && max(r.MeanNS, r.P50NS, r.P90NS, r.P95NS, r.P99NS, r.P999NS, r.MaxNS) > 0
 }
 
 // IsUncounted reports whether a metric is a latency that one of the rows states without a number of operations.

@@ -123,7 +123,7 @@ func warnCold(w *Workload) (caveats []Caveat) {
 			i := slices.IndexFunc(s.Rows, unwarned)
 			if s.Store == store.Values[0] && i >= 0 && w.wasCold(s.Rows[i].ComparedRun) {
 				affects = append(affects, Affected{Series: s.Name})
-				least = published.MinWarmUp(s.Rows[i].ComparedRun.Run, s.Rows[i].Setup)
+				least = published.MinWarmUp(s.Rows[i].Run, s.Rows[i].Setup)
 			}
 		}
 		if affects != nil {

@@ -102,7 +102,7 @@ func partsOf(rows []*Row, phases []string) []Part {
 
 // endingsLast puts an operation that ends another, such as close-session, after the ones that count.
 func endingsLast(ops []string) []string {
-	endings := moreslices.Filter(ops, func(op string) bool { return metric.OpEnds(op) })
+	endings := moreslices.Filter(ops, metric.OpEnds)
 	return append(moreslices.Filter(ops, func(op string) bool { return !metric.OpEnds(op) }), endings...)
 }
 

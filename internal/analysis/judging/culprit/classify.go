@@ -179,11 +179,11 @@ func (a *analysis) level(revision int) Revision {
 	case 0:
 		column = 0
 		e.mean = -e.mean / 2
-		e.variance = e.variance / 4
+		e.variance /= 4
 	case a.last:
 		column = 1
-		e.mean = e.mean / 2
-		e.variance = e.variance / 4
+		e.mean /= 2
+		e.variance /= 4
 	default:
 		rounds, e = a.probes[revision], a.pooledOffset(revision)
 	}

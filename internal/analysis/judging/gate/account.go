@@ -141,7 +141,7 @@ func decidedBy(tests []difference.ThresholdTest) map[runPart]bool {
 // conditionsOf numbers the combinations of settings, by the run that stands for a configuration.
 func conditionsOf(runs []*comparison.ComparedRun) map[*comparison.ComparedRun]int {
 	distinct := comparison.OnePerConfiguration(runs)
-	keys := moreslices.Filter(selection.KeysOf(distinct), func(key string) bool { return runchoice.IsSetting(key) })
+	keys := moreslices.Filter(selection.KeysOf(distinct), runchoice.IsSetting)
 	numbers := map[*comparison.ComparedRun]int{}
 	for i, g := range selection.GroupBy(distinct, keys...) {
 		for _, r := range g.Rows {

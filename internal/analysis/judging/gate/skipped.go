@@ -167,7 +167,7 @@ type newestOfPlace struct {
 
 func place(r *comparison.Row) resultPlace {
 	phase := r.Phase
-	if warning.ImportedMix.IsIn(r.ComparedRun.Run) { // the same table without its total has a phase for each operation
+	if warning.ImportedMix.IsIn(r.Run) { // the same table without its total has a phase for each operation
 		phase = r.Op
 	}
 	return resultPlace{r.Nodes, r.Threads, r.Host.Hardware(), r.Filesystem, phase, r.Part().Label()}

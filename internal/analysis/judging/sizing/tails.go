@@ -35,7 +35,7 @@ func (s sizingStep) rise(targets []target.Target) string {
 // readTails gives the steps of a run their lengths and, if they are pooled, their evidence.
 func readTails(ctx context.Context, r *targetcheck.CheckedRun, from targetcheck.Source, steps []sizingStep, targets []target.Target) error {
 	phases, err := from.Phases(ctx, r.ID)
-	pooled := evidence.Pooled(r.ComparedRun.Run)
+	pooled := evidence.Pooled(r.Run)
 	if err == nil && pooled {
 		err = r.ReadCounted(ctx, from, targets...)
 	}

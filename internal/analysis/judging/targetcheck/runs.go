@@ -221,14 +221,14 @@ func (r *CheckedRun) ReadCounted(ctx context.Context, from Source, targets ...ta
 		return nil
 	}
 	pruned := !r.Account.PrunedAt.IsZero()
-	if source, ok := from.(EvidenceSource); ok && r.Counted == nil && (pruned || evidence.Pooled(r.ComparedRun.Run)) {
+	if source, ok := from.(EvidenceSource); ok && r.Counted == nil && (pruned || evidence.Pooled(r.Run)) {
 		r.Counted, err = source.Evidence(ctx, r.ID)
 	}
 	limits := evidence.LimitsOf(targets)
 	if err != nil || pruned || r.Counted != nil && r.Counted.Limits.Includes(limits) {
 		return err
 	}
-	facts := evidence.Facts{Run: r.ComparedRun.Run, Values: r.Account.PhaseValues, Faults: r.Account.Faults, Timeout: r.Setup.Timeout}
+	facts := evidence.Facts{Run: r.Run, Values: r.Account.PhaseValues, Faults: r.Account.Faults, Timeout: r.Setup.Timeout}
 	facts.Summaries = r.Account.Summaries
 	facts.Phases, err = from.Phases(ctx, r.ID)
 	if err != nil {

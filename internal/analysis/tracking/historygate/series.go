@@ -94,7 +94,7 @@ func historySetupsOf(loads []*comparison.Workload) (all []*history.SetupRuns) {
 		}
 	}
 	for _, s := range all {
-		s.Time = began[occasionOf(s.KeyedRun.Run)]
+		s.Time = began[occasionOf(s.Run)]
 	}
 	slices.SortStableFunc(all, history.CompareTimes)
 	return all

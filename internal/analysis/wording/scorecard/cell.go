@@ -91,7 +91,7 @@ func ResultCell(s *comparison.Series, m comparison.RunMetric, part comparison.Pa
 	switch r := rows[0]; {
 	case e.N == 0 && m.Fault && s.Fault(part).Unmeasured(m.Name) != "":
 		return emptyCell(NotMeasured)
-	case e.N == 0 && m.Fault && published.NoFailover(r.ComparedRun.Run, r.Setup, r.Guarantees):
+	case e.N == 0 && m.Fault && published.NoFailover(r.Run, r.Setup, r.Guarantees):
 		return Cell{State: Measured, Text: finding.NoFailoverCell}
 	case e.N == 0 && m.Fault:
 		return Cell{State: Failed, Text: "no recovery"}

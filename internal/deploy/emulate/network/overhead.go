@@ -32,7 +32,7 @@ func (c Cost) String() string {
 		name string
 		Passage
 	}{{"loopback", c.Loopback}, {"a link", c.Link}, {fmt.Sprintf("a link shaped to %v", c.Delay), c.Shaped}} {
-		text.WriteString(fmt.Sprintf("%s: RTT %v, %.2f GB/s\n", p.name, p.RoundTrip.Round(100*time.Nanosecond), p.Throughput/1e9))
+		fmt.Fprintf(&text, "%s: RTT %v, %.2f GB/s\n", p.name, p.RoundTrip.Round(100*time.Nanosecond), p.Throughput/1e9)
 	}
 	return text.String() + fmt.Sprintf("CPU time per shaped frame: %v\n", c.Processor.Round(100*time.Nanosecond))
 }

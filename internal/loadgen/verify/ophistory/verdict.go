@@ -61,14 +61,14 @@ func (f *findings) violated(k *key, shown history) Verdict {
 		}
 	}
 	var detail strings.Builder
-	detail.WriteString(fmt.Sprintf("%s: no linearization exists for the operations completed by t=%.6f s, when a %s of thread %d ended",
-		k.name, seconds(last.Return), last.Op, last.thread))
+	fmt.Fprintf(&detail, "%s: no linearization exists for the operations completed by t=%.6f s, when a %s of thread %d ended",
+		k.name, seconds(last.Return), last.Op, last.thread)
 	listed := slices.Clone(shown.operations)
 	for _, o := range shown.operations {
 		w := k.writer(o.Read)
 		switch {
 		case o.Status == sample.OK && o.Read != Nothing && w == nil:
-			detail.WriteString(fmt.Sprintf("; nobody wrote %v", o.Read))
+			fmt.Fprintf(&detail, "; nobody wrote %v", o.Read)
 		case w != nil && !slices.ContainsFunc(listed, func(other operation) bool { return other.Operation == w.Operation && other.thread == w.thread }):
 			listed = append(listed, *w)
 		}
