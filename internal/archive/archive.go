@@ -27,7 +27,7 @@ type Archive struct {
 	changes Changes
 	schema  int64             // the file's version, which is older than Schema only if opened read-only
 	tidy    bool              // readers may have created -wal and -shm files
-	tell    func(locked bool) // is told when a wait for another writer begins and ends
+	tell    func(locked bool) // called when a wait for another writer begins or ends
 	alive   io.Closer         // a lock that tells processes in other containers that this process is alive
 	writing io.Closer         // a lock that tells other processes that the log has a writer
 	lost    string

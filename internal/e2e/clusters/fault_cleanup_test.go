@@ -96,7 +96,7 @@ func awaitFault(s *clitest.Process) {
 	// If root opened the archive before benchctl did, SQLite would briefly create side
 	// files owned by root.
 	clitest.Eventually(s.T, "nodes run", func() bool { return len(nodes(s, raftembedSubject)) > 0 })
-	clitest.Eventually(s.T, "nodes suffer", func() bool {
+	clitest.Eventually(s.T, "the fault reaches the nodes", func() bool {
 		return s.Is("count(*) = 3 and sum(undone_ns is null) = 2 and sum(action = 'kill' and undone_ns is not null) = 1 from faults")
 	})
 }
