@@ -133,7 +133,7 @@ check: $(TOOLS)/tools
 	PATH="$(TOOLS):$$PATH" $(TOOLS)/buf generate -o $(TOOLS)/generated
 	diff -r -x '*.proto' -x doc.go core/protocol/driverpb $(TOOLS)/generated/core/protocol/driverpb
 
-# The measurements of benchctl's overhead in docs/measurements.md. The last benchmarks compare the
+# The measurements of benchctl's overhead in docs/reference/measurements.md. The last benchmarks compare the
 # load generator with other tools, in pairs, and take several minutes.
 bench: build
 	go test -run '^$$' -bench . ./core/sample ./internal/model/load ./internal/loadgen/engine/... ./internal/archive

@@ -14,7 +14,7 @@ import (
 )
 
 const (
-	jsonFieldsPage   = "format/json-fields.md"
+	jsonFieldsPage   = "reference/json-fields.md"
 	updateJSONFields = "UPDATE=1 go test -run TestJSONFieldsPage ./docs"
 )
 

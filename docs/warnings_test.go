@@ -14,7 +14,7 @@ import (
 // TestWarningsPage checks that warnings.md has every code as the catalogue describes it.
 func TestWarningsPage(t *testing.T) {
 	const marker = "<!-- The rest is generated from internal/model/warning: see CONTRIBUTING.md. -->\n"
-	head, got, found := strings.Cut(read(t, "warnings.md"), marker)
+	head, got, found := strings.Cut(read(t, "reference/warnings.md"), marker)
 	if !found {
 		t.Fatalf("warnings.md lacks %q", marker)
 	}
@@ -33,7 +33,7 @@ func TestWarningsPage(t *testing.T) {
 		fmt.Fprintf(&want, "- <a id=%q></a>**%s**: %s\n", code, code, text)
 	}
 	if os.Getenv("UPDATE") != "" {
-		if err := os.WriteFile("warnings.md", []byte(head+marker+want.String()), 0o644); err != nil {
+		if err := os.WriteFile("reference/warnings.md", []byte(head+marker+want.String()), 0o644); err != nil {
 			t.Fatal(err)
 		}
 		return

@@ -1,7 +1,7 @@
 name: conditional-writes
 version: 1
 summary: Every thread sends the writes of kube-apiserver, as fast as possible
-source: the shares of the writes in a capture of kube-apiserver 1.34; see docs/kubernetes.md
+source: the shares of the writes in a capture of kube-apiserver 1.34; see docs/reference/kubernetes.md
 description: |
   Measures the throughput of the transactions with which Kubernetes writes: updates and
   deletes that compare a version, and creates with and without a lease. Each thread has

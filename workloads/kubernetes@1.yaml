@@ -1,7 +1,7 @@
 name: kubernetes
 version: 1
 summary: The requests that kube-apiserver sends to its store
-source: 'etcd, "Hardware recommendations" (etcd.io/docs/v3.6/op-guide/hardware), and a capture of kube-apiserver 1.34; see docs/kubernetes.md'
+source: 'etcd, "Hardware recommendations" (etcd.io/docs/v3.6/op-guide/hardware), and a capture of kube-apiserver 1.34; see docs/reference/kubernetes.md'
 description: |
   Shows whether a store is fast enough for a Kubernetes cluster of a given size. Node
   lease renewals, pod writes, events, gets and paged lists arrive at fixed rates, while

@@ -7,7 +7,7 @@
 //
 //	func main() { plugin.Serve(mystore.Driver()) }
 //
-// `benchctl plugin new` generates all of this for a placeholder store, and docs/plugins.md
+// `benchctl plugin new` generates all of this for a placeholder store, and docs/reference/plugins.md
 // describes the next steps. The first example below is a minimal driver. Package
 // drivertest runs the conformance suite from a driver's own tests.
 //

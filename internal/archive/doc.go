@@ -4,7 +4,7 @@
 // It guarantees that an accepted chunk or event reaches the file within CommitInterval and
 // then survives a killed process, that a finished run is synced to disk, that summaries
 // are derived only from the stored samples, and that several processes can use one archive
-// concurrently. docs/format/archive.md describes the file.
+// concurrently. docs/reference/archive.md describes the file.
 //
 // Setups, guarantees and plans are opaque JSON documents here. Other packages select and
 // compare runs.

@@ -109,7 +109,7 @@ func TestResultsViewKeepsConfigurationsApart(t *testing.T) {
 	}
 	queries := regexp.MustCompile("(?s)```sql\n(.*?)```|benchctl sql \"(.*?)\"")
 	mixing := regexp.MustCompile(`(?s)join summaries.*group by`)
-	for _, name := range []string{"../README.md", "guides/queries.md", "format/archive.md"} {
+	for _, name := range []string{"../README.md", "guides/queries.md", "reference/archive.md"} {
 		checked := 0
 		for _, match := range queries.FindAllStringSubmatch(page(t, name), -1) {
 			query := match[1] + match[2]

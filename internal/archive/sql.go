@@ -22,7 +22,7 @@ type Rows struct {
 }
 
 // Query runs one read-only SQL query, which cannot modify the archive or any other file.
-// The query can use the samples table and the functions in docs/format/archive.md. Errors
+// The query can use the samples table and the functions in docs/reference/archive.md. Errors
 // caused by the query match ErrQuery, and can also come later from Rows.Err.
 func (a *Archive) Query(ctx context.Context, query string, args ...any) (*Rows, error) {
 	query, rest := first(trimBlank(query)) // byChunk expects SELECT first
@@ -140,7 +140,7 @@ func explainQuery(path string, err error) error {
 			kinds: []error{ErrQuery, ErrPruned},
 		}
 	case sqlite3.ErrError, sqlite3.ErrRange, sqlite3.ErrMismatch, sqlite3.ErrConstraint:
-		return queryError(fmt.Sprintf("query: %v; docs/format/archive.md lists the tables and columns", lite))
+		return queryError(fmt.Sprintf("query: %v; docs/reference/archive.md lists the tables and columns", lite))
 	}
 	return explain(path, "query", err)
 }

@@ -26,7 +26,7 @@ func page(t *testing.T, name string) string {
 func TestDocumentedQueriesRun(t *testing.T) {
 	a := open(t)
 	finished(t, a, 2, 3, 300)
-	blocks := regexp.MustCompile("(?s)```sql\n(.*?)```").FindAllStringSubmatch(page(t, "format/archive.md")+page(t, tablesPage), -1)
+	blocks := regexp.MustCompile("(?s)```sql\n(.*?)```").FindAllStringSubmatch(page(t, "reference/archive.md")+page(t, tablesPage), -1)
 	if len(blocks) < 4 {
 		t.Fatalf("%d queries", len(blocks))
 	}

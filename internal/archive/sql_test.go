@@ -137,7 +137,7 @@ func TestQueryErrors(t *testing.T) {
 		{"comment", " -- nothing\n /* at all */ ; ", empty},
 		{"open comment", "/* at all", empty},
 		{"no column", "select foo from runs", "query: no such column: foo; the columns of runs are id, "},
-		{"syntax", "selekt 1", `query: near "selekt": syntax error; docs/format/archive.md lists the tables and columns`},
+		{"syntax", "selekt 1", `query: near "selekt": syntax error; docs/reference/archive.md lists the tables and columns`},
 		{"a gigabyte", "select zeroblob(1000000000)", "query: SQL value size exceeds the limit of 64 MiB"},
 		{"a gigabyte of a row", "select group_concat(zeroblob(1000000)) from generate, generate", "query: no such table: generate"},
 	}

@@ -181,7 +181,7 @@ func TestOldArchiveIsReadWithoutUpgrade(t *testing.T) {
 			if len(read.Runs) == 0 || len(read.Histograms) == 0 {
 				t.Error("it shows nothing")
 			}
-			for _, block := range regexp.MustCompile("(?s)```sql\n(.*?)```").FindAllStringSubmatch(page(t, "format/archive.md")+page(t, tablesPage), -1) {
+			for _, block := range regexp.MustCompile("(?s)```sql\n(.*?)```").FindAllStringSubmatch(page(t, "reference/archive.md")+page(t, tablesPage), -1) {
 				rows, err := a.Query(t.Context(), block[1])
 				if err != nil {
 					t.Fatal(err)

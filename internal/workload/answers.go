@@ -57,7 +57,7 @@ const maxValues = 3
 // MetricName is the name of a metric.
 type MetricName string
 
-// The most common metrics. Any name in Figures is valid; docs/results/metrics.md describes them.
+// The most common metrics. Any name in Figures is valid; docs/reference/metrics.md describes them.
 const (
 	FigureRate       MetricName = "rate"    // arrivals per second found by a rate search
 	FigureOffered    MetricName = "offered" // arrivals per second

@@ -114,7 +114,7 @@ func TestSettingsAreReadBack(t *testing.T) {
 // The guide for plugin authors prepares PostgreSQL with a shell command, which must also work under root.
 func TestCommandOfThePluginGuide(t *testing.T) {
 	drivertest.Needs(t, Driver())
-	guide, err := os.ReadFile(testenv.Path("docs/plugins.md"))
+	guide, err := os.ReadFile(testenv.Path("docs/reference/plugins.md"))
 	if err != nil {
 		t.Fatal(err)
 	}

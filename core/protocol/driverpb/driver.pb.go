@@ -2447,7 +2447,7 @@ func (x *Finished) GetHopNs() int64 {
 	return 0
 }
 
-// Warning is a measurement warning in structured form: see docs/warnings.md.
+// Warning is a measurement warning in structured form: see docs/reference/warnings.md.
 type Warning struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Code          string                 `protobuf:"bytes,1,opt,name=code,proto3" json:"code,omitempty"`

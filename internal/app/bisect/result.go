@@ -19,7 +19,7 @@ import (
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
-// Result is the answer of a bisection. docs/format/json.md lists the values
+// Result is the answer of a bisection. docs/reference/json.md lists the values
 // of Outcome and Reason.
 type Result struct {
 	ID       string // identifies the bisection: see [Label]

@@ -41,7 +41,7 @@ func require(met bool) error {
 	return errMissing
 }
 
-// requirements is in the order of the review. docs/plugins.md has the same table.
+// requirements is in the order of the review. docs/reference/plugins.md has the same table.
 var requirements = slices.Concat([]requirement{
 	{
 		rows: "the store's version", needs: "Versioner",

@@ -147,7 +147,7 @@ func TestEveryNameIsInTheSDKAndInTheManual(t *testing.T) {
 		return text
 	}
 	sdk := read("core/driver/*.go")
-	_, section, _ := strings.Cut(read("docs/plugins.md"), "## Filling the review")
+	_, section, _ := strings.Cut(read("docs/reference/plugins.md"), "## Filling the review")
 	section, _, _ = strings.Cut(section, "\n## ")
 	for _, r := range requirements {
 		for _, name := range regexp.MustCompile(`[A-Z]\w+`).FindAllString(r.needs, -1) {
@@ -156,7 +156,7 @@ func TestEveryNameIsInTheSDKAndInTheManual(t *testing.T) {
 			}
 			ofFeatures := slices.ContainsFunc(scorecard.FeatureRows(), func(row scorecard.FeatureRow) bool { return row.Field == name })
 			if !ofFeatures && !regexp.MustCompile(`\b`+name+`\b`).MatchString(section) {
-				t.Errorf("docs/plugins.md does not say that %s fills the rows on %s", name, r.rows)
+				t.Errorf("docs/reference/plugins.md does not say that %s fills the rows on %s", name, r.rows)
 			}
 		}
 	}

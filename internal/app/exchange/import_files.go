@@ -25,7 +25,7 @@ var ErrGiven = errors.New("invalid import")
 type Loads func(ref string) (record.Workload, bool)
 
 // convertToCSV is the advice for a file that may be the output of another load tool.
-const convertToCSV = "write the results as CSV, with one result in each row and a header such as store,op,throughput; see docs/format/export.md"
+const convertToCSV = "write the results as CSV, with one result in each row and a header such as store,op,throughput; see docs/reference/export.md"
 
 // Importer converts the benchfmt and CSV files of one import to runs. The import limits
 // apply to all its files together.

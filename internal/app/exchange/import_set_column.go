@@ -96,7 +96,7 @@ func (c *csvColumn) settleUnit(title, given string) error {
 
 func unknownColumn(name string) error {
 	return fmt.Errorf("%s is not a column that can be imported: choose one such as store, op, threads, ops, throughput, p99, "+
-		"label.NAME or param.NAME; see docs/format/export.md", input.Quote(name))
+		"label.NAME or param.NAME; see docs/reference/export.md", input.Quote(name))
 }
 
 // SetValue gives a value to every row of a CSV file that lacks it, or sets latency_unit, decimal or failures.

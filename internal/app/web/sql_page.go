@@ -70,7 +70,7 @@ func (s *Server) sql(w http.ResponseWriter, r *http.Request) error {
 	if query != "" {
 		form.Command = s.Commands.Query(query)
 	}
-	lead := "Query the archive with read-only SQL. docs/format/archive.md explains the tables."
+	lead := "Query the archive with read-only SQL. docs/reference/archive.md explains the tables."
 	if err := s.begin(w, frame{Title: "SQL", Lead: lead, Here: "SQL"}); err != nil {
 		return err
 	}

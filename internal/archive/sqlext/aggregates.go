@@ -9,7 +9,7 @@ import (
 
 // This file adds the SQL aggregates median, percentile and stddev to every connection that this process
 // opens after calling [RegisterAggregates]. They are written in C, because a call into Go for each row costs over ten times
-// as much as reading a sample. docs/format/archive.md defines them.
+// as much as reading a sample. docs/reference/archive.md defines them.
 
 // #cgo CFLAGS: -std=gnu11 -O2
 // #cgo LDFLAGS: -lm

@@ -57,7 +57,7 @@ standard output. If -o names a directory (one that exists, or a path that ends i
 
 benchfmt, hdrlog and perfdash cannot mark an invalid result, so they omit it
 unless SELECT has invalid:true. The other formats mark it.
-docs/format/export.md lists the columns and units.`,
+docs/reference/export.md lists the columns and units.`,
 		Example: `  benchctl export workload:create-set-delete --format benchfmt | benchstat -col store -
   benchctl export last:1 --format csv --of samples -o samples.csv
   benchctl export --format parquet --of seconds -o lake/`,

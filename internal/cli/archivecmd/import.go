@@ -56,7 +56,7 @@ equals that of another store, and a gate never assumes that it equals any.
 
 FILE is a CSV table with one result in each row, or Go benchmark output. Common
 headings and units, such as rps, clients and "p99 (ms)", are understood (see
-docs/format/export.md). If something is missing, the error gives the flags to add.
+docs/reference/export.md). If something is missing, the error gives the flags to add.
 --published SOURCE marks the results as published and records their source. Without
 FILE, it names a set of results bundled with benchctl: ` + strings.Join(published.Names(), ", ") + `.
 

@@ -44,7 +44,7 @@ functions include median(x) and percentile(x, p), and average(x, geometric)
 combines the runs of a series as reports do.
 
 Without QUERY, or if it is -, the query is read from standard input. See also
-docs/format/archive.md.`,
+docs/reference/archive.md.`,
 		Example: `  benchctl sql "select started_at, op_name, ahead, behind, ratio, low, high
                 from leads where main_setup order by started_at"
   benchctl sql "select series, store, nodes, threads, conditions,

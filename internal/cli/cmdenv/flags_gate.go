@@ -110,7 +110,7 @@ func (a *App) WarnOfThresholds(v *verdict.Verdict) {
 // RequireFlag adds the --require flag.
 func RequireFlag(flags *pflag.FlagSet, targets *[]string) {
 	flags.StringArrayVar(targets, "require", nil,
-		"exit with code 6 unless every run meets `TARGET`, such as 'p99<50ms' or 'get:p99<10ms' (repeatable; see docs/results/metrics.md)")
+		"exit with code 6 unless every run meets `TARGET`, such as 'p99<50ms' or 'get:p99<10ms' (repeatable; see docs/reference/metrics.md)")
 }
 
 // CheckTargetUnits checks the targets that were typed for --require, unlike those that a plan or a chart has stored.

@@ -32,7 +32,7 @@ func MetricsHelp() string {
 		}
 	}
 	lines = append(lines, "  service-p99    and so on: the statistics of latency, for the service time")
-	lines = append(lines, "  allocations    and other server metrics: see docs/results/metrics.md")
+	lines = append(lines, "  allocations    and other server metrics: see docs/reference/metrics.md")
 	return strings.Join(lines, "\n")
 }
 

@@ -4,7 +4,7 @@ import "github.com/spf13/cobra"
 
 // JSONFlag adds the standard --json flag.
 func JSONFlag(cmd *cobra.Command, asJSON *bool) {
-	cmd.Flags().BoolVar(asJSON, "json", false, "print JSON (see docs/format/json.md)")
+	cmd.Flags().BoolVar(asJSON, "json", false, "print JSON (see docs/reference/json.md)")
 }
 
 // AllFlag adds the flag that turns off the shortening of a list.

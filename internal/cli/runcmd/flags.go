@@ -95,13 +95,13 @@ func (f *runFlags) register(cmd *cobra.Command, except ...string) {
 	flags.StringVar(&f.untilDecided, "until-decided", "",
 		"repeat until each pair of stores or setups is shown to differ or to be equivalent within `MARGIN`, such as 5%; --repeat is then the maximum")
 	flags.StringSliceVar(&f.profile, "profile", nil,
-		"capture these `KINDS` of profile from the servers in each measured phase: cpu, heap, mutex, block (see docs/results/metrics.md)")
+		"capture these `KINDS` of profile from the servers in each measured phase: cpu, heap, mutex, block (see docs/reference/metrics.md)")
 	flags.BoolVar(&f.paired, "paired", false,
 		"deploy the compared stores or setups together and measure them in short alternating slices, "+
 			"which cancels most of the machine's noise; a comparison without --repeat does so if it can (see docs/guides/trust.md)")
 	flags.BoolVar(&f.fair, "fair", defaults.Fair,
 		"with several stores, choose the read mode and the options that make them like for like, unless you set those; "+
-			"turn off with --fair=false (see docs/measuring/experiments.md)")
+			"turn off with --fair=false (see docs/reference/experiments.md)")
 	cmdenv.RequireFlag(flags, &f.require)
 	flags.StringVar(&f.raise, "raise", "", "run the values of the parameter `KEY` in ascending order until one misses a target (see docs/guides/sizing.md)")
 	flags.StringSliceVar(&f.axes, "axis", nil, "in the suite capacity, search only for the limits of these `AXES`: data, keys, clients or kubernetes")
@@ -155,7 +155,7 @@ func (f *runFlags) register(cmd *cobra.Command, except ...string) {
 		"write the workload's chart to `FILE` (.svg, .png or .pdf), or lines over a setting that has a range of values")
 	present.PresetFlag(flags, &f.preset)
 	flags.BoolVar(&f.metrics, "server-metrics", true,
-		"archive the metrics that the servers publish (see docs/results/metrics.md); turn off with --server-metrics=false. "+
+		"archive the metrics that the servers publish (see docs/reference/metrics.md); turn off with --server-metrics=false. "+
 			"Unless you pass this flag, the suite sizing reads them only between phases, and compare-stores not at all")
 	flags.StringVar(&f.report, "report", "",
 		"write the Markdown report of a suite, scorecard or gate to `FILE` "+
@@ -164,7 +164,7 @@ func (f *runFlags) register(cmd *cobra.Command, except ...string) {
 	flags.StringVar(&f.serve, "serve", "",
 		"show the runs live in the web UI, as benchctl serve does, at `ADDRESS` (without a value: "+present.DefaultAddress+")")
 	flags.Lookup("serve").NoOptDefVal = present.DefaultAddress
-	flags.BoolVar(&f.asJSON, "json", false, "print the result as JSON (see docs/format/json.md)")
+	flags.BoolVar(&f.asJSON, "json", false, "print the result as JSON (see docs/reference/json.md)")
 	flags.VisitAll(func(flag *pflag.Flag) {
 		if !slices.Contains(except, flag.Name) {
 			cmd.Flags().AddFlag(flag)

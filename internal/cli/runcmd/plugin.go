@@ -46,7 +46,7 @@ func Plugin(a *cmdenv.App) *cobra.Command {
 		},
 	}
 	setup.register(describe.Flags())
-	describe.Flags().BoolVar(&asJSON, "json", false, "print JSON (see docs/format/json.md)")
+	describe.Flags().BoolVar(&asJSON, "json", false, "print JSON (see docs/reference/json.md)")
 	cmd.AddCommand(describe, checkCommand(a), pluginNewCommand(a))
 	return cmd
 }

@@ -81,7 +81,7 @@ needs a consent that --allow does not give, as for compaction or watches.`,
 	f.register(flags)
 	registerKeyPrefix(flags, &f.prefix)
 	registerAllow(flags, &f.allow)
-	flags.StringSliceVar(&f.cases, "case", nil, "run only these test `CASES` (see docs/plugins.md)")
+	flags.StringSliceVar(&f.cases, "case", nil, "run only these test `CASES` (see docs/reference/plugins.md)")
 	flags.StringVarP(&f.output, "output", "o", ".", "write visualizations of failures to `DIR`")
 	flags.DurationVar(&f.timeout, "timeout", 5*time.Second, "count an operation as failed after `DURATION`")
 	flags.DurationVar(&f.ready, "ready-timeout", node.ReadyWithin, "fail the check if a node is not ready after `DURATION`")

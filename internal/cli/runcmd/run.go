@@ -44,7 +44,7 @@ A workload about a trend adds one run at up to two other values of its parameter
 or its threads, unless you set that value or give another list.
 
 FILE is a workload file, or an experiment file with its own setups, workloads and
-exclusions (see docs/measuring/experiments.md). A flag such as --threads replaces
+exclusions (see docs/reference/experiments.md). A flag such as --threads replaces
 the corresponding list in the file.
 
 To continue an experiment that was interrupted or has failed runs, pass its number

@@ -38,7 +38,7 @@ type hostKind struct {
 	latency  []float64 // median latency of each run, in nanoseconds
 }
 
-// BenchmarkProviders prints the measurements in docs/measurements.md. It measures each way of
+// BenchmarkProviders prints the measurements in docs/reference/measurements.md. It measures each way of
 // hosting a load generator, and compares one generator with two. Each iteration makes all
 // measurements, and the order is reversed after each iteration. Pods are included when the
 // benchmark runs under .ci/kubernetes.

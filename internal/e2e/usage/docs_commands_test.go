@@ -112,7 +112,7 @@ func documentedShell(t *testing.T) clitest.Shell {
 		}
 	}
 	example := regexp.MustCompile("(?s)```yaml\n(.*?)```")
-	experiment := example.FindStringSubmatch(clitest.DocPage(t, "measuring/experiments.md"))
+	experiment := example.FindStringSubmatch(clitest.DocPage(t, "reference/experiments.md"))
 	gates := example.FindAllStringSubmatch(clitest.DocPage(t, "guides/regressions.md"), -1)
 	server := filepath.Join(dir, "bin", "benchctl-plugin-etcd") // any existing executable will do
 	builds := regexp.MustCompile(`/opt/[a-z/-]+`).ReplaceAllString(gates[0][1], server)

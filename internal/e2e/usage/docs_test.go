@@ -16,7 +16,7 @@ import (
 
 // TestDocsListEveryConformanceCase compares the documented table of cases with the suite.
 func TestDocsListEveryConformanceCase(t *testing.T) {
-	_, table, _ := strings.Cut(clitest.DocPage(t, "plugins.md"), "| case | what it proves |")
+	_, table, _ := strings.Cut(clitest.DocPage(t, "reference/plugins.md"), "| case | what it proves |")
 	table, _, _ = strings.Cut(table, "\n\n")
 	var listed []string
 	for _, row := range regexp.MustCompile(`(?m)^\| ([a-z][a-z, -]*) \|`).FindAllStringSubmatch(table, -1) {

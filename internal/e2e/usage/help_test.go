@@ -74,7 +74,7 @@ func commandReference(root *cobra.Command) string {
 	var b strings.Builder
 	fmt.Fprintf(&b, "# Command reference\n\n<!-- Generated from the help texts. Do not edit; run: %s -->\n\n", updateReference)
 	writeDescription(&b, root.Long+" See also its [exit codes](behaviour.md#exit-codes).")
-	b.WriteString("The [glossary](../glossary.md) explains the terms. `SELECT` is a [selection](selections.md) of runs, and `NAME@VERSION` picks one version of a workload or suite.\nA flag marked repeatable may be given several times. A setting is *swept* if it has several values, each with its own runs.\n\nEvery command accepts `--help`, which adds examples, and these global flags:\n\n")
+	b.WriteString("The [glossary](glossary.md) explains the terms. `SELECT` is a [selection](selections.md) of runs, and `NAME@VERSION` picks one version of a workload or suite.\nA flag marked repeatable may be given several times. A setting is *swept* if it has several values, each with its own runs.\n\nEvery command accepts `--help`, which adds examples, and these global flags:\n\n")
 	root.PersistentFlags().VisitAll(func(flag *pflag.Flag) { b.WriteString(flagEntry(flag)) })
 	b.WriteString("\n")
 	commands := referenceCommands(root)

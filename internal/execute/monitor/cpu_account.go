@@ -10,7 +10,7 @@ import (
 	"github.com/benchctl/benchctl/internal/deploy/node"
 )
 
-// This file measures the CPU time of the busiest node in a phase. docs/results/metrics.md describes the method.
+// This file measures the CPU time of the busiest node in a phase. docs/reference/metrics.md describes the method.
 
 // After the load has stopped, the nodes get time to finish their deferred work.
 const (

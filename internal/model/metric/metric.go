@@ -1,7 +1,7 @@
 // Package metric is the registry of metrics. The registry is used by tables, thresholds,
 // the `answers` of workloads, charts, exports, shell completion and the web UI.
 //
-// To add a metric, add an entry to registry.go and a row to docs/results/metrics.md.
+// To add a metric, add an entry to registry.go and a row to docs/reference/metrics.md.
 package metric
 
 import (

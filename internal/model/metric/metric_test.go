@@ -85,11 +85,11 @@ func TestDocsListRegistry(t *testing.T) {
 	for _, row := range rows {
 		fmt.Fprintf(&want, "| %s | %s | %s |\n", strings.Join(names[row], ", "), row, strings.Join(units[row], ", "))
 	}
-	page, err := os.ReadFile(testenv.Path("docs/results/metrics.md"))
+	page, err := os.ReadFile(testenv.Path("docs/reference/metrics.md"))
 	if err != nil {
 		t.Fatal(err)
 	}
 	if !strings.Contains(string(page), "--- |\n"+want.String()+"\n") {
-		t.Errorf("the table in docs/results/metrics.md must have these rows:\n%s", &want)
+		t.Errorf("the table in docs/reference/metrics.md must have these rows:\n%s", &want)
 	}
 }

@@ -3,7 +3,7 @@
 //
 // Times within a run are offsets from the run start (Run.Zero), when the load began.
 // Setups, guarantees and plans are raw JSON here, because other packages interpret them.
-// docs/format/json.md describes the JSON encoding of these types.
+// docs/reference/json.md describes the JSON encoding of these types.
 package record
 
 import (

@@ -21,7 +21,7 @@ const (
 	ScopeNode      Scope = "node"
 )
 
-// Warning is a measurement warning in structured form. docs/warnings.md lists the codes
+// Warning is a measurement warning in structured form. docs/reference/warnings.md lists the codes
 // and the named values that each code carries. The codes and the value names are stable,
 // but the wording of messages may change.
 type Warning struct {

@@ -7,7 +7,7 @@ import (
 	"testing"
 )
 
-// longForm reports whether simulations run at the full size used for docs/measurements.md.
+// longForm reports whether simulations run at the full size used for docs/reference/measurements.md.
 func longForm() bool { return os.Getenv("STATS_TEST_LONG") != "" }
 
 // trialsOf returns the number of trials for a seeded simulation. It returns `long` if

@@ -3,7 +3,7 @@
 // depends on the wording of a warning.
 //
 // To add a warning, define a Kind in the file messages*.go of its topic, call its New method, and
-// regenerate docs/warnings.md with `UPDATE=1 go test -run TestWarningsPage ./docs`.
+// regenerate docs/reference/warnings.md with `UPDATE=1 go test -run TestWarningsPage ./docs`.
 package warning
 
 import (

@@ -36,7 +36,7 @@ func TestExamplesInTheDocs(t *testing.T) {
 		}
 		return workloads.Find(ref)
 	}
-	examples := blocks(t, "measuring/experiments.md", "yaml")
+	examples := blocks(t, "reference/experiments.md", "yaml")
 	runs := []int{
 		6 * ((2*3+2*1)*3*4 - 3*4 - 7*1), // excluded: zookeeper on 5 nodes, and one load with 50 threads on the other setups
 		2 * 3,
@@ -48,7 +48,7 @@ func TestExamplesInTheDocs(t *testing.T) {
 		if !IsFile(example) {
 			t.Errorf("example %d is not known as an experiment's", i+1)
 		}
-		spec, err := ParseFile("docs/measuring/experiments.md", example, find)
+		spec, err := ParseFile("docs/reference/experiments.md", example, find)
 		if err != nil {
 			t.Error(err)
 			continue

@@ -51,7 +51,7 @@ func TestSchemaAcceptsDocExamples(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	page, err := os.ReadFile(testenv.Path("docs/measuring/experiments.md"))
+	page, err := os.ReadFile(testenv.Path("docs/reference/experiments.md"))
 	if err != nil {
 		t.Fatal(err)
 	}

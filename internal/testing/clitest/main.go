@@ -69,7 +69,7 @@ func Main(m *testing.M) {
 		"benchctl-plugin-redis":     func() { plugin.Serve(redis.Driver()) },
 		"benchctl-plugin-zookeeper": func() { plugin.Serve(teststores.Noting(onTakenPorts(zookeeper.Driver()))) },
 
-		// the example plugin in docs/plugins.md
+		// the example plugin in docs/reference/plugins.md
 		"benchctl-plugin-mystore": func() { plugin.Serve(teststores.NewFaulty("mystore", func(*teststores.FaultySession) {})) },
 
 		"benchctl-plugin-steering":  func() { plugin.Serve(teststores.NewSteering()) },

@@ -7,7 +7,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/stats"
 )
 
-// Bisection is the answer of a bisection. docs/format/json.md lists the values of Outcome and
+// Bisection is the answer of a bisection. docs/reference/json.md lists the values of Outcome and
 // Reason.
 type Bisection struct {
 	Version  int    `json:"version"`

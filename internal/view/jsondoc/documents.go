@@ -1,5 +1,5 @@
 // Package jsondoc has the documents that commands print with --json. Its structs are the schema, and
-// docs/format/json-fields.md is generated from their comments. Each is filled from the working structs by
+// docs/reference/json-fields.md is generated from their comments. Each is filled from the working structs by
 // the function below it, so those can change without breaking a user's script.
 package jsondoc
 
@@ -14,7 +14,7 @@ import (
 )
 
 // Version is the version of the JSON documents, which
-// docs/format/json.md describes.
+// docs/reference/json.md describes.
 const Version = 1
 
 // Runs is the JSON document of runs.

@@ -272,7 +272,7 @@ func newFault(i comparison.FaultImpact) Fault {
 	}
 }
 
-// Metric is a per-run result by which sides are compared. docs/results/metrics.md lists all metrics.
+// Metric is a per-run result by which sides are compared. docs/reference/metrics.md lists all metrics.
 type Metric struct {
 	Name   string      `json:"metric"`
 	Unit   metric.Unit `json:"unit"`

@@ -15,7 +15,7 @@ import (
 	"github.com/benchctl/benchctl/internal/workload"
 )
 
-// RunMetric is a per-run result by which sides are compared. docs/results/metrics.md lists all metrics.
+// RunMetric is a per-run result by which sides are compared. docs/reference/metrics.md lists all metrics.
 type RunMetric struct {
 	Name   string
 	Unit   metric.Unit

@@ -23,7 +23,7 @@
 // 30 s, and it honours sync and syncfs, which do not reach FUSE. It can also do worse, by ignoring
 // a flush, tearing a page or developing bad sectors. This disk does not roll back times, owners or
 // permissions, has no extended attributes, and blocks writes to a file while its fsync is waiting.
-// docs/measurements.md compares the rules with real filesystems.
+// docs/reference/measurements.md compares the rules with real filesystems.
 //
 // A separate process serves the disks in its own mount namespace. Only processes started
 // in that namespace see them, and no mount outlives the server, however it exits.
