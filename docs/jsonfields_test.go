@@ -92,7 +92,7 @@ func (p *fieldsPage) render() string {
 	fmt.Fprintf(&b, "# JSON fields\n\n<!-- Generated from the comments of the Go types. Do not edit; run: %s -->\n\n", updateJSONFields)
 	b.WriteString("[JSON output](json.md) says which object each command prints. `[]` marks an array, and `{}` an object that maps names to values.\n")
 	b.WriteString("A field marked `?` is absent if it is unknown, empty or false, and usually if it is 0.\n")
-	b.WriteString("A `group` is a client group, unless its entry says otherwise.\n")
+	b.WriteString("A `group` is a client group, unless its entry says otherwise. Words in capitals in a suggested command are placeholders.\n")
 	for i := 0; i < len(p.objects); i++ {
 		p.writeObject(&b, p.objects[i])
 	}

@@ -41,6 +41,7 @@ const exitCodesHelp = `Exit codes:
   6    a threshold of --fail-on or of a gate was exceeded,
        or a target did not pass
   7    verification failed: a store violated a guarantee
+  8    a merge left data behind: keep the source archive
   130  interrupted (measurements so far are kept)`
 
 // helpTopics holds the help texts that are not about one command.

@@ -18,8 +18,7 @@ func manCommand(a *cmdenv.App) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "man [COMMAND]",
 		Short: "Print a command's man page, or write all man pages",
-		Long: `Print a command's man page. With -o, write the man pages of all commands to a
-directory, for packaging.`,
+		Long:  `Print a command's man page, or write all man pages to a directory.`,
 		Example: `  benchctl man | man -l -
   benchctl man run | man -l -
   benchctl man -o man1`,

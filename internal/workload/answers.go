@@ -20,8 +20,8 @@ import (
 // They do not affect the load, so they are not part of the workload's hash.
 type Answers struct {
 	Question string `json:"question,omitempty"` // one line
-	Chart    Chart  `json:"chart,omitempty"`    // the form of the chart: bars, sweep, timeline or targets
-	Over     string `json:"over,omitempty"`     // the axis of a sweep: "threads", or the name of a parameter
+	Chart    Chart  `json:"chart,omitempty"`
+	Over     string `json:"over,omitempty"` // the axis of a sweep: "threads", or the name of a parameter
 	// Values are the points of a sweep that a plain run measures. They include the default.
 	Values []string `json:"values,omitempty"`
 

@@ -55,8 +55,7 @@ SELECT is a selection, as in ` + "`benchctl runs`" + `. Without -o, the export g
 standard output. If -o names a directory (one that exists, or a path that ends in
 /), Parquet is written as one file per run, and existing files are left unchanged.
 
-benchfmt, hdrlog and perfdash cannot mark an invalid result, so they omit it
-unless SELECT has invalid:true. The other formats mark it.
+benchfmt, hdrlog and perfdash omit invalid results unless SELECT has invalid:true.
 docs/reference/export.md lists the columns and units.`,
 		Example: `  benchctl export workload:create-set-delete --format benchfmt | benchstat -col store -
   benchctl export last:1 --format csv --of samples -o samples.csv

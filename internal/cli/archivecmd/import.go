@@ -51,17 +51,14 @@ func Import(a *cmdenv.App) *cobra.Command {
 		Short: "Import results from other tools or from publications",
 		Long: `Import results that benchctl did not measure. They become runs that are marked as
 imported wherever they appear. Anything that the file omits, such as the machine
-or the store's guarantees, is unknown. Comparisons never assume that an unknown value
-equals that of another store, and a gate never assumes that it equals any.
+or the store's guarantees, is unknown. A comparison of two stores never assumes that
+unknown values are equal, and neither does a gate.
 
-FILE is a CSV table with one result in each row, or Go benchmark output. Common
-headings and units, such as rps, clients and "p99 (ms)", are understood (see
+FILE is a CSV table with one result in each row, or Go benchmark output (see
 docs/reference/export.md). If something is missing, the error gives the flags to add.
---published SOURCE marks the results as published and records their source. Without
-FILE, it names a set of results bundled with benchctl: ` + strings.Join(published.Names(), ", ") + `.
+Without FILE, --published names a bundled set of results: ` + strings.Join(published.Names(), ", ") + `.
 
-Results that are already in the archive are skipped, and stay in the experiment
-that holds them.`,
+Results that are already in the archive are skipped.`,
 		Example: `  benchctl import --published zookeeper-vs-etcd
   benchctl import redis.csv --set store=redis --set threads=50
   benchctl import tails.csv --column tail=p99:ms --dry-run

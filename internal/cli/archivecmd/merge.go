@@ -41,8 +41,7 @@ numbers. The source archives are never modified. To resume an interrupted merge,
 run the same command again.
 
 The exit code is 0 only if nothing was left behind, so that a script can then
-delete the sources. Killed runs are copied, and a finished copy of a run
-replaces a killed one.
+delete the sources. A finished copy of a run replaces a killed copy.
 
 Experiments that you removed from the target and samples that you pruned are
 restored, unless you add --skip-removed.`,

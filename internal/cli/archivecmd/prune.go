@@ -35,14 +35,12 @@ func pruneCommand(a *cmdenv.App) *cobra.Command {
 		Use:   "prune [SELECT]",
 		Short: "Delete the raw samples of runs to save space, and keep their results",
 		Long: `Delete the samples and profiles of the selected finished runs, and return the
-disk space to the filesystem. At a terminal, say what will be dropped, and ask.
-Summaries, histograms, per-second results of each thread and the evidence for
-verdicts are kept. A limit on a percentile of a sizing experiment can then have
-at most three significant digits, unless the experiment had it in --require or a
-parameter. No other verdict changes.
+disk space to the filesystem. Summaries, histograms, per-second results and the
+evidence for verdicts are kept, so no verdict changes. On a pruned sizing
+experiment, a new percentile target can have at most three significant digits.
 
-SELECT is a selection, as in ` + "`benchctl runs`" + `. Without SELECT, --older-than alone
-selects the runs. Nothing is deleted if a negated term matches no run.`,
+SELECT is a selection, as in ` + "`benchctl runs`" + `. Without SELECT, --older-than
+selects the runs.`,
 		Example: `  benchctl archive prune --older-than 90d --dry-run
   benchctl archive prune workload:create-set-delete --older-than 90d`,
 		Args:        cobra.ArbitraryArgs,

@@ -69,8 +69,8 @@ func removeCommand(a *cmdenv.App) *cobra.Command {
 for good. SELECT must match all runs of an experiment or none, and no selected
 experiment may be running. Their numbers are never used again.
 
-A date that is not negated may match nothing, and an experiment that it splits
-is kept.`,
+A date, as in until:90d, may match no run, and an experiment that has runs on
+both sides of the date is kept. After NOT, both cases are errors.`,
 		Example: `  benchctl archive remove experiment:3 --dry-run
   benchctl archive remove until:90d --yes`,
 		Args:        cobra.MinimumNArgs(1),

@@ -34,9 +34,8 @@ func verifyCommand(a *cmdenv.App) *cobra.Command {
 		Short: "Check the archive for corruption and modifications",
 		Long: `Check the archive's SQLite pages, its foreign keys and all its samples. Also
 check that all results follow from the samples, that no run was modified after
-it ended, and that the latest database transactions were not lost. The command
-lists all corrupt data. It cannot check the acceptances of history accept, which
-have no checksum, nor the tables leads and sizings, which archive upgrade rebuilds.`,
+it ended, and that the latest database transactions were not lost. Accepted
+changes and the tables leads and sizings have no checksum, and are not checked.`,
 		Args: cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			line := cmdenv.NewConsole(a.Stderr)

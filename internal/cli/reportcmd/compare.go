@@ -37,33 +37,23 @@ func Compare(a *cmdenv.App) *cobra.Command {
 		Short: "Compare runs, with confidence intervals and significance tests",
 		Long: `Compare the runs of two selections, or group the runs of one selection by a key.
 A and B are selections, as in ` + "`benchctl runs`" + `. Each is one argument, so quote a
-selection that contains spaces. A name alone selects a store, workload or named
-setup, and a number selects an experiment. If you give more than two names, each
-becomes one group. Without A and B, compare takes the stores of the newest
-experiment, or of the one whose number you give.
+selection that contains spaces. Three or more names give one group each. Without
+A and B, compare takes the stores of the newest experiment, or of the experiment
+whose number you give.
 
-The first name is the baseline. With --by, name the baseline with --vs, which
---fail-on requires. Otherwise the baseline is the default of the key, or the value
-that you gave first (see docs/reference/selections.md).
+The first name is the baseline. With --by, name the baseline with --vs (for its
+default, see docs/reference/selections.md).
 
 Each group gets its change from the baseline with a confidence interval, and a
-verdict. Stores get a lead, such as "etcd 1.4×", instead of a signed change.
---notes adds the p-values. The verdicts are:
-
-  better, worse  the interval excludes zero; a clear lead has no such word
-  equivalent     the interval lies within --margin
-  inconclusive   neither, or not after the correction for many tests
-  not judged     there are too few runs, or a value cannot give a lead
-
-Neither group is called better if they differ in their transport, or in a
-guarantee that the workload uses.
+verdict: better, worse, equivalent, inconclusive or not judged (see
+docs/guides/trust.md). Stores get a lead, such as "etcd 1.4×", instead of a signed
+change. Neither group is called better if they differ in their transport, or in a
+guarantee that the workload uses. --notes adds the p-values.
 
 --fail-on exits with code 6 if a result is significantly worse, and its estimate
-is beyond a threshold, such as p99>+10% or throughput<-5%. To test one operation
-or phase, put its name first: set p99>+10%. Unless you set another threshold for
-error-rate, error-rate>+0.1pp (percentage points) applies too. The exit code is 1
-if a result cannot be judged, and 7 if a run failed verification (see
-docs/guides/regressions.md).
+is beyond a threshold, such as throughput<-5% or 'set p99>+10%'. By default,
+error-rate>+0.1pp (percentage points) applies too. docs/guides/regressions.md has
+the rules and the other exit codes.
 
 --metric and --fail-on accept the metrics below. Latency counts from the time at
 which an operation was due, and service time from the time at which it started.

@@ -24,14 +24,11 @@ func Experiments(a *cmdenv.App) *cobra.Command {
 		Use:   "experiments [SELECT]",
 		Short: "List experiments with their findings",
 		Long: `List experiments with their start time, what they measured, and their finding.
-An experiment holds the runs of one benchmark, suite, gate, capacity search,
-bisection step or import. Unless it is complete, the list gives its state:
-failed, interrupted, running, imported, or unknown if it cannot be read.
+An experiment that is not complete also shows its state, such as interrupted.
 
-SELECT is a selection, as in ` + "`benchctl runs`" + `. An experiment is listed if any of its
-runs matches, and its finding is about all of its runs. The oldest comes first.
-A terminal shows as many of the 20 newest experiments as fit, unless you pass
---all. With the term last:N, the list has the N newest.`,
+SELECT is a selection, as in ` + "`benchctl runs`" + `. An experiment is listed
+if any of its runs matches, and its finding covers all of its runs. A terminal
+shows at most the 20 newest experiments, unless you pass --all or select last:N.`,
 		Example: `  benchctl experiments
   benchctl experiments raftembed since:30d
   benchctl experiments last:100`,

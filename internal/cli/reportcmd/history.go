@@ -21,25 +21,21 @@ func History(a *cmdenv.App) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "history [SELECT]",
 		Short: "Say when results changed, by how much, and what else changed then",
-		Long: `List the changes of the selected results, with lasting regressions first. Each has
-its date, its size, the movement of the other stores, and what else changed then.
---notes adds a table for every change, the confidence intervals, a command that
-compares before and after each change, and a line for each experiment.
+		Long: `List the changes of the selected results, with lasting regressions first, and what
+else changed at the same time. --notes adds each change's table, confidence
+intervals and compare command, and a line for each experiment.
 
-A result is the value of a series in one experiment, as in its report; --fail-on
-always takes the median. A level is the value at which consecutive results stay
-between two changes. Two experiments with repeats can show a change. A change
-that all stores share needs 8 results, and so does --fail-on. If nothing changed,
-the chance that the command lists any change is below 5 %.
+A result is the value of a series in one experiment, and a level is the average
+of the results between two changes. Two experiments with repeats can show a change.
+A change that all stores share needs 8 results, and so does --fail-on. If nothing
+changed, the chance that the command lists any change is below 5 %.
 
 --fail-on exits with code 6 while results are clearly worse than a reference
 level, and beyond a threshold. The reference is the best level that lasted for
-8 results, or the last one that you accepted with history accept. Write
-thresholds as for compare. The exit code is 1 if the newest result is missing
-or invalid, if there are too few results, or if nothing of the newest selected
-experiment can be judged. It is 7 if one of the newest runs failed verification.
-A series that is measured together with a setup named baseline is judged by its
-ratio to that setup.`,
+8 results, or the last level that you accepted with history accept. Write
+thresholds as for compare. The exit code is 1 if the newest results are missing,
+invalid, too few or not judged, and 7 if one of the newest runs failed
+verification. See docs/guides/history.md.`,
 		Example: `  benchctl history
   benchctl history store:etcd since:2026-01-01 --margin 10%
   benchctl history --fail-on 'p99>+20%' --format markdown`,

@@ -30,8 +30,7 @@ func acceptCommand(a *cmdenv.App) *cobra.Command {
 		Short: "Accept the levels that fail a history gate, or retire missing series",
 		Long: `Accept a regression, so that history --fail-on passes again. If a selected metric
 is beyond a threshold, its newest level becomes the reference with which later
-results are compared. Other metrics keep their reference. When history --fail-on
-finds a regression, it prints this command.
+results are compared. Other metrics keep their reference.
 
 The gate also fails if a regularly measured series is missing from the newest
 job, such as last night's benchmarks. With --retire, the gate ignores the

@@ -40,21 +40,18 @@ func Plot(a *cmdenv.App) *cobra.Command {
 		Long: `Draw a chart of runs into KIND.png, or with -o as SVG, PNG or PDF.
 
 ` + kindsHelp() + `
-SELECT is a selection, as in ` + "`benchctl runs`" + `. The default is all complete runs.
-If it has several workloads, the chart shows the experiment that a report begins
-with, or else the workload that has all named stores and to which KIND applies.
+SELECT is a selection, as in ` + "`benchctl runs`" + `. docs/guides/queries.md
+says which runs a chart uses.
 ` + sidesHelp + `
 
-` + "`plot all`" + ` draws every chart that applies to the runs into the directory DIR, and
-explains why it skipped the others.
+` + "`plot all`" + ` draws every chart that applies to the runs into the directory DIR.
 
-A crowded chart is split into parts, which FILE holds below each other. With
---preset slide, it holds only the first. Later slides, and parts that FILE cannot
-hold, get files of their own, such as cdf-part2.svg.
+A crowded chart is split into parts, which are stacked in FILE. Parts that do not
+fit, or with --preset slide all parts but the first, get their own files, such as
+cdf-part2.svg.
 
-Every chart file records the runs that it was drawn from. --from CHART replaces
-KIND and SELECT: it redraws that chart from the same runs in the archive, with any
-changes that other flags make. Without -o, it overwrites CHART.`,
+--from CHART replaces KIND and SELECT: it redraws that chart from the same runs in
+the archive, and other flags can change it. Without -o, it overwrites CHART.`,
 		Example: `  benchctl plot threads
   benchctl plot throughput workload:create-set-delete op:create,set -o writes.pdf
   benchctl plot sweep workload:read-write --over reads -o reads.svg

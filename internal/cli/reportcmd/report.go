@@ -51,14 +51,13 @@ func Report(a *cmdenv.App) *cobra.Command {
 		Use:   "report [SELECT] [-o DIR]",
 		Short: "Print a comparison of runs, or write a report for a design review",
 		Long: `Print one table with a row for each question and a column for each store. It has
-the experiments that you list, or else the newest suites and comparisons. If
-SELECT leads to one workload or one store, print the same answer as run and
-compare.
-With -o, write the draft of a design review to a directory: report.md, its slides,
-and a page with an appendix. Edit report.md, and draw the slides and the page again
-with --from. An edited review is never replaced: a new draft goes to DIR/draft.
+the experiments that you list, or else the newest suites and comparisons. For a
+single workload or store, print the same answer as run and compare.
 
-SELECT is a selection, as in ` + "`benchctl runs`" + `. The default is all complete runs.
+With -o, write the draft of a design review: report.md, its slides and an HTML
+page. An edited review is never replaced. See docs/guides/review.md.
+
+SELECT is a selection, as in ` + "`benchctl runs`" + `. See docs/guides/queries.md.
 ` + sidesHelp,
 		Example: `  benchctl report
   benchctl report zookeeper,etcd threads:10 --name zookeeper=Today -o review

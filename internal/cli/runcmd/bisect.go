@@ -39,10 +39,10 @@ func Bisect(a *cmdenv.App) *cobra.Command {
 		Short: "Find the commit that changed a metric",
 		Long: `Find the commit that changed a metric, by building and measuring commits.
 
-benchctl first compares the two ends, --good and --bad. It then narrows the range
-by comparing a commit in between with both ends. Finally, it compares the
-remaining commit with its parent. If that does not confirm the commit, the result
-is a range. Run the same command again to resume. See docs/guides/regressions.md.
+benchctl compares the two ends, --good and --bad, and narrows the range to one
+commit. If a last comparison with its parent does not confirm that commit, the
+result is a range. Run the same command again to resume.
+See docs/guides/regressions.md.
 
 The exit code is 6 if the bad end is significantly worse than the good end.`,
 		Example: `  benchctl bisect compact-under-load --store etcd --repo etcd --good v3.5.15 --bad v3.5.16 \

@@ -48,7 +48,7 @@ func Clean(a *cmdenv.App) *cobra.Command {
 keys and leases of the dead ones.
 
 Each run keeps its keys under its own prefix, called its directory, and updates a
-heartbeat key there. It counts as dead if that key stays unchanged for 15 seconds.
+heartbeat key there. A run is dead if that key stays unchanged for 15 seconds.
 The keys of live runs are never removed, whichever machine they run on. A
 directory whose heartbeat is missing, or was not written by benchctl, has
 the state unknown. It is removed only if you name it as DIRECTORY.

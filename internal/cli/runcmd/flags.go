@@ -119,8 +119,7 @@ func (f *runFlags) register(cmd *cobra.Command, except ...string) {
 	registerAllow(flags, &f.allow)
 	flags.StringVar(&f.storageLimit, "storage-limit", "",
 		"state a limit that an existing cluster does not publish, as `NAME=SIZE` pairs such as quota-backend-bytes=2GiB "+
-			"(see docs/guides/own-cluster.md); a SIZE without a name can only make benchctl write less "+
-			"(default: a published limit that is not on memory, or else a small budget)")
+			"(see docs/guides/own-cluster.md); a SIZE without a name can only make benchctl write less")
 	flags.StringVar(&f.freeSpace, "free-space", "", "write at most half of `SIZE` to an existing cluster; this never raises the budget (see --storage-limit)")
 	flags.IntVar(&f.connections, "connection-limit", 0,
 		"state that each server of an existing cluster accepts `N` connections, if it does not publish its limit "+
@@ -152,7 +151,7 @@ func (f *runFlags) register(cmd *cobra.Command, except ...string) {
 	flags.BoolVar(&f.locked, "locked", false, "allow only the plugins recorded in "+launch.LockFile+" in the current directory (see plugin lock)")
 	flags.BoolVar(&f.dryRun, "dry-run", false, "print the plan and its estimated duration, and run nothing; with -v, list every run")
 	flags.StringVar(&f.plot, "plot", "",
-		"write the workload's chart to `FILE` (.svg, .png or .pdf), or lines over a setting that has a range of values")
+		"write the workload's chart to `FILE` (.svg, .png or .pdf), or a line chart if a setting has a range of values")
 	present.PresetFlag(flags, &f.preset)
 	flags.BoolVar(&f.metrics, "server-metrics", true,
 		"archive the metrics that the servers publish (see docs/reference/metrics.md); turn off with --server-metrics=false. "+
@@ -160,7 +159,7 @@ func (f *runFlags) register(cmd *cobra.Command, except ...string) {
 	flags.StringVar(&f.report, "report", "",
 		"write the Markdown report of a suite, scorecard or gate to `FILE` "+
 			"(default: named after the archive and the experiment, such as benchctl-etcd-release.md); "+
-			"the suite compare-stores writes its HTML report to this directory")
+			"for compare-stores or a comparison without --repeat, the directory of its HTML report")
 	flags.StringVar(&f.serve, "serve", "",
 		"show the runs live in the web UI, as benchctl serve does, at `ADDRESS` (without a value: "+present.DefaultAddress+")")
 	flags.Lookup("serve").NoOptDefVal = present.DefaultAddress

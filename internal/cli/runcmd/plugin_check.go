@@ -54,11 +54,7 @@ func checkCommand(a *cmdenv.App) *cobra.Command {
 conformance suite.
 
 If a test case fails, the command names the driver's method or field to change,
-prints the operations that prove the failure, draws them in an HTML page, and
-exits with code 1. If the plugin crashes, the command prints the plugin's stack
-trace and exits with code 3.
-If all cases pass, it lists the bundled stores that the plugin can be ranked
-against, and the rows of the review that the driver does not fill yet.
+and exits with code 1. A crash of the plugin gives code 3.
 
 On an existing cluster, a case is skipped if it could fill the storage, or if it
 needs a consent that --allow does not give, as for compaction or watches.`,

@@ -22,10 +22,8 @@ func pluginNewCommand(a *cmdenv.App) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "new NAME",
 		Short: "Create a working plugin module to start from",
-		Long: `Create a plugin for the store NAME as a separate Go module. It contains a driver
-for a placeholder store, tests, a workload, a Makefile, a README and a CI
-configuration. The module builds, passes the conformance suite and can be
-benchmarked as it is. Then replace the placeholder with your store.`,
+		Long: `Create a plugin for the store NAME as a separate Go module. Its placeholder driver
+already passes the conformance suite. See docs/guides/adding-a-store.md.`,
 		Example: `  benchctl plugin new kv --module example.com/kv`,
 		Args:    cobra.ExactArgs(1),
 		RunE: func(_ *cobra.Command, args []string) error {

@@ -30,12 +30,9 @@ func Rerun(a *cmdenv.App) *cobra.Command {
 		Use:   "rerun EXPERIMENT [STORE...]",
 		Short: "Measure an archived experiment again, or other stores in the same way",
 		Long: `Measure an archived experiment again, as a new one, and say what changed.
-EXPERIMENT is a number or "last". The archive supplies its workloads, load,
-setups, targets and fair settings, so no file is needed. The servers and plugins
-are today's. With STORE, those stores are measured under the same conditions.
-The flags are those of run, and each replaces the archived setting. Labels, and
-the consent and the limits for an existing cluster, are never inherited.
-See docs/guides/again.md.`,
+EXPERIMENT is a number or "last". The archive supplies the settings, and any flag
+of run replaces one. With STORE, those stores are measured instead, under the same
+conditions. docs/guides/again.md says what a rerun keeps.`,
 		Example: `  benchctl rerun last
   benchctl rerun 4 consul
   benchctl rerun 4 --option etcd.binary=new/etcd --label build=3.6`,

@@ -40,17 +40,15 @@ workload or a file has that name.
 Without --repeat, a comparison of stores, versions or options repeats on three
 nodes until its headline is decided, for ten minutes or as long as the first
 verdict needs. Ctrl-C keeps the results so far. --repeat 1 is a quick look.
-A workload about a trend adds one run at up to two other values of its parameter
-or its threads, unless you set that value or give another list.
+Some workloads add up to two runs to show a trend (see Sweeps in
+docs/reference/workloads.md).
 
-FILE is a workload file, or an experiment file with its own setups, workloads and
-exclusions (see docs/reference/experiments.md). A flag such as --threads replaces
-the corresponding list in the file.
+FILE is a workload file or an experiment file (see docs/reference/experiments.md).
+A flag such as --threads replaces the corresponding list in the file.
 
-To continue an experiment that was interrupted or has failed runs, pass its number
-to --resume. Only the missing runs are executed. With --repeat, the experiment
-is first extended to that many repeats in total. A lower number ends an unfinished
-extension early.`,
+--resume continues an experiment that was interrupted or has failed runs. With
+--repeat, it first extends the experiment to that many repeats in total. A lower
+number ends an unfinished extension early.`,
 		Example: `  benchctl run
   benchctl run lock etcd zookeeper
   benchctl run --nodes 1,3,5 --threads 1,10,50 --repeat 6

@@ -56,17 +56,31 @@ func TestEveryRunFlagHasAHeading(t *testing.T) {
 	}
 }
 
+// TestHelpAndDocsListEveryExitCode reads the codes from their declaration, so that a new one cannot be forgotten.
 func TestHelpAndDocsListEveryExitCode(t *testing.T) {
 	help := clitest.HelpOf(t, "help", "exit-codes")
 	_, table, _ := strings.Cut(clitest.DocPage(t, "reference/behaviour.md"), "## Exit codes")
-	for _, code := range []int{cmdenv.ExitDone, cmdenv.ExitFailed, cmdenv.ExitUsage, cmdenv.ExitPlugin, cmdenv.ExitWorkload, cmdenv.ExitArchive, cmdenv.ExitThreshold, cmdenv.ExitViolated, cmdenv.ExitInterrupted} {
-		if !strings.Contains(help, fmt.Sprintf("\n  %d ", code)) {
-			t.Errorf("benchctl help exit-codes does not list exit code %d", code)
-		}
-		if !strings.Contains(table, fmt.Sprintf("\n| %d |", code)) {
-			t.Errorf("behaviour.md does not list exit code %d", code)
-		}
+	source, err := os.ReadFile(testenv.Path("internal/cli/cmdenv/exit_codes.go"))
+	testenv.Must(t, err)
+	want := exitCodesIn(string(source), `(?m)^\tExit\w+ += (\d+)`)
+	if len(want) == 0 {
+		t.Fatal("exit_codes.go declares no exit codes")
 	}
+	if got := exitCodesIn(help, `(?m)^  (\d+) `); !slices.Equal(got, want) {
+		t.Errorf("benchctl help exit-codes lists %v, want %v", got, want)
+	}
+	if got := exitCodesIn(table, `(?m)^\| (\d+) \|`); !slices.Equal(got, want) {
+		t.Errorf("behaviour.md lists %v, want %v", got, want)
+	}
+}
+
+// exitCodesIn returns the first group of each match of a pattern.
+func exitCodesIn(text, pattern string) []string {
+	var codes []string
+	for _, match := range regexp.MustCompile(pattern).FindAllStringSubmatch(text, -1) {
+		codes = append(codes, match[1])
+	}
+	return codes
 }
 
 // commandReference renders the help of all commands as one Markdown page.

@@ -12,5 +12,5 @@ type Acceptance struct {
 	Run         int64     `json:"run"`              // a run of the series' newest result at that time
 	Metric      string    `json:"metric,omitempty"` // empty if the series was retired
 	Part        string    `json:"part,omitempty"`   // the phase, client group and operation, joined by slashes
-	Results     int       `json:"results"`          // the accepted level is that of so many results, up to that of Run
+	Results     int       `json:"results"`          // how many results, up to that of Run, form the accepted level
 }

@@ -26,8 +26,8 @@ type Bisection struct {
 	Op        string      `json:"op,omitempty"`
 	Culprit   *Revision   `json:"culprit,omitempty"`
 	Suspects  []Revision  `json:"suspects,omitempty"` // the revisions of a range
-	// Ends is the change between the ends. `effect` is the change across the culprit or the suspects, in runs that had no
-	// part in finding them. Both intervals allow for the repeated looks.
+	// Ends is the change between the ends. `effect` is the change across the culprit or the suspects, measured in separate
+	// runs. Both intervals allow for the interim analyses.
 	Ends        *stats.Difference `json:"ends,omitempty"`
 	Effect      *stats.Difference `json:"effect,omitempty"`
 	Evidence    []Evidence        `json:"evidence,omitempty"`
@@ -52,20 +52,20 @@ type BisectionPlan struct {
 	FewestRuns int      `json:"fewest_runs"`
 	RunSeconds float64  `json:"run_seconds"` // an estimate
 	Notes      []string `json:"notes,omitempty"`
-	// DurationUnknown means that the duration depends on the store's speed, so the estimate is only a guess.
+	// DurationUnknown means that `run_seconds` is only a guess.
 	DurationUnknown bool `json:"duration_unknown,omitempty"`
 }
 
-// Revision is a commit or a ready binary.
+// Revision is a commit, or a binary from --binaries.
 type Revision struct {
 	ID      string    `json:"id"` // the commit's hash, or the binary's SHA-256
 	Name    string    `json:"name"`
-	Subject string    `json:"subject"` // untrusted; the path of a ready binary
+	Subject string    `json:"subject"` // the commit's subject or the binary's path; untrusted
 	Date    time.Time `json:"date,omitzero"`
 	State   string    `json:"state,omitempty"`
 	Skipped string    `json:"skipped,omitempty"` // does-not-build or not-measured
-	Cause   string    `json:"cause,omitempty"`   // of the skip, in words
+	Cause   string    `json:"cause,omitempty"`   // why it was skipped
 	SameAs  string    `json:"same_as,omitempty"` // the name of a revision with the same binary
-	// Level is the metric's value, corrected for drift. Its N is the number of rounds.
+	// Level is the metric's value, corrected for drift. Its `n` counts rounds.
 	Level *stats.Estimate `json:"level,omitempty"`
 }

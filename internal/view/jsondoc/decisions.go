@@ -9,12 +9,11 @@ import (
 // DecidedPair is the result of the interim analyses of a pair.
 type DecidedPair struct {
 	A       string `json:"a"`
-	B       string `json:"b"` // compared with the baseline A
+	B       string `json:"b"` // compared with the baseline `a`
 	Both    string `json:"both,omitempty"`
 	Decided bool   `json:"decided"` // all parts are decided
 	Parts   []Look `json:"parts,omitempty"`
-	// Incomparable is `unequal guarantees` or `different transports` if neither side can be called better, whatever the
-	// decision.
+	// Incomparable says why neither side can be called better, whatever the decision.
 	Incomparable string `json:"incomparable,omitempty"`
 	Unsettled    bool   `json:"unsettled,omitempty"` // a run of either side was not at steady state
 }
@@ -65,9 +64,9 @@ func newLook(l difference.Look) Look {
 type Foresight struct {
 	Runs   int     `json:"like_runs"`
 	Share  float64 `json:"shows"`  // the minimum detectable throughput difference at 80 % power, for the median spread
-	Worst  float64 `json:"worst"`  // like the `shows` field, but for the operation with the largest spread
+	Worst  float64 `json:"worst"`  // like `shows`, but for the noisiest operation
 	Of     string  `json:"of"`     // the name of that operation
-	Double float64 `json:"double"` // the `shows` field, recomputed for twice as many repeats
+	Double float64 `json:"double"` // `shows` with twice as many repeats
 }
 
 // NewForesight copies the documented fields of a [difference.Foresight].

@@ -18,8 +18,7 @@ type WorkloadDifferences struct {
 	Tables   []Table  `json:"tables"`
 	Gaps     []Gap    `json:"not_compared,omitempty"`
 	Warnings []string `json:"warnings,omitempty"`
-	// Caveats holds the `warnings` field in structured form, plus the workload's caveats that apply to these sides. The most
-	// severe caveat is first.
+	// Caveats holds `warnings` in structured form, and the workload's caveats about these sides, the most severe first.
 	Caveats []Caveat `json:"caveats,omitempty"`
 	Primary string   `json:"primary_metric"`
 	Margin  float64  `json:"margin"` // for equivalence, as a fraction
@@ -81,7 +80,7 @@ func newTable(t difference.Table) Table {
 	}
 }
 
-// TableRow is a table row: one result, measured on several sides.
+// TableRow is one result, measured on several sides.
 type TableRow struct {
 	Values []string `json:"values"` // one for each of `Differences.keys`
 	Phase  string   `json:"phase"`
@@ -107,8 +106,7 @@ func newTableRow(c *difference.Cells) *TableRow {
 type Cell struct {
 	Estimate   stats.Estimate    `json:"estimate"`
 	Difference *stats.Difference `json:"difference,omitempty"` // absent for the baseline, or if either side has no value
-	// Absolute is the same difference in the metric's own unit. It is set only for metrics that are fractions, because their
-	// baseline is often zero, which makes the relative difference infinite.
+	// Absolute is the difference in the metric's own unit. Only fractions have it, because their baseline is often zero.
 	Absolute *stats.Difference  `json:"absolute_difference,omitempty"`
 	Unequal  bool               `json:"unequal_guarantees,omitempty"`
 	Verdict  difference.Verdict `json:"verdict,omitempty"`
@@ -117,7 +115,8 @@ type Cell struct {
 	OtherTransport bool `json:"different_transports,omitempty"`
 	// ReservedBy names the options that reserve the memory of a side, if the cell compares the memory of different stores.
 	ReservedBy string `json:"reserved_by,omitempty"`
-	// SetBy is "unequal session timeouts" or "unequal lock storage" if that decides this result of different stores.
+	// SetBy names the inequality between the stores that decides this result: "unequal session timeouts" or "unequal lock
+	// storage".
 	SetBy         string          `json:"set_by,omitempty"`
 	Primary       bool            `json:"primary,omitempty"` // the cell belongs to the workload's primary metric
 	Outcome       finding.Outcome `json:"outcome,omitempty"`
@@ -128,7 +127,7 @@ type Cell struct {
 	Unsettled bool `json:"unsettled,omitempty"`
 	// AtCeiling is set if a rate search of this side or of the baseline ended at its ceiling, and that limits the metric.
 	AtCeiling bool `json:"at_ceiling,omitempty"`
-	// Widened is set if the interval also allows for a gate's other results and its repeated looks.
+	// Widened is set if the interval also allows for a gate's other results and its interim analyses.
 	Widened bool `json:"widened,omitempty"`
 	// NoLead says why neither side leads, whatever the difference is: "timeout", "no failover", "no outage", "never came
 	// back", "still improving", "mostly failed", "over 1 % failed" or "lock timer".

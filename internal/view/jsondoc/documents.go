@@ -31,7 +31,7 @@ type Runs struct {
 
 	Summary []*Summary `json:"summary,omitempty"` // one per workload; set by run
 
-	OverTime []*OverTime `json:"over_time,omitempty"` // set by run, for a rerun, or a suite or a sizing that has run before
+	OverTime []*OverTime `json:"over_time,omitempty"` // set by rerun, and by a repeated suite or sizing
 }
 
 // Write prints a document.
@@ -72,15 +72,15 @@ type SelfTest struct {
 // Plan is the JSON document of a dry run.
 type Plan struct {
 	Version         int     `json:"version"`
-	Name            string  `json:"name,omitempty"`       // the name in the experiment file
+	Name            string  `json:"name,omitempty"`       // from the experiment file
 	Experiment      int64   `json:"experiment,omitempty"` // the experiment being resumed, if any
 	Workload        string  `json:"workload"`             // a comma-separated list if there are several
 	Seed            uint64  `json:"seed"`
 	ExpectedSeconds float64 `json:"expected_seconds"`          // the estimated duration
-	LongestSeconds  float64 `json:"longest_seconds,omitempty"` // the same if every automatic warm-up runs to its maximum
+	LongestSeconds  float64 `json:"longest_seconds,omitempty"` // the duration if every automatic warm-up runs to its maximum
 	Runs            any     `json:"runs"`                      // in execution order
 
-	// DurationUnknown means that the duration depends on the stores' speed, so the estimates are only guesses.
+	// DurationUnknown means that the estimates are only guesses.
 	DurationUnknown bool `json:"duration_unknown,omitempty"`
 
 	// Faults describes the faults to inject, with one line for each distinct phase.

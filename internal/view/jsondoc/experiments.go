@@ -26,7 +26,7 @@ func NewExperimentList(archive string, l *listing.Listing) ExperimentList {
 	}
 }
 
-// Experiment describes one experiment of a Listing.
+// Experiment describes one listed experiment.
 type Experiment struct {
 	ID        int64     `json:"id"`
 	UID       string    `json:"uid,omitempty"`

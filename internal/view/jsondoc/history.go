@@ -21,7 +21,7 @@ type History struct {
 	Margin float64   `json:"margin"` // the smallest relative change that is listed, as a fraction
 	// Changes has one entry for each cause, the most important first.
 	Changes []*Change `json:"changes"`
-	// Small counts the changes that are not listed, because they are below the margin.
+	// Small counts the changes that are too small to be listed.
 	Small int `json:"below_margin"`
 	// Unconfirmed describes the newest results that have left their level, but are too few to form a new level.
 	Unconfirmed []string `json:"unconfirmed,omitempty"`
@@ -30,8 +30,8 @@ type History struct {
 	// Values lists the results of the series that are too short to search.
 	Values []string         `json:"values,omitempty"`
 	Notes  []string         `json:"notes,omitempty"`
-	Series []*HistorySeries `json:"series"` // those of a workload are adjacent
-	// OverTime says what changed between experiments. It is set unless thresholds apply.
+	Series []*HistorySeries `json:"series"` // grouped by workload
+	// OverTime is set unless thresholds apply.
 	OverTime []*OverTime `json:"over_time,omitempty"`
 	// Verdict is set if thresholds apply.
 	Verdict *Verdict `json:"verdict,omitempty"`
@@ -67,12 +67,13 @@ func NewHistory(h *historygate.History) *History {
 	}
 }
 
-// Change is a set of shifts that have the same cause, or that happened together without a recorded cause.
+// Change is a set of shifts (steps in the level of a result) that have the same cause, or that happened together without a
+// recorded cause.
 type Change struct {
 	Time time.Time `json:"time"` // of the first result at the new level
 	// Sentence gives the date, the most important effect and the cause.
 	Sentence string `json:"sentence"`
-	// Cause is a clause on the events, such as "when etcd went from 3.5.15 to 3.5.16".
+	// Cause describes the `events` in one clause.
 	Cause  string  `json:"cause"`
 	Events []Event `json:"events"` // empty if nothing recorded changed
 	// Conditions is set if the machine or the workload changed. The change then says nothing about the store.
@@ -150,14 +151,14 @@ func newEffect(e history.Effect) Effect {
 	}
 }
 
-// Event is a recorded difference between a point and the one before it.
+// Event is a recorded difference between a result and the previous one.
 type Event struct {
 	Kind history.EventKind `json:"kind"`
 	Key  string            `json:"key"`  // a selection key, "kernel", "client-placement", "hardware", "suite" or a method such as "warm-up"
 	From string            `json:"from"` // empty if unset
 	To   string            `json:"to"`
 	Text string            `json:"text"` // a clause, such as "etcd went from 3.5.15 to 3.5.16"
-	// Routine is set if the key changes at most points, as a nightly build number does.
+	// Routine is set if the key changes very often, as a nightly build number does.
 	Routine bool `json:"routine,omitempty"`
 }
 
@@ -172,7 +173,7 @@ func newEvent(e history.Event) Event {
 	}
 }
 
-// Acceptance is an acceptance that applies to a series of a history, or that a gate proposes.
+// Acceptance is a change that `history accept` has accepted, or that a gate proposes to accept.
 type Acceptance struct {
 	record.Acceptance
 	Subject string `json:"subject"` // names the result or the series
@@ -193,10 +194,10 @@ type HistorySeries struct {
 	Store    string `json:"store"`
 	Nodes    int    `json:"nodes"`
 	Threads  int    `json:"threads"`
-	Results  int    `json:"results"` // number of points
+	Results  int    `json:"results"` // how many results the series has
 	// BaselineName names the series relative to which this one is analyzed, if there is one.
 	BaselineName string       `json:"baseline,omitempty"`
-	Acceptances  []Acceptance `json:"acceptances,omitempty"` // in the order of their points
+	Acceptances  []Acceptance `json:"acceptances,omitempty"` // in the order of their results
 }
 
 func newHistorySeries(s *history.Series) *HistorySeries {

@@ -27,9 +27,7 @@ type Results struct {
 	Machines   []string  `json:"machines"`
 	// deduplicated; from the compared runs, or from all selected runs if none is compared
 	RunWarnings []string `json:"run_warnings,omitempty"`
-	// Caveats holds all warnings in structured form, the most severe first. It includes the warnings in `absent`, in
-	// `Workload.warnings`, and in the untruncated `run_warnings`. Those about the differences between sides are stored with
-	// the differences instead.
+	// Caveats holds all warnings in structured form, the most severe first, except those about the differences between sides.
 	Caveats   []Caveat    `json:"caveats,omitempty"`
 	Targets   []Target    `json:"targets,omitempty"`
 	Workloads []*Workload `json:"workloads"`
@@ -38,8 +36,7 @@ type Results struct {
 	// Verdict is set if thresholds or targets apply to the runs.
 	Verdict *Verdict `json:"verdict,omitempty"`
 	// Review is set for a report, if the runs answer several questions, or include the comparison suite or a sizing.
-	Review *Review `json:"review,omitempty"`
-	// OverTime says what changed between experiments.
+	Review   *Review     `json:"review,omitempty"`
 	OverTime []*OverTime `json:"over_time,omitempty"`
 	// ExperimentNotes holds the texts from `archive note` by the selected experiment's number.
 	ExperimentNotes map[int64]string `json:"experiment_notes,omitempty"`
@@ -157,7 +154,7 @@ type Affected struct {
 	Phase    string          `json:"phase,omitempty"`
 	Group    string          `json:"group,omitempty"`
 	Op       string          `json:"op,omitempty"`
-	Severity record.Severity `json:"severity"` // the severity for these results, which may be lower than the caveat's severity
+	Severity record.Severity `json:"severity"` // may be lower than the caveat's severity
 }
 
 func newAffected(a comparison.Affected) Affected {

@@ -18,7 +18,7 @@ type Review struct {
 	Conditions string         `json:"conditions,omitempty"` // the load and the limits that all rows share
 	Rows       []ReviewRow    `json:"rows"`
 	Title      string         `json:"title"`
-	// Recommendation is that of a sizing, if it names a cluster and no store has violated a guarantee.
+	// Recommendation is the cluster that a sizing recommends, unless a store has violated a guarantee.
 	Recommendation string `json:"recommendation,omitempty"`
 	// Finding says who meets the target, or else who leads. A violated guarantee or an invalid result takes its place.
 	Finding string `json:"finding"`
@@ -26,17 +26,16 @@ type Review struct {
 	Doubts []string `json:"doubts,omitempty"`
 	// Caveat is the condition that changes the meaning of a comparison most, unless there are `doubts`.
 	Caveat string `json:"caveat,omitempty"`
-	// Notes begins with one note for each of the `sources`, which has the conditions that the others do not share. The
-	// shared conditions, the clients and their settings follow.
+	// Notes has the particular conditions of each of the `sources`, then the shared conditions, then the clients and their
+	// settings.
 	Notes       []string        `json:"notes,omitempty"`
 	Experiments []int64         `json:"experiments"` // in the order of the rows
 	Sources     []*ReviewSource `json:"sources,omitempty"`
-	// LeftOut lists the other selected experiments: the suites and then the rest, each the newest first. They change no
-	// cell.
+	// LeftOut lists the selected experiments that no cell uses: the suites, then the rest, each newest first.
 	LeftOut []int64 `json:"left_out,omitempty"`
 	// Unfinished is set if one of these experiments has runs left.
 	Unfinished *Unfinished `json:"unfinished,omitempty"`
-	// Command adds the rows that nothing has measured. Its words in capitals are placeholders.
+	// Command measures the missing rows.
 	Command string `json:"command,omitempty"`
 }
 
@@ -62,18 +61,16 @@ func newReview(r *concluded.Review) *Review {
 	}
 }
 
-// ReviewSource is the result of one experiment and workload, which gives a review some rows and slides. Sizings that ask
-// the same question are one source, whose `experiment` is the newest.
+// ReviewSource is the result of one experiment and workload in a review. Sizings that ask the same question are one
+// source, whose `experiment` is the newest.
 type ReviewSource struct {
-	Experiment int64          `json:"experiment"`
-	Suite      string         `json:"suite,omitempty"` // name@version
-	Started    time.Time      `json:"started"`
-	Sizing     bool           `json:"sizing,omitempty"` // otherwise it is a comparison
-	Status     verdict.Status `json:"status,omitempty"` // of the experiment's verdict, if it has one
-	// Experiments lists all that the source covers.
-	Experiments []int64 `json:"experiments"`
-	// Conditions says what the rows depend on.
-	Conditions []ReviewCondition `json:"conditions,omitempty"`
+	Experiment  int64             `json:"experiment"`
+	Suite       string            `json:"suite,omitempty"` // name@version
+	Started     time.Time         `json:"started"`
+	Sizing      bool              `json:"sizing,omitempty"` // otherwise it is a comparison
+	Status      verdict.Status    `json:"status,omitempty"` // of the experiment's verdict, if it has one
+	Experiments []int64           `json:"experiments"`
+	Conditions  []ReviewCondition `json:"conditions,omitempty"`
 }
 
 func newReviewSource(s *concluded.ReviewSource) *ReviewSource {
@@ -91,7 +88,7 @@ func newReviewSource(s *concluded.ReviewSource) *ReviewSource {
 	}
 }
 
-// ReviewCondition is one condition of a ReviewSource.
+// ReviewCondition is one condition on which the rows of a review source depend.
 type ReviewCondition struct {
 	Kind  string `json:"kind"`            // load, values, time, machine, disk, emulation, guarantees, failover, options or members
 	Store string `json:"store,omitempty"` // empty if it applies to all stores
@@ -133,8 +130,7 @@ type ReviewRow struct {
 	Cells      []ReviewCell `json:"cells"` // one per column
 	// Experiment is the source of the row, or the first of several that share it. It is 0 for a feature.
 	Experiment int64 `json:"experiment,omitempty"`
-	// Omitted means that the row is not printed, because it would not help to choose: for example, a headroom only repeats
-	// the verdict.
+	// Omitted means that the row is not printed, because it would not help to choose a store.
 	Omitted bool `json:"omitted,omitempty"`
 }
 
@@ -167,10 +163,10 @@ type ReviewCell struct {
 	// Results has each experiment's own result, if several have measured this setup. `text` is then their range or their
 	// worst verdict, and `estimate` is that of the worst.
 	Results []ReviewResult `json:"results,omitzero"`
-	// Incomparable is the reason why the cell cannot be ranked against the largest group of comparable cells in its row.
+	// Incomparable says why the cell cannot be ranked against the largest comparable group in its row.
 	Incomparable string `json:"incomparable,omitempty"`
 	Invalid      bool   `json:"invalid,omitempty"` // a warning says not to use the number
-	// the code of the warning that this store did other work than the rest
+	// the code of a warning that requests failed, or that this store sent other requests than the rest
 	Caution string `json:"caution,omitempty"`
 }
 

@@ -27,8 +27,7 @@ type Sizing struct {
 	Conditions []string `json:"conditions,omitempty"`
 	// Machines describes the hosts of the nodes and of the load. It is empty for a local experiment.
 	Machines string `json:"machines,omitempty"`
-	// Command repeats the experiment on remote hosts, if this machine was the limit or the load was too far away. Its words
-	// in capitals are placeholders.
+	// Command repeats the experiment on remote hosts, if this machine was the limit or the load was too far away.
 	Command    string            `json:"command,omitempty"`
 	Measures   []CapacityMeasure `json:"measures"` // one for each target
 	Candidates []*Candidate      `json:"candidates"`
@@ -66,7 +65,7 @@ type Candidate struct {
 	Headroom *float64 `json:"headroom"`
 	// MissedAt is the next multiple after `headroom`, if the store is known to miss a target there.
 	MissedAt *float64 `json:"missed_at,omitempty"`
-	// MachineLimited means that the test bed's cores kept that next multiple from being judged.
+	// MachineLimited means that the machine had too few cores to judge that next multiple.
 	MachineLimited bool `json:"machine_limited,omitempty"`
 	// Observed is the time for which all runs together measured the stated load.
 	Observed time.Duration  `json:"observed_ns,omitempty"`
@@ -74,8 +73,8 @@ type Candidate struct {
 	Outages  []Outage       `json:"outages,omitempty"`
 	// Failover holds the runs in which a target applied to the failover, or which failed in it.
 	Failover []CapacityRun `json:"failover,omitempty"`
-	// Survives is the number of nodes that may fail, according to the store's declared guarantees. `nodes` on one remote
-	// host fail together, so for them it is the number of hosts.
+	// Survives is the number of nodes that may fail, according to the store's declared guarantees. It counts hosts if several
+	// nodes share a remote host.
 	Survives *int `json:"survives_failed_nodes,omitempty"`
 	// Cores and `memory_bytes` are the highest usage of all nodes together in any run at the stated load.
 	Cores  *float64 `json:"cpu_cores,omitempty"`
@@ -109,8 +108,8 @@ func newCandidate(c *sizing.Candidate) *Candidate {
 	}
 }
 
-// Outage is the longest time without an acknowledged write after the leader failed. In a pooled experiment, it is that
-// of a client that retries promptly.
+// Outage is the longest time without an acknowledged write after the leader failed. A pooled sizing measures it for a
+// client that retries promptly.
 type Outage struct {
 	Run      int64                     `json:"run"`
 	Failure  targetcheck.LeaderFailure `json:"failure,omitempty"`
@@ -119,17 +118,17 @@ type Outage struct {
 	AtLeast bool `json:"at_least,omitempty"`
 	// IsTimeout means that the outage reflects the operation timeout rather than the store.
 	IsTimeout bool `json:"is_timeout,omitempty"`
-	// Clients is absent unless the experiment is pooled and the run has its evidence or its samples.
+	// Clients is set in a pooled experiment, if the run has its evidence or its samples.
 	Clients *ClientImpact `json:"clients,omitempty"`
 	// Library is absent unless the driver can open clients as the store's own library sets them up.
 	Library *LibraryImpact `json:"library,omitempty"`
-	// Remedied describes a second group of such clients, which have the library's remedy, or is absent.
+	// Remedied describes a second group of such clients, which use the library's `remedy`.
 	Remedied *LibraryImpact `json:"library_with_remedy,omitempty"`
 	// LibraryError says why there is no result for the library's clients, although the driver has them.
 	LibraryError string `json:"library_error,omitempty"`
 	// RemedyError says the same of the clients with the remedy.
 	RemedyError string `json:"remedy_error,omitempty"`
-	// Adapters has the other libraries if the driver's own was not measured. Otherwise its result has them.
+	// Adapters has the other libraries if `library` is absent. Otherwise they are in `library.adapters`.
 	Adapters []AdapterImpact `json:"adapters,omitzero"`
 	// PacketsDropped means that the silent leader ignored all packets, as a machine without power does. Otherwise it was a
 	// frozen process, whose kernel still acknowledged them.
@@ -139,7 +138,7 @@ type Outage struct {
 	// Loopback means that the leader went silent on a loopback interface, whose large socket buffers benchctl could not
 	// limit. They can prolong the clients' recovery.
 	Loopback bool `json:"loopback,omitempty"`
-	// SessionTimeout is that of the members' ephemeral keys, or 0 if it is not known.
+	// SessionTimeout applies to the members' ephemeral keys.
 	SessionTimeout time.Duration `json:"session_timeout_ns,omitempty"`
 }
 
@@ -165,8 +164,8 @@ func newOutage(o targetcheck.Outage) Outage {
 
 // ClientImpact describes what the clients of the stated load went through in one failover.
 type ClientImpact struct {
-	// Back is the time from the failure until the last request that failed or stalled was due, or until one timeout before
-	// it ended if that is later.
+	// Back is the time from the failure until the last failed or stalled request was due. A recipe, such as a lock,
+	// also counts until one timeout before its end.
 	Back time.Duration `json:"back_ns"`
 	// AtLeast means that the clients did not recover while the old leader was down.
 	AtLeast bool          `json:"at_least,omitempty"`
@@ -174,10 +173,10 @@ type ClientImpact struct {
 	Failed  int64         `json:"failed"`
 	// Hung counts the requests that waited for their timeout although the store was back.
 	Hung int64 `json:"hung"`
-	// WithoutReads is the longest time without a served read, or absent if the load has no reads.
+	// WithoutReads is the longest time without a served read, if the load has reads.
 	WithoutReads  *time.Duration `json:"without_reads_ns,omitempty"`
 	ReadsTimedOut int64          `json:"reads_timed_out,omitempty"`
-	// `members_lost` of the `members` lost their ephemeral key. It is absent if that is unknown.
+	// how many held an ephemeral key; `members_lost` of them lost it
 	Members     int  `json:"members,omitempty"`
 	MembersLost *int `json:"members_lost,omitempty"`
 }
@@ -205,8 +204,8 @@ type LibraryImpact struct {
 	Name string `json:"name"` // with its version, such as "clientv3 3.7.4"
 	// Settings names the departures from the library's defaults, such as "keep-alive pings every 10s".
 	Settings string `json:"settings,omitempty"`
-	// Remedy is the client setting that helps, in the library's own terms, and `remedy_option` has the values of --option
-	// that measure it, separated by spaces. Both are empty if the driver knows none, or if it is in use.
+	// Remedy is a client setting that helps and is not in use. `remedy_option` has the values of --option that measure it,
+	// separated by spaces.
 	Remedy       string `json:"remedy,omitempty"`
 	RemedyOption string `json:"remedy_option,omitempty"`
 	// Caveat says how applications may fare differently, such as with another library.
@@ -217,14 +216,13 @@ type LibraryImpact struct {
 	Back time.Duration `json:"back_ns"`
 	// AtLeast means that the clients had not recovered when the observation ended, after `back_ns`.
 	AtLeast bool `json:"at_least,omitempty"`
-	// `failed` of the `requests` that were due between the failure and `back_ns` were not served within the timeout.
+	// how many were due between the failure and `back_ns`; `failed` of them were not served within the timeout
 	Requests int64 `json:"requests"`
 	Failed   int64 `json:"failed"`
-	// `members_lost` of the `members` lost their ephemeral key. It is absent if that is unknown.
+	// how many held an ephemeral key; `members_lost` of them lost it
 	Members     int  `json:"members,omitempty"`
 	MembersLost *int `json:"members_lost,omitempty"`
-	// Adapters has the other libraries that met the same failure, in the user's order. Only an outage's own library has
-	// them.
+	// Adapters has the other libraries that met the same failure, in the user's order. It is set only in `Outage.library`.
 	Adapters []AdapterImpact `json:"adapters,omitempty"`
 }
 

@@ -8,31 +8,26 @@ import (
 	"github.com/benchctl/benchctl/internal/moreslices"
 )
 
-// Summary is the conclusion about one workload. The terminal, reports, charts and the web UI all show it, and it is
-// computed from the same cells as the tables of differences.
+// Summary is the conclusion about one workload.
 type Summary struct {
 	Workload string `json:"workload"` // name@version
-	// Targets says who meets the required targets and who does not. It precedes the sentences. It is set once the targets
-	// have been judged.
+	// Targets says who meets the required targets and who does not, once they have been judged.
 	Targets    string   `json:"targets,omitempty"`
 	Headline   string   `json:"headline"`   // the main finding with its conditions, without intervals or a full stop
 	Sentences  []string `json:"sentences"`  // the conclusion; the first sentence is short, and the next has its conditions
 	Guarantees string   `json:"guarantees"` // one sentence on the guarantees that the workload uses
-	// Basis names the runs that the conclusion rests on, the selected runs that it omits, and how to see those. It is empty
-	// if the conclusion rests on all compared runs.
+	// Basis says which selected runs the conclusion uses and omits. It is empty if the conclusion uses all compared runs.
 	Basis string `json:"basis,omitempty"`
 	// Changes lists the experiments that contradict each other, the newest first.
 	Changes []Contradiction `json:"changes,omitempty"`
 	// Experiments holds the findings of the selected experiments that the conclusion does not speak for, the newest first.
 	Experiments []ExperimentFinding `json:"experiments,omitempty"`
-	// Notes are sentences of background: how the results were measured and summarized.
+	// Notes says how the results were measured and summarized.
 	Notes []string `json:"notes,omitempty"`
-	// RepeatsNeeded estimates the number of repeats needed to decide the cases that are reported as inconclusive.
+	// RepeatsNeeded estimates the repeats that would decide the inconclusive cases.
 	RepeatsNeeded int `json:"repeats_needed,omitempty"`
-	// Command is a command line that runs `repeats_needed` repeats, or extends the experiment. It is empty unless a single
-	// command measured all runs, and the number is practical. If the sides are not like for like, it runs the experiment
-	// with the settings that make them so, if any are known. If the headline is decided but has missed its precision, it
-	// repeats the experiment with more rounds.
+	// Command improves the result: it adds repeats, or makes the sides like for like. It is empty if no single, practical
+	// command does so.
 	Command string    `json:"command,omitempty"`
 	Invalid []Caveat  `json:"invalid,omitempty"` // the warnings that invalidate the conclusion
 	Caveat  *Caveat   `json:"caveat,omitempty"`  // the most severe of the other warnings about the conclusion
@@ -41,8 +36,7 @@ type Summary struct {
 	Keys    []string  `json:"keys,omitempty"`    // the keys that distinguish the rankings
 	Ranking []Ranking `json:"ranking,omitempty"` // one per case; empty if nothing is compared
 	Matrix  *Matrix   `json:"matrix,omitempty"`  // set if at least two of store, nodes and threads vary
-	// Setups ranks the stores in each setup, over all operations where these agree. If it is set, the sentences state these
-	// rankings.
+	// Setups ranks the stores in each setup, with one ranking for all operations if they agree.
 	Setups []Ranking `json:"setups,omitempty"`
 	// Limits names the resource that limited each series, where that is known.
 	Limits      map[string]string `json:"limits,omitempty"`
@@ -97,7 +91,7 @@ type Ranking struct {
 	Main   bool     `json:"main,omitempty"`   // in `Summary.setups`, the headline describes this setup
 	// Entries are ordered by group, and by rank within each group. Sides without a value come last.
 	Entries []RankingEntry `json:"entries"`
-	// Pairs compares the sides of a group of which neither is the best. It is empty if the ranking has more than four sides.
+	// Pairs compares the sides of a group with each other, except for the best. It is empty with more than four sides.
 	Pairs []Rivalry `json:"pairs,omitempty"`
 }
 
@@ -163,10 +157,10 @@ func newRivalry(r summary.Rivalry) Rivalry {
 }
 
 // Matrix summarizes a workload in which at least two of store, nodes and threads vary, or the store and the emulated
-// latencies. Nothing else varies within a store. Workloads with faults, rate searches, client groups or lost nodes have
-// no Matrix. `Summary.setups` compares the stores in each setup.
+// latencies. It is absent if anything else varies within a store, and with faults, rate searches, client groups or lost
+// nodes.
 type Matrix struct {
-	Cells []MatrixCell `json:"cells"` // one per series, in the order of comparison.Workload.Series
+	Cells []MatrixCell `json:"cells"` // one per series, in the order of `Workload.series`
 }
 
 func newMatrix(m *summary.Matrix) *Matrix {

@@ -8,14 +8,13 @@ import (
 	"github.com/benchctl/benchctl/internal/workload"
 )
 
-// Verdict says whether runs have passed their thresholds and targets. Every command, document and page shows these
-// sentences, and writes none of its own.
+// Verdict says whether runs have passed their thresholds and targets.
 type Verdict struct {
 	Status     verdict.Status `json:"status"`
 	Experiment int64          `json:"experiment,omitempty"` // set if the criteria are those of an archived experiment
 	Headline   string         `json:"headline"`
 	Summary    string         `json:"summary,omitempty"` // counts the results
-	// Findings says for each workload who meets the `targets_required` targets and who does not. Both are empty for a gate.
+	// Findings says for each workload who meets `targets_required`. Both fields are empty for a gate.
 	Findings    []string `json:"findings,omitempty"`
 	Required    []string `json:"targets_required,omitempty"`
 	Regressions []string `json:"regressions,omitempty"`
@@ -28,13 +27,10 @@ type Verdict struct {
 	Obstacles []string `json:"obstacles,omitempty"`      // what else prevents a pass
 	Notes     []string `json:"notes,omitempty"`
 	Evidence  []string `json:"evidence,omitempty"` // for the causes of regressions and suspects
-	// Bisect is the command that finds the commit of the worst regression. It is empty unless the sides are two builds of
-	// one server. Its words in capitals are placeholders.
-	Bisect string `json:"bisect,omitempty"`
-	// Capacities holds the results of a capacity search.
+	// Bisect is the command that finds the commit of the worst regression, if the sides are two builds of one server.
+	Bisect     string      `json:"bisect,omitempty"`
 	Capacities []*Capacity `json:"capacities,omitempty"`
-	// Sizing holds the result of a sizing experiment.
-	Sizing *Sizing `json:"sizing,omitempty"`
+	Sizing     *Sizing     `json:"sizing,omitempty"`
 }
 
 // NewVerdict copies the documented fields of a [verdict.Verdict].
@@ -176,7 +172,7 @@ type SlowRequests struct {
 	// Low and `high` are the confidence interval of the measured fraction.
 	Low  float64 `json:"low"`
 	High float64 `json:"high"`
-	// Percentile is that of all these requests, or absent if they are too few.
+	// Percentile is the percentile over all these requests, if there are enough.
 	Percentile *float64 `json:"percentile_ns,omitempty"`
 }
 

@@ -210,9 +210,8 @@ func newPhase(r comparison.PhaseResult) Phase {
 	}
 }
 
-// Fault is the impact of one kind of fault in one phase of a series. Each estimate is computed by taking the median
-// within each run, and then the median across runs. An outage that never ended, or a recovery that never happened,
-// counts as longer than any measured time. If the median is such a value, there is no estimate.
+// Fault is the impact of one kind of fault in one phase of a series. Each estimate is the median of the runs' medians. An
+// outage or a recovery that never ended counts as infinite, and an infinite median gives no estimate.
 type Fault struct {
 	Phase   string         `json:"phase"`
 	Fault   string         `json:"fault"` // ACTION:TARGET, such as kill:leader
@@ -272,7 +271,7 @@ func newFault(i comparison.FaultImpact) Fault {
 	}
 }
 
-// Metric is a per-run result by which sides are compared. docs/reference/metrics.md lists all metrics.
+// Metric is a per-run result by which sides are compared.
 type Metric struct {
 	Name   string      `json:"metric"`
 	Unit   metric.Unit `json:"unit"`
