@@ -31,7 +31,7 @@ func LatestVersion() int {
 	return latest
 }
 
-// Plan is the archived plan of an experiment, which docs/reference/archive.md describes. The plan of
+// Plan is the archived plan of an experiment, which migrations/README.md describes. The plan of
 // an import has no runs.
 type Plan struct {
 	Version int `json:"version"`

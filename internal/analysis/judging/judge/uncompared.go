@@ -23,8 +23,8 @@ const (
 	measureBaseline = "measure both sides under the same conditions, or " + narrowSelection
 )
 
-// excuses is the ordered table of cases in docs/reference/selections.md. The first that applies decides, and a
-// result to which none applies fails the gate.
+// excuses lists the cases in which a gate accepts a result that it could not compare. The first that applies
+// decides, and a result to which none applies fails the gate.
 var excuses = []struct {
 	applies func(Uncompared) bool
 	excused bool
