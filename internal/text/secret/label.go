@@ -44,7 +44,7 @@ func fingerprint(setting, value string) string {
 func (s *Set) Labels(labels map[string]string) map[string]string { return replaced(labels, s.Label) }
 
 // GroupName masks the labels in the name of a group of runs, which lists the group's values of
-// the selection keys, separated by commas.
+// the selection keys, separated by commas. The result is safe to show only if a group has that name.
 func GroupName(keys []string, name string) string {
 	values := strings.SplitN(name, ",", max(len(keys), 1))
 	for i, key := range keys {
@@ -53,6 +53,19 @@ func GroupName(keys []string, name string) string {
 		}
 	}
 	return strings.Join(values, ",")
+}
+
+// UnknownGroupName masks a name that no group has. A value may contain commas or be missing, so
+// any part of such a name may be the value of any label.
+func UnknownGroupName(keys []string, name string) string {
+	parts := append(strings.Split(name, ","), name)
+	for _, key := range keys {
+		label, isLabel := strings.CutPrefix(key, "label.")
+		if isLabel && slices.ContainsFunc(parts, func(part string) bool { return (*Set)(nil).maskLabel(label, part) != part }) {
+			return Mask
+		}
+	}
+	return name
 }
 
 // LabelNotices returns a notice for each label that will be masked.

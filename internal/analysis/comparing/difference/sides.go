@@ -108,7 +108,8 @@ func By(c *comparison.Comparison, keys []string, base string) ([]*Differences, e
 	slices.Sort(names)
 	by := strings.Join(keys, ",")
 	if base != "" && !known[base] && !known[masked] {
-		return nil, fmt.Errorf("%w: no complete run has %s %s; available values: %s%s", ErrSides, by, masked, strings.Join(names, ", "), kills)
+		unknown := secret.UnknownGroupName(keys, base)
+		return nil, fmt.Errorf("%w: no complete run has %s %s; available values: %s%s", ErrSides, by, unknown, strings.Join(names, ", "), kills)
 	}
 	if base != "" && len(names) > 1 {
 		return nil, fmt.Errorf("%w: no workload has complete runs of both %s %s and another %s%s", ErrSides, by, masked, by, kills)

@@ -1,7 +1,9 @@
 package difference_test
 
 import (
+	"errors"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/benchctl/benchctl/internal/analysis/comparing/difference"
@@ -53,5 +55,15 @@ func TestASideThatIsAVersionOfAStoreGoesByThatVersion(t *testing.T) {
 	slices.Sort(got)
 	if want := []string{"NATS", "etcd 3.4.23", "etcd 3.7.5"}; !slices.Equal(got, want) {
 		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
+func TestAnUnknownBaselineRevealsNoSecret(t *testing.T) {
+	c := comparisontest.Compare(t, []comparisontest.Record{comparisontest.NewRecord("a", 1, 1, "set", 1)})
+	for _, name := range []string{"x,hunter2,a", "x,y,hunter2,a", "x,X9aQ2,hunter2,a", "hunter2"} {
+		_, err := difference.By(c.Comparison, []string{"label.host", "label.token", "store"}, name)
+		if !errors.Is(err, difference.ErrSides) || strings.Contains(err.Error(), "hunter2") {
+			t.Errorf("%s: %v", name, err)
+		}
 	}
 }
