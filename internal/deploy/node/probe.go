@@ -2,6 +2,7 @@ package node
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"crypto/tls"
 	"crypto/x509"
@@ -114,10 +115,12 @@ func (a asker) dial(ctx context.Context, address string, secure *tls.Config) (ne
 	if err != nil || secure == nil {
 		return conn, err
 	}
-	secure = secure.Clone()
-	if secure.ServerName, _, err = net.SplitHostPort(address); err != nil {
+	name, _, err := net.SplitHostPort(address)
+	if err != nil {
 		return nil, errors.Join(err, conn.Close())
 	}
+	secure = secure.Clone()
+	secure.ServerName = cmp.Or(secure.ServerName, name)
 	secured := tls.Client(conn, secure)
 	if err := secured.HandshakeContext(ctx); err != nil {
 		conn.Close()

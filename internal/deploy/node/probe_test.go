@@ -64,6 +64,8 @@ func TestProbes(t *testing.T) {
 	defer overTLS.Close()
 	dir := t.TempDir()
 	client := filesOf(t, dir, overTLS.TLS.Certificates[0])
+	misnamed := client
+	misnamed.ServerName = "other.test"
 	healthy := func(options ...grpc.ServerOption) string {
 		l, err := net.Listen("tcp", "127.0.0.1:0")
 		if err != nil {
@@ -119,6 +121,9 @@ func TestProbes(t *testing.T) {
 		{driver.Probe{Address: grpc + "/unknown"}, "unknown service"},
 		{driver.Probe{Address: grpcs, TLS: client}, yes},
 		{driver.Probe{Address: grpcs}, "certificate"},
+		{driver.Probe{Address: grpcs, TLS: misnamed}, "not other.test"},
+		{driver.Probe{Address: https, TLS: misnamed}, "not other.test"},
+		{driver.Probe{Address: "tls" + strings.TrimPrefix(https, "https"), TLS: misnamed}, "not other.test"},
 		{driver.Probe{Address: "udp://127.0.0.1:1"}, "unsupported probe scheme udp"},
 		{driver.Probe{Address: https, TLS: driver.Files{CA: "nowhere.pem"}}, "nowhere.pem: no such file"},
 		{driver.Probe{}, yes},
