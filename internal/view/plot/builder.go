@@ -231,7 +231,7 @@ func (b *builder) arrange() {
 		b.table = setupRowsOf(b.shown)
 	}
 	comparesPlaces := b.axis != "" || b.compared != ""
-	if !comparesPlaces || len(b.workload.Faults) > 0 || b.workload.Grouped() { // a narrowed series has no faults or client groups
+	if !comparesPlaces || len(b.workload.Faults) > 0 || b.workload.Grouped() {
 		return
 	}
 	lines := b.table.series

@@ -5,11 +5,9 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 
-	"github.com/benchctl/benchctl/internal/analysis/choosing/runchoice"
 	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/comparing/difference"
 	"github.com/benchctl/benchctl/internal/analysis/judging/gate"
@@ -51,7 +49,8 @@ func AgainstArchive(ctx context.Context, criteria difference.Criteria, baseline,
 	if err != nil {
 		return nil, nil, fmt.Errorf("%s: %w", baseline.Name, err)
 	}
-	of := mergeMeasured(both[1], offsetIDs(both[0], runchoice.BaselineOffset))
+	of := both[1]
+	of.AddBaseline(both[0])
 	err = of.ReadImpliedOptions(ctx, from.Source, baseline.Source)
 	if err != nil {
 		return nil, nil, err
@@ -154,78 +153,6 @@ func builds(c *comparison.Comparison) []string {
 	return moreslices.Filter(selection.KeysOf(slices.Concat(both[:]...)), func(key string) bool {
 		return strings.HasPrefix(key, selection.LabelPrefix) && !selection.Varies(both[0], key) && !selection.Varies(both[1], key)
 	})
-}
-
-// offsetIDs adds an offset to all run, experiment and environment IDs.
-func offsetIDs(m comparison.Measured, by int64) comparison.Measured {
-	for i := range m.Runs {
-		r := &m.Runs[i]
-		r.ID += by
-		r.Experiment += by
-		r.Environment += by
-	}
-	for i := range m.Summaries {
-		m.Summaries[i].RunID += by
-	}
-	for i := range m.Failures {
-		m.Failures[i].RunID += by
-	}
-	for i := range m.Faults {
-		m.Faults[i].RunID += by
-	}
-	m.Verified, m.Offered, m.Costs = renumbered(m.Verified, by), renumbered(m.Offered, by), renumbered(m.Costs, by)
-	m.Environments, m.Sampled = renumbered(m.Environments, by), renumbered(m.Sampled, by)
-	m.Unsettled, m.Groups, m.Values = renumbered(m.Unsettled, by), renumbered(m.Groups, by), renumbered(m.Values, by)
-	m.Designs, m.Servers = renumbered(m.Designs, by), renumbered(m.Servers, by)
-	m.NodeCPU = renumbered(m.NodeCPU, by)
-	m.Violations = renumbered(m.Violations, by)
-	m.RemoteHosts = renumbered(m.RemoteHosts, by)
-	m.Renamings = renumbered(m.Renamings, by)
-	for id, d := range m.Designs {
-		if d.Cluster != 0 {
-			d.Cluster += by
-			m.Designs[id] = d
-		}
-	}
-	for id, e := range m.Environments {
-		e.ID = id
-		m.Environments[id] = e
-	}
-	return m
-}
-
-func renumbered[T any](of map[int64]T, by int64) map[int64]T {
-	moved := make(map[int64]T, len(of))
-	for id, value := range of {
-		moved[id+by] = value
-	}
-	return moved
-}
-
-// mergeMeasured merges the data of another archive, whose IDs must not collide with those of m.
-func mergeMeasured(m comparison.Measured, more comparison.Measured) comparison.Measured {
-	m.Runs = append(m.Runs, more.Runs...)
-	m.Summaries = append(m.Summaries, more.Summaries...)
-	m.Failures = append(m.Failures, more.Failures...)
-	m.Faults, m.Corrupt = append(m.Faults, more.Faults...), append(m.Corrupt, more.Corrupt...)
-	m.Verified, m.Offered, m.Costs = joined(m.Verified, more.Verified), joined(m.Offered, more.Offered), joined(m.Costs, more.Costs)
-	m.Sampled, m.Unsettled = joined(m.Sampled, more.Sampled), joined(m.Unsettled, more.Unsettled)
-	m.Groups, m.Values = joined(m.Groups, more.Groups), joined(m.Values, more.Values)
-	m.Designs, m.Servers = joined(m.Designs, more.Designs), joined(m.Servers, more.Servers)
-	m.NodeCPU = joined(m.NodeCPU, more.NodeCPU)
-	m.Violations = joined(m.Violations, more.Violations)
-	m.RemoteHosts = joined(m.RemoteHosts, more.RemoteHosts)
-	m.Renamings = joined(m.Renamings, more.Renamings)
-	m.Environments = joined(m.Environments, more.Environments)
-	m.Definitions = joined(more.Definitions, m.Definitions) // of two texts of one workload, that of m counts
-	return m
-}
-
-func joined[K comparable, T any](a, b map[K]T) map[K]T {
-	all := make(map[K]T, len(a)+len(b))
-	maps.Copy(all, a)
-	maps.Copy(all, b)
-	return all
 }
 
 // originalsOf returns the ID in the baseline's archive of each run that the candidate shares with it.

@@ -54,7 +54,7 @@ func Aggregate(m Measured) (*Comparison, error) {
 		run.Renamings = m.Renamings[r.ID]
 		run.leaderChanges = m.leaderChanges[r.ID]
 		run.evidence = m.evidence[r.ID]
-		if m.evidence == nil {
+		if run.evidence == nil {
 			run.evidence = run.PhaseValues
 		}
 		run.Host = cmp.Or(hosts[r.Environment], unknownHost)
@@ -312,7 +312,7 @@ func (m Measured) loadOf(rows []*Row, failures failureIndex) (*Workload, repeats
 		s.Rows = append(s.Rows, r)
 	}
 	for _, s := range w.Series {
-		s.Summarize(w.Phases, m.Latency)
+		s.summarize(w.Phases, m.Latency)
 	}
 	if w.Mixed() {
 		w.totals = Totals(rows)
@@ -324,7 +324,9 @@ func (m Measured) loadOf(rows []*Row, failures failureIndex) (*Workload, repeats
 			s.All = new(operation(Part{}, totals[i], false))
 		}
 	}
-	w.addFaults()
+	for _, s := range w.Series {
+		s.Faults = w.faultImpacts(s.Rows)
+	}
 	distinct := OnePerConfiguration(runs)
 	counted := repeatsOf(w)
 	pooled := warnPooledExperiments(w)

@@ -365,15 +365,14 @@ func (s *Series) Fault(of Part) *FaultImpact {
 	return nil
 }
 
-// addFaults computes the fault impact for each series of the workload.
-func (w *Workload) addFaults() {
-	for _, s := range w.Series {
-		for _, part := range w.Faults {
-			if f := FaultOf(part, RunsOf(s.Rows)); f.Runs > 0 {
-				s.Faults = append(s.Faults, f)
-			}
+// faultImpacts returns the impact of each of the workload's faults in the runs of some rows.
+func (w *Workload) faultImpacts(rows []*Row) (impacts []FaultImpact) {
+	for _, part := range w.Faults {
+		if f := FaultOf(part, RunsOf(rows)); f.Runs > 0 {
+			impacts = append(impacts, f)
 		}
 	}
+	return impacts
 }
 
 // HasAddedFaults reports whether the user has added faults to the workload in some run.

@@ -46,7 +46,7 @@ type Measured struct {
 
 	ShownAs  *storename.Sides
 	Corrupt  []CorruptRun
-	evidence map[int64][]record.PhaseValue // by run; if nil, Values is used
+	evidence map[int64][]record.PhaseValue // by run; a run without any uses Values
 	NodeCPU  map[int64][]record.PhaseValue // by run, recorded or derived; if nil, Values is used
 	Servers  ServerReadings
 	Designs  map[int64]RunDesign // by run

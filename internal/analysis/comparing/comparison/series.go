@@ -194,8 +194,23 @@ type seriesIndex struct {
 	rowCount   int
 }
 
-// Summarize computes the operations and the phases of a series from its rows.
-func (s *Series) Summarize(phases []string, latency bool) {
+// Narrowed returns a copy of a series whose results are computed from only some of its rows.
+func (w *Workload) Narrowed(s *Series, rows []*Row) *Series {
+	narrowed := *s
+	narrowed.Rows = rows
+	narrowed.Runs = len(RunsOf(rows))
+	narrowed.summarize(w.Phases, slices.ContainsFunc(s.Operations, func(o Operation) bool { return o.Latency != nil }))
+	narrowed.Faults = w.faultImpacts(rows)
+	if s.All != nil {
+		narrowed.All = new(operation(Part{}, Totals(rows), false))
+	}
+	return &narrowed
+}
+
+// summarize computes the operations and the phases of a series from its rows.
+func (s *Series) summarize(phases []string, latency bool) {
+	s.Operations = nil
+	s.Phases, s.Groups = nil, nil
 	s.index = seriesIndex{map[Part]int{}, map[string]int{}, rowsByPhase(s.Rows), len(s.Rows)}
 	for i, of := range selection.GroupBy(s.Rows, "phase", selection.ClientGroup, "op") {
 		s.index.operations[of.Rows[0].Part()] = i

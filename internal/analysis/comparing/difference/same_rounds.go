@@ -50,7 +50,5 @@ func withoutRows(w *comparison.Workload, s *comparison.Series, omitted func(*com
 	if len(rows) == 0 {
 		return nil
 	}
-	narrowed := &comparison.Series{Name: s.Name, Store: s.Store, Values: s.Values, Runs: len(comparison.RunsOf(rows)), Rows: rows}
-	narrowed.Summarize(w.Phases, slices.ContainsFunc(s.Operations, func(o comparison.Operation) bool { return o.Latency != nil }))
-	return narrowed
+	return w.Narrowed(s, rows)
 }
