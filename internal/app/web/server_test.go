@@ -214,9 +214,11 @@ func TestErrorPages(t *testing.T) {
 		}
 	}
 	// A link from another site fills in the query but does not run it.
-	w := get(h, "http://localhost/sql?query=select+7*6", "Sec-Fetch-Site", "cross-site", "Sec-Fetch-Mode", "navigate", "Sec-Fetch-Dest", "document")
-	if said := text(w.Body); !strings.Contains(said, "came from another site") || strings.Contains(said, "42") {
-		t.Error(said)
+	for _, path := range []string{"/sql", "/files/rows.csv"} {
+		w := get(h, "http://localhost"+path+"?query=select+7*6", "Sec-Fetch-Site", "cross-site", "Sec-Fetch-Mode", "navigate", "Sec-Fetch-Dest", "document")
+		if said := text(w.Body); !strings.Contains(said, "came from another site") || strings.Contains(said, "42") {
+			t.Error(path, said)
+		}
 	}
 }
 

@@ -49,16 +49,13 @@ var examples = []struct{ name, query string }{
 		"order by latency_ns desc limit 20"},
 }
 
-// requestedQuery returns a request's query and whether to run it. A link from another site may fill
-// in the form but may not run the query, because a query could keep the machine busy.
-func requestedQuery(r *http.Request) (query string, mayRun bool) {
-	query = strings.TrimSpace(r.FormValue("query"))
-	return query, query != "" && !fromOtherSite(r)
-}
+// otherSiteNotice explains why a query is not run. A link from another site may fill in the form
+// but may not run the query, because a query could keep the machine busy.
+const otherSiteNotice = "This query came from another site: review it before you run it."
 
 // sql shows the query form and the query's result.
 func (s *Server) sql(w http.ResponseWriter, r *http.Request) error {
-	query, mayRun := requestedQuery(r)
+	query := strings.TrimSpace(r.FormValue("query"))
 	columns, err := s.Archive.Columns(r.Context())
 	if err != nil {
 		return err
@@ -80,8 +77,8 @@ func (s *Server) sql(w http.ResponseWriter, r *http.Request) error {
 	switch {
 	case query == "":
 		return s.end(w)
-	case !mayRun:
-		if err := execute(w, "nothing", "This query came from another site: review it before you run it."); err != nil {
+	case fromOtherSite(r):
+		if err := execute(w, "nothing", otherSiteNotice); err != nil {
 			return err
 		}
 		return s.end(w)
@@ -126,9 +123,12 @@ func tableOfColumns(columns map[string][]string) tables.Named {
 
 // rows serves a query's result as a CSV download.
 func (s *Server) rows(w http.ResponseWriter, r *http.Request) error {
-	query, mayRun := requestedQuery(r)
-	if !mayRun {
+	query := strings.TrimSpace(r.FormValue("query"))
+	switch {
+	case query == "":
 		return badRequestf("The query is empty.")
+	case fromOtherSite(r):
+		return &badRequest{otherSiteNotice}
 	}
 	return sendWhole(w, "rows.csv", func(file io.Writer) error {
 		return s.query(r.Context(), query, func(rows *archive.Rows) error { return queryrows.WriteRows(file, rows, "csv") })
