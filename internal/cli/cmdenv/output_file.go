@@ -214,8 +214,11 @@ func CheckWritable(flag, file string) error {
 	if err == nil {
 		return errors.Join(probe.Close(), os.Remove(probe.Name()))
 	}
-	if existing, openErr := os.OpenFile(file, os.O_WRONLY, 0); errors.Is(err, fs.ErrPermission) && openErr == nil {
-		return existing.Close() // the file can be overwritten in place
+	if errors.Is(err, fs.ErrPermission) {
+		existing, err := os.OpenFile(file, os.O_WRONLY, 0)
+		if err == nil {
+			return existing.Close() // the file can be overwritten in place
+		}
 	}
 	return Usagef("%s %s: %v: name a file in a writable directory", flag, file, unwrapped(err))
 }

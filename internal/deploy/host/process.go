@@ -199,8 +199,11 @@ func (p *localProcess) tidy(command []string) {
 	cmd := exec.CommandContext(ctx, command[0], command[1:]...)
 	cmd.Dir, cmd.Env = p.cmd.Dir, p.cmd.Env
 	said, err := cmd.CombinedOutput()
+	if err == nil {
+		return
+	}
 	log, openErr := os.OpenFile(p.log, os.O_APPEND|os.O_WRONLY, 0)
-	if err != nil && openErr == nil {
+	if openErr == nil {
 		fmt.Fprintf(log, "%s: %v: %s\n", command[0], err, said)
 		log.Close()
 	}
