@@ -141,7 +141,8 @@ func load(file string) (skipped []result, err error) {
 	if err != nil {
 		return nil, fmt.Errorf("run `make test` first: %w", err)
 	}
-	return skipped, json.Unmarshal(data, &skipped)
+	err = json.Unmarshal(data, &skipped)
+	return skipped, err
 }
 
 // summarize prints the slowest, skipped and failed tests, and returns an error if the

@@ -56,7 +56,8 @@ func (q *blockingQuery) decode(r reply) (entries []entry, err error) {
 	if r.status == http.StatusNotFound {
 		return nil, nil
 	}
-	return entries, json.Unmarshal(r.body, &entries)
+	err = json.Unmarshal(r.body, &entries)
+	return entries, err
 }
 
 // Watch reports the differences between successive results of a blocking query. It always

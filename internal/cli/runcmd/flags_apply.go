@@ -137,7 +137,8 @@ func (f *runFlags) override(spec experiment.Spec, given func(flag string) bool) 
 		return spec, err
 	}
 	f.fixGiven(&spec.Origins, given)
-	return spec, f.applyComparisonBudget(&spec, given)
+	err = f.applyComparisonBudget(&spec, given)
+	return spec, err
 }
 
 // fixGiven keeps the planner from changing the settings that flags have chosen.

@@ -41,7 +41,8 @@ func (p *Plan) Again(typed func(flag string) bool) (Spec, error) {
 	s.Setups = setupsOf(runs)
 	s.setWorkloads(p, runs, typed)
 	s.keepMethod(p, file, typed)
-	return s, s.omitCombinations(runs)
+	err = s.omitCombinations(runs)
+	return s, err
 }
 
 // readMethod returns a spec with the settings of an experiment file that need none of its lists, or the defaults.

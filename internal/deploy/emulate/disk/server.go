@@ -179,13 +179,18 @@ func (d *Disk) Sync() error { return d.tell("Sync", Order{}, &struct{}{}) }
 // PowerLoss undoes unsynced changes. The disk must not be in use: first kill the processes
 // that use it and wait for them to exit.
 func (d *Disk) PowerLoss(l Loss) (lost Lost, err error) {
-	return lost, d.tell("PowerLoss", Order{Loss: l}, &lost)
+	err = d.tell("PowerLoss", Order{Loss: l}, &lost)
+	return lost, err
 }
 
 // Cost measures the disk's overhead. It takes tens of milliseconds.
-func (d *Disk) Cost() (c Cost, err error) { return c, d.tell("Cost", Order{}, &c) }
+func (d *Disk) Cost() (c Cost, err error) {
+	err = d.tell("Cost", Order{}, &c)
+	return c, err
+}
 
 // Counters returns the disk's statistics.
 func (d *Disk) Counters() (c Counters, err error) {
-	return c, d.tell("Counters", Order{}, &c)
+	err = d.tell("Counters", Order{}, &c)
+	return c, err
 }
