@@ -79,7 +79,7 @@ var (
 		Template:   "no failover: writes did not resume for as long as {fault} was held ({times} of {faults})[, the worst of {cases} cases]",
 		Meaning: "benchctl held the fault until its limit, and no write was acknowledged. " +
 			"A single node cannot fail over, and some stores never do by themselves.",
-		Effect: "The fault has no outage, recovery time or lost operations, because those would only show how long benchctl waited.",
+		Effect: "The fault has no outage, recovery time or unserved operations, because those would only show how long benchctl waited.",
 		Remedy: "If the store should fail over but needs longer, raise the limit with a fault duration such as `failover:2m`.",
 	})
 	NotRecovered = define(Kind{

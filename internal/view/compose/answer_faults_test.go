@@ -80,11 +80,11 @@ func TestFaultsOfARun(t *testing.T) {
 		t.Fatal(err)
 	}
 	want := `
-fault                    nodes           phase  injected at  undone after  ready after    outage  thread outage  first write after  recovery time  ops lost  p99 before  during    after
-──────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────
-kill:leader              node-2          load       5.000 s        2.00 s       3.00 s    1.51 s         2.00 s             1.51 s         1.52 s     1,203     5.00 ms  1.60 s  4.00 ms
-pause:majority, for 2 s  node-1, node-2  load      20.000 s             –            –  > 9.00 s       > 9.00 s           not seen              –         –           –       –        –
-stop:3                   node-3          load      30.000 s             –            –         –              –                  –              –         –           –       –        –
+fault                    nodes           phase  injected at  undone after  ready after    outage  thread outage  first write after  recovery time  unserved ops  p99 before  during    after
+──────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────
+kill:leader              node-2          load       5.000 s        2.00 s       3.00 s    1.51 s         2.00 s             1.51 s         1.52 s         1,203     5.00 ms  1.60 s  4.00 ms
+pause:majority, for 2 s  node-1, node-2  load      20.000 s             –            –  > 9.00 s       > 9.00 s           not seen              –             –           –       –        –
+stop:3                   node-3          load      30.000 s             –            –         –              –                  –              –             –           –       –        –
 `
 	if diff := cmp.Diff(want, "\n"+b.String()); diff != "" {
 		t.Error(diff)

@@ -30,7 +30,7 @@ func FaultsTable(r record.Account) tables.Table {
 		{Name: "thread outage", Right: true},
 		{Name: "first write after", Right: true},
 		{Name: "recovery time", Right: true},
-		{Name: "ops lost", Right: true},
+		{Name: "unserved ops", Right: true},
 		{Name: "p99 before", Right: true},
 		{Name: "during", Right: true},
 		{Name: "after", Right: true},
