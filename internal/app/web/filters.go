@@ -37,6 +37,12 @@ const filterParameter = "filter"
 // keptParameter marks a request whose boxes were ticked for another experiment.
 const keptParameter = "kept"
 
+// The boxes of the state match the column of the run list, in which an invalid run is not also complete.
+const (
+	stateKey     = "state"
+	invalidState = string(record.SeverityInvalid)
+)
+
 // option is an entry of a drop-down list, or a box to tick.
 type option struct {
 	Value, Label string
@@ -202,9 +208,17 @@ func (s *Server) readGroups(r *http.Request, ids []int64, offered []string) ([]f
 	}
 	var names storename.Names
 	reported := map[[2]string]bool{}
-	err = s.among(ids).Values(r.Context(), append(stored, "store", "store-version"), func(_ int64, values []string) {
-		for i := range stored {
-			seen[i][values[i]] = true
+	asked := append(stored, "store", "store-version")
+	if slices.Contains(keys, stateKey) {
+		asked = append(asked, selection.InvalidRun)
+	}
+	err = s.among(ids).Values(r.Context(), asked, func(_ int64, values []string) {
+		for i, key := range keys {
+			value := values[i]
+			if key == stateKey && values[len(asked)-1] == "true" {
+				value = invalidState
+			}
+			seen[i][value] = true
 		}
 		store := [2]string(values[len(stored):])
 		if !reported[store] {
@@ -285,6 +299,9 @@ func (s *Server) filtered(r *http.Request, f *filters) (*selection.Expression, [
 		}
 		if len(ticked) < len(group.Boxes) {
 			terms = append(terms, term(group.Key, ticked...))
+		}
+		if group.Key == stateKey && slices.Contains(group.Boxes, option{Value: invalidState, Label: invalidState}) { // the box is not ticked
+			terms = append(terms, "NOT "+term(stateKey, invalidState))
 		}
 	}
 	text := f.scope

@@ -74,3 +74,19 @@ func TestPagerKeepsTheFilters(t *testing.T) {
 		t.Error("no link leads to the store's older runs")
 	}
 }
+
+func TestTheStateFilterMatchesTheStateColumn(t *testing.T) {
+	h := shown(t, imported(t, "store,op,throughput,invalid\na,set,5,false\nb,set,5,true\n"), "")
+	for query, want := range map[string][2]bool{
+		"":                             {true, true},
+		"state=complete":               {true, false},
+		"state=invalid":                {false, true},
+		"state=complete&state=invalid": {true, true},
+	} {
+		page := get(h, "http://localhost/runs?"+query).Body.String()
+		got := [2]bool{strings.Contains(page, `href="./runs/1"`), strings.Contains(page, `href="./runs/2"`)}
+		if got != want || !strings.Contains(page, `name="state" value="invalid"`) {
+			t.Errorf("%s: the listed runs are %v, want %v and a box for the invalid ones", query, got, want)
+		}
+	}
+}
