@@ -26,7 +26,7 @@ func TestAWarningThatChangesTheMeaningOfValuesIsAnAlert(t *testing.T) {
 	}{
 		"a caution":           {warnings: []record.Warning{load(0.3)}, paired: true, alerts: `^$`},
 		"invalid runs":        {warnings: []record.Warning{load(0.9)}, marked: true, alerts: `^Invalid result.*background-load`},
-		"invalid paired runs": {warnings: []record.Warning{load(0.9)}, paired: true, marked: true, alerts: `^The absolute values of 12 runs are invalid, but ratios`},
+		"invalid paired runs": {warnings: []record.Warning{load(0.9)}, paired: true, marked: true, alerts: `^The absolute values of 12 of the runs shown are invalid, but ratios`},
 		"missing endpoints":   {warnings: []record.Warning{load(0.3), notReady}, alerts: `^Not measured as asked: .*2 of 3 endpoints`},
 	} {
 		t.Run(name, func(t *testing.T) {

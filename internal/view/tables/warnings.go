@@ -49,14 +49,18 @@ func (n Note) Text(nameWorkload bool) string {
 	if worst.Runs > 0 {
 		text = worst.Message
 	}
+	ofThem := ""
+	if 0 < worst.InvalidRuns && worst.InvalidRuns < worst.Runs {
+		ofThem = ", " + format.Integer(worst.InvalidRuns) + " of them invalid"
+	}
 	if worst.Runs > 1 && worst.Numbers != nil {
 		where := ""
 		if nameWorkload && worst.Workload == "" {
 			where = " in all workloads"
 		}
-		text += " (in the worst run; " + format.Count(worst.Runs, "run") + " were affected" + where + ")"
+		text += " (in the worst run; " + format.Count(worst.Runs, "run") + " were affected" + where + ofThem + ")"
 	} else if worst.Runs > 0 {
-		text += ", in " + format.Count(worst.Runs, "run")
+		text += ", in " + format.Count(worst.Runs, "run") + ofThem
 	}
 	inOtherWorkloads := false
 	similar := map[string]bool{}

@@ -16,6 +16,8 @@ type Caveat struct {
 	Runs     int        // the number of runs in a group; 0 for a computed caveat
 	Affects  []Affected // empty if it is about no particular result
 
+	InvalidRuns int // those of Runs in which the warning is invalidating
+
 	among int // the number of runs that a group was counted among
 }
 

@@ -143,8 +143,8 @@ type warningGroup struct {
 	places     []string // in the order of their first warning
 	seen       map[string]bool
 	affected   []Affected
-	affects    map[Affected]int // indexes into `affected`; the map keys have no Severity
-	runs       map[*ComparedRun]bool
+	affects    map[Affected]int      // indexes into `affected`; the map keys have no Severity
+	runs       map[*ComparedRun]bool // true if the warning invalidates the run
 }
 
 func (g *warningGroup) add(run *ComparedRun, label string, at Affected, w record.Warning) {
@@ -156,7 +156,7 @@ func (g *warningGroup) add(run *ComparedRun, label string, at Affected, w record
 	if !g.seen[place] {
 		g.seen[place], g.places = true, append(g.places, place)
 	}
-	g.runs[run] = true
+	g.runs[run] = g.runs[run] || w.Severity == record.SeverityInvalid
 	if len(w.Ops) == 0 {
 		g.affect(at, w.Severity)
 	}
@@ -179,6 +179,11 @@ func (g *warningGroup) affect(at Affected, severity record.Severity) {
 // caveat describes the group. `all` is the number of runs that are compared.
 func (g *warningGroup) caveat(all int) Caveat {
 	c := Caveat{Warning: g.worst, Runs: len(g.runs), Affects: g.affected, among: all}
+	for _, invalid := range g.runs {
+		if invalid {
+			c.InvalidRuns++
+		}
+	}
 	if first := g.affected[0].Workload; !slices.ContainsFunc(g.affected, func(a Affected) bool { return a.Workload != first }) {
 		c.Workload = first
 	}

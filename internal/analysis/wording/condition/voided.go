@@ -25,7 +25,7 @@ func Voided(runs []*comparison.ComparedRun, c comparison.Caveat) []*comparison.C
 
 // StateVoided says that the values of the [Voided] runs among those shown are invalid, without a full stop.
 func StateVoided(shown []*comparison.ComparedRun, c comparison.Caveat, cause string) string {
-	text := "The absolute values of " + format.Count(len(Voided(shown, c)), "run") + " are invalid"
+	text := "The absolute values of " + format.Integer(len(Voided(shown, c))) + " of the runs shown are invalid"
 	switch {
 	case ArePaired(shown):
 		text += ", but ratios between paired runs still hold"
