@@ -119,6 +119,7 @@ type Value struct {
 type Change struct {
 	Effect, Interval, Verdict, Limit, P string
 
-	Tested bool // there were enough runs for a verdict
+	Mark   string // the symbol of an invalid change
+	Tested bool   // there were enough runs for a verdict
 	Unlike bool
 }

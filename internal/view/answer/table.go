@@ -347,7 +347,7 @@ func (lay layout) addChanges(columns *document.Columns[line]) {
 	inWords := func(l line) string {
 		c := of(l)
 		size := words(c.Effect, lay.interval(c, l.Metric))
-		return words(format.JoinNames(size, c.Verdict), format.If(c.Unlike, Unlike))
+		return words(format.JoinNames(size, c.Verdict), c.Mark, format.If(c.Unlike, Unlike))
 	}
 	switch {
 	case lay.wrapped:
@@ -359,7 +359,7 @@ func (lay layout) addChanges(columns *document.Columns[line]) {
 		columns.AddText(heading, inWords)
 	default:
 		columns.AddValues(heading, func(l line) (string, string) {
-			return of(l).Effect, words(of(l).Interval, format.If(of(l).Unlike, Unlike))
+			return of(l).Effect, words(of(l).Interval, of(l).Mark, format.If(of(l).Unlike, Unlike))
 		})
 		columns.AddText(format.If(lay.flat, "verdict"), func(l line) string { return of(l).Verdict })
 	}

@@ -41,6 +41,9 @@ func (g *Grid) change(at position, side int, m metric.Metric) (change answer.Cha
 		c = gated[0].Compared
 	}
 	change = g.changeOfCell(c, m)
+	if change.Effect != "" && c.IsInvalid() {
+		change.Mark = comparison.Invalid.Symbol()
+	}
 	if len(gated) > 0 {
 		change.Verdict, change.Limit = gateStatus(g.gate, gated)
 	} else if g.gate != nil && len(g.gate.Gate.Unjudged) > 0 && c.Ratio().Unknown().Word != finding.NotJudgedWord {

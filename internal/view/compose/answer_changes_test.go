@@ -15,7 +15,9 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/judging/verdict"
 	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
 	"github.com/benchctl/benchctl/internal/analysis/wording/finding"
+	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/stats"
+	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/testing/comparisontest"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
@@ -180,6 +182,34 @@ func TestAnInconclusiveChangeSaysWhyItsIntervalExcludesZero(t *testing.T) {
 			if got.Verdict != want || strings.Contains(a.Sections[0].Footer, "number of tests") != (speed > 1) {
 				t.Errorf("by %s: %+v with the footer %q, want %s", key, got, a.Sections[0].Footer, want)
 			}
+		}
+	}
+}
+
+func TestAChangeFromAnInvalidValueIsInvalidUnlessItsRunsWerePaired(t *testing.T) {
+	load := warning.BackgroundLoad.New(warning.Fraction(0.9))
+	for name, test := range map[string]struct{ loaded, paired, apart, want bool }{
+		"valid":              {},
+		"unpaired":           {loaded: true, want: true},
+		"paired":             {loaded: true, paired: true},
+		"paired with others": {loaded: true, paired: true, apart: true, want: true},
+	} {
+		records := comparisontest.PairedRounds(1, []comparisontest.Record{{Store: "a", Nodes: 1, Threads: 1}, {Store: "b", Nodes: 1, Threads: 1}})
+		c := comparisontest.Compare(t, comparisontest.Changed(records, func(r *comparisontest.Record) {
+			r.Paired = test.paired
+			if r.Store == "a" && test.loaded {
+				r.Warnings, r.WarningDetails = []string{load.Text}, []record.Warning{load}
+			}
+			if r.Store == "b" && test.apart {
+				r.Experiment = 2
+			}
+		}))
+		all, err := difference.By(c.Comparison, []string{"store"}, "a")
+		testenv.Must(t, err)
+		c.Summarize(all, nil)
+		got := rowsOfAnswer(Printer{}.NewBuilder(c, all).build())[0].Cells[1].Change
+		if got.Effect == "" || (got.Mark != "") != test.want {
+			t.Errorf("%s: %+v", name, got)
 		}
 	}
 }

@@ -52,3 +52,9 @@ func (c Compared) sharesBlocks() bool {
 	}
 	return slices.ContainsFunc(c.RowsOf(c.Side), func(r *comparison.Row) bool { return blocks[BlockOf(r.ComparedRun)] })
 }
+
+// IsInvalid reports whether an invalid value voids the difference. Interference that hit both sides of a pair does not.
+func (c Compared) IsInvalid() bool {
+	marks := c.Row.Cells[c.Versus].Marks.Join(c.Row.Cells[c.Side].Marks)
+	return marks.Has(comparison.Invalid) && (marks.VoidsLead || !c.sharesBlocks())
+}
