@@ -66,11 +66,17 @@ func (h *History) List(keep func(*Line) bool) *List {
 		return list
 	}
 	list.Ends = endsOf(list.Lines)
-	if list.Ends != nil {
-		list.Title = "No clear change" + format.If(h.Small > 0, " of "+percent(h.Margin)+" or more") + " in " + results
-		list.Detail = h.describeEnds(list.Ends)
-		list.Headline = list.Title + "," + dates + ". " + list.Detail
+	if list.Ends == nil {
+		return list
 	}
+	list.Title = "No clear change" + format.If(h.Small > 0, " of "+percent(h.Margin)+" or more") + " in " + results
+	list.Detail = h.describeEnds(list.Ends)
+	wasTested := func(s *Shift) bool { return s.Line.Searched || s.Line.lastTested >= s.End }
+	if !slices.ContainsFunc(list.Ends, wasTested) {
+		list.Title = "Changes are " + finding.NotJudgedWord + " in " + results
+		list.Detail += ". A test needs more valid runs under the same conditions"
+	}
+	list.Headline = list.Title + "," + dates + ". " + list.Detail
 	return list
 }
 

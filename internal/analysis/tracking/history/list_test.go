@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/benchctl/benchctl/internal/analysis/tracking/history"
+	"github.com/benchctl/benchctl/internal/analysis/wording/finding"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/internal/text/format"
 )
@@ -118,6 +119,22 @@ func TestARunningClusterIsNamedAndExcusesNothing(t *testing.T) {
 		regressed := len(h.Changes) == 1 && h.Changes[0].Regression && h.Changes[0].Events[0].Kind == history.EventSetup
 		if !strings.Contains(h.Headline, "running cluster at staging:2379") || regressed != (speed < 1) {
 			t.Errorf("at the speed %v: %s", speed, h.Headline)
+		}
+	}
+}
+
+func TestAListDeniesOnlyTheChangesThatItTested(t *testing.T) {
+	for name, c := range map[string]struct {
+		results, repeats int
+		judged           bool
+	}{
+		"two single runs":  {2, 1, false},
+		"many single runs": {10, 1, true},
+		"repeated runs":    {2, 3, true},
+	} {
+		h, _ := analyze(shape{noise{run: 0.01}, 2, 3, c.repeats}.unchanged(rand.New(rand.NewPCG(1, 1)), c.results))
+		if len(h.Changes) > 0 || strings.Contains(h.Headline, finding.NotJudgedWord) == c.judged {
+			t.Errorf("%s: %s", name, h.Headline)
 		}
 	}
 }
