@@ -209,7 +209,22 @@ func (c Compared) conclude(level float64) {
 		c.compare(c.Table.Unit, level)
 		c.Confidence = 1 - level
 	}
+	c.followGeometricMeans()
 	c.drawVerdict()
+}
+
+// followGeometricMeans makes the change between unpaired sides the ratio of their values, as it is in a history.
+// The interval grows to contain it, so it never makes a verdict. A gate keeps the medians, which one disturbed run cannot move.
+func (c Compared) followGeometricMeans() {
+	d := c.Difference
+	if c.values == nil || d.Paired || c.hasThreshold {
+		return
+	}
+	before, after := c.Row.Cells[c.Versus].Estimate, c.Row.Cells[c.Side].Estimate
+	if before.Geometric || after.Geometric {
+		d.Effect = after.Value/before.Value - 1
+		d.Low, d.High = min(d.Low, d.Effect), max(d.High, d.Effect)
+	}
 }
 
 // drawVerdict sets the verdict that follows from the cell's interval.

@@ -157,3 +157,25 @@ func TestIntervalsVerdictsAndThresholdsAgree(t *testing.T) {
 		t.Errorf("an outcome is hardly covered: %v", seen)
 	}
 }
+
+func TestOnlyAGateComparesTheMediansOfGeometricMeans(t *testing.T) {
+	var records []comparisontest.Record
+	for i, speeds := range [][]float64{{1000, 1000, 1000}, {125, 1000, 1000}} {
+		for repeat, speed := range speeds {
+			r := comparisontest.NewRecord("etcd", 1, 10, "set", speed)
+			r.Experiment = int64(i + 1)
+			r.Repeat = repeat
+			r.Paired = true
+			records = append(records, r)
+		}
+	}
+	for threshold, want := range map[string]float64{"p99>+10%": -0.5, "throughput<-10%": 0} {
+		all, err := difference.By(comparisontest.Compare(t, records).Comparison, []string{"experiment"}, "1")
+		testenv.Must(t, err)
+		difference.Criteria{Thresholds: comparisontest.Thresholds(t, threshold)}.Judge(all)
+		got := cellOf(t, all, "throughput").Difference.Effect
+		if math.Abs(got-want) > 1e-9 {
+			t.Errorf("with %s, the throughput changed by %v, want %v", threshold, got, want)
+		}
+	}
+}
