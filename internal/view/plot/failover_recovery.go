@@ -130,7 +130,7 @@ func libraryImpact(c *sizing.Candidate, line finding.FailoverLine) *targetcheck.
 
 // drawRecoveries draws a bar for each recovery, and says how deep the outage was.
 func drawRecoveries(f *chart.Figure, found finding.LeaderFailures, examples []*sizing.Candidate) {
-	for _, line := range found.Lines(false) {
+	for _, line := range found.LinesWithWorkload(false) {
 		f.Series = append(f.Series, chart.Series{Words: []string{nameClients(found, line)}, Store: examples[line.Store].Store})
 	}
 	n := len(f.Series)
@@ -141,7 +141,7 @@ func drawRecoveries(f *chart.Figure, found finding.LeaderFailures, examples []*s
 		failure := found.StateFailure(silence)
 		powerLoss := silence && failure == finding.StateFailure(true)
 		panel.Groups = append(panel.Groups, format.Capitalize(failure)+format.If(powerLoss, ", as in a power loss"))
-		for i, line := range found.Lines(silence) {
+		for i, line := range found.LinesWithWorkload(silence) {
 			var back stats.Estimate
 			label := format.If(!line.Remedied || line.Attempted, finding.NotMeasured)
 			lost := ""

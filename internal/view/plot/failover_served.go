@@ -23,9 +23,9 @@ func drawServed(f *chart.Figure, found finding.LeaderFailures, examples []*sizin
 		f.Series = append(f.Series, chart.Series{Words: []string{s.Label, silence}, Store: examples[i].Store})
 	}
 	axis := &chart.Axis{Unit: chart.Count, Low: -1, High: 1}
-	silences := found.Lines(true)
+	silences := found.LinesWithWorkload(true)
 	var hasCrash, hasSilence bool
-	for i, crash := range found.Lines(false) {
+	for i, crash := range found.LinesWithWorkload(false) {
 		panel := servedPanel{
 			Title: nameClients(found, crash), X: axis, Y: chart.Scale{Unit: chart.Share, High: 1},
 			found:     found,

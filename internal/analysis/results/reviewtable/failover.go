@@ -22,6 +22,7 @@ func (b *reviewBuilder) addFailures(s *sizing.Sizing, columns map[string]int) []
 	for _, silence := range []bool{false, true} {
 		ranked := s.LikeForLike() && examples.Comparable(silence) && s.Experiments == nil
 		b.addFailure(examples, silence, ranked, columns)
+		b.addWorkload(examples, silence, columns)
 	}
 	b.note(describeFailureSizes(s), describeFailureLoad(s, examples), examples.OtherTimeouts())
 	b.note(examples.Remedies(), format.If(examples.SessionsDiffer(), examples.Sessions()))
@@ -124,6 +125,23 @@ func (b *reviewBuilder) addFailure(f finding.LeaderFailures, silence, ranked boo
 		b.addRow(decisive, "their sessions lost", lost)
 	}
 	b.addGroups(f, silence, columns)
+}
+
+// addWorkload adds the recovery of the workload's own requests, if the clients' rows would look better without it.
+func (b *reviewBuilder) addWorkload(f finding.LeaderFailures, silence bool, columns map[string]int) {
+	waits := map[int]finding.Wait{}
+	lags := false
+	for _, s := range f.Stores {
+		column, selected := columns[s.Name]
+		if selected && s.After(silence) != nil {
+			waits[column] = s.After(silence).Clients
+			lags = lags || s.WorkloadLags()
+		}
+	}
+	if lags {
+		b.addRow(essential, "the workload recovers after", waitCells(waits, nil, false))
+		b.note("the workload uses " + f.OwnClients())
+	}
 }
 
 // addGroups adds one row for each group of clients that has a remedy or a label.

@@ -78,3 +78,28 @@ func TestAnUnmeasuredRepeatLeavesAnAdapterWithoutFigures(t *testing.T) {
 		}
 	}
 }
+
+func TestTheClientsRowsDoNotHideALateWorkload(t *testing.T) {
+	for name, c := range map[string]struct {
+		workload finding.Wait
+		shown    bool
+	}{
+		"as fast as the clients": {finding.Wait{Time: time.Second}, false},
+		"one timeout later":      {finding.Wait{Time: 6 * time.Second}, false},
+		"much later":             {finding.Wait{Time: 20 * time.Second}, true},
+		"never back":             {finding.Wait{Time: 6 * time.Second, AtLeast: true}, true},
+	} {
+		store := silentFor("alpha", time.Second, 0)
+		store.Timeout = 5 * time.Second
+		store.Crash.Clients = c.workload
+		f := finding.LeaderFailures{Stores: []finding.FailingStore{store}}
+		b := reviewBuilder{Review: &concluded.Review{}}
+		b.Columns = make([]scorecard.Column, 1)
+		b.addWorkload(f, false, map[string]int{"alpha": 0})
+		inReview := slices.ContainsFunc(b.Rows, func(r scorecard.Row) bool { return r.Detail == essential && r.Cells[0].Text == c.workload.InWords() })
+		inChart := slices.ContainsFunc(f.LinesWithWorkload(false), func(l finding.FailoverLine) bool { return l.Library == nil && l.Back() == c.workload })
+		if inReview != c.shown || inChart != c.shown {
+			t.Errorf("%s: in the review %t, in the chart %t", name, inReview, inChart)
+		}
+	}
+}

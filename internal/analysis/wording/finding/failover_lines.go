@@ -55,6 +55,29 @@ func (f LeaderFailures) Lines(silence bool) (lines []FailoverLine) {
 	return lines
 }
 
+// LinesWithWorkload is like [LeaderFailures.Lines], with a further line for each store on which the workload lags.
+func (f LeaderFailures) LinesWithWorkload(silence bool) []FailoverLine {
+	lines := f.Lines(silence)
+	for i, s := range f.Stores {
+		if s.WorkloadLags() {
+			lines = append(lines, FailoverLine{Store: i, Label: "the workload", Recovery: s.After(silence), silence: silence})
+		}
+	}
+	slices.SortStableFunc(lines, func(a, b FailoverLine) int { return a.Store - b.Store })
+	return lines
+}
+
+// WorkloadLags reports whether the library's clients would hide how late the workload was back after some failure.
+// One timeout does not count, because benchctl's clients wait that long before they move to another node.
+func (s FailingStore) WorkloadLags() bool {
+	return slices.ContainsFunc(s.recoveries(), func(r *Recovery) bool {
+		if r.Library == nil || r.Store.AtLeast {
+			return false
+		}
+		return r.Clients.AtLeast || r.Library.Back.ClearlyBefore(Wait{Time: r.Clients.Time - s.Timeout})
+	})
+}
+
 // with adds the figures of some clients, or the reason why there are none.
 func (l FailoverLine) with(r *Recovery, clients *Library) FailoverLine {
 	switch {
