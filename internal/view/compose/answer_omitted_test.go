@@ -6,6 +6,10 @@ import (
 	"testing"
 
 	"github.com/benchctl/benchctl/internal/analysis/results"
+	"github.com/benchctl/benchctl/internal/analysis/tracking/history"
+	"github.com/benchctl/benchctl/internal/testing/comparisontest"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
+	"github.com/benchctl/benchctl/internal/view/document"
 )
 
 func TestAnAnswerShowsWhatWasAskedAndNamesTheRest(t *testing.T) {
@@ -45,5 +49,19 @@ func TestAnAnswerShowsWhatWasAskedAndNamesTheRest(t *testing.T) {
 				t.Errorf("want %d sections and %s %s", c.sections, c.omitted, r.views[2])
 			}
 		})
+	}
+}
+
+func TestAnAnswerSaysNothingAboutTheSizingsThatItLeftOut(t *testing.T) {
+	sizing := &history.Measurement{Experiment: 7, Candidates: make([]history.Candidate, 1)}
+	for _, omitted := range [][]int64{nil, {7}} {
+		c := comparisontest.Compare(t, comparisontest.Blocks(2, 1))
+		c.OverTime = history.Tables{{Workload: "sized@1", Sentences: []string{"It moved."}, Rows: []history.Row{{Measurement: sizing}}}}
+		c.OmittedSearches = omitted
+		var text strings.Builder
+		testenv.Must(t, Printer{More: "--notes"}.NewBuilder(c, nil).setSearchesAside().Write(&text, document.Markdown))
+		if strings.Contains(text.String(), "It moved.") != (omitted == nil) {
+			t.Errorf("without the experiments %v: %q", omitted, text.String())
+		}
 	}
 }

@@ -50,7 +50,7 @@ func DivideWorkloads(c *concluded.Comparison) (d Division) {
 // the builder. A sizing whose sides the user compares has no answer of its own.
 func (b *Builder) setSearchesAside() (doc document.Document) {
 	isShownSizing := func(t *history.ResultTable) bool {
-		return t.OfSizings() && !slices.Contains(b.scope.Hidden, t.Workload)
+		return t.OfSizings() && !slices.Contains(b.scope.Hidden, t.Workload) && !slices.Contains(b.OmittedSearches, t.Newest().Experiment)
 	}
 	doc.Add(b.sizingsDocument(moreslices.Filter(tables.OpeningOverTime(b.Comparison), isShownSizing)))
 	d := DivideWorkloads(b.Comparison)
