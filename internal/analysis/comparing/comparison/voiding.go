@@ -42,6 +42,9 @@ func (r *ComparedRun) Voiding(part Part) []record.Warning {
 
 // ArchivedVoiding is like [ComparedRun.Voiding], but only for the warnings archived with the run.
 func (r *ComparedRun) ArchivedVoiding(part Part) (invalid []record.Warning) {
+	if !slices.ContainsFunc(r.WarningDetails, func(w record.Warning) bool { return w.Severity == record.SeverityInvalid }) {
+		return nil // every cell of a table asks, and joining the warnings is slow
+	}
 	for _, w := range warning.Join(r.Warnings, r.WarningDetails) {
 		phase := r.MeasuredPhase(w.Phase)
 		otherPhase := phase != "" && phase != part.Phase && w.Scope != record.ScopeNode
