@@ -15,6 +15,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/plan/design"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
@@ -47,6 +48,13 @@ func ofPlan(ctx context.Context, from *archive.Archive, id int64, plan *experime
 
 // OfArchivedRuns judges an experiment whose plan and runs have been read.
 func OfArchivedRuns(ctx context.Context, from *archive.Archive, id int64, plan *experiment.Plan, runs []record.Run) (*Result, error) {
+	if plan.Kind() == design.SizingKind {
+		return ofSizing(ctx, from, id, plan, runs)
+	}
+	return readAndJudge(ctx, from, id, plan, runs)
+}
+
+func readAndJudge(ctx context.Context, from *archive.Archive, id int64, plan *experiment.Plan, runs []record.Run) (*Result, error) {
 	r := &Result{Comparison: concluded.Empty(), Experiment: id, Plan: plan, runs: runs}
 	err := r.read(ctx, from)
 	if err == nil {

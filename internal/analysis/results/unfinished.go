@@ -111,7 +111,11 @@ func (r *Result) StateOf(ctx context.Context, from *archive.Archive, e record.Ex
 		return nil, ctx.Err()
 	}
 	state := &Result{Experiment: e.ID, Plan: plan, runs: runs}
-	state.Remaining, err = state.countRemaining(ctx, from)
+	if plan.Kind() == design.SizingKind && len(state.pending()) > 0 { // only its verdict says which of them it needs
+		state, err = ofSizing(ctx, from, e.ID, plan, runs)
+	} else {
+		state.Remaining, err = state.countRemaining(ctx, from)
+	}
 	if err != nil {
 		return nil, err
 	}

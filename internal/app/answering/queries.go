@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/comparing/difference"
 	"github.com/benchctl/benchctl/internal/analysis/results"
 	"github.com/benchctl/benchctl/internal/analysis/results/reviewtable"
+	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/workload"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
@@ -41,18 +42,19 @@ func Keys(list string) ([]string, error) {
 	return names, nil
 }
 
-// TypedOrder returns the order in which a selection lists its sides, for storename.Sides.
-func TypedOrder(e *selection.Expression) map[string][]func(string) bool {
-	typed := map[string][]func(string) bool{}
+// TypedOrder returns the order in which a selection lists its sides.
+func TypedOrder(e *selection.Expression) storename.Sides {
+	sides := storename.Sides{Typed: map[string][]func(string) bool{}}
 	for _, key := range e.Keys() {
 		if key != "store" && key != "store-version" && !strings.HasPrefix(key, selection.LabelPrefix) {
 			continue // its values may lie on an axis
 		}
 		for _, term := range e.Listed(key) {
-			typed[key] = append(typed[key], func(value string) bool { return term.Match([]string{value}) })
+			sides.Typed[key] = append(sides.Typed[key], func(value string) bool { return term.Match([]string{value}) })
+			sides.Terms = append(sides.Terms, term.String())
 		}
 	}
-	return typed
+	return sides
 }
 
 // AbsentMetrics returns a warning for each requested metric that a comparison lacks.

@@ -38,13 +38,13 @@ type Runs struct {
 	InDeck     chart.InDeck          // of the chart that recorded the runs
 	AsInDeck   bool                  // the review's experiment comes first, even if only one workload is selected
 	Warn       func(absent []string) // receives the notes on selected runs that have no result
+	Reviews    Reviews               // may be nil
 
-	all      *concluded.Comparison
-	chooser  *results.Result                      // wraps `all`, and is kept so that each experiment's state is read once
-	reviewed map[string]*results.Result           // by their runs
-	warned   bool                                 // Warn has received the named sides that are missing
-	judged   map[string]*concluded.Comparison     // by the key of a candidate
-	choices  map[axisQuestion]answerchoice.Choice // cached, because most kinds ask the same question
+	all     *concluded.Comparison
+	chooser *results.Result                      // wraps `all`, and is kept so that each experiment's state is read once
+	warned  bool                                 // Warn has received the named sides that are missing
+	judged  map[string]*concluded.Comparison     // by the key of a candidate
+	choices map[axisQuestion]answerchoice.Choice // cached, because most kinds ask the same question
 }
 
 // axisQuestion has the parts of a [answerchoice.Question] that depend on the chart.

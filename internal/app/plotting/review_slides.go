@@ -13,6 +13,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/results/reviewtable"
 	"github.com/benchctl/benchctl/internal/analysis/wording/condition"
 	"github.com/benchctl/benchctl/internal/analysis/wording/finding"
+	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/text/usererr"
 	"github.com/benchctl/benchctl/internal/view/chart"
 	"github.com/benchctl/benchctl/internal/view/deck"
@@ -21,11 +22,14 @@ import (
 
 // This file has what a chart takes from the review of the selected runs.
 
+// Reviews holds the reviews that have been built from one archive, so that several charts can share them.
+type Reviews map[string]*results.Result
+
 // readReview returns the result of some selected runs, or of all if ids is nil.
 func (r *Runs) readReview(ctx context.Context, ids []int64) (*results.Result, error) {
-	key := fmt.Sprint(ids)
-	if r.reviewed[key] != nil {
-		return r.reviewed[key], nil
+	key := fmt.Sprintf("%v %q %q %s", ids, r.Expression, r.Needs.Targets, storename.SidesFrom(ctx).Key())
+	if r.Reviews[key] != nil {
+		return r.Reviews[key], nil
 	}
 	q := results.Query{Selection: r.Expression, IDs: ids, Needs: plot.NeedsOf(plot.All...), Contrast: true, Review: reviewtable.Add}
 	q.Require = strings.FieldsFunc(r.Needs.Targets, func(c rune) bool { return c == '\n' })
@@ -33,10 +37,10 @@ func (r *Runs) readReview(ctx context.Context, ids []int64) (*results.Result, er
 	if err != nil {
 		return nil, err
 	}
-	if r.reviewed == nil {
-		r.reviewed = map[string]*results.Result{}
+	if r.Reviews == nil {
+		r.Reviews = Reviews{}
 	}
-	r.reviewed[key] = result
+	r.Reviews[key] = result
 	return result, nil
 }
 

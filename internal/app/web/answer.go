@@ -49,7 +49,7 @@ func answerStyle(notes bool) answering.Style {
 // answer returns the answer of `compare` if the query has sides, and otherwise that of `report`.
 func (s *Server) answer(ctx context.Context, q results.Query, notes bool) (*answerView, error) {
 	if !hasSides(q) {
-		ctx = storename.WithSides(ctx, storename.Sides{Typed: answering.TypedOrder(q.Selection)})
+		ctx = storename.WithSides(ctx, answering.TypedOrder(q.Selection))
 	}
 	a, err := s.resultOf(ctx, q)
 	if err != nil {

@@ -6,6 +6,8 @@ import (
 	"regexp"
 	"sync"
 	"time"
+
+	"github.com/benchctl/benchctl/internal/analysis/results"
 )
 
 const (
@@ -27,7 +29,7 @@ func (s *Server) limited(answer func(http.ResponseWriter, *http.Request) error) 
 		}
 		out := &trackingWriter{ResponseWriter: w, root: rootFrom(r), archive: s.Archive.Path(), release: sync.OnceFunc(func() { <-s.busy })}
 		defer out.release()
-		asked := r.Clone(ctx)
+		asked := r.Clone(results.JudgeOnce(ctx))
 		asked.URL.RawQuery = lineBreak.ReplaceAllString(r.URL.RawQuery, "%0A")
 		if err := answer(out, asked); err != nil {
 			s.fail(out, r, err)

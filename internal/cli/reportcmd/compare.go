@@ -69,6 +69,7 @@ which an operation was due, and service time from the time at which it started.
 		Annotations: map[string]string{cmdenv.Selects: "yes"},
 		RunE: func(cmd *cobra.Command, args []string) error {
 			cmdenv.PostponeGC()
+			cmd.SetContext(results.JudgeOnce(cmd.Context()))
 			hasSideFlags := by != "" || baseline != "" || versus != ""
 			hasGateFlags := strict || len(failOn)+len(accept)+len(require) > 0
 			hasResultFlags := explain || layout != "" || margin != "" || len(metrics) > 0

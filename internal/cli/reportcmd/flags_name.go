@@ -41,12 +41,11 @@ func withSides(
 			return nil, a.ExplainNoRuns(ctx, from, err)
 		}
 	}
-	var sides storename.Sides
+	sides := answering.TypedOrder(e)
 	sides.Renames, err = resolveSideNames(runs, recorded, names)
 	if err != nil {
 		return nil, cmdenv.Usagef("--name: %v", err)
 	}
-	sides.Typed = answering.TypedOrder(e)
 	return storename.WithSides(ctx, sides), nil
 }
 

@@ -11,6 +11,7 @@ import (
 
 	"github.com/benchctl/benchctl/internal/analysis/choosing/reader"
 	"github.com/benchctl/benchctl/internal/analysis/comparing/difference"
+	"github.com/benchctl/benchctl/internal/analysis/results"
 	"github.com/benchctl/benchctl/internal/app/plotting"
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
@@ -29,6 +30,7 @@ type plotFlags struct {
 	options                         plot.Options
 	metrics, serverMetrics, require []string
 	names                           []string
+	reviews                         plotting.Reviews // shared by the charts of an edited review
 }
 
 // Plot returns the command `benchctl plot`.
@@ -67,6 +69,7 @@ the archive, and other flags can change it. Without -o, it overwrites CHART.`,
 			return cobra.MinimumNArgs(1)(cmd, args)
 		},
 		RunE: func(cmd *cobra.Command, args []string) error {
+			cmd.SetContext(results.JudgeOnce(cmd.Context()))
 			switch {
 			case f.from != "" && len(args) > 0:
 				return cmdenv.Usagef("--from %s already determines the chart kind and the runs: remove %q", f.from, strings.Join(args, " "))
@@ -182,6 +185,7 @@ func (f *plotFlags) draw(
 		return notes, err
 	}
 	runs.AsInDeck = chosen.Name != asked.Kind
+	runs.Reviews = f.reviews
 	notes, err = runs.Draw(ctx, chosen, func(figure chart.Figure) error {
 		if asked.Words != nil {
 			figure = figure.WithWords(*asked.Words)

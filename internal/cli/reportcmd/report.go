@@ -65,6 +65,7 @@ SELECT is a selection, as in ` + "`benchctl runs`" + `. See docs/guides/queries.
   benchctl report --from review/report.md`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			cmdenv.PostponeGC()
+			cmd.SetContext(results.JudgeOnce(cmd.Context()))
 			if !cmd.Flags().Changed("from") {
 				return f.report(cmd, a, args)
 			}

@@ -28,6 +28,8 @@ type reviewCharts struct {
 	app  *cmdenv.App
 	from *archive.Archive // nil if there is none
 	root *os.Root         // the review's directory
+
+	reviews plotting.Reviews
 }
 
 // errNoRedraw means that a chart of benchctl can only be placed as it is.
@@ -36,6 +38,7 @@ var errNoRedraw = errors.New("cannot be drawn again")
 func (c reviewCharts) read(ctx context.Context, e *present.EditedReview) error {
 	e.Figures = map[string]chart.Figure{}
 	e.Copies = map[string]chart.Figure{}
+	c.reviews = plotting.Reviews{}
 	var placed []string
 	for _, image := range e.Review.Images() {
 		if _, isRead := e.Figures[image.Path]; isRead {
@@ -135,7 +138,7 @@ func (c reviewCharts) redraw(ctx context.Context, recorded chart.Provenance, nam
 	if c.from == nil {
 		return figure, fmt.Errorf("it %w without %s", errNoRedraw, c.app.ArchivePath)
 	}
-	f := plotFlags{from: name}
+	f := plotFlags{from: name, reviews: c.reviews}
 	flags := &cobra.Command{}
 	f.declare(flags)
 	if len(recorded.Runs) == 0 {

@@ -3,6 +3,7 @@ package storename
 import (
 	"context"
 	"encoding/json"
+	"fmt"
 	"slices"
 )
 
@@ -25,8 +26,12 @@ func (r Rename) Side() string { return r.Key + ":" + r.Value }
 // Sides holds the user's choices. The zero value changes nothing.
 type Sides struct {
 	Typed   map[string][]func(value string) bool // by key, the terms of the selection in their order
+	Terms   []string                             // the text of those terms
 	Renames []Rename
 }
+
+// Key returns a text that is equal only for equal choices.
+func (s Sides) Key() string { return fmt.Sprintf("%q %q", s.Terms, s.Renames) }
 
 // Place returns the position of the first term that matches a value. All other values share the last place.
 func (s Sides) Place(key, value string) int {
