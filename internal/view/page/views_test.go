@@ -74,7 +74,7 @@ func (g gatedRuns) judge(t *testing.T) ([]*difference.Differences, *concluded.Co
 
 var (
 	htmlTag      = regexp.MustCompile(`<[^>]*>`)
-	regressedRow = regexp.MustCompile(`\)[\s†]*regression`)
+	regressedRow = regexp.MustCompile(`\)[\s†⊘]*regression`)
 	severityTag  = regexp.MustCompile(`\[(?:invalid|caution|note): [a-z-]+\]`)
 )
 

@@ -221,7 +221,7 @@ func (c Compared) followGeometricMeans() {
 		return
 	}
 	before, after := c.Row.Cells[c.Versus].Estimate, c.Row.Cells[c.Side].Estimate
-	if before.Geometric || after.Geometric {
+	if before.Value > 0 && (before.Geometric || after.Geometric) {
 		d.Effect = after.Value/before.Value - 1
 		d.Low, d.High = min(d.Low, d.Effect), max(d.High, d.Effect)
 	}
