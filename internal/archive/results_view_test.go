@@ -109,7 +109,7 @@ func TestResultsViewKeepsConfigurationsApart(t *testing.T) {
 	}
 	queries := regexp.MustCompile("(?s)```sql\n(.*?)```|benchctl sql \"(.*?)\"")
 	mixing := regexp.MustCompile(`(?s)join summaries.*group by`)
-	for _, name := range []string{"../README.md", "guides/queries.md", "reference/archive.md"} {
+	for _, name := range []string{"guides/queries.md", "reference/archive.md"} {
 		checked := 0
 		for _, match := range queries.FindAllStringSubmatch(page(t, name), -1) {
 			query := match[1] + match[2]
@@ -122,7 +122,6 @@ func TestResultsViewKeepsConfigurationsApart(t *testing.T) {
 			checked++
 			query = strings.Replace(query, "workload = 'put-then-get'", "true", 1) // the fixture has its own workloads
 			query = strings.Replace(query, "op = 'put'", "op = 'create'", 1)
-			query = strings.Replace(query, "by experiment, series", "by series", 1) // its expectations cover all experiments
 			var right []string
 			for column, want := range expectations {
 				if strings.Contains(query, " as "+column) {

@@ -10,7 +10,7 @@ import (
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
-// slidesOfExperiment lists the slides of each experiment in the README's archive.
+// slidesOfExperiment lists the slides of each experiment in the manual's archive.
 var slidesOfExperiment = map[int][]string{
 	1: {"stores", "replication", "threads", "latency"},
 	2: {"target", "headroom", "failover"},

@@ -20,7 +20,7 @@ import (
 	"github.com/benchctl/benchctl/internal/text/format"
 )
 
-// sqlResult is one result of an archive, as the README's query computes it.
+// sqlResult is one result of an archive, as a query of the view results computes it.
 type sqlResult struct {
 	Store, Op               string
 	Nodes, Threads          int

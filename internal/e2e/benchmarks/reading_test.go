@@ -13,7 +13,7 @@ import (
 	"github.com/benchctl/benchctl/internal/testing/clitest"
 )
 
-// BenchmarkReading measures the commands that read the README's experiments. It runs them in this process, so
+// BenchmarkReading measures the commands that read the manual's experiments. It runs them in this process, so
 // that -cpuprofile works.
 func BenchmarkReading(b *testing.B) {
 	archive := clitest.UnpackArchive(b, "archives/both-suites-4-repeated.db.gz")

@@ -69,7 +69,7 @@ func (l podLaptop) runSuite(t *testing.T, args string, exitCodes ...int) *clites
 	return s
 }
 
-// runSuitesInPods runs both suites of the README with their default workloads.
+// runSuitesInPods runs both suites of the manual with their default workloads.
 func runSuitesInPods(t *testing.T, compareFlags, sizingFlags string) {
 	laptop := newPodLaptop(t)
 	t.Run("compare-stores", func(t *testing.T) {

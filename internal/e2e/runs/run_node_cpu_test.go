@@ -103,7 +103,7 @@ func TestNodeCPUOfModelledStores(t *testing.T) {
 	}
 }
 
-// The README's archive was recorded before the metric existed.
+// The manual's archive was recorded before the metric existed.
 func TestNodeCPUOfEarlierRuns(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()

@@ -58,7 +58,6 @@ func TestREADMEFromTopToBottom(t *testing.T) {
 	t.Parallel()
 	testenv.Quiet(t) // the sizing has real failovers
 	drivertest.Needs(t, zookeeper.Driver())
-	testenv.NeedProgram(t, testenv.Etcd, "/usr/bin/etcd")
 	clitest.NeedNamespaces(t)
 	clitest.NeedSeccomp(t)
 	text := clitest.DocPage(t, "../README.md")
@@ -68,7 +67,6 @@ func TestREADMEFromTopToBottom(t *testing.T) {
 		"--nodes 3,5", "--nodes 3 --param session-timeout=5s",
 		"etcd,zookeeper", "etcd,zookeeper"+quickZooKeeper,
 		"etcd zookeeper", "etcd zookeeper"+quickZooKeeper,
-		"--archive ", "--param keys=20 --archive ",
 		"mystore", "another",
 	)
 	var lines []string
@@ -76,7 +74,7 @@ func TestREADMEFromTopToBottom(t *testing.T) {
 		lines = append(lines, adapt.Replace(d.line))
 	}
 	queries := moreslices.Filter(lines, func(line string) bool { return queryCommand.MatchString(line) })
-	if len(queries) < 6 || !strings.Contains(text, "\n    make demo ") {
+	if len(queries) < 5 || !strings.Contains(text, "\n    make demo ") {
 		t.Fatalf("the README lacks the demo or its queries: %q", lines)
 	}
 	s := newcomerShell(t, withShortRuns)
@@ -84,7 +82,7 @@ func TestREADMEFromTopToBottom(t *testing.T) {
 	s.Env = append(s.Env, testenv.StageVariable+"=")
 	s.Must(t, makeDemo)
 	typeLines(t, s, queries...)
-	s.Must(t, "test ! -e benchctl.db && rm -r review *.svg *.png")
+	s.Must(t, "test ! -e benchctl.db && rm -r review *.png")
 	typeLines(t, s, lines...)
 	typeLines(t, s, "benchctl report", "benchctl runs", "benchctl compare etcd zookeeper")
 }

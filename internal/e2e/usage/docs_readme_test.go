@@ -11,10 +11,13 @@ import (
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
+// readmeArchive has the README's comparison.
+const readmeArchive = "archives/create-set-delete.db.gz"
+
 // quotedOutput matches a page's excerpt of the program's output.
 var quotedOutput = regexp.MustCompile("(?s)```text\n(.*?)```")
 
-func TestTheREADMEShowsTheFirstSlide(t *testing.T) {
+func TestTheGuideShowsTheFirstSlide(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	dir := t.TempDir()
@@ -32,7 +35,7 @@ func TestPagesQuoteTheirArchives(t *testing.T) {
 		excerpt          int
 		archive, command string
 	}{
-		{"../../README.md", 0, "archives/before-after.db.gz", "compare 4 5"},
+		{"../../README.md", 0, readmeArchive, "report 1"},
 		{"start.md", 0, clitest.ManualArchive, "report 1"},
 		{"history.md", 0, "archives/both-suites-4-repeated.db.gz", "history workload:put-then-get"},
 		{"sizing.md", 0, clitest.ManualArchive, "report 2"},

@@ -16,7 +16,7 @@ const (
 	FirstSlideImage = "review.svg"
 	// Screenshot shows the web UI.
 	Screenshot = "web-charts.png"
-	// ManualArchive has the README's two suites. Replace it whenever these experiments are run again.
+	// ManualArchive has the two suites that the guides show. Replace it whenever these experiments are run again.
 	ManualArchive = "archives/both-suites-5-adapters.db.gz"
 	// MainOfTwoStores selects one setup of two stores in archives/fsync-matrix.db.gz.
 	MainOfTwoStores = "store:etcd,zookeeper nodes:3 threads:16 fsync:0s"

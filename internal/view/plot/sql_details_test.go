@@ -13,7 +13,7 @@ import (
 	"github.com/benchctl/benchctl/internal/view/chart"
 )
 
-// releasedRuns selects runs with samples, faults or a history, which the README's archive lacks.
+// releasedRuns selects runs with samples, faults or a history, which the manual's archive lacks.
 var releasedRuns = []struct {
 	name, release, runs string
 	kinds               []string

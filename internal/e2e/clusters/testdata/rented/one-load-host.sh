@@ -1,5 +1,5 @@
 #!/bin/bash
-# Both suites of the README run their default workloads from one load machine.
+# Both suites of the manual run their default workloads from one load machine.
 source "$(dirname "$0")/lab/lab.sh"
 lab 3
 HOSTS="--nodes 3 --node-hosts $H3 --hosts ssh:load"
