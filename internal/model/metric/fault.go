@@ -115,5 +115,8 @@ func Recovery(f record.Fault) (ns float64, over bool) {
 // StoppedWrites reports whether a fault's outage stands out from the usual pauses between writes, and
 // lasts longer than a usual heartbeat interval.
 func StoppedWrites(f record.Fault) bool {
-	return f.Recovery != nil && f.Recovery.Outage > max(2*f.Recovery.OutageBefore, 100*time.Millisecond)
+	return f.Recovery != nil && IsOutage(f.Recovery.Outage, f.Recovery.OutageBefore)
 }
+
+// IsOutage is the rule of [StoppedWrites] for any gap between writes, such as a median.
+func IsOutage(gap, usual time.Duration) bool { return gap > max(2*usual, 100*time.Millisecond) }

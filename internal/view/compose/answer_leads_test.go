@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/comparing/difference"
 	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
+	"github.com/benchctl/benchctl/internal/analysis/wording/finding"
 	"github.com/benchctl/benchctl/internal/analysis/wording/summary"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/warning"
@@ -257,6 +258,45 @@ func TestAVerdictSaysIfTheClustersDifferInSize(t *testing.T) {
 		got := slices.Contains(sentences, "The numbers of nodes differ: 3 for etcd and 1 for ZooKeeper.")
 		if got != want {
 			t.Errorf("with %d nodes of ZooKeeper: %q", nodes, sentences)
+		}
+	}
+}
+
+func TestAStoreWithOutagesNeverResumesFasterThanOneWithout(t *testing.T) {
+	t.Parallel()
+	const ms = time.Millisecond
+	for name, c := range map[string]struct {
+		outages []time.Duration // of ZooKeeper; etcd always pauses for 300 ms, which is its usual gap
+		want    finding.Flaw
+		outage  string
+	}{
+		"behind a short median": {[]time.Duration{20 * ms, 25 * ms, 890 * ms}, finding.RareOutages, "890 ms"},
+		"shorter than a pause":  {[]time.Duration{150 * ms}, finding.NoOutage, "150 ms"},
+	} {
+		compared := twoStores(t, shipped(t, "leader-kill"), func(r *comparisontest.Record) {
+			fault := r.Faults[0]
+			r.Faults = nil
+			for _, outage := range c.outages {
+				fault.Recovery = &record.Recovery{Outage: outage, FirstAck: &outage, RateBefore: 1000}
+				if r.Store == "etcd" {
+					fault.Recovery.Outage = 300 * ms
+					fault.Recovery.OutageBefore = 300 * ms
+				}
+				fault.Restart = time.Second
+				fault.Action = "stop"
+				r.Faults = append(r.Faults, fault)
+			}
+		})
+		s := compared.Workloads[0].Summarize()
+		if got := s.Ranking[0].Entries[1].Ratio.Flaw; got != c.want {
+			t.Errorf("%s: the flaw is %q, want %q", name, got, c.want)
+		}
+		text := s.Text()
+		if c.want == finding.RareOutages {
+			text = s.Headline
+		}
+		if !strings.Contains(text, c.outage) || strings.Contains(text, "300 ms") {
+			t.Errorf("%s: want the outage of %s, and not the pause: %s", name, c.outage, text)
 		}
 	}
 }

@@ -252,7 +252,7 @@ func (g *Grid) FaultMetrics() MetricChoice {
 		}
 	}
 	choice := g.choose(all, compared)
-	if g.gate == nil && anyFault(g.Workload, (*comparison.FaultImpact).Repeated) {
+	if g.gate == nil && anyFault(g.Workload, func(f *comparison.FaultImpact) bool { return f.Repeated() || f.HasRareOutages() }) {
 		choice.add(longestOutage, g.Sides != nil)
 	}
 	if g.gate == nil && anyFault(g.Workload, (*comparison.FaultImpact).HasNoOutage) { // then only some threads notice the fault

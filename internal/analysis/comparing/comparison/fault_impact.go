@@ -61,6 +61,11 @@ func (f *FaultImpact) HasNoOutage() bool {
 	return f != nil && f.Outage.N > 0 && f.Silent == 0 && !slices.ContainsFunc(f.All, metric.StoppedWrites)
 }
 
+// HasRareOutages reports whether some faults stopped the writes, although the median is an ordinary pause. f may be nil.
+func (f *FaultImpact) HasRareOutages() bool {
+	return f != nil && f.Outage.N > 0 && !f.HasNoOutage() && !metric.IsOutage(time.Duration(f.Outage.Value), time.Duration(f.Before.Value))
+}
+
 // LeftThreadsWaiting reports whether a thread waited for over a second, and much longer than the outage lasted.
 func (f *FaultImpact) LeftThreadsWaiting() bool {
 	return f.Outage.N > 0 && f.OfThread.N > 0 && f.OfThread.Value > max(2*f.Outage.Value, float64(time.Second))

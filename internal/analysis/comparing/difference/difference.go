@@ -187,7 +187,7 @@ type Cell struct {
 	// Widened is set if the interval also allows for a gate's other results and its repeated looks.
 	Widened bool
 	// NoLead says why neither side leads, whatever the difference is: "timeout", "no failover", "no outage", "never came back",
-	// "still improving", "mostly failed", "over 1 % failed" or "lock timer".
+	// "rare outages", "still improving", "mostly failed", "over 1 % failed" or "lock timer".
 	NoLead string
 
 	values   *[2][]stats.Value     // the values of the baseline and of this side

@@ -78,14 +78,24 @@ func flawOfFault(m comparison.RunMetric, rows []*comparison.Row) finding.Flaw {
 	if m.Definition().Actions == nil && f.HasNoOutage() {
 		return finding.NoOutage
 	}
+	if m.Definition().Actions == nil && f.HasRareOutages() {
+		return finding.RareOutages
+	}
 	return ""
 }
 
+// isPause reports whether the value describes an ordinary pause between writes.
+func (s Standing) isPause() bool { return s.Flaw == finding.NoOutage || s.Flaw == finding.RareOutages }
+
 // DecidingFlaw returns the flaw that withholds the lead between a baseline and a side, which differs from it by `effect`.
 //   - A timeout, a timer, a missing failover or a missing steady state counts on either side.
-//   - A missing outage counts only if both sides lack one.
+//   - An ordinary pause between writes is not compared with another pause, and never loses to an outage.
 //   - Any other flaw counts only on the side that is ahead, because it can flatter a value but never explain a loss.
 func DecidingFlaw(m comparison.RunMetric, baseline, side Standing, effect float64) finding.Flaw {
+	ahead, behind := baseline, side
+	if (effect > 0) == (m.Better == metric.Higher) {
+		ahead, behind = side, baseline
+	}
 	switch {
 	case baseline.Flaw == finding.Timeout, side.Flaw == finding.Timeout:
 		return finding.Timeout
@@ -95,14 +105,16 @@ func DecidingFlaw(m comparison.RunMetric, baseline, side Standing, effect float6
 		return finding.AtTimer
 	case baseline.Flaw == finding.StillImproving, side.Flaw == finding.StillImproving:
 		return finding.StillImproving
-	case (baseline.Flaw == finding.NoOutage) != (side.Flaw == finding.NoOutage):
+	case ahead.Flaw == finding.RareOutages && behind.isPause():
+		return ahead.Flaw
+	case behind.isPause() && (ahead.isPause() || m.Name == string(workload.FigureOutage)):
+		return behind.Flaw
+	case ahead.isPause(), behind.isPause():
 		return ""
 	case effect == 0:
 		return cmp.Or(baseline.Flaw, side.Flaw)
-	case (effect > 0) == (m.Better == metric.Higher): // the side is ahead
-		return side.flawAgainst(baseline)
 	}
-	return baseline.flawAgainst(side)
+	return ahead.flawAgainst(behind)
 }
 
 // withholdLead withdraws the verdict of a cell whose values cannot give a lead. More repeats would not help.

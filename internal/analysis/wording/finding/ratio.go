@@ -30,6 +30,7 @@ const (
 	MostlyFailed   Flaw = "mostly failed"   // at least half of the side's requests failed
 	ManyFailed     Flaw = "over 1 % failed" // the side's latency omits many failed requests, and a larger share than its rival's
 	NoOutage       Flaw = "no outage"       // the value is an ordinary pause between writes, because the fault did not stop them
+	RareOutages    Flaw = "rare outages"    // the median is such a pause, but some faults did stop the writes
 	AtTimer        Flaw = "lock timer"      // the value is set by a timer that the side's driver declares
 	StillImproving Flaw = "still improving" // the side had not reached steady state, although benchctl chose its warm-up
 )

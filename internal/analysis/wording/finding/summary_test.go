@@ -90,7 +90,7 @@ func TestAnUnknownResultHasOneOfTwoWordsAndAReason(t *testing.T) {
 		{NotJudgedWord, atCeiling}:      with(func(r *Ratio) { r.AtCeiling = true }),
 		{NotJudgedWord, tooFewClusters}: {Outcome: Inconclusive, TooFew: true, Clusters: true},
 	}
-	for _, flaw := range []Flaw{Timeout, NeverBack, NotReplaced, MostlyFailed, ManyFailed, NoOutage, AtTimer, StillImproving} {
+	for _, flaw := range []Flaw{Timeout, NeverBack, NotReplaced, MostlyFailed, ManyFailed, NoOutage, RareOutages, AtTimer, StillImproving} {
 		cases[Unknown{NotJudgedWord, string(flaw)}] = with(func(r *Ratio) { r.Flaw = flaw })
 	}
 	for want, ratio := range cases {

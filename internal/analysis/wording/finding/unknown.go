@@ -30,6 +30,7 @@ var explanations = map[string]string{
 	string(MostlyFailed):   "a side's requests mostly failed",
 	string(ManyFailed):     "over 1 % failed on the faster side",
 	string(NoOutage):       "the fault never stopped all writes",
+	string(RareOutages):    "a side's median hides its outages",
 	string(AtTimer):        "a timer limits a side's locks",
 	string(StillImproving): "a side was still improving",
 }

@@ -38,7 +38,7 @@ const OutageClause = "no write was accepted for"
 func (s *Findings) Unranked(primary Medians) string {
 	if s.Impact != nil && len(s.Impact.Periods) == 0 {
 		outages := s.Impact.Outages
-		if len(outages.Results) == 1 && outages.Results[0].N > 0 && !outages.Results[0].AtLeast {
+		if len(outages.Results) == 1 && outages.Results[0].N > 0 && !outages.Results[0].AtLeast && !outages.Results[0].NoOutage {
 			return OutageClause + " " + outages.format(outages.Results[0])
 		}
 		return outages.clause(false)
@@ -93,6 +93,8 @@ type QuotedResult struct {
 	stats.Estimate
 	NoFailover bool // it has no value because the store did not fail over
 	Timeout    bool // the value is benchctl's own timeout
+	NoOutage   bool // the value is an ordinary pause between writes
+	UpTo       bool // the value is the longest outage, because the median would hide it
 }
 
 const didNotFailOver = "did not fail over"
@@ -123,6 +125,10 @@ func (m Medians) format(r QuotedResult) string {
 	switch zero, unit := m.Metric.Phrasing().Zero, m.Metric.Unit; {
 	case zero != "" && r.Value == 0:
 		return zero
+	case r.NoOutage:
+		return "none"
+	case r.UpTo:
+		return "up to " + unit.Format(r.Value)
 	case unit == metric.PerSecond:
 		return format.If(r.AtLeast, "at least ") + unit.Format(r.Value) + "/s"
 	case r.Timeout:
@@ -141,8 +147,9 @@ func (m Medians) formatRanges(measured []QuotedResult) string {
 	byValue := func(a, b QuotedResult) int { return cmp.Compare(a.Value, b.Value) }
 	var texts []string
 	for _, own := range groups {
-		text := m.format(slices.MaxFunc(own, byValue))
-		if low := m.format(slices.MinFunc(own, byValue)); low != text {
+		highest := slices.MaxFunc(own, byValue)
+		text := m.format(highest)
+		if low := m.format(slices.MinFunc(own, byValue)); low != text && !highest.UpTo {
 			text = low + " to " + text
 		}
 		if len(groups) > 1 {

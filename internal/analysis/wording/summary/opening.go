@@ -38,7 +38,11 @@ func (s *Summary) opening(w *comparison.Workload) (quotes []finding.Quote, impac
 			impact.Periods = append(impact.Periods, period.After(fault))
 			quotes = append(quotes, period.After(fault))
 		}
-		quotes = append(quotes, impact.Outages)
+		at := len(quotes)
+		if slices.ContainsFunc(outages.Results, func(r finding.QuotedResult) bool { return r.UpTo }) { // no lead would tell of these outages
+			at = 0
+		}
+		quotes = slices.Insert(quotes, at, finding.Quote(impact.Outages))
 		if len(w.AnsweringOf(workload.FigureRecovery)) > 0 {
 			recovery := s.medians(w, workload.FigureRecovery)
 			recovery.Metric.Phrases.Missing = "unknown or longer than the phase"
@@ -94,6 +98,11 @@ func (s *Summary) results(w *comparison.Workload, f workload.MetricName) []findi
 				if fault := series.Fault(part); fault != nil && f.OfFaults() {
 					r.NoFailover = fault.LacksFailover()
 					r.Timeout = f == workload.FigureOutage && fault.OutageIsTimeout || f == workload.FigureRecovery && fault.RecoveryIsTimeout()
+					r.NoOutage = f == workload.FigureOutage && fault.HasNoOutage()
+					r.UpTo = f == workload.FigureOutage && fault.HasRareOutages()
+					if r.UpTo {
+						r.Estimate = fault.Longest()
+					}
 				}
 				all = append(all, r)
 			}
