@@ -208,3 +208,14 @@ func TestReportIsSelfContained(t *testing.T) {
 		t.Errorf("no policy, or a script of %d bytes", len(Script))
 	}
 }
+
+func TestAMissedRateIsAnAlert(t *testing.T) {
+	r := comparisontest.NewRecord("a", 3, 10, "set", 93.7)
+	r.Offered.Rate = 200
+	c := comparisontest.Compare(t, []comparisontest.Record{r})
+	missed := c.Workloads[0].Summarize().Findings.StateShortfalls()[0]
+	got := SummarySection(c).Conclusion
+	if !slices.ContainsFunc(got.Alerts, func(a Alert) bool { return a.Text == missed }) || strings.Contains(got.Findings[0].Text, missed) {
+		t.Errorf("want %q only as an alert: %+v", missed, got)
+	}
+}

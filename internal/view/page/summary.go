@@ -163,7 +163,10 @@ func (s Section) withAnswer(c *concluded.Comparison, w *concluded.Workload, said
 		s.Conclusion = &Conclusion{Findings: []Finding{main}, Basis: summary.Basis, Others: summary.OtherFindings()}
 		return s
 	}
-	s.Conclusion = conclusionOf(compose.WithoutContest(w, summary), said)
+	s.Conclusion = conclusionOf(compose.WithoutContest(w, withoutShortfalls(summary)), said)
+	for _, text := range summary.Findings.StateShortfalls() {
+		s.Conclusion.Alerts = append(s.Conclusion.Alerts, Alert{Text: text})
+	}
 	b := compose.Printer{More: "the appendix"}.NewBuilder(c, nil)
 	g := b.GridOf(b.SubjectOf(w, w.Summarize().AskedSides()))
 	own := b.Section(g)
@@ -179,6 +182,16 @@ func (s Section) withAnswer(c *concluded.Comparison, w *concluded.Workload, said
 		s.Tables = tables[1:]
 	}
 	return s
+}
+
+// withoutShortfalls returns a copy of a summary without the missed rates and the failures during faults, which a page shows as alerts.
+func withoutShortfalls(s *summary.Summary) *summary.Summary {
+	own := *s
+	own.Findings = new(*s.Findings)
+	own.Findings.Concerns.MissedRates = nil
+	own.Findings.Concerns.FaultFailures = nil
+	own.Sentences = own.Findings.Sentences()
+	return &own
 }
 
 // addTopics gives each finding about several setups its topic.
