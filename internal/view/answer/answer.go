@@ -120,6 +120,7 @@ type Change struct {
 	Effect, Interval, Verdict, Limit, P string
 
 	Mark   string // the symbol of an invalid change
+	NoLead string // the reason, if the verdict withholds the lead
 	Tested bool   // there were enough runs for a verdict
 	Unlike bool
 }

@@ -49,3 +49,19 @@ func TestTheFooterSeesWhatTheTerminalShows(t *testing.T) {
 		}
 	}
 }
+
+func TestAWithheldLeadIsShortenedBeforeTheSidesAreStacked(t *testing.T) {
+	cell := ValueCell{Ran: true, Value: Value{N: 1, Value: 1e9, Applies: true}}
+	withheld := cell
+	withheld.Change = Change{Verdict: "not judged (timeout)", NoLead: "timeout"}
+	table := ValueTable{Sides: []string{"a", "b"}, Leads: true}
+	table.Rows = []ValueRow{{Op: "set", Metric: metric.Of(workload.FigureP99), Cells: []ValueCell{cell, withheld}}}
+	const columns = 34
+	layouts := table.layouts()
+	chosen, _ := blocksOf(layouts).Choose(columns)
+	out := &screen{columns: columns}
+	err := document.Document{table.Block()}.Write(out, document.Text)
+	if err != nil || layouts[chosen].stacked || !layouts[chosen].terse || !strings.Contains(out.String(), "timeout") {
+		t.Errorf("error %v:\n%s", err, out)
+	}
+}

@@ -16,7 +16,7 @@ type layout struct {
 	ValueTable
 	flat    bool // every key has a column, and every row is complete in itself
 	stacked bool // each side has a row
-	terse   bool // a lead that has a verdict in words has no interval
+	terse   bool // a lead that has a verdict in words has no interval, and a withheld lead has only its reason
 	titled  bool // each row has a title instead of a name
 	wrapped bool // a change is one text that can be wrapped
 	min     Need // of the columns that are shown
@@ -346,6 +346,9 @@ func (lay layout) addChanges(columns *document.Columns[line]) {
 	}
 	inWords := func(l line) string {
 		c := of(l)
+		if lay.terse && c.NoLead != "" {
+			c.Verdict = "– (" + c.NoLead + ")"
+		}
 		size := words(c.Effect, lay.interval(c, l.Metric))
 		return words(format.JoinNames(size, c.Verdict), c.Mark, format.If(c.Unlike, Unlike))
 	}

@@ -84,7 +84,7 @@ func (g *Grid) repeatsLead(at position, m metric.Metric) bool {
 func (g *Grid) changeOfCell(c difference.Compared, m metric.Metric) (change answer.Change) {
 	switch {
 	case c.NoLead != "":
-		return answer.Change{Verdict: finding.Flaw(c.NoLead).NoLead()}
+		return answer.Change{Verdict: finding.Flaw(c.NoLead).NoLead(), NoLead: c.NoLead}
 	case g.asLeads && c.Absolute == nil:
 		change = g.lead(c, m)
 	case g.asLeads:
