@@ -16,6 +16,7 @@ import (
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
 	"github.com/benchctl/benchctl/internal/cli/present"
+	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/text/limits"
 	"github.com/benchctl/benchctl/internal/view/reviewfile"
 	"github.com/benchctl/benchctl/internal/view/tables"
@@ -39,6 +40,10 @@ func checkFromFlags(cmd *cobra.Command, args []string) (err error) {
 // reportFrom draws the slides and the page of a review's file. It needs no archive.
 func reportFrom(cmd *cobra.Command, a *cmdenv.App, file string, slides []string) error {
 	ctx := cmd.Context()
+	info, err := os.Stat(file)
+	if err == nil && info.IsDir() {
+		file = filepath.Join(file, reviewfile.Name)
+	}
 	review, err := readReview(file)
 	if err != nil {
 		return &cmdenv.UsageError{Err: fmt.Errorf("%s: %w", file, err)}
@@ -65,6 +70,9 @@ func reportFrom(cmd *cobra.Command, a *cmdenv.App, file string, slides []string)
 	}
 	if _, hasLine := errors.AsType[*reviewfile.Error](err); hasLine {
 		return &cmdenv.UsageError{Err: fmt.Errorf("%s: %w", file, err)}
+	}
+	if err == nil && review.NoteSections > 0 {
+		tables.WriteNotes(a.Stderr, "·", []string{"only the page shows the " + format.Count(review.NoteSections, "section") + " after the heading Notes"})
 	}
 	if err == nil && edited.WhyNoAppendix != "" {
 		tables.WriteNotes(a.Stderr, "!", []string{"the page lacks its appendix, because " + edited.WhyNoAppendix})

@@ -68,6 +68,9 @@ func (c reviewCharts) readImage(ctx context.Context, e *present.EditedReview, na
 	}
 	recorded, err := chart.ReadProvenance(bytes.NewReader(file))
 	isChart := err == nil
+	if isChart && e.Review.Origin.IsOfAnotherDraft(recorded) {
+		return false, errors.New("it shows other runs than the comment at the end of the review records: copy the charts and that comment from the same draft")
+	}
 	var figure chart.Figure
 	if isChart {
 		figure, err = c.redraw(ctx, recorded, name)

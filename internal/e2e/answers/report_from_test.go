@@ -175,9 +175,9 @@ func TestAnAuthorRewordsDeletesAndAddsSections(t *testing.T) {
 	for i := range 25 {
 		rows += fmt.Sprintf("| row%d. | 1 |\n", i)
 	}
-	d.write("report.md", "## Use <b>etcd</b> ★\n\n| | etcd |\n| - | - |\n"+rows+"\n## Board\n\n![](board.jpg)\n\n## Notes\n\nOnly here.\n\n"+origin)
+	d.write("report.md", "## Use <b>etcd</b> ★\n\n| | etcd |\n| - | - |\n"+rows+"\n## Board\n\n![](board.jpg)\n\n## Notes\n\nOnly here.\n\n## Late\n\n"+origin)
 
-	clitest.ExpectExit(t, 0, d.archive, "report", "--from", d.path("report.md"))
+	clitest.ExpectMentions(t, clitest.ExpectExit(t, 0, d.archive, "report", "--from", d.dir), "1 section")
 	slides, err := fs.Glob(os.DirFS(d.dir), "slides/*.png")
 	testenv.Must(t, err)
 	want := []string{"slides/board.png", "slides/use-b-etcd-b-part2.png", "slides/use-b-etcd-b.png"}
@@ -247,6 +247,27 @@ func TestAnEditedReviewIsLeftAlone(t *testing.T) {
 			t.Errorf("%s is new", name)
 		}
 	}
+}
+
+func TestAReviewRejectsTheChartsOfAnotherDraft(t *testing.T) {
+	testenv.Slow(t)
+	t.Parallel()
+	d := smallDraft(t)
+	earlier := "## Ours\n\n" + d.read("report.md")
+	d.write("report.md", earlier)
+	clitest.ExpectExit(t, 0, d.archive, "report", "5", "-o", d.dir)
+	later := d.read("draft/report.md")
+	charts, err := fs.Glob(os.DirFS(d.path("draft")), "charts/*.svg")
+	testenv.Must(t, err)
+
+	d.write("report.md", earlier+"\n## Pasted\n\n![](draft/"+charts[0]+")\n")
+	clitest.ExpectMentions(t, d.redraw(2), "draft/"+charts[0], "same draft")
+	d.write("report.md", later)
+	clitest.ExpectMentions(t, d.redraw(2), "same draft")
+	for _, name := range charts {
+		d.write(name, d.read("draft/"+name))
+	}
+	d.redraw(0)
 }
 
 func TestAReviewThatCannotBeDrawnChangesNoFile(t *testing.T) {

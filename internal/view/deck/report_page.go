@@ -63,6 +63,9 @@ func (d *Drawing) draftAndAppendix(
 		return p, err
 	}
 	draft := d.writeDraft(slides, asked)
+	for _, figure := range draft.charts {
+		asked.Origin.AddChart(figure.Provenance)
+	}
 	text := d.withColours(asked.Origin).Sign(draft.text())
 	review, err := reviewfile.Parse(text)
 	if err != nil {

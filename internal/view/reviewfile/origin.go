@@ -2,12 +2,15 @@ package reviewfile
 
 import (
 	"bytes"
+	"cmp"
 	"crypto/sha256"
 	"encoding/json"
 	"fmt"
 	"regexp"
+	"slices"
 
 	"github.com/benchctl/benchctl/internal/text/input"
+	"github.com/benchctl/benchctl/internal/view/chart"
 )
 
 // Origin records the runs and the options of a draft, so that its appendix can be computed again.
@@ -15,6 +18,9 @@ type Origin struct {
 	Selection   string       `json:"selection,omitempty"`
 	Experiments []Experiment `json:"experiments"`
 	Runs        int          `json:"runs"` // the number of selected runs
+
+	// Charts identifies the runs of each drafted chart. All drafts use the same paths, so a path does not.
+	Charts []string `json:"charts,omitempty"`
 
 	Title   string            `json:"title,omitempty"`
 	Versus  string            `json:"vs,omitempty"`
@@ -32,6 +38,24 @@ type Origin struct {
 type Experiment struct {
 	Number  int64  `json:"number"`   // in the archive of the draft
 	LastRun string `json:"last_run"` // a UID
+}
+
+// AddChart records a chart of the draft.
+func (o *Origin) AddChart(p chart.Provenance) {
+	o.Charts = append(o.Charts, keyOfRuns(p))
+	slices.Sort(o.Charts)
+}
+
+// IsOfAnotherDraft reports whether a chart's file was written for a draft of other runs. The origin may be nil.
+func (o *Origin) IsOfAnotherDraft(p chart.Provenance) bool {
+	if o == nil || len(o.Charts) == 0 {
+		return false
+	}
+	return p.InDeck.Drafted && p.InDeck.Number == 0 && !slices.Contains(o.Charts, keyOfRuns(p))
+}
+
+func keyOfRuns(p chart.Provenance) string {
+	return fmt.Sprintf("%.8s", cmp.Or(p.RunsSHA256, p.Digest()))
 }
 
 // originStart cannot be reworded, because every release must read the reviews of the others.

@@ -86,6 +86,9 @@ func (r *reader) add(n ast.Node) error {
 	case err != nil:
 		return err
 	case r.review.Notes != nil || r.beginsNotes(n):
+		if r.review.Notes != nil && n.Kind() == ast.KindHeading {
+			r.review.NoteSections++
+		}
 		r.review.Notes = append(r.review.Notes, block)
 		return nil
 	case n.Kind() == ast.KindHeading:

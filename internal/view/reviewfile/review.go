@@ -19,6 +19,8 @@ type Review struct {
 	Sections []Section
 	Notes    []Block // the heading "Notes" and all that follows it
 	Origin   *Origin // nil if the file has none
+
+	NoteSections int // the number of headings after "Notes", which begin no slide
 }
 
 // Section is the content of one slide. It has an Image or Rows, but never both.
