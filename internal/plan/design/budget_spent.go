@@ -19,7 +19,7 @@ const (
 )
 
 // TimeSpent yields the time that each run of an experiment has taken from its budget. Interrupted runs
-// do not count.
+// do not count. The runs of a paired round overlap and take turns, so each has an equal part of the round.
 func TimeSpent(runs []*record.Run) iter.Seq2[*record.Run, time.Duration] {
 	ended := moreslices.Filter(runs, func(r *record.Run) bool {
 		return r.State == record.Complete || r.State == record.Failed
@@ -27,19 +27,37 @@ func TimeSpent(runs []*record.Run) iter.Seq2[*record.Run, time.Duration] {
 	slices.SortStableFunc(ended, func(a, b *record.Run) int { return a.StartedAt.Compare(b.StartedAt) })
 	return func(yield func(*record.Run, time.Duration) bool) {
 		var until time.Time
-		for i, r := range ended {
-			if i == 0 {
-				until = r.StartedAt
-			} else if r.StartedAt.Sub(until) > longestGap {
-				until = r.StartedAt.Add(-usualGap)
+		for rest := ended; len(rest) > 0; {
+			round, end := firstOverlapping(rest)
+			rest = rest[len(round):]
+			start := round[0].StartedAt
+			if until.IsZero() {
+				until = start
+			} else if start.Sub(until) > longestGap {
+				until = start.Add(-usualGap)
 			}
-			took := max(r.EndedAt.Sub(until), 0) // the runs of a paired round overlap
-			until = until.Add(took)
-			if !yield(r, took) {
-				return
+			for i, r := range round {
+				took := max(end.Sub(until), 0) / time.Duration(len(round)-i)
+				until = until.Add(took)
+				if !yield(r, took) {
+					return
+				}
 			}
 		}
 	}
+}
+
+// firstOverlapping returns the first run with those that overlap it, and their end. The runs are sorted by their starts.
+func firstOverlapping(runs []*record.Run) (round []*record.Run, end time.Time) {
+	for i, r := range runs {
+		if i > 0 && !r.StartedAt.Before(end) {
+			return runs[:i], end
+		}
+		if r.EndedAt.After(end) {
+			end = r.EndedAt
+		}
+	}
+	return runs, end
 }
 
 // Superseded returns the runs of an experiment whose position has a later attempt. They have taken time from the

@@ -24,6 +24,7 @@ func TestTimeForTenRepeats(t *testing.T) {
 		"a resume":              {single, [][3]int64{{0, 0, 20}, {1, 9000, 9020}}, 300},
 		"a second attempt":      {single, [][3]int64{{0, 0, 20}, {0, 20, 45}, {1, 45, 65}}, 250},
 		"single runs":           {swept, [][3]int64{{0, 0, 20}, {1, 20, 40}, {2, 40, 70}, {3, 70, 100}}, 260},
+		"paired single runs":    {swept, [][3]int64{{0, 0, 20}, {1, 20, 80}, {2, 21, 80}, {3, 21, 80}}, 240},
 		"single runs to come":   {swept, [][3]int64{{0, 0, 20}}, 360},
 	} {
 		plan := &Plan{Runs: c.planned}

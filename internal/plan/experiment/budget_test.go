@@ -154,7 +154,7 @@ func TestHeadlineRuns(t *testing.T) {
 }
 
 // spendBudget executes an undecided experiment in virtual time, in which each run takes a minute. The first repeat
-// is executed `attempts` times.
+// is executed `attempts` times. The runs of a paired round start and end together.
 func spendBudget(plan *experiment.Plan, attempts int) (repeats int, spent time.Duration) {
 	var archived []record.Run
 	for pending := plan.Runs; len(experiment.HeadlineRuns(plan, pending, archived, false)) > 0; repeats++ {
@@ -162,10 +162,13 @@ func spendBudget(plan *experiment.Plan, attempts int) (repeats int, spent time.D
 		if size < 0 {
 			size = len(pending)
 		}
-		for _, run := range slices.Repeat(pending[:size], attempts) {
+		for _, round := range slices.Repeat(plan.Rounds(pending[:size]), attempts) {
 			began := time.Unix(0, 0).Add(spent)
-			archived = append(archived, record.Run{Position: run.Position, State: record.Complete, StartedAt: began, EndedAt: began.Add(time.Minute)})
-			spent += time.Minute
+			took := time.Duration(len(round)) * time.Minute
+			for _, run := range round {
+				archived = append(archived, record.Run{Position: run.Position, State: record.Complete, StartedAt: began, EndedAt: began.Add(took)})
+			}
+			spent += took
 		}
 		pending = pending[size:]
 		attempts = 1
@@ -180,12 +183,18 @@ func TestLawAnUndecidedSweepUsesItsBudget(t *testing.T) {
 	if single == 0 {
 		t.Fatal("the plan has no single runs")
 	}
+	if len(plan.Rounds(plan.Runs)) != design.HeadlineRepeats {
+		t.Fatal("the single runs are not paired with a repeat")
+	}
 	plan.SoftBudget = false
-	for attempts := 1; attempts <= 2; attempts++ {
-		for want := 2; want <= 10; want++ {
-			plan.Budget = single + time.Duration(want+attempts-1)*repeat + repeat/2
-			if repeats, spent := spendBudget(plan, attempts); repeats != want {
-				t.Errorf("%d attempts, a budget of %v: %d repeats in %v, want %d", attempts, plan.Budget, repeats, spent, want)
+	for _, paired := range []bool{true, false} {
+		plan.Paired = paired
+		for attempts := 1; attempts <= 2; attempts++ {
+			for want := 2; want <= 10; want++ {
+				plan.Budget = single + time.Duration(want+attempts-1)*repeat + repeat/2
+				if repeats, spent := spendBudget(plan, attempts); repeats != want {
+					t.Errorf("paired=%t, %d attempts, a budget of %v: %d repeats in %v, want %d", paired, attempts, plan.Budget, repeats, spent, want)
+				}
 			}
 		}
 	}
