@@ -119,7 +119,7 @@ func (e *execution) conclude(ctx context.Context, job *runner.Job, result *runne
 	if suite := job.Plan.Suite; suite != nil && suite.Continues != 0 {
 		fmt.Fprintf(e.Stderr, "the results with fewer threads are here: benchctl report experiment:%d%s\n", suite.Continues, e.ArchiveFlag())
 	}
-	if origin := job.Plan.RerunOf; origin != nil && e.flags.replacesStores {
+	if origin := job.Plan.RerunOf; origin != nil && origin.AddsStores {
 		fmt.Fprintf(e.Stderr, "to see it beside experiment %d: benchctl report %[1]d,%d%s\n", origin.Experiment, result.Experiment, e.ArchiveFlag())
 	} else if origin != nil {
 		fmt.Fprintf(e.Stderr, "before and after: benchctl compare %d %d%s\n", origin.Experiment, result.Experiment, e.ArchiveFlag())

@@ -18,60 +18,59 @@ import (
 
 // runFlags holds the flags of `run` and `suite run`.
 type runFlags struct {
-	stores         []string
-	nodes          []int
-	threads        []int
-	hosts          []string
-	params         []string
-	faults         []string
-	accept         []string
-	given          map[string]param // parsed from --param, --duration, --rate, --warmup and --fault
-	options        []string
-	labels         []string
-	env            []string
-	endpoints      []string
-	keyPrefix      string
-	allow          []string
-	storageLimit   string
-	freeSpace      string
-	connections    int
-	repeat         int
-	untilDecided   string
-	budget         time.Duration
-	strict         bool // --fail-on-inconclusive
-	paired         bool
-	fair           bool
-	raise          string
-	axes           []string
-	require        []string
-	metrics        bool
-	profile        []string
-	seed           uint64
-	duration       time.Duration
-	rate           string
-	warmup         string
-	timeout        time.Duration
-	ready          time.Duration
-	verify         string
-	dimensions     dimensionFlags
-	hardware       []string
-	dataDir        string
-	keepData       bool
-	reuse          bool
-	resume         int64
-	allowChanged   bool
-	trustPlan      bool
-	locked         bool
-	dryRun         bool
-	plot           string
-	preset         string
-	report         string
-	serve          string
-	asJSON         bool
-	kept           keptVersions // read from the archive
-	archived       *catalog.Archived
-	replacesStores bool   // a rerun has a store that its origin lacks
-	command        string // is archived in place of the command line, unless it is empty
+	stores       []string
+	nodes        []int
+	threads      []int
+	hosts        []string
+	params       []string
+	faults       []string
+	accept       []string
+	given        map[string]param // parsed from --param, --duration, --rate, --warmup and --fault
+	options      []string
+	labels       []string
+	env          []string
+	endpoints    []string
+	keyPrefix    string
+	allow        []string
+	storageLimit string
+	freeSpace    string
+	connections  int
+	repeat       int
+	untilDecided string
+	budget       time.Duration
+	strict       bool // --fail-on-inconclusive
+	paired       bool
+	fair         bool
+	raise        string
+	axes         []string
+	require      []string
+	metrics      bool
+	profile      []string
+	seed         uint64
+	duration     time.Duration
+	rate         string
+	warmup       string
+	timeout      time.Duration
+	ready        time.Duration
+	verify       string
+	dimensions   dimensionFlags
+	hardware     []string
+	dataDir      string
+	keepData     bool
+	reuse        bool
+	resume       int64
+	allowChanged bool
+	trustPlan    bool
+	locked       bool
+	dryRun       bool
+	plot         string
+	preset       string
+	report       string
+	serve        string
+	asJSON       bool
+	kept         keptVersions // read from the archive
+	archived     *catalog.Archived
+	command      string // is archived in place of the command line, unless it is empty
 }
 
 // register adds the flags to a command, except those named in `except`.

@@ -116,7 +116,7 @@ func (f *runFlags) rerunSpec(origin *runner.Origin, flags *pflag.FlagSet) (exper
 	}
 	spec.RerunOf = &design.Origin{Experiment: origin.ID, UID: origin.UID}
 	if given("store") {
-		f.replacesStores = slices.ContainsFunc(f.stores, func(store string) bool { return !slices.Contains(spec.Stores, store) })
+		spec.RerunOf.AddsStores = slices.ContainsFunc(f.stores, func(store string) bool { return !slices.Contains(spec.Stores, store) })
 		spec.ReplaceStores(f.stores)
 	} else {
 		spec.ReplaceStores(spec.Stores)

@@ -169,3 +169,17 @@ func TestARerunOnAnExistingClusterNeedsItsLimitsAgain(t *testing.T) {
 		t.Errorf("without anything of the archived plan's: %v", err)
 	}
 }
+
+func TestAStoreThatARerunAddsMustBeWarm(t *testing.T) {
+	origin := releasedOrigins(t, "1b3ea99c")["1b3ea99c/4"] // on etcd and PostgreSQL
+	for store, want := range map[string]bool{"zookeeper": true, "etcd": false} {
+		spec, _ := rerunOf(t, origin, "--store", store)
+		plan, err := experiment.NewPlan(spec.Adapt())
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got := plan.NeedsWarmStores(); got != want {
+			t.Errorf("%s: got %t, want %t", store, got, want)
+		}
+	}
+}

@@ -109,6 +109,8 @@ type Terms struct {
 type Origin struct {
 	Experiment int64  `json:"experiment"`    // its number at that time, which a merge may change
 	UID        string `json:"uid,omitempty"` // empty if its archive had none yet
+	// AddsStores means that the rerun has a store that its origin lacks, so the two experiments compare stores.
+	AddsStores bool `json:"adds_stores,omitempty"`
 }
 
 // Kube holds the Kubernetes flags of an experiment, with the context and the namespace that applied.

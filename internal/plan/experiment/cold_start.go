@@ -23,7 +23,9 @@ func (p *Plan) NeedsWarmStores() bool {
 		name, _, _ := strings.Cut(p.Suite.Ref, "@")
 		return name == nextcommand.ComparisonSuite || name == nextcommand.SizingSuite
 	}
-	return p.Capacity == nil && slices.ContainsFunc(p.Runs, func(r PlannedRun) bool { return r.Store != p.Runs[0].Store })
+	addsStores := p.RerunOf != nil && p.RerunOf.AddsStores
+	hasRivals := slices.ContainsFunc(p.Runs, func(r PlannedRun) bool { return r.Store != p.Runs[0].Store })
+	return p.Capacity == nil && (addsStores || hasRivals)
 }
 
 // UnreportedColdStarts reports whether a load measures a cold store, and has no automatic warm-up that would warn of it.
