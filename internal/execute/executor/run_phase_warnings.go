@@ -66,10 +66,10 @@ func firstOf(failures []record.Failure) string {
 }
 
 // warnOfUnstarted warns if a measured phase did not reach its rate.
-func (s *sink) warnOfUnstarted(stage load.Stage, samples, unstarted int64) {
+func (s *sink) warnOfUnstarted(stage load.Stage, started, unstarted int64) {
 	if unstarted > 0 && !stage.Warmup {
 		s.warn(warning.RateNotReached.New(warning.Phase(stage.Name), warning.Int("unstarted", unstarted),
-			warning.Count("arrivals", unstarted+samples, "operation"),
-			warning.Fraction(float64(unstarted)/float64(unstarted+samples))))
+			warning.Count("arrivals", unstarted+started, "operation"),
+			warning.Fraction(float64(unstarted)/float64(unstarted+started))))
 	}
 }

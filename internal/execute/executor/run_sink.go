@@ -201,7 +201,7 @@ func (s *sink) PhaseEnded(phase int, at time.Duration, samples, unstarted int64)
 	if !stage.Warmup {
 		s.warn(inPhase(stage.Name, warnings)...)
 	}
-	s.warnOfUnstarted(stage, samples-s.count.Ends(), unstarted)
+	s.warnOfUnstarted(stage, s.count.Started(), unstarted)
 	s.succeeded(stage, samples)
 	s.warn(inPhase(stage.Name, s.faults.end())...)
 	s.metrics.endPriming()

@@ -9,6 +9,7 @@ import (
 	"testing/synctest"
 	"time"
 
+	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/internal/deploy/host"
 	"github.com/benchctl/benchctl/internal/loadgen/protocol"
 	"github.com/benchctl/benchctl/internal/model/record"
@@ -51,6 +52,14 @@ func TestMeasurementWarnings(t *testing.T) {
 		"arrivals set the pace":  {open, func(w *world) { w.load = paced(2, 0, faster...) }, ""},
 		"unstarted arrivals":     {open, func(w *world) { w.load = paced(2, 7, level...) }, "7 of 151 operations had not started when the phase ended"},
 		"in a warm-up":           {open, func(w *world) { w.load = paced(1, 7, level...) }, ""},
+		"only requests are due": {open, func(w *world) {
+			w.load = func(_ context.Context, _ protocol.RunRequest, sink protocol.Sink) error {
+				samples := []sample.Sample{{Op: sample.OpSet}, {Op: sample.OpLock}, {Op: sample.OpUnlock}, {Op: sample.OpWatch}, {Op: sample.OpWatch}}
+				return errors.Join(sink.Started(time.Now(), ""), sink.PhaseStarted(2, 0),
+					sink.Chunk(sample.Header{Phase: 2, Count: len(samples)}, sample.NewEncoder().Append(nil, samples)),
+					sink.PhaseEnded(2, time.Second, int64(len(samples)), 7))
+			}
+		}, "7 of 9 operations"},
 		"what the plugin says": {closed, func(w *world) {
 			w.load = func(ctx context.Context, r protocol.RunRequest, sink protocol.Sink) error {
 				return errors.Join(steady(ctx, r, sink), sink.Finished(protocol.Finished{Warnings: []string{"sessions were lost"}}))

@@ -28,6 +28,9 @@ func (c *OpCount) Add(samples []sample.Sample) {
 // Ends returns the number of samples of operations that end another, such as unlocks.
 func (c *OpCount) Ends() int64 { return c.ends }
 
+// Started returns the number of operations that a total counts, whether or not they succeeded.
+func (c *OpCount) Started() int64 { return c.samples - c.ends }
+
 // Succeeded returns the number of successful operations that a total counts.
 func (c *OpCount) Succeeded() int64 { return c.succeeded }
 
