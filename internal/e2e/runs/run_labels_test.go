@@ -63,6 +63,10 @@ func TestLabelsKeepSeriesApart(t *testing.T) {
 			clitest.ExpectExit(t, cmdenv.ExitDone, candidate, "compare", key+":"+c.second, "--baseline", baseline, "--fail-on", "throughput<-10%")
 			clitest.ExpectExit(t, 6, baseline, "compare", "--by", key, "--vs", c.second, "--fail-on", "throughput<-10%")
 			clitest.ExpectExit(t, cmdenv.ExitDone, baseline, "compare", "--by", key, "--vs", c.first, "--fail-on", "throughput<-10%")
+			output = clitest.ExpectExit(t, cmdenv.ExitFailed, candidate, "report", "--vs", c.second+"x", "-o", t.TempDir())
+			if strings.Contains(output, c.second) == c.masked {
+				t.Errorf("want masked = %t in:\n%s", c.masked, output)
+			}
 
 			chart := candidate + ".svg"
 			clitest.ExpectExit(t, cmdenv.ExitDone, candidate, "plot", "verdict", key+":"+c.first+","+c.second, "--by", key, "--vs", c.second, "-o", chart)

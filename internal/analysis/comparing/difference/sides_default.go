@@ -7,6 +7,7 @@ import (
 
 	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
 	"github.com/benchctl/benchctl/internal/model/warning"
+	"github.com/benchctl/benchctl/internal/text/secret"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
@@ -63,9 +64,10 @@ func VaryingKeysByKind(w *comparison.Workload) (of [byThreads + 1][]string) {
 // as the baseline. It skips workloads in which nothing varies.
 func contrasts(c *comparison.Comparison, base string) ([]*Differences, error) {
 	var all []*Differences
-	var names []string
+	var names, keys []string
 	found := base == ""
 	for _, w := range c.Workloads {
+		keys = append(keys, w.Keys...)
 		key := Contrast(w)
 		if key == "" {
 			continue
@@ -82,7 +84,8 @@ func contrasts(c *comparison.Comparison, base string) ([]*Differences, error) {
 	}
 	if !found {
 		slices.Sort(names)
-		return nil, fmt.Errorf("%w: %s is not among the compared groups: %s", ErrSides, base, strings.Join(slices.Compact(names), ", "))
+		unknown := secret.UnknownGroupName(keys, base)
+		return nil, fmt.Errorf("%w: %s is not among the compared groups: %s", ErrSides, unknown, strings.Join(slices.Compact(names), ", "))
 	}
 	return all, nil
 }
