@@ -10,6 +10,8 @@ import (
 	"github.com/benchctl/benchctl/internal/model/load"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/stats"
+	"github.com/benchctl/benchctl/internal/moreslices"
+	"github.com/benchctl/benchctl/internal/workload"
 )
 
 // This file recognizes the results that measure a driver's lock timer instead of the store's speed.
@@ -34,7 +36,7 @@ func LimitingTimer(m RunMetric, rows []*Row) time.Duration {
 	if len(locks) == 0 || AchievedRate(locks) {
 		return 0
 	}
-	turns := medianOfRows(locks, (*Row).PerThread) * period.Seconds()
+	turns := stats.Summarize(moreslices.Map(locks, (*Row).PerThread)).Value * period.Seconds()
 	if turns < minTurns || turns > maxTurns || !locks[0].awaitsTimer(period) {
 		return 0
 	}
@@ -43,15 +45,7 @@ func LimitingTimer(m RunMetric, rows []*Row) time.Duration {
 
 // LockRate returns how many locks or leaderships a side got each second, in the phase and client group of its rows.
 func LockRate(rows []*Row) float64 {
-	return medianOfRows(lockRows(rows), func(r *Row) float64 { return r.Throughput })
-}
-
-func medianOfRows(rows []*Row, of func(*Row) float64) float64 {
-	values := make([]float64, len(rows))
-	for i, r := range rows {
-		values[i] = of(r)
-	}
-	return stats.Summarize(values).Value
+	return MetricOf(workload.FigureThroughput).Estimate(lockRows(rows)).Value
 }
 
 func acquiresLock(op string) bool {

@@ -96,6 +96,28 @@ func TestATimerWithholdsOnlyTheLeadThatItSets(t *testing.T) {
 	}
 }
 
+func TestATimerKeepsTheRatesAndTheirOrder(t *testing.T) {
+	runs := lockRuns(t,
+		lockedSide{store: "etcd", threads: 10, rate: 98},
+		lockedSide{store: "nats", threads: 10, rate: 400},
+		lockedSide{store: "zookeeper", threads: 10, rate: 800},
+	)
+	for i := range runs {
+		runs[i].Paired = true // the table then has geometric means
+	}
+	s := comparisontest.Workload(t, runs).Summarize()
+	turns := s.Findings.BySetup.MainSetup().Cases()[0].Turns
+	for i, store := range []string{"zookeeper", "nats", "etcd"} {
+		e := s.Setups[0].Entries[i]
+		if s.Findings.BySetup.Stores[e.SideIndex] != store || e.Rank != i+1 || e.Tied {
+			t.Errorf("got %+v, want %s alone at rank %d", e, store, i+1)
+		}
+		if !e.Estimate.Geometric || math.Abs(turns[i].PerSecond/e.Estimate.Value-1) > 1e-9 {
+			t.Errorf("the headline has %+v, but the table has %+v", turns[i], e.Estimate)
+		}
+	}
+}
+
 func TestADeclaredTimerChangesNoGate(t *testing.T) {
 	timed := premisedSide{store: "a", note: warning.NativeNote("lock"), declares: `"lock_timer_ns":10000000`}
 	_, all := compareTwo(t, "lock", timed, premisedSide{store: "b", note: timed.note})

@@ -97,7 +97,7 @@ func rank(d *difference.Differences, m comparison.RunMetric, row *difference.Cel
 		var contenders, beaten []Entry
 		for _, side := range sides {
 			e := Entry{Side: d.Name(side), Group: group, Estimate: row.Cells[side].Estimate, SideIndex: side}
-			if side != sides[0] && row.Ratio(m, sides[0], side).Behind() {
+			if side != sides[0] && r.ranksBehind(m, sides[0], side) {
 				beaten = append(beaten, e)
 			} else {
 				contenders = append(contenders, e)
@@ -107,6 +107,16 @@ func rank(d *difference.Differences, m comparison.RunMetric, row *difference.Cel
 	}
 	r.assignRanks(m)
 	return r
+}
+
+// ranksBehind reports whether a side is significantly worse. A timer withholds the lead, but the rates are real and keep their order.
+func (r *Ranking) ranksBehind(m comparison.RunMetric, versus, side int) bool {
+	ratio := r.Row.Ratio(m, versus, side)
+	if ratio.Flaw != finding.AtTimer {
+		return ratio.Behind()
+	}
+	d := r.Row.Pair(versus, side).Difference
+	return ratio.Value > 1 && (d.Low > 0 || d.High < 0)
 }
 
 // assignRanks sets the ratios and ranks of the entries. A side shares first place unless it is
@@ -134,14 +144,14 @@ func (r *Ranking) assignRanks(m comparison.RunMetric) {
 		}
 		versus.Rank = 1
 		e.Rank = i - first + 1
-		step := *e.Ratio
+		rival := versus.SideIndex
 		if before.Rank > 1 {
-			step = r.Row.Ratio(m, before.SideIndex, e.SideIndex)
+			rival = before.SideIndex
 		}
-		if !step.Behind() {
+		if !r.ranksBehind(m, rival, e.SideIndex) {
 			e.Rank = before.Rank
 			e.Tied = true
-			e.Undecided = step.Undecided()
+			e.Undecided = r.Row.Ratio(m, rival, e.SideIndex).Undecided()
 			before.Tied = true
 		}
 	}
