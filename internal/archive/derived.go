@@ -12,6 +12,7 @@ type DerivedExperiment struct {
 	Fingerprint string // of its runs, taken before they were read
 	Sides       int    // the number of its stores and named setups
 	Executor    string // identifies the process that last ran it, if that is still alive
+	OtherRules  bool   // its rows describe its present runs, but by the rules of another release
 
 	Leads   []DerivedLead
 	Sizings []DerivedSizing

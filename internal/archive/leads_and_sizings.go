@@ -115,13 +115,18 @@ func asNull[T any](columns []column[T]) (expressions []string) {
 	return expressions
 }
 
+// derivedRules ends each fingerprint. Raise it in a release that concludes otherwise from the same runs.
+const derivedRules = "2"
+
 // A fingerprint changes when a run is added, ends or is removed, and when the plan is extended. A prune keeps it.
 // That of a spoiled experiment has a mark, which outdates the rows that earlier releases derived.
 const underivedQuery = `
-	select id, now, coalesce(owner, ''), (select count(distinct store || ' ' || coalesce(labels ->> 'setup', '')) from runs where experiment = e.id)
+	select id, now || ' rules ` + derivedRules + `', coalesce(fingerprint = now or fingerprint glob now || ' rules *', 0),
+		coalesce(owner, ''), (select count(distinct store || ' ' || coalesce(labels ->> 'setup', '')) from runs where experiment = e.id)
 	from (select id, owner, (select format('%d %d %s ', count(ended_at), sum(id), max(ended_at)) from runs where experiment = experiments.id)
 		|| coalesce(length(extension), 0) || iif(id in (select value from json_each(?)), ' spoiled', '') as now from experiments) e
-	where ? or now is not (select fingerprint from derivations where experiment = e.id) order by id desc`
+	left join derivations on experiment = e.id
+	where ? or now || ' rules ` + derivedRules + `' is not fingerprint order by id desc`
 
 // Underived returns the experiments whose rows in the tables leads and sizings are missing or outdated, or all
 // experiments, the newest first. It omits those that another process is executing. They have an internal
@@ -146,7 +151,7 @@ func (a *Archive) underived(ctx context.Context, all bool) ([]DerivedExperiment,
 		return nil, explain(a.path, doing, err)
 	}
 	found, err := collect(rows, func(e *DerivedExperiment) error {
-		err := readRow(rows, &e.ID, &e.Fingerprint, &e.Executor, &e.Sides)
+		err := readRow(rows, &e.ID, &e.Fingerprint, &e.OtherRules, &e.Executor, &e.Sides)
 		dead, unknown := a.gone(ctx, e.Executor)
 		if dead || unknown != nil {
 			e.Executor = ""
@@ -219,7 +224,7 @@ func (a *Archive) StoreDerived(ctx context.Context, e DerivedExperiment) error {
 }
 
 // checkDerived rejects a query that would read outdated leads or sizings. It returns a warning for each
-// experiment that is in progress, or whose rows could not be derived.
+// experiment that is in progress, or whose rows could not be derived, and one if another release derived some rows.
 func (a *Archive) checkDerived(ctx context.Context, query string, args []any) (warnings []string, err error) {
 	if !a.readsDerived(ctx, query, args) {
 		return nil, nil
@@ -228,13 +233,23 @@ func (a *Archive) checkDerived(ctx context.Context, query string, args []any) (w
 	if err != nil {
 		return nil, err
 	}
+	var ended, otherRules int
 	for _, e := range lacking {
-		if e.Executor != "" {
+		switch {
+		case e.Executor != "":
 			warnings = append(warnings, fmt.Sprintf("experiment %d is in progress, and gets its leads and sizings when it ends", e.ID))
+		case e.OtherRules:
+			otherRules++
+		default:
+			ended++
 		}
 	}
-	if ended := len(lacking) - len(warnings); ended > 0 {
+	if ended > 0 {
 		return nil, a.underivedError(format.Count(ended, "experiment"))
+	}
+	if otherRules > 0 {
+		warnings = append(warnings, fmt.Sprintf("another release derived the leads and sizings of %s, so they may differ from a report: run `%s`",
+			format.Count(otherRules, "experiment"), nextcommand.OnArchive("benchctl archive upgrade", a.path)))
 	}
 	failed, err := readTexts(ctx, a.reader,
 		"select format('leads and sizings lack experiment %d: %s', experiment, error) from derivations where error is not null")

@@ -98,6 +98,22 @@ func TestQueriesWarnOfExperimentsWithoutConclusions(t *testing.T) {
 	expectWarning("a reason")
 }
 
+func TestRowsOfOtherRulesAreReadableAndDerivedAgain(t *testing.T) {
+	a := openAt(t, ofSchema(t, 6))
+	for _, rules := range []string{"", " rules 0"} { // release 0.15.0 named none
+		deriveAll(t, a)
+		mustExec(t, a, "update derivations set fingerprint = replace(fingerprint, ' rules "+derivedRules+"', '"+rules+"') where experiment = 1")
+		outdated, err := a.Underived(t.Context(), false)
+		if err != nil || len(outdated) != 1 || outdated[0].ID != 1 {
+			t.Errorf("with %q, the outdated experiments are %+v: %v", rules, outdated, err)
+		}
+		warnings, err := a.checkDerived(t.Context(), "select * from leads", nil)
+		if err != nil || len(warnings) != 1 || !strings.Contains(warnings[0], "benchctl archive upgrade") {
+			t.Errorf("with %q, a query has the warnings %q: %v", rules, warnings, err)
+		}
+	}
+}
+
 func TestUsersLeadsAreReadButBlockTheUpgrade(t *testing.T) {
 	for _, kind := range []string{"table", "view"} {
 		path := withUserObjects(t, 19, "create "+kind+" leads as select 7 as mine")
