@@ -1,6 +1,7 @@
 package results
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 	"strconv"
@@ -303,6 +304,8 @@ func (b *resultBuilder) addSetupsClaim() {
 			for _, p := range r.Pairs {
 				c.Leads = append(c.Leads, history.Lead{Ahead: p.Ahead, Behind: p.Behind, Ratio: p.Ratio, Incomparable: p.Incomparable != ""})
 			}
+			// The largest lead comes first, because scripts take the winner from it.
+			slices.SortStableFunc(c.Leads, func(x, y history.Lead) int { return cmp.Compare(y.Ratio.Value, x.Ratio.Value) })
 		}
 	}
 	isOther := func(c history.Case) bool { return c.Setup != main }

@@ -6,6 +6,8 @@ import (
 	"slices"
 
 	"gonum.org/v1/gonum/stat"
+
+	"github.com/benchctl/benchctl/internal/model/stats"
 )
 
 // This file restates the listed changes by a table's experiments. Only JSON shows that.
@@ -155,9 +157,14 @@ func (t *ResultTable) appendComparison(all []Comparison, s *Shift, sentence stri
 				c.Controls = append(c.Controls, v.Side)
 			}
 		}
-		if own != nil {
-			c.Rows = append(c.Rows, t.compareCase(measured, s, own, controls)...)
+		if own == nil {
+			continue
 		}
+		rows := t.compareCase(measured, s, own, controls)
+		if len(rows) > 1 {
+			c.Rows = append(c.Rows, t.compareMix(measured, c, rows))
+		}
+		c.Rows = append(c.Rows, rows...)
 	}
 	c.Controls = slices.Compact(slices.Sorted(slices.Values(c.Controls)))
 	return append(all, c)
@@ -187,6 +194,49 @@ func (t *ResultTable) compareCase(measured Case, s *Shift, own *Series, controls
 		rows[0].Operation = measured.Operation
 	}
 	return rows
+}
+
+// compareMix returns the row of a whole case, which precedes those of its operations. The history has no line for it.
+func (t *ResultTable) compareMix(mix Case, c Comparison, operations []ComparedRow) ComparedRow {
+	cellOf := func(metric string, of func(Value) stats.Estimate) ComparedCell {
+		level := func(side string, rows []int) float64 { return t.levelOf(mix, side, rows, of) }
+		before, after := level(c.Side, c.OldLevel), level(c.Side, c.NewLevel)
+		cell := ComparedCell{Metric: metric, Before: finiteOrNil(before), After: finiteOrNil(after), Change: finiteOrNil(after/before - 1)}
+		var logs []float64
+		for _, v := range mix.Values {
+			change := math.Log(level(v.Side, c.NewLevel) / level(v.Side, c.OldLevel))
+			if v.Side != c.Side && !math.IsNaN(change) {
+				logs = append(logs, change)
+			}
+		}
+		cell.Control = finiteOrNil(math.Expm1(stat.Mean(logs, nil)))
+		isMarked := func(own ComparedCell) bool { return own.Metric == metric && own.Marked }
+		cell.Marked = slices.ContainsFunc(operations, func(row ComparedRow) bool { return slices.ContainsFunc(row.Cells, isMarked) })
+		return cell
+	}
+	row := ComparedRow{Setup: mix.Setup, Operation: mix.Operation}
+	row.Cells = append(row.Cells, cellOf(t.Metric.Name, func(v Value) stats.Estimate { return v.Estimate }))
+	p99 := cellOf("p99", func(v Value) stats.Estimate { return v.P99 })
+	if t.Metric.Name != p99.Metric && cmp.Or(p99.Before, p99.After) != nil {
+		row.Cells = append(row.Cells, p99)
+	}
+	return row
+}
+
+// levelOf returns the median of a side's values of a case in some rows, or NaN.
+func (t *ResultTable) levelOf(c Case, side string, rows []int, of func(Value) stats.Estimate) float64 {
+	var values []float64
+	for _, row := range rows {
+		for _, v := range t.Rows[row].Case(c.Setup, c.Operation).Values {
+			if v.Side == side && of(v).N > 0 {
+				values = append(values, of(v).Value)
+			}
+		}
+	}
+	if values == nil {
+		return math.NaN()
+	}
+	return stats.Summarize(values).Value
 }
 
 func (s *Shift) cellIn(l *Line, controls []*Series) ComparedCell {

@@ -73,6 +73,25 @@ func TestComparisonsHaveTheLevels(t *testing.T) {
 	}
 }
 
+func TestTheTotalOfAMixPrecedesItsOperations(t *testing.T) {
+	results := shape{noise{}, 2, 1, 3}.unchanged(rand.New(rand.NewPCG(7, 3)), 3)
+	plant(results[2:], movedBy(1.02))
+	h, tables := analyze(results)
+	for _, s := range h.Series {
+		rare := []float64{100, 100, 100}
+		part := history.Part{Phase: "writes", Op: "delete"}
+		s.Lines = slices.Insert(s.Lines, 0, &history.Line{Series: s, Metric: s.Lines[0].Metric, Part: part, Values: rare, Measured: rare})
+	}
+	var got []string
+	for _, row := range comparisonsOf(t, tables[0])[0].Rows {
+		got = append(got, fmt.Sprintf("%.0f %.0f", row.Cells[0].Before, row.Cells[0].After))
+	}
+	want := []string{"1000 1020", "100 100", "1000 1020"}
+	if !slices.Equal(got, want) {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
 // The steps range from barely visible to obvious, so the search finds some lines, and the test against controls others.
 func TestLawAChangeHasOneDate(t *testing.T) {
 	listed := 0
