@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/comparing/difference"
 	"github.com/benchctl/benchctl/internal/analysis/judging/verdict"
 	"github.com/benchctl/benchctl/internal/analysis/results"
+	"github.com/benchctl/benchctl/internal/analysis/results/reviewtable"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 )
 
@@ -23,6 +24,11 @@ type Result = results.Result
 // Of compares and judges the selected runs.
 func Of(ctx context.Context, from *archive.Archive, q Query) (*Result, error) {
 	return results.Of(ctx, from, q)
+}
+
+// AddReview is the value of Query.Review that gives a result the table with which a report begins.
+func AddReview(ctx context.Context, from *archive.Archive, q Query, r *Result) error {
+	return reviewtable.Add(ctx, from, q, r)
 }
 
 // OfExperiment judges an experiment by its plan.
