@@ -307,7 +307,7 @@ func (c *Candidate) spanRecoveries(worst *finding.Recovery, failure targetcheck.
 
 // DescribeCombined explains the ranges and the marks in a table of the candidates. Each sentence follows a space.
 func (s *Sizing) DescribeCombined() string {
-	ranges := " A range covers the valid results of " + finding.NameExperiments(s.Experiments) + ", and has their worst verdict."
+	ranges := " A range covers " + finding.NameExperiments(s.Experiments) + ", and has their worst valid verdict."
 	marks := " " + comparison.Unlike.Symbol() + " is " + comparison.Unlike.String() + " with the others."
 	return format.If(len(s.Results()) > len(s.Candidates), ranges) + format.If(slices.ContainsFunc(s.Candidates, s.SetsApart), marks)
 }

@@ -334,7 +334,7 @@ func (b *reviewBuilder) finish() {
 	b.markUnsupported()
 	isRange := func(c scorecard.Cell) bool { return c.Results != nil }
 	if slices.ContainsFunc(b.Rows, func(row scorecard.Row) bool { return slices.ContainsFunc(row.Cells, isRange) }) {
-		b.note("a range covers the valid results of several experiments, and has their worst verdict")
+		b.note("a range covers several experiments, and has their worst valid verdict")
 	}
 	b.addDoubts()
 	b.addFinding()

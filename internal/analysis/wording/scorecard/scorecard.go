@@ -36,7 +36,7 @@ type Row struct {
 	Unit       metric.Unit
 	Better     string
 	Cells      []Cell // one per column
-	// Experiment is the source of the row, or the first of several that share it. It is 0 for a feature.
+	// Experiment is the source of the row, or one of several that share it. It is 0 for a feature.
 	Experiment int64
 	// Omitted means that the row is not printed, because it would not help to choose: for example, a
 	// headroom only repeats the verdict.
