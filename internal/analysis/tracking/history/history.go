@@ -161,6 +161,8 @@ type Line struct {
 	Part     Part
 	Subject  string    // names the metric and the part
 	Primary  bool      // one of the workload's primary metrics
+	Main     bool      // the one by which the workload's own answer ranks
+	Paced    bool      // a throughput at a fixed request rate
 	Named    bool      // the user asked for the metric
 	Values   []float64 // by point; NaN if unknown
 	Measured []float64 // the same, but never relative

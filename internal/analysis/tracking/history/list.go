@@ -134,23 +134,39 @@ func (h *History) countResults(lines []*Line) (results, dates string) {
 	return results + format.If(len(sides) > 0 && len(sides) < len(distinct(lines, side)), " of "+finding.List(sides)), dates
 }
 
-// endsOf returns the differences in each series' first metric, and in those that the user named.
+// endsOf returns the differences in each series' main metric, and in those that the user named.
 func endsOf(lines []*Line) (ends []*Shift) {
-	main := map[*Series]string{}
 	anyListed := slices.ContainsFunc(lines, (*Line).Listed)
-	for _, l := range lines {
+	lines = moreslices.Filter(lines, func(l *Line) bool {
 		first, last := l.ends()
-		if anyListed && !l.Listed() || first == last {
-			continue
+		return first != last && (!anyListed || l.Listed())
+	})
+	main := map[*Series]*Line{}
+	for _, l := range lines {
+		if main[l.Series] == nil || l.relevance() > main[l.Series].relevance() {
+			main[l.Series] = l
 		}
-		main[l.Series] = cmp.Or(main[l.Series], l.Metric.Name)
-		if l.Named || l.Metric.Name == main[l.Series] {
+	}
+	for _, l := range lines {
+		if l.Named || l.Metric.Name == main[l.Series].Metric.Name {
+			first, last := l.ends()
 			s := &Shift{Line: l, From: first, At: first + 1, End: last, Until: last + 1}
 			s.setLevels(l.Measured[first], l.Measured[last])
 			ends = append(ends, s)
 		}
 	}
 	return ends
+}
+
+// relevance says how well a line stands for its series. A fixed rate predetermines the throughput.
+func (l *Line) relevance() int {
+	switch {
+	case l.Paced:
+		return 0
+	case l.Main:
+		return 2
+	}
+	return 1
 }
 
 // ends returns the first and the last known point under the newest load that has two. Without such a load, they are equal.

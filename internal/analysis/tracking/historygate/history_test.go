@@ -17,6 +17,7 @@ import (
 	"github.com/benchctl/benchctl/internal/testing/comparisontest"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/internal/view/jsondoc"
+	"github.com/benchctl/benchctl/workloads"
 )
 
 // slowNights makes p99 60 % higher in the nights [from, until), and then applies `also` to them.
@@ -421,5 +422,22 @@ func TestPlacementByRoleKeepsSeriesAndGate(t *testing.T) {
 				t.Error(comparisontest.DescribeChange(h.Changes[0]))
 			}
 		})
+	}
+}
+
+func TestAFixedRateIsNotTheResultOfAHistory(t *testing.T) {
+	d, err := workloads.Find("lock")
+	testenv.Must(t, err)
+	for rate, want := range map[float64]string{0: "throughput", 1000: "p50"} {
+		paced := func(_ int, r *comparisontest.Record) {
+			r.Workload = d.Name
+			r.Definition = string(d.Text())
+			r.Phase = "contend"
+			r.Offered.Rate = rate
+		}
+		ends := comparisontest.Nightly{Nights: 2, Repeats: 4, Ops: []string{"lock"}, Plant: paced}.History(t).List(nil).Ends
+		if len(ends) != 1 || ends[0].Line.Metric.Name != want {
+			t.Errorf("at a rate of %v, the ends are not those of %s: %+v", rate, want, ends)
+		}
 	}
 }

@@ -63,6 +63,8 @@ func (h *History) addLines(series []*history.Series, loads []*comparison.Workloa
 			if l.rows == nil || !l.fill(loads[0].InHistoryGate) {
 				continue
 			}
+			closedLoop := func(r *comparison.Row) bool { return r.FixedRate(r.Phase, r.Group) == 0 }
+			l.Paced = l.Metric.Name == string(workload.FigureThroughput) && !slices.ContainsFunc(slices.Concat(l.rows...), closedLoop)
 			l.Values = l.Averages
 			l.Measured = l.Averages
 			l.Current = len(l.rows[len(l.rows)-1]) > 0
@@ -81,6 +83,7 @@ type lineSubject struct {
 	metric     comparison.RunMetric
 	part       comparison.Part // for a per-phase metric, only Phase and Name are set
 	primary    bool            // one of the workload's primary metrics
+	main       bool            // the one by which the workload's own answer ranks
 	controlled bool            // it is tested against controls
 }
 
@@ -91,6 +94,7 @@ func (s lineSubject) lineOf(series *history.Series) *history.Line {
 		Subject: s.name(),
 		Part:    history.Part(s.part),
 		Primary: s.primary,
+		Main:    s.main,
 		Metric:  history.Scale{Name: s.metric.Name, Unit: s.metric.Unit, Better: s.metric.Better, AbsoluteMargin: difference.DefaultErrorRate.Share},
 	}
 }
@@ -121,12 +125,13 @@ func historySubjects(loads []*comparison.Workload, failing bool) (all []lineSubj
 		sized := slices.ContainsFunc(w.Runs, (*comparison.ComparedRun).OfSizing) // its steps overload the controls on purpose
 		for _, m := range of {
 			answer := slices.ContainsFunc(w.Answers.Figures, func(f workload.MetricName) bool { return comparison.MetricOf(f).Name == m.Name })
-			controlled := !sized && (m.Name == w.Primary().Name || m.Name == string(workload.FigureP99))
+			main := m.Name == w.Primary().Name
+			controlled := !sized && (main || m.Name == string(workload.FigureP99))
 			covers := w.CoversPart(m)
 			for _, part := range m.Parts(w) {
 				if id := (subject{m.Name, part.Key()}); !seen[id] {
 					seen[id] = true
-					all = append(all, lineSubject{metric: m, part: part, primary: answer && covers(part), controlled: controlled && covers(part)})
+					all = append(all, lineSubject{metric: m, part: part, primary: answer && covers(part), main: main, controlled: controlled && covers(part)})
 				}
 			}
 		}
