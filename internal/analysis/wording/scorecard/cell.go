@@ -104,6 +104,12 @@ func ResultCell(s *comparison.Series, m comparison.RunMetric, part comparison.Pa
 	if m.Name == string(workload.FigureOutage) && s.Fault(part).HasNoOutage() {
 		cell.Text = string(finding.NoOutage)
 	}
+	if m.Name == string(workload.FigureOutage) && s.Fault(part).HasRareOutages() {
+		cell.Text = string(finding.RareOutages)
+		if longest := s.Fault(part).Longest(); longest.N > 0 {
+			cell.Text = "up to " + m.Unit.Format(longest.Value)
+		}
+	}
 	if metric.Of(m.Name).Anomaly && e.Value == 0 { // the median would hide a rare anomaly
 		worst := finding.AnomalyCase{Values: m.Values(rows)}.Worst()
 		if worst > 0 {
