@@ -114,6 +114,7 @@ func describeCoordination(w *concluded.Workload, all loads) []string {
 		format.If(listed != "" && !w.AboutSizing(), "lists of about "+listed),
 		format.If(w.Answers.Has(metric.DiskSize), stored+all.common(describeDataSize)),
 		describeSessionTimeout(w),
+		describeLockDelay(w),
 	}
 }
 
@@ -146,6 +147,21 @@ func describeSessionTimeout(w *concluded.Workload) string {
 		return "a session timeout of " + format.ExactDuration(timeout)
 	}
 	return ""
+}
+
+// describeLockDelay states the delays that are part of a takeover, whose time the session timeout would not explain.
+func describeLockDelay(w *concluded.Workload) string {
+	if !slices.ContainsFunc(w.Parts, takesOver) {
+		return ""
+	}
+	var texts []string
+	for _, store := range groupByStore(w.Runs) {
+		delay := store.Rows[0].Setup.Duration(driver.OptionLockDelay)
+		if delay > 0 && !selection.Varies(store.Rows, selection.OptionPrefix+driver.OptionLockDelay) {
+			texts = append(texts, "a lock delay of "+format.ExactDuration(delay)+" on "+w.Names.Name(store.Values[0]))
+		}
+	}
+	return format.JoinNames(texts...)
 }
 
 func describeHold(l *load.Load) string {

@@ -50,15 +50,11 @@ func separately(values []string) string {
 	return finding.List(values) + format.If(len(values) > 1, " in separate runs")
 }
 
-// givenOptions returns the names of the options that a plan set, or that differ from those of the other runs. It adds
-// the lock delay of a takeover, whose time the session timeout would not explain.
+// givenOptions returns the names of the options that a plan set, or that differ from those of the other runs.
 func givenOptions(w *concluded.Workload, runs, others []*comparison.ComparedRun) []string {
 	names := slices.DeleteFunc(optionsThatDiffer(runs[0], others), func(name string) bool {
 		return name == sessionTimeout // no session expires while speeds are measured
 	})
-	if runs[0].Setup.Option(driver.OptionLockDelay) != "" && slices.ContainsFunc(w.Parts, takesOver) {
-		names = append(names, driver.OptionLockDelay)
-	}
 	seen := map[*driver.Setup]bool{}
 	for _, r := range runs {
 		if !seen[r.Setup] {
@@ -88,6 +84,9 @@ func changedOptions(w *concluded.Workload, runs, others []*comparison.ComparedRu
 // decidingOptions adds the options that decide a result even with their defaults.
 func decidingOptions(w *concluded.Workload, runs, others []*comparison.ComparedRun) []string {
 	names := givenOptions(w, runs, others)
+	if runs[0].Setup.Option(driver.OptionLockDelay) != "" && slices.ContainsFunc(w.Parts, takesOver) {
+		names = append(names, driver.OptionLockDelay)
+	}
 	if w.AboutSizing() {
 		names = append(names, sessionTimeout)
 	}
