@@ -55,9 +55,11 @@ func barPages(on *sheet, area box, panels []Panel) (all []Page) {
 	if len(panels) <= maxAcross && !slices.ContainsFunc(panels, several) { // side by side, lone bars would leave the page empty
 		across = 1
 	}
-	for len(panels) > 0 {
-		whole := chooseLayout(on, area, panels, across)
-		panels = panels[len(whole.panels):]
+	layouts := chooseLayouts(on, area, panels, across, false)
+	if slices.ContainsFunc(layouts, func(l barLayout) bool { return l.table }) { // a table has another indent and type size
+		layouts = chooseLayouts(on, area, panels, across, true)
+	}
+	for _, whole := range layouts {
 		full := whole.scaleLength(on)
 		for _, p := range whole.panels {
 			lengths[p.Scale] = min(full, cmp.Or(lengths[p.Scale], full))
@@ -96,8 +98,17 @@ func (l barLayout) content() []Panel {
 	return panels
 }
 
-// chooseLayout returns a layout for as many of the first panels as fit side by side.
-func chooseLayout(on *sheet, area box, panels []Panel, across int) barLayout {
+func chooseLayouts(on *sheet, area box, panels []Panel, across int, tables bool) (layouts []barLayout) {
+	for len(panels) > 0 {
+		l := chooseLayout(on, area, panels, across, tables)
+		layouts = append(layouts, l)
+		panels = panels[len(l.panels):]
+	}
+	return layouts
+}
+
+// chooseLayout returns a layout for as many of the first panels as fit side by side. With `tables`, it prefers a table.
+func chooseLayout(on *sheet, area box, panels []Panel, across int, tables bool) barLayout {
 	const fewRows = 3
 	for n := min(len(panels), across); ; n-- {
 		if n == maxAcross && len(panels) == n+1 { // one would be left alone
@@ -110,7 +121,7 @@ func chooseLayout(on *sheet, area box, panels []Panel, across int) barLayout {
 		stack := newBarLayout(on, area, panels[:n], false)
 		few := len(stack.rows) <= fewRows && stack.height(stack.pitch) <= area.height()
 		several := slices.ContainsFunc(stack.rows, func(r barRow) bool { return r.bars > 1 })
-		prefersStack := !alike || (several && panels[0].Lead == "")
+		prefersStack := !alike || (several && panels[0].Lead == "" && !tables)
 		if few && prefersStack && stack.fits(on) {
 			return stack
 		}
