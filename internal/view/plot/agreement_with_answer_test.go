@@ -117,7 +117,7 @@ func TestChartsOfFaultsSayThatAComparisonIsUndecided(t *testing.T) {
 		w := killedLeaders(t, []float64{3, 3.2, 4, 4.4}, rival)
 		for _, kind := range []string{"failover", "outage"} {
 			f := drawKind(t, kind, w, Options{})
-			if strings.Contains(f.Subtitle, w.Summarize().Findings.Headline()) != undecided {
+			if strings.Contains(f.Subtitle, w.Summarize().Findings.Cases[0].StateLead("")) != undecided || strings.Contains(f.Subtitle, "3.60 s") {
 				t.Errorf("%s, against %v: %q", kind, rival, f.Subtitle)
 			}
 		}

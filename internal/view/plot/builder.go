@@ -38,8 +38,9 @@ type form struct {
 	// from the rounds that measured all places.
 	compared string
 
-	mark  func(*builder)       // draws the results
-	extra func(*builder) error // adds values from other sources; may be nil
+	mark    func(*builder)       // draws the results
+	compact func(*builder)       // replaces a mark that needs too many parts; may be nil
+	extra   func(*builder) error // adds values from other sources; may be nil
 
 	// ranks lists the metrics that may have leads and a claim. Only the first one that is drawn and ranked gets them.
 	ranks     []workload.MetricName
@@ -101,6 +102,13 @@ func (k Kind) drawForm(w *concluded.Workload, o Options) (chart.Figure, error) {
 	limit := maxParts
 	if o.Brief {
 		limit = 1
+	}
+	if described.compact != nil && len(b.f.Pictures()) > limit {
+		described.mark = described.compact
+		b, err = draw(math.MaxInt)
+		if err != nil {
+			return chart.Figure{}, err
+		}
 	}
 	counts := b.shorterCounts()
 	if len(counts) == 0 || len(b.f.Pictures()) <= limit {
@@ -168,6 +176,7 @@ func (k Kind) draw(w *concluded.Workload, o Options, described form, maxResults 
 
 	b.f.Series = b.table.stores
 	b.mark(b)
+	b.noteSharedLeads()
 	if b.extra != nil {
 		err = b.extra(b)
 		if err != nil {
@@ -184,6 +193,7 @@ func (k Kind) draw(w *concluded.Workload, o Options, described form, maxResults 
 	prependMark(&b.f, stateThrottled(b.shown))
 	b.f.Subtitle = joinSentences(cmp.Or(b.differs, describeVariants(b.f, b.shown)), b.f.Subtitle)
 	o.Basis = cmp.Or(o.Basis, b.describeUnpooled())
+	b.note(b.describeUnpooled())
 	k.finish(&b.f, w, o, b.claim(), b.describeSetup(k)...)
 	if !mayConclude(w) && w.Verdict.Headline != "" {
 		b.f.Warnings = slices.Insert(b.f.Warnings, 0, w.Verdict.Lines()[0])

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"math"
 	"slices"
+	"strings"
 
 	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/judging/targetcheck"
@@ -15,10 +16,12 @@ import (
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/stats"
 	"github.com/benchctl/benchctl/internal/model/warning"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/chart"
 	"github.com/benchctl/benchctl/internal/view/slide"
 	"github.com/benchctl/benchctl/internal/workload"
+	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
 // This file gives a chart the leads, the title and the doubts of the judged cases that it shows.
@@ -28,6 +31,7 @@ type shownCase struct {
 	summary.JudgedRow
 	sides   []*comparison.Series // nil for a side that is not drawn
 	results []panelValues        // empty unless one place has all values of the case
+	place   int                  // of the results
 	isMain  bool
 	doubted bool // a disturbance could erase the lead
 }
@@ -108,9 +112,10 @@ func (b *builder) placeCases(all []summary.JudgedRow) {
 			continue
 		}
 		c.results = b.resultsOfCase(r)
+		c.place = places[first]
 		c.doubted = !c.isMain && c.Outcome() == finding.Differs && slices.ContainsFunc(b.shown.Caveats, c.couldBeErasedBy)
 		for _, v := range c.results {
-			b.leads[leadPlace{places[first], v.figure, v.part}] = c
+			b.leads[leadPlace{c.place, v.figure, v.part}] = c
 		}
 	}
 }
@@ -171,30 +176,60 @@ func (b *builder) addLeads(bars *chart.Bars, cases []*shownCase) {
 			continue
 		}
 		bars.Leads[row] = c.StateLead(format.If(bars.LeadsTitle == "", b.judged.Differences.Label(c.Leader)))
-		switch {
-		case len(c.Parts) > 1:
-			bars.Leads[row] += overAllPhases
-		case len(c.results) > 1:
-			bars.Leads[row] += " over all operations"
+		b.explainLead(c)
+	}
+}
+
+// noteSharedLeads states the leads that cover several panels of bars, and so belong to none of them.
+func (b *builder) noteSharedLeads() {
+	if !b.mayClaim() || !slices.ContainsFunc(b.f.Panels, isBarPanel) {
+		return
+	}
+	shared := moreslices.Filter(b.cases, func(c *shownCase) bool { return len(c.results) > 1 })
+	const maxStated = 8 // more would displace the drawing
+	if len(shared) > maxStated {
+		shared = moreslices.Filter(shared, func(c *shownCase) bool { return c.isMain })
+		b.f.Missing = append(b.f.Missing, "only the report has the leads of the other setups")
+	}
+	scopeOf := func(c *shownCase) string {
+		if len(c.Parts) > 1 {
+			return "phases"
 		}
-		if ratio := c.Rivals[0].Ratio; c.Outcome() == finding.Differs && ratio.HasInterval() {
-			b.note("the leads have " + format.Confidence(ratio.Confidence) + " confidence intervals")
+		if len(selection.Partition(b.results, func(v panelValues) string { return v.part.Phase })) > 1 {
+			return "operations of " + c.results[0].part.Phase
 		}
+		return "operations"
+	}
+	for _, cases := range selection.Partition(shared, scopeOf) {
+		leads := moreslices.Map(cases, func(c *shownCase) string { return c.StateLead(b.judged.Differences.Label(c.Leader)) })
+		if len(cases) == len(b.table.names) && len(slices.Compact(slices.Clone(leads))) == 1 { // it holds in every setup
+			leads = leads[:1]
+		} else {
+			for i, c := range cases {
+				leads[i] += " with " + cmp.Or(b.table.names[c.place], "the default settings")
+			}
+		}
+		b.note(leadOverAll + scopeOf(cases[0]) + ": " + strings.Join(leads, "; "))
+	}
+	for _, c := range shared {
 		b.explainLead(c)
 	}
 }
 
 const (
-	overAllPhases    = " over all phases"
+	leadOverAll      = "Lead over all "
 	leadsCompareRuns = "Leads compare paired runs"
 )
 
 var unlikeBars = asSentence(finding.UnlikeValues)
 
-// explainLead adds a note if a clear lead is not the ratio of the drawn values, or if their whiskers overlap. Drift between
-// the rounds widens the ranges, but it affects both stores of a round alike.
+// explainLead names a lead's interval. It adds a note if a clear lead is not the ratio of the drawn values, or if their whiskers
+// overlap. Drift between the rounds widens the ranges, but it affects both stores of a round alike.
 func (b *builder) explainLead(c *shownCase) {
 	ratio := c.Rivals[0].Ratio
+	if c.Outcome() == finding.Differs && ratio.HasInterval() {
+		b.note("the leads have " + format.Confidence(ratio.Confidence) + " confidence intervals")
+	}
 	leader, next := c.values(c.results[0])
 	switch {
 	case !ratio.Behind() || len(c.results) > 1:
@@ -261,7 +296,24 @@ func (b *builder) claims() []string {
 		}
 	}
 	printsLeads := slices.ContainsFunc(b.f.Panels, isBarPanel)
-	return b.judged.Findings.Titles(shown, printsLeads)
+	return b.judged.Findings.Titles(shown, b.nameSubject(), printsLeads)
+}
+
+// nameSubject names the ranked operations if none is a plain read or write, which a reader of the title would assume.
+func (b *builder) nameSubject() string {
+	var nouns []string
+	for _, v := range b.results {
+		if isThroughput(v.figure) && v.part.Op == "" {
+			v.part = b.workload.SoleOperationIn(v.part.Phase)
+		}
+		if v.figure == b.about {
+			nouns = appendOnce(nouns, metric.OpPlural(v.part.Op))
+		}
+	}
+	if nouns == nil || slices.Contains(nouns, "") {
+		return ""
+	}
+	return "for " + finding.List(nouns)
 }
 
 func isBarPanel(p chart.Panel) bool {

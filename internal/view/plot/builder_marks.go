@@ -82,7 +82,7 @@ func (b *builder) addRow(bars *chart.Bars, row int, v panelValues) *shownCase {
 		}
 		addBar(bars, i, value, joinWords(b.describeRange(v, s), v.remark(s), remark, nameSubstitute(b.workload, s, []comparison.Part{v.part})), v.marks(s))
 	}
-	if c == nil || !b.mayClaim() || c.results[len(c.results)-1].part != v.part { // results that share a lead have it after the last
+	if c == nil || !b.mayClaim() || len(c.results) > 1 { // see noteSharedLeads
 		return nil
 	}
 	return c

@@ -2,6 +2,7 @@ package plot
 
 import (
 	"fmt"
+	"math/rand/v2"
 	"strings"
 	"testing"
 	"time"
@@ -40,7 +41,7 @@ func TestALongChartLosesMetricsAndThenPanelsButNoSetup(t *testing.T) {
 		omitted            string
 	}{
 		"a short chart":   {2, 1, "", 3, true, ""},
-		"many metrics":    {6, 4, "", 2, true, "p99"},
+		"many metrics":    {9, 4, "", 2, true, "p99"},
 		"many operations": {24, 4, "", 1, false, "further panels"},
 		"many setups":     {3, 24, "", 1, true, "p50 and p99"},
 		"named metrics":   {6, 4, "throughput,p50,p99", 3, true, ""},
@@ -56,6 +57,47 @@ func TestALongChartLosesMetricsAndThenPanelsButNoSetup(t *testing.T) {
 		}
 		if c.metric == "" && c.setups < 24 && len(f.Pictures()) > maxParts {
 			t.Errorf("%s: %d parts", name, len(f.Pictures()))
+		}
+	}
+}
+
+func TestALeadOverSeveralPanelsStandsInNone(t *testing.T) {
+	random := rand.New(rand.NewPCG(1, 1))
+	all := interactingSetups(random, threeStores[:2], false).measure(random)
+	one := only(all, func(r testRecord) bool { return r.Nodes == 3 && r.Threads == 16 })
+	for setups, records := range map[int][]testRecord{1: one, 4: all} {
+		f := figureOf(t, "throughput", records)
+		leads := sharedLeadsOf(f)
+		if len(leads) != setups || strings.Contains(leads[0], "thread") != (setups > 1) {
+			t.Errorf("%d setups have the leads %q", setups, leads)
+		}
+		for _, p := range f.Panels {
+			bars := marksOfType[chart.Bars](p)[0]
+			if bars.LeadsTitle+strings.Join(bars.Leads, "") != "" {
+				t.Errorf("%s has the leads %q", p.Title, bars.Leads)
+			}
+		}
+	}
+}
+
+func TestManyLatenciesBecomeLines(t *testing.T) {
+	for operations, wantBars := range map[int]bool{1: true, 12: false} {
+		all := edited(manyOperations(operations, 1), func(r *testRecord) { r.P90, r.P999, r.Max = r.P99, r.P99, r.P99 })
+		f := figureOf(t, "latency", all)
+		if isBarPanel(f.Panels[0]) != wantBars || len(f.Panels) != operations {
+			t.Errorf("%d operations have %d panels in %d parts", operations, len(f.Panels), len(f.Pictures()))
+		}
+	}
+}
+
+func TestATitleNamesOperationsThatAreNoReadsOrWrites(t *testing.T) {
+	random := rand.New(rand.NewPCG(1, 1))
+	all := interactingSetups(random, threeStores[:2], false).measure(random)
+	all = only(all, func(r testRecord) bool { return r.Nodes == 3 && r.Threads == 16 && r.Op == "set" })
+	for op, named := range map[string]bool{"set": false, "lock": true} {
+		title := figureOf(t, "latency", edited(all, func(r *testRecord) { r.Op = op })).Title
+		if !strings.Contains(title, "×") || strings.Contains(title, op) != named {
+			t.Errorf("%s: got %q", op, title)
 		}
 	}
 }

@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
 	"github.com/benchctl/benchctl/internal/analysis/wording/condition"
 	"github.com/benchctl/benchctl/internal/model/stats"
+	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/chart"
@@ -64,6 +65,10 @@ func setWording(f *chart.Figure, text, sentence string) {
 
 // describeAverages says how the runs were combined.
 func (k Kind) describeAverages(f chart.Figure, drawn *concluded.Workload) string {
+	isOfReuse := func(c comparison.Caveat) bool { return c.Code == warning.ReusedClusters.Code }
+	if f.Single() && slices.ContainsFunc(drawn.Caveats, isOfReuse) { // the runs on one cluster count as one value
+		return "Each value is from " + runsPerSeries(drawn) + " on one cluster."
+	}
 	if f.Single() || len(drawn.Runs) == len(drawn.Series) {
 		return "Each value is from one run."
 	}

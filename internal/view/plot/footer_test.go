@@ -6,7 +6,10 @@ import (
 	"testing"
 	"time"
 
+	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/wording/condition"
+	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/testing/comparisontest"
 	"github.com/benchctl/benchctl/internal/view/chart"
 )
@@ -117,5 +120,29 @@ func TestAChangeThatIsNotTheRatioOfItsBarsIsExplained(t *testing.T) {
 				t.Errorf("%s, with missing rounds %v: %q", kind, lacksRounds, text)
 			}
 		}
+	}
+}
+
+func TestATakeoverNamesItsLockDelay(t *testing.T) {
+	for op, named := range map[string]bool{"crash-takeover": true, "lock": false} {
+		all := edited(recordsOf("closed", 0, 2000, op), func(r *testRecord) {
+			if r.Store == "etcd" {
+				r.Options = map[string]string{"lock-delay": "15s"}
+			}
+		})
+		subtitle := briefAnswers(t, all).Subtitle
+		if strings.Contains(subtitle, "15 s on etcd") != named {
+			t.Errorf("%s: got %q", op, subtitle)
+		}
+	}
+}
+
+func TestTheRunsOfAReusedClusterAreCounted(t *testing.T) {
+	w := comparisontest.Workload(t, records())
+	w.Caveats = append(w.Caveats, comparison.Caveat{Warning: record.Warning{Code: warning.ReusedClusters.Code}})
+	bars := chart.Bars{Estimates: chart.Estimates{{{Value: 1, N: 1}}}}
+	got := Kind{}.describeAverages(chart.Figure{Panels: []chart.Panel{{Marks: []chart.Mark{bars}}}}, w)
+	if !strings.Contains(got, "6 runs") || !strings.Contains(got, "one cluster") {
+		t.Errorf("got %q", got)
 	}
 }

@@ -287,7 +287,7 @@ func percentilesForm(w *concluded.Workload, parts []comparison.Part, mark func(*
 	return f
 }
 
-// latencyForm has bars for one setup, and lines against the thread count for a matrix. Other setups have lines through their percentiles.
+// latencyForm has bars for one setup if they fit, and lines against the thread count for a matrix. Other setups have lines through their percentiles.
 func latencyForm(w *concluded.Workload, o Options) (form, error) {
 	parts := w.Parts
 	if o.Brief && !o.Floor {
@@ -314,6 +314,7 @@ func latencyForm(w *concluded.Workload, o Options) (form, error) {
 		f.mark = (*builder).percentileBars
 	case len(setupRowsOf(w).names) == 1:
 		f.mark = (*builder).percentileBars
+		f.compact = (*builder).percentileLines
 	}
 	return f, nil
 }

@@ -8,6 +8,7 @@ import (
 
 	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
+	"github.com/benchctl/benchctl/internal/analysis/wording/finding"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/stats"
@@ -157,14 +158,15 @@ func stateOutages(w *concluded.Workload, opening string, of func(*comparison.Fau
 	return opening + strings.Join(clauses, " and ")
 }
 
-// stateUndecided returns the headline of a repeated comparison of faults that has no leader, or "".
+// stateUndecided says why a repeated comparison of faults has no leader, or returns "".
 func stateUndecided(w *concluded.Workload) string {
 	if !w.PrimaryFigure().OfFaults() || len(w.Runs) == len(w.Series) {
 		return ""
 	}
 	found := w.Summarize().Findings
-	if found.Undecided() && !found.NamesLeader() {
-		return asSentence(found.Headline())
+	i := slices.IndexFunc(found.Cases, func(c finding.Case) bool { return c.Outcome() == finding.Inconclusive })
+	if i >= 0 && !found.NamesLeader() {
+		return "The lead in " + found.Metric.Phrasing().Noun + " is " + found.Cases[i].StateLead("") + "."
 	}
 	return ""
 }

@@ -132,6 +132,12 @@ func titlesAndLabels(f chart.Figure) (texts []string) {
 	for _, picture := range append(f.Pictures(), f) {
 		texts = append(texts, joinWords(setup, picture.Title, "over the runner-up"))
 	}
+	for _, lead := range sharedLeadsOf(f) {
+		_, own, _ := strings.Cut(lead, " with ")
+		if f.Brief == nil {
+			texts = append(texts, joinWords(own, firstIn(lead, `([\d.]+×)`)))
+		}
+	}
 	for _, p := range f.Panels {
 		texts = slices.Concat(texts, []string{p.Title}, p.Rows)
 		for _, bars := range marksOfType[chart.Bars](p) {
@@ -139,7 +145,7 @@ func titlesAndLabels(f chart.Figure) (texts []string) {
 			for row, lead := range bars.Leads {
 				if f.Brief == nil {
 					sides := format.If(f.Provenance.Kind == "verdict", joinWords(f.Series[0].Name(), f.Series[len(f.Series)-1].Name()))
-					texts = append(texts, joinWords(format.If(len(f.Series) == 2, sides), p.Groups[row], format.If(!strings.HasSuffix(lead, overAllPhases), operation), firstIn(lead, `([\d.]+×)`)))
+					texts = append(texts, joinWords(format.If(len(f.Series) == 2, sides), p.Groups[row], operation, firstIn(lead, `([\d.]+×)`)))
 				}
 			}
 		}

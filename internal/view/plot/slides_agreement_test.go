@@ -38,7 +38,7 @@ func ownedRatiosOf(f chart.Figure) string {
 			}
 		}
 	}
-	return strings.Join(texts, "; ")
+	return strings.Join(append(texts, sharedLeadsOf(f)...), "; ")
 }
 
 // expectAgreement compares each slide of a workload with its full chart, and returns the slides' topics.

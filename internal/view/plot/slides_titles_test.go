@@ -115,7 +115,18 @@ func ratiosOf(f chart.Figure) string {
 			texts = append(texts, bars.Leads...)
 		}
 	}
-	return strings.Join(texts, "; ")
+	return strings.Join(append(texts, sharedLeadsOf(f)...), "; ")
+}
+
+// sharedLeadsOf returns the leads that cover several panels, each with its setup if there are several.
+func sharedLeadsOf(f chart.Figure) (leads []string) {
+	for _, note := range f.Notes {
+		if strings.HasPrefix(note, leadOverAll) {
+			_, list, _ := strings.Cut(strings.TrimSuffix(note, "."), ": ")
+			leads = append(leads, strings.Split(list, "; ")...)
+		}
+	}
+	return leads
 }
 
 func TestTheLatencySlideNamesAWinnerOrNone(t *testing.T) {

@@ -40,7 +40,7 @@ func describeConditions(f *chart.Figure, drawn *concluded.Workload, facts []stri
 	}
 	facts = slices.Concat(size, facts, stated.Texts(loadInSubtitle...), sharedLabels(drawn))
 	f.Subtitle = joinSentences(format.JoinNames(facts...), f.Subtitle)
-	if f.Provenance.Basis != "" {
+	if f.Provenance.Basis != "" && !slices.Contains(f.Notes, f.Provenance.Basis) {
 		ids := selection.ValuesOf(drawn.Runs, "experiment")
 		only := "This is only experiment "
 		if len(ids) > 1 {

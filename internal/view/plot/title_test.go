@@ -158,8 +158,8 @@ func TestATitleNamesWhatIsMeasured(t *testing.T) {
 		repeats  int
 		want     string
 	}{
-		{"lock", "throughput", 6, "ZooKeeper is 2.00× as fast as etcd"},
-		{"lock", "latency", 6, "ZooKeeper has 2.00× lower p99 latency than etcd"},
+		{"lock", "throughput", 6, "For locks, ZooKeeper is 2.00× as fast as etcd"},
+		{"lock", "latency", 6, "For locks, ZooKeeper has 2.00× lower p99 latency than etcd"},
 		{"lock", "latency", 1, "What is the latency of locks?"},
 		{"watch", "latency", 1, "What is the latency of watch events?"},
 		{"put", "latency", 1, "What is the latency of writes?"},

@@ -197,7 +197,7 @@ func sideTitles(s *summary.Summary, d *difference.Differences, cells []differenc
 		printsFactors = printsFactors && len(r.Parts) == 1
 		shown = append(shown, r.Case)
 	}
-	return s.Findings.Titles(shown, printsFactors)
+	return s.Findings.Titles(shown, "", printsFactors)
 }
 
 // differsFromBars reports whether a lead is not the ratio of the two averages, as when a side lacks some rounds.

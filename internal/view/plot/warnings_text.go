@@ -37,7 +37,6 @@ var briefMessages = map[*warning.Kind]string{
 	warning.FaultLateRecovery: "nodes recovered only after the phase",
 	warning.GeneratorLimit:    "the load generator was the limit",
 	warning.LeasesNotMeasured: "lost leases were not measured",
-	warning.NotRecovered:      "throughput did not recover after a fault",
 	warning.PhaseOverrun:      "a phase overran its time",
 }
 
@@ -111,7 +110,7 @@ func (t topic) sentence(drawn *concluded.Workload, caveats []comparison.Caveat) 
 	case kind == warning.RunsIncomplete && t.concern == ofLostRuns:
 		return describeViolations(drawn.SelectedRuns)
 	case kind == warning.NativeLock:
-		return "The recipe for " + who + " is not native."
+		return "The " + worst.Strings["primitive"] + " of " + who + " is benchctl's recipe, and not native."
 	case kind == warning.BuiltByDriver:
 		return "The driver builds some operations for " + who + "."
 	case kind == warning.RunsLostNodes:
@@ -132,7 +131,7 @@ func (t topic) sentence(drawn *concluded.Workload, caveats []comparison.Caveat) 
 		return fixedSentences[kind]
 	case warning.KindOf(worst.Warning).Predicate:
 		return withSubject(drawn, affected, message) + "."
-	case worst.Runs > 0 && len(affected) > 0 && len(affected) < len(drawn.Series):
+	case kind == warning.NotRecovered, worst.Runs > 0 && len(affected) > 0 && len(affected) < len(drawn.Series):
 		return "For " + who + ": " + message + "."
 	case kind == nil || strings.HasPrefix(kind.Template, "{"): // it may begin with a store's name, which keeps its case
 		return message + "."

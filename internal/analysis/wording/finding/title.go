@@ -1,11 +1,15 @@
 package finding
 
-import "slices"
+import (
+	"cmp"
+	"slices"
+)
 
 // Titles returns alternative titles for a chart of the `shown` cases, or none if no case is decided. Each is the first clause
 // of a headline, with its factors if `withFactors` is set, and then without them. Shorter titles follow, which cover only
-// the cases that one axis can name. A case without rivals only limits the scope.
-func (s *Findings) Titles(shown []Case, withFactors bool) []string {
+// the cases that one axis can name. A case without rivals only limits the scope. The `subject`, which may be empty,
+// is the scope of a title that covers all cases.
+func (s *Findings) Titles(shown []Case, subject string, withFactors bool) []string {
 	ranked := selectCases(shown, func(c Case) bool { return len(c.Rivals) > 0 && !c.Incomparable })
 	if len(ranked) == 0 {
 		return nil
@@ -16,20 +20,20 @@ func (s *Findings) Titles(shown []Case, withFactors bool) []string {
 		return []string{w.sentence(dependence)}
 	}
 	f := s.findings(ranked)[0]
-	titles := w.titlesOf(f, placesOf(shown), withFactors)
+	titles := w.titlesOf(f, placesOf(shown), subject, withFactors)
 	_, rest := exclusiveAxis(s.Axes, placesOf(f.Cases), placesOf(shown))
 	if len(rest) > 0 && len(rest) < len(f.Cases) {
 		f.Cases = selectCases(f.Cases, func(c Case) bool {
 			return !slices.ContainsFunc(rest, func(p Place) bool { return slices.Equal(p, c.Place) })
 		})
-		titles = append(titles, w.titlesOf(f, placesOf(shown), withFactors)...)
+		titles = append(titles, w.titlesOf(f, placesOf(shown), subject, withFactors)...)
 	}
 	return titles
 }
 
-func (w writer) titlesOf(f Finding, shown []Place, withFactors bool) []string {
+func (w writer) titlesOf(f Finding, shown []Place, subject string, withFactors bool) []string {
 	w = w.forCases(f.Cases)
-	scope := join(", ", w.nameEssential(shown), describePlaces(w.Axes, placesOf(f.Cases), shown))
+	scope := join(", ", w.nameEssential(shown), cmp.Or(describePlaces(w.Axes, placesOf(f.Cases), shown), subject))
 	state := func(clause string) string { return w.sentence(join(", ", scope, clause)) }
 	switch {
 	case f.Outcome == Differs && withFactors:
