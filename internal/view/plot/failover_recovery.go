@@ -55,11 +55,7 @@ func failoverOfClients(w *concluded.Workload, brief bool) chart.Figure {
 			f.Missing = appendOnce(f.Missing, "no failover was measured for "+c.StoreLabel())
 		}
 	}
-	repeats := found.Repeats() + found.LibraryRate()
-	if mixesClients(found) {
-		repeats = found.Repeats() + ", with " + found.NameClients() + found.LibraryRate()
-	}
-	method := []string{format.If(found.SessionsDiffer(), found.Sessions()), asSentence(found.WithLoopback(repeats)), found.Remedies()}
+	method := []string{format.If(found.SessionsDiffer(), found.Sessions()), asSentence(found.WithLoopback(found.RepeatsAndRate())), found.Remedies()}
 	method = slices.Concat(unmeasured, method)
 	if slices.ContainsFunc(found.Stores, func(s finding.FailingStore) bool { return !s.HasLibrary() }) {
 		method = append(method, "Without a library, the times are those of "+found.OwnClients()+".")
@@ -81,20 +77,14 @@ func describeClients(found finding.LeaderFailures, brief bool) string {
 	tuned := func(s finding.FailingStore) bool { return s.Library() != nil && s.Library().Settings != "" }
 	short := (brief || found.HasAdapters()) && !slices.ContainsFunc(found.Stores, tuned)
 	switch {
-	case short && mixesClients(found): // each row names its clients
+	case short && found.MixesClients(): // each row names its clients
 		return "the clients"
 	case short:
 		return found.NameClients()
-	case mixesClients(found) && found.Libraries() != "":
+	case found.MixesClients() && found.Libraries() != "":
 		return found.Libraries() + " or " + finding.OwnClients
 	}
 	return cmp.Or(found.Libraries(), found.NameClients())
-}
-
-// mixesClients reports whether only some stores were measured with the clients of a library.
-func mixesClients(found finding.LeaderFailures) bool {
-	lacksLibrary := func(s finding.FailingStore) bool { return !s.HasLibrary() }
-	return slices.ContainsFunc(found.Stores, lacksLibrary) && slices.ContainsFunc(found.Stores, finding.FailingStore.HasLibrary)
 }
 
 // nameClients tells the groups of clients apart.

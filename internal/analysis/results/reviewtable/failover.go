@@ -21,7 +21,9 @@ func (b *reviewBuilder) addFailures(s *sizing.Sizing, columns map[string]int) []
 	}
 	for _, silence := range []bool{false, true} {
 		ranked := s.LikeForLike() && examples.Comparable(silence) && s.Experiments == nil
+		first := len(b.Rows)
 		b.addFailure(examples, silence, ranked, columns)
+		explainMissingClients(b.Rows[first:], examples, columns)
 		b.addWorkload(examples, silence, columns)
 	}
 	b.note(describeFailureSizes(s), describeFailureLoad(s, examples), examples.OtherTimeouts())
@@ -32,6 +34,18 @@ func (b *reviewBuilder) addFailures(s *sizing.Sizing, columns map[string]int) []
 	}
 	b.note(examples.Unmeasured()...)
 	return []string{examples.StateFailure(false), examples.StateFailure(true)}
+}
+
+// explainMissingClients fills the empty cells of the stores that have no library, because a dash could mean that nothing failed.
+func explainMissingClients(rows []scorecard.Row, f finding.LeaderFailures, columns map[string]int) {
+	for _, s := range f.Stores {
+		column, selected := columns[s.Name]
+		for _, row := range rows {
+			if selected && !s.HasLibrary() && row.Cells[column] == absent {
+				row.Cells[column].Text = finding.NotMeasured
+			}
+		}
+	}
 }
 
 // describeFailureSizes names the clusters behind the rows on failures, unless they have the size that the rows on the load name.
@@ -54,7 +68,7 @@ func describeFailureSizes(s *sizing.Sizing) string {
 func describeFailureLoad(s *sizing.Sizing, f finding.LeaderFailures) string {
 	load := " under " + finding.StateLoad(max(s.Writes, s.RaisedWrites), max(s.Reads, s.RaisedReads))
 	if f.LibraryRate() != "" {
-		load = " with " + f.NameClients() + f.LibraryRate() + " in addition to your load"
+		load = " with " + f.LibraryLoad() + " in addition to your load"
 	}
 	if f.Repeats() == "" {
 		return ""
@@ -127,18 +141,18 @@ func (b *reviewBuilder) addFailure(f finding.LeaderFailures, silence, ranked boo
 	b.addGroups(f, silence, columns)
 }
 
-// addWorkload adds the recovery of the workload's own requests, if the clients' rows would look better without it.
+// addWorkload adds the recovery of the workload's own requests, if the clients' rows would mislead without it.
 func (b *reviewBuilder) addWorkload(f finding.LeaderFailures, silence bool, columns map[string]int) {
 	waits := map[int]finding.Wait{}
-	lags := false
+	shown := false
 	for _, s := range f.Stores {
 		column, selected := columns[s.Name]
 		if selected && s.After(silence) != nil {
 			waits[column] = s.After(silence).Clients
-			lags = lags || s.WorkloadLags()
+			shown = shown || f.ShowsWorkload(s)
 		}
 	}
-	if lags {
+	if shown {
 		b.addRow(essential, "the workload recovers after", waitCells(waits, nil, false))
 		b.note("the workload uses " + f.OwnClients())
 	}

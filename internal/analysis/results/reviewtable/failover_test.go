@@ -2,6 +2,7 @@ package reviewtable
 
 import (
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -76,6 +77,34 @@ func TestAnUnmeasuredRepeatLeavesAnAdapterWithoutFigures(t *testing.T) {
 				t.Errorf("silence %v: SQL has %+v", silence, stored)
 			}
 		}
+	}
+}
+
+func TestAStoreWithoutALibraryIsComparedOnlyByTheSameClients(t *testing.T) {
+	bare := silentFor("beta", 3*time.Second, 0)
+	bare.Crash.Library = nil
+	bare.Silence.Library = nil
+	f := finding.LeaderFailures{Stores: []finding.FailingStore{silentFor("alpha", time.Second, 0), bare}}
+	f.Stores[0].Timeout = 5 * time.Second
+	f.Stores[0].Crash.Clients.Time = 5 * time.Second
+	columns := map[string]int{"alpha": 0, "beta": 1}
+	b := reviewBuilder{Review: &concluded.Review{Columns: make([]scorecard.Column, 2)}}
+	b.addFailure(f, false, true, columns)
+	explainMissingClients(b.Rows, f, columns)
+	for _, row := range b.Rows[1:] {
+		if row.Cells[1].Text != finding.NotMeasured || row.Cells[0].Best {
+			t.Errorf("a row of the library's clients is %+v", row)
+		}
+	}
+	b.addWorkload(f, false, columns)
+	last := b.Rows[len(b.Rows)-1]
+	if last.Cells[0].Text != f.Stores[0].Crash.Clients.InWords() || last.Cells[1].State != scorecard.Measured {
+		t.Errorf("the row of the workload is %+v", last)
+	}
+	own := slices.DeleteFunc(f.LinesWithWorkload(false), func(l finding.FailoverLine) bool { return l.Library != nil })
+	method := f.RepeatsAndRate()
+	if len(own) != 2 || !strings.Contains(method, "alpha") || strings.Contains(method, "beta") {
+		t.Errorf("the chart has the lines %+v, and the method %q", own, method)
 	}
 }
 

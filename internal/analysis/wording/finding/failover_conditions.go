@@ -64,6 +64,29 @@ func (f LeaderFailures) Repeats() string {
 	return "each failure is the worst of " + CountRange(counts) + " measurements"
 }
 
+// RepeatsAndRate says how often the failures were measured, and under which load of the libraries' clients.
+func (f LeaderFailures) RepeatsAndRate() string {
+	if f.MixesClients() {
+		return f.Repeats() + ", with " + f.LibraryLoad()
+	}
+	return f.Repeats() + f.LibraryRate()
+}
+
+// LibraryLoad names the libraries' clients and their rate. It names their stores too, unless all had such clients.
+func (f LeaderFailures) LibraryLoad() string {
+	load := f.NameClients() + f.LibraryRate()
+	if !f.MixesClients() {
+		return load
+	}
+	var stores []string
+	for _, s := range f.Stores {
+		if s.HasLibrary() {
+			stores = append(stores, s.Label)
+		}
+	}
+	return load + " (only on " + List(stores) + ")"
+}
+
 // LibraryRate returns the recorded rate of the libraries' clients as in " at 200 requests/s", or "".
 func (f LeaderFailures) LibraryRate() string {
 	var rates []string

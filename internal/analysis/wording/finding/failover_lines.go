@@ -55,11 +55,11 @@ func (f LeaderFailures) Lines(silence bool) (lines []FailoverLine) {
 	return lines
 }
 
-// LinesWithWorkload is like [LeaderFailures.Lines], with a further line for each store on which the workload lags.
+// LinesWithWorkload is like [LeaderFailures.Lines], with a further line for each store that [LeaderFailures.ShowsWorkload].
 func (f LeaderFailures) LinesWithWorkload(silence bool) []FailoverLine {
 	lines := f.Lines(silence)
 	for i, s := range f.Stores {
-		if s.WorkloadLags() {
+		if f.ShowsWorkload(s) {
 			lines = append(lines, FailoverLine{Store: i, Label: "the workload", Recovery: s.After(silence), silence: silence})
 		}
 	}
@@ -67,9 +67,21 @@ func (f LeaderFailures) LinesWithWorkload(silence bool) []FailoverLine {
 	return lines
 }
 
-// WorkloadLags reports whether the library's clients would hide how late the workload was back after some failure.
+// ShowsWorkload reports whether a view needs the workload's recovery in addition to that of a store's library. If some store
+// has no library, the workload's clients are the only ones that all stores have in common.
+func (f LeaderFailures) ShowsWorkload(s FailingStore) bool {
+	return s.workloadLags() || s.HasLibrary() && f.MixesClients()
+}
+
+// MixesClients reports whether only some stores were measured with the clients of a library.
+func (f LeaderFailures) MixesClients() bool {
+	lacksLibrary := func(s FailingStore) bool { return !s.HasLibrary() }
+	return slices.ContainsFunc(f.Stores, lacksLibrary) && slices.ContainsFunc(f.Stores, FailingStore.HasLibrary)
+}
+
+// workloadLags reports whether the library's clients would hide how late the workload was back after some failure.
 // One timeout does not count, because benchctl's clients wait that long before they move to another node.
-func (s FailingStore) WorkloadLags() bool {
+func (s FailingStore) workloadLags() bool {
 	return slices.ContainsFunc(s.recoveries(), func(r *Recovery) bool {
 		if r.Library == nil || r.Store.AtLeast {
 			return false
