@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
 	"github.com/benchctl/benchctl/internal/analysis/wording/finding"
+	"github.com/benchctl/benchctl/internal/analysis/wording/scorecard"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/moreslices"
@@ -97,29 +98,74 @@ func (s Statement) opening(kind Kind) string {
 	return s.clause(kind)
 }
 
-// WeakenedInReview states the weakened guarantees of a review's rows. A sentence names its sources, unless it holds for all.
+// WeakenedInReview states the weakened guarantees of a review's rows. A sentence names its stores unless it holds for all,
+// and its sources unless it holds wherever those stores were measured.
 func WeakenedInReview(r *concluded.Review) (sentences []string) {
 	sources := moreslices.Filter(r.Sources, func(s *concluded.ReviewSource) bool { return s.Shown != nil })
-	facts := map[*concluded.ReviewSource]Statement{}
+	facts := weakenedByStore(r, sources)
+	var all Statement
 	for _, source := range sources {
-		facts[source] = OfSource(r, source).Essential()
+		all = append(all, facts[source].Without(all)...)
 	}
-	for _, kind := range essentialKinds {
-		weakened := moreslices.Filter(sources, func(s *concluded.ReviewSource) bool { return facts[s].Only(kind) != nil })
-		groups := selection.Partition(weakened, func(s *concluded.ReviewSource) string { return facts[s].clause(kind) })
-		if kind == Reads && len(groups) > 1 { // each store's way of reading would fill a footer
-			sentences = append(sentences, "In "+nameSources(weakened, sources)+": reads can be stale.")
-			continue
+	scopeOf := func(f Fact) string {
+		weakened := moreslices.Filter(sources, func(s *concluded.ReviewSource) bool { return slices.Contains(facts[s], f) })
+		isException := func(s *concluded.ReviewSource) bool {
+			return !slices.Contains(weakened, s) && slices.Contains(storesOf(s), f.Store) && (f.Kind != Reads || hasReads(s.Shown))
 		}
-		for _, group := range groups {
-			if len(group) == len(sources) {
-				sentences = append(sentences, facts[group[0]].opening(kind)+".")
+		if !slices.ContainsFunc(sources, isException) {
+			return ""
+		}
+		return "In " + nameSources(weakened, sources) + ", "
+	}
+	// The facts without a scope come first, so that an earlier scope does not seem to cover them.
+	slices.SortStableFunc(all, func(a, b Fact) int { return strings.Compare(scopeOf(a), scopeOf(b)) })
+	stores := selection.Partition(r.Columns, func(c scorecard.Column) string { return c.Store })
+	for _, kind := range essentialKinds {
+		for _, group := range selection.Partition(all.Only(kind), scopeOf) {
+			own := Statement(group)
+			scope := scopeOf(own[0])
+			if kind != Settings && len(own) == len(stores) && len(own.merged()) == 1 { // a setting is worded with its store
+				own = Statement{{Kind: kind, Text: own[0].Text}}
+			}
+			if scope == "" {
+				sentences = append(sentences, own.opening(kind)+".")
 			} else {
-				sentences = append(sentences, "In "+nameSources(group, sources)+": "+facts[group[0]].clause(kind)+".")
+				sentences = append(sentences, scope+own.clause(kind)+".")
 			}
 		}
 	}
 	return sentences
+}
+
+// weakenedByStore returns the weakened guarantees of some sources, with a fact for each store.
+func weakenedByStore(r *concluded.Review, sources []*concluded.ReviewSource) map[*concluded.ReviewSource]Statement {
+	names := ReviewNames(r)
+	facts := map[*concluded.ReviewSource]Statement{}
+	reads := map[string]bool{}
+	for _, source := range sources {
+		for _, f := range OfSource(r, source).Essential() {
+			for _, store := range storesOf(source) {
+				if f.Store == "" || f.Store == store {
+					facts[source] = append(facts[source], Fact{Kind: f.Kind, Store: store, Name: names.Name(store), Text: f.Text})
+				}
+			}
+			if f.Kind == Reads {
+				reads[f.Text] = true
+			}
+		}
+	}
+	for _, own := range facts {
+		for i, f := range own {
+			if f.Kind == Reads && len(reads) > 1 && len(sources) > 1 { // each store's way of reading would fill a footer
+				own[i].Text = "reads can be stale"
+			}
+		}
+	}
+	return facts
+}
+
+func storesOf(source *concluded.ReviewSource) []string {
+	return distinct(source.Shown.Runs, func(r *comparison.ComparedRun) string { return r.Store })
 }
 
 // nameSources names some sources by their workloads. It adds the experiment if another source has the same name.
