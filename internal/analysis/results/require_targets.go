@@ -1,14 +1,19 @@
 package results
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/benchctl/benchctl/internal/analysis/choosing/runchoice"
 	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/judging/targetcheck"
 	"github.com/benchctl/benchctl/internal/analysis/judging/verdict"
 	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
+	"github.com/benchctl/benchctl/internal/analysis/wording/finding"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/workload/ramp"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
@@ -22,7 +27,12 @@ func (r *Result) judgeRequired(ctx context.Context, judged Judges) error {
 	if len(others.Workloads) > 0 { // the targets on the steps of searches have been removed
 		plain = others
 	}
-	own := verdict.Judgement{Title: plain.Refs(), Comparison: plain.Comparison, Targets: r.Targets}.Verdict()
+	judgement := verdict.Judgement{Title: plain.Refs(), Comparison: plain.Comparison, Targets: r.Targets}
+	own := judgement.Verdict()
+	if own.Status == verdict.TargetMissed {
+		judgement.Title = nameMisses(plain, r.Targets)
+		own = judgement.Verdict()
+	}
 	r.Failure = missedTargets(r.Targets)
 	if r.Failure == nil && len(own.Obstacles) > 0 {
 		r.Failure = obstacles(own)
@@ -50,6 +60,24 @@ func (r *Result) judgeRequired(ctx context.Context, judged Judges) error {
 		}
 	}
 	return nil
+}
+
+// nameMisses names the workloads in which a target was missed, each with the stores that missed it.
+func nameMisses(c *concluded.Comparison, targets []comparison.TargetResult) string {
+	var misses []string
+	for _, w := range c.Workloads {
+		var runs []*comparison.ComparedRun
+		for _, t := range targets {
+			if t.Workload == w.Ref() && t.Result == targetcheck.Fail {
+				runs = append(runs, t.JudgedRuns()...)
+			}
+		}
+		if runs != nil {
+			stores := moreslices.Map(selection.ValuesOf(runs, "store"), w.Names.Name)
+			misses = append(misses, w.Ref()+" on "+finding.List(stores))
+		}
+	}
+	return cmp.Or(strings.Join(misses, "; "), c.Refs())
 }
 
 // searchesOf returns the verdict of the search that is a workload's conclusion, if there is one. It is followed

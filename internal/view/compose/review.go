@@ -28,7 +28,7 @@ func ReviewDocument(r *concluded.Review) document.Document {
 		group := row.Group + format.If(row.Conditions != "", " ("+row.Conditions+")")
 		line := document.GroupedRow{Group: group, Name: row.Name + tables.MarksOfRow(row).Symbols()}
 		for _, c := range row.Cells {
-			line.Cells = append(line.Cells, strings.TrimSpace(c.Text+s.MarksOfCell(row, c).Symbols()+" "+c.Lead))
+			line.Cells = append(line.Cells, strings.TrimSpace(c.Remarked()+s.MarksOfCell(row, c).Symbols()+" "+c.Lead))
 		}
 		grouped.Rows = append(grouped.Rows, line)
 	}

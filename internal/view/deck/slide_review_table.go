@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/judging/targetcheck"
 	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
 	"github.com/benchctl/benchctl/internal/analysis/wording/condition"
@@ -153,8 +154,7 @@ func addDoubts(f *chart.Figure, r *concluded.Review) {
 	}
 	for _, failures := range condition.ReviewFailures(r) {
 		f.SlideFooter = append(f.SlideFooter, failures.Remedies())
-		repeats := failures.Repeats()
-		f.Notes = append(f.Notes, format.If(repeats != "", failures.WithLoopback(format.Capitalize(repeats)+failures.LibraryRate())))
+		f.Notes = append(f.Notes, format.If(failures.Repeats() != "", failures.WithLoopback(format.Capitalize(failures.RepeatsAndRate()))))
 	}
 	f.Notes = append(f.Notes, format.If(r.UnlikeValues, finding.UnlikeValues))
 	f.Notes = slices.DeleteFunc(f.Notes, func(text string) bool { return text == "" })
@@ -180,9 +180,11 @@ func featuresFigure(r *concluded.Review) chart.Figure {
 
 func tableFigure(r *concluded.Review, rows []scorecard.Row) chart.Figure {
 	f := chart.Figure{Table: [][]string{{""}}, Brief: &chart.Brief{Loads: map[int]string{}, Numbers: map[[2]int]chart.Number{}}}
-	for _, c := range r.Columns {
+	inHead := map[int]comparison.Marks{}
+	for column, c := range r.Columns {
 		name := condition.ReviewNames(r).Side(c.Name, c.Version)
-		f.Table[0] = append(f.Table[0], name)
+		inHead[column] = marksOfColumn(rows, column)
+		f.Table[0] = append(f.Table[0], withRemark(name, inHead[column].String()))
 		f.Series = append(f.Series, chart.Series{Words: []string{name}, Store: c.Store})
 	}
 	var remarks []string // on the substitutes for native operations
@@ -192,8 +194,8 @@ func tableFigure(r *concluded.Review, rows []scorecard.Row) chart.Figure {
 			f.Table = append(f.Table, []string{row.Group})
 		}
 		texts := []string{withRemark(row.Name, row.Marks().String())}
-		for _, c := range row.Cells {
-			c.Marks = c.Marks.Without(row.Marks())
+		for column, c := range row.Cells {
+			c.Marks = c.Marks.Without(row.Marks()).Without(inHead[column])
 			if c.Invalid || c.State == scorecard.Failed {
 				f.Brief.Distrusted = append(f.Brief.Distrusted, [2]int{len(f.Table), len(texts)})
 			}
@@ -214,13 +216,27 @@ func tableFigure(r *concluded.Review, rows []scorecard.Row) chart.Figure {
 	return f
 }
 
+// marksOfColumn returns the mark "not like for like" if every measured cell of a column has it. It then stands in the head.
+func marksOfColumn(rows []scorecard.Row, column int) (none comparison.Marks) {
+	var marks []comparison.Marks
+	for _, row := range rows {
+		if row.Cells[column].State == scorecard.Measured {
+			marks = append(marks, row.Cells[column].Marks.Without(row.Marks()))
+		}
+	}
+	if comparison.MarksOfRow(marks).Has(comparison.Unlike) {
+		return none.With(comparison.Unlike)
+	}
+	return none
+}
+
 // cellText rounds a count to three digits, and adds the mark of a footnote and the cell's standing.
 func cellText(c scorecard.Cell, mark string) string {
 	text := c.Text
 	if c.Estimate.N > 0 && text == format.Number(c.Estimate.Value) {
 		text = format.Number(format.ThreeDigits(c.Estimate.Value))
 	}
-	return withRemark(text+mark, format.JoinNames(cmp.Or(c.Lead, c.Undecided), c.Marks.String()))
+	return withRemark(text+mark, format.JoinNames(c.Remark, cmp.Or(c.Lead, c.Undecided), c.Marks.String()))
 }
 
 func withRemark(text, remark string) string { return text + format.If(remark != "", " ("+remark+")") }

@@ -11,6 +11,19 @@ import (
 	"github.com/benchctl/benchctl/internal/model/warning"
 )
 
+func TestTheHeadOfAColumnHasTheMarkOfAllItsCells(t *testing.T) {
+	plain := scorecard.Cell{State: scorecard.Measured, Text: "1"}
+	unlike := plain.With(comparison.Unlike)
+	for second, inHead := range map[scorecard.Cell]bool{plain: false, unlike: true} {
+		r := &concluded.Review{Columns: []scorecard.Column{{Name: "a"}, {Name: "b"}}}
+		f := tableFigure(r, []scorecard.Row{{Cells: []scorecard.Cell{plain, unlike}}, {Cells: []scorecard.Cell{plain, second}}})
+		isMarked := func(row int) bool { return strings.Contains(f.Table[row][2], comparison.Unlike.String()) }
+		if isMarked(0) != inHead || isMarked(1) == inHead || isMarked(2) {
+			t.Errorf("the table is %q", f.Table)
+		}
+	}
+}
+
 func TestTheSlideHasTheMarksOfEveryRow(t *testing.T) {
 	plain := scorecard.Cell{State: scorecard.Measured, Text: "1"}
 	absent := scorecard.Cell{State: scorecard.NotMeasured, Text: "–"}

@@ -155,6 +155,8 @@ type ReviewCell struct {
 	State    scorecard.State `json:"state"`
 	Text     string          `json:"text"` // the value or the state, formatted
 	Estimate stats.Estimate  `json:"estimate,omitzero"`
+	// Remark is the reason why the value cannot lead, such as "timeout", or the value that missed a target.
+	Remark string `json:"remark,omitempty"`
 	// Best is set if the cell is clearly better than all others of its row.
 	Best bool `json:"best,omitempty"`
 	// Lead is the factor by which the best cell is ahead of the next, such as "1.9×". If the cell was not ranked against
@@ -175,6 +177,7 @@ func newReviewCell(c scorecard.Cell) ReviewCell {
 		State:        c.State,
 		Text:         c.Text,
 		Estimate:     c.Estimate,
+		Remark:       c.Remark,
 		Best:         c.Best,
 		Lead:         c.Lead,
 		Results:      mapPointee(c.Results, newReviewResult),

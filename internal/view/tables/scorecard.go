@@ -125,7 +125,7 @@ func (s Scorecard) HTML() (template.HTML, error) {
 		for column, c := range r.Cells {
 			row.Cells = append(row.Cells, scoreCellView{
 				Column: names.Side(s.Columns[column].Name, s.Columns[column].Version),
-				Text:   c.Text,
+				Text:   c.Remarked(),
 				Lead:   c.Lead,
 				Class:  scoreClass(c),
 				Marks:  s.MarksOfCell(r, c),

@@ -11,9 +11,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/judging/verdict"
 	"github.com/benchctl/benchctl/internal/analysis/results/concluded"
 	"github.com/benchctl/benchctl/internal/analysis/wording/condition"
-	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/text/format"
-	"github.com/benchctl/benchctl/internal/view/answer"
 	"github.com/benchctl/benchctl/internal/view/document"
 )
 
@@ -27,23 +25,13 @@ func Targets(results []comparison.TargetResult) (t Table, reasons []string) {
 	for _, r := range results {
 		series := r.Label
 		result := r.Result
-		measured := "–"
 		if several {
 			series = r.Workload + " " + series
 		}
 		if result != targetcheck.Pass {
 			result = strings.ToUpper(result)
 		}
-		if r.Worst != nil {
-			measured = r.Unit.Format(*r.Worst)
-			if r.Unit == metric.PerSecond {
-				measured += "/s"
-			}
-			if r.AtLeast {
-				measured = answer.AtLeast + measured
-			}
-		}
-		t.Rows = append(t.Rows, []string{series, r.Target, result, measured, r.Where, fmt.Sprintf("%d of %d", r.Met, r.Runs)})
+		t.Rows = append(t.Rows, []string{series, r.Target, result, r.FormatWorst(), r.Where, fmt.Sprintf("%d of %d", r.Met, r.Runs)})
 		if reason := format.Plain(series + ": " + r.Reason); r.Reason != "" && !slices.Contains(reasons, reason) {
 			reasons = append(reasons, reason)
 		}

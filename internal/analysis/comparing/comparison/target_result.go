@@ -32,6 +32,21 @@ type TargetResult struct {
 	Reference *float64
 }
 
+// FormatWorst returns the worst value with its unit, or a dash if there is none.
+func (r TargetResult) FormatWorst() string {
+	if r.Worst == nil {
+		return "–"
+	}
+	text := r.Unit.Format(*r.Worst)
+	if r.Unit == metric.PerSecond {
+		text += "/s"
+	}
+	if r.AtLeast {
+		return "at least " + text
+	}
+	return text
+}
+
 // JudgedRuns returns the runs on which the target was judged, or nil.
 func (r TargetResult) JudgedRuns() []*ComparedRun {
 	if r.Judged == nil {

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/internal/analysis/comparing/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/comparing/difference"
 	"github.com/benchctl/benchctl/internal/analysis/judging/verdict"
 	"github.com/benchctl/benchctl/internal/analysis/wording/condition"
 	"github.com/benchctl/benchctl/internal/analysis/wording/finding"
@@ -96,15 +97,20 @@ type cellResult struct {
 	part   comparison.Part
 }
 
-// qualified adds to a cell the marks of its own series and part, and the warning that it did other work than the rest.
+// qualified adds to a cell the marks and the flaw of its own series and part, and the warning that it did other work than the rest.
 func (r questionRows) qualified(cell scorecard.Cell, series string, m comparison.RunMetric, part comparison.Part) scorecard.Cell {
 	w := r.part.Workload.Basis()
 	r.part.inCells = append(r.part.inCells, cellResult{series, part})
 	cell.Caution = cmp.Or(cell.Caution, unlikeWork(w, series, part))
 	for _, own := range w.Series {
-		if own.Name == series {
-			cell = cell.Marked(own.Marks(m, part))
-			cell.Run = own.Rows[0].ComparedRun
+		if own.Name != series {
+			continue
+		}
+		cell = cell.Marked(own.Marks(m, part))
+		cell.Run = own.Rows[0].ComparedRun
+		flaw := string(difference.StandingOf(m, own.RowsOf(m, part)).Flaw)
+		if cell.Estimate.N > 0 && cell.Text != flaw { // a cell may have its flaw in place of a value
+			cell.Remark = cmp.Or(cell.Remark, flaw)
 		}
 	}
 	if r.ranksStores() && r.summary.Differences.HasTooFewRuns(series, m, part) {

@@ -74,7 +74,8 @@ func (r questionRows) addFigure(m comparison.RunMetric, parts []comparison.Part)
 			cells[column] = r.ranked(cells[column], m, result, store)
 		}
 		name := r.nameFigure(m, summary.RowName(r.part.Workload.Basis().Workload, part), part.Op)
-		if (m.Fault || m.Phase) && len(parts) == 1 { // the conditions name the fault
+		isAsked := m.Name == r.part.Workload.Basis().Primary().Name
+		if isAsked && (m.Fault || m.Phase) && len(parts) == 1 { // the question names the fault
 			name = metric.Of(m.Name).Heading
 		}
 		detail := secondary

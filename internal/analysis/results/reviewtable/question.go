@@ -217,6 +217,15 @@ func (r questionRows) storesBySide() (stores []string) {
 	return stores
 }
 
+// missedBy returns the cell of a missed target. It has the worst value, because the medians in the next rows may meet the target.
+func missedBy(result comparison.TargetResult) scorecard.Cell {
+	cell := missesTargets
+	if result.Worst != nil && result.Reason == "" {
+		cell.Remark = "worst run: " + result.Metric + " " + result.FormatWorst()
+	}
+	return cell
+}
+
 // addTargets says which stores meet the targets in all series of the rows, unless a sizing judges the same targets.
 func (r questionRows) addTargets() {
 	p := r.part
@@ -236,9 +245,10 @@ func (r questionRows) addTargets() {
 		}
 		column := p.columns[p.series[i].Store]
 		switch {
+		case cells[column].Text == missesTargets.Text:
 		case result.Result == targetcheck.Fail:
-			cells[column] = missesTargets
-		case result.Result != targetcheck.Pass && cells[column] != missesTargets:
+			cells[column] = missedBy(result)
+		case result.Result != targetcheck.Pass:
 			cells[column] = unjudgedTargets
 		case cells[column].Text == "":
 			cells[column] = meetsTargets

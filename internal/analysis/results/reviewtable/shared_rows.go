@@ -300,6 +300,7 @@ func joinResults(own []experimentCell, better string) scorecard.Cell {
 	cell := slices.MinFunc(valid, func(x, y experimentCell) int { return worseFirst(x.Cell, y.Cell, better) }).Cell
 	for _, c := range valid {
 		cell.Caution = cmp.Or(cell.Caution, c.Caution)
+		cell.Remark = cmp.Or(cell.Remark, c.Remark)
 		for _, mark := range c.Marks.List() {
 			cell = cell.With(mark)
 		}

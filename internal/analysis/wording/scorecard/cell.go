@@ -33,6 +33,8 @@ type Cell struct {
 	Run *comparison.ComparedRun
 	// Undecided says why the first cell of a row has no clear lead, or is empty.
 	Undecided string
+	// Remark keeps the Text from misleading. It is the flaw of a value, such as "timeout", or the value that missed a target.
+	Remark string
 	// Marks is what the views show. [Cell.Marked] keeps the next three fields in step with it.
 	Marks comparison.Marks
 	// Incomparable is the reason why the cell cannot be ranked against the largest group
@@ -40,6 +42,14 @@ type Cell struct {
 	Incomparable string
 	Invalid      bool   // a warning says not to use the number
 	Caution      string // the code of the warning that this store did other work than the rest
+}
+
+// Remarked returns the text with its remark, for a view that shows the marks as symbols.
+func (c Cell) Remarked() string {
+	if c.Remark == "" {
+		return c.Text
+	}
+	return c.Text + " (" + c.Remark + ")"
 }
 
 // Marked returns the cell with further marks. An invalid value is never the best.
