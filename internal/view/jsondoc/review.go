@@ -128,7 +128,7 @@ type ReviewRow struct {
 	Unit       metric.Unit  `json:"unit,omitempty"`
 	Better     string       `json:"better,omitempty"`
 	Cells      []ReviewCell `json:"cells"` // one per column
-	// Experiment is the source of the row, or the first of several that share it. It is 0 for a feature.
+	// Experiment is the source of the row, or one of several that share it. It is 0 for a feature.
 	Experiment int64 `json:"experiment,omitempty"`
 	// Omitted means that the row is not printed, because it would not help to choose a store.
 	Omitted bool `json:"omitted,omitempty"`
