@@ -208,7 +208,7 @@ func (s *Server) readGroups(r *http.Request, ids []int64, offered []string) ([]f
 	}
 	var names storename.Names
 	reported := map[[2]string]bool{}
-	asked := append(stored, "store", "store-version")
+	asked := slices.Concat(stored, []string{"store", "store-version"})
 	if slices.Contains(keys, stateKey) {
 		asked = append(asked, selection.InvalidRun)
 	}

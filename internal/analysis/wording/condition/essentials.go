@@ -121,8 +121,7 @@ func WeakenedInReview(r *concluded.Review) (sentences []string) {
 	slices.SortStableFunc(all, func(a, b Fact) int { return strings.Compare(scopeOf(a), scopeOf(b)) })
 	stores := selection.Partition(r.Columns, func(c scorecard.Column) string { return c.Store })
 	for _, kind := range essentialKinds {
-		for _, group := range selection.Partition(all.Only(kind), scopeOf) {
-			own := Statement(group)
+		for _, own := range selection.Partition(all.Only(kind), scopeOf) {
 			scope := scopeOf(own[0])
 			if kind != Settings && len(own) == len(stores) && len(own.merged()) == 1 { // a setting is worded with its store
 				own = Statement{{Kind: kind, Text: own[0].Text}}
