@@ -97,6 +97,7 @@ func TestKilledDuringMaintenance(t *testing.T) {
 					}
 				}
 				killedAtRandom(t, task, path, 2*runs)
+				ageDirectories(t, filepath.Dir(path))
 				if _, err := os.Stat(path); !errors.Is(err, fs.ErrNotExist) { // an incomplete backup must not appear under its final name
 					a := openReadOnly(t, path)
 					sound(t, a)
@@ -119,6 +120,18 @@ func TestKilledDuringMaintenance(t *testing.T) {
 				}
 			}
 		})
+	}
+}
+
+// ageDirectories makes the temporary directories in dir an hour old. A directory whose owner was killed
+// before it had marked it is left alone for a minute, because its owner might still be creating it.
+func ageDirectories(t *testing.T, dir string) {
+	t.Helper()
+	found, err := filepath.Glob(filepath.Join(dir, "benchctl-*"))
+	testenv.Must(t, err)
+	old := time.Now().Add(-time.Hour)
+	for _, path := range found {
+		testenv.Must(t, os.Chtimes(path, old, old))
 	}
 }
 
