@@ -181,7 +181,10 @@ func (o sqlOracle) checkCDF(f chart.Figure) {
 }
 
 func (o sqlOracle) checkHeatmap(f chart.Figure) {
-	const elapsed = sampleEnd + " - (select min(started_ns) from phases where run_id = ?1 and not warmup)"
+	elapsed := sampleEnd // a single run keeps the clock of its timeline
+	if len(o.column("select id from "+o.named(""))) > 1 {
+		elapsed += " - (select min(started_ns) from phases where run_id = ?1 and not warmup)"
+	}
 	bin := func(edges []float64, value float64) int {
 		return slices.IndexFunc(edges, func(edge float64) bool { return edge > value }) - 1
 	}
