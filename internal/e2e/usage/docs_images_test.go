@@ -20,7 +20,7 @@ type manualImage struct{ file, archive, plot string }
 
 // internal/cli/testdata/archives/README.md describes the archives.
 var manualImages = []manualImage{
-	{"etcd-zookeeper.svg", readmeArchive, "throughput"},
+	{"etcd-zookeeper.svg", readmeArchive, "throughput 1"},
 	{"etcd-zookeeper-threads.svg", clitest.ManualArchive, "threads experiment:1 --brief --preset slide"},
 	{"hardware.svg", "archives/fsync-matrix.db.gz", "hardware"},
 	{"leader-kill-timeline.svg", "compat/2ea75c2/archive.db", "timeline run:7"},
