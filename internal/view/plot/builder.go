@@ -176,7 +176,6 @@ func (k Kind) draw(w *concluded.Workload, o Options, described form, maxResults 
 
 	b.f.Series = b.table.stores
 	b.mark(b)
-	b.noteSharedLeads()
 	if b.extra != nil {
 		err = b.extra(b)
 		if err != nil {

@@ -182,7 +182,7 @@ func (b *builder) addLeads(bars *chart.Bars, cases []*shownCase) {
 
 // noteSharedLeads states the leads that cover several panels of bars, and so belong to none of them.
 func (b *builder) noteSharedLeads() {
-	if !b.mayClaim() || !slices.ContainsFunc(b.f.Panels, isBarPanel) {
+	if !b.mayClaim() {
 		return
 	}
 	shared := moreslices.Filter(b.cases, func(c *shownCase) bool { return len(c.results) > 1 })

@@ -59,6 +59,7 @@ func (b *builder) bars() {
 	for _, of := range figures {
 		noteWorstRun(&b.f, b.shown, of)
 	}
+	b.noteSharedLeads()
 }
 
 // addRow appends a bar for each store. It returns the case whose lead stands beside them, or nil.
@@ -221,6 +222,7 @@ func (b *builder) percentileBars() {
 		panel.Marks = slices.Insert(panel.Marks, 0, chart.Mark(bars))
 		b.f.Panels = append(b.f.Panels, panel)
 	}
+	b.noteSharedLeads()
 }
 
 // percentileLines draws a panel for each operation, with a line through the percentiles of each series.
