@@ -3,7 +3,10 @@ package moreslices
 
 import (
 	"cmp"
+	"runtime"
 	"slices"
+
+	"golang.org/x/sync/errgroup"
 )
 
 // Filter returns a new slice with the elements for which keep returns true. It is nil only if s is nil.
@@ -26,6 +29,24 @@ func Map[From, To any](s []From, convert func(From) To) []To {
 	for i, element := range s {
 		converted[i] = convert(element)
 	}
+	return converted
+}
+
+// MapConcurrently is like [Map], but converts as many elements at once as there are cores.
+func MapConcurrently[From, To any](s []From, convert func(From) To) []To {
+	if s == nil {
+		return nil
+	}
+	converted := make([]To, len(s))
+	var group errgroup.Group
+	group.SetLimit(runtime.GOMAXPROCS(0))
+	for i, element := range s {
+		group.Go(func() error {
+			converted[i] = convert(element)
+			return nil
+		})
+	}
+	_ = group.Wait() // nothing returns an error
 	return converted
 }
 

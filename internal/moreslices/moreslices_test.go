@@ -40,3 +40,15 @@ func TestInsertSorted(t *testing.T) {
 		t.Errorf("got %q", set)
 	}
 }
+
+func TestMapConcurrentlyEqualsMap(t *testing.T) {
+	var input []int
+	for n := range 50 {
+		got := MapConcurrently(input, strconv.Itoa)
+		want := Map(input, strconv.Itoa)
+		if !slices.Equal(got, want) || (got == nil) != (want == nil) {
+			t.Fatalf("%v gives %v, want %v", input, got, want)
+		}
+		input = append(input, n)
+	}
+}

@@ -3,7 +3,6 @@ package results
 import (
 	"cmp"
 	"context"
-	"fmt"
 	"maps"
 	"slices"
 	"strconv"
@@ -98,10 +97,7 @@ func tablesOf(ctx context.Context, from *archive.Archive, occasions []*occasion,
 			total[kind{workload, o.search}]++
 		}
 	}
-	reader := newResultReader(from, e)
 	read := map[kind]int{}
-	var all []*history.Measurement
-	var unread []string
 	for _, o := range occasions {
 		limit := maxResults
 		if o.search {
@@ -114,14 +110,11 @@ func tablesOf(ctx context.Context, from *archive.Archive, occasions []*occasion,
 				delete(o.runs, workload)
 			}
 		}
-		own, err := reader.read(ctx, o)
-		if ctx.Err() != nil {
-			return nil, ctx.Err()
-		}
-		if err != nil { // the command that asked may not need this experiment
-			unread = append(unread, fmt.Sprintf("Experiment %d is left out, because it cannot be judged: %v.", o.experiment, err))
-		}
-		all = append(all, own...)
+	}
+	reader := newResultReader(from, e)
+	all, unread := reader.readAll(ctx, occasions)
+	if ctx.Err() != nil {
+		return nil, ctx.Err()
 	}
 	err := reader.addImpliedOptions(ctx, all)
 	if err != nil {

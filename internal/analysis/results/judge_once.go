@@ -3,6 +3,7 @@ package results
 import (
 	"context"
 	"fmt"
+	"slices"
 
 	"github.com/benchctl/benchctl/internal/analysis/judging/sizing"
 	"github.com/benchctl/benchctl/internal/archive"
@@ -13,8 +14,11 @@ import (
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 )
 
-// judgedSizings holds the sizings that one command or request has judged.
-type judgedSizings = memo.Table[sizingKey, *Result]
+// known holds what one command or request has read and judged.
+type known struct {
+	sizings     memo.Table[sizingKey, *Result]
+	invocations memo.Table[*archive.Archive, []record.Invocation]
+}
 
 // sizingKey has the inputs of a sizing's result that can differ within one command or request.
 type sizingKey struct {
@@ -29,24 +33,43 @@ type contextKey struct{}
 // JudgeOnce returns a context in which each sizing is read and judged once. A report needs the same result for its
 // verdict, its table, its history and each chart. Use it for one command or request that does not write to the archive.
 func JudgeOnce(ctx context.Context) context.Context {
-	return context.WithValue(ctx, contextKey{}, &judgedSizings{Max: 2 * maxSizings})
+	k := &known{}
+	k.sizings.Max = 2 * maxSizings
+	return context.WithValue(ctx, contextKey{}, k)
+}
+
+// invocationsOf reads how each experiment was requested, unless the context has that.
+func invocationsOf(ctx context.Context, from *archive.Archive) (all []record.Invocation, err error) {
+	k, _ := ctx.Value(contextKey{}).(*known)
+	if k == nil {
+		return from.Invocations(ctx)
+	}
+	all, found := k.invocations.Lookup(from)
+	if !found {
+		all, err = from.Invocations(ctx)
+		if err != nil {
+			return nil, err
+		}
+		k.invocations.Put(from, all)
+	}
+	return slices.Clone(all), nil
 }
 
 // ofSizing judges a sizing, unless the context has its result.
 func ofSizing(ctx context.Context, from *archive.Archive, id int64, plan *experiment.Plan, runs []record.Run) (r *Result, err error) {
-	judged, _ := ctx.Value(contextKey{}).(*judgedSizings)
-	if judged == nil {
+	k, _ := ctx.Value(contextKey{}).(*known)
+	if k == nil {
 		return readAndJudge(ctx, from, id, plan, runs)
 	}
 	states := moreslices.Map(runs, func(run record.Run) record.State { return run.State })
 	key := sizingKey{from, id, fmt.Sprint(states), storename.SidesFrom(ctx).Key()}
-	r, known := judged.Lookup(key)
-	if !known {
+	r, found := k.sizings.Lookup(key)
+	if !found {
 		r, err = readAndJudge(ctx, from, id, plan, runs)
 		if err != nil {
 			return nil, err
 		}
-		judged.Put(key, r)
+		k.sizings.Put(key, r)
 	}
 	return r.withOwnVerdict(), nil
 }

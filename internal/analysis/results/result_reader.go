@@ -4,9 +4,11 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"fmt"
 	"maps"
 	"slices"
 	"strconv"
+	"sync"
 
 	"github.com/benchctl/benchctl/internal/analysis/choosing/reader"
 	"github.com/benchctl/benchctl/internal/analysis/comparing/difference"
@@ -15,20 +17,22 @@ import (
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/storeoption"
+	"github.com/benchctl/benchctl/internal/moreslices"
 	"github.com/benchctl/benchctl/internal/plan/design"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
-// This file reads experiments one at a time, so that each has the same result as when it is selected alone.
+// This file reads each experiment by itself, so that it has the same result as when it is selected alone.
 
 // resultReader reads the results of occasions. It reads what they share only once.
 type resultReader struct {
 	*archive.Archive
-	selection    *selection.Expression
+	selection *selection.Expression
+
+	mu           sync.Mutex // guards the fields below
 	environments []record.Environment
 	workloads    []record.Workload
 	hosts        map[int64][]record.Host
-	states       Result // only for its method StateOf
 }
 
 // newResultReader returns a reader of the operations that an expression selects, or of all if it is nil.
@@ -49,6 +53,8 @@ func (r *resultReader) Environments(ctx context.Context, ids ...int64) (_ []reco
 	if len(ids) > 0 {
 		return r.Archive.Environments(ctx, ids...)
 	}
+	r.mu.Lock()
+	defer r.mu.Unlock()
 	if r.environments == nil {
 		r.environments, err = r.Archive.Environments(ctx)
 	}
@@ -57,6 +63,8 @@ func (r *resultReader) Environments(ctx context.Context, ids ...int64) (_ []reco
 
 // Workloads implements [comparison.Source].
 func (r *resultReader) Workloads(ctx context.Context) (_ []record.Workload, err error) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
 	if r.workloads == nil {
 		r.workloads, err = r.Archive.Workloads(ctx)
 	}
@@ -65,6 +73,8 @@ func (r *resultReader) Workloads(ctx context.Context) (_ []record.Workload, err 
 
 // RemoteHosts is like [archive.Archive.RemoteHosts].
 func (r *resultReader) RemoteHosts(ctx context.Context) (_ map[int64][]record.Host, err error) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
 	if r.hosts == nil {
 		r.hosts, err = r.Archive.RemoteHosts(ctx)
 	}
@@ -73,6 +83,25 @@ func (r *resultReader) RemoteHosts(ctx context.Context) (_ map[int64][]record.Ho
 
 // Invocations returns nothing, because only a history gate needs them.
 func (*resultReader) Invocations(context.Context) ([]record.Invocation, error) { return nil, nil }
+
+// readAll returns the results of some occasions in their order, and a note on each that cannot be judged.
+func (r *resultReader) readAll(ctx context.Context, occasions []*occasion) (all []*history.Measurement, notes []string) {
+	type outcome struct {
+		results []*history.Measurement
+		err     error
+	}
+	outcomes := moreslices.MapConcurrently(occasions, func(o *occasion) outcome {
+		results, err := r.read(ctx, o)
+		return outcome{results, err}
+	})
+	for i, o := range outcomes {
+		if o.err != nil { // the command that asked may not need this experiment
+			notes = append(notes, fmt.Sprintf("Experiment %d is left out, because it cannot be judged: %v.", occasions[i].experiment, o.err))
+		}
+		all = append(all, o.results...)
+	}
+	return all, notes
+}
 
 // read returns a result for each workload of an occasion. A capacity search has none.
 func (r *resultReader) read(ctx context.Context, o *occasion) (all []*history.Measurement, err error) {
@@ -98,6 +127,7 @@ func (r *resultReader) read(ctx context.Context, o *occasion) (all []*history.Me
 	} else if err != nil {
 		return nil, err
 	}
+	wasStopped := sync.OnceValues(func() (bool, error) { return r.wasStopped(ctx, o.experiment) })
 	for workload, runs := range o.runs {
 		result := &history.Measurement{Workload: workload}
 		for _, w := range c.Workloads {
@@ -109,7 +139,7 @@ func (r *resultReader) read(ctx context.Context, o *occasion) (all []*history.Me
 		result.Started = o.started
 		result.Incomplete = len(result.Cases) == 0 || source.lacksResult(runs)
 		if !result.Incomplete && hasUnevenRounds(result) {
-			result.Incomplete, err = r.wasStopped(ctx, o.experiment)
+			result.Incomplete, err = wasStopped()
 		}
 		if err != nil {
 			return nil, err
@@ -165,7 +195,7 @@ func (r *resultReader) wasStopped(ctx context.Context, id int64) (bool, error) {
 	if err != nil {
 		return false, err
 	}
-	state, err := r.states.StateOf(ctx, r.Archive, e)
+	state, err := new(Result).StateOf(ctx, r.Archive, e)
 	return state != nil && state.Remaining > 0, err
 }
 

@@ -49,7 +49,7 @@ func (s *withoutSearches) Invocations(ctx context.Context) ([]record.Invocation,
 	if s.oneImport {
 		return nil, nil
 	}
-	return s.Archive.Invocations(ctx)
+	return invocationsOf(ctx, s.Archive)
 }
 
 // namesRuns reports whether one of some selection keys picks experiments or runs.

@@ -120,14 +120,15 @@ func SelectExperiments(ctx context.Context, from *archive.Archive, selected *sel
 // DescribeAll returns the entries of some experiments, whose subjects name what tells them apart. It fails only if
 // the context ends.
 func DescribeAll(ctx context.Context, from *archive.Archive, ids []int64) ([]Listed, error) {
-	plans := &planCache{Max: 16}
-	var list []Listed
-	for _, id := range ids {
-		list = append(list, describe(ctx, from, Listed{ID: id}, plans))
-		if ctx.Err() != nil {
-			return nil, ctx.Err()
-		}
+	const batchSize = 8 // the experiments of a batch share their parsed plans
+	batches := moreslices.MapConcurrently(slices.Collect(slices.Chunk(ids, batchSize)), func(batch []int64) []Listed {
+		plans := &planCache{}
+		return moreslices.Map(batch, func(id int64) Listed { return describe(ctx, from, Listed{ID: id}, plans) })
+	})
+	if ctx.Err() != nil {
+		return nil, ctx.Err()
 	}
+	list := slices.Concat(batches...)
 	tellApart(list)
 	return list, nil
 }
